@@ -2,7 +2,7 @@
 GO ?= go
 SHELL := /bin/bash
 
-.PHONY: help run site release types test test-short check bench fmt setup swarm soak oracle
+.PHONY: help run site release types test test-all test-short check bench fmt setup swarm soak oracle
 
 help: ## this list
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -24,17 +24,20 @@ site/node_modules: site/package-lock.json # lit-html, signals-core, the type che
 types: site/node_modules ## check the site's TypeScript, strictly
 	cd site && node_modules/.bin/tsc -p .
 
-test: setup types ## everything: sets up what the tests need (ZooKeeper, browsers, Node modules), starts servers on free ports, stops them
-	$(GO) test -timeout 20m ./...
+test: setup types ## run the tests, sampling the browser matrices and the random runs
+	$(GO) test -timeout 3h ./...
+
+test-all: setup types ## run every test in full, also in Firefox and WebKit
+	CONTROLLERSCOPE_TEST_ALL=1 $(GO) test -timeout 12h ./...
 
 test-short: ## what needs nothing but Go; tests that need a server are counted as skipped
-	$(GO) test -short -timeout 10m ./...
+	$(GO) test -short -timeout 3h ./...
 
 check: ## what everyone runs before a commit: format, vet, import law, short tests
 	@test -z "$$(gofmt -l core headless lessons site wasm)" || { echo "gofmt: run make fmt:"; gofmt -l core headless lessons site wasm; exit 1; }
 	$(GO) vet ./...
 	GOOS=js GOARCH=wasm $(GO) vet ./core/...
-	$(GO) test -short -timeout 10m ./...
+	$(GO) test -short -timeout 3h ./...
 
 soak: setup ## 100,000 random operations on a real ZooKeeper and on the emulator, which must agree; SEED=7 for others
 	SOAK=100000 SEED=$(SEED) $(GO) test -timeout 6h -count=1 -v -run TestSoak ./headless/conform

@@ -7,11 +7,11 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -28,21 +28,23 @@ func needNode(t *testing.T) context.Context {
 	if _, err := exec.LookPath("node"); err != nil {
 		require.NoError(t, measure.ErrNoNode)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
-	t.Cleanup(cancel)
-	return ctx
+	return t.Context()
 }
 
-// TestNativeEqualsWASM compares the traces of all lessons and 50 random scripts, byte for byte.
+// TestNativeEqualsWASM compares the traces of all lessons and some random scripts, byte for byte.
 func TestNativeEqualsWASM(t *testing.T) {
 	ctx := needNode(t)
+	seeds := uint64(3)
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		seeds = 50
+	}
 	var native bytes.Buffer
-	require.NoError(t, measure.Hashes(50, &native))
+	require.NoError(t, measure.Hashes(seeds, &native))
 	file, err := measure.Build(ctx, "controllerscope/wasm/nodecheck", t.TempDir())
 	require.NoError(t, err)
-	wasm, err := measure.Node(ctx, file, "hashes", "50")
+	wasm, err := measure.Node(ctx, file, "hashes", fmt.Sprint(seeds))
 	require.NoError(t, err)
-	require.Greater(t, strings.Count(wasm, "\n"), 52)
+	require.Greater(t, strings.Count(wasm, "\n"), int(seeds)+2)
 	require.Equal(t, native.String(), wasm)
 }
 

@@ -11,7 +11,7 @@ import (
 // With clocks together and pauses below 15 minutes every broker ends with ZooKeeper's configs.
 func TestConfigsReachEveryBroker(t *testing.T) {
 	seeds := uint64(40)
-	if testing.Short() {
+	if !exhaustive {
 		seeds = 10
 	}
 	for seed := range seeds {

@@ -35,7 +35,7 @@ until idle
 			steps, there := whole.Trace().Steps, trace.NewCursor(whole.Trace())
 			stride := 1
 			switch {
-			case testing.Short():
+			case !exhaustive:
 				stride = 41
 			case in.Seed == 3:
 				stride = 31 // a long script

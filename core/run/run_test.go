@@ -2,6 +2,7 @@ package run_test
 
 import (
 	"fmt"
+	"os"
 	"reflect"
 	"runtime"
 	"slices"
@@ -17,9 +18,12 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// exhaustive is true under "make test-all". Otherwise the long runs are sampled.
+var exhaustive = os.Getenv("CONTROLLERSCOPE_TEST_ALL") != ""
+
 // randomSeeds is how many random scripts the tests of this package run.
 func randomSeeds() uint64 {
-	if testing.Short() {
+	if !exhaustive {
 		return 4
 	}
 	return 50

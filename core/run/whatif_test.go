@@ -50,7 +50,7 @@ func tellsTheTruth(t *testing.T, in run.Inputs) {
 		require.Len(t, options, 9*len(here.World().Brokers())+5)
 		refuses := tried(t, prefix) // what is refused leaves it as it is
 		for n, o := range options {
-			if testing.Short() && n%3 != i%3 {
+			if !exhaustive && n%3 != i%3 {
 				continue
 			}
 			if !o.Legal && !harmless(o.Reason) {

@@ -83,6 +83,9 @@ func TestWebKit(t *testing.T) {
 // smokeIn plays the lesson in a browser that program starts.
 func smokeIn(t *testing.T, name string, command func(program, url string) *exec.Cmd) {
 	t.Helper()
+	if !exhaustive {
+		t.Skip("browsers other than Chromium run in make test-all")
+	}
 	need(t)
 	l := embedded(t, "10-bounce")
 	report := make(chan []byte, 1)

@@ -13,12 +13,12 @@ import (
 // it go into the folder out/screens. visit opens the page below the root of a language ("" or "zh/").
 func everywhere(t *testing.T, name string, visit func(p *page, lang string, width int64)) {
 	folder := screens(t)
-	for _, lang := range []string{"", "zh/"} {
+	for i, lang := range []string{"", "zh/"} {
 		p := open(t, setting{})
-		for _, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}, {320, 640}} {
+		for j, size := range sample([][2]int64{{1440, 900}, {1024, 768}, {390, 844}, {320, 640}}, 2, i) {
 			p.size(size[0], size[1], 1)
 			visit(p, lang, size[0])
-			for _, theme := range []string{"light", "dark"} {
+			for _, theme := range sample([]string{"light", "dark"}, 2, i+j) {
 				p.theme(theme)
 				here := fmt.Sprintf("%s%s %d %s", lang, name, size[0], theme)
 				p.axe(here)

@@ -132,8 +132,6 @@ func open(t *testing.T, s setting) *page {
 	t.Cleanup(server.Close)
 	ctx, stop := chromedp.NewContext(shared.browser)
 	t.Cleanup(stop)
-	ctx, stop = context.WithTimeout(ctx, 3*time.Minute)
-	t.Cleanup(stop)
 	p := &page{t: t, ctx: ctx, base: server.URL + s.prefix}
 	chromedp.Listen(ctx, p.heard)
 	_, err := chromedp.Call(ctx, network.Enable, network.EnableParams{})
@@ -206,7 +204,7 @@ func (p *page) load(path string) {
 // until waits for a condition in the page.
 func (p *page) until(condition string) {
 	p.t.Helper()
-	for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(hangTimeout); time.Now().Before(deadline); {
 		holds, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool](condition, chromedp.EvalAwaitPromise))
 		if holds {
 			return

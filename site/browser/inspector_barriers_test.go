@@ -19,9 +19,9 @@ func TestInspectorHasNoBarriers(t *testing.T) {
 		found := eval[[]string](p, "axe.run(document, {resultTypes: ['violations']}).then(r => r.violations.flatMap(v => v.nodes.map(n => v.id + ': ' + n.target + ' ' + n.failureSummary)))")
 		require.Empty(t, found, where)
 	}
-	for _, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}} {
+	for i, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}} {
 		t.Run(fmt.Sprint(size[0]), func(t *testing.T) {
-			for _, q := range [][2]string{{"16-purge", "skip"}, {"13-deletion", "znodes"}, {"07-topic", "down"}, {"08-broker-dies", "written"}, {"13-deletion", "refused"}} {
+			for _, q := range sample([][2]string{{"16-purge", "skip"}, {"13-deletion", "znodes"}, {"07-topic", "down"}, {"08-broker-dies", "written"}, {"13-deletion", "refused"}}, 3, i) {
 				p := ask(t, q[0], q[1], setting{width: size[0], height: size[1]})
 				sound(p, fmt.Sprint(size, q))
 				p.shoot(filepath.Join(screens(t), fmt.Sprintf("ask-%s-%d", q[1], size[0])+".png"))
@@ -38,7 +38,7 @@ func TestInspectorHasNoBarriers(t *testing.T) {
 			if size[0] < 1180 {
 				p.press("w", false)
 			}
-			for _, tab := range []string{"mismatch", "metrics", "invariants", "code"} {
+			for _, tab := range append(sample([]string{"mismatch", "metrics", "invariants"}, 3, i), "code") {
 				p.click("#tab-" + tab)
 				p.until("document.querySelector('#pane .facts, #pane .invariants li, #pane .lines') !== null || document.querySelector('#pane').textContent.includes('agrees')")
 				sound(p, fmt.Sprint(size, tab))

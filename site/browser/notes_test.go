@@ -3,7 +3,6 @@ package browser
 import (
 	"context"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
@@ -14,7 +13,7 @@ func (p *page) beside(path string) *page {
 	p.t.Helper()
 	ctx, stop := chromedp.NewContext(shared.browser)
 	p.t.Cleanup(stop)
-	ctx, stop = context.WithTimeout(ctx, time.Minute)
+	ctx, stop = context.WithTimeout(ctx, hangTimeout)
 	p.t.Cleanup(stop)
 	q := &page{t: p.t, ctx: ctx, base: p.base}
 	chromedp.Listen(ctx, q.heard)

@@ -73,7 +73,7 @@ func TestANewSiteIsTaken(t *testing.T) {
 	p.until("navigator.serviceWorker.getRegistration().then(r => r.waiting !== null || r.active?.state === 'activated' && r.installing === null)")
 	require.Zero(t, fetched.Load(), "what has not changed is taken over, not fetched again")
 	taken := false
-	for deadline := time.Now().Add(time.Minute); !taken && time.Now().Before(deadline); { // the browser changes workers while no page is open, in its own time
+	for deadline := time.Now().Add(hangTimeout); !taken && time.Now().Before(deadline); { // the browser changes workers while no page is open, in its own time
 		p.load("about/") // about:blank in between: no page of the old site is open
 		taken = eval[bool](p, "caches.keys().then(k => k.length === 1 && k[0].includes(' x'))")
 	}

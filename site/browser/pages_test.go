@@ -66,9 +66,9 @@ func TestPagesAtEverySize(t *testing.T) {
 	paths := written(t)
 	axe, err := os.ReadFile(filepath.Join(site, "node_modules", "axe-core", "axe.min.js"))
 	require.NoError(t, err, "run: npm ci --prefix site")
-	for _, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}, {320, 640}} {
+	for i, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}, {320, 640}} {
 		p := open(t, setting{width: size[0], height: size[1]})
-		for _, path := range paths {
+		for _, path := range sample(paths, 4, i) {
 			p.load(path)
 			require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"), "%s at %d: %v", path, size[0], eval[[]string](p, wide))
 			if size[0] > 320 {
@@ -212,7 +212,7 @@ func TestWithoutScripts(t *testing.T) {
 func (p *page) arrives(end string) {
 	p.t.Helper()
 	var at string
-	for deadline := time.Now().Add(30 * time.Second); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(hangTimeout); time.Now().Before(deadline); {
 		var err error
 		if at, err = chromedp.Run(p.ctx, chromedp.Evaluate[string]("document.readyState === 'complete' ? location.pathname : ''")); err == nil && strings.HasSuffix(at, end) {
 			return

@@ -259,8 +259,12 @@ func TestPicturesAreTheSameBothWays(t *testing.T) {
 	}
 	t.Run("two controllers", func(t *testing.T) {
 		p, tr := openScript(t, zombie, setting{})
+		steps := 30
+		if exhaustive {
+			steps = 160
+		}
 		p.gotoStep(len(tr.Steps) - 160)
-		got := eval[[]string](p, bothWays+"(true, 160)")
+		got := eval[[]string](p, fmt.Sprintf("%s(true, %d)", bothWays, steps))
 		require.Len(t, got, 1, strings.Join(got, "\n"))
 		p.clean()
 	})

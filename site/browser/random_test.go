@@ -13,9 +13,13 @@ import (
 // TestRandomWorlds goes through random scripts of up to five brokers and ten partitions, every step forwards and backwards:
 // the page's document is the core's, ledger and cards show it, and the panels are the same on the way back.
 func TestRandomWorlds(t *testing.T) {
-	for seed := range uint64(3) {
+	operations := 2
+	if exhaustive {
+		operations = 6
+	}
+	for _, seed := range sample([]uint64{0, 1, 2}, 3, 0) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			script, err := run.Random{Operations: 6}.Script(seed, zkmem.New(zkmem.Options{}))
+			script, err := run.Random{Operations: operations}.Script(seed, zkmem.New(zkmem.Options{}))
 			require.NoError(t, err)
 			p, tr := openScript(t, script, setting{})
 			p.press("Home", false)

@@ -30,7 +30,7 @@ var scenes = []struct {
 // nothing may stand outside of the window.
 func TestScreens(t *testing.T) {
 	folder := screens(t)
-	for _, size := range []struct {
+	for i, size := range []struct {
 		width, height int64
 		scale         float64
 	}{{1440, 900, 1}, {1024, 768, 1}, {390, 844, 2}} {
@@ -38,8 +38,8 @@ func TestScreens(t *testing.T) {
 		answerAll(p, "10-bounce")
 		answerAll(p, "03-election")
 		answerAll(p, "01-znodes")
-		for _, lang := range []string{"en", "zh"} {
-			for _, s := range scenes {
+		for j, lang := range []string{"en", "zh"} {
+			for _, s := range sample(scenes, 6, 2*i+j) {
 				path := "lessons/" + s.lesson + "/#s=" + stopNumber(t, s.lesson, s.stop)
 				if lang == "zh" {
 					path = "zh/" + path

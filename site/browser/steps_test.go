@@ -60,7 +60,7 @@ type walked struct {
 // TestEveryStepForwardAndBack goes through all runs of a lesson: at every step the page's document is the core's, the ledger
 // and the brokers' cards show what it says, and the panels are the same on the way back.
 func TestEveryStepForwardAndBack(t *testing.T) {
-	for _, name := range lessons.Names() {
+	for _, name := range sample(lessons.Names(), 10, 1) {
 		t.Run(name, func(t *testing.T) {
 			p := open(t, setting{})
 			answerAll(p, name)

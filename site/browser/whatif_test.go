@@ -128,7 +128,7 @@ async function ask(op, args) {
 }
 </script>`
 
-// TestNativeEqualsWASM asks the core in Chromium for all lessons and 50 random scripts: its answers are those of the native
+// TestNativeEqualsWASM asks the core in Chromium for all lessons and some random scripts: its answers are those of the native
 // one, byte for byte.
 func TestNativeEqualsWASM(t *testing.T) {
 	need(t)
@@ -149,7 +149,11 @@ func TestNativeEqualsWASM(t *testing.T) {
 	p.load("probe")
 	all, err := measure.LessonRuns()
 	require.NoError(t, err)
-	for seed := range uint64(50) {
+	seeds := uint64(3)
+	if exhaustive {
+		seeds = 50
+	}
+	for seed := range seeds {
 		text, err := run.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		all = append(all, run.Inputs{Name: fmt.Sprintf("random/%d", seed), Script: text, Seed: seed})

@@ -91,7 +91,11 @@ func TestLessons(t *testing.T) {
 }
 
 func TestRandomScripts(t *testing.T) {
-	for seed := range uint64(20) {
+	seeds := uint64(3)
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		seeds = 20
+	}
+	for seed := range seeds {
 		text, err := run.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
