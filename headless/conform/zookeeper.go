@@ -35,6 +35,8 @@ const zookeeperUsage = `usage: headless conform zookeeper FILE [--zk host:port[,
        headless conform zookeeper --random N [--seed S] --zk host:port[/chroot]
 Replays a zkcases/1 file through the real client library go-zookeeper v1.0.4, against the emulator behind ZooKeeper's wire
 protocol or against a real ZooKeeper, which nobody else may use meanwhile. One line per failure, then N passed, N failed.
+A malformed or unsupported case fails on its own; the other cases still run. Each case gets a fresh
+emulator and may write anywhere in it. With --zk, a case that writes outside ~ is unsupported.
 With --random it makes N operations in random histories on that ZooKeeper and on the emulator, which must agree. A difference
 is printed with its seed and as a shrunk case with the real server's answers. One that does not come again when its history is
 played again fails the run too.
@@ -120,9 +122,7 @@ func (r *zookeeperRun) run() int {
 		return exitUsage
 	}
 	if r.zk == "" {
-		server := zkserver.New(zkmem.New(zkmem.Options{TickMS: emulatorTickMS}), zkserver.Options{TickMS: emulatorTickMS})
-		defer server.Close()
-		return r.play(emulator(server), cases)
+		return r.play(zkplay.Target{Servers: []string{emulatorAddress}, NewServer: newEmulator}, cases)
 	}
 	target, code := r.reach()
 	if code != exitOK {
@@ -152,9 +152,19 @@ func (r *zookeeperRun) reach() (zkplay.Target, int) {
 // emulatorTickMS makes sessions of the emulator expire soon.
 const emulatorTickMS = 500
 
+// emulatorAddress is a placeholder: the client library needs an address, but it is never dialed.
+const emulatorAddress = "127.0.0.1:2181"
+
+// newEmulator starts an empty in-process server.
+func newEmulator() (dial zkplay.Dial, stop func() error) {
+	store := zkmem.New(zkmem.Options{TickMS: emulatorTickMS})
+	server := zkserver.New(store, zkserver.Options{TickMS: emulatorTickMS})
+	return emulator(server).Dial, server.Close
+}
+
 // emulator is a target in this process, over net.Pipe.
 func emulator(s *zkserver.Server) zkplay.Target {
-	return zkplay.Target{Servers: []string{"127.0.0.1:2181"},
+	return zkplay.Target{Servers: []string{emulatorAddress},
 		Dial: func(string, string, time.Duration) (net.Conn, error) { return s.Dial() }}
 }
 
@@ -219,5 +229,6 @@ func (r *zookeeperRun) printJSON(report zkplay.Report) {
 	e := json.NewEncoder(r.out)
 	e.SetEscapeHTML(false)
 	_ = e.Encode(map[string]any{"passed": report.Passed, "failed": report.Failed, "failures": failures,
+		"values":       map[string]int{"checked": report.Checked, "skipped": report.Skipped},
 		"microVersion": map[string]int{"passed": report.MicroPassed, "failed": report.MicroFailed}})
 }

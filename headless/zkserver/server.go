@@ -13,6 +13,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"sync"
 	"time"
@@ -113,7 +114,21 @@ func (s *Server) Dial() (net.Conn, error) {
 	if !s.ServeConn(server) {
 		return nil, errors.New("zookeeper emulator: the server is closed")
 	}
-	return client, nil
+	return pipeConn{client}, nil
+}
+
+// pipeConn is the client's end of an in-process connection. On a socket, a write lands in the send
+// buffer even if the server has hung up, and the client finds out when it reads. net.Pipe fails the
+// write instead, and go-zookeeper would return that error in place of ErrConnectionClosed.
+type pipeConn struct{ net.Conn }
+
+// Write discards p if the connection is closed.
+func (c pipeConn) Write(p []byte) (int, error) {
+	n, err := c.Conn.Write(p)
+	if errors.Is(err, io.ErrClosedPipe) {
+		return len(p), nil
+	}
+	return n, err
 }
 
 // ServeConn serves one connection in the background and closes it at the end; false means that the server is closed.

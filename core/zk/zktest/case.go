@@ -55,6 +55,10 @@ type Case struct {
 	About string   `json:"about,omitempty"`
 	Tags  []string `json:"tags,omitempty"`
 	Steps []Step   `json:"steps"`
+
+	// Err is set if the case is malformed or uses an unsupported feature. Such a case fails
+	// without being played.
+	Err error `json:"-"`
 }
 
 // Step is a call of a session or an action of the harness on it.
@@ -64,8 +68,6 @@ type Step struct {
 	Args    Args           `json:"args,omitzero"`
 	Async   string         `json:"async,omitempty"`
 	Expect  map[string]any `json:"expect,omitempty"` // values as encoding/json gives them
-
-	Unknown string `json:"-"` // why nobody can make this step, which ends its case; "" when it is known
 }
 
 // Args are the arguments of every operation; which of them an operation has is in the table ops.

@@ -1,6 +1,7 @@
 package zktest
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -13,7 +14,7 @@ type scope struct {
 	handles  map[[2]string]bool // session, name
 }
 
-// checkStep tests what a step refers to: its session, its watch or handle, and its paths.
+// checkStep tests what a step refers to: its session, its watch or handle, and its expected fields.
 func (r *reader) checkStep(s *Step, known scope) error {
 	switch {
 	case s.Session == "":
@@ -30,10 +31,7 @@ func (r *reader) checkStep(s *Step, known scope) error {
 	if err := r.checkNames(s, known); err != nil {
 		return err
 	}
-	if err := r.checkExpect(s.Expect); err != nil {
-		return err
-	}
-	return r.checkPaths(s)
+	return r.checkExpect(s.Expect)
 }
 
 // checkNames keeps and looks up the names of watch channels and of calls in the background.
@@ -74,14 +72,23 @@ func namesOf(m map[[2]string]bool, session string) string {
 // writes are the operations that could change a tree outside the base node.
 const writes = "create create_container create_ttl delete set set_acl fill multi"
 
-const pathsAllowed = "~ and what is under it; /, /zookeeper, /zookeeper/config and /zookeeper/quota; " +
-	"any path in a step that expects an error"
+// CheckConfined returns an error if the case writes outside its base znode. Such a case may only
+// run on a server that is discarded afterwards.
+func (c *Case) CheckConfined() error {
+	for i := range c.Steps {
+		if path := c.Steps[i].outsideWrite(); path != "" {
+			return fmt.Errorf("case %s, step %d (%s): writing %q, outside the base znode ~, "+
+				"is supported only on the emulator", c.Name, i+1, c.Steps[i].Op, path)
+		}
+	}
+	return nil
+}
 
-// checkPaths keeps writes under the case's base node. A write that is expected to fail may name any path, and so may every
-// read.
-func (r *reader) checkPaths(s *Step) error {
+// outsideWrite returns a path outside the base znode that the step writes, or "". Writes that are
+// expected to fail and writes to ZooKeeper's built-in znodes do not count.
+func (s *Step) outsideWrite() string {
 	if expected, _ := s.Expect["error"].(string); expected != "" || !hasWord(writes, s.Op) {
-		return nil
+		return ""
 	}
 	paths := []string{s.Args.Path}
 	if s.Op == "multi" {
@@ -94,13 +101,16 @@ func (r *reader) checkPaths(s *Step) error {
 	}
 	for _, p := range paths {
 		switch {
-		case strings.HasPrefix(p, "~"), p == "", p == "/", p == "/zookeeper", p == "/zookeeper/config",
+		case strings.HasPrefix(p, "~"):
+		case strings.HasPrefix(s.Op, "create"), s.Op == "fill":
+			return p // even on a built-in znode: a sequential create of "/" adds a top-level znode
+		case p == "", p == "/", p == "/zookeeper", p == "/zookeeper/config",
 			p == "/zookeeper/quota":
 		default:
-			return r.fail(pathsAllowed, "path %q of %s does not begin with ~", p, s.Op)
+			return p
 		}
 	}
-	return nil
+	return ""
 }
 
 // statFields are the fields of a stat that is written out.

@@ -44,8 +44,9 @@ func (r *reader) fail(allowed, format string, args ...any) error {
 	return &Error{r.file, r.kase, r.step, fmt.Sprintf(format, args...), allowed}
 }
 
-// Read reads a case file and checks all of it, so that a bad one is refused before anything runs. A step of an op that is
-// not known is kept, as the last of its case, and fails by itself. file is the name used in errors, which are *Error.
+// Read parses and validates a case file. A problem inside one case is stored in that case's Err,
+// so the other cases can still run; only a problem with the file as a whole is returned. Both
+// kinds are of type *Error and use file as the location.
 func Read(file string, data []byte) (*File, error) {
 	r := &reader{file: file}
 	if err := r.syntax(data); err != nil {
@@ -75,12 +76,10 @@ func Read(file string, data []byte) (*File, error) {
 	names := map[string]bool{}
 	for i, raw := range cases {
 		c, err := r.readCase(i, raw)
-		if err != nil {
-			return nil, err
+		if err == nil && names[c.Name] {
+			err = r.fail("", "duplicate case name")
 		}
-		if names[c.Name] {
-			return nil, r.fail("", "the name stands twice in the file; every case needs its own")
-		}
+		c.Name, c.Err = r.kase, err
 		names[c.Name] = true
 		f.Cases = append(f.Cases, c)
 		*r = reader{file: file}
@@ -159,6 +158,10 @@ func goName(t string) string {
 // readCase reads the case at index i.
 func (r *reader) readCase(i int, raw []byte) (Case, error) {
 	r.kase = fmt.Sprintf("number %d", i+1)
+	var named struct{ Name string }
+	if json.Unmarshal(raw, &named) == nil && named.Name != "" {
+		r.kase = named.Name
+	}
 	var c Case
 	m, err := r.object(raw, "a case", "name about tags steps")
 	if err != nil {
@@ -176,7 +179,6 @@ func (r *reader) readCase(i int, raw []byte) (Case, error) {
 	if c.Name == "" {
 		return c, r.fail("", `the case has no "name"`)
 	}
-	r.kase = c.Name
 	if len(steps) == 0 {
 		return c, r.fail("", `the case has no "steps"`)
 	}
@@ -186,10 +188,6 @@ func (r *reader) readCase(i int, raw []byte) (Case, error) {
 		s, err := r.readStep(raw)
 		if err != nil {
 			return c, err
-		}
-		if s.Unknown != "" { // what follows may build on it
-			c.Steps = append(c.Steps, s)
-			break
 		}
 		if err := r.checkStep(&s, known); err != nil {
 			return c, err
@@ -214,8 +212,7 @@ func (r *reader) readStep(raw []byte) (Step, error) {
 	}
 	form, known := ops[s.Op]
 	if !known {
-		s.Unknown = "this op is not known; there are " + strings.Join(slices.Sorted(maps.Keys(ops)), ", ")
-		return s, nil
+		return s, r.fail(strings.Join(slices.Sorted(maps.Keys(ops)), ", "), "unsupported op %.40q", s.Op)
 	}
 	if raw, found := m["args"]; found {
 		if err := r.readArgs(raw, &s, form); err != nil {

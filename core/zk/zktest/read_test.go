@@ -1,6 +1,7 @@
 package zktest
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -27,8 +28,6 @@ func TestRecordedFileIsRead(t *testing.T) {
 
 // TestBadFiles: file, case, step, word, and what is allowed.
 func TestBadFiles(t *testing.T) {
-	const paths = "~ and what is under it; /, /zookeeper, /zookeeper/config and /zookeeper/quota; " +
-		"any path in a step that expects an error"
 	for want, data := range map[string]string{
 		"f: the file is empty; a JSON object is expected":                                                 "",
 		"f: line 2 is not JSON: invalid character 'x' looking for beginning of object key string":         "{\n x",
@@ -52,50 +51,34 @@ func TestBadFiles(t *testing.T) {
 		`f: case "n", step 2: watch "w" was not set by session A; allowed: none yet`:                                                                                  string(file(open + `{"session":"A","op":"watch","args":{"watch":"w"}}`)),
 		`f: case "n", step 2: handle "h" was not started by session A; allowed: none yet`:                                                                             string(file(open + `{"session":"A","op":"await","args":{"handle":"h"}}`)),
 		`f: case "n", step 2: async: cut is no call of the client and cannot run in the background`:                                                                   string(file(open + `{"session":"A","op":"cut","async":"h"}`)),
-		`f: case "n", step 2: path "/a" of create does not begin with ~; allowed: ` + paths:                                                                           string(file(open + `{"session":"A","op":"create","args":{"path":"/a"}}`)),
-		`f: case "n", step 2: path "a" of multi does not begin with ~; allowed: ` + paths:                                                                             string(file(open + `{"session":"A","op":"multi","args":{"ops":[{"op":"set","path":"a"}]},"expect":{"error":null}}`)),
 		`f: case "n", step 2: operation 1 of the multi: op "get" is not known; allowed: check, create, delete, set`:                                                   string(file(open + `{"session":"A","op":"multi","args":{"ops":[{"op":"get"}]}}`)),
 		`f: case "n", step 2: operation 1 of the multi (check) has no field "data"; allowed: op, path, version`:                                                       string(file(open + `{"session":"A","op":"multi","args":{"ops":[{"op":"check","data":"x"}]}}`)),
 		`f: case "n", step 2: field "data": data 7 is neither a string nor {"repeat":"x","count":n}`:                                                                  string(file(open + `{"session":"A","op":"set","args":{"data":7}}`)),
 		`f: case "n", step 2: field "data": data of 99999999 × "x" is too large; allowed are 16777216 bytes`:                                                          string(file(open + `{"session":"A","op":"set","args":{"data":{"repeat":"x","count":99999999}}}`)),
 	} {
-		_, err := Read("f", []byte(data))
+		f, err := Read("f", []byte(data))
+		if strings.HasPrefix(want, "f: case ") {
+			require.NoError(t, err, "a bad case must not reject the file")
+			_, err = Replay(&f.Cases[0], nil)
+		}
 		assert.EqualError(t, err, want, "%s", data)
 	}
 }
 
-// A step that nobody knows fails its case, not the file, and is not asked of the player.
-func TestAnUnknownStepFailsByItself(t *testing.T) {
-	f, err := Read("f", []byte(`{"format":"zkcases/1","cases":[{"name":"new","steps":[`+open+
-		`{"session":"A","op":"fetch","args":{"path":1},"async":"h"},{"session":"A","op":"await","args":{"handle":"h"}}]},`+
-		`{"name":"old","steps":[{"session":"A","op":"open"}]}]}`))
-	require.NoError(t, err)
-	require.Len(t, f.Cases, 2)
-	require.Len(t, f.Cases[0].Steps, 2)
-	asked := &deaf{}
-	_, err = Replay(&f.Cases[0], asked)
-	assert.EqualError(t, err, `case new, step 2 ("fetch"): this op is not known; there are add_auth, await, await_gone, children, children_w, close, `+
-		`create, create_container, create_ttl, cut, delete, events, exists, exists_w, fill, get, get_acl, get_w, heal, multi, open, set, set_acl, stall, state, sync, watch`)
-	assert.Equal(t, []string{"open"}, asked.ops)
-	_, err = Replay(&f.Cases[1], asked)
-	assert.NoError(t, err)
-}
-
-// deaf is a player that sees nothing.
-type deaf struct{ ops []string }
-
-func (d *deaf) Do(s *Step) (Result, error) { d.ops = append(d.ops, s.Op); return nil, nil }
-
-func (d *deaf) Visible(*Step, string, any) (any, int) { return nil, 0 }
-
-func TestPathOutsideTheBaseIsAllowedWhereNothingCanBeWritten(t *testing.T) {
-	for _, step := range []string{
-		`{"session":"A","op":"get","args":{"path":"/a"}}`,
-		`{"session":"A","op":"create","args":{"path":"a"},"expect":{"error":"ErrInvalidPath"}}`,
-		`{"session":"A","op":"set","args":{"path":"/"}}`,
+func TestCheckConfined(t *testing.T) {
+	for step, confined := range map[string]bool{
+		`"op":"get","args":{"path":"/a"}`:                                       true,
+		`"op":"create","args":{"path":"~/a"}`:                                   true,
+		`"op":"create","args":{"path":"a"},"expect":{"error":"ErrInvalidPath"}`: true,
+		`"op":"set","args":{"path":"/"}`:                                        true,
+		`"op":"create","args":{"path":"/a"}`:                                    false,
+		`"op":"create","args":{"path":"/","flags":2}`:                           false,
+		`"op":"multi","args":{"ops":[{"op":"set","path":"/a"}]}`:                false,
 	} {
-		_, err := Read("f", file(open+step))
-		assert.NoError(t, err, step)
+		f, err := Read("f", file(open+`{"session":"A",`+step+`}`))
+		require.NoError(t, err, step)
+		require.NoError(t, f.Cases[0].Err, step)
+		assert.Equal(t, confined, f.Cases[0].CheckConfined() == nil, step)
 	}
 }
 

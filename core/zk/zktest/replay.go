@@ -50,11 +50,11 @@ type Outcome struct {
 // Replay plays a case and compares. An error names the step that could not be carried out.
 func Replay(c *Case, p Player) (Outcome, error) {
 	var o Outcome
+	if c.Err != nil {
+		return o, c.Err
+	}
 	for i := range c.Steps {
 		s := &c.Steps[i]
-		if s.Unknown != "" {
-			return o, fmt.Errorf("case %s, step %d (%.40q): %s", c.Name, i+1, s.Op, s.Unknown)
-		}
 		got, err := p.Do(s)
 		if err != nil {
 			return o, fmt.Errorf("case %s, step %d (%s): %w", c.Name, i+1, s.Op, err)

@@ -35,6 +35,9 @@ func Run(t *testing.T, newStore func() zk.Store) {
 			for _, d := range o.Differences {
 				t.Error(d)
 			}
+			if want := clientOnlyValues(&c); o.Skipped != want {
+				t.Errorf("skipped %d expected values, want %d (client state only)", o.Skipped, want)
+			}
 			checked, skipped = checked+o.Checked, skipped+o.Skipped
 			if !t.Failed() {
 				passed++
@@ -42,6 +45,25 @@ func Run(t *testing.T, newStore func() zk.Store) {
 		})
 	}
 	t.Logf("%d cases passed; %d values checked, %d skipped because they belong to a client", passed, checked, skipped)
+}
+
+// clientOnlyValues counts the expected values of a case that a client library generates itself,
+// which a Store cannot report. It looks only at the case, so a player that omits any other field
+// skips more than this.
+func clientOnlyValues(c *Case) int {
+	count := 0
+	for _, step := range c.Steps {
+		if step.Op == "state" || ofClient(step.Expect["event"]) {
+			count += len(step.Expect)
+		}
+		events, _ := step.Expect["events"].([]any)
+		for _, event := range events {
+			if ofClient(event) {
+				count++
+			}
+		}
+	}
+	return count
 }
 
 // PlayOn plays one case on a Store under a base node of its own.

@@ -68,7 +68,9 @@ func TestRecord(t *testing.T) {
 	require.NoError(t, err)
 	report, err := Run(pipe(s), f, nil)
 	require.NoError(t, err)
-	assert.Equal(t, Report{Passed: 1}, report)
+	assert.Equal(t, 1, report.Passed)
+	assert.Empty(t, report.Failures)
+	assert.Zero(t, report.Skipped)
 }
 
 // TestComparisonSeesADifference compares two emulators that do differ: only one allows TTL nodes.

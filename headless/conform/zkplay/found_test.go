@@ -35,6 +35,7 @@ func playFound(t *testing.T, target Target) {
 	require.NoError(t, err)
 	assert.Empty(t, texts(report))
 	assert.Equal(t, len(zktest.Found().Cases), report.Passed)
+	assert.Zero(t, report.Skipped)
 }
 
 // TestSessionsEndAlikeUnderOtherPaths: a server deletes a closing session's ephemerals in the order of the hashes of their

@@ -20,6 +20,10 @@ type Target struct {
 	Servers []string // host:port each
 	Chroot  string   // where the cases' base nodes are made; it exists already. "" is the root
 	Dial    Dial     // net.DialTimeout, or a way into a server in this process
+
+	// NewServer, if set, makes Run start an empty server for every case and ignore Dial. Only then
+	// may a case write outside its base znode.
+	NewServer func() (dial Dial, stop func() error)
 }
 
 // MicroVersion tags cases whose outcome differs between releases of ZooKeeper 3.8.
@@ -29,6 +33,7 @@ const MicroVersion = "micro-version"
 type Report struct {
 	Passed, Failed           int
 	MicroPassed, MicroFailed int
+	Checked, Skipped         int // expected values that were compared, and that were not
 	Failures                 []Failure
 	Left                     []string // base nodes that could not be removed, since a case locked something in them
 }
@@ -51,27 +56,59 @@ func (f Failure) String() string {
 // could not be used, not that a case failed.
 func Run(t Target, f *zktest.File, each func(done int, failures []Failure)) (Report, error) {
 	var r Report
-	admin, err := openSession("", t, 30_000)
-	if err != nil {
-		return r, err
-	}
-	defer func() { _ = admin.close() }() // everything has been played
 	for i := range f.Cases {
 		c := &f.Cases[i]
-		p := &player{target: t, admin: admin, sessions: map[string]*session{}}
-		failures, err := p.play(c)
+		failures, err := r.runCase(t, c)
 		if err != nil {
 			return r, fmt.Errorf("case %s: %w", c.Name, err)
 		}
-		if p.left {
-			r.Left = append(r.Left, p.names.Base)
-		}
-		r.count(c, failures)
 		if each != nil {
 			each(i+1, failures)
 		}
 	}
 	return r, nil
+}
+
+// runCase plays one case and adds it to the report. An unsupported case fails without being played.
+func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err error) {
+	unsupported := c.Err
+	if unsupported == nil && t.NewServer == nil {
+		unsupported = c.CheckConfined()
+	}
+	if unsupported != nil {
+		failures = []Failure{{Difference: zktest.Difference{Case: c.Name}, Broken: unsupported.Error()}}
+		r.Failures = append(r.Failures, failures...)
+		r.Failed++
+		return failures, nil
+	}
+	if t.NewServer != nil {
+		var stop func() error
+		t.Dial, stop = t.NewServer()
+		defer func() { err = errors.Join(err, stop()) }()
+	}
+	admin, err := openSession("", t, 30_000)
+	if err != nil {
+		return nil, err
+	}
+	p := &player{target: t, admin: admin, sessions: map[string]*session{}}
+	if err := p.plant(); err != nil {
+		return nil, errors.Join(err, p.finish())
+	}
+	outcome, err := zktest.Replay(c, p)
+	for _, d := range outcome.Differences {
+		failures = append(failures, Failure{Difference: d})
+	}
+	if err != nil {
+		failures = append(failures, Failure{Difference: zktest.Difference{Case: c.Name}, Broken: err.Error()})
+	}
+	r.Checked += outcome.Checked
+	r.Skipped += outcome.Skipped
+	r.count(c, failures)
+	err = p.finish()
+	if p.left && t.NewServer == nil {
+		r.Left = append(r.Left, p.names.Base)
+	}
+	return failures, err
 }
 
 // count adds one case.
@@ -98,22 +135,6 @@ type player struct {
 
 	mu    sync.Mutex // guards what async calls use too: names.Owners and the sessions' watches
 	names zktest.Names
-}
-
-// play replays the case and tidies up.
-func (p *player) play(c *zktest.Case) ([]Failure, error) {
-	if err := p.plant(); err != nil {
-		return nil, err
-	}
-	var failures []Failure
-	outcome, err := zktest.Replay(c, p)
-	for _, d := range outcome.Differences {
-		failures = append(failures, Failure{Difference: d})
-	}
-	if err != nil {
-		failures = append(failures, Failure{Difference: zktest.Difference{Case: c.Name}, Broken: err.Error()})
-	}
-	return failures, p.tidy()
 }
 
 // tidy closes the case's sessions and removes its base node. An error means that a session may live on until it expires.

@@ -50,7 +50,8 @@ func playAll(t *testing.T, kind string, targets map[string]Target) {
 		wait.Go(func() {
 			report, err := Run(targets[name], zktest.Recorded(), nil)
 			assert.NoError(t, err, name)
-			assert.Equal(t, Report{Passed: 53}, report, name)
+			// The file has 764 expected fields, and the real client must see all of them.
+			assert.Equal(t, Report{Passed: 53, Checked: 764, Skipped: 0}, report, name)
 			rows[i] = fidelity.Row{Name: name, Steps: len(zktest.Recorded().Cases), Played: report.Passed + report.Failed, Passed: report.Passed, Failed: report.Failed}
 		})
 	}
