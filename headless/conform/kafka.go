@@ -16,9 +16,14 @@ import (
 )
 
 // kafkaUsage is the whole help.
-const kafkaUsage = `usage: headless conform kafka PATH… [--only znodes,transitions,requests,zk,gauges] [--sides DIR] [-v] [--json]
+const kafkaUsage = `usage: headless conform kafka PATH… [--only znodes,transitions,requests,zk,gauges] [--sides DIR]
+       [--budget N] [-v] [--json]
 Replays recordings of a real Kafka 2.8.2 (controllerscope-golden/1; a file or a folder of .json and .json.gz) in the
 deterministic world and compares every step. One line per failure, then N passed, N failed (steps).
+A step passes if some schedule reproduces it. If the search for one reaches its limit, the step is
+inconclusive: the closest mismatch is shown and the exit code is 1, as for a failure.
+With several recordings, progress goes to standard error.
+--budget N limits the search to N units of simulated work (default %d).
 --sides DIR writes both sides of a failed step as traces for headless diff --per-lane.
 `
 
@@ -31,15 +36,17 @@ type kafkaRun struct {
 	out, errw io.Writer
 }
 
-// Kafka is headless conform kafka: 0 all steps passed, 1 some failed, 2 usage or a bad recording.
+// Kafka is headless conform kafka: 0 all steps passed, 1 some failed or were inconclusive,
+// 2 usage or a bad recording.
 func Kafka(args []string, out, errw io.Writer) int {
 	r := kafkaRun{out: out, errw: errw}
 	var only string
 	f := flag.NewFlagSet("conform kafka", flag.ContinueOnError)
 	f.SetOutput(errw)
-	f.Usage = func() { fmt.Fprint(errw, kafkaUsage) }
+	f.Usage = func() { fmt.Fprintf(errw, kafkaUsage, kafkaplay.DefaultBudget) }
 	f.StringVar(&only, "only", "", "compare only these parts, separated by commas")
 	f.StringVar(&r.sides, "sides", "", "write both sides of failed steps into this folder")
+	f.IntVar(&r.opts.Budget, "budget", kafkaplay.DefaultBudget, "work limit of the schedule search")
 	f.BoolVar(&r.verbose, "v", false, "tell every step")
 	f.BoolVar(&r.json, "json", false, "print the reports as JSON")
 	paths, err := flags.Parse(f, args)
@@ -56,6 +63,10 @@ func Kafka(args []string, out, errw io.Writer) int {
 	}
 	if r.opts.Only, err = parts(only); err != nil {
 		fmt.Fprintf(errw, "conform kafka: %v\n", err)
+		return exitUsage
+	}
+	if r.opts.Budget < 1 {
+		fmt.Fprintf(errw, "conform kafka: invalid --budget %d (want 1 or more)\n", r.opts.Budget)
 		return exitUsage
 	}
 	r.opts.Sides = r.sides != ""
@@ -113,9 +124,12 @@ func readRecordings(paths []string) ([]*kafkaplay.Recording, error) {
 
 // play plays the recordings one after the other and prints the outcome.
 func (r *kafkaRun) play(recordings []*kafkaplay.Recording) int {
-	passed, failed := 0, 0
+	passed, failed, inconclusive := 0, 0, 0
 	reports := []kafkaplay.Report{}
-	for _, rec := range recordings {
+	for i, rec := range recordings {
+		if len(recordings) > 1 {
+			fmt.Fprintf(r.errw, "[%d/%d] %s\n", i+1, len(recordings), rec.Name)
+		}
 		report, err := kafkaplay.Play(rec, r.opts)
 		if err != nil {
 			fmt.Fprintf(r.errw, "conform kafka: %s: %v\n", rec.Name, err)
@@ -123,6 +137,7 @@ func (r *kafkaRun) play(recordings []*kafkaplay.Recording) int {
 		}
 		reports = append(reports, report)
 		passed, failed = passed+report.Passed(), failed+report.Failed()
+		inconclusive += report.Inconclusive()
 		if !r.json {
 			r.tell(report)
 		}
@@ -134,11 +149,13 @@ func (r *kafkaRun) play(recordings []*kafkaplay.Recording) int {
 	if r.json {
 		e := json.NewEncoder(r.out)
 		e.SetEscapeHTML(false)
-		_ = e.Encode(map[string]any{"passed": passed, "failed": failed, "recordings": reports})
+		_ = e.Encode(map[string]any{"passed": passed, "failed": failed, "inconclusive": inconclusive, "recordings": reports})
+	} else if inconclusive > 0 {
+		fmt.Fprintf(r.out, "%d passed, %d failed, %d inconclusive\n", passed, failed, inconclusive)
 	} else {
 		fmt.Fprintf(r.out, "%d passed, %d failed\n", passed, failed)
 	}
-	if failed > 0 {
+	if failed+inconclusive > 0 {
 		return exitFailed
 	}
 	return exitOK
@@ -168,6 +185,10 @@ func (r *kafkaRun) writeSides(report kafkaplay.Report) error {
 // tell prints the failures of one recording; with -v every step.
 func (r *kafkaRun) tell(report kafkaplay.Report) {
 	for i, s := range report.Steps {
+		if s.Inconclusive {
+			fmt.Fprintf(r.out, "%s step %d (%s): inconclusive: the schedule search reached its limit; closest mismatch:\n",
+				report.Recording, i+1, s.Do)
+		}
 		for _, f := range s.Failures {
 			fmt.Fprintln(r.out, f)
 		}

@@ -14,6 +14,29 @@ type comparison struct {
 	number   int
 	step     *Step
 	failures []Failure
+	skipped  map[Skip]int
+}
+
+// Skip is a reason why something was left out of a comparison.
+type Skip string
+
+// Each reason is counted in the unit that its comment begins with.
+const (
+	SkipBusyStep      Skip = "busyStep"      // steps that ended before the real cluster was idle
+	SkipKafkaResponse Skip = "kafkaResponse" // responses that are missing from the recording
+	SkipModelResponse Skip = "modelResponse" // responses that Kafka sent and the simulation did not
+	SkipDyingRequest  Skip = "dyingRequest"  // requests to an unreachable broker that only one side sent
+	SkipDyingResponse Skip = "dyingResponse" // recorded responses of a broker that became unreachable
+	SkipRetry         Skip = "retry"         // requests to a controller that were rejected and had to be retried
+	SkipRead          Skip = "read"          // ZooKeeper reads and watch events that race with another thread
+	SkipGauge         Skip = "gauge"         // values of PreferredReplicaImbalanceCount, which drifts in 2.8.2
+)
+
+// skip counts n skipped comparisons.
+func (c *comparison) skip(reason Skip, n int) {
+	if n > 0 {
+		c.skipped[reason] += n
+	}
 }
 
 // most is how many differences of one part of a step are told.
@@ -46,6 +69,7 @@ func (c *comparison) all(now map[string]znode) {
 		c.differ("quiet", "the step ends", "it goes round in circles")
 	}
 	if c.step.Quiet != nil && !*c.step.Quiet {
+		c.skip(SkipBusyStep, 1)
 		return // the recorded cluster was still busy: nothing to hold on to
 	}
 	id, epoch := c.controller()
@@ -66,15 +90,20 @@ func (c *comparison) all(now map[string]znode) {
 	}
 }
 
+// startsDrift reports whether two or more topics are being deleted in the step.
+func (s *Step) startsDrift() bool {
+	return s.Metrics["TopicsToDeleteCount"] > 1 || strings.HasPrefix(s.Do, "topic delete ") && strings.Count(s.Do, " ") > 2
+}
+
 // gauges compares the metrics of the active controller. PreferredReplicaImbalanceCount is free while two or more topics
 // are being deleted, and afterwards (rule 1: a race in 2.8.2 itself).
 func (c *comparison) gauges() {
 	if c.step.Metrics == nil {
 		return
 	}
-	c.drifting = c.drifting || c.step.Metrics["TopicsToDeleteCount"] > 1 || strings.HasPrefix(c.step.Do, "topic delete ") && strings.Count(c.step.Do, " ") > 2
 	for _, name := range kafka.SortedKeys(c.step.Metrics) {
 		if name == "PreferredReplicaImbalanceCount" && c.drifting && !c.opts.exact {
+			c.skip(SkipGauge, 1)
 			continue
 		}
 		c.same("metrics."+name, c.step.Metrics[name], c.gauge(name))

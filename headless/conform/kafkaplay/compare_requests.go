@@ -17,6 +17,9 @@ import (
 func (c *comparison) requests() {
 	want, got := c.sent()
 	ending := func(r *sentRequest) bool {
+		if !slices.ContainsFunc(c.rec.Cluster.Brokers, func(b Broker) bool { return b.ID == brokerID(r.to) }) {
+			return true // The recorder only sees traffic to brokers that it started.
+		}
 		return c.gone[r.epoch] || r.epoch == "-1" && c.goneBroker(r.to) || c.crashed[brokerID(r.to)]
 	}
 	for _, lane := range union(want, got) {
@@ -55,7 +58,10 @@ func (c *comparison) dying(lane string, want, got []*sentRequest) {
 	w, g := distinct(want), distinct(got)
 	if !within(w, g) && !within(g, w) {
 		c.differ("requests "+lane+" (ended)", strings.Join(w, " "), strings.Join(g, " "))
+		return
 	}
+	c.skip(SkipDyingRequest, max(len(w)-len(g), len(g)-len(w)))
+	c.skip(SkipDyingResponse, len(filter(want, func(r *sentRequest) bool { return r.answer["response"] != unanswered })))
 }
 
 // distinct are the requests, each retry taken as the one before it.
@@ -96,26 +102,28 @@ func (c *comparison) sent() (want, got map[string][]*sentRequest) {
 // sent again and dealt with: how often is a matter of speed.
 func (c *comparison) toControllers() {
 	var all []*sentRequest
-	for _, o := range c.step.ToController {
+	for i, o := range c.step.ToController {
 		r := recordedRequest(o)
-		r.operator = byLine(o, c.step.Do)
+		r.operator = c.guide.scripted[i]
 		all = append(all, r)
 	}
-	want, got := settled(all), settled(c.listener.toController)
+	want, got := c.settled(all), c.settled(c.listener.toController)
 	for _, lane := range union(want, got) {
 		c.lane(lane, want[lane], got[lane])
 	}
 }
 
 // settled are the requests to controllers that count, by sender and recipient.
-func settled(all []*sentRequest) map[string][]*sentRequest {
+func (c *comparison) settled(all []*sentRequest) map[string][]*sentRequest {
 	out := map[string][]*sentRequest{}
 	for i, r := range all {
 		switch r.answer["response"] {
 		case kafka.NOT_CONTROLLER.Error():
+			c.skip(SkipRetry, 1)
 			continue
 		case kafka.STALE_BROKER_EPOCH.Error():
 			if !r.operator && slices.ContainsFunc(all[i+1:], r.isPartOf) {
+				c.skip(SkipRetry, 1)
 				continue
 			}
 		}
@@ -151,7 +159,12 @@ func (c *comparison) lane(lane string, want, got []*sentRequest) {
 
 // answer compares answers that both sides have; a missing one only says that the step ended first.
 func (c *comparison) answer(path string, want, got *sentRequest) {
-	if want.answer["response"] == unanswered || got.answer["response"] == unanswered {
+	if want.answer["response"] == unanswered {
+		c.skip(SkipKafkaResponse, 1)
+		return
+	}
+	if got.answer["response"] == unanswered {
+		c.skip(SkipModelResponse, 1)
 		return
 	}
 	if w, g := canon(want.answer["response"]), canon(got.answer["response"]); w != g {
@@ -221,6 +234,9 @@ func recordedRequest(o object) *sentRequest {
 		default:
 			r.shown[k] = v
 		}
+	}
+	if o.number("brokerEpoch") > 0 {
+		r.epoch, r.shown["brokerEpoch"] = unnamedEpoch, unnamedEpoch
 	}
 	if v := o.number("version"); v >= 0 && v < idsSince[o.text("kind")] {
 		withoutIDs(r.shown)

@@ -19,8 +19,8 @@ func (c *comparison) conversations() {
 	}
 	for _, k := range keys {
 		if k.lane == "api" {
-			alignAPIReads(want, got, k.by)
-			alignAPIReads(got, want, k.by)
+			c.alignAPIReads(want, got, k.by)
+			c.alignAPIReads(got, want, k.by)
 		}
 	}
 	slices.SortFunc(keys, func(a, b laneKey) int { return cmp.Or(strings.Compare(a.by, b.by), strings.Compare(a.lane, b.lane)) })
@@ -32,7 +32,7 @@ func (c *comparison) conversations() {
 // alignAPIReads takes out reads of a topic znode that an API handler made: at the controller it carries the watch flag, and
 // so stands in the main lane, when the controller had registered its handler by then, which is a race (rule 7). Whatever a
 // has more of in its main lane and b in its api lane is the same read.
-func alignAPIReads(a, b conversations, by string) {
+func (c *comparison) alignAPIReads(a, b conversations, by string) {
 	main, api := laneKey{by, mainLane}, laneKey{by, "api"}
 	for _, e := range slices.Clone(b[api]) {
 		path := e.shown.text("path")
@@ -41,6 +41,7 @@ func alignAPIReads(a, b conversations, by string) {
 		}
 		watched := "get " + path + " watch"
 		if count(a[main], watched) > count(b[main], watched) && count(b[api], e.key) > count(a[api], e.key) {
+			c.skip(SkipRead, 1)
 			a[main], b[api] = without(a[main], watched), without(b[api], e.key)
 		}
 	}
@@ -69,6 +70,7 @@ func (c *comparison) conversation(k laneKey, want, got []*entry) {
 	name := "zk " + k.by + " " + k.lane
 	loser := k.lane == mainLane && brokerID(k.by) != c.step.Controller
 	if loser && c.looksFreely(want, got) {
+		c.skip(SkipRead, len(want)-len(withoutLooks(want)))
 		want, got = withoutLooks(want), withoutLooks(got)
 	}
 	c.events(name, events(want, k.lane == mainLane && !loser), events(got, k.lane == mainLane && !loser))

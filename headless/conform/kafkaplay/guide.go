@@ -39,6 +39,8 @@ type guide struct {
 	requests  map[string][]*sentRequest // the recorded control requests of the step, by sender and recipient
 	shutdowns map[string]int            // recorded ControlledShutdown requests of the step, by sender
 	isrs      []isrInput                // what leaders of the recording decided and is still to come
+	scripted  map[int]bool              // see scriptedRequests
+	work      int                       // see DefaultBudget
 	window    int64                     // so long, in virtual ms, the step goes on without a message
 	deadline  int64                     // virtual time at which the recorder stops waiting for the end of the step, 0 while a line is carried out
 	moved     int64                     // virtual time of the last message
@@ -48,8 +50,10 @@ type guide struct {
 	failed    bool // the step did not come to rest
 }
 
-// expect begins a step.
-func (g *guide) expect(s *Step) {
+// expect begins a group of steps, of which only the last is settled.
+func (g *guide) expect(group []Step) {
+	s := &group[len(group)-1]
+	g.scripted = scriptedRequests(group)
 	g.want, g.moved, g.failed = recorded(s.Zk), g.world.Now(), false
 	g.deadline = 0
 	g.window, g.trail = quietMS, trail{}
@@ -64,7 +68,7 @@ func (g *guide) expect(s *Step) {
 			g.shutdowns[by(r["from"])]++
 		}
 	}
-	g.isrs, g.trail.sooner = sooner(isrInputs(s, g.want), g.hints.sooner)
+	g.isrs, g.trail.sooner = sooner(isrInputs(s, g.want, g.scripted), g.hints.sooner)
 }
 
 // settle goes on until the step is over.
@@ -76,7 +80,7 @@ func (g *guide) settle() {
 // run goes on until there is nothing more or stop says so.
 func (g *guide) run(stop func() bool) {
 	for n := 0; !stop() && g.world.Err() == nil; n++ {
-		if n == restless {
+		if n == restless || g.failed {
 			g.failed = true
 			return
 		}
@@ -112,6 +116,7 @@ func (g *guide) before(line int) {
 // next makes one thing happen; it reports whether there was one.
 func (g *guide) next() bool {
 	choices := g.world.Choices()
+	g.work += 1 + len(choices)
 	best := g.best(choices, func(c *sim.Choice) bool { return c.Kind != sim.TimerFire })
 	timer := g.best(choices, func(c *sim.Choice) bool { return c.Kind == sim.TimerFire && c.Due <= g.moved+g.window })
 	late := g.late(choices)
@@ -243,12 +248,15 @@ func (g *guide) answered(s *sentRequest) {
 
 // counterpart is the recorded control request at the place of ours, nil when there is none, or ours is of an earlier step.
 func (g *guide) counterpart(s *sentRequest) *sentRequest {
-	place := 0
+	list, place := g.requests[s.lane()], 0
 	for _, r := range g.listener.reqs {
-		if list := g.requests[s.lane()]; r == s && place < len(list) {
+		if place == len(list) {
+			break
+		}
+		if r == s {
 			return list[place]
 		}
-		if r.lane() == s.lane() {
+		if r.from == s.from && r.to == s.to {
 			place++
 		}
 	}

@@ -26,11 +26,11 @@ type isrInput struct {
 }
 
 // isrInputs are those of a step, in the order of their writes.
-func isrInputs(s *Step, want conversations) []isrInput {
+func isrInputs(s *Step, want conversations, scripted map[int]bool) []isrInput {
 	out := leaderWrites(want)
-	for _, o := range s.ToController {
+	for i, o := range s.ToController {
 		var r alterIsr
-		if json.Unmarshal([]byte(canon(o)), &r) != nil || r.Kind != "AlterIsr" || r.Response != kafka.NONE.Error() || r.byLine(s.Do) {
+		if json.Unmarshal([]byte(canon(o)), &r) != nil || r.Kind != "AlterIsr" || r.Response != kafka.NONE.Error() || scripted[i] {
 			continue
 		}
 		in := isrInput{from: r.From, epoch: by(r.BrokerEpoch), rank: rankOf(want, r)}
@@ -85,19 +85,38 @@ func sooner(list []isrInput, by map[int]int) (moved []isrInput, most []int) {
 // earliest is how many writes ahead of its own place a proposal is tried.
 const earliest = 4
 
-// byLine reports whether the line itself sends the request: alterisr TO FROM T-P LEADER-EPOCH ZK-VERSION [isr] [E3.1].
-func (r alterIsr) byLine(do string) bool {
-	words := strings.Fields(do)
-	isr, _, _ := strings.Cut(strings.Join(words[min(6, len(words)):], ""), "]")
-	return len(words) > 6 && words[0] == "alterisr" && len(r.Partitions) == 1 && words[1] == r.To.String() && words[2] == r.From.String() &&
-		words[3] == r.Partitions[0].Topic+"-"+canon(r.Partitions[0].Partition) && words[5] == canon(r.Partitions[0].ZkVersion) &&
-		isr+"]" == canon(r.Partitions[0].NewIsr)
+// sentBy reports whether r is the request that an "alterisr" script line sends. The syntax is
+// alterisr TO FROM T-P LEADER-EPOCH ZK-VERSION [isr] [E3.1].
+func (r alterIsr) sentBy(line string) bool {
+	words := strings.Fields(line)
+	if len(words) < 7 || words[0] != "alterisr" || r.Kind != "AlterIsr" || len(r.Partitions) != 1 {
+		return false
+	}
+	p := r.Partitions[0]
+	isr, epoch, _ := strings.Cut(strings.Join(words[6:], ""), "]")
+	if name, named := r.BrokerEpoch.(string); named && strings.HasPrefix(epoch, "E") && epoch != name {
+		return false
+	}
+	return isr+"]" == canon(p.NewIsr) && slices.Equal(words[1:6], []string{
+		r.To.String(), r.From.String(), p.Topic + "-" + canon(p.Partition), canon(p.LeaderEpoch), canon(p.ZkVersion),
+	})
 }
 
-// byLine reports whether the line itself sends a recorded request.
-func byLine(o object, do string) bool {
-	var r alterIsr
-	return json.Unmarshal([]byte(canon(o)), &r) == nil && r.Kind == "AlterIsr" && r.byLine(do)
+// scriptedRequests returns the indexes into ToController of the requests that the script sent, as
+// opposed to a leader. group is a settled step preceded by its unsettled steps, whose traffic it
+// holds. Each line accounts for one request, because a leader may send an identical one.
+func scriptedRequests(group []Step) map[int]bool {
+	scripted := map[int]bool{}
+	for _, step := range group {
+		for i, o := range group[len(group)-1].ToController {
+			var r alterIsr
+			if !scripted[i] && json.Unmarshal([]byte(canon(o)), &r) == nil && r.sentBy(step.Do) {
+				scripted[i] = true
+				break
+			}
+		}
+	}
+	return scripted
 }
 
 // rankOf is the place of a proposal among the writes of the step.

@@ -69,7 +69,8 @@ var lines = map[string]func(*player, *script.Line) error{
 
 // bounce restarts a broker while the controller's process is stopped.
 func (p *player) bounce(l *script.Line) error {
-	id, controller := brokerOf(l), p.world.ControllerInOffice()
+	id := brokerOf(l)
+	controller, _ := p.controller()
 	if controller == kafka.NoBroker || controller == id {
 		return refusal{"bounce needs another broker as controller"}
 	}
@@ -102,12 +103,20 @@ func (p *player) ask(l *script.Line) error {
 	if err != nil {
 		return err
 	}
-	var out *sim.Outcome
-	if a.To == kafka.NoBroker {
-		out = p.world.Ask(a.Request, a.Entity)
-	} else {
-		out = p.world.AskBroker(a.To, a.Request, a.Entity)
+	send := func(id kafka.BrokerID) error { return p.send(id, a) }
+	if a.To != kafka.NoBroker {
+		return send(a.To)
 	}
+	if _, ok := a.Request.(request.ControlledShutdown); ok { // The recorder does not retry this one.
+		id, _ := p.controller()
+		return send(id)
+	}
+	return p.sendToController(send)
+}
+
+// send sends a request to one broker and returns the first error in the response.
+func (p *player) send(to kafka.BrokerID, a run.Asking) error {
+	out := p.world.AskBroker(to, a.Request, a.Entity)
 	if err := p.await(out); err != nil {
 		return err
 	}
@@ -119,6 +128,31 @@ func (p *player) ask(l *script.Line) error {
 		}
 	}
 	return nil
+}
+
+// The recorder looks for a controller every retryMS milliseconds, for up to controllerWaitMS.
+const (
+	retryMS          = 100
+	controllerWaitMS = 5_000
+)
+
+// sendToController calls send with the broker named in /controller, and retries while there is none
+// or it responds NOT_CONTROLLER. Unlike an AdminClient, the recorder ignores the brokers' metadata.
+func (p *player) sendToController(send func(kafka.BrokerID) error) error {
+	for deadline := p.world.Now() + controllerWaitMS; ; {
+		var err error = refusal{"no controller"}
+		if id, _ := p.controller(); id >= 0 {
+			if err = send(id); err != (refusal{kafka.NOT_CONTROLLER.Error()}) {
+				return err
+			}
+		}
+		if p.world.Now() >= deadline {
+			return err
+		}
+		if err := p.sleep(retryMS); err != nil {
+			return err
+		}
+	}
 }
 
 // addPartitions looks up how many partitions there are first, as the recorder does, which gives up without the topic.
@@ -137,12 +171,14 @@ func (p *player) deleteTopics(l *script.Line) error {
 	}
 	r, _ := a.Request.(request.DeleteTopics)
 	r.TimeoutMS = 1
-	out := p.world.Ask(r, a.Entity)
-	p.guide.run(func() bool { return out.Done || p.answerDue() != nil })
-	for c := p.answerDue(); c != nil && !out.Done; c = p.answerDue() {
-		p.guide.take(c)
-	}
-	err = p.await(out)
+	err = p.sendToController(func(id kafka.BrokerID) error {
+		out := p.world.AskBroker(id, r, a.Entity)
+		p.guide.run(func() bool { return out.Done || p.answerDue() != nil })
+		for c := p.answerDue(); c != nil && !out.Done; c = p.answerDue() {
+			p.guide.take(c)
+		}
+		return p.await(out)
+	})
 	if err == (refusal{kafka.REQUEST_TIMED_OUT.Error()}) {
 		return nil
 	}
@@ -220,8 +256,7 @@ func (p *player) await(out *sim.Outcome) error {
 
 // recorderSays is what the recorder's client says where ours has words of its own.
 var recorderSays = map[string]string{
-	sim.ErrConnection.Error():   "client: dial tcp 127.0.0.1", // nobody listens
-	sim.ErrNoController.Error(): "no controller",
+	sim.ErrConnection.Error(): "client: dial tcp 127.0.0.1", // nobody listens
 }
 
 func (p *player) zk(op zk.Op) error { return p.await(p.world.Zk(op)) }
@@ -270,10 +305,21 @@ func (p *player) produce(l *script.Line) error {
 	return nil
 }
 
+// sleep runs everything that fits the recording and is due within ms milliseconds.
+func (p *player) sleep(ms int64) error {
+	until := p.world.Now() + ms
+	p.guide.runPatiently(0, func() bool {
+		p.guide.window = until - p.guide.moved
+		return p.world.Now() >= until
+	})
+	return p.world.Advance(max(0, until-p.world.Now()))
+}
+
 // wait lets time pass.
 func (p *player) wait(l *script.Line) error {
 	until := p.world.Now() + l.Int("TIME")
-	for p.world.Now() < until {
+	for limit := p.guide.work + DefaultBudget; p.world.Now() < until && !p.guide.failed; {
+		p.guide.failed = p.guide.work > limit
 		p.guide.run(func() bool { return p.world.Now() >= until })
 		if err := p.world.Advance(min(quietMS, until-p.world.Now())); err != nil {
 			return err

@@ -125,7 +125,7 @@ func (l *listener) registration(s *said) {
 	}
 	for _, o := range ops {
 		if o.Kind == zk.Create && brokerPath.MatchString(o.Path) {
-			if s.wrote {
+			if s.wrote && l.world.Client(s.session) != "admin" { // See unnamedEpoch.
 				l.names.registered(o.Path, s.zxid)
 			}
 			l.early[s.session] = false

@@ -48,13 +48,20 @@ func brokerID(s string) kafka.BrokerID {
 	return kafka.BrokerID(n)
 }
 
-// epoch names a broker epoch; what no registration made stays a number.
+// epoch names a broker epoch; the sentinel -1 stays a number.
 func (n *names) epoch(e int64) any {
 	if s, ok := n.epochs[e]; ok {
 		return s
 	}
+	if e > 0 {
+		return unnamedEpoch
+	}
 	return e
 }
+
+// unnamedEpoch replaces the epoch of a registration that was written by hand. The recorder only
+// names epochs that brokers create. Others appear as raw zxids, which differ from run to run.
+const unnamedEpoch = "unnamed"
 
 // topicID names a topic id that stands in the topic's znode, or (topic "") in a request.
 func (n *names) topicID(topic, id string) string {
@@ -117,13 +124,14 @@ func (n *names) data(path string, b []byte) any {
 	return n.walk(path, "", v)
 }
 
-// hostAndPort names the two fields of a registration that repeat the address of its first endpoint.
+// hostAndPort normalizes the two fields of a registration that repeat its PLAINTEXT endpoint.
 func hostAndPort(v map[string]any, id string) {
-	if v["host"] == "broker"+id {
-		v["host"] = "127.0.0.1"
+	if v["host"] != "broker"+id {
+		return // Written by hand: the port is not one of a simulated broker.
 	}
-	if v["port"] == json.Number("9092") {
-		v["port"] = "P" + id
+	v["host"] = "127.0.0.1"
+	if port, ok := v["port"].(json.Number); ok && ports[port.String()] != "" {
+		v["port"] = ports[port.String()] + id
 	}
 }
 
@@ -147,6 +155,10 @@ func (n *names) walk(path, key string, v any) any {
 			return "cluster-id"
 		}
 		return addresses(x)
+	case json.Number:
+		if key == "port" {
+			return x.String() // The recorder writes every port as a string, in any znode.
+		}
 	}
 	return v
 }

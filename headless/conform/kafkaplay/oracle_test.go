@@ -15,6 +15,9 @@ import (
 // asked are recordings of our own choosing, made with make oracle, and their numbers of steps. A number behind a name is
 // another recording of the same script, which went another way.
 var asked = map[string]int{
+	"registration-unmapped-listener":                    3,
+	"named-controller-asked":                            5,
+	"alterisr-unsettled":                                5,
 	"g01-reassign-replaced":                             11,
 	"g01-reassign-replaced-2":                           11,
 	"g02-reassign-old-leader-dies":                      11,

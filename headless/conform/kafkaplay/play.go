@@ -1,9 +1,11 @@
 package kafkaplay
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"controllerscope/core/env"
 	"controllerscope/core/kafka"
@@ -38,10 +40,12 @@ func Parts() []Part { return []Part{Znodes, Transitions, Requests, Zk, Gauges} }
 
 // Options of a replay.
 type Options struct {
-	Only  []Part // what is compared besides the result; nil is everything
-	Sides bool   // failed steps get their Sides
-	exact bool   // the gauge that drifts is compared too
-	order bool   // requests of the main lane that were in flight together are compared in their order
+	Only        []Part // what is compared besides the result; nil is everything
+	Sides       bool   // failed steps get their Sides
+	Budget      int    // limits the schedule search; 0 means DefaultBudget
+	compareFrom int    // index of the first step to compare; earlier ones only rebuild the state
+	exact       bool   // the gauge that drifts is compared too
+	order       bool   // requests of the main lane that were in flight together are compared in their order
 }
 
 func (o Options) has(p Part) bool { return len(o.Only) == 0 || slices.Contains(o.Only, p) }
@@ -65,23 +69,52 @@ type StepReport struct {
 	Do       string    `json:"do"`
 	Failures []Failure `json:"failures,omitempty"`
 	Sides    *Sides    `json:"-"` // of a settled step that failed
+
+	// Inconclusive means that the search ran out of budget at or before this step, so a matching
+	// schedule may still exist. Failures then describes the closest schedule found.
+	Inconclusive bool         `json:"inconclusive,omitempty"`
+	Skipped      map[Skip]int `json:"skipped,omitempty"`
 }
 
 // Report is the outcome of one recording.
 type Report struct {
 	Recording string       `json:"recording"`
 	Steps     []StepReport `json:"steps"`
+	work      int          // spent on this replay; see DefaultBudget
 }
 
-// Passed and Failed count steps.
-func (r Report) Passed() int { return len(r.Steps) - r.Failed() }
+// Passed counts the steps that matched.
+func (r Report) Passed() int { return len(r.Steps) - r.Failed() - r.Inconclusive() }
+
+// Failed counts the steps that differ although the search had no more schedules to try.
 func (r Report) Failed() (n int) {
 	for _, s := range r.Steps {
-		if len(s.Failures) > 0 {
+		if len(s.Failures) > 0 && !s.Inconclusive {
 			n++
 		}
 	}
 	return n
+}
+
+// Inconclusive counts the steps that still differed when the search ran out of budget.
+func (r Report) Inconclusive() (n int) {
+	for _, s := range r.Steps {
+		if s.Inconclusive {
+			n++
+		}
+	}
+	return n
+}
+
+// Skipped totals the skipped comparisons of all steps by reason.
+func (r Report) Skipped() map[Skip]int {
+	total := map[Skip]int{}
+	for _, s := range r.Steps {
+		for reason, n := range s.Skipped {
+			total[reason] += n
+		}
+	}
+	return total
 }
 
 // player plays one recording.
@@ -104,7 +137,8 @@ type player struct {
 
 // Play replays a recording. The error says that the world itself failed.
 func Play(rec *Recording, opts Options) (Report, error) {
-	s := &search{rec: rec, opts: opts, hints: map[int]hints{}, hopeless: map[int]bool{}}
+	s := &search{rec: rec, opts: opts, hints: map[int]hints{}, searched: map[int]bool{}}
+	s.budget = cmp.Or(opts.Budget, DefaultBudget)
 	return s.play()
 }
 
@@ -134,6 +168,7 @@ func playTo(rec *Recording, opts Options, h map[int]hints, last int) (Report, []
 		report.Steps = append(report.Steps, reports...)
 		from = to + 1
 	}
+	report.work = p.guide.work
 	return report, trails, nil
 }
 
@@ -160,6 +195,7 @@ func newPlayer(rec *Recording, opts Options) (*player, error) {
 
 // step takes from the trace what the store and the network do not see.
 func (p *player) step(s *trace.Step) {
+	p.guide.work++
 	text := func(name string) string { v, _ := s.Arg(name).(string); return v }
 	switch {
 	case s.Kind == env.SmMove:
@@ -192,7 +228,7 @@ func (p *player) steps(from, to int) ([]StepReport, error) {
 	last := &p.rec.Steps[to]
 	p.gone = map[string]bool{}
 	p.listener.begin()
-	p.guide.expect(last)
+	p.guide.expect(p.rec.Steps[from : to+1])
 	over := p.over()
 	var reports []StepReport
 	for i := from; i <= to; i++ {
@@ -214,9 +250,13 @@ func (p *player) steps(from, to int) ([]StepReport, error) {
 	}
 	p.listener.catchUp()
 	now := p.tap.snapshot()
-	c := comparison{player: p, number: to + 1, step: last}
-	c.all(now)
+	c := comparison{player: p, number: to + 1, step: last, skipped: map[Skip]int{}}
+	p.drifting = p.drifting || last.startsDrift()
+	if to >= p.opts.compareFrom {
+		c.all(now)
+	}
 	end := &reports[len(reports)-1]
+	end.Skipped = c.skipped
 	end.Failures = append(end.Failures, c.failures...)
 	if len(end.Failures) > 0 && p.opts.Sides {
 		end.Sides = c.sides(now)
@@ -225,16 +265,14 @@ func (p *player) steps(from, to int) ([]StepReport, error) {
 	return reports, nil
 }
 
-// controller reads /controller and /controller_epoch, -1 where they are not there.
+// controller reads /controller and /controller_epoch the way the recorder does: by scanning for a
+// number, so that damaged JSON gives the same result. The defaults are -1 and 0.
 func (p *player) controller() (id kafka.BrokerID, epoch int) {
-	id, epoch = kafka.NoBroker, -1
-	if r := p.tap.look(zk.Op{Kind: zk.Get, Path: "/controller"}); r.Err == zk.OK {
-		if o, ok := p.listener.names.data("", r.Data).(map[string]any); ok {
-			id = kafka.BrokerID(object(o).number("brokerid"))
-		}
-	}
-	if r := p.tap.look(zk.Op{Kind: zk.Get, Path: "/controller_epoch"}); r.Err == zk.OK {
-		fmt.Sscanf(string(r.Data), "%d", &epoch)
-	}
+	id = kafka.NoBroker
+	data := p.tap.look(zk.Op{Kind: zk.Get, Path: "/controller"}).Data
+	_, value, _ := strings.Cut(string(data), `"brokerid":`)
+	fmt.Sscanf(value, "%d", &id)
+	data = p.tap.look(zk.Op{Kind: zk.Get, Path: "/controller_epoch"}).Data
+	fmt.Sscanf(string(data), "%d", &epoch)
 	return id, epoch
 }

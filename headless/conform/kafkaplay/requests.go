@@ -129,7 +129,7 @@ func liveBrokers(list []kafka.Broker) []any {
 		if b.Rack != "" {
 			o["rack"] = b.Rack
 		}
-		if len(b.Endpoints) != 1 {
+		if len(b.Endpoints) != 1 || addresses(b.Endpoints[0].String()) != "PLAINTEXT://127.0.0.1:P"+b.ID.String() {
 			var endpoints []any
 			for _, e := range b.Endpoints {
 				endpoints = append(endpoints, addresses(e.String()))

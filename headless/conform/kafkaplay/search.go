@@ -17,6 +17,11 @@ import (
 // attempts bounds the plays that one step may take.
 const attempts = 200
 
+// DefaultBudget limits the work that one recording may spend on searches that find no match. A unit
+// of work is one trace event or one pending action considered, so the verdict is the same on every
+// machine. A successful search is refunded, so that a long recording with many races still passes.
+const DefaultBudget = 1_200_000
+
 // nearby is how many choices before the first misfit are tried, each alone; nearbyAnswers is how far answers are looked for that
 // a controller's requests of one batch got, one from each broker: real brokers take their time, so these come late together.
 const (
@@ -188,37 +193,63 @@ type search struct {
 	rec      *Recording
 	opts     Options
 	hints    map[int]hints // by settled step
-	hopeless map[int]bool  // steps that no hint helps
+	searched map[int]bool  // steps that the search is done with
+	budget   int           // work left; see DefaultBudget
+	cutShort bool          // a limit stopped the latest repair while it still had schedules to try
 }
 
+// play repairs the mismatching steps in order, until none is left or the search hits a limit.
 func (s *search) play() (Report, error) {
-	for {
-		report, trails, err := playTo(s.rec, s.opts, s.hints, len(s.rec.Steps)-1)
-		if err != nil {
-			return report, err
+	last := len(s.rec.Steps) - 1
+	report, trails, err := playTo(s.rec, s.opts, s.hints, last)
+	for err == nil {
+		step := s.failed(report)
+		if step < 0 {
+			break
 		}
-		failed := s.failed(report)
-		if failed < 0 {
-			return report, nil
-		}
-		first := outcome{trail: trails[failed], failures: len(report.Steps[failed].Failures)}
-		if !mayBeOrder(report.Steps[failed].Failures, first.trail) {
-			s.hopeless[failed] = true
+		s.searched[step] = true
+		if !mayBeOrder(report.Steps[step].Failures, trails[step]) {
 			continue
 		}
-		found, ok, err := s.repair(failed, first)
-		if err != nil {
-			return report, err
+		before := s.budget
+		var best outcome
+		if best, err = s.repair(step, outcome{trail: trails[step], failures: s.mismatches(report, step)}); err != nil {
+			break
 		}
-		if ok {
-			s.hints[failed] = found
-		} else {
-			s.hopeless[failed] = true
+		if best.failures > 0 && !s.cutShort {
+			continue
 		}
+		s.hints[step] = best.hints
+		report, trails, err = playTo(s.rec, s.opts, s.hints, last)
+		if best.failures > 0 {
+			// Later steps start from a state that may be wrong, so their mismatches prove nothing.
+			for i := s.groupStart(step); i < len(report.Steps); i++ {
+				report.Steps[i].Inconclusive = len(report.Steps[i].Failures) > 0
+			}
+			break
+		}
+		s.budget = before
 	}
+	return report, err
 }
 
-// failed is the settled end of the first step that failed and is not hopeless, -1 when there is none.
+// groupStart returns the first of the unsettled steps directly before step, or step itself.
+func (s *search) groupStart(step int) int {
+	for step > 0 && !s.rec.Steps[step-1].settled() {
+		step--
+	}
+	return step
+}
+
+// mismatches counts the differences in a settled step and the unsettled steps directly before it.
+func (s *search) mismatches(report Report, step int) (n int) {
+	for _, r := range report.Steps[s.groupStart(step) : step+1] {
+		n += len(r.Failures)
+	}
+	return n
+}
+
+// failed is the settled end of the first step that failed and was not searched yet, -1 when there is none.
 func (s *search) failed(report Report) int {
 	for i, x := range report.Steps {
 		if len(x.Failures) == 0 {
@@ -227,7 +258,7 @@ func (s *search) failed(report Report) int {
 		for i < len(s.rec.Steps)-1 && !s.rec.Steps[i].settled() {
 			i++
 		}
-		if !s.hopeless[i] {
+		if !s.searched[i] {
 			return i
 		}
 	}
@@ -244,23 +275,35 @@ func mayBeOrder(failures []Failure, t trail) bool {
 }
 
 // repair looks for hints that make a step pass, at last with threads that may overtake each other.
-func (s *search) repair(step int, from outcome) (hints, bool, error) {
-	got, err := s.climb(step, from)
-	if err == nil && got.failures > 0 && from.strayed {
-		if got, err = s.try(step, from.with(func(h *hints) { h.late = true })); err == nil {
-			got, err = s.climb(step, got)
-		}
+// If none does, it returns the closest outcome.
+func (s *search) repair(step int, from outcome) (outcome, error) {
+	s.cutShort = false
+	best, err := s.climb(step, from)
+	if err != nil || best.failures == 0 || !from.strayed {
+		return best, err
 	}
-	return got.hints, err == nil && got.failures == 0, err
+	if s.budget <= 0 {
+		s.cutShort = true
+		return best, nil
+	}
+	late, err := s.try(step, from.with(func(h *hints) { h.late = true }))
+	if err == nil {
+		late, err = s.climb(step, late)
+	}
+	if late.failures == 0 || late.better(best) {
+		best = late
+	}
+	return best, err
 }
 
 // climb adds the best hint again and again, until the step passes or none leads any farther.
 func (s *search) climb(step int, from outcome) (outcome, error) {
-	for left := attempts; left > 0 && from.failures > 0; {
+	for left := attempts; from.failures > 0; {
 		best := from
 		for _, c := range from.changes() {
-			if left == 0 {
-				break
+			if left == 0 || s.budget <= 0 {
+				s.cutShort = true
+				return best, nil
 			}
 			left--
 			got, err := s.try(step, from.with(c))
@@ -287,14 +330,11 @@ func (s *search) try(step int, h hints) (outcome, error) {
 	all := maps.Clone(s.hints)
 	all[step] = h
 	opts := s.opts
-	opts.Sides = false
+	opts.Sides, opts.compareFrom = false, step
 	report, trails, err := playTo(s.rec, opts, all, step)
 	if err != nil {
 		return outcome{}, err
 	}
-	out := outcome{hints: h, trail: trails[step]}
-	for i := step; i >= 0 && (i == step || !s.rec.Steps[i].settled()); i-- {
-		out.failures += len(report.Steps[i].Failures)
-	}
-	return out, nil
+	s.budget -= report.work
+	return outcome{hints: h, trail: trails[step], failures: s.mismatches(report, step)}, nil
 }

@@ -1,8 +1,6 @@
 package kafkaplay
 
 import (
-	"fmt"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -113,25 +111,15 @@ func TestElectionStorm(t *testing.T) {
 
 // A registration written by hand supports features that nobody has finalized: the real controller takes it among its live
 // brokers, at once and in the next office, as ours does. The recording never rests, as the controller tries to reach that
-// broker for ever; so those steps are compared here by what their conversations and transitions were.
+// broker for ever; so those steps are marked as idle here, which makes the replayer compare them.
 func TestFeaturesByHand(t *testing.T) {
 	rec := read(t, "unsteady/features-by-hand")
 	for i := range rec.Steps {
 		rec.Steps[i].Quiet = nil
 	}
-	report, err := Play(rec, Options{Only: []Part{Transitions, Zk, Gauges}})
+	report, err := Play(rec, Options{})
 	require.NoError(t, err)
-	for i, s := range report.Steps {
-		for _, f := range s.Failures { // the recorder names an epoch and a port after brokers that it started itself
-			require.Equal(t, "4 zk operator main #1", fmt.Sprint(i+1, " ", f.Path), f)
-		}
-	}
-	for _, step := range []int{3, 4} {
-		for _, r := range rec.Steps[step].Requests {
-			live := sortedTexts(r["liveBrokers"])
-			require.True(t, r.text("kind") != "UpdateMetadata" || slices.Equal(live, []string{`{"id":1}`, `{"id":2}`, `{"id":3}`}), live)
-		}
-	}
+	require.Empty(t, failing(report), "%v", report.Steps)
 }
 
 // Three sessions end one right after the other (h13-all-expire.yaml), and some of what was under way then has no answer in the
