@@ -23,7 +23,7 @@ var law = map[string]string{
 	"zk/zktest":       "zk",
 	"zk/zktest/drawn": "zk/zktest",
 	"zk/zktree":       "zk",
-	"zk/zkreal":       "zk zk/zkmem zk/jute",
+	"zk/zkreal":       "zk zk/zkmem zk/jute zkdata",
 	"zkdata":          "kafka jsonvalue",
 	"zkclient":        "kafka zk zkdata env",
 	"election":        "kafka",
@@ -54,7 +54,7 @@ var (
 	heavy   = map[string]string{"encoding/json": "core/jsonvalue", "regexp": "package strings", "text/template": "package strings"}
 	outside = []string{"lesson", "cases", "zk/zkreal", "zk/zktest", "zk/zktest/drawn"}
 	// unreached are files of packages in core.wasm whose functions are not.
-	unreached = []string{"trace/read.go", "trace/pack.go", "trace/values.go", "trace/trace.go", "zk/zktree/redact.go"}
+	unreached = []string{"trace/read.go", "trace/pack.go", "trace/values.go", "trace/trace.go"}
 )
 
 // TestImportLaw walks every non-test file of core, without regard to build tags, so that it speaks for every GOOS.

@@ -15,6 +15,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/zk/zkreal"
+	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/live"
 	"controllerscope/lessons"
 )
@@ -66,7 +67,7 @@ func cluster(ctx context.Context, args []string, out, errw io.Writer) int {
 		var file *os.File
 		defer func() { file.Close() }() // of nil it is an error that says nothing
 		o.config.Record = func() (rec *live.Recorder, err error) {
-			if file, err = os.Create(o.record); err == nil {
+			if file, err = createPrivate(o.record); err == nil {
 				rec, err = live.NewRecorder(file, o.setup())
 			}
 			if err != nil {
@@ -124,7 +125,8 @@ func (o *clusterFlags) await(ctx context.Context, c *live.Cluster, errw io.Write
 
 // setup is what a trace says of how it came about.
 func (o *clusterFlags) setup() any {
-	return map[string]any{"cluster": map[string]any{"brokers": o.config.Brokers, "zk": o.config.ZK, "props": o.config.Props}}
+	return map[string]any{"cluster": map[string]any{"brokers": o.config.Brokers, "zk": o.config.ZK,
+		"props": redact.Properties(o.config.Props)}}
 }
 
 // parseCluster reads the flags; what is wrong has been said.

@@ -111,6 +111,9 @@ func (o configSource) explain(kind, name, key string) (explained, int, error) {
 	if err != nil {
 		return explained{}, code, err
 	}
+	if err := values.checkReadable(entityType, name, key, id); err != nil {
+		return explained{}, exitEnvironment, err
+	}
 	x := explained{Entity: entityType + "/" + name, Key: key}
 	x.Layers = layersOf(entityType, name, key, values.levels, values.config)
 	if entityType == zkdata.ConfigTypeBrokers {
@@ -129,6 +132,27 @@ func (o configSource) explain(kind, name, key string) (explained, int, error) {
 type configValues struct {
 	levels, storedLevels dynconfig.Levels
 	config, stored       func(entity string) map[string]string
+	unreadable           []string // subtrees hidden by ACLs
+}
+
+// checkReadable returns an error if an ACL hides a znode that could set the config.
+func (v configValues) checkReadable(entityType, name, key string, id kafka.BrokerID) error {
+	var entities []string
+	if entityType == zkdata.ConfigTypeBrokers || entityType == zkdata.ConfigTypeTopics {
+		entities = []string{"brokers/" + id.String(), "brokers/" + zkdata.DefaultEntity}
+	}
+	layersOf(entityType, name, key, v.levels, func(entity string) map[string]string {
+		entities = append(entities, entity)
+		return nil
+	})
+	for _, path := range v.unreadable {
+		for _, entity := range entities {
+			if path == "/" || strings.HasPrefix(zkdata.ConfigPath+"/"+entity+"/", path+"/") {
+				return fmt.Errorf("cannot read %s, which may set %s: denied by its ACL", path, key)
+			}
+		}
+	}
+	return nil
 }
 
 func layersOf(entityType, name, key string, levels dynconfig.Levels, config func(string) map[string]string) []dynconfig.Layer {
@@ -215,7 +239,7 @@ func stored(id kafka.BrokerID, static map[string]string, data func(path string) 
 	levels := dynconfig.Levels{Static: static}
 	levels.All, _ = dynconfig.UsableBroker(config("brokers/"+zkdata.DefaultEntity), false, passwords)
 	levels.Own, _ = dynconfig.UsableBroker(config("brokers/"+id.String()), true, passwords)
-	return configValues{levels, levels, config, config}
+	return configValues{levels: levels, storedLevels: levels, config: config, stored: config}
 }
 
 // read takes a tree from a file or a real ZooKeeper.
@@ -224,7 +248,8 @@ func (o configSource) read(id kafka.BrokerID) (configValues, int, error) {
 	if err != nil {
 		return configValues{}, exitUsage, err
 	}
-	name, text := o.load, ""
+	var tree zktree.Tree
+	var unreadable []string
 	if o.zk != "" {
 		address := o.zk
 		if !strings.Contains(address, "/") {
@@ -234,26 +259,32 @@ func (o configSource) read(id kafka.BrokerID) (configValues, int, error) {
 		if err != nil {
 			return configValues{}, exitUsage, err
 		}
-		if text, _, err = dump(a); err != nil {
+		snapshot, err := zkreal.Snapshot(a, nil)
+		if err != nil {
 			return configValues{}, exitEnvironment, err
 		}
-		name = o.zk
+		tree, _ = dumpTree(snapshot, true)
+		for _, node := range snapshot {
+			if node.Unreadable {
+				unreadable = append(unreadable, node.Path)
+			}
+		}
 	} else {
 		whole, err := os.ReadFile(o.load)
 		if err != nil {
 			return configValues{}, exitUsage, err
 		}
-		text = string(whole)
-	}
-	tree, err := zktree.Read(name, text)
-	if err != nil {
-		return configValues{}, exitUsage, err
+		if tree, err = zktree.Read(o.load, string(whole)); err != nil {
+			return configValues{}, exitUsage, err
+		}
 	}
 	nodes := map[string][]byte{}
 	for _, n := range tree {
 		nodes[n.Path] = n.Data
 	}
-	return stored(id, static, func(path string) []byte { return nodes[path] }), exitOK, nil
+	values := stored(id, static, func(path string) []byte { return nodes[path] })
+	values.unreadable = unreadable
+	return values, exitOK, nil
 }
 
 // readProperties reads KEY=VALUE lines; # begins a comment. No file is no properties.
@@ -273,7 +304,7 @@ func readProperties(file string) (map[string]string, error) {
 		}
 		key, value, found := strings.Cut(line, "=")
 		if !found {
-			return nil, fmt.Errorf("%s:%d: %q is not KEY=VALUE", file, i+1, line)
+			return nil, fmt.Errorf("%s:%d: the line is not KEY=VALUE", file, i+1) // not quoted: it may be a secret
 		}
 		out[strings.TrimSpace(key)] = strings.TrimSpace(value)
 	}

@@ -72,15 +72,15 @@ func dumped(args ...string) (code int, out, errs string) {
 // there.
 func TestDump(t *testing.T) {
 	server := serveTree(t, secretTree)
-	code, out, errs := dumped("--zk", server)
+	code, out, errs := dumped("--zk", server, "--all-data")
 	assert.Equal(t, 0, code, errs)
 	assert.Equal(t, secretDump, out)
-	assert.Equal(t, "13 nodes of "+server+"/, 1 of them ephemeral; secrets left out of 3, 0 not readable\n", errs)
+	assert.Equal(t, server+"/: 13 znodes, 1 ephemeral, 3 redacted\n", errs)
 	code, out, _ = dumped("--zk", server+"/brokers")
 	assert.Equal(t, 0, code)
 	assert.Equal(t, "zktree/1\n/ version=0 creates=1\n/ids version=0 creates=2\n/ids/1 version=1 creates=0 owner=0x100004609bb0001 data={\"port\":9092}\n", out)
 	file := filepath.Join(t.TempDir(), "tree.txt")
-	code, out, _ = dumped("--zk", server, "-o", file)
+	code, out, _ = dumped("--zk", server, "--all-data", "-o", file)
 	assert.Equal(t, []any{0, ""}, []any{code, out})
 	text, err := os.ReadFile(file)
 	require.NoError(t, err)
@@ -94,7 +94,7 @@ func TestDumpErrors(t *testing.T) {
 		code int
 		errs string
 	}{
-		{nil, exitUsage, "headless: dump takes --zk HOST:PORT/CHROOT and nothing else but -o FILE\n"},
+		{nil, exitUsage, "headless: dump takes --zk HOST:PORT/CHROOT and nothing else but -o FILE and --all-data\n"},
 		{[]string{"--zk", "localhost:port"}, exitUsage, "not a port"},
 		{[]string{"--zk", server + "/nowhere"}, exitUsage, "headless: dump: there is no /nowhere on that server: NONODE\n"},
 		{[]string{"--zk", "127.0.0.1:1"}, exitEnvironment, "127.0.0.1:1"},

@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/run"
 	"controllerscope/core/zk/zktree"
+	"controllerscope/headless/internal/redact"
 )
 
 // loaded plays a script over a tree that grew elsewhere; without a script the tree's brokers start again.
@@ -18,6 +19,10 @@ func (t *teller) loaded(errw io.Writer) int {
 	tree, err := zktree.Read(t.o.load, string(text))
 	if err != nil {
 		return fail(errw, exitUsage, "--load: %v", err)
+	}
+	// The tree ends up in the trace, and the file may not have come from dump.
+	for i, node := range tree {
+		tree[i].Data = redact.Znode(node.Path, node.Data)
 	}
 	in := run.Inputs{Name: filepath.Base(t.o.load), Tree: tree.String(), Seed: t.o.seed}
 	if t.o.file != "" {

@@ -333,7 +333,7 @@ func (t *teller) after(tr *trace.Trace, errw io.Writer, code int) int {
 		}
 	}
 	if t.o.record != "" {
-		if err := named("--record", t.o.record, writeWhole(t.o.record, tr.JSON())); err != nil {
+		if err := named("--record", t.o.record, writeWithMode(t.o.record, tr.JSON(), privateMode)); err != nil {
 			return fail(errw, exitEnvironment, "%v", err)
 		}
 	}

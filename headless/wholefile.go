@@ -50,10 +50,27 @@ func writable(flag, file string) error {
 
 // writeWhole writes a file so that it is there whole or not at all. A link stays a link, and what is no file (/dev/null, a
 // pipe) is written to: a rename would put a file in its place.
-func writeWhole(file string, data []byte) error {
+func writeWhole(file string, data []byte) error { return writeWithMode(file, data, 0o644) }
+
+// privateMode is the mode of dumps and traces, which describe a cluster in detail even when redacted.
+const privateMode fs.FileMode = 0o600
+
+// createPrivate is os.Create with privateMode, which it also applies to an existing file. Devices
+// and pipes keep their mode.
+func createPrivate(file string) (*os.File, error) {
+	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() {
+		if err := os.Chmod(file, privateMode); err != nil {
+			return nil, err
+		}
+	}
+	return os.OpenFile(file, os.O_RDWR|os.O_CREATE|os.O_TRUNC, privateMode)
+}
+
+// writeWithMode is writeWhole with the given mode, whatever the mode of the file it replaces.
+func writeWithMode(file string, data []byte, mode fs.FileMode) error {
 	file = linked(file)
 	if info, err := os.Stat(file); err == nil && !info.Mode().IsRegular() {
-		return os.WriteFile(file, data, 0o644)
+		return os.WriteFile(file, data, mode)
 	}
 	part, err := partOf(file)
 	if err != nil {
@@ -61,7 +78,7 @@ func writeWhole(file string, data []byte) error {
 	}
 	defer os.Remove(part.Name()) // gone already when the rename worked
 	if _, err = part.Write(data); err == nil {
-		err = part.Chmod(0o644)
+		err = part.Chmod(mode)
 	}
 	if closed := part.Close(); err == nil {
 		err = closed

@@ -19,10 +19,25 @@ type Layer struct {
 // secrets are the configs of type PASSWORD that are not dynamic.
 var secrets = []string{"password.encoder.secret", "password.encoder.old.secret", "delegation.token.master.key", "delegation.token.secret.key"}
 
+// IsSensitive reports whether the value of a config of any entity type must not be shown. That
+// covers passwords and every key without a definition, such as SCRAM credentials and the configs
+// of plugins. Kafka: KafkaConfig.maybeSensitive.
+func IsSensitive(key string) bool {
+	if IsPassword(key) || slices.ContainsFunc(secrets, func(name string) bool { return strings.HasSuffix(key, name) }) {
+		return true
+	}
+	for _, defined := range []definitions{topicConfigs, quotaConfigs, ipConfigs} {
+		if _, known := defined[key]; known {
+			return false
+		}
+	}
+	return !isBrokerConfig(key)
+}
+
 // Shown is the value as it may be shown: that of a password is hidden, and that of a broker config which Kafka does not know,
 // for it may be one. Kafka: KafkaConfig.maybeSensitive.
 func (l Layer) Shown() string {
-	if IsPassword(l.Key) || slices.Contains(secrets, l.Key) || strings.HasSuffix(l.Source, "BROKER_CONFIG") && !isBrokerConfig(l.Key) {
+	if IsSensitive(l.Key) || strings.HasSuffix(l.Source, "BROKER_CONFIG") && !isBrokerConfig(l.Key) {
 		return hidden
 	}
 	return l.Value

@@ -63,6 +63,7 @@
 // that they change, znodes and those who applied them have what was encrypted, layers say [hidden]. What an operator writes
 // into a znode by himself is shown as it stands there. Setup and script are the reader's own text and are kept as they are,
 // since a trace is executed again from them: whoever passes a trace on passes on the passwords that he wrote into its script.
+// Traces of live clusters have no script and are redacted as they are recorded (headless/internal/redact).
 //
 // # JSON
 //

@@ -11,6 +11,7 @@ import (
 	"controllerscope/core/server"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkreal"
+	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/kafkawire"
 )
 
@@ -63,7 +64,7 @@ func StartBroker(c BrokerConfig) *Broker {
 // settle takes the process away once its server has ended. The lock is held.
 func (b *Broker) settle() {
 	if done, why := b.server.Exited(); done {
-		b.why = why
+		b.why = redact.Text(why)
 		b.takeAway()
 	}
 }

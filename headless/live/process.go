@@ -9,10 +9,11 @@ import (
 
 	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/headless/internal/redact"
 )
 
 // Hear hears every note of a process with the lane that it comes from, under the process's lock; it must not block. nil is
-// nobody.
+// nobody. The note is redacted and has no Changes.
 type Hear func(lane string, n env.Note)
 
 // Process is one running process. It implements env.Env.
@@ -192,7 +193,8 @@ func (p *Process) noted(n env.Note) {
 	if lane == "" {
 		lane = p.at.lane
 	}
-	p.hear(lane, n)
+	n.Changes = nil // logs do not use them, and they are costly to redact
+	p.hear(lane, redact.Note(n))
 }
 
 // Guard and Fix are Kafka 2.8.2 as it is.

@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/run"
 	"controllerscope/core/trace"
 	"controllerscope/core/view"
+	"controllerscope/headless/internal/redact"
 )
 
 // Recorder makes one trace of the notes of several processes and writes it as it comes, as JSON lines. A nil Recorder
@@ -78,7 +79,7 @@ func (r *Recorder) record(at *cursor, n env.Note) {
 
 // step is record with the lock held.
 func (r *Recorder) step(at *cursor, n env.Note) {
-	step := r.trace.Record(r.since(time.Now()), at.lane, at.prev, n)
+	step := r.trace.Record(r.since(time.Now()), at.lane, at.prev, redact.Note(n))
 	at.prev = append(at.prev[:0:0], step)
 }
 

@@ -28,6 +28,13 @@ func Clean(a Address, dial Dialer) (int, error) {
 		}
 		return 0, fmt.Errorf("%w: %s carries no mark of controllerscope; nothing was removed", ErrNotOurs, root)
 	}
+	// A chroot that we created inside Kafka's tree can be removed, which repairs the cluster. An
+	// adopted one is Kafka's own znode, and its children may be topics or credentials.
+	if string(mark.Data) == string(adopted) {
+		if err := g.checkOutsideKafka(); err != nil {
+			return 0, fmt.Errorf("nothing was removed (delete %s by hand): %w", g.markPath(), err)
+		}
+	}
 	path, owner, err := g.used(root)
 	if err == nil && owner != 0 {
 		err = fmt.Errorf("%s is in use: %s belongs to session 0x%x; stop what runs there, or wait until the session has expired; nothing was removed",

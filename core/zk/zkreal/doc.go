@@ -32,4 +32,5 @@
 //
 // Both write only under the chroot of the connection string (DefaultChroot if it has none), which they mark with a node
 // MarkNode. A chroot that holds anything and no mark is refused. Clean removes what carries the mark.
+// A chroot inside a Kafka cluster's znodes is refused too, before the first write.
 package zkreal

@@ -8,11 +8,20 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Visit shows every node under the chroot of an address, as it is called from there, in order of the paths' names, parents
-// first. It only reads, and needs no mark. ZooKeeper's own nodes are left out, and those that go while they are looked for. A
-// chroot that does not exist is NoNode, a server that cannot be reached ErrServer. Nodes whose ACL hides their data are
-// shown with null data, and their paths returned.
-func Visit(a Address, dial Dialer, visit func(path string, data []byte, stat zk.Stat)) (hidden []string, err error) {
+// Znode is one node of a snapshot.
+type Znode struct {
+	Path       string // relative to the chroot
+	ServerPath string // including the chroot
+	Data       []byte
+	Stat       zk.Stat
+	Unreadable bool // an ACL hides its data or children
+	Foreign    bool // any data in it is neither Kafka's nor ours
+}
+
+// Snapshot reads every znode under the chroot, sorted by name with parents first. It never writes
+// and is not atomic. ZooKeeper's own znodes, and those deleted during the walk, are skipped. The
+// error wraps zk.NoNode if the chroot does not exist and ErrServer if no server responds.
+func Snapshot(a Address, dial Dialer) (nodes []Znode, err error) {
 	g, err := enter(orDial(dial), a)
 	if err != nil {
 		return nil, err
@@ -28,21 +37,20 @@ func Visit(a Address, dial Dialer, visit func(path string, data []byte, stat zk.
 		node, children, err := g.node(inside(a.Chroot, path))
 		switch {
 		case err != nil:
-			return hidden, err
+			return nil, err
 		case node.Err == zk.NoNode && path == "/":
-			return hidden, fmt.Errorf("there is no %s on that server: %w", inside(a.Chroot, "/"), zk.NoNode)
+			return nil, fmt.Errorf("there is no %s on that server: %w", inside(a.Chroot, "/"), zk.NoNode)
 		case node.Err == zk.NoNode:
 			continue
-		case node.Err == zk.NoAuth:
-			hidden = append(hidden, path)
 		}
-		visit(path, node.Data, node.Stat)
+		nodes = append(nodes, Znode{Path: path, ServerPath: inside(a.Chroot, path), Data: node.Data,
+			Stat: node.Stat, Unreadable: node.Err == zk.NoAuth})
 		slices.Sort(children)
 		for _, name := range slices.Backward(children) {
 			todo = append(todo, strings.TrimSuffix(path, "/")+"/"+name)
 		}
 	}
-	return hidden, nil
+	return nodes, g.flagForeign(nodes)
 }
 
 // node reads one node. The Stat is that of the list of children, so that both belong together.
@@ -52,7 +60,8 @@ func (g *guest) node(path string) (zk.Result, []string, error) {
 		return node, nil, err
 	}
 	if node.Err == zk.NoAuth {
-		there, err := g.ask(zk.Op{Kind: zk.Exists, Path: path}, zk.NoNode)
+		// Newer servers check the ACL on exists too (ZOOKEEPER-2590).
+		there, err := g.ask(zk.Op{Kind: zk.Exists, Path: path}, zk.NoNode, zk.NoAuth)
 		if err != nil || there.Err == zk.NoNode {
 			return there, nil, err
 		}
@@ -67,6 +76,8 @@ func (g *guest) node(path string) (zk.Result, []string, error) {
 		return node, nil, err
 	case list.Err == zk.NoNode:
 		return list, nil, nil
+	case list.Err == zk.NoAuth:
+		node.Err = zk.NoAuth
 	case list.Err == zk.OK:
 		node.Stat = list.Stat
 	}

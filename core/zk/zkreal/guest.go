@@ -80,6 +80,9 @@ func (g *guest) claim() error {
 // look finds out whose the chroot is; one that holds something, children or data, and no mark is ErrNotOurs. The names are
 // read before the mark, since another run may make it meanwhile.
 func (g *guest) look() (missing, ours bool, err error) {
+	if err := g.checkOutsideKafka(); err != nil {
+		return false, false, err
+	}
 	root := inside(g.address.Chroot, "/")
 	names, err := g.ask(zk.Op{Kind: zk.Children, Path: root}, zk.NoNode)
 	if err != nil || names.Err == zk.NoNode {

@@ -102,31 +102,6 @@ func TestBadText(t *testing.T) {
 	}
 }
 
-func TestRedact(t *testing.T) {
-	for _, c := range []struct {
-		path, data, want string
-	}{
-		{"/config/users/alice", `{"version":1,"config":{"SCRAM-SHA-256":"salt=c2Fs,stored_key=a,server_key=b,iterations=4096","producer_byte_rate":"9"}}`,
-			`{"config":{"SCRAM-SHA-256":"(redacted)","producer_byte_rate":"9"},"version":1}`},
-		{"/config/users/bob", `{"version":1,"config":{"producer_byte_rate":"9"}}`, ""},
-		{"/config/brokers/1", `{"version":1,"config":{"listener.name.x.ssl.keystore.password":"abc","num.io.threads":"9"}}`,
-			`{"config":{"listener.name.x.ssl.keystore.password":"(redacted)","num.io.threads":"9"},"version":1}`},
-		{"/config/brokers/<default>", `{"version":1,"config":{"listener.name.x.plain.sasl.jaas.config":"abc"}}`,
-			`{"config":{"listener.name.x.plain.sasl.jaas.config":"(redacted)"},"version":1}`},
-		{"/config/topics/t", `{"version":1,"config":{"password":"x"}}`, ""},
-		{"/config/users/c", `SCRAM in the old form`, "(redacted)"},
-		{"/config/users/d", ``, ""},
-		{"/delegation_token/tokens/abc", `{"version":1,"owner":"User:x","tokenId":"abc"}`, "(redacted)"},
-	} {
-		n := zk.Plant{Path: c.path, Data: []byte(c.data)}
-		assert.Equal(t, c.want != "", Redact(&n), c.path)
-		if c.want == "" {
-			c.want = c.data
-		}
-		assert.Equal(t, c.want, string(n.Data), c.path)
-	}
-}
-
 // TestOrder: a node's children follow it at once, whatever else begins with its name.
 func TestOrder(t *testing.T) {
 	tree := Tree{{Path: "/a-b"}, {Path: "/a/z"}, {Path: "/a"}, {Path: "/"}, {Path: "/a.b"}, {Path: "/a/b/c"}, {Path: "/a/b"}}

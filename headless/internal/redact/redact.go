@@ -1,0 +1,124 @@
+// Package redact removes secrets from dumps, logs and live traces.
+//
+// Where Kafka stores secrets (configs and delegation tokens), only values known to be harmless
+// are kept, so plugin configs and malformed data cannot leak. Everywhere else, text is kept unless
+// it looks like a credential. Znode names and config keys are always kept.
+//
+// No function modifies its argument: brokers and protocol traffic keep the real values.
+package redact
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"controllerscope/core/dynconfig"
+	"controllerscope/core/env"
+)
+
+// Placeholder replaces a secret.
+const Placeholder = "(redacted)"
+
+// secretSuffix matches the end of a key whose value is a credential.
+const secretSuffix = `(?:password|passwd|secret|token|hmac|credentials?|jaas\.config|scram-sha-\d+|` +
+	`(?:stored|server|secret|master|private|keystore|api|access)[._-]?key)`
+
+var (
+	secretKey = regexp.MustCompile(`(?i)` + secretSuffix + `$`)
+
+	// secretStart matches text that introduces a credential. A key that follows a slash is a znode
+	// or host name, as in "/brokers/topics/password: no data".
+	secretStart = regexp.MustCompile(`(?i)` + strings.Join([]string{
+		`(?:^|[^\w./-])[\w.-]*` + secretSuffix + `(?:\\*["']\s*:|\s*=|:\s)`,
+		`\bsalt=|encryptedPassword:`, // ScramCredentialUtils, PasswordEncoder
+		`"config\\*"\s*:`,            // a config znode quoted in an error
+		`PRIVATE KEY-----`,
+	}, "|"))
+
+	digestHash  = regexp.MustCompile(`:[A-Za-z0-9+/]{27}=`) // a digest ACL is user:base64(SHA-1)
+	urlPassword = regexp.MustCompile(`(://[^\s/:@"]*):[^\s/"]+@`)
+)
+
+// Text redacts free text, such as an error that quotes a znode. The end of a value cannot be
+// found reliably, so everything after the first secret key is dropped.
+func Text(text string) string {
+	if !strings.ContainsAny(text, "=: ") {
+		return text
+	}
+	if match := secretStart.FindStringIndex(text); match != nil {
+		text = text[:match[1]] + Placeholder
+	}
+	text = digestHash.ReplaceAllString(text, ":"+Placeholder)
+	return urlPassword.ReplaceAllString(text, "${1}:"+Placeholder+"@")
+}
+
+// Properties redacts the entries of a server.properties file.
+func Properties(properties map[string]string) map[string]string {
+	out := make(map[string]string, len(properties))
+	for key, value := range properties {
+		out[key] = configValue(key, value)
+	}
+	return out
+}
+
+func configValue(key, value string) string {
+	if dynconfig.IsSensitive(key) {
+		return Placeholder
+	}
+	return Text(value)
+}
+
+// Note redacts a trace event. It must run before the event is recorded, so that the hashes in the
+// trace cover the redacted values. Package trace documents the paths.
+func Note(note env.Note) env.Note {
+	note.Args = record(note.Args)
+	note.Changes = slices.Clone(note.Changes)
+	for i, change := range note.Changes {
+		note.Changes[i].After = changedValue(change)
+	}
+	return note
+}
+
+func changedValue(change env.Change) any {
+	switch after := change.After.(type) {
+	case string:
+		if path := change.Path; len(path) == 3 && path[0] == "zk" && path[2] == "data" {
+			return string(Znode(path[1], []byte(after)))
+		}
+	case env.Record:
+		if change.Path[0] == "config" {
+			config := make(env.Record, len(after))
+			for i, entry := range after {
+				text, _ := entry.Value.(string)
+				config[i] = env.A(entry.Name, configValue(entry.Name, text))
+			}
+			return config
+		}
+	}
+	return traceValue(change.After)
+}
+
+// traceValue applies Text to every string in a trace value.
+func traceValue(value any) any {
+	switch value := value.(type) {
+	case string:
+		return Text(value)
+	case env.Record:
+		return record(value)
+	case []any:
+		items := slices.Clone(value)
+		for i := range items {
+			items[i] = traceValue(items[i])
+		}
+		return items
+	}
+	return value
+}
+
+func record(fields env.Record) env.Record {
+	fields = slices.Clone(fields)
+	for i := range fields {
+		fields[i].Value = traceValue(fields[i].Value)
+	}
+	return fields
+}

@@ -1,0 +1,75 @@
+package redact
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"controllerscope/core/env"
+)
+
+func TestZnode(t *testing.T) {
+	// In want, # is the placeholder. An empty want means unchanged.
+	for _, c := range []struct{ path, data, want string }{
+		{"/config/users/a", `{"version":1,"config":{"SCRAM-SHA-256":"x","producer_byte_rate":"9"}}`,
+			`{"version":1,"config":{"SCRAM-SHA-256":"#","producer_byte_rate":"9"}}`},
+		{"/config/users/a/clients/b", ` { "config" : { "k" : "x" } , "version" : 1 } `,
+			` { "config" : { "k" : "#" } , "version" : 1 } `},
+		{"/config/brokers/1", `{"config":{"ssl.key.p\u0061ssword":"x","num.io.threads":"9"}}`,
+			`{"config":{"ssl.key.p\u0061ssword":"#","num.io.threads":"9"}}`},
+		{"/config/brokers/<default>", `{"config":{"listener.name.a.plain.sasl.jaas.config":"x"}}`,
+			`{"config":{"listener.name.a.plain.sasl.jaas.config":"#"}}`},
+		{"/config/brokers/1", `{"config":{"listener.name.a.password.encoder.secret":"x"}}`,
+			`{"config":{"listener.name.a.password.encoder.secret":"#"}}`},
+		{"/config/users/a", `{"config":{"k":"x"},"config":{}}`, `{"config":{"k":"#"},"config":{}}`},
+		{"/config/users/a", `{"version":"x","old":{"k":"x"}}x`, `{"version":"#","old":["#"]}#`},
+		{"/config/topics/t", `{"config":{"k":1234,"retention.ms":["x"],"segment.ms":5}}`,
+			`{"config":{"k":["#"],"retention.ms":["#"],"segment.ms":5}}`},
+		{"/config/users/a", `{"config":{"k":"x`, `#`},
+		{"/config/users/a", `["x"]`, `#`},
+		{"/config/users/a", ` `, `#`},
+		{"/delegation_token/tokens/a", `{"config":{},"owner":"x"}`, `#`},
+		{"/backup", `[{"config":{"k":"x"}},{"dbPassword":"x"}]`, `[{"config":{"k":"#"}},{"dbPassword":"#"}]`},
+		{"/backup", `{"note":"salt=x,stored_key=y"}`, `{"note":"salt=#"}`},
+		{"/backup", `{"SCRAM-SHA-512":"x`, `{"SCRAM-SHA-512":#`},
+		{"/app", "user=a\ndb.password = x y", "user=a\ndb.password =#"},
+		{"/app", "digest:super:D/InIHSb7yEEbrWz8b9l71RjZJU=:cdrwa", "digest:super:#:cdrwa"},
+		{"/app", "postgres://a:x@db/orders", "postgres://a:#@db/orders"},
+		{"/app", "-----BEGIN RSA PRIVATE KEY-----\nx", "-----BEGIN RSA PRIVATE KEY-----#"},
+
+		{"/config/users/a", ``, ""},
+		{"/config/topics/password", `{"version":1,"config":{"leader.replication.throttled.replicas":"0:1"}}`, ""},
+		{"/brokers/ids/1", `{"listener_security_protocol_map":{"TOKEN":"SSL"},"endpoints":["TOKEN://secret:1"]}`, ""},
+		{"/brokers/topics/secret", `{"partitions":{"0":[1,`, ""},
+		{"/controller_epoch", "7\n", ""},
+	} {
+		want := strings.ReplaceAll(c.want, "#", Placeholder)
+		if want == "" {
+			want = c.data
+		}
+		for _, chroot := range []string{"", "/kafka", "/config/a/brokers"} {
+			data := []byte(c.data)
+			got := Znode(chroot+c.path, data)
+			assert.Equal(t, want, string(got), chroot+c.path)
+			assert.Equal(t, want, string(Znode(chroot+c.path, got)), "redacting twice")
+			assert.Equal(t, c.data, string(data), "the argument was modified")
+		}
+	}
+}
+
+func TestNoteDoesNotModifyItsArgument(t *testing.T) {
+	note := func(secret string) env.Note {
+		return env.Note{
+			Args: []env.Arg{env.A("errors", []any{"/brokers/topics/password: no data", "bad password=" + secret})},
+			Changes: []env.Change{
+				env.Set(secret, "zk", "/config/users/a", "data"),
+				env.Set(env.R(env.A("k", secret), env.A("producer_byte_rate", "9")), "config", "1", "users", "a"),
+				env.Unset("config", "2"),
+			},
+		}
+	}
+	original := note("x")
+	assert.Equal(t, note(Placeholder), Note(original))
+	assert.Equal(t, note("x"), original)
+}
