@@ -17,7 +17,7 @@ import (
 func (c *comparison) requests() {
 	want, got := c.sent()
 	ending := func(r *sentRequest) bool {
-		if !slices.ContainsFunc(c.rec.Cluster.Brokers, func(b Broker) bool { return b.ID == brokerID(r.to) }) {
+		if c.listener.names.neverStarted(r.to) {
 			return true // The recorder only sees traffic to brokers that it started.
 		}
 		return c.gone[r.epoch] || r.epoch == "-1" && c.goneBroker(r.to) || c.crashed[brokerID(r.to)]

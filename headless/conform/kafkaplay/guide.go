@@ -225,9 +225,20 @@ func (g *guide) take(c *sim.Choice) {
 		g.deadline = g.world.Now() + longestMS
 	}
 	g.listener.catchUp()
-	if isZk || len(g.tap.log) > before || c.Kind == sim.ControlAnswer && !strings.HasPrefix(c.Process(), "admin") {
+	if isZk || len(g.tap.log) > before || g.isBrokerResponse(c) {
 		g.moved = g.world.Now()
 	}
+}
+
+// isBrokerResponse reports whether c delivers a response from one broker to another. Failed
+// connections to a broker that never started do not count: a controller retries those forever.
+func (g *guide) isBrokerResponse(c *sim.Choice) bool {
+	if c.Kind != sim.ControlAnswer || strings.HasPrefix(c.Process(), "admin") {
+		return false
+	}
+	channel, _, _ := strings.Cut(c.ID(), "#")
+	_, to, _ := strings.Cut(channel, ">")
+	return brokerID(to) == kafka.NoBroker || !g.listener.names.neverStarted(to)
 }
 
 // match ticks off what has now happened.

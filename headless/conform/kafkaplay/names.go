@@ -40,6 +40,9 @@ func (n *names) registered(path string, zxid int64) {
 	n.current[id] = n.epochs[zxid]
 }
 
+// neverStarted reports whether no broker process has ever registered with the given ID.
+func (n *names) neverStarted(id string) bool { return n.registrations[brokerID(id)] == 0 }
+
 func brokerID(s string) kafka.BrokerID {
 	n, err := strconv.Atoi(s)
 	if err != nil {

@@ -20,7 +20,7 @@ const attempts = 200
 // DefaultBudget limits the work that one recording may spend on searches that find no match. A unit
 // of work is one trace event or one pending action considered, so the verdict is the same on every
 // machine. A successful search is refunded, so that a long recording with many races still passes.
-const DefaultBudget = 1_200_000
+const DefaultBudget = 1_500_000
 
 // nearby is how many choices before the first misfit are tried, each alone; nearbyAnswers is how far answers are looked for that
 // a controller's requests of one batch got, one from each broker: real brokers take their time, so these come late together.
