@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"syscall"
 
 	"controllerscope/site/inside"
@@ -58,10 +57,10 @@ func siteOf(dir string) (fs.FS, error) {
 		}
 		dir = "site/dist"
 	}
-	if _, err := os.Stat(filepath.Join(dir, "index.html")); err != nil {
+	if _, err := fs.Stat(serve.Dir(dir), "index.html"); err != nil {
 		return nil, fmt.Errorf("%s holds no built site; run: make site", dir)
 	}
-	return os.DirFS(dir), nil
+	return serve.Dir(dir), nil
 }
 
 func interrupted() <-chan os.Signal {

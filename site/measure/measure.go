@@ -113,7 +113,7 @@ type address struct {
 // tab opens a page of the site on a server of its own, so that nothing is cached.
 func tab(parent context.Context, folder string, a address) (context.Context, func(), error) {
 	mux := http.NewServeMux()
-	mux.Handle("/", serve.Handler(os.DirFS(folder)))
+	mux.Handle("/", serve.Handler(serve.Dir(folder)))
 	mux.HandleFunc("/probe", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html")
 		fmt.Fprint(w, a.probe)

@@ -21,8 +21,9 @@ const Policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-
 var types = map[string]string{".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
 	".json": "application/json", ".wasm": "application/wasm", ".svg": "image/svg+xml"}
 
-// Handler serves the files of site.
+// Handler serves the files of site, except dotfiles. For a directory on disk, pass a Dir.
 func Handler(site fs.FS) http.Handler {
+	site = withoutDotfiles{site}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			http.Error(w, "only GET and HEAD are served here", http.StatusMethodNotAllowed)
