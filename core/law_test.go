@@ -15,6 +15,7 @@ import (
 // law says which core packages a core package may import, besides nothing. Downwards it is the reading order.
 var law = map[string]string{
 	"jsonvalue":       "",
+	"framing":         "",
 	"kafka":           "",
 	"env":             "kafka",
 	"zk":              "",
@@ -23,7 +24,7 @@ var law = map[string]string{
 	"zk/zktest":       "zk",
 	"zk/zktest/drawn": "zk/zktest",
 	"zk/zktree":       "zk",
-	"zk/zkreal":       "zk zk/zkmem zk/jute zkdata",
+	"zk/zkreal":       "zk zk/zkmem zk/jute zkdata framing",
 	"zkdata":          "kafka jsonvalue",
 	"zkclient":        "kafka zk zkdata env",
 	"election":        "kafka",

@@ -7,6 +7,8 @@ import (
 	"io"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"controllerscope/core/framing"
 )
 
 // maxFrame bounds what a peer may send at once. Kafka: socket.request.max.bytes.
@@ -30,19 +32,7 @@ type header struct {
 
 // readFrame reads one frame without its size.
 func readFrame(r io.Reader) ([]byte, error) {
-	var size [4]byte
-	if _, err := io.ReadFull(r, size[:]); err != nil {
-		return nil, err
-	}
-	n := int32(binary.BigEndian.Uint32(size[:]))
-	if n < 0 || n > maxFrame {
-		return nil, fmt.Errorf("a frame of %d bytes is none of Kafka's: it has 0 to %d", n, maxFrame)
-	}
-	frame := make([]byte, n)
-	if _, err := io.ReadFull(r, frame); err != nil {
-		return nil, io.ErrUnexpectedEOF
-	}
-	return frame, nil
+	return framing.Append(nil, r, maxFrame)
 }
 
 // parseHeader reads a request's header and returns what follows its client id: for flexible versions the header's tagged

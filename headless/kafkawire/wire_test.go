@@ -168,5 +168,5 @@ func TestReadFrame(t *testing.T) {
 	_, err := readFrame(bytes.NewReader([]byte{0, 0, 0, 2, 1}))
 	assert.ErrorIs(t, err, io.ErrUnexpectedEOF)
 	_, err = readFrame(bytes.NewReader([]byte{0x10, 0, 0, 0}))
-	assert.EqualError(t, err, "a frame of 268435456 bytes is none of Kafka's: it has 0 to 104857600")
+	assert.EqualError(t, err, "invalid frame size 268435456 (want 0 to 104857600 bytes)")
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"controllerscope/core/framing"
 	"controllerscope/core/zk/jute"
 )
 
@@ -125,7 +126,7 @@ func (c *conn) room() bool {
 func (c *conn) read() {
 	defer c.server.running.Done()
 	defer c.server.dropped(c)
-	in := bufio.NewReaderSize(c.net, 64<<10)
+	in := bufio.NewReader(c.net)
 	_ = c.net.SetReadDeadline(time.Now().Add(handshakeTimeout))
 	if c.handshake(in) != nil {
 		return
@@ -134,7 +135,10 @@ func (c *conn) read() {
 	var frame []byte
 	for c.room() {
 		var err error
-		if frame, err = readFrame(in, frame); err != nil {
+		if frame, err = framing.Append(frame[:0], in, jute.MaxFrame); err != nil {
+			if oversized, ok := errors.AsType[*framing.SizeError](err); ok {
+				c.drain(in, oversized.Size)
+			}
 			return
 		}
 		r, err := jute.DecodeRequest(frame)
@@ -159,7 +163,7 @@ func (c *conn) handshake(in *bufio.Reader) error {
 		c.finish()
 		return errFourLetterWord
 	}
-	frame, err := readFrame(in, nil)
+	frame, err := framing.Append(nil, in, jute.MaxFrame)
 	if err != nil {
 		return err
 	}
@@ -170,19 +174,12 @@ func (c *conn) handshake(in *bufio.Reader) error {
 	return c.server.connect(c, r)
 }
 
-// readFrame reads the next packet into b, which is made anew when it is too small.
-func readFrame(in *bufio.Reader, b []byte) ([]byte, error) {
-	var head [4]byte
-	if _, err := io.ReadFull(in, head[:]); err != nil {
-		return nil, err
+// drain signals end of stream to a TCP client and discards the size bytes it is still sending.
+// Closing a socket with unread data resets it, and the client would then see either a write error
+// or a closed connection, depending on the size of its send buffer.
+func (c *conn) drain(in io.Reader, size int) {
+	if socket, ok := c.net.(*net.TCPConn); ok && socket.CloseWrite() == nil {
+		_ = socket.SetReadDeadline(time.Now().Add(handshakeTimeout))
+		_, _ = io.CopyN(io.Discard, in, int64(size))
 	}
-	n, err := jute.FrameLength(head, jute.MaxFrame)
-	if err != nil {
-		return nil, err
-	}
-	if n > cap(b) {
-		b = make([]byte, n, max(n, 4096))
-	}
-	_, err = io.ReadFull(in, b[:n])
-	return b[:n], err
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/framing"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/jute"
 	"controllerscope/core/zk/zkmem"
@@ -49,25 +50,7 @@ func (c *raw) put(body []byte) {
 
 // get reads one frame; an error says that the server closed the connection.
 func (c *raw) get() ([]byte, error) {
-	var head [4]byte
-	for n := 0; n < 4; {
-		m, err := c.Read(head[n:])
-		if err != nil {
-			return nil, err
-		}
-		n += m
-	}
-	size, err := jute.FrameLength(head, 1<<30)
-	require.NoError(c.t, err)
-	b := make([]byte, size)
-	for n := 0; n < size; {
-		m, err := c.Read(b[n:])
-		if err != nil {
-			return nil, err
-		}
-		n += m
-	}
-	return b, nil
+	return framing.Append(nil, c, 1<<30)
 }
 
 // connect sends a connect request and reads the answer.

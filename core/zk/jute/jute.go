@@ -1,6 +1,6 @@
 // Package jute is ZooKeeper's wire format: the primitive types, the records of a connection, and the translation of
 // requests and replies to and from the words of core/zk. It has no network and no state; a frame's four bytes of length
-// belong to whoever reads and writes connections (BeginFrame, EndFrame, FrameLength).
+// belong to whoever reads and writes connections (BeginFrame, EndFrame, package framing).
 //
 // All numbers are big-endian. A buffer, string or vector is preceded by its length, and -1 stands for null.
 package jute
@@ -21,15 +21,6 @@ func BeginFrame(b []byte) []byte { return append(b, 0, 0, 0, 0) }
 func EndFrame(b []byte, start int) []byte {
 	binary.BigEndian.PutUint32(b[start:], uint32(len(b)-start-4))
 	return b
-}
-
-// FrameLength reads a frame's length and refuses what a ZooKeeper server refuses. limit is MaxFrame on a server.
-func FrameLength(b [4]byte, limit int) (int, error) {
-	n := int32(binary.BigEndian.Uint32(b[:]))
-	if n < 0 || int(n) > limit {
-		return 0, fmt.Errorf("jute: the frame announces %d bytes; 0 to %d are allowed", n, limit)
-	}
-	return int(n), nil
 }
 
 // AppendInt appends a 32-bit integer.

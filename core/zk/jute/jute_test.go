@@ -137,13 +137,6 @@ func TestEvent(t *testing.T) {
 func TestFrames(t *testing.T) {
 	b := EndFrame(append(BeginFrame([]byte("before")), 1, 2, 3), 6)
 	assert.Equal(t, raw(t, "6265666f7265 00000003 010203"), b)
-	n, err := FrameLength([4]byte{0, 0x0f, 0xff, 0xff}, MaxFrame)
-	require.NoError(t, err)
-	assert.Equal(t, 1048575, n)
-	_, err = FrameLength([4]byte{0, 0x10, 0, 0}, MaxFrame)
-	assert.EqualError(t, err, "jute: the frame announces 1048576 bytes; 0 to 1048575 are allowed")
-	_, err = FrameLength([4]byte{0xff, 0xff, 0xff, 0xff}, MaxFrame)
-	assert.EqualError(t, err, "jute: the frame announces -1 bytes; 0 to 1048575 are allowed")
 }
 
 func TestDamage(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"controllerscope/core/framing"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/jute"
 )
@@ -32,7 +33,8 @@ type wire struct {
 	writing sync.Mutex // frames are written whole
 	greeted bool       // the connect request was written
 
-	in frames
+	reader *framing.Reader
+	in     frames
 
 	mu        sync.Mutex
 	response  *jute.ConnectResponse
@@ -51,12 +53,12 @@ var errSilent = errors.New("the server does not answer")
 
 func newWire(c net.Conn) *wire {
 	return &wire{Conn: c, connected: make(chan struct{}), dead: make(chan struct{}), lastXid: ownXid,
-		calls: map[int32]chan []byte{}}
+		calls: map[int32]chan []byte{}, reader: framing.NewReader(c)}
 }
 
 // Read passes bytes to the library and looks at the frames that end in them.
 func (w *wire) Read(p []byte) (int, error) {
-	n, err := w.Conn.Read(p)
+	n, err := w.reader.Read(p)
 	w.in.feed(p[:n], w.received)
 	if err != nil {
 		w.die()

@@ -2,10 +2,10 @@ package zkplay
 
 import (
 	"fmt"
-	"io"
 	"net"
 	"time"
 
+	"controllerscope/core/framing"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/jute"
 )
@@ -52,15 +52,5 @@ func ask(c net.Conn, body func([]byte) []byte) ([]byte, error) {
 	if _, err := c.Write(jute.EndFrame(body(jute.BeginFrame(nil)), 0)); err != nil {
 		return nil, err
 	}
-	var head [4]byte
-	if _, err := io.ReadFull(c, head[:]); err != nil {
-		return nil, err
-	}
-	n, err := jute.FrameLength(head, jute.MaxFrame)
-	if err != nil {
-		return nil, err
-	}
-	frame := make([]byte, n)
-	_, err = io.ReadFull(c, frame)
-	return frame, err
+	return framing.Append(nil, c, jute.MaxFrame)
 }

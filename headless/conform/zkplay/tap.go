@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"controllerscope/core/framing"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/jute"
 )
@@ -55,7 +56,7 @@ func (t *tap) open(network, address string, timeout time.Duration) (net.Conn, er
 		inner.Close()
 		return nil, errCut
 	}
-	c := &tapConn{Conn: inner, tap: t, first: []byte{}}
+	c := &tapConn{Conn: inner, reader: framing.NewReader(inner), tap: t, first: []byte{}}
 	t.conns[c] = struct{}{}
 	t.rearmed = false
 	return c, nil
@@ -125,6 +126,7 @@ func (t *tap) writes() int {
 // tapConn is one connection through the tap.
 type tapConn struct {
 	net.Conn
+	reader   *framing.Reader
 	tap      *tap
 	deadline time.Time // for reading; guarded by tap.mu
 	closed   bool      // guarded by tap.mu
@@ -134,7 +136,7 @@ type tapConn struct {
 
 // Read reads what the server sent and holds it back while the tap is stalled.
 func (c *tapConn) Read(p []byte) (int, error) {
-	n, err := c.Conn.Read(p)
+	n, err := c.reader.Read(p)
 	c.tap.mu.Lock()
 	defer c.tap.mu.Unlock()
 	c.notice(p[:n])
