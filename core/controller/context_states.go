@@ -92,6 +92,23 @@ func (x *controllerContext) removeTopic(topic string) {
 	delete(x.deletionCounts, topic)
 }
 
+// prunePartitions drops the records of a removed topic that hold nothing but NonExistentPartition.
+// That is also the state of an unknown partition, so no decision changes. Any other leftover state
+// affects a later topic of the same name and is kept.
+func (x *controllerContext) prunePartitions(topic string) {
+	partitions := x.partitions[topic]
+	for _, number := range kafka.SortedKeys(partitions) {
+		p := partitions[number]
+		if x.partitionState(p.TopicPartition) == kafka.NonExistentPartition && !p.led && len(p.replicas) == 0 {
+			delete(partitions, number)
+			x.j.unset("ctx", x.j.id, "partitionStates", p.String())
+		}
+	}
+	if len(partitions) == 0 {
+		delete(x.partitions, topic)
+	}
+}
+
 // queueTopicDeletion marks topics for deletion. It takes their imbalanced partitions off the count each time, also of a
 // topic that is queued already: 2.8.2's count drifts. Kafka: ControllerContext.queueTopicDeletion.
 func (x *controllerContext) queueTopicDeletion(topics []string) {

@@ -25,6 +25,11 @@ type Config struct {
 
 	Order kafka.Order // of what Kafka keeps in hash maps and sets
 
+	// PruneDeletedPartitions drops the NonExistentPartition states that a deleted topic leaves in the
+	// context. Kafka 2.8.2 keeps them until the controller resigns, and so does the simulation; in a
+	// long-running process they are a memory leak.
+	PruneDeletedPartitions bool
+
 	// RegisterBroker registers the broker again after its session expired and returns the new broker epoch.
 	RegisterBroker func() (int64, error)
 	// FeatureVersion is the version of /feature that the process's feature cache has reached, -1 for none; nil means that

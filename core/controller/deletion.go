@@ -275,6 +275,9 @@ func (c *Controller) completeDeleteTopic(topic string) error {
 		return err
 	}
 	c.ctx.removeTopic(topic)
+	if c.cfg.PruneDeletedPartitions {
+		c.ctx.prunePartitions(topic)
+	}
 	c.j.note(env.CtxSet, zkdata.TopicPath(topic), "deletion.done", env.A("topic", topic))
 	return nil
 }

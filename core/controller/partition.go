@@ -4,7 +4,7 @@ import "controllerscope/core/kafka"
 
 // partition is all that the context holds of one partition. Kafka's ControllerContext keeps it in four maps
 // (partitionAssignments, partitionLeadershipInfo, partitionStates, replicaStates); here it is found at once. A record stays for
-// as long as the context: also of a deleted partition a state is left.
+// as long as the context: also of a deleted partition a state is left (but see prunePartitions).
 type partition struct {
 	kafka.TopicPartition
 	assigned   bool // the authority for whether it exists

@@ -137,6 +137,9 @@ func (b *Bodies) Leaves(out *env.Changes, r Request, state, lane, id string) {
 	case LeaderAndIsr:
 		leaves(out, r, r.body(b.order), state, lane, id)
 	case UpdateMetadata:
+		// UpdateMetadata follows the LeaderAndIsr requests of every batch. Keeping their records any
+		// longer would retain one for every partition that ever existed.
+		b.orders = nil
 		if b.body == nil || r.ControllerID != b.last.ControllerID || !one(r.Partitions, b.last.Partitions) || !one(r.LiveBrokers, b.last.LiveBrokers) {
 			b.last, b.body = r, Body(r)
 		}

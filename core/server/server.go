@@ -28,6 +28,8 @@ type Config struct {
 	Disk      *broker.Disk      // survives the process
 	// Registered hears of the broker epoch of each registration; nil for nobody.
 	Registered func(epoch int64)
+	// PruneDeletedPartitions is passed on to controller.Config.
+	PruneDeletedPartitions bool
 }
 
 // State is a broker's state. Kafka: org.apache.kafka.metadata.BrokerState.
@@ -107,7 +109,8 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Net) *Server {
 	s.controller = controller.New(controller.Config{BrokerID: cfg.ID, Protocol: set.protocol, Listener: set.listener, AutoLeaderRebalance: set.autoRebalance,
 		LeaderImbalancePercentage: set.imbalancePercent, LeaderImbalanceCheckIntervalSeconds: set.imbalanceSeconds,
 		UncleanLeaderElection: set.unclean, DeleteTopic: set.deleteTopic, Order: set.order, RegisterBroker: s.register,
-		FeatureVersion: func() int32 { return s.features.version }}, e, s.zk, net)
+		PruneDeletedPartitions: cfg.PruneDeletedPartitions,
+		FeatureVersion:         func() int32 { return s.features.version }}, e, s.zk, net)
 	s.passwords = s.passwordEncoder("password.encoder.secret")
 	s.config = dynconfig.New(e, s.zk, cfg.ID, s.configHandlers())
 	s.changes = dynconfig.InertChanges(e, s.zk, cfg.ID, cfg.Props)

@@ -193,6 +193,25 @@ func (d *Document) wrote(way []*node) {
 	}
 }
 
+// Compact frees the nodes of paths that were removed before the given step. The contents and the
+// hash do not change, but Recorder.LastWriter no longer knows which step removed those paths.
+func (d *Document) Compact(before int) {
+	// Nodes are allocated in chunks, so the survivors must move for any chunk to be freed.
+	old := d.root
+	d.root.kids, d.root.index = nil, nil
+	d.nodes, d.paths, d.way = room[node]{}, room[string]{}, []*node{&d.root}
+	var copyNode func(to, from *node)
+	copyNode = func(to, from *node) {
+		to.value, to.hash, to.last, to.live = from.value, from.hash, from.last, from.live
+		for _, child := range from.kids {
+			if !child.isEmpty() || int(child.last) > before {
+				copyNode(d.grow(to, child.word), child.node)
+			}
+		}
+	}
+	copyNode(&d.root, &old)
+}
+
 // Apply takes the document from before the step to after it.
 func (d *Document) Apply(s *Step) {
 	for i := range s.Diff {

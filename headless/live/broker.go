@@ -47,7 +47,8 @@ func StartBroker(c BrokerConfig) *Broker {
 	b.zk.batch = c.Batch
 	at := c.Listener.Addr().(*net.TCPAddr)
 	b.server = server.New(server.Config{ID: c.ID, Props: c.Props, Disk: broker.NewDisk(1), Endpoints: []kafka.Endpoint{{
-		Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: at.IP.String(), Port: int32(at.Port)}}}, p, b.zk, b.net)
+		Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: at.IP.String(), Port: int32(at.Port)}},
+		PruneDeletedPartitions: true}, p, b.zk, b.net)
 	b.wire = kafkawire.NewServer(func(x kafkawire.Received) { p.receive(b.server, c.ID, x) })
 	p.settled = b.settle
 	go func() {

@@ -24,6 +24,11 @@ type Recorder struct {
 	sent  map[string]sent  // requests that left from here and have no answer yet, by sender and correlation id
 	out   io.Writer
 	err   error
+
+	compactedAt int   // step of the last compaction
+	batches     int   // ZooKeeper batches whose responses are not recorded yet
+	pruneDue    bool  // seen should be pruned once batches is zero
+	prunedZxid  int64 // latest zxid when seen was last pruned
 }
 
 // sent is where a request stands in the document, and the step that sent it.
@@ -37,6 +42,7 @@ type sent struct {
 func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	r := &Recorder{started: time.Now(), trace: trace.NewRecorder(), seen: map[string]int64{}, sent: map[string]sent{}, out: out}
 	r.trace.Project = view.New().Project
+	r.trace.Forget = true
 	r.trace.Sink = r.write
 	text, err := json.Marshal(setup)
 	if err != nil {
@@ -81,6 +87,40 @@ func (r *Recorder) record(at *cursor, n env.Note) {
 func (r *Recorder) step(at *cursor, n env.Note) {
 	step := r.trace.Record(r.since(time.Now()), at.lane, at.prev, redact.Note(n))
 	at.prev = append(at.prev[:0:0], step)
+	if doc := r.trace.Doc(); step-r.compactedAt >= max(compactInterval, doc.Leaves()) {
+		doc.Compact(r.compactedAt)
+		r.compactedAt, r.pruneDue = step, true
+	}
+}
+
+// compactInterval is the minimum number of steps for which a deletion is remembered, so that a step
+// that reads the deleted path can name it as a cause. A larger document is compacted less often,
+// which keeps the cost per step constant.
+const compactInterval = 10_000
+
+// beginBatch and endBatch bracket a batch of ZooKeeper requests and the recording of its responses.
+func (r *Recorder) beginBatch() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.batches++
+}
+
+// endBatch also drops long-deleted znodes from seen. Their entries keep an outdated response from
+// bringing the znode back, so they must stay while any batch is outstanding.
+func (r *Recorder) endBatch() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.batches--; r.batches > 0 || !r.pruneDue {
+		return
+	}
+	latest := r.seen[""]
+	for path, zxid := range r.seen {
+		latest = max(latest, zxid)
+		if path != "" && zxid < r.prunedZxid && !r.trace.Doc().Has("zk", path) {
+			delete(r.seen, path)
+		}
+	}
+	r.prunedZxid, r.pruneDue = latest, false
 }
 
 // cursor is where notes come from: a lane, and the steps that are the causes of its next one.

@@ -112,6 +112,10 @@ func (s *session) State() zk.State  { return s.real.State() }
 
 // Do implements zk.Session.
 func (s *session) Do(ops ...zk.Op) []zk.Result {
+	if r := s.p.recorder; r != nil {
+		r.beginBatch()
+		defer r.endBatch()
+	}
 	var results []zk.Result
 	if s.busy++; s.busy == 1 {
 		clear(s.fired)
