@@ -16,12 +16,20 @@ import (
 	"controllerscope/lessons"
 )
 
+// The outcomes of grading a file. Only statusGraded comes with a score.
+const (
+	statusGraded       = "graded"
+	statusUnreadable   = "unreadable"
+	statusWrongVariant = "wrong-variant"
+	statusWrongVersion = "wrong-version"
+)
+
 // graded is one file of the folder and what came of it.
 type graded struct {
 	File     string           `json:"file"`
 	Who      string           `json:"who,omitempty"`
 	Exercise string           `json:"exercise,omitempty"`
-	Status   string           `json:"status"` // graded, unreadable
+	Status   string           `json:"status"`
 	Why      string           `json:"why,omitempty"`
 	Report   *exercise.Report `json:"report,omitempty"`
 	Also     string           `json:"also,omitempty"` // the first file of the same name and exercise
@@ -44,7 +52,7 @@ func gradeCommand(args []string, out, errw io.Writer) int {
 	case len(rest) != 1 || *jobs < 1:
 		return fail(errw, exitUsage, "grade takes one folder of hand-ins, and -j of at least 1")
 	}
-	g, err := newGrader(*class, *lang)
+	g, err := newGrader(strings.TrimSpace(*class), *lang)
 	if err == nil {
 		err = writable("--csv", *file)
 	}
@@ -63,14 +71,26 @@ func gradeCommand(args []string, out, errw io.Writer) int {
 	if len(others) > 0 {
 		fmt.Fprintf(errw, "left out, for only files are graded: %s\n", clipped(strings.Join(others, ", ")))
 	}
-	unreadable := 0
+	return summarizeGrades(all, errw)
+}
+
+// summarizeGrades prints the number of files with each status and returns the exit code.
+func summarizeGrades(all []graded, errw io.Writer) int {
+	counts := map[string]int{}
 	for _, one := range all {
-		if one.Report == nil {
-			unreadable++
+		counts[one.Status]++
+	}
+	fmt.Fprintf(errw, "%d graded, %d unreadable", counts[statusGraded], counts[statusUnreadable])
+	for _, status := range []string{statusWrongVariant, statusWrongVersion} {
+		if counts[status] > 0 {
+			fmt.Fprintf(errw, ", %d %s", counts[status], status)
 		}
 	}
-	fmt.Fprintf(errw, "%d graded, %d unreadable\n", len(all)-unreadable, unreadable)
-	if unreadable > 0 {
+	fmt.Fprintln(errw)
+	if counts[statusWrongVariant] > 0 {
+		fmt.Fprintln(errw, "wrong-variant submissions have no score; pass the word the students entered as --class WORD")
+	}
+	if counts[statusGraded] < len(all) {
 		return exitUsage
 	}
 	return exitOK
@@ -148,7 +168,7 @@ func (g *grader) folder(dir string, names []string, jobs int, errw io.Writer) []
 
 // file grades one hand-in. Whatever goes wrong with it stays with it.
 func (g *grader) file(dir, name string) (out graded) {
-	out = graded{File: name, Status: "unreadable"}
+	out = graded{File: name, Status: statusUnreadable}
 	defer func() {
 		if r := recover(); r != nil {
 			out.Report, out.Why = nil, fmt.Sprintf("grading it met a mistake of this program: %v; please report it with the file", r)
@@ -167,11 +187,22 @@ func (g *grader) file(dir, name string) (out graded) {
 		return out
 	}
 	report, err := e.Grade(h, g.class, g.store)
-	if err != nil {
+	words := noteWords[g.lang]
+	switch {
+	case errors.Is(err, exercise.ErrWrongVariant):
+		out.Status, out.Why = statusWrongVariant, fmt.Sprintf(words["variant"], h.Who, g.class)
+		if h.Variant == exercise.SeedText(exercise.Seed("", h.Who, e.ID)) {
+			out.Why = words["noClass"]
+		}
+		return out
+	case errors.Is(err, exercise.ErrWrongVersion):
+		out.Status, out.Why = statusWrongVersion, fmt.Sprintf(words["version"], h.Version, e.Version)
+		return out
+	case err != nil:
 		out.Why = err.Error()
 		return out
 	}
-	out.Status, out.Report = "graded", report
+	out.Status, out.Report = statusGraded, report
 	v := e.Variant(exercise.Seed(g.class, h.Who, e.ID))
 	out.missed = sentences(g.lang, g.texts[e.ID], v, report)
 	return out
@@ -193,13 +224,18 @@ func readHandIn(file string) (*exercise.HandIn, error) {
 // noteWords say what a note means; %s is what it is about.
 var noteWords = map[string]map[string]string{
 	"en": {
-		"variant": "the variant in the file (%s) is not that of this name in this class; graded on the right one", "version": "made for version %s of the exercise",
-		"hash": "the trace that the page had is not what the core makes of it now", "operations": "more operations than allowed, left out from %s on",
+		"variant": "not the variant for %q with --class %q: the student used another class word, " +
+			"or the file was copied and edited",
+		"noClass": "the student entered no class word; to accept this file, grade it without --class",
+		"version": "made for version %d of the exercise, not %d; grade it with the release the student used",
+		"hash":    "the trace that the page had is not what the core makes of it now", "operations": "more operations than allowed, left out from %s on",
 		"verb": "%s may not be used here; left out from there on", "refused": "refused: %s", "unknown": "there is no %s in this exercise",
 		"again": "the same name has handed this exercise in as %s too"},
 	"zh": {
-		"variant": "文件里的变体（%s）不属于此班的这个名字；按正确的变体评分", "version": "按练习的第 %s 版做的",
-		"hash": "页面上的轨迹与内核现在算出的不同", "operations": "操作数超过限制，从 %s 起不计",
+		"variant": "与 %q 在 --class %q 下的变体不符：学生填写了其他班级口令，或文件是复制后修改的",
+		"noClass": "学生未填写班级口令；如要接受此文件，请不带 --class 重新评分",
+		"version": "作业对应练习的第 %d 版，当前为第 %d 版；请用学生所用的发行版评分",
+		"hash":    "页面上的轨迹与内核现在算出的不同", "operations": "操作数超过限制，从 %s 起不计",
 		"verb": "这里不能用 %s；从这里起不计", "refused": "被拒绝：%s", "unknown": "本练习里没有 %s",
 		"again": "同一个名字还以 %s 交过此练习"},
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -55,7 +56,7 @@ func write(all []graded, file, lang string, asJSON bool, out io.Writer) error {
 func rows(all []graded, lang string) [][]string {
 	rows := [][]string{{"file", "who", "exercise", "points", "of", "status", "remarks"}}
 	for _, one := range all {
-		row := []string{one.File, one.Who, one.Exercise, "0", "", one.Status, one.Why}
+		row := []string{one.File, one.Who, one.Exercise, "", "", one.Status, one.Why}
 		if one.Report != nil {
 			row[3], row[4] = strconv.Itoa(one.Report.Points), strconv.Itoa(one.Report.Of)
 			row[6] = strings.Join(one.missed, "\n")
@@ -71,10 +72,9 @@ func rows(all []graded, lang string) [][]string {
 	return rows
 }
 
-// cell keeps a spreadsheet from taking somebody's text for a formula.
-func cell(s string) string {
-	if s != "" && strings.ContainsRune("=+-@\t\r", rune(s[0])) {
-		return "'" + s
-	}
-	return s
-}
+// formulaStart matches a formula character wherever a spreadsheet may begin a cell. CSV quoting is
+// not enough: a spreadsheet that splits on semicolons or tabs ignores quotes that follow a comma.
+var formulaStart = regexp.MustCompile(`(^|[;\t\r\n])([\pZ"]*[-=+@－＝＋＠])`)
+
+// cell inserts an apostrophe before anything that a spreadsheet could evaluate as a formula.
+func cell(s string) string { return formulaStart.ReplaceAllString(s, "$1'$2") }

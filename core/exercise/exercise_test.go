@@ -93,22 +93,18 @@ func TestGrade(t *testing.T) {
 // What a hand-in says of itself is noted and counts for nothing.
 func TestOwnClaimsDoNotCount(t *testing.T) {
 	h := handed("hold {x}\nhold {y}\n", right)
-	h.Variant, h.Version = "0000000000000001", 1
 	h.Hashes = map[string]string{"do": "deadbeef"}
 	r, err := small().Grade(h, "c", memory)
 	require.NoError(t, err)
 	assert.Equal(t, 10, r.Points)
-	assert.Equal(t, []Note{{"", "version", "1"}, {"", "variant", "0000000000000001"}, {"do", "hash", "deadbeef"}}, r.Notes)
+	assert.Equal(t, []Note{{"do", "hash", "deadbeef"}}, r.Notes)
 
 	copied := handed("hold {x}\nhold {y}\n", right)
 	for _, who := range []string{"bob", "carol", "dave", "erin", "frank"} {
 		copied.Who = who // the operations speak of ada's brokers
-		if Seed("c", who, "E0")%6 == Seed("c", "ada", "E0")%6 {
-			continue
-		}
 		r, err := small().Grade(copied, "c", memory)
-		require.NoError(t, err)
-		require.Equal(t, "variant", r.Notes[0].Key)
+		require.ErrorIs(t, err, ErrWrongVariant)
+		require.Nil(t, r)
 	}
 }
 

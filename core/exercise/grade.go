@@ -1,9 +1,9 @@
 package exercise
 
 import (
+	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/run"
@@ -17,6 +17,13 @@ const (
 	maxSteps   = 5_000
 	maxChoices = 2_000
 	maxLines   = 400
+)
+
+// Grade returns these errors for a submission that answers different questions than the ones it
+// would be graded on. Any score would be misleading.
+var (
+	ErrWrongVariant = errors.New("submission was made for a different variant")
+	ErrWrongVersion = errors.New("submission was made for a different version of the exercise")
 )
 
 // Report is the grading of one hand-in.
@@ -49,7 +56,7 @@ type Place struct {
 // Met reports whether the criterion gave its points.
 func (r Result) Met() bool { return r.Points == r.Of }
 
-// Note is something about the hand-in itself. Key is one of variant, version, hash, operations, verb, refused, unknown.
+// Note is something about the hand-in itself. Key is one of hash, operations, verb, refused, unknown.
 type Note struct {
 	Part string `json:"part,omitempty"`
 	Key  string `json:"key"`
@@ -57,15 +64,16 @@ type Note struct {
 }
 
 // Grade executes the hand-in again, on the variant that belongs to its author, and gives the points. store makes an empty
-// store for each part. The error is a mistake of the exercise, never of the hand-in. With only, no other part is graded.
+// store for each part. With only, no other part is graded. Any error other than ErrWrongVariant and
+// ErrWrongVersion is a bug in the exercise.
 func (e *Exercise) Grade(h *HandIn, class string, store func() zk.Store, only ...string) (*Report, error) {
 	seed := Seed(class, h.Who, e.ID)
 	out := &Report{Of: e.Points()}
 	if h.Version != e.Version {
-		out.note("", "version", strconv.Itoa(h.Version))
+		return nil, ErrWrongVersion
 	}
 	if h.Variant != SeedText(seed) {
-		out.note("", "variant", h.Variant)
+		return nil, ErrWrongVariant
 	}
 	parts := e.Deal(e.Variant(seed))
 	out.unknown(h, parts)
