@@ -64,6 +64,7 @@ export function restart(): void {
   worker?.terminate();
   waiting.clear();
   loaded = undefined;
+  lastTask = Promise.resolve();
   start(urls.worker, urls.wasm);
 }
 
@@ -97,13 +98,23 @@ async function call<T>(op: 'load' | 'act' | 'choices' | 'eval', args: unknown): 
 }
 
 let loaded: Inputs | undefined;
+let lastTask: Promise<unknown> = Promise.resolve();
+
+/** Runs tasks one at a time, so that no caller replaces the loaded run while another uses it. */
+function exclusive<T>(task: () => Promise<T>): Promise<T> {
+  const result = lastTask.then(task);
+  lastTask = result.catch(() => undefined);
+  return result;
+}
 
 /** Executes a run and makes it the one that act, choices and eval speak of. Without setup and script a tree's brokers start. */
-export async function open(run: Inputs): Promise<Omit<Future, 'from'>> {
-  loaded = undefined;
-  const out = await call<Omit<Future, 'from'>>('load', run);
-  loaded = out.inputs;
-  return out;
+export function open(run: Inputs): Promise<Omit<Future, 'from'>> {
+  return exclusive(async () => {
+    loaded = undefined;
+    const out = await call<Omit<Future, 'from'>>('load', run);
+    loaded = out.inputs;
+    return out;
+  });
 }
 
 /** An exercise, and whose variant of it. */
@@ -119,11 +130,13 @@ export interface Graded {
 }
 
 /** Makes a part of an exercise the present run. */
-export async function openPart(s: Student): Promise<Omit<Future, 'from'> & { dealt: Dealt }> {
-  loaded = undefined;
-  const out = await call<Omit<Future, 'from'> & { dealt: Dealt }>('load', s);
-  loaded = out.inputs;
-  return out;
+export function openPart(s: Student): Promise<Omit<Future, 'from'> & { dealt: Dealt }> {
+  return exclusive(async () => {
+    loaded = undefined;
+    const out = await call<Omit<Future, 'from'> & { dealt: Dealt }>('load', s);
+    loaded = out.inputs;
+    return out;
+  });
 }
 
 /** Grades a hand-in by executing it again. */
@@ -139,20 +152,26 @@ async function load(run: Inputs): Promise<void> {
 }
 
 /** What follows when `line` is done right after step base of that run: the trace has no steps before (Recording.branch does). */
-export async function act(run: Inputs, base: number, line: string): Promise<Future> {
-  await load(run);
-  const out = await call<Future>('act', { base, line, tail: true });
-  loaded = out.inputs;
-  return out;
+export function act(run: Inputs, base: number, line: string): Promise<Future> {
+  return exclusive(async () => {
+    await load(run);
+    const out = await call<Future>('act', { base, line, tail: true });
+    loaded = out.inputs;
+    return out;
+  });
 }
 
 /** The value of an expression right after step `at` of the present run. */
-export async function evaluate(at: number, expr: string): Promise<unknown> {
-  return (await call<{ value?: unknown }>('eval', { at, expr })).value;
+export function evaluate(at: number, expr: string): Promise<unknown> {
+  return exclusive(async () => {
+    return (await call<{ value?: unknown }>('eval', { at, expr })).value;
+  });
 }
 
 /** What may happen, and what may be done, right after step `at` of that run. */
-export async function choices(run: Inputs, step: number, more: { line?: string; forms?: boolean; weather?: string } = {}): Promise<Next> {
-  await load(run);
-  return call<Next>('choices', { at: step, ...more });
+export function choices(run: Inputs, step: number, more: { line?: string; forms?: boolean; weather?: string } = {}): Promise<Next> {
+  return exclusive(async () => {
+    await load(run);
+    return call<Next>('choices', { at: step, ...more });
+  });
 }

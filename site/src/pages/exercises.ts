@@ -17,8 +17,8 @@ import { commandBar } from '../sandbox/command.ts';
 import { whatNext } from '../sandbox/next.ts';
 import { palette } from '../sandbox/palette.ts';
 import * as sandboxWords from '../sandbox/words.ts';
-import { acting, act, ask, here, undo } from '../sandbox/world.ts';
-import { byID, check, entry, klass, openEntry, part, recallWho, who } from '../exercise/state.ts';
+import { acting, act, ask, here } from '../sandbox/world.ts';
+import { byID, entry, klass, openEntry, part, recallWho, refresh, undoOperation, who } from '../exercise/state.ts';
 import { panel } from '../exercise/panel.ts';
 import { entries, type Fill, use, x } from '../exercise/words.ts';
 import { at, move, notice, rec, type Scene, scene, sheet } from '../state.ts';
@@ -42,12 +42,18 @@ function transport(s: Scene): TemplateResult {
   return html`<nav aria-label=${t('play')}><div class="transport" role="toolbar" aria-label=${t('play')}><button class="sq" aria-label=${t('back')} @click=${() => move(-1, 'micro')}>${icon('back')}</button>
     ${drive ? html`<button class="primary" ?disabled=${acting.value} @click=${() => void act('until idle')}>${icon('run')} ${sandboxWords.w('toIdle')}</button>` : nothing}
     <button class="sq" aria-label=${t('next')} @click=${() => move(1, 'micro')}>${icon('next')}</button><span class="count">${s.at < 0 ? t('before') : t('stepOf', { n: s.at, m: s.rec.length - 1 })}</span><span class="space"></span>
-    ${drive ? html`<button class="box" ?disabled=${!here.value?.parent} @click=${undo}>${sandboxWords.w('undo')}</button>` : nothing}
+    ${drive ? html`<button class="box" ?disabled=${!here.value?.parent} @click=${undoOperation}>${sandboxWords.w('undo')}</button>` : nothing}
     ${medium() ? html`<button class="box" aria-expanded=${sheet.value === 'inspector'} @click=${() => { sheet.value = sheet.value === 'inspector' ? 'none' : 'inspector'; }}>${x('goal')}</button>` : nothing}
     ${narrow() ? nothing : toList()}</div></nav>`;
 }
 
 function toList(): TemplateResult { return html`<button class="box" @click=${() => { location.hash = ''; }}>${x('toList')}</button>`; }
+
+/** Moves the focus without changing the URL fragment, which names the open exercise. */
+function skipToStage(e: Event): void {
+  e.preventDefault();
+  document.getElementById('stage')?.focus();
+}
 
 function page(): TemplateResult {
   const s = entry.value && here.value ? scene.value : undefined;
@@ -55,7 +61,7 @@ function page(): TemplateResult {
   if (!s) return html`${topbar(undefined, urls)}${list()}${noticeBar()}${menu}`;
   const drive = part.value?.kind === 'drive';
   const wide = !medium();
-  return html`<a class="skip" href="#stage">${t('skip')}</a>${topbar(s, urls)}
+  return html`<a class="skip" href="#stage" @click=${skipToStage}>${t('skip')}</a>${topbar(s, urls)}
     <div class="main bench ${drive ? '' : 'two-columns'}">${wide && drive ? palette() : nothing}${stage(s)}${wide ? html`<section class="side" aria-label=${x('goal')}>${panel()}${drive ? whatNext(s) : inspector(s)}</section>` : nothing}</div>
     ${drive ? commandBar() : nothing}${transport(s)}${noticeBar()}${menu}
     ${!wide && sheet.value === 'inspector' ? html`<section class="sheet bottom" aria-label=${x('goal')}><button class="grip" aria-label=${t('close')} @click=${() => { sheet.value = 'none'; }}></button>${narrow() ? html`<p class="back">${toList()}</p>` : nothing}${panel()}${drive ? html`${palette()}${whatNext(s)}` : narrow() ? nothing : inspector(s)}</section>` : nothing}`;
@@ -71,9 +77,7 @@ function drawn(): TemplateResult {
 
 /** Opens the exercise that the address names. */
 function follow(): void {
-  const e = byID(location.hash.slice(1));
-  if (e && who.value.trim() !== '') void openEntry(e);
-  else entry.value = undefined;
+  openEntry(byID(location.hash.slice(1)));
 }
 
 async function begin(): Promise<void> {
@@ -82,12 +86,14 @@ async function begin(): Promise<void> {
   sandboxWords.use({ words: fill.sandbox, invariants: [], presets: [] });
   recallWho();
   await firstDrawn(drawn, onKey);
-  addEventListener('hashchange', follow);
+  addEventListener('storage', refresh);
+  addEventListener('pageshow', refresh); // A page in the back/forward cache misses storage events.
   effect(() => { if (core.status.value.at === 'ready' && !core.busy.value && here.value && part.value?.kind === 'drive') { at.value; rec.value; queueMicrotask(() => void ask()); } });
-  let graded: unknown;
-  effect(() => { const o = here.value; if (o?.parent && !acting.value && part.value?.kind === 'drive' && o !== graded) { graded = o; queueMicrotask(() => void check()); } });
   behind();
-  const stop = effect(() => { if (core.status.value.at === 'ready') queueMicrotask(() => { stop(); follow(); }); });
+  const stop = effect(() => {
+    if (core.status.value.at !== 'ready') return;
+    queueMicrotask(() => { stop(); addEventListener('hashchange', follow); follow(); });
+  });
 }
 
 begin().catch((e: unknown) => { notice.value = e instanceof Error ? e.message : String(e); });

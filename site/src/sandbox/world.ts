@@ -54,18 +54,51 @@ export function show(o: Op): void {
   });
 }
 
-/** Begins a history with a run that the core has made. */
-export function root(out: Omit<core.Future, 'from'>): void {
-  const made: Op = { id: ++count, line: '', name: '', parent: undefined, inputs: out.inputs, rec: new Recording(out.trace), base: -1, then: '', from: 0, failure: out.failure ?? '' };
-  ops.value = [made];
+function rootOp(out: Omit<core.Future, 'from'>): Op {
+  return {
+    id: ++count, line: '', name: '', parent: undefined, inputs: out.inputs,
+    rec: new Recording(out.trace), base: -1, then: '', from: 0, failure: out.failure ?? '',
+  };
+}
+
+let beforeAdd: ((op: Op) => Promise<void>) | undefined;
+
+/**
+ * Replaces the history and shows its last operation. onAdd is called before each new operation is
+ * added to this history, and rejects it by throwing.
+ */
+export function setHistory(history: Op[], onAdd?: typeof beforeAdd): void {
+  beforeAdd = onAdd;
+  ops.value = history;
   next.value = undefined;
-  show(made);
+  show(history.at(-1)!);
+}
+
+/** Builds the history of a script without showing it. Stops at the first line that is refused. */
+export async function replay(
+  start: Omit<core.Future, 'from'>,
+  script: string,
+): Promise<{ history: Op[]; error?: string }> {
+  const history = [rootOp(start)];
+  const remaining = script.split('\n').filter((line) => line.trim() !== '');
+  while (remaining.length > 0) {
+    const line = remaining.shift()!;
+    // Group the lines as act does, so that one Undo takes back one operation.
+    const then = !passes(line) && remaining[0] === 'until idle' ? remaining.shift()! : '';
+    const parent = history.at(-1)!;
+    try {
+      history.push(await made(parent, parent.rec.length - 1, line, then));
+    } catch (e) {
+      return { history, error: (e as Error).message };
+    }
+  }
+  return { history };
 }
 
 /** Begins anew; what was there is gone. */
 export async function begin(inputs: core.Inputs): Promise<boolean> {
   try {
-    root(await core.open(inputs));
+    setHistory([rootOp(await core.open(inputs))]);
     return true;
   } catch (e) {
     say(e);
@@ -83,34 +116,46 @@ function ownerOf(i: number): Op {
 export const acting = signal(false);
 let queue: Promise<unknown> = Promise.resolve();
 
+/** Runs a task after all earlier ones. Resolves to false if it returns false or throws. */
+export function enqueue(task: () => Promise<boolean | void>): Promise<boolean> {
+  const done = queue.then(async () => {
+    acting.value = true;
+    try {
+      return await task() !== false;
+    } catch (e) {
+      say(e);
+      return false;
+    } finally {
+      acting.value = false;
+    }
+  });
+  queue = done;
+  return done;
+}
+
 /**
  * Does one line right after the cursor, after what was asked for before, and what lets the world go on: with runOn until it
  * is idle, unless `then` says otherwise. In the past it begins another future.
  */
 export function act(line: string, then?: string): Promise<boolean> {
-  const done = queue.then(() => carryOut(line.trim(), then ?? (runOn.value && !passes(line.trim()) ? 'until idle' : '')));
-  queue = done;
-  return done;
+  const start = ops.value[0];
+  return enqueue(() => carryOut(start, line.trim(), then));
 }
 
-async function carryOut(text: string, then: string): Promise<boolean> {
+/** Adds an operation to the history that begins at start, unless that history was replaced. */
+async function carryOut(start: Op | undefined, text: string, then?: string): Promise<boolean> {
   const o = here.value;
-  if (!o || text === '') return false;
+  if (!o || text === '' || ops.value[0] !== start) return false;
   notice.value = '';
-  acting.value = true;
-  try {
-    const base = at.value;
-    const op = await made(base === o.rec.length - 1 ? o : ownerOf(base), base, text, then);
-    lines.push(text);
-    ops.value = [...ops.value, op];
-    show(op);
-    return true;
-  } catch (e) {
-    say(e);
-    return false;
-  } finally {
-    acting.value = false;
-  }
+  then ??= runOn.value && !passes(text) ? 'until idle' : '';
+  const base = at.value;
+  const op = await made(base === o.rec.length - 1 ? o : ownerOf(base), base, text, then);
+  if (ops.value[0] !== start) return false;
+  await beforeAdd?.(op);
+  lines.push(text);
+  ops.value = [...ops.value, op];
+  show(op);
+  return true;
 }
 
 /** The operation that a line makes after step base of its parent's run. */
@@ -160,10 +205,13 @@ function passes(line: string): boolean { return /^(until|run|expect|never|clock|
 
 /** Many lines, one after the other, up to the first that fails. */
 export async function actAll(text: string): Promise<void> {
-  for (const line of text.split('\n')) {
-    if (line.trim() === '' || line.trim().startsWith('#')) continue;
-    if (!await act(line)) return;
-  }
+  const start = ops.value[0];
+  await enqueue(async () => {
+    for (const line of text.split('\n').map((l) => l.trim())) {
+      if (line === '' || line.startsWith('#')) continue;
+      if (!await carryOut(start, line)) return;
+    }
+  });
 }
 
 /** Gives an operation, and with it the branch that ends there, a name of its own. */
