@@ -2,7 +2,7 @@
 GO ?= go
 SHELL := /bin/bash
 
-.PHONY: help run site release types test test-all test-short check bench fmt setup swarm soak oracle
+.PHONY: help run site release types test test-all test-short check bench fmt setup swarm soak oracle fidelity
 
 help: ## this list
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -41,6 +41,9 @@ check: ## what everyone runs before a commit: format, vet, import law, short tes
 
 soak: setup ## 100,000 random operations on a real ZooKeeper and on the emulator, which must agree; SEED=7 for others
 	SOAK=100000 SEED=$(SEED) $(GO) test -timeout 6h -count=1 -v -run TestSoak ./headless/conform
+
+fidelity: setup ## regenerate the conformance results that the Fidelity page publishes
+	$(GO) test -timeout 0 -run 'Recordings$$|^TestRecorded$$' ./headless/conform/kafkaplay ./headless/conform/zkplay -update
 
 oracle: ## record the scripts marked oracle: true on a real Kafka and compare; ORACLE=DIR is the recorder, needs Java and Maven
 	$(GO) run ./headless oracle --recorder "$(ORACLE)"

@@ -23,7 +23,8 @@ deterministic world and compares every step. One line per failure, then N passed
 A step passes if some schedule reproduces it. If the search for one reaches its limit, the step is
 inconclusive: the closest mismatch is shown and the exit code is 1, as for a failure.
 With several recordings, progress goes to standard error.
---budget N limits the search to N units of simulated work (default %d).
+--budget N limits the search to N units of simulated work (default %d). Whatever the budget, it
+tries at most about 400 schedules per step.
 --sides DIR writes both sides of a failed step as traces for headless diff --per-lane.
 `
 

@@ -84,3 +84,25 @@ func TestKafkaCommandRefuses(t *testing.T) {
 		require.Contains(t, errs, c.want)
 	}
 }
+
+func TestKafkaCommandReportsProgressAndInconclusiveSteps(t *testing.T) {
+	dir := t.TempDir()
+	for _, name := range []string{"30-delete-disabled.json.gz", "37-config-coalesce.json.gz"} {
+		data, err := os.ReadFile(filepath.Join("kafkaplay", "testdata", name))
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), data, 0o644))
+	}
+	code, out, errs := kafka(dir, "--budget", "1")
+	require.Equal(t, exitFailed, code)
+	require.Equal(t, "[1/2] 30-delete-disabled\n[2/2] 37-config-coalesce\n", errs)
+	require.Regexp(t, `inconclusive: .* closest mismatch:\n37-config-coalesce step 7 .*: want `, out)
+	require.Contains(t, out, "\n13 passed, 0 failed, 1 inconclusive\n")
+
+	code, out, _ = kafka(dir, "--budget", "1", "--json")
+	require.Equal(t, exitFailed, code)
+	require.Contains(t, out, `{"failed":0,"inconclusive":1,"passed":13,`)
+
+	code, _, errs = kafka(dir, "--budget", "0")
+	require.Equal(t, exitUsage, code)
+	require.Contains(t, errs, "invalid --budget 0")
+}

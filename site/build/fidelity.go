@@ -12,21 +12,14 @@ import (
 
 	"controllerscope/core/env"
 	"controllerscope/core/run"
-	"controllerscope/site/fidelity"
 )
 
 // fidelityFill is what the page says beside its prose; all of it is read from the program and from what tests wrote.
 type fidelityFill struct {
-	Results []fidelityResult
+	Results conformance
 	Defects []defect
 	Guards  []switched
 	Fixes   []switched
-	Core    string
-}
-
-type fidelityResult struct {
-	fidelity.Result
-	Recordings, Steps, Passed, Failed, Left int // Left: steps after the end of a replay
 }
 
 // defect is a known violation of 2.8.2; Lang is the language of Reason.
@@ -40,18 +33,11 @@ type switched struct{ Line, Text string }
 
 func fillFidelity(b *builder, lang string) (any, error) {
 	root := filepath.Join(b.site, "..")
-	results, err := fidelity.Read(root)
+	results, err := b.readConformance(lang)
 	if err != nil {
 		return nil, err
 	}
-	out := fidelityFill{Core: run.Version}
-	for _, r := range results {
-		sum := fidelityResult{Result: r, Recordings: len(r.Rows)}
-		for _, row := range r.Rows {
-			sum.Steps, sum.Passed, sum.Failed, sum.Left = sum.Steps+row.Steps, sum.Passed+row.Passed, sum.Failed+row.Failed, sum.Left+row.Steps-row.Played
-		}
-		out.Results = append(out.Results, sum)
-	}
+	out := fidelityFill{Results: results}
 	reasons := map[string]string{}
 	if lang != "en" {
 		if err := b.readYAML("defects."+lang+".yaml", &reasons); err != nil {

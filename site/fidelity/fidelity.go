@@ -1,63 +1,82 @@
-// Package fidelity carries what the conformance tests found to the site's page about it: the tests write what was replayed
-// with which result, site/build reads it. Nothing in it is ever typed by hand; without a test run the page says so.
+// Package fidelity holds the conformance results that the site's Fidelity page publishes.
+//
+// The results are committed, so that a clean build has them. The conformance tests fail when their
+// outcome differs from the committed one, and "make fidelity" regenerates the files.
 package fidelity
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 )
 
-// Folder is where results stand, below the repository's root.
-const Folder = "out/fidelity"
+// folder holds one JSON file per suite, relative to the repository root.
+const folder = "site/fidelity/results"
 
-// Result is what one test replayed.
-type Result struct {
-	Against string // what the recordings were made of: "Kafka 2.8.2", "ZooKeeper"
-	Played  string // what replayed them
-	Core    string // version of the core
-	Rows    []Row
-}
-
-// Row is one recording.
+// Row is the result of one Kafka recording, counted in steps, or of the ZooKeeper cases on one
+// server, counted in cases.
 type Row struct {
-	Name           string
-	Steps          int // in the recording
-	Played         int // until the replay ends, when it cannot bring about a step yet
-	Passed, Failed int
+	Name          string         `json:"name"`
+	Passed        int            `json:"passed"`
+	Failed        int            `json:"failed,omitempty"`
+	Inconclusive  int            `json:"inconclusive,omitempty"`
+	FirstMismatch int            `json:"firstMismatch,omitempty"` // step number, from 1
+	Unordered     bool           `json:"unordered,omitempty"`     // pipelined requests only match as a set
+	Compared      int            `json:"compared,omitempty"`      // expected ZooKeeper fields
+	Skipped       map[string]int `json:"skipped,omitempty"`       // comparisons left out, by reason
 }
 
-// Write writes a test's result; root leads to the repository's root.
-func Write(root, name string, r Result) error {
-	folder := filepath.Join(root, filepath.FromSlash(Folder))
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return err
+func path(root, suite string) string {
+	return filepath.Join(root, filepath.FromSlash(folder), suite+".json")
+}
+
+// Read returns the published results of a suite. root is the repository root.
+func Read(root, suite string) ([]Row, error) {
+	var rows []Row
+	data, err := os.ReadFile(path(root, suite))
+	if err == nil {
+		err = json.Unmarshal(data, &rows)
 	}
-	text, err := json.MarshalIndent(r, "", " ")
+	if err == nil && len(rows) == 0 {
+		err = errors.New("no results")
+	}
+	if err != nil {
+		return nil, fmt.Errorf(`read %s: %w (run "make fidelity")`, path(root, suite), err)
+	}
+	return rows, nil
+}
+
+// Check returns an error if rows differ from the published results of a suite. With update, it
+// publishes rows instead.
+func Check(root, suite string, rows []Row, update bool) error {
+	measured := encode(rows)
+	if update {
+		return os.WriteFile(path(root, suite), []byte("[\n"+strings.Join(measured, ",\n")+"\n]\n"), 0o644)
+	}
+	old, err := Read(root, suite)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(folder, name+".json"), append(text, '\n'), 0o644)
+	const end = "no more rows"
+	published := append(encode(old), end)
+	for i, row := range append(measured, end) {
+		if row != published[i] {
+			return fmt.Errorf(`%s is stale: published %s, measured %s (if this is intended, run "make fidelity")`,
+				path(root, suite), published[i], row)
+		}
+	}
+	return nil
 }
 
-// Read reads all results, by name; none is no error.
-func Read(root string) ([]Result, error) {
-	files, err := filepath.Glob(filepath.Join(root, filepath.FromSlash(Folder), "*.json"))
-	if err != nil {
-		return nil, err
+// encode returns one line of JSON per row, which keeps diffs readable.
+func encode(rows []Row) []string {
+	lines := make([]string, len(rows))
+	for i, row := range rows {
+		line, _ := json.Marshal(row) // No field of Row can fail to encode.
+		lines[i] = string(line)
 	}
-	var out []Result
-	for _, f := range files {
-		data, err := os.ReadFile(f)
-		if err != nil {
-			return nil, err
-		}
-		var r Result
-		if err := json.Unmarshal(data, &r); err != nil {
-			return nil, fmt.Errorf("%s: %w; delete it and run the tests again", f, err)
-		}
-		out = append(out, r)
-	}
-	return out, nil
+	return lines
 }

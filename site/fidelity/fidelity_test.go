@@ -8,20 +8,25 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestWhatIsWrittenIsRead(t *testing.T) {
+func TestCheckDetectsStaleResults(t *testing.T) {
 	root := t.TempDir()
-	none, err := Read(root)
-	require.NoError(t, err)
-	require.Empty(t, none)
-	r := Result{Against: "Kafka 2.8.2", Played: "the world", Core: "1.0", Rows: []Row{{Name: "one", Steps: 3, Played: 2, Passed: 1, Failed: 1}}}
-	require.NoError(t, Write(root, "b", r))
-	require.NoError(t, Write(root, "a", Result{Against: "ZooKeeper"}))
-	all, err := Read(root)
-	require.NoError(t, err)
-	require.Equal(t, []Result{{Against: "ZooKeeper"}, r}, all)
-	file := filepath.Join(root, filepath.FromSlash(Folder), "a.json")
-	require.NoError(t, os.WriteFile(file, []byte("{"), 0o644))
-	_, err = Read(root)
-	require.ErrorContains(t, err, "a.json")
-	require.ErrorContains(t, err, "delete it and run the tests again")
+	require.NoError(t, os.MkdirAll(filepath.Join(root, folder), 0o755))
+	a, b := Row{Name: "a", Passed: 3}, Row{Name: "b", Skipped: map[string]int{"retry": 1}}
+	require.NoError(t, Check(root, "suite", []Row{a, b}, true))
+	for _, rows := range [][]Row{{a}, {a, b, b}, {a, {Name: "b"}}} {
+		require.ErrorContains(t, Check(root, "suite", rows, false), "suite.json is stale")
+	}
+	require.NoError(t, Check(root, "suite", []Row{a, b}, false))
+}
+
+func TestReadRejectsMissingOrDamagedResults(t *testing.T) {
+	root := t.TempDir()
+	_, err := Read(root, "suite")
+	require.ErrorIs(t, err, os.ErrNotExist)
+	require.NoError(t, os.MkdirAll(filepath.Join(root, folder), 0o755))
+	for _, text := range []string{"{", "[]"} {
+		require.NoError(t, os.WriteFile(path(root, "suite"), []byte(text), 0o644))
+		_, err = Read(root, "suite")
+		require.ErrorContains(t, err, "make fidelity")
+	}
 }

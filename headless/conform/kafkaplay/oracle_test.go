@@ -1,14 +1,12 @@
 package kafkaplay
 
 import (
-	"flag"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/run"
 	"controllerscope/site/fidelity"
 )
 
@@ -144,7 +142,7 @@ func TestAskedRecordings(t *testing.T) {
 			require.Len(t, rec.Steps, asked[name])
 			report, err := Play(rec, Options{exact: true, order: unordered[name] == ""})
 			require.NoError(t, err)
-			rows = append(rows, row(name, asked[name], report))
+			rows = append(rows, row(name, report))
 			for _, s := range report.Steps {
 				for _, f := range s.Failures {
 					t.Error(f)
@@ -152,18 +150,5 @@ func TestAskedRecordings(t *testing.T) {
 			}
 		})
 	}
-	tell(t, "kafka-2-asked", rows)
-}
-
-// row is what the site tells of a replayed recording.
-func row(name string, steps int, r Report) fidelity.Row {
-	return fidelity.Row{Name: name, Steps: steps, Played: len(r.Steps), Passed: r.Passed(), Failed: r.Failed()}
-}
-
-// tell hands the results to the site, when every recording was played.
-func tell(t *testing.T, name string, rows []fidelity.Row) {
-	if f := flag.Lookup("test.run"); f != nil && strings.Contains(f.Value.String(), "/") {
-		return
-	}
-	require.NoError(t, fidelity.Write("../../..", name, fidelity.Result{Against: "Kafka 2.8.2", Played: "core/sim", Core: run.Version, Rows: rows}))
+	checkPublished(t, "kafka-extended", rows, len(files))
 }

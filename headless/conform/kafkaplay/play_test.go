@@ -112,7 +112,7 @@ func TestRecordings(t *testing.T) {
 			report, err := Play(read(t, name), Options{exact: true, order: unordered[name] == ""})
 			require.NoError(t, err)
 			require.Len(t, report.Steps, recordings[name])
-			rows = append(rows, row(name, len(report.Steps), report))
+			rows = append(rows, row(name, report))
 			for _, s := range report.Steps {
 				for _, f := range s.Failures {
 					t.Error(f)
@@ -120,7 +120,7 @@ func TestRecordings(t *testing.T) {
 			}
 		})
 	}
-	tell(t, "kafka-1-given", rows)
+	checkPublished(t, "kafka-basic", rows, len(files))
 }
 
 // TestDamagedRecording changes one value at a time in what was recorded; each change must be found where it was made.

@@ -1,6 +1,7 @@
 package zkplay
 
 import (
+	"flag"
 	"net"
 	"sync"
 	"testing"
@@ -10,13 +11,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/run"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktest"
 	"controllerscope/headless/internal/zkensemble"
 	"controllerscope/headless/zkserver"
 	"controllerscope/site/fidelity"
 )
+
+var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
 
 // TestRecorded plays the recorded cases on every kind of server at the same time, since most of the time goes into waiting
 // for reconnects and expiries. Every case must pass on each.
@@ -52,11 +54,16 @@ func playAll(t *testing.T, kind string, targets map[string]Target) {
 			assert.NoError(t, err, name)
 			// The file has 764 expected fields, and the real client must see all of them.
 			assert.Equal(t, Report{Passed: 53, Checked: 764, Skipped: 0}, report, name)
-			rows[i] = fidelity.Row{Name: name, Steps: len(zktest.Recorded().Cases), Played: report.Passed + report.Failed, Passed: report.Passed, Failed: report.Failed}
+			rows[i] = fidelity.Row{
+				Name: name, Passed: report.Passed, Failed: report.Failed,
+				Compared: report.Checked, Skipped: map[string]int{"field": report.Skipped},
+			}
 		})
 	}
 	wait.Wait()
-	require.NoError(t, fidelity.Write("../../..", "zookeeper-"+kind, fidelity.Result{Against: "ZooKeeper 3.8.0", Played: kind, Core: run.Version, Rows: rows}))
+	if !t.Failed() {
+		require.NoError(t, fidelity.Check("../../..", "zookeeper-"+kind, rows, *update))
+	}
 }
 
 // emulator is a fresh one with ticks of half a second.

@@ -1,0 +1,103 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+
+	"controllerscope/site/fidelity"
+)
+
+// conformance is the part of the Fidelity page that comes from the published test results.
+type conformance struct {
+	Kafka, ZooKeeper []fidelity.Row
+	Total            fidelity.Row // sum of the Kafka rows
+	Divergences      []divergence
+	Skips            []skipCount
+}
+
+// divergence is a recording that does not replay exactly, with the explanation.
+type divergence struct {
+	fidelity.Row
+	Text string
+}
+
+// skipCount is how often comparisons were skipped for one reason.
+type skipCount struct {
+	Text  string
+	Count int
+}
+
+// conformanceText is text/fidelity.yaml. Each section maps a key and a language to a text.
+type conformanceText struct {
+	Divergences, Skips, Servers map[string]map[string]string
+}
+
+// readConformance loads the published results and their explanations in one language.
+func (b *builder) readConformance(lang string) (conformance, error) {
+	var text conformanceText
+	if err := b.readYAML("fidelity.yaml", &text); err != nil {
+		return conformance{}, err
+	}
+	root := filepath.Join(b.site, "..")
+	kafka, err := readSuites(root, "kafka-unsteady", "kafka-basic", "kafka-extended")
+	if err != nil {
+		return conformance{}, err
+	}
+	zooKeeper, err := readSuites(root, "zookeeper-emulator", "zookeeper-real")
+	if err != nil {
+		return conformance{}, err
+	}
+	return summarizeConformance(kafka, zooKeeper, text, lang)
+}
+
+func readSuites(root string, suites ...string) (all []fidelity.Row, err error) {
+	for _, suite := range suites {
+		rows, err := fidelity.Read(root, suite)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// summarizeConformance totals the results. A divergence or skipped comparison without an
+// explanation is an error, so that none can be left off the page.
+func summarizeConformance(kafka, zooKeeper []fidelity.Row, text conformanceText, lang string) (conformance, error) {
+	var missing []string
+	explain := func(section map[string]map[string]string, key string) string {
+		if section[key][lang] == "" {
+			missing = append(missing, key)
+		}
+		return section[key][lang]
+	}
+	skipped := map[string]int{}
+	for reason := range text.Skips {
+		skipped[reason] = 0
+	}
+	out := conformance{Kafka: kafka}
+	for _, row := range kafka {
+		out.Total.Passed += row.Passed
+		out.Total.Failed += row.Failed
+		out.Total.Inconclusive += row.Inconclusive
+		for reason, n := range row.Skipped {
+			skipped[reason] += n
+		}
+		if row.Failed+row.Inconclusive > 0 || row.Unordered || text.Divergences[row.Name] != nil {
+			out.Divergences = append(out.Divergences, divergence{row, explain(text.Divergences, row.Name)})
+		}
+	}
+	for _, reason := range slices.Sorted(maps.Keys(skipped)) {
+		out.Skips = append(out.Skips, skipCount{explain(text.Skips, reason), skipped[reason]})
+	}
+	for _, row := range zooKeeper {
+		row.Name = explain(text.Servers, row.Name)
+		out.ZooKeeper = append(out.ZooKeeper, row)
+	}
+	if len(missing) > 0 {
+		return conformance{}, fmt.Errorf("text/fidelity.yaml: add the %q text for %q", lang, missing)
+	}
+	return out, nil
+}

@@ -1,0 +1,49 @@
+# Explanations for the results in site/fidelity/results. The build fails if one is missing.
+divergences:
+  all-expire:
+    en: >-
+      Three sessions expire in quick succession, and some requests in flight have no response in the
+      recording. No schedule tried so far reproduces it. The cause is unknown and may be a bug in the model.
+    zh: 三个会话接连过期，部分在途请求在录制中没有响应。目前尝试过的调度都无法重现这份录制。原因尚未查明，可能是模型的缺陷。
+  election-storm:
+    en: >-
+      A preferred leader election for a leaderless partition makes every new controller resign. The model
+      enters the same loop, but the number of rounds depends on machine speed, so the controller epochs differ.
+    zh: 对没有 Leader 的分区发起优先副本选举，会导致每个新 Controller 都卸任。模型会进入同样的循环，但轮数取决于机器速度，因此 Controller epoch 不一致。
+  features-by-hand:
+    en: >-
+      The controller keeps trying to reach a broker that was registered by hand, so the real cluster never
+      becomes idle. The affected steps count as passed on the command's result alone. A separate test compares their state.
+    zh: Controller 不断尝试连接一个手工注册的 Broker，真实集群始终不会空闲。相关步骤仅凭命令结果计为通过，其状态由另一个测试单独比较。
+  k04-preferred-partial-isr: &order
+    en: An election for all partitions sends the same ZooKeeper requests as Kafka, but in a different order.
+    zh: 对全部分区发起选举时，发出的 ZooKeeper 请求与 Kafka 相同，但顺序不同。
+  k09-controller-stops-beside-dead: *order
+  l12-unclean-many: *order
+skips:
+  busyStep:
+    en: Steps that ended before the real cluster was idle. They count as passed if the command's result matches.
+    zh: 真实集群尚未空闲就结束的步骤。只要命令结果一致即计为通过。
+  dyingRequest:
+    en: Requests to a dying or unreachable broker that appear on only one side
+    zh: 发往正在下线或不可达的 Broker、且只在一方出现的请求
+  dyingResponse:
+    en: Responses from a broker that died or lost its session in the same step
+    zh: 在同一步中下线或会话过期的 Broker 所返回的响应
+  kafkaResponse:
+    en: Responses that Kafka had not sent when the step ended
+    zh: 步骤结束时 Kafka 尚未返回的响应
+  modelResponse:
+    en: Responses that Kafka had sent when the step ended, but the model had not
+    zh: 步骤结束时 Kafka 已返回、而模型尚未返回的响应
+  read:
+    en: ZooKeeper reads and watch events that depend on a race, such as reads of /controller by brokers that lose an election
+    zh: 取决于竞态的 ZooKeeper 读请求和 watch 事件，例如落选的 Broker 对 /controller 的读取
+  retry:
+    en: Requests on either side that were rejected with NOT_CONTROLLER, or retried after STALE_BROKER_EPOCH
+    zh: 任一方被 NOT_CONTROLLER 拒绝，或在 STALE_BROKER_EPOCH 之后重试的请求
+servers:
+  TCP: {en: Emulator over TCP, zh: 模拟器（TCP）}
+  pipe: {en: Emulator in process, zh: 模拟器（进程内）}
+  standalone: {en: Real standalone server, zh: 真实的单机服务器}
+  follower of three: {en: Real follower in an ensemble of three, zh: 真实三节点集群中的 Follower}
