@@ -77,17 +77,22 @@ func (b *requestBatch) clear() {
 // addLeaderAndIsr puts or replaces the entry of a partition for each broker; isNew stays once it was set in this batch.
 // Every live or shutting-down broker gets the partition's metadata too. Kafka: addLeaderAndIsrRequestForBrokers.
 func (b *requestBatch) addLeaderAndIsr(brokers []kafka.BrokerID, tp kafka.TopicPartition, info kafka.Leadership,
-	a kafka.ReplicaAssignment, isNew bool) {
+	a kafka.ReplicaAssignment, isNew bool) error {
 	for _, to := range brokers {
 		if to < 0 {
 			continue
 		}
-		e := entriesOf(b.leaderAndIsr, to).of(tp)
+		list := entriesOf(b.leaderAndIsr, to)
+		b.touch(leaderAndIsrKind, to)
+		if err := a.CheckReplicas(); err != nil {
+			b.show("batch.add") // as in Kafka, the empty list stays and blocks the next batch
+			return err
+		}
+		e := list.of(tp)
 		*e = request.LeaderAndIsrPartition{TopicPartition: tp, ControllerEpoch: info.ControllerEpoch,
 			LeaderAndIsr: info.LeaderAndIsr, Assignment: a, IsNew: isNew || e.IsNew}
-		b.touch(leaderAndIsrKind, to)
 	}
-	b.addUpdateMetadata(b.x.liveOrShuttingDownBrokerIDs(), []kafka.TopicPartition{tp})
+	return b.addUpdateMetadata(b.x.liveOrShuttingDownBrokerIDs(), []kafka.TopicPartition{tp})
 }
 
 // addStopReplica puts or replaces the entry of a partition for each broker; delete stays once it was set in this batch.
@@ -112,10 +117,15 @@ func (b *requestBatch) addStopReplica(brokers []kafka.BrokerID, tp kafka.TopicPa
 
 // addUpdateMetadata adds brokers to the recipients and partitions to what all of them get; a partition without
 // leadership is left out. Kafka: addUpdateMetadataRequestForBrokers.
-func (b *requestBatch) addUpdateMetadata(brokers []kafka.BrokerID, tps []kafka.TopicPartition) {
+func (b *requestBatch) addUpdateMetadata(brokers []kafka.BrokerID, tps []kafka.TopicPartition) error {
 	for _, to := range brokers {
 		if to >= 0 {
 			b.metadataBrokers.add(to)
+		}
+	}
+	if b.x.j.on() {
+		for to := range b.metadataBrokers {
+			b.touch(updateMetadataKind, to)
 		}
 	}
 	for _, tp := range tps {
@@ -127,17 +137,17 @@ func (b *requestBatch) addUpdateMetadata(brokers []kafka.BrokerID, tps []kafka.T
 		if b.x.isTopicQueuedUpForDeletion(tp.Topic) {
 			l = kafka.LeaderAndIsr{Leader: kafka.LeaderDuringDelete, ISR: l.ISR}
 		}
-		replicas := b.x.assignment(tp).Replicas
+		a := b.x.assignment(tp)
+		if err := a.CheckReplicas(); err != nil {
+			b.show("batch.add")
+			return err
+		}
+		replicas := a.Replicas
 		*b.metadata.of(tp) = request.UpdateMetadataPartition{TopicPartition: tp, ControllerEpoch: info.ControllerEpoch,
 			LeaderAndIsr: l, Replicas: replicas,
 			Offline: keep(replicas, func(r kafka.BrokerID) bool { return !b.x.isReplicaOnline(r, tp) })}
 	}
-	if !b.x.j.on() {
-		return
-	}
-	for to := range b.metadataBrokers {
-		b.touch(updateMetadataKind, to)
-	}
+	return nil
 }
 
 // touch remembers that a list differs from what the document shows.

@@ -2,6 +2,7 @@ package controller
 
 import (
 	"cmp"
+	"slices"
 
 	"controllerscope/core/env"
 	"controllerscope/core/kafka"
@@ -13,11 +14,15 @@ func compareTrayKeys(a, b trayKey) int {
 }
 
 // sendRequestsToBrokers sends all LeaderAndIsr, then all UpdateMetadata, then all StopReplica requests; brokers that are
-// neither live nor shutting down are left out. Kafka: sendRequestsToBrokers.
-func (b *requestBatch) sendRequestsToBrokers(controllerEpoch int32) {
+// neither live nor shutting down are left out. If a request cannot be built, it returns an illegal
+// state error and the rest stays in the batch. Kafka: sendRequestsToBrokers.
+func (b *requestBatch) sendRequestsToBrokers(controllerEpoch int32) error {
 	b.show("batch.add")
 	for _, to := range kafka.SortedKeys(b.leaderAndIsr) {
 		list := b.leaderAndIsr[to]
+		if err := b.checkLeaderEndpoints(to, list); err != nil {
+			return illegalState(err.Error())
+		}
 		delete(b.leaderAndIsr, to)
 		b.dispatch(to, leaderAndIsrKind, controllerEpoch, func(c request.Control) request.ControlRequest { return b.leaderAndIsrRequest(list, c) })
 	}
@@ -39,6 +44,22 @@ func (b *requestBatch) sendRequestsToBrokers(controllerEpoch int32) {
 			b.dispatch(to, stopReplicaKind, controllerEpoch, func(c request.Control) request.ControlRequest { return b.stopReplicaRequest(part, c) })
 		}
 	}
+	return nil
+}
+
+// checkLeaderEndpoints fails if the LeaderAndIsr request for a live broker would name a leader whose
+// registration has lost the inter-broker listener. Kafka: sendLeaderAndIsrRequest.
+func (b *requestBatch) checkLeaderEndpoints(to kafka.BrokerID, list *entries[request.LeaderAndIsrPartition]) error {
+	if !b.x.isLiveOrShuttingDown(to) {
+		return nil
+	}
+	for _, leader := range b.x.liveOrShuttingDownBrokerIDs() {
+		leads := func(tp kafka.TopicPartition) bool { return list.of(tp).Leader == leader }
+		if _, err := b.channels.address(b.x.liveBrokers[leader]); err != nil && slices.ContainsFunc(list.tps, leads) {
+			return err
+		}
+	}
+	return nil
 }
 
 // dispatch takes one list off the tray and hands the request made of it to the broker's channel.

@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"maps"
 	"slices"
 
 	"controllerscope/core/env"
@@ -21,7 +22,9 @@ func (c *Controller) processBrokerChange() error {
 	change := c.compareBrokers(current)
 	c.noteBrokerChange(change, current)
 	for _, id := range change.new {
-		c.channels.addBroker(current[id].Broker)
+		if err := c.channels.addBroker(current[id].Broker); err != nil {
+			return err
+		}
 	}
 	for _, id := range change.bounced {
 		if err := c.channels.removeBroker(id); err != nil {
@@ -29,7 +32,9 @@ func (c *Controller) processBrokerChange() error {
 		}
 	}
 	for _, id := range change.bounced {
-		c.channels.addBroker(current[id].Broker)
+		if err := c.channels.addBroker(current[id].Broker); err != nil {
+			return err
+		}
 	}
 	for _, id := range change.dead {
 		if err := c.channels.removeBroker(id); err != nil {
@@ -201,18 +206,19 @@ func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) 
 	return nil
 }
 
-// processBrokerModification: a registration's data changed. Only the endpoints matter, in their order; a changed rack
+// processBrokerModification: a registration's data changed. Only endpoints and features matter; a changed rack
 // alone is ignored. Kafka: KafkaController.processBrokerModification, onBrokerUpdate.
 func (c *Controller) processBrokerModification(id kafka.BrokerID) error {
 	if !c.IsActive() {
 		return nil
 	}
-	now, exists, err := c.readBroker(id)
+	now, exists, err := c.zk.GetBroker(id)
 	if err != nil {
 		return err
 	}
 	old, known := c.ctx.liveBrokers[id]
-	if !exists || !known || slices.Equal(now.Endpoints, old.Endpoints) {
+	unchanged := slices.Equal(now.Endpoints, old.Endpoints) && maps.Equal(now.Features, c.ctx.brokerFeatures[id])
+	if !exists || !known || unchanged {
 		return nil
 	}
 	c.ctx.updateBrokerMetadata(now)
@@ -226,7 +232,11 @@ func (c *Controller) sendUpdateMetadata(brokers []kafka.BrokerID, tps []kafka.To
 	if err := c.batch.newBatch(); err != nil {
 		return c.handleIllegalState(err)
 	}
-	c.batch.addUpdateMetadata(brokers, tps)
-	c.batch.sendRequestsToBrokers(c.ctx.epoch)
+	if err := c.batch.addUpdateMetadata(brokers, tps); err != nil {
+		return err
+	}
+	if err := c.batch.sendRequestsToBrokers(c.ctx.epoch); err != nil {
+		return c.handleIllegalState(err)
+	}
 	return nil
 }

@@ -1,6 +1,8 @@
 package controller
 
 import (
+	"fmt"
+	"slices"
 	"strconv"
 
 	"controllerscope/core/env"
@@ -47,26 +49,32 @@ func newChannelManager(j *journal, net request.Net, listener string) *channelMan
 }
 
 // addBroker opens a channel; a broker that has one keeps it. Kafka: ControllerChannelManager.addBroker.
-func (m *channelManager) addBroker(b kafka.Broker) {
+func (m *channelManager) addBroker(b kafka.Broker) error {
 	if m.channels[b.ID] != nil {
-		return
+		return nil
+	}
+	address, err := m.address(b)
+	if err != nil {
+		return err
 	}
 	m.ordinal++
-	m.channels[b.ID] = &channel{conn: request.Conn{To: b.ID, Address: m.address(b), Purpose: "control", Ordinal: m.ordinal}}
+	m.channels[b.ID] = &channel{conn: request.Conn{To: b.ID, Address: address, Purpose: "control", Ordinal: m.ordinal}}
 	if m.j.on() {
 		m.j.set(true, "channel", m.j.id, b.ID.String())
 		m.j.note(env.CtxSet, "broker "+b.ID.String(), "channel.open", env.A("broker", env.Int(b.ID)))
 	}
+	return nil
 }
 
-// address is the endpoint of the listener that control requests go to.
-func (m *channelManager) address(b kafka.Broker) kafka.Endpoint {
+// address returns the broker's endpoint on the inter-broker listener, or an error if its
+// registration has none. Kafka: Broker.node, BrokerEndPointNotAvailableException.
+func (m *channelManager) address(b kafka.Broker) (kafka.Endpoint, error) {
 	for _, e := range b.Endpoints {
 		if m.listener == "" || e.Listener == m.listener {
-			return e
+			return e, nil
 		}
 	}
-	return kafka.Endpoint{}
+	return kafka.Endpoint{}, fmt.Errorf("end point with listener name %s not found for broker %d", m.listener, b.ID)
 }
 
 // removeBroker closes a channel and forgets what waits in it; what is under way stays under way.
@@ -98,10 +106,13 @@ func (m *channelManager) removeBroker(id kafka.BrokerID) error {
 }
 
 // startup opens the channels of all brokers. Kafka: ControllerChannelManager.startup.
-func (m *channelManager) startup(brokers []kafka.Broker) {
+func (m *channelManager) startup(brokers []kafka.Broker) error {
 	for _, b := range brokers {
-		m.addBroker(b)
+		if err := m.addBroker(b); err != nil {
+			return err
+		}
 	}
+	return nil
 }
 
 // shutdown closes all channels. Kafka: ControllerChannelManager.shutdown.
@@ -136,6 +147,10 @@ func (m *channelManager) pump(to kafka.BrokerID) {
 	}
 	ch.busy, ch.onWire = true, true
 	q := ch.queue[0]
+	if hasNullHost(q.request) {
+		m.retry(to, ch, q)
+		return
+	}
 	m.net.Send(ch.conn, q.id, q.request, func(resp request.Response, err error) {
 		if m.channels[to] != ch {
 			return // the channel was closed meanwhile
@@ -149,6 +164,16 @@ func (m *channelManager) pump(to kafka.BrokerID) {
 		ch.queue, ch.busy, ch.onWire = ch.queue[1:], false, false
 		q.answered(answer)
 		m.pump(to)
+	})
+}
+
+// hasNullHost reports whether r announces an endpoint such as PLAINTEXT://:9092. Kafka decodes the
+// empty host as null and cannot serialize the request. It retries forever, so the channel stays
+// blocked even after the registration is gone.
+func hasNullHost(r request.ControlRequest) bool {
+	update, ok := r.(request.UpdateMetadata)
+	return ok && slices.ContainsFunc(update.LiveBrokers, func(b kafka.Broker) bool {
+		return slices.ContainsFunc(b.Endpoints, func(e kafka.Endpoint) bool { return e.Host == "" })
 	})
 }
 

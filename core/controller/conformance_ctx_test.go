@@ -14,7 +14,7 @@ import (
 func ctxFixture(t *testing.T) *controllerContext {
 	x := testContext(t)
 	for _, id := range ids(1, 2, 3) {
-		x.addLiveBrokers([]liveBroker{{kafka.Broker{ID: id}, 1}})
+		x.addLiveBrokers([]liveBroker{{Broker: kafka.Broker{ID: id}, epoch: 1}})
 	}
 	for tp, list := range map[kafka.TopicPartition][]kafka.BrokerID{tpOf("A", 0): ids(1, 2, 3), tpOf("A", 1): ids(2, 3, 1), tpOf("B", 0): ids(3, 1, 2)} {
 		require.NoError(t, x.putAssignment(tp, replicas(list...)))

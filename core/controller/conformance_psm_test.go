@@ -32,7 +32,8 @@ func fixture(t *testing.T, alive ...kafka.BrokerID) (*world, *proc) {
 	x := p.ctl.ctx
 	x.setEpoch(50, 0)
 	for _, id := range alive {
-		x.addLiveBrokers([]liveBroker{{kafka.Broker{ID: id}, 1}})
+		endpoints := []kafka.Endpoint{{Listener: "PLAINTEXT", Host: "localhost"}}
+		x.addLiveBrokers([]liveBroker{{Broker: kafka.Broker{ID: id, Endpoints: endpoints}, epoch: 1}})
 	}
 	p.ctl.channels.startup(x.liveOrShuttingDownBrokers())
 	w.forgetLog()

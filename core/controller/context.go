@@ -5,6 +5,7 @@ import (
 
 	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/zkdata"
 )
 
 // controllerContext is what the controller knows of the cluster: a cache of ZooKeeper, plus the two kinds of states that
@@ -18,6 +19,7 @@ type controllerContext struct {
 
 	liveBrokers           map[kafka.BrokerID]kafka.Broker // includes those that shut down
 	liveBrokerEpochs      map[kafka.BrokerID]int64
+	brokerFeatures        map[kafka.BrokerID]zkdata.Features
 	shuttingDownBrokerIDs set[kafka.BrokerID]
 	liveIDs               []kafka.BrokerID // keys of liveBrokerEpochs, sorted; nil after a change
 
@@ -55,6 +57,7 @@ func newContext(j *journal, order kafka.Order) *controllerContext {
 func (x *controllerContext) clear() {
 	*x = controllerContext{j: x.j, order: x.order,
 		liveBrokers: map[kafka.BrokerID]kafka.Broker{}, liveBrokerEpochs: map[kafka.BrokerID]int64{},
+		brokerFeatures:        map[kafka.BrokerID]zkdata.Features{},
 		shuttingDownBrokerIDs: set[kafka.BrokerID]{}, allTopics: set[string]{}, topicIDs: map[string]kafka.UUID{},
 		topicNames: map[kafka.UUID]string{}, partitions: map[string]map[int32]*partition{},
 		partitionsReassigned: set[kafka.TopicPartition]{}, replicasOnOfflineDirs: map[kafka.BrokerID]set[kafka.TopicPartition]{},
@@ -81,13 +84,15 @@ func (x *controllerContext) setEpoch(epoch, zkVersion int32) {
 // liveBroker is a registered broker with the czxid of its registration.
 type liveBroker struct {
 	kafka.Broker
-	epoch int64
+	epoch    int64
+	features zkdata.Features
 }
 
 // addLiveBrokers adds or replaces. Kafka: ControllerContext.addLiveBrokers; setLiveBrokers is the same after a reset.
 func (x *controllerContext) addLiveBrokers(brokers []liveBroker) {
 	for _, b := range brokers {
 		x.liveBrokers[b.ID] = b.Broker
+		x.brokerFeatures[b.ID] = b.features
 		x.liveBrokerEpochs[b.ID] = b.epoch
 		x.liveIDs = nil
 		if x.j.on() {
@@ -107,6 +112,7 @@ func (x *controllerContext) setLiveBrokers(brokers []liveBroker) {
 func (x *controllerContext) removeLiveBrokers(ids []kafka.BrokerID) {
 	for _, id := range ids {
 		delete(x.liveBrokers, id)
+		delete(x.brokerFeatures, id)
 		delete(x.liveBrokerEpochs, id)
 		x.liveIDs = nil
 		if x.j.on() {
@@ -117,10 +123,10 @@ func (x *controllerContext) removeLiveBrokers(ids []kafka.BrokerID) {
 }
 
 // updateBrokerMetadata replaces what is known of a broker, not its epoch. Kafka: ControllerContext.updateBrokerMetadata.
-func (x *controllerContext) updateBrokerMetadata(b kafka.Broker) {
-	x.liveBrokers[b.ID] = b
+func (x *controllerContext) updateBrokerMetadata(b zkdata.BrokerInfo) {
+	x.liveBrokers[b.ID], x.brokerFeatures[b.ID] = b.Broker, b.Features
 	if x.j.on() {
-		x.j.set(brokerRecord(b), "ctx", x.j.id, "liveBrokers", b.ID.String())
+		x.j.set(brokerRecord(b.Broker), "ctx", x.j.id, "liveBrokers", b.ID.String())
 	}
 }
 
@@ -240,12 +246,16 @@ func (x *controllerContext) recount(old, now *partition) error {
 		return nil
 	}
 	change := 0
+	var err error
 	for i, p := range [...]*partition{old, now} {
 		if !p.assigned || !p.led {
 			continue
 		}
 		if len(p.assignment.Replicas) == 0 {
 			return noPreferredReplica(p.TopicPartition)
+		}
+		if err = p.assignment.CheckPreferred(); err != nil {
+			break // the old assignment may already have been subtracted
 		}
 		if !hasPreferredLeader(p.assignment, p.leadership) {
 			change += 2*i - 1 // off for what was, on for what is
@@ -255,7 +265,7 @@ func (x *controllerContext) recount(old, now *partition) error {
 		x.preferredReplicaImbalanceCount += change
 		x.noteCounts()
 	}
-	return nil
+	return err
 }
 
 // hasPreferredLeader reports whether the first replica leads. While it is being added by a reassignment, the partition

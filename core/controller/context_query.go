@@ -105,6 +105,21 @@ func (x *controllerContext) replicasForTopic(topic string) []kafka.PartitionRepl
 	return x.replicasForPartitions(x.partitionsForTopic(topic))
 }
 
+// checkTopicReplicas returns the error with which Kafka's ControllerContext.replicasForTopic fails
+// when an assignment holds a replica that is not an integer, or nil.
+func (x *controllerContext) checkTopicReplicas(topic string) error {
+	var first *partition // the lowest number, so that the error does not depend on map order
+	for _, p := range x.partitions[topic] {
+		if p.assignment.CheckReplicas() != nil && (first == nil || p.Partition < first.Partition) {
+			first = p
+		}
+	}
+	if first == nil {
+		return nil
+	}
+	return first.assignment.CheckReplicas()
+}
+
 // replicasInState lists the replicas of a topic that are in a state. Kafka: ControllerContext.replicasInState.
 func (x *controllerContext) replicasInState(topic string, s kafka.ReplicaState) []kafka.PartitionReplica {
 	return keep(x.replicasForTopic(topic), func(r kafka.PartitionReplica) bool { return x.replicaState(r) == s })
@@ -133,7 +148,10 @@ func (x *controllerContext) someReplica(topic string, fits func(kafka.PartitionR
 }
 
 // deletionCount is how many replicas of a topic are not deleted yet, and how many of them cannot be.
-type deletionCount struct{ left, stuck int }
+type deletionCount struct {
+	left, stuck int
+	err         error // from checkTopicReplicas
+}
 
 // countDeletion counts them once for as long as no replica of the topic changes: it is asked after every event.
 func (x *controllerContext) countDeletion(topic string) deletionCount {
@@ -151,6 +169,7 @@ func (x *controllerContext) countDeletion(topic string) deletionCount {
 		n.left++
 		return false
 	})
+	n.err = x.checkTopicReplicas(topic)
 	x.deletionCounts[topic] = n
 	return n
 }
@@ -196,7 +215,7 @@ func (x *controllerContext) partitionsWithOfflineLeader() []kafka.TopicPartition
 // Kafka: ControllerContext.partitionLeadersOnBroker.
 func (x *controllerContext) partitionLeadersOnBroker(b kafka.BrokerID) []kafka.TopicPartition {
 	return keep(sorted(x.led[b]), func(tp kafka.TopicPartition) bool {
-		return !x.isTopicQueuedUpForDeletion(tp.Topic) && len(x.assignment(tp).Replicas) > 1
+		return !x.isTopicQueuedUpForDeletion(tp.Topic) && len(x.assignment(tp).Boxed().Replicas) > 1
 	})
 }
 

@@ -125,6 +125,9 @@ func (x *controllerContext) queueTopicDeletion(topics []string) {
 func (x *controllerContext) uncountImbalance(topic string) {
 	before := x.preferredReplicaImbalanceCount
 	for _, p := range x.partitions[topic] {
+		if p.assignment.CheckPreferred() != nil {
+			continue // recount never counted it
+		}
 		if p.led && len(p.assignment.Replicas) > 0 && !hasPreferredLeader(p.assignment, p.leadership) {
 			x.preferredReplicaImbalanceCount--
 		}

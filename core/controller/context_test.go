@@ -33,7 +33,7 @@ func replicas(ids ...kafka.BrokerID) kafka.ReplicaAssignment {
 func live(ids ...kafka.BrokerID) []liveBroker {
 	var out []liveBroker
 	for _, id := range ids {
-		out = append(out, liveBroker{kafka.Broker{ID: id}, int64(10 + id)})
+		out = append(out, liveBroker{Broker: kafka.Broker{ID: id}, epoch: int64(10 + id)})
 	}
 	return out
 }

@@ -143,6 +143,9 @@ func (c *Controller) resumeDeletions() error {
 	x := c.ctx
 	var retry, start []string
 	for _, t := range x.order.NameSet(x.order.NameTable(kafka.SortedKeys(x.topicsToBeDeleted))) {
+		if err := x.countDeletion(t).err; err != nil {
+			return err
+		}
 		switch {
 		case x.areAllReplicasInState(t, kafka.ReplicaDeletionSuccessful):
 			if err := c.completeDeleteTopic(t); err != nil {

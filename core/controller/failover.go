@@ -108,7 +108,9 @@ func (c *Controller) initializeControllerContext() error {
 	if err := c.updateLeaderAndIsrCache(x.allPartitions()); err != nil {
 		return err
 	}
-	c.channels.startup(x.liveOrShuttingDownBrokers())
+	if err := c.channels.startup(x.liveOrShuttingDownBrokers()); err != nil {
+		return err
+	}
 	c.j.note(env.CtxSet, "", "failover.context", brokerArg("brokers", x.liveOrShuttingDownBrokerIDs()),
 		env.A("topics", env.Int(len(x.allTopics))))
 	return nil
@@ -189,14 +191,9 @@ func (c *Controller) readBrokers() (map[kafka.BrokerID]liveBroker, error) {
 	}
 	out := make(map[kafka.BrokerID]liveBroker, len(list))
 	for _, b := range list {
-		out[b.ID] = liveBroker{b.Broker, b.Epoch}
+		out[b.ID] = liveBroker{b.Broker, b.Epoch, b.Features}
 	}
 	return out, nil
-}
-
-func (c *Controller) readBroker(id kafka.BrokerID) (kafka.Broker, bool, error) {
-	info, found, err := c.zk.GetBroker(id)
-	return info.Broker, found, err
 }
 
 // startScheduler lets timed work begin: the check of the leader balance. Kafka: onControllerFailover, its last steps.

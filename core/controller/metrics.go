@@ -34,6 +34,15 @@ func (c *Controller) updateMetrics() {
 	x := c.ctx
 	g := gauges{offlinePartitions: x.offlinePartitionCount, preferredReplicaImbalance: x.preferredReplicaImbalanceCount,
 		topics: len(x.allTopics), partitions: x.partitionsLed, topicsToDelete: len(x.topicsToBeDeleted)}
+	for topic := range x.topicsToBeDeleted {
+		if x.countDeletion(topic).err != nil {
+			// Kafka throws at this point, so the remaining gauges keep their values.
+			g.replicasToDelete = c.gauges.replicasToDelete
+			g.topicsIneligible, g.replicasIneligible = c.gauges.topicsIneligible, c.gauges.replicasIneligible
+			c.showGauges(g)
+			return
+		}
+	}
 	g.topicsIneligible = len(x.topicsIneligibleForDeletion)
 	g.replicasToDelete, g.replicasIneligible = c.replicasInDeletion()
 	c.showGauges(g)

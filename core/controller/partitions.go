@@ -92,7 +92,9 @@ func (m *partitionStateMachine) change(tps []kafka.TopicPartition, target kafka.
 	if err != nil {
 		return nil, err
 	}
-	m.batch.sendRequestsToBrokers(m.c.ctx.epoch)
+	if err := m.batch.sendRequestsToBrokers(m.c.ctx.epoch); err != nil {
+		return nil, err
+	}
 	return results, nil
 }
 
@@ -155,6 +157,9 @@ func (m *partitionStateMachine) initializeLeaderAndIsr(tps []kafka.TopicPartitio
 	states := map[kafka.TopicPartition]kafka.Leadership{}
 	var order []kafka.TopicPartition
 	for _, tp := range tps {
+		if err := x.assignment(tp).CheckReplicas(); err != nil {
+			return nil, err
+		}
 		live := keep(x.assignment(tp).Replicas, func(b kafka.BrokerID) bool { return x.isReplicaOnline(b, tp) })
 		if len(live) == 0 {
 			m.refuse(tp, kafka.OnlinePartition, "psm.noLiveReplica", x.factsOf(tp), env.A("replicas", env.Ints(x.assignment(tp).Replicas)))
@@ -184,7 +189,9 @@ func (m *partitionStateMachine) initializeLeaderAndIsr(tps []kafka.TopicPartitio
 		if err := x.putLeadership(tp, states[tp]); err != nil {
 			return nil, err
 		}
-		m.batch.addLeaderAndIsr(states[tp].ISR, tp, states[tp], x.assignment(tp), true)
+		if err := m.batch.addLeaderAndIsr(states[tp].ISR, tp, states[tp], x.assignment(tp), true); err != nil {
+			return nil, err
+		}
 		created = append(created, tp)
 	}
 	m.batch.show("psm.stored")

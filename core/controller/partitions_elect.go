@@ -61,6 +61,9 @@ func (m *partitionStateMachine) electOnce(tps []kafka.TopicPartition, s *strateg
 		if _, done := results[c.tp]; done {
 			continue // its config could not be read
 		}
+		if err := m.c.ctx.assignment(c.tp).CheckReplicas(); err != nil {
+			return nil, err
+		}
 		chosen, ok := m.choose(s, c, unclean[c.tp])
 		if !ok {
 			results[c.tp] = electionResult{err: stateChangeFailed("failed to elect a leader for %s under the strategy %s", c.tp, s.kind)}
@@ -89,7 +92,10 @@ func (m *partitionStateMachine) writeElected(updates []zkclient.PartitionLeaderA
 		if err := x.putLeadership(f.TopicPartition, info); err != nil {
 			return nil, err
 		}
-		m.batch.addLeaderAndIsr(recipients[f.TopicPartition], f.TopicPartition, info, x.assignment(f.TopicPartition), false)
+		tp := f.TopicPartition
+		if err := m.batch.addLeaderAndIsr(recipients[tp], tp, info, x.assignment(tp), false); err != nil {
+			return nil, err
+		}
 	}
 	m.batch.show("psm.stored")
 	for _, tp := range written.PartitionsToRetry {

@@ -149,7 +149,7 @@ func (c *Controller) electionNeeded(tp kafka.TopicPartition, t electionType) (bo
 	if len(a.Replicas) == 0 {
 		return false, noPreferredReplica(tp)
 	}
-	return info.Leader != a.Replicas[0], nil
+	return info.Leader != a.Replicas[0], a.CheckPreferred()
 }
 
 // electionError is the code that a caller gets for one election.

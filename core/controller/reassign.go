@@ -43,17 +43,20 @@ func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.Re
 
 // completeReassignment is phase B.
 func (c *Controller) completeReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
+	if err := a.Boxed().Adding.Check(); err != nil {
+		return err
+	}
 	if err := c.rsm.handleStateChanges(replicasOf(tp, a.Adding), kafka.OnlineReplica); err != nil {
 		return err
 	}
-	completed := kafka.ReplicaAssignment{Replicas: a.Target()}
+	completed := a.Completed()
 	if err := c.storeAssignment(tp, completed, "reassign.target"); err != nil {
 		return err
 	}
 	if err := c.moveReassignedLeaderIfRequired(tp, completed); err != nil {
 		return err
 	}
-	if err := c.stopRemovedReplicas(tp, a.Removing); err != nil {
+	if err := c.stopRemovedReplicas(tp, a.Boxed().Removing); err != nil {
 		return err
 	}
 	if err := c.writeAssignment(tp, completed); err != nil {
@@ -79,7 +82,7 @@ func (c *Controller) updateCurrentReassignment(tp kafka.TopicPartition, a kafka.
 		if err := c.storeAssignment(tp, a, "reassign.accept"); err != nil {
 			return err
 		}
-		if err := c.stopRemovedReplicas(tp, kafka.Without(current.Replicas, a.Replicas)); err != nil {
+		if err := c.stopRemovedReplicas(tp, current.Boxed().Replicas.Without(a.Boxed().Replicas)); err != nil {
 			return err
 		}
 	}
@@ -148,7 +151,7 @@ func (c *Controller) isReassignmentComplete(tp kafka.TopicPartition, a kafka.Rep
 		return true, nil
 	}
 	info, found, err := c.zk.GetTopicPartitionState(tp)
-	return found && len(kafka.Without(a.Target(), info.ISR)) == 0, err
+	return found && len(a.Boxed().Target().Without(kafka.Box(info.ISR))) == 0, err
 }
 
 // updateLeaderEpochAndSendRequest raises the leader epoch, so that brokers accept the new replica lists, and tells all
@@ -161,9 +164,18 @@ func (c *Controller) updateLeaderEpochAndSendRequest(tp kafka.TopicPartition, a 
 	if err := c.batch.newBatch(); err != nil {
 		return c.handleIllegalState(err)
 	}
-	c.batch.addLeaderAndIsr(a.Origin(), tp, info, a, false)
-	c.batch.addLeaderAndIsr(a.Adding, tp, info, a, true)
-	c.batch.sendRequestsToBrokers(c.ctx.epoch)
+	if err := a.Boxed().Origin().Check(); err != nil {
+		return err
+	}
+	if err := c.batch.addLeaderAndIsr(a.Origin(), tp, info, a, false); err != nil {
+		return err
+	}
+	if err := c.batch.addLeaderAndIsr(a.Adding, tp, info, a, true); err != nil {
+		return err
+	}
+	if err := c.batch.sendRequestsToBrokers(c.ctx.epoch); err != nil {
+		return c.handleIllegalState(err)
+	}
 	return nil
 }
 
@@ -213,9 +225,12 @@ func (c *Controller) moveReassignedLeaderIfRequired(tp kafka.TopicPartition, a k
 }
 
 // stopRemovedReplicas stops and deletes replicas, without waiting for answers. Kafka: stopRemovedReplicasOfReassignedPartition.
-func (c *Controller) stopRemovedReplicas(tp kafka.TopicPartition, removed []kafka.BrokerID) error {
+func (c *Controller) stopRemovedReplicas(tp kafka.TopicPartition, removed kafka.BoxedReplicas) error {
+	if err := removed.Check(); err != nil {
+		return err
+	}
 	for _, target := range []kafka.ReplicaState{kafka.OfflineReplica, kafka.ReplicaDeletionStarted, kafka.ReplicaDeletionSuccessful, kafka.NonExistentReplica} {
-		if err := c.rsm.handleStateChanges(replicasOf(tp, removed), target); err != nil {
+		if err := c.rsm.handleStateChanges(replicasOf(tp, removed.IDs()), target); err != nil {
 			return err
 		}
 	}

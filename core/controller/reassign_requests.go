@@ -1,6 +1,7 @@
 package controller
 
 import (
+	"fmt"
 	"slices"
 
 	"controllerscope/core/env"
@@ -189,7 +190,11 @@ func (c *Controller) takeUpZkReassignments() (set[kafka.TopicPartition], error) 
 	}
 	build := map[kafka.TopicPartition]kafka.ReplicaAssignment{}
 	for _, e := range listed {
-		build[e.TopicPartition] = c.ctx.assignment(e.TopicPartition).ReassignTo(e.Replicas)
+		if e.Replicas == nil {
+			return nil, fmt.Errorf("%s: replicas of %s: %w",
+				zkdata.ReassignPartitionsPath, e.TopicPartition, zkdata.ErrNullInPlan)
+		}
+		build[e.TopicPartition] = c.ctx.assignment(e.TopicPartition).Boxed().ReassignTo(e.Boxed())
 	}
 	results := map[kafka.TopicPartition]request.PartitionResult{}
 	if err := c.triggerReassignments(build, results); err != nil {
@@ -217,7 +222,7 @@ func (c *Controller) forgetReassignment(tp kafka.TopicPartition, a kafka.Replica
 	}
 	c.unwatchReassignedState(tp)
 	err := c.removeFromZkReassignment(func(e zkdata.PartitionReplicas) bool {
-		return e.TopicPartition == tp && slices.Equal(e.Replicas, a.Replicas)
+		return e.TopicPartition == tp && e.Boxed().Equal(a.Boxed().Replicas)
 	})
 	if err != nil {
 		return err

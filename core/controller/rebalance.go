@@ -35,6 +35,9 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 	preferring := map[kafka.BrokerID][]kafka.TopicPartition{}
 	for _, tp := range x.allPartitions() {
 		if a := x.assignment(tp); !c.isQueuedUpForDeletion(tp.Topic) && len(a.Replicas) > 0 {
+			if err := a.CheckPreferred(); err != nil {
+				return err
+			}
 			preferring[a.Replicas[0]] = append(preferring[a.Replicas[0]], tp)
 		}
 	}

@@ -76,8 +76,7 @@ func (m *replicaStateMachine) change(replicas []kafka.PartitionReplica, target k
 			return err
 		}
 	}
-	m.batch.sendRequestsToBrokers(m.c.ctx.epoch)
-	return nil
+	return m.batch.sendRequestsToBrokers(m.c.ctx.epoch)
 }
 
 // doHandleStateChanges drops illegal moves and carries out the others, for the replicas of one broker.
@@ -100,7 +99,7 @@ func (m *replicaStateMachine) doHandleStateChanges(b kafka.BrokerID, replicas []
 	}
 	switch target {
 	case kafka.NewReplica:
-		m.toNew(valid)
+		return m.toNew(valid)
 	case kafka.OnlineReplica:
 		return m.toOnline(valid)
 	case kafka.OfflineReplica:
@@ -118,23 +117,28 @@ func (m *replicaStateMachine) doHandleStateChanges(b kafka.BrokerID, replicas []
 }
 
 // toNew tells the broker of a replica whose partition has a leader already; a leader cannot become new.
-func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) {
+func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
 	x := m.c.ctx
-	moved := keep(replicas, func(r kafka.PartitionReplica) bool {
+	var moved []kafka.PartitionReplica
+	for _, r := range replicas {
 		info, ok := x.leadership(r.TopicPartition)
 		if ok && info.Leader == r.Replica {
 			m.refuse(r, kafka.OfflineReplica, "rsm.leaderCannotBeNew") // Kafka's log names this target
-			return false
+			continue
 		}
 		if ok {
-			m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, x.assignment(r.TopicPartition), true)
+			a := x.assignment(r.TopicPartition)
+			if err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, true); err != nil {
+				return err
+			}
 		}
-		return true
-	})
+		moved = append(moved, r)
+	}
 	m.batch.show("batch.add")
 	for _, r := range moved {
 		m.move(r, kafka.NewReplica)
 	}
+	return nil
 }
 
 // toOnline tells the broker of a replica what its partition's leadership is, unless the replica is new: then it was told
@@ -145,7 +149,9 @@ func (m *replicaStateMachine) toOnline(replicas []kafka.PartitionReplica) error 
 		a := x.assignment(r.TopicPartition)
 		if x.replicaState(r) != kafka.NewReplica {
 			if info, ok := x.leadership(r.TopicPartition); ok {
-				m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, false)
+				if err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, false); err != nil {
+					return err
+				}
 			}
 		} else if !contains(a.Replicas, r.Replica) {
 			m.refuse(r, kafka.OnlineReplica, "rsm.notAssigned")
@@ -183,7 +189,9 @@ func (m *replicaStateMachine) toOffline(b kafka.BrokerID, replicas []kafka.Parti
 		info, ok := updated[tp]
 		if ok && !x.isTopicQueuedUpForDeletion(tp.Topic) {
 			a := x.assignment(tp)
-			m.batch.addLeaderAndIsr(kafka.Without(a.Replicas, []kafka.BrokerID{b}), tp, info, a, false)
+			if err := m.batch.addLeaderAndIsr(kafka.Without(a.Replicas, []kafka.BrokerID{b}), tp, info, a, false); err != nil {
+				return err
+			}
 		}
 	}
 	m.batch.show("batch.add")
@@ -193,7 +201,9 @@ func (m *replicaStateMachine) toOffline(b kafka.BrokerID, replicas []kafka.Parti
 		}
 	}
 	if len(leaderless) > 0 {
-		m.batch.addUpdateMetadata(x.liveOrShuttingDownBrokerIDs(), leaderless)
+		if err := m.batch.addUpdateMetadata(x.liveOrShuttingDownBrokerIDs(), leaderless); err != nil {
+			return err
+		}
 		m.batch.show("batch.add")
 	}
 	for _, tp := range leaderless {
@@ -216,6 +226,9 @@ func (m *replicaStateMachine) toDeletionStarted(replicas []kafka.PartitionReplic
 func (m *replicaStateMachine) toNonExistent(replicas []kafka.PartitionReplica) error {
 	x := m.c.ctx
 	for _, r := range replicas {
+		if err := x.assignment(r.TopicPartition).CheckReplicas(); err != nil {
+			return err
+		}
 		if err := x.putAssignment(r.TopicPartition, x.assignment(r.TopicPartition).RemoveReplica(r.Replica)); err != nil {
 			return err
 		}

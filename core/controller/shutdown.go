@@ -52,7 +52,7 @@ func (c *Controller) doControlledShutdown(req request.ControlledShutdown) ([]kaf
 	for _, tp := range hosted {
 		info, ok := x.leadership(tp)
 		switch {
-		case !ok || len(x.assignment(tp).Replicas) < 2 || c.isQueuedUpForDeletion(tp.Topic):
+		case !ok || len(x.assignment(tp).Boxed().Replicas) < 2 || c.isQueuedUpForDeletion(tp.Topic):
 		case info.Leader == id:
 			led = append(led, tp)
 		default:
@@ -81,6 +81,8 @@ func (c *Controller) stopFollowers(id kafka.BrokerID, followed []kafka.TopicPart
 		c.batch.addStopReplica([]kafka.BrokerID{id}, tp, false)
 		replicas = append(replicas, kafka.PartitionReplica{TopicPartition: tp, Replica: id})
 	}
-	c.batch.sendRequestsToBrokers(c.ctx.epoch)
+	if err := c.batch.sendRequestsToBrokers(c.ctx.epoch); err != nil {
+		return c.handleIllegalState(err)
+	}
 	return c.rsm.handleStateChanges(c.ctx.order.ReplicaSubset(hosted, replicas), kafka.OfflineReplica)
 }

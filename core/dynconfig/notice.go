@@ -17,6 +17,7 @@ type notice struct{ entityType, entity string }
 // decodeNotice reads a notification of version 1 or 2. ok is false, without an error, when data is not JSON: such notices
 // came from brokers before 0.9 and are ignored. Kafka: DynamicConfigManager.ConfigChangedNotificationHandler.
 func decodeNotice(data []byte) (n notice, ok bool, err error) {
+	data = bytes.TrimPrefix(data, []byte("\ufeff")) // Jackson skips a byte order mark
 	if len(bytes.TrimSpace(data)) == 0 {
 		return n, false, errors.New("config change notification is empty")
 	}

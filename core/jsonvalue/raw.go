@@ -2,20 +2,35 @@ package jsonvalue
 
 // Fields are the values of a JSON object as they are spelt. ok is false when text is not one object.
 func Fields(text string) (fields map[string]string, ok bool) {
+	members, ok := Members(text)
+	if !ok {
+		return nil, false
+	}
+	fields = make(map[string]string, len(members))
+	for _, m := range members {
+		fields[m.Name] = m.Text
+	}
+	return fields, true
+}
+
+// Member is a field of a JSON object with the source text of its value.
+type Member struct{ Name, Text string }
+
+// Members is like Fields, but keeps the order of the fields and any repeated names.
+func Members(text string) (members []Member, ok bool) {
 	v, err := Parse(text)
 	if _, isObject := v.(map[string]any); err != nil || !isObject {
 		return nil, false
 	}
 	r := reader{text: text}
 	r.space()
-	fields = map[string]string{}
 	for r.more('}') {
 		name, _ := r.string() // it was read before, here and below
 		r.space()
 		r.takes(':')
-		fields[name] = r.spelling()
+		members = append(members, Member{name, r.spelling()})
 	}
-	return fields, true
+	return members, true
 }
 
 // Items are the values of a JSON list as they are spelt. ok is false when text is not one list.

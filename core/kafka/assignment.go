@@ -6,10 +6,16 @@ import "slices"
 // Kafka: ReplicaAssignment in ControllerContext.scala.
 type ReplicaAssignment struct {
 	Replicas, Adding, Removing []BrokerID
+
+	// boxed is nil unless a reassignment plan brought in replicas that are not integers. The lists
+	// above then hold only the elements that refer to a broker. See BoxedReplica.
+	boxed *BoxedAssignment
 }
 
 // IsReassigning reports whether replicas are being added or removed.
-func (a ReplicaAssignment) IsReassigning() bool { return len(a.Adding)+len(a.Removing) > 0 }
+func (a ReplicaAssignment) IsReassigning() bool {
+	return len(a.Adding)+len(a.Removing) > 0 || a.boxed != nil && len(a.boxed.Adding) > 0
+}
 
 // Origin is the list before the reassignment: replicas without the adding ones.
 func (a ReplicaAssignment) Origin() []BrokerID { return Without(a.Replicas, a.Adding) }
@@ -19,24 +25,31 @@ func (a ReplicaAssignment) Target() []BrokerID { return Without(a.Replicas, a.Re
 
 // ReassignTo starts, replaces or cancels a reassignment: the target comes first, then what is left of the origin.
 func (a ReplicaAssignment) ReassignTo(target []BrokerID) ReplicaAssignment {
-	origin := a.Origin()
-	full := slices.Clone(target)
-	for _, b := range origin {
-		if !slices.Contains(full, b) {
-			full = append(full, b)
-		}
+	return a.Boxed().ReassignTo(Box(target))
+}
+
+// Completed returns the assignment that remains once the reassignment has finished.
+func (a ReplicaAssignment) Completed() ReplicaAssignment {
+	if a.boxed != nil {
+		return BoxedAssignment{Replicas: a.boxed.Target()}.assignment()
 	}
-	return ReplicaAssignment{Replicas: full, Adding: Without(full, origin), Removing: Without(full, target)}
+	return ReplicaAssignment{Replicas: a.Target()}
 }
 
 // RemoveReplica drops b from all three lists.
 func (a ReplicaAssignment) RemoveReplica(b BrokerID) ReplicaAssignment {
 	drop := []BrokerID{b}
-	return ReplicaAssignment{Without(a.Replicas, drop), Without(a.Adding, drop), Without(a.Removing, drop)}
+	return ReplicaAssignment{
+		Replicas: Without(a.Replicas, drop), Adding: Without(a.Adding, drop), Removing: Without(a.Removing, drop),
+	}
 }
 
 // Equal compares all three ordered lists.
 func (a ReplicaAssignment) Equal(o ReplicaAssignment) bool {
+	if a.boxed != nil || o.boxed != nil {
+		x, y := a.Boxed(), o.Boxed()
+		return x.Replicas.Equal(y.Replicas) && x.Adding.Equal(y.Adding) && x.Removing.Equal(y.Removing)
+	}
 	return slices.Equal(a.Replicas, o.Replicas) && slices.Equal(a.Adding, o.Adding) && slices.Equal(a.Removing, o.Removing)
 }
 

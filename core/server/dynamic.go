@@ -167,6 +167,12 @@ func (s *Server) endpointsOf(config map[string]string) ([]kafka.Endpoint, error)
 			}
 		}
 	}
+	// A listener without a host is advertised under the machine's name. Kafka: createBrokerInfo.
+	for i := range endpoints {
+		if endpoints[i].Host == "" && len(s.cfg.Endpoints) > 0 {
+			endpoints[i].Host = s.cfg.Endpoints[0].Host
+		}
+	}
 	if !hasListener(endpoints, s.set.listener) {
 		return nil, fmt.Errorf("Advertised listener must be specified for inter-broker listener %s", s.set.listener)
 	}

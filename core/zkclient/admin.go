@@ -1,6 +1,8 @@
 package zkclient
 
 import (
+	"errors"
+
 	"controllerscope/core/env"
 	"controllerscope/core/kafka"
 	"controllerscope/core/zk"
@@ -20,8 +22,8 @@ func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) 
 		return nil, err
 	}
 	entries, err := zkdata.DecodePartitionReassignment(data)
-	if err == nil {
-		return entries, nil
+	if err == nil || errors.Is(err, zkdata.ErrNullInPlan) {
+		return entries, err
 	}
 	if c.e.Tracing() {
 		c.e.Note(env.Note{Kind: env.ZkError, Entity: zkdata.ReassignPartitionsPath, Msg: "zkclient.reassignment.malformed",

@@ -4,114 +4,122 @@ import (
 	"errors"
 	"fmt"
 
-	"controllerscope/core/jsonvalue"
 	"controllerscope/core/kafka"
 )
 
 // PartitionReplicas is one entry of /admin/reassign_partitions: the replicas that a partition shall have.
 type PartitionReplicas struct {
 	kafka.TopicPartition
-	Replicas []kafka.BrokerID
+	Replicas []kafka.BrokerID // nil if the field is missing or null
+
+	boxed     kafka.BoxedReplicas // nil unless some replica is not an integer
+	nullTopic bool
+}
+
+// Boxed returns the replicas including any elements that are not broker IDs.
+func (e PartitionReplicas) Boxed() kafka.BoxedReplicas {
+	if e.boxed != nil {
+		return e.boxed
+	}
+	return kafka.Box(e.Replicas)
 }
 
 // EncodePartitionReassignment is the data of /admin/reassign_partitions, entries in the given order.
 // Kafka: ReassignPartitionsZNode.encode.
 func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
 	b := appendList([]byte(`{"version":1,"partitions":`), '[', ']', entries, func(b []byte, e PartitionReplicas) []byte {
-		b = appendInt(append(appendString(append(b, `{"topic":`...), e.Topic), `,"partition":`...), e.Partition)
-		return append(appendBrokers(append(b, `,"replicas":`...), e.Replicas), '}')
+		topic, replicas := []byte("null"), []byte("null")
+		if !e.nullTopic {
+			topic = appendString(nil, e.Topic)
+		}
+		if e.Replicas != nil {
+			replicas = appendBoxed(nil, e.Boxed())
+		}
+		return fmt.Appendf(b, `{"topic":%s,"partition":%d,"replicas":%s}`, topic, e.Partition, replicas)
 	})
 	return append(b, '}')
 }
 
 // DecodePartitionReassignment reads it, in the order of the text; of two entries for one partition the later one counts.
-// The binding is strict: an unknown field or a wrong type anywhere makes the whole document an error, which Kafka logs and
-// treats as an empty reassignment. Kafka: ReassignPartitionsZNode.decode.
+// Values are coerced as Jackson coerces them. Kafka treats any error other than ErrNullInPlan as an
+// empty plan. Kafka: ReassignPartitionsZNode.decode.
 func DecodePartitionReassignment(data []byte) ([]PartitionReplicas, error) {
 	entries, err := decodePartitionReassignment(data)
 	return entries, at(ReassignPartitionsPath, err)
 }
 
+var errUnknownField = errors.New("unknown field")
+
 func decodePartitionReassignment(data []byte) ([]PartitionReplicas, error) {
-	o, ok, err := parseObject(data)
-	if err == nil && !ok {
-		err = errNotJSON
+	_, text, err := parseWithText(data)
+	if errors.Is(err, errNoData) {
+		return nil, fmt.Errorf("%w: %w", err, ErrNullInPlan)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := o.onlyFields("version", "partitions"); err != nil {
-		return nil, err
-	}
-	if _, err := bindInt(o["version"]); err != nil {
-		return nil, fmt.Errorf(`the field "version": %w`, err)
-	}
-	list, err := o.list("partitions")
+	var list []*PartitionReplicas
+	err = bindObject(text, func(name, value string) (err error) {
+		switch name {
+		case "version":
+			_, err = bindInt(value)
+		case "partitions":
+			list, err = bindList(value, bindPartitionReplicas)
+		default:
+			err = errUnknownField
+		}
+		return err
+	})
 	if err != nil {
 		return nil, err
+	}
+	if list == nil {
+		return nil, fmt.Errorf(`field "partitions": %w`, ErrNullInPlan)
 	}
 	var entries []PartitionReplicas
-	place := map[kafka.TopicPartition]int{}
-	for i, x := range list {
-		e, err := bindPartitionReplicas(x)
-		if err != nil {
-			return nil, fmt.Errorf("entry %d of the partitions: %w", i+1, err)
+	index := map[kafka.TopicPartition]int{}
+	for i, e := range list {
+		if e == nil {
+			return nil, fmt.Errorf(`field "partitions": entry %d: %w`, i+1, ErrNullInPlan)
 		}
-		if j, again := place[e.TopicPartition]; again {
-			entries[j] = e
+		if j, seen := index[e.TopicPartition]; seen {
+			entries[j] = *e
 			continue
 		}
-		place[e.TopicPartition] = len(entries)
-		entries = append(entries, e)
+		index[e.TopicPartition] = len(entries)
+		entries = append(entries, *e)
 	}
 	return entries, nil
 }
 
-func bindPartitionReplicas(x any) (e PartitionReplicas, err error) {
-	m, isObject := x.(map[string]any)
-	if !isObject {
-		return e, errors.New("expected an object")
+// bindPartitionReplicas binds one entry of a plan. It returns nil for null.
+func bindPartitionReplicas(text string) (*PartitionReplicas, error) {
+	if text == "null" {
+		return nil, nil
 	}
-	o := object(m)
-	if err := o.onlyFields("topic", "partition", "replicas"); err != nil {
-		return e, err
+	e := &PartitionReplicas{nullTopic: true}
+	var replicas kafka.BoxedReplicas
+	err := bindObject(text, func(name, value string) (err error) {
+		switch name {
+		case "topic":
+			e.nullTopic = value == "null"
+			e.Topic, err = bindString(value)
+		case "partition":
+			e.Partition, err = bindInt(value)
+		case "replicas":
+			replicas, err = bindList(value, bindReplica)
+		default:
+			err = errUnknownField
+		}
+		return err
+	})
+	if replicas != nil {
+		e.Replicas = replicas.IDs()
 	}
-	if e.Topic, err = o.string("topic"); err != nil {
-		return e, err
+	if !replicas.AllInts() {
+		e.boxed = replicas
 	}
-	if e.Partition, err = bindInt(o["partition"]); err != nil {
-		return e, fmt.Errorf(`the field "partition": %w`, err)
-	}
-	e.Replicas, err = asBrokers(o["replicas"])
 	return e, err
-}
-
-func (o object) onlyFields(known ...string) error {
-	for _, key := range kafka.SortedKeys(o) {
-		found := false
-		for _, k := range known {
-			found = found || k == key
-		}
-		if !found {
-			return fmt.Errorf("the field %q is unknown", key)
-		}
-	}
-	return nil
-}
-
-// bindInt reads a number field the way Jackson binds one to an int: a missing field or null is 0, text with digits counts.
-func bindInt(v any) (int32, error) {
-	switch v := v.(type) {
-	case nil:
-		return 0, nil
-	case string:
-		return asInt32(jsonvalue.Number(v))
-	case jsonvalue.Number:
-		if f, err := v.Float64(); err == nil && f >= -1<<31 && f < 1<<31 {
-			return int32(f), nil
-		}
-	}
-	return 0, errors.New("expected a whole number of 32 bits")
 }
 
 // EncodePreferredReplicaElection is the data of /admin/preferred_replica_election. Kafka: PreferredReplicaElectionZNode.encode.

@@ -3,6 +3,7 @@ package zkdata
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -104,6 +105,10 @@ func decodeBroker(id kafka.BrokerID, data []byte) (info BrokerInfo, err error) {
 			return info, err
 		}
 	}
+	if o["features"] == nil {
+		info.Features = Features{}
+		return info, nil
+	}
 	features, err := o.object("features")
 	if err != nil {
 		return info, err
@@ -121,8 +126,36 @@ func endpointOfVersion1(o object) ([]kafka.Endpoint, error) {
 	return []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: host, Port: port}}, err
 }
 
+var securityProtocols = []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"}
+
+// listenerProtocols maps a registration's listener names to security protocols. Every entry must be
+// valid, even if no endpoint uses it. Without a map, listeners must be named after a protocol.
+func listenerProtocols(registration object) (map[string]string, error) {
+	given, err := registration.object("listener_security_protocol_map")
+	if err != nil {
+		return nil, err
+	}
+	protocols := map[string]string{}
+	if given == nil {
+		for _, name := range securityProtocols {
+			protocols[name] = name
+		}
+	}
+	for _, listener := range kafka.SortedKeys(given) {
+		name, err := given.string(listener)
+		if err != nil {
+			return nil, err
+		}
+		protocols[listener] = strings.ToUpper(name)
+		if !slices.Contains(securityProtocols, protocols[listener]) {
+			return nil, fmt.Errorf("listener %q has unknown security protocol %q", listener, name)
+		}
+	}
+	return protocols, nil
+}
+
 func endpointsOf(o object) ([]kafka.Endpoint, error) {
-	protocols, err := o.object("listener_security_protocol_map")
+	protocols, err := listenerProtocols(o)
 	if err != nil {
 		return nil, err
 	}
@@ -141,10 +174,8 @@ func endpointsOf(o object) ([]kafka.Endpoint, error) {
 		if err != nil {
 			return nil, err
 		}
-		if protocols == nil {
-			e.Protocol = e.Listener
-		} else if e.Protocol, err = protocols.string(e.Listener); err != nil {
-			return nil, fmt.Errorf("no security protocol for the listener %q: %w", e.Listener, err)
+		if e.Protocol = protocols[e.Listener]; e.Protocol == "" {
+			return nil, fmt.Errorf("no security protocol defined for listener %q", e.Listener)
 		}
 		if seen[e.Listener] {
 			return nil, fmt.Errorf("the listener name %q stands twice", e.Listener)

@@ -186,19 +186,17 @@ func TestDecodePartitionReassignment(t *testing.T) {
 	got, err := DecodePartitionReassignment([]byte(`{"version":1,"partitions":[{"topic":"t","partition":1,"replicas":[4,3]},` +
 		`{"topic":"t","partition":0,"replicas":[2]},{"partition":"1","replicas":[],"topic":"t"}]}`))
 	require.NoError(t, err)
-	require.Equal(t, []PartitionReplicas{{tp("t", 1), []kafka.BrokerID{}}, {tp("t", 0), ids(2)}}, got, "the later entry for t-1 counts")
+	require.Equal(t, []PartitionReplicas{{TopicPartition: tp("t", 1), Replicas: []kafka.BrokerID{}}, {TopicPartition: tp("t", 0), Replicas: ids(2)}}, got, "the later entry for t-1 counts")
 	for in, want := range map[string]string{
 		`not json`:                         `the text is not JSON`,
 		``:                                 `expected a JSON object`,
 		`[]`:                               `expected a JSON object`,
-		`{"version":1}`:                    `the field "partitions": expected a list`,
-		`{"version":true,"partitions":[]}`: `the field "version": expected a whole number of 32 bits`,
-		`{"version":1,"partitions":[],"extra":1}`: `the field "extra" is unknown`,
-		`{"version":1,"partitions":[7]}`:          `entry 1 of the partitions: expected an object`,
-		`{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1],"log_dirs":["any"]}]}`: `entry 1 of the partitions: the field "log_dirs" is unknown`,
-		`{"version":1,"partitions":[{"partition":0,"replicas":[1]}]}`:                                `entry 1 of the partitions: the field "topic" is missing`,
-		`{"version":1,"partitions":[{"topic":"t","partition":[],"replicas":[1]}]}`:                   `entry 1 of the partitions: the field "partition": expected a whole number of 32 bits`,
-		`{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":7}]}`:                      `entry 1 of the partitions: expected a list of broker ids`,
+		`{"version":1}`:                    `field "partitions": missing or null value`,
+		`{"version":true}`:                 `field "version": expected a 32-bit integer`,
+		`{"partitions":[],"extra":1}`:      `field "extra": unknown field`,
+		`{"partitions":[7]}`:               `field "partitions": entry 1: expected a JSON object`,
+		`{"partitions":[{"log_dirs":[]}]}`: `field "partitions": entry 1: field "log_dirs": unknown field`,
+		`{"partitions":[{"replicas":7}]}`:  `field "partitions": entry 1: field "replicas": expected a list`,
 	} {
 		got, err := DecodePartitionReassignment([]byte(in))
 		require.EqualError(t, err, "/admin/reassign_partitions: "+want, in)

@@ -34,7 +34,7 @@ func TestRawBytes(t *testing.T) {
 		got  []byte
 		want string
 	}{
-		{"/admin/reassign_partitions", EncodePartitionReassignment([]PartitionReplicas{{tp("t", 0), ids(2, 3)}, {tp("t", 1), ids(2, 3)}}),
+		{"/admin/reassign_partitions", EncodePartitionReassignment([]PartitionReplicas{{TopicPartition: tp("t", 0), Replicas: ids(2, 3)}, {TopicPartition: tp("t", 1), Replicas: ids(2, 3)}}),
 			`{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[2,3]},{"topic":"t","partition":1,"replicas":[2,3]}]}`},
 		{"/admin/preferred_replica_election", EncodePreferredReplicaElection([]kafka.TopicPartition{tp("orders", 0), tp("orders", 1)}),
 			`{"version":1,"partitions":[{"topic":"orders","partition":0},{"topic":"orders","partition":1}]}`},

@@ -101,6 +101,16 @@ func asFeatures(o object, minKey, maxKey string) (Features, error) {
 		if err != nil {
 			return nil, fmt.Errorf("feature %q: %w", name, err)
 		}
+		for _, key := range kafka.SortedKeys(levels) {
+			if _, err := levels.int32(key); err != nil {
+				return nil, fmt.Errorf("feature %q: %w", name, err)
+			}
+		}
+		// Kafka narrows both ends to a Short before BaseVersionRange validates them.
+		low, high = int32(int16(low)), int32(int16(high))
+		if low < 1 || high < low {
+			return nil, fmt.Errorf("feature %q: invalid range %d to %d (want 1 <= min <= max)", name, low, high)
+		}
 		features[name] = VersionRange{low, high}
 	}
 	return features, nil

@@ -1,10 +1,11 @@
 package zkdata
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"controllerscope/core/jsonvalue"
@@ -13,6 +14,8 @@ import (
 
 // errNotJSON is the original's JsonProcessingException: the text is not JSON at all.
 var errNotJSON = errors.New("the text is not JSON")
+
+var errNoData = errors.New("the znode has no data")
 
 // appendString appends s as a JSON string the way Jackson does: only the quote, the backslash and control characters are escaped.
 func appendString(b []byte, s string) []byte {
@@ -66,19 +69,39 @@ type object map[string]any
 // parse reads the first JSON value of data. Like Jackson it ignores what follows it and refuses null bytes; empty data is no
 // value at all, which no caller accepts as an object.
 func parse(data []byte) (any, error) {
-	switch {
-	case data == nil:
-		return nil, errors.New("the znode has no data")
-	case len(bytes.TrimSpace(data)) == 0:
-		return nil, nil
-	case !utf8.Valid(data):
-		return nil, errNotJSON
+	value, _, err := parseWithText(data)
+	return value, err
+}
+
+// parseWithText is like parse and also returns the source text of the value.
+func parseWithText(data []byte) (value any, text string, err error) {
+	const whitespace, byteOrderMark = " \t\r\n", "\ufeff"
+	if data == nil {
+		return nil, "", errNoData
 	}
-	v, _, err := jsonvalue.First(string(data))
-	if err != nil {
-		return nil, errNotJSON
+	text = strings.TrimLeft(strings.TrimPrefix(string(data), byteOrderMark), whitespace)
+	if text == "" {
+		return nil, "", nil
 	}
-	return v, nil
+	value, rest, err := jsonvalue.First(text)
+	text = text[:len(text)-len(rest)]
+	if err != nil || !utf8.ValidString(text) {
+		return nil, "", errNotJSON
+	}
+	// Jackson looks one character past a number or keyword to check that the token has ended.
+	if next, size := utf8.DecodeRuneInString(rest); size > 0 {
+		switch value.(type) {
+		case jsonvalue.Number:
+			if !strings.ContainsRune(whitespace, next) {
+				return nil, "", errNotJSON
+			}
+		case nil, bool:
+			if unicode.IsLetter(next) || unicode.IsDigit(next) || next == '_' {
+				return nil, "", errNotJSON
+			}
+		}
+	}
+	return value, text, nil
 }
 
 // parseObject reads data as a JSON object. ok is false, without an error, when data is not JSON.

@@ -19,27 +19,30 @@ type TopicAssignment struct {
 // EncodeTopic is the data of /brokers/topics/T, always version 3; topic_id is left out when the topic has none.
 // Kafka: TopicZNode.encode.
 func EncodeTopic(id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) []byte {
-	of := func(pick func(kafka.ReplicaAssignment) []kafka.BrokerID, always bool) []byte {
-		lists := map[string][]kafka.BrokerID{}
-		for p, a := range partitions {
-			if list := pick(a); always || len(list) > 0 {
-				lists[strconv.Itoa(int(p))] = list
-			}
+	type lists = map[string]kafka.BoxedReplicas
+	replicas, adding, removing := lists{}, lists{}, lists{}
+	for partition, assignment := range partitions {
+		key, a := strconv.Itoa(int(partition)), assignment.Boxed()
+		replicas[key] = a.Replicas
+		if len(a.Adding) > 0 {
+			adding[key] = a.Adding
 		}
-		return appendReplicaMap(nil, lists)
+		if len(a.Removing) > 0 {
+			removing[key] = a.Removing
+		}
 	}
-	b := append([]byte(`{"partitions":`), of(func(a kafka.ReplicaAssignment) []kafka.BrokerID { return a.Replicas }, true)...)
+	b := appendReplicaMap([]byte(`{"partitions":`), replicas)
 	if !id.IsZero() {
 		b = appendString(append(b, `,"topic_id":`...), id.String())
 	}
-	b = append(append(b, `,"adding_replicas":`...), of(func(a kafka.ReplicaAssignment) []kafka.BrokerID { return a.Adding }, false)...)
-	b = append(append(b, `,"removing_replicas":`...), of(func(a kafka.ReplicaAssignment) []kafka.BrokerID { return a.Removing }, false)...)
+	b = appendReplicaMap(append(b, `,"adding_replicas":`...), adding)
+	b = appendReplicaMap(append(b, `,"removing_replicas":`...), removing)
 	return append(b, `,"version":3}`...)
 }
 
-func appendReplicaMap(b []byte, lists map[string][]kafka.BrokerID) []byte {
+func appendReplicaMap(b []byte, lists map[string]kafka.BoxedReplicas) []byte {
 	return appendList(b, '{', '}', kafka.StringKeys(lists), func(b []byte, key string) []byte {
-		return appendBrokers(append(appendString(b, key), ':'), lists[key])
+		return appendBoxed(append(appendString(b, key), ':'), lists[key])
 	})
 }
 
