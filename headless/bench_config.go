@@ -16,7 +16,7 @@ import (
 var noticeSizes = []int{100, 1_000, 10_000}
 
 // benchConfig has ten brokers list, carry out and purge more and more notifications in one pass each, one broker do the same
-// as they arrive singly, and one hold the configs of ten thousand topics.
+// as they arrive singly, and one hold the configs of ten thousand clients.
 func benchConfig(tell func(measured)) error {
 	var requests []int
 	var took []time.Duration
@@ -49,16 +49,16 @@ func benchConfig(tell func(measured)) error {
 		tell(measured{fmt.Sprintf("%d notices singly, one broker, requests", n), float64(r), "requests", "exactly", singly(n), false})
 	}
 	tell(measured{Name: "10000 notices singly, one broker, calculated", Value: singly(10_000), Unit: "requests"})
-	const topics = 10_000
+	const clients = 10_000
 	none, err := heldByConfigs(0)
 	if err != nil {
 		return err
 	}
-	all, err := heldByConfigs(topics)
+	all, err := heldByConfigs(clients)
 	if err != nil {
 		return err
 	}
-	tell(measured{"memory of a broker per topic config", float64(all-none) / topics, "bytes", "at most", 2048, false})
+	tell(measured{"memory of a broker per client config", float64(all-none) / clients, "bytes", "at most", 2048, false})
 	return nil
 }
 
@@ -131,22 +131,22 @@ func singleNotices(notices int) (requests int, err error) {
 	return counted.requests, nil
 }
 
-// heldByConfigs is how many bytes of memory a world with a broker takes that has applied the configs of so many topics,
+// heldByConfigs is how many bytes of memory a world with a broker takes that has applied the configs of so many clients,
 // without those of the store.
-func heldByConfigs(topics int) (int64, error) {
+func heldByConfigs(clients int) (int64, error) {
 	store := zkmem.New(zkmem.Options{})
 	id, _, _, err := store.Open(0, 30_000)
 	if err != nil {
 		return 0, err
 	}
-	for _, path := range []string{zkdata.ConfigPath, zkdata.ConfigEntityTypePath(zkdata.ConfigTypeTopics)} {
+	for _, path := range []string{zkdata.ConfigPath, zkdata.ConfigEntityTypePath(zkdata.ConfigTypeClients)} {
 		if _, _, err := store.Apply(0, id, zk.Op{Kind: zk.Create, Path: path}); err != nil {
 			return 0, err
 		}
 	}
-	data := zkdata.EncodeConfig(map[string]string{"retention.ms": "86400000", "cleanup.policy": "compact"})
-	for i := range topics {
-		path := zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, fmt.Sprintf("topic-%05d", i))
+	data := zkdata.EncodeConfig(map[string]string{"producer_byte_rate": "1048576", "consumer_byte_rate": "2097152"})
+	for i := range clients {
+		path := zkdata.ConfigEntityPath(zkdata.ConfigTypeClients, fmt.Sprintf("client-%05d", i))
 		if _, _, err := store.Apply(0, id, zk.Op{Kind: zk.Create, Path: path, Data: data}); err != nil {
 			return 0, err
 		}
@@ -161,7 +161,7 @@ func heldByConfigs(topics int) (int64, error) {
 		return 0, err
 	}
 	after := heap()
-	if topics > 0 && w.Server(0).Config().Config(zkdata.ConfigTypeTopics, "topic-00000") == nil {
+	if clients > 0 && w.Server(0).Config().Config(zkdata.ConfigTypeClients, "client-00000") == nil {
 		return 0, fmt.Errorf("broker 0 has not applied its configs: %s", w.Summary())
 	}
 	runtime.KeepAlive(store)

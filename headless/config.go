@@ -218,8 +218,12 @@ func (o configSource) played(id kafka.BrokerID) (configValues, int, error) {
 		return []byte(data)
 	})
 	v.levels = s.Levels()
+	inZooKeeper := v.config
 	v.config = func(entity string) map[string]string {
 		entityType, name, _ := strings.Cut(entity, "/")
+		if entityType == zkdata.ConfigTypeTopics && !s.Config().HasLog(name) {
+			return inZooKeeper(entity) // a new log would start with this config
+		}
 		return s.Config().Config(entityType, name)
 	}
 	return v, exitOK, nil

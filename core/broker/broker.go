@@ -33,7 +33,10 @@ type Config struct {
 	// BrokerEpoch is the epoch of the broker's own registration. Kafka: KafkaController.brokerEpoch.
 	BrokerEpoch func() int64
 	// TopicConfig reads the topic's configuration before a log is created; it blocks. An error leaves the log uncreated.
-	TopicConfig func(topic string) error
+	TopicConfig func(topic string) (map[string]string, error)
+	// SetLogConfig receives the config of a topic's first local log, and nil when its last log is
+	// deleted. It returns the resulting trace changes. It may be nil.
+	SetLogConfig func(topic string, config map[string]string) []env.Change
 }
 
 // Broker is the state of one broker process. Kafka: ReplicaManager, MetadataCache, AlterIsrManager.

@@ -14,6 +14,8 @@ type Disk struct {
 	Dirs []Dir
 	// ClusterID is what meta.properties says since the broker's first registration, "" before it.
 	ClusterID string
+
+	topicLogs map[string]int // number of logs per topic
 }
 
 // Dir is one log directory; Offline means that it failed in the running process. Blocked are the names, such as
@@ -42,8 +44,11 @@ type EpochStart struct {
 
 // NewDisk makes an empty disk with the given number of log directories, at least one.
 func NewDisk(dirs int) *Disk {
-	return &Disk{Logs: map[kafka.TopicPartition]*Log{}, Dirs: make([]Dir, max(1, dirs))}
+	return &Disk{Logs: map[kafka.TopicPartition]*Log{}, Dirs: make([]Dir, max(1, dirs)), topicLogs: map[string]int{}}
 }
+
+// HasTopic reports whether the disk holds a log of the topic. Kafka: LogManager.logsByTopic.
+func (d *Disk) HasTopic(topic string) bool { return d.topicLogs[topic] > 0 }
 
 // Restart brings failed directories back, as a new process that finds them readable would.
 func (d *Disk) Restart() {
@@ -91,6 +96,7 @@ func (d *Disk) choose(tp kafka.TopicPartition) (dir int, failed []int) {
 func (d *Disk) create(tp kafka.TopicPartition, dir int) *Log {
 	l := &Log{Dir: dir}
 	d.Logs[tp] = l
+	d.topicLogs[tp.Topic]++
 	d.Dirs[dir].logs++
 	return l
 }
@@ -113,6 +119,9 @@ func (d *Disk) remove(tp kafka.TopicPartition) {
 	if l := d.Logs[tp]; l != nil {
 		d.Dirs[l.Dir].logs--
 		delete(d.Logs, tp)
+		if d.topicLogs[tp.Topic]--; d.topicLogs[tp.Topic] == 0 {
+			delete(d.topicLogs, tp.Topic)
+		}
 	}
 }
 

@@ -13,12 +13,12 @@ func TestConfigChangesWhileALogIsCreated(t *testing.T) {
 	var n *node
 	reads := 0
 	n = newWorld(t).start(2, NewDisk(1), func(c *Config) {
-		c.TopicConfig = func(topic string) error {
+		c.TopicConfig = func(topic string) (map[string]string, error) {
 			if reads++; reads == 1 {
 				n.TopicConfigUpdated("other")
 				n.TopicConfigUpdated(topic)
 			}
-			return nil
+			return nil, nil
 		}
 	})
 	n.HandleUpdateMetadata(um(1, 2))

@@ -52,8 +52,27 @@ func (b *Broker) createLog(tp kafka.TopicPartition) (*Log, error) {
 	if dir < 0 {
 		return nil, nil
 	}
-	if err := b.cfg.TopicConfig(tp.Topic); err != nil {
+	config, err := b.cfg.TopicConfig(tp.Topic)
+	if err != nil {
 		return nil, err
 	}
+	if !b.disk.HasTopic(tp.Topic) {
+		b.setLogConfig(tp.Topic, config)
+	}
 	return b.disk.create(tp, dir), nil
+}
+
+// setLogConfig publishes the config of a topic's local logs. Kafka keeps one config per log; the
+// model keeps one per topic, so a later log does not hide that an earlier one missed an update.
+func (b *Broker) setLogConfig(topic string, config map[string]string) {
+	if b.cfg.SetLogConfig == nil {
+		return
+	}
+	for _, change := range b.cfg.SetLogConfig(topic, config) {
+		if change.After == nil {
+			b.unset(change.Path...)
+		} else {
+			b.set(change.After, change.Path...)
+		}
+	}
 }

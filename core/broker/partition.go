@@ -196,7 +196,13 @@ func (b *Broker) finishInitializing(tp kafka.TopicPartition, created bool) error
 	if changed && created {
 		b.set(b.disk.Logs[tp].EndOffset, "broker", b.id, "log", tp.String())
 		b.note(env.BrokerState, tp.String(), "broker.log.reread")
-		return b.cfg.TopicConfig(tp.Topic)
+		config, err := b.cfg.TopicConfig(tp.Topic)
+		if err != nil {
+			return err
+		}
+		if b.disk.topicLogs[tp.Topic] == 1 {
+			b.setLogConfig(tp.Topic, config)
+		}
 	}
 	return nil
 }

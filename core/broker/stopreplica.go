@@ -74,6 +74,9 @@ func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kaf
 		}
 		b.disk.remove(x.TopicPartition)
 		b.unset("broker", b.id, "log", name)
+		if !b.disk.HasTopic(x.Topic) {
+			b.setLogConfig(x.Topic, nil)
+		}
 	}
 	if p != nil {
 		delete(b.partitions, x.TopicPartition)

@@ -53,7 +53,10 @@ func (w *world) start(id kafka.BrokerID, disk *Disk, change ...func(*Config)) *n
 	n := &node{w: w, disk: disk, epoch: 50, dropped: map[request.Conn]bool{}}
 	cfg := Config{ID: id, ReplicaLagTimeMaxMS: 30000, FetchBackoffMS: 1000, SocketTimeoutMS: 30000, Fetching: true,
 		BrokerEpoch: func() int64 { return n.epoch },
-		TopicConfig: func(topic string) error { n.topics = append(n.topics, topic); return n.failing }}
+		TopicConfig: func(topic string) (map[string]string, error) {
+			n.topics = append(n.topics, topic)
+			return nil, n.failing
+		}}
 	for _, f := range change {
 		f(&cfg)
 	}

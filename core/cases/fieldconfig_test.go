@@ -58,11 +58,18 @@ func untilQuarter(t *testing.T, skew int64) (c *configRun, purgedAt int64) {
 		cluster brokers=1,2
 		broker start 1
 		until idle
+		broker start 2
+		until idle
+		topic create t [1,2]
+		topic create u [1,2]
+		until idle
+		broker stop 2
+		until idle
 		skew 1 %+dms`, skew))}
 	c.calls()
 	c.play(`
 		hold client.1
-		zk create /config/topics/t {"version":1,"config":{"retention.ms":"1000"}}
+		zk set /config/topics/t {"version":1,"config":{"retention.ms":"1000"}}
 		notice write '{"version":2,"entity_path":"topics/t"}'
 		zk set /config/topics/t {"version":1,"config":{"retention.ms":"2000"}}
 		notice write '{"version":2,"entity_path":"topics/t"}'
@@ -73,7 +80,7 @@ func untilQuarter(t *testing.T, skew int64) (c *configRun, purgedAt int64) {
 	require.Equal(t, []int{0, 1}, c.children())
 	c.play(`
 		clock +15m
-		zk create /config/topics/u {"version":1,"config":{"retention.ms":"7"}}
+		zk set /config/topics/u {"version":1,"config":{"retention.ms":"7"}}
 		notice write '{"version":2,"entity_path":"topics/u"}'
 		until idle`)
 	require.Equal(t, map[string][]string{"1": {"u retention.ms=7"}}, c.calls())

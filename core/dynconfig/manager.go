@@ -4,6 +4,7 @@ package dynconfig
 
 import (
 	"fmt"
+	"maps"
 	"strconv"
 	"strings"
 
@@ -22,13 +23,17 @@ type Manager struct {
 	zk       *zkclient.Client
 	id       kafka.BrokerID
 	handlers map[string]Handler
+	hasLog   func(topic string) bool
 	applied  map[string]map[string]map[string]string // type -> entity -> config
 	listener listener
 }
 
 // New makes a manager. handlers are called after the config has been taken over, by entity type; a missing one is fine.
-func New(e env.Env, zk *zkclient.Client, id kafka.BrokerID, handlers map[string]Handler) *Manager {
-	m := &Manager{e: e, zk: zk, id: id, handlers: handlers, applied: map[string]map[string]map[string]string{}}
+// hasLog reports whether the broker has a local log of a topic.
+func New(e env.Env, zk *zkclient.Client, id kafka.BrokerID, handlers map[string]Handler,
+	hasLog func(topic string) bool) *Manager {
+	m := &Manager{e: e, zk: zk, id: id, handlers: handlers, hasLog: hasLog,
+		applied: map[string]map[string]map[string]string{}}
 	m.listener = listener{e: e, zk: zk, broker: id.String(), root: zkdata.ConfigChangesPath,
 		prefix: strings.TrimPrefix(zkdata.ConfigChangeSequencePath, zkdata.ConfigChangesPath+"/"), thread: "config", process: m.processNotice}
 	return m
@@ -117,26 +122,50 @@ func (m *Manager) apply(entityType, entity string, config map[string]string) err
 	if err != nil || !concerned {
 		return err
 	}
-	if m.applied[entityType] == nil {
-		m.applied[entityType] = map[string]map[string]string{}
-	}
-	change := env.Unset("config", m.id.String(), entityType, entity)
-	if len(config) == 0 {
-		delete(m.applied[entityType], entity)
+	note := env.Note{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply"}
+	if entityType == zkdata.ConfigTypeTopics && !m.hasLog(entity) {
+		// A topic config lives in the topic's logs (TopicConfigHandler.updateLogConfig). The handler
+		// still runs, because the controller may have to start an unclean election.
+		note.Msg, note.Args = "dynconfig.noLog", []env.Arg{env.A("topic", entity)}
 	} else {
-		m.applied[entityType][entity] = config
-		change.After = record(config)
+		note.Args = []env.Arg{env.A("type", entityType), env.A("entity", entity), env.A("keys", env.Int(len(config)))}
+		note.Changes = []env.Change{m.store(entityType, entity, config)}
 	}
 	if m.e.Tracing() {
-		m.e.Note(env.Note{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply",
-			Args:    []env.Arg{env.A("type", entityType), env.A("entity", entity), env.A("keys", env.Int(len(config)))},
-			Changes: []env.Change{change}})
+		m.e.Note(note)
 	}
 	if h := m.handlers[entityType]; h != nil {
 		return h(entity, config)
 	}
 	return nil
 }
+
+// store replaces the config of an entity and returns the change for the trace.
+func (m *Manager) store(entityType, entity string, config map[string]string) env.Change {
+	change := env.Unset("config", m.id.String(), entityType, entity)
+	if len(config) == 0 {
+		delete(m.applied[entityType], entity)
+		return change
+	}
+	if m.applied[entityType] == nil {
+		m.applied[entityType] = map[string]map[string]string{}
+	}
+	m.applied[entityType][entity] = config
+	change.After = record(config)
+	return change
+}
+
+// SetLogConfig replaces a topic's config when a log is created or deleted, which involves no
+// notification. It returns the changes that the caller must add to the trace.
+func (m *Manager) SetLogConfig(topic string, config map[string]string) []env.Change {
+	if maps.Equal(config, m.Config(zkdata.ConfigTypeTopics, topic)) {
+		return nil
+	}
+	return []env.Change{m.store(zkdata.ConfigTypeTopics, topic, config)}
+}
+
+// HasLog reports whether the broker has a log of the topic. Without one it keeps no config for it.
+func (m *Manager) HasLog(topic string) bool { return m.hasLog(topic) }
 
 // concerns reports whether this broker applies configs of that entity, or why there can be no such entity.
 func (m *Manager) concerns(entityType, entity string) (bool, error) {
@@ -185,6 +214,8 @@ func record(config map[string]string) env.Record {
 // Messages documents the keys of this package's notes.
 var Messages = []env.Message{
 	{Key: "dynconfig.apply", Src: "dynconfig.(*Manager).apply", Kafka: "ConfigHandler.processConfigChanges", Article: "S4", Args: []string{"type", "entity", "keys"}},
+	{Key: "dynconfig.noLog", Src: "dynconfig.(*Manager).apply", Kafka: "TopicConfigHandler.updateLogConfig",
+		Article: "S4", Args: []string{"topic"}},
 	{Key: "dynconfig.listen", Src: "dynconfig.(*listener).init", Kafka: "ZkNodeChangeNotificationListener.init", Article: "S4"},
 	{Key: "dynconfig.closed", Src: "dynconfig.(*listener).close", Kafka: "ZkNodeChangeNotificationListener.close"},
 	{Key: "dynconfig.ask", Src: "dynconfig.(*listener).enqueue", Kafka: "ZkNodeChangeNotificationListener.addChangeNotification", Article: "S4"},

@@ -129,6 +129,9 @@ func unheard(w *sim.World, doc *trace.Document) (out []string) {
 			if !found || !named || path == zkdata.ConfigChangesPath || strings.HasPrefix(path, zkdata.ConfigChangesPath+"/") {
 				continue
 			}
+			if entityType == zkdata.ConfigTypeTopics && !w.Server(id).Config().HasLog(name) {
+				continue
+			}
 			data, _ := doc.Get("zk", path, "data").(string)
 			stored, err := zkdata.DecodeConfig(path, []byte(data))
 			applied := w.Server(id).Config().Config(entityType, name)

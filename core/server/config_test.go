@@ -84,6 +84,7 @@ func TestConfigPurgeNeedsAPass(t *testing.T) {
 func TestConfigNoticesByHand(t *testing.T) {
 	w, store := world(t, 1)
 	start(t, w, 1)
+	write(t, w, zk.Create, zk.Persistent, "/brokers/topics/t", `{"version":1,"partitions":{"0":[1]}}`)
 	write(t, w, zk.Create, zk.Persistent, "/config/topics/t", `{"version":1,"config":{"retention.ms":"1"}}`)
 	write(t, w, zk.Create, zk.PersistentSequential, "/config/changes/config_change_", `{"version":9}`)
 	notify(t, w, "topics/t")

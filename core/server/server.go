@@ -103,16 +103,17 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Net) *Server {
 	if set.protocol < kafka.V2_7_IV2 {
 		isrs = isrStore{s.zk, set.order}
 	}
+	s.config = dynconfig.New(e, s.zk, cfg.ID, s.configHandlers(), cfg.Disk.HasTopic)
 	s.broker = broker.New(broker.Config{ID: cfg.ID, Listener: set.listener, ReplicaLagTimeMaxMS: set.lagTimeMaxMS,
 		FetchBackoffMS: set.fetchBackoffMS, SocketTimeoutMS: set.socketTimeoutMS, Fetching: set.autoAlterIsr, BrokerEpoch: func() int64 { return s.epoch },
-		TopicConfig: s.readTopicConfig, ISRs: isrs, LogDirFailed: func() error { return s.zk.PropagateLogDirEvent(cfg.ID) }, Halt: s.end}, e, net, cfg.Disk)
+		TopicConfig: s.readTopicConfig, SetLogConfig: s.config.SetLogConfig,
+		ISRs: isrs, LogDirFailed: func() error { return s.zk.PropagateLogDirEvent(cfg.ID) }, Halt: s.end}, e, net, cfg.Disk)
 	s.controller = controller.New(controller.Config{BrokerID: cfg.ID, Protocol: set.protocol, Listener: set.listener, AutoLeaderRebalance: set.autoRebalance,
 		LeaderImbalancePercentage: set.imbalancePercent, LeaderImbalanceCheckIntervalSeconds: set.imbalanceSeconds,
 		UncleanLeaderElection: set.unclean, DeleteTopic: set.deleteTopic, Order: set.order, RegisterBroker: s.register,
 		PruneDeletedPartitions: cfg.PruneDeletedPartitions,
 		FeatureVersion:         func() int32 { return s.features.version }}, e, s.zk, net)
 	s.passwords = s.passwordEncoder("password.encoder.secret")
-	s.config = dynconfig.New(e, s.zk, cfg.ID, s.configHandlers())
 	s.changes = dynconfig.InertChanges(e, s.zk, cfg.ID, cfg.Props)
 	s.admin = admin.New(admin.Config{BrokerID: cfg.ID, NumPartitions: set.numPartitions, ReplicationFactor: set.replicationFactor,
 		DeleteTopic: set.deleteTopic, TimeoutMS: set.requestTimeoutMS,
@@ -200,12 +201,12 @@ func (s *Server) register() (int64, error) {
 }
 
 // readTopicConfig reads the config that a log is created with. Where the session ends meanwhile Kafka gives up.
-func (s *Server) readTopicConfig(topic string) error {
+func (s *Server) readTopicConfig(topic string) (map[string]string, error) {
 	for {
-		_, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, topic)
+		config, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, topic)
 		ended := errors.Is(err, zkclient.ErrClientExpired) || errors.Is(err, zk.SessionExpired)
 		if !ended || s.stopping || !s.e.Fix(env.FixLogConfig) {
-			return err
+			return config, err
 		}
 		s.e.Wait("connection", func() bool { return s.stopping || s.zk.State() == zk.Connected })
 	}

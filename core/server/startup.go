@@ -116,7 +116,7 @@ func (s *Server) recoverLogs() error {
 		return err
 	}
 	for _, topic := range s.set.order.NameSet(topics) {
-		if err := s.readTopicConfig(topic); err != nil {
+		if _, err := s.readTopicConfig(topic); err != nil {
 			return err
 		}
 	}

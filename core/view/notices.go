@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"controllerscope/core/env"
+	"controllerscope/core/kafka"
 )
 
 // expirationMS is how old a notification must grow to be purged. Kafka: ZkNodeChangeNotificationListener.changeExpirationMs.
@@ -101,10 +102,27 @@ func (p *Projector) computeBehind(znode, b string) {
 	applied, _ := p.doc.Get("config", b, entityType, entity).(env.Record)
 	written, _ := object(text(p.doc.Get("zk", znode, "data")))["config"].(map[string]any)
 	var mark any
-	if !sameConfig(applied, written) {
+	if !sameConfig(applied, written) && (entityType != "topics" || p.hasLog(b, entity)) {
 		mark = "≠"
 	}
 	p.set(mark, "behind", znode, b)
+}
+
+// hasLog reports whether a broker has a log of the topic. Only then can its config be out of date.
+func (p *Projector) hasLog(broker, topic string) bool {
+	for _, name := range p.doc.Names("broker", broker, "log") {
+		if tp, err := kafka.ParseTopicPartition(name); err == nil && tp.Topic == topic {
+			return true
+		}
+	}
+	return false
+}
+
+// touchLog rechecks a broker's topic config after a partition's log was created or deleted.
+func (p *Projector) touchLog(broker, partition string) {
+	if tp, err := kafka.ParseTopicPartition(partition); err == nil {
+		p.mark(behind, configPrefix+"topics/"+tp.Topic, broker)
+	}
 }
 
 // sameConfig compares what was applied with what a znode says.

@@ -28,6 +28,9 @@ func (p *Projector) touch(path []string, before, after any) {
 		p.touchContext(path, before, after)
 	case "broker":
 		p.touchBroker(path, before == nil || after == nil)
+		if path[2] == "log" && (before == nil || after == nil) {
+			p.touchLog(path[1], path[3])
+		}
 	case "lane":
 		p.mark(lanes, path[1], path[2])
 	case "batch":

@@ -255,7 +255,7 @@ runs:
       until idle
       broker start 2
       until idle
-      topic create orders 1x1
+      topic create orders 1x3
       until idle
       config set topics/orders retention.ms=3000
       until idle
@@ -267,6 +267,7 @@ runs:
       release client.1
       until idle
       clock +1h
+      expect exists(broker[1].log[orders-0])
       expect config[1].topics.orders[retention.ms] = 3000
       broker stop 1
       until idle
@@ -317,7 +318,7 @@ runs:
               until idle
               broker start 2
               until idle
-              topic create orders 1x1
+              topic create orders 1x3
               until idle
               config set topics/orders retention.ms=3000
               until idle

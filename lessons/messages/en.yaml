@@ -245,6 +245,7 @@ broker.lagging: '{entity}: fetching is held back: {on}'
 
 # Dynamic configuration
 dynconfig.apply: 'The configuration of {type}/{entity} is applied; keys set: {keys}'
+dynconfig.noLog: 'This broker has no replica of {topic}, so there is no log to reconfigure'
 dynconfig.listen: 'The listener of {entity} starts: nothing carried out yet'
 dynconfig.closed: 'The listener of {entity} stops'
 dynconfig.ask: 'A pass over {entity} is asked for: one work item'

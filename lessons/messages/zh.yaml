@@ -245,6 +245,7 @@ broker.lagging: '{entity}：拉取被扣住：{on}'
 
 # 动态配置
 dynconfig.apply: '{type}/{entity} 的配置已生效，键数：{keys}'
+dynconfig.noLog: '该 Broker 上没有 {topic} 的副本，无需更新日志配置'
 dynconfig.listen: '{entity} 的监听器启动：尚未执行任何通知'
 dynconfig.closed: '{entity} 的监听器停止'
 dynconfig.ask: '请求处理 {entity} 一轮：放入一个工作项'

@@ -117,7 +117,7 @@
     - {en: "names = children of /config/changes, sorted; watched again", zh: "names = /config/changes 的子节点，排序；重新监听", at: [zk.children]}
     - {en: "now = the clock", zh: "now = 当前时钟", at: [dynconfig.pass]}
     - {en: "for each name: number > lastExecutedChange?", zh: "对每个名字：序号 > lastExecutedChange？"}
-    - {en: "  read it, hand it to the handler: it reads the config", zh: "  读取并交给处理器：它读取配置", at: [zk.get, dynconfig.apply]}
+    - {en: "  read it, hand it to the handler: it reads the config", zh: "  读取并交给处理器：它读取配置", at: [zk.get, dynconfig.apply, dynconfig.noLog]}
     - {en: "  an error is logged, no more", zh: "  出错只写日志", at: [dynconfig.notice.failed, dynconfig.notice.absent]}
     - {en: "  lastExecutedChange = number", zh: "  lastExecutedChange = 序号", at: [dynconfig.notice.done]}
     - {en: "purgeObsoleteNotifications(now, names)", zh: "purgeObsoleteNotifications(now, names)", at: [dynconfig.pass.done]}
