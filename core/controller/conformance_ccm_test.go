@@ -198,7 +198,7 @@ func TestCCM_05(t *testing.T) {
 	require.Equal(t, map[kafka.TopicPartition]kafka.LeaderAndIsr{tpOf("foo", 0): {Leader: 1, ISR: ids(1, 2)},
 		tpOf("foo", 1): {Leader: 2, ISR: ids(2, 3)}, tpOf("bar", 1): {Leader: 3, ISR: ids(1, 3)}}, got)
 	require.Equal(t, map[string]kafka.UUID{"foo": {1}, "bar": {2}}, topics)
-	require.Equal(t, []kafka.Broker{{ID: 1}, {ID: 2}, {ID: 3}}, u.LiveBrokers)
+	require.Equal(t, []kafka.Broker{reachableBroker(1), reachableBroker(2), reachableBroker(3)}, u.LiveBrokers)
 	require.Len(t, f.events(), 1)
 	ev := f.events()[0]
 	require.Equal(t, "UpdateMetadataResponseReceived", ev.name())
@@ -216,7 +216,7 @@ func TestCCM_08(t *testing.T) {
 		require.Len(t, f.to[id], 1)
 		u := f.to[id][0].(request.UpdateMetadata)
 		require.Empty(t, u.Partitions)
-		require.Equal(t, []kafka.Broker{{ID: 1}, {ID: 2}}, u.LiveBrokers)
+		require.Equal(t, []kafka.Broker{reachableBroker(1), reachableBroker(2)}, u.LiveBrokers)
 	}
 }
 

@@ -32,8 +32,7 @@ func fixture(t *testing.T, alive ...kafka.BrokerID) (*world, *proc) {
 	x := p.ctl.ctx
 	x.setEpoch(50, 0)
 	for _, id := range alive {
-		endpoints := []kafka.Endpoint{{Listener: "PLAINTEXT", Host: "localhost"}}
-		x.addLiveBrokers([]liveBroker{{Broker: kafka.Broker{ID: id, Endpoints: endpoints}, epoch: 1}})
+		x.addLiveBrokers([]liveBroker{{Broker: reachableBroker(id), epoch: 1}})
 	}
 	p.ctl.channels.startup(x.liveOrShuttingDownBrokers())
 	w.forgetLog()
@@ -244,4 +243,9 @@ func TestPSM_20(t *testing.T) {
 	require.Equal(t, 0, move(kafka.NewPartition))
 	require.Equal(t, 4, move(kafka.OfflinePartition))
 	require.Equal(t, 0, move(kafka.OnlinePartition))
+}
+
+// reachableBroker returns a broker to which the controller can open a channel.
+func reachableBroker(id kafka.BrokerID) kafka.Broker {
+	return kafka.Broker{ID: id, Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Host: "localhost"}}}
 }

@@ -272,7 +272,7 @@ func (x *controllerContext) recount(old, now *partition) error {
 // is balanced until it has joined the ISR. Kafka: ControllerContext.hasPreferredLeader.
 func hasPreferredLeader(a kafka.ReplicaAssignment, l kafka.Leadership) bool {
 	preferred := a.Replicas[0]
-	if contains(a.Adding, preferred) {
+	if a.IsAdding(preferred) {
 		return !contains(l.ISR, preferred)
 	}
 	return l.Leader == preferred

@@ -17,6 +17,14 @@ func (a ReplicaAssignment) IsReassigning() bool {
 	return len(a.Adding)+len(a.Removing) > 0 || a.boxed != nil && len(a.boxed.Adding) > 0
 }
 
+// IsAdding reports whether a reassignment is adding a replica on the broker.
+func (a ReplicaAssignment) IsAdding(id BrokerID) bool {
+	if a.boxed != nil {
+		return slices.ContainsFunc(a.boxed.Adding, BoxedReplica(id.String()).equal)
+	}
+	return slices.Contains(a.Adding, id)
+}
+
 // Origin is the list before the reassignment: replicas without the adding ones.
 func (a ReplicaAssignment) Origin() []BrokerID { return Without(a.Replicas, a.Adding) }
 

@@ -99,7 +99,7 @@ func TestConfigChangesBesideTheCreationOfALog(t *testing.T) {
 				written = s.I
 			case s.Msg == "zk.get" && s.Entity == "/config/topics/t":
 				read = s.I
-			case s.Msg == "dynconfig.apply":
+			case s.Msg == "dynconfig.apply" || s.Msg == "dynconfig.noLog":
 				applied = s.I
 			}
 			for _, c := range s.Diff {
@@ -146,4 +146,25 @@ func TestTimeThatPassedIsAStep(t *testing.T) {
 	require.Len(t, steps, before+2, "the fork leaves before the time passes")
 	require.Equal(t, "admin.skew", steps[before+1].Msg)
 	require.Equal(t, from, fork.World().Now())
+}
+
+func TestBrokerWithoutReplicaIsNotBehind(t *testing.T) {
+	r := played(t, `cluster brokers=0,1
+broker start 0
+broker start 1
+until idle
+topic create t [0] config retention.ms=1
+until idle
+`)
+	for _, step := range []struct {
+		line   string
+		behind []string
+	}{
+		{`zk set /config/topics/t {"config":{"retention.ms":"2"}}`, []string{"0"}},
+		{"reassign t-0 [1]", nil},
+	} {
+		require.NoError(t, r.Append(step.line))
+		require.NoError(t, r.Append("until idle"))
+		require.ElementsMatch(t, step.behind, r.Doc().Names("view", "behind", "/config/topics/t"), step.line)
+	}
 }

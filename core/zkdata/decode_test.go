@@ -81,7 +81,7 @@ func TestDecodeBroker(t *testing.T) {
 		`{"version":5,"jmx_port":-1,"endpoints":[1]}`:                                              `the field "endpoints": expected a list of strings`,
 		`{"version":5,"jmx_port":-1,"endpoints":["kafka1:9092"]}`:                                  `"kafka1:9092" is not an endpoint: expected LISTENER://host:port`,
 		`{"version":5,"jmx_port":-1,"endpoints":["A://h:99999999999"]}`:                            `"A://h:99999999999" is not an endpoint: the port 99999999999 is too large`,
-		`{"version":5,"jmx_port":-1,"endpoints":["A://h:1"],"listener_security_protocol_map":{}}`:  `no security protocol for the listener "A": the field "A" is missing`,
+		`{"version":5,"jmx_port":-1,"endpoints":["A://h:1"],"listener_security_protocol_map":{}}`:  `no security protocol defined for listener "A"`,
 		`{"version":5,"jmx_port":-1,"endpoints":["SSL://h:1","SSL://h:2"]}`:                        `the listener name "SSL" stands twice`,
 		`{"version":5,"jmx_port":-1,"endpoints":["SSL://h:1"],"rack":1}`:                           `the field "rack": expected a string`,
 		`{"version":5,"jmx_port":-1,"endpoints":["SSL://h:1"],"features":{"f":{"min_version":1}}}`: `feature "f": the field "max_version" is missing`,

@@ -118,6 +118,21 @@ var asked = map[string]int{
 	"l24-drawn-153":                                     14,
 	"l25-drawn-202":                                     16,
 	"l26-drawn-211":                                     12,
+
+	"plan-coerced-fields":               9,
+	"plan-float-replicas":               6,
+	"plan-null-replicas":                4,
+	"plan-quoted-replica":               3,
+	"plan-quoted-second-replica":        8,
+	"plan-quoted-then-broker-failure":   10,
+	"plan-quoted-then-delete":           6,
+	"plan-untyped-replicas":             7,
+	"purge-missed-by-paused-broker":     11,
+	"registration-features":             5,
+	"registration-hides-broker-failure": 6,
+	"registration-loses-listener":       8,
+	"registration-undecodable":          10,
+	"registration-without-listener":     5,
 }
 
 // unordered are the recordings in which requests that were in flight together have another order than ours, with the reason.

@@ -13,11 +13,14 @@ type form struct{ path, data *regexp.Regexp }
 // forms are those of the table. In a pattern, ~S stands for a JSON string, ~B for a list of broker ids, ~M for an object of
 // strings, ~R for one of lists of broker ids.
 var forms = func() []form {
+	// A reassignment plan can put any JSON value into a replica list. Values are compared elsewhere.
+	const replicas = `\[(?:[^\s"]|"(?:[^"\\]|\\.)*")*\]`
 	words := strings.NewReplacer("~S", `"(?:[^"\\]|\\.)*"`, "~B", `\[(?:\d+(?:,\d+)*)?\]`,
-		"~M", `\{(?:"[^"]*":"[^"]*"(?:,"[^"]*":"[^"]*")*)?\}`, "~R", `\{(?:"\d+":\[[\d,]*\](?:,"\d+":\[[\d,]*\])*)?\}`)
+		"~M", `\{(?:"[^"]*":"[^"]*"(?:,"[^"]*":"[^"]*")*)?\}`, "~R", `\{(?:"\d+":`+replicas+`,?)*\}`)
 	out := []form{}
 	for _, f := range [][2]string{
-		{`/admin/reassign_partitions`, `\{"version":1,"partitions":\[(?:\{"topic":~S,"partition":\d+,"replicas":~B\},?)*\]\}`},
+		{`/admin/reassign_partitions`, `\{"version":1,"partitions":\[` +
+			`(?:\{"topic":(?:~S|null),"partition":-?\d+,"replicas":(?:null|` + replicas + `)\},?)*\]\}`},
 		{`/brokers/ids/\d+`, `\{(?:"features":\{\},)?"listener_security_protocol_map":~M,"endpoints":\[~S(?:,~S)*\],(?:"rack":~S,)?` +
 			`"jmx_port":-1,(?:"features":\{\},)?"port":\d+,"host":~S,"version":[45],"timestamp":"\d+"\}`},
 		{`/brokers/topics/[^/]+`, `\{"partitions":~R,(?:"topic_id":~S,)?"adding_replicas":~R,"removing_replicas":~R,"version":3\}`},

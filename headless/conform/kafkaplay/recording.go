@@ -144,7 +144,9 @@ func (s *steps) UnmarshalJSON(data []byte) error {
 	}
 	*s = make(steps, len(list))
 	for i, one := range list {
-		if err := json.Unmarshal(one, &(*s)[i]); err != nil {
+		decoder := json.NewDecoder(bytes.NewReader(one))
+		decoder.UseNumber() // Kafka distinguishes 2.0 from 2 in znode data
+		if err := decoder.Decode(&(*s)[i]); err != nil {
 			return fmt.Errorf("step %d: %w", i+1, trace.JSONError(err))
 		}
 	}

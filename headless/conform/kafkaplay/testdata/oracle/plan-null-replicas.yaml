@@ -1,0 +1,9 @@
+name: plan-null-replicas
+about: >-
+  One entry without replicas fails the whole plan, which stays in place.
+brokers:
+  - {id: 1}
+steps:
+  - 'topic create a [1]'
+  - 'zk create /admin/reassign_partitions {"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[1]},{"topic":"b","partition":0,"replicas":null}]}'
+  - 'zk delete /admin/reassign_partitions'

@@ -1,0 +1,13 @@
+name: plan-quoted-second-replica
+about: >-
+  A quoted ID after a valid one fails later, once the leader epoch has been raised.
+brokers:
+  - {id: 1}
+  - {id: 2}
+steps:
+  - 'topic create a [1]'
+  - 'topic create b [1,2]'
+  - 'zk create /admin/reassign_partitions {"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[1,"2"]}]}'
+  - 'topic create c [1]'
+  - 'reassign a-0 [1]'
+  - 'zk create /admin/reassign_partitions {"version":1,"partitions":[{"topic":"b","partition":0,"replicas":[2,1]}]}'

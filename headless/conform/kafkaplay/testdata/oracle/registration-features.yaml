@@ -1,0 +1,10 @@
+name: registration-features
+about: >-
+  A change of supported features is announced; a change of letter case is not.
+brokers:
+  - {id: 1}
+  - {id: 2}
+steps:
+  - 'zk set /brokers/ids/2 {"version":5,"jmx_port":-1,"timestamp":"1","endpoints":["PLAINTEXT://127.0.0.1:P2"],"features":{"f":{"min_version":1,"max_version":2}}}'
+  - 'zk set /brokers/ids/2 {"version":5,"jmx_port":-1,"timestamp":"1","endpoints":["plaintext://127.0.0.1:P2"],"features":{"f":{"min_version":1,"max_version":2}},"listener_security_protocol_map":{"PLAINTEXT":"plaintext"}}'
+  - 'zk set /brokers/ids/2 {"version":5,"jmx_port":-1,"timestamp":"1","endpoints":["PLAINTEXT://127.0.0.1:P2"],"features":null}'
