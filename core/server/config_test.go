@@ -39,6 +39,7 @@ func notice(n string) string { return "/config/changes/config_change_000000000" 
 func TestConfigChange(t *testing.T) {
 	w, store := world(t, 1, 2)
 	start(t, w, 1, 2)
+	write(t, w, zk.Create, zk.Persistent, "/brokers/topics/t", `{"version":1,"partitions":{"0":[1,2]}}`)
 	write(t, w, zk.Create, zk.Persistent, "/config/topics/t", `{"version":1,"config":{"retention.ms":"1000"}}`)
 	write(t, w, zk.Create, zk.Persistent, "/config/brokers/2", `{"version":1,"config":{"log.cleaner.threads":"2"}}`)
 	n := len(store.said[store.order[1]])
