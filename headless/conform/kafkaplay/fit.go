@@ -49,7 +49,7 @@ func (g *guide) judge(c *sim.Choice) fit {
 		return fits
 	}
 	k := laneKey{client, g.listener.lane(client, id, op, op.Kind.String())}
-	e := g.find(k, keyOf(g.listener.names.showOp(op)), false)
+	e := g.find(k, keyOf(g.listener.names.showOp(withoutData(op))), false)
 	switch {
 	case e == nil:
 		return unrecorded
@@ -61,6 +61,15 @@ func (g *guide) judge(c *sim.Choice) fit {
 		return wrongMoment
 	}
 	return fits
+}
+
+// withoutData returns op without its payloads, which are slow to decode and not part of its key.
+func withoutData(op zk.Op) zk.Op {
+	op.Data, op.Ops = nil, slices.Clone(op.Ops)
+	for i := range op.Ops {
+		op.Ops[i].Data = nil
+	}
+	return op
 }
 
 // ends judges whether a session expires now. It is ZooKeeper that ends the session of a process that ended or stands still for

@@ -214,8 +214,11 @@ const (
 // within goes on until done says so, first only with what would happen in the quiet that ends a step, then with what a wait
 // of ms allows; it reports whether that came.
 func (p *player) within(ms int64, done func() bool) bool {
+	// Retries can keep the cluster busy forever. The deadline is generous because virtual time also
+	// passes while the guide holds actions back.
+	deadline := p.world.Now() + ms + longestMS
 	for _, p.guide.window = range []int64{quietMS, ms} {
-		p.guide.run(done)
+		p.guide.run(func() bool { return done() || p.world.Now() >= deadline })
 	}
 	p.guide.window = quietMS
 	return done()
