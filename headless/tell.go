@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 
 	"controllerscope/core/env"
 	"controllerscope/core/lesson"
@@ -53,17 +54,22 @@ func (t *teller) stop(l *lesson.Lesson, s lesson.Stop, act *string) {
 		*act = s.Act
 		fmt.Fprintf(t.out, "\n=== %s ===\n", text.Acts[s.Act])
 	}
-	stop := text.Stops[s.ID]
+	stop, options := text.Stops[s.ID], l.Options(s, t.o.lang)
 	if s.Ask != nil {
 		fmt.Fprintf(t.out, "\n  ? %s\n", stop.Question)
-		for _, c := range stop.Choices {
+		for _, c := range options {
 			if s.Ask.Listed() {
 				fmt.Fprintf(t.out, "    - %s\n", c.Text)
 			}
 		}
 	}
 	fmt.Fprintf(t.out, "\n  * %s\n    %s\n", stop.Headline, stop.Sentence)
-	for _, c := range stop.Choices {
+	if s.Ask != nil && s.Ask.Kind == "order" {
+		slices.SortFunc(options, func(a, b lesson.Option) int {
+			return slices.Index(s.Ask.Right, a.ID) - slices.Index(s.Ask.Right, b.ID)
+		})
+	}
+	for _, c := range options {
 		fmt.Fprintf(t.out, "    - %s: %s\n", c.Text, c.Why)
 	}
 	if !t.o.brief {

@@ -42,12 +42,7 @@ func (e *Exercise) Variant(seed uint64) Variant {
 	var pairs []string
 	state := seed
 	for _, v := range e.Vary {
-		deck := slices.Clone(v.Of)
-		for i := len(deck) - 1; i > 0; i-- {
-			state += 0x9e3779b97f4a7c15
-			j := mix(state) % uint64(i+1)
-			deck[i], deck[j] = deck[j], deck[i]
-		}
+		deck := shuffle(v.Of, &state)
 		for i, name := range v.Names {
 			pairs = append(pairs, "{"+name+"}", deck[i])
 		}

@@ -131,13 +131,10 @@ func (a *Ask) expressions() []expression {
 	return out
 }
 
-// validateOrder checks that right orders all choices, and that they are not written down in that order already.
+// validateOrder checks that right orders all choices.
 func (a *Ask) validateOrder(ids []string) error {
-	switch {
-	case len(a.Right) != len(ids) || len(ids) < 2:
+	if len(a.Right) != len(ids) || len(ids) < 2 {
 		return fmt.Errorf("right puts %d of %d choices in order; it must list all, two at least", len(a.Right), len(ids))
-	case slices.Equal(a.Right, ids):
-		return fmt.Errorf("the choices stand in the right order already; write them in another")
 	}
 	return a.keyed()
 }

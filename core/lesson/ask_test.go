@@ -74,7 +74,6 @@ func TestAskIsValidated(t *testing.T) {
 		{"multi", func(a *Ask) { a.Right = []string{"0", "1", "s"} }, "3 of 3 choices are right; at least one must be, and one must not"},
 		{"multi", func(a *Ask) { a.Value = "step.i" }, "kinds value and move need value: EXPRESSION, and only they"},
 		{"order", func(a *Ask) { a.Right = a.Right[:2] }, "right puts 2 of 3 choices in order; it must list all, two at least"},
-		{"order", func(a *Ask) { a.Right = []string{"1", "s", "0"} }, "the choices stand in the right order already; write them in another"},
 		{"order", func(a *Ask) { a.Choices[1].Key = "" }, "choice s needs a key: kind order has one for every choice"},
 		{"value", func(a *Ask) { a.Value = "" }, "kinds value and move need value: EXPRESSION, and only they"},
 		{"hotspot", func(a *Ask) { a.Choices[1].ID = "b" }, "choice b is no path of a znode"},

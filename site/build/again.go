@@ -1,10 +1,6 @@
 package main
 
-import (
-	"slices"
-
-	"controllerscope/core/lesson"
-)
+import "controllerscope/core/lesson"
 
 // sideAgain is another question like the one of a stop (src/parts/again.ts). The page hands exercise to the core, which
 // deals the values, plays both parts of it and says which keys hold.
@@ -33,9 +29,8 @@ func againOf(l *lesson.Lesson, lang string) map[string]sideAgain {
 		}
 		a, words := s.Ask.Again, l.Texts[lang].Stops[s.ID].Again
 		one := sideAgain{Exercise: string(toJSON(a.Exercise(l.ID + "/" + s.ID))), Kind: a.KindFor(s.Ask), Question: words.Question, Value: a.Value, At: a.At}
-		for _, c := range a.Choices {
-			i := slices.IndexFunc(words.Choices, func(x lesson.ChoiceText) bool { return x.ID == c.ID }) // there: the lesson was validated
-			one.Choices = append(one.Choices, againChoice{c.ID, c.Key, words.Choices[i].Text, words.Choices[i].Why})
+		for _, c := range l.PracticeOptions(s, lang) {
+			one.Choices = append(one.Choices, againChoice{c.ID, c.Key, c.Text, c.Why})
 		}
 		out[s.ID] = one
 	}

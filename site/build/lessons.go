@@ -144,26 +144,23 @@ func (r *recorded) inLanguage(lang string, sentences map[string]string) pageLess
 		for _, s := range run.Stops {
 			t := text.Stops[s.ID]
 			page.Stops = append(page.Stops, pageStop{ID: s.ID, Run: n, Act: acts[s.Act], At: r.at[s.ID], Title: t.Title,
-				Headline: t.Headline, Sentence: t.Sentence, Method: s.Method, Focus: s.Focus, Ask: ask(s.Ask, t)})
+				Headline: t.Headline, Sentence: t.Sentence, Method: s.Method, Focus: s.Focus,
+				Ask: ask(s.Ask, t.Question, r.Options(s, lang))})
 		}
 	}
 	return page
 }
 
-func ask(a *lesson.Ask, t lesson.StopText) *pageAsk {
+func ask(a *lesson.Ask, question string, options []lesson.Option) *pageAsk {
 	if a == nil {
 		return nil
 	}
-	out := &pageAsk{Kind: a.Kind, Question: t.Question, States: a.States(), Listed: a.Listed()}
+	out := &pageAsk{Kind: a.Kind, Question: question, States: a.States(), Listed: a.Listed()}
 	if a.Kind == "order" {
 		out.Order = a.Right
 	}
-	for _, c := range a.Choices {
-		for _, words := range t.Choices {
-			if words.ID == c.ID {
-				out.Choices = append(out.Choices, pageChoice{c.ID, words.Text, words.Why, slices.Contains(a.Right, c.ID)})
-			}
-		}
+	for _, c := range options {
+		out.Choices = append(out.Choices, pageChoice{c.ID, c.Text, c.Why, slices.Contains(a.Right, c.ID)})
 	}
 	return out
 }

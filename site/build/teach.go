@@ -84,7 +84,7 @@ func (b *builder) question(name, lang string) (teachQuestion, error) {
 	if err != nil {
 		return teachQuestion{}, err
 	}
-	a := ask(p.Stop.Ask, p.Lesson.Texts[lang].Stops[p.Stop.ID])
+	a := ask(p.Stop.Ask, p.Lesson.Texts[lang].Stops[p.Stop.ID].Question, p.Lesson.Options(p.Stop, lang))
 	if a == nil {
 		return teachQuestion{}, fmt.Errorf("%s asks nothing", name)
 	}

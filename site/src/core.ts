@@ -121,7 +121,11 @@ export function open(run: Inputs): Promise<Omit<Future, 'from'>> {
 export interface Student { exercise: string; who: string; class: string; part?: string }
 
 /** What a variant deals to a part: the values of its names, and of a drive part how many operations it may take and which. */
-export interface Dealt { variant: string; values: Record<string, string>; operations: number; verbs: string[] }
+export interface Dealt {
+  variant: string; values: Record<string, string>; operations: number; verbs: string[];
+  /** Option IDs in display order, by PART.CRITERION. */
+  options: Record<string, string[]>;
+}
 
 export interface Graded {
   report: { points: number; of: number; results: { part: string; criterion: string; points: number; of: number; step: number }[]; notes: { part: string; key: string; text: string }[] };

@@ -23,7 +23,7 @@ export interface Stop extends LessonStop { n: number }
 /** Whether what was answered is what the core found: ids joined by commas, a value, a path, FROM>TO. */
 export function isRight(ask: Ask, given: string): boolean {
   const right = ask.choices.filter((c) => c.right).map((c) => c.id);
-  if (ask.kind === 'multi') return given === right.join(',');
+  if (ask.kind === 'multi') return given.split(',').sort().join() === right.sort().join();
   if (ask.kind === 'order') return given === ask.order?.join(',');
   return right.some((id) => bare(id) === bare(given));
 }

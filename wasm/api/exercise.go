@@ -57,9 +57,23 @@ func (a *API) begin(s student) (string, error) {
 			}
 		}
 		extra := map[string]any{"variant": exercise.SeedText(v.Seed), "values": values, "operations": int64(p.Operations), "verbs": p.Verbs}
+		extra["options"] = optionOrders(e, v)
 		return `{"trace":` + string(r.Trace().JSON()) + `,"inputs":` + inputsText(r) + `,"dealt":` + string(jsonvalue.Append(nil, extra)) + failure(r) + `}`, nil
 	}
 	return "", fmt.Errorf("the exercise %s has no part %q", e.ID, s.part)
+}
+
+// optionOrders maps each multiple-choice criterion (PART.CRITERION) to its option IDs in display order.
+func optionOrders(e *exercise.Exercise, v exercise.Variant) map[string]any {
+	orders := map[string]any{}
+	for _, p := range e.Parts {
+		for _, c := range p.Criteria {
+			if len(c.Choices) > 0 {
+				orders[p.ID+"."+c.ID] = v.OptionOrder(p.ID, c)
+			}
+		}
+	}
+	return orders
 }
 
 // grade grades a hand-in: in {exercise, who, class, part?, handin}, out {report, file, line}. handin is the JSON of its own

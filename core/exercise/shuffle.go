@@ -1,0 +1,28 @@
+package exercise
+
+import "slices"
+
+// Shuffle returns a copy of items in an order that depends only on the seed and their number.
+func Shuffle[T any](items []T, seed uint64) []T { return shuffle(items, &seed) }
+
+// shuffle is a Fisher–Yates shuffle driven by splitmix64, whose state it advances. Variants are
+// generated with it, so changing the algorithm would change the grades of existing submissions.
+func shuffle[T any](items []T, state *uint64) []T {
+	out := slices.Clone(items)
+	for i := len(out) - 1; i > 0; i-- {
+		*state += 0x9e3779b97f4a7c15
+		j := mix(*state) % uint64(i+1)
+		out[i], out[j] = out[j], out[i]
+	}
+	return out
+}
+
+// OptionOrder returns the IDs of a criterion's choices in the order this variant displays them.
+// The criterion keeps the author's order, because the grader takes the first choice whose key holds.
+func (v Variant) OptionOrder(partID string, c Criterion) []string {
+	ids := make([]string, len(c.Choices))
+	for i, choice := range c.Choices {
+		ids[i] = choice.ID
+	}
+	return Shuffle(ids, Seed(SeedText(v.Seed), partID, c.ID))
+}

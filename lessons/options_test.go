@@ -1,0 +1,36 @@
+package lessons
+
+import (
+	"math"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// Always picking the same position must score about as well as guessing.
+func TestCorrectOptionHasNoFavoritePosition(t *testing.T) {
+	correct, expected, variance := map[int]float64{}, map[int]float64{}, map[int]float64{}
+	for _, name := range Names() {
+		l, err := Embedded(name)
+		require.NoError(t, err)
+		for _, step := range l.Stops() {
+			if step.Ask == nil || step.Ask.Kind != "choice" && step.Ask.Kind != "stop" {
+				continue
+			}
+			chance := float64(len(step.Ask.Right)) / float64(len(step.Ask.Choices))
+			for i, option := range l.Options(step, "en") {
+				expected[i] += chance
+				variance[i] += chance * (1 - chance)
+				if slices.Contains(step.Ask.Right, option.ID) {
+					correct[i]++
+				}
+			}
+		}
+	}
+	require.NotEmpty(t, expected)
+	for i := range len(expected) {
+		t.Logf("position %d: correct %.0f times, %.1f expected by chance", i+1, correct[i], expected[i])
+		require.InDelta(t, expected[i], correct[i], 3*math.Sqrt(variance[i]), "position %d", i+1)
+	}
+}
