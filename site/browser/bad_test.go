@@ -144,7 +144,7 @@ func TestADamagedRecordingIsSaid(t *testing.T) {
 // TestNoMemory denies storage: the lesson plays, and when there is an answer to keep the page says that it cannot.
 func TestNoMemory(t *testing.T) {
 	p := open(t, setting{script: "Object.defineProperty(window, 'localStorage', {get() { throw new DOMException('denied', 'SecurityError'); }});"})
-	p.visit("lessons/10-bounce/#s=20")
+	p.visit("lessons/10-bounce/#s=" + stopNumber(t, "10-bounce", "second"))
 	p.until("document.querySelector('form.predict') !== null")
 	eval[int](p, "(document.querySelector('form.predict input').click(), document.querySelector('form.predict').requestSubmit(), 1)")
 	p.until("document.querySelector('.notice').innerText.includes('keeps no answers')")
@@ -181,7 +181,7 @@ func TestFromAnySubPath(t *testing.T) {
 // the link to it gives nothing away.
 func TestNothingIsToldBeforeTheAnswer(t *testing.T) {
 	p := open(t, setting{})
-	p.visit("lessons/10-bounce/#s=20")
+	p.visit("lessons/10-bounce/#s=" + stopNumber(t, "10-bounce", "second"))
 	told := embedded(t, "10-bounce").Texts["en"].Stops["second"].Headline
 	p.until("document.querySelector('form.predict') !== null")
 	require.NotContains(t, eval[string](p, "document.body.innerText"), told)

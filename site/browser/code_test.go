@@ -58,6 +58,7 @@ func TestCodeTellsNothingAhead(t *testing.T) {
 	p := ask(t, "08-broker-dies", "written", setting{})
 	require.Equal(t, "Predict first", eval[string](p, "document.querySelector('#pane').innerText.trim()"))
 	at := eval[int](p, "controllerscopePage.at()")
+	question := eval[int](p, shownStep) - 1
 	p.press("ArrowLeft", false)
 	p.click("#tab-code")
 	p.until("document.querySelectorAll('.lines .runs').length > 3")
@@ -66,7 +67,7 @@ func TestCodeTellsNothingAhead(t *testing.T) {
 		eval[int](p, fmt.Sprintf("(document.querySelector('.lines li:nth-child(%d)').dispatchEvent(new MouseEvent('mouseenter')), %s)", i, drawn))
 		lit := eval[[]int](p, "[...document.querySelectorAll('.rail li')].map((e, i) => e.classList.contains('lit') ? i : -1).filter(i => i >= 0)")
 		for _, stop := range lit {
-			require.False(t, eval[bool](p, fmt.Sprintf("document.querySelectorAll('.rail li')[%d].querySelector('button').disabled", stop)))
+			require.Less(t, stop, question)
 		}
 	}
 	require.Less(t, eval[int](p, "controllerscopePage.at()"), at+1)

@@ -18,7 +18,7 @@ func TestHandsUp(t *testing.T) {
 		p.visit(lang + "lessons/10-bounce/")
 		p.press("p", false)
 		p.until("document.querySelector('.hall') !== null")
-		for range 6 {
+		for range 5 {
 			p.press("ArrowRight", false)
 		}
 		p.until("document.querySelectorAll('.hands li').length === 2")
@@ -36,8 +36,6 @@ func TestHandsUp(t *testing.T) {
 		require.Equal(t, "3 1", eval[string](p, hands))
 		require.Equal(t, []float64{1, 0.33}, eval[[]float64](p, "[...document.querySelectorAll('.hands i')].map(e => Math.round(100 * getComputedStyle(e).getPropertyValue('--n')) / 100)"))
 		require.Zero(t, eval[int](p, "document.querySelectorAll('.hands :is(.good, .bad, small)').length"), "nothing is told yet")
-		p.press("ArrowRight", false)
-		require.Equal(t, at, eval[int](p, "controllerscopePage.at()"), "the way on is to show the answer")
 		require.GreaterOrEqual(t, eval[float64](p, `Math.min(...[...document.querySelectorAll('.hands :is(p, output, button)')].map(e => parseFloat(getComputedStyle(e).fontSize) * 1440 / 864))`), 20.0)
 		for _, theme := range []string{"light", "dark"} {
 			p.theme(theme)
@@ -48,7 +46,11 @@ func TestHandsUp(t *testing.T) {
 		p.until("document.querySelector('.hands .good') !== null")
 		require.Equal(t, at+1, eval[int](p, "controllerscopePage.at()"))
 		require.Equal(t, "3 1", eval[string](p, hands))
-		require.Equal(t, []string{"good", "bad"}, eval[[]string](p, "[...document.querySelectorAll('.hands li')].map(e => e.className)"))
+		var marks []string
+		for _, id := range optionIDs(t, "10-bounce", "second") {
+			marks = append(marks, map[string]string{"no": "good", "yes": "bad"}[id])
+		}
+		require.Equal(t, marks, eval[[]string](p, "[...document.querySelectorAll('.hands li')].map(e => e.className)"))
 		require.Len(t, eval[[]string](p, "[...document.querySelectorAll('.hands small')].map(e => e.textContent)"), 2)
 		require.Equal(t, []string{""}, eval[[]string](p, "Object.values(JSON.parse(localStorage['controllerscope.answers.10-bounce']))"), "a class's hands are nobody's answer")
 		require.Equal(t, next, eval[string](p, "document.querySelector('.hall .primary').innerText.trim()"))
@@ -72,7 +74,7 @@ func TestHandsHaveRoom(t *testing.T) {
 		p := open(t, setting{width: size[0], height: size[1]})
 		p.visit("lessons/10-bounce/")
 		p.press("p", false)
-		for range 6 {
+		for range 5 {
 			p.until("controllerscopePage.onTheWay() === 0") // else a key may come before the part that asks
 			p.press("ArrowRight", false)
 		}

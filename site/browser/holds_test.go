@@ -123,7 +123,7 @@ func TestLesson10AsText(t *testing.T) {
 	require.Equal(t, questions-1, eval[int](p, hidden))
 }
 
-// tryAnswers gives each answer to the question that End leads to, and reads what the page says of it. An answer is
+// tryAnswers gives each answer to the question of step number `stop`, and reads what the page says of it. An answer is
 // FROM>TO of a move, ids with commas of a multi or an order, else an id.
 const tryAnswers = `(async (kind, stop, given, before) => {
   const drawn = () => new Promise(ok => requestAnimationFrame(() => requestAnimationFrame(ok)));
@@ -131,7 +131,7 @@ const tryAnswers = `(async (kind, stop, given, before) => {
   for (const one of given) {
     controllerscopePage.answer(before);
     await drawn();
-    document.dispatchEvent(new KeyboardEvent('keydown', {key: 'End', bubbles: true}));
+    for (const key of ['g', ...stop, 'Enter']) document.dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true}));
     for (let i = 0; i < 200 && !document.querySelector('form.predict [name=choice]'); i++) await soon();
     const form = document.querySelector('form.predict'), fields = [...form.querySelectorAll('[name=choice]')], words = one.split(kind === 'move' ? '>' : ',');
     if (kind === 'order') {
@@ -181,7 +181,7 @@ func TestEveryPrediction(t *testing.T) {
 						given, whys = append(given, c.ID), append(whys, asShown(c.Why))
 					}
 				}
-				got := eval[[]said](p, fmt.Sprintf("%s(%s, %s, %s, %s)", tryAnswers, quote(stop.Ask.Kind), quote(stop.ID), mustJSON(t, given), mustJSON(t, before)))
+				got := eval[[]said](p, fmt.Sprintf("%s(%s, %s, %s, %s)", tryAnswers, quote(stop.Ask.Kind), quote(stopNumber(t, name, stop.ID)), mustJSON(t, given), mustJSON(t, before)))
 				require.Empty(t, got[0].Bad, "%s: the model answer %s", stop.ID, model)
 				require.NotEmpty(t, got[0].Good, stop.ID)
 				for i, why := range whys {

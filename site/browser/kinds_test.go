@@ -2,7 +2,6 @@ package browser
 
 import (
 	"encoding/json"
-	"fmt"
 	"strings"
 	"testing"
 
@@ -11,27 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// ask opens a page at a lesson's question; those before it were skipped.
+// ask opens a page at a lesson's question.
 func ask(t *testing.T, name, id string, s setting) *page {
 	t.Helper()
 	l := embedded(t, name)
-	answers := map[string]string{}
-	for _, stop := range l.Stops() {
-		if stop.ID == id {
-			break
-		}
-		if stop.Ask != nil {
-			answers[stop.ID] = ""
-		}
-	}
-	text, err := json.Marshal(answers)
-	require.NoError(t, err)
 	p := open(t, s)
-	p.visit("")
-	eval[int](p, "(localStorage.setItem('controllerscope.answers."+name+"', "+quote(string(text))+"), 1)")
-	p.visit("lessons/" + name + "/")
-	p.until(fmt.Sprintf("controllerscopePage.runs() === %d", len(l.Runs)))
-	p.press("End", false)
+	p.visit("lessons/" + name + "/#s=" + stopNumber(t, name, id))
 	if s.width > 700 && s.width <= 1180 {
 		p.click(".handle .primary")
 	}
@@ -68,7 +52,7 @@ func TestEveryKindOfPredictionByKeyboard(t *testing.T) {
 		{"choice", "10-bounce", "second", "input[value=no]", " \r", "no", true},
 		{"stop", "13-deletion", "ineligible", "input[value=stop]", " \r", "stop", true},
 		{"stop", "13-deletion", "ineligible", "input[value=continue]", " \r", "continue", false},
-		{"multi", "16-purge", "skip", "input[value='2']", " \t \r", "2,3", true},
+		{"multi", "16-purge", "skip", "input[value='2']", " \t\t\t \r", "2,3", true}, // displayed as 2, 1, 0, 3
 		{"multi", "16-purge", "skip", "input[value='2']", " \r", "2", false},
 		{"value", "07-topic", "down", "input[name=choice]", "[0, 1]\r", "[0, 1]", true},
 		{"value", "07-topic", "down", "input[name=choice]", "2,0,1\r", "2,0,1", false},

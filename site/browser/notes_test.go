@@ -40,7 +40,9 @@ func TestNotesWindow(t *testing.T) {
 	notes.click("[data-key=ArrowRight]")
 	notes.until("document.querySelector('.where').textContent.endsWith('stop 2 of 20')")
 	p.until("document.querySelector('.count b').textContent === '2'") // the news goes out before the page is drawn
-	notes.press("End", false)
+	for range 4 {
+		notes.press("ArrowRight", false)
+	}
 	notes.until("document.querySelector('.solution.open') !== null")
 	require.Equal(t, "No, nobody has armed the watch again — Right: a watch fires once, and only the next read of the children arms it again.", eval[string](notes, "document.querySelector('.solution li').textContent"))
 	require.NotContains(t, eval[string](p, everyWord), "only the next read of the children", "the class does not see the key")

@@ -165,7 +165,6 @@ func TestEveryPermalinkOpensOnItsHash(t *testing.T) {
 	require.NotEmpty(t, links)
 	p := open(t, setting{})
 	for lesson, hashes := range links {
-		answerAll(p, lesson)
 		p.visit("lessons/" + lesson + "/")
 		p.until("controllerscopePage.runs() === " + strconv.Itoa(len(embedded(t, lesson).Runs)))
 		for hash := range hashes {

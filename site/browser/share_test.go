@@ -95,7 +95,7 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	p.until(fmt.Sprintf("controllerscopePage.runs() === %d && document.querySelector('#headline').innerText.trim() === '···'", len(told.Runs)))
 	require.NotContains(t, eval[string](p, everyWord), told.Texts["en"].Stops[told.Stops()[2].ID].Headline)
 	require.Contains(t, eval[string](p, "location.hash"), "&h=1", "a reload stays hidden")
-	p.press("End", false)
+	p.clickOutline(6)
 	p.until("document.querySelector('form.predict') !== null")
 	p.click("form.predict .row2 button[type=button]")
 	require.Equal(t, before, eval[string](p, "localStorage.getItem('controllerscope.answers.10-bounce')"))

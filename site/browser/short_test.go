@@ -14,7 +14,7 @@ import (
 )
 
 // TestShortAddresses: the projector shows an address that can be typed; it leads to the stop in the language of who speaks,
-// and a question that is open there is open for who comes.
+// even past an unanswered question.
 func TestShortAddresses(t *testing.T) {
 	for _, lang := range []string{"", "zh/"} {
 		p := open(t, setting{})
@@ -32,7 +32,7 @@ func TestShortAddresses(t *testing.T) {
 		student.load(shown[strings.Index(shown, lang+"l/"):])
 		student.until("location.pathname.endsWith('/" + lang + "lessons/10-bounce/') && document.querySelector('.top .count b')?.textContent === '3'")
 		student.load(lang + "l/10/8")
-		student.until("location.pathname.endsWith('/" + lang + "lessons/10-bounce/') && document.querySelector('form.predict') !== null")
+		student.until("location.pathname.endsWith('/" + lang + "lessons/10-bounce/') && document.querySelector('.top .count b')?.textContent === '8'")
 		student.clean()
 	}
 }

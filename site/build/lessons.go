@@ -165,6 +165,15 @@ func ask(a *lesson.Ask, question string, options []lesson.Option) *pageAsk {
 	return out
 }
 
+// Feedback lists the options for the text version's answer: as displayed, or, for an ordering
+// question, in the correct order.
+func (a *pageAsk) Feedback() []pageChoice {
+	if a.Order != nil {
+		return a.right()
+	}
+	return a.Choices
+}
+
 // right lists the right choices, those of kind order as they have to stand.
 func (a *pageAsk) right() []pageChoice {
 	var out []pageChoice

@@ -15,7 +15,7 @@ import { help, noticeBar, pagesMenu, topbar, type Urls } from './parts/shell.ts'
 import { stage } from './parts/stage.ts';
 import { readRecording } from './record.ts';
 import { recallTheme } from './theme.ts';
-import { answers, asked, at, blank, compare, fork, gotoStop, lesson, notice, pane, projector, recordings, run, scene, sheet, spacetime } from './state.ts';
+import { addRecording, answers, asked, at, blank, compare, fork, gotoStop, lesson, notice, pane, projector, recordings, run, scene, sheet, spacetime } from './state.ts';
 
 const data = root.dataset as Record<string, string>;
 const urls: Urls = { home: data.home!, other: data.other!, nav: JSON.parse(data.nav!) as Urls['nav'] };
@@ -44,7 +44,7 @@ function page(): TemplateResult {
     ${!two && !full && medium() && !narrow() ? a?.handleRow() ?? html`<div class="handle"></div>` : nothing}
     ${medium() ? nothing : a ? score(s) : html`<div class="score"></div>`}${a?.transport() ?? html`<div class="transport ${narrow() ? 'phone' : ''}"></div>`}${noticeBar()}
     ${sheet.value === 'menu' ? html`<div class="sheet left">${a?.rail() ?? nothing}${pagesMenu(urls)}</div>` : sheet.value === 'help' ? help() : nothing}
-    ${medium() && (sheet.value === 'inspector' || (narrow() && asked.value)) ? html`<div class="sheet bottom"><button class="grip" aria-label=${t('close')} @click=${() => { sheet.value = 'none'; }}></button>${a?.beside(s) ?? nothing}</div>` : nothing}
+    ${medium() && (sheet.value === 'inspector' || (narrow() && asked.value && sheet.value === 'none')) ? html`<div class="sheet bottom"><button class="grip" aria-label=${t('close')} @click=${() => { sheet.value = 'none'; }}></button>${a?.beside(s) ?? nothing}</div>` : nothing}
     ${st.at === 'panic' && pane.value !== 'whatif' ? html`<div class="sheet bottom">${whatifPart()?.panicCard(st.panic) ?? nothing}</div>` : nothing}${dark}`;
 }
 
@@ -77,38 +77,46 @@ async function begin(): Promise<void> {
   const base = new URL(data.lesson!, location.href);
   size.value = { ...size.value, width: innerWidth };
   draw(drawn, () => around() !== undefined);
+  const loadAllWords = async (): Promise<void> => {
+    const [later, messages] = await Promise.all([text(data.laterWords!), text(data.messages!)]);
+    useWords(document.documentElement.lang, { ...words, ...JSON.parse(later) }, JSON.parse(messages));
+  };
+  const link = location.hash;
   try {
-    const recording = readRecording(await first);
+    // A link can point anywhere in the lesson. Load all of it, so that step 1 never shows in between.
+    const more = link ? told.runs.slice(1).map((r) => text(new URL(r.trace, base).href)) : [];
+    const [traces] = await Promise.all([Promise.all([first, ...more]), link && loadAllWords()]);
+    const loaded = traces.map((trace) => readRecording(trace));
     batch(() => {
       recall(told.id);
-      recordings.value = [recording];
+      recordings.value = loaded;
       lesson.value = told;
       if (embedded) answers.value = Object.fromEntries(told.stops.filter((s) => s.ask).map((s) => [s.id, '']));
       gotoStop(0);
+      openPlace(link);
     });
   } catch (e) {
     notice.value = (e as Error).message;
     return;
   }
+  const known = answers.value;
+  effect(() => { if (answers.value !== known) remember(); });
   addEventListener('keydown', onKey);
   shareAs(() => void Promise.all([import('./parts/share-lesson.ts'), allWords]).then(([m]) => { m.shareLesson(); }));
   added.N = openNotes;
   await firstPainted;
   speak();
   goOnWithNotes();
-  const [later, messages] = (await Promise.all([text(data.laterWords!), text(data.messages!)])).map((x) => JSON.parse(x) as Record<string, string>) as [Record<string, string>, Record<string, string>];
-  useWords(document.documentElement.lang, { ...words, ...later }, messages);
-  for (const r of told.runs.slice(1)) {
-    recordings.value = [...recordings.value, readRecording(await text(new URL(r.trace, base).href))];
+  if (!link) await loadAllWords();
+  for (const r of told.runs.slice(recordings.value.length)) {
+    addRecording(readRecording(await text(new URL(r.trace, base).href)));
   }
-  openPlace(location.hash);
+  if (location.hash !== link) openPlace(location.hash);
   void import('./motion/motion.ts').then((m) => m.begin());
   addEventListener('hashchange', () => openPlace(location.hash));
   addEventListener('pagehide', keepPlace);
   document.addEventListener('visibilitychange', keepPlace);
   effect(() => { at.value; run.value; follow(); });
-  const known = answers.value;
-  effect(() => { if (answers.value !== known) remember(); });
   if (embedded) return;
   keepOffline(data.up!);
   core.start(new URL(data.worker!, location.href).href, new URL(data.wasm!, location.href).href);

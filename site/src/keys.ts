@@ -4,7 +4,7 @@ import { t } from './i18n.ts';
 import { share } from './link.ts';
 import { faster, halt, slower, togglePlay } from './play.ts';
 import { toggleTheme } from './theme.ts';
-import { asked, blank, chartsPinned, compare, first, gotoStop, last, lesson, move, notice, openPane, pane, projector, scene, select, sheet, spacetime, stops, veiled } from './state.ts';
+import { blank, chartsPinned, compare, first, gotoStop, last, lesson, move, notice, openPane, pane, projector, scene, select, sheet, spacetime, stops, veiled } from './state.ts';
 
 const next = new Set(['ArrowRight', 'PageDown']);
 const back = new Set(['ArrowLeft', 'PageUp']);
@@ -17,11 +17,12 @@ export function onKey(e: KeyboardEvent): void {
   if (blank.value) { blank.value = false; e.preventDefault(); return; }
   const field = el instanceof HTMLInputElement ? el.type !== 'radio' && el.type !== 'range' : el instanceof HTMLTextAreaElement || el instanceof HTMLSelectElement;
   if (e.key === 'Escape') { escape(); return; }
-  if (field || e.altKey || e.metaKey) return;
+  // A clicker sends Page Up and Page Down, which must work while an answer field has the focus.
+  const paging = field && e.key.startsWith('Page') && el.closest('.predict') !== null;
+  if ((field && !paging) || e.altKey || e.metaKey) return;
   if (el instanceof HTMLInputElement && (el.type === 'radio' || el.type === 'range') && (e.key === ' ' || e.key.startsWith('Arrow') || el.closest('.skew'))) return;
   if (next.has(e.key) || back.has(e.key)) {
     const by = next.has(e.key) ? 1 : -1;
-    if (by > 0 && asked.value) return;
     halt();
     move(by, e.shiftKey ? 'micro' : e.ctrlKey ? 'act' : undefined);
   } else if (e.ctrlKey) return;

@@ -1,8 +1,9 @@
 // Links and memory: the place in the address, answers in this browser.
+import { batch } from '@preact/signals-core';
 import { t } from './i18n.ts';
 import { isRight } from './lesson.ts';
 import { leaveAt } from './progress.ts';
-import { answers, asked, at, fork, goto, gotoStop, lesson, notice, rec, run, stopIndex, stops, sure, veiled } from './state.ts';
+import { answers, asked, at, fork, goto, gotoStop, leaveFork, lesson, notice, rec, run, stopIndex, stops, sure, veiled } from './state.ts';
 
 /** How the page was opened: inside another one, or with the answers hidden (h=1). Then what this reader answered before is set aside. */
 export const embedded = new URLSearchParams(location.search).get('embed') === '1';
@@ -10,6 +11,7 @@ const hiding = new URLSearchParams(location.hash.slice(1)).get('h') === '1';
 
 /** The address of what is shown: stop, or step, and the hash of the document there. */
 export function place(): string {
+  if (asked.value) return `#s=${asked.value.n}${hiding ? '&h=1' : ''}`;
   const s = stops.value[stopIndex.value];
   const here = rec.value?.step(at.value);
   const where = s && s.at === at.value && s.run === run.value ? `s=${s.n}` : `r=${run.value}&i=${at.value}`;
@@ -21,21 +23,31 @@ export function follow(): void {
   if (!fork.value) history.replaceState(null, '', place());
 }
 
-/** Goes where the address says; a stale or wrong link is said, and the page goes on. */
-export function openPlace(hash: string): boolean {
-  const p = new URLSearchParams(hash.replace(/^#/, ''));
-  const n = Number(p.get('s'));
-  if (p.has('s')) {
-    if (!Number.isInteger(n) || n < 1 || n > stops.value.length) { notice.value = t('badLink'); return false; }
-    gotoStop(n - 1);
-  } else if (p.has('i')) {
-    run.value = Math.max(0, Math.min(Number(p.get('r')) || 0, (lesson.value?.runs.length ?? 1) - 1));
-    goto(Number(p.get('i')) || 0);
-  } else return false;
+/**
+ * Opens the step (s=) or trace event (r=, i=) in a URL fragment, and reports an invalid or stale link.
+ * A permalink (c=) names an exact state and shows it; a plain step link starts with that step's question.
+ */
+export function openPlace(hash: string): void {
+  const p = new URLSearchParams(hash.slice(1));
+  if (!p.has('s') && !p.has('i')) return;
+  const l = lesson.value!;
+  const index = Number(p.get('s')) - 1;
+  if (p.has('s') && !l.stops[index]) {
+    notice.value = t('badLink');
+    return;
+  }
   const want = p.get('c');
+  batch(() => {
+    leaveFork();
+    if (p.has('s')) {
+      gotoStop(index, want && !hiding ? 'outcome' : 'question');
+    } else {
+      run.value = Math.max(0, Math.min(Math.trunc(Number(p.get('r'))) || 0, l.runs.length - 1));
+      goto(Math.trunc(Number(p.get('i'))) || 0);
+    }
+  });
   const have = rec.value?.step(at.value)?.hash.slice(0, 8);
   if (want && have && want !== have && !asked.value) notice.value = t('hashDiffers', { want, have });
-  return true;
 }
 
 let shareOf: (() => void) | undefined;

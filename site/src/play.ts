@@ -1,4 +1,4 @@
-// Play: from stop to stop, staying as long as the sentence takes to read; it halts at a question and at the end.
+// Play: from stop to stop, staying as long as the sentence takes to read; it halts at the end.
 import { lang } from './i18n.ts';
 import { asked, at, level, move, playing, rec, rest, scene, speed, stopIndex, stops } from './state.ts';
 
@@ -12,9 +12,12 @@ export function faster(): void { paced(1); }
 let timer = 0;
 
 function dwell(): number {
-  if (level.value === 'micro') return 500 / speed.value;
+  const ask = asked.value?.ask;
+  if (level.value === 'micro' && !ask) return 500 / speed.value;
   const stop = scene.value?.stop;
-  const text = (stop?.headline.length ?? 0) + (stop?.sentence.length ?? 0);
+  const text = ask
+    ? ask.choices.reduce((sum, c) => sum + c.text.length, ask.question.length)
+    : (stop?.headline.length ?? 0) + (stop?.sentence.length ?? 0);
   return Math.max(1200, (lang === 'zh' ? 110 : 55) * text) / speed.value;
 }
 
@@ -25,14 +28,14 @@ export function halt(): void {
 
 function atEnd(): boolean {
   const last = stops.value.length - 1;
-  return stopIndex.value >= last && (level.value !== 'micro' || at.value >= (rec.value?.length ?? 1) - 1);
+  return !asked.value && stopIndex.value >= last && (level.value !== 'micro' || at.value >= (rec.value?.length ?? 1) - 1);
 }
 
 function tick(): void {
   if (!playing.value) return;
-  if (asked.value || atEnd()) { halt(); return; }
+  if (atEnd()) { halt(); return; }
   move(1);
-  if (asked.value || atEnd()) { halt(); return; }
+  if (atEnd()) { halt(); return; }
   timer = window.setTimeout(settle, 50);
 }
 

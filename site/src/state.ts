@@ -70,12 +70,17 @@ export const stops = computed(() => overlay.value.stops);
 
 function reached(s: Stop): boolean { return s.run < run.value || (s.run === run.value && s.at <= at.value); }
 
-/** Whether the reader has come to a question: the cursor waits just before its stop until it is answered. */
-const asking = signal(false);
+/** The ID of the step whose question was opened. The cursor is just before that step. */
+const questionID = signal<string | undefined>(undefined);
+
+function unanswered(s: Stop): boolean { return s.ask !== undefined && answers.value[s.id] === undefined; }
+
+/** The step whose question is on screen. */
+export const asked = computed(() => stops.value.find((s) => s.id === questionID.value && unanswered(s)));
 
 /** Index of the stop that is asked about, else of the last one at or before the cursor, -1 before the first. */
 export const stopIndex = computed(() => {
-  if (asking.value) return openAsk.value;
+  if (asked.value) return stops.value.indexOf(asked.value);
   let found = -1;
   stops.value.forEach((s, i) => { if (reached(s)) found = i; });
   return found;
@@ -84,11 +89,8 @@ export const stopIndex = computed(() => {
 /** The first place of the run that can be reached: in a lesson what is before is its set-up; -1 is before the first step. */
 export const origin = computed(() => (lesson.value ? lesson.value.runs[run.value]?.from ?? 0 : -1));
 
-/** Index of the first stop whose question is still open: what lies behind it must not be told. -1 for none. */
-export const openAsk = computed(() => stops.value.findIndex((s) => s.ask && answers.value[s.id] === undefined));
-
-/** The stop whose question is asked now. */
-export const asked = computed(() => (asking.value ? stops.value[openAsk.value] : undefined));
+/** Index of the next unanswered question ahead of the cursor, or -1. Views use it to avoid spoilers. */
+export const openAsk = computed(() => stops.value.findIndex((s) => unanswered(s) && !reached(s)));
 
 /** What is shown: the cursor's step, the document there, and the stop it belongs to. */
 export interface Scene { rec: Recording; doc: Doc; at: number; step: Step | undefined; stop: Stop | undefined; hidden: boolean }
@@ -104,26 +106,52 @@ export const scene = computed<Scene | undefined>(() => {
   return { rec: r, doc: r.seek(i), at: i, step, stop: shown, hidden: asked.value !== undefined };
 });
 
-/** Moves to step i of the run; an open question on the way stops it just before what is asked about. */
+/** A jump into a run that is still downloading. Any later move cancels it. */
+let pendingJump: (() => void) | undefined;
+
+/** Adds the lesson's next run and completes a jump that was waiting for it. */
+export function addRecording(recording: Recording): void {
+  recordings.value = [...recordings.value, recording];
+  pendingJump?.();
+}
+
+/** Moves to trace event i of the current run and closes any question. */
 export function goto(i: number): void {
-  const open = stops.value[openAsk.value];
-  const barred = open !== undefined && open.run === run.value && i >= open.at;
+  pendingJump = undefined;
   batch(() => {
     travel.value = undefined;
-    asking.value = barred;
-    at.value = Math.max(barred ? -1 : origin.value, Math.min(barred ? open.at - 1 : i, (rec.value?.length ?? 1) - 1));
+    questionID.value = undefined;
+    spot.value = '';
+    at.value = Math.max(origin.value, Math.min(i, (rec.value?.length ?? 1) - 1));
   });
 }
 
-export function gotoStop(index: number): void {
+/** Moves to a step. Its own unanswered question comes first, unless `show` is 'outcome'. */
+export function gotoStop(index: number, show: 'question' | 'outcome' = 'question'): void {
   const list = stops.value;
-  const open = openAsk.value;
-  const s = list[Math.max(0, Math.min(index, open >= 0 ? open : list.length - 1))];
+  const s = list[Math.max(0, Math.min(index, list.length - 1))];
   if (!s) return;
+  if (!fork.value && !recordings.value[s.run]) {
+    pendingJump = () => gotoStop(index, show);
+    return;
+  }
   batch(() => {
-    if (!fork.value && recordings.value[s.run]) run.value = s.run;
+    if (!fork.value) run.value = s.run;
     goto(s.at);
+    if (show === 'question' && unanswered(s) && s.run === run.value) {
+      questionID.value = s.id;
+      at.value = s.at - 1;
+    }
   });
+}
+
+/**
+ * Shows the outcome of the question on screen. A lesson's question stays unanswered, so that the
+ * reader can come back to it; a practice question is asked only once and counts as skipped.
+ */
+function passQuestion(s: Stop): void {
+  if (fork.value?.own) answer(s.id, '');
+  else goto(s.at);
 }
 
 export function move(by: 1 | -1, lvl: Level = level.value): void {
@@ -149,27 +177,30 @@ function zone(): Tab {
   const family = step?.kind.split('.')[0] ?? '';
   const own: Tab = family === 'req' || family === 'resp' ? 'requests' : family === 'broker' || family === 'config' ? 'brokers' : family === 'sm' ? 'states' : 'ledger';
   const focus = stops.value[stopIndex.value]?.focus;
-  if (!focus?.length || asking.value) return asking.value ? tab.value : own;
+  if (!focus?.length || asked.value) return asked.value ? tab.value : own;
   const about = focus.map((f) => zones[f] ?? 'ledger');
   return about.includes(own) || (own === 'states' && about.includes('ledger')) ? own : about[0]!;
 }
 
 function moveBy(by: 1 | -1, lvl: Level): void {
+  if (by > 0 && asked.value && lvl !== 'act') { passQuestion(asked.value); return; }
   if (lvl === 'micro') { moveStep(by); return; }
   const list = stops.value;
   const here = stopIndex.value;
-  const between = !asking.value && here >= 0 && (list[here]!.at !== at.value || list[here]!.run !== run.value);
+  const between = !asked.value && here >= 0 && (list[here]!.at !== at.value || list[here]!.run !== run.value);
   if (lvl === 'stop') {
     if (by > 0 && here === list.length - 1) last();
     else if (by < 0 && !between && here <= 0) first();
-    else gotoStop(by > 0 ? here + 1 : between ? here : here - 1);
+    else if (by > 0) gotoStop(here + 1);
+    else gotoStop(between ? here : here - 1, 'outcome');
     return;
   }
   const act = list[here]?.act ?? -1;
   const start = list.findIndex((s) => s.act === act);
   if (by > 0) {
     const next = list.findIndex((s) => s.act > act);
-    gotoStop(next < 0 ? list.length - 1 : next);
+    if (next < 0) gotoStop(list.length - 1, 'outcome');
+    else gotoStop(next);
   } else if (here > start) gotoStop(start);
   else gotoStop(list.findIndex((s) => s.act === (list[start - 1]?.act ?? act)));
 }
@@ -177,11 +208,14 @@ function moveBy(by: 1 | -1, lvl: Level): void {
 /** One step, over the border of two runs too. */
 function moveStep(by: 1 | -1): void {
   const length = rec.value?.length ?? 0;
-  if (by > 0 && at.value === length - 1 && !fork.value && recordings.value[run.value + 1]) {
+  const question = stops.value[openAsk.value];
+  if (by > 0 && question?.run === run.value && question.at === at.value + 1) {
+    gotoStop(openAsk.value);
+  } else if (by > 0 && at.value === length - 1 && !fork.value && recordings.value[run.value + 1]) {
     batch(() => { run.value++; goto(origin.value); });
   } else if (by < 0 && at.value <= origin.value && !fork.value && run.value > 0) {
     batch(() => { run.value--; goto(rec.value!.length - 1); });
-  } else goto(at.value + (by < 0 && asking.value ? 0 : by));
+  } else goto(at.value + (by < 0 && asked.value ? 0 : by));
 }
 
 export function first(): void {
@@ -193,7 +227,7 @@ export function first(): void {
 
 export function last(): void {
   const list = stops.value;
-  if (openAsk.value >= 0 || fork.value === undefined) gotoStop(list.length - 1);
+  if (fork.value === undefined) gotoStop(list.length - 1, 'outcome');
   else goto((rec.value?.length ?? 1) - 1);
 }
 
@@ -203,7 +237,7 @@ export function enterFork(f: Fork, to: number, from = to): void {
     fork.value = f;
     travel.value = from < to ? { rec: f.rec, from, to, by: 1 } : undefined;
     playing.value = false;
-    asking.value = false;
+    questionID.value = undefined;
     at.value = Math.min(to, f.rec.length - 1);
   });
 }
@@ -213,6 +247,7 @@ export function leaveFork(): void {
   const f = fork.value;
   batch(() => {
     fork.value = undefined;
+    questionID.value = undefined;
     travel.value = undefined;
     compare.value = false;
     if (f) at.value = Math.min(f.own?.back ?? f.base, (rec.value?.length ?? 1) - 1);
@@ -223,7 +258,6 @@ export function leaveFork(): void {
 export function answer(stop: string, choice: string, certain = false): void {
   const s = asked.value;
   traveling(1, () => {
-    spot.value = '';
     if (certain) sure.value = [...sure.value, stop];
     answers.value = { ...answers.value, [stop]: choice };
     if (s) goto(stops.value.find((x) => x.id === s.id)?.at ?? s.at);

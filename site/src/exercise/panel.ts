@@ -10,6 +10,11 @@ import { answer, answers, check, dealt, discardUnrestored, entry, fill, graded, 
 import { saveFailed } from './storage.ts';
 import { type Criterion, type PartText, x } from './words.ts';
 
+/** A question's options in the order that the core chose for this student. */
+function optionsOf(c: Criterion, key: string): NonNullable<Criterion['choices']> {
+  return (dealt.value?.options[key] ?? []).flatMap((id) => c.choices?.find((o) => o.id === id) ?? []);
+}
+
 function resultOf(c: Criterion): { points: number; of: number; step: number } | undefined {
   return graded.value?.report.results.find((r) => r.part === partID.value && r.criterion === c.id);
 }
@@ -19,7 +24,7 @@ function input(c: Criterion, t: PartText): TemplateResult {
   const { attempt } = view.value!;
   const given = answers.value[key] ?? '';
   if (c.choices) {
-    return html`<fieldset><legend>${fill(t.criteria[c.id]!.ask)}</legend>${c.choices.map((o) => html`<label class="choice"><input type="radio" name=${key} value=${o.id} .checked=${live(given === o.id)} @change=${() => answer(attempt, key, o.id)}> ${fill(t.choices?.[`${c.id}.${o.id}`] ?? o.id)}</label>`)}</fieldset>`;
+    return html`<fieldset><legend>${fill(t.criteria[c.id]!.ask)}</legend>${optionsOf(c, key).map((o) => html`<label class="choice"><input type="radio" name=${key} value=${o.id} .checked=${live(given === o.id)} @change=${() => answer(attempt, key, o.id)}> ${fill(t.choices?.[`${c.id}.${o.id}`] ?? o.id)}</label>`)}</fieldset>`;
   }
   return html`<label class="field">${fill(t.criteria[c.id]!.ask)}<span><input autocomplete="off" spellcheck="false" .value=${live(given)} @input=${(e: Event) => answer(attempt, key, (e.target as HTMLInputElement).value)}>
     ${c.mark === undefined ? nothing : html`<button class="box" @click=${() => answer(attempt, key, String(at.value))}>${x('thisStep', { n: at.value })}</button>`}</span></label>`;

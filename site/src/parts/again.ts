@@ -6,7 +6,7 @@ import { fill, t } from '../i18n.ts';
 import { type Ask, type Choice, type Stop, stopOf } from '../lesson.ts';
 import { Recording } from '../record.ts';
 import { type Again, sidePart } from '../side.ts';
-import { at, enterFork, fork, goto, leaveFork, notice, run } from '../state.ts';
+import { at, enterFork, fork, gotoStop, leaveFork, notice, run, stops } from '../state.ts';
 
 /** How many were dealt of each stop's question, and the values of the last one. */
 const dealt = new Map<string, { n: number; values: string }>();
@@ -40,7 +40,7 @@ async function deal(s: Stop, a: Again): Promise<void> {
     const rec = new Recording(whole.trace);
     const stop = (i: number): Stop => ({ ...stopOf(rec.step(i)!, run.value), n: 0, id: `${id}~${n}`, ask });
     enterFork({ rec, run: run.value, base: -1, lines: [], own: { ask: stop(from), told: stop(end), back: fork.value?.own?.back ?? at.value } }, from - 1);
-    goto(from);
+    gotoStop(stops.value.findIndex((x) => x.ask));
   } catch (e) {
     notice.value = (e as Error).message;
   }

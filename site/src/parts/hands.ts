@@ -5,6 +5,7 @@ import { icon, vars } from '../dom.ts';
 import { t } from '../i18n.ts';
 import { added } from '../keys.ts';
 import type { Choice, Stop } from '../lesson.ts';
+import { halt } from '../play.ts';
 import { answer, asked, projector, stopIndex, stops, veiled } from '../state.ts';
 
 /** Hands by stop and choice; a stop is there once somebody has raised one or its answer was shown. Nothing of it is kept. */
@@ -18,6 +19,7 @@ const keys = ['a', 'b', 'c', 'd'];
 function choicesOf(s: Stop): Choice[] { return ['choice', 'stop', 'multi'].includes(s.ask?.kind ?? '') ? s.ask!.choices.slice(0, keys.length) : []; }
 
 function count(s: Stop, i: number, by: 1 | -1): void {
+  halt();
   const now = choicesOf(s).map((_, k) => hands.value[s.id]?.[k] ?? 0);
   now[i] = Math.max(0, now[i]! + by);
   last = i;

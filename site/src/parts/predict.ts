@@ -1,8 +1,10 @@
 // The prediction card: asked before a stop is told, answered after.
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
 import { icon } from '../dom.ts';
 import { t } from '../i18n.ts';
 import { type Ask, type Choice, isRight, type Stop } from '../lesson.ts';
+import { halt } from '../play.ts';
 import { answer, answers, asked, scene, stopIndex, stops, sure, veiled } from '../state.ts';
 import { again } from './again.ts';
 import { answered, fields } from './asks.ts';
@@ -11,7 +13,8 @@ import { askMark } from './rail.ts';
 /** The question to show: the open one, else the last one answered in this or the two stops before. */
 export function predict(): TemplateResult | typeof nothing {
   const open = asked.value;
-  if (open) return openCard(open);
+  // Keyed, so that a selection does not carry over when jumping from one question to another.
+  if (open) return html`${keyed(open.id, openCard(open))}`;
   if (veiled.value) return nothing;
   const here = stopIndex.value;
   for (let i = here; i >= Math.max(0, here - 2); i--) {
@@ -23,7 +26,8 @@ export function predict(): TemplateResult | typeof nothing {
 
 function openCard(s: Stop): TemplateResult {
   const ask = s.ask!;
-  return html`<form class="predict" @submit=${(e: Event) => commit(e, s)} @input=${(e: Event) => checkable(e)?.setCustomValidity('')}><fieldset><legend><span class="meta">${icon('ask')} ${t('stopN', { n: s.n })} · ${t('predictFirst')}</span>${ask.question}</legend>
+  return html`<form class="predict" @focusin=${halt} @pointerdown=${halt}
+    @submit=${(e: Event) => commit(e, s)} @input=${(e: Event) => checkable(e)?.setCustomValidity('')}><fieldset><legend><span class="meta">${icon('ask')} ${t('stopN', { n: s.n })} · ${t('predictFirst')}</span>${ask.question}</legend>
     ${ask.kind === 'choice' || ask.kind === 'stop' ? choices(ask.choices, 'radio') : ask.kind === 'multi' ? choices(ask.choices, 'checkbox') : fields(s, ask, scene.value!)}</fieldset>
     <div class="row2"><button class="primary" type="submit">${t('commit')}</button><button type="button" @click=${() => answer(s.id, '')}>${t('skipAsk')}</button><label class="sure"><input type="checkbox" name="sure"> ${t('sure')}</label></div></form>`;
 }

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { icon, medium, narrow } from '../dom.ts';
 import { t } from '../i18n.ts';
-import { asked, compare, first, fork, last, leaveFork, level, type Level, move, openPane, playing, sheet, speed, stopIndex, stops } from '../state.ts';
+import { compare, first, fork, last, leaveFork, level, type Level, move, openPane, playing, sheet, speed, stopIndex, stops } from '../state.ts';
 import { share } from '../link.ts';
 import { speeds, togglePlay } from '../play.ts';
 
@@ -15,7 +15,7 @@ export function transport(): TemplateResult {
     <button class="plain" aria-label=${t('first')} @click=${first}>${icon('first')}</button>
     <button class="sq" aria-label=${t('back')} @click=${() => move(-1)}>${icon('back')}</button>
     <button class="primary" @click=${togglePlay}>${icon(playing.value ? 'pause' : 'run')} ${playing.value ? t('pause') : t('play')}</button>
-    <button class="sq" aria-label=${t('next')} ?disabled=${asked.value !== undefined} @click=${() => move(1)}>${icon('next')}</button>
+    <button class="sq" aria-label=${t('next')} @click=${() => move(1)}>${icon('next')}</button>
     <button class="plain" aria-label=${t('last')} @click=${last}>${icon('last')}</button>
     <span class="count"><b>${n}</b> / ${m}</span>
     <div class="seg" role="group" aria-label=${t('stop')}>${levels.map((l) => html`<button aria-pressed=${level.value === l} @click=${() => { level.value = l; }}>${t(l)}</button>`)}</div>
@@ -31,6 +31,6 @@ function phone(n: number, m: number): TemplateResult {
   return html`<nav aria-label=${t('play')}><div class="transport phone" role="toolbar" aria-label=${t('play')}><progress max=${Math.max(1, m)} value=${n} aria-label="${n} / ${m}"></progress>
     <button aria-label=${t('back')} @click=${() => move(-1)}>${icon('back')}</button>
     <button aria-label=${playing.value ? t('pause') : t('play')} @click=${togglePlay}>${icon(playing.value ? 'pause' : 'run')}</button>
-    <button class="primary" ?disabled=${asked.value !== undefined} @click=${() => move(1)}>${icon('next')} ${t('next')}</button>
+    <button class="primary" @click=${() => move(1)}>${icon('next')} ${t('next')}</button>
     <button aria-label=${t('moreActions')} @click=${() => { sheet.value = sheet.value === 'inspector' ? 'none' : 'inspector'; }}>${icon('dots')}</button></div></nav>`;
 }
