@@ -10,10 +10,15 @@ import { recallTheme } from './theme.ts';
 
 const data = root.dataset as Record<string, string>;
 
-async function json(url: string): Promise<Record<string, string>> { return JSON.parse(await text(url)) as Record<string, string>; }
+async function json(url: string): Promise<Record<string, string>> {
+  return JSON.parse(await text(url)) as Record<string, string>;
+}
 
 /** Draws the page once its words are there. */
-export async function firstDrawn(drawn: () => TemplateResult, keys: (e: KeyboardEvent) => void): Promise<void> {
+export async function firstDrawn(
+  drawn: () => TemplateResult,
+  keys: (e: KeyboardEvent) => void,
+): Promise<void> {
   recallTheme();
   const [words, messages] = await Promise.all([json(data.words!), json(data.messages!)]);
   useWords(document.documentElement.lang, words, messages);

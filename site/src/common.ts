@@ -5,7 +5,9 @@ import { recallTheme, toggleTheme } from './theme.ts';
 const root = document.body.dataset;
 
 /** A path below the site's root as an address. */
-export function fromRoot(path: string): string { return (root.up ?? '') + path; }
+export function fromRoot(path: string): string {
+  return (root.up ?? '') + path;
+}
 
 export function setUp(): void {
   recallTheme();
@@ -18,7 +20,9 @@ export function setUp(): void {
     b.addEventListener('click', () => print());
   }
   const other = document.querySelector<HTMLAnchorElement>('.top .lang');
-  other?.addEventListener('click', () => { other.hash = location.hash; });
+  other?.addEventListener('click', () => {
+    other.hash = location.hash;
+  });
   addEventListener('keydown', (e) => {
     const menu = document.querySelector<HTMLDetailsElement>('.menu[open]');
     if (e.key !== 'Escape' || !menu) return;

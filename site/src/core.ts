@@ -3,38 +3,90 @@ import { signal } from '@preact/signals-core';
 import type { Trace } from './gen/trace.ts';
 
 /** What the core can be started with: a recording's own inputs, so that a fork leaves exactly that run. */
-export interface Inputs { setup: string; seed: number; script: string; tree?: string }
+export interface Inputs {
+  setup: string;
+  seed: number;
+  script: string;
+  tree?: string;
+}
 
 /** A run that an operation began: its first own step is from; failure says what did not go as its script says. */
-export interface Future { trace: Trace; inputs: Inputs; from: number; failure?: string }
+export interface Future {
+  trace: Trace;
+  inputs: Inputs;
+  from: number;
+  failure?: string;
+}
 
 /** One thing that happens next unless something else happens before it; line makes it happen now. */
-export interface Pending { id: string; kind: string; what: string; process?: string; due: number; droppable: boolean; line: string; ways: Option[] }
+export interface Pending {
+  id: string;
+  kind: string;
+  what: string;
+  process?: string;
+  due: number;
+  droppable: boolean;
+  line: string;
+  ways: Option[];
+}
 
 /** One operation that may be tried; reason says why it cannot be carried out. */
-export interface Option { line: string; legal: boolean; reason?: string }
+export interface Option {
+  line: string;
+  legal: boolean;
+  reason?: string;
+}
 
 /** A verb with its arguments, and what the world has for each. */
-export interface Form { words: string; usage: string; about: string; dotted: boolean; slots: { name: string; lead: string; optional: boolean; many: boolean; values: string[] }[] }
+export interface Form {
+  words: string;
+  usage: string;
+  about: string;
+  dotted: boolean;
+  slots: { name: string; lead: string; optional: boolean; many: boolean; values: string[] }[];
+}
 
 /** What may happen, what may be done, who is in office; complete, forms and what the weather blows only when they were asked for. */
-export interface Next { choices: Pending[]; verbs: Option[]; office: string; gust?: string; complete?: string[]; forms?: Form[] }
+export interface Next {
+  choices: Pending[];
+  verbs: Option[];
+  office: string;
+  gust?: string;
+  complete?: string[];
+  forms?: Form[];
+}
 
-export interface Panic { message: string; setup: string; seed: number; script: string; step: number }
+export interface Panic {
+  message: string;
+  setup: string;
+  seed: number;
+  script: string;
+  step: number;
+}
 
-export type Status = { at: 'off' | 'loading' | 'ready' } | { at: 'failed'; why: string } | { at: 'panic'; panic: Panic };
+export type Status =
+  | { at: 'off' | 'loading' | 'ready' }
+  | { at: 'failed'; why: string }
+  | { at: 'panic'; panic: Panic };
 export const status = signal<Status>({ at: 'off' });
 export const busy = signal(false);
 
-interface Reply { id: number; json?: string; error?: string }
+interface Reply {
+  id: number;
+  json?: string;
+  error?: string;
+}
 
 let worker: Worker | undefined;
 let count = 0;
 const waiting = new Map<number, { ok: (json: string) => void; no: (e: Error) => void }>();
 let urls = { worker: '', wasm: '' };
 
-const policy = (globalThis as unknown as { trustedTypes?: { createPolicy(n: string, r: object): { createScriptURL(u: string): string } } })
-  .trustedTypes?.createPolicy('wk', { createScriptURL: (u: string) => u });
+const policy = (
+  globalThis as unknown as {
+    trustedTypes?: { createPolicy(n: string, r: object): { createScriptURL(u: string): string } };
+  }
+).trustedTypes?.createPolicy('wk', { createScriptURL: (u: string) => u });
 
 /** Starts worker and core behind the page. */
 export function start(workerURL: string, wasmURL: string): void {
@@ -55,7 +107,9 @@ export function start(workerURL: string, wasmURL: string): void {
     else call?.ok(e.data.json ?? '{}');
   };
   send('init', { wasm: wasmURL }).then(
-    () => { if (status.value.at === 'loading') status.value = { at: 'ready' }; },
+    () => {
+      if (status.value.at === 'loading') status.value = { at: 'ready' };
+    },
     (e: Error) => fail(e.message),
   );
 }
@@ -118,17 +172,30 @@ export function open(run: Inputs): Promise<Omit<Future, 'from'>> {
 }
 
 /** An exercise, and whose variant of it. */
-export interface Student { exercise: string; who: string; class: string; part?: string }
+export interface Student {
+  exercise: string;
+  who: string;
+  class: string;
+  part?: string;
+}
 
 /** What a variant deals to a part: the values of its names, and of a drive part how many operations it may take and which. */
 export interface Dealt {
-  variant: string; values: Record<string, string>; operations: number; verbs: string[];
+  variant: string;
+  values: Record<string, string>;
+  operations: number;
+  verbs: string[];
   /** Option IDs in display order, by PART.CRITERION. */
   options: Record<string, string[]>;
 }
 
 export interface Graded {
-  report: { points: number; of: number; results: { part: string; criterion: string; points: number; of: number; step: number }[]; notes: { part: string; key: string; text: string }[] };
+  report: {
+    points: number;
+    of: number;
+    results: { part: string; criterion: string; points: number; of: number; step: number }[];
+    notes: { part: string; key: string; text: string }[];
+  };
   file: string;
   line: string;
 }
@@ -150,7 +217,13 @@ export async function grade(s: Student, handin: unknown): Promise<Graded> {
 
 /** Makes the run with these inputs the present one; the page that speaks of it has its recording. */
 async function load(run: Inputs): Promise<void> {
-  if (loaded?.script === run.script && loaded.seed === run.seed && loaded.setup === run.setup && loaded.tree === run.tree) return;
+  if (
+    loaded?.script === run.script &&
+    loaded.seed === run.seed &&
+    loaded.setup === run.setup &&
+    loaded.tree === run.tree
+  )
+    return;
   loaded = undefined;
   loaded = (await call<Omit<Future, 'from'>>('load', { ...run, tail: true })).inputs;
 }
@@ -173,7 +246,11 @@ export function evaluate(at: number, expr: string): Promise<unknown> {
 }
 
 /** What may happen, and what may be done, right after step `at` of that run. */
-export function choices(run: Inputs, step: number, more: { line?: string; forms?: boolean; weather?: string } = {}): Promise<Next> {
+export function choices(
+  run: Inputs,
+  step: number,
+  more: { line?: string; forms?: boolean; weather?: string } = {},
+): Promise<Next> {
   return exclusive(async () => {
     await load(run);
     return call<Next>('choices', { at: step, ...more });

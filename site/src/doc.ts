@@ -5,7 +5,9 @@ import type { Diff, Value } from './gen/trace.ts';
 type Inner = Map<string, Inner | Leaf>;
 class Leaf {
   value: Value;
-  constructor(value: Value) { this.value = value; }
+  constructor(value: Value) {
+    this.value = value;
+  }
 }
 
 export class Doc {
@@ -38,7 +40,9 @@ export class Doc {
     return at instanceof Leaf ? at.value : undefined;
   }
 
-  has(...path: string[]): boolean { return this.find(path) !== undefined; }
+  has(...path: string[]): boolean {
+    return this.find(path) !== undefined;
+  }
 
   /** The words that follow path, sorted; numbers as numbers. */
   names(...path: string[]): string[] {
@@ -64,7 +68,9 @@ export class Doc {
 
   record(...path: string[]): Record<string, Value> | undefined {
     const v = this.get(...path);
-    return typeof v === 'object' && v !== null && !Array.isArray(v) ? (v as Record<string, Value>) : undefined;
+    return typeof v === 'object' && v !== null && !Array.isArray(v)
+      ? (v as Record<string, Value>)
+      : undefined;
   }
 
   /** Writes a leaf, or with undefined takes it away; the value it had. */
@@ -74,7 +80,7 @@ export class Doc {
     let at = this.root;
     for (let i = 0; i < end; i++) {
       let next = at.get(path[i]!);
-      if (!(next instanceof Map)) at.set(path[i]!, next = new Map());
+      if (!(next instanceof Map)) at.set(path[i]!, (next = new Map()));
       at = next;
     }
     const was = at.get(path[end]!);
@@ -116,7 +122,8 @@ export class Doc {
     const walk = (at: Inner, path: string[]): void => {
       for (const name of [...at.keys()].sort()) {
         const kid = at.get(name)!;
-        if (kid instanceof Leaf) out.push(JSON.stringify([...path, name]) + ' ' + JSON.stringify(kid.value));
+        if (kid instanceof Leaf)
+          out.push(JSON.stringify([...path, name]) + ' ' + JSON.stringify(kid.value));
         else walk(kid, [...path, name]);
       }
     };
@@ -132,6 +139,7 @@ export function natural(a: string, b: string): number {
   let i = 0;
   while (i < a.length && a[i] === b[i]) i++;
   while (digit(a[i - 1])) i--;
-  const apart = digit(a[i]) && digit(b[i]) ? parseInt(a.slice(i), 10) - parseInt(b.slice(i), 10) : 0;
+  const apart =
+    digit(a[i]) && digit(b[i]) ? parseInt(a.slice(i), 10) - parseInt(b.slice(i), 10) : 0;
   return apart || (a < b ? -1 : a > b ? 1 : 0);
 }

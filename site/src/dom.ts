@@ -5,8 +5,12 @@ import { signal } from '@preact/signals-core';
 import { type Tab, tab } from './state.ts';
 
 class Vars extends Directive {
-  constructor(info: PartInfo) { super(info); }
-  render(_: Record<string, string | number>): symbol { return noChange; }
+  constructor(info: PartInfo) {
+    super(info);
+  }
+  render(_: Record<string, string | number>): symbol {
+    return noChange;
+  }
   override update(part: ElementPart, [vars]: [Record<string, string | number>]): symbol {
     const style = (part.element as HTMLElement).style;
     for (const [k, v] of Object.entries(vars)) style.setProperty(k, String(v));
@@ -60,4 +64,6 @@ export function icon(name: keyof typeof paths, cls = ''): TemplateResult {
 }
 
 /** Whether a part is to be drawn: on a phone only that of the chosen tab. */
-export function tabIs(name: Tab): boolean { return !narrow() || tab.value === name; }
+export function tabIs(name: Tab): boolean {
+  return !narrow() || tab.value === name;
+}

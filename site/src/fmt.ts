@@ -15,11 +15,16 @@ export function plain(text: string): string {
 export function show(v: Value | undefined): string {
   if (v === undefined || v === null) return '∅';
   if (Array.isArray(v)) return v.length === 0 ? '∅' : '{' + v.map(show).join(',') + '}';
-  if (typeof v === 'object') return Object.entries(v).map(([k, x]) => `${k} ${Array.isArray(x) ? '[' + x.map(show).join(',') + ']' : show(x)}`).join(' · ');
+  if (typeof v === 'object')
+    return Object.entries(v)
+      .map(([k, x]) => `${k} ${Array.isArray(x) ? '[' + x.map(show).join(',') + ']' : show(x)}`)
+      .join(' · ');
   return plain(String(v));
 }
 
-export function seconds(ms: number, digits = 3): string { return (ms / 1000).toFixed(digits); }
+export function seconds(ms: number, digits = 3): string {
+  return (ms / 1000).toFixed(digits);
+}
 
 /** What a step says, in the reader's language. */
 export function stepText(s: Step): string {
@@ -57,11 +62,19 @@ export function kindText(s: Step): string {
 function argText(v: Value): string {
   if (typeof v === 'boolean') return word(v ? 'value.yes' : 'value.no');
   if (v === -1) return `${word('value.none')} (−1)`;
-  const parts = Array.isArray(v) ? v.map(argText) : typeof v === 'object' ? Object.entries(v).map(([k, x]) => `${k}=${argText(x)}`) : v === '' ? [] : [plain(String(v))];
+  const parts = Array.isArray(v)
+    ? v.map(argText)
+    : typeof v === 'object'
+      ? Object.entries(v).map(([k, x]) => `${k}=${argText(x)}`)
+      : v === ''
+        ? []
+        : [plain(String(v))];
   return parts.length === 0 ? word('value.none') : parts.join(', ');
 }
 
 /** A path as expressions write it: zk[/controller].data. */
 export function pathText(path: readonly string[]): string {
-  return path.map((w, i) => (/^\w+$/.test(w) && !/^\d/.test(w) ? (i ? '.' : '') + w : `[${w}]`)).join('');
+  return path
+    .map((w, i) => (/^\w+$/.test(w) && !/^\d/.test(w) ? (i ? '.' : '') + w : `[${w}]`))
+    .join('');
 }

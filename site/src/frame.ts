@@ -12,7 +12,10 @@ export const root = document.getElementById('app')!;
 function measure(): void {
   const stage = root.querySelector('.stage');
   const caption = stage?.querySelector<HTMLElement>('.caption');
-  const next = { width: innerWidth, stage: stage ? stage.clientHeight - (caption?.offsetHeight ?? 0) : size.value.stage };
+  const next = {
+    width: innerWidth,
+    stage: stage ? stage.clientHeight - (caption?.offsetHeight ?? 0) : size.value.stage,
+  };
   if (next.width !== size.value.width || next.stage !== size.value.stage) size.value = next;
 }
 
@@ -39,14 +42,19 @@ export const painted = signal(false);
 
 let afterPaint: () => void;
 /** Kept when a step has been on the screen. */
-export const firstPainted = new Promise<void>((ok) => { afterPaint = ok; });
+export const firstPainted = new Promise<void>((ok) => {
+  afterPaint = ok;
+});
 
 /** Does something now, and calls `again` once, when the first of what it read has changed. */
 function follow<T>(what: () => T, again: () => void): { value: T; stop: () => void } {
   let value: T | undefined;
   let done = false;
   const stop = effect(() => {
-    if (done) { again(); return; }
+    if (done) {
+      again();
+      return;
+    }
     value = what();
     done = true;
   });
@@ -58,7 +66,9 @@ export function draw(drawn: () => TemplateResult, complete = (): boolean => true
   let shown: Element | null = null;
   let stepped = false;
   let stop = (): void => undefined;
-  const ask = (): void => { requestAnimationFrame(next); };
+  const ask = (): void => {
+    requestAnimationFrame(next);
+  };
   const next = (): void => {
     stop();
     const now = follow(() => ({ view: drawn(), whole: painted.value && complete() }), ask);
@@ -69,7 +79,11 @@ export function draw(drawn: () => TemplateResult, complete = (): boolean => true
     onDrawn.forEach((f) => f());
     if (!stepped && scene.value) {
       stepped = true;
-      setTimeout(() => { painted.value = true; fetchRest(); afterPaint(); }); // a task of its own comes after the frame is painted
+      setTimeout(() => {
+        painted.value = true;
+        fetchRest();
+        afterPaint();
+      }); // a task of its own comes after the frame is painted
     }
     if (whole) root.dataset.drawn = '';
     const here = root.querySelector('.rail .here');
@@ -86,7 +100,8 @@ export function speak(): void {
   effect(() => {
     const words = narration(scene.value);
     clearTimeout(timer);
-    timer = window.setTimeout(() => { region.textContent = words; }, 400);
+    timer = window.setTimeout(() => {
+      region.textContent = words;
+    }, 400);
   });
 }
-

@@ -11,19 +11,30 @@ export let lang = 'en';
 
 let complete: (() => void) | undefined;
 /** Kept when all words are there: a lesson begins with those of its first picture. */
-export const allWords = new Promise<void>((ok) => { complete = ok; });
+export const allWords = new Promise<void>((ok) => {
+  complete = ok;
+});
 
-export function useWords(language: string, ui: Record<string, string>, msgs: Record<string, string>, whole = true): void {
+export function useWords(
+  language: string,
+  ui: Record<string, string>,
+  msgs: Record<string, string>,
+  whole = true,
+): void {
   lang = language;
   words = ui;
   messages = msgs;
   if (whole) complete?.();
 }
 
-export function t(key: Key, params: Params = {}): string { return fill(words[key] ?? key, params); }
+export function t(key: Key, params: Params = {}): string {
+  return fill(words[key] ?? key, params);
+}
 
 /** One of the words that stand beside the messages: value.yes, value.no. */
-export function word(key: string): string { return messages[key] ?? key; }
+export function word(key: string): string {
+  return messages[key] ?? key;
+}
 
 /** The sentence of a step's message: its own, else that of its kind. */
 export function sentence(key: string | undefined, kind: string, params: Params): string {

@@ -4,7 +4,26 @@ import { t } from './i18n.ts';
 import { share } from './link.ts';
 import { faster, halt, slower, togglePlay } from './play.ts';
 import { toggleTheme } from './theme.ts';
-import { blank, chartsPinned, compare, first, gotoStop, last, lesson, move, notice, openPane, pane, projector, scene, select, sheet, spacetime, stops, veiled } from './state.ts';
+import {
+  blank,
+  chartsPinned,
+  compare,
+  first,
+  gotoStop,
+  last,
+  lesson,
+  move,
+  notice,
+  openPane,
+  pane,
+  projector,
+  scene,
+  select,
+  sheet,
+  spacetime,
+  stops,
+  veiled,
+} from './state.ts';
 
 const next = new Set(['ArrowRight', 'PageDown']);
 const back = new Set(['ArrowLeft', 'PageUp']);
@@ -14,39 +33,77 @@ let typed: string | undefined;
 
 export function onKey(e: KeyboardEvent): void {
   const el = e.target as HTMLElement;
-  if (blank.value) { blank.value = false; e.preventDefault(); return; }
-  const field = el instanceof HTMLInputElement ? el.type !== 'radio' && el.type !== 'range' : el instanceof HTMLTextAreaElement || el instanceof HTMLSelectElement;
-  if (e.key === 'Escape') { escape(); return; }
+  if (blank.value) {
+    blank.value = false;
+    e.preventDefault();
+    return;
+  }
+  const field =
+    el instanceof HTMLInputElement
+      ? el.type !== 'radio' && el.type !== 'range'
+      : el instanceof HTMLTextAreaElement || el instanceof HTMLSelectElement;
+  if (e.key === 'Escape') {
+    escape();
+    return;
+  }
   // A clicker sends Page Up and Page Down, which must work while an answer field has the focus.
   const paging = field && e.key.startsWith('Page') && el.closest('.predict') !== null;
   if ((field && !paging) || e.altKey || e.metaKey) return;
-  if (el instanceof HTMLInputElement && (el.type === 'radio' || el.type === 'range') && (e.key === ' ' || e.key.startsWith('Arrow') || el.closest('.skew'))) return;
+  if (
+    el instanceof HTMLInputElement &&
+    (el.type === 'radio' || el.type === 'range') &&
+    (e.key === ' ' || e.key.startsWith('Arrow') || el.closest('.skew'))
+  )
+    return;
   if (next.has(e.key) || back.has(e.key)) {
     const by = next.has(e.key) ? 1 : -1;
     halt();
     move(by, e.shiftKey ? 'micro' : e.ctrlKey ? 'act' : undefined);
   } else if (e.ctrlKey) return;
-  else if (e.key === 'Home') { halt(); first(); }
-  else if (e.key === 'End') { halt(); last(); }
-  else if ((e.key === ' ' && !(el instanceof HTMLButtonElement) && el.tagName !== 'SUMMARY') || e.key === 'k') togglePlay();
-  else if (e.key === 'ArrowUp' || e.key === 'ArrowDown') { if (!roam(el, e.key === 'ArrowDown' ? 1 : -1)) return; }
-  else if (added[e.key]) added[e.key]!();
+  else if (e.key === 'Home') {
+    halt();
+    first();
+  } else if (e.key === 'End') {
+    halt();
+    last();
+  } else if (
+    (e.key === ' ' && !(el instanceof HTMLButtonElement) && el.tagName !== 'SUMMARY') ||
+    e.key === 'k'
+  )
+    togglePlay();
+  else if (e.key === 'ArrowUp' || e.key === 'ArrowDown') {
+    if (!roam(el, e.key === 'ArrowDown' ? 1 : -1)) return;
+  } else if (added[e.key]) added[e.key]!();
   else if (!number(e.key) && !letter(e.key.toLowerCase())) return;
   e.preventDefault();
 }
 
 const letters: Record<string, () => void> = {
   w: askWhy,
-  f: () => { openPane('whatif'); },
-  c: () => { const s = scene.value; if (s) chartsPinned.value = !chartsOpen(s); },
+  f: () => {
+    openPane('whatif');
+  },
+  c: () => {
+    const s = scene.value;
+    if (s) chartsPinned.value = !chartsOpen(s);
+  },
   d: toggleTheme,
-  m: () => { document.documentElement.toggleAttribute('data-still'); },
-  l: () => { sheet.value = sheet.value === 'menu' ? 'none' : 'menu'; },
+  m: () => {
+    document.documentElement.toggleAttribute('data-still');
+  },
+  l: () => {
+    sheet.value = sheet.value === 'menu' ? 'none' : 'menu';
+  },
   s: share,
-  g: () => { typed = ''; notice.value = t('gotoStop', { n: '…' }); },
+  g: () => {
+    typed = '';
+    notice.value = t('gotoStop', { n: '…' });
+  },
   ',': slower,
   '.': faster,
-  '?': () => { sheet.value = sheet.value === 'help' ? 'none' : 'help'; },
+  '?': () => {
+    sheet.value = sheet.value === 'help' ? 'none' : 'help';
+  },
 };
 
 /** What a page adds to the keys of all. */
@@ -54,11 +111,21 @@ export const added: Record<string, () => void> = {};
 
 /** What only a lesson has: full screens and what is kept back. */
 const ofLessons: Record<string, () => void> = {
-  t: () => { spacetime.value = !spacetime.value; },
-  p: () => { projector.value = !projector.value; },
-  b: () => { blank.value = true; },
-  h: () => { veiled.value = !veiled.value; },
-  z: () => { document.querySelector<HTMLElement>('.turn [aria-keyshortcuts]')?.click(); },
+  t: () => {
+    spacetime.value = !spacetime.value;
+  },
+  p: () => {
+    projector.value = !projector.value;
+  },
+  b: () => {
+    blank.value = true;
+  },
+  h: () => {
+    veiled.value = !veiled.value;
+  },
+  z: () => {
+    document.querySelector<HTMLElement>('.turn [aria-keyshortcuts]')?.click();
+  },
 };
 
 function letter(key: string): boolean {
@@ -79,12 +146,18 @@ function number(key: string): boolean {
     typed = undefined;
     notice.value = '';
     if (key !== 'Enter') return false;
-    if (n >= 1 && n <= stops.value.length) { halt(); gotoStop(n - 1); }
+    if (n >= 1 && n <= stops.value.length) {
+      halt();
+      gotoStop(n - 1);
+    }
     return true;
   }
   if (!/^[1-9]$/.test(key)) return false;
   const i = stops.value.findIndex((s) => s.act === Number(key) - 1);
-  if (i >= 0) { halt(); gotoStop(i); }
+  if (i >= 0) {
+    halt();
+    gotoStop(i);
+  }
   return i >= 0;
 }
 
@@ -110,7 +183,10 @@ function roam(from: HTMLElement, by: 1 | -1): boolean {
 /** Why? of the focused value, else of what this step changed. */
 function askWhy(): void {
   const el = document.activeElement;
-  if (el instanceof HTMLButtonElement && el.classList.contains('val')) { el.click(); return; }
+  if (el instanceof HTMLButtonElement && el.classList.contains('val')) {
+    el.click();
+    return;
+  }
   const d = scene.value?.step?.diff?.find((x) => x.path[0] !== 'view' && x.path[0] !== 'zxid');
   if (d) select(d.path, 'why');
   else pane.value = 'why';

@@ -10,7 +10,9 @@ export const onTheWay = (): number => coming;
 /** Counts something as on its way until it is there. */
 export function underWay<T>(what: Promise<T>): Promise<T> {
   coming++;
-  return what.finally(() => { coming--; });
+  return what.finally(() => {
+    coming--;
+  });
 }
 
 /** The module once it and its words are there; asking for it the first time loads it, and what asked is drawn again. */
@@ -20,7 +22,16 @@ export function lazy<T>(load: () => Promise<T>): () => T | undefined {
   return () => {
     if (!asked) {
       asked = true;
-      void underWay(Promise.all([load(), allWords]).then(([m]) => { module.value = m; }, () => { asked = false; }));
+      void underWay(
+        Promise.all([load(), allWords]).then(
+          ([m]) => {
+            module.value = m;
+          },
+          () => {
+            asked = false;
+          },
+        ),
+      );
     }
     return module.value;
   };

@@ -3,7 +3,23 @@ import { batch } from '@preact/signals-core';
 import { t } from './i18n.ts';
 import { isRight } from './lesson.ts';
 import { leaveAt } from './progress.ts';
-import { answers, asked, at, fork, goto, gotoStop, leaveFork, lesson, notice, rec, run, stopIndex, stops, sure, veiled } from './state.ts';
+import {
+  answers,
+  asked,
+  at,
+  fork,
+  goto,
+  gotoStop,
+  leaveFork,
+  lesson,
+  notice,
+  rec,
+  run,
+  stopIndex,
+  stops,
+  sure,
+  veiled,
+} from './state.ts';
 
 /** How the page was opened: inside another one, or with the answers hidden (h=1). Then what this reader answered before is set aside. */
 export const embedded = new URLSearchParams(location.search).get('embed') === '1';
@@ -14,7 +30,8 @@ export function place(): string {
   if (asked.value) return `#s=${asked.value.n}${hiding ? '&h=1' : ''}`;
   const s = stops.value[stopIndex.value];
   const here = rec.value?.step(at.value);
-  const where = s && s.at === at.value && s.run === run.value ? `s=${s.n}` : `r=${run.value}&i=${at.value}`;
+  const where =
+    s && s.at === at.value && s.run === run.value ? `s=${s.n}` : `r=${run.value}&i=${at.value}`;
   return `#${where}${here ? '&c=' + here.hash.slice(0, 8) : ''}${hiding ? '&h=1' : ''}`;
 }
 
@@ -47,16 +64,21 @@ export function openPlace(hash: string): void {
     }
   });
   const have = rec.value?.step(at.value)?.hash.slice(0, 8);
-  if (want && have && want !== have && !asked.value) notice.value = t('hashDiffers', { want, have });
+  if (want && have && want !== have && !asked.value)
+    notice.value = t('hashDiffers', { want, have });
 }
 
 let shareOf: (() => void) | undefined;
 
 /** Says what S and Share do on this page. */
-export function shareAs(go: () => void): void { shareOf = go; }
+export function shareAs(go: () => void): void {
+  shareOf = go;
+}
 
 /** Opens the dialog of Share, or what the page has in its place. */
-export function share(): void { shareOf?.(); }
+export function share(): void {
+  shareOf?.();
+}
 
 /** Remembers where the lesson was left, for the pages that lead back. */
 export function keepPlace(): void {
@@ -64,7 +86,12 @@ export function keepPlace(): void {
   if (!l || fork.value || stopIndex.value < 0 || hiding || embedded) return;
   const given = stops.value.filter((s) => s.ask && answers.value[s.id]);
   const right = given.filter((s) => isRight(s.ask!, answers.value[s.id]!)).length;
-  leaveAt(l.id, { n: stopIndex.value + 1, of: stops.value.length, right, wrong: given.length - right });
+  leaveAt(l.id, {
+    n: stopIndex.value + 1,
+    of: stops.value.length,
+    right,
+    wrong: given.length - right,
+  });
 }
 
 const store = 'controllerscope.answers.';
@@ -74,7 +101,12 @@ export function remember(): void {
   const l = lesson.value;
   if (!l || hiding || embedded) return;
   try {
-    localStorage.setItem(store + l.id, JSON.stringify(Object.fromEntries(Object.entries(answers.value).filter(([id]) => !id.includes('~'))))); // those asked again are not kept
+    localStorage.setItem(
+      store + l.id,
+      JSON.stringify(
+        Object.fromEntries(Object.entries(answers.value).filter(([id]) => !id.includes('~'))),
+      ),
+    ); // those asked again are not kept
     if (sure.value.length > 0) localStorage.setItem(certain + l.id, JSON.stringify(sure.value));
   } catch {
     if (Object.keys(answers.value).length > 0) notice.value = t('storage');
@@ -88,6 +120,11 @@ export function recall(id: string): void {
     const kept: unknown = JSON.parse(localStorage.getItem(store + id) ?? '{}');
     const firm: unknown = JSON.parse(localStorage.getItem(certain + id) ?? '[]');
     if (Array.isArray(firm)) sure.value = firm.filter((x) => typeof x === 'string');
-    if (typeof kept === 'object' && kept !== null) answers.value = Object.fromEntries(Object.entries(kept).filter(([, v]) => typeof v === 'string')) as Record<string, string>;
-  } catch { /* no memory: the questions are simply open again */ }
+    if (typeof kept === 'object' && kept !== null)
+      answers.value = Object.fromEntries(
+        Object.entries(kept).filter(([, v]) => typeof v === 'string'),
+      ) as Record<string, string>;
+  } catch {
+    /* no memory: the questions are simply open again */
+  }
 }

@@ -7,8 +7,13 @@
 
 declare const version: string;
 
-interface Extendable extends Event { waitUntil(p: Promise<unknown>): void }
-interface Fetch extends Extendable { readonly request: Request; respondWith(p: Promise<Response>): void }
+interface Extendable extends Event {
+  waitUntil(p: Promise<unknown>): void;
+}
+interface Fetch extends Extendable {
+  readonly request: Request;
+  respondWith(p: Promise<Response>): void;
+}
 interface Worker {
   clients: { claim(): Promise<void> };
   addEventListener(kind: 'install' | 'activate', f: (e: Extendable) => void): void;
@@ -29,23 +34,25 @@ async function ask(url: string): Promise<Response> {
 
 async function install(): Promise<void> {
   const cache = await caches.open(cacheName);
-  const files = await (await ask(scope + 'offline.json')).json() as string[];
+  const files = (await (await ask(scope + 'offline.json')).json()) as string[];
   for (const f of files) {
     const url = new URL(f, scope).href;
     const kept = url.startsWith(hashed) ? await caches.match(url) : undefined;
-    await cache.put(url, kept ?? await ask(url));
+    await cache.put(url, kept ?? (await ask(url)));
   }
 }
 
 async function dropOld(): Promise<void> {
-  const mine = (await caches.keys()).filter((k) => k.startsWith(prefix + scope + ' ') && k !== cacheName);
+  const mine = (await caches.keys()).filter(
+    (k) => k.startsWith(prefix + scope + ' ') && k !== cacheName,
+  );
   await Promise.all(mine.map((k) => caches.delete(k)));
   await worker.clients.claim();
 }
 
 async function answer(request: Request): Promise<Response> {
   const cache = await caches.open(cacheName);
-  if (request.url.startsWith(hashed)) return await cache.match(request) ?? fetch(request);
+  if (request.url.startsWith(hashed)) return (await cache.match(request)) ?? fetch(request);
   try {
     return await fetch(request);
   } catch (e) {
@@ -58,6 +65,7 @@ async function answer(request: Request): Promise<Response> {
 worker.addEventListener('install', (e) => e.waitUntil(install()));
 worker.addEventListener('activate', (e) => e.waitUntil(dropOld()));
 worker.addEventListener('fetch', (e) => {
-  if (e.request.method === 'GET' && e.request.url.startsWith(scope)) e.respondWith(answer(e.request));
+  if (e.request.method === 'GET' && e.request.url.startsWith(scope))
+    e.respondWith(answer(e.request));
 });
 export {};

@@ -6,8 +6,15 @@ export const newestPacking = 1;
 
 type Tree = Value | { [word: string]: Tree };
 type PackedDiff = [path: [sharedOrWord: number | string, ...words: string[]], after?: Value];
-type PackedStep = Omit<Step, 'i' | 'id' | 'vtime_ms' | 'diff'> & { vtime_ms?: number; diff?: PackedDiff[] };
-type Packed = Omit<Trace, 'initial' | 'steps'> & { packed: number; initial: Tree; steps: PackedStep[] };
+type PackedStep = Omit<Step, 'i' | 'id' | 'vtime_ms' | 'diff'> & {
+  vtime_ms?: number;
+  diff?: PackedDiff[];
+};
+type Packed = Omit<Trace, 'initial' | 'steps'> & {
+  packed: number;
+  initial: Tree;
+  steps: PackedStep[];
+};
 
 /** The whole trace, or the number of the first step that does not fit the one before. */
 export function unpack(raw: unknown): Trace | number {

@@ -1,7 +1,9 @@
 // Helpers of the pages that stand complete without a script: they only fill and show what is there.
 
 /** The element of a part of a page that carries data-is. */
-export function part<E extends Element = HTMLElement>(root: ParentNode, name: string): E { return root.querySelector<E>(`[data-is="${name}"]`)!; }
+export function part<E extends Element = HTMLElement>(root: ParentNode, name: string): E {
+  return root.querySelector<E>(`[data-is="${name}"]`)!;
+}
 
 /** Fills the gaps {name} of a text. */
 export function fill(text: string, params: Record<string, string | number>): string {
@@ -9,4 +11,6 @@ export function fill(text: string, params: Record<string, string | number>): str
 }
 
 /** Whether nothing should move by itself. */
-export function still(): boolean { return matchMedia('(prefers-reduced-motion: reduce)').matches; }
+export function still(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}

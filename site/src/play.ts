@@ -1,13 +1,31 @@
 // Play: from stop to stop, staying as long as the sentence takes to read; it halts at the end.
 import { lang } from './i18n.ts';
-import { asked, at, level, move, playing, rec, rest, scene, speed, stopIndex, stops } from './state.ts';
+import {
+  asked,
+  at,
+  level,
+  move,
+  playing,
+  rec,
+  rest,
+  scene,
+  speed,
+  stopIndex,
+  stops,
+} from './state.ts';
 
 export const speeds = [0.5, 1, 2, 4];
 
 /** The next speed in a direction. */
-function paced(by: 1 | -1): void { speed.value = speeds[Math.max(0, Math.min(speeds.length - 1, speeds.indexOf(speed.value) + by))]!; }
-export function slower(): void { paced(-1); }
-export function faster(): void { paced(1); }
+function paced(by: 1 | -1): void {
+  speed.value = speeds[Math.max(0, Math.min(speeds.length - 1, speeds.indexOf(speed.value) + by))]!;
+}
+export function slower(): void {
+  paced(-1);
+}
+export function faster(): void {
+  paced(1);
+}
 
 let timer = 0;
 
@@ -28,14 +46,24 @@ export function halt(): void {
 
 function atEnd(): boolean {
   const last = stops.value.length - 1;
-  return !asked.value && stopIndex.value >= last && (level.value !== 'micro' || at.value >= (rec.value?.length ?? 1) - 1);
+  return (
+    !asked.value &&
+    stopIndex.value >= last &&
+    (level.value !== 'micro' || at.value >= (rec.value?.length ?? 1) - 1)
+  );
 }
 
 function tick(): void {
   if (!playing.value) return;
-  if (atEnd()) { halt(); return; }
+  if (atEnd()) {
+    halt();
+    return;
+  }
   move(1);
-  if (atEnd()) { halt(); return; }
+  if (atEnd()) {
+    halt();
+    return;
+  }
   timer = window.setTimeout(settle, 50);
 }
 
@@ -45,7 +73,10 @@ function settle(): void {
 }
 
 export function togglePlay(): void {
-  if (playing.value) { halt(); return; }
+  if (playing.value) {
+    halt();
+    return;
+  }
   playing.value = true;
   clearTimeout(timer);
   tick();

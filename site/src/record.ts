@@ -20,11 +20,17 @@ export function readRecording(text: string): Recording {
 /** The trace, full or packed, that was parsed already. */
 export function traceOf(raw: unknown): Trace {
   const trace = raw as Trace & { packed?: unknown };
-  if (typeof trace !== 'object' || trace === null || typeof trace.schema !== 'number') throw new Error(t('badTrace', { why: 'schema' }));
-  if (trace.schema > newestSchema) throw new Error(t('badTrace', { why: t('newerTrace', { n: trace.schema }) }));
-  if (!Array.isArray(trace.steps) || trace.steps.length === 0) throw new Error(t('badTrace', { why: t('noSteps') }));
+  if (typeof trace !== 'object' || trace === null || typeof trace.schema !== 'number')
+    throw new Error(t('badTrace', { why: 'schema' }));
+  if (trace.schema > newestSchema)
+    throw new Error(t('badTrace', { why: t('newerTrace', { n: trace.schema }) }));
+  if (!Array.isArray(trace.steps) || trace.steps.length === 0)
+    throw new Error(t('badTrace', { why: t('noSteps') }));
   if (trace.packed === undefined) return trace;
-  if (typeof trace.packed !== 'number' || trace.packed > newestPacking) throw new Error(t('badTrace', { why: t('newerTrace', { n: trace.schema + '.' + String(trace.packed) }) }));
+  if (typeof trace.packed !== 'number' || trace.packed > newestPacking)
+    throw new Error(
+      t('badTrace', { why: t('newerTrace', { n: trace.schema + '.' + String(trace.packed) }) }),
+    );
   const whole = unpack(raw);
   if (typeof whole !== 'number') return whole;
   throw new Error(t('badTrace', { why: t('damaged', { n: whole }) }));
@@ -51,18 +57,28 @@ export class Recording {
     const { initial, steps } = this.trace;
     const doc = this.docAt(base);
     check(doc, tail.steps, base + 1);
-    const made = new Recording({ ...tail, initial, steps: [...steps.slice(0, base + 1), ...tail.steps] }, true, doc);
+    const made = new Recording(
+      { ...tail, initial, steps: [...steps.slice(0, base + 1), ...tail.steps] },
+      true,
+      doc,
+    );
     made.at = made.length - 1;
     made.trunk = { rec: this, base };
     return made;
   }
 
   /** The steps that no other recording has found out about. */
-  private own(): readonly Step[] { return this.trunk ? this.trace.steps.slice(this.trunk.base + 1) : this.trace.steps; }
+  private own(): readonly Step[] {
+    return this.trunk ? this.trace.steps.slice(this.trunk.base + 1) : this.trace.steps;
+  }
 
-  get length(): number { return this.trace.steps.length; }
+  get length(): number {
+    return this.trace.steps.length;
+  }
 
-  step(i: number): Step | undefined { return this.trace.steps[i]; }
+  step(i: number): Step | undefined {
+    return this.trace.steps[i];
+  }
 
   /** The document after step i; -1 is before the first. The same object every time. */
   seek(i: number): Doc {
@@ -83,29 +99,45 @@ export class Recording {
   /** The last step up to which both recordings are the same, -1 for none. */
   common(other: Recording): number {
     // The hash is the document's: steps that change nothing there differ in what they say.
-    const is = ({ hash, id, vtime_ms, msg }: Step): string => JSON.stringify([hash, id, vtime_ms, msg]);
+    const is = ({ hash, id, vtime_ms, msg }: Step): string =>
+      JSON.stringify([hash, id, vtime_ms, msg]);
     let i = 0;
-    while (i < this.length && i < other.length && (this.step(i) === other.step(i) || is(this.step(i)!) === is(other.step(i)!))) i++;
+    while (
+      i < this.length &&
+      i < other.length &&
+      (this.step(i) === other.step(i) || is(this.step(i)!) === is(other.step(i)!))
+    )
+      i++;
     return i - 1;
   }
 
   /** Whether the document has anything under this root before the first step or after any. */
-  speaksOf(root: string): boolean { return [this.trace.initial, ...this.trace.steps.map((s) => s.diff)].some((all) => all?.some((d) => d.path[0] === root)); }
+  speaksOf(root: string): boolean {
+    return [this.trace.initial, ...this.trace.steps.map((s) => s.diff)].some((all) =>
+      all?.some((d) => d.path[0] === root),
+    );
+  }
 
-  timeAt(i: number): number { return this.trace.steps[Math.max(0, i)]?.vtime_ms ?? 0; }
+  timeAt(i: number): number {
+    return this.trace.steps[Math.max(0, i)]?.vtime_ms ?? 0;
+  }
 
   /** The last step at or before `to` of this kind and entity, -1 for none. */
   lastOf(kind: Kind, entity: string, to: number): number {
     this.byEntity ??= index(this.own(), (s) => [s.kind + ' ' + (s.entity ?? '')]);
     const found = lastUpTo(this.byEntity.get(kind + ' ' + entity), to);
-    return found < 0 && this.trunk ? this.trunk.rec.lastOf(kind, entity, Math.min(to, this.trunk.base)) : found;
+    return found < 0 && this.trunk
+      ? this.trunk.rec.lastOf(kind, entity, Math.min(to, this.trunk.base))
+      : found;
   }
 
   /** The last step at or before `to` that wrote this leaf, -1 for none. */
   lastWriter(path: readonly string[], to: number): number {
     this.writers ??= index(this.own(), (s) => s.diff?.map((d) => d.path.join('\n')) ?? []);
     const found = lastUpTo(this.writers.get(path.join('\n')), to);
-    return found < 0 && this.trunk ? this.trunk.rec.lastWriter(path, Math.min(to, this.trunk.base)) : found;
+    return found < 0 && this.trunk
+      ? this.trunk.rec.lastWriter(path, Math.min(to, this.trunk.base))
+      : found;
   }
 
   /** The last step at or before `to` that satisfies f, searched backwards, not beyond `from`. */
@@ -128,13 +160,21 @@ function initially(trace: Trace): Doc {
 function check(doc: Doc, steps: readonly Step[], from = 0): void {
   for (const [k, s] of steps.entries()) {
     const i = from + k;
-    const fits = s.i === i && typeof s.lane === 'string' && (s.diff ?? []).every((d) => Array.isArray(d.path) && same(doc.set(d.path, d.after), d.before));
+    const fits =
+      s.i === i &&
+      typeof s.lane === 'string' &&
+      (s.diff ?? []).every(
+        (d) => Array.isArray(d.path) && same(doc.set(d.path, d.after), d.before),
+      );
     if (!fits) throw new Error(t('badTrace', { why: t('damaged', { n: i }) }));
   }
 }
 
 /** The numbers of the steps that have a key, in order. */
-function index(steps: readonly Step[], keys: (s: Step) => readonly string[]): Map<string, number[]> {
+function index(
+  steps: readonly Step[],
+  keys: (s: Step) => readonly string[],
+): Map<string, number[]> {
   const out = new Map<string, number[]>();
   for (const s of steps) {
     for (const key of keys(s)) {
@@ -152,5 +192,8 @@ function lastUpTo(list: number[] | undefined, to: number): number {
 }
 
 export function same(a: Value | undefined, b: Value | undefined): boolean {
-  return a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
+  return (
+    a === b ||
+    (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b))
+  );
 }

@@ -5,10 +5,24 @@ import { underWay } from './lazy.ts';
 import type { Ask } from './lesson.ts';
 import { lesson } from './state.ts';
 
-export interface Pseudo { kafka: string; lines: { text: string; at?: string[] }[] }
-export interface GoFunction { file: string; line: number; text: string }
+export interface Pseudo {
+  kafka: string;
+  lines: { text: string; at?: string[] }[];
+}
+export interface GoFunction {
+  file: string;
+  line: number;
+  text: string;
+}
 /** Another question like the one of a stop: exercise is what the core deals it from; keys and texts have gaps for what is dealt. */
-export interface Again { exercise: string; kind: Ask['kind']; question: string; value?: string; at?: string; choices: { id: string; key?: string; text: string; why: string }[] }
+export interface Again {
+  exercise: string;
+  kind: Ask['kind'];
+  question: string;
+  value?: string;
+  at?: string;
+  choices: { id: string; key?: string; text: string; why: string }[];
+}
 export interface Side {
   invariants: { name: string; sentence: string; settled: boolean }[];
   pseudo: Pseudo[];
@@ -28,7 +42,16 @@ export function sidePart(): Side | undefined {
   if (file && !asked) {
     asked = true;
     const from = new URL(root.dataset.lesson!, location.href);
-    void underWay(text(new URL(file, from).href).then((x) => { side.value = JSON.parse(x) as Side; }, () => { asked = false; }));
+    void underWay(
+      text(new URL(file, from).href).then(
+        (x) => {
+          side.value = JSON.parse(x) as Side;
+        },
+        () => {
+          asked = false;
+        },
+      ),
+    );
   }
   return side.value;
 }

@@ -2,15 +2,30 @@
 import { batch, computed, signal } from '@preact/signals-core';
 import type { Doc } from './doc.ts';
 import type { Step } from './gen/trace.ts';
-import { type Act, type Lesson, type Stop, forkStops, lessonStops, ownStops, stopOf } from './lesson.ts';
+import {
+  type Act,
+  type Lesson,
+  type Stop,
+  forkStops,
+  lessonStops,
+  ownStops,
+  stopOf,
+} from './lesson.ts';
 import type { Recording } from './record.ts';
 
 export type Level = 'act' | 'stop' | 'micro';
 export type Tab = 'ledger' | 'requests' | 'brokers' | 'states' | 'time';
-export type Pane = 'why' | 'diff' | 'mismatch' | 'node' | 'request' | 'code' | 'metrics' | 'invariants' | 'whatif';
+export type Pane =
+  'why' | 'diff' | 'mismatch' | 'node' | 'request' | 'code' | 'metrics' | 'invariants' | 'whatif';
 
 /** What followed when someone left run `run` after step base; own when it is no future of the lesson but a world of its own: its question, where it is asked and where it is told, and where in the lesson one was. */
-export interface Fork { rec: Recording; run: number; base: number; lines: string[]; own?: { ask?: Stop; told?: Stop; back: number } }
+export interface Fork {
+  rec: Recording;
+  run: number;
+  base: number;
+  lines: string[];
+  own?: { ask?: Stop; told?: Stop; back: number };
+}
 
 export const lesson = signal<Lesson | undefined>(undefined);
 /** The lesson's recordings; those after the first arrive later. */
@@ -39,7 +54,12 @@ export const veiled = signal(false);
 export const chosen = signal<string | undefined>(undefined);
 
 /** How the cursor came where it is: one move of the reader; undefined after a jump and while scrubbing. */
-export interface Travel { rec: Recording; from: number; to: number; by: 1 | -1 }
+export interface Travel {
+  rec: Recording;
+  from: number;
+  to: number;
+  by: 1 | -1;
+}
 export const travel = signal<Travel | undefined>(undefined);
 /** Until when (performance.now()) motion is under way: play waits for it. */
 export const rest = { until: 0 };
@@ -60,7 +80,13 @@ export const rec = computed(() => fork.value?.rec ?? recordings.value[run.value]
 const overlay = computed<{ acts: Act[]; stops: Stop[] }>(() => {
   const f = fork.value;
   const own = f?.own;
-  if (own) return ownStops(f.rec, f.run, answers.value[own.ask?.id ?? ''] === undefined ? own.ask : own.told, lesson.value);
+  if (own)
+    return ownStops(
+      f.rec,
+      f.run,
+      answers.value[own.ask?.id ?? ''] === undefined ? own.ask : own.told,
+      lesson.value,
+    );
   if (f) return forkStops(f.rec, f.run, f.base, lesson.value);
   if (lesson.value) return lessonStops(lesson.value);
   return rec.value ? forkStops(rec.value, 0, -1, undefined) : { acts: [], stops: [] };
@@ -68,32 +94,49 @@ const overlay = computed<{ acts: Act[]; stops: Stop[] }>(() => {
 export const acts = computed(() => overlay.value.acts);
 export const stops = computed(() => overlay.value.stops);
 
-function reached(s: Stop): boolean { return s.run < run.value || (s.run === run.value && s.at <= at.value); }
+function reached(s: Stop): boolean {
+  return s.run < run.value || (s.run === run.value && s.at <= at.value);
+}
 
 /** The ID of the step whose question was opened. The cursor is just before that step. */
 const questionID = signal<string | undefined>(undefined);
 
-function unanswered(s: Stop): boolean { return s.ask !== undefined && answers.value[s.id] === undefined; }
+function unanswered(s: Stop): boolean {
+  return s.ask !== undefined && answers.value[s.id] === undefined;
+}
 
 /** The step whose question is on screen. */
-export const asked = computed(() => stops.value.find((s) => s.id === questionID.value && unanswered(s)));
+export const asked = computed(() =>
+  stops.value.find((s) => s.id === questionID.value && unanswered(s)),
+);
 
 /** Index of the stop that is asked about, else of the last one at or before the cursor, -1 before the first. */
 export const stopIndex = computed(() => {
   if (asked.value) return stops.value.indexOf(asked.value);
   let found = -1;
-  stops.value.forEach((s, i) => { if (reached(s)) found = i; });
+  stops.value.forEach((s, i) => {
+    if (reached(s)) found = i;
+  });
   return found;
 });
 
 /** The first place of the run that can be reached: in a lesson what is before is its set-up; -1 is before the first step. */
-export const origin = computed(() => (lesson.value ? lesson.value.runs[run.value]?.from ?? 0 : -1));
+export const origin = computed(() =>
+  lesson.value ? (lesson.value.runs[run.value]?.from ?? 0) : -1,
+);
 
 /** Index of the next unanswered question ahead of the cursor, or -1. Views use it to avoid spoilers. */
 export const openAsk = computed(() => stops.value.findIndex((s) => unanswered(s) && !reached(s)));
 
 /** What is shown: the cursor's step, the document there, and the stop it belongs to. */
-export interface Scene { rec: Recording; doc: Doc; at: number; step: Step | undefined; stop: Stop | undefined; hidden: boolean }
+export interface Scene {
+  rec: Recording;
+  doc: Doc;
+  at: number;
+  step: Step | undefined;
+  stop: Stop | undefined;
+  hidden: boolean;
+}
 
 export const scene = computed<Scene | undefined>(() => {
   const r = rec.value;
@@ -101,8 +144,10 @@ export const scene = computed<Scene | undefined>(() => {
   const i = at.value;
   const stop = stops.value[stopIndex.value];
   const step = r.step(i);
-  const exact = asked.value !== undefined || (stop !== undefined && stop.at === i && stop.run === run.value);
-  const shown = exact || !step ? stop : { ...stopOf(step, run.value), n: stop?.n ?? 0, act: stop?.act ?? 0 };
+  const exact =
+    asked.value !== undefined || (stop !== undefined && stop.at === i && stop.run === run.value);
+  const shown =
+    exact || !step ? stop : { ...stopOf(step, run.value), n: stop?.n ?? 0, act: stop?.act ?? 0 };
   return { rec: r, doc: r.seek(i), at: i, step, stop: shown, hidden: asked.value !== undefined };
 });
 
@@ -169,13 +214,26 @@ function traveling(by: 1 | -1, go: () => void): void {
   });
 }
 
-const zones: Record<string, Tab> = { zookeeper: 'ledger', controller: 'ledger', requests: 'requests', brokers: 'brokers', futures: 'ledger' };
+const zones: Record<string, Tab> = {
+  zookeeper: 'ledger',
+  controller: 'ledger',
+  requests: 'requests',
+  brokers: 'brokers',
+  futures: 'ledger',
+};
 
 /** On a phone the step's own zone is shown: where its kind belongs, if the stop is about that, else what the stop is about. */
 function zone(): Tab {
   const step = rec.value?.step(at.value);
   const family = step?.kind.split('.')[0] ?? '';
-  const own: Tab = family === 'req' || family === 'resp' ? 'requests' : family === 'broker' || family === 'config' ? 'brokers' : family === 'sm' ? 'states' : 'ledger';
+  const own: Tab =
+    family === 'req' || family === 'resp'
+      ? 'requests'
+      : family === 'broker' || family === 'config'
+        ? 'brokers'
+        : family === 'sm'
+          ? 'states'
+          : 'ledger';
   const focus = stops.value[stopIndex.value]?.focus;
   if (!focus?.length || asked.value) return asked.value ? tab.value : own;
   const about = focus.map((f) => zones[f] ?? 'ledger');
@@ -183,11 +241,18 @@ function zone(): Tab {
 }
 
 function moveBy(by: 1 | -1, lvl: Level): void {
-  if (by > 0 && asked.value && lvl !== 'act') { passQuestion(asked.value); return; }
-  if (lvl === 'micro') { moveStep(by); return; }
+  if (by > 0 && asked.value && lvl !== 'act') {
+    passQuestion(asked.value);
+    return;
+  }
+  if (lvl === 'micro') {
+    moveStep(by);
+    return;
+  }
   const list = stops.value;
   const here = stopIndex.value;
-  const between = !asked.value && here >= 0 && (list[here]!.at !== at.value || list[here]!.run !== run.value);
+  const between =
+    !asked.value && here >= 0 && (list[here]!.at !== at.value || list[here]!.run !== run.value);
   if (lvl === 'stop') {
     if (by > 0 && here === list.length - 1) last();
     else if (by < 0 && !between && here <= 0) first();
@@ -212,9 +277,15 @@ function moveStep(by: 1 | -1): void {
   if (by > 0 && question?.run === run.value && question.at === at.value + 1) {
     gotoStop(openAsk.value);
   } else if (by > 0 && at.value === length - 1 && !fork.value && recordings.value[run.value + 1]) {
-    batch(() => { run.value++; goto(origin.value); });
+    batch(() => {
+      run.value++;
+      goto(origin.value);
+    });
   } else if (by < 0 && at.value <= origin.value && !fork.value && run.value > 0) {
-    batch(() => { run.value--; goto(rec.value!.length - 1); });
+    batch(() => {
+      run.value--;
+      goto(rec.value!.length - 1);
+    });
   } else goto(at.value + (by < 0 && asked.value ? 0 : by));
 }
 

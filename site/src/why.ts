@@ -20,7 +20,9 @@ export function writerOf(r: Recording, path: Path, to: number): Step | undefined
 function speaksOf(s: Step, path: Path | undefined, entity: string | undefined): boolean {
   if (entity && s.entity === entity) return true;
   if (!path) return false;
-  return (s.reads ?? []).some((p) => covers(p, path)) || (s.diff ?? []).some((d) => covers(d.path, path));
+  return (
+    (s.reads ?? []).some((p) => covers(p, path)) || (s.diff ?? []).some((d) => covers(d.path, path))
+  );
 }
 
 /** Whether `writer` wrote a fact that `reader` was decided from. */
@@ -34,7 +36,9 @@ function told(r: Recording, reader: Step, writer: Step): boolean {
  * it for one, and when it speaks of what was asked.
  */
 export function whyOf(r: Recording, first: Step, path: Path | undefined): Step[] {
-  const all = wayTo(r, first.i).reverse().map((i) => r.step(i)!);
+  const all = wayTo(r, first.i)
+    .reverse()
+    .map((i) => r.step(i)!);
   const kept = all.slice(0, 1);
   let before: boolean = true;
   for (let i = 1; i < all.length; i++) {

@@ -12,7 +12,10 @@ interface Scope {
 const scope = globalThis as unknown as Scope;
 
 /** Fetches the core; a host without WASM's MIME type, or one that only has the packed file, works too. */
-async function instantiate(url: string, imports: WebAssembly.Imports): Promise<WebAssembly.Instance> {
+async function instantiate(
+  url: string,
+  imports: WebAssembly.Imports,
+): Promise<WebAssembly.Instance> {
   const answer = await fetch(url);
   if (!answer.ok) throw new Error(`core.wasm: HTTP ${answer.status}`);
   if (answer.headers.get('content-type')?.startsWith('application/wasm')) {
@@ -33,7 +36,8 @@ scope.onmessage = (e) => {
   if (op === 'init') {
     init((JSON.parse(args) as { wasm: string }).wasm).then(
       () => scope.postMessage({ id, json: '{}' }),
-      (err: unknown) => scope.postMessage({ id, error: err instanceof Error ? err.message : String(err) }),
+      (err: unknown) =>
+        scope.postMessage({ id, error: err instanceof Error ? err.message : String(err) }),
     );
     return;
   }

@@ -22,7 +22,11 @@ interface View {
 }
 
 /** A grading result with its inputs. It is shown only while those are current. */
-interface Grading { view: View; work: storage.Work; result: core.Graded }
+interface Grading {
+  view: View;
+  work: storage.Work;
+  result: core.Graded;
+}
 
 /** The name and class word in the form. An open exercise has its own copy. */
 export const who = signal('');
@@ -63,7 +67,8 @@ function student(a: storage.Attempt): core.Student {
 /** A text with the variant's values; a value may name others. */
 export function fill(text: string): string {
   const values = dealt.value?.values ?? {};
-  const once = (t: string): string => t.replace(/\{(\w+)\}/g, (all, name: string) => values[name] ?? all);
+  const once = (t: string): string =>
+    t.replace(/\{(\w+)\}/g, (all, name: string) => values[name] ?? all);
   return once(once(text));
 }
 
@@ -73,7 +78,13 @@ function studentOps(op: Op): string {
 }
 
 /** How many operations were used; letting the world go on is free. */
-export const used = computed(() => (here.value ? studentOps(here.value).split('\n').filter((l) => l.trim() !== '' && !/^(until|run)\b/.test(l)).length : 0));
+export const used = computed(() =>
+  here.value
+    ? studentOps(here.value)
+        .split('\n')
+        .filter((l) => l.trim() !== '' && !/^(until|run)\b/.test(l)).length
+    : 0,
+);
 
 /** Opens an exercise for the student in the form, or the list if e is undefined. */
 export function openEntry(e: Entry | undefined): void {
@@ -97,7 +108,12 @@ function withView(task: (v: View) => void | Promise<void>): Promise<boolean> {
 }
 
 export function openPart(id: string): Promise<boolean> {
-  return withView((v) => load(v.attempt, v.attempt.entry.exercise.parts.find((p) => p.id === id)!));
+  return withView((v) =>
+    load(
+      v.attempt,
+      v.attempt.entry.exercise.parts.find((p) => p.id === id)!,
+    ),
+  );
 }
 
 /** Replays a part's saved operations off screen, then shows the result in one update. */
@@ -207,6 +223,10 @@ export function handIn(): Promise<boolean> {
   });
 }
 
-export function recallWho(): void { [who.value, klass.value] = storage.loadStudent(); }
+export function recallWho(): void {
+  [who.value, klass.value] = storage.loadStudent();
+}
 
-export function byID(id: string): Entry | undefined { return entries().find((e) => e.exercise.id.toLowerCase() === id.toLowerCase()); }
+export function byID(id: string): Entry | undefined {
+  return entries().find((e) => e.exercise.id.toLowerCase() === id.toLowerCase());
+}

@@ -4,10 +4,17 @@ import { signal } from '@preact/signals-core';
 import type { Entry } from './words.ts';
 
 /** One student's variant of one exercise. */
-export interface Attempt { entry: Entry; name: string; classWord: string }
+export interface Attempt {
+  entry: Entry;
+  name: string;
+  classWord: string;
+}
 
 /** Operations by part ID, and answers by "PART.CRITERION". A choice is recorded by its ID. */
-export interface Work { ops: Record<string, string>; answers: Record<string, string> }
+export interface Work {
+  ops: Record<string, string>;
+  answers: Record<string, string>;
+}
 
 const prefix = 'controllerscope.exercise.';
 
@@ -34,7 +41,9 @@ export function saveField(a: Attempt, group: keyof Work, field: string, value: s
       if (text === '') localStorage.removeItem(key);
       else localStorage.setItem(key, text);
       unsaved.delete(key);
-    } catch { /* Storage is full or disabled. The next save tries again. */ }
+    } catch {
+      /* Storage is full or disabled. The next save tries again. */
+    }
   }
   saveFailed.value = unsaved.size > 0;
 }
@@ -66,7 +75,9 @@ export function importLegacyWork(a: Attempt): void {
       }
     }
     if (!saveFailed.value) localStorage.removeItem(key);
-  } catch { /* There is no record, or it is unreadable and stays untouched. */ }
+  } catch {
+    /* There is no record, or it is unreadable and stays untouched. */
+  }
 }
 
 /** Remembers the student for reloads of this tab, and as the default for new tabs. */
@@ -75,7 +86,9 @@ export function saveStudent(a: Attempt): void {
     for (const storage of [sessionStorage, localStorage]) {
       storage.setItem(prefix + 'who', JSON.stringify([a.name, a.classWord]));
     }
-  } catch { /* The student will have to type the name again. */ }
+  } catch {
+    /* The student will have to type the name again. */
+  }
 }
 
 export function loadStudent(): [name: string, classWord: string] {
@@ -83,6 +96,8 @@ export function loadStudent(): [name: string, classWord: string] {
     const saved = sessionStorage.getItem(prefix + 'who') ?? read(prefix + 'who');
     const [name, classWord] = JSON.parse(saved) as unknown[];
     if (typeof name === 'string' && typeof classWord === 'string') return [name, classWord];
-  } catch { /* Nothing usable is saved. */ }
+  } catch {
+    /* Nothing usable is saved. */
+  }
   return ['', ''];
 }

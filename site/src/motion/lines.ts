@@ -8,27 +8,42 @@ const ns = 'http://www.w3.org/2000/svg';
 /** As many lines as one znode shows. */
 const most = 5;
 
-interface Line { path: string; client: string; fired: boolean }
+interface Line {
+  path: string;
+  client: string;
+  fired: boolean;
+}
 
 function watchers(s: Scene, path: string): Line[] {
   const sessions = s.doc.names('watch', path).flatMap((kind) => s.doc.names('watch', path, kind));
-  return [...new Set(sessions.map((id) => s.doc.text('session', id, 'client')))].map((client) => ({ path, client, fired: false }));
+  return [...new Set(sessions.map((id) => s.doc.text('session', id, 'client')))].map((client) => ({
+    path,
+    client,
+    fired: false,
+  }));
 }
 
 function wanted(s: Scene): Line[] {
   const focus = document.activeElement?.closest<HTMLElement>('.row[data-path]')?.dataset.path;
   const out = focus === undefined ? [] : watchers(s, focus);
   const args = s.step?.msg?.args;
-  const own = { path: String(args?.path ?? s.step?.entity ?? ''), client: String(args?.client ?? '') };
+  const own = {
+    path: String(args?.path ?? s.step?.entity ?? ''),
+    client: String(args?.client ?? ''),
+  };
   if (s.step?.kind === 'watch.arm') out.unshift({ ...own, fired: false });
   // A fired line is gone when what it carried has arrived.
-  if (s.step?.kind === 'watch.fire' && rest.until > performance.now()) out.unshift({ ...own, fired: true });
+  if (s.step?.kind === 'watch.fire' && rest.until > performance.now())
+    out.unshift({ ...own, fired: true });
   return out.slice(0, most);
 }
 
 function curve(a: Box, b: Box): string {
   const [x1, y1] = [a.x + a.w / 2, a.y + a.h / 2];
-  const [x2, y2] = [Math.max(b.x, Math.min(x1, b.x + b.w)), b.y > y1 ? b.y : Math.min(b.y + b.h, Math.max(y1, b.y))];
+  const [x2, y2] = [
+    Math.max(b.x, Math.min(x1, b.x + b.w)),
+    b.y > y1 ? b.y : Math.min(b.y + b.h, Math.max(y1, b.y)),
+  ];
   return `M${x1} ${y1}C${x1} ${(y1 + y2) / 2} ${x2} ${(y1 + y2) / 2} ${x2} ${y2}`;
 }
 
@@ -43,16 +58,20 @@ export function begin(layer: HTMLElement): void {
     clearTimeout(timer);
     const s = scene.value;
     const lines = !s || s.hidden || narrow() ? [] : wanted(s);
-    canvas.replaceChildren(...lines.flatMap((l) => {
-      const [bell, mind] = [boxOf(find(['bell', l.path])), boxOf(find(['mind', l.client]))];
-      if (!bell || !mind) return [];
-      const path = document.createElementNS(ns, 'path');
-      path.setAttribute('d', curve(bell, mind));
-      path.setAttribute('class', l.fired ? 'fired' : 'armed');
-      return [path];
-    }));
-    if (lines.some((l) => l.fired)) timer = window.setTimeout(draw, rest.until - performance.now() + 20);
+    canvas.replaceChildren(
+      ...lines.flatMap((l) => {
+        const [bell, mind] = [boxOf(find(['bell', l.path])), boxOf(find(['mind', l.client]))];
+        if (!bell || !mind) return [];
+        const path = document.createElementNS(ns, 'path');
+        path.setAttribute('d', curve(bell, mind));
+        path.setAttribute('class', l.fired ? 'fired' : 'armed');
+        return [path];
+      }),
+    );
+    if (lines.some((l) => l.fired))
+      timer = window.setTimeout(draw, rest.until - performance.now() + 20);
   };
   onDrawn.push(draw);
-  for (const change of ['focusin', 'focusout', 'resize', 'scroll'] as const) addEventListener(change, () => requestAnimationFrame(draw), { capture: true, passive: true });
+  for (const change of ['focusin', 'focusout', 'resize', 'scroll'] as const)
+    addEventListener(change, () => requestAnimationFrame(draw), { capture: true, passive: true });
 }

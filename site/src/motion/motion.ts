@@ -42,7 +42,9 @@ function release(el: HTMLElement): void {
 }
 
 /** A duration as the speed makes it, within what an eye can follow and a reader will wait for. */
-export function scaled(ms: number): number { return Math.max(80, Math.min(900, ms / speed.value)); }
+export function scaled(ms: number): number {
+  return Math.max(80, Math.min(900, ms / speed.value));
+}
 
 /** Ends everything that moves, in its end state. */
 export function finish(): void {
@@ -54,14 +56,22 @@ export function finish(): void {
 }
 
 function track(a: Animation, done: () => void): void {
-  const end = (): void => { if (running.delete(a)) done(); };
+  const end = (): void => {
+    if (running.delete(a)) done();
+  };
   running.set(a, end);
   a.onfinish = end;
   a.oncancel = end;
 }
 
 /** What was where before the picture changed. */
-interface Planned { move: Move; delay: number; step: Step; from: Box | undefined; old: string }
+interface Planned {
+  move: Move;
+  delay: number;
+  step: Step;
+  from: Box | undefined;
+  old: string;
+}
 
 /** The moments of a move: of the steps it covers those that led to its last one, the latest few, and what came with them. */
 function phases(t: Travel): Step[][] {
@@ -69,12 +79,15 @@ function phases(t: Travel): Step[][] {
   for (let i = t.from + 1; i <= t.to; i++) covered.push(t.rec.step(i)!);
   const last = covered[covered.length - 1]!;
   const led = new Set([last.i]);
-  for (const s of [...covered].reverse()) if (led.has(s.i)) (s.causes ?? []).forEach((c) => led.add(c));
+  for (const s of [...covered].reverse())
+    if (led.has(s.i)) (s.causes ?? []).forEach((c) => led.add(c));
   const key = (s: Step): string => `${s.kind} ${(s.causes ?? []).join(' ')}`;
   const out: Step[][] = [];
   for (const s of covered) {
     if (s !== last && (!led.has(s.i) || !crosses(s))) continue;
-    out.push(covered.filter((x) => x === s || (x.causes?.length && key(x) === key(s) && crosses(x))));
+    out.push(
+      covered.filter((x) => x === s || (x.causes?.length && key(x) === key(s) && crosses(x))),
+    );
   }
   return out.slice(-moments);
 }
@@ -103,12 +116,30 @@ function start(p: Planned, quiet: boolean): void {
   const el = node();
   if (!el) return;
   el.dataset.kind = p.step.kind;
-  const shown: Acted = { el, move: p.move, from: p.from, old: p.old, ms: scaled(p.move.ms), delay: p.delay, dwell };
+  const shown: Acted = {
+    el,
+    move: p.move,
+    from: p.from,
+    old: p.old,
+    ms: scaled(p.move.ms),
+    delay: p.delay,
+    dwell,
+  };
   const a = quiet ? still(shown) : act(shown);
-  if (!a) { release(el); return; }
+  if (!a) {
+    release(el);
+    return;
+  }
   track(a, () => release(el));
   const hidden = p.move.hide && !quiet ? find(p.move.hide) : undefined;
-  if (hidden) track(hidden.animate([{ opacity: 0 }, { opacity: 0 }], { duration: shown.ms + p.delay, fill: 'backwards' }), () => undefined);
+  if (hidden)
+    track(
+      hidden.animate([{ opacity: 0 }, { opacity: 0 }], {
+        duration: shown.ms + p.delay,
+        fill: 'backwards',
+      }),
+      () => undefined,
+    );
 }
 
 /** A step back plays nothing; what went back is outlined. */
@@ -130,7 +161,15 @@ function outline(rec: Recording, from: number, to: number): void {
     once.add(target);
     const el = node();
     if (!el) return;
-    const a = still({ el, move: { look: 'ring', ms: dwell, easing: 'linear', at: place }, from: undefined, old: '', ms: dwell, delay: 0, dwell });
+    const a = still({
+      el,
+      move: { look: 'ring', ms: dwell, easing: 'linear', at: place },
+      from: undefined,
+      old: '',
+      ms: dwell,
+      delay: 0,
+      dwell,
+    });
     if (a) track(a, () => release(el));
     else release(el);
   }
@@ -139,7 +178,9 @@ function outline(rec: Recording, from: number, to: number): void {
 const quietly = matchMedia('(prefers-reduced-motion: reduce)');
 
 /** Whether nothing is to travel: as the system asks, or the page's own switch. */
-export function calm(): boolean { return quietly.matches || document.documentElement.hasAttribute('data-still'); }
+export function calm(): boolean {
+  return quietly.matches || document.documentElement.hasAttribute('data-still');
+}
 
 /** Follows the cursor from now on. */
 export function begin(): void {
@@ -148,22 +189,33 @@ export function begin(): void {
   layer.ariaHidden = 'true';
   document.body.append(layer);
   lines(layer);
-  for (const input of ['pointerdown', 'keydown', 'wheel'] as const) addEventListener(input, finish, { capture: true, passive: true });
+  for (const input of ['pointerdown', 'keydown', 'wheel'] as const)
+    addEventListener(input, finish, { capture: true, passive: true });
   let next: (() => void) | undefined;
   effect(() => {
     const t = travel.value;
     finish();
     next = undefined;
     if (!t) return;
-    if (t.by < 0) { next = () => outline(t.rec, t.from, t.to); return; }
+    if (t.by < 0) {
+      next = () => outline(t.rec, t.from, t.to);
+      return;
+    }
     const quiet = calm();
     const { moves, ms } = plan(t);
     rest.until = performance.now() + (quiet ? 0 : ms);
-    const was = !quiet && t.rec.findBack(t.to, t.from + 1, (x) => x.kind === 'clock.warp') ? stand() : undefined;
+    const was =
+      !quiet && t.rec.findBack(t.to, t.from + 1, (x) => x.kind === 'clock.warp')
+        ? stand()
+        : undefined;
     next = () => {
       moves.forEach((p) => start(quiet ? { ...p, delay: 0 } : p, quiet));
       if (was) warp(was, scaled(600)).forEach((a) => track(a, () => undefined));
     };
   });
-  onDrawn.push(() => { const now = next; next = undefined; now?.(); });
+  onDrawn.push(() => {
+    const now = next;
+    next = undefined;
+    now?.();
+  });
 }

@@ -5,7 +5,10 @@ import { fill, part } from '../page.ts';
 setUp();
 const root = document.querySelector<HTMLElement>('.find')!;
 const all = part<HTMLDetailsElement>(root, 'all');
-const rows = [...root.querySelectorAll<HTMLTableRowElement>('[data-find]')].map((row) => ({ row, text: row.dataset.find!.toLowerCase() + ' ' + row.cells[0]!.textContent!.toLowerCase() }));
+const rows = [...root.querySelectorAll<HTMLTableRowElement>('[data-find]')].map((row) => ({
+  row,
+  text: row.dataset.find!.toLowerCase() + ' ' + row.cells[0]!.textContent!.toLowerCase(),
+}));
 
 function find(what: string): void {
   const words = what.toLowerCase().split(/\s+/).filter(Boolean);
@@ -15,7 +18,8 @@ function find(what: string): void {
     if (!row.hidden) n++;
   }
   all.open = words.length > 0;
-  part(root, 'said').textContent = words.length === 0 ? '' : n === 0 ? root.dataset.none! : fill(root.dataset.found!, { n });
+  part(root, 'said').textContent =
+    words.length === 0 ? '' : n === 0 ? root.dataset.none! : fill(root.dataset.found!, { n });
 }
 
 const box = part(root, 'box');

@@ -21,13 +21,19 @@ function figure(root: HTMLElement): void {
     button.setAttribute('aria-label', root.dataset.play + name);
   };
   const next = (): void => {
-    if (at + 1 < panels.length) { show(at + 1); return; }
+    if (at + 1 < panels.length) {
+      show(at + 1);
+      return;
+    }
     stop();
     show(-1);
   };
   button.hidden = false;
   button.addEventListener('click', () => {
-    if (timer) { stop(); return; }
+    if (timer) {
+      stop();
+      return;
+    }
     button.classList.add('playing');
     button.setAttribute('aria-label', root.dataset.pause + name);
     timer = window.setInterval(next, dwell);

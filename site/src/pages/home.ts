@@ -3,8 +3,17 @@ import { setUp } from '../common.ts';
 import { fill, part, still } from '../page.ts';
 import { places } from '../progress.ts';
 
-interface Side { zk: string; ctl: string; broker: string; does: string }
-interface Frame { ms: number; with: Side; without: Side }
+interface Side {
+  zk: string;
+  ctl: string;
+  broker: string;
+  does: string;
+}
+interface Frame {
+  ms: number;
+  with: Side;
+  without: Side;
+}
 
 const seconds = 12;
 
@@ -21,10 +30,15 @@ function show(root: HTMLElement, s: Side, words: Record<string, string>): void {
 /** Plays the figure round and round from a press on Play; it begins at its end, which is what the page shows. */
 function figure(root: HTMLElement): void {
   const frames = JSON.parse(root.dataset.frames!) as Frame[];
-  const words = Object.fromEntries(root.dataset.words!.split('|').map((w) => w.split('=') as [string, string]));
+  const words = Object.fromEntries(
+    root.dataset.words!.split('|').map((w) => w.split('=') as [string, string]),
+  );
   const button = root.querySelector<HTMLButtonElement>('[data-do="play"]')!;
   const bar = root.querySelector<HTMLElement>('.track span')!;
-  const sides = { with: root.querySelector<HTMLElement>('[data-side="with"]')!, without: root.querySelector<HTMLElement>('[data-side="without"]')! };
+  const sides = {
+    with: root.querySelector<HTMLElement>('[data-side="with"]')!,
+    without: root.querySelector<HTMLElement>('[data-side="without"]')!,
+  };
   let at = seconds;
   let shown = -1;
   let last = 0;
@@ -59,7 +73,10 @@ function figure(root: HTMLElement): void {
 }
 
 function resume(card: HTMLAnchorElement): void {
-  const titles = JSON.parse(card.dataset.titles!) as Record<string, { title: string; stops: number }>;
+  const titles = JSON.parse(card.dataset.titles!) as Record<
+    string,
+    { title: string; stops: number }
+  >;
   const { last, at } = places();
   const lesson = titles[last];
   const place = at[last];
@@ -67,8 +84,15 @@ function resume(card: HTMLAnchorElement): void {
   card.hidden = false;
   card.href = `lessons/${last}/#s=${Math.max(1, Math.min(place.n, lesson.stops))}`;
   part(card, 'title').textContent = lesson.title;
-  part(card, 'text').textContent = fill(card.dataset.text!, { n: place.n, of: lesson.stops, right: place.right, wrong: place.wrong });
-  card.querySelector<SVGElement>('.done')!.style.setProperty('--at', String(place.n / lesson.stops));
+  part(card, 'text').textContent = fill(card.dataset.text!, {
+    n: place.n,
+    of: lesson.stops,
+    right: place.right,
+    wrong: place.wrong,
+  });
+  card
+    .querySelector<SVGElement>('.done')!
+    .style.setProperty('--at', String(place.n / lesson.stops));
 }
 
 setUp();

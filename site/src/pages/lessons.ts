@@ -12,11 +12,22 @@ function show(): void {
   for (const card of cards) {
     const id = card.dataset.lesson!;
     const place = at[id];
-    const state = passed(id) ? 'passed' : card.dataset.asks !== '0' && answered(id) >= Number(card.dataset.asks) ? 'predicted' : place ? 'seen' : 'open';
+    const state = passed(id)
+      ? 'passed'
+      : card.dataset.asks !== '0' && answered(id) >= Number(card.dataset.asks)
+        ? 'predicted'
+        : place
+          ? 'seen'
+          : 'open';
     part(card, 'status').hidden = false;
-    for (const name of ['open', 'seen', 'predicted', 'passed']) part(card, name).hidden = name !== state;
+    for (const name of ['open', 'seen', 'predicted', 'passed'])
+      part(card, name).hidden = name !== state;
     card.classList.toggle('last', id === last);
-    if (place && place.n > 0 && place.n < place.of) part(card, 'place').textContent = fill(map.dataset.stop!, { n: place.n, of: card.dataset.stops! });
+    if (place && place.n > 0 && place.n < place.of)
+      part(card, 'place').textContent = fill(map.dataset.stop!, {
+        n: place.n,
+        of: card.dataset.stops!,
+      });
   }
   resume(cards.find((c) => c.dataset.lesson === last));
   part(document, 'legend').hidden = false;
@@ -28,8 +39,14 @@ function resume(card: HTMLElement | undefined): void {
   const place = card && places().at[card.dataset.lesson!];
   bar.hidden = !place;
   if (!card || !place) return;
-  part(bar, 'title').textContent = `${card.querySelector('.num')!.textContent} · ${card.querySelector('b')!.textContent}`;
-  part(bar, 'text').textContent = fill(bar.dataset.text!, { n: place.n, of: card.dataset.stops!, right: place.right, wrong: place.wrong });
+  part(bar, 'title').textContent =
+    `${card.querySelector('.num')!.textContent} · ${card.querySelector('b')!.textContent}`;
+  part(bar, 'text').textContent = fill(bar.dataset.text!, {
+    n: place.n,
+    of: card.dataset.stops!,
+    right: place.right,
+    wrong: place.wrong,
+  });
   bar.querySelector('a')!.href = `${home}lessons/${card.dataset.lesson}/#s=${Math.max(1, place.n)}`;
 }
 
@@ -47,10 +64,17 @@ function keep(): void {
   });
   box.querySelector('[data-do="import"]')!.addEventListener('click', () => file.click());
   file.addEventListener('change', () => {
-    file.files?.[0]?.text().then((text) => {
-      part(document, 'said').textContent = importProgress(text) ? map.dataset.imported! : map.dataset.notours!;
-      show();
-    }, () => { part(document, 'said').textContent = map.dataset.notours!; });
+    file.files?.[0]?.text().then(
+      (text) => {
+        part(document, 'said').textContent = importProgress(text)
+          ? map.dataset.imported!
+          : map.dataset.notours!;
+        show();
+      },
+      () => {
+        part(document, 'said').textContent = map.dataset.notours!;
+      },
+    );
   });
 }
 

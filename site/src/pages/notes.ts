@@ -3,7 +3,10 @@ import { setUp } from '../common.ts';
 import { fill } from '../i18n.ts';
 import type { Asked, Told } from '../parts/notes.ts';
 
-interface Notes { do: string[]; try: { n: number; lines: string[]; see: string }[] | null }
+interface Notes {
+  do: string[];
+  try: { n: number; lines: string[]; see: string }[] | null;
+}
 
 const root = document.querySelector<HTMLElement>('.speaker')!;
 const words = root.dataset as Record<string, string>;
@@ -13,15 +16,28 @@ const channel = new BroadcastChannel('controllerscope.notes');
 const say = (asked: Asked): void => channel.postMessage(asked);
 
 function list(into: HTMLElement, items: string[]): void {
-  into.replaceChildren(...items.map((text) => {
-    const li = document.createElement('li');
-    li.textContent = text;
-    return li;
-  }));
+  into.replaceChildren(
+    ...items.map((text) => {
+      const li = document.createElement('li');
+      li.textContent = text;
+      return li;
+    }),
+  );
 }
 
 /** Keys that the lesson understands, so that a clicker works whichever window has the focus. */
-const keys = new Set(['ArrowLeft', 'ArrowRight', 'PageUp', 'PageDown', 'Home', 'End', 'b', 'h', 'p', 't']);
+const keys = new Set([
+  'ArrowLeft',
+  'ArrowRight',
+  'PageUp',
+  'PageDown',
+  'Home',
+  'End',
+  'b',
+  'h',
+  'p',
+  't',
+]);
 
 channel.onmessage = (e: MessageEvent<Told | undefined>): void => {
   const told = e.data;
@@ -34,7 +50,10 @@ channel.onmessage = (e: MessageEvent<Told | undefined>): void => {
   list(part('.solution ul'), told.ask?.right ?? []);
   part('.solution').classList.toggle('open', told.ask?.open === true);
   part('.ahead').hidden = told.ahead.length === 0;
-  list(part('.ahead ol'), told.ahead.map((s) => `${s.n} · ${s.title}`));
+  list(
+    part('.ahead ol'),
+    told.ahead.map((s) => `${s.n} · ${s.title}`),
+  );
   speaker(notes[told.lesson]);
 };
 
@@ -47,13 +66,18 @@ function speaker(n: Notes | undefined): void {
   const section = part('section.do');
   section.hidden = false;
   section.querySelectorAll('p').forEach((p) => p.remove());
-  section.append(...n.do.map((text) => {
-    const p = document.createElement('p');
-    p.textContent = text;
-    return p;
-  }));
+  section.append(
+    ...n.do.map((text) => {
+      const p = document.createElement('p');
+      p.textContent = text;
+      return p;
+    }),
+  );
   part('.tries').hidden = !n.try?.length;
-  list(part('.tries ul'), (n.try ?? []).map((t) => `${fill(words.try!, { n: t.n })} ${t.lines.join(' · ')} — ${t.see}`));
+  list(
+    part('.tries ul'),
+    (n.try ?? []).map((t) => `${fill(words.try!, { n: t.n })} ${t.lines.join(' · ')} — ${t.see}`),
+  );
 }
 
 /** The clock: seconds that were counted before, and since when it runs now. */
@@ -74,9 +98,14 @@ function toggleTimer(): void {
 
 setUp();
 part('[data-do=timer]').addEventListener('click', toggleTimer);
-part('[data-do=reset]').addEventListener('click', () => { counted = 0; since = since ? performance.now() : 0; showTime(); });
+part('[data-do=reset]').addEventListener('click', () => {
+  counted = 0;
+  since = since ? performance.now() : 0;
+  showTime();
+});
 setInterval(showTime, 1000);
-for (const b of root.querySelectorAll<HTMLButtonElement>('[data-key]')) b.addEventListener('click', () => say({ key: b.dataset.key! }));
+for (const b of root.querySelectorAll<HTMLButtonElement>('[data-key]'))
+  b.addEventListener('click', () => say({ key: b.dataset.key! }));
 addEventListener('keydown', (e) => {
   if (e.ctrlKey || e.altKey || e.metaKey || !keys.has(e.key)) return;
   say({ key: e.key });

@@ -7,8 +7,23 @@ import { terms } from './caption.ts';
 import { begin as beginTips, type Cards, ofTerm, tidy } from './tips.ts';
 
 /** What has a card, by selector: the first that fits counts. A line of the ledger has the znode's. */
-const hosts: [selector: string, term: string][] = [['.bell.blind', 'lost-watch'], ['.bell', 'watch'], ['.eph', 'ephemeral'], ['.row .v', 'version'], ['.zxid', 'zxid'], ['.office', 'controller-epoch'], ['.t-zk', 'znode'], ['.t-ctl', 'context'],
-  ['.t-req', 'leader-and-isr'], ['.t-br', 'broker'], ['.sessions .meta', 'session'], ['.queue > span:first-child', 'event-queue'], ['.tcard .head', 'event-thread'], ['.i.star', 'leader'], ['.i.shield', 'fencing']];
+const hosts: [selector: string, term: string][] = [
+  ['.bell.blind', 'lost-watch'],
+  ['.bell', 'watch'],
+  ['.eph', 'ephemeral'],
+  ['.row .v', 'version'],
+  ['.zxid', 'zxid'],
+  ['.office', 'controller-epoch'],
+  ['.t-zk', 'znode'],
+  ['.t-ctl', 'context'],
+  ['.t-req', 'leader-and-isr'],
+  ['.t-br', 'broker'],
+  ['.sessions .meta', 'session'],
+  ['.queue > span:first-child', 'event-queue'],
+  ['.tcard .head', 'event-thread'],
+  ['.i.star', 'leader'],
+  ['.i.shield', 'fencing'],
+];
 /** What is no button and yet reached by Tab. */
 const stops = '.t-zk, .t-ctl, .t-req, .t-br, .sessions .meta, .queue > span:first-child';
 
@@ -21,7 +36,10 @@ function matches(pattern: string, path: string): boolean {
 
 /** What stands on the card of an element: pairs of a name and a text. */
 function contents(el: Element): [string, string][] {
-  const term = (id: string): [string, string][] => { const t = cards?.terms[id]; return t ? [[t.name, t.text]] : []; };
+  const term = (id: string): [string, string][] => {
+    const t = cards?.terms[id];
+    return t ? [[t.name, t.text]] : [];
+  };
   if (cards && el.matches('a.term')) return ofTerm(el, cards);
   const own = hosts.find(([selector]) => el.matches(selector));
   if (own) return term(own[1]);
@@ -29,7 +47,15 @@ function contents(el: Element): [string, string][] {
   const path = row?.dataset.path ?? '';
   const z = cards?.znodes.find((x) => matches(x.path, path));
   if (!row || !z) return [];
-  return [[path, z.text], ...(row.querySelector('.eph') ? term('ephemeral') : []), ...(row.querySelector('.bell.blind') ? term('lost-watch') : row.querySelector('.bell') ? term('watch') : [])];
+  return [
+    [path, z.text],
+    ...(row.querySelector('.eph') ? term('ephemeral') : []),
+    ...(row.querySelector('.bell.blind')
+      ? term('lost-watch')
+      : row.querySelector('.bell')
+        ? term('watch')
+        : []),
+  ];
 }
 
 /** Where words of Latin letters go on. */
@@ -37,10 +63,17 @@ const latin = /\w/;
 
 /** A text with links to what the glossary says of its words; each term the first time only. */
 function marked(all: Cards): (text: string, known: Set<string>) => TemplateResult {
-  const ids = new Map(Object.entries(all.terms).flatMap(([id, t]) => (t.said ?? []).map((word) => [word.toLowerCase(), id] as const)));
-  const words = [...ids.keys()].sort((a, b) => b.length - a.length).map((word) => word.replace(/[^\w\s-]/g, '\\$&'));
+  const ids = new Map(
+    Object.entries(all.terms).flatMap(([id, t]) =>
+      (t.said ?? []).map((word) => [word.toLowerCase(), id] as const),
+    ),
+  );
+  const words = [...ids.keys()]
+    .sort((a, b) => b.length - a.length)
+    .map((word) => word.replace(/[^\w\s-]/g, '\\$&'));
   const pattern = new RegExp(words.join('|'), 'gi');
-  const goesOn = (text: string, at: number): boolean => latin.test(text[at - 1] ?? '') && latin.test(text[at] ?? '');
+  const goesOn = (text: string, at: number): boolean =>
+    latin.test(text[at - 1] ?? '') && latin.test(text[at] ?? '');
   return (text, known) => {
     const out: TemplateResult[] = [];
     let from = 0;
@@ -49,7 +82,11 @@ function marked(all: Cards): (text: string, known: Set<string>) => TemplateResul
       const end = m.index + m[0].length;
       if (known.has(id) || goesOn(text, m.index) || goesOn(text, end)) continue;
       known.add(id);
-      out.push(html`${text.slice(from, m.index)}<a class="term" href="${root.dataset.home}glossary/#${id}">${m[0]}</a>`);
+      out.push(
+        html`${text.slice(from, m.index)}<a class="term" href="${root.dataset.home}glossary/#${id}"
+            >${m[0]}</a
+          >`,
+      );
       from = end;
     }
     return html`${out}${text.slice(from)}`;
@@ -58,13 +95,22 @@ function marked(all: Cards): (text: string, known: Set<string>) => TemplateResul
 
 /** Begins behind the first picture; kept when the texts are there. Without them there are no cards. */
 export async function begin(): Promise<void> {
-  beginTips([...hosts.map(([s]) => s), '.row[data-path] .name', '.row[data-path] .val', 'a.term'].join(', '), contents);
+  beginTips(
+    [...hosts.map(([s]) => s), '.row[data-path] .name', '.row[data-path] .val', 'a.term'].join(
+      ', ',
+    ),
+    contents,
+  );
   onDrawn.push(() => {
-    root.querySelectorAll(stops).forEach((el) => { if (!el.hasAttribute('tabindex')) el.setAttribute('tabindex', '0'); });
+    root.querySelectorAll(stops).forEach((el) => {
+      if (!el.hasAttribute('tabindex')) el.setAttribute('tabindex', '0');
+    });
     tidy();
   });
   try {
     cards = JSON.parse(await text(root.dataset.cards!)) as Cards;
     terms.value = marked(cards);
-  } catch { /* what they would say is in the glossary */ }
+  } catch {
+    /* what they would say is in the glossary */
+  }
 }

@@ -19,19 +19,28 @@ export function chartsMode(s: Scene): Mode {
 }
 
 /** Whether the ages of notifications stand in place of the columns: as the act says, unless the reader opened them. */
-export function agesShown(s: Scene): boolean { return acts.value[s.stop?.act ?? 0]?.charts === 'age' && chartsPinned.value === undefined; }
+export function agesShown(s: Scene): boolean {
+  return acts.value[s.stop?.act ?? 0]?.charts === 'age' && chartsPinned.value === undefined;
+}
 
-export function chartsOpen(s: Scene): boolean { return chartsMode(s) !== 'closed'; }
+export function chartsOpen(s: Scene): boolean {
+  return chartsMode(s) !== 'closed';
+}
 
 /** How the charts are drawn where there is less room. */
-export function chartsShown(s: Scene): Mode { return medium() && chartsMode(s) === 'first' ? 'open' : chartsMode(s); }
+export function chartsShown(s: Scene): Mode {
+  return medium() && chartsMode(s) === 'first' ? 'open' : chartsMode(s);
+}
 
 const heights: Record<Mode, number> = { closed: 40, open: 168, first: 256 };
 
 /** Lines of the ledger and the height of all broker cards together, in what captions, titles, bands and charts leave. */
 export function room(s: Scene): { lines: number; cards: number } {
   const mode = chartsShown(s);
-  const below = size.value.stage - 36 - (onlyClients(s) || (mode === 'closed' && projector.value) ? 0 : heights[mode]);
+  const below =
+    size.value.stage -
+    36 -
+    (onlyClients(s) || (mode === 'closed' && projector.value) ? 0 : heights[mode]);
   const band = mode === 'first' ? 76 : projector.value ? 124 : 128;
   return { lines: narrow() ? 10 : Math.max(4, Math.floor((below - band) / 24)), cards: below };
 }
@@ -39,11 +48,38 @@ export function room(s: Scene): { lines: number; cards: number } {
 export function charts(s: Scene): TemplateResult {
   const mode = narrow() ? 'open' : chartsShown(s);
   const b = shownController(s);
-  const toggle = html`<button class="toggle" aria-expanded=${mode !== 'closed'} @click=${() => { chartsPinned.value = !chartsOpen(s); }}>${t('charts')} ${icon('chevron', mode === 'closed' ? '' : 'up')}</button>`;
+  const toggle = html`<button
+    class="toggle"
+    aria-expanded=${mode !== 'closed'}
+    @click=${() => {
+      chartsPinned.value = !chartsOpen(s);
+    }}
+  >
+    ${t('charts')} ${icon('chevron', mode === 'closed' ? '' : 'up')}
+  </button>`;
   if (mode === 'closed') {
-    return html`<section class="charts strip" aria-label=${t('charts')}><span>${t('partitions')}</span>${counts(s, b, 'partition')}<span>${t('replicas')}</span>${counts(s, b, 'replica')}<span class="by">${t('believes')}</span>${acts.value[s.stop?.act ?? 0]?.charts === 'age' ? html`<button class="toggle" @click=${() => { chartsPinned.value = undefined; }}>${t('ages')}</button>` : nothing}${toggle}</section>`;
+    return html`<section class="charts strip" aria-label=${t('charts')}>
+      <span>${t('partitions')}</span
+      >${counts(s, b, 'partition')}<span>${t('replicas')}</span>${counts(s, b, 'replica')}<span
+        class="by"
+        >${t('believes')}</span
+      >${
+        acts.value[s.stop?.act ?? 0]?.charts === 'age'
+          ? html`<button
+              class="toggle"
+              @click=${() => {
+                chartsPinned.value = undefined;
+              }}
+            >
+              ${t('ages')}
+            </button>`
+          : nothing
+      }${toggle}
+    </section>`;
   }
-  return html`<section class="charts open ${mode}" aria-label=${t('charts')}>${chartPart()?.machines(s, b, mode) ?? nothing}${narrow() ? nothing : toggle}</section>`;
+  return html`<section class="charts open ${mode}" aria-label=${t('charts')}>
+    ${chartPart()?.machines(s, b, mode) ?? nothing}${narrow() ? nothing : toggle}
+  </section>`;
 }
 
 function counts(s: Scene, b: string | undefined, kind: Kind): TemplateResult {

@@ -16,7 +16,11 @@ let last = 0;
 const keys = ['a', 'b', 'c', 'd'];
 
 /** What hands are raised for; questions of other kinds have nothing to choose from. */
-function choicesOf(s: Stop): Choice[] { return ['choice', 'stop', 'multi'].includes(s.ask?.kind ?? '') ? s.ask!.choices.slice(0, keys.length) : []; }
+function choicesOf(s: Stop): Choice[] {
+  return ['choice', 'stop', 'multi'].includes(s.ask?.kind ?? '')
+    ? s.ask!.choices.slice(0, keys.length)
+    : [];
+}
 
 function count(s: Stop, i: number, by: 1 | -1): void {
   halt();
@@ -43,8 +47,27 @@ effect(() => {
     if (go) added[key] = go;
     else delete added[key];
   };
-  for (const [i, key] of keys.entries()) for (const k of [key, key.toUpperCase()]) bind(k, n > 0 && (() => { if (i < n) count(s!, i, 1); }));
-  for (const [key, by] of [['+', 1], ['=', 1], ['-', -1]] as const) bind(key, n > 0 && (() => { count(s!, last, by); }));
+  for (const [i, key] of keys.entries())
+    for (const k of [key, key.toUpperCase()])
+      bind(
+        k,
+        n > 0 &&
+          (() => {
+            if (i < n) count(s!, i, 1);
+          }),
+      );
+  for (const [key, by] of [
+    ['+', 1],
+    ['=', 1],
+    ['-', -1],
+  ] as const)
+    bind(
+      key,
+      n > 0 &&
+        (() => {
+          count(s!, last, by);
+        }),
+    );
   bind('r', s && reveal);
 });
 
@@ -55,13 +78,38 @@ export function handsUp(): TemplateResult | typeof nothing {
   if (!s?.ask || (!open && (veiled.value || !hands.value[s.id]))) return nothing;
   const all = choicesOf(s);
   const { order, choices } = s.ask;
-  const rows = all.length > 0 ? all : open ? [] : order?.map((id) => choices.find((c) => c.id === id)!) ?? choices.filter((c) => c.right);
+  const rows =
+    all.length > 0
+      ? all
+      : open
+        ? []
+        : (order?.map((id) => choices.find((c) => c.id === id)!) ?? choices.filter((c) => c.right));
   if (rows.length === 0) return nothing;
   const n = rows.map((_, i) => hands.value[s.id]?.[i] ?? 0);
   const most = Math.max(1, ...n);
-  const button = (i: number, by: 1 | -1): TemplateResult => html`<button class="sq" aria-label=${t(by > 0 ? 'handMore' : 'handLess', { what: rows[i]!.text })} ?disabled=${by < 0 && n[i] === 0} @click=${() => { count(s, i, by); }}>${by > 0 ? '+' : '−'}</button>`;
-  return html`<section class="hands" aria-label=${t('handsUp')}><ol>${rows.map((c, i) => html`<li class=${open ? '' : c.right || order ? 'good' : 'bad'}>
-    <p>${all.length > 0 ? html`<kbd>${keys[i]!.toUpperCase()}</kbd> ` : nothing}${open ? nothing : html`${icon(c.right || order ? 'check' : 'cross')}<span class="hidden">${t(c.right || order ? 'right' : 'wrong')}</span> `}${c.text}</p>
-    ${all.length > 0 ? html`<div class="count"><i ${vars({ '--n': n[i]! / most })}></i><output aria-label=${t('handsFor', { what: c.text })}>${n[i]}</output>${open ? [button(i, -1), button(i, 1)] : nothing}</div>` : nothing}
-    ${open || !c.why ? nothing : html`<small>${c.why}</small>`}</li>`)}</ol></section>`;
+  const button = (i: number, by: 1 | -1): TemplateResult =>
+    html`<button
+      class="sq"
+      aria-label=${t(by > 0 ? 'handMore' : 'handLess', { what: rows[i]!.text })}
+      ?disabled=${by < 0 && n[i] === 0}
+      @click=${() => {
+        count(s, i, by);
+      }}
+    >
+      ${by > 0 ? '+' : '−'}
+    </button>`;
+  return html`<section class="hands" aria-label=${t('handsUp')}>
+    <ol>
+      ${rows.map(
+        (c, i) =>
+          html`<li class=${open ? '' : c.right || order ? 'good' : 'bad'}>
+            <p>
+              ${all.length > 0 ? html`<kbd>${keys[i]!.toUpperCase()}</kbd> ` : nothing}${open ? nothing : html`${icon(c.right || order ? 'check' : 'cross')}<span class="hidden">${t(c.right || order ? 'right' : 'wrong')}</span> `}${c.text}
+            </p>
+            ${all.length > 0 ? html`<div class="count"><i ${vars({ '--n': n[i]! / most })}></i><output aria-label=${t('handsFor', { what: c.text })}>${n[i]}</output>${open ? [button(i, -1), button(i, 1)] : nothing}</div>` : nothing}
+            ${open || !c.why ? nothing : html`<small>${c.why}</small>`}
+          </li>`,
+      )}
+    </ol>
+  </section>`;
 }

@@ -8,7 +8,8 @@ const svgns = 'http://www.w3.org/2000/svg';
 function rules(list: CSSRuleList): string {
   let out = '';
   for (const r of list) {
-    if (r instanceof CSSMediaRule) out += matchMedia(r.media.mediaText).matches ? rules(r.cssRules) : '';
+    if (r instanceof CSSMediaRule)
+      out += matchMedia(r.media.mediaText).matches ? rules(r.cssRules) : '';
     else if (r instanceof CSSImportRule) out += r.styleSheet ? rules(r.styleSheet.cssRules) : '';
     else if (!(r instanceof CSSKeyframesRule)) out += r.cssText + '\n';
   }
@@ -24,7 +25,9 @@ function drawing(stage: HTMLElement): { text: string; width: number; height: num
   root.setAttribute('height', String(height));
   root.setAttribute('viewBox', `0 0 ${width} ${height}`);
   root.setAttribute('lang', document.documentElement.lang);
-  root.dataset.theme = document.documentElement.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
+  root.dataset.theme =
+    document.documentElement.dataset.theme ??
+    (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
   const style = document.createElementNS(svgns, 'style');
   for (const sheet of document.styleSheets) style.textContent += rules(sheet.cssRules);
   const frame = document.createElementNS(svgns, 'foreignObject');
@@ -48,7 +51,9 @@ function drawing(stage: HTMLElement): { text: string; width: number; height: num
 }
 
 /** The stage as an SVG file. */
-export function saveSVG(stage: HTMLElement, name: string): void { save(name + '.svg', drawing(stage).text); }
+export function saveSVG(stage: HTMLElement, name: string): void {
+  save(name + '.svg', drawing(stage).text);
+}
 
 /** The stage as a PNG file, two dots for each pixel. false where the browser paints no such picture: then it is an SVG file. */
 export async function savePNG(stage: HTMLElement, name: string): Promise<boolean> {
@@ -61,7 +66,9 @@ export async function savePNG(stage: HTMLElement, name: string): Promise<boolean
     canvas.width = width * 2;
     canvas.height = height * 2;
     canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
-    const blob = await new Promise<Blob | null>((ok) => { canvas.toBlob(ok, 'image/png'); });
+    const blob = await new Promise<Blob | null>((ok) => {
+      canvas.toBlob(ok, 'image/png');
+    });
     if (!blob) throw new Error('no picture');
     saveBytes(name + '.png', blob);
     return true;

@@ -8,6 +8,16 @@ export function ending(): TemplateResult | typeof nothing {
   const l = lesson.value;
   const r = l?.recap;
   if (!r || asked.value || stops.value[stopIndex.value]?.id !== l.stops.at(-1)?.id) return nothing;
-  return html`<section class="recap" aria-label=${t('recap')}><h3>${t('recap')}</h3><ul>${r.points.map((p) => html`<li>${p}</li>`)}</ul>
-    <dl><dt>Kafka 3.9</dt><dd>${r.last}</dd><dt>KRaft</dt><dd>${r.kraft}</dd></dl></section>`;
+  return html`<section class="recap" aria-label=${t('recap')}>
+    <h3>${t('recap')}</h3>
+    <ul>
+      ${r.points.map((p) => html`<li>${p}</li>`)}
+    </ul>
+    <dl>
+      <dt>Kafka 3.9</dt>
+      <dd>${r.last}</dd>
+      <dt>KRaft</dt>
+      <dd>${r.kraft}</dd>
+    </dl>
+  </section>`;
 }

@@ -8,7 +8,8 @@ import { chosen, type Scene } from '../state.ts';
 export function touched(s: Scene, ...under: string[]): Set<string> {
   const out = new Set<string>();
   for (const d of s.step?.diff ?? []) {
-    if (d.path[0] === 'view' && under.every((w, i) => d.path[i + 1] === w)) out.add(d.path[under.length + 1] ?? '');
+    if (d.path[0] === 'view' && under.every((w, i) => d.path[i + 1] === w))
+      out.add(d.path[under.length + 1] ?? '');
   }
   return out;
 }
@@ -46,25 +47,37 @@ const bare = new WeakMap<Recording, boolean>();
 /** Whether a recording is about plain clients of ZooKeeper alone: then nobody controls, requests or is a broker. */
 export function onlyClients(s: Scene): boolean {
   let is = bare.get(s.rec);
-  if (is === undefined) bare.set(s.rec, is = !s.rec.speaksOf('broker') && s.rec.speaksOf('client'));
+  if (is === undefined)
+    bare.set(s.rec, (is = !s.rec.speaksOf('broker') && s.rec.speaksOf('client')));
   return is;
 }
 
 /** Brokers there are: those that run or ran. */
-export function brokersOf(s: Scene): string[] { return s.doc.names('broker'); }
+export function brokersOf(s: Scene): string[] {
+  return s.doc.names('broker');
+}
 
-export function list(v: Value | undefined): Value[] { return Array.isArray(v) ? v : []; }
+export function list(v: Value | undefined): Value[] {
+  return Array.isArray(v) ? v : [];
+}
 
 /** Two-letter codes and glyphs of states, under the names the document has for them. */
 export const states: Record<string, { code: StateCode; glyph: string }> = {
-  NonExistentPartition: { code: 'NX', glyph: '○' }, NewPartition: { code: 'NW', glyph: '＋' },
-  OnlinePartition: { code: 'ON', glyph: '●' }, OfflinePartition: { code: 'OF', glyph: '✕' },
-  NonExistentReplica: { code: 'NX', glyph: '○' }, NewReplica: { code: 'NW', glyph: '＋' },
-  OnlineReplica: { code: 'ON', glyph: '●' }, OfflineReplica: { code: 'OF', glyph: '✕' },
-  ReplicaDeletionStarted: { code: 'DS', glyph: '▼' }, ReplicaDeletionSuccessful: { code: 'DX', glyph: '✓' },
+  NonExistentPartition: { code: 'NX', glyph: '○' },
+  NewPartition: { code: 'NW', glyph: '＋' },
+  OnlinePartition: { code: 'ON', glyph: '●' },
+  OfflinePartition: { code: 'OF', glyph: '✕' },
+  NonExistentReplica: { code: 'NX', glyph: '○' },
+  NewReplica: { code: 'NW', glyph: '＋' },
+  OnlineReplica: { code: 'ON', glyph: '●' },
+  OfflineReplica: { code: 'OF', glyph: '✕' },
+  ReplicaDeletionStarted: { code: 'DS', glyph: '▼' },
+  ReplicaDeletionSuccessful: { code: 'DX', glyph: '✓' },
   ReplicaDeletionIneligible: { code: 'DI', glyph: '▲' },
 };
 
 /** The code of a state, as edges of charts are called. */
-export function codeOf(name: string): StateCode { return states[name]?.code ?? 'NX'; }
+export function codeOf(name: string): StateCode {
+  return states[name]?.code ?? 'NX';
+}
 export type StateCode = 'NX' | 'NW' | 'ON' | 'OF' | 'DS' | 'DX' | 'DI';

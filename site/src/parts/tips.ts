@@ -2,7 +2,10 @@
 // and goes with Esc (WCAG 1.4.13). Touch has none.
 
 /** What cards say: of the glossary's terms, with the words that lead to them from prose, and of znodes; * stands for one name. */
-export interface Cards { terms: Record<string, { name: string; text: string; said?: string[] }>; znodes: { path: string; text: string }[] }
+export interface Cards {
+  terms: Record<string, { name: string; text: string; said?: string[] }>;
+  znodes: { path: string; text: string }[];
+}
 
 /** Until a card is shown: the pointer has rested, the focus has come to rest; and until it goes after it was left. */
 const delay = 350;
@@ -22,7 +25,9 @@ card.className = 'tip';
 card.setAttribute('role', 'tooltip');
 
 /** The element with a card that holds another one. */
-function hostOf(target: EventTarget | null): Element | undefined { return target instanceof Element ? target.closest(selectors) ?? undefined : undefined; }
+function hostOf(target: EventTarget | null): Element | undefined {
+  return target instanceof Element ? (target.closest(selectors) ?? undefined) : undefined;
+}
 
 function show(el: Element): void {
   const all = contents(el);
@@ -30,19 +35,27 @@ function show(el: Element): void {
   hide();
   host = el;
   said = String(all);
-  card.replaceChildren(...all.flatMap(([name, what]) => {
-    const [b, p] = [document.createElement('b'), document.createElement('p')];
-    b.textContent = name;
-    p.textContent = what;
-    return [b, p];
-  }));
+  card.replaceChildren(
+    ...all.flatMap(([name, what]) => {
+      const [b, p] = [document.createElement('b'), document.createElement('p')];
+      b.textContent = name;
+      p.textContent = what;
+      return [b, p];
+    }),
+  );
   (el.closest('main, aside, nav, header') ?? document.body).append(card); // text belongs into a landmark
   el.setAttribute('aria-describedby', card.id);
   const [at, own] = [el.getBoundingClientRect(), card.getBoundingClientRect()];
   const zoom = own.width / card.offsetWidth; // of the projector
   const below = at.bottom + own.height + 8 < innerHeight;
-  card.style.setProperty('--x', `${Math.max(8, Math.min(at.left, innerWidth - own.width - 8)) / zoom}px`);
-  card.style.setProperty('--y', `${Math.max(8, below ? at.bottom + 4 : at.top - own.height - 4) / zoom}px`);
+  card.style.setProperty(
+    '--x',
+    `${Math.max(8, Math.min(at.left, innerWidth - own.width - 8)) / zoom}px`,
+  );
+  card.style.setProperty(
+    '--y',
+    `${Math.max(8, below ? at.bottom + 4 : at.top - own.height - 4) / zoom}px`,
+  );
 }
 
 function hide(): void {
@@ -59,7 +72,10 @@ function later(ms: number, what: () => void): void {
 
 function over(e: PointerEvent): void {
   if (e.pointerType !== 'mouse') return;
-  if (e.target instanceof Node && card.contains(e.target)) { clearTimeout(timer); return; }
+  if (e.target instanceof Node && card.contains(e.target)) {
+    clearTimeout(timer);
+    return;
+  }
   const el = hostOf(e.target);
   if (el && el === host) clearTimeout(timer);
   else if (el) later(delay, () => show(el));
@@ -67,7 +83,10 @@ function over(e: PointerEvent): void {
 }
 
 function focused(e: FocusEvent): void {
-  const el = e.target instanceof Element && e.target.matches(':focus-visible') ? hostOf(e.target) : undefined;
+  const el =
+    e.target instanceof Element && e.target.matches(':focus-visible')
+      ? hostOf(e.target)
+      : undefined;
   hide();
   if (el) later(rest, () => show(el));
 }
@@ -86,7 +105,9 @@ export function ofTerm(el: Element, cards: Cards): [string, string][] {
 }
 
 /** Takes the card away when its element has gone, or is about something else now. */
-export function tidy(): void { if (host && (!host.isConnected || String(contents(host)) !== said)) hide(); }
+export function tidy(): void {
+  if (host && (!host.isConnected || String(contents(host)) !== said)) hide();
+}
 
 /** Begins to show cards on elements that some selectors find. */
 export function begin(on: string, of: (el: Element) => [string, string][]): void {

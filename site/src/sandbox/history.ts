@@ -5,9 +5,16 @@ import { beside, here, type Op, ops, path, rename, show } from './world.ts';
 import { w } from './words.ts';
 
 /** How an operation is called: by the reader, else by its line. */
-function called(o: Op): string { return o.name || o.line || w('setup'); }
+function called(o: Op): string {
+  return o.name || o.line || w('setup');
+}
 
-interface Place { op: Op; depth: number; row: number; up: number }
+interface Place {
+  op: Op;
+  depth: number;
+  row: number;
+  up: number;
+}
 
 /** Places of all operations: the first future of an operation goes on in its row, others begin rows of their own. */
 function places(): Place[] {
@@ -28,10 +35,64 @@ export function historyTree(chosen = (): void => undefined): TemplateResult {
   const all = places();
   const mine = path.value;
   const tips = ops.value.filter((o) => o !== here.value && !ops.value.some((c) => c.parent === o));
-  return html`<section class="history" aria-label=${w('history')}><h2>${w('history')}<small>${w('historyHint')}</small></h2>
-    <ol>${all.map((p) => html`<li ${vars({ '--depth': p.depth, '--row': p.row, '--up': p.up })} class="${p.up > 0 ? 'offshoot' : ''} ${mine.includes(p.op) ? 'mine' : ''} ${p.op === here.value ? 'here' : ''}">
-      <button aria-current=${p.op === here.value ? 'step' : nothing} title=${p.op.line || p.op.inputs.setup} @click=${() => { show(p.op); chosen(); }}>${called(p.op)}${p.op.failure ? ' ✕' : ''}</button>${p.up > 0 ? html` <small class=${narrow() ? '' : 'hidden'}>${w('branchesOff', { of: called(p.op.parent!) })}</small>` : nothing}</li>`)}</ol>
-    ${here.value ? html`<label class="with">${w('name')} <input maxlength="40" autocomplete="off" placeholder=${here.value.line || w('setup')} .value=${here.value.name} @change=${(e: Event) => { if (here.value) rename(here.value, (e.target as HTMLInputElement).value); }}></label>` : nothing}
-    ${tips.length ? html`<label class="with">${w('compareWith')} <select @change=${(e: Event) => { const o = ops.value.find((x) => String(x.id) === (e.target as HTMLSelectElement).value); (e.target as HTMLSelectElement).value = ''; if (o) { beside(o); chosen(); } }}>
-      <option value="">—</option>${tips.map((o) => html`<option value=${o.id}>${o.id}: ${called(o)}</option>`)}</select></label>` : nothing}</section>`;
+  return html`<section class="history" aria-label=${w('history')}>
+    <h2>${w('history')}<small>${w('historyHint')}</small></h2>
+    <ol>
+      ${all.map(
+        (p) =>
+          html`<li
+            ${vars({ '--depth': p.depth, '--row': p.row, '--up': p.up })}
+            class="${p.up > 0 ? 'offshoot' : ''} ${mine.includes(p.op) ? 'mine' : ''} ${p.op === here.value ? 'here' : ''}"
+          >
+            <button
+              aria-current=${p.op === here.value ? 'step' : nothing}
+              title=${p.op.line || p.op.inputs.setup}
+              @click=${() => {
+                show(p.op);
+                chosen();
+              }}
+            >
+              ${called(p.op)}${p.op.failure ? ' ✕' : ''}</button
+            >${p.up > 0 ? html` <small class=${narrow() ? '' : 'hidden'}>${w('branchesOff', { of: called(p.op.parent!) })}</small>` : nothing}
+          </li>`,
+      )}
+    </ol>
+    ${
+      here.value
+        ? html`<label class="with"
+            >${w('name')}
+            <input
+              maxlength="40"
+              autocomplete="off"
+              placeholder=${here.value.line || w('setup')}
+              .value=${here.value.name}
+              @change=${(e: Event) => {
+                if (here.value) rename(here.value, (e.target as HTMLInputElement).value);
+              }}
+          /></label>`
+        : nothing
+    }
+    ${
+      tips.length
+        ? html`<label class="with"
+            >${w('compareWith')}
+            <select
+              @change=${(e: Event) => {
+                const o = ops.value.find(
+                  (x) => String(x.id) === (e.target as HTMLSelectElement).value,
+                );
+                (e.target as HTMLSelectElement).value = '';
+                if (o) {
+                  beside(o);
+                  chosen();
+                }
+              }}
+            >
+              <option value="">—</option>
+              ${tips.map((o) => html`<option value=${o.id}>${o.id}: ${called(o)}</option>`)}
+            </select></label
+          >`
+        : nothing
+    }
+  </section>`;
 }

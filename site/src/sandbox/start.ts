@@ -13,7 +13,11 @@ export function setupOf(p: typeof plan.value): string {
   const ids = Array.from({ length: p.brokers }, (_, i) => i);
   const lines = [`cluster brokers=${ids.join(',')}${p.servers > 1 ? ` servers=${p.servers}` : ''}`];
   for (const b of ids) lines.push(`broker start ${b}`, 'until idle');
-  for (let t = 1; t <= p.topics; t++) lines.push(`topic create t${t} ${p.partitions}x${Math.min(p.replicas, p.brokers)}`, 'until idle');
+  for (let t = 1; t <= p.topics; t++)
+    lines.push(
+      `topic create t${t} ${p.partitions}x${Math.min(p.replicas, p.brokers)}`,
+      'until idle',
+    );
   return lines.join('\n') + '\n';
 }
 
@@ -23,8 +27,17 @@ async function preset(p: Preset): Promise<void> {
 }
 
 function number(name: keyof typeof plan.value, min: number, max: number): TemplateResult {
-  return html`<label>${w('plan.' + name)} <output>${plan.value[name]}</output><input type="range" min=${min} max=${max} .value=${String(plan.value[name])}
-    @input=${(e: Event) => { plan.value = { ...plan.value, [name]: Number((e.target as HTMLInputElement).value) }; }}></label>`;
+  return html`<label
+    >${w('plan.' + name)} <output>${plan.value[name]}</output
+    ><input
+      type="range"
+      min=${min}
+      max=${max}
+      .value=${String(plan.value[name])}
+      @input=${(e: Event) => {
+        plan.value = { ...plan.value, [name]: Number((e.target as HTMLInputElement).value) };
+      }}
+  /></label>`;
 }
 
 /** Reads a text area and hands it on. */
@@ -43,13 +56,70 @@ async function fileInto(e: Event): Promise<void> {
 
 export function start(): TemplateResult {
   const ready = core.status.value.at === 'ready' && !core.busy.value;
-  return html`<main class="begin" id="stage" tabindex="-1"><h1>${w('beginHead')}</h1><p>${w('beginText')}</p>
+  return html`<main class="begin" id="stage" tabindex="-1">
+    <h1>${w('beginHead')}</h1>
+    <p>${w('beginText')}</p>
     ${core.status.value.at === 'failed' ? failed(w('coreFailed', { why: core.status.value.why }), core.status.value.why) : ready ? '' : coming(w('coreLoading'))}
-    <section><h2>${w('presets')}</h2><div class="presets">${presets().map((p) => html`<button class="card" data-id=${p.id} ?disabled=${!ready} @click=${() => void preset(p)}><b>${p.title}</b><span>${p.about}</span></button>`)}</div></section>
-    <section><h2>${w('build')}</h2><form class="plan" @submit=${(e: Event) => { e.preventDefault(); void begin({ setup: setupOf(plan.value), script: '', seed: 1 }); }}>
-      ${number('brokers', 1, 5)}${number('topics', 0, 4)}${number('partitions', 1, 10)}${number('replicas', 1, 5)}${number('servers', 1, 3)}<button class="primary" ?disabled=${!ready}>${w('begin')}</button></form></section>
-    <section><h2>${w('tree')}</h2><p class="hint">${w('treeHint')}</p><form @submit=${(e: Event) => given(e, (tree) => void begin({ setup: '', script: '', seed: 1, tree }))}>
-      <textarea name="text" rows="5" spellcheck="false" aria-label=${w('tree')} required></textarea><p class="row2"><button class="primary" ?disabled=${!ready}>${w('takeOver')}</button><label class="file">${w('fromFile')} <input type="file" @change=${fileInto}></label></p></form></section>
-    <section><h2>${w('script')}</h2><p class="hint">${w('scriptHint')}</p><form @submit=${(e: Event) => given(e, (script) => void begin({ setup: '', script, seed: 1 }))}>
-      <textarea name="text" rows="5" spellcheck="false" aria-label=${w('script')} required></textarea><p class="row2"><button class="primary" ?disabled=${!ready}>${w('begin')}</button><label class="file">${w('fromFile')} <input type="file" @change=${fileInto}></label></p></form></section></main>`;
+    <section>
+      <h2>${w('presets')}</h2>
+      <div class="presets">
+        ${presets().map((p) => html`<button class="card" data-id=${p.id} ?disabled=${!ready} @click=${() => void preset(p)}><b>${p.title}</b><span>${p.about}</span></button>`)}
+      </div>
+    </section>
+    <section>
+      <h2>${w('build')}</h2>
+      <form
+        class="plan"
+        @submit=${(e: Event) => {
+          e.preventDefault();
+          void begin({ setup: setupOf(plan.value), script: '', seed: 1 });
+        }}
+      >
+        ${number('brokers', 1, 5)}${number('topics', 0, 4)}${number('partitions', 1, 10)}${number('replicas', 1, 5)}${number('servers', 1, 3)}<button
+          class="primary"
+          ?disabled=${!ready}
+        >
+          ${w('begin')}
+        </button>
+      </form>
+    </section>
+    <section>
+      <h2>${w('tree')}</h2>
+      <p class="hint">${w('treeHint')}</p>
+      <form
+        @submit=${(e: Event) => given(e, (tree) => void begin({ setup: '', script: '', seed: 1, tree }))}
+      >
+        <textarea
+          name="text"
+          rows="5"
+          spellcheck="false"
+          aria-label=${w('tree')}
+          required
+        ></textarea>
+        <p class="row2">
+          <button class="primary" ?disabled=${!ready}>${w('takeOver')}</button
+          ><label class="file">${w('fromFile')} <input type="file" @change=${fileInto} /></label>
+        </p>
+      </form>
+    </section>
+    <section>
+      <h2>${w('script')}</h2>
+      <p class="hint">${w('scriptHint')}</p>
+      <form
+        @submit=${(e: Event) => given(e, (script) => void begin({ setup: '', script, seed: 1 }))}
+      >
+        <textarea
+          name="text"
+          rows="5"
+          spellcheck="false"
+          aria-label=${w('script')}
+          required
+        ></textarea>
+        <p class="row2">
+          <button class="primary" ?disabled=${!ready}>${w('begin')}</button
+          ><label class="file">${w('fromFile')} <input type="file" @change=${fileInto} /></label>
+        </p>
+      </form>
+    </section>
+  </main>`;
 }

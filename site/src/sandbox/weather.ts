@@ -35,15 +35,29 @@ export function set(level: Weather): void {
 /** One gust, at the end of the run that is shown; who looks at the past, or at two futures, has no wind. */
 async function blow(mine: number): Promise<void> {
   const o = here.value;
-  if (o && rec.value === o.rec && at.value === o.rec.length - 1 && !acting.value && !compare.value && !document.hidden) {
-    const line = await core.choices(o.inputs, at.value, { weather: weather.value }).then((n) => n.gust ?? '', () => '');
-    if (mine === spell && here.value === o) { // else the reader did something meanwhile
+  if (
+    o &&
+    rec.value === o.rec &&
+    at.value === o.rec.length - 1 &&
+    !acting.value &&
+    !compare.value &&
+    !document.hidden
+  ) {
+    const line = await core.choices(o.inputs, at.value, { weather: weather.value }).then(
+      (n) => n.gust ?? '',
+      () => '',
+    );
+    if (mine === spell && here.value === o) {
+      // else the reader did something meanwhile
       if (line !== '') await act(line, after[blown.value % after.length]);
       if (mine !== spell) return;
       const broken = here.value.rec.step(here.value.rec.length - 1)?.invariants ?? [];
       if (++blown.value >= most || line === '' || broken.length > 0) {
         set('fair');
-        notice.value = w(broken.length > 0 ? 'weatherBroke' : 'weatherOver', { n: blown.value, what: broken.join(', ') });
+        notice.value = w(broken.length > 0 ? 'weatherBroke' : 'weatherOver', {
+          n: blown.value,
+          what: broken.join(', '),
+        });
       }
     }
   }
@@ -51,6 +65,13 @@ async function blow(mine: number): Promise<void> {
 }
 
 export function weatherBox(): TemplateResult {
-  return html`<section><h2>${w('weather')}</h2><div class="seg" role="group" aria-label=${w('weather')}>${levels.map((l) => html`<button aria-pressed=${weather.value === l} @click=${() => set(l)}>${w('weather.' + l)}</button>`)}</div>
-    <p class="hint">${weather.value === 'fair' ? w('weatherHint') : w('weatherNow', { n: blown.value, of: most })}</p></section>`;
+  return html`<section>
+    <h2>${w('weather')}</h2>
+    <div class="seg" role="group" aria-label=${w('weather')}>
+      ${levels.map((l) => html`<button aria-pressed=${weather.value === l} @click=${() => set(l)}>${w('weather.' + l)}</button>`)}
+    </div>
+    <p class="hint">
+      ${weather.value === 'fair' ? w('weatherHint') : w('weatherNow', { n: blown.value, of: most })}
+    </p>
+  </section>`;
 }

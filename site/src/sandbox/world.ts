@@ -40,7 +40,9 @@ export const path = computed<Op[]>(() => {
   return out;
 });
 
-function say(e: unknown): void { notice.value = e instanceof Error ? e.message : String(e); }
+function say(e: unknown): void {
+  notice.value = e instanceof Error ? e.message : String(e);
+}
 
 /** Shows an operation's world at its end. */
 export function show(o: Op): void {
@@ -56,8 +58,16 @@ export function show(o: Op): void {
 
 function rootOp(out: Omit<core.Future, 'from'>): Op {
   return {
-    id: ++count, line: '', name: '', parent: undefined, inputs: out.inputs,
-    rec: new Recording(out.trace), base: -1, then: '', from: 0, failure: out.failure ?? '',
+    id: ++count,
+    line: '',
+    name: '',
+    parent: undefined,
+    inputs: out.inputs,
+    rec: new Recording(out.trace),
+    base: -1,
+    then: '',
+    from: 0,
+    failure: out.failure ?? '',
   };
 }
 
@@ -121,7 +131,7 @@ export function enqueue(task: () => Promise<boolean | void>): Promise<boolean> {
   const done = queue.then(async () => {
     acting.value = true;
     try {
-      return await task() !== false;
+      return (await task()) !== false;
     } catch (e) {
       say(e);
       return false;
@@ -168,7 +178,18 @@ async function made(parent: Op, base: number, line: string, then: string): Promi
     rec = rec.branch(end, done.trace);
     out = { ...done, from: out.from };
   }
-  return { id: ++count, line, name: '', parent, inputs: out.inputs, rec, base, then, from: out.from, failure: out.failure ?? '' };
+  return {
+    id: ++count,
+    line,
+    name: '',
+    parent,
+    inputs: out.inputs,
+    rec,
+    base,
+    then,
+    from: out.from,
+    failure: out.failure ?? '',
+  };
 }
 
 /** An operation as links write it: the place of its parent in the list, -1 for none; base, line, then and name as Op has them. */
@@ -182,17 +203,24 @@ export function grown(): Grown[] | undefined {
 }
 
 /** Begins with a run and does again what a link says of the history; then shows the operation at place `shown`. */
-export async function regrow(inputs: core.Inputs, list: readonly Grown[], shown: number): Promise<boolean> {
-  if (!await begin(inputs)) return false;
+export async function regrow(
+  inputs: core.Inputs,
+  list: readonly Grown[],
+  shown: number,
+): Promise<boolean> {
+  if (!(await begin(inputs))) return false;
   const all = [...ops.value];
   let failure: unknown;
   acting.value = true;
   try {
-    for (const [parent, base, line, then] of list.slice(1)) all.push(await made(all[parent]!, base, line, then));
+    for (const [parent, base, line, then] of list.slice(1))
+      all.push(await made(all[parent]!, base, line, then));
   } catch (e) {
     failure = e;
   }
-  all.forEach((o, i) => { o.name = list[i]![4]; });
+  all.forEach((o, i) => {
+    o.name = list[i]![4];
+  });
   acting.value = false;
   ops.value = all;
   show(all[shown] ?? all[all.length - 1]!);
@@ -201,7 +229,9 @@ export async function regrow(inputs: core.Inputs, list: readonly Grown[], shown:
 }
 
 /** Lines that only let the world go on, or that look at it. */
-function passes(line: string): boolean { return /^(until|run|expect|never|clock|wait)\b/.test(line); }
+function passes(line: string): boolean {
+  return /^(until|run|expect|never|clock|wait)\b/.test(line);
+}
 
 /** Many lines, one after the other, up to the first that fails. */
 export async function actAll(text: string): Promise<void> {
@@ -209,7 +239,7 @@ export async function actAll(text: string): Promise<void> {
   await enqueue(async () => {
     for (const line of text.split('\n').map((l) => l.trim())) {
       if (line === '' || line.startsWith('#')) continue;
-      if (!await carryOut(start, line)) return;
+      if (!(await carryOut(start, line))) return;
     }
   });
 }
@@ -239,7 +269,9 @@ export function beside(o: Op): void {
   });
 }
 
-function linesOf(o: Op): string[] { return o.parent ? [...linesOf(o.parent), o.line] : []; }
+function linesOf(o: Op): string[] {
+  return o.parent ? [...linesOf(o.parent), o.line] : [];
+}
 
 const known: { op: Op | undefined; at: number } = { op: undefined, at: -2 };
 /** Whether the core needs so long to say what may happen that it is not asked at every step that plays. */
