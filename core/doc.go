@@ -1,5 +1,6 @@
-// Package core is the map; it holds no code. Everything below it is deterministic: no goroutine, no clock, no chance of
-// its own (core/zk/zkreal excepted). Natively, in WASM and on a real ZooKeeper it is the same code.
+// Package core is the map; it holds no code. Everything below it is deterministic: no goroutine, no
+// clock, no chance of its own (core/zk/zkreal excepted). Natively, in WASM and on a real ZooKeeper
+// it is the same code.
 //
 // # One ring
 //
@@ -7,8 +8,8 @@
 //	ring  store -watch event-> queue -> controller event -> context + state machines -> request batch -> channels -> broker -> store / queue
 //	out   stations -Note-> sim, live -> trace -> view -> run -> site, headless
 //
-// Data goes round one ring; imports go one way; only sim (in the world) and headless/live (in real time) close the ring.
-// The stations note what they do and never read the trace.
+// Data goes round one ring; imports go one way; only sim (in the world) and headless/live (in real
+// time) close the ring. The stations note what they do and never read the trace.
 //
 // # Reading order
 //

@@ -12,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// law says which core packages a core package may import, besides nothing. Downwards it is the reading order.
+// law says which core packages a core package may import, besides nothing. Downwards it is the
+// reading order.
 var law = map[string]string{
 	"jsonvalue":       "",
 	"framing":         "",
@@ -38,27 +39,37 @@ var law = map[string]string{
 	"sim":             "kafka env zk zkdata zkclient election request controller dynconfig broker admin server trace",
 	"view":            "kafka env trace zkdata jsonvalue",
 	"script":          "jsonvalue",
-	"run":             "script trace sim view zk zk/zktree kafka env request broker server controller zkclient dynconfig admin zkdata jsonvalue",
-	"exercise":        "kafka jsonvalue script run trace zk",
-	"lesson":          "script run trace exercise",
-	"cases":           "kafka env election zk zk/zkmem zkdata zkclient request controller dynconfig broker admin server trace sim view script run",
+	"run": "script trace sim view zk zk/zktree kafka env request broker server controller " +
+		"zkclient dynconfig admin zkdata jsonvalue",
+	"exercise": "kafka jsonvalue script run trace zk",
+	"lesson":   "script run trace exercise",
+	"cases": "kafka env election zk zk/zkmem zkdata zkclient request controller dynconfig " +
+		"broker admin server trace sim view script run",
 }
 
 // banned imports in core, zkreal excepted; the value says what to use instead.
 var banned = map[string]string{
-	"time": "env.Env's clock", "math/rand": "the world's dice", "math/rand/v2": "the world's dice", "sync": "nothing: one coroutine runs at a time",
-	"sync/atomic": "nothing: one coroutine runs at a time", "os": "what the caller hands in", "net": "request.Net", "log": "notes", "log/slog": "notes",
+	"time": "env.Env's clock", "math/rand": "the world's dice", "math/rand/v2": "the world's dice",
+	"sync":        "nothing: one coroutine runs at a time",
+	"sync/atomic": "nothing: one coroutine runs at a time", "os": "what the caller hands in",
+	"net": "request.Net", "log": "notes", "log/slog": "notes",
 }
 
-// heavy are packages that core.wasm is to be without, with what is used instead. Whoever does not end up in it may import them.
+// heavy are packages that core.wasm is to be without, with what is used instead. Whoever does not
+// end up in it may import them.
 var (
-	heavy   = map[string]string{"encoding/json": "core/jsonvalue", "regexp": "package strings", "text/template": "package strings"}
+	heavy = map[string]string{
+		"encoding/json": "core/jsonvalue",
+		"regexp":        "package strings",
+		"text/template": "package strings",
+	}
 	outside = []string{"lesson", "cases", "zk/zkreal", "zk/zktest", "zk/zktest/drawn"}
 	// unreached are files of packages in core.wasm whose functions are not.
 	unreached = []string{"trace/read.go", "trace/pack.go", "trace/values.go", "trace/trace.go"}
 )
 
-// TestImportLaw walks every non-test file of core, without regard to build tags, so that it speaks for every GOOS.
+// TestImportLaw walks every non-test file of core, without regard to build tags, so that it speaks
+// for every GOOS.
 func TestImportLaw(t *testing.T) {
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
@@ -78,11 +89,13 @@ func TestImportLaw(t *testing.T) {
 				require.Contains(t, strings.Fields(allowed), inside, "%s: %s may not import %s", path, pkg, inside)
 				continue
 			}
-			require.False(t, strings.HasPrefix(name, "controllerscope/"), "%s: core imports %s, which is outside", path, name)
+			require.False(t, strings.HasPrefix(name, "controllerscope/"),
+				"%s: core imports %s, which is outside", path, name)
 			if instead, bad := banned[name]; bad && pkg != "zk/zkreal" {
 				require.Fail(t, path+" imports "+name+"; use "+instead)
 			}
-			if instead, weighs := heavy[name]; weighs && !slices.Contains(outside, pkg) && !slices.Contains(unreached, filepath.ToSlash(path)) {
+			if instead, weighs := heavy[name]; weighs && !slices.Contains(outside, pkg) &&
+				!slices.Contains(unreached, filepath.ToSlash(path)) {
 				require.Fail(t, path+" imports "+name+", which makes core.wasm a tenth larger; use "+instead)
 			}
 			if strings.HasPrefix(name, "github.com/go-zookeeper/") {

@@ -25,8 +25,8 @@ type measured struct {
 	Name  string  `json:"name"`
 	Value float64 `json:"value"`
 	Unit  string  `json:"unit"`
-	// Budget is what the value must keep to; Kind says how: "at most", "at least", "exactly". A goal is only shown, since
-	// absolute times depend on the machine.
+	// Budget is what the value must keep to; Kind says how: "at most", "at least", "exactly". A
+	// goal is only shown, since absolute times depend on the machine.
 	Kind   string  `json:"kind,omitempty"`
 	Budget float64 `json:"budget,omitempty"`
 	Goal   bool    `json:"goal,omitempty"`
@@ -73,10 +73,21 @@ type benchPart struct {
 }
 
 func benchParts() []benchPart {
-	return []benchPart{{"store", benchStore}, {"zookeeper", benchZk}, {"speed", benchSpeed}, {"office", benchOffice}, {"brokers", benchBrokers}, {"config", benchConfig}, {"traces", benchTraces}, {"wasm", benchWASM}, {"site", benchSite}}
+	return []benchPart{
+		{"store", benchStore},
+		{"zookeeper", benchZk},
+		{"speed", benchSpeed},
+		{"office", benchOffice},
+		{"brokers", benchBrokers},
+		{"config", benchConfig},
+		{"traces", benchTraces},
+		{"wasm", benchWASM},
+		{"site", benchSite},
+	}
 }
 
-// benchCommand measures what has a budget: counts, bytes and ratios inside one run are held to it, absolute speeds are shown.
+// benchCommand measures what has a budget: counts, bytes and ratios inside one run are held to it,
+// absolute speeds are shown.
 func benchCommand(args []string, out, errw io.Writer) int {
 	f := newFlags("bench", errw)
 	asJSON := f.Bool("json", false, "print one JSON object a line")
@@ -111,7 +122,8 @@ func benchCommand(args []string, out, errw io.Writer) int {
 		}
 		err := p.run(tell)
 		switch {
-		case errors.Is(err, measure.ErrNoNode), errors.Is(err, page.ErrNoChromium), errors.Is(err, zkensemble.ErrMissing):
+		case errors.Is(err, measure.ErrNoNode), errors.Is(err, page.ErrNoChromium),
+			errors.Is(err, zkensemble.ErrMissing):
 			return fail(errw, exitEnvironment, "%v", err)
 		case err != nil:
 			return fail(errw, exitFailed, "bench %s: %v", p.name, err)
@@ -123,8 +135,8 @@ func benchCommand(args []string, out, errw io.Writer) int {
 	return exitOK
 }
 
-// benchSpeed runs the same script without and with the recorder. The ratios include what the garbage collector takes, as it
-// is set by default.
+// benchSpeed runs the same script without and with the recorder. The ratios include what the
+// garbage collector takes, as it is set by default.
 func benchSpeed(tell func(measured)) error {
 	s, err := measure.Speed(15 * time.Second)
 	if err != nil {
@@ -138,7 +150,8 @@ func benchSpeed(tell func(measured)) error {
 	return nil
 }
 
-// benchTraces packs the trace of each lesson run as the site serves it: in trace's packed form, and that by brotli 11.
+// benchTraces packs the trace of each lesson run as the site serves it: in trace's packed form, and
+// that by brotli 11.
 func benchTraces(tell func(measured)) error {
 	runs, err := measure.LessonRuns()
 	if err != nil {
@@ -153,7 +166,8 @@ func benchTraces(tell func(measured)) error {
 		if err != nil {
 			return err
 		}
-		tell(measured{"packed trace " + in.Name + ", brotli", float64(packed(t.Pack())), "bytes", "at most", 15_000, false})
+		tell(measured{"packed trace " + in.Name + ", brotli", float64(packed(t.Pack())), "bytes",
+			"at most", 15_000, false})
 	}
 	return nil
 }

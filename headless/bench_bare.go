@@ -13,17 +13,18 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// silentTree is officeTree with broker 1, which has a registration and answers nothing, so that what a broker does with the
-// controller's orders is no part of the time.
+// silentTree is officeTree with broker 1, which has a registration and answers nothing, so that
+// what a broker does with the controller's orders is no part of the time.
 func silentTree(partitions int) [][2]string {
 	return append(officeTree(partitions, 1), [2]string{zkdata.BrokerIDsPath, ""}, [2]string{zkdata.BrokerIDPath(1),
 		`{"listener_security_protocol_map":{"PLAINTEXT":"PLAINTEXT"},"endpoints":["PLAINTEXT://127.0.0.1:9"],"jmx_port":-1,"features":{},` +
 			`"host":"127.0.0.1","timestamp":"0","port":9,"version":5}`})
 }
 
-// benchBareOffice sets the time and memory of taking office, without a recorder, against a loop that sends the same requests
-// over a session to the same store, in flight together as the controller's are, and does nothing else. It is processor time
-// where the system tells it; the best of three tries counts on each side, since other programs run too.
+// benchBareOffice sets the time and memory of taking office, without a recorder, against a loop
+// that sends the same requests over a session to the same store, in flight together as the
+// controller's are, and does nothing else. It is processor time where the system tells it; the best
+// of three tries counts on each side, since other programs run too.
 func benchBareOffice(tell func(measured), partitions int) error {
 	best := bareOfficeTry{took: time.Hour, loop: time.Hour, port: time.Hour}
 	for range 3 {
@@ -31,14 +32,17 @@ func benchBareOffice(tell func(measured), partitions int) error {
 		if err != nil {
 			return err
 		}
-		best = bareOfficeTry{min(best.took, o.took), min(best.loop, o.loop), min(best.port, o.port), max(best.memory, o.memory)}
+		best = bareOfficeTry{min(best.took, o.took), min(best.loop, o.loop), min(best.port, o.port),
+			max(best.memory, o.memory)}
 	}
 	name := fmt.Sprintf("office over %d partitions, recorder off", partitions)
 	tell(measured{name, best.took.Seconds() * 1000, "ms", "", 0, false})
-	tell(measured{name + ", bare loop: same requests, over a session of the world", best.loop.Seconds() * 1000, "ms", "", 0, false})
+	tell(measured{name + ", bare loop: same requests, over a session of the world",
+		best.loop.Seconds() * 1000, "ms", "", 0, false})
 	tell(measured{name + ", bare calls of the store, no session", best.port.Seconds() * 1000, "ms", "", 0, false})
 	tell(measured{name + ", times the bare calls", best.took.Seconds() / best.port.Seconds(), "times", "", 0, false})
-	tell(measured{name + ", times the loop over a session", best.took.Seconds() / best.loop.Seconds(), "times", "at most", 6, false})
+	tell(measured{name + ", times the loop over a session", best.took.Seconds() / best.loop.Seconds(),
+		"times", "at most", 6, false})
 	tell(measured{name + ", memory", float64(best.memory >> 20), "MiB", "at most", 2048, false})
 	return nil
 }
@@ -66,7 +70,8 @@ func bareOfficeOnce(partitions int) (try bareOfficeTry, err error) {
 	err = w.RunToIdle(0, func() bool {
 		if !asked && w.ControllerInOffice() == 0 {
 			asked = true // the question waits in the queue behind the event that takes office
-			w.Server(0).Controller().ListPartitionReassignments(nil, func([]request.OngoingReassignment, kafka.Error) { done = true })
+			w.Server(0).Controller().ListPartitionReassignments(nil,
+				func([]request.OngoingReassignment, kafka.Error) { done = true })
 		}
 		return done
 	})
@@ -83,8 +88,8 @@ func bareOfficeOnce(partitions int) (try bareOfficeTry, err error) {
 	return try, err
 }
 
-// bareLoop is how long a client in the world takes for the requests, those of one kind that follow each other in flight
-// together.
+// bareLoop is how long a client in the world takes for the requests, those of one kind that follow
+// each other in flight together.
 func bareLoop(partitions int, ops []zk.Op) (time.Duration, error) {
 	store := zkmem.New(zkmem.Options{})
 	if err := fill(store, silentTree(partitions)); err != nil {
@@ -128,7 +133,8 @@ func barePort(partitions int, ops []zk.Op) (time.Duration, error) {
 	return processorTime() - begin, nil
 }
 
-// watchMemory looks at the memory of this program every few ms; the function that it returns ends that and gives the most.
+// watchMemory looks at the memory of this program every few ms; the function that it returns ends
+// that and gives the most.
 func watchMemory() (stop func() uint64) {
 	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 	ask, answer := make(chan struct{}), make(chan uint64)

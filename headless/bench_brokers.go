@@ -39,10 +39,12 @@ var brokersEvents = []brokersEvent{
 	}},
 }
 
-// benchBrokers has a cluster of ten brokers with three replicas of each partition go through what concerns brokers and
-// topics. Requests, batches and steps must lie on a straight line over the partitions, and time must not leave it far. Two
-// events have batches for each partition, which are Kafka's own: a broker reads the topic's configuration for each log that
-// it creates (Partition.createLog), and a topic's znodes are deleted one by one (KafkaZkClient.deleteRecursive).
+// benchBrokers has a cluster of ten brokers with three replicas of each partition go through what
+// concerns brokers and topics. Requests, batches and steps must lie on a straight line over the
+// partitions, and time must not leave it far. Two events have batches for each partition, which are
+// Kafka's own: a broker reads the topic's configuration for each log that it creates
+// (Partition.createLog), and a topic's znodes are deleted one by one
+// (KafkaZkClient.deleteRecursive).
 func benchBrokers(tell func(measured)) error {
 	costs := make([][]office, len(brokersEvents)) // of each event over each number of partitions
 	for _, n := range brokersSizes {
@@ -72,26 +74,34 @@ func benchBrokers(tell func(measured)) error {
 	return benchOne(tell)
 }
 
-// tellLinear holds counts to a straight line: what they grow by from the second size to the third is ten times what they
-// grow by from the first to the second, whatever they begin with. Time may be up to four times off that.
+// tellLinear holds counts to a straight line: what they grow by from the second size to the third
+// is ten times what they grow by from the first to the second, whatever they begin with. Time may
+// be up to four times off that.
 func tellLinear(tell func(measured), name string, sizes []int, all []office) {
 	for _, c := range []struct {
 		what string
 		of   func(office) int
-	}{{"requests", func(o office) int { return o.requests }}, {"batches", func(o office) int { return o.batches }}, {"steps", func(o office) int { return o.steps }}} {
+	}{
+		{"requests", func(o office) int { return o.requests }},
+		{"batches", func(o office) int { return o.batches }},
+		{"steps", func(o office) int { return o.steps }},
+	} {
 		more, most := c.of(all[1])-c.of(all[0]), c.of(all[2])-c.of(all[1])
 		slope := float64(more) / float64(sizes[1]-sizes[0])
 		tell(measured{name + c.what + " a partition", slope, c.what, "", 0, false})
-		tell(measured{name + c.what + " without any", float64(c.of(all[0])) - slope*float64(sizes[0]), c.what, "", 0, false})
+		tell(measured{name + c.what + " without any", float64(c.of(all[0])) - slope*float64(sizes[0]),
+			c.what, "", 0, false})
 		tell(measured{name + c.what + " off a straight line", float64(most - 10*more), c.what, "exactly", 0, false})
 	}
 	for i := 1; i < len(all); i++ {
-		tell(measured{fmt.Sprintf("%stime over %d / over %d", name, sizes[i], sizes[i-1]), all[i].took.Seconds() / all[i-1].took.Seconds(), "times", "at most", 40, false})
+		tell(measured{fmt.Sprintf("%stime over %d / over %d", name, sizes[i], sizes[i-1]),
+			all[i].took.Seconds() / all[i-1].took.Seconds(), "times", "at most", 40, false})
 	}
 }
 
-// brokersTopics is how many topics share the partitions. One topic cannot have 100,000: its znode would be larger than
-// jute.maxbuffer, ZooKeeper would break the connection, and the controller would try again for ever.
+// brokersTopics is how many topics share the partitions. One topic cannot have 100,000: its znode
+// would be larger than jute.maxbuffer, ZooKeeper would break the connection, and the controller
+// would try again for ever.
 const brokersTopics = 10
 
 func benchTopics() []string {
@@ -112,11 +122,12 @@ func createBenchTopics(w *sim.World, partitions int) error {
 	return nil
 }
 
-// tenBrokers plays the events one after the other and tells what each costs: processor time, and the steps if they are
-// counted, since a recorder takes its own time. Steps of timers do not count: they go with virtual time. Followers do not
-// fetch: what they do is not the controller's cost.
+// tenBrokers plays the events one after the other and tells what each costs: processor time, and
+// the steps if they are counted, since a recorder takes its own time. Steps of timers do not count:
+// they go with virtual time. Followers do not fetch: what they do is not the controller's cost.
 func tenBrokers(partitions int, steps *int) ([]office, error) {
-	setup := sim.Setup{Props: map[string]string{"auto.leader.rebalance.enable": "false", "scope.alterisr.auto": "false"}}
+	setup := sim.Setup{Props: map[string]string{"auto.leader.rebalance.enable": "false",
+		"scope.alterisr.auto": "false"}}
 	for id := range kafka.BrokerID(10) {
 		setup.Brokers = append(setup.Brokers, sim.BrokerSetup{ID: id})
 	}
@@ -146,8 +157,12 @@ func tenBrokers(partitions int, steps *int) ([]office, error) {
 		if err := w.RunToIdle(0, nil); err != nil {
 			return nil, fmt.Errorf("%s: %w", e.name, err)
 		}
-		costs = append(costs, office{requests: counted.requests - before.requests, batches: w.Batches() - before.batches,
-			steps: *steps - before.steps, took: processorTime() - begin})
+		costs = append(costs, office{
+			requests: counted.requests - before.requests,
+			batches:  w.Batches() - before.batches,
+			steps:    *steps - before.steps,
+			took:     processorTime() - begin,
+		})
 	}
 	return costs, nil
 }

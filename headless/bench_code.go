@@ -13,7 +13,8 @@ import (
 	"strings"
 )
 
-// pageCode is how many bytes, each file packed with gzip, the scripts and style sheets may have that a page can ever load.
+// pageCode is how many bytes, each file packed with gzip, the scripts and style sheets may have
+// that a page can ever load.
 const pageCode = 90_000
 
 // codeName is how pages and scripts name other scripts and style sheets.
@@ -25,8 +26,9 @@ type codeFile struct {
 	names []string // what it names
 }
 
-// benchCode tells of each kind of page what all scripts and style sheets come to that it can load, those included that come
-// only when they are asked for, its worker and the service worker; then what those of the whole site come to.
+// benchCode tells of each kind of page what all scripts and style sheets come to that it can load,
+// those included that come only when they are asked for, its worker and the service worker; then
+// what those of the whole site come to.
 func benchCode(dist string, tell func(measured)) error {
 	files, err := codeFiles(dist)
 	if err != nil {
@@ -44,8 +46,11 @@ func benchCode(dist string, tell func(measured)) error {
 		}
 		return err
 	})
-	for _, kind := range slices.SortedFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) }) {
-		tell(measured{"scripts and style sheets of " + kind + ", gzip", float64(kinds[kind]), "bytes", "at most", pageCode, false})
+	for _, kind := range slices.SortedFunc(maps.Keys(kinds), func(a, b string) int {
+		return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b))
+	}) {
+		tell(measured{"scripts and style sheets of " + kind + ", gzip", float64(kinds[kind]),
+			"bytes", "at most", pageCode, false})
 	}
 	all := 0
 	for _, f := range files {

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestCodeOfPages has a lesson whose script loads a part later, and that part another style sheet; a page of prose with neither;
-// and a service worker whose list names them all.
+// TestCodeOfPages has a lesson whose script loads a part later, and that part another style sheet;
+// a page of prose with neither; and a service worker whose list names them all.
 func TestCodeOfPages(t *testing.T) {
 	dist := t.TempDir()
 	sizes := map[string]int{}

@@ -15,8 +15,9 @@ import (
 // noticeSizes are numbers of notifications, each ten times the one before.
 var noticeSizes = []int{100, 1_000, 10_000}
 
-// benchConfig has ten brokers list, carry out and purge more and more notifications in one pass each, one broker do the same
-// as they arrive singly, and one hold the configs of ten thousand clients.
+// benchConfig has ten brokers list, carry out and purge more and more notifications in one pass
+// each, one broker do the same as they arrive singly, and one hold the configs of ten thousand
+// clients.
 func benchConfig(tell func(measured)) error {
 	var requests []int
 	var took []time.Duration
@@ -37,16 +38,19 @@ func benchConfig(tell func(measured)) error {
 		tell(measured{Name: name + "requests", Value: float64(r), Unit: "requests"})
 		tell(measured{Name: name + "time", Value: d.Seconds() * 1000, Unit: "ms"})
 	}
-	tell(measured{"growth of requests, second tenfold / first", ratio(requests[2]-requests[1], requests[1]-requests[0]), "times", "exactly", 10, false})
+	tell(measured{"growth of requests, second tenfold / first",
+		ratio(requests[2]-requests[1], requests[1]-requests[0]), "times", "exactly", 10, false})
 	for i := 1; i < len(took); i++ {
-		tell(measured{fmt.Sprintf("time for %d notices / for %d", noticeSizes[i], noticeSizes[i-1]), took[i].Seconds() / took[i-1].Seconds(), "times", "at most", 40, false})
+		tell(measured{fmt.Sprintf("time for %d notices / for %d", noticeSizes[i], noticeSizes[i-1]),
+			took[i].Seconds() / took[i-1].Seconds(), "times", "at most", 40, false})
 	}
 	for _, n := range []int{10, 100, 400} { // of a thousand the first get old, and are purged, before the last come
 		r, err := singleNotices(n)
 		if err != nil {
 			return err
 		}
-		tell(measured{fmt.Sprintf("%d notices singly, one broker, requests", n), float64(r), "requests", "exactly", singly(n), false})
+		tell(measured{fmt.Sprintf("%d notices singly, one broker, requests", n), float64(r),
+			"requests", "exactly", singly(n), false})
 	}
 	tell(measured{Name: "10000 notices singly, one broker, calculated", Value: singly(10_000), Unit: "requests"})
 	const clients = 10_000
@@ -62,8 +66,8 @@ func benchConfig(tell func(measured)) error {
 	return nil
 }
 
-// passNotices starts brokers, holds back what ZooKeeper tells them until the notifications are there and 16 minutes old, and
-// counts the requests from then on to rest.
+// passNotices starts brokers, holds back what ZooKeeper tells them until the notifications are
+// there and 16 minutes old, and counts the requests from then on to rest.
 func passNotices(notices, brokers int) (requests int, took time.Duration, err error) {
 	counted := &counting{Store: zkmem.New(zkmem.Options{})}
 	setup := sim.Setup{Props: map[string]string{"auto.leader.rebalance.enable": "false"}}
@@ -86,7 +90,12 @@ func passNotices(notices, brokers int) (requests int, took time.Duration, err er
 		}
 	}
 	for range notices {
-		w.Zk(zk.Op{Kind: zk.Create, Path: zkdata.ConfigChangeSequencePath, Mode: zk.PersistentSequential, Data: zkdata.EncodeConfigChange("topics/t")})
+		w.Zk(zk.Op{
+			Kind: zk.Create,
+			Path: zkdata.ConfigChangeSequencePath,
+			Mode: zk.PersistentSequential,
+			Data: zkdata.EncodeConfigChange("topics/t"),
+		})
 	}
 	if err := w.RunToIdle(1<<30, nil); err != nil {
 		return 0, 0, err
@@ -106,14 +115,22 @@ func passNotices(notices, brokers int) (requests int, took time.Duration, err er
 	return counted.requests, time.Since(begin), err
 }
 
-// singly is how many requests notices cost that arrive one by one: each is written, listed, read, and its config read; and
-// each pass reads all that are there once more, for the purge.
+// singly is how many requests notices cost that arrive one by one: each is written, listed, read,
+// and its config read; and each pass reads all that are there once more, for the purge.
 func singly(notices int) float64 { return float64(4*notices + notices*(notices+1)/2) }
 
-// singleNotices has notifications arrive one by one, each carried out before the next comes, and counts the requests.
+// singleNotices has notifications arrive one by one, each carried out before the next comes, and
+// counts the requests.
 func singleNotices(notices int) (requests int, err error) {
 	counted := &counting{Store: zkmem.New(zkmem.Options{})}
-	w := sim.New(sim.Config{Setup: sim.Setup{Brokers: []sim.BrokerSetup{{ID: 0}}, Props: map[string]string{"auto.leader.rebalance.enable": "false"}}, Seed: 1, Store: counted})
+	w := sim.New(sim.Config{
+		Setup: sim.Setup{
+			Brokers: []sim.BrokerSetup{{ID: 0}},
+			Props:   map[string]string{"auto.leader.rebalance.enable": "false"},
+		},
+		Seed:  1,
+		Store: counted,
+	})
 	defer w.Close()
 	if err := w.StartBroker(0); err != nil {
 		return 0, err
@@ -123,7 +140,12 @@ func singleNotices(notices int) (requests int, err error) {
 	}
 	counted.requests = 0
 	for range notices {
-		w.Zk(zk.Op{Kind: zk.Create, Path: zkdata.ConfigChangeSequencePath, Mode: zk.PersistentSequential, Data: zkdata.EncodeConfigChange("topics/t")})
+		w.Zk(zk.Op{
+			Kind: zk.Create,
+			Path: zkdata.ConfigChangeSequencePath,
+			Mode: zk.PersistentSequential,
+			Data: zkdata.EncodeConfigChange("topics/t"),
+		})
 		if err := w.RunToIdle(1<<30, nil); err != nil {
 			return 0, err
 		}
@@ -131,8 +153,8 @@ func singleNotices(notices int) (requests int, err error) {
 	return counted.requests, nil
 }
 
-// heldByConfigs is how many bytes of memory a world with a broker takes that has applied the configs of so many clients,
-// without those of the store.
+// heldByConfigs is how many bytes of memory a world with a broker takes that has applied the
+// configs of so many clients, without those of the store.
 func heldByConfigs(clients int) (int64, error) {
 	store := zkmem.New(zkmem.Options{})
 	id, _, _, err := store.Open(0, 30_000)
@@ -152,7 +174,14 @@ func heldByConfigs(clients int) (int64, error) {
 		}
 	}
 	before := heap()
-	w := sim.New(sim.Config{Setup: sim.Setup{Brokers: []sim.BrokerSetup{{ID: 0}}, Props: map[string]string{"auto.leader.rebalance.enable": "false"}}, Seed: 1, Store: store})
+	w := sim.New(sim.Config{
+		Setup: sim.Setup{
+			Brokers: []sim.BrokerSetup{{ID: 0}},
+			Props:   map[string]string{"auto.leader.rebalance.enable": "false"},
+		},
+		Seed:  1,
+		Store: store,
+	})
 	defer w.Close()
 	if err := w.StartBroker(0); err != nil {
 		return 0, err

@@ -8,8 +8,8 @@ import (
 	page "controllerscope/site/measure"
 )
 
-// benchLarge takes the figures of a large world. How long a processor works on a task is held to its budget; what somebody
-// waits for is shown, since it depends on what else the machine does.
+// benchLarge takes the figures of a large world. How long a processor works on a task is held to
+// its budget; what somebody waits for is shown, since it depends on what else the machine does.
 func benchLarge(ctx context.Context, dist string, tell func(measured)) error {
 	l, err := page.TakeLarge(ctx, dist)
 	if err != nil {
@@ -19,7 +19,8 @@ func benchLarge(ctx context.Context, dist string, tell func(measured)) error {
 	tell(measured{world + ", steps of the recording", float64(l.Steps), "steps", "at least", 1000, false})
 	tellPlayed(tell, world+", sandbox plays", l.Stage)
 	tellPlayed(tell, world+", trace page plays", l.List)
-	tell(measured{world + ", scrubbed, different steps drawn", float64(l.Swept.Steps + l.Jumped.Steps), "steps", "", 0, false})
+	tell(measured{world + ", scrubbed, different steps drawn", float64(l.Swept.Steps + l.Jumped.Steps),
+		"steps", "", 0, false})
 	tellScrubbed(tell, world+", scrubbed along", l.Swept)
 	tellScrubbed(tell, world+", scrubbed far", l.Jumped)
 	tell(measured{world + ", what if: a line answered, median", page.Middle(l.Acts), "ms", "at most", 100, true})

@@ -21,7 +21,8 @@ type office struct {
 // officeSizes are numbers of partitions, each ten times the one before.
 var officeSizes = []int{1_000, 10_000, 100_000}
 
-// benchOffice has a controller take office over more and more partitions. What it does must grow exactly with them.
+// benchOffice has a controller take office over more and more partitions. What it does must grow
+// exactly with them.
 func benchOffice(tell func(measured)) error {
 	var all []office
 	if err := benchBareOffice(tell, officeSizes[len(officeSizes)-1]); err != nil {
@@ -104,8 +105,8 @@ func takeOffice(partitions int, record bool) (office, error) {
 	return o, nil
 }
 
-// loneBroker is a world of one broker. The check of the leader balance is off: whether it falls into the time that a bench
-// takes depends on the time, not on the partitions.
+// loneBroker is a world of one broker. The check of the leader balance is off: whether it falls
+// into the time that a bench takes depends on the time, not on the partitions.
 func loneBroker(store zk.Store) *sim.World {
 	return sim.New(sim.Config{Setup: sim.Setup{Brokers: []sim.BrokerSetup{{ID: 0}},
 		Props: map[string]string{"auto.leader.rebalance.enable": "false"}}, Seed: 1, Store: store})
@@ -132,7 +133,8 @@ func fill(store *zkmem.Store, tree [][2]string) error {
 	return nil
 }
 
-// officeTree lists the nodes of topics of 100 partitions each, whose one replica is the given broker: path and data.
+// officeTree lists the nodes of topics of 100 partitions each, whose one replica is the given
+// broker: path and data.
 func officeTree(partitions int, replica kafka.BrokerID) [][2]string {
 	paths := [][2]string{{"/brokers", ""}, {zkdata.TopicsPath, ""}}
 	for t := range partitions / perTopic {
@@ -141,12 +143,15 @@ func officeTree(partitions int, replica kafka.BrokerID) [][2]string {
 		for p := range perTopic {
 			assignment[int32(p)] = kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{replica}}
 		}
-		paths = append(paths, [2]string{zkdata.TopicPath(topic), string(zkdata.EncodeTopic(kafka.UUID{1, byte(t >> 8), byte(t)}, assignment))},
+		paths = append(paths, [2]string{zkdata.TopicPath(topic),
+			string(zkdata.EncodeTopic(kafka.UUID{1, byte(t >> 8), byte(t)}, assignment))},
 			[2]string{zkdata.TopicPartitionsPath(topic), ""})
 		for p := range perTopic {
 			tp := kafka.TopicPartition{Topic: topic, Partition: int32(p)}
-			paths = append(paths, [2]string{zkdata.TopicPartitionPath(tp), ""}, [2]string{zkdata.TopicPartitionStatePath(tp),
-				fmt.Sprintf(`{"controller_epoch":0,"leader":%d,"version":1,"leader_epoch":0,"isr":[%d]}`, replica, replica)})
+			paths = append(paths, [2]string{zkdata.TopicPartitionPath(tp), ""},
+				[2]string{zkdata.TopicPartitionStatePath(tp),
+					fmt.Sprintf(`{"controller_epoch":0,"leader":%d,"version":1,"leader_epoch":0,"isr":[%d]}`,
+						replica, replica)})
 		}
 	}
 	return paths

@@ -26,14 +26,16 @@ const zkOfficePartitions = 10_000
 // zkOfficeRounds is how often each side is measured, each time on a tree and a session of its own.
 const zkOfficeRounds = 5
 
-// zkInFlight is Kafka's default of zookeeper.max.in.flight.requests: no more requests than this are unanswered.
+// zkInFlight is Kafka's default of zookeeper.max.in.flight.requests: no more requests than this are
+// unanswered.
 const zkInFlight = 10
 
-// benchZkOffice has a live broker take office on a real server, and a loop that does nothing else send the same requests in
-// the same batches through the same client with as many in flight. Each begins with a new session on a tree that another one
-// has planted, and they take turns at being first. A first office, which warms up the server and tells the batches, does not
-// count. The medians are told; the ratio is the median of the rounds', whose sides ran under the same load. A loop without
-// a limit in flight, which Kafka has, is told beside them.
+// benchZkOffice has a live broker take office on a real server, and a loop that does nothing else
+// send the same requests in the same batches through the same client with as many in flight. Each
+// begins with a new session on a tree that another one has planted, and they take turns at being
+// first. A first office, which warms up the server and tells the batches, does not count. The
+// medians are told; the ratio is the median of the rounds', whose sides ran under the same load. A
+// loop without a limit in flight, which Kafka has, is told beside them.
 func benchZkOffice(tell func(measured), servers string) error {
 	_, batches, err := liveOffice(servers + "/benchoffice")
 	if err != nil {
@@ -99,7 +101,8 @@ func openSession(connect string, inFlight int) (*zkSession, error) {
 		return nil, err
 	}
 	s := &zkSession{}
-	s.Session = zkreal.NewConnector(zkreal.LiveOptions{Address: address, Lock: s.mu.Lock, Unlock: s.mu.Unlock}).Open(s, zk.Options{TimeoutMS: 30_000, MaxInFlight: inFlight})
+	s.Session = zkreal.NewConnector(zkreal.LiveOptions{Address: address, Lock: s.mu.Lock,
+		Unlock: s.mu.Unlock}).Open(s, zk.Options{TimeoutMS: 30_000, MaxInFlight: inFlight})
 	for range 1000 {
 		s.mu.Lock()
 		state := s.State()
@@ -145,8 +148,8 @@ func plant(connect string) error {
 	return nil
 }
 
-// liveOffice is how long a live broker is at it, from the request that makes it controller to its last answer, and what its
-// controller asks meanwhile, the batches before that included.
+// liveOffice is how long a live broker is at it, from the request that makes it controller to its
+// last answer, and what its controller asks meanwhile, the batches before that included.
 func liveOffice(connect string) (took time.Duration, batches [][]zk.Op, err error) {
 	if err := plant(connect); err != nil {
 		return 0, nil, err
@@ -184,7 +187,8 @@ func liveOffice(connect string) (took time.Duration, batches [][]zk.Op, err erro
 		b.See(func(x *server.Server) {
 			if !asked && x.Controller().IsActive() {
 				asked = true // the question waits in the queue behind the event that takes office
-				x.Controller().ListPartitionReassignments(nil, func([]request.OngoingReassignment, kafka.Error) { done = true })
+				x.Controller().ListPartitionReassignments(nil,
+					func([]request.OngoingReassignment, kafka.Error) { done = true })
 			}
 			if done {
 				took, batches = ended.Sub(began), slices.Clone(batches)
@@ -199,11 +203,12 @@ func liveOffice(connect string) (took time.Duration, batches [][]zk.Op, err erro
 
 // makesController reports whether a batch creates /controller.
 func makesController(ops []zk.Op) bool {
-	return len(ops) == 1 && ops[0].Kind == zk.Multi && len(ops[0].Ops) > 0 && ops[0].Ops[0].Path == zkdata.ControllerPath
+	return len(ops) == 1 && ops[0].Kind == zk.Multi && len(ops[0].Ops) > 0 &&
+		ops[0].Ops[0].Path == zkdata.ControllerPath
 }
 
-// bareOffice sends the batches over a session of its own to a tree like the one before, and measures those from the one that
-// makes a controller on.
+// bareOffice sends the batches over a session of its own to a tree like the one before, and
+// measures those from the one that makes a controller on.
 func bareOffice(connect string, batches [][]zk.Op, inFlight int) (time.Duration, error) {
 	if err := plant(connect); err != nil {
 		return 0, err

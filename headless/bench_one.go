@@ -14,7 +14,8 @@ import (
 // oneTopics are numbers of topics of 100 partitions each.
 var oneTopics = []int{10, 200}
 
-// oneEvent is something about one partition or topic that happens again and again in a world of many.
+// oneEvent is something about one partition or topic that happens again and again in a world of
+// many.
 type oneEvent struct {
 	name string
 	do   func(w *sim.World, i int) error
@@ -23,7 +24,8 @@ type oneEvent struct {
 var oneEvents = []oneEvent{
 	{"a partition leaves a broker", func(w *sim.World, i int) error {
 		tp := kafka.TopicPartition{Topic: "t0001", Partition: int32(i % perTopic)}
-		w.Ask(request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp, Replicas: []kafka.BrokerID{w.Leader(tp)}}}}, tp.String())
+		w.Ask(request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp,
+			Replicas: []kafka.BrokerID{w.Leader(tp)}}}}, tp.String())
 		return nil
 	}},
 	{"a topic is created", func(w *sim.World, i int) error {
@@ -51,8 +53,9 @@ type one struct {
 
 const oneTimes = 50
 
-// benchOne lets events about one partition happen in a small world and in one of twenty times as many partitions: they must
-// not cost more there. Time is compared with room for what a larger memory costs; twenty times would be a scan.
+// benchOne lets events about one partition happen in a small world and in one of twenty times as
+// many partitions: they must not cost more there. Time is compared with room for what a larger
+// memory costs; twenty times would be a scan.
 func benchOne(tell func(measured)) error {
 	var costs [2][]one
 	for i, topics := range oneTopics {
@@ -70,8 +73,8 @@ func benchOne(tell func(measured)) error {
 	return nil
 }
 
-// oneByOne has three brokers with topics of two replicas go through the events; the time is that of the quickest of each kind
-// times their number, since other programs run too.
+// oneByOne has three brokers with topics of two replicas go through the events; the time is that of
+// the quickest of each kind times their number, since other programs run too.
 func oneByOne(topics int) ([]one, error) {
 	setup := sim.Setup{Props: map[string]string{"auto.leader.rebalance.enable": "false"}}
 	for id := range kafka.BrokerID(3) {

@@ -12,8 +12,8 @@ import (
 // whose is a part of the program that a profile is divided among.
 type whose struct{ name, prefix string }
 
-// pipeParts are those of a client and a server in one process. Time of anything else counts for the part that called it;
-// the scheduler and the garbage collector are called by none.
+// pipeParts are those of a client and a server in one process. Time of anything else counts for the
+// part that called it; the scheduler and the garbage collector are called by none.
 var pipeParts = []whose{
 	{"the client library", "github.com/go-zookeeper/zk."},
 	{"the emulator", "controllerscope/"},
@@ -50,7 +50,8 @@ func profiled(tell func(measured), what string, f func() error) error {
 	return nil
 }
 
-// shares adds up samples by the innermost function that is one of the parts'; the last share is that of samples without one.
+// shares adds up samples by the innermost function that is one of the parts'; the last share is
+// that of samples without one.
 func shares(p *profile.Profile, parts []whose) (shares []int64, all int64) {
 	shares = make([]int64, len(parts)+1)
 	for _, s := range p.Sample {

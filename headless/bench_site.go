@@ -37,7 +37,8 @@ func benchSite(tell func(measured)) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 15*time.Minute)
 	defer cancel()
 	dist := filepath.Join(folder, "dist")
-	if out, err := exec.CommandContext(ctx, "go", "run", "./site/build", "-fast", "-out", dist).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(ctx, "go", "run", "./site/build", "-fast", "-out",
+		dist).CombinedOutput(); err != nil {
 		return fmt.Errorf("go run ./site/build: %w\n%s", err, out)
 	}
 	known := map[string]int{} // packed sizes by file: most pages have the same files
@@ -75,8 +76,8 @@ func benchLargest(dist string, known map[string]int, tell func(measured)) error 
 	return err
 }
 
-// timed are the lessons whose first step is timed: the heaviest, with which the other times are taken too, and the first
-// that was made.
+// timed are the lessons whose first step is timed: the heaviest, with which the other times are
+// taken too, and the first that was made.
 var timed = []string{"10-bounce", "03-election"}
 
 // benchPage takes times in Chromium.
@@ -95,7 +96,8 @@ func benchPage(ctx context.Context, dist string, tell func(measured)) error {
 		return err
 	}
 	for _, name := range timed {
-		tell(measured{"first step of " + name + ", 9 Mbit/s, CPU/4, cold", math.Round(page.Middle(times.FirstStep[name])), "ms", "at most", 1000, true})
+		tell(measured{"first step of " + name + ", 9 Mbit/s, CPU/4, cold",
+			math.Round(page.Middle(times.FirstStep[name])), "ms", "at most", 1000, true})
 	}
 	tell(measured{"what if: an action answered, median", page.Middle(times.Acts), "ms", "at most", 50, true})
 	tell(measured{"what if: an action answered, fastest", slices.Min(times.Acts), "ms", "", 0, false})

@@ -13,8 +13,8 @@ import (
 // benchPartitions is how many partitions, in Kafka's shape, make a million znodes.
 const benchPartitions = 333_333
 
-// kafkaShape calls visit with the paths of a tree as Kafka makes it for that many partitions, parents first: 9 nodes for
-// each topic of 3 partitions.
+// kafkaShape calls visit with the paths of a tree as Kafka makes it for that many partitions,
+// parents first: 9 nodes for each topic of 3 partitions.
 func kafkaShape(partitions int, visit func(path string, data []byte)) {
 	state := []byte(`{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,3]}`)
 	for _, p := range []string{"/brokers", "/brokers/topics", "/config", "/config/topics"} {
@@ -22,7 +22,8 @@ func kafkaShape(partitions int, visit func(path string, data []byte)) {
 	}
 	for t := range partitions / 3 {
 		topic := fmt.Sprintf("/brokers/topics/topic-%06d", t)
-		visit(topic, []byte(`{"version":2,"partitions":{"0":[1,2,3],"1":[2,3,1],"2":[3,1,2]},"adding_replicas":{},"removing_replicas":{}}`))
+		visit(topic,
+			[]byte(`{"version":2,"partitions":{"0":[1,2,3],"1":[2,3,1],"2":[3,1,2]},"adding_replicas":{},"removing_replicas":{}}`))
 		visit(topic+"/partitions", nil)
 		for p := range 3 {
 			visit(fmt.Sprintf("%s/partitions/%d", topic, p), nil)
@@ -32,7 +33,8 @@ func kafkaShape(partitions int, visit func(path string, data []byte)) {
 	}
 }
 
-// benchStore measures the emulator as a Store: its memory, and its requests against a bare ordered map of the same keys.
+// benchStore measures the emulator as a Store: its memory, and its requests against a bare ordered
+// map of the same keys.
 func benchStore(tell func(measured)) error {
 	own := 0
 	var paths []string
@@ -51,7 +53,8 @@ func benchStore(tell func(measured)) error {
 	}
 	// What the paths of this list hold is the tree's own text, which both have.
 	tell(measured{"znodes", float64(s.Len()), "", "", 0, false})
-	tell(measured{"memory of a znode, over its path and data", float64(int(heap()-before)-own) / float64(s.Len()), "bytes", "at most", 400, false})
+	tell(measured{"memory of a znode, over its path and data",
+		float64(int(heap()-before)-own) / float64(s.Len()), "bytes", "at most", 400, false})
 	if err := benchRequests(tell, s, id, paths); err != nil {
 		return err
 	}
@@ -69,10 +72,12 @@ func heap() uint64 {
 	return m.HeapAlloc
 }
 
-// benchSlices and benchRounds are how often each kind of request is made. The median slice counts: other programs run too.
+// benchSlices and benchRounds are how often each kind of request is made. The median slice counts:
+// other programs run too.
 const benchSlices, benchRounds = 101, 3000
 
-// each is the time of one call of f, which gets paths in an order that is not that of their creation.
+// each is the time of one call of f, which gets paths in an order that is not that of their
+// creation.
 func each(paths []string, f func(i int, path string)) float64 {
 	at, took := 0, make([]float64, benchSlices)
 	for slice := range benchSlices {
@@ -87,7 +92,8 @@ func each(paths []string, f func(i int, path string)) float64 {
 	return took[benchSlices/2]
 }
 
-// benchRequests compares requests with the same work on an ordered map: reads with its get, writes with its put.
+// benchRequests compares requests with the same work on an ordered map: reads with its get, writes
+// with its put.
 func benchRequests(tell func(measured), s *zkmem.Store, id zk.SessionID, paths []string) error {
 	data := []byte("changed")
 	tree := ordered{}
@@ -110,7 +116,9 @@ func benchRequests(tell func(measured), s *zkmem.Store, id zk.SessionID, paths [
 	}{
 		{"get", get, func(_ int, p string) zk.Op { return zk.Op{Kind: zk.Get, Path: p} }},
 		{"exists", get, func(_ int, p string) zk.Op { return zk.Op{Kind: zk.Exists, Path: p} }},
-		{"set", change, func(_ int, p string) zk.Op { return zk.Op{Kind: zk.Set, Path: p, Data: data, Version: zk.AnyVersion} }},
+		{"set", change, func(_ int, p string) zk.Op {
+			return zk.Op{Kind: zk.Set, Path: p, Data: data, Version: zk.AnyVersion}
+		}},
 		{"create", put, func(i int, p string) zk.Op {
 			return zk.Op{Kind: zk.Create, Path: fmt.Sprintf("%s/x%d", p, i), Data: data}
 		}},
@@ -122,7 +130,8 @@ func benchRequests(tell func(measured), s *zkmem.Store, id zk.SessionID, paths [
 	return failed
 }
 
-// benchChildren lists a node with 10⁵ children: for the first time, and again after work that has used up the caches.
+// benchChildren lists a node with 10⁵ children: for the first time, and again after work that has
+// used up the caches.
 func benchChildren(tell func(measured), s *zkmem.Store, id zk.SessionID) {
 	children := 0
 	list := func() float64 {
@@ -138,7 +147,8 @@ func benchChildren(tell func(measured), s *zkmem.Store, id zk.SessionID) {
 	}
 	slices.Sort(again)
 	tell(measured{fmt.Sprintf("children of a node with %d, first call", children), first, "ms", "at most", 50, false})
-	tell(measured{fmt.Sprintf("children of a node with %d, median", children), again[len(again)/2], "ms", "at most", 50, false})
+	tell(measured{fmt.Sprintf("children of a node with %d, median", children), again[len(again)/2],
+		"ms", "at most", 50, false})
 }
 
 // benchFanOut arms and fires one watch held by many sessions.
@@ -165,7 +175,8 @@ func benchFanOut(tell func(measured)) {
 	tell(measured{"a session's part of 10,000, times that of 1,000", many / few, "times", "at most", 3, false})
 }
 
-// ordered is a bare ordered map, a treap: what a store that keeps its keys sorted has to pay at least.
+// ordered is a bare ordered map, a treap: what a store that keeps its keys sorted has to pay at
+// least.
 type ordered struct {
 	root *treap
 	seed uint64

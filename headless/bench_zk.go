@@ -18,9 +18,9 @@ import (
 	"controllerscope/headless/zkserver"
 )
 
-// benchZk makes the same calls through the same client library to a real standalone server and to the emulator: over TCP,
-// over a pipe in this process, and without any wire through the Store port. A profile of the calls over the pipe says how
-// much of their time is the client library's.
+// benchZk makes the same calls through the same client library to a real standalone server and to
+// the emulator: over TCP, over a pipe in this process, and without any wire through the Store port.
+// A profile of the calls over the pipe says how much of their time is the client library's.
 func benchZk(tell func(measured)) error {
 	if err := zkensemble.Check(); err != nil {
 		return err
@@ -51,7 +51,8 @@ func benchZk(tell func(measured)) error {
 		port := throughPort(call)
 		tell(measured{"pipelined " + call + ", real server", math.Round(speed[0]), "calls/s", "", 0, false})
 		tell(measured{call + ", emulator over TCP / real server", speed[1] / speed[0], "times", "at least", 1.5, false})
-		tell(measured{call + ", emulator over a pipe / real server", speed[2] / speed[0], "times", "at least", 2, false})
+		tell(measured{call + ", emulator over a pipe / real server", speed[2] / speed[0], "times",
+			"at least", 2, false})
 		tell(measured{call + ", Store port / real server", port / speed[0], "times", "at least", 50, false})
 		err := profiled(tell, call+" over a pipe", func() error {
 			_, err := pipelined(call, "127.0.0.1:1", pipe)
@@ -67,7 +68,8 @@ func benchZk(tell func(measured)) error {
 	return benchStepped(tell, real.Connect())
 }
 
-// benchCalls is how many calls are measured at a time; the best of benchTries counts, since other programs run too.
+// benchCalls is how many calls are measured at a time; the best of benchTries counts, since other
+// programs run too.
 const (
 	benchCalls = 20_000
 	benchTries = 3
@@ -116,8 +118,8 @@ func pipelined(call, address string, dial gozk.Dialer) (float64, error) {
 	return best, nil
 }
 
-// throughPort is how many calls a second the emulator's Store port takes: the best of short slices, which no other program
-// interrupted.
+// throughPort is how many calls a second the emulator's Store port takes: the best of short slices,
+// which no other program interrupted.
 func throughPort(call string) float64 {
 	s := zkmem.New(zkmem.Options{})
 	id, _, _, _ := s.Open(0, 10_000) // an emulator always opens
@@ -142,7 +144,8 @@ func throughPort(call string) float64 {
 	return best
 }
 
-// benchStepped counts what a stepped run costs on a real server: with watches of other sessions to collect, and without.
+// benchStepped counts what a stepped run costs on a real server: with watches of other sessions to
+// collect, and without.
 func benchStepped(tell func(measured), address string) error {
 	a, err := zkreal.ParseAddress(address + "/bench-stepped")
 	if err != nil {
@@ -162,8 +165,12 @@ func benchStepped(tell func(measured), address string) error {
 	before := s.Counts()
 	took := make([]time.Duration, 0, 200)
 	for i := range 200 {
-		op := []zk.Op{{Kind: zk.Exists, Path: "/x", Watch: true}, {Kind: zk.Create, Path: "/x"}, {Kind: zk.Set, Path: "/x", Version: zk.AnyVersion},
-			{Kind: zk.Delete, Path: "/x", Version: zk.AnyVersion}}[i%4]
+		op := []zk.Op{
+			{Kind: zk.Exists, Path: "/x", Watch: true},
+			{Kind: zk.Create, Path: "/x"},
+			{Kind: zk.Set, Path: "/x", Version: zk.AnyVersion},
+			{Kind: zk.Delete, Path: "/x", Version: zk.AnyVersion},
+		}[i%4]
 		start := time.Now()
 		if _, _, err := s.Apply(int64(i), ids[i%len(ids)], op); err != nil {
 			return err
@@ -172,8 +179,10 @@ func benchStepped(tell func(measured), address string) error {
 	}
 	slices.Sort(took)
 	after := s.Counts()
-	// A request is one round trip, and so is a barrier: on a standalone server a read, of all sessions at once.
-	tell(measured{"stepped: round trips per store request", 1 + float64(after.Barriers-before.Barriers)/float64(after.Requests-before.Requests),
+	// A request is one round trip, and so is a barrier: on a standalone server a read, of all
+	// sessions at once.
+	tell(measured{"stepped: round trips per store request",
+		1 + float64(after.Barriers-before.Barriers)/float64(after.Requests-before.Requests),
 		"", "at most", 3, false})
 	tell(measured{"stepped: median of a store request", float64(took[100].Microseconds()) / 1000, "ms", "", 0, false})
 	return nil

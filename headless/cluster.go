@@ -23,8 +23,8 @@ import (
 // maxBrokerID is the highest id that Kafka lets an administrator choose (reserved.broker.max.id).
 const maxBrokerID = 1000
 
-// shutdownBackoff is our default of controlled.shutdown.retry.backoff.ms: who stops the whole cluster need not wait 5 s
-// for another controller.
+// shutdownBackoff is our default of controlled.shutdown.retry.backoff.ms: who stops the whole
+// cluster need not wait 5 s for another controller.
 const shutdownBackoff = "500"
 
 // clusterFlags are what `headless cluster` takes.
@@ -134,12 +134,16 @@ func parseCluster(args []string, errw io.Writer) (*clusterFlags, error) {
 	o := &clusterFlags{config: live.Config{Props: map[string]string{"controlled.shutdown.retry.backoff.ms": shutdownBackoff}}}
 	f := newFlags("cluster", errw)
 	f.StringVar(&o.brokers, "brokers", "", "the brokers that run here: `ID,ID,…`")
-	f.StringVar(&o.config.ZK, "zk", "", "a real ZooKeeper: `HOST:PORT[,HOST:PORT…]/CHROOT`; without it the emulator in this process")
+	f.StringVar(&o.config.ZK, "zk", "",
+		"a real ZooKeeper: `HOST:PORT[,HOST:PORT…]/CHROOT`; without it the emulator in this process")
 	f.IntVar(&o.config.ListenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N; 0 takes free ports")
 	f.StringVar(&o.record, "record", "", "write the trace to `FILE` as it comes, one step a line")
 	f.StringVar(&o.lang, "lang", "en", "language: `en|zh`")
 	var entries []string
-	f.Func("props", "entries of server.properties: `KEY=VALUE` …", func(entry string) error { entries = append(entries, entry); return nil })
+	f.Func("props", "entries of server.properties: `KEY=VALUE` …", func(entry string) error {
+		entries = append(entries, entry)
+		return nil
+	})
 	rest, err := parse(f, args)
 	if err != nil {
 		return nil, err

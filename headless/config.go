@@ -36,14 +36,16 @@ type explained struct {
 	Stored string            `json:"stored,omitempty"` // what ZooKeeper holds, where the broker has not heard of it
 }
 
-// configCommand lists every layer of a config and says which one wins, as kafka-configs --describe --all shows synonyms.
+// configCommand lists every layer of a config and says which one wins, as kafka-configs --describe
+// --all shows synonyms.
 func configCommand(args []string, out, errw io.Writer) int {
 	var o configSource
 	f := newFlags("config", errw)
 	f.StringVar(&o.file, "f", "", "play a script `FILE` (- is standard input) and ask at its end")
 	f.StringVar(&o.load, "load", "", "ask the tree in `FILE`, as headless dump prints it")
 	f.StringVar(&o.zk, "zk", "", "ask a real ZooKeeper, read-only: `HOST:PORT[,HOST:PORT…][/CHROOT]`")
-	f.StringVar(&o.properties, "properties", "", "with --load or --zk: server.properties of the broker, a `FILE` of KEY=VALUE lines")
+	f.StringVar(&o.properties, "properties", "",
+		"with --load or --zk: server.properties of the broker, a `FILE` of KEY=VALUE lines")
 	f.IntVar(&o.broker, "broker", -1, "of a topic: on which broker `N`; by default the first one")
 	f.Uint64Var(&o.seed, "seed", 1, "of a script: what its dice start from")
 	asJSON := f.Bool("json", false, "print one JSON object")
@@ -57,7 +59,8 @@ func configCommand(args []string, out, errw io.Writer) int {
 	case o.broker < -1 || o.broker > math.MaxInt32:
 		return fail(errw, exitUsage, "config explain: --broker %d is no broker id", o.broker)
 	case o.file != "" && o.properties != "":
-		return fail(errw, exitUsage, "config explain: --properties goes with --load or --zk; a script sets server.properties itself")
+		return fail(errw, exitUsage,
+			"config explain: --properties goes with --load or --zk; a script sets server.properties itself")
 	}
 	answer, code, err := o.explain(rest[1], rest[2], rest[3])
 	if err != nil {
@@ -91,10 +94,16 @@ func (x explained) tell(out io.Writer) {
 
 // explain finds the layers. code says what kind of error it is.
 func (o configSource) explain(kind, name, key string) (explained, int, error) {
-	entityType := map[string]string{"broker": zkdata.ConfigTypeBrokers, "topic": zkdata.ConfigTypeTopics, "user": zkdata.ConfigTypeUsers,
-		"client": zkdata.ConfigTypeClients, "ip": zkdata.ConfigTypeIPs}[strings.TrimSuffix(kind, "s")]
+	entityType := map[string]string{
+		"broker": zkdata.ConfigTypeBrokers,
+		"topic":  zkdata.ConfigTypeTopics,
+		"user":   zkdata.ConfigTypeUsers,
+		"client": zkdata.ConfigTypeClients,
+		"ip":     zkdata.ConfigTypeIPs,
+	}[strings.TrimSuffix(kind, "s")]
 	if entityType == "" {
-		return explained{}, exitUsage, fmt.Errorf("%q is no type of entity; write broker, topic, user, client or ip", kind)
+		return explained{}, exitUsage,
+			fmt.Errorf("%q is no type of entity; write broker, topic, user, client or ip", kind)
 	}
 	if err := dynconfig.CheckExplainable(entityType, key); err != nil {
 		return explained{}, exitUsage, err
@@ -119,7 +128,8 @@ func (o configSource) explain(kind, name, key string) (explained, int, error) {
 	if entityType == zkdata.ConfigTypeBrokers {
 		x.Mode = dynconfig.Mode(key)
 	}
-	if stored := layersOf(entityType, name, key, values.storedLevels, values.stored); len(stored) > 0 && (len(x.Layers) == 0 || stored[0] != x.Layers[0]) {
+	if stored := layersOf(entityType, name, key, values.storedLevels, values.stored); len(stored) > 0 &&
+		(len(x.Layers) == 0 || stored[0] != x.Layers[0]) {
 		x.Stored = stored[0].String()
 	}
 	for i, l := range x.Layers {
@@ -155,7 +165,9 @@ func (v configValues) checkReadable(entityType, name, key string, id kafka.Broke
 	return nil
 }
 
-func layersOf(entityType, name, key string, levels dynconfig.Levels, config func(string) map[string]string) []dynconfig.Layer {
+func layersOf(
+	entityType, name, key string, levels dynconfig.Levels, config func(string) map[string]string,
+) []dynconfig.Layer {
 	switch entityType {
 	case zkdata.ConfigTypeBrokers:
 		return dynconfig.ExplainBroker(key, levels)
@@ -193,7 +205,8 @@ func (o configSource) played(id kafka.BrokerID) (configValues, int, error) {
 	if err != nil {
 		return configValues{}, exitUsage, err
 	}
-	r, err := run.Start(run.Inputs{Name: scriptName(o.file), Script: text, Seed: o.seed}, run.Options{Store: embedded(), Record: true, Bare: true})
+	r, err := run.Start(run.Inputs{Name: scriptName(o.file), Script: text, Seed: o.seed},
+		run.Options{Store: embedded(), Record: true, Bare: true})
 	if err != nil {
 		return configValues{}, exitUsage, err
 	}

@@ -12,8 +12,8 @@ import (
 	"controllerscope/headless/internal/input"
 )
 
-// diffCommand says whether two traces agree once zxids, sessions, times and correlation ids are renumbered, or where
-// they part.
+// diffCommand says whether two traces agree once zxids, sessions, times and correlation ids are
+// renumbered, or where they part.
 func diffCommand(args []string, out, errw io.Writer) int {
 	f := newFlags("diff", errw)
 	perLane := f.Bool("per-lane", false, "let the lanes stand in any order: compare each lane and the causes only")
@@ -44,8 +44,8 @@ func diffCommand(args []string, out, errw io.Writer) int {
 	return exitOK
 }
 
-// readTrace reads a trace file in any form, compressed with gzip or not. Of a trace of this very core, setup and script must
-// be scripts: it is executed again from them.
+// readTrace reads a trace file in any form, compressed with gzip or not. Of a trace of this very
+// core, setup and script must be scripts: it is executed again from them.
 func readTrace(file string) (*trace.Trace, error) {
 	data, err := os.ReadFile(file)
 	if err != nil {

@@ -20,8 +20,8 @@ type check struct {
 	find      func() (string, error)
 }
 
-// doctorCommand says in one line each what is there and what is not. Only Go is needed for everything; the exit code is 3
-// when Go, or a ZooKeeper that was asked about, is missing.
+// doctorCommand says in one line each what is there and what is not. Only Go is needed for
+// everything; the exit code is 3 when Go, or a ZooKeeper that was asked about, is missing.
 func doctorCommand(args []string, out, errw io.Writer) int {
 	f := newFlags("doctor", errw)
 	address := f.String("zk", "", "also try to reach this ZooKeeper: `HOST:PORT[,HOST:PORT…]/CHROOT`")
@@ -35,7 +35,9 @@ func doctorCommand(args []string, out, errw io.Writer) int {
 	checks := []check{
 		{"go", "everything", version("go", "version")},
 		{"java", "tests on real ZooKeeper servers", version("java", "-version")},
-		{"zookeeper", "tests on real ZooKeeper servers", func() (string, error) { return zkensemble.Jar, zkensemble.Check() }},
+		{"zookeeper", "tests on real ZooKeeper servers", func() (string, error) {
+			return zkensemble.Jar, zkensemble.Check()
+		}},
 		{"node", "building and testing the site", version("node", "--version")},
 		{"chromium", "tests of the site in a browser", version("chromium", "--version")},
 	}
@@ -45,7 +47,9 @@ func doctorCommand(args []string, out, errw io.Writer) int {
 		if err != nil {
 			return fail(errw, exitUsage, "%v", err)
 		}
-		checks = append(checks, check{"--zk", "running on this ensemble", func() (string, error) { return *address, zkreal.Reach(a, nil) }})
+		checks = append(checks, check{"--zk", "running on this ensemble", func() (string, error) {
+			return *address, zkreal.Reach(a, nil)
+		}})
 	}
 	code := exitOK
 	for _, c := range checks {

@@ -15,7 +15,8 @@ func TestAVersionIsWhatTheProgramSaysNotWhatItComplainsOf(t *testing.T) {
 	for _, c := range []struct{ name, body, want, fails string }{
 		{"wrapped", "echo '9: unexpected operator' >&2; echo Program 1.2", "Program 1.2", ""},
 		{"aside", "echo version 17 >&2; echo more >&2", "version 17", ""},
-		{"broken", "echo half; echo no such library >&2; exit 7", "", "broken --version: exit status 7: no such library"},
+		{"broken", "echo half; echo no such library >&2; exit 7", "",
+			"broken --version: exit status 7: no such library"},
 		{"", "", "", "there is no nosuch on the PATH"},
 	} {
 		name := c.name

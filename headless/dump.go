@@ -13,7 +13,8 @@ import (
 	"controllerscope/headless/internal/redact"
 )
 
-// dumpCommand prints the tree of any ZooKeeper as text. It only reads. Secrets that Kafka keeps there are left out.
+// dumpCommand prints the tree of any ZooKeeper as text. It only reads. Secrets that Kafka keeps
+// there are left out.
 func dumpCommand(args []string, out, errw io.Writer) int {
 	var server, file string
 	f := newFlags("dump", errw)

@@ -68,8 +68,8 @@ func dumped(args ...string) (code int, out, errs string) {
 	return code, o.String(), e.String()
 }
 
-// TestDump: through the wire and a real client the tree is the text again, but for its secrets; below a chroot paths begin
-// there.
+// TestDump: through the wire and a real client the tree is the text again, but for its secrets;
+// below a chroot paths begin there.
 func TestDump(t *testing.T) {
 	server := serveTree(t, secretTree)
 	code, out, errs := dumped("--zk", server, "--all-data")
@@ -78,7 +78,8 @@ func TestDump(t *testing.T) {
 	assert.Equal(t, server+"/: 13 znodes, 1 ephemeral, 3 redacted\n", errs)
 	code, out, _ = dumped("--zk", server+"/brokers")
 	assert.Equal(t, 0, code)
-	assert.Equal(t, "zktree/1\n/ version=0 creates=1\n/ids version=0 creates=2\n/ids/1 version=1 creates=0 owner=0x100004609bb0001 data={\"port\":9092}\n", out)
+	assert.Equal(t, "zktree/1\n/ version=0 creates=1\n/ids version=0 creates=2\n"+
+		"/ids/1 version=1 creates=0 owner=0x100004609bb0001 data={\"port\":9092}\n", out)
 	file := filepath.Join(t.TempDir(), "tree.txt")
 	code, out, _ = dumped("--zk", server, "--all-data", "-o", file)
 	assert.Equal(t, []any{0, ""}, []any{code, out})
@@ -96,7 +97,11 @@ func TestDumpErrors(t *testing.T) {
 	}{
 		{nil, exitUsage, "headless: dump takes --zk HOST:PORT/CHROOT and nothing else but -o FILE and --all-data\n"},
 		{[]string{"--zk", "localhost:port"}, exitUsage, "not a port"},
-		{[]string{"--zk", server + "/nowhere"}, exitUsage, "headless: dump: there is no /nowhere on that server: NONODE\n"},
+		{
+			[]string{"--zk", server + "/nowhere"},
+			exitUsage,
+			"headless: dump: there is no /nowhere on that server: NONODE\n",
+		},
 		{[]string{"--zk", "127.0.0.1:1"}, exitEnvironment, "127.0.0.1:1"},
 		{[]string{"--zk", server, "-o", "/nowhere/x"}, exitUsage, "/nowhere"},
 	} {
@@ -107,7 +112,8 @@ func TestDumpErrors(t *testing.T) {
 	}
 }
 
-// TestRunLoad tells a run over a real Kafka's tree; a script can be given instead; bad text names line and reason.
+// TestRunLoad tells a run over a real Kafka's tree; a script can be given instead; bad text names
+// line and reason.
 func TestRunLoad(t *testing.T) {
 	play := func(args ...string) (int, string, string) {
 		var o, e bytes.Buffer
@@ -119,7 +125,8 @@ func TestRunLoad(t *testing.T) {
 	assert.Equal(t, 0, code, errs)
 	assert.Contains(t, out, "Broker 1 is elected controller with epoch 2")
 	script := filepath.Join(t.TempDir(), "s")
-	require.NoError(t, os.WriteFile(script, []byte("cluster brokers=7\nbroker start 7\nclock +20s\nexpect ctl.7.isActive\n"), 0o644))
+	require.NoError(t,
+		os.WriteFile(script, []byte("cluster brokers=7\nbroker start 7\nclock +20s\nexpect ctl.7.isActive\n"), 0o644))
 	code, out, errs = play("--load", tree, "-f", script)
 	assert.Equal(t, 0, code, errs)
 	assert.Contains(t, out, "Broker 7 is elected controller with epoch 2")

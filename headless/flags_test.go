@@ -15,7 +15,8 @@ import (
 )
 
 func TestWhoAsksForHelpGetsIt(t *testing.T) {
-	for _, c := range []string{"run", "diff", "cluster", "swarm", "zookeeper", "dump", "serve", "conform", "oracle", "grade", "config", "bench", "clean", "doctor"} {
+	for _, c := range []string{"run", "diff", "cluster", "swarm", "zookeeper", "dump", "serve",
+		"conform", "oracle", "grade", "config", "bench", "clean", "doctor"} {
 		code, out, errw := headless(c, "-h")
 		assert.Equal(t, exitOK, code, c)
 		assert.NotEmpty(t, out+errw, c)
@@ -47,7 +48,11 @@ func TestAScriptInWhichNothingHappensIsToldOf(t *testing.T) {
 }
 
 func TestFlagsThatWouldCountForNothingAreRefused(t *testing.T) {
-	for _, args := range [][]string{{"lessons/10-bounce", "--load", "tree.txt"}, {"--trace", "t.json", "--load", "tree.txt"}, {"--trace", "t.json", "--zk", "127.0.0.1:1/x"}} {
+	for _, args := range [][]string{
+		{"lessons/10-bounce", "--load", "tree.txt"},
+		{"--trace", "t.json", "--load", "tree.txt"},
+		{"--trace", "t.json", "--zk", "127.0.0.1:1/x"},
+	} {
 		code, out, errw := headless(append([]string{"run"}, args...)...)
 		assert.Equal(t, exitUsage, code, args)
 		assert.Empty(t, out, args)
@@ -60,16 +65,17 @@ func TestFlagsThatChangeNothingAreRefused(t *testing.T) {
 	f := file(t, "s.txt", start)
 	trace, _ := record(t, start)
 	for want, args := range map[string][]string{
-		"--seed goes with -f or --load; each run of a lesson has a seed of its own, with which its stops were checked": {"--seed", "2", "lessons/10-bounce"},
-		"--seed goes with what is played; a trace is only told":                                                        {"--seed", "2", "--trace", trace},
-		"--limit goes with what is played; a trace is only told":                                                       {"--limit", "2", "--trace", trace},
-		"--stops goes with a lesson":                                                                                   {"--stops", "-f", f},
-		"--only goes with a lesson":                                                                                    {"--only", "main", "--trace", trace},
-		"--record is empty; give FILE, or leave --record out":                                                          {"--record", "", "-f", f},
-		"--upto is empty; give EXPR, or leave --upto out":                                                              {"--upto", "", "-f", f},
-		"--why is empty; give PATH[@EXPR], or leave --why out":                                                         {"--why=", "-f", f},
-		"-f is empty; give FILE, or leave -f out":                                                                      {"-f", ""},
-		"--lang is empty; give en|zh, or leave --lang out":                                                             {"--lang=", "-f", f},
+		"--seed goes with -f or --load; each run of a lesson has a seed of its own, with which its " +
+			"stops were checked": {"--seed", "2", "lessons/10-bounce"},
+		"--seed goes with what is played; a trace is only told":  {"--seed", "2", "--trace", trace},
+		"--limit goes with what is played; a trace is only told": {"--limit", "2", "--trace", trace},
+		"--stops goes with a lesson":                             {"--stops", "-f", f},
+		"--only goes with a lesson":                              {"--only", "main", "--trace", trace},
+		"--record is empty; give FILE, or leave --record out":    {"--record", "", "-f", f},
+		"--upto is empty; give EXPR, or leave --upto out":        {"--upto", "", "-f", f},
+		"--why is empty; give PATH[@EXPR], or leave --why out":   {"--why=", "-f", f},
+		"-f is empty; give FILE, or leave -f out":                {"-f", ""},
+		"--lang is empty; give en|zh, or leave --lang out":       {"--lang=", "-f", f},
 	} {
 		code, out, errw := headless(append([]string{"run"}, args...)...)
 		assert.Equal(t, exitUsage, code, args)
@@ -83,11 +89,18 @@ func TestAFileThatCannotBeWrittenIsToldOfBefore(t *testing.T) {
 	dir := t.TempDir()
 	script := filepath.Join(dir, "s.txt")
 	require.NoError(t, os.WriteFile(script, []byte(start+"expect zk[/nothing]\n"), 0o644))
-	for flag, args := range map[string][]string{"--record": {"run", "-f", script, "--record"}, "--csv": {"grade", "testdata/handins", "--csv"},
-		"-o": {"dump", "--zk", "127.0.0.1:1/x", "-o"}, "--record ": {"cluster", "--brokers", "1", "--zk", "127.0.0.1:1/x", "--record"}} {
+	for flag, args := range map[string][]string{
+		"--record":  {"run", "-f", script, "--record"},
+		"--csv":     {"grade", "testdata/handins", "--csv"},
+		"-o":        {"dump", "--zk", "127.0.0.1:1/x", "-o"},
+		"--record ": {"cluster", "--brokers", "1", "--zk", "127.0.0.1:1/x", "--record"},
+	} {
 		flag = strings.TrimSpace(flag)
-		for path, why := range map[string]string{filepath.Join(dir, "no", "t.json"): "no such file or directory", dir: "that is a folder; name a file in it",
-			filepath.Join(script, "t.json"): "not a directory"} {
+		for path, why := range map[string]string{
+			filepath.Join(dir, "no", "t.json"): "no such file or directory",
+			dir:                                "that is a folder; name a file in it",
+			filepath.Join(script, "t.json"):    "not a directory",
+		} {
 			code, out, errw := headless(append(args, path)...)
 			assert.Equal(t, exitUsage, code, args)
 			assert.Empty(t, out, args)
@@ -103,7 +116,11 @@ func TestAFileThatCannotBeWrittenIsToldOfBefore(t *testing.T) {
 		t.Skip("no /dev/full here")
 	}
 	good := file(t, "s.txt", start)
-	for _, args := range [][]string{{"run", "-f", good, "--record"}, {"grade", "testdata/handins", "--csv"}, {"cluster", "--brokers", "1", "--record"}} {
+	for _, args := range [][]string{
+		{"run", "-f", good, "--record"},
+		{"grade", "testdata/handins", "--csv"},
+		{"cluster", "--brokers", "1", "--record"},
+	} {
 		code, _, errw := headless(append(args, "/dev/full")...)
 		assert.Equal(t, exitEnvironment, code, args)
 		assert.Contains(t, errw, "/dev/full: no space left on device\n")
@@ -111,8 +128,16 @@ func TestAFileThatCannotBeWrittenIsToldOfBefore(t *testing.T) {
 }
 
 func TestAnEmptyAddressIsRefused(t *testing.T) {
-	for _, args := range [][]string{{"run", "lessons/10-bounce", "--zk", ""}, {"run", "--zk=", "-f", "x"}, {"cluster", "--brokers", "1", "--zk="},
-		{"dump", "--zk="}, {"clean", "--zk", ""}, {"doctor", "--zk="}, {"config", "--zk=", "1"}, {"conform", "zookeeper", "f.json", "--zk="}} {
+	for _, args := range [][]string{
+		{"run", "lessons/10-bounce", "--zk", ""},
+		{"run", "--zk=", "-f", "x"},
+		{"cluster", "--brokers", "1", "--zk="},
+		{"dump", "--zk="},
+		{"clean", "--zk", ""},
+		{"doctor", "--zk="},
+		{"config", "--zk=", "1"},
+		{"conform", "zookeeper", "f.json", "--zk="},
+	} {
 		code, out, errw := headless(args...)
 		assert.Equal(t, exitUsage, code, args)
 		assert.Empty(t, out, args)
@@ -123,9 +148,10 @@ func TestAnEmptyAddressIsRefused(t *testing.T) {
 
 func TestACheckedClusterPropertyIsRefusedBeforeAnythingStarts(t *testing.T) {
 	for entry, why := range map[string]string{
-		"broker.id=7":        "headless: cluster: broker.id is one broker's own; write --brokers 1,2,3\n",
-		"num.io.threads=abc": "headless: Invalid value abc for configuration num.io.threads: Not a number of type INT\n",
-		"num.partitions=0":   "headless: invalid value 0 for configuration num.partitions: value must be at least 1\n",
+		"broker.id=7": "headless: cluster: broker.id is one broker's own; write --brokers 1,2,3\n",
+		"num.io.threads=abc": "headless: Invalid value abc for configuration num.io.threads: Not a " +
+			"number of type INT\n",
+		"num.partitions=0": "headless: invalid value 0 for configuration num.partitions: value must be at least 1\n",
 	} {
 		code, out, errw := headless("cluster", "--brokers", "1", "--props", entry)
 		assert.Equal(t, exitUsage, code, entry)
@@ -149,9 +175,11 @@ func TestALessonThatCannotBePlayedIsNotIntroduced(t *testing.T) {
 	assert.Contains(t, errw, "ZooKeeper is not available at 127.0.0.1:1")
 }
 
-// A registration that cannot be read makes every broker that wins give the office up again, in Kafka as here.
+// A registration that cannot be read makes every broker that wins give the office up again, in
+// Kafka as here.
 func TestAWorldThatNeverRestsEndsAndIsTold(t *testing.T) {
-	f := file(t, "storm.txt", "cluster brokers=0,1\nbroker start 0\nbroker start 1\nuntil idle\nzk set /brokers/ids/1 {\nuntil idle\nbroker kill 0\nuntil idle\n")
+	f := file(t, "storm.txt", "cluster brokers=0,1\nbroker start 0\nbroker start 1\nuntil idle\n"+
+		"zk set /brokers/ids/1 {\nuntil idle\nbroker kill 0\nuntil idle\n")
 	code, out, errw := headless("run", "--limit", "5000", "-f", f)
 	assert.Equal(t, exitFailed, code)
 	assert.Equal(t, "headless: storm.txt:8: until idle: the world did not come to rest within 5000 choices: "+
@@ -168,7 +196,8 @@ func TestAWorldThatNeverRestsEndsAndIsTold(t *testing.T) {
 	}
 	code, _, errw = headless("run", "--seed", "9223372036854775808", "-f", f)
 	assert.Equal(t, exitUsage, code)
-	assert.Equal(t, "headless: --seed is a whole number from 0 to 9223372036854775807, the most that a trace can keep\n", errw)
+	assert.Equal(t,
+		"headless: --seed is a whole number from 0 to 9223372036854775807, the most that a trace can keep\n", errw)
 }
 
 func TestRecordPutsNoFileInThePlaceOfALinkOrAPipe(t *testing.T) {
@@ -208,8 +237,10 @@ func TestALessonThatFailsSaysInWhichLine(t *testing.T) {
 	text, err := os.ReadFile(filepath.Join(dir, "lesson.yaml"))
 	require.NoError(t, err)
 	for new, want := range map[string]string{
-		"until broker[1].up = nobody": "headless: 10-bounce/lesson.yaml:35: until broker[1].up = nobody: it never held;",
-		"broker start 9":              "headless: 10-bounce/lesson.yaml:35: broker start 9: no broker 9; the cluster has [0 1 2]\n",
+		"until broker[1].up = nobody": "headless: 10-bounce/lesson.yaml:35: until broker[1].up = " +
+			"nobody: it never held;",
+		"broker start 9": "headless: 10-bounce/lesson.yaml:35: broker start 9: no " +
+			"broker 9; the cluster has [0 1 2]\n",
 	} {
 		damaged := strings.Replace(string(text), "until broker[2].up = false", new, 1)
 		require.Equal(t, 35, strings.Count(damaged[:strings.Index(damaged, new)], "\n")+1)
@@ -242,12 +273,15 @@ func TestMessagesQuoteWhatIsNoText(t *testing.T) {
 		`\x1b[31mred`:                                    {"run", "-f", "\x1b[31mred"},
 		`there is no subcommand "\x00"`:                  {"\x00"},
 		`there is no flag -\x07; run -h lists the flags`: {"run", "--\x07"},
-		`broker[\x00]`:                                   {"run", "-f", file(t, "s.txt", start), "--why", "broker[\x00]"},
+		`broker[\x00]`: {"run", "-f", file(t, "s.txt", start),
+			"--why", "broker[\x00]"},
 	} {
 		var out, errw bytes.Buffer
 		assert.Equal(t, exitUsage, told(args, &out, &errw), args)
 		assert.Contains(t, errw.String(), want)
-		assert.Equal(t, -1, strings.IndexFunc(errw.String()+out.String(), func(r rune) bool { return r != '\n' && r != '\t' && unicode.IsControl(r) }), "%q", errw.String())
+		assert.Equal(t, -1, strings.IndexFunc(errw.String()+out.String(), func(r rune) bool {
+			return r != '\n' && r != '\t' && unicode.IsControl(r)
+		}), "%q", errw.String())
 	}
 	var out, errw bytes.Buffer
 	script := file(t, "s.txt", start+"zk create /a \x1b[2J\x00\nuntil idle\n")

@@ -36,8 +36,8 @@ type graded struct {
 	missed   []string
 }
 
-// gradeCommand grades a folder of hand-ins. Each is executed again on the variant of its author; what a file says of its own
-// result counts for nothing, and a broken file costs only itself.
+// gradeCommand grades a folder of hand-ins. Each is executed again on the variant of its author;
+// what a file says of its own result counts for nothing, and a broken file costs only itself.
 func gradeCommand(args []string, out, errw io.Writer) int {
 	f := newFlags("grade", errw)
 	file := f.String("csv", "", "write the marks to `FILE`, one row a hand-in; without it they are printed")
@@ -88,7 +88,8 @@ func summarizeGrades(all []graded, errw io.Writer) int {
 	}
 	fmt.Fprintln(errw)
 	if counts[statusWrongVariant] > 0 {
-		fmt.Fprintln(errw, "wrong-variant submissions have no score; pass the word the students entered as --class WORD")
+		fmt.Fprintln(errw,
+			"wrong-variant submissions have no score; pass the word the students entered as --class WORD")
 	}
 	if counts[statusGraded] < len(all) {
 		return exitUsage
@@ -96,8 +97,8 @@ func summarizeGrades(all []graded, errw io.Writer) int {
 	return exitOK
 }
 
-// handIns lists the regular files of a folder by name, and what else is there: folders, links and pipes. Hidden files are
-// the file system's own.
+// handIns lists the regular files of a folder by name, and what else is there: folders, links and
+// pipes. Hidden files are the file system's own.
 func handIns(dir string) (names, others []string, err error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -127,7 +128,13 @@ type grader struct {
 }
 
 func newGrader(class, lang string) (*grader, error) {
-	g := &grader{class: class, lang: lang, exercises: map[string]*exercise.Exercise{}, texts: map[string]*exercise.Text{}, store: embedded}
+	g := &grader{
+		class:     class,
+		lang:      lang,
+		exercises: map[string]*exercise.Exercise{},
+		texts:     map[string]*exercise.Text{},
+		store:     embedded,
+	}
 	for _, name := range lessons.Names() {
 		l, err := lessons.Embedded(name)
 		if err != nil {
@@ -171,7 +178,8 @@ func (g *grader) file(dir, name string) (out graded) {
 	out = graded{File: name, Status: statusUnreadable}
 	defer func() {
 		if r := recover(); r != nil {
-			out.Report, out.Why = nil, fmt.Sprintf("grading it met a mistake of this program: %v; please report it with the file", r)
+			out.Report, out.Why = nil,
+				fmt.Sprintf("grading it met a mistake of this program: %v; please report it with the file", r)
 		}
 	}()
 	h, err := readHandIn(filepath.Join(dir, name))
@@ -226,11 +234,13 @@ var noteWords = map[string]map[string]string{
 	"en": {
 		"variant": "not the variant for %q with --class %q: the student used another class word, " +
 			"or the file was copied and edited",
-		"noClass": "the student entered no class word; to accept this file, grade it without --class",
-		"version": "made for version %d of the exercise, not %d; grade it with the release the student used",
-		"hash":    "the trace that the page had is not what the core makes of it now", "operations": "more operations than allowed, left out from %s on",
-		"verb": "%s may not be used here; left out from there on", "refused": "refused: %s", "unknown": "there is no %s in this exercise",
-		"again": "the same name has handed this exercise in as %s too"},
+		"noClass":    "the student entered no class word; to accept this file, grade it without --class",
+		"version":    "made for version %d of the exercise, not %d; grade it with the release the student used",
+		"hash":       "the trace that the page had is not what the core makes of it now",
+		"operations": "more operations than allowed, left out from %s on",
+		"verb":       "%s may not be used here; left out from there on", "refused": "refused: %s",
+		"unknown": "there is no %s in this exercise",
+		"again":   "the same name has handed this exercise in as %s too"},
 	"zh": {
 		"variant": "与 %q 在 --class %q 下的变体不符：学生填写了其他班级口令，或文件是复制后修改的",
 		"noClass": "学生未填写班级口令；如要接受此文件，请不带 --class 重新评分",

@@ -10,7 +10,8 @@ import (
 	"strings"
 )
 
-// again remarks on hand-ins of a name that has handed the same exercise in before; which one counts is not decided here.
+// again remarks on hand-ins of a name that has handed the same exercise in before; which one counts
+// is not decided here.
 func again(all []graded) {
 	first := map[[2]string]string{}
 	for i, one := range all {

@@ -32,16 +32,29 @@ func put(t *testing.T, dir, name string, data []byte) {
 func bounce(class, who string) *exercise.HandIn {
 	l, _ := lessons.Embedded("10-bounce")
 	v := l.Exercise.Variant(exercise.Seed(class, who, "E10"))
-	return &exercise.HandIn{Schema: 1, Exercise: "E10", Version: 1, Who: who, Variant: exercise.SeedText(exercise.Seed(class, who, "E10")),
-		Ops:     map[string]string{"drive": v.Fill("hold 0\nbroker kill {b}\nbroker start {b}\nuntil broker[{b}].state = 3\nrelease 0\n")},
-		Answers: map[string]string{}}
+	return &exercise.HandIn{
+		Schema:   1,
+		Exercise: "E10",
+		Version:  1,
+		Who:      who,
+		Variant:  exercise.SeedText(exercise.Seed(class, who, "E10")),
+		Ops: map[string]string{"drive": v.Fill("hold 0\nbroker kill {b}\nbroker start {b}\n" +
+			"until broker[{b}].state = 3\nrelease 0\n")},
+		Answers: map[string]string{},
+	}
 }
 
 func TestGradeAFolder(t *testing.T) {
 	dir := t.TempDir()
 	put(t, dir, "ada.kcl.json", bounce("", "ada").JSON())
 	put(t, dir, "grace.txt", []byte(bounce("", "grace").Line()+"\n"))
-	put(t, dir, "nothing.json", (&exercise.HandIn{Schema: 1, Exercise: "E10", Version: 1, Who: "=1+1", Variant: exercise.SeedText(exercise.Seed("", "=1+1", "E10"))}).JSON())
+	put(t, dir, "nothing.json", (&exercise.HandIn{
+		Schema:   1,
+		Exercise: "E10",
+		Version:  1,
+		Who:      "=1+1",
+		Variant:  exercise.SeedText(exercise.Seed("", "=1+1", "E10")),
+	}).JSON())
 	put(t, dir, "broken.json", []byte(`{"schema":1,`))
 	put(t, dir, "other.json", []byte(`{"schema":1,"who":"x","exercise":"E99"}`))
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "folder"), 0o700))
@@ -52,7 +65,8 @@ func TestGradeAFolder(t *testing.T) {
 	assert.Equal(t, "left out, for only files are graded: folder\n3 graded, 2 unreadable\n", errs)
 	marks, err := os.ReadFile(file)
 	require.NoError(t, err)
-	const notBounced = "drive.bounced: It never found %[1]s bounced: the end and the start of the process must both fall between two looks at /brokers/ids."
+	const notBounced = "drive.bounced: It never found %[1]s bounced: the end and the start of the " +
+		"process must both fall between two looks at /brokers/ids."
 	lines := strings.SplitN(string(marks), "\n", 3)
 	assert.Equal(t, "file,who,exercise,points,of,status,remarks", lines[0])
 	assert.True(t, strings.HasPrefix(lines[1], `ada.kcl.json,ada,E10,6,10,graded,"first.case, step `), lines[1])
@@ -66,7 +80,8 @@ func TestGradeAFolder(t *testing.T) {
 	}
 }
 
-// A name that stands in two files is told to who marks; which of them counts is the teacher's to say.
+// A name that stands in two files is told to who marks; which of them counts is the teacher's to
+// say.
 func TestGradeTellsOfTwoHandInsOfOneName(t *testing.T) {
 	dir := t.TempDir()
 	put(t, dir, "a.json", bounce("", "ada").JSON())
@@ -114,13 +129,16 @@ func TestGradeRefuses(t *testing.T) {
 	}
 }
 
-// Two hundred random hand-ins, broken and hostile ones among them, give the same bytes whatever the order of the work.
+// Two hundred random hand-ins, broken and hostile ones among them, give the same bytes whatever the
+// order of the work.
 func TestGradingTwiceGivesTheSameBytes(t *testing.T) {
 	const seed = 7
 	dice := rand.New(rand.NewPCG(seed, 0))
 	dir := t.TempDir()
-	pieces := []string{"hold 0", "hold 1", "broker kill 1", "broker kill 2", "broker start 1", "broker start 2", "broker stop 2",
-		"until broker[2].state = 3", "until idle", "release 0", "zk delete /controller", "hold zk.0", "deliver nothing", "until step.i > 1000000",
+	pieces := []string{"hold 0", "hold 1", "broker kill 1", "broker kill 2", "broker start 1",
+		"broker start 2", "broker stop 2",
+		"until broker[2].state = 3", "until idle", "release 0", "zk delete /controller", "hold zk.0",
+		"deliver nothing", "until step.i > 1000000",
 		"broker pause 0", "broker resume 0", "until count(zk) < 0", "'", "\x00"}
 	for i := range 200 {
 		h := bounce("c", fmt.Sprintf("student %d", i))

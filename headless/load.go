@@ -10,7 +10,8 @@ import (
 	"controllerscope/headless/internal/redact"
 )
 
-// loaded plays a script over a tree that grew elsewhere; without a script the tree's brokers start again.
+// loaded plays a script over a tree that grew elsewhere; without a script the tree's brokers start
+// again.
 func (t *teller) loaded(errw io.Writer) int {
 	text, err := os.ReadFile(t.o.load)
 	if err != nil {

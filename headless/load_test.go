@@ -22,8 +22,9 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// recordedTree is the tree at the end of a recording of a real Kafka: all znodes that its steps set and did not delete.
-// Recordings name ports and times by letters; sessions are numbered here by their owners.
+// recordedTree is the tree at the end of a recording of a real Kafka: all znodes that its steps set
+// and did not delete. Recordings name ports and times by letters; sessions are numbered here by
+// their owners.
 func recordedTree(t *testing.T, file string) zktree.Tree {
 	f, err := os.Open(file)
 	require.NoError(t, err)
@@ -103,8 +104,9 @@ func plain(data json.RawMessage) []byte {
 	return []byte(regexp.MustCompile(`:P(\d+)"`).ReplaceAllString(out, `:909$1"`))
 }
 
-// TestRealTreesAreTakenOver: over the tree that each recording ends with, the brokers start again; a new controller takes
-// office with the next epoch, and everything that must hold of a world at rest holds.
+// TestRealTreesAreTakenOver: over the tree that each recording ends with, the brokers start again;
+// a new controller takes office with the next epoch, and everything that must hold of a world at
+// rest holds.
 func TestRealTreesAreTakenOver(t *testing.T) {
 	files, err := filepath.Glob("conform/kafkaplay/testdata/*.json.gz")
 	require.NoError(t, err)
@@ -141,14 +143,16 @@ func epochIn(tree zktree.Tree) int {
 	return 0
 }
 
-// TestDamagedTrees: a real tree with one damaged node is taken over as by 2.8.2. A topic, a state, a registration or a config
-// that cannot be read stops no controller; an epoch that is no number leaves the cluster without one.
+// TestDamagedTrees: a real tree with one damaged node is taken over as by 2.8.2. A topic, a state,
+// a registration or a config that cannot be read stops no controller; an epoch that is no number
+// leaves the cluster without one.
 func TestDamagedTrees(t *testing.T) {
 	for _, x := range []struct {
 		path, data string
 		controller kafka.BrokerID
 	}{
-		{"/brokers/topics/t", "not JSON", 1}, {"/brokers/topics/t", "{}", 1}, {"/brokers/topics/t/partitions/0/state", "not JSON", 1},
+		{"/brokers/topics/t", "not JSON", 1}, {"/brokers/topics/t", "{}", 1},
+		{"/brokers/topics/t/partitions/0/state", "not JSON", 1},
 		{"/brokers/ids/1", "not JSON", 1}, {"/controller", "not JSON", 1}, {"/config/topics/t", "not JSON", 1},
 		{"/controller_epoch", "many", kafka.NoBroker},
 	} {

@@ -1,5 +1,6 @@
-// Command headless runs Controllerscope without a browser: lessons and scripts on the emulator or a real ZooKeeper, live
-// clusters, conformance checks. `go run ./headless help` lists the subcommands; each has a file of its own.
+// Command headless runs Controllerscope without a browser: lessons and scripts on the emulator or a
+// real ZooKeeper, live clusters, conformance checks. `go run ./headless help` lists the
+// subcommands; each has a file of its own.
 package main
 
 import (
@@ -35,8 +36,8 @@ func main() {
 	os.Exit(told(os.Args[1:], os.Stdout, os.Stderr))
 }
 
-// told runs a subcommand, and fails when what it printed did not arrive: half a trace must not look like a whole one. Messages
-// may quote what is no text.
+// told runs a subcommand, and fails when what it printed did not arrive: half a trace must not look
+// like a whole one. Messages may quote what is no text.
 func told(args []string, out, errw io.Writer) int {
 	o := &output{w: out}
 	errw = terminal.Messages(errw)
@@ -109,8 +110,8 @@ func newFlags(name string, errw io.Writer) *flag.FlagSet {
 	return f
 }
 
-// parse reads flags that may stand before, between or after the arguments, and returns the arguments. What is wrong has been
-// told.
+// parse reads flags that may stand before, between or after the arguments, and returns the
+// arguments. What is wrong has been told.
 func parse(f *flag.FlagSet, args []string) ([]string, error) {
 	rest, err := flags.Parse(f, args)
 	if err == nil {
@@ -122,8 +123,9 @@ func parse(f *flag.FlagSet, args []string) ([]string, error) {
 	return rest, err
 }
 
-// given refuses flags with an empty value, from a variable of the shell that is not set perhaps: they would mean what is done
-// without them. The word of a class may be empty, and flags that may be repeated keep their values elsewhere.
+// given refuses flags with an empty value, from a variable of the shell that is not set perhaps:
+// they would mean what is done without them. The word of a class may be empty, and flags that may
+// be repeated keep their values elsewhere.
 func given(f *flag.FlagSet) (err error) {
 	f.Visit(func(given *flag.Flag) {
 		if given.Value.String() == "" && !slices.Contains([]string{"class", "props", "switch"}, given.Name) {

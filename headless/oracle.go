@@ -15,13 +15,15 @@ import (
 // oracleScripts are the project's scripts for the recorder, with what it recorded beside them.
 const oracleScripts = "headless/conform/kafkaplay/testdata/oracle"
 
-// oracleCommand runs the recorder of real clusters on the scripts that carry oracle: true, and compares what it recorded
-// at once.
+// oracleCommand runs the recorder of real clusters on the scripts that carry oracle: true, and
+// compares what it recorded at once.
 func oracleCommand(args []string, out, errw io.Writer) int {
 	f := newFlags("oracle", errw)
 	recorder := f.String("recorder", os.Getenv("ORACLE"), "`DIR` of the recorder (a Go module); default: $ORACLE")
 	slot := f.Int("slot", 0, "0 to 9: moves the recorder's ports, so that two can run at once")
-	quiet := f.Int("quiet", 0, "milliseconds of silence that end a step; more on a busy machine, where an event may pause for longer (0: the recorder's own)")
+	quiet := f.Int("quiet", 0,
+		"milliseconds of silence that end a step; more on a busy machine, where an event may pause "+
+			"for longer (0: the recorder's own)")
 	keep := f.String("o", "", "`DIR` where the recordings stay; default: a temporary folder")
 	paths, err := parse(f, args)
 	if err != nil {
@@ -72,9 +74,15 @@ func oracleNeeds(dir string) string {
 	if _, err := os.Stat(filepath.Join(dir, "go.mod")); err != nil {
 		return fmt.Sprintf("%s is not the recorder's folder: it has no go.mod; give its DIR by ORACLE=DIR", dir)
 	}
-	for _, need := range []struct{ program, what string }{{"java", "Java 11 or later"}, {"javac", "a Java development kit"}, {"mvn", "Maven"}, {"go", "Go"}} {
+	for _, need := range []struct{ program, what string }{
+		{"java", "Java 11 or later"},
+		{"javac", "a Java development kit"},
+		{"mvn", "Maven"},
+		{"go", "Go"},
+	} {
 		if _, err := exec.LookPath(need.program); err != nil {
-			return fmt.Sprintf("the recorder runs a real Kafka and needs %s: %s is not on the PATH; install it and try again", need.what, need.program)
+			return fmt.Sprintf("the recorder runs a real Kafka and needs %s: %s is not on the PATH; "+
+				"install it and try again", need.what, need.program)
 		}
 	}
 	return ""

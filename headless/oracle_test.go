@@ -18,8 +18,11 @@ func TestOracleSaysWhatIsMissing(t *testing.T) {
 		want string
 	}{
 		{"", nil, "oracle: say where the recorder is: make oracle ORACLE=DIR, or headless oracle --recorder DIR"},
-		{"", []string{"--recorder", "nowhere"}, "oracle: nowhere is not the recorder's folder: it has no go.mod; give its DIR by ORACLE=DIR"},
-		{t.TempDir(), []string{"--recorder", module}, "oracle: the recorder runs a real Kafka and needs Java 11 or later: java is not on the PATH; install it and try again"},
+		{"", []string{"--recorder", "nowhere"},
+			"oracle: nowhere is not the recorder's folder: it has no go.mod; give its DIR by ORACLE=DIR"},
+		{t.TempDir(), []string{"--recorder", module},
+			"oracle: the recorder runs a real Kafka and needs Java 11 or later: java is not on the " +
+				"PATH; install it and try again"},
 	} {
 		t.Setenv("ORACLE", "")
 		t.Setenv("PATH", c.path)
@@ -30,11 +33,14 @@ func TestOracleSaysWhatIsMissing(t *testing.T) {
 }
 
 func TestRecorderArgs(t *testing.T) {
-	require.Equal(t, []string{"run", ".", "-slot", "2", "-o", "/out", "/a.yaml"}, recorderArgs(2, 0, "/out", []string{"/a.yaml"}))
-	require.Equal(t, []string{"run", ".", "-slot", "2", "-o", "/out", "-quiet", "4000", "/a.yaml"}, recorderArgs(2, 4000, "/out", []string{"/a.yaml"}))
+	require.Equal(t, []string{"run", ".", "-slot", "2", "-o", "/out", "/a.yaml"},
+		recorderArgs(2, 0, "/out", []string{"/a.yaml"}))
+	require.Equal(t, []string{"run", ".", "-slot", "2", "-o", "/out", "-quiet", "4000", "/a.yaml"},
+		recorderArgs(2, 4000, "/out", []string{"/a.yaml"}))
 }
 
-// Every script that is marked has its recording beside it, so that nobody need run the recorder to compare.
+// Every script that is marked has its recording beside it, so that nobody need run the recorder to
+// compare.
 func TestMarkedScripts(t *testing.T) {
 	scripts, err := markedScripts([]string{"conform/kafkaplay/testdata/oracle"})
 	require.NoError(t, err)

@@ -13,8 +13,9 @@ import (
 	"controllerscope/core/trace"
 )
 
-// reporter prints one line per controller event of a live cluster: when, where, which event, and what came of it; and one
-// for what happens to a broker or its session. It is told notes under the locks of processes, so it only queues lines.
+// reporter prints one line per controller event of a live cluster: when, where, which event, and
+// what came of it; and one for what happens to a broker or its session. It is told notes under the
+// locks of processes, so it only queues lines.
 type reporter struct {
 	teller teller
 	words  map[string]string
@@ -35,9 +36,18 @@ type eventStory struct {
 
 // reportWords are the reporter's own words by language.
 var reportWords = map[string]map[string]string{
-	"en": {"broker": "broker %d", "partitions": "%d partitions to %s", "replicas": "%d replicas to %s", "requests": "%d requests batched",
-		"nothing": "nothing changed", "cut": "connection to ZooKeeper lost; it goes on trying", "heal": "connection to ZooKeeper is back",
-		"expired": "ZooKeeper session expired", "state": "state %s", "ended": "process ended"},
+	"en": {
+		"broker":     "broker %d",
+		"partitions": "%d partitions to %s",
+		"replicas":   "%d replicas to %s",
+		"requests":   "%d requests batched",
+		"nothing":    "nothing changed",
+		"cut":        "connection to ZooKeeper lost; it goes on trying",
+		"heal":       "connection to ZooKeeper is back",
+		"expired":    "ZooKeeper session expired",
+		"state":      "state %s",
+		"ended":      "process ended",
+	},
 	"zh": {"broker": "broker %d", "partitions": "%d 个分区转为 %s", "replicas": "%d 个副本转为 %s", "requests": "打包 %d 个请求",
 		"nothing": "没有变化", "cut": "与 ZooKeeper 的连接断开，正在重试", "heal": "与 ZooKeeper 的连接已恢复",
 		"expired": "ZooKeeper 会话已过期", "state": "状态 %s", "ended": "进程已结束"},
@@ -45,17 +55,27 @@ var reportWords = map[string]map[string]string{
 
 // telling are the messages that say what came of an event.
 var telling = map[string]bool{
-	"elect.won": true, "elect.taken": true, "elect.lost": true, "elect.failed": true, "move.notController": true, "move.tooLate": true,
-	"failover.ready": true, "resign.begin": true, "resign.done": true, "controller.known": true, "controller.illegalState": true,
-	"brokers.changed": true, "brokers.modified": true, "topics.changed": true, "topics.modified": true, "topics.removed": true,
-	"alterIsr.decide": true, "alterIsr.failed": true, "response.error": true, "shutdown.begin": true, "shutdown.reply": true,
-	"preferred.elect": true, "rebalance.check": true, "deletion.queue": true, "deletion.hold": true, "deletion.done": true,
+	"elect.won": true, "elect.taken": true, "elect.lost": true, "elect.failed": true,
+	"move.notController": true, "move.tooLate": true,
+	"failover.ready": true, "resign.begin": true, "resign.done": true, "controller.known": true,
+	"controller.illegalState": true,
+	"brokers.changed":         true, "brokers.modified": true, "topics.changed": true, "topics.modified": true,
+	"topics.removed":  true,
+	"alterIsr.decide": true, "alterIsr.failed": true, "response.error": true, "shutdown.begin": true,
+	"shutdown.reply":  true,
+	"preferred.elect": true, "rebalance.check": true, "deletion.queue": true, "deletion.hold": true,
+	"deletion.done": true,
 	"reassign.done": true, "reassign.failed": true, "isrChange.take": true, "logDir.failed": true,
 }
 
 func newReporter(out io.Writer, sentences map[string]string, lang string) *reporter {
-	r := &reporter{teller: teller{out: out, sentences: sentences}, words: reportWords[lang], lines: make(chan string, 1<<16),
-		done: make(chan struct{}), events: map[kafka.BrokerID]*eventStory{}}
+	r := &reporter{
+		teller: teller{out: out, sentences: sentences},
+		words:  reportWords[lang],
+		lines:  make(chan string, 1<<16),
+		done:   make(chan struct{}),
+		events: map[kafka.BrokerID]*eventStory{},
+	}
 	go func() {
 		defer close(r.done)
 		for line := range r.lines {
@@ -73,7 +93,8 @@ func (r *reporter) close() {
 
 // line prints one line.
 func (r *reporter) line(id kafka.BrokerID, what string, parts ...string) {
-	text := fmt.Sprintf("%s  "+r.words["broker"]+"  %-30s %s", time.Now().Format("15:04:05.000"), id, what, strings.Join(parts, "; "))
+	text := fmt.Sprintf("%s  "+r.words["broker"]+"  %-30s %s", time.Now().Format("15:04:05.000"),
+		id, what, strings.Join(parts, "; "))
 	r.lines <- strings.TrimRight(text, " ")
 }
 
@@ -133,7 +154,8 @@ func (r *reporter) event(id kafka.BrokerID, n env.Note) {
 	case n.Kind == env.ReqBatch:
 		story.requests++
 	case n.Kind == env.EventFail, n.Kind == env.SmRefuse, telling[n.Msg]:
-		story.outcome = append(story.outcome, sentence(r.teller.sentences, &trace.Step{Msg: n.Msg, Args: n.Args, Entity: n.Entity}))
+		story.outcome = append(story.outcome,
+			sentence(r.teller.sentences, &trace.Step{Msg: n.Msg, Args: n.Args, Entity: n.Entity}))
 	}
 }
 

@@ -40,14 +40,16 @@ func runCommand(args []string, out, errw io.Writer) int {
 	f := newFlags("run", errw)
 	f.StringVar(&o.file, "f", "", "a script `FILE` instead of a lesson (- is standard input)")
 	f.StringVar(&o.traceFile, "trace", "", "tell a recorded trace `FILE` instead of running anything")
-	f.StringVar(&o.load, "load", "", "begin with the tree in `FILE` (what headless dump prints); without -f its brokers start again")
+	f.StringVar(&o.load, "load", "",
+		"begin with the tree in `FILE` (what headless dump prints); without -f its brokers start again")
 	f.StringVar(&o.zk, "zk", "", "run on a real ZooKeeper: `HOST:PORT[,HOST:PORT…]/CHROOT`")
 	f.StringVar(&o.record, "record", "", "write the trace to `FILE`")
 	f.BoolVar(&o.json, "json", false, "print steps as JSON lines")
 	f.BoolVar(&o.brief, "stops", false, "of a lesson, tell the stops only")
 	f.StringVar(&o.lang, "lang", "en", "language: `en|zh`")
 	f.StringVar(&o.upto, "upto", "", "stop at the first step for which `EXPR` holds, and print the world there")
-	f.StringVar(&o.why, "why", "", "print why a value stands where it does: `PATH[@EXPR]`, EXPR says when (default: at the end)")
+	f.StringVar(&o.why, "why", "",
+		"print why a value stands where it does: `PATH[@EXPR]`, EXPR says when (default: at the end)")
 	f.StringVar(&o.only, "only", "", "of a lesson with several runs, the run with this `ID`")
 	f.IntVar(&o.limit, "limit", run.RecordedLimit, "end an operation that does not come to rest within `N` choices")
 	f.Uint64Var(&o.seed, "seed", 1, "of a script: what its dice start from")
@@ -76,7 +78,9 @@ func runCommand(args []string, out, errw io.Writer) int {
 	case o.file == "" && o.traceFile == "" && o.load == "" && len(rest) == 1:
 		return t.lesson(rest[0], errw)
 	}
-	return fail(errw, exitUsage, "run takes one lesson (lessons/10-bounce), or -f SCRIPT, or --trace FILE; --load goes with -f or alone, --zk not with --trace")
+	return fail(errw, exitUsage,
+		"run takes one lesson (lessons/10-bounce), or -f SCRIPT, or --trace FILE; --load goes with "+
+			"-f or alone, --zk not with --trace")
 }
 
 // fits refuses flags that would change nothing in what is played.
@@ -84,7 +88,8 @@ func fits(f *flag.FlagSet, lesson, played bool) (err error) {
 	f.Visit(func(given *flag.Flag) {
 		switch {
 		case given.Name == "seed" && lesson:
-			err = errors.New("--seed goes with -f or --load; each run of a lesson has a seed of its own, with which its stops were checked")
+			err = errors.New("--seed goes with -f or --load; each run of a lesson has a seed of its " +
+				"own, with which its stops were checked")
 		case (given.Name == "stops" || given.Name == "only") && !lesson:
 			err = fmt.Errorf("--%s goes with a lesson", given.Name)
 		case (given.Name == "seed" || given.Name == "limit") && !played:
@@ -94,7 +99,8 @@ func fits(f *flag.FlagSet, lesson, played bool) (err error) {
 	return err
 }
 
-// parse checks the flags and reads the expressions among them, so that a mistake is told before anything is played.
+// parse checks the flags and reads the expressions among them, so that a mistake is told before
+// anything is played.
 func (o *runFlags) parse() (err error) {
 	if o.limit < 1 {
 		return errors.New("--limit is a number of choices, 1 or more")
@@ -132,7 +138,9 @@ func (t *teller) lesson(name string, errw io.Writer) int {
 	if err != nil {
 		return fail(errw, exitUsage, "%v", err)
 	}
-	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r lesson.Run) bool { return t.o.only != "" && r.ID != t.o.only })
+	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r lesson.Run) bool {
+		return t.o.only != "" && r.ID != t.o.only
+	})
 	if len(runs) == 0 {
 		return fail(errw, exitUsage, "lesson %s has no run %q", l.ID, t.o.only)
 	}
@@ -176,7 +184,8 @@ func openLesson(name string) (*lesson.Lesson, error) {
 	case err == nil && info.IsDir():
 		return nil, fmt.Errorf("%s is no lesson: no lesson.yaml is in it", name)
 	case err == nil:
-		return nil, fmt.Errorf("%s is no lesson, which is a folder; a script is given with -f, a trace with --trace", name)
+		return nil,
+			fmt.Errorf("%s is no lesson, which is a folder; a script is given with -f, a trace with --trace", name)
 	}
 	id := strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), "/")
 	if id == "" {
@@ -247,8 +256,8 @@ func (t *teller) recorded(errw io.Writer) int {
 	return t.after(tr, errw, exitOK)
 }
 
-// play carries inputs out. Without a trace there is nothing to tell, and code says why; with one, code is what the run
-// itself came to (a failed expect still has a trace that shows how).
+// play carries inputs out. Without a trace there is nothing to tell, and code says why; with one,
+// code is what the run itself came to (a failed expect still has a trace that shows how).
 func (t *teller) play(in run.Inputs, errw io.Writer) (*trace.Trace, int) {
 	ctx := context.Background()
 	if t.o.zk != "" {

@@ -7,8 +7,9 @@ import (
 	"controllerscope/core/trace"
 )
 
-// sentence fills the template of the step's message; without one it shows the key and the arguments. The templates know
-// no logic: {name} stands for an argument, {entity} for what the step is about.
+// sentence fills the template of the step's message; without one it shows the key and the
+// arguments. The templates know no logic: {name} stands for an argument, {entity} for what the step
+// is about.
 func sentence(templates map[string]string, s *trace.Step) string {
 	template, ok := templates[s.Msg]
 	if !ok {
@@ -26,8 +27,9 @@ func sentence(templates map[string]string, s *trace.Step) string {
 	return strings.NewReplacer(pairs...).Replace(template)
 }
 
-// argText writes an argument as sentences need it: no quotes, no tags, lists and records with commas. The words for what
-// is absent or empty, for yes and for no are templates too. A -1 is nobody or nothing wherever Kafka says it.
+// argText writes an argument as sentences need it: no quotes, no tags, lists and records with
+// commas. The words for what is absent or empty, for yes and for no are templates too. A -1 is
+// nobody or nothing wherever Kafka says it.
 func argText(words map[string]string, v any) string {
 	var parts []string
 	switch v := v.(type) {

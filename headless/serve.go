@@ -49,7 +49,8 @@ func serveCommand(args []string, out, errw io.Writer) int {
 	return serveUntil(l, site, interrupted(), errw)
 }
 
-// siteOf is the site of a folder; without one that inside this program, else the folder that make site fills.
+// siteOf is the site of a folder; without one that inside this program, else the folder that make
+// site fills.
 func siteOf(dir string) (fs.FS, error) {
 	if dir == "" {
 		if site, err := inside.Site(); site != nil || err != nil {

@@ -11,21 +11,25 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
-// swarmCommand tries random scripts and prints, shrunk, each that breaks an invariant. What Kafka 2.8.2 itself does is
-// reported as known and does not count as a failure. All that is said about a script is a comment, so that the output of a
-// search with one finding is a file that run takes.
+// swarmCommand tries random scripts and prints, shrunk, each that breaks an invariant. What Kafka
+// 2.8.2 itself does is reported as known and does not count as a failure. All that is said about a
+// script is a comment, so that the output of a search with one finding is a file that run takes.
 func swarmCommand(args []string, out, errw io.Writer) int {
 	f := newFlags("swarm", errw)
 	seed := f.Uint64("seed", 1, "the first script's `SEED`; the others follow")
 	runs := f.Int("runs", 100, "how many scripts")
 	steps := f.Int("steps", 24, "about how many operations each script has")
 	var lines []string
-	f.Func("switch", "a `LINE` such as 'guard.broker-epoch off' or 'fix.own-write on' for every script; may be repeated", func(line string) error {
-		lines = append(lines, line)
-		return nil
-	})
-	config := f.Bool("config", false, "changes of configs, restarts, expiries and slow readers: does every broker end with ZooKeeper's configs?")
-	skew := f.Bool("skew", false, "with --config: clocks may be 20 minutes off, so updates get lost, as they do in 2.8.2")
+	f.Func("switch",
+		"a `LINE` such as 'guard.broker-epoch off' or 'fix.own-write on' for every script; may be repeated",
+		func(line string) error {
+			lines = append(lines, line)
+			return nil
+		})
+	config := f.Bool("config", false,
+		"changes of configs, restarts, expiries and slow readers: does every broker end with ZooKeeper's configs?")
+	skew := f.Bool("skew", false,
+		"with --config: clocks may be 20 minutes off, so updates get lost, as they do in 2.8.2")
 	if rest, err := parse(f, args); err != nil {
 		return usage(err)
 	} else if len(rest) > 0 {
@@ -35,7 +39,8 @@ func swarmCommand(args []string, out, errw io.Writer) int {
 		return fail(errw, exitUsage, "--runs and --steps are at least 1")
 	}
 	if *seed > math.MaxInt64-uint64(*runs) {
-		return fail(errw, exitUsage, "--seed %d and the %d that follow are more than the %d that run takes", *seed, *runs, math.MaxInt64)
+		return fail(errw, exitUsage, "--seed %d and the %d that follow are more than the %d that run takes",
+			*seed, *runs, math.MaxInt64)
 	}
 	switch {
 	case *skew && !*config:
@@ -61,7 +66,8 @@ func swarmCommand(args []string, out, errw io.Writer) int {
 		case found == nil:
 		case found.Known != nil:
 			if known[found.Known.Name]++; known[found.Known.Name] == 1 {
-				fmt.Fprintf(out, "# known in 2.8.2: %s. %s First met:\n%s\n", found.Known.Name, found.Known.Reason, finding(found))
+				fmt.Fprintf(out, "# known in 2.8.2: %s. %s First met:\n%s\n", found.Known.Name,
+					found.Known.Reason, finding(found))
 			}
 		default:
 			broken++
@@ -80,7 +86,8 @@ func swarmCommand(args []string, out, errw io.Writer) int {
 	return exitOK
 }
 
-// switches refuses, before anything is searched, lines that are no switches or switch what is not there.
+// switches refuses, before anything is searched, lines that are no switches or switch what is not
+// there.
 func switches(lines []string) error {
 	for _, line := range lines {
 		parsed, err := script.Parse("", line)
@@ -89,7 +96,8 @@ func switches(lines []string) error {
 		}
 		for _, op := range parsed.Operations() {
 			if op.Verb != "guard" && op.Verb != "fix" && op.Verb != "order" {
-				return fmt.Errorf("%s: that is no switch; write guard.NAME on|off, fix.NAME on|off or order sorted|scala", line)
+				return fmt.Errorf("%s: that is no switch; write guard.NAME on|off, fix.NAME on|off "+
+					"or order sorted|scala", line)
 			}
 		}
 		r, err := run.Start(run.Inputs{Setup: "cluster brokers=0\n" + line}, run.Options{Store: embedded()})
@@ -101,8 +109,9 @@ func switches(lines []string) error {
 	return nil
 }
 
-// configSwarm tries random scripts of config changes and prints, shrunk, each after which a broker has other configs than
-// ZooKeeper. With clocks that disagree that is what 2.8.2 does, and no failure.
+// configSwarm tries random scripts of config changes and prints, shrunk, each after which a broker
+// has other configs than ZooKeeper. With clocks that disagree that is what 2.8.2 does, and no
+// failure.
 func configSwarm(swarm run.ConfigSwarm, seed uint64, runs int, out, errw io.Writer) int {
 	broken, lost := 0, 0
 	for i := range runs {
@@ -115,13 +124,17 @@ func configSwarm(swarm run.ConfigSwarm, seed uint64, runs int, out, errw io.Writ
 		}
 		if found != nil {
 			if lost++; lost == 1 || !swarm.Skewed {
-				fmt.Fprintf(out, "# seed %d loses an update; broker and entity: %s (run this with: headless run --seed 0 -f FILE)\n%s",
+				fmt.Fprintf(out,
+					"# seed %d loses an update; broker and entity: %s (run this with: headless run "+
+						"--seed 0 -f FILE)\n%s",
 					seed+uint64(i), strings.Join(found.Where, ", "), found.Shrunk)
 			}
 		}
 	}
 	if swarm.Skewed {
-		fmt.Fprintf(out, "# known in 2.8.2: a notice is purged by a fast clock before a slow broker has read it, met by %d scripts\n", lost)
+		fmt.Fprintf(out,
+			"# known in 2.8.2: a notice is purged by a fast clock before a slow broker has read it, "+
+				"met by %d scripts\n", lost)
 	} else {
 		broken += lost
 	}
@@ -135,7 +148,8 @@ func configSwarm(swarm run.ConfigSwarm, seed uint64, runs int, out, errw io.Writ
 // finding is a script that can be run again as it is printed.
 func finding(f *run.Finding) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "# seed %d breaks %s (run this with: headless run --seed %d -f FILE)\n%s", f.Seed, strings.Join(f.Broken, ", "), f.Seed, f.Shrunk)
+	fmt.Fprintf(&b, "# seed %d breaks %s (run this with: headless run --seed %d -f FILE)\n%s",
+		f.Seed, strings.Join(f.Broken, ", "), f.Seed, f.Shrunk)
 	if f.At != "" {
 		fmt.Fprintf(&b, "# %s", strings.ReplaceAll(strings.TrimSpace(f.At), "\n", "\n# "))
 	}

@@ -47,7 +47,8 @@ func (t *teller) tell(tr *trace.Trace, l *lesson.Lesson, r lesson.Run, stops []i
 	}
 }
 
-// stop writes a stop and, where a new act begins, the act. A question stands before the headline, which answers it.
+// stop writes a stop and, where a new act begins, the act. A question stands before the headline,
+// which answers it.
 func (t *teller) stop(l *lesson.Lesson, s lesson.Stop, act *string) {
 	text := l.Texts[t.o.lang]
 	if s.Act != *act {
@@ -103,7 +104,8 @@ func (t *teller) world(tr *trace.Trace) {
 	})
 }
 
-// explain prints the chain of causes behind a value, at the end or at the first moment at which the expression holds.
+// explain prints the chain of causes behind a value, at the end or at the first moment at which the
+// expression holds.
 func (t *teller) explain(tr *trace.Trace) error {
 	if t.o.whyAt != nil {
 		if tr = cutAt(tr, t.o.whyAt); tr == nil {

@@ -59,7 +59,8 @@ func TestATraceThatIsDamaged(t *testing.T) {
 	for _, c := range []struct{ name, text string }{
 		{"empty", ""},
 		{"no steps", string(data[:bytes.Index(data, []byte(`"steps"`))]) + `"steps":null}`},
-		{"a message gone", strings.Replace(string(data), `"msg":{"key":"admin.broker.start"`, `"msg":{"key":"admin.broker.strat"`, 1)},
+		{"a message gone", strings.Replace(string(data), `"msg":{"key":"admin.broker.start"`,
+			`"msg":{"key":"admin.broker.strat"`, 1)},
 		{"a time before the beginning", strings.Replace(string(data), `"vtime_ms":0`, `"vtime_ms":-5`, 1)},
 		{"a seed below 0", strings.Replace(string(data), `"seed":1`, `"seed":-1`, 1)},
 		{"damaged gzip", string(compressed(t, data)[:100])},
@@ -113,9 +114,13 @@ func TestADamagedTraceIsToldInASentence(t *testing.T) {
 		bad := file(t, "bad.json", strings.Replace(string(data), was, `"`+field+`":"clutter`, 1))
 		code, _, errw := headless("run", "--trace", bad)
 		assert.Equal(t, exitUsage, code)
-		assert.True(t, strings.HasPrefix(errw, "headless: "+bad+": "+field+":1:1: there is no verb clutter; expected "), errw)
+		assert.True(t,
+			strings.HasPrefix(errw, "headless: "+bad+": "+field+":1:1: there is no verb clutter; expected "), errw)
 	}
-	for name, want := range map[string]string{"": "the file is empty; record the trace again", "\x1f\x8bx": "it is compressed with gzip and damaged: unexpected EOF"} {
+	for name, want := range map[string]string{
+		"":          "the file is empty; record the trace again",
+		"\x1f\x8bx": "it is compressed with gzip and damaged: unexpected EOF",
+	} {
 		bad := file(t, "bad.json", name)
 		code, _, errw := headless("run", "--trace", bad)
 		assert.Equal(t, exitUsage, code)

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 )
 
-// named says which flag's file could not be written. The path in err is that of the temporary file, which says nothing to
-// anybody.
+// named says which flag's file could not be written. The path in err is that of the temporary file,
+// which says nothing to anybody.
 func named(flag, file string, err error) error {
 	var path *os.PathError
 	if errors.As(err, &path) {
@@ -21,8 +21,9 @@ func named(flag, file string, err error) error {
 	return nil
 }
 
-// writable says, before any work is done, why a flag's file could not be written when it is over; nothing is changed and
-// nothing stays behind. What fails after this (a full disk) is no fault of the flag.
+// writable says, before any work is done, why a flag's file could not be written when it is over;
+// nothing is changed and nothing stays behind. What fails after this (a full disk) is no fault of
+// the flag.
 func writable(flag, file string) error {
 	if file == "" {
 		return nil
@@ -48,11 +49,12 @@ func writable(flag, file string) error {
 	return named(flag, file, os.Remove(part.Name()))
 }
 
-// writeWhole writes a file so that it is there whole or not at all. A link stays a link, and what is no file (/dev/null, a
-// pipe) is written to: a rename would put a file in its place.
+// writeWhole writes a file so that it is there whole or not at all. A link stays a link, and what
+// is no file (/dev/null, a pipe) is written to: a rename would put a file in its place.
 func writeWhole(file string, data []byte) error { return writeWithMode(file, data, 0o644) }
 
-// privateMode is the mode of dumps and traces, which describe a cluster in detail even when redacted.
+// privateMode is the mode of dumps and traces, which describe a cluster in detail even when
+// redacted.
 const privateMode fs.FileMode = 0o600
 
 // createPrivate is os.Create with privateMode, which it also applies to an existing file. Devices

@@ -113,7 +113,8 @@ func TestServerThatIsNotThere(t *testing.T) {
 	go func() {
 		for {
 			time.Sleep(20 * time.Millisecond)
-			if c, _, err := zk.Connect([]string{e.Connect()}, 5*time.Second, zk.WithLogInfo(false), zk.WithLogger(silent{})); err == nil {
+			if c, _, err := zk.Connect([]string{e.Connect()}, 5*time.Second, zk.WithLogInfo(false),
+				zk.WithLogger(silent{})); err == nil {
 				_, _, err := c.Get("/x/run-0000000001/controller_epoch")
 				c.Close()
 				if err == nil {
@@ -132,11 +133,13 @@ func TestServerThatIsNotThere(t *testing.T) {
 	assert.NoFileExists(t, record)
 }
 
-// A run that is interrupted says nothing, writes nothing and leaves nothing on the server: no session, no folder.
+// A run that is interrupted says nothing, writes nothing and leaves nothing on the server: no
+// session, no folder.
 func TestAnInterruptedRunLeavesNothing(t *testing.T) {
 	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
 	dir := t.TempDir()
-	long := file(t, "long", "cluster brokers=0\nbroker start 0\nuntil idle\n"+strings.Repeat("zk set /controller_epoch 1\nuntil idle\n", 20_000))
+	long := file(t, "long", "cluster brokers=0\nbroker start 0\nuntil idle\n"+
+		strings.Repeat("zk set /controller_epoch 1\nuntil idle\n", 20_000))
 	go func() {
 		for !slices.Contains(children(t, server, "/i/run-0000000001"), "controller") {
 			time.Sleep(5 * time.Millisecond)
@@ -166,7 +169,9 @@ func TestSwarmCommand(t *testing.T) {
 	code, out, errs := headless("swarm", "--seed", "1016", "--runs", "2")
 	assert.Equal(t, exitOK, code, errs)
 	assert.Contains(t, out, "known in 2.8.2: lost-reply-of-partition-state")
-	assert.Contains(t, out, "\nbroker start 0\nbroker start 2\ntopic create t0 3x3\nzk lose-reply 0 /brokers/topics/t0/partitions/0/state\nuntil idle\n")
+	assert.Contains(t, out,
+		"\nbroker start 0\nbroker start 2\ntopic create t0 3x3\n"+
+			"zk lose-reply 0 /brokers/topics/t0/partitions/0/state\nuntil idle\n")
 	assert.Contains(t, out, "# 2 scripts from seed 1016 on, 0 findings\n")
 	for _, args := range [][]string{{"swarm", "--runs", "0"}, {"swarm", "x"}} {
 		code, _, errs := headless(args...)

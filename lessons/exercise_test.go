@@ -53,8 +53,9 @@ func TestSolutionsGetTheirPoints(t *testing.T) {
 	}
 }
 
-// The first solution is the model. In every variant its operations get all points that operations can get, the answers that
-// the core asks for get the others, each question has exactly one answer, and nothing gets no points.
+// The first solution is the model. In every variant its operations get all points that operations
+// can get, the answers that the core asks for get the others, each question has exactly one answer,
+// and nothing gets no points.
 func TestEveryVariantIsFair(t *testing.T) {
 	for _, e := range exercises(t) {
 		for i := range 20 {

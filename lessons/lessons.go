@@ -1,5 +1,6 @@
-// Package lessons embeds the lessons and the sentences of all messages, and reads them. A lesson is a folder NN-name with
-// lesson.yaml (what machines need) and one Markdown file a language (the prose); README.md here says how to write one.
+// Package lessons embeds the lessons and the sentences of all messages, and reads them. A lesson is
+// a folder NN-name with lesson.yaml (what machines need) and one Markdown file a language (the
+// prose); README.md here says how to write one.
 package lessons
 
 import (
@@ -79,7 +80,8 @@ func read(from fs.FS, name string) (*lesson.Lesson, error) {
 	return l, known(l, from)
 }
 
-// known checks that the lessons to know before are there: beside this one, or among the embedded ones.
+// known checks that the lessons to know before are there: beside this one, or among the embedded
+// ones.
 func known(l *lesson.Lesson, from fs.FS) error {
 	beside, _ := fs.Glob(from, "*/lesson.yaml")
 	all := Names()
@@ -90,7 +92,8 @@ func known(l *lesson.Lesson, from fs.FS) error {
 	all = slices.Compact(all)
 	for i, need := range l.Needs {
 		if !slices.Contains(all, need) {
-			return l.Wrong(fmt.Sprintf("needs[%d]", i), fmt.Errorf("needs[%d]: there is no lesson %q; there are %s", i, need, strings.Join(all, ", ")))
+			return l.Wrong(fmt.Sprintf("needs[%d]", i),
+				fmt.Errorf("needs[%d]: there is no lesson %q; there are %s", i, need, strings.Join(all, ", ")))
 		}
 	}
 	return nil
@@ -104,7 +107,8 @@ func utf8Text(file string, data []byte) ([]byte, error) {
 	return bytes.TrimPrefix(data, []byte("\ufeff")), nil
 }
 
-// Sentences reads the sentence templates of one language by message key: "{name}" stands for an argument.
+// Sentences reads the sentence templates of one language by message key: "{name}" stands for an
+// argument.
 func Sentences(lang string) (map[string]string, error) {
 	data, err := files.ReadFile("messages/" + lang + ".yaml")
 	if err != nil {

@@ -44,9 +44,12 @@ func TestEveryStopOfEveryRunIsFound(t *testing.T) {
 }
 
 func TestTheLessonsThatThereAre(t *testing.T) {
-	assert.Equal(t, []string{"01-znodes", "03-election", "04-epochs", "07-topic", "08-broker-dies", "09-broker-joins", "10-bounce", "13-deletion", "15-config", "16-purge"}, Names())
+	assert.Equal(t, []string{"01-znodes", "03-election", "04-epochs", "07-topic", "08-broker-dies",
+		"09-broker-joins", "10-bounce", "13-deletion", "15-config", "16-purge"}, Names())
 	_, err := Embedded("99-nowhere")
-	assert.EqualError(t, err, "99-nowhere: no such lesson; there are [01-znodes 03-election 04-epochs 07-topic 08-broker-dies 09-broker-joins 10-bounce 13-deletion 15-config 16-purge]")
+	assert.EqualError(t, err,
+		"99-nowhere: no such lesson; there are [01-znodes 03-election 04-epochs 07-topic "+
+			"08-broker-dies 09-broker-joins 10-bounce 13-deletion 15-config 16-purge]")
 }
 
 func TestALessonOpensFromAFolder(t *testing.T) {
@@ -57,7 +60,8 @@ func TestALessonOpensFromAFolder(t *testing.T) {
 	assert.Equal(t, embedded, opened)
 }
 
-// What an editor puts before a text is taken off, and one that saves in another encoding is told so.
+// What an editor puts before a text is taken off, and one that saves in another encoding is told
+// so.
 func TestALessonInTheEncodingOfAnEditor(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "10-bounce")
 	require.NoError(t, os.CopyFS(folder, os.DirFS("10-bounce")))

@@ -99,8 +99,10 @@ func TestStepsOfATourCarryTheArgumentsOfTheirMessage(t *testing.T) {
 	for _, s := range tr.Steps {
 		met[s.Msg] = true
 	}
-	for _, key := range []string{"deletion.start", "deletion.done", "reassign.done", "preferred.done", "rebalance.check", "resign.done",
-		"dynconfig.notice.failed", "dynconfig.notice.purge", "zk.session.cut", "zk.session.learn", "world.reply-lost", "broker.stopRefused",
+	for _, key := range []string{"deletion.start", "deletion.done", "reassign.done", "preferred.done",
+		"rebalance.check", "resign.done",
+		"dynconfig.notice.failed", "dynconfig.notice.purge", "zk.session.cut", "zk.session.learn",
+		"world.reply-lost", "broker.stopRefused",
 		"channel.retry", "psm.failed", "alterIsr.decide", "net.refused"} {
 		assert.True(t, met[key], "the tour does not meet %s any more", key)
 	}

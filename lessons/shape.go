@@ -16,26 +16,30 @@ import (
 	"controllerscope/core/lesson"
 )
 
-// shape compares a document of YAML with the Go type that it is read into, so that what does not fit is told in words of
-// YAML, with line and field. On the way it notes where each field stands.
+// shape compares a document of YAML with the Go type that it is read into, so that what does not
+// fit is told in words of YAML, with line and field. On the way it notes where each field stands.
 type shape struct {
 	file   string
 	source []string // its lines
 	places map[string]lesson.Place
 }
 
-// readShaped reads a file of one document into what out points at. A key without a value is as if it were not there.
+// readShaped reads a file of one document into what out points at. A key without a value is as if
+// it were not there.
 func readShaped(file string, data []byte, out any) (map[string]lesson.Place, error) {
 	parsed, err := parser.ParseBytes(data, 0)
 	if err != nil {
 		return nil, yamlError(file, err)
 	}
-	docs := slices.DeleteFunc(parsed.Docs, func(d *ast.DocumentNode) bool { return d.Body == nil || d.Body.Type() == ast.CommentType })
+	docs := slices.DeleteFunc(parsed.Docs, func(d *ast.DocumentNode) bool {
+		return d.Body == nil || d.Body.Type() == ast.CommentType
+	})
 	switch {
 	case len(docs) == 0:
 		return nil, fmt.Errorf("%s is empty; README.md of the lessons says what stands in it", file)
 	case len(docs) > 1:
-		return nil, fmt.Errorf("%s:%d: a second document begins here; one is read", file, docs[1].Body.GetToken().Position.Line)
+		return nil, fmt.Errorf("%s:%d: a second document begins here; one is read", file,
+			docs[1].Body.GetToken().Position.Line)
 	}
 	s := &shape{file, strings.Split(string(data), "\n"), map[string]lesson.Place{}}
 	if err := s.value(docs[0].Body, reflect.TypeOf(out).Elem(), ""); err != nil {
@@ -54,7 +58,8 @@ func (s *shape) value(n ast.Node, t reflect.Type, path string) error {
 		return s.value(x.Value, t, path)
 	case *ast.TagNode:
 		return s.value(x.Value, t, path)
-	case *ast.NullNode, *ast.AliasNode: // an alias stands for what was checked where its anchor is, and decoding looks at it
+		// an alias stands for what was checked where its anchor is, and decoding looks at it
+	case *ast.NullNode, *ast.AliasNode:
 		return nil
 	}
 	s.places[path] = s.place(n)

@@ -1,7 +1,8 @@
 //go:build js
 
-// Command wasm is the core in the browser: it puts an object `controllerscope` on the global scope with one function per
-// call of package api, each from one JSON text to another, and then waits for ever.
+// Command wasm is the core in the browser: it puts an object `controllerscope` on the global scope
+// with one function per call of package api, each from one JSON text to another, and then waits for
+// ever.
 package main
 
 import (

@@ -48,7 +48,8 @@ func TestNativeEqualsWASM(t *testing.T) {
 	require.Equal(t, native.String(), wasm)
 }
 
-// TestTheFourCalls asks the core.wasm of the site what the native API is asked, and gets the same answers.
+// TestTheFourCalls asks the core.wasm of the site what the native API is asked, and gets the same
+// answers.
 func TestTheFourCalls(t *testing.T) {
 	ctx := needNode(t)
 	file, err := measure.Build(ctx, "controllerscope/wasm", t.TempDir())
@@ -81,13 +82,15 @@ func TestTheFourCalls(t *testing.T) {
 	}
 	lib, err := measure.GoLib(ctx)
 	require.NoError(t, err)
-	cmd := exec.CommandContext(ctx, "node", filepath.Join("testdata", "calls.cjs"), filepath.Join(lib, "wasm_exec.js"), file)
+	cmd := exec.CommandContext(ctx, "node", filepath.Join("testdata", "calls.cjs"),
+		filepath.Join(lib, "wasm_exec.js"), file)
 	cmd.Stdin = &input
 	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, string(out))
 	got := strings.Split(strings.TrimSuffix(string(out), "\n"), "\n")
 	require.Equal(t, len(want), len(got))
 	for i := range want {
-		require.True(t, want[i] == got[i], "answer %d: native %.300s …, WASM %.300s …", i, want[i], got[i]) // megabytes: no diff
+		// megabytes: no diff
+		require.True(t, want[i] == got[i], "answer %d: native %.300s …, WASM %.300s …", i, want[i], got[i])
 	}
 }

@@ -1,5 +1,5 @@
-// Package admin carries out what administrators ask of a cluster: the API requests that a broker answers over its own
-// ZooKeeper session, with Kafka's validation and error names.
+// Package admin carries out what administrators ask of a cluster: the API requests that a broker
+// answers over its own ZooKeeper session, with Kafka's validation and error names.
 package admin
 
 import (
@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/zkclient"
 )
 
-// Config is what the process says about itself, and server.properties about topics that are created.
+// Config is what the process says about itself, and server.properties about topics that are
+// created.
 type Config struct {
 	BrokerID          kafka.BrokerID
 	NumPartitions     int32 // num.partitions
@@ -22,9 +23,11 @@ type Config struct {
 	DeleteTopic       bool  // delete.topic.enable
 	TimeoutMS         int64 // how long an answer waits for what was asked to show in the metadata cache
 	TopicIDs          bool  // new topics get an id: inter.broker.protocol.version 2.8-IV0 or later
-	// QueuedForDeletion asks the controller of this process. Kafka: TopicDeletionManager.isTopicQueuedUpForDeletion.
+	// QueuedForDeletion asks the controller of this process. Kafka:
+	// TopicDeletionManager.isTopicQueuedUpForDeletion.
 	QueuedForDeletion func(topic string) bool
-	// ValidateBroker says what is wrong with a dynamic config for this process. Kafka: DynamicBrokerConfig.validate.
+	// ValidateBroker says what is wrong with a dynamic config for this process. Kafka:
+	// DynamicBrokerConfig.validate.
 	ValidateBroker func(config map[string]string, perBroker bool) error
 	Passwords      *dynconfig.PasswordEncoder // nil without password.encoder.secret
 }
@@ -36,7 +39,8 @@ type Cache interface {
 	CachedPartition(tp kafka.TopicPartition) (request.UpdateMetadataPartition, bool)
 }
 
-// Manager answers administrative requests. Its methods block, so they run on a thread. Kafka: ZkAdminManager, AdminZkClient.
+// Manager answers administrative requests. Its methods block, so they run on a thread. Kafka:
+// ZkAdminManager, AdminZkClient.
 type Manager struct {
 	cfg   Config
 	e     env.Env

@@ -16,8 +16,9 @@ const (
 	AnyBroker  kafka.BrokerID = kafka.NoBroker - 1 // any live broker
 )
 
-// Asker sends one request and waits for its answer, as long as default.api.timeout.ms allows; it looks for the controller
-// again where the answer is NOT_CONTROLLER. Kafka: KafkaAdminClient.AdminClientRunnable.
+// Asker sends one request and waits for its answer, as long as default.api.timeout.ms allows; it
+// looks for the controller again where the answer is NOT_CONTROLLER. Kafka:
+// KafkaAdminClient.AdminClientRunnable.
 type Asker interface {
 	Ask(to kafka.BrokerID, r request.Request) (request.Response, error)
 }
@@ -31,8 +32,8 @@ func (c Client) DescribeCluster() ([]kafka.Broker, error) {
 	return r.Brokers, err
 }
 
-// DescribeTopics gives what a broker's metadata cache says about topics, an entry for each that is asked for, whose Error
-// says what is wrong with it. Kafka: KafkaAdminClient.describeTopics.
+// DescribeTopics gives what a broker's metadata cache says about topics, an entry for each that is
+// asked for, whose Error says what is wrong with it. Kafka: KafkaAdminClient.describeTopics.
 func (c Client) DescribeTopics(names []string) (map[string]request.MetadataTopic, error) {
 	out := map[string]request.MetadataTopic{}
 	if len(names) == 0 {
@@ -53,7 +54,9 @@ func (c Client) metadata(topics []string) (request.MetadataResponse, error) {
 
 // ListPartitionReassignments gives what is under way, of all partitions when tps is nil.
 // Kafka: KafkaAdminClient.listPartitionReassignments.
-func (c Client) ListPartitionReassignments(tps []kafka.TopicPartition) (map[kafka.TopicPartition]kafka.ReplicaAssignment, error) {
+func (c Client) ListPartitionReassignments(
+	tps []kafka.TopicPartition,
+) (map[kafka.TopicPartition]kafka.ReplicaAssignment, error) {
 	answer, err := c.Ask(Controller, request.ListPartitionReassignments{Partitions: tps})
 	if err != nil {
 		return nil, err
@@ -66,9 +69,12 @@ func (c Client) ListPartitionReassignments(tps []kafka.TopicPartition) (map[kafk
 	return out, thrown(r.Error, "")
 }
 
-// AlterPartitionReassignments begins or cancels reassignments; what is refused comes back by partition, as Kafka's sentence.
+// AlterPartitionReassignments begins or cancels reassignments; what is refused comes back by
+// partition, as Kafka's sentence.
 // Kafka: KafkaAdminClient.alterPartitionReassignments.
-func (c Client) AlterPartitionReassignments(list []request.PartitionReassignment) (map[kafka.TopicPartition]string, error) {
+func (c Client) AlterPartitionReassignments(
+	list []request.PartitionReassignment,
+) (map[kafka.TopicPartition]string, error) {
 	answer, err := c.Ask(Controller, request.AlterPartitionReassignments{Partitions: list})
 	if err != nil {
 		return nil, err
@@ -88,8 +94,8 @@ func (c Client) AlterPartitionReassignments(list []request.PartitionReassignment
 	return refused, nil
 }
 
-// IncrementalAlterConfigs changes configs: those of a broker are asked of that broker, all others of any one. The error is
-// the first refusal. Kafka: KafkaAdminClient.incrementalAlterConfigs.
+// IncrementalAlterConfigs changes configs: those of a broker are asked of that broker, all others
+// of any one. The error is the first refusal. Kafka: KafkaAdminClient.incrementalAlterConfigs.
 func (c Client) IncrementalAlterConfigs(resources []request.AlterConfigs) error {
 	var rest request.IncrementalAlterConfigs
 	var failures []error
@@ -99,7 +105,8 @@ func (c Client) IncrementalAlterConfigs(resources []request.AlterConfigs) error 
 			rest.Resources = append(rest.Resources, x)
 			continue
 		}
-		failures = append(failures, c.alterConfigs(kafka.BrokerID(id), request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{x}}))
+		failures = append(failures,
+			c.alterConfigs(kafka.BrokerID(id), request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{x}}))
 	}
 	if len(rest.Resources) > 0 {
 		failures = append(failures, c.alterConfigs(AnyBroker, rest))
@@ -124,7 +131,8 @@ func (c Client) alterConfigs(to kafka.BrokerID, r request.IncrementalAlterConfig
 	return thrown(entities.Error, "")
 }
 
-// thrown is the text of the ExecutionException that the future of a refused call throws, nil for NONE.
+// thrown is the text of the ExecutionException that the future of a refused call throws, nil for
+// NONE.
 func thrown(code kafka.Error, message string) error {
 	if code == kafka.NONE {
 		return nil
@@ -132,7 +140,8 @@ func thrown(code kafka.Error, message string) error {
 	return errors.New(code.Exception() + ": " + sentence(code, message))
 }
 
-// sentence is what the exception of a code says: the broker's own words, or those that Kafka has for the code.
+// sentence is what the exception of a code says: the broker's own words, or those that Kafka has
+// for the code.
 func sentence(code kafka.Error, message string) string {
 	if message == "" {
 		return code.Message()

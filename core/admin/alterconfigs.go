@@ -12,8 +12,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// IncrementalAlterConfigs changes the configs of topics and brokers one after the other: reads, changes, checks and writes
-// the whole config, then announces it. Two at once can lose a change. Kafka: ZkAdminManager.incrementalAlterConfigs.
+// IncrementalAlterConfigs changes the configs of topics and brokers one after the other: reads,
+// changes, checks and writes the whole config, then announces it. Two at once can lose a change.
+// Kafka: ZkAdminManager.incrementalAlterConfigs.
 func (m *Manager) IncrementalAlterConfigs(r request.IncrementalAlterConfigs) request.EntityResponse {
 	answer := request.EntityResponse{Of: r.Kind()}
 	for _, x := range r.Resources {
@@ -42,7 +43,8 @@ func (m *Manager) alterConfigs(x request.AlterConfigs) error {
 	case zkdata.ConfigTypeBrokers:
 		return m.alterBroker(x)
 	}
-	return fail(kafka.INVALID_REQUEST, "AlterConfigs is only supported for topics and brokers, but resource type is %s", x.Type)
+	return fail(kafka.INVALID_REQUEST,
+		"AlterConfigs is only supported for topics and brokers, but resource type is %s", x.Type)
 }
 
 // change applies the operations to a copy of what is stored.
@@ -77,7 +79,8 @@ func (m *Manager) alterTopic(x request.AlterConfigs) error {
 	return m.store(zkdata.ConfigTypeTopics, x.Name, config)
 }
 
-// validateTopicConfig checks the name, the topic and the entries. Kafka: AdminZkClient.validateTopicConfig.
+// validateTopicConfig checks the name, the topic and the entries. Kafka:
+// AdminZkClient.validateTopicConfig.
 func (m *Manager) validateTopicConfig(topic string, config map[string]string) error {
 	if sentence := validTopicName(topic); sentence != "" {
 		return fail(kafka.INVALID_TOPIC_EXCEPTION, "%s", sentence)
@@ -91,7 +94,8 @@ func (m *Manager) validateTopicConfig(topic string, config map[string]string) er
 	return configFailure(fmt.Sprintf("ConfigResource(type=TOPIC, name='%s')", topic), dynconfig.CheckTopic(config))
 }
 
-// configFailure is INVALID_CONFIG for what Kafka calls an invalid configuration, INVALID_REQUEST for anything else.
+// configFailure is INVALID_CONFIG for what Kafka calls an invalid configuration, INVALID_REQUEST
+// for anything else.
 func configFailure(resource string, err error) error {
 	switch {
 	case err == nil:
@@ -102,7 +106,8 @@ func configFailure(resource string, err error) error {
 	return fail(kafka.INVALID_REQUEST, "Invalid config value for resource %s: %s", resource, err)
 }
 
-// alterBroker changes the config of this broker, or of all. Kafka: ZkAdminManager.alterBrokerConfigs.
+// alterBroker changes the config of this broker, or of all. Kafka:
+// ZkAdminManager.alterBrokerConfigs.
 func (m *Manager) alterBroker(x request.AlterConfigs) error {
 	entity, perBroker := zkdata.DefaultEntity, x.Name != ""
 	if perBroker {
@@ -111,7 +116,8 @@ func (m *Manager) alterBroker(x request.AlterConfigs) error {
 			return fail(kafka.INVALID_REQUEST, "Broker id must be an integer, but it is: %s", x.Name)
 		}
 		if kafka.BrokerID(id) != m.cfg.BrokerID {
-			return fail(kafka.INVALID_REQUEST, "Unexpected broker id, expected %d, but received %s", m.cfg.BrokerID, x.Name)
+			return fail(kafka.INVALID_REQUEST, "Unexpected broker id, expected %d, but received %s",
+				m.cfg.BrokerID, x.Name)
 		}
 		entity = m.cfg.BrokerID.String()
 	}
@@ -131,8 +137,8 @@ func (m *Manager) alterBroker(x request.AlterConfigs) error {
 	return m.store(zkdata.ConfigTypeBrokers, entity, config)
 }
 
-// store writes the whole config of an entity, then the notification: a crash in between leaves a value that only a
-// restarted broker sees. Kafka: AdminZkClient.changeEntityConfig.
+// store writes the whole config of an entity, then the notification: a crash in between leaves a
+// value that only a restarted broker sees. Kafka: AdminZkClient.changeEntityConfig.
 func (m *Manager) store(entityType, entity string, config map[string]string) error {
 	if err := m.zk.SetOrCreateEntityConfigs(entityType, entity, config); err != nil {
 		return err
@@ -140,7 +146,8 @@ func (m *Manager) store(entityType, entity string, config map[string]string) err
 	return m.zk.CreateConfigChangeNotification(entityType + "/" + entity)
 }
 
-// AlterClientQuotas changes the quotas of users, clients and ips. Kafka: ZkAdminManager.alterClientQuotas.
+// AlterClientQuotas changes the quotas of users, clients and ips. Kafka:
+// ZkAdminManager.alterClientQuotas.
 func (m *Manager) AlterClientQuotas(r request.AlterClientQuotas) request.EntityResponse {
 	answer := request.EntityResponse{Of: r.Kind()}
 	for _, x := range r.Entries {
@@ -176,7 +183,8 @@ func quotaEntity(parts []request.QuotaEntity) (entityType, entity string, err er
 	user, client, ip := names["user"], names["client-id"], names["ip"]
 	switch {
 	case ip != "" && (user != "" || client != ""):
-		return "", "", fail(kafka.INVALID_REQUEST, "Invalid quota entity combination, IP entity should not be combined with User or ClientId")
+		return "", "", fail(kafka.INVALID_REQUEST,
+			"Invalid quota entity combination, IP entity should not be combined with User or ClientId")
 	case ip != "":
 		return zkdata.ConfigTypeIPs, ip, nil
 	case user != "" && client != "":

@@ -6,19 +6,23 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Placement is where an assignment begins: the index of the first leader and the first shift of the followers. Kafka
-// draws both at random for a new topic. The same placement always gives the same assignment.
+// Placement is where an assignment begins: the index of the first leader and the first shift of the
+// followers. Kafka draws both at random for a new topic. The same placement always gives the same
+// assignment.
 type Placement struct{ Start, Shift int }
 
 // maxPartitions is more partitions than a topic can have: each takes at least 8 bytes (`"0":[1],`)
-// of the topic's znode, which jute.maxbuffer limits to 1 MiB. Kafka 2.8.2 has no such check; without
-// it, a request of a few bytes could allocate gigabytes.
+// of the topic's znode, which jute.maxbuffer limits to 1 MiB. Kafka 2.8.2 has no such check;
+// without it, a request of a few bytes could allocate gigabytes.
 const maxPartitions = 1 << 20 / 8
 
-// AssignReplicas places replicas on brokers for the partitions first, first+1, ... first+partitions-1. With a rack on
-// every broker replicas are spread over racks; racks on some brokers only are an error. brokers must be sorted by id.
+// AssignReplicas places replicas on brokers for the partitions first, first+1, ...
+// first+partitions-1. With a rack on every broker replicas are spread over racks; racks on some
+// brokers only are an error. brokers must be sorted by id.
 // Kafka: AdminUtils.assignReplicasToBrokers.
-func AssignReplicas(brokers []kafka.Broker, partitions, replication, first int, at Placement) ([][]kafka.BrokerID, error) {
+func AssignReplicas(
+	brokers []kafka.Broker, partitions, replication, first int, at Placement,
+) ([][]kafka.BrokerID, error) {
 	racked := 0
 	for _, b := range brokers {
 		if b.Rack != "" {
@@ -31,9 +35,11 @@ func AssignReplicas(brokers []kafka.Broker, partitions, replication, first int, 
 	case replication <= 0:
 		return nil, fail(kafka.INVALID_REPLICATION_FACTOR, "Replication factor must be larger than 0.")
 	case replication > len(brokers):
-		return nil, fail(kafka.INVALID_REPLICATION_FACTOR, "Replication factor: %d larger than available brokers: %d.", replication, len(brokers))
+		return nil, fail(kafka.INVALID_REPLICATION_FACTOR,
+			"Replication factor: %d larger than available brokers: %d.", replication, len(brokers))
 	case racked > 0 && racked < len(brokers):
-		return nil, fail(kafka.INVALID_REQUEST, "Not all brokers have rack information for replica rack aware assignment.")
+		return nil,
+			fail(kafka.INVALID_REQUEST, "Not all brokers have rack information for replica rack aware assignment.")
 	case partitions > maxPartitions-first:
 		return nil, fail(kafka.INVALID_PARTITIONS, "Number of partitions must not be larger than %d.", maxPartitions)
 	}
@@ -85,7 +91,8 @@ func aware(brokers []kafka.Broker) placer {
 	}
 }
 
-// alternate goes round the racks by name and takes the next broker of each; it also counts the racks.
+// alternate goes round the racks by name and takes the next broker of each; it also counts the
+// racks.
 // Kafka: AdminUtils.getRackAlternatedBrokerList.
 func alternate(brokers []kafka.Broker) ([]kafka.Broker, int) {
 	byRack := map[string][]kafka.Broker{}

@@ -4,8 +4,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// AwaitElected waits until the metadata cache shows the given leaders, or until the timeout of the request, and returns
-// the partitions that it does not show. Kafka: DelayedElectLeader.
+// AwaitElected waits until the metadata cache shows the given leaders, or until the timeout of the
+// request, and returns the partitions that it does not show. Kafka: DelayedElectLeader.
 func (m *Manager) AwaitElected(leaders map[kafka.TopicPartition]kafka.BrokerID) []kafka.TopicPartition {
 	shows := func(tp kafka.TopicPartition) bool {
 		state, known := m.cache.CachedPartition(tp)

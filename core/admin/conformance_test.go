@@ -13,14 +13,16 @@ import (
 // r6 are the racks of the cases: six brokers, two in each of three racks.
 func r6() []kafka.Broker { return racked("rack1", "rack2", "rack2", "rack3", "rack3", "rack1") }
 
-// placement is what an assignment shall be like: leads and holds are per broker, -1 where it does not matter.
+// placement is what an assignment shall be like: leads and holds are per broker, -1 where it does
+// not matter.
 type placement struct {
 	partitions, replication int
 	racks                   int // different racks per partition
 	leads, holds            int
 }
 
-// anywhere assigns from every start and with every shift, and checks what must hold of each assignment.
+// anywhere assigns from every start and with every shift, and checks what must hold of each
+// assignment.
 func anywhere(t *testing.T, brokers []kafka.Broker, p placement) {
 	for start := range brokers {
 		for shift := range brokers {
@@ -73,7 +75,8 @@ func TestRAK_01(t *testing.T) {
 	require.Equal(t, []kafka.BrokerID{0, 3, 1, 4, 2}, order(list[:5]))
 	got, err := AssignReplicas(list, 7, 3, 0, Placement{}) // a fixed start index is the first shift too
 	require.NoError(t, err)
-	require.Equal(t, [][]kafka.BrokerID{{0, 3, 1}, {3, 1, 5}, {1, 5, 4}, {5, 4, 2}, {4, 2, 0}, {2, 0, 3}, {0, 4, 2}}, got)
+	require.Equal(t, [][]kafka.BrokerID{{0, 3, 1}, {3, 1, 5}, {1, 5, 4}, {5, 4, 2}, {4, 2, 0},
+		{2, 0, 3}, {0, 4, 2}}, got)
 }
 
 // RAK-02: rack-aware, fixed start, perfectly divisible.
@@ -101,18 +104,21 @@ func TestRAK_08(t *testing.T) {
 
 // RAK-10: 96 partitions on 12 brokers.
 func TestRAK_10(t *testing.T) {
-	anywhere(t, racked("rack1", "rack2", "rack2", "rack3", "rack3", "rack1", "rack1", "rack2", "rack2", "rack3", "rack1", "rack3"),
+	anywhere(t, racked("rack1", "rack2", "rack2", "rack3", "rack3", "rack1", "rack1", "rack2",
+		"rack2", "rack3", "rack1", "rack3"),
 		placement{partitions: 96, replication: 3, racks: 3, leads: 8, holds: 24})
 }
 
 // RAK-12: fewer replicas than racks, on uneven racks.
 func TestRAK_12(t *testing.T) {
-	anywhere(t, racked("rack1", "rack2", "rack2", "rack3", "rack3", "rack2"), placement{partitions: 6, replication: 2, racks: 2, leads: -1, holds: -1})
+	anywhere(t, racked("rack1", "rack2", "rack2", "rack3", "rack3", "rack2"),
+		placement{partitions: 6, replication: 2, racks: 2, leads: -1, holds: -1})
 }
 
 // RAK-13: all brokers in one rack.
 func TestRAK_13(t *testing.T) {
-	anywhere(t, racked("rack1", "rack1", "rack1", "rack1", "rack1", "rack1"), placement{partitions: 6, replication: 3, racks: 1, leads: 1, holds: -1})
+	anywhere(t, racked("rack1", "rack1", "rack1", "rack1", "rack1", "rack1"),
+		placement{partitions: 6, replication: 3, racks: 1, leads: 1, holds: -1})
 }
 
 // RAK-15: placement without racks: what is refused, and the exact result.
@@ -124,5 +130,16 @@ func TestRAK_15(t *testing.T) {
 	}
 	got, err := AssignReplicas(five, 10, 3, 0, Placement{})
 	require.NoError(t, err)
-	require.Equal(t, [][]kafka.BrokerID{{0, 1, 2}, {1, 2, 3}, {2, 3, 4}, {3, 4, 0}, {4, 0, 1}, {0, 2, 3}, {1, 3, 4}, {2, 4, 0}, {3, 0, 1}, {4, 1, 2}}, got)
+	require.Equal(t, [][]kafka.BrokerID{
+		{0, 1, 2},
+		{1, 2, 3},
+		{2, 3, 4},
+		{3, 4, 0},
+		{4, 0, 1},
+		{0, 2, 3},
+		{1, 3, 4},
+		{2, 4, 0},
+		{3, 0, 1},
+		{4, 1, 2},
+	}, got)
 }

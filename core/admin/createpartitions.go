@@ -9,8 +9,9 @@ import (
 	"controllerscope/core/request"
 )
 
-// CreatePartitions gives topics more partitions and answers as CreateTopics does. The new assignment is written unfenced
-// and at any version. A topic that is queued for deletion is refused. Kafka: KafkaApis.handleCreatePartitionsRequest, ZkAdminManager.createPartitions.
+// CreatePartitions gives topics more partitions and answers as CreateTopics does. The new
+// assignment is written unfenced and at any version. A topic that is queued for deletion is
+// refused. Kafka: KafkaApis.handleCreatePartitionsRequest, ZkAdminManager.createPartitions.
 func (m *Manager) CreatePartitions(active bool, r request.CreatePartitions) request.TopicResponse {
 	names := make([]string, len(r.Topics))
 	for i, t := range r.Topics {
@@ -31,11 +32,13 @@ func (m *Manager) CreatePartitions(active bool, r request.CreatePartitions) requ
 	grown := map[string]int{}
 	for i, t := range r.Topics {
 		if duplicated(names, i) {
-			answer.Topics = append(answer.Topics, result(t.Name, fail(kafka.INVALID_REQUEST, "Duplicate topic in request.")))
+			answer.Topics = append(answer.Topics,
+				result(t.Name, fail(kafka.INVALID_REQUEST, "Duplicate topic in request.")))
 			continue
 		}
 		if m.cfg.QueuedForDeletion != nil && m.cfg.QueuedForDeletion(t.Name) {
-			answer.Topics = append(answer.Topics, result(t.Name, fail(kafka.INVALID_TOPIC_EXCEPTION, "The topic is queued for deletion.")))
+			answer.Topics = append(answer.Topics,
+				result(t.Name, fail(kafka.INVALID_TOPIC_EXCEPTION, "The topic is queued for deletion.")))
 			continue
 		}
 		err := m.createPartitions(t, brokers)
@@ -69,12 +72,16 @@ func (m *Manager) createPartitions(t request.NewPartitions, brokers []kafka.Brok
 	return m.zk.SetTopicAssignment(t.Name, ids[t.Name], existing, kafka.MatchAnyVersion)
 }
 
-// newAssignment is the given one for the new partitions, or one that goes on where the old partitions end: it begins at
-// the first broker at or after partition 0's first replica. Kafka: AdminZkClient.createNewPartitionsAssignment.
-func newAssignment(t request.NewPartitions, existing map[int32]kafka.ReplicaAssignment, brokers []kafka.Broker) ([][]kafka.BrokerID, error) {
+// newAssignment is the given one for the new partitions, or one that goes on where the old
+// partitions end: it begins at the first broker at or after partition 0's first replica. Kafka:
+// AdminZkClient.createNewPartitionsAssignment.
+func newAssignment(
+	t request.NewPartitions, existing map[int32]kafka.ReplicaAssignment, brokers []kafka.Broker,
+) ([][]kafka.BrokerID, error) {
 	for _, a := range existing {
 		if a.IsReassigning() {
-			return nil, fail(kafka.REASSIGNMENT_IN_PROGRESS, "A partition reassignment is in progress for the topic '%s'.", t.Name)
+			return nil, fail(kafka.REASSIGNMENT_IN_PROGRESS,
+				"A partition reassignment is in progress for the topic '%s'.", t.Name)
 		}
 	}
 	increment := int(t.Count) - len(existing)
@@ -82,13 +89,15 @@ func newAssignment(t request.NewPartitions, existing map[int32]kafka.ReplicaAssi
 	case len(existing) == 0:
 		return nil, fail(kafka.UNKNOWN_TOPIC_OR_PARTITION, "The topic '%s' does not exist.", t.Name)
 	case increment < 0:
-		return nil, fail(kafka.INVALID_PARTITIONS, "Topic currently has %d partitions, which is higher than the requested %d.", len(existing), t.Count)
+		return nil, fail(kafka.INVALID_PARTITIONS,
+			"Topic currently has %d partitions, which is higher than the requested %d.", len(existing), t.Count)
 	case increment == 0:
 		return nil, fail(kafka.INVALID_PARTITIONS, "Topic already has %d partitions.", len(existing))
 	}
 	first, found := existing[0]
 	if !found || len(first.Replicas) == 0 {
-		return nil, fmt.Errorf("unexpected existing replica assignment for topic '%s', partition id 0 is missing", t.Name)
+		return nil,
+			fmt.Errorf("unexpected existing replica assignment for topic '%s', partition id 0 is missing", t.Name)
 	}
 	if len(t.Assignment) > 0 {
 		return t.Assignment, checkNewAssignment(t, increment, len(existing), len(first.Replicas), brokers)
@@ -97,7 +106,8 @@ func newAssignment(t request.NewPartitions, existing map[int32]kafka.ReplicaAssi
 	return AssignReplicas(brokers, increment, len(first.Replicas), len(existing), Placement{start, start})
 }
 
-// checkNewAssignment refuses unknown brokers, a wrong number of lists, and lists that do not fit partition 0's.
+// checkNewAssignment refuses unknown brokers, a wrong number of lists, and lists that do not fit
+// partition 0's.
 func checkNewAssignment(t request.NewPartitions, increment, first, replication int, brokers []kafka.Broker) error {
 	var unknown []string
 	for _, replicas := range t.Assignment {
@@ -109,24 +119,31 @@ func checkNewAssignment(t request.NewPartitions, increment, first, replication i
 		}
 	}
 	if len(unknown) > 0 {
-		return fail(kafka.INVALID_REPLICA_ASSIGNMENT, "Unknown broker(s) in replica assignment: %s.", strings.Join(unknown, ", "))
+		return fail(kafka.INVALID_REPLICA_ASSIGNMENT, "Unknown broker(s) in replica assignment: %s.",
+			strings.Join(unknown, ", "))
 	}
 	if len(t.Assignment) != increment {
-		return fail(kafka.INVALID_REPLICA_ASSIGNMENT, "Increasing the number of partitions by %d but %d assignments provided.", increment, len(t.Assignment))
+		return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+			"Increasing the number of partitions by %d but %d assignments provided.", increment, len(t.Assignment))
 	}
 	var bad, factors []string
 	for i, replicas := range t.Assignment {
 		switch {
 		case len(replicas) == 0:
-			return fail(kafka.INVALID_REPLICA_ASSIGNMENT, "Cannot have replication factor of 0 for partition id %d.", first+i)
+			return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+				"Cannot have replication factor of 0 for partition id %d.", first+i)
 		case hasDuplicates(replicas):
-			return fail(kafka.INVALID_REPLICA_ASSIGNMENT, "Duplicate brokers not allowed in replica assignment: %s for partition id %d.", commas(replicas), first+i)
+			return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+				"Duplicate brokers not allowed in replica assignment: %s for partition id %d.",
+				commas(replicas), first+i)
 		case len(replicas) != replication:
 			bad, factors = append(bad, fmt.Sprint(first+i)), append(factors, fmt.Sprint(len(replicas)))
 		}
 	}
 	if len(bad) > 0 {
-		return fail(kafka.INVALID_REPLICA_ASSIGNMENT, "Inconsistent replication factor between partitions, partition 0 has %d while partitions [%s] have replication factors [%s], respectively.",
+		return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+			"Inconsistent replication factor between partitions, partition 0 has %d while partitions "+
+				"[%s] have replication factors [%s], respectively.",
 			replication, strings.Join(bad, ", "), strings.Join(factors, ", "))
 	}
 	return nil

@@ -13,8 +13,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// CreateTopics creates topics one after the other and answers when the metadata cache shows a leader for every partition,
-// or after the timeout. active says whether this broker is the controller: another refuses everything.
+// CreateTopics creates topics one after the other and answers when the metadata cache shows a
+// leader for every partition, or after the timeout. active says whether this broker is the
+// controller: another refuses everything.
 // Kafka: KafkaApis.handleCreateTopicsRequest, ZkAdminManager.createTopics.
 func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.TopicResponse {
 	answer := request.TopicResponse{Of: r.Kind()}
@@ -28,7 +29,8 @@ func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.Topi
 	created := map[string]int{} // topic -> number of partitions
 	for i, t := range r.Topics {
 		if duplicated(names, i) {
-			answer.Topics = append(answer.Topics, result(t.Name, fail(kafka.INVALID_REQUEST, "Found multiple entries for this topic.")))
+			answer.Topics = append(answer.Topics,
+				result(t.Name, fail(kafka.INVALID_REQUEST, "Found multiple entries for this topic.")))
 			continue
 		}
 		partitions, err := m.createTopic(t)
@@ -41,8 +43,8 @@ func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.Topi
 	return answer
 }
 
-// createTopic validates one topic and writes it: first its config, also an empty one, then its assignment; the two are
-// not one transaction.
+// createTopic validates one topic and writes it: first its config, also an empty one, then its
+// assignment; the two are not one transaction.
 func (m *Manager) createTopic(t request.NewTopic) (partitions int, err error) {
 	if m.cache.HasTopic(t.Name) {
 		return 0, exists(t.Name)
@@ -84,12 +86,14 @@ func exists(topic string) error {
 	return fail(kafka.TOPIC_ALREADY_EXISTS, "Topic '%s' already exists.", topic)
 }
 
-// assignment is the given one, or one over the live brokers. Whether the brokers of a given one exist is not asked.
+// assignment is the given one, or one over the live brokers. Whether the brokers of a given one
+// exist is not asked.
 func (m *Manager) assignment(t request.NewTopic) ([][]kafka.BrokerID, error) {
 	if len(t.Assignment) > 0 {
 		if t.NumPartitions > 0 || t.ReplicationFactor > 0 {
-			return nil, fail(kafka.INVALID_REQUEST, "Both numPartitions or replicationFactor and replicasAssignments were set. "+
-				"Both cannot be used at the same time.")
+			return nil, fail(kafka.INVALID_REQUEST,
+				"Both numPartitions or replicationFactor and replicasAssignments were set. "+
+					"Both cannot be used at the same time.")
 		}
 		return t.Assignment, nil
 	}
@@ -104,7 +108,8 @@ func (m *Manager) assignment(t request.NewTopic) ([][]kafka.BrokerID, error) {
 	return AssignReplicas(brokers, int(partitions), int(replication), 0, m.draw(len(brokers)))
 }
 
-// unset as a number of partitions or replicas asks for the broker's default. Kafka: CreateTopicsRequest.NO_NUM_PARTITIONS.
+// unset as a number of partitions or replicas asks for the broker's default. Kafka:
+// CreateTopicsRequest.NO_NUM_PARTITIONS.
 const unset = -1
 
 // draw makes the placement of a new topic from two independent draws.
@@ -157,7 +162,8 @@ func (m *Manager) checkCollisions(topic string) error {
 	}
 	all = slices.DeleteFunc(slices.Clone(all), func(other string) bool { return !collides(topic, other) })
 	if len(all) > 0 {
-		return fail(kafka.INVALID_TOPIC_EXCEPTION, "Topic '%s' collides with existing topics: %s", topic, strings.Join(all, ", "))
+		return fail(kafka.INVALID_TOPIC_EXCEPTION, "Topic '%s' collides with existing topics: %s",
+			topic, strings.Join(all, ", "))
 	}
 	return nil
 }

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// DeleteTopics marks topics for deletion and answers when they are gone from the metadata cache, or after the timeout.
+// DeleteTopics marks topics for deletion and answers when they are gone from the metadata cache, or
+// after the timeout.
 // Kafka: KafkaApis.handleDeleteTopicsRequest, ZkAdminManager.deleteTopics.
 func (m *Manager) DeleteTopics(active bool, r request.DeleteTopics) request.TopicResponse {
 	switch {
@@ -30,7 +31,8 @@ func (m *Manager) DeleteTopics(active bool, r request.DeleteTopics) request.Topi
 	return answer
 }
 
-// deleteTopic creates the marker; one that is there already is as good. Kafka: AdminZkClient.deleteTopic.
+// deleteTopic creates the marker; one that is there already is as good. Kafka:
+// AdminZkClient.deleteTopic.
 func (m *Manager) deleteTopic(topic string) error {
 	if !m.cache.HasTopic(topic) {
 		return fail(kafka.UNKNOWN_TOPIC_OR_PARTITION, "This server does not host this topic-partition.")

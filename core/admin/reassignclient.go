@@ -24,8 +24,9 @@ func (t *ReassignPartitions) withClient() error {
 	return t.list()
 }
 
-// assignments are the replicas of all partitions of topics, as a broker's metadata cache has them; a topic that it does not
-// know is an error. Kafka: ReassignPartitionsCommand.getReplicaAssignmentForTopics.
+// assignments are the replicas of all partitions of topics, as a broker's metadata cache has them;
+// a topic that it does not know is an error. Kafka:
+// ReassignPartitionsCommand.getReplicaAssignmentForTopics.
 func (t *ReassignPartitions) assignments(topics []string) (map[kafka.TopicPartition][]kafka.BrokerID, error) {
 	described, err := t.Client.DescribeTopics(topics)
 	if err != nil {
@@ -83,7 +84,8 @@ func (t *ReassignPartitions) execute() error {
 	return t.startLogDirMoves(logDirs(targets))
 }
 
-// knownBrokers refuses a broker that does not live. Kafka: ReassignPartitionsCommand.verifyBrokerIds.
+// knownBrokers refuses a broker that does not live. Kafka:
+// ReassignPartitionsCommand.verifyBrokerIds.
 func (t *ReassignPartitions) knownBrokers(targets []Target) error {
 	all, err := t.Client.DescribeCluster()
 	if err != nil {
@@ -102,7 +104,10 @@ func (t *ReassignPartitions) knownBrokers(targets []Target) error {
 }
 
 // limit sets the throttles that are asked for, those of what is under way anew.
-func (t *ReassignPartitions) limit(underWay map[kafka.TopicPartition]kafka.ReplicaAssignment, targets []Target, current map[kafka.TopicPartition][]kafka.BrokerID) error {
+func (t *ReassignPartitions) limit(
+	underWay map[kafka.TopicPartition]kafka.ReplicaAssignment, targets []Target,
+	current map[kafka.TopicPartition][]kafka.BrokerID,
+) error {
 	interBroker, logDir := t.options.numbers["throttle"], t.options.numbers["replica-alter-log-dirs-throttle"]
 	if interBroker < 0 && logDir < 0 {
 		return nil
@@ -123,7 +128,8 @@ func (t *ReassignPartitions) limit(underWay map[kafka.TopicPartition]kafka.Repli
 		t.say("The inter-broker throttle limit was set to %d B/s", interBroker)
 	}
 	if logDir >= 0 {
-		if err := t.Client.IncrementalAlterConfigs(setThrottles(logDirBrokers(targets), brokerThrottles[2:], logDir)); err != nil {
+		if err := t.Client.IncrementalAlterConfigs(setThrottles(logDirBrokers(targets),
+			brokerThrottles[2:], logDir)); err != nil {
 			return err
 		}
 		t.say("The replica-alter-dir throttle limit was set to %d B/s", logDir)
@@ -131,7 +137,8 @@ func (t *ReassignPartitions) limit(underWay map[kafka.TopicPartition]kafka.Repli
 	return nil
 }
 
-// verify says how far the targets are and, when nothing at all is under way any more, takes the throttles away.
+// verify says how far the targets are and, when nothing at all is under way any more, takes the
+// throttles away.
 // Kafka: ReassignPartitionsCommand.verifyAssignment.
 func (t *ReassignPartitions) verify() error {
 	targets, err := parseTargets(t.options.values["reassignment-json-file"])
@@ -156,7 +163,9 @@ func (t *ReassignPartitions) verify() error {
 
 // states asks for what is not under way any more what it has come to.
 // Kafka: ReassignPartitionsCommand.findPartitionReassignmentStates.
-func (t *ReassignPartitions) states(targets []Target, underWay map[kafka.TopicPartition]kafka.ReplicaAssignment) (map[kafka.TopicPartition]status, error) {
+func (t *ReassignPartitions) states(
+	targets []Target, underWay map[kafka.TopicPartition]kafka.ReplicaAssignment,
+) (map[kafka.TopicPartition]status, error) {
 	states := map[kafka.TopicPartition]status{}
 	var rest []Target
 	for _, x := range targets {
@@ -180,8 +189,9 @@ func (t *ReassignPartitions) states(targets []Target, underWay map[kafka.TopicPa
 	return states, nil
 }
 
-// replicasOf finds a partition by its place; an unknown topic has none. A partition one beyond the last slips through
-// Kafka's own check. Kafka: ReassignPartitionsCommand.topicDescriptionFutureToState.
+// replicasOf finds a partition by its place; an unknown topic has none. A partition one beyond the
+// last slips through Kafka's own check. Kafka:
+// ReassignPartitionsCommand.topicDescriptionFutureToState.
 func replicasOf(t request.MetadataTopic, partition int32) ([]kafka.BrokerID, error) {
 	n := int32(len(t.Partitions))
 	switch {
@@ -195,8 +205,9 @@ func replicasOf(t request.MetadataTopic, partition int32) ([]kafka.BrokerID, err
 	return t.Partitions[partition].Replicas, nil
 }
 
-// clearThrottles takes all throttles of all live brokers, of the targets' brokers and of the targets' topics away: which
-// brokers the traffic came from is not known any more. Kafka: ReassignPartitionsCommand.clearAllThrottles.
+// clearThrottles takes all throttles of all live brokers, of the targets' brokers and of the
+// targets' topics away: which brokers the traffic came from is not known any more. Kafka:
+// ReassignPartitionsCommand.clearAllThrottles.
 func (t *ReassignPartitions) clearThrottles(targets []Target) error {
 	all, err := t.Client.DescribeCluster()
 	if err != nil {
@@ -205,7 +216,9 @@ func (t *ReassignPartitions) clearThrottles(targets []Target) error {
 	return t.clear(targets, all, t.Client.IncrementalAlterConfigs)
 }
 
-func (t *ReassignPartitions) clear(targets []Target, live []kafka.Broker, alter func([]request.AlterConfigs) error) error {
+func (t *ReassignPartitions) clear(
+	targets []Target, live []kafka.Broker, alter func([]request.AlterConfigs) error,
+) error {
 	brokers, topics := idWords(brokersOf(targets, live)), topicsOf(targets)
 	t.sayClearing("broker", "broker", brokers)
 	if err := alter(unthrottle(zkdata.ConfigTypeBrokers, brokers, brokerThrottles)); err != nil {
@@ -215,7 +228,8 @@ func (t *ReassignPartitions) clear(targets []Target, live []kafka.Broker, alter 
 	return alter(unthrottle(zkdata.ConfigTypeTopics, topics, topicThrottles))
 }
 
-// cancel takes back those of the targets that are under way. Kafka: ReassignPartitionsCommand.cancelAssignment.
+// cancel takes back those of the targets that are under way. Kafka:
+// ReassignPartitionsCommand.cancelAssignment.
 func (t *ReassignPartitions) cancel() error {
 	targets, err := parseTargets(t.options.values["reassignment-json-file"])
 	if err != nil {
@@ -238,7 +252,8 @@ func (t *ReassignPartitions) cancel() error {
 		case err != nil:
 			return err
 		case len(refused) > 0:
-			return terse(fmt.Sprintf("Error cancelling partition reassignment%s for:\n%s", plural(len(refused)), refusals(refused)))
+			return terse(fmt.Sprintf("Error cancelling partition reassignment%s for:\n%s",
+				plural(len(refused)), refusals(refused)))
 		}
 		t.say("Successfully cancelled partition reassignment%s for: %s", plural(len(tps)), join(tps))
 	}

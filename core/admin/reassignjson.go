@@ -10,8 +10,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Target is one entry of a reassignment file: what a partition shall have. LogDirs has one entry per replica, AnyLogDir
-// where the broker chooses.
+// Target is one entry of a reassignment file: what a partition shall have. LogDirs has one entry
+// per replica, AnyLogDir where the broker chooses.
 type Target struct {
 	kafka.TopicPartition
 	Replicas []kafka.BrokerID
@@ -21,7 +21,8 @@ type Target struct {
 // AnyLogDir stands for a log directory of the broker's own choice.
 const AnyLogDir = "any"
 
-// node is one value of a JSON text. Its methods refuse what has another shape in the words of Kafka's decoder.
+// node is one value of a JSON text. Its methods refuse what has another shape in the words of
+// Kafka's decoder.
 // Kafka: kafka.utils.json.JsonValue.
 type node string
 
@@ -127,8 +128,9 @@ func topicOf(n node) (string, error) {
 	return topic.text()
 }
 
-// parseTargets reads a reassignment file and keeps what it says twice. A text that is no JSON is refused in our words, not
-// in those of Kafka's parser. Kafka: ReassignPartitionsCommand.parsePartitionReassignmentData.
+// parseTargets reads a reassignment file and keeps what it says twice. A text that is no JSON is
+// refused in our words, not in those of Kafka's parser. Kafka:
+// ReassignPartitionsCommand.parsePartitionReassignmentData.
 func parseTargets(text string) (targets []Target, err error) {
 	if text == "" {
 		return nil, fmt.Errorf("The input string shouldn't be empty")
@@ -193,20 +195,23 @@ func (t *Target) readLogDirs(fields map[string]string) error {
 		return err
 	})
 	if err == nil && len(t.LogDirs) != len(t.Replicas) {
-		return fmt.Errorf("Size of replicas list List(%s) is different from size of log dirs list List(%s) for partition %s",
+		return fmt.Errorf("Size of replicas list List(%s) is different from size of log dirs list "+
+			"List(%s) for partition %s",
 			strings.Join(idWords(t.Replicas), ", "), strings.Join(t.LogDirs, ", "), t.TopicPartition)
 	}
 	return err
 }
 
-// formatReassignment writes an assignment as a reassignment file. Kafka: ReassignPartitionsCommand.formatAsReassignmentJson.
+// formatReassignment writes an assignment as a reassignment file. Kafka:
+// ReassignPartitionsCommand.formatAsReassignmentJson.
 func formatReassignment(assignment map[kafka.TopicPartition][]kafka.BrokerID) string {
 	var list []string
 	for _, tp := range kafka.SortedFunc(assignment, kafka.ComparePartitions) {
 		replicas := assignment[tp]
 		dirs := slices.Repeat([]string{`"` + AnyLogDir + `"`}, len(replicas))
 		list = append(list, fmt.Sprintf(`{"topic":%s,"partition":%d,"replicas":[%s],"log_dirs":[%s]}`,
-			jsonvalue.AppendString(nil, tp.Topic), tp.Partition, strings.Join(idWords(replicas), ","), strings.Join(dirs, ",")))
+			jsonvalue.AppendString(nil, tp.Topic), tp.Partition, strings.Join(idWords(replicas), ","),
+			strings.Join(dirs, ",")))
 	}
 	return `{"version":1,"partitions":[` + strings.Join(list, ",") + `]}`
 }

@@ -49,17 +49,24 @@ func TestExecuteFileRefusals(t *testing.T) {
 // As Kafka's parseGenerateAssignmentArgs.
 func TestGenerateArgumentRefusals(t *testing.T) {
 	for text, want := range map[string]string{
-		``: "The input string is not a valid JSON", `x{`: "The input string is not a valid JSON", `[]`: "Expected JSON object, received []",
+		``: "The input string is not a valid JSON", `x{`: "The input string is not a valid JSON",
+		`[]`:           "Expected JSON object, received []",
 		`{"topics":5}`: "Expected JSON array, received 5", `{"topics":[5]}`: "Expected JSON object, received 5",
-		`{"topics":[{}]}`: "No such field exists: `topic`", `{"topics":[{"topic":5}]}`: "Expected `String` value, received 5",
+		`{"topics":[{}]}`:                          "No such field exists: `topic`",
+		`{"topics":[{"topic":5}]}`:                 "Expected `String` value, received 5",
 		`{"topics":[{"topic":"a"},{"topic":"a"}]}`: "List of topics to reassign contains duplicate entries: a",
 		`{"version":2,"topics":[]}`:                "Not supported version field value 2",
 	} {
 		_, _, err := generateArguments(text, "0,1")
 		assert.EqualError(t, err, want, text)
 	}
-	for list, want := range map[string]string{"": `For input string: ""`, "a": `For input string: "a"`, "1, 2": `For input string: " 2"`,
-		"1,,2": `For input string: ""`, "1,1,2,2": "Broker list contains duplicate entries: 1,2"} {
+	for list, want := range map[string]string{
+		"":        `For input string: ""`,
+		"a":       `For input string: "a"`,
+		"1, 2":    `For input string: " 2"`,
+		"1,,2":    `For input string: ""`,
+		"1,1,2,2": "Broker list contains duplicate entries: 1,2",
+	} {
 		_, _, err := generateArguments(`{"topics":[{"topic":"a"}]}`, list)
 		assert.EqualError(t, err, want, list)
 	}
@@ -71,8 +78,10 @@ func TestGenerateArgumentRefusals(t *testing.T) {
 
 func TestReassignOptions(t *testing.T) {
 	for line, want := range map[string]string{
-		"":                       "Command must include exactly one action: --generate, --execute, --verify, --cancel, --list",
-		"--verify --list":        "Command must include exactly one action: --generate, --execute, --verify, --cancel, --list",
+		"": "Command must include exactly one action: --generate, --execute, " +
+			"--verify, --cancel, --list",
+		"--verify --list": "Command must include exactly one action: --generate, --execute, " +
+			"--verify, --cancel, --list",
 		"--verify":               "Please specify --bootstrap-server",
 		"--verify --zookeeper x": `Missing required argument "[reassignment-json-file]"`,
 		"--list --bootstrap-server x --timeout 5":                                   `Option "[timeout]" can't be used with action "[list]"`,
@@ -85,14 +94,16 @@ func TestReassignOptions(t *testing.T) {
 		_, err := parseReassignOptions(strings.Fields(line))
 		assert.EqualError(t, err, want, line)
 	}
-	o, err := parseReassignOptions(strings.Fields("--execute --bootstrap-server=x --reassignment-json-file f --throttle 1000"))
+	o, err := parseReassignOptions(
+		strings.Fields("--execute --bootstrap-server=x --reassignment-json-file f --throttle 1000"))
 	require.NoError(t, err)
-	assert.Equal(t, map[string]int64{"throttle": 1000, "replica-alter-log-dirs-throttle": -1, "timeout": 10000}, o.numbers)
+	assert.Equal(t, map[string]int64{"throttle": 1000, "replica-alter-log-dirs-throttle": -1,
+		"timeout": 10000}, o.numbers)
 	assert.Equal(t, "x", o.values["bootstrap-server"])
 }
 
-// The worked example of Kafka's ReassignPartitionsUnitTest.testMoveMap: what is under way keeps its sources, and the replicas
-// of both are throttled.
+// The worked example of Kafka's ReassignPartitionsUnitTest.testMoveMap: what is under way keeps its
+// sources, and the replicas of both are throttled.
 func TestThrottledReplicas(t *testing.T) {
 	tp := func(topic string, p int32) kafka.TopicPartition {
 		return kafka.TopicPartition{Topic: topic, Partition: p}
@@ -108,7 +119,8 @@ func TestThrottledReplicas(t *testing.T) {
 		{TopicPartition: tp("bar", 10), Replicas: ids(3, 4, 5)},
 	}, map[kafka.TopicPartition][]kafka.BrokerID{tp("bar", 0): ids(1, 2, 3), tp("bar", 10): ids(1, 2, 3)})
 	require.NoError(t, err)
-	assert.Equal(t, map[string]string{"foo": "0:1,0:2,0:3,1:4,1:5,1:6", "bar": "0:1,0:2,0:3,10:1,10:2,10:3"}, throttledReplicas(moves, leaders))
+	assert.Equal(t, map[string]string{"foo": "0:1,0:2,0:3,1:4,1:5,1:6", "bar": "0:1,0:2,0:3,10:1,10:2,10:3"},
+		throttledReplicas(moves, leaders))
 	assert.Equal(t, map[string]string{"foo": "0:4,1:9", "bar": "10:4,10:5"}, throttledReplicas(moves, followers))
 	assert.Equal(t, ids(1, 2, 3, 4, 5, 6, 9), movingBrokers(moves))
 	_, err = proposedMoves(nil, []Target{{TopicPartition: tp("quux", 0), Replicas: ids(1)}}, nil)

@@ -25,7 +25,8 @@ func logDirs(targets []Target) map[replica]string {
 	return out
 }
 
-// logDirBrokers are the brokers on which they lie. Kafka: ReassignPartitionsCommand.calculateMovingBrokers.
+// logDirBrokers are the brokers on which they lie. Kafka:
+// ReassignPartitionsCommand.calculateMovingBrokers.
 func logDirBrokers(targets []Target) []kafka.BrokerID {
 	seen := map[kafka.BrokerID]bool{}
 	for r := range logDirs(targets) {
@@ -34,22 +35,26 @@ func logDirBrokers(targets []Target) []kafka.BrokerID {
 	return kafka.SortedKeys(seen)
 }
 
-// errLogDir says what our brokers do not do: they keep each log where it was created. The controller takes no part in such a
-// move: the tool sends AlterReplicaLogDirs and DescribeLogDirs to the broker that holds the replica, and nothing of it is
-// written to ZooKeeper; a controller hears of log directories only when one fails (/log_dir_event_notification).
+// errLogDir says what our brokers do not do: they keep each log where it was created. The
+// controller takes no part in such a move: the tool sends AlterReplicaLogDirs and DescribeLogDirs
+// to the broker that holds the replica, and nothing of it is written to ZooKeeper; a controller
+// hears of log directories only when one fails (/log_dir_event_notification).
 func errLogDir(moves map[replica]string) error {
 	if len(moves) == 0 {
 		return nil
 	}
-	return fmt.Errorf("moves between the log directories of one broker are not modelled; write \"%s\" for each in log_dirs", AnyLogDir)
+	return fmt.Errorf("moves between the log directories of one broker are not modelled; write "+
+		"\"%s\" for each in log_dirs", AnyLogDir)
 }
 
-// startLogDirMoves moves logs between directories of one broker. Kafka: ReassignPartitionsCommand.executeMoves.
+// startLogDirMoves moves logs between directories of one broker. Kafka:
+// ReassignPartitionsCommand.executeMoves.
 func (t *ReassignPartitions) startLogDirMoves(moves map[replica]string) error {
 	return errLogDir(moves)
 }
 
-// sayLogDirMoves prints how far such moves are, and reports whether one is under way: an empty line when none is asked for.
+// sayLogDirMoves prints how far such moves are, and reports whether one is under way: an empty line
+// when none is asked for.
 // Kafka: ReassignPartitionsCommand.verifyReplicaMoves.
 func (t *ReassignPartitions) sayLogDirMoves(moves map[replica]string) (moving bool, err error) {
 	if err := errLogDir(moves); err != nil {

@@ -12,7 +12,8 @@ type usage string
 
 func (u usage) Error() string { return string(u) }
 
-// reassignOptions is a command line of kafka-reassign-partitions that was read. Kafka: ReassignPartitionsCommandOptions.
+// reassignOptions is a command line of kafka-reassign-partitions that was read. Kafka:
+// ReassignPartitionsCommandOptions.
 type reassignOptions struct {
 	action  string
 	given   []string // in order
@@ -27,23 +28,31 @@ var reassignActions = []struct {
 	name                string
 	required, permitted []string
 }{
-	{"generate", []string{"topics-to-move-json-file", "broker-list"}, []string{"bootstrap-server", "command-config", "disable-rack-aware", "zookeeper"}},
-	{"execute", []string{"reassignment-json-file"}, []string{"additional", "bootstrap-server", "command-config", "throttle",
-		"replica-alter-log-dirs-throttle", "timeout", "zookeeper"}},
-	{"verify", []string{"reassignment-json-file"}, []string{"bootstrap-server", "command-config", "preserve-throttles", "zookeeper"}},
-	{"cancel", []string{"reassignment-json-file"}, []string{"bootstrap-server", "command-config", "preserve-throttles", "timeout"}},
+	{"generate", []string{"topics-to-move-json-file", "broker-list"},
+		[]string{"bootstrap-server", "command-config", "disable-rack-aware", "zookeeper"}},
+	{"execute", []string{"reassignment-json-file"},
+		[]string{"additional", "bootstrap-server", "command-config", "throttle",
+			"replica-alter-log-dirs-throttle", "timeout", "zookeeper"}},
+	{"verify", []string{"reassignment-json-file"}, []string{"bootstrap-server", "command-config",
+		"preserve-throttles", "zookeeper"}},
+	{"cancel", []string{"reassignment-json-file"}, []string{"bootstrap-server", "command-config",
+		"preserve-throttles", "timeout"}},
 	{"list", nil, []string{"bootstrap-server", "command-config"}},
 }
 
-// withArgument are the options that take one; those in numeric take a number, the value here if they are not given.
+// withArgument are the options that take one; those in numeric take a number, the value here if
+// they are not given.
 var (
-	withArgument = []string{"bootstrap-server", "command-config", "zookeeper", "reassignment-json-file", "topics-to-move-json-file", "broker-list",
+	withArgument = []string{"bootstrap-server", "command-config", "zookeeper", "reassignment-json-file",
+		"topics-to-move-json-file", "broker-list",
 		"throttle", "replica-alter-log-dirs-throttle", "timeout"}
-	withoutArgument = []string{"verify", "generate", "execute", "cancel", "list", "disable-rack-aware", "additional", "preserve-throttles"}
-	numeric         = map[string]int64{"throttle": -1, "replica-alter-log-dirs-throttle": -1, "timeout": 10000}
+	withoutArgument = []string{"verify", "generate", "execute", "cancel", "list", "disable-rack-aware",
+		"additional", "preserve-throttles"}
+	numeric = map[string]int64{"throttle": -1, "replica-alter-log-dirs-throttle": -1, "timeout": 10000}
 )
 
-// parseReassignOptions reads and checks a command line. Kafka: ReassignPartitionsCommand.validateAndParseArgs.
+// parseReassignOptions reads and checks a command line. Kafka:
+// ReassignPartitionsCommand.validateAndParseArgs.
 func parseReassignOptions(args []string) (o reassignOptions, err error) {
 	o = reassignOptions{values: map[string]string{}, numbers: map[string]int64{}}
 	for len(args) > 0 && err == nil {
@@ -108,7 +117,8 @@ func (o *reassignOptions) check() error {
 			return usage(fmt.Sprintf("Option \"[%s]\" can't be used with action \"[%s]\"", name, action.name))
 		}
 	}
-	for _, name := range []string{"additional", "cancel", "command-config", "replica-alter-log-dirs-throttle", "list", "timeout"} {
+	for _, name := range []string{"additional", "cancel", "command-config",
+		"replica-alter-log-dirs-throttle", "list", "timeout"} {
 		if !o.has("bootstrap-server") && o.has(name) {
 			return usage(fmt.Sprintf("You must specify --bootstrap-server when using \"[%s]\"", name))
 		}

@@ -11,7 +11,8 @@ import (
 
 // What both forms of the tool have in common: checks, plans, texts.
 
-// duplicates are the elements that a list has more than once, in the order in which they come a first time.
+// duplicates are the elements that a list has more than once, in the order in which they come a
+// first time.
 // Kafka: CoreUtils.duplicates.
 func duplicates[T comparable](list []T) (out []T) {
 	count := map[T]int{}
@@ -52,12 +53,14 @@ func executable(text string) ([]Target, error) {
 		return nil, fmt.Errorf("Partition reassignment contains duplicate topic partitions: %s", join(tps))
 	}
 	if len(twice) > 0 {
-		return nil, fmt.Errorf("Partition replica lists may not contain duplicate entries: %s", strings.Join(twice, ". "))
+		return nil, fmt.Errorf("Partition replica lists may not contain duplicate entries: %s",
+			strings.Join(twice, ". "))
 	}
 	return targets, nil
 }
 
-// generateArguments reads what --generate is given. Kafka: ReassignPartitionsCommand.parseGenerateAssignmentArgs.
+// generateArguments reads what --generate is given. Kafka:
+// ReassignPartitionsCommand.parseGenerateAssignmentArgs.
 func generateArguments(file, list string) (brokers []kafka.BrokerID, topics []string, err error) {
 	words := strings.Split(strings.TrimRight(list, ","), ",") // Java's split leaves empty words at the end out
 	for _, word := range words {
@@ -74,12 +77,14 @@ func generateArguments(file, list string) (brokers []kafka.BrokerID, topics []st
 		return nil, nil, err
 	}
 	if twice := duplicates(topics); len(twice) > 0 {
-		return nil, nil, fmt.Errorf("List of topics to reassign contains duplicate entries: %s", strings.Join(twice, ","))
+		return nil, nil, fmt.Errorf("List of topics to reassign contains duplicate entries: %s",
+			strings.Join(twice, ","))
 	}
 	return brokers, topics, nil
 }
 
-// chosen are those of the brokers that the list names, without their racks if they do not count; some racks only are refused.
+// chosen are those of the brokers that the list names, without their racks if they do not count;
+// some racks only are refused.
 // Kafka: ReassignPartitionsCommand.getBrokerMetadata, AdminZkClient.getBrokerMetadatas.
 func chosen(all []kafka.Broker, list []kafka.BrokerID, rackAware bool) ([]kafka.Broker, error) {
 	var out []kafka.Broker
@@ -103,7 +108,8 @@ func chosen(all []kafka.Broker, list []kafka.BrokerID, rackAware bool) ([]kafka.
 	return out, nil
 }
 
-// generate prints the present replicas of the topics and a proposal, from whichever source knows replicas and brokers.
+// generate prints the present replicas of the topics and a proposal, from whichever source knows
+// replicas and brokers.
 // Kafka: ReassignPartitionsCommand.generateAssignment.
 func (t *ReassignPartitions) generate(replicas func(topics []string) (map[kafka.TopicPartition][]kafka.BrokerID, error),
 	known func() ([]kafka.Broker, error)) error {
@@ -126,8 +132,8 @@ func (t *ReassignPartitions) generate(replicas func(topics []string) (map[kafka.
 	return t.propose(current, brokers)
 }
 
-// propose places all partitions of each topic anew, with as many replicas as the topic's first partition has, and prints
-// both assignments. Kafka: ReassignPartitionsCommand.calculateAssignment.
+// propose places all partitions of each topic anew, with as many replicas as the topic's first
+// partition has, and prints both assignments. Kafka: ReassignPartitionsCommand.calculateAssignment.
 func (t *ReassignPartitions) propose(current map[kafka.TopicPartition][]kafka.BrokerID, brokers []kafka.Broker) error {
 	partitions, first := map[string]int{}, map[string]kafka.TopicPartition{}
 	for _, tp := range kafka.SortedFunc(current, kafka.ComparePartitions) {
@@ -154,7 +160,8 @@ func (t *ReassignPartitions) propose(current map[kafka.TopicPartition][]kafka.Br
 	return nil
 }
 
-// sayCurrent prints the assignment that the targets take the place of, so that it can be gone back to.
+// sayCurrent prints the assignment that the targets take the place of, so that it can be gone back
+// to.
 // Kafka: ReassignPartitionsCommand.currentPartitionReplicaAssignmentToString.
 func (t *ReassignPartitions) sayCurrent(targets []Target, current map[kafka.TopicPartition][]kafka.BrokerID) {
 	those := map[kafka.TopicPartition][]kafka.BrokerID{}
@@ -163,7 +170,8 @@ func (t *ReassignPartitions) sayCurrent(targets []Target, current map[kafka.Topi
 			those[x.TopicPartition] = replicas
 		}
 	}
-	t.say("Current partition replica assignment\n\n%s\n\nSave this to use as the --reassignment-json-file option during rollback", formatReassignment(those))
+	t.say("Current partition replica assignment\n\n%s\n\n"+
+		"Save this to use as the --reassignment-json-file option during rollback", formatReassignment(those))
 }
 
 // started prints which partitions are being moved from now on.
@@ -178,7 +186,8 @@ type status struct {
 	done            bool
 }
 
-// sayStatus prints what became of the targets. Kafka: ReassignPartitionsCommand.partitionReassignmentStatesToString.
+// sayStatus prints what became of the targets. Kafka:
+// ReassignPartitionsCommand.partitionReassignmentStatesToString.
 func (t *ReassignPartitions) sayStatus(states map[kafka.TopicPartition]status) {
 	t.say("Status of partition reassignment:")
 	for _, tp := range kafka.SortedFunc(states, kafka.ComparePartitions) {
@@ -188,7 +197,8 @@ func (t *ReassignPartitions) sayStatus(states map[kafka.TopicPartition]status) {
 		case slices.Equal(s.current, s.target):
 			t.say("Reassignment of partition %s is complete.", tp)
 		default:
-			t.say("There is no active reassignment of partition %s, but replica set is %s rather than %s.", tp, join(s.current), join(s.target))
+			t.say("There is no active reassignment of partition %s, but replica set is %s rather than %s.",
+				tp, join(s.current), join(s.target))
 		}
 	}
 }

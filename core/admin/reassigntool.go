@@ -10,16 +10,16 @@ import (
 	"controllerscope/core/zkclient"
 )
 
-// ReassignPartitions is the tool kafka-reassign-partitions: an admin client's, or with --zookeeper a ZooKeeper client's. It
-// prints what Kafka's prints, but stack traces and usage. Sets are printed in ascending order, where Kafka's order is that
-// of a hash map. Kafka: ReassignPartitionsCommand.
+// ReassignPartitions is the tool kafka-reassign-partitions: an admin client's, or with --zookeeper
+// a ZooKeeper client's. It prints what Kafka's prints, but stack traces and usage. Sets are printed
+// in ascending order, where Kafka's order is that of a hash map. Kafka: ReassignPartitionsCommand.
 type ReassignPartitions struct {
 	Env       env.Env
 	Client    Client
 	ZooKeeper func() (*zkclient.Client, error) // opens a session, which the tool closes
 	Print     func(line string)
-	// Draw, if set, chooses where --generate begins to place a topic on so many brokers. Kafka, and we without it, draw both
-	// numbers at random.
+	// Draw, if set, chooses where --generate begins to place a topic on so many brokers. Kafka, and
+	// we without it, draw both numbers at random.
 	Draw func(brokers int) Placement
 
 	options reassignOptions
@@ -31,8 +31,8 @@ type terse string
 
 func (t terse) Error() string { return string(t) }
 
-// Run carries out one call of the tool and reports whether it succeeded, as its exit code does. The files that options name
-// are given as their text. Kafka: ReassignPartitionsCommand.main.
+// Run carries out one call of the tool and reports whether it succeeded, as its exit code does. The
+// files that options name are given as their text. Kafka: ReassignPartitionsCommand.main.
 func (t *ReassignPartitions) Run(args []string) bool {
 	err := t.run(args)
 	var failure *Failure
@@ -55,7 +55,8 @@ func (t *ReassignPartitions) run(args []string) (err error) {
 	}
 	if t.options.has("bootstrap-server") {
 		if t.options.has("zookeeper") {
-			t.say("Warning: ignoring deprecated --zookeeper option because --bootstrap-server was specified.  The --zookeeper option will be removed in a future version of Kafka.")
+			t.say("Warning: ignoring deprecated --zookeeper option because --bootstrap-server was " +
+				"specified.  The --zookeeper option will be removed in a future version of Kafka.")
 		}
 		return t.withClient()
 	}
@@ -103,10 +104,14 @@ func refusals(refused map[kafka.TopicPartition]string) string {
 
 // Sentences of Kafka's.
 const (
-	cannotExecute = terse("Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a " +
-		"new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by " +
+	cannotExecute = terse("Cannot execute because there is an existing partition assignment.  Use " +
+		"--additional to override this and create a " +
+		"new partition assignment in addition to the existing one. The --additional flag can also " +
+		"be used to change the throttle by " +
 		"resubmitting the current reassignment.")
-	runVerify      = "Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed."
+	runVerify = "Warning: You must run --verify periodically, until the reassignment completes, " +
+		"to ensure the throttle is removed."
 	needsBootstrap = "bootstrap-server needs to be provided when replica reassignments are present."
-	rackless       = "Not all brokers have rack information. Add --disable-rack-aware in command line to make replica assignment without rack information."
+	rackless       = "Not all brokers have rack information. Add --disable-rack-aware in command " +
+		"line to make replica assignment without rack information."
 )

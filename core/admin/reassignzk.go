@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// The tool with --zookeeper, which is deprecated: it writes /admin/reassign_partitions and knows of no other reassignment.
+// The tool with --zookeeper, which is deprecated: it writes /admin/reassign_partitions and knows of
+// no other reassignment.
 
 func (t *ReassignPartitions) withZooKeeper() error {
 	switch t.options.action {
@@ -40,7 +41,8 @@ func (t *ReassignPartitions) registered() (out []kafka.Broker, err error) {
 	return out, err
 }
 
-// executeZooKeeper checks partitions and brokers, limits the traffic if that is asked for, and creates the znode.
+// executeZooKeeper checks partitions and brokers, limits the traffic if that is asked for, and
+// creates the znode.
 // Kafka: ReassignPartitionsCommand.executeAssignment.
 func (t *ReassignPartitions) executeZooKeeper() error {
 	targets, err := executable(t.options.values["reassignment-json-file"])
@@ -89,7 +91,9 @@ func (t *ReassignPartitions) executeZooKeeper() error {
 
 // knownInZooKeeper refuses partitions and brokers that are not there: the controller will not ask.
 // Kafka: ReassignPartitionsCommand.verifyReplicasAndBrokersInAssignment.
-func (t *ReassignPartitions) knownInZooKeeper(targets []Target, current map[kafka.TopicPartition][]kafka.BrokerID) error {
+func (t *ReassignPartitions) knownInZooKeeper(
+	targets []Target, current map[kafka.TopicPartition][]kafka.BrokerID,
+) error {
 	var missing []kafka.TopicPartition
 	for _, tp := range partitionsOf(targets) {
 		if _, found := current[tp]; !found {
@@ -116,7 +120,8 @@ func (t *ReassignPartitions) knownInZooKeeper(targets []Target, current map[kafk
 	return nil
 }
 
-// verifyZooKeeper says how far the targets are by the znode alone. Kafka: ReassignPartitionsCommand.verifyAssignment.
+// verifyZooKeeper says how far the targets are by the znode alone. Kafka:
+// ReassignPartitionsCommand.verifyAssignment.
 func (t *ReassignPartitions) verifyZooKeeper() error {
 	targets, err := parseTargets(t.options.values["reassignment-json-file"])
 	if err != nil {
@@ -125,7 +130,8 @@ func (t *ReassignPartitions) verifyZooKeeper() error {
 	if len(logDirs(targets)) > 0 {
 		return fmt.Errorf("%s", needsBootstrap)
 	}
-	t.say("Warning: because you are using the deprecated --zookeeper option, the results may be incomplete.  Use --bootstrap-server instead for more accurate results.")
+	t.say("Warning: because you are using the deprecated --zookeeper option, the results may be " +
+		"incomplete.  Use --bootstrap-server instead for more accurate results.")
 	entries, err := t.manager.zk.GetPartitionReassignment()
 	if err != nil {
 		return err
@@ -136,7 +142,9 @@ func (t *ReassignPartitions) verifyZooKeeper() error {
 	}
 	states := map[kafka.TopicPartition]status{}
 	for _, x := range targets {
-		moving := slices.ContainsFunc(entries, func(e zkdata.PartitionReplicas) bool { return e.TopicPartition == x.TopicPartition })
+		moving := slices.ContainsFunc(entries, func(e zkdata.PartitionReplicas) bool {
+			return e.TopicPartition == x.TopicPartition
+		})
 		states[x.TopicPartition] = status{current[x.TopicPartition], x.Replicas, !moving}
 	}
 	t.sayStatus(states)

@@ -12,16 +12,20 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// Throttles of one broker; those of a topic are dynconfig.LeaderThrottledReplicas and FollowerThrottledReplicas.
-var brokerThrottles = []string{"leader.replication.throttled.rate", "follower.replication.throttled.rate", "replica.alter.log.dirs.io.max.bytes.per.second"}
+// Throttles of one broker; those of a topic are dynconfig.LeaderThrottledReplicas and
+// FollowerThrottledReplicas.
+var brokerThrottles = []string{"leader.replication.throttled.rate", "follower.replication.throttled.rate",
+	"replica.alter.log.dirs.io.max.bytes.per.second"}
 
 var topicThrottles = []string{dynconfig.LeaderThrottledReplicas, dynconfig.FollowerThrottledReplicas}
 
-// move is what a reassignment does with one partition: the brokers that it comes from and those that it goes to.
+// move is what a reassignment does with one partition: the brokers that it comes from and those
+// that it goes to.
 // Kafka: ReassignPartitionsCommand.PartitionMove.
 type move struct{ sources, destinations []kafka.BrokerID }
 
-// proposedMoves joins what is under way with what is proposed; a partition that is under way keeps its sources.
+// proposedMoves joins what is under way with what is proposed; a partition that is under way keeps
+// its sources.
 // Kafka: ReassignPartitionsCommand.calculateProposedMoveMap.
 func proposedMoves(underWay map[kafka.TopicPartition]kafka.ReplicaAssignment, targets []Target,
 	current map[kafka.TopicPartition][]kafka.BrokerID) (map[kafka.TopicPartition]move, error) {
@@ -51,8 +55,9 @@ func without(ids, those []kafka.BrokerID) (out []kafka.BrokerID) {
 	return out
 }
 
-// throttledReplicas lists per topic the replicas PARTITION:BROKER that are throttled, in the order of their text, topics
-// without any included. Kafka: ReassignPartitionsCommand.calculateLeaderThrottles, calculateFollowerThrottles.
+// throttledReplicas lists per topic the replicas PARTITION:BROKER that are throttled, in the order
+// of their text, topics without any included. Kafka:
+// ReassignPartitionsCommand.calculateLeaderThrottles, calculateFollowerThrottles.
 func throttledReplicas(moves map[kafka.TopicPartition]move, of func(move) []kafka.BrokerID) map[string]string {
 	words := map[string][]string{}
 	for tp, m := range moves {
@@ -73,7 +78,8 @@ func throttledReplicas(moves map[kafka.TopicPartition]move, of func(move) []kafk
 func leaders(m move) []kafka.BrokerID   { return m.sources }
 func followers(m move) []kafka.BrokerID { return without(m.destinations, m.sources) }
 
-// movingBrokers are all brokers that moves are from or to. Kafka: ReassignPartitionsCommand.calculateReassigningBrokers.
+// movingBrokers are all brokers that moves are from or to. Kafka:
+// ReassignPartitionsCommand.calculateReassigningBrokers.
 func movingBrokers(moves map[kafka.TopicPartition]move) []kafka.BrokerID {
 	seen := map[kafka.BrokerID]bool{}
 	for _, m := range moves {
@@ -84,12 +90,17 @@ func movingBrokers(moves map[kafka.TopicPartition]move) []kafka.BrokerID {
 	return kafka.SortedKeys(seen)
 }
 
-// throttle is a change of the throttles of topics and brokers, one resource an entity, in the order in which it is made.
+// throttle is a change of the throttles of topics and brokers, one resource an entity, in the order
+// in which it is made.
 func throttle(moves map[kafka.TopicPartition]move, rate int64) (topics, brokers []request.AlterConfigs) {
 	of, to := throttledReplicas(moves, leaders), throttledReplicas(moves, followers)
 	for _, topic := range kafka.SortedKeys(of) {
-		topics = append(topics, request.AlterConfigs{Type: zkdata.ConfigTypeTopics, Name: topic, Ops: []request.ConfigOp{
-			{Key: topicThrottles[0], Value: of[topic]}, {Key: topicThrottles[1], Value: to[topic]}}})
+		topics = append(topics, request.AlterConfigs{
+			Type: zkdata.ConfigTypeTopics,
+			Name: topic,
+			Ops: []request.ConfigOp{
+				{Key: topicThrottles[0], Value: of[topic]}, {Key: topicThrottles[1], Value: to[topic]}},
+		})
 	}
 	return topics, setThrottles(movingBrokers(moves), brokerThrottles[:2], rate)
 }
@@ -118,8 +129,9 @@ func unthrottle(entityType string, names, keys []string) (out []request.AlterCon
 	return out
 }
 
-// alterInZooKeeper changes configs as a --zookeeper tool does: over its own session, whoever the broker is. An entity that
-// has none of the keys that are to go is left alone. Kafka: AdminZkClient.changeTopicConfig, changeBrokerConfig.
+// alterInZooKeeper changes configs as a --zookeeper tool does: over its own session, whoever the
+// broker is. An entity that has none of the keys that are to go is left alone. Kafka:
+// AdminZkClient.changeTopicConfig, changeBrokerConfig.
 func (m *Manager) alterInZooKeeper(resources []request.AlterConfigs) error {
 	for _, x := range resources {
 		config, err := m.zk.GetEntityConfigs(x.Type, x.Name)

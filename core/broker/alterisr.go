@@ -8,15 +8,16 @@ import (
 	"controllerscope/core/request"
 )
 
-// Waiting times of the sender in ms, and how many failures in a row count as a state to live with: from then on the
-// retry timer no longer keeps a world from being idle.
+// Waiting times of the sender in ms, and how many failures in a row count as a state to live with:
+// from then on the retry timer no longer keeps a world from being idle.
 const (
 	alterIsrRetryMS  = 50
 	controllerPollMS = 100
 	steadyFailures   = 20
 )
 
-// alterIsr sends ISR proposals to the controller, all unsent ones in one request, one request at a time.
+// alterIsr sends ISR proposals to the controller, all unsent ones in one request, one request at a
+// time.
 // Kafka: DefaultAlterIsrManager and BrokerToControllerChannelManager.
 type alterIsr struct {
 	unsent   map[kafka.TopicPartition]*proposal // an item leaves when its answer has been dealt with
@@ -30,7 +31,8 @@ type alterIsr struct {
 // proposal is one item. Kafka: AlterIsrItem.
 type proposal struct{ request.AlterIsrPartition }
 
-// ProposeISR submits proposals that somebody else decided on, as the recordings of real followers give them.
+// ProposeISR submits proposals that somebody else decided on, as the recordings of real followers
+// give them.
 func (b *Broker) ProposeISR(items []request.AlterIsrPartition) {
 	for _, x := range items {
 		it := &proposal{x}
@@ -42,12 +44,18 @@ func (b *Broker) ProposeISR(items []request.AlterIsrPartition) {
 	b.proposals.send(b)
 }
 
-// propose submits a new ISR of a partition that this broker leads; one proposal per partition at a time.
+// propose submits a new ISR of a partition that this broker leads; one proposal per partition at a
+// time.
 func (b *Broker) propose(p *partition, isr []kafka.BrokerID, key string) {
 	if b.stopped || b.proposals.unsent[p.tp] != nil {
 		return
 	}
-	p.proposal = &proposal{request.AlterIsrPartition{TopicPartition: p.tp, LeaderEpoch: p.leaderEpoch, ISR: isr, ZkVersion: p.zkVersion}}
+	p.proposal = &proposal{request.AlterIsrPartition{
+		TopicPartition: p.tp,
+		LeaderEpoch:    p.leaderEpoch,
+		ISR:            isr,
+		ZkVersion:      p.zkVersion,
+	}}
 	b.proposals.unsent[p.tp] = p.proposal
 	if b.on() {
 		b.note(env.BrokerState, p.tp.String(), key, env.A("isr", env.Ints(p.isr)), env.A("proposed", env.Ints(isr)),
@@ -55,7 +63,8 @@ func (b *Broker) propose(p *partition, isr []kafka.BrokerID, key string) {
 	}
 }
 
-// clear forgets an item: a new leadership made it void. One that is in flight is ignored when its answer comes.
+// clear forgets an item: a new leadership made it void. One that is in flight is ignored when its
+// answer comes.
 func (a *alterIsr) clear(tp kafka.TopicPartition) { delete(a.unsent, tp) }
 
 // drop ends the sender.
@@ -97,10 +106,15 @@ func (a *alterIsr) send(b *Broker) {
 	})
 }
 
-// timeout breaks the connection when an answer does not come, as that of a frozen controller, or one whose session
-// expired with the proposal in its queue. The proposals stay unsent.
+// timeout breaks the connection when an answer does not come, as that of a frozen controller, or
+// one whose session expired with the proposal in its queue. The proposals stay unsent.
 func (a *alterIsr) timeout(b *Broker) (cancel func()) {
-	t := env.Timer{Name: "alter-isr-timeout", MS: b.cfg.SocketTimeoutMS, Periodic: a.failures > steadyFailures, Quiet: true}
+	t := env.Timer{
+		Name:     "alter-isr-timeout",
+		MS:       b.cfg.SocketTimeoutMS,
+		Periodic: a.failures > steadyFailures,
+		Quiet:    true,
+	}
 	return b.e.After(t, func() {
 		a.inFlight = false
 		a.disconnect(b)
@@ -121,7 +135,8 @@ func (a *alterIsr) connect(b *Broker) bool {
 	return true
 }
 
-// disconnect gives the connection up, so that the next request goes to the controller that the cache names then.
+// disconnect gives the connection up, so that the next request goes to the controller that the
+// cache names then.
 func (a *alterIsr) disconnect(b *Broker) {
 	if a.open {
 		a.open = false
@@ -129,7 +144,8 @@ func (a *alterIsr) disconnect(b *Broker) {
 	}
 }
 
-// answered deals with an answer. Kafka: handleAlterIsrResponse; NOT_CONTROLLER in BrokerToControllerRequestThread.
+// answered deals with an answer. Kafka: handleAlterIsrResponse; NOT_CONTROLLER in
+// BrokerToControllerRequestThread.
 func (a *alterIsr) answered(b *Broker, items []*proposal, answer request.Response, err error) {
 	if err != nil || answer.TopError() == kafka.NOT_CONTROLLER {
 		a.disconnect(b)
@@ -164,7 +180,12 @@ func (a *alterIsr) answered(b *Broker, items []*proposal, answer request.Respons
 // retry sends again after a while, or as soon as the metadata cache names another controller.
 func (a *alterIsr) retry(b *Broker, ms int64) {
 	a.failures++
-	a.cancel = b.e.After(env.Timer{Name: "send-alter-isr", MS: ms, Periodic: a.failures > steadyFailures, Quiet: true}, func() {
+	a.cancel = b.e.After(env.Timer{
+		Name:     "send-alter-isr",
+		MS:       ms,
+		Periodic: a.failures > steadyFailures,
+		Quiet:    true,
+	}, func() {
 		a.cancel = nil
 		a.send(b)
 	})
@@ -188,15 +209,17 @@ func (a *alterIsr) metadataChanged(b *Broker) {
 	}
 }
 
-// isrAnswered applies the outcome for one partition, unless a new leadership came in between. After 3, 74 and 95 the
-// proposal stays pending, so that nothing is proposed before a new LeaderAndIsr. Kafka: Partition.handleAlterIsrResponse.
+// isrAnswered applies the outcome for one partition, unless a new leadership came in between. After
+// 3, 74 and 95 the proposal stays pending, so that nothing is proposed before a new LeaderAndIsr.
+// Kafka: Partition.handleAlterIsrResponse.
 func (b *Broker) isrAnswered(it *proposal, x request.AlterIsrResult) {
 	p := b.partitions[it.TopicPartition]
 	if p == nil || p.proposal != it || p.role != RoleLeader {
 		return
 	}
 	switch {
-	case x.Error == kafka.UNKNOWN_TOPIC_OR_PARTITION || x.Error == kafka.FENCED_LEADER_EPOCH || x.Error == kafka.INVALID_UPDATE_VERSION:
+	case x.Error == kafka.UNKNOWN_TOPIC_OR_PARTITION || x.Error == kafka.FENCED_LEADER_EPOCH ||
+		x.Error == kafka.INVALID_UPDATE_VERSION:
 		if b.on() {
 			b.note(env.BrokerState, p.tp.String(), "broker.isr.giveUp", env.A("error", x.Error.Error()))
 		}

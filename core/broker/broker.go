@@ -1,9 +1,11 @@
-// Package broker is what a broker keeps and does besides its ZooKeeper session: the replicas it hosts, the logs on its
-// disk as numbers, its metadata cache, and a leader's care for the ISR. It obeys or refuses the requests of controllers.
-// It never imports the controller: the two meet in package server and on the wire.
+// Package broker is what a broker keeps and does besides its ZooKeeper session: the replicas it
+// hosts, the logs on its disk as numbers, its metadata cache, and a leader's care for the ISR. It
+// obeys or refuses the requests of controllers. It never imports the controller: the two meet in
+// package server and on the wire.
 //
-// Methods named Handle… answer requests. They run in a thread of the process and may block on ZooKeeper (a new log reads
-// its topic's configuration), Fetch excepted, which is answered by callback.
+// Methods named Handle… answer requests. They run in a thread of the process and may block on
+// ZooKeeper (a new log reads its topic's configuration), Fetch excepted, which is answered by
+// callback.
 package broker
 
 import (
@@ -16,23 +18,28 @@ import (
 type Config struct {
 	ID       kafka.BrokerID
 	Listener string // inter-broker listener name, PLAINTEXT by default
-	// ReplicaLagTimeMaxMS is replica.lag.time.max.ms: how long a follower may lag before the leader proposes to drop it.
+	// ReplicaLagTimeMaxMS is replica.lag.time.max.ms: how long a follower may lag before the leader
+	// proposes to drop it.
 	ReplicaLagTimeMaxMS int64
 	// FetchBackoffMS is replica.fetch.backoff.ms: how long a follower waits after a failed fetch.
 	FetchBackoffMS int64
 	// SocketTimeoutMS is controller.socket.timeout.ms: how long the answer to a proposal may take.
 	SocketTimeoutMS int64
-	// Fetching is false when followers do not fetch and leaders propose no ISR by themselves: a replayer injects the
-	// proposals of a recording with ProposeISR.
+	// Fetching is false when followers do not fetch and leaders propose no ISR by themselves: a
+	// replayer injects the proposals of a recording with ProposeISR.
 	Fetching bool
-	// ISRs is where leaders write ISRs below protocol 2.7-IV2; nil means that they propose them to the controller.
+	// ISRs is where leaders write ISRs below protocol 2.7-IV2; nil means that they propose them to
+	// the controller.
 	ISRs ISRStore
-	// LogDirFailed tells the controller that a log directory has failed; Halt ends the process at once.
+	// LogDirFailed tells the controller that a log directory has failed; Halt ends the process at
+	// once.
 	LogDirFailed func() error
 	Halt         func(why string)
-	// BrokerEpoch is the epoch of the broker's own registration. Kafka: KafkaController.brokerEpoch.
+	// BrokerEpoch is the epoch of the broker's own registration. Kafka:
+	// KafkaController.brokerEpoch.
 	BrokerEpoch func() int64
-	// TopicConfig reads the topic's configuration before a log is created; it blocks. An error leaves the log uncreated.
+	// TopicConfig reads the topic's configuration before a log is created; it blocks. An error
+	// leaves the log uncreated.
 	TopicConfig func(topic string) (map[string]string, error)
 	// SetLogConfig receives the config of a topic's first local log, and nil when its last log is
 	// deleted. It returns the resulting trace changes. It may be nil.
@@ -62,7 +69,8 @@ type Broker struct {
 	requests        int64
 }
 
-// New makes the broker of a process that has just started; nothing is hosted before a controller says so.
+// New makes the broker of a process that has just started; nothing is hosted before a controller
+// says so.
 func New(cfg Config, e env.Env, net request.Net, disk *Disk) *Broker {
 	if cfg.Listener == "" {
 		cfg.Listener = "PLAINTEXT"
@@ -71,8 +79,14 @@ func New(cfg Config, e env.Env, net request.Net, disk *Disk) *Broker {
 	b := &Broker{journal: newJournal(e, cfg.ID.String()), cfg: cfg, net: net, disk: disk,
 		partitions: map[kafka.TopicPartition]*partition{},
 		fetchers:   map[kafka.BrokerID]*fetcher{}, sessions: map[kafka.BrokerID]*fetchSession{},
-		lagging: map[kafka.TopicPartition]bool{}, failing: map[int]bool{}, initializing: map[kafka.TopicPartition]bool{}}
-	b.zkIsr = zkIsr{changed: map[kafka.TopicPartition]bool{}, startedMS: e.Now(), lastChangeMS: e.Now(), lastSentMS: e.Now()}
+		lagging: map[kafka.TopicPartition]bool{}, failing: map[int]bool{},
+		initializing: map[kafka.TopicPartition]bool{}}
+	b.zkIsr = zkIsr{
+		changed:      map[kafka.TopicPartition]bool{},
+		startedMS:    e.Now(),
+		lastChangeMS: e.Now(),
+		lastSentMS:   e.Now(),
+	}
 	b.meta = metadataCache{controller: kafka.NoBroker, topics: map[string]map[int32]request.UpdateMetadataPartition{}}
 	b.proposals.unsent = map[kafka.TopicPartition]*proposal{}
 	return b
@@ -85,7 +99,8 @@ func (b *Broker) Start() {
 	}
 }
 
-// Shutdown stops fetching and proposing; what is hosted stays as it is. Kafka: ReplicaManager.shutdown.
+// Shutdown stops fetching and proposing; what is hosted stays as it is. Kafka:
+// ReplicaManager.shutdown.
 func (b *Broker) Shutdown() {
 	b.stopped = true
 	for _, leader := range kafka.SortedKeys(b.fetchers) {
@@ -102,15 +117,19 @@ func (b *Broker) stale(r request.ControlRequest) bool {
 		return false
 	}
 	if b.on() {
-		b.because(env.ReqFenced, "broker "+b.id, "broker.fenced.brokerEpoch", []env.Path{env.P("broker", b.id, "epoch")},
+		b.because(env.ReqFenced, "broker "+b.id, "broker.fenced.brokerEpoch",
+			[]env.Path{env.P("broker", b.id, "epoch")},
 			env.A("kind", r.Kind()), env.A("controller", env.Int(r.Header().ControllerID)),
-			env.A("epoch", env.Zxid(asked)), env.A("own", env.Zxid(own)), env.A("error", kafka.STALE_BROKER_EPOCH.Error()))
+			env.A("epoch", env.Zxid(asked)), env.A("own", env.Zxid(own)),
+			env.A("error", kafka.STALE_BROKER_EPOCH.Error()))
 	}
 	return true
 }
 
-// fencedByController compares the controller epoch with the highest seen, and remembers a higher one.
-// Kafka: the first lines of ReplicaManager.becomeLeaderOrFollower, stopReplicas, maybeUpdateMetadataCache.
+// fencedByController compares the controller epoch with the highest seen, and remembers a higher
+// one.
+// Kafka: the first lines of ReplicaManager.becomeLeaderOrFollower, stopReplicas,
+// maybeUpdateMetadataCache.
 func (b *Broker) fencedByController(r request.ControlRequest) bool {
 	epoch := r.Header().ControllerEpoch
 	if epoch < b.controllerEpoch {

@@ -7,8 +7,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Disk is what a broker keeps when its process ends: its logs in their log directories. The world (or the process's
-// owner) makes it once and passes it to each process that runs with the same broker id.
+// Disk is what a broker keeps when its process ends: its logs in their log directories. The world
+// (or the process's owner) makes it once and passes it to each process that runs with the same
+// broker id.
 type Disk struct {
 	Logs map[kafka.TopicPartition]*Log
 	Dirs []Dir
@@ -18,15 +19,17 @@ type Disk struct {
 	topicLogs map[string]int // number of logs per topic
 }
 
-// Dir is one log directory; Offline means that it failed in the running process. Blocked are the names, such as
-// orders-0, under which it cannot hold a log because a plain file lies there. Kafka: LogManager.liveLogDirs.
+// Dir is one log directory; Offline means that it failed in the running process. Blocked are the
+// names, such as orders-0, under which it cannot hold a log because a plain file lies there. Kafka:
+// LogManager.liveLogDirs.
 type Dir struct {
 	Offline bool
 	Blocked map[string]bool
 	logs    int // how many logs it holds
 }
 
-// Log is the log of one replica as numbers: which offsets it holds and under which leader epochs they were written.
+// Log is the log of one replica as numbers: which offsets it holds and under which leader epochs
+// they were written.
 // Kafka: kafka.log.Log with its LeaderEpochFileCache and its high watermark checkpoint.
 type Log struct {
 	TopicID       kafka.UUID // zero until a LeaderAndIsr finds the log there and names one
@@ -75,8 +78,9 @@ func (d *Disk) anyOnline() bool {
 	return slices.ContainsFunc(d.Dirs, func(dir Dir) bool { return !dir.Offline })
 }
 
-// choose is the live directory with the fewest logs that takes a log of tp, the first of equals, -1 when none does. A
-// directory that does not is named in failed, and the next one is tried. Kafka: LogManager.nextLogDirs, createLogDirectory.
+// choose is the live directory with the fewest logs that takes a log of tp, the first of equals, -1
+// when none does. A directory that does not is named in failed, and the next one is tried. Kafka:
+// LogManager.nextLogDirs, createLogDirectory.
 func (d *Disk) choose(tp kafka.TopicPartition) (dir int, failed []int) {
 	for {
 		best := -1
@@ -101,8 +105,8 @@ func (d *Disk) create(tp kafka.TopicPartition, dir int) *Log {
 	return l
 }
 
-// Block lays a plain file where directory dir would get the log with that name, or takes it away. Logs that are there
-// already do not notice.
+// Block lays a plain file where directory dir would get the log with that name, or takes it away.
+// Logs that are there already do not notice.
 func (d *Disk) Block(dir int, name string, on bool) {
 	if d.Dirs[dir].Blocked == nil {
 		d.Dirs[dir].Blocked = map[string]bool{}
@@ -132,7 +136,8 @@ func (d *Disk) Dump(b kafka.BrokerID, out env.Dump) {
 	}
 }
 
-// assign records that records of a leader epoch begin at the end of the log. Kafka: Log.maybeAssignEpochStartOffset.
+// assign records that records of a leader epoch begin at the end of the log. Kafka:
+// Log.maybeAssignEpochStartOffset.
 func (l *Log) assign(epoch int32) {
 	for n := len(l.Epochs); n > 0 && (l.Epochs[n-1].Offset >= l.EndOffset || l.Epochs[n-1].Epoch > epoch); n-- {
 		l.Epochs = l.Epochs[:n-1]
@@ -152,7 +157,8 @@ func (l *Log) lastEpoch() int32 {
 	return kafka.NoEpoch
 }
 
-// endOffsetFor returns the largest epoch at or below epoch that the log knows, and the offset at which it ends.
+// endOffsetFor returns the largest epoch at or below epoch that the log knows, and the offset at
+// which it ends.
 // Kafka: LeaderEpochFileCache.endOffsetFor.
 func (l *Log) endOffsetFor(epoch int32) EpochStart {
 	end := l.EndOffset
@@ -172,7 +178,8 @@ func (l *Log) truncate(offset int64) {
 	l.Epochs = slices.DeleteFunc(l.Epochs, func(e EpochStart) bool { return e.Offset >= l.EndOffset })
 }
 
-// follow appends what a leader's log holds beyond the end of this one, with the leader's epochs. Kafka: Log.appendAsFollower.
+// follow appends what a leader's log holds beyond the end of this one, with the leader's epochs.
+// Kafka: Log.appendAsFollower.
 func (l *Log) follow(end int64, epochs []EpochStart) {
 	for _, e := range epochs {
 		if e.Offset >= l.EndOffset && e.Offset < end && l.lastKnown() < e.Epoch {

@@ -6,9 +6,10 @@ import (
 	"controllerscope/core/request"
 )
 
-// fetcher fetches from one leader. A fetch names the partitions whose state changed since the one before; the leader
-// answers when it has news about any of the partitions it was ever asked for, so that a cluster in which nothing happens
-// exchanges nothing. Kafka: ReplicaFetcherThread with a fetch session (KIP-227).
+// fetcher fetches from one leader. A fetch names the partitions whose state changed since the one
+// before; the leader answers when it has news about any of the partitions it was ever asked for, so
+// that a cluster in which nothing happens exchanges nothing. Kafka: ReplicaFetcherThread with a
+// fetch session (KIP-227).
 type fetcher struct {
 	conn        request.Conn
 	assigned    map[kafka.TopicPartition]*partition
@@ -41,7 +42,8 @@ func (b *Broker) fetchFrom(p *partition) {
 	f.assigned[p.tp], f.want[p.tp] = p, true
 }
 
-// stopFetching takes the partition from its fetcher. A fetcher without partitions ends with the next sendFetches.
+// stopFetching takes the partition from its fetcher. A fetcher without partitions ends with the
+// next sendFetches.
 func (b *Broker) stopFetching(p *partition) {
 	if f := p.fetcher; f != nil {
 		delete(f.assigned, p.tp)
@@ -148,7 +150,8 @@ func (b *Broker) follow(p *partition, x request.FetchResult) {
 	}
 	b.show(p)
 	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), key, env.A("from", before.EndOffset), env.A("leo", l.EndOffset), env.A("hw", l.HighWatermark))
+		b.note(env.BrokerState, p.tp.String(), key, env.A("from", before.EndOffset),
+			env.A("leo", l.EndOffset), env.A("hw", l.HighWatermark))
 	}
 }
 
@@ -181,7 +184,8 @@ func (b *Broker) fetchFailed(leader kafka.BrokerID, f *fetcher) {
 	})
 }
 
-// steadyFetchFailures in a row are a state to live with: from then on fetching again does not keep a world from being idle.
+// steadyFetchFailures in a row are a state to live with: from then on fetching again does not keep
+// a world from being idle.
 const steadyFetchFailures = 2
 
 // backOff does something after replica.fetch.backoff.ms and sends fetches.
@@ -189,7 +193,12 @@ func (b *Broker) backOff(f *fetcher, then func()) {
 	if f.cancel != nil {
 		f.cancel()
 	}
-	f.cancel = b.e.After(env.Timer{Name: "fetch-backoff", MS: b.cfg.FetchBackoffMS, Periodic: f.failures > steadyFetchFailures, Quiet: true}, func() {
+	f.cancel = b.e.After(env.Timer{
+		Name:     "fetch-backoff",
+		MS:       b.cfg.FetchBackoffMS,
+		Periodic: f.failures > steadyFetchFailures,
+		Quiet:    true,
+	}, func() {
 		f.cancel = nil
 		then()
 		b.sendFetches()

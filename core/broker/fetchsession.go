@@ -8,20 +8,25 @@ import (
 	"controllerscope/core/request"
 )
 
-// fetchSession is what a leader keeps of one follower's fetches: what it asked last per partition, which of these have
-// news, and the request that waits for an answer. Kafka: FetchSession and the fetch purgatory.
+// fetchSession is what a leader keeps of one follower's fetches: what it asked last per partition,
+// which of these have news, and the request that waits for an answer. Kafka: FetchSession and the
+// fetch purgatory.
 type fetchSession struct {
 	asked map[kafka.TopicPartition]request.FetchPartition
 	news  map[kafka.TopicPartition]bool
 	reply func(request.Response)
 }
 
-// HandleFetch records how far a follower has come and answers when there is news for it. It does not block.
+// HandleFetch records how far a follower has come and answers when there is news for it. It does
+// not block.
 // Kafka: KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages.
 func (b *Broker) HandleFetch(r request.Fetch, reply func(request.Response)) {
 	s := b.sessions[r.ReplicaID]
 	if s == nil || r.Full {
-		s = &fetchSession{asked: map[kafka.TopicPartition]request.FetchPartition{}, news: map[kafka.TopicPartition]bool{}}
+		s = &fetchSession{
+			asked: map[kafka.TopicPartition]request.FetchPartition{},
+			news:  map[kafka.TopicPartition]bool{},
+		}
 		b.sessions[r.ReplicaID] = s
 	}
 	if s.reply != nil {
@@ -39,7 +44,8 @@ func (b *Broker) HandleFetch(r request.Fetch, reply func(request.Response)) {
 	b.proposals.send(b)
 }
 
-// recordFetch updates the leader's book and reports whether there is something to tell the follower at once.
+// recordFetch updates the leader's book and reports whether there is something to tell the follower
+// at once.
 // Kafka: Partition.updateFollowerFetchState.
 func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) bool {
 	p, err := b.fetchable(x)
@@ -64,7 +70,8 @@ func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) 
 	if b.raiseHW(p) {
 		b.show(p)
 		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.hw", env.A("hw", p.log.HighWatermark), env.A("follower", env.Int(follower)))
+			b.note(env.BrokerState, p.tp.String(), "broker.hw", env.A("hw", p.log.HighWatermark),
+				env.A("follower", env.Int(follower)))
 		}
 		b.wakeFollowers(p)
 	}
@@ -89,8 +96,8 @@ func (b *Broker) fetchable(x request.FetchPartition) (*partition, kafka.Error) {
 	return p, kafka.NONE
 }
 
-// diverges reports whether the follower holds records that the leader does not: end is how far the leader's log goes
-// in the epoch of the follower's last record.
+// diverges reports whether the follower holds records that the leader does not: end is how far the
+// leader's log goes in the epoch of the follower's last record.
 func diverges(x request.FetchPartition, end EpochStart) bool {
 	return x.LastEpoch != kafka.NoEpoch && (end.Epoch < x.LastEpoch || end.Offset < x.Offset)
 }
@@ -104,8 +111,8 @@ func (b *Broker) wakeFollowers(p *partition) {
 	}
 }
 
-// expandWaiting looks at the followers whose fetches came while a proposal was pending: a real follower asks again after
-// replica.fetch.wait.max.ms, these wait for news.
+// expandWaiting looks at the followers whose fetches came while a proposal was pending: a real
+// follower asks again after replica.fetch.wait.max.ms, these wait for news.
 func (b *Broker) expandWaiting(p *partition) {
 	for _, follower := range kafka.SortedKeys(b.sessions) {
 		s := b.sessions[follower]

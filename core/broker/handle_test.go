@@ -14,12 +14,14 @@ import (
 func stop(controllerEpoch int32, del bool, epochs ...int32) request.StopReplica {
 	r := request.StopReplica{Control: control(controllerEpoch)}
 	for _, e := range epochs {
-		r.Partitions = append(r.Partitions, request.StopReplicaPartition{TopicPartition: t0, LeaderEpoch: e, Delete: del})
+		r.Partitions = append(r.Partitions, request.StopReplicaPartition{TopicPartition: t0,
+			LeaderEpoch: e, Delete: del})
 	}
 	return r
 }
 
-// Chapter 15.1: an older broker epoch is refused, -1 is not checked, a greater one is accepted; the three answers differ in shape.
+// Chapter 15.1: an older broker epoch is refused, -1 is not checked, a greater one is accepted; the
+// three answers differ in shape.
 func TestBrokerEpochCheck(t *testing.T) {
 	for _, c := range []struct {
 		asked int64
@@ -60,11 +62,13 @@ func TestFencedNoteNamesBothEpochs(t *testing.T) {
 	n.HandleLeaderAndIsr(r)
 	require.Len(t, n.notes, 1)
 	require.Equal(t, env.ReqFenced, n.notes[0].Kind)
-	require.Equal(t, []env.Arg{env.A("kind", "LeaderAndIsr"), env.A("controller", int64(1)), env.A("epoch", "zxid:0x31"),
+	require.Equal(t, []env.Arg{env.A("kind", "LeaderAndIsr"), env.A("controller", int64(1)),
+		env.A("epoch", "zxid:0x31"),
 		env.A("own", "zxid:0x32"), env.A("error", "STALE_BROKER_EPOCH")}, n.notes[0].Args)
 }
 
-// Chapter 15.2, step 1; 15.3, step 1; 15.4: the highest controller epoch seen in any of the three fences older ones.
+// Chapter 15.2, step 1; 15.3, step 1; 15.4: the highest controller epoch seen in any of the three
+// fences older ones.
 func TestControllerEpochCheck(t *testing.T) {
 	n := newWorld(t).start(2, NewDisk(1))
 	require.Equal(t, kafka.NONE, n.HandleUpdateMetadata(um(5, 1, 2)).Error)
@@ -110,7 +114,8 @@ func TestLeaderAndIsrChecks(t *testing.T) {
 		n := newWorld(t).start(2, NewDisk(1))
 		require.Equal(t, []kafka.Error{kafka.NONE}, answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 2, 4, 2, 3)))))
 		if c.want == kafka.INCONSISTENT_TOPIC_ID { // the log gets its id from the second request that names one
-			require.Equal(t, []kafka.Error{kafka.STALE_CONTROLLER_EPOCH}, answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 2, 4, 2, 3)))), c.name)
+			require.Equal(t, []kafka.Error{kafka.STALE_CONTROLLER_EPOCH},
+				answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 2, 4, 2, 3)))), c.name)
 		}
 		a := n.HandleLeaderAndIsr(lai(1, c.e))
 		require.Equal(t, kafka.NONE, a.Error, c.name)
@@ -123,11 +128,14 @@ func TestLeaderAndIsrChecks(t *testing.T) {
 	}
 }
 
-// 15.2, step 5: a partition that this broker is not assigned to answers KAFKA_STORAGE_ERROR from then on.
+// 15.2, step 5: a partition that this broker is not assigned to answers KAFKA_STORAGE_ERROR from
+// then on.
 func TestWrongLeaderAndIsrMarksOffline(t *testing.T) {
 	n := newWorld(t).start(2, NewDisk(1))
-	require.Equal(t, []kafka.Error{kafka.UNKNOWN_TOPIC_OR_PARTITION}, answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 3, 0, 3)))))
-	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR}, answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 2, 1, 2)))))
+	require.Equal(t, []kafka.Error{kafka.UNKNOWN_TOPIC_OR_PARTITION},
+		answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 3, 0, 3)))))
+	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR},
+		answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 2, 1, 2)))))
 	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR}, answers(n.HandleStopReplica(stop(1, true, -2))))
 	require.Equal(t, "offline", n.w.doc["broker|2|replica|t-0|role"])
 }
@@ -138,8 +146,9 @@ func TestBecomeLeader(t *testing.T) {
 	e.ZkVersion = 9
 	require.Equal(t, []kafka.Error{kafka.NONE}, answers(n.HandleLeaderAndIsr(lai(1, e))))
 	require.Equal(t, map[string]any{"broker|2|controllerEpoch": int64(1), "broker|2|log|t-0": int64(0),
-		"broker|2|replica|t-0|role": "leader", "broker|2|replica|t-0|leader": int64(2), "broker|2|replica|t-0|leaderEpoch": int64(3),
-		"broker|2|replica|t-0|zkVersion": int64(9), "broker|2|replica|t-0|isr": []any{int64(2), int64(3)},
+		"broker|2|replica|t-0|role": "leader", "broker|2|replica|t-0|leader": int64(2),
+		"broker|2|replica|t-0|leaderEpoch": int64(3),
+		"broker|2|replica|t-0|zkVersion":   int64(9), "broker|2|replica|t-0|isr": []any{int64(2), int64(3)},
 		"broker|2|replica|t-0|leo": int64(0), "broker|2|replica|t-0|hw": int64(0)}, n.w.doc)
 	require.Equal(t, []string{"t"}, n.topics, "a new log reads its topic's configuration")
 	require.Equal(t, []string{"broker.controllerEpoch", "broker.leader"}, n.keys())
@@ -147,7 +156,8 @@ func TestBecomeLeader(t *testing.T) {
 	require.Equal(t, []string{"t"}, n.topics, "an existing log does not")
 }
 
-// 15.2, step 4: a follower whose leader is not among the alive brokers of its cache gets its log and keeps its epoch.
+// 15.2, step 4: a follower whose leader is not among the alive brokers of its cache gets its log
+// and keeps its epoch.
 func TestFollowerOfUnknownLeader(t *testing.T) {
 	n := newWorld(t).start(2, NewDisk(1))
 	n.HandleUpdateMetadata(um(1, 1, 2))
@@ -156,7 +166,8 @@ func TestFollowerOfUnknownLeader(t *testing.T) {
 	require.Equal(t, State{Role: RoleIdle, Leader: -1, LeaderEpoch: -1}, s)
 	require.Contains(t, n.disk.Logs, t0)
 	n.HandleUpdateMetadata(um(1, 1, 2, 3))
-	require.Equal(t, []kafka.Error{kafka.NONE}, answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 3, 2, 3, 2)))), "the same epoch is accepted: it was not taken")
+	require.Equal(t, []kafka.Error{kafka.NONE}, answers(n.HandleLeaderAndIsr(lai(1, entry(t0, 3, 2, 3, 2)))),
+		"the same epoch is accepted: it was not taken")
 	s, _ = n.Hosted(t0)
 	require.Equal(t, State{Role: RoleFollower, Leader: 3, LeaderEpoch: 2}, s)
 	// A leader that hears of "no leader" goes on as it was.
@@ -172,7 +183,8 @@ func TestIsNewRule(t *testing.T) {
 	n.disk.Dirs[1].Offline = true
 	old := entry(t0, 2, 0, 2)
 	old.IsNew = false
-	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR, kafka.NONE}, answers(n.HandleLeaderAndIsr(lai(1, old, entry(t1, 2, 0, 2)))))
+	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR, kafka.NONE},
+		answers(n.HandleLeaderAndIsr(lai(1, old, entry(t1, 2, 0, 2)))))
 	require.Equal(t, []string{"t"}, n.topics, "the refused one read nothing")
 	// Without a failed directory a missing log is created whatever isNew says.
 	n = newWorld(t).start(2, NewDisk(2))
@@ -192,7 +204,13 @@ func TestStopReplicaEpochs(t *testing.T) {
 	for _, c := range []struct {
 		epoch int32
 		want  kafka.Error
-	}{{kafka.EpochDuringDelete, kafka.NONE}, {kafka.NoEpoch, kafka.NONE}, {3, kafka.FENCED_LEADER_EPOCH}, {4, kafka.FENCED_LEADER_EPOCH}, {5, kafka.NONE}} {
+	}{
+		{kafka.EpochDuringDelete, kafka.NONE},
+		{kafka.NoEpoch, kafka.NONE},
+		{3, kafka.FENCED_LEADER_EPOCH},
+		{4, kafka.FENCED_LEADER_EPOCH},
+		{5, kafka.NONE},
+	} {
 		for _, del := range []bool{false, true} {
 			n := newWorld(t).start(2, NewDisk(1))
 			n.HandleLeaderAndIsr(lai(1, entry(t0, 2, 4, 2)))
@@ -223,9 +241,11 @@ func TestStopReplicaOfUnknownPartitionDeletesItsLog(t *testing.T) {
 // Chapter 15.4.
 func TestUpdateMetadata(t *testing.T) {
 	n := newWorld(t).start(2, NewDisk(1))
-	with := func(r request.UpdateMetadata, tp kafka.TopicPartition, leader kafka.BrokerID, epoch int32) request.UpdateMetadata {
+	with := func(r request.UpdateMetadata, tp kafka.TopicPartition, leader kafka.BrokerID,
+		epoch int32) request.UpdateMetadata {
 		r.Partitions = append(r.Partitions, request.UpdateMetadataPartition{TopicPartition: tp, ControllerEpoch: 1,
-			LeaderAndIsr: kafka.LeaderAndIsr{Leader: leader, LeaderEpoch: epoch, ISR: []kafka.BrokerID{2}}, Replicas: []kafka.BrokerID{2, 3}})
+			LeaderAndIsr: kafka.LeaderAndIsr{Leader: leader, LeaderEpoch: epoch, ISR: []kafka.BrokerID{2}},
+			Replicas:     []kafka.BrokerID{2, 3}})
 		return r
 	}
 	n.HandleUpdateMetadata(with(with(um(1, 3, 2, 1), t0, 2, 7), t1, 3, 7))

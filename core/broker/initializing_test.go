@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// kafka-znodes-and-config.md 4.8: a change of the topic's config while its log is being created is read once more.
+// kafka-znodes-and-config.md 4.8: a change of the topic's config while its log is being created is
+// read once more.
 func TestConfigChangesWhileALogIsCreated(t *testing.T) {
 	var n *node
 	reads := 0

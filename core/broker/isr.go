@@ -7,19 +7,22 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// A leader's care for the ISR and the high watermark. Kafka: Partition.maybeExpandIsr, maybeShrinkIsr, maybeIncrementLeaderHW.
+// A leader's care for the ISR and the high watermark. Kafka: Partition.maybeExpandIsr,
+// maybeShrinkIsr, maybeIncrementLeaderHW.
 
-// maybeExpandISR proposes to take a follower in that has reached the high watermark and the start of the leader's epoch.
+// maybeExpandISR proposes to take a follower in that has reached the high watermark and the start
+// of the leader's epoch.
 func (b *Broker) maybeExpandISR(p *partition, follower kafka.BrokerID) {
 	f := p.followers[follower]
-	if p.proposal != nil || slices.Contains(p.isr, follower) || f.endOffset < p.log.HighWatermark || f.endOffset < p.startOffset {
+	if p.proposal != nil || slices.Contains(p.isr, follower) || f.endOffset < p.log.HighWatermark ||
+		f.endOffset < p.startOffset {
 		return
 	}
 	b.propose(p, append(slices.Clone(p.isr), follower), "broker.isr.expand")
 }
 
-// maybeShrinkISR proposes to drop followers that lag. A follower whose log ends where the leader's ends never lags,
-// however long it has been silent.
+// maybeShrinkISR proposes to drop followers that lag. A follower whose log ends where the leader's
+// ends never lags, however long it has been silent.
 func (b *Broker) maybeShrinkISR(p *partition, now int64) {
 	if p.role != RoleLeader || p.proposal != nil {
 		return
@@ -33,9 +36,15 @@ func (b *Broker) maybeShrinkISR(p *partition, now int64) {
 	}
 }
 
-// scheduleIsrExpiration checks all partitions every half of replica.lag.time.max.ms. Kafka: ReplicaManager.startup, maybeShrinkIsr.
+// scheduleIsrExpiration checks all partitions every half of replica.lag.time.max.ms. Kafka:
+// ReplicaManager.startup, maybeShrinkIsr.
 func (b *Broker) scheduleIsrExpiration() {
-	b.e.After(env.Timer{Name: "isr-expiration", MS: max(1, b.cfg.ReplicaLagTimeMaxMS/2), Periodic: true, Quiet: true}, func() {
+	b.e.After(env.Timer{
+		Name:     "isr-expiration",
+		MS:       max(1, b.cfg.ReplicaLagTimeMaxMS/2),
+		Periodic: true,
+		Quiet:    true,
+	}, func() {
 		if b.stopped {
 			return
 		}
@@ -48,8 +57,9 @@ func (b *Broker) scheduleIsrExpiration() {
 	})
 }
 
-// raiseHW moves the high watermark to the smallest log end among the leader, the maximal ISR and those that were caught
-// up within replica.lag.time.max.ms; it never falls. It reports whether it moved.
+// raiseHW moves the high watermark to the smallest log end among the leader, the maximal ISR and
+// those that were caught up within replica.lag.time.max.ms; it never falls. It reports whether it
+// moved.
 func (b *Broker) raiseHW(p *partition) bool {
 	hw, isr, now := p.log.EndOffset, p.maximalISR(), b.e.Now()
 	for r, f := range p.followers {
@@ -87,7 +97,8 @@ func (b *Broker) Append(tp kafka.TopicPartition, n int64) kafka.Error {
 	return kafka.NONE
 }
 
-// Lag holds the fetching of a partition back, or lets it go on; it says false for a partition that is not followed here.
+// Lag holds the fetching of a partition back, or lets it go on; it says false for a partition that
+// is not followed here.
 func (b *Broker) Lag(tp kafka.TopicPartition, on bool) bool {
 	p := b.partitions[tp]
 	if p == nil || p.role != RoleFollower {

@@ -14,7 +14,12 @@ func accept(r request.AlterIsr) request.AlterIsrResponse {
 	answer := request.AlterIsrResponse{}
 	for _, p := range r.Partitions {
 		answer.Partitions = append(answer.Partitions, request.AlterIsrResult{TopicPartition: p.TopicPartition,
-			LeaderAndIsr: kafka.LeaderAndIsr{Leader: r.BrokerID, LeaderEpoch: p.LeaderEpoch, ISR: p.ISR, ZkVersion: p.ZkVersion + 1}})
+			LeaderAndIsr: kafka.LeaderAndIsr{
+				Leader:      r.BrokerID,
+				LeaderEpoch: p.LeaderEpoch,
+				ISR:         p.ISR,
+				ZkVersion:   p.ZkVersion + 1,
+			}})
 	}
 	return answer
 }
@@ -64,7 +69,14 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 	require.Equal(t, kafka.NONE, leader.Append(t0, 2))
 	w.settle()
 	s, _ = leader.Hosted(t0)
-	require.Equal(t, State{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}, EndOffset: 2, HW: 2}, s)
+	require.Equal(t, State{
+		Role:      RoleLeader,
+		Leader:    2,
+		ZkVersion: 1,
+		ISR:       []kafka.BrokerID{2, 3},
+		EndOffset: 2,
+		HW:        2,
+	}, s)
 	s, _ = follower.Hosted(t0)
 	require.Equal(t, State{Role: RoleFollower, Leader: 2, EndOffset: 2, HW: 2}, s)
 	require.Equal(t, kafka.NOT_LEADER_OR_FOLLOWER, follower.Append(t0, 1))
@@ -75,8 +87,8 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 	require.Len(t, w.proposals(), 1)
 }
 
-// The high watermark waits for a member of the ISR that lags; the leader proposes to drop it at the first check after
-// more than replica.lag.time.max.ms, and takes it in again when it has caught up.
+// The high watermark waits for a member of the ISR that lags; the leader proposes to drop it at the
+// first check after more than replica.lag.time.max.ms, and takes it in again when it has caught up.
 func TestShrinkAndExpand(t *testing.T) {
 	w, leader, follower := pair(t, t0)
 	w.settle()
@@ -88,12 +100,14 @@ func TestShrinkAndExpand(t *testing.T) {
 	require.Equal(t, int64(0), s.HW)
 	w.pass(1)
 	w.settle()
-	require.Equal(t, []request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2}, ZkVersion: 1}}, w.proposals()[1].Partitions)
+	require.Equal(t, []request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2}, ZkVersion: 1}},
+		w.proposals()[1].Partitions)
 	s, _ = leader.Hosted(t0)
 	require.Equal(t, State{Role: RoleLeader, Leader: 2, ZkVersion: 2, ISR: []kafka.BrokerID{2}, EndOffset: 3, HW: 3}, s)
 	require.True(t, follower.Lag(t0, false))
 	w.settle()
-	require.Equal(t, []request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}, ZkVersion: 2}}, w.proposals()[2].Partitions)
+	require.Equal(t, []request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}, ZkVersion: 2}},
+		w.proposals()[2].Partitions)
 	s, _ = follower.Hosted(t0)
 	require.Equal(t, int64(3), s.EndOffset)
 	require.False(t, leader.Lag(t0, true), "a leader does not fetch")
@@ -192,9 +206,11 @@ func TestAlterIsrFollowsTheController(t *testing.T) {
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
 }
 
-// After 3, 74 and 95 the proposal stays pending and nothing more is proposed before a new LeaderAndIsr; others are retried.
+// After 3, 74 and 95 the proposal stays pending and nothing more is proposed before a new
+// LeaderAndIsr; others are retried.
 func TestAlterIsrPartitionErrors(t *testing.T) {
-	for _, code := range []kafka.Error{kafka.UNKNOWN_TOPIC_OR_PARTITION, kafka.FENCED_LEADER_EPOCH, kafka.INVALID_UPDATE_VERSION, kafka.UNKNOWN_SERVER_ERROR} {
+	for _, code := range []kafka.Error{kafka.UNKNOWN_TOPIC_OR_PARTITION, kafka.FENCED_LEADER_EPOCH,
+		kafka.INVALID_UPDATE_VERSION, kafka.UNKNOWN_SERVER_ERROR} {
 		w, leader, follower := pair(t, t0)
 		times := 0
 		w.alter = func(r request.AlterIsr) request.AlterIsrResponse {
@@ -256,8 +272,8 @@ func TestProposalsOfARecording(t *testing.T) {
 	require.Equal(t, State{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
 }
 
-// A follower that hears of the new epoch before its leader does tries again after replica.fetch.backoff.ms, also when
-// the leader cannot be reached.
+// A follower that hears of the new epoch before its leader does tries again after
+// replica.fetch.backoff.ms, also when the leader cannot be reached.
 func TestFetchBackOff(t *testing.T) {
 	w, leader, follower := pair(t)
 	e := entry(t0, 2, 0, 2, 3)
@@ -278,7 +294,8 @@ func TestFetchBackOff(t *testing.T) {
 	require.Len(t, w.proposals(), 1)
 }
 
-// A follower that was not told of a new epoch is fenced and stays out, as after a controlled shutdown.
+// A follower that was not told of a new epoch is fenced and stays out, as after a controlled
+// shutdown.
 func TestFencedFollowerStopsFetching(t *testing.T) {
 	w, leader, follower := pair(t, t0)
 	w.settle()
@@ -290,7 +307,8 @@ func TestFencedFollowerStopsFetching(t *testing.T) {
 	require.Empty(t, follower.fetchers)
 }
 
-// A controller that does not answer is given up after controller.socket.timeout.ms, and asked again 100 ms later.
+// A controller that does not answer is given up after controller.socket.timeout.ms, and asked again
+// 100 ms later.
 func TestAlterIsrWithoutAnswer(t *testing.T) {
 	w, leader, _ := pair(t, t0)
 	w.silent = true

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// HandleLeaderAndIsr makes this broker leader or follower of partitions, each at most once per leader epoch.
+// HandleLeaderAndIsr makes this broker leader or follower of partitions, each at most once per
+// leader epoch.
 // Kafka: KafkaApis.handleLeaderAndIsrRequest, ReplicaManager.becomeLeaderOrFollower.
 func (b *Broker) HandleLeaderAndIsr(r request.LeaderAndIsr) request.ControlResponse {
 	if b.stale(r) {
@@ -53,7 +54,8 @@ func refuseAll(r request.LeaderAndIsr, err kafka.Error) request.ControlResponse 
 	return answer
 }
 
-// check decides whether an entry is accepted; it creates the partition if it is unknown, accepted or not.
+// check decides whether an entry is accepted; it creates the partition if it is unknown, accepted
+// or not.
 func (b *Broker) check(x request.LeaderAndIsrPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	if p == nil {
@@ -77,13 +79,14 @@ func (b *Broker) refuse(x request.LeaderAndIsrPartition, p *partition, err kafka
 	if b.on() {
 		b.because(env.BrokerState, x.TopicPartition.String(), "broker.refuse",
 			[]env.Path{env.P("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
-			env.A("leaderEpoch", env.Int(x.LeaderEpoch)), env.A("own", env.Int(p.leaderEpoch)), env.A("error", err.Error()))
+			env.A("leaderEpoch", env.Int(x.LeaderEpoch)), env.A("own", env.Int(p.leaderEpoch)),
+			env.A("error", err.Error()))
 	}
 	return err
 }
 
-// makeLeader takes the leadership over. A topic configuration that cannot be read leaves the partition as it was, and
-// the answer is NONE all the same. Kafka: Partition.makeLeader.
+// makeLeader takes the leadership over. A topic configuration that cannot be read leaves the
+// partition as it was, and the answer is NONE all the same. Kafka: Partition.makeLeader.
 func (b *Broker) makeLeader(x request.LeaderAndIsrPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	b.stopFetching(p)
@@ -107,7 +110,8 @@ func (b *Broker) makeLeader(x request.LeaderAndIsrPartition) kafka.Error {
 	return kafka.NONE
 }
 
-// resetFollowers starts the leader's book about its followers anew; ISR members count as caught up now.
+// resetFollowers starts the leader's book about its followers anew; ISR members count as caught up
+// now.
 func (b *Broker) resetFollowers(p *partition) {
 	wasLeader, old := p.role == RoleLeader, p.followers
 	p.followers = map[kafka.BrokerID]*followerState{}
@@ -124,8 +128,9 @@ func (b *Broker) resetFollowers(p *partition) {
 	}
 }
 
-// makeFollower follows a live leader. A leader that the metadata cache does not know as alive (or none) is not followed:
-// the log is created, the local leader epoch stays, the answer is NONE. Kafka: ReplicaManager.makeFollowers.
+// makeFollower follows a live leader. A leader that the metadata cache does not know as alive (or
+// none) is not followed: the log is created, the local leader epoch stays, the answer is NONE.
+// Kafka: ReplicaManager.makeFollowers.
 func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	if _, alive := b.meta.alive(x.Leader); !alive {
@@ -134,7 +139,8 @@ func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 		}
 		b.show(p)
 		if b.on() {
-			b.because(env.BrokerState, p.tp.String(), "broker.leaderNotAlive", []env.Path{env.P("broker", b.id, "meta", "brokers")},
+			b.because(env.BrokerState, p.tp.String(), "broker.leaderNotAlive",
+				[]env.Path{env.P("broker", b.id, "meta", "brokers")},
 				env.A("leader", env.Int(x.Leader)), env.A("leaderEpoch", env.Int(x.LeaderEpoch)))
 		}
 		return kafka.NONE
@@ -156,7 +162,8 @@ func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 	return kafka.NONE
 }
 
-// notAttached is the answer when a partition got no log: an unreadable configuration is not the controller's to know.
+// notAttached is the answer when a partition got no log: an unreadable configuration is not the
+// controller's to know.
 func (b *Broker) notAttached(p *partition, err kafka.Error) kafka.Error {
 	if err == kafka.KAFKA_STORAGE_ERROR {
 		return err
@@ -164,8 +171,8 @@ func (b *Broker) notAttached(p *partition, err kafka.Error) kafka.Error {
 	return kafka.NONE
 }
 
-// afterLeaderAndIsr marks every partition of the request offline that has no local log, accepted or not, and sends the
-// fetches that the request gave cause for.
+// afterLeaderAndIsr marks every partition of the request offline that has no local log, accepted or
+// not, and sends the fetches that the request gave cause for.
 func (b *Broker) afterLeaderAndIsr(r request.LeaderAndIsr) {
 	for _, x := range r.Partitions {
 		if p := b.partitions[x.TopicPartition]; p != nil && p.log == nil && p.role != RoleOffline {

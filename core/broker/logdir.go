@@ -7,9 +7,10 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// FailLogDir takes a log directory offline: every replica in it answers KAFKA_STORAGE_ERROR from now on, and the
-// controller is told. A broker without any live directory ends at once. It works on a thread of its own, after the
-// request that met the failure. Kafka: LogDirFailureHandler, ReplicaManager.handleLogDirFailure, LogManager.handleLogDirFailure.
+// FailLogDir takes a log directory offline: every replica in it answers KAFKA_STORAGE_ERROR from
+// now on, and the controller is told. A broker without any live directory ends at once. It works on
+// a thread of its own, after the request that met the failure. Kafka: LogDirFailureHandler,
+// ReplicaManager.handleLogDirFailure, LogManager.handleLogDirFailure.
 func (b *Broker) FailLogDir(dir int) {
 	if b.failing[dir] || b.disk.Dirs[dir].Offline {
 		return
@@ -41,8 +42,9 @@ func (b *Broker) FailLogDir(dir int) {
 	})
 }
 
-// createLog makes the log of a partition in the emptiest live directory that takes it; a directory that does not has
-// failed. Only where one does is the topic's config read. The log is nil when none takes it.
+// createLog makes the log of a partition in the emptiest live directory that takes it; a directory
+// that does not has failed. Only where one does is the topic's config read. The log is nil when
+// none takes it.
 // Kafka: LogManager.getOrCreateLog.
 func (b *Broker) createLog(tp kafka.TopicPartition) (*Log, error) {
 	dir, failed := b.disk.choose(tp)

@@ -15,7 +15,8 @@ type metadataCache struct {
 	topics     map[string]map[int32]request.UpdateMetadataPartition
 }
 
-// HandleUpdateMetadata replaces the live brokers and merges the partitions. Kafka: KafkaApis.handleUpdateMetadataRequest.
+// HandleUpdateMetadata replaces the live brokers and merges the partitions. Kafka:
+// KafkaApis.handleUpdateMetadataRequest.
 func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlResponse {
 	answer := request.ControlResponse{Of: r.Kind()}
 	switch {
@@ -29,7 +30,8 @@ func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlR
 	return answer
 }
 
-// updateCache takes the request as it is: no leader epoch is compared, the last write wins. Kafka: MetadataCache.updateMetadata.
+// updateCache takes the request as it is: no leader epoch is compared, the last write wins. Kafka:
+// MetadataCache.updateMetadata.
 func (b *Broker) updateCache(r request.UpdateMetadata) {
 	m := &b.meta
 	m.controller = r.ControllerID
@@ -79,23 +81,28 @@ func (b *Broker) mergePartition(p request.UpdateMetadataPartition) {
 
 // alive finds a live broker of the cache.
 func (m *metadataCache) alive(id kafka.BrokerID) (kafka.Broker, bool) {
-	i, ok := slices.BinarySearchFunc(m.brokers, id, func(b kafka.Broker, id kafka.BrokerID) int { return int(b.ID) - int(id) })
+	i, ok := slices.BinarySearchFunc(m.brokers, id, func(b kafka.Broker, id kafka.BrokerID) int {
+		return int(b.ID) - int(id)
+	})
 	if !ok {
 		return kafka.Broker{}, false
 	}
 	return m.brokers[i], true
 }
 
-// ActiveController is the controller that the cache names, kafka.NoBroker before the first UpdateMetadata.
+// ActiveController is the controller that the cache names, kafka.NoBroker before the first
+// UpdateMetadata.
 func (b *Broker) ActiveController() kafka.BrokerID { return b.meta.controller }
 
-// AliveBrokers lists the live brokers of the cache, ascending by id. Kafka: MetadataCache.getAliveBrokers.
+// AliveBrokers lists the live brokers of the cache, ascending by id. Kafka:
+// MetadataCache.getAliveBrokers.
 func (b *Broker) AliveBrokers() []kafka.Broker { return b.meta.brokers }
 
 // HasTopic reports whether the cache knows the topic. Kafka: MetadataCache.contains.
 func (b *Broker) HasTopic(topic string) bool { return b.meta.topics[topic] != nil }
 
-// CachedPartitions lists the partitions of the cache, in order. Kafka: MetadataCache.getAllPartitions.
+// CachedPartitions lists the partitions of the cache, in order. Kafka:
+// MetadataCache.getAllPartitions.
 func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 	all := []kafka.TopicPartition{}
 	for topic, partitions := range b.meta.topics {
@@ -107,7 +114,8 @@ func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 	return all
 }
 
-// CachedTopic lists what the cache knows of a topic's partitions, by number. Kafka: MetadataCache.getTopicMetadata.
+// CachedTopic lists what the cache knows of a topic's partitions, by number. Kafka:
+// MetadataCache.getTopicMetadata.
 func (b *Broker) CachedTopic(topic string) []request.UpdateMetadataPartition {
 	var out []request.UpdateMetadataPartition
 	for _, p := range kafka.SortedKeys(b.meta.topics[topic]) {
@@ -155,8 +163,10 @@ func sameEndpoints(a, b kafka.Broker) bool {
 
 // sameValue reports whether partitionValue says the same of both.
 func sameValue(a, b request.UpdateMetadataPartition) bool {
-	return a.Leader == b.Leader && a.LeaderEpoch == b.LeaderEpoch && slices.Equal(a.ISR, b.ISR) && a.ZkVersion == b.ZkVersion &&
-		a.ControllerEpoch == b.ControllerEpoch && slices.Equal(a.Replicas, b.Replicas) && slices.Equal(a.Offline, b.Offline)
+	return a.Leader == b.Leader && a.LeaderEpoch == b.LeaderEpoch && slices.Equal(a.ISR, b.ISR) &&
+		a.ZkVersion == b.ZkVersion &&
+		a.ControllerEpoch == b.ControllerEpoch && slices.Equal(a.Replicas, b.Replicas) &&
+		slices.Equal(a.Offline, b.Offline)
 }
 
 func partitionValue(p request.UpdateMetadataPartition) env.Record {

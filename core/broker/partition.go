@@ -7,8 +7,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Roles of a hosted partition, as the document shows them. A partition is idle between its creation and the first
-// leadership that names a live leader; it is offline when its log could not be created or its directory failed.
+// Roles of a hosted partition, as the document shows them. A partition is idle between its creation
+// and the first leadership that names a live leader; it is offline when its log could not be
+// created or its directory failed.
 const (
 	RoleIdle     = "idle"
 	RoleLeader   = "leader"
@@ -16,7 +17,8 @@ const (
 	RoleOffline  = "offline"
 )
 
-// partition is what the broker hosts of one partition. Kafka: HostedPartition and kafka.cluster.Partition.
+// partition is what the broker hosts of one partition. Kafka: HostedPartition and
+// kafka.cluster.Partition.
 type partition struct {
 	tp          kafka.TopicPartition
 	role        string
@@ -24,15 +26,17 @@ type partition struct {
 	leader      kafka.BrokerID
 	leaderEpoch int32
 	zkVersion   int32
-	// controllerEpoch is that of the last accepted leadership, which a leader that writes ISRs itself writes with them.
+	// controllerEpoch is that of the last accepted leadership, which a leader that writes ISRs
+	// itself writes with them.
 	controllerEpoch int32
 	isr             []kafka.BrokerID // committed; a follower's is empty
-	proposal        *proposal        // proposed and not decided, nil for none. Kafka: PendingExpandIsr, PendingShrinkIsr
-	assignment      kafka.ReplicaAssignment
-	startOffset     int64 // leader: log end when its epoch began. Kafka: leaderEpochStartOffsetOpt
-	followers       map[kafka.BrokerID]*followerState
-	fetcher         *fetcher // follower: the fetcher it is assigned to
-	shown           bool     // whether the document has it: from its first note on
+	// proposed and not decided, nil for none. Kafka: PendingExpandIsr, PendingShrinkIsr
+	proposal    *proposal
+	assignment  kafka.ReplicaAssignment
+	startOffset int64 // leader: log end when its epoch began. Kafka: leaderEpochStartOffsetOpt
+	followers   map[kafka.BrokerID]*followerState
+	fetcher     *fetcher // follower: the fetcher it is assigned to
+	shown       bool     // whether the document has it: from its first note on
 }
 
 // followerState is what a leader knows of a follower. Kafka: kafka.cluster.Replica.
@@ -81,7 +85,8 @@ func (b *Broker) HostedPartitions() []kafka.TopicPartition {
 	return kafka.SortedFunc(b.partitions, kafka.ComparePartitions)
 }
 
-// maximalISR is the committed ISR with those that a pending proposal adds. Kafka: IsrState.maximalIsr.
+// maximalISR is the committed ISR with those that a pending proposal adds. Kafka:
+// IsrState.maximalIsr.
 func (p *partition) maximalISR() []kafka.BrokerID {
 	if p.proposal == nil {
 		return p.isr
@@ -134,8 +139,9 @@ func (b *Broker) show(p *partition) {
 	}
 }
 
-// attach gives the partition its log, creating it where allowed. A log may be created while a directory is offline only
-// if the controller says that the replica is new: else it would hide a lost one.
+// attach gives the partition its log, creating it where allowed. A log may be created while a
+// directory is offline only if the controller says that the replica is new: else it would hide a
+// lost one.
 // Kafka: Partition.createLogIfNotExists, LogManager.getOrCreateLog.
 func (b *Broker) attach(p *partition, isNew bool) kafka.Error {
 	if p.log != nil {
@@ -163,8 +169,9 @@ func (b *Broker) attach(p *partition, isNew bool) kafka.Error {
 	return kafka.NONE
 }
 
-// checkOrSetTopicID reports whether the topic id of a request agrees with the log's. A log gets its id here, so not from the
-// request that creates it but from the next one, accepted or not. Kafka: Partition.checkOrSetTopicId.
+// checkOrSetTopicID reports whether the topic id of a request agrees with the log's. A log gets its
+// id here, so not from the request that creates it but from the next one, accepted or not. Kafka:
+// Partition.checkOrSetTopicId.
 func (p *partition) checkOrSetTopicID(id kafka.UUID) bool {
 	if id.IsZero() || p.log == nil {
 		return true
@@ -175,7 +182,8 @@ func (p *partition) checkOrSetTopicID(id kafka.UUID) bool {
 	return p.log.TopicID == id
 }
 
-// TopicConfigUpdated hears of a new config of a topic: logs that are being created have read the old one.
+// TopicConfigUpdated hears of a new config of a topic: logs that are being created have read the
+// old one.
 // Kafka: LogManager.topicConfigUpdated.
 func (b *Broker) TopicConfigUpdated(topic string) {
 	for _, tp := range kafka.SortedFunc(b.initializing, kafka.ComparePartitions) {
@@ -207,7 +215,8 @@ func (b *Broker) finishInitializing(tp kafka.TopicPartition, created bool) error
 	return nil
 }
 
-// markOffline makes the partition one that answers KAFKA_STORAGE_ERROR from now on. Kafka: ReplicaManager.markPartitionOffline.
+// markOffline makes the partition one that answers KAFKA_STORAGE_ERROR from now on. Kafka:
+// ReplicaManager.markPartitionOffline.
 func (b *Broker) markOffline(p *partition) {
 	b.stopFetching(p)
 	p.role, p.log, p.isr, p.proposal, p.followers = RoleOffline, nil, nil, nil, nil

@@ -6,7 +6,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// HandleStopReplica stops replicas and deletes those that it says. An equal leader epoch is refused as an older one is.
+// HandleStopReplica stops replicas and deletes those that it says. An equal leader epoch is refused
+// as an older one is.
 // Kafka: KafkaApis.handleStopReplicaRequest, ReplicaManager.stopReplicas.
 func (b *Broker) HandleStopReplica(r request.StopReplica) request.ControlResponse {
 	answer := request.ControlResponse{Of: r.Kind()}
@@ -21,21 +22,24 @@ func (b *Broker) HandleStopReplica(r request.StopReplica) request.ControlRespons
 		return answer
 	}
 	for _, x := range r.Partitions {
-		answer.Errors = append(answer.Errors, request.PartitionError{TopicPartition: x.TopicPartition, Error: b.stopReplica(x)})
+		answer.Errors = append(answer.Errors, request.PartitionError{TopicPartition: x.TopicPartition,
+			Error: b.stopReplica(x)})
 	}
 	b.flushSessions()
 	b.sendFetches()
 	return answer
 }
 
-// stopReplica decides on one entry and carries it out. An unknown partition is accepted: its log, if any, goes.
+// stopReplica decides on one entry and carries it out. An unknown partition is accepted: its log,
+// if any, goes.
 func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	if err := refusal(x, p); err != kafka.NONE {
 		if b.on() {
 			b.because(env.BrokerState, x.TopicPartition.String(), "broker.stopRefused",
 				[]env.Path{env.P("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
-				env.A("leaderEpoch", env.Int(x.LeaderEpoch)), env.A("own", env.Int(p.leaderEpoch)), env.A("error", err.Error()))
+				env.A("leaderEpoch", env.Int(x.LeaderEpoch)), env.A("own", env.Int(p.leaderEpoch)),
+				env.A("error", err.Error()))
 		}
 		return err
 	}
@@ -46,7 +50,8 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 		return b.deleteReplica(x, p)
 	}
 	if b.on() {
-		b.note(env.BrokerState, x.TopicPartition.String(), "broker.stopped", env.A("leaderEpoch", env.Int(x.LeaderEpoch)))
+		b.note(env.BrokerState, x.TopicPartition.String(), "broker.stopped",
+			env.A("leaderEpoch", env.Int(x.LeaderEpoch)))
 	}
 	return kafka.NONE
 }
@@ -64,7 +69,8 @@ func refusal(x request.StopReplicaPartition, p *partition) kafka.Error {
 	return kafka.FENCED_LEADER_EPOCH
 }
 
-// deleteReplica forgets the partition and deletes its log. A log on a failed directory cannot be deleted.
+// deleteReplica forgets the partition and deletes its log. A log on a failed directory cannot be
+// deleted.
 // Kafka: ReplicaManager.stopPartitions.
 func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kafka.Error {
 	name := x.TopicPartition.String()

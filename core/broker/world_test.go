@@ -12,8 +12,9 @@ import (
 	"controllerscope/core/request"
 )
 
-// world is a small surroundings for brokers: a clock that tests move, a network that delivers at once in the order of
-// sending, and the document as the notes tell it, compared with the brokers' dumps after every note.
+// world is a small surroundings for brokers: a clock that tests move, a network that delivers at
+// once in the order of sending, and the document as the notes tell it, compared with the brokers'
+// dumps after every note.
 type world struct {
 	t       *testing.T
 	now     int64
@@ -46,7 +47,13 @@ type node struct {
 }
 
 func newWorld(t *testing.T) *world {
-	return &world{t: t, brokers: map[kafka.BrokerID]*node{}, doc: map[string]any{}, off: map[string]bool{}, down: map[kafka.BrokerID]bool{}}
+	return &world{
+		t:       t,
+		brokers: map[kafka.BrokerID]*node{},
+		doc:     map[string]any{},
+		off:     map[string]bool{},
+		down:    map[kafka.BrokerID]bool{},
+	}
 }
 
 func (w *world) start(id kafka.BrokerID, disk *Disk, change ...func(*Config)) *node {
@@ -193,7 +200,9 @@ func control(epoch int32) request.Control {
 	return request.Control{ControllerID: 1, ControllerEpoch: epoch, BrokerEpoch: 50}
 }
 
-func entry(tp kafka.TopicPartition, leader kafka.BrokerID, epoch int32, replicas ...kafka.BrokerID) request.LeaderAndIsrPartition {
+func entry(
+	tp kafka.TopicPartition, leader kafka.BrokerID, epoch int32, replicas ...kafka.BrokerID,
+) request.LeaderAndIsrPartition {
 	return request.LeaderAndIsrPartition{TopicPartition: tp, TopicID: idT, ControllerEpoch: 1, IsNew: epoch == 0,
 		LeaderAndIsr: kafka.LeaderAndIsr{Leader: leader, LeaderEpoch: epoch, ISR: replicas},
 		Assignment:   kafka.ReplicaAssignment{Replicas: replicas}}

@@ -6,24 +6,26 @@ import (
 	"controllerscope/core/request"
 )
 
-// ISRStore is where leaders write ISRs themselves, as they do below inter.broker.protocol.version 2.7-IV2.
+// ISRStore is where leaders write ISRs themselves, as they do below inter.broker.protocol.version
+// 2.7-IV2.
 type ISRStore interface {
-	// UpdateISR writes the state of a partition if its znode still has ZkVersion; a znode that says the same already is as
-	// good. Kafka: ReplicationUtils.updateLeaderAndIsr.
+	// UpdateISR writes the state of a partition if its znode still has ZkVersion; a znode that says
+	// the same already is as good. Kafka: ReplicationUtils.updateLeaderAndIsr.
 	UpdateISR(tp kafka.TopicPartition, l kafka.Leadership) (version int32, updated bool, err error)
 	// PropagateIsrChanges tells the controller which partitions have changed.
 	PropagateIsrChanges([]kafka.TopicPartition) error
 }
 
-// When changes are announced, in ms: looked at every checkMS, once nothing changed for lingerMS or the last announcement
-// is older than maxDelayMS. Kafka: IsrChangePropagationConfig.
+// When changes are announced, in ms: looked at every checkMS, once nothing changed for lingerMS or
+// the last announcement is older than maxDelayMS. Kafka: IsrChangePropagationConfig.
 const (
 	isrCheckMS    = 2500
 	isrLingerMS   = 5000
 	isrMaxDelayMS = 60000
 )
 
-// zkIsr writes ISRs to ZooKeeper, one after the other, and announces them now and then. Kafka: ZkIsrManager.
+// zkIsr writes ISRs to ZooKeeper, one after the other, and announces them now and then. Kafka:
+// ZkIsrManager.
 type zkIsr struct {
 	writing      bool // the thread "isr" runs
 	changed      map[kafka.TopicPartition]bool
@@ -33,7 +35,8 @@ type zkIsr struct {
 	cancel       func() // the next look, nil when nothing is to be announced
 }
 
-// writeISRs writes the unsent proposals. Kafka: ZkIsrManager.submit, on the thread that found the change.
+// writeISRs writes the unsent proposals. Kafka: ZkIsrManager.submit, on the thread that found the
+// change.
 func (b *Broker) writeISRs() {
 	if b.zkIsr.writing || len(b.proposals.unsent) == 0 {
 		return
@@ -48,8 +51,8 @@ func (b *Broker) writeISRs() {
 	})
 }
 
-// writeISR writes one, with the controller epoch of the leadership that this broker was given. Without success nothing is
-// proposed for the partition before its next LeaderAndIsr.
+// writeISR writes one, with the controller epoch of the leadership that this broker was given.
+// Without success nothing is proposed for the partition before its next LeaderAndIsr.
 func (b *Broker) writeISR(it *proposal) {
 	tp := it.TopicPartition
 	delete(b.proposals.unsent, tp)
@@ -58,7 +61,8 @@ func (b *Broker) writeISR(it *proposal) {
 		return
 	}
 	next := kafka.LeaderAndIsr{Leader: b.cfg.ID, LeaderEpoch: it.LeaderEpoch, ISR: it.ISR, ZkVersion: it.ZkVersion}
-	version, updated, err := b.cfg.ISRs.UpdateISR(tp, kafka.Leadership{LeaderAndIsr: next, ControllerEpoch: p.controllerEpoch})
+	version, updated, err := b.cfg.ISRs.UpdateISR(tp,
+		kafka.Leadership{LeaderAndIsr: next, ControllerEpoch: p.controllerEpoch})
 	result := request.AlterIsrResult{TopicPartition: tp, LeaderAndIsr: next}
 	result.ZkVersion = version
 	if err != nil || !updated {
@@ -71,8 +75,8 @@ func (b *Broker) writeISR(it *proposal) {
 	b.isrAnswered(it, result)
 }
 
-// scheduleISRPropagation looks at the changes at the next multiple of checkMS since the start. A replayer that decides on
-// ISRs also decides when they are announced.
+// scheduleISRPropagation looks at the changes at the next multiple of checkMS since the start. A
+// replayer that decides on ISRs also decides when they are announced.
 func (b *Broker) scheduleISRPropagation() {
 	z := &b.zkIsr
 	if z.cancel != nil || len(z.changed) == 0 || b.stopped || !b.cfg.Fetching {
@@ -93,8 +97,8 @@ func (b *Broker) scheduleISRPropagation() {
 // AnnounceISRs announces changes now, whatever the time.
 func (b *Broker) AnnounceISRs() { b.e.Go("isr-change-propagation", b.PropagateISRChanges) }
 
-// PropagateISRChanges announces what has changed since the last time; without success it is announced again later. It
-// runs on a thread. Kafka: ZkIsrManager.maybePropagateIsrChanges.
+// PropagateISRChanges announces what has changed since the last time; without success it is
+// announced again later. It runs on a thread. Kafka: ZkIsrManager.maybePropagateIsrChanges.
 func (b *Broker) PropagateISRChanges() {
 	z := &b.zkIsr
 	tps := kafka.SortedFunc(z.changed, kafka.ComparePartitions)

@@ -11,7 +11,8 @@ import (
 
 // The cases of Kafka's UncleanLeaderElectionTest and BrokerEpochIntegrationTest, by id.
 
-// unclean plays "first; F down; second; L down; F back" with L = 0 and F = 1, and ends with whatever leads then.
+// unclean plays "first; F down; second; L down; F back" with L = 0 and F = 1, and ends with
+// whatever leads then.
 func unclean(t *testing.T, config string, options ...string) *story {
 	s := cluster(t, 2, append(options, "controlled.shutdown.max.retries=1")...)
 	s.play("topic create t [0,1] " + config + `
@@ -32,7 +33,8 @@ func unclean(t *testing.T, config string, options ...string) *story {
 	return s
 }
 
-// takesOver holds that the follower leads alone, by one unclean election, and that what only the leader had is lost.
+// takesOver holds that the follower leads alone, by one unclean election, and that what only the
+// leader had is lost.
 func takesOver(s *story) {
 	s.play(`
 		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 1
@@ -44,7 +46,8 @@ func takesOver(s *story) {
 	require.Equal(s, 1, s.count("step.msg = election.unclean"), "UncleanLeaderElectionsPerSec")
 }
 
-// ELE-03: unclean election is on: the follower that was out of sync takes over, and a record is lost.
+// ELE-03: unclean election is on: the follower that was out of sync takes over, and a record is
+// lost.
 func TestELE_03(t *testing.T) { takesOver(unclean(t, "", "unclean.leader.election.enable=true")) }
 
 // ELE-05: the topic's "on" overrides the brokers' "off".
@@ -102,12 +105,23 @@ func TestBEP_03(t *testing.T) {
 		}
 	}
 	brokers := []kafka.Broker{{ID: 0}, {ID: 1}}
-	send(request.LeaderAndIsr{Control: head, LiveLeaders: brokers, Partitions: []request.LeaderAndIsrPartition{{TopicPartition: tp, TopicID: id,
-		ControllerEpoch: 1, LeaderAndIsr: leads, Assignment: kafka.ReplicaAssignment{Replicas: both}}}})
+	send(request.LeaderAndIsr{
+		Control:     head,
+		LiveLeaders: brokers,
+		Partitions: []request.LeaderAndIsrPartition{{TopicPartition: tp, TopicID: id,
+			ControllerEpoch: 1, LeaderAndIsr: leads, Assignment: kafka.ReplicaAssignment{Replicas: both}}},
+	})
 	s.play("expect broker[1].replica[new-topic-0].role = leader")
-	send(request.UpdateMetadata{Control: head, LiveBrokers: brokers, Partitions: []request.UpdateMetadataPartition{{TopicPartition: tp, TopicID: id,
-		ControllerEpoch: 1, LeaderAndIsr: leads, Replicas: both}}})
+	send(request.UpdateMetadata{
+		Control:     head,
+		LiveBrokers: brokers,
+		Partitions: []request.UpdateMetadataPartition{{TopicPartition: tp, TopicID: id,
+			ControllerEpoch: 1, LeaderAndIsr: leads, Replicas: both}},
+	})
 	s.play("expect broker[1].meta.partition[new-topic-0].leader = 1")
-	send(request.StopReplica{Control: head, Partitions: []request.StopReplicaPartition{{TopicPartition: tp, LeaderEpoch: 2, Delete: true}}})
+	send(request.StopReplica{
+		Control:    head,
+		Partitions: []request.StopReplicaPartition{{TopicPartition: tp, LeaderEpoch: 2, Delete: true}},
+	})
 	s.play("expect not exists(broker[1].replica[new-topic-0])")
 }

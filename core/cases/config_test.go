@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// The cases of Kafka's DynamicConfigChangeTest, DynamicConfigTest and AdminZkClientTest that are about what brokers apply.
+// The cases of Kafka's DynamicConfigChangeTest, DynamicConfigTest and AdminZkClientTest that are
+// about what brokers apply.
 
 // DYN-01: a change of a topic's config reaches the broker.
 func TestDYN_01(t *testing.T) {
@@ -24,7 +25,8 @@ func TestDYN_01(t *testing.T) {
 		expect config[0].topics.test[flush.messages] = 200000`)
 }
 
-// quotas sets the producer's and the consumer's quota of an entity, then removes them: what user and client may do.
+// quotas sets the producer's and the consumer's quota of an entity, then removes them: what user
+// and client may do.
 func quotas(t *testing.T, entity, user, client string) {
 	s := cluster(t, 1)
 	limit := func(key string) float64 {
@@ -87,17 +89,21 @@ func TestDYN_16(t *testing.T) {
 
 // DYN-17: the wildcard.
 func TestDYN_17(t *testing.T) {
-	got, _, err := dynconfig.ThrottleOf(map[string]string{dynconfig.LeaderThrottledReplicas: "*"}, dynconfig.LeaderThrottledReplicas, 102)
+	got, _, err := dynconfig.ThrottleOf(map[string]string{dynconfig.LeaderThrottledReplicas: "*"},
+		dynconfig.LeaderThrottledReplicas, 102)
 	require.NoError(t, err)
 	require.True(t, got.All)
 }
 
-// refusedQuota holds that a quota is refused and not stored. Kafka's cases ask the class that writes it; over the API
-// every refusal is INVALID_REQUEST.
+// refusedQuota holds that a quota is refused and not stored. Kafka's cases ask the class that
+// writes it; over the API every refusal is INVALID_REQUEST.
 func refusedQuota(t *testing.T, entityType, configType, name, key string, value float64) {
 	s := cluster(t, 1)
 	answer := ask[request.EntityResponse](s, request.AlterClientQuotas{Entries: []request.AlterQuotas{
-		{Entity: []request.QuotaEntity{{Type: entityType, Name: name}}, Ops: []request.QuotaOp{{Key: key, Value: value}}}}})
+		{
+			Entity: []request.QuotaEntity{{Type: entityType, Name: name}},
+			Ops:    []request.QuotaOp{{Key: key, Value: value}},
+		}}})
 	require.Len(t, answer.Entities, 1)
 	require.Equal(t, kafka.INVALID_REQUEST, answer.Entities[0].Error)
 	require.NotEmpty(t, answer.Entities[0].Message)
@@ -121,7 +127,11 @@ func TestDYN_21(t *testing.T) {
 func TestDYN_22(t *testing.T) {
 	s := cluster(t, 1)
 	out := s.World().AskBroker(0, request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{
-		{Type: "brokers", Name: "0", Ops: []request.ConfigOp{{Key: "leader.replication.throttled.rate", Value: "-100"}}}}}, "brokers/0")
+		{
+			Type: "brokers",
+			Name: "0",
+			Ops:  []request.ConfigOp{{Key: "leader.replication.throttled.rate", Value: "-100"}},
+		}}}, "brokers/0")
 	s.play("until idle\nexpect not exists(zk[/config/brokers/0])")
 	require.True(t, out.Done)
 	answer := out.Answer.(request.EntityResponse)
@@ -143,9 +153,11 @@ func TestADM_07(t *testing.T) {
 	for _, rate := range []int{1000000, 2000000, 0} {
 		for id := range 3 {
 			if rate == 0 {
-				s.play(fmt.Sprintf("config delete brokers/%d leader.replication.throttled.rate follower.replication.throttled.rate", id))
+				s.play(fmt.Sprintf("config delete brokers/%d leader.replication.throttled.rate "+
+					"follower.replication.throttled.rate", id))
 			} else {
-				s.play(fmt.Sprintf("config set brokers/%d leader.replication.throttled.rate=%d follower.replication.throttled.rate=%[2]d", id, rate))
+				s.play(fmt.Sprintf("config set brokers/%d leader.replication.throttled.rate=%d "+
+					"follower.replication.throttled.rate=%[2]d", id, rate))
 			}
 		}
 		s.play("until idle")

@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The cases of Kafka's ControllerIntegrationTest and ControllerFailoverTest, by id. CTL-34 stands beside the controller.
+// The cases of Kafka's ControllerIntegrationTest and ControllerFailoverTest, by id. CTL-34 stands
+// beside the controller.
 
 // CTL-01: one broker, no topics: it becomes controller with epoch 1.
 func TestCTL_01(t *testing.T) {
@@ -36,7 +37,8 @@ func TestCTL_03(t *testing.T) {
 		expect zk[/controller_epoch].data = 2`)
 }
 
-// CTL-04: an empty cluster of one broker needs exactly one control request; brokers here have one listener.
+// CTL-04: an empty cluster of one broker needs exactly one control request; brokers here have one
+// listener.
 func TestCTL_04(t *testing.T) {
 	s := cluster(t, 1)
 	require.Equal(t, 1, s.count("step.kind = req.send"))
@@ -53,7 +55,8 @@ func TestCTL_07(t *testing.T) {
 	s.state("t-0", "leader=0 leader_epoch=0 isr=[0] controller_epoch=1 version=0")
 }
 
-// CTL-08: a topic whose first replica is dead gets the next one as leader, at epoch 0, and only live ones in its ISR.
+// CTL-08: a topic whose first replica is dead gets the next one as leader, at epoch 0, and only
+// live ones in its ISR.
 func TestCTL_08(t *testing.T) {
 	s := cluster(t, 2)
 	s.play(`
@@ -76,8 +79,8 @@ func TestCTL_09(t *testing.T) {
 	s.state("t-1", "leader=0 leader_epoch=0 isr=[0] controller_epoch=1 version=0")
 }
 
-// CTL-11: a partition of one replica moves as a whole by the reassignment znode: three leader epochs (start, election,
-// removal from the ISR); the follower's joining costs none.
+// CTL-11: a partition of one replica moves as a whole by the reassignment znode: three leader
+// epochs (start, election, removal from the ISR); the follower's joining costs none.
 func TestCTL_11(t *testing.T) {
 	s := cluster(t, 2)
 	s.play(`
@@ -90,7 +93,8 @@ func TestCTL_11(t *testing.T) {
 		expect count(zk[/brokers/topics/t].data.removing_replicas) = 0
 		expect not exists(zk[/admin/reassign_partitions])`)
 	s.state("t-0", "leader=1 leader_epoch=3 isr=[1] controller_epoch=1 version=4")
-	require.Positive(t, s.count("step.kind = event.done and step.args.event = ZkPartitionReassignment"), "what PartitionReassignmentRateAndTimeMs counts")
+	require.Positive(t, s.count("step.kind = event.done and step.args.event = ZkPartitionReassignment"),
+		"what PartitionReassignmentRateAndTimeMs counts")
 }
 
 // CTL-13: a reassignment to a dead broker starts, and then waits.
@@ -158,7 +162,8 @@ func TestCTL_19(t *testing.T) {
 	s.state("t-0", "leader=-1 leader_epoch=1 isr=[1] controller_epoch=1 version=1")
 }
 
-// deposed makes broker 1, which does not run, controller of epoch 2 behind broker 0's back, then lets 0 go on.
+// deposed makes broker 1, which does not run, controller of epoch 2 behind broker 0's back, then
+// lets 0 go on.
 const deposed = `
 		zk delete /controller
 		zk create /controller {"version":1,"brokerid":1,"timestamp":"0"}
@@ -169,7 +174,8 @@ const deposed = `
 		expect ctl[0].isActive = false
 		expect ctl[0].active = 1`
 
-// CTL-23: a controller that was deposed resigns while it handles the creation of a topic; it writes nothing.
+// CTL-23: a controller that was deposed resigns while it handles the creation of a topic; it writes
+// nothing.
 func TestCTL_23(t *testing.T) {
 	s := cluster(t, 1)
 	s.play(`
@@ -182,7 +188,8 @@ func TestCTL_23(t *testing.T) {
 	require.Equal(t, 1, s.count("step.msg = controller.moved and step.entity = TopicChange"))
 }
 
-// CTL-25: a controller that was deposed resigns while it handles a preferred election; the znode stays.
+// CTL-25: a controller that was deposed resigns while it handles a preferred election; the znode
+// stays.
 func TestCTL_25(t *testing.T) {
 	s := cluster(t, 1)
 	s.play(`
@@ -195,7 +202,8 @@ func TestCTL_25(t *testing.T) {
 	require.Equal(t, 1, s.count("step.msg = controller.moved and step.entity = ReplicaLeaderElection"))
 }
 
-// features starts one broker under a protocol, over a feature znode if one is given, and says what /feature is then.
+// features starts one broker under a protocol, over a feature znode if one is given, and says what
+// /feature is then.
 func features(t *testing.T, protocol, before, after string) {
 	s := tell(t, "cluster brokers=0 inter.broker.protocol.version="+protocol)
 	if before != "" {

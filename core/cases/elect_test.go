@@ -9,10 +9,12 @@ import (
 	"controllerscope/core/request"
 )
 
-// The cases of Kafka's PreferredReplicaLeaderElectionCommandTest and LeaderElectionCommandTest, by id. LEC-11 stands beside
-// the ZooKeeper client. A tool here is a line of a script: it asks the controller itself and takes no bootstrap addresses.
+// The cases of Kafka's PreferredReplicaLeaderElectionCommandTest and LeaderElectionCommandTest, by
+// id. LEC-11 stands beside the ZooKeeper client. A tool here is a line of a script: it asks the
+// controller itself and takes no bootstrap addresses.
 
-// preferred is F-PRE after broker 1, the preferred leader of test-0, was stopped and started again: it follows.
+// preferred is F-PRE after broker 1, the preferred leader of test-0, was stopped and started again:
+// it follows.
 func preferred(t *testing.T, config ...string) *story {
 	s := cluster(t, 3, append(config, "controlled.shutdown.enable=false")...)
 	s.play(`
@@ -101,13 +103,15 @@ func unknown(t *testing.T, topic string) {
 func TestLEC_05(t *testing.T) { unknown(t, "does.not.exist") }
 func TestLEC_19(t *testing.T) { unknown(t, "unknown-topic-name") }
 
-// LEC-10: the authorizer denies ALTER on the cluster; the tool would say that it is not authorized, with this error as cause.
+// LEC-10: the authorizer denies ALTER on the cluster; the tool would say that it is not authorized,
+// with this error as cause.
 func TestLEC_10(t *testing.T) {
 	s := preferred(t, "scope.deny=ALTER")
 	before, _ := s.node("/brokers/topics/test/partitions/0/state")
 	answer := ask[request.PartitionResponse](s, request.ElectLeaders{Partitions: test0("test")})
 	require.Equal(t, kafka.CLUSTER_AUTHORIZATION_FAILED, answer.Error)
-	require.Equal(t, []request.PartitionResult{{TopicPartition: test0("test")[0], Error: kafka.CLUSTER_AUTHORIZATION_FAILED}}, answer.Partitions)
+	require.Equal(t, []request.PartitionResult{{TopicPartition: test0("test")[0],
+		Error: kafka.CLUSTER_AUTHORIZATION_FAILED}}, answer.Partitions)
 	after, _ := s.node("/brokers/topics/test/partitions/0/state")
 	require.Equal(t, before, after)
 	s.play(`
@@ -119,7 +123,8 @@ func TestLEC_10(t *testing.T) {
 	require.Equal(t, kafka.NONE, listed.Error, "DESCRIBE is not denied")
 }
 
-// leaderless is F-LEC with a topic on [1,2] that lost both, and 2, which is not in the ISR, started again.
+// leaderless is F-LEC with a topic on [1,2] that lost both, and 2, which is not in the ISR, started
+// again.
 func leaderless(t *testing.T) *story {
 	s := cluster(t, 3, "controlled.shutdown.max.retries=1")
 	s.play(`

@@ -18,9 +18,10 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// The cases from the field, F01 to F12. Each file in testdata holds a case as it was written down: its steps, what each is
-// in the language of scripts, and what must be seen of it: writes, requests, state changes, gauges, answers. Order counts
-// where it can be observed: writes of one znode, requests to one broker.
+// The cases from the field, F01 to F12. Each file in testdata holds a case as it was written down:
+// its steps, what each is in the language of scripts, and what must be seen of it: writes,
+// requests, state changes, gauges, answers. Order counts where it can be observed: writes of one
+// znode, requests to one broker.
 
 //go:embed testdata/F*.yaml
 var fieldCases embed.FS
@@ -74,8 +75,9 @@ type answered struct {
 	out *sim.Outcome
 }
 
-// doLines plays lines; requests of tools are kept for their answers, after which the world comes to rest. A line that
-// begins with ask N sends the request to broker N and lets the world rest before it is answered.
+// doLines plays lines; requests of tools are kept for their answers, after which the world comes to
+// rest. A line that begins with ask N sends the request to broker N and lets the world rest before
+// it is answered.
 func (f *fieldRun) doLines(text string) {
 	f.Helper()
 	for _, line := range strings.Split(strings.TrimSpace(text), "\n") {
@@ -118,7 +120,8 @@ func (f *fieldRun) compare(expect map[string]any) {
 		switch key {
 		case "note":
 		case "znode_writes":
-			require.Equal(f, grouped(texts(want), writtenPath), grouped(writes(steps, f.Trace(), f.seen), writtenPath), f.at)
+			require.Equal(f, grouped(texts(want), writtenPath),
+				grouped(writes(steps, f.Trace(), f.seen), writtenPath), f.at)
 		case "requests":
 			require.Equal(f, grouped(spread(f, texts(want)), recipient), grouped(requests(steps), recipient), f.at)
 		case "state_changes":
@@ -148,7 +151,8 @@ func (f *fieldRun) controller() string {
 	return id.String()
 }
 
-// remembered are the states of partitions and replicas ("t-0 on 2") in the memory of the active controller.
+// remembered are the states of partitions and replicas ("t-0 on 2") in the memory of the active
+// controller.
 func (f *fieldRun) remembered() map[string]string {
 	out := map[string]string{}
 	id := f.controller()
@@ -180,7 +184,8 @@ func changes(before, after map[string]string) map[string]string {
 func (f *fieldRun) partition(tp string, want any) {
 	f.Helper()
 	w := record(want)
-	f.state(tp, fmt.Sprintf("leader=%s leader_epoch=%s isr=%s controller_epoch=%s version=%s", w["leader"], w["leader_epoch"],
+	f.state(tp, fmt.Sprintf("leader=%s leader_epoch=%s isr=%s controller_epoch=%s version=%s",
+		w["leader"], w["leader_epoch"],
 		strings.ReplaceAll(strings.ReplaceAll(w["isr"], " ", ", "), ",,", ","), w["controller_epoch"], w["version"]))
 }
 
@@ -197,7 +202,8 @@ func (f *fieldRun) final(want map[string]any) {
 		case value == "absent":
 			require.False(f, f.Doc().Has("zk", key), "%s: %s", f.at, key)
 		case strings.HasPrefix(key, "/"):
-			require.Equal(f, value, fmt.Sprintf("%s (version %d)", nodeText(key, text(f.Doc().Get("zk", key, "data"))), f.Doc().Get("zk", key, "version")), f.at)
+			require.Equal(f, value, fmt.Sprintf("%s (version %d)",
+				nodeText(key, text(f.Doc().Get("zk", key, "data"))), f.Doc().Get("zk", key, "version")), f.at)
 		default:
 			f.partition(key, value)
 		}

@@ -28,9 +28,10 @@ func TestF03(t *testing.T) {
 // F04: the operator deletes /controller while the old controller is busy.
 func TestF04(t *testing.T) { field(t, "F04") }
 
-// F05: the session of the active controller expires while requests wait in its queue. Two of them are answered that the
-// controller moved, the shutting-down broker too (ControllerMovedException is STALE_CONTROLLER_EPOCH on the wire), which
-// then asks the next one; a leader's proposal is never answered.
+// F05: the session of the active controller expires while requests wait in its queue. Two of them
+// are answered that the controller moved, the shutting-down broker too (ControllerMovedException is
+// STALE_CONTROLLER_EPOCH on the wire), which then asks the next one; a leader's proposal is never
+// answered.
 func TestF05(t *testing.T) {
 	f := field(t, "F05")
 	require.Len(t, f.reply, 4)
@@ -52,8 +53,10 @@ func TestF05(t *testing.T) {
 			order = append(order, "registered")
 		}
 	}
-	require.Equal(t, []string{"preempt ApiPartitionReassignment", "preempt ReplicaLeaderElection", "preempt ControlledShutdown",
-		"preempt AlterIsrReceived", "preempt AutoPreferredReplicaLeaderElection", "Expire done", "new session", "registered"}, order)
+	require.Equal(t, []string{"preempt ApiPartitionReassignment", "preempt ReplicaLeaderElection",
+		"preempt ControlledShutdown",
+		"preempt AlterIsrReceived", "preempt AutoPreferredReplicaLeaderElection", "Expire done",
+		"new session", "registered"}, order)
 	f.play("expect ctl[1].active = 2\nexpect ctl[1].isActive = false")
 }
 
@@ -61,9 +64,11 @@ func TestF05(t *testing.T) {
 func TestF06(t *testing.T) { field(t, "F06") }
 
 // F07: the operator removes a topic's znode by hand and creates the topic again.
-// The brokers' replicas are older than the topic, so that the new leader epoch, 0 again, means nothing to them.
+// The brokers' replicas are older than the topic, so that the new leader epoch, 0 again, means
+// nothing to them.
 func TestF07(t *testing.T) {
-	field(t, "F07", "leader-hosts t-0", "context-equals-zookeeper /brokers/topics/t", "context-equals-zookeeper /brokers/topics/t/partitions/0/state")
+	field(t, "F07", "leader-hosts t-0", "context-equals-zookeeper /brokers/topics/t",
+		"context-equals-zookeeper /brokers/topics/t/partitions/0/state")
 }
 
 // F09: automatic rebalance: the threshold, and a foreign reassignment that blocks it.

@@ -10,14 +10,16 @@ import (
 	"controllerscope/core/env"
 )
 
-// configRun is the story of F08. How far a broker has carried notifications out is seen from what it does not do again.
+// configRun is the story of F08. How far a broker has carried notifications out is seen from what
+// it does not do again.
 type configRun struct {
 	*story
 	seen int
 }
 
-// calls are the calls of the handler of topics since the last time, per broker: "t retention.ms=2000". The values do not
-// change within a step of the case, so that they can be read at its end.
+// calls are the calls of the handler of topics since the last time, per broker: "t
+// retention.ms=2000". The values do not change within a step of the case, so that they can be read
+// at its end.
 func (c *configRun) calls() map[string][]string {
 	out := map[string][]string{}
 	for _, s := range c.Trace().Steps[c.seen:] {
@@ -51,8 +53,8 @@ func (c *configRun) children() (out []int) {
 
 const quarterHour = 15 * 60 * 1000
 
-// untilQuarter plays steps 1 and 2 with broker 1's clock set off by skew ms. It returns how old notification 0 was when
-// broker 1 purged it, 0 if it did not.
+// untilQuarter plays steps 1 and 2 with broker 1's clock set off by skew ms. It returns how old
+// notification 0 was when broker 1 purged it, 0 if it did not.
 func untilQuarter(t *testing.T, skew int64) (c *configRun, purgedAt int64) {
 	c = &configRun{story: tell(t, fmt.Sprintf(`
 		cluster brokers=1,2
@@ -76,7 +78,8 @@ func untilQuarter(t *testing.T, skew int64) (c *configRun, purgedAt int64) {
 		until idle
 		release client.1
 		until idle`)
-	require.Equal(t, map[string][]string{"1": {"t retention.ms=2000", "t retention.ms=2000"}}, c.calls(), "1000 is never seen")
+	require.Equal(t, map[string][]string{"1": {"t retention.ms=2000", "t retention.ms=2000"}},
+		c.calls(), "1000 is never seen")
 	require.Equal(t, []int{0, 1}, c.children())
 	c.play(`
 		clock +15m
@@ -92,7 +95,8 @@ func untilQuarter(t *testing.T, skew int64) (c *configRun, purgedAt int64) {
 	return c, purgedAt
 }
 
-// F08: notifications of config changes: coalesced, purged after 15 minutes, a late broker, a removed config.
+// F08: notifications of config changes: coalesced, purged after 15 minutes, a late broker, a
+// removed config.
 func TestF08(t *testing.T) {
 	_, age := untilQuarter(t, 1000)
 	require.Greater(t, age, int64(quarterHour))

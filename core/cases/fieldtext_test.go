@@ -89,7 +89,8 @@ func spread(t require.TestingT, lines []string) (out []string) {
 	return out
 }
 
-// writes are the successful writes of brokers in these steps, below the paths that the cases look at.
+// writes are the successful writes of brokers in these steps, below the paths that the cases look
+// at.
 func writes(steps []*trace.Step, tr *trace.Trace, from int) (out []string) {
 	cursor := trace.NewCursor(tr)
 	for i, s := range steps {
@@ -148,7 +149,8 @@ func nodeText(path, data string) string {
 		topic, _ := zkdata.DecodeTopic("t", []byte(data))
 		var parts []string
 		for _, p := range kafka.SortedKeys(topic.Partitions) {
-			parts = append(parts, fmt.Sprintf("%d:%s", p, assignmentText(topic.Partitions[p], " adding ", " removing ")))
+			parts = append(parts,
+				fmt.Sprintf("%d:%s", p, assignmentText(topic.Partitions[p], " adding ", " removing ")))
 		}
 		return strings.Join(parts, "; ")
 	}
@@ -194,7 +196,8 @@ func requests(steps []*trace.Step) (out []string) {
 				}
 			}
 		}
-		out = append(out, fmt.Sprintf("%v from %s (epoch %v) to %v%s", argOf(s, "request"), from, epoch, argOf(s, "broker"), bodyText(body)))
+		out = append(out, fmt.Sprintf("%v from %s (epoch %v) to %v%s", argOf(s, "request"), from,
+			epoch, argOf(s, "broker"), bodyText(body)))
 	}
 	return out
 }
@@ -219,9 +222,11 @@ func bodyText(body env.Record) string {
 func partitionText(p env.Record, metadata bool) string {
 	out := fmt.Sprintf("%v", p.Get("partition"))
 	if del := p.Get("delete"); del != nil {
-		return fmt.Sprintf("%s leader_epoch=%v delete=%s", out, p.Get("leaderEpoch"), map[any]string{true: "yes", false: "no"}[del])
+		return fmt.Sprintf("%s leader_epoch=%v delete=%s", out, p.Get("leaderEpoch"),
+			map[any]string{true: "yes", false: "no"}[del])
 	}
-	out += fmt.Sprintf(" leader=%v leader_epoch=%v isr=%s", p.Get("leader"), p.Get("leaderEpoch"), valueText(p.Get("isr")))
+	out += fmt.Sprintf(" leader=%v leader_epoch=%v isr=%s", p.Get("leader"), p.Get("leaderEpoch"),
+		valueText(p.Get("isr")))
 	if metadata {
 		if offline := valueText(p.Get("offline")); offline != "[]" {
 			out += " offline=" + offline

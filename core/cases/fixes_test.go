@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// The later fixes of known defects of 2.8.2: each case is the field case with the switch on, and what is different then.
+// The later fixes of known defects of 2.8.2: each case is the field case with the switch on, and
+// what is different then.
 
 // fixed begins a field case with a fix on and plays its first n steps.
 func fixed(t *testing.T, id, fix string, n int) *fieldRun {
@@ -25,8 +26,9 @@ func fixed(t *testing.T, id, fix string, n int) *fieldRun {
 	return f
 }
 
-// F03 with own-write: a committed write whose reply was lost is a success, so nothing is elected twice, and the ISR that a
-// leader proposed is what controller and leader hold. No invariant breaks.
+// F03 with own-write: a committed write whose reply was lost is a success, so nothing is elected
+// twice, and the ISR that a leader proposed is what controller and leader hold. No invariant
+// breaks.
 func TestF03Fixed(t *testing.T) {
 	f := fixed(t, "F03", "own-write", 1)
 	f.state("t-0", "leader=2 leader_epoch=1 isr=[2, 3] controller_epoch=1 version=1")
@@ -36,8 +38,8 @@ func TestF03Fixed(t *testing.T) {
 	require.Equal(t, "t-0: leader=2 leader_epoch=1 isr=[2] version=2", f.reply[0].text())
 }
 
-// F09 with rebalance-foreign: the reassignment of b-0 holds back b-0 only, so the tick of step 5 does what that of step 7
-// does without it.
+// F09 with rebalance-foreign: the reassignment of b-0 holds back b-0 only, so the tick of step 5
+// does what that of step 7 does without it.
 func TestF09Fixed(t *testing.T) {
 	f := fixed(t, "F09", "rebalance-foreign", 5)
 	f.state("a-0", "leader=1 leader_epoch=4 isr=[2, 1] controller_epoch=1 version=6")
@@ -52,8 +54,8 @@ func TestF12Fixed(t *testing.T) {
 		"UpdateMetadata from 4 (epoch 1) to 4, live brokers [2, 4]: no partitions"}, requests(f.Trace().Steps[f.seen:]))
 }
 
-// The poisoned batch (recording 45): a controller is fenced while it takes a dead replica out of an ISR. Elected again, it
-// cannot take broker 3 out of any ISR; with batch-after-move it can.
+// The poisoned batch (recording 45): a controller is fenced while it takes a dead replica out of an
+// ISR. Elected again, it cannot take broker 3 out of any ISR; with batch-after-move it can.
 func TestPoisonedBatchFixed(t *testing.T) {
 	const script = `cluster brokers=1,2,3 auto.leader.rebalance.enable=false
 %s

@@ -7,8 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// ZNL-01: each sequential notification is processed once, in order; old ones are purged, and a number that was seen is
-// skipped while its znode still exists. The listener here is that of config changes.
+// ZNL-01: each sequential notification is processed once, in order; old ones are purged, and a
+// number that was seen is skipped while its znode still exists. The listener here is that of config
+// changes.
 func TestZNL_01(t *testing.T) {
 	s := cluster(t, 1)
 	s.play("topic create t [0]\nuntil idle")
@@ -35,7 +36,8 @@ func TestZNL_01(t *testing.T) {
 	require.Len(t, handled(), before+10)
 	s.play("expect count(zk[/config/changes]) > 0")
 	for n := range 10 {
-		require.True(t, s.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)), "seen, and still there")
+		require.True(t, s.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)),
+			"seen, and still there")
 	}
 	s.play("clock +901s")
 	notice(1)

@@ -11,10 +11,12 @@ import (
 	"controllerscope/core/request"
 )
 
-// The cases of Kafka's ReassignPartitionsIntegrationTest, by id. RSN-12 and RSN-14 stand beside the ZooKeeper client.
-// What kafka-reassign-partitions does about throttles is said as what it asks for: configs of brokers and topics.
+// The cases of Kafka's ReassignPartitionsIntegrationTest, by id. RSN-12 and RSN-14 stand beside the
+// ZooKeeper client. What kafka-reassign-partitions does about throttles is said as what it asks
+// for: configs of brokers and topics.
 
-// moving is F-RSN: five brokers on two racks with three log directories each, topics foo, bar and baz.
+// moving is F-RSN: five brokers on two racks with three log directories each, topics foo, bar and
+// baz.
 func moving(t *testing.T) *story {
 	s := tell(t, `
 		cluster brokers=0,1,2,3,4 racks=rack0,rack0,rack1,rack1,rack1 logdirs=3,3,3,3,3 controlled.shutdown.enable=false auto.leader.rebalance.enable=false
@@ -53,7 +55,8 @@ func (s *story) assigned(topic string, p int, replicas ...kafka.BrokerID) {
 func (s *story) throttles(rate int) {
 	s.Helper()
 	for id := range 4 {
-		verb, keys := "set", fmt.Sprintf("leader.replication.throttled.rate=%[1]d follower.replication.throttled.rate=%[1]d", rate)
+		verb, keys := "set",
+			fmt.Sprintf("leader.replication.throttled.rate=%[1]d follower.replication.throttled.rate=%[1]d", rate)
 		if rate == 0 {
 			verb, keys = "delete", "leader.replication.throttled.rate follower.replication.throttled.rate"
 		}
@@ -62,7 +65,8 @@ func (s *story) throttles(rate int) {
 	s.play("until idle")
 }
 
-// throttled holds that brokers 0 to 3 have that rate, in ZooKeeper and applied, and that 4 has none; 0 is none at all.
+// throttled holds that brokers 0 to 3 have that rate, in ZooKeeper and applied, and that 4 has
+// none; 0 is none at all.
 func (s *story) throttled(rate int) {
 	s.Helper()
 	for id := range 5 {
@@ -113,8 +117,8 @@ func TestRSN_04(t *testing.T) {
 	require.Empty(t, s.ongoing())
 }
 
-// slowly begins foo-0 and baz-2, with records to copy, and keeps both under way: broker 3, which both are to go to, does not
-// fetch.
+// slowly begins foo-0 and baz-2, with records to copy, and keeps both under way: broker 3, which
+// both are to go to, does not fetch.
 func slowly(s *story) {
 	s.play(`
 		produce foo-0 50
@@ -134,7 +138,8 @@ const released = `
 		catch-up 3 baz-2
 		until idle`
 
-// RSN-06: the throttle is raised while reassignments run; asking again for the same leaves them as they are.
+// RSN-06: the throttle is raised while reassignments run; asking again for the same leaves them as
+// they are.
 func TestRSN_06(t *testing.T) {
 	s := moving(t)
 	s.throttles(1)

@@ -16,7 +16,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// story is a run that a test goes on with: lines of a script, and requests whose answers the test looks at.
+// story is a run that a test goes on with: lines of a script, and requests whose answers the test
+// looks at.
 type story struct {
 	*testing.T
 	*run.Run
@@ -49,7 +50,8 @@ func (s *story) play(script string) {
 	}
 }
 
-// ask sends a request to the controller, as an admin client does, and returns the answer once the world is at rest.
+// ask sends a request to the controller, as an admin client does, and returns the answer once the
+// world is at rest.
 func ask[R request.Response](s *story, r request.Request) R {
 	s.Helper()
 	out := s.World().Ask(r, r.Kind())
@@ -60,7 +62,8 @@ func ask[R request.Response](s *story, r request.Request) R {
 	return answer
 }
 
-// cluster begins a story with running brokers (F-CLU): 0 is the controller, epoch 1, no automatic rebalance unless asked for.
+// cluster begins a story with running brokers (F-CLU): 0 is the controller, epoch 1, no automatic
+// rebalance unless asked for.
 func cluster(t *testing.T, brokers int, options ...string) *story {
 	t.Helper()
 	ids := make([]string, brokers)
@@ -86,7 +89,8 @@ func (s *story) node(path string) (data string, found bool) {
 	return data, found
 }
 
-// state holds that the state znode of a partition says: leader=1 leader_epoch=0 isr=[1, 2] controller_epoch=1 version=0.
+// state holds that the state znode of a partition says: leader=1 leader_epoch=0 isr=[1, 2]
+// controller_epoch=1 version=0.
 func (s *story) state(tp, want string) {
 	s.Helper()
 	p, err := kafka.ParseTopicPartition(tp)

@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// conformanceCases are the 207 restated tests of Kafka: id, relevance (core, cluster, admin, peripheral), Kafka's test.
+// conformanceCases are the 207 restated tests of Kafka: id, relevance (core, cluster, admin,
+// peripheral), Kafka's test.
 //
 //go:embed testdata/conformance-cases.txt
 var conformanceCases string
@@ -26,7 +27,8 @@ var notModelled = map[string]string{
 	"EVM-01": "gauges are part of the trace; there is no registry that they could be left behind in",
 	"SHU-01": "brokers hold numbers, not records and checkpoint files",
 	"SHU-02": "processes are coroutines; that none is left is proved of every run in package sim",
-	"SHU-03": "a name that cannot be resolved: the world has no name service (a first connection that times out is a test of zkclient)",
+	"SHU-03": "a name that cannot be resolved: the world has no name service (a first connection " +
+		"that times out is a test of zkclient)",
 	"SHU-04": "logs have no files that could be damaged",
 	"DEL-10": "there is no log cleaner",
 	"RSN-10": "a replica is not moved between the log directories of one broker (AlterReplicaLogDirs)",
@@ -76,7 +78,8 @@ func fieldCaseIDs(t *testing.T) []string {
 	return kafka.SortedKeys(ids)
 }
 
-// TestTable holds that every case is tested or, if it is peripheral, has a reason, and prints how many there are of each, chapter by chapter.
+// TestTable holds that every case is tested or, if it is peripheral, has a reason, and prints how
+// many there are of each, chapter by chapter.
 func TestTable(t *testing.T) {
 	type row struct{ tested, notModelled, open int }
 	tests, chapters := written(t), map[string]row{}

@@ -47,7 +47,8 @@ const withoutID = `
 		zk create /brokers/topics/t {"version":2,"partitions":{"0":[0]},"adding_replicas":{},"removing_replicas":{}}
 		until idle`
 
-// CTL-39: the controller adds an id that is missing; it survives more partitions and goes with the topic.
+// CTL-39: the controller adds an id that is missing; it survives more partitions and goes with the
+// topic.
 func TestCTL_39(t *testing.T) {
 	s := cluster(t, 1)
 	s.play(withoutID + `

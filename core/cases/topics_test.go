@@ -11,17 +11,20 @@ import (
 	"controllerscope/core/request"
 )
 
-// The cases of Kafka's DeleteTopicTest, AddPartitionsTest, RackAwareAutoTopicCreationTest, AdminZkClientTest and of the
-// tests of dynamic configs that ask for topics, by id.
+// The cases of Kafka's DeleteTopicTest, AddPartitionsTest, RackAwareAutoTopicCreationTest,
+// AdminZkClientTest and of the tests of dynamic configs that ask for topics, by id.
 
-// deleted holds "deletion complete": no marker, no topic, nothing of partition 0 on any of the brokers.
+// deleted holds "deletion complete": no marker, no topic, nothing of partition 0 on any of the
+// brokers.
 func (s *story) deleted(topic string, brokers ...int) {
 	s.Helper()
-	s.play("expect not exists(zk[/admin/delete_topics/" + topic + "])\nexpect not exists(zk[/brokers/topics/" + topic + "])")
+	s.play("expect not exists(zk[/admin/delete_topics/" + topic +
+		"])\nexpect not exists(zk[/brokers/topics/" + topic + "])")
 	require.Equal(s, 1, s.count("step.kind = zk.multi and step.entity = /admin/delete_topics/"+topic)+
 		s.count("step.kind = zk.delete and step.entity = /admin/delete_topics/"+topic), "the marker is deleted once")
 	for _, id := range brokers {
-		s.play(fmt.Sprintf("expect not exists(broker[%d].replica[%s-0])\nexpect not exists(broker[%d].log[%s-0])", id, topic, id, topic))
+		s.play(fmt.Sprintf("expect not exists(broker[%d].replica[%s-0])\nexpect not exists(broker[%d].log[%s-0])",
+			id, topic, id, topic))
 	}
 }
 
@@ -95,8 +98,9 @@ func TestDEL_09(t *testing.T) {
 	s.state("test-0", "leader=0 leader_epoch=0 isr=[0, 1, 2] controller_epoch=1 version=0")
 }
 
-// DEL-11: the same deletion asked for twice. What writes the marker says that it is there already (its znode exists); the
-// API swallows that and waits for the deletion, as ZkAdminManager.deleteTopics does.
+// DEL-11: the same deletion asked for twice. What writes the marker says that it is there already
+// (its znode exists); the API swallows that and waits for the deletion, as
+// ZkAdminManager.deleteTopics does.
 func TestDEL_11(t *testing.T) {
 	s := deletion(t)
 	first := s.World().Ask(request.DeleteTopics{Topics: []string{"test"}}, "test")
@@ -139,14 +143,16 @@ func adding(t *testing.T) *story {
 func TestADP_01(t *testing.T) {
 	s := adding(t)
 	s.play("never zk[/brokers/topics/new-topic1].version > 0")
-	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT, topicError(s, request.CreatePartitions{Topics: []request.NewPartitions{
-		{Name: "new-topic1", Count: 2, Assignment: [][]kafka.BrokerID{{0, 1, 2}}}}}))
+	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT,
+		topicError(s, request.CreatePartitions{Topics: []request.NewPartitions{
+			{Name: "new-topic1", Count: 2, Assignment: [][]kafka.BrokerID{{0, 1, 2}}}}}))
 }
 
 // ADP-03: growing from one to three partitions.
 func TestADP_03(t *testing.T) {
 	s := adding(t)
-	require.Equal(t, kafka.NONE, topicError(s, request.CreatePartitions{Topics: []request.NewPartitions{{Name: "new-topic1", Count: 3}}}))
+	require.Equal(t, kafka.NONE,
+		topicError(s, request.CreatePartitions{Topics: []request.NewPartitions{{Name: "new-topic1", Count: 3}}}))
 	s.state("new-topic1-1", "leader=1 leader_epoch=0 isr=[1, 2] controller_epoch=1 version=0")
 	s.state("new-topic1-2", "leader=2 leader_epoch=0 isr=[2, 3] controller_epoch=1 version=0")
 	s.play(`
@@ -176,7 +182,8 @@ func TestADP_04(t *testing.T) {
 // ADP-06: placement goes on round robin from partition 0's first replica.
 func TestADP_06(t *testing.T) {
 	s := adding(t)
-	require.Equal(t, kafka.NONE, topicError(s, request.CreatePartitions{Topics: []request.NewPartitions{{Name: "new-topic2", Count: 3}}}))
+	require.Equal(t, kafka.NONE,
+		topicError(s, request.CreatePartitions{Topics: []request.NewPartitions{{Name: "new-topic2", Count: 3}}}))
 	s.play(`
 		expect zk[/brokers/topics/new-topic2].data.partitions.0 = [1,2]
 		expect zk[/brokers/topics/new-topic2].data.partitions.1 = [2,0]
@@ -185,8 +192,9 @@ func TestADP_06(t *testing.T) {
 	s.state("new-topic2-2", "leader=3 leader_epoch=0 isr=[3, 1] controller_epoch=1 version=0")
 }
 
-// RAK-16: topics without an assignment are placed rack-aware. Kafka's case lets a producer create the topic; here nobody
-// creates topics by themselves, so the topic is asked for: what places it is the same.
+// RAK-16: topics without an assignment are placed rack-aware. Kafka's case lets a producer create
+// the topic; here nobody creates topics by themselves, so the topic is asked for: what places it is
+// the same.
 func TestRAK_16(t *testing.T) {
 	s := tell(t, `
 		cluster brokers=0,1,2,3 racks=0,0,1,1 num.partitions=8 default.replication.factor=2
@@ -198,7 +206,8 @@ func TestRAK_16(t *testing.T) {
 	for id, rack := range []string{"0", "0", "1", "1"} {
 		s.play(fmt.Sprintf("expect zk[/brokers/ids/%d].data.rack = '%s'", id, rack))
 	}
-	require.Equal(t, kafka.NONE, topicError(s, request.CreateTopics{Topics: []request.NewTopic{{Name: "auto", NumPartitions: -1, ReplicationFactor: -1}}}))
+	require.Equal(t, kafka.NONE, topicError(s,
+		request.CreateTopics{Topics: []request.NewTopic{{Name: "auto", NumPartitions: -1, ReplicationFactor: -1}}}))
 	leads, holds := map[int64]int{}, map[int64]int{}
 	for p := range 8 {
 		record := s.Doc().Get("ctx", "0", "partitionAssignments", fmt.Sprintf("auto-%d", p)).(env.Record)
@@ -224,13 +233,14 @@ func creating(name string, assignment ...[]kafka.BrokerID) request.CreateTopics 
 	return request.CreateTopics{Topics: []request.NewTopic{{Name: name, Assignment: assignment}}}
 }
 
-// ADM-01: what is refused of an assignment by hand. In a request partition i is the i-th list, so that the cases of
-// partitions that do not follow each other cannot even be said.
+// ADM-01: what is refused of an assignment by hand. In a request partition i is the i-th list, so
+// that the cases of partitions that do not follow each other cannot even be said.
 func TestADM_01(t *testing.T) {
 	s := cluster(t, 5)
 	s.play("never exists(zk[/brokers/topics/test])")
 	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT, topicError(s, creating("test", []kafka.BrokerID{0, 0})))
-	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT, topicError(s, creating("test", []kafka.BrokerID{0, 1}, []kafka.BrokerID{0})))
+	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT,
+		topicError(s, creating("test", []kafka.BrokerID{0, 1}, []kafka.BrokerID{0})))
 	s = cluster(t, 5)
 	require.Equal(t, kafka.NONE, topicError(s, creating("test", []kafka.BrokerID{0, 1, 2}, []kafka.BrokerID{1, 2, 3})))
 	s.play(`
@@ -243,7 +253,20 @@ func TestADM_01(t *testing.T) {
 // ADM-02: the topic's znode holds the assignment as it was given; a second creation fails.
 func TestADM_02(t *testing.T) {
 	s := cluster(t, 5)
-	lists := [][]kafka.BrokerID{{0, 1, 2}, {1, 2, 3}, {2, 3, 4}, {3, 4, 0}, {4, 0, 1}, {0, 2, 3}, {1, 3, 4}, {2, 4, 0}, {3, 0, 1}, {4, 1, 2}, {1, 2, 3}, {1, 3, 4}}
+	lists := [][]kafka.BrokerID{
+		{0, 1, 2},
+		{1, 2, 3},
+		{2, 3, 4},
+		{3, 4, 0},
+		{4, 0, 1},
+		{0, 2, 3},
+		{1, 3, 4},
+		{2, 4, 0},
+		{3, 0, 1},
+		{4, 1, 2},
+		{1, 2, 3},
+		{1, 3, 4},
+	}
 	require.Equal(t, kafka.NONE, topicError(s, creating("test", lists...)))
 	for p, list := range lists {
 		s.play(fmt.Sprintf("expect zk[/brokers/topics/test].data.partitions.%d = %s", p, brokerList(list)))
@@ -254,7 +277,8 @@ func TestADM_02(t *testing.T) {
 // ADM-03: names that differ in "." and "_" only collide.
 func TestADM_03(t *testing.T) {
 	s := cluster(t, 5)
-	require.Equal(t, kafka.NONE, topicError(s, creating("test.topic", []kafka.BrokerID{0}, []kafka.BrokerID{1}, []kafka.BrokerID{2})))
+	require.Equal(t, kafka.NONE,
+		topicError(s, creating("test.topic", []kafka.BrokerID{0}, []kafka.BrokerID{1}, []kafka.BrokerID{2})))
 	require.Equal(t, kafka.INVALID_TOPIC_EXCEPTION, topicError(s, creating("test_topic", []kafka.BrokerID{0})))
 }
 
@@ -262,8 +286,11 @@ func TestADM_03(t *testing.T) {
 func TestELE_07(t *testing.T) {
 	s := cluster(t, 1)
 	s.play("never exists(zk[/brokers/topics/t])")
-	require.Equal(t, kafka.INVALID_CONFIG, topicError(s, request.CreateTopics{Topics: []request.NewTopic{{Name: "t", Assignment: [][]kafka.BrokerID{{0}},
-		Config: []request.ConfigEntry{{Key: "unclean.leader.election.enable", Value: "invalid"}}}}}))
+	require.Equal(t, kafka.INVALID_CONFIG, topicError(s, request.CreateTopics{Topics: []request.NewTopic{{
+		Name:       "t",
+		Assignment: [][]kafka.BrokerID{{0}},
+		Config:     []request.ConfigEntry{{Key: "unclean.leader.election.enable", Value: "invalid"}},
+	}}}))
 }
 
 // DYN-13: changing the config of an unknown topic.

@@ -6,10 +6,12 @@ import (
 	"controllerscope/core/request"
 )
 
-// requestBatch collects what brokers must be told and sends one request of each kind per broker. There are three, as in
-// Kafka: the controller's own and one per state machine. Entries are computed when they are added; the list of live
-// brokers and the broker epochs when they are sent. A batch that was left filled by an error refuses the next one
-// (illegal state) for as long as the process lives: 2.8.2 never clears it. Kafka: AbstractControllerBrokerRequestBatch.
+// requestBatch collects what brokers must be told and sends one request of each kind per broker.
+// There are three, as in
+// Kafka: the controller's own and one per state machine. Entries are computed when they are added;
+// the list of live brokers and the broker epochs when they are sent. A batch that was left filled
+// by an error refuses the next one (illegal state) for as long as the process lives: 2.8.2 never
+// clears it. Kafka: AbstractControllerBrokerRequestBatch.
 type requestBatch struct {
 	machine  string // "controller", "psm" or "rsm"
 	order    kafka.Order
@@ -42,7 +44,15 @@ const (
 )
 
 func newRequestBatch(machine string, c *Controller) *requestBatch {
-	b := &requestBatch{machine: machine, order: c.cfg.Order, self: c.cfg.BrokerID, protocol: c.cfg.Protocol, x: c.ctx, channels: c.channels, respond: c.putEvent}
+	b := &requestBatch{
+		machine:  machine,
+		order:    c.cfg.Order,
+		self:     c.cfg.BrokerID,
+		protocol: c.cfg.Protocol,
+		x:        c.ctx,
+		channels: c.channels,
+		respond:  c.putEvent,
+	}
 	b.reset()
 	return b
 }
@@ -59,23 +69,28 @@ func (b *requestBatch) reset() {
 func (b *requestBatch) newBatch() error {
 	switch {
 	case len(b.leaderAndIsr) > 0:
-		return illegalState("controller to broker state change requests batch is not empty while creating a new one: LeaderAndIsr requests might be lost")
+		return illegalState("controller to broker state change requests batch is not empty while " +
+			"creating a new one: LeaderAndIsr requests might be lost")
 	case len(b.stopReplica) > 0:
-		return illegalState("controller to broker state change requests batch is not empty while creating a new one: StopReplica requests might be lost")
+		return illegalState("controller to broker state change requests batch is not empty while " +
+			"creating a new one: StopReplica requests might be lost")
 	case len(b.metadataBrokers) > 0:
-		return illegalState("controller to broker state change requests batch is not empty while creating a new one: UpdateMetadata requests might be lost")
+		return illegalState("controller to broker state change requests batch is not empty while " +
+			"creating a new one: UpdateMetadata requests might be lost")
 	}
 	return nil
 }
 
-// clear empties the batch; only handleIllegalState does that, and only to the controller's own. Kafka: clear.
+// clear empties the batch; only handleIllegalState does that, and only to the controller's own.
+// Kafka: clear.
 func (b *requestBatch) clear() {
 	b.reset()
 	b.x.j.unset("batch", b.x.j.id, b.machine)
 }
 
-// addLeaderAndIsr puts or replaces the entry of a partition for each broker; isNew stays once it was set in this batch.
-// Every live or shutting-down broker gets the partition's metadata too. Kafka: addLeaderAndIsrRequestForBrokers.
+// addLeaderAndIsr puts or replaces the entry of a partition for each broker; isNew stays once it
+// was set in this batch. Every live or shutting-down broker gets the partition's metadata too.
+// Kafka: addLeaderAndIsrRequestForBrokers.
 func (b *requestBatch) addLeaderAndIsr(brokers []kafka.BrokerID, tp kafka.TopicPartition, info kafka.Leadership,
 	a kafka.ReplicaAssignment, isNew bool) error {
 	for _, to := range brokers {
@@ -95,7 +110,8 @@ func (b *requestBatch) addLeaderAndIsr(brokers []kafka.BrokerID, tp kafka.TopicP
 	return b.addUpdateMetadata(b.x.liveOrShuttingDownBrokerIDs(), []kafka.TopicPartition{tp})
 }
 
-// addStopReplica puts or replaces the entry of a partition for each broker; delete stays once it was set in this batch.
+// addStopReplica puts or replaces the entry of a partition for each broker; delete stays once it
+// was set in this batch.
 // Kafka: addStopReplicaRequestForBrokers.
 func (b *requestBatch) addStopReplica(brokers []kafka.BrokerID, tp kafka.TopicPartition, del bool) {
 	epoch := kafka.NoEpoch
@@ -115,8 +131,8 @@ func (b *requestBatch) addStopReplica(brokers []kafka.BrokerID, tp kafka.TopicPa
 	}
 }
 
-// addUpdateMetadata adds brokers to the recipients and partitions to what all of them get; a partition without
-// leadership is left out. Kafka: addUpdateMetadataRequestForBrokers.
+// addUpdateMetadata adds brokers to the recipients and partitions to what all of them get; a
+// partition without leadership is left out. Kafka: addUpdateMetadataRequestForBrokers.
 func (b *requestBatch) addUpdateMetadata(brokers []kafka.BrokerID, tps []kafka.TopicPartition) error {
 	for _, to := range brokers {
 		if to >= 0 {
@@ -157,8 +173,8 @@ func (b *requestBatch) touch(kind string, to kafka.BrokerID) {
 	}
 }
 
-// show brings the batch tray of the document up to date after a group of additions, with one note that also carries what
-// else is pending.
+// show brings the batch tray of the document up to date after a group of additions, with one note
+// that also carries what else is pending.
 func (b *requestBatch) show(key string) {
 	if !b.x.j.on() {
 		return

@@ -13,9 +13,10 @@ func compareTrayKeys(a, b trayKey) int {
 	return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.to, b.to))
 }
 
-// sendRequestsToBrokers sends all LeaderAndIsr, then all UpdateMetadata, then all StopReplica requests; brokers that are
-// neither live nor shutting down are left out. If a request cannot be built, it returns an illegal
-// state error and the rest stays in the batch. Kafka: sendRequestsToBrokers.
+// sendRequestsToBrokers sends all LeaderAndIsr, then all UpdateMetadata, then all StopReplica
+// requests; brokers that are neither live nor shutting down are left out. If a request cannot be
+// built, it returns an illegal state error and the rest stays in the batch. Kafka:
+// sendRequestsToBrokers.
 func (b *requestBatch) sendRequestsToBrokers(controllerEpoch int32) error {
 	b.show("batch.add")
 	for _, to := range kafka.SortedKeys(b.leaderAndIsr) {
@@ -24,7 +25,9 @@ func (b *requestBatch) sendRequestsToBrokers(controllerEpoch int32) error {
 			return illegalState(err.Error())
 		}
 		delete(b.leaderAndIsr, to)
-		b.dispatch(to, leaderAndIsrKind, controllerEpoch, func(c request.Control) request.ControlRequest { return b.leaderAndIsrRequest(list, c) })
+		b.dispatch(to, leaderAndIsrKind, controllerEpoch, func(c request.Control) request.ControlRequest {
+			return b.leaderAndIsrRequest(list, c)
+		})
 	}
 	if len(b.metadataBrokers) > 0 {
 		partitions := b.metadataPartitions()
@@ -41,14 +44,16 @@ func (b *requestBatch) sendRequestsToBrokers(controllerEpoch int32) error {
 		list := b.stopReplica[to]
 		delete(b.stopReplica, to)
 		for _, part := range b.splitStopReplica(list) {
-			b.dispatch(to, stopReplicaKind, controllerEpoch, func(c request.Control) request.ControlRequest { return b.stopReplicaRequest(part, c) })
+			b.dispatch(to, stopReplicaKind, controllerEpoch, func(c request.Control) request.ControlRequest {
+				return b.stopReplicaRequest(part, c)
+			})
 		}
 	}
 	return nil
 }
 
-// checkLeaderEndpoints fails if the LeaderAndIsr request for a live broker would name a leader whose
-// registration has lost the inter-broker listener. Kafka: sendLeaderAndIsrRequest.
+// checkLeaderEndpoints fails if the LeaderAndIsr request for a live broker would name a leader
+// whose registration has lost the inter-broker listener. Kafka: sendLeaderAndIsrRequest.
 func (b *requestBatch) checkLeaderEndpoints(to kafka.BrokerID, list *entries[request.LeaderAndIsrPartition]) error {
 	if !b.x.isLiveOrShuttingDown(to) {
 		return nil
@@ -63,7 +68,9 @@ func (b *requestBatch) checkLeaderEndpoints(to kafka.BrokerID, list *entries[req
 }
 
 // dispatch takes one list off the tray and hands the request made of it to the broker's channel.
-func (b *requestBatch) dispatch(to kafka.BrokerID, kind string, epoch int32, build func(request.Control) request.ControlRequest) {
+func (b *requestBatch) dispatch(
+	to kafka.BrokerID, kind string, epoch int32, build func(request.Control) request.ControlRequest,
+) {
 	j := b.x.j
 	tray := env.P("batch", j.id, b.machine, kind, to.String())
 	j.unset(tray...)
@@ -82,7 +89,11 @@ func (b *requestBatch) dispatch(to kafka.BrokerID, kind string, epoch int32, bui
 	}
 	r := build(request.Control{ControllerID: b.self, ControllerEpoch: epoch, BrokerEpoch: brokerEpoch})
 	id := b.channels.nextID()
-	b.channels.enqueue(to, queuedRequest{id: id, request: r, answered: func(resp request.ControlResponse) { b.answered(to, id, r, resp) }})
+	b.channels.enqueue(to, queuedRequest{
+		id:       id,
+		request:  r,
+		answered: func(resp request.ControlResponse) { b.answered(to, id, r, resp) },
+	})
 	if j.on() {
 		j.because(env.ReqBatch, "broker "+to.String(), "batch.send",
 			[]env.Path{tray, env.P("ctx", j.id, "liveBrokerEpochs", to.String())},
@@ -92,7 +103,9 @@ func (b *requestBatch) dispatch(to kafka.BrokerID, kind string, epoch int32, bui
 }
 
 // leaderAndIsrRequest names as live leaders those of its leaders that are live or shutting down.
-func (b *requestBatch) leaderAndIsrRequest(list *entries[request.LeaderAndIsrPartition], c request.Control) request.ControlRequest {
+func (b *requestBatch) leaderAndIsrRequest(
+	list *entries[request.LeaderAndIsrPartition], c request.Control,
+) request.ControlRequest {
 	tps := list.ordered(b.order, nil)
 	r := request.LeaderAndIsr{Control: c, Partitions: make([]request.LeaderAndIsrPartition, 0, len(tps))}
 	leaders := set[kafka.BrokerID]{}
@@ -136,8 +149,11 @@ func (b *requestBatch) topicID(topic string) kafka.UUID {
 	return b.x.topicIDs[topic]
 }
 
-// splitStopReplica: below protocol 2.6-IV0 a request carries no leader epochs and deletes all of its partitions or none.
-func (b *requestBatch) splitStopReplica(list *entries[request.StopReplicaPartition]) []*entries[request.StopReplicaPartition] {
+// splitStopReplica: below protocol 2.6-IV0 a request carries no leader epochs and deletes all of
+// its partitions or none.
+func (b *requestBatch) splitStopReplica(
+	list *entries[request.StopReplicaPartition],
+) []*entries[request.StopReplicaPartition] {
 	if b.protocol >= kafka.V2_6_IV0 {
 		return []*entries[request.StopReplicaPartition]{list}
 	}
@@ -155,7 +171,9 @@ func (b *requestBatch) splitStopReplica(list *entries[request.StopReplicaPartiti
 		func(part *entries[request.StopReplicaPartition]) bool { return len(part.tps) > 0 })
 }
 
-func (b *requestBatch) stopReplicaRequest(list *entries[request.StopReplicaPartition], c request.Control) request.ControlRequest {
+func (b *requestBatch) stopReplicaRequest(
+	list *entries[request.StopReplicaPartition], c request.Control,
+) request.ControlRequest {
 	tps := list.ordered(b.order, nil)
 	r := request.StopReplica{Control: c, Partitions: make([]request.StopReplicaPartition, 0, len(tps))}
 	for _, tp := range tps {
@@ -164,14 +182,18 @@ func (b *requestBatch) stopReplicaRequest(list *entries[request.StopReplicaParti
 	return r
 }
 
-// answered turns a broker's answer into an event. An answer to StopReplica becomes one only for replicas that were sent
-// with delete and whose topic's deletion has started. Kafka: the callbacks in ControllerBrokerRequestBatch.
-func (b *requestBatch) answered(from kafka.BrokerID, id string, r request.ControlRequest, resp request.ControlResponse) {
+// answered turns a broker's answer into an event. An answer to StopReplica becomes one only for
+// replicas that were sent with delete and whose topic's deletion has started. Kafka: the callbacks
+// in ControllerBrokerRequestBatch.
+func (b *requestBatch) answered(
+	from kafka.BrokerID, id string, r request.ControlRequest, resp request.ControlResponse,
+) {
 	switch r := r.(type) {
 	case request.LeaderAndIsr:
 		b.respond(controlResponse{"LeaderAndIsrResponseReceived", StateLeaderAndIsrResponseReceived, from, id, resp})
 	case request.UpdateMetadata:
-		b.respond(controlResponse{"UpdateMetadataResponseReceived", StateUpdateMetadataResponseReceived, from, id, resp})
+		b.respond(controlResponse{"UpdateMetadataResponseReceived", StateUpdateMetadataResponseReceived,
+			from, id, resp})
 	case request.StopReplica:
 		deleted := set[kafka.TopicPartition]{}
 		for _, p := range r.Partitions {

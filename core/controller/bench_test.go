@@ -25,7 +25,8 @@ func manyPartitions(t *testing.T, n int) (*world, *proc, *proc, *proc) {
 	return w, one, two, three
 }
 
-// Taking office and losing a broker cost requests to ZooKeeper exactly in proportion to the partitions.
+// Taking office and losing a broker cost requests to ZooKeeper exactly in proportion to the
+// partitions.
 func TestRequestsAreLinearInPartitions(t *testing.T) {
 	count := func(n int) int {
 		w, one, two, _ := manyPartitions(t, n)

@@ -8,9 +8,10 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// processBrokerChange compares the registered brokers with those that the controller knows. A broker that is in both
-// lists but registered later than the controller knows has bounced: it is treated as failed, then as started. New brokers
-// come first, then bounced, then dead ones: these count as live until their turn. Kafka: processBrokerChange.
+// processBrokerChange compares the registered brokers with those that the controller knows. A
+// broker that is in both lists but registered later than the controller knows has bounced: it is
+// treated as failed, then as started. New brokers come first, then bounced, then dead ones: these
+// count as live until their turn. Kafka: processBrokerChange.
 func (c *Controller) processBrokerChange() error {
 	if !c.IsActive() {
 		return nil
@@ -67,7 +68,8 @@ func (c *Controller) processBrokerChange() error {
 // brokerChange holds three sorted lists of ids.
 type brokerChange struct{ new, dead, bounced []kafka.BrokerID }
 
-// compareBrokers tells which registrations are new, gone, or made anew. Without the broker-epoch guard nobody bounces.
+// compareBrokers tells which registrations are new, gone, or made anew. Without the broker-epoch
+// guard nobody bounces.
 func (c *Controller) compareBrokers(current map[kafka.BrokerID]liveBroker) (change brokerChange) {
 	for _, id := range kafka.SortedKeys(current) {
 		cached, known := c.ctx.liveBrokerEpochs[id]
@@ -100,7 +102,8 @@ func (c *Controller) noteBrokerChange(change brokerChange, current map[kafka.Bro
 		read = append(read, env.A(id.String(), env.Zxid(current[id].epoch)))
 		reads = append(reads, env.P("zk", brokerPath(id), "czxid"))
 	}
-	c.j.because(env.CtxSet, brokersPath, "brokers.changed", reads, brokerArg("new", change.new), brokerArg("dead", change.dead),
+	c.j.because(env.CtxSet, brokersPath, "brokers.changed", reads, brokerArg("new", change.new),
+		brokerArg("dead", change.dead),
 		brokerArg("bounced", change.bounced), env.A("cached", cached.Sorted()), env.A("read", read.Sorted()))
 }
 
@@ -118,7 +121,8 @@ func (c *Controller) removeLive(ids []kafka.BrokerID) {
 	c.j.note(env.CtxSet, brokersPath, "brokers.removeLive", brokerArg("brokers", ids))
 }
 
-// onBrokerStartup tells everybody, gives the new brokers their replicas and elects where that helps.
+// onBrokerStartup tells everybody, gives the new brokers their replicas and elects where that
+// helps.
 // Kafka: KafkaController.onBrokerStartup.
 func (c *Controller) onBrokerStartup(ids []kafka.BrokerID) error {
 	x := c.ctx
@@ -171,19 +175,23 @@ func (c *Controller) forgetOfflineDirs(ids []kafka.BrokerID) {
 	c.j.flush(brokersPath, "brokers.forgetOfflineDirs", brokerArg("brokers", ids))
 }
 
-// onReplicasBecomeOffline elects new leaders first and takes the replicas out of the ISRs afterwards. Brokers that lost
-// no leader, nowhere in the cluster, learn by an UpdateMetadata without partitions; with the fix metadata-new-offline a
-// partition that was without leader before does not count. Kafka: onReplicasBecomeOffline.
+// onReplicasBecomeOffline elects new leaders first and takes the replicas out of the ISRs
+// afterwards. Brokers that lost no leader, nowhere in the cluster, learn by an UpdateMetadata
+// without partitions; with the fix metadata-new-offline a partition that was without leader before
+// does not count. Kafka: onReplicasBecomeOffline.
 func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) error {
 	x := c.ctx
 	queued := func(r kafka.PartitionReplica) bool { return c.isQueuedUpForDeletion(r.Topic) }
 	leaderless := x.partitionsWithOfflineLeader()
 	if c.j.on() {
-		c.j.note(env.CtxSet, brokersPath, "replicas.offline", replicaArg("replicas", replicas), c.j.partitionArg("leaderless", leaderless))
+		c.j.note(env.CtxSet, brokersPath, "replicas.offline", replicaArg("replicas", replicas),
+			c.j.partitionArg("leaderless", leaderless))
 	}
 	lost := leaderless
 	if c.e.Fix(env.FixMetadataNewOffline) {
-		lost = keep(leaderless, func(tp kafka.TopicPartition) bool { return x.partitionState(tp) != kafka.OfflinePartition })
+		lost = keep(leaderless, func(tp kafka.TopicPartition) bool {
+			return x.partitionState(tp) != kafka.OfflinePartition
+		})
 	}
 	if _, err := c.psm.handleStateChanges(leaderless, kafka.OfflinePartition, nil); err != nil {
 		return err
@@ -206,8 +214,8 @@ func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) 
 	return nil
 }
 
-// processBrokerModification: a registration's data changed. Only endpoints and features matter; a changed rack
-// alone is ignored. Kafka: KafkaController.processBrokerModification, onBrokerUpdate.
+// processBrokerModification: a registration's data changed. Only endpoints and features matter; a
+// changed rack alone is ignored. Kafka: KafkaController.processBrokerModification, onBrokerUpdate.
 func (c *Controller) processBrokerModification(id kafka.BrokerID) error {
 	if !c.IsActive() {
 		return nil
@@ -227,7 +235,8 @@ func (c *Controller) processBrokerModification(id kafka.BrokerID) error {
 	return c.sendUpdateMetadata(c.ctx.liveOrShuttingDownBrokerIDs(), nil)
 }
 
-// sendUpdateMetadata sends one batch of the controller's own. Kafka: KafkaController.sendUpdateMetadataRequest.
+// sendUpdateMetadata sends one batch of the controller's own. Kafka:
+// KafkaController.sendUpdateMetadataRequest.
 func (c *Controller) sendUpdateMetadata(brokers []kafka.BrokerID, tps []kafka.TopicPartition) error {
 	if err := c.batch.newBatch(); err != nil {
 		return c.handleIllegalState(err)

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// retryBackoffMS is how long a channel waits before it sends a failed request again. Kafka: RequestSendThread.doWork.
+// retryBackoffMS is how long a channel waits before it sends a failed request again. Kafka:
+// RequestSendThread.doWork.
 const retryBackoffMS = 100
 
 // queuedState is what the document calls a request that waits in a channel.
@@ -27,9 +28,10 @@ type channelManager struct {
 	bodies   request.Bodies
 }
 
-// channel is a broker's queue of requests with one connection. One request is under way at a time; when it fails, the
-// same request is sent again after retryBackoffMS, without end. So a broker gets requests in order, at least once, and a
-// broker that does not answer holds back only its own. Kafka: RequestSendThread.
+// channel is a broker's queue of requests with one connection. One request is under way at a time;
+// when it fails, the same request is sent again after retryBackoffMS, without end. So a broker gets
+// requests in order, at least once, and a broker that does not answer holds back only its own.
+// Kafka: RequestSendThread.
 type channel struct {
 	conn   request.Conn
 	queue  []queuedRequest // the first is the one under way, if busy
@@ -48,7 +50,8 @@ func newChannelManager(j *journal, net request.Net, listener string) *channelMan
 	return &channelManager{j: j, net: net, listener: listener, channels: map[kafka.BrokerID]*channel{}}
 }
 
-// addBroker opens a channel; a broker that has one keeps it. Kafka: ControllerChannelManager.addBroker.
+// addBroker opens a channel; a broker that has one keeps it. Kafka:
+// ControllerChannelManager.addBroker.
 func (m *channelManager) addBroker(b kafka.Broker) error {
 	if m.channels[b.ID] != nil {
 		return nil
@@ -97,7 +100,8 @@ func (m *channelManager) removeBroker(id kafka.BrokerID) error {
 				m.j.unset("lane", m.lane(id), q.id)
 			}
 		}
-		m.j.note(env.CtxSet, "broker "+id.String(), "channel.close", env.A("broker", env.Int(id)), env.A("dropped", dropped))
+		m.j.note(env.CtxSet, "broker "+id.String(), "channel.close", env.A("broker", env.Int(id)),
+			env.A("dropped", dropped))
 	}
 	if ch.cancel != nil {
 		ch.cancel()
@@ -130,7 +134,8 @@ func (m *channelManager) nextID() string {
 
 func (m *channelManager) lane(to kafka.BrokerID) string { return m.j.id + ">" + to.String() }
 
-// enqueue appends a request to the queue of its broker, which must have a channel; pump sends it when its turn comes.
+// enqueue appends a request to the queue of its broker, which must have a channel; pump sends it
+// when its turn comes.
 func (m *channelManager) enqueue(to kafka.BrokerID, q queuedRequest) {
 	ch := m.channels[to]
 	ch.queue = append(ch.queue, q)
@@ -177,7 +182,8 @@ func hasNullHost(r request.ControlRequest) bool {
 	})
 }
 
-// retry puts the request that failed back into the document's lane and sends it again on a new connection, later.
+// retry puts the request that failed back into the document's lane and sends it again on a new
+// connection, later.
 func (m *channelManager) retry(to kafka.BrokerID, ch *channel, q queuedRequest) {
 	m.net.Drop(ch.conn)
 	m.ordinal++
@@ -187,13 +193,15 @@ func (m *channelManager) retry(to kafka.BrokerID, ch *channel, q queuedRequest) 
 		m.j.note(env.ReqDrop, "broker "+to.String(), "channel.retry", env.A("broker", env.Int(to)),
 			env.A("id", q.id), env.A("request", q.request.Kind()), env.A("backoffMs", env.Int(retryBackoffMS)))
 	}
-	ch.cancel = m.j.e.After(env.Timer{Name: "retry " + to.String(), MS: retryBackoffMS, Periodic: true, Quiet: true}, func() {
+	ch.cancel = m.j.e.After(env.Timer{Name: "retry " + to.String(), MS: retryBackoffMS, Periodic: true,
+		Quiet: true}, func() {
 		ch.busy = false
 		m.pump(to)
 	})
 }
 
-// waiting lists the requests that stand in the document's lane: all but the one that is on the wire.
+// waiting lists the requests that stand in the document's lane: all but the one that is on the
+// wire.
 func (ch *channel) waiting() []queuedRequest {
 	if ch.onWire {
 		return ch.queue[1:]

@@ -9,12 +9,13 @@ import (
 	"controllerscope/core/request"
 )
 
-// The cases of Kafka's ControllerChannelManagerTest, by id. The number of a request's version is no part of what a
-// controller here decides: package kafkawire speaks the versions of 2.8-IV1 (its tests of the same ids), and what an older
-// protocol leaves out of a request is checked here.
+// The cases of Kafka's ControllerChannelManagerTest, by id. The number of a request's version is no
+// part of what a controller here decides: package kafkawire speaks the versions of 2.8-IV1 (its
+// tests of the same ids), and what an older protocol leaves out of a request is checked here.
 
-// channelFixture is F-CCM: the batch of controller 1, epoch 1, brokers 1, 2, 3 live with broker epoch 1, topics foo and bar
-// of 2 partitions with known ids. There is no controller thread: what answers raise stays in the queue.
+// channelFixture is F-CCM: the batch of controller 1, epoch 1, brokers 1, 2, 3 live with broker
+// epoch 1, topics foo and bar of 2 partitions with known ids. There is no controller thread: what
+// answers raise stays in the queue.
 type channelFixture struct {
 	*testing.T
 	w     *world
@@ -47,7 +48,8 @@ func channels(t *testing.T, protocol kafka.APIVersion, dead ...kafka.BrokerID) *
 
 // lead caches leaderships under controller epoch 1, leader epoch 0.
 func (f *channelFixture) lead(tp kafka.TopicPartition, leader kafka.BrokerID, isr ...kafka.BrokerID) {
-	require.NoError(f, f.p.ctl.ctx.putLeadership(tp, kafka.Leadership{ControllerEpoch: 1, LeaderAndIsr: kafka.LeaderAndIsr{Leader: leader, ISR: isr}}))
+	require.NoError(f, f.p.ctl.ctx.putLeadership(tp,
+		kafka.Leadership{ControllerEpoch: 1, LeaderAndIsr: kafka.LeaderAndIsr{Leader: leader, ISR: isr}}))
 }
 
 var threePartitions = []kafka.TopicPartition{tpOf("foo", 0), tpOf("foo", 1), tpOf("bar", 1)}
@@ -156,7 +158,8 @@ func everyProtocol(t *testing.T, f func(t *testing.T, v kafka.APIVersion)) {
 	}
 }
 
-// header is what a request to broker 2 says under a protocol: below 2.2-IV0 it carries no broker epoch.
+// header is what a request to broker 2 says under a protocol: below 2.2-IV0 it carries no broker
+// epoch.
 func header(v kafka.APIVersion) request.Control {
 	h := request.Control{ControllerID: 1, ControllerEpoch: 1, BrokerEpoch: 1}
 	if v < kafka.V2_2_IV0 {
@@ -220,7 +223,8 @@ func TestCCM_08(t *testing.T) {
 	}
 }
 
-// CCM-09: under every protocol UpdateMetadata reaches its broker only and raises no event by being sent.
+// CCM-09: under every protocol UpdateMetadata reaches its broker only and raises no event by being
+// sent.
 func TestCCM_09(t *testing.T) {
 	everyProtocol(t, func(t *testing.T, v kafka.APIVersion) {
 		f := channels(t, v)
@@ -235,7 +239,8 @@ func TestCCM_09(t *testing.T) {
 	})
 }
 
-// stopsThree holds that a request is the StopReplica of the three partitions, leader epoch 0, without deletion.
+// stopsThree holds that a request is the StopReplica of the three partitions, leader epoch 0,
+// without deletion.
 func stopsThree(t *testing.T, r request.ControlRequest) {
 	got := map[kafka.TopicPartition]request.StopReplicaPartition{}
 	for _, p := range r.(request.StopReplica).Partitions {
@@ -297,7 +302,8 @@ func TestCCM_18(t *testing.T) {
 		if v >= kafka.V2_6_IV0 {
 			epoch = 0
 		}
-		require.Equal(t, []request.StopReplicaPartition{{TopicPartition: tpOf("foo", 0), LeaderEpoch: epoch}}, s.Partitions)
+		require.Equal(t, []request.StopReplicaPartition{{TopicPartition: tpOf("foo", 0), LeaderEpoch: epoch}},
+			s.Partitions)
 		require.Empty(t, f.events())
 	})
 }

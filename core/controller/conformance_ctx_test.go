@@ -10,13 +10,18 @@ import (
 
 // The cases of Kafka's ControllerContextTest, by id.
 
-// ctxFixture is F-CTX: brokers 1, 2, 3 live with broker epoch 1; A-0 on [1,2,3], A-1 on [2,3,1], B-0 on [3,1,2].
+// ctxFixture is F-CTX: brokers 1, 2, 3 live with broker epoch 1; A-0 on [1,2,3], A-1 on [2,3,1],
+// B-0 on [3,1,2].
 func ctxFixture(t *testing.T) *controllerContext {
 	x := testContext(t)
 	for _, id := range ids(1, 2, 3) {
 		x.addLiveBrokers([]liveBroker{{Broker: kafka.Broker{ID: id}, epoch: 1}})
 	}
-	for tp, list := range map[kafka.TopicPartition][]kafka.BrokerID{tpOf("A", 0): ids(1, 2, 3), tpOf("A", 1): ids(2, 3, 1), tpOf("B", 0): ids(3, 1, 2)} {
+	for tp, list := range map[kafka.TopicPartition][]kafka.BrokerID{
+		tpOf("A", 0): ids(1, 2, 3),
+		tpOf("A", 1): ids(2, 3, 1),
+		tpOf("B", 0): ids(3, 1, 2),
+	} {
 		require.NoError(t, x.putAssignment(tp, replicas(list...)))
 	}
 	return x
@@ -67,7 +72,11 @@ func TestCTX_06(t *testing.T) {
 		target      []kafka.BrokerID
 		reassigning bool
 	}{
-		{kafka.ReplicaAssignment{Replicas: ids(1, 2, 3, 4, 5, 6), Adding: ids(2, 3, 4), Removing: ids(1, 5, 6)}, ids(2, 3, 4), true},
+		{
+			kafka.ReplicaAssignment{Replicas: ids(1, 2, 3, 4, 5, 6), Adding: ids(2, 3, 4), Removing: ids(1, 5, 6)},
+			ids(2, 3, 4),
+			true,
+		},
 		{kafka.ReplicaAssignment{Replicas: ids(1, 2, 3, 4), Removing: ids(1, 4)}, ids(2, 3), true},
 		{kafka.ReplicaAssignment{Replicas: ids(1, 2, 3, 4), Adding: ids(4), Removing: ids(2)}, ids(1, 3, 4), true},
 		{replicas(1, 2, 3, 4, 5, 6), ids(1, 2, 3, 4, 5, 6), false},
@@ -81,7 +90,8 @@ func TestCTX_06(t *testing.T) {
 		{ids(1, 2, 3), ids(3, 1, 2), ids(3, 1, 2), nil, nil},
 	} {
 		got := replicas(c.from...).ReassignTo(c.to)
-		require.True(t, got.Equal(kafka.ReplicaAssignment{Replicas: c.replicas, Adding: c.adding, Removing: c.removing}), "%v", got)
+		require.True(t,
+			got.Equal(kafka.ReplicaAssignment{Replicas: c.replicas, Adding: c.adding, Removing: c.removing}), "%v", got)
 		require.Equal(t, c.to, got.Target())
 		require.Equal(t, len(c.adding) > 0, got.IsReassigning(), "an order that alone changes is no reassignment")
 	}

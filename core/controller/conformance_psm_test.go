@@ -14,9 +14,10 @@ import (
 
 // The cases of Kafka's PartitionStateMachineTest, by id.
 
-// fixture is F-PSM and F-RSM: the machines of controller 5 on a fresh context, epoch 50, version of /controller_epoch 0,
-// partition t-0 (nothing is known of it), the given brokers live with broker epoch 1. Every request to ZooKeeper and to
-// brokers is recorded; ZooKeeper has the topic's znode only.
+// fixture is F-PSM and F-RSM: the machines of controller 5 on a fresh context, epoch 50, version of
+// /controller_epoch 0, partition t-0 (nothing is known of it), the given brokers live with broker
+// epoch 1. Every request to ZooKeeper and to brokers is recorded; ZooKeeper has the topic's znode
+// only.
 func fixture(t *testing.T, alive ...kafka.BrokerID) (*world, *proc) {
 	w := newWorld(t)
 	w.blind = true
@@ -41,17 +42,23 @@ func fixture(t *testing.T, alive ...kafka.BrokerID) (*world, *proc) {
 
 var t0 = tpOf("t", 0)
 
-// storeState stores a state of t-0 in ZooKeeper at version 0, written under controller epoch 50, and caches it.
+// storeState stores a state of t-0 in ZooKeeper at version 0, written under controller epoch 50,
+// and caches it.
 func storeState(t *testing.T, w *world, p *proc, l kafka.LeaderAndIsr) {
 	for _, path := range []string{"/brokers/topics/t/partitions", "/brokers/topics/t/partitions/0"} {
 		w.doQuietly(zk.Op{Kind: zk.Create, Path: path})
 	}
 	info := kafka.Leadership{LeaderAndIsr: l, ControllerEpoch: 50}
-	w.doQuietly(zk.Op{Kind: zk.Create, Path: zkdata.TopicPartitionStatePath(t0), Data: zkdata.EncodeTopicPartitionState(info)})
+	w.doQuietly(zk.Op{
+		Kind: zk.Create,
+		Path: zkdata.TopicPartitionStatePath(t0),
+		Data: zkdata.EncodeTopicPartitionState(info),
+	})
 	require.NoError(t, p.ctl.ctx.putLeadership(t0, info))
 }
 
-// newVersion lets the next fenced write of a state succeed and report that version, as Kafka's mock does.
+// newVersion lets the next fenced write of a state succeed and report that version, as Kafka's mock
+// does.
 func newVersion(w *world, version int32) {
 	w.fake = func(op zk.Op) (zk.Result, bool) {
 		if !isStateWrite(op) {
@@ -70,11 +77,13 @@ func movePartition(t *testing.T, p *proc, to kafka.PartitionState, s *strategy) 
 	return p.ctl.ctx.partitionState(t0)
 }
 
-// lastLeaderAndIsr is the only LeaderAndIsr request that was sent: one, to broker 5, with one partition.
+// lastLeaderAndIsr is the only LeaderAndIsr request that was sent: one, to broker 5, with one
+// partition.
 func lastLeaderAndIsr(t *testing.T, p *proc) request0 {
 	require.Len(t, p.leaderAndIsr, 1)
 	require.Len(t, p.leaderAndIsr[0].Partitions, 1)
-	return request0{p.leaderAndIsr[0].ControllerEpoch, p.leaderAndIsr[0].Partitions[0].LeaderAndIsr, p.leaderAndIsr[0].Partitions[0].ControllerEpoch,
+	return request0{p.leaderAndIsr[0].ControllerEpoch, p.leaderAndIsr[0].Partitions[0].LeaderAndIsr,
+		p.leaderAndIsr[0].Partitions[0].ControllerEpoch,
 		p.leaderAndIsr[0].Partitions[0].Assignment, p.leaderAndIsr[0].Partitions[0].IsNew}
 }
 
@@ -111,7 +120,8 @@ func TestPSM_04(t *testing.T) {
 		"5: multi(check /controller_epoch, create /brokers/topics/t/partitions/0)",
 		"5: multi(check /controller_epoch, create /brokers/topics/t/partitions/0/state 5/[5]/0)",
 	}, w.asked)
-	require.Equal(t, []string{"LeaderAndIsr>5 t-0 5/[5]/0 new=true", "UpdateMetadata>5 live=[5]; t-0 5/[5]/0 offline=[]"}, w.sent)
+	require.Equal(t, []string{"LeaderAndIsr>5 t-0 5/[5]/0 new=true",
+		"UpdateMetadata>5 live=[5]; t-0 5/[5]/0 offline=[]"}, w.sent)
 	data, stat, _ := w.store.Node(zkdata.TopicPartitionStatePath(t0))
 	stored, ok, err := zkdata.DecodeTopicPartitionState(t0, data, stat.Version)
 	require.NoError(t, err)
@@ -144,7 +154,8 @@ func TestPSM_09(t *testing.T) {
 		return answer(op)
 	}
 	w.forgetLog()
-	require.Equal(t, kafka.OnlinePartition, movePartition(t, p, kafka.OnlinePartition, &strategy{kind: preferredReplicaElection}))
+	require.Equal(t, kafka.OnlinePartition,
+		movePartition(t, p, kafka.OnlinePartition, &strategy{kind: preferredReplicaElection}))
 	require.Equal(t, []string{
 		"5: get /brokers/topics/t/partitions/0/state",
 		"5: multi(check /controller_epoch, set /brokers/topics/t/partitions/0/state 5/[5]/1)",
@@ -152,7 +163,9 @@ func TestPSM_09(t *testing.T) {
 	require.Equal(t, zk.Op{Kind: zk.Check, Path: "/controller_epoch", Version: 0}, written.Ops[0])
 	require.EqualValues(t, 0, written.Ops[1].Version)
 	next := kafka.LeaderAndIsr{Leader: 5, LeaderEpoch: 1, ISR: ids(5)}
-	require.Equal(t, string(zkdata.EncodeTopicPartitionState(kafka.Leadership{LeaderAndIsr: next, ControllerEpoch: 50})), string(written.Ops[1].Data))
+	require.Equal(t,
+		string(zkdata.EncodeTopicPartitionState(kafka.Leadership{LeaderAndIsr: next, ControllerEpoch: 50})),
+		string(written.Ops[1].Data))
 	next.ZkVersion = 2
 	require.Equal(t, request0{50, next, 50, replicas(5), false}, lastLeaderAndIsr(t, p))
 }
@@ -186,7 +199,8 @@ func TestPSM_14(t *testing.T) {
 		"5: get /brokers/topics/t/partitions/0/state",
 		"5: multi(check /controller_epoch, set /brokers/topics/t/partitions/0/state 5/[5]/1)",
 	}, w.asked)
-	require.Equal(t, request0{50, kafka.LeaderAndIsr{Leader: 5, LeaderEpoch: 1, ISR: ids(5), ZkVersion: 2}, 50, replicas(5), false}, lastLeaderAndIsr(t, p))
+	require.Equal(t, request0{50, kafka.LeaderAndIsr{Leader: 5, LeaderEpoch: 1, ISR: ids(5), ZkVersion: 2},
+		50, replicas(5), false}, lastLeaderAndIsr(t, p))
 }
 
 // PSM-16: a failure of the ZooKeeper client while the state is read leaves the partition Offline.
@@ -230,8 +244,12 @@ func TestPSM_20(t *testing.T) {
 		tps = append(tps, tp)
 		require.NoError(t, p.ctl.ctx.putAssignment(tp, replicas(5)))
 		w.doQuietly(zk.Op{Kind: zk.Create, Path: zkdata.TopicPartitionPath(tp)})
-		w.doQuietly(zk.Op{Kind: zk.Create, Path: zkdata.TopicPartitionStatePath(tp), Data: zkdata.EncodeTopicPartitionState(
-			kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: 5, ISR: ids(5)}, ControllerEpoch: 50})})
+		w.doQuietly(zk.Op{
+			Kind: zk.Create,
+			Path: zkdata.TopicPartitionStatePath(tp),
+			Data: zkdata.EncodeTopicPartitionState(
+				kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: 5, ISR: ids(5)}, ControllerEpoch: 50}),
+		})
 	}
 	move := func(to kafka.PartitionState) int {
 		p.within(func() {

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// The cases of Kafka's ReplicaStateMachineTest, by id. The fixture is that of the partition machine.
+// The cases of Kafka's ReplicaStateMachineTest, by id. The fixture is that of the partition
+// machine.
 
 var t0on5 = kafka.PartitionReplica{TopicPartition: t0, Replica: 5}
 
@@ -84,7 +85,8 @@ func TestRSM_11(t *testing.T) {
 	require.Equal(t, replicas(5), p.ctl.ctx.assignment(t0))
 }
 
-// RSM-12: New to Offline stops the replica; without a leader it refreshes metadata, and ZooKeeper is not touched.
+// RSM-12: New to Offline stops the replica; without a leader it refreshes metadata, and ZooKeeper
+// is not touched.
 func TestRSM_12(t *testing.T) {
 	w, p := replicaIn(t, kafka.NewReplica, 5)
 	require.Equal(t, kafka.OfflineReplica, moveReplica(t, p, kafka.OfflineReplica))
@@ -103,7 +105,8 @@ func resends(t *testing.T, from kafka.ReplicaState) {
 	w, p := replicaIn(t, from, 5)
 	l := cached(t, p)
 	require.Equal(t, kafka.OnlineReplica, moveReplica(t, p, kafka.OnlineReplica))
-	require.Equal(t, []string{"LeaderAndIsr>5 t-0 5/[5]/0 new=false", "UpdateMetadata>5 live=[5]; t-0 5/[5]/0 offline=[]"}, w.sent)
+	require.Equal(t, []string{"LeaderAndIsr>5 t-0 5/[5]/0 new=false",
+		"UpdateMetadata>5 live=[5]; t-0 5/[5]/0 offline=[]"}, w.sent)
 	require.Equal(t, request0{50, l, 50, replicas(5), false}, lastLeaderAndIsr(t, p))
 	require.Empty(t, w.asked)
 }

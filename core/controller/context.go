@@ -8,8 +8,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// controllerContext is what the controller knows of the cluster: a cache of ZooKeeper, plus the two kinds of states that
-// live nowhere else. Only the controller thread changes it. Kafka: ControllerContext.
+// controllerContext is what the controller knows of the cluster: a cache of ZooKeeper, plus the two
+// kinds of states that live nowhere else. Only the controller thread changes it. Kafka:
+// ControllerContext.
 type controllerContext struct {
 	j     *journal
 	order kafka.Order // in which its queries list what Kafka keeps in maps and sets
@@ -44,7 +45,8 @@ type controllerContext struct {
 	hosted       index           // broker -> partitions whose full replica list holds it
 	led          index           // leader (also -1) -> partitions
 	newOrOffline set[*partition] // partitions in NewPartition and OfflinePartition
-	// deletionCounts are counts over the replicas of topics to be deleted; a change of a replica of the topic voids its entry.
+	// deletionCounts are counts over the replicas of topics to be deleted; a change of a replica of
+	// the topic voids its entry.
 	deletionCounts map[string]deletionCount
 }
 
@@ -60,9 +62,12 @@ func (x *controllerContext) clear() {
 		brokerFeatures:        map[kafka.BrokerID]zkdata.Features{},
 		shuttingDownBrokerIDs: set[kafka.BrokerID]{}, allTopics: set[string]{}, topicIDs: map[string]kafka.UUID{},
 		topicNames: map[kafka.UUID]string{}, partitions: map[string]map[int32]*partition{},
-		partitionsReassigned: set[kafka.TopicPartition]{}, replicasOnOfflineDirs: map[kafka.BrokerID]set[kafka.TopicPartition]{},
-		topicsToBeDeleted: set[string]{}, topicsWithDeletionStarted: set[string]{}, topicsIneligibleForDeletion: set[string]{},
-		hosted: index{}, led: index{}, newOrOffline: set[*partition]{}, deletionCounts: map[string]deletionCount{},
+		partitionsReassigned:  set[kafka.TopicPartition]{},
+		replicasOnOfflineDirs: map[kafka.BrokerID]set[kafka.TopicPartition]{},
+		topicsToBeDeleted:     set[string]{}, topicsWithDeletionStarted: set[string]{},
+		topicsIneligibleForDeletion: set[string]{},
+		hosted:                      index{}, led: index{}, newOrOffline: set[*partition]{},
+		deletionCounts: map[string]deletionCount{},
 	}
 }
 
@@ -88,7 +93,8 @@ type liveBroker struct {
 	features zkdata.Features
 }
 
-// addLiveBrokers adds or replaces. Kafka: ControllerContext.addLiveBrokers; setLiveBrokers is the same after a reset.
+// addLiveBrokers adds or replaces. Kafka: ControllerContext.addLiveBrokers; setLiveBrokers is the
+// same after a reset.
 func (x *controllerContext) addLiveBrokers(brokers []liveBroker) {
 	for _, b := range brokers {
 		x.liveBrokers[b.ID] = b.Broker
@@ -122,7 +128,8 @@ func (x *controllerContext) removeLiveBrokers(ids []kafka.BrokerID) {
 	}
 }
 
-// updateBrokerMetadata replaces what is known of a broker, not its epoch. Kafka: ControllerContext.updateBrokerMetadata.
+// updateBrokerMetadata replaces what is known of a broker, not its epoch. Kafka:
+// ControllerContext.updateBrokerMetadata.
 func (x *controllerContext) updateBrokerMetadata(b zkdata.BrokerInfo) {
 	x.liveBrokers[b.ID], x.brokerFeatures[b.ID] = b.Broker, b.Features
 	if x.j.on() {
@@ -183,16 +190,19 @@ func (x *controllerContext) setAllTopics(topics set[string]) {
 	x.allTopics = topics
 }
 
-// addTopicID keeps the two id maps consistent; a conflict is an illegal state. Kafka: ControllerContext.addTopicId.
+// addTopicID keeps the two id maps consistent; a conflict is an illegal state. Kafka:
+// ControllerContext.addTopicId.
 func (x *controllerContext) addTopicID(topic string, id kafka.UUID) error {
 	if !x.allTopics.has(topic) {
 		return illegalState(fmt.Sprintf("topic %s is not contained in all topics", topic))
 	}
 	if known, ok := x.topicIDs[topic]; ok && known != id {
-		return illegalState(fmt.Sprintf("topic id map already contained id for topic %s and new id %s did not match existing id %s", topic, id, known))
+		return illegalState(fmt.Sprintf("topic id map already contained id for topic %s and new id "+
+			"%s did not match existing id %s", topic, id, known))
 	}
 	if known, ok := x.topicNames[id]; ok && known != topic {
-		return illegalState(fmt.Sprintf("topic name map already contained id %s and new name %s did not match existing name %s", id, topic, known))
+		return illegalState(fmt.Sprintf("topic name map already contained id %s and new name %s did "+
+			"not match existing name %s", id, topic, known))
 	}
 	if _, ok := x.topicIDs[topic]; !ok && x.j.on() {
 		x.j.set(id.String(), "ctx", x.j.id, "topicIds", topic)
@@ -201,8 +211,8 @@ func (x *controllerContext) addTopicID(topic string, id kafka.UUID) error {
 	return nil
 }
 
-// putAssignment stores the full assignment of a partition and keeps the imbalance count. Without replicas Kafka trips
-// over the missing preferred replica, after it has stored the assignment.
+// putAssignment stores the full assignment of a partition and keeps the imbalance count. Without
+// replicas Kafka trips over the missing preferred replica, after it has stored the assignment.
 // Kafka: ControllerContext.updatePartitionFullReplicaAssignment.
 func (x *controllerContext) putAssignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
 	p := x.partitionFor(tp)
@@ -221,7 +231,8 @@ func (x *controllerContext) putAssignment(tp kafka.TopicPartition, a kafka.Repli
 	return x.recount(&old, p)
 }
 
-// putLeadership stores leadership and keeps the imbalance count. Kafka: ControllerContext.putPartitionLeadershipInfo.
+// putLeadership stores leadership and keeps the imbalance count. Kafka:
+// ControllerContext.putPartitionLeadershipInfo.
 func (x *controllerContext) putLeadership(tp kafka.TopicPartition, info kafka.Leadership) error {
 	p := x.partitionFor(tp)
 	old := *p
@@ -239,8 +250,9 @@ func (x *controllerContext) putLeadership(tp kafka.TopicPartition, info kafka.Le
 	return x.recount(&old, p)
 }
 
-// recount moves the imbalance count from a partition as it was to the same as it is; without assignment or leadership it
-// does not count. Kafka: ControllerContext.updatePreferredReplicaImbalanceMetric.
+// recount moves the imbalance count from a partition as it was to the same as it is; without
+// assignment or leadership it does not count. Kafka:
+// ControllerContext.updatePreferredReplicaImbalanceMetric.
 func (x *controllerContext) recount(old, now *partition) error {
 	if x.isTopicQueuedUpForDeletion(now.Topic) {
 		return nil
@@ -268,8 +280,9 @@ func (x *controllerContext) recount(old, now *partition) error {
 	return err
 }
 
-// hasPreferredLeader reports whether the first replica leads. While it is being added by a reassignment, the partition
-// is balanced until it has joined the ISR. Kafka: ControllerContext.hasPreferredLeader.
+// hasPreferredLeader reports whether the first replica leads. While it is being added by a
+// reassignment, the partition is balanced until it has joined the ISR. Kafka:
+// ControllerContext.hasPreferredLeader.
 func hasPreferredLeader(a kafka.ReplicaAssignment, l kafka.Leadership) bool {
 	preferred := a.Replicas[0]
 	if a.IsAdding(preferred) {

@@ -7,8 +7,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Three sets of brokers are told apart. Live or shutting down: has a registration, receives requests. Live: the same
-// without those that asked for a controlled shutdown. Online is said of a replica: on a live broker, directory not failed.
+// Three sets of brokers are told apart. Live or shutting down: has a registration, receives
+// requests. Live: the same without those that asked for a controlled shutdown. Online is said of a
+// replica: on a live broker, directory not failed.
 
 func (x *controllerContext) liveOrShuttingDownBrokerIDs() []kafka.BrokerID {
 	if x.liveIDs == nil {
@@ -44,7 +45,8 @@ func (x *controllerContext) isReplicaOnlineOrShuttingDown(b kafka.BrokerID, tp k
 	return x.isLiveOrShuttingDown(b) && !x.replicasOnOfflineDirs[b].has(tp)
 }
 
-// partitionsForTopic lists the assigned partitions of a topic. Kafka: ControllerContext.partitionsForTopic.
+// partitionsForTopic lists the assigned partitions of a topic. Kafka:
+// ControllerContext.partitionsForTopic.
 func (x *controllerContext) partitionsForTopic(topic string) []kafka.TopicPartition {
 	return x.order.PartitionSet(x.order.Assigned(x.appendPartitions(nil, topic)))
 }
@@ -74,12 +76,14 @@ func (x *controllerContext) allPartitions() []kafka.TopicPartition {
 	return x.order.PartitionSet(x.order.Assigned(out))
 }
 
-// partitionsOnBroker lists the partitions whose full assignment holds the broker. Kafka: ControllerContext.partitionsOnBroker.
+// partitionsOnBroker lists the partitions whose full assignment holds the broker. Kafka:
+// ControllerContext.partitionsOnBroker.
 func (x *controllerContext) partitionsOnBroker(b kafka.BrokerID) []kafka.TopicPartition {
 	return x.order.PartitionSet(x.order.Assigned(sorted(x.hosted[b])))
 }
 
-// replicasOnBrokers lists the replicas that full assignments place on the brokers, broker by broker.
+// replicasOnBrokers lists the replicas that full assignments place on the brokers, broker by
+// broker.
 func (x *controllerContext) replicasOnBrokers(ids []kafka.BrokerID) []kafka.PartitionReplica {
 	var out []kafka.PartitionReplica
 	for _, b := range ids {
@@ -120,7 +124,8 @@ func (x *controllerContext) checkTopicReplicas(topic string) error {
 	return first.assignment.CheckReplicas()
 }
 
-// replicasInState lists the replicas of a topic that are in a state. Kafka: ControllerContext.replicasInState.
+// replicasInState lists the replicas of a topic that are in a state. Kafka:
+// ControllerContext.replicasInState.
 func (x *controllerContext) replicasInState(topic string, s kafka.ReplicaState) []kafka.PartitionReplica {
 	return keep(x.replicasForTopic(topic), func(r kafka.PartitionReplica) bool { return x.replicaState(r) == s })
 }
@@ -147,13 +152,15 @@ func (x *controllerContext) someReplica(topic string, fits func(kafka.PartitionR
 	return false
 }
 
-// deletionCount is how many replicas of a topic are not deleted yet, and how many of them cannot be.
+// deletionCount is how many replicas of a topic are not deleted yet, and how many of them cannot
+// be.
 type deletionCount struct {
 	left, stuck int
 	err         error // from checkTopicReplicas
 }
 
-// countDeletion counts them once for as long as no replica of the topic changes: it is asked after every event.
+// countDeletion counts them once for as long as no replica of the topic changes: it is asked after
+// every event.
 func (x *controllerContext) countDeletion(topic string) deletionCount {
 	n, counted := x.deletionCounts[topic]
 	if counted {
@@ -174,8 +181,8 @@ func (x *controllerContext) countDeletion(topic string) deletionCount {
 	return n
 }
 
-// partitionsWithLeaders lists the partitions with leadership info (leader -1 included) whose topic is not queued for
-// deletion. Kafka: ControllerContext.partitionsWithLeaders.
+// partitionsWithLeaders lists the partitions with leadership info (leader -1 included) whose topic
+// is not queued for deletion. Kafka: ControllerContext.partitionsWithLeaders.
 func (x *controllerContext) partitionsWithLeaders() []kafka.TopicPartition {
 	var all []kafka.TopicPartition
 	for topic, of := range x.partitions {
@@ -189,8 +196,9 @@ func (x *controllerContext) partitionsWithLeaders() []kafka.TopicPartition {
 	return all
 }
 
-// partitionsWithOfflineLeader lists, over the whole cluster, the partitions with leadership info whose leader is not
-// online: dead, shutting down, none, or on a failed directory. Kafka: ControllerContext.partitionsWithOfflineLeader.
+// partitionsWithOfflineLeader lists, over the whole cluster, the partitions with leadership info
+// whose leader is not online: dead, shutting down, none, or on a failed directory. Kafka:
+// ControllerContext.partitionsWithOfflineLeader.
 func (x *controllerContext) partitionsWithOfflineLeader() []kafka.TopicPartition {
 	var offline []kafka.TopicPartition
 	for leader, led := range x.led {
@@ -206,12 +214,15 @@ func (x *controllerContext) partitionsWithOfflineLeader() []kafka.TopicPartition
 			}
 		}
 	}
-	offline = slices.DeleteFunc(offline, func(tp kafka.TopicPartition) bool { return x.isTopicQueuedUpForDeletion(tp.Topic) })
+	offline = slices.DeleteFunc(offline, func(tp kafka.TopicPartition) bool {
+		return x.isTopicQueuedUpForDeletion(tp.Topic)
+	})
 	kafka.Sort(offline, kafka.ComparePartitions)
 	return kafka.PartitionOrder(x.order, offline, nil)
 }
 
-// partitionLeadersOnBroker lists what a broker leads with more than one replica, topics queued for deletion left out.
+// partitionLeadersOnBroker lists what a broker leads with more than one replica, topics queued for
+// deletion left out.
 // Kafka: ControllerContext.partitionLeadersOnBroker.
 func (x *controllerContext) partitionLeadersOnBroker(b kafka.BrokerID) []kafka.TopicPartition {
 	return keep(sorted(x.led[b]), func(tp kafka.TopicPartition) bool {
@@ -219,7 +230,8 @@ func (x *controllerContext) partitionLeadersOnBroker(b kafka.BrokerID) []kafka.T
 	})
 }
 
-// partitionsNewOrOffline lists the partitions in NewPartition or OfflinePartition. Kafka: partitionsInStates.
+// partitionsNewOrOffline lists the partitions in NewPartition or OfflinePartition. Kafka:
+// partitionsInStates.
 func (x *controllerContext) partitionsNewOrOffline() []kafka.TopicPartition {
 	return x.order.FilteredSet(sorted(x.newOrOffline))
 }

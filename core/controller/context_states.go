@@ -5,8 +5,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// putPartitionState stores a state and keeps the count of offline partitions, which skips topics whose deletion has
-// started. Kafka: ControllerContext.putPartitionState, updatePartitionStateMetrics.
+// putPartitionState stores a state and keeps the count of offline partitions, which skips topics
+// whose deletion has started. Kafka: ControllerContext.putPartitionState,
+// updatePartitionStateMetrics.
 func (x *controllerContext) putPartitionState(tp kafka.TopicPartition, target kafka.PartitionState) {
 	current, p := x.partitionState(tp), x.partitionFor(tp)
 	p.state, p.known = target, true
@@ -18,7 +19,8 @@ func (x *controllerContext) putPartitionState(tp kafka.TopicPartition, target ka
 	if x.j.on() {
 		x.j.set(target.String(), "ctx", x.j.id, "partitionStates", tp.String())
 	}
-	if x.topicsWithDeletionStarted.has(tp.Topic) || (current == kafka.OfflinePartition) == (target == kafka.OfflinePartition) {
+	if x.topicsWithDeletionStarted.has(tp.Topic) ||
+		(current == kafka.OfflinePartition) == (target == kafka.OfflinePartition) {
 		return
 	}
 	if target == kafka.OfflinePartition {
@@ -57,8 +59,9 @@ func (x *controllerContext) removeReplicaState(r kafka.PartitionReplica) {
 	}
 }
 
-// removeTopic forgets a topic, but not the states of its partitions and replicas, nor its ineligibility, nor that its
-// partitions were being reassigned. Kafka: ControllerContext.removeTopic.
+// removeTopic forgets a topic, but not the states of its partitions and replicas, nor its
+// ineligibility, nor that its partitions were being reassigned. Kafka:
+// ControllerContext.removeTopic.
 func (x *controllerContext) removeTopic(topic string) {
 	if !x.topicsToBeDeleted.has(topic) {
 		x.uncountImbalance(topic)
@@ -109,8 +112,9 @@ func (x *controllerContext) prunePartitions(topic string) {
 	}
 }
 
-// queueTopicDeletion marks topics for deletion. It takes their imbalanced partitions off the count each time, also of a
-// topic that is queued already: 2.8.2's count drifts. Kafka: ControllerContext.queueTopicDeletion.
+// queueTopicDeletion marks topics for deletion. It takes their imbalanced partitions off the count
+// each time, also of a topic that is queued already: 2.8.2's count drifts. Kafka:
+// ControllerContext.queueTopicDeletion.
 func (x *controllerContext) queueTopicDeletion(topics []string) {
 	for _, t := range topics {
 		x.markToBeDeleted(t, true)
@@ -200,7 +204,8 @@ func (x *controllerContext) dump(d env.Dump) {
 		d.Set(id.String(), "ctx", b, "topicIds", t)
 	}
 	for name, s := range map[string]set[string]{"allTopics": x.allTopics, "topicsToBeDeleted": x.topicsToBeDeleted,
-		"topicsWithDeletionStarted": x.topicsWithDeletionStarted, "topicsIneligibleForDeletion": x.topicsIneligibleForDeletion} {
+		"topicsWithDeletionStarted":   x.topicsWithDeletionStarted,
+		"topicsIneligibleForDeletion": x.topicsIneligibleForDeletion} {
 		for t := range s {
 			d.Set(true, "ctx", b, name, t)
 		}
@@ -237,6 +242,7 @@ func (x *controllerContext) dumpPartition(d env.Dump, p *partition) {
 		d.Set(p.state.String(), "ctx", b, "partitionStates", name)
 	}
 	for _, r := range p.replicas {
-		d.Set(r.state.String(), "ctx", b, "replicaStates", kafka.PartitionReplica{TopicPartition: p.TopicPartition, Replica: r.broker}.String())
+		d.Set(r.state.String(), "ctx", b, "replicaStates",
+			kafka.PartitionReplica{TopicPartition: p.TopicPartition, Replica: r.broker}.String())
 	}
 }

@@ -65,7 +65,11 @@ func TestPreferredReplicaImbalanceCount(t *testing.T) {
 // While the preferred replica is being added it does not count until it is in the ISR.
 func TestImbalanceDuringReassignment(t *testing.T) {
 	x := testContext(t)
-	require.NoError(t, x.putAssignment(tpOf("A", 0), kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{4, 1}, Adding: []kafka.BrokerID{4}, Removing: []kafka.BrokerID{1}}))
+	require.NoError(t, x.putAssignment(tpOf("A", 0), kafka.ReplicaAssignment{
+		Replicas: []kafka.BrokerID{4, 1},
+		Adding:   []kafka.BrokerID{4},
+		Removing: []kafka.BrokerID{1},
+	}))
 	require.NoError(t, x.putLeadership(tpOf("A", 0), led(1, 1)))
 	require.Equal(t, 0, x.preferredReplicaImbalanceCount)
 	require.NoError(t, x.putLeadership(tpOf("A", 0), led(1, 1, 4)))
@@ -77,7 +81,8 @@ func TestImbalanceDuringReassignment(t *testing.T) {
 func TestEmptyReplicaListHasNoPreferredReplica(t *testing.T) {
 	x := testContext(t)
 	require.NoError(t, x.putAssignment(tpOf("A", 0), replicas()))
-	require.EqualError(t, x.putLeadership(tpOf("A", 0), led(1, 1)), "A-0 has an empty replica list, so it has no preferred replica")
+	require.EqualError(t, x.putLeadership(tpOf("A", 0), led(1, 1)),
+		"A-0 has an empty replica list, so it has no preferred replica")
 }
 
 // Kafka: PartitionStateMachineTest.testUpdatingOfflinePartitionsCountDuringTopicDeletion.
@@ -107,7 +112,8 @@ func TestPartitionsWithOfflineLeader(t *testing.T) {
 	require.Equal(t, []kafka.TopicPartition{tpOf("A", 2), tpOf("A", 3)}, x.partitionsWithOfflineLeader())
 	x.setShuttingDown(1)
 	x.setReplicasOnOfflineDirs(3, setOf(tpOf("A", 4), tpOf("A", 1)))
-	require.Equal(t, []kafka.TopicPartition{tpOf("A", 0), tpOf("A", 2), tpOf("A", 3), tpOf("A", 4)}, x.partitionsWithOfflineLeader(),
+	require.Equal(t, []kafka.TopicPartition{tpOf("A", 0), tpOf("A", 2), tpOf("A", 3), tpOf("A", 4)},
+		x.partitionsWithOfflineLeader(),
 		"a leader that shuts down, or whose directory failed, is not online")
 	require.True(t, x.isReplicaOnlineOrShuttingDown(1, tpOf("A", 0)))
 	require.False(t, x.isReplicaOnline(1, tpOf("A", 0)))
@@ -137,7 +143,8 @@ func TestRemoveTopicKeepsStates(t *testing.T) {
 	require.Empty(t, x.partitionsWithOfflineLeader())
 	require.True(t, x.hasState(tpOf("A", 0)))
 	require.Equal(t, kafka.OnlinePartition, x.partitionState(tpOf("A", 0)))
-	require.Equal(t, kafka.OnlineReplica, x.replicaState(kafka.PartitionReplica{TopicPartition: tpOf("A", 0), Replica: 1}))
+	require.Equal(t, kafka.OnlineReplica,
+		x.replicaState(kafka.PartitionReplica{TopicPartition: tpOf("A", 0), Replica: 1}))
 	require.True(t, x.topicsIneligibleForDeletion.has("A"))
 	require.True(t, x.partitionsReassigned.has(tpOf("A", 0)))
 }
@@ -154,9 +161,13 @@ func TestTopicIDsStayConsistent(t *testing.T) {
 
 func TestReplicasOnBrokersUsesFullLists(t *testing.T) {
 	x := testContext(t)
-	require.NoError(t, x.putAssignment(tpOf("A", 0), kafka.ReplicaAssignment{Replicas: ids(4, 1), Adding: ids(4), Removing: ids(1)}))
+	require.NoError(t,
+		x.putAssignment(tpOf("A", 0), kafka.ReplicaAssignment{Replicas: ids(4, 1), Adding: ids(4), Removing: ids(1)}))
 	require.NoError(t, x.putAssignment(tpOf("A", 1), replicas(2, 4)))
-	require.Equal(t, []kafka.PartitionReplica{{TopicPartition: tpOf("A", 0), Replica: 4}, {TopicPartition: tpOf("A", 1), Replica: 4}}, x.replicasOnBrokers(ids(4)))
+	require.Equal(t, []kafka.PartitionReplica{
+		{TopicPartition: tpOf("A", 0), Replica: 4},
+		{TopicPartition: tpOf("A", 1), Replica: 4},
+	}, x.replicasOnBrokers(ids(4)))
 	require.NoError(t, x.putAssignment(tpOf("A", 0), replicas(1)))
 	require.Equal(t, []kafka.PartitionReplica{{TopicPartition: tpOf("A", 1), Replica: 4}}, x.replicasOnBrokers(ids(4)))
 }

@@ -12,7 +12,8 @@ import (
 // Config is what the controller needs of its broker's configuration and of the rest of its process.
 type Config struct {
 	BrokerID kafka.BrokerID
-	// Protocol is inter.broker.protocol.version; older ones change what is asked and written (kafka-controller.md, 0.7).
+	// Protocol is inter.broker.protocol.version; older ones change what is asked and written
+	// (kafka-controller.md, 0.7).
 	Protocol kafka.APIVersion
 	// Listener names the listener that control requests go to; "" is each broker's first.
 	Listener string
@@ -25,15 +26,16 @@ type Config struct {
 
 	Order kafka.Order // of what Kafka keeps in hash maps and sets
 
-	// PruneDeletedPartitions drops the NonExistentPartition states that a deleted topic leaves in the
-	// context. Kafka 2.8.2 keeps them until the controller resigns, and so does the simulation; in a
-	// long-running process they are a memory leak.
+	// PruneDeletedPartitions drops the NonExistentPartition states that a deleted topic leaves in
+	// the context. Kafka 2.8.2 keeps them until the controller resigns, and so does the simulation;
+	// in a long-running process they are a memory leak.
 	PruneDeletedPartitions bool
 
-	// RegisterBroker registers the broker again after its session expired and returns the new broker epoch.
+	// RegisterBroker registers the broker again after its session expired and returns the new
+	// broker epoch.
 	RegisterBroker func() (int64, error)
-	// FeatureVersion is the version of /feature that the process's feature cache has reached, -1 for none; nil means that
-	// the process has no such cache.
+	// FeatureVersion is the version of /feature that the process's feature cache has reached, -1
+	// for none; nil means that the process has no such cache.
 	FeatureVersion func() int32
 }
 
@@ -76,7 +78,8 @@ func New(cfg Config, e env.Env, zk *zkclient.Client, net request.Net) *Controlle
 	return c
 }
 
-// Startup registers for news of the session, puts the Startup event and starts the controller thread.
+// Startup registers for news of the session, puts the Startup event and starts the controller
+// thread.
 // Kafka: KafkaController.startup.
 func (c *Controller) Startup() {
 	c.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{
@@ -91,15 +94,16 @@ func (c *Controller) Startup() {
 	c.e.Go("controller", c.run)
 }
 
-// beforeInitializingSession runs on the thread that makes a new session: everything queued is preempted, and the new
-// session waits until Expire begins to be processed (not until it is done).
+// beforeInitializingSession runs on the thread that makes a new session: everything queued is
+// preempted, and the new session waits until Expire begins to be processed (not until it is done).
 func (c *Controller) beforeInitializingSession() {
 	expire := c.queue.clearAndPut(expireEvent, c.preempt)
 	c.e.Wait("expire", func() bool { return expire.started })
 }
 
-// Shutdown stops the controller thread, waits for its end and resigns; it does not delete /controller, which goes with
-// the session. It blocks, so it runs on a thread of its own. Kafka: KafkaController.shutdown.
+// Shutdown stops the controller thread, waits for its end and resigns; it does not delete
+// /controller, which goes with the session. It blocks, so it runs on a thread of its own. Kafka:
+// KafkaController.shutdown.
 func (c *Controller) Shutdown() {
 	if c.running {
 		c.stopping = true
@@ -123,8 +127,8 @@ func (c *Controller) run() {
 	c.running = false
 }
 
-// step processes one event: whatever it throws is noted, and it is lost; only the loss of the controllership has a
-// consequence. Kafka: KafkaController.process.
+// step processes one event: whatever it throws is noted, and it is lost; only the loss of the
+// controllership has a consequence. Kafka: KafkaController.process.
 func (c *Controller) step(item *queuedEvent) {
 	c.state, c.inProcess = item.event.state(), item.id
 	c.noteState()
@@ -151,7 +155,8 @@ func isMoved(err error) bool { return errors.Is(err, zkclient.ErrControllerMoved
 // putEvent appends an event to the queue; it may be called from anywhere in the process.
 func (c *Controller) putEvent(ev event) { c.queue.put(ev) }
 
-// IsActive reports whether this broker takes itself for the controller. It is true before the context is loaded.
+// IsActive reports whether this broker takes itself for the controller. It is true before the
+// context is loaded.
 // Kafka: KafkaController.isActive.
 func (c *Controller) IsActive() bool { return c.activeControllerID == c.cfg.BrokerID }
 
@@ -161,19 +166,24 @@ func (c *Controller) ActiveControllerID() kafka.BrokerID { return c.activeContro
 // Epoch is the controller epoch that this broker was elected with, 0 when it is not the controller.
 func (c *Controller) Epoch() int32 { return c.ctx.epoch }
 
-// AlterIsr queues a leader's proposal. If the controller's session expires first, reply never runs, as in 2.8.2.
+// AlterIsr queues a leader's proposal. If the controller's session expires first, reply never runs,
+// as in 2.8.2.
 // Kafka: KafkaController.alterIsrs.
 func (c *Controller) AlterIsr(req request.AlterIsr, reply func(request.AlterIsrResponse)) {
 	c.putEvent(alterIsrReceived{req, reply})
 }
 
-// ControlledShutdown queues a broker's request to be relieved of its leaderships. Kafka: controlledShutdown.
-func (c *Controller) ControlledShutdown(req request.ControlledShutdown, reply func(request.ControlledShutdownResponse)) {
+// ControlledShutdown queues a broker's request to be relieved of its leaderships. Kafka:
+// controlledShutdown.
+func (c *Controller) ControlledShutdown(
+	req request.ControlledShutdown, reply func(request.ControlledShutdownResponse),
+) {
 	c.putEvent(controlledShutdown{req, reply})
 }
 
-// fence is the version of /controller_epoch that writes are checked against (unless guard.controller-epoch is off: see
-// zkclient). After a resignation it is 0, so a stray write is refused.
+// fence is the version of /controller_epoch that writes are checked against (unless
+// guard.controller-epoch is off: see zkclient). After a resignation it is 0, so a stray write is
+// refused.
 func (c *Controller) fence() int32 { return c.ctx.epochZkVersion }
 
 func (c *Controller) setActive(id kafka.BrokerID) {

@@ -6,8 +6,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// Topic deletion. A topic is queued (topicsToBeDeleted), may be ineligible for now (a replica is dead, a reassignment
-// runs), and is started once (topicsWithDeletionStarted). No timer drives it: events do. Kafka: TopicDeletionManager.
+// Topic deletion. A topic is queued (topicsToBeDeleted), may be ineligible for now (a replica is
+// dead, a reassignment runs), and is started once (topicsWithDeletionStarted). No timer drives it:
+// events do. Kafka: TopicDeletionManager.
 
 // IsQueuedUpForDeletion reports whether a topic's deletion is under way here.
 // Kafka: TopicDeletionManager.isTopicQueuedUpForDeletion.
@@ -17,7 +18,8 @@ func (c *Controller) isQueuedUpForDeletion(topic string) bool {
 	return c.cfg.DeleteTopic && c.ctx.isTopicQueuedUpForDeletion(topic)
 }
 
-// initDeletions finds the deletions that the last controller left, and holds back those that cannot go on now.
+// initDeletions finds the deletions that the last controller left, and holds back those that cannot
+// go on now.
 // Kafka: KafkaController.fetchTopicDeletionsInProgress, TopicDeletionManager.init.
 func (c *Controller) initDeletions() error {
 	marked, err := c.zk.GetTopicDeletions()
@@ -34,7 +36,8 @@ func (c *Controller) initDeletions() error {
 	for _, t := range held {
 		c.ctx.markIneligible(t, true)
 	}
-	c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.init", env.A("topics", env.Strings(marked)), env.A("ineligible", env.Strings(held)))
+	c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.init", env.A("topics", env.Strings(marked)),
+		env.A("ineligible", env.Strings(held)))
 	return nil
 }
 
@@ -56,8 +59,9 @@ func (c *Controller) topicsReassigning() set[string] {
 	return topics
 }
 
-// processTopicDeletion takes up new markers. Those of topics that the controller does not know are removed, so a
-// deletion that is asked for before the topic's creation was processed is lost. Kafka: processTopicDeletion.
+// processTopicDeletion takes up new markers. Those of topics that the controller does not know are
+// removed, so a deletion that is asked for before the topic's creation was processed is lost.
+// Kafka: processTopicDeletion.
 func (c *Controller) processTopicDeletion() error {
 	if !c.IsActive() {
 		return nil
@@ -70,7 +74,8 @@ func (c *Controller) processTopicDeletion() error {
 	unknown := keep(marked, func(t string) bool { return !c.ctx.allTopics.has(t) })
 	known := keep(marked, func(t string) bool { return c.ctx.allTopics.has(t) })
 	c.j.because(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.asked",
-		[]env.Path{env.P("zk", zkdata.DeleteTopicsPath, "pzxid"), env.P("ctx", c.j.id, "allTopics")}, env.A("topics", env.Strings(known)), env.A("unknown", env.Strings(unknown)))
+		[]env.Path{env.P("zk", zkdata.DeleteTopicsPath, "pzxid"), env.P("ctx", c.j.id, "allTopics")},
+		env.A("topics", env.Strings(known)), env.A("unknown", env.Strings(unknown)))
 	if len(unknown) > 0 {
 		if err := c.zk.DeleteTopicDeletions(unknown, c.fence()); err != nil {
 			return err
@@ -82,7 +87,8 @@ func (c *Controller) processTopicDeletion() error {
 	if len(known) == 0 {
 		return nil
 	}
-	// Only topics that are queued already can be held back, so this does nothing for a new one, as in 2.8.2.
+	// Only topics that are queued already can be held back, so this does nothing for a new one, as
+	// in 2.8.2.
 	if c.e.Fix(env.FixDeletionWaits) {
 		c.ctx.queueTopicDeletion(known)
 	}
@@ -92,18 +98,21 @@ func (c *Controller) processTopicDeletion() error {
 	return c.resumeDeletions()
 }
 
-// markTopicsIneligible holds back those of the topics that are queued. Kafka: markTopicIneligibleForDeletion.
+// markTopicsIneligible holds back those of the topics that are queued. Kafka:
+// markTopicIneligibleForDeletion.
 func (c *Controller) markTopicsIneligible(topics []string, reason string) {
 	held := keep(topics, c.isQueuedUpForDeletion)
 	for _, t := range held {
 		c.ctx.markIneligible(t, true)
 	}
 	if len(held) > 0 {
-		c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.hold", env.A("topics", env.Strings(held)), env.A("reason", reason))
+		c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.hold", env.A("topics", env.Strings(held)),
+			env.A("reason", reason))
 	}
 }
 
-// resumeDeletionForTopics lifts what holds topics back, whatever it was. Kafka: resumeDeletionForTopics.
+// resumeDeletionForTopics lifts what holds topics back, whatever it was. Kafka:
+// resumeDeletionForTopics.
 func (c *Controller) resumeDeletionForTopics(topics []string) error {
 	queued := keep(topics, c.isQueuedUpForDeletion)
 	if len(queued) == 0 {
@@ -137,8 +146,8 @@ func (c *Controller) tryTopicDeletion() error {
 	return c.resumeDeletions()
 }
 
-// resumeDeletions goes over all queued topics: finished ones are completed, failed replicas get another chance, and what
-// may start is started. Kafka: TopicDeletionManager.resumeDeletions.
+// resumeDeletions goes over all queued topics: finished ones are completed, failed replicas get
+// another chance, and what may start is started. Kafka: TopicDeletionManager.resumeDeletions.
 func (c *Controller) resumeDeletions() error {
 	x := c.ctx
 	var retry, start []string
@@ -151,10 +160,12 @@ func (c *Controller) resumeDeletions() error {
 			if err := c.completeDeleteTopic(t); err != nil {
 				return err
 			}
-		case !x.isAnyReplicaInState(t, kafka.ReplicaDeletionStarted) && x.isAnyReplicaInState(t, kafka.ReplicaDeletionIneligible):
+		case !x.isAnyReplicaInState(t, kafka.ReplicaDeletionStarted) && x.isAnyReplicaInState(t,
+			kafka.ReplicaDeletionIneligible):
 			retry = append(retry, t)
 		}
-		if c.isQueuedUpForDeletion(t) && !x.topicsIneligibleForDeletion.has(t) && !x.isAnyReplicaInState(t, kafka.ReplicaDeletionStarted) {
+		if c.isQueuedUpForDeletion(t) && !x.topicsIneligibleForDeletion.has(t) &&
+			!x.isAnyReplicaInState(t, kafka.ReplicaDeletionStarted) {
 			start = append(start, t)
 		}
 	}
@@ -171,7 +182,8 @@ func (c *Controller) resumeDeletions() error {
 	return c.onTopicDeletion(x.order.NameTable(start))
 }
 
-// onTopicDeletion starts deletions: the partitions cease to exist, brokers forget them, their replicas are stopped.
+// onTopicDeletion starts deletions: the partitions cease to exist, brokers forget them, their
+// replicas are stopped.
 // Kafka: TopicDeletionManager.onTopicDeletion.
 func (c *Controller) onTopicDeletion(topics []string) error {
 	x := c.ctx
@@ -197,7 +209,8 @@ func (c *Controller) onTopicDeletion(topics []string) error {
 	return c.onPartitionDeletion(topics)
 }
 
-// onPartitionDeletion stops and deletes the replicas on live brokers; a topic with a dead replica is held back.
+// onPartitionDeletion stops and deletes the replicas on live brokers; a topic with a dead replica
+// is held back.
 // Kafka: TopicDeletionManager.onPartitionDeletion.
 func (c *Controller) onPartitionDeletion(topics []string) error {
 	x := c.ctx
@@ -227,7 +240,8 @@ func (c *Controller) onPartitionDeletion(topics []string) error {
 	return nil
 }
 
-// failReplicaDeletion: the replicas cannot be deleted now. Kafka: TopicDeletionManager.failReplicaDeletion.
+// failReplicaDeletion: the replicas cannot be deleted now. Kafka:
+// TopicDeletionManager.failReplicaDeletion.
 func (c *Controller) failReplicaDeletion(replicas []kafka.PartitionReplica) error {
 	failed := keep(replicas, func(r kafka.PartitionReplica) bool { return c.isQueuedUpForDeletion(r.Topic) })
 	if len(failed) == 0 {
@@ -241,7 +255,8 @@ func (c *Controller) failReplicaDeletion(replicas []kafka.PartitionReplica) erro
 }
 
 // processTopicDeletionStopReplicaResponse: a broker has deleted replicas, or not. Kafka:
-// KafkaController.processTopicDeletionStopReplicaResponseReceived, TopicDeletionManager.completeReplicaDeletion.
+// KafkaController.processTopicDeletionStopReplicaResponseReceived,
+// TopicDeletionManager.completeReplicaDeletion.
 func (c *Controller) processTopicDeletionStopReplicaResponse(ev controlResponse) error {
 	var failed, done []kafka.PartitionReplica
 	for _, p := range ev.resp.Errors {
@@ -262,10 +277,12 @@ func (c *Controller) processTopicDeletionStopReplicaResponse(ev controlResponse)
 	return c.resumeDeletions()
 }
 
-// completeDeleteTopic removes every trace of a topic, its marker last. Kafka: TopicDeletionManager.completeDeleteTopic.
+// completeDeleteTopic removes every trace of a topic, its marker last. Kafka:
+// TopicDeletionManager.completeDeleteTopic.
 func (c *Controller) completeDeleteTopic(topic string) error {
 	c.unregisterPartitionModificationsHandler(topic)
-	if err := c.rsm.handleStateChanges(c.ctx.replicasInState(topic, kafka.ReplicaDeletionSuccessful), kafka.NonExistentReplica); err != nil {
+	if err := c.rsm.handleStateChanges(c.ctx.replicasInState(topic, kafka.ReplicaDeletionSuccessful),
+		kafka.NonExistentReplica); err != nil {
 		return err
 	}
 	if err := c.zk.DeleteTopicZNode(topic, c.fence()); err != nil {

@@ -6,7 +6,8 @@ import (
 	"controllerscope/core/zkclient"
 )
 
-// processStartup begins to watch /controller and runs for the office. Kafka: KafkaController.processStartup.
+// processStartup begins to watch /controller and runs for the office. Kafka:
+// KafkaController.processStartup.
 func (c *Controller) processStartup() error {
 	if _, err := c.registerControllerHandler(); err != nil {
 		return err
@@ -22,7 +23,8 @@ func (c *Controller) processReelect() error {
 	return c.elect()
 }
 
-// processRegisterBrokerAndReelect: this process has a new session. Kafka: processRegisterBrokerAndReelect.
+// processRegisterBrokerAndReelect: this process has a new session. Kafka:
+// processRegisterBrokerAndReelect.
 func (c *Controller) processRegisterBrokerAndReelect() error {
 	if _, err := c.cfg.RegisterBroker(); err != nil {
 		return err
@@ -30,14 +32,16 @@ func (c *Controller) processRegisterBrokerAndReelect() error {
 	return c.processReelect()
 }
 
-// processExpire: the session of this process is over, whatever it was. Kafka: KafkaController.processExpire.
+// processExpire: the session of this process is over, whatever it was. Kafka:
+// KafkaController.processExpire.
 func (c *Controller) processExpire() error {
 	c.setActive(kafka.NoBroker)
 	c.onControllerResignation()
 	return nil
 }
 
-// registerControllerHandler watches /controller and reports whether it exists. Every broker does so, always.
+// registerControllerHandler watches /controller and reports whether it exists. Every broker does
+// so, always.
 // Kafka: ControllerChangeHandler.
 func (c *Controller) registerControllerHandler() (bool, error) {
 	return c.zk.RegisterZNodeChangeHandlerAndCheckExistence(controllerPath, zkclient.ZNodeChangeHandler{
@@ -47,8 +51,9 @@ func (c *Controller) registerControllerHandler() (bool, error) {
 	})
 }
 
-// elect tries to become the controller. Losing is not an error: the winner's id is read instead. Any other error after
-// winning gives the office up, so that others can run. Kafka: KafkaController.elect.
+// elect tries to become the controller. Losing is not an error: the winner's id is read instead.
+// Any other error after winning gives the office up, so that others can run. Kafka:
+// KafkaController.elect.
 func (c *Controller) elect() error {
 	id, err := c.zk.GetControllerID()
 	if err != nil {
@@ -71,7 +76,8 @@ func (c *Controller) elect() error {
 		if c.activeControllerID == kafka.NoBroker {
 			key = "elect.lostToNobody"
 		}
-		c.j.note(env.CtxSet, controllerPath, key, env.A("controller", env.Int(c.activeControllerID)), env.A("error", err.Error()))
+		c.j.note(env.CtxSet, controllerPath, key, env.A("controller", env.Int(c.activeControllerID)),
+			env.A("error", err.Error()))
 		return nil
 	default:
 		c.j.note(env.CtxSet, "", "elect.failed", env.A("error", err.Error()))
@@ -88,11 +94,13 @@ func (c *Controller) takeOffice() error {
 	c.ctx.setEpoch(epoch, zkVersion)
 	c.activeControllerID = c.cfg.BrokerID
 	c.noteActive()
-	c.j.note(env.CtxSet, controllerPath, "elect.won", env.A("controller", env.Int(c.cfg.BrokerID)), env.A("epoch", env.Int(epoch)))
+	c.j.note(env.CtxSet, controllerPath, "elect.won", env.A("controller", env.Int(c.cfg.BrokerID)),
+		env.A("epoch", env.Int(epoch)))
 	return c.onControllerFailover()
 }
 
-// maybeResign reads who is the controller, watching /controller again, and resigns if this broker no longer is.
+// maybeResign reads who is the controller, watching /controller again, and resigns if this broker
+// no longer is.
 // Kafka: KafkaController.maybeResign.
 func (c *Controller) maybeResign() error {
 	wasActive := c.IsActive()
@@ -110,8 +118,9 @@ func (c *Controller) maybeResign() error {
 	return nil
 }
 
-// triggerControllerMove gives the office up: it resigns and deletes /controller, so that every broker runs again. If
-// /controller names another broker nothing is done. Kafka: KafkaController.triggerControllerMove.
+// triggerControllerMove gives the office up: it resigns and deletes /controller, so that every
+// broker runs again. If /controller names another broker nothing is done. Kafka:
+// KafkaController.triggerControllerMove.
 func (c *Controller) triggerControllerMove() error {
 	id, err := c.zk.GetControllerID()
 	if err != nil {
@@ -133,7 +142,8 @@ func (c *Controller) triggerControllerMove() error {
 	return nil
 }
 
-// handleIllegalState: the controller's own batch contradicts itself, so it gives the office up; the error stays.
+// handleIllegalState: the controller's own batch contradicts itself, so it gives the office up; the
+// error stays.
 // Kafka: KafkaController.handleIllegalState.
 func (c *Controller) handleIllegalState(err error) error {
 	c.batch.clear()

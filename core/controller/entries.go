@@ -6,8 +6,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// entries are what a batch has for one recipient: one for each partition, in the order in which they came, which is most
-// often the order in which they are sent. The zero value is empty.
+// entries are what a batch has for one recipient: one for each partition, in the order in which
+// they came, which is most often the order in which they are sent. The zero value is empty.
 type entries[E any] struct {
 	places
 	chunks [][]E // of chunk entries each but the last: a long list grows without being copied
@@ -41,9 +41,11 @@ func (e *entries[E]) of(tp kafka.TopicPartition) *E {
 
 // places are those of partitions in a list.
 type places struct {
-	tps   []kafka.TopicPartition
-	next  int                            // after that of the partition looked for last: most often it is looked for next
-	room  int                            // how many entries Kafka's map made room for: it does so also before it replaces one
+	tps []kafka.TopicPartition
+	// after that of the partition looked for last: most often it is looked for next
+	next int
+	// how many entries Kafka's map made room for: it does so also before it replaces one
+	room  int
 	mixed bool                           // the partitions did not come in ascending order
 	other map[kafka.TopicPartition]int32 // made when one is looked for that is neither the next nor above all others
 }
@@ -90,8 +92,8 @@ func (l *places) sorted() []kafka.TopicPartition {
 	return tps
 }
 
-// ordered are the partitions as a request has them: by topic, in the order of the map that Kafka's batch is. t is nil for a
-// map that is new.
+// ordered are the partitions as a request has them: by topic, in the order of the map that Kafka's
+// batch is. t is nil for a map that is new.
 func (l *places) ordered(o kafka.Order, t *kafka.Table) []kafka.TopicPartition {
 	if o == kafka.Scala {
 		if t == nil {

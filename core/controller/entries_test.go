@@ -36,8 +36,8 @@ func asked() map[string][]kafka.TopicPartition {
 	}
 }
 
-// Whatever order partitions come in, each has one entry, entries stand in the order in which they came first, and the sorted
-// list has each of them once.
+// Whatever order partitions come in, each has one entry, entries stand in the order in which they
+// came first, and the sorted list has each of them once.
 func TestEntriesKeepOneForEachPartition(t *testing.T) {
 	for name, tps := range asked() {
 		t.Run(name, func(t *testing.T) {
@@ -65,7 +65,12 @@ func TestEntriesKeepOneForEachPartition(t *testing.T) {
 // What comes in order needs no map: taking office adds each partition once for each broker.
 func TestEntriesInOrderNeedNoMap(t *testing.T) {
 	all := asked()
-	for name, made := range map[string]bool{"ascending": false, "twice in order": false, "with gaps": true, "the last one again": true} {
+	for name, made := range map[string]bool{
+		"ascending":          false,
+		"twice in order":     false,
+		"with gaps":          true,
+		"the last one again": true,
+	} {
 		var e entries[numberedEntry]
 		for _, tp := range all[name] {
 			e.of(tp)

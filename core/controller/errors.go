@@ -19,7 +19,8 @@ func isIllegalState(err error) bool {
 	return errors.As(err, &e)
 }
 
-// stateChangeFailedError is Kafka's StateChangeFailedException: a partition or replica could not be moved.
+// stateChangeFailedError is Kafka's StateChangeFailedException: a partition or replica could not be
+// moved.
 type stateChangeFailedError struct{ reason string }
 
 func (e stateChangeFailedError) Error() string { return e.reason }
@@ -33,7 +34,8 @@ func isStateChangeFailed(err error) bool {
 	return errors.As(err, &e)
 }
 
-// noPreferredReplica: Kafka asks an empty replica list for its head and fails with NoSuchElementException.
+// noPreferredReplica: Kafka asks an empty replica list for its head and fails with
+// NoSuchElementException.
 func noPreferredReplica(tp kafka.TopicPartition) error {
 	return fmt.Errorf("%s has an empty replica list, so it has no preferred replica", tp)
 }

@@ -6,7 +6,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// State is what the controller is doing; the values are those of Kafka's gauge ControllerState. Kafka: ControllerState.
+// State is what the controller is doing; the values are those of Kafka's gauge ControllerState.
+// Kafka: ControllerState.
 type State uint8
 
 const (
@@ -73,7 +74,8 @@ func (brokerModifications) name() string       { return "BrokerModifications" }
 func (brokerModifications) state() State       { return StateBrokerChange }
 func (ev brokerModifications) args() []env.Arg { return []env.Arg{env.A("broker", env.Int(ev.broker))} }
 
-// partitionReassignmentIsrChange: the state of a partition under reassignment changed; only below protocol 2.7-IV2.
+// partitionReassignmentIsrChange: the state of a partition under reassignment changed; only below
+// protocol 2.7-IV2.
 type partitionReassignmentIsrChange struct{ tp kafka.TopicPartition }
 
 func (partitionReassignmentIsrChange) name() string { return "PartitionReassignmentIsrChange" }
@@ -89,7 +91,8 @@ func (partitionModifications) name() string       { return "PartitionModificatio
 func (partitionModifications) state() State       { return StateTopicChange }
 func (ev partitionModifications) args() []env.Arg { return []env.Arg{env.A("topic", ev.topic)} }
 
-// replicaLeaderElection asks for elections of one kind. partitions nil means those listed in the znode.
+// replicaLeaderElection asks for elections of one kind. partitions nil means those listed in the
+// znode.
 type replicaLeaderElection struct {
 	partitions []kafka.TopicPartition
 	election   electionType
@@ -100,7 +103,8 @@ type replicaLeaderElection struct {
 func (replicaLeaderElection) name() string { return "ReplicaLeaderElection" }
 func (replicaLeaderElection) state() State { return StateManualLeaderBalance }
 func (ev replicaLeaderElection) args() []env.Arg {
-	return []env.Arg{partitionArg("partitions", ev.partitions), env.A("election", ev.election.String()), env.A("trigger", ev.trigger.String())}
+	return []env.Arg{partitionArg("partitions", ev.partitions), env.A("election", ev.election.String()),
+		env.A("trigger", ev.trigger.String())}
 }
 
 // controlledShutdown is a broker's request to be relieved of its leaderships.
@@ -155,7 +159,8 @@ func (ev controlResponse) args() []env.Arg {
 			failed = append(failed, p.TopicPartition.String()+" "+p.Error.Error())
 		}
 	}
-	return []env.Arg{env.A("broker", env.Int(ev.broker)), env.A("request", ev.request), env.A("error", ev.resp.Error.Error()),
+	return []env.Arg{env.A("broker", env.Int(ev.broker)), env.A("request", ev.request),
+		env.A("error", ev.resp.Error.Error()),
 		env.A("errors", failed)}
 }
 

@@ -18,12 +18,14 @@ const (
 
 func brokerPath(id kafka.BrokerID) string { return zkdata.BrokerIDPath(id) }
 
-// firstRebalanceMS is when a new controller first checks the leader balance. Kafka: onControllerFailover.
+// firstRebalanceMS is when a new controller first checks the leader balance. Kafka:
+// onControllerFailover.
 const firstRebalanceMS = 5000
 
-// onControllerFailover does what a new controller must do, in Kafka's order: watch, load, announce the live brokers (a
-// broker cannot follow a leader that it does not know to be alive), start the replica machine, then the partition
-// machine, then resume what the last controller left. Kafka: KafkaController.onControllerFailover.
+// onControllerFailover does what a new controller must do, in Kafka's order: watch, load, announce
+// the live brokers (a broker cannot follow a leader that it does not know to be alive), start the
+// replica machine, then the partition machine, then resume what the last controller left. Kafka:
+// KafkaController.onControllerFailover.
 func (c *Controller) onControllerFailover() error {
 	steps := []func() error{
 		c.maybeSetupFeatureVersioning,
@@ -54,7 +56,8 @@ func (c *Controller) ready() error {
 	return nil
 }
 
-// registerFailoverHandlers: the child handlers cost nothing yet; the two of /admin arm their watches at once.
+// registerFailoverHandlers: the child handlers cost nothing yet; the two of /admin arm their
+// watches at once.
 func (c *Controller) registerFailoverHandlers() error {
 	put := func(ev event) func() { return func() { c.putEvent(ev) } }
 	c.zk.RegisterZNodeChildChangeHandler(brokersPath, put(brokerChangeEvent))
@@ -69,10 +72,12 @@ func (c *Controller) registerFailoverHandlers() error {
 	return err
 }
 
-// registerPreferredElectionHandler and registerReassignmentHandler hear of the creation only, and report existence.
+// registerPreferredElectionHandler and registerReassignmentHandler hear of the creation only, and
+// report existence.
 func (c *Controller) registerPreferredElectionHandler() (bool, error) {
-	return c.zk.RegisterZNodeChangeHandlerAndCheckExistence(zkdata.PreferredReplicaElectionPath, zkclient.ZNodeChangeHandler{
-		Created: func() { c.putEvent(replicaLeaderElection{election: preferredElection, trigger: zkTriggered}) }})
+	return c.zk.RegisterZNodeChangeHandlerAndCheckExistence(zkdata.PreferredReplicaElectionPath,
+		zkclient.ZNodeChangeHandler{
+			Created: func() { c.putEvent(replicaLeaderElection{election: preferredElection, trigger: zkTriggered}) }})
 }
 
 func (c *Controller) registerReassignmentHandler() (bool, error) {
@@ -80,7 +85,8 @@ func (c *Controller) registerReassignmentHandler() (bool, error) {
 		Created: func() { c.putEvent(zkPartitionReassignmentEvent) }})
 }
 
-// initializeControllerContext reads the whole cluster. Kafka: KafkaController.initializeControllerContext.
+// initializeControllerContext reads the whole cluster. Kafka:
+// KafkaController.initializeControllerContext.
 func (c *Controller) initializeControllerContext() error {
 	x := c.ctx
 	current, err := c.readBrokers()
@@ -141,7 +147,8 @@ func (c *Controller) loadTopics(names []string) error {
 	return nil
 }
 
-// updateLeaderAndIsrCache reads states into the context; what is missing or not JSON leaves the context as it is.
+// updateLeaderAndIsrCache reads states into the context; what is missing or not JSON leaves the
+// context as it is.
 // Kafka: KafkaController.updateLeaderAndIsrCache.
 func (c *Controller) updateLeaderAndIsrCache(tps []kafka.TopicPartition) error {
 	states, err := c.zk.GetTopicPartitionStates(tps)
@@ -183,7 +190,8 @@ func (c *Controller) registerPartitionModificationsHandlers(topics []string) {
 	}
 }
 
-// readBrokers reads the registrations, which watches the list. Kafka: getAllBrokerAndEpochsInCluster.
+// readBrokers reads the registrations, which watches the list. Kafka:
+// getAllBrokerAndEpochsInCluster.
 func (c *Controller) readBrokers() (map[kafka.BrokerID]liveBroker, error) {
 	list, err := c.zk.GetAllBrokerAndEpochsInCluster()
 	if err != nil {
@@ -196,7 +204,8 @@ func (c *Controller) readBrokers() (map[kafka.BrokerID]liveBroker, error) {
 	return out, nil
 }
 
-// startScheduler lets timed work begin: the check of the leader balance. Kafka: onControllerFailover, its last steps.
+// startScheduler lets timed work begin: the check of the leader balance. Kafka:
+// onControllerFailover, its last steps.
 func (c *Controller) startScheduler() error {
 	c.scheduler = true
 	if c.cfg.AutoLeaderRebalance {
@@ -207,12 +216,13 @@ func (c *Controller) startScheduler() error {
 
 var errFeatureTimeout = errors.New("the feature cache did not reach the version of /feature in time")
 
-// featureTimeoutMS is how long a new controller waits for its own feature cache: zookeeper.connection.timeout.ms, which
-// defaults to the session timeout.
+// featureTimeoutMS is how long a new controller waits for its own feature cache:
+// zookeeper.connection.timeout.ms, which defaults to the session timeout.
 const featureTimeoutMS = 18000
 
-// maybeSetupFeatureVersioning makes sure that /feature exists and is enabled, and waits until this process has seen what
-// it wrote; below protocol 2.7-IV0 it makes sure that it is disabled. These writes are not fenced.
+// maybeSetupFeatureVersioning makes sure that /feature exists and is enabled, and waits until this
+// process has seen what it wrote; below protocol 2.7-IV0 it makes sure that it is disabled. These
+// writes are not fenced.
 // Kafka: KafkaController.enableFeatureVersioning, disableFeatureVersioning.
 func (c *Controller) maybeSetupFeatureVersioning() error {
 	if c.cfg.Protocol < kafka.V2_7_IV0 {

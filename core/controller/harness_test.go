@@ -20,8 +20,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// world is a small world for controllers: a store that answers at once, and threads that run one at a time, each until it
-// waits. After every note the document is compared with a full dump.
+// world is a small world for controllers: a store that answers at once, and threads that run one at
+// a time, each until it waits. After every note the document is compared with a full dump.
 type world struct {
 	t        *testing.T
 	store    *zkmem.Store
@@ -46,7 +46,13 @@ type world struct {
 }
 
 func newWorld(t *testing.T) *world {
-	w := &world{t: t, store: zkmem.New(zkmem.Options{}), now: 1_000, owners: map[zk.SessionID]zk.Owner{}, doc: trace.NewDocument()}
+	w := &world{
+		t:      t,
+		store:  zkmem.New(zkmem.Options{}),
+		now:    1_000,
+		owners: map[zk.SessionID]zk.Owner{},
+		doc:    trace.NewDocument(),
+	}
 	w.answer = func(_ kafka.BrokerID, r request.Request) (request.ControlResponse, error) { return allNone(r), nil }
 	id, _, _, err := w.store.Open(w.now, 18_000)
 	require.NoError(t, err)
@@ -70,7 +76,8 @@ func allNone(r request.Request) request.ControlResponse {
 	return resp
 }
 
-// proc is one process: it is the Env, the Net, the Connector and, through session, the Session of its controller.
+// proc is one process: it is the Env, the Net, the Connector and, through session, the Session of
+// its controller.
 type proc struct {
 	w       *world
 	id      kafka.BrokerID
@@ -102,9 +109,23 @@ type timer struct {
 func (w *world) start(id kafka.BrokerID, change ...func(*Config)) *proc {
 	p := &proc{w: w, id: id, guards: map[string]bool{}}
 	p.zk = zkclient.New(p, p, zkclient.Options{Client: id.String(), TimeoutMS: 18_000})
-	info := zkdata.DefaultBrokerInfo(kafka.Broker{ID: id, Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: "b" + id.String(), Port: 9092}}})
-	cfg := Config{BrokerID: id, Protocol: kafka.LatestAPIVersion(), DeleteTopic: true, LeaderImbalancePercentage: 10, LeaderImbalanceCheckIntervalSeconds: 300,
-		RegisterBroker: func() (int64, error) { return p.zk.RegisterBroker(info) }}
+	info := zkdata.DefaultBrokerInfo(kafka.Broker{
+		ID: id,
+		Endpoints: []kafka.Endpoint{{
+			Listener: "PLAINTEXT",
+			Protocol: "PLAINTEXT",
+			Host:     "b" + id.String(),
+			Port:     9092,
+		}},
+	})
+	cfg := Config{
+		BrokerID:                            id,
+		Protocol:                            kafka.LatestAPIVersion(),
+		DeleteTopic:                         true,
+		LeaderImbalancePercentage:           10,
+		LeaderImbalanceCheckIntervalSeconds: 300,
+		RegisterBroker:                      func() (int64, error) { return p.zk.RegisterBroker(info) },
+	}
 	for _, f := range change {
 		f(&cfg)
 	}
@@ -218,7 +239,8 @@ func (p *proc) Note(n env.Note) {
 		q.zk.Dump(full)
 	}
 	if diff, ok := w.doc.FirstDifference(full); ok {
-		require.Fail(w.t, "the document and the world part", "after note %s %s: %v: document %v, world %v", n.Kind, n.Msg, diff.Path, diff.Before, diff.After)
+		require.Fail(w.t, "the document and the world part", "after note %s %s: %v: document %v, world %v",
+			n.Kind, n.Msg, diff.Path, diff.Before, diff.After)
 	}
 }
 
@@ -229,7 +251,11 @@ func (p *proc) Send(c request.Conn, id string, r request.Request, done func(requ
 		w.pending = append(w.pending, func() { resp, err := w.answer(c.To, r); done(resp, err) })
 		return
 	}
-	p.Note(env.Note{Kind: env.ReqSend, Msg: "net.send", Changes: []env.Change{env.Unset("lane", p.id.String()+">"+c.To.String(), id)}})
+	p.Note(env.Note{
+		Kind:    env.ReqSend,
+		Msg:     "net.send",
+		Changes: []env.Change{env.Unset("lane", p.id.String()+">"+c.To.String(), id)},
+	})
 	w.sent = append(w.sent, requestText(c.To, r))
 	if l, ok := r.(request.LeaderAndIsr); ok {
 		p.leaderAndIsr = append(p.leaderAndIsr, l)
@@ -254,7 +280,8 @@ func requestText(to kafka.BrokerID, r request.Request) string {
 		}
 	case request.UpdateMetadata:
 		for _, p := range r.Partitions {
-			parts = append(parts, fmt.Sprintf("%s %s offline=%v", p.TopicPartition, stateText(p.LeaderAndIsr), p.Offline))
+			parts = append(parts, fmt.Sprintf("%s %s offline=%v", p.TopicPartition,
+				stateText(p.LeaderAndIsr), p.Offline))
 		}
 		var live []kafka.BrokerID
 		for _, b := range r.LiveBrokers {
@@ -426,7 +453,11 @@ func topicOp(name string, assignment ...[]kafka.BrokerID) zk.Op {
 	for i, replicas := range assignment {
 		parts[int32(i)] = kafka.ReplicaAssignment{Replicas: replicas}
 	}
-	return zk.Op{Kind: zk.Create, Path: zkdata.TopicPath(name), Data: zkdata.EncodeTopic(kafka.UUID{0: name[0], 1: name[len(name)-1]}, parts)}
+	return zk.Op{
+		Kind: zk.Create,
+		Path: zkdata.TopicPath(name),
+		Data: zkdata.EncodeTopic(kafka.UUID{0: name[0], 1: name[len(name)-1]}, parts),
+	}
 }
 
 // state reads the state znode of a partition as text.
@@ -465,13 +496,16 @@ func (w *world) to(id kafka.BrokerID) []string {
 }
 
 // alterIsr sends a leader's proposal to a controller and returns the answer for its partition.
-func (w *world) alterIsr(ctl *proc, leader kafka.BrokerID, tp string, leaderEpoch int32, isr []kafka.BrokerID, zkVersion int32) request.AlterIsrResponse {
+func (w *world) alterIsr(
+	ctl *proc, leader kafka.BrokerID, tp string, leaderEpoch int32, isr []kafka.BrokerID, zkVersion int32,
+) request.AlterIsrResponse {
 	p, err := kafka.ParseTopicPartition(tp)
 	require.NoError(w.t, err)
 	_, stat, _ := w.store.Node(zkdata.BrokerIDPath(leader))
 	var got request.AlterIsrResponse
 	ctl.ctl.AlterIsr(request.AlterIsr{BrokerID: leader, BrokerEpoch: stat.Czxid,
-		Partitions: []request.AlterIsrPartition{{TopicPartition: p, LeaderEpoch: leaderEpoch, ISR: isr, ZkVersion: zkVersion}}},
+		Partitions: []request.AlterIsrPartition{{TopicPartition: p, LeaderEpoch: leaderEpoch,
+			ISR: isr, ZkVersion: zkVersion}}},
 		func(r request.AlterIsrResponse) { got = r })
 	w.run()
 	return got
@@ -514,7 +548,8 @@ const zkSet = zk.Set
 
 // isStateWrite tells a fenced write of a state znode.
 func isStateWrite(op zk.Op) bool {
-	return op.Kind == zk.Multi && len(op.Ops) == 2 && op.Ops[1].Kind == zk.Set && strings.HasSuffix(op.Ops[1].Path, "/state")
+	return op.Kind == zk.Multi && len(op.Ops) == 2 && op.Ops[1].Kind == zk.Set &&
+		strings.HasSuffix(op.Ops[1].Path, "/state")
 }
 
 // messageArgs are the arguments that each key carries.

@@ -10,9 +10,10 @@ import (
 	"controllerscope/core/zkclient"
 )
 
-// processAlterIsr stores the ISRs that a leader proposes. The leader epoch stays and no LeaderAndIsr goes out; metadata of
-// all named partitions goes to everybody, also of those that were refused. An error, even the loss of the controllership,
-// is only told to the caller. Kafka: KafkaController.processAlterIsr.
+// processAlterIsr stores the ISRs that a leader proposes. The leader epoch stays and no
+// LeaderAndIsr goes out; metadata of all named partitions goes to everybody, also of those that
+// were refused. An error, even the loss of the controllership, is only told to the caller. Kafka:
+// KafkaController.processAlterIsr.
 func (c *Controller) processAlterIsr(ev alterIsrReceived) error {
 	x := c.ctx
 	if !c.IsActive() {
@@ -26,7 +27,8 @@ func (c *Controller) processAlterIsr(ev alterIsrReceived) error {
 	}
 	results, err := c.alterIsrs(ev.req)
 	if err != nil {
-		c.j.note(env.CtxSet, "", "alterIsr.failed", env.A("broker", env.Int(ev.req.BrokerID)), env.A("error", err.Error()))
+		c.j.note(env.CtxSet, "", "alterIsr.failed", env.A("broker", env.Int(ev.req.BrokerID)),
+			env.A("error", err.Error()))
 		c.replyAlterIsr(ev, request.AlterIsrResponse{Error: kafka.UNKNOWN_SERVER_ERROR})
 		return nil
 	}
@@ -54,7 +56,12 @@ func (c *Controller) alterIsrs(req request.AlterIsr) (map[kafka.TopicPartition]r
 	for _, p := range req.Partitions {
 		tp := p.TopicPartition
 		named = append(named, tp)
-		proposed := kafka.LeaderAndIsr{Leader: req.BrokerID, LeaderEpoch: p.LeaderEpoch, ISR: p.ISR, ZkVersion: p.ZkVersion}
+		proposed := kafka.LeaderAndIsr{
+			Leader:      req.BrokerID,
+			LeaderEpoch: p.LeaderEpoch,
+			ISR:         p.ISR,
+			ZkVersion:   p.ZkVersion,
+		}
 		info, known := x.leadership(tp)
 		verdict := "write"
 		switch {
@@ -64,21 +71,25 @@ func (c *Controller) alterIsrs(req request.AlterIsr) (map[kafka.TopicPartition]r
 		case p.LeaderEpoch < info.LeaderEpoch:
 			results[tp] = refusedIsr(tp, kafka.FENCED_LEADER_EPOCH)
 			verdict = kafka.FENCED_LEADER_EPOCH.Error()
-		case proposed.Leader == info.Leader && proposed.LeaderEpoch == info.LeaderEpoch && slices.Equal(proposed.ISR, info.ISR):
+		case proposed.Leader == info.Leader && proposed.LeaderEpoch == info.LeaderEpoch &&
+			slices.Equal(proposed.ISR, info.ISR):
 			results[tp] = request.AlterIsrResult{TopicPartition: tp, LeaderAndIsr: info.LeaderAndIsr}
 			verdict = "unchanged"
 		default:
 			updates = append(updates, zkclient.PartitionLeaderAndIsr{TopicPartition: tp, LeaderAndIsr: proposed})
 		}
 		if c.j.on() {
-			c.j.because(env.CtxSet, tp.String(), "alterIsr.decide", []env.Path{env.P("ctx", c.j.id, "partitionLeadershipInfo", tp.String())},
-				env.A("broker", env.Int(req.BrokerID)), env.A("isr", env.Ints(p.ISR)), env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
+			c.j.because(env.CtxSet, tp.String(), "alterIsr.decide",
+				[]env.Path{env.P("ctx", c.j.id, "partitionLeadershipInfo", tp.String())},
+				env.A("broker", env.Int(req.BrokerID)), env.A("isr", env.Ints(p.ISR)),
+				env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
 				env.A("zkVersion", env.Int(p.ZkVersion)), env.A("verdict", verdict))
 		}
 	}
-	written, err := c.zk.UpdateLeaderAndIsr(c.inMapOrder(updates, func(tps []kafka.TopicPartition) []kafka.TopicPartition {
-		return kafka.PartitionOrder(c.cfg.Order, tps, nil)
-	}), x.epoch, c.fence())
+	written, err := c.zk.UpdateLeaderAndIsr(c.inMapOrder(updates,
+		func(tps []kafka.TopicPartition) []kafka.TopicPartition {
+			return kafka.PartitionOrder(c.cfg.Order, tps, nil)
+		}), x.epoch, c.fence())
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +99,8 @@ func (c *Controller) alterIsrs(req request.AlterIsr) (map[kafka.TopicPartition]r
 			results[f.TopicPartition] = refusedIsr(f.TopicPartition, errorFor(f.Err))
 			continue
 		}
-		results[f.TopicPartition] = request.AlterIsrResult{TopicPartition: f.TopicPartition, LeaderAndIsr: f.LeaderAndIsr}
+		results[f.TopicPartition] = request.AlterIsrResult{TopicPartition: f.TopicPartition,
+			LeaderAndIsr: f.LeaderAndIsr}
 		stored = append(stored, f.TopicPartition)
 	}
 	for _, tp := range written.PartitionsToRetry {
@@ -110,7 +122,8 @@ func (c *Controller) replyAlterIsr(ev alterIsrReceived, resp request.AlterIsrRes
 		for _, p := range resp.Partitions {
 			verdicts = append(verdicts, env.A(p.TopicPartition.String(), p.Error.Error()))
 		}
-		c.j.note(env.CtxSet, "broker "+ev.req.BrokerID.String(), "alterIsr.reply", env.A("broker", env.Int(ev.req.BrokerID)),
+		c.j.note(env.CtxSet, "broker "+ev.req.BrokerID.String(), "alterIsr.reply",
+			env.A("broker", env.Int(ev.req.BrokerID)),
 			env.A("error", resp.Error.Error()), env.A("partitions", verdicts.Sorted()))
 	}
 	ev.reply(resp)

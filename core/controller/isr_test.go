@@ -39,11 +39,21 @@ func TestAlterIsrIsRefused(t *testing.T) {
 		top   kafka.Error
 		first kafka.Error
 	}{
-		{"unchanged", func() request.AlterIsrResponse { return w.alterIsr(one, 1, "a-0", 0, ids(1, 2), 99) }, kafka.NONE, kafka.NONE},
-		{"unknown", func() request.AlterIsrResponse { return w.alterIsr(one, 1, "b-0", 0, ids(1), 0) }, kafka.NONE, kafka.UNKNOWN_TOPIC_OR_PARTITION},
-		{"version", func() request.AlterIsrResponse { return w.alterIsr(one, 1, "a-0", 0, ids(1), 7) }, kafka.NONE, kafka.INVALID_UPDATE_VERSION},
-		{"not the controller", func() request.AlterIsrResponse { return w.alterIsr(two, 1, "a-0", 0, ids(1), 0) }, kafka.NOT_CONTROLLER, kafka.NONE},
-		{"unknown broker", func() request.AlterIsrResponse { return w.alterIsr(one, 9, "a-0", 0, ids(1), 0) }, kafka.STALE_BROKER_EPOCH, kafka.NONE},
+		{"unchanged", func() request.AlterIsrResponse {
+			return w.alterIsr(one, 1, "a-0", 0, ids(1, 2), 99)
+		}, kafka.NONE, kafka.NONE},
+		{"unknown", func() request.AlterIsrResponse {
+			return w.alterIsr(one, 1, "b-0", 0, ids(1), 0)
+		}, kafka.NONE, kafka.UNKNOWN_TOPIC_OR_PARTITION},
+		{"version", func() request.AlterIsrResponse {
+			return w.alterIsr(one, 1, "a-0", 0, ids(1), 7)
+		}, kafka.NONE, kafka.INVALID_UPDATE_VERSION},
+		{"not the controller", func() request.AlterIsrResponse {
+			return w.alterIsr(two, 1, "a-0", 0, ids(1), 0)
+		}, kafka.NOT_CONTROLLER, kafka.NONE},
+		{"unknown broker", func() request.AlterIsrResponse {
+			return w.alterIsr(one, 9, "a-0", 0, ids(1), 0)
+		}, kafka.STALE_BROKER_EPOCH, kafka.NONE},
 	} {
 		resp := c.ask()
 		require.Equal(t, c.top, resp.Error, c.name)
@@ -56,7 +66,8 @@ func TestAlterIsrIsRefused(t *testing.T) {
 	w.kill(two)
 	require.Equal(t, "1/[1]/1", w.state("a-0"))
 	require.Equal(t, kafka.FENCED_LEADER_EPOCH, w.alterIsr(one, 1, "a-0", 0, ids(1, 2), 1).Partitions[0].Error)
-	require.Equal(t, kafka.NONE, w.alterIsr(one, 1, "a-0", 1, ids(1, 2), 1).Partitions[0].Error, "nobody checks that the members live")
+	require.Equal(t, kafka.NONE, w.alterIsr(one, 1, "a-0", 1, ids(1, 2), 1).Partitions[0].Error,
+		"nobody checks that the members live")
 }
 
 // The loss of the controllership is only told to the caller. Kafka: trap TR-12.
@@ -124,5 +135,6 @@ func TestLeaderAndIsrResponseTellsOfAFailedDirectory(t *testing.T) {
 	w.topic("a", ids(2, 1))
 	require.Equal(t, "1/[1]/1", w.state("a-0"))
 	require.True(t, one.ctl.ctx.replicasOnOfflineDirs[2].has(tpOf("a", 0)))
-	require.Equal(t, kafka.OfflineReplica, one.ctl.ctx.replicaState(kafka.PartitionReplica{TopicPartition: tpOf("a", 0), Replica: 2}))
+	require.Equal(t, kafka.OfflineReplica,
+		one.ctl.ctx.replicaState(kafka.PartitionReplica{TopicPartition: tpOf("a", 0), Replica: 2}))
 }

@@ -5,7 +5,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// journal is the controller's env.Journal. The package's tests compare document and world after every note.
+// journal is the controller's env.Journal. The package's tests compare document and world after
+// every note.
 type journal struct {
 	e   env.Env
 	all env.Journal
@@ -39,7 +40,8 @@ func (j *journal) flush(entity, key string, args ...env.Arg) {
 	}
 }
 
-// event records what happens to an event of the queue. Who takes it out reads what was put there: the put is a cause.
+// event records what happens to an event of the queue. Who takes it out reads what was put there:
+// the put is a cause.
 func (j *journal) event(kind env.Kind, ev *queuedEvent, key string, args ...env.Arg) {
 	if !j.on() {
 		return

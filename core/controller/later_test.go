@@ -37,13 +37,15 @@ func (w *world) assignment(topic string) map[int32]kafka.ReplicaAssignment {
 func TestA7Reassign(t *testing.T) {
 	w, one := onSix(t)
 	var results []request.PartitionResult
-	one.ctl.AlterPartitionReassignments([]request.PartitionReassignment{{TopicPartition: tpOf("a", 0), Replicas: ids(4, 5, 6)}}, func(r []request.PartitionResult, top kafka.Error) {
+	one.ctl.AlterPartitionReassignments([]request.PartitionReassignment{{TopicPartition: tpOf("a", 0),
+		Replicas: ids(4, 5, 6)}}, func(r []request.PartitionResult, top kafka.Error) {
 		require.Equal(t, kafka.NONE, top)
 		results = r
 	})
 	w.run()
 	require.Equal(t, []request.PartitionResult{{TopicPartition: tpOf("a", 0)}}, results, "accepted, not finished")
-	require.Equal(t, kafka.ReplicaAssignment{Replicas: ids(4, 5, 6, 1, 2, 3), Adding: ids(4, 5, 6), Removing: ids(1, 2, 3)}, w.assignment("a")[0])
+	require.Equal(t, kafka.ReplicaAssignment{Replicas: ids(4, 5, 6, 1, 2, 3), Adding: ids(4, 5, 6),
+		Removing: ids(1, 2, 3)}, w.assignment("a")[0])
 	require.Equal(t, "1/[1 2 3]/1", w.state("a-0"))
 	require.Equal(t, []string{
 		"LeaderAndIsr>5 a-0 1/[1 2 3]/1 new=true",
@@ -68,12 +70,15 @@ func TestA7Reassign(t *testing.T) {
 		"set /brokers/topics/a/partitions/0/state 4/[3 4 5 6]/4",
 		"set /brokers/topics/a/partitions/0/state 4/[4 5 6]/5",
 	}, w.stateWrites())
-	require.Equal(t, kafka.ReplicaAssignment{Replicas: ids(4, 5, 6), Adding: nil, Removing: nil}.Replicas, w.assignment("a")[0].Replicas)
+	require.Equal(t, kafka.ReplicaAssignment{Replicas: ids(4, 5, 6), Adding: nil, Removing: nil}.Replicas,
+		w.assignment("a")[0].Replicas)
 	require.False(t, w.assignment("a")[0].IsReassigning())
 	stops := keep(w.sent, func(s string) bool { return s[:11] == "StopReplica" })
 	require.ElementsMatch(t, []string{
-		"StopReplica>1 a-0 epoch=2 delete=false", "StopReplica>2 a-0 epoch=3 delete=false", "StopReplica>3 a-0 epoch=4 delete=false",
-		"StopReplica>1 a-0 epoch=5 delete=true", "StopReplica>2 a-0 epoch=5 delete=true", "StopReplica>3 a-0 epoch=5 delete=true",
+		"StopReplica>1 a-0 epoch=2 delete=false", "StopReplica>2 a-0 epoch=3 delete=false",
+		"StopReplica>3 a-0 epoch=4 delete=false",
+		"StopReplica>1 a-0 epoch=5 delete=true", "StopReplica>2 a-0 epoch=5 delete=true",
+		"StopReplica>3 a-0 epoch=5 delete=true",
 	}, stops)
 	require.Empty(t, one.ctl.ctx.partitionsReassigned)
 }
@@ -84,16 +89,32 @@ func TestReassignmentIsRefused(t *testing.T) {
 		ask  request.PartitionReassignment
 		want kafka.Error
 	}{
-		{request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: []kafka.BrokerID{}}, kafka.INVALID_REPLICA_ASSIGNMENT},
-		{request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: ids(1, 1)}, kafka.INVALID_REPLICA_ASSIGNMENT},
-		{request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: ids(-1)}, kafka.INVALID_REPLICA_ASSIGNMENT},
-		{request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: ids(9)}, kafka.INVALID_REPLICA_ASSIGNMENT},
+		{
+			request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: []kafka.BrokerID{}},
+			kafka.INVALID_REPLICA_ASSIGNMENT,
+		},
+		{
+			request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: ids(1, 1)},
+			kafka.INVALID_REPLICA_ASSIGNMENT,
+		},
+		{
+			request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: ids(-1)},
+			kafka.INVALID_REPLICA_ASSIGNMENT,
+		},
+		{
+			request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: ids(9)},
+			kafka.INVALID_REPLICA_ASSIGNMENT,
+		},
 		{request.PartitionReassignment{TopicPartition: tpOf("a", 0), Replicas: nil}, kafka.NO_REASSIGNMENT_IN_PROGRESS},
 		{request.PartitionReassignment{TopicPartition: tpOf("b", 0), Replicas: nil}, kafka.NO_REASSIGNMENT_IN_PROGRESS},
-		{request.PartitionReassignment{TopicPartition: tpOf("b", 0), Replicas: ids(1)}, kafka.UNKNOWN_TOPIC_OR_PARTITION},
+		{
+			request.PartitionReassignment{TopicPartition: tpOf("b", 0), Replicas: ids(1)},
+			kafka.UNKNOWN_TOPIC_OR_PARTITION,
+		},
 	} {
 		var got []request.PartitionResult
-		one.ctl.AlterPartitionReassignments([]request.PartitionReassignment{c.ask}, func(r []request.PartitionResult, _ kafka.Error) { got = r })
+		one.ctl.AlterPartitionReassignments([]request.PartitionReassignment{c.ask},
+			func(r []request.PartitionResult, _ kafka.Error) { got = r })
 		w.run()
 		require.Equal(t, c.want, got[0].Error, c.ask)
 	}
@@ -104,7 +125,8 @@ func TestReassignmentIsRefused(t *testing.T) {
 func TestReassignToTheSameAndCancel(t *testing.T) {
 	w, one := onSix(t)
 	ask := func(to []kafka.BrokerID) {
-		one.ctl.AlterPartitionReassignments([]request.PartitionReassignment{{TopicPartition: tpOf("a", 0), Replicas: to}}, func([]request.PartitionResult, kafka.Error) {})
+		one.ctl.AlterPartitionReassignments([]request.PartitionReassignment{{TopicPartition: tpOf("a", 0),
+			Replicas: to}}, func([]request.PartitionResult, kafka.Error) {})
 		w.run()
 	}
 	ask(ids(1, 2, 3))
@@ -169,7 +191,8 @@ func TestA9ControlledShutdown(t *testing.T) {
 	w, one, _, _ := onThree(t, "a", ids(2, 1, 3), ids(1, 2, 3))
 	_, stat, _ := w.store.Node("/brokers/ids/2")
 	ask := func(epoch int64) (got request.ControlledShutdownResponse) {
-		one.ctl.ControlledShutdown(request.ControlledShutdown{BrokerID: 2, BrokerEpoch: epoch}, func(r request.ControlledShutdownResponse) { got = r })
+		one.ctl.ControlledShutdown(request.ControlledShutdown{BrokerID: 2, BrokerEpoch: epoch},
+			func(r request.ControlledShutdownResponse) { got = r })
 		w.run()
 		return got
 	}
@@ -195,7 +218,8 @@ func TestControlledShutdownOfAllButOne(t *testing.T) {
 		state     string
 	}{{3, nil, "1/[1 2]/1"}, {2, nil, "1/[1]/2"}, {1, []kafka.TopicPartition{tpOf("a", 0)}, "1/[1]/2"}} {
 		var got request.ControlledShutdownResponse
-		one.ctl.ControlledShutdown(request.ControlledShutdown{BrokerID: c.id, BrokerEpoch: kafka.UnknownBrokerEpoch}, func(r request.ControlledShutdownResponse) { got = r })
+		one.ctl.ControlledShutdown(request.ControlledShutdown{BrokerID: c.id,
+			BrokerEpoch: kafka.UnknownBrokerEpoch}, func(r request.ControlledShutdownResponse) { got = r })
 		w.run()
 		require.Equal(t, c.remaining, got.Remaining)
 		require.Equal(t, c.state, w.state("a-0"))
@@ -215,7 +239,8 @@ func TestAutoRebalance(t *testing.T) {
 	one.fire("auto-leader-rebalance-task")
 	require.Equal(t, "2/[1 2]/2", w.state("a-0"))
 	require.Equal(t, int64(300_000), one.timers[0].MS)
-	require.NotContains(t, w.asked, "1: multi(check /controller_epoch, delete /admin/preferred_replica_election NONODE)")
+	require.NotContains(t, w.asked,
+		"1: multi(check /controller_epoch, delete /admin/preferred_replica_election NONODE)")
 }
 
 func TestElectLeaders(t *testing.T) {
@@ -233,7 +258,8 @@ func TestElectLeaders(t *testing.T) {
 		return got
 	}
 	require.Equal(t, map[kafka.TopicPartition]kafka.Error{tpOf("a", 0): kafka.PREFERRED_LEADER_NOT_AVAILABLE,
-		tpOf("a", 1): kafka.ELECTION_NOT_NEEDED, tpOf("x", 0): kafka.UNKNOWN_TOPIC_OR_PARTITION}, elect(false, tpOf("a", 0), tpOf("a", 1), tpOf("x", 0)))
+		tpOf("a", 1): kafka.ELECTION_NOT_NEEDED, tpOf("x", 0): kafka.UNKNOWN_TOPIC_OR_PARTITION},
+		elect(false, tpOf("a", 0), tpOf("a", 1), tpOf("x", 0)))
 	require.Equal(t, map[kafka.TopicPartition]kafka.Error{tpOf("a", 0): kafka.ELECTION_NOT_NEEDED,
 		tpOf("a", 2): kafka.ELIGIBLE_LEADERS_NOT_AVAILABLE}, elect(true, tpOf("a", 0), tpOf("a", 2)))
 }
@@ -241,9 +267,15 @@ func TestElectLeaders(t *testing.T) {
 func TestNotifications(t *testing.T) {
 	w, one, _, _ := onThree(t, "a", ids(1, 2))
 	w.do(zk.Op{Kind: zk.Set, Path: "/brokers/topics/a/partitions/0/state", Version: -1,
-		Data: zkdata.EncodeTopicPartitionState(kafka.Leadership{ControllerEpoch: 1, LeaderAndIsr: kafka.LeaderAndIsr{Leader: 1, ISR: ids(1)}})})
+		Data: zkdata.EncodeTopicPartitionState(kafka.Leadership{ControllerEpoch: 1,
+			LeaderAndIsr: kafka.LeaderAndIsr{Leader: 1, ISR: ids(1)}})})
 	w.forgetLog()
-	w.do(zk.Op{Kind: zk.Create, Mode: zk.PersistentSequential, Path: zkdata.IsrChangeSequencePath, Data: zkdata.EncodeIsrChange([]kafka.TopicPartition{tpOf("a", 0)})})
+	w.do(zk.Op{
+		Kind: zk.Create,
+		Mode: zk.PersistentSequential,
+		Path: zkdata.IsrChangeSequencePath,
+		Data: zkdata.EncodeIsrChange([]kafka.TopicPartition{tpOf("a", 0)}),
+	})
 	require.Equal(t, ids(1), leadershipOf(one.ctl.ctx, tpOf("a", 0)).ISR)
 	require.Equal(t, []string{"UpdateMetadata>2 live=[1 2 3]; a-0 1/[1]/0 offline=[]"}, w.to(2))
 
@@ -255,7 +287,12 @@ func TestNotifications(t *testing.T) {
 		}
 		return resp, nil
 	}
-	w.do(zk.Op{Kind: zk.Create, Mode: zk.PersistentSequential, Path: zkdata.LogDirEventSequencePath, Data: zkdata.EncodeLogDirEvent(1)})
+	w.do(zk.Op{
+		Kind: zk.Create,
+		Mode: zk.PersistentSequential,
+		Path: zkdata.LogDirEventSequencePath,
+		Data: zkdata.EncodeLogDirEvent(1),
+	})
 	require.Equal(t, "-1/[1]/1", w.state("a-0"), "the only ISR member is on the failed directory")
 	require.Equal(t, kafka.OfflinePartition, one.ctl.ctx.partitionState(tpOf("a", 0)))
 	for _, path := range []string{"/isr_change_notification", "/log_dir_event_notification"} {

@@ -27,7 +27,8 @@ func (p *proc) within(f func()) {
 	p.w.run()
 }
 
-// All pairs: an illegal move changes nothing and is noted; a legal one that needs no election ends in its target.
+// All pairs: an illegal move changes nothing and is noted; a legal one that needs no election ends
+// in its target.
 func TestPartitionMachineAllPairs(t *testing.T) {
 	for _, from := range kafka.PartitionStates() {
 		for _, to := range kafka.PartitionStates() {
@@ -37,13 +38,16 @@ func TestPartitionMachineAllPairs(t *testing.T) {
 				tp := tpOf("a", 0)
 				p.ctl.ctx.putPartitionState(tp, from)
 				var err error
-				p.within(func() { _, err = p.ctl.psm.handleStateChanges([]kafka.TopicPartition{tp}, to, offlineStrategy(false)) })
+				p.within(func() {
+					_, err = p.ctl.psm.handleStateChanges([]kafka.TopicPartition{tp}, to, offlineStrategy(false))
+				})
 				require.NoError(t, err)
 				want := from
 				if from.CanBecome(to) && !(from == kafka.NewPartition && to == kafka.OnlinePartition) {
 					want = to
 				}
-				require.Equal(t, want, p.ctl.ctx.partitionState(tp), "a state znode that exists keeps a new partition new")
+				require.Equal(t, want, p.ctl.ctx.partitionState(tp),
+					"a state znode that exists keeps a new partition new")
 				if !from.CanBecome(to) {
 					require.Equal(t, []string{"psm.invalid"}, w.keys(env.SmRefuse))
 				}
@@ -84,12 +88,17 @@ func TestRequestsOfReplicaMoves(t *testing.T) {
 		want     []string // to broker 2
 		state    kafka.ReplicaState
 	}{
-		{2, kafka.NonExistentReplica, kafka.NewReplica, []string{"LeaderAndIsr>2 a-0 1/[1 2]/0 new=true", "UpdateMetadata>2 live=[1 2 3]; a-0 1/[1 2]/0 offline=[]"}, kafka.NewReplica},
+		{2, kafka.NonExistentReplica, kafka.NewReplica, []string{"LeaderAndIsr>2 a-0 1/[1 2]/0 new=true",
+			"UpdateMetadata>2 live=[1 2 3]; a-0 1/[1 2]/0 offline=[]"}, kafka.NewReplica},
 		{1, kafka.NonExistentReplica, kafka.NewReplica, nil, kafka.NonExistentReplica}, // the leader cannot become new
 		{2, kafka.NewReplica, kafka.OnlineReplica, nil, kafka.OnlineReplica},
-		{2, kafka.OfflineReplica, kafka.OnlineReplica, []string{"LeaderAndIsr>2 a-0 1/[1 2]/0 new=false", "UpdateMetadata>2 live=[1 2 3]; a-0 1/[1 2]/0 offline=[]"}, kafka.OnlineReplica},
-		{2, kafka.OnlineReplica, kafka.OfflineReplica, []string{"UpdateMetadata>2 live=[1 2 3]; a-0 1/[1]/1 offline=[]", "StopReplica>2 a-0 epoch=0 delete=false"}, kafka.OfflineReplica},
-		{2, kafka.OfflineReplica, kafka.ReplicaDeletionStarted, []string{"StopReplica>2 a-0 epoch=0 delete=true"}, kafka.ReplicaDeletionStarted},
+		{2, kafka.OfflineReplica, kafka.OnlineReplica, []string{"LeaderAndIsr>2 a-0 1/[1 2]/0 new=false",
+			"UpdateMetadata>2 live=[1 2 3]; a-0 1/[1 2]/0 offline=[]"}, kafka.OnlineReplica},
+		{2, kafka.OnlineReplica, kafka.OfflineReplica,
+			[]string{"UpdateMetadata>2 live=[1 2 3]; a-0 1/[1]/1 offline=[]",
+				"StopReplica>2 a-0 epoch=0 delete=false"}, kafka.OfflineReplica},
+		{2, kafka.OfflineReplica, kafka.ReplicaDeletionStarted,
+			[]string{"StopReplica>2 a-0 epoch=0 delete=true"}, kafka.ReplicaDeletionStarted},
 		{2, kafka.ReplicaDeletionStarted, kafka.ReplicaDeletionIneligible, nil, kafka.ReplicaDeletionIneligible},
 	} {
 		w, p := machines(t)

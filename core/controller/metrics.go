@@ -18,14 +18,20 @@ type gauge struct {
 }
 
 func (g gauges) list() []gauge {
-	return []gauge{{"OfflinePartitionsCount", g.offlinePartitions}, {"PreferredReplicaImbalanceCount", g.preferredReplicaImbalance},
-		{"GlobalTopicCount", g.topics}, {"GlobalPartitionCount", g.partitions}, {"TopicsToDeleteCount", g.topicsToDelete},
-		{"ReplicasToDeleteCount", g.replicasToDelete}, {"TopicsIneligibleToDeleteCount", g.topicsIneligible},
-		{"ReplicasIneligibleToDeleteCount", g.replicasIneligible}}
+	return []gauge{
+		{"OfflinePartitionsCount", g.offlinePartitions},
+		{"PreferredReplicaImbalanceCount", g.preferredReplicaImbalance},
+		{"GlobalTopicCount", g.topics},
+		{"GlobalPartitionCount", g.partitions},
+		{"TopicsToDeleteCount", g.topicsToDelete},
+		{"ReplicasToDeleteCount", g.replicasToDelete},
+		{"TopicsIneligibleToDeleteCount", g.topicsIneligible},
+		{"ReplicasIneligibleToDeleteCount", g.replicasIneligible},
+	}
 }
 
-// updateMetrics refreshes the gauges while this broker is the controller; resignation sets them to zero.
-// GlobalPartitionCount counts the partitions with leadership info.
+// updateMetrics refreshes the gauges while this broker is the controller; resignation sets them to
+// zero. GlobalPartitionCount counts the partitions with leadership info.
 func (c *Controller) updateMetrics() {
 	if !c.IsActive() {
 		c.showGauges(c.gauges)
@@ -48,8 +54,9 @@ func (c *Controller) updateMetrics() {
 	c.showGauges(g)
 }
 
-// replicasInDeletion counts, over the topics to be deleted, the replicas that are not deleted yet, and those that cannot be.
-// Kafka maps its set of topics to a set of counts: topics with the same count are counted once.
+// replicasInDeletion counts, over the topics to be deleted, the replicas that are not deleted yet,
+// and those that cannot be. Kafka maps its set of topics to a set of counts: topics with the same
+// count are counted once.
 func (c *Controller) replicasInDeletion() (toDelete, ineligible int) {
 	left, stuck := map[int]bool{}, map[int]bool{}
 	for topic := range c.ctx.topicsToBeDeleted {

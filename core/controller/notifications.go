@@ -6,8 +6,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// processIsrChangeNotification takes in ISRs that leaders wrote themselves, as they do below protocol 2.7-IV2: refresh,
-// tell everybody, and remove exactly the notifications that were read, whatever happened.
+// processIsrChangeNotification takes in ISRs that leaders wrote themselves, as they do below
+// protocol 2.7-IV2: refresh, tell everybody, and remove exactly the notifications that were read,
+// whatever happened.
 // Kafka: KafkaController.processIsrChangeNotification.
 func (c *Controller) processIsrChangeNotification() error {
 	if !c.IsActive() {
@@ -24,7 +25,8 @@ func (c *Controller) processIsrChangeNotification() error {
 	return err
 }
 
-// takeInIsrChanges reads the states of the partitions in the order of their notices, and what two notices name twice.
+// takeInIsrChanges reads the states of the partitions in the order of their notices, and what two
+// notices name twice.
 func (c *Controller) takeInIsrChanges(sequences []string) error {
 	notices, err := c.zk.GetPartitionsFromIsrChangeNotifications(sequences)
 	if err != nil {
@@ -52,8 +54,9 @@ func (c *Controller) takeInIsrChanges(sequences []string) error {
 	return nil
 }
 
-// processLogDirEventNotification: log directories of brokers have failed. All replicas on these brokers are told their
-// leadership again; the answers say which of them are on a failed directory. Kafka: processLogDirEventNotification.
+// processLogDirEventNotification: log directories of brokers have failed. All replicas on these
+// brokers are told their leadership again; the answers say which of them are on a failed directory.
+// Kafka: processLogDirEventNotification.
 func (c *Controller) processLogDirEventNotification() error {
 	if !c.IsActive() {
 		return nil

@@ -19,7 +19,12 @@ func deleteOf(path string) zk.Op { return zk.Op{Kind: zk.Delete, Path: path, Ver
 func bounce(w *world, p *proc) {
 	data, _, _ := w.store.Node(zkdata.BrokerIDPath(p.id))
 	w.doQuietly(deleteOf(zkdata.BrokerIDPath(p.id)))
-	r, fx, err := w.store.Apply(w.now, p.session.id, zk.Op{Kind: zk.Create, Path: zkdata.BrokerIDPath(p.id), Data: data, Mode: zk.Ephemeral})
+	r, fx, err := w.store.Apply(w.now, p.session.id, zk.Op{
+		Kind: zk.Create,
+		Path: zkdata.BrokerIDPath(p.id),
+		Data: data,
+		Mode: zk.Ephemeral,
+	})
 	require.NoError(w.t, err)
 	require.Equal(w.t, zk.OK, r.Err)
 	w.deliver(fx)
@@ -95,8 +100,17 @@ func TestNewBouncedDeadInOneEvent(t *testing.T) {
 		if p == one && first && ops[0].Kind == zk.Children && ops[0].Path == zkdata.BrokerIDsPath {
 			first = false
 			w.doQuietly(deleteOf(zkdata.BrokerIDPath(3)))
-			w.doQuietly(zk.Op{Kind: zk.Create, Path: zkdata.BrokerIDPath(4), Mode: zk.Ephemeral, Data: zkdata.EncodeBroker(zkdata.DefaultBrokerInfo(
-				kafka.Broker{ID: 4, Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: "b4", Port: 9092}}}), 0)})
+			w.doQuietly(zk.Op{
+				Kind: zk.Create,
+				Path: zkdata.BrokerIDPath(4),
+				Mode: zk.Ephemeral,
+				Data: zkdata.EncodeBroker(zkdata.DefaultBrokerInfo(
+					kafka.Broker{
+						ID: 4,
+						Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT",
+							Host: "b4", Port: 9092}},
+					}), 0),
+			})
 		}
 	}
 	bounce(w, two)
@@ -105,7 +119,8 @@ func TestNewBouncedDeadInOneEvent(t *testing.T) {
 	require.Equal(t, []any{int64(4)}, arg(diff, "new"))
 	require.Equal(t, []any{int64(3)}, arg(diff, "dead"))
 	require.Equal(t, []any{int64(2)}, arg(diff, "bounced"))
-	// 2 counts as failed first: 3, dead already, is still taken for live and chosen; then 3's own turn comes.
+	// 2 counts as failed first: 3, dead already, is still taken for live and chosen; then 3's own
+	// turn comes.
 	require.Equal(t, []string{
 		"set /brokers/topics/a/partitions/0/state 3/[3 1]/1",
 		"set /brokers/topics/a/partitions/1/state 3/[3 1]/1",
@@ -146,7 +161,8 @@ func TestFailover(t *testing.T) {
 	w.kill(one)
 	require.True(t, two.ctl.IsActive())
 	require.Equal(t, int32(2), two.ctl.Epoch())
-	require.Equal(t, "2/[2 3]/2", w.state("a-0"), "the replica machine leaves it without a leader, the partition machine elects")
+	require.Equal(t, "2/[2 3]/2", w.state("a-0"),
+		"the replica machine leaves it without a leader, the partition machine elects")
 	require.Equal(t, "2/[2 3]/1", w.state("a-1"))
 	require.Equal(t, []string{
 		"set /brokers/topics/a/partitions/0/state -1/[2 3]/1",
@@ -164,7 +180,8 @@ func TestFailover(t *testing.T) {
 	}, w.to(3))
 }
 
-// A deposed controller learns of it at its first fenced write; what it did before stays in its memory only.
+// A deposed controller learns of it at its first fenced write; what it did before stays in its
+// memory only.
 func TestZombieIsFencedInTheMiddleOfABrokerChange(t *testing.T) {
 	w, one, two, three := onThree(t, "a", ids(3, 2), ids(2, 3))
 	done := false
@@ -202,7 +219,8 @@ func TestZombieWithoutTheFence(t *testing.T) {
 	require.Equal(t, "2/[2]/1", w.state("a-0"))
 }
 
-// After a fenced ISR change the replica machine's batch stays filled and refuses everything, for good.
+// After a fenced ISR change the replica machine's batch stays filled and refuses everything, for
+// good.
 func TestPoisonedBatch(t *testing.T) {
 	w, one, _, three := onThree(t, "a", ids(1, 3))
 	w.hold = func(p *proc, ops []zk.Op) {
@@ -226,7 +244,8 @@ func TestPoisonedBatch(t *testing.T) {
 func TestSessionExpiryOfTheController(t *testing.T) {
 	w, one, two, _ := onThree(t, "a", ids(1, 2))
 	var reply *request.ControlledShutdownResponse
-	one.ctl.ControlledShutdown(request.ControlledShutdown{BrokerID: 2}, func(r request.ControlledShutdownResponse) { reply = &r })
+	one.ctl.ControlledShutdown(request.ControlledShutdown{BrokerID: 2},
+		func(r request.ControlledShutdownResponse) { reply = &r })
 	w.end(one.session, true)
 	w.run()
 	require.NotNil(t, reply)
@@ -247,8 +266,8 @@ func TestOperatorDeletesTheController(t *testing.T) {
 	require.Equal(t, "1/[1 2]/0", w.state("a-0"))
 }
 
-// An error after winning that is not the loss of the office makes the broker give it up; here the cause goes away before
-// it runs again.
+// An error after winning that is not the loss of the office makes the broker give it up; here the
+// cause goes away before it runs again.
 func TestFailedFailoverDeletesController(t *testing.T) {
 	w := newWorld(t)
 	w.doQuietly(zk.Op{Kind: zk.Create, Path: "/feature", Data: []byte("not JSON")})
@@ -258,7 +277,9 @@ func TestFailedFailoverDeletesController(t *testing.T) {
 		}
 	}
 	one := w.start(1)
-	require.Equal(t, []string{"elect.failed"}, keep(w.keys(env.CtxSet), func(k string) bool { return k == "elect.failed" }))
+	require.Equal(t, []string{"elect.failed"}, keep(w.keys(env.CtxSet), func(k string) bool {
+		return k == "elect.failed"
+	}))
 	require.True(t, one.ctl.IsActive())
 	require.Equal(t, int32(2), one.ctl.Epoch())
 }

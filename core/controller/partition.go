@@ -2,9 +2,10 @@ package controller
 
 import "controllerscope/core/kafka"
 
-// partition is all that the context holds of one partition. Kafka's ControllerContext keeps it in four maps
-// (partitionAssignments, partitionLeadershipInfo, partitionStates, replicaStates); here it is found at once. A record stays for
-// as long as the context: also of a deleted partition a state is left (but see prunePartitions).
+// partition is all that the context holds of one partition. Kafka's ControllerContext keeps it in
+// four maps (partitionAssignments, partitionLeadershipInfo, partitionStates, replicaStates); here
+// it is found at once. A record stays for as long as the context: also of a deleted partition a
+// state is left (but see prunePartitions).
 type partition struct {
 	kafka.TopicPartition
 	assigned   bool // the authority for whether it exists
@@ -51,7 +52,8 @@ func (p *partition) placeOf(b kafka.BrokerID) int {
 	return -1
 }
 
-// assignment is the full assignment, empty if the partition is unknown. Kafka: partitionFullReplicaAssignment.
+// assignment is the full assignment, empty if the partition is unknown. Kafka:
+// partitionFullReplicaAssignment.
 func (x *controllerContext) assignment(tp kafka.TopicPartition) kafka.ReplicaAssignment {
 	if p := x.partition(tp); p != nil {
 		return p.assignment
@@ -65,7 +67,8 @@ func (x *controllerContext) isAssigned(tp kafka.TopicPartition) bool {
 	return p != nil && p.assigned
 }
 
-// leadership is what is known of a partition's leadership, if anything. Kafka: ControllerContext.partitionLeadershipInfo.
+// leadership is what is known of a partition's leadership, if anything. Kafka:
+// ControllerContext.partitionLeadershipInfo.
 func (x *controllerContext) leadership(tp kafka.TopicPartition) (kafka.Leadership, bool) {
 	if p := x.partition(tp); p != nil {
 		return p.leadership, p.led
@@ -73,7 +76,8 @@ func (x *controllerContext) leadership(tp kafka.TopicPartition) (kafka.Leadershi
 	return kafka.Leadership{}, false
 }
 
-// partitionState is the state of a partition, NonExistentPartition if it has none. Kafka: ControllerContext.partitionState.
+// partitionState is the state of a partition, NonExistentPartition if it has none. Kafka:
+// ControllerContext.partitionState.
 func (x *controllerContext) partitionState(tp kafka.TopicPartition) kafka.PartitionState {
 	if p := x.partition(tp); p != nil && p.known {
 		return p.state
@@ -97,7 +101,8 @@ func (x *controllerContext) replicaState(r kafka.PartitionReplica) kafka.Replica
 	return 0
 }
 
-// index keeps, for each broker, the partitions that stand under it. A broker without partitions is absent.
+// index keeps, for each broker, the partitions that stand under it. A broker without partitions is
+// absent.
 type index map[kafka.BrokerID]set[*partition]
 
 func (x index) add(b kafka.BrokerID, p *partition) {

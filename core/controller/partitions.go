@@ -5,21 +5,23 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// partitionStateMachine moves partitions between their four states; the move to OnlinePartition creates or elects.
+// partitionStateMachine moves partitions between their four states; the move to OnlinePartition
+// creates or elects.
 // Kafka: ZkPartitionStateMachine.
 type partitionStateMachine struct {
 	c     *Controller
 	batch *requestBatch
 }
 
-// electionResult is the outcome of an election for one partition: the new leadership, or why there is none.
+// electionResult is the outcome of an election for one partition: the new leadership, or why there
+// is none.
 type electionResult struct {
 	info kafka.LeaderAndIsr
 	err  error
 }
 
-// startup gives every assigned partition its first state from what the context knows, then tries to bring online what is
-// not. Kafka: PartitionStateMachine.startup, initializePartitionState.
+// startup gives every assigned partition its first state from what the context knows, then tries to
+// bring online what is not. Kafka: PartitionStateMachine.startup, initializePartitionState.
 func (m *partitionStateMachine) startup() error {
 	x := m.c.ctx
 	for _, tp := range x.allPartitions() {
@@ -37,8 +39,8 @@ func (m *partitionStateMachine) startup() error {
 	return m.triggerOnlinePartitionStateChange()
 }
 
-// triggerOnlinePartitionStateChange tries to bring every New or Offline partition online, topics queued for deletion left
-// out. Kafka: PartitionStateMachine.triggerOnlinePartitionStateChange.
+// triggerOnlinePartitionStateChange tries to bring every New or Offline partition online, topics
+// queued for deletion left out. Kafka: PartitionStateMachine.triggerOnlinePartitionStateChange.
 func (m *partitionStateMachine) triggerOnlinePartitionStateChange() error {
 	return m.triggerOnline(m.c.ctx.partitionsNewOrOffline())
 }
@@ -58,9 +60,10 @@ func (m *partitionStateMachine) triggerOnline(tps []kafka.TopicPartition) error 
 	return err
 }
 
-// handleStateChanges moves partitions to target and sends what brokers must know. The result holds only partitions that
-// went through an election. Only the loss of the controllership is an error of the call; anything else is noted, and
-// every partition is reported as failed with it, also those that had been moved. strategy is needed for OnlinePartition.
+// handleStateChanges moves partitions to target and sends what brokers must know. The result holds
+// only partitions that went through an election. Only the loss of the controllership is an error of
+// the call; anything else is noted, and every partition is reported as failed with it, also those
+// that had been moved. strategy is needed for OnlinePartition.
 // Kafka: PartitionStateMachine.handleStateChanges.
 func (m *partitionStateMachine) handleStateChanges(tps []kafka.TopicPartition, target kafka.PartitionState,
 	strategy *strategy) (map[kafka.TopicPartition]electionResult, error) {
@@ -76,7 +79,8 @@ func (m *partitionStateMachine) handleStateChanges(tps []kafka.TopicPartition, t
 		m.c.j.note(env.SmRefuse, "", "psm.moved", env.A("target", target.String()), env.A("error", err.Error()))
 		return nil, err
 	}
-	m.c.j.note(env.SmRefuse, "", "psm.error", env.A("target", target.String()), m.c.j.partitionArg("partitions", tps), env.A("error", err.Error()))
+	m.c.j.note(env.SmRefuse, "", "psm.error", env.A("target", target.String()),
+		m.c.j.partitionArg("partitions", tps), env.A("error", err.Error()))
 	results = map[kafka.TopicPartition]electionResult{}
 	for _, tp := range tps {
 		results[tp] = electionResult{err: err}
@@ -84,7 +88,9 @@ func (m *partitionStateMachine) handleStateChanges(tps []kafka.TopicPartition, t
 	return results, nil
 }
 
-func (m *partitionStateMachine) change(tps []kafka.TopicPartition, target kafka.PartitionState, strategy *strategy) (map[kafka.TopicPartition]electionResult, error) {
+func (m *partitionStateMachine) change(
+	tps []kafka.TopicPartition, target kafka.PartitionState, strategy *strategy,
+) (map[kafka.TopicPartition]electionResult, error) {
 	if err := m.batch.newBatch(); err != nil {
 		return nil, err
 	}
@@ -149,8 +155,9 @@ func (m *partitionStateMachine) doHandleStateChanges(tps []kafka.TopicPartition,
 	return results, nil
 }
 
-// initializeLeaderAndIsr gives new partitions their first leadership: the first live replica leads, all live replicas are
-// in the ISR, leader epoch 0. Without a live replica a partition stays New. It returns those that were created.
+// initializeLeaderAndIsr gives new partitions their first leadership: the first live replica leads,
+// all live replicas are in the ISR, leader epoch 0. Without a live replica a partition stays New.
+// It returns those that were created.
 // Kafka: initializeLeaderAndIsrForPartitions.
 func (m *partitionStateMachine) initializeLeaderAndIsr(tps []kafka.TopicPartition) ([]kafka.TopicPartition, error) {
 	x := m.c.ctx
@@ -162,7 +169,8 @@ func (m *partitionStateMachine) initializeLeaderAndIsr(tps []kafka.TopicPartitio
 		}
 		live := keep(x.assignment(tp).Replicas, func(b kafka.BrokerID) bool { return x.isReplicaOnline(b, tp) })
 		if len(live) == 0 {
-			m.refuse(tp, kafka.OnlinePartition, "psm.noLiveReplica", x.factsOf(tp), env.A("replicas", env.Ints(x.assignment(tp).Replicas)))
+			m.refuse(tp, kafka.OnlinePartition, "psm.noLiveReplica", x.factsOf(tp),
+				env.A("replicas", env.Ints(x.assignment(tp).Replicas)))
 			continue
 		}
 		states[tp] = kafka.Leadership{ControllerEpoch: x.epoch,
@@ -208,7 +216,9 @@ func (m *partitionStateMachine) move(tp kafka.TopicPartition, target kafka.Parti
 }
 
 // decided notes which leadership a partition is to get, before it is written.
-func (m *partitionStateMachine) decided(tp kafka.TopicPartition, key string, reads []env.Path, l kafka.LeaderAndIsr, args ...env.Arg) {
+func (m *partitionStateMachine) decided(
+	tp kafka.TopicPartition, key string, reads []env.Path, l kafka.LeaderAndIsr, args ...env.Arg,
+) {
 	if m.c.j.on() {
 		m.c.j.because(env.CtxSet, tp.String(), key, reads, append(args, env.A("leader", env.Int(l.Leader)),
 			env.A("leaderEpoch", env.Int(l.LeaderEpoch)), env.A("isr", env.Ints(l.ISR)))...)
@@ -223,7 +233,9 @@ func (m *partitionStateMachine) failed(tp kafka.TopicPartition, target kafka.Par
 	}
 }
 
-func (m *partitionStateMachine) refuse(tp kafka.TopicPartition, target kafka.PartitionState, key string, reads []env.Path, args ...env.Arg) {
+func (m *partitionStateMachine) refuse(
+	tp kafka.TopicPartition, target kafka.PartitionState, key string, reads []env.Path, args ...env.Arg,
+) {
 	if m.c.j.on() {
 		m.c.j.because(env.SmRefuse, tp.String(), key, reads, append([]env.Arg{
 			env.A("from", m.c.ctx.partitionState(tp).String()), env.A("to", target.String())}, args...)...)

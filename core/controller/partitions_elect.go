@@ -8,9 +8,12 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// electLeaders elects until no partition is left to try again; only a version conflict is tried again, without limit.
+// electLeaders elects until no partition is left to try again; only a version conflict is tried
+// again, without limit.
 // Kafka: PartitionStateMachine.electLeaderForPartitions.
-func (m *partitionStateMachine) electLeaders(tps []kafka.TopicPartition, s *strategy) (map[kafka.TopicPartition]electionResult, error) {
+func (m *partitionStateMachine) electLeaders(
+	tps []kafka.TopicPartition, s *strategy,
+) (map[kafka.TopicPartition]electionResult, error) {
 	if s == nil {
 		return nil, illegalState("an election needs a strategy")
 	}
@@ -36,9 +39,12 @@ type candidate struct {
 	state kafka.LeaderAndIsr
 }
 
-// electOnce reads the states from ZooKeeper, chooses, writes, and puts what was written into the batch. It returns the
-// partitions whose znode had changed in between. Kafka: doElectLeaderForPartitions.
-func (m *partitionStateMachine) electOnce(tps []kafka.TopicPartition, s *strategy, results map[kafka.TopicPartition]electionResult) ([]kafka.TopicPartition, error) {
+// electOnce reads the states from ZooKeeper, chooses, writes, and puts what was written into the
+// batch. It returns the partitions whose znode had changed in between. Kafka:
+// doElectLeaderForPartitions.
+func (m *partitionStateMachine) electOnce(
+	tps []kafka.TopicPartition, s *strategy, results map[kafka.TopicPartition]electionResult,
+) ([]kafka.TopicPartition, error) {
 	candidates, err := m.readCandidates(tps, results)
 	if err != nil {
 		for _, tp := range tps {
@@ -66,7 +72,8 @@ func (m *partitionStateMachine) electOnce(tps []kafka.TopicPartition, s *strateg
 		}
 		chosen, ok := m.choose(s, c, unclean[c.tp])
 		if !ok {
-			results[c.tp] = electionResult{err: stateChangeFailed("failed to elect a leader for %s under the strategy %s", c.tp, s.kind)}
+			results[c.tp] = electionResult{err: stateChangeFailed(
+				"failed to elect a leader for %s under the strategy %s", c.tp, s.kind)}
 			continue
 		}
 		recipients[c.tp] = chosen.Recipients
@@ -76,7 +83,8 @@ func (m *partitionStateMachine) electOnce(tps []kafka.TopicPartition, s *strateg
 }
 
 // writeElected stores the elected states, each only if its znode is as it was read.
-func (m *partitionStateMachine) writeElected(updates []zkclient.PartitionLeaderAndIsr, recipients map[kafka.TopicPartition][]kafka.BrokerID,
+func (m *partitionStateMachine) writeElected(updates []zkclient.PartitionLeaderAndIsr,
+	recipients map[kafka.TopicPartition][]kafka.BrokerID,
 	results map[kafka.TopicPartition]electionResult) ([]kafka.TopicPartition, error) {
 	x := m.c.ctx
 	written, err := m.c.zk.UpdateLeaderAndIsr(m.c.inMapOrder(updates, m.c.cfg.Order.PartitionSet), x.epoch, m.c.fence())
@@ -100,14 +108,17 @@ func (m *partitionStateMachine) writeElected(updates []zkclient.PartitionLeaderA
 	m.batch.show("psm.stored")
 	for _, tp := range written.PartitionsToRetry {
 		if m.c.j.on() {
-			m.c.j.note(env.SmRefuse, tp.String(), "psm.again", env.A("from", x.partitionState(tp).String()), env.A("to", kafka.OnlinePartition.String()))
+			m.c.j.note(env.SmRefuse, tp.String(), "psm.again", env.A("from", x.partitionState(tp).String()),
+				env.A("to", kafka.OnlinePartition.String()))
 		}
 	}
 	return written.PartitionsToRetry, nil
 }
 
 // readCandidates reads the state znodes in one batch; what may not be changed is put into results.
-func (m *partitionStateMachine) readCandidates(tps []kafka.TopicPartition, results map[kafka.TopicPartition]electionResult) ([]candidate, error) {
+func (m *partitionStateMachine) readCandidates(
+	tps []kafka.TopicPartition, results map[kafka.TopicPartition]electionResult,
+) ([]candidate, error) {
 	answers, err := m.c.zk.GetTopicPartitionStatesRaw(tps)
 	if err != nil {
 		return nil, err
@@ -121,7 +132,8 @@ func (m *partitionStateMachine) readCandidates(tps []kafka.TopicPartition, resul
 		case !ok:
 			results[tp] = electionResult{err: stateChangeFailed("LeaderAndIsr information doesn't exist for %s", tp)}
 		case info.ControllerEpoch > m.c.ctx.epoch:
-			results[tp] = electionResult{err: stateChangeFailed("%s was written by a newer controller with epoch %d; ours is %d",
+			results[tp] = electionResult{err: stateChangeFailed(
+				"%s was written by a newer controller with epoch %d; ours is %d",
 				tp, info.ControllerEpoch, m.c.ctx.epoch)}
 		default:
 			out = append(out, candidate{tp, info.LeaderAndIsr})
@@ -147,9 +159,10 @@ type uncleanPermission struct {
 	source  string
 }
 
-// collectUncleanLeaderElectionState finds out for which partitions a leader outside the ISR may be chosen: only where no
-// ISR member is online. Unless the caller permits it, the topic's configuration is read from ZooKeeper now, over the
-// broker's. Kafka: PartitionStateMachine.collectUncleanLeaderElectionState.
+// collectUncleanLeaderElectionState finds out for which partitions a leader outside the ISR may be
+// chosen: only where no ISR member is online. Unless the caller permits it, the topic's
+// configuration is read from ZooKeeper now, over the broker's. Kafka:
+// PartitionStateMachine.collectUncleanLeaderElectionState.
 func (m *partitionStateMachine) collectUncleanLeaderElectionState(candidates []candidate, allow bool,
 	results map[kafka.TopicPartition]electionResult) (map[kafka.TopicPartition]uncleanPermission, error) {
 	permissions := map[kafka.TopicPartition]uncleanPermission{}
@@ -194,8 +207,11 @@ func (m *partitionStateMachine) collectUncleanLeaderElectionState(candidates []c
 
 const uncleanLeaderElectionConfig = "unclean.leader.election.enable"
 
-// createStates creates the state znodes of new partitions; the result holds one error, or nil, per partition.
-func (c *Controller) createStates(tps []kafka.TopicPartition, states map[kafka.TopicPartition]kafka.Leadership) ([]error, error) {
+// createStates creates the state znodes of new partitions; the result holds one error, or nil, per
+// partition.
+func (c *Controller) createStates(
+	tps []kafka.TopicPartition, states map[kafka.TopicPartition]kafka.Leadership,
+) ([]error, error) {
 	list := make([]zkclient.PartitionLeadership, len(tps))
 	for i, tp := range tps {
 		list[i] = zkclient.PartitionLeadership{TopicPartition: tp, Leadership: states[tp]}

@@ -6,9 +6,10 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// electPendingPreferred runs the elections that the znode asks for, on taking office. It runs also when there is none: its
-// clean-up queues the event that watches the znode again. A partition that never had a leader is an error here, and the
-// failover ends with it, as in 2.8.2. Kafka: fetchPendingPreferredReplicaElections, onReplicaElection.
+// electPendingPreferred runs the elections that the znode asks for, on taking office. It runs also
+// when there is none: its clean-up queues the event that watches the znode again. A partition that
+// never had a leader is an error here, and the failover ends with it, as in 2.8.2. Kafka:
+// fetchPendingPreferredReplicaElections, onReplicaElection.
 func (c *Controller) electPendingPreferred() error {
 	listed, err := c.zk.GetPreferredReplicaElection()
 	if err != nil {
@@ -29,19 +30,24 @@ func (c *Controller) electPendingPreferred() error {
 		}
 	}
 	c.j.because(env.CtxSet, zkdata.PreferredReplicaElectionPath, "preferred.pending",
-		[]env.Path{env.P("zk", zkdata.PreferredReplicaElectionPath, "data")}, c.j.partitionArg("listed", listed), c.j.partitionArg("pending", pending))
+		[]env.Path{env.P("zk", zkdata.PreferredReplicaElectionPath, "data")},
+		c.j.partitionArg("listed", listed), c.j.partitionArg("pending", pending))
 	_, err = c.onReplicaElection(pending, preferredElection, zkTriggered)
 	return err
 }
 
-// onReplicaElection elects and, unless an administrator's request asked for it, cleans up afterwards.
+// onReplicaElection elects and, unless an administrator's request asked for it, cleans up
+// afterwards.
 // Kafka: KafkaController.onReplicaElection.
-func (c *Controller) onReplicaElection(tps []kafka.TopicPartition, t electionType, trigger electionTrigger) (map[kafka.TopicPartition]electionResult, error) {
+func (c *Controller) onReplicaElection(
+	tps []kafka.TopicPartition, t electionType, trigger electionTrigger,
+) (map[kafka.TopicPartition]electionResult, error) {
 	s := &strategy{kind: preferredReplicaElection}
 	if t == uncleanElection {
 		s = offlineStrategy(trigger == adminClientTriggered)
 	}
-	c.j.note(env.CtxSet, "", "preferred.elect", env.A("election", t.String()), env.A("trigger", trigger.String()), c.j.partitionArg("partitions", tps))
+	c.j.note(env.CtxSet, "", "preferred.elect", env.A("election", t.String()),
+		env.A("trigger", trigger.String()), c.j.partitionArg("partitions", tps))
 	results, err := c.psm.handleStateChanges(tps, kafka.OnlinePartition, s)
 	if trigger == adminClientTriggered {
 		return results, err
@@ -52,8 +58,8 @@ func (c *Controller) onReplicaElection(tps []kafka.TopicPartition, t electionTyp
 	return results, err
 }
 
-// removePreferredElection deletes the election znode, whatever became of the elections, and queues an event to watch it
-// again. Kafka: KafkaController.removePartitionsFromPreferredReplicaElection.
+// removePreferredElection deletes the election znode, whatever became of the elections, and queues
+// an event to watch it again. Kafka: KafkaController.removePartitionsFromPreferredReplicaElection.
 func (c *Controller) removePreferredElection(tps []kafka.TopicPartition, trigger electionTrigger) error {
 	for _, tp := range tps {
 		info, ok := c.ctx.leadership(tp)
@@ -78,13 +84,15 @@ func (c *Controller) removePreferredElection(tps []kafka.TopicPartition, trigger
 	return nil
 }
 
-// missingLeadership: Kafka takes the leadership of a partition that has none and fails with NoSuchElementException.
+// missingLeadership: Kafka takes the leadership of a partition that has none and fails with
+// NoSuchElementException.
 func missingLeadership(tp kafka.TopicPartition) error {
 	return illegalState("there is no leadership of " + tp.String())
 }
 
-// processReplicaLeaderElection elects for the named partitions, or for those of the znode. A partition that never had a
-// leader makes the whole event fail, and its caller never hears back. Kafka: processReplicaLeaderElection.
+// processReplicaLeaderElection elects for the named partitions, or for those of the znode. A
+// partition that never had a leader makes the whole event fail, and its caller never hears back.
+// Kafka: processReplicaLeaderElection.
 func (c *Controller) processReplicaLeaderElection(ev replicaLeaderElection) error {
 	if !c.IsActive() {
 		ev.answerAll(kafka.NOT_CONTROLLER)
@@ -136,7 +144,8 @@ func (c *Controller) processReplicaLeaderElection(ev replicaLeaderElection) erro
 	return nil
 }
 
-// electionNeeded: a preferred election if another replica leads, an unclean one if nobody alive leads.
+// electionNeeded: a preferred election if another replica leads, an unclean one if nobody alive
+// leads.
 func (c *Controller) electionNeeded(tp kafka.TopicPartition, t electionType) (bool, error) {
 	info, ok := c.ctx.leadership(tp)
 	if !ok {

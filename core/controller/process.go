@@ -68,7 +68,8 @@ func (c *Controller) processPlain(ev plain) error {
 	return illegalState("there is no handler for the event " + ev.title)
 }
 
-// preempt answers the callers of an event that will not be processed. Callers of AlterIsr never hear back, as in 2.8.2.
+// preempt answers the callers of an event that will not be processed. Callers of AlterIsr never
+// hear back, as in 2.8.2.
 // Kafka: KafkaController.preempt.
 func (c *Controller) preempt(ev event) {
 	switch ev := ev.(type) {

@@ -6,8 +6,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// queuedEvent is an event with what the queue knows of it. Exactly one of the two happens to it, once: it is processed,
-// or it is preempted. Kafka: ControllerEventManager.QueuedEvent.
+// queuedEvent is an event with what the queue knows of it. Exactly one of the two happens to it,
+// once: it is processed, or it is preempted. Kafka: ControllerEventManager.QueuedEvent.
 type queuedEvent struct {
 	id      string // "e17", unique in the process
 	event   event
@@ -15,8 +15,8 @@ type queuedEvent struct {
 	started bool       // the controller thread has begun to process it
 }
 
-// queue is the controller's one queue: first in, first out, without limit, without priority and without merging of equal
-// events. Kafka: ControllerEventManager.
+// queue is the controller's one queue: first in, first out, without limit, without priority and
+// without merging of equal events. Kafka: ControllerEventManager.
 type queue struct {
 	j      *journal
 	last   int64
@@ -39,7 +39,8 @@ func (q *queue) put(ev event) *queuedEvent {
 	return item
 }
 
-// clearAndPut preempts every waiting event in the order of the queue, then appends ev. An event in process goes on.
+// clearAndPut preempts every waiting event in the order of the queue, then appends ev. An event in
+// process goes on.
 // Kafka: ControllerEventManager.clearAndPut.
 func (q *queue) clearAndPut(ev event, preempt func(event)) *queuedEvent {
 	for q.len() > 0 {
@@ -54,7 +55,8 @@ func (q *queue) clearAndPut(ev event, preempt func(event)) *queuedEvent {
 	return q.put(ev)
 }
 
-// take removes the oldest event and notes that it is in process; the caller has set what else changes with that.
+// take removes the oldest event and notes that it is in process; the caller has set what else
+// changes with that.
 // Kafka: ControllerEventThread.doWork, pollFromEventQueue.
 func (q *queue) take() *queuedEvent {
 	item := q.pop()

@@ -54,7 +54,12 @@ func TestPreemptAnswersCallers(t *testing.T) {
 	require.Equal(t, kafka.STALE_CONTROLLER_EPOCH, shutdown)
 	tp := kafka.TopicPartition{Topic: "a"}
 	var elected map[kafka.TopicPartition]ElectionResult
-	c.preempt(replicaLeaderElection{partitions: []kafka.TopicPartition{tp}, reply: func(r map[kafka.TopicPartition]ElectionResult) { elected = r }})
+	c.preempt(replicaLeaderElection{
+		partitions: []kafka.TopicPartition{tp},
+		reply:      func(r map[kafka.TopicPartition]ElectionResult) { elected = r },
+	})
 	require.Equal(t, map[kafka.TopicPartition]ElectionResult{tp: {Error: kafka.NOT_CONTROLLER}}, elected)
-	c.preempt(alterIsrReceived{reply: func(request.AlterIsrResponse) { t.Fatal("the caller of AlterIsr never hears back") }})
+	c.preempt(alterIsrReceived{reply: func(request.AlterIsrResponse) {
+		t.Fatal("the caller of AlterIsr never hears back")
+	}})
 }

@@ -10,9 +10,10 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// onPartitionReassignment is the master procedure. The topic znode is written first and last: it is the only lasting
-// record. As long as the target replicas are not all in the ISR, new replicas are started and told; when they are, the
-// leader moves into the target and the old replicas go. Kafka: KafkaController.onPartitionReassignment.
+// onPartitionReassignment is the master procedure. The topic znode is written first and last: it is
+// the only lasting record. As long as the target replicas are not all in the ISR, new replicas are
+// started and told; when they are, the leader moves into the target and the old replicas go. Kafka:
+// KafkaController.onPartitionReassignment.
 func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
 	if _, led := c.ctx.leadership(tp); !led && c.e.Fix(env.FixNeverLed) {
 		return missingLeadership(tp)
@@ -25,7 +26,8 @@ func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.Re
 	if err != nil {
 		return err
 	}
-	c.j.note(env.CtxSet, tp.String(), "reassign.check", env.A("complete", complete), env.A("replicas", env.Ints(a.Replicas)),
+	c.j.note(env.CtxSet, tp.String(), "reassign.check", env.A("complete", complete),
+		env.A("replicas", env.Ints(a.Replicas)),
 		env.A("adding", env.Ints(a.Adding)), env.A("removing", env.Ints(a.Removing)))
 	if complete {
 		return c.completeReassignment(tp, a)
@@ -71,8 +73,9 @@ func (c *Controller) completeReassignment(tp kafka.TopicPartition, a kafka.Repli
 	return c.resumeDeletionForTopics([]string{tp.Topic})
 }
 
-// updateCurrentReassignment makes a the assignment, in ZooKeeper before memory, and stops adding replicas of a replaced
-// reassignment that are no longer wanted. Kafka: KafkaController.updateCurrentReassignment.
+// updateCurrentReassignment makes a the assignment, in ZooKeeper before memory, and stops adding
+// replicas of a replaced reassignment that are no longer wanted. Kafka:
+// KafkaController.updateCurrentReassignment.
 func (c *Controller) updateCurrentReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
 	current := c.ctx.assignment(tp)
 	if !current.Equal(a) {
@@ -92,11 +95,13 @@ func (c *Controller) updateCurrentReassignment(tp kafka.TopicPartition, a kafka.
 	return nil
 }
 
-// alterIsr reports whether leaders propose ISRs to the controller; below that they write them themselves.
+// alterIsr reports whether leaders propose ISRs to the controller; below that they write them
+// themselves.
 func (c *Controller) alterIsr() bool { return c.cfg.Protocol >= kafka.V2_7_IV2 }
 
-// watchReassignedState hears of each change of the partition's state from its next reading on: where leaders write ISRs
-// themselves, that is how a reassignment learns of its progress. Kafka: PartitionReassignmentIsrChangeHandler.
+// watchReassignedState hears of each change of the partition's state from its next reading on:
+// where leaders write ISRs themselves, that is how a reassignment learns of its progress. Kafka:
+// PartitionReassignmentIsrChangeHandler.
 func (c *Controller) watchReassignedState(tp kafka.TopicPartition) {
 	if !c.alterIsr() {
 		c.zk.RegisterZNodeChangeHandler(zkdata.TopicPartitionStatePath(tp), zkclient.ZNodeChangeHandler{
@@ -110,7 +115,8 @@ func (c *Controller) unwatchReassignedState(tp kafka.TopicPartition) {
 	}
 }
 
-// processPartitionReassignmentIsrChange. Kafka: KafkaController.processPartitionReassignmentIsrChange.
+// processPartitionReassignmentIsrChange. Kafka:
+// KafkaController.processPartitionReassignmentIsrChange.
 func (c *Controller) processPartitionReassignmentIsrChange(tp kafka.TopicPartition) error {
 	if !c.IsActive() {
 		return nil
@@ -120,11 +126,13 @@ func (c *Controller) processPartitionReassignmentIsrChange(tp kafka.TopicPartiti
 
 func (c *Controller) storeAssignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment, key string) error {
 	err := c.ctx.putAssignment(tp, a)
-	c.j.note(env.CtxSet, tp.String(), key, env.A("replicas", env.Ints(a.Replicas)), env.A("adding", env.Ints(a.Adding)), env.A("removing", env.Ints(a.Removing)))
+	c.j.note(env.CtxSet, tp.String(), key, env.A("replicas", env.Ints(a.Replicas)),
+		env.A("adding", env.Ints(a.Adding)), env.A("removing", env.Ints(a.Removing)))
 	return err
 }
 
-// writeAssignment rewrites the topic's znode with a for this partition. Kafka: updateReplicaAssignmentForPartition.
+// writeAssignment rewrites the topic's znode with a for this partition. Kafka:
+// updateReplicaAssignmentForPartition.
 func (c *Controller) writeAssignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
 	all := map[int32]kafka.ReplicaAssignment{}
 	for number, p := range c.ctx.partitions[tp.Topic] {
@@ -145,7 +153,8 @@ func (c *Controller) writeAssignment(tp kafka.TopicPartition, a kafka.ReplicaAss
 	return nil
 }
 
-// isReassignmentComplete: every target replica is in the ISR, read now. Kafka: KafkaController.isReassignmentComplete.
+// isReassignmentComplete: every target replica is in the ISR, read now. Kafka:
+// KafkaController.isReassignmentComplete.
 func (c *Controller) isReassignmentComplete(tp kafka.TopicPartition, a kafka.ReplicaAssignment) (bool, error) {
 	if !a.IsReassigning() {
 		return true, nil
@@ -154,8 +163,8 @@ func (c *Controller) isReassignmentComplete(tp kafka.TopicPartition, a kafka.Rep
 	return found && len(a.Boxed().Target().Without(kafka.Box(info.ISR))) == 0, err
 }
 
-// updateLeaderEpochAndSendRequest raises the leader epoch, so that brokers accept the new replica lists, and tells all
-// replicas. Kafka: KafkaController.updateLeaderEpochAndSendRequest.
+// updateLeaderEpochAndSendRequest raises the leader epoch, so that brokers accept the new replica
+// lists, and tells all replicas. Kafka: KafkaController.updateLeaderEpochAndSendRequest.
 func (c *Controller) updateLeaderEpochAndSendRequest(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
 	info, err := c.updateLeaderEpoch(tp)
 	if err != nil {
@@ -179,7 +188,8 @@ func (c *Controller) updateLeaderEpochAndSendRequest(tp kafka.TopicPartition, a 
 	return nil
 }
 
-// updateLeaderEpoch writes the same leader and ISR with the next epoch, until no version conflict is in the way.
+// updateLeaderEpoch writes the same leader and ISR with the next epoch, until no version conflict
+// is in the way.
 // Kafka: KafkaController.updateLeaderEpoch.
 func (c *Controller) updateLeaderEpoch(tp kafka.TopicPartition) (kafka.Leadership, error) {
 	for {
@@ -188,13 +198,17 @@ func (c *Controller) updateLeaderEpoch(tp kafka.TopicPartition) (kafka.Leadershi
 		case err != nil:
 			return info, err
 		case !found:
-			return info, illegalState("cannot update the leader epoch of " + tp.String() + " as its leader and isr path is empty")
+			return info, illegalState("cannot update the leader epoch of " + tp.String() +
+				" as its leader and isr path is empty")
 		case info.ControllerEpoch > c.ctx.epoch:
-			return info, stateChangeFailed("the state of %s was written by another controller: its epoch is %d, ours is %d", tp, info.ControllerEpoch, c.ctx.epoch)
+			return info,
+				stateChangeFailed("the state of %s was written by another controller: its epoch is %d, ours is %d",
+					tp, info.ControllerEpoch, c.ctx.epoch)
 		}
 		next := info.LeaderAndIsr
 		next.LeaderEpoch++
-		written, err := c.zk.UpdateLeaderAndIsr([]zkclient.PartitionLeaderAndIsr{{TopicPartition: tp, LeaderAndIsr: next}}, c.ctx.epoch, c.fence())
+		written, err := c.zk.UpdateLeaderAndIsr([]zkclient.PartitionLeaderAndIsr{{TopicPartition: tp,
+			LeaderAndIsr: next}}, c.ctx.epoch, c.fence())
 		if err != nil {
 			return info, err
 		}
@@ -210,8 +224,9 @@ func (c *Controller) updateLeaderEpoch(tp kafka.TopicPartition) (kafka.Leadershi
 	}
 }
 
-// moveReassignedLeaderIfRequired elects among the target replicas if the leader is none of them or not online; otherwise
-// it only raises the leader epoch. Kafka: moveReassignedPartitionLeaderIfRequired.
+// moveReassignedLeaderIfRequired elects among the target replicas if the leader is none of them or
+// not online; otherwise it only raises the leader epoch. Kafka:
+// moveReassignedPartitionLeaderIfRequired.
 func (c *Controller) moveReassignedLeaderIfRequired(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
 	info, ok := c.ctx.leadership(tp)
 	if !ok {
@@ -220,16 +235,19 @@ func (c *Controller) moveReassignedLeaderIfRequired(tp kafka.TopicPartition, a k
 	if slices.Contains(a.Replicas, info.Leader) && c.ctx.isReplicaOnline(info.Leader, tp) {
 		return c.updateLeaderEpochAndSendRequest(tp, a)
 	}
-	_, err := c.psm.handleStateChanges([]kafka.TopicPartition{tp}, kafka.OnlinePartition, &strategy{kind: reassignElection})
+	_, err := c.psm.handleStateChanges([]kafka.TopicPartition{tp}, kafka.OnlinePartition,
+		&strategy{kind: reassignElection})
 	return err
 }
 
-// stopRemovedReplicas stops and deletes replicas, without waiting for answers. Kafka: stopRemovedReplicasOfReassignedPartition.
+// stopRemovedReplicas stops and deletes replicas, without waiting for answers. Kafka:
+// stopRemovedReplicasOfReassignedPartition.
 func (c *Controller) stopRemovedReplicas(tp kafka.TopicPartition, removed kafka.BoxedReplicas) error {
 	if err := removed.Check(); err != nil {
 		return err
 	}
-	for _, target := range []kafka.ReplicaState{kafka.OfflineReplica, kafka.ReplicaDeletionStarted, kafka.ReplicaDeletionSuccessful, kafka.NonExistentReplica} {
+	for _, target := range []kafka.ReplicaState{kafka.OfflineReplica, kafka.ReplicaDeletionStarted,
+		kafka.ReplicaDeletionSuccessful, kafka.NonExistentReplica} {
 		if err := c.rsm.handleStateChanges(replicasOf(tp, removed.IDs()), target); err != nil {
 			return err
 		}
@@ -245,8 +263,8 @@ func replicasOf(tp kafka.TopicPartition, ids []kafka.BrokerID) []kafka.Partition
 	return out
 }
 
-// maybeCompleteReassignment goes on with a reassignment that an ISR change may have completed; if it has not, nothing
-// happens. Kafka: KafkaController.maybeCompleteReassignment.
+// maybeCompleteReassignment goes on with a reassignment that an ISR change may have completed; if
+// it has not, nothing happens. Kafka: KafkaController.maybeCompleteReassignment.
 func (c *Controller) maybeCompleteReassignment(tp kafka.TopicPartition) error {
 	if !c.ctx.partitionsReassigned.has(tp) {
 		return nil
@@ -259,7 +277,8 @@ func (c *Controller) maybeCompleteReassignment(tp kafka.TopicPartition) error {
 	return c.onPartitionReassignment(tp, a)
 }
 
-// resumeReassignments goes on with those under way that pass. Kafka: KafkaController.maybeResumeReassignments.
+// resumeReassignments goes on with those under way that pass. Kafka:
+// KafkaController.maybeResumeReassignments.
 func (c *Controller) resumeReassignments(pass func(kafka.TopicPartition, kafka.ReplicaAssignment) bool) error {
 	for _, tp := range kafka.PartitionKeys(c.cfg.Order, c.ctx.partitionsReassigned, nil) {
 		if a := c.ctx.assignment(tp); pass(tp, a) {

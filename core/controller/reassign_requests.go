@@ -39,24 +39,33 @@ func (ev listPartitionReassignments) args() []env.Arg {
 	return []env.Arg{partitionArg("partitions", ev.partitions)}
 }
 
-// AlterPartitionReassignments queues a request of the API. Kafka: KafkaController.alterPartitionReassignments.
-func (c *Controller) AlterPartitionReassignments(asked []request.PartitionReassignment, reply func([]request.PartitionResult, kafka.Error)) {
+// AlterPartitionReassignments queues a request of the API. Kafka:
+// KafkaController.alterPartitionReassignments.
+func (c *Controller) AlterPartitionReassignments(
+	asked []request.PartitionReassignment, reply func([]request.PartitionResult, kafka.Error),
+) {
 	c.putEvent(apiPartitionReassignment{asked, reply})
 }
 
 // ListPartitionReassignments queues a listing. Kafka: KafkaController.listPartitionReassignments.
-func (c *Controller) ListPartitionReassignments(tps []kafka.TopicPartition, reply func([]request.OngoingReassignment, kafka.Error)) {
+func (c *Controller) ListPartitionReassignments(
+	tps []kafka.TopicPartition, reply func([]request.OngoingReassignment, kafka.Error),
+) {
 	c.putEvent(listPartitionReassignments{tps, reply})
 }
 
-// ElectionResult is the outcome of an election that a client asked for: the leader that was elected, or the error.
+// ElectionResult is the outcome of an election that a client asked for: the leader that was
+// elected, or the error.
 type ElectionResult struct {
 	Leader kafka.BrokerID // with NONE only
 	Error  kafka.Error
 }
 
-// ElectLeaders queues elections; unclean permits leaders outside the ISR. Kafka: KafkaController.electLeaders.
-func (c *Controller) ElectLeaders(tps []kafka.TopicPartition, unclean bool, reply func(map[kafka.TopicPartition]ElectionResult)) {
+// ElectLeaders queues elections; unclean permits leaders outside the ISR. Kafka:
+// KafkaController.electLeaders.
+func (c *Controller) ElectLeaders(
+	tps []kafka.TopicPartition, unclean bool, reply func(map[kafka.TopicPartition]ElectionResult),
+) {
 	t := preferredElection
 	if unclean {
 		t = uncleanElection
@@ -64,8 +73,9 @@ func (c *Controller) ElectLeaders(tps []kafka.TopicPartition, unclean bool, repl
 	c.putEvent(replicaLeaderElection{partitions: tps, election: t, trigger: adminClientTriggered, reply: reply})
 }
 
-// processApiPartitionReassignment validates, takes the partitions out of the znode (the latest request wins) and starts.
-// The loss of the controllership ends the event, and its caller never hears back.
+// processApiPartitionReassignment validates, takes the partitions out of the znode (the latest
+// request wins) and starts. The loss of the controllership ends the event, and its caller never
+// hears back.
 // Kafka: KafkaController.processApiPartitionReassignment.
 func (c *Controller) processAPIPartitionReassignment(ev apiPartitionReassignment) error {
 	if !c.IsActive() {
@@ -77,17 +87,25 @@ func (c *Controller) processAPIPartitionReassignment(ev apiPartitionReassignment
 	for _, r := range ev.asked {
 		if r.Replicas != nil {
 			if reason := c.invalidReplicas(r.TopicPartition, r.Replicas); reason != "" {
-				results[r.TopicPartition] = request.PartitionResult{TopicPartition: r.TopicPartition, Error: kafka.INVALID_REPLICA_ASSIGNMENT, Message: reason}
+				results[r.TopicPartition] = request.PartitionResult{
+					TopicPartition: r.TopicPartition,
+					Error:          kafka.INVALID_REPLICA_ASSIGNMENT,
+					Message:        reason,
+				}
 				continue
 			}
 		}
 		if a, ok := c.buildReassignment(r); ok {
 			build[r.TopicPartition] = a
 		} else {
-			results[r.TopicPartition] = request.PartitionResult{TopicPartition: r.TopicPartition, Error: kafka.NO_REASSIGNMENT_IN_PROGRESS}
+			results[r.TopicPartition] = request.PartitionResult{TopicPartition: r.TopicPartition,
+				Error: kafka.NO_REASSIGNMENT_IN_PROGRESS}
 		}
 	}
-	err := c.removeFromZkReassignment(func(e zkdata.PartitionReplicas) bool { _, ok := build[e.TopicPartition]; return ok })
+	err := c.removeFromZkReassignment(func(e zkdata.PartitionReplicas) bool {
+		_, ok := build[e.TopicPartition]
+		return ok
+	})
 	if err != nil {
 		return err
 	}
@@ -102,7 +120,8 @@ func (c *Controller) processAPIPartitionReassignment(ev apiPartitionReassignment
 	return nil
 }
 
-// invalidReplicas says what is wrong with a target list, "" for nothing. Kafka: KafkaController.validateReplicas.
+// invalidReplicas says what is wrong with a target list, "" for nothing. Kafka:
+// KafkaController.validateReplicas.
 func (c *Controller) invalidReplicas(tp kafka.TopicPartition, target []kafka.BrokerID) string {
 	if len(target) == 0 {
 		return "Empty replica list specified in partition reassignment."
@@ -121,7 +140,8 @@ func (c *Controller) invalidReplicas(tp kafka.TopicPartition, target []kafka.Bro
 	return ""
 }
 
-// buildReassignment: a target, or for a cancellation what was there before. Kafka: maybeBuildReassignment.
+// buildReassignment: a target, or for a cancellation what was there before. Kafka:
+// maybeBuildReassignment.
 func (c *Controller) buildReassignment(r request.PartitionReassignment) (kafka.ReplicaAssignment, bool) {
 	a := c.ctx.assignment(r.TopicPartition)
 	switch {
@@ -133,16 +153,27 @@ func (c *Controller) buildReassignment(r request.PartitionReassignment) (kafka.R
 	return a, false
 }
 
-// triggerReassignments starts them one by one; only the loss of the controllership is an error of the call.
+// triggerReassignments starts them one by one; only the loss of the controllership is an error of
+// the call.
 // Kafka: KafkaController.maybeTriggerPartitionReassignment.
-func (c *Controller) triggerReassignments(build map[kafka.TopicPartition]kafka.ReplicaAssignment, results map[kafka.TopicPartition]request.PartitionResult) error {
+func (c *Controller) triggerReassignments(
+	build map[kafka.TopicPartition]kafka.ReplicaAssignment, results map[kafka.TopicPartition]request.PartitionResult,
+) error {
 	for _, tp := range kafka.PartitionKeys(c.cfg.Order, build, nil) {
 		switch {
 		case c.isQueuedUpForDeletion(tp.Topic):
-			results[tp] = request.PartitionResult{TopicPartition: tp, Error: kafka.UNKNOWN_TOPIC_OR_PARTITION, Message: "The topic is being deleted"}
+			results[tp] = request.PartitionResult{
+				TopicPartition: tp,
+				Error:          kafka.UNKNOWN_TOPIC_OR_PARTITION,
+				Message:        "The topic is being deleted",
+			}
 			continue
 		case len(c.ctx.assignment(tp).Replicas) == 0:
-			results[tp] = request.PartitionResult{TopicPartition: tp, Error: kafka.UNKNOWN_TOPIC_OR_PARTITION, Message: "The partition does not exist."}
+			results[tp] = request.PartitionResult{
+				TopicPartition: tp,
+				Error:          kafka.UNKNOWN_TOPIC_OR_PARTITION,
+				Message:        "The partition does not exist.",
+			}
 			continue
 		}
 		err := c.onPartitionReassignment(tp, build[tp])
@@ -152,20 +183,24 @@ func (c *Controller) triggerReassignments(build map[kafka.TopicPartition]kafka.R
 		results[tp] = request.PartitionResult{TopicPartition: tp}
 		if err != nil {
 			c.j.note(env.EventFail, tp.String(), "reassign.failed", env.A("error", err.Error()))
-			results[tp] = request.PartitionResult{TopicPartition: tp, Error: kafka.UNKNOWN_SERVER_ERROR, Message: err.Error()}
+			results[tp] = request.PartitionResult{TopicPartition: tp, Error: kafka.UNKNOWN_SERVER_ERROR,
+				Message: err.Error()}
 		}
 	}
 	return nil
 }
 
-// initializePartitionReassignments takes up the znode's requests, then goes on with all others that topic znodes tell of.
+// initializePartitionReassignments takes up the znode's requests, then goes on with all others that
+// topic znodes tell of.
 // Kafka: KafkaController.initializePartitionReassignments.
 func (c *Controller) initializePartitionReassignments() error {
 	started, err := c.takeUpZkReassignments()
 	if err != nil {
 		return err
 	}
-	return c.resumeReassignments(func(tp kafka.TopicPartition, _ kafka.ReplicaAssignment) bool { return !started.has(tp) })
+	return c.resumeReassignments(func(tp kafka.TopicPartition, _ kafka.ReplicaAssignment) bool {
+		return !started.has(tp)
+	})
 }
 
 // processZkPartitionReassignment. Kafka: KafkaController.processZkPartitionReassignment.
@@ -177,8 +212,8 @@ func (c *Controller) processZkPartitionReassignment() error {
 	return err
 }
 
-// takeUpZkReassignments watches the znode and starts what it asks for, without any validation. What fails is taken out of
-// the znode; the rest is returned.
+// takeUpZkReassignments watches the znode and starts what it asks for, without any validation. What
+// fails is taken out of the znode; the rest is returned.
 func (c *Controller) takeUpZkReassignments() (set[kafka.TopicPartition], error) {
 	exists, err := c.registerReassignmentHandler()
 	if err != nil || !exists {
@@ -214,11 +249,13 @@ func (c *Controller) takeUpZkReassignments() (set[kafka.TopicPartition], error) 
 	return started, err
 }
 
-// forgetReassignment takes a completed partition off the list, and out of the znode if that asked for exactly this.
+// forgetReassignment takes a completed partition off the list, and out of the znode if that asked
+// for exactly this.
 // Kafka: KafkaController.removePartitionFromReassigningPartitions.
 func (c *Controller) forgetReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
 	if !c.ctx.partitionsReassigned.has(tp) {
-		return illegalState("cannot remove the reassigning partition " + tp.String() + ": it is not in the set of reassigning partitions")
+		return illegalState("cannot remove the reassigning partition " + tp.String() +
+			": it is not in the set of reassigning partitions")
 	}
 	c.unwatchReassignedState(tp)
 	err := c.removeFromZkReassignment(func(e zkdata.PartitionReplicas) bool {
@@ -232,8 +269,9 @@ func (c *Controller) forgetReassignment(tp kafka.TopicPartition, a kafka.Replica
 	return nil
 }
 
-// removeFromZkReassignment rewrites the znode, if there is one, without the entries that match; without any left it is
-// deleted, and an event is queued to watch it again. Kafka: KafkaController.maybeRemoveFromZkReassignment.
+// removeFromZkReassignment rewrites the znode, if there is one, without the entries that match;
+// without any left it is deleted, and an event is queued to watch it again. Kafka:
+// KafkaController.maybeRemoveFromZkReassignment.
 func (c *Controller) removeFromZkReassignment(match func(zkdata.PartitionReplicas) bool) error {
 	exists, err := c.zk.ReassignPartitionsInProgress()
 	if err != nil || !exists {
@@ -254,7 +292,8 @@ func (c *Controller) removeFromZkReassignment(match func(zkdata.PartitionReplica
 	return nil
 }
 
-// processListPartitionReassignments answers from memory. Kafka: KafkaController.processListPartitionReassignments.
+// processListPartitionReassignments answers from memory. Kafka:
+// KafkaController.processListPartitionReassignments.
 func (c *Controller) processListPartitionReassignments(ev listPartitionReassignments) error {
 	if !c.IsActive() {
 		ev.reply(nil, kafka.NOT_CONTROLLER)

@@ -5,7 +5,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// scheduleRebalance queues a check of the leader balance in ms; the next one is scheduled when that one has been made.
+// scheduleRebalance queues a check of the leader balance in ms; the next one is scheduled when that
+// one has been made.
 func (c *Controller) scheduleRebalance(ms int64) {
 	c.cancelRebalance = c.e.After(env.Timer{Name: "auto-leader-rebalance-task", MS: ms, Periodic: true}, func() {
 		c.cancelRebalance = nil
@@ -13,8 +14,9 @@ func (c *Controller) scheduleRebalance(ms int64) {
 	})
 }
 
-// processAutoPreferredReplicaLeaderElection checks the balance, and schedules the next check whatever came of this one. A
-// broker that is not the controller schedules nothing. Kafka: processAutoPreferredReplicaLeaderElection.
+// processAutoPreferredReplicaLeaderElection checks the balance, and schedules the next check
+// whatever came of this one. A broker that is not the controller schedules nothing. Kafka:
+// processAutoPreferredReplicaLeaderElection.
 func (c *Controller) processAutoPreferredReplicaLeaderElection() error {
 	if !c.IsActive() {
 		return nil
@@ -26,9 +28,10 @@ func (c *Controller) processAutoPreferredReplicaLeaderElection() error {
 	return err
 }
 
-// checkAndTriggerAutoLeaderRebalance gives brokers back what they should lead, where too much of it is led by others: the
-// share among the partitions that prefer the broker must be above the configured percentage. Any reassignment in the
-// cluster holds all of it back; with the fix rebalance-foreign only that of its own partition.
+// checkAndTriggerAutoLeaderRebalance gives brokers back what they should lead, where too much of it
+// is led by others: the share among the partitions that prefer the broker must be above the
+// configured percentage. Any reassignment in the cluster holds all of it back; with the fix
+// rebalance-foreign only that of its own partition.
 // Kafka: checkAndTriggerAutoLeaderRebalance.
 func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 	x := c.ctx
@@ -47,8 +50,10 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 			return ok && info.Leader != b
 		})
 		due := len(misplaced)*100 > c.cfg.LeaderImbalancePercentage*len(preferring[b])
-		c.j.note(env.CtxSet, "broker "+b.String(), "rebalance.check", env.A("broker", env.Int(b)), env.A("misplaced", env.Int(len(misplaced))),
-			env.A("of", env.Int(len(preferring[b]))), env.A("percentage", env.Int(c.cfg.LeaderImbalancePercentage)), env.A("due", due))
+		c.j.note(env.CtxSet, "broker "+b.String(), "rebalance.check", env.A("broker", env.Int(b)),
+			env.A("misplaced", env.Int(len(misplaced))),
+			env.A("of", env.Int(len(preferring[b]))),
+			env.A("percentage", env.Int(c.cfg.LeaderImbalancePercentage)), env.A("due", due))
 		if !due {
 			continue
 		}

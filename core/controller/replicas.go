@@ -13,8 +13,9 @@ type replicaStateMachine struct {
 	batch *requestBatch
 }
 
-// startup gives every assigned replica its first state, OnlineReplica or ReplicaDeletionIneligible, then tells the
-// online ones what they are and takes the others out of the ISRs. Kafka: ReplicaStateMachine.startup.
+// startup gives every assigned replica its first state, OnlineReplica or ReplicaDeletionIneligible,
+// then tells the online ones what they are and takes the others out of the ISRs. Kafka:
+// ReplicaStateMachine.startup.
 func (m *replicaStateMachine) startup() error {
 	x := m.c.ctx
 	all := x.replicasForPartitions(x.allPartitions())
@@ -79,9 +80,12 @@ func (m *replicaStateMachine) change(replicas []kafka.PartitionReplica, target k
 	return m.batch.sendRequestsToBrokers(m.c.ctx.epoch)
 }
 
-// doHandleStateChanges drops illegal moves and carries out the others, for the replicas of one broker.
+// doHandleStateChanges drops illegal moves and carries out the others, for the replicas of one
+// broker.
 // Kafka: doHandleStateChanges.
-func (m *replicaStateMachine) doHandleStateChanges(b kafka.BrokerID, replicas []kafka.PartitionReplica, target kafka.ReplicaState) error {
+func (m *replicaStateMachine) doHandleStateChanges(
+	b kafka.BrokerID, replicas []kafka.PartitionReplica, target kafka.ReplicaState,
+) error {
 	x := m.c.ctx
 	for _, r := range replicas {
 		if x.replicaState(r) == 0 {
@@ -116,7 +120,8 @@ func (m *replicaStateMachine) doHandleStateChanges(b kafka.BrokerID, replicas []
 	return nil
 }
 
-// toNew tells the broker of a replica whose partition has a leader already; a leader cannot become new.
+// toNew tells the broker of a replica whose partition has a leader already; a leader cannot become
+// new.
 func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
 	x := m.c.ctx
 	var moved []kafka.PartitionReplica
@@ -128,7 +133,8 @@ func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
 		}
 		if ok {
 			a := x.assignment(r.TopicPartition)
-			if err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, true); err != nil {
+			if err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info,
+				a, true); err != nil {
 				return err
 			}
 		}
@@ -141,15 +147,16 @@ func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
 	return nil
 }
 
-// toOnline tells the broker of a replica what its partition's leadership is, unless the replica is new: then it was told
-// when the partition was created.
+// toOnline tells the broker of a replica what its partition's leadership is, unless the replica is
+// new: then it was told when the partition was created.
 func (m *replicaStateMachine) toOnline(replicas []kafka.PartitionReplica) error {
 	x := m.c.ctx
 	for _, r := range replicas {
 		a := x.assignment(r.TopicPartition)
 		if x.replicaState(r) != kafka.NewReplica {
 			if info, ok := x.leadership(r.TopicPartition); ok {
-				if err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition, info, a, false); err != nil {
+				if err := m.batch.addLeaderAndIsr([]kafka.BrokerID{r.Replica}, r.TopicPartition,
+					info, a, false); err != nil {
 					return err
 				}
 			}
@@ -168,7 +175,8 @@ func (m *replicaStateMachine) toOnline(replicas []kafka.PartitionReplica) error 
 	return nil
 }
 
-// toOffline stops the replicas of one broker and takes them out of the ISRs; the other replicas learn of it.
+// toOffline stops the replicas of one broker and takes them out of the ISRs; the other replicas
+// learn of it.
 func (m *replicaStateMachine) toOffline(b kafka.BrokerID, replicas []kafka.PartitionReplica) error {
 	x := m.c.ctx
 	var led, leaderless []kafka.TopicPartition
@@ -189,7 +197,8 @@ func (m *replicaStateMachine) toOffline(b kafka.BrokerID, replicas []kafka.Parti
 		info, ok := updated[tp]
 		if ok && !x.isTopicQueuedUpForDeletion(tp.Topic) {
 			a := x.assignment(tp)
-			if err := m.batch.addLeaderAndIsr(kafka.Without(a.Replicas, []kafka.BrokerID{b}), tp, info, a, false); err != nil {
+			if err := m.batch.addLeaderAndIsr(kafka.Without(a.Replicas, []kafka.BrokerID{b}), tp,
+				info, a, false); err != nil {
 				return err
 			}
 		}
@@ -229,7 +238,8 @@ func (m *replicaStateMachine) toNonExistent(replicas []kafka.PartitionReplica) e
 		if err := x.assignment(r.TopicPartition).CheckReplicas(); err != nil {
 			return err
 		}
-		if err := x.putAssignment(r.TopicPartition, x.assignment(r.TopicPartition).RemoveReplica(r.Replica)); err != nil {
+		if err := x.putAssignment(r.TopicPartition,
+			x.assignment(r.TopicPartition).RemoveReplica(r.Replica)); err != nil {
 			return err
 		}
 		from := x.replicaState(r)

@@ -6,10 +6,11 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// onControllerResignation undoes what the office needed, in Kafka's order. It writes nothing to ZooKeeper, keeps the
-// handler of /controller and leaves queued events alone: they will find that this broker is not active. What a fenced
-// write left in a batch stays there for the next term, unless the fix batch-after-move is on. It is harmless on a broker
-// that never was the controller. Kafka: KafkaController.onControllerResignation.
+// onControllerResignation undoes what the office needed, in Kafka's order. It writes nothing to
+// ZooKeeper, keeps the handler of /controller and leaves queued events alone: they will find that
+// this broker is not active. What a fenced write left in a batch stays there for the next term,
+// unless the fix batch-after-move is on. It is harmless on a broker that never was the controller.
+// Kafka: KafkaController.onControllerResignation.
 func (c *Controller) onControllerResignation() {
 	c.j.note(env.CtxSet, "", "resign.begin", env.A("epoch", env.Int(c.ctx.epoch)))
 	c.zk.UnregisterZNodeChildChangeHandler(zkdata.IsrChangeNotificationPath)

@@ -25,8 +25,9 @@ func (c *Controller) processControlResponse(ev controlResponse) error {
 	}
 }
 
-// processLeaderAndIsrResponse learns which replicas are on failed directories: KAFKA_STORAGE_ERROR says that one is, NONE
-// that it is not, any other error nothing. Replicas that became offline are treated like those of a dead broker.
+// processLeaderAndIsrResponse learns which replicas are on failed directories: KAFKA_STORAGE_ERROR
+// says that one is, NONE that it is not, any other error nothing. Replicas that became offline are
+// treated like those of a dead broker.
 // Kafka: KafkaController.processLeaderAndIsrResponseReceived.
 func (c *Controller) processLeaderAndIsrResponse(ev controlResponse) error {
 	if ev.resp.Error != kafka.NONE {

@@ -8,8 +8,9 @@ import (
 	"controllerscope/core/request"
 )
 
-// processControlledShutdown takes the leaderships off a broker that wants to stop and answers with those that it still
-// has. Every error, even the loss of the controllership, goes to the caller only.
+// processControlledShutdown takes the leaderships off a broker that wants to stop and answers with
+// those that it still has. Every error, even the loss of the controllership, goes to the caller
+// only.
 // Kafka: KafkaController.processControlledShutdown.
 func (c *Controller) processControlledShutdown(ev controlledShutdown) error {
 	remaining, err := c.doControlledShutdown(ev.req)
@@ -21,13 +22,15 @@ func (c *Controller) processControlledShutdown(ev controlledShutdown) error {
 	if err != nil {
 		text = err.Error()
 	}
-	c.j.note(env.CtxSet, "broker "+ev.req.BrokerID.String(), "shutdown.reply", env.A("broker", env.Int(ev.req.BrokerID)),
+	c.j.note(env.CtxSet, "broker "+ev.req.BrokerID.String(), "shutdown.reply",
+		env.A("broker", env.Int(ev.req.BrokerID)),
 		env.A("error", resp.Error.Error()), env.A("reason", text), c.j.partitionArg("remaining", remaining))
 	ev.reply(resp)
 	return nil
 }
 
-// doControlledShutdown. A broker that the controller does not know is a generic error when the request carries an epoch.
+// doControlledShutdown. A broker that the controller does not know is a generic error when the
+// request carries an epoch.
 // Kafka: KafkaController.doControlledShutdown.
 func (c *Controller) doControlledShutdown(req request.ControlledShutdown) ([]kafka.TopicPartition, error) {
 	x, id := c.ctx, req.BrokerID
@@ -60,8 +63,10 @@ func (c *Controller) doControlledShutdown(req request.ControlledShutdown) ([]kaf
 		}
 	}
 	led, followed = x.order.PartitionSubset(len(hosted), led), x.order.PartitionSubset(len(hosted), followed)
-	c.j.note(env.CtxSet, "broker "+id.String(), "shutdown.begin", env.A("broker", env.Int(id)), c.j.partitionArg("led", led), c.j.partitionArg("followed", followed))
-	if _, err := c.psm.handleStateChanges(led, kafka.OnlinePartition, &strategy{kind: controlledShutdownElection}); err != nil {
+	c.j.note(env.CtxSet, "broker "+id.String(), "shutdown.begin", env.A("broker", env.Int(id)),
+		c.j.partitionArg("led", led), c.j.partitionArg("followed", followed))
+	if _, err := c.psm.handleStateChanges(led, kafka.OnlinePartition,
+		&strategy{kind: controlledShutdownElection}); err != nil {
 		return nil, err
 	}
 	if err := c.stopFollowers(id, followed, len(hosted)); err != nil {
@@ -70,8 +75,8 @@ func (c *Controller) doControlledShutdown(req request.ControlledShutdown) ([]kaf
 	return x.partitionLeadersOnBroker(id), nil
 }
 
-// stopFollowers tells the broker to stop its followers, which a current follower refuses (its epoch is not greater), and
-// takes them out of the ISRs, which works. It hosts so many replicas.
+// stopFollowers tells the broker to stop its followers, which a current follower refuses (its epoch
+// is not greater), and takes them out of the ISRs, which works. It hosts so many replicas.
 func (c *Controller) stopFollowers(id kafka.BrokerID, followed []kafka.TopicPartition, hosted int) error {
 	if err := c.batch.newBatch(); err != nil {
 		return c.handleIllegalState(err)

@@ -8,8 +8,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// processTopicChange compares the topics of the tree with those that the controller knows. An error after the set of
-// names was replaced hides new topics until the next failover, as in 2.8.2. Kafka: KafkaController.processTopicChange.
+// processTopicChange compares the topics of the tree with those that the controller knows. An error
+// after the set of names was replaced hides new topics until the next failover, as in 2.8.2. Kafka:
+// KafkaController.processTopicChange.
 func (c *Controller) processTopicChange() error {
 	if !c.IsActive() {
 		return nil
@@ -23,7 +24,8 @@ func (c *Controller) processTopicChange() error {
 	added := keep(names, func(t string) bool { return !old.has(t) })
 	deleted := keep(kafka.SortedKeys(old), func(t string) bool { return !now.has(t) })
 	x.setAllTopics(now)
-	c.j.because(env.CtxSet, topicsPath, "topics.changed", []env.Path{env.P("ctx", c.j.id, "allTopics"), env.P("zk", topicsPath, "pzxid")},
+	c.j.because(env.CtxSet, topicsPath, "topics.changed",
+		[]env.Path{env.P("ctx", c.j.id, "allTopics"), env.P("zk", topicsPath, "pzxid")},
 		env.A("new", env.Strings(added)), env.A("deleted", env.Strings(deleted)))
 	c.registerPartitionModificationsHandlers(added)
 	topics, err := c.zk.GetReplicaAssignmentAndTopicIDs(x.order.TopicReads(added))
@@ -65,8 +67,8 @@ func (c *Controller) storeAssignments(t zkdata.TopicAssignment) ([]kafka.TopicPa
 	return tps, nil
 }
 
-// processTopicIDs gives topics without an id a random one, written with the assignment, and remembers all ids. Below
-// protocol 2.8-IV0 it only remembers.
+// processTopicIDs gives topics without an id a random one, written with the assignment, and
+// remembers all ids. Below protocol 2.8-IV0 it only remembers.
 // Kafka: KafkaController.processTopicIds.
 func (c *Controller) processTopicIDs(topics []zkdata.TopicAssignment) error {
 	with := keep(topics, func(t zkdata.TopicAssignment) bool { return !t.ID.IsZero() })
@@ -87,8 +89,9 @@ func (c *Controller) processTopicIDs(topics []zkdata.TopicAssignment) error {
 	return nil
 }
 
-// onNewPartitionCreation brings new partitions and their replicas to life: both are new first, then the partitions go
-// online, which tells the brokers, then the replicas. Kafka: KafkaController.onNewPartitionCreation.
+// onNewPartitionCreation brings new partitions and their replicas to life: both are new first, then
+// the partitions go online, which tells the brokers, then the replicas. Kafka:
+// KafkaController.onNewPartitionCreation.
 func (c *Controller) onNewPartitionCreation(tps []kafka.TopicPartition) error {
 	tps = c.cfg.Order.PartitionSet(tps)
 	if _, err := c.psm.handleStateChanges(tps, kafka.NewPartition, nil); err != nil {
@@ -104,8 +107,9 @@ func (c *Controller) onNewPartitionCreation(tps []kafka.TopicPartition) error {
 	return c.rsm.handleStateChanges(replicas, kafka.OnlineReplica)
 }
 
-// processPartitionModifications takes up partitions that were added to a topic. Changes to partitions that exist are
-// ignored until the next failover; partitions added to a topic that is being deleted are rolled back.
+// processPartitionModifications takes up partitions that were added to a topic. Changes to
+// partitions that exist are ignored until the next failover; partitions added to a topic that is
+// being deleted are rolled back.
 // Kafka: KafkaController.processPartitionModifications.
 func (c *Controller) processPartitionModifications(topic string) error {
 	if !c.IsActive() {
@@ -122,7 +126,8 @@ func (c *Controller) processPartitionModifications(topic string) error {
 		}
 	}
 	if c.j.on() {
-		c.j.because(env.CtxSet, zkdata.TopicPath(topic), "topics.modified", []env.Path{env.P("zk", zkdata.TopicPath(topic), "data")},
+		c.j.because(env.CtxSet, zkdata.TopicPath(topic), "topics.modified",
+			[]env.Path{env.P("zk", zkdata.TopicPath(topic), "data")},
 			env.A("topic", topic), env.A("added", env.Ints(kafka.SortedKeys(added.Partitions))),
 			env.A("queuedForDeletion", c.isQueuedUpForDeletion(topic)))
 	}
@@ -140,7 +145,8 @@ func (c *Controller) processPartitionModifications(topic string) error {
 	return c.onNewPartitionCreation(c.cfg.Order.PartitionSubset(len(topics[0].Partitions), tps))
 }
 
-// restorePartitions rewrites the znode of a topic that is being deleted with the partitions that have a znode.
+// restorePartitions rewrites the znode of a topic that is being deleted with the partitions that
+// have a znode.
 // Kafka: restorePartitionReplicaAssignment.
 func (c *Controller) restorePartitions(t zkdata.TopicAssignment) error {
 	children, err := c.zk.GetChildren(zkdata.TopicPartitionsPath(t.Topic))

@@ -11,8 +11,9 @@ func (ev topicUncleanLeaderElectionEnable) args() []env.Arg {
 	return []env.Arg{env.A("topic", ev.topic)}
 }
 
-// SetUncleanLeaderElection takes over the broker's dynamic default of unclean.leader.election.enable. Switching it on
-// queues an event, whether this broker is the controller or not, but not before the controller's start.
+// SetUncleanLeaderElection takes over the broker's dynamic default of
+// unclean.leader.election.enable. Switching it on queues an event, whether this broker is the
+// controller or not, but not before the controller's start.
 // Kafka: DynamicLogConfig, enableDefaultUncleanLeaderElection.
 func (c *Controller) SetUncleanLeaderElection(on bool) {
 	before := c.cfg.UncleanLeaderElection
@@ -22,8 +23,9 @@ func (c *Controller) SetUncleanLeaderElection(on bool) {
 	}
 }
 
-// EnableTopicUncleanLeaderElection hears that a topic's configuration permits unclean elections; only the controller in
-// office queues an event. Kafka: KafkaController.enableTopicUncleanLeaderElection.
+// EnableTopicUncleanLeaderElection hears that a topic's configuration permits unclean elections;
+// only the controller in office queues an event. Kafka:
+// KafkaController.enableTopicUncleanLeaderElection.
 func (c *Controller) EnableTopicUncleanLeaderElection(topic string) {
 	if c.IsActive() {
 		c.putEvent(topicUncleanLeaderElectionEnable{topic})
@@ -38,7 +40,8 @@ func (c *Controller) processUncleanLeaderElectionEnable() error {
 	return c.psm.triggerOnlinePartitionStateChange()
 }
 
-// processTopicUncleanLeaderElectionEnable. Kafka: KafkaController.processTopicUncleanLeaderElectionEnable.
+// processTopicUncleanLeaderElectionEnable. Kafka:
+// KafkaController.processTopicUncleanLeaderElectionEnable.
 func (c *Controller) processTopicUncleanLeaderElectionEnable(topic string) error {
 	if !c.IsActive() {
 		return nil

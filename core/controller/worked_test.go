@@ -181,7 +181,11 @@ func TestA5UncleanElection(t *testing.T) {
 			w.start(3)
 			require.Equal(t, "2/[2]/0", w.state("a-0"))
 			if from == "topic" {
-				w.do(zk.Op{Kind: zk.Create, Path: "/config/topics/a", Data: zkdata.EncodeConfig(map[string]string{"unclean.leader.election.enable": "true"})})
+				w.do(zk.Op{
+					Kind: zk.Create,
+					Path: "/config/topics/a",
+					Data: zkdata.EncodeConfig(map[string]string{"unclean.leader.election.enable": "true"}),
+				})
 			}
 			w.forgetLog()
 			w.kill(two)

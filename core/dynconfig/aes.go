@@ -11,8 +11,8 @@ type aesKey [][16]byte
 // Tables of the byte substitution and its inverse.
 var sbox, unsbox = substitutions()
 
-// substitutions builds the tables: the inverse in the field, then an affine map (FIPS 197, 5.1.1). p runs over all bytes
-// but 0, q over their inverses.
+// substitutions builds the tables: the inverse in the field, then an affine map (FIPS 197, 5.1.1).
+// p runs over all bytes but 0, q over their inverses.
 func substitutions() (box, back [256]byte) {
 	p, q := byte(1), byte(1)
 	for first := true; first || p != 1; first = false {
@@ -23,7 +23,8 @@ func substitutions() (box, back [256]byte) {
 		if q&0x80 != 0 {
 			q ^= 0x09
 		}
-		box[p] = q ^ bits.RotateLeft8(q, 1) ^ bits.RotateLeft8(q, 2) ^ bits.RotateLeft8(q, 3) ^ bits.RotateLeft8(q, 4) ^ 0x63
+		box[p] = q ^ bits.RotateLeft8(q, 1) ^ bits.RotateLeft8(q, 2) ^ bits.RotateLeft8(q,
+			3) ^ bits.RotateLeft8(q, 4) ^ 0x63
 	}
 	box[0] = 0x63
 	for i, s := range box {

@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Our own AES and PBKDF2 give what the standard library's give, for random keys, texts and salts of all lengths.
+// Our own AES and PBKDF2 give what the standard library's give, for random keys, texts and salts of
+// all lengths.
 func TestCiphersAgreeWithTheStandardLibrary(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	random := func(n int) []byte {

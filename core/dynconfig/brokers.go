@@ -10,26 +10,40 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// throttleRates are the broker configs that live outside KafkaConfig; they count in a broker's own config only.
+// throttleRates are the broker configs that live outside KafkaConfig; they count in a broker's own
+// config only.
 // Kafka: DynamicConfig.Broker.
-var throttleRates = definitions{"leader.replication.throttled.rate": long(0), "follower.replication.throttled.rate": long(0),
-	"replica.alter.log.dirs.io.max.bytes.per.second": long(0)}
+var throttleRates = definitions{
+	"leader.replication.throttled.rate":              long(0),
+	"follower.replication.throttled.rate":            long(0),
+	"replica.alter.log.dirs.io.max.bytes.per.second": long(0),
+}
 
-// clusterConfigs can be set for all brokers and for one. Kafka: DynamicBrokerConfig.AllDynamicConfigs without PerBrokerConfigs.
+// clusterConfigs can be set for all brokers and for one. Kafka:
+// DynamicBrokerConfig.AllDynamicConfigs without PerBrokerConfigs.
 var clusterConfigs = definitions{
-	"log.cleaner.threads": integer(0), "log.cleaner.dedupe.buffer.size": long(anyInt), "log.cleaner.io.buffer.load.factor": double(-1e308, 1e308),
-	"log.cleaner.io.buffer.size": integer(0), "log.cleaner.io.max.bytes.per.second": double(-1e308, 1e308), "log.cleaner.backoff.ms": long(0),
-	"message.max.bytes": integer(0), "log.segment.bytes": integer(14), "log.roll.ms": long(anyInt), "log.roll.jitter.ms": long(anyInt),
-	"log.index.size.max.bytes": integer(4), "log.flush.interval.messages": long(1), "log.flush.interval.ms": long(anyInt),
-	"log.retention.bytes": long(anyInt), "log.retention.ms": long(anyInt), "log.index.interval.bytes": integer(0),
-	"log.cleaner.delete.retention.ms": long(anyInt), "log.cleaner.min.compaction.lag.ms": long(anyInt), "log.cleaner.max.compaction.lag.ms": long(anyInt),
-	"log.cleaner.min.cleanable.ratio": double(-1e308, 1e308), "log.segment.delete.delay.ms": long(0), "log.cleanup.policy": listOf("compact", "delete"),
+	"log.cleaner.threads": integer(0), "log.cleaner.dedupe.buffer.size": long(anyInt),
+	"log.cleaner.io.buffer.load.factor": double(-1e308, 1e308),
+	"log.cleaner.io.buffer.size":        integer(0), "log.cleaner.io.max.bytes.per.second": double(-1e308, 1e308),
+	"log.cleaner.backoff.ms": long(0),
+	"message.max.bytes":      integer(0), "log.segment.bytes": integer(14), "log.roll.ms": long(anyInt),
+	"log.roll.jitter.ms":       long(anyInt),
+	"log.index.size.max.bytes": integer(4), "log.flush.interval.messages": long(1),
+	"log.flush.interval.ms": long(anyInt),
+	"log.retention.bytes":   long(anyInt), "log.retention.ms": long(anyInt), "log.index.interval.bytes": integer(0),
+	"log.cleaner.delete.retention.ms": long(anyInt), "log.cleaner.min.compaction.lag.ms": long(anyInt),
+	"log.cleaner.max.compaction.lag.ms": long(anyInt),
+	"log.cleaner.min.cleanable.ratio":   double(-1e308, 1e308), "log.segment.delete.delay.ms": long(0),
+	"log.cleanup.policy":  listOf("compact", "delete"),
 	UncleanLeaderElection: boolean, "min.insync.replicas": integer(1),
 	"compression.type": oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"), "log.preallocate": boolean,
-	"log.message.timestamp.type": oneOf("CreateTime", "LogAppendTime"), "log.message.timestamp.difference.max.ms": long(0),
-	"log.message.downconversion.enable": boolean, "num.io.threads": integer(1), "num.network.threads": integer(1),
-	"num.replica.fetchers": integer(anyInt), "num.recovery.threads.per.data.dir": integer(1), "background.threads": integer(1),
-	"metric.reporters": text, "max.connections.per.ip": integer(0), "max.connections.per.ip.overrides": text, "max.connections": integer(0),
+	"log.message.timestamp.type":              oneOf("CreateTime", "LogAppendTime"),
+	"log.message.timestamp.difference.max.ms": long(0),
+	"log.message.downconversion.enable":       boolean, "num.io.threads": integer(1), "num.network.threads": integer(1),
+	"num.replica.fetchers": integer(anyInt), "num.recovery.threads.per.data.dir": integer(1),
+	"background.threads": integer(1),
+	"metric.reporters":   text, "max.connections.per.ip": integer(0),
+	"max.connections.per.ip.overrides": text, "max.connections": integer(0),
 	"max.connection.creation.rate": integer(0),
 }
 
@@ -41,20 +55,26 @@ const (
 )
 
 // perBrokerConfigs can be set for one broker only. Kafka: DynamicBrokerConfig.PerBrokerConfigs.
-var perBrokerConfigs = textsOf(Listeners, AdvertisedListeners, ProtocolMap, "principal.builder.class", "ssl.protocol", "ssl.provider",
+var perBrokerConfigs = textsOf(Listeners, AdvertisedListeners, ProtocolMap, "principal.builder.class",
+	"ssl.protocol", "ssl.provider",
 	"ssl.cipher.suites", "ssl.enabled.protocols", "ssl.keymanager.algorithm", "ssl.trustmanager.algorithm",
-	"ssl.endpoint.identification.algorithm", "ssl.secure.random.implementation", "ssl.client.auth", "ssl.engine.factory.class",
+	"ssl.endpoint.identification.algorithm", "ssl.secure.random.implementation", "ssl.client.auth",
+	"ssl.engine.factory.class",
 	"sasl.mechanism.inter.broker.protocol", "sasl.jaas.config", "sasl.enabled.mechanisms", "sasl.kerberos.service.name",
 	"sasl.kerberos.kinit.cmd", "sasl.kerberos.ticket.renew.window.factor", "sasl.kerberos.ticket.renew.jitter",
-	"sasl.kerberos.min.time.before.relogin", "sasl.kerberos.principal.to.local.rules", "sasl.login.refresh.window.factor",
+	"sasl.kerberos.min.time.before.relogin", "sasl.kerberos.principal.to.local.rules",
+	"sasl.login.refresh.window.factor",
 	"sasl.login.refresh.window.jitter", "sasl.login.refresh.min.period.seconds", "sasl.login.refresh.buffer.seconds")
 
-// prefixedConfigs can be set per listener only, behind listener.name.LISTENER. Kafka: DynamicSecurityConfigs.
-var prefixedConfigs = textsOf("ssl.keystore.type", "ssl.keystore.location", "ssl.keystore.password", "ssl.keystore.certificate.chain",
+// prefixedConfigs can be set per listener only, behind listener.name.LISTENER. Kafka:
+// DynamicSecurityConfigs.
+var prefixedConfigs = textsOf("ssl.keystore.type", "ssl.keystore.location", "ssl.keystore.password",
+	"ssl.keystore.certificate.chain",
 	"ssl.keystore.key", "ssl.key.password", "ssl.truststore.type", "ssl.truststore.location", "ssl.truststore.password",
 	"ssl.truststore.certificates")
 
-// staticConfigs are known and cannot change while a broker runs. Kafka: KafkaConfig.configNames without the dynamic ones.
+// staticConfigs are known and cannot change while a broker runs. Kafka: KafkaConfig.configNames
+// without the dynamic ones.
 var staticConfigs = textsOf(strings.Fields(`advertised.host.name advertised.port alter.config.policy.class.name
 alter.log.dirs.replication.quota.window.num alter.log.dirs.replication.quota.window.size.seconds authorizer.class.name
 auto.create.topics.enable auto.leader.rebalance.enable broker.heartbeat.interval.ms broker.id broker.id.generation.enable broker.rack
@@ -102,9 +122,11 @@ func textsOf(keys ...string) definitions {
 	return d
 }
 
-// synonyms are the other names of one setting: overlaying one removes the rest. Kafka: DynamicBrokerConfig.brokerConfigSynonyms.
+// synonyms are the other names of one setting: overlaying one removes the rest. Kafka:
+// DynamicBrokerConfig.brokerConfigSynonyms.
 var synonyms = [][]string{{"log.roll.ms", "log.roll.hours"}, {"log.roll.jitter.ms", "log.roll.jitter.hours"},
-	{"log.retention.ms", "log.retention.minutes", "log.retention.hours"}, {"log.flush.interval.ms", "log.flush.scheduler.interval.ms"}}
+	{"log.retention.ms", "log.retention.minutes", "log.retention.hours"},
+	{"log.flush.interval.ms", "log.flush.scheduler.interval.ms"}}
 
 // unprefixed takes listener.name.LISTENER. off a key.
 func unprefixed(key string) (bare string, prefixed bool) {
@@ -116,7 +138,8 @@ func unprefixed(key string) (bare string, prefixed bool) {
 	return bare, true
 }
 
-// brokerRefusal says why a key cannot be set at this level, "" if it can. An unknown key can: a plug-in may know it.
+// brokerRefusal says why a key cannot be set at this level, "" if it can. An unknown key can: a
+// plug-in may know it.
 func brokerRefusal(key string, perBroker bool) string {
 	bare, prefixed := unprefixed(key)
 	_, static := staticConfigs[key]
@@ -134,7 +157,8 @@ func brokerRefusal(key string, perBroker bool) string {
 	return ""
 }
 
-// CheckBrokerValue holds the value of one broker config to its definition, with Kafka's words; unknown keys take everything.
+// CheckBrokerValue holds the value of one broker config to its definition, with Kafka's words;
+// unknown keys take everything.
 // Kafka: ConfigDef.parseValue.
 func CheckBrokerValue(key, value string) error {
 	bare, _ := unprefixed(key)
@@ -146,7 +170,8 @@ func CheckBrokerValue(key, value string) error {
 	return nil
 }
 
-// CheckBroker says what is wrong with the whole dynamic config of one broker, or of all. Kafka: DynamicBrokerConfig.validate.
+// CheckBroker says what is wrong with the whole dynamic config of one broker, or of all. Kafka:
+// DynamicBrokerConfig.validate.
 func CheckBroker(config map[string]string, perBroker bool) error {
 	for _, key := range kafka.SortedKeys(config) {
 		if why := brokerRefusal(key, perBroker); why != "" {
@@ -161,9 +186,12 @@ func CheckBroker(config map[string]string, perBroker bool) error {
 	return nil
 }
 
-// UsableBroker is the part of a stored config that a broker takes over, passwords decoded: what CheckBroker would refuse,
-// and passwords that cannot be decoded, are left out and named. Kafka: DynamicBrokerConfig.fromPersistentProps.
-func UsableBroker(config map[string]string, perBroker bool, passwords *PasswordEncoder) (usable map[string]string, dropped []string) {
+// UsableBroker is the part of a stored config that a broker takes over, passwords decoded: what
+// CheckBroker would refuse, and passwords that cannot be decoded, are left out and named. Kafka:
+// DynamicBrokerConfig.fromPersistentProps.
+func UsableBroker(
+	config map[string]string, perBroker bool, passwords *PasswordEncoder,
+) (usable map[string]string, dropped []string) {
 	usable = map[string]string{}
 	for _, key := range kafka.SortedKeys(config) {
 		value, err := config[key], CheckBrokerValue(key, config[key])
@@ -179,7 +207,8 @@ func UsableBroker(config map[string]string, perBroker bool, passwords *PasswordE
 	return usable, dropped
 }
 
-// EffectiveBroker lays the dynamic levels over server.properties: that of all brokers, then the broker's own.
+// EffectiveBroker lays the dynamic levels over server.properties: that of all brokers, then the
+// broker's own.
 // Kafka: DynamicBrokerConfig.updateCurrentConfig, overrideProps.
 func EffectiveBroker(static, all, own map[string]string) map[string]string {
 	out := maps.Clone(static)
@@ -201,7 +230,8 @@ func EffectiveBroker(static, all, own map[string]string) map[string]string {
 	return out
 }
 
-// CheckThreads refuses a change of a thread pool by more than a factor of two. Kafka: DynamicThreadPool.validateReconfiguration.
+// CheckThreads refuses a change of a thread pool by more than a factor of two. Kafka:
+// DynamicThreadPool.validateReconfiguration.
 func CheckThreads(now, then map[string]string) error {
 	defaults := map[string]int64{"num.io.threads": 8, "num.network.threads": 3, "num.replica.fetchers": 1,
 		"num.recovery.threads.per.data.dir": 1, "background.threads": 10}

@@ -10,11 +10,13 @@ import (
 	"controllerscope/core/zkclient"
 )
 
-// expirationMS is the age at which a notification is purged. Kafka: DynamicConfigManager passes no other on.
+// expirationMS is the age at which a notification is purged. Kafka: DynamicConfigManager passes no
+// other on.
 const expirationMS = 15 * 60 * 1000
 
-// listener watches a directory of numbered notifications. Each broker keeps in memory the number of the last one that it
-// carried out, and after each pass purges those that are older than 15 minutes by its own clock.
+// listener watches a directory of numbered notifications. Each broker keeps in memory the number of
+// the last one that it carried out, and after each pass purges those that are older than 15 minutes
+// by its own clock.
 // Kafka: ZkNodeChangeNotificationListener.
 type listener struct {
 	e          env.Env
@@ -37,7 +39,8 @@ type listener struct {
 // init registers for changes, asks for the first pass, which arms the watch, and starts the thread.
 func (l *listener) init() {
 	l.last = -1
-	l.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{Name: "change-notification-" + l.root, AfterInitializingSession: l.enqueue})
+	l.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{Name: "change-notification-" + l.root,
+		AfterInitializingSession: l.enqueue})
 	l.zk.RegisterZNodeChildChangeHandler(l.root, l.enqueue)
 	l.open = true
 	l.changed(env.ConfigApply, l.root, "dynconfig.listen", l.set("last", l.last))
@@ -73,7 +76,8 @@ func (l *listener) run() {
 	l.terminated = true
 }
 
-// close stops the thread and waits for its end. Where the original interrupts a request, this one lets it be answered.
+// close stops the thread and waits for its end. Where the original interrupts a request, this one
+// lets it be answered.
 func (l *listener) close() {
 	l.closed, l.token, l.passing = true, false, false
 	if l.open {
@@ -85,8 +89,9 @@ func (l *listener) close() {
 	l.e.Wait("notices-closed", func() bool { return l.terminated })
 }
 
-// pass lists the notifications, carries out those with a number above the last one, and purges the old ones of that list.
-// The clock is read once, before anything is carried out. An error ends the pass: the rest is done by the next.
+// pass lists the notifications, carries out those with a number above the last one, and purges the
+// old ones of that list. The clock is read once, before anything is carried out. An error ends the
+// pass: the rest is done by the next.
 // Kafka: processNotifications.
 func (l *listener) pass() error {
 	names, err := l.zk.GetChildren(l.root)
@@ -152,8 +157,8 @@ func (l *listener) number(name string) (int64, error) {
 	return n, nil
 }
 
-// carryOut reads one notification and handles it. What the handler makes of it does not count: the number is taken for
-// done, and it is never retried.
+// carryOut reads one notification and handles it. What the handler makes of it does not count: the
+// number is taken for done, and it is never retried.
 func (l *listener) carryOut(name string, number int64) error {
 	path := l.root + "/" + name
 	data, _, found, err := l.zk.GetDataAndStat(path)
@@ -174,8 +179,9 @@ func (l *listener) carryOut(name string, number int64) error {
 	return nil
 }
 
-// purge deletes the notifications that are older than 15 minutes by the clock as it was when the pass began, carried out or
-// not. One without data is never deleted. Kafka: purgeObsoleteNotifications.
+// purge deletes the notifications that are older than 15 minutes by the clock as it was when the
+// pass began, carried out or not. One without data is never deleted. Kafka:
+// purgeObsoleteNotifications.
 func (l *listener) purge(names []string) (purged int, err error) {
 	for _, name := range names {
 		if l.closed {

@@ -1,5 +1,6 @@
-// Package dynconfig is how dynamic configuration reaches a broker: notifications below /config/changes name an entity
-// whose config has changed, the broker reads its current config and applies it, and old notifications are purged.
+// Package dynconfig is how dynamic configuration reaches a broker: notifications below
+// /config/changes name an entity whose config has changed, the broker reads its current config and
+// applies it, and old notifications are purged.
 package dynconfig
 
 import (
@@ -14,7 +15,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// Handler applies the whole config of one entity; an empty map means that all overrides are gone. Kafka: ConfigHandler.
+// Handler applies the whole config of one entity; an empty map means that all overrides are gone.
+// Kafka: ConfigHandler.
 type Handler func(entity string, config map[string]string) error
 
 // Manager keeps the dynamic configuration of one broker. Kafka: DynamicConfigManager.
@@ -28,19 +30,20 @@ type Manager struct {
 	listener listener
 }
 
-// New makes a manager. handlers are called after the config has been taken over, by entity type; a missing one is fine.
-// hasLog reports whether the broker has a local log of a topic.
+// New makes a manager. handlers are called after the config has been taken over, by entity type; a
+// missing one is fine. hasLog reports whether the broker has a local log of a topic.
 func New(e env.Env, zk *zkclient.Client, id kafka.BrokerID, handlers map[string]Handler,
 	hasLog func(topic string) bool) *Manager {
 	m := &Manager{e: e, zk: zk, id: id, handlers: handlers, hasLog: hasLog,
 		applied: map[string]map[string]map[string]string{}}
 	m.listener = listener{e: e, zk: zk, broker: id.String(), root: zkdata.ConfigChangesPath,
-		prefix: strings.TrimPrefix(zkdata.ConfigChangeSequencePath, zkdata.ConfigChangesPath+"/"), thread: "config", process: m.processNotice}
+		prefix: strings.TrimPrefix(zkdata.ConfigChangeSequencePath, zkdata.ConfigChangesPath+"/"),
+		thread: "config", process: m.processNotice}
 	return m
 }
 
-// Startup starts the listener and applies what is configured already. The walk runs on the caller's thread beside the
-// listener's; an error ends it. Kafka: DynamicConfigManager.startup.
+// Startup starts the listener and applies what is configured already. The walk runs on the caller's
+// thread beside the listener's; an error ends it. Kafka: DynamicConfigManager.startup.
 func (m *Manager) Startup() error {
 	m.listener.init()
 	for _, step := range []struct {
@@ -116,7 +119,8 @@ func (m *Manager) processNotice(data []byte) error {
 	return m.apply(n.entityType, n.entity, config)
 }
 
-// apply takes the config over where it concerns this broker. Kafka: the ConfigHandlers' processConfigChanges.
+// apply takes the config over where it concerns this broker. Kafka: the ConfigHandlers'
+// processConfigChanges.
 func (m *Manager) apply(entityType, entity string, config map[string]string) error {
 	concerned, err := m.concerns(entityType, entity)
 	if err != nil || !concerned {
@@ -124,8 +128,8 @@ func (m *Manager) apply(entityType, entity string, config map[string]string) err
 	}
 	note := env.Note{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply"}
 	if entityType == zkdata.ConfigTypeTopics && !m.hasLog(entity) {
-		// A topic config lives in the topic's logs (TopicConfigHandler.updateLogConfig). The handler
-		// still runs, because the controller may have to start an unclean election.
+		// A topic config lives in the topic's logs (TopicConfigHandler.updateLogConfig). The
+		// handler still runs, because the controller may have to start an unclean election.
 		note.Msg, note.Args = "dynconfig.noLog", []env.Arg{env.A("topic", entity)}
 	} else {
 		note.Args = []env.Arg{env.A("type", entityType), env.A("entity", entity), env.A("keys", env.Int(len(config)))}
@@ -167,7 +171,8 @@ func (m *Manager) SetLogConfig(topic string, config map[string]string) []env.Cha
 // HasLog reports whether the broker has a log of the topic. Without one it keeps no config for it.
 func (m *Manager) HasLog(topic string) bool { return m.hasLog(topic) }
 
-// concerns reports whether this broker applies configs of that entity, or why there can be no such entity.
+// concerns reports whether this broker applies configs of that entity, or why there can be no such
+// entity.
 func (m *Manager) concerns(entityType, entity string) (bool, error) {
 	switch entityType {
 	case zkdata.ConfigTypeBrokers:
@@ -213,19 +218,82 @@ func record(config map[string]string) env.Record {
 
 // Messages documents the keys of this package's notes.
 var Messages = []env.Message{
-	{Key: "dynconfig.apply", Src: "dynconfig.(*Manager).apply", Kafka: "ConfigHandler.processConfigChanges", Article: "S4", Args: []string{"type", "entity", "keys"}},
+	{
+		Key:     "dynconfig.apply",
+		Src:     "dynconfig.(*Manager).apply",
+		Kafka:   "ConfigHandler.processConfigChanges",
+		Article: "S4",
+		Args:    []string{"type", "entity", "keys"},
+	},
 	{Key: "dynconfig.noLog", Src: "dynconfig.(*Manager).apply", Kafka: "TopicConfigHandler.updateLogConfig",
 		Article: "S4", Args: []string{"topic"}},
-	{Key: "dynconfig.listen", Src: "dynconfig.(*listener).init", Kafka: "ZkNodeChangeNotificationListener.init", Article: "S4"},
+	{
+		Key:     "dynconfig.listen",
+		Src:     "dynconfig.(*listener).init",
+		Kafka:   "ZkNodeChangeNotificationListener.init",
+		Article: "S4",
+	},
 	{Key: "dynconfig.closed", Src: "dynconfig.(*listener).close", Kafka: "ZkNodeChangeNotificationListener.close"},
-	{Key: "dynconfig.ask", Src: "dynconfig.(*listener).enqueue", Kafka: "ZkNodeChangeNotificationListener.addChangeNotification", Article: "S4"},
-	{Key: "dynconfig.asked", Src: "dynconfig.(*listener).enqueue", Kafka: "ZkNodeChangeNotificationListener.addChangeNotification", Article: "S4"},
-	{Key: "dynconfig.take", Src: "dynconfig.(*listener).run", Kafka: "ZkNodeChangeNotificationListener.ChangeEventProcessThread"},
-	{Key: "dynconfig.pass", Src: "dynconfig.(*listener).begin", Kafka: "ZkNodeChangeNotificationListener.processNotifications", Article: "S4", Args: []string{"listed", "seen"}},
-	{Key: "dynconfig.pass.done", Src: "dynconfig.(*listener).pass", Kafka: "ZkNodeChangeNotificationListener.processNotifications", Article: "S4", Args: []string{"purged", "kept"}},
-	{Key: "dynconfig.notice.done", Src: "dynconfig.(*listener).carryOut", Kafka: "ZkNodeChangeNotificationListener.processNotification", Article: "S4", Args: []string{"last"}},
-	{Key: "dynconfig.notice.absent", Src: "dynconfig.(*listener).carryOut", Kafka: "ZkNodeChangeNotificationListener.processNotification"},
-	{Key: "dynconfig.notice.failed", Src: "dynconfig.(*listener).carryOut", Kafka: "ZkNodeChangeNotificationListener.processNotification", Args: []string{"error"}},
-	{Key: "dynconfig.notice.purge", Src: "dynconfig.(*listener).purge", Kafka: "ZkNodeChangeNotificationListener.purgeObsoleteNotifications", Article: "S4", Args: []string{"age"}},
-	{Key: "dynconfig.pass.failed", Src: "dynconfig.(*listener).pass", Kafka: "ZkNodeChangeNotificationListener.processNotifications", Args: []string{"error"}},
+	{
+		Key:     "dynconfig.ask",
+		Src:     "dynconfig.(*listener).enqueue",
+		Kafka:   "ZkNodeChangeNotificationListener.addChangeNotification",
+		Article: "S4",
+	},
+	{
+		Key:     "dynconfig.asked",
+		Src:     "dynconfig.(*listener).enqueue",
+		Kafka:   "ZkNodeChangeNotificationListener.addChangeNotification",
+		Article: "S4",
+	},
+	{
+		Key:   "dynconfig.take",
+		Src:   "dynconfig.(*listener).run",
+		Kafka: "ZkNodeChangeNotificationListener.ChangeEventProcessThread",
+	},
+	{
+		Key:     "dynconfig.pass",
+		Src:     "dynconfig.(*listener).begin",
+		Kafka:   "ZkNodeChangeNotificationListener.processNotifications",
+		Article: "S4",
+		Args:    []string{"listed", "seen"},
+	},
+	{
+		Key:     "dynconfig.pass.done",
+		Src:     "dynconfig.(*listener).pass",
+		Kafka:   "ZkNodeChangeNotificationListener.processNotifications",
+		Article: "S4",
+		Args:    []string{"purged", "kept"},
+	},
+	{
+		Key:     "dynconfig.notice.done",
+		Src:     "dynconfig.(*listener).carryOut",
+		Kafka:   "ZkNodeChangeNotificationListener.processNotification",
+		Article: "S4",
+		Args:    []string{"last"},
+	},
+	{
+		Key:   "dynconfig.notice.absent",
+		Src:   "dynconfig.(*listener).carryOut",
+		Kafka: "ZkNodeChangeNotificationListener.processNotification",
+	},
+	{
+		Key:   "dynconfig.notice.failed",
+		Src:   "dynconfig.(*listener).carryOut",
+		Kafka: "ZkNodeChangeNotificationListener.processNotification",
+		Args:  []string{"error"},
+	},
+	{
+		Key:     "dynconfig.notice.purge",
+		Src:     "dynconfig.(*listener).purge",
+		Kafka:   "ZkNodeChangeNotificationListener.purgeObsoleteNotifications",
+		Article: "S4",
+		Args:    []string{"age"},
+	},
+	{
+		Key:   "dynconfig.pass.failed",
+		Src:   "dynconfig.(*listener).pass",
+		Kafka: "ZkNodeChangeNotificationListener.processNotifications",
+		Args:  []string{"error"},
+	},
 }

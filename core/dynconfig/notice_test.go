@@ -30,7 +30,8 @@ func TestDecodeNotice(t *testing.T) {
 		{`{"version":1,"entity_type":"topics"}`, notice{}, false, "'entity_name'"},
 		{`{"version":2}`, notice{}, false, "'entity_path'"},
 		{`{"version":2,"entity_path":null}`, notice{}, false, "'entity_path'"},
-		{`{"version":2,"entity_path":"planets/mars"}`, notice{}, false, "starting with one of topics, clients, users, brokers, ips"},
+		{`{"version":2,"entity_path":"planets/mars"}`, notice{}, false,
+			"starting with one of topics, clients, users, brokers, ips"},
 		{`{"version":2,"entity_path":"topics"}`, notice{}, false, "starting with one of"},
 		{`{"version":2,"entity_path":"topics/"}`, notice{}, false, "names no entity"},
 	} {
@@ -47,11 +48,15 @@ func TestDecodeNotice(t *testing.T) {
 	}
 }
 
-// 2.8.2 takes the number from after the prefix's length, whatever stands before it (3.3); after the wrap of ZooKeeper's
-// counter names are negative and never carried out (3.4).
+// 2.8.2 takes the number from after the prefix's length, whatever stands before it (3.3); after the
+// wrap of ZooKeeper's counter names are negative and never carried out (3.4).
 func TestNoticeNumber(t *testing.T) {
 	l := &listener{root: "/config/changes", prefix: "config_change_"}
-	for name, want := range map[string]int64{"config_change_0000000007": 7, "another_name_x0000000042": 42, "config_change_-2147483648": -2147483648} {
+	for name, want := range map[string]int64{
+		"config_change_0000000007":  7,
+		"another_name_x0000000042":  42,
+		"config_change_-2147483648": -2147483648,
+	} {
 		n, err := l.number(name)
 		require.NoError(t, err)
 		require.Equal(t, want, n)

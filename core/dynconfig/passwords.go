@@ -10,12 +10,14 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// passwordConfigs are the dynamic configs whose values are secret; behind a listener's prefix too, and whatever else ends
-// like them. Kafka: DynamicBrokerConfig.DynamicPasswordConfigs.
-var passwordConfigs = []string{"ssl.keystore.password", "ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.key.password",
+// passwordConfigs are the dynamic configs whose values are secret; behind a listener's prefix too,
+// and whatever else ends like them. Kafka: DynamicBrokerConfig.DynamicPasswordConfigs.
+var passwordConfigs = []string{"ssl.keystore.password", "ssl.keystore.key",
+	"ssl.keystore.certificate.chain", "ssl.key.password",
 	"ssl.truststore.password", "ssl.truststore.certificates", "sasl.jaas.config"}
 
-// IsPassword reports whether the value of a broker config is secret. Kafka: DynamicBrokerConfig.isPasswordConfig.
+// IsPassword reports whether the value of a broker config is secret. Kafka:
+// DynamicBrokerConfig.isPasswordConfig.
 func IsPassword(key string) bool {
 	for _, name := range passwordConfigs {
 		if strings.HasSuffix(key, name) {
@@ -28,14 +30,16 @@ func IsPassword(key string) bool {
 // hidden is what is shown of a password. Kafka: Password.HIDDEN.
 const hidden = "[hidden]"
 
-// The algorithms that passwords are stored with unless server.properties says otherwise, and the only ones here.
+// The algorithms that passwords are stored with unless server.properties says otherwise, and the
+// only ones here.
 const (
 	keyFactory = "PBKDF2WithHmacSHA512"
 	aesCBC     = "AES/CBC/PKCS5Padding"
 )
 
-// PasswordEncoder writes and reads passwords as config znodes hold them: encrypted, with all that is needed to decrypt them
-// but the secret. A nil one has no secret, and refuses. Kafka: PasswordEncoder.
+// PasswordEncoder writes and reads passwords as config znodes hold them: encrypted, with all that
+// is needed to decrypt them but the secret. A nil one has no secret, and refuses. Kafka:
+// PasswordEncoder.
 type PasswordEncoder struct {
 	secret                string
 	key, iterations       string // as server.properties has them
@@ -43,8 +47,9 @@ type PasswordEncoder struct {
 	random                func(n int) []byte
 }
 
-// NewPasswordEncoder makes an encoder of what stands in server.properties under secret (password.encoder.secret, or
-// password.encoder.old.secret); nil when nothing does. random draws bytes.
+// NewPasswordEncoder makes an encoder of what stands in server.properties under secret
+// (password.encoder.secret, or password.encoder.old.secret); nil when nothing does. random draws
+// bytes.
 func NewPasswordEncoder(properties map[string]string, secret string, random func(n int) []byte) *PasswordEncoder {
 	text, set := properties[secret]
 	if !set {
@@ -73,8 +78,10 @@ func (p *PasswordEncoder) Encode(password string) (string, error) {
 		return "", err
 	}
 	iv := [16]byte(p.random(16))
-	return strings.Join([]string{"encryptedPassword:" + base64(key.encryptCBC(iv, []byte(password))), "keyLength:" + p.key, "cipherAlgorithm:" + aesCBC,
-		"initializationVector:" + base64(iv[:]), "keyFactoryAlgorithm:" + keyFactory, "passwordLength:" + strconv.Itoa(javaLength(password)),
+	return strings.Join([]string{"encryptedPassword:" + base64(key.encryptCBC(iv, []byte(password))),
+		"keyLength:" + p.key, "cipherAlgorithm:" + aesCBC,
+		"initializationVector:" + base64(iv[:]), "keyFactoryAlgorithm:" + keyFactory,
+		"passwordLength:" + strconv.Itoa(javaLength(password)),
 		"salt:" + base64(salt), "iterations:" + p.iterations}, ","), nil
 }
 
@@ -94,7 +101,8 @@ func (p *PasswordEncoder) Decode(text string) (string, error) {
 	if err := errors.Join(errSalt, errIV, errData); err != nil {
 		return "", err
 	}
-	key, err := p.keyOf(fields["keyFactoryAlgorithm"], fields["cipherAlgorithm"], fields["keyLength"], fields["iterations"], salt)
+	key, err := p.keyOf(fields["keyFactoryAlgorithm"], fields["cipherAlgorithm"], fields["keyLength"],
+		fields["iterations"], salt)
 	if err != nil {
 		return "", err
 	}
@@ -130,7 +138,8 @@ func (p *PasswordEncoder) keyOf(factory, algorithm, length, iterations string, s
 	return newAESKey(deriveKey([]byte(p.secret), salt, n, bits/8))
 }
 
-// EncodeAll is a config as its znode holds it: passwords encrypted. Kafka: DynamicBrokerConfig.toPersistentProps.
+// EncodeAll is a config as its znode holds it: passwords encrypted. Kafka:
+// DynamicBrokerConfig.toPersistentProps.
 func (p *PasswordEncoder) EncodeAll(config map[string]string, perBroker bool) (map[string]string, error) {
 	out := map[string]string{}
 	for _, key := range kafka.SortedKeys(config) {
@@ -150,9 +159,12 @@ func (p *PasswordEncoder) EncodeAll(config map[string]string, perBroker bool) (m
 	return out, nil
 }
 
-// Reencode replaces what this encoder of the old secret can decode by what the one of the new secret makes of it; found is
-// false when the config has no password, and nothing is to be written. Kafka: DynamicBrokerConfig.maybeReEncodePasswords.
-func (p *PasswordEncoder) Reencode(config map[string]string, with *PasswordEncoder) (out map[string]string, found bool, err error) {
+// Reencode replaces what this encoder of the old secret can decode by what the one of the new
+// secret makes of it; found is false when the config has no password, and nothing is to be written.
+// Kafka: DynamicBrokerConfig.maybeReEncodePasswords.
+func (p *PasswordEncoder) Reencode(
+	config map[string]string, with *PasswordEncoder,
+) (out map[string]string, found bool, err error) {
 	out = map[string]string{}
 	for _, key := range kafka.SortedKeys(config) {
 		out[key] = config[key]

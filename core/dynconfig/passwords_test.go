@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// ofJava was encrypted by a JVM's javax.crypto, as PasswordEncoder calls it: salt 0 to 255, initialization vector 0, 7, 14 ….
+// ofJava was encrypted by a JVM's javax.crypto, as PasswordEncoder calls it: salt 0 to 255,
+// initialization vector 0, 7, 14 ….
 func ofJava() (text, password string, random func(n int) []byte) {
 	bytes := func(n int, step byte) []byte {
 		out := make([]byte, n)
@@ -30,7 +31,8 @@ func ofJava() (text, password string, random func(n int) []byte) {
 
 func TestPasswordsAreStoredAsJavaStoresThem(t *testing.T) {
 	text, password, random := ofJava()
-	p := NewPasswordEncoder(config{"password.encoder.secret": "dynamic-config-secret-é"}, "password.encoder.secret", random)
+	p := NewPasswordEncoder(config{"password.encoder.secret": "dynamic-config-secret-é"},
+		"password.encoder.secret", random)
 	got, err := p.Encode(password)
 	require.NoError(t, err)
 	require.Equal(t, text, got)
@@ -39,7 +41,11 @@ func TestPasswordsAreStoredAsJavaStoresThem(t *testing.T) {
 	require.Equal(t, password, back)
 
 	for bits, length := range map[string]string{"192": "0", "256": "17"} {
-		p := NewPasswordEncoder(config{"s": "x", "password.encoder.key.length": bits, "password.encoder.iterations": "1024"}, "s", random)
+		p := NewPasswordEncoder(config{
+			"s":                           "x",
+			"password.encoder.key.length": bits,
+			"password.encoder.iterations": "1024",
+		}, "s", random)
 		password := strings.Repeat("p", len(length)*16-15+len(bits)) // both sides of a block
 		text, err := p.Encode(password)
 		require.NoError(t, err)
@@ -80,8 +86,8 @@ func TestPasswordsThatCannotBeDecoded(t *testing.T) {
 	require.Nil(t, NewPasswordEncoder(config{}, "s", random))
 }
 
-// A level's passwords: encoded on the way to ZooKeeper, dropped on the way back when they cannot be decoded, encoded anew
-// when the secret has changed.
+// A level's passwords: encoded on the way to ZooKeeper, dropped on the way back when they cannot be
+// decoded, encoded anew when the secret has changed.
 func TestPasswordsOfALevel(t *testing.T) {
 	const key = "listener.name.ext.ssl.keystore.password"
 	_, _, random := ofJava()

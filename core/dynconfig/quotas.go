@@ -24,8 +24,9 @@ const ConnectionRate = "connection_creation_rate"
 var quotaTypes = map[string]int{"producer_byte_rate": 64, "consumer_byte_rate": 64, "request_percentage": 0,
 	"controller_mutation_rate": 0, ConnectionRate: 32}
 
-// QuotaValue is how a quota is stored: a whole number without a fraction, a DOUBLE as Java prints it. known is false for
-// a quota that this entity type does not have. Kafka: ZkAdminManager.alterClientQuotas.
+// QuotaValue is how a quota is stored: a whole number without a fraction, a DOUBLE as Java prints
+// it. known is false for a quota that this entity type does not have. Kafka:
+// ZkAdminManager.alterClientQuotas.
 func QuotaValue(entityType, key string, value float64) (text string, known bool, err error) {
 	defined := quotaConfigs
 	if entityType == zkdata.ConfigTypeIPs {
@@ -41,13 +42,14 @@ func QuotaValue(entityType, key string, value float64) (text string, known bool,
 	}
 	n := int64(value + epsilon)
 	if d := float64(n) - value; d > epsilon || d < -epsilon {
-		return "", true, fmt.Errorf("Configuration %s must be a %s value", key, map[int]string{32: "Int", 64: "Long"}[bits])
+		return "", true, fmt.Errorf("Configuration %s must be a %s value", key,
+			map[int]string{32: "Int", 64: "Long"}[bits])
 	}
 	return strconv.FormatInt(n, 10), true, nil
 }
 
-// javaDouble prints as Java's Double.toString does: always with a fraction, in computerised scientific notation below
-// 10^-3 and from 10^7 on.
+// javaDouble prints as Java's Double.toString does: always with a fraction, in computerised
+// scientific notation below 10^-3 and from 10^7 on.
 func javaDouble(f float64) string {
 	a := f
 	if a < 0 {
@@ -68,7 +70,8 @@ func javaDouble(f float64) string {
 	return s
 }
 
-// CheckQuotas says what is wrong with the whole config of a user, client or ip. Kafka: AdminZkClient.changeConfigs.
+// CheckQuotas says what is wrong with the whole config of a user, client or ip. Kafka:
+// AdminZkClient.changeConfigs.
 func CheckQuotas(entityType, entity string, config map[string]string) error {
 	defined, scram := quotaConfigs, false
 	switch entityType {
@@ -89,7 +92,8 @@ func CheckQuotas(entityType, entity string, config map[string]string) error {
 	return defined.check(config)
 }
 
-// ValidIP reports whether an ip entity can exist: the default, an address, or localhost, which needs no name server.
+// ValidIP reports whether an ip entity can exist: the default, an address, or localhost, which
+// needs no name server.
 // Kafka: DynamicConfig.Ip.isValidIpEntity.
 func ValidIP(entity string) bool {
 	if entity == zkdata.DefaultEntity || entity == "localhost" {
@@ -99,8 +103,9 @@ func ValidIP(entity string) bool {
 	return err == nil
 }
 
-// Quota is the limit for a client of a user, and the entity that sets it, the most specific first; found is false when
-// there is no limit. user and clientID are sanitised. Kafka: ClientQuotaManager.DefaultQuotaCallback.
+// Quota is the limit for a client of a user, and the entity that sets it, the most specific first;
+// found is false when there is no limit. user and clientID are sanitised. Kafka:
+// ClientQuotaManager.DefaultQuotaCallback.
 func (m *Manager) Quota(user, clientID, key string) (value float64, entity string, found bool) {
 	for _, entity := range quotaEntities(user, clientID) {
 		entityType, name, _ := strings.Cut(entity, "/")
@@ -111,14 +116,15 @@ func (m *Manager) Quota(user, clientID, key string) (value float64, entity strin
 	return 0, "", false
 }
 
-// ReplicationRate is a throttle rate of this broker in bytes per second, found is false for unlimited. That of all brokers
-// does not count. Kafka: BrokerConfigHandler.processConfigChanges.
+// ReplicationRate is a throttle rate of this broker in bytes per second, found is false for
+// unlimited. That of all brokers does not count. Kafka: BrokerConfigHandler.processConfigChanges.
 func (m *Manager) ReplicationRate(key string) (rate int64, found bool) {
 	n, err := strconv.ParseInt(m.applied[zkdata.ConfigTypeBrokers][m.id.String()][key], 10, 64)
 	return n, err == nil
 }
 
-// ConnectionRateOf is the limit for an ip: its own, else the default one. Kafka: ConnectionQuotas.connectionRateForIp.
+// ConnectionRateOf is the limit for an ip: its own, else the default one. Kafka:
+// ConnectionQuotas.connectionRateForIp.
 func (m *Manager) ConnectionRateOf(ip string) (rate int64, found bool) {
 	for _, entity := range []string{ip, zkdata.DefaultEntity} {
 		if n, err := strconv.ParseInt(m.applied[zkdata.ConfigTypeIPs][entity][ConnectionRate], 10, 32); err == nil {

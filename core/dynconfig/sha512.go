@@ -2,9 +2,11 @@ package dynconfig
 
 import "math/bits"
 
-// The core has its own SHA-512 and AES: with those of the standard library core.wasm is 50 KB larger, packed.
+// The core has its own SHA-512 and AES: with those of the standard library core.wasm is 50 KB
+// larger, packed.
 
-// roundConstants are the first 64 bits of the fractions of the cube roots of the first 80 primes (FIPS 180-4, 4.2.3).
+// roundConstants are the first 64 bits of the fractions of the cube roots of the first 80 primes
+// (FIPS 180-4, 4.2.3).
 var roundConstants = [80]uint64{
 	0x428a2f98d728ae22, 0x7137449123ef65cd, 0xb5c0fbcfec4d3b2f, 0xe9b5dba58189dbbc, 0x3956c25bf348b538,
 	0x59f111f1b605d019, 0x923f82a4af194f9b, 0xab1c5ed5da6d8118, 0xd807aa98a3030242, 0x12835b0145706fbe,
@@ -27,7 +29,8 @@ var roundConstants = [80]uint64{
 // sha512 is the state of a hash over whole blocks of 128 bytes.
 type sha512 [8]uint64
 
-// newSHA512 starts from the fractions of the square roots of the first 8 primes (FIPS 180-4, 5.3.5).
+// newSHA512 starts from the fractions of the square roots of the first 8 primes (FIPS 180-4,
+// 5.3.5).
 func newSHA512() sha512 {
 	return sha512{
 		0x6a09e667f3bcc908, 0xbb67ae8584caa73b, 0x3c6ef372fe94f82b, 0xa54ff53a5f1d36f1, 0x510e527fade682d1,
@@ -63,7 +66,8 @@ func (h *sha512) block(b []byte) {
 	}
 }
 
-// sum takes the rest of a message of which before bytes, in whole blocks, are in already, and returns the hash.
+// sum takes the rest of a message of which before bytes, in whole blocks, are in already, and
+// returns the hash.
 func (h sha512) sum(rest []byte, before int) (out [64]byte) {
 	for len(rest) >= 128 {
 		h.block(rest[:128])

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// The cases of Kafka's PartitionLeaderElectionAlgorithmsTest, by id. The assignment (or the target) is always [2,4].
+// The cases of Kafka's PartitionLeaderElectionAlgorithmsTest, by id. The assignment (or the target)
+// is always [2,4].
 
 // PLE-01: an offline election picks the first assigned replica that is live and in sync.
 func TestPLE_01(t *testing.T) {
@@ -18,7 +19,8 @@ func TestPLE_01(t *testing.T) {
 	require.False(t, unclean)
 }
 
-// PLE-02: without a live ISR member, and with unclean election off, nobody is found and no unclean election is counted.
+// PLE-02: without a live ISR member, and with unclean election off, nobody is found and no unclean
+// election is counted.
 func TestPLE_02(t *testing.T) {
 	_, found, unclean := OfflinePartitionLeader(ids(2, 4), ids(2), Of(4), false)
 	require.False(t, found)

@@ -12,8 +12,8 @@ import (
 
 func ids(list ...kafka.BrokerID) []kafka.BrokerID { return list }
 
-// The whole domain of a partition with the assignment [2,4]: four ISRs (rows) by four sets of online brokers (columns).
-// Kafka's own cases (PLE-01 to PLE-11) are cells of these grids.
+// The whole domain of a partition with the assignment [2,4]: four ISRs (rows) by four sets of
+// online brokers (columns). Kafka's own cases (PLE-01 to PLE-11) are cells of these grids.
 var subsets = [][]kafka.BrokerID{{}, {2}, {4}, {2, 4}}
 
 // grid runs elect over the domain and prints it; "-" is nobody, "!" marks an unclean election.
@@ -115,19 +115,29 @@ func TestResults(t *testing.T) {
 		recipients []kafka.BrokerID
 	}{
 		{Offline(current(1, 2, 3), ar, Of(2, 3), false), next(2, 2, 3), false, ids(2, 3)},
-		{Offline(current(3, 1, 2), ar, Of(1, 3), false), next(1, 3, 1), false, ids(1, 3)},           // the ISR keeps its order
-		{Offline(current(5, 1), ar, Of(1, 5), false), next(1, 5, 1), false, ids(1)},                 // also a member outside the assignment
-		{Offline(current(1), ar, Of(2, 3), false), kafka.LeaderAndIsr{}, false, ids(2, 3)},          // recipients also without a leader
-		{Offline(current(1), ar, Of(3, 2), true), next(2, 2), true, ids(2, 3)},                      // unclean: the leader alone
-		{Offline(current(1, 3), ar, Of(2, 3), true), next(3, 3), false, ids(2, 3)},                  // allowed but not needed
-		{Offline(current(1), ar, Of(), true), kafka.LeaderAndIsr{}, false, ids()},                   // nobody there
-		{Reassign(current(1, 4, 5), ids(4, 5, 6), Of(5, 6)), next(5, 1, 4, 5), false, ids(4, 5, 6)}, // ISR and recipients unfiltered
+		// the ISR keeps its order
+		{Offline(current(3, 1, 2), ar, Of(1, 3), false), next(1, 3, 1), false, ids(1, 3)},
+		// also a member outside the assignment
+		{Offline(current(5, 1), ar, Of(1, 5), false), next(1, 5, 1), false, ids(1)},
+		// recipients also without a leader
+		{Offline(current(1), ar, Of(2, 3), false), kafka.LeaderAndIsr{}, false, ids(2, 3)},
+		// unclean: the leader alone
+		{Offline(current(1), ar, Of(3, 2), true), next(2, 2), true, ids(2, 3)},
+		// allowed but not needed
+		{Offline(current(1, 3), ar, Of(2, 3), true), next(3, 3), false, ids(2, 3)},
+		{Offline(current(1), ar, Of(), true), kafka.LeaderAndIsr{}, false, ids()}, // nobody there
+		// ISR and recipients unfiltered
+		{Reassign(current(1, 4, 5), ids(4, 5, 6), Of(5, 6)), next(5, 1, 4, 5), false, ids(4, 5, 6)},
 		{Reassign(current(1), ids(4, 5), Of(4, 5)), kafka.LeaderAndIsr{}, false, ids(4, 5)},
 		{Preferred(current(2, 1), ar, Of(1)), next(1, 2, 1), false, ids(1, 2, 3)},
-		{Preferred(current(2, 3), ar, Of(1, 2, 3)), kafka.LeaderAndIsr{}, false, ids(1, 2, 3)},             // not in the ISR
-		{Preferred(current(1, 2), ar, Of(2, 3)), kafka.LeaderAndIsr{}, false, ids(1, 2, 3)},                // not online
-		{ControlledShutdown(current(1, 2, 3), ar, Of(1, 2), Of(1)), next(2, 2, 3), false, ids(1, 2)},       // offline 3 stays in the ISR
-		{ControlledShutdown(current(1, 2, 3), ar, Of(1, 2, 3), Of(1, 2)), next(3, 3), false, ids(1, 2, 3)}, // all leavers go
+		// not in the ISR
+		{Preferred(current(2, 3), ar, Of(1, 2, 3)), kafka.LeaderAndIsr{}, false, ids(1, 2, 3)},
+		// not online
+		{Preferred(current(1, 2), ar, Of(2, 3)), kafka.LeaderAndIsr{}, false, ids(1, 2, 3)},
+		// offline 3 stays in the ISR
+		{ControlledShutdown(current(1, 2, 3), ar, Of(1, 2), Of(1)), next(2, 2, 3), false, ids(1, 2)},
+		// all leavers go
+		{ControlledShutdown(current(1, 2, 3), ar, Of(1, 2, 3), Of(1, 2)), next(3, 3), false, ids(1, 2, 3)},
 		{ControlledShutdown(current(1), ar, Of(1, 2, 3), Of(1)), kafka.LeaderAndIsr{}, false, ids(1, 2, 3)},
 	} {
 		name := fmt.Sprintf("case %d", i)

@@ -1,6 +1,7 @@
 package env
 
-// Changes collects changes of the world document. After Clear its lists are used again: who gets them copies them.
+// Changes collects changes of the world document. After Clear its lists are used again: who gets
+// them copies them.
 type Changes struct {
 	List  []Change
 	words []string // of the paths
@@ -35,9 +36,10 @@ type Teller interface {
 	Note(Note)
 }
 
-// Journal is how a station tells what it does: what changes a value of the world document calls Set or Unset, the next note
-// carries these changes. Nothing may yield (ask ZooKeeper, wait, send) between a change and its note: the document would be
-// behind the world. The lists of a note are the journal's own and used again after it.
+// Journal is how a station tells what it does: what changes a value of the world document calls Set
+// or Unset, the next note carries these changes. Nothing may yield (ask ZooKeeper, wait, send)
+// between a change and its note: the document would be behind the world. The lists of a note are
+// the journal's own and used again after it.
 type Journal struct {
 	Env Teller
 	Changes
@@ -68,8 +70,8 @@ func (j *Journal) Pending() bool { return len(j.List) > 0 }
 // Read says that the next note is about a decision that was made from what stands at path.
 func (j *Journal) Read(path ...string) { j.reads = append(j.reads, j.path(path)) }
 
-// Note records one thing that happened, with the changes made since the last note. reads are further facts that a decision
-// was made from.
+// Note records one thing that happened, with the changes made since the last note. reads are
+// further facts that a decision was made from.
 func (j *Journal) Note(kind Kind, entity, key string, ids IDs, reads []Path, args []Arg) {
 	if !j.On() {
 		return

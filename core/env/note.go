@@ -62,15 +62,16 @@ func Kinds() []Kind {
 		TimerSet, TimerFire, Hold, Release, Admin, ClockWarp, Fault}
 }
 
-// Path addresses one value, or a subtree, in the world document. Its first word is the station; trace documents them all.
+// Path addresses one value, or a subtree, in the world document. Its first word is the station;
+// trace documents them all.
 type Path []string
 
 // P makes a Path: env.P("ctx", "0", "epoch").
 func P(words ...string) Path { return words }
 
-// Change says that the value at Path is After from now on. After nil removes Path and everything below it. Values are
-// string, bool, int64 (use Int), []any of these, or a Record, which is always replaced whole.
-// What stood there before is the recorder's to know.
+// Change says that the value at Path is After from now on. After nil removes Path and everything
+// below it. Values are string, bool, int64 (use Int), []any of these, or a Record, which is always
+// replaced whole. What stood there before is the recorder's to know.
 type Change struct {
 	Path  Path
 	After any
@@ -117,7 +118,8 @@ func (r Record) Sorted() Record {
 	return r
 }
 
-// IDs are the identities a step carries, each "" when it has none. They are tagged strings (Zxid, Session, ...).
+// IDs are the identities a step carries, each "" when it has none. They are tagged strings (Zxid,
+// Session, ...).
 type IDs struct {
 	Zxid        string `json:"zxid,omitempty"`
 	Session     string `json:"session,omitempty"`
@@ -125,8 +127,8 @@ type IDs struct {
 	Correlation string `json:"correlation,omitempty"`
 }
 
-// Note is one thing that happened, as the station that did it says so. Who gets it copies its lists if it keeps them, and
-// keeps the values in them, which nobody changes afterwards.
+// Note is one thing that happened, as the station that did it says so. Who gets it copies its lists
+// if it keeps them, and keeps the values in them, which nobody changes afterwards.
 type Note struct {
 	Kind    Kind
 	Lane    string   // "" is the lane of the running thread

@@ -8,8 +8,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// TestRecordsAreInOrder: lists of fields are compared and written as they stand, so their order must not depend on who
-// made them.
+// TestRecordsAreInOrder: lists of fields are compared and written as they stand, so their order
+// must not depend on who made them.
 func TestRecordsAreInOrder(t *testing.T) {
 	want := env.Record{{Name: "10", Value: "c"}, {Name: "9", Value: int64(2)}, {Name: "a", Value: true}}
 	fields := []env.Arg{env.A("a", true), env.A("9", int64(2)), env.A("10", "c")}

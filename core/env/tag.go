@@ -4,10 +4,12 @@ import (
 	"strconv"
 )
 
-// Tagged strings: identities that differ from run to run or exceed JavaScript's integers. They are written like this
-// wherever they occur, also inside values, so that normalising a trace is one pass.
+// Tagged strings: identities that differ from run to run or exceed JavaScript's integers. They are
+// written like this wherever they occur, also inside values, so that normalising a trace is one
+// pass.
 
-// Zxid tags a transaction id, and so a broker epoch: "zxid:0x7a"; -1, the unknown broker epoch, stays "-1".
+// Zxid tags a transaction id, and so a broker epoch: "zxid:0x7a"; -1, the unknown broker epoch,
+// stays "-1".
 func Zxid(z int64) string {
 	if z < 0 {
 		return strconv.FormatInt(z, 10)

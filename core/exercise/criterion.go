@@ -14,7 +14,8 @@ import (
 type test struct {
 	c     *Criterion
 	exprs []*script.Expr // Ever, or the keys of the choices, or the only one
-	met   []int          // per expression: the first step after which it holds (Ever: after the one before), -1 for none
+	// per expression: the first step after which it holds (Ever: after the one before), -1 for none
+	met   []int
 	count int
 	marks map[int]bool
 }
@@ -92,8 +93,8 @@ func text(v any) string {
 	return string(jsonvalue.Append(nil, v))
 }
 
-// plain takes away what does not matter in an answer: blanks, brackets round a list, the case of letters, and whether it
-// says yes or true.
+// plain takes away what does not matter in an answer: blanks, brackets round a list, the case of
+// letters, and whether it says yes or true.
 func plain(s string) string {
 	s = strings.ToLower(strings.Join(strings.Fields(s), ""))
 	if strings.HasPrefix(s, "[") && strings.HasSuffix(s, "]") {

@@ -1,9 +1,11 @@
-// Package exercise is graded work: its parsed form, what differs from student to student, the hand-in, and the grader.
+// Package exercise is graded work: its parsed form, what differs from student to student, the
+// hand-in, and the grader.
 //
-// An exercise has parts, and a part is a run of its own. In a part of kind drive the student adds operations to it and its
-// criteria are asked of the steps that follow; in a part of kind value or detect the run is given and the criteria ask for
-// answers. The right answer is nowhere written down: it is what the core says of the run (an expression), so that the key
-// moves with the variant. Nothing that a hand-in says of its own result is believed: Grade executes it again.
+// An exercise has parts, and a part is a run of its own. In a part of kind drive the student adds
+// operations to it and its criteria are asked of the steps that follow; in a part of kind value or
+// detect the run is given and the criteria ask for answers. The right answer is nowhere written
+// down: it is what the core says of the run (an expression), so that the key moves with the
+// variant. Nothing that a hand-in says of its own result is believed: Grade executes it again.
 package exercise
 
 import (
@@ -30,8 +32,8 @@ type Exercise struct {
 	Solutions []Solution `yaml:"solutions" json:"-"` // what tests hand in, and the points that it must get
 }
 
-// Vary deals values to names: as many of Of as there are names, none twice, by the variant's seed. {name} stands for the
-// value in every text of the exercise that a machine reads.
+// Vary deals values to names: as many of Of as there are names, none twice, by the variant's seed.
+// {name} stands for the value in every text of the exercise that a machine reads.
 type Vary struct {
 	Names []string `yaml:"names" json:"names"`
 	Of    []string `yaml:"of" json:"of"`
@@ -39,24 +41,29 @@ type Vary struct {
 
 // Part is one run with what is asked about it.
 type Part struct {
-	ID         string      `yaml:"id" json:"id"`
-	Kind       string      `yaml:"kind" json:"kind"`
-	Seed       uint64      `yaml:"seed" json:"seed"`
-	Setup      string      `yaml:"setup" json:"setup"`
-	Script     string      `yaml:"script" json:"script,omitempty"`         // recorded before the student's operations
-	Operations int         `yaml:"operations" json:"operations,omitempty"` // drive: how many may be used; letting time pass is free
-	Verbs      []string    `yaml:"verbs" json:"verbs,omitempty"`           // drive: what may be used; all when empty
+	ID     string `yaml:"id" json:"id"`
+	Kind   string `yaml:"kind" json:"kind"`
+	Seed   uint64 `yaml:"seed" json:"seed"`
+	Setup  string `yaml:"setup" json:"setup"`
+	Script string `yaml:"script" json:"script,omitempty"` // recorded before the student's operations
+	// drive: how many may be used; letting time pass is free
+	Operations int         `yaml:"operations" json:"operations,omitempty"`
+	Verbs      []string    `yaml:"verbs" json:"verbs,omitempty"` // drive: what may be used; all when empty
 	Criteria   []Criterion `yaml:"criteria" json:"criteria"`
 }
 
-// Criterion is what points are given for. Exactly one of Ever, End, Never, Value, Count, Mark and Choices says how it is met.
+// Criterion is what points are given for. Exactly one of Ever, End, Never, Value, Count, Mark and
+// Choices says how it is met.
 type Criterion struct {
 	ID     string `yaml:"id" json:"id"`
 	Points int    `yaml:"points" json:"points"`
 
-	Ever  []string `yaml:"ever" json:"ever,omitempty"`   // drive: each holds after some step, in this order, at later steps each
-	End   string   `yaml:"end" json:"end,omitempty"`     // drive: holds once the world has come to rest after the last operation
-	Never string   `yaml:"never" json:"never,omitempty"` // drive: holds after no step; counts only if all others are met
+	// drive: each holds after some step, in this order, at later steps each
+	Ever []string `yaml:"ever" json:"ever,omitempty"`
+	// drive: holds once the world has come to rest after the last operation
+	End string `yaml:"end" json:"end,omitempty"`
+	// drive: holds after no step; counts only if all others are met
+	Never string `yaml:"never" json:"never,omitempty"`
 
 	Value   string   `yaml:"value" json:"value,omitempty"`     // the answer is its value at the end
 	Count   string   `yaml:"count" json:"count,omitempty"`     // the answer is at how many steps it holds
@@ -70,7 +77,8 @@ type Choice struct {
 	Key string `yaml:"key" json:"key"`
 }
 
-// Solution is a hand-in with known points: the model solution, an empty one, and mistakes that students make.
+// Solution is a hand-in with known points: the model solution, an empty one, and mistakes that
+// students make.
 type Solution struct {
 	Name    string            `yaml:"name"`
 	Who     string            `yaml:"who"` // whose variant it is; the class is empty
@@ -106,7 +114,8 @@ func (e *Exercise) Validate() error {
 	}
 	for _, v := range e.Vary {
 		if len(v.Names) == 0 || len(v.Of) < len(v.Names) {
-			return fmt.Errorf("exercise %s: vary %v has %d values for %d names; there must be one for each", e.ID, v.Names, len(v.Of), len(v.Names))
+			return fmt.Errorf("exercise %s: vary %v has %d values for %d names; there must be one for each",
+				e.ID, v.Names, len(v.Of), len(v.Names))
 		}
 	}
 	var parts []string
@@ -149,10 +158,12 @@ func (p *Part) validate() error {
 	return nil
 }
 
-// validate checks that a criterion is met in exactly one way, fit for the kind, and that its expressions can be read.
+// validate checks that a criterion is met in exactly one way, fit for the kind, and that its
+// expressions can be read.
 func (c *Criterion) validate(kind string) error {
 	ways := 0
-	for _, has := range []bool{len(c.Ever) > 0, c.End != "", c.Never != "", c.Value != "", c.Count != "", c.Mark != "", len(c.Choices) > 0} {
+	for _, has := range []bool{len(c.Ever) > 0, c.End != "", c.Never != "", c.Value != "",
+		c.Count != "", c.Mark != "", len(c.Choices) > 0} {
 		if has {
 			ways++
 		}

@@ -13,23 +13,40 @@ import (
 
 func memory() zk.Store { return zkmem.New(zkmem.Options{}) }
 
-// small has a part of each kind. Holding and releasing threads makes exactly one step each, so that the answers are plain.
+// small has a part of each kind. Holding and releasing threads makes exactly one step each, so that
+// the answers are plain.
 func small() *Exercise {
 	const setup = "cluster brokers={x},{y}\n"
 	return &Exercise{ID: "E0", Version: 2,
 		Vary: []Vary{{Names: []string{"x", "y"}, Of: []string{"1", "2", "3"}}},
 		Parts: []Part{
-			{ID: "do", Kind: Drive, Setup: setup, Operations: 2, Verbs: []string{"hold", "release {x}"}, Criteria: []Criterion{
-				{ID: "both", Points: 3, Ever: []string{"step.kind = hold and step.entity contains '{x}.'", "step.kind = hold and step.entity contains '{y}.'"}},
-				{ID: "end", Points: 2, End: "exists(hold) and count(hold) = 2"},
-				{ID: "none", Points: 1, Never: "step.kind = release"},
-			}},
+			{
+				ID:         "do",
+				Kind:       Drive,
+				Setup:      setup,
+				Operations: 2,
+				Verbs:      []string{"hold", "release {x}"},
+				Criteria: []Criterion{
+					{
+						ID:     "both",
+						Points: 3,
+						Ever: []string{"step.kind = hold and step.entity contains '{x}.'",
+							"step.kind = hold and step.entity contains '{y}.'"},
+					},
+					{ID: "end", Points: 2, End: "exists(hold) and count(hold) = 2"},
+					{ID: "none", Points: 1, Never: "step.kind = release"},
+				},
+			},
 			{ID: "say", Kind: Value, Setup: setup, Script: "hold {x}\nhold {y}\nrelease {x}\n", Criteria: []Criterion{
 				{ID: "held", Points: 1, Value: "count(hold)"},
 				{ID: "times", Points: 1, Count: "step.kind = hold"},
 			}},
 			{ID: "see", Kind: Detect, Setup: setup, Script: "hold {x}\nhold {y}\nrelease {x}\n", Criteria: []Criterion{
-				{ID: "what", Points: 1, Choices: []Choice{{"dead", "step.kind = session.expire"}, {"held", "step.kind = hold"}}},
+				{
+					ID:      "what",
+					Points:  1,
+					Choices: []Choice{{"dead", "step.kind = session.expire"}, {"held", "step.kind = hold"}},
+				},
 				{ID: "when", Points: 1, Mark: "step.kind = release"},
 			}},
 		}}
@@ -64,12 +81,14 @@ func TestGrade(t *testing.T) {
 		{"all right", "hold {x}\nhold {y}\n", right, []int{3, 2, 1, 1, 1, 1, 1}, nil},
 		{"nothing", "", nil, []int{0, 0, 0, 0, 0, 0, 0}, nil},
 		{"the other way round", "hold {y}\nhold {x}\n", nil, []int{0, 2, 0, 0, 0, 0, 0}, nil},
-		{"letting time pass is free", "until idle\nhold {x}\nuntil idle\n\nhold {y} # the last\n", nil, []int{3, 2, 1, 0, 0, 0, 0}, nil},
+		{"letting time pass is free", "until idle\nhold {x}\nuntil idle\n\nhold {y} # the last\n",
+			nil, []int{3, 2, 1, 0, 0, 0, 0}, nil},
 		{"one operation too many", "hold {x}\nrelease {x}\nhold {y}\n", nil, []int{0, 0, 0, 0, 0, 0, 0},
 			[]Note{{"do", "operations", "hold {y}"}}},
 		{"a verb that is not allowed", "hold {x}\nbroker start {y}\nhold {y}\n", nil, []int{0, 0, 0, 0, 0, 0, 0},
 			[]Note{{"do", "verb", "broker start {y}"}}},
-		{"another cluster", "cluster brokers=7\n", nil, []int{0, 0, 0, 0, 0, 0, 0}, []Note{{"do", "verb", "cluster brokers=7"}}},
+		{"another cluster", "cluster brokers=7\n", nil, []int{0, 0, 0, 0, 0, 0, 0},
+			[]Note{{"do", "verb", "cluster brokers=7"}}},
 		{"wrong answers", "", map[string]string{"say.held": "2", "say.times": "", "see.what": "dead", "see.when": "1"},
 			[]int{0, 0, 0, 0, 0, 0, 0}, nil},
 		{"answers to nothing", "", map[string]string{"say.held": "1", "say.more": "1"}, []int{0, 0, 0, 1, 0, 0, 0},
@@ -128,7 +147,8 @@ func TestRefusedOperations(t *testing.T) {
 }
 
 func TestSeedsAndVariants(t *testing.T) {
-	// FNV-1a of "c\nada\nE0\n", then the finalizer of splitmix64; worked out with another implementation.
+	// FNV-1a of "c\nada\nE0\n", then the finalizer of splitmix64; worked out with another
+	// implementation.
 	assert.Equal(t, "d32270228e127526", SeedText(Seed("c", "ada", "E0")))
 	assert.NotEqual(t, Seed("c", "ada", "E0"), Seed("", "cada", "E0"))
 	assert.Equal(t, "000000000000000a", SeedText(10))
@@ -144,7 +164,11 @@ func TestSeedsAndVariants(t *testing.T) {
 
 func TestHandInForms(t *testing.T) {
 	h := handed("hold {x}\n", right)
-	for name, data := range map[string]string{"file": string(h.JSON()), "line": h.Line(), "with a BOM and an end of line": "\ufeff" + h.Line() + "\r\n"} {
+	for name, data := range map[string]string{
+		"file":                          string(h.JSON()),
+		"line":                          h.Line(),
+		"with a BOM and an end of line": "\ufeff" + h.Line() + "\r\n",
+	} {
 		got, err := Read([]byte(data))
 		require.NoError(t, err, name)
 		assert.Equal(t, h, got, name)
@@ -161,8 +185,10 @@ func TestHandInForms(t *testing.T) {
 		`{"schema":1} {}`:              "something follows the hand-in; one file holds one",
 		`{"schema":1,"who":""}`:        "nobody's name or number is in it",
 		`{"schema":1,"who":"a\u0007"}`: "the name in it is longer than 80 characters or holds control characters",
-		`{"schema":1,"who":"` + strings.Repeat("a", 81) + `"}`:      "the name in it is longer than 80 characters or holds control characters",
-		`{"schema":1,"who":"` + strings.Repeat("a", MaxFile) + `"}`: "it has more than 65536 bytes; a hand-in is far smaller",
+		`{"schema":1,"who":"` + strings.Repeat("a",
+			81) + `"}`: "the name in it is longer than 80 characters or holds control characters",
+		`{"schema":1,"who":"` + strings.Repeat("a",
+			MaxFile) + `"}`: "it has more than 65536 bytes; a hand-in is far smaller",
 	} {
 		_, err := Read([]byte(data))
 		require.ErrorContains(t, err, want, "%.40s", data)
@@ -172,16 +198,32 @@ func TestHandInForms(t *testing.T) {
 func TestValidate(t *testing.T) {
 	require.NoError(t, small().Validate())
 	for want, damage := range map[string]func(e *Exercise){
-		`exercise "" needs an id, a version of 1 or more, and parts`:                              func(e *Exercise) { e.ID = "" },
-		"exercise E0: vary [x y] has 1 values for 2 names; there must be one for each":            func(e *Exercise) { e.Vary[0].Of = []string{"1"} },
-		`exercise E0: part "do": an id is needed that no other part has`:                          func(e *Exercise) { e.Parts[1].ID = "do" },
-		`exercise E0: part do: it is of kind "drove"; the kinds are drive, value, detect`:         func(e *Exercise) { e.Parts[0].Kind = "drove" },
-		"exercise E0: part say: operations: N belongs to parts of kind drive, and to all of them": func(e *Exercise) { e.Parts[1].Operations = 1 },
-		"exercise E0: part do: criterion end: it is met in 2 ways; give one of ever, end, never, value, count, mark, choices": func(e *Exercise) {
+		`exercise "" needs an id, a version of 1 or more, and parts`: func(
+			e *Exercise) {
+			e.ID = ""
+		},
+		"exercise E0: vary [x y] has 1 values for 2 names; there must be one for each": func(e *Exercise) {
+			e.Vary[0].Of = []string{"1"}
+		},
+		`exercise E0: part "do": an id is needed that no other part has`: func(
+			e *Exercise) {
+			e.Parts[1].ID = "do"
+		},
+		`exercise E0: part do: it is of kind "drove"; the kinds are drive, value, detect`: func(e *Exercise) {
+			e.Parts[0].Kind = "drove"
+		},
+		"exercise E0: part say: operations: N belongs to parts of kind drive, and to all of them": func(e *Exercise) {
+			e.Parts[1].Operations = 1
+		},
+		"exercise E0: part do: criterion end: it is met in 2 ways; give one of ever, end, never, " +
+			"value, count, mark, choices": func(e *Exercise) {
 			e.Parts[0].Criteria[1].Never = "zxid"
 		},
-		"exercise E0: part do: criterion end: it gives 0 points; give at least 1": func(e *Exercise) { e.Parts[0].Criteria[1].Points = 0 },
-		"exercise E0: part say: criterion held: ever, end and never belong to parts of kind drive, the other ways to value and detect": func(e *Exercise) {
+		"exercise E0: part do: criterion end: it gives 0 points; give at least 1": func(e *Exercise) {
+			e.Parts[0].Criteria[1].Points = 0
+		},
+		"exercise E0: part say: criterion held: ever, end and never belong to parts of kind drive, " +
+			"the other ways to value and detect": func(e *Exercise) {
 			e.Parts[1].Criteria[0] = Criterion{ID: "held", Points: 1, End: "zxid"}
 		},
 		"there is no verb": func(e *Exercise) { e.Parts[2].Script = "hodl\n" },

@@ -12,7 +12,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Limits of one hand-in, so that a hostile one ends soon: steps of a part and choices of one operation.
+// Limits of one hand-in, so that a hostile one ends soon: steps of a part and choices of one
+// operation.
 const (
 	maxSteps   = 5_000
 	maxChoices = 2_000
@@ -40,10 +41,11 @@ type Result struct {
 	Criterion string `json:"criterion"`
 	Points    int    `json:"points"`
 	Of        int    `json:"of"`
-	Step      int    `json:"step"`            // where it was met or broken, or where the run ended; -1 when the run has no step
-	Got       string `json:"got,omitempty"`   // the answer that was given
-	Want      string `json:"want,omitempty"`  // the right one
-	Where     Place  `json:"where,omitempty"` // the script that leads to the step
+	// where it was met or broken, or where the run ended; -1 when the run has no step
+	Step  int    `json:"step"`
+	Got   string `json:"got,omitempty"`   // the answer that was given
+	Want  string `json:"want,omitempty"`  // the right one
+	Where Place  `json:"where,omitempty"` // the script that leads to the step
 }
 
 // Place is a moment of a run that anybody can go to.
@@ -56,16 +58,17 @@ type Place struct {
 // Met reports whether the criterion gave its points.
 func (r Result) Met() bool { return r.Points == r.Of }
 
-// Note is something about the hand-in itself. Key is one of hash, operations, verb, refused, unknown.
+// Note is something about the hand-in itself. Key is one of hash, operations, verb, refused,
+// unknown.
 type Note struct {
 	Part string `json:"part,omitempty"`
 	Key  string `json:"key"`
 	Text string `json:"text"` // what it is about: an operation, an answer's name, the core's sentence
 }
 
-// Grade executes the hand-in again, on the variant that belongs to its author, and gives the points. store makes an empty
-// store for each part. With only, no other part is graded. Any error other than ErrWrongVariant and
-// ErrWrongVersion is a bug in the exercise.
+// Grade executes the hand-in again, on the variant that belongs to its author, and gives the
+// points. store makes an empty store for each part. With only, no other part is graded. Any error
+// other than ErrWrongVariant and ErrWrongVersion is a bug in the exercise.
 func (e *Exercise) Grade(h *HandIn, class string, store func() zk.Store, only ...string) (*Report, error) {
 	seed := Seed(class, h.Who, e.ID)
 	out := &Report{Of: e.Points()}
@@ -152,7 +155,14 @@ func (g *grading) execute(store zk.Store) error {
 		g.tests = append(g.tests, t)
 	}
 	r, err := run.Start(run.Inputs{Name: g.part.ID, Setup: g.part.Setup, Script: g.part.Script, Seed: g.part.Seed},
-		run.Options{Store: store, Record: true, Bare: !g.hashed, MaxSteps: maxSteps, MaxChoices: maxChoices, OnStep: g.onStep})
+		run.Options{
+			Store:      store,
+			Record:     true,
+			Bare:       !g.hashed,
+			MaxSteps:   maxSteps,
+			MaxChoices: maxChoices,
+			OnStep:     g.onStep,
+		})
 	if err != nil {
 		return err
 	}
@@ -170,7 +180,8 @@ func (g *grading) execute(store zk.Store) error {
 	return nil
 }
 
-// drive carries out the student's operations, as many as are allowed, and lets the world come to rest.
+// drive carries out the student's operations, as many as are allowed, and lets the world come to
+// rest.
 func (g *grading) drive(r *run.Run) {
 	used := 0
 	for n, text := range strings.Split(g.ops, "\n") {
@@ -208,7 +219,8 @@ func (g *grading) drive(r *run.Run) {
 	}
 }
 
-// allows reports whether the part lets this operation be used. A verb of the list allows what begins with its words.
+// allows reports whether the part lets this operation be used. A verb of the list allows what
+// begins with its words.
 func (p *Part) allows(l *script.Line) bool {
 	if passes(l) {
 		return true
@@ -232,8 +244,8 @@ func (g *grading) onStep(s *trace.Step, doc *trace.Document) {
 	}
 }
 
-// judge gives the points of all criteria. What must never happen counts only when everything else is met: doing nothing
-// breaks nothing.
+// judge gives the points of all criteria. What must never happen counts only when everything else
+// is met: doing nothing breaks nothing.
 func (g *grading) judge(r *run.Run) {
 	end := r.Moment()
 	last := r.Steps() - 1

@@ -45,7 +45,14 @@ func (h *HandIn) Line() string {
 
 // JSON writes the hand-in as a file holds it.
 func (h *HandIn) JSON() []byte {
-	out := map[string]any{"schema": int64(h.Schema), "exercise": h.Exercise, "version": int64(h.Version), "who": h.Who, "variant": h.Variant, "core": h.Core}
+	out := map[string]any{
+		"schema":   int64(h.Schema),
+		"exercise": h.Exercise,
+		"version":  int64(h.Version),
+		"who":      h.Who,
+		"variant":  h.Variant,
+		"core":     h.Core,
+	}
 	for name, texts := range map[string]map[string]string{"ops": h.Ops, "answers": h.Answers, "hashes": h.Hashes} {
 		if len(texts) > 0 {
 			values := map[string]any{}
@@ -132,7 +139,8 @@ func (h *HandIn) check() error {
 		return fmt.Errorf("it is of schema %d; this grader reads schema %d", h.Schema, schema)
 	case strings.TrimSpace(h.Who) == "":
 		return errors.New("nobody's name or number is in it")
-	case !utf8.ValidString(h.Who) || utf8.RuneCountInString(h.Who) > maxWho || strings.ContainsFunc(h.Who, unicode.IsControl):
+	case !utf8.ValidString(h.Who) || utf8.RuneCountInString(h.Who) > maxWho ||
+		strings.ContainsFunc(h.Who, unicode.IsControl):
 		return fmt.Errorf("the name in it is longer than %d characters or holds control characters", maxWho)
 	}
 	return nil

@@ -18,7 +18,8 @@ func shuffle[T any](items []T, state *uint64) []T {
 }
 
 // OptionOrder returns the IDs of a criterion's choices in the order this variant displays them.
-// The criterion keeps the author's order, because the grader takes the first choice whose key holds.
+// The criterion keeps the author's order, because the grader takes the first choice whose key
+// holds.
 func (v Variant) OptionOrder(partID string, c Criterion) []string {
 	ids := make([]string, len(c.Choices))
 	for i, choice := range c.Choices {

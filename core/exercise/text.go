@@ -14,7 +14,8 @@ type Text struct {
 	part  string
 }
 
-// PartText is what is said of a part: what is to be done, hints from vague to plain, and a sentence per criterion.
+// PartText is what is said of a part: what is to be done, hints from vague to plain, and a sentence
+// per criterion.
 type PartText struct {
 	Title    string                   `json:"title"`
 	Task     string                   `json:"task"`
@@ -32,8 +33,9 @@ type CriterionText struct {
 // NewText begins the text under "## exercise ID · TITLE".
 func NewText(title string) *Text { return &Text{Title: title, Parts: map[string]PartText{}} }
 
-// Add takes one line below the heading: the goal; per part "### ID · TITLE", the task, hints as "> HINT", and items
-// "- **CRITERION** ASK — SAID WHEN MISSED" and "- **CRITERION.CHOICE** TEXT". join puts lines of one paragraph together.
+// Add takes one line below the heading: the goal; per part "### ID · TITLE", the task, hints as ">
+// HINT", and items "- **CRITERION** ASK — SAID WHEN MISSED" and "- **CRITERION.CHOICE** TEXT". join
+// puts lines of one paragraph together.
 func (t *Text) Add(line string, join func(a, b string) string) error {
 	if strings.HasPrefix(line, "## ") {
 		return errors.New("the exercise is the last section of a lesson's text; put this before it")
@@ -125,7 +127,8 @@ func (t PartText) complete(p *Part) error {
 		}
 	}
 	if len(t.Criteria) != len(p.Criteria) || len(t.Choices) != choices {
-		return fmt.Errorf("%d criteria and %d choices are written, lesson.yaml has %d and %d", len(t.Criteria), len(t.Choices), len(p.Criteria), choices)
+		return fmt.Errorf("%d criteria and %d choices are written, lesson.yaml has %d and %d",
+			len(t.Criteria), len(t.Choices), len(p.Criteria), choices)
 	}
 	return nil
 }

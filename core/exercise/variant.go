@@ -12,8 +12,8 @@ type Variant struct {
 	values *strings.Replacer
 }
 
-// Seed is the seed of a student's variant: a hash (FNV-1a, 64 bits, mixed) of class, student and exercise. It keeps
-// neighbours from copying; it is no secret.
+// Seed is the seed of a student's variant: a hash (FNV-1a, 64 bits, mixed) of class, student and
+// exercise. It keeps neighbours from copying; it is no secret.
 func Seed(class, who, exercise string) uint64 {
 	h := uint64(14695981039346656037)
 	for _, s := range []string{class, who, exercise} {
@@ -37,7 +37,8 @@ func mix(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-// Variant deals the values: for each vary a shuffle of what there is (Fisher–Yates), the first ones to the names.
+// Variant deals the values: for each vary a shuffle of what there is (Fisher–Yates), the first ones
+// to the names.
 func (e *Exercise) Variant(seed uint64) Variant {
 	var pairs []string
 	state := seed
@@ -50,8 +51,8 @@ func (e *Exercise) Variant(seed uint64) Variant {
 	return Variant{seed, strings.NewReplacer(pairs...)}
 }
 
-// Fill puts the variant's values into a text. A value may name others: a script that is dealt speaks of a broker that is
-// dealt.
+// Fill puts the variant's values into a text. A value may name others: a script that is dealt
+// speaks of a broker that is dealt.
 func (v Variant) Fill(text string) string { return v.values.Replace(v.values.Replace(text)) }
 
 // Deal gives the parts of the exercise as this variant has them.
@@ -73,7 +74,8 @@ func (v Variant) part(p *Part) *Part {
 	}
 	out.Criteria = make([]Criterion, len(p.Criteria))
 	for i, c := range p.Criteria {
-		c.End, c.Never, c.Value, c.Count, c.Mark = fill(c.End), fill(c.Never), fill(c.Value), fill(c.Count), fill(c.Mark)
+		c.End, c.Never, c.Value, c.Count, c.Mark = fill(c.End), fill(c.Never), fill(c.Value),
+			fill(c.Count), fill(c.Mark)
 		c.Ever = slices.Clone(c.Ever)
 		for j := range c.Ever {
 			c.Ever[j] = fill(c.Ever[j])

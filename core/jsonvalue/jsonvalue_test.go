@@ -63,11 +63,15 @@ func agree(t *testing.T, text string) {
 }
 
 var texts = []string{
-	``, ` `, `null`, `nul`, `nulll`, `true`, `false`, `tru`, `0`, `-0`, `01`, `-`, `-x`, `1.`, `1.5`, `.5`, `1e`, `1e+`, `1E-7`, `12e3 `, `1x`, `+1`, `NaN`,
-	`""`, `"a`, `"a"b`, "\"a\nb\"", "\"\x00\"", `"\n\t\r\b\f\/\\\""`, `"\x"`, `"\u00e9"`, `"\u00E9"`, `"\u00e"`, `"\u00g0"`, `"\ud83d\ude00"`, `"\ud83d"`, `"\ud83d\u0041"`,
-	`"\ud83dx"`, `"\ude00\ud83d"`, `"\ud83d\ud83d\ude00"`, `"\ud83d\n"`, `"\ud83d\u00"`, "\"\xff\"", "\"\xe4\xb8\"", `"主"`, `"\u2028"`, `"\`, `"\u`, "\"a\x7f\"",
+	``, ` `, `null`, `nul`, `nulll`, `true`, `false`, `tru`, `0`, `-0`, `01`, `-`, `-x`, `1.`, `1.5`,
+	`.5`, `1e`, `1e+`, `1E-7`, `12e3 `, `1x`, `+1`, `NaN`,
+	`""`, `"a`, `"a"b`, "\"a\nb\"", "\"\x00\"", `"\n\t\r\b\f\/\\\""`, `"\x"`, `"\u00e9"`, `"\u00E9"`,
+	`"\u00e"`, `"\u00g0"`, `"\ud83d\ude00"`, `"\ud83d"`, `"\ud83d\u0041"`,
+	`"\ud83dx"`, `"\ude00\ud83d"`, `"\ud83d\ud83d\ude00"`, `"\ud83d\n"`, `"\ud83d\u00"`, "\"\xff\"",
+	"\"\xe4\xb8\"", `"主"`, `"\u2028"`, `"\`, `"\u`, "\"a\x7f\"",
 	`[]`, `[ ]`, `[1]`, `[1,]`, `[,1]`, `[1 2]`, `[1`, `[`, `]`, `[[],{}]`, `[1]]`, ` [ 1 , "a b" , null ] x`,
-	`{}`, `{ }`, `{"a":1}`, `{"a":1,}`, `{"a" :1 , "b": [true]}`, `{"a":1,"a":2}`, `{a:1}`, `{"a"}`, `{"a":}`, `{"a":1 "b":2}`, `{`, `{"a`, `{"a":1`, `{"a":1}}`, `{1:2}`,
+	`{}`, `{ }`, `{"a":1}`, `{"a":1,}`, `{"a" :1 , "b": [true]}`, `{"a":1,"a":2}`, `{a:1}`, `{"a"}`,
+	`{"a":}`, `{"a":1 "b":2}`, `{`, `{"a`, `{"a":1`, `{"a":1}}`, `{1:2}`,
 	`{"version":1,"brokerid":0,"timestamp":"1660000000000"}`, "\v1", "\ufeff{}",
 }
 
@@ -89,7 +93,8 @@ func TestReadsBrokenTextAsEncodingJSON(t *testing.T) {
 		for range dice.IntN(4) {
 			if len(b) > 0 {
 				at := dice.IntN(len(b))
-				b = append(b[:at:at], append([]byte{letters[dice.IntN(len(letters))]}, b[min(len(b), at+dice.IntN(3)):]...)...)
+				b = append(b[:at:at], append([]byte{letters[dice.IntN(len(letters))]},
+					b[min(len(b), at+dice.IntN(3)):]...)...)
 			}
 		}
 		agree(t, string(b))
@@ -97,14 +102,19 @@ func TestReadsBrokenTextAsEncodingJSON(t *testing.T) {
 }
 
 func TestWritesAsEncodingJSON(t *testing.T) {
-	for _, s := range []string{"", "a b", `"\/`, "\x00\x1f\b\f\n\r\t\x7f", "é主😀", "\xff\xe4\xb8", "\u2028\u2029", "<default>&", "a\ufffdb"} {
+	for _, s := range []string{"", "a b", `"\/`, "\x00\x1f\b\f\n\r\t\x7f", "é主😀", "\xff\xe4\xb8",
+		"\u2028\u2029", "<default>&", "a\ufffdb"} {
 		var b bytes.Buffer
 		e := json.NewEncoder(&b)
 		e.SetEscapeHTML(false)
 		require.NoError(t, e.Encode(s))
 		require.Equal(t, strings.TrimSuffix(b.String(), "\n"), string(jsonvalue.AppendString(nil, s)), "%q", s)
 	}
-	value := map[string]any{"b": []any{nil, true, int64(-7), 0.25, jsonvalue.Number("1e9")}, "a": []string{"x", "y"}, "": map[string]any{}}
+	value := map[string]any{
+		"b": []any{nil, true, int64(-7), 0.25, jsonvalue.Number("1e9")},
+		"a": []string{"x", "y"},
+		"":  map[string]any{},
+	}
 	require.Equal(t, `{"":{},"a":["x","y"],"b":[null,true,-7,0.25,1e9]}`, string(jsonvalue.Append(nil, value)))
 }
 

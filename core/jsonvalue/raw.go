@@ -1,6 +1,7 @@
 package jsonvalue
 
-// Fields are the values of a JSON object as they are spelt. ok is false when text is not one object.
+// Fields are the values of a JSON object as they are spelt. ok is false when text is not one
+// object.
 func Fields(text string) (fields map[string]string, ok bool) {
 	members, ok := Members(text)
 	if !ok {
@@ -47,7 +48,8 @@ func Items(text string) (items []string, ok bool) {
 	return items, true
 }
 
-// more steps over the opening bracket or a comma, and reports whether an element follows before the closing one.
+// more steps over the opening bracket or a comma, and reports whether an element follows before the
+// closing one.
 func (r *reader) more(closing byte) bool {
 	r.space()
 	if r.takes(closing) {

@@ -1,7 +1,9 @@
-// Package jsonvalue reads JSON into plain values and writes them again. It takes what encoding/json takes and says the same
-// about it, without reflection: for the WASM build that is a tenth of its size.
+// Package jsonvalue reads JSON into plain values and writes them again. It takes what encoding/json
+// takes and says the same about it, without reflection: for the WASM build that is a tenth of its
+// size.
 //
-// A value is nil, bool, string, Number, []any or map[string]any; Append also writes int64, float64 and []string.
+// A value is nil, bool, string, Number, []any or map[string]any; Append also writes int64, float64
+// and []string.
 package jsonvalue
 
 import (
@@ -42,7 +44,8 @@ func Parse(text string) (any, error) {
 	return v, nil
 }
 
-// First reads the JSON value that text begins with, and returns what follows it. The text may end anywhere after.
+// First reads the JSON value that text begins with, and returns what follows it. The text may end
+// anywhere after.
 func First(text string) (value any, rest string, err error) {
 	r := reader{text: text}
 	if value, err = r.value(0); err != nil {
@@ -222,7 +225,8 @@ func (r *reader) string() (string, error) {
 	return "", errEnds
 }
 
-// spelt reads the rest of a string that has more than plain ASCII in it; out is what was read before.
+// spelt reads the rest of a string that has more than plain ASCII in it; out is what was read
+// before.
 func (r *reader) spelt(out []byte) (string, error) {
 	for r.at < len(r.text) {
 		switch c := r.text[r.at]; {

@@ -54,8 +54,8 @@ func comma(out []byte, i int) []byte {
 	return out
 }
 
-// AppendString writes s as encoding/json does that leaves HTML alone: bytes that are no UTF-8 become U+FFFD, and the two line
-// ends that JavaScript once refused are escaped.
+// AppendString writes s as encoding/json does that leaves HTML alone: bytes that are no UTF-8
+// become U+FFFD, and the two line ends that JavaScript once refused are escaped.
 func AppendString(out []byte, s string) []byte {
 	const hex = "0123456789abcdef"
 	out = append(out, '"')
@@ -115,7 +115,8 @@ func shortEscape(c byte) byte {
 	return 0
 }
 
-// AppendCompact writes JSON text without its white space. ok is false, and out as it was, when text is not one JSON value.
+// AppendCompact writes JSON text without its white space. ok is false, and out as it was, when text
+// is not one JSON value.
 func AppendCompact(out []byte, text string) (longer []byte, ok bool) {
 	if _, err := Parse(text); err != nil {
 		return out, false

@@ -6,12 +6,15 @@ import (
 	"strings"
 )
 
-// APIVersion is an inter.broker.protocol.version: its place in the list of all that 2.8.2 knows. Kafka: kafka.api.ApiVersion.
+// APIVersion is an inter.broker.protocol.version: its place in the list of all that 2.8.2 knows.
+// Kafka: kafka.api.ApiVersion.
 type APIVersion int
 
 // apiVersions are the names, oldest first. Kafka: ApiVersion.allVersions.
-var apiVersions = strings.Fields("0.8.0 0.8.1 0.8.2 0.9.0 0.10.0-IV0 0.10.0-IV1 0.10.1-IV0 0.10.1-IV1 0.10.1-IV2 0.10.2-IV0 " +
-	"0.11.0-IV0 0.11.0-IV1 0.11.0-IV2 1.0-IV0 1.1-IV0 2.0-IV0 2.0-IV1 2.1-IV0 2.1-IV1 2.1-IV2 2.2-IV0 2.2-IV1 2.3-IV0 2.3-IV1 " +
+var apiVersions = strings.Fields("0.8.0 0.8.1 0.8.2 0.9.0 0.10.0-IV0 0.10.0-IV1 0.10.1-IV0 0.10.1-IV1 " +
+	"0.10.1-IV2 0.10.2-IV0 " +
+	"0.11.0-IV0 0.11.0-IV1 0.11.0-IV2 1.0-IV0 1.1-IV0 2.0-IV0 2.0-IV1 2.1-IV0 2.1-IV1 2.1-IV2 " +
+	"2.2-IV0 2.2-IV1 2.3-IV0 2.3-IV1 " +
 	"2.4-IV0 2.4-IV1 2.5-IV0 2.6-IV0 2.7-IV0 2.7-IV1 2.7-IV2 2.8-IV0 2.8-IV1")
 
 // The versions from which on something in this project is different (kafka-controller.md, 0.7).
@@ -29,8 +32,8 @@ var (
 // LatestAPIVersion is the default of 2.8.2.
 func LatestAPIVersion() APIVersion { return V2_8_IV1 }
 
-// ParseAPIVersion reads a name. A name without its -IVn stands for the last of that release; what follows the release, as
-// in 2.8.2, does not count. Kafka: ApiVersion.apply.
+// ParseAPIVersion reads a name. A name without its -IVn stands for the last of that release; what
+// follows the release, as in 2.8.2, does not count. Kafka: ApiVersion.apply.
 func ParseAPIVersion(text string) (APIVersion, error) {
 	if i := slices.Index(apiVersions, text); i >= 0 {
 		return APIVersion(i), nil

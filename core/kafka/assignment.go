@@ -2,7 +2,8 @@ package kafka
 
 import "slices"
 
-// ReplicaAssignment is the ordered replica list of a partition with what a reassignment adds and removes.
+// ReplicaAssignment is the ordered replica list of a partition with what a reassignment adds and
+// removes.
 // Kafka: ReplicaAssignment in ControllerContext.scala.
 type ReplicaAssignment struct {
 	Replicas, Adding, Removing []BrokerID
@@ -31,7 +32,8 @@ func (a ReplicaAssignment) Origin() []BrokerID { return Without(a.Replicas, a.Ad
 // Target is the list after the reassignment: replicas without the removing ones.
 func (a ReplicaAssignment) Target() []BrokerID { return Without(a.Replicas, a.Removing) }
 
-// ReassignTo starts, replaces or cancels a reassignment: the target comes first, then what is left of the origin.
+// ReassignTo starts, replaces or cancels a reassignment: the target comes first, then what is left
+// of the origin.
 func (a ReplicaAssignment) ReassignTo(target []BrokerID) ReplicaAssignment {
 	return a.Boxed().ReassignTo(Box(target))
 }
@@ -58,7 +60,8 @@ func (a ReplicaAssignment) Equal(o ReplicaAssignment) bool {
 		x, y := a.Boxed(), o.Boxed()
 		return x.Replicas.Equal(y.Replicas) && x.Adding.Equal(y.Adding) && x.Removing.Equal(y.Removing)
 	}
-	return slices.Equal(a.Replicas, o.Replicas) && slices.Equal(a.Adding, o.Adding) && slices.Equal(a.Removing, o.Removing)
+	return slices.Equal(a.Replicas, o.Replicas) && slices.Equal(a.Adding, o.Adding) &&
+		slices.Equal(a.Removing, o.Removing)
 }
 
 // Without returns the members of list that are not in drop, in their order, as a new slice.

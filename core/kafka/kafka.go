@@ -1,5 +1,6 @@
-// Package kafka holds the nouns that every other package speaks of: brokers, partitions, assignments, leadership,
-// error codes, and the states of partitions and replicas with their legal moves. It knows no ZooKeeper and no time.
+// Package kafka holds the nouns that every other package speaks of: brokers, partitions,
+// assignments, leadership, error codes, and the states of partitions and replicas with their legal
+// moves. It knows no ZooKeeper and no time.
 package kafka
 
 import (
@@ -67,7 +68,8 @@ func (r PartitionReplica) String() string {
 	return r.TopicPartition.String() + "·" + r.Replica.String()
 }
 
-// LeaderAndIsr is the leadership of a partition as its state znode holds it; ZkVersion is that znode's dataVersion.
+// LeaderAndIsr is the leadership of a partition as its state znode holds it; ZkVersion is that
+// znode's dataVersion.
 // Kafka: kafka.api.LeaderAndIsr.
 type LeaderAndIsr struct {
 	Leader      BrokerID
@@ -84,7 +86,8 @@ type Leadership struct {
 
 // Equal compares all fields, the ISR as an ordered list.
 func (l LeaderAndIsr) Equal(o LeaderAndIsr) bool {
-	return l.Leader == o.Leader && l.LeaderEpoch == o.LeaderEpoch && l.ZkVersion == o.ZkVersion && slices.Equal(l.ISR, o.ISR)
+	return l.Leader == o.Leader && l.LeaderEpoch == o.LeaderEpoch && l.ZkVersion == o.ZkVersion &&
+		slices.Equal(l.ISR, o.ISR)
 }
 
 // Endpoint is one advertised listener of a broker.
@@ -97,7 +100,8 @@ func (e Endpoint) String() string {
 	return e.Listener + "://" + e.Host + ":" + strconv.Itoa(int(e.Port))
 }
 
-// Broker is what a registration znode says of a broker. Rack is "" when unset. Kafka: kafka.cluster.Broker.
+// Broker is what a registration znode says of a broker. Rack is "" when unset. Kafka:
+// kafka.cluster.Broker.
 type Broker struct {
 	ID        BrokerID
 	Endpoints []Endpoint

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// SortedKeys returns the keys of m ascending. All observable iteration over maps goes through here or SortedFunc.
+// SortedKeys returns the keys of m ascending. All observable iteration over maps goes through here
+// or SortedFunc.
 func SortedKeys[K cmp.Ordered, V any](m map[K]V) []K {
 	keys := keysOf(m)
 	slices.Sort(keys)
@@ -19,8 +20,8 @@ func SortedFunc[K comparable, V any](m map[K]V, compare func(a, b K) int) []K {
 	return keys
 }
 
-// keysOf lists the keys of m in no order; nil if there are none. The iterators of package maps make several functions of
-// each kind of map.
+// keysOf lists the keys of m in no order; nil if there are none. The iterators of package maps make
+// several functions of each kind of map.
 func keysOf[K comparable, V any](m map[K]V) []K {
 	if len(m) == 0 {
 		return nil
@@ -32,8 +33,8 @@ func keysOf[K comparable, V any](m map[K]V) []K {
 	return keys
 }
 
-// Sort puts a list into the order of compare; equal elements keep theirs. slices.SortFunc is made anew for every type,
-// which was a tenth of the WASM build, so what is long is sorted by place.
+// Sort puts a list into the order of compare; equal elements keep theirs. slices.SortFunc is made
+// anew for every type, which was a tenth of the WASM build, so what is long is sorted by place.
 func Sort[E any](list []E, compare func(a, b E) int) {
 	if len(list) <= 12 {
 		for i := range list { // most lists are short, and this allocates nothing
@@ -53,8 +54,8 @@ func Sort[E any](list []E, compare func(a, b E) int) {
 	}
 }
 
-// sortedPlaces tells the places of n elements in ascending order, nil when they stand so already. It merges longer and
-// longer runs.
+// sortedPlaces tells the places of n elements in ascending order, nil when they stand so already.
+// It merges longer and longer runs.
 func sortedPlaces(n int, less func(i, j int32) bool) []int32 {
 	from, to := make([]int32, n), make([]int32, n)
 	sorted := true

@@ -32,7 +32,8 @@ func TestSortKeepsTheOrderOfEqualElements(t *testing.T) {
 			seen[e] = true
 			if i > 0 {
 				before := list[i-1]
-				require.True(t, before.key < e.key || before.key == e.key && before.place < e.place, "%d elements: %v before %v", n, before, e)
+				require.True(t, before.key < e.key || before.key == e.key && before.place < e.place,
+					"%d elements: %v before %v", n, before, e)
 			}
 		}
 		require.Len(t, seen, n, "none is lost")

@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// Order says in which order maps and sets are gone through where somebody can see it: sorted, or as Scala 2.13's
-// collections do it, so that requests can be compared with those of a real Kafka one by one.
+// Order says in which order maps and sets are gone through where somebody can see it: sorted, or as
+// Scala 2.13's collections do it, so that requests can be compared with those of a real Kafka one
+// by one.
 type Order int
 
 const (
@@ -26,12 +27,14 @@ func ParseOrder(s string) (Order, error) {
 	return Sorted, fmt.Errorf("%q is not an order: expected sorted or scala", s)
 }
 
-// PartitionSet orders the members of an immutable Set: up to four stay as they came, more are a hash trie.
+// PartitionSet orders the members of an immutable Set: up to four stay as they came, more are a
+// hash trie.
 func (o Order) PartitionSet(tps []TopicPartition) []TopicPartition {
 	return o.PartitionSubset(len(tps), tps)
 }
 
-// PartitionSubset orders what is left of an immutable Set of so many members: once it is a hash trie it stays one.
+// PartitionSubset orders what is left of an immutable Set of so many members: once it is a hash
+// trie it stays one.
 func (o Order) PartitionSubset(members int, tps []TopicPartition) []TopicPartition {
 	if o == Sorted || members < 5 {
 		return tps
@@ -76,14 +79,14 @@ func (o Order) NameTable(names []string) []string {
 	return hashOrder(names, hashString, &Table{})
 }
 
-// FilteredSet orders the sorted keys of a mutable.Map that was filtered and whose keys were made a Set: up to four have the
-// order of the map, more are a hash trie.
+// FilteredSet orders the sorted keys of a mutable.Map that was filtered and whose keys were made a
+// Set: up to four have the order of the map, more are a hash trie.
 func (o Order) FilteredSet(sorted []TopicPartition) []TopicPartition {
 	return o.PartitionSet(PartitionOrder(o, sorted, nil))
 }
 
-// Assigned orders sorted partitions as they come out of ControllerContext.partitionAssignments, a mutable.HashMap of topics that
-// holds one of partitions each.
+// Assigned orders sorted partitions as they come out of ControllerContext.partitionAssignments, a
+// mutable.HashMap of topics that holds one of partitions each.
 func (o Order) Assigned(sorted []TopicPartition) []TopicPartition {
 	if o == Sorted {
 		return sorted
@@ -91,7 +94,9 @@ func (o Order) Assigned(sorted []TopicPartition) []TopicPartition {
 	_, of := byTopic(sorted)
 	out := make([]TopicPartition, 0, len(sorted))
 	for _, topic := range StringKeys(of) {
-		out = append(out, hashOrder(of[topic], func(tp TopicPartition) uint32 { return uint32(tp.Partition) }, &Table{})...)
+		out = append(out, hashOrder(of[topic], func(tp TopicPartition) uint32 {
+			return uint32(tp.Partition)
+		}, &Table{})...)
 	}
 	return out
 }
@@ -104,8 +109,8 @@ func (o Order) ReplicaTable(sorted []PartitionReplica) []PartitionReplica {
 	return hashOrder(sorted, hashReplica, &Table{})
 }
 
-// GroupedByTopic orders partitions by the topics of a groupBy, whose result is a hash trie however few they are; those of one
-// topic stay as they came.
+// GroupedByTopic orders partitions by the topics of a groupBy, whose result is a hash trie however
+// few they are; those of one topic stay as they came.
 func (o Order) GroupedByTopic(tps []TopicPartition) []TopicPartition {
 	if o == Sorted {
 		return tps
@@ -118,8 +123,9 @@ func (o Order) GroupedByTopic(tps []TopicPartition) []TopicPartition {
 	return out
 }
 
-// AnnouncedSet orders the partitions that an ISR notification names: the set is mapped to a set of Java maps {topic, partition}
-// before it is printed, so it has the order of their hashes. Kafka: IsrChangeNotificationSequenceZNode.encode.
+// AnnouncedSet orders the partitions that an ISR notification names: the set is mapped to a set of
+// Java maps {topic, partition} before it is printed, so it has the order of their hashes. Kafka:
+// IsrChangeNotificationSequenceZNode.encode.
 func (o Order) AnnouncedSet(tps []TopicPartition) []TopicPartition {
 	if o == Sorted {
 		return tps
@@ -135,15 +141,18 @@ func (o Order) Grouped(brokers []BrokerID) []BrokerID {
 	return trieOrder(brokers, func(b BrokerID) uint32 { return uint32(b) })
 }
 
-// Table is what lasts of a mutable.HashMap that is cleared and filled again: its buckets, which never become fewer.
+// Table is what lasts of a mutable.HashMap that is cleared and filled again: its buckets, which
+// never become fewer.
 type Table struct{ buckets int }
 
-// PartitionKeys returns the keys of m: sorted, or in the order of a mutable.HashMap. t is nil for a map that is new.
+// PartitionKeys returns the keys of m: sorted, or in the order of a mutable.HashMap. t is nil for a
+// map that is new.
 func PartitionKeys[V any](o Order, m map[TopicPartition]V, t *Table) []TopicPartition {
 	return PartitionOrder(o, SortedFunc(m, ComparePartitions), t)
 }
 
-// PartitionOrder orders the sorted keys of a map: as they are, or as a mutable.HashMap has them. t is nil for a map that is new.
+// PartitionOrder orders the sorted keys of a map: as they are, or as a mutable.HashMap has them. t
+// is nil for a map that is new.
 func PartitionOrder(o Order, keys []TopicPartition, t *Table) []TopicPartition {
 	if o == Scala {
 		keys = t.order(keys)
@@ -151,8 +160,8 @@ func PartitionOrder(o Order, keys []TopicPartition, t *Table) []TopicPartition {
 	return keys
 }
 
-// MakeRoom doubles the table until it has room for n entries: it begins with 16 buckets and doubles when the next entry would
-// reach three quarters of it.
+// MakeRoom doubles the table until it has room for n entries: it begins with 16 buckets and doubles
+// when the next entry would reach three quarters of it.
 func (t *Table) MakeRoom(n int) {
 	t.buckets = max(16, t.buckets)
 	for n >= t.buckets*3/4 {
@@ -167,8 +176,8 @@ func (t *Table) order(tps []TopicPartition) []TopicPartition {
 	return hashOrder(tps, hashPartition, t)
 }
 
-// ByTopic groups partitions as the builders of requests do: by topic, in the order of a Java HashMap<String,…> that
-// computeIfAbsent fills, where a new key goes to the front of its bucket.
+// ByTopic groups partitions as the builders of requests do: by topic, in the order of a Java
+// HashMap<String,…> that computeIfAbsent fills, where a new key goes to the front of its bucket.
 func (o Order) ByTopic(tps []TopicPartition) []TopicPartition {
 	if o == Sorted {
 		return tps
@@ -188,7 +197,8 @@ func (o Order) ByTopic(tps []TopicPartition) []TopicPartition {
 	return out
 }
 
-// byTopic lists the topics of partitions in the order in which they come, and the partitions of each.
+// byTopic lists the topics of partitions in the order in which they come, and the partitions of
+// each.
 func byTopic(tps []TopicPartition) (topics []string, of map[string][]TopicPartition) {
 	of = map[string][]TopicPartition{}
 	for _, tp := range tps {
@@ -200,8 +210,8 @@ func byTopic(tps []TopicPartition) (topics []string, of map[string][]TopicPartit
 	return topics, of
 }
 
-// StringKeys returns the keys of m in the order of a mutable.HashMap[String, _] or, but for rare collisions, of Java's
-// ConcurrentHashMap under Properties.
+// StringKeys returns the keys of m in the order of a mutable.HashMap[String, _] or, but for rare
+// collisions, of Java's ConcurrentHashMap under Properties.
 func StringKeys[V any](m map[string]V) []string {
 	return hashOrder(SortedKeys(m), hashString, &Table{})
 }

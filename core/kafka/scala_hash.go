@@ -25,8 +25,8 @@ func byHash[K any](keys []K, hash func(K) uint32, order func([]hashed) []hashed)
 	return out
 }
 
-// hashOrder puts keys into the order of Scala 2.13's mutable.HashMap: by bucket, inside a bucket by signed hash; equal ones keep
-// theirs.
+// hashOrder puts keys into the order of Scala 2.13's mutable.HashMap: by bucket, inside a bucket by
+// signed hash; equal ones keep theirs.
 func hashOrder[K any](keys []K, hash func(K) uint32, t *Table) []K {
 	return byHash(keys, hash, t.inBuckets)
 }
@@ -46,8 +46,8 @@ func trieOrder[K any](keys []K, hash func(K) uint32) []K {
 	return byHash(keys, hash, func(list []hashed) []hashed { return walkTrie(list, 0, make([]hashed, 0, len(list))) })
 }
 
-// walkTrie appends the keys of a node: its own members before those of its children, both by five bits of the hash. Those of the
-// same hash are in one node, as they came.
+// walkTrie appends the keys of a node: its own members before those of its children, both by five
+// bits of the hash. Those of the same hash are in one node, as they came.
 func walkTrie(list []hashed, shift int, out []hashed) []hashed {
 	if shift > 31 {
 		return append(out, list...)
@@ -70,7 +70,8 @@ func walkTrie(list []hashed, shift int, out []hashed) []hashed {
 	return out
 }
 
-// improved mixes the upper half of a hash into the lower one. Scala: mutable.HashMap.improveHash, Java: HashMap.hash.
+// improved mixes the upper half of a hash into the lower one. Scala: mutable.HashMap.improveHash,
+// Java: HashMap.hash.
 func improved(h uint32) uint32 { return h ^ h>>16 }
 
 // trieHash is the hash that immutable collections use. Scala: Hashing.improve.
@@ -109,7 +110,8 @@ func hashReplica(r PartitionReplica) uint32 {
 	return hashProduct("PartitionAndReplica", hashPartition(r.TopicPartition), uint32(r.Replica))
 }
 
-// hashTopicRead is the hash of the GetDataRequest for a topic's znode, which has the topic as its context.
+// hashTopicRead is the hash of the GetDataRequest for a topic's znode, which has the topic as its
+// context.
 func hashTopicRead(topic string) uint32 {
 	return hashProduct("GetDataRequest", hashString("/brokers/topics/"+topic), hashProduct("Some", hashString(topic)))
 }

@@ -1,6 +1,7 @@
 package kafka
 
-// PartitionState is a state of the partition state machine; the values are Kafka's bytes. Kafka: PartitionState.
+// PartitionState is a state of the partition state machine; the values are Kafka's bytes. Kafka:
+// PartitionState.
 type PartitionState uint8
 
 const (
@@ -11,11 +12,13 @@ const (
 	numPartitionStates
 )
 
-var partitionNames = [numPartitionStates]string{"NewPartition", "OnlinePartition", "OfflinePartition", "NonExistentPartition"}
+var partitionNames = [numPartitionStates]string{"NewPartition", "OnlinePartition", "OfflinePartition",
+	"NonExistentPartition"}
 
 func (s PartitionState) String() string { return partitionNames[s] }
 
-// partitionFrom holds, per target, the states that a partition may come from. Kafka: PartitionState.validPreviousStates.
+// partitionFrom holds, per target, the states that a partition may come from. Kafka:
+// PartitionState.validPreviousStates.
 var partitionFrom = [numPartitionStates]set{
 	NewPartition:         of(NonExistentPartition),
 	OnlinePartition:      of(NewPartition, OnlinePartition, OfflinePartition),
@@ -33,7 +36,8 @@ func PartitionStates() []PartitionState {
 	return []PartitionState{NewPartition, OnlinePartition, OfflinePartition, NonExistentPartition}
 }
 
-// ReplicaState is a state of the replica state machine; the values are Kafka's bytes, 0 is unused. Kafka: ReplicaState.
+// ReplicaState is a state of the replica state machine; the values are Kafka's bytes, 0 is unused.
+// Kafka: ReplicaState.
 type ReplicaState uint8
 
 const (
@@ -47,12 +51,14 @@ const (
 	numReplicaStates
 )
 
-var replicaNames = [numReplicaStates]string{"", "NewReplica", "OnlineReplica", "OfflineReplica", "ReplicaDeletionStarted",
+var replicaNames = [numReplicaStates]string{"", "NewReplica", "OnlineReplica", "OfflineReplica",
+	"ReplicaDeletionStarted",
 	"ReplicaDeletionSuccessful", "ReplicaDeletionIneligible", "NonExistentReplica"}
 
 func (s ReplicaState) String() string { return replicaNames[s] }
 
-// replicaFrom holds, per target, the states that a replica may come from. Kafka: ReplicaState.validPreviousStates.
+// replicaFrom holds, per target, the states that a replica may come from. Kafka:
+// ReplicaState.validPreviousStates.
 var replicaFrom = [numReplicaStates]set{
 	NewReplica:                of(NonExistentReplica),
 	OnlineReplica:             of(NewReplica, OnlineReplica, OfflineReplica, ReplicaDeletionIneligible),

@@ -8,18 +8,21 @@ import (
 	"controllerscope/core/exercise"
 )
 
-// Again is a question like the one of a stop, asked of another world: the core deals values to its names (package
-// exercise), {name} stands for the value in every text of it, and what is right follows from the keys.
+// Again is a question like the one of a stop, asked of another world: the core deals values to its
+// names (package exercise), {name} stands for the value in every text of it, and what is right
+// follows from the keys.
 type Again struct {
 	Vary   []exercise.Vary `yaml:"vary"`
 	Setup  string          `yaml:"setup"`  // its steps are not shown
 	Script string          `yaml:"script"` // shown before the question
 	Then   string          `yaml:"then"`   // what the question is about: shown after the answer
-	At     string          `yaml:"at"`     // keys are evaluated at the first step after the question at which it holds; "" is the last step
-	Kind   string          `yaml:"kind"`   // as of Ask, but for order; "" is that of the stop's question
-	Value  string          `yaml:"value"`  // of kinds value and move: the expression whose value is asked for
-	// Choices are those that the question shows, each with a key; one is right when its key holds. Of kinds value and move
-	// the only choice is called right, and its text says {value}.
+	// keys are evaluated at the first step after the question at which it holds; "" is the last
+	// step
+	At    string `yaml:"at"`
+	Kind  string `yaml:"kind"`  // as of Ask, but for order; "" is that of the stop's question
+	Value string `yaml:"value"` // of kinds value and move: the expression whose value is asked for
+	// Choices are those that the question shows, each with a key; one is right when its key holds.
+	// Of kinds value and move the only choice is called right, and its text says {value}.
 	Choices []Choice `yaml:"choices"`
 }
 
@@ -40,8 +43,8 @@ func (a *Again) KindFor(first *Ask) string {
 	return a.Kind
 }
 
-// Exercise is how the core deals the question: an exercise with two parts and nothing that points are given for. Part "seen"
-// ends where the question is asked, part "run" goes on to the answer.
+// Exercise is how the core deals the question: an exercise with two parts and nothing that points
+// are given for. Part "seen" ends where the question is asked, part "run" goes on to the answer.
 func (a *Again) Exercise(id string) *exercise.Exercise {
 	seen := exercise.Part{ID: "seen", Kind: exercise.Detect, Seed: 1, Setup: a.Setup, Script: a.Script}
 	run := seen
@@ -49,12 +52,13 @@ func (a *Again) Exercise(id string) *exercise.Exercise {
 	return &exercise.Exercise{ID: id, Version: 1, Vary: a.Vary, Parts: []exercise.Part{seen, run}}
 }
 
-// validateAgain checks that a question says of itself whether it can be asked again, and what can be checked of that without
-// running.
+// validateAgain checks that a question says of itself whether it can be asked again, and what can
+// be checked of that without running.
 func (a *Ask) validateAgain(id string) error {
 	switch {
 	case (a.Again != nil) == (a.Fixed != ""):
-		return fmt.Errorf("give again: with a run whose values are dealt, or fixed: REASON when the answer is the same in every world")
+		return fmt.Errorf("give again: with a run whose values are dealt, or fixed: REASON when the " +
+			"answer is the same in every world")
 	case a.Again == nil:
 		return nil
 	}
@@ -94,7 +98,8 @@ func (a *Again) validate(kind string) error {
 	return readable(expressions)
 }
 
-// completeAgain checks that a question asked again is said in whole; names are gaps, {value} among them.
+// completeAgain checks that a question asked again is said in whole; names are gaps, {value} among
+// them.
 func (t StopText) completeAgain(a *Ask) error {
 	if a.Again == nil {
 		if t.Again.Question != "" {
@@ -112,7 +117,8 @@ func (t StopText) completeAgain(a *Ask) error {
 		}
 	}
 	if len(t.Again.Choices) != len(a.Again.Choices) {
-		return fmt.Errorf("again: %d choices are written, lesson.yaml has %d", len(t.Again.Choices), len(a.Again.Choices))
+		return fmt.Errorf("again: %d choices are written, lesson.yaml has %d", len(t.Again.Choices),
+			len(a.Again.Choices))
 	}
 	return t.Again.gaps(a.Again)
 }

@@ -20,7 +20,8 @@ func again(t *testing.T) *Lesson {
 		Choices: []Choice{{"up", "broker[{b}].up"}, {"down", "not broker[{b}].up"}}}
 	for _, lang := range Languages() {
 		edit(l, lang, "start", func(s *StopText) {
-			s.Again = AgainText{"Is broker {b} up?", []ChoiceText{{"up", "yes", "it was started"}, {"down", "no", "it was not"}}}
+			s.Again = AgainText{"Is broker {b} up?", []ChoiceText{{"up", "yes", "it was started"},
+				{"down", "no", "it was not"}}}
 		})
 	}
 	require.NoError(t, l.Validate())
@@ -34,15 +35,18 @@ func TestAQuestionSaysWhetherItCanBeAskedAgain(t *testing.T) {
 		want   string
 	}{
 		{"neither", func(l *Lesson, _ *Again) { l.Runs[0].Stops[0].Ask.Again = nil },
-			"x/lesson.yaml: stop start: give again: with a run whose values are dealt, or fixed: REASON when the answer is the same in every world"},
+			"x/lesson.yaml: stop start: give again: with a run whose values are dealt, or fixed: " +
+				"REASON when the answer is the same in every world"},
 		{"both", func(l *Lesson, _ *Again) { l.Runs[0].Stops[0].Ask.Fixed = "so it is" },
-			"x/lesson.yaml: stop start: give again: with a run whose values are dealt, or fixed: REASON when the answer is the same in every world"},
+			"x/lesson.yaml: stop start: give again: with a run whose values are dealt, or fixed: " +
+				"REASON when the answer is the same in every world"},
 		{"kind", func(_ *Lesson, a *Again) { a.Kind = "order" },
 			`x/lesson.yaml: stop start: again: it is of kind "order"; the kinds are those of questions but for order`},
 		{"nothing varies", func(_ *Lesson, a *Again) { a.Vary = nil },
 			"x/lesson.yaml: stop start: again: nothing varies; give vary: with names and values"},
 		{"nothing follows", func(_ *Lesson, a *Again) { a.Then = " " },
-			"x/lesson.yaml: stop start: again: nothing is asked about; give then: with what happens after the question"},
+			"x/lesson.yaml: stop start: again: nothing is asked about; give then: with what happens " +
+				"after the question"},
 		{"a value of a choice", func(_ *Lesson, a *Again) { a.Value = "broker[{b}].up" },
 			"x/lesson.yaml: stop start: again: kinds value and move need value: EXPRESSION, and only they"},
 		{"choices of a value", func(_ *Lesson, a *Again) { a.Kind, a.Value = "value", "broker[{b}].up" },
@@ -58,12 +62,15 @@ func TestAQuestionSaysWhetherItCanBeAskedAgain(t *testing.T) {
 		{"a moment that cannot be read", func(_ *Lesson, a *Again) { a.At = "= 3" },
 			"x/lesson.yaml: stop start: again: at: 1:1:"},
 		{"not said", func(l *Lesson, _ *Again) { edit(l, "zh", "start", func(s *StopText) { s.Again = AgainText{} }) },
-			"x/zh.md: stop start: lesson.yaml asks again here; add ### again, the question, and one list item per choice"},
+			"x/zh.md: stop start: lesson.yaml asks again here; add ### again, the question, and one " +
+				"list item per choice"},
 		{"choice not said", func(l *Lesson, _ *Again) {
 			edit(l, "en", "start", func(s *StopText) { s.Again.Choices = s.Again.Choices[:1] })
 		}, "x/en.md: stop start: again: choice down needs a list item: - **down** ANSWER — WHY"},
 		{"choice too many", func(l *Lesson, _ *Again) {
-			edit(l, "en", "start", func(s *StopText) { s.Again.Choices = append(s.Again.Choices, ChoiceText{"c", "C", "no"}) })
+			edit(l, "en", "start", func(s *StopText) {
+				s.Again.Choices = append(s.Again.Choices, ChoiceText{"c", "C", "no"})
+			})
 		}, "x/en.md: stop start: again: 3 choices are written, lesson.yaml has 2"},
 		{"a gap that nothing fills", func(l *Lesson, _ *Again) {
 			edit(l, "en", "start", func(s *StopText) { s.Again.Question = "Is {c} up?" })
@@ -83,7 +90,9 @@ func TestAQuestionSaysWhetherItCanBeAskedAgain(t *testing.T) {
 }
 
 func TestAgainIsReadLikeAsk(t *testing.T) {
-	text, err := ParseText("x/en.md", prose+"\n## other · Other\n**It is**\nSo.\n### ask\nWhat?\n- **a** A — why a\n### again\nAnd {b}?\nReally?\n- **right** {value} — because\n")
+	text, err := ParseText("x/en.md",
+		prose+"\n## other · Other\n**It is**\nSo.\n### ask\nWhat?\n- **a** A — why a\n### again\n"+
+			"And {b}?\nReally?\n- **right** {value} — because\n")
 	require.NoError(t, err)
 	s := text.Stops["other"]
 	assert.Equal(t, "What?", s.Question)

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/script"
 )
 
-// Ask is a prediction asked before the stop is shown. Its answers are vouched for by the core: see Resolve.
+// Ask is a prediction asked before the stop is shown. Its answers are vouched for by the core: see
+// Resolve.
 type Ask struct {
 	// Kind is one of
 	//
@@ -19,18 +20,21 @@ type Ask struct {
 	//	value    typed in: the ids of the choices are the right answer and well-known wrong ones
 	//	hotspot  a znode, chosen on the stage: the ids of the choices are paths
 	//	move     a move of a state machine: the ids of the choices are FROM>TO
-	Kind    string   `yaml:"kind" json:"kind"`
-	Right   []string `yaml:"right" json:"right"`
-	Value   string   `yaml:"value" json:"value,omitempty"` // of kinds value and move: the expression whose value is asked for
-	When    string   `yaml:"when" json:"when,omitempty"`   // keys are evaluated at the first step from the stop on at which it holds; "" is the stop
+	Kind  string   `yaml:"kind" json:"kind"`
+	Right []string `yaml:"right" json:"right"`
+	// of kinds value and move: the expression whose value is asked for
+	Value string `yaml:"value" json:"value,omitempty"`
+	// keys are evaluated at the first step from the stop on at which it holds; "" is the stop
+	When    string   `yaml:"when" json:"when,omitempty"`
 	Choices []Choice `yaml:"choices" json:"choices"`
 
 	Again *Again `yaml:"again" json:"-"` // another question like this one
 	Fixed string `yaml:"fixed" json:"-"` // why there can be none: the answer is the same in every world
 }
 
-// Choice is one answer; Key is an expression. It must hold for a right choice and must not hold for another; of kind order
-// the steps at which the keys hold first must come in the order that is right.
+// Choice is one answer; Key is an expression. It must hold for a right choice and must not hold for
+// another; of kind order the steps at which the keys hold first must come in the order that is
+// right.
 type Choice struct {
 	ID  string `yaml:"id" json:"id"`
 	Key string `yaml:"key" json:"key,omitempty"`
@@ -38,7 +42,8 @@ type Choice struct {
 
 var kinds = []string{"choice", "stop", "multi", "order", "value", "hotspot", "move"}
 
-// Listed reports whether the choices are shown with the question; of the other kinds they would give the answer away.
+// Listed reports whether the choices are shown with the question; of the other kinds they would
+// give the answer away.
 func (a *Ask) Listed() bool { return slices.Contains(kinds[:4], a.Kind) }
 
 var states = map[string][]string{
@@ -47,7 +52,8 @@ var states = map[string][]string{
 		"ReplicaDeletionStarted", "ReplicaDeletionIneligible", "ReplicaDeletionSuccessful"},
 }
 
-// States lists the states that a question of kind move chooses from: those of the machine that its answer is about.
+// States lists the states that a question of kind move chooses from: those of the machine that its
+// answer is about.
 func (a *Ask) States() []string {
 	if a.Kind != "move" || len(a.Right) == 0 {
 		return nil
@@ -134,7 +140,8 @@ func (a *Ask) expressions() []expression {
 // validateOrder checks that right orders all choices.
 func (a *Ask) validateOrder(ids []string) error {
 	if len(a.Right) != len(ids) || len(ids) < 2 {
-		return fmt.Errorf("right puts %d of %d choices in order; it must list all, two at least", len(a.Right), len(ids))
+		return fmt.Errorf("right puts %d of %d choices in order; it must list all, two at least",
+			len(a.Right), len(ids))
 	}
 	return a.keyed()
 }
@@ -168,7 +175,8 @@ func (a *Ask) validateIDs(ids []string) error {
 		for _, id := range ids {
 			from, to, _ := strings.Cut(id, ">")
 			if !slices.Contains(known, from) || !slices.Contains(known, to) {
-				return fmt.Errorf("choice %s is no move; write FROM>TO with states of one machine, as OnlinePartition>OfflinePartition", id)
+				return fmt.Errorf("choice %s is no move; write FROM>TO with states of one machine, "+
+					"as OnlinePartition>OfflinePartition", id)
 			}
 		}
 	}

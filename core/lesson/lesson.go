@@ -1,5 +1,6 @@
-// Package lesson is the parsed form of a lesson: runs (a script each), stops anchored in their traces by expressions, and
-// the text of each stop per language. The files stand in lessons/NN-name; package lessons reads them.
+// Package lesson is the parsed form of a lesson: runs (a script each), stops anchored in their
+// traces by expressions, and the text of each stop per language. The files stand in
+// lessons/NN-name; package lessons reads them.
 package lesson
 
 import (
@@ -23,15 +24,17 @@ type Lesson struct {
 	Acts    []Act    `yaml:"acts" json:"acts"`
 	Runs    []Run    `yaml:"runs" json:"runs"`
 
-	Exercise *exercise.Exercise `yaml:"exercise" json:"exercise,omitempty"` // graded work at the end; nil when there is none
+	// graded work at the end; nil when there is none
+	Exercise *exercise.Exercise `yaml:"exercise" json:"exercise,omitempty"`
 
 	Texts map[string]*Text `yaml:"-" json:"-"` // by language: "en", "zh"
-	// Places says where the fields of lesson.yaml stand, by their paths: runs[0].stops[2].at. nil when no file was read.
+	// Places says where the fields of lesson.yaml stand, by their paths: runs[0].stops[2].at. nil
+	// when no file was read.
 	Places map[string]Place `yaml:"-" json:"-"`
 }
 
-// Act groups stops; Charts says how the state charts stand during it: closed, open or first; age puts the ages of change
-// notifications in place of the columns.
+// Act groups stops; Charts says how the state charts stand during it: closed, open or first; age
+// puts the ages of change notifications in place of the columns.
 type Act struct {
 	ID     string `yaml:"id" json:"id"`
 	Charts string `yaml:"charts" json:"charts,omitempty"`
@@ -48,12 +51,14 @@ type Run struct {
 
 // Stop is a step the lesson halts at: the first one after the stop before it for which At holds.
 type Stop struct {
-	ID     string   `yaml:"id" json:"id"`
-	Act    string   `yaml:"act" json:"act"`
-	At     string   `yaml:"at" json:"at"`
-	Method string   `yaml:"method" json:"method,omitempty"` // Kafka method or kind shown beside the headline
-	Focus  []string `yaml:"focus" json:"focus,omitempty"`   // zones: zookeeper controller requests brokers; futures shows the end of this run beside that of the first
-	Ask    *Ask     `yaml:"ask" json:"ask,omitempty"`
+	ID     string `yaml:"id" json:"id"`
+	Act    string `yaml:"act" json:"act"`
+	At     string `yaml:"at" json:"at"`
+	Method string `yaml:"method" json:"method,omitempty"` // Kafka method or kind shown beside the headline
+	// zones: zookeeper controller requests brokers; futures shows the end of this run beside that
+	// of the first
+	Focus []string `yaml:"focus" json:"focus,omitempty"`
+	Ask   *Ask     `yaml:"ask" json:"ask,omitempty"`
 }
 
 // Languages are those that every lesson has.
@@ -83,8 +88,8 @@ func oneOf(field, value string, all []string) error {
 	return in(field, fmt.Errorf("%s: there is no %q; there are %s", field, value, strings.Join(all, ", ")))
 }
 
-// Validate checks what can be checked without running: ids once each, acts and words known, scripts and expressions readable,
-// text complete in every language.
+// Validate checks what can be checked without running: ids once each, acts and words known, scripts
+// and expressions readable, text complete in every language.
 func (l *Lesson) Validate() error {
 	if err := l.validateHead(); err != nil {
 		return err

@@ -13,7 +13,17 @@ func small(t *testing.T) *Lesson {
 	t.Helper()
 	l := &Lesson{ID: "x", Acts: []Act{{ID: "one"}}, Texts: map[string]*Text{},
 		Runs: []Run{{ID: "main", Stops: []Stop{
-			{ID: "start", Act: "one", At: "step.i = 0", Ask: &Ask{Kind: "choice", Right: []string{"a"}, Choices: []Choice{{ID: "a"}, {ID: "b"}}, Fixed: "so it is"}},
+			{
+				ID:  "start",
+				Act: "one",
+				At:  "step.i = 0",
+				Ask: &Ask{
+					Kind:    "choice",
+					Right:   []string{"a"},
+					Choices: []Choice{{ID: "a"}, {ID: "b"}},
+					Fixed:   "so it is",
+				},
+			},
 			{ID: "end", Act: "one", At: "step.i = 1"},
 		}}}}
 	for _, lang := range Languages() {
@@ -37,8 +47,12 @@ func TestValidate(t *testing.T) {
 		damage func(l *Lesson)
 		want   string
 	}{
-		{"act twice", func(l *Lesson) { l.Acts = append(l.Acts, Act{ID: "one"}) }, "x/lesson.yaml: act one: it stands there twice"},
-		{"stop twice", func(l *Lesson) { l.Runs[0].Stops[1].ID = "start" }, "x/lesson.yaml: stop start: it stands there twice"},
+		{"act twice", func(l *Lesson) {
+			l.Acts = append(l.Acts, Act{ID: "one"})
+		}, "x/lesson.yaml: act one: it stands there twice"},
+		{"stop twice", func(l *Lesson) {
+			l.Runs[0].Stops[1].ID = "start"
+		}, "x/lesson.yaml: stop start: it stands there twice"},
 		{"unknown act", func(l *Lesson) { l.Runs[0].Stops[1].Act = "two" },
 			`x/lesson.yaml: stop end: it is in act "two", which is not listed under acts`},
 		{"no anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = " " },
@@ -49,12 +63,15 @@ func TestValidate(t *testing.T) {
 			`x/lesson.yaml: act one: charts: there is no "closd"; there are closed, open, first, age`},
 		{"unknown source", func(l *Lesson) { l.Sources = []string{"S5"} },
 			`x/lesson.yaml: sources[0]: there is no "S5"; there are S0, S1, S2, S3, S4`},
-		{"time", func(l *Lesson) { l.Minutes = -3 }, "x/lesson.yaml: minutes: -3; say how long it takes to work through"},
-		{"no run", func(l *Lesson) { l.Runs = nil }, "x/lesson.yaml: field runs is missing: a lesson has one script at least"},
+		{"time", func(l *Lesson) { l.Minutes = -3 },
+			"x/lesson.yaml: minutes: -3; say how long it takes to work through"},
+		{"no run", func(l *Lesson) { l.Runs = nil },
+			"x/lesson.yaml: field runs is missing: a lesson has one script at least"},
 		{"run twice", func(l *Lesson) { l.Runs = append(l.Runs, Run{ID: "main"}) },
 			`x/lesson.yaml: run "main": an id is needed that no other run has`},
 		{"unreadable script", func(l *Lesson) { l.Runs[0].Script = "until idle\nbroker begin 1\n" },
-			"x/lesson.yaml:2:8: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker\n    broker begin 1\n           ^^^^^"},
+			"x/lesson.yaml:2:8: expected start, stop, kill, crash, bounce, pause, resume, config or " +
+				"set-listener after broker\n    broker begin 1\n           ^^^^^"},
 		{"unreadable anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = "= 3" },
 			"x/lesson.yaml: stop end: at: 1:1: expected a path, a value, not or (\n    = 3\n    ^"},
 		{"unreadable key", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].Key = "= 3" },
@@ -82,19 +99,30 @@ func TestValidate(t *testing.T) {
 			"x/en.md: stop end: no headline; write one line in **bold** under the heading"},
 		{"no sentence", func(l *Lesson) { edit(l, "zh", "end", func(s *StopText) { s.Sentence = "" }) },
 			"x/zh.md: stop end: no sentence under the headline"},
-		{"long headline", func(l *Lesson) { edit(l, "en", "end", func(s *StopText) { s.Headline = strings.Repeat("x", 53) }) },
+		{"long headline", func(l *Lesson) {
+			edit(l, "en", "end", func(s *StopText) { s.Headline = strings.Repeat("x", 53) })
+		},
 			"x/en.md: stop end: the headline has 53 characters; at most 52 fit"},
-		{"long sentence", func(l *Lesson) { edit(l, "en", "end", func(s *StopText) { s.Sentence = strings.Repeat("x", 161) }) },
+		{"long sentence", func(l *Lesson) {
+			edit(l, "en", "end", func(s *StopText) { s.Sentence = strings.Repeat("x", 161) })
+		},
 			"x/en.md: stop end: the sentence has 161 characters; at most 160 fit"},
-		{"long headline, zh", func(l *Lesson) { edit(l, "zh", "end", func(s *StopText) { s.Headline = strings.Repeat("长", 23) }) },
+		{"long headline, zh", func(l *Lesson) {
+			edit(l, "zh", "end", func(s *StopText) { s.Headline = strings.Repeat("长", 23) })
+		},
 			"x/zh.md: stop end: the headline has 23 characters; at most 22 fit"},
-		{"long sentence, zh", func(l *Lesson) { edit(l, "zh", "end", func(s *StopText) { s.Sentence = strings.Repeat("长", 61) }) },
+		{"long sentence, zh", func(l *Lesson) {
+			edit(l, "zh", "end", func(s *StopText) { s.Sentence = strings.Repeat("长", 61) })
+		},
 			"x/zh.md: stop end: the sentence has 61 characters; at most 60 fit"},
 		{"question not asked", func(l *Lesson) { l.Runs[0].Stops[0].Ask = nil },
 			"x/en.md: stop start: a question is asked that lesson.yaml does not have"},
 		{"question not written", func(l *Lesson) { edit(l, "en", "start", func(s *StopText) { s.Question = "" }) },
-			"x/en.md: stop start: lesson.yaml asks something here; add ### ask, the question, and one list item per choice"},
-		{"choice not written", func(l *Lesson) { edit(l, "en", "start", func(s *StopText) { s.Choices = s.Choices[:1] }) },
+			"x/en.md: stop start: lesson.yaml asks something here; add ### ask, the question, and " +
+				"one list item per choice"},
+		{"choice not written", func(l *Lesson) {
+			edit(l, "en", "start", func(s *StopText) { s.Choices = s.Choices[:1] })
+		},
 			"x/en.md: stop start: choice b needs a list item: - **b** ANSWER — WHY"},
 		{"choice too many", func(l *Lesson) {
 			edit(l, "en", "start", func(s *StopText) { s.Choices = append(s.Choices, ChoiceText{"c", "C", "no"}) })
@@ -111,7 +139,11 @@ func TestValidate(t *testing.T) {
 // The limits are those that still fit.
 func TestTextAtItsLimit(t *testing.T) {
 	l := small(t)
-	edit(l, "en", "end", func(s *StopText) { s.Headline, s.Sentence = strings.Repeat("x", 52), strings.Repeat("x", 160) })
-	edit(l, "zh", "end", func(s *StopText) { s.Headline, s.Sentence = strings.Repeat("长", 22), strings.Repeat("长", 60) })
+	edit(l, "en", "end", func(s *StopText) {
+		s.Headline, s.Sentence = strings.Repeat("x", 52), strings.Repeat("x", 160)
+	})
+	edit(l, "zh", "end", func(s *StopText) {
+		s.Headline, s.Sentence = strings.Repeat("长", 22), strings.Repeat("长", 60)
+	})
 	assert.NoError(t, l.Validate())
 }

@@ -11,8 +11,8 @@ import (
 	"controllerscope/core/script"
 )
 
-// Place is where a value stands in lesson.yaml: its line, of a block of lines the first of them, and how many blanks stand
-// before each.
+// Place is where a value stands in lesson.yaml: its line, of a block of lines the first of them,
+// and how many blanks stand before each.
 type Place struct{ Line, Indent int }
 
 // fieldError is an error about one field; its text does not name the field.
@@ -23,7 +23,8 @@ type fieldError struct {
 
 func (e *fieldError) Unwrap() error { return e.error }
 
-// in says which field an error is about; what is known about the fields in it is kept. Without an error there is none.
+// in says which field an error is about; what is known about the fields in it is kept. Without an
+// error there is none.
 func in(field string, err error) error {
 	var below *fieldError
 	if errors.As(err, &below) {
@@ -35,8 +36,8 @@ func in(field string, err error) error {
 	return &fieldError{field, err}
 }
 
-// Wrong puts the file and the line before an error about a field of lesson.yaml. Without lines (a lesson made by a program)
-// it names the file.
+// Wrong puts the file and the line before an error about a field of lesson.yaml. Without lines (a
+// lesson made by a program) it names the file.
 func (l *Lesson) Wrong(field string, err error) error {
 	var below *fieldError
 	if errors.As(err, &below) {
@@ -72,9 +73,11 @@ type located struct {
 func (e *located) Error() string { return e.text }
 func (e *located) Unwrap() error { return e.error }
 
-// Located is an error of a run, which begins with a line of its setup or script, with the line of lesson.yaml instead.
+// Located is an error of a run, which begins with a line of its setup or script, with the line of
+// lesson.yaml instead.
 func (l *Lesson) Located(r Run, err error) error {
-	for name, field := range map[string]string{l.Inputs(r).Name + " setup:": "setup", l.Inputs(r).Name + ":": "script"} {
+	for name, field := range map[string]string{l.Inputs(r).Name + " setup:": "setup",
+		l.Inputs(r).Name + ":": "script"} {
 		text, of := strings.CutPrefix(err.Error(), name)
 		number, rest, _ := strings.Cut(text, ":")
 		n, noNumber := strconv.Atoi(number)
@@ -87,7 +90,8 @@ func (l *Lesson) Located(r Run, err error) error {
 	return err
 }
 
-// wrongPiece is the smallest piece of an exercise that is wrong by itself, "" when only the whole is.
+// wrongPiece is the smallest piece of an exercise that is wrong by itself, "" when only the whole
+// is.
 func wrongPiece(e *exercise.Exercise) string {
 	for i, p := range e.Parts {
 		for j, c := range p.Criteria {

@@ -14,8 +14,9 @@ func (l *Lesson) Inputs(r Run) run.Inputs {
 	return run.Inputs{Name: l.ID + "/" + r.ID, Setup: r.Setup, Script: r.Script, Seed: r.Seed}
 }
 
-// Resolve finds the step of each stop: the first one after the stop before it for which the anchor holds. It fails when
-// an anchor never holds, or holds again before the next stop, and when an answer's key does not say what it must.
+// Resolve finds the step of each stop: the first one after the stop before it for which the anchor
+// holds. It fails when an anchor never holds, or holds again before the next stop, and when an
+// answer's key does not say what it must.
 func (l *Lesson) Resolve(r Run, t *trace.Trace) ([]int, error) {
 	found := make([]int, 0, len(r.Stops))
 	cursor := trace.NewCursor(t)
@@ -27,7 +28,8 @@ func (l *Lesson) Resolve(r Run, t *trace.Trace) ([]int, error) {
 		}
 		at := seek(cursor, next, anchor)
 		if at < 0 {
-			return nil, l.wrongStop(r, n, in("at", fmt.Errorf(": its anchor holds at no step after stop %s: %s", before(r, n), stop.At)))
+			return nil, l.wrongStop(r, n,
+				in("at", fmt.Errorf(": its anchor holds at no step after stop %s: %s", before(r, n), stop.At)))
 		}
 		if err := stop.Ask.vouch(t, cursor); err != nil {
 			return nil, l.wrongStop(r, n, in("ask", err))
@@ -51,7 +53,8 @@ func before(r Run, n int) string {
 	return r.Stops[n-1].ID
 }
 
-// seek moves the cursor to the first step from `from` on for which the expression holds; -1 when there is none.
+// seek moves the cursor to the first step from `from` on for which the expression holds; -1 when
+// there is none.
 func seek(c *trace.Cursor, from int, e *script.Expr) int {
 	for i := from; ; i++ {
 		c.Seek(i)
@@ -75,8 +78,9 @@ func (l *Lesson) unambiguous(r Run, t *trace.Trace, found []int) error {
 		anchor, _ := script.ParseExpr(r.Stops[n].At) // parsed before
 		again := seek(cursor, found[n]+1, anchor)
 		if again >= 0 && again < found[n+1] {
-			return l.wrongStop(r, n, in("at", fmt.Errorf(": its anchor holds at step %d and again at step %d, before stop %s; make it narrower: %s",
-				found[n], again, r.Stops[n+1].ID, r.Stops[n].At)))
+			return l.wrongStop(r, n, in("at",
+				fmt.Errorf(": its anchor holds at step %d and again at step %d, before stop %s; make it narrower: %s",
+					found[n], again, r.Stops[n+1].ID, r.Stops[n].At)))
 		}
 	}
 	return nil

@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// script holds and releases three times: steps 0 hold 0, 1 hold 1, 2 hold 0.startup, 3..5 their releases.
+// script holds and releases three times: steps 0 hold 0, 1 hold 1, 2 hold 0.startup, 3..5 their
+// releases.
 const script3 = "hold 0\nhold 1\nhold 0.startup\nrelease 0\nrelease 1\nrelease 0.startup\n"
 
 func play(t *testing.T) *trace.Trace {
@@ -40,9 +41,13 @@ func TestResolve(t *testing.T) {
 		want  []int
 		err   string
 	}{
-		{"each is the first after the one before", []Stop{{ID: "a", At: "step.args.what = '0.controller'"}, {ID: "b", At: "step.kind = release"}}, []int{0, 3}, ""},
+		{"each is the first after the one before", []Stop{
+			{ID: "a", At: "step.args.what = '0.controller'"},
+			{ID: "b", At: "step.kind = release"},
+		}, []int{0, 3}, ""},
 		{"the last may hold again", []Stop{{ID: "a", At: "step.kind = hold"}}, []int{0}, ""},
-		{"before is the step before", []Stop{{ID: "a", At: "hold[0.startup] and not before.hold[0.startup]"}}, []int{2}, ""},
+		{"before is the step before", []Stop{{ID: "a", At: "hold[0.startup] and not before.hold[0.startup]"}},
+			[]int{2}, ""},
 		{"none", nil, []int{}, ""},
 		{"never", []Stop{{ID: "a", At: "step.kind = hold and step.i = 2"}, {ID: "b", At: "step.kind = admin"}}, nil,
 			"x/lesson.yaml: stop b: its anchor holds at no step after stop a: step.kind = admin"},
@@ -51,7 +56,8 @@ func TestResolve(t *testing.T) {
 		{"never, the first", []Stop{{ID: "a", At: "step.i = 9"}}, nil,
 			"x/lesson.yaml: stop a: its anchor holds at no step after stop (the start): step.i = 9"},
 		{"twice", []Stop{{ID: "a", At: "step.kind = hold"}, {ID: "b", At: "step.kind = release"}}, nil,
-			"x/lesson.yaml: stop a: its anchor holds at step 0 and again at step 1, before stop b; make it narrower: step.kind = hold"},
+			"x/lesson.yaml: stop a: its anchor holds at step 0 and again at step 1, before stop b; " +
+				"make it narrower: step.kind = hold"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := &Lesson{ID: "x"}

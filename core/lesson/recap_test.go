@@ -8,7 +8,12 @@ import (
 )
 
 func TestARecapIsWholeAndShort(t *testing.T) {
-	whole := Recap{Points: [3]string{strings.Repeat("x", 130), "b", "c"}, Last: strings.Repeat("x", 210), KRaft: strings.Repeat("x", 210), points: 3}
+	whole := Recap{
+		Points: [3]string{strings.Repeat("x", 130), "b", "c"},
+		Last:   strings.Repeat("x", 210),
+		KRaft:  strings.Repeat("x", 210),
+		points: 3,
+	}
 	assert.NoError(t, whole.complete("en"))
 	missing := "no recap, or only a part; add ## recap with three items and the lines **3.9** and **KRaft**"
 	assert.EqualError(t, (*Recap)(nil).complete("en"), missing)

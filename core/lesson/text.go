@@ -48,9 +48,11 @@ func (t StopText) complete(s Stop, lang string) error {
 	case t.Sentence == "":
 		return fmt.Errorf("no sentence under the headline")
 	case utf8.RuneCountInString(t.Headline) > limit[0]:
-		return fmt.Errorf("the headline has %d characters; at most %d fit", utf8.RuneCountInString(t.Headline), limit[0])
+		return fmt.Errorf("the headline has %d characters; at most %d fit",
+			utf8.RuneCountInString(t.Headline), limit[0])
 	case utf8.RuneCountInString(t.Sentence) > limit[1]:
-		return fmt.Errorf("the sentence has %d characters; at most %d fit", utf8.RuneCountInString(t.Sentence), limit[1])
+		return fmt.Errorf("the sentence has %d characters; at most %d fit",
+			utf8.RuneCountInString(t.Sentence), limit[1])
 	}
 	if s.Ask == nil {
 		if t.Question != "" {
@@ -73,9 +75,10 @@ func (t StopText) complete(s Stop, lang string) error {
 	return t.completeAgain(s.Ask)
 }
 
-// ParseText reads a language's Markdown: "# TITLE", the introduction, then per act "## act ID · TITLE" and per stop
-// "## ID · TITLE", a **headline**, the sentence, and "### ask" with the question and "- **choice** text — why" items ("### again"
-// likewise, for another one like it); at the end "## recap" with its items, and "## exercise ID · TITLE" with what package exercise reads.
+// ParseText reads a language's Markdown: "# TITLE", the introduction, then per act "## act ID ·
+// TITLE" and per stop "## ID · TITLE", a **headline**, the sentence, and "### ask" with the
+// question and "- **choice** text — why" items ("### again" likewise, for another one like it); at
+// the end "## recap" with its items, and "## exercise ID · TITLE" with what package exercise reads.
 func ParseText(file, markdown string) (*Text, error) {
 	t := &Text{Acts: map[string]string{}, Stops: map[string]StopText{}}
 	var stop, part string
@@ -116,7 +119,8 @@ func ParseText(file, markdown string) (*Text, error) {
 				return nil, fmt.Errorf("%s:%d: %w", file, n+1, err)
 			}
 		case stop == "" && len(t.Acts)+len(t.order) > 0:
-			return nil, fmt.Errorf("%s:%d: an act has a title only; text belongs under a stop: ## ID · TITLE", file, n+1)
+			return nil,
+				fmt.Errorf("%s:%d: an act has a title only; text belongs under a stop: ## ID · TITLE", file, n+1)
 		case stop == "":
 			t.Intro = join(t.Intro, line)
 		case line == "### ask" || line == "### again":

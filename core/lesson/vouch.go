@@ -83,13 +83,15 @@ func (a *Ask) vouchOrder(t *trace.Trace) error {
 	}
 	for i, id := range a.Right[1:] {
 		if ahead := a.Right[i]; first[id] <= first[ahead] {
-			return fmt.Errorf(", choice %s: it comes at step %d and %s at step %d, but right puts %s first", id, first[id], ahead, first[ahead], ahead)
+			return fmt.Errorf(", choice %s: it comes at step %d and %s at step %d, but right puts %s first",
+				id, first[id], ahead, first[ahead], ahead)
 		}
 	}
 	return nil
 }
 
-// valueAt is the answer of kinds value and move: what the expression says at the cursor, of a move before the step too.
+// valueAt is the answer of kinds value and move: what the expression says at the cursor, of a move
+// before the step too.
 func (a *Ask) valueAt(c *trace.Cursor) (string, error) {
 	e, err := script.ParseExpr(a.Value)
 	if err != nil {
@@ -120,7 +122,8 @@ func valueText(v any) string {
 	return string(text)
 }
 
-// Bare is an answer without what may be written in one way or another: blanks, brackets, quotes and capitals.
+// Bare is an answer without what may be written in one way or another: blanks, brackets, quotes and
+// capitals.
 func Bare(answer string) string {
 	return strings.ToLower(strings.Map(func(r rune) rune {
 		if strings.ContainsRune(" []{}\"'", r) {

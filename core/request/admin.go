@@ -2,19 +2,22 @@ package request
 
 import "controllerscope/core/kafka"
 
-// ElectLeaders asks the controller's server to elect leaders. Partitions nil means all of its metadata cache.
+// ElectLeaders asks the controller's server to elect leaders. Partitions nil means all of its
+// metadata cache.
 // Kafka: ElectLeadersRequest.
 type ElectLeaders struct {
 	Unclean    bool // may take a replica that is not in the ISR; else the preferred replica is asked for
 	Partitions []kafka.TopicPartition
 }
 
-// AlterPartitionReassignments asks the controller's server to move partitions. Kafka: AlterPartitionReassignmentsRequest.
+// AlterPartitionReassignments asks the controller's server to move partitions. Kafka:
+// AlterPartitionReassignmentsRequest.
 type AlterPartitionReassignments struct {
 	Partitions []PartitionReassignment
 }
 
-// PartitionReassignment names the replicas that a partition shall have; nil cancels what is under way.
+// PartitionReassignment names the replicas that a partition shall have; nil cancels what is under
+// way.
 type PartitionReassignment struct {
 	kafka.TopicPartition
 	Replicas []kafka.BrokerID
@@ -34,7 +37,8 @@ type PartitionResult struct {
 	Message string
 }
 
-// ListPartitionReassignments asks the controller's server what is under way. Partitions nil means everything.
+// ListPartitionReassignments asks the controller's server what is under way. Partitions nil means
+// everything.
 // Kafka: ListPartitionReassignmentsRequest.
 type ListPartitionReassignments struct {
 	Partitions []kafka.TopicPartition
@@ -52,7 +56,8 @@ type OngoingReassignment struct {
 	kafka.ReplicaAssignment
 }
 
-// Produce asks a leader to append Records small records, acks=1. Kafka: ProduceRequest, as numbers only.
+// Produce asks a leader to append Records small records, acks=1. Kafka: ProduceRequest, as numbers
+// only.
 type Produce struct {
 	kafka.TopicPartition
 	Records int64

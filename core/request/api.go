@@ -7,7 +7,8 @@ type CreateTopics struct {
 	Topics []NewTopic
 }
 
-// NewTopic is one topic: an explicit Assignment (partition i at index i), or NumPartitions and ReplicationFactor.
+// NewTopic is one topic: an explicit Assignment (partition i at index i), or NumPartitions and
+// ReplicationFactor.
 type NewTopic struct {
 	Name              string
 	NumPartitions     int32
@@ -21,16 +22,20 @@ type ConfigEntry struct{ Key, Value string }
 
 // DeleteTopics asks the controller's server to delete topics. Kafka: DeleteTopicsRequest.
 type DeleteTopics struct {
-	Topics    []string
-	TimeoutMS int64 // how long the answer waits until the topics are gone, in ms; 0 is the server's own measure; not carried on the wire
+	Topics []string
+	// how long the answer waits until the topics are gone, in ms; 0 is the server's own measure;
+	// not carried on the wire
+	TimeoutMS int64
 }
 
-// CreatePartitions asks the controller's server to give topics more partitions. Kafka: CreatePartitionsRequest.
+// CreatePartitions asks the controller's server to give topics more partitions. Kafka:
+// CreatePartitionsRequest.
 type CreatePartitions struct {
 	Topics []NewPartitions
 }
 
-// NewPartitions raises the number of a topic's partitions to Count. Assignment, if given, has one list per new partition.
+// NewPartitions raises the number of a topic's partitions to Count. Assignment, if given, has one
+// list per new partition.
 type NewPartitions struct {
 	Name       string
 	Count      int32

@@ -5,8 +5,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Body is a request as a document value: the fields under Kafka's names, broker epochs tagged, partitions in wire order. The
-// epochs of a control request stand beside the body (Leaves).
+// Body is a request as a document value: the fields under Kafka's names, broker epochs tagged,
+// partitions in wire order. The epochs of a control request stand beside the body (Leaves).
 func Body(r Request) env.Record {
 	switch r := r.(type) {
 	case LeaderAndIsr:
@@ -17,7 +17,8 @@ func Body(r Request) env.Record {
 				return env.R(env.A("controllerEpoch", env.Int(p.ControllerEpoch)), env.A("isr", env.Ints(p.ISR)),
 					env.A("leader", env.Int(p.Leader)), env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
 					env.A("offline", env.Ints(p.Offline)), env.A("partition", p.TopicPartition.String()),
-					env.A("replicas", env.Ints(p.Replicas)), env.A("topicId", p.TopicID.String()), env.A("zkVersion", env.Int(p.ZkVersion)))
+					env.A("replicas", env.Ints(p.Replicas)), env.A("topicId", p.TopicID.String()),
+					env.A("zkVersion", env.Int(p.ZkVersion)))
 			})))
 	case StopReplica:
 		return env.R(env.A("controllerId", env.Int(r.ControllerID)),
@@ -40,7 +41,9 @@ func Body(r Request) env.Record {
 					env.A("partition", p.TopicPartition.String()))
 			})))
 	case CreateTopics:
-		return env.R(env.A("topics", list(r.Topics, func(t NewTopic) env.Record { return env.R(env.A("name", t.Name)) })))
+		return env.R(env.A("topics", list(r.Topics, func(t NewTopic) env.Record {
+			return env.R(env.A("name", t.Name))
+		})))
 	case DeleteTopics:
 		return env.R(env.A("topics", env.Strings(r.Topics)))
 	case CreatePartitions:
@@ -82,7 +85,8 @@ func adminBody(r Request) env.Record {
 	return env.Record{}
 }
 
-// Leaves are what the document says of a request under lane/FROM>TO/ID; the body stands there once, only the state moves.
+// Leaves are what the document says of a request under lane/FROM>TO/ID; the body stands there once,
+// only the state moves.
 func Leaves(r Request, state, lane, id string) []env.Change {
 	var out env.Changes
 	leaves(&out, r, Body(r), state, lane, id)
@@ -103,9 +107,9 @@ func (p LeaderAndIsrPartition) record() env.Record {
 		env.A("topicId", p.TopicID.String()), env.A("zkVersion", env.Int(p.ZkVersion)))
 }
 
-// Bodies makes the leaves of requests that one sender queues. It remembers the last UpdateMetadata, since the same
-// partitions mostly go to all brokers, and what a LeaderAndIsr said of each partition last, since all its replicas are told
-// the same: that is then one value.
+// Bodies makes the leaves of requests that one sender queues. It remembers the last UpdateMetadata,
+// since the same partitions mostly go to all brokers, and what a LeaderAndIsr said of each
+// partition last, since all its replicas are told the same: that is then one value.
 type Bodies struct {
 	last   UpdateMetadata
 	body   env.Record
@@ -120,7 +124,8 @@ type order struct {
 
 func (b *Bodies) order(p LeaderAndIsrPartition) env.Record {
 	o, known := b.orders[p.TopicPartition]
-	if !known || o.said.TopicID != p.TopicID || o.said.ControllerEpoch != p.ControllerEpoch || o.said.IsNew != p.IsNew ||
+	if !known || o.said.TopicID != p.TopicID || o.said.ControllerEpoch != p.ControllerEpoch ||
+		o.said.IsNew != p.IsNew ||
 		!o.said.LeaderAndIsr.Equal(p.LeaderAndIsr) || !o.said.Assignment.Equal(p.Assignment) {
 		if b.orders == nil {
 			b.orders = map[kafka.TopicPartition]order{}
@@ -137,10 +142,11 @@ func (b *Bodies) Leaves(out *env.Changes, r Request, state, lane, id string) {
 	case LeaderAndIsr:
 		leaves(out, r, r.body(b.order), state, lane, id)
 	case UpdateMetadata:
-		// UpdateMetadata follows the LeaderAndIsr requests of every batch. Keeping their records any
-		// longer would retain one for every partition that ever existed.
+		// UpdateMetadata follows the LeaderAndIsr requests of every batch. Keeping their records
+		// any longer would retain one for every partition that ever existed.
 		b.orders = nil
-		if b.body == nil || r.ControllerID != b.last.ControllerID || !one(r.Partitions, b.last.Partitions) || !one(r.LiveBrokers, b.last.LiveBrokers) {
+		if b.body == nil || r.ControllerID != b.last.ControllerID ||
+			!one(r.Partitions, b.last.Partitions) || !one(r.LiveBrokers, b.last.LiveBrokers) {
 			b.last, b.body = r, Body(r)
 		}
 		leaves(out, r, b.body, state, lane, id)

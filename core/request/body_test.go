@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// TestBodiesAreShared: what is the same for all recipients is one value, and nothing that differs is taken for the same.
+// TestBodiesAreShared: what is the same for all recipients is one value, and nothing that differs
+// is taken for the same.
 func TestBodiesAreShared(t *testing.T) {
 	var b request.Bodies
 	body := func(r request.Request) env.Record {
@@ -20,8 +21,11 @@ func TestBodiesAreShared(t *testing.T) {
 		return out.List[len(out.List)-1].After.(env.Record)
 	}
 	tp := kafka.TopicPartition{Topic: "orders"}
-	order := request.LeaderAndIsrPartition{TopicPartition: tp, LeaderAndIsr: kafka.LeaderAndIsr{Leader: 1, ISR: []kafka.BrokerID{1, 2}},
-		Assignment: kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{1, 2}}}
+	order := request.LeaderAndIsrPartition{
+		TopicPartition: tp,
+		LeaderAndIsr:   kafka.LeaderAndIsr{Leader: 1, ISR: []kafka.BrokerID{1, 2}},
+		Assignment:     kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{1, 2}},
+	}
 	told := func(change func(*request.LeaderAndIsrPartition)) *env.Arg {
 		p := order
 		change(&p)
@@ -32,10 +36,15 @@ func TestBodiesAreShared(t *testing.T) {
 	first := told(same)
 	require.Same(t, first, told(func(p *request.LeaderAndIsrPartition) { p.ISR = []kafka.BrokerID{1, 2} }))
 	for name, change := range map[string]func(*request.LeaderAndIsrPartition){
-		"isNew": func(p *request.LeaderAndIsrPartition) { p.IsNew = true }, "isr": func(p *request.LeaderAndIsrPartition) { p.ISR = []kafka.BrokerID{1} },
-		"epoch": func(p *request.LeaderAndIsrPartition) { p.ControllerEpoch = 2 }, "leaderEpoch": func(p *request.LeaderAndIsrPartition) { p.LeaderEpoch = 1 },
-		"replicas": func(p *request.LeaderAndIsrPartition) { p.Assignment.Adding = []kafka.BrokerID{3} },
-		"topicId":  func(p *request.LeaderAndIsrPartition) { p.TopicID[0] = 1 }, "partition": func(p *request.LeaderAndIsrPartition) { p.Partition = 1 }} {
+		"isNew": func(p *request.LeaderAndIsrPartition) { p.IsNew = true },
+		"isr": func(p *request.LeaderAndIsrPartition) {
+			p.ISR = []kafka.BrokerID{1}
+		},
+		"epoch":       func(p *request.LeaderAndIsrPartition) { p.ControllerEpoch = 2 },
+		"leaderEpoch": func(p *request.LeaderAndIsrPartition) { p.LeaderEpoch = 1 },
+		"replicas":    func(p *request.LeaderAndIsrPartition) { p.Assignment.Adding = []kafka.BrokerID{3} },
+		"topicId":     func(p *request.LeaderAndIsrPartition) { p.TopicID[0] = 1 },
+		"partition":   func(p *request.LeaderAndIsrPartition) { p.Partition = 1 }} {
 		before := told(same)
 		require.NotSame(t, before, told(change), name)
 	}

@@ -2,13 +2,15 @@ package request
 
 import "controllerscope/core/kafka"
 
-// IncrementalAlterConfigs changes entries of the configs of topics and brokers. Any broker serves topics and the default
-// of all brokers; a named broker is served by itself. Kafka: IncrementalAlterConfigsRequest.
+// IncrementalAlterConfigs changes entries of the configs of topics and brokers. Any broker serves
+// topics and the default of all brokers; a named broker is served by itself. Kafka:
+// IncrementalAlterConfigsRequest.
 type IncrementalAlterConfigs struct {
 	Resources []AlterConfigs
 }
 
-// AlterConfigs changes one entity: Type is "topics" or "brokers"; the Name "" stands for all brokers.
+// AlterConfigs changes one entity: Type is "topics" or "brokers"; the Name "" stands for all
+// brokers.
 type AlterConfigs struct {
 	Type, Name string
 	Ops        []ConfigOp
@@ -20,7 +22,8 @@ type ConfigOp struct {
 	Delete     bool
 }
 
-// AlterClientQuotas changes quotas of users, clients and ips; any broker serves it. Kafka: AlterClientQuotasRequest.
+// AlterClientQuotas changes quotas of users, clients and ips; any broker serves it. Kafka:
+// AlterClientQuotasRequest.
 type AlterClientQuotas struct {
 	Entries []AlterQuotas
 }
@@ -31,7 +34,8 @@ type AlterQuotas struct {
 	Ops    []QuotaOp
 }
 
-// QuotaEntity is one part of a quota entity: Type is "user", "client-id" or "ip". Kafka: ClientQuotaEntity.
+// QuotaEntity is one part of a quota entity: Type is "user", "client-id" or "ip". Kafka:
+// ClientQuotaEntity.
 type QuotaEntity struct {
 	Type, Name string
 	Default    bool // stands for all without their own
@@ -51,7 +55,8 @@ type EntityResponse struct {
 	Entities []EntityResult
 }
 
-// EntityResult is the outcome for one entity, named as the request names it; Message is Kafka's sentence.
+// EntityResult is the outcome for one entity, named as the request names it; Message is Kafka's
+// sentence.
 type EntityResult struct {
 	Type, Name string
 	Error      kafka.Error

@@ -2,7 +2,8 @@ package request
 
 import "controllerscope/core/kafka"
 
-// UpdateFeatures asks the controller's server to finalize levels of features. Kafka: UpdateFeaturesRequest.
+// UpdateFeatures asks the controller's server to finalize levels of features. Kafka:
+// UpdateFeaturesRequest.
 type UpdateFeatures struct {
 	Updates []FeatureUpdate
 }
@@ -14,7 +15,8 @@ type FeatureUpdate struct {
 	AllowDowngrade  bool
 }
 
-// UpdateFeaturesResponse has one result per update, unless Error refuses all of them; Message is Kafka's sentence about Error.
+// UpdateFeaturesResponse has one result per update, unless Error refuses all of them; Message is
+// Kafka's sentence about Error.
 type UpdateFeaturesResponse struct {
 	Error   kafka.Error
 	Message string

@@ -2,16 +2,18 @@ package request
 
 import "controllerscope/core/kafka"
 
-// Fetch is a follower's fetch, as numbers only: how far its log goes and under which epoch. It names the partitions
-// whose state changed since the fetch before; the leader remembers the rest. Kafka: FetchRequest with a fetch session.
+// Fetch is a follower's fetch, as numbers only: how far its log goes and under which epoch. It
+// names the partitions whose state changed since the fetch before; the leader remembers the rest.
+// Kafka: FetchRequest with a fetch session.
 type Fetch struct {
 	ReplicaID  kafka.BrokerID
 	Full       bool // begins a session: the leader forgets what it was asked before
 	Partitions []FetchPartition
 }
 
-// FetchPartition asks for the records from Offset on. LastEpoch is the leader epoch of the record before Offset,
-// kafka.NoEpoch in an empty log; HighWatermark is the last one that the follower was told.
+// FetchPartition asks for the records from Offset on. LastEpoch is the leader epoch of the record
+// before Offset, kafka.NoEpoch in an empty log; HighWatermark is the last one that the follower was
+// told.
 type FetchPartition struct {
 	kafka.TopicPartition
 	LeaderEpoch   int32
@@ -26,8 +28,9 @@ type FetchResponse struct {
 	Partitions []FetchResult
 }
 
-// FetchResult says how far the leader's log goes. Diverging means that the follower holds records that the leader does
-// not: it must cut its log back to where DivergingEpoch ends at DivergingEnd, or before.
+// FetchResult says how far the leader's log goes. Diverging means that the follower holds records
+// that the leader does not: it must cut its log back to where DivergingEpoch ends at DivergingEnd,
+// or before.
 type FetchResult struct {
 	kafka.TopicPartition
 	Error          kafka.Error

@@ -2,7 +2,8 @@ package request
 
 import "controllerscope/core/kafka"
 
-// Metadata asks any broker what its metadata cache holds: its live brokers, and the topics named. Kafka: MetadataRequest.
+// Metadata asks any broker what its metadata cache holds: its live brokers, and the topics named.
+// Kafka: MetadataRequest.
 type Metadata struct{ Topics []string }
 
 // MetadataResponse has one entry per topic asked for. Kafka: MetadataResponse.
@@ -12,7 +13,8 @@ type MetadataResponse struct {
 	Topics     []MetadataTopic
 }
 
-// MetadataTopic is what the cache knows of a topic; one that it does not know is UNKNOWN_TOPIC_OR_PARTITION.
+// MetadataTopic is what the cache knows of a topic; one that it does not know is
+// UNKNOWN_TOPIC_OR_PARTITION.
 type MetadataTopic struct {
 	Name       string
 	Error      kafka.Error

@@ -1,5 +1,6 @@
-// Package request holds what controllers, brokers and API clients say to each other, and Net, the port it travels
-// through. Fields and versions are those of Kafka 2.8.2 at inter.broker.protocol.version 2.8-IV1.
+// Package request holds what controllers, brokers and API clients say to each other, and Net, the
+// port it travels through. Fields and versions are those of Kafka 2.8.2 at
+// inter.broker.protocol.version 2.8-IV1.
 package request
 
 import "controllerscope/core/kafka"
@@ -17,7 +18,8 @@ type Response interface {
 	TopError() kafka.Error
 }
 
-// Control is the header of the three requests that a controller sends. Kafka: AbstractControlRequest.
+// Control is the header of the three requests that a controller sends. Kafka:
+// AbstractControlRequest.
 type Control struct {
 	ControllerID    kafka.BrokerID
 	ControllerEpoch int32
@@ -40,7 +42,8 @@ type LeaderAndIsr struct {
 	Partitions  []LeaderAndIsrPartition
 }
 
-// LeaderAndIsrPartition is one entry. ControllerEpoch is that of the stored leadership, not of the request.
+// LeaderAndIsrPartition is one entry. ControllerEpoch is that of the stored leadership, not of the
+// request.
 type LeaderAndIsrPartition struct {
 	kafka.TopicPartition
 	TopicID         kafka.UUID
@@ -50,14 +53,16 @@ type LeaderAndIsrPartition struct {
 	IsNew      bool
 }
 
-// UpdateMetadata (v7) replaces a broker's list of live brokers and merges partition states into its metadata cache.
+// UpdateMetadata (v7) replaces a broker's list of live brokers and merges partition states into its
+// metadata cache.
 type UpdateMetadata struct {
 	Control
 	LiveBrokers []kafka.Broker
 	Partitions  []UpdateMetadataPartition
 }
 
-// UpdateMetadataPartition is one entry; a topic being deleted has leader -2, leader epoch 0, zkVersion 0.
+// UpdateMetadataPartition is one entry; a topic being deleted has leader -2, leader epoch 0,
+// zkVersion 0.
 type UpdateMetadataPartition struct {
 	kafka.TopicPartition
 	TopicID         kafka.UUID
@@ -86,7 +91,8 @@ type PartitionError struct {
 	Error kafka.Error
 }
 
-// ControlResponse answers the three control requests. Errors stand in the order of the request; UpdateMetadata has none.
+// ControlResponse answers the three control requests. Errors stand in the order of the request;
+// UpdateMetadata has none.
 type ControlResponse struct {
 	Of     string // Kind of the request
 	Error  kafka.Error

@@ -36,8 +36,8 @@ var askings = map[string]func(*sim.World, *script.Line) (Asking, error){
 	"broker set-listener":  askListener,
 }
 
-// Asked is what a line asks for; ok is false for a line that asks nobody. Who is asked and how many partitions a topic has
-// is looked up in the world as it is now.
+// Asked is what a line asks for; ok is false for a line that asks nobody. Who is asked and how many
+// partitions a topic has is looked up in the world as it is now.
 func Asked(w *sim.World, l *script.Line) (a Asking, ok bool, err error) {
 	f := askings[l.Verb]
 	if f == nil {
@@ -122,7 +122,8 @@ func askReassign(_ *sim.World, l *script.Line) (Asking, error) {
 	var r request.AlterPartitionReassignments
 	tps, lists := l.All("T-P"), l.All("[ids]")
 	for i, a := range tps {
-		r.Partitions = append(r.Partitions, request.PartitionReassignment{TopicPartition: partitionOf(a), Replicas: brokersOf(lists[i])})
+		r.Partitions = append(r.Partitions,
+			request.PartitionReassignment{TopicPartition: partitionOf(a), Replicas: brokersOf(lists[i])})
 	}
 	return toController(r, textsOf(tps))
 }
@@ -149,8 +150,8 @@ func askElect(_ *sim.World, l *script.Line) (Asking, error) {
 	return toController(r, textsOf(args))
 }
 
-// askConfig: topics and brokers by IncrementalAlterConfigs, a named broker at itself; users, clients and ips by
-// AlterClientQuotas.
+// askConfig: topics and brokers by IncrementalAlterConfigs, a named broker at itself; users,
+// clients and ips by AlterClientQuotas.
 func askConfig(_ *sim.World, l *script.Line) (Asking, error) {
 	entity, remove := l.Text("TYPE/NAME"), l.Verb == "config delete"
 	entityType, name, _ := strings.Cut(entity, "/")
@@ -198,7 +199,11 @@ func askConfig(_ *sim.World, l *script.Line) (Asking, error) {
 // quotaEntity reads users/alice/clients/app-1.
 func quotaEntity(path string) (out []request.QuotaEntity) {
 	parts := strings.Split(path, "/")
-	types := map[string]string{zkdata.ConfigTypeUsers: "user", zkdata.ConfigTypeClients: "client-id", zkdata.ConfigTypeIPs: "ip"}
+	types := map[string]string{
+		zkdata.ConfigTypeUsers:   "user",
+		zkdata.ConfigTypeClients: "client-id",
+		zkdata.ConfigTypeIPs:     "ip",
+	}
 	for i := 0; i+1 < len(parts); i += 2 {
 		e := request.QuotaEntity{Type: types[parts[i]], Name: parts[i+1], Default: parts[i+1] == zkdata.DefaultEntity}
 		if e.Type == "" {
@@ -237,8 +242,17 @@ func askAlterIsr(w *sim.World, l *script.Line) (Asking, error) {
 	}
 	list, _ := l.Arg("[isr]")
 	a, _ := l.Arg("T-P")
-	return Asking{request.AlterIsr{BrokerID: from, BrokerEpoch: epoch, Partitions: []request.AlterIsrPartition{{TopicPartition: partitionOf(a),
-		LeaderEpoch: int32(l.Int("LEADER-EPOCH")), ISR: brokersOf(list), ZkVersion: int32(l.Int("ZK-VERSION"))}}}, kafka.BrokerID(l.Int("TO")), a.Text}, nil
+	return Asking{
+		request.AlterIsr{
+			BrokerID:    from,
+			BrokerEpoch: epoch,
+			Partitions: []request.AlterIsrPartition{{TopicPartition: partitionOf(a),
+				LeaderEpoch: int32(l.Int("LEADER-EPOCH")), ISR: brokersOf(list),
+				ZkVersion: int32(l.Int("ZK-VERSION"))}},
+		},
+		kafka.BrokerID(l.Int("TO")),
+		a.Text,
+	}, nil
 }
 
 // askShutdown asks the controller to relieve broker N of its leaderships; its process goes on.
@@ -251,7 +265,8 @@ func askShutdown(w *sim.World, l *script.Line) (Asking, error) {
 	return toController(request.ControlledShutdown{BrokerID: id, BrokerEpoch: epoch}, "broker "+id.String())
 }
 
-// epochOf is the broker epoch that a line names as E3.1, or the one of the broker's last registration.
+// epochOf is the broker epoch that a line names as E3.1, or the one of the broker's last
+// registration.
 func epochOf(w *sim.World, l *script.Line, id kafka.BrokerID) (int64, error) {
 	if e, given := l.Arg("Ei.n"); given {
 		return w.NthRegistration(kafka.BrokerID(e.Ints[0]), int(e.Ints[1]))
@@ -263,6 +278,13 @@ func epochOf(w *sim.World, l *script.Line, id kafka.BrokerID) (int64, error) {
 func askListener(_ *sim.World, l *script.Line) (Asking, error) {
 	id := brokerOf(l)
 	address, _ := l.Arg("HOST:PORT")
-	return Asking{request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{Type: zkdata.ConfigTypeBrokers, Name: id.String(),
-		Ops: []request.ConfigOp{{Key: "advertised.listeners", Value: "PLAINTEXT://" + address.Text}}}}}, id, "brokers/" + id.String()}, nil
+	return Asking{
+		request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
+			Type: zkdata.ConfigTypeBrokers,
+			Name: id.String(),
+			Ops:  []request.ConfigOp{{Key: "advertised.listeners", Value: "PLAINTEXT://" + address.Text}},
+		}}},
+		id,
+		"brokers/" + id.String(),
+	}, nil
 }

@@ -10,16 +10,17 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// played runs a script to its end; after every tenth step, and each that ends an operation, the document and the dump of
-// the world are the same.
+// played runs a script to its end; after every tenth step, and each that ends an operation, the
+// document and the dump of the world are the same.
 func played(t *testing.T, script string) *run.Run {
 	t.Helper()
 	var r *run.Run
-	r = start(t, run.Inputs{Name: t.Name(), Script: script}, run.Options{OnStep: func(s *trace.Step, doc *trace.Document) {
-		if s.I%10 == 0 || s.Msg == "admin.answer" {
-			dumped(t, r, s, doc)
-		}
-	}})
+	r = start(t, run.Inputs{Name: t.Name(), Script: script},
+		run.Options{OnStep: func(s *trace.Step, doc *trace.Document) {
+			if s.I%10 == 0 || s.Msg == "admin.answer" {
+				dumped(t, r, s, doc)
+			}
+		}})
 	require.NoError(t, r.Finish())
 	return r
 }
@@ -34,7 +35,8 @@ func outcomes(r *run.Run) (out []string) {
 	return out
 }
 
-const three = "cluster brokers=1,2,3 logdirs=1,2,1 auto.leader.rebalance.enable=false\nstart 1\nuntil idle\nstart 2\nstart 3\nuntil idle\n"
+const three = "cluster brokers=1,2,3 logdirs=1,2,1 auto.leader.rebalance.enable=false\nstart 1\n" +
+	"until idle\nstart 2\nstart 3\nuntil idle\n"
 
 func TestTopicsByScript(t *testing.T) {
 	r := played(t, three+`topic create t [1,2] [2,3]

@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// clients plays a script in a world without brokers; after every step the document is what the world dumps.
+// clients plays a script in a world without brokers; after every step the document is what the
+// world dumps.
 func clients(t *testing.T, script string) *run.Run {
 	t.Helper()
 	var r *run.Run
@@ -75,7 +76,8 @@ expect client[A].heard[/x] = 2 and not exists(client[A].sees[/x].data)
 `)
 }
 
-// A silent client's znodes go when its session expires, not before; back again it has a new session and no watch.
+// A silent client's znodes go when its session expires, not before; back again it has a new session
+// and no watch.
 func TestASilentClientExpires(t *testing.T) {
 	r := clients(t, watching+`client create-ephemeral B /e
 client create A /d
@@ -119,7 +121,8 @@ func TestWhatClientsAreRefused(t *testing.T) {
 		"client back A":             "client A is not silent",
 		"client register A data /x": `"data" cannot be watched; write children or node`,
 	} {
-		r, err := run.Start(run.Inputs{Name: "c", Script: "cluster brokers=none\nclient open A\n" + line}, run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		r, err := run.Start(run.Inputs{Name: "c", Script: "cluster brokers=none\nclient open A\n" + line},
+			run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 		require.NoError(t, err)
 		assert.EqualError(t, r.Finish(), "c:3: "+line+": "+want)
 		require.NoError(t, r.Close())

@@ -9,8 +9,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// Complete returns the words that could come where a line ends, sorted: verbs, and what the world has of brokers,
-// partitions, znodes, choices, switches.
+// Complete returns the words that could come where a line ends, sorted: verbs, and what the world
+// has of brokers, partitions, znodes, choices, switches.
 func (r *Run) Complete(line string) []string {
 	return script.Complete(line, r.existing)
 }
@@ -74,7 +74,8 @@ func (r *Run) below(path string) []string {
 	return out
 }
 
-// words are the names that verbs with a bare word mean: topics, threads that can be held, choices, clients, switches.
+// words are the names that verbs with a bare word mean: topics, threads that can be held, choices,
+// clients, switches.
 func (r *Run) words() []string {
 	out := r.below("/brokers/topics/")
 	for _, id := range r.world.Brokers() {
@@ -91,7 +92,11 @@ func (r *Run) words() []string {
 // ways are what can be done with a pending choice, and what cannot with the reason.
 func ways(p Pending) []Option {
 	id := script.QuoteWord(p.ID)
-	out := []Option{{Line: "deliver " + id, Legal: true}, {Line: "hold " + id, Legal: true}, {Line: "delay " + id + " 1s", Legal: true}}
+	out := []Option{
+		{Line: "deliver " + id, Legal: true},
+		{Line: "hold " + id, Legal: true},
+		{Line: "delay " + id + " 1s", Legal: true},
+	}
 	drop := Option{Line: "drop " + id, Legal: p.Droppable}
 	if !drop.Legal {
 		drop.Reason = "only answers of ZooKeeper and requests between processes can be lost"
@@ -103,7 +108,8 @@ func ways(p Pending) []Option {
 	return append(out, drop, twice)
 }
 
-// VerbForm is a verb as a form can be made from it. Slots are in order; a kind is how script.Kind is called.
+// VerbForm is a verb as a form can be made from it. Slots are in order; a kind is how script.Kind
+// is called.
 type VerbForm struct {
 	Words  string     `json:"words"`
 	Usage  string     `json:"usage"`

@@ -12,8 +12,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// ConfigSwarm tries random scripts of config changes, restarts, expiries and slow readers. In a world at rest every broker
-// has the configs that ZooKeeper has, as long as clocks agree within 15 minutes and nobody is held for longer.
+// ConfigSwarm tries random scripts of config changes, restarts, expiries and slow readers. In a
+// world at rest every broker has the configs that ZooKeeper has, as long as clocks agree within 15
+// minutes and nobody is held for longer.
 type ConfigSwarm struct {
 	Operations int  // about how many lines; 0 is 24
 	Skewed     bool // clocks may be 20 minutes off
@@ -31,7 +32,8 @@ type Lost struct {
 func (s ConfigSwarm) Try(seed uint64) (*Lost, error) {
 	g := &generator{seed: seed}
 	var err error
-	if g.run, err = Start(Inputs{Name: "configs", Seed: seed}, Options{Store: s.Store(), MaxChoices: restless}); err != nil {
+	if g.run, err = Start(Inputs{Name: "configs", Seed: seed},
+		Options{Store: s.Store(), MaxChoices: restless}); err != nil {
 		return nil, err
 	}
 	defer g.run.Close()
@@ -72,7 +74,8 @@ func (s ConfigSwarm) Try(seed uint64) (*Lost, error) {
 
 // operation writes one line. All the time that a script lets pass is below 15 minutes.
 func (s ConfigSwarm) operation(g *generator) {
-	entities := []string{"topics/t0 retention.ms", "topics/t1 retention.ms", "users/alice producer_byte_rate", "clients/app consumer_byte_rate",
+	entities := []string{"topics/t0 retention.ms", "topics/t1 retention.ms",
+		"users/alice producer_byte_rate", "clients/app consumer_byte_rate",
 		"brokers/<default> log.retention.ms"}
 	key := entities[g.draw(len(entities))]
 	switch g.draw(10) {
@@ -103,7 +106,8 @@ func (s ConfigSwarm) operation(g *generator) {
 
 // lost says which brokers have another config than ZooKeeper once a script has come to rest.
 func (s ConfigSwarm) lost(script string) ([]string, error) {
-	r, err := Start(Inputs{Name: "configs", Script: script}, Options{Store: s.Store(), Record: true, Bare: true, MaxChoices: restless})
+	r, err := Start(Inputs{Name: "configs", Script: script},
+		Options{Store: s.Store(), Record: true, Bare: true, MaxChoices: restless})
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +130,8 @@ func unheard(w *sim.World, doc *trace.Document) (out []string) {
 		for _, path := range doc.Names("zk") {
 			entity, found := strings.CutPrefix(path, zkdata.ConfigPath+"/")
 			entityType, name, named := strings.Cut(entity, "/")
-			if !found || !named || path == zkdata.ConfigChangesPath || strings.HasPrefix(path, zkdata.ConfigChangesPath+"/") {
+			if !found || !named || path == zkdata.ConfigChangesPath ||
+				strings.HasPrefix(path, zkdata.ConfigChangesPath+"/") {
 				continue
 			}
 			if entityType == zkdata.ConfigTypeTopics && !w.Server(id).Config().HasLog(name) {

@@ -21,8 +21,8 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 	}
 }
 
-// With clocks 20 minutes off the swarm finds the lost update. What it shrinks to is the last act of lesson 16-purge: a fast
-// clock, a slow reader, a change.
+// With clocks 20 minutes off the swarm finds the lost update. What it shrinks to is the last act of
+// lesson 16-purge: a fast clock, a slow reader, a change.
 func TestSkewLosesAnUpdate(t *testing.T) {
 	var found *run.Lost
 	for seed := uint64(0); found == nil; seed++ {

@@ -32,7 +32,8 @@ func arg(s *trace.Step, name string) any {
 	return nil
 }
 
-// onEnsemble plays a script on an ensemble and holds the dump of the world against the document after every operation.
+// onEnsemble plays a script on an ensemble and holds the dump of the world against the document
+// after every operation.
 func onEnsemble(t *testing.T, script string) *run.Run {
 	r := start(t, run.Inputs{Name: "ensemble", Script: script, Seed: 1}, run.Options{})
 	for more := true; more; {
@@ -52,8 +53,8 @@ type setter func(any, ...string)
 
 func (f setter) Set(v any, path ...string) { f(v, path...) }
 
-// TestStaleRead: the operator's shell is connected to a follower that lags and reads what is no more; a sync before the
-// read is the cure.
+// TestStaleRead: the operator's shell is connected to a follower that lags and reads what is no
+// more; a sync before the read is the cure.
 func TestStaleRead(t *testing.T) {
 	r := onEnsemble(t, `cluster brokers=0,1 servers=3
 broker start 0
@@ -83,8 +84,8 @@ until idle
 	assert.Equal(t, true, r.Doc().Has("zk", "/brokers/ids/1"), "the picture shows the leader's tree")
 }
 
-// TestLateWatchEvent: the controller is connected to a follower that lags; a broker that joins is news to it only when the
-// follower has caught up.
+// TestLateWatchEvent: the controller is connected to a follower that lags; a broker that joins is
+// news to it only when the follower has caught up.
 func TestLateWatchEvent(t *testing.T) {
 	const before = `cluster brokers=0,1 servers=3
 broker start 0
@@ -101,12 +102,15 @@ clock +5s
 	r = onEnsemble(t, before+"zk catch-up 2\nuntil idle\n")
 	assert.NotNil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
 	caught := stepsOf(r, "admin.zk.catch-up")[0]
-	fired := slices.IndexFunc(stepsOf(r, "zk.watch.fire"), func(s *trace.Step) bool { return s.I > caught.I && s.Entity == "/brokers/ids" })
+	fired := slices.IndexFunc(stepsOf(r, "zk.watch.fire"), func(s *trace.Step) bool {
+		return s.I > caught.I && s.Entity == "/brokers/ids"
+	})
 	assert.GreaterOrEqual(t, fired, 0)
 }
 
-// TestLostQuorum: without a quorum nobody is answered and no session expires, however long it lasts; then the clients come
-// back with the sessions they had and their brokers are still registered.
+// TestLostQuorum: without a quorum nobody is answered and no session expires, however long it
+// lasts; then the clients come back with the sessions they had and their brokers are still
+// registered.
 func TestLostQuorum(t *testing.T) {
 	r := onEnsemble(t, `cluster brokers=0,1 servers=3
 broker start 0
@@ -132,8 +136,10 @@ clock +1m
 	assert.Equal(t, "zxid:0x100000001", first[0].IDs.Zxid, "an ensemble's first leader has epoch 1")
 	assert.Equal(t, "zxid:0x200000001", first[2].IDs.Zxid, "the next leader begins the next epoch")
 
-	// A process that dies meanwhile cannot come back: its session expires a whole timeout after the quorum is back.
-	r = onEnsemble(t, "cluster brokers=0,1 servers=3\nbroker start 0\nbroker start 1\nuntil idle\nbroker crash 1\nzk lose-quorum\nclock +10m\nzk regain-quorum\nuntil idle\n")
+	// A process that dies meanwhile cannot come back: its session expires a whole timeout after the
+	// quorum is back.
+	r = onEnsemble(t, "cluster brokers=0,1 servers=3\nbroker start 0\nbroker start 1\nuntil idle\n"+
+		"broker crash 1\nzk lose-quorum\nclock +10m\nzk regain-quorum\nuntil idle\n")
 	back, expired := stepsOf(r, "admin.quorum.back"), stepsOf(r, "zk.session.expire")
 	require.Len(t, expired, 1)
 	assert.Equal(t, back[0].VTimeMS+18_000, expired[0].VTimeMS)
@@ -142,20 +148,29 @@ clock +1m
 
 func TestEnsembleErrors(t *testing.T) {
 	for script, want := range map[string]string{
-		"zk lag 1":                       "e:1: zk lag 1: ZooKeeper is one server in this world; write servers=3 into the cluster line",
-		"zk move 0 1":                    "e:1: zk move 0 1: ZooKeeper is one server in this world; write servers=3 into the cluster line",
-		"cluster servers=4":              "e:1: cluster servers=4: servers=4 is no size of a ZooKeeper ensemble; 1, 3, 5 and 7 are",
-		"cluster servers=3\nzk lag 3":    "e:2: zk lag 3: no follower 3; server 0 leads, the followers are 1 to 2",
-		"cluster servers=3\nzk move 0 1": "e:2: zk move 0 1: 0 is not connected to ZooKeeper; clients are processes, such as 0 for broker 0, and admin",
-		"zk regain-quorum":               "e:1: zk regain-quorum: the quorum is not lost",
-		"cluster servers=3\nbroker start 0\nuntil idle\nzk lag 1\nbroker start 1\nuntil idle\nzk move 1 1": "e:7: zk move 1 1: server 1 refuses client 1: it is behind what that client has seen; let it catch up first",
+		"zk lag 1": "e:1: zk lag 1: ZooKeeper is one server in this world; " +
+			"write servers=3 into the cluster line",
+		"zk move 0 1": "e:1: zk move 0 1: ZooKeeper is one server in this world; " +
+			"write servers=3 into the cluster line",
+		"cluster servers=4": "e:1: cluster servers=4: servers=4 is no size of a " +
+			"ZooKeeper ensemble; 1, 3, 5 and 7 are",
+		"cluster servers=3\nzk lag 3": "e:2: zk lag 3: no follower 3; server 0 leads, the followers are 1 to 2",
+		"cluster servers=3\nzk move 0 1": "e:2: zk move 0 1: 0 is not connected to ZooKeeper; " +
+			"clients are processes, such as 0 for broker 0, and admin",
+		"zk regain-quorum": "e:1: zk regain-quorum: the quorum is not lost",
+		"cluster servers=3\nbroker start 0\nuntil idle\nzk lag 1\nbroker start 1\nuntil idle\n" +
+			"zk move 1 1": "e:7: zk move 1 1: server 1 refuses client 1: it is behind what that " +
+			"client has seen; let it catch up first",
 	} {
-		r, err := run.Start(run.Inputs{Name: "e", Script: script}, run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		r, err := run.Start(run.Inputs{Name: "e", Script: script},
+			run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 		require.NoError(t, err)
 		assert.EqualError(t, r.Finish(), want)
 		require.NoError(t, r.Close())
 	}
-	r, err := run.Start(run.Inputs{Name: "e", Script: "cluster servers=3"}, run.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
+	r, err := run.Start(run.Inputs{Name: "e", Script: "cluster servers=3"},
+		run.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	require.NoError(t, err)
-	assert.EqualError(t, r.Finish(), "e:1: cluster servers=3: servers=3 needs the emulator; a real ZooKeeper has the servers it has")
+	assert.EqualError(t, r.Finish(),
+		"e:1: cluster servers=3: servers=3 needs the emulator; a real ZooKeeper has the servers it has")
 }

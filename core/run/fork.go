@@ -5,9 +5,10 @@ import (
 	"strings"
 )
 
-// Fork returns the inputs of a run that goes as this one to step i and then does line: the script up to there, an
-// `until step.i >= i` where an operation is left in the middle, and the line. i = -1 forks before the first step. A fork
-// never falls between the steps that one choice made: then it goes on to the last of them.
+// Fork returns the inputs of a run that goes as this one to step i and then does line: the script
+// up to there, an `until step.i >= i` where an operation is left in the middle, and the line. i =
+// -1 forks before the first step. A fork never falls between the steps that one choice made: then
+// it goes on to the last of them.
 func (r *Run) Fork(i int, line string) (Inputs, error) {
 	parsed, err := r.parse(line)
 	if err != nil {
@@ -28,8 +29,8 @@ func (r *Run) At(i int) (Inputs, error) {
 	return out, nil
 }
 
-// upTo is the part of the script that leads to step i. What makes no step right after it is part of it, unless it could not
-// be carried out.
+// upTo is the part of the script that leads to step i. What makes no step right after it is part of
+// it, unless it could not be carried out.
 func (r *Run) upTo(i int) string {
 	var b strings.Builder
 	for n, op := range r.done {
@@ -58,7 +59,8 @@ func (op operation) cut(i int) string {
 		return fmt.Sprintf("%s %s until step.i >= %d\n", op.line.Verb, op.line.Text("TIME"), i)
 	case "broker bounce":
 		id := op.line.Int("N")
-		return fmt.Sprintf("broker pause %d\nbroker kill %d\nbroker start %d\nuntil step.i >= %d\n", op.behind, id, id, i)
+		return fmt.Sprintf("broker pause %d\nbroker kill %d\nbroker start %d\nuntil step.i >= %d\n",
+			op.behind, id, id, i)
 	}
 	return fmt.Sprintf("until step.i >= %d\n", i)
 }

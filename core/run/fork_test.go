@@ -10,8 +10,9 @@ import (
 	"controllerscope/core/trace"
 )
 
-// TestForkEverywhere forks at every step: what comes before the fork is the same, byte for byte, and so is the document that
-// diffs lead to; a fork at the end of a fork's own prefix is that prefix.
+// TestForkEverywhere forks at every step: what comes before the fork is the same, byte for byte,
+// and so is the document that diffs lead to; a fork at the end of a fork's own prefix is that
+// prefix.
 func TestForkEverywhere(t *testing.T) {
 	all := lessonRuns(t)
 	all = append(all, run.Inputs{Name: "clock and bounce", Seed: 3, Script: `cluster brokers=0,1,2
@@ -61,7 +62,8 @@ until idle
 	}
 }
 
-// samePrefix holds that the steps of part are the first of whole, but for what a world at rest adds to its last.
+// samePrefix holds that the steps of part are the first of whole, but for what a world at rest adds
+// to its last.
 func samePrefix(t *testing.T, whole, part []*trace.Step, script string) {
 	t.Helper()
 	require.LessOrEqual(t, len(part), len(whole))
@@ -74,7 +76,8 @@ func samePrefix(t *testing.T, whole, part []*trace.Step, script string) {
 	}
 }
 
-// TestAppendEqualsFork does a line at the end of a living run, and in a run executed again from the start.
+// TestAppendEqualsFork does a line at the end of a living run, and in a run executed again from the
+// start.
 func TestAppendEqualsFork(t *testing.T) {
 	for _, in := range lessonRuns(t) {
 		whole := finished(t, in)
@@ -103,7 +106,8 @@ func TestRefusedChangesNothing(t *testing.T) {
 	in := run.Inputs{Name: "refused", Script: "broker start 0\nuntil idle\n"}
 	r := finished(t, in)
 	before := string(r.Trace().JSON())
-	require.EqualError(t, r.Append("broker start 0"), "refused:3: broker start 0: broker 0 is running already; stop or kill it first")
+	require.EqualError(t, r.Append("broker start 0"),
+		"refused:3: broker start 0: broker 0 is running already; stop or kill it first")
 	require.Equal(t, before, string(r.Trace().JSON()))
 	require.NoError(t, r.Append("broker kill 0"))
 	require.Equal(t, in.Script+"broker kill 0\n", r.Inputs().Script)
@@ -112,7 +116,8 @@ func TestRefusedChangesNothing(t *testing.T) {
 func TestForkWithBadInput(t *testing.T) {
 	r := finished(t, run.Inputs{Name: "bad", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 3\n"})
 	for line, want := range map[string]string{
-		"broker kil 2":       "expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker",
+		"broker kil 2": "expected start, stop, kill, crash, bounce, pause, resume, config or " +
+			"set-listener after broker",
 		"":                   "nothing is to be done; write one operation, such as broker kill 2",
 		"# only a comment":   "nothing is to be done; write one operation, such as broker kill 2",
 		"broker kill":        "expected a broker id, such as 1: broker kill N",
@@ -127,7 +132,8 @@ func TestForkWithBadInput(t *testing.T) {
 	require.ErrorContains(t, err, "there is no step -2; the run has ")
 }
 
-// TestAfterAFailure holds that a run that failed goes no further, and that what led to its failure can be forked.
+// TestAfterAFailure holds that a run that failed goes no further, and that what led to its failure
+// can be forked.
 func TestAfterAFailure(t *testing.T) {
 	in := run.Inputs{Name: "fails", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 7\nbroker kill 0\n"}
 	r := start(t, in, run.Options{})
@@ -145,5 +151,6 @@ func TestAfterAFailure(t *testing.T) {
 	require.Equal(t, r.Steps()-1, failure.Step.I)
 	before, err := r.At(failure.Step.I - 1)
 	require.NoError(t, err)
-	require.Equal(t, "broker start 0\nnever ctl[0].isActive = true\nuntil step.i >= "+itoa(failure.Step.I-1)+"\n", before.Script)
+	require.Equal(t, "broker start 0\nnever ctl[0].isActive = true\nuntil step.i >= "+itoa(failure.Step.I-1)+"\n",
+		before.Script)
 }

@@ -11,4 +11,5 @@ import (
 )
 
 // messages are the keys of all packages that note.
-var messages = [][]env.Message{sim.Messages, zkclient.Messages, controller.Messages, broker.Messages, dynconfig.Messages, server.Messages}
+var messages = [][]env.Message{sim.Messages, zkclient.Messages, controller.Messages, broker.Messages,
+	dynconfig.Messages, server.Messages}

@@ -37,15 +37,21 @@ func lastOf(r *run.Run, broker string) any {
 	return r.Doc().Get("notices", broker, "/config/changes", "last")
 }
 
-// kafka-znodes-and-config.md 3.3: what malformed payloads do. The number counts as done, and what comes later is heard.
+// kafka-znodes-and-config.md 3.3: what malformed payloads do. The number counts as done, and what
+// comes later is heard.
 func TestMalformedNotices(t *testing.T) {
 	for payload, failed := range map[string]int{
-		"not json": 0, "[]": 1, "7": 1, `"x"`: 1, `{"entity_path":"topics/t"}`: 1, `{"version":"2","entity_path":"topics/t"}`: 1,
-		`{"version":3,"entity_path":"topics/t"}`: 1, `{"version":1,"entity_name":"t"}`: 1,
-		`{"version":1,"entity_type":"users","entity_name":"t"}`: 1, `{"version":1,"entity_type":"topics"}`: 1, `{"version":2}`: 1,
-		`{"version":2,"entity_path":null}`: 1, `{"version":2,"entity_path":"planets/t"}`: 1, `{"version":2,"entity_path":"topics"}`: 1,
-		`{"version":2,"entity_path":"topics/"}`: 1, `{"version":2,"entity_path":"users/a/b"}`: 1, `{"version":2,"entity_path":"topics//t"}`: 1,
-		`{"version":2,"entity_path":"brokers/x"}`: 1, `{"version":2,"entity_path":"ips/no.such.host"}`: 1, `{"version":2,"entity_path":"topics/none"}`: 0,
+		"not json": 0, "[]": 1, "7": 1, `"x"`: 1, `{"entity_path":"topics/t"}`: 1,
+		`{"version":"2","entity_path":"topics/t"}`: 1,
+		`{"version":3,"entity_path":"topics/t"}`:   1, `{"version":1,"entity_name":"t"}`: 1,
+		`{"version":1,"entity_type":"users","entity_name":"t"}`: 1,
+		`{"version":1,"entity_type":"topics"}`:                  1, `{"version":2}`: 1,
+		`{"version":2,"entity_path":null}`: 1, `{"version":2,"entity_path":"planets/t"}`: 1,
+		`{"version":2,"entity_path":"topics"}`:  1,
+		`{"version":2,"entity_path":"topics/"}`: 1, `{"version":2,"entity_path":"users/a/b"}`: 1,
+		`{"version":2,"entity_path":"topics//t"}`: 1,
+		`{"version":2,"entity_path":"brokers/x"}`: 1, `{"version":2,"entity_path":"ips/no.such.host"}`: 1,
+		`{"version":2,"entity_path":"topics/none"}`: 0,
 	} {
 		r := played(t, alone+"notice write '"+payload+"'\nuntil idle\n"+good)
 		require.Equal(t, failed, steps(r, "dynconfig.notice.failed"), payload)
@@ -145,16 +151,22 @@ until idle
 	})
 }
 
-// Survivors by hand. Notices of the ages 16:00 and 14:50 are there when the next one comes: by a clock that is together only
-// Each pass reads every name that it lists once more, to see whether the notice is old. So n notices that arrive one by one
-// Two changes of one entity, the second after every possible number of deliveries of the first: they are one pass exactly
-// when the second is there before the first pass lists, and the last state always wins.
+// Survivors by hand. Notices of the ages 16:00 and 14:50 are there when the next one comes: by a
+// clock that is together only Each pass reads every name that it lists once more, to see whether
+// the notice is old. So n notices that arrive one by one Two changes of one entity, the second
+// after every possible number of deliveries of the first: they are one pass exactly when the second
+// is there before the first pass lists, and the last state always wins.
 func TestTwoChangesInAllOrders(t *testing.T) {
 	coalesced, separate := 0, 0
 	for k := 0; ; k++ {
 		r := start(t, run.Inputs{Name: t.Name(), Setup: alone}, run.Options{Bare: true})
 		change := func(n int) {
-			r.World().Zk(zk.Op{Kind: zk.Set, Path: "/config/topics/t", Version: zk.AnyVersion, Data: fmt.Appendf(nil, `{"version":1,"config":{"retention.ms":"%d"}}`, n)})
+			r.World().Zk(zk.Op{
+				Kind:    zk.Set,
+				Path:    "/config/topics/t",
+				Version: zk.AnyVersion,
+				Data:    fmt.Appendf(nil, `{"version":1,"config":{"retention.ms":"%d"}}`, n),
+			})
 			r.World().Zk(zk.Op{Kind: zk.Create, Path: "/config/changes/config_change_", Mode: zk.PersistentSequential,
 				Data: []byte(`{"version":2,"entity_path":"topics/t"}`)})
 		}
@@ -164,7 +176,8 @@ func TestTwoChangesInAllOrders(t *testing.T) {
 		atRest := r.World().Idle()
 		change(2)
 		require.NoError(t, r.World().RunToIdle(0, nil))
-		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"), "after %d deliveries", k)
+		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
+			"after %d deliveries", k)
 		require.Equal(t, int64(1), lastOf(r, "0"))
 		created, listed, passes := -1, -1, 0
 		for _, s := range r.Trace().Steps {
@@ -192,8 +205,8 @@ func TestTwoChangesInAllOrders(t *testing.T) {
 	require.Positive(t, separate)
 }
 
-// 3.1: a pass that is asked for is not asked for again: while the thread stands still, the bell leaves a work item and the new
-// session finds it there.
+// 3.1: a pass that is asked for is not asked for again: while the thread stands still, the bell
+// leaves a work item and the new session finds it there.
 func TestOneWorkItem(t *testing.T) {
 	r := played(t, alone+"hold 0.config\n"+good+"zk expire 0\nuntil idle\n")
 	require.Equal(t, 2, steps(r, "dynconfig.ask"), "at start, by the bell")
@@ -208,7 +221,8 @@ func TestOneWorkItem(t *testing.T) {
 
 // ACL and token changes go the same way: listed, counted as done, purged.
 func TestChangesOfACLsAndTokens(t *testing.T) {
-	r := played(t, `cluster brokers=0 authorizer.class.name=kafka.security.authorizer.AclAuthorizer delegation.token.secret.key=secret
+	r := played(t,
+		`cluster brokers=0 authorizer.class.name=kafka.security.authorizer.AclAuthorizer delegation.token.secret.key=secret
 broker start 0
 until idle
 zk create-seq /kafka-acl-changes/acl_changes_ Topic:t
@@ -229,8 +243,9 @@ until idle
 	require.False(t, doc.Has("notices", "0"))
 }
 
-// 4.8: a change of a topic's config while its log is being created, after every possible number of deliveries: whichever
-// A config that is refused says why: key, value and what is allowed, beside Kafka's error.
+// 4.8: a change of a topic's config while its log is being created, after every possible number of
+// deliveries: whichever A config that is refused says why: key, value and what is allowed, beside
+// Kafka's error.
 func TestRefusedConfigs(t *testing.T) {
 	r := played(t, alone+`config set topics/t retention.ms=-5
 until idle
@@ -239,7 +254,8 @@ until idle
 config set topics/t nonsense=1
 until idle
 `)
-	require.Equal(t, []string{"t: NONE", "topics/t: INVALID_REQUEST", "brokers/0: INVALID_REQUEST", "topics/t: INVALID_CONFIG"}, outcomes(r))
+	require.Equal(t, []string{"t: NONE", "topics/t: INVALID_REQUEST", "brokers/0: INVALID_REQUEST",
+		"topics/t: INVALID_CONFIG"}, outcomes(r))
 	var why []any
 	for _, s := range r.Trace().Steps {
 		if s.Msg == "admin.refused" {
@@ -247,7 +263,9 @@ until idle
 		}
 	}
 	require.Equal(t, []any{
-		"Invalid config value for resource ConfigResource(type=TOPIC, name='t'): Invalid value -5 for configuration retention.ms: Value must be at least -1",
-		"Invalid config value for resource ConfigResource(type=BROKER, name='0'): Cannot update these configs dynamically: Set(broker.id)",
+		"Invalid config value for resource ConfigResource(type=TOPIC, name='t'): Invalid value -5 " +
+			"for configuration retention.ms: Value must be at least -1",
+		"Invalid config value for resource ConfigResource(type=BROKER, name='0'): Cannot update " +
+			"these configs dynamically: Set(broker.id)",
 		"Unknown topic config name: nonsense"}, why)
 }

@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// What a picture shows: how old a notice is to each broker's own clock, what is done, and watches against the simple design.
+// What a picture shows: how old a notice is to each broker's own clock, what is done, and watches
+// against the simple design.
 func TestViewOfNotices(t *testing.T) {
 	const path = "/config/changes/config_change_0000000000"
 	seen := map[string]env.Record{}
@@ -45,7 +46,8 @@ until idle
 	require.Equal(t, env.Record{env.A("armed", int64(2)), env.A("naive", int64(4))}, r.Doc().Get("view", "watching"))
 }
 
-// A broker is behind while it has not applied what the config znode says; a broker's own config concerns no other.
+// A broker is behind while it has not applied what the config znode says; a broker's own config
+// concerns no other.
 func TestViewOfBrokersThatAreBehind(t *testing.T) {
 	r := played(t, `cluster brokers=0,1 auto.leader.rebalance.enable=false
 broker start 0
@@ -78,7 +80,10 @@ until idle
 func TestConfigChangesBesideTheCreationOfALog(t *testing.T) {
 	during, after := 0, 0
 	for k := 0; ; k++ {
-		r := start(t, run.Inputs{Name: t.Name(), Setup: "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n"}, run.Options{Bare: true})
+		r := start(t, run.Inputs{
+			Name:  t.Name(),
+			Setup: "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n",
+		}, run.Options{Bare: true})
 		require.NoError(t, r.Append("topic create t 1x1"))
 		left := k
 		require.NoError(t, r.World().RunToIdle(0, func() bool { left--; return left < 0 }))
@@ -86,12 +91,24 @@ func TestConfigChangesBesideTheCreationOfALog(t *testing.T) {
 		if !r.Doc().Has("zk", "/config/topics/t") {
 			continue // nothing to change yet
 		}
-		r.World().Zk(zk.Op{Kind: zk.Set, Path: "/config/topics/t", Version: zk.AnyVersion, Data: []byte(`{"version":1,"config":{"retention.ms":"2"}}`)})
-		r.World().Zk(zk.Op{Kind: zk.Create, Path: "/config/changes/config_change_", Mode: zk.PersistentSequential, Data: []byte(`{"version":2,"entity_path":"topics/t"}`)})
+		r.World().Zk(zk.Op{
+			Kind:    zk.Set,
+			Path:    "/config/topics/t",
+			Version: zk.AnyVersion,
+			Data:    []byte(`{"version":1,"config":{"retention.ms":"2"}}`),
+		})
+		r.World().Zk(zk.Op{
+			Kind: zk.Create,
+			Path: "/config/changes/config_change_",
+			Mode: zk.PersistentSequential,
+			Data: []byte(`{"version":2,"entity_path":"topics/t"}`),
+		})
 		require.NoError(t, r.World().RunToIdle(0, nil))
-		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"), "after %d deliveries", k)
+		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
+			"after %d deliveries", k)
 		require.True(t, r.Doc().Has("broker", "0", "log", "t-0"))
-		// The last read of the config by the broker comes after the write: it is the notice's, or the second one of the log.
+		// The last read of the config by the broker comes after the write: it is the notice's, or
+		// the second one of the log.
 		written, read, logged, applied := -1, -1, -1, -1
 		for _, s := range r.Trace().Steps {
 			switch {
@@ -122,8 +139,8 @@ func TestConfigChangesBesideTheCreationOfALog(t *testing.T) {
 	require.Positive(t, after)
 }
 
-// Two steps frame time that passes, so that every clock is seen where it went although nothing happened on the way; time
-// that is cut short has no second one.
+// Two steps frame time that passes, so that every clock is seen where it went although nothing
+// happened on the way; time that is cut short has no second one.
 func TestTimeThatPassedIsAStep(t *testing.T) {
 	r := played(t, "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n")
 	before := r.Steps()

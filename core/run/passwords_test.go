@@ -20,7 +20,8 @@ until idle
 config set brokers/1 listener.name.ext.ssl.keystore.password=hush-5
 `
 
-// secrets are passwords that are set, changed, deleted, refused, encrypted anew with another secret, and lost with it.
+// secrets are passwords that are set, changed, deleted, refused, encrypted anew with another
+// secret, and lost with it.
 const secrets = `until idle
 config set brokers/0 listener.name.ext.ssl.keystore.password=hush-6 log.cleaner.threads=2
 hold net.admin>0
@@ -44,9 +45,9 @@ broker start 0
 until idle
 `
 
-// Nobody reads a password in a recording: requests name the keys that they change, a znode and who applied it have what Kafka
-// encrypted, the layers of a config say [hidden]. Setup and script are the reader's own text and stay as they are, or the
-// recording could not be executed again.
+// Nobody reads a password in a recording: requests name the keys that they change, a znode and who
+// applied it have what Kafka encrypted, the layers of a config say [hidden]. Setup and script are
+// the reader's own text and stay as they are, or the recording could not be executed again.
 func TestPasswordsAreNotRecorded(t *testing.T) {
 	r := start(t, run.Inputs{Name: t.Name(), Setup: secretsOfSetup, Script: secrets}, run.Options{})
 	require.NoError(t, r.Finish())
@@ -58,8 +59,10 @@ func TestPasswordsAreNotRecorded(t *testing.T) {
 		if at >= 0 {
 			t.Errorf("%s: …%s…", form, text[max(0, at-200):min(len(text), at+100)])
 		}
-		require.Equal(t, 3, strings.Count(text, `{"key":"admin.refused"`), "without a listener, for all brokers, beside a value that is no number")
-		for _, part := range []string{`"keys":["listener.name.ext.scram-sha-256.sasl.jaas.config"]`, `[hidden]`, `encryptedPassword:`, `"server.config.dropped"`} {
+		require.Equal(t, 3, strings.Count(text, `{"key":"admin.refused"`),
+			"without a listener, for all brokers, beside a value that is no number")
+		for _, part := range []string{`"keys":["listener.name.ext.scram-sha-256.sasl.jaas.config"]`,
+			`[hidden]`, `encryptedPassword:`, `"server.config.dropped"`} {
 			require.Contains(t, text, part, form)
 		}
 	}

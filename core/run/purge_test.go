@@ -14,7 +14,11 @@ import (
 
 // the first goes, by one 20 minutes ahead all three, by one 20 minutes behind none.
 func TestSurvivorsOfAPurge(t *testing.T) {
-	for skew, want := range map[string][]bool{"+0m": {false, true, true}, "+20m": {false, false, false}, "-20m": {true, true, true}} {
+	for skew, want := range map[string][]bool{
+		"+0m":  {false, true, true},
+		"+20m": {false, false, false},
+		"-20m": {true, true, true},
+	} {
 		r := played(t, alone+"skew 0 "+skew+"\nhold client.0\n"+`notice write '{"version":2,"entity_path":"topics/t"}'
 clock +70s
 notice write '{"version":2,"entity_path":"topics/t"}'
@@ -24,12 +28,14 @@ release client.0
 until idle
 `)
 		for n, stays := range want {
-			require.Equal(t, stays, r.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)), "%s notice %d", skew, n)
+			require.Equal(t, stays, r.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)),
+				"%s notice %d", skew, n)
 		}
 	}
 }
 
-// To the millisecond: what is exactly 15:00.000 old when the pass reads the clock stays, what is 15:00.001 old goes.
+// To the millisecond: what is exactly 15:00.000 old when the pass reads the clock stays, what is
+// 15:00.001 old goes.
 func TestTheEdgeOfAPurge(t *testing.T) {
 	const born = "zk /config/changes/config_change_0000000000 ctime"
 	pass := func(skew int64) (age int64, stays bool) {
@@ -48,7 +54,8 @@ func TestTheEdgeOfAPurge(t *testing.T) {
 				}
 			}
 		}
-		return times["notices 0 /config/changes now"] - times[born], r.Doc().Has("zk", "/config/changes/config_change_0000000000")
+		return times["notices 0 /config/changes now"] - times[born],
+			r.Doc().Has("zk", "/config/changes/config_change_0000000000")
 	}
 	young, _ := pass(1)
 	for age, want := range map[int64]bool{899_999: true, 900_000: true, 900_001: false} {
@@ -58,7 +65,8 @@ func TestTheEdgeOfAPurge(t *testing.T) {
 	}
 }
 
-// A thousand notices, one watch, one pass, in the order of their numbers though ZooKeeper lists them in another.
+// A thousand notices, one watch, one pass, in the order of their numbers though ZooKeeper lists
+// them in another.
 func TestAThousandNoticesInOnePass(t *testing.T) {
 	r := start(t, run.Inputs{Name: t.Name(), Setup: alone + "hold client.0\n", Script: ""}, run.Options{Bare: true})
 	for range 1000 {

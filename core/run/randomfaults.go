@@ -5,8 +5,8 @@ import (
 	"controllerscope/core/script"
 )
 
-// The faults of a random script: sessions that expire or are cut off, processes that pause, what is held, lost, delayed
-// or doubled on its way, and the end of them all.
+// The faults of a random script: sessions that expire or are cut off, processes that pause, what is
+// held, lost, delayed or doubled on its way, and the end of them all.
 
 func (g *generator) hasSession(id kafka.BrokerID) bool {
 	has, _ := g.run.world.HasSession(id)
@@ -76,7 +76,8 @@ func (g *generator) loseReply() bool {
 	return g.onBroker("zk lose-reply %d "+path, func(id kafka.BrokerID) bool { return g.run.world.CanEnd(id) == nil })
 }
 
-// settle undoes every fault, lets the world come to rest, starts what does not run, and lets it rest again.
+// settle undoes every fault, lets the world come to rest, starts what does not run, and lets it
+// rest again.
 func (g *generator) settle() {
 	if g.err != nil {
 		return

@@ -13,16 +13,18 @@ type Random struct {
 	Operations int // about how many lines between the start of the cluster and its coming to rest; 0 is 24
 	Brokers    int // at most; 0 is 5
 	Partitions int // at most, of all topics together; 0 is 10
-	// Calm leaves out what only a world under control can do: choosing the next delivery, losing messages, pausing
-	// processes, virtual time.
+	// Calm leaves out what only a world under control can do: choosing the next delivery, losing
+	// messages, pausing processes, virtual time.
 	Calm bool
-	// Switch are lines such as guard.broker-epoch off or fix.own-write on, played once the cluster is there.
+	// Switch are lines such as guard.broker-epoch off or fix.own-write on, played once the cluster
+	// is there.
 	Switch []string
 }
 
-// Script makes the random script of a seed. It is written while it runs, on the empty store given, so that every line is
-// legal where it stands; at its end everything is released, healed and running again, and the world at rest. When the world
-// itself fails (it does not come to rest) the script so far comes back with the error.
+// Script makes the random script of a seed. It is written while it runs, on the empty store given,
+// so that every line is legal where it stands; at its end everything is released, healed and
+// running again, and the world at rest. When the world itself fails (it does not come to rest) the
+// script so far comes back with the error.
 func (o Random) Script(seed uint64, store zk.Store) (string, error) {
 	g := &generator{Random: o, seed: seed}
 	for _, d := range []struct {
@@ -34,7 +36,8 @@ func (o Random) Script(seed uint64, store zk.Store) (string, error) {
 		}
 	}
 	var err error
-	if g.run, err = Start(Inputs{Name: fmt.Sprintf("random %d", seed), Seed: seed}, Options{Store: store, MaxChoices: restless}); err != nil {
+	if g.run, err = Start(Inputs{Name: fmt.Sprintf("random %d", seed), Seed: seed},
+		Options{Store: store, MaxChoices: restless}); err != nil {
 		return "", err
 	}
 	defer g.run.Close()
@@ -46,7 +49,8 @@ func (o Random) Script(seed uint64, store zk.Store) (string, error) {
 	return g.text.String(), g.err
 }
 
-// restless is how many choices a random script may take on its way to rest before it counts as going round in circles.
+// restless is how many choices a random script may take on its way to rest before it counts as
+// going round in circles.
 const restless = 30_000
 
 // generator writes one random script.

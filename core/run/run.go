@@ -1,7 +1,9 @@
-// Package run carries out scripts: it hands sim the store it is given, records the trace, and answers from it.
+// Package run carries out scripts: it hands sim the store it is given, records the trace, and
+// answers from it.
 //
-// The inputs of a run are the truth. A run is (setup, script, seed); nothing is ever saved or cloned: to fork, a run is
-// executed again from its start to the step where it forks (fork.go). Setup lines run before the recording begins.
+// The inputs of a run are the truth. A run is (setup, script, seed); nothing is ever saved or
+// cloned: to fork, a run is executed again from its start to the step where it forks (fork.go).
+// Setup lines run before the recording begins.
 package run
 
 import (
@@ -40,13 +42,14 @@ type Options struct {
 	OnStep func(*trace.Step, *trace.Document)
 	// MaxSteps, if not 0, bounds a recorded run.
 	MaxSteps int
-	// MaxChoices bounds one operation: how many choices it may take until the world is at rest, or until the time that it
-	// lets pass is over. 0 is RecordedLimit for what is recorded and sim.RunLimit for what is not.
+	// MaxChoices bounds one operation: how many choices it may take until the world is at rest, or
+	// until the time that it lets pass is over. 0 is RecordedLimit for what is recorded and
+	// sim.RunLimit for what is not.
 	MaxChoices int
 }
 
-// RecordedLimit is how many choices an operation may take while all is recorded: about 1 GB of steps. Damage can make real
-// controllers elect each other for ever.
+// RecordedLimit is how many choices an operation may take while all is recorded: about 1 GB of
+// steps. Damage can make real controllers elect each other for ever.
 const RecordedLimit = 400_000
 
 // Run is a run under way. Close must be called.
@@ -75,8 +78,8 @@ type operation struct {
 	resume int            // of a bounce: how many steps there were before that one went on
 }
 
-// Failure is a script that did not go as it says: an expect that fails, an until that is never reached, a never that
-// happens. Everything else that goes wrong is bad input or the environment.
+// Failure is a script that did not go as it says: an expect that fails, an until that is never
+// reached, a never that happens. Everything else that goes wrong is bad input or the environment.
 type Failure struct {
 	Line *script.Line
 	Step *trace.Step // where, nil when there is none
@@ -181,9 +184,9 @@ func (r *Run) Advance() (more bool, err error) {
 	return true, r.failed
 }
 
-// Append adds a line to the end of the script and carries it out, after what is left of the script. The run is then the one
-// that Fork of its last step and this line would give. A line that cannot be read, or that is refused because the world is
-// not so, changes nothing; a Failure ends the run.
+// Append adds a line to the end of the script and carries it out, after what is left of the script.
+// The run is then the one that Fork of its last step and this line would give. A line that cannot
+// be read, or that is refused because the world is not so, changes nothing; a Failure ends the run.
 func (r *Run) Append(text string) error {
 	line, err := r.parse(text)
 	if err != nil {
@@ -287,7 +290,13 @@ func (r *Run) Trace() *trace.Trace {
 		return nil
 	}
 	setup := jsonvalue.AppendString(nil, r.in.Setup)
-	t := r.recorder.Trace(trace.Trace{Core: Version, Setup: setup, Seed: int64(r.in.Seed), Script: r.in.Script, Msgs: map[string]env.Message{}})
+	t := r.recorder.Trace(trace.Trace{
+		Core:   Version,
+		Setup:  setup,
+		Seed:   int64(r.in.Seed),
+		Script: r.in.Script,
+		Msgs:   map[string]env.Message{},
+	})
 	all := Messages()
 	for _, s := range t.Steps {
 		t.Msgs[s.Msg] = all[s.Msg]

@@ -49,9 +49,10 @@ func TestSameInputsSameBytes(t *testing.T) {
 	}
 }
 
-// TestEveryStep holds every step of every random script and of every lesson to what must hold of any run: the full dump of
-// the world and its full projection are the reduced document; diffs back and forth lead to the same hashes; and a second
-// execution has, at every step, the document that diffs lead to.
+// TestEveryStep holds every step of every random script and of every lesson to what must hold of
+// any run: the full dump of the world and its full projection are the reduced document; diffs back
+// and forth lead to the same hashes; and a second execution has, at every step, the document that
+// diffs lead to.
 func TestEveryStep(t *testing.T) {
 	for _, in := range every(t) {
 		t.Run(in.Name, func(t *testing.T) {
@@ -105,7 +106,8 @@ func (a *against) Set(after any, path ...string) {
 	}
 }
 
-// dumped holds the reduced document against the full dump of the world and against its full projection.
+// dumped holds the reduced document against the full dump of the world and against its full
+// projection.
 func dumped(t *testing.T, r *run.Run, s *trace.Step, doc *trace.Document) {
 	full := &against{doc: doc}
 	r.World().Dump(full)
@@ -116,11 +118,13 @@ func dumped(t *testing.T, r *run.Run, s *trace.Step, doc *trace.Document) {
 		full.wrong = fmt.Sprintf("%d leaves are dumped and projected, the document has %d", full.leaves, doc.Leaves())
 	}
 	if full.wrong != "" {
-		require.Fail(t, "document and dump differ", "after step %d %s %s %s %v:\n%s", s.I, s.ID, s.Kind, s.Msg, s.Args, full.wrong)
+		require.Fail(t, "document and dump differ", "after step %d %s %s %s %v:\n%s", s.I, s.ID,
+			s.Kind, s.Msg, s.Args, full.wrong)
 	}
 }
 
-// explained holds the causes: outside operations have none, everything else has, and a taken event follows from its put.
+// explained holds the causes: outside operations have none, everything else has, and a taken event
+// follows from its put.
 func explained(t *testing.T, tr *trace.Trace) {
 	put := map[string]int{}
 	for _, s := range tr.Steps {
@@ -142,10 +146,12 @@ func explained(t *testing.T, tr *trace.Trace) {
 	}
 }
 
-// begun reports whether the recording began in a running world: what was under way then has no cause in the trace.
+// begun reports whether the recording began in a running world: what was under way then has no
+// cause in the trace.
 func begun(tr *trace.Trace) bool { return len(tr.Initial.Names()) > 0 }
 
-// TestRecordingChangesNothing runs scripts with and without the recorder: the world ends up the same.
+// TestRecordingChangesNothing runs scripts with and without the recorder: the world ends up the
+// same.
 func TestRecordingChangesNothing(t *testing.T) {
 	for seed := range randomSeeds() {
 		in := randomRun(t, seed)

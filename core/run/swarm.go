@@ -27,7 +27,8 @@ type Finding struct {
 	Known  *Defect  // what in Kafka 2.8.2 itself explains all of it, nil when nothing does
 }
 
-// Restless and Panicked are what a Finding calls a world that never comes to rest, and a program that fell over.
+// Restless and Panicked are what a Finding calls a world that never comes to rest, and a program
+// that fell over.
 const (
 	Restless = "restless"
 	Panicked = "panic"
@@ -48,11 +49,18 @@ func (s Swarm) Try(seed uint64) (*Finding, error) {
 	}
 	shrunk := s.shrink(text, seed, first.broken[0])
 	last := s.verdict(shrunk, seed)
-	return &Finding{Seed: seed, Script: text, Shrunk: shrunk, Broken: last.broken, At: last.at, Known: last.known()}, nil
+	return &Finding{
+		Seed:   seed,
+		Script: text,
+		Shrunk: shrunk,
+		Broken: last.broken,
+		At:     last.at,
+		Known:  last.known(),
+	}, nil
 }
 
-// Breaks runs a script and names the invariants and the liveness that it breaks, in the order in which they broke. The
-// error says that it is no script, or that one of its operations was refused.
+// Breaks runs a script and names the invariants and the liveness that it breaks, in the order in
+// which they broke. The error says that it is no script, or that one of its operations was refused.
 func (s Swarm) Breaks(script string, seed uint64) ([]string, error) {
 	v := s.verdict(script, seed)
 	return v.broken, v.refused
@@ -77,8 +85,8 @@ type verdict struct {
 	refused error // an operation could not be carried out: the script is no script
 }
 
-// retries is how long, in virtual ms, a world at rest is given before it is asked what it has come to: retries of fetches
-// and ISR proposals are a second apart and do not keep a world from resting.
+// retries is how long, in virtual ms, a world at rest is given before it is asked what it has come
+// to: retries of fetches and ISR proposals are a second apart and do not keep a world from resting.
 const retries = 5000
 
 // live lets the retries of a healed world pass and notes what it should have come to and did not.
@@ -103,7 +111,8 @@ func (s Swarm) verdict(text string, seed uint64) (v verdict) {
 			v.broken = append(v.broken, fmt.Sprintf("%s: %v", Panicked, p))
 		}
 	}()
-	r, err := Start(Inputs{Name: "swarm", Script: text, Seed: seed}, Options{Store: s.Store(), Record: true, MaxChoices: restless})
+	r, err := Start(Inputs{Name: "swarm", Script: text, Seed: seed},
+		Options{Store: s.Store(), Record: true, MaxChoices: restless})
 	if err != nil {
 		return verdict{refused: err}
 	}
@@ -158,8 +167,8 @@ func (v *verdict) known() *Defect {
 	return nil
 }
 
-// shrink takes lines out, many at a time at first, as long as the same invariant still breaks; at last also lines that can
-// only go in pairs, such as hold and release.
+// shrink takes lines out, many at a time at first, as long as the same invariant still breaks; at
+// last also lines that can only go in pairs, such as hold and release.
 func (s Swarm) shrink(text string, seed uint64, name string) string {
 	lines := strings.SplitAfter(strings.TrimSuffix(text, "\n")+"\n", "\n")
 	lines = lines[:len(lines)-1]

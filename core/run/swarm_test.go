@@ -25,19 +25,23 @@ func TestSwarm(t *testing.T) {
 	}
 }
 
-// TestSwarmShrinks: seed 59 loses the reply of a write; of its script as little remains as breaks the invariant.
+// TestSwarmShrinks: seed 59 loses the reply of a write; of its script as little remains as breaks
+// the invariant.
 func TestSwarmShrinks(t *testing.T) {
 	found, err := run.Swarm{Store: emulator}.Try(59)
 	require.NoError(t, err)
 	require.NotNil(t, found)
-	require.Equal(t, "broker start 1\ntopic create t0 1x2\nzk lose-reply 1 /brokers/topics/t0/partitions/0/state\nuntil idle\n", found.Shrunk)
+	require.Equal(t,
+		"broker start 1\ntopic create t0 1x2\nzk lose-reply 1 /brokers/topics/t0/partitions/0/state\nuntil idle\n",
+		found.Shrunk)
 	require.Greater(t, strings.Count(found.Script, "\n"), 20)
 	require.Equal(t, []string{"context-equals-zookeeper /brokers/topics/t0/partitions/0/state"}, found.Broken)
 	require.Contains(t, found.At, "VIOLATED")
 	require.Equal(t, "lost-reply-of-partition-state", found.Known.Name)
 }
 
-// TestDefects: the script of each breaks what it says and nothing else, and breaks nothing with the fix on.
+// TestDefects: the script of each breaks what it says and nothing else, and breaks nothing with the
+// fix on.
 func TestDefects(t *testing.T) {
 	for _, d := range run.Defects {
 		t.Run(d.Name, func(t *testing.T) {
@@ -63,8 +67,8 @@ func switched(script, line string) string {
 	return line + "\n" + script
 }
 
-// TestGuards: with a protection of 2.8.2 off the swarm finds a violation that needs it to be off, after as many scripts as
-// are written down here; each takes some tens of milliseconds.
+// TestGuards: with a protection of 2.8.2 off the swarm finds a violation that needs it to be off,
+// after as many scripts as are written down here; each takes some tens of milliseconds.
 func TestGuards(t *testing.T) {
 	for guard, after := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 3} {
 		line := "guard." + guard + " off"

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/script"
 )
 
-// reassignTool calls kafka-reassign-partitions; what it prints and how it ends come as the world goes on.
+// reassignTool calls kafka-reassign-partitions; what it prints and how it ends come as the world
+// goes on.
 func (r *Run) reassignTool(l *script.Line) error {
 	args, err := shellWords(l.Text("OPTIONS"))
 	if err == nil {
@@ -16,7 +17,8 @@ func (r *Run) reassignTool(l *script.Line) error {
 	return err
 }
 
-// shellWords splits a command line at spaces, except within 'single' or "double" quotes, which are taken away.
+// shellWords splits a command line at spaces, except within 'single' or "double" quotes, which are
+// taken away.
 func shellWords(text string) (words []string, err error) {
 	var word strings.Builder
 	open, begun := rune(0), false

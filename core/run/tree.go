@@ -17,8 +17,8 @@ import (
 // orphanTimeoutMS is what is left to the sessions of a tree: Kafka's zookeeper.session.timeout.ms.
 const orphanTimeoutMS = 18_000
 
-// plant begins the store with the tree of the inputs. Whoever owned nodes of it is gone, as after a crash: its session
-// expires when it would.
+// plant begins the store with the tree of the inputs. Whoever owned nodes of it is gone, as after a
+// crash: its session expires when it would.
 func (r *Run) plant() error {
 	if r.in.Tree == "" {
 		return nil
@@ -29,14 +29,15 @@ func (r *Run) plant() error {
 	}
 	planter, can := r.opts.Store.(zk.Planter)
 	if !can {
-		return errors.New("a tree can be loaded into the emulator only: a real ZooKeeper makes its own versions and sessions")
+		return errors.New("a tree can be loaded into the emulator only: a real ZooKeeper makes its " +
+			"own versions and sessions")
 	}
 	r.orphans = orphans(tree)
 	return planter.Plant(sim.Epoch, tree)
 }
 
-// orphans are the sessions that own nodes of a tree, in the order in which they come up. A broker's is known by its
-// registration.
+// orphans are the sessions that own nodes of a tree, in the order in which they come up. A broker's
+// is known by its registration.
 func orphans(tree zktree.Tree) (out []sim.Orphan) {
 	for _, n := range tree {
 		if n.Owner == 0 {
@@ -61,8 +62,9 @@ func registration(path string) (kafka.BrokerID, bool) {
 	return kafka.BrokerID(id), below && err == nil && id >= 0
 }
 
-// TakeOver is a script in which the brokers of a tree, all of them gone, start again one after the other: those that were
-// registered, and those that replicas are assigned to. A topic that cannot be read names none.
+// TakeOver is a script in which the brokers of a tree, all of them gone, start again one after the
+// other: those that were registered, and those that replicas are assigned to. A topic that cannot
+// be read names none.
 func TakeOver(tree zktree.Tree) (string, error) {
 	ids := map[kafka.BrokerID]bool{}
 	for _, n := range tree {
@@ -84,7 +86,8 @@ func TakeOver(tree zktree.Tree) (string, error) {
 		}
 	}
 	if len(ids) == 0 {
-		return "", errors.New("the tree knows no broker: nothing is under " + zkdata.BrokerIDsPath + " and no replica is assigned; is it a Kafka's?")
+		return "", errors.New("the tree knows no broker: nothing is under " + zkdata.BrokerIDsPath +
+			" and no replica is assigned; is it a Kafka's?")
 	}
 	var words []string
 	var starts strings.Builder

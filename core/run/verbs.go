@@ -42,7 +42,12 @@ func init() {
 		},
 		"kafka-reassign-partitions": (*Run).reassignTool,
 		"notice write": func(r *Run, l *script.Line) error {
-			r.world.Zk(zk.Op{Kind: zk.Create, Path: zkdata.ConfigChangeSequencePath, Mode: zk.PersistentSequential, Data: []byte(l.Text("JSON"))})
+			r.world.Zk(zk.Op{
+				Kind: zk.Create,
+				Path: zkdata.ConfigChangeSequencePath,
+				Mode: zk.PersistentSequential,
+				Data: []byte(l.Text("JSON")),
+			})
 			return nil
 		},
 		"zk get":    onNode(zk.Get),
@@ -56,7 +61,8 @@ func init() {
 		},
 		"zk create-container": func(r *Run, l *script.Line) error {
 			if _, can := r.opts.Store.(zk.ContainerChecker); !can {
-				return errors.New("a container needs the emulator: a real ZooKeeper removes it when its own clock says so, not the world's")
+				return errors.New("a container needs the emulator: a real ZooKeeper removes it when " +
+					"its own clock says so, not the world's")
 			}
 			op := nodeOp(zk.Create, l)
 			op.Mode = zk.Container
@@ -150,10 +156,12 @@ func options(l *script.Line) map[string]string {
 	return out
 }
 
-// maxLogDirs is how many log directories a broker may have: more than any lesson needs, few enough to draw.
+// maxLogDirs is how many log directories a broker may have: more than any lesson needs, few enough
+// to draw.
 const maxLogDirs = 100
 
-// doCluster makes the world: brokers=0,1,2 racks=r1,r2,r3 logdirs=1,2,1, everything else is server.properties of all brokers.
+// doCluster makes the world: brokers=0,1,2 racks=r1,r2,r3 logdirs=1,2,1, everything else is
+// server.properties of all brokers.
 func (r *Run) doCluster(l *script.Line) error {
 	if r.world != nil {
 		return errors.New("the cluster is there already; cluster is the first operation of a script")
@@ -193,12 +201,14 @@ func (r *Run) doCluster(l *script.Line) error {
 		setup.Brokers[i].Rack = racks[i]
 	}
 	if len(dirs) > 0 && len(dirs) != len(setup.Brokers) {
-		return fmt.Errorf("%d numbers of log directories for %d brokers; give one per broker", len(dirs), len(setup.Brokers))
+		return fmt.Errorf("%d numbers of log directories for %d brokers; give one per broker",
+			len(dirs), len(setup.Brokers))
 	}
 	for i, word := range dirs {
 		n, err := strconv.Atoi(word)
 		if err != nil || n < 1 || n > maxLogDirs {
-			return fmt.Errorf("%q is not a number of log directories from 1 to %d; write logdirs=1,2,1", word, maxLogDirs)
+			return fmt.Errorf("%q is not a number of log directories from 1 to %d; write logdirs=1,2,1",
+				word, maxLogDirs)
 		}
 		setup.Brokers[i].LogDirs = n
 	}
@@ -225,8 +235,8 @@ func (r *Run) cluster(setup sim.Setup) error {
 	return nil
 }
 
-// bounce restarts a broker behind the controller's back: the controller's process is paused meanwhile, as the recorder
-// of real clusters does it.
+// bounce restarts a broker behind the controller's back: the controller's process is paused
+// meanwhile, as the recorder of real clusters does it.
 func (r *Run) bounce(l *script.Line) error {
 	id := brokerOf(l)
 	controller := r.world.ControllerInOffice()

@@ -2,15 +2,16 @@ package run
 
 import "strings"
 
-// gusts are the verbs that go wrong by themselves, the gentle ones first: a breeze has those only, a storm all. Both also
-// undo what they did, so that nothing stays held, paused or down for good.
-const gusts = "broker start,broker resume,release,delay,hold,broker pause,broker bounce,broker stop,broker kill,broker crash,drop,duplicate,zk delete"
+// gusts are the verbs that go wrong by themselves, the gentle ones first: a breeze has those only,
+// a storm all. Both also undo what they did, so that nothing stays held, paused or down for good.
+const gusts = "broker start,broker resume,release,delay,hold,broker pause,broker bounce,broker " +
+	"stop,broker kill,broker crash,drop,duplicate,zk delete"
 
 // gentle is how many of them a breeze has.
 const gentle = 7
 
-// Gust is the line that the weather blows now, breezy or storm, drawn by the run's seed and step: first a verb that could be
-// carried out, then one of its lines. "" when nothing can happen.
+// Gust is the line that the weather blows now, breezy or storm, drawn by the run's seed and step:
+// first a verb that could be carried out, then one of its lines. "" when nothing can happen.
 func (r *Run) Gust(weather string) string {
 	all := r.Options()
 	for _, p := range r.Choices() {

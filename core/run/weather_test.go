@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/run"
 )
 
-const windy = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\nbroker start 2\nuntil idle\ntopic create orders 2x3\nuntil idle\n"
+const windy = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n" +
+	"broker start 2\nuntil idle\ntopic create orders 2x3\nuntil idle\n"
 
 // blown is what a weather makes of a cluster: the lines of so many gusts, a little time after each.
 func blown(t *testing.T, weather string, seed uint64, gusts int) (lines []string) {
@@ -27,8 +28,8 @@ func blown(t *testing.T, weather string, seed uint64, gusts int) (lines []string
 	return lines
 }
 
-// TestWeather: every line that blows can be carried out; a breeze ends no process and loses nothing, a storm does both; the
-// seed decides.
+// TestWeather: every line that blows can be carried out; a breeze ends no process and loses
+// nothing, a storm does both; the seed decides.
 func TestWeather(t *testing.T) {
 	rough := []string{"broker stop", "broker kill", "broker crash", "drop", "duplicate", "zk delete /controller"}
 	seen := map[string]int{}

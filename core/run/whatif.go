@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// Option is an operation that somebody might try now. Reason says in one sentence why it cannot be carried out.
+// Option is an operation that somebody might try now. Reason says in one sentence why it cannot be
+// carried out.
 type Option struct {
 	Line   string `json:"line"`
 	Legal  bool   `json:"legal"`
@@ -101,7 +102,8 @@ func (r *Run) canHold(thread string) error {
 	return nil
 }
 
-// canDeleteController says that nothing is there to delete. The operation itself would be answered NONODE.
+// canDeleteController says that nothing is there to delete. The operation itself would be answered
+// NONODE.
 func (r *Run) canDeleteController() error {
 	if r.recorder != nil && !r.Doc().Has("zk", "/controller") {
 		return errors.New("there is no /controller to delete")

@@ -19,18 +19,20 @@ func tried(t *testing.T, in run.Inputs) *run.Run {
 	return r
 }
 
-// harmless are operations that could be carried out but are said not to be legal, because they would do nothing.
+// harmless are operations that could be carried out but are said not to be legal, because they
+// would do nothing.
 func harmless(reason string) bool {
 	switch reason {
-	case "there is no /controller to delete", "the guard broker-epoch is on already", "the guard broker-epoch is off already",
+	case "there is no /controller to delete", "the guard broker-epoch is on already",
+		"the guard broker-epoch is off already",
 		"the guard controller-epoch is on already", "the guard controller-epoch is off already":
 		return true
 	}
 	return len(reason) > 30 && reason[len(reason)-len("; release it first"):] == "; release it first"
 }
 
-// TestOptionsTellTheTruth tries every option at many places: what is legal can be carried out, and what is not fails with
-// the very reason given.
+// TestOptionsTellTheTruth tries every option at many places: what is legal can be carried out, and
+// what is not fails with the very reason given.
 func TestOptionsTellTheTruth(t *testing.T) {
 	for _, in := range append(lessonRuns(t), randomRun(t, 4)) {
 		t.Run(in.Name, func(t *testing.T) {
@@ -74,7 +76,10 @@ func tellsTheTruth(t *testing.T, in run.Inputs) {
 }
 
 func TestOptionsAndChoicesOfARun(t *testing.T) {
-	r := finished(t, run.Inputs{Name: "two", Script: "cluster brokers=0,1\nbroker start 0\nuntil idle\nbroker start 1\nhold 1\n"})
+	r := finished(t, run.Inputs{
+		Name:   "two",
+		Script: "cluster brokers=0,1\nbroker start 0\nuntil idle\nbroker start 1\nhold 1\n",
+	})
 	reasons := map[string]string{}
 	for _, o := range r.Options() {
 		reasons[o.Line] = o.Reason
@@ -107,7 +112,8 @@ func TestOptionsAndChoicesOfARun(t *testing.T) {
 	first := r.Choices()[0]
 	require.Equal(t, run.Pending{ID: "1.startup#1", Kind: "wake", What: "start", Process: "1", Due: first.Due,
 		Line: "deliver 1.startup#1", Ways: []run.Option{
-			{Line: "deliver 1.startup#1", Legal: true}, {Line: "hold 1.startup#1", Legal: true}, {Line: "delay 1.startup#1 1s", Legal: true},
+			{Line: "deliver 1.startup#1", Legal: true}, {Line: "hold 1.startup#1", Legal: true},
+			{Line: "delay 1.startup#1 1s", Legal: true},
 			{Line: "drop 1.startup#1", Reason: "only answers of ZooKeeper and requests between processes can be lost"},
 			{Line: "duplicate 1.startup#1", Reason: "only requests between processes can be duplicated"},
 		}}, first)

@@ -39,7 +39,8 @@ func same(a, b any) bool {
 	return ok && c == 0
 }
 
-// order compares two numbers, or two texts that are not both numbers. ok is false for what has no order.
+// order compares two numbers, or two texts that are not both numbers. ok is false for what has no
+// order.
 func order(a, b any) (c int, ok bool) {
 	x, xok := number(a)
 	y, yok := number(b)

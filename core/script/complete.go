@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// Complete returns the words that could come where the line ends, sorted: words that continue the last one when the line
-// does not end with a space. values gives what exists for arguments of a kind (ids of brokers, partitions, paths); it may
-// be nil.
+// Complete returns the words that could come where the line ends, sorted: words that continue the
+// last one when the line does not end with a space. values gives what exists for arguments of a
+// kind (ids of brokers, partitions, paths); it may be nil.
 func Complete(line string, values func(Kind) []string) []string {
 	cut := strings.LastIndexByte(line, ' ') + 1
 	head, prefix := line[:cut], line[cut:]

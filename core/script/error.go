@@ -16,23 +16,27 @@ type Error struct {
 	Message   string // what was expected
 }
 
-// shownBefore and shown are how much of a long line is shown: that much before the wrong word, and that much in all.
+// shownBefore and shown are how much of a long line is shown: that much before the wrong word, and
+// that much in all.
 const (
 	shownBefore = 80
 	shown       = 160
 )
 
-// Error gives the place, what was expected, and the line with the wrong word underlined; of a long line, what is around it.
+// Error gives the place, what was expected, and the line with the wrong word underlined; of a long
+// line, what is around it.
 func (e *Error) Error() string {
 	place := fmt.Sprintf("%d:%d", e.Line, e.Col)
 	if e.File != "" {
 		place = e.File + ":" + place
 	}
 	source, before, width := e.excerpt()
-	return place + ": " + clip(e.Message) + "\n    " + source + "\n    " + strings.Repeat(" ", before) + strings.Repeat("^", width)
+	return place + ": " + clip(e.Message) + "\n    " + source + "\n    " + strings.Repeat(" ",
+		before) + strings.Repeat("^", width)
 }
 
-// excerpt is the line, or the part of it around the wrong word, which begins after so many characters and is so wide.
+// excerpt is the line, or the part of it around the wrong word, which begins after so many
+// characters and is so wide.
 func (e *Error) excerpt() (source string, before, width int) {
 	text := []rune(strings.Map(printable, e.Source))
 	before, width = e.Col-1, e.Width

@@ -27,8 +27,8 @@ type Step interface {
 	Field(words ...string) (value any, rest []string)
 }
 
-// Moment is where an expression is evaluated. Before and Step may be nil (the interfaces themselves): then what they would
-// say is absent.
+// Moment is where an expression is evaluated. Before and Step may be nil (the interfaces
+// themselves): then what they would say is absent.
 type Moment struct {
 	Now    Doc
 	Before Doc
@@ -38,7 +38,8 @@ type Moment struct {
 // True reports whether the expression holds.
 func (e *Expr) True(m *Moment) bool { return truth(e.root.eval(m)) }
 
-// Eval returns the value of the expression: nil, string, bool, int64, float64, []any, map[string]any, or Subtree.
+// Eval returns the value of the expression: nil, string, bool, int64, float64, []any,
+// map[string]any, or Subtree.
 func (e *Expr) Eval(m *Moment) any { return e.root.eval(m) }
 
 // Subtree is the value of a path under which there are leaves.
@@ -228,8 +229,8 @@ func plain(v any) any {
 	return v
 }
 
-// json returns what JSON text says, nil when it is none. It remembers the last one, since a znode is looked at after
-// every step and seldom changes.
+// json returns what JSON text says, nil when it is none. It remembers the last one, since a znode
+// is looked at after every step and seldom changes.
 func (n *pathNode) json(text string) any {
 	if text != n.text {
 		n.text, n.parsed = text, nil

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Expr is a compiled expression. It keeps what it parsed last out of JSON text, so one goroutine at a time may use it.
+// Expr is a compiled expression. It keeps what it parsed last out of JSON text, so one goroutine at
+// a time may use it.
 type Expr struct {
 	root node
 	text string
@@ -26,15 +27,28 @@ func ParseExpr(text string) (*Expr, error) {
 // String prints the expression in canonical spacing.
 func (e *Expr) String() string { return e.text }
 
-// Roots lists the words a path starts with, besides step, before and after: the stations of the world document.
+// Roots lists the words a path starts with, besides step, before and after: the stations of the
+// world document.
 func Roots() []string { return slices.Clone(roots) }
 
-var roots = []string{"batch", "broker", "channel", "client", "clock", "config", "ctl", "ctx", "fix", "guard", "handler", "hold", "lane", "layers",
+var roots = []string{"batch", "broker", "channel", "client", "clock", "config", "ctl", "ctx", "fix",
+	"guard", "handler", "hold", "lane", "layers",
 	"metric", "notices", "queue", "session", "timer", "view", "watch", "zk", "zxid"}
 
 // stepFields are the words that can follow step; those that are true need a word more.
-var stepFields = map[string]bool{"i": false, "id": false, "vtime_ms": false, "lane": false, "kind": false, "entity": false,
-	"msg": false, "causes": false, "invariants": false, "args": true, "ids": true}
+var stepFields = map[string]bool{
+	"i":          false,
+	"id":         false,
+	"vtime_ms":   false,
+	"lane":       false,
+	"kind":       false,
+	"entity":     false,
+	"msg":        false,
+	"causes":     false,
+	"invariants": false,
+	"args":       true,
+	"ids":        true,
+}
 
 // operators are what stands between two operands.
 var operators = []string{"=", "!=", "<", "<=", ">", ">=", "in", "contains"}
@@ -47,7 +61,8 @@ type exprParser struct {
 	depth int
 }
 
-// parseExpr compiles what stands in source from the given byte up to a comment or the end, and returns where that is.
+// parseExpr compiles what stands in source from the given byte up to a comment or the end, and
+// returns where that is.
 func parseExpr(source string, from int) (*Expr, int, *Error) {
 	p := &exprParser{lexer: lexer{source: source, at: from}}
 	if err := p.advance(); err != nil {

@@ -9,8 +9,10 @@ import (
 
 func FuzzExpr(f *testing.F) {
 	for _, text := range []string{
-		"ctx[0].epoch = 2 and not zk[/controller]", "count(zk[/a]) >= 1 or exists(step.args.x)", `"a" in [1,"b",[none]]`,
-		"before.ctx[0].epoch != after.ctx[0].epoch", "step.kind = zk.create", `zk[/a\]b].data.x.0 contains é`, "not (1 < 2.5)",
+		"ctx[0].epoch = 2 and not zk[/controller]", "count(zk[/a]) >= 1 or exists(step.args.x)",
+		`"a" in [1,"b",[none]]`,
+		"before.ctx[0].epoch != after.ctx[0].epoch", "step.kind = zk.create",
+		`zk[/a\]b].data.x.0 contains é`, "not (1 < 2.5)",
 	} {
 		f.Add(text)
 	}

@@ -50,7 +50,8 @@ func (s fakeStep) Field(words ...string) (any, []string) {
 func moment() *Moment {
 	return &Moment{
 		Now: doc(
-			at("zk", "/controller", "data"), `{"version":1,"brokerid":2,"timestamp":"1669","ratio":0.5,"list":[{"a":[1,2]}]}`,
+			at("zk", "/controller", "data"),
+			`{"version":1,"brokerid":2,"timestamp":"1669","ratio":0.5,"list":[{"a":[1,2]}]}`,
 			at("zk", "/controller", "version"), int64(0),
 			at("zk", "/a]b\\c", "data"), "odd",
 			at("zk", "/brokers/topics/orders", "data"), `{"partitions":{"0":[1,2,0],"1":[2,0,1]}}`,
@@ -60,7 +61,8 @@ func moment() *Moment {
 			at("ctx", "0", "liveBrokerEpochs", "0"), "zxid:0x9",
 			at("ctx", "0", "liveBrokerEpochs", "2"), "zxid:0xa",
 			at("ctx", "0", "allTopics", "orders"), true,
-			at("ctx", "0", "partitionLeadershipInfo", "orders-0"), map[string]any{"leader": int64(1), "isr": []any{int64(1), int64(2)}},
+			at("ctx", "0", "partitionLeadershipInfo", "orders-0"),
+			map[string]any{"leader": int64(1), "isr": []any{int64(1), int64(2)}},
 			at("broker", "2", "replica", "orders-1", "role"), "leader",
 			at("broker", "2", "up"), false,
 			at("broker", "2", "exit"), "",
@@ -69,10 +71,22 @@ func moment() *Moment {
 			at("metric", "0", "OfflinePartitionsCount"), int64(0),
 		),
 		Before: doc(at("ctx", "0", "epoch"), int64(1), at("zk", "/old", "data"), "x"),
-		Step: fakeStep{"kind": "zk.create", "msg": "controller.bounced", "lane": "0.controller", "id": "zk#12", "i": int64(7),
-			"entity": "/controller", "invariants": []any{"one-leader"}, "vtime_ms": int64(350),
-			"args": map[string]any{"bounced": []any{int64(2)}, "name": "zk.root", "record": map[string]any{"x": int64(1)}},
-			"ids":  map[string]any{"zxid": "zxid:0x10"}},
+		Step: fakeStep{
+			"kind":       "zk.create",
+			"msg":        "controller.bounced",
+			"lane":       "0.controller",
+			"id":         "zk#12",
+			"i":          int64(7),
+			"entity":     "/controller",
+			"invariants": []any{"one-leader"},
+			"vtime_ms":   int64(350),
+			"args": map[string]any{
+				"bounced": []any{int64(2)},
+				"name":    "zk.root",
+				"record":  map[string]any{"x": int64(1)},
+			},
+			"ids": map[string]any{"zxid": "zxid:0x10"},
+		},
 	}
 }
 
@@ -83,7 +97,8 @@ func TestEval(t *testing.T) {
 		want bool
 	}{
 		// values and paths
-		{"ctx[0].epoch = 2", true}, {"ctx.0.epoch = 2", true}, {"ctx[0][epoch] = 2", true}, {"after.ctx[0].epoch = 2", true},
+		{"ctx[0].epoch = 2", true}, {"ctx.0.epoch = 2", true}, {"ctx[0][epoch] = 2", true},
+		{"after.ctx[0].epoch = 2", true},
 		{"ctx[0].epoch = 3", false}, {"ctx[0].epoch != 3", true}, {"ctx[0].epoch != 2", false},
 		{"ctx[1].epoch = none", true}, {"ctx[0].epoch = none", false}, {"ctx[1].epoch != none", false},
 		{"ctx[0].epoch != none", true}, {"ctx[1].epoch != 2", true},
@@ -93,47 +108,72 @@ func TestEval(t *testing.T) {
 		{`zk[/a\]b\\c].data = odd`, true},
 		// into values
 		{"zk[/controller].data.brokerid = 2", true}, {"zk[/controller].data.brokerid = 1", false},
-		{"zk[/controller].data.timestamp > 1668", true}, {"zk[/controller].data.ratio < 0.6", true}, {"zk[/controller].data.ratio = 0.5", true},
+		{"zk[/controller].data.timestamp > 1668", true}, {"zk[/controller].data.ratio < 0.6", true},
+		{"zk[/controller].data.ratio = 0.5", true},
 		{"zk[/controller].data.list.0.a.1 = 2", true}, {"zk[/controller].data.list[0].a[2] = none", true},
 		{"zk[/controller].data.list.x = none", true}, {"zk[/controller].data.list.-1 = none", true},
-		{"zk[/controller].data.nothing.more = none", true}, {"zk[/bad].data.x = none", true}, {"zk[/nowhere].data.x = none", true},
-		{"zk[/brokers/topics/orders].data.partitions.0 = [1,2,0]", true}, {"zk[/brokers/topics/orders].data.partitions.0 = [1,2]", false},
-		{"ctx[0].partitionLeadershipInfo[orders-0].leader = 1", true}, {"ctx[0].partitionLeadershipInfo[orders-0].isr = [1,2]", true},
+		{"zk[/controller].data.nothing.more = none", true}, {"zk[/bad].data.x = none", true},
+		{"zk[/nowhere].data.x = none", true},
+		{"zk[/brokers/topics/orders].data.partitions.0 = [1,2,0]", true},
+		{"zk[/brokers/topics/orders].data.partitions.0 = [1,2]", false},
+		{"ctx[0].partitionLeadershipInfo[orders-0].leader = 1", true},
+		{"ctx[0].partitionLeadershipInfo[orders-0].isr = [1,2]", true},
 		{"ctx[0].partitionLeadershipInfo[orders-0].isr = [2,1]", false},
 		// numbers
-		{"ctx[0].epoch < 10", true}, {"ctx[0].epoch <= 2", true}, {"ctx[0].epoch > 2", false}, {"ctx[0].epoch >= 2", true}, {"ctx[0].epoch < 2.5", true},
+		{"ctx[0].epoch < 10", true}, {"ctx[0].epoch <= 2", true}, {"ctx[0].epoch > 2", false},
+		{"ctx[0].epoch >= 2", true}, {"ctx[0].epoch < 2.5", true},
 		{"ctx[0].liveBrokerEpochs[2] > ctx[0].liveBrokerEpochs[0]", true}, {"zxid > ctx[0].liveBrokerEpochs[2]", true},
-		{"zxid = zxid:0x10", true}, {"zxid > zxid:0x9", true}, {"zxid > -1", true}, {"zxid = 16", true}, {"zxid:0x9 < zxid", true},
+		{"zxid = zxid:0x10", true}, {"zxid > zxid:0x9", true}, {"zxid > -1", true}, {"zxid = 16", true},
+		{"zxid:0x9 < zxid", true},
 		{"config[0].topics.orders[retention.ms] = 1000", true}, {"config[0].topics.orders[retention.ms] < 200", false},
 		{"ctx[1].epoch < 5", false}, {"ctx[1].epoch >= 0", false}, {"broker[2].up < 1", false}, {"ctx[0] < 5", false},
 		{"broker[2].replica[orders-1].role < zz", true}, {"broker[2].replica[orders-1].role > zz", false},
 		// in, contains
-		{"2 in ctx[0].liveBrokerEpochs", true}, {"1 in ctx[0].liveBrokerEpochs", false}, {"orders in ctx[0].allTopics", true},
-		{"ctx[0].liveBrokerEpochs contains 0", true}, {"ctx[0].epoch in [1,2]", true}, {"ctx[0].epoch in [1,3]", false}, {"ctx[1].epoch in [none]", true},
+		{"2 in ctx[0].liveBrokerEpochs", true}, {"1 in ctx[0].liveBrokerEpochs", false},
+		{"orders in ctx[0].allTopics", true},
+		{"ctx[0].liveBrokerEpochs contains 0", true}, {"ctx[0].epoch in [1,2]", true},
+		{"ctx[0].epoch in [1,3]", false}, {"ctx[1].epoch in [none]", true},
 		{"batch[0].psm.leaderAndIsr[1] contains orders-1", true}, {"orders-2 in batch[0].psm.leaderAndIsr[1]", false},
-		{"zk[/controller].data contains brokerid", true}, {"zk[/bad].data contains JSON", true}, {"zk[/bad].data contains json", false},
-		{"leader in ctx[0].partitionLeadershipInfo[orders-0]", true}, {"2 in ctx[0].partitionLeadershipInfo[orders-0].isr", true},
-		{"1 in ctx[1].liveBrokerEpochs", false}, {"ctx[0].epoch contains 2", false}, {"[1] in [[1],[2]]", true}, {"ctx[9].x in zxid", false},
+		{"zk[/controller].data contains brokerid", true}, {"zk[/bad].data contains JSON", true},
+		{"zk[/bad].data contains json", false},
+		{"leader in ctx[0].partitionLeadershipInfo[orders-0]", true},
+		{"2 in ctx[0].partitionLeadershipInfo[orders-0].isr", true},
+		{"1 in ctx[1].liveBrokerEpochs", false}, {"ctx[0].epoch contains 2", false},
+		{"[1] in [[1],[2]]", true}, {"ctx[9].x in zxid", false},
 		// and, or, not, truth
-		{"ctx[0].epoch", true}, {"ctx[1].epoch", false}, {"zk[/controller]", true}, {"zk[/nowhere]", false}, {"zk[/controller] = none", false},
-		{"zk[/nowhere] = none", true}, {"zk[/controller] != none", true}, {"broker[2].up", false}, {"broker[2].exit", false}, {"zk[/controller].version", false},
+		{"ctx[0].epoch", true}, {"ctx[1].epoch", false}, {"zk[/controller]", true},
+		{"zk[/nowhere]", false}, {"zk[/controller] = none", false},
+		{"zk[/nowhere] = none", true}, {"zk[/controller] != none", true}, {"broker[2].up", false},
+		{"broker[2].exit", false}, {"zk[/controller].version", false},
 		{"not broker[2].up", true}, {"not not broker[2].up", false}, {"not ctx[0].epoch = 3", true},
-		{"true or false and false", true}, {"(true or false) and false", false}, {"false and false or true", true}, {"not true or true", true},
-		{"not (true or true)", false}, {"none", false}, {"0", false}, {"0.0", false}, {`"x"`, true}, {`""`, false}, {"[]", true},
+		{"true or false and false", true}, {"(true or false) and false", false},
+		{"false and false or true", true}, {"not true or true", true},
+		{"not (true or true)", false}, {"none", false}, {"0", false}, {"0.0", false}, {`"x"`, true},
+		{`""`, false}, {"[]", true},
 		// functions
-		{"count(ctx[0].liveBrokerEpochs) = 2", true}, {"count(ctx[1].liveBrokerEpochs) = 0", true}, {"count(zk) = 4", true},
-		{"count(zk[/brokers/topics/orders].data.partitions) = 2", true}, {"count(zk[/brokers/topics/orders].data) = 1", true},
-		{"count(ctx[0].partitionLeadershipInfo[orders-0]) = 2", true}, {"count(batch[0].psm.leaderAndIsr[1]) = 2", true},
+		{"count(ctx[0].liveBrokerEpochs) = 2", true}, {"count(ctx[1].liveBrokerEpochs) = 0", true},
+		{"count(zk) = 4", true},
+		{"count(zk[/brokers/topics/orders].data.partitions) = 2", true},
+		{"count(zk[/brokers/topics/orders].data) = 1", true},
+		{"count(ctx[0].partitionLeadershipInfo[orders-0]) = 2", true},
+		{"count(batch[0].psm.leaderAndIsr[1]) = 2", true},
 		{"count(zxid) = 0", true}, {"count(step.args.bounced) = 1", true}, {"count(before.zk) = 1", true},
-		{"exists(zk[/controller])", true}, {"exists(zk[/controller].data)", true}, {"exists(zk[/x])", false}, {"exists(broker[2].up)", true},
+		{"exists(zk[/controller])", true}, {"exists(zk[/controller].data)", true},
+		{"exists(zk[/x])", false}, {"exists(broker[2].up)", true},
 		// step
-		{"step.kind = zk.create", true}, {"step.kind = zk.set", false}, {"step.kind != zk.set", true}, {"step.msg = controller.bounced", true},
-		{"step.kind in [zk.set, zk.create]", true}, {"step.lane = 0.controller", true}, {"step.id = zk#12", true}, {"step.i >= 7", true},
-		{"step.entity = /controller", true}, {"step.args.bounced", true}, {"step.args.bounced = [2]", true}, {"step.args.bounced contains 2", true},
-		{"step.args.bounced.0 = 2", true}, {"step.args.record.x = 1", true}, {"step.args.name = zk.root", true}, {"step.args.nothing", false}, {"step.ids.zxid = zxid", false},
-		{"step.ids.zxid = after.zxid", true}, {"step.args.bounced.0 = ctx[0].epoch", true}, {"step.invariants contains one-leader", true}, {"step.vtime_ms < 351", true},
+		{"step.kind = zk.create", true}, {"step.kind = zk.set", false}, {"step.kind != zk.set", true},
+		{"step.msg = controller.bounced", true},
+		{"step.kind in [zk.set, zk.create]", true}, {"step.lane = 0.controller", true},
+		{"step.id = zk#12", true}, {"step.i >= 7", true},
+		{"step.entity = /controller", true}, {"step.args.bounced", true},
+		{"step.args.bounced = [2]", true}, {"step.args.bounced contains 2", true},
+		{"step.args.bounced.0 = 2", true}, {"step.args.record.x = 1", true},
+		{"step.args.name = zk.root", true}, {"step.args.nothing", false}, {"step.ids.zxid = zxid", false},
+		{"step.ids.zxid = after.zxid", true}, {"step.args.bounced.0 = ctx[0].epoch", true},
+		{"step.invariants contains one-leader", true}, {"step.vtime_ms < 351", true},
 		// before
-		{"before.ctx[0].epoch = 1", true}, {"before.ctx[0].epoch < ctx[0].epoch", true}, {"before.zk[/controller]", false}, {"before.zk[/old].data = x", true},
+		{"before.ctx[0].epoch = 1", true}, {"before.ctx[0].epoch < ctx[0].epoch", true},
+		{"before.zk[/controller]", false}, {"before.zk[/old].data = x", true},
 	} {
 		e, err := ParseExpr(c.text)
 		if assert.NoError(t, err, c.text) {
@@ -149,7 +189,8 @@ func TestEval(t *testing.T) {
 // TestNothingToLookAt: without a step or a document before, what they would say is absent.
 func TestNothingToLookAt(t *testing.T) {
 	m := &Moment{Now: doc()}
-	for _, text := range []string{"step.kind", "before.ctx[0].epoch", "exists(step.args.x)", "count(before.zk) > 0", "before.zk"} {
+	for _, text := range []string{"step.kind", "before.ctx[0].epoch", "exists(step.args.x)",
+		"count(before.zk) > 0", "before.zk"} {
 		e, err := ParseExpr(text)
 		require.NoError(t, err)
 		assert.False(t, e.True(m), text)
@@ -159,8 +200,11 @@ func TestNothingToLookAt(t *testing.T) {
 // TestEvalValue checks what predictions read as a value, not as true or false.
 func TestEvalValue(t *testing.T) {
 	for text, want := range map[string]any{
-		"ctx[0].epoch": int64(2), "zk[/controller].data.ratio": 0.5, "zk[/x]": nil, "count(ctx[0].liveBrokerEpochs)": int64(2),
-		"zk[/brokers/topics/orders].data.partitions.1": []any{int64(2), int64(0), int64(1)}, "ctx[0].epoch = 2": true, "[1,a,none,[true]]": []any{int64(1), "a", nil, []any{true}},
+		"ctx[0].epoch": int64(2), "zk[/controller].data.ratio": 0.5, "zk[/x]": nil,
+		"count(ctx[0].liveBrokerEpochs)":               int64(2),
+		"zk[/brokers/topics/orders].data.partitions.1": []any{int64(2), int64(0), int64(1)},
+		"ctx[0].epoch = 2":                             true,
+		"[1,a,none,[true]]":                            []any{int64(1), "a", nil, []any{true}},
 	} {
 		e, err := ParseExpr(text)
 		require.NoError(t, err)
@@ -188,7 +232,8 @@ func TestJSONIsReadAgain(t *testing.T) {
 }
 
 func TestExprErrors(t *testing.T) {
-	roots := "batch, broker, channel, client, clock, config, ctl, ctx, fix, guard, handler, hold, lane, layers, metric, notices, queue, session, timer, view, watch, zk, zxid"
+	roots := "batch, broker, channel, client, clock, config, ctl, ctx, fix, guard, handler, hold, " +
+		"lane, layers, metric, notices, queue, session, timer, view, watch, zk, zxid"
 	either := strings.Replace(roots, ", zxid", " or zxid", 1)
 	operand := "expected a path, a value, not or ("
 	for _, c := range []struct {
@@ -202,23 +247,34 @@ func TestExprErrors(t *testing.T) {
 		{"ctx[0].epoch 2", 14, 1, "expected an operator (= != < <= > >= in contains), and, or, or the end"},
 		{"ctx[0].epoch == 2", 15, 1, operand},
 		{"1 = 1 = 1", 7, 1, "expected and, or, or the end; a comparison has two sides"},
-		{"ctxx[0].epoch = 2", 1, 13, "expected a path; ctxx[0].epoch starts with none of " + roots + ", step, before and after (text stands in quotes)"},
-		{"zk[/a].data = é and leader = 1", 21, 6, "expected a path; leader starts with none of " + roots + ", step, before and after (text stands in quotes)"},
-		{"zk[/a].data = foo[1]", 15, 6, "expected a path; foo[1] starts with none of " + roots + ", step, before and after (text stands in quotes)"},
-		{"idle", 1, 4, "expected a path; idle starts with none of " + roots + ", step, before and after (text stands in quotes)"},
+		{"ctxx[0].epoch = 2", 1, 13, "expected a path; ctxx[0].epoch starts with none of " + roots +
+			", step, before and after (text stands in quotes)"},
+		{"zk[/a].data = é and leader = 1", 21, 6, "expected a path; leader starts with none of " +
+			roots + ", step, before and after (text stands in quotes)"},
+		{"zk[/a].data = foo[1]", 15, 6, "expected a path; foo[1] starts with none of " + roots +
+			", step, before and after (text stands in quotes)"},
+		{"idle", 1, 4,
+			"expected a path; idle starts with none of " + roots + ", step, before and after (text stands in quotes)"},
 		{"zk[/a", 3, 3, "the bracket is not closed; expected ] before the end"},
 		{"zk[] = 1", 3, 2, "expected a word between the brackets"},
 		{"zk[/a]data = 1", 7, 1, "expected . or [ after the bracket"},
 		{"zk..a = 1", 1, 5, "expected a word at each side of every dot"},
 		{"zk.a. = 1", 1, 5, "expected a word at each side of every dot"},
 		{"zk.[a] = 1", 1, 6, "expected a word at each side of every dot"},
-		{"step.colour = red", 1, 11, "expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, invariants, kind, lane, msg or vtime_ms"},
-		{"step.args = 1", 1, 9, "expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, invariants, kind, lane, msg or vtime_ms"},
-		{"step", 1, 4, "expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, invariants, kind, lane, msg or vtime_ms"},
+		{"step.colour = red", 1, 11,
+			"expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, " +
+				"invariants, kind, lane, msg or vtime_ms"},
+		{"step.args = 1", 1, 9,
+			"expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, " +
+				"invariants, kind, lane, msg or vtime_ms"},
+		{"step", 1, 4,
+			"expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, " +
+				"invariants, kind, lane, msg or vtime_ms"},
 		{"before.step.kind = x", 1, 16, "expected before.PATH, where PATH starts with " + either},
 		{"before", 1, 6, "expected before.PATH, where PATH starts with " + either},
 		{"size(zk) = 1", 1, 4, "there is no function size; expected count or exists"},
-		{"count(5) = 1", 7, 1, "expected a path; 5 starts with none of " + roots + ", step, before and after (text stands in quotes)"},
+		{"count(5) = 1", 7, 1,
+			"expected a path; 5 starts with none of " + roots + ", step, before and after (text stands in quotes)"},
 		{"count() = 1", 7, 1, "expected a path"},
 		{"count(zk = 1", 10, 1, "expected )"},
 		{"(zxid", 6, 1, "expected )"},

@@ -33,10 +33,12 @@ var kinds = map[Kind]struct {
 	want string
 	read func(text string, a *Arg) bool
 }{
-	Broker:     {"a broker id, such as 1", readID},
-	Int:        {"a whole number", readInt},
-	Word:       {"a word", func(text string, a *Arg) bool { return text != "" }},
-	Path:       {"the path of a znode, such as /controller", func(text string, a *Arg) bool { return strings.HasPrefix(text, "/") }},
+	Broker: {"a broker id, such as 1", readID},
+	Int:    {"a whole number", readInt},
+	Word:   {"a word", func(text string, a *Arg) bool { return text != "" }},
+	Path: {"the path of a znode, such as /controller", func(text string, a *Arg) bool {
+		return strings.HasPrefix(text, "/")
+	}},
 	Partition:  {"a partition, such as orders-0", readPartition},
 	All:        {"*", func(text string, a *Arg) bool { return text == "*" }},
 	List:       {"a list of broker ids, such as [1,2,0]", readList},

@@ -21,7 +21,8 @@ type lineParser struct {
 	open   []opening // what could follow the last word taken
 }
 
-// opening is something that could come next: an argument of the slot, or first the word that leads it in.
+// opening is something that could come next: an argument of the slot, or first the word that leads
+// it in.
 type opening struct {
 	slot *Slot
 	lead bool
@@ -67,7 +68,8 @@ func (p *lineParser) verb(first token) (*Verb, *Error) {
 		for i := range verbs {
 			if verbs[i].Dotted && verbs[i].Words == name {
 				if first.text == name+"." {
-					return nil, errorAt(p.source, first.from, first.to, "expected a name after the dot: %s", verbs[i].Usage())
+					return nil,
+						errorAt(p.source, first.from, first.to, "expected a name after the dot: %s", verbs[i].Usage())
 				}
 				p.at = first.from + len(name) + 1
 				return &verbs[i], nil
@@ -100,7 +102,8 @@ func (p *lineParser) verb(first token) (*Verb, *Error) {
 	case len(seconds) > 0:
 		return nil, errorAt(p.source, second.from, second.to, "expected %s after %s", either(seconds), first.text)
 	}
-	return nil, errorAt(p.source, first.from, first.to, "there is no verb %s; expected %s", first.text, either(verbWords()))
+	return nil, errorAt(p.source, first.from, first.to, "there is no verb %s; expected %s",
+		first.text, either(verbWords()))
 }
 
 // verbWords returns the words that a line can start with.

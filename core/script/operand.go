@@ -8,11 +8,13 @@ import (
 
 // noPath says that a bare word is no path where only a path makes sense.
 func (p *exprParser) noPath(t exprToken) *Error {
-	return errorAt(p.source, t.from, t.to, "expected a path; %s starts with none of %s, step, before and after (text stands in quotes)",
+	return errorAt(p.source, t.from, t.to,
+		"expected a path; %s starts with none of %s, step, before and after (text stands in quotes)",
 		t.text, strings.Join(roots, ", "))
 }
 
-// operand reads a value. textual says that a bare word without brackets that starts with a station is text.
+// operand reads a value. textual says that a bare word without brackets that starts with a station
+// is text.
 func (p *exprParser) operand(textual bool) (node, *Error) {
 	t := p.tok
 	switch {
@@ -100,7 +102,8 @@ var functions = map[string]bool{"count": true, "exists": true}
 
 func (p *exprParser) call(name exprToken) (node, *Error) {
 	if !functions[name.text] {
-		return nil, errorAt(p.source, name.from, name.to, "there is no function %s; expected count or exists", name.text)
+		return nil,
+			errorAt(p.source, name.from, name.to, "there is no function %s; expected count or exists", name.text)
 	}
 	if err := p.advance(); err != nil {
 		return nil, err
@@ -155,7 +158,8 @@ func (p *exprParser) word(t exprToken, textual bool) (node, *Error) {
 		}
 		n.words = n.words[1:]
 		if len(n.words) == 0 || !slices.Contains(roots, n.words[0]) {
-			return nil, errorAt(p.source, t.from, t.to, "expected %s.PATH, where PATH starts with %s", first, either(roots))
+			return nil, errorAt(p.source, t.from, t.to, "expected %s.PATH, where PATH starts with %s",
+				first, either(roots))
 		}
 	}
 	return n, nil
@@ -169,7 +173,8 @@ func (p *exprParser) checkStep(t exprToken, words []string) *Error {
 		}
 	}
 	return errorAt(p.source, t.from, t.to,
-		"expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, invariants, kind, lane, msg or vtime_ms")
+		"expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, invariants, "+
+			"kind, lane, msg or vtime_ms")
 }
 
 // constant reads a bare word as a value: none, true, false, a number, else text.

@@ -1,7 +1,7 @@
 package script
 
-// ParsePath reads a path of the world document as it is now: zk[/controller].data, ctx[0].liveBrokerEpochs[2]. The error
-// is an *Error.
+// ParsePath reads a path of the world document as it is now: zk[/controller].data,
+// ctx[0].liveBrokerEpochs[2]. The error is an *Error.
 func ParsePath(text string) ([]string, error) {
 	e, err := ParseExpr(text)
 	if err != nil {

@@ -36,11 +36,12 @@ type Arg struct {
 // Option is one k=v.
 type Option struct{ Key, Value string }
 
-// maxErrors is how many lines that could not be read are told of one by one: a file that is no script has one in every line.
+// maxErrors is how many lines that could not be read are told of one by one: a file that is no
+// script has one in every line.
 const maxErrors = 20
 
-// Parse reads a script, with or without a byte order mark. file is what errors call it. The error joins an *Error for every
-// line that could not be read, up to maxErrors of them.
+// Parse reads a script, with or without a byte order mark. file is what errors call it. The error
+// joins an *Error for every line that could not be read, up to maxErrors of them.
 func Parse(file, text string) (*Script, error) {
 	s := &Script{}
 	var errs []error
@@ -52,7 +53,9 @@ func Parse(file, text string) (*Script, error) {
 		line, err := ParseLine(file, i+1, strings.TrimSuffix(source, "\r"))
 		if err != nil {
 			if errs = append(errs, err); len(errs) == maxErrors {
-				errs = append(errs, fmt.Errorf("%d lines cannot be read so far; what follows line %d was not looked at", maxErrors, i+1))
+				errs = append(errs,
+					fmt.Errorf("%d lines cannot be read so far; what follows line %d was not looked at",
+						maxErrors, i+1))
 				break
 			}
 			continue

@@ -166,13 +166,17 @@ func TestArguments(t *testing.T) {
 	_, ok = l.Option("x")
 	assert.False(t, ok)
 
-	assert.Equal(t, []Arg{{Name: "PxR|[ids]", Kind: Shape, Text: "2x3", Ints: []int64{2, 3}}}, line(t, "topic create t 2x3").Args[1:])
+	assert.Equal(t, []Arg{{Name: "PxR|[ids]", Kind: Shape, Text: "2x3", Ints: []int64{2, 3}}},
+		line(t, "topic create t 2x3").Args[1:])
 	assert.Equal(t, []Arg{
-		{Name: "T-P", Kind: Partition, Text: "a-b-10", Topic: "a-b", Int: 10}, {Name: "[ids]", Kind: List, Text: "[]", Ints: []int64{}},
-		{Name: "T-P", Kind: Partition, Text: "c-0", Topic: "c"}, {Name: "[ids]", Kind: List, Text: "[3]", Ints: []int64{3}},
+		{Name: "T-P", Kind: Partition, Text: "a-b-10", Topic: "a-b", Int: 10},
+		{Name: "[ids]", Kind: List, Text: "[]", Ints: []int64{}},
+		{Name: "T-P", Kind: Partition, Text: "c-0", Topic: "c"},
+		{Name: "[ids]", Kind: List, Text: "[3]", Ints: []int64{3}},
 	}, line(t, "reassign a-b-10 [] c-0 [3]").Args)
 	l = line(t, "alterisr 4 2 t-0 -1 7 [2] E2.1")
-	assert.Equal(t, []int64{4, 2, -1, 7}, []int64{l.Int("TO"), l.Int("FROM"), l.Int("LEADER-EPOCH"), l.Int("ZK-VERSION")})
+	assert.Equal(t, []int64{4, 2, -1, 7}, []int64{l.Int("TO"), l.Int("FROM"), l.Int("LEADER-EPOCH"),
+		l.Int("ZK-VERSION")})
 	e, _ := l.Arg("Ei.n")
 	assert.Equal(t, []int64{2, 1}, e.Ints)
 	l = line(t, "guard.broker-epoch off")
@@ -192,7 +196,14 @@ func TestArguments(t *testing.T) {
 }
 
 func TestDurations(t *testing.T) {
-	for in, want := range map[string]int64{"4s": 4000, "+15m": 900_000, "-20m": -1_200_000, "250ms": 250, "1h30m": 5_400_000, "1m1ms": 60_001} {
+	for in, want := range map[string]int64{
+		"4s":    4000,
+		"+15m":  900_000,
+		"-20m":  -1_200_000,
+		"250ms": 250,
+		"1h30m": 5_400_000,
+		"1m1ms": 60_001,
+	} {
 		assert.Equal(t, want, line(t, "wait "+in).Int("TIME"), in)
 	}
 	for _, in := range []string{"4", "s", "+", "4x", "1.5s", "--4s", "4s5", "99999999999h"} {
@@ -209,7 +220,8 @@ func TestLineErrors(t *testing.T) {
 		{"broker start", `f:7:13: expected a broker id, such as 1: broker start N
     broker start
                 ^`},
-		{"broker strat 1", `f:7:8: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker
+		{"broker strat 1",
+			`f:7:8: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker
     broker strat 1
            ^^^^^`},
 		{"broker", `f:7:7: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker
@@ -218,13 +230,16 @@ func TestLineErrors(t *testing.T) {
 		{"broker start 1 2", `f:7:16: expected the end of the line: broker start N
     broker start 1 2
                    ^`},
-		{"topic create t [1,x]", `f:7:16: expected partitions x replicas up to a million, such as 2x3 or a list of broker ids, such as [1,2,0]: topic create T PxR|[ids]... [config K=V...]
+		{"topic create t [1,x]",
+			`f:7:16: expected partitions x replicas up to a million, such as 2x3 or a list of broker ids, such as [1,2,0]: topic create T PxR|[ids]... [config K=V...]
     topic create t [1,x]
                    ^^^^^`},
-		{"topic create t 1001x1000", `f:7:16: expected partitions x replicas up to a million, such as 2x3 or a list of broker ids, such as [1,2,0]: topic create T PxR|[ids]... [config K=V...]
+		{"topic create t 1001x1000",
+			`f:7:16: expected partitions x replicas up to a million, such as 2x3 or a list of broker ids, such as [1,2,0]: topic create T PxR|[ids]... [config K=V...]
     topic create t 1001x1000
                    ^^^^^^^^^`},
-		{"topic create t 2x3 conf a=b", `f:7:20: expected partitions x replicas up to a million, such as 2x3, a list of broker ids, such as [1,2,0], config or the end of the line: topic create T PxR|[ids]... [config K=V...]
+		{"topic create t 2x3 conf a=b",
+			`f:7:20: expected partitions x replicas up to a million, such as 2x3, a list of broker ids, such as [1,2,0], config or the end of the line: topic create T PxR|[ids]... [config K=V...]
     topic create t 2x3 conf a=b
                        ^^^^`},
 		{"topic create t 2x3 config", `f:7:26: expected name=value: topic create T PxR|[ids]... [config K=V...]
@@ -257,7 +272,8 @@ func TestLineErrors(t *testing.T) {
 		{"guard. on", `f:7:1: expected a name after the dot: guard.NAME on|off
     guard. on
     ^^^^^^`},
-		{"config set planets/mars a=b", `f:7:12: expected an entity, such as topics/orders or brokers/<default>: config set TYPE/NAME K=V...
+		{"config set planets/mars a=b",
+			`f:7:12: expected an entity, such as topics/orders or brokers/<default>: config set TYPE/NAME K=V...
     config set planets/mars a=b
                ^^^^^^^^^^^^`},
 		{"until", `f:7:6: expected a path, a value, not or (
@@ -273,7 +289,8 @@ func TestLineErrors(t *testing.T) {
 		}
 	}
 	_, err := ParseLine("", 2, "guard on")
-	assert.Contains(t, err.Error(), "2:1: there is no verb guard; expected alterisr, broker, catch-up, client, clock, cluster, config,")
+	assert.Contains(t, err.Error(),
+		"2:1: there is no verb guard; expected alterisr, broker, catch-up, client, clock, cluster, config,")
 	assert.Contains(t, err.Error(), "fix.NAME, guard.NAME, hold,")
 }
 
@@ -315,7 +332,8 @@ func TestAFileThatIsNoScriptIsToldInFewWords(t *testing.T) {
 	_, err := Parse("x", strings.Repeat("foo\n", 100_000))
 	require.Error(t, err)
 	assert.Equal(t, 20, strings.Count(err.Error(), "there is no verb foo"))
-	assert.True(t, strings.HasSuffix(err.Error(), "\n20 lines cannot be read so far; what follows line 20 was not looked at"), err)
+	assert.True(t,
+		strings.HasSuffix(err.Error(), "\n20 lines cannot be read so far; what follows line 20 was not looked at"), err)
 }
 
 func TestALongLineIsShownAroundTheWrongWord(t *testing.T) {

@@ -2,7 +2,8 @@ package script
 
 import "strings"
 
-// peek returns the next word without taking it. It takes a comment; found is false at the end of the line.
+// peek returns the next word without taking it. It takes a comment; found is false at the end of
+// the line.
 func (p *lineParser) peek() (t token, found bool, err *Error) {
 	for p.at < len(p.source) && isSpace(p.source[p.at]) {
 		p.at++
@@ -44,7 +45,8 @@ func (p *lineParser) peek() (t token, found bool, err *Error) {
 func (p *lineParser) list() (token, bool, *Error) {
 	n := strings.IndexByte(p.source[p.at:], ']')
 	if n < 0 {
-		return token{}, false, errorAt(p.source, p.at, len(p.source), "the list is not closed; expected ] before the end of the line")
+		return token{}, false,
+			errorAt(p.source, p.at, len(p.source), "the list is not closed; expected ] before the end of the line")
 	}
 	end := p.at + n + 1
 	for end < len(p.source) && !isSpace(p.source[end]) {

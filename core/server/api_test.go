@@ -24,7 +24,8 @@ func TestCreateTopic(t *testing.T) {
 			api = append(api, x.text)
 		}
 	}
-	require.Equal(t, []string{"exists /brokers/topics/t NONODE", "set /config/topics/t NONODE", "create /config/topics/t",
+	require.Equal(t, []string{"exists /brokers/topics/t NONODE", "set /config/topics/t NONODE",
+		"create /config/topics/t",
 		"create /brokers/topics/t", "get /brokers/topics/t"}, api)
 	s, hosted := w.Server(2).Broker().Hosted(kafka.TopicPartition{Topic: "t"})
 	require.True(t, hosted)
@@ -41,10 +42,34 @@ func TestCreateTopicRefusals(t *testing.T) {
 		topic request.NewTopic
 		want  request.TopicResult
 	}{
-		{request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1}}}, request.TopicResult{Name: "t", Error: kafka.TOPIC_ALREADY_EXISTS, Message: "Topic 't' already exists."}},
-		{request.NewTopic{Name: "..", Assignment: [][]kafka.BrokerID{{1}}}, request.TopicResult{Name: "..", Error: kafka.INVALID_TOPIC_EXCEPTION, Message: `Topic name cannot be "." or ".."`}},
-		{request.NewTopic{Name: "u", NumPartitions: 0, ReplicationFactor: 1}, request.TopicResult{Name: "u", Error: kafka.INVALID_PARTITIONS, Message: "Number of partitions must be larger than 0."}},
-		{request.NewTopic{Name: "u", NumPartitions: 1, ReplicationFactor: 3}, request.TopicResult{Name: "u", Error: kafka.INVALID_REPLICATION_FACTOR, Message: "Replication factor: 3 larger than available brokers: 2."}},
+		{
+			request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1}}},
+			request.TopicResult{Name: "t", Error: kafka.TOPIC_ALREADY_EXISTS, Message: "Topic 't' already exists."},
+		},
+		{
+			request.NewTopic{Name: "..", Assignment: [][]kafka.BrokerID{{1}}},
+			request.TopicResult{
+				Name:    "..",
+				Error:   kafka.INVALID_TOPIC_EXCEPTION,
+				Message: `Topic name cannot be "." or ".."`,
+			},
+		},
+		{
+			request.NewTopic{Name: "u", NumPartitions: 0, ReplicationFactor: 1},
+			request.TopicResult{
+				Name:    "u",
+				Error:   kafka.INVALID_PARTITIONS,
+				Message: "Number of partitions must be larger than 0.",
+			},
+		},
+		{
+			request.NewTopic{Name: "u", NumPartitions: 1, ReplicationFactor: 3},
+			request.TopicResult{
+				Name:    "u",
+				Error:   kafka.INVALID_REPLICATION_FACTOR,
+				Message: "Replication factor: 3 larger than available brokers: 2.",
+			},
+		},
 	} {
 		require.Equal(t, []request.TopicResult{c.want}, create(t, w, c.topic).Topics)
 	}
@@ -53,19 +78,25 @@ func TestCreateTopicRefusals(t *testing.T) {
 	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT, answer.Topics[0].Error)
 	create(t, w, request.NewTopic{Name: "a.b", Assignment: [][]kafka.BrokerID{{1}}})
 	answer = create(t, w, request.NewTopic{Name: "a_b", Assignment: [][]kafka.BrokerID{{1}}})
-	require.Equal(t, request.TopicResult{Name: "a_b", Error: kafka.INVALID_TOPIC_EXCEPTION, Message: "Topic 'a_b' collides with existing topics: a.b"}, answer.Topics[0])
+	require.Equal(t, request.TopicResult{
+		Name:    "a_b",
+		Error:   kafka.INVALID_TOPIC_EXCEPTION,
+		Message: "Topic 'a_b' collides with existing topics: a.b",
+	}, answer.Topics[0])
 	answer = create(t, w, request.NewTopic{Name: "w", NumPartitions: 4, ReplicationFactor: 2})
 	require.Equal(t, kafka.NONE, answer.Topics[0].Error)
 }
 
-// Recording 03-add-partitions: the reads and the write of CreatePartitions, and what it refuses (43 too).
+// Recording 03-add-partitions: the reads and the write of CreatePartitions, and what it refuses (43
+// too).
 func TestCreatePartitions(t *testing.T) {
 	w, store := world(t, 1, 2, 3)
 	start(t, w, 1, 2, 3)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1, 2}}})
 	before := len(store.said[store.order[0]])
 	ask := func(count int32, assignment ...[]kafka.BrokerID) request.TopicResult {
-		out := w.Ask(request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t", Count: count, Assignment: assignment}}}, "t")
+		out := w.Ask(request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t",
+			Count: count, Assignment: assignment}}}, "t")
 		require.NoError(t, w.RunToIdle(100_000, nil))
 		require.True(t, out.Done)
 		return out.Answer.(request.TopicResponse).Topics[0]
@@ -85,16 +116,21 @@ func TestCreatePartitions(t *testing.T) {
 		return request.TopicResult{Name: "t", Error: code, Message: message}
 	}
 	require.Equal(t, refused(kafka.INVALID_PARTITIONS, "Topic already has 3 partitions."), ask(3))
-	require.Equal(t, refused(kafka.INVALID_PARTITIONS, "Topic currently has 3 partitions, which is higher than the requested 2."), ask(2))
-	require.Equal(t, refused(kafka.INVALID_REPLICA_ASSIGNMENT, "Unknown broker(s) in replica assignment: 9."), ask(4, []kafka.BrokerID{1, 9}))
-	require.Equal(t, refused(kafka.INVALID_REPLICA_ASSIGNMENT, "Increasing the number of partitions by 1 but 2 assignments provided."),
+	require.Equal(t, refused(kafka.INVALID_PARTITIONS,
+		"Topic currently has 3 partitions, which is higher than the requested 2."), ask(2))
+	require.Equal(t, refused(kafka.INVALID_REPLICA_ASSIGNMENT, "Unknown broker(s) in replica assignment: 9."),
+		ask(4, []kafka.BrokerID{1, 9}))
+	require.Equal(t, refused(kafka.INVALID_REPLICA_ASSIGNMENT,
+		"Increasing the number of partitions by 1 but 2 assignments provided."),
 		ask(4, []kafka.BrokerID{1, 2}, []kafka.BrokerID{2, 3}))
-	require.Equal(t, refused(kafka.INVALID_REPLICA_ASSIGNMENT, "Inconsistent replication factor between partitions, partition 0 has 2 while "+
-		"partitions [3] have replication factors [3], respectively."), ask(4, []kafka.BrokerID{1, 2, 3}))
+	require.Equal(t, refused(kafka.INVALID_REPLICA_ASSIGNMENT,
+		"Inconsistent replication factor between partitions, partition 0 has 2 while "+
+			"partitions [3] have replication factors [3], respectively."), ask(4, []kafka.BrokerID{1, 2, 3}))
 	require.Equal(t, request.TopicResult{Name: "t"}, ask(4), "an own assignment goes on where the old one ends")
 	s, _ = w.Server(1).Broker().Hosted(kafka.TopicPartition{Topic: "t", Partition: 3})
 	require.Equal(t, server.Running, w.Server(1).State())
-	// start = shift = 0 (partition 0 begins with broker 1), p 3: shift 1, leader index 0, follower index 2.
+	// start = shift = 0 (partition 0 begins with broker 1), p 3: shift 1, leader index 0, follower
+	// index 2.
 	require.Equal(t, []kafka.BrokerID{1, 3}, s.ISR)
 }
 

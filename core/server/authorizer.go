@@ -9,9 +9,9 @@ import (
 	"controllerscope/core/request"
 )
 
-// An authorizer decides who may do what on which resource. Here there is one principal and the cluster is the one resource:
-// scope.deny in server.properties names the operations on it that are denied, ALTER or DESCRIBE or both. Without it there is
-// no authorizer, and everything is allowed.
+// An authorizer decides who may do what on which resource. Here there is one principal and the
+// cluster is the one resource: scope.deny in server.properties names the operations on it that are
+// denied, ALTER or DESCRIBE or both. Without it there is no authorizer, and everything is allowed.
 
 // denied are the operations on the cluster that nobody may do. Kafka: AclOperation.
 func denied(into *[]string) reader {
@@ -26,8 +26,10 @@ func denied(into *[]string) reader {
 	}
 }
 
-// operation is what a request does to the cluster, "" when its handler asks about another resource or about none.
-// Kafka: KafkaApis.authorizeClusterOperation and what handleElectReplicaLeader and handleUpdateFeatures ask.
+// operation is what a request does to the cluster, "" when its handler asks about another resource
+// or about none.
+// Kafka: KafkaApis.authorizeClusterOperation and what handleElectReplicaLeader and
+// handleUpdateFeatures ask.
 func operation(r request.Request) string {
 	switch r.(type) {
 	case request.ElectLeaders, request.AlterPartitionReassignments, request.UpdateFeatures:
@@ -65,7 +67,8 @@ func (s *Server) refuse(r request.Request, reply func(request.Response)) bool {
 func forbidden(kind string, tps []kafka.TopicPartition) request.PartitionResponse {
 	answer := request.PartitionResponse{Of: kind, Error: kafka.CLUSTER_AUTHORIZATION_FAILED}
 	for _, tp := range tps {
-		answer.Partitions = append(answer.Partitions, request.PartitionResult{TopicPartition: tp, Error: kafka.CLUSTER_AUTHORIZATION_FAILED})
+		answer.Partitions = append(answer.Partitions,
+			request.PartitionResult{TopicPartition: tp, Error: kafka.CLUSTER_AUTHORIZATION_FAILED})
 	}
 	return answer
 }

@@ -19,7 +19,8 @@ func write(t *testing.T, w *sim.World, kind zk.Kind, mode zk.Mode, path, data st
 }
 
 func notify(t *testing.T, w *sim.World, entityPath string) {
-	write(t, w, zk.Create, zk.PersistentSequential, "/config/changes/config_change_", `{"version":2,"entity_path":"`+entityPath+`"}`)
+	write(t, w, zk.Create, zk.PersistentSequential, "/config/changes/config_change_",
+		`{"version":2,"entity_path":"`+entityPath+`"}`)
 }
 
 // since lists what a session has said of the config lane from its n-th request on.
@@ -34,8 +35,9 @@ func (t *tap) since(id zk.SessionID, n int) (list []string) {
 
 func notice(n string) string { return "/config/changes/config_change_000000000" + n }
 
-// Recording 36-config-entities, steps "config set topics/t" and "config set brokers/2": read by every broker, applied by
-// those whom it concerns; then each notice is looked at once more for the purge.
+// Recording 36-config-entities, steps "config set topics/t" and "config set brokers/2": read by
+// every broker, applied by those whom it concerns; then each notice is looked at once more for the
+// purge.
 func TestConfigChange(t *testing.T) {
 	w, store := world(t, 1, 2)
 	start(t, w, 1, 2)
@@ -44,10 +46,12 @@ func TestConfigChange(t *testing.T) {
 	write(t, w, zk.Create, zk.Persistent, "/config/brokers/2", `{"version":1,"config":{"log.cleaner.threads":"2"}}`)
 	n := len(store.said[store.order[1]])
 	notify(t, w, "topics/t")
-	require.Equal(t, []string{"children /config/changes", "get " + notice("0"), "get /config/topics/t", "get " + notice("0")}, store.since(store.order[1], n))
+	require.Equal(t, []string{"children /config/changes", "get " + notice("0"), "get /config/topics/t",
+		"get " + notice("0")}, store.since(store.order[1], n))
 	n = len(store.said[store.order[1]])
 	notify(t, w, "brokers/2")
-	require.Equal(t, []string{"children /config/changes", "get " + notice("1"), "get /config/brokers/2", "get " + notice("0"), "get " + notice("1")},
+	require.Equal(t, []string{"children /config/changes", "get " + notice("1"), "get /config/brokers/2",
+		"get " + notice("0"), "get " + notice("1")},
 		store.since(store.order[1], n))
 	for _, id := range []int32{1, 2} {
 		c := w.Server(kafka.BrokerID(id)).Config()
@@ -56,7 +60,8 @@ func TestConfigChange(t *testing.T) {
 	}
 }
 
-// Recording 39-config-purge: broker 2's clock is 20 minutes ahead, so that it finds each notice older than 15 minutes.
+// Recording 39-config-purge: broker 2's clock is 20 minutes ahead, so that it finds each notice
+// older than 15 minutes.
 func TestConfigPurgeByABrokersOwnClock(t *testing.T) {
 	w, store := world(t, 1, 2)
 	require.NoError(t, w.Skew(2, 20*60*1000))
@@ -64,11 +69,13 @@ func TestConfigPurgeByABrokersOwnClock(t *testing.T) {
 	write(t, w, zk.Create, zk.Persistent, "/config/topics/t", `{"version":1,"config":{}}`)
 	n := len(store.said[store.order[1]])
 	notify(t, w, "topics/t")
-	require.Equal(t, []string{"children /config/changes", "get " + notice("0"), "get /config/topics/t", "get " + notice("0"),
+	require.Equal(t, []string{"children /config/changes", "get " + notice("0"), "get /config/topics/t",
+		"get " + notice("0"),
 		"children " + notice("0"), "delete " + notice("0"), "children /config/changes"}, store.since(store.order[1], n))
 }
 
-// Without a pass nothing is purged: the notice of a quiet cluster goes with the next change. The age must be above 15 min.
+// Without a pass nothing is purged: the notice of a quiet cluster goes with the next change. The
+// age must be above 15 min.
 func TestConfigPurgeNeedsAPass(t *testing.T) {
 	w, store := world(t, 1)
 	start(t, w, 1)
@@ -77,11 +84,14 @@ func TestConfigPurgeNeedsAPass(t *testing.T) {
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	n := len(store.said[store.order[0]])
 	notify(t, w, "topics/none")
-	require.Equal(t, []string{"children /config/changes", "get " + notice("1"), "get /config/topics/none NONODE", "get " + notice("0"),
-		"children " + notice("0"), "delete " + notice("0"), "get " + notice("1"), "children /config/changes", "get " + notice("1")}, store.since(store.order[0], n))
+	require.Equal(t, []string{"children /config/changes", "get " + notice("1"),
+		"get /config/topics/none NONODE", "get " + notice("0"),
+		"children " + notice("0"), "delete " + notice("0"), "get " + notice("1"),
+		"children /config/changes", "get " + notice("1")}, store.since(store.order[0], n))
 }
 
-// Recording 38-config-notices-by-hand: a bad notice is skipped for good; a name without a number ends every pass there.
+// Recording 38-config-notices-by-hand: a bad notice is skipped for good; a name without a number
+// ends every pass there.
 func TestConfigNoticesByHand(t *testing.T) {
 	w, store := world(t, 1)
 	start(t, w, 1)
@@ -96,8 +106,10 @@ func TestConfigNoticesByHand(t *testing.T) {
 	notify(t, w, "topics/t")
 	require.Equal(t, map[string]string{"retention.ms": "2"}, w.Server(1).Config().Config("topics", "t"))
 	// foo takes a number too: the directory counts all creates.
-	require.Equal(t, []string{"children /config/changes", "get " + notice("3"), "get /config/topics/t"}, store.since(store.order[0], n), "no purge")
-	// The new process starts at -1 and carries out what is left; config znodes without overrides are none.
+	require.Equal(t, []string{"children /config/changes", "get " + notice("3"), "get /config/topics/t"},
+		store.since(store.order[0], n), "no purge")
+	// The new process starts at -1 and carries out what is left; config znodes without overrides
+	// are none.
 	write(t, w, zk.Delete, 0, "/config/changes/foo", "")
 	write(t, w, zk.Delete, 0, "/config/topics/t", "")
 	require.NoError(t, w.StopBroker(1))
@@ -109,21 +121,28 @@ func TestConfigNoticesByHand(t *testing.T) {
 // 3.5: the walk at start reads every entity of every type, the clients of users too.
 func TestConfigWalkAtStart(t *testing.T) {
 	w, store := world(t, 1)
-	for _, path := range []string{"/config", "/config/topics", "/config/clients", "/config/users", "/config/users/alice", "/config/users/alice/clients"} {
+	for _, path := range []string{"/config", "/config/topics", "/config/clients", "/config/users",
+		"/config/users/alice", "/config/users/alice/clients"} {
 		write(t, w, zk.Create, zk.Persistent, path, "")
 	}
-	write(t, w, zk.Create, zk.Persistent, "/config/clients/app-1", `{"version":1,"config":{"request_percentage":"50.0"}}`)
-	write(t, w, zk.Create, zk.Persistent, "/config/users/alice/clients/app-1", `{"version":1,"config":{"producer_byte_rate":"9"}}`)
+	write(t, w, zk.Create, zk.Persistent, "/config/clients/app-1",
+		`{"version":1,"config":{"request_percentage":"50.0"}}`)
+	write(t, w, zk.Create, zk.Persistent, "/config/users/alice/clients/app-1",
+		`{"version":1,"config":{"producer_byte_rate":"9"}}`)
 	start(t, w, 1)
 	talk := store.since(lastSession(store), 0)
 	var walk []string
 	for _, x := range talk {
-		if strings.HasPrefix(x, "children /config/") || strings.HasPrefix(x, "get /config/clients") || strings.HasPrefix(x, "get /config/users") {
+		if strings.HasPrefix(x, "children /config/") || strings.HasPrefix(x, "get /config/clients") ||
+			strings.HasPrefix(x, "get /config/users") {
 			walk = append(walk, x)
 		}
 	}
-	require.ElementsMatch(t, []string{"children /config/changes", "children /config/topics", "children /config/clients", "get /config/clients/app-1",
-		"children /config/users", "get /config/users/alice", "children /config/users", "children /config/users/alice/clients",
+	require.ElementsMatch(t, []string{"children /config/changes", "children /config/topics",
+		"children /config/clients", "get /config/clients/app-1",
+		"children /config/users", "get /config/users/alice", "children /config/users",
+		"children /config/users/alice/clients",
 		"get /config/users/alice/clients/app-1", "children /config/ips", "children /config/brokers"}, walk)
-	require.Equal(t, map[string]string{"producer_byte_rate": "9"}, w.Server(1).Config().Config("users", "alice/clients/app-1"))
+	require.Equal(t, map[string]string{"producer_byte_rate": "9"},
+		w.Server(1).Config().Config("users", "alice/clients/app-1"))
 }

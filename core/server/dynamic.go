@@ -31,11 +31,15 @@ func (s *Server) passwordEncoder(secret string) *dynconfig.PasswordEncoder {
 	})
 }
 
-// configHandlers act on what dynamic configuration brings. Quotas need none: they are looked up where they are kept.
+// configHandlers act on what dynamic configuration brings. Quotas need none: they are looked up
+// where they are kept.
 // Kafka: KafkaServer.dynamicConfigHandlers.
 func (s *Server) configHandlers() map[string]dynconfig.Handler {
-	return map[string]dynconfig.Handler{zkdata.ConfigTypeTopics: s.topicConfigChanged, zkdata.ConfigTypeBrokers: s.brokerConfigChanged,
-		zkdata.ConfigTypeIPs: ipConfigChanged}
+	return map[string]dynconfig.Handler{
+		zkdata.ConfigTypeTopics:  s.topicConfigChanged,
+		zkdata.ConfigTypeBrokers: s.brokerConfigChanged,
+		zkdata.ConfigTypeIPs:     ipConfigChanged,
+	}
 }
 
 // ipConfigChanged refuses the name of no address. Kafka: IpConfigHandler.processConfigChanges.
@@ -46,8 +50,9 @@ func ipConfigChanged(ip string, _ map[string]string) error {
 	return nil
 }
 
-// topicConfigChanged tells the logs that are being created, reads the throttled replicas, then permits unclean elections. A list that cannot be read ends it, and
-// nobody hears of the permission. Kafka: TopicConfigHandler.processConfigChanges.
+// topicConfigChanged tells the logs that are being created, reads the throttled replicas, then
+// permits unclean elections. A list that cannot be read ends it, and nobody hears of the
+// permission. Kafka: TopicConfigHandler.processConfigChanges.
 func (s *Server) topicConfigChanged(topic string, config map[string]string) error {
 	s.broker.TopicConfigUpdated(topic)
 	if err := dynconfig.CheckThrottles(config, s.cfg.ID); err != nil {
@@ -59,8 +64,9 @@ func (s *Server) topicConfigChanged(topic string, config map[string]string) erro
 	return nil
 }
 
-// brokerConfigChanged replaces one level and acts on what is different then. Levels that do not fit together stay, and
-// what was in effect stays in effect. Kafka: BrokerConfigHandler.processConfigChanges, DynamicBrokerConfig.updateCurrentConfig.
+// brokerConfigChanged replaces one level and acts on what is different then. Levels that do not fit
+// together stay, and what was in effect stays in effect. Kafka:
+// BrokerConfigHandler.processConfigChanges, DynamicBrokerConfig.updateCurrentConfig.
 func (s *Server) brokerConfigChanged(entity string, config map[string]string) error {
 	usable, dropped := dynconfig.UsableBroker(config, entity != zkdata.DefaultEntity, s.passwords)
 	if len(dropped) > 0 && s.e.Tracing() {
@@ -110,7 +116,8 @@ func (s *Server) effective(d dynamicConfig) map[string]string {
 	return dynconfig.EffectiveBroker(s.cfg.Props, d.all, d.own)
 }
 
-// validateBroker says why a dynamic config cannot be for this process. Kafka: DynamicBrokerConfig.validate.
+// validateBroker says why a dynamic config cannot be for this process. Kafka:
+// DynamicBrokerConfig.validate.
 func (s *Server) validateBroker(config map[string]string, perBroker bool) error {
 	if err := dynconfig.CheckBroker(config, perBroker); err != nil {
 		return err
@@ -128,8 +135,9 @@ func (s *Server) validateBroker(config map[string]string, perBroker bool) error 
 	return dynconfig.CheckThreads(s.dynamic.current, after)
 }
 
-// rewriteRegistration looks for its endpoints among the other brokers' and writes the registration anew, whose owner and
-// broker epoch stay. Kafka: DynamicListenerConfig.reconfigure, KafkaController.updateBrokerInfo.
+// rewriteRegistration looks for its endpoints among the other brokers' and writes the registration
+// anew, whose owner and broker epoch stay. Kafka: DynamicListenerConfig.reconfigure,
+// KafkaController.updateBrokerInfo.
 func (s *Server) rewriteRegistration(endpoints []kafka.Endpoint) error {
 	if err := s.checkEndpoints(endpoints); err != nil {
 		return err
@@ -138,8 +146,9 @@ func (s *Server) rewriteRegistration(endpoints []kafka.Endpoint) error {
 	return s.zk.UpdateBrokerInfo(s.info)
 }
 
-// endpointsOf are the endpoints that a configuration advertises: advertised.listeners, else listeners, else those that
-// the process was started with. Kafka: KafkaConfig.effectiveAdvertisedListeners, DynamicListenerConfig.validateReconfiguration.
+// endpointsOf are the endpoints that a configuration advertises: advertised.listeners, else
+// listeners, else those that the process was started with. Kafka:
+// KafkaConfig.effectiveAdvertisedListeners, DynamicListenerConfig.validateReconfiguration.
 func (s *Server) endpointsOf(config map[string]string) ([]kafka.Endpoint, error) {
 	advertised, given := config[dynconfig.AdvertisedListeners]
 	if !given {
@@ -163,7 +172,8 @@ func (s *Server) endpointsOf(config map[string]string) ([]kafka.Endpoint, error)
 		}
 		for _, e := range endpoints {
 			if !hasListener(open, e.Listener) {
-				return nil, fmt.Errorf("Advertised listeners '%s' must be a subset of listeners '%s'", advertised, listeners)
+				return nil, fmt.Errorf("Advertised listeners '%s' must be a subset of listeners '%s'",
+					advertised, listeners)
 			}
 		}
 	}
@@ -183,7 +193,8 @@ func hasListener(endpoints []kafka.Endpoint, name string) bool {
 	return slices.ContainsFunc(endpoints, func(e kafka.Endpoint) bool { return e.Listener == name })
 }
 
-// protocolMap reads listener.security.protocol.map: NAME:PROTOCOL,...; by default each protocol's name is a listener.
+// protocolMap reads listener.security.protocol.map: NAME:PROTOCOL,...; by default each protocol's
+// name is a listener.
 func protocolMap(text string) (map[string]string, error) {
 	protocols := map[string]string{}
 	for _, p := range []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"} {
@@ -197,7 +208,8 @@ func protocolMap(text string) (map[string]string, error) {
 	for _, item := range strings.Split(text, ",") {
 		name, protocol, found := strings.Cut(strings.TrimSpace(item), ":")
 		if !found || known[protocol] == "" {
-			return nil, fmt.Errorf("Invalid value %s for configuration %s: expected LISTENER:PROTOCOL", item, dynconfig.ProtocolMap)
+			return nil, fmt.Errorf("Invalid value %s for configuration %s: expected LISTENER:PROTOCOL",
+				item, dynconfig.ProtocolMap)
 		}
 		protocols[name] = protocol
 	}

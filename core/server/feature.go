@@ -10,12 +10,14 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// Why a process ends over /feature: the first reading did not come in time, the node demands features that a stock 2.8.2
-// does not support, or it is older than what was read before.
+// Why a process ends over /feature: the first reading did not come in time, the node demands
+// features that a stock 2.8.2 does not support, or it is older than what was read before.
 var (
 	errFeatureTimeout     = errors.New("timed out waiting for the first reading of " + zkdata.FeaturePath)
-	errFeatureUnsupported = errors.New("the finalized features in " + zkdata.FeaturePath + " are incompatible with the supported ones, of which there are none")
-	errFeatureOlder       = errors.New("the version of " + zkdata.FeaturePath + " is lower than the one in the feature cache")
+	errFeatureUnsupported = errors.New("the finalized features in " + zkdata.FeaturePath +
+		" are incompatible with the supported ones, of which there are none")
+	errFeatureOlder = errors.New("the version of " + zkdata.FeaturePath +
+		" is lower than the one in the feature cache")
 )
 
 // featureListener keeps the cache of finalized features up to date, on a thread of its own.
@@ -33,7 +35,8 @@ type featureListener struct {
 
 const featureHandler = "change-notification-" + zkdata.FeaturePath
 
-// init starts the thread, watches /feature and waits for the first reading, at most for ms. Kafka: initOrThrow.
+// init starts the thread, watches /feature and waits for the first reading, at most for ms. Kafka:
+// initOrThrow.
 func (l *featureListener) init(ms int64) error {
 	l.e.Go("feature", l.run)
 	update := func() { l.updates++ }
@@ -70,7 +73,8 @@ func (l *featureListener) run() {
 	l.terminated = true
 }
 
-// update reads /feature into the cache. A missing node, a disabled status and data that cannot be read empty it.
+// update reads /feature into the cache. A missing node, a disabled status and data that cannot be
+// read empty it.
 // Kafka: FeatureCacheUpdater.updateLatestOrThrow.
 func (l *featureListener) update() error {
 	data, version, err := l.zk.GetDataAndVersion(zkdata.FeaturePath)
@@ -94,7 +98,10 @@ func (l *featureListener) update() error {
 // updateFeatures hands updates to the controller. Kafka: KafkaApis.handleUpdateFeatures.
 func (s *Server) updateFeatures(r request.UpdateFeatures, reply func(request.Response)) {
 	if s.set.protocol < kafka.V2_7_IV0 {
-		reply(request.UpdateFeaturesResponse{Error: kafka.INVALID_REQUEST, Message: "Feature versioning system is disabled."})
+		reply(request.UpdateFeaturesResponse{
+			Error:   kafka.INVALID_REQUEST,
+			Message: "Feature versioning system is disabled.",
+		})
 		return
 	}
 	s.controller.UpdateFeatures(r.Updates, func(answer request.UpdateFeaturesResponse) { reply(answer) })

@@ -53,8 +53,8 @@ func (t *tap) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects
 
 func newTap() *tap { return &tap{Store: zkmem.New(zkmem.Options{}), said: map[zk.SessionID][]said{}} }
 
-// lanes takes the conversation of a session apart as the recorder does (FORMAT.md, lane): start-up, config, feature, and the
-// rest, which is the controller's.
+// lanes takes the conversation of a session apart as the recorder does (FORMAT.md, lane): start-up,
+// config, feature, and the rest, which is the controller's.
 func (t *tap) lanes(id zk.SessionID) map[string][]string {
 	out := map[string][]string{}
 	registered := false
@@ -79,8 +79,11 @@ func (t *tap) lanes(id zk.SessionID) map[string][]string {
 }
 
 func world(t *testing.T, brokers ...kafka.BrokerID) (*sim.World, *tap) {
-	setup := sim.Setup{Props: map[string]string{"controlled.shutdown.enable": "false", "zookeeper.session.timeout.ms": "60000",
-		"auto.leader.rebalance.enable": "false"}}
+	setup := sim.Setup{Props: map[string]string{
+		"controlled.shutdown.enable":   "false",
+		"zookeeper.session.timeout.ms": "60000",
+		"auto.leader.rebalance.enable": "false",
+	}}
 	for _, id := range brokers {
 		setup.Brokers = append(setup.Brokers, sim.BrokerSetup{ID: id})
 	}

@@ -12,15 +12,17 @@ type isrStore struct {
 	order kafka.Order
 }
 
-// UpdateISR writes the state of a partition at its version, unfenced. After BADVERSION it looks whether the znode says just
-// that, because an answer may have been lost. Kafka: ReplicationUtils.updateLeaderAndIsr, checkLeaderAndIsrZkData.
+// UpdateISR writes the state of a partition at its version, unfenced. After BADVERSION it looks
+// whether the znode says just that, because an answer may have been lost. Kafka:
+// ReplicationUtils.updateLeaderAndIsr, checkLeaderAndIsrZkData.
 func (s isrStore) UpdateISR(tp kafka.TopicPartition, l kafka.Leadership) (version int32, updated bool, err error) {
 	path := zkdata.TopicPartitionStatePath(tp)
 	same := func() (bool, int32, error) {
 		found, ok, err := s.zk.GetTopicPartitionState(tp)
 		expected := l
 		expected.ZkVersion = found.ZkVersion
-		if err != nil || !ok || found.ControllerEpoch != l.ControllerEpoch || !found.LeaderAndIsr.Equal(expected.LeaderAndIsr) {
+		if err != nil || !ok || found.ControllerEpoch != l.ControllerEpoch ||
+			!found.LeaderAndIsr.Equal(expected.LeaderAndIsr) {
 			return false, zkclient.UnknownVersion, err
 		}
 		return true, found.ZkVersion, nil

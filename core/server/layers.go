@@ -8,13 +8,14 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Levels are the values of this broker: server.properties and both dynamic levels as it last heard of them.
+// Levels are the values of this broker: server.properties and both dynamic levels as it last heard
+// of them.
 func (s *Server) Levels() dynconfig.Levels {
 	return dynconfig.Levels{Static: s.cfg.Props, All: s.dynamic.all, Own: s.dynamic.own}
 }
 
-// layers is what layers/B/KEY say: one record for each config that a dynamic level sets. Of levels that do not fit together
-// none of the dynamic ones may be in effect.
+// layers is what layers/B/KEY say: one record for each config that a dynamic level sets. Of levels
+// that do not fit together none of the dynamic ones may be in effect.
 func (s *Server) layers() map[string]env.Record {
 	keys := maps.Clone(s.dynamic.all)
 	if keys == nil {
@@ -27,7 +28,8 @@ func (s *Server) layers() map[string]env.Record {
 		var all []any
 		for _, l := range dynconfig.ExplainBroker(key, s.Levels()) {
 			all = append(all, l.String())
-			if v, set := s.dynamic.current[l.Key]; value == nil && (l.Source == "DEFAULT_CONFIG" || set && v == l.Value) {
+			if v, set := s.dynamic.current[l.Key]; value == nil && (l.Source == "DEFAULT_CONFIG" ||
+				set && v == l.Value) {
 				value, source = l.Shown(), l.Source
 			}
 		}

@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// A normal stop without controlled shutdown closes the session: registration and /controller vanish together.
+// A normal stop without controlled shutdown closes the session: registration and /controller vanish
+// together.
 func TestStop(t *testing.T) {
 	w, _ := world(t, 1, 2)
 	start(t, w, 1, 2)
@@ -28,7 +29,8 @@ func TestStop(t *testing.T) {
 	require.True(t, w.Server(2).Controller().IsActive())
 }
 
-// 1.7: after an expiry the process registers again under a new broker epoch and its listeners read again.
+// 1.7: after an expiry the process registers again under a new broker epoch and its listeners read
+// again.
 func TestSessionExpiry(t *testing.T) {
 	w, store := world(t, 1, 2)
 	start(t, w, 1, 2)
@@ -42,11 +44,12 @@ func TestSessionExpiry(t *testing.T) {
 	require.Equal(t, server.Running, w.Server(2).State())
 }
 
-// 13.1: three attempts, controlled.shutdown.retry.backoff.ms apart, then the shutdown goes on. The controller is frozen, so
-// each attempt ends with controller.socket.timeout.ms.
+// 13.1: three attempts, controlled.shutdown.retry.backoff.ms apart, then the shutdown goes on. The
+// controller is frozen, so each attempt ends with controller.socket.timeout.ms.
 func TestControlledShutdownGivesUp(t *testing.T) {
 	w, _ := world(t, 1, 2)
-	require.NoError(t, w.SetBrokerProps(2, map[string]string{"controlled.shutdown.enable": "true", "controller.socket.timeout.ms": "1000"}))
+	require.NoError(t, w.SetBrokerProps(2, map[string]string{"controlled.shutdown.enable": "true",
+		"controller.socket.timeout.ms": "1000"}))
 	start(t, w, 1, 2)
 	s := w.Server(2)
 	require.NoError(t, w.PauseBroker(1))
@@ -61,10 +64,12 @@ func TestControlledShutdownGivesUp(t *testing.T) {
 		return done
 	}))
 	require.InDelta(t, 3*1000+2*5000, w.Now()-at, 100)
-	require.Equal(t, []server.State{server.Running, server.PendingControlledShutdown, server.ShuttingDown, server.NotRunning}, states)
+	require.Equal(t, []server.State{server.Running, server.PendingControlledShutdown,
+		server.ShuttingDown, server.NotRunning}, states)
 }
 
-// A process that is still starting cannot be shut down: it ends, and its registration stays until the session expires.
+// A process that is still starting cannot be shut down: it ends, and its registration stays until
+// the session expires.
 func TestStopWhileStarting(t *testing.T) {
 	w, _ := world(t, 1)
 	require.NoError(t, w.StartBroker(1))
@@ -76,13 +81,15 @@ func TestStopWhileStarting(t *testing.T) {
 	require.Equal(t, "Kafka server is still starting up, cannot shut down!", why)
 }
 
-// Every note tells exactly what the dump shows, also when a process ends by itself and starts again.
+// Every note tells exactly what the dump shows, also when a process ends by itself and starts
+// again.
 func TestDocumentOfAProcessThatEnds(t *testing.T) {
 	r := trace.NewRecorder()
 	w := sim.New(sim.Config{Setup: sim.Setup{Brokers: []sim.BrokerSetup{{ID: 1}, {ID: 2}}}, Seed: 1,
 		Store: zkmem.New(zkmem.Options{}), Recorder: r})
 	r.Sink = func(s *trace.Step) {
-		if s.Msg == "world.process-ended" || s.Kind == env.SessionCut || s.Kind == env.WatchLost || s.Kind == env.ReqDrop {
+		if s.Msg == "world.process-ended" || s.Kind == env.SessionCut || s.Kind == env.WatchLost ||
+			s.Kind == env.ReqDrop {
 			return // the world's own steps while it takes a process away
 		}
 		full := trace.NewDocument()

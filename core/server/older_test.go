@@ -13,18 +13,21 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Recording 33-isr-ibp26: registrations of version 4, a disabled /feature, no topic ids, and a leader that writes the ISR
-// and announces it later.
+// Recording 33-isr-ibp26: registrations of version 4, a disabled /feature, no topic ids, and a
+// leader that writes the ISR and announces it later.
 func TestISRThroughZooKeeper(t *testing.T) {
-	w, store := custom(t, map[string]string{"inter.broker.protocol.version": "2.6", "replica.lag.time.max.ms": "3000"}, ids(1, 2, 3)...)
+	w, store := custom(t, map[string]string{"inter.broker.protocol.version": "2.6",
+		"replica.lag.time.max.ms": "3000"}, ids(1, 2, 3)...)
 	start(t, w, 1, 2, 3)
 	require.Equal(t, `{"features":{},"version":1,"status":0}`, data(t, store, "/feature"))
 	require.Contains(t, data(t, store, "/brokers/ids/2"), `"version":4`)
 	require.NotContains(t, data(t, store, "/brokers/ids/2"), "features")
-	require.Equal(t, []string{"get /feature NONODE", "create /feature", "get /feature"}, store.asked(store.order[0], 0, "/feature"))
+	require.Equal(t, []string{"get /feature NONODE", "create /feature", "get /feature"},
+		store.asked(store.order[0], 0, "/feature"))
 	require.Empty(t, store.asked(store.order[1], 0, "/feature"), "no feature cache below 2.7-IV0")
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 3}, {3, 2}}})
-	require.Equal(t, `{"partitions":{"0":[2,3],"1":[3,2]},"adding_replicas":{},"removing_replicas":{},"version":3}`, data(t, store, "/brokers/topics/t"))
+	require.Equal(t, `{"partitions":{"0":[2,3],"1":[3,2]},"adding_replicas":{},"removing_replicas":{},"version":3}`,
+		data(t, store, "/brokers/topics/t"))
 
 	n, m := len(store.said[store.order[1]]), len(store.said[store.order[0]])
 	require.NoError(t, w.Lag(3, tp("t", 0), true))
@@ -35,27 +38,34 @@ func TestISRThroughZooKeeper(t *testing.T) {
 	require.Equal(t, []string{"set " + state}, store.asked(store.order[1], n, ""), "not announced yet")
 	require.Empty(t, store.asked(store.order[0], m, ""))
 	require.NoError(t, w.Warp(8000, 0, nil))
-	require.Equal(t, []string{"set " + state, "create /isr_change_notification/isr_change_"}, store.asked(store.order[1], n, ""))
-	require.Equal(t, []string{"children /isr_change_notification", "get /isr_change_notification/isr_change_0000000000", "get " + state,
-		"multi check /controller_epoch + delete /isr_change_notification/isr_change_0000000000", "children /isr_change_notification"},
+	require.Equal(t, []string{"set " + state, "create /isr_change_notification/isr_change_"},
+		store.asked(store.order[1], n, ""))
+	require.Equal(t, []string{"children /isr_change_notification",
+		"get /isr_change_notification/isr_change_0000000000", "get " + state,
+		"multi check /controller_epoch + delete /isr_change_notification/isr_change_0000000000",
+		"children /isr_change_notification"},
 		store.asked(store.order[0], m, ""))
 	known, _ := w.Server(1).Broker().CachedPartition(tp("t", 0))
 	require.Equal(t, []kafka.BrokerID{2}, known.ISR)
 
 	require.NoError(t, w.Lag(3, tp("t", 0), false))
 	require.NoError(t, w.RunToIdle(100_000, nil))
-	require.Equal(t, `{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,"isr":[2,3]}`, data(t, store, state))
+	require.Equal(t, `{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,"isr":[2,3]}`,
+		data(t, store, state))
 	known, _ = w.Server(1).Broker().CachedPartition(tp("t", 0))
 	require.Equal(t, []kafka.BrokerID{2, 3}, known.ISR, "idle only after the announcement")
 }
 
-// The leader's write meets a state that somebody else has written: it gives up until its next LeaderAndIsr.
+// The leader's write meets a state that somebody else has written: it gives up until its next
+// LeaderAndIsr.
 func TestISRThroughZooKeeperGivesUp(t *testing.T) {
-	w, store := custom(t, map[string]string{"inter.broker.protocol.version": "2.6", "replica.lag.time.max.ms": "3000"}, ids(1, 2, 3)...)
+	w, store := custom(t, map[string]string{"inter.broker.protocol.version": "2.6",
+		"replica.lag.time.max.ms": "3000"}, ids(1, 2, 3)...)
 	start(t, w, 1, 2, 3)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 3}}})
 	state := "/brokers/topics/t/partitions/0/state"
-	write(t, w, zk.Set, zk.Persistent, state, `{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,"isr":[2,3]}`)
+	write(t, w, zk.Set, zk.Persistent, state,
+		`{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,"isr":[2,3]}`)
 	n := len(store.said[store.order[1]])
 	require.NoError(t, w.Lag(3, tp("t", 0), true))
 	require.Empty(t, settled(t, w, w.AskBroker(2, request.Produce{TopicPartition: tp("t", 0), Records: 1}, "t-0")))
@@ -72,10 +82,14 @@ func TestReassignThroughZooKeeper(t *testing.T) {
 	start(t, w, 1, 2, 3, 4)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 1}}})
 	n := len(store.said[store.order[0]])
-	out := w.Ask(request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp("t", 0), Replicas: []kafka.BrokerID{3, 4}}}}, "t-0")
+	out := w.Ask(
+		request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp("t", 0),
+			Replicas: []kafka.BrokerID{3, 4}}}}, "t-0")
 	require.Empty(t, settled(t, w, out))
-	require.Equal(t, `{"partitions":{"0":[3,4]},"adding_replicas":{},"removing_replicas":{},"version":3}`, data(t, store, "/brokers/topics/t"))
-	require.Equal(t, `{"controller_epoch":1,"leader":3,"version":1,"leader_epoch":4,"isr":[3,4]}`, data(t, store, "/brokers/topics/t/partitions/0/state"))
+	require.Equal(t, `{"partitions":{"0":[3,4]},"adding_replicas":{},"removing_replicas":{},"version":3}`,
+		data(t, store, "/brokers/topics/t"))
+	require.Equal(t, `{"controller_epoch":1,"leader":3,"version":1,"leader_epoch":4,"isr":[3,4]}`,
+		data(t, store, "/brokers/topics/t/partitions/0/state"))
 	require.Equal(t, []string{"get", "multi", "get", "multi", "get", "multi", "get", "multi", "get"},
 		slices.Compact(words(store.asked(store.order[0], n, "/partitions/0/state"))),
 		"epoch; progress as often as the watch told of it, election; two replicas leave; the announcement")
@@ -115,14 +129,16 @@ func TestUpgrade(t *testing.T) {
 	start(t, w, 1)
 	require.Contains(t, data(t, store, "/brokers/ids/1"), `"version":5`)
 	require.Equal(t, `{"features":{},"version":1,"status":0}`, data(t, store, "/feature"))
-	require.Contains(t, data(t, store, "/brokers/topics/t/partitions/0/state"), `"isr":[2,1]`, "written by the leader at 2.6")
+	require.Contains(t, data(t, store, "/brokers/topics/t/partitions/0/state"), `"isr":[2,1]`,
+		"written by the leader at 2.6")
 	stop(2)
 	require.True(t, w.Server(1).Controller().IsActive())
 	require.Equal(t, `{"features":{},"version":1,"status":1}`, data(t, store, "/feature"))
 	require.Contains(t, data(t, store, "/brokers/topics/t"), `"topic_id":"`)
 }
 
-// Recording 35-logdir-failure: d-0 does not fit into the second directory, which fails with b-0 in it.
+// Recording 35-logdir-failure: d-0 does not fit into the second directory, which fails with b-0 in
+// it.
 func TestLogDirFailure(t *testing.T) {
 	w, store := custom(t, nil, sim.BrokerSetup{ID: 1}, sim.BrokerSetup{ID: 2, LogDirs: 2}, sim.BrokerSetup{ID: 3})
 	start(t, w, 1, 2, 3)
@@ -135,15 +151,24 @@ func TestLogDirFailure(t *testing.T) {
 	require.NoError(t, w.BlockLog(2, 1, "d-0", true))
 	n, m := len(store.said[store.order[0]]), len(store.said[store.order[1]])
 	create(t, w, request.NewTopic{Name: "d", Assignment: [][]kafka.BrokerID{{2, 1}}})
-	require.Equal(t, []string{"create /log_dir_event_notification/log_dir_event_"}, store.asked(store.order[1], m, "log_dir_event"))
-	require.Equal(t, []string{"children /log_dir_event_notification", "get /log_dir_event_notification/log_dir_event_0000000000",
-		"multi check /controller_epoch + delete /log_dir_event_notification/log_dir_event_0000000000", "children /log_dir_event_notification"},
+	require.Equal(t, []string{"create /log_dir_event_notification/log_dir_event_"},
+		store.asked(store.order[1], m, "log_dir_event"))
+	require.Equal(t, []string{"children /log_dir_event_notification",
+		"get /log_dir_event_notification/log_dir_event_0000000000",
+		"multi check /controller_epoch + delete /log_dir_event_notification/log_dir_event_0000000000",
+		"children /log_dir_event_notification"},
 		store.asked(store.order[0], n, "log_dir_event"))
-	for topic, want := range map[string]string{"a": `"leader":2,"version":1,"leader_epoch":0,"isr":[2,1]`, "b": `"leader":3,"version":1,"leader_epoch":1,"isr":[3]`,
-		"c": `"leader":2,"version":1,"leader_epoch":0,"isr":[2]`, "d": `"leader":2,"version":1,"leader_epoch":0,"isr":[2,1]`} {
-		require.Equal(t, `{"controller_epoch":1,`+want+"}", data(t, store, "/brokers/topics/"+topic+"/partitions/0/state"), topic)
+	for topic, want := range map[string]string{
+		"a": `"leader":2,"version":1,"leader_epoch":0,"isr":[2,1]`,
+		"b": `"leader":3,"version":1,"leader_epoch":1,"isr":[3]`,
+		"c": `"leader":2,"version":1,"leader_epoch":0,"isr":[2]`,
+		"d": `"leader":2,"version":1,"leader_epoch":0,"isr":[2,1]`,
+	} {
+		require.Equal(t, `{"controller_epoch":1,`+want+"}",
+			data(t, store, "/brokers/topics/"+topic+"/partitions/0/state"), topic)
 	}
-	require.Equal(t, "KAFKA_STORAGE_ERROR", settled(t, w, w.AskBroker(2, request.Produce{TopicPartition: tp("b", 0), Records: 1}, "b-0")))
+	require.Equal(t, "KAFKA_STORAGE_ERROR",
+		settled(t, w, w.AskBroker(2, request.Produce{TopicPartition: tp("b", 0), Records: 1}, "b-0")))
 	require.NoError(t, w.StopBroker(2))
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	require.NoError(t, w.BlockLog(2, 1, "d-0", false))
@@ -158,19 +183,26 @@ func TestLogDirFailure(t *testing.T) {
 	require.False(t, w.Running(2), "a broker without a live directory ends")
 }
 
-// Recording 41-listener-change: broker 2 rewrites its registration on its configuration thread and back.
+// Recording 41-listener-change: broker 2 rewrites its registration on its configuration thread and
+// back.
 func TestListenerChange(t *testing.T) {
 	w, store := custom(t, nil, ids(1, 2, 3)...)
 	start(t, w, 1, 2, 3)
 	n := len(store.said[store.order[1]])
-	require.Empty(t, settled(t, w, w.AskBroker(2, set("brokers", "2", "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,EXTRA:PLAINTEXT",
-		"listeners", "PLAINTEXT://broker2:9092,EXTRA://broker2:9093", "advertised.listeners", "PLAINTEXT://broker2:9092,EXTRA://broker2:9093"), "brokers/2")))
-	require.Equal(t, []string{"children /brokers/ids", "get /brokers/ids/1", "get /brokers/ids/2", "get /brokers/ids/3", "set /brokers/ids/2"},
+	require.Empty(t, settled(t, w,
+		w.AskBroker(2, set("brokers", "2", "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,EXTRA:PLAINTEXT",
+			"listeners", "PLAINTEXT://broker2:9092,EXTRA://broker2:9093", "advertised.listeners",
+			"PLAINTEXT://broker2:9092,EXTRA://broker2:9093"), "brokers/2")))
+	require.Equal(t, []string{"children /brokers/ids", "get /brokers/ids/1", "get /brokers/ids/2",
+		"get /brokers/ids/3", "set /brokers/ids/2"},
 		store.asked(store.order[1], n, "/brokers/ids"))
-	require.Contains(t, data(t, store, "/brokers/ids/2"), `"endpoints":["PLAINTEXT://broker2:9092","EXTRA://broker2:9093"]`)
+	require.Contains(t, data(t, store, "/brokers/ids/2"),
+		`"endpoints":["PLAINTEXT://broker2:9092","EXTRA://broker2:9093"]`)
 	extra := kafka.Endpoint{Listener: "EXTRA", Protocol: "PLAINTEXT", Host: "broker2", Port: 9093}
 	require.Contains(t, w.Server(3).Broker().AliveBrokers()[1].Endpoints, extra, "everybody was told")
-	require.Empty(t, settled(t, w, w.AskBroker(2, unset("brokers", "2", "listener.security.protocol.map", "listeners", "advertised.listeners"), "brokers/2")))
+	require.Empty(t,
+		settled(t, w, w.AskBroker(2, unset("brokers", "2", "listener.security.protocol.map",
+			"listeners", "advertised.listeners"), "brokers/2")))
 	require.Contains(t, data(t, store, "/brokers/ids/2"), `"endpoints":["PLAINTEXT://broker2:9092"]`)
 	require.NotContains(t, w.Server(3).Broker().AliveBrokers()[1].Endpoints, extra)
 	require.NoError(t, w.StopBroker(2))
@@ -178,7 +210,8 @@ func TestListenerChange(t *testing.T) {
 	require.False(t, w.Running(2))
 }
 
-// Recording 10-unclean-live-topic, and the same for all topics by the default of all brokers (kafka-controller.md 14.4).
+// Recording 10-unclean-live-topic, and the same for all topics by the default of all brokers
+// (kafka-controller.md 14.4).
 func TestUncleanElectionSwitchedOn(t *testing.T) {
 	w, store := custom(t, nil, ids(1, 2, 3)...)
 	start(t, w, 1, 2, 3)
@@ -199,17 +232,22 @@ func TestUncleanElectionSwitchedOn(t *testing.T) {
 	require.Contains(t, leader("b"), `"leader":3`)
 }
 
-// 4.3: a list that the validation lets pass and the broker cannot read hides the permission behind it.
+// 4.3: a list that the validation lets pass and the broker cannot read hides the permission behind
+// it.
 func TestUnreadableThrottle(t *testing.T) {
 	w, _ := custom(t, nil, ids(1)...)
 	start(t, w, 1)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1}}})
-	require.Empty(t, settled(t, w, w.Ask(set("topics", "t", "leader.replication.throttled.replicas", "0:1,,1:1", "unclean.leader.election.enable", "true"), "t")))
+	require.Empty(t,
+		settled(t, w, w.Ask(set("topics", "t", "leader.replication.throttled.replicas", "0:1,,1:1",
+			"unclean.leader.election.enable", "true"), "t")))
 	require.Equal(t, "0:1,,1:1", w.Server(1).Config().Config("topics", "t")["leader.replication.throttled.replicas"])
-	require.Equal(t, "INVALID_REQUEST", settled(t, w, w.Ask(set("topics", "t", "leader.replication.throttled.replicas", "0"), "t")))
+	require.Equal(t, "INVALID_REQUEST",
+		settled(t, w, w.Ask(set("topics", "t", "leader.replication.throttled.replicas", "0"), "t")))
 }
 
-// kafka-znodes-and-config.md 6.4: after ZooKeeper's tree was wiped a broker finds another cluster than its disk's.
+// kafka-znodes-and-config.md 6.4: after ZooKeeper's tree was wiped a broker finds another cluster
+// than its disk's.
 func TestAnotherClustersDisk(t *testing.T) {
 	w, _ := custom(t, nil, ids(1)...)
 	start(t, w, 1)

@@ -8,8 +8,9 @@ import (
 	"controllerscope/core/request"
 )
 
-// electLeaders hands an election to the controller and answers when the metadata cache shows what was elected. With all
-// partitions asked for, those that need no election are left out of the answer.
+// electLeaders hands an election to the controller and answers when the metadata cache shows what
+// was elected. With all partitions asked for, those that need no election are left out of the
+// answer.
 // Kafka: KafkaApis.handleElectReplicaLeader, ReplicaManager.electLeaders.
 func (s *Server) electLeaders(r request.ElectLeaders, reply func(request.Response)) {
 	tps, all := r.Partitions, r.Partitions == nil
@@ -34,8 +35,12 @@ func (s *Server) electLeaders(r request.ElectLeaders, reply func(request.Respons
 	})
 }
 
-// elections is the answer: the results, grouped by topic, each group in the order of the map that Kafka keeps them in.
-func elections(order kafka.Order, r request.ElectLeaders, results map[kafka.TopicPartition]controller.ElectionResult, late []kafka.TopicPartition, all bool) request.PartitionResponse {
+// elections is the answer: the results, grouped by topic, each group in the order of the map that
+// Kafka keeps them in.
+func elections(
+	order kafka.Order, r request.ElectLeaders, results map[kafka.TopicPartition]controller.ElectionResult,
+	late []kafka.TopicPartition, all bool,
+) request.PartitionResponse {
 	answer := request.PartitionResponse{Of: r.Kind()}
 	for _, tp := range order.GroupedByTopic(kafka.PartitionKeys(order, results, nil)) {
 		x := request.PartitionResult{TopicPartition: tp, Error: results[tp].Error}
@@ -50,14 +55,16 @@ func elections(order kafka.Order, r request.ElectLeaders, results map[kafka.Topi
 	return answer
 }
 
-// alterReassignments hands reassignments to the controller. Kafka: KafkaApis.handleAlterPartitionReassignmentsRequest.
+// alterReassignments hands reassignments to the controller. Kafka:
+// KafkaApis.handleAlterPartitionReassignmentsRequest.
 func (s *Server) alterReassignments(r request.AlterPartitionReassignments, reply func(request.Response)) {
 	s.controller.AlterPartitionReassignments(r.Partitions, func(results []request.PartitionResult, err kafka.Error) {
 		reply(request.PartitionResponse{Of: r.Kind(), Error: err, Partitions: grouped(s.set.order, results)})
 	})
 }
 
-// grouped puts results into the order in which Kafka answers: by topic, each group as the map that it keeps them in.
+// grouped puts results into the order in which Kafka answers: by topic, each group as the map that
+// it keeps them in.
 func grouped(order kafka.Order, results []request.PartitionResult) []request.PartitionResult {
 	if order == kafka.Sorted {
 		return results

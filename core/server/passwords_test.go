@@ -14,10 +14,14 @@ import (
 
 const keystore = "listener.name.ext.ssl.keystore.password"
 
-// secretWorld is a world over a store with broker 1 started, and these properties besides the usual ones.
+// secretWorld is a world over a store with broker 1 started, and these properties besides the usual
+// ones.
 func secretWorld(t *testing.T, store zk.Store, props map[string]string) *sim.World {
-	setup := sim.Setup{Props: map[string]string{"controlled.shutdown.enable": "false", "auto.leader.rebalance.enable": "false",
-		"password.encoder.iterations": "1024"}, Brokers: []sim.BrokerSetup{{ID: 1}}}
+	setup := sim.Setup{
+		Props: map[string]string{"controlled.shutdown.enable": "false", "auto.leader.rebalance.enable": "false",
+			"password.encoder.iterations": "1024"},
+		Brokers: []sim.BrokerSetup{{ID: 1}},
+	}
 	maps.Copy(setup.Props, props)
 	w := sim.New(sim.Config{Setup: setup, Seed: 1, Store: store})
 	t.Cleanup(func() { require.NoError(t, w.Close()) })
@@ -47,14 +51,17 @@ func restart(t *testing.T, w *sim.World, store *tap, props map[string]string) *s
 	return secretWorld(t, store, props)
 }
 
-// 4.7: a password needs password.encoder.secret, is stored encrypted, and is encrypted anew at start-up when the secret has
-// changed and the old one is still given; without the old one it is dropped.
+// 4.7: a password needs password.encoder.secret, is stored encrypted, and is encrypted anew at
+// start-up when the secret has changed and the old one is still given; without the old one it is
+// dropped.
 func TestPasswords(t *testing.T) {
 	store := newTap()
 	w := secretWorld(t, store, nil)
 	refused := setPassword(t, w, "hush")
 	require.Equal(t, "INVALID_REQUEST", refused.Error.Error())
-	require.Equal(t, "Invalid config value for resource ConfigResource(type=BROKER, name='1'): Password encoder secret not configured", refused.Message)
+	require.Equal(t,
+		"Invalid config value for resource ConfigResource(type=BROKER, name='1'): Password encoder "+
+			"secret not configured", refused.Message)
 
 	w = restart(t, w, store, map[string]string{"password.encoder.secret": "first"})
 	require.Equal(t, "NONE", setPassword(t, w, "hush").Error.Error())
@@ -63,12 +70,15 @@ func TestPasswords(t *testing.T) {
 	require.NotContains(t, first, "hush")
 	require.Equal(t, "hush", w.Server(1).Levels().Own[keystore])
 
-	w = restart(t, w, store, map[string]string{"password.encoder.secret": "second", "password.encoder.old.secret": "first"})
+	w = restart(t, w, store, map[string]string{"password.encoder.secret": "second",
+		"password.encoder.old.secret": "first"})
 	second := storedConfig(t, store)
 	require.NotEqual(t, first, second)
 	require.Equal(t, "hush", w.Server(1).Levels().Own[keystore])
 	said := strings.Join(store.since(lastSession(store), 0), "\n")
-	require.Contains(t, said, "set /config/brokers/1\ncreate /config/changes NODEEXISTS\ncreate /config/changes/config_change_", "and everybody is told")
+	require.Contains(t, said,
+		"set /config/brokers/1\ncreate /config/changes NODEEXISTS\ncreate /config/changes/config_change_",
+		"and everybody is told")
 
 	w = restart(t, w, store, map[string]string{"password.encoder.secret": "second"})
 	require.Equal(t, "hush", w.Server(1).Levels().Own[keystore])

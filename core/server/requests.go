@@ -13,8 +13,8 @@ type received struct {
 	reply func(request.Response)
 }
 
-// Receive implements request.Handler. Requests that come before the process is RUNNING wait; after it began to shut down
-// they stay without an answer.
+// Receive implements request.Handler. Requests that come before the process is RUNNING wait; after
+// it began to shut down they stay without an answer.
 func (s *Server) Receive(_ string, r request.Request, reply func(request.Response)) {
 	switch {
 	case s.processing:
@@ -24,7 +24,8 @@ func (s *Server) Receive(_ string, r request.Request, reply func(request.Respons
 	}
 }
 
-// open begins to process requests, first those that came early. Kafka: SocketServer.startProcessingRequests.
+// open begins to process requests, first those that came early. Kafka:
+// SocketServer.startProcessingRequests.
 func (s *Server) open() {
 	s.processing = true
 	early := s.waiting
@@ -34,7 +35,8 @@ func (s *Server) open() {
 	}
 }
 
-// handle answers a request; what may block on ZooKeeper runs on a thread of its own. Kafka: KafkaApis.handle.
+// handle answers a request; what may block on ZooKeeper runs on a thread of its own. Kafka:
+// KafkaApis.handle.
 func (s *Server) handle(r request.Request, reply func(request.Response)) {
 	if s.refuse(r, reply) {
 		return

@@ -1,7 +1,9 @@
-// Package server is one Kafka process: a ZooKeeper session, a broker, a controller, the dynamic configuration and the
-// handlers of API requests, with the start-up and the shutdown of Kafka 2.8.2. It is the same in the world and live.
+// Package server is one Kafka process: a ZooKeeper session, a broker, a controller, the dynamic
+// configuration and the handlers of API requests, with the start-up and the shutdown of Kafka
+// 2.8.2. It is the same in the world and live.
 //
-// Threads: startup, shutdown, controller, config, feature, zk-reinit, and api-N for each request that may block.
+// Threads: startup, shutdown, controller, config, feature, zk-reinit, and api-N for each request
+// that may block.
 package server
 
 import (
@@ -44,8 +46,14 @@ const (
 	ShuttingDown              State = 7
 )
 
-var stateNames = map[State]string{NotRunning: "NOT_RUNNING", Starting: "STARTING", Recovery: "RECOVERY", Running: "RUNNING",
-	PendingControlledShutdown: "PENDING_CONTROLLED_SHUTDOWN", ShuttingDown: "SHUTTING_DOWN"}
+var stateNames = map[State]string{
+	NotRunning:                "NOT_RUNNING",
+	Starting:                  "STARTING",
+	Recovery:                  "RECOVERY",
+	Running:                   "RUNNING",
+	PendingControlledShutdown: "PENDING_CONTROLLED_SHUTDOWN",
+	ShuttingDown:              "SHUTTING_DOWN",
+}
 
 func (s State) String() string { return stateNames[s] }
 
@@ -105,19 +113,39 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Net) *Server {
 	}
 	s.config = dynconfig.New(e, s.zk, cfg.ID, s.configHandlers(), cfg.Disk.HasTopic)
 	s.broker = broker.New(broker.Config{ID: cfg.ID, Listener: set.listener, ReplicaLagTimeMaxMS: set.lagTimeMaxMS,
-		FetchBackoffMS: set.fetchBackoffMS, SocketTimeoutMS: set.socketTimeoutMS, Fetching: set.autoAlterIsr, BrokerEpoch: func() int64 { return s.epoch },
+		FetchBackoffMS: set.fetchBackoffMS, SocketTimeoutMS: set.socketTimeoutMS,
+		Fetching: set.autoAlterIsr, BrokerEpoch: func() int64 { return s.epoch },
 		TopicConfig: s.readTopicConfig, SetLogConfig: s.config.SetLogConfig,
-		ISRs: isrs, LogDirFailed: func() error { return s.zk.PropagateLogDirEvent(cfg.ID) }, Halt: s.end}, e, net, cfg.Disk)
-	s.controller = controller.New(controller.Config{BrokerID: cfg.ID, Protocol: set.protocol, Listener: set.listener, AutoLeaderRebalance: set.autoRebalance,
-		LeaderImbalancePercentage: set.imbalancePercent, LeaderImbalanceCheckIntervalSeconds: set.imbalanceSeconds,
-		UncleanLeaderElection: set.unclean, DeleteTopic: set.deleteTopic, Order: set.order, RegisterBroker: s.register,
-		PruneDeletedPartitions: cfg.PruneDeletedPartitions,
-		FeatureVersion:         func() int32 { return s.features.version }}, e, s.zk, net)
+		ISRs: isrs, LogDirFailed: func() error {
+			return s.zk.PropagateLogDirEvent(cfg.ID)
+		}, Halt: s.end}, e, net, cfg.Disk)
+	s.controller = controller.New(controller.Config{
+		BrokerID:                            cfg.ID,
+		Protocol:                            set.protocol,
+		Listener:                            set.listener,
+		AutoLeaderRebalance:                 set.autoRebalance,
+		LeaderImbalancePercentage:           set.imbalancePercent,
+		LeaderImbalanceCheckIntervalSeconds: set.imbalanceSeconds,
+		UncleanLeaderElection:               set.unclean,
+		DeleteTopic:                         set.deleteTopic,
+		Order:                               set.order,
+		RegisterBroker:                      s.register,
+		PruneDeletedPartitions:              cfg.PruneDeletedPartitions,
+		FeatureVersion:                      func() int32 { return s.features.version },
+	}, e, s.zk, net)
 	s.passwords = s.passwordEncoder("password.encoder.secret")
 	s.changes = dynconfig.InertChanges(e, s.zk, cfg.ID, cfg.Props)
-	s.admin = admin.New(admin.Config{BrokerID: cfg.ID, NumPartitions: set.numPartitions, ReplicationFactor: set.replicationFactor,
-		DeleteTopic: set.deleteTopic, TimeoutMS: set.requestTimeoutMS,
-		TopicIDs: set.protocol >= kafka.V2_8_IV0, QueuedForDeletion: s.controller.IsQueuedUpForDeletion, ValidateBroker: s.validateBroker, Passwords: s.passwords}, e, s.zk, s.broker)
+	s.admin = admin.New(admin.Config{
+		BrokerID:          cfg.ID,
+		NumPartitions:     set.numPartitions,
+		ReplicationFactor: set.replicationFactor,
+		DeleteTopic:       set.deleteTopic,
+		TimeoutMS:         set.requestTimeoutMS,
+		TopicIDs:          set.protocol >= kafka.V2_8_IV0,
+		QueuedForDeletion: s.controller.IsQueuedUpForDeletion,
+		ValidateBroker:    s.validateBroker,
+		Passwords:         s.passwords,
+	}, e, s.zk, s.broker)
 	return s
 }
 
@@ -128,8 +156,9 @@ func (s *Server) Start() {
 	s.e.Go("startup", s.startup)
 }
 
-// Stop begins the shutdown on the thread "shutdown". A process that is still starting up cannot be shut down: it ends as
-// it stands, and its session lingers. Kafka: the shutdown hook with KafkaServer.shutdown.
+// Stop begins the shutdown on the thread "shutdown". A process that is still starting up cannot be
+// shut down: it ends as it stands, and its session lingers. Kafka: the shutdown hook with
+// KafkaServer.shutdown.
 func (s *Server) Stop() {
 	if s.starting {
 		s.end("Kafka server is still starting up, cannot shut down!")
@@ -138,7 +167,8 @@ func (s *Server) Stop() {
 	s.hook("")
 }
 
-// fatal ends the process as a thread with a fatal error does: the hook shuts it down, as SIGTERM would, if it had started.
+// fatal ends the process as a thread with a fatal error does: the hook shuts it down, as SIGTERM
+// would, if it had started.
 // Kafka: FatalExitError in ShutdownableThread.run, Exit.exit.
 func (s *Server) fatal(err error) {
 	if s.starting {
@@ -164,7 +194,8 @@ func (s *Server) State() State { return s.state }
 // Epoch is the broker epoch of the process's own registration, 0 before it.
 func (s *Server) Epoch() int64 { return s.epoch }
 
-// ControllerID is the controller that the process's metadata cache names: where an admin client is sent.
+// ControllerID is the controller that the process's metadata cache names: where an admin client is
+// sent.
 func (s *Server) ControllerID() kafka.BrokerID { return s.broker.ActiveController() }
 
 // Controller, Broker and Config are the parts of the process.
@@ -182,7 +213,8 @@ func (s *Server) setState(state State, changes ...env.Change) {
 }
 
 // register writes the registration of this process and keeps its czxid as the broker epoch.
-// Kafka: KafkaZkClient.registerBroker as KafkaServer.startup and processRegisterBrokerAndReelect call it.
+// Kafka: KafkaZkClient.registerBroker as KafkaServer.startup and processRegisterBrokerAndReelect
+// call it.
 func (s *Server) register() (int64, error) {
 	epoch, err := s.zk.RegisterBroker(s.info)
 	if err != nil {
@@ -200,7 +232,8 @@ func (s *Server) register() (int64, error) {
 	return epoch, nil
 }
 
-// readTopicConfig reads the config that a log is created with. Where the session ends meanwhile Kafka gives up.
+// readTopicConfig reads the config that a log is created with. Where the session ends meanwhile
+// Kafka gives up.
 func (s *Server) readTopicConfig(topic string) (map[string]string, error) {
 	for {
 		config, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, topic)
@@ -224,8 +257,13 @@ func (s *Server) end(why string) {
 	}
 	s.state = NotRunning
 	if s.e.Tracing() {
-		s.e.Note(env.Note{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.exit", Args: []env.Arg{env.A("why", why)},
-			Changes: append(changes, env.Set(env.Int(NotRunning), "broker", s.id, "state"))})
+		s.e.Note(env.Note{
+			Kind:    env.BrokerState,
+			Entity:  "broker " + s.id,
+			Msg:     "server.exit",
+			Args:    []env.Arg{env.A("why", why)},
+			Changes: append(changes, env.Set(env.Int(NotRunning), "broker", s.id, "state")),
+		})
 	}
 }
 
@@ -251,10 +289,40 @@ func (s *Server) Dump(d env.Dump) {
 
 // Messages documents the keys of this package's notes.
 var Messages = []env.Message{
-	{Key: "server.state", Src: "server.(*Server).setState", Kafka: "BrokerState", Article: "S2", Args: []string{"state", "value"}},
-	{Key: "server.registered", Src: "server.(*Server).register", Kafka: "KafkaZkClient.registerBroker", Article: "S2", Args: []string{"epoch"}},
-	{Key: "server.config.dropped", Src: "server.(*Server).brokerConfigChanged", Kafka: "DynamicBrokerConfig.fromPersistentProps", Article: "S4", Args: []string{"entity", "keys"}},
-	{Key: "server.config.layers", Src: "server.(*Server).noteLayers", Kafka: "DynamicBrokerConfig.updateCurrentConfig", Article: "S4", Args: []string{"keys"}},
+	{
+		Key:     "server.state",
+		Src:     "server.(*Server).setState",
+		Kafka:   "BrokerState",
+		Article: "S2",
+		Args:    []string{"state", "value"},
+	},
+	{
+		Key:     "server.registered",
+		Src:     "server.(*Server).register",
+		Kafka:   "KafkaZkClient.registerBroker",
+		Article: "S2",
+		Args:    []string{"epoch"},
+	},
+	{
+		Key:     "server.config.dropped",
+		Src:     "server.(*Server).brokerConfigChanged",
+		Kafka:   "DynamicBrokerConfig.fromPersistentProps",
+		Article: "S4",
+		Args:    []string{"entity", "keys"},
+	},
+	{
+		Key:     "server.config.layers",
+		Src:     "server.(*Server).noteLayers",
+		Kafka:   "DynamicBrokerConfig.updateCurrentConfig",
+		Article: "S4",
+		Args:    []string{"keys"},
+	},
 	{Key: "server.exit", Src: "server.(*Server).end", Kafka: "KafkaServer.startup", Args: []string{"why"}},
-	{Key: "server.shutdown.controlled", Src: "server.(*Server).controlledShutdown", Kafka: "KafkaServer.controlledShutdown", Article: "S2", Args: []string{"attempt", "controller", "outcome"}},
+	{
+		Key:     "server.shutdown.controlled",
+		Src:     "server.(*Server).controlledShutdown",
+		Kafka:   "KafkaServer.controlledShutdown",
+		Article: "S2",
+		Args:    []string{"attempt", "controller", "outcome"},
+	},
 }

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// settings are the entries of server.properties that this code reads, under Kafka's names and with Kafka's defaults.
+// settings are the entries of server.properties that this code reads, under Kafka's names and with
+// Kafka's defaults.
 type settings struct {
 	sessionTimeoutMS   int32 // zookeeper.session.timeout.ms
 	connectTimeoutMS   int64 // zookeeper.connection.timeout.ms; 0 is the session timeout
@@ -34,7 +35,8 @@ type settings struct {
 	autoAlterIsr       bool        // scope.alterisr.auto, ours: followers fetch and leaders propose ISRs by themselves
 }
 
-// readers says how each entry is read. An entry that is not here is kept by nobody: Kafka accepts unknown names too.
+// readers says how each entry is read. An entry that is not here is kept by nobody: Kafka accepts
+// unknown names too.
 func (s *settings) readers() map[string]reader {
 	return map[string]reader{
 		"zookeeper.session.timeout.ms":            number(&s.sessionTimeoutMS, 1),
@@ -75,10 +77,26 @@ func CheckProps(props map[string]string) error {
 }
 
 func parseSettings(props map[string]string) (settings, error) {
-	s := settings{sessionTimeoutMS: 18000, maxInFlight: 10, listener: "PLAINTEXT", controlledShutdown: true, shutdownRetries: 3,
-		shutdownBackoffMS: 5000, socketTimeoutMS: 30000, lagTimeMaxMS: 30000, fetchBackoffMS: 1000, numPartitions: 1,
-		replicationFactor: 1, requestTimeoutMS: 30000, deleteTopic: true, autoRebalance: true, imbalancePercent: 10,
-		imbalanceSeconds: 300, autoAlterIsr: true, protocol: kafka.LatestAPIVersion()}
+	s := settings{
+		sessionTimeoutMS:   18000,
+		maxInFlight:        10,
+		listener:           "PLAINTEXT",
+		controlledShutdown: true,
+		shutdownRetries:    3,
+		shutdownBackoffMS:  5000,
+		socketTimeoutMS:    30000,
+		lagTimeMaxMS:       30000,
+		fetchBackoffMS:     1000,
+		numPartitions:      1,
+		replicationFactor:  1,
+		requestTimeoutMS:   30000,
+		deleteTopic:        true,
+		autoRebalance:      true,
+		imbalancePercent:   10,
+		imbalanceSeconds:   300,
+		autoAlterIsr:       true,
+		protocol:           kafka.LatestAPIVersion(),
+	}
 	readers := s.readers()
 	for _, key := range kafka.SortedKeys(props) {
 		if read := readers[key]; read != nil {

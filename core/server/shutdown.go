@@ -11,8 +11,9 @@ import (
 
 var errSocketTimeout = errors.New("controller.socket.timeout.ms passed without an answer")
 
-// shutdown stops what has been started. It runs on the thread "shutdown", or on "startup" when the start-up failed.
-// Closing the ZooKeeper session takes the registration and /controller away together. Kafka: KafkaServer.shutdown.
+// shutdown stops what has been started. It runs on the thread "shutdown", or on "startup" when the
+// start-up failed. Closing the ZooKeeper session takes the registration and /controller away
+// together. Kafka: KafkaServer.shutdown.
 func (s *Server) shutdown() {
 	s.stopping = true
 	if s.complete && s.set.controlledShutdown {
@@ -39,8 +40,8 @@ func (s *Server) shutdown() {
 	s.complete = false
 }
 
-// controlledShutdown asks the controller to move leaderships away, a few times if need be; then the shutdown goes on
-// either way. Kafka: KafkaServer.controlledShutdown.
+// controlledShutdown asks the controller to move leaderships away, a few times if need be; then the
+// shutdown goes on either way. Kafka: KafkaServer.controlledShutdown.
 func (s *Server) controlledShutdown() {
 	s.setState(PendingControlledShutdown)
 	c := &shutdownConn{s: s}
@@ -48,7 +49,8 @@ func (s *Server) controlledShutdown() {
 		outcome := c.attempt()
 		if s.e.Tracing() {
 			s.e.Note(env.Note{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.shutdown.controlled",
-				Args: []env.Arg{env.A("attempt", env.Int(s.set.shutdownRetries-left+1)), env.A("controller", env.Int(c.id())), env.A("outcome", outcome)}})
+				Args: []env.Arg{env.A("attempt", env.Int(s.set.shutdownRetries-left+1)),
+					env.A("controller", env.Int(c.id())), env.A("outcome", outcome)}})
 		}
 		if outcome == kafka.NONE.Error() {
 			break
@@ -60,8 +62,8 @@ func (s *Server) controlledShutdown() {
 	c.close()
 }
 
-// shutdownConn is the connection to the controller over several attempts: it is made anew when the controller or its
-// address changed, or after it broke.
+// shutdownConn is the connection to the controller over several attempts: it is made anew when the
+// controller or its address changed, or after it broke.
 type shutdownConn struct {
 	s      *Server
 	to     *kafka.Broker
@@ -137,13 +139,16 @@ func (c *shutdownConn) ask() (answer request.Response, err error) {
 			answer, err, done = r, e, true
 		}
 	}
-	cancel := c.s.e.After(env.Timer{Name: "controller-socket", MS: c.s.set.socketTimeoutMS, Quiet: true}, func() { finish(nil, errSocketTimeout) })
+	cancel := c.s.e.After(env.Timer{Name: "controller-socket", MS: c.s.set.socketTimeoutMS, Quiet: true}, func() {
+		finish(nil, errSocketTimeout)
+	})
 	c.s.requests++
 	epoch := c.s.epoch
 	if c.s.set.protocol < kafka.V2_2_IV0 { // version 1 of the request has no epoch
 		epoch = kafka.UnknownBrokerEpoch
 	}
-	c.s.net.Send(c.conn, "s"+itoa(c.s.requests), request.ControlledShutdown{BrokerID: c.s.cfg.ID, BrokerEpoch: epoch}, finish)
+	c.s.net.Send(c.conn, "s"+itoa(c.s.requests), request.ControlledShutdown{BrokerID: c.s.cfg.ID,
+		BrokerEpoch: epoch}, finish)
 	c.s.e.Wait("controlled-shutdown", func() bool { return done })
 	cancel()
 	return answer, err

@@ -9,14 +9,15 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// The topics whose partition counts the coordinators read at start. Kafka: Topic.GROUP_METADATA_TOPIC_NAME,
-// TRANSACTION_STATE_TOPIC_NAME.
+// The topics whose partition counts the coordinators read at start. Kafka:
+// Topic.GROUP_METADATA_TOPIC_NAME, TRANSACTION_STATE_TOPIC_NAME.
 const (
 	groupTopic       = "__consumer_offsets"
 	transactionTopic = "__transaction_state"
 )
 
-// startup is the start-up thread. Whatever fails shuts down what has been started and ends the process.
+// startup is the start-up thread. Whatever fails shuts down what has been started and ends the
+// process.
 // Kafka: KafkaServer.startup.
 func (s *Server) startup() {
 	err := s.bad
@@ -38,7 +39,8 @@ func (s *Server) startup() {
 	s.open()
 }
 
-// connect opens the ZooKeeper session and makes sure of the paths that every broker needs. Kafka: initZkClient.
+// connect opens the ZooKeeper session and makes sure of the paths that every broker needs. Kafka:
+// initZkClient.
 func (s *Server) connect() error {
 	if err := s.zk.Connect(); err != nil {
 		return err
@@ -58,8 +60,9 @@ func (s *Server) initFeatures() error {
 	return s.features.init(ms)
 }
 
-// readClusterID reads or draws the cluster's id and compares it with meta.properties: a broker whose logs are another
-// cluster's does not start. Kafka: getOrGenerateClusterId, getBrokerMetadataAndOfflineDirs.
+// readClusterID reads or draws the cluster's id and compares it with meta.properties: a broker
+// whose logs are another cluster's does not start. Kafka: getOrGenerateClusterId,
+// getBrokerMetadataAndOfflineDirs.
 func (s *Server) readClusterID() error {
 	id, found, err := s.zk.GetClusterID()
 	if err == nil && !found {
@@ -69,13 +72,15 @@ func (s *Server) readClusterID() error {
 		return err
 	}
 	if stored := s.cfg.Disk.ClusterID; stored != "" && stored != id {
-		return fmt.Errorf("the cluster id %s doesn't match the stored cluster id %s in meta.properties: the broker is trying to join the wrong cluster", id, stored)
+		return fmt.Errorf("the cluster id %s doesn't match the stored cluster id %s in "+
+			"meta.properties: the broker is trying to join the wrong cluster", id, stored)
 	}
 	s.clusterID = id
 	return nil
 }
 
-// readDynamicConfig reads the two levels of the broker's dynamic configuration. Kafka: DynamicBrokerConfig.initialize.
+// readDynamicConfig reads the two levels of the broker's dynamic configuration. Kafka:
+// DynamicBrokerConfig.initialize.
 func (s *Server) readDynamicConfig() error {
 	all, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeBrokers, zkdata.DefaultEntity)
 	if err != nil {
@@ -91,8 +96,8 @@ func (s *Server) readDynamicConfig() error {
 	return s.takeOver(all, own)
 }
 
-// reencoded has the broker's own passwords encrypted with the new secret when the old one is still configured, and tells
-// everybody. Kafka: DynamicBrokerConfig.maybeReEncodePasswords.
+// reencoded has the broker's own passwords encrypted with the new secret when the old one is still
+// configured, and tells everybody. Kafka: DynamicBrokerConfig.maybeReEncodePasswords.
 func (s *Server) reencoded(own map[string]string) (map[string]string, error) {
 	old := s.passwordEncoder("password.encoder.old.secret")
 	if old == nil {
@@ -108,7 +113,8 @@ func (s *Server) reencoded(own map[string]string) (map[string]string, error) {
 	return own, s.zk.CreateConfigChangeNotification(zkdata.ConfigTypeBrokers + "/" + s.id)
 }
 
-// recoverLogs enters RECOVERY, always, and reads the config of each topic, one after the other. Kafka: LogManager.startup.
+// recoverLogs enters RECOVERY, always, and reads the config of each topic, one after the other.
+// Kafka: LogManager.startup.
 func (s *Server) recoverLogs() error {
 	s.setState(Recovery)
 	topics, err := s.zk.GetAllTopicsInCluster(false)
@@ -137,7 +143,8 @@ func (s *Server) startBroker() error {
 	return nil
 }
 
-// checkEndpoints refuses an address that another registered broker advertises. Kafka: KafkaServer.createBrokerInfo.
+// checkEndpoints refuses an address that another registered broker advertises. Kafka:
+// KafkaServer.createBrokerInfo.
 func (s *Server) checkEndpoints(endpoints []kafka.Endpoint) error {
 	others, err := s.zk.GetAllBrokersInCluster()
 	if err != nil {
@@ -171,7 +178,8 @@ func (s *Server) startController() error {
 	return nil
 }
 
-// startCoordinators reads what the group and the transaction coordinator read, and claims a block of producer ids.
+// startCoordinators reads what the group and the transaction coordinator read, and claims a block
+// of producer ids.
 func (s *Server) startCoordinators() error {
 	if _, _, err := s.zk.GetTopicPartitionCount(groupTopic); err != nil {
 		return err
@@ -183,7 +191,8 @@ func (s *Server) startCoordinators() error {
 	return err
 }
 
-// startConfig starts what listens to notifications. Kafka: KafkaServer.startup, from the authorizer on.
+// startConfig starts what listens to notifications. Kafka: KafkaServer.startup, from the authorizer
+// on.
 func (s *Server) startConfig() error {
 	s.configUp = true
 	for _, c := range s.changes {

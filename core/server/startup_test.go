@@ -14,8 +14,10 @@ import (
 
 // pathsMade are the creates of a later start: every path is there already.
 func pathsMade() (list []string) {
-	for _, p := range []string{"/consumers", "/brokers/ids", "/brokers/topics", "/config/changes", "/admin/delete_topics", "/brokers/seqid",
-		"/isr_change_notification", "/latest_producer_id_block", "/log_dir_event_notification", "/config/topics", "/config/clients",
+	for _, p := range []string{"/consumers", "/brokers/ids", "/brokers/topics", "/config/changes",
+		"/admin/delete_topics", "/brokers/seqid",
+		"/isr_change_notification", "/latest_producer_id_block", "/log_dir_event_notification",
+		"/config/topics", "/config/clients",
 		"/config/users", "/config/brokers", "/config/ips"} {
 		list = append(list, "create "+p+" NODEEXISTS")
 	}
@@ -28,15 +30,19 @@ func TestFirstStart(t *testing.T) {
 	start(t, w, 1)
 	lanes := store.lanes(store.order[0])
 	require.Equal(t, []string{
-		"create /consumers", "create /brokers/ids NONODE", "create /brokers", "create /brokers/ids", "create /brokers/topics",
+		"create /consumers", "create /brokers/ids NONODE", "create /brokers", "create /brokers/ids",
+		"create /brokers/topics",
 		"create /config/changes NONODE", "create /config", "create /config/changes",
 		"create /admin/delete_topics NONODE", "create /admin", "create /admin/delete_topics",
-		"create /brokers/seqid", "create /isr_change_notification", "create /latest_producer_id_block", "create /log_dir_event_notification",
-		"create /config/topics", "create /config/clients", "create /config/users", "create /config/brokers", "create /config/ips",
+		"create /brokers/seqid", "create /isr_change_notification", "create /latest_producer_id_block",
+		"create /log_dir_event_notification",
+		"create /config/topics", "create /config/clients", "create /config/users",
+		"create /config/brokers", "create /config/ips",
 		"get /cluster/id NONODE", "create /cluster/id NONODE", "create /cluster", "create /cluster/id",
 		"get /config/brokers/<default> NONODE", "get /config/brokers/1 NONODE",
 		"children /brokers/topics", "children /brokers/ids", "create /brokers/ids/1 + set /brokers/ids/1",
-		"get /brokers/topics/__consumer_offsets NONODE", "get /latest_producer_id_block", "set /latest_producer_id_block",
+		"get /brokers/topics/__consumer_offsets NONODE", "get /latest_producer_id_block",
+		"set /latest_producer_id_block",
 		"get /brokers/topics/__transaction_state NONODE",
 		"children /config/topics", "children /config/clients", "children /config/users", "children /config/users",
 		"children /config/ips", "children /config/brokers"}, withoutMulti(lanes["startup"]))
@@ -63,15 +69,18 @@ func TestLaterStarts(t *testing.T) {
 	start(t, w, 1, 2)
 	lanes := store.lanes(store.order[1])
 	later := func(id string, reads ...string) []string {
-		list := append(pathsMade(), "get /cluster/id", "get /config/brokers/<default> NONODE", "get /config/brokers/"+id+" NONODE")
+		list := append(pathsMade(), "get /cluster/id", "get /config/brokers/<default> NONODE",
+			"get /config/brokers/"+id+" NONODE")
 		list = append(list, reads...)
 		return append(list, "create /brokers/ids/"+id+" + set /brokers/ids/"+id,
-			"get /brokers/topics/__consumer_offsets NONODE", "get /latest_producer_id_block", "set /latest_producer_id_block",
+			"get /brokers/topics/__consumer_offsets NONODE", "get /latest_producer_id_block",
+			"set /latest_producer_id_block",
 			"get /brokers/topics/__transaction_state NONODE",
 			"children /config/topics", "children /config/clients", "children /config/users", "children /config/users",
 			"children /config/ips", "children /config/brokers")
 	}
-	require.Equal(t, later("2", "children /brokers/topics", "children /brokers/ids", "get /brokers/ids/1"), withoutMulti(lanes["startup"]))
+	require.Equal(t, later("2", "children /brokers/topics", "children /brokers/ids", "get /brokers/ids/1"),
+		withoutMulti(lanes["startup"]))
 	require.Equal(t, []string{"children /config/changes"}, lanes["config"])
 	require.Equal(t, []string{"exists /feature", "get /feature"}, lanes["feature"])
 
@@ -85,7 +94,8 @@ func TestLaterStarts(t *testing.T) {
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	start(t, w, 1)
 	lanes = store.lanes(lastSession(store))
-	require.Equal(t, later("1", "children /brokers/topics", "get /config/topics/t", "children /brokers/ids", "get /brokers/ids/2",
+	require.Equal(t, later("1", "children /brokers/topics", "get /config/topics/t",
+		"children /brokers/ids", "get /brokers/ids/2",
 		"get /brokers/ids/3"), withoutMulti(lanes["startup"]))
 	require.Equal(t, []string{"children /config/changes", "get /config/topics/t"}, lanes["config"])
 	require.Equal(t, []string{"exists /feature", "get /feature"}, lanes["feature"])
@@ -118,7 +128,8 @@ func TestProps(t *testing.T) {
 	require.EqualError(t, server.CheckProps(map[string]string{"controlled.shutdown.enable": "yes"}),
 		"invalid value yes for configuration controlled.shutdown.enable: expected value to be either true or false")
 	require.EqualError(t, server.CheckProps(map[string]string{"num.io.threads": "abc"}),
-		"Invalid value abc for configuration num.io.threads: Not a number of type INT", "a setting that can also be changed while the broker runs")
+		"Invalid value abc for configuration num.io.threads: Not a number of type INT",
+		"a setting that can also be changed while the broker runs")
 	require.NoError(t, server.CheckProps(map[string]string{"log.dirs": "/x", "num.partitions": "3"}))
 
 	w, _ := world(t, 1)
@@ -144,5 +155,6 @@ func TestEndpointOfAnotherBrokerRefusesTheStart(t *testing.T) {
 	s := w.Server(1)
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	_, why := s.Exited()
-	require.Equal(t, "configured end points broker1:9092 in advertised listeners are already registered by broker 9", why)
+	require.Equal(t,
+		"configured end points broker1:9092 in advertised listeners are already registered by broker 9", why)
 }

@@ -15,7 +15,10 @@ import (
 
 // custom is world with more server.properties.
 func custom(t *testing.T, props map[string]string, brokers ...sim.BrokerSetup) (*sim.World, *tap) {
-	setup := sim.Setup{Props: map[string]string{"zookeeper.session.timeout.ms": "60000", "auto.leader.rebalance.enable": "false"}, Brokers: brokers}
+	setup := sim.Setup{
+		Props:   map[string]string{"zookeeper.session.timeout.ms": "60000", "auto.leader.rebalance.enable": "false"},
+		Brokers: brokers,
+	}
 	for k, v := range props {
 		setup.Props[k] = v
 	}
@@ -40,7 +43,8 @@ func settled(t *testing.T, w *sim.World, out *sim.Outcome) string {
 	return out.Error
 }
 
-// asked is what a session has said since its n-th request, children and watches of the notices left out.
+// asked is what a session has said since its n-th request, children and watches of the notices left
+// out.
 func (t *tap) asked(id zk.SessionID, n int, part string) (list []string) {
 	for _, x := range t.said[id][n:] {
 		if strings.Contains(x.path, part) {
@@ -78,48 +82,65 @@ func unset(entityType, name string, keys ...string) request.IncrementalAlterConf
 }
 
 func quota(key string, value float64, entity ...request.QuotaEntity) request.AlterClientQuotas {
-	return request.AlterClientQuotas{Entries: []request.AlterQuotas{{Entity: entity, Ops: []request.QuotaOp{{Key: key, Value: value}}}}}
+	return request.AlterClientQuotas{Entries: []request.AlterQuotas{{Entity: entity,
+		Ops: []request.QuotaOp{{Key: key, Value: value}}}}}
 }
 
-// Recording 36-config-entities: the conversation of each change, and what it leaves behind, byte for byte.
+// Recording 36-config-entities: the conversation of each change, and what it leaves behind, byte
+// for byte.
 func TestConfigEntities(t *testing.T) {
 	w, store := custom(t, map[string]string{"background.threads": "4"}, ids(1, 2)...)
 	start(t, w, 1, 2)
-	require.Empty(t, settled(t, w, w.Ask(request.CreateTopics{Topics: []request.NewTopic{{Name: "t", Assignment: [][]kafka.BrokerID{{1, 2}}}}}, "t")))
+	require.Empty(t,
+		settled(t, w,
+			w.Ask(request.CreateTopics{Topics: []request.NewTopic{{Name: "t",
+				Assignment: [][]kafka.BrokerID{{1, 2}}}}}, "t")))
 	one := store.order[0]
 	n := len(store.said[one])
 	require.Empty(t, settled(t, w, w.Ask(set("topics", "t", "retention.ms", "1000", "max.message.bytes", "2000"), "t")))
-	require.Equal(t, []string{"get /config/topics/t", "exists /brokers/topics/t", "exists /brokers/topics/t", "set /config/topics/t",
+	require.Equal(t, []string{"get /config/topics/t", "exists /brokers/topics/t",
+		"exists /brokers/topics/t", "set /config/topics/t",
 		"create /config/changes NODEEXISTS", "create /config/changes/config_change_"}, store.asked(one, n, "")[:6])
-	require.Equal(t, `{"version":1,"config":{"max.message.bytes":"2000","retention.ms":"1000"}}`, data(t, store, "/config/topics/t"))
-	require.Equal(t, `{"version":2,"entity_path":"topics/t"}`, data(t, store, "/config/changes/config_change_0000000000"))
+	require.Equal(t, `{"version":1,"config":{"max.message.bytes":"2000","retention.ms":"1000"}}`,
+		data(t, store, "/config/topics/t"))
+	require.Equal(t, `{"version":2,"entity_path":"topics/t"}`,
+		data(t, store, "/config/changes/config_change_0000000000"))
 
 	require.Empty(t, settled(t, w, w.AskBroker(2, set("brokers", "2", "log.cleaner.threads", "2"), "brokers/2")))
 	n = len(store.said[one])
 	require.Empty(t, settled(t, w, w.Ask(set("brokers", "", "background.threads", "5"), "brokers")))
-	require.Equal(t, []string{"get /config/brokers/<default> NONODE", "set /config/brokers/<default> NONODE", "create /config/brokers/<default>"},
+	require.Equal(t, []string{"get /config/brokers/<default> NONODE",
+		"set /config/brokers/<default> NONODE", "create /config/brokers/<default>"},
 		store.asked(one, n, "/config/brokers/<default>")[:3])
 	user := request.QuotaEntity{Type: "user", Name: "alice"}
 	client := request.QuotaEntity{Type: "client-id", Name: "app-1"}
 	for _, r := range []request.Request{quota("producer_byte_rate", 1000, user),
-		quota("consumer_byte_rate", 500, request.QuotaEntity{Type: "user", Default: true}), quota("request_percentage", 50, client)} {
+		quota("consumer_byte_rate", 500, request.QuotaEntity{Type: "user", Default: true}),
+		quota("request_percentage", 50, client)} {
 		require.Empty(t, settled(t, w, w.Ask(r, "quota")))
 	}
 	n = len(store.said[one])
 	require.Empty(t, settled(t, w, w.Ask(quota("producer_byte_rate", 10, user, client), "quota")))
-	require.Equal(t, []string{"get /config/users/alice/clients/app-1 NONODE", "set /config/users/alice/clients/app-1 NONODE",
-		"create /config/users/alice/clients/app-1 NONODE", "create /config/users/alice/clients", "create /config/users/alice/clients/app-1"},
+	require.Equal(t, []string{"get /config/users/alice/clients/app-1 NONODE",
+		"set /config/users/alice/clients/app-1 NONODE",
+		"create /config/users/alice/clients/app-1 NONODE", "create /config/users/alice/clients",
+		"create /config/users/alice/clients/app-1"},
 		store.asked(one, n, "/config/users/alice/clients")[:5])
-	require.Empty(t, settled(t, w, w.Ask(quota("connection_creation_rate", 100, request.QuotaEntity{Type: "ip", Name: "127.0.0.1"}), "quota")))
+	require.Empty(t, settled(t, w,
+		w.Ask(quota("connection_creation_rate", 100, request.QuotaEntity{Type: "ip", Name: "127.0.0.1"}), "quota")))
 	require.Empty(t, settled(t, w, w.Ask(unset("topics", "t", "retention.ms"), "t")))
 	removal := quota("producer_byte_rate", 0, user)
 	removal.Entries[0].Ops[0].Remove = true
 	require.Empty(t, settled(t, w, w.Ask(removal, "quota")))
 	for path, want := range map[string]string{
-		"topics/t": `{"version":1,"config":{"max.message.bytes":"2000"}}`, "brokers/2": `{"version":1,"config":{"log.cleaner.threads":"2"}}`,
-		"brokers/<default>": `{"version":1,"config":{"background.threads":"5"}}`, "users/alice": `{"version":1,"config":{}}`,
-		"users/<default>": `{"version":1,"config":{"consumer_byte_rate":"500"}}`, "clients/app-1": `{"version":1,"config":{"request_percentage":"50.0"}}`,
-		"users/alice/clients/app-1": `{"version":1,"config":{"producer_byte_rate":"10"}}`, "ips/127.0.0.1": `{"version":1,"config":{"connection_creation_rate":"100"}}`,
+		"topics/t":                  `{"version":1,"config":{"max.message.bytes":"2000"}}`,
+		"brokers/2":                 `{"version":1,"config":{"log.cleaner.threads":"2"}}`,
+		"brokers/<default>":         `{"version":1,"config":{"background.threads":"5"}}`,
+		"users/alice":               `{"version":1,"config":{}}`,
+		"users/<default>":           `{"version":1,"config":{"consumer_byte_rate":"500"}}`,
+		"clients/app-1":             `{"version":1,"config":{"request_percentage":"50.0"}}`,
+		"users/alice/clients/app-1": `{"version":1,"config":{"producer_byte_rate":"10"}}`,
+		"ips/127.0.0.1":             `{"version":1,"config":{"connection_creation_rate":"100"}}`,
 	} {
 		require.Equal(t, want, data(t, store, "/config/"+path), path)
 	}
@@ -128,8 +149,11 @@ func TestConfigEntities(t *testing.T) {
 		user, client, key string
 		want              float64
 		from              string
-	}{{"alice", "app-1", "producer_byte_rate", 10, "users/alice/clients/app-1"}, {"alice", "x", "consumer_byte_rate", 500, "users/<default>"},
-		{"bob", "app-1", "request_percentage", 50, "clients/app-1"}} {
+	}{
+		{"alice", "app-1", "producer_byte_rate", 10, "users/alice/clients/app-1"},
+		{"alice", "x", "consumer_byte_rate", 500, "users/<default>"},
+		{"bob", "app-1", "request_percentage", 50, "clients/app-1"},
+	} {
 		value, from, found := c.Quota(x.user, x.client, x.key)
 		require.True(t, found)
 		require.Equal(t, x.want, value)
@@ -149,7 +173,8 @@ func TestInvalidRequests(t *testing.T) {
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1, 2}}})
 	writes := func() (n int) {
 		for _, x := range store.said[store.order[0]] {
-			if word, _, _ := strings.Cut(x.text, " "); word == "set" || word == "create" || word == "delete" || word == "multi" {
+			if word, _, _ := strings.Cut(x.text, " "); word == "set" || word == "create" ||
+				word == "delete" || word == "multi" {
 				n++
 			}
 		}
@@ -157,20 +182,38 @@ func TestInvalidRequests(t *testing.T) {
 	}
 	before := writes()
 	move := func(p kafka.TopicPartition, to []kafka.BrokerID) request.Request {
-		return request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: p, Replicas: to}}}
+		return request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: p,
+			Replicas: to}}}
 	}
 	for _, c := range []struct {
 		ask  request.Request
 		want string
 	}{
-		{request.CreateTopics{Topics: []request.NewTopic{{Name: "t", Assignment: [][]kafka.BrokerID{{1}}}}}, "TOPIC_ALREADY_EXISTS"},
-		{request.CreateTopics{Topics: []request.NewTopic{{Name: "..", Assignment: [][]kafka.BrokerID{{1}}}}}, "INVALID_TOPIC_EXCEPTION"},
-		{request.CreateTopics{Topics: []request.NewTopic{{Name: "c", Assignment: [][]kafka.BrokerID{{1}}, Config: []request.ConfigEntry{{Key: "x", Value: "1"}}}}}, "INVALID_CONFIG"},
+		{
+			request.CreateTopics{Topics: []request.NewTopic{{Name: "t", Assignment: [][]kafka.BrokerID{{1}}}}},
+			"TOPIC_ALREADY_EXISTS",
+		},
+		{
+			request.CreateTopics{Topics: []request.NewTopic{{Name: "..", Assignment: [][]kafka.BrokerID{{1}}}}},
+			"INVALID_TOPIC_EXCEPTION",
+		},
+		{
+			request.CreateTopics{Topics: []request.NewTopic{{
+				Name:       "c",
+				Assignment: [][]kafka.BrokerID{{1}},
+				Config:     []request.ConfigEntry{{Key: "x", Value: "1"}},
+			}}},
+			"INVALID_CONFIG",
+		},
 		{move(tp("t", 0), []kafka.BrokerID{1, 9}), "INVALID_REPLICA_ASSIGNMENT"},
 		{move(tp("t", 5), []kafka.BrokerID{1, 2}), "UNKNOWN_TOPIC_OR_PARTITION"},
 		{move(tp("t", 0), []kafka.BrokerID{1, 1}), "INVALID_REPLICA_ASSIGNMENT"},
 		{move(tp("t", 0), nil), "NO_REASSIGNMENT_IN_PROGRESS"},
-		{request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t", Count: 2, Assignment: [][]kafka.BrokerID{{1, 2, 3}}}}}, "INVALID_REPLICA_ASSIGNMENT"},
+		{
+			request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t", Count: 2,
+				Assignment: [][]kafka.BrokerID{{1, 2, 3}}}}},
+			"INVALID_REPLICA_ASSIGNMENT",
+		},
 		{set("topics", "t", "retention.ms", "abc"), "INVALID_REQUEST"},
 		{set("topics", "t", "retention.weeks", "1"), "INVALID_CONFIG"},
 		{set("topics", "ghost", "retention.ms", "1"), "UNKNOWN_TOPIC_OR_PARTITION"},
@@ -186,7 +229,8 @@ func TestInvalidRequests(t *testing.T) {
 		{quota("producer_byte_rate", 1.5, request.QuotaEntity{Type: "user", Name: "a"}), "INVALID_REQUEST"},
 		{quota("bytes", 1, request.QuotaEntity{Type: "user", Name: "a"}), "INVALID_REQUEST"},
 		{quota("connection_creation_rate", 1, request.QuotaEntity{Type: "ip", Name: "1.2.3"}), "INVALID_REQUEST"},
-		{quota("producer_byte_rate", 1, request.QuotaEntity{Type: "ip", Name: "1.2.3.4"}, request.QuotaEntity{Type: "user", Name: "a"}), "INVALID_REQUEST"},
+		{quota("producer_byte_rate", 1, request.QuotaEntity{Type: "ip", Name: "1.2.3.4"},
+			request.QuotaEntity{Type: "user", Name: "a"}), "INVALID_REQUEST"},
 		{quota("producer_byte_rate", 1), "INVALID_REQUEST"},
 		{request.DeleteTopics{Topics: []string{"ghost"}}, "UNKNOWN_TOPIC_OR_PARTITION"},
 		{request.ElectLeaders{Partitions: []kafka.TopicPartition{tp("t", 0)}}, "ELECTION_NOT_NEEDED"},
@@ -213,13 +257,15 @@ func TestElectLeaders(t *testing.T) {
 	require.Equal(t, "ELECTION_NOT_NEEDED", preferred(tp("t", 0)))
 	out := w.Ask(request.ElectLeaders{}, "*")
 	require.Empty(t, settled(t, w, out))
-	require.Equal(t, []request.PartitionResult{{TopicPartition: tp("t", 2)}}, out.Answer.(request.PartitionResponse).Partitions,
+	require.Equal(t, []request.PartitionResult{{TopicPartition: tp("t", 2)}},
+		out.Answer.(request.PartitionResponse).Partitions,
 		"those that need no election are left out")
 	require.Contains(t, data(t, store, "/brokers/topics/t/partitions/2/state"), `"leader":2`)
 
 	create(t, w, request.NewTopic{Name: "u", Assignment: [][]kafka.BrokerID{{2, 3}}})
 	unclean := func() string {
-		return settled(t, w, w.Ask(request.ElectLeaders{Unclean: true, Partitions: []kafka.TopicPartition{tp("u", 0)}}, "elect"))
+		return settled(t, w,
+			w.Ask(request.ElectLeaders{Unclean: true, Partitions: []kafka.TopicPartition{tp("u", 0)}}, "elect"))
 	}
 	require.Equal(t, "ELECTION_NOT_NEEDED", unclean())
 	require.NoError(t, w.KillBroker(3))
@@ -232,19 +278,25 @@ func TestElectLeaders(t *testing.T) {
 	require.Contains(t, data(t, store, "/brokers/topics/u/partitions/0/state"), `"leader":3`)
 }
 
-// Recording 23-reassign-full: accepted at once, listed while it runs, finished by the leader's AlterIsr.
+// Recording 23-reassign-full: accepted at once, listed while it runs, finished by the leader's
+// AlterIsr.
 func TestReassign(t *testing.T) {
 	w, store := custom(t, nil, ids(1, 2, 3, 4, 5)...)
 	start(t, w, 1, 2, 3, 4, 5)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 3}}})
 	require.NoError(t, w.PauseBroker(5))
-	out := w.Ask(request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp("t", 0), Replicas: []kafka.BrokerID{4, 5}}}}, "t-0")
+	out := w.Ask(
+		request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp("t", 0),
+			Replicas: []kafka.BrokerID{4, 5}}}}, "t-0")
 	require.NoError(t, w.RunToIdle(1_000_000, func() bool { return out.Done }))
 	require.Empty(t, out.Error)
 	listed := w.Ask(request.ListPartitionReassignments{}, "*")
 	require.NoError(t, w.RunToIdle(1_000_000, func() bool { return listed.Done }))
-	require.Equal(t, []request.OngoingReassignment{{TopicPartition: tp("t", 0), ReplicaAssignment: kafka.ReplicaAssignment{
-		Replicas: []kafka.BrokerID{4, 5, 2, 3}, Adding: []kafka.BrokerID{4, 5}, Removing: []kafka.BrokerID{2, 3}}}},
+	require.Equal(t, []request.OngoingReassignment{{
+		TopicPartition: tp("t", 0),
+		ReplicaAssignment: kafka.ReplicaAssignment{
+			Replicas: []kafka.BrokerID{4, 5, 2, 3}, Adding: []kafka.BrokerID{4, 5}, Removing: []kafka.BrokerID{2, 3}},
+	}},
 		listed.Answer.(request.ListPartitionReassignmentsResponse).Partitions)
 	require.NoError(t, w.ResumeBroker(5))
 	require.NoError(t, w.RunToIdle(1_000_000, nil))

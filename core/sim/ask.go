@@ -9,7 +9,8 @@ import (
 
 // What is asked of a world from outside.
 
-// Settled reports whether the world is idle with nothing held, paused or cut off: what it believes must then be true.
+// Settled reports whether the world is idle with nothing held, paused or cut off: what it believes
+// must then be true.
 func (w *World) Settled() bool {
 	if len(w.held)+len(w.lagging) > 0 || w.noQuorum || !w.Idle() {
 		return false
@@ -41,11 +42,13 @@ func (w *World) Server(id kafka.BrokerID) *server.Server {
 	return nil
 }
 
-// ControllerInOffice is the running broker that thinks it is controller with the highest epoch, NoBroker when there is none.
+// ControllerInOffice is the running broker that thinks it is controller with the highest epoch,
+// NoBroker when there is none.
 func (w *World) ControllerInOffice() kafka.BrokerID {
 	office, epoch := kafka.NoBroker, int32(-1)
 	for _, id := range kafka.SortedKeys(w.brokers) {
-		if m := w.brokers[id]; m.server != nil && m.server.Controller().IsActive() && m.server.Controller().Epoch() > epoch {
+		if m := w.brokers[id]; m.server != nil && m.server.Controller().IsActive() &&
+			m.server.Controller().Epoch() > epoch {
 			office, epoch = id, m.server.Controller().Epoch()
 		}
 	}
@@ -64,7 +67,8 @@ func (w *World) Spread(partitions, replicas int) [][]kafka.BrokerID {
 	return out
 }
 
-// RegistrationEpoch is the broker epoch of the last registration that broker id has made, also if its process is no more.
+// RegistrationEpoch is the broker epoch of the last registration that broker id has made, also if
+// its process is no more.
 func (w *World) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
 	m, err := w.machineOf(id)
 	if err != nil {

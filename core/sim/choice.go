@@ -46,7 +46,8 @@ type Choice struct {
 	dropped    func() // what a drop fault does; nil where nothing can be dropped
 }
 
-// ID names the choice for deliver, drop, delay and hold: "zk.0#5". It is the same in every run of the same inputs.
+// ID names the choice for deliver, drop, delay and hold: "zk.0#5". It is the same in every run of
+// the same inputs.
 func (c *Choice) ID() string { return c.name + "#" + strconv.Itoa(c.number) }
 
 // Process names the process that a choice waits for, "" for none.
@@ -105,8 +106,8 @@ type pipe struct {
 	queue   []*Choice // head first
 }
 
-// put appends a choice that takes the pipe's latency, on top of the delay that its Due already says, and never overtakes
-// the one before it.
+// put appends a choice that takes the pipe's latency, on top of the delay that its Due already
+// says, and never overtakes the one before it.
 func (p *pipe) put(c *Choice) *Choice {
 	p.count++
 	c.name, c.number, c.pipe = p.name, p.count, p

@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// pending finds the choice whose id begins with prefix and that is about what, nil when there is none.
+// pending finds the choice whose id begins with prefix and that is about what, nil when there is
+// none.
 func pending(w *sim.World, prefix, what string) *sim.Choice {
 	for _, c := range w.Choices() {
 		if strings.HasPrefix(c.ID(), prefix) && strings.Contains(c.What, what) {
@@ -33,7 +34,8 @@ func underWay(t *testing.T, w *sim.World, prefix, what string) *sim.Choice {
 	return c
 }
 
-// TestPipesKeepTheirOrder takes choices in random orders, with faults, and holds each connection to first in, first out.
+// TestPipesKeepTheirOrder takes choices in random orders, with faults, and holds each connection to
+// first in, first out.
 func TestPipesKeepTheirOrder(t *testing.T) {
 	dice := uint64(3)
 	draw := func(n int) int {
@@ -60,7 +62,8 @@ func TestPipesKeepTheirOrder(t *testing.T) {
 				name, number, _ := strings.Cut(c.ID(), "#")
 				n, err := strconv.Atoi(number)
 				require.NoError(t, err)
-				if strings.HasPrefix(name, "zk.") || strings.HasPrefix(name, "client.") || strings.HasPrefix(name, "net.") {
+				if strings.HasPrefix(name, "zk.") || strings.HasPrefix(name, "client.") ||
+					strings.HasPrefix(name, "net.") {
 					require.False(t, heads[name], "two of %s at once", name)
 					require.Greater(t, n, last[name], name)
 					heads[name] = true
@@ -96,7 +99,8 @@ func TestHoldAndRelease(t *testing.T) {
 	require.ErrorContains(t, w.Hold("9"), "no broker 9; the cluster has [0 1 2]")
 }
 
-// TestLateThreads: an answer of ZooKeeper only wakes its thread, which goes on by a choice of its own; else it goes on at once.
+// TestLateThreads: an answer of ZooKeeper only wakes its thread, which goes on by a choice of its
+// own; else it goes on at once.
 func TestLateThreads(t *testing.T) {
 	for _, late := range []bool{true, false} {
 		w, r := cluster(t, short)
@@ -125,7 +129,9 @@ func TestDeliver(t *testing.T) {
 	}
 	require.NotEmpty(t, id, "the error lists what is held too: %s", err)
 	require.NoError(t, w.Deliver(id))
-	require.Len(t, since(r, before, func(s *trace.Step) bool { return s.Lane == "zk" && s.Arg("client") == "0" && s.Kind == env.ZkRead }), 1)
+	require.Len(t, since(r, before, func(s *trace.Step) bool {
+		return s.Lane == "zk" && s.Arg("client") == "0" && s.Kind == env.ZkRead
+	}), 1)
 	require.NoError(t, w.PauseBroker(1))
 	require.NoError(t, w.CutSession(1))
 	require.NoError(t, w.HealSession(1))
@@ -177,7 +183,8 @@ func TestDrop(t *testing.T) {
 
 	w.Zk(zk.Op{Kind: zk.Get, Path: "/"})
 	wake := underWay(t, w, "admin.zk", "")
-	require.ErrorContains(t, w.DropChoice(wake.ID()), "cannot be lost: only answers of ZooKeeper and requests between processes can")
+	require.ErrorContains(t, w.DropChoice(wake.ID()),
+		"cannot be lost: only answers of ZooKeeper and requests between processes can")
 }
 
 // TestDelay makes a control request late, and a timer and an expiry, which must stay cancellable.
@@ -211,7 +218,8 @@ func TestDelay(t *testing.T) {
 	rest(t, w)
 }
 
-// TestDuplicate: a control request that arrives twice changes nothing the second time, however often.
+// TestDuplicate: a control request that arrives twice changes nothing the second time, however
+// often.
 func TestDuplicate(t *testing.T) {
 	w, r := cluster(t, short)
 	late := orders()

@@ -13,8 +13,8 @@ import (
 // clientTimeout is the session timeout that a plain client asks for, in ms: that of a broker.
 const clientTimeout = 18_000
 
-// client is a program that only talks to ZooKeeper, through Kafka's client and so by Kafka's rules of watches. Its one
-// thread, "main", does what it is asked to, one call after another.
+// client is a program that only talks to ZooKeeper, through Kafka's client and so by Kafka's rules
+// of watches. Its one thread, "main", does what it is asked to, one call after another.
 type client struct {
 	proc  *process
 	zk    *zkclient.Client
@@ -37,7 +37,8 @@ func (w *World) clientOp(name, op string, changes []env.Change, f func()) {
 		Args: []env.Arg{env.A("client", name), env.A("op", op)}, Changes: changes}, f)
 }
 
-// OpenClient starts a client, which connects. Its name begins with a letter, so that no broker has it.
+// OpenClient starts a client, which connects. Its name begins with a letter, so that no broker has
+// it.
 func (w *World) OpenClient(name string) error {
 	switch {
 	case w.clients[name] != nil:
@@ -79,10 +80,12 @@ func (w *World) clientNamed(name string) (*client, error) {
 	if c := w.clients[name]; c != nil {
 		return c, nil
 	}
-	return nil, fmt.Errorf("no client %s is open; open are %v; write client open %s", name, kafka.SortedKeys(w.clients), name)
+	return nil, fmt.Errorf("no client %s is open; open are %v; write client open %s", name,
+		kafka.SortedKeys(w.clients), name)
 }
 
-// RegisterClient gives a client a handler for a znode, or for its children. Nothing is sent: the next read arms the watch.
+// RegisterClient gives a client a handler for a znode, or for its children. Nothing is sent: the
+// next read arms the watch.
 func (w *World) RegisterClient(name, path string, children bool) error {
 	c, err := w.clientNamed(name)
 	if err != nil {
@@ -116,8 +119,8 @@ func (c *client) told(event zk.EventType, path string) func() {
 	}
 }
 
-// CallClient has a client send one request; what it learns from the answer is in the document then. An answer to a write
-// tells it nothing of the znode.
+// CallClient has a client send one request; what it learns from the answer is in the document then.
+// An answer to a write tells it nothing of the znode.
 func (w *World) CallClient(name string, op zk.Op) error {
 	c, err := w.clientNamed(name)
 	if err != nil {
@@ -153,8 +156,14 @@ func (c *client) call(op zk.Op) {
 // learn keeps what a read says of a znode.
 func (c *client) learn(op zk.Op, r zk.Result) {
 	name, knows := c.proc.name, c.sees[op.Path]
-	n := env.Note{Kind: env.CtxSet, Lane: name, Entity: op.Path, Msg: "client.learns", Reads: []env.Path{env.P("zk", op.Path)},
-		Args: []env.Arg{env.A("client", name), env.A("path", op.Path)}}
+	n := env.Note{
+		Kind:   env.CtxSet,
+		Lane:   name,
+		Entity: op.Path,
+		Msg:    "client.learns",
+		Reads:  []env.Path{env.P("zk", op.Path)},
+		Args:   []env.Arg{env.A("client", name), env.A("path", op.Path)},
+	}
 	knows.exists = true
 	switch {
 	case r.Err == zk.NoNode:
@@ -183,7 +192,8 @@ func (s sight) leaves(client, path string) []env.Change {
 	return []env.Change{leaf("exists", s.exists), leaf("data", s.data), leaf("children", s.children)}
 }
 
-// SilenceClient freezes a client: it sends no heartbeat any more, and its session lives until it expires.
+// SilenceClient freezes a client: it sends no heartbeat any more, and its session lives until it
+// expires.
 func (w *World) SilenceClient(name string) error {
 	c, err := w.clientNamed(name)
 	if err == nil && c.proc.paused {
@@ -201,7 +211,8 @@ func (w *World) SilenceClient(name string) error {
 	return nil
 }
 
-// WakeClient lets a silent client go on. If its session has expired meanwhile, it hears that now and opens the next one.
+// WakeClient lets a silent client go on. If its session has expired meanwhile, it hears that now
+// and opens the next one.
 func (w *World) WakeClient(name string) error {
 	c, err := w.clientNamed(name)
 	if err == nil && !c.proc.paused {

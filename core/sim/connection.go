@@ -17,8 +17,8 @@ func (s *session) drop() {
 	s.lose()
 }
 
-// lose is the moment at which a client sees its connection broken: what it still waits for is answered ConnectionLoss
-// (the code that a result has from the start).
+// lose is the moment at which a client sees its connection broken: what it still waits for is
+// answered ConnectionLoss (the code that a result has from the start).
 func (s *session) lose() {
 	s.unaware = false
 	lost := s.batches
@@ -40,7 +40,8 @@ func (s *session) closed() {
 	}
 }
 
-// silence is the moment at which the server hears no more of a session: its watches go, its expiry comes nearer.
+// silence is the moment at which the server hears no more of a session: its watches go, its expiry
+// comes nearer.
 func (s *session) silence() {
 	if s.server != connected {
 		return
@@ -49,17 +50,26 @@ func (s *session) silence() {
 	s.giveUpAfter()
 }
 
-// giveUpAfter offers the expiry of a session that is not heard any more; one that is silent already expires when it would.
+// giveUpAfter offers the expiry of a session that is not heard any more; one that is silent already
+// expires when it would.
 func (s *session) giveUpAfter() {
 	if s.expiry != nil || s.w.noQuorum {
 		return
 	}
-	s.expiry = s.w.offer(&Choice{Kind: SessionExpiry, What: "session of " + s.proc.name, Due: s.w.now + int64(s.timeout),
-		name: "expiry." + s.proc.name, number: s.number, cause: s.w.at.last(), run: s.expire,
-		leaf: env.P("session", s.tag(), "expires")})
+	s.expiry = s.w.offer(&Choice{
+		Kind:   SessionExpiry,
+		What:   "session of " + s.proc.name,
+		Due:    s.w.now + int64(s.timeout),
+		name:   "expiry." + s.proc.name,
+		number: s.number,
+		cause:  s.w.at.last(),
+		run:    s.expire,
+		leaf:   env.P("session", s.tag(), "expires"),
+	})
 }
 
-// mute is a paused process: the connection stands, but nothing is heard on it, so the session's expiry comes nearer.
+// mute is a paused process: the connection stands, but nothing is heard on it, so the session's
+// expiry comes nearer.
 func (s *session) mute() {
 	s.giveUpAfter()
 	if s.w.tracing() {
@@ -99,8 +109,14 @@ func (s *session) cutOff(msg string) {
 	s.silence()
 	disarmed := s.disarm()
 	if s.w.tracing() {
-		s.w.note(env.Note{Kind: env.SessionCut, Entity: "session " + s.proc.name, Msg: msg, Args: []env.Arg{s.proc.client},
-			Changes: append(s.doc(), disarmed...), IDs: env.IDs{Session: s.tag()}})
+		s.w.note(env.Note{
+			Kind:    env.SessionCut,
+			Entity:  "session " + s.proc.name,
+			Msg:     msg,
+			Args:    []env.Arg{s.proc.client},
+			Changes: append(s.doc(), disarmed...),
+			IDs:     env.IDs{Session: s.tag()},
+		})
 	}
 	switch {
 	case s.proc.dead:
@@ -117,7 +133,8 @@ func (s *session) cutOff(msg string) {
 	}
 }
 
-// heal brings the connection back; the client hears that it is connected, or that its session is gone.
+// heal brings the connection back; the client hears that it is connected, or that its session is
+// gone.
 func (s *session) heal() {
 	if s.proc.dead || s.state == zk.Expired || s.state == zk.ClosedState || s.server == connected {
 		return
@@ -169,7 +186,8 @@ func (s *session) learnExpiry() {
 	}})
 }
 
-// expire is the server giving a session up. A client that still has a connection learns of it when it reconnects.
+// expire is the server giving a session up. A client that still has a connection learns of it when
+// it reconnects.
 func (s *session) expire() {
 	if s.server != connected && s.server != cut {
 		return
@@ -182,10 +200,15 @@ func (s *session) expire() {
 	}
 }
 
-// loseConnection is the fault of a lost answer: the request was applied, its answer is withheld, the connection breaks,
-// and the client library comes back by itself.
+// loseConnection is the fault of a lost answer: the request was applied, its answer is withheld,
+// the connection breaks, and the client library comes back by itself.
 func (s *session) loseConnection(path string) {
-	s.w.note(env.Note{Kind: env.Fault, Entity: path, Msg: "world.reply-lost", Args: []env.Arg{s.proc.client, env.A("path", path)}})
+	s.w.note(env.Note{
+		Kind:   env.Fault,
+		Entity: path,
+		Msg:    "world.reply-lost",
+		Args:   []env.Arg{s.proc.client, env.A("path", path)},
+	})
 	s.cutOff("zk.session.cut")
 	s.out.put(&Choice{Kind: StateToClient, What: "reconnect", Due: reconnect, returns: s, run: s.heal})
 }
@@ -211,6 +234,11 @@ func (w *World) loseReply(s *session, op zk.Op) bool {
 		s.loseConnection(path)
 		return true
 	}
-	s.in.put(&Choice{Kind: AnswerToClient, What: "reply lost " + path, proc: s.proc, run: func() { s.loseConnection(path) }})
+	s.in.put(&Choice{
+		Kind: AnswerToClient,
+		What: "reply lost " + path,
+		proc: s.proc,
+		run:  func() { s.loseConnection(path) },
+	})
 	return true
 }

@@ -29,8 +29,8 @@ func (c *cursor) last() int {
 	return c.prev[len(c.prev)-1]
 }
 
-// after adds a cause for the next note, unless it is one already. Answers are read in the order of their steps, so a later one
-// need not be looked for among many.
+// after adds a cause for the next note, unless it is one already. Answers are read in the order of
+// their steps, so a later one need not be looked for among many.
 func (c *cursor) after(step int) {
 	n := len(c.prev)
 	if n == many {

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A cursor has each cause once, in the order in which they came first, however many there are and in whatever order they
-// come; what is no step is no cause.
+// A cursor has each cause once, in the order in which they came first, however many there are and
+// in whatever order they come; what is no step is no cause.
 func TestCursorHasEachCauseOnce(t *testing.T) {
 	for name, step := range map[string]func(i int) int{
 		"ascending":      func(i int) int { return i },

@@ -17,8 +17,9 @@ type walker interface {
 	Walk(visit func(path string, data []byte, stat zk.Stat))
 }
 
-// Dump sets every leaf of the world document from the state itself. After each step it equals the document that the
-// diffs have built (a test holds it to that), so that no change can go unsaid. Leaves under view/ are the projector's.
+// Dump sets every leaf of the world document from the state itself. After each step it equals the
+// document that the diffs have built (a test holds it to that), so that no change can go unsaid.
+// Leaves under view/ are the projector's.
 func (w *World) Dump(d env.Dump) {
 	w.dumpStore(d)
 	for _, key := range kafka.SortedKeys(w.wires) {
@@ -109,8 +110,8 @@ func (w *World) dumpStore(d env.Dump) {
 	}
 }
 
-// Record begins a trace here: the document of the world as it stands is its start. What happened before is set-up and has
-// no steps.
+// Record begins a trace here: the document of the world as it stands is its start. What happened
+// before is set-up and has no steps.
 func (w *World) Record(r *trace.Recorder) {
 	var start []env.Change
 	w.Dump(setter(func(after any, path ...string) { start = append(start, env.Change{Path: path, After: after}) }))
@@ -128,5 +129,6 @@ func (f setter) Set(after any, path ...string) { f(after, path...) }
 
 // Summary is one line on the world for error messages: time, pending choices, threads.
 func (w *World) Summary() string {
-	return "t=" + strconv.FormatInt(w.now, 10) + " ms, " + strconv.Itoa(len(w.agenda)) + " choices, " + strconv.Itoa(w.threads) + " threads"
+	return "t=" + strconv.FormatInt(w.now, 10) + " ms, " + strconv.Itoa(len(w.agenda)) +
+		" choices, " + strconv.Itoa(w.threads) + " threads"
 }

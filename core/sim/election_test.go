@@ -34,7 +34,8 @@ func contenders(t *testing.T, w *sim.World) {
 	}
 }
 
-// race is a world whose three contenders all watch a missing /controller and have asked nothing else yet.
+// race is a world whose three contenders all watch a missing /controller and have asked nothing
+// else yet.
 func race(t *testing.T, r *trace.Recorder) (*sim.World, *zkmem.Store) {
 	store := zkmem.New(zkmem.Options{})
 	w := sim.New(sim.Config{Setup: c3(nil), Seed: 1, Store: store})
@@ -62,8 +63,9 @@ func decided(w *sim.World, process string) bool {
 	return err == nil && w.Server(kafka.BrokerID(id)).Controller().ActiveControllerID() != kafka.NoBroker
 }
 
-// TestElectionInEveryOrder: whatever order ZooKeeper serves three contenders in, and however late its answers come, one
-// wins, the epoch rises by one, the multi of a loser leaves nothing behind, and each of the three hears of the winner.
+// TestElectionInEveryOrder: whatever order ZooKeeper serves three contenders in, and however late
+// its answers come, one wins, the epoch rises by one, the multi of a loser leaves nothing behind,
+// and each of the three hears of the winner.
 func TestElectionInEveryOrder(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped 1: -short leaves out 6,396 executions; TestElectionInRandomOrders stays")
@@ -87,10 +89,12 @@ func TestElectionInEveryOrder(t *testing.T) {
 		require.NoError(t, w.Close())
 	}
 	assert.Len(t, winners, 3, "each broker can win")
-	assert.ElementsMatch(t, []int{0, 1, 2}, kafka.SortedKeys(shapes), "a loser finds the office taken, or its multi is refused: %v", shapes)
+	assert.ElementsMatch(t, []int{0, 1, 2}, kafka.SortedKeys(shapes),
+		"a loser finds the office taken, or its multi is refused: %v", shapes)
 }
 
-// oneWinner holds a finished election to what must be true of it, and says how many multis were refused.
+// oneWinner holds a finished election to what must be true of it, and says how many multis were
+// refused.
 func oneWinner(t *testing.T, w *sim.World, r *trace.Recorder, order []string) (winner kafka.BrokerID, refused int) {
 	t.Helper()
 	about := fmt.Sprint(order)
@@ -125,8 +129,8 @@ func oneWinner(t *testing.T, w *sim.World, r *trace.Recorder, order []string) (w
 	return winner, refused
 }
 
-// TestWinnerWhoseReplyIsLost: the multi was applied, its answer is lost with the connection; when the client is back it tries
-// again, is refused by its own /controller, and finds out that it won.
+// TestWinnerWhoseReplyIsLost: the multi was applied, its answer is lost with the connection; when
+// the client is back it tries again, is refused by its own /controller, and finds out that it won.
 func TestWinnerWhoseReplyIsLost(t *testing.T) {
 	w, r := watched(t, c3(nil))
 	require.NoError(t, w.Hold("0"))
@@ -137,13 +141,16 @@ func TestWinnerWhoseReplyIsLost(t *testing.T) {
 	require.Equal(t, kafka.BrokerID(0), w.ControllerInOffice())
 	require.Equal(t, int32(1), w.Server(0).Controller().Epoch())
 	require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
-	require.Equal(t, []string{"zk.multi OK", "world.reply-lost", "zk.session.cut", "zk.session.heal", "zk.multi NODEEXISTS",
-		"zk.get OK", "zk.get OK", "elect.won"}, told(r, "world.reply-lost", "zk.session.cut", "zk.session.heal", "zk.multi", "elect.won", "elect.lost",
+	require.Equal(t, []string{"zk.multi OK", "world.reply-lost", "zk.session.cut", "zk.session.heal",
+		"zk.multi NODEEXISTS",
+		"zk.get OK", "zk.get OK", "elect.won"}, told(r, "world.reply-lost", "zk.session.cut",
+		"zk.session.heal", "zk.multi", "elect.won", "elect.lost",
 		"zk.get /controller", "zk.get /controller_epoch")[3:11])
 	require.Empty(t, sim.CheckSettled(r.Doc()))
 }
 
-// told lists the steps with one of the given messages ("zk.get /controller" only about that path), each with its code.
+// told lists the steps with one of the given messages ("zk.get /controller" only about that path),
+// each with its code.
 func told(r *trace.Recorder, msgs ...string) []string {
 	var out []string
 	for _, s := range r.Steps() {
@@ -156,7 +163,8 @@ func told(r *trace.Recorder, msgs ...string) []string {
 	return out
 }
 
-// TestElectionInRandomOrders begins earlier, before anybody watches: who comes late hears nothing but still finds the winner.
+// TestElectionInRandomOrders begins earlier, before anybody watches: who comes late hears nothing
+// but still finds the winner.
 func TestElectionInRandomOrders(t *testing.T) {
 	dice := uint64(7)
 	for range 150 {

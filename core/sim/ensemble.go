@@ -11,10 +11,12 @@ import (
 	"controllerscope/core/zk"
 )
 
-// What clients see of a ZooKeeper of several servers: reads from a follower that lags, sync, a move to another server, the
-// loss of the quorum. It is there only in worlds whose Store is a zk.Ensemble; everywhere else one server answers.
+// What clients see of a ZooKeeper of several servers: reads from a follower that lags, sync, a move
+// to another server, the loss of the quorum. It is there only in worlds whose Store is a
+// zk.Ensemble; everywhere else one server answers.
 
-// quorumLost is the document's word for it, under hold; a follower that lags is lagWord and its number.
+// quorumLost is the document's word for it, under hold; a follower that lags is lagWord and its
+// number.
 const (
 	quorumLost = "zk.quorum"
 	lagWord    = "zk.server."
@@ -32,7 +34,8 @@ func (w *World) follower(server int) (zk.Ensemble, error) {
 	return e, nil
 }
 
-// LagServer has a follower of the ensemble fall behind: the clients that are connected to it read old data.
+// LagServer has a follower of the ensemble fall behind: the clients that are connected to it read
+// old data.
 func (w *World) LagServer(server int) error {
 	e, err := w.follower(server)
 	if err != nil {
@@ -63,8 +66,8 @@ func serverNote(msg string, server int, changes ...env.Change) env.Note {
 		Args: []env.Arg{env.A("server", env.Int(int32(server)))}, Changes: changes}
 }
 
-// MoveClient has the client of a process lose its connection and connect to another server, with the same session. A server
-// that is behind what the client has seen refuses it.
+// MoveClient has the client of a process lose its connection and connect to another server, with
+// the same session. A server that is behind what the client has seen refuses it.
 func (w *World) MoveClient(client string, server int) error {
 	if server != 0 {
 		if _, err := w.follower(server); err != nil {
@@ -77,12 +80,14 @@ func (w *World) MoveClient(client string, server int) error {
 	case !ok:
 		return errors.New("ZooKeeper is one server in this world; write servers=3 into the cluster line")
 	case p == nil || p.session() == nil || p.session().server != connected:
-		return fmt.Errorf("%s is not connected to ZooKeeper; clients are processes, such as 0 for broker 0, and admin", client)
+		return fmt.Errorf("%s is not connected to ZooKeeper; clients are processes, such as 0 for "+
+			"broker 0, and admin", client)
 	}
 	s := p.session()
 	before := e.Server(s.id)
 	if !e.Move(s.id, server, s.seen) {
-		return fmt.Errorf("server %d refuses client %s: it is behind what that client has seen; let it catch up first", server, client)
+		return fmt.Errorf("server %d refuses client %s: it is behind what that client has seen; let "+
+			"it catch up first", server, client)
 	}
 	n := serverNote("admin.zk.move", server, s.serverLeaf())
 	n.Args = append(n.Args, env.A("client", client), env.A("from", env.Int(int32(before))))
@@ -102,14 +107,19 @@ func (s *session) serverLeaf() env.Change {
 	return env.Unset(path...)
 }
 
-// LoseQuorum takes the majority of ZooKeeper's servers away: those that are left answer nobody, every connection breaks,
-// and no session expires, since only a leader expires sessions.
+// LoseQuorum takes the majority of ZooKeeper's servers away: those that are left answer nobody,
+// every connection breaks, and no session expires, since only a leader expires sessions.
 func (w *World) LoseQuorum() error {
 	if w.noQuorum {
 		return errors.New("the quorum is lost already")
 	}
 	w.noQuorum = true
-	w.outside(env.Note{Kind: env.Fault, Entity: "ZooKeeper", Msg: "admin.quorum.lost", Changes: []env.Change{env.Set(true, "hold", quorumLost)}}, func() {
+	w.outside(env.Note{
+		Kind:    env.Fault,
+		Entity:  "ZooKeeper",
+		Msg:     "admin.quorum.lost",
+		Changes: []env.Change{env.Set(true, "hold", quorumLost)},
+	}, func() {
 		for _, s := range w.opened {
 			if s.server == connected {
 				s.cutOff("zk.session.cut")
@@ -133,14 +143,19 @@ func (s *session) keep() {
 	}
 }
 
-// RegainQuorum brings the majority back. The new leader begins an epoch, which shows in its zxids, and gives every session
-// its whole timeout; clients that run come back with the sessions they had.
+// RegainQuorum brings the majority back. The new leader begins an epoch, which shows in its zxids,
+// and gives every session its whole timeout; clients that run come back with the sessions they had.
 func (w *World) RegainQuorum() error {
 	if !w.noQuorum {
 		return errors.New("the quorum is not lost")
 	}
 	w.noQuorum = false
-	w.outside(env.Note{Kind: env.Release, Entity: "ZooKeeper", Msg: "admin.quorum.back", Changes: []env.Change{env.Unset("hold", quorumLost)}}, func() {
+	w.outside(env.Note{
+		Kind:    env.Release,
+		Entity:  "ZooKeeper",
+		Msg:     "admin.quorum.back",
+		Changes: []env.Change{env.Unset("hold", quorumLost)},
+	}, func() {
 		if e, many := w.cfg.Store.(zk.Ensemble); many {
 			e.Elect()
 		}

@@ -15,9 +15,10 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// explorer visits every order in which what travels between clients and ZooKeeper can be delivered, by executing the world
-// again from its start for each. Two orders that have shown every process the same things in the same order, and have left
-// the same tree and the same choices, have the same future, so only one of them is followed further.
+// explorer visits every order in which what travels between clients and ZooKeeper can be delivered,
+// by executing the world again from its start for each. Two orders that have shown every process
+// the same things in the same order, and have left the same tree and the same choices, have the
+// same future, so only one of them is followed further.
 type explorer struct {
 	t     *testing.T
 	begin func() (*sim.World, *zkmem.Store)       // the world where orders begin to differ
@@ -63,9 +64,10 @@ func (x *explorer) take(w *sim.World, id string, told map[string][]string) {
 	require.Fail(x.t, "not pending: "+id)
 }
 
-// open are the choices whose order matters. Timers, expiries and what travels between processes are left for later. What
-// reaches a client changes nothing but its own process, so it comes before everything else but what that process could do
-// instead: every order with it later has an equal one with it now.
+// open are the choices whose order matters. Timers, expiries and what travels between processes are
+// left for later. What reaches a client changes nothing but its own process, so it comes before
+// everything else but what that process could do instead: every order with it later has an equal
+// one with it now.
 func (x *explorer) open(w *sim.World) []string {
 	byProcess := map[string][]string{}
 	var all []string

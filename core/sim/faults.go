@@ -29,7 +29,8 @@ func (w *World) Lag(id kafka.BrokerID, tp kafka.TopicPartition, on bool) error {
 	return nil
 }
 
-// BlockLog lays a plain file where log directory dir of broker id would get the log named name, or takes it away.
+// BlockLog lays a plain file where log directory dir of broker id would get the log named name, or
+// takes it away.
 func (w *World) BlockLog(id kafka.BrokerID, dir int, name string, on bool) error {
 	m, err := w.dirOf(id, dir)
 	if err != nil {
@@ -71,12 +72,14 @@ func (w *World) dirOf(id kafka.BrokerID, dir int) (*machine, error) {
 	return m, err
 }
 
-// inProcess is outside for what happens inside a broker's process: its notes are on the process's lane.
+// inProcess is outside for what happens inside a broker's process: its notes are on the process's
+// lane.
 func (w *World) inProcess(m *machine, n env.Note, f func()) {
 	w.outside(n, func() { w.on(w.at.fork(m.proc.name), f) })
 }
 
-// PartitionCount is how many partitions a topic has in the metadata of a running broker, the lowest id first.
+// PartitionCount is how many partitions a topic has in the metadata of a running broker, the lowest
+// id first.
 func (w *World) PartitionCount(topic string) int {
 	n := 0
 	if b := w.anyBroker(); b != nil {
@@ -89,7 +92,8 @@ func (w *World) PartitionCount(topic string) int {
 	return n
 }
 
-// Leader is who leads a partition by the metadata of a running broker, kafka.NoBroker when nobody does.
+// Leader is who leads a partition by the metadata of a running broker, kafka.NoBroker when nobody
+// does.
 func (w *World) Leader(tp kafka.TopicPartition) kafka.BrokerID {
 	if b := w.anyBroker(); b != nil {
 		if p, known := b.CachedPartition(tp); known && p.Leader >= 0 {
@@ -108,8 +112,9 @@ func (w *World) anyBroker() *broker.Broker {
 	return nil
 }
 
-// NthRegistration is the broker epoch of the nth registration that broker id has made in this world, from 1 on. 0 is no
-// registration: the unknown epoch -1, as the recorder of real clusters takes it.
+// NthRegistration is the broker epoch of the nth registration that broker id has made in this
+// world, from 1 on. 0 is no registration: the unknown epoch -1, as the recorder of real clusters
+// takes it.
 func (w *World) NthRegistration(id kafka.BrokerID, n int) (int64, error) {
 	m, err := w.machineOf(id)
 	if err != nil {

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// What somebody needs who decides by themselves what happens next: a replayer that follows a recording.
+// What somebody needs who decides by themselves what happens next: a replayer that follows a
+// recording.
 
 // asked is the request of a RequestToStore choice.
 type asked struct {
@@ -15,8 +16,8 @@ type asked struct {
 	op      zk.Op
 }
 
-// Zk is what a pending choice asks of ZooKeeper: client is the process that asks. ok is false for every choice that is not
-// a request of an open session.
+// Zk is what a pending choice asks of ZooKeeper: client is the process that asks. ok is false for
+// every choice that is not a request of an open session.
 func (c *Choice) Zk() (client string, id zk.SessionID, op zk.Op, ok bool) {
 	if c.asked == nil {
 		return "", 0, zk.Op{}, false
@@ -32,8 +33,8 @@ func (c *Choice) Reconnects() string {
 	return c.returns.proc.name
 }
 
-// Take makes a pending choice happen now, whatever the default policy would do. It must come from Choices, and nothing may
-// have been taken since.
+// Take makes a pending choice happen now, whatever the default policy would do. It must come from
+// Choices, and nothing may have been taken since.
 func (w *World) Take(c *Choice) {
 	if w.failed == nil && !c.gone {
 		w.take(c)
@@ -50,7 +51,8 @@ func (w *World) Client(id zk.SessionID) string {
 	return ""
 }
 
-// leftBehind is a session of a process of broker id that is no more, nil when the server holds none.
+// leftBehind is a session of a process of broker id that is no more, nil when the server holds
+// none.
 func (w *World) leftBehind(id kafka.BrokerID) *session {
 	for _, s := range w.opened {
 		if s.proc.name == id.String() && s.proc.dead && (s.server == connected || s.server == cut) {
@@ -79,7 +81,8 @@ func (w *World) heard(x *wire, answer request.Response, lost bool) {
 	}
 }
 
-// ProposeISR has the leader broker id send an AlterIsr that somebody else decided on: its followers are not modelled.
+// ProposeISR has the leader broker id send an AlterIsr that somebody else decided on: its followers
+// are not modelled.
 func (w *World) ProposeISR(id kafka.BrokerID, items []request.AlterIsrPartition) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
@@ -89,8 +92,8 @@ func (w *World) ProposeISR(id kafka.BrokerID, items []request.AlterIsrPartition)
 	return nil
 }
 
-// AnnounceISRs has the broker id tell the controller of the ISRs that it has written to ZooKeeper itself (below protocol
-// 2.7-IV2), at a moment that somebody else decided on.
+// AnnounceISRs has the broker id tell the controller of the ISRs that it has written to ZooKeeper
+// itself (below protocol 2.7-IV2), at a moment that somebody else decided on.
 func (w *World) AnnounceISRs(id kafka.BrokerID) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
@@ -100,10 +103,16 @@ func (w *World) AnnounceISRs(id kafka.BrokerID) error {
 	return nil
 }
 
-// Produce appends n records to the log of a partition's leader, wherever it runs, as a producer with acks=1 does.
+// Produce appends n records to the log of a partition's leader, wherever it runs, as a producer
+// with acks=1 does.
 func (w *World) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
 	code := kafka.NOT_LEADER_OR_FOLLOWER
-	w.outside(env.Note{Kind: env.Admin, Entity: tp.String(), Msg: "admin.produce", Args: []env.Arg{env.A("partition", tp.String()), env.A("records", n)}}, func() {
+	w.outside(env.Note{
+		Kind:   env.Admin,
+		Entity: tp.String(),
+		Msg:    "admin.produce",
+		Args:   []env.Arg{env.A("partition", tp.String()), env.A("records", n)},
+	}, func() {
 		for _, id := range kafka.SortedKeys(w.brokers) {
 			m := w.brokers[id]
 			if m.server == nil || m.proc.paused || code == kafka.NONE {
@@ -115,6 +124,6 @@ func (w *World) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
 	return code
 }
 
-// LateThreads has a thread go on by a choice of its own when ZooKeeper has answered it, as the scheduler of a real machine
-// may let another thread of the process act first.
+// LateThreads has a thread go on by a choice of its own when ZooKeeper has answered it, as the
+// scheduler of a real machine may let another thread of the process act first.
 func (w *World) LateThreads(on bool) { w.late = on }

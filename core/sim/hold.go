@@ -9,13 +9,14 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// brokerThreads are the threads that a broker can have; several of one name have numbers: api-0, api-1. The operator's tools
-// have theirs, one for each thing that they ask: zk1, zk2.
-var brokerThreads = []string{"acl", "api", "config", "controller", "extended-acl", "feature", "isr", "isr-change-propagation",
+// brokerThreads are the threads that a broker can have; several of one name have numbers: api-0,
+// api-1. The operator's tools have theirs, one for each thing that they ask: zk1, zk2.
+var brokerThreads = []string{"acl", "api", "config", "controller", "extended-acl", "feature", "isr",
+	"isr-change-propagation",
 	"log-dir-failure", "shutdown", "startup", "token", "zk-reinit"}
 
-// CanHold says why something cannot be held, nil if it can: a thread, a connection or a choice may come to exist later, so
-// that only its name is looked at.
+// CanHold says why something cannot be held, nil if it can: a thread, a connection or a choice may
+// come to exist later, so that only its name is looked at.
 func (w *World) CanHold(what string) error {
 	_, err := w.holdName(what)
 	return err
@@ -41,7 +42,9 @@ func (w *World) holdName(what string) (string, error) {
 		return what, nil
 	}
 	if _, err := strconv.Atoi(kind); err != nil {
-		return "", fmt.Errorf("%q cannot be held: expected a broker (its controller thread), BROKER.THREAD, a connection (net.0>2, zk.0 to ZooKeeper, client.0 back), or the id of a choice", what)
+		return "",
+			fmt.Errorf("%q cannot be held: expected a broker (its controller thread), BROKER.THREAD, "+
+				"a connection (net.0>2, zk.0 to ZooKeeper, client.0 back), or the id of a choice", what)
 	}
 	if err := w.processNamed(what, kind); err != nil {
 		return "", err
@@ -50,12 +53,14 @@ func (w *World) holdName(what string) (string, error) {
 		return kind + ".controller", nil
 	}
 	if !slices.Contains(brokerThreads, strings.TrimRight(strings.TrimRight(rest, "0123456789"), "-")) {
-		return "", fmt.Errorf("%q cannot be held: a broker has no thread %q; it has %s", what, rest, strings.Join(brokerThreads, ", "))
+		return "", fmt.Errorf("%q cannot be held: a broker has no thread %q; it has %s", what, rest,
+			strings.Join(brokerThreads, ", "))
 	}
 	return what, nil
 }
 
-// connection refuses what is no way from a process to a broker: 0>2, 0>2/2 for the second one made, 0>2.fetch.
+// connection refuses what is no way from a process to a broker: 0>2, 0>2/2 for the second one made,
+// 0>2.fetch.
 func (w *World) connection(what, way string) error {
 	from, to, ok := strings.Cut(way, ">")
 	if !ok {

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// Invariant is a named sentence that must hold after every step (Settled: whenever the world is idle).
+// Invariant is a named sentence that must hold after every step (Settled: whenever the world is
+// idle).
 type Invariant struct {
 	Name     string
 	Sentence string
@@ -26,12 +27,14 @@ func Invariants() []Invariant {
 		{"leader-epoch-rises", "A partition's leader epoch never falls.", false},
 		{"controller-epoch-rises", "The controller epoch never falls, nor does that of a partition's state.", false},
 		{"one-controller", "At most one process holds each controller epoch.", false},
-		{"leader-hosts", "A live broker that ZooKeeper and the controller both name leader hosts the partition as leader.", true},
+		{"leader-hosts",
+			"A live broker that ZooKeeper and the controller both name leader hosts the partition as leader.", true},
 		{"context-equals-zookeeper", "The controller in office believes what ZooKeeper holds.", true},
 	}
 }
 
-// Checker holds a recording to the invariants. It remembers topics that it has read, each while its znode stays.
+// Checker holds a recording to the invariants. It remembers topics that it has read, each while its
+// znode stays.
 type Checker struct{ topics map[string]readTopic }
 
 // readTopic is the text of a topic's znode and what it says.
@@ -43,7 +46,8 @@ type readTopic struct {
 // NewChecker returns the Checker of one recording.
 func NewChecker() *Checker { return &Checker{map[string]readTopic{}} }
 
-// Check names the invariants that a step broke; it looks only at what the step changed. It fits trace.Recorder.Check.
+// Check names the invariants that a step broke; it looks only at what the step changed. It fits
+// trace.Recorder.Check.
 func (c *Checker) Check(step *trace.Step, doc *trace.Document) []string {
 	var broken []string
 	for _, d := range step.Diff {
@@ -111,7 +115,8 @@ func checkOffice(d trace.Diff, doc *trace.Document) []string {
 	return nil
 }
 
-// CheckSettled names the invariants that an idle world breaks, each with the partition or path it is about.
+// CheckSettled names the invariants that an idle world breaks, each with the partition or path it
+// is about.
 func CheckSettled(doc *trace.Document) []string {
 	var broken []string
 	for _, path := range doc.Names("zk") {
@@ -124,7 +129,8 @@ func CheckSettled(doc *trace.Document) []string {
 			continue
 		}
 		leader := is.Leader.String()
-		named := doc.Get("broker", leader, "up") == true && doc.Has("zk", "/brokers/ids/"+leader) && believed(doc, tp, is.Leader)
+		named := doc.Get("broker", leader, "up") == true && doc.Has("zk", "/brokers/ids/"+leader) &&
+			believed(doc, tp, is.Leader)
 		if named && doc.Get("broker", leader, "replica", tp.String(), "role") != "leader" {
 			broken = append(broken, "leader-hosts "+tp.String())
 		}
@@ -145,7 +151,8 @@ func CheckSettled(doc *trace.Document) []string {
 // believed reports whether a controller in office holds leader for the leader of tp.
 func believed(doc *trace.Document, tp kafka.TopicPartition, leader kafka.BrokerID) bool {
 	for _, b := range doc.Names("ctx") {
-		if record, ok := doc.Get("ctx", b, "partitionLeadershipInfo", tp.String()).(env.Record); ok && record.Get("leader") == int64(leader) {
+		if record, ok := doc.Get("ctx", b, "partitionLeadershipInfo", tp.String()).(env.Record); ok &&
+			record.Get("leader") == int64(leader) {
 			return true
 		}
 	}

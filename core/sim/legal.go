@@ -6,7 +6,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Whether an operation can be carried out now. Each returns nil, or the error that the operation itself would give.
+// Whether an operation can be carried out now. Each returns nil, or the error that the operation
+// itself would give.
 
 // CanStart is about StartBroker.
 func (w *World) CanStart(id kafka.BrokerID) error {
@@ -49,8 +50,8 @@ func (w *World) CanRelease(what string) error {
 	return fmt.Errorf("%s is not held; held are %v", what, kafka.SortedKeys(w.held))
 }
 
-// HasSession reports whether the process of broker id has a session that ExpireSession, CutSession and HealSession can work
-// on, and whether its connection is cut.
+// HasSession reports whether the process of broker id has a session that ExpireSession, CutSession
+// and HealSession can work on, and whether its connection is cut.
 func (w *World) HasSession(id kafka.BrokerID) (has, isCut bool) {
 	s, err := w.sessionOfBroker(id)
 	if err != nil {

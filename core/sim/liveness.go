@@ -10,18 +10,20 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// Liveness lists what a world must have come to once every fault is healed and it is at rest. Unlike an invariant it need
-// not hold while something is held, cut off or dead.
+// Liveness lists what a world must have come to once every fault is healed and it is at rest.
+// Unlike an invariant it need not hold while something is held, cut off or dead.
 func Liveness() []Invariant {
 	return []Invariant{
 		{"live-isr-has-leader", "Every partition with a live ISR member has a live leader.", true},
-		{"deletion-finishes", "A topic whose replicas are all on live brokers does not stay marked for deletion.", true},
-		{"reassignment-finishes", "A reassignment whose replicas are all on live brokers does not stay under way.", true},
+		{"deletion-finishes", "A topic whose replicas are all on live brokers does not stay marked for deletion.",
+			true},
+		{"reassignment-finishes",
+			"A reassignment whose replicas are all on live brokers does not stay under way.", true},
 	}
 }
 
-// CheckLive names what an idle and healed world should have come to and did not, each with the topic or partition it is
-// about. Without a controller in office nothing can be asked of it.
+// CheckLive names what an idle and healed world should have come to and did not, each with the
+// topic or partition it is about. Without a controller in office nothing can be asked of it.
 func CheckLive(doc *trace.Document) []string {
 	if !doc.Has("zk", zkdata.ControllerPath) {
 		return nil

@@ -37,16 +37,18 @@ type wire struct {
 	ready    *Choice // its answer, while that of a request before it is still to come
 }
 
-// connection is one connection of the network: requests travel in a pipe, and their answers come in the order of the
-// requests. Kafka: SocketServer, which reads the next request of a connection when the one before is answered.
+// connection is one connection of the network: requests travel in a pipe, and their answers come in
+// the order of the requests. Kafka: SocketServer, which reads the next request of a connection when
+// the one before is answered.
 type connection struct {
 	*pipe
-	// open are the requests whose answers have not reached the sender, oldest first. It stays empty on the operator's
-	// connection, which stands for those of many clients.
+	// open are the requests whose answers have not reached the sender, oldest first. It stays empty
+	// on the operator's connection, which stands for those of many clients.
 	open []*wire
 }
 
-// answer offers an answer, or keeps it until those of all requests before it have reached the sender.
+// answer offers an answer, or keeps it until those of all requests before it have reached the
+// sender.
 func (c *connection) answer(x *wire, a *Choice) {
 	c.w.seq++
 	a.seq = c.w.seq
@@ -57,7 +59,8 @@ func (c *connection) answer(x *wire, a *Choice) {
 	heap.Push(&c.w.agenda, a)
 }
 
-// close takes a request away that the sender has heard of, and offers the answer that waited for it alone.
+// close takes a request away that the sender has heard of, and offers the answer that waited for it
+// alone.
 func (c *connection) close(x *wire) {
 	c.open = slices.DeleteFunc(c.open, func(o *wire) bool { return o == x })
 	if len(c.open) > 0 && c.open[0].ready != nil {
@@ -74,8 +77,17 @@ type network struct{ proc *process }
 // Send implements request.Net.
 func (n network) Send(c request.Conn, id string, r request.Request, done func(request.Response, error)) {
 	w := n.proc.w
-	x := &wire{w: w, id: id, lane: n.proc.name + ">" + c.To.String(), what: r.Kind() + " " + id, from: n.proc, conn: c, req: r,
-		state: "flight", done: done}
+	x := &wire{
+		w:     w,
+		id:    id,
+		lane:  n.proc.name + ">" + c.To.String(),
+		what:  r.Kind() + " " + id,
+		from:  n.proc,
+		conn:  c,
+		req:   r,
+		state: "flight",
+		done:  done,
+	}
 	key := connKey{n.proc, c}
 	p := w.conns[key]
 	if p == nil {
@@ -102,8 +114,8 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 	choice.dropped = func() { x.lost("net.drop") }
 }
 
-// connName names a connection for hold: "net.0>2" is the controller's first to broker 2, "net.0>2/2" the one after it
-// was made anew, "net.0>2.fetch" another purpose.
+// connName names a connection for hold: "net.0>2" is the controller's first to broker 2,
+// "net.0>2/2" the one after it was made anew, "net.0>2.fetch" another purpose.
 func (w *World) connName(x *wire) string {
 	name := "net." + x.lane
 	if x.conn.Purpose != "control" {
@@ -116,7 +128,8 @@ func (w *World) connName(x *wire) string {
 	return name
 }
 
-// Drop implements request.Net: answers of the connection are not heard any more, requests stay under way.
+// Drop implements request.Net: answers of the connection are not heard any more, requests stay
+// under way.
 func (n network) Drop(c request.Conn) {
 	for _, x := range n.proc.w.wires {
 		if x.from == n.proc && x.conn == c {
@@ -126,7 +139,8 @@ func (n network) Drop(c request.Conn) {
 	delete(n.proc.w.conns, connKey{n.proc, c})
 }
 
-// about is what notes say of a request: its kind, its recipient, and the two numbers that a control request is fenced by.
+// about is what notes say of a request: its kind, its recipient, and the two numbers that a control
+// request is fenced by.
 func (x *wire) about() []env.Arg {
 	if x.args != nil {
 		return x.args
@@ -134,12 +148,14 @@ func (x *wire) about() []env.Arg {
 	x.args = append(make([]env.Arg, 0, 4), env.A("kind", x.req.Kind()), env.A("to", env.Int(x.conn.To)))
 	if c, ok := x.req.(request.ControlRequest); ok {
 		h := c.Header()
-		x.args = append(x.args, env.A("controllerEpoch", env.Int(h.ControllerEpoch)), env.A("brokerEpoch", env.Zxid(h.BrokerEpoch)))
+		x.args = append(x.args, env.A("controllerEpoch", env.Int(h.ControllerEpoch)),
+			env.A("brokerEpoch", env.Zxid(h.BrokerEpoch)))
 	}
 	return x.args
 }
 
-// byEpochs is the message key of a request: those that carry the two epochs have one of their own, which says them.
+// byEpochs is the message key of a request: those that carry the two epochs have one of their own,
+// which says them.
 func byEpochs(r request.Request, key, control string) string {
 	if _, ok := r.(request.ControlRequest); ok {
 		return control
@@ -160,7 +176,8 @@ func (x *wire) arrive() {
 	to.pending = append(to.pending, x)
 	if w.tracing() {
 		w.notes.Set(x.state, "lane", x.lane, x.id, "state")
-		w.notes.Note(env.ReqDeliver, x.what, byEpochs(x.req, "net.deliver", "net.deliver.control"), env.IDs{}, nil, x.about())
+		w.notes.Note(env.ReqDeliver, x.what, byEpochs(x.req, "net.deliver", "net.deliver.control"),
+			env.IDs{}, nil, x.about())
 	}
 	w.at.lane = to.name
 	to.handler.Receive(x.from.name, x.req, x.reply)
@@ -192,12 +209,19 @@ func (x *wire) lost(msg string) {
 	x.back(nil, ErrConnection)
 }
 
-// back sends the answer, or the news that the connection broke, to the sender. A break is heard at once, whatever else is
-// under way.
+// back sends the answer, or the news that the connection broke, to the sender. A break is heard at
+// once, whatever else is under way.
 func (x *wire) back(r request.Response, err error) {
 	w := x.w
-	c := &Choice{Kind: ControlAnswer, What: x.what, Due: w.now + netBack, name: "answer." + x.lane, number: int(w.seq) + 1,
-		cause: w.at.last(), proc: x.from}
+	c := &Choice{
+		Kind:   ControlAnswer,
+		What:   x.what,
+		Due:    w.now + netBack,
+		name:   "answer." + x.lane,
+		number: int(w.seq) + 1,
+		cause:  w.at.last(),
+		proc:   x.from,
+	}
 	c.run = func() {
 		x.over.close(x)
 		delete(w.wires, x.lane+"/"+x.id)
@@ -206,7 +230,8 @@ func (x *wire) back(r request.Response, err error) {
 		if w.tracing() {
 			w.notes.Unset("lane", x.lane, x.id)
 			w.notes.Note(env.Resp, x.what, "net.response", env.IDs{}, nil,
-				[]env.Arg{env.A("kind", x.req.Kind()), env.A("from", env.Int(x.conn.To)), env.A("error", outcome(r, err))})
+				[]env.Arg{env.A("kind", x.req.Kind()), env.A("from", env.Int(x.conn.To)),
+					env.A("error", outcome(r, err))})
 		}
 		w.at.lane = x.from.name
 		if x.done != nil && !x.from.dead {

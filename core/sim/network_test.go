@@ -16,8 +16,9 @@ func (s *shelf) Receive(_ string, _ request.Request, reply func(request.Response
 	s.replies = append(s.replies, reply)
 }
 
-// twoUnderWay is a world in which process 0 has sent broker 1 two requests on one connection of a purpose, both received;
-// heard are those whose outcome process 0 knows, in the order in which it heard.
+// twoUnderWay is a world in which process 0 has sent broker 1 two requests on one connection of a
+// purpose, both received; heard are those whose outcome process 0 knows, in the order in which it
+// heard.
 func twoUnderWay(t *testing.T, purpose string) (w *World, n network, at *shelf, heard *[]string) {
 	t.Helper()
 	w = New(Config{Store: zkmem.New(zkmem.Options{})})
@@ -75,9 +76,10 @@ func TestABrokenConnectionIsHeardAtOnce(t *testing.T) {
 func TestANewConnectionOwesTheOldOneNothing(t *testing.T) {
 	w, n, at, heard := twoUnderWay(t, "control")
 	n.Drop(request.Conn{To: 1, Purpose: "control"})
-	n.Send(request.Conn{To: 1, Purpose: "control", Ordinal: 1}, "r3", request.Metadata{}, func(request.Response, error) {
-		*heard = append(*heard, "r3")
-	})
+	n.Send(request.Conn{To: 1, Purpose: "control", Ordinal: 1}, "r3", request.Metadata{},
+		func(request.Response, error) {
+			*heard = append(*heard, "r3")
+		})
 	require.NoError(t, w.RunToIdle(0, nil))
 	at.replies[2](request.MetadataResponse{})
 	require.NoError(t, w.RunToIdle(0, nil))

@@ -76,12 +76,13 @@ func since(r *trace.Recorder, i int, holds func(*trace.Step) bool) []*trace.Step
 // written are the writes of a client that changed the tree.
 func written(client string) func(*trace.Step) bool {
 	return func(s *trace.Step) bool {
-		return s.Arg("client") == client && (s.Kind == env.ZkMulti || s.Kind == env.ZkSet || s.Kind == env.ZkCreate || s.Kind == env.ZkDelete)
+		return s.Arg("client") == client && (s.Kind == env.ZkMulti || s.Kind == env.ZkSet ||
+			s.Kind == env.ZkCreate || s.Kind == env.ZkDelete)
 	}
 }
 
-// zombie is a world in which the controller sleeps in the middle of a broker-change event, with a request to ZooKeeper
-// under way that asleep chose, and another broker has taken office meanwhile.
+// zombie is a world in which the controller sleeps in the middle of a broker-change event, with a
+// request to ZooKeeper under way that asleep chose, and another broker has taken office meanwhile.
 func zombie(t *testing.T, asleep func(zk.Op) bool) (*sim.World, *trace.Recorder) {
 	t.Helper()
 	w, r := cluster(t, plain)
@@ -107,11 +108,13 @@ func zombie(t *testing.T, asleep func(zk.Op) bool) (*sim.World, *trace.Recorder)
 	return w, r
 }
 
-// moved is the state that the successor writes: one epoch for the replica that left the ISR, one for the new leader.
+// moved is the state that the successor writes: one epoch for the replica that left the ISR, one
+// for the new leader.
 const moved = `{"controller_epoch":2,"leader":0,"version":1,"leader_epoch":2,"isr":[0,1]}`
 
-// TestZombieController: when the old controller goes on, its write is refused because /controller_epoch is not the one it
-// was elected with; if it had not read yet, it sees the newer epoch itself. Either way it resigns and has written nothing.
+// TestZombieController: when the old controller goes on, its write is refused because
+// /controller_epoch is not the one it was elected with; if it had not read yet, it sees the newer
+// epoch itself. Either way it resigns and has written nothing.
 func TestZombieController(t *testing.T) {
 	stateOf := func(kind zk.Kind) func(zk.Op) bool {
 		return func(op zk.Op) bool {
@@ -122,7 +125,8 @@ func TestZombieController(t *testing.T) {
 			return op.Kind == kind && path == "/brokers/topics/orders/partitions/1/state"
 		}
 	}
-	for name, asleep := range map[string]func(zk.Op) bool{"before it writes": stateOf(zk.Multi), "before it reads": stateOf(zk.Get)} {
+	for name, asleep := range map[string]func(zk.Op) bool{"before it writes": stateOf(zk.Multi),
+		"before it reads": stateOf(zk.Get)} {
 		t.Run(name, func(t *testing.T) {
 			w, r := zombie(t, asleep)
 			before := len(r.Steps())
@@ -132,15 +136,21 @@ func TestZombieController(t *testing.T) {
 			fenced := since(r, before, func(s *trace.Step) bool {
 				return s.Kind == env.ZkError && s.Msg == "zk.multi" && s.Arg("client") == "0"
 			})
-			refused := since(r, before, func(s *trace.Step) bool { return s.Kind == env.SmRefuse && s.Lane == "0.controller" })
+			refused := since(r, before, func(s *trace.Step) bool {
+				return s.Kind == env.SmRefuse && s.Lane == "0.controller"
+			})
 			if name == "before it writes" {
 				require.Len(t, fenced, 1)
-				require.Equal(t, []any{"check /controller_epoch BADVERSION", "set /brokers/topics/orders/partitions/1/state RUNTIMEINCONSISTENCY"}, fenced[0].Arg("ops"))
+				require.Equal(t, []any{"check /controller_epoch BADVERSION",
+					"set /brokers/topics/orders/partitions/1/state RUNTIMEINCONSISTENCY"}, fenced[0].Arg("ops"))
 			} else {
 				require.Empty(t, fenced)
-				require.Equal(t, "orders-1 was written by a newer controller with epoch 2; ours is 1", refused[0].Arg("error"))
+				require.Equal(t, "orders-1 was written by a newer controller with epoch 2; ours is 1",
+					refused[0].Arg("error"))
 			}
-			require.Len(t, since(r, before, func(s *trace.Step) bool { return s.Msg == "resign.begin" && s.Lane == "0.controller" }), 1)
+			require.Len(t, since(r, before, func(s *trace.Step) bool {
+				return s.Msg == "resign.begin" && s.Lane == "0.controller"
+			}), 1)
 			require.False(t, w.Server(0).Controller().IsActive())
 			require.Equal(t, kafka.BrokerID(1), w.Server(0).Controller().ActiveControllerID())
 			require.Empty(t, since(r, before, written("0")), "the zombie wrote")
@@ -150,9 +160,10 @@ func TestZombieController(t *testing.T) {
 	}
 }
 
-// TestBounce follows ControllerIntegrationTest.testControllerDetectsBouncedBrokers: while the controller's event thread is
-// blocked a broker closes its session and registers again, so that the controller, when it looks, finds the same broker with
-// another epoch. A control request of before the bounce arrives after it and is refused by the new process.
+// TestBounce follows ControllerIntegrationTest.testControllerDetectsBouncedBrokers: while the
+// controller's event thread is blocked a broker closes its session and registers again, so that the
+// controller, when it looks, finds the same broker with another epoch. A control request of before
+// the bounce arrives after it and is refused by the new process.
 func TestBounce(t *testing.T) {
 	w, r := cluster(t, plain)
 	old := r.Doc().Get("zk", "/brokers/ids/2", "czxid")
@@ -182,7 +193,8 @@ func TestBounce(t *testing.T) {
 			order = append(order, s.Entity+" "+s.Arg("to").(string))
 		}
 	}
-	require.Equal(t, []string{"brokers.removeLive", "orders-1 OfflinePartition", "orders-1 OnlinePartition", "orders-1·2 OfflineReplica",
+	require.Equal(t, []string{"brokers.removeLive", "orders-1 OfflinePartition",
+		"orders-1 OnlinePartition", "orders-1·2 OfflineReplica",
 		"brokers.addLive", "orders-1·2 OnlineReplica"}, order, "the failure pass, then the start-up pass")
 	require.Equal(t, "0", leaderIn(r, "orders", 1), "the failure pass moved it")
 	for _, s := range since(r, before, func(s *trace.Step) bool { return s.Kind == env.ReqSend && s.Lane == "0>2" }) {
@@ -197,11 +209,14 @@ func TestBounce(t *testing.T) {
 	for _, s := range stale {
 		require.Equal(t, "broker.fenced.brokerEpoch", s.Msg)
 	}
-	require.Equal(t, old, since(r, before, func(s *trace.Step) bool { return s.Kind == env.ReqDeliver })[0].Arg("brokerEpoch"))
+	require.Equal(t, old, since(r, before, func(s *trace.Step) bool {
+		return s.Kind == env.ReqDeliver
+	})[0].Arg("brokerEpoch"))
 	require.Empty(t, sim.CheckSettled(r.Doc()))
 }
 
-// TestBounceWithoutBrokerEpoch: the same without KIP-380. No failover pass, and the broker never hears that it leads.
+// TestBounceWithoutBrokerEpoch: the same without KIP-380. No failover pass, and the broker never
+// hears that it leads.
 func TestBounceWithoutBrokerEpoch(t *testing.T) {
 	w, r := cluster(t, plain)
 	require.NoError(t, w.SetGuard(env.GuardBrokerEpoch, false))
@@ -209,7 +224,9 @@ func TestBounceWithoutBrokerEpoch(t *testing.T) {
 	before := len(r.Steps())
 	require.NoError(t, w.Release("0"))
 	rest(t, w)
-	require.Empty(t, since(r, before, func(s *trace.Step) bool { return s.Msg == "brokers.removeLive" || s.Msg == "brokers.addLive" }))
+	require.Empty(t, since(r, before, func(s *trace.Step) bool {
+		return s.Msg == "brokers.removeLive" || s.Msg == "brokers.addLive"
+	}))
 	require.Equal(t, "2", leaderIn(r, "orders", 1))
 	require.Equal(t, []string{"leader-hosts orders-1"}, sim.CheckSettled(r.Doc()))
 }
@@ -228,7 +245,8 @@ func bounce(t *testing.T, w *sim.World) {
 
 // leaderIn is the leader that ZooKeeper names.
 func leaderIn(r *trace.Recorder, topic string, partition int) string {
-	data, _ := r.Doc().Get("zk", "/brokers/topics/"+topic+"/partitions/"+string(rune('0'+partition))+"/state", "data").(string)
+	data, _ := r.Doc().Get("zk", "/brokers/topics/"+topic+"/partitions/"+string(rune('0'+partition))+"/state",
+		"data").(string)
 	i := len(`{"controller_epoch":1,"leader":`)
 	return data[i : i+1]
 }

@@ -20,7 +20,8 @@ func conversation(kind string) string {
 	return kind
 }
 
-// underWayTwice names a connection between brokers on which a second request is under way, "" when there is none.
+// underWayTwice names a connection between brokers on which a second request is under way, "" when
+// there is none.
 func underWayTwice(doc *trace.Document) string {
 	for _, lane := range doc.Names("lane") {
 		if strings.HasPrefix(lane, "admin") { // requests of many clients
@@ -43,8 +44,9 @@ func underWayTwice(doc *trace.Document) string {
 	return ""
 }
 
-// TestOneRequestUnderWay: controller and brokers send the next request of a connection when the last one is answered, so that
-// answers keep the order of requests, as one connection of Kafka's keeps it, whichever choice is taken first.
+// TestOneRequestUnderWay: controller and brokers send the next request of a connection when the
+// last one is answered, so that answers keep the order of requests, as one connection of Kafka's
+// keeps it, whichever choice is taken first.
 func TestOneRequestUnderWay(t *testing.T) {
 	w, r := running(t, map[string]string{})
 	defer w.Close()

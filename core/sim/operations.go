@@ -8,9 +8,11 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// The operations of scripts. Each is a step without a cause; what follows from it is taken choice by choice.
+// The operations of scripts. Each is a step without a cause; what follows from it is taken choice
+// by choice.
 
-// outside notes an operation from outside and runs what it sets off. What the note says has changed must have changed already.
+// outside notes an operation from outside and runs what it sets off. What the note says has changed
+// must have changed already.
 func (w *World) outside(n env.Note, f func()) {
 	if n.Lane == "" {
 		n.Lane = "admin"
@@ -40,7 +42,13 @@ func (w *World) runningBroker(id kafka.BrokerID) (*machine, error) {
 }
 
 func brokerNote(kind env.Kind, msg string, id kafka.BrokerID, changes ...env.Change) env.Note {
-	return env.Note{Kind: kind, Entity: "broker " + id.String(), Msg: msg, Args: []env.Arg{env.A("broker", env.Int(id))}, Changes: changes}
+	return env.Note{
+		Kind:    kind,
+		Entity:  "broker " + id.String(),
+		Msg:     msg,
+		Args:    []env.Arg{env.A("broker", env.Int(id))},
+		Changes: changes,
+	}
 }
 
 // StartBroker switches a broker on.
@@ -81,7 +89,8 @@ func (p *process) signalled() {
 	}
 }
 
-// KillBroker ends a broker's process at once and its session with it (the recorder's `broker kill`).
+// KillBroker ends a broker's process at once and its session with it (the recorder's `broker
+// kill`).
 func (w *World) KillBroker(id kafka.BrokerID) error {
 	return w.crash(id, "admin.broker.kill", func(s *session) { s.expire() })
 }
@@ -154,8 +163,8 @@ func (w *World) SetBrokerProps(id kafka.BrokerID, props map[string]string) error
 	return nil
 }
 
-// ExpireSession ends the session that broker id has, as ZooKeeper does when it hears nothing; the process stays. A session
-// that a crashed process left behind comes first.
+// ExpireSession ends the session that broker id has, as ZooKeeper does when it hears nothing; the
+// process stays. A session that a crashed process left behind comes first.
 func (w *World) ExpireSession(id kafka.BrokerID) error {
 	s := w.leftBehind(id)
 	if s == nil {
@@ -199,7 +208,8 @@ func (w *World) sessionOfBroker(id kafka.BrokerID) (*session, error) {
 	return nil, fmt.Errorf("broker %d has no ZooKeeper session yet; run until it has started", id)
 }
 
-// LoseReply arms a fault: the next write of path by broker id is applied, but its answer is lost with the connection.
+// LoseReply arms a fault: the next write of path by broker id is applied, but its answer is lost
+// with the connection.
 func (w *World) LoseReply(id kafka.BrokerID, path string) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
@@ -241,13 +251,20 @@ func (w *World) SetFix(name string, on bool) error {
 	return nil
 }
 
-// Warp lets ms of virtual time pass, at most until stop says so (nil: never). limit bounds its choices; 0 is RunLimit.
-// Two steps frame what happens meanwhile: that the time begins to pass, and, unless stop ended it, that it has passed.
+// Warp lets ms of virtual time pass, at most until stop says so (nil: never). limit bounds its
+// choices; 0 is RunLimit. Two steps frame what happens meanwhile: that the time begins to pass,
+// and, unless stop ended it, that it has passed.
 func (w *World) Warp(ms int64, limit int, stop func() bool) error {
 	if ms < 0 {
 		return fmt.Errorf("time cannot go back; to set one broker's clock use skew")
 	}
-	n := env.Note{Lane: "admin", Kind: env.ClockWarp, Entity: "clock", Msg: "admin.clock", Args: []env.Arg{env.A("ms", ms)}}
+	n := env.Note{
+		Lane:   "admin",
+		Kind:   env.ClockWarp,
+		Entity: "clock",
+		Msg:    "admin.clock",
+		Args:   []env.Arg{env.A("ms", ms)},
+	}
 	begun := -1
 	w.outside(n, func() { begun = w.at.last() })
 	if err := w.advance(ms, limit, stop); err != nil || stop != nil && stop() {

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// operator is the person outside: a process of tools with a ZooKeeper session and API clients of its own.
+// operator is the person outside: a process of tools with a ZooKeeper session and API clients of
+// its own.
 type operator struct {
 	proc     *process
 	session  zk.Session
@@ -33,7 +34,8 @@ func (w *World) operate() *operator {
 	return w.operator
 }
 
-// WatchEvent, StateChanged and Interested make the operator the owner of a session that watches nothing.
+// WatchEvent, StateChanged and Interested make the operator the owner of a session that watches
+// nothing.
 func (*operator) WatchEvent(zk.Event)                  {}
 func (*operator) StateChanged(zk.State)                {}
 func (*operator) Interested(string, zk.WatchKind) bool { return false }
@@ -46,7 +48,12 @@ func (w *World) ZkAll(ops ...zk.Op) *Outcome {
 	op := ops[0]
 	out := &Outcome{}
 	o := w.operate()
-	w.outside(env.Note{Kind: env.Admin, Entity: op.Path, Msg: "admin.zk", Args: []env.Arg{env.A("op", op.Kind.String()), env.A("path", op.Path)}}, func() {
+	w.outside(env.Note{
+		Kind:   env.Admin,
+		Entity: op.Path,
+		Msg:    "admin.zk",
+		Args:   []env.Arg{env.A("op", op.Kind.String()), env.A("path", op.Path)},
+	}, func() {
 		if o.session == nil {
 			o.session = connector{o.proc}.Open(o, zk.Options{TimeoutMS: 30000})
 		}
@@ -69,12 +76,17 @@ const (
 	adminTries = 50
 )
 
-// Ask sends an API request to the controller, as an admin client does: it learns from a running broker who that is, and
-// asks again while nobody is.
+// Ask sends an API request to the controller, as an admin client does: it learns from a running
+// broker who that is, and asks again while nobody is.
 func (w *World) Ask(r request.Request, entity string) *Outcome {
 	out := &Outcome{}
 	o := w.operate()
-	w.outside(env.Note{Kind: env.Admin, Entity: entity, Msg: "admin.ask", Args: []env.Arg{env.A("kind", r.Kind()), env.A("entity", entity)}},
+	w.outside(env.Note{
+		Kind:   env.Admin,
+		Entity: entity,
+		Msg:    "admin.ask",
+		Args:   []env.Arg{env.A("kind", r.Kind()), env.A("entity", entity)},
+	},
 		func() { w.ask(o, r, entity, out, adminTries) })
 	return out
 }
@@ -83,7 +95,12 @@ func (w *World) Ask(r request.Request, entity string) *Outcome {
 func (w *World) AskBroker(to kafka.BrokerID, r request.Request, entity string) *Outcome {
 	out := &Outcome{}
 	o := w.operate()
-	w.outside(env.Note{Kind: env.Admin, Entity: entity, Msg: "admin.ask", Args: []env.Arg{env.A("kind", r.Kind()), env.A("entity", entity)}}, func() {
+	w.outside(env.Note{
+		Kind:   env.Admin,
+		Entity: entity,
+		Msg:    "admin.ask",
+		Args:   []env.Arg{env.A("kind", r.Kind()), env.A("entity", entity)},
+	}, func() {
 		o.send(to, r, func(answer request.Response, err error) {
 			if err != nil {
 				w.settle(out, entity, nil, err.Error())
@@ -104,7 +121,9 @@ func (w *World) ask(o *operator, r request.Request, entity string, out *Outcome,
 			w.settle(out, entity, nil, why)
 			return
 		}
-		o.proc.After(env.Timer{Name: "admin-retry", MS: adminRetry, Quiet: true}, func() { w.ask(o, r, entity, out, tries-1) })
+		o.proc.After(env.Timer{Name: "admin-retry", MS: adminRetry, Quiet: true}, func() {
+			w.ask(o, r, entity, out, tries-1)
+		})
 	}
 	to := w.controllerByMetadata()
 	if to == kafka.NoBroker {
@@ -130,16 +149,29 @@ func (w *World) settle(out *Outcome, entity string, answer request.Response, fai
 	if result == "" {
 		result = "NONE"
 	}
-	w.note(env.Note{Kind: env.Admin, Lane: "admin", Entity: entity, Msg: "admin.answer", Args: []env.Arg{env.A("entity", entity), env.A("result", result)}})
+	w.note(env.Note{
+		Kind:   env.Admin,
+		Lane:   "admin",
+		Entity: entity,
+		Msg:    "admin.answer",
+		Args:   []env.Arg{env.A("entity", entity), env.A("result", result)},
+	})
 	refused, _ := answer.(request.EntityResponse)
 	for _, x := range refused.Entities {
 		if x.Message != "" {
-			w.note(env.Note{Kind: env.Admin, Lane: "admin", Entity: entity, Msg: "admin.refused", Args: []env.Arg{env.A("why", x.Message)}})
+			w.note(env.Note{
+				Kind:   env.Admin,
+				Lane:   "admin",
+				Entity: entity,
+				Msg:    "admin.refused",
+				Args:   []env.Arg{env.A("why", x.Message)},
+			})
 		}
 	}
 }
 
-// controllerByMetadata asks the running brokers, lowest id first, whom they hold for the controller.
+// controllerByMetadata asks the running brokers, lowest id first, whom they hold for the
+// controller.
 func (w *World) controllerByMetadata() kafka.BrokerID {
 	for _, id := range kafka.SortedKeys(w.brokers) {
 		m := w.brokers[id]

@@ -8,15 +8,16 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Orphan is a session that the store has from before the world began, with a tree that grew elsewhere: its process is no
-// more, as after a crash, and the session expires when it would.
+// Orphan is a session that the store has from before the world began, with a tree that grew
+// elsewhere: its process is no more, as after a crash, and the session expires when it would.
 type Orphan struct {
 	Session   zk.SessionID   `json:"session"`
 	TimeoutMS int32          `json:"timeoutMS"`
 	Broker    kafka.BrokerID `json:"broker"` // whose process it was; NoBroker for anybody else's
 }
 
-// inherit makes an orphan the session of a dead process. That of a broker of the cluster is the one its machine ran last.
+// inherit makes an orphan the session of a dead process. That of a broker of the cluster is the one
+// its machine ran last.
 func (w *World) inherit(o Orphan) {
 	p := &process{w: w, name: o.Broker.String(), client: env.A("client", o.Broker.String()), dead: true}
 	if o.Broker == kafka.NoBroker {

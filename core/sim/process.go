@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// process is one running process: a broker's server, or the operator's tools. It implements env.Env.
+// process is one running process: a broker's server, or the operator's tools. It implements
+// env.Env.
 type process struct {
 	w        *World
 	name     string  // "0", "admin"
@@ -63,8 +64,15 @@ func (w *World) mustRun() *thread {
 // After offers a choice that fires the timer.
 func (p *process) After(t env.Timer, f func()) (cancel func()) {
 	p.fired++
-	c := &Choice{Kind: TimerFire, What: t.Name, Due: p.w.now + t.MS, name: "timer." + p.name + "." + t.Name, number: p.fired,
-		proc: p, background: t.Periodic}
+	c := &Choice{
+		Kind:       TimerFire,
+		What:       t.Name,
+		Due:        p.w.now + t.MS,
+		name:       "timer." + p.name + "." + t.Name,
+		number:     p.fired,
+		proc:       p,
+		background: t.Periodic,
+	}
 	if !t.Quiet {
 		c.leaf = env.P("timer", p.name, timerName(c))
 	}
@@ -120,8 +128,8 @@ func (p *process) Guard(name string) bool { return p.w.GuardOn(name) }
 // Fix is off unless a script switched it on.
 func (p *process) Fix(name string) bool { return p.w.fixes[name] }
 
-// tearDown ends a process at once: its threads never come back, its timers are gone, its connections break.
-// What its sessions become at the server is the caller's to say.
+// tearDown ends a process at once: its threads never come back, its timers are gone, its
+// connections break. What its sessions become at the server is the caller's to say.
 func (p *process) tearDown() {
 	if p.dead {
 		return

@@ -22,10 +22,12 @@ const RunLimit = 20_000_000
 type ErrRestless struct{ Choices int }
 
 func (e ErrRestless) Error() string {
-	return fmt.Sprintf("the world did not come to rest within %d choices: something goes round in circles, or there is more to do than the limit allows", e.Choices)
+	return fmt.Sprintf("the world did not come to rest within %d choices: something goes round in "+
+		"circles, or there is more to do than the limit allows", e.Choices)
 }
 
-// RunToIdle takes choices until the world is idle or stop says so (nil: never). limit 0 is RunLimit.
+// RunToIdle takes choices until the world is idle or stop says so (nil: never). limit 0 is
+// RunLimit.
 func (w *World) RunToIdle(limit int, stop func() bool) error {
 	if limit == 0 {
 		limit = RunLimit
@@ -44,7 +46,8 @@ func (w *World) RunToIdle(limit int, stop func() bool) error {
 	}
 }
 
-// Advance lets ms of virtual time pass: everything due until then happens, then the clock stands at the new time.
+// Advance lets ms of virtual time pass: everything due until then happens, then the clock stands at
+// the new time.
 func (w *World) Advance(ms int64) error { return w.advance(ms, 0, nil) }
 
 // advance is Advance that ends early, between two choices, when stop says so (nil: never).

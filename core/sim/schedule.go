@@ -10,8 +10,8 @@ import (
 
 // What scripts do to the order of things: hold, release, deliver, drop, delay, duplicate.
 
-// Hold keeps a thread ("0" is broker 0's controller thread, "0.startup" another), a connection ("net.0>2") or one choice
-// ("net.0>2#3") back.
+// Hold keeps a thread ("0" is broker 0's controller thread, "0.startup" another), a connection
+// ("net.0>2") or one choice ("net.0>2#3") back.
 func (w *World) Hold(what string) error {
 	name, err := w.holdName(what)
 	if err != nil {
@@ -45,7 +45,8 @@ func (w *World) Deliver(id string) error {
 		return err
 	}
 	if c.pipe != nil && c.pipe.queue[0] != c {
-		return fmt.Errorf("%s stands behind %s, which travels the same way; deliver that first", id, c.pipe.queue[0].ID())
+		return fmt.Errorf("%s stands behind %s, which travels the same way; deliver that first", id,
+			c.pipe.queue[0].ID())
 	}
 	if p := c.waitsFor(); p != nil && p.paused {
 		return fmt.Errorf("%s waits for broker %s, which is paused; resume that first", id, p.name)
@@ -55,7 +56,8 @@ func (w *World) Deliver(id string) error {
 	return w.failed
 }
 
-// DropChoice loses what is under way: an answer is lost with its connection, a request of the network with its connection.
+// DropChoice loses what is under way: an answer is lost with its connection, a request of the
+// network with its connection.
 func (w *World) DropChoice(id string) error {
 	c, err := w.find(id)
 	if err != nil {
@@ -90,11 +92,18 @@ func (w *World) DelayChoice(id string, ms int64) error {
 	}
 	c.Due = due
 	heap.Init(&w.agenda)
-	w.outside(env.Note{Kind: env.Fault, Entity: id, Msg: "admin.delay", Args: []env.Arg{env.A("what", c.What), env.A("ms", ms)}, Changes: shown}, func() {})
+	w.outside(env.Note{
+		Kind:    env.Fault,
+		Entity:  id,
+		Msg:     "admin.delay",
+		Args:    []env.Arg{env.A("what", c.What), env.A("ms", ms)},
+		Changes: shown,
+	}, func() {})
 	return nil
 }
 
-// DuplicateChoice sends a request of the network a second time, behind what its connection carries; the second answer is lost.
+// DuplicateChoice sends a request of the network a second time, behind what its connection carries;
+// the second answer is lost.
 func (w *World) DuplicateChoice(id string) error {
 	c, err := w.find(id)
 	if err != nil {
@@ -103,7 +112,12 @@ func (w *World) DuplicateChoice(id string) error {
 	if c.wire == nil {
 		return fmt.Errorf("%s cannot be duplicated: only requests between processes can", id)
 	}
-	w.outside(env.Note{Kind: env.Fault, Entity: id, Msg: "admin.duplicate", Args: []env.Arg{env.A("what", c.What)}}, func() {
+	w.outside(env.Note{
+		Kind:   env.Fault,
+		Entity: id,
+		Msg:    "admin.duplicate",
+		Args:   []env.Arg{env.A("what", c.What)},
+	}, func() {
 		x, again := c.wire, c.wire.id+"'"
 		for w.wires[x.lane+"/"+again] != nil {
 			again += "'"

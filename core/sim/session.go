@@ -9,8 +9,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// session is one ZooKeeper session as both ends see it. Requests stand in out, answers and watch events in in: two pipes,
-// so that each end keeps ZooKeeper's order.
+// session is one ZooKeeper session as both ends see it. Requests stand in out, answers and watch
+// events in in: two pipes, so that each end keeps ZooKeeper's order.
 type session struct {
 	w       *World
 	proc    *process
@@ -65,7 +65,8 @@ func (c call) op() zk.Op { return c.ops[c.i] }
 // connector makes a process's sessions.
 type connector struct{ proc *process }
 
-// Open implements zk.Connector: the session exists at once, the server is asked when the connect request arrives.
+// Open implements zk.Connector: the session exists at once, the server is asked when the connect
+// request arrives.
 func (c connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 	w := c.proc.w
 	s := &session{w: w, proc: c.proc, owner: owner, opts: o, armed: map[zk.ArmedAt]bool{}}
@@ -126,7 +127,8 @@ func (s *session) tag() string {
 func (s *session) ID() zk.SessionID { return s.id }
 func (s *session) State() zk.State  { return s.state }
 
-// Do implements zk.Session. Threads of one process share the connection: their requests travel in one order.
+// Do implements zk.Session. Threads of one process share the connection: their requests travel in
+// one order.
 func (s *session) Do(ops ...zk.Op) []zk.Result {
 	results := make([]zk.Result, len(ops))
 	code := s.refusal()
@@ -194,8 +196,12 @@ func (s *session) apply(c call) {
 	if s.w.loseReply(s, op) {
 		return
 	}
-	answer := s.in.put(&Choice{Kind: AnswerToClient, What: op.Kind.String() + " " + op.Subject() + " " + result.Err.Error(),
-		proc: s.proc, run: func() { s.answer(c, result, step) }})
+	answer := s.in.put(&Choice{
+		Kind: AnswerToClient,
+		What: op.Kind.String() + " " + op.Subject() + " " + result.Err.Error(),
+		proc: s.proc,
+		run:  func() { s.answer(c, result, step) },
+	})
 	answer.cause = step
 	answer.dropped = func() { s.loseConnection(op.Subject()) }
 }
@@ -256,7 +262,8 @@ func (s *session) Close() {
 	t.park()
 }
 
-// closeAtServer is the close request arriving; everything the session owned goes in one transaction.
+// closeAtServer is the close request arriving; everything the session owned goes in one
+// transaction.
 func (s *session) closeAtServer() {
 	if s.server == connected {
 		s.end(closed, "zk.session.close", env.SessionClose, s.w.cfg.Store.Close)
@@ -294,7 +301,8 @@ func (s *session) end(to serverState, msg string, kind env.Kind, call func(int64
 // doc is the session's part of the document.
 func (s *session) doc() []env.Change {
 	id := s.tag()
-	changes := []env.Change{env.Set(s.proc.name, "session", id, "client"), env.Set(string(s.server), "session", id, "state"),
+	changes := []env.Change{env.Set(s.proc.name, "session", id, "client"),
+		env.Set(string(s.server), "session", id, "state"),
 		env.Set(env.Int(s.timeout), "session", id, "timeout"), env.Set(env.Int(s.number), "session", id, "number"),
 		env.Unset("session", id, "expires")}
 	if s.expiry != nil {

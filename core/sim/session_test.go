@@ -35,7 +35,8 @@ func healthy(t *testing.T, w *sim.World, r *trace.Recorder, office kafka.BrokerI
 	for id := range kafka.BrokerID(3) {
 		require.True(t, w.Started(id), "broker %d", id)
 		require.NotNil(t, epoch(r, id), "broker %d", id)
-		require.Equal(t, epoch(r, id), r.Doc().Get("ctx", office.String(), "liveBrokerEpochs", id.String()), "broker %d", id)
+		require.Equal(t, epoch(r, id), r.Doc().Get("ctx", office.String(), "liveBrokerEpochs", id.String()),
+			"broker %d", id)
 		require.Equal(t, office, w.Server(id).Controller().ActiveControllerID(), "broker %d", id)
 	}
 	require.Empty(t, sim.CheckSettled(r.Doc()))
@@ -118,7 +119,8 @@ func TestPauseAndResume(t *testing.T) {
 	}
 }
 
-// TestPausedHearsNothing: a frozen process does not notice that its connection breaks, heals or that its session is gone.
+// TestPausedHearsNothing: a frozen process does not notice that its connection breaks, heals or
+// that its session is gone.
 func TestPausedHearsNothing(t *testing.T) {
 	w, r := cluster(t, short)
 	require.NoError(t, w.PauseBroker(2))
@@ -135,8 +137,8 @@ func TestPausedHearsNothing(t *testing.T) {
 	healthy(t, w, r, 0)
 }
 
-// TestBrokenConnectionIsSeenFirst: what a process sends over a connection that broke while it was frozen is lost, also when
-// the connection is mended at once.
+// TestBrokenConnectionIsSeenFirst: what a process sends over a connection that broke while it was
+// frozen is lost, also when the connection is mended at once.
 func TestBrokenConnectionIsSeenFirst(t *testing.T) {
 	w, r := watched(t, c3(short))
 	require.NoError(t, w.Hold("0"))
@@ -166,7 +168,8 @@ func TestKilledWhilePaused(t *testing.T) {
 	healthy(t, w, r, 0)
 }
 
-// TestStopWhilePaused: SIGTERM waits for SIGCONT, also at a process that is still starting and would end at once.
+// TestStopWhilePaused: SIGTERM waits for SIGCONT, also at a process that is still starting and
+// would end at once.
 func TestStopWhilePaused(t *testing.T) {
 	w, _ := watched(t, c3(map[string]string{"controlled.shutdown.enable": "false"}))
 	up(t, w, 0)
@@ -250,7 +253,8 @@ func TestStopWhileTheSessionEnds(t *testing.T) {
 	}
 }
 
-// TestLostReplies: whichever write of a broker's life loses its answer, the cluster comes to rest as if it had not.
+// TestLostReplies: whichever write of a broker's life loses its answer, the cluster comes to rest
+// as if it had not.
 func TestLostReplies(t *testing.T) {
 	for _, path := range []string{"/brokers/ids/1", "/brokers/topics/orders", "/controller_epoch", "/brokers/seqid"} {
 		w, r := watched(t, c3(short))
@@ -271,18 +275,22 @@ func TestLostReplies(t *testing.T) {
 	}
 }
 
-// TestEventBeforeALostReply: what ZooKeeper sent before the answer that is lost has arrived. The client hears that /controller
-// was made, by itself, and not a second time when it sets its watches again.
+// TestEventBeforeALostReply: what ZooKeeper sent before the answer that is lost has arrived. The
+// client hears that /controller was made, by itself, and not a second time when it sets its watches
+// again.
 func TestEventBeforeALostReply(t *testing.T) {
 	w, r := watched(t, c3(short))
 	require.NoError(t, w.StartBroker(0))
 	require.NoError(t, w.LoseReply(0, "/controller"))
 	rest(t, w)
-	require.Len(t, since(r, 0, func(s *trace.Step) bool { return s.Msg == "zk.watch.fire" && s.Entity == "/controller" }), 1)
+	require.Len(t, since(r, 0, func(s *trace.Step) bool {
+		return s.Msg == "zk.watch.fire" && s.Entity == "/controller"
+	}), 1)
 }
 
-// TestLostReplyOfAPartitionState: the controller created the state and does not learn of it; its second try finds the node in
-// the way and Kafka 2.8.2 calls that a failed state change, so nobody is told to lead. The next controller reads the state.
+// TestLostReplyOfAPartitionState: the controller created the state and does not learn of it; its
+// second try finds the node in the way and Kafka 2.8.2 calls that a failed state change, so nobody
+// is told to lead. The next controller reads the state.
 func TestLostReplyOfAPartitionState(t *testing.T) {
 	w, r := watched(t, c3(short))
 	up(t, w, 0, 1, 2)

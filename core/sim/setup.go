@@ -63,13 +63,20 @@ func (w *World) boot(m *machine) {
 	m.disk.Restart()
 	m.proc = p
 	props := w.props(m)
-	m.server = server.New(server.Config{ID: m.ID, Endpoints: []kafka.Endpoint{endpoint(m.ID)}, Rack: cmp.Or(m.Rack, props["broker.rack"]), Props: props,
-		Disk: m.disk, Registered: func(epoch int64) { m.epochs = append(m.epochs, epoch) }}, p, connector{p}, network{p})
+	m.server = server.New(server.Config{
+		ID:         m.ID,
+		Endpoints:  []kafka.Endpoint{endpoint(m.ID)},
+		Rack:       cmp.Or(m.Rack, props["broker.rack"]),
+		Props:      props,
+		Disk:       m.disk,
+		Registered: func(epoch int64) { m.epochs = append(m.epochs, epoch) },
+	}, p, connector{p}, network{p})
 	p.handler = m.server
 	w.on(w.at.fork(p.name), m.server.Start)
 }
 
-// reap takes a process off its machine that has ended by itself; its session goes silent, unless it closed it.
+// reap takes a process off its machine that has ended by itself; its session goes silent, unless it
+// closed it.
 func (w *World) reap() {
 	for _, id := range kafka.SortedKeys(w.brokers) {
 		m := w.brokers[id]
@@ -105,18 +112,21 @@ func (w *World) halt(m *machine) {
 func (w *World) gone(m *machine) []env.Change {
 	var out []env.Change
 	name := m.proc.name
-	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler", "config", "notices", "layers", "timer"} {
+	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
+		"config", "notices", "layers", "timer"} {
 		out = append(out, env.Unset(root, name))
 	}
 	for _, part := range []string{"replica", "meta"} {
 		out = append(out, env.Unset("broker", name, part))
 	}
 	out = append(out, w.queued(name)...)
-	return append(out, env.Unset("broker", name, "epoch"), env.Unset("broker", name, "controllerEpoch"), env.Unset("hold", name),
+	return append(out, env.Unset("broker", name, "epoch"), env.Unset("broker", name, "controllerEpoch"),
+		env.Unset("hold", name),
 		env.Set(int64(0), "broker", name, "state"), env.Set(false, "broker", name, "up"))
 }
 
-// queued takes the requests out of the document that wait in the channels of a process; what has left stays under way.
+// queued takes the requests out of the document that wait in the channels of a process; what has
+// left stays under way.
 func (w *World) queued(name string) []env.Change {
 	var out []env.Change
 	doc := w.cfg.Recorder.Doc()

@@ -18,7 +18,8 @@ var opNotes = map[zk.Kind]struct {
 	zk.Multi: {env.ZkMulti, "zk.multi"}, zk.Exists: {env.ZkRead, "zk.exists"}, zk.Get: {env.ZkRead, "zk.get"},
 	zk.Children: {env.ZkRead, "zk.children"}, zk.Sync: {env.ZkRead, "zk.sync"}, zk.Check: {env.ZkCheck, "zk.check"}}
 
-// noteOp records a request applied by the store and the watches it armed; it returns the step of the request.
+// noteOp records a request applied by the store and the watches it armed; it returns the step of
+// the request.
 func (w *World) noteOp(s *session, op zk.Op, r zk.Result, fx zk.Effects) int {
 	w.committed(fx)
 	if !w.tracing() {
@@ -103,7 +104,8 @@ func (w *World) clientOf(id zk.SessionID) string {
 	return ""
 }
 
-// effects sends the watch events of a transaction on their way and shows the changes that nobody hears of.
+// effects sends the watch events of a transaction on their way and shows the changes that nobody
+// hears of.
 func (w *World) effects(fx zk.Effects) {
 	cause := w.at.last()
 	for _, f := range fx.Fired {
@@ -132,7 +134,8 @@ func (w *World) fire(s *session, f zk.Fired) {
 			Args:  []env.Arg{s.proc.client, env.A("event", f.Event.Type.String()), env.A("path", f.Event.Path)},
 			Reads: []env.Path{watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: firstKind(f)})}}
 		for _, k := range f.Kinds {
-			n.Changes = append(n.Changes, env.Unset(watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: k})...))
+			n.Changes = append(n.Changes,
+				env.Unset(watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: k})...))
 		}
 		w.note(n)
 	}
@@ -152,7 +155,8 @@ func firstKind(f zk.Fired) zk.WatchKind {
 	return f.Kinds[0]
 }
 
-// unseen notes, for each client that has a handler but no armed watch, a change it does not hear of.
+// unseen notes, for each client that has a handler but no armed watch, a change it does not hear
+// of.
 func (w *World) unseen(fx zk.Effects) {
 	heard := func(id zk.SessionID, path string) bool {
 		return slices.ContainsFunc(fx.Fired, func(f zk.Fired) bool { return f.Session == id && f.Event.Path == path })
@@ -168,8 +172,13 @@ func (w *World) unseen(fx zk.Effects) {
 				kind = zk.ChildWatch
 			}
 			if s.owner.Interested(n.Path, kind) && !heard(id, n.Path) {
-				w.note(env.Note{Kind: env.WatchLost, Entity: n.Path, Msg: "zk.watch.lost", IDs: env.IDs{Session: env.Session(int64(id))},
-					Args: []env.Arg{s.proc.client, env.A("path", n.Path), env.A("kind", kind.String())}})
+				w.note(env.Note{
+					Kind:   env.WatchLost,
+					Entity: n.Path,
+					Msg:    "zk.watch.lost",
+					IDs:    env.IDs{Session: env.Session(int64(id))},
+					Args:   []env.Arg{s.proc.client, env.A("path", n.Path), env.A("kind", kind.String())},
+				})
 			}
 		}
 	}
@@ -204,7 +213,8 @@ func ownNode(path string) bool {
 	return path == "/" || path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/")
 }
 
-// nodeData spells out the leaves of a znode that a set changes; a nil value stands for an absent leaf.
+// nodeData spells out the leaves of a znode that a set changes; a nil value stands for an absent
+// leaf.
 func nodeData(n zk.Node, to *env.Changes) {
 	if n.Data == nil {
 		to.Unset("zk", n.Path, "data")

@@ -25,8 +25,8 @@ type thread struct {
 	yield func(struct{}) bool
 }
 
-// Crash is what the world panics with when the body of a thread did: a mistake of ours. Stack is where the body was; the
-// stack of the panic itself begins in the world.
+// Crash is what the world panics with when the body of a thread did: a mistake of ours. Stack is
+// where the body was; the stack of the panic itself begins in the world.
 type Crash struct {
 	Cause any
 	Stack string
@@ -145,7 +145,8 @@ func (t *thread) goOn() {
 	t.resume()
 }
 
-// answered lets a thread go on whose store batch is complete: at once, or by a choice of its own, when it is held or late.
+// answered lets a thread go on whose store batch is complete: at once, or by a choice of its own,
+// when it is held or late.
 func (t *thread) answered() {
 	if t.proc.w.late || t.proc.w.held[t.String()] {
 		t.why = "answer"

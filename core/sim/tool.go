@@ -24,24 +24,47 @@ type ToolRun struct {
 	Lines    []string // what it has printed
 }
 
-// Reassign calls kafka-reassign-partitions on the operator's machine; the files that its options name are given as text.
+// Reassign calls kafka-reassign-partitions on the operator's machine; the files that its options
+// name are given as text.
 func (w *World) Reassign(args []string) *ToolRun {
 	run := &ToolRun{}
 	o := w.operate()
 	name := "kafka-reassign-partitions"
-	w.outside(env.Note{Kind: env.Admin, Entity: name, Msg: "admin.tool", Args: []env.Arg{env.A("tool", name), env.A("arguments", strings.Join(args, " "))}}, func() {
+	w.outside(env.Note{
+		Kind:   env.Admin,
+		Entity: name,
+		Msg:    "admin.tool",
+		Args:   []env.Arg{env.A("tool", name), env.A("arguments", strings.Join(args, " "))},
+	}, func() {
 		o.requests++
 		thread := "tool" + strconv.Itoa(o.requests)
 		o.proc.Go(thread, func() {
-			tool := admin.ReassignPartitions{Env: o.proc, Client: admin.Client{Asker: o}, ZooKeeper: o.zooKeeper, Print: func(line string) {
-				if run.Lines = append(run.Lines, line); line == "" {
-					return
-				}
-				o.proc.Note(env.Note{Kind: env.Admin, Lane: "admin", Entity: name, Msg: "admin.tool.line", Args: []env.Arg{env.A("tool", name), env.A("line", line)}})
-			}}
+			tool := admin.ReassignPartitions{
+				Env:       o.proc,
+				Client:    admin.Client{Asker: o},
+				ZooKeeper: o.zooKeeper,
+				Print: func(line string) {
+					if run.Lines = append(run.Lines, line); line == "" {
+						return
+					}
+					o.proc.Note(env.Note{
+						Kind:   env.Admin,
+						Lane:   "admin",
+						Entity: name,
+						Msg:    "admin.tool.line",
+						Args:   []env.Arg{env.A("tool", name), env.A("line", line)},
+					})
+				},
+			}
 			run.OK = tool.Run(args)
 			run.Done = true
-			o.proc.Note(env.Note{Kind: env.Admin, Lane: "admin", Entity: name, Msg: "admin.tool.end", Args: []env.Arg{env.A("tool", name), env.A("ok", run.OK)}})
+			o.proc.Note(env.Note{
+				Kind:   env.Admin,
+				Lane:   "admin",
+				Entity: name,
+				Msg:    "admin.tool.end",
+				Args:   []env.Arg{env.A("tool", name), env.A("ok", run.OK)},
+			})
 		})
 	})
 	return run
@@ -53,8 +76,8 @@ func (o *operator) zooKeeper() (*zkclient.Client, error) {
 	return zk, zk.Connect()
 }
 
-// Ask implements admin.Asker: it waits for the answer, and asks again where nobody can be asked or the answer is
-// NOT_CONTROLLER, until the time is over.
+// Ask implements admin.Asker: it waits for the answer, and asks again where nobody can be asked or
+// the answer is NOT_CONTROLLER, until the time is over.
 func (o *operator) Ask(to kafka.BrokerID, r request.Request) (answer request.Response, err error) {
 	late := false
 	cancel := o.proc.After(env.Timer{Name: "api-timeout", MS: apiTimeout, Quiet: true}, func() { late = true })
@@ -78,11 +101,12 @@ func (o *operator) Ask(to kafka.BrokerID, r request.Request) (answer request.Res
 	}
 }
 
-// send sends a request on the way that the operator's clients share; as each has a connection of its own, their answers may
-// overtake each other.
+// send sends a request on the way that the operator's clients share; as each has a connection of
+// its own, their answers may overtake each other.
 func (o *operator) send(to kafka.BrokerID, r request.Request, done func(request.Response, error)) {
 	o.requests++
-	network{o.proc}.Send(request.Conn{To: to, Address: endpoint(to), Purpose: "api"}, "a"+strconv.Itoa(o.requests), r, done)
+	network{o.proc}.Send(request.Conn{To: to, Address: endpoint(to), Purpose: "api"},
+		"a"+strconv.Itoa(o.requests), r, done)
 }
 
 // target is the running broker that a client would ask, NoBroker when there is none.

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestReassignToolEveryStep: at every step of the tool, over both ways, the world dumps what the diffs have built; without a
-// broker that answers it gives up after a minute.
+// TestReassignToolEveryStep: at every step of the tool, over both ways, the world dumps what the
+// diffs have built; without a broker that answers it gives up after a minute.
 func TestReassignToolEveryStep(t *testing.T) {
 	w, _ := cluster(t, map[string]string{})
 	defer w.Close()
@@ -29,5 +29,7 @@ func TestReassignToolEveryStep(t *testing.T) {
 	rest(t, w)
 	require.True(t, tool.Done)
 	require.False(t, tool.OK)
-	require.Equal(t, []string{"Error: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment."}, tool.Lines)
+	require.Equal(t,
+		[]string{"Error: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a " +
+			"node assignment."}, tool.Lines)
 }

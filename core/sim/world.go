@@ -77,8 +77,10 @@ type World struct {
 // New makes a world in which nothing runs yet: brokers are machines that are switched off.
 func New(cfg Config) *World {
 	w := &World{cfg: cfg, procs: map[string]*process{}, brokers: map[kafka.BrokerID]*machine{},
-		sessions: map[zk.SessionID]*session{}, wires: map[string]*wire{}, conns: map[connKey]*connection{}, made: map[string]int{}, codes: map[zk.Code]env.Arg{},
-		held: map[string]bool{}, guards: map[string]bool{}, fixes: map[string]bool{}, loseOn: map[string][]string{}, lagging: map[int]bool{}, clients: map[string]*client{}}
+		sessions: map[zk.SessionID]*session{}, wires: map[string]*wire{},
+		conns: map[connKey]*connection{}, made: map[string]int{}, codes: map[zk.Code]env.Arg{},
+		held: map[string]bool{}, guards: map[string]bool{}, fixes: map[string]bool{},
+		loseOn: map[string][]string{}, lagging: map[int]bool{}, clients: map[string]*client{}}
 	w.dice, w.notes.Env = dice{cfg.Seed}, teller{w}
 	w.at = &cursor{lane: "world"}
 	for _, b := range cfg.Setup.Brokers {
@@ -117,7 +119,8 @@ func (w *World) Close() error {
 // Threads counts the coroutines that exist.
 func (w *World) Threads() int { return w.threads }
 
-// Batches counts how often a thread asked ZooKeeper something: one or more requests in flight together.
+// Batches counts how often a thread asked ZooKeeper something: one or more requests in flight
+// together.
 func (w *World) Batches() int { return w.batches }
 
 // blocked reports whether something holds a choice back.
@@ -147,7 +150,8 @@ func (w *World) peek() *Choice {
 	return nil
 }
 
-// unblock puts what was set aside back on the agenda, after a release; what can go on now goes on because of that too.
+// unblock puts what was set aside back on the agenda, after a release; what can go on now goes on
+// because of that too.
 func (w *World) unblock() {
 	for _, c := range w.set {
 		if !w.blocked(c) {

@@ -50,7 +50,8 @@ func up(t *testing.T, w *sim.World, ids ...kafka.BrokerID) {
 }
 
 func orders() request.CreateTopics {
-	return request.CreateTopics{Topics: []request.NewTopic{{Name: "orders", Assignment: [][]kafka.BrokerID{{1, 2, 0}, {2, 0, 1}}}}}
+	return request.CreateTopics{Topics: []request.NewTopic{{Name: "orders",
+		Assignment: [][]kafka.BrokerID{{1, 2, 0}, {2, 0, 1}}}}}
 }
 
 func TestThreeBrokersAndATopic(t *testing.T) {
@@ -62,7 +63,8 @@ func TestThreeBrokersAndATopic(t *testing.T) {
 	require.True(t, out.Done)
 	require.Equal(t, "", out.Error)
 	doc := r.Doc()
-	require.Equal(t, `{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,0]}`, doc.Get("zk", "/brokers/topics/orders/partitions/0/state", "data"))
+	require.Equal(t, `{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,0]}`,
+		doc.Get("zk", "/brokers/topics/orders/partitions/0/state", "data"))
 	require.Equal(t, "leader", doc.Get("broker", "2", "replica", "orders-1", "role"))
 	require.Empty(t, sim.CheckSettled(doc))
 	for _, s := range r.Steps() {

@@ -12,7 +12,8 @@ import (
 func TestNormalise(t *testing.T) {
 	n := Normalise(electionTrace(0x10))
 	assert.Equal(t, "zxid:#1", n.Initial.Get("broker", "1", "epoch"))
-	assert.Equal(t, env.Record{env.A("epoch", "zxid:#2"), env.A("isr", []any{int64(1), int64(2)})}, n.Steps[1].Diff[2].After)
+	assert.Equal(t, env.Record{env.A("epoch", "zxid:#2"), env.A("isr", []any{int64(1), int64(2)})},
+		n.Steps[1].Diff[2].After)
 	assert.Equal(t, env.IDs{Zxid: "zxid:#2", Session: "session:#1"}, n.Steps[1].IDs)
 	assert.Equal(t, "was <zxid:#2>", n.Steps[5].Arg("text"))
 	assert.Equal(t, "zxid:#3", n.Steps[3].Diff[2].After)
@@ -80,7 +81,8 @@ cause in a: #3 zk#2 session.expire : session.expired
 cause in b: #3 zk#2 session.expire : session.expired`, Compare(electionTrace(0x10), b, Whole).String())
 }
 
-// TestCompareOrder swaps two steps of different lanes: another whole order, the same order per lane.
+// TestCompareOrder swaps two steps of different lanes: another whole order, the same order per
+// lane.
 func TestCompareOrder(t *testing.T) {
 	run := func(first, second string) *Trace {
 		r := NewRecorder()
@@ -150,8 +152,8 @@ func TestWhy(t *testing.T) {
 	assert.Empty(t, Why(tr, env.P("nothing"), 99))
 }
 
-// TestWhyTellsWhatMattered: a controller compares eight brokers, does two things that have nothing to do with the question,
-// and then drops broker 1 from its cache.
+// TestWhyTellsWhatMattered: a controller compares eight brokers, does two things that have nothing
+// to do with the question, and then drops broker 1 from its cache.
 func TestWhyTellsWhatMattered(t *testing.T) {
 	r := NewRecorder()
 	set := func(value any, path ...string) []env.Change { return []env.Change{{Path: path, After: value}} }
@@ -161,9 +163,17 @@ func TestWhyTellsWhatMattered(t *testing.T) {
 	for _, b := range []string{"1", "2", "3", "4", "5", "6", "7", "8"} {
 		reads = append(reads, env.P("zk", "/brokers/ids/"+b, "czxid"))
 	}
-	r.Record(2, "0.controller", []int{1}, env.Note{Kind: env.CtxSet, Changes: set("1", "ctx", "0", "bounced"), Reads: append(reads, env.P("ctx", "0", "live", "1"))})
+	r.Record(2, "0.controller", []int{1}, env.Note{
+		Kind:    env.CtxSet,
+		Changes: set("1", "ctx", "0", "bounced"),
+		Reads:   append(reads, env.P("ctx", "0", "live", "1")),
+	})
 	r.Record(3, "0.controller", []int{2}, env.Note{Kind: env.CtxSet, Changes: set("x", "ctx", "0", "other")})
-	r.Record(4, "0.controller", []int{3}, env.Note{Kind: env.CtxSet, Changes: set("y", "batch"), Reads: []env.Path{env.P("ctx", "0", "other")}})
+	r.Record(4, "0.controller", []int{3}, env.Note{
+		Kind:    env.CtxSet,
+		Changes: set("y", "batch"),
+		Reads:   []env.Path{env.P("ctx", "0", "other")},
+	})
 	r.Record(5, "0.controller", []int{4}, env.Note{Kind: env.CtxSet, Changes: set(false, "ctx", "0", "live", "1")})
 	links := Why(r.Trace(Trace{}), env.P("ctx", "0", "live", "1"), 5)
 	var ids []string
@@ -172,14 +182,16 @@ func TestWhyTellsWhatMattered(t *testing.T) {
 	}
 	assert.Equal(t, []string{"0.controller#5", "0.controller#2", "0.controller#1", "admin#1"}, ids)
 	facts := links[1].Facts
-	assert.Equal(t, []env.Path{env.P("zk", "/brokers/ids/1", "czxid"), env.P("ctx", "0", "live", "1")}, []env.Path{facts[0].Path, facts[1].Path})
+	assert.Equal(t, []env.Path{env.P("zk", "/brokers/ids/1", "czxid"), env.P("ctx", "0", "live", "1")},
+		[]env.Path{facts[0].Path, facts[1].Path})
 	assert.Len(t, facts, 2)
 	assert.Equal(t, 7, links[1].More)
 }
 
 func TestText(t *testing.T) {
 	tr := electionTrace(0x10)
-	assert.Equal(t, `#5 8 ms 0.controller#2 ctx.set broker 1: ctx.dead text="was <zxid:0x11>" <- 0.controller#1, zk#1, zk#2
+	assert.Equal(t,
+		`#5 8 ms 0.controller#2 ctx.set broker 1: ctx.dead text="was <zxid:0x11>" <- 0.controller#1, zk#1, zk#2
     ctx[0].dead: none -> 1
     ctx[0].info: {"epoch":"zxid:0x11","isr":[1,2]} -> none`, tr.Text(tr.Steps[5]))
 	assert.Equal(t, `handler[0][data:/controller]`, PathText([]string{"handler", "0", "data:/controller"}))

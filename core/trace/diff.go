@@ -15,7 +15,8 @@ type Order int
 const (
 	// Whole order: the same steps in the same sequence.
 	Whole Order = iota
-	// PerLane: the same steps in each lane, with the same causes; lanes may be interleaved differently.
+	// PerLane: the same steps in each lane, with the same causes; lanes may be interleaved
+	// differently.
 	PerLane
 )
 
@@ -29,9 +30,10 @@ type Divergence struct {
 	textA, textB     string
 }
 
-// Compare returns where the traces part, nil when they agree. Steps are matched by id. Tagged strings agree when one
-// renaming of all of them makes them equal, so neither trace needs to be in normal form; everything else must be equal,
-// except what follows from these: the position in the trace (under PerLane) and the hashes.
+// Compare returns where the traces part, nil when they agree. Steps are matched by id. Tagged
+// strings agree when one renaming of all of them makes them equal, so neither trace needs to be in
+// normal form; everything else must be equal, except what follows from these: the position in the
+// trace (under PerLane) and the hashes.
 func Compare(a, b *Trace, order Order) *Divergence {
 	c := &comparison{a: a, b: b, there: map[string]string{}, back: map[string]string{}}
 	if d := c.initial(); d != nil {
@@ -143,7 +145,8 @@ func (c *comparison) asInA(path env.Path) env.Path {
 	return out
 }
 
-// step compares two steps of the same id and returns the first field they differ in, with both values.
+// step compares two steps of the same id and returns the first field they differ in, with both
+// values.
 func (c *comparison) step(a, b *Step) (field, va, vb string, same bool) {
 	for _, f := range []struct {
 		name string
@@ -203,7 +206,9 @@ func (c *comparison) same(a, b any) bool {
 		return ok && slices.EqualFunc(x, y, c.same)
 	case env.Record:
 		y, ok := b.(env.Record)
-		return ok && slices.EqualFunc(x, y, func(a, b env.Arg) bool { return c.text(a.Name, b.Name) && c.same(a.Value, b.Value) })
+		return ok && slices.EqualFunc(x, y, func(a, b env.Arg) bool {
+			return c.text(a.Name, b.Name) && c.same(a.Value, b.Value)
+		})
 	}
 	return equal(a, b)
 }
@@ -254,7 +259,8 @@ func pathValues(paths []env.Path) []any {
 	return out
 }
 
-// causeIDs names the causes of a step, sorted: their order in the trace depends on how lanes were interleaved.
+// causeIDs names the causes of a step, sorted: their order in the trace depends on how lanes were
+// interleaved.
 func causeIDs(t *Trace, s *Step) []any {
 	ids := make([]string, len(s.Causes))
 	for i, c := range s.Causes {

@@ -1,9 +1,11 @@
-// Package trace is the product: typed, reversible steps with causes, over one world document (trace contract, version 1).
+// Package trace is the product: typed, reversible steps with causes, over one world document (trace
+// contract, version 1).
 //
 // # The document
 //
-// A document is a tree of words with values at its leaves (string, bool, whole number, list, or a small record that is
-// replaced whole). An absent leaf is the null. Every station owns the subtrees it writes; nobody else changes them.
+// A document is a tree of words with values at its leaves (string, bool, whole number, list, or a
+// small record that is replaced whole). An absent leaf is the null. Every station owns the subtrees
+// it writes; nobody else changes them.
 //
 //	zk/PATH/{data,version,cversion,aversion,czxid,mzxid,pzxid,ctime,mtime,owner}   sim: the znodes. data is the text as
 //	                                  written (absent for null data); czxid.. tagged zxid; ctime, mtime tagged time;
@@ -54,23 +56,26 @@
 //
 // # Normal form
 //
-// Zxids, session ids, wall-clock times and correlation ids are tagged strings (package env); Normalise renumbers each kind
-// in the order of first occurrence.
+// Zxids, session ids, wall-clock times and correlation ids are tagged strings (package env);
+// Normalise renumbers each kind in the order of first occurrence.
 //
 // # Passwords
 //
-// Of what Kafka holds for a password, a step and the document show what Kafka's own logs and znodes do: requests name the keys
-// that they change, znodes and those who applied them have what was encrypted, layers say [hidden]. What an operator writes
-// into a znode by himself is shown as it stands there. Setup and script are the reader's own text and are kept as they are,
-// since a trace is executed again from them: whoever passes a trace on passes on the passwords that he wrote into its script.
-// Traces of live clusters have no script and are redacted as they are recorded (headless/internal/redact).
+// Of what Kafka holds for a password, a step and the document show what Kafka's own logs and znodes
+// do: requests name the keys that they change, znodes and those who applied them have what was
+// encrypted, layers say [hidden]. What an operator writes into a znode by himself is shown as it
+// stands there. Setup and script are the reader's own text and are kept as they are, since a trace
+// is executed again from them: whoever passes a trace on passes on the passwords that he wrote into
+// its script. Traces of live clusters have no script and are redacted as they are recorded
+// (headless/internal/redact).
 //
 // # JSON
 //
-// A trace is one compact object, or JSON lines: its header on the first line (everything before "steps"), each step on one
-// of its own; or it is packed (below). Read takes all three, the command line also when they are compressed with gzip. Every
-// step has a message that msgs documents. Fields of a step that are empty, and before or after of an absent value, are left out.
-// initial lists the leaves that hold before the first step; causes are indices of steps; hash is Hash.
+// A trace is one compact object, or JSON lines: its header on the first line (everything before
+// "steps"), each step on one of its own; or it is packed (below). Read takes all three, the command
+// line also when they are compressed with gzip. Every step has a message that msgs documents.
+// Fields of a step that are empty, and before or after of an absent value, are left out. initial
+// lists the leaves that hold before the first step; causes are indices of steps; hash is Hash.
 //
 //	{"schema":1,"core":"1.0","setup":{...},"seed":7,"script":"broker kill 1\n",
 //	 "initial":[{"path":["broker","1","epoch"],"after":"zxid:0x1"}],
@@ -85,12 +90,14 @@
 //
 // # Packed JSON
 //
-// Pages load traces in a form that leaves out what a reader can work out; nothing is lost, Read gives the same trace back.
-// The header says "packed":1. initial is a tree of objects; a value that is itself a list or a record stands in a list of
-// its own, so every object is an inner node. In a step, i is its position and id counts the steps of its lane; vtime_ms is
-// the time since the step before, absent when there is none; a cause is how many steps earlier it is; a diff is a list of
-// the path and the value after, of the path alone when the leaf goes: the value before is what stood there; a path may begin
-// with how many words it shares with the path before it in the same step. The trace above:
+// Pages load traces in a form that leaves out what a reader can work out; nothing is lost, Read
+// gives the same trace back. The header says "packed":1. initial is a tree of objects; a value that
+// is itself a list or a record stands in a list of its own, so every object is an inner node. In a
+// step, i is its position and id counts the steps of its lane; vtime_ms is the time since the step
+// before, absent when there is none; a cause is how many steps earlier it is; a diff is a list of
+// the path and the value after, of the path alone when the leaf goes: the value before is what
+// stood there; a path may begin with how many words it shares with the path before it in the same
+// step. The trace above:
 //
 //	{"schema":1,"packed":1,"core":"1.0","setup":{...},"seed":7,"script":"broker kill 1\n",
 //	 "initial":{"broker":{"1":{"epoch":"zxid:0x1","replica":{"orders-0":[{"role":"leader"}]}}}},

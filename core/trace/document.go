@@ -6,8 +6,9 @@ import (
 	"controllerscope/core/env"
 )
 
-// Document is the world as one tree of words with values at its leaves. The zero value is not usable; see NewDocument.
-// Values handed in or out, and paths handed out, must not be changed afterwards.
+// Document is the world as one tree of words with values at its leaves. The zero value is not
+// usable; see NewDocument. Values handed in or out, and paths handed out, must not be changed
+// afterwards.
 type Document struct {
 	root   node
 	hash   Hash
@@ -18,7 +19,8 @@ type Document struct {
 	paths  room[string]
 }
 
-// Diff says what one step did to one leaf: Before and After are its values, nil where it was or is absent.
+// Diff says what one step did to one leaf: Before and After are its values, nil where it was or is
+// absent.
 type Diff struct {
 	Path   env.Path
 	Before any
@@ -40,7 +42,8 @@ func (d *Document) Get(path ...string) any {
 	return nil
 }
 
-// Place is what stands at and below one path, for who asks for much of it. It holds until the document changes.
+// Place is what stands at and below one path, for who asks for much of it. It holds until the
+// document changes.
 type Place struct{ node *node }
 
 // At returns the place at path; where nothing is, nothing is below.
@@ -86,8 +89,8 @@ func (d *Document) Leaves() int { return d.leaves }
 // Hash returns the hash of what the document holds now.
 func (d *Document) Hash() Hash { return d.hash }
 
-// Walk calls f for every leaf below the given path, in the order of the sorted words, until f returns false. f may keep
-// the path.
+// Walk calls f for every leaf below the given path, in the order of the sorted words, until f
+// returns false. f may keep the path.
 func (d *Document) Walk(f func(path env.Path, value any) bool, under ...string) {
 	if n := d.root.find(under); n != nil {
 		n.walk(f)
@@ -106,13 +109,15 @@ func (n *node) walk(f func(env.Path, any) bool) bool {
 	return true
 }
 
-// Set makes the document an env.Dump: the value at path is after from now on; nil removes path and everything below it.
+// Set makes the document an env.Dump: the value at path is after from now on; nil removes path and
+// everything below it.
 func (d *Document) Set(after any, path ...string) {
 	d.Change(env.Change{Path: path, After: after}, nil)
 }
 
-// Change applies one change and appends what it did, leaf by leaf, to diff. What already stands there gives no entry. A
-// value that replaces a subtree, or grows below another value, removes that first. The change's path is not kept.
+// Change applies one change and appends what it did, leaf by leaf, to diff. What already stands
+// there gives no entry. A value that replaces a subtree, or grows below another value, removes that
+// first. The change's path is not kept.
 func (d *Document) Change(c env.Change, diff []Diff) []Diff {
 	if c.After == nil {
 		return d.remove(c.Path, diff)
@@ -169,7 +174,8 @@ func (d *Document) remove(path []string, diff []Diff) []Diff {
 	return diff
 }
 
-// clear empties n, writes down the removal of every leaf at or below it, and takes their shares out of the hash.
+// clear empties n, writes down the removal of every leaf at or below it, and takes their shares out
+// of the hash.
 func (d *Document) clear(n *node, diff []Diff) []Diff {
 	n.last = d.writer
 	if n.value != nil {
@@ -226,8 +232,8 @@ func (d *Document) Revert(s *Step) {
 	}
 }
 
-// FirstDifference returns the first leaf, in the order of Walk, that the two documents do not agree on, with both values
-// (nil where absent). ok is false when they are equal.
+// FirstDifference returns the first leaf, in the order of Walk, that the two documents do not agree
+// on, with both values (nil where absent). ok is false when they are equal.
 func (d *Document) FirstDifference(other *Document) (diff Diff, ok bool) {
 	if same(&d.root, &other.root) {
 		return Diff{}, false
@@ -266,7 +272,8 @@ func (n *node) below(word string) *node {
 	return &node{}
 }
 
-// same reports whether both nodes hold the same; it is quicker than to look for the first difference.
+// same reports whether both nodes hold the same; it is quicker than to look for the first
+// difference.
 func same(a, b *node) bool {
 	if a.live != b.live || !equal(a.value, b.value) {
 		return false

@@ -44,7 +44,8 @@ func TestDocument(t *testing.T) {
 	assert.False(t, d.Has())
 }
 
-// TestChangeOfShape checks that a value may replace a subtree and the other way round, and that both can be reverted.
+// TestChangeOfShape checks that a value may replace a subtree and the other way round, and that
+// both can be reverted.
 func TestChangeOfShape(t *testing.T) {
 	d := NewDocument()
 	d.Set("old", "a", "b")
@@ -81,7 +82,8 @@ func TestFirstDifference(t *testing.T) {
 	assert.Equal(t, `{"isr":[2,1]}`, ValueText(diff.Before))
 }
 
-// TestHashTellsValuesApart: values that print alike, fields in another place, words cut differently.
+// TestHashTellsValuesApart: values that print alike, fields in another place, words cut
+// differently.
 func TestHashTellsValuesApart(t *testing.T) {
 	seen := map[Hash]string{}
 	add := func(name string, v any, path ...string) {
@@ -111,7 +113,8 @@ func TestHashTellsValuesApart(t *testing.T) {
 
 func TestBadValues(t *testing.T) {
 	d := NewDocument()
-	assert.PanicsWithValue(t, "trace: ctx[0].epoch: a int is no document value; use string, bool, env.Int, []any or env.Record",
+	assert.PanicsWithValue(t,
+		"trace: ctx[0].epoch: a int is no document value; use string, bool, env.Int, []any or env.Record",
 		func() { d.Set(1, "ctx", "0", "epoch") })
 	assert.Panics(t, func() { d.Set([]any{int32(1)}, "a") })
 	d.Set("a\xffb", "zk", "/\xfe", "data")
@@ -122,8 +125,8 @@ func TestBadValues(t *testing.T) {
 	assert.Equal(t, "\xff", list[0], "the caller's value stays")
 }
 
-// TestBackAndForth applies random changes, and checks the hash after every step of a walk back and forth against a
-// document that is built anew.
+// TestBackAndForth applies random changes, and checks the hash after every step of a walk back and
+// forth against a document that is built anew.
 func TestBackAndForth(t *testing.T) {
 	rng := rand.New(rand.NewSource(1))
 	r := NewRecorder()

@@ -6,15 +6,16 @@ import (
 	"controllerscope/core/env"
 )
 
-// election is a small run: two brokers exist, an operator kills broker 1, its session expires, the controller hears of it
-// and looks who is alive. base shifts the zxids, as on another ZooKeeper.
+// election is a small run: two brokers exist, an operator kills broker 1, its session expires, the
+// controller hears of it and looks who is alive. base shifts the zxids, as on another ZooKeeper.
 func election(base int64) *Recorder {
 	r := NewRecorder()
 	r.Begin(env.Set("zxid:0x1", "broker", "1", "epoch"))
 	epoch := env.Zxid(base + 1)
 	start := r.Record(0, "op", nil, env.Note{Kind: env.Admin, Entity: "cluster", Msg: "op.cluster"})
 	reg := r.Record(2, "zk", []int{start}, env.Note{
-		Kind: env.ZkCreate, Entity: "/brokers/ids/1", Msg: "zk.created", Args: []env.Arg{env.A("path", "/brokers/ids/1")},
+		Kind: env.ZkCreate, Entity: "/brokers/ids/1", Msg: "zk.created",
+		Args: []env.Arg{env.A("path", "/brokers/ids/1")},
 		Changes: []env.Change{
 			env.Set(`{"host":"b1","port":9092}`, "zk", "/brokers/ids/1", "data"),
 			env.Set(epoch, "zk", "/brokers/ids/1", "czxid"),
@@ -43,7 +44,11 @@ func electionTrace(base int64) *Trace {
 		Msgs: map[string]env.Message{
 			"op.cluster": {}, "op.kill": {}, "session.expired": {}, "event.broker-change": {},
 			"zk.created": {Src: "sim.create", Kafka: "-"},
-			"ctx.dead":   {Src: "controller.removeLiveBrokers", Kafka: "ControllerContext.removeLiveBrokers", Article: "S2"},
+			"ctx.dead": {
+				Src:     "controller.removeLiveBrokers",
+				Kafka:   "ControllerContext.removeLiveBrokers",
+				Article: "S2",
+			},
 		},
 	})
 }

@@ -8,9 +8,10 @@ import (
 	"controllerscope/core/env"
 )
 
-// Hash is the running sum, over all leaves of a document, of a 32-bit hash of path and value. Since it is a sum, applying a
-// diff and reverting it give the same hash, and a step costs what its diff costs. It prints as 8 hex digits, the form that
-// permalinks carry; more would not compress, and hashes were a fifth of a lesson's trace.
+// Hash is the running sum, over all leaves of a document, of a 32-bit hash of path and value. Since
+// it is a sum, applying a diff and reverting it give the same hash, and a step costs what its diff
+// costs. It prints as 8 hex digits, the form that permalinks carry; more would not compress, and
+// hashes were a fifth of a lesson's trace.
 type Hash uint32
 
 func (h Hash) String() string {
@@ -46,22 +47,23 @@ func hashString(h uint64, s string) uint64 {
 	return hashByte(h, 0xff) // no text in UTF-8 has this byte, so words cannot run into each other
 }
 
-// mix spreads every bit over the word, so that sums of hashes do not cancel out (the finaliser of SplitMix64).
+// mix spreads every bit over the word, so that sums of hashes do not cancel out (the finaliser of
+// SplitMix64).
 func mix(h uint64) uint64 {
 	h = (h ^ h>>30) * 0xbf58476d1ce4e5b9
 	h = (h ^ h>>27) * 0x94d049bb133111eb
 	return h ^ h>>31
 }
 
-// hashLeaf is the share of one leaf in the hash of its document; words is the hash of its path, by hashString of each word.
-// ok is false when clean has something to do.
+// hashLeaf is the share of one leaf in the hash of its document; words is the hash of its path, by
+// hashString of each word. ok is false when clean has something to do.
 func hashLeaf(words uint64, value any) (h Hash, ok bool) {
 	sum, ok := hashValue(words, value)
 	return Hash(mix(sum) >> 32), ok
 }
 
-// hashValue continues h with a value. Each type starts with its own letter; the fields of a record are summed. ok is false
-// when the value is not as a document holds it: with valid UTF-8 only.
+// hashValue continues h with a value. Each type starts with its own letter; the fields of a record
+// are summed. ok is false when the value is not as a document holds it: with valid UTF-8 only.
 func hashValue(h uint64, value any) (sum uint64, ok bool) {
 	switch v := value.(type) {
 	case string:

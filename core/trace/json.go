@@ -8,14 +8,14 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// JSON writes the whole trace as one compact object with its keys in the order of the contract. Equal traces give equal
-// bytes.
+// JSON writes the whole trace as one compact object with its keys in the order of the contract.
+// Equal traces give equal bytes.
 func (t *Trace) JSON() []byte {
 	return t.appendSteps(t.appendHeader(make([]byte, 0, 1<<12+len(t.Steps)*256), false), 0)
 }
 
-// Tail writes the same for a reader who has the first n steps, and what held before them: neither is in it. The hash is that
-// of the whole.
+// Tail writes the same for a reader who has the first n steps, and what held before them: neither
+// is in it. The hash is that of the whole.
 func (t *Trace) Tail(n int) []byte {
 	head := *t
 	head.Initial = nil
@@ -34,8 +34,8 @@ func (t *Trace) appendSteps(out []byte, n int) []byte {
 	return append(out, '"', '}')
 }
 
-// HeaderLine writes the first line of the JSON-lines form, newline included: the trace without steps and hash. Each step
-// follows on a line of its own (Step.AppendJSON), as it happens.
+// HeaderLine writes the first line of the JSON-lines form, newline included: the trace without
+// steps and hash. Each step follows on a line of its own (Step.AppendJSON), as it happens.
 func (t *Trace) HeaderLine() []byte { return append(t.appendHeader(nil, false), '}', '\n') }
 
 // appendHeader leaves the object open.
@@ -111,7 +111,9 @@ func (s *Step) AppendJSON(out []byte) []byte {
 	out = appendField(out, "lane", s.Lane)
 	out = s.appendSaid(out)
 	out = appendList(out, "diff", s.Diff, appendDiff)
-	out = appendList(out, "causes", s.Causes, func(out []byte, c int) []byte { return strconv.AppendInt(out, int64(c), 10) })
+	out = appendList(out, "causes", s.Causes, func(out []byte, c int) []byte {
+		return strconv.AppendInt(out, int64(c), 10)
+	})
 	return s.appendRest(out)
 }
 

@@ -9,8 +9,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// node is a place in the tree of a document: a leaf (it has a value), an inner node (something below it has one), or
-// empty. What goes leaves its node behind, empty: its last writer stays known, and what comes back finds its place.
+// node is a place in the tree of a document: a leaf (it has a value), an inner node (something
+// below it has one), or empty. What goes leaves its node behind, empty: its last writer stays
+// known, and what comes back finds its place.
 type node struct {
 	path  env.Path // from the root; every diff of this leaf shares it
 	value any
@@ -45,7 +46,8 @@ func (n *node) kid(word string) *node {
 	return nil
 }
 
-// find follows a path, also to and through empty nodes; nil when it leads to where nothing ever was.
+// find follows a path, also to and through empty nodes; nil when it leads to where nothing ever
+// was.
 func (n *node) find(path []string) *node {
 	for _, word := range path {
 		if n = n.kid(word); n == nil {
@@ -57,8 +59,9 @@ func (n *node) find(path []string) *node {
 
 func (n *node) isEmpty() bool { return n.value == nil && n.live == 0 }
 
-// differs reports whether a value is another one than the node has. It returns the value as a document holds it and its
-// share in the hash: values are the same only if these are, and most that come are another one.
+// differs reports whether a value is another one than the node has. It returns the value as a
+// document holds it and its share in the hash: values are the same only if these are, and most that
+// come are another one.
 func (n *node) differs(value any) (after any, h Hash, yes bool) {
 	switch value.(type) {
 	case []any, env.Record:
@@ -125,8 +128,8 @@ func bury(way []*node) {
 	}
 }
 
-// grow returns what stands below n under a word; when nothing ever did, an empty node from now on. A word that is no valid
-// UTF-8 is made so.
+// grow returns what stands below n under a word; when nothing ever did, an empty node from now on.
+// A word that is no valid UTF-8 is made so.
 func (d *Document) grow(n *node, word string) *node {
 	if k := n.kid(word); k != nil {
 		return k

@@ -9,9 +9,10 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Normalise returns the trace in normal form: tagged strings (env.Zxid, Session, Time, Correlation), alone or inside
-// longer strings, in values, arguments, ids and paths, become "zxid:#1", "zxid:#2" ... in the order of their first
-// occurrence, each kind by itself. Hashes are those of the new values.
+// Normalise returns the trace in normal form: tagged strings (env.Zxid, Session, Time,
+// Correlation), alone or inside longer strings, in values, arguments, ids and paths, become
+// "zxid:#1", "zxid:#2" ... in the order of their first occurrence, each kind by itself. Hashes are
+// those of the new values.
 func Normalise(t *Trace) *Trace {
 	n := &namer{names: map[string]string{}, count: map[string]int{}}
 	out := &Trace{Core: t.Core, Setup: t.Setup, Seed: t.Seed, Script: t.Script, Msgs: t.Msgs, Torn: t.Torn,
@@ -37,7 +38,8 @@ func Normalise(t *Trace) *Trace {
 	return out
 }
 
-// sessionsByNumber lists the sessions of a document as they were opened; a server's ids need not grow.
+// sessionsByNumber lists the sessions of a document as they were opened; a server's ids need not
+// grow.
 func sessionsByNumber(d *Document) []string {
 	number := func(id string) int64 { n, _ := d.Get("session", id, "number").(int64); return n }
 	ids := d.Names("session")
@@ -127,7 +129,8 @@ func (n *namer) text(s string) string {
 	return b.String() + s
 }
 
-// findTag returns where the first tagged string in s stands, in the form of package env or in normal form; -1 if none does.
+// findTag returns where the first tagged string in s stands, in the form of package env or in
+// normal form; -1 if none does.
 func findTag(s string) (from, to int) {
 	for at := 0; ; at++ {
 		colon := strings.IndexByte(s[at:], ':')
@@ -148,7 +151,8 @@ func findTag(s string) (from, to int) {
 	}
 }
 
-// tagNumber returns the length of the number of a tag of this kind at the start of s, 0 when there is none.
+// tagNumber returns the length of the number of a tag of this kind at the start of s, 0 when there
+// is none.
 func tagNumber(kind, s string) int {
 	hex := false
 	switch kind {

@@ -13,8 +13,8 @@ import (
 // Packing is the version of the packed form that this package writes, and the newest that it reads.
 const Packing = 1
 
-// Pack writes the trace in the form that travels to pages: what a reader can work out by itself is left out (the package's
-// text documents it). Read gives back the same trace, byte for byte.
+// Pack writes the trace in the form that travels to pages: what a reader can work out by itself is
+// left out (the package's text documents it). Read gives back the same trace, byte for byte.
 func (t *Trace) Pack() []byte {
 	out := t.appendHeader(make([]byte, 0, 1<<12+len(t.Steps)*192), true)
 	out = append(out, `,"steps":[`...)
@@ -44,11 +44,14 @@ func (s *Step) appendPacked(out []byte, after int64) []byte {
 		last = d.Path
 		return out
 	})
-	out = appendList(out, "causes", s.Causes, func(out []byte, c int) []byte { return strconv.AppendInt(out, int64(s.I-c), 10) })
+	out = appendList(out, "causes", s.Causes, func(out []byte, c int) []byte {
+		return strconv.AppendInt(out, int64(s.I-c), 10)
+	})
 	return s.appendRest(out)
 }
 
-// appendPackedDiff writes a diff that follows one at the path last: how many words they share stands for these.
+// appendPackedDiff writes a diff that follows one at the path last: how many words they share
+// stands for these.
 func appendPackedDiff(out []byte, d Diff, last env.Path) []byte {
 	shared := 0
 	for shared < min(len(d.Path), len(last)) && d.Path[shared] == last[shared] {
@@ -68,8 +71,8 @@ func appendPackedDiff(out []byte, d Diff, last env.Path) []byte {
 	return append(out, ']')
 }
 
-// appendTree writes a node as an object of what is below it. A value that is itself a list or a record stands in a list of
-// its own, so that every object is an inner node.
+// appendTree writes a node as an object of what is below it. A value that is itself a list or a
+// record stands in a list of its own, so that every object is an inner node.
 func appendTree(out []byte, n *node) []byte {
 	switch n.value.(type) {
 	case nil:
@@ -120,11 +123,12 @@ func (d *Document) setTree(tree any, at []string) error {
 	return nil
 }
 
-// readPackedDiff reads a path, followed by the value after unless the leaf goes. The path begins with how many words it
-// shares with last, if it shares any.
+// readPackedDiff reads a path, followed by the value after unless the leaf goes. The path begins
+// with how many words it shares with last, if it shares any.
 func readPackedDiff(raw []byte, last env.Path) (d Diff, err error) {
 	var parts, words []json.RawMessage
-	if json.Unmarshal(raw, &parts) != nil || len(parts) < 1 || len(parts) > 2 || json.Unmarshal(parts[0], &words) != nil || len(words) == 0 {
+	if json.Unmarshal(raw, &parts) != nil || len(parts) < 1 || len(parts) > 2 ||
+		json.Unmarshal(parts[0], &words) != nil || len(words) == 0 {
 		return d, errors.New("want a list of a path and the value after")
 	}
 	var shared int
@@ -160,7 +164,8 @@ type unpacker struct {
 
 func newUnpacker(t *Trace) *unpacker { return &unpacker{NewCursor(t).Doc(), map[string]int{}, 0} }
 
-// step reads the ith step. What does not fit into the world as the steps before left it, Verify finds.
+// step reads the ith step. What does not fit into the world as the steps before left it, Verify
+// finds.
 func (u *unpacker) step(i int, raw []byte) (*Step, error) {
 	var j stepJSON
 	if err := json.Unmarshal(raw, &j); err != nil {

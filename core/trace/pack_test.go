@@ -25,7 +25,8 @@ func TestPack(t *testing.T) {
 			`[["zk","/brokers/ids/1","data"],"{\"host\":\"b1\",\"port\":9092}"],[[2,"czxid"],"zxid:0x11"],` +
 			`[["ctx","0","info"],{"epoch":"zxid:0x11","isr":[1,2]}]],` +
 			`"causes":[1],"ids":{"zxid":"zxid:0x11","session":"session:0x100"},"hash":"` + h(1) + `"}`,
-		`{"lane":"op","vtime_ms":3,"kind":"broker.state","entity":"broker 1","msg":{"key":"op.kill"},"hash":"` + h(1) + `"}`,
+		`{"lane":"op","vtime_ms":3,"kind":"broker.state","entity":"broker 1","msg":{"key":"op.kill"},"hash":"` +
+			h(1) + `"}`,
 		`{"lane":"zk","vtime_ms":1,"kind":"session.expire","msg":{"key":"session.expired"},"diff":[` +
 			`[["zk","/brokers/ids/1","czxid"]],[[2,"data"]],[["zxid"],"zxid:0x12"]],` +
 			`"causes":[1,2],"reads":[["zk","/brokers/ids/1"]],"hash":"` + h(3) + `"}`,
@@ -42,10 +43,11 @@ func TestPack(t *testing.T) {
 	assert.Equal(t, string(tr.JSON()), string(back.JSON()))
 }
 
-// TestPackKeepsEveryValue has leaves of every type before the first step and after, records in inner nodes and lists in
-// lists, and values that one step writes twice.
+// TestPackKeepsEveryValue has leaves of every type before the first step and after, records in
+// inner nodes and lists in lists, and values that one step writes twice.
 func TestPackKeepsEveryValue(t *testing.T) {
-	values := []any{"", "é <&> \u2028 \x01 \"\\", int64(-1 << 63), int64(1<<63 - 1), true, false, []any{}, []any{[]any{}},
+	values := []any{"", "é <&> \u2028 \x01 \"\\", int64(-1 << 63), int64(1<<63 - 1), true, false,
+		[]any{}, []any{[]any{}},
 		[]any{"a", []any{int64(1)}, nil}, env.Record{}, env.Record{env.A("a", []any{false}), env.A("z", int64(1))}}
 	r := NewRecorder()
 	for i, v := range values {
@@ -53,7 +55,8 @@ func TestPackKeepsEveryValue(t *testing.T) {
 	}
 	for _, v := range values {
 		r.Record(1, "l", nil, env.Note{Kind: env.CtxSet, Msg: "m", Changes: []env.Change{
-			env.Set("first", "v"), env.Set(v, "v"), env.Set(v, "w", "below"), env.Unset("w"), env.Unset("initial", "leaf#3")}})
+			env.Set("first", "v"), env.Set(v, "v"), env.Set(v, "w", "below"), env.Unset("w"),
+			env.Unset("initial", "leaf#3")}})
 	}
 	tr := r.Trace(Trace{Msgs: map[string]env.Message{"m": {}}})
 	back, err := Read("x", tr.Pack())
@@ -73,21 +76,28 @@ func TestReadPackedErrors(t *testing.T) {
 		{`"packed":1`, `"packed":2`, "t: it is packed in form 2, this program reads up to 1; use a newer one"},
 		{`"steps":[`, `"was":[`, "t: it is packed and has no field steps"},
 		{`"initial":{`, `"initial":[],"was":{`, "t: initial: want an object of what holds"},
-		{`"initial":{"broker"`, `"initial":{"":{},"zk":[],"broker"`, "t: initial: zk: want one value in a list of its own"},
+		{`"initial":{"broker"`, `"initial":{"":{},"zk":[],"broker"`,
+			"t: initial: zk: want one value in a list of its own"},
 		{`"epoch":"zxid:0x1"`, `"epoch":null`, "t: initial: broker[1].epoch has no value"},
 		{`"epoch":"zxid:0x1"`, `"epoch":["a","b"]`, "t: initial: broker[1].epoch: want one value in a list of its own"},
 		{`"epoch":"zxid:0x1"`, `"epoch":0.5`, "t: initial: 0.5 is not a whole number of 64 bits"},
 		{`"lane":"op",`, ``, "t: step 0: field lane is missing"},
-		{`"kind":"session.expire"`, `"kind":"session.explode"`, `t: step 3: field kind: there is no kind "session.explode"`},
+		{`"kind":"session.expire"`, `"kind":"session.explode"`,
+			`t: step 3: field kind: there is no kind "session.explode"`},
 		{`"causes":[1,4,2]`, `"causes":[0]`, "t: step 5 (0.controller#2): cause 5 is not an earlier step"},
 		{`"causes":[1,4,2]`, `"causes":[6]`, "t: step 5 (0.controller#2): cause -1 is not an earlier step"},
-		{`["zxid"],"zxid:0x12"`, `["zxid"]`, "t: step 3 (zk#2): its diff of zxid changes nothing, there is no such leaf"},
-		{`[["zxid"],"zxid:0x12"]`, `["zxid","zxid:0x12"]`, "t: step 3: field diff[2]: want a list of a path and the value after"},
+		{`["zxid"],"zxid:0x12"`, `["zxid"]`,
+			"t: step 3 (zk#2): its diff of zxid changes nothing, there is no such leaf"},
+		{`[["zxid"],"zxid:0x12"]`, `["zxid","zxid:0x12"]`,
+			"t: step 3: field diff[2]: want a list of a path and the value after"},
 		{`[["zxid"],"zxid:0x12"]`, `[]`, "t: step 3: field diff[2]: want a list of a path and the value after"},
-		{`[[2,"info"]]`, `[[4,"info"]]`, "t: step 5: field diff[1]: its path shares 4 words with the one before, which has 3"},
-		{`[[2,"info"]]`, `[[-1,"info"]]`, "t: step 5: field diff[1]: its path shares -1 words with the one before, which has 3"},
+		{`[[2,"info"]]`, `[[4,"info"]]`,
+			"t: step 5: field diff[1]: its path shares 4 words with the one before, which has 3"},
+		{`[[2,"info"]]`, `[[-1,"info"]]`,
+			"t: step 5: field diff[1]: its path shares -1 words with the one before, which has 3"},
 		{`[[2,"info"]]`, `[[2,7]]`, "t: step 5: field diff[1]: 7 is no word of a path"},
-		{`[["ctx","0","dead"],1]`, `[["ctx","0","dead"],1.5]`, "t: step 5: field diff[0]: 1.5 is not a whole number of 64 bits"},
+		{`[["ctx","0","dead"],1]`, `[["ctx","0","dead"],1.5]`,
+			"t: step 5: field diff[0]: 1.5 is not a whole number of 64 bits"},
 		{`[["ctx","0","dead"],1]`, `[["ctx","0","dead"],2]`, "t: step 5 (0.controller#2): its hash is"},
 		{`"vtime_ms":3`, `"vtime_ms":-3`, "t: step 2 (op#2): its field vtime_ms is -1; times are 0 or more"},
 		{`"msg":{"key":"op.kill"},`, ``, "t: step 2 (op#2): field msg.key is missing"},

@@ -13,8 +13,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// Read reads a trace in any form, one object, JSON lines or packed, and verifies it. name is what errors call the input. A torn
-// last line of the lines form is left out (Torn).
+// Read reads a trace in any form, one object, JSON lines or packed, and verifies it. name is what
+// errors call the input. A torn last line of the lines form is left out (Torn).
 func Read(name string, data []byte) (*Trace, error) {
 	t, claimed, err := read(data)
 	if err == nil {
@@ -143,7 +143,8 @@ func (h *headerJSON) trace() (*Trace, error) {
 		return nil, fmt.Errorf("there is no schema %d; the first is 1", *h.Schema)
 	}
 	if h.Packed > Packing {
-		return nil, fmt.Errorf("it is packed in form %d, this program reads up to %d; use a newer one", h.Packed, Packing)
+		return nil, fmt.Errorf("it is packed in form %d, this program reads up to %d; use a newer one",
+			h.Packed, Packing)
 	}
 	if h.Packed > 0 && len(h.Steps) == 0 {
 		return nil, errors.New("it is packed and has no field steps")
@@ -250,8 +251,8 @@ func (j *stepJSON) step() (*Step, error) {
 		Invariants: j.Invariants, Hash: Hash(*j.Hash)}, nil
 }
 
-// JSONError says a type error of encoding/json in words of JSON: which field, what is wanted there, what stands there. Other
-// errors are as they are.
+// JSONError says a type error of encoding/json in words of JSON: which field, what is wanted there,
+// what stands there. Other errors are as they are.
 func JSONError(err error) error {
 	var wrong *json.UnmarshalTypeError
 	if !errors.As(err, &wrong) {
@@ -259,7 +260,13 @@ func JSONError(err error) error {
 	}
 	got, rest, _ := strings.Cut(wrong.Value, " ") // "number 1.5": it is the number that does not fit
 	if rest == "" {
-		rest = map[string]string{"object": "an object", "array": "a list", "string": "a text", "number": "a number", "bool": "true or false"}[got]
+		rest = map[string]string{
+			"object": "an object",
+			"array":  "a list",
+			"string": "a text",
+			"number": "a number",
+			"bool":   "true or false",
+		}[got]
 	}
 	sentence := fmt.Sprintf("%s is wanted, not %s", wanted(wrong.Type), rest)
 	if wrong.Field != "" {

@@ -10,14 +10,15 @@ import (
 
 // Recorder turns notes into steps. It holds the document they add up to, and who wrote what last.
 type Recorder struct {
-	// Project, if set, says what else each step changes: what pictures need is derived from the document as the step
-	// left it. Its changes join the step's diff before the hash is taken.
+	// Project, if set, says what else each step changes: what pictures need is derived from the
+	// document as the step left it. Its changes join the step's diff before the hash is taken.
 	Project func(step *Step, doc *Document) []env.Change
 	// Check, if set, names the invariants that do not hold after the step.
 	Check func(step *Step, doc *Document) []string
 	// Sink, if set, gets every finished step.
 	Sink func(step *Step)
-	// Forget keeps no steps: only the Sink sees them, and only the document knows what they came to.
+	// Forget keeps no steps: only the Sink sees them, and only the document knows what they came
+	// to.
 	Forget bool
 
 	count   int // steps so far
@@ -74,12 +75,14 @@ func (r *Recorder) LastWriter(path ...string) (step int, ok bool) {
 	return int(n.last) - 1, true
 }
 
-// Record makes a step of a note and returns its index. where is the lane it happened in unless the note says otherwise;
-// causes are the steps it follows from, to which the last writers of what it read are added. The lists of the note are
-// copied; the values in them are kept and must not be changed afterwards.
+// Record makes a step of a note and returns its index. where is the lane it happened in unless the
+// note says otherwise; causes are the steps it follows from, to which the last writers of what it
+// read are added. The lists of the note are copied; the values in them are kept and must not be
+// changed afterwards.
 func (r *Recorder) Record(vtimeMS int64, where string, causes []int, n env.Note) int {
 	s := r.room.steps.one()
-	s.I, s.VTimeMS, s.Kind, s.Entity, s.Msg, s.Args, s.IDs = r.count, vtimeMS, n.Kind, n.Entity, n.Msg, r.room.args.keep(n.Args), n.IDs
+	s.I, s.VTimeMS, s.Kind, s.Entity, s.Msg, s.Args, s.IDs = r.count, vtimeMS, n.Kind, n.Entity,
+		n.Msg, r.room.args.keep(n.Args), n.IDs
 	r.place(s, cmp.Or(n.Lane, where))
 	r.follow(s, causes, n.Reads)
 	r.doc.writer = int32(s.I) + 1
@@ -125,11 +128,13 @@ func appendStepID(out []byte, lane string, n int) []byte {
 
 func stepID(lane string, n int) string { return string(appendStepID(nil, lane, n)) }
 
-// follow says what a step follows from: the given causes and the last writers of what it read, each once, in this order.
+// follow says what a step follows from: the given causes and the last writers of what it read, each
+// once, in this order.
 func (r *Recorder) follow(s *Step, given []int, reads []env.Path) {
 	causes, latest := r.room.causes.begin(few), -1
 	add := func(c int) {
-		if c > latest || !slices.Contains(causes, c) { // who reads much mostly reads it in the order in which it was written
+		// who reads much mostly reads it in the order in which it was written
+		if c > latest || !slices.Contains(causes, c) {
 			causes, latest = append(causes, c), max(latest, c)
 		}
 	}

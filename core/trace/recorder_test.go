@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// TestRecordElection records how a broker takes office, a deletion and a second election, and checks every field.
+// TestRecordElection records how a broker takes office, a deletion and a second election, and
+// checks every field.
 func TestRecordElection(t *testing.T) {
 	r := NewRecorder()
 	one := r.Record(0, "admin", nil, env.Note{Kind: env.Admin, Msg: "admin.start"})
@@ -36,7 +37,8 @@ func TestRecordElection(t *testing.T) {
 	assert.Equal(t, []string{"admin#1", "zk#1", "0.controller#1", "zk#2"},
 		[]string{steps[0].ID, steps[1].ID, steps[2].ID, steps[3].ID})
 	assert.Equal(t, []int{0, 1}, steps[2].Causes, "each cause once; /nobody was never written")
-	assert.Equal(t, []Diff{{Path: env.P("ctx", "0", "epoch"), After: int64(1)}}, steps[2].Diff, "an equal value is no change")
+	assert.Equal(t, []Diff{{Path: env.P("ctx", "0", "epoch"), After: int64(1)}}, steps[2].Diff,
+		"an equal value is no change")
 	assert.Equal(t, []Diff{
 		{Path: env.P("zk", "/controller", "data"), Before: `{"brokerid":0}`},
 		{Path: env.P("zk", "/controller", "version"), Before: int64(0)},

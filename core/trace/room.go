@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// room hands out pieces of larger pieces of memory: a recording consists of very many small things that stay as long as it
-// does.
+// room hands out pieces of larger pieces of memory: a recording consists of very many small things
+// that stay as long as it does.
 type room[T any] struct {
 	free []T
 	made int // how many elements room was made for at once the last time
 }
 
-// fewest and most are how many elements room is made for at once: each time twice as many, since what is short should be small, and
-// the collector walks few large pieces faster than many.
+// fewest and most are how many elements room is made for at once: each time twice as many, since
+// what is short should be small, and the collector walks few large pieces faster than many.
 const fewest, most = 64, 512
 
 // one returns a new element.
@@ -22,7 +22,8 @@ func (r *room[T]) one() *T { return &r.take(1)[0] }
 // take returns n new elements; the list cannot be appended to in place.
 func (r *room[T]) take(n int) []T { return r.end(r.begin(n)[:n]) }
 
-// begin returns an empty list with room for n elements, to be appended to; end keeps it. Nothing else may be taken between.
+// begin returns an empty list with room for n elements, to be appended to; end keeps it. Nothing
+// else may be taken between.
 func (r *room[T]) begin(n int) []T {
 	if n > len(r.free) {
 		r.made = min(max(fewest, 2*r.made), most)

@@ -6,7 +6,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// Step is one line of a trace: what happened, where, what it changed and why. The steps of a trace are numbered from 0.
+// Step is one line of a trace: what happened, where, what it changed and why. The steps of a trace
+// are numbered from 0.
 type Step struct {
 	I          int
 	ID         string // "lane#n", n counts the steps of that lane from 1
@@ -34,8 +35,9 @@ func (s *Step) Arg(name string) any {
 	return nil
 }
 
-// Field returns what an expression calls step.WORDS, nil when there is no such thing: step.kind, step.msg,
-// step.args.NAME, step.ids.zxid, step.invariants. rest are the words that lead further into the value.
+// Field returns what an expression calls step.WORDS, nil when there is no such thing: step.kind,
+// step.msg, step.args.NAME, step.ids.zxid, step.invariants. rest are the words that lead further
+// into the value.
 func (s *Step) Field(words ...string) (value any, rest []string) {
 	if len(words) == 0 {
 		return nil, nil
@@ -74,7 +76,12 @@ func (s *Step) Field(words ...string) (value any, rest []string) {
 
 // idField returns one of the identities, nil when the step does not carry it.
 func idField(ids env.IDs, name string) any {
-	text := map[string]string{"zxid": ids.Zxid, "session": ids.Session, "event": ids.Event, "correlation": ids.Correlation}[name]
+	text := map[string]string{
+		"zxid":        ids.Zxid,
+		"session":     ids.Session,
+		"event":       ids.Event,
+		"correlation": ids.Correlation,
+	}[name]
 	if text == "" {
 		return nil
 	}

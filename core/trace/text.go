@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Text writes the step for a terminal: a line that says what happened, an indented line per difference.
+// Text writes the step for a terminal: a line that says what happened, an indented line per
+// difference.
 //
 //	#3 350 ms 0.controller#2 ctx.set orders-0: election.won brokerId=0 <- zk#4, 0.controller#1
 //	    ctx[0].epoch: none -> 1
@@ -48,8 +49,9 @@ func ValueText(value any) string {
 	return string(appendValue(nil, value))
 }
 
-// PathText writes a path as expressions do: zk[/controller].data, ctx[0].liveBrokerEpochs[2]. A word that is not a plain
-// name stands in brackets as it is; a closing bracket or backslash inside it is escaped by a backslash.
+// PathText writes a path as expressions do: zk[/controller].data, ctx[0].liveBrokerEpochs[2]. A
+// word that is not a plain name stands in brackets as it is; a closing bracket or backslash inside
+// it is escaped by a backslash.
 func PathText(path []string) string {
 	var b strings.Builder
 	for i, word := range path {

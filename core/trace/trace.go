@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// Schema is the version of the trace contract that this package writes, and the newest that it reads.
+// Schema is the version of the trace contract that this package writes, and the newest that it
+// reads.
 const Schema = 1
 
 // Trace is a whole run: what went in (setup, seed, script) and every step that came of it.
@@ -22,7 +23,8 @@ type Trace struct {
 	Torn    bool // when read from JSON lines: the last line was incomplete and is left out
 }
 
-// Trace returns all steps so far under the given header, of which Core, Setup, Seed, Script and Msgs are kept.
+// Trace returns all steps so far under the given header, of which Core, Setup, Seed, Script and
+// Msgs are kept.
 func (r *Recorder) Trace(header Trace) *Trace {
 	header.Initial = r.initial
 	header.Steps = r.steps
@@ -38,8 +40,9 @@ func (t *Trace) Hash() Hash {
 	return Hash(h >> 32)
 }
 
-// Verify replays the trace and reports the first step that does not fit: a diff that does not start from what is there, a
-// cause that is not earlier, a wrong number, a time before the beginning, a hash that its diffs do not give.
+// Verify replays the trace and reports the first step that does not fit: a diff that does not start
+// from what is there, a cause that is not earlier, a wrong number, a time before the beginning, a
+// hash that its diffs do not give.
 func (t *Trace) Verify() error {
 	doc := NewCursor(t).Doc()
 	lanes := map[string]int{}
@@ -61,7 +64,8 @@ func (t *Trace) Verify() error {
 		}
 		for _, d := range s.Diff {
 			if d.Before == nil && d.After == nil {
-				return fmt.Errorf("step %d (%s): its diff of %s changes nothing, there is no such leaf", i, s.ID, PathText(d.Path))
+				return fmt.Errorf("step %d (%s): its diff of %s changes nothing, there is no such leaf",
+					i, s.ID, PathText(d.Path))
 			}
 			if now := doc.Get(d.Path...); !equal(now, d.Before) {
 				return fmt.Errorf("step %d (%s): %s is %s here, the diff says before was %s",
@@ -95,7 +99,8 @@ func NewCursor(t *Trace) *Cursor {
 	return c
 }
 
-// Seek moves to just after step i; -1 is before the first. Outside of the trace it stops at its ends.
+// Seek moves to just after step i; -1 is before the first. Outside of the trace it stops at its
+// ends.
 func (c *Cursor) Seek(i int) {
 	i = max(-1, min(i, len(c.trace.Steps)-1))
 	for c.at < i {
@@ -122,7 +127,8 @@ func (c *Cursor) Step() *Step {
 	return c.trace.Steps[c.at]
 }
 
-// Past is the document as it was before a step, for a document that stands after it. It answers what script.Doc asks.
+// Past is the document as it was before a step, for a document that stands after it. It answers
+// what script.Doc asks.
 type Past struct {
 	Doc  *Document
 	Step *Step

@@ -17,7 +17,9 @@ func equal(a, b any) bool {
 		return ok && slices.EqualFunc(x, y, equal)
 	case env.Record:
 		y, ok := b.(env.Record)
-		return ok && slices.EqualFunc(x, y, func(a, b env.Arg) bool { return a.Name == b.Name && equal(a.Value, b.Value) })
+		return ok && slices.EqualFunc(x, y, func(a, b env.Arg) bool {
+			return a.Name == b.Name && equal(a.Value, b.Value)
+		})
 	}
 	switch b.(type) {
 	case []any, env.Record:
@@ -26,8 +28,9 @@ func equal(a, b any) bool {
 	return a == b
 }
 
-// clean returns v with every string made valid UTF-8, since JSON could not carry it otherwise. It panics when v is no
-// document value: that is a mistake of the station that wrote it, not of any input.
+// clean returns v with every string made valid UTF-8, since JSON could not carry it otherwise. It
+// panics when v is no document value: that is a mistake of the station that wrote it, not of any
+// input.
 func clean(v any, path []string) any {
 	if _, ok := hashValue(0, v); ok {
 		return v

@@ -7,14 +7,16 @@ import (
 	"controllerscope/core/env"
 )
 
-// Link is one step of an answer to "why does this stand here?". The first link wrote the path that was asked about, each
-// next one is a cause of the link before it, the last one is an outside operation.
+// Link is one step of an answer to "why does this stand here?". The first link wrote the path that
+// was asked about, each next one is a cause of the link before it, the last one is an outside
+// operation.
 type Link struct {
 	Step *Step
-	// Path is what the link before read and this step wrote (the first link: what was asked). nil when this step is not
-	// the writer of a fact but what ran or was delivered before.
+	// Path is what the link before read and this step wrote (the first link: what was asked). nil
+	// when this step is not the writer of a fact but what ran or was delivered before.
 	Path env.Path
-	// Facts are what the step's decision was made from. When there are many, they are those that speak of what was asked.
+	// Facts are what the step's decision was made from. When there are many, they are those that
+	// speak of what was asked.
 	Facts []Fact
 	More  int // how many facts were left out
 }
@@ -33,7 +35,8 @@ type Fact struct {
 	Writer *Step    // who wrote it last; nil when nobody did since the start
 }
 
-// Text writes the fact: zk[/controller].data = "{...}", zk[/brokers/ids/9] = none, ctx[0].liveBrokerEpochs: 0, 1, 2.
+// Text writes the fact: zk[/controller].data = "{...}", zk[/brokers/ids/9] = none,
+// ctx[0].liveBrokerEpochs: 0, 1, 2.
 func (f Fact) Text() string {
 	if len(f.Below) > 0 {
 		return PathText(f.Path) + ": " + strings.Join(f.Below, ", ")
@@ -41,10 +44,11 @@ func (f Fact) Text() string {
 	return PathText(f.Path) + " = " + ValueText(f.Value)
 }
 
-// Why answers where the value at path, as it stands after step at, comes from: the chain of causes from its last writer
-// to the outside operation that led to it, which is the latest one among all that have a part in it; the chain is the
-// shortest to there. What a thread only did in between is left out. It is empty when no step up to at wrote path. A path may
-// lead on into a leaf that is JSON text.
+// Why answers where the value at path, as it stands after step at, comes from: the chain of causes
+// from its last writer to the outside operation that led to it, which is the latest one among all
+// that have a part in it; the chain is the shortest to there. What a thread only did in between is
+// left out. It is empty when no step up to at wrote path. A path may lead on into a leaf that is
+// JSON text.
 func Why(t *Trace, path env.Path, at int) []Link {
 	first := lastWriter(t, path, at)
 	if first == nil {
@@ -74,9 +78,9 @@ func Why(t *Trace, path env.Path, at int) []Link {
 	return links
 }
 
-// telling leaves out what a thread did between the steps that have a part in the answer. A link stays when it wrote a fact
-// that one which stays has read, when something reached it from another lane or left it for one, and when it speaks of what
-// was asked.
+// telling leaves out what a thread did between the steps that have a part in the answer. A link
+// stays when it wrote a fact that one which stays has read, when something reached it from another
+// lane or left it for one, and when it speaks of what was asked.
 func telling(links []Link) []Link {
 	asked, entity := links[0].Path, links[0].Step.Entity
 	kept := links[:1:1]
@@ -111,7 +115,9 @@ func (l *Link) narrow(asked env.Path) {
 	}
 	member := asked[len(asked)-1]
 	l.Facts = slices.DeleteFunc(slices.Clone(all), func(f Fact) bool {
-		return !slices.ContainsFunc(f.Path, func(word string) bool { return word == member || strings.HasSuffix(word, "/"+member) })
+		return !slices.ContainsFunc(f.Path, func(word string) bool {
+			return word == member || strings.HasSuffix(word, "/"+member)
+		})
 	})
 	if len(l.Facts) == 0 || len(l.Facts) > many {
 		l.Facts = all[:many]
@@ -123,12 +129,18 @@ func (l *Link) narrow(asked env.Path) {
 func facts(t *Trace, s *Step, before *Document) []Fact {
 	var out []Fact
 	for _, path := range s.Reads {
-		out = append(out, Fact{Path: path, Value: before.Get(path...), Below: before.Names(path...), Writer: lastWriter(t, path, s.I-1)})
+		out = append(out, Fact{
+			Path:   path,
+			Value:  before.Get(path...),
+			Below:  before.Names(path...),
+			Writer: lastWriter(t, path, s.I-1),
+		})
 	}
 	return out
 }
 
-// lastWriter returns the last step up to at that wrote path, something below it, or the leaf it leads into.
+// lastWriter returns the last step up to at that wrote path, something below it, or the leaf it
+// leads into.
 func lastWriter(t *Trace, path env.Path, at int) *Step {
 	for i := min(at, len(t.Steps)-1); i >= 0; i-- {
 		for _, d := range t.Steps[i].Diff {
@@ -140,15 +152,16 @@ func lastWriter(t *Trace, path env.Path, at int) *Step {
 	return nil
 }
 
-// chain finds the shortest way along causes from s to the latest outside operation that s follows from; where there is none,
-// to the latest step whose cause lies before the recording.
+// chain finds the shortest way along causes from s to the latest outside operation that s follows
+// from; where there is none, to the latest step whose cause lies before the recording.
 func chain(t *Trace, s *Step) []*Step {
 	parent := map[int]int{s.I: -1}
 	outside, operation := -1, false
 	for queue := []int{s.I}; len(queue) > 0; queue = queue[1:] {
 		i := queue[0]
 		causes := slices.Clone(t.Steps[i].Causes)
-		if op := t.Steps[i].Lane == operations; len(causes) == 0 && (op && !operation || op == operation && i > outside) {
+		if op := t.Steps[i].Lane == operations; len(causes) == 0 &&
+			(op && !operation || op == operation && i > outside) {
 			outside, operation = i, op
 		}
 		slices.Sort(causes)

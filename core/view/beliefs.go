@@ -103,8 +103,8 @@ func (p *Projector) compareDeletion(b, topic string) {
 	p.markBelief(b, deleteTopicsPath)
 }
 
-// compareReassignment compares with what ZooKeeper asks for: the plan that waits in its znode, and the reassignments that
-// topic znodes show under way.
+// compareReassignment compares with what ZooKeeper asks for: the plan that waits in its znode, and
+// the reassignments that topic znodes show under way.
 func (p *Projector) compareReassignment(b, tp string) {
 	asked := p.plan.has(tp) || p.moving.has(tp)
 	same := asked == (p.doc.Get("ctx", b, "partitionsBeingReassigned", tp) != nil)
@@ -114,7 +114,11 @@ func (p *Projector) compareReassignment(b, tp string) {
 
 func assignmentOf(v any) kafka.ReplicaAssignment {
 	m, _ := v.(env.Record)
-	return kafka.ReplicaAssignment{Replicas: brokersOf(m.Get("replicas")), Adding: brokersOf(m.Get("adding")), Removing: brokersOf(m.Get("removing"))}
+	return kafka.ReplicaAssignment{
+		Replicas: brokersOf(m.Get("replicas")),
+		Adding:   brokersOf(m.Get("adding")),
+		Removing: brokersOf(m.Get("removing")),
+	}
 }
 
 func brokersOf(v any) []kafka.BrokerID {
@@ -128,7 +132,8 @@ func brokersOf(v any) []kafka.BrokerID {
 
 func leadershipOf(v any) (l leadership, zkVersion int64, ok bool) {
 	m, ok := v.(env.Record)
-	return leadership{kafka.BrokerID(number(m.Get("leader"), -1)), brokersOf(m.Get("isr")), int32(number(m.Get("leaderEpoch"), -1))},
+	return leadership{kafka.BrokerID(number(m.Get("leader"), -1)), brokersOf(m.Get("isr")),
+			int32(number(m.Get("leaderEpoch"), -1))},
 		number(m.Get("zkVersion"), -1), ok
 }
 
@@ -276,9 +281,10 @@ func (p *Projector) believedTopic(b, topic string) belief {
 	return belief{"", value, "", same, p.at("ctx", b, "allTopics", topic)}
 }
 
-// believedLeadership compares the cached leadership with the state znode, its version included; the version is written
-// only where it makes the difference. The controller epoch is left out: Kafka stamps its own one on cached entries that it
-// looked at without writing them (ReplicaStateMachine.doRemoveReplicasFromIsr), which is not a belief about the znode.
+// believedLeadership compares the cached leadership with the state znode, its version included; the
+// version is written only where it makes the difference. The controller epoch is left out: Kafka
+// stamps its own one on cached entries that it looked at without writing them
+// (ReplicaStateMachine.doRemoveReplicasFromIsr), which is not a belief about the znode.
 func (p *Projector) believedLeadership(b, tp string) belief {
 	truth, known := p.states[tp]
 	from := p.at("ctx", b, "partitionLeadershipInfo", tp)

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// computeLead chooses the controller whose beliefs come first. When it changes, every chip is that controller's view.
+// computeLead chooses the controller whose beliefs come first. When it changes, every chip is that
+// controller's view.
 func (p *Projector) computeLead(_, _ string) {
 	chosen, best := "", int64(-1)
 	for _, b := range p.active.sorted() {
@@ -49,7 +50,8 @@ func (p *Projector) computeLead(_, _ string) {
 	p.leadNow = chosen
 }
 
-// standing tells a controller from one that only thinks it is: ZooKeeper names another, or has counted a later epoch.
+// standing tells a controller from one that only thinks it is: ZooKeeper names another, or has
+// counted a later epoch.
 func (p *Projector) standing(b string) string {
 	if p.namedController().String() != b {
 		return "stale"
@@ -69,7 +71,8 @@ func (p *Projector) computeController(b, _ string) {
 	}
 }
 
-// computeBell counts the watches of a kind at a znode and finds the clients that will not hear of a change.
+// computeBell counts the watches of a kind at a znode and finds the clients that will not hear of a
+// change.
 func (p *Projector) computeBell(znode, kind string) {
 	armed := int64(p.doc.Count("watch", znode, kind))
 	var blind []string
@@ -84,7 +87,8 @@ func (p *Projector) computeBell(znode, kind string) {
 		return
 	}
 	was := p.record("bell", znode, kind)
-	if list, _ := was.Get("blind").([]any); was.Get("armed") != armed || !slices.EqualFunc(list, blind, func(a any, b string) bool { return a == b }) {
+	if list, _ := was.Get("blind").([]any); was.Get("armed") != armed ||
+		!slices.EqualFunc(list, blind, func(a any, b string) bool { return a == b }) {
 		p.set(env.R(env.A("armed", armed), env.A("blind", env.Strings(blind))), "bell", znode, kind)
 	}
 }
@@ -100,7 +104,8 @@ func (p *Projector) newest(client string, fits func(state any) bool) string {
 	for id := range p.sessions[client] {
 		session := p.doc.At("session", id)
 		number, _ := session.Get("number").(int64)
-		if fits(session.Get("state")) && (number > most || number == most && (len(id) > len(newest) || len(id) == len(newest) && id > newest)) {
+		if fits(session.Get("state")) &&
+			(number > most || number == most && (len(id) > len(newest) || len(id) == len(newest) && id > newest)) {
 			newest, most = id, number
 		}
 	}
@@ -157,7 +162,8 @@ func (p *Projector) computeBroker(b, _ string) {
 	p.setText(brokerStates[n]+" ("+strconv.FormatInt(n, 10)+")", "broker", b)
 }
 
-// computeChip says of one replica what the controller believes, what both lists say, and what the broker really does.
+// computeChip says of one replica what the controller believes, what both lists say, and what the
+// broker really does.
 func (p *Projector) computeChip(b, tp string) {
 	topic, n := splitPartition(tp)
 	broker, _ := strconv.ParseInt(b, 10, 32)
@@ -174,7 +180,8 @@ func (p *Projector) computeChip(b, tp string) {
 	}
 	isr := slices.Contains(p.states[tp].ISR, kafka.BrokerID(broker))
 	was := p.record("chip", b, tp)
-	if was.Get("state") != state || was.Get("role") != role || was.Get("isr") != isr || was.Get("zk") != zk || was.Get("ctl") != ctl || was.Get("log") != log {
+	if was.Get("state") != state || was.Get("role") != role || was.Get("isr") != isr ||
+		was.Get("zk") != zk || was.Get("ctl") != ctl || was.Get("log") != log {
 		p.set(env.R(env.A("ctl", ctl), env.A("isr", isr), env.A("log", log), env.A("role", role),
 			env.A("state", state), env.A("zk", zk)), "chip", b, tp)
 	}
@@ -195,12 +202,13 @@ func (p *Projector) computePartition(tp, _ string) {
 	really, produce := p.reality(state.Leader, tp)
 	was := p.record("partition", tp)
 	if was.Get("zk") != zk || was.Get("ctl") != ctl || was.Get("really") != really || was.Get("produce") != produce {
-		p.set(env.R(env.A("ctl", ctl), env.A("produce", produce), env.A("really", really), env.A("zk", zk)), "partition", tp)
+		p.set(env.R(env.A("ctl", ctl), env.A("produce", produce), env.A("really", really), env.A("zk", zk)),
+			"partition", tp)
 	}
 }
 
-// reality is what a broker does for a partition and what it answers a producer. Kafka: ReplicaManager.getPartitionOrError,
-// Partition.appendRecordsToLeader.
+// reality is what a broker does for a partition and what it answers a producer. Kafka:
+// ReplicaManager.getPartitionOrError, Partition.appendRecordsToLeader.
 func (p *Projector) reality(leader kafka.BrokerID, tp string) (really, produce string) {
 	if leader < 0 {
 		return "nothing", "LEADER_NOT_AVAILABLE"

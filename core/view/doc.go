@@ -1,11 +1,13 @@
-// Package view derives from the world document what pictures need, so that a page can draw a recorded trace without
-// knowing Kafka: short values of znodes, the marks between what a controller believes and what ZooKeeper says, bells,
-// chips, lanes, counts and metrics. Everything is a function of the document: Full computes it from scratch, a Projector
-// keeps it up to date at the cost of a step's diff.
+// Package view derives from the world document what pictures need, so that a page can draw a
+// recorded trace without knowing Kafka: short values of znodes, the marks between what a controller
+// believes and what ZooKeeper says, bells, chips, lanes, counts and metrics. Everything is a
+// function of the document: Full computes it from scratch, a Projector keeps it up to date at the
+// cost of a step's diff.
 //
 // # The paths
 //
-// PATH is a znode, B, N and TO are broker ids, TP is a partition ("orders-0"). A path is absent when it has nothing to say.
+// PATH is a znode, B, N and TO are broker ids, TP is a partition ("orders-0"). A path is absent
+// when it has nothing to say.
 //
 //	view/row/PATH/at          {label, depth, order, fold}: the line of a znode in the ledger. label is the name as shown,
 //	                          depth its indentation, order sorts lines as text, fold says that it is shown only on demand.
@@ -46,8 +48,9 @@
 //
 // # Ages of notices
 //
-// The age of a notice by the clock of broker B after any step is 15 min + (sim.Epoch + vtime_ms) - view/notice/PATH/B.over;
-// the broker's own clock shows sim.Epoch + vtime_ms + clock/B. The rest of the picture stands in the document as it is:
-// notices/B/PATH has lastExecutedChange (last), the work item (asked) and whether a pass runs (now); config/B/TYPE/NAME what
-// the broker applied. A notice that was deleted is known from the step that did it (notice.purge).
+// The age of a notice by the clock of broker B after any step is 15 min + (sim.Epoch + vtime_ms) -
+// view/notice/PATH/B.over; the broker's own clock shows sim.Epoch + vtime_ms + clock/B. The rest of
+// the picture stands in the document as it is: notices/B/PATH has lastExecutedChange (last), the
+// work item (asked) and whether a pass runs (now); config/B/TYPE/NAME what the broker applied. A
+// notice that was deleted is known from the step that did it (notice.purge).
 package view

@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// expirationMS is how old a notification must grow to be purged. Kafka: ZkNodeChangeNotificationListener.changeExpirationMs.
+// expirationMS is how old a notification must grow to be purged. Kafka:
+// ZkNodeChangeNotificationListener.changeExpirationMs.
 const expirationMS = 15 * 60 * 1000
 
 const (
@@ -91,8 +92,8 @@ func isEntity(znode string) bool {
 	return below && words[0] != "changes" && (len(words) == 2 || len(words) == 4)
 }
 
-// computeBehind marks a broker that has not applied what a config znode says now. The znode of a broker concerns only that
-// one.
+// computeBehind marks a broker that has not applied what a config znode says now. The znode of a
+// broker concerns only that one.
 func (p *Projector) computeBehind(znode, b string) {
 	entityType, entity, _ := strings.Cut(strings.TrimPrefix(znode, configPrefix), "/")
 	if !isEntity(znode) || !p.listeners.has(b) || entityType == "brokers" && entity != b && entity != "<default>" {
@@ -135,7 +136,8 @@ func sameConfig(applied env.Record, written map[string]any) bool {
 	return len(applied) == len(written)
 }
 
-// computeWatching compares the watches that are armed for config changes with those of a design without notifications.
+// computeWatching compares the watches that are armed for config changes with those of a design
+// without notifications.
 func (p *Projector) computeWatching(string, string) {
 	if len(p.listeners) == 0 {
 		p.unset("watching")

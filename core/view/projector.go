@@ -13,7 +13,8 @@ import (
 // set is a set of words.
 type set map[string]struct{}
 
-// part is one kind of derived value. Those of a lower kind are computed first and may make later ones stale.
+// part is one kind of derived value. Those of a lower kind are computed first and may make later
+// ones stale.
 type part uint8
 
 const (
@@ -40,8 +41,8 @@ const (
 // item names one derived value within its kind.
 type item struct{ a, b string }
 
-// Projector keeps the view paths of one run up to date. Besides what is stale it remembers only indexes of the document,
-// so its answers do not depend on how the document came about.
+// Projector keeps the view paths of one run up to date. Besides what is stale it remembers only
+// indexes of the document, so its answers do not depend on how the document came about.
 type Projector struct {
 	doc   *trace.Document
 	fresh bool // what the document holds of the view is not looked at
@@ -73,14 +74,29 @@ type Projector struct {
 
 // New returns a projector for a document that is still empty.
 func New() *Projector {
-	return &Projector{beans: map[string]string{}, rows: set{}, topics: map[string]topicNode{}, states: map[string]leadership{}, plan: set{}, moving: set{},
-		listing: map[string]set{}, assigned: map[string]map[string]set{}, active: set{}, differ: map[string]set{},
-		unlike: map[string]set{}, handlers: map[item]set{}, sessions: map[string]set{}, counts: map[item]int64{}, led: map[string]set{},
-		listeners: set{}, entities: set{}}
+	return &Projector{
+		beans:     map[string]string{},
+		rows:      set{},
+		topics:    map[string]topicNode{},
+		states:    map[string]leadership{},
+		plan:      set{},
+		moving:    set{},
+		listing:   map[string]set{},
+		assigned:  map[string]map[string]set{},
+		active:    set{},
+		differ:    map[string]set{},
+		unlike:    map[string]set{},
+		handlers:  map[item]set{},
+		sessions:  map[string]set{},
+		counts:    map[item]int64{},
+		led:       map[string]set{},
+		listeners: set{},
+		entities:  set{},
+	}
 }
 
-// Project is a trace.Recorder's Project hook: what else a step changes, given the document as it left it. The answer is
-// valid until the next call.
+// Project is a trace.Recorder's Project hook: what else a step changes, given the document as it
+// left it. The answer is valid until the next call.
 func (p *Projector) Project(step *trace.Step, doc *trace.Document) []env.Change {
 	p.doc = doc
 	for i := range step.Diff {
@@ -101,7 +117,8 @@ func (p *Projector) Begin(doc *trace.Document) []env.Change {
 	return changes
 }
 
-// Full computes all view paths of a document from scratch. View paths that doc holds already are not looked at.
+// Full computes all view paths of a document from scratch. View paths that doc holds already are
+// not looked at.
 func Full(doc *trace.Document) []env.Change { return New().Begin(doc) }
 
 // mark makes a derived value stale.
@@ -119,7 +136,8 @@ func (p *Projector) markBeliefs(znode string) {
 	}
 }
 
-// markBelief makes stale what one controller believes about a znode, and whether the znode has a line for that.
+// markBelief makes stale what one controller believes about a znode, and whether the znode has a
+// line for that.
 func (p *Projector) markBelief(b, znode string) {
 	p.mark(rows, znode, "at")
 	if p.active.has(b) {
@@ -162,13 +180,25 @@ func (p *Projector) unset(path ...string) {
 	}
 }
 
-var compute = [numParts]func(p *Projector, a, b string){lead: (*Projector).computeLead, controllers: (*Projector).computeController,
-	rows: (*Projector).computeRow, beliefs: (*Projector).computeBelief,
-	mismatches: (*Projector).computeMismatch, bells: (*Projector).computeBell, charts: (*Projector).computeChart,
-	brokers: (*Projector).computeBroker, chips: (*Projector).computeChip, partitions: (*Projector).computePartition,
-	lanes: (*Projector).computeLane, trays: (*Projector).computeTray, rings: (*Projector).computeRing,
-	metrics: (*Projector).computeMetric, notices: (*Projector).computeNotice, behind: (*Projector).computeBehind,
-	watching: (*Projector).computeWatching}
+var compute = [numParts]func(p *Projector, a, b string){
+	lead:        (*Projector).computeLead,
+	controllers: (*Projector).computeController,
+	rows:        (*Projector).computeRow,
+	beliefs:     (*Projector).computeBelief,
+	mismatches:  (*Projector).computeMismatch,
+	bells:       (*Projector).computeBell,
+	charts:      (*Projector).computeChart,
+	brokers:     (*Projector).computeBroker,
+	chips:       (*Projector).computeChip,
+	partitions:  (*Projector).computePartition,
+	lanes:       (*Projector).computeLane,
+	trays:       (*Projector).computeTray,
+	rings:       (*Projector).computeRing,
+	metrics:     (*Projector).computeMetric,
+	notices:     (*Projector).computeNotice,
+	behind:      (*Projector).computeBehind,
+	watching:    (*Projector).computeWatching,
+}
 
 // flush computes what is stale, kind by kind, each kind in the order of its names.
 func (p *Projector) flush() []env.Change {

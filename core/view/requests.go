@@ -6,8 +6,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// computeLane describes one request between controller and broker that is queued or under way; what brokers and clients
-// say to each other is no business of the lanes.
+// computeLane describes one request between controller and broker that is queued or under way; what
+// brokers and clients say to each other is no business of the lanes.
 func (p *Projector) computeLane(lane, id string) {
 	place := p.doc.At("lane", lane, id)
 	kind := text(place.Get("kind"))

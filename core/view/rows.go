@@ -38,7 +38,8 @@ func (p *Projector) computePlace(znode string) {
 		return
 	}
 	label, depth, order, fold := place(znode)
-	p.set(env.R(env.A("depth", int64(depth)), env.A("fold", fold), env.A("label", label), env.A("order", order)), "row", znode, "at")
+	p.set(env.R(env.A("depth", int64(depth)), env.A("fold", fold), env.A("label", label), env.A("order", order)),
+		"row", znode, "at")
 }
 
 // computeValue writes what a znode says in short.
@@ -58,11 +59,12 @@ func (p *Projector) computeValue(znode string) {
 }
 
 // heads are the lines at the left edge, in the order in which Kafka's own reading goes.
-var heads = []string{controllerPath, controllerEpochPath, idsPath, topicsPath, deleteTopicsPath, reassignPath, preferredPath,
+var heads = []string{controllerPath, controllerEpochPath, idsPath, topicsPath, deleteTopicsPath,
+	reassignPath, preferredPath,
 	configTopicsPath, configChangesPath, isrChangePath, logDirEventPath}
 
-// place gives a znode its line: the heads in their order with what belongs to them below, everything else after them,
-// folded.
+// place gives a znode its line: the heads in their order with what belongs to them below,
+// everything else after them, folded.
 func place(znode string) (label string, depth int, order string, fold bool) {
 	if tp, ok := partitionOf(znode); ok {
 		topic, n := splitPartition(tp)
@@ -138,8 +140,8 @@ func (p *Projector) truth(znode string) (value, brief string) {
 	return one(data)
 }
 
-// announced is the config that a notification names, or the data as they are. Kafka: ConfigEntityChangeNotificationZNode;
-// version 1 names type and entity apart.
+// announced is the config that a notification names, or the data as they are. Kafka:
+// ConfigEntityChangeNotificationZNode; version 1 names type and entity apart.
 func announced(data string) string {
 	fields := object(data)
 	path, _ := fields["entity_path"].(string)

@@ -121,7 +121,8 @@ func (p *Projector) touchSession(path []string, before, after any) {
 	}
 }
 
-// sessionMoved says that a client's sessions are not what they were: who hears what may be different now.
+// sessionMoved says that a client's sessions are not what they were: who hears what may be
+// different now.
 func (p *Projector) sessionMoved(client string) {
 	p.mark(rings, client, "")
 	for _, h := range p.doc.Names("handler", client) {

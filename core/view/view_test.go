@@ -45,8 +45,10 @@ func cluster() []env.Change {
 	c = append(c, znode("/brokers/ids", "", "zxid:0x2", 0)...)
 	c = append(c, znode("/brokers/ids/1", "{}", "zxid:0x34", 1)...)
 	c = append(c, znode("/brokers/topics", "", "zxid:0x3", 0)...)
-	c = append(c, znode("/brokers/topics/orders", `{"version":3,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`, "zxid:0x40", 0)...)
-	c = append(c, znode("/brokers/topics/orders/partitions/0/state", `{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,0]}`, "zxid:0x43", 0)...)
+	c = append(c, znode("/brokers/topics/orders",
+		`{"version":3,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`, "zxid:0x40", 0)...)
+	c = append(c, znode("/brokers/topics/orders/partitions/0/state",
+		`{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,0]}`, "zxid:0x43", 0)...)
 	c = append(c, znode("/admin/delete_topics", "", "zxid:0x5", 0)...)
 	return append(c,
 		env.Set(env.Int(0), "ctl", "0", "active"), env.Set(true, "ctl", "0", "isActive"),
@@ -58,7 +60,8 @@ func cluster() []env.Change {
 		env.Set("OnlineReplica", "ctx", "0", "replicaStates", "orders-0·0"),
 		env.Set("OnlineReplica", "ctx", "0", "replicaStates", "orders-0·1"),
 		env.Set(true, "broker", "1", "up"), env.Set(env.Int(3), "broker", "1", "state"),
-		env.Set("leader", "broker", "1", "replica", "orders-0", "role"), env.Set(env.Int(5), "broker", "1", "log", "orders-0"))
+		env.Set("leader", "broker", "1", "replica", "orders-0", "role"),
+		env.Set(env.Int(5), "broker", "1", "log", "orders-0"))
 }
 
 func TestEverythingAgrees(t *testing.T) {
@@ -76,7 +79,8 @@ func TestEverythingAgrees(t *testing.T) {
 	require.Equal(t, env.Record{env.A("brief", "1"), env.A("field", "epoch · zkVersion"),
 		env.A("from", []any{"ctx", "0", "epoch"}), env.A("mark", "="), env.A("value", "1 · v1")},
 		d.Get("view", "belief", "0", "/controller_epoch"))
-	require.Equal(t, env.Record{env.A("field", "topicsToBeDeleted"), env.A("from", []any{"ctx", "0", "topicsToBeDeleted"}),
+	require.Equal(t, env.Record{env.A("field", "topicsToBeDeleted"),
+		env.A("from", []any{"ctx", "0", "topicsToBeDeleted"}),
 		env.A("mark", "="), env.A("value", "∅")}, d.Get("view", "belief", "0", "/admin/delete_topics"))
 	require.Equal(t, int64(2), d.Get("view", "chart", "0", "replica", "OnlineReplica"))
 	require.Equal(t, env.Record{env.A("ctl", true), env.A("isr", true), env.A("log", true), env.A("role", "leader"),
@@ -107,7 +111,8 @@ func TestAbsentButBelievedAndAbsentButWatched(t *testing.T) {
 	require.Nil(t, d.Get("view", "row", "/brokers/ids/1", "value"))
 	require.NotNil(t, d.Get("view", "row", "/brokers/ids/1", "at"))
 	require.Nil(t, d.Get("view", "row", "/admin/reassign_partitions", "value"))
-	require.Equal(t, env.Record{env.A("armed", int64(1)), env.A("blind", []any{})}, d.Get("view", "bell", "/admin/reassign_partitions", "data"))
+	require.Equal(t, env.Record{env.A("armed", int64(1)), env.A("blind", []any{})},
+		d.Get("view", "bell", "/admin/reassign_partitions", "data"))
 	require.Equal(t, "=", d.Get("view", "belief", "0", "/admin/reassign_partitions").(env.Record).Get("mark"))
 }
 
@@ -124,12 +129,16 @@ func TestANotificationSaysWhichConfigChanged(t *testing.T) {
 }
 
 func TestABellIsBlindWhileAHandlerHasNoWatch(t *testing.T) {
-	session := []env.Change{env.Set("0", "session", "session:0x1", "client"), env.Set("connected", "session", "session:0x1", "state"),
-		env.Set(true, "handler", "0", "child:/brokers/ids"), env.Set(true, "watch", "/brokers/ids", "child", "session:0x1")}
+	session := []env.Change{env.Set("0", "session", "session:0x1", "client"),
+		env.Set("connected", "session", "session:0x1", "state"),
+		env.Set(true, "handler", "0", "child:/brokers/ids"),
+		env.Set(true, "watch", "/brokers/ids", "child", "session:0x1")}
 	fired := []env.Change{env.Unset("watch", "/brokers/ids", "child", "session:0x1")}
 	expired := []env.Change{env.Set("expired", "session", "session:0x1", "state")}
-	require.Equal(t, env.Record{env.A("armed", int64(1)), env.A("blind", []any{})}, record(session).Get("view", "bell", "/brokers/ids", "child"))
-	require.Equal(t, env.Record{env.A("armed", int64(0)), env.A("blind", []any{"0"})}, record(session, fired).Get("view", "bell", "/brokers/ids", "child"))
+	require.Equal(t, env.Record{env.A("armed", int64(1)), env.A("blind", []any{})},
+		record(session).Get("view", "bell", "/brokers/ids", "child"))
+	require.Equal(t, env.Record{env.A("armed", int64(0)), env.A("blind", []any{"0"})},
+		record(session, fired).Get("view", "bell", "/brokers/ids", "child"))
 	require.Nil(t, record(session, fired, expired).Get("view", "bell", "/brokers/ids", "child"))
 	require.Equal(t, "session:0x1", record(session, fired, expired).Get("view", "ring", "0"))
 }
@@ -139,7 +148,8 @@ func TestALaterEpochMakesAControllerStale(t *testing.T) {
 	require.Equal(t, "stale", d.Get("view", "controller", "0"))
 	require.Equal(t, "0", d.Get("view", "lead"))
 	require.Equal(t, "≠", d.Get("view", "belief", "0", "/controller_epoch").(env.Record).Get("mark"))
-	d = record(cluster(), znode("/controller_epoch", "2", "zxid:0x21", 2), znode("/controller", `{"brokerid":1}`, "zxid:0x90", 0),
+	d = record(cluster(), znode("/controller_epoch", "2", "zxid:0x21", 2),
+		znode("/controller", `{"brokerid":1}`, "zxid:0x90", 0),
 		[]env.Change{env.Set(true, "ctl", "1", "isActive"), env.Set(env.Int(2), "ctx", "1", "epoch")})
 	require.Equal(t, "1", d.Get("view", "lead"))
 	require.Equal(t, "active", d.Get("view", "controller", "1"))
@@ -147,7 +157,8 @@ func TestALaterEpochMakesAControllerStale(t *testing.T) {
 }
 
 func TestALeadershipOfAnotherVersionDiffers(t *testing.T) {
-	d := record(cluster(), []env.Change{env.Set(env.Int(1), "zk", "/brokers/topics/orders/partitions/0/state", "version")})
+	d := record(cluster(),
+		[]env.Change{env.Set(env.Int(1), "zk", "/brokers/topics/orders/partitions/0/state", "version")})
 	require.Equal(t, env.Record{env.A("field", "orders-0"),
 		env.A("from", []any{"ctx", "0", "partitionLeadershipInfo", "orders-0"}), env.A("mark", "≠"),
 		env.A("value", "1 [1,0] e0 v0")},
@@ -168,7 +179,8 @@ func TestListsAreComparedMemberByMember(t *testing.T) {
 
 func TestRequestsHaveCodes(t *testing.T) {
 	stop := request.StopReplica{Control: request.Control{ControllerEpoch: 1, BrokerEpoch: 0x34},
-		Partitions: []request.StopReplicaPartition{{TopicPartition: kafka.TopicPartition{Topic: "orders"}, Delete: true}}}
+		Partitions: []request.StopReplicaPartition{{TopicPartition: kafka.TopicPartition{Topic: "orders"},
+			Delete: true}}}
 	queued := request.Leaves(stop, "queued", "0>1", "r1")
 	want := env.Record{env.A("brokerEpoch", "zxid:0x34"), env.A("code", "SR✕"), env.A("controllerEpoch", int64(1)),
 		env.A("state", "queued")}
@@ -178,8 +190,8 @@ func TestRequestsHaveCodes(t *testing.T) {
 	require.Equal(t, want, record(queued, sent).Get("view", "lane", "0>1", "r1"))
 }
 
-// TestIncrementalEqualsFull changes the world at random and compares, after every step, the view paths that were kept up
-// to date with those computed from scratch.
+// TestIncrementalEqualsFull changes the world at random and compares, after every step, the view
+// paths that were kept up to date with those computed from scratch.
 func TestIncrementalEqualsFull(t *testing.T) {
 	for seed := int64(0); seed < 40; seed++ {
 		dice := rand.New(rand.NewSource(seed))
@@ -226,33 +238,42 @@ func randomChange(dice *rand.Rand) []env.Change {
 	case 2:
 		return node("/brokers/ids/"+b, "{}")
 	case 3:
-		return node("/brokers/topics/"+topic, fmt.Sprintf(`{"partitions":{"0":[0,%s],"%s":[1]},"adding_replicas":{"0":[%s]}}`, b, n, b))
+		return node("/brokers/topics/"+topic,
+			fmt.Sprintf(`{"partitions":{"0":[0,%s],"%s":[1]},"adding_replicas":{"0":[%s]}}`, b, n, b))
 	case 4:
-		return node(statePath(tp), fmt.Sprintf(`{"leader":%s,"isr":[%s],"leader_epoch":%s,"controller_epoch":1}`, b, b, n))
+		return node(statePath(tp),
+			fmt.Sprintf(`{"leader":%s,"isr":[%s],"leader_epoch":%s,"controller_epoch":1}`, b, b, n))
 	case 5:
 		return node("/admin/delete_topics/"+topic, "")
 	case 6:
-		return node("/admin/reassign_partitions", fmt.Sprintf(`{"partitions":[{"topic":"%s","partition":%s}]}`, topic, n))
+		return node("/admin/reassign_partitions",
+			fmt.Sprintf(`{"partitions":[{"topic":"%s","partition":%s}]}`, topic, n))
 	case 7:
 		return set(env.Int(dice.Intn(3)), "ctl", b, "active")
 	case 8:
 		return set(dice.Intn(3) > 0, "ctl", b, "isActive")
 	case 9:
-		return append(set(env.Int(dice.Intn(2)), "ctx", b, "epoch"), set(env.Int(dice.Intn(2)), "ctx", b, "epochZkVersion")...)
+		return append(set(env.Int(dice.Intn(2)), "ctx", b, "epoch"),
+			set(env.Int(dice.Intn(2)), "ctx", b, "epochZkVersion")...)
 	case 10:
 		return set(fmt.Sprintf("zxid:0x%x", dice.Intn(4)), "ctx", b, "liveBrokerEpochs", fmt.Sprint(dice.Intn(3)))
 	case 11:
-		return append(set(assignmentRecord(0, dice.Intn(3)), "ctx", b, "partitionAssignments", tp), set(true, "ctx", b, "allTopics", topic)...)
+		return append(set(assignmentRecord(0, dice.Intn(3)), "ctx", b, "partitionAssignments", tp),
+			set(true, "ctx", b, "allTopics", topic)...)
 	case 12:
-		return set(leadershipRecord(dice.Intn(3), []int{dice.Intn(3)}, dice.Intn(2), dice.Intn(2), 1), "ctx", b, "partitionLeadershipInfo", tp)
+		return set(leadershipRecord(dice.Intn(3), []int{dice.Intn(3)}, dice.Intn(2), dice.Intn(2), 1),
+			"ctx", b, "partitionLeadershipInfo", tp)
 	case 13:
-		return set([]string{"OnlineReplica", "OfflineReplica"}[dice.Intn(2)], "ctx", b, "replicaStates", tp+"·"+fmt.Sprint(dice.Intn(3)))
+		return set([]string{"OnlineReplica", "OfflineReplica"}[dice.Intn(2)], "ctx", b,
+			"replicaStates", tp+"·"+fmt.Sprint(dice.Intn(3)))
 	case 14:
 		return set([]string{"OnlinePartition", "OfflinePartition"}[dice.Intn(2)], "ctx", b, "partitionStates", tp)
 	case 15:
-		return set(true, "ctx", b, []string{"topicsToBeDeleted", "partitionsBeingReassigned"}[dice.Intn(2)], []string{topic, tp}[dice.Intn(2)])
+		return set(true, "ctx", b, []string{"topicsToBeDeleted", "partitionsBeingReassigned"}[dice.Intn(2)],
+			[]string{topic, tp}[dice.Intn(2)])
 	case 16:
-		return append(set(b, "session", s, "client"), set([]string{"connected", "cut", "expired"}[dice.Intn(3)], "session", s, "state")...)
+		return append(set(b, "session", s, "client"),
+			set([]string{"connected", "cut", "expired"}[dice.Intn(3)], "session", s, "state")...)
 	case 17:
 		return set(true, "watch", "/brokers/ids", []string{"data", "child"}[dice.Intn(2)], s)
 	case 18:
@@ -260,7 +281,8 @@ func randomChange(dice *rand.Rand) []env.Change {
 	case 19:
 		return append(set(env.Int(3), "broker", b, "state"), set(dice.Intn(2) > 0, "broker", b, "up")...)
 	case 20:
-		return append(set([]string{"leader", "follower"}[dice.Intn(2)], "broker", b, "replica", tp, "role"), set(env.Int(1), "broker", b, "log", tp)...)
+		return append(set([]string{"leader", "follower"}[dice.Intn(2)], "broker", b, "replica", tp, "role"),
+			set(env.Int(1), "broker", b, "log", tp)...)
 	default:
 		if gone {
 			return []env.Change{env.Unset("ctx", b), env.Unset("broker", b, "replica")}

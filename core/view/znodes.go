@@ -65,7 +65,8 @@ func (p *Projector) exists(znode string) bool { return p.doc.Get("zk", znode, "c
 
 func (p *Projector) data(znode string) string { return text(p.doc.Get("zk", znode, "data")) }
 
-// reparse reads the data of a topic, state or reassignment znode again. What cannot be read says nothing.
+// reparse reads the data of a topic, state or reassignment znode again. What cannot be read says
+// nothing.
 func (p *Projector) reparse(znode string) {
 	if topic, ok := topicOf(znode); ok {
 		p.reparseTopic(topic)
@@ -83,7 +84,8 @@ func (p *Projector) reparseState(znode, tp string) {
 		delete(p.states, tp)
 	}
 	var l leadership
-	if is, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(p.data(znode)), 0); ok && err == nil && p.exists(znode) {
+	if is, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(p.data(znode)),
+		0); ok && err == nil && p.exists(znode) {
 		l = leadership{is.Leader, is.ISR, is.LeaderEpoch}
 		p.states[tp] = l
 		put(p.led, l.Leader.String(), tp, true)

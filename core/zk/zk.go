@@ -1,6 +1,7 @@
-// Package zk is the border between Kafka's code and ZooKeeper: what a request, an answer, a Stat and a watch event are,
-// and the two ports. Session is what Kafka's code sees of ZooKeeper; Store is what the world sees of it. zkmem is a Store
-// in memory, zkreal is both over a real ensemble, sim makes Sessions over any Store.
+// Package zk is the border between Kafka's code and ZooKeeper: what a request, an answer, a Stat
+// and a watch event are, and the two ports. Session is what Kafka's code sees of ZooKeeper; Store
+// is what the world sees of it. zkmem is a Store in memory, zkreal is both over a real ensemble,
+// sim makes Sessions over any Store.
 package zk
 
 import "strconv"
@@ -31,7 +32,8 @@ var kindNames = [...]string{"", "create", "delete", "exists", "get", "set", "chi
 
 func (k Kind) String() string { return kindNames[k] }
 
-// IsWrite reports whether a request of this kind goes through the transaction log (and so takes a zxid).
+// IsWrite reports whether a request of this kind goes through the transaction log (and so takes a
+// zxid).
 func (k Kind) IsWrite() bool {
 	return k == Create || k == Delete || k == Set || k == Multi || k == SetACL
 }
@@ -66,7 +68,8 @@ type Op struct {
 	Auth    Auth  // AddAuth
 }
 
-// Subject is the path that names a request: of a multi, that of its last operation (the first is often a check).
+// Subject is the path that names a request: of a multi, that of its last operation (the first is
+// often a check).
 func (op Op) Subject() string {
 	if op.Kind == Multi && len(op.Ops) > 0 {
 		return op.Ops[len(op.Ops)-1].Path
@@ -99,7 +102,8 @@ type ACL struct {
 	Scheme, ID string
 }
 
-// Stat is ZooKeeper's Stat, all fields as the server shows them. Times are ms since 1970 by the server's clock.
+// Stat is ZooKeeper's Stat, all fields as the server shows them. Times are ms since 1970 by the
+// server's clock.
 type Stat struct {
 	Czxid, Mzxid, Pzxid         int64
 	Ctime, Mtime                int64
@@ -108,7 +112,8 @@ type Stat struct {
 	DataLength, NumChildren     int32
 }
 
-// Result answers one Op. A failed Multi has the code of its first failure in Err and every op's own code in Results.
+// Result answers one Op. A failed Multi has the code of its first failure in Err and every op's own
+// code in Results.
 type Result struct {
 	Err      Code
 	Path     string   // Create: the finished name
@@ -144,11 +149,25 @@ const (
 	Closed Code = -1000
 )
 
-var codeNames = map[Code]string{OK: "OK", RuntimeInconsistency: "RUNTIMEINCONSISTENCY", ConnectionLoss: "CONNECTIONLOSS",
-	MarshallingError: "MARSHALLINGERROR", Unimplemented: "UNIMPLEMENTED", BadArguments: "BADARGUMENTS", NoNode: "NONODE",
-	NoAuth: "NOAUTH", BadVersion: "BADVERSION", NoChildrenForEphemerals: "NOCHILDRENFOREPHEMERALS", NodeExists: "NODEEXISTS",
-	NotEmpty: "NOTEMPTY", SessionExpired: "SESSIONEXPIRED", InvalidACL: "INVALIDACL", AuthFailed: "AUTHFAILED",
-	SessionMoved: "SESSIONMOVED", Closed: "CLOSED"}
+var codeNames = map[Code]string{
+	OK:                      "OK",
+	RuntimeInconsistency:    "RUNTIMEINCONSISTENCY",
+	ConnectionLoss:          "CONNECTIONLOSS",
+	MarshallingError:        "MARSHALLINGERROR",
+	Unimplemented:           "UNIMPLEMENTED",
+	BadArguments:            "BADARGUMENTS",
+	NoNode:                  "NONODE",
+	NoAuth:                  "NOAUTH",
+	BadVersion:              "BADVERSION",
+	NoChildrenForEphemerals: "NOCHILDRENFOREPHEMERALS",
+	NodeExists:              "NODEEXISTS",
+	NotEmpty:                "NOTEMPTY",
+	SessionExpired:          "SESSIONEXPIRED",
+	InvalidACL:              "INVALIDACL",
+	AuthFailed:              "AUTHFAILED",
+	SessionMoved:            "SESSIONMOVED",
+	Closed:                  "CLOSED",
+}
 
 // Error is the name that Kafka's logs and the recordings give the code.
 func (c Code) Error() string {

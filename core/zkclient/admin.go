@@ -9,13 +9,15 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// ReassignPartitionsInProgress asks whether /admin/reassign_partitions exists. Kafka: KafkaZkClient.reassignPartitionsInProgress.
+// ReassignPartitionsInProgress asks whether /admin/reassign_partitions exists. Kafka:
+// KafkaZkClient.reassignPartitionsInProgress.
 func (c *Client) ReassignPartitionsInProgress() (bool, error) {
 	return c.PathExists(zkdata.ReassignPartitionsPath)
 }
 
-// GetPartitionReassignment reads /admin/reassign_partitions in the order of its text. Text that does not bind to the
-// expected shape is told in the trace and is no reassignment. Kafka: KafkaZkClient.getPartitionReassignment.
+// GetPartitionReassignment reads /admin/reassign_partitions in the order of its text. Text that
+// does not bind to the expected shape is told in the trace and is no reassignment. Kafka:
+// KafkaZkClient.getPartitionReassignment.
 func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.ReassignPartitionsPath)
 	if err != nil || !found {
@@ -26,8 +28,12 @@ func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) 
 		return entries, err
 	}
 	if c.e.Tracing() {
-		c.e.Note(env.Note{Kind: env.ZkError, Entity: zkdata.ReassignPartitionsPath, Msg: "zkclient.reassignment.malformed",
-			Args: []env.Arg{env.A("error", err.Error())}})
+		c.e.Note(env.Note{
+			Kind:   env.ZkError,
+			Entity: zkdata.ReassignPartitionsPath,
+			Msg:    "zkclient.reassignment.malformed",
+			Args:   []env.Arg{env.A("error", err.Error())},
+		})
 	}
 	return nil, nil
 }
@@ -59,10 +65,12 @@ func (c *Client) DeletePartitionReassignment(expectedZkVersion int32) error {
 	return err
 }
 
-// CreatePreferredReplicaElection creates /admin/preferred_replica_election; an existing one is the error zk.NodeExists.
+// CreatePreferredReplicaElection creates /admin/preferred_replica_election; an existing one is the
+// error zk.NodeExists.
 // Kafka: KafkaZkClient.createPreferredReplicaElection.
 func (c *Client) CreatePreferredReplicaElection(partitions []kafka.TopicPartition) error {
-	return c.CreateRecursive(zkdata.PreferredReplicaElectionPath, zkdata.EncodePreferredReplicaElection(partitions), true)
+	return c.CreateRecursive(zkdata.PreferredReplicaElectionPath,
+		zkdata.EncodePreferredReplicaElection(partitions), true)
 }
 
 // GetPreferredReplicaElection reads it as a set, in the order of its text; a missing one is empty.

@@ -34,7 +34,10 @@ func TestPartitionReassignment(t *testing.T) { // ZKC-39; conversation as in rec
 	busy, err := c.ReassignPartitionsInProgress()
 	require.NoError(t, err)
 	require.False(t, busy)
-	two := []zkdata.PartitionReplicas{{TopicPartition: tp("t", 0), Replicas: ids(3, 4)}, {TopicPartition: tp("ghost", 0), Replicas: ids(1, 2)}}
+	two := []zkdata.PartitionReplicas{
+		{TopicPartition: tp("t", 0), Replicas: ids(3, 4)},
+		{TopicPartition: tp("ghost", 0), Replicas: ids(1, 2)},
+	}
 	require.NoError(t, c.CreatePartitionReassignment(two))
 	require.ErrorIs(t, c.CreatePartitionReassignment(two), zk.NodeExists)
 	busy, err = c.ReassignPartitionsInProgress()
@@ -50,7 +53,8 @@ func TestPartitionReassignment(t *testing.T) { // ZKC-39; conversation as in rec
 	fence := "1 multi[check /controller_epoch v0, "
 	require.Equal(t, []string{fence + "set /admin/reassign_partitions v-1] OK",
 		"1 children /admin/reassign_partitions OK", fence + "delete /admin/reassign_partitions v-1] OK",
-		fence + "set /admin/reassign_partitions v-1] OK NONODE", fence + "create /admin/reassign_partitions] OK"}, w.take())
+		fence + "set /admin/reassign_partitions v-1] OK NONODE", fence + "create /admin/reassign_partitions] OK"},
+		w.take())
 	require.ErrorIs(t, c.SetOrCreatePartitionReassignment(two, 1), ErrControllerMoved)
 	require.ErrorIs(t, c.DeletePartitionReassignment(1), ErrControllerMoved)
 	data, _, _ := w.store.Node("/admin/reassign_partitions")
@@ -75,7 +79,9 @@ func TestIsrChangeNotifications(t *testing.T) { // ZKC-13
 	require.NoError(t, c.PropagateIsrChanges([]kafka.TopicPartition{tp("topic-a", 0), tp("topic-b", 0)}))
 	require.NoError(t, c.PropagateIsrChanges([]kafka.TopicPartition{tp("topic-b", 0)}))
 	data, _, _ := w.store.Node("/isr_change_notification/isr_change_0000000000")
-	require.Equal(t, `{"version":1,"partitions":[{"topic":"topic-a","partition":0},{"topic":"topic-b","partition":0}]}`, string(data))
+	require.Equal(t,
+		`{"version":1,"partitions":[{"topic":"topic-a","partition":0},{"topic":"topic-b","partition":0}]}`,
+		string(data))
 	sequences, err := c.GetAllIsrChangeNotifications()
 	require.NoError(t, err)
 	require.ElementsMatch(t, []string{"0000000000", "0000000001"}, sequences)
@@ -132,8 +138,10 @@ func TestEntityConfigs(t *testing.T) { // ZKC-27
 	require.Equal(t, map[string]string{}, config)
 	full := map[string]string{"retention.ms": "1000", "cleanup.policy": "compact"}
 	require.NoError(t, c.SetOrCreateEntityConfigs("topics", "t", full))
-	require.Equal(t, []string{"1 get /config/topics/t NONODE", "1 set /config/topics/t v-1 NONODE", "1 create /config/topics/t NONODE",
-		"1 create /config/topics NONODE", "1 create /config OK", "1 create /config/topics OK", "1 create /config/topics/t OK"}, w.take())
+	require.Equal(t, []string{"1 get /config/topics/t NONODE", "1 set /config/topics/t v-1 NONODE",
+		"1 create /config/topics/t NONODE",
+		"1 create /config/topics NONODE", "1 create /config OK", "1 create /config/topics OK",
+		"1 create /config/topics/t OK"}, w.take())
 	config, err = c.GetEntityConfigs("topics", "t")
 	require.NoError(t, err)
 	require.Equal(t, full, config)

@@ -16,19 +16,24 @@ type BrokerAndEpoch struct {
 	Epoch int64
 }
 
-// RegisterBroker writes the registration of a broker and returns its broker epoch. A registration that this very session
-// made before counts as success and stays as it is; that of another session is an error (zk.NodeExists).
+// RegisterBroker writes the registration of a broker and returns its broker epoch. A registration
+// that this very session made before counts as success and stays as it is; that of another session
+// is an error (zk.NodeExists).
 // Kafka: KafkaZkClient.registerBroker.
 func (c *Client) RegisterBroker(info zkdata.BrokerInfo) (epoch int64, err error) {
 	stat, err := c.checkedEphemeralCreate(zkdata.BrokerIDPath(info.ID), zkdata.EncodeBroker(info, c.e.Now()))
 	return stat.Czxid, err
 }
 
-// checkedEphemeralCreate creates an ephemeral znode in one multi: create with null data, then set the data. Where the znode
-// exists, its owner decides. It loops only while the znode keeps going away. Kafka: KafkaZkClient.CheckedEphemeral.
+// checkedEphemeralCreate creates an ephemeral znode in one multi: create with null data, then set
+// the data. Where the znode exists, its owner decides. It loops only while the znode keeps going
+// away. Kafka: KafkaZkClient.CheckedEphemeral.
 func (c *Client) checkedEphemeralCreate(path string, data []byte) (zk.Stat, error) {
 	for {
-		r, err := c.retry(zk.Op{Kind: zk.Multi, Ops: []zk.Op{{Kind: zk.Create, Path: path, Mode: zk.Ephemeral}, setOp(path, data, 0)}})
+		r, err := c.retry(zk.Op{
+			Kind: zk.Multi,
+			Ops:  []zk.Op{{Kind: zk.Create, Path: path, Mode: zk.Ephemeral}, setOp(path, data, 0)},
+		})
 		if err != nil {
 			return zk.Stat{}, err
 		}
@@ -51,9 +56,10 @@ func (c *Client) checkedEphemeralCreate(path string, data []byte) (zk.Stat, erro
 	}
 }
 
-// getAfterNodeExists looks at the owner of an ephemeral znode that exists already. again means: create it anew, because it
-// went away or was left over from this process's previous session (ZOOKEEPER-2985) and has been deleted.
-// Where 2.8.2 fails with a NullPointerException when the znode went away, this does what that code means to do.
+// getAfterNodeExists looks at the owner of an ephemeral znode that exists already. again means:
+// create it anew, because it went away or was left over from this process's previous session
+// (ZOOKEEPER-2985) and has been deleted. Where 2.8.2 fails with a NullPointerException when the
+// znode went away, this does what that code means to do.
 func (c *Client) getAfterNodeExists(path string) (stat zk.Stat, again bool, err error) {
 	r, err := c.retry(getOp(path))
 	if err != nil {
@@ -76,7 +82,8 @@ func (c *Client) getAfterNodeExists(path string) (stat zk.Stat, again bool, err 
 	return zk.Stat{}, true, nil
 }
 
-// UpdateBrokerInfo rewrites the registration of a broker, whoever owns it. Kafka: KafkaZkClient.updateBrokerInfo.
+// UpdateBrokerInfo rewrites the registration of a broker, whoever owns it. Kafka:
+// KafkaZkClient.updateBrokerInfo.
 func (c *Client) UpdateBrokerInfo(info zkdata.BrokerInfo) error {
 	path := zkdata.BrokerIDPath(info.ID)
 	r, err := c.retry(setOp(path, zkdata.EncodeBroker(info, c.e.Now()), zk.AnyVersion))
@@ -86,7 +93,8 @@ func (c *Client) UpdateBrokerInfo(info zkdata.BrokerInfo) error {
 	return throw(path, r.Err)
 }
 
-// GetSortedBrokerList lists the ids of the registered brokers, ascending. Kafka: KafkaZkClient.getSortedBrokerList.
+// GetSortedBrokerList lists the ids of the registered brokers, ascending. Kafka:
+// KafkaZkClient.getSortedBrokerList.
 func (c *Client) GetSortedBrokerList() ([]kafka.BrokerID, error) {
 	children, err := c.GetChildren(zkdata.BrokerIDsPath)
 	if err != nil {
@@ -104,8 +112,9 @@ func (c *Client) GetSortedBrokerList() ([]kafka.BrokerID, error) {
 	return ids, nil
 }
 
-// GetAllBrokerAndEpochsInCluster lists the brokers and reads all registrations in one batch; one that vanished in between
-// is left out. Brokers come by ascending id. Kafka: KafkaZkClient.getAllBrokerAndEpochsInCluster.
+// GetAllBrokerAndEpochsInCluster lists the brokers and reads all registrations in one batch; one
+// that vanished in between is left out. Brokers come by ascending id. Kafka:
+// KafkaZkClient.getAllBrokerAndEpochsInCluster.
 func (c *Client) GetAllBrokerAndEpochsInCluster() ([]BrokerAndEpoch, error) {
 	ids, err := c.GetSortedBrokerList()
 	if err != nil {
@@ -127,7 +136,8 @@ func (c *Client) GetAllBrokerAndEpochsInCluster() ([]BrokerAndEpoch, error) {
 	return brokers, nil
 }
 
-// GetAllBrokersInCluster is the same conversation without the epochs. Kafka: KafkaZkClient.getAllBrokersInCluster.
+// GetAllBrokersInCluster is the same conversation without the epochs. Kafka:
+// KafkaZkClient.getAllBrokersInCluster.
 func (c *Client) GetAllBrokersInCluster() ([]zkdata.BrokerInfo, error) {
 	brokers, err := c.GetAllBrokerAndEpochsInCluster()
 	infos := make([]zkdata.BrokerInfo, len(brokers))
@@ -147,8 +157,8 @@ func (c *Client) GetBroker(id kafka.BrokerID) (info zkdata.BrokerInfo, found boo
 	return info, err == nil, err
 }
 
-// GenerateBrokerSequenceID draws the next number for a broker without a configured id: the version of /brokers/seqid after
-// one more write. Kafka: KafkaZkClient.generateBrokerSequenceId.
+// GenerateBrokerSequenceID draws the next number for a broker without a configured id: the version
+// of /brokers/seqid after one more write. Kafka: KafkaZkClient.generateBrokerSequenceId.
 func (c *Client) GenerateBrokerSequenceID() (int32, error) {
 	path := zkdata.BrokerSequenceIDPath
 	for {

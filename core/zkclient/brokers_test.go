@@ -11,7 +11,10 @@ import (
 )
 
 func broker(id kafka.BrokerID, host string) zkdata.BrokerInfo {
-	return zkdata.DefaultBrokerInfo(kafka.Broker{ID: id, Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: host, Port: 9092}}})
+	return zkdata.DefaultBrokerInfo(kafka.Broker{
+		ID:        id,
+		Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: host, Port: 9092}},
+	})
 }
 
 const registration = "1 multi[create /brokers/ids/1 ephemeral, set /brokers/ids/1 v0]"
@@ -110,7 +113,8 @@ func TestReadingBrokers(t *testing.T) { // ZKC-32
 	brokers, err = c.GetAllBrokerAndEpochsInCluster()
 	require.NoError(t, err)
 	require.Equal(t, []BrokerAndEpoch{{broker(9, "h"), epochs[9]}, {broker(10, "h"), epochs[10]}}, brokers)
-	require.Equal(t, []string{"1 children /brokers/ids watch OK", "2 get /brokers/ids/9 OK", "2 get /brokers/ids/10 watch OK"}, w.take())
+	require.Equal(t, []string{"1 children /brokers/ids watch OK", "2 get /brokers/ids/9 OK",
+		"2 get /brokers/ids/10 watch OK"}, w.take())
 
 	require.NoError(t, c.UpdateBrokerInfo(broker(9, "new")))
 	infos, err := c.GetAllBrokersInCluster()

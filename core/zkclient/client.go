@@ -1,6 +1,7 @@
-// Package zkclient is Kafka's conversation with ZooKeeper: pipelined batches with retries, handlers of watch events, the
-// life of a session, fencing by the controller epoch, and one method per thing that Kafka asks for. It mirrors
-// kafka.zookeeper.ZooKeeperClient and kafka.zk.KafkaZkClient of Kafka 2.8.2.
+// Package zkclient is Kafka's conversation with ZooKeeper: pipelined batches with retries, handlers
+// of watch events, the life of a session, fencing by the controller epoch, and one method per thing
+// that Kafka asks for. It mirrors kafka.zookeeper.ZooKeeperClient and kafka.zk.KafkaZkClient of
+// Kafka 2.8.2.
 package zkclient
 
 import (
@@ -12,8 +13,9 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Options of a client. TimeoutMS is the session timeout asked for. ConnectionTimeoutMS bounds the wait for the first
-// connection; 0 means TimeoutMS. MaxInFlight is zookeeper.max.in.flight.requests, 0 is no limit.
+// Options of a client. TimeoutMS is the session timeout asked for. ConnectionTimeoutMS bounds the
+// wait for the first connection; 0 means TimeoutMS. MaxInFlight is
+// zookeeper.max.in.flight.requests, 0 is no limit.
 type Options struct {
 	Client              string // its name in the world document: the broker id, or "admin"
 	TimeoutMS           int32
@@ -21,8 +23,8 @@ type Options struct {
 	MaxInFlight         int
 }
 
-// Client is the ZooKeeper client of one process; all its threads share it. It implements zk.Owner. After an expiry it
-// opens the next session by itself.
+// Client is the ZooKeeper client of one process; all its threads share it. It implements zk.Owner.
+// After an expiry it opens the next session by itself.
 type Client struct {
 	e    env.Env
 	conn zk.Connector
@@ -40,16 +42,18 @@ type Client struct {
 	stateHandlers  []StateChangeHandler
 }
 
-// StateChangeHandler hears of a session's end and of the next one's beginning. BeforeInitializingSession may block;
-// AfterInitializingSession runs without waiting for the connection. Either may be nil. Kafka: StateChangeHandler.
+// StateChangeHandler hears of a session's end and of the next one's beginning.
+// BeforeInitializingSession may block; AfterInitializingSession runs without waiting for the
+// connection. Either may be nil. Kafka: StateChangeHandler.
 type StateChangeHandler struct {
 	Name                      string
 	BeforeInitializingSession func()
 	AfterInitializingSession  func()
 }
 
-// ErrClientExpired says that the session ended while a request waited for the connection; ErrClientTimeout, that the first
-// connection did not come in time. Kafka: ZooKeeperClientExpiredException, ZooKeeperClientTimeoutException.
+// ErrClientExpired says that the session ended while a request waited for the connection;
+// ErrClientTimeout, that the first connection did not come in time. Kafka:
+// ZooKeeperClientExpiredException, ZooKeeperClientTimeoutException.
 var (
 	ErrClientExpired = errors.New("the ZooKeeper session expired while waiting for the connection")
 	ErrClientTimeout = errors.New("timed out waiting for the connection to ZooKeeper")
@@ -60,15 +64,22 @@ func New(e env.Env, conn zk.Connector, o Options) *Client {
 	if o.ConnectionTimeoutMS == 0 {
 		o.ConnectionTimeoutMS = int64(o.TimeoutMS)
 	}
-	return &Client{e: e, conn: conn, o: o, changeHandlers: map[string]ZNodeChangeHandler{}, childHandlers: map[string]func(){}}
+	return &Client{
+		e:              e,
+		conn:           conn,
+		o:              o,
+		changeHandlers: map[string]ZNodeChangeHandler{},
+		childHandlers:  map[string]func(){},
+	}
 }
 
-// Connect opens the session and waits for the connection; without one in time it closes the session again and returns
-// ErrClientTimeout. Kafka: the constructor of ZooKeeperClient.
+// Connect opens the session and waits for the connection; without one in time it closes the session
+// again and returns ErrClientTimeout. Kafka: the constructor of ZooKeeperClient.
 func (c *Client) Connect() error {
 	c.open()
 	timedOut := false
-	cancel := c.e.After(env.Timer{Name: "zk-connect", MS: c.o.ConnectionTimeoutMS, Quiet: true}, func() { timedOut = true })
+	cancel := c.e.After(env.Timer{Name: "zk-connect", MS: c.o.ConnectionTimeoutMS, Quiet: true},
+		func() { timedOut = true })
 	c.e.Wait("zk-connect", func() bool { return timedOut || c.state != zk.Connecting && c.state != zk.Disconnected })
 	cancel()
 	switch c.state {
@@ -94,7 +105,11 @@ func (c *Client) Close() {
 		clear(c.changeHandlers)
 		clear(c.childHandlers)
 		if c.e.Tracing() {
-			c.e.Note(env.Note{Kind: env.CtxSet, Msg: "zkclient.handler.clear", Changes: []env.Change{env.Unset("handler", c.o.Client)}})
+			c.e.Note(env.Note{
+				Kind:    env.CtxSet,
+				Msg:     "zkclient.handler.clear",
+				Changes: []env.Change{env.Unset("handler", c.o.Client)},
+			})
 		}
 	}
 	c.state = zk.ClosedState // whoever waits for the connection gives up, and no expiry opens another session
@@ -114,7 +129,8 @@ func (c *Client) SessionID() zk.SessionID {
 // State is the state of the current session's connection.
 func (c *Client) State() zk.State { return c.state }
 
-// RegisterStateChangeHandler adds h, replacing one of the same name. Handlers run in the order of their registration.
+// RegisterStateChangeHandler adds h, replacing one of the same name. Handlers run in the order of
+// their registration.
 func (c *Client) RegisterStateChangeHandler(h StateChangeHandler) {
 	c.UnregisterStateChangeHandler(h.Name)
 	c.stateHandlers = append(c.stateHandlers, h)
@@ -130,7 +146,8 @@ func (c *Client) UnregisterStateChangeHandler(name string) {
 	}
 }
 
-// StateChanged implements zk.Owner. An expiry starts the thread "zk-reinit"; a closed client hears nothing any more.
+// StateChanged implements zk.Owner. An expiry starts the thread "zk-reinit"; a closed client hears
+// nothing any more.
 func (c *Client) StateChanged(s zk.State) {
 	if c.state == zk.ClosedState {
 		return
@@ -144,8 +161,11 @@ func (c *Client) StateChanged(s zk.State) {
 }
 
 func (c *Client) noteSession(s zk.State) {
-	keys := map[zk.State]string{zk.Connected: "zkclient.session.connected", zk.Disconnected: "zkclient.session.disconnected",
-		zk.Expired: "zkclient.session.expired"}
+	keys := map[zk.State]string{
+		zk.Connected:    "zkclient.session.connected",
+		zk.Disconnected: "zkclient.session.disconnected",
+		zk.Expired:      "zkclient.session.expired",
+	}
 	if key, known := keys[s]; known {
 		c.note(key)
 	}
@@ -158,8 +178,9 @@ func (c *Client) note(key string) {
 	}
 }
 
-// reinitialize runs after an expiry: the handlers' before-part, a new session, the handlers' after-part. So no new session
-// exists before the work of the old one has ended. Should the new session expire before it is done, it runs again.
+// reinitialize runs after an expiry: the handlers' before-part, a new session, the handlers'
+// after-part. So no new session exists before the work of the old one has ended. Should the new
+// session expire before it is done, it runs again.
 // Kafka: ZooKeeperClient.reinitialize.
 func (c *Client) reinitialize() {
 	for c.state == zk.Expired {
@@ -186,8 +207,9 @@ func (c *Client) copyOfStateHandlers() []StateChangeHandler {
 	return append([]StateChangeHandler(nil), c.stateHandlers...)
 }
 
-// waitUntilConnected blocks, without limit, until the connection is there. It fails once the session has expired or was
-// closed and no next one exists. Kafka: ZooKeeperClient.waitUntilConnected.
+// waitUntilConnected blocks, without limit, until the connection is there. It fails once the
+// session has expired or was closed and no next one exists. Kafka:
+// ZooKeeperClient.waitUntilConnected.
 func (c *Client) waitUntilConnected() error {
 	if c.state != zk.Connected {
 		c.note("zkclient.session.waiting")

@@ -25,7 +25,8 @@ func TestBatchIsOneDoAndEmptyBatchIsNone(t *testing.T) {
 func TestOnlyLostRequestsAreSentAgain(t *testing.T) {
 	w, c := fixture(t)
 	c.current().faults = []fault{none, lostAnswer}
-	answers, err := c.RetryRequestsUntilConnected([]zk.Op{createOp("/a", nil), createOp("/b", nil), createOp("/c", nil)})
+	answers, err := c.RetryRequestsUntilConnected([]zk.Op{createOp("/a", nil), createOp("/b", nil),
+		createOp("/c", nil)})
 	require.NoError(t, err)
 	require.Equal(t, []string{"3 create /a OK", "3 create /b OK", "Disconnected", "Connected",
 		"2 create /b NODEEXISTS", "2 create /c OK"}, w.take())
@@ -76,7 +77,8 @@ func TestReinitialize(t *testing.T) {
 		released = true
 	})
 	w.idle()
-	require.Equal(t, []string{"before controller Expired", "after controller Connecting", "after config Connecting"}, heard)
+	require.Equal(t, []string{"before controller Expired", "after controller Connecting",
+		"after config Connecting"}, heard)
 	require.Equal(t, []string{"Expired", "Connected"}, w.take())
 	require.NotEqual(t, old, c.SessionID())
 	_, err := c.PathExists("/controller")
@@ -134,15 +136,18 @@ func TestHandlersAndWatches(t *testing.T) {
 	_, _ = c.GetChildren("/foo")
 	_, err = c.PathExists("/foo")
 	require.NoError(t, err)
-	require.Equal(t, []string{"1 children /foo OK", "1 children /foo OK", "1 children /foo watch OK", "1 exists /foo watch OK"}, w.take())
+	require.Equal(t, []string{"1 children /foo OK", "1 children /foo OK", "1 children /foo watch OK",
+		"1 exists /foo watch OK"}, w.take())
 	c.UnregisterZNodeChangeHandler("/foo")
 	require.NoError(t, c.DeletePath("/foo", -1))
-	require.Equal(t, []string{"created", "changed"}, heard, "a deletion reaches no child handler, and no handler that is gone")
+	require.Equal(t, []string{"created", "changed"}, heard,
+		"a deletion reaches no child handler, and no handler that is gone")
 	require.False(t, c.Interested("/foo", zk.DataWatch))
 	require.True(t, c.Interested("/foo", zk.ChildWatch))
 }
 
-// What is sent again asks for the watches that are wanted by then, and the caller's list stays as it was.
+// What is sent again asks for the watches that are wanted by then, and the caller's list stays as
+// it was.
 func TestWatchesAreThoseWantedWhenSent(t *testing.T) {
 	w, c := fixture(t)
 	w.put("/foo", "")
@@ -152,11 +157,16 @@ func TestWatchesAreThoseWantedWhenSent(t *testing.T) {
 		c.RegisterZNodeChangeHandler("/foo", ZNodeChangeHandler{})
 		c.RegisterZNodeChildChangeHandler("/foo", func() {})
 	})
-	ops := []zk.Op{{Kind: zk.Children, Path: "/foo", Watch: true}, {Kind: zk.Exists, Path: "/foo"}, {Kind: zk.Exists, Path: "/bar"}}
+	ops := []zk.Op{
+		{Kind: zk.Children, Path: "/foo", Watch: true},
+		{Kind: zk.Exists, Path: "/foo"},
+		{Kind: zk.Exists, Path: "/bar"},
+	}
 	given := slices.Clone(ops)
 	answers, err := c.RetryRequestsUntilConnected(ops)
 	require.NoError(t, err)
-	require.Equal(t, []string{"Disconnected", "Connected", "3 children /foo watch OK", "3 exists /foo watch OK", "3 exists /bar NONODE"}, w.take())
+	require.Equal(t, []string{"Disconnected", "Connected", "3 children /foo watch OK",
+		"3 exists /foo watch OK", "3 exists /bar NONODE"}, w.take())
 	require.Equal(t, []zk.Code{zk.OK, zk.OK, zk.NoNode}, []zk.Code{answers[0].Err, answers[1].Err, answers[2].Err})
 	require.Equal(t, given, ops)
 }
@@ -193,7 +203,8 @@ func leaves(notes []env.Note) map[string]any {
 	for _, n := range notes {
 		for _, ch := range n.Changes {
 			for key := range doc {
-				if key == join(ch.Path) || len(key) > len(join(ch.Path)) && key[:len(join(ch.Path))+1] == join(ch.Path)+"|" {
+				if key == join(ch.Path) || len(key) > len(join(ch.Path)) &&
+					key[:len(join(ch.Path))+1] == join(ch.Path)+"|" {
 					delete(doc, key)
 				}
 			}

@@ -59,8 +59,9 @@ func (c *Client) UpdateFeatureZNode(f zkdata.FeatureZNode) (int32, error) {
 // producerIDBlockSize is how many ids a block holds. Kafka: ProducerIdManager.PidBlockSize.
 const producerIDBlockSize = 1000
 
-// NewProducerIDBlock claims the next block of producer ids for broker id: it reads the last block and sets the next one at
-// the version read, again and again until that succeeds. Kafka: ProducerIdManager.getNewProducerIdBlock.
+// NewProducerIDBlock claims the next block of producer ids for broker id: it reads the last block
+// and sets the next one at the version read, again and again until that succeeds. Kafka:
+// ProducerIdManager.getNewProducerIdBlock.
 func (c *Client) NewProducerIDBlock(id kafka.BrokerID) (zkdata.ProducerIDBlock, error) {
 	for {
 		data, version, err := c.GetDataAndVersion(zkdata.ProducerIDBlockPath)
@@ -78,7 +79,8 @@ func (c *Client) NewProducerIDBlock(id kafka.BrokerID) (zkdata.ProducerIDBlock, 
 			}
 			next.Start, next.End = last.End+1, last.End+producerIDBlockSize
 		}
-		updated, _, err := c.ConditionalUpdatePath(zkdata.ProducerIDBlockPath, zkdata.EncodeProducerIDBlock(next), version,
+		updated, _, err := c.ConditionalUpdatePath(zkdata.ProducerIDBlockPath,
+			zkdata.EncodeProducerIDBlock(next), version,
 			func() (bool, int32, error) { return c.checkProducerIDBlock(next) })
 		if err != nil || updated {
 			return next, err

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// GetEntityConfigs reads the config of one entity; a missing znode is an empty map. name is sanitised.
+// GetEntityConfigs reads the config of one entity; a missing znode is an empty map. name is
+// sanitised.
 // Kafka: KafkaZkClient.getEntityConfigs.
 func (c *Client) GetEntityConfigs(entityType, name string) (map[string]string, error) {
 	path := zkdata.ConfigEntityPath(entityType, name)
@@ -21,9 +22,12 @@ func (c *Client) GetEntityConfigs(entityType, name string) (map[string]string, e
 	return zkdata.DecodeConfig(path, data)
 }
 
-// GetLogConfigs reads the overrides of topics in one batch. A topic without a znode has none; one whose read or decoding
-// failed is in failed instead. Kafka: KafkaZkClient.getLogConfigs, where the caller's defaults are merged in already.
-func (c *Client) GetLogConfigs(topics []string) (configs map[string]map[string]string, failed map[string]error, err error) {
+// GetLogConfigs reads the overrides of topics in one batch. A topic without a znode has none; one
+// whose read or decoding failed is in failed instead. Kafka: KafkaZkClient.getLogConfigs, where the
+// caller's defaults are merged in already.
+func (c *Client) GetLogConfigs(
+	topics []string,
+) (configs map[string]map[string]string, failed map[string]error, err error) {
 	ops := make([]zk.Op, len(topics))
 	for i, topic := range topics {
 		ops[i] = getOp(zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, topic))
@@ -50,12 +54,14 @@ func (c *Client) GetLogConfigs(topics []string) (configs map[string]map[string]s
 	return configs, failed, nil
 }
 
-// GetAllEntitiesWithConfig lists the entities of a type in the server's order. Kafka: KafkaZkClient.getAllEntitiesWithConfig.
+// GetAllEntitiesWithConfig lists the entities of a type in the server's order. Kafka:
+// KafkaZkClient.getAllEntitiesWithConfig.
 func (c *Client) GetAllEntitiesWithConfig(entityType string) ([]string, error) {
 	return c.GetChildren(zkdata.ConfigEntityTypePath(entityType))
 }
 
-// SetOrCreateEntityConfigs replaces the config of an entity, creating its znode and parents where needed, unfenced.
+// SetOrCreateEntityConfigs replaces the config of an entity, creating its znode and parents where
+// needed, unfenced.
 // Kafka: KafkaZkClient.setOrCreateEntityConfigs.
 func (c *Client) SetOrCreateEntityConfigs(entityType, name string, config map[string]string) error {
 	path, data := zkdata.ConfigEntityPath(entityType, name), zkdata.EncodeConfig(config)

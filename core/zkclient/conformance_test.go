@@ -11,8 +11,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// The cases of Kafka's KafkaZkClientTest that are about what a controller reads and writes, by id, and those of other
-// classes that are about the form of a znode. Fixture F-ZKC: nothing but /controller_epoch = 1 at version 0.
+// The cases of Kafka's KafkaZkClientTest that are about what a controller reads and writes, by id,
+// and those of other classes that are about the form of a znode. Fixture F-ZKC: nothing but
+// /controller_epoch = 1 at version 0.
 
 // must is the value of a call that shall not fail.
 func must[T any](v T, err error) T {
@@ -49,7 +50,8 @@ func TestZKC_06(t *testing.T) {
 	require.NoError(t, c.CreateRecursive("/create/some/random/long/path", nil, false))
 	require.True(t, must(c.PathExists("/create-newrootpath")))
 	require.True(t, must(c.PathExists("/create/some/random/long/path")))
-	require.EqualError(t, c.CreateRecursive("create-invalid-path", nil, true), `the path "create-invalid-path" must begin with a slash`)
+	require.EqualError(t, c.CreateRecursive("create-invalid-path", nil, true),
+		`the path "create-invalid-path" must begin with a slash`)
 }
 
 // ZKC-07: a topic's znode: created, read back in all views, overwritten.
@@ -67,8 +69,11 @@ func TestZKC_07(t *testing.T) {
 	require.True(t, must(c.TopicExists("topic1")))
 	n, _, _ := c.GetTopicPartitionCount("topic1")
 	require.Equal(t, 3, n)
-	require.Equal(t, map[kafka.TopicPartition]kafka.ReplicaAssignment{tp("topic1", 0): {Replicas: ids(0, 1)}, tp("topic1", 1): {Replicas: ids(0, 1)},
-		tp("topic1", 2): {Replicas: ids(1, 2, 3)}}, must(c.GetFullReplicaAssignment(one)), "nothing adding or removing")
+	require.Equal(t, map[kafka.TopicPartition]kafka.ReplicaAssignment{
+		tp("topic1", 0): {Replicas: ids(0, 1)},
+		tp("topic1", 1): {Replicas: ids(0, 1)},
+		tp("topic1", 2): {Replicas: ids(1, 2, 3)},
+	}, must(c.GetFullReplicaAssignment(one)), "nothing adding or removing")
 	require.Equal(t, three, must(c.GetReplicaAssignmentAndTopicIDs(one))[0].Partitions)
 	two := plain(ids(0, 1), ids(0, 1))
 	require.NoError(t, c.SetTopicAssignment("topic1", kafka.UUID{}, two, kafka.MatchAnyVersion))
@@ -114,8 +119,10 @@ func TestZKC_10(t *testing.T) {
 func TestZKC_12(t *testing.T) {
 	w, c := fixture(t)
 	require.NoError(t, c.CreateRecursive("/testpath", nil, true))
-	require.Equal(t, "/testpath/sequence_0000000000", must(c.CreateSequentialPersistentPath("/testpath/sequence_", nil)))
-	require.Equal(t, "/testpath/sequence_0000000001", must(c.CreateSequentialPersistentPath("/testpath/sequence_", []byte("some value"))))
+	require.Equal(t, "/testpath/sequence_0000000000",
+		must(c.CreateSequentialPersistentPath("/testpath/sequence_", nil)))
+	require.Equal(t, "/testpath/sequence_0000000001",
+		must(c.CreateSequentialPersistentPath("/testpath/sequence_", []byte("some value"))))
 	data, _, found := w.store.Node("/testpath/sequence_0000000000")
 	require.True(t, found)
 	require.Nil(t, data)
@@ -129,7 +136,8 @@ func TestZKC_13(t *testing.T) {
 	require.NoError(t, c.PropagateIsrChanges([]kafka.TopicPartition{tp("topic-b", 0)}))
 	require.Equal(t, `{"version":1,"partitions":[{"topic":"topic-a","partition":0},{"topic":"topic-b","partition":0}]}`,
 		w.node("/isr_change_notification/isr_change_0000000000"))
-	require.Equal(t, `{"version":1,"partitions":[{"topic":"topic-b","partition":0}]}`, w.node("/isr_change_notification/isr_change_0000000001"))
+	require.Equal(t, `{"version":1,"partitions":[{"topic":"topic-b","partition":0}]}`,
+		w.node("/isr_change_notification/isr_change_0000000001"))
 }
 
 // ZKC-16: the form of log-directory event notifications.
@@ -138,7 +146,8 @@ func TestZKC_16(t *testing.T) {
 	for _, id := range ids(3, 3, 4) {
 		require.NoError(t, c.PropagateLogDirEvent(id))
 	}
-	for n, want := range []string{`{"version":1,"broker":3,"event":1}`, `{"version":1,"broker":3,"event":1}`, `{"version":1,"broker":4,"event":1}`} {
+	for n, want := range []string{`{"version":1,"broker":3,"event":1}`,
+		`{"version":1,"broker":3,"event":1}`, `{"version":1,"broker":4,"event":1}`} {
 		require.Equal(t, want, w.node("/log_dir_event_notification/log_dir_event_000000000"+string(rune('0'+n))))
 	}
 }
@@ -223,8 +232,10 @@ func TestZKC_28(t *testing.T) {
 	w, c := fixture(t)
 	require.NoError(t, c.CreateConfigChangeNotification("/config/topics/topic1"))
 	require.NoError(t, c.CreateConfigChangeNotification("/config/topics/topic2"))
-	require.Equal(t, `{"version":2,"entity_path":"/config/topics/topic1"}`, w.node("/config/changes/config_change_0000000000"))
-	require.Equal(t, `{"version":2,"entity_path":"/config/topics/topic2"}`, w.node("/config/changes/config_change_0000000001"))
+	require.Equal(t, `{"version":2,"entity_path":"/config/topics/topic1"}`,
+		w.node("/config/changes/config_change_0000000000"))
+	require.Equal(t, `{"version":2,"entity_path":"/config/topics/topic2"}`,
+		w.node("/config/changes/config_change_0000000001"))
 }
 
 // ZKC-30: the registration of a broker, and two with one id.
@@ -285,7 +296,8 @@ func TestZKC_36(t *testing.T) {
 	require.ElementsMatch(t, []string{"topic1", "topic2"}, must(c.GetAllTopicsInCluster(false)))
 	require.Empty(t, must(c.GetAllPartitions()))
 	for p := range int32(2) {
-		stateOf(t, c, tp("topic1", p), kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: 1, ISR: ids(1)}, ControllerEpoch: 4})
+		stateOf(t, c, tp("topic1", p),
+			kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: 1, ISR: ids(1)}, ControllerEpoch: 4})
 	}
 	require.ElementsMatch(t, []kafka.TopicPartition{tp("topic1", 0), tp("topic1", 1)}, must(c.GetAllPartitions()))
 }
@@ -307,8 +319,14 @@ func TestZKC_40(t *testing.T) {
 		require.False(t, found)
 	}
 	none(tp("topic1", 0))
-	first := kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: 1, LeaderEpoch: 10, ISR: ids(1)}, ControllerEpoch: 4}
-	second := kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: 0, LeaderEpoch: 10, ISR: ids(0, 1)}, ControllerEpoch: 4}
+	first := kafka.Leadership{
+		LeaderAndIsr:    kafka.LeaderAndIsr{Leader: 1, LeaderEpoch: 10, ISR: ids(1)},
+		ControllerEpoch: 4,
+	}
+	second := kafka.Leadership{
+		LeaderAndIsr:    kafka.LeaderAndIsr{Leader: 0, LeaderEpoch: 10, ISR: ids(0, 1)},
+		ControllerEpoch: 4,
+	}
 	stateOf(t, c, tp("topic1", 0), first)
 	stateOf(t, c, tp("topic1", 1), second)
 	require.Equal(t, []PartitionLeadership{{tp("topic1", 0), first}, {tp("topic1", 1), second}},
@@ -369,7 +387,8 @@ func TestZKC_42(t *testing.T) {
 func TestZKC_43(t *testing.T) {
 	_, c := fixture(t)
 	created := 0
-	require.False(t, must(c.RegisterZNodeChangeHandlerAndCheckExistence("/foo", ZNodeChangeHandler{Created: func() { created++ }})))
+	require.False(t,
+		must(c.RegisterZNodeChangeHandlerAndCheckExistence("/foo", ZNodeChangeHandler{Created: func() { created++ }})))
 	require.NoError(t, c.CreateRecursive("/foo", nil, true))
 	require.Equal(t, 1, created)
 }
@@ -388,7 +407,8 @@ func TestZKC_44(t *testing.T) {
 func TestZKC_46(t *testing.T) {
 	_, c := fixture(t)
 	require.NoError(t, c.CreateTopLevelPaths())
-	for _, path := range []string{"/consumers", "/brokers/ids", "/brokers/topics", "/config/changes", "/admin/delete_topics", "/brokers/seqid",
+	for _, path := range []string{"/consumers", "/brokers/ids", "/brokers/topics", "/config/changes",
+		"/admin/delete_topics", "/brokers/seqid",
 		"/isr_change_notification", "/latest_producer_id_block", "/log_dir_event_notification",
 		"/config/topics", "/config/clients", "/config/users", "/config/brokers", "/config/ips"} {
 		require.True(t, must(c.PathExists(path)), path)
@@ -415,14 +435,17 @@ func TestLEC_11(t *testing.T) {
 	both := []kafka.TopicPartition{tp("test", 1), tp("test2", 1)}
 	require.NoError(t, c.CreatePreferredReplicaElection(both))
 	require.ElementsMatch(t, both, must(c.GetPreferredReplicaElection()))
-	require.JSONEq(t, `{"version":1,"partitions":[{"topic":"test","partition":1},{"topic":"test2","partition":1}]}`, w.node("/admin/preferred_replica_election"))
+	require.JSONEq(t, `{"version":1,"partitions":[{"topic":"test","partition":1},{"topic":"test2","partition":1}]}`,
+		w.node("/admin/preferred_replica_election"))
 }
 
 const legacyReassignment = `{"version":1,"partitions":[{"topic":"foo","partition":0,"replicas":[1,2]}]}`
 
 // RSN-12: the encoding of the legacy reassignment znode.
 func TestRSN_12(t *testing.T) {
-	require.Equal(t, legacyReassignment, string(zkdata.EncodePartitionReassignment([]zkdata.PartitionReplicas{{TopicPartition: tp("foo", 0), Replicas: ids(1, 2)}})))
+	require.Equal(t, legacyReassignment,
+		string(zkdata.EncodePartitionReassignment([]zkdata.PartitionReplicas{{TopicPartition: tp("foo", 0),
+			Replicas: ids(1, 2)}})))
 }
 
 // RSN-14: the decoding of the legacy reassignment znode.

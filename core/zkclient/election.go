@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// GetControllerID reads /controller; without one, or with text that is not JSON, it is kafka.NoBroker.
+// GetControllerID reads /controller; without one, or with text that is not JSON, it is
+// kafka.NoBroker.
 // Kafka: KafkaZkClient.getControllerId.
 func (c *Client) GetControllerID() (kafka.BrokerID, error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.ControllerPath)
@@ -19,7 +20,8 @@ func (c *Client) GetControllerID() (kafka.BrokerID, error) {
 	return id, err
 }
 
-// GetControllerEpoch reads /controller_epoch and its zkVersion. Kafka: KafkaZkClient.getControllerEpoch.
+// GetControllerEpoch reads /controller_epoch and its zkVersion. Kafka:
+// KafkaZkClient.getControllerEpoch.
 func (c *Client) GetControllerEpoch() (epoch, zkVersion int32, found bool, err error) {
 	data, stat, found, err := c.GetDataAndStat(zkdata.ControllerEpochPath)
 	if err != nil || !found {
@@ -29,10 +31,11 @@ func (c *Client) GetControllerEpoch() (epoch, zkVersion int32, found bool, err e
 	return epoch, stat.Version, err == nil, err
 }
 
-// RegisterControllerAndIncrementControllerEpoch makes broker id the controller: one multi creates /controller and raises
-// /controller_epoch, which is first created with 0 where it is missing. It returns the new epoch and its zkVersion. When the
-// multi is refused because of an earlier try of its own whose answer was lost, that counts as success; when another broker
-// won, the error is ErrControllerMoved. Kafka: KafkaZkClient.registerControllerAndIncrementControllerEpoch.
+// RegisterControllerAndIncrementControllerEpoch makes broker id the controller: one multi creates
+// /controller and raises /controller_epoch, which is first created with 0 where it is missing. It
+// returns the new epoch and its zkVersion. When the multi is refused because of an earlier try of
+// its own whose answer was lost, that counts as success; when another broker won, the error is
+// ErrControllerMoved. Kafka: KafkaZkClient.registerControllerAndIncrementControllerEpoch.
 func (c *Client) RegisterControllerAndIncrementControllerEpoch(id kafka.BrokerID) (epoch, zkVersion int32, err error) {
 	timestamp := c.e.Now()
 	current, version, found, err := c.GetControllerEpoch()
@@ -44,7 +47,12 @@ func (c *Client) RegisterControllerAndIncrementControllerEpoch(id kafka.BrokerID
 	}
 	epoch = current + 1
 	r, err := c.retry(zk.Op{Kind: zk.Multi, Ops: []zk.Op{
-		{Kind: zk.Create, Path: zkdata.ControllerPath, Data: zkdata.EncodeController(id, timestamp), Mode: zk.Ephemeral},
+		{
+			Kind: zk.Create,
+			Path: zkdata.ControllerPath,
+			Data: zkdata.EncodeController(id, timestamp),
+			Mode: zk.Ephemeral,
+		},
 		setOp(zkdata.ControllerEpochPath, zkdata.EncodeControllerEpoch(epoch), version)}})
 	if err != nil {
 		return 0, 0, err
@@ -59,7 +67,8 @@ func (c *Client) RegisterControllerAndIncrementControllerEpoch(id kafka.BrokerID
 	return 0, 0, throw(zkdata.ControllerPath, r.Err)
 }
 
-// maybeCreateControllerEpochZNode creates /controller_epoch with 0, or reads what another broker created meanwhile.
+// maybeCreateControllerEpochZNode creates /controller_epoch with 0, or reads what another broker
+// created meanwhile.
 func (c *Client) maybeCreateControllerEpochZNode() (epoch, zkVersion int32, err error) {
 	r, err := c.retry(createOp(zkdata.ControllerEpochPath, zkdata.EncodeControllerEpoch(0)))
 	if err != nil {
@@ -96,7 +105,8 @@ func (c *Client) checkControllerAndEpoch(id kafka.BrokerID, epoch int32) (zkVers
 	return zkVersion, nil
 }
 
-// DeleteController gives up /controller, fenced; the code of the delete itself is ignored. Kafka: KafkaZkClient.deleteController.
+// DeleteController gives up /controller, fenced; the code of the delete itself is ignored. Kafka:
+// KafkaZkClient.deleteController.
 func (c *Client) DeleteController(expectedZkVersion int32) error {
 	return c.deleteMany([]string{zkdata.ControllerPath}, expectedZkVersion)
 }

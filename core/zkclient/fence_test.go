@@ -13,7 +13,8 @@ import (
 func TestFenceOutcomes(t *testing.T) {
 	w, c := fixture(t)
 	w.put("/a", "")
-	answers, err := c.RetryFenced([]zk.Op{setOp("/a", []byte("x"), 0), setOp("/a", []byte("y"), 0), createOp("/b", nil), deleteOp("/none")}, 0)
+	answers, err := c.RetryFenced([]zk.Op{setOp("/a", []byte("x"), 0), setOp("/a", []byte("y"), 0),
+		createOp("/b", nil), deleteOp("/none")}, 0)
 	require.NoError(t, err)
 	require.Equal(t, []zk.Code{zk.OK, zk.BadVersion, zk.OK, zk.NoNode},
 		[]zk.Code{answers[0].Err, answers[1].Err, answers[2].Err, answers[3].Err})
@@ -26,7 +27,8 @@ func TestFenceOutcomes(t *testing.T) {
 
 	_, err = c.RetryFenced([]zk.Op{deleteOp("/a")}, 1)
 	require.ErrorIs(t, err, ErrControllerMoved)
-	require.Equal(t, []string{"1 multi[check /controller_epoch v1, delete /a v-1] BADVERSION RUNTIMEINCONSISTENCY"}, w.take())
+	require.Equal(t, []string{"1 multi[check /controller_epoch v1, delete /a v-1] BADVERSION RUNTIMEINCONSISTENCY"},
+		w.take())
 
 	answers, err = c.RetryFenced([]zk.Op{deleteOp("/b")}, kafka.MatchAnyVersion)
 	require.NoError(t, err)
@@ -149,7 +151,8 @@ func TestElectionLost(t *testing.T) {
 	_, _, err = other.RegisterControllerAndIncrementControllerEpoch(2)
 	require.ErrorIs(t, err, ErrControllerMoved)
 	require.Equal(t, []string{"1 get /controller_epoch OK",
-		"1 multi[create /controller ephemeral, set /controller_epoch v1] NODEEXISTS RUNTIMEINCONSISTENCY", "1 get /controller OK"}, w.take())
+		"1 multi[create /controller ephemeral, set /controller_epoch v1] NODEEXISTS RUNTIMEINCONSISTENCY",
+		"1 get /controller OK"}, w.take())
 
 	_, _, err = c.RegisterControllerAndIncrementControllerEpoch(1)
 	require.ErrorIs(t, err, ErrControllerMoved, "our own /controller of an earlier round: the epoch differs")

@@ -7,14 +7,15 @@ import (
 	"controllerscope/core/zk"
 )
 
-// ZNodeChangeHandler hears of one znode; a nil function ignores that kind of event. The functions run outside any thread
-// and only enqueue something. Kafka: ZNodeChangeHandler.
+// ZNodeChangeHandler hears of one znode; a nil function ignores that kind of event. The functions
+// run outside any thread and only enqueue something. Kafka: ZNodeChangeHandler.
 type ZNodeChangeHandler struct {
 	Created, Deleted, DataChanged func()
 }
 
-// RegisterZNodeChangeHandler makes h the handler of path, replacing any other. Nothing is sent: the next exists or get of
-// that path arms the watch. Kafka: ZooKeeperClient.registerZNodeChangeHandler.
+// RegisterZNodeChangeHandler makes h the handler of path, replacing any other. Nothing is sent: the
+// next exists or get of that path arms the watch. Kafka:
+// ZooKeeperClient.registerZNodeChangeHandler.
 func (c *Client) RegisterZNodeChangeHandler(path string, h ZNodeChangeHandler) {
 	_, again := c.changeHandlers[path]
 	c.changeHandlers[path] = h
@@ -23,7 +24,8 @@ func (c *Client) RegisterZNodeChangeHandler(path string, h ZNodeChangeHandler) {
 	}
 }
 
-// UnregisterZNodeChangeHandler forgets the handler of path. A watch that the server holds fires in vain.
+// UnregisterZNodeChangeHandler forgets the handler of path. A watch that the server holds fires in
+// vain.
 func (c *Client) UnregisterZNodeChangeHandler(path string) {
 	if _, found := c.changeHandlers[path]; found {
 		delete(c.changeHandlers, path)
@@ -31,8 +33,8 @@ func (c *Client) UnregisterZNodeChangeHandler(path string) {
 	}
 }
 
-// RegisterZNodeChildChangeHandler makes changed the handler of path's children; the next listing that wants a watch arms
-// it. Kafka: ZooKeeperClient.registerZNodeChildChangeHandler.
+// RegisterZNodeChildChangeHandler makes changed the handler of path's children; the next listing
+// that wants a watch arms it. Kafka: ZooKeeperClient.registerZNodeChildChangeHandler.
 func (c *Client) RegisterZNodeChildChangeHandler(path string, changed func()) {
 	_, again := c.childHandlers[path]
 	c.childHandlers[path] = changed
@@ -49,15 +51,17 @@ func (c *Client) UnregisterZNodeChildChangeHandler(path string) {
 	}
 }
 
-// RegisterZNodeChangeHandlerAndCheckExistence registers h and asks whether path exists, which arms the watch either way.
+// RegisterZNodeChangeHandlerAndCheckExistence registers h and asks whether path exists, which arms
+// the watch either way.
 // Kafka: KafkaZkClient.registerZNodeChangeHandlerAndCheckExistence.
 func (c *Client) RegisterZNodeChangeHandlerAndCheckExistence(path string, h ZNodeChangeHandler) (bool, error) {
 	c.RegisterZNodeChangeHandler(path, h)
 	return c.PathExists(path)
 }
 
-// WatchEvent implements zk.Owner: it calls the handler that is registered at this moment, if any. The deletion of a znode
-// never reaches a handler of its children. Kafka: ZooKeeperClient.ZooKeeperClientWatcher.
+// WatchEvent implements zk.Owner: it calls the handler that is registered at this moment, if any.
+// The deletion of a znode never reaches a handler of its children. Kafka:
+// ZooKeeperClient.ZooKeeperClientWatcher.
 func (c *Client) WatchEvent(e zk.Event) {
 	var handle func()
 	switch e.Type {
@@ -85,8 +89,8 @@ func (c *Client) Interested(path string, kind zk.WatchKind) bool {
 	return found
 }
 
-// withWatches are ops with the watch flags that the handlers registered at the time of sending want; where those differ it is
-// a new list.
+// withWatches are ops with the watch flags that the handlers registered at the time of sending
+// want; where those differ it is a new list.
 func (c *Client) withWatches(ops []zk.Op) []zk.Op {
 	given := true
 	for i := range ops {
@@ -100,8 +104,8 @@ func (c *Client) withWatches(ops []zk.Op) []zk.Op {
 	return ops
 }
 
-// shouldWatch: exists and get ask for a watch if there is a handler for the path, children if the caller wants one and there
-// is a handler too. Kafka: ZooKeeperClient.shouldWatch.
+// shouldWatch: exists and get ask for a watch if there is a handler for the path, children if the
+// caller wants one and there is a handler too. Kafka: ZooKeeperClient.shouldWatch.
 func (c *Client) shouldWatch(op *zk.Op) bool {
 	switch op.Kind {
 	case zk.Exists, zk.Get:

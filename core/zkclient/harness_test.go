@@ -13,8 +13,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// world runs clients over one store on the test's own goroutine. Where a client waits, the world runs its events (threads,
-// timers, reconnections) until the client may go on.
+// world runs clients over one store on the test's own goroutine. Where a client waits, the world
+// runs its events (threads, timers, reconnections) until the client may go on.
 type world struct {
 	t      *testing.T
 	store  *zkmem.Store
@@ -95,7 +95,8 @@ func (w *world) idle() {
 	}
 }
 
-// session is a zk.Session over the store. faults are used up by the requests that it sends, one each.
+// session is a zk.Session over the store. faults are used up by the requests that it sends, one
+// each.
 type session struct {
 	w      *world
 	owner  zk.Owner
@@ -201,7 +202,8 @@ func (s *session) Close() {
 	s.state = zk.ClosedState
 }
 
-// describe prints a request: "set /a v3", "get /a watch", "multi[check /controller_epoch v1, delete /a v-1]".
+// describe prints a request: "set /a v3", "get /a watch", "multi[check /controller_epoch v1, delete
+// /a v-1]".
 func describe(op zk.Op) string {
 	b := op.Kind.String()
 	if op.Kind == zk.Multi {
@@ -247,7 +249,8 @@ func (w *world) put(path, data string) {
 	require.Equal(w.t, zk.OK, r.Err, path)
 }
 
-// fixture is a client on a ZooKeeper with nothing but /controller_epoch = 1 at version 0 (fixture F-ZKC).
+// fixture is a client on a ZooKeeper with nothing but /controller_epoch = 1 at version 0 (fixture
+// F-ZKC).
 func fixture(t *testing.T) (*world, *Client) {
 	w := newWorld(t)
 	c := w.client("0")

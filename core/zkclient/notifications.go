@@ -6,14 +6,15 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// GetAllIsrChangeNotifications lists the sequence numbers of the ISR change notifications, in the server's order.
+// GetAllIsrChangeNotifications lists the sequence numbers of the ISR change notifications, in the
+// server's order.
 // Kafka: KafkaZkClient.getAllIsrChangeNotifications.
 func (c *Client) GetAllIsrChangeNotifications() ([]string, error) {
 	return c.sequences(zkdata.IsrChangeNotificationPath, zkdata.IsrChangeSequence)
 }
 
-// GetPartitionsFromIsrChangeNotifications reads notifications in one batch and returns the partitions of each; missing ones are left
-// out.
+// GetPartitionsFromIsrChangeNotifications reads notifications in one batch and returns the
+// partitions of each; missing ones are left out.
 // Kafka: KafkaZkClient.getPartitionsFromIsrChangeNotifications.
 func (c *Client) GetPartitionsFromIsrChangeNotifications(sequences []string) ([][]kafka.TopicPartition, error) {
 	var all [][]kafka.TopicPartition
@@ -28,12 +29,14 @@ func (c *Client) GetPartitionsFromIsrChangeNotifications(sequences []string) ([]
 	return all, nil
 }
 
-// DeleteIsrChangeNotifications deletes the numbered ones in one fenced batch; single codes are ignored.
+// DeleteIsrChangeNotifications deletes the numbered ones in one fenced batch; single codes are
+// ignored.
 func (c *Client) DeleteIsrChangeNotifications(sequences []string, expectedZkVersion int32) error {
 	return c.deleteMany(pathsOf(sequences, zkdata.IsrChangePath), expectedZkVersion)
 }
 
-// DeleteAllIsrChangeNotifications lists, with a watch, and deletes all. Kafka: KafkaZkClient.deleteIsrChangeNotifications.
+// DeleteAllIsrChangeNotifications lists, with a watch, and deletes all. Kafka:
+// KafkaZkClient.deleteIsrChangeNotifications.
 func (c *Client) DeleteAllIsrChangeNotifications(expectedZkVersion int32) error {
 	sequences, err := c.GetAllIsrChangeNotifications()
 	if err != nil {
@@ -48,13 +51,15 @@ func (c *Client) PropagateIsrChanges(partitions []kafka.TopicPartition) error {
 	return err
 }
 
-// GetAllLogDirEventNotifications lists the sequence numbers of the log-dir notifications, in the server's order.
+// GetAllLogDirEventNotifications lists the sequence numbers of the log-dir notifications, in the
+// server's order.
 // Kafka: KafkaZkClient.getAllLogDirEventNotifications.
 func (c *Client) GetAllLogDirEventNotifications() ([]string, error) {
 	return c.sequences(zkdata.LogDirEventNotificationPath, zkdata.LogDirEventSequence)
 }
 
-// GetBrokerIDsFromLogDirEvents reads notifications in one batch and keeps duplicates; missing ones are left out.
+// GetBrokerIDsFromLogDirEvents reads notifications in one batch and keeps duplicates; missing ones
+// are left out.
 // Kafka: KafkaZkClient.getBrokerIdsFromLogDirEvents.
 func (c *Client) GetBrokerIDsFromLogDirEvents(sequences []string) ([]kafka.BrokerID, error) {
 	var ids []kafka.BrokerID
@@ -71,12 +76,14 @@ func (c *Client) GetBrokerIDsFromLogDirEvents(sequences []string) ([]kafka.Broke
 	return ids, nil
 }
 
-// DeleteLogDirEventNotifications deletes the numbered ones in one fenced batch; single codes are ignored.
+// DeleteLogDirEventNotifications deletes the numbered ones in one fenced batch; single codes are
+// ignored.
 func (c *Client) DeleteLogDirEventNotifications(sequences []string, expectedZkVersion int32) error {
 	return c.deleteMany(pathsOf(sequences, zkdata.LogDirEventPath), expectedZkVersion)
 }
 
-// DeleteAllLogDirEventNotifications lists, with a watch, and deletes all. Kafka: KafkaZkClient.deleteLogDirEventNotifications.
+// DeleteAllLogDirEventNotifications lists, with a watch, and deletes all. Kafka:
+// KafkaZkClient.deleteLogDirEventNotifications.
 func (c *Client) DeleteAllLogDirEventNotifications(expectedZkVersion int32) error {
 	sequences, err := c.GetAllLogDirEventNotifications()
 	if err != nil {
@@ -85,7 +92,8 @@ func (c *Client) DeleteAllLogDirEventNotifications(expectedZkVersion int32) erro
 	return c.DeleteLogDirEventNotifications(sequences, expectedZkVersion)
 }
 
-// PropagateLogDirEvent tells the controller that a log directory of broker id failed. Kafka: KafkaZkClient.propagateLogDirEvent.
+// PropagateLogDirEvent tells the controller that a log directory of broker id failed. Kafka:
+// KafkaZkClient.propagateLogDirEvent.
 func (c *Client) PropagateLogDirEvent(id kafka.BrokerID) error {
 	_, err := c.CreateSequentialPersistentPath(zkdata.LogDirEventSequencePath, zkdata.EncodeLogDirEvent(id))
 	return err

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// Error is a code of ZooKeeper that Kafka throws; errors.Is(err, zk.NodeExists) looks at the code. Kafka: KeeperException.
+// Error is a code of ZooKeeper that Kafka throws; errors.Is(err, zk.NodeExists) looks at the code.
+// Kafka: KeeperException.
 type Error struct {
 	Code zk.Code
 	Path string
@@ -21,7 +22,8 @@ func (e *Error) Error() string { return "ZooKeeper answered " + e.Code.Error() +
 // Unwrap is the code.
 func (e *Error) Unwrap() error { return e.Code }
 
-// ErrControllerMoved says that another controller has been elected. Kafka: ControllerMovedException.
+// ErrControllerMoved says that another controller has been elected. Kafka:
+// ControllerMovedException.
 var ErrControllerMoved = errors.New("the controller moved to another broker")
 
 // errNeverConnected guards against requests before Connect.
@@ -35,9 +37,10 @@ func throw(path string, code zk.Code) error {
 	return &Error{code, path}
 }
 
-// RetryRequestsUntilConnected sends ops in flight together and returns one answer per op, at the same index. Only requests
-// that were lost with the connection are sent again, as a new batch, once it is back; there is no limit. A lost request
-// may have been applied. The error is ErrClientExpired, when the session ended meanwhile; every other outcome is an answer.
+// RetryRequestsUntilConnected sends ops in flight together and returns one answer per op, at the
+// same index. Only requests that were lost with the connection are sent again, as a new batch, once
+// it is back; there is no limit. A lost request may have been applied. The error is
+// ErrClientExpired, when the session ended meanwhile; every other outcome is an answer.
 // Kafka: KafkaZkClient.retryRequestsUntilConnected.
 func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 	if len(ops) == 0 {
@@ -67,13 +70,15 @@ func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 	}
 }
 
-// RetryFenced is RetryRequestsUntilConnected for creates, sets and deletes of a controller: each becomes a multi that first
-// checks that /controller_epoch still has expectedZkVersion. A batch is not one transaction. kafka.MatchAnyVersion sends the
-// ops plainly, and so does switching the guard controller-epoch off. The error is ErrControllerMoved when a check failed
-// with BADVERSION, another code of the check otherwise. Kafka: wrapRequestWithControllerEpochCheck, unwrapResponse….
+// RetryFenced is RetryRequestsUntilConnected for creates, sets and deletes of a controller: each
+// becomes a multi that first checks that /controller_epoch still has expectedZkVersion. A batch is
+// not one transaction. kafka.MatchAnyVersion sends the ops plainly, and so does switching the guard
+// controller-epoch off. The error is ErrControllerMoved when a check failed with BADVERSION,
+// another code of the check otherwise. Kafka: wrapRequestWithControllerEpochCheck, unwrapResponse….
 func (c *Client) RetryFenced(ops []zk.Op, expectedZkVersion int32) ([]zk.Result, error) {
 	if expectedZkVersion < kafka.MatchAnyVersion {
-		return nil, fmt.Errorf("the expected version %d of %s must be -1 or more", expectedZkVersion, zkdata.ControllerEpochPath)
+		return nil, fmt.Errorf("the expected version %d of %s must be -1 or more", expectedZkVersion,
+			zkdata.ControllerEpochPath)
 	}
 	if expectedZkVersion == kafka.MatchAnyVersion || !c.e.Guard(env.GuardControllerEpoch) {
 		return c.RetryRequestsUntilConnected(ops)

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// PartitionLeadership is what a partition's state znode shall say. The order of a list of them is the order of sending.
+// PartitionLeadership is what a partition's state znode shall say. The order of a list of them is
+// the order of sending.
 type PartitionLeadership struct {
 	kafka.TopicPartition
 	kafka.Leadership
@@ -22,7 +23,8 @@ type PartitionLeaderAndIsr struct {
 	kafka.LeaderAndIsr
 }
 
-// GetTopicPartitionStatesRaw reads the state znodes in one batch and returns the answers at the index of their partition.
+// GetTopicPartitionStatesRaw reads the state znodes in one batch and returns the answers at the
+// index of their partition.
 // Kafka: KafkaZkClient.getTopicPartitionStatesRaw.
 func (c *Client) GetTopicPartitionStatesRaw(partitions []kafka.TopicPartition) ([]zk.Result, error) {
 	ops := make([]zk.Op, len(partitions))
@@ -32,7 +34,8 @@ func (c *Client) GetTopicPartitionStatesRaw(partitions []kafka.TopicPartition) (
 	return c.RetryRequestsUntilConnected(ops)
 }
 
-// GetTopicPartitionStates reads them, in the same order, and leaves out what is missing or not JSON. Kafka: KafkaZkClient.getTopicPartitionStates.
+// GetTopicPartitionStates reads them, in the same order, and leaves out what is missing or not
+// JSON. Kafka: KafkaZkClient.getTopicPartitionStates.
 func (c *Client) GetTopicPartitionStates(partitions []kafka.TopicPartition) ([]PartitionLeadership, error) {
 	answers, err := c.GetTopicPartitionStatesRaw(partitions)
 	if err != nil {
@@ -68,10 +71,13 @@ func (c *Client) GetTopicPartitionState(p kafka.TopicPartition) (l kafka.Leaders
 	return states[0].Leadership, true, nil
 }
 
-// CreateTopicPartitionStatesRaw creates the state znodes of new partitions in three fenced batches: /partitions of each
-// topic, the znode of each partition, the state. It returns the answers of the third; those of the others are ignored.
+// CreateTopicPartitionStatesRaw creates the state znodes of new partitions in three fenced batches:
+// /partitions of each topic, the znode of each partition, the state. It returns the answers of the
+// third; those of the others are ignored.
 // Kafka: KafkaZkClient.createTopicPartitionStatesRaw.
-func (c *Client) CreateTopicPartitionStatesRaw(states []PartitionLeadership, expectedZkVersion int32) ([]zk.Result, error) {
+func (c *Client) CreateTopicPartitionStatesRaw(
+	states []PartitionLeadership, expectedZkVersion int32,
+) ([]zk.Result, error) {
 	var ofTopics, ofPartitions, ofStates []zk.Op
 	seen := map[string]bool{}
 	for _, s := range states {
@@ -80,7 +86,8 @@ func (c *Client) CreateTopicPartitionStatesRaw(states []PartitionLeadership, exp
 			ofTopics = append(ofTopics, createOp(zkdata.TopicPartitionsPath(s.Topic), nil))
 		}
 		ofPartitions = append(ofPartitions, createOp(zkdata.TopicPartitionPath(s.TopicPartition), nil))
-		ofStates = append(ofStates, createOp(zkdata.TopicPartitionStatePath(s.TopicPartition), zkdata.EncodeTopicPartitionState(s.Leadership)))
+		ofStates = append(ofStates, createOp(zkdata.TopicPartitionStatePath(s.TopicPartition),
+			zkdata.EncodeTopicPartitionState(s.Leadership)))
 	}
 	for _, ops := range [][]zk.Op{ofTopics, ofPartitions} {
 		if _, err := c.RetryFenced(ops, expectedZkVersion); err != nil {
@@ -94,12 +101,16 @@ func (c *Client) CreateTopicPartitionStatesRaw(states []PartitionLeadership, exp
 	return answers, c.ownWrites(ofStates, answers, zk.NodeExists, 0)
 }
 
-// SetTopicPartitionStatesRaw writes the states in one fenced batch, each only if its znode still has ZkVersion.
+// SetTopicPartitionStatesRaw writes the states in one fenced batch, each only if its znode still
+// has ZkVersion.
 // Kafka: KafkaZkClient.setTopicPartitionStatesRaw.
-func (c *Client) SetTopicPartitionStatesRaw(states []PartitionLeadership, expectedZkVersion int32) ([]zk.Result, error) {
+func (c *Client) SetTopicPartitionStatesRaw(
+	states []PartitionLeadership, expectedZkVersion int32,
+) ([]zk.Result, error) {
 	ops := make([]zk.Op, len(states))
 	for i, s := range states {
-		ops[i] = setOp(zkdata.TopicPartitionStatePath(s.TopicPartition), zkdata.EncodeTopicPartitionState(s.Leadership), s.ZkVersion)
+		ops[i] = setOp(zkdata.TopicPartitionStatePath(s.TopicPartition),
+			zkdata.EncodeTopicPartitionState(s.Leadership), s.ZkVersion)
 	}
 	answers, err := c.RetryFenced(ops, expectedZkVersion)
 	if err != nil {
@@ -108,9 +119,10 @@ func (c *Client) SetTopicPartitionStatesRaw(states []PartitionLeadership, expect
 	return answers, c.ownWrites(ops, answers, zk.BadVersion, 1)
 }
 
-// ownWrites is the fix own-write. A write whose reply was lost was repeated and is refused, because the first attempt has
-// been applied: where the znode holds exactly what was to be written, at the version of that one write (ahead of the
-// expected one), the refusal becomes the success that it was. Without the fix nothing is read and nothing changes.
+// ownWrites is the fix own-write. A write whose reply was lost was repeated and is refused, because
+// the first attempt has been applied: where the znode holds exactly what was to be written, at the
+// version of that one write (ahead of the expected one), the refusal becomes the success that it
+// was. Without the fix nothing is read and nothing changes.
 func (c *Client) ownWrites(ops []zk.Op, answers []zk.Result, refusal zk.Code, ahead int32) error {
 	if !c.e.Fix(env.FixOwnWrite) {
 		return nil
@@ -135,26 +147,32 @@ func (c *Client) ownWrites(ops []zk.Op, answers []zk.Result, refusal zk.Code, ah
 	return nil
 }
 
-// UpdateLeaderAndIsrResult says what became of each partition, in the order asked. Kafka: UpdateLeaderAndIsrResult.
+// UpdateLeaderAndIsrResult says what became of each partition, in the order asked. Kafka:
+// UpdateLeaderAndIsrResult.
 type UpdateLeaderAndIsrResult struct {
 	Finished          []FinishedUpdate
 	PartitionsToRetry []kafka.TopicPartition // the znode had another version (BADVERSION)
 }
 
-// FinishedUpdate is the new state with its new ZkVersion, or the error that ends the attempt for this partition.
+// FinishedUpdate is the new state with its new ZkVersion, or the error that ends the attempt for
+// this partition.
 type FinishedUpdate struct {
 	kafka.TopicPartition
 	kafka.LeaderAndIsr
 	Err error
 }
 
-// UpdateLeaderAndIsr writes new states at their expected versions, stamped with controllerEpoch, in one fenced batch. Its
-// error is ErrControllerMoved and nothing else: any other failure of the whole call finishes every partition with it.
+// UpdateLeaderAndIsr writes new states at their expected versions, stamped with controllerEpoch, in
+// one fenced batch. Its error is ErrControllerMoved and nothing else: any other failure of the
+// whole call finishes every partition with it.
 // Kafka: KafkaZkClient.updateLeaderAndIsr.
-func (c *Client) UpdateLeaderAndIsr(updates []PartitionLeaderAndIsr, controllerEpoch, expectedZkVersion int32) (UpdateLeaderAndIsrResult, error) {
+func (c *Client) UpdateLeaderAndIsr(
+	updates []PartitionLeaderAndIsr, controllerEpoch, expectedZkVersion int32,
+) (UpdateLeaderAndIsrResult, error) {
 	states := make([]PartitionLeadership, len(updates))
 	for i, u := range updates {
-		states[i] = PartitionLeadership{u.TopicPartition, kafka.Leadership{LeaderAndIsr: u.LeaderAndIsr, ControllerEpoch: controllerEpoch}}
+		states[i] = PartitionLeadership{u.TopicPartition,
+			kafka.Leadership{LeaderAndIsr: u.LeaderAndIsr, ControllerEpoch: controllerEpoch}}
 	}
 	var result UpdateLeaderAndIsrResult
 	answers, err := c.SetTopicPartitionStatesRaw(states, expectedZkVersion)

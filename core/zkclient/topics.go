@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// GetAllTopicsInCluster lists the topics in the server's order; registerWatch asks for a watch if there is a child handler.
+// GetAllTopicsInCluster lists the topics in the server's order; registerWatch asks for a watch if
+// there is a child handler.
 // Kafka: KafkaZkClient.getAllTopicsInCluster.
 func (c *Client) GetAllTopicsInCluster(registerWatch bool) ([]string, error) {
 	return c.getChildren(zkdata.TopicsPath, registerWatch)
@@ -21,8 +22,8 @@ func (c *Client) TopicExists(topic string) (bool, error) {
 	return c.PathExists(zkdata.TopicPath(topic))
 }
 
-// GetReplicaAssignmentAndTopicIDs reads the znodes of topics in one batch and returns one entry per topic, in the same
-// order; a topic that is not there has no partitions and no id.
+// GetReplicaAssignmentAndTopicIDs reads the znodes of topics in one batch and returns one entry per
+// topic, in the same order; a topic that is not there has no partitions and no id.
 // Kafka: KafkaZkClient.getReplicaAssignmentAndTopicIdForTopics.
 func (c *Client) GetReplicaAssignmentAndTopicIDs(topics []string) ([]zkdata.TopicAssignment, error) {
 	assignments := make([]zkdata.TopicAssignment, len(topics))
@@ -57,7 +58,8 @@ func (c *Client) GetFullReplicaAssignment(topics []string) (map[kafka.TopicParti
 	return full, nil
 }
 
-// GetTopicIDs reads the ids of topics; those without one are left out. Kafka: KafkaZkClient.getTopicIdsForTopics.
+// GetTopicIDs reads the ids of topics; those without one are left out. Kafka:
+// KafkaZkClient.getTopicIdsForTopics.
 func (c *Client) GetTopicIDs(topics []string) (map[string]kafka.UUID, error) {
 	assignments, err := c.GetReplicaAssignmentAndTopicIDs(topics)
 	if err != nil {
@@ -83,7 +85,8 @@ func (c *Client) GetTopicPartitionCount(topic string) (n int, found bool, err er
 	return n, n > 0, nil
 }
 
-// GetAllPartitions lists partitions from the tree of partition znodes, not from the assignments, sorted.
+// GetAllPartitions lists partitions from the tree of partition znodes, not from the assignments,
+// sorted.
 // Kafka: KafkaZkClient.getAllPartitions.
 func (c *Client) GetAllPartitions() ([]kafka.TopicPartition, error) {
 	topics, err := c.GetAllTopicsInCluster(false)
@@ -118,20 +121,26 @@ func (c *Client) GetAllPartitions() ([]kafka.TopicPartition, error) {
 	return partitions, nil
 }
 
-// CreateTopicAssignment creates the znode of a new topic, unfenced. Kafka: KafkaZkClient.createTopicAssignment.
-func (c *Client) CreateTopicAssignment(topic string, id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) error {
+// CreateTopicAssignment creates the znode of a new topic, unfenced. Kafka:
+// KafkaZkClient.createTopicAssignment.
+func (c *Client) CreateTopicAssignment(
+	topic string, id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment,
+) error {
 	return c.CreateRecursive(zkdata.TopicPath(topic), zkdata.EncodeTopic(id, partitions), true)
 }
 
-// SetTopicAssignmentRaw rewrites the znode of a topic at any version, fenced, and returns the answer.
+// SetTopicAssignmentRaw rewrites the znode of a topic at any version, fenced, and returns the
+// answer.
 // Kafka: KafkaZkClient.setTopicAssignmentRaw.
 func (c *Client) SetTopicAssignmentRaw(topic string, id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment,
 	expectedZkVersion int32) (zk.Result, error) {
-	return c.retryFenced(setOp(zkdata.TopicPath(topic), zkdata.EncodeTopic(id, partitions), zk.AnyVersion), expectedZkVersion)
+	return c.retryFenced(setOp(zkdata.TopicPath(topic), zkdata.EncodeTopic(id, partitions), zk.AnyVersion),
+		expectedZkVersion)
 }
 
-// SetTopicAssignment is SetTopicAssignmentRaw where any code but OK is an error. kafka.MatchAnyVersion writes unfenced, as
-// adding partitions does. Kafka: KafkaZkClient.setTopicAssignment.
+// SetTopicAssignment is SetTopicAssignmentRaw where any code but OK is an error.
+// kafka.MatchAnyVersion writes unfenced, as adding partitions does. Kafka:
+// KafkaZkClient.setTopicAssignment.
 func (c *Client) SetTopicAssignment(topic string, id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment,
 	expectedZkVersion int32) error {
 	r, err := c.SetTopicAssignmentRaw(topic, id, partitions, expectedZkVersion)
@@ -141,9 +150,12 @@ func (c *Client) SetTopicAssignment(topic string, id kafka.UUID, partitions map[
 	return throw(zkdata.TopicPath(topic), r.Err)
 }
 
-// SetTopicIDs gives each of the topics, which must have none, a new random id, writes all of them in one fenced batch and
-// returns them as if every write had succeeded. Kafka: KafkaZkClient.setTopicIds.
-func (c *Client) SetTopicIDs(topics []zkdata.TopicAssignment, expectedZkVersion int32) ([]zkdata.TopicAssignment, error) {
+// SetTopicIDs gives each of the topics, which must have none, a new random id, writes all of them
+// in one fenced batch and returns them as if every write had succeeded. Kafka:
+// KafkaZkClient.setTopicIds.
+func (c *Client) SetTopicIDs(
+	topics []zkdata.TopicAssignment, expectedZkVersion int32,
+) ([]zkdata.TopicAssignment, error) {
 	named := slices.Clone(topics)
 	ops := make([]zk.Op, len(named))
 	for i, t := range named {
@@ -177,10 +189,12 @@ func (c *Client) IsTopicMarkedForDeletion(topic string) (bool, error) {
 	return c.PathExists(zkdata.DeleteTopicPath(topic))
 }
 
-// GetTopicDeletions lists the topics marked for deletion, in the server's order. Kafka: KafkaZkClient.getTopicDeletions.
+// GetTopicDeletions lists the topics marked for deletion, in the server's order. Kafka:
+// KafkaZkClient.getTopicDeletions.
 func (c *Client) GetTopicDeletions() ([]string, error) { return c.GetChildren(zkdata.DeleteTopicsPath) }
 
-// DeleteTopicDeletions removes markers in one fenced batch; single codes are ignored. Kafka: deleteTopicDeletions.
+// DeleteTopicDeletions removes markers in one fenced batch; single codes are ignored. Kafka:
+// deleteTopicDeletions.
 func (c *Client) DeleteTopicDeletions(topics []string, expectedZkVersion int32) error {
 	paths := make([]string, len(topics))
 	for i, topic := range topics {

@@ -37,7 +37,8 @@ func TestTopicZNodes(t *testing.T) { // ZKC-07
 	require.Empty(t, full)
 	missing, err := c.GetReplicaAssignmentAndTopicIDs([]string{"topic1"})
 	require.NoError(t, err)
-	require.Equal(t, []zkdata.TopicAssignment{{Topic: "topic1", Partitions: plain()}}, missing, "an entry without partitions")
+	require.Equal(t, []zkdata.TopicAssignment{{Topic: "topic1", Partitions: plain()}}, missing,
+		"an entry without partitions")
 
 	three := plain(ids(0, 1), ids(0, 1), ids(1, 2, 3))
 	require.NoError(t, c.CreateTopicAssignment("topic1", kafka.UUID{1}, three))
@@ -48,13 +49,18 @@ func TestTopicZNodes(t *testing.T) { // ZKC-07
 	require.Equal(t, 3, n)
 	full, err = c.GetFullReplicaAssignment([]string{"topic1"})
 	require.NoError(t, err)
-	require.Equal(t, map[kafka.TopicPartition]kafka.ReplicaAssignment{tp("topic1", 0): three[0], tp("topic1", 1): three[1], tp("topic1", 2): three[2]}, full)
+	require.Equal(t, map[kafka.TopicPartition]kafka.ReplicaAssignment{
+		tp("topic1", 0): three[0],
+		tp("topic1", 1): three[1],
+		tp("topic1", 2): three[2],
+	}, full)
 
 	two := plain(ids(0, 1), ids(0, 1))
 	w.take()
 	require.NoError(t, c.SetTopicAssignment("topic1", kafka.UUID{1}, two, kafka.MatchAnyVersion))
 	require.NoError(t, c.SetTopicAssignment("topic1", kafka.UUID{1}, two, 0))
-	require.Equal(t, []string{"1 set /brokers/topics/topic1 v-1 OK", "1 multi[check /controller_epoch v0, set /brokers/topics/topic1 v-1] OK"}, w.take())
+	require.Equal(t, []string{"1 set /brokers/topics/topic1 v-1 OK",
+		"1 multi[check /controller_epoch v0, set /brokers/topics/topic1 v-1] OK"}, w.take())
 	require.ErrorIs(t, c.SetTopicAssignment("none", kafka.UUID{1}, two, 0), zk.NoNode)
 	require.ErrorIs(t, c.SetTopicAssignment("topic1", kafka.UUID{1}, two, 1), ErrControllerMoved)
 
@@ -64,7 +70,8 @@ func TestTopicZNodes(t *testing.T) { // ZKC-07
 	require.NoError(t, err)
 	require.Equal(t, []zkdata.TopicAssignment{{Topic: "topic2", Partitions: two}, {Topic: "none", Partitions: plain()},
 		{Topic: "topic1", ID: kafka.UUID{1}, Partitions: two}}, both)
-	require.Equal(t, []string{"3 get /brokers/topics/topic2 OK", "3 get /brokers/topics/none NONODE", "3 get /brokers/topics/topic1 OK"}, w.take())
+	require.Equal(t, []string{"3 get /brokers/topics/topic2 OK", "3 get /brokers/topics/none NONODE",
+		"3 get /brokers/topics/topic1 OK"}, w.take())
 	topicIDs, err := c.GetTopicIDs([]string{"topic1", "topic2", "none"})
 	require.NoError(t, err)
 	require.Equal(t, map[string]kafka.UUID{"topic1": {1}}, topicIDs)
@@ -78,22 +85,30 @@ func TestSetTopicIDs(t *testing.T) {
 	one := plain(ids(1))
 	require.NoError(t, c.CreateTopicAssignment("a", kafka.UUID{}, one))
 	w.take()
-	named, err := c.SetTopicIDs([]zkdata.TopicAssignment{{Topic: "a", Partitions: one}, {Topic: "gone", Partitions: one}}, 0)
+	named, err := c.SetTopicIDs([]zkdata.TopicAssignment{{Topic: "a", Partitions: one},
+		{Topic: "gone", Partitions: one}}, 0)
 	require.NoError(t, err, "single codes are ignored")
-	require.Equal(t, []zkdata.TopicAssignment{{Topic: "a", ID: kafka.UUID{1}, Partitions: one}, {Topic: "gone", ID: kafka.UUID{2}, Partitions: one}}, named)
+	require.Equal(t, []zkdata.TopicAssignment{
+		{Topic: "a", ID: kafka.UUID{1}, Partitions: one},
+		{Topic: "gone", ID: kafka.UUID{2}, Partitions: one},
+	}, named)
 	require.Equal(t, []string{"2 multi[check /controller_epoch v0, set /brokers/topics/a v-1] OK",
 		"2 multi[check /controller_epoch v0, set /brokers/topics/gone v-1] OK NONODE"}, w.take())
 	data, _, _ := w.store.Node("/brokers/topics/a")
-	require.Equal(t, `{"partitions":{"0":[1]},"topic_id":"AQAAAAAAAAAAAAAAAAAAAA","adding_replicas":{},"removing_replicas":{},"version":3}`, string(data))
+	require.Equal(t,
+		`{"partitions":{"0":[1]},"topic_id":"AQAAAAAAAAAAAAAAAAAAAA","adding_replicas":{},"removing_replicas":{},"version":3}`, string(data))
 	_, err = c.SetTopicIDs(named, 0)
 	require.EqualError(t, err, "the topic a has the id AQAAAAAAAAAAAAAAAAAAAA already: it must not get another")
 	_, err = c.SetTopicIDs([]zkdata.TopicAssignment{{Topic: "a", Partitions: one}}, 4)
 	require.ErrorIs(t, err, ErrControllerMoved)
 }
 
-func state(topic string, p int32, leader kafka.BrokerID, epoch, zkVersion int32, isr ...kafka.BrokerID) PartitionLeadership {
+func state(
+	topic string, p int32, leader kafka.BrokerID, epoch, zkVersion int32, isr ...kafka.BrokerID,
+) PartitionLeadership {
 	return PartitionLeadership{tp(topic, p), kafka.Leadership{
-		LeaderAndIsr: kafka.LeaderAndIsr{Leader: leader, LeaderEpoch: epoch, ISR: isr, ZkVersion: zkVersion}, ControllerEpoch: 1}}
+		LeaderAndIsr:    kafka.LeaderAndIsr{Leader: leader, LeaderEpoch: epoch, ISR: isr, ZkVersion: zkVersion},
+		ControllerEpoch: 1}}
 }
 
 func TestPartitionStates(t *testing.T) { // ZKC-40, ZKC-36
@@ -104,14 +119,17 @@ func TestPartitionStates(t *testing.T) { // ZKC-40, ZKC-36
 	require.NoError(t, err)
 	require.Empty(t, none)
 	w.take()
-	answers, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 1, 1, 0, 0, 1, 2), state("u", 0, 2, 0, 0, 2), state("t", 0, 1, 0, 0, 1)}, 0)
+	answers, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 1, 1, 0, 0, 1, 2),
+		state("u", 0, 2, 0, 0, 2), state("t", 0, 1, 0, 0, 1)}, 0)
 	require.NoError(t, err)
 	require.Len(t, answers, 3)
 	fenced := func(n, path string) string { return n + " multi[check /controller_epoch v0, create " + path + "] OK" }
 	require.Equal(t, []string{
 		fenced("2", "/brokers/topics/t/partitions"), fenced("2", "/brokers/topics/u/partitions"),
-		fenced("3", "/brokers/topics/t/partitions/1"), fenced("3", "/brokers/topics/u/partitions/0"), fenced("3", "/brokers/topics/t/partitions/0"),
-		fenced("3", "/brokers/topics/t/partitions/1/state"), fenced("3", "/brokers/topics/u/partitions/0/state"), fenced("3", "/brokers/topics/t/partitions/0/state"),
+		fenced("3", "/brokers/topics/t/partitions/1"), fenced("3", "/brokers/topics/u/partitions/0"),
+		fenced("3", "/brokers/topics/t/partitions/0"),
+		fenced("3", "/brokers/topics/t/partitions/1/state"),
+		fenced("3", "/brokers/topics/u/partitions/0/state"), fenced("3", "/brokers/topics/t/partitions/0/state"),
 	}, w.take())
 
 	answers, err = c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 1, 9, 0, 0, 9)}, 0)
@@ -141,11 +159,13 @@ func TestPartitionStates(t *testing.T) { // ZKC-40, ZKC-36
 func TestUpdateLeaderAndIsr(t *testing.T) {
 	w, c := clusterFixture(t)
 	require.NoError(t, c.CreateTopicAssignment("t", kafka.UUID{}, plain()))
-	_, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 0, 1, 0, 0, 1, 2), state("t", 1, 1, 0, 0, 1, 2)}, 0)
+	_, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 0, 1, 0, 0, 1, 2),
+		state("t", 1, 1, 0, 0, 1, 2)}, 0)
 	require.NoError(t, err)
 	w.take()
 	next := func(p, zkVersion int32) PartitionLeaderAndIsr {
-		return PartitionLeaderAndIsr{tp("t", p), kafka.LeaderAndIsr{Leader: 2, LeaderEpoch: 1, ISR: ids(2), ZkVersion: zkVersion}}
+		return PartitionLeaderAndIsr{tp("t", p), kafka.LeaderAndIsr{Leader: 2, LeaderEpoch: 1,
+			ISR: ids(2), ZkVersion: zkVersion}}
 	}
 	r, err := c.UpdateLeaderAndIsr([]PartitionLeaderAndIsr{next(0, 0), next(1, 5), next(2, 0)}, 8, 0)
 	require.NoError(t, err)
@@ -200,7 +220,8 @@ func TestTopicDeletion(t *testing.T) { // ZKC-24
 	require.NoError(t, c.DeleteTopicDeletions([]string{"t", "u"}, 0))
 	fenced := func(path string) string { return "1 multi[check /controller_epoch v0, delete " + path + " v-1] OK" }
 	require.Equal(t, []string{
-		"1 children /brokers/topics/t OK", "1 children /brokers/topics/t/partitions OK", "1 children /brokers/topics/t/partitions/0 OK",
+		"1 children /brokers/topics/t OK", "1 children /brokers/topics/t/partitions OK",
+		"1 children /brokers/topics/t/partitions/0 OK",
 		"1 children /brokers/topics/t/partitions/0/state OK", fenced("/brokers/topics/t/partitions/0/state"),
 		fenced("/brokers/topics/t/partitions/0"), fenced("/brokers/topics/t/partitions"), fenced("/brokers/topics/t"),
 		fenced("/config/topics/t"),

@@ -11,7 +11,8 @@ import (
 // UnknownVersion is the version of a znode that does not exist. Kafka: ZkVersion.UnknownVersion.
 const UnknownVersion int32 = -2
 
-// PathExists asks whether path exists, with a watch if it has a handler. Kafka: KafkaZkClient.pathExists.
+// PathExists asks whether path exists, with a watch if it has a handler. Kafka:
+// KafkaZkClient.pathExists.
 func (c *Client) PathExists(path string) (bool, error) {
 	r, err := c.retry(zk.Op{Kind: zk.Exists, Path: path})
 	if err != nil || r.Err == zk.NoNode {
@@ -20,7 +21,8 @@ func (c *Client) PathExists(path string) (bool, error) {
 	return r.Err == zk.OK, throw(path, r.Err)
 }
 
-// GetChildren lists path, with a watch if it has a child handler. A missing path has no children, and then no watch either.
+// GetChildren lists path, with a watch if it has a child handler. A missing path has no children,
+// and then no watch either.
 // Kafka: KafkaZkClient.getChildren.
 func (c *Client) GetChildren(path string) ([]string, error) { return c.getChildren(path, true) }
 
@@ -32,7 +34,8 @@ func (c *Client) getChildren(path string, registerWatch bool) ([]string, error) 
 	return r.Children, throw(path, r.Err)
 }
 
-// GetDataAndVersion reads path; a missing one is nil data and UnknownVersion. Kafka: KafkaZkClient.getDataAndVersion.
+// GetDataAndVersion reads path; a missing one is nil data and UnknownVersion. Kafka:
+// KafkaZkClient.getDataAndVersion.
 func (c *Client) GetDataAndVersion(path string) ([]byte, int32, error) {
 	data, stat, found, err := c.GetDataAndStat(path)
 	if !found {
@@ -50,7 +53,8 @@ func (c *Client) GetDataAndStat(path string) (data []byte, stat zk.Stat, found b
 	return r.Data, r.Stat, r.Err == zk.OK, throw(path, r.Err)
 }
 
-// getMany reads paths in one batch and calls each for those that exist. Codes but OK and NONODE are errors.
+// getMany reads paths in one batch and calls each for those that exist. Codes but OK and NONODE are
+// errors.
 func (c *Client) getMany(paths []string, each func(i int, r zk.Result) error) error {
 	ops := make([]zk.Op, len(paths))
 	for i, path := range paths {
@@ -74,8 +78,9 @@ func (c *Client) getMany(paths []string, each func(i int, r zk.Result) error) er
 	return nil
 }
 
-// ConditionalUpdatePath sets path if it has expectVersion. On BADVERSION it asks check, if given, whether an earlier try of
-// this very update went through; else, and on NONODE, updated is false and the version UnknownVersion.
+// ConditionalUpdatePath sets path if it has expectVersion. On BADVERSION it asks check, if given,
+// whether an earlier try of this very update went through; else, and on NONODE, updated is false
+// and the version UnknownVersion.
 // Kafka: KafkaZkClient.conditionalUpdatePath.
 func (c *Client) ConditionalUpdatePath(path string, data []byte, expectVersion int32,
 	check func() (updated bool, version int32, err error)) (updated bool, version int32, err error) {
@@ -97,7 +102,8 @@ func (c *Client) ConditionalUpdatePath(path string, data []byte, expectVersion i
 	return false, UnknownVersion, throw(path, r.Err)
 }
 
-// CreateTopLevelPaths makes sure of the paths that every broker needs. Kafka: KafkaZkClient.createTopLevelPaths.
+// CreateTopLevelPaths makes sure of the paths that every broker needs. Kafka:
+// KafkaZkClient.createTopLevelPaths.
 func (c *Client) CreateTopLevelPaths() error {
 	for _, path := range zkdata.PersistentPaths() {
 		if err := c.MakeSurePersistentPathExists(path); err != nil {
@@ -107,13 +113,15 @@ func (c *Client) CreateTopLevelPaths() error {
 	return nil
 }
 
-// MakeSurePersistentPathExists creates path and its missing parents with null data. Kafka: makeSurePersistentPathExists.
+// MakeSurePersistentPathExists creates path and its missing parents with null data. Kafka:
+// makeSurePersistentPathExists.
 func (c *Client) MakeSurePersistentPathExists(path string) error {
 	return c.CreateRecursive(path, nil, false)
 }
 
-// CreateRecursive creates a persistent path: the leaf is tried first, its missing parents are made with null data, then the
-// leaf again. An existing leaf is an error only if throwIfPathExists. Kafka: KafkaZkClient.createRecursive.
+// CreateRecursive creates a persistent path: the leaf is tried first, its missing parents are made
+// with null data, then the leaf again. An existing leaf is an error only if throwIfPathExists.
+// Kafka: KafkaZkClient.createRecursive.
 func (c *Client) CreateRecursive(path string, data []byte, throwIfPathExists bool) error {
 	if !strings.HasPrefix(path, "/") {
 		return fmt.Errorf("the path %q must begin with a slash", path)
@@ -154,8 +162,9 @@ func (c *Client) CreateSequentialPersistentPath(path string, data []byte) (strin
 	return r.Path, throw(path, r.Err)
 }
 
-// DeleteRecursive deletes path with everything below it, children first, each delete fenced by expectedZkVersion. It is not
-// atomic. It reports whether path was there. Kafka: KafkaZkClient.deleteRecursive.
+// DeleteRecursive deletes path with everything below it, children first, each delete fenced by
+// expectedZkVersion. It is not atomic. It reports whether path was there. Kafka:
+// KafkaZkClient.deleteRecursive.
 func (c *Client) DeleteRecursive(path string, expectedZkVersion int32) (bool, error) {
 	if !strings.HasPrefix(path, "/") {
 		return false, fmt.Errorf("the path %q must begin with a slash", path)
@@ -178,7 +187,8 @@ func (c *Client) DeleteRecursive(path string, expectedZkVersion int32) (bool, er
 	return true, nil
 }
 
-// DeletePath deletes path alone; a missing one is fine. Kafka: KafkaZkClient.deletePath without recursion.
+// DeletePath deletes path alone; a missing one is fine. Kafka: KafkaZkClient.deletePath without
+// recursion.
 func (c *Client) DeletePath(path string, expectedZkVersion int32) error {
 	r, err := c.retryFenced(deleteOp(path), expectedZkVersion)
 	if err != nil || r.Err == zk.NoNode {

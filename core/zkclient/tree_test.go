@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// The conversation of a first broker's start as a real Kafka 2.8.2 has it (recording 01-start-racks).
+// The conversation of a first broker's start as a real Kafka 2.8.2 has it (recording
+// 01-start-racks).
 func TestTopLevelPathsAndClusterID(t *testing.T) { // ZKC-46, ZKC-44
 	w := newWorld(t)
 	c := w.client("1")
@@ -48,11 +49,13 @@ func TestCreateRecursive(t *testing.T) { // ZKC-06
 	w, c := fixture(t)
 	require.NoError(t, c.CreateRecursive("/create-newrootpath", nil, true))
 	require.NoError(t, c.CreateRecursive("/create/some/path", []byte("x"), true))
-	require.Equal(t, []string{"1 create /create-newrootpath OK", "1 create /create/some/path NONODE", "1 create /create/some NONODE",
+	require.Equal(t, []string{"1 create /create-newrootpath OK", "1 create /create/some/path NONODE",
+		"1 create /create/some NONODE",
 		"1 create /create OK", "1 create /create/some OK", "1 create /create/some/path OK"}, w.take())
 	require.NoError(t, c.CreateRecursive("/create/some/path", nil, false))
 	require.ErrorIs(t, c.CreateRecursive("/create/some/path", nil, true), zk.NodeExists)
-	require.EqualError(t, c.CreateRecursive("create-invalid-path", nil, false), `the path "create-invalid-path" must begin with a slash`)
+	require.EqualError(t, c.CreateRecursive("create-invalid-path", nil, false),
+		`the path "create-invalid-path" must begin with a slash`)
 	data, _, _ := w.store.Node("/create/some/path")
 	require.Equal(t, "x", string(data))
 }
@@ -101,7 +104,8 @@ func TestDataAndVersion(t *testing.T) { // ZKC-10
 	require.NoError(t, err)
 	require.False(t, updated)
 	require.Equal(t, UnknownVersion, version)
-	updated, version, err = c.ConditionalUpdatePath("/testpath", nil, 0, func() (bool, int32, error) { return true, 2, nil })
+	updated, version, err = c.ConditionalUpdatePath("/testpath", nil, 0,
+		func() (bool, int32, error) { return true, 2, nil })
 	require.NoError(t, err)
 	require.True(t, updated)
 	require.EqualValues(t, 2, version)
@@ -158,5 +162,6 @@ func TestFeatureZNode(t *testing.T) {
 	version, err := c.UpdateFeatureZNode(f)
 	require.NoError(t, err)
 	require.EqualValues(t, 1, version)
-	require.Equal(t, []string{"1 set /feature v-1 NONODE", "1 create /feature OK", "1 create /feature NODEEXISTS", "1 set /feature v-1 OK"}, w.take())
+	require.Equal(t, []string{"1 set /feature v-1 NONODE", "1 create /feature OK",
+		"1 create /feature NODEEXISTS", "1 set /feature v-1 OK"}, w.take())
 }

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// PartitionReplicas is one entry of /admin/reassign_partitions: the replicas that a partition shall have.
+// PartitionReplicas is one entry of /admin/reassign_partitions: the replicas that a partition shall
+// have.
 type PartitionReplicas struct {
 	kafka.TopicPartition
 	Replicas []kafka.BrokerID // nil if the field is missing or null
@@ -24,25 +25,27 @@ func (e PartitionReplicas) Boxed() kafka.BoxedReplicas {
 	return kafka.Box(e.Replicas)
 }
 
-// EncodePartitionReassignment is the data of /admin/reassign_partitions, entries in the given order.
+// EncodePartitionReassignment is the data of /admin/reassign_partitions, entries in the given
+// order.
 // Kafka: ReassignPartitionsZNode.encode.
 func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
-	b := appendList([]byte(`{"version":1,"partitions":`), '[', ']', entries, func(b []byte, e PartitionReplicas) []byte {
-		topic, replicas := []byte("null"), []byte("null")
-		if !e.nullTopic {
-			topic = appendString(nil, e.Topic)
-		}
-		if e.Replicas != nil {
-			replicas = appendBoxed(nil, e.Boxed())
-		}
-		return fmt.Appendf(b, `{"topic":%s,"partition":%d,"replicas":%s}`, topic, e.Partition, replicas)
-	})
+	b := appendList([]byte(`{"version":1,"partitions":`), '[', ']', entries,
+		func(b []byte, e PartitionReplicas) []byte {
+			topic, replicas := []byte("null"), []byte("null")
+			if !e.nullTopic {
+				topic = appendString(nil, e.Topic)
+			}
+			if e.Replicas != nil {
+				replicas = appendBoxed(nil, e.Boxed())
+			}
+			return fmt.Appendf(b, `{"topic":%s,"partition":%d,"replicas":%s}`, topic, e.Partition, replicas)
+		})
 	return append(b, '}')
 }
 
-// DecodePartitionReassignment reads it, in the order of the text; of two entries for one partition the later one counts.
-// Values are coerced as Jackson coerces them. Kafka treats any error other than ErrNullInPlan as an
-// empty plan. Kafka: ReassignPartitionsZNode.decode.
+// DecodePartitionReassignment reads it, in the order of the text; of two entries for one partition
+// the later one counts. Values are coerced as Jackson coerces them. Kafka treats any error other
+// than ErrNullInPlan as an empty plan. Kafka: ReassignPartitionsZNode.decode.
 func DecodePartitionReassignment(data []byte) ([]PartitionReplicas, error) {
 	entries, err := decodePartitionReassignment(data)
 	return entries, at(ReassignPartitionsPath, err)
@@ -122,22 +125,25 @@ func bindPartitionReplicas(text string) (*PartitionReplicas, error) {
 	return e, err
 }
 
-// EncodePreferredReplicaElection is the data of /admin/preferred_replica_election. Kafka: PreferredReplicaElectionZNode.encode.
+// EncodePreferredReplicaElection is the data of /admin/preferred_replica_election. Kafka:
+// PreferredReplicaElectionZNode.encode.
 func EncodePreferredReplicaElection(partitions []kafka.TopicPartition) []byte {
 	return encodePartitions(partitions)
 }
 
-// DecodePreferredReplicaElection reads it; text that is not JSON is an empty set. Kafka: PreferredReplicaElectionZNode.decode.
+// DecodePreferredReplicaElection reads it; text that is not JSON is an empty set. Kafka:
+// PreferredReplicaElectionZNode.decode.
 func DecodePreferredReplicaElection(data []byte) ([]kafka.TopicPartition, error) {
 	partitions, err := decodePartitions(data)
 	return partitions, at(PreferredReplicaElectionPath, err)
 }
 
 func encodePartitions(partitions []kafka.TopicPartition) []byte {
-	b := appendList([]byte(`{"version":1,"partitions":`), '[', ']', partitions, func(b []byte, p kafka.TopicPartition) []byte {
-		b = appendInt(append(appendString(append(b, `{"topic":`...), p.Topic), `,"partition":`...), p.Partition)
-		return append(b, '}')
-	})
+	b := appendList([]byte(`{"version":1,"partitions":`), '[', ']', partitions,
+		func(b []byte, p kafka.TopicPartition) []byte {
+			b = appendInt(append(appendString(append(b, `{"topic":`...), p.Topic), `,"partition":`...), p.Partition)
+			return append(b, '}')
+		})
 	return append(b, '}')
 }
 

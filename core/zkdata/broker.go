@@ -23,8 +23,8 @@ func DefaultBrokerInfo(b kafka.Broker) BrokerInfo {
 	return BrokerInfo{Broker: b, Features: Features{}, Version: 5, JmxPort: -1}
 }
 
-// EncodeBroker is the data of /brokers/ids/N. host and port are those of the first endpoint whose security protocol is
-// PLAINTEXT, null and -1 if there is none. Kafka: BrokerIdZNode.encode.
+// EncodeBroker is the data of /brokers/ids/N. host and port are those of the first endpoint whose
+// security protocol is PLAINTEXT, null and -1 if there is none. Kafka: BrokerIdZNode.encode.
 func EncodeBroker(info BrokerInfo, timestampMS int64) []byte {
 	b := []byte{'{'}
 	if info.Version >= 5 {
@@ -58,7 +58,8 @@ func EncodeBroker(info BrokerInfo, timestampMS int64) []byte {
 	return append(b, `"}`...)
 }
 
-// connectionString prints an endpoint, an IPv6 address in brackets. Kafka: EndPoint.connectionString.
+// connectionString prints an endpoint, an IPv6 address in brackets. Kafka:
+// EndPoint.connectionString.
 func connectionString(e kafka.Endpoint) string {
 	host := e.Host
 	if strings.Contains(host, ":") {
@@ -67,8 +68,9 @@ func connectionString(e kafka.Endpoint) string {
 	return e.Listener + "://" + host + ":" + strconv.Itoa(int(e.Port))
 }
 
-// DecodeBroker reads a registration of any version from 1 on. Text that is not JSON, a version below 1, an unreadable
-// endpoint or two endpoints with one listener name are errors. Kafka: BrokerIdZNode.decode.
+// DecodeBroker reads a registration of any version from 1 on. Text that is not JSON, a version
+// below 1, an unreadable endpoint or two endpoints with one listener name are errors. Kafka:
+// BrokerIdZNode.decode.
 func DecodeBroker(id kafka.BrokerID, data []byte) (BrokerInfo, error) {
 	info, err := decodeBroker(id, data)
 	return info, at(BrokerIDPath(id), err)
@@ -186,7 +188,8 @@ func endpointsOf(o object) ([]kafka.Endpoint, error) {
 	return endpoints, nil
 }
 
-// ParseEndpoint reads "LISTENER://host:port"; the listener name becomes upper case, the protocol stays empty.
+// ParseEndpoint reads "LISTENER://host:port"; the listener name becomes upper case, the protocol
+// stays empty.
 // Kafka: EndPoint.createEndPoint.
 func ParseEndpoint(s string) (kafka.Endpoint, error) {
 	listener, host, digits, ok := splitEndpoint(s)
@@ -200,8 +203,9 @@ func ParseEndpoint(s string) (kafka.Endpoint, error) {
 	return kafka.Endpoint{Listener: strings.ToUpper(listener), Host: host, Port: int32(port)}, nil
 }
 
-// splitEndpoint matches s with Kafka's ^(.*)://\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)$ (EndPoint.uriParseExp). Package regexp
-// would be a twentieth of the WASM build, for this one pattern.
+// splitEndpoint matches s with Kafka's ^(.*)://\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)$
+// (EndPoint.uriParseExp). Package regexp would be a twentieth of the WASM build, for this one
+// pattern.
 func splitEndpoint(s string) (listener, host, port string, ok bool) {
 	i, j := strings.LastIndex(s, "://"), strings.LastIndexByte(s, ':')
 	if i < 0 || j < i+len("://") {

@@ -6,8 +6,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// canonicalState reads a partition state in exactly the form that EncodeTopicPartitionState writes, many times faster than
-// the general decoder: a failover reads every partition's. ok is false for any other text, which says nothing about it.
+// canonicalState reads a partition state in exactly the form that EncodeTopicPartitionState writes,
+// many times faster than the general decoder: a failover reads every partition's. ok is false for
+// any other text, which says nothing about it.
 func canonicalState(data []byte) (l kafka.Leadership, ok bool) {
 	s := scanner{rest: data, ok: true}
 	s.literal(`{"controller_epoch":`)
@@ -28,7 +29,8 @@ func canonicalState(data []byte) (l kafka.Leadership, ok bool) {
 	return l, s.ok && len(s.rest) == 0
 }
 
-// scanner consumes text from its front; ok turns false at the first thing that is not as asked and stays so.
+// scanner consumes text from its front; ok turns false at the first thing that is not as asked and
+// stays so.
 type scanner struct {
 	rest []byte
 	ok   bool
@@ -42,8 +44,8 @@ func (s *scanner) literal(text string) {
 	s.rest = s.rest[len(text):]
 }
 
-// int32 reads a number as JSON writes one: no leading zero, no plus. Nine digits at most: longer ones are left to the
-// general decoder.
+// int32 reads a number as JSON writes one: no leading zero, no plus. Nine digits at most: longer
+// ones are left to the general decoder.
 func (s *scanner) int32() int32 {
 	negative := len(s.rest) > 0 && s.rest[0] == '-'
 	digits := s.rest

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// EncodeController is the data of /controller; timestampMS is a clock in ms since 1970. Kafka: ControllerZNode.encode.
+// EncodeController is the data of /controller; timestampMS is a clock in ms since 1970. Kafka:
+// ControllerZNode.encode.
 func EncodeController(id kafka.BrokerID, timestampMS int64) []byte {
 	b := appendInt([]byte(`{"version":1,"brokerid":`), id)
 	b = append(b, `,"timestamp":"`...)
@@ -15,8 +16,8 @@ func EncodeController(id kafka.BrokerID, timestampMS int64) []byte {
 	return append(b, `"}`...)
 }
 
-// DecodeController reads the id out of /controller. Text that is not JSON is ok=false, "no controller"; JSON without a
-// brokerid is an error. Kafka: ControllerZNode.decode.
+// DecodeController reads the id out of /controller. Text that is not JSON is ok=false, "no
+// controller"; JSON without a brokerid is an error. Kafka: ControllerZNode.decode.
 func DecodeController(data []byte) (id kafka.BrokerID, ok bool, err error) {
 	o, ok, err := parseObject(data)
 	if err != nil || !ok {
@@ -32,7 +33,8 @@ func DecodeController(data []byte) (id kafka.BrokerID, ok bool, err error) {
 // EncodeControllerEpoch is the data of /controller_epoch. Kafka: ControllerEpochZNode.encode.
 func EncodeControllerEpoch(epoch int32) []byte { return strconv.AppendInt(nil, int64(epoch), 10) }
 
-// DecodeControllerEpoch reads it; anything but a decimal number is an error. Kafka: ControllerEpochZNode.decode.
+// DecodeControllerEpoch reads it; anything but a decimal number is an error. Kafka:
+// ControllerEpochZNode.decode.
 func DecodeControllerEpoch(data []byte) (int32, error) {
 	n, err := strconv.ParseInt(string(data), 10, 32)
 	if err != nil {
@@ -65,7 +67,8 @@ type ProducerIDBlock struct {
 	Start, End int64
 }
 
-// EncodeProducerIDBlock is the data of /latest_producer_id_block. Kafka: ProducerIdManager.generateProducerIdBlockJson.
+// EncodeProducerIDBlock is the data of /latest_producer_id_block. Kafka:
+// ProducerIdManager.generateProducerIdBlockJson.
 func EncodeProducerIDBlock(block ProducerIDBlock) []byte {
 	b := appendInt([]byte(`{"version":1,"broker":`), block.Broker)
 	b = appendInt(append(b, `,"block_start":"`...), block.Start)

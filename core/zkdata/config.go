@@ -6,16 +6,19 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// EncodeConfig is the data of a config entity, keys in the order of a Java Properties table. Kafka: ConfigEntityZNode.encode.
+// EncodeConfig is the data of a config entity, keys in the order of a Java Properties table. Kafka:
+// ConfigEntityZNode.encode.
 func EncodeConfig(config map[string]string) []byte {
-	b := appendList([]byte(`{"version":1,"config":`), '{', '}', kafka.StringKeys(config), func(b []byte, key string) []byte {
-		return appendString(append(appendString(b, key), ':'), config[key])
-	})
+	b := appendList([]byte(`{"version":1,"config":`), '{', '}', kafka.StringKeys(config),
+		func(b []byte, key string) []byte {
+			return appendString(append(appendString(b, key), ':'), config[key])
+		})
 	return append(b, '}')
 }
 
-// DecodeConfig reads the config of an entity at path. No data, text that is not JSON, JSON that is no object and a missing
-// "config" are an empty map; a value that is not a string is an error. Kafka: ConfigEntityZNode.decode.
+// DecodeConfig reads the config of an entity at path. No data, text that is not JSON, JSON that is
+// no object and a missing "config" are an empty map; a value that is not a string is an error.
+// Kafka: ConfigEntityZNode.decode.
 func DecodeConfig(path string, data []byte) (map[string]string, error) {
 	config := map[string]string{}
 	if data == nil {

@@ -63,12 +63,21 @@ func TestDecodeControllerEpoch(t *testing.T) {
 func TestDecodeBroker(t *testing.T) {
 	info, err := DecodeBroker(3, []byte(`{"jmx_port":-1,"timestamp":"1","host":"h","version":1,"port":9092}`))
 	require.NoError(t, err)
-	require.Equal(t, BrokerInfo{Broker: kafka.Broker{ID: 3, Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: "h", Port: 9092}}},
-		Features: Features{}, Version: 1, JmxPort: -1}, info)
+	require.Equal(t, BrokerInfo{
+		Broker: kafka.Broker{
+			ID:        3,
+			Endpoints: []kafka.Endpoint{{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: "h", Port: 9092}},
+		},
+		Features: Features{},
+		Version:  1,
+		JmxPort:  -1,
+	}, info)
 
-	info, err = DecodeBroker(3, []byte(`{"jmx_port":1,"version":9,"endpoints":["ssl://[2001:db8::1]:9093"],"rack":null}`))
+	info, err = DecodeBroker(3,
+		[]byte(`{"jmx_port":1,"version":9,"endpoints":["ssl://[2001:db8::1]:9093"],"rack":null}`))
 	require.NoError(t, err)
-	require.Equal(t, []kafka.Endpoint{{Listener: "SSL", Protocol: "SSL", Host: "2001:db8::1", Port: 9093}}, info.Endpoints, "the listener's name is the protocol when the map is absent")
+	require.Equal(t, []kafka.Endpoint{{Listener: "SSL", Protocol: "SSL", Host: "2001:db8::1", Port: 9093}},
+		info.Endpoints, "the listener's name is the protocol when the map is absent")
 	require.Empty(t, info.Rack)
 
 	for in, want := range map[string]string{
@@ -94,12 +103,18 @@ func TestDecodeBroker(t *testing.T) {
 func TestDecodeTopic(t *testing.T) {
 	two := map[int32]kafka.ReplicaAssignment{0: {Replicas: ids(1, 2)}, 1: {Replicas: ids(2, 3)}}
 	for in, want := range map[string]TopicAssignment{
-		`{"version":1,"partitions":{"0":[1,2],"1":[2,3]}}`:                                                  {Topic: "t", Partitions: two},
-		`{"version":2,"partitions":{"0":[1,2],"1":[2,3]},"adding_replicas":{},"removing_replicas":{}}`:      {Topic: "t", Partitions: two},
-		`{"version":99,"topic_id":"81wkVSDdSpqBq1DFy9rD-w","partitions":{"0":[1,2],"1":[2,3]},"more":true}`: {"t", uuid(t, "81wkVSDdSpqBq1DFy9rD-w"), two},
+		`{"version":1,"partitions":{"0":[1,2],"1":[2,3]}}`: {Topic: "t",
+			Partitions: two},
+		`{"version":2,"partitions":{"0":[1,2],"1":[2,3]},"adding_replicas":{},"removing_replicas":{}}`: {Topic: "t",
+			Partitions: two},
+		`{"version":99,"topic_id":"81wkVSDdSpqBq1DFy9rD-w","partitions":{"0":[1,2],"1":[2,3]},"more":true}`: {"t",
+			uuid(t, "81wkVSDdSpqBq1DFy9rD-w"), two},
 		`not json`: {Topic: "t", Partitions: map[int32]kafka.ReplicaAssignment{}},
 		`{}`:       {Topic: "t", Partitions: map[int32]kafka.ReplicaAssignment{}},
-		`{"partitions":{"0":[]},"removing_replicas":{"0":[1],"4":[2]}}`: {Topic: "t", Partitions: map[int32]kafka.ReplicaAssignment{0: {Replicas: ids(), Removing: ids(1)}}},
+		`{"partitions":{"0":[]},"removing_replicas":{"0":[1],"4":[2]}}`: {
+			Topic:      "t",
+			Partitions: map[int32]kafka.ReplicaAssignment{0: {Replicas: ids(), Removing: ids(1)}},
+		},
 	} {
 		got, err := DecodeTopic("t", []byte(in))
 		require.NoError(t, err, in)
@@ -128,10 +143,14 @@ func TestDecodeTopic(t *testing.T) {
 }
 
 func TestDecodeTopicPartitionState(t *testing.T) {
-	l, ok, err := DecodeTopicPartitionState(tp("t", 0), []byte(`{"controller_epoch":9,"leader":-1,"version":1,"leader_epoch":3,"isr":[2]}`), 6)
+	l, ok, err := DecodeTopicPartitionState(tp("t", 0),
+		[]byte(`{"controller_epoch":9,"leader":-1,"version":1,"leader_epoch":3,"isr":[2]}`), 6)
 	require.NoError(t, err)
 	require.True(t, ok)
-	require.Equal(t, kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: -1, LeaderEpoch: 3, ISR: ids(2), ZkVersion: 6}, ControllerEpoch: 9}, l)
+	require.Equal(t, kafka.Leadership{
+		LeaderAndIsr:    kafka.LeaderAndIsr{Leader: -1, LeaderEpoch: 3, ISR: ids(2), ZkVersion: 6},
+		ControllerEpoch: 9,
+	}, l)
 	_, ok, err = DecodeTopicPartitionState(tp("t", 0), []byte(`nonsense`), 0)
 	require.NoError(t, err)
 	require.False(t, ok)
@@ -148,7 +167,8 @@ func TestDecodeTopicPartitionState(t *testing.T) {
 	}
 }
 
-// Whatever the quick path accepts, the general decoder reads alike; and the quick path accepts what is written.
+// Whatever the quick path accepts, the general decoder reads alike; and the quick path accepts what
+// is written.
 func TestCanonicalStateAgreesWithTheGeneralDecoder(t *testing.T) {
 	for _, l := range []kafka.Leadership{
 		{LeaderAndIsr: kafka.LeaderAndIsr{Leader: -1, LeaderEpoch: 0, ISR: ids(2)}, ControllerEpoch: 999999999},
@@ -176,17 +196,22 @@ func TestCanonicalStateAgreesWithTheGeneralDecoder(t *testing.T) {
 	}
 	_, ok := canonicalState([]byte(`{"controller_epoch":1234567890,"leader":1,"version":1,"leader_epoch":1,"isr":[1]}`))
 	require.False(t, ok)
-	l, ok, err := DecodeTopicPartitionState(tp("t", 0), []byte(`{"controller_epoch":1234567890,"leader":1,"version":1,"leader_epoch":1,"isr":[1]}`), 5)
+	l, ok, err := DecodeTopicPartitionState(tp("t", 0),
+		[]byte(`{"controller_epoch":1234567890,"leader":1,"version":1,"leader_epoch":1,"isr":[1]}`), 5)
 	require.NoError(t, err)
 	require.True(t, ok)
 	require.EqualValues(t, 1234567890, l.ControllerEpoch)
 }
 
 func TestDecodePartitionReassignment(t *testing.T) {
-	got, err := DecodePartitionReassignment([]byte(`{"version":1,"partitions":[{"topic":"t","partition":1,"replicas":[4,3]},` +
-		`{"topic":"t","partition":0,"replicas":[2]},{"partition":"1","replicas":[],"topic":"t"}]}`))
+	got, err := DecodePartitionReassignment(
+		[]byte(`{"version":1,"partitions":[{"topic":"t","partition":1,"replicas":[4,3]},` +
+			`{"topic":"t","partition":0,"replicas":[2]},{"partition":"1","replicas":[],"topic":"t"}]}`))
 	require.NoError(t, err)
-	require.Equal(t, []PartitionReplicas{{TopicPartition: tp("t", 1), Replicas: []kafka.BrokerID{}}, {TopicPartition: tp("t", 0), Replicas: ids(2)}}, got, "the later entry for t-1 counts")
+	require.Equal(t, []PartitionReplicas{
+		{TopicPartition: tp("t", 1), Replicas: []kafka.BrokerID{}},
+		{TopicPartition: tp("t", 0), Replicas: ids(2)},
+	}, got, "the later entry for t-1 counts")
 	for in, want := range map[string]string{
 		`not json`:                         `the text is not JSON`,
 		``:                                 `expected a JSON object`,
@@ -205,7 +230,8 @@ func TestDecodePartitionReassignment(t *testing.T) {
 }
 
 func TestDecodePreferredReplicaElectionAndIsrChange(t *testing.T) {
-	text := []byte(`{"version":7,"partitions":[{"topic":"b","partition":1},{"topic":"a","partition":0,"x":1},{"topic":"b","partition":1}]}`)
+	text := []byte(
+		`{"version":7,"partitions":[{"topic":"b","partition":1},{"topic":"a","partition":0,"x":1},{"topic":"b","partition":1}]}`)
 	want := []kafka.TopicPartition{tp("b", 1), tp("a", 0)}
 	got, err := DecodePreferredReplicaElection(text)
 	require.NoError(t, err)

@@ -12,8 +12,10 @@ var kafkaEndpoint = regexp.MustCompile(`^(.*)://\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0
 
 // FuzzSplitEndpoint compares with Kafka's own pattern.
 func FuzzSplitEndpoint(f *testing.F) {
-	for _, s := range []string{"PLAINTEXT://host:9092", "SSL://[::1]:-1", "a://b://c:1", "x://:0", "x:/y:1", "://:1", "x://h:", "x://h:-", "x://h:+1",
-		"x\ny://h:1", "x://[h]]:1", "x://[[h]:1", "x://h_.-%:::7", "x://h:1\n", "x://hé:1", "x:///:1", "x://]:1", "x://[:1", "\xff://h:1", "x://1"} {
+	for _, s := range []string{"PLAINTEXT://host:9092", "SSL://[::1]:-1", "a://b://c:1", "x://:0",
+		"x:/y:1", "://:1", "x://h:", "x://h:-", "x://h:+1",
+		"x\ny://h:1", "x://[h]]:1", "x://[[h]:1", "x://h_.-%:::7", "x://h:1\n", "x://hé:1", "x:///:1",
+		"x://]:1", "x://[:1", "\xff://h:1", "x://1"} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {

@@ -34,7 +34,8 @@ func EncodeFeature(f FeatureZNode) []byte {
 	return append(b, '}')
 }
 
-// DecodeFeature reads it. All three fields and a known status are required. Kafka: FeatureZNode.decode.
+// DecodeFeature reads it. All three fields and a known status are required. Kafka:
+// FeatureZNode.decode.
 func DecodeFeature(data []byte) (FeatureZNode, error) {
 	f, err := decodeFeature(data)
 	return f, at(FeaturePath, err)
@@ -76,7 +77,8 @@ func decodeFeature(data []byte) (f FeatureZNode, err error) {
 	return f, nil
 }
 
-// appendFeatures writes the names in alphabetical order; the original's order of two and more features is a Java hash map's.
+// appendFeatures writes the names in alphabetical order; the original's order of two and more
+// features is a Java hash map's.
 func appendFeatures(b []byte, features Features, minKey, maxKey string) []byte {
 	return appendList(b, '{', '}', kafka.SortedKeys(features), func(b []byte, name string) []byte {
 		b = append(appendString(b, name), ":{"...)

@@ -17,7 +17,8 @@ var errNotJSON = errors.New("the text is not JSON")
 
 var errNoData = errors.New("the znode has no data")
 
-// appendString appends s as a JSON string the way Jackson does: only the quote, the backslash and control characters are escaped.
+// appendString appends s as a JSON string the way Jackson does: only the quote, the backslash and
+// control characters are escaped.
 func appendString(b []byte, s string) []byte {
 	const hex = "0123456789ABCDEF"
 	b = append(b, '"')
@@ -66,8 +67,8 @@ func appendList[T any](b []byte, open, end byte, items []T, each func([]byte, T)
 // object is a parsed JSON object.
 type object map[string]any
 
-// parse reads the first JSON value of data. Like Jackson it ignores what follows it and refuses null bytes; empty data is no
-// value at all, which no caller accepts as an object.
+// parse reads the first JSON value of data. Like Jackson it ignores what follows it and refuses
+// null bytes; empty data is no value at all, which no caller accepts as an object.
 func parse(data []byte) (any, error) {
 	value, _, err := parseWithText(data)
 	return value, err

@@ -6,18 +6,21 @@ import "controllerscope/core/kafka"
 // Kafka: IsrChangeNotificationSequenceZNode.encode.
 func EncodeIsrChange(partitions []kafka.TopicPartition) []byte { return encodePartitions(partitions) }
 
-// DecodeIsrChange reads one; text that is not JSON is an empty set. Kafka: IsrChangeNotificationSequenceZNode.decode.
+// DecodeIsrChange reads one; text that is not JSON is an empty set. Kafka:
+// IsrChangeNotificationSequenceZNode.decode.
 func DecodeIsrChange(sequence string, data []byte) ([]kafka.TopicPartition, error) {
 	partitions, err := decodePartitions(data)
 	return partitions, at(IsrChangePath(sequence), err)
 }
 
-// EncodeLogDirEvent is the data of a log-dir notification of a failed directory. Kafka: LogDirEventNotificationSequenceZNode.encode.
+// EncodeLogDirEvent is the data of a log-dir notification of a failed directory. Kafka:
+// LogDirEventNotificationSequenceZNode.encode.
 func EncodeLogDirEvent(id kafka.BrokerID) []byte {
 	return append(appendInt([]byte(`{"version":1,"broker":`), id), `,"event":1}`...)
 }
 
-// DecodeLogDirEvent reads the broker of one; text that is not JSON is ok=false. Kafka: LogDirEventNotificationSequenceZNode.decode.
+// DecodeLogDirEvent reads the broker of one; text that is not JSON is ok=false. Kafka:
+// LogDirEventNotificationSequenceZNode.decode.
 func DecodeLogDirEvent(sequence string, data []byte) (id kafka.BrokerID, ok bool, err error) {
 	o, ok, err := parseObject(data)
 	if err != nil || !ok {
@@ -30,8 +33,9 @@ func DecodeLogDirEvent(sequence string, data []byte) (id kafka.BrokerID, ok bool
 	return kafka.BrokerID(n), true, nil
 }
 
-// EncodeConfigChange is the data of a config change notification: a version 2 notice of an entity path such as
-// "topics/orders" or "users/alice/clients/app-1". Kafka: ConfigEntityChangeNotificationSequenceZNode.encode.
+// EncodeConfigChange is the data of a config change notification: a version 2 notice of an entity
+// path such as "topics/orders" or "users/alice/clients/app-1". Kafka:
+// ConfigEntityChangeNotificationSequenceZNode.encode.
 func EncodeConfigChange(entityPath string) []byte {
 	return append(appendString([]byte(`{"version":2,"entity_path":`), entityPath), '}')
 }

@@ -47,7 +47,8 @@ const (
 	ConfigTypeUsers              = "users"
 	ConfigTypeBrokers            = "brokers"
 	ConfigTypeIPs                = "ips"
-	DefaultEntity                = "<default>" // name of an entity that stands for all without their own. Kafka: ConfigEntityName.Default
+	// name of an entity that stands for all without their own. Kafka: ConfigEntityName.Default
+	DefaultEntity = "<default>"
 )
 
 // ConfigTypes lists the entity types in Kafka's order. Kafka: ConfigType.all.
@@ -55,9 +56,11 @@ func ConfigTypes() []string {
 	return []string{ConfigTypeTopics, ConfigTypeClients, ConfigTypeUsers, ConfigTypeBrokers, ConfigTypeIPs}
 }
 
-// PersistentPaths lists what every broker makes sure of at its start, in order. Kafka: ZkData.PersistentZkPaths.
+// PersistentPaths lists what every broker makes sure of at its start, in order. Kafka:
+// ZkData.PersistentZkPaths.
 func PersistentPaths() []string {
-	paths := []string{ConsumersPath, BrokerIDsPath, TopicsPath, ConfigChangesPath, DeleteTopicsPath, BrokerSequenceIDPath,
+	paths := []string{ConsumersPath, BrokerIDsPath, TopicsPath, ConfigChangesPath, DeleteTopicsPath,
+		BrokerSequenceIDPath,
 		IsrChangeNotificationPath, ProducerIDBlockPath, LogDirEventNotificationPath}
 	for _, t := range ConfigTypes() {
 		paths = append(paths, ConfigEntityTypePath(t))
@@ -85,7 +88,8 @@ func partitionPath(p kafka.TopicPartition, below string) string {
 // TopicPartitionStatePath holds a partition's leadership.
 func TopicPartitionStatePath(p kafka.TopicPartition) string { return partitionPath(p, "/state") }
 
-// StatePathParts takes a path apart as TopicPartitionStatePath makes it; partition is text, which nobody has read yet.
+// StatePathParts takes a path apart as TopicPartitionStatePath makes it; partition is text, which
+// nobody has read yet.
 func StatePathParts(path string) (topic, partition string, ok bool) {
 	rest, below := strings.CutPrefix(path, TopicsPath+"/")
 	topic, rest, has := strings.Cut(rest, "/partitions/")
@@ -99,7 +103,8 @@ func StatePathParts(path string) (topic, partition string, ok bool) {
 // ConfigEntityTypePath is the parent of the entities of one type.
 func ConfigEntityTypePath(entityType string) string { return ConfigPath + "/" + entityType }
 
-// ConfigEntityPath holds the config of one entity. name is sanitised; a client of a user is "alice/clients/app-1".
+// ConfigEntityPath holds the config of one entity. name is sanitised; a client of a user is
+// "alice/clients/app-1".
 func ConfigEntityPath(entityType, name string) string {
 	return ConfigEntityTypePath(entityType) + "/" + name
 }

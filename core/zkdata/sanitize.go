@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Sanitize is the name of a user or client as it stands in a path and in configs: percent-encoded UTF-8, letters, digits,
+// Sanitize is the name of a user or client as it stands in a path and in configs: percent-encoded
+// UTF-8, letters, digits,
 // - _ . left as they are. Kafka: Sanitizer.sanitize.
 func Sanitize(name string) string {
 	var b strings.Builder

@@ -16,7 +16,8 @@ type TopicAssignment struct {
 	Partitions map[int32]kafka.ReplicaAssignment
 }
 
-// EncodeTopic is the data of /brokers/topics/T, always version 3; topic_id is left out when the topic has none.
+// EncodeTopic is the data of /brokers/topics/T, always version 3; topic_id is left out when the
+// topic has none.
 // Kafka: TopicZNode.encode.
 func EncodeTopic(id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) []byte {
 	type lists = map[string]kafka.BoxedReplicas
@@ -46,8 +47,8 @@ func appendReplicaMap(b []byte, lists map[string]kafka.BoxedReplicas) []byte {
 	})
 }
 
-// DecodeTopic reads a topic's znode of any version. Text that is not JSON is a topic without partitions and id; JSON of
-// another shape is an error. Kafka: TopicZNode.decode.
+// DecodeTopic reads a topic's znode of any version. Text that is not JSON is a topic without
+// partitions and id; JSON of another shape is an error. Kafka: TopicZNode.decode.
 func DecodeTopic(topic string, data []byte) (TopicAssignment, error) {
 	t, err := decodeTopic(topic, data)
 	return t, at(TopicPath(topic), err)
@@ -107,7 +108,8 @@ func replicasOf(o object, partition string) ([]kafka.BrokerID, error) {
 	return ids, nil
 }
 
-// EncodeTopicPartitionState is the data of a partition's state znode. Kafka: TopicPartitionStateZNode.encode.
+// EncodeTopicPartitionState is the data of a partition's state znode. Kafka:
+// TopicPartitionStateZNode.encode.
 func EncodeTopicPartitionState(l kafka.Leadership) []byte {
 	b := appendInt([]byte(`{"controller_epoch":`), l.ControllerEpoch)
 	b = appendInt(append(b, `,"leader":`...), l.Leader)
@@ -116,9 +118,12 @@ func EncodeTopicPartitionState(l kafka.Leadership) []byte {
 	return append(b, '}')
 }
 
-// DecodeTopicPartitionState reads a state znode whose dataVersion is zkVersion. Text that is not JSON is ok=false, as if the
-// znode were absent; JSON of another shape is an error. Kafka: TopicPartitionStateZNode.decode.
-func DecodeTopicPartitionState(p kafka.TopicPartition, data []byte, zkVersion int32) (l kafka.Leadership, ok bool, err error) {
+// DecodeTopicPartitionState reads a state znode whose dataVersion is zkVersion. Text that is not
+// JSON is ok=false, as if the znode were absent; JSON of another shape is an error. Kafka:
+// TopicPartitionStateZNode.decode.
+func DecodeTopicPartitionState(
+	p kafka.TopicPartition, data []byte, zkVersion int32,
+) (l kafka.Leadership, ok bool, err error) {
 	if l, ok = canonicalState(data); ok {
 		l.ZkVersion = zkVersion
 		return l, true, nil
@@ -126,7 +131,9 @@ func DecodeTopicPartitionState(p kafka.TopicPartition, data []byte, zkVersion in
 	return decodeTopicPartitionState(p, data, zkVersion)
 }
 
-func decodeTopicPartitionState(p kafka.TopicPartition, data []byte, zkVersion int32) (l kafka.Leadership, ok bool, err error) {
+func decodeTopicPartitionState(
+	p kafka.TopicPartition, data []byte, zkVersion int32,
+) (l kafka.Leadership, ok bool, err error) {
 	fail := func(err error) (kafka.Leadership, bool, error) {
 		return kafka.Leadership{}, false, at(TopicPartitionStatePath(p), err)
 	}

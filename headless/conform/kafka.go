@@ -150,7 +150,12 @@ func (r *kafkaRun) play(recordings []*kafkaplay.Recording) int {
 	if r.json {
 		e := json.NewEncoder(r.out)
 		e.SetEscapeHTML(false)
-		_ = e.Encode(map[string]any{"passed": passed, "failed": failed, "inconclusive": inconclusive, "recordings": reports})
+		_ = e.Encode(map[string]any{
+			"passed":       passed,
+			"failed":       failed,
+			"inconclusive": inconclusive,
+			"recordings":   reports,
+		})
 	} else if inconclusive > 0 {
 		fmt.Fprintf(r.out, "%d passed, %d failed, %d inconclusive\n", passed, failed, inconclusive)
 	} else {
@@ -173,7 +178,8 @@ func (r *kafkaRun) writeSides(report kafkaplay.Report) error {
 		}
 		name := filepath.Join(r.sides, fmt.Sprintf("%s-step%d", filepath.Base(report.Recording), i+1))
 		want, got := name+"-want.json", name+"-got.json"
-		if err := errors.Join(os.WriteFile(want, s.Sides.Want.JSON(), 0o644), os.WriteFile(got, s.Sides.Got.JSON(), 0o644)); err != nil {
+		if err := errors.Join(os.WriteFile(want, s.Sides.Want.JSON(), 0o644),
+			os.WriteFile(got, s.Sides.Got.JSON(), 0o644)); err != nil {
 			return err
 		}
 		if !r.json {
@@ -187,7 +193,8 @@ func (r *kafkaRun) writeSides(report kafkaplay.Report) error {
 func (r *kafkaRun) tell(report kafkaplay.Report) {
 	for i, s := range report.Steps {
 		if s.Inconclusive {
-			fmt.Fprintf(r.out, "%s step %d (%s): inconclusive: the schedule search reached its limit; closest mismatch:\n",
+			fmt.Fprintf(r.out,
+				"%s step %d (%s): inconclusive: the schedule search reached its limit; closest mismatch:\n",
 				report.Recording, i+1, s.Do)
 		}
 		for _, f := range s.Failures {

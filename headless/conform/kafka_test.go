@@ -20,7 +20,8 @@ func kafka(args ...string) (code int, out, errs string) {
 
 func TestKafkaCommand(t *testing.T) {
 	data := filepath.Join("kafkaplay", "testdata")
-	code, out, errs := kafka(filepath.Join(data, "f01b-leader-was-controller.json.gz"), filepath.Join(data, "33-isr-ibp26.json.gz"), "-v")
+	code, out, errs := kafka(filepath.Join(data, "f01b-leader-was-controller.json.gz"),
+		filepath.Join(data, "33-isr-ibp26.json.gz"), "-v")
 	require.Equal(t, exitOK, code, errs)
 	require.Contains(t, out, "f01b-leader-was-controller step 6 (broker kill 1): passed\n")
 	require.Contains(t, out, "33-isr-ibp26 step 10 (topic delete t): passed\n")
@@ -29,21 +30,24 @@ func TestKafkaCommand(t *testing.T) {
 
 func TestKafkaCommandNamesDifferences(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "one.json")
-	require.NoError(t, os.WriteFile(file, []byte(`{"format":"controllerscope-golden/1","name":"one","cluster":{"brokers":[{"id":1}]},
+	require.NoError(t,
+		os.WriteFile(file, []byte(`{"format":"controllerscope-golden/1","name":"one","cluster":{"brokers":[{"id":1}]},
 		"steps":[{"do":"start 1","result":"ok","controller":1,"controllerEpoch":2,"metrics":{"OfflinePartitionsCount":0}}]}`), 0o644))
 	code, out, _ := kafka(file, "--only", "gauges")
 	require.Equal(t, exitFailed, code)
 	require.Equal(t, "one step 1 (start 1): controllerEpoch: want 2, got 1\n0 passed, 1 failed\n", out)
 	code, out, _ = kafka("--json", "--only=gauges", file)
 	require.Equal(t, exitFailed, code)
-	require.Contains(t, out, `"failures":[{"recording":"one","step":1,"do":"start 1","path":"controllerEpoch","want":"2","got":"1"}]`)
+	require.Contains(t, out,
+		`"failures":[{"recording":"one","step":1,"do":"start 1","path":"controllerEpoch","want":"2","got":"1"}]`)
 }
 
 // Both sides of a failed step are traces that part where the failure says.
 func TestKafkaCommandWritesSides(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "one.json")
-	require.NoError(t, os.WriteFile(file, []byte(`{"format":"controllerscope-golden/1","name":"one","cluster":{"brokers":[{"id":1}]},
+	require.NoError(t,
+		os.WriteFile(file, []byte(`{"format":"controllerscope-golden/1","name":"one","cluster":{"brokers":[{"id":1}]},
 		"steps":[{"do":"start 1","result":"ok","controller":1,"controllerEpoch":2,"metrics":{"OfflinePartitionsCount":0}}]}`), 0o644))
 	sides := filepath.Join(dir, "sides")
 	code, out, _ := kafka(file, "--only", "gauges", "--sides", sides)

@@ -18,9 +18,10 @@ import (
 const (
 	// historySteps is the length of one random history, without the reading at its end.
 	historySteps = 100
-	// shrinkLimit bounds how long a difference is made smaller; every try plays both servers. The steps of a failing
-	// history are dropped one by one and in pairs: that takes about 100 tries. rapid, which makes the histories of go test,
-	// takes thousands: nothing in memory, but half an hour on a real server.
+	// shrinkLimit bounds how long a difference is made smaller; every try plays both servers. The
+	// steps of a failing history are dropped one by one and in pairs: that takes about 100 tries.
+	// rapid, which makes the histories of go test, takes thousands: nothing in memory, but half an
+	// hour on a real server.
 	shrinkLimit = 2 * time.Minute
 	// reportEvery is how often progress is told where nobody watches a terminal.
 	reportEvery = 10 * time.Second
@@ -40,7 +41,8 @@ type comparison struct {
 	once       int // differences that did not come a second time
 }
 
-// compare plays random histories on the real server and the emulator until so many operations were made or one differs.
+// compare plays random histories on the real server and the emulator until so many operations were
+// made or one differs.
 func (r *zookeeperRun) compare() int {
 	real, code := r.reach()
 	if code != exitOK {
@@ -57,8 +59,8 @@ func (r *zookeeperRun) compare() int {
 	return c.run()
 }
 
-// run plays history after history. A difference always fails the run: one that comes again ends it with a shrunk case, one
-// that does not is told and counted.
+// run plays history after history. A difference always fails the run: one that comes again ends it
+// with a shrunk case, one that does not is told and counted.
 func (c *comparison) run() int {
 	c.start = time.Now()
 	c.told = c.start
@@ -126,7 +128,8 @@ func (c *comparison) report(seed uint64) {
 
 // summary is the last line.
 func (c *comparison) summary(outcome string) {
-	fmt.Fprintf(c.out, "%d operations in %d histories from seed %d, %d sessions expired, %v, %.0f operations a second: %s\n",
+	fmt.Fprintf(c.out,
+		"%d operations in %d histories from seed %d, %d sessions expired, %v, %.0f operations a second: %s\n",
 		c.operations, c.histories, c.seed, c.expiries, time.Since(c.start).Round(time.Millisecond), c.rate(), outcome)
 }
 

@@ -12,7 +12,9 @@ import (
 )
 
 // compared runs a comparison whose every play is given.
-func compared(ctx context.Context, operations int, play func(times int, c *zktest.Case) (*zktest.Difference, error)) (code int, out, errs string) {
+func compared(
+	ctx context.Context, operations int, play func(times int, c *zktest.Case) (*zktest.Difference, error),
+) (code int, out, errs string) {
 	var o, e bytes.Buffer
 	times := 0
 	c := &comparison{zookeeperRun: &zookeeperRun{random: operations, seed: 5, out: &o, errw: &e}, ctx: ctx,
@@ -40,8 +42,9 @@ func TestADifferenceThatComesAgainEndsTheRun(t *testing.T) {
 		return nil, nil
 	})
 	assert.Equal(t, exitFailed, code)
-	assert.Regexp(t, `^seed 6: case random-6, step \d+ \(multi\), error: want "a", got "b"\n  \{"name":"random-6",\n[^\n]*\n[^\n]*\n   "steps":\[\n[^\n]*"op":"multi"[^\n]*"expect":\{"error":"recorded"\}\}\n   \]\}\n`+
-		`\d+ operations in 1 histories from seed 5, \d+ sessions expired, \S+, \d+ operations a second: a difference at seed 6\n$`, out)
+	assert.Regexp(t,
+		`^seed 6: case random-6, step \d+ \(multi\), error: want "a", got "b"\n  \{"name":"random-6",\n[^\n]*\n[^\n]*\n   "steps":\[\n[^\n]*"op":"multi"[^\n]*"expect":\{"error":"recorded"\}\}\n   \]\}\n`+
+			`\d+ operations in 1 histories from seed 5, \d+ sessions expired, \S+, \d+ operations a second: a difference at seed 6\n$`, out)
 }
 
 func TestADifferenceThatComesOnceFailsTheRun(t *testing.T) {
@@ -65,7 +68,8 @@ func TestARunThatCannotGoOnSaysWhereTo(t *testing.T) {
 	})
 	assert.Equal(t, exitEnvironment, code)
 	assert.Equal(t, "conform zookeeper: seed 7: no session\n", errs)
-	assert.Regexp(t, `^\d+ operations in 2 histories from seed 5, .*: not finished; go on with --seed 7 --random \d+\n$`, out)
+	assert.Regexp(t,
+		`^\d+ operations in 2 histories from seed 5, .*: not finished; go on with --seed 7 --random \d+\n$`, out)
 
 	ctx, stop := context.WithCancel(t.Context())
 	code, out, _ = compared(ctx, 1000, func(times int, c *zktest.Case) (*zktest.Difference, error) {
@@ -73,5 +77,6 @@ func TestARunThatCannotGoOnSaysWhereTo(t *testing.T) {
 		return nil, nil
 	})
 	assert.Equal(t, exitFailed, code)
-	assert.Regexp(t, `^\d+ operations in 1 histories from seed 5, .*: stopped; go on with --seed 6 --random \d+\n$`, out)
+	assert.Regexp(t,
+		`^\d+ operations in 1 histories from seed 5, .*: stopped; go on with --seed 6 --random \d+\n$`, out)
 }

@@ -10,7 +10,8 @@ import (
 	"controllerscope/headless/internal/zkensemble"
 )
 
-// TestSoak compares as many random operations as SOAK says, from seed SEED on, on a real server of its own (make soak).
+// TestSoak compares as many random operations as SOAK says, from seed SEED on, on a real server of
+// its own (make soak).
 func TestSoak(t *testing.T) {
 	operations, err := strconv.Atoi(os.Getenv("SOAK"))
 	if err != nil {
@@ -21,6 +22,7 @@ func TestSoak(t *testing.T) {
 		seed = "1"
 	}
 	e := zkensemble.ForTest(t, zkensemble.Options{})
-	code := Zookeeper([]string{"--random", strconv.Itoa(operations), "--seed", seed, "--zk", e.Connect()}, os.Stdout, os.Stderr)
+	code := Zookeeper([]string{"--random", strconv.Itoa(operations), "--seed", seed, "--zk", e.Connect()},
+		os.Stdout, os.Stderr)
 	require.Equal(t, exitOK, code)
 }

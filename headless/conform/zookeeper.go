@@ -1,5 +1,5 @@
-// Package conform holds what the emulators and controllers of this project are measured against: recorded behaviour that
-// is replayed through real clients.
+// Package conform holds what the emulators and controllers of this project are measured against:
+// recorded behaviour that is replayed through real clients.
 package conform
 
 import (
@@ -52,7 +52,8 @@ type zookeeperRun struct {
 	out, errw io.Writer
 }
 
-// Zookeeper is headless conform zookeeper: 0 all cases passed, 1 some failed, 2 usage or a bad case file, 3 no server.
+// Zookeeper is headless conform zookeeper: 0 all cases passed, 1 some failed, 2 usage or a bad case
+// file, 3 no server.
 func Zookeeper(args []string, out, errw io.Writer) int {
 	r := zookeeperRun{out: out, errw: errw}
 	f := flag.NewFlagSet("conform zookeeper", flag.ContinueOnError)
@@ -131,7 +132,8 @@ func (r *zookeeperRun) run() int {
 	return r.play(target, cases)
 }
 
-// reach prepares the real server's chroot. A code other than exitOK says that it could not, and has been explained.
+// reach prepares the real server's chroot. A code other than exitOK says that it could not, and has
+// been explained.
 func (r *zookeeperRun) reach() (zkplay.Target, int) {
 	address, err := zkreal.ParseAddress(r.zk)
 	if err != nil {
@@ -201,7 +203,8 @@ func (r *zookeeperRun) play(t zkplay.Target, f *zktest.File) int {
 		r.printJSON(report)
 	} else {
 		if report.MicroPassed+report.MicroFailed > 0 {
-			fmt.Fprintf(r.out, "%s (releases of 3.8 differ): %d passed, %d failed\n", zkplay.MicroVersion, report.MicroPassed, report.MicroFailed)
+			fmt.Fprintf(r.out, "%s (releases of 3.8 differ): %d passed, %d failed\n",
+				zkplay.MicroVersion, report.MicroPassed, report.MicroFailed)
 		}
 		fmt.Fprintf(r.out, "%d passed, %d failed\n", report.Passed, report.Failed)
 	}

@@ -25,8 +25,12 @@ func decodeAlterIsr(k *kmsg.AlterPartitionRequest) request.AlterIsr {
 	r := request.AlterIsr{BrokerID: kafka.BrokerID(k.BrokerID), BrokerEpoch: k.BrokerEpoch}
 	for _, t := range k.Topics {
 		for _, p := range t.Partitions {
-			r.Partitions = append(r.Partitions, request.AlterIsrPartition{TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
-				LeaderEpoch: p.LeaderEpoch, ISR: brokers(p.NewISR), ZkVersion: p.PartitionEpoch})
+			r.Partitions = append(r.Partitions, request.AlterIsrPartition{
+				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
+				LeaderEpoch:    p.LeaderEpoch,
+				ISR:            brokers(p.NewISR),
+				ZkVersion:      p.PartitionEpoch,
+			})
 		}
 	}
 	return r
@@ -40,8 +44,14 @@ func encodeAlterIsrResponse(answer request.AlterIsrResponse) *kmsg.AlterPartitio
 		if fresh {
 			k.Topics = append(k.Topics, kmsg.AlterPartitionResponseTopic{Topic: p.Topic})
 		}
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions, kmsg.AlterPartitionResponseTopicPartition{Partition: p.Partition,
-			ErrorCode: int16(p.Error), LeaderID: int32(p.Leader), LeaderEpoch: p.LeaderEpoch, ISR: numbers(p.ISR), PartitionEpoch: p.ZkVersion})
+		k.Topics[at].Partitions = append(k.Topics[at].Partitions, kmsg.AlterPartitionResponseTopicPartition{
+			Partition:      p.Partition,
+			ErrorCode:      int16(p.Error),
+			LeaderID:       int32(p.Leader),
+			LeaderEpoch:    p.LeaderEpoch,
+			ISR:            numbers(p.ISR),
+			PartitionEpoch: p.ZkVersion,
+		})
 	}
 	return k
 }
@@ -50,8 +60,11 @@ func decodeAlterIsrResponse(k *kmsg.AlterPartitionResponse) request.AlterIsrResp
 	answer := request.AlterIsrResponse{Error: kafka.Error(k.ErrorCode)}
 	for _, t := range k.Topics {
 		for _, p := range t.Partitions {
-			answer.Partitions = append(answer.Partitions, request.AlterIsrResult{TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
-				Error: kafka.Error(p.ErrorCode), LeaderAndIsr: leadership(p.LeaderID, p.LeaderEpoch, p.ISR, p.PartitionEpoch)})
+			answer.Partitions = append(answer.Partitions, request.AlterIsrResult{
+				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
+				Error:          kafka.Error(p.ErrorCode),
+				LeaderAndIsr:   leadership(p.LeaderID, p.LeaderEpoch, p.ISR, p.PartitionEpoch),
+			})
 		}
 	}
 	return answer
@@ -60,7 +73,8 @@ func decodeAlterIsrResponse(k *kmsg.AlterPartitionResponse) request.AlterIsrResp
 func encodeControlledShutdownResponse(answer request.ControlledShutdownResponse) *kmsg.ControlledShutdownResponse {
 	k := &kmsg.ControlledShutdownResponse{ErrorCode: int16(answer.Error)}
 	for _, tp := range answer.Remaining {
-		k.PartitionsRemaining = append(k.PartitionsRemaining, kmsg.ControlledShutdownResponsePartitionsRemaining{Topic: tp.Topic, Partition: tp.Partition})
+		k.PartitionsRemaining = append(k.PartitionsRemaining,
+			kmsg.ControlledShutdownResponsePartitionsRemaining{Topic: tp.Topic, Partition: tp.Partition})
 	}
 	return k
 }

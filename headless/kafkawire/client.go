@@ -17,17 +17,19 @@ import (
 // Options of a Client.
 type Options struct {
 	ClientID string
-	// AskVersions has the client ask for ApiVersions before anything else, as Kafka's AlterIsr channel and admin clients do
-	// and a controller's channels do not.
+	// AskVersions has the client ask for ApiVersions before anything else, as Kafka's AlterIsr
+	// channel and admin clients do and a controller's channels do not.
 	AskVersions bool
-	// DialTimeout bounds the making of the connection; 0 is 10 s. Kafka: socket.connection.setup.timeout.ms.
+	// DialTimeout bounds the making of the connection; 0 is 10 s. Kafka:
+	// socket.connection.setup.timeout.ms.
 	DialTimeout time.Duration
 }
 
 // ErrDropped is what calls get that were under way when their client was closed.
 var ErrDropped = errors.New("the connection was closed by its owner")
 
-// Client is one connection to a broker. It connects in the background; once it has failed it stays failed.
+// Client is one connection to a broker. It connects in the background; once it has failed it stays
+// failed.
 type Client struct {
 	o    Options
 	addr string
@@ -60,9 +62,9 @@ func Dial(addr string, o Options) *Client {
 	return c
 }
 
-// Send sends a request under a correlation id that is not in use (1 or higher) and returns at once. done is called exactly
-// once, from a goroutine of the client: with the answer, or with an error when the connection could not be made or broke;
-// then the request may have been processed.
+// Send sends a request under a correlation id that is not in use (1 or higher) and returns at once.
+// done is called exactly once, from a goroutine of the client: with the answer, or with an error
+// when the connection could not be made or broke; then the request may have been processed.
 func (c *Client) Send(correlation int32, r request.Request, done func(request.Response, error)) {
 	k, err := EncodeRequest(r)
 	if err != nil {
@@ -157,7 +159,11 @@ func (c *Client) run() {
 
 // askVersions makes sure that the broker speaks the versions that we send.
 func (c *Client) askVersions(conn net.Conn) error {
-	k := &kmsg.ApiVersionsRequest{Version: maxApiVersions, ClientSoftwareName: "controllerscope", ClientSoftwareVersion: "1"}
+	k := &kmsg.ApiVersionsRequest{
+		Version:               maxApiVersions,
+		ClientSoftwareName:    "controllerscope",
+		ClientSoftwareVersion: "1",
+	}
 	if _, err := conn.Write(c.frame(k, askVersionsCorrelation)); err != nil {
 		return err
 	}
@@ -175,7 +181,8 @@ func (c *Client) askVersions(conn net.Conn) error {
 	}
 	for _, a := range answer.ApiKeys {
 		if v, ours := versions[a.ApiKey]; ours && (v < a.MinVersion || v > a.MaxVersion) {
-			return fmt.Errorf("the broker speaks %s v%d to v%d, not v%d", kmsg.NameForKey(a.ApiKey), a.MinVersion, a.MaxVersion, v)
+			return fmt.Errorf("the broker speaks %s v%d to v%d, not v%d", kmsg.NameForKey(a.ApiKey),
+				a.MinVersion, a.MaxVersion, v)
 		}
 	}
 	return nil

@@ -24,7 +24,8 @@ func encodeAlterConfigs(r request.IncrementalAlterConfigs) (*kmsg.IncrementalAlt
 		}
 		resource := kmsg.IncrementalAlterConfigsRequestResource{ResourceType: kind, ResourceName: x.Name}
 		for _, op := range x.Ops {
-			c := kmsg.IncrementalAlterConfigsRequestResourceConfig{Name: op.Key, Op: kmsg.IncrementalAlterConfigOpSet, Value: &op.Value}
+			c := kmsg.IncrementalAlterConfigsRequestResourceConfig{Name: op.Key,
+				Op: kmsg.IncrementalAlterConfigOpSet, Value: &op.Value}
 			if op.Delete {
 				c.Op, c.Value = kmsg.IncrementalAlterConfigOpDelete, nil
 			}
@@ -47,7 +48,8 @@ func decodeAlterConfigs(k *kmsg.IncrementalAlterConfigsRequest) (request.Increme
 			switch {
 			case op.Delete:
 			case c.Op != kmsg.IncrementalAlterConfigOpSet:
-				return r, fmt.Errorf("IncrementalAlterConfigs with the operation %d on %s is not supported: only SET and DELETE are", c.Op, c.Name)
+				return r, fmt.Errorf("IncrementalAlterConfigs with the operation %d on %s is not "+
+					"supported: only SET and DELETE are", c.Op, c.Name)
 			case c.Value == nil:
 				return r, fmt.Errorf("IncrementalAlterConfigs sets %s to null", c.Name)
 			default:
@@ -69,7 +71,8 @@ func resourceName(kind kmsg.ConfigResourceType) string {
 	return kind.String()
 }
 
-// entityResults are the results, or, when the whole request failed, its error for each of n entities.
+// entityResults are the results, or, when the whole request failed, its error for each of n
+// entities.
 func entityResults(answer request.EntityResponse, n int) []request.EntityResult {
 	if answer.Error == kafka.NONE {
 		return answer.Entities
@@ -81,11 +84,17 @@ func entityResults(answer request.EntityResponse, n int) []request.EntityResult 
 	return out
 }
 
-func encodeAlterConfigsResponse(r request.IncrementalAlterConfigs, answer request.EntityResponse) *kmsg.IncrementalAlterConfigsResponse {
+func encodeAlterConfigsResponse(
+	r request.IncrementalAlterConfigs, answer request.EntityResponse,
+) *kmsg.IncrementalAlterConfigsResponse {
 	k := &kmsg.IncrementalAlterConfigsResponse{}
 	for i, x := range entityResults(answer, len(r.Resources)) {
-		k.Resources = append(k.Resources, kmsg.IncrementalAlterConfigsResponseResource{ErrorCode: int16(x.Error), ErrorMessage: message(x.Message),
-			ResourceType: resourceTypes[r.Resources[i].Type], ResourceName: r.Resources[i].Name})
+		k.Resources = append(k.Resources, kmsg.IncrementalAlterConfigsResponseResource{
+			ErrorCode:    int16(x.Error),
+			ErrorMessage: message(x.Message),
+			ResourceType: resourceTypes[r.Resources[i].Type],
+			ResourceName: r.Resources[i].Name,
+		})
 	}
 	return k
 }
@@ -93,7 +102,8 @@ func encodeAlterConfigsResponse(r request.IncrementalAlterConfigs, answer reques
 func decodeAlterConfigsResponse(k *kmsg.IncrementalAlterConfigsResponse) request.EntityResponse {
 	answer := request.EntityResponse{Of: request.IncrementalAlterConfigs{}.Kind()}
 	for _, x := range k.Resources {
-		answer.Entities = append(answer.Entities, entityResult(resourceName(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage))
+		answer.Entities = append(answer.Entities,
+			entityResult(resourceName(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage))
 	}
 	return answer
 }
@@ -111,10 +121,12 @@ func encodeQuotas(r request.AlterClientQuotas) *kmsg.AlterClientQuotasRequest {
 	for _, x := range r.Entries {
 		var entry kmsg.AlterClientQuotasRequestEntry
 		for _, e := range x.Entity {
-			entry.Entity = append(entry.Entity, kmsg.AlterClientQuotasRequestEntryEntity{Type: e.Type, Name: quotaName(e)})
+			entry.Entity = append(entry.Entity,
+				kmsg.AlterClientQuotasRequestEntryEntity{Type: e.Type, Name: quotaName(e)})
 		}
 		for _, op := range x.Ops {
-			entry.Ops = append(entry.Ops, kmsg.AlterClientQuotasRequestEntryOp{Key: op.Key, Value: op.Value, Remove: op.Remove})
+			entry.Ops = append(entry.Ops, kmsg.AlterClientQuotasRequestEntryOp{Key: op.Key,
+				Value: op.Value, Remove: op.Remove})
 		}
 		k.Entries = append(k.Entries, entry)
 	}
@@ -156,14 +168,16 @@ func encodeQuotasResponse(r request.AlterClientQuotas, answer request.EntityResp
 	for i, x := range entityResults(answer, len(r.Entries)) {
 		entry := kmsg.AlterClientQuotasResponseEntry{ErrorCode: int16(x.Error), ErrorMessage: message(x.Message)}
 		for _, e := range r.Entries[i].Entity {
-			entry.Entity = append(entry.Entity, kmsg.AlterClientQuotasResponseEntryEntity{Type: e.Type, Name: quotaName(e)})
+			entry.Entity = append(entry.Entity,
+				kmsg.AlterClientQuotasResponseEntryEntity{Type: e.Type, Name: quotaName(e)})
 		}
 		k.Entries = append(k.Entries, entry)
 	}
 	return k
 }
 
-// decodeQuotasResponse names each entity by its parts, as the wire does: user=alice client-id=<default>.
+// decodeQuotasResponse names each entity by its parts, as the wire does: user=alice
+// client-id=<default>.
 func decodeQuotasResponse(k *kmsg.AlterClientQuotasResponse) request.EntityResponse {
 	answer := request.EntityResponse{Of: request.AlterClientQuotas{}.Kind()}
 	for _, x := range k.Entries {
@@ -175,7 +189,8 @@ func decodeQuotasResponse(k *kmsg.AlterClientQuotasResponse) request.EntityRespo
 			}
 			parts = append(parts, e.Type+"="+name)
 		}
-		answer.Entities = append(answer.Entities, entityResult("quotas", strings.Join(parts, " "), x.ErrorCode, x.ErrorMessage))
+		answer.Entities = append(answer.Entities, entityResult("quotas", strings.Join(parts, " "),
+			x.ErrorCode, x.ErrorMessage))
 	}
 	return answer
 }

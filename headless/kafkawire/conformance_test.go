@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/request"
 )
 
-// The versions in the cases of Kafka's ControllerChannelManagerTest: this package speaks those of 2.8-IV1 and no other.
+// The versions in the cases of Kafka's ControllerChannelManagerTest: this package speaks those of
+// 2.8-IV1 and no other.
 
 // version is the version that a request goes out in.
 func version(t *testing.T, r request.Request) int16 {

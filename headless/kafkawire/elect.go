@@ -41,14 +41,18 @@ func decodeElectLeadersResponse(k *kmsg.ElectLeadersResponse) request.PartitionR
 	answer := request.PartitionResponse{Of: request.ElectLeaders{}.Kind(), Error: kafka.Error(k.ErrorCode)}
 	for _, t := range k.Topics {
 		for _, p := range t.Partitions {
-			answer.Partitions = append(answer.Partitions, partitionResult(t.Topic, p.Partition, p.ErrorCode, p.ErrorMessage))
+			answer.Partitions = append(answer.Partitions,
+				partitionResult(t.Topic, p.Partition, p.ErrorCode, p.ErrorMessage))
 		}
 	}
 	return answer
 }
 
 func partitionResult(topic string, partition int32, code int16, text *string) request.PartitionResult {
-	x := request.PartitionResult{TopicPartition: kafka.TopicPartition{Topic: topic, Partition: partition}, Error: kafka.Error(code)}
+	x := request.PartitionResult{
+		TopicPartition: kafka.TopicPartition{Topic: topic, Partition: partition},
+		Error:          kafka.Error(code),
+	}
 	if text != nil {
 		x.Message = *text
 	}

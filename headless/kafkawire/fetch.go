@@ -13,7 +13,8 @@ import (
 // logTag is the tagged field of Fetch v12 that is ours alone (see the package's documentation).
 const logTag = 1000
 
-// fetchWaitMS is how long a leader may keep a fetch; ours keeps it until there is news. Kafka: replica.fetch.wait.max.ms.
+// fetchWaitMS is how long a leader may keep a fetch; ours keeps it until there is news. Kafka:
+// replica.fetch.wait.max.ms.
 const fetchWaitMS = 500
 
 func encodeFetch(r request.Fetch) *kmsg.FetchRequest {
@@ -30,7 +31,8 @@ func encodeFetch(r request.Fetch) *kmsg.FetchRequest {
 			k.Topics = append(k.Topics, kmsg.FetchRequestTopic{Topic: p.Topic})
 		}
 		f := kmsg.NewFetchRequestTopicPartition()
-		f.Partition, f.CurrentLeaderEpoch, f.FetchOffset, f.LastFetchedEpoch = p.Partition, p.LeaderEpoch, p.Offset, p.LastEpoch
+		f.Partition, f.CurrentLeaderEpoch, f.FetchOffset, f.LastFetchedEpoch = p.Partition,
+			p.LeaderEpoch, p.Offset, p.LastEpoch
 		f.HighWatermark = p.HighWatermark
 		k.Topics[at].Partitions = append(k.Topics[at].Partitions, f)
 	}
@@ -41,8 +43,13 @@ func decodeFetch(k *kmsg.FetchRequest) request.Fetch {
 	r := request.Fetch{ReplicaID: kafka.BrokerID(k.ReplicaID), Full: k.SessionEpoch <= 0}
 	for _, t := range k.Topics {
 		for _, p := range t.Partitions {
-			r.Partitions = append(r.Partitions, request.FetchPartition{TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
-				LeaderEpoch: p.CurrentLeaderEpoch, Offset: p.FetchOffset, LastEpoch: p.LastFetchedEpoch, HighWatermark: p.HighWatermark})
+			r.Partitions = append(r.Partitions, request.FetchPartition{
+				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
+				LeaderEpoch:    p.CurrentLeaderEpoch,
+				Offset:         p.FetchOffset,
+				LastEpoch:      p.LastFetchedEpoch,
+				HighWatermark:  p.HighWatermark,
+			})
 		}
 	}
 	return r
@@ -87,13 +94,17 @@ const (
 )
 
 func readLog(b []byte, p *request.FetchResult) error {
-	if len(b) < logHead || (len(b)-logHead)%logEpoch != 0 || uint64(binary.BigEndian.Uint32(b[12:])) != uint64(len(b)-logHead)/logEpoch {
+	if len(b) < logHead || (len(b)-logHead)%logEpoch != 0 ||
+		uint64(binary.BigEndian.Uint32(b[12:])) != uint64(len(b)-logHead)/logEpoch {
 		return fmt.Errorf("the answer to Fetch says nothing of the log of %s that can be read", p.TopicPartition)
 	}
 	p.LeaderEpoch = int32(binary.BigEndian.Uint32(b))
 	p.EndOffset = int64(binary.BigEndian.Uint64(b[4:]))
 	for b = b[logHead:]; len(b) > 0; b = b[logEpoch:] {
-		p.Epochs = append(p.Epochs, request.EpochStart{Epoch: int32(binary.BigEndian.Uint32(b)), Offset: int64(binary.BigEndian.Uint64(b[4:]))})
+		p.Epochs = append(p.Epochs, request.EpochStart{
+			Epoch:  int32(binary.BigEndian.Uint32(b)),
+			Offset: int64(binary.BigEndian.Uint64(b[4:])),
+		})
 	}
 	return nil
 }

@@ -35,8 +35,8 @@ func readFrame(r io.Reader) ([]byte, error) {
 	return framing.Append(nil, r, maxFrame)
 }
 
-// parseHeader reads a request's header and returns what follows its client id: for flexible versions the header's tagged
-// fields, then the body.
+// parseHeader reads a request's header and returns what follows its client id: for flexible
+// versions the header's tagged fields, then the body.
 func parseHeader(frame []byte) (h header, rest []byte, err error) {
 	if len(frame) < 10 {
 		return h, nil, errShort
@@ -108,7 +108,8 @@ func appendResponse(out []byte, correlation int32, k kmsg.Response) []byte {
 	return out
 }
 
-// parseResponse reads an answer into k, which knows its version. The frame begins behind the correlation id.
+// parseResponse reads an answer into k, which knows its version. The frame begins behind the
+// correlation id.
 func parseResponse(rest []byte, k kmsg.Response) error {
 	var err error
 	if k.IsFlexible() && k.Key() != apiVersions {

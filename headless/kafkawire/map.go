@@ -217,7 +217,8 @@ func DecodeResponse(r request.Request, k kmsg.Response) (request.Response, error
 	return nil, fmt.Errorf("%s does not answer %s", kmsg.NameForKey(k.Key()), r.Kind())
 }
 
-// byTopic gathers consecutive or scattered partitions under their topics, which keep the order of their first partition.
+// byTopic gathers consecutive or scattered partitions under their topics, which keep the order of
+// their first partition.
 type byTopic map[string]int
 
 // at is the index of a topic; fresh means that it has just been given one.
@@ -235,11 +236,19 @@ func control(id, controllerEpoch int32, brokerEpoch int64) request.Control {
 }
 
 func leadership(leader, epoch int32, isr []int32, zkVersion int32) kafka.LeaderAndIsr {
-	return kafka.LeaderAndIsr{Leader: kafka.BrokerID(leader), LeaderEpoch: epoch, ISR: brokers(isr), ZkVersion: zkVersion}
+	return kafka.LeaderAndIsr{
+		Leader:      kafka.BrokerID(leader),
+		LeaderEpoch: epoch,
+		ISR:         brokers(isr),
+		ZkVersion:   zkVersion,
+	}
 }
 
 func partitionError(topic string, partition int32, code int16) request.PartitionError {
-	return request.PartitionError{TopicPartition: kafka.TopicPartition{Topic: topic, Partition: partition}, Error: kafka.Error(code)}
+	return request.PartitionError{
+		TopicPartition: kafka.TopicPartition{Topic: topic, Partition: partition},
+		Error:          kafka.Error(code),
+	}
 }
 
 // numbers and brokers turn lists of broker ids into each other; an empty list is nil.

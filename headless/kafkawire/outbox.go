@@ -5,7 +5,8 @@ import (
 	"sync"
 )
 
-// outbox writes frames to a connection in their order, from a goroutine of its own, so that nobody waits for the network.
+// outbox writes frames to a connection in their order, from a goroutine of its own, so that nobody
+// waits for the network.
 type outbox struct {
 	mu     sync.Mutex
 	wake   *sync.Cond

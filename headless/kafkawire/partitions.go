@@ -2,10 +2,11 @@ package kafkawire
 
 import "controllerscope/core/kafka"
 
-// Several requests are a list of partitions, topic by topic, each with a type of its own for a topic. A null list stands for
-// all partitions.
+// Several requests are a list of partitions, topic by topic, each with a type of its own for a
+// topic. A null list stands for all partitions.
 
-// topicsOf groups a list by topic, in the order of their first partitions; nil stays nil, and an empty list empty.
+// topicsOf groups a list by topic, in the order of their first partitions; nil stays nil, and an
+// empty list empty.
 func topicsOf[T any](tps []kafka.TopicPartition, topic func(name string, partitions []int32) T) []T {
 	if tps == nil {
 		return nil

@@ -19,7 +19,8 @@ func encodeReassign(r request.AlterPartitionReassignments) *kmsg.AlterPartitionA
 		if to == nil && p.Replicas != nil {
 			to = []int32{} // an empty list is refused, null cancels
 		}
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions, kmsg.AlterPartitionAssignmentsRequestTopicPartition{Partition: p.Partition, Replicas: to})
+		k.Topics[at].Partitions = append(k.Topics[at].Partitions,
+			kmsg.AlterPartitionAssignmentsRequestTopicPartition{Partition: p.Partition, Replicas: to})
 	}
 	return k
 }
@@ -32,7 +33,10 @@ func decodeReassign(k *kmsg.AlterPartitionAssignmentsRequest) request.AlterParti
 			if to == nil && p.Replicas != nil {
 				to = []kafka.BrokerID{}
 			}
-			r.Partitions = append(r.Partitions, request.PartitionReassignment{TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition}, Replicas: to})
+			r.Partitions = append(r.Partitions, request.PartitionReassignment{
+				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
+				Replicas:       to,
+			})
 		}
 	}
 	return r
@@ -53,10 +57,14 @@ func encodeReassignResponse(answer request.PartitionResponse) *kmsg.AlterPartiti
 }
 
 func decodeReassignResponse(k *kmsg.AlterPartitionAssignmentsResponse) request.PartitionResponse {
-	answer := request.PartitionResponse{Of: request.AlterPartitionReassignments{}.Kind(), Error: kafka.Error(k.ErrorCode)}
+	answer := request.PartitionResponse{
+		Of:    request.AlterPartitionReassignments{}.Kind(),
+		Error: kafka.Error(k.ErrorCode),
+	}
 	for _, t := range k.Topics {
 		for _, p := range t.Partitions {
-			answer.Partitions = append(answer.Partitions, partitionResult(t.Topic, p.Partition, p.ErrorCode, p.ErrorMessage))
+			answer.Partitions = append(answer.Partitions,
+				partitionResult(t.Topic, p.Partition, p.ErrorCode, p.ErrorMessage))
 		}
 	}
 	return answer
@@ -64,9 +72,10 @@ func decodeReassignResponse(k *kmsg.AlterPartitionAssignmentsResponse) request.P
 
 func encodeListReassignments(r request.ListPartitionReassignments) *kmsg.ListPartitionReassignmentsRequest {
 	return &kmsg.ListPartitionReassignmentsRequest{TimeoutMillis: topicTimeoutMS,
-		Topics: topicsOf(r.Partitions, func(topic string, partitions []int32) kmsg.ListPartitionReassignmentsRequestTopic {
-			return kmsg.ListPartitionReassignmentsRequestTopic{Topic: topic, Partitions: partitions}
-		})}
+		Topics: topicsOf(r.Partitions,
+			func(topic string, partitions []int32) kmsg.ListPartitionReassignmentsRequestTopic {
+				return kmsg.ListPartitionReassignmentsRequestTopic{Topic: topic, Partitions: partitions}
+			})}
 }
 
 func decodeListReassignments(k *kmsg.ListPartitionReassignmentsRequest) request.ListPartitionReassignments {
@@ -74,7 +83,9 @@ func decodeListReassignments(k *kmsg.ListPartitionReassignmentsRequest) request.
 		func(t kmsg.ListPartitionReassignmentsRequestTopic) (string, []int32) { return t.Topic, t.Partitions })}
 }
 
-func encodeListReassignmentsResponse(answer request.ListPartitionReassignmentsResponse) *kmsg.ListPartitionReassignmentsResponse {
+func encodeListReassignmentsResponse(
+	answer request.ListPartitionReassignmentsResponse,
+) *kmsg.ListPartitionReassignmentsResponse {
 	k := &kmsg.ListPartitionReassignmentsResponse{ErrorCode: int16(answer.Error)}
 	topics := byTopic{}
 	for _, p := range answer.Partitions {
@@ -82,18 +93,30 @@ func encodeListReassignmentsResponse(answer request.ListPartitionReassignmentsRe
 		if fresh {
 			k.Topics = append(k.Topics, kmsg.ListPartitionReassignmentsResponseTopic{Topic: p.Topic})
 		}
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions, kmsg.ListPartitionReassignmentsResponseTopicPartition{Partition: p.Partition,
-			Replicas: numbers(p.Replicas), AddingReplicas: numbers(p.Adding), RemovingReplicas: numbers(p.Removing)})
+		k.Topics[at].Partitions = append(k.Topics[at].Partitions, kmsg.ListPartitionReassignmentsResponseTopicPartition{
+			Partition:        p.Partition,
+			Replicas:         numbers(p.Replicas),
+			AddingReplicas:   numbers(p.Adding),
+			RemovingReplicas: numbers(p.Removing),
+		})
 	}
 	return k
 }
 
-func decodeListReassignmentsResponse(k *kmsg.ListPartitionReassignmentsResponse) request.ListPartitionReassignmentsResponse {
+func decodeListReassignmentsResponse(
+	k *kmsg.ListPartitionReassignmentsResponse,
+) request.ListPartitionReassignmentsResponse {
 	answer := request.ListPartitionReassignmentsResponse{Error: kafka.Error(k.ErrorCode)}
 	for _, t := range k.Topics {
 		for _, p := range t.Partitions {
-			answer.Partitions = append(answer.Partitions, request.OngoingReassignment{TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
-				ReplicaAssignment: kafka.ReplicaAssignment{Replicas: brokers(p.Replicas), Adding: brokers(p.AddingReplicas), Removing: brokers(p.RemovingReplicas)}})
+			answer.Partitions = append(answer.Partitions, request.OngoingReassignment{
+				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
+				ReplicaAssignment: kafka.ReplicaAssignment{
+					Replicas: brokers(p.Replicas),
+					Adding:   brokers(p.AddingReplicas),
+					Removing: brokers(p.RemovingReplicas),
+				},
+			})
 		}
 	}
 	return answer

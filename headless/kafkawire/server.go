@@ -17,8 +17,8 @@ type Received struct {
 	From        string // the client id that its sender gave
 	Correlation int32
 	Request     request.Request
-	// Reply sends the answer. It may be called at any time, by anybody, once; it does not block. An answer to a connection
-	// that is gone is dropped.
+	// Reply sends the answer. It may be called at any time, by anybody, once; it does not block. An
+	// answer to a connection that is gone is dropped.
 	Reply func(request.Response)
 }
 
@@ -91,7 +91,8 @@ func (s *Server) Close() {
 	}
 }
 
-// serve reads one connection to its end. What cannot be read or is not spoken closes it, as Kafka does.
+// serve reads one connection to its end. What cannot be read or is not spoken closes it, as Kafka
+// does.
 func (s *Server) serve(c net.Conn) {
 	out := newOutbox()
 	go func() {
@@ -145,14 +146,16 @@ func (s *Server) next(c net.Conn, out *outbox) error {
 // unsupportedVersion is Kafka's error code for a version that a broker does not know.
 const unsupportedVersion int16 = 35
 
-// supported is the answer to ApiVersions: of an unknown version, version 0 with an error. Kafka: ApiVersionsResponse.
+// supported is the answer to ApiVersions: of an unknown version, version 0 with an error. Kafka:
+// ApiVersionsResponse.
 func supported(version int16) *kmsg.ApiVersionsResponse {
 	k := kmsg.NewPtrApiVersionsResponse()
 	if k.Version = version; version < 0 || version > maxApiVersions {
 		k.Version, k.ErrorCode = 0, unsupportedVersion
 	}
 	for _, key := range kafka.SortedKeys(versions) {
-		k.ApiKeys = append(k.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: key, MinVersion: versions[key], MaxVersion: versions[key]})
+		k.ApiKeys = append(k.ApiKeys,
+			kmsg.ApiVersionsResponseApiKey{ApiKey: key, MinVersion: versions[key], MaxVersion: versions[key]})
 	}
 	k.ApiKeys = append(k.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: apiVersions, MaxVersion: maxApiVersions})
 	return k

@@ -9,15 +9,21 @@ import (
 	"controllerscope/core/request"
 )
 
-// topicTimeoutMS is how long a request about topics may wait for its outcome. Kafka: AdminClient's default.api.timeout.ms.
+// topicTimeoutMS is how long a request about topics may wait for its outcome. Kafka: AdminClient's
+// default.api.timeout.ms.
 const topicTimeoutMS = 60_000
 
 func encodeCreateTopics(r request.CreateTopics) *kmsg.CreateTopicsRequest {
 	k := &kmsg.CreateTopicsRequest{TimeoutMillis: topicTimeoutMS}
 	for _, t := range r.Topics {
-		topic := kmsg.CreateTopicsRequestTopic{Topic: t.Name, NumPartitions: t.NumPartitions, ReplicationFactor: t.ReplicationFactor}
+		topic := kmsg.CreateTopicsRequestTopic{
+			Topic:             t.Name,
+			NumPartitions:     t.NumPartitions,
+			ReplicationFactor: t.ReplicationFactor,
+		}
 		for i, replicas := range t.Assignment {
-			topic.ReplicaAssignment = append(topic.ReplicaAssignment, kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(i), Replicas: numbers(replicas)})
+			topic.ReplicaAssignment = append(topic.ReplicaAssignment,
+				kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(i), Replicas: numbers(replicas)})
 		}
 		for _, e := range t.Config {
 			topic.Configs = append(topic.Configs, kmsg.CreateTopicsRequestTopicConfig{Name: e.Key, Value: &e.Value})
@@ -39,7 +45,8 @@ func decodeCreateTopics(k *kmsg.CreateTopicsRequest) (request.CreateTopics, erro
 		}
 		for _, a := range t.ReplicaAssignment {
 			if a.Partition < 0 || int(a.Partition) >= len(topic.Assignment) || topic.Assignment[a.Partition] != nil {
-				return r, fmt.Errorf("CreateTopics assigns partition %d of topic %s, but its partitions are not 0 to %d, each once", a.Partition, t.Topic, len(topic.Assignment)-1)
+				return r, fmt.Errorf("CreateTopics assigns partition %d of topic %s, but its "+
+					"partitions are not 0 to %d, each once", a.Partition, t.Topic, len(topic.Assignment)-1)
 			}
 			topic.Assignment[a.Partition] = append([]kafka.BrokerID{}, brokers(a.Replicas)...)
 		}
@@ -64,7 +71,8 @@ func encodeCreatePartitions(r request.CreatePartitions) *kmsg.CreatePartitionsRe
 	for _, t := range r.Topics {
 		topic := kmsg.CreatePartitionsRequestTopic{Topic: t.Name, Count: t.Count}
 		for _, replicas := range t.Assignment {
-			topic.Assignment = append(topic.Assignment, kmsg.CreatePartitionsRequestTopicAssignment{Replicas: numbers(replicas)})
+			topic.Assignment = append(topic.Assignment,
+				kmsg.CreatePartitionsRequestTopicAssignment{Replicas: numbers(replicas)})
 		}
 		k.Topics = append(k.Topics, topic)
 	}
@@ -86,7 +94,8 @@ func decodeCreatePartitions(k *kmsg.CreatePartitionsRequest) (request.CreatePart
 	return r, nil
 }
 
-// topicResults are the results with the error of the whole answer given to each topic of the request.
+// topicResults are the results with the error of the whole answer given to each topic of the
+// request.
 func topicResults(names []string, answer request.TopicResponse) []request.TopicResult {
 	if answer.Error == kafka.NONE {
 		return answer.Topics
@@ -142,7 +151,8 @@ func decodeCreateTopicsResponse(k *kmsg.CreateTopicsResponse) request.TopicRespo
 func encodeDeleteTopicsResponse(r request.DeleteTopics, answer request.TopicResponse) *kmsg.DeleteTopicsResponse {
 	k := &kmsg.DeleteTopicsResponse{}
 	for _, t := range topicResults(r.Topics, answer) {
-		k.Topics = append(k.Topics, kmsg.DeleteTopicsResponseTopic{Topic: &t.Name, ErrorCode: int16(t.Error), ErrorMessage: message(t.Message)})
+		k.Topics = append(k.Topics, kmsg.DeleteTopicsResponseTopic{Topic: &t.Name,
+			ErrorCode: int16(t.Error), ErrorMessage: message(t.Message)})
 	}
 	return k
 }
@@ -155,14 +165,17 @@ func decodeDeleteTopicsResponse(k *kmsg.DeleteTopicsResponse) request.TopicRespo
 	return answer
 }
 
-func encodeCreatePartitionsResponse(r request.CreatePartitions, answer request.TopicResponse) *kmsg.CreatePartitionsResponse {
+func encodeCreatePartitionsResponse(
+	r request.CreatePartitions, answer request.TopicResponse,
+) *kmsg.CreatePartitionsResponse {
 	k := &kmsg.CreatePartitionsResponse{}
 	var names []string
 	for _, t := range r.Topics {
 		names = append(names, t.Name)
 	}
 	for _, t := range topicResults(names, answer) {
-		k.Topics = append(k.Topics, kmsg.CreatePartitionsResponseTopic{Topic: t.Name, ErrorCode: int16(t.Error), ErrorMessage: message(t.Message)})
+		k.Topics = append(k.Topics, kmsg.CreatePartitionsResponseTopic{Topic: t.Name,
+			ErrorCode: int16(t.Error), ErrorMessage: message(t.Message)})
 	}
 	return k
 }

@@ -96,17 +96,18 @@ func TestBadFrames(t *testing.T) {
 	metadata := kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.MetadataRequest{Version: 9}, 1)
 	old := kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.ControlledShutdownRequest{Version: 2}, 1)
 	for name, frame := range map[string][]byte{
-		"too large":      {0x7f, 0xff, 0xff, 0xff},
-		"negative":       {0xff, 0xff, 0xff, 0xff},
-		"short header":   {0, 0, 0, 3, 0, 7, 0},
-		"short client":   {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0, 9},
-		"no tags":        {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff},
-		"endless tags":   {0, 0, 0, 13, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 1, 1, 99},
-		"torn body":      {0, 0, 0, 12, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 0, 1},
-		"not spoken":     metadata,
-		"other version":  old,
-		"no such key":    {0, 0, 0, 10, 0x7f, 0xff, 0, 0, 0, 0, 0, 1, 0xff, 0xff},
-		"validated only": kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.CreateTopicsRequest{Version: 7, ValidateOnly: true}, 1),
+		"too large":     {0x7f, 0xff, 0xff, 0xff},
+		"negative":      {0xff, 0xff, 0xff, 0xff},
+		"short header":  {0, 0, 0, 3, 0, 7, 0},
+		"short client":  {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0, 9},
+		"no tags":       {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff},
+		"endless tags":  {0, 0, 0, 13, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 1, 1, 99},
+		"torn body":     {0, 0, 0, 12, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 0, 1},
+		"not spoken":    metadata,
+		"other version": old,
+		"no such key":   {0, 0, 0, 10, 0x7f, 0xff, 0, 0, 0, 0, 0, 1, 0xff, 0xff},
+		"validated only": kmsg.NewRequestFormatter().AppendRequest(nil,
+			&kmsg.CreateTopicsRequest{Version: 7, ValidateOnly: true}, 1),
 	} {
 		t.Run(name, func(t *testing.T) {
 			c, err := net.Dial("tcp", addr)
@@ -120,14 +121,16 @@ func TestBadFrames(t *testing.T) {
 	}
 }
 
-// ApiVersions is answered in every version that 2.8.2 knows; a later one gets version 0 with error 35.
+// ApiVersions is answered in every version that 2.8.2 knows; a later one gets version 0 with error
+// 35.
 func TestApiVersions(t *testing.T) {
 	addr, _, _ := serve(t)
 	c, err := net.Dial("tcp", addr)
 	require.NoError(t, err)
 	defer c.Close()
 	for version, want := range map[int16]int16{0: 0, 1: 1, 2: 2, 3: 3, 4: 0} {
-		_, err = c.Write(kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.ApiVersionsRequest{Version: version}, int32(version)))
+		_, err = c.Write(kmsg.NewRequestFormatter().AppendRequest(nil,
+			&kmsg.ApiVersionsRequest{Version: version}, int32(version)))
 		require.NoError(t, err)
 		frame, err := readFrame(c)
 		require.NoError(t, err)
@@ -140,7 +143,23 @@ func TestApiVersions(t *testing.T) {
 		for _, a := range k.ApiKeys {
 			spoken[a.ApiKey] = [2]int16{a.MinVersion, a.MaxVersion}
 		}
-		assert.Equal(t, map[int16][2]int16{1: {12, 12}, 4: {5, 5}, 5: {3, 3}, 6: {7, 7}, 7: {3, 3}, 18: {0, 3}, 19: {7, 7}, 20: {5, 5}, 37: {3, 3}, 43: {2, 2}, 44: {1, 1}, 45: {0, 0}, 46: {0, 0}, 49: {1, 1}, 56: {0, 0}}, spoken)
+		assert.Equal(t, map[int16][2]int16{
+			1:  {12, 12},
+			4:  {5, 5},
+			5:  {3, 3},
+			6:  {7, 7},
+			7:  {3, 3},
+			18: {0, 3},
+			19: {7, 7},
+			20: {5, 5},
+			37: {3, 3},
+			43: {2, 2},
+			44: {1, 1},
+			45: {0, 0},
+			46: {0, 0},
+			49: {1, 1},
+			56: {0, 0},
+		}, spoken)
 	}
 }
 
@@ -161,7 +180,8 @@ func TestOlderBroker(t *testing.T) {
 		_, _ = c.Write(appendResponse(nil, 0, k))
 	}()
 	c := Dial(l.Addr().String(), Options{AskVersions: true})
-	assert.EqualError(t, (<-send(c, 1, shutdown(1))).err, "connection to "+l.Addr().String()+": the broker speaks ControlledShutdown v0 to v2, not v3")
+	assert.EqualError(t, (<-send(c, 1, shutdown(1))).err,
+		"connection to "+l.Addr().String()+": the broker speaks ControlledShutdown v0 to v2, not v3")
 }
 
 func TestReadFrame(t *testing.T) {

@@ -24,8 +24,8 @@ type BrokerConfig struct {
 	Dial     zkreal.Dialer // to ZooKeeper; nil is TCP
 	Recorder *Recorder     // nil records nothing
 	Hear     Hear
-	// Batch, if set, sees every batch of requests to ZooKeeper once it is answered, with the lane of the thread that sent it
-	// and when it did. It runs under the process's lock.
+	// Batch, if set, sees every batch of requests to ZooKeeper once it is answered, with the lane
+	// of the thread that sent it and when it did. It runs under the process's lock.
 	Batch func(lane string, ops []zk.Op, began time.Time)
 }
 
@@ -70,7 +70,8 @@ func (b *Broker) settle() {
 	}
 }
 
-// takeAway ends everything that runs in the process. Its session, if it is still open, is left to expire. The lock is held.
+// takeAway ends everything that runs in the process. Its session, if it is still open, is left to
+// expire. The lock is held.
 func (b *Broker) takeAway() {
 	if b.dead {
 		return
@@ -91,7 +92,8 @@ func (b *Broker) takeAway() {
 // gone removes from the document what a process showed of itself.
 func (b *Broker) gone() []env.Change {
 	var out []env.Change
-	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler", "config", "notices", "layers", "timer"} {
+	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
+		"config", "notices", "layers", "timer"} {
 		out = append(out, env.Unset(root, b.name))
 	}
 	for _, part := range []string{"replica", "meta", "epoch", "controllerEpoch"} {
@@ -123,7 +125,8 @@ func (b *Broker) Kill() {
 	b.takeAway()
 }
 
-// Ended is closed when the process is no more; Why then says why it ended by itself, "" after a normal stop.
+// Ended is closed when the process is no more; Why then says why it ended by itself, "" after a
+// normal stop.
 func (b *Broker) Ended() <-chan struct{} { return b.ended }
 
 // Why says why the process ended.

@@ -25,10 +25,11 @@ type Config struct {
 	ZK         string            // connection string; "" is the emulator in this process
 	ListenBase int               // broker N listens on 127.0.0.1:ListenBase+N; 0 takes free ports
 	Props      map[string]string // server.properties of all brokers
-	// Record makes the recorder. It is called once the configuration, ZooKeeper and the ports are in order, so that a start
-	// that fails writes nothing; nil records nothing.
+	// Record makes the recorder. It is called once the configuration, ZooKeeper and the ports are
+	// in order, so that a start that fails writes nothing; nil records nothing.
 	Record func() (*Recorder, error)
-	// Hear hears the notes of all brokers, each broker's under its own lock, so several at a time; nil for nobody.
+	// Hear hears the notes of all brokers, each broker's under its own lock, so several at a time;
+	// nil for nobody.
 	Hear func(broker kafka.BrokerID, lane string, n env.Note)
 }
 
@@ -39,8 +40,9 @@ type Cluster struct {
 	emulator *zkserver.Server
 }
 
-// Start checks ZooKeeper, takes the ports and starts the brokers. Errors wrap zkreal.ErrServer or ErrPort when something
-// outside is missing; any other is a fault of the configuration, also zkreal.ErrNotOurs.
+// Start checks ZooKeeper, takes the ports and starts the brokers. Errors wrap zkreal.ErrServer or
+// ErrPort when something outside is missing; any other is a fault of the configuration, also
+// zkreal.ErrNotOurs.
 func Start(c Config) (*Cluster, error) {
 	if err := server.CheckProps(c.Props); err != nil {
 		return nil, err
@@ -64,8 +66,15 @@ func Start(c Config) (*Cluster, error) {
 		if c.Hear != nil {
 			hear = func(lane string, n env.Note) { c.Hear(id, lane, n) }
 		}
-		cluster.Brokers = append(cluster.Brokers, StartBroker(BrokerConfig{ID: id, Listener: listeners[i], Props: c.Props,
-			Address: address, Dial: dial, Recorder: cluster.Recorder, Hear: hear}))
+		cluster.Brokers = append(cluster.Brokers, StartBroker(BrokerConfig{
+			ID:       id,
+			Listener: listeners[i],
+			Props:    c.Props,
+			Address:  address,
+			Dial:     dial,
+			Recorder: cluster.Recorder,
+			Hear:     hear,
+		}))
 	}
 	return cluster, nil
 }
@@ -115,7 +124,8 @@ func closeAll(listeners []net.Listener) {
 	}
 }
 
-// Controller is the broker of this cluster that takes itself for the controller, nil when none does.
+// Controller is the broker of this cluster that takes itself for the controller, nil when none
+// does.
 func (c *Cluster) Controller() *Broker {
 	for _, b := range c.Brokers {
 		active := false
@@ -143,9 +153,9 @@ const (
 	cutLimit  = 5 * time.Second
 )
 
-// Stop shuts the brokers down as SIGTERM does, the controller last, so that it can relieve the others of their
-// leaderships, and returns when all have ended. A broker that cannot end because ZooKeeper is gone is killed; the error
-// names it and wraps zkreal.ErrServer.
+// Stop shuts the brokers down as SIGTERM does, the controller last, so that it can relieve the
+// others of their leaderships, and returns when all have ended. A broker that cannot end because
+// ZooKeeper is gone is killed; the error names it and wraps zkreal.ErrServer.
 func (c *Cluster) Stop() error {
 	last := c.Controller()
 	var all sync.WaitGroup
@@ -180,6 +190,7 @@ func (b *Broker) stop() error {
 		case <-limit.C:
 		}
 		b.Kill()
-		return fmt.Errorf("%w: broker %s could not shut down and was killed; its session is left to expire", zkreal.ErrServer, b.name)
+		return fmt.Errorf("%w: broker %s could not shut down and was killed; its session is left to expire",
+			zkreal.ErrServer, b.name)
 	}
 }

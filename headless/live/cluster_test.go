@@ -46,8 +46,12 @@ func (f *file) Write(p []byte) (int, error) {
 func start(t *testing.T, ids ...kafka.BrokerID) (*Cluster, *file) {
 	t.Helper()
 	f := &file{}
-	c, err := Start(Config{Brokers: ids, Record: func() (*Recorder, error) { return NewRecorder(f, "test") }, Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "10",
-		"replica.fetch.backoff.ms": "20", "zookeeper.session.timeout.ms": "4000"}})
+	c, err := Start(Config{
+		Brokers: ids,
+		Record:  func() (*Recorder, error) { return NewRecorder(f, "test") },
+		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "10",
+			"replica.fetch.backoff.ms": "20", "zookeeper.session.timeout.ms": "4000"},
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = c.Stop() })
 	eventually(t, "all run", func() bool {
@@ -82,7 +86,8 @@ func actives(c *Cluster) (n int) {
 func ask(t *testing.T, b *Broker, r request.Request) request.Response {
 	t.Helper()
 	at := b.wire.Addr().(*net.TCPAddr)
-	c := kafkawire.Dial(net.JoinHostPort("127.0.0.1", strconv.Itoa(at.Port)), kafkawire.Options{ClientID: "admin", AskVersions: true})
+	c := kafkawire.Dial(net.JoinHostPort("127.0.0.1", strconv.Itoa(at.Port)),
+		kafkawire.Options{ClientID: "admin", AskVersions: true})
 	defer c.Close()
 	answers := make(chan request.Response, 1)
 	c.Send(1, r, func(answer request.Response, err error) {
@@ -111,8 +116,12 @@ var t0, t1 = kafka.TopicPartition{Topic: "t"}, kafka.TopicPartition{Topic: "t", 
 
 func createTopic(t *testing.T, c *Cluster) {
 	t.Helper()
-	answer := ask(t, c.Controller(), request.CreateTopics{Topics: []request.NewTopic{{Name: "t", NumPartitions: -1, ReplicationFactor: -1,
-		Assignment: [][]kafka.BrokerID{{1, 2, 3}, {2, 3, 1}}}}})
+	answer := ask(t, c.Controller(), request.CreateTopics{Topics: []request.NewTopic{{
+		Name:              "t",
+		NumPartitions:     -1,
+		ReplicationFactor: -1,
+		Assignment:        [][]kafka.BrokerID{{1, 2, 3}, {2, 3, 1}},
+	}}})
 	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: "t"}}}, answer)
 	eventually(t, "every replica is hosted", func() bool {
 		for i, b := range c.Brokers {
@@ -146,9 +155,10 @@ func read(t *testing.T, c *Cluster, f *file) *trace.Trace {
 	return tr
 }
 
-// Three brokers elect exactly one controller; a topic is created over the wire; all its replicas are online, in the
-// brokers, in the controller's context and in the recording. Every step but the first of a process, what an outside
-// client asks for and what other clients wrote has a cause before it.
+// Three brokers elect exactly one controller; a topic is created over the wire; all its replicas
+// are online, in the brokers, in the controller's context and in the recording. Every step but the
+// first of a process, what an outside client asks for and what other clients wrote has a cause
+// before it.
 func TestThreeBrokers(t *testing.T) {
 	c, f := start(t, 1, 2, 3)
 	require.Equal(t, 1, actives(c))
@@ -158,7 +168,8 @@ func TestThreeBrokers(t *testing.T) {
 	if other == c.Controller() {
 		other = c.Brokers[1]
 	}
-	refused := ask(t, other, request.CreateTopics{Topics: []request.NewTopic{{Name: "u", NumPartitions: 1, ReplicationFactor: 1}}})
+	refused := ask(t, other,
+		request.CreateTopics{Topics: []request.NewTopic{{Name: "u", NumPartitions: 1, ReplicationFactor: 1}}})
 	require.Equal(t, kafka.NOT_CONTROLLER, refused.(request.TopicResponse).Topics[0].Error)
 
 	tr := read(t, c, f)
@@ -227,7 +238,8 @@ func withoutTopicID(data string) string {
 	return data[:i] + data[i+len(`"topic_id":"`)+22+len(`",`):]
 }
 
-// A controller that dies without a word is followed by another when its session expires; what it led moves.
+// A controller that dies without a word is followed by another when its session expires; what it
+// led moves.
 func TestControllerDies(t *testing.T) {
 	c, f := start(t, 1, 2, 3)
 	createTopic(t, c)
@@ -243,7 +255,8 @@ func TestControllerDies(t *testing.T) {
 	eventually(t, "no partition is led by the dead", func() bool {
 		for _, b := range c.Brokers {
 			for _, tp := range []kafka.TopicPartition{t0, t1} {
-				if id, _ := strconv.Atoi(dead.name); b != dead && (hosts(b, tp, broker.RoleFollower, kafka.BrokerID(id))) {
+				if id, _ := strconv.Atoi(dead.name); b != dead &&
+					(hosts(b, tp, broker.RoleFollower, kafka.BrokerID(id))) {
 					return false
 				}
 			}
@@ -283,7 +296,11 @@ func TestStartRefuses(t *testing.T) {
 	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ListenBase: port - 1, Record: untouched})
 	require.ErrorIs(t, err, ErrPort)
 	require.ErrorContains(t, err, "broker 1: cannot listen: ")
-	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, Props: map[string]string{"num.partitions": "many"}, Record: untouched})
+	_, err = Start(Config{
+		Brokers: []kafka.BrokerID{1},
+		Props:   map[string]string{"num.partitions": "many"},
+		Record:  untouched,
+	})
 	require.EqualError(t, err, "invalid value many for configuration num.partitions: not a number of this type")
 	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ZK: "127.0.0.1:" + strconv.Itoa(port-1) + "/x/"})
 	require.ErrorContains(t, err, "the chroot /x/ is not a path")

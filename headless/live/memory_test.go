@@ -111,7 +111,8 @@ func TestHugePartitionCountIsRejected(t *testing.T) {
 	c, _ := start(t, 1, 2, 3)
 	createTopic(t, c)
 	for _, r := range []request.Request{
-		request.CreateTopics{Topics: []request.NewTopic{{Name: "u", NumPartitions: math.MaxInt32, ReplicationFactor: 1}}},
+		request.CreateTopics{Topics: []request.NewTopic{{Name: "u", NumPartitions: math.MaxInt32,
+			ReplicationFactor: 1}}},
 		request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t", Count: math.MaxInt32}}},
 	} {
 		response := ask(t, c.Controller(), r).(request.TopicResponse)

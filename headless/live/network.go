@@ -11,7 +11,8 @@ import (
 	"controllerscope/headless/kafkawire"
 )
 
-// network is a process's request.Net: one connection per request.Conn, requests named on the wire by one counter.
+// network is a process's request.Net: one connection per request.Conn, requests named on the wire
+// by one counter.
 type network struct {
 	p     *Process
 	conns map[request.Conn]*kafkawire.Client
@@ -22,8 +23,8 @@ func newNetwork(p *Process) *network {
 	return &network{p: p, conns: map[request.Conn]*kafkawire.Client{}}
 }
 
-// clientID is what the process calls itself. Kafka: the client ids of ControllerChannelManager, AlterIsrManager,
-// ReplicaFetcherBlockingSend and KafkaServer.controlledShutdown.
+// clientID is what the process calls itself. Kafka: the client ids of ControllerChannelManager,
+// AlterIsrManager, ReplicaFetcherBlockingSend and KafkaServer.controlledShutdown.
 func (n *network) clientID(c request.Conn) string {
 	switch c.Purpose {
 	case "alterisr":
@@ -43,7 +44,15 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 		n.conns[c] = client
 	}
 	n.last++
-	x := &outgoing{n: n, conn: c, client: client, id: id, kind: r.Kind(), key: n.clientID(c) + "/" + strconv.Itoa(int(n.last)), done: done}
+	x := &outgoing{
+		n:      n,
+		conn:   c,
+		client: client,
+		id:     id,
+		kind:   r.Kind(),
+		key:    n.clientID(c) + "/" + strconv.Itoa(int(n.last)),
+		done:   done,
+	}
 	x.at = n.p.at.fork(x.lane())
 	if n.p.Tracing() {
 		n.p.on(&x.at, func() {
@@ -56,7 +65,8 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 	client.Send(n.last, r, x.answered)
 }
 
-// Drop implements request.Net: the connection goes once everything has been sent; answers are not heard any more.
+// Drop implements request.Net: the connection goes once everything has been sent; answers are not
+// heard any more.
 func (n *network) Drop(c request.Conn) {
 	if client := n.conns[c]; client != nil {
 		delete(n.conns, c)
@@ -78,7 +88,8 @@ func correlation(n int32) env.IDs { return env.IDs{Correlation: env.Correlation(
 func epochs(r request.Request) []env.Arg {
 	if c, ok := r.(request.ControlRequest); ok {
 		h := c.Header()
-		return []env.Arg{env.A("controllerEpoch", env.Int(h.ControllerEpoch)), env.A("brokerEpoch", env.Zxid(h.BrokerEpoch))}
+		return []env.Arg{env.A("controllerEpoch", env.Int(h.ControllerEpoch)),
+			env.A("brokerEpoch", env.Zxid(h.BrokerEpoch))}
 	}
 	return nil
 }
@@ -133,8 +144,8 @@ func senderOf(clientID string) string {
 	return clientID
 }
 
-// incoming is a request that came in. One that left from a process of the same recorder keeps its place in the document;
-// one of another is there from its arrival to its answer.
+// incoming is a request that came in. One that left from a process of the same recorder keeps its
+// place in the document; one of another is there from its arrival to its answer.
 type incoming struct {
 	p     *Process
 	to    kafka.BrokerID
@@ -175,10 +186,16 @@ func (x *incoming) reply(answer request.Response) {
 	case x.own:
 		x.p.recorder.answered(x.wire.From+"/"+strconv.Itoa(int(x.wire.Correlation)), x.p.at.prev)
 	case x.p.Tracing():
-		x.p.Note(env.Note{Kind: env.Resp, Lane: x.place.lane, Entity: x.wire.Request.Kind() + " " + x.place.id, Msg: "net.response",
-			IDs: correlation(x.wire.Correlation), Args: []env.Arg{env.A("kind", x.wire.Request.Kind()), env.A("from", env.Int(x.to)),
+		x.p.Note(env.Note{
+			Kind:   env.Resp,
+			Lane:   x.place.lane,
+			Entity: x.wire.Request.Kind() + " " + x.place.id,
+			Msg:    "net.response",
+			IDs:    correlation(x.wire.Correlation),
+			Args: []env.Arg{env.A("kind", x.wire.Request.Kind()), env.A("from", env.Int(x.to)),
 				env.A("error", answer.TopError().Error())},
-			Changes: []env.Change{env.Unset("lane", x.place.lane, x.place.id)}})
+			Changes: []env.Change{env.Unset("lane", x.place.lane, x.place.id)},
+		})
 	}
 	x.wire.Reply(answer)
 }

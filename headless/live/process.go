@@ -12,8 +12,8 @@ import (
 	"controllerscope/headless/internal/redact"
 )
 
-// Hear hears every note of a process with the lane that it comes from, under the process's lock; it must not block. nil is
-// nobody. The note is redacted and has no Changes.
+// Hear hears every note of a process with the lane that it comes from, under the process's lock; it
+// must not block. nil is nobody. The note is redacted and has no Changes.
 type Hear func(lane string, n env.Note)
 
 // Process is one running process. It implements env.Env.
@@ -70,7 +70,8 @@ func (p *Process) on(at *cursor, f func()) {
 	p.at = before
 }
 
-// leave gives the lock up while f runs, in a thread. A process that has ended meanwhile keeps the thread.
+// leave gives the lock up while f runs, in a thread. A process that has ended meanwhile keeps the
+// thread.
 func (p *Process) leave(f func()) {
 	own := p.at
 	f()

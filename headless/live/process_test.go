@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/env"
 )
 
-// A thread sees what other threads of its process did before it waited, and nobody runs while it runs.
+// A thread sees what other threads of its process did before it waited, and nobody runs while it
+// runs.
 func TestThreadsTakeTurns(t *testing.T) {
 	p := newProcess("1", nil, nil)
 	done := make(chan []int)
@@ -35,7 +36,8 @@ func TestThreadsTakeTurns(t *testing.T) {
 	}
 }
 
-// Timers fire once, in a callback; a cancelled one never does, nor does any in a process that has ended.
+// Timers fire once, in a callback; a cancelled one never does, nor does any in a process that has
+// ended.
 func TestTimers(t *testing.T) {
 	p := newProcess("1", nil, nil)
 	fired := make(chan string, 10)

@@ -13,8 +13,8 @@ import (
 	"controllerscope/headless/internal/redact"
 )
 
-// Recorder makes one trace of the notes of several processes and writes it as it comes, as JSON lines. A nil Recorder
-// records nothing.
+// Recorder makes one trace of the notes of several processes and writes it as it comes, as JSON
+// lines. A nil Recorder records nothing.
 type Recorder struct {
 	started time.Time
 
@@ -40,7 +40,13 @@ type sent struct {
 
 // NewRecorder writes the header of a trace; setup says how the cluster was started.
 func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
-	r := &Recorder{started: time.Now(), trace: trace.NewRecorder(), seen: map[string]int64{}, sent: map[string]sent{}, out: out}
+	r := &Recorder{
+		started: time.Now(),
+		trace:   trace.NewRecorder(),
+		seen:    map[string]int64{},
+		sent:    map[string]sent{},
+		out:     out,
+	}
 	r.trace.Project = view.New().Project
 	r.trace.Forget = true
 	r.trace.Sink = r.write
@@ -141,8 +147,9 @@ func (c *cursor) after(steps []int) {
 	}
 }
 
-// left remembers a request that leaves, arrived finds it when it comes to another process of this recorder, answered keeps
-// the step that its answer comes from, and back forgets it and returns that step.
+// left remembers a request that leaves, arrived finds it when it comes to another process of this
+// recorder, answered keeps the step that its answer comes from, and back forgets it and returns
+// that step.
 
 func (r *Recorder) left(key, lane, id string, steps []int) {
 	if r == nil || len(steps) == 0 {

@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/zk/zkreal"
 )
 
-// connector makes a process's sessions. It keeps their network connections, so that they can break with the process.
+// connector makes a process's sessions. It keeps their network connections, so that they can break
+// with the process.
 type connector struct {
 	p     *Process
 	real  *zkreal.Connector
@@ -57,7 +58,14 @@ func (c *connector) dial(dial zkreal.Dialer, network, address string, timeout ti
 
 // Open implements zk.Connector.
 func (c *connector) Open(owner zk.Owner, o zk.Options) zk.Session {
-	s := &session{p: c.p, batch: c.batch, owner: owner, timeout: o.TimeoutMS, armed: map[watchKey]bool{}, fired: map[watchKey]bool{}}
+	s := &session{
+		p:       c.p,
+		batch:   c.batch,
+		owner:   owner,
+		timeout: o.TimeoutMS,
+		armed:   map[watchKey]bool{},
+		fired:   map[watchKey]bool{},
+	}
 	c.sessions = append(c.sessions, s)
 	s.real = c.real.Open(s, o)
 	return s
@@ -71,7 +79,8 @@ func (c *connector) connected() bool {
 	return n > 0 && c.sessions[n-1].real.State() == zk.Connected
 }
 
-// sever breaks all connections without a word to the server, so that a session that is still open is left to expire.
+// sever breaks all connections without a word to the server, so that a session that is still open
+// is left to expire.
 func (c *connector) sever() {
 	c.mu.Lock()
 	c.dead = true
@@ -94,7 +103,8 @@ type watchKey struct {
 	kind zk.WatchKind
 }
 
-// session records what a session of the real client does. It stands between the client and the session's owner.
+// session records what a session of the real client does. It stands between the client and the
+// session's owner.
 type session struct {
 	p       *Process
 	batch   func(lane string, ops []zk.Op, began time.Time)
@@ -211,8 +221,15 @@ func (s *session) Interested(path string, kind zk.WatchKind) bool {
 
 func (s *session) note(kind env.Kind, msg string, changes []env.Change, args ...env.Arg) {
 	if s.p.Tracing() {
-		s.p.Note(env.Note{Kind: kind, Lane: "zk", Entity: "session " + s.p.name, Msg: msg, Changes: changes, IDs: s.ids(),
-			Args: append([]env.Arg{env.A("client", s.p.name)}, args...)})
+		s.p.Note(env.Note{
+			Kind:    kind,
+			Lane:    "zk",
+			Entity:  "session " + s.p.name,
+			Msg:     msg,
+			Changes: changes,
+			IDs:     s.ids(),
+			Args:    append([]env.Arg{env.A("client", s.p.name)}, args...),
+		})
 	}
 }
 

@@ -7,8 +7,17 @@ import (
 	"controllerscope/core/zk"
 )
 
-var opKinds = map[zk.Kind]env.Kind{zk.Create: env.ZkCreate, zk.Delete: env.ZkDelete, zk.Set: env.ZkSet, zk.Multi: env.ZkMulti,
-	zk.Exists: env.ZkRead, zk.Get: env.ZkRead, zk.Children: env.ZkRead, zk.Sync: env.ZkRead, zk.Check: env.ZkCheck}
+var opKinds = map[zk.Kind]env.Kind{
+	zk.Create:   env.ZkCreate,
+	zk.Delete:   env.ZkDelete,
+	zk.Set:      env.ZkSet,
+	zk.Multi:    env.ZkMulti,
+	zk.Exists:   env.ZkRead,
+	zk.Get:      env.ZkRead,
+	zk.Children: env.ZkRead,
+	zk.Sync:     env.ZkRead,
+	zk.Check:    env.ZkCheck,
+}
 
 // noteOp records an answered request and what it tells of ZooKeeper.
 func (s *session) noteOp(op zk.Op, r zk.Result) {
@@ -59,7 +68,8 @@ func (s *session) noteArmed(op zk.Op, r zk.Result) {
 		Changes: []env.Change{env.Set(true, s.watchPath(key)...)}})
 }
 
-// learn records a note with what its answer tells of nodes, where the document does not know better.
+// learn records a note with what its answer tells of nodes, where the document does not know
+// better.
 func (r *Recorder) learn(at *cursor, n env.Note, op zk.Op, res zk.Result, session string) {
 	if r == nil {
 		return
@@ -84,7 +94,8 @@ func (r *Recorder) learn(at *cursor, n env.Note, op zk.Op, res zk.Result, sessio
 
 // newer reports whether an answer knows a node's later state, and remembers that it does.
 func (r *Recorder) newer(path string, zxid int64) bool {
-	if path == "/" || path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/") || zxid < r.seen[path] || zxid == 0 {
+	if path == "/" || path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/") ||
+		zxid < r.seen[path] || zxid == 0 {
 		return false
 	}
 	r.seen[path] = zxid
@@ -148,7 +159,8 @@ func data(path string, value []byte) env.Change {
 	return env.Set(string(value), "zk", path, "data")
 }
 
-// created is a new node: version 0, its transaction, its owner; when it was made only the server knows.
+// created is a new node: version 0, its transaction, its owner; when it was made only the server
+// knows.
 func created(op zk.Op, res zk.Result, session string) []env.Change {
 	stat := zk.Stat{Czxid: res.Zxid, Mzxid: res.Zxid, Pzxid: res.Zxid}
 	changes := append([]env.Change{env.Unset("zk", res.Path)}, leaves(res.Path, stat)...)
@@ -161,7 +173,8 @@ func created(op zk.Op, res zk.Result, session string) []env.Change {
 // leaves spells out a Stat, times where it has them.
 func leaves(path string, s zk.Stat) []env.Change {
 	leaf := func(name string, v any) env.Change { return env.Change{Path: env.P("zk", path, name), After: v} }
-	out := []env.Change{leaf("version", env.Int(s.Version)), leaf("cversion", env.Int(s.Cversion)), leaf("aversion", env.Int(s.Aversion)),
+	out := []env.Change{leaf("version", env.Int(s.Version)), leaf("cversion", env.Int(s.Cversion)),
+		leaf("aversion", env.Int(s.Aversion)),
 		leaf("czxid", env.Zxid(s.Czxid)), leaf("mzxid", env.Zxid(s.Mzxid)), leaf("pzxid", env.Zxid(s.Pzxid))}
 	if s.Ctime != 0 {
 		out = append(out, leaf("ctime", env.Time(s.Ctime)), leaf("mtime", env.Time(s.Mtime)))

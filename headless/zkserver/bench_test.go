@@ -15,8 +15,9 @@ import (
 	"controllerscope/headless/internal/zkensemble"
 )
 
-// BenchmarkPipelined makes the same calls through one go-zookeeper client, from 64 goroutines, to a real standalone server
-// and to the emulator over TCP and over a pipe: compare the three lines of each call.
+// BenchmarkPipelined makes the same calls through one go-zookeeper client, from 64 goroutines, to a
+// real standalone server and to the emulator over TCP and over a pipe: compare the three lines of
+// each call.
 func BenchmarkPipelined(b *testing.B) {
 	real := zkensemble.ForTest(b, zkensemble.Options{}).Connect()
 	s := New(zkmem.New(zkmem.Options{}), Options{})

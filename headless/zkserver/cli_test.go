@@ -43,7 +43,8 @@ close
 quit
 `
 
-// TestZooKeepersShell runs the same script against a real server and the emulator: its output must not differ.
+// TestZooKeepersShell runs the same script against a real server and the emulator: its output must
+// not differ.
 func TestZooKeepersShell(t *testing.T) {
 	real := zkensemble.ForTest(t, zkensemble.Options{})
 	s := newServer(t)
@@ -59,14 +60,16 @@ func TestZooKeepersShell(t *testing.T) {
 }
 
 // unstable are the parts of the shell's output that differ from run to run.
-var unstable = regexp.MustCompile(`(?m)^(\d{4}-\d\d-\d\d .*|[cm]time = [A-Z].*|Connecting to .*|ephemeralOwner = 0x.+)\n`)
+var unstable = regexp.MustCompile(
+	`(?m)^(\d{4}-\d\d-\d\d .*|[cm]time = [A-Z].*|Connecting to .*|ephemeralOwner = 0x.+)\n`)
 
-// shell runs the script and returns what it prints, without log lines, times and addresses; watch events apart, since the
-// shell prints them from a thread of their own.
+// shell runs the script and returns what it prints, without log lines, times and addresses; watch
+// events apart, since the shell prints them from a thread of their own.
 func shell(t *testing.T, address string) (lines, events []string) {
 	ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "java", "-cp", zkensemble.Jar, "org.apache.zookeeper.ZooKeeperMain", "-waitforconnection", "-server", address)
+	cmd := exec.CommandContext(ctx, "java", "-cp", zkensemble.Jar, "org.apache.zookeeper.ZooKeeperMain",
+		"-waitforconnection", "-server", address)
 	cmd.Stdin = strings.NewReader(cliScript)
 	out, _ := cmd.CombinedOutput() // its exit code is that of the last command
 	for _, line := range strings.Split(unstable.ReplaceAllString(string(out), ""), "\n") {

@@ -20,7 +20,8 @@ const commandUsage = `usage: headless zookeeper [--listen host:port] [--tick MS]
 Serves the emulator to any ZooKeeper client until interrupted. It starts empty and keeps everything in memory.
 `
 
-// Command is headless zookeeper: 0 after an interrupt, 2 usage, 3 if it cannot listen or its store failed.
+// Command is headless zookeeper: 0 after an interrupt, 2 usage, 3 if it cannot listen or its store
+// failed.
 func Command(args []string, out, errw io.Writer) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -44,11 +45,15 @@ func command(ctx context.Context, args []string, out, errw io.Writer) int {
 		return 2
 	}
 	if len(rest) > 0 || *tick < 1 || *tick > 1_000_000 || *longest < 0 || *longest > 1_000_000_000 {
-		fmt.Fprintf(errw, "zookeeper: no further argument is wanted; --tick is 1 to 1000000 ms, --max-session 0 to 1000000000\n%s", commandUsage)
+		fmt.Fprintf(errw,
+			"zookeeper: no further argument is wanted; --tick is 1 to 1000000 ms, --max-session 0 "+
+				"to 1000000000\n%s", commandUsage)
 		return 2
 	}
 	if *listen == "" {
-		fmt.Fprintln(errw, "zookeeper: --listen is empty, which would be any port of every interface; write host:port, or leave it out for 127.0.0.1:2181")
+		fmt.Fprintln(errw,
+			"zookeeper: --listen is empty, which would be any port of every interface; write "+
+				"host:port, or leave it out for 127.0.0.1:2181")
 		return 2
 	}
 	l, err := net.Listen("tcp", *listen)
@@ -60,7 +65,8 @@ func command(ctx context.Context, args []string, out, errw io.Writer) int {
 		}
 		return 3
 	}
-	s := New(zkmem.New(zkmem.Options{TickMS: int32(*tick), ExtendedTypes: *extended}), Options{TickMS: int32(*tick), MaxSessionMS: int32(*longest)})
+	s := New(zkmem.New(zkmem.Options{TickMS: int32(*tick), ExtendedTypes: *extended}),
+		Options{TickMS: int32(*tick), MaxSessionMS: int32(*longest)})
 	fmt.Fprintf(out, "ZooKeeper %s on %s\n", Version, l.Addr())
 	done := make(chan error, 1)
 	go func() { done <- s.Serve(l) }()

@@ -13,9 +13,11 @@ import (
 )
 
 const (
-	// handshakeTimeout is how long a connection may stay without a session (NIOServerCnxnFactory's default).
+	// handshakeTimeout is how long a connection may stay without a session (NIOServerCnxnFactory's
+	// default).
 	handshakeTimeout = 10 * time.Second
-	// maxQueued is how many bytes of answers may wait for a client before its further requests wait too.
+	// maxQueued is how many bytes of answers may wait for a client before its further requests wait
+	// too.
 	maxQueued = 4 << 20
 )
 
@@ -67,8 +69,8 @@ func (c *conn) sendRaw(text string) {
 	c.wake.Broadcast()
 }
 
-// finish closes the connection after what is queued has been written, which a client that does not read cannot delay
-// for ever.
+// finish closes the connection after what is queued has been written, which a client that does not
+// read cannot delay for ever.
 func (c *conn) finish() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -122,7 +124,8 @@ func (c *conn) room() bool {
 	return !c.finished && !c.aborted
 }
 
-// read is the goroutine that takes packets. Whatever is wrong with them ends this connection and nothing else.
+// read is the goroutine that takes packets. Whatever is wrong with them ends this connection and
+// nothing else.
 func (c *conn) read() {
 	defer c.server.running.Done()
 	defer c.server.dropped(c)

@@ -21,7 +21,8 @@ func TestFrameMemoryFollowsBytesReceived(t *testing.T) {
 			if i%2 == 0 {
 				c.connect(jute.ConnectRequest{TimeoutMS: 4000})
 			}
-			// The pipe is unbuffered: once the second write returns, the server is reading the body.
+			// The pipe is unbuffered: once the second write returns, the server is reading the
+			// body.
 			for _, data := range [][]byte{jute.AppendInt(nil, jute.MaxFrame), {0}} {
 				_, err := c.Write(data)
 				require.NoError(t, err)

@@ -43,7 +43,8 @@ func (s *Server) connect(c *conn, r jute.ConnectRequest) error {
 	return nil
 }
 
-// open gives the connection its session; nil without an error means that there is none to resume. The lock is held.
+// open gives the connection its session; nil without an error means that there is none to resume.
+// The lock is held.
 func (s *Server) open(c *conn, r jute.ConnectRequest) (*session, error) {
 	at, timeout := now(), s.negotiate(r.TimeoutMS)
 	ses := s.sessions[r.SessionID]
@@ -82,7 +83,8 @@ func (s *Server) open(c *conn, r jute.ConnectRequest) (*session, error) {
 	return ses, nil
 }
 
-// detach takes a session's connection away, if it has one: its watches go, the session stays. The lock is held.
+// detach takes a session's connection away, if it has one: its watches go, the session stays. The
+// lock is held.
 func (s *Server) detach(ses *session) error {
 	if ses.conn == nil {
 		return nil

@@ -1,10 +1,11 @@
-// Package zkserver puts ZooKeeper's wire protocol in front of a zk.Store: over TCP for any client, over net.Pipe for one
-// in the same process. Sessions live by the wall clock here, with ZooKeeper's ticks.
+// Package zkserver puts ZooKeeper's wire protocol in front of a zk.Store: over TCP for any client,
+// over net.Pipe for one in the same process. Sessions live by the wall clock here, with ZooKeeper's
+// ticks.
 //
-// One lock orders everything, as a standalone server's request pipeline does: a request is applied and its watch events
-// and its answer are queued at their connections under it, so each client sees events before the answers that show the
-// change. Every connection has a goroutine that reads and one that writes; neither ever holds the lock while it waits
-// for the network.
+// One lock orders everything, as a standalone server's request pipeline does: a request is applied
+// and its watch events and its answer are queued at their connections under it, so each client sees
+// events before the answers that show the change. Every connection has a goroutine that reads and
+// one that writes; neither ever holds the lock while it waits for the network.
 package zkserver
 
 import (
@@ -107,8 +108,8 @@ func (s *Server) Serve(l net.Listener) error {
 	}
 }
 
-// Dial gives the client's end of a new connection in this process. net.Pipe has no buffer: a client must read and write
-// in different goroutines, as every ZooKeeper client does.
+// Dial gives the client's end of a new connection in this process. net.Pipe has no buffer: a client
+// must read and write in different goroutines, as every ZooKeeper client does.
 func (s *Server) Dial() (net.Conn, error) {
 	client, server := net.Pipe()
 	if !s.ServeConn(server) {
@@ -131,7 +132,8 @@ func (c pipeConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// ServeConn serves one connection in the background and closes it at the end; false means that the server is closed.
+// ServeConn serves one connection in the background and closes it at the end; false means that the
+// server is closed.
 func (s *Server) ServeConn(nc net.Conn) bool {
 	c := newConn(s, nc)
 	s.mu.Lock()
@@ -147,7 +149,8 @@ func (s *Server) ServeConn(nc net.Conn) bool {
 	return true
 }
 
-// Close ends every connection and releases the store. Sessions are not expired: the server just stops.
+// Close ends every connection and releases the store. Sessions are not expired: the server just
+// stops.
 func (s *Server) Close() error {
 	s.mu.Lock()
 	if s.closed {
@@ -167,14 +170,16 @@ func (s *Server) Close() error {
 	return errors.Join(s.fault, s.store.Shutdown())
 }
 
-// Err is what the Store failed with; after that the server has closed every connection and takes no new one.
+// Err is what the Store failed with; after that the server has closed every connection and takes no
+// new one.
 func (s *Server) Err() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.fault
 }
 
-// failed stops everything after the Store itself failed: no answer would be true any more. The lock is held.
+// failed stops everything after the Store itself failed: no answer would be true any more. The lock
+// is held.
 func (s *Server) failed(err error) {
 	if s.fault == nil {
 		s.fault = err
@@ -261,7 +266,8 @@ func (s *Server) saw(zxid int64) {
 	}
 }
 
-// touch moves a session's end to the first tick boundary after its timeout (ExpiryQueue.update). The lock is held.
+// touch moves a session's end to the first tick boundary after its timeout (ExpiryQueue.update).
+// The lock is held.
 func (s *Server) touch(ses *session, at int64) {
 	tick := int64(s.opts.TickMS)
 	ses.expires = ((at+int64(ses.timeoutMS))/tick + 1) * tick

@@ -87,20 +87,35 @@ func TestConnectAndResume(t *testing.T) {
 	assert.True(t, first.HasReadOnly)
 	assert.Equal(t, int32(2*testTickMS), first.TimeoutMS) // 2 ticks at least
 	assert.NotZero(t, first.SessionID)
-	_, made := a.ask(jute.Request{Xid: 1, Code: jute.OpCreate, Op: zk.Op{Kind: zk.Create, Path: "/e", Mode: zk.Ephemeral}})
+	_, made := a.ask(jute.Request{
+		Xid:  1,
+		Code: jute.OpCreate,
+		Op:   zk.Op{Kind: zk.Create, Path: "/e", Mode: zk.Ephemeral},
+	})
 	assert.Equal(t, zk.OK, made.Err)
 
-	// The same session on a second connection: its old one is closed, the timeout negotiated anew, no zxid taken.
+	// The same session on a second connection: its old one is closed, the timeout negotiated anew,
+	// no zxid taken.
 	b := dialRaw(t, s)
-	resume := jute.ConnectRequest{TimeoutMS: 1 << 30, SessionID: first.SessionID, Password: first.Password, LastZxidSeen: 2}
+	resume := jute.ConnectRequest{
+		TimeoutMS:    1 << 30,
+		SessionID:    first.SessionID,
+		Password:     first.Password,
+		LastZxidSeen: 2,
+	}
 	again := b.connect(resume)
-	assert.Equal(t, jute.ConnectResponse{TimeoutMS: 20 * testTickMS, SessionID: first.SessionID, Password: first.Password}, again)
+	assert.Equal(t, jute.ConnectResponse{
+		TimeoutMS: 20 * testTickMS,
+		SessionID: first.SessionID,
+		Password:  first.Password,
+	}, again)
 	a.closed()
 	h, seen := b.ask(jute.Request{Xid: 1, Code: jute.OpExists, Op: zk.Op{Kind: zk.Exists, Path: "/e"}})
 	assert.Equal(t, int64(2), h.Zxid)
 	assert.Equal(t, first.SessionID, seen.Stat.EphemeralOwner)
 
-	// A wrong password gets no session and closes the real holder's connection, not its session (reference, 6.2).
+	// A wrong password gets no session and closes the real holder's connection, not its session
+	// (reference, 6.2).
 	c := dialRaw(t, s)
 	wrong := resume
 	wrong.Password = make([]byte, 16)
@@ -126,7 +141,8 @@ func TestClientThatHasSeenMore(t *testing.T) {
 	c.closed()
 }
 
-// TestExpiry has a session expire at the end of a tick, not before its timeout, and another hear of it.
+// TestExpiry has a session expire at the end of a tick, not before its timeout, and another hear of
+// it.
 func TestExpiry(t *testing.T) {
 	s := newServer(t)
 	a, b := dialRaw(t, s), dialRaw(t, s)
@@ -203,18 +219,24 @@ func TestUnknownRequests(t *testing.T) {
 	}
 }
 
-// TestSlowReader has a client that sends without reading: the server stops reading from it, and others go on.
+// TestSlowReader has a client that sends without reading: the server stops reading from it, and
+// others go on.
 func TestSlowReader(t *testing.T) {
 	s := newServer(t)
 	slow, other := dialRaw(t, s), dialRaw(t, s)
 	slow.connect(jute.ConnectRequest{TimeoutMS: 20 * testTickMS})
 	other.connect(jute.ConnectRequest{TimeoutMS: 20 * testTickMS})
-	_, made := other.ask(jute.Request{Xid: 1, Code: jute.OpCreate, Op: zk.Op{Kind: zk.Create, Path: "/big", Data: make([]byte, 1_000_000)}})
+	_, made := other.ask(jute.Request{
+		Xid:  1,
+		Code: jute.OpCreate,
+		Op:   zk.Op{Kind: zk.Create, Path: "/big", Data: make([]byte, 1_000_000)},
+	})
 	require.Equal(t, zk.OK, made.Err)
 	sent := make(chan int, 1)
 	go func() {
 		n := 0
-		get := jute.EndFrame(jute.Request{Code: jute.OpGetData, Op: zk.Op{Kind: zk.Get, Path: "/big"}}.Append(jute.BeginFrame(nil)), 0)
+		get := jute.EndFrame(jute.Request{Code: jute.OpGetData,
+			Op: zk.Op{Kind: zk.Get, Path: "/big"}}.Append(jute.BeginFrame(nil)), 0)
 		_ = slow.SetWriteDeadline(time.Now().Add(300 * time.Millisecond))
 		for n < 1000 {
 			if _, err := slow.Write(get); err != nil {
@@ -224,7 +246,8 @@ func TestSlowReader(t *testing.T) {
 		}
 		sent <- n
 	}()
-	// 1 answer is being written, 5 wait (more than maxQueued), and a few requests stand in the reader's buffer.
+	// 1 answer is being written, 5 wait (more than maxQueued), and a few requests stand in the
+	// reader's buffer.
 	assert.Less(t, <-sent, 1000)
 	h, _ := other.ask(jute.Request{Xid: 2, Code: jute.OpExists, Op: zk.Op{Kind: zk.Exists, Path: "/big"}})
 	assert.Equal(t, zk.OK, h.Err)

@@ -14,12 +14,14 @@ import (
 // Version is what the server calls itself: the release it imitates.
 const Version = "3.8.0-controllerscope, built on 2022-02-25 08:49 UTC"
 
-// counters are packets of a connection, or of all since the server started. Watch events and answers both count as sent.
+// counters are packets of a connection, or of all since the server started. Watch events and
+// answers both count as sent.
 type counters struct {
 	received, sent atomic.Int64
 }
 
-// latency is how long requests waited for their answer to be queued, in microseconds, since the server started.
+// latency is how long requests waited for their answer to be queued, in microseconds, since the
+// server started.
 type latency struct {
 	count, total, min, max int64
 }
@@ -86,7 +88,8 @@ func (s *Server) clients() string {
 	return strings.Join(lines, "")
 }
 
-// connected is 1 for a connection with a session, as the server's interest in reading from it is shown.
+// connected is 1 for a connection with a session, as the server's interest in reading from it is
+// shown.
 func connected(c *conn) int {
 	if c.session != nil {
 		return 1
@@ -106,7 +109,8 @@ func (s *Server) sizes() zk.Sizes {
 func (s *Server) summary() string {
 	return fmt.Sprintf("Latency min/avg/max: %d/%s/%d\nReceived: %d\nSent: %d\nConnections: %d\nOutstanding: 0\n"+
 		"Zxid: 0x%x\nMode: standalone\nNode count: %d\n",
-		s.waits.min/1000, s.waits.avgMS(), s.waits.max/1000, s.stats.received.Load(), s.stats.sent.Load(), len(s.conns), s.lastZxid, s.sizes().Nodes)
+		s.waits.min/1000, s.waits.avgMS(), s.waits.max/1000, s.stats.received.Load(),
+		s.stats.sent.Load(), len(s.conns), s.lastZxid, s.sizes().Nodes)
 }
 
 // monitor is mntr: one name and value a line, separated by a tab.

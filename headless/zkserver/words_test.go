@@ -35,7 +35,11 @@ func TestFourLetterWords(t *testing.T) {
 	assert.Equal(t, "dump is not executed because it is not in the whitelist.\n", fourLetters(t, s, "dump"))
 	c := dialRaw(t, s)
 	c.connect(jute.ConnectRequest{TimeoutMS: 2000})
-	c.ask(jute.Request{Xid: 1, Code: jute.OpCreate, Op: zk.Op{Kind: zk.Create, Path: "/e", Data: []byte("abc"), Mode: zk.Ephemeral}})
+	c.ask(jute.Request{
+		Xid:  1,
+		Code: jute.OpCreate,
+		Op:   zk.Op{Kind: zk.Create, Path: "/e", Data: []byte("abc"), Mode: zk.Ephemeral},
+	})
 	c.ask(jute.Request{Xid: 2, Code: jute.OpExists, Op: zk.Op{Kind: zk.Exists, Path: "/x", Watch: true}})
 
 	stat := fourLetters(t, s, "stat")
@@ -51,14 +55,22 @@ func TestFourLetterWords(t *testing.T) {
 		values[name] = value
 	}
 	// A fresh server counts 5 nodes and 44 bytes; /e with abc makes it 6 and 49.
-	for name, want := range map[string]string{"zk_version": Version, "zk_server_state": "standalone", "zk_znode_count": "6",
-		"zk_ephemerals_count": "1", "zk_watch_count": "1", "zk_approximate_data_size": "49", "zk_global_sessions": "1",
-		"zk_outstanding_requests": "0"} {
+	for name, want := range map[string]string{
+		"zk_version":               Version,
+		"zk_server_state":          "standalone",
+		"zk_znode_count":           "6",
+		"zk_ephemerals_count":      "1",
+		"zk_watch_count":           "1",
+		"zk_approximate_data_size": "49",
+		"zk_global_sessions":       "1",
+		"zk_outstanding_requests":  "0",
+	} {
 		assert.Equal(t, want, values[name], name)
 	}
 }
 
-// TestOverTCP has go-zookeeper's own reader of ruok agree. Its reader of srvr knows only the dates of ZooKeeper before 3.6.
+// TestOverTCP has go-zookeeper's own reader of ruok agree. Its reader of srvr knows only the dates
+// of ZooKeeper before 3.6.
 func TestOverTCP(t *testing.T) {
 	s := newServer(t)
 	l, err := net.Listen("tcp", "127.0.0.1:0")

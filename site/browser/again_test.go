@@ -12,9 +12,10 @@ const wasAsked = "document.querySelector('form.predict legend').textContent.trim
 // rightOne is the answer that is right, without what is said of it.
 const rightOne = "document.querySelector('.told .choice.good span').innerText.split('\\n')[0].trim()"
 
-// TestAnotherOneLikeThis answers a question of lesson 10, asks for another one like it until the right answer has been two
-// different ones, and returns: nothing that follows is told before the answer, the core's answer is accepted, other ones are
-// refused, and only the lesson's own answers are remembered.
+// TestAnotherOneLikeThis answers a question of lesson 10, asks for another one like it until the
+// right answer has been two different ones, and returns: nothing that follows is told before the
+// answer, the core's answer is accepted, other ones are refused, and only the lesson's own answers
+// are remembered.
 func TestAnotherOneLikeThis(t *testing.T) {
 	p := ask(t, "10-bounce", "anything", setting{})
 	p.click("form.predict input[value=no]")
@@ -46,7 +47,8 @@ func TestAnotherOneLikeThis(t *testing.T) {
 	p.clean()
 }
 
-// TestAQuestionWithOneAnswerHasNoOther: where the answer is the same in every world there is no button.
+// TestAQuestionWithOneAnswerHasNoOther: where the answer is the same in every world there is no
+// button.
 func TestAQuestionWithOneAnswerHasNoOther(t *testing.T) {
 	p := ask(t, "10-bounce", "second", setting{})
 	p.click("form.predict input[value=no]")
@@ -64,7 +66,9 @@ func TestAnotherValueOnAPhone(t *testing.T) {
 	p.click(".again button:not(:disabled)")
 	p.until("document.querySelector('form.predict input[name=choice]') !== null")
 	require.Contains(t, eval[string](p, wasAsked), "Which ISR is written?")
-	eval[int](p, "(document.querySelector('form.predict input[name=choice]').value = '7', document.querySelector('form.predict .primary').click(), "+drawn+")")
+	eval[int](p,
+		"(document.querySelector('form.predict input[name=choice]').value = '7', "+
+			"document.querySelector('form.predict .primary').click(), "+drawn+")")
 	require.Regexp(t, `^\[\d,\d\]$`, eval[string](p, rightOne))
 	p.clean()
 }

@@ -11,8 +11,8 @@ import (
 	"controllerscope/site/serve"
 )
 
-// stricter serves pages and the worker with a policy of its own beside that of the page, so that the browser itself forbids
-// something.
+// stricter serves pages and the worker with a policy of its own beside that of the page, so that
+// the browser itself forbids something.
 func stricter(t *testing.T, policy string) func(http.ResponseWriter, *http.Request) bool {
 	return func(w http.ResponseWriter, r *http.Request) bool {
 		file, kind := r.URL.Path, "text/javascript"
@@ -28,7 +28,8 @@ func stricter(t *testing.T, policy string) func(http.ResponseWriter, *http.Reque
 	}
 }
 
-// TestWithoutTheCoreRecordingsPlay forbids WASM, then workers: "what if" says why it cannot, and stepping goes on.
+// TestWithoutTheCoreRecordingsPlay forbids WASM, then workers: "what if" says why it cannot, and
+// stepping goes on.
 func TestWithoutTheCoreRecordingsPlay(t *testing.T) {
 	for name, policy := range map[string]string{"wasm": "script-src 'self'", "worker": "worker-src 'none'"} {
 		t.Run(name, func(t *testing.T) {
@@ -36,8 +37,10 @@ func TestWithoutTheCoreRecordingsPlay(t *testing.T) {
 			p.visit("lessons/10-bounce/")
 			p.press("f", false)
 			p.until("document.querySelector('.inspector .err') !== null")
-			require.Regexp(t, `^The simulator could not start \(.+\)\. Lessons still play from recordings\.$`, eval[string](p, "document.querySelector('.inspector .err').innerText"))
-			require.Equal(t, []string{"Try again", "Copy report"}, eval[[]string](p, "[...document.querySelectorAll('.inspector .err + .row2 button')].map(b => b.innerText)"))
+			require.Regexp(t, `^The simulator could not start \(.+\)\. Lessons still play from recordings\.$`,
+				eval[string](p, "document.querySelector('.inspector .err').innerText"))
+			require.Equal(t, []string{"Try again", "Copy report"}, eval[[]string](p,
+				"[...document.querySelectorAll('.inspector .err + .row2 button')].map(b => b.innerText)"))
 			at := eval[int](p, "controllerscopePage.at()")
 			p.press("ArrowRight", false)
 			require.Greater(t, eval[int](p, "controllerscopePage.at()"), at)
@@ -45,7 +48,8 @@ func TestWithoutTheCoreRecordingsPlay(t *testing.T) {
 	}
 }
 
-// TestTheCoreOnItsWay has a worker that never answers: each page that needs the core says what it waits for, and a lesson plays.
+// TestTheCoreOnItsWay has a worker that never answers: each page that needs the core says what it
+// waits for, and a lesson plays.
 func TestTheCoreOnItsWay(t *testing.T) {
 	p := open(t, setting{serve: func(w http.ResponseWriter, r *http.Request) bool {
 		if !strings.Contains(r.URL.Path, "worker-") {
@@ -68,7 +72,8 @@ func TestTheCoreOnItsWay(t *testing.T) {
 			p.press("f", false)
 		}
 		p.until(bar + " === " + quote(words))
-		p.until("document.querySelector('progress.coming').offsetHeight === 2") // its style sheet comes behind the first picture
+		// its style sheet comes behind the first picture
+		p.until("document.querySelector('progress.coming').offsetHeight === 2")
 	}
 	p.visit("lessons/10-bounce/")
 	p.press("f", false)
@@ -93,7 +98,8 @@ func TestACoreThatIsNotThere(t *testing.T) {
 	p.until("document.querySelector('.inspector .err')?.innerText.includes('HTTP 404') === true")
 }
 
-// TestAStoppedCore has a worker whose core panics: the card holds what a report needs, the last state stays.
+// TestAStoppedCore has a worker whose core panics: the card holds what a report needs, the last
+// state stays.
 func TestAStoppedCore(t *testing.T) {
 	const answer = `{"panic":{"message":"partition orders-0 has no assignment","setup":"cluster brokers=0,1,2","script":"broker kill 2","seed":7,"step":41,"stack":""}}`
 	p := open(t, setting{serve: func(w http.ResponseWriter, r *http.Request) bool {
@@ -101,7 +107,8 @@ func TestAStoppedCore(t *testing.T) {
 			return false
 		}
 		w.Header().Set("Content-Type", "text/javascript")
-		fmt.Fprintf(w, "onmessage = e => postMessage({id: e.data.id, json: e.data.op === 'init' ? '{}' : %s});", quote(answer))
+		fmt.Fprintf(w, "onmessage = e => postMessage({id: e.data.id, json: e.data.op === 'init' ? '{}' : %s});",
+			quote(answer))
 		return true
 	}})
 	p.visit("lessons/10-bounce/")
@@ -109,7 +116,8 @@ func TestAStoppedCore(t *testing.T) {
 	p.press("f", false)
 	p.until("document.querySelector('.panic') !== null")
 	card := eval[string](p, "document.querySelector('.panic').innerText")
-	for _, part := range []string{"The core stopped", "partition orders-0 has no assignment", "cluster brokers=0,1,2", "broker kill 2", "seed 7", "step 41", "Copy report"} {
+	for _, part := range []string{"The core stopped", "partition orders-0 has no assignment",
+		"cluster brokers=0,1,2", "broker kill 2", "seed 7", "step 41", "Copy report"} {
 		require.Contains(t, card, part)
 	}
 	require.Equal(t, before, eval[string](p, "document.querySelector('.ledger').innerText"))
@@ -141,12 +149,17 @@ func TestADamagedRecordingIsSaid(t *testing.T) {
 	}
 }
 
-// TestNoMemory denies storage: the lesson plays, and when there is an answer to keep the page says that it cannot.
+// TestNoMemory denies storage: the lesson plays, and when there is an answer to keep the page says
+// that it cannot.
 func TestNoMemory(t *testing.T) {
-	p := open(t, setting{script: "Object.defineProperty(window, 'localStorage', {get() { throw new DOMException('denied', 'SecurityError'); }});"})
+	p := open(t,
+		setting{script: "Object.defineProperty(window, 'localStorage', {get() { throw new " +
+			"DOMException('denied', 'SecurityError'); }});"})
 	p.visit("lessons/10-bounce/#s=" + stopNumber(t, "10-bounce", "second"))
 	p.until("document.querySelector('form.predict') !== null")
-	eval[int](p, "(document.querySelector('form.predict input').click(), document.querySelector('form.predict').requestSubmit(), 1)")
+	eval[int](p,
+		"(document.querySelector('form.predict input').click(), "+
+			"document.querySelector('form.predict').requestSubmit(), 1)")
 	p.until("document.querySelector('.notice').innerText.includes('keeps no answers')")
 	p.clean()
 }
@@ -177,15 +190,17 @@ func TestFromAnySubPath(t *testing.T) {
 	}
 }
 
-// TestNothingIsToldBeforeTheAnswer goes to the first question of the bounce: what its stop says comes after the answer, and
-// the link to it gives nothing away.
+// TestNothingIsToldBeforeTheAnswer goes to the first question of the bounce: what its stop says
+// comes after the answer, and the link to it gives nothing away.
 func TestNothingIsToldBeforeTheAnswer(t *testing.T) {
 	p := open(t, setting{})
 	p.visit("lessons/10-bounce/#s=" + stopNumber(t, "10-bounce", "second"))
 	told := embedded(t, "10-bounce").Texts["en"].Stops["second"].Headline
 	p.until("document.querySelector('form.predict') !== null")
 	require.NotContains(t, eval[string](p, "document.body.innerText"), told)
-	eval[int](p, "(document.querySelector('form.predict input').click(), document.querySelector('form.predict').requestSubmit(), 1)")
+	eval[int](p,
+		"(document.querySelector('form.predict input').click(), "+
+			"document.querySelector('form.predict').requestSubmit(), 1)")
 	p.until("document.querySelector('#headline').innerText.includes(" + quote(told) + ")")
 	p.clean()
 }
@@ -193,5 +208,6 @@ func TestNothingIsToldBeforeTheAnswer(t *testing.T) {
 func TestThePolicyOfThePagesIsThatOfTheServer(t *testing.T) {
 	p := open(t, setting{})
 	p.visit("lessons/10-bounce/")
-	require.Equal(t, serve.Policy, eval[string](p, "document.querySelector('meta[http-equiv=Content-Security-Policy]').content"))
+	require.Equal(t, serve.Policy,
+		eval[string](p, "document.querySelector('meta[http-equiv=Content-Security-Policy]').content"))
 }

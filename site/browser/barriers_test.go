@@ -17,12 +17,15 @@ func TestNoBarriers(t *testing.T) {
 		p := open(t, setting{width: size[0], height: size[1]})
 		answerAll(p, "03-election")
 		answerAll(p, "01-znodes")
-		for j, path := range sample([]string{"", "lessons/10-bounce/#s=5", "lessons/10-bounce/#s=6", "zh/lessons/10-bounce/#s=5", "zh/lessons/03-election/#s=9", "lessons/01-znodes/#s=16"}, 3, i) {
+		for j, path := range sample([]string{"", "lessons/10-bounce/#s=5", "lessons/10-bounce/#s=6",
+			"zh/lessons/10-bounce/#s=5", "zh/lessons/03-election/#s=9", "lessons/01-znodes/#s=16"}, 3, i) {
 			p.visit(path)
 			eval[int](p, string(axe)+";1")
 			for _, theme := range sample([]string{"light", "dark"}, 2, i+j) {
 				p.theme(theme)
-				found := eval[[]string](p, "axe.run().then(r => r.violations.flatMap(v => v.nodes.map(n => v.id + ': ' + n.target.join(' '))))")
+				found := eval[[]string](p,
+					"axe.run().then(r => r.violations.flatMap(v => v.nodes.map(n => v.id + ': ' + "+
+						"n.target.join(' '))))")
 				require.Empty(t, found, "%s %v %s", path, size, theme)
 			}
 		}

@@ -19,8 +19,9 @@ import (
 	"controllerscope/site/serve"
 )
 
-// smoke goes through the lesson as a reader would, skips its questions, asks "what if" of the core, and reports what it saw.
-// It stands in the page as a script of the site's own, since these browsers have no remote control here.
+// smoke goes through the lesson as a reader would, skips its questions, asks "what if" of the core,
+// and reports what it saw. It stands in the page as a script of the site's own, since these
+// browsers have no remote control here.
 const smoke = `const wait = ms => new Promise(ok => setTimeout(ok, ms));
 const until = async f => { for (let i = 0; i < 600; i++) { if (f()) return; await wait(50); } throw new Error('it never came true: ' + f); };
 const key = k => document.dispatchEvent(new KeyboardEvent('keydown', {key: k, bubbles: true}));
@@ -63,7 +64,8 @@ try {
 await fetch('/report', {method: 'POST', body: JSON.stringify(out)});
 `
 
-// TestFirefox plays the lesson in Debian's Firefox: every stop is told as in Chromium, and the core answers.
+// TestFirefox plays the lesson in Debian's Firefox: every stop is told as in Chromium, and the core
+// answers.
 func TestFirefox(t *testing.T) {
 	smokeIn(t, "firefox-esr", func(program, url string) *exec.Cmd {
 		return exec.Command(program, "--headless", "--no-remote", "--profile", t.TempDir(), url)
@@ -90,7 +92,8 @@ func smokeIn(t *testing.T, name string, command func(program, url string) *exec.
 	l := embedded(t, "10-bounce")
 	report := make(chan []byte, 1)
 	files := serve.Handler(os.DirFS(shared.folder))
-	script := strings.NewReplacer("RUNS", strconv.Itoa(len(l.Runs)), "STOPS", strconv.Itoa(len(l.Stops()))).Replace(smoke)
+	script := strings.NewReplacer("RUNS", strconv.Itoa(len(l.Runs)), "STOPS",
+		strconv.Itoa(len(l.Stops()))).Replace(smoke)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.URL.Path == "/report":
@@ -101,7 +104,8 @@ func smokeIn(t *testing.T, name string, command func(program, url string) *exec.
 			io.WriteString(w, script)
 		case r.URL.Path == "/lessons/10-bounce/":
 			w.Header().Set("Content-Type", "text/html; charset=utf-8")
-			io.WriteString(w, strings.Replace(siteFile(t, r.URL.Path+"index.html"), "</head>", `<script type="module" src="/smoke.js"></script></head>`, 1))
+			io.WriteString(w, strings.Replace(siteFile(t, r.URL.Path+"index.html"), "</head>",
+				`<script type="module" src="/smoke.js"></script></head>`, 1))
 		default:
 			files.ServeHTTP(w, r)
 		}

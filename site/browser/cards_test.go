@@ -12,14 +12,15 @@ import (
 // mouse moves the pointer to the middle of what a selector finds.
 func (p *page) mouse(selector string) {
 	p.t.Helper()
-	at := eval[[]float64](p, "(b => [b.x + b.width / 2, b.y + b.height / 2])(document.querySelector("+quote(selector)+").getBoundingClientRect())")
+	at := eval[[]float64](p, "(b => [b.x + b.width / 2, b.y + b.height / 2])(document.querySelector("+
+		quote(selector)+").getBoundingClientRect())")
 	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.MouseEvent(chromedp.MouseMoved, at[0], at[1])))
 }
 
 const tip = "document.querySelector('.tip')"
 
-// TestCards: a znode and a term say what they are when they are pointed at or have the focus; the card can be pointed at,
-// stays until it is left, and goes with Esc, which then does nothing else.
+// TestCards: a znode and a term say what they are when they are pointed at or have the focus; the
+// card can be pointed at, stays until it is left, and goes with Esc, which then does nothing else.
 func TestCards(t *testing.T) {
 	p := open(t, setting{})
 	p.visit("lessons/10-bounce/")
@@ -54,7 +55,8 @@ func TestCards(t *testing.T) {
 	p.press("?", false)
 	p.until("document.querySelector('.sheet.help') !== null")
 	p.keys(kb.Escape)
-	require.True(t, eval[bool](p, tip+" === null && document.querySelector('.sheet.help') !== null"), "Esc takes the card only")
+	require.True(t, eval[bool](p, tip+" === null && document.querySelector('.sheet.help') !== null"),
+		"Esc takes the card only")
 	p.keys(kb.Escape)
 	require.True(t, eval[bool](p, "document.querySelector('.sheet.help') === null"))
 	p.clean()

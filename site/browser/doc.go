@@ -1,7 +1,9 @@
-// Package browser drives the built site in Chromium. Its tests need `npm ci` in site/ and a Chromium; `make test` sees to both.
+// Package browser drives the built site in Chromium. Its tests need `npm ci` in site/ and a
+// Chromium; `make test` sees to both.
 //
-// Lesson 10 is also played in Debian's Firefox ESR and in WebKitGTK, from its first stop to its last, with the core
-// answering at the end (browsers_test.go). What differs there from Chromium, as seen:
+// Lesson 10 is also played in Debian's Firefox ESR and in WebKitGTK, from its first stop to its
+// last, with the core answering at the end (browsers_test.go). What differs there from Chromium, as
+// seen:
 //
 //   - Both run the pages under the same policy, Trusted Types included, without a violation; layout, motion by
 //     Element.animate, light-dark() and :has() are there.

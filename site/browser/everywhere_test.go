@@ -9,8 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// everywhere opens a page at every width in both languages and holds it, in both themes, to axe and to its width; pictures of
-// it go into the folder out/screens. visit opens the page below the root of a language ("" or "zh/").
+// everywhere opens a page at every width in both languages and holds it, in both themes, to axe and
+// to its width; pictures of it go into the folder out/screens. visit opens the page below the root
+// of a language ("" or "zh/").
 func everywhere(t *testing.T, name string, visit func(p *page, lang string, width int64)) {
 	folder := screens(t)
 	for i, lang := range []string{"", "zh/"} {

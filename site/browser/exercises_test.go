@@ -19,7 +19,9 @@ func exercises(p *page, path, who, class, id string) {
 	p.load(path)
 	p.until("document.querySelector('.who input') !== null && controllerscopePage.ready()")
 	for i, text := range []string{who, class} {
-		eval[int](p, fmt.Sprintf("(i => { i.value = %s; i.dispatchEvent(new Event('input')); return 1; })(document.querySelectorAll('.who input')[%d])", quote(text), i))
+		eval[int](p,
+			fmt.Sprintf("(i => { i.value = %s; i.dispatchEvent(new Event('input')); return 1; "+
+				"})(document.querySelectorAll('.who input')[%d])", quote(text), i))
 	}
 	p.click(".card[data-id=" + id + "]:not([disabled])")
 	p.until("document.querySelector('.stage') !== null && controllerscopePage.ready()")
@@ -29,17 +31,22 @@ func exercises(p *page, path, who, class, id string) {
 func (p *page) command(line string) {
 	p.t.Helper()
 	before := eval[string](p, "controllerscopePage.inputs()")
-	eval[int](p, "(i => { i.value = "+quote(line)+"; i.dispatchEvent(new Event('input')); i.form.requestSubmit(); return 1; })(document.querySelector('.command input'))")
+	eval[int](p,
+		"(i => { i.value = "+quote(line)+"; i.dispatchEvent(new Event('input')); "+
+			"i.form.requestSubmit(); return 1; })(document.querySelector('.command input'))")
 	p.until("controllerscopePage.inputs() !== " + quote(before) + " && controllerscopePage.ready()")
 }
 
-// TestExerciseOnAPhone: all that the bar has is in sight, and the way back to the list stands with the goal.
+// TestExerciseOnAPhone: all that the bar has is in sight, and the way back to the list stands with
+// the goal.
 func TestExerciseOnAPhone(t *testing.T) {
 	for lang, words := range map[string][2]string{"": {"Goal", "All exercises"}, "zh/": {"目标", "全部练习"}} {
 		p := open(t, setting{width: 390, height: 844})
 		exercises(p, lang+"exercises/", "ada", "class", "E10")
-		require.Equal(t, 0, eval[int](p, "(e => e.scrollWidth - e.clientWidth)(document.querySelector('.transport'))"), lang)
-		eval[int](p, "([...document.querySelectorAll('.transport .box')].find(b => b.innerText === "+quote(words[0])+").click(), 1)")
+		require.Equal(t, 0,
+			eval[int](p, "(e => e.scrollWidth - e.clientWidth)(document.querySelector('.transport'))"), lang)
+		eval[int](p, "([...document.querySelectorAll('.transport .box')].find(b => b.innerText === "+
+			quote(words[0])+").click(), 1)")
 		p.until("document.querySelector('.sheet .back .box')?.innerText === " + quote(words[1]))
 		p.click(".sheet .back .box")
 		p.until("document.querySelector('.who input') !== null")
@@ -47,14 +54,17 @@ func TestExerciseOnAPhone(t *testing.T) {
 	}
 }
 
-// TestExerciseFromStartToHandIn: the model solution in the page, answers, the hand-in, and what headless grade says of it.
+// TestExerciseFromStartToHandIn: the model solution in the page, answers, the hand-in, and what
+// headless grade says of it.
 func TestExerciseFromStartToHandIn(t *testing.T) {
 	e := embedded(t, "10-bounce").Exercise
 	v := e.Variant(exercise.Seed("class", "ada", e.ID))
 	p := open(t, setting{})
 	exercises(p, "exercises/", "ada", "class", "E10")
-	require.Contains(t, eval[string](p, "document.querySelector('.goal .tabs').textContent"), v.Fill("Make broker {b} bounce"))
-	require.NotContains(t, eval[string](p, "document.querySelector('.palette').textContent"), "delete", "only what may be used is offered")
+	require.Contains(t, eval[string](p, "document.querySelector('.goal .tabs').textContent"),
+		v.Fill("Make broker {b} bounce"))
+	require.NotContains(t, eval[string](p, "document.querySelector('.palette').textContent"),
+		"delete", "only what may be used is offered")
 	for _, line := range []string{"hold 0", v.Fill("broker kill {b}"), v.Fill("broker start {b}"), "release 0"} {
 		p.command(line)
 	}
@@ -75,7 +85,8 @@ func TestExerciseFromStartToHandIn(t *testing.T) {
 	}
 	p.click(".goal .tabs button:nth-child(2)")
 	p.until("document.querySelector('.criteria .field .box') !== null && controllerscopePage.ready()")
-	for eval[string](p, "document.querySelector('.caption code')?.textContent ?? ''") != "ctx.set" || !strings.Contains(eval[string](p, "document.querySelector('.caption').textContent"), "bounced") {
+	for eval[string](p, "document.querySelector('.caption code')?.textContent ?? ''") != "ctx.set" ||
+		!strings.Contains(eval[string](p, "document.querySelector('.caption').textContent"), "bounced") {
 		at := eval[int](p, "controllerscopePage.at()")
 		p.press("ArrowRight", false)
 		require.Greater(t, eval[int](p, "controllerscopePage.at()"), at, "the comparison was not found")
@@ -93,7 +104,8 @@ func TestExerciseFromStartToHandIn(t *testing.T) {
 	p.clean()
 }
 
-// TestExercisesEverywhere: one with operations and one with values; where there is no room the goal is a sheet.
+// TestExercisesEverywhere: one with operations and one with values; where there is no room the goal
+// is a sheet.
 func TestExercisesEverywhere(t *testing.T) {
 	for _, id := range []string{"E10", "E8"} {
 		everywhere(t, "exercise "+id, func(p *page, lang string, width int64) {

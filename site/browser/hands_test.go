@@ -10,8 +10,9 @@ import (
 // hands are the counts that stand on the page, choice by choice.
 const hands = "[...document.querySelectorAll('.hands output')].map(e => e.textContent).join(' ')"
 
-// TestHandsUp: before a class at an open question letters count hands, + and - correct the last of them, and R shows the
-// answer beside what was counted; elsewhere the letters mean what they always do.
+// TestHandsUp: before a class at an open question letters count hands, + and - correct the last of
+// them, and R shows the answer beside what was counted; elsewhere the letters mean what they always
+// do.
 func TestHandsUp(t *testing.T) {
 	for lang, next := range map[string]string{"": "Next", "zh/": "下一步"} {
 		p := open(t, setting{})
@@ -30,13 +31,22 @@ func TestHandsUp(t *testing.T) {
 		p.press("c", false) // no third choice, and no charts either
 		p.press("d", false)
 		require.Equal(t, "2 2", eval[string](p, hands))
-		require.True(t, eval[bool](p, "document.querySelector('.charts.open, .blank') === null && document.documentElement.dataset.theme === 'light'"))
+		require.True(t,
+			eval[bool](p,
+				"document.querySelector('.charts.open, .blank') === null && "+
+					"document.documentElement.dataset.theme === 'light'"))
 		p.click(".hands li:first-child .sq:last-child")
 		p.click(".hands li:last-child .sq")
 		require.Equal(t, "3 1", eval[string](p, hands))
-		require.Equal(t, []float64{1, 0.33}, eval[[]float64](p, "[...document.querySelectorAll('.hands i')].map(e => Math.round(100 * getComputedStyle(e).getPropertyValue('--n')) / 100)"))
-		require.Zero(t, eval[int](p, "document.querySelectorAll('.hands :is(.good, .bad, small)').length"), "nothing is told yet")
-		require.GreaterOrEqual(t, eval[float64](p, `Math.min(...[...document.querySelectorAll('.hands :is(p, output, button)')].map(e => parseFloat(getComputedStyle(e).fontSize) * 1440 / 864))`), 20.0)
+		require.Equal(t, []float64{1, 0.33},
+			eval[[]float64](p,
+				"[...document.querySelectorAll('.hands i')].map(e => Math.round(100 * "+
+					"getComputedStyle(e).getPropertyValue('--n')) / 100)"))
+		require.Zero(t, eval[int](p, "document.querySelectorAll('.hands :is(.good, .bad, small)').length"),
+			"nothing is told yet")
+		require.GreaterOrEqual(t,
+			eval[float64](p,
+				`Math.min(...[...document.querySelectorAll('.hands :is(p, output, button)')].map(e => parseFloat(getComputedStyle(e).fontSize) * 1440 / 864))`), 20.0)
 		for _, theme := range []string{"light", "dark"} {
 			p.theme(theme)
 			p.axe(lang + "hands up " + theme)
@@ -52,7 +62,9 @@ func TestHandsUp(t *testing.T) {
 		}
 		require.Equal(t, marks, eval[[]string](p, "[...document.querySelectorAll('.hands li')].map(e => e.className)"))
 		require.Len(t, eval[[]string](p, "[...document.querySelectorAll('.hands small')].map(e => e.textContent)"), 2)
-		require.Equal(t, []string{""}, eval[[]string](p, "Object.values(JSON.parse(localStorage['controllerscope.answers.10-bounce']))"), "a class's hands are nobody's answer")
+		require.Equal(t, []string{""},
+			eval[[]string](p, "Object.values(JSON.parse(localStorage['controllerscope.answers.10-bounce']))"),
+			"a class's hands are nobody's answer")
 		require.Equal(t, next, eval[string](p, "document.querySelector('.hall .primary').innerText.trim()"))
 		p.axe(lang + "hands down")
 		p.press("b", false)
@@ -68,7 +80,8 @@ func TestHandsUp(t *testing.T) {
 	}
 }
 
-// TestHandsHaveRoom: at the sizes of a hall, of a tablet and of a phone nothing sticks out, and the stage keeps its place.
+// TestHandsHaveRoom: at the sizes of a hall, of a tablet and of a phone nothing sticks out, and the
+// stage keeps its place.
 func TestHandsHaveRoom(t *testing.T) {
 	for _, size := range [][2]int64{{1920, 1080}, {1440, 900}, {1024, 768}, {390, 844}} {
 		p := open(t, setting{width: size[0], height: size[1]})
@@ -81,13 +94,20 @@ func TestHandsHaveRoom(t *testing.T) {
 		p.until("document.querySelectorAll('.hands li').length === 2")
 		where := fmt.Sprint(size)
 		require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"), where)
-		require.True(t, eval[bool](p, "(b => b.bottom <= innerHeight + 1 && b.top > innerHeight / 2)(document.querySelector('.hands').getBoundingClientRect())"), where)
-		require.Greater(t, eval[int](p, "[...document.querySelectorAll('.ledger .row')].filter(r => r.getBoundingClientRect().bottom <= document.querySelector('.hands').getBoundingClientRect().top + 1).length"), 5, where)
+		require.True(t,
+			eval[bool](p,
+				"(b => b.bottom <= innerHeight + 1 && b.top > innerHeight / "+
+					"2)(document.querySelector('.hands').getBoundingClientRect())"), where)
+		require.Greater(t,
+			eval[int](p,
+				"[...document.querySelectorAll('.ledger .row')].filter(r => r.getBoundingClientRect().bottom "+
+					"<= document.querySelector('.hands').getBoundingClientRect().top + 1).length"), 5, where)
 		p.clean()
 	}
 }
 
-// TestHandsOfAQuestionWithoutChoices: there is nothing to count, but the way on shows what is right and why.
+// TestHandsOfAQuestionWithoutChoices: there is nothing to count, but the way on shows what is right
+// and why.
 func TestHandsOfAQuestionWithoutChoices(t *testing.T) {
 	p := open(t, setting{})
 	p.visit("lessons/15-config/")
@@ -102,7 +122,8 @@ func TestHandsOfAQuestionWithoutChoices(t *testing.T) {
 		}
 		p.press("r", false)
 	}
-	require.True(t, eval[bool](p, "document.querySelector('.hands') === null && document.querySelector('.hall .primary kbd') !== null"))
+	require.True(t, eval[bool](p,
+		"document.querySelector('.hands') === null && document.querySelector('.hall .primary kbd') !== null"))
 	p.press("r", false)
 	p.until("document.querySelectorAll('.hands .good small').length === 1")
 	require.Equal(t, "", eval[string](p, hands))

@@ -80,7 +80,8 @@ func startBrowser() error {
 	if err != nil {
 		return err
 	}
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.NoSandbox, chromedp.DisableGPU,
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium),
+		chromedp.NoSandbox, chromedp.DisableGPU,
 		chromedp.UserDataDir(profile), chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND , EXCLUDE 127.0.0.1"))
 	allocator, stopAllocator := chromedp.NewExecAllocator(context.Background(), options...)
 	browser, stop := chromedp.NewContext(allocator)
@@ -144,7 +145,8 @@ func open(t *testing.T, s setting) *page {
 	return p
 }
 
-// quickFrames draws at once instead of sixty times a second: tests step through thousands of pictures.
+// quickFrames draws at once instead of sixty times a second: tests step through thousands of
+// pictures.
 const quickFrames = `{ const {port1, port2} = new MessageChannel(); const wait = new Map(); let n = 0;
 port1.onmessage = e => { const f = wait.get(e.data); wait.delete(e.data); f?.(performance.now()); };
 requestAnimationFrame = f => { wait.set(++n, f); port2.postMessage(n); return n; };
@@ -154,7 +156,8 @@ cancelAnimationFrame = k => { wait.delete(k); }; }
 // before has a script run before those of every page to come.
 func (p *page) before(script string) {
 	p.t.Helper()
-	_, err := chromedp.Call(p.ctx, cdpage.AddScriptToEvaluateOnNewDocument, cdpage.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+	_, err := chromedp.Call(p.ctx, cdpage.AddScriptToEvaluateOnNewDocument,
+		cdpage.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 	require.NoError(p.t, err)
 }
 
@@ -178,7 +181,8 @@ func (p *page) heard(ev any) {
 	case *runtime.EventExceptionThrown:
 		p.errors = append(p.errors, "exception: "+e.ExceptionDetails.Text)
 	case *network.EventRequestWillBeSent:
-		if url := e.Request.URL; !strings.HasPrefix(url, p.base) && !strings.HasPrefix(url, "data:") && !strings.HasPrefix(url, "about:") {
+		if url := e.Request.URL; !strings.HasPrefix(url, p.base) && !strings.HasPrefix(url, "data:") &&
+			!strings.HasPrefix(url, "about:") {
 			p.errors = append(p.errors, "request elsewhere: "+url)
 		}
 	}
@@ -216,7 +220,8 @@ func (p *page) until(condition string) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.t.Fatalf("it never came true: %s; errors: %v; the page says: %.600s", condition, p.errors, eval[string](p, "document.body.innerText"))
+	p.t.Fatalf("it never came true: %s; errors: %v; the page says: %.600s", condition, p.errors,
+		eval[string](p, "document.body.innerText"))
 }
 
 // gone reports whether the page that was asked made room for another one meanwhile.
@@ -235,7 +240,9 @@ const drawn = "new Promise(ok => requestAnimationFrame(() => requestAnimationFra
 // press sends a key to the page and waits until it is drawn.
 func (p *page) press(key string, shift bool) {
 	p.t.Helper()
-	eval[int](p, fmt.Sprintf("(document.dispatchEvent(new KeyboardEvent('keydown', {key: %q, shiftKey: %t, bubbles: true})), %s)", key, shift, drawn))
+	eval[int](p,
+		fmt.Sprintf("(document.dispatchEvent(new KeyboardEvent('keydown', {key: %q, shiftKey: %t, "+
+			"bubbles: true})), %s)", key, shift, drawn))
 }
 
 // click presses the first element that a selector finds.
@@ -243,7 +250,8 @@ func (p *page) click(selector string) {
 	p.t.Helper()
 	p.until("document.querySelector(" + quote(selector) + ") !== null")
 	js := "(document.querySelector(" + quote(selector) + ").click(), " + drawn + ")"
-	if _, err := chromedp.Run(p.ctx, chromedp.Evaluate[int](js, chromedp.EvalAwaitPromise)); !gone(err) { // it may be a link
+	// it may be a link
+	if _, err := chromedp.Run(p.ctx, chromedp.Evaluate[int](js, chromedp.EvalAwaitPromise)); !gone(err) {
 		require.NoError(p.t, err, js)
 	}
 }
@@ -251,7 +259,8 @@ func (p *page) click(selector string) {
 // theme chooses light or dark.
 func (p *page) theme(name string) {
 	p.t.Helper()
-	eval[int](p, "(document.documentElement.dataset.theme = "+quote(name)+", document.getAnimations().forEach(a => a.finish()), 1)")
+	eval[int](p, "(document.documentElement.dataset.theme = "+quote(name)+
+		", document.getAnimations().forEach(a => a.finish()), 1)")
 }
 
 // clean fails when anything went wrong so far.

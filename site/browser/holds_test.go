@@ -21,8 +21,9 @@ func (p *page) strike(keys string) {
 	eval[int](p, drawn)
 }
 
-// TestLesson10ByKeyboardAlone goes through the lesson with nothing but keys: every stop is told, every question is reached
-// with Tab, answered with the arrows and Enter, and found right; nothing takes the focus away.
+// TestLesson10ByKeyboardAlone goes through the lesson with nothing but keys: every stop is told,
+// every question is reached with Tab, answered with the arrows and Enter, and found right; nothing
+// takes the focus away.
 func TestLesson10ByKeyboardAlone(t *testing.T) {
 	l := embedded(t, "10-bounce")
 	text := l.Texts["en"]
@@ -40,7 +41,8 @@ func TestLesson10ByKeyboardAlone(t *testing.T) {
 		p.reached("10-bounce", stop.ID, "en")
 		require.Contains(t, eval[string](p, "document.querySelector('.caption p').innerText.replace(/\\s+/g, ' ')"),
 			asShown(text.Stops[stop.ID].Sentence), stop.ID)
-		if stop.Ask != nil && eval[int](p, "document.querySelectorAll('.future').length") == 0 { // two futures leave no room for the card
+		// two futures leave no room for the card
+		if stop.Ask != nil && eval[int](p, "document.querySelectorAll('.future').length") == 0 {
 			require.Equal(t, 1, eval[int](p, "document.querySelectorAll('.predict.told .choice.good').length"), stop.ID)
 			require.Zero(t, eval[int](p, "document.querySelectorAll('.predict.told .choice.bad').length"), stop.ID)
 		}
@@ -67,7 +69,8 @@ func (p *page) answerByKeys(choice string) {
 	p.until("document.querySelector('form.predict') === null")
 }
 
-// TestLesson10WithoutTheCore forbids WASM: the lesson plays to its end all the same, questions and all.
+// TestLesson10WithoutTheCore forbids WASM: the lesson plays to its end all the same, questions and
+// all.
 func TestLesson10WithoutTheCore(t *testing.T) {
 	l := embedded(t, "10-bounce")
 	p := open(t, setting{serve: stricter(t, "script-src 'self'")})
@@ -79,17 +82,20 @@ func TestLesson10WithoutTheCore(t *testing.T) {
 		}
 		if stop.Ask != nil {
 			p.until("document.querySelector('form.predict') !== null")
-			eval[int](p, "(document.querySelector('form.predict input[value="+stop.Ask.Right[0]+"]').click(), document.querySelector('form.predict').requestSubmit(), 1)")
+			eval[int](p, "(document.querySelector('form.predict input[value="+stop.Ask.Right[0]+
+				"]').click(), document.querySelector('form.predict').requestSubmit(), 1)")
 		}
 		p.reached("10-bounce", stop.ID, "en")
 	}
 }
 
-// TestLesson10AsText reads the lesson with scripts, pictures and colours off: every stop with what it tells and changes,
-// every question with its choices, and the answers behind a summary that Enter opens.
+// TestLesson10AsText reads the lesson with scripts, pictures and colours off: every stop with what
+// it tells and changes, every question with its choices, and the answers behind a summary that
+// Enter opens.
 func TestLesson10AsText(t *testing.T) {
 	p := open(t, setting{})
-	_, err := chromedp.Call(p.ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+	_, err := chromedp.Call(p.ctx, emulation.SetScriptExecutionDisabled,
+		emulation.SetScriptExecutionDisabledParams{Value: true})
 	require.NoError(t, err)
 	p.load("lessons/10-bounce/text/")
 	eval[int](p, "([...document.styleSheets].forEach(s => { s.disabled = true; }), 1)")
@@ -100,7 +106,8 @@ func TestLesson10AsText(t *testing.T) {
 		l := embedded(t, "10-bounce")
 		for n, stop := range l.Stops() {
 			where := fmt.Sprintf("%s, stop %d (%s)", lang, n+1, stop.ID)
-			said := eval[string](p, fmt.Sprintf("document.querySelector('#s%d').textContent.replace(/\\s+/g, ' ')", n+1))
+			said := eval[string](p,
+				fmt.Sprintf("document.querySelector('#s%d').textContent.replace(/\\s+/g, ' ')", n+1))
 			told := l.Texts[lang].Stops[stop.ID]
 			for _, part := range []string{told.Headline, told.Sentence, told.Question} {
 				require.Contains(t, said, asShown(part), where)
@@ -115,7 +122,8 @@ func TestLesson10AsText(t *testing.T) {
 	hidden := "[...document.querySelectorAll('details')].filter(d => !d.open).length"
 	questions := eval[int](p, hidden)
 	require.Positive(t, questions)
-	for i := 0; !eval[bool](p, "document.activeElement.tagName === 'SUMMARY' && document.activeElement.closest('.stop') !== null"); i++ {
+	for i := 0; !eval[bool](p,
+		"document.activeElement.tagName === 'SUMMARY' && document.activeElement.closest('.stop') !== null"); i++ {
 		require.Less(t, i, 200, "Tab never comes to an answer")
 		require.NoError(t, chromedp.Do(p.ctx, chromedp.KeyEvent(kb.Tab)))
 	}
@@ -123,8 +131,8 @@ func TestLesson10AsText(t *testing.T) {
 	require.Equal(t, questions-1, eval[int](p, hidden))
 }
 
-// tryAnswers gives each answer to the question of step number `stop`, and reads what the page says of it. An answer is
-// FROM>TO of a move, ids with commas of a multi or an order, else an id.
+// tryAnswers gives each answer to the question of step number `stop`, and reads what the page says
+// of it. An answer is FROM>TO of a move, ids with commas of a multi or an order, else an id.
 const tryAnswers = `(async (kind, stop, given, before) => {
   const drawn = () => new Promise(ok => requestAnimationFrame(() => requestAnimationFrame(ok)));
   const soon = () => new Promise(ok => setTimeout(ok, 20)), out = [];
@@ -155,8 +163,8 @@ const tryAnswers = `(async (kind, stop, given, before) => {
   return out;
 })`
 
-// TestEveryPrediction answers every question of every lesson in the page: the model answer is accepted, and each distractor
-// is refused with its own sentence.
+// TestEveryPrediction answers every question of every lesson in the page: the model answer is
+// accepted, and each distractor is refused with its own sentence.
 func TestEveryPrediction(t *testing.T) {
 	type said struct{ Bad, Good string }
 	for _, name := range lessons.Names() {
@@ -181,7 +189,8 @@ func TestEveryPrediction(t *testing.T) {
 						given, whys = append(given, c.ID), append(whys, asShown(c.Why))
 					}
 				}
-				got := eval[[]said](p, fmt.Sprintf("%s(%s, %s, %s, %s)", tryAnswers, quote(stop.Ask.Kind), quote(stopNumber(t, name, stop.ID)), mustJSON(t, given), mustJSON(t, before)))
+				got := eval[[]said](p, fmt.Sprintf("%s(%s, %s, %s, %s)", tryAnswers,
+					quote(stop.Ask.Kind), quote(stopNumber(t, name, stop.ID)), mustJSON(t, given), mustJSON(t, before)))
 				require.Empty(t, got[0].Bad, "%s: the model answer %s", stop.ID, model)
 				require.NotEmpty(t, got[0].Good, stop.ID)
 				for i, why := range whys {

@@ -16,7 +16,8 @@ import (
 // figureText is what the figure of the home page says.
 const figureText = `[...document.querySelectorAll('.figure .boxes')].map(b => [...b.querySelectorAll('b')].map(e => e.textContent).join(' ')).join(' | ')`
 
-// TestTheFigurePlaysFromAPress: nothing moves before; Play shows the recorded instants, Pause holds the one shown.
+// TestTheFigurePlaysFromAPress: nothing moves before; Play shows the recorded instants, Pause holds
+// the one shown.
 func TestTheFigurePlaysFromAPress(t *testing.T) {
 	p := open(t, setting{script: "window.tick = 0; performance.now = () => window.tick;"})
 	p.load("")
@@ -35,7 +36,8 @@ func TestTheFigurePlaysFromAPress(t *testing.T) {
 			break
 		}
 	}
-	require.Equal(t, []string{"2 2 leads | 2 2 leads", "2 2 down | 2 2 down", "2 2 nothing | 2 2 nothing", "0 2 nothing | 2 2 nothing",
+	require.Equal(t, []string{"2 2 leads | 2 2 leads", "2 2 down | 2 2 down",
+		"2 2 nothing | 2 2 nothing", "0 2 nothing | 2 2 nothing",
 		"0 0 follows | 2 2 nothing", end, "2 2 leads | 2 2 leads"}, seen, "round and round")
 	require.Equal(t, "Pause", eval[string](p, "document.querySelector('.figure button').getAttribute('aria-label')"))
 	p.click(".figure [data-do=play]")
@@ -47,7 +49,9 @@ func TestTheFigurePlaysFromAPress(t *testing.T) {
 // TestLessMotion: where motion is reduced the bar jumps with the instants and does not glide.
 func TestLessMotion(t *testing.T) {
 	p := open(t, setting{script: "window.tick = 0; performance.now = () => window.tick;"})
-	_, err := chromedp.Call(p.ctx, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}})
+	_, err := chromedp.Call(p.ctx, emulation.SetEmulatedMedia,
+		emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion",
+			Value: "reduce"}}})
 	require.NoError(t, err)
 	p.load("")
 	p.click(".figure [data-do=play]")
@@ -59,8 +63,8 @@ func TestLessMotion(t *testing.T) {
 	require.LessOrEqual(t, len(shown), 2, "two seconds are one instant of the figure: %v", shown)
 }
 
-// TestTheMapRemembers works through a part of a lesson, in one language, and finds it on the map and the home page of the
-// other; the link to the other language keeps the stop and the answers.
+// TestTheMapRemembers works through a part of a lesson, in one language, and finds it on the map
+// and the home page of the other; the link to the other language keeps the stop and the answers.
 func TestTheMapRemembers(t *testing.T) {
 	p := open(t, setting{})
 	answerAll(p, "10-bounce")
@@ -71,7 +75,8 @@ func TestTheMapRemembers(t *testing.T) {
 	p.until("location.pathname === '/zh/lessons/10-bounce/' && " + whole + " && location.hash.startsWith('#s=7&')")
 	require.Equal(t, `{"second":"yes"}`, eval[string](p, "localStorage.getItem('controllerscope.answers.10-bounce')"))
 	p.load("zh/lessons/")
-	require.Contains(t, eval[string](p, "document.querySelector('[data-lesson=\"10-bounce\"]').innerText"), "第 7 / 20 个停靠点")
+	require.Contains(t, eval[string](p, "document.querySelector('[data-lesson=\"10-bounce\"]').innerText"),
+		"第 7 / 20 个停靠点")
 	require.Contains(t, eval[string](p, "document.querySelector('[data-lesson=\"03-election\"]').innerText"), "未开始")
 	require.Contains(t, eval[string](p, "document.querySelector('.resume').innerText"), "错 1 个")
 	p.load("")
@@ -83,21 +88,25 @@ func TestTheMapRemembers(t *testing.T) {
 
 // TestProgressMovesInAFile exports, forgets and imports.
 func TestProgressMovesInAFile(t *testing.T) {
-	p := open(t, setting{script: `window.saved = []; URL.createObjectURL = b => { window.saved.push(b); return 'data:,'; }; HTMLAnchorElement.prototype.click = function() {};`})
+	p := open(t,
+		setting{script: `window.saved = []; URL.createObjectURL = b => { window.saved.push(b); return 'data:,'; }; HTMLAnchorElement.prototype.click = function() {};`})
 	p.load("lessons/")
-	eval[int](p, `(localStorage.setItem('controllerscope.places', '{"last":"08-broker-dies","at":{"08-broker-dies":{"n":3,"of":21,"right":0,"wrong":0}}}'), 1)`)
+	eval[int](p,
+		`(localStorage.setItem('controllerscope.places', '{"last":"08-broker-dies","at":{"08-broker-dies":{"n":3,"of":21,"right":0,"wrong":0}}}'), 1)`)
 	eval[int](p, "(document.querySelector('[data-do=export]').dispatchEvent(new Event('click')), 1)")
 	text := eval[string](p, "window.saved[0].text()")
 	require.Contains(t, text, `"format":"controllerscope/progress/1"`)
 	give := func(text string) {
 		quoted, err := json.Marshal(text)
 		require.NoError(t, err)
-		eval[int](p, `(() => { const d = new DataTransfer(); d.items.add(new File([`+string(quoted)+`], 'p.json')); const i = document.querySelector('input[type=file]'); i.files = d.files; i.dispatchEvent(new Event('change')); return 1; })()`)
+		eval[int](p, `(() => { const d = new DataTransfer(); d.items.add(new File([`+string(quoted)+
+			`], 'p.json')); const i = document.querySelector('input[type=file]'); i.files = d.files; i.dispatchEvent(new Event('change')); return 1; })()`)
 	}
 	eval[int](p, "(localStorage.clear(), 1)")
 	give(text)
 	p.until("document.querySelector('[data-is=said]').innerText.includes('taken over')")
-	require.Contains(t, eval[string](p, "document.querySelector('[data-lesson=\"08-broker-dies\"]').innerText"), "stop 3 of")
+	require.Contains(t, eval[string](p, "document.querySelector('[data-lesson=\"08-broker-dies\"]').innerText"),
+		"stop 3 of")
 	give(`{"format":"something else"}`)
 	p.until("document.querySelector('[data-is=said]').innerText.includes('no progress')")
 	p.clean()
@@ -105,7 +114,9 @@ func TestProgressMovesInAFile(t *testing.T) {
 
 // TestPagesWithoutMemory denies storage: every page works.
 func TestPagesWithoutMemory(t *testing.T) {
-	p := open(t, setting{script: "Object.defineProperty(window, 'localStorage', {get() { throw new DOMException('denied', 'SecurityError'); }});"})
+	p := open(t,
+		setting{script: "Object.defineProperty(window, 'localStorage', {get() { throw new " +
+			"DOMException('denied', 'SecurityError'); }});"})
 	for _, path := range []string{"", "lessons/", "glossary/", "articles/"} {
 		p.load(path)
 		eval[int](p, "(document.querySelector('[data-do=theme]').click(), 1)")
@@ -119,19 +130,24 @@ func TestFind(t *testing.T) {
 	p := open(t, setting{})
 	p.load("articles/")
 	find := func(what string) []string {
-		eval[int](p, "(() => { const i = document.querySelector('.find input'); i.value = "+quote(what)+"; i.dispatchEvent(new Event('input')); return 1; })()")
-		return eval[[]string](p, "[...document.querySelectorAll('[data-find]')].filter(r => !r.hidden).map(r => r.dataset.find)")
+		eval[int](p, "(() => { const i = document.querySelector('.find input'); i.value = "+
+			quote(what)+"; i.dispatchEvent(new Event('input')); return 1; })()")
+		return eval[[]string](p,
+			"[...document.querySelectorAll('[data-find]')].filter(r => !r.hidden).map(r => r.dataset.find)")
 	}
 	require.Equal(t, []string{"ZookeeperLeaderElector"}, find("zookeeperleader"))
-	require.Contains(t, eval[string](p, "document.querySelector('[data-find=ZookeeperLeaderElector]').innerText"), "KafkaController.elect")
+	require.Contains(t, eval[string](p, "document.querySelector('[data-find=ZookeeperLeaderElector]').innerText"),
+		"KafkaController.elect")
 	require.Equal(t, []string{"/controller_epoch"}, find("/controller_e"))
 	require.Empty(t, find("no such name"))
-	require.Equal(t, "Nothing here has this name.", eval[string](p, "document.querySelector('.find [data-is=said]').innerText"))
+	require.Equal(t, "Nothing here has this name.",
+		eval[string](p, "document.querySelector('.find [data-is=said]').innerText"))
 	require.Greater(t, len(find("")), 200)
 	p.clean()
 }
 
-// TestLongerWordsOnTheStage gives the stage words that are 40 % longer: nothing of the bars stands out of the window.
+// TestLongerWordsOnTheStage gives the stage words that are 40 % longer: nothing of the bars stands
+// out of the window.
 func TestLongerWordsOnTheStage(t *testing.T) {
 	need(t)
 	stretched := func(w http.ResponseWriter, r *http.Request) bool {
@@ -157,7 +173,8 @@ func TestLongerWordsOnTheStage(t *testing.T) {
 		for _, hash := range []string{"#s=1", "#s=9"} {
 			p.visit("lessons/10-bounce/" + hash)
 			require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"))
-			out := eval[[]string](p, `[...document.querySelectorAll('.top *, .transport *, .stage, .rail, .inspector, .handle *')].filter(e => { const r = e.getBoundingClientRect(); return r.width > 0 && (r.right > innerWidth + 1 || r.left < -1); }).slice(0, 5).map(e => e.outerHTML.slice(0, 100))`)
+			out := eval[[]string](p,
+				`[...document.querySelectorAll('.top *, .transport *, .stage, .rail, .inspector, .handle *')].filter(e => { const r = e.getBoundingClientRect(); return r.width > 0 && (r.right > innerWidth + 1 || r.left < -1); }).slice(0, 5).map(e => e.outerHTML.slice(0, 100))`)
 			require.Empty(t, out, "%d %s", size[0], hash)
 		}
 		p.clean()

@@ -35,11 +35,13 @@ func (p *page) keys(keys string) {
 // focus puts the focus on what a selector finds.
 func (p *page) focus(selector string) {
 	p.t.Helper()
-	require.True(p.t, eval[bool](p, "(document.querySelector("+quote(selector)+").focus(), document.activeElement === document.querySelector("+quote(selector)+"))"), selector)
+	require.True(p.t,
+		eval[bool](p, "(document.querySelector("+quote(selector)+
+			").focus(), document.activeElement === document.querySelector("+quote(selector)+"))"), selector)
 }
 
-// TestEveryKindOfPredictionByKeyboard answers a question of each kind with nothing but keys, rightly and wrongly, and reads
-// what is said of the answer.
+// TestEveryKindOfPredictionByKeyboard answers a question of each kind with nothing but keys,
+// rightly and wrongly, and reads what is said of the answer.
 func TestEveryKindOfPredictionByKeyboard(t *testing.T) {
 	down := func(n int) string { return strings.Repeat(kb.ArrowDown, n) }
 	for _, c := range []struct {
@@ -56,17 +58,21 @@ func TestEveryKindOfPredictionByKeyboard(t *testing.T) {
 		{"multi", "16-purge", "skip", "input[value='2']", " \r", "2", false},
 		{"value", "07-topic", "down", "input[name=choice]", "[0, 1]\r", "[0, 1]", true},
 		{"value", "07-topic", "down", "input[name=choice]", "2,0,1\r", "2,0,1", false},
-		// marker, topic, config: the topic goes up, then the config; focus stays on the button of what was moved.
+		// marker, topic, config: the topic goes up, then the config; focus stays on the button of
+		// what was moved.
 		{"order", "13-deletion", "znodes", `[data-move="topic -1"]`, "\r", "topic,marker,config", false},
-		{"move", "13-deletion", "refused", "select[name=choice]", down(5) + "\t" + down(6) + "\t\r", "ReplicaDeletionStarted>ReplicaDeletionIneligible", true},
-		{"move", "13-deletion", "refused", "select[name=choice]", down(5) + "\t" + down(4) + "\t\r", "ReplicaDeletionStarted>OfflineReplica", false},
+		{"move", "13-deletion", "refused", "select[name=choice]", down(5) + "\t" + down(6) + "\t\r",
+			"ReplicaDeletionStarted>ReplicaDeletionIneligible", true},
+		{"move", "13-deletion", "refused", "select[name=choice]", down(5) + "\t" + down(4) + "\t\r",
+			"ReplicaDeletionStarted>OfflineReplica", false},
 	} {
 		t.Run(c.kind+" "+c.kept, func(t *testing.T) {
 			p := ask(t, c.lesson, c.stop, setting{})
 			p.focus("form.predict " + c.first)
 			p.keys(c.keys)
 			if c.kind == "order" {
-				require.Equal(t, "topic 1", eval[string](p, "document.activeElement.dataset.move"), "at the top it can only go down")
+				require.Equal(t, "topic 1", eval[string](p, "document.activeElement.dataset.move"),
+					"at the top it can only go down")
 				p.focus("form.predict button.primary")
 				p.keys("\r")
 			}
@@ -81,7 +87,8 @@ func (p *page) answered(lesson, stop, kept string, right bool) {
 	p.t.Helper()
 	p.until("document.querySelector('.predict.told .choice') !== null")
 	var answers map[string]string
-	require.NoError(p.t, json.Unmarshal([]byte(eval[string](p, "localStorage.getItem('controllerscope.answers."+lesson+"')")), &answers))
+	require.NoError(p.t,
+		json.Unmarshal([]byte(eval[string](p, "localStorage.getItem('controllerscope.answers."+lesson+"')")), &answers))
 	require.Equal(p.t, kept, answers[stop])
 	mark := "bad"
 	if right {
@@ -94,7 +101,8 @@ func (p *page) answered(lesson, stop, kept string, right bool) {
 	}
 }
 
-// TestAZnodeIsChosenOnTheStage answers by the line of the ledger, which the field follows, and by the field alone.
+// TestAZnodeIsChosenOnTheStage answers by the line of the ledger, which the field follows, and by
+// the field alone.
 func TestAZnodeIsChosenOnTheStage(t *testing.T) {
 	state := "/brokers/topics/orders/partitions/1/state"
 	p := ask(t, "08-broker-dies", "written", setting{})
@@ -108,7 +116,8 @@ func TestAZnodeIsChosenOnTheStage(t *testing.T) {
 	p.clean()
 
 	p = ask(t, "08-broker-dies", "written", setting{})
-	n := eval[int](p, "[...document.querySelector('form.predict select').options].findIndex(o => o.value === '/controller_epoch')")
+	n := eval[int](p,
+		"[...document.querySelector('form.predict select').options].findIndex(o => o.value === '/controller_epoch')")
 	require.Greater(t, n, 0)
 	p.focus("form.predict select")
 	p.keys(strings.Repeat(kb.ArrowDown, n) + "\t\r")
@@ -121,13 +130,15 @@ func TestNothingChosenIsNoAnswer(t *testing.T) {
 	p := ask(t, "16-purge", "skip", setting{})
 	p.click("form.predict button.primary")
 	require.True(t, eval[bool](p, "document.querySelector('form.predict') !== null"), "the question stays")
-	require.Equal(t, "Choose at least one.", eval[string](p, "document.querySelector('form.predict input').validationMessage"))
+	require.Equal(t, "Choose at least one.",
+		eval[string](p, "document.querySelector('form.predict input').validationMessage"))
 	p.click("form.predict input[value='2']")
 	p.click("form.predict input[value='3']")
 	p.click("form.predict input[name=sure]")
 	p.click("form.predict button.primary")
 	p.answered("16-purge", "skip", "2,3", true)
-	require.Equal(t, "Predictions: 1 of 1 right. Of those you were sure of: 1 of 1.", eval[string](p, "document.querySelector('.tally').textContent.trim()"))
+	require.Equal(t, "Predictions: 1 of 1 right. Of those you were sure of: 1 of 1.",
+		eval[string](p, "document.querySelector('.tally').textContent.trim()"))
 	p.visit("lessons/16-purge/")
 	p.until("document.querySelector('.tally')?.textContent.includes('sure of: 1 of 1') === true")
 	p.clean()

@@ -11,23 +11,30 @@ import (
 	"controllerscope/site/measure"
 )
 
-// TestLargeStage: ten brokers and 200 partitions are counted where there is no room to name them; nothing sticks out.
+// TestLargeStage: ten brokers and 200 partitions are counted where there is no room to name them;
+// nothing sticks out.
 func TestLargeStage(t *testing.T) {
 	in := measure.LargeWorld()
 	p := open(t, setting{})
 	p.load("sandbox/")
 	p.until("document.querySelector('.presets .card:not([disabled])') !== null")
-	eval[int](p, "(a => { a.value = "+quote(in.Setup+"broker kill 9\nuntil idle\n")+"; a.form.requestSubmit(); return 1; })([...document.querySelectorAll('.begin textarea')].at(-1))")
-	p.until("controllerscopePage.length() > 1000 && controllerscopePage.ready() && document.querySelector('.card .st') !== null")
+	eval[int](p, "(a => { a.value = "+quote(in.Setup+"broker kill 9\nuntil idle\n")+
+		"; a.form.requestSubmit(); return 1; })([...document.querySelectorAll('.begin textarea')].at(-1))")
+	p.until("controllerscopePage.length() > 1000 && controllerscopePage.ready() && " +
+		"document.querySelector('.card .st') !== null")
 	for _, size := range [][2]int64{{1440, 900}, {1024, 768}} {
 		p.size(size[0], size[1], 1)
 		p.until("document.querySelectorAll('.card').length === 5")
-		cards := eval[[]string](p, "[...document.querySelectorAll('.card')].map(c => c.querySelector('h3').textContent + ': ' + [...c.querySelectorAll('.topic b')].map(b => b.textContent.trim()).join(' '))")
+		cards := eval[[]string](p,
+			"[...document.querySelectorAll('.card')].map(c => c.querySelector('h3').textContent + "+
+				"': ' + [...c.querySelectorAll('.topic b')].map(b => b.textContent.trim()).join(' '))")
 		require.Equal(t, "broker 0: ● ON 60 ★ 40leader", cards[0], "20 of its own, and those that had broker 9 first")
 		require.Equal(t, "broker 9: ✕ OF 60", cards[4])
-		require.Equal(t, "ISR 0/60", eval[string](p, "document.querySelector('.slot:nth-child(5) .topic > span').textContent"))
+		require.Equal(t, "ISR 0/60",
+			eval[string](p, "document.querySelector('.slot:nth-child(5) .topic > span').textContent"))
 		require.True(t, strings.HasPrefix(cards[1], "broker 1: ● ON 60 "), cards[1])
-		p.until("![...document.querySelectorAll('.card')].some(c => c.scrollHeight > c.clientHeight + 1)") // once fonts and size are in place
+		// once fonts and size are in place
+		p.until("![...document.querySelectorAll('.card')].some(c => c.scrollHeight > c.clientHeight + 1)")
 		require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"))
 		require.Less(t, eval[int](p, "document.querySelectorAll('*').length"), 1500)
 	}
@@ -40,10 +47,16 @@ func TestLargeStage(t *testing.T) {
 	p.clean()
 }
 
-// TestTraceLargeStep: a step with hundreds of changes shows the first of them, the rest and its JSON when they are asked for.
+// TestTraceLargeStep: a step with hundreds of changes shows the first of them, the rest and its
+// JSON when they are asked for.
 func TestTraceLargeStep(t *testing.T) {
-	tr := recorded(t, run.Inputs{Name: "large", Seed: 1, Setup: "cluster brokers=0,1,2\nbroker start 0\nbroker start 1\nbroker start 2\nuntil idle\n" +
-		"topic create orders 100x3\nuntil idle\n", Script: "broker kill 2\nuntil idle\n"})
+	tr := recorded(t, run.Inputs{
+		Name: "large",
+		Seed: 1,
+		Setup: "cluster brokers=0,1,2\nbroker start 0\nbroker start 1\nbroker start 2\nuntil idle\n" +
+			"topic create orders 100x3\nuntil idle\n",
+		Script: "broker kill 2\nuntil idle\n",
+	})
 	at, most := 0, 0
 	for i, s := range tr.Steps {
 		n := 0
@@ -60,13 +73,17 @@ func TestTraceLargeStep(t *testing.T) {
 	p := open(t, setting{})
 	p.load("trace/")
 	p.drop(chooser, "large.json", string(tr.JSON()))
-	p.until(fmt.Sprintf("controllerscopePage.length() === %d && document.querySelector('.film input') !== null", len(tr.Steps)))
-	eval[int](p, fmt.Sprintf("(s => { s.value = '%d'; s.dispatchEvent(new Event('input')); return %s; })(document.querySelector('.film input'))", at, drawn))
+	p.until(fmt.Sprintf("controllerscopePage.length() === %d && document.querySelector('.film input') !== null",
+		len(tr.Steps)))
+	eval[int](p,
+		fmt.Sprintf("(s => { s.value = '%d'; s.dispatchEvent(new Event('input')); return %s; "+
+			"})(document.querySelector('.film input'))", at, drawn))
 	require.Equal(t, at, eval[int](p, "controllerscopePage.at()"))
 	const rows, more = "document.querySelectorAll('.detail tbody tr').length", ".detail table + p button"
 	few, left := eval[int](p, rows), 0
 	require.LessOrEqual(t, few, 60, "a change of JSON has a row for each field")
-	_, err := fmt.Sscanf(eval[string](p, "document.querySelector("+quote(more)+").textContent"), "Show %d more changes", &left)
+	_, err := fmt.Sscanf(eval[string](p, "document.querySelector("+quote(more)+").textContent"),
+		"Show %d more changes", &left)
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, left, most-few)
 	p.click(more)

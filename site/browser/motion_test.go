@@ -11,8 +11,8 @@ import (
 	"controllerscope/core/trace"
 )
 
-// heardMotion writes down every animation of an overlay node: the kind of step, how it looks, how long it takes and whether it
-// travels. It runs before the scripts of the page.
+// heardMotion writes down every animation of an overlay node: the kind of step, how it looks, how
+// long it takes and whether it travels. It runs before the scripts of the page.
 const heardMotion = `{ const animate = Element.prototype.animate; globalThis.moved = [];
 Element.prototype.animate = function (frames, time) {
   const a = animate.call(this, frames, time);
@@ -55,12 +55,13 @@ func (p *page) forward(steps int) []motion {
 	return eval[[]motion](p, "moved")
 }
 
-// TestMotionTakesItsTime steps through the death of a broker: each kind moves as long as the design says, at speed 1 and,
-// within 80 and 900 ms, at others.
+// TestMotionTakesItsTime steps through the death of a broker: each kind moves as long as the design
+// says, at speed 1 and, within 80 and 900 ms, at others.
 func TestMotionTakesItsTime(t *testing.T) {
 	want := map[string]int{ // the first motion of each kind
 		"zk.read": 320, "watch.arm": 140, "zk.multi": 420, "watch.fire": 480, "event.put": 220, "event.take": 260,
-		"ctx.set": 240, "sm.move": 520, "req.batch": 160, "req.send": 260, "req.deliver": 460, "resp": 340, "session.expire": 400,
+		"ctx.set": 240, "sm.move": 520, "req.batch": 160, "req.send": 260, "req.deliver": 460,
+		"resp": 340, "session.expire": 400,
 	}
 	p := openMotion(t, "08-broker-dies", "silent")
 	first := map[string]int{}
@@ -77,7 +78,8 @@ func TestMotionTakesItsTime(t *testing.T) {
 	for _, m := range moved {
 		looks[m.Look] = true
 	}
-	for _, look := range []string{"m-packet", "m-chip", "m-card", "m-token", "m-star", "m-bracket", "m-ghost", "m-flip"} {
+	for _, look := range []string{"m-packet", "m-chip", "m-card", "m-token", "m-star", "m-bracket",
+		"m-ghost", "m-flip"} {
 		require.True(t, looks[look], "nothing looked like %s", look)
 	}
 	require.LessOrEqual(t, eval[int](p, "document.querySelector('.motion').childElementCount"), 24)
@@ -99,8 +101,8 @@ func TestMotionTakesItsTime(t *testing.T) {
 	p.clean()
 }
 
-// TestMotionEndsWithInput sees that any key ends what moves, that a jump and the scrubber show no motion, and that a step back
-// only outlines what it took back.
+// TestMotionEndsWithInput sees that any key ends what moves, that a jump and the scrubber show no
+// motion, and that a step back only outlines what it took back.
 func TestMotionEndsWithInput(t *testing.T) {
 	p := openMotion(t, "10-bounce", "deleted")
 	require.NotEmpty(t, p.forward(1))
@@ -109,7 +111,9 @@ func TestMotionEndsWithInput(t *testing.T) {
 	require.Zero(t, eval[int](p, shownOverlays))
 
 	eval[int](p, "(moved.length = 0, 1)")
-	eval[int](p, "(() => { const r = document.querySelector('.track input'); r.value = Number(r.value) + 3; r.dispatchEvent(new Event('input')); return 1 })()")
+	eval[int](p,
+		"(() => { const r = document.querySelector('.track input'); r.value = Number(r.value) + 3; "+
+			"r.dispatchEvent(new Event('input')); return 1 })()")
 	p.press("End", false)
 	p.press("Home", false)
 	require.Empty(t, eval[[]motion](p, "moved"))
@@ -128,7 +132,8 @@ func TestMotionEndsWithInput(t *testing.T) {
 	p.clean()
 }
 
-// TestLessMotionIsNone asks for less motion, in the system and on the page: nothing travels, the ends are numbered.
+// TestLessMotionIsNone asks for less motion, in the system and on the page: nothing travels, the
+// ends are numbered.
 func TestLessMotionIsNone(t *testing.T) {
 	for name, ask := range map[string]func(p *page){
 		"page":   func(p *page) { p.press("m", false) },
@@ -164,8 +169,8 @@ func (p *page) reduceMotion() {
 	require.NoError(p.t, err)
 }
 
-// TestWatchLinesOnlyWhereTheyMatter has a line from the bell that this step arms, none at other steps, and the lines of a
-// znode that has the focus: one to each client that the document names.
+// TestWatchLinesOnlyWhereTheyMatter has a line from the bell that this step arms, none at other
+// steps, and the lines of a znode that has the focus: one to each client that the document names.
 func TestWatchLinesOnlyWhereTheyMatter(t *testing.T) {
 	p, tr := openScript(t, zombie, setting{})
 	p.until("document.querySelector('.watchlines') !== null")

@@ -22,8 +22,9 @@ func (p *page) beside(path string) *page {
 	return q
 }
 
-// TestNotesWindow: the speaker's window says what the class sees, what comes next and the key to the question; keys given to
-// it move the lesson; the lesson that comes after this one in the same tab is told of too.
+// TestNotesWindow: the speaker's window says what the class sees, what comes next and the key to
+// the question; keys given to it move the lesson; the lesson that comes after this one in the same
+// tab is told of too.
 func TestNotesWindow(t *testing.T) {
 	p := open(t, setting{script: "window.open = (...a) => { window.opened = a; return null; };"})
 	p.visit("lessons/10-bounce/")
@@ -31,11 +32,13 @@ func TestNotesWindow(t *testing.T) {
 	require.Equal(t, p.base+"teach/notes/", eval[string](p, "new URL(window.opened[0], location.href).href"))
 	notes := p.beside("teach/notes/")
 	notes.until("document.querySelector('.where').textContent === '10 · The bounce · stop 1 of 20'")
-	require.Equal(t, "The controller's thread is busy", eval[string](notes, "document.querySelector('.speaker h1').textContent"))
+	require.Equal(t, "The controller's thread is busy",
+		eval[string](notes, "document.querySelector('.speaker h1').textContent"))
 	require.Equal(t, "2 · Broker 2 goes down", eval[string](notes, "document.querySelector('.ahead li').textContent"))
 	require.Equal(t, 3, eval[int](notes, "document.querySelectorAll('.ahead li').length"))
 	require.Contains(t, eval[string](notes, "document.querySelector('section.do').textContent"), "The main piece.")
-	require.Contains(t, eval[string](notes, "document.querySelector('.tries li').textContent"), "At stop 1, F: guard.broker-epoch off · broker stop 2")
+	require.Contains(t, eval[string](notes, "document.querySelector('.tries li').textContent"),
+		"At stop 1, F: guard.broker-epoch off · broker stop 2")
 
 	notes.click("[data-key=ArrowRight]")
 	notes.until("document.querySelector('.where').textContent.endsWith('stop 2 of 20')")
@@ -44,8 +47,11 @@ func TestNotesWindow(t *testing.T) {
 		notes.press("ArrowRight", false)
 	}
 	notes.until("document.querySelector('.solution.open') !== null")
-	require.Equal(t, "No, nobody has armed the watch again — Right: a watch fires once, and only the next read of the children arms it again.", eval[string](notes, "document.querySelector('.solution li').textContent"))
-	require.NotContains(t, eval[string](p, everyWord), "only the next read of the children", "the class does not see the key")
+	require.Equal(t,
+		"No, nobody has armed the watch again — Right: a watch fires once, and only the next read "+
+			"of the children arms it again.", eval[string](notes, "document.querySelector('.solution li').textContent"))
+	require.NotContains(t, eval[string](p, everyWord), "only the next read of the children",
+		"the class does not see the key")
 
 	require.Equal(t, "0:00", eval[string](notes, "document.querySelector('[role=timer]').textContent"))
 	notes.click("[data-do=timer]")
@@ -57,7 +63,8 @@ func TestNotesWindow(t *testing.T) {
 	p.clean()
 }
 
-// TestPointerHalo: on the projector a halo goes with the mouse and a press leaves a ring; nowhere else is there one.
+// TestPointerHalo: on the projector a halo goes with the mouse and a press leaves a ring; nowhere
+// else is there one.
 func TestPointerHalo(t *testing.T) {
 	p := open(t, setting{})
 	p.visit("lessons/10-bounce/")
@@ -66,7 +73,8 @@ func TestPointerHalo(t *testing.T) {
 	p.until("document.querySelector('.halo') !== null && document.querySelector('.hall') !== null")
 	require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(400, 300)))
 	p.until("document.querySelector('.halo.shown.pressed') !== null")
-	p.until("(b => Math.abs(b.x + b.width / 2 - 400) < 1 && Math.abs(b.y + b.height / 2 - 300) < 1)(document.querySelector('.halo').getBoundingClientRect())")
+	p.until("(b => Math.abs(b.x + b.width / 2 - 400) < 1 && Math.abs(b.y + b.height / 2 - 300) < " +
+		"1)(document.querySelector('.halo').getBoundingClientRect())")
 	require.Equal(t, "none", eval[string](p, "getComputedStyle(document.querySelector('.halo')).pointerEvents"))
 	p.press("p", false)
 	p.until("document.querySelector('.halo') === null")

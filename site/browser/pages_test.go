@@ -33,22 +33,26 @@ func htmlFiles(t *testing.T) map[string]string {
 	return out
 }
 
-// written are the pages that stand complete in their HTML: all but those that a script draws. Of the lessons' text forms
-// one is enough.
+// written are the pages that stand complete in their HTML: all but those that a script draws. Of
+// the lessons' text forms one is enough.
 func written(t *testing.T) []string {
 	t.Helper()
 	var out []string
 	for path, text := range htmlFiles(t) {
-		if strings.Contains(text, `class="plainpage`) && (!strings.HasSuffix(path, "/text/") || strings.HasSuffix(path, "10-bounce/text/")) {
+		if strings.Contains(text, `class="plainpage`) && (!strings.HasSuffix(path, "/text/") ||
+			strings.HasSuffix(path, "10-bounce/text/")) {
 			out = append(out, path)
 		}
 	}
 	slices.Sort(out)
-	require.GreaterOrEqual(t, len(out), 17, "home, map, text form, articles, glossary, teach, fidelity, about in two languages, and the page for wrong addresses")
+	require.GreaterOrEqual(t, len(out), 17,
+		"home, map, text form, articles, glossary, teach, fidelity, about in two languages, and the "+
+			"page for wrong addresses")
 	return out
 }
 
-// longer makes every text of the page 40 % longer and puts it in brackets, as a language with long words would be.
+// longer makes every text of the page 40 % longer and puts it in brackets, as a language with long
+// words would be.
 const longer = `(() => {
 	const w = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
 	const all = [];
@@ -60,8 +64,9 @@ const longer = `(() => {
 // wide names what stands out of the window.
 const wide = `[...document.querySelectorAll('body *')].filter(e => { const r = e.getBoundingClientRect(); return r.width > 0 && (r.right > innerWidth + 1 || r.left < -1) && !e.closest('.wrap, .hidden, .skip, svg'); }).slice(0, 5).map(e => e.tagName + '.' + e.className + ' ' + e.textContent.trim().slice(0, 40))`
 
-// TestPagesAtEverySize opens every page that is not drawn by a script, at every size: nothing stands out of the window, in
-// its own words or in longer ones, axe-core finds nothing in either theme, and nothing is said to the console.
+// TestPagesAtEverySize opens every page that is not drawn by a script, at every size: nothing
+// stands out of the window, in its own words or in longer ones, axe-core finds nothing in either
+// theme, and nothing is said to the console.
 func TestPagesAtEverySize(t *testing.T) {
 	paths := written(t)
 	axe, err := os.ReadFile(filepath.Join(site, "node_modules", "axe-core", "axe.min.js"))
@@ -70,25 +75,31 @@ func TestPagesAtEverySize(t *testing.T) {
 		p := open(t, setting{width: size[0], height: size[1]})
 		for _, path := range sample(paths, 4, i) {
 			p.load(path)
-			require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"), "%s at %d: %v", path, size[0], eval[[]string](p, wide))
+			require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"),
+				"%s at %d: %v", path, size[0], eval[[]string](p, wide))
 			if size[0] > 320 {
 				eval[int](p, string(axe)+";1")
-				for theme, rules := range map[string]string{"light": "", "dark": ", runOnly: ['color-contrast', 'link-in-text-block']"} { // a theme changes colours only
+				// a theme changes colours only
+				for theme, rules := range map[string]string{"light": "",
+					"dark": ", runOnly: ['color-contrast', 'link-in-text-block']"} {
 					p.theme(theme)
-					found := eval[[]string](p, "axe.run({resultTypes: ['violations']"+rules+"}).then(r => r.violations.flatMap(v => v.nodes.map(n => v.id + ': ' + n.target.join(' '))))")
+					found := eval[[]string](p, "axe.run({resultTypes: ['violations']"+rules+
+						"}).then(r => r.violations.flatMap(v => v.nodes.map(n => v.id + ': ' + n.target.join(' '))))")
 					require.Empty(t, found, "%q at %d, %s", path, size[0], theme)
 				}
 			}
 			if size[0] > 320 {
 				require.Positive(t, eval[int](p, longer))
-				require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"), "%s at %d in longer words: %v", path, size[0], eval[[]string](p, wide))
+				require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"),
+					"%s at %d in longer words: %v", path, size[0], eval[[]string](p, wide))
 			}
 		}
 		p.clean()
 	}
 }
 
-// TestTargetsAreLargeEnough measures what fingers press: 44 px high; links between words of a text are as high as their line.
+// TestTargetsAreLargeEnough measures what fingers press: 44 px high; links between words of a text
+// are as high as their line.
 func TestTargetsAreLargeEnough(t *testing.T) {
 	p := open(t, setting{width: 390, height: 844})
 	for _, path := range written(t) {
@@ -107,7 +118,8 @@ var (
 	idPattern   = regexp.MustCompile(` id="([^"]+)"`)
 )
 
-// TestEveryLinkLeadsSomewhere follows every link of every page in the files: to a page, to an id on it, or to a file.
+// TestEveryLinkLeadsSomewhere follows every link of every page in the files: to a page, to an id on
+// it, or to a file.
 func TestEveryLinkLeadsSomewhere(t *testing.T) {
 	pages := htmlFiles(t)
 	ids := map[string][]string{}
@@ -131,7 +143,8 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 			}
 			_, isPage := pages[target]
 			_, err := os.Stat(filepath.Join(shared.folder, target))
-			require.True(t, isPage || err == nil && !strings.HasSuffix(target, "/"), "%s: %s leads to %s, which is not there", path, m[1], target)
+			require.True(t, isPage || err == nil && !strings.HasSuffix(target, "/"),
+				"%s: %s leads to %s, which is not there", path, m[1], target)
 			if fragment != "" && !strings.HasPrefix(fragment, "s=") {
 				require.Contains(t, ids[target], fragment, "%s: %s", path, m[1])
 			}
@@ -150,8 +163,8 @@ func clean(path string) string {
 
 var permalink = regexp.MustCompile(`lessons/([^/"]+)/#s=(\d+)&amp;c=([0-9a-f]+)`)
 
-// TestEveryPermalinkOpensOnItsHash opens every link to a stop that a page holds: the lesson stands at that stop with that
-// hash, so that the link in the address stays as it was.
+// TestEveryPermalinkOpensOnItsHash opens every link to a stop that a page holds: the lesson stands
+// at that stop with that hash, so that the link in the address stays as it was.
 func TestEveryPermalinkOpensOnItsHash(t *testing.T) {
 	links := map[string]map[string]bool{}
 	for _, text := range htmlFiles(t) {
@@ -168,7 +181,8 @@ func TestEveryPermalinkOpensOnItsHash(t *testing.T) {
 		p.visit("lessons/" + lesson + "/")
 		p.until("controllerscopePage.runs() === " + strconv.Itoa(len(embedded(t, lesson).Runs)))
 		for hash := range hashes {
-			eval[int](p, fmt.Sprintf("(location.hash = %q, new Promise(ok => setTimeout(ok, 0)).then(() => %s))", hash, drawn))
+			eval[int](p,
+				fmt.Sprintf("(location.hash = %q, new Promise(ok => setTimeout(ok, 0)).then(() => %s))", hash, drawn))
 			require.Equal(t, hash, eval[string](p, "location.hash"), lesson)
 			require.Empty(t, eval[string](p, "document.querySelector('.notice').innerText"), lesson+hash)
 		}
@@ -176,11 +190,12 @@ func TestEveryPermalinkOpensOnItsHash(t *testing.T) {
 	p.clean()
 }
 
-// TestWithoutScripts turns scripts off: a lesson leads to its text form, which has every stop with its facts, and the
-// answers behind a summary.
+// TestWithoutScripts turns scripts off: a lesson leads to its text form, which has every stop with
+// its facts, and the answers behind a summary.
 func TestWithoutScripts(t *testing.T) {
 	p := open(t, setting{})
-	_, err := chromedp.Call(p.ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+	_, err := chromedp.Call(p.ctx, emulation.SetScriptExecutionDisabled,
+		emulation.SetScriptExecutionDisabledParams{Value: true})
 	require.NoError(t, err)
 	for _, lang := range []string{"en", "zh"} {
 		root := map[string]string{"en": "", "zh": "zh/"}[lang]
@@ -201,7 +216,8 @@ func TestWithoutScripts(t *testing.T) {
 		}
 		require.Equal(t, len(l.Stops()), eval[int](p, "document.querySelectorAll('.stop').length"))
 		require.Greater(t, eval[int](p, "document.querySelectorAll('.stop table tbody tr').length"), 20)
-		require.False(t, eval[bool](p, "[...document.querySelectorAll('details')].some(d => d.open)"), "no answer stands open")
+		require.False(t, eval[bool](p, "[...document.querySelectorAll('details')].some(d => d.open)"),
+			"no answer stands open")
 		p.load(root + "lessons/")
 		require.Equal(t, 16, eval[int](p, "document.querySelectorAll('.map li').length"))
 	}
@@ -213,7 +229,9 @@ func (p *page) arrives(end string) {
 	var at string
 	for deadline := time.Now().Add(hangTimeout); time.Now().Before(deadline); {
 		var err error
-		if at, err = chromedp.Run(p.ctx, chromedp.Evaluate[string]("document.readyState === 'complete' ? location.pathname : ''")); err == nil && strings.HasSuffix(at, end) {
+		if at, err = chromedp.Run(p.ctx,
+			chromedp.Evaluate[string]("document.readyState === 'complete' ? location.pathname : ''")); err == nil &&
+			strings.HasSuffix(at, end) {
 			return
 		}
 	}

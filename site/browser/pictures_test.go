@@ -19,7 +19,8 @@ import (
 	"controllerscope/lessons"
 )
 
-// openScript opens a page on the recording of a script, with a stop at every step, in place of a lesson's.
+// openScript opens a page on the recording of a script, with a stop at every step, in place of a
+// lesson's.
 func openScript(t *testing.T, script string, s setting) (*page, *trace.Trace) {
 	t.Helper()
 	p, tr := openTold(t, script, s, true)
@@ -47,10 +48,23 @@ func openTold(t *testing.T, script string, s setting, told bool) (*page, *trace.
 		if !told {
 			break
 		}
-		stops = append(stops, stop{ID: fmt.Sprint("s", i), At: i, Title: string(step.Kind), Headline: fmt.Sprint("Step ", i), Sentence: sentences[step.Msg]})
+		stops = append(stops, stop{
+			ID:       fmt.Sprint("s", i),
+			At:       i,
+			Title:    string(step.Kind),
+			Headline: fmt.Sprint("Step ", i),
+			Sentence: sentences[step.Msg],
+		})
 	}
-	page, err := json.Marshal(map[string]any{"id": "script", "number": 99, "title": "A script", "messages": sentences, "stops": stops,
-		"acts": []map[string]string{{"title": "All"}}, "runs": []map[string]any{{"trace": "script.json", "from": 0}}})
+	page, err := json.Marshal(map[string]any{
+		"id":       "script",
+		"number":   99,
+		"title":    "A script",
+		"messages": sentences,
+		"stops":    stops,
+		"acts":     []map[string]string{{"title": "All"}},
+		"runs":     []map[string]any{{"trace": "script.json", "from": 0}},
+	})
 	require.NoError(t, err)
 	s.serve = func(w http.ResponseWriter, r *http.Request) bool {
 		switch {
@@ -93,8 +107,9 @@ release zk.0
 until idle
 `
 
-// TestTwoControllersStandBesideOneTruth shows both columns while two brokers think that they are the controller: each row
-// says the lead's belief with Kafka's name of the field, and the other's, with ≠ where it is wrong.
+// TestTwoControllersStandBesideOneTruth shows both columns while two brokers think that they are
+// the controller: each row says the lead's belief with Kafka's name of the field, and the other's,
+// with ≠ where it is wrong.
 func TestTwoControllersStandBesideOneTruth(t *testing.T) {
 	p, tr := openScript(t, zombie, setting{})
 	c := trace.NewCursor(tr)
@@ -111,7 +126,8 @@ func TestTwoControllersStandBesideOneTruth(t *testing.T) {
 	require.Contains(t, eval[string](p, "document.querySelector('.t-ctl').innerText"), "Two controllers")
 	require.Equal(t, "broker 1", eval[string](p, "document.querySelector('.who b').innerText"))
 	require.Contains(t, eval[string](p, "document.querySelector('.tcard.stale').innerText"), "thinks it is controller")
-	rows := eval[[][]string](p, `[...document.querySelectorAll('.ledger .row[data-path]')].map(r => [r.dataset.path, r.querySelector('.bl .val')?.textContent ?? '', r.querySelector('.bl .field')?.textContent ?? '', r.querySelector('.other .val')?.textContent.replace(/\s+/g, ' ').trim() ?? ''])`)
+	rows := eval[[][]string](p,
+		`[...document.querySelectorAll('.ledger .row[data-path]')].map(r => [r.dataset.path, r.querySelector('.bl .val')?.textContent ?? '', r.querySelector('.bl .field')?.textContent ?? '', r.querySelector('.other .val')?.textContent.replace(/\s+/g, ' ').trim() ?? ''])`)
 	compared := 0
 	for _, row := range rows {
 		lead, _ := c.Doc().Get("view", "belief", "1", row[0]).(env.Record)
@@ -149,8 +165,8 @@ const captions = `(async () => { const out = [], page = controllerscopePage; for
   if (page.at() === at) return out;
 } })()`
 
-// TestAStepTellsItselfInItsRoom reads the captions of a script that nobody wrote stops for: each has a headline and a
-// sentence, both short enough for their lines, and none is a bare key.
+// TestAStepTellsItselfInItsRoom reads the captions of a script that nobody wrote stops for: each
+// has a headline and a sentence, both short enough for their lines, and none is a bare key.
 func TestAStepTellsItselfInItsRoom(t *testing.T) {
 	p, tr := openTold(t, zombie, setting{}, false)
 	p.until("controllerscopePage.length() > 0")
@@ -169,19 +185,23 @@ func TestAStepTellsItselfInItsRoom(t *testing.T) {
 	p.clean()
 }
 
-// TestChartsFirstNamesEverybody compares the tokens of the large charts with the states that the controller believes.
+// TestChartsFirstNamesEverybody compares the tokens of the large charts with the states that the
+// controller believes.
 func TestChartsFirstNamesEverybody(t *testing.T) {
 	p := open(t, setting{})
 	answerAll(p, "13-deletion")
 	p.visit("lessons/13-deletion/#s=" + stopNumber(t, "13-deletion", "parked"))
 	p.reached("13-deletion", "parked", "en")
 	require.True(t, eval[bool](p, "document.querySelector('.stage.first .charts.first') !== null"))
-	tokens := eval[[]string](p, "[...document.querySelectorAll('.chart.replica .token')].map(g => g.textContent.trim())")
+	tokens := eval[[]string](p,
+		"[...document.querySelectorAll('.chart.replica .token')].map(g => g.textContent.trim())")
 	require.ElementsMatch(t, []string{"✓ tmp-0·1", "✓ tmp-0·0", "▲ tmp-0·2"}, tokens)
-	require.Contains(t, eval[string](p, "document.querySelector('.charts .hidden').textContent"), "tmp-0·2: Ineligible; may go to: Online, Offline")
+	require.Contains(t, eval[string](p, "document.querySelector('.charts .hidden').textContent"),
+		"tmp-0·2: Ineligible; may go to: Online, Offline")
 
 	// No two edges leave or arrive at the same point.
-	ends := eval[[]string](p, `[...document.querySelectorAll('.chart.replica .edge')].flatMap(e => { const q = e.getPointAtLength(e.getTotalLength()), a = e.getPointAtLength(0); return [a, q].map(x => Math.round(x.x) + ' ' + Math.round(x.y)); })`)
+	ends := eval[[]string](p,
+		`[...document.querySelectorAll('.chart.replica .edge')].flatMap(e => { const q = e.getPointAtLength(e.getTotalLength()), a = e.getPointAtLength(0); return [a, q].map(x => Math.round(x.x) + ' ' + Math.round(x.y)); })`)
 	seen := map[string]bool{}
 	for _, e := range ends {
 		require.False(t, seen[e], "two edges meet at %s", e)
@@ -197,11 +217,12 @@ func (p *page) axe(name string) {
 	code, err := os.ReadFile(filepath.Join(site, "node_modules", "axe-core", "axe.min.js"))
 	require.NoError(p.t, err)
 	eval[int](p, string(code)+";1")
-	require.Empty(p.t, eval[[]string](p, "axe.run().then(r => r.violations.flatMap(v => v.nodes.map(n => v.id + ': ' + n.target.join(' '))))"), name)
+	require.Empty(p.t, eval[[]string](p,
+		"axe.run().then(r => r.violations.flatMap(v => v.nodes.map(n => v.id + ': ' + n.target.join(' '))))"), name)
 }
 
-// TestManyBrokersAggregate shows a world of seven brokers: five cards, among them the controller and the one that is down,
-// the others in a line, and nothing outside of its box.
+// TestManyBrokersAggregate shows a world of seven brokers: five cards, among them the controller
+// and the one that is down, the others in a line, and nothing outside of its box.
 func TestManyBrokersAggregate(t *testing.T) {
 	script := "cluster brokers=0,1,2,3,4,5,6\nbroker start 0\nuntil idle\n"
 	for b := 1; b <= 6; b++ {
@@ -213,16 +234,20 @@ func TestManyBrokersAggregate(t *testing.T) {
 	p.press("End", false)
 	eval[int](p, fmt.Sprintf("(location.hash = '#r=0&i=%d', %s)", len(tr.Steps)-1, drawn))
 	p.until(fmt.Sprintf("controllerscopePage.at() === %d", len(tr.Steps)-1))
-	require.Equal(t, []string{"0", "1", "2", "3", "6"}, eval[[]string](p, "[...document.querySelectorAll('.slot[data-b]')].map(e => e.dataset.b)"))
+	require.Equal(t, []string{"0", "1", "2", "3", "6"},
+		eval[[]string](p, "[...document.querySelectorAll('.slot[data-b]')].map(e => e.dataset.b)"))
 	require.Contains(t, eval[string](p, "document.querySelector('.slot.rest').innerText"), "2 more brokers: 4 5")
 	require.Contains(t, eval[string](p, "document.querySelector('.slot[data-b=\"6\"]').innerText"), "✕ down")
-	require.Empty(t, eval[[]string](p, `[...document.querySelectorAll('.card')].filter(c => [...c.children].some(k => k.getBoundingClientRect().bottom > c.getBoundingClientRect().bottom + 1)).map(c => c.innerText)`))
+	require.Empty(t,
+		eval[[]string](p,
+			`[...document.querySelectorAll('.card')].filter(c => [...c.children].some(k => k.getBoundingClientRect().bottom > c.getBoundingClientRect().bottom + 1)).map(c => c.innerText)`))
 	require.Equal(t, "7 sessions, 1 lost", eval[string](p, "document.querySelector('.sessions .many').innerText"))
 	p.axe("many brokers")
 	p.clean()
 }
 
-// bothWays goes on by stops, or by steps from a given one, to the end and back and tells where the page says another thing.
+// bothWays goes on by stops, or by steps from a given one, to the end and back and tells where the
+// page says another thing.
 const bothWays = `(async (shift, most) => {
   const step = key => { document.dispatchEvent(new KeyboardEvent('keydown', {key, shiftKey: shift, bubbles: true})); return new Promise(ok => requestAnimationFrame(() => requestAnimationFrame(ok))); };
   const text = () => document.querySelector('#app').innerText.replace(/\s+/g, ' '), place = () => controllerscopePage.run() + ' ' + controllerscopePage.at();
@@ -238,7 +263,8 @@ const bothWays = `(async (shift, most) => {
   return [String(there.length), ...wrong];
 })`
 
-// TestPicturesAreTheSameBothWays goes through the pictures of charts first, ages and two controllers, forward and back.
+// TestPicturesAreTheSameBothWays goes through the pictures of charts first, ages and two
+// controllers, forward and back.
 func TestPicturesAreTheSameBothWays(t *testing.T) {
 	for name, picture := range map[string]string{"13-deletion": ".chart", "16-purge": ".ages"} {
 		t.Run(name, func(t *testing.T) {

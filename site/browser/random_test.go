@@ -10,8 +10,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// TestRandomWorlds goes through random scripts of up to five brokers and ten partitions, every step forwards and backwards:
-// the page's document is the core's, ledger and cards show it, and the panels are the same on the way back.
+// TestRandomWorlds goes through random scripts of up to five brokers and ten partitions, every step
+// forwards and backwards: the page's document is the core's, ledger and cards show it, and the
+// panels are the same on the way back.
 func TestRandomWorlds(t *testing.T) {
 	operations := 2
 	if exhaustive {
@@ -51,7 +52,8 @@ broker kill 7
 broker crash 8
 until idle`
 
-// outside names what stands out of the window, or out of a box that neither scrolls nor cuts its text with dots.
+// outside names what stands out of the window, or out of a box that neither scrolls nor cuts its
+// text with dots.
 const outside = `[...document.querySelectorAll('#app *')].filter(e => {
   const r = e.getBoundingClientRect(), s = getComputedStyle(e);
   if (r.width === 0 || e.closest('.hidden, .skip, svg')) return false;
@@ -62,7 +64,8 @@ const outside = `[...document.querySelectorAll('#app *')].filter(e => {
   return r.right > innerWidth + 1 || r.left < -1;
 }).slice(0, 5).map(e => e.tagName + '.' + e.className + ' ' + e.textContent.trim().slice(0, 40))`
 
-// TestLargeWorldsAggregate looks at places all through a large world at every width: nothing stands out of the window.
+// TestLargeWorldsAggregate looks at places all through a large world at every width: nothing stands
+// out of the window.
 func TestLargeWorldsAggregate(t *testing.T) {
 	for _, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}} {
 		p, tr := openScript(t, crowd, setting{width: size[0], height: size[1]})
@@ -70,7 +73,8 @@ func TestLargeWorldsAggregate(t *testing.T) {
 			at := k*len(tr.Steps)/8 - 1
 			p.gotoStep(at)
 			require.Empty(t, eval[[]string](p, outside), "step %d at %d", at, size[0])
-			require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"), "step %d at %d: the page is wider than the window", at, size[0])
+			require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"),
+				"step %d at %d: the page is wider than the window", at, size[0])
 		}
 		p.clean()
 	}

@@ -27,12 +27,14 @@ func sandbox(p *page, path, preset string, lines int) {
 func (p *page) do(line string) {
 	p.t.Helper()
 	before := eval[int](p, "controllerscopePage.ops()")
-	eval[int](p, "(i => { i.value = "+quote(line)+"; i.dispatchEvent(new Event('input')); i.form.requestSubmit(); return 1; })(document.querySelector('.command input'))")
+	eval[int](p,
+		"(i => { i.value = "+quote(line)+"; i.dispatchEvent(new Event('input')); "+
+			"i.form.requestSubmit(); return 1; })(document.querySelector('.command input'))")
 	p.until(fmt.Sprintf("controllerscopePage.ops() === %d && controllerscopePage.ready()", before+1))
 }
 
-// TestSandboxArrangesTheBounce: a preset, the key that lets the thread go, a second future from the past, both side by side;
-// each future is what `headless run` makes of its script.
+// TestSandboxArrangesTheBounce: a preset, the key that lets the thread go, a second future from the
+// past, both side by side; each future is what `headless run` makes of its script.
 func TestSandboxArrangesTheBounce(t *testing.T) {
 	p := open(t, setting{})
 	sandbox(p, "sandbox/", "bounce", 3)
@@ -40,7 +42,8 @@ func TestSandboxArrangesTheBounce(t *testing.T) {
 	p.until("controllerscopePage.ops() === 5 && controllerscopePage.ready()")
 	in := p.requireExecuted()
 	require.True(t, strings.HasSuffix(in.Script, "broker start 2\nuntil idle\nrelease 0\nuntil idle\n"), in.Script)
-	require.Equal(t, "2", eval[string](p, "document.querySelectorAll('.cluster .broker:nth-of-type(3) .star, .cluster .i.star').length.toString()"))
+	require.Equal(t, "2", eval[string](p,
+		"document.querySelectorAll('.cluster .broker:nth-of-type(3) .star, .cluster .i.star').length.toString()"))
 	p.press("u", false) // back before the release
 	p.do("guard.broker-epoch off")
 	p.do("release 0")
@@ -48,8 +51,11 @@ func TestSandboxArrangesTheBounce(t *testing.T) {
 	require.Contains(t, off.Script, "guard.broker-epoch off\n")
 	require.NotContains(t, off.Script, "release 0\nuntil idle\nguard")
 	require.Equal(t, 7, eval[int](p, "document.querySelectorAll('.history li').length"))
-	eval[int](p, "(s => { s.value = [...s.options].at(-1).value; s.dispatchEvent(new Event('change')); return 1; })(document.querySelector('.history select'))")
-	p.until("document.querySelector('.main.two .verdict.bad') !== null && document.querySelector('.main.two .verdict.good') !== null")
+	eval[int](p,
+		"(s => { s.value = [...s.options].at(-1).value; s.dispatchEvent(new Event('change')); return "+
+			"1; })(document.querySelector('.history select'))")
+	p.until("document.querySelector('.main.two .verdict.bad') !== null && " +
+		"document.querySelector('.main.two .verdict.good') !== null")
 	p.press("Escape", false)
 	p.until("document.querySelector('.bench') !== null")
 	p.clean()
@@ -64,7 +70,8 @@ func TestSandboxLinks(t *testing.T) {
 	link := eval[string](p, "controllerscopePage.link()")
 	require.Less(t, len(link), 400)
 	for fragment, notice := range map[string]string{
-		link: "", link[:len(link)-8] + "00000000": "The run ends otherwise than when the link was made", "#v=1&k=%25": "This link is damaged", "#v=9&k=q1ZKzs9VslIqKMovVtJRSkksSVSyqlYqS8wpTgUA": "This link is damaged",
+		link: "", link[:len(link)-8] + "00000000": "The run ends otherwise than when the link was made",
+		"#v=1&k=%25": "This link is damaged", "#v=9&k=q1ZKzs9VslIqKMovVtJRSkksSVSyqlYqS8wpTgUA": "This link is damaged",
 	} {
 		p.load("sandbox/" + fragment)
 		if strings.HasPrefix(notice, "This link") {
@@ -83,17 +90,25 @@ func TestSandboxLinks(t *testing.T) {
 func TestSandboxSaysWhatCannotBe(t *testing.T) {
 	p := open(t, setting{})
 	sandbox(p, "sandbox/", "orders", 1)
-	require.Equal(t, "broker 0 is running already; stop or kill it first", eval[string](p, "[...document.querySelectorAll('.palette .box.no')].find(b => b.textContent.startsWith('start')).title"))
-	eval[int](p, "(i => { i.value = 'broker kil'; i.dispatchEvent(new Event('input')); return 1; })(document.querySelector('.command input'))")
+	require.Equal(t, "broker 0 is running already; stop or kill it first", eval[string](p,
+		"[...document.querySelectorAll('.palette .box.no')].find(b => b.textContent.startsWith('start')).title"))
+	eval[int](p,
+		"(i => { i.value = 'broker kil'; i.dispatchEvent(new Event('input')); return 1; "+
+			"})(document.querySelector('.command input'))")
 	p.until("[...document.querySelectorAll('#offers .box')].map(b => b.textContent).join() === 'kill'")
-	eval[int](p, "(i => { i.value = 'broker kil 1'; i.dispatchEvent(new Event('input')); i.form.requestSubmit(); return 1; })(document.querySelector('.command input'))")
+	eval[int](p,
+		"(i => { i.value = 'broker kil 1'; i.dispatchEvent(new Event('input')); i.form.requestSubmit(); "+
+			"return 1; })(document.querySelector('.command input'))")
 	p.until("document.querySelector('.notice')?.textContent.includes('kil') === true")
 	p.click("[aria-expanded][title^='topic delete ']")
-	eval[int](p, "(i => { i.value = 'orders'; i.dispatchEvent(new Event('input')); return 1; })(document.querySelector('.verb input'))")
+	eval[int](p,
+		"(i => { i.value = 'orders'; i.dispatchEvent(new Event('input')); return 1; "+
+			"})(document.querySelector('.verb input'))")
 	p.until("document.querySelector('.verb .echo').textContent === 'topic delete orders'")
 	p.click(".next .seg button:first-child") // by hand from now on
 	p.click(".verb .primary")
-	p.until("controllerscopePage.ops() === 3 && controllerscopePage.ready() && document.querySelector('.next li .box') !== null")
+	p.until("controllerscopePage.ops() === 3 && controllerscopePage.ready() && " +
+		"document.querySelector('.next li .box') !== null")
 	require.NotContains(t, p.requireExecuted().Script, "topic delete orders\nuntil idle")
 	p.click(".next li .box:not([disabled])")
 	p.until("controllerscopePage.ops() === 4 && controllerscopePage.ready()")
@@ -101,16 +116,21 @@ func TestSandboxSaysWhatCannotBe(t *testing.T) {
 	p.clean()
 }
 
-// TestSandboxTakesATree: what would a new controller do with it; a damaged one is named by its line.
+// TestSandboxTakesATree: what would a new controller do with it; a damaged one is named by its
+// line.
 func TestSandboxTakesATree(t *testing.T) {
 	p := open(t, setting{})
 	p.load("sandbox/")
 	parent := zk.Stat{Cversion: 1, NumChildren: 1}
 	tree := zktree.Tree{zktree.Node("/brokers", nil, parent), zktree.Node("/brokers/topics", nil, parent),
-		zktree.Node("/brokers/topics/orders", []byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`), zk.Stat{})}.String()
+		zktree.Node("/brokers/topics/orders",
+			[]byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`),
+			zk.Stat{})}.String()
 	paste := func(text string) {
-		p.until("document.querySelector('.begin textarea') !== null && document.querySelector('.presets .card:not([disabled])') !== null")
-		eval[int](p, "(a => { a.value = "+quote(text)+"; a.form.requestSubmit(); return 1; })(document.querySelector('.begin textarea'))")
+		p.until("document.querySelector('.begin textarea') !== null && document.querySelector('.presets " +
+			".card:not([disabled])') !== null")
+		eval[int](p, "(a => { a.value = "+quote(text)+
+			"; a.form.requestSubmit(); return 1; })(document.querySelector('.begin textarea'))")
 	}
 	paste("no tree at all")
 	p.until("document.querySelector('.notice')?.textContent.startsWith('tree:1: ') === true")
@@ -122,7 +142,8 @@ func TestSandboxTakesATree(t *testing.T) {
 	p.clean()
 }
 
-// TestSandboxEverywhere: no violation for axe and nothing wider than the page, at every width, in both languages and themes.
+// TestSandboxEverywhere: no violation for axe and nothing wider than the page, at every width, in
+// both languages and themes.
 func TestSandboxEverywhere(t *testing.T) {
 	everywhere(t, "sandbox", func(p *page, lang string, _ int64) { sandbox(p, lang+"sandbox/", "zombie", 3) })
 }

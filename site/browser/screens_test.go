@@ -26,8 +26,8 @@ var scenes = []struct {
 	{"charts", "10-bounce", "failure", func(p *page) { p.press("c", false) }},
 }
 
-// TestScreens makes pictures of the pages at all sizes, in both languages and themes, into the folder out/screens. On each,
-// nothing may stand outside of the window.
+// TestScreens makes pictures of the pages at all sizes, in both languages and themes, into the
+// folder out/screens. On each, nothing may stand outside of the window.
 func TestScreens(t *testing.T) {
 	folder := screens(t)
 	for i, size := range []struct {
@@ -53,7 +53,8 @@ func TestScreens(t *testing.T) {
 					p.theme(theme)
 					p.shoot(filepath.Join(folder, fmt.Sprintf("%s-%d-%s-%s.png", s.name, size.width, lang, theme)))
 				}
-				require.Equal(t, size.width, eval[int64](p, "document.documentElement.scrollWidth"), "%s %v: the page is wider than the window", s.name, size)
+				require.Equal(t, size.width, eval[int64](p, "document.documentElement.scrollWidth"),
+					"%s %v: the page is wider than the window", s.name, size)
 			}
 		}
 		p.clean()

@@ -33,21 +33,24 @@ func (p *page) share() {
 // inShare presses the button of the dialog that is called so.
 func (p *page) inShare(label string) {
 	p.t.Helper()
-	eval[int](p, "([...document.querySelectorAll('dialog.share button')].find(b => b.textContent.trim() === "+quote(label)+").click(), 1)")
+	eval[int](p, "([...document.querySelectorAll('dialog.share button')].find(b => b.textContent.trim() === "+
+		quote(label)+").click(), 1)")
 }
 
 // file waits for the last saved file and returns its content in base64.
 func (p *page) file(name string) []byte {
 	p.t.Helper()
 	p.until("saved.some(f => f.name === " + quote(name) + ")")
-	text := eval[string](p, `saved.find(f => f.name === `+quote(name)+`).bytes.arrayBuffer().then(b => { let s = ''; for (const c of new Uint8Array(b)) s += String.fromCharCode(c); return btoa(s); })`)
+	text := eval[string](p,
+		`saved.find(f => f.name === `+quote(name)+
+			`).bytes.arrayBuffer().then(b => { let s = ''; for (const c of new Uint8Array(b)) s += String.fromCharCode(c); return btoa(s); })`)
 	data, err := base64.StdEncoding.DecodeString(text)
 	require.NoError(p.t, err)
 	return data
 }
 
-// TestShare copies the address of what is shown; it opens the same place, and one with another hash is said to be of another
-// recording.
+// TestShare copies the address of what is shown; it opens the same place, and one with another hash
+// is said to be of another recording.
 func TestShare(t *testing.T) {
 	p := open(t, setting{script: kept})
 	answerAll(p, "10-bounce")
@@ -56,9 +59,11 @@ func TestShare(t *testing.T) {
 	for strings.Contains(eval[string](p, "location.hash"), "s=") { // a step that is no stop
 		p.press("ArrowRight", true)
 	}
-	at, shown := eval[int](p, "controllerscopePage.at()"), eval[string](p, "document.querySelector('.ledger').innerText")
+	at, shown := eval[int](p, "controllerscopePage.at()"),
+		eval[string](p, "document.querySelector('.ledger').innerText")
 	p.share()
-	require.Equal(t, "Copy link", eval[string](p, "document.activeElement.textContent.trim()"), "focus goes into the dialog")
+	require.Equal(t, "Copy link", eval[string](p, "document.activeElement.textContent.trim()"),
+		"focus goes into the dialog")
 	p.inShare("Copy link")
 	p.until("globalThis.copied !== undefined")
 	p.until("document.querySelector('dialog.share [role=status]').innerText === 'Link copied'")
@@ -77,8 +82,8 @@ func TestShare(t *testing.T) {
 	p.clean()
 }
 
-// TestShareWithAnswersHidden: the link opens with questions open and nothing told, also for a reader who has answered; what
-// was answered before stays.
+// TestShareWithAnswersHidden: the link opens with questions open and nothing told, also for a
+// reader who has answered; what was answered before stays.
 func TestShareWithAnswersHidden(t *testing.T) {
 	p := open(t, setting{script: kept})
 	answerAll(p, "10-bounce")
@@ -92,7 +97,8 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	before := eval[string](p, "localStorage.getItem('controllerscope.answers.10-bounce')")
 	p.visit(strings.TrimPrefix(address, p.base))
 	told := embedded(t, "10-bounce")
-	p.until(fmt.Sprintf("controllerscopePage.runs() === %d && document.querySelector('#headline').innerText.trim() === '···'", len(told.Runs)))
+	p.until(fmt.Sprintf("controllerscopePage.runs() === %d && "+
+		"document.querySelector('#headline').innerText.trim() === '···'", len(told.Runs)))
 	require.NotContains(t, eval[string](p, everyWord), told.Texts["en"].Stops[told.Stops()[2].ID].Headline)
 	require.Contains(t, eval[string](p, "location.hash"), "&h=1", "a reload stays hidden")
 	p.clickOutline(6)
@@ -115,7 +121,8 @@ func TestShareFiles(t *testing.T) {
 		png := p.file("10-bounce.png")
 		require.Equal(t, "\x89PNG", string(png[:4]))
 		require.NoError(t, os.WriteFile(filepath.Join(screens(t), "share-"+theme+".png"), png, 0o644))
-		require.Equal(t, "[2,2,true,true]", eval[string](p, pictured), "%s: the picture is twice the stage, has its ground and its colours", theme)
+		require.Equal(t, "[2,2,true,true]", eval[string](p, pictured),
+			"%s: the picture is twice the stage, has its ground and its colours", theme)
 		p.inShare("Picture (SVG)")
 		require.Contains(t, string(p.file("10-bounce.svg")), "/brokers/ids")
 		p.inShare("Trace (JSON)")
@@ -133,8 +140,8 @@ func TestShareFiles(t *testing.T) {
 	}
 }
 
-// pictured compares the picture with the stage: its scale, whether its ground is that of the page, and whether it has as many
-// colours as a drawn stage.
+// pictured compares the picture with the stage: its scale, whether its ground is that of the page,
+// and whether it has as many colours as a drawn stage.
 const pictured = `(async () => {
   const image = await createImageBitmap(saved.find(f => f.name.endsWith('.png')).bytes), stage = document.querySelector('#stage');
   const c = document.createElement('canvas');
@@ -155,7 +162,9 @@ func TestShareAWhatIf(t *testing.T) {
 	p.visit("lessons/10-bounce/#s=3")
 	p.press("f", false)
 	p.until("document.querySelector('.inspector .do button[title=\"broker kill 2\"]:not(:disabled)') !== null")
-	eval[int](p, "([...document.querySelectorAll('.inspector .do button.box:not(:disabled)')].find(b => b.title === 'broker kill 2').click(), 1)")
+	eval[int](p,
+		"([...document.querySelectorAll('.inspector .do button.box:not(:disabled)')].find(b => "+
+			"b.title === 'broker kill 2').click(), 1)")
 	p.until("document.querySelector('.transport .leave') !== null")
 	hash := eval[string](p, "controllerscopePage.hash()")
 	p.share()
@@ -195,8 +204,8 @@ document.querySelector('#below').style.height = '6000px';
 globalThis.inner = () => document.querySelector('iframe').contentWindow;
 </script>`
 
-// TestEmbed shows a lesson in a frame: stage and bar only, no question in the way, its height told, at rest when it is
-// scrolled out of sight.
+// TestEmbed shows a lesson in a frame: stage and bar only, no question in the way, its height told,
+// at rest when it is scrolled out of sight.
 func TestEmbed(t *testing.T) {
 	p := open(t, setting{serve: func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Path != "/host" {
@@ -208,18 +217,24 @@ func TestEmbed(t *testing.T) {
 	}})
 	p.load("host")
 	p.until("inner()?.document.querySelector('.embedbar') != null")
-	require.Equal(t, "[]", eval[string](p, "JSON.stringify([...inner().document.querySelectorAll('.top, .rail, .inspector, .score, .transport')].map(e => e.className))"))
+	require.Equal(t, "[]",
+		eval[string](p,
+			"JSON.stringify([...inner().document.querySelectorAll('.top, .rail, .inspector, .score, "+
+				".transport')].map(e => e.className))"))
 	p.until("heights.at(-1) === 560") // 900 px wide
 	p.until("inner().innerHeight === 560")
-	require.LessOrEqual(t, eval[int](p, "inner().document.documentElement.scrollHeight - inner().innerHeight"), 1, "nothing to scroll")
+	require.LessOrEqual(t, eval[int](p, "inner().document.documentElement.scrollHeight - inner().innerHeight"),
+		1, "nothing to scroll")
 	key := func(k string) {
-		eval[int](p, "(inner().document.dispatchEvent(new (inner().KeyboardEvent)('keydown', {key: "+quote(k)+", bubbles: true})), 1)")
+		eval[int](p, "(inner().document.dispatchEvent(new (inner().KeyboardEvent)('keydown', {key: "+
+			quote(k)+", bubbles: true})), 1)")
 	}
 	last, runs := len(embedded(t, "10-bounce").Stops()), len(embedded(t, "10-bounce").Runs)
 	p.until(fmt.Sprintf("inner().controllerscopePage.runs() === %d", runs))
 	key("End")
 	p.until(fmt.Sprintf("inner().document.querySelector('.embedbar .count').innerText === '%d / %d'", last, last))
-	require.True(t, eval[bool](p, "inner().localStorage.getItem('controllerscope.answers.10-bounce') === null"), "nothing is answered in the reader's name")
+	require.True(t, eval[bool](p, "inner().localStorage.getItem('controllerscope.answers.10-bounce') === null"),
+		"nothing is answered in the reader's name")
 	key("Home")
 	key(" ")
 	p.until("inner().document.querySelector('.embedbar [aria-label=Pause]') !== null")
@@ -228,7 +243,8 @@ func TestEmbed(t *testing.T) {
 	p.clean()
 }
 
-// TestEmbedOnlyWhenAskedFor: a page of another origin may show a lesson with embed=1 and no other page of the site.
+// TestEmbedOnlyWhenAskedFor: a page of another origin may show a lesson with embed=1 and no other
+// page of the site.
 func TestEmbedOnlyWhenAskedFor(t *testing.T) {
 	p := open(t, setting{})
 	for query, shown := range map[string]bool{"?embed=1": true, "": false} {

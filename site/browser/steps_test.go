@@ -15,8 +15,8 @@ import (
 	"controllerscope/lessons"
 )
 
-// walk steps through a run in the page and tells of every step its document's hash and the text of all panels; backwards
-// also. It is a function of the page, so that a step costs no round trip.
+// walk steps through a run in the page and tells of every step its document's hash and the text of
+// all panels; backwards also. It is a function of the page, so that a step costs no round trip.
 const walk = `(async () => {
   const hex = async text => [...new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text)))].map(b => b.toString(16).padStart(2, '0')).join('');
   const drawn = () => new Promise(ok => requestAnimationFrame(() => requestAnimationFrame(ok)));
@@ -57,8 +57,9 @@ type walked struct {
 	Ages  int        `json:"ages"` // the ages of notifications, in place of ledger and cards
 }
 
-// TestEveryStepForwardAndBack goes through all runs of a lesson: at every step the page's document is the core's, the ledger
-// and the brokers' cards show what it says, and the panels are the same on the way back.
+// TestEveryStepForwardAndBack goes through all runs of a lesson: at every step the page's document
+// is the core's, the ledger and the brokers' cards show what it says, and the panels are the same
+// on the way back.
 func TestEveryStepForwardAndBack(t *testing.T) {
 	for _, name := range sample(lessons.Names(), 10, 1) {
 		t.Run(name, func(t *testing.T) {
@@ -68,7 +69,8 @@ func TestEveryStepForwardAndBack(t *testing.T) {
 			l := embedded(t, name)
 			p.until(fmt.Sprintf("controllerscopePage.runs() === %d", len(l.Runs)))
 			p.press("End", false)
-			p.press("ArrowLeft", false) // where futures stand side by side, their part of the page has to be fetched first
+			// where futures stand side by side, their part of the page has to be fetched first
+			p.press("ArrowLeft", false)
 			p.until("document.querySelector('.loading') === null")
 			p.press("Home", false)
 			steps := eval[[]walked](p, walk)
@@ -84,8 +86,8 @@ func TestEveryStepForwardAndBack(t *testing.T) {
 	}
 }
 
-// requireWalk compares what was seen of run n, from a step to its end, with the documents of its trace. It returns the number
-// of steps.
+// requireWalk compares what was seen of run n, from a step to its end, with the documents of its
+// trace. It returns the number of steps.
 func requireWalk(t *testing.T, tr *trace.Trace, n, from int, steps []walked) int {
 	t.Helper()
 	c := trace.NewCursor(tr)
@@ -117,7 +119,8 @@ func requireSame(t *testing.T, a, b, format string, args ...any) {
 		i++
 	}
 	if len(a) != len(b) || i < len(a) {
-		require.Failf(t, "not the same", format+": %.200q, then %.200q", append(args, a[max(0, i-60):], b[max(0, i-60):])...)
+		require.Failf(t, "not the same", format+": %.200q, then %.200q",
+			append(args, a[max(0, i-60):], b[max(0, i-60):])...)
 	}
 }
 
@@ -150,7 +153,8 @@ func requireShown(t *testing.T, d *trace.Document, s walked) {
 		if value := d.Get("view", "row", path, "value"); value == nil {
 			require.Contains(t, []string{"", "absent"}, truth, at)
 		} else {
-			require.True(t, strings.HasSuffix(shown(value), truth), "%s: the row shows %q, ZooKeeper has %q", at, truth, shown(value))
+			require.True(t, strings.HasSuffix(shown(value), truth),
+				"%s: the row shows %q, ZooKeeper has %q", at, truth, shown(value))
 		}
 		b, _ := d.Get("view", "belief", lead, path).(env.Record)
 		if lead == "" || b == nil {
@@ -169,7 +173,8 @@ func requireShown(t *testing.T, d *trace.Document, s walked) {
 		for _, path := range d.Names("client", c, "sees") {
 			require.Contains(t, card, path)
 			if list, _ := d.Get("client", c, "sees", path, "children").([]any); list != nil {
-				require.Contains(t, card, strings.NewReplacer("[", "{", " ", ",", "]", "}").Replace(fmt.Sprint(list)), "run %d, step %d", s.Run, s.At)
+				require.Contains(t, card, strings.NewReplacer("[", "{", " ", ",", "]",
+					"}").Replace(fmt.Sprint(list)), "run %d, step %d", s.Run, s.At)
 			}
 		}
 	}
@@ -183,7 +188,8 @@ func requireShown(t *testing.T, d *trace.Document, s walked) {
 		for _, tp := range d.Names("view", "chip", b) {
 			chip, _ := d.Get("view", "chip", b, tp).(env.Record)
 			require.Contains(t, s.Cards[i], tp)
-			if d.Get("broker", b, "up") == true && chip.Get("role") == "" && (chip.Get("zk") == true || chip.Get("ctl") == true) {
+			if d.Get("broker", b, "up") == true && chip.Get("role") == "" &&
+				(chip.Get("zk") == true || chip.Get("ctl") == true) {
 				require.Regexp(t, regexp.QuoteMeta(tp)+",? not hosted", s.Cards[i], "run %d, step %d", s.Run, s.At)
 			}
 		}

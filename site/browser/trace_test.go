@@ -21,12 +21,15 @@ func bounce(t *testing.T) (whole string, steps int, hash string) {
 func (p *page) drop(selector, name, text string) {
 	p.t.Helper()
 	p.until("document.querySelector(" + quote(selector) + ") !== null")
-	eval[int](p, "(i => { const d = new DataTransfer(); d.items.add(new File(["+quote(text)+"], "+quote(name)+")); i.files = d.files; i.dispatchEvent(new Event('change')); return 1; })(document.querySelector("+quote(selector)+"))")
+	eval[int](p, "(i => { const d = new DataTransfer(); d.items.add(new File(["+quote(text)+"], "+
+		quote(name)+")); i.files = d.files; i.dispatchEvent(new Event('change')); return 1; "+
+		"})(document.querySelector("+quote(selector)+"))")
 }
 
 const chooser = ".door input[type=file]"
 
-// TestTraceOpens a file of the command line in each of its forms, and a lesson's recording by its address.
+// TestTraceOpens a file of the command line in each of its forms, and a lesson's recording by its
+// address.
 func TestTraceOpens(t *testing.T) {
 	whole, steps, hash := bounce(t)
 	head, rest, _ := strings.Cut(whole, `"steps":[`)
@@ -43,7 +46,8 @@ func TestTraceOpens(t *testing.T) {
 	}
 	p.click(".door li a[href*='10-bounce-main']")
 	p.until("controllerscopePage.hash() === " + quote(hash))
-	replay := "[...document.querySelectorAll('section.file .box')].find(b => b.textContent === 'Replay it')" // there once the core is
+	// there once the core is
+	replay := "[...document.querySelectorAll('section.file .box')].find(b => b.textContent === 'Replay it')"
 	p.until(replay + "?.disabled === false")
 	eval[int](p, "("+replay+".click(), 1)")
 	p.until("document.querySelector('section.file .ok') !== null")
@@ -79,14 +83,16 @@ func TestTraceFilters(t *testing.T) {
 	p.clean()
 }
 
-// TestTraceActs: an act is what was done from outside or an event that the controller takes, and is called by that.
+// TestTraceActs: an act is what was done from outside or an event that the controller takes, and is
+// called by that.
 func TestTraceActs(t *testing.T) {
 	for lang, first := range map[string]string{"": "The process of broker 2 crashes", "zh/": "Broker 2 的进程崩溃"} {
 		p := open(t, setting{})
 		p.load(lang + "trace/")
 		p.click(".door li a[href*='08-broker-dies']")
 		p.until("controllerscopePage.length() > 0 && document.querySelector('.acts span') !== null")
-		require.Equal(t, []string{first, "AutoPreferredReplicaLeaderElection", "BrokerChange"}, eval[[]string](p, "[...document.querySelectorAll('.acts span')].map(e => e.textContent)"))
+		require.Equal(t, []string{first, "AutoPreferredReplicaLeaderElection", "BrokerChange"},
+			eval[[]string](p, "[...document.querySelectorAll('.acts span')].map(e => e.textContent)"))
 		p.clean()
 	}
 }
@@ -114,12 +120,13 @@ func TestTraceBadFiles(t *testing.T) {
 	p := open(t, setting{})
 	p.load("trace/")
 	for name, c := range map[string][2]string{
-		"empty.json":   {"", "empty.json cannot be opened."},
-		"cut.json":     {whole[:2000], "line 1: "},
-		"lines.jsonl":  {"{\"schema\":1}\n{\"i\":0,\n", "line 2: "},
-		"newer.json":   {strings.Replace(whole, `"schema":1`, `"schema":7`, 1), "7"},
-		"damaged.json": {strings.Replace(whole, `"before":"{\"controller_epoch\":1,\"leader\":2`, `"before":"{\"controller_epoch\":1,\"leader\":1`, 1), "damaged.json cannot be opened."},
-		"other.json":   {`{"a":1}`, "other.json cannot be opened."},
+		"empty.json":  {"", "empty.json cannot be opened."},
+		"cut.json":    {whole[:2000], "line 1: "},
+		"lines.jsonl": {"{\"schema\":1}\n{\"i\":0,\n", "line 2: "},
+		"newer.json":  {strings.Replace(whole, `"schema":1`, `"schema":7`, 1), "7"},
+		"damaged.json": {strings.Replace(whole, `"before":"{\"controller_epoch\":1,\"leader\":2`,
+			`"before":"{\"controller_epoch\":1,\"leader\":1`, 1), "damaged.json cannot be opened."},
+		"other.json": {`{"a":1}`, "other.json cannot be opened."},
 	} {
 		p.drop(chooser, name, c[0])
 		p.until("document.querySelector('.notice')?.textContent.includes(" + quote(c[1]) + ") === true")

@@ -8,8 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestWeatherInTheSandbox: in a storm things go wrong by themselves, each as a line of the script, and the run is what
-// `headless run` makes of it; who looks at the past has no wind; fair weather ends it.
+// TestWeatherInTheSandbox: in a storm things go wrong by themselves, each as a line of the script,
+// and the run is what `headless run` makes of it; who looks at the past has no wind; fair weather
+// ends it.
 func TestWeatherInTheSandbox(t *testing.T) {
 	p := open(t, setting{})
 	sandbox(p, "sandbox/", "orders", 1)
@@ -40,7 +41,8 @@ func TestWeatherInTheSandbox(t *testing.T) {
 
 // TestOneWind: whoever presses another level while a gust is under way has one wind, not two.
 func TestOneWind(t *testing.T) {
-	p := open(t, setting{script: `{ const set = setTimeout, clear = clearTimeout, due = window.due = new Set(); // the gusts to come
+	p := open(t,
+		setting{script: `{ const set = setTimeout, clear = clearTimeout, due = window.due = new Set(); // the gusts to come
 window.setTimeout = (f, ms, ...x) => { const id = set(() => { due.delete(id); f(...x); }, ms); if (ms === 2000) due.add(id); return id; };
 window.clearTimeout = id => { due.delete(id); clear(id); }; }`})
 	sandbox(p, "sandbox/", "orders", 1)

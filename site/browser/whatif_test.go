@@ -39,7 +39,8 @@ func (p *page) requireExecuted() run.Inputs {
 	return in
 }
 
-// TestDeepWhatIf forks, acts, goes back and forks again; each future is what `headless run` makes of its script.
+// TestDeepWhatIf forks, acts, goes back and forks again; each future is what `headless run` makes
+// of its script.
 func TestDeepWhatIf(t *testing.T) {
 	p := open(t, setting{})
 	answerAll(p, "10-bounce")
@@ -87,8 +88,9 @@ func TestNextDelivery(t *testing.T) {
 	p.clean()
 }
 
-// TestTwoFutures switches the broker-epoch check off where the controller compares, and puts both futures side by side: one
-// recovers, in the other ZooKeeper and controller name a leader that hosts nothing.
+// TestTwoFutures switches the broker-epoch check off where the controller compares, and puts both
+// futures side by side: one recovers, in the other ZooKeeper and controller name a leader that
+// hosts nothing.
 func TestTwoFutures(t *testing.T) {
 	for _, size := range [][2]int64{{1440, 900}, {390, 844}} {
 		p := open(t, setting{width: size[0], height: size[1]})
@@ -100,9 +102,13 @@ func TestTwoFutures(t *testing.T) {
 		p.click(".inspector .compare")
 		p.until("document.querySelectorAll('.future').length === 2")
 		text := strings.Join(strings.Fields(eval[string](p, "document.querySelector('.futures').innerText")), " ")
-		for _, part := range []string{"Broker-epoch check on Kafka 2.2 and later ZooKeeper says leader 0", "broker 0 really leads orders-1",
-			"Broker-epoch check off: orders-1 has no working leader", "Broker-epoch check off before KIP-380, up to Kafka 2.1 ZooKeeper says leader 2", "Controller says leader 2", "broker 2 really hosts nothing",
-			"Belief, truth and effect agree", "orders-1: everyone names leader 2, and it hosts nothing", "UNKNOWN_TOPIC_OR_PARTITION"} {
+		for _, part := range []string{"Broker-epoch check on Kafka 2.2 and later ZooKeeper says leader 0",
+			"broker 0 really leads orders-1",
+			"Broker-epoch check off: orders-1 has no working leader",
+			"Broker-epoch check off before KIP-380, up to Kafka 2.1 ZooKeeper says leader 2",
+			"Controller says leader 2", "broker 2 really hosts nothing",
+			"Belief, truth and effect agree", "orders-1: everyone names leader 2, and it hosts nothing",
+			"UNKNOWN_TOPIC_OR_PARTITION"} {
 			require.Contains(t, text, part)
 		}
 		for _, theme := range []string{"light", "dark"} {
@@ -113,7 +119,8 @@ func TestTwoFutures(t *testing.T) {
 	}
 }
 
-// probe is a page that asks the site's worker as the lesson's page does; it answers with the SHA-256 of each answer.
+// probe is a page that asks the site's worker as the lesson's page does; it answers with the
+// SHA-256 of each answer.
 const probe = `<!doctype html><script>
 const worker = new Worker(%s, {type: 'module'});
 const waiting = new Map();
@@ -128,8 +135,8 @@ async function ask(op, args) {
 }
 </script>`
 
-// TestNativeEqualsWASM asks the core in Chromium for all lessons and some random scripts: its answers are those of the native
-// one, byte for byte.
+// TestNativeEqualsWASM asks the core in Chromium for all lessons and some random scripts: its
+// answers are those of the native one, byte for byte.
 func TestNativeEqualsWASM(t *testing.T) {
 	need(t)
 	one := func(pattern string) string {

@@ -2,8 +2,8 @@ package main
 
 import "controllerscope/core/lesson"
 
-// sideAgain is another question like the one of a stop (src/parts/again.ts). The page hands exercise to the core, which
-// deals the values, plays both parts of it and says which keys hold.
+// sideAgain is another question like the one of a stop (src/parts/again.ts). The page hands
+// exercise to the core, which deals the values, plays both parts of it and says which keys hold.
 type sideAgain struct {
 	Exercise string        `json:"exercise"`
 	Kind     string        `json:"kind"`
@@ -28,7 +28,13 @@ func againOf(l *lesson.Lesson, lang string) map[string]sideAgain {
 			continue
 		}
 		a, words := s.Ask.Again, l.Texts[lang].Stops[s.ID].Again
-		one := sideAgain{Exercise: string(toJSON(a.Exercise(l.ID + "/" + s.ID))), Kind: a.KindFor(s.Ask), Question: words.Question, Value: a.Value, At: a.At}
+		one := sideAgain{
+			Exercise: string(toJSON(a.Exercise(l.ID + "/" + s.ID))),
+			Kind:     a.KindFor(s.Ask),
+			Question: words.Question,
+			Value:    a.Value,
+			At:       a.At,
+		}
 		for _, c := range l.PracticeOptions(s, lang) {
 			one.Choices = append(one.Choices, againChoice{c.ID, c.Key, c.Text, c.Why})
 		}

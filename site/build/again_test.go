@@ -94,9 +94,9 @@ func gapsIn(text string, values map[string]string) string {
 	return gap.ReplaceAllStringFunc(text, func(g string) string { return values[g[1:len(g)-1]] })
 }
 
-// TestAnotherOneLikeThis deals every question that can be asked again twenty times: what is seen is the beginning of the
-// run, its end is not seen, the core finds exactly one right answer (of kind multi one at least), every gap of the text is
-// dealt, and the answer is not always the same.
+// TestAnotherOneLikeThis deals every question that can be asked again twenty times: what is seen is
+// the beginning of the run, its end is not seen, the core finds exactly one right answer (of kind
+// multi one at least), every gap of the text is dealt, and the answer is not always the same.
 func TestAnotherOneLikeThis(t *testing.T) {
 	asked := 0
 	for _, name := range lessons.Names() {

@@ -119,8 +119,8 @@ func (b *builder) link(p place, lang string) stopLink {
 	return stopLink{p.href(), p.Lesson.Texts[lang].Stops[p.Stop.ID].Title, p.Lesson.number, p.N}
 }
 
-// at lists the stops at one of these Kafka names: the stop's method, or the method that its step mirrors. Lessons that name
-// the source article come first.
+// at lists the stops at one of these Kafka names: the stop's method, or the method that its step
+// mirrors. Lessons that name the source article come first.
 func (b *builder) at(lang string, names []string, source string) []stopLink {
 	var first, then []stopLink
 	for _, l := range b.lessons {
@@ -156,7 +156,9 @@ func (p place) tellsOf(name string) bool {
 func (b *builder) part(name, ours, lang string) (partBox, error) {
 	folder, typeName, _ := strings.Cut(ours, " ")
 	root := filepath.Join(b.site, "..")
-	packages, err := parser.ParseDir(token.NewFileSet(), filepath.Join(root, folder), func(f fs.FileInfo) bool { return !strings.HasSuffix(f.Name(), "_test.go") }, 0)
+	packages, err := parser.ParseDir(token.NewFileSet(), filepath.Join(root, folder), func(f fs.FileInfo) bool {
+		return !strings.HasSuffix(f.Name(), "_test.go")
+	}, 0)
 	if err != nil {
 		return partBox{}, fmt.Errorf("articles.yaml, %s: %w", name, err)
 	}
@@ -175,7 +177,8 @@ func declares(file *ast.File, typeName string) bool {
 	return o != nil && o.Kind == ast.Typ
 }
 
-// index lists what one may look for: Kafka's classes with their methods, names of older releases, znodes.
+// index lists what one may look for: Kafka's classes with their methods, names of older releases,
+// znodes.
 func (b *builder) index(file *articlesFile, lang string) ([]indexRow, error) {
 	byName := map[string]*indexRow{}
 	for _, m := range run.Messages() {
@@ -204,7 +207,13 @@ func (b *builder) index(file *articlesFile, lang string) ([]indexRow, error) {
 		out = append(out, *byName[name])
 	}
 	for _, o := range file.Old {
-		out = append(out, indexRow{Name: o.Name, Kind: "old", Now: o.Now, Since: o.Since, Stops: b.at(lang, append(o.At, o.Now), "")})
+		out = append(out, indexRow{
+			Name:  o.Name,
+			Kind:  "old",
+			Now:   o.Now,
+			Since: o.Since,
+			Stops: b.at(lang, append(o.At, o.Now), ""),
+		})
 	}
 	for _, z := range file.Znodes {
 		match, err := regexp.Compile(z.Match)
@@ -213,7 +222,9 @@ func (b *builder) index(file *articlesFile, lang string) ([]indexRow, error) {
 		}
 		out = append(out, indexRow{Name: z.Path, Kind: "znode", Stops: b.touching(match, lang)})
 	}
-	slices.SortStableFunc(out, func(a, b indexRow) int { return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+	slices.SortStableFunc(out, func(a, b indexRow) int {
+		return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
+	})
 	return out, nil
 }
 

@@ -13,14 +13,16 @@ import (
 	"controllerscope/core/sim"
 )
 
-// aside is what a lesson's inspector fetches when it is asked for (src/side.ts): code, links and invariants.
+// aside is what a lesson's inspector fetches when it is asked for (src/side.ts): code, links and
+// invariants.
 type aside struct {
-	Invariants []sideInvariant         `json:"invariants"`
-	Pseudo     []sidePseudo            `json:"pseudo"`
-	Functions  map[string]goFunction   `json:"functions"` // by the src of messages
-	Lines      map[string][]int        `json:"lines"`     // by message key: where its function makes the step, counted from the function's first line
-	Links      map[string]kafkaAddress `json:"links"`     // by Kafka's class.method
-	Again      map[string]sideAgain    `json:"again"`     // by stop
+	Invariants []sideInvariant       `json:"invariants"`
+	Pseudo     []sidePseudo          `json:"pseudo"`
+	Functions  map[string]goFunction `json:"functions"` // by the src of messages
+	// by message key: where its function makes the step, counted from the function's first line
+	Lines map[string][]int        `json:"lines"`
+	Links map[string]kafkaAddress `json:"links"` // by Kafka's class.method
+	Again map[string]sideAgain    `json:"again"` // by stop
 }
 
 type sideInvariant struct {
@@ -108,7 +110,13 @@ func (b *builder) asideOf(l *recorded, lang string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	out := aside{Pseudo: pseudo.in(lang), Functions: map[string]goFunction{}, Lines: map[string][]int{}, Links: map[string]kafkaAddress{}, Again: againOf(l.Lesson, lang)}
+	out := aside{
+		Pseudo:    pseudo.in(lang),
+		Functions: map[string]goFunction{},
+		Lines:     map[string][]int{},
+		Links:     map[string]kafkaAddress{},
+		Again:     againOf(l.Lesson, lang),
+	}
 	if out.Invariants, err = invariants(b.site, lang); err != nil {
 		return "", err
 	}

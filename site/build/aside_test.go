@@ -13,8 +13,8 @@ import (
 	"controllerscope/core/zkclient"
 )
 
-// TestPseudoNamesRealMessages: every mark of a line is a message of the core, every function stands in a known file of
-// Kafka's, and both languages say something on every line.
+// TestPseudoNamesRealMessages: every mark of a line is a message of the core, every function stands
+// in a known file of Kafka's, and both languages say something on every line.
 func TestPseudoNamesRealMessages(t *testing.T) {
 	known := map[string]bool{}
 	for _, list := range [][]env.Message{controller.Messages, dynconfig.Messages, sim.Messages, zkclient.Messages} {
@@ -42,7 +42,8 @@ func TestPseudoNamesRealMessages(t *testing.T) {
 	}
 }
 
-// TestEveryMessageHasItsFunction cuts the function of every message of these packages out of its file.
+// TestEveryMessageHasItsFunction cuts the function of every message of these packages out of its
+// file.
 func TestEveryMessageHasItsFunction(t *testing.T) {
 	s := &sources{"../..", map[string]map[string]goFunction{}}
 	found := 0
@@ -86,7 +87,8 @@ func TestInvariantsInBothLanguages(t *testing.T) {
 func TestAddressOf(t *testing.T) {
 	a, ok := addressOf("KafkaController.elect")
 	require.True(t, ok)
-	require.Equal(t, "https://github.com/apache/kafka/blob/2.8.2/core/src/main/scala/kafka/controller/KafkaController.scala", a.URL)
+	require.Equal(t,
+		"https://github.com/apache/kafka/blob/2.8.2/core/src/main/scala/kafka/controller/KafkaController.scala", a.URL)
 	_, ok = addressOf("")
 	require.False(t, ok)
 }

@@ -58,13 +58,20 @@ func bundle(site string, s *siteFolder) (*assets, error) {
 		}
 	}
 	options := bundling(root, filepath.Join(strings.TrimSpace(string(out)), "lib", "wasm", "wasm_exec.js"))
-	a := &assets{scripts: map[string]pageScript{}, words: map[string]string{}, messages: map[string]string{}, first: map[string]string{}, later: map[string]string{}, cards: map[string]string{}}
+	a := &assets{
+		scripts:  map[string]pageScript{},
+		words:    map[string]string{},
+		messages: map[string]string{},
+		first:    map[string]string{},
+		later:    map[string]string{},
+		cards:    map[string]string{},
+	}
 	options.EntryPoints = plain
 	if err := a.add(s, options); err != nil {
 		return nil, err
 	}
-	// What every stage needs is one file: packed, many small ones are a tenth larger. Pages and later parts all import
-	// src/eager.ts, so that no two of them have different parts of it.
+	// What every stage needs is one file: packed, many small ones are a tenth larger. Pages and
+	// later parts all import src/eager.ts, so that no two of them have different parts of it.
 	options.EntryPoints, options.Inject = staged, []string{"src/eager.ts"}
 	if err := a.add(s, options); err != nil {
 		return nil, err
@@ -102,8 +109,8 @@ func bundling(root, wasmExec string) api.BuildOptions {
 
 var indented = regexp.MustCompile(`\n[ \t]+`)
 
-// flush takes the indentation off every line of our scripts. In templates of markup, the only texts of several lines that they
-// have, esbuild keeps it, and it means as little there as elsewhere.
+// flush takes the indentation off every line of our scripts. In templates of markup, the only texts
+// of several lines that they have, esbuild keeps it, and it means as little there as elsewhere.
 func flush(b api.PluginBuild) {
 	b.OnLoad(api.OnLoadOptions{Filter: `\.ts$`}, func(a api.OnLoadArgs) (api.OnLoadResult, error) {
 		text, err := os.ReadFile(a.Path)
@@ -166,12 +173,14 @@ func (a *assets) pageScripts(metafile string) error {
 		if err != nil {
 			return err
 		}
-		a.scripts[strings.TrimSuffix(path.Base(o.EntryPoint), ".ts")] = pageScript{"a/" + path.Base(output), style, imports}
+		a.scripts[strings.TrimSuffix(path.Base(o.EntryPoint), ".ts")] = pageScript{"a/" + path.Base(output),
+			style, imports}
 	}
 	return nil
 }
 
-// parts lists what the page's script imports as it starts, so that the page can ask for all of it at once.
+// parts lists what the page's script imports as it starts, so that the page can ask for all of it
+// at once.
 func parts(metafile, app string) ([]string, error) {
 	var meta struct {
 		Outputs map[string]struct {

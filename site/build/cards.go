@@ -2,7 +2,8 @@ package main
 
 import "path/filepath"
 
-// cards are what pages say of a znode or a term that is pointed at or has the focus (src/parts/tips.ts).
+// cards are what pages say of a znode or a term that is pointed at or has the focus
+// (src/parts/tips.ts).
 type cards struct {
 	Terms  map[string]cardTerm `json:"terms"`  // of the glossary, by id
 	Znodes []cardZnode         `json:"znodes"` // of text/cards.yaml

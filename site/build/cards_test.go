@@ -11,7 +11,8 @@ import (
 	"controllerscope/lessons"
 )
 
-// TestEveryLineOfTheLedgerHasACard looks at every znode of every lesson, in both languages; no card is without a use.
+// TestEveryLineOfTheLedgerHasACard looks at every znode of every lesson, in both languages; no card
+// is without a use.
 func TestEveryLineOfTheLedgerHasACard(t *testing.T) {
 	for _, lang := range lesson.Languages() {
 		all, err := cardsIn("..", lang)

@@ -114,7 +114,8 @@ func ciede2000(a, b [3]float64) float64 {
 		dh, mean = dh+360, mean+180
 	}
 	l, c := (a[0]+b[0])/2, (ca+cb)/2
-	t := 1 - 0.17*math.Cos((mean-30)*deg) + 0.24*math.Cos(2*mean*deg) + 0.32*math.Cos((3*mean+6)*deg) - 0.20*math.Cos((4*mean-63)*deg)
+	t := 1 - 0.17*math.Cos((mean-30)*deg) + 0.24*math.Cos(2*mean*deg) +
+		0.32*math.Cos((3*mean+6)*deg) - 0.20*math.Cos((4*mean-63)*deg)
 	sl := 1 + 0.015*(l-50)*(l-50)/math.Sqrt(20+(l-50)*(l-50))
 	dl, dc := (b[0]-a[0])/sl, (cb-ca)/(1+0.045*c)
 	dH := 2 * math.Sqrt(ca*cb) * math.Sin(dh/2*deg) / (1 + 0.015*c*t)
@@ -153,7 +154,12 @@ func TestContrasts(t *testing.T) {
 			}
 			require.GreaterOrEqual(t, contrast(c["edge"], c[ground]), 3.0, "%s: edge on %s", theme, ground)
 		}
-		for tint, texts := range map[string][]string{"accentT": {"ink", "muted", "accent"}, "nowT": {"ink", "muted", "now"}, "okT": {"ink", "muted", "ok"}, "errT": {"ink", "muted", "err"}} {
+		for tint, texts := range map[string][]string{
+			"accentT": {"ink", "muted", "accent"},
+			"nowT":    {"ink", "muted", "now"},
+			"okT":     {"ink", "muted", "ok"},
+			"errT":    {"ink", "muted", "err"},
+		} {
 			for _, text := range texts {
 				require.GreaterOrEqual(t, contrast(c[text], c[tint]), 4.5, "%s: %s on %s", theme, text, tint)
 			}

@@ -2,7 +2,8 @@ package main
 
 import "controllerscope/core/exercise"
 
-// exercisesFill is what the page of exercises carries: its words, those of the sandbox that it shares, and all exercises.
+// exercisesFill is what the page of exercises carries: its words, those of the sandbox that it
+// shares, and all exercises.
 type exercisesFill struct {
 	Words   map[string]string `json:"words"`
 	Sandbox map[string]string `json:"sandbox"`
@@ -30,7 +31,8 @@ func fillExercises(b *builder, lang string) (any, error) {
 	for _, l := range b.lessons {
 		if l.Exercise != nil {
 			text := l.Texts[lang]
-			out.Entries = append(out.Entries, exerciseEntry{l.ID, text.Title, l.Exercise.Points(), l.Exercise, text.Exercise})
+			out.Entries = append(out.Entries, exerciseEntry{l.ID, text.Title, l.Exercise.Points(),
+				l.Exercise, text.Exercise})
 		}
 	}
 	return out, nil

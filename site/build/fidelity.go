@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/run"
 )
 
-// fidelityFill is what the page says beside its prose; all of it is read from the program and from what tests wrote.
+// fidelityFill is what the page says beside its prose; all of it is read from the program and from
+// what tests wrote.
 type fidelityFill struct {
 	Results conformance
 	Defects []defect

@@ -86,7 +86,8 @@ func fillGlossary(b *builder, lang string) (any, error) {
 // show is a value of a figure: an expression with its label.
 type show struct{ label, value string }
 
-// figure reads the values at each stop from the recording. A figure in which nothing moves is an error.
+// figure reads the values at each stop from the recording. A figure in which nothing moves is an
+// error.
 func (b *builder) figure(stops []string, shows []show, lang string) ([]panel, error) {
 	var out []panel
 	moved := false

@@ -85,7 +85,8 @@ func readPackage(root, pkg string) (map[string]goFunction, error) {
 				from = f.Doc.Pos()
 			}
 			begin, end := set.Position(from), set.Position(f.End())
-			out[nameOf(f)] = goFunction{"core/" + pkg + "/" + filepath.Base(file), begin.Line, string(text[begin.Offset:end.Offset])}
+			out[nameOf(f)] = goFunction{"core/" + pkg + "/" + filepath.Base(file), begin.Line,
+				string(text[begin.Offset:end.Offset])}
 		}
 	}
 	return out, nil

@@ -9,9 +9,9 @@ import (
 	"controllerscope/core/trace"
 )
 
-// The figure of the home page: the bounce of lesson 10 with the broker-epoch check and without it, read from the two
-// recordings. At every instant it says whom ZooKeeper and the controller name as leader of the partition, and what that
-// broker really does with it.
+// The figure of the home page: the bounce of lesson 10 with the broker-epoch check and without it,
+// read from the two recordings. At every instant it says whom ZooKeeper and the controller name as
+// leader of the partition, and what that broker really does with it.
 const (
 	figureLesson, figureWith, figureWithout = "10-bounce", "main", "museum"
 	figurePartition                         = "orders-1"
@@ -69,7 +69,13 @@ func fillHome(b *builder, lang string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := homeFill{Frames: frames, Last: frames[len(frames)-1], Partition: figurePartition, Bounce: see.href(), LessonTitles: map[string]homeLesson{}}
+	f := homeFill{
+		Frames:       frames,
+		Last:         frames[len(frames)-1],
+		Partition:    figurePartition,
+		Bounce:       see.href(),
+		LessonTitles: map[string]homeLesson{},
+	}
 	for _, u := range units {
 		for _, l := range u.Lessons {
 			if !l.Here {

@@ -8,8 +8,9 @@ import (
 	"controllerscope/lessons"
 )
 
-// TestTheFigureIsTheBounce reads the figure of the home page from lesson 10: both futures begin alike, broker 2 goes down
-// and comes back with nothing; with the check ZooKeeper, then the controller, then broker 0 say that 0 leads.
+// TestTheFigureIsTheBounce reads the figure of the home page from lesson 10: both futures begin
+// alike, broker 2 goes down and comes back with nothing; with the check ZooKeeper, then the
+// controller, then broker 0 say that 0 leads.
 func TestTheFigureIsTheBounce(t *testing.T) {
 	l, err := lessons.Embedded(figureLesson)
 	require.NoError(t, err)
@@ -25,5 +26,12 @@ func TestTheFigureIsTheBounce(t *testing.T) {
 	nothing := side{"2", "2", "2", "nothing"}
 	require.Equal(t, []side{{"2", "2", "2", "leader"}, {"2", "2", "2", "down"}, nothing,
 		{"0", "2", "2", "nothing"}, {"0", "0", "0", "follower"}, {"0", "0", "0", "leader"}}, with)
-	require.Equal(t, []side{{"2", "2", "2", "leader"}, {"2", "2", "2", "down"}, nothing, nothing, nothing, nothing}, without)
+	require.Equal(t, []side{
+		{"2", "2", "2", "leader"},
+		{"2", "2", "2", "down"},
+		nothing,
+		nothing,
+		nothing,
+		nothing,
+	}, without)
 }

@@ -32,7 +32,13 @@ func record(l *lesson.Lesson, s *siteFolder) (*recorded, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: a lesson's folder begins with its number", l.ID)
 	}
-	out := &recorded{Lesson: l, number: number, at: map[string]int{}, msgs: map[string]bool{}, runs: map[string]*trace.Trace{}}
+	out := &recorded{
+		Lesson: l,
+		number: number,
+		at:     map[string]int{},
+		msgs:   map[string]bool{},
+		runs:   map[string]*trace.Trace{},
+	}
 	for _, r := range l.Runs {
 		t, stops, err := play(l, r)
 		if err != nil {
@@ -183,7 +189,9 @@ func (a *pageAsk) right() []pageChoice {
 		}
 	}
 	if a.Order != nil {
-		slices.SortFunc(out, func(x, y pageChoice) int { return slices.Index(a.Order, x.ID) - slices.Index(a.Order, y.ID) })
+		slices.SortFunc(out, func(x, y pageChoice) int {
+			return slices.Index(a.Order, x.ID) - slices.Index(a.Order, y.ID)
+		})
 	}
 	return out
 }

@@ -1,5 +1,6 @@
-// Command build makes the static site: it bundles site/src and site/css, records every lesson with the core, writes one
-// page per lesson and language, and packs everything into site/dist with hashed names, .gz and .br.
+// Command build makes the static site: it bundles site/src and site/css, records every lesson with
+// the core, writes one page per lesson and language, and packs everything into site/dist with
+// hashed names, .gz and .br.
 //
 //	go run ./site/build            build site/dist
 //	go run ./site/build -types     write the page's types of a trace
@@ -22,7 +23,8 @@ func main() {
 	wasm := flag.String("wasm", "", "the compiled core, a `file`; made when none is given")
 	only := flag.Bool("types", false, "only write "+typesFile)
 	fast := flag.Bool("fast", false, "do not pack (for work on the pages)")
-	base := flag.String("base", "/", "the `path` of the site's root on its host; only the page for wrong addresses needs it")
+	base := flag.String("base", "/",
+		"the `path` of the site's root on its host; only the page for wrong addresses needs it")
 	flag.Parse()
 	if *out == "" {
 		*out = filepath.Join(*site, "dist")

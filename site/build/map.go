@@ -90,8 +90,17 @@ func (b *builder) units(lang string) ([]unit, error) {
 
 func (b *builder) here(l *recorded, lang string) mapLesson {
 	text := l.Texts[lang]
-	m := mapLesson{Here: true, ID: l.ID, Folder: "lessons/" + l.ID + "/", Number: l.number, Minutes: l.Minutes, Title: text.Title, Intro: text.Intro,
-		Sources: l.Sources, Stops: len(l.places())}
+	m := mapLesson{
+		Here:    true,
+		ID:      l.ID,
+		Folder:  "lessons/" + l.ID + "/",
+		Number:  l.number,
+		Minutes: l.Minutes,
+		Title:   text.Title,
+		Intro:   text.Intro,
+		Sources: l.Sources,
+		Stops:   len(l.places()),
+	}
 	for _, s := range l.Stops() {
 		if s.Ask != nil {
 			m.Asks++

@@ -78,7 +78,8 @@ func eval(e *script.Expr, c *trace.Cursor) any {
 	return e.Eval(&script.Moment{Now: c.Doc(), Before: trace.Past{Doc: c.Doc(), Step: c.Step()}, Step: c.Step()})
 }
 
-// text is a value as the pages write it: tagged identities in short, lists in brackets, records as their fields, nothing as ∅.
+// text is a value as the pages write it: tagged identities in short, lists in brackets, records as
+// their fields, nothing as ∅.
 func text(v any) string {
 	switch x := v.(type) {
 	case nil:
@@ -114,7 +115,8 @@ var (
 	corrTag    = regexp.MustCompile(`corr:(\d+)`)
 )
 
-// short writes tagged identities as the stage does (src/fmt.ts): zxid:0x7a is 0x7A, a session its last four digits.
+// short writes tagged identities as the stage does (src/fmt.ts): zxid:0x7a is 0x7A, a session its
+// last four digits.
 func short(s string) string {
 	s = zxidTag.ReplaceAllStringFunc(s, func(m string) string { return "0x" + strings.ToUpper(m[len("zxid:0x"):]) })
 	s = sessionTag.ReplaceAllString(s, "…$1")

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// notesFill is what the notes window says of each lesson, by its id: the rest comes from the page of the lesson.
+// notesFill is what the notes window says of each lesson, by its id: the rest comes from the page
+// of the lesson.
 type notesFill map[string]*lessonNotes
 
 // lessonNotes are for who speaks: what to do, and futures that are worth a look.

@@ -12,8 +12,8 @@ import (
 	"controllerscope/lessons"
 )
 
-// TestWhatIfRecipes plays every recipe of the plan at its stop: its lines can be done there, and what they are said to show
-// is so.
+// TestWhatIfRecipes plays every recipe of the plan at its stop: its lines can be done there, and
+// what they are said to show is so.
 func TestWhatIfRecipes(t *testing.T) {
 	var file teachFile
 	require.NoError(t, readStrict(filepath.Join("..", "text", "teach.yaml"), &file))

@@ -12,8 +12,8 @@ import (
 // shortAddress finds the pages that only lead to others.
 var shortAddress = regexp.MustCompile(`^(?:\w+/)?l/`)
 
-// offline writes the service worker, and the list of all files so far that it keeps, short addresses apart. Pages stand in it by
-// the address of their folder.
+// offline writes the service worker, and the list of all files so far that it keeps, short
+// addresses apart. Pages stand in it by the address of their folder.
 func (s *siteFolder) offline(worker []byte) {
 	var files []string
 	for _, f := range s.files {

@@ -28,13 +28,17 @@ func readByPage(t *testing.T, traces ...[]byte) []string {
 	root, err := filepath.Abs("..")
 	require.NoError(t, err)
 	result := api.Build(api.BuildOptions{
-		Stdin: &api.StdinOptions{ResolveDir: root, Loader: api.LoaderTS, Contents: `import { readFileSync } from 'node:fs';
+		Stdin: &api.StdinOptions{
+			ResolveDir: root,
+			Loader:     api.LoaderTS,
+			Contents: `import { readFileSync } from 'node:fs';
 			import { readRecording } from './src/record.ts';
 			import { useWords } from './src/i18n.ts';
 			useWords('en', { badTrace: '{why}', damaged: 'step {n}' }, {});
 			for (const line of readFileSync(0, 'utf8').split('\n')) {
 				try { console.log(JSON.stringify(readRecording(line).trace)); } catch (e) { console.log(e.message); }
-			}`},
+			}`,
+		},
 		Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Platform: api.PlatformNode,
 	})
 	require.Empty(t, result.Errors)
@@ -47,8 +51,8 @@ func readByPage(t *testing.T, traces ...[]byte) []string {
 	return strings.Split(strings.TrimSpace(string(out)), "\n")
 }
 
-// TestPagesReadBothForms holds the page's reader to the core's, for every recording of every lesson and for every kind of
-// value, packed and in full.
+// TestPagesReadBothForms holds the page's reader to the core's, for every recording of every lesson
+// and for every kind of value, packed and in full.
 func TestPagesReadBothForms(t *testing.T) {
 	runs, err := measure.LessonRuns()
 	require.NoError(t, err)
@@ -74,11 +78,13 @@ func TestPagesReadBothForms(t *testing.T) {
 func everyValue() *trace.Trace {
 	r := trace.NewRecorder()
 	for _, name := range []string{"list", "__proto__", "10", "9"} {
-		r.Begin(env.Set([]any{[]any{}, int64(1), "é\n"}, "start", name), env.Set(env.Record{env.A("a", env.Record{})}, name, "record"))
+		r.Begin(env.Set([]any{[]any{}, int64(1), "é\n"}, "start", name),
+			env.Set(env.Record{env.A("a", env.Record{})}, name, "record"))
 	}
 	for _, v := range []any{"", int64(-7), false, []any{}, env.Record{env.A("k", []any{})}} {
 		r.Record(3, "lane", nil, env.Note{Kind: env.CtxSet, Reads: []env.Path{env.P("v", "w")},
-			Changes: []env.Change{env.Set(v, "v", "w"), env.Set("then", "v", "w"), env.Unset("start", "10"), env.Set(v, "__proto__", "record")}})
+			Changes: []env.Change{env.Set(v, "v", "w"), env.Set("then", "v", "w"),
+				env.Unset("start", "10"), env.Set(v, "__proto__", "record")}})
 	}
 	return r.Trace(trace.Trace{})
 }

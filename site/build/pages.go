@@ -5,10 +5,11 @@
 //	src/pages/NAME.ts              its script, when it needs one; others have that of page.ts (theme, offline). It may import
 //	                               a style sheet of its own: import '../../css/NAME.css'
 //
-// Its words stand in text/pages.en.json and pages.zh.json: nav.NAME in the top bar, title.NAME, about.NAME (the description).
-// A page with App is drawn by its script into #app, which carries the same data as a lesson's: data-words, data-messages,
-// data-worker, data-wasm, data-home, data-other, data-nav, and data-fill with what Fill returned as JSON; its prose is for
-// browsers without scripts. Every page exists in English at PATH and in Chinese at zh/PATH.
+// Its words stand in text/pages.en.json and pages.zh.json: nav.NAME in the top bar, title.NAME,
+// about.NAME (the description). A page with App is drawn by its script into #app, which carries the
+// same data as a lesson's: data-words, data-messages, data-worker, data-wasm, data-home,
+// data-other, data-nav, and data-fill with what Fill returned as JSON; its prose is for browsers
+// without scripts. Every page exists in English at PATH and in Chinese at zh/PATH.
 package main
 
 import (
@@ -51,8 +52,8 @@ var sitePages = []sitePage{
 	{Path: "about/", Name: "about", Nav: true},
 }
 
-// page is what the templates are filled with. Up leads to the site's root and Home to that of the language, so that the
-// site works below any path.
+// page is what the templates are filled with. Up leads to the site's root and Home to that of the
+// language, so that the site works below any path.
 type page struct {
 	Lang, Up, Home, OtherPage, Policy string
 	Name, Title, Description          string
@@ -91,7 +92,13 @@ func pages(s *siteFolder, a *assets, o options) error {
 	if err != nil {
 		return err
 	}
-	b := &builder{siteFolder: s, assets: a, site: o.site, said: map[string]*said{}, sources: &sources{filepath.Dir(site), map[string]map[string]goFunction{}}}
+	b := &builder{
+		siteFolder: s,
+		assets:     a,
+		site:       o.site,
+		said:       map[string]*said{},
+		sources:    &sources{filepath.Dir(site), map[string]map[string]goFunction{}},
+	}
 	if b.lessons, err = readLessons(s); err != nil {
 		return err
 	}
@@ -136,7 +143,8 @@ func pages(s *siteFolder, a *assets, o options) error {
 	return b.missing(o.base)
 }
 
-// missing writes the page for wrong addresses, which hosts show below any path: its own links begin at the host's root.
+// missing writes the page for wrong addresses, which hosts show below any path: its own links begin
+// at the host's root.
 func (b *builder) missing(base string) error {
 	p := b.page("", "en")
 	p.Name, p.Title, p.Up, p.Home, p.OtherPage = "missing", p.W["missing"]+" · "+p.W["app"], base, base, base+"zh/"
@@ -156,8 +164,19 @@ func (b *builder) page(path, lang string) page {
 		root, other = lang+"/", ""
 	}
 	depth := strings.Count(path, "/")
-	p := page{Lang: lang, Up: strings.Repeat("../", depth+strings.Count(root, "/")), Home: strings.Repeat("../", depth), Policy: serve.Policy,
-		W: b.words[lang], assets: b.assets, Sheet: b.assets.Pages, WordsFile: b.assets.words[lang], MessagesFile: b.assets.messages[lang], Cards: b.assets.cards[lang], Script: b.assets.scripts["page"]}
+	p := page{
+		Lang:         lang,
+		Up:           strings.Repeat("../", depth+strings.Count(root, "/")),
+		Home:         strings.Repeat("../", depth),
+		Policy:       serve.Policy,
+		W:            b.words[lang],
+		assets:       b.assets,
+		Sheet:        b.assets.Pages,
+		WordsFile:    b.assets.words[lang],
+		MessagesFile: b.assets.messages[lang],
+		Cards:        b.assets.cards[lang],
+		Script:       b.assets.scripts["page"],
+	}
 	p.OtherPage = p.Up + other + path
 	if p.Home == "" {
 		p.Home = "./"

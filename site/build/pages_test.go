@@ -52,7 +52,8 @@ func TestTheMapHasSixteenLessons(t *testing.T) {
 	require.Equal(t, len(b.lessons), here)
 }
 
-// TestTheGlossary has 40 terms, 15 of them or more with a figure in which something changes from stop to stop.
+// TestTheGlossary has 40 terms, 15 of them or more with a figure in which something changes from
+// stop to stop.
 func TestTheGlossary(t *testing.T) {
 	b := testBuilder(t)
 	for _, lang := range []string{"en", "zh"} {
@@ -70,12 +71,17 @@ func TestTheGlossary(t *testing.T) {
 			}
 		}
 		require.GreaterOrEqual(t, figures, 15)
-		require.Equal(t, []panelRow{{terms[7].Figure[0].Rows[0].Label, b.words[lang]["yes"], false}, {terms[7].Figure[0].Rows[1].Label, "0", false}}, terms[7].Figure[0].Rows, "the watch is armed, the queue empty")
-		require.Equal(t, []bool{true, true}, []bool{terms[7].Figure[1].Rows[0].Changed, terms[7].Figure[1].Rows[1].Changed}, "it fires: gone, and an event")
+		require.Equal(t, []panelRow{
+			{terms[7].Figure[0].Rows[0].Label, b.words[lang]["yes"], false},
+			{terms[7].Figure[0].Rows[1].Label, "0", false},
+		}, terms[7].Figure[0].Rows, "the watch is armed, the queue empty")
+		require.Equal(t, []bool{true, true}, []bool{terms[7].Figure[1].Rows[0].Changed,
+			terms[7].Figure[1].Rows[1].Changed}, "it fires: gone, and an event")
 	}
 }
 
-// TestAFigureMustMove: values that are the same at all stops are no figure, a stop that is not there none either.
+// TestAFigureMustMove: values that are the same at all stops are no figure, a stop that is not
+// there none either.
 func TestAFigureMustMove(t *testing.T) {
 	b := testBuilder(t)
 	stops := []string{"10-bounce#busy", "10-bounce#fired"}
@@ -89,8 +95,8 @@ func TestAFigureMustMove(t *testing.T) {
 	require.Error(t, err)
 }
 
-// TestTheArticlesLeadToStops: the sections of S0 and S4, which the lessons follow closely, all lead somewhere; the parts name
-// types that exist.
+// TestTheArticlesLeadToStops: the sections of S0 and S4, which the lessons follow closely, all lead
+// somewhere; the parts name types that exist.
 func TestTheArticlesLeadToStops(t *testing.T) {
 	filled, err := fillArticles(testBuilder(t), "en")
 	require.NoError(t, err)
@@ -101,7 +107,12 @@ func TestTheArticlesLeadToStops(t *testing.T) {
 			require.NotEmpty(t, s.Stops, "%s %s", f.Articles[i].ID, s.Heading)
 		}
 	}
-	require.Equal(t, partBox{Kafka: "ControllerEventManager", File: "core/controller/queue.go", Type: "queue", Stops: f.Parts[0].Boxes[1].Stops}, f.Parts[0].Boxes[1])
+	require.Equal(t, partBox{
+		Kafka: "ControllerEventManager",
+		File:  "core/controller/queue.go",
+		Type:  "queue",
+		Stops: f.Parts[0].Boxes[1].Stops,
+	}, f.Parts[0].Boxes[1])
 	_, err = testBuilder(t).part("X", "core/controller noSuchType", "en")
 	require.EqualError(t, err, "articles.yaml, X: core/controller has no type noSuchType")
 }
@@ -112,7 +123,9 @@ func TestThePlanAsksTheLessonsQuestions(t *testing.T) {
 	require.NoError(t, err)
 	f := filled.(teachFill)
 	require.Equal(t, 90, f.Blocks[len(f.Blocks)-1].To)
-	require.Equal(t, "Broker 2 has come back and /brokers/ids has changed again. Will the controller get a second event?", f.Blocks[3].Ask[0].Question)
+	require.Equal(t,
+		"Broker 2 has come back and /brokers/ids has changed again. Will the controller get a second event?",
+		f.Blocks[3].Ask[0].Question)
 	require.Equal(t, "No, nobody has armed the watch again", f.Blocks[3].Ask[0].Answer)
 }
 
@@ -126,18 +139,21 @@ func TestTeachNamesKeysThatThePageHas(t *testing.T) {
 		keys := regexp.MustCompile(`(?m)^\| ([A-Z?]) \|`).FindAllStringSubmatch(string(text), -1)
 		require.GreaterOrEqual(t, len(keys), 8)
 		for _, k := range keys {
-			require.True(t, strings.Contains(string(shell), "['"+k[1]+"', 'k"), "%s: the stage has no key %s", lang, k[1])
+			require.True(t, strings.Contains(string(shell), "['"+k[1]+"', 'k"),
+				"%s: the stage has no key %s", lang, k[1])
 		}
 	}
 }
 
-// TestFidelityIsReadFromTheProgram: every switch with what the source says of it, every defect in both languages.
+// TestFidelityIsReadFromTheProgram: every switch with what the source says of it, every defect in
+// both languages.
 func TestFidelityIsReadFromTheProgram(t *testing.T) {
 	b := testBuilder(t)
 	filled, err := fillFidelity(b, "zh")
 	require.NoError(t, err)
 	f := filled.(fidelityFill)
-	require.Contains(t, f.Guards, switched{"guard.broker-epoch off", "controller and brokers compare broker epochs (KIP-380)"})
+	require.Contains(t, f.Guards,
+		switched{"guard.broker-epoch off", "controller and brokers compare broker epochs (KIP-380)"})
 	for _, d := range f.Defects {
 		require.Equal(t, "zh", d.Lang, "text/defects.zh.yaml has no reason for %s", d.Name)
 	}
@@ -145,12 +161,14 @@ func TestFidelityIsReadFromTheProgram(t *testing.T) {
 
 // TestShort writes tagged identities as the stage does.
 func TestShort(t *testing.T) {
-	require.Equal(t, "0x7A of …beef at 00:00:01, 12", short("zxid:0x7a of session:0x1dead0000beef at time:1500, corr:12"))
+	require.Equal(t, "0x7A of …beef at 00:00:01, 12",
+		short("zxid:0x7a of session:0x1dead0000beef at time:1500, corr:12"))
 	require.Equal(t, "∅", text(nil))
 	require.Equal(t, "isr [1,0] · leader 1", text(map[string]any{"leader": int64(1), "isr": []any{int64(1), int64(0)}}))
 }
 
-// TestFactsFoldAZnodesStat: a znode that appears is two rows, its data and its stat; a value that changes is one.
+// TestFactsFoldAZnodesStat: a znode that appears is two rows, its data and its stat; a value that
+// changes is one.
 func TestFactsFoldAZnodesStat(t *testing.T) {
 	p, err := testBuilder(t).place("10-bounce#back")
 	require.NoError(t, err)

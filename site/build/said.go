@@ -13,8 +13,8 @@ import (
 	gmtext "github.com/yuin/goldmark/text"
 )
 
-// said finds the terms of the glossary in prose and leads to them. The stage does the same with its sentences
-// (src/parts/cards.ts).
+// said finds the terms of the glossary in prose and leads to them. The stage does the same with its
+// sentences (src/parts/cards.ts).
 type said struct {
 	pattern *regexp.Regexp
 	terms   map[string]string // by word in small letters, the term it leads to
@@ -40,7 +40,8 @@ func newSaid(terms map[string]cardTerm) *said {
 	return s
 }
 
-// find lists where words of terms stand in a text, and the terms; each only the first time, which known keeps.
+// find lists where words of terms stand in a text, and the terms; each only the first time, which
+// known keeps.
 func (s *said) find(line []byte, known map[string]bool) (at [][]int, ids []string) {
 	for _, m := range s.pattern.FindAllIndex(line, -1) {
 		id := s.terms[strings.ToLower(string(line[m[0]:m[1]]))]
@@ -63,7 +64,8 @@ func latin(r rune) bool {
 	return r < utf8.RuneSelf && (unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_')
 }
 
-// prosePage renders the prose of one page, where each term is a link at its first place; home is the root of its language.
+// prosePage renders the prose of one page, where each term is a link at its first place; home is
+// the root of its language.
 type prosePage struct {
 	said  *said
 	home  string

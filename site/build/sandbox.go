@@ -20,7 +20,8 @@ type preset struct {
 	About  string `yaml:"-" json:"about"`
 }
 
-// often is a line that ends the set-up so many times over, before the world comes to rest; the page writes it out.
+// often is a line that ends the set-up so many times over, before the world comes to rest; the page
+// writes it out.
 type often struct {
 	Line  string `yaml:"line" json:"line"`
 	Times int    `yaml:"times" json:"times"`

@@ -2,7 +2,8 @@ package main
 
 import "fmt"
 
-// shortPages writes an address for each stop of a lesson that can be read out and typed, l/LESSON/STOP: it leads there at once.
+// shortPages writes an address for each stop of a lesson that can be read out and typed,
+// l/LESSON/STOP: it leads there at once.
 func (b *builder) shortPages(l *recorded, lang string, lesson pageLesson) error {
 	for i := range lesson.Stops {
 		path := fmt.Sprintf("l/%d/%d/", lesson.Number, i+1)

@@ -17,7 +17,8 @@ type teachFile struct {
 	}
 }
 
-// teachTry is a future worth a look: from a stop on, lines of script, what is seen then, and an expression that says so.
+// teachTry is a future worth a look: from a stop on, lines of script, what is seen then, and an
+// expression that says so.
 type teachTry struct {
 	At     string
 	Lines  []string

@@ -7,8 +7,8 @@ import (
 	"controllerscope/core/trace"
 )
 
-// textFill is the text form of a lesson: complete without stage, script or colour. It is the page of a lesson for browsers
-// without scripts, and the handout that is printed.
+// textFill is the text form of a lesson: complete without stage, script or colour. It is the page
+// of a lesson for browsers without scripts, and the handout that is printed.
 type textFill struct {
 	mapLesson
 	Acts  []textAct
@@ -17,7 +17,8 @@ type textFill struct {
 	Work  *textWork    // the exercise, nil when there is none
 }
 
-// textWork is the exercise at a lesson's end. What stands in braces in its texts differs from student to student.
+// textWork is the exercise at a lesson's end. What stands in braces in its texts differs from
+// student to student.
 type textWork struct {
 	ID, Title, Goal string
 	Parts           []textPart
@@ -98,11 +99,21 @@ func unbrace(s string) string { return strings.NewReplacer("{", "", "}", "").Rep
 func textOf(p place, s pageStop) textStop {
 	step := p.step()
 	msg := p.Lesson.runs[p.Run.ID].Msgs[step.Msg]
-	return textStop{pageStop: s, N: p.N, Href: p.href(), MS: step.VTimeMS, Facts: facts(step), Src: msg.Src, Kafka: msg.Kafka, Article: msg.Article, Lane: step.Lane}
+	return textStop{
+		pageStop: s,
+		N:        p.N,
+		Href:     p.href(),
+		MS:       step.VTimeMS,
+		Facts:    facts(step),
+		Src:      msg.Src,
+		Kafka:    msg.Kafka,
+		Article:  msg.Article,
+		Lane:     step.Lane,
+	}
 }
 
-// facts are what a step changed in the world; what exists only for pictures (view) is no fact. A znode that appears or goes
-// is told in two rows, its data and its stat.
+// facts are what a step changed in the world; what exists only for pictures (view) is no fact. A
+// znode that appears or goes is told in two rows, its data and its stat.
 func facts(s *trace.Step) []fact {
 	var out []fact
 	whole := map[string]int{} // row of the stat of a znode that appears or goes
@@ -123,9 +134,11 @@ func facts(s *trace.Step) []fact {
 			out = append(out, fact{short(trace.PathText(d.Path)), text(d.Before), text(d.After)})
 		case row < 0:
 			whole[d.Path[1]] = len(out)
-			out = append(out, fact{short(trace.PathText(d.Path[:2])), stat("∅", d.Path[2], d.Before), stat("∅", d.Path[2], d.After)})
+			out = append(out, fact{short(trace.PathText(d.Path[:2])), stat("∅", d.Path[2], d.Before),
+				stat("∅", d.Path[2], d.After)})
 		default:
-			out[row].Before, out[row].After = stat(out[row].Before, d.Path[2], d.Before), stat(out[row].After, d.Path[2], d.After)
+			out[row].Before, out[row].After = stat(out[row].Before, d.Path[2], d.Before),
+				stat(out[row].After, d.Path[2], d.After)
 		}
 	}
 	return out

@@ -16,8 +16,8 @@ import (
 	"controllerscope/wasm/measure"
 )
 
-// TestPagesAnswerWhyAsTheCore asks page and core where values come from, in every lesson: for each change of every seventh
-// step the same steps must be named.
+// TestPagesAnswerWhyAsTheCore asks page and core where values come from, in every lesson: for each
+// change of every seventh step the same steps must be named.
 func TestPagesAnswerWhyAsTheCore(t *testing.T) {
 	if testing.Short() {
 		t.Skip("needs Node")
@@ -25,14 +25,18 @@ func TestPagesAnswerWhyAsTheCore(t *testing.T) {
 	root, err := filepath.Abs("..")
 	require.NoError(t, err)
 	result := api.Build(api.BuildOptions{
-		Stdin: &api.StdinOptions{ResolveDir: root, Loader: api.LoaderTS, Contents: `import { readFileSync } from 'node:fs';
+		Stdin: &api.StdinOptions{
+			ResolveDir: root,
+			Loader:     api.LoaderTS,
+			Contents: `import { readFileSync } from 'node:fs';
 			import { readRecording } from './src/record.ts';
 			import { whyOf, writerOf } from './src/why.ts';
 			for (const line of readFileSync(0, 'utf8').trim().split('\n')) {
 				const { trace, asked } = JSON.parse(line);
 				const r = readRecording(JSON.stringify(trace));
 				console.log(JSON.stringify(asked.map(([path, at]) => whyOf(r, writerOf(r, path, at), path).map((s) => s.i))));
-			}`},
+			}`,
+		},
 		Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Platform: api.PlatformNode,
 	})
 	require.Empty(t, result.Errors)

@@ -37,7 +37,8 @@ func dict(pairs ...any) map[string]any {
 	return out
 }
 
-// readWords reads the words of one kind in all languages: text/KIND.LANG.json, for those of the stage text/LANG.json.
+// readWords reads the words of one kind in all languages: text/KIND.LANG.json, for those of the
+// stage text/LANG.json.
 func readWords(site, kind string) (map[string]map[string]string, error) {
 	all := map[string]map[string]string{}
 	for _, lang := range lesson.Languages() {
@@ -61,7 +62,8 @@ func sameKeys(kind string, words map[string]map[string]string) error {
 		for _, other := range kafka.SortedKeys(words) {
 			for _, key := range kafka.SortedKeys(words[other]) {
 				if _, ok := words[lang][key]; !ok {
-					return fmt.Errorf("site/text/%s%s.json: %q is missing; %s%s.json has it", kind, lang, key, kind, other)
+					return fmt.Errorf("site/text/%s%s.json: %q is missing; %s%s.json has it", kind,
+						lang, key, kind, other)
 				}
 			}
 		}
@@ -69,7 +71,8 @@ func sameKeys(kind string, words map[string]map[string]string) error {
 	return nil
 }
 
-var prose = goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+var prose = goldmark.New(goldmark.WithExtensions(extension.Table),
+	goldmark.WithParserOptions(parser.WithAutoHeadingID()))
 
 // markdown renders prose.
 func markdown(text string) (template.HTML, error) {

@@ -1,4 +1,5 @@
-// Package inside is the site inside a released program. make release puts it there; a program built otherwise has none.
+// Package inside is the site inside a released program. make release puts it there; a program built
+// otherwise has none.
 package inside
 
 import (

@@ -17,8 +17,9 @@ const (
 	LargePartitions = 200
 )
 
-// LargeWorld is a topic of 200 partitions with three replicas each on ten brokers: a broker dies and comes back, leaders are
-// elected where they belong, the controller dies and another one takes over.
+// LargeWorld is a topic of 200 partitions with three replicas each on ten brokers: a broker dies
+// and comes back, leaders are elected where they belong, the controller dies and another one takes
+// over.
 func LargeWorld() run.Inputs {
 	var setup strings.Builder
 	ids := make([]string, LargeBrokers)
@@ -30,8 +31,13 @@ func LargeWorld() run.Inputs {
 		fmt.Fprintf(&setup, "broker start %s\nuntil idle\n", b)
 	}
 	fmt.Fprintf(&setup, "topic create orders %dx3\nuntil idle\n", LargePartitions)
-	return run.Inputs{Name: "large", Seed: 1, Setup: setup.String(), Script: "broker kill 9\nuntil idle\nbroker start 9\nuntil idle\n" +
-		"elect preferred *\nuntil idle\nbroker kill 0\nuntil idle\n"}
+	return run.Inputs{
+		Name:  "large",
+		Seed:  1,
+		Setup: setup.String(),
+		Script: "broker kill 9\nuntil idle\nbroker start 9\nuntil idle\n" +
+			"elect preferred *\nuntil idle\nbroker kill 0\nuntil idle\n",
+	}
 }
 
 // Played is what came of playing for some seconds. Headless Chromium draws 60 frames a second.
@@ -54,7 +60,8 @@ func (p Played) PerSecond() float64 {
 	return 1000 * float64(len(p.Frames)) / sum
 }
 
-// Missed is the part of the frames, in percent, that did not come in time: a sixtieth of a second later or more.
+// Missed is the part of the frames, in percent, that did not come in time: a sixtieth of a second
+// later or more.
 func (p Played) Missed() float64 {
 	return 100 * float64(Over(p.Frames, 1.5*1000/60)) / float64(max(1, len(p.Frames)))
 }

@@ -45,7 +45,8 @@ func (l *Large) list(parent context.Context, folder string, t *trace.Trace) erro
 	if err != nil {
 		return err
 	}
-	if err := chromedp.Do(ctx, chromedp.SetUploadFiles(chromedp.CSS(".door input[type=file]"), []string{file})); err != nil {
+	if err := chromedp.Do(ctx, chromedp.SetUploadFiles(chromedp.CSS(".door input[type=file]"),
+		[]string{file})); err != nil {
 		return err
 	}
 	if _, err := do[int](ctx, `large.until(() => controllerscopePage.length() > 0).then(() => 1)`); err != nil {
@@ -75,7 +76,8 @@ func playTwice(ctx context.Context, heavy int) (all Played, err error) {
 		if p.Steps <= 0 {
 			return all, errors.New("the page did not play")
 		}
-		all = Played{all.Steps + p.Steps, append(all.Frames, p.Frames...), append(all.Tasks, p.Tasks...), append(all.Worked, worked...)}
+		all = Played{all.Steps + p.Steps, append(all.Frames, p.Frames...), append(all.Tasks, p.Tasks...),
+			append(all.Worked, worked...)}
 	}
 	return all, nil
 }
@@ -100,7 +102,8 @@ func jumps(n int) []float64 {
 	return out
 }
 
-// scrub holds the film's slider and moves the pointer to places along it; each is drawn before the pointer goes on.
+// scrub holds the film's slider and moves the pointer to places along it; each is drawn before the
+// pointer goes on.
 func scrub(ctx context.Context, places []float64) (s Scrubbed, err error) {
 	box, err := do[struct{ X, Y, W float64 }](ctx, `large.slider('.film input')`)
 	if err != nil {
@@ -108,8 +111,14 @@ func scrub(ctx context.Context, places []float64) (s Scrubbed, err error) {
 	}
 	const inset = 8 // half of the slider's thumb
 	mouse := func(kind input.DispatchMouseEventType, place float64) error {
-		_, err := chromedp.Call(ctx, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: kind, X: box.X + inset + place*(box.W-2*inset), Y: box.Y,
-			Button: input.MouseButtonLeft, Buttons: 1, ClickCount: 1})
+		_, err := chromedp.Call(ctx, input.DispatchMouseEvent, input.DispatchMouseEventParams{
+			Type:       kind,
+			X:          box.X + inset + place*(box.W-2*inset),
+			Y:          box.Y,
+			Button:     input.MouseButtonLeft,
+			Buttons:    1,
+			ClickCount: 1,
+		})
 		return err
 	}
 	s.Worked, err = worked(ctx, func() error {
@@ -129,7 +138,8 @@ func scrub(ctx context.Context, places []float64) (s Scrubbed, err error) {
 	if err != nil {
 		return s, err
 	}
-	got, err := do[struct{ MS, Steps []float64 }](ctx, `large.painted().then(() => ({MS: large.scrubbed.ms, Steps: [...large.scrubbed.steps].map(Number)}))`)
+	got, err := do[struct{ MS, Steps []float64 }](ctx,
+		`large.painted().then(() => ({MS: large.scrubbed.ms, Steps: [...large.scrubbed.steps].map(Number)}))`)
 	if err == nil && len(got.MS) < len(places)/2 {
 		err = fmt.Errorf("of %d places that the pointer went to %d were drawn", len(places), len(got.MS))
 	}
@@ -145,7 +155,8 @@ func sandbox(parent context.Context, folder string, in run.Inputs, before string
 	}
 	ctx, end, err := tab(parent, folder, address{path: "/sandbox/" + link, before: largeScript + before})
 	if err == nil {
-		_, err = do[int](ctx, `large.until(() => globalThis.controllerscopePage?.length() > 0 && controllerscopePage.ready()).then(() => large.wait(1000)).then(() => 1)`)
+		_, err = do[int](ctx,
+			`large.until(() => globalThis.controllerscopePage?.length() > 0 && controllerscopePage.ready()).then(() => large.wait(1000)).then(() => 1)`)
 	}
 	return ctx, end, err
 }
@@ -189,7 +200,8 @@ func (l *Large) acts(parent context.Context, folder string, in run.Inputs) error
 	return err
 }
 
-// memory steps through the sandbox: once to fill what is kept, then five times 1,000 steps forth and 1,000 back.
+// memory steps through the sandbox: once to fill what is kept, then five times 1,000 steps forth
+// and 1,000 back.
 func (l *Large) memory(parent context.Context, folder string, in run.Inputs) error {
 	ctx, end, err := sandbox(parent, folder, in, "large.atOnce();")
 	defer end()
@@ -212,7 +224,8 @@ func (l *Large) memory(parent context.Context, folder string, in run.Inputs) err
 	return err
 }
 
-// rested counts the elements once the core has answered what the page asks at its step, and nothing comes or goes any more.
+// rested counts the elements once the core has answered what the page asks at its step, and nothing
+// comes or goes any more.
 const rested = `(async () => {
   for (let before = -1; ;) {
     await large.wait(2000);

@@ -21,7 +21,8 @@ func TestPlayed(t *testing.T) {
 	assert.Equal(t, 1, Over([]float64{49, 50, 51}, 50))
 }
 
-// TestMainTasks: of all that Chromium traces only the tasks of the page's main thread count, by what a processor worked.
+// TestMainTasks: of all that Chromium traces only the tasks of the page's main thread count, by
+// what a processor worked.
 func TestMainTasks(t *testing.T) {
 	var raw []json.RawMessage
 	for _, text := range []string{

@@ -1,5 +1,6 @@
-// Package measure opens the built site in Chromium and takes the times that have a budget: how soon the first step is
-// shown, how soon the core answers an action, whether anything holds up the page while it plays.
+// Package measure opens the built site in Chromium and takes the times that have a budget: how soon
+// the first step is shown, how soon the core answers an action, whether anything holds up the page
+// while it plays.
 package measure
 
 import (
@@ -26,7 +27,8 @@ import (
 // ErrNoChromium says that Chromium is not there.
 var ErrNoChromium = errors.New("chromium is missing: run make setup, or apt-get install chromium")
 
-// Slow is the network of the first figure: 9 Mbit/s, 60 ms to the first byte; the processor is four times slower.
+// Slow is the network of the first figure: 9 Mbit/s, 60 ms to the first byte; the processor is four
+// times slower.
 const (
 	slowBytes   = 9_000_000 / 8
 	slowLatency = 60
@@ -50,7 +52,8 @@ func Middle(values []float64) float64 {
 	return sorted[len(sorted)/2]
 }
 
-// opened is how often each page is opened for its first step: the first tab of a browser also starts much of the browser.
+// opened is how often each page is opened for its first step: the first tab of a browser also
+// starts much of the browser.
 const opened = 5
 
 // browser starts Chromium.
@@ -63,7 +66,8 @@ func browser(ctx context.Context) (context.Context, func(), error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.NoSandbox, chromedp.DisableGPU,
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium),
+		chromedp.NoSandbox, chromedp.DisableGPU,
 		chromedp.UserDataDir(profile), chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND , EXCLUDE 127.0.0.1"))
 	ctx, stopAllocator := chromedp.NewExecAllocator(ctx, options...)
 	ctx, stop := chromedp.NewContext(ctx)
@@ -75,8 +79,8 @@ func browser(ctx context.Context) (context.Context, func(), error) {
 	return ctx, end, nil
 }
 
-// Take measures the built site in folder: the first step of some lessons, and the rest with the first of them and with one of
-// its runs.
+// Take measures the built site in folder: the first step of some lessons, and the rest with the
+// first of them and with one of its runs.
 func Take(parent context.Context, folder string, lessons []string, in run.Inputs) (t Times, err error) {
 	ctx, stop, err := browser(parent)
 	if err != nil {
@@ -124,7 +128,8 @@ func tab(parent context.Context, folder string, a address) (context.Context, fun
 	err := chromedp.Do(ctx, chromedp.EmulateViewport(1440, 900))
 	if err == nil {
 		source := "delete Navigator.prototype.serviceWorker;" + a.before
-		_, err = chromedp.Call(ctx, cdpage.AddScriptToEvaluateOnNewDocument, cdpage.AddScriptToEvaluateOnNewDocumentParams{Source: source})
+		_, err = chromedp.Call(ctx, cdpage.AddScriptToEvaluateOnNewDocument,
+			cdpage.AddScriptToEvaluateOnNewDocumentParams{Source: source})
 	}
 	if err == nil && a.slow {
 		err = slow(ctx)
@@ -139,8 +144,13 @@ func slow(ctx context.Context) error {
 	if _, err := chromedp.Call(ctx, network.Enable, network.EnableParams{}); err != nil {
 		return err
 	}
-	conditions := []*network.Conditions{{Latency: slowLatency, DownloadThroughput: slowBytes, UploadThroughput: slowBytes}}
-	_, err := chromedp.Call(ctx, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: conditions})
+	conditions := []*network.Conditions{{
+		Latency:            slowLatency,
+		DownloadThroughput: slowBytes,
+		UploadThroughput:   slowBytes,
+	}}
+	_, err := chromedp.Call(ctx, network.EmulateNetworkConditionsByRule,
+		network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: conditions})
 	if err != nil {
 		return err
 	}
@@ -148,8 +158,9 @@ func slow(ctx context.Context) error {
 	return err
 }
 
-// untilShown notes when a step is shown first: as soon as the stage stands in the page, its headline and the last line of its
-// ledger are marked, and the browser tells when these texts were on the screen.
+// untilShown notes when a step is shown first: as soon as the stage stands in the page, its
+// headline and the last line of its ledger are marked, and the browser tells when these texts were
+// on the screen.
 const untilShown = `globalThis.firstStep = new Promise((ok, no) => {
   const times = new Map();
   new PerformanceObserver(list => {
@@ -166,8 +177,9 @@ const untilShown = `globalThis.firstStep = new Promise((ok, no) => {
 });
 `
 
-// firstStep opens a lesson in a new tab, with nothing cached, on the slow network with a slow processor. It counts in ms from
-// the start of the navigation until headline and ledger of the first step are on the screen.
+// firstStep opens a lesson in a new tab, with nothing cached, on the slow network with a slow
+// processor. It counts in ms from the start of the navigation until headline and ledger of the
+// first step are on the screen.
 func firstStep(ctx context.Context, folder, lesson string) (float64, error) {
 	ctx, end, err := tab(ctx, folder, address{path: "/lessons/" + lesson + "/", before: untilShown, slow: true})
 	defer end()
@@ -177,8 +189,8 @@ func firstStep(ctx context.Context, folder, lesson string) (float64, error) {
 	return chromedp.Run(ctx, chromedp.Evaluate[float64]("firstStep", chromedp.EvalAwaitPromise))
 }
 
-// probePage asks the site's worker as the lesson's page does: it loads the run, asks what is possible in the middle of it as
-// "What if" does when it opens, and does one line there; and again.
+// probePage asks the site's worker as the lesson's page does: it loads the run, asks what is
+// possible in the middle of it as "What if" does when it opens, and does one line there; and again.
 const probePage = `<!doctype html><script>
 const worker = new Worker(%s, {type: 'module'}), waiting = new Map();
 let n = 0;
@@ -229,7 +241,8 @@ func one(folder, pattern string) (string, error) {
 	return `"/a/` + filepath.Base(files[0]) + `"`, nil
 }
 
-// playing waits until the page has loaded everything, plays for a while, and lists the long tasks of that time.
+// playing waits until the page has loaded everything, plays for a while, and lists the long tasks
+// of that time.
 const playing = `(async () => {
   const wait = ms => new Promise(ok => setTimeout(ok, ms));
   while (!document.querySelector('#headline')) await wait(20);

@@ -21,8 +21,9 @@ type event struct {
 	} `json:"args"`
 }
 
-// worked does something and lists how long a processor worked on each task of the page's main thread meanwhile, in ms. A task
-// that waits for a processor, since other programs are busy, is not longer for it.
+// worked does something and lists how long a processor worked on each task of the page's main
+// thread meanwhile, in ms. A task that waits for a processor, since other programs are busy, is not
+// longer for it.
 func worked(ctx context.Context, do func() error) ([]float64, error) {
 	var mu sync.Mutex
 	var raw []json.RawMessage
@@ -45,8 +46,12 @@ func worked(ctx context.Context, do func() error) ([]float64, error) {
 	if err != nil {
 		return nil, err
 	}
-	config := &tracing.TraceConfig{IncludedCategories: []string{"disabled-by-default-devtools.timeline", "__metadata"}, ExcludedCategories: []string{"*"}}
-	if _, err := chromedp.Call(ctx, tracing.Start, tracing.StartParams{TransferMode: tracing.StartTransferModeReportEvents, TraceConfig: config}); err != nil {
+	config := &tracing.TraceConfig{
+		IncludedCategories: []string{"disabled-by-default-devtools.timeline", "__metadata"},
+		ExcludedCategories: []string{"*"},
+	}
+	if _, err := chromedp.Call(ctx, tracing.Start,
+		tracing.StartParams{TransferMode: tracing.StartTransferModeReportEvents, TraceConfig: config}); err != nil {
 		return nil, err
 	}
 	failed := do()

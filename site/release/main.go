@@ -1,5 +1,6 @@
-// Command release makes what is given to others, into out/release: one program per system with the site inside, the site as
-// a zip, and SHA256SUMS. It takes the built site from site/dist (make site).
+// Command release makes what is given to others, into out/release: one program per system with the
+// site inside, the site as a zip, and SHA256SUMS. It takes the built site from site/dist (make
+// site).
 package main
 
 import (
@@ -66,7 +67,8 @@ func release(site fs.FS, out string) error {
 	return sums(out)
 }
 
-// pack writes the site as a zip that depends on its files only: sorted, without times. What is packed already is stored.
+// pack writes the site as a zip that depends on its files only: sorted, without times. What is
+// packed already is stored.
 func pack(w io.Writer, site fs.FS) error {
 	var names []string
 	err := fs.WalkDir(site, ".", func(name string, d fs.DirEntry, err error) error {
@@ -85,7 +87,11 @@ func pack(w io.Writer, site fs.FS) error {
 		if err != nil {
 			return err
 		}
-		header := &zip.FileHeader{Name: name, Method: zip.Deflate, Modified: time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC)}
+		header := &zip.FileHeader{
+			Name:     name,
+			Method:   zip.Deflate,
+			Modified: time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC),
+		}
 		if ext := path.Ext(name); ext == ".br" || ext == ".gz" {
 			header.Method = zip.Store
 		}
@@ -110,7 +116,8 @@ func compile(system, out string) error {
 	if goos == "windows" {
 		name += ".exe"
 	}
-	cmd := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-tags=withsite", "-o", filepath.Join(out, name), "./headless")
+	cmd := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-tags=withsite", "-o",
+		filepath.Join(out, name), "./headless")
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0")
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w\n%s", system, err, text)

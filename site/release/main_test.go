@@ -11,7 +11,11 @@ import (
 )
 
 func TestThePackedSiteIsTheSiteAndTheSameEveryTime(t *testing.T) {
-	site := fstest.MapFS{"index.html": {Data: []byte("home")}, "a/x.js": {Data: bytes.Repeat([]byte("x"), 1000)}, "a/x.js.br": {Data: []byte("b")}}
+	site := fstest.MapFS{
+		"index.html": {Data: []byte("home")},
+		"a/x.js":     {Data: bytes.Repeat([]byte("x"), 1000)},
+		"a/x.js.br":  {Data: []byte("b")},
+	}
 	var once, twice bytes.Buffer
 	require.NoError(t, pack(&once, site))
 	require.NoError(t, pack(&twice, site))
@@ -22,7 +26,8 @@ func TestThePackedSiteIsTheSiteAndTheSameEveryTime(t *testing.T) {
 	data, err := fs.ReadFile(z, "a/x.js")
 	require.NoError(t, err)
 	require.Equal(t, site["a/x.js"].Data, data)
-	require.Equal(t, []uint16{zip.Deflate, zip.Store, zip.Deflate}, []uint16{z.File[0].Method, z.File[1].Method, z.File[2].Method})
+	require.Equal(t, []uint16{zip.Deflate, zip.Store, zip.Deflate},
+		[]uint16{z.File[0].Method, z.File[1].Method, z.File[2].Method})
 }
 
 func TestWithoutABuiltSiteThereIsNoRelease(t *testing.T) {

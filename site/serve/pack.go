@@ -6,8 +6,8 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-// Pack is data as the .br files of a built site hold it: brotli at its best quality with the largest window that every
-// browser takes.
+// Pack is data as the .br files of a built site hold it: brotli at its best quality with the
+// largest window that every browser takes.
 func Pack(data []byte) []byte {
 	var b bytes.Buffer
 	w := brotli.NewWriterOptions(&b, brotli.WriterOptions{Quality: brotli.BestCompression, LGWin: 24})

@@ -1,5 +1,5 @@
-// Package serve hands out the built site: right MIME types, packed siblings where the browser takes them, the security
-// policy as a header, long caching for hashed names.
+// Package serve hands out the built site: right MIME types, packed siblings where the browser takes
+// them, the security policy as a header, long caching for hashed names.
 package serve
 
 import (
@@ -13,13 +13,21 @@ import (
 	"strings"
 )
 
-// Policy is the content security policy of every page; site/build writes it into the pages too, for hosts that send no
-// headers. frame-ancestors works as a header only.
-const Policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; connect-src 'self'; " +
-	"worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; trusted-types lit-html wk keep"
+// Policy is the content security policy of every page; site/build writes it into the pages too, for
+// hosts that send no headers. frame-ancestors works as a header only.
+const Policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src " +
+	"'self' data:; connect-src 'self'; " +
+	"worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; " +
+	"require-trusted-types-for 'script'; trusted-types lit-html wk keep"
 
-var types = map[string]string{".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
-	".json": "application/json", ".wasm": "application/wasm", ".svg": "image/svg+xml"}
+var types = map[string]string{
+	".html": "text/html; charset=utf-8",
+	".js":   "text/javascript; charset=utf-8",
+	".css":  "text/css; charset=utf-8",
+	".json": "application/json",
+	".wasm": "application/wasm",
+	".svg":  "image/svg+xml",
+}
 
 // Handler serves the files of site, except dotfiles. For a directory on disk, pass a Dir.
 func Handler(site fs.FS) http.Handler {
@@ -84,8 +92,9 @@ func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) 
 	}
 }
 
-// ancestors are the pages that may show this one in a frame: those of the site, and any page for an address with embed=1,
-// which shows a stage without accounts, forms or anything else that a click could be stolen for.
+// ancestors are the pages that may show this one in a frame: those of the site, and any page for an
+// address with embed=1, which shows a stage without accounts, forms or anything else that a click
+// could be stolen for.
 func ancestors(r *http.Request) string {
 	if r.URL.Query().Get("embed") == "1" {
 		return "*"
@@ -106,8 +115,8 @@ func read(site fs.FS, name, accepts string) (data []byte, encoding string, err e
 	return data, "", err
 }
 
-// Listen takes the port on this machine, or on every address of it for a local network, or another free port when it is
-// taken; note says so then.
+// Listen takes the port on this machine, or on every address of it for a local network, or another
+// free port when it is taken; note says so then.
 func Listen(port int, lan bool) (l net.Listener, note string, err error) {
 	host := "127.0.0.1"
 	if lan {

@@ -35,8 +35,14 @@ func TestPagesCarryThePolicy(t *testing.T) {
 }
 
 func TestOnlyWhatIsToBeEmbeddedMayBeFramedElsewhere(t *testing.T) {
-	for url, ancestors := range map[string]string{"/lessons/x/": "'self'", "/lessons/x/?embed=1": "*", "/lessons/x/?embed=0": "'self'", "/lessons/x/?q=embed=1": "'self'"} {
-		require.Equal(t, Policy+"; frame-ancestors "+ancestors, get(t, url, "").Header().Get("Content-Security-Policy"), url)
+	for url, ancestors := range map[string]string{
+		"/lessons/x/":           "'self'",
+		"/lessons/x/?embed=1":   "*",
+		"/lessons/x/?embed=0":   "'self'",
+		"/lessons/x/?q=embed=1": "'self'",
+	} {
+		require.Equal(t, Policy+"; frame-ancestors "+ancestors,
+			get(t, url, "").Header().Get("Content-Security-Policy"), url)
 	}
 }
 

@@ -1,5 +1,5 @@
-// Package api is what a page can ask the core: four calls, one JSON text each way. It has no types of JavaScript, so that
-// it is tested natively; package main registers the calls.
+// Package api is what a page can ask the core: four calls, one JSON text each way. It has no types
+// of JavaScript, so that it is tested natively; package main registers the calls.
 //
 //	load    {setup, script, seed, tree?, tail?}  ->  {trace, inputs:{setup, script, seed, tree?}, failure?}
 //	act     {base, line, tail?}                  ->  {trace, inputs:{…}, from, failure?}
@@ -12,12 +12,15 @@
 //	load    {exercise, who, class, part}           ->  {trace, inputs, dealt:{variant, values, operations, verbs}}
 //	eval    {exercise, who, class, part?, handin}  ->  {report:{points, of, results, notes}, file, line}
 //
-// load makes a run the one that the other calls speak of; tree is a ZooKeeper's tree as text (package zktree), and without
-// setup and script its brokers start again. choices says what may happen next and what may be done; with line also the words
-// that could come where it ends, with forms every verb with its arguments, with weather (breezy, storm) the line that it blows. act does one line of script right after its step base and makes
-// the run that comes of it the present one; from is the step of the line. With tail the answer's trace is only what a page
-// that has the run lacks (trace.Tail): of act the steps after base, of load none. at is a step too; -1 is before the first. failure
-// says what did not go as the script says; the trace shows how. Bad input is answered {error}, a mistake of the core {panic}.
+// load makes a run the one that the other calls speak of; tree is a ZooKeeper's tree as text
+// (package zktree), and without setup and script its brokers start again. choices says what may
+// happen next and what may be done; with line also the words that could come where it ends, with
+// forms every verb with its arguments, with weather (breezy, storm) the line that it blows. act
+// does one line of script right after its step base and makes the run that comes of it the present
+// one; from is the step of the line. With tail the answer's trace is only what a page that has the
+// run lacks (trace.Tail): of act the steps after base, of load none. at is a step too; -1 is before
+// the first. failure says what did not go as the script says; the trace shows how. Bad input is
+// answered {error}, a mistake of the core {panic}.
 package api
 
 import (
@@ -36,8 +39,8 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// API answers calls, one at a time. It keeps runs alive, so that a call at the end of one goes on instead of executing it
-// again; both ways give the same bytes.
+// API answers calls, one at a time. It keeps runs alive, so that a call at the end of one goes on
+// instead of executing it again; both ways give the same bytes.
 type API struct {
 	run     *run.Run // the present run
 	probe   *run.Run // the present run up to step probeAt; nil when there is none
@@ -81,7 +84,14 @@ func (a *API) panicked(cause any, stack string) string {
 	if crash, ok := cause.(*sim.Crash); ok {
 		stack = crash.Stack
 	}
-	p := Panic{Message: fmt.Sprint(cause), Setup: a.inputs.Setup, Script: a.inputs.Script, Seed: a.inputs.Seed, Step: -1, Stack: stack}
+	p := Panic{
+		Message: fmt.Sprint(cause),
+		Setup:   a.inputs.Setup,
+		Script:  a.inputs.Script,
+		Seed:    a.inputs.Seed,
+		Step:    -1,
+		Stack:   stack,
+	}
 	if a.now != nil {
 		p.Step = a.now.Steps() - 1
 		p.Script = a.now.Inputs().Script
@@ -108,7 +118,13 @@ func (a *API) load(text string) (string, error) {
 	in := run.Inputs{Name: "script"}
 	var s student
 	var tail bool
-	if err := s.fields(fields{"setup": &in.Setup, "script": &in.Script, "seed": &in.Seed, "tree": &in.Tree, "tail": &tail}).read(text); err != nil {
+	if err := s.fields(fields{
+		"setup":  &in.Setup,
+		"script": &in.Script,
+		"seed":   &in.Seed,
+		"tree":   &in.Tree,
+		"tail":   &tail,
+	}).read(text); err != nil {
 		return "", err
 	}
 	if s.exercise != "" {
@@ -143,7 +159,8 @@ func plant(in *run.Inputs) error {
 	return err
 }
 
-// begun is what an answer says of a run, of which with tail the page has the first n steps; the object is left open.
+// begun is what an answer says of a run, of which with tail the page has the first n steps; the
+// object is left open.
 func begun(r *run.Run, tail bool, n int) string {
 	t := r.Trace()
 	var text []byte
@@ -157,7 +174,8 @@ func begun(r *run.Run, tail bool, n int) string {
 
 func inputsText(r *run.Run) string { return string(jsonvalue.Append(nil, inputs(r.Inputs()))) }
 
-// execute carries a script out. A script that does not go as it says is no error: its run shows how.
+// execute carries a script out. A script that does not go as it says is no error: its run shows
+// how.
 func (a *API) execute(in run.Inputs) (*run.Run, error) {
 	a.now, a.inputs = nil, in
 	r, err := run.Start(in, run.Options{Store: a.store(), Record: true})
@@ -251,7 +269,11 @@ func (a *API) choices(text string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	out := map[string]any{"choices": listed(r.Choices(), pending), "verbs": listed(r.Options(), option), "office": r.InOffice()}
+	out := map[string]any{
+		"choices": listed(r.Choices(), pending),
+		"verbs":   listed(r.Options(), option),
+		"office":  r.InOffice(),
+	}
 	if line != "\n" {
 		out["complete"] = r.Complete(line)
 	}

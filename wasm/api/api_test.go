@@ -19,7 +19,8 @@ import (
 	"controllerscope/lessons"
 )
 
-const setup = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\nbroker start 2\nuntil idle\n"
+const setup = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n" +
+	"broker start 2\nuntil idle\n"
 const play = "topic create orders 2x3\nuntil idle\nbroker kill 2\nuntil idle\n"
 
 // The questions of the four calls.
@@ -79,14 +80,16 @@ func loaded(t *testing.T, script string) (*API, *trace.Trace) {
 // executed is the trace of a script on its own.
 func executed(t *testing.T, in loadQuestion) string {
 	t.Helper()
-	r, err := run.Start(run.Inputs{Setup: in.Setup, Script: in.Script, Seed: in.Seed}, run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	r, err := run.Start(run.Inputs{Setup: in.Setup, Script: in.Script, Seed: in.Seed},
+		run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
 	defer r.Close()
 	require.NoError(t, r.Finish())
 	return string(r.Trace().JSON())
 }
 
-// TestActsEqualExecution forks, acts, goes back and forks again: each future is what its script gives on its own.
+// TestActsEqualExecution forks, acts, goes back and forks again: each future is what its script
+// gives on its own.
 func TestActsEqualExecution(t *testing.T) {
 	a, tr := loaded(t, play)
 	middle := len(tr.Steps) / 2
@@ -125,7 +128,8 @@ func TestTails(t *testing.T) {
 	require.Equal(t, loadQuestion{setup, play, 1}, back.Inputs)
 }
 
-// TestChoicesThenAct asks what is possible before acting: the act goes on from the run that was made for the answer.
+// TestChoicesThenAct asks what is possible before acting: the act goes on from the run that was
+// made for the answer.
 func TestChoicesThenAct(t *testing.T) {
 	a, tr := loaded(t, play)
 	at := len(tr.Steps) / 3
@@ -133,7 +137,10 @@ func TestChoicesThenAct(t *testing.T) {
 	require.NotEmpty(t, c.Choices)
 	require.Equal(t, "deliver "+c.Choices[0].ID, c.Choices[0].Line)
 	require.Contains(t, c.Verbs, run.Option{Line: "broker kill 0", Legal: true})
-	require.Contains(t, c.Verbs, run.Option{Line: "broker start 0", Reason: "broker 0 is running already; stop or kill it first"})
+	require.Contains(t, c.Verbs, run.Option{
+		Line:   "broker start 0",
+		Reason: "broker 0 is running already; stop or kill it first",
+	})
 	refused := ask(t, a, "act", actQuestion{at, "broker start 0"})
 	require.Contains(t, refused.Error, "broker 0 is running already")
 	act := ask(t, a, "act", actQuestion{at, c.Choices[0].Line})
@@ -146,7 +153,8 @@ func TestWeather(t *testing.T) {
 	last := len(tr.Steps) - 1
 	for _, weather := range []string{"breezy", "storm"} {
 		var out struct{ Gust string }
-		require.NoError(t, json.Unmarshal([]byte(a.Call("choices", `{"at":`+strconv.Itoa(last)+`,"weather":"`+weather+`"}`)), &out))
+		require.NoError(t,
+			json.Unmarshal([]byte(a.Call("choices", `{"at":`+strconv.Itoa(last)+`,"weather":"`+weather+`"}`)), &out))
 		require.NotEmpty(t, out.Gust)
 		require.Empty(t, ask(t, a, "act", actQuestion{last, out.Gust}).Error)
 		ask(t, a, "load", loadQuestion{setup, play, 1})
@@ -181,13 +189,16 @@ func TestBadInput(t *testing.T) {
 		{"choices", `{"at":0}`, "no run is loaded; load one first"},
 		{"eval", `{"at":0,"expr":"zk"}`, "no run is loaded; load one first"},
 		{"save", `{}`, "there is no call save; there are [load act choices eval]"},
-		{"load", `{"setup":{},"script":"","seed":1}`, "the question is not as this call takes it: field setup: {} does not belong there"},
+		{"load", `{"setup":{},"script":"","seed":1}`,
+			"the question is not as this call takes it: field setup: {} does not belong there"},
 		{"load", `{"script":"","sead":1}`, `unknown field "sead"`},
 		{"load", `{`, "the question is not as this call takes it: the JSON text ends too early"},
 		{"load", `[]`, "the question is not as this call takes it: it is no object"},
-		{"load", `{"script":"","seed":-1}`, "the question is not as this call takes it: field seed: -1 does not belong there"},
+		{"load", `{"script":"","seed":-1}`,
+			"the question is not as this call takes it: field seed: -1 does not belong there"},
 		{"load", `{"script":"broker kil 1","seed":1}`, "script:1:"},
-		{"load", `{"script":"broker kill 1","seed":1}`, "script:1: broker kill 1: broker 1 is not running; start it first"},
+		{"load", `{"script":"broker kill 1","seed":1}`,
+			"script:1: broker kill 1: broker 1 is not running; start it first"},
 	} {
 		var r reply
 		require.NoError(t, json.Unmarshal([]byte(a.Call(c[0], c[1])), &r))
@@ -223,8 +234,8 @@ func (f faulty) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effec
 	return f.Store.Apply(now, id, op)
 }
 
-// TestPanicIsReported provokes a mistake inside of the core: the answer has what is needed to see it again, and the next
-// load works.
+// TestPanicIsReported provokes a mistake inside of the core: the answer has what is needed to see
+// it again, and the next load works.
 func TestPanicIsReported(t *testing.T) {
 	a := New()
 	a.store = func() zk.Store { return faulty{zkmem.New(zkmem.Options{})} }
@@ -262,7 +273,8 @@ func TestChoicesSayWhatCanBeDone(t *testing.T) {
 		}
 	}
 	at := strconv.Itoa(len(tr.Steps) - 1)
-	require.NoError(t, json.Unmarshal([]byte(a.Call("choices", `{"at":`+at+`,"line":"broker kill ","forms":true}`)), &r))
+	require.NoError(t,
+		json.Unmarshal([]byte(a.Call("choices", `{"at":`+at+`,"line":"broker kill ","forms":true}`)), &r))
 	require.Equal(t, "0", r.Office)
 	require.Equal(t, []string{"0", "1", "2"}, r.Complete)
 	require.Len(t, r.Forms, len(script.Verbs()))
@@ -281,25 +293,30 @@ func TestChoicesSayWhatCanBeDone(t *testing.T) {
 	require.Equal(t, []string{"orders-0", "orders-1"}, r.Complete)
 }
 
-// TestATreeIsTakenOver: brokers start over a tree that grew elsewhere, and the first of them takes office over its topic.
+// TestATreeIsTakenOver: brokers start over a tree that grew elsewhere, and the first of them takes
+// office over its topic.
 func TestATreeIsTakenOver(t *testing.T) {
-	tree := zktree.Tree{zktree.Node("/brokers", nil, zk.Stat{Cversion: 1, NumChildren: 1}), zktree.Node("/brokers/topics", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
-		zktree.Node("/brokers/topics/orders", []byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`), zk.Stat{})}.String()
+	tree := zktree.Tree{zktree.Node("/brokers", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
+		zktree.Node("/brokers/topics", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
+		zktree.Node("/brokers/topics/orders",
+			[]byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`),
+			zk.Stat{})}.String()
 	question, err := json.Marshal(map[string]any{"tree": tree, "seed": 1})
 	require.NoError(t, err)
 	a := New()
 	var r reply
 	require.NoError(t, json.Unmarshal([]byte(a.Call("load", string(question))), &r))
 	require.Empty(t, r.Error)
-	require.Equal(t, "cluster brokers=0,1\nuntil idle\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n", r.Inputs.Script)
+	require.Equal(t, "cluster brokers=0,1\nuntil idle\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n",
+		r.Inputs.Script)
 	tr, err := trace.Read("answer", r.Trace)
 	require.NoError(t, err)
 	require.EqualValues(t, 0, ask(t, a, "eval", evalQuestion{len(tr.Steps) - 1, "ctl[0].active"}).Value)
 	require.Contains(t, a.Call("load", `{"tree":"nonsense","seed":1}`), "tree:1:")
 }
 
-// TestExercises: a part of a variant, operations on it, and the grading of what comes of them; the line is what headless
-// grade reads.
+// TestExercises: a part of a variant, operations on it, and the grading of what comes of them; the
+// line is what headless grade reads.
 func TestExercises(t *testing.T) {
 	l, err := lessons.Embedded("10-bounce")
 	require.NoError(t, err)
@@ -336,7 +353,9 @@ func TestExercises(t *testing.T) {
 		}
 		File, Line string
 	}
-	require.NoError(t, json.Unmarshal([]byte(a.Call("eval", question(map[string]any{"handin": string(handin), "part": "drive"}))), &graded))
+	require.NoError(t,
+		json.Unmarshal([]byte(a.Call("eval", question(map[string]any{"handin": string(handin), "part": "drive"}))),
+			&graded))
 	require.Equal(t, 6, graded.Report.Points)
 	require.Len(t, graded.Report.Results, 3)
 	h, err := exercise.Read([]byte(graded.Line))

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/run"
 )
 
-// student is who does an exercise: the exercise as the build wrote it (the JSON of exercise.Exercise), and whose variant.
+// student is who does an exercise: the exercise as the build wrote it (the JSON of
+// exercise.Exercise), and whose variant.
 type student struct {
 	exercise, who, class, part string
 }
@@ -30,8 +31,9 @@ func (s *student) dealt() (*exercise.Exercise, exercise.Variant, error) {
 	return e, e.Variant(exercise.Seed(s.class, s.who, e.ID)), nil
 }
 
-// begin makes the run of a part the present one: in {exercise, who, class, part}, out what load answers, with the variant's
-// seed and the values of its names, and of a drive part how many operations it may take and which.
+// begin makes the run of a part the present one: in {exercise, who, class, part}, out what load
+// answers, with the variant's seed and the values of its names, and of a drive part how many
+// operations it may take and which.
 func (a *API) begin(s student) (string, error) {
 	e, v, err := s.dealt()
 	if err != nil {
@@ -56,14 +58,21 @@ func (a *API) begin(s student) (string, error) {
 				values[name] = v.Fill("{" + name + "}")
 			}
 		}
-		extra := map[string]any{"variant": exercise.SeedText(v.Seed), "values": values, "operations": int64(p.Operations), "verbs": p.Verbs}
+		extra := map[string]any{
+			"variant":    exercise.SeedText(v.Seed),
+			"values":     values,
+			"operations": int64(p.Operations),
+			"verbs":      p.Verbs,
+		}
 		extra["options"] = optionOrders(e, v)
-		return `{"trace":` + string(r.Trace().JSON()) + `,"inputs":` + inputsText(r) + `,"dealt":` + string(jsonvalue.Append(nil, extra)) + failure(r) + `}`, nil
+		return `{"trace":` + string(r.Trace().JSON()) + `,"inputs":` + inputsText(r) + `,"dealt":` +
+			string(jsonvalue.Append(nil, extra)) + failure(r) + `}`, nil
 	}
 	return "", fmt.Errorf("the exercise %s has no part %q", e.ID, s.part)
 }
 
-// optionOrders maps each multiple-choice criterion (PART.CRITERION) to its option IDs in display order.
+// optionOrders maps each multiple-choice criterion (PART.CRITERION) to its option IDs in display
+// order.
 func optionOrders(e *exercise.Exercise, v exercise.Variant) map[string]any {
 	orders := map[string]any{}
 	for _, p := range e.Parts {
@@ -76,8 +85,8 @@ func optionOrders(e *exercise.Exercise, v exercise.Variant) map[string]any {
 	return orders
 }
 
-// grade grades a hand-in: in {exercise, who, class, part?, handin}, out {report, file, line}. handin is the JSON of its own
-// fields ops, answers and hashes; the rest is filled in.
+// grade grades a hand-in: in {exercise, who, class, part?, handin}, out {report, file, line}.
+// handin is the JSON of its own fields ops, answers and hashes; the rest is filled in.
 func (a *API) grade(s student, handin string) (string, error) {
 	e, v, err := s.dealt()
 	if err != nil {
@@ -88,7 +97,8 @@ func (a *API) grade(s student, handin string) (string, error) {
 	if err != nil || !ok {
 		return "", errors.New("the hand-in is no object")
 	}
-	given["schema"], given["exercise"], given["version"] = jsonvalue.Number("1"), e.ID, jsonvalue.Number(strconv.Itoa(e.Version))
+	given["schema"], given["exercise"], given["version"] = jsonvalue.Number("1"), e.ID,
+		jsonvalue.Number(strconv.Itoa(e.Version))
 	given["who"], given["variant"], given["core"] = s.who, exercise.SeedText(v.Seed), run.Version
 	h, err := exercise.Read(jsonvalue.Append(nil, given))
 	if err != nil {
@@ -104,7 +114,13 @@ func (a *API) grade(s student, handin string) (string, error) {
 	}
 	out := map[string]any{"points": int64(report.Points), "of": int64(report.Of)}
 	out["results"] = listed(report.Results, func(r exercise.Result) map[string]any {
-		return map[string]any{"part": r.Part, "criterion": r.Criterion, "points": int64(r.Points), "of": int64(r.Of), "step": int64(r.Step)}
+		return map[string]any{
+			"part":      r.Part,
+			"criterion": r.Criterion,
+			"points":    int64(r.Points),
+			"of":        int64(r.Of),
+			"step":      int64(r.Step),
+		}
 	})
 	out["notes"] = listed(report.Notes, func(n exercise.Note) map[string]any {
 		return map[string]any{"part": n.Part, "key": n.Key, "text": n.Text}
@@ -124,13 +140,29 @@ func readExercise(text string) (*exercise.Exercise, error) {
 		e.Vary = append(e.Vary, exercise.Vary{Names: textsIn(v, "names"), Of: textsIn(v, "of")})
 	}
 	for _, p := range objectsIn(o, "parts") {
-		part := exercise.Part{ID: textIn(p, "id"), Kind: textIn(p, "kind"), Seed: uint64(numberIn(p, "seed")), Setup: textIn(p, "setup"), Script: textIn(p, "script"),
-			Operations: int(numberIn(p, "operations")), Verbs: textsIn(p, "verbs")}
+		part := exercise.Part{
+			ID:         textIn(p, "id"),
+			Kind:       textIn(p, "kind"),
+			Seed:       uint64(numberIn(p, "seed")),
+			Setup:      textIn(p, "setup"),
+			Script:     textIn(p, "script"),
+			Operations: int(numberIn(p, "operations")),
+			Verbs:      textsIn(p, "verbs"),
+		}
 		for _, c := range objectsIn(p, "criteria") {
-			criterion := exercise.Criterion{ID: textIn(c, "id"), Points: int(numberIn(c, "points")), Ever: textsIn(c, "ever"), End: textIn(c, "end"), Never: textIn(c, "never"),
-				Value: textIn(c, "value"), Count: textIn(c, "count"), Mark: textIn(c, "mark")}
+			criterion := exercise.Criterion{
+				ID:     textIn(c, "id"),
+				Points: int(numberIn(c, "points")),
+				Ever:   textsIn(c, "ever"),
+				End:    textIn(c, "end"),
+				Never:  textIn(c, "never"),
+				Value:  textIn(c, "value"),
+				Count:  textIn(c, "count"),
+				Mark:   textIn(c, "mark"),
+			}
 			for _, choice := range objectsIn(c, "choices") {
-				criterion.Choices = append(criterion.Choices, exercise.Choice{ID: textIn(choice, "id"), Key: textIn(choice, "key")})
+				criterion.Choices = append(criterion.Choices,
+					exercise.Choice{ID: textIn(choice, "id"), Key: textIn(choice, "key")})
 			}
 			part.Criteria = append(part.Criteria, criterion)
 		}

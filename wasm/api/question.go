@@ -13,7 +13,8 @@ import (
 // fields are where the fields of a question go: *string, *int, *uint64.
 type fields map[string]any
 
-// read reads the question of one call strictly: a misspelt field is an error. A field that is not there stays as it is.
+// read reads the question of one call strictly: a misspelt field is an error. A field that is not
+// there stays as it is.
 func (f fields) read(text string) error {
 	v, err := jsonvalue.Parse(text)
 	question, isObject := v.(map[string]any)
@@ -65,7 +66,14 @@ func object(name string, value any) string {
 }
 
 func (p Panic) value() map[string]any {
-	return map[string]any{"message": p.Message, "setup": p.Setup, "script": p.Script, "seed": number(p.Seed), "step": int64(p.Step), "stack": p.Stack}
+	return map[string]any{
+		"message": p.Message,
+		"setup":   p.Setup,
+		"script":  p.Script,
+		"seed":    number(p.Seed),
+		"step":    int64(p.Step),
+		"stack":   p.Stack,
+	}
 }
 
 func number(n uint64) jsonvalue.Number { return jsonvalue.Number(strconv.FormatUint(n, 10)) }
@@ -79,8 +87,15 @@ func inputs(in run.Inputs) map[string]any {
 }
 
 func pending(c run.Pending) map[string]any {
-	out := map[string]any{"id": c.ID, "kind": string(c.Kind), "what": c.What, "due": c.Due, "droppable": c.Droppable, "line": c.Line,
-		"ways": listed(c.Ways, option)}
+	out := map[string]any{
+		"id":        c.ID,
+		"kind":      string(c.Kind),
+		"what":      c.What,
+		"due":       c.Due,
+		"droppable": c.Droppable,
+		"line":      c.Line,
+		"ways":      listed(c.Ways, option),
+	}
 	if c.Process != "" {
 		out["process"] = c.Process
 	}
@@ -98,7 +113,13 @@ func option(o run.Option) map[string]any {
 func form(v run.VerbForm) map[string]any {
 	out := map[string]any{"words": v.Words, "usage": v.Usage, "about": v.About, "dotted": v.Dotted}
 	out["slots"] = listed(v.Slots, func(s run.SlotForm) map[string]any {
-		return map[string]any{"name": s.Name, "lead": s.Lead, "optional": s.Optional, "many": s.Many, "values": s.Values}
+		return map[string]any{
+			"name":     s.Name,
+			"lead":     s.Lead,
+			"optional": s.Optional,
+			"many":     s.Many,
+			"values":   s.Values,
+		}
 	})
 	return out
 }

@@ -1,5 +1,5 @@
-// Package measure runs the same scripts natively and in WASM: what they record is compared byte for byte, how fast they
-// run is measured.
+// Package measure runs the same scripts natively and in WASM: what they record is compared byte for
+// byte, how fast they run is measured.
 package measure
 
 import (
@@ -16,8 +16,8 @@ import (
 	"controllerscope/lessons"
 )
 
-// Hashes prints a line for every run of every lesson and for the random scripts of seeds 0 to random-1: name, steps, SHA-256
-// of the trace.
+// Hashes prints a line for every run of every lesson and for the random scripts of seeds 0 to
+// random-1: name, steps, SHA-256 of the trace.
 func Hashes(random uint64, out io.Writer) error {
 	all, err := LessonRuns()
 	if err != nil {
@@ -79,9 +79,14 @@ func execute(in run.Inputs, o run.Options) (*run.Run, error) {
 }
 
 // busy is a cluster with a topic whose brokers come and go; none of its lines needs a recording.
-var busy = run.Inputs{Name: "busy", Seed: 1, Script: "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
-	"topic create orders 6x3\nuntil idle\n" + strings.Repeat("broker kill 2\nuntil idle\nbroker start 2\nuntil idle\nbroker bounce 1\nuntil idle\n"+
-	"broker stop 1\nuntil idle\nbroker start 1\nuntil idle\n", 5)}
+var busy = run.Inputs{
+	Name: "busy",
+	Seed: 1,
+	Script: "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
+		"topic create orders 6x3\nuntil idle\n" +
+		strings.Repeat("broker kill 2\nuntil idle\nbroker start 2\nuntil idle\nbroker bounce 1\nuntil idle\n"+
+			"broker stop 1\nuntil idle\nbroker start 1\nuntil idle\n", 5),
+}
 
 // Speeds are steps per second.
 type Speeds struct {
@@ -92,8 +97,9 @@ type Speeds struct {
 	Bytes  float64 // bytes that these take
 }
 
-// Speed measures how fast the busy script runs. The three ways take turns, and a turn is so many runs one after the other
-// that collecting their own garbage belongs to what they take. The median of a way's turns counts.
+// Speed measures how fast the busy script runs. The three ways take turns, and a turn is so many
+// runs one after the other that collecting their own garbage belongs to what they take. The median
+// of a way's turns counts.
 func Speed(atLeast time.Duration) (Speeds, error) {
 	steps, _, err := Record(busy)
 	if err != nil {
@@ -121,7 +127,8 @@ func Speed(atLeast time.Duration) (Speeds, error) {
 		return float64(steps) / took[i][turns/2]
 	}
 	per := func(n uint64) float64 { return float64(n) / float64(steps*runs) }
-	return Speeds{rate(0), rate(1), rate(2), per(after.Mallocs - before.Mallocs), per(after.TotalAlloc - before.TotalAlloc)}, nil
+	return Speeds{rate(0), rate(1), rate(2), per(after.Mallocs - before.Mallocs),
+		per(after.TotalAlloc - before.TotalAlloc)}, nil
 }
 
 // turn runs the busy script again and again, and returns what one run took on average.

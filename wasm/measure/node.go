@@ -16,9 +16,10 @@ import (
 // ErrNoNode says that Node is not there.
 var ErrNoNode = errors.New("node is missing: install Node.js 20, it runs the WASM build of the core")
 
-// flags of a release. Without inlining the core is a tenth smaller and as fast as before, but for the runtime: its allocator
-// takes a third longer without.
-var flags = []string{"-trimpath", "-ldflags=-s -w", "-gcflags=all=-l", "-gcflags=runtime=", "-gcflags=internal/runtime/...="}
+// flags of a release. Without inlining the core is a tenth smaller and as fast as before, but for
+// the runtime: its allocator takes a third longer without.
+var flags = []string{"-trimpath", "-ldflags=-s -w", "-gcflags=all=-l", "-gcflags=runtime=",
+	"-gcflags=internal/runtime/...="}
 
 // Build builds one of our packages for GOOS=js as releases are built, and returns the file.
 func Build(ctx context.Context, pkg, folder string) (string, error) {

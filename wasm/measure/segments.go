@@ -27,9 +27,10 @@ const maxGap = 1 << 20
 
 var errModule = errors.New("the module is not as Go's linker writes it")
 
-// JoinSegments writes the data of a WASM module in a few long segments. Go's linker leaves out every run of eight zero bytes
-// and begins another segment there, a hundred thousand in all; their addresses hardly pack, zeros pack to nothing. Memory
-// is the same afterwards, since it is zero before.
+// JoinSegments writes the data of a WASM module in a few long segments. Go's linker leaves out
+// every run of eight zero bytes and begins another segment there, a hundred thousand in all; their
+// addresses hardly pack, zeros pack to nothing. Memory is the same afterwards, since it is zero
+// before.
 func JoinSegments(module []byte) ([]byte, error) {
 	if len(module) < moduleHeader || string(module[:4]) != "\x00asm" {
 		return nil, errModule

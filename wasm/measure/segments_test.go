@@ -10,12 +10,15 @@ import (
 
 // module is a header, a custom section, a data section, and a last custom section.
 func module(data string) []byte {
-	return []byte("\x00asm\x01\x00\x00\x00" + "\x00\x02\x01x" + "\x0b" + string(rune(len(data))) + data + "\x00\x02\x01y")
+	return []byte("\x00asm\x01\x00\x00\x00" + "\x00\x02\x01x" + "\x0b" + string(rune(len(data))) +
+		data + "\x00\x02\x01y")
 }
 
 func TestJoinSegments(t *testing.T) {
-	// Three segments, not in order: "cd" at 0x90 (a second byte, positive), "ab" at 0x80, "z" far away at 2^21 - 1.
-	out, err := JoinSegments(module("\x03" + "\x00\x41\x90\x01\x0b\x02cd" + "\x00\x41\x80\x01\x0b\x02ab" + "\x00\x41\xff\xff\xff\x00\x0b\x01z"))
+	// Three segments, not in order: "cd" at 0x90 (a second byte, positive), "ab" at 0x80, "z" far
+	// away at 2^21 - 1.
+	out, err := JoinSegments(module("\x03" + "\x00\x41\x90\x01\x0b\x02cd" + "\x00\x41\x80\x01\x0b\x02ab" +
+		"\x00\x41\xff\xff\xff\x00\x0b\x01z"))
 	require.NoError(t, err)
 	joined := "ab" + strings.Repeat("\x00", 14) + "cd"
 	require.Equal(t, module("\x02"+"\x00\x41\x80\x01\x0b\x12"+joined+"\x00\x41\xff\xff\xff\x00\x0b\x01z"), out)
@@ -25,7 +28,14 @@ func TestJoinSegments(t *testing.T) {
 }
 
 func TestNumbersOfWASM(t *testing.T) {
-	for n, want := range map[int64]string{0: "\x00", 63: "\x3f", 64: "\xc0\x00", -64: "\x40", -65: "\xbf\x7f", 1 << 31: "\x80\x80\x80\x80\x08"} {
+	for n, want := range map[int64]string{
+		0:       "\x00",
+		63:      "\x3f",
+		64:      "\xc0\x00",
+		-64:     "\x40",
+		-65:     "\xbf\x7f",
+		1 << 31: "\x80\x80\x80\x80\x08",
+	} {
 		require.Equal(t, want, string(appendInt(nil, n)))
 		r := wasmReader{rest: []byte(want), ok: true}
 		require.Equal(t, n, r.int())

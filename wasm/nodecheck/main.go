@@ -1,4 +1,5 @@
-// Command nodecheck does what package measure does, so that it can be built for GOOS=js and run by Node.
+// Command nodecheck does what package measure does, so that it can be built for GOOS=js and run by
+// Node.
 //
 //	nodecheck hashes RANDOM
 //	nodecheck speed SECONDS    steps per second: recorder off, on without view paths, on

@@ -1,8 +1,10 @@
-// Package jute is ZooKeeper's wire format: the primitive types, the records of a connection, and the translation of
-// requests and replies to and from the words of core/zk. It has no network and no state; a frame's four bytes of length
-// belong to whoever reads and writes connections (BeginFrame, EndFrame, package framing).
+// Package jute is ZooKeeper's wire format: the primitive types, the records of a connection, and
+// the translation of requests and replies to and from the words of core/zk. It has no network and
+// no state; a frame's four bytes of length belong to whoever reads and writes connections
+// (BeginFrame, EndFrame, package framing).
 //
-// All numbers are big-endian. A buffer, string or vector is preceded by its length, and -1 stands for null.
+// All numbers are big-endian. A buffer, string or vector is preceded by its length, and -1 stands
+// for null.
 package jute
 
 import (
@@ -10,8 +12,8 @@ import (
 	"fmt"
 )
 
-// MaxFrame is the largest packet that a ZooKeeper server takes from a client, in bytes without the four of its length
-// (jute.maxbuffer, 0xfffff).
+// MaxFrame is the largest packet that a ZooKeeper server takes from a client, in bytes without the
+// four of its length (jute.maxbuffer, 0xfffff).
 const MaxFrame = 0xfffff
 
 // BeginFrame appends room for a frame's length; EndFrame fills it in.
@@ -57,8 +59,8 @@ func AppendStrings(b []byte, v []string) []byte {
 	return b
 }
 
-// Decoder reads primitives one after the other. After the first failure every read gives a zero value and Err says where
-// the bytes ended; so a record is read whole and checked once.
+// Decoder reads primitives one after the other. After the first failure every read gives a zero
+// value and Err says where the bytes ended; so a record is read whole and checked once.
 type Decoder struct {
 	b   []byte
 	off int
@@ -150,8 +152,9 @@ func (d *Decoder) String() string {
 	return string(d.take(n, "a string"))
 }
 
-// vector reads the length of a vector whose members take at least size bytes each, so that a false length never makes
-// the reader allocate more than the frame could hold. ok is false for null and after a failure.
+// vector reads the length of a vector whose members take at least size bytes each, so that a false
+// length never makes the reader allocate more than the frame could hold. ok is false for null and
+// after a failure.
 func (d *Decoder) vector(size int, what string) (n int, ok bool) {
 	n = d.length(what)
 	if n > 0 && n > d.Rest()/size {

@@ -45,25 +45,59 @@ var requests = []struct {
 	name, wire string
 	want       Request
 }{
-	{"create", "00000001 00000001 00000002 2f61 ffffffff 00000001 0000001f 00000005 776f726c64 00000006 616e796f6e65 00000003",
-		Request{Xid: 1, Code: OpCreate, Op: zk.Op{Kind: zk.Create, Path: "/a", ACL: worldAll, Mode: zk.EphemeralSequential}}},
+	{"create",
+		"00000001 00000001 00000002 2f61 ffffffff 00000001 0000001f 00000005 776f726c64 00000006 616e796f6e65 00000003",
+		Request{
+			Xid:  1,
+			Code: OpCreate,
+			Op:   zk.Op{Kind: zk.Create, Path: "/a", ACL: worldAll, Mode: zk.EphemeralSequential},
+		}},
 	{"createTTL", "00000001 00000015 00000002 2f61 00000000 00000000 00000005 00000000000003e8",
-		Request{Xid: 1, Code: OpCreateTTL, Op: zk.Op{Kind: zk.Create, Path: "/a", Data: []byte{}, ACL: []zk.ACL{}, Mode: zk.TTL, TTL: 1000}}},
-	{"delete", "00000002 00000002 00000002 2f61 ffffffff", Request{Xid: 2, Code: OpDelete, Op: zk.Op{Kind: zk.Delete, Path: "/a", Version: -1}}},
-	{"exists", "00000003 00000003 00000002 2f61 01", Request{Xid: 3, Code: OpExists, Op: zk.Op{Kind: zk.Exists, Path: "/a", Watch: true}}},
-	{"getData", "00000004 00000004 00000002 2f61 00", Request{Xid: 4, Code: OpGetData, Op: zk.Op{Kind: zk.Get, Path: "/a"}}},
-	{"setData", "00000005 00000005 00000002 2f61 00000001 78 00000007", Request{Xid: 5, Code: OpSetData, Op: zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("x"), Version: 7}}},
-	{"getACL", "00000006 00000006 00000002 2f61", Request{Xid: 6, Code: OpGetACL, Op: zk.Op{Kind: zk.GetACL, Path: "/a"}}},
-	{"setACL", "00000007 00000007 00000002 2f61 00000000 00000002", Request{Xid: 7, Code: OpSetACL, Op: zk.Op{Kind: zk.SetACL, Path: "/a", ACL: []zk.ACL{}, Version: 2}}},
-	{"getChildren2", "00000008 0000000c 00000001 2f 01", Request{Xid: 8, Code: OpGetChildren2, Op: zk.Op{Kind: zk.Children, Path: "/", Watch: true}}},
+		Request{
+			Xid:  1,
+			Code: OpCreateTTL,
+			Op:   zk.Op{Kind: zk.Create, Path: "/a", Data: []byte{}, ACL: []zk.ACL{}, Mode: zk.TTL, TTL: 1000},
+		}},
+	{"delete", "00000002 00000002 00000002 2f61 ffffffff",
+		Request{Xid: 2, Code: OpDelete, Op: zk.Op{Kind: zk.Delete, Path: "/a", Version: -1}}},
+	{"exists", "00000003 00000003 00000002 2f61 01",
+		Request{Xid: 3, Code: OpExists, Op: zk.Op{Kind: zk.Exists, Path: "/a", Watch: true}}},
+	{"getData", "00000004 00000004 00000002 2f61 00",
+		Request{Xid: 4, Code: OpGetData, Op: zk.Op{Kind: zk.Get, Path: "/a"}}},
+	{"setData", "00000005 00000005 00000002 2f61 00000001 78 00000007", Request{
+		Xid:  5,
+		Code: OpSetData,
+		Op:   zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("x"), Version: 7},
+	}},
+	{"getACL", "00000006 00000006 00000002 2f61",
+		Request{Xid: 6, Code: OpGetACL, Op: zk.Op{Kind: zk.GetACL, Path: "/a"}}},
+	{"setACL", "00000007 00000007 00000002 2f61 00000000 00000002", Request{
+		Xid:  7,
+		Code: OpSetACL,
+		Op:   zk.Op{Kind: zk.SetACL, Path: "/a", ACL: []zk.ACL{}, Version: 2},
+	}},
+	{"getChildren2", "00000008 0000000c 00000001 2f 01", Request{
+		Xid:  8,
+		Code: OpGetChildren2,
+		Op:   zk.Op{Kind: zk.Children, Path: "/", Watch: true},
+	}},
 	{"sync", "00000009 00000009 00000001 2f", Request{Xid: 9, Code: OpSync, Op: zk.Op{Kind: zk.Sync, Path: "/"}}},
 	{"ping", "fffffffe 0000000b", Request{Xid: XidPing, Code: OpPing}},
 	{"close", "0000000a fffffff5", Request{Xid: 10, Code: OpClose}},
 	{"auth", "fffffffc 00000064 00000000 00000006 646967657374 00000003 753a70",
-		Request{Xid: XidAuth, Code: OpAuth, Op: zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: "digest", Data: []byte("u:p")}}}},
+		Request{
+			Xid:  XidAuth,
+			Code: OpAuth,
+			Op:   zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: "digest", Data: []byte("u:p")}},
+		}},
 	{"setWatches", "fffffff8 00000065 0000000000000009 00000001 00000002 2f64 00000000 00000001 00000002 2f63",
-		Request{Xid: XidSetWatches, Code: OpSetWatches, Watches: SetWatches{RelativeZxid: 9, Data: []string{"/d"}, Exist: []string{}, Child: []string{"/c"}}}},
-	{"multi", "0000000b 0000000e" + " 0000000d 00 ffffffff 00000002 2f61 00000003" + " 00000002 00 ffffffff 00000002 2f62 ffffffff" + " ffffffff 01 ffffffff",
+		Request{
+			Xid:     XidSetWatches,
+			Code:    OpSetWatches,
+			Watches: SetWatches{RelativeZxid: 9, Data: []string{"/d"}, Exist: []string{}, Child: []string{"/c"}},
+		}},
+	{"multi", "0000000b 0000000e" + " 0000000d 00 ffffffff 00000002 2f61 00000003" +
+		" 00000002 00 ffffffff 00000002 2f62 ffffffff" + " ffffffff 01 ffffffff",
 		Request{Xid: 11, Code: OpMulti, Codes: []OpCode{OpCheck, OpDelete}, Op: zk.Op{Kind: zk.Multi, Ops: []zk.Op{
 			{Kind: zk.Check, Path: "/a", Version: 3}, {Kind: zk.Delete, Path: "/b", Version: -1}}}}},
 	{"unknown", "0000000c 0000006b", Request{Xid: 12, Code: 107}},
@@ -93,30 +127,59 @@ const statWire = " 0000000000000001 0000000000000002 0000000000000003 0000000000
 
 func TestReplies(t *testing.T) {
 	const header = "00000005 0000000000000063 00000000"
-	multi := Request{Xid: 5, Code: OpMulti, Codes: []OpCode{OpCreate, OpCreate, OpSetData, OpCheck}, Op: zk.Op{Kind: zk.Multi,
-		Ops: []zk.Op{{Kind: zk.Create}, {Kind: zk.Create, Mode: zk.Container}, {Kind: zk.Set}, {Kind: zk.Check}}}}
+	multi := Request{
+		Xid:   5,
+		Code:  OpMulti,
+		Codes: []OpCode{OpCreate, OpCreate, OpSetData, OpCheck},
+		Op: zk.Op{Kind: zk.Multi,
+			Ops: []zk.Op{{Kind: zk.Create}, {Kind: zk.Create, Mode: zk.Container}, {Kind: zk.Set}, {Kind: zk.Check}}},
+	}
 	for _, c := range []struct {
 		name, wire string
 		request    Request
 		result     zk.Result
 	}{
-		{"error", "00000005 0000000000000063 ffffff9b", Request{Xid: 5, Code: OpGetData}, zk.Result{Err: zk.NoNode, Zxid: 99}},
+		{"error", "00000005 0000000000000063 ffffff9b", Request{Xid: 5, Code: OpGetData},
+			zk.Result{Err: zk.NoNode, Zxid: 99}},
 		{"create", header + " 00000002 2f61", Request{Xid: 5, Code: OpCreate}, zk.Result{Path: "/a", Zxid: 99}},
-		{"create2", header + " 00000002 2f61" + statWire, Request{Xid: 5, Code: OpCreate2}, zk.Result{Path: "/a", Stat: stat, Zxid: 99}},
+		{"create2", header + " 00000002 2f61" + statWire, Request{Xid: 5, Code: OpCreate2},
+			zk.Result{Path: "/a", Stat: stat, Zxid: 99}},
 		{"getData", header + " ffffffff" + statWire, Request{Xid: 5, Code: OpGetData}, zk.Result{Stat: stat, Zxid: 99}},
-		{"getChildren", header + " 00000001 00000001 78", Request{Xid: 5, Code: OpGetChildren}, zk.Result{Children: []string{"x"}, Zxid: 99}},
-		{"getChildren2", header + " 00000000" + statWire, Request{Xid: 5, Code: OpGetChildren2}, zk.Result{Children: []string{}, Stat: stat, Zxid: 99}},
+		{"getChildren", header + " 00000001 00000001 78", Request{Xid: 5, Code: OpGetChildren},
+			zk.Result{Children: []string{"x"}, Zxid: 99}},
+		{"getChildren2", header + " 00000000" + statWire, Request{Xid: 5, Code: OpGetChildren2},
+			zk.Result{Children: []string{}, Stat: stat, Zxid: 99}},
 		{"getACL", header + " 00000001 00000001 00000001 73 00000001 69" + statWire, Request{Xid: 5, Code: OpGetACL},
 			zk.Result{ACL: []zk.ACL{{Perms: 1, Scheme: "s", ID: "i"}}, Stat: stat, Zxid: 99}},
 		{"ping", header, Request{Xid: 5, Code: OpPing}, zk.Result{Zxid: 99}},
 		{"multi", header + " 00000001 00 00000000 00000002 2f61" + " 0000000f 00 00000000 00000002 2f63" + statWire +
 			" 00000005 00 00000000" + statWire + " 0000000d 00 00000000" + " ffffffff 01 ffffffff", multi,
-			zk.Result{Zxid: 99, Results: []zk.Result{{Path: "/a", Zxid: 99}, {Path: "/c", Stat: stat, Zxid: 99}, {Stat: stat, Zxid: 99}, {Zxid: 99}}}},
-		// A failed multi answers 0 for what stood before the failure and -2 for what stood after it (reference, 5.2).
-		{"failed multi", header + " ffffffff 00 00000000 00000000" + " ffffffff 00 ffffff92 ffffff92" + " ffffffff 00 fffffffe fffffffe" + " ffffffff 01 ffffffff",
-			multi, zk.Result{Err: zk.NodeExists, Zxid: 99, Results: []zk.Result{{Zxid: 99}, {Err: zk.NodeExists, Zxid: 99}, {Err: zk.RuntimeInconsistency, Zxid: 99}}}},
-		{"empty multi", header + " ffffffff 01 ffffffff", Request{Xid: 5, Code: OpMulti}, zk.Result{Results: []zk.Result{}, Zxid: 99}},
-		{"multi refused whole", "00000005 0000000000000063 fffffffb", multi, zk.Result{Err: zk.MarshallingError, Zxid: 99}},
+			zk.Result{
+				Zxid: 99,
+				Results: []zk.Result{
+					{Path: "/a", Zxid: 99},
+					{Path: "/c", Stat: stat, Zxid: 99},
+					{Stat: stat, Zxid: 99},
+					{Zxid: 99},
+				},
+			}},
+		// A failed multi answers 0 for what stood before the failure and -2 for what stood after it
+		// (reference, 5.2).
+		{"failed multi", header + " ffffffff 00 00000000 00000000" + " ffffffff 00 ffffff92 ffffff92" +
+			" ffffffff 00 fffffffe fffffffe" + " ffffffff 01 ffffffff",
+			multi, zk.Result{
+				Err:  zk.NodeExists,
+				Zxid: 99,
+				Results: []zk.Result{
+					{Zxid: 99},
+					{Err: zk.NodeExists, Zxid: 99},
+					{Err: zk.RuntimeInconsistency, Zxid: 99},
+				},
+			}},
+		{"empty multi", header + " ffffffff 01 ffffffff", Request{Xid: 5, Code: OpMulti},
+			zk.Result{Results: []zk.Result{}, Zxid: 99}},
+		{"multi refused whole", "00000005 0000000000000063 fffffffb", multi,
+			zk.Result{Err: zk.MarshallingError, Zxid: 99}},
 	} {
 		assert.Equal(t, raw(t, c.wire), AppendReply(nil, c.request, 99, c.result), c.name)
 		_, got, err := DecodeReply(c.request, raw(t, c.wire))
@@ -141,10 +204,11 @@ func TestFrames(t *testing.T) {
 
 func TestDamage(t *testing.T) {
 	for wire, want := range map[string]string{
-		"000000":                                                      "jute: byte 0: an int of 4 bytes does not fit into the 3 that are left",
-		"00000001 00000004 00000009":                                  "jute: byte 12: a string of 9 bytes does not fit into the 0 that are left",
-		"00000001 00000004 fffffff0":                                  "jute: byte 8: a string has length -16",
-		"00000001 00000001 00000000 00000000 7fffffff":                "jute: byte 20: a vector of ACL entries of 2147483647 members does not fit into the 0 bytes that are left",
+		"000000":                     "jute: byte 0: an int of 4 bytes does not fit into the 3 that are left",
+		"00000001 00000004 00000009": "jute: byte 12: a string of 9 bytes does not fit into the 0 that are left",
+		"00000001 00000004 fffffff0": "jute: byte 8: a string has length -16",
+		"00000001 00000001 00000000 00000000 7fffffff": "jute: byte 20: a vector of " +
+			"ACL entries of 2147483647 members does not fit into the 0 bytes that are left",
 		"00000001 0000000e 00000004 00 ffffffff":                      "jute: byte 17: an int of 4 bytes does not fit into the 0 that are left",
 		"00000001 0000000e 00000004 00 ffffffff 00000000 00 00000000": "jute: byte 22: a multi holds create, delete, set and check, not operation 4",
 	} {
@@ -169,9 +233,11 @@ func FuzzRequest(f *testing.F) {
 	})
 }
 
-// normal drops the difference between a vector that is null and one that is empty, which the encoder does not keep.
+// normal drops the difference between a vector that is null and one that is empty, which the
+// encoder does not keep.
 func normal(r Request) Request {
-	for _, list := range []*[]string{&r.Watches.Data, &r.Watches.Exist, &r.Watches.Child, &r.Watches.Persistent, &r.Watches.Recursive} {
+	for _, list := range []*[]string{&r.Watches.Data, &r.Watches.Exist, &r.Watches.Child,
+		&r.Watches.Persistent, &r.Watches.Recursive} {
 		if len(*list) == 0 {
 			*list = nil
 		}
@@ -182,7 +248,8 @@ func normal(r Request) Request {
 // FuzzReply looks for answers that make the client's side panic.
 func FuzzReply(f *testing.F) {
 	f.Add(int32(OpGetData), raw(f, "00000005 0000000000000063 00000000 ffffffff"+statWire))
-	f.Add(int32(OpMulti), raw(f, "00000005 0000000000000063 00000000 00000001 00 00000000 00000002 2f61 ffffffff 01 ffffffff"))
+	f.Add(int32(OpMulti),
+		raw(f, "00000005 0000000000000063 00000000 00000001 00 00000000 00000002 2f61 ffffffff 01 ffffffff"))
 	f.Fuzz(func(_ *testing.T, code int32, wire []byte) {
 		_, _, _ = DecodeReply(Request{Code: OpCode(code)}, wire)
 		_, _ = DecodeConnectRequest(wire)

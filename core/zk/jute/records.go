@@ -13,15 +13,16 @@ const (
 // PasswordLength is the length of a session's password in bytes.
 const PasswordLength = 16
 
-// ConnectRequest is the first packet of a connection: a new session (SessionID 0) or the resumption of one.
+// ConnectRequest is the first packet of a connection: a new session (SessionID 0) or the resumption
+// of one.
 type ConnectRequest struct {
 	ProtocolVersion int32
 	LastZxidSeen    int64
 	TimeoutMS       int32
 	SessionID       zk.SessionID
 	Password        []byte
-	// HasReadOnly tells whether the client wrote the read-only byte (not before ZooKeeper 3.4, and go-zookeeper does not);
-	// the answer to one that did not has none either.
+	// HasReadOnly tells whether the client wrote the read-only byte (not before ZooKeeper 3.4, and
+	// go-zookeeper does not); the answer to one that did not has none either.
 	HasReadOnly, ReadOnly bool
 }
 
@@ -49,7 +50,8 @@ func DecodeConnectRequest(b []byte) (ConnectRequest, error) {
 	return r, d.Err()
 }
 
-// ConnectResponse answers it; SessionID 0 and TimeoutMS 0 mean that the session is gone or the password wrong.
+// ConnectResponse answers it; SessionID 0 and TimeoutMS 0 mean that the session is gone or the
+// password wrong.
 type ConnectResponse struct {
 	ProtocolVersion       int32
 	TimeoutMS             int32
@@ -150,7 +152,8 @@ func AppendACL(b []byte, acl []zk.ACL) []byte {
 	return b
 }
 
-// ACL reads a list; null reads as the empty one, which a server refuses alike, so the result is never nil.
+// ACL reads a list; null reads as the empty one, which a server refuses alike, so the result is
+// never nil.
 func (d *Decoder) ACL() []zk.ACL {
 	n, _ := d.vector(12, "a vector of ACL entries")
 	acl := []zk.ACL{}
@@ -160,7 +163,8 @@ func (d *Decoder) ACL() []zk.ACL {
 	return acl
 }
 
-// SetWatches is what a client sends after a reconnect: its watches, and the zxid of the last answer it read.
+// SetWatches is what a client sends after a reconnect: its watches, and the zxid of the last answer
+// it read.
 type SetWatches struct {
 	RelativeZxid       int64
 	Data, Exist, Child []string

@@ -2,8 +2,8 @@ package jute
 
 import "controllerscope/core/zk"
 
-// AppendReply appends the answer to a request: header and, if it succeeded or is a multi with results, its body. Without
-// a frame. zxid is the server's last transaction as the answer shows it.
+// AppendReply appends the answer to a request: header and, if it succeeded or is a multi with
+// results, its body. Without a frame. zxid is the server's last transaction as the answer shows it.
 func AppendReply(b []byte, r Request, zxid int64, res zk.Result) []byte {
 	if r.Code == OpMulti && res.Results != nil {
 		// The header of a multi never says that one of its operations failed: the results do.
@@ -35,8 +35,8 @@ func AppendReply(b []byte, r Request, zxid int64, res zk.Result) []byte {
 	return b
 }
 
-// resultCode is the code under which a multi's result is written: every create that is not a plain one answers as
-// create2, as the server does (OpResult.CreateResult with a Stat).
+// resultCode is the code under which a multi's result is written: every create that is not a plain
+// one answers as create2, as the server does (OpResult.CreateResult with a Stat).
 func resultCode(code OpCode, op zk.Op) OpCode {
 	switch code {
 	case OpCreate, OpCreate2, OpCreateContainer, OpCreateTTL:
@@ -47,8 +47,8 @@ func resultCode(code OpCode, op zk.Op) OpCode {
 	return code
 }
 
-// appendMultiResults appends every operation's result; in a failed multi all of them are errors, code 0 those before the
-// first failure.
+// appendMultiResults appends every operation's result; in a failed multi all of them are errors,
+// code 0 those before the first failure.
 func appendMultiResults(b []byte, r Request, res zk.Result) []byte {
 	for i, one := range res.Results {
 		if res.Err != zk.OK {

@@ -33,7 +33,8 @@ const (
 type Request struct {
 	Xid  int32
 	Code OpCode
-	// Op is what the store is asked; its Kind is 0 for ping, close, setWatches and codes that are not known.
+	// Op is what the store is asked; its Kind is 0 for ping, close, setWatches and codes that are
+	// not known.
 	Op zk.Op
 	// Codes are the codes of Op.Ops in a multi: the answer repeats them.
 	Codes []OpCode
@@ -43,7 +44,8 @@ type Request struct {
 	AuthType int32
 }
 
-// DecodeRequest reads a packet. A code that is not known is no error: the server answers it with UNIMPLEMENTED.
+// DecodeRequest reads a packet. A code that is not known is no error: the server answers it with
+// UNIMPLEMENTED.
 func DecodeRequest(b []byte) (Request, error) {
 	d := NewDecoder(b)
 	r := Request{Xid: d.Int(), Code: OpCode(d.Int())}

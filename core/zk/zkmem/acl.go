@@ -30,7 +30,8 @@ var (
 // identity is one credential of a connection, as an entry would name it.
 type identity struct{ scheme, id string }
 
-// clientAddress is the address every session of the store comes from; ip entries are matched against it.
+// clientAddress is the address every session of the store comes from; ip entries are matched
+// against it.
 const clientAddress = "127.0.0.1"
 
 func newAuth() []identity { return []identity{{"ip", clientAddress}} }
@@ -70,8 +71,8 @@ func fixupACL(list []zk.ACL, auth []identity) (*aclList, zk.Code) {
 	return &aclList{out}, zk.OK
 }
 
-// validDigest is DigestAuthenticationProvider.isValid: Java's split at colons, which forgets empty parts at the end,
-// gives two.
+// validDigest is DigestAuthenticationProvider.isValid: Java's split at colons, which forgets empty
+// parts at the end, gives two.
 func validDigest(id string) bool {
 	trimmed := strings.TrimRight(id, ":")
 	return trimmed != "" && strings.Count(trimmed, ":") == 1
@@ -95,7 +96,8 @@ func parseIP(id string) (netip.Prefix, bool) {
 	return prefix, err == nil
 }
 
-// allows reports whether a connection with these credentials has one of the permissions (ZooKeeperServer.checkACL).
+// allows reports whether a connection with these credentials has one of the permissions
+// (ZooKeeperServer.checkACL).
 func (l *aclList) allows(perms int32, auth []identity) bool {
 	for _, a := range l.entries {
 		if a.Perms&perms == 0 {
@@ -135,8 +137,8 @@ func (l *aclList) shown(auth []identity) []zk.ACL {
 	return out
 }
 
-// addAuth adds a credential to the connection. digest accepts anything; a scheme the server has no provider for fails,
-// and a server then drops the connection.
+// addAuth adds a credential to the connection. digest accepts anything; a scheme the server has no
+// provider for fails, and a server then drops the connection.
 func (ss *session) addAuth(a zk.Auth) zk.Code {
 	switch a.Scheme {
 	case "digest":

@@ -31,8 +31,8 @@ func (s *Store) write(now int64, ss *session, op *zk.Op, fx *zk.Effects) zk.Resu
 	return r
 }
 
-// multi executes all operations or none. A refused one has its own code, those before it OK, those after it
-// RuntimeInconsistency. One that the server cannot read fails as a whole, without results.
+// multi executes all operations or none. A refused one has its own code, those before it OK, those
+// after it RuntimeInconsistency. One that the server cannot read fails as a whole, without results.
 func (s *Store) multi(now int64, p *prep, op *zk.Op, fx *zk.Effects) zk.Result {
 	for i := range op.Ops {
 		if !readable(&op.Ops[i]) {
@@ -63,7 +63,8 @@ func (s *Store) multi(now int64, p *prep, op *zk.Op, fx *zk.Effects) zk.Result {
 	return r
 }
 
-// readable reports what a server can read in a multi: its four kinds, and no TTL flag in a create that brings no TTL.
+// readable reports what a server can read in a multi: its four kinds, and no TTL flag in a create
+// that brings no TTL.
 func readable(op *zk.Op) bool {
 	switch op.Kind {
 	case zk.Create:
@@ -98,8 +99,8 @@ func (t *transaction) apply(c *change) zk.Result {
 	return zk.Result{} // a check changes nothing
 }
 
-// create is DataTree.createNode. The parent's count of creates only ever grows: at its largest value it sticks, and then
-// the parent's Pzxid does not move either.
+// create is DataTree.createNode. The parent's count of creates only ever grows: at its largest
+// value it sticks, and then the parent's Pzxid does not move either.
 func (t *transaction) create(c *change) zk.Result {
 	s := t.store
 	parent := s.lookup(parentPath(c.path))

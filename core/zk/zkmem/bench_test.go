@@ -7,8 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// kafkaShape calls visit with the paths of a tree as Kafka makes it for that many partitions, parents first: about 3.3 nodes
-// a partition with 3 partitions a topic, 10⁶ for 300,000 partitions.
+// kafkaShape calls visit with the paths of a tree as Kafka makes it for that many partitions,
+// parents first: about 3.3 nodes a partition with 3 partitions a topic, 10⁶ for 300,000 partitions.
 func kafkaShape(partitions int, visit func(path string, data []byte)) {
 	state := []byte(`{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,3]}`)
 	for _, p := range []string{"/brokers", "/brokers/topics", "/config", "/config/topics"} {
@@ -16,7 +16,8 @@ func kafkaShape(partitions int, visit func(path string, data []byte)) {
 	}
 	for t := range partitions / 3 {
 		topic := fmt.Sprintf("/brokers/topics/topic-%06d", t)
-		visit(topic, []byte(`{"version":2,"partitions":{"0":[1,2,3],"1":[2,3,1],"2":[3,1,2]},"adding_replicas":{},"removing_replicas":{}}`))
+		visit(topic,
+			[]byte(`{"version":2,"partitions":{"0":[1,2,3],"1":[2,3,1],"2":[3,1,2]},"adding_replicas":{},"removing_replicas":{}}`))
 		visit(topic+"/partitions", nil)
 		for p := range 3 {
 			visit(fmt.Sprintf("%s/partitions/%d", topic, p), nil)

@@ -51,7 +51,12 @@ func TestTTLRunsFromMtimeAndNeedsTheOption(t *testing.T) {
 	assert.Equal(t, zk.Unimplemented, b.at(0, ttl))
 
 	b = newBench(t, Options{ExtendedTypes: true})
-	for ttl, want := range map[int64]zk.Code{0: zk.BadArguments, -1: zk.BadArguments, 1 << 40: zk.BadArguments, 1<<40 - 1: zk.OK} {
+	for ttl, want := range map[int64]zk.Code{
+		0:         zk.BadArguments,
+		-1:        zk.BadArguments,
+		1 << 40:   zk.BadArguments,
+		1<<40 - 1: zk.OK,
+	} {
 		assert.Equal(t, want, b.at(0, zk.Op{Kind: zk.Create, Path: "/limit", Mode: zk.TTL, TTL: ttl}), ttl)
 	}
 	require.Equal(t, zk.OK, b.at(5000, ttl))

@@ -2,24 +2,27 @@ package zkmem
 
 import "controllerscope/core/zk"
 
-// Ensemble is several servers over one history: a leader, which is the Store itself, and followers that apply its
-// transactions, at once or, while they lag, later. It shows what a client can see of an ensemble: reads from a follower
-// that is behind, sync, a move to another server. Elections and the network between servers are not modelled.
+// Ensemble is several servers over one history: a leader, which is the Store itself, and followers
+// that apply its transactions, at once or, while they lag, later. It shows what a client can see of
+// an ensemble: reads from a follower that is behind, sync, a move to another server. Elections and
+// the network between servers are not modelled.
 type Ensemble struct {
 	*Store
 	followers []*follower
 	home      map[zk.SessionID]int // 0, the leader, is left out
 }
 
-// follower is a server with a copy of the tree. Its sessions are all sessions; watches are those of its own.
+// follower is a server with a copy of the tree. Its sessions are all sessions; watches are those of
+// its own.
 type follower struct {
 	*Store
 	lags    bool
 	pending []func(*Store) zk.Effects // transactions it has not applied, in order
 }
 
-// Ensemble makes a server the leader of an ensemble of that many servers, in its first epoch; nil if it has transactions of
-// its own already. A tree that was planted in it has grown at the followers too.
+// Ensemble makes a server the leader of an ensemble of that many servers, in its first epoch; nil
+// if it has transactions of its own already. A tree that was planted in it has grown at the
+// followers too.
 func (s *Store) Ensemble(servers int) zk.Ensemble {
 	if s.zxid != s.planted.zxid {
 		return nil
@@ -64,7 +67,8 @@ func (e *Ensemble) server(n int) *Store {
 	return e.followers[n-1].Store
 }
 
-// catchUp applies what a follower has not applied yet. Only the watches it fires are news: the leader has shown the rest.
+// catchUp applies what a follower has not applied yet. Only the watches it fires are news: the
+// leader has shown the rest.
 func (f *follower) catchUp(fx *zk.Effects) {
 	for _, apply := range f.pending {
 		mine := apply(f.Store)
@@ -73,7 +77,8 @@ func (f *follower) catchUp(fx *zk.Effects) {
 	f.pending = nil
 }
 
-// commit hands a transaction of the leader to the followers. The server that asked for it applies it before it answers.
+// commit hands a transaction of the leader to the followers. The server that asked for it applies
+// it before it answers.
 func (e *Ensemble) commit(asking int, fx *zk.Effects, apply func(*Store) zk.Effects) {
 	for i, f := range e.followers {
 		f.pending = append(f.pending, apply)
@@ -127,7 +132,8 @@ func (e *Ensemble) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Ef
 	return r, fx, err
 }
 
-// ask has the session's own server answer. Credentials go to the leader as well, which judges writes.
+// ask has the session's own server answer. Credentials go to the leader as well, which judges
+// writes.
 func (e *Ensemble) ask(now int64, id zk.SessionID, op zk.Op, home int) (zk.Result, zk.Effects, error) {
 	var fx zk.Effects
 	if op.Kind == zk.Sync && home != 0 {

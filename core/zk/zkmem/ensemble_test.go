@@ -29,7 +29,8 @@ func three(at func(opened int) int) *placed {
 	return &placed{Ensemble: New(Options{}).Ensemble(3), at: at}
 }
 
-// TestEnsemblePlaysTheRecordedCases: while no server lags, nobody can tell an ensemble from one server.
+// TestEnsemblePlaysTheRecordedCases: while no server lags, nobody can tell an ensemble from one
+// server.
 func TestEnsemblePlaysTheRecordedCases(t *testing.T) {
 	zktest.Run(t, func() zk.Store { return three(func(n int) int { return n % 3 }) })
 }
@@ -37,8 +38,8 @@ func TestEnsemblePlaysTheRecordedCases(t *testing.T) {
 // firstEpoch is where the zxids of an ensemble begin.
 const firstEpoch int64 = 1 << 32
 
-// TestEnsembleRandomHistories compares one server, whose zxids are made to begin with an epoch, with an ensemble whose
-// sessions are all at one follower.
+// TestEnsembleRandomHistories compares one server, whose zxids are made to begin with an epoch,
+// with an ensemble whose sessions are all at one follower.
 func TestEnsembleRandomHistories(t *testing.T) {
 	for i := range 300 {
 		seed := zktest.Seed(i)
@@ -53,7 +54,8 @@ func TestEnsembleRandomHistories(t *testing.T) {
 			require.NoError(t, err, "seed %d, step %d (%s)", i, j+1, c.Steps[j].Op)
 		}
 		for server := 1; server < 3; server++ {
-			assert.Equal(t, treeOf(e.Ensemble.(*Ensemble).Store), treeOf(e.Ensemble.(*Ensemble).server(server)), "seed %d, server %d", i, server)
+			assert.Equal(t, treeOf(e.Ensemble.(*Ensemble).Store),
+				treeOf(e.Ensemble.(*Ensemble).server(server)), "seed %d, server %d", i, server)
 		}
 	}
 }
@@ -78,8 +80,9 @@ func (c lagClient) do(op zk.Op) (zk.Result, zk.Effects) {
 	return r, fx
 }
 
-// TestLaggingFollower: reads from a follower that lags are old, a sync before a read and an own write are the cures, and the
-// watch event comes when the server does, before the new data can be read there.
+// TestLaggingFollower: reads from a follower that lags are old, a sync before a read and an own
+// write are the cures, and the watch event comes when the server does, before the new data can be
+// read there.
 func TestLaggingFollower(t *testing.T) {
 	e := New(Options{}).Ensemble(3)
 	client := func(server int) lagClient {
@@ -96,7 +99,11 @@ func TestLaggingFollower(t *testing.T) {
 	other.do(get)
 	e.Lag(1, true)
 	_, fx := writer.do(zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("new"), Version: -1})
-	assert.Equal(t, []zk.Fired{{Session: other.id, Event: zk.Event{Type: zk.NodeDataChanged, Path: "/a"}, Kinds: []zk.WatchKind{zk.DataWatch}}}, fx.Fired)
+	assert.Equal(t, []zk.Fired{{
+		Session: other.id,
+		Event:   zk.Event{Type: zk.NodeDataChanged, Path: "/a"},
+		Kinds:   []zk.WatchKind{zk.DataWatch},
+	}}, fx.Fired)
 	r, _ = reader.do(get)
 	assert.Equal(t, "old", string(r.Data), "the follower lags")
 	assert.EqualValues(t, firstEpoch+4, r.Zxid, "and says how far it has come: three sessions and the create")
@@ -127,7 +134,8 @@ func TestLaggingFollower(t *testing.T) {
 	assert.Equal(t, zk.NodeDeleted, e.Lag(1, false).Fired[0].Event.Type)
 }
 
-// TestMovedSession keeps its ephemerals, and hears of what it missed, when it comes back at another server.
+// TestMovedSession keeps its ephemerals, and hears of what it missed, when it comes back at another
+// server.
 func TestMovedSession(t *testing.T) {
 	e := New(Options{}).Ensemble(2)
 	id, _, _, err := e.Open(1, 10_000)
@@ -154,7 +162,8 @@ func TestMovedSession(t *testing.T) {
 	assert.Nil(t, e.(*Ensemble).Store.Ensemble(2), "only a server that nobody has used becomes a leader")
 }
 
-// TestElection: the next leader's zxids begin again in the next epoch, also at a follower that lags meanwhile.
+// TestElection: the next leader's zxids begin again in the next epoch, also at a follower that lags
+// meanwhile.
 func TestElection(t *testing.T) {
 	e := New(Options{}).Ensemble(3)
 	id, _, _, err := e.Open(1, 10_000)
@@ -174,11 +183,15 @@ func TestElection(t *testing.T) {
 	assert.EqualValues(t, []int64{0x200000001, 0x100000002, 0x200000001}, []int64{r.Zxid, r.Stat.Mzxid, r.Stat.Pzxid})
 }
 
-// TestEnsembleOverATree: a tree that was planted grows at every server, and its sessions live at all of them.
+// TestEnsembleOverATree: a tree that was planted grows at every server, and its sessions live at
+// all of them.
 func TestEnsembleOverATree(t *testing.T) {
 	s := New(Options{})
 	const owner = 0x5000000000000007
-	require.NoError(t, s.Plant(7, []zk.Plant{{Path: "/a", Creates: 3, Version: 2, Data: []byte("x")}, {Path: "/a/b", Owner: owner}}))
+	require.NoError(t, s.Plant(7, []zk.Plant{
+		{Path: "/a", Creates: 3, Version: 2, Data: []byte("x")},
+		{Path: "/a/b", Owner: owner},
+	}))
 	e := s.Ensemble(3)
 	require.NotNil(t, e)
 	id, _, _, err := e.Open(1, 10_000)
@@ -192,7 +205,16 @@ func TestEnsembleOverATree(t *testing.T) {
 	assert.EqualValues(t, owner, r.Stat.EphemeralOwner, "a follower that lags still shows what was planted")
 	c.do(zk.Op{Kind: zk.Sync, Path: "/"})
 	r, _ = c.do(zk.Op{Kind: zk.Get, Path: "/a"})
-	assert.Equal(t, zk.Stat{Czxid: 1, Mzxid: 1, Pzxid: firstEpoch + 2, Ctime: 7, Mtime: 7, Version: 2, Cversion: 6, DataLength: 1}, r.Stat)
+	assert.Equal(t, zk.Stat{
+		Czxid:      1,
+		Mzxid:      1,
+		Pzxid:      firstEpoch + 2,
+		Ctime:      7,
+		Mtime:      7,
+		Version:    2,
+		Cversion:   6,
+		DataLength: 1,
+	}, r.Stat)
 	for server := 1; server < 3; server++ {
 		assert.Equal(t, treeOf(e.(*Ensemble).Store), treeOf(e.(*Ensemble).server(server)))
 	}

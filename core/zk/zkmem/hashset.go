@@ -2,9 +2,10 @@ package zkmem
 
 import "iter"
 
-// hashSet is java.util.HashSet as far as its order shows: the server keeps the names of a node's children and the
-// ephemerals of a session in one, and lists and deletes them in its iteration order (bucket by bucket, within a bucket by
-// age). The table doubles when it is more than three quarters full and never shrinks.
+// hashSet is java.util.HashSet as far as its order shows: the server keeps the names of a node's
+// children and the ephemerals of a session in one, and lists and deletes them in its iteration
+// order (bucket by bucket, within a bucket by age). The table doubles when it is more than three
+// quarters full and never shrinks.
 type hashSet struct {
 	table []*entry
 	count int
@@ -19,8 +20,9 @@ type entry struct {
 const (
 	childrenCapacity   = 8  // new HashSet<>(8) in DataNode
 	ephemeralsCapacity = 16 // new HashSet<>() in DataTree
-	// A chain that grows beyond this many entries doubles a table smaller than smallTable. (In a larger one Java makes the
-	// chain a tree, whose order is not modelled: it takes nine names of one table slot.)
+	// A chain that grows beyond this many entries doubles a table smaller than smallTable. (In a
+	// larger one Java makes the chain a tree, whose order is not modelled: it takes nine names of
+	// one table slot.)
 	longChain  = 8
 	smallTable = 64
 )
@@ -114,8 +116,8 @@ func (s *hashSet) all() iter.Seq[*node] {
 	}
 }
 
-// clone is HashSet.clone, whose table is sized for what is in the set now: the smallest power of two of at least
-// count/0.75 + 1.
+// clone is HashSet.clone, whose table is sized for what is in the set now: the smallest power of
+// two of at least count/0.75 + 1.
 func (s *hashSet) clone() *hashSet {
 	capacity := 1
 	for capacity < int(float32(s.count)/0.75+1) {

@@ -77,8 +77,9 @@ func TestHashOf(t *testing.T) {
 	}
 }
 
-// TestOrderOfSmallSets: worked out by hand. The hashes of "0" to "5" are 48 to 53, in a table of 8 the slots 0 to 5; "8" (56)
-// falls into slot 0 behind "0". The seventh name doubles the table and parts them.
+// TestOrderOfSmallSets: worked out by hand. The hashes of "0" to "5" are 48 to 53, in a table of 8
+// the slots 0 to 5; "8" (56) falls into slot 0 behind "0". The seventh name doubles the table and
+// parts them.
 func TestOrderOfSmallSets(t *testing.T) {
 	b := newBench(t, Options{})
 	b.create("/p", zk.Persistent)
@@ -100,7 +101,8 @@ func TestOrderOfSmallSets(t *testing.T) {
 	assert.Equal(t, []string{"0", "1", "2", "3", "4", "5", "8"}, children())
 }
 
-// TestOrderAgainstThePlainSet compares both sets on many names, deletions between them, and names of one slot.
+// TestOrderAgainstThePlainSet compares both sets on many names, deletions between them, and names
+// of one slot.
 func TestOrderAgainstThePlainSet(t *testing.T) {
 	for seed := range 30 {
 		dice := zktest.Seed(seed)
@@ -130,8 +132,8 @@ func TestOrderAgainstThePlainSet(t *testing.T) {
 	}
 }
 
-// TestClosingSessionDeletesInTheOrderOfACloneOfItsSet: "/0" to "/9" hash to 31·47+48 = 1505 to 1514. Ten names clone into a
-// table of 16, where they stand at 1, 2, … 10.
+// TestClosingSessionDeletesInTheOrderOfACloneOfItsSet: "/0" to "/9" hash to 31·47+48 = 1505 to
+// 1514. Ten names clone into a table of 16, where they stand at 1, 2, … 10.
 func TestClosingSessionDeletesInTheOrderOfACloneOfItsSet(t *testing.T) {
 	b := newBench(t, Options{})
 	for _, name := range []string{"/7", "/3", "/9", "/0", "/1", "/8", "/2", "/5", "/6", "/4"} {

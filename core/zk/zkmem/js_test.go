@@ -13,7 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestUnderJS compares emulator and model on random histories in a build for the browser, under Node.
+// TestUnderJS compares emulator and model on random histories in a build for the browser, under
+// Node.
 func TestUnderJS(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped 1: -short leaves out the build for GOOS=js")
@@ -27,9 +28,11 @@ func TestUnderJS(t *testing.T) {
 	if _, err := os.Stat(wrapper); err != nil || runtime.GOOS == "windows" {
 		t.Skipf("skipped 1: there is no %s to run a build for GOOS=js", wrapper)
 	}
-	cmd := exec.Command("go", "test", "-exec", wrapper, "-run", "TestSeededHistories|TestRandomHistories$|TestRecordedCases|TestModelPlays|FuzzHistories", "-short", ".")
+	cmd := exec.Command("go", "test", "-exec", wrapper, "-run",
+		"TestSeededHistories|TestRandomHistories$|TestRecordedCases|TestModelPlays|FuzzHistories", "-short", ".")
 	// Node's arguments and environment have to fit into the 12 KiB that Go's glue has for them.
-	cmd.Env = append([]string{"GOOS=js", "GOARCH=wasm"}, keep("PATH", "HOME", "GOCACHE", "GOMODCACHE", "GOPATH", "GOFLAGS", "GOPROXY", "TMPDIR")...)
+	cmd.Env = append([]string{"GOOS=js", "GOARCH=wasm"},
+		keep("PATH", "HOME", "GOCACHE", "GOMODCACHE", "GOPATH", "GOFLAGS", "GOPROXY", "TMPDIR")...)
 	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, string(out))
 	require.Contains(t, string(out), "ok")

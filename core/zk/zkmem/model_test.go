@@ -11,8 +11,9 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// plain is a second, plain model of ZooKeeper to compare the emulator with: values in maps, copied before every request, so
-// that a refused write is undone by going back to the copy. It is slow, and knows world and digest ACLs only.
+// plain is a second, plain model of ZooKeeper to compare the emulator with: values in maps, copied
+// before every request, so that a refused write is undone by going back to the copy. It is slow,
+// and knows world and digest ACLs only.
 type plain struct {
 	nodes       map[string]plainNode
 	owned       map[zk.SessionID]plainSet // paths, of every session that lives; 0 owns what is not ephemeral
@@ -38,7 +39,12 @@ func newPlain() *plain {
 	root.children, system.children = leaf.children.with("zookeeper"), leaf.children.with("quota").with("config")
 	config.acl, config.Aversion = world(1), -1
 	return &plain{owned: map[zk.SessionID]plainSet{0: {table: 16}}, credentials: map[zk.SessionID][]string{},
-		nodes: map[string]plainNode{"/": root, "/zookeeper": system, "/zookeeper/quota": leaf, "/zookeeper/config": config}}
+		nodes: map[string]plainNode{
+			"/":                 root,
+			"/zookeeper":        system,
+			"/zookeeper/quota":  leaf,
+			"/zookeeper/config": config,
+		}}
 }
 
 func world(perms int32) []zk.ACL { return []zk.ACL{{Perms: perms, Scheme: "world", ID: "anyone"}} }
@@ -72,7 +78,8 @@ func (p *plain) cut() {
 	p.watches = slices.DeleteFunc(p.watches, func(w zk.ArmedAt) bool { return w.Session == p.id })
 }
 
-// heal sets watches again: those on data, on missing nodes, on children. What one of them missed is told at once.
+// heal sets watches again: those on data, on missing nodes, on children. What one of them missed is
+// told at once.
 func (p *plain) heal(seen int64, watches []zk.Watch) {
 	for _, group := range []zk.Watch{{Kind: zk.DataWatch}, {Kind: zk.DataWatch, Exists: true}, {Kind: zk.ChildWatch}} {
 		for _, w := range watches {
@@ -104,7 +111,8 @@ func (p *plain) arm(asked bool, path string, kind zk.WatchKind) {
 	}
 }
 
-// put leaves a node as an event makes it. A session hears of it once, and not at all if it may not read the node.
+// put leaves a node as an event makes it. A session hears of it once, and not at all if it may not
+// read the node.
 func (p *plain) put(path string, n plainNode, t zk.EventType, kinds ...zk.WatchKind) {
 	p.nodes[path], p.touched = n, append(p.touched, path)
 	earlier := len(p.told)

@@ -6,8 +6,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// plainStore makes a zk.Store of the plain model. It holds nothing and knows no rule of ZooKeeper: the effects of a request
-// are the difference between the model after it and before it.
+// plainStore makes a zk.Store of the plain model. It holds nothing and knows no rule of ZooKeeper:
+// the effects of a request are the difference between the model after it and before it.
 type plainStore struct{ *plain }
 
 // effects has the model do something for a session and tells what that changed.
@@ -77,7 +77,9 @@ func (s plainStore) Cut(id zk.SessionID) error {
 	return nil
 }
 
-func (s plainStore) Heal(now int64, id zk.SessionID, seen int64, watches []zk.Watch) (ok bool, fx zk.Effects, err error) {
+func (s plainStore) Heal(
+	now int64, id zk.SessionID, seen int64, watches []zk.Watch,
+) (ok bool, fx zk.Effects, err error) {
 	if _, ok = s.owned[id]; ok {
 		fx = s.effects(now, id, func() { s.heal(seen, watches) })
 	}
@@ -86,7 +88,8 @@ func (s plainStore) Heal(now int64, id zk.SessionID, seen int64, watches []zk.Wa
 
 func (s plainStore) Shutdown() error { return nil }
 
-// sorted is an emulator whose dropped watches come in one order: nobody is told of them, so a model has none.
+// sorted is an emulator whose dropped watches come in one order: nobody is told of them, so a model
+// has none.
 type sorted struct{ *Store }
 
 func (s sorted) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects, error) {

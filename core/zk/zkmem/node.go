@@ -6,7 +6,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// node is a znode (DataNode). Its fields are those a server stores; stat derives what a server shows.
+// node is a znode (DataNode). Its fields are those a server stores; stat derives what a server
+// shows.
 type node struct {
 	path     string
 	parent   *node // nil for the root
@@ -27,7 +28,8 @@ type node struct {
 // name is the last component of the node's path.
 func (n *node) name() string { return n.path[n.parent.beforeName():] }
 
-// beforeName is how long the path of a child is before its name: the node's path and a slash, which the root's path ends in.
+// beforeName is how long the path of a child is before its name: the node's path and a slash, which
+// the root's path ends in.
 func (n *node) beforeName() int {
 	if n.parent == nil {
 		return len("/")
@@ -35,8 +37,9 @@ func (n *node) beforeName() int {
 	return len(n.path) + len("/")
 }
 
-// childNames lists the children in the server's order; a leaf has an empty list, not nil. It reads nothing of a child but
-// where its path is: among a hundred thousand each more would have to come from afar.
+// childNames lists the children in the server's order; a leaf has an empty list, not nil. It reads
+// nothing of a child but where its path is: among a hundred thousand each more would have to come
+// from afar.
 func (n *node) childNames() []string {
 	names, before := make([]string, 0, n.children.len()), n.beforeName()
 	for c := range n.children.all() {
@@ -45,7 +48,8 @@ func (n *node) childNames() []string {
 	return names
 }
 
-// stat is what a client sees. The server stores only the count of creates and shows 2 × creates − children as Cversion.
+// stat is what a client sees. The server stores only the count of creates and shows 2 × creates −
+// children as Cversion.
 func (n *node) stat() zk.Stat {
 	children := int32(n.children.len())
 	return zk.Stat{
@@ -97,7 +101,8 @@ func (s *Store) detach(n *node) {
 	}
 }
 
-// plant makes the tree of a fresh server: zxids and times 0, no create counted, and data that is empty, not null.
+// plant makes the tree of a fresh server: zxids and times 0, no create counted, and data that is
+// empty, not null.
 func (s *Store) plant() {
 	s.root = &node{path: "/", data: []byte{}, acl: openACL}
 	s.nodes["/"] = s.root

@@ -2,8 +2,9 @@ package zkmem
 
 import "strings"
 
-// validPath is PathUtils.validatePath, which looks at UTF-16 units: so everything beyond U+FFFF is refused for its
-// surrogates, and bytes that are no UTF-8 for the replacement character they decode to.
+// validPath is PathUtils.validatePath, which looks at UTF-16 units: so everything beyond U+FFFF is
+// refused for its surrogates, and bytes that are no UTF-8 for the replacement character they decode
+// to.
 func validPath(path string) bool {
 	if path == "/" {
 		return true
@@ -28,7 +29,8 @@ func validPath(path string) bool {
 
 func validName(name string) bool { return name != "" && name != "." && name != ".." }
 
-// splittable reports what the server asks of a path before it looks for its parent: a slash and no NUL.
+// splittable reports what the server asks of a path before it looks for its parent: a slash and no
+// NUL.
 func splittable(path string) bool {
 	return strings.IndexByte(path, '/') >= 0 && strings.IndexByte(path, 0) < 0
 }

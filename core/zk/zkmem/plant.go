@@ -10,7 +10,8 @@ import (
 // ErrPlanted says that nodes cannot be the beginning of a tree.
 var ErrPlanted = errors.New("the tree cannot be planted")
 
-// orphanTimeoutMS is the timeout of sessions that come with a tree: what Kafka asks for (zookeeper.session.timeout.ms).
+// orphanTimeoutMS is the timeout of sessions that come with a tree: what Kafka asks for
+// (zookeeper.session.timeout.ms).
 const orphanTimeoutMS = 18_000
 
 // planting is what a store began with: for the followers of an ensemble.
@@ -20,7 +21,8 @@ type planting struct {
 	zxid  int64 // after it
 }
 
-// Plant implements zk.Planter. Each node gets a transaction of its own. On an error the store is unusable.
+// Plant implements zk.Planter. Each node gets a transaction of its own. On an error the store is
+// unusable.
 func (s *Store) Plant(now int64, nodes []zk.Plant) error {
 	if s.zxid != 0 {
 		return fmt.Errorf("%w: the server has transactions already", ErrPlanted)
@@ -57,8 +59,13 @@ func (s *Store) plantNode(now int64, p *zk.Plant) error {
 		return zk.NoChildrenForEphemerals
 	}
 	if p.Owner != 0 && s.sessions[p.Owner] == nil {
-		s.sessions[p.Owner] = &session{id: p.Owner, timeoutMS: orphanTimeoutMS, ephemerals: newHashSet(ephemeralsCapacity),
-			watches: map[watchKey]*watcher{}, auth: newAuth()}
+		s.sessions[p.Owner] = &session{
+			id:         p.Owner,
+			timeoutMS:  orphanTimeoutMS,
+			ephemerals: newHashSet(ephemeralsCapacity),
+			watches:    map[watchKey]*watcher{},
+			auth:       newAuth(),
+		}
 	}
 	zxid := s.draw()
 	parent.pzxid = zxid

@@ -6,8 +6,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// record is what the checks of a write look at (PrepRequestProcessor's ChangeRecord): a node as it will be once the
-// operations before this one are carried out.
+// record is what the checks of a write look at (PrepRequestProcessor's ChangeRecord): a node as it
+// will be once the operations before this one are carried out.
 type record struct {
 	version, aversion int32
 	creates           int32
@@ -20,7 +20,8 @@ type record struct {
 type prep struct {
 	store   *Store
 	session *session
-	// pending holds the records that earlier operations of a multi changed, nil for a deleted node. A single write has none.
+	// pending holds the records that earlier operations of a multi changed, nil for a deleted node.
+	// A single write has none.
 	pending map[string]*record
 }
 
@@ -66,7 +67,8 @@ func (p *prep) put(path string, r record) {
 	p.pending[path] = &kept
 }
 
-// check tests one operation and gives the change that it makes. The order of the tests decides which error wins.
+// check tests one operation and gives the change that it makes. The order of the tests decides
+// which error wins.
 func (p *prep) check(op *zk.Op) (change, zk.Code) {
 	switch op.Kind {
 	case zk.Create:
@@ -118,7 +120,15 @@ func (p *prep) create(op *zk.Op) (change, zk.Code) {
 	parent.children++
 	p.put(above, parent)
 	p.put(path, record{ephemeral: ephemeral(op.Mode), acl: acl})
-	return change{kind: op.Kind, path: path, data: op.Data, acl: acl, version: parent.creates, mode: op.Mode, ttl: op.TTL}, zk.OK
+	return change{
+		kind:    op.Kind,
+		path:    path,
+		data:    op.Data,
+		acl:     acl,
+		version: parent.creates,
+		mode:    op.Mode,
+		ttl:     op.TTL,
+	}, zk.OK
 }
 
 func (p *prep) delete(op *zk.Op) (change, zk.Code) {

@@ -16,8 +16,8 @@ import (
 	"controllerscope/core/zk/zktest/drawn"
 )
 
-// playBoth plays a case on the emulator and on the plain model and compares every answer, the final tree and the watches
-// left.
+// playBoth plays a case on the emulator and on the plain model and compares every answer, the final
+// tree and the watches left.
 func playBoth(c *zktest.Case) error {
 	emulator, model := New(Options{}), newPlain()
 	if err := play(c, &zktest.Twin{One: sorted{emulator}, Other: plainStore{model}}); err != nil {
@@ -26,7 +26,8 @@ func playBoth(c *zktest.Case) error {
 	return sameState(emulator, model)
 }
 
-// play plays a case on both stores of a twin. A case that cannot be played (the shrinker leaves some) has no difference.
+// play plays a case on both stores of a twin. A case that cannot be played (the shrinker leaves
+// some) has no difference.
 func play(c *zktest.Case, twin *zktest.Twin) error {
 	p, err := zktest.NewStorePlayer(twin, "/base")
 	if err != nil {
@@ -49,7 +50,8 @@ func sameState(emulator *Store, model *plain) error {
 	emulator.Walk(func(path string, data []byte, stat zk.Stat) {
 		count++
 		n, there := model.nodes[path]
-		if !there || stat != n.shown() || !slices.Equal(data, n.data) || !slices.Equal(emulator.lookup(path).acl.entries, n.acl) {
+		if !there || stat != n.shown() || !slices.Equal(data, n.data) ||
+			!slices.Equal(emulator.lookup(path).acl.entries, n.acl) {
 			differ = fmt.Errorf("node %s: emulator %q %+v, model %+v", path, data, stat, n)
 		}
 	})
@@ -70,8 +72,9 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// TestRandomHistories compares emulator and model on histories that rapid makes up: 500 of about 80 steps, a fifth of them
-// under -short. A failure names the seed and shows the shrunk history as a case that can be added to a file.
+// TestRandomHistories compares emulator and model on histories that rapid makes up: 500 of about 80
+// steps, a fifth of them under -short. A failure names the seed and shows the shrunk history as a
+// case that can be added to a file.
 func TestRandomHistories(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := drawn.History(t, false)
@@ -81,8 +84,8 @@ func TestRandomHistories(t *testing.T) {
 	})
 }
 
-// modelled is a case with the model's answers as expectations, as it stands in a file. A difference may have come before
-// the first step: then nothing is left to expect.
+// modelled is a case with the model's answers as expectations, as it stands in a file. A difference
+// may have come before the first step: then nothing is left to expect.
 func modelled(t require.TestingT, c zktest.Case) string {
 	p, err := zktest.NewStorePlayer(plainStore{newPlain()}, "/base")
 	require.NoError(t, err)
@@ -101,8 +104,8 @@ func compareOn(t *testing.T, name string, dice zktest.Dice, steps int) {
 	t.Fatalf("%s: %v\nwith the model's answers:\n%s", name, playBoth(&small), modelled(t, small))
 }
 
-// TestSeededHistories compares emulator and model on the same 300 histories everywhere, in the build for the browser too
-// (TestUnderJS).
+// TestSeededHistories compares emulator and model on the same 300 histories everywhere, in the
+// build for the browser too (TestUnderJS).
 func TestSeededHistories(t *testing.T) {
 	for i := range 300 {
 		seed := zktest.Seed(i)
@@ -110,7 +113,8 @@ func TestSeededHistories(t *testing.T) {
 	}
 }
 
-// TestRandomHistoriesReachEverything: the generator is worth something only if all operations, errors and events come up.
+// TestRandomHistoriesReachEverything: the generator is worth something only if all operations,
+// errors and events come up.
 func TestRandomHistoriesReachEverything(t *testing.T) {
 	codes, events, kinds := map[zk.Code]int{}, map[zk.EventType]int{}, map[zk.Kind]int{}
 	both, healed, dropped := 0, 0, 0
@@ -126,14 +130,16 @@ func TestRandomHistoriesReachEverything(t *testing.T) {
 		}
 		both, healed, dropped = both+counter.both, healed+counter.healed, dropped+counter.dropped
 	}
-	for _, code := range []zk.Code{zk.OK, zk.NoNode, zk.NoAuth, zk.BadVersion, zk.NodeExists, zk.NotEmpty, zk.InvalidACL,
+	for _, code := range []zk.Code{zk.OK, zk.NoNode, zk.NoAuth, zk.BadVersion, zk.NodeExists,
+		zk.NotEmpty, zk.InvalidACL,
 		zk.NoChildrenForEphemerals, zk.BadArguments, zk.Unimplemented} {
 		assert.Positive(t, codes[code], code.Error())
 	}
 	for e := zk.NodeCreated; e <= zk.NodeChildrenChanged; e++ {
 		assert.Positive(t, events[e], e.String())
 	}
-	for _, k := range []zk.Kind{zk.Create, zk.Delete, zk.Exists, zk.Get, zk.Set, zk.Children, zk.Multi, zk.Sync, zk.GetACL,
+	for _, k := range []zk.Kind{zk.Create, zk.Delete, zk.Exists, zk.Get, zk.Set, zk.Children,
+		zk.Multi, zk.Sync, zk.GetACL,
 		zk.SetACL, zk.AddAuth} {
 		assert.Positive(t, kinds[k], k.String())
 	}
@@ -176,7 +182,8 @@ func TestModelPlaysTheRecordedCases(t *testing.T) {
 	zktest.Run(t, func() zk.Store { return plainStore{newPlain()} })
 }
 
-// TestDifferencesAreFoundAndShrunk: whatever one side gets wrong is found, and the history left is short.
+// TestDifferencesAreFoundAndShrunk: whatever one side gets wrong is found, and the history left is
+// short.
 func TestDifferencesAreFoundAndShrunk(t *testing.T) {
 	for _, c := range []struct {
 		wrong string

@@ -5,7 +5,8 @@ import (
 	"math/bits"
 )
 
-// sha1Sum is the hash of the digest scheme. Go's own package brings a whole cryptographic module into the WASM build.
+// sha1Sum is the hash of the digest scheme. Go's own package brings a whole cryptographic module
+// into the WASM build.
 func sha1Sum(data []byte) []byte {
 	h := [5]uint32{0x67452301, 0xEFCDAB89, 0x98BADCFE, 0x10325476, 0xC3D2E1F0}
 	padded := append(append([]byte(nil), data...), 0x80)

@@ -2,8 +2,8 @@ package zkmem
 
 import "controllerscope/core/zk"
 
-// maxRequest is the largest request packet a server takes, without its length prefix (jute.maxbuffer). Above it the server
-// closes the connection.
+// maxRequest is the largest request packet a server takes, without its length prefix
+// (jute.maxbuffer). Above it the server closes the connection.
 const maxRequest = 1<<20 - 1
 
 // requestSize is the size of a request on the wire: header (xid and type) and record.

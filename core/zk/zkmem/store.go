@@ -1,12 +1,14 @@
-// Package zkmem is ZooKeeper 3.8 as a pure zk.Store: one server's tree, sessions and watches, without a clock, a network or
-// a disk. It shows what a real server shows through a client, to the last field of a Stat, and is compared with one by
-// package zktest and by the recorded cases.
+// Package zkmem is ZooKeeper 3.8 as a pure zk.Store: one server's tree, sessions and watches,
+// without a clock, a network or a disk. It shows what a real server shows through a client, to the
+// last field of a Stat, and is compared with one by package zktest and by the recorded cases.
 //
-// A write goes through the server's two stages. Its checks (prep.go, PrepRequestProcessor) look at the tree and, in a
-// multi, at what the operations before it will have changed; they yield changes. Then the changes are carried out
-// (apply.go, DataTree) and fire watches. A refused write has drawn its zxid all the same.
+// A write goes through the server's two stages. Its checks (prep.go, PrepRequestProcessor) look at
+// the tree and, in a multi, at what the operations before it will have changed; they yield changes.
+// Then the changes are carried out (apply.go, DataTree) and fire watches. A refused write has drawn
+// its zxid all the same.
 //
-// Data slices are shared between requests, the tree and answers: nobody may change one after handing it over.
+// Data slices are shared between requests, the tree and answers: nobody may change one after
+// handing it over.
 package zkmem
 
 import (
@@ -46,8 +48,8 @@ type session struct {
 
 const (
 	defaultTickMS = 2000
-	// firstSession is the id of a server's first session: the upper byte is the server's id. A real server puts its start
-	// time below that.
+	// firstSession is the id of a server's first session: the upper byte is the server's id. A real
+	// server puts its start time below that.
 	firstSession zk.SessionID = 0x0100000000000000
 )
 
@@ -86,9 +88,9 @@ func (s *Store) draw() int64 {
 	return s.zxid
 }
 
-// Apply executes one request. A session that is closed or expired is answered SessionExpired, one whose connection is cut
-// ConnectionLoss; neither takes a zxid. A request above the size limit breaks the connection: ConnectionLoss, the watches
-// dropped, nothing applied.
+// Apply executes one request. A session that is closed or expired is answered SessionExpired, one
+// whose connection is cut ConnectionLoss; neither takes a zxid. A request above the size limit
+// breaks the connection: ConnectionLoss, the watches dropped, nothing applied.
 func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects, error) {
 	var fx zk.Effects
 	ss := s.sessions[id]
@@ -112,7 +114,8 @@ func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effec
 	return r, fx, nil
 }
 
-// read answers a request that changes nothing but the connection. Paths are not checked, so a bad one is simply not there.
+// read answers a request that changes nothing but the connection. Paths are not checked, so a bad
+// one is simply not there.
 func (s *Store) read(ss *session, op *zk.Op, fx *zk.Effects) zk.Result {
 	switch op.Kind {
 	case zk.Sync:

@@ -13,13 +13,15 @@ type watchKey struct {
 	kind zk.WatchKind
 }
 
-// watcher is one session's entry in the list of a key. Lists are linked so that a session leaves them at no cost.
+// watcher is one session's entry in the list of a key. Lists are linked so that a session leaves
+// them at no cost.
 type watcher struct {
 	session    *session
 	prev, next *watcher
 }
 
-// watchList holds the watchers of one key by age. Between sessions a server promises no order; this one fires by age.
+// watchList holds the watchers of one key by age. Between sessions a server promises no order; this
+// one fires by age.
 type watchList struct{ first, last *watcher }
 
 // arm sets a watch and notes it in fx unless the session holds it already.
@@ -68,8 +70,9 @@ func (s *Store) disarm(ss *session, key watchKey) bool {
 	return true
 }
 
-// fire uses up every watch of a key (WatchManager.triggerWatch). With also, a session's watch of that kind on the same
-// path is used up by the same event. A session that may not read the node by acl loses the watch and hears nothing.
+// fire uses up every watch of a key (WatchManager.triggerWatch). With also, a session's watch of
+// that kind on the same path is used up by the same event. A session that may not read the node by
+// acl loses the watch and hears nothing.
 func (s *Store) fire(path string, kind, also zk.WatchKind, t zk.EventType, acl *aclList, fx *zk.Effects) {
 	if len(s.watches) == 0 {
 		return
@@ -129,8 +132,9 @@ func compareArmed(a, b zk.ArmedAt) int {
 	return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Session, b.Session))
 }
 
-// resetWatches is the server's half of SetWatches: the watches a client held before it was cut, judged by the present tree
-// (DataTree.setWatches: data watches first, then those on missing nodes, then child watches).
+// resetWatches is the server's half of SetWatches: the watches a client held before it was cut,
+// judged by the present tree (DataTree.setWatches: data watches first, then those on missing nodes,
+// then child watches).
 func (s *Store) resetWatches(ss *session, relZxid int64, watches []zk.Watch, fx *zk.Effects) {
 	for _, w := range watches {
 		if w.Kind == zk.DataWatch && !w.Exists {
@@ -151,7 +155,8 @@ func (s *Store) resetWatches(ss *session, relZxid int64, watches []zk.Watch, fx 
 	}
 }
 
-// reset answers one watch of SetWatches: the node is gone, or has changed as t says, or the watch is armed again.
+// reset answers one watch of SetWatches: the node is gone, or has changed as t says, or the watch
+// is armed again.
 func (s *Store) reset(ss *session, w zk.Watch, gone, changed bool, t zk.EventType, fx *zk.Effects) {
 	if gone {
 		t = zk.NodeDeleted

@@ -27,7 +27,8 @@ func TestArmingTwiceIsOneEntry(t *testing.T) {
 	assert.Empty(t, fx.Armed, "a failed get sets nothing")
 }
 
-// TestDeleteTellsEachSessionOnce: the sessions with a data watch first, then those with a child watch only; by age.
+// TestDeleteTellsEachSessionOnce: the sessions with a data watch first, then those with a child
+// watch only; by age.
 func TestDeleteTellsEachSessionOnce(t *testing.T) {
 	b := newBench(t, Options{})
 	s2, s3 := b.open(), b.open()
@@ -53,7 +54,10 @@ func TestCutDropsWatchesAndCredentialsButNotTheSession(t *testing.T) {
 	b.do(zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: "digest", Data: []byte("u:p")}})
 	b.watch(b.a, zk.Get, "/e")
 	b.watch(b.a, zk.Children, "/")
-	assert.Equal(t, []zk.ArmedAt{{Session: b.a, Path: "/", Kind: zk.ChildWatch}, {Session: b.a, Path: "/e", Kind: zk.DataWatch}},
+	assert.Equal(t, []zk.ArmedAt{
+		{Session: b.a, Path: "/", Kind: zk.ChildWatch},
+		{Session: b.a, Path: "/e", Kind: zk.DataWatch},
+	},
 		b.WatchesOf(b.a))
 	require.NoError(t, b.Cut(b.a))
 	assert.Empty(t, b.Watches())
@@ -102,8 +106,11 @@ func TestHealJudgesByThePresentTree(t *testing.T) {
 		fired(s, zk.NodeDataChanged, "/again", zk.DataWatch), fired(s, zk.NodeCreated, "/came", zk.DataWatch),
 		fired(s, zk.NodeChildrenChanged, "/kids", zk.ChildWatch), fired(s, zk.NodeDeleted, "/gone", zk.ChildWatch),
 	}, fx.Fired)
-	assert.Equal(t, []zk.ArmedAt{{Session: s, Path: "/same", Kind: zk.DataWatch}, {Session: s, Path: "/never", Kind: zk.DataWatch},
-		{Session: s, Path: "/calm", Kind: zk.ChildWatch}}, fx.Armed)
+	assert.Equal(t, []zk.ArmedAt{
+		{Session: s, Path: "/same", Kind: zk.DataWatch},
+		{Session: s, Path: "/never", Kind: zk.DataWatch},
+		{Session: s, Path: "/calm", Kind: zk.ChildWatch},
+	}, fx.Armed)
 }
 
 func TestEndOfASession(t *testing.T) {
@@ -123,7 +130,8 @@ func TestEndOfASession(t *testing.T) {
 			{Path: "/", Data: []byte{}, Stat: zk.Stat{Pzxid: 4, Cversion: 1, NumChildren: 1}}},
 		Fired: []zk.Fired{fired(s, zk.NodeDeleted, "/e", zk.DataWatch), fired(b.a, zk.NodeDeleted, "/e", zk.DataWatch)},
 		Dropped: []zk.ArmedAt{{Session: b.a, Path: "/zookeeper", Kind: zk.ChildWatch},
-			{Session: b.a, Path: "/zookeeper/quota", Kind: zk.DataWatch}, {Session: b.a, Path: "/zookeeper/quota", Kind: zk.ChildWatch}},
+			{Session: b.a, Path: "/zookeeper/quota", Kind: zk.DataWatch},
+			{Session: b.a, Path: "/zookeeper/quota", Kind: zk.ChildWatch}},
 	}, fx)
 	r, fx := b.do(zk.Op{Kind: zk.Get, Path: "/"})
 	assert.Equal(t, zk.Result{Err: zk.SessionExpired, Zxid: 4}, r)
@@ -145,7 +153,10 @@ func TestEventIsKeptFromWhoMayNotRead(t *testing.T) {
 	b.watch(b.a, zk.Exists, "/l")
 	_, fx := b.do(zk.Op{Kind: zk.Create, Path: "/l", ACL: []zk.ACL{{Perms: 30, Scheme: "world", ID: "anyone"}}})
 	assert.Empty(t, fx.Fired)
-	assert.Equal(t, []zk.ArmedAt{{Session: s, Path: "/l", Kind: zk.DataWatch}, {Session: b.a, Path: "/l", Kind: zk.DataWatch}},
+	assert.Equal(t, []zk.ArmedAt{
+		{Session: s, Path: "/l", Kind: zk.DataWatch},
+		{Session: b.a, Path: "/l", Kind: zk.DataWatch},
+	},
 		fx.Dropped, "by age")
 	assert.Empty(t, b.Watches())
 }

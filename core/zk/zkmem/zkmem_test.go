@@ -11,7 +11,8 @@ import (
 
 var _ zk.Store = (*Store)(nil)
 
-// bench is a store with one session and terse calls; every call happens at time 1000 + zxid before it.
+// bench is a store with one session and terse calls; every call happens at time 1000 + zxid before
+// it.
 type bench struct {
 	t *testing.T
 	*Store
@@ -91,7 +92,11 @@ func TestEffectsOfACreate(t *testing.T) {
 			{Path: "/", Data: []byte{}, Stat: zk.Stat{Pzxid: 3, Cversion: 0, NumChildren: 2}}},
 		Fired: []zk.Fired{
 			{Session: other, Event: zk.Event{Type: zk.NodeCreated, Path: "/a"}, Kinds: []zk.WatchKind{zk.DataWatch}},
-			{Session: other, Event: zk.Event{Type: zk.NodeChildrenChanged, Path: "/"}, Kinds: []zk.WatchKind{zk.ChildWatch}},
+			{
+				Session: other,
+				Event:   zk.Event{Type: zk.NodeChildrenChanged, Path: "/"},
+				Kinds:   []zk.WatchKind{zk.ChildWatch},
+			},
 		},
 	}, fx)
 	assert.Empty(t, b.Watches())
@@ -189,15 +194,23 @@ func TestPathRules(t *testing.T) {
 	for path, want := range map[string]zk.Code{
 		"": zk.BadArguments, "a": zk.BadArguments, "/a/": zk.BadArguments, "/no/": zk.NoNode, "/a//b": zk.NoNode,
 		"/a/.": zk.BadArguments, "/a/..": zk.BadArguments, "/./x": zk.NoNode, "/a/\x00": zk.BadArguments,
-		"/a/\x01": zk.BadArguments, "/a/\u0085": zk.BadArguments, "/a/\ue000": zk.BadArguments, "/a/\uf8ff": zk.BadArguments,
+		"/a/\x01": zk.BadArguments, "/a/\u0085": zk.BadArguments, "/a/\ue000": zk.BadArguments,
+		"/a/\uf8ff": zk.BadArguments,
 		"/a/\uffff": zk.BadArguments, "/a/😀": zk.BadArguments, "/a/\xff": zk.BadArguments, "/": zk.NodeExists,
 		"/a/...": zk.OK, "/a/.b": zk.OK, "/a/b.": zk.OK, "/a/b c": zk.OK, "/a/é": zk.OK, "//a": zk.BadArguments,
 	} {
 		r, _ := b.do(zk.Op{Kind: zk.Create, Path: path})
 		assert.Equal(t, want, r.Err, "create %q", path)
 	}
-	for path, want := range map[string]zk.Code{"": zk.BadArguments, "/a/": zk.NoNode, "/no/x": zk.NoNode, "/": zk.BadArguments,
-		"/zookeeper": zk.BadArguments, "/zookeeper/quota": zk.BadArguments, "/zookeeper/config": zk.BadArguments} {
+	for path, want := range map[string]zk.Code{
+		"":                  zk.BadArguments,
+		"/a/":               zk.NoNode,
+		"/no/x":             zk.NoNode,
+		"/":                 zk.BadArguments,
+		"/zookeeper":        zk.BadArguments,
+		"/zookeeper/quota":  zk.BadArguments,
+		"/zookeeper/config": zk.BadArguments,
+	} {
 		r, _ := b.do(zk.Op{Kind: zk.Delete, Path: path, Version: -1})
 		assert.Equal(t, want, r.Err, "delete %q", path)
 	}

@@ -16,8 +16,8 @@ type Address struct {
 	Chroot  string   // begins with a slash, does not end with one; "" is the server's root
 }
 
-// ParseAddress reads host1:port,host2:port,host3:port/chroot, ZooKeeper's form. A missing port is 2181, a missing chroot
-// DefaultChroot; "/" alone is the server's root.
+// ParseAddress reads host1:port,host2:port,host3:port/chroot, ZooKeeper's form. A missing port is
+// 2181, a missing chroot DefaultChroot; "/" alone is the server's root.
 func ParseAddress(s string) (Address, error) {
 	hosts, chroot := s, DefaultChroot
 	if i := strings.IndexByte(s, '/'); i >= 0 {

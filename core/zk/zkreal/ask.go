@@ -35,8 +35,8 @@ func (s *Store) ask(ss *session, op zk.Op, request string) (zk.Result, error) {
 	}
 }
 
-// ready makes sure of the connection, and before a read that its server is not behind. A write is checked against all
-// writes before it wherever it is sent.
+// ready makes sure of the connection, and before a read that its server is not behind. A write is
+// checked against all writes before it wherever it is sent.
 func (s *Store) ready(ss *session, op zk.Op) error {
 	if err := s.ensure(ss); err != nil {
 		return err
@@ -47,8 +47,8 @@ func (s *Store) ready(ss *session, op zk.Op) error {
 	return s.flush(ss, s.zxids.last())
 }
 
-// send uses the library where it can. It cannot read the answer to a multi that makes containers, and it refuses paths
-// and flags that a server would refuse too, which then takes a zxid.
+// send uses the library where it can. It cannot read the answer to a multi that makes containers,
+// and it refuses paths and flags that a server would refuse too, which then takes a zxid.
 func (s *Store) send(ss *session, op zk.Op) (zk.Result, outcome) {
 	for _, o := range op.Ops {
 		if o.Mode >= zk.Container {
@@ -62,8 +62,8 @@ func (s *Store) send(ss *session, op zk.Op) (zk.Result, outcome) {
 	return res, what
 }
 
-// inside is the request with the paths of the server. The root can neither be created nor deleted, which the run's folder
-// and the server's root show just as well.
+// inside is the request with the paths of the server. The root can neither be created nor deleted,
+// which the run's folder and the server's root show just as well.
 func (s *Store) inside(op zk.Op) zk.Op {
 	switch {
 	case op.Kind == zk.Multi:
@@ -95,12 +95,14 @@ func (s *Store) outside(op zk.Op, res zk.Result) (zk.Result, error) {
 	return res, err
 }
 
-// serversOwn reports the part of the tree that belongs to the server and has no counterpart in the run's folder.
+// serversOwn reports the part of the tree that belongs to the server and has no counterpart in the
+// run's folder.
 func serversOwn(path string) bool {
 	return path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/")
 }
 
-// own reports a request about that part. A sequential create of /zookeeper makes another node beside it.
+// own reports a request about that part. A sequential create of /zookeeper makes another node
+// beside it.
 func own(op zk.Op) bool {
 	return serversOwn(op.Path) && !(op.Kind == zk.Create && op.Path == "/zookeeper" && sequential(op.Mode))
 }
@@ -137,10 +139,11 @@ func onMissing(watches []zk.Watch, a zk.ArmedAt) bool {
 	return false
 }
 
-// settle waits for the events of a transaction, compares them with the mirror's, keeps account of zxids and watches and
-// returns the effects in the server's words. zxid 0 is for what was no transaction. ordered tells whether a session's
-// events must come in the mirror's order: the server deletes a session's ephemerals in an order that depends on their full
-// paths, and the mirror does not know the run's folder.
+// settle waits for the events of a transaction, compares them with the mirror's, keeps account of
+// zxids and watches and returns the effects in the server's words. zxid 0 is for what was no
+// transaction. ordered tells whether a session's events must come in the mirror's order: the server
+// deletes a session's ephemerals in an order that depends on their full paths, and the mirror does
+// not know the run's folder.
 func (s *Store) settle(request string, mine zk.Effects, zxid int64, ordered bool) (zk.Effects, error) {
 	if mine.Zxid != 0 {
 		if !s.zxids.add(mine.Zxid, zxid) {
@@ -167,7 +170,8 @@ func (s *Store) settle(request string, mine zk.Effects, zxid int64, ordered bool
 	return s.effects(mine)
 }
 
-// barrier waits until the events of a transaction are in, on every session that had a watch, in parallel.
+// barrier waits until the events of a transaction are in, on every session that had a watch, in
+// parallel.
 func (s *Store) barrier(zxid int64) error {
 	var waiting []*session
 	for _, ss := range s.order {

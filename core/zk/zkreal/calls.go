@@ -23,7 +23,8 @@ const (
 // worldAll is what a nil list in a zk.Op stands for.
 var worldAll = gozk.WorldACL(gozk.PermAll)
 
-// do executes one request with the library and blocks until it is answered. Paths are taken as they stand.
+// do executes one request with the library and blocks until it is answered. Paths are taken as they
+// stand.
 func do(c *gozk.Conn, op zk.Op) (zk.Result, outcome) {
 	var res zk.Result
 	var err error
@@ -73,7 +74,8 @@ func do(c *gozk.Conn, op zk.Op) (zk.Result, outcome) {
 	return res, what
 }
 
-// create chooses the call that the mode needs. Create with a container or TTL flag makes no such node or is refused.
+// create chooses the call that the mode needs. Create with a container or TTL flag makes no such
+// node or is refused.
 func create(c *gozk.Conn, op zk.Op) (string, error) {
 	flags, acl := int32(op.Mode), toACL(op.ACL)
 	switch op.Mode {
@@ -146,7 +148,8 @@ var codes = []struct {
 	{gozk.ErrNoNode, zk.NoNode}, {gozk.ErrNoAuth, zk.NoAuth}, {gozk.ErrBadVersion, zk.BadVersion},
 	{gozk.ErrNoChildrenForEphemerals, zk.NoChildrenForEphemerals}, {gozk.ErrNodeExists, zk.NodeExists},
 	{gozk.ErrNotEmpty, zk.NotEmpty}, {gozk.ErrSessionExpired, zk.SessionExpired}, {gozk.ErrInvalidACL, zk.InvalidACL},
-	{gozk.ErrAuthFailed, zk.AuthFailed}, {gozk.ErrSessionMoved, zk.SessionMoved}, {gozk.ErrBadArguments, zk.BadArguments},
+	{gozk.ErrAuthFailed, zk.AuthFailed}, {gozk.ErrSessionMoved, zk.SessionMoved},
+	{gozk.ErrBadArguments, zk.BadArguments},
 	{gozk.ErrAPIError, -100}, {gozk.ErrClosing, -116}, {gozk.ErrNothing, -117}, {gozk.ErrReconfigDisabled, -123},
 }
 

@@ -7,9 +7,9 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Clean removes a marked chroot with everything in it, and the nodes above it that were made for it, and returns the
-// number of nodes removed. A chroot without mark is ErrNotOurs and stays untouched, as does one that live sessions use; one
-// that does not exist is 0.
+// Clean removes a marked chroot with everything in it, and the nodes above it that were made for
+// it, and returns the number of nodes removed. A chroot without mark is ErrNotOurs and stays
+// untouched, as does one that live sessions use; one that does not exist is 0.
 func Clean(a Address, dial Dialer) (int, error) {
 	g, err := enter(orDial(dial), a)
 	if err != nil {
@@ -37,7 +37,8 @@ func Clean(a Address, dial Dialer) (int, error) {
 	}
 	path, owner, err := g.used(root)
 	if err == nil && owner != 0 {
-		err = fmt.Errorf("%s is in use: %s belongs to session 0x%x; stop what runs there, or wait until the session has expired; nothing was removed",
+		err = fmt.Errorf("%s is in use: %s belongs to session 0x%x; stop what runs there, or wait "+
+			"until the session has expired; nothing was removed",
 			root, path, owner)
 	}
 	if err != nil {
@@ -65,7 +66,8 @@ func (g *guest) used(path string) (ephemeral string, owner zk.SessionID, err err
 	return "", 0, nil
 }
 
-// clean removes the mark last, so that a chroot which could not be removed whole can be cleaned again.
+// clean removes the mark last, so that a chroot which could not be removed whole can be cleaned
+// again.
 func (g *guest) clean(root string, keepRoot bool) (int, error) {
 	names, err := g.ask(zk.Op{Kind: zk.Children, Path: root})
 	if err != nil {

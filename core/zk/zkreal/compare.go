@@ -10,8 +10,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// agree compares an answer of the server with the mirror's and returns it in the world's terms: zxids and session ids of
-// the server, times of the mirror, children in the server's order.
+// agree compares an answer of the server with the mirror's and returns it in the world's terms:
+// zxids and session ids of the server, times of the mirror, children in the server's order.
 func (s *Store) agree(request string, op zk.Op, real, mine zk.Result) (zk.Result, error) {
 	out, err := s.result(mine)
 	if err != nil {
@@ -27,7 +27,8 @@ func (s *Store) agree(request string, op zk.Op, real, mine zk.Result) (zk.Result
 	return out, nil
 }
 
-// same compares an answer with the mirror's, which is in the server's terms. The library does not show the Stat of a create.
+// same compares an answer with the mirror's, which is in the server's terms. The library does not
+// show the Stat of a create.
 func (s *Store) same(request string, op zk.Op, real, mine zk.Result) error {
 	names, others := sorted(real.Children), sorted(mine.Children)
 	if op.Path == "/" {
@@ -45,7 +46,8 @@ func (s *Store) same(request string, op zk.Op, real, mine zk.Result) error {
 	case !slices.Equal(names, others):
 		return &Difference{request, "children", words(names), words(others)}
 	case len(real.Results) != len(mine.Results):
-		return &Difference{request, "number of results", strconv.Itoa(len(real.Results)), strconv.Itoa(len(mine.Results))}
+		return &Difference{request, "number of results", strconv.Itoa(len(real.Results)),
+			strconv.Itoa(len(mine.Results))}
 	}
 	for i, one := range mine.Results {
 		where := fmt.Sprintf("%s, operation %d (%s %s)", request, i+1, op.Ops[i].Kind, op.Ops[i].Path)
@@ -87,8 +89,8 @@ func (s *Store) sameStat(request, path string, real, mine zk.Stat) error {
 	return nil
 }
 
-// asRoot shows the run's folder as a fresh server shows its root: what was before the run has zxid 0, and /zookeeper is a
-// child that was planted, not created.
+// asRoot shows the run's folder as a fresh server shows its root: what was before the run has zxid
+// 0, and /zookeeper is a child that was planted, not created.
 func (s *Store) asRoot(path string, st *zk.Stat) {
 	if path != "/" {
 		return

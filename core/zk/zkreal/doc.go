@@ -1,10 +1,12 @@
-// Package zkreal puts a real ZooKeeper behind both ports of package zk, through github.com/go-zookeeper/zk. It is the only
-// package that imports that library, and the only one under core that uses goroutines and real time.
+// Package zkreal puts a real ZooKeeper behind both ports of package zk, through
+// github.com/go-zookeeper/zk. It is the only package that imports that library, and the only one
+// under core that uses goroutines and real time.
 //
 // # Stepped
 //
-// Store (NewStore) is for the deterministic world: virtual clocks, brokers and schedule stay as they are, only ZooKeeper
-// is real. One library connection stands for each simulated session, and one request is under way at a time.
+// Store (NewStore) is for the deterministic world: virtual clocks, brokers and schedule stay as
+// they are, only ZooKeeper is real. One library connection stands for each simulated session, and
+// one request is under way at a time.
 //
 //   - Every connection goes through a wire, a tap that sees the session's password and each answer's zxid, puts frames of
 //     its own between the library's, and can be broken. Cut breaks it and keeps the session alive on a second, raw
@@ -20,17 +22,19 @@
 //   - zxids and session ids in results and effects are the server's. Times are the virtual instants at which the world
 //     delivered the transactions; the server's clock is not compared.
 //
-// The mirror starts from an empty tree, so each Store works in a fresh folder <chroot>/run-NNNNNNNNNN, created by NewStore
-// and removed by Shutdown. The nodes that a server has by itself (/zookeeper and below) are not in there: requests
-// about them are the mirror's alone.
+// The mirror starts from an empty tree, so each Store works in a fresh folder
+// <chroot>/run-NNNNNNNNNN, created by NewStore and removed by Shutdown. The nodes that a server has
+// by itself (/zookeeper and below) are not in there: requests about them are the mirror's alone.
 //
 // # Live
 //
-// Connector (NewConnector) makes the sessions of a process in real time. Its tree is the chroot itself.
+// Connector (NewConnector) makes the sessions of a process in real time. Its tree is the chroot
+// itself.
 //
 // # A guest on the ensemble
 //
-// Both write only under the chroot of the connection string (DefaultChroot if it has none), which they mark with a node
-// MarkNode. A chroot that holds anything and no mark is refused. Clean removes what carries the mark.
-// A chroot inside a Kafka cluster's znodes is refused too, before the first write.
+// Both write only under the chroot of the connection string (DefaultChroot if it has none), which
+// they mark with a node MarkNode. A chroot that holds anything and no mark is refused. Clean
+// removes what carries the mark. A chroot inside a Kafka cluster's znodes is refused too, before
+// the first write.
 package zkreal

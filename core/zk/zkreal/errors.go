@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// ErrServer is wrapped by every error that means that the server could not be reached, went away or did not answer: the
-// surroundings failed, not what was asked.
+// ErrServer is wrapped by every error that means that the server could not be reached, went away or
+// did not answer: the surroundings failed, not what was asked.
 var ErrServer = errors.New("ZooKeeper is not available")
 
 // ErrNotOurs is wrapped by the refusal to write into a chroot that holds somebody else's data.

@@ -9,13 +9,15 @@ import (
 	"controllerscope/core/zk"
 )
 
-// MarkNode is the child of a chroot that says whose it is. Neither Kafka's code nor a stepped world sees it.
+// MarkNode is the child of a chroot that says whose it is. Neither Kafka's code nor a stepped world
+// sees it.
 const MarkNode = "controllerscope-mark"
 
 // markData is what a mark node, and each node above a chroot that had to be made for it, holds.
 var markData = []byte(`{"controllerscope":1}`)
 
-// adopted is a mark's data in a chroot that was there before, empty: Clean leaves the chroot itself.
+// adopted is a mark's data in a chroot that was there before, empty: Clean leaves the chroot
+// itself.
 var adopted = []byte(`{"controllerscope":1,"adopted":true}`)
 
 // guest is a session of our own for what surrounds a run: the mark, the run's folder, the cleaning.
@@ -24,7 +26,8 @@ type guest struct {
 	address Address
 }
 
-// longTimeoutMS is asked of a server for sessions that end only when we say so; it grants at most 20 of its ticks.
+// longTimeoutMS is asked of a server for sessions that end only when we say so; it grants at most
+// 20 of its ticks.
 const longTimeoutMS = 3600_000
 
 // patience is how long a server may take to answer.
@@ -57,7 +60,8 @@ func (g *guest) ask(op zk.Op, expected ...zk.Code) (zk.Result, error) {
 	res, what := g.do(op, patience)
 	switch {
 	case what == lost:
-		return res, fmt.Errorf("%w: %s went away during %s %s", ErrServer, strings.Join(g.address.Servers, ","), op.Kind, op.Path)
+		return res, fmt.Errorf("%w: %s went away during %s %s", ErrServer,
+			strings.Join(g.address.Servers, ","), op.Kind, op.Path)
 	case res.Err != zk.OK && !slices.Contains(expected, res.Err):
 		return res, fmt.Errorf("ZooKeeper refused %s %s: %w", op.Kind, op.Path, res.Err)
 	}
@@ -77,8 +81,8 @@ func (g *guest) claim() error {
 	return err
 }
 
-// look finds out whose the chroot is; one that holds something, children or data, and no mark is ErrNotOurs. The names are
-// read before the mark, since another run may make it meanwhile.
+// look finds out whose the chroot is; one that holds something, children or data, and no mark is
+// ErrNotOurs. The names are read before the mark, since another run may make it meanwhile.
 func (g *guest) look() (missing, ours bool, err error) {
 	if err := g.checkOutsideKafka(); err != nil {
 		return false, false, err
@@ -106,8 +110,8 @@ func (g *guest) look() (missing, ours bool, err error) {
 	return false, false, err
 }
 
-// ownData says what a znode without children is to somebody else: what it holds, or that it ends with a session. A node that
-// was made above a chroot is ours, and an empty one nobody's.
+// ownData says what a znode without children is to somebody else: what it holds, or that it ends
+// with a session. A node that was made above a chroot is ours, and an empty one nobody's.
 func (g *guest) ownData(path string) (string, error) {
 	n, err := g.ask(zk.Op{Kind: zk.Get, Path: path}, zk.NoNode)
 	switch {
@@ -121,7 +125,8 @@ func (g *guest) ownData(path string) (string, error) {
 	return "", nil
 }
 
-// found makes the chroot with its mark in one transaction, and what is missing above it. Two processes may do so at once.
+// found makes the chroot with its mark in one transaction, and what is missing above it. Two
+// processes may do so at once.
 func (g *guest) found(root string) error {
 	for i := 1; i < len(root); i++ {
 		if root[i] == '/' {
@@ -157,7 +162,12 @@ func summary(names []string) string {
 
 // newRun makes the folder of one stepped run.
 func (g *guest) newRun() (string, error) {
-	res, err := g.ask(zk.Op{Kind: zk.Create, Path: g.address.Chroot + "/run-", Data: []byte{}, Mode: zk.PersistentSequential})
+	res, err := g.ask(zk.Op{
+		Kind: zk.Create,
+		Path: g.address.Chroot + "/run-",
+		Data: []byte{},
+		Mode: zk.PersistentSequential,
+	})
 	return res.Path, err
 }
 
@@ -189,8 +199,8 @@ func written(path string, deleted zk.Result) error {
 	return fmt.Errorf("somebody wrote below %s while it was removed; stop what runs there and clean again", path)
 }
 
-// Reach asks whether a run could begin at an address, and changes nothing there: ErrServer when no server answers,
-// ErrNotOurs when the chroot holds somebody else's data.
+// Reach asks whether a run could begin at an address, and changes nothing there: ErrServer when no
+// server answers, ErrNotOurs when the chroot holds somebody else's data.
 func Reach(a Address, dial Dialer) error {
 	g, err := enter(orDial(dial), a)
 	if err != nil {
@@ -201,8 +211,8 @@ func Reach(a Address, dial Dialer) error {
 	return err
 }
 
-// Prepare claims the chroot of an address: it makes and marks it, or finds its mark there. A chroot with somebody else's
-// data is ErrNotOurs, a server that cannot be reached ErrServer.
+// Prepare claims the chroot of an address: it makes and marks it, or finds its mark there. A chroot
+// with somebody else's data is ErrNotOurs, a server that cannot be reached ErrServer.
 func Prepare(a Address, dial Dialer) error {
 	g, err := enter(orDial(dial), a)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"controllerscope/core/zk/jute"
 )
 
-// link is one connection of the library, over one wire, for one session at most. It never dials again: the library's own
-// reconnection and its silent new session after an expiry cannot happen.
+// link is one connection of the library, over one wire, for one session at most. It never dials
+// again: the library's own reconnection and its silent new session after an expiry cannot happen.
 type link struct {
 	wire *wire
 	conn *gozk.Conn
@@ -25,8 +25,11 @@ type link struct {
 	zxid   int64      // of the answer to the request under way
 }
 
-// openLink makes a new session, or carries on the one that who names. ok is false when that session is gone.
-func openLink(dial Dialer, server string, who identity, patience time.Duration) (l *link, r jute.ConnectResponse, ok bool, err error) {
+// openLink makes a new session, or carries on the one that who names. ok is false when that session
+// is gone.
+func openLink(
+	dial Dialer, server string, who identity, patience time.Duration,
+) (l *link, r jute.ConnectResponse, ok bool, err error) {
 	c, err := dial("tcp", server, dialTimeout)
 	if err != nil {
 		return nil, r, false, err
@@ -39,7 +42,8 @@ func openLink(dial Dialer, server string, who identity, patience time.Duration) 
 	l.wire.onAnswer = func(h jute.ReplyHeader) { l.mu.Lock(); l.zxid = h.Zxid; l.mu.Unlock() }
 	timeout := time.Duration(who.timeoutMS) * time.Millisecond
 	l.conn, _, err = gozk.Connect([]string{server}, timeout, gozk.WithHostProvider(&oneHost{}),
-		gozk.WithDialer(once(l.wire)), gozk.WithEventCallback(l.hear), gozk.WithLogger(silent{}), gozk.WithLogInfo(false))
+		gozk.WithDialer(once(l.wire)), gozk.WithEventCallback(l.hear), gozk.WithLogger(silent{}),
+		gozk.WithLogInfo(false))
 	if err != nil {
 		l.wire.Close()
 		return nil, r, false, err
@@ -63,7 +67,8 @@ func once(w *wire) gozk.Dialer {
 	}
 }
 
-// oneHost is a list of servers with one member. The library pauses a second before each round but the first.
+// oneHost is a list of servers with one member. The library pauses a second before each round but
+// the first.
 type oneHost struct {
 	server string
 	asked  bool
@@ -129,8 +134,9 @@ func (l *link) finish() {
 	go l.conn.Close() // waits up to a second for an answer that cannot come
 }
 
-// setWatches sends the watches as a client library does after a reconnect, in packets that a server takes, and returns
-// the last answer's zxid. What changed since relZxid has been heard as events by then.
+// setWatches sends the watches as a client library does after a reconnect, in packets that a server
+// takes, and returns the last answer's zxid. What changed since relZxid has been heard as events by
+// then.
 func (l *link) setWatches(relZxid int64, watches []zk.Watch, root string, patience time.Duration) (int64, error) {
 	const packet = 128 << 10
 	var requests []jute.Request
@@ -138,7 +144,8 @@ func (l *link) setWatches(relZxid int64, watches []zk.Watch, root string, patien
 	for _, w := range order(watches) {
 		if len(requests) == 0 || size > packet {
 			requests = append(requests, jute.Request{Code: jute.OpSetWatches,
-				Watches: jute.SetWatches{RelativeZxid: relZxid, Data: []string{}, Exist: []string{}, Child: []string{}}})
+				Watches: jute.SetWatches{RelativeZxid: relZxid, Data: []string{}, Exist: []string{},
+					Child: []string{}}})
 			size = 0
 		}
 		path := inside(root, w.Path)
@@ -163,7 +170,8 @@ func (l *link) setWatches(relZxid int64, watches []zk.Watch, root string, patien
 	return answers[len(answers)-1].Zxid, nil
 }
 
-// order puts data watches first, then those on missing nodes, then child watches: the order in which a server judges them.
+// order puts data watches first, then those on missing nodes, then child watches: the order in
+// which a server judges them.
 func order(watches []zk.Watch) []zk.Watch {
 	out := make([]zk.Watch, 0, len(watches))
 	for _, want := range []zk.Watch{{Kind: zk.DataWatch}, {Kind: zk.DataWatch, Exists: true}, {Kind: zk.ChildWatch}} {
@@ -176,7 +184,8 @@ func order(watches []zk.Watch) []zk.Watch {
 	return out
 }
 
-// inside puts a path of the world under root. What is no absolute path stays as it is: every server refuses it.
+// inside puts a path of the world under root. What is no absolute path stays as it is: every server
+// refuses it.
 func inside(root, path string) string {
 	switch {
 	case root == "" || !strings.HasPrefix(path, "/"):

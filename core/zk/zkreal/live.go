@@ -14,11 +14,12 @@ import (
 // LiveOptions of a Connector.
 type LiveOptions struct {
 	Address Address
-	// Lock and Unlock are the process's one lock (see package env, Threads). Do and Close are called with it held, release
-	// it while they wait, and return with it held; the Owner is called with it held.
+	// Lock and Unlock are the process's one lock (see package env, Threads). Do and Close are
+	// called with it held, release it while they wait, and return with it held; the Owner is called
+	// with it held.
 	Lock, Unlock func()
-	// Dial opens connections; nil is net.DialTimeout. An emulator behind a pipe goes here; its address must be one that
-	// needs no name service, such as 127.0.0.1:2181.
+	// Dial opens connections; nil is net.DialTimeout. An emulator behind a pipe goes here; its
+	// address must be one that needs no name service, such as 127.0.0.1:2181.
 	Dial Dialer
 }
 
@@ -33,9 +34,16 @@ func NewConnector(o LiveOptions) *Connector {
 	return &Connector{o}
 }
 
-// Open starts a session. It returns at once and tries the servers until the session is there or closed.
+// Open starts a session. It returns at once and tries the servers until the session is there or
+// closed.
 func (c *Connector) Open(owner zk.Owner, o zk.Options) zk.Session {
-	s := &liveSession{o: c.o, owner: owner, tickets: map[int32]*ticket{}, quit: make(chan struct{}), made: make(chan struct{})}
+	s := &liveSession{
+		o:       c.o,
+		owner:   owner,
+		tickets: map[int32]*ticket{},
+		quit:    make(chan struct{}),
+		made:    make(chan struct{}),
+	}
 	if o.MaxInFlight > 0 {
 		s.room = make(chan struct{}, o.MaxInFlight)
 	}
@@ -43,9 +51,9 @@ func (c *Connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 	return s
 }
 
-// liveSession is one session over one library connection, which reconnects by itself and sets the watches again. When the
-// session expires the connection is finished: the dialer refuses it from then on, so the new session that the library
-// would begin by itself never comes to be.
+// liveSession is one session over one library connection, which reconnects by itself and sets the
+// watches again. When the session expires the connection is finished: the dialer refuses it from
+// then on, so the new session that the library would begin by itself never comes to be.
 type liveSession struct {
 	o     LiveOptions
 	owner zk.Owner
@@ -138,8 +146,9 @@ func (s *liveSession) answered(h jute.ReplyHeader) {
 	}
 }
 
-// hear takes the library's events. It is called from the library's own goroutines, before any later answer is given to
-// who waits for it. What it says of lost watches (EventNotWatching) is not ours: it comes with a state.
+// hear takes the library's events. It is called from the library's own goroutines, before any later
+// answer is given to who waits for it. What it says of lost watches (EventNotWatching) is not ours:
+// it comes with a state.
 func (s *liveSession) hear(e gozk.Event) {
 	switch {
 	case e.Type >= gozk.EventNodeCreated && e.Type <= gozk.EventNodeChildrenChanged:

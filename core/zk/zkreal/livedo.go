@@ -10,8 +10,9 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Do sends the requests over the one connection without waiting for answers, in their order, and waits for all answers.
-// A request that cannot be sent because the session has no connection is answered ConnectionLoss.
+// Do sends the requests over the one connection without waiting for answers, in their order, and
+// waits for all answers. A request that cannot be sent because the session has no connection is
+// answered ConnectionLoss.
 func (s *liveSession) Do(ops ...zk.Op) []zk.Result {
 	s.o.Unlock()
 	defer s.o.Lock()
@@ -58,8 +59,9 @@ func (s *liveSession) lossCode() zk.Code {
 	return zk.ConnectionLoss
 }
 
-// queue starts one request and returns when it has been written, or has its result already. The library's calls block
-// until they are answered, so each runs in a goroutine of its own; waiting for the write is what keeps their order.
+// queue starts one request and returns when it has been written, or has its result already. The
+// library's calls block until they are answered, so each runs in a goroutine of its own; waiting
+// for the write is what keeps their order.
 func (s *liveSession) queue(conn *gozk.Conn, op zk.Op, res *zk.Result, all *sync.WaitGroup) {
 	t := &ticket{written: make(chan struct{})}
 	s.mu.Lock()
@@ -124,9 +126,9 @@ func unroot(chroot string, res *zk.Result) {
 	}
 }
 
-// nudgeEvery is how often a ping is sent while answers are missing. A ZooKeeper 3.8 server of an ensemble that gets a read
-// right behind a sync or a write now and then leaves it lying until the next packet of the session; the library's own
-// pings come only every third of the timeout.
+// nudgeEvery is how often a ping is sent while answers are missing. A ZooKeeper 3.8 server of an
+// ensemble that gets a read right behind a sync or a write now and then leaves it lying until the
+// next packet of the session; the library's own pings come only every third of the timeout.
 const nudgeEvery = 250 * time.Millisecond
 
 // await waits for the answers of a batch.
@@ -150,8 +152,9 @@ func (s *liveSession) await(all *sync.WaitGroup) {
 	}
 }
 
-// Close ends the session at the server. Requests in flight are answered Closed; the owner hears nothing more. While the
-// session has no connection the server learns nothing of it and ends the session when it expires.
+// Close ends the session at the server. Requests in flight are answered Closed; the owner hears
+// nothing more. While the session has no connection the server learns nothing of it and ends the
+// session when it expires.
 func (s *liveSession) Close() {
 	s.mu.Lock()
 	if s.over() {

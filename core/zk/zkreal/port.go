@@ -6,8 +6,9 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Open makes a session on the next server of the list. The server is asked for a long timeout, since every expiry is
-// forced; the negotiated timeout is what a server with the default tick grants.
+// Open makes a session on the next server of the list. The server is asked for a long timeout,
+// since every expiry is forced; the negotiated timeout is what a server with the default tick
+// grants.
 func (s *Store) Open(now int64, timeoutMS int32) (id zk.SessionID, negotiatedMS int32, fx zk.Effects, err error) {
 	err = s.guard(func() error {
 		ss := &session{identity: identity{timeoutMS: longTimeoutMS}, member: len(s.order) % len(s.servers),
@@ -17,8 +18,8 @@ func (s *Store) Open(now int64, timeoutMS int32) (id zk.SessionID, negotiatedMS 
 		}
 		request := fmt.Sprintf("opening session 0x%x", ss.id)
 		s.sessions[ss.id], s.order = ss, append(s.order, ss)
-		// No answer shows the transaction that made the session; the first read after it shows that one or a later one of
-		// another client, and no node will ever name it.
+		// No answer shows the transaction that made the session; the first read after it shows that
+		// one or a later one of another client, and no node will ever name it.
 		if err := s.flush(ss, max(s.before, s.zxids.last())+1); err != nil {
 			return err
 		}
@@ -34,8 +35,8 @@ func (s *Store) Open(now int64, timeoutMS int32) (id zk.SessionID, negotiatedMS 
 	return
 }
 
-// Apply executes one request of a session; see zk.Store. A request too large for a server breaks the session's connection
-// like Cut.
+// Apply executes one request of a session; see zk.Store. A request too large for a server breaks
+// the session's connection like Cut.
 func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (res zk.Result, fx zk.Effects, err error) {
 	err = s.guard(func() error {
 		ss, err := s.find(id)
@@ -70,8 +71,9 @@ func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (res zk.Result, fx z
 	return
 }
 
-// answer asks the server, except for a session without connection and about the nodes under /zookeeper. A write there is
-// the mirror's alone: the server only gives it a transaction, by refusing to delete its root.
+// answer asks the server, except for a session without connection and about the nodes under
+// /zookeeper. A write there is the mirror's alone: the server only gives it a transaction, by
+// refusing to delete its root.
 func (s *Store) answer(ss *session, op zk.Op, request string) (real zk.Result, asked bool, err error) {
 	if ss.gone || ss.link == nil {
 		return zk.Result{}, false, nil
@@ -86,7 +88,8 @@ func (s *Store) answer(ss *session, op zk.Op, request string) (real zk.Result, a
 	return real, true, err
 }
 
-// Close ends the session by its client's wish. The session hears the events of its own end, as it would.
+// Close ends the session by its client's wish. The session hears the events of its own end, as it
+// would.
 func (s *Store) Close(now int64, id zk.SessionID) (zk.Effects, error) {
 	return s.end(now, id, "closing", s.mirror.Close, func(ss *session) (*wire, error) {
 		err := s.ensure(ss)
@@ -94,8 +97,8 @@ func (s *Store) Close(now int64, id zk.SessionID) (zk.Effects, error) {
 	})
 }
 
-// Expire ends the session as a server does whose client is silent: it is resumed on another connection, which takes it
-// from the client, and closed there.
+// Expire ends the session as a server does whose client is silent: it is resumed on another
+// connection, which takes it from the client, and closed there.
 func (s *Store) Expire(now int64, id zk.SessionID) (zk.Effects, error) {
 	return s.end(now, id, "expiring", s.mirror.Expire, s.elsewhere)
 }
@@ -155,7 +158,9 @@ func (s *Store) Cut(id zk.SessionID) error {
 }
 
 // Heal resumes a cut session on a new connection and sets the watches; see zk.Store.
-func (s *Store) Heal(now int64, id zk.SessionID, relZxid int64, watches []zk.Watch) (ok bool, fx zk.Effects, err error) {
+func (s *Store) Heal(
+	now int64, id zk.SessionID, relZxid int64, watches []zk.Watch,
+) (ok bool, fx zk.Effects, err error) {
 	err = s.guard(func() error {
 		ss, err := s.find(id)
 		if err != nil || ss.gone {

@@ -22,8 +22,9 @@ type identity struct {
 	timeoutMS int32
 }
 
-// resumeRaw carries a session on over a connection without library. The server closes the session's former connection,
-// and with it go that connection's watches, before it answers. ok is false when the session is gone.
+// resumeRaw carries a session on over a connection without library. The server closes the session's
+// former connection, and with it go that connection's watches, before it answers. ok is false when
+// the session is gone.
 func resumeRaw(dial Dialer, server string, who identity, patience time.Duration) (w *wire, ok bool, err error) {
 	c, err := dial("tcp", server, dialTimeout)
 	if err != nil {
@@ -69,7 +70,8 @@ func (w *wire) ping() {
 	w.write(packet)
 }
 
-// closeSession ends the session of this connection at the server and returns the transaction that did it.
+// closeSession ends the session of this connection at the server and returns the transaction that
+// did it.
 func (w *wire) closeSession(patience time.Duration) (zxid int64, err error) {
 	h, err := w.call(patience, jute.Request{Code: jute.OpClose})
 	if err != nil {

@@ -42,8 +42,8 @@ func (ss *session) held() []zk.Watch {
 	return out
 }
 
-// connect gives the session a connection: a new session if it has no id yet. It begins with the server the session was
-// on and tries the others after it. ok is false when the session is gone.
+// connect gives the session a connection: a new session if it has no id yet. It begins with the
+// server the session was on and tries the others after it. ok is false when the session is gone.
 func (s *Store) connect(ss *session) (ok bool, err error) {
 	for i := range s.servers {
 		member := (ss.member + i) % len(s.servers)
@@ -62,15 +62,15 @@ func (s *Store) connect(ss *session) (ok bool, err error) {
 	return false, err
 }
 
-// How long a lost connection is tried again before the run ends. An ensemble that chooses a new leader needs about a
-// second and a few more on a busy machine.
+// How long a lost connection is tried again before the run ends. An ensemble that chooses a new
+// leader needs about a second and a few more on a busy machine.
 const (
 	reconnectEnsemble = 10 * time.Second
 	reconnectSingle   = time.Second
 )
 
-// ensure makes good a connection that was lost while nothing was under way, as when an ensemble changes its leader. The
-// events of all settled transactions are in, so nothing is missed.
+// ensure makes good a connection that was lost while nothing was under way, as when an ensemble
+// changes its leader. The events of all settled transactions are in, so nothing is missed.
 func (s *Store) ensure(ss *session) error {
 	if !ss.link.wire.gone() {
 		return nil
@@ -106,17 +106,17 @@ func (s *Store) resume(ss *session) error {
 	return lostConnection(err, s.servers[ss.member])
 }
 
-// flush reads on the session's connection until an answer shows the transaction: then its server has carried it out,
-// and all events of it have been heard.
+// flush reads on the session's connection until an answer shows the transaction: then its server
+// has carried it out, and all events of it have been heard.
 func (s *Store) flush(ss *session, zxid int64) error {
 	shown, err := s.readUntil(ss, zxid)
 	s.saw(ss, shown)
 	return err
 }
 
-// readUntil is flush without keeping account, so that it can run for several sessions at once. On an ensemble a sync goes
-// before the read, and is answered before the read is sent: a ZooKeeper 3.8 server that gets both at once now and then
-// leaves the read lying until the session's next ping.
+// readUntil is flush without keeping account, so that it can run for several sessions at once. On
+// an ensemble a sync goes before the read, and is answered before the read is sent: a ZooKeeper 3.8
+// server that gets both at once now and then leaves the read lying until the session's next ping.
 func (s *Store) readUntil(ss *session, zxid int64) (shown int64, err error) {
 	read := jute.Request{Code: jute.OpExists, Op: zk.Op{Kind: zk.Exists, Path: s.root}}
 	sync := jute.Request{Code: jute.OpSync, Op: zk.Op{Kind: zk.Sync, Path: s.root}}
@@ -135,7 +135,8 @@ func (s *Store) readUntil(ss *session, zxid int64) (shown int64, err error) {
 			return shown, nil
 		}
 		if time.Now().After(deadline) {
-			return shown, fmt.Errorf("%w: %s is still behind transaction 0x%x after %v", ErrServer, s.servers[ss.member],
+			return shown, fmt.Errorf("%w: %s is still behind transaction 0x%x after %v", ErrServer,
+				s.servers[ss.member],
 				zxid, patience)
 		}
 	}
@@ -155,8 +156,8 @@ func lostConnection(err error, server string) error {
 	return fmt.Errorf("%w: %s: %v; run again", ErrServer, server, err)
 }
 
-// park breaks the session's connection and keeps the session alive on a raw one. The server has dropped the watches of
-// the broken connection when it returns.
+// park breaks the session's connection and keeps the session alive on a raw one. The server has
+// dropped the watches of the broken connection when it returns.
 func (s *Store) park(ss *session) error {
 	ss.link.finish()
 	ss.link = nil

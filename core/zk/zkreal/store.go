@@ -10,8 +10,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// Store is a real server or ensemble, one request at a time, compared with a mirror. See the package's documentation.
-// After an error it is broken and every call returns that error; Shutdown still cleans up.
+// Store is a real server or ensemble, one request at a time, compared with a mirror. See the
+// package's documentation. After an error it is broken and every call returns that error; Shutdown
+// still cleans up.
 type Store struct {
 	dial    Dialer
 	servers []string
@@ -39,8 +40,8 @@ type Counts struct {
 
 var _ zk.Store = (*Store)(nil)
 
-// NewStore claims the address's chroot and makes a fresh folder in it for one run. dial nil is net.DialTimeout. The errors
-// are those of Prepare.
+// NewStore claims the address's chroot and makes a fresh folder in it for one run. dial nil is
+// net.DialTimeout. The errors are those of Prepare.
 func NewStore(a Address, dial Dialer) (*Store, error) {
 	dial = orDial(dial)
 	g, err := enter(dial, a)
@@ -48,7 +49,8 @@ func NewStore(a Address, dial Dialer) (*Store, error) {
 		return nil, err
 	}
 	s := &Store{dial: dial, servers: a.Servers, guest: g, mirror: zkmem.New(zkmem.Options{}),
-		sessions: map[zk.SessionID]*session{}, byMirror: map[zk.SessionID]*session{}, applied: make([]int64, len(a.Servers))}
+		sessions: map[zk.SessionID]*session{}, byMirror: map[zk.SessionID]*session{},
+		applied: make([]int64, len(a.Servers))}
 	if err := s.begin(); err != nil {
 		g.leave()
 		return nil, err
@@ -83,8 +85,9 @@ func (s *Store) Root() string { return s.root }
 // Counts says what the run has cost until now.
 func (s *Store) Counts() Counts { return s.counts }
 
-// Shutdown compares the whole tree (Verify) unless the run has failed, closes all sessions, removes the run's folder and
-// leaves. After a failure of the server it does what it can; Clean removes what is left.
+// Shutdown compares the whole tree (Verify) unless the run has failed, closes all sessions, removes
+// the run's folder and leaves. After a failure of the server it does what it can; Clean removes
+// what is left.
 func (s *Store) Shutdown() error {
 	if s.guest.wire.gone() {
 		s.guest.finish()

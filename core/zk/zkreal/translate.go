@@ -37,7 +37,8 @@ func (s *Store) stat(st zk.Stat) (zk.Stat, error) {
 	return st, nil
 }
 
-// effects is what a transaction caused in the server's terms. The mirror's own slices are not touched.
+// effects is what a transaction caused in the server's terms. The mirror's own slices are not
+// touched.
 func (s *Store) effects(mine zk.Effects) (zk.Effects, error) {
 	out := zk.Effects{Nodes: slices.Clone(mine.Nodes), Fired: slices.Clone(mine.Fired),
 		Armed: slices.Clone(mine.Armed), Dropped: slices.Clone(mine.Dropped)}

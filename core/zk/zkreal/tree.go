@@ -7,8 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Walk visits every node in the order of their paths, as the mirror holds it, in the server's terms. Verify compares the
-// mirror's tree with the server's.
+// Walk visits every node in the order of their paths, as the mirror holds it, in the server's
+// terms. Verify compares the mirror's tree with the server's.
 func (s *Store) Walk(visit func(path string, data []byte, stat zk.Stat)) {
 	s.mirror.Walk(func(path string, data []byte, stat zk.Stat) {
 		if real, err := s.stat(stat); err == nil { // the mirror's tree names only transactions of this run
@@ -17,7 +17,8 @@ func (s *Store) Walk(visit func(path string, data []byte, stat zk.Stat)) {
 	})
 }
 
-// Verify reads the run's whole tree from the server and compares every node's data, Stat and children with the mirror's.
+// Verify reads the run's whole tree from the server and compares every node's data, Stat and
+// children with the mirror's.
 func (s *Store) Verify() error {
 	if err := s.catchUp(); err != nil {
 		return err
@@ -31,7 +32,8 @@ func (s *Store) Verify() error {
 	return err
 }
 
-// verifyNode compares one node, unless its ACL hides it. A child too many on either side shows in the number of children.
+// verifyNode compares one node, unless its ACL hides it. A child too many on either side shows in
+// the number of children.
 func (s *Store) verifyNode(path string, mine zk.Result) error {
 	get := zk.Op{Kind: zk.Get, Path: path}
 	real, err := s.guest.ask(zk.Op{Kind: zk.Get, Path: inside(s.root, path)}, zk.NoNode, zk.NoAuth)

@@ -13,17 +13,18 @@ import (
 	"controllerscope/core/zk/jute"
 )
 
-// wire is a tapped connection to a server. The library (or, on a raw connection, a pump) reads and writes through it; the
-// wire watches the frames that pass and puts its own between them. Its own requests have xids below ownXid, whose answers
-// the library ignores as it ignores all unknown negative ones.
+// wire is a tapped connection to a server. The library (or, on a raw connection, a pump) reads and
+// writes through it; the wire watches the frames that pass and puts its own between them. Its own
+// requests have xids below ownXid, whose answers the library ignores as it ignores all unknown
+// negative ones.
 //
-// The library reads a frame in two reads and handles it before the next, so when the wire has seen an answer, every frame
-// before that answer has been handled.
+// The library reads a frame in two reads and handles it before the next, so when the wire has seen
+// an answer, every frame before that answer has been handled.
 type wire struct {
 	net.Conn
 
-	// resume, if set, replaces the identity in the library's connect request: that is how a new library connection
-	// carries on an old session. The library has no call for it.
+	// resume, if set, replaces the identity in the library's connect request: that is how a new
+	// library connection carries on an old session. The library has no call for it.
 	resume *jute.ConnectRequest
 	// onSent hears of each request of the library that its user asked for, as it is written.
 	onSent func(xid int32)
@@ -226,7 +227,8 @@ func (w *wire) await(answer chan []byte, late <-chan time.Time) ([]byte, error) 
 	}
 }
 
-// frames follows a stream of frames and keeps the beginning of the present one, all of it if it answers the wire's own.
+// frames follows a stream of frames and keeps the beginning of the present one, all of it if it
+// answers the wire's own.
 type frames struct {
 	length [4]byte
 	have   int // bytes of length

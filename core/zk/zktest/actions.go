@@ -91,7 +91,8 @@ func (c *client) look() Result {
 	return Result{"events": append([]any{}, events...)}
 }
 
-// channel shows a watch channel. One that was closed by the client itself, with its session, cannot be seen here.
+// channel shows a watch channel. One that was closed by the client itself, with its session, cannot
+// be seen here.
 func (c *client) channel(name string) Result {
 	ch := c.named[name]
 	if ch == nil {
@@ -124,8 +125,8 @@ func (p *StorePlayer) cut(c *client) error {
 	return p.store.Cut(c.id)
 }
 
-// heal lets a stalled client read on, and a cut one reconnect: the same session with its credentials and watches set again,
-// or a new one if it expired meanwhile.
+// heal lets a stalled client read on, and a cut one reconnect: the same session with its
+// credentials and watches set again, or a new one if it expired meanwhile.
 func (p *StorePlayer) heal(c *client) error {
 	c.stalled = false
 	for _, what := range c.unread {
@@ -162,8 +163,8 @@ func (p *StorePlayer) heal(c *client) error {
 	return nil
 }
 
-// start makes a call in the background: at once, or when the client's connection is back. Its result waits under the step's
-// handle, unread while the client is stalled.
+// start makes a call in the background: at once, or when the client's connection is back. Its
+// result waits under the step's handle, unread while the client is stalled.
 func (p *StorePlayer) start(c *client, s *Step) error {
 	r := new(Result)
 	c.calls[s.Async] = r
@@ -185,12 +186,14 @@ func (p *StorePlayer) start(c *client, s *Step) error {
 func (p *StorePlayer) await(c *client, handle string) (Result, error) {
 	r := c.calls[handle]
 	if r == nil || *r == nil {
-		return nil, fmt.Errorf("call %s of session %s never gets an answer: nothing healed its connection", handle, c.name)
+		return nil, fmt.Errorf("call %s of session %s never gets an answer: nothing healed its connection",
+			handle, c.name)
 	}
 	return *r, nil
 }
 
-// awaitGone ends what keeps a node: the session that owns it expires, or the server removes a container or TTL node.
+// awaitGone ends what keeps a node: the session that owns it expires, or the server removes a
+// container or TTL node.
 func (p *StorePlayer) awaitGone(path string) error {
 	r, err := p.help(zk.Op{Kind: zk.Exists, Path: path})
 	if err != nil || r.Err == zk.NoNode {
@@ -215,5 +218,6 @@ func (p *StorePlayer) awaitGone(path string) error {
 			return err
 		}
 	}
-	return fmt.Errorf("nothing will remove %s: it is neither ephemeral nor a container or TTL node due for removal", path)
+	return fmt.Errorf("nothing will remove %s: it is neither ephemeral nor a container or TTL node due for removal",
+		path)
 }

@@ -58,15 +58,24 @@ func (p *StorePlayer) apply(c *client, op zk.Op) (zk.Result, error) {
 
 var callKinds = map[string]zk.Kind{"create": zk.Create, "create_container": zk.Create, "create_ttl": zk.Create,
 	"delete": zk.Delete, "set": zk.Set, "get": zk.Get, "get_w": zk.Get, "exists": zk.Exists, "exists_w": zk.Exists,
-	"children": zk.Children, "children_w": zk.Children, "get_acl": zk.GetACL, "set_acl": zk.SetACL, "add_auth": zk.AddAuth,
-	"sync": zk.Sync, "check": zk.Check}
+	"children": zk.Children, "children_w": zk.Children, "get_acl": zk.GetACL, "set_acl": zk.SetACL,
+	"add_auth": zk.AddAuth,
+	"sync":     zk.Sync, "check": zk.Check}
 
 // request is what the client sends, or the error with which it refuses.
 func request(s *Step, path string) (op zk.Op, refused string) {
 	a := &s.Args
-	op = zk.Op{Kind: callKinds[s.Op], Path: path, Data: a.Data.bytes(), Version: version(a.Version), ACL: List(a.ACL, a.NoACL),
-		Watch: strings.HasSuffix(s.Op, "_w"), Mode: zk.Mode(a.Flags), TTL: int64(a.TTLMS),
-		Auth: zk.Auth{Scheme: a.Scheme, Data: []byte(a.Auth)}}
+	op = zk.Op{
+		Kind:    callKinds[s.Op],
+		Path:    path,
+		Data:    a.Data.bytes(),
+		Version: version(a.Version),
+		ACL:     List(a.ACL, a.NoACL),
+		Watch:   strings.HasSuffix(s.Op, "_w"),
+		Mode:    zk.Mode(a.Flags),
+		TTL:     int64(a.TTLMS),
+		Auth:    zk.Auth{Scheme: a.Scheme, Data: []byte(a.Auth)},
+	}
 	if op.Kind == zk.AddAuth {
 		return op, ""
 	}
@@ -79,7 +88,8 @@ func request(s *Step, path string) (op zk.Op, refused string) {
 	}
 	timed := op.Mode == zk.TTL || op.Mode == zk.TTLSequential
 	switch {
-	case s.Op == "create" && timed, s.Op == "create_ttl" && !timed, s.Op == "create_container" && op.Mode != zk.Container:
+	case s.Op == "create" && timed, s.Op == "create_ttl" && !timed, s.Op == "create_container" &&
+		op.Mode != zk.Container:
 		return op, "ErrInvalidFlags"
 	case s.Op == "create" && op.Mode == zk.Container:
 		op.Mode = zk.Persistent // the client sends a plain create, and the server makes a plain node
@@ -87,8 +97,8 @@ func request(s *Step, path string) (op zk.Op, refused string) {
 	return op, ""
 }
 
-// clientTakes is go-zookeeper's validatePath, with its fault: the width it adds to find what follows a dot is that of the
-// rune before, 0 for the first.
+// clientTakes is go-zookeeper's validatePath, with its fault: the width it adds to find what
+// follows a dot is that of the rune before, 0 for the first.
 func clientTakes(path string, sequential bool) bool {
 	n := len(path)
 	if n == 0 || path[0] != '/' {
@@ -134,7 +144,8 @@ func (c *client) register(s *Step, path string, code zk.Code) {
 	}
 }
 
-// show is the result of a call as the client gives it: on an error nil data, with an all-zero stat or none.
+// show is the result of a call as the client gives it: on an error nil data, with an all-zero stat
+// or none.
 func (p *StorePlayer) show(s *Step, r zk.Result) Result {
 	out := Result{"error": ShowError(r.Err)}
 	kind := callKinds[s.Op]
@@ -194,14 +205,21 @@ func (p *StorePlayer) addAuth(c *client, op zk.Op) (Result, error) {
 	return Result{"error": ShowError(r.Err)}, err
 }
 
-// multi sends operations that the client does not look at. It cannot decode the answer to a container's creation, and the
-// server cannot read a TTL flag in a plain create: then the whole fails without results.
+// multi sends operations that the client does not look at. It cannot decode the answer to a
+// container's creation, and the server cannot read a TTL flag in a plain create: then the whole
+// fails without results.
 func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
 	op := zk.Op{Kind: zk.Multi, Ops: make([]zk.Op, len(s.Args.Ops))}
 	decodable := len(op.Ops)
 	for i, o := range s.Args.Ops {
-		op.Ops[i] = zk.Op{Kind: callKinds[o.Op], Path: p.names.Path(o.Path), Data: o.Data.bytes(), Mode: zk.Mode(o.Flags),
-			Version: version(o.Version), ACL: List(o.ACL, o.NoACL)}
+		op.Ops[i] = zk.Op{
+			Kind:    callKinds[o.Op],
+			Path:    p.names.Path(o.Path),
+			Data:    o.Data.bytes(),
+			Mode:    zk.Mode(o.Flags),
+			Version: version(o.Version),
+			ACL:     List(o.ACL, o.NoACL),
+		}
 		if o.Op == "create" && op.Ops[i].Mode == zk.Container {
 			decodable = min(decodable, i)
 		}

@@ -1,6 +1,7 @@
-// Package zktest is one suite for every zk.Store. It reads cases of the format zkcases/1 (recorded from a real ZooKeeper
-// through go-zookeeper/zk v1.0.4), plays them through a thin model of that client, and compares two stores on random
-// histories. A program that plays cases through the real client uses the same reader, names and comparison.
+// Package zktest is one suite for every zk.Store. It reads cases of the format zkcases/1 (recorded
+// from a real ZooKeeper through go-zookeeper/zk v1.0.4), plays them through a thin model of that
+// client, and compares two stores on random histories. A program that plays cases through the real
+// client uses the same reader, names and comparison.
 //
 // # The format
 //
@@ -8,8 +9,9 @@
 //	  {"session":"A","op":"open"},
 //	  {"session":"A","op":"create","args":{"path":"~/a","data":"x"},"expect":{"error":null,"path":"~/a"}}]}]}
 //
-// In a path "~" is the case's base node, made just before its first step; zxids count from its creation. Each field of
-// expect must equal the same field of the step's result. Operations, their arguments and fields stand in the table ops.
+// In a path "~" is the case's base node, made just before its first step; zxids count from its
+// creation. Each field of expect must equal the same field of the step's result. Operations, their
+// arguments and fields stand in the table ops.
 package zktest
 
 import (
@@ -31,7 +33,8 @@ var found []byte
 // Recorded is the cases recorded from a real 3.8.0 server.
 func Recorded() *File { return embedded("zookeeper-cases.json", recorded) }
 
-// Found is the cases that hold the differences found between a real server and the emulator; testdata/README.md lists them.
+// Found is the cases that hold the differences found between a real server and the emulator;
+// testdata/README.md lists them.
 func Found() *File { return embedded("found-cases.json", found) }
 
 func embedded(name string, data []byte) *File {

@@ -50,7 +50,8 @@ func (r *reader) checkNames(s *Step, known scope) error {
 		known.handles[[2]string{s.Session, s.Async}] = true
 	}
 	if handle := [2]string{s.Session, s.Args.Handle}; s.Op == "await" && !known.handles[handle] {
-		return r.fail(namesOf(known.handles, s.Session), "handle %q was not started by session %s", s.Args.Handle, s.Session)
+		return r.fail(namesOf(known.handles, s.Session), "handle %q was not started by session %s",
+			s.Args.Handle, s.Session)
 	}
 	return nil
 }

@@ -7,9 +7,10 @@ import (
 	"controllerscope/core/zk"
 )
 
-// StorePlayer plays cases on a Store through a thin model of go-zookeeper/zk v1.0.4: what the client refuses by itself, its
-// watch channels, and that it sets its watches and credentials again after a reconnect. Session states belong to the real
-// client; they are not modelled and count as skipped.
+// StorePlayer plays cases on a Store through a thin model of go-zookeeper/zk v1.0.4: what the
+// client refuses by itself, its watch channels, and that it sets its watches and credentials again
+// after a reconnect. Session states belong to the real client; they are not modelled and count as
+// skipped.
 type StorePlayer struct {
 	store   zk.Store
 	names   Names
@@ -189,7 +190,8 @@ func (c *client) forget() {
 	c.watches = map[watchSet]map[string][]*channel{dataSet: {}, existSet: {}, childSet: {}}
 }
 
-// Visible leaves out what only a real client knows: session states and the end of watches with a session.
+// Visible leaves out what only a real client knows: session states and the end of watches with a
+// session.
 func (p *StorePlayer) Visible(s *Step, field string, want any) (any, int) {
 	switch field {
 	case "events":

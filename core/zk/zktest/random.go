@@ -15,9 +15,9 @@ func Random(d Dice, name string, steps int, clocked bool) Case {
 	return h.End(name)
 }
 
-// History is a random history in the making: a few sessions act on about thirty paths, weighted to collide. It has no
-// expectations: it is played on two sides that must agree. A session that is closed opens again, one that is cut heals or
-// expires.
+// History is a random history in the making: a few sessions act on about thirty paths, weighted to
+// collide. It has no expectations: it is played on two sides that must agree. A session that is
+// closed opens again, one that is cut heals or expires.
 type History struct {
 	dice       Dice // of the step in the making
 	clocked    bool
@@ -28,11 +28,18 @@ type History struct {
 	watches    map[string][]string // the names that sessions gave to watches
 }
 
-// Begin opens the sessions. A server that removes containers when its own clock says so (clocked) would do that to one side
-// alone: then no container ever gets a child, since only one that had a child is removed.
+// Begin opens the sessions. A server that removes containers when its own clock says so (clocked)
+// would do that to one side alone: then no container ever gets a child, since only one that had a
+// child is removed.
 func Begin(d Dice, clocked bool) *History {
-	h := &History{dice: d, clocked: clocked, down: map[string]bool{}, gone: map[string]bool{}, childless: map[string]bool{},
-		watches: map[string][]string{}}
+	h := &History{
+		dice:      d,
+		clocked:   clocked,
+		down:      map[string]bool{},
+		gone:      map[string]bool{},
+		childless: map[string]bool{},
+		watches:   map[string][]string{},
+	}
 	for i := range 3 + d.Roll(4) {
 		s := string(rune('A' + i))
 		h.sessions = append(h.sessions, s)
@@ -54,10 +61,12 @@ func (h *History) End(name string) Case {
 	return Case{Name: name, About: "A random history.", Tags: []string{"random"}, Steps: h.steps}
 }
 
-// longTimeout keeps sessions from expiring by themselves: the longest that a server grants at its default tick.
+// longTimeout keeps sessions from expiring by themselves: the longest that a server grants at its
+// default tick.
 const longTimeout = 40_000
 
-// ReadBack are steps that read every path a random history may have left: the final tree as a session sees it.
+// ReadBack are steps that read every path a random history may have left: the final tree as a
+// session sees it.
 func ReadBack(session string) []Step {
 	var steps []Step
 	read := func(path string) {
@@ -93,8 +102,10 @@ var weights = []struct {
 	op    string
 	times int
 }{
-	{"create", 24}, {"delete", 14}, {"set", 10}, {"multi", 12}, {"get", 3}, {"get_w", 9}, {"exists", 3}, {"exists_w", 9},
-	{"children", 3}, {"children_w", 9}, {"set_acl", 3}, {"get_acl", 2}, {"add_auth", 1}, {"sync", 1}, {"create_container", 2},
+	{"create", 24}, {"delete", 14}, {"set", 10}, {"multi", 12}, {"get", 3}, {"get_w", 9},
+	{"exists", 3}, {"exists_w", 9},
+	{"children", 3}, {"children_w", 9}, {"set_acl", 3}, {"get_acl", 2}, {"add_auth", 1}, {"sync", 1},
+	{"create_container", 2},
 	{"create_ttl", 1}, {"events", 6}, {"watch", 2}, {"cut", 3}, {"close", 2}, {"expire", 1},
 }
 
@@ -235,8 +246,8 @@ func (h *History) path() string {
 
 func (h *History) pick(from []string) string { return from[h.dice.Roll(len(from))] }
 
-// flags are those of a create. Nothing is ever made beside the case's base node, where others may be: "~" and "" get no
-// sequence number.
+// flags are those of a create. Nothing is ever made beside the case's base node, where others may
+// be: "~" and "" get no sequence number.
 func (h *History) flags(path string) int32 {
 	flags := []int32{0, 0, 0, 0, 1, 1, 1, 2, 2, 3, 3}[h.dice.Roll(11)]
 	if path == "~" || path == "" {

@@ -10,8 +10,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// TestRandomHistoriesDecideWhatTheyCompare: two servers can be compared only on what their clients decide. What would be
-// left to chance or to a server's clock does not come up.
+// TestRandomHistoriesDecideWhatTheyCompare: two servers can be compared only on what their clients
+// decide. What would be left to chance or to a server's clock does not come up.
 func TestRandomHistoriesDecideWhatTheyCompare(t *testing.T) {
 	for i := range 300 {
 		seed := Seed(i)
@@ -31,15 +31,18 @@ func TestRandomHistoriesDecideWhatTheyCompare(t *testing.T) {
 					continue
 				}
 				require.False(t, o.Flags >= 2 && (o.Path == "~" || o.Path == ""),
-					"seed %d, step %d: a sequence number after ~ makes a node beside the base node, where others are", i, at+1)
+					"seed %d, step %d: a sequence number after ~ makes a node beside the base node, "+
+						"where others are", i, at+1)
 				require.NotContains(t, containers, o.Path[:max(0, strings.LastIndexByte(o.Path, '/'))],
-					"seed %d, step %d: a container that had a child is removed when the server's clock says so", i, at+1)
+					"seed %d, step %d: a container that had a child is removed when the server's clock says so",
+					i, at+1)
 			}
 		}
 	}
 }
 
-// TestCaseWithoutItsSession: a history that is made smaller may have lost the step that opens a session.
+// TestCaseWithoutItsSession: a history that is made smaller may have lost the step that opens a
+// session.
 func TestCaseWithoutItsSession(t *testing.T) {
 	c := Case{Name: "short", Steps: []Step{{Session: "A", Op: "create", Args: Args{Path: "~/a"}}}}
 	_, err := PlayOn(zkmem.New(zkmem.Options{}), &c, "/base")

@@ -29,24 +29,32 @@ func TestRecordedFileIsRead(t *testing.T) {
 // TestBadFiles: file, case, step, word, and what is allowed.
 func TestBadFiles(t *testing.T) {
 	for want, data := range map[string]string{
-		"f: the file is empty; a JSON object is expected":                                                 "",
-		"f: line 2 is not JSON: invalid character 'x' looking for beginning of object key string":         "{\n x",
-		"f: the file is not JSON: it ends in the middle":                                                  `{"format":`,
-		"f: line 1: more text follows the end of the JSON object":                                         `{} {}`,
-		`f: the file must be a JSON object, but is [1]`:                                                   `[1]`,
-		`f: the file has no field "casses"; allowed: format, about, cases`:                                `{"casses":[]}`,
-		`f: format "zkcases/2" is not known; allowed: zkcases/1`:                                          `{"format":"zkcases/2"}`,
-		`f: there are no cases: "cases" must be a list with at least one`:                                 `{"format":"zkcases/1"}`,
-		`f: field "cases" is "no", where a list belongs`:                                                  `{"format":"zkcases/1","cases":"no"}`,
-		`f: case "number 1": the case has no "name"`:                                                      `{"format":"zkcases/1","cases":[{}]}`,
-		`f: case "n": the case has no "steps"`:                                                            string(file("")),
-		`f: case "n", step 1: session "A" does not exist: its first step must be open; allowed: none yet`: string(file(`{"session":"A","op":"get"}`)),
-		`f: case "n", step 2: session "B" does not exist: its first step must be open; allowed: A`:        string(file(open + `{"session":"B","op":"get"}`)),
-		`f: case "n", step 1: the step has no "session"`:                                                  string(file(`{"op":"open"}`)),
-		`f: case "n", step 2: a step has no field "arg"; allowed: session, op, args, async, expect`:       string(file(open + `{"session":"A","op":"get","arg":{}}`)),
-		`f: case "n", step 2: args of get has no field "version"; allowed: path`:                          string(file(open + `{"session":"A","op":"get","args":{"version":1}}`)),
-		`f: case "n", step 2: field "version" is "x", where a number belongs`:                             string(file(open + `{"session":"A","op":"set","args":{"version":"x"}}`)),
-		`f: case "n", step 2: expect of get has no field "children"; allowed: error, data, stat`:          string(file(open + `{"session":"A","op":"get","expect":{"children":[]}}`)),
+		"f: the file is empty; a JSON object is expected":                                         "",
+		"f: line 2 is not JSON: invalid character 'x' looking for beginning of object key string": "{\n x",
+		"f: the file is not JSON: it ends in the middle":                                          `{"format":`,
+		"f: line 1: more text follows the end of the JSON object":                                 `{} {}`,
+		`f: the file must be a JSON object, but is [1]`:                                           `[1]`,
+		`f: the file has no field "casses"; allowed: format, about, cases`:                        `{"casses":[]}`,
+		`f: format "zkcases/2" is not known; allowed: zkcases/1`:                                  `{"format":"zkcases/2"}`,
+		`f: there are no cases: "cases" must be a list with at least one`:                         `{"format":"zkcases/1"}`,
+		`f: field "cases" is "no", where a list belongs`:                                          `{"format":"zkcases/1","cases":"no"}`,
+		`f: case "number 1": the case has no "name"`:                                              `{"format":"zkcases/1","cases":[{}]}`,
+		`f: case "n": the case has no "steps"`: string(
+			file("")),
+		`f: case "n", step 1: session "A" does not exist: its first step must be open; allowed: none yet`: string(
+			file(`{"session":"A","op":"get"}`)),
+		`f: case "n", step 2: session "B" does not exist: its first step must be open; allowed: A`: string(
+			file(open + `{"session":"B","op":"get"}`)),
+		`f: case "n", step 1: the step has no "session"`: string(
+			file(`{"op":"open"}`)),
+		`f: case "n", step 2: a step has no field "arg"; allowed: session, op, args, async, expect`: string(
+			file(open + `{"session":"A","op":"get","arg":{}}`)),
+		`f: case "n", step 2: args of get has no field "version"; allowed: path`: string(
+			file(open + `{"session":"A","op":"get","args":{"version":1}}`)),
+		`f: case "n", step 2: field "version" is "x", where a number belongs`: string(
+			file(open + `{"session":"A","op":"set","args":{"version":"x"}}`)),
+		`f: case "n", step 2: expect of get has no field "children"; allowed: error, data, stat`: string(
+			file(open + `{"session":"A","op":"get","expect":{"children":[]}}`)),
 		`f: case "n", step 2: expected stat has no field "ctime"; allowed: czxid, mzxid, pzxid, version, cversion, aversion, ephemeralOwner, dataLength, numChildren`: string(file(open + `{"session":"A","op":"get","expect":{"stat":{"ctime":1}}}`)),
 		`f: case "n", step 2: watch "w" was not set by session A; allowed: none yet`:                                                                                  string(file(open + `{"session":"A","op":"watch","args":{"watch":"w"}}`)),
 		`f: case "n", step 2: handle "h" was not started by session A; allowed: none yet`:                                                                             string(file(open + `{"session":"A","op":"await","args":{"handle":"h"}}`)),

@@ -16,7 +16,8 @@ type Result map[string]any
 type Player interface {
 	// Do carries out a step. An error means that the step could not be carried out at all.
 	Do(s *Step) (Result, error)
-	// Visible reduces an expected value to what the player can see of it, and counts what it cannot.
+	// Visible reduces an expected value to what the player can see of it, and counts what it
+	// cannot.
 	Visible(s *Step, field string, want any) (visible any, skipped int)
 }
 
@@ -30,7 +31,8 @@ type Difference struct {
 }
 
 func (d Difference) String() string {
-	return fmt.Sprintf("case %s, step %d (%s), %s: want %s, got %s", d.Case, d.Step, d.Op, d.Field, text(d.Want), text(d.Got))
+	return fmt.Sprintf("case %s, step %d (%s), %s: want %s, got %s", d.Case, d.Step, d.Op, d.Field,
+		text(d.Want), text(d.Got))
 }
 
 func text(v any) string {
@@ -102,8 +104,8 @@ func Compare(c *Case, want, got Player) (*Difference, error) {
 	return nil, nil
 }
 
-// Record plays a case and makes what the player saw the expectations, so that a history becomes a case for a file. It stops
-// at a step that cannot be carried out.
+// Record plays a case and makes what the player saw the expectations, so that a history becomes a
+// case for a file. It stops at a step that cannot be carried out.
 func Record(c *Case, p Player) error {
 	for i := range c.Steps {
 		s := &c.Steps[i]

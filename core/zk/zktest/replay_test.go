@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// TestWrongExpectationIsReported: a recorded case with one number changed fails with that number's place.
+// TestWrongExpectationIsReported: a recorded case with one number changed fails with that number's
+// place.
 func TestWrongExpectationIsReported(t *testing.T) {
 	f, err := Read("f", file(open+`
 		{"session":"A","op":"create","args":{"path":"~/a","data":"x"},"expect":{"error":null,"path":"~/b"}},
@@ -36,17 +37,40 @@ func TestWrongExpectationIsReported(t *testing.T) {
 }
 
 func TestClientPathRules(t *testing.T) {
-	for path, want := range map[string]bool{"": false, "a": false, "/": true, "/a": true, "/a/": false, "//": false, "/a//b": false,
-		"/.": false, "/..": false, "/a/.": false, "/a/./b": false, "/./x": true, "/...": true, "/.a": true, "/a.": true,
-		"/\x00": false, "/\x1f": false, "/\x7f": false, "/\u0085": false, "/\ue000": true, "/\uf000": false, "/\ufffd": false,
-		"/\uffff": true, "/😀": true, "/\xff": false} {
+	for path, want := range map[string]bool{
+		"":        false,
+		"a":       false,
+		"/":       true,
+		"/a":      true,
+		"/a/":     false,
+		"//":      false,
+		"/a//b":   false,
+		"/.":      false,
+		"/..":     false,
+		"/a/.":    false,
+		"/a/./b":  false,
+		"/./x":    true,
+		"/...":    true,
+		"/.a":     true,
+		"/a.":     true,
+		"/\x00":   false,
+		"/\x1f":   false,
+		"/\x7f":   false,
+		"/\u0085": false,
+		"/\ue000": true,
+		"/\uf000": false,
+		"/\ufffd": false,
+		"/\uffff": true,
+		"/😀":      true,
+		"/\xff":   false,
+	} {
 		assert.Equal(t, want, clientTakes(path, false), "%q", path)
 	}
 	assert.True(t, clientTakes("/a/", true), "a sequential prefix may end in a slash")
 }
 
-// TestStallAndAsync: what a stalled client sends is executed, what it would hear is lost with the connection and comes
-// again after the reconnect.
+// TestStallAndAsync: what a stalled client sends is executed, what it would hear is lost with the
+// connection and comes again after the reconnect.
 func TestStallAndAsync(t *testing.T) {
 	f, err := Read("f", file(open+`
 		{"session":"B","op":"open"},
@@ -70,7 +94,8 @@ func TestStallAndAsync(t *testing.T) {
 	assert.Equal(t, 7, o.Checked)
 }
 
-// TestRecordedHistoryIsACase: what was recorded passes, is read back from a file, and fails on a store that differs.
+// TestRecordedHistoryIsACase: what was recorded passes, is read back from a file, and fails on a
+// store that differs.
 func TestRecordedHistoryIsACase(t *testing.T) {
 	seed := Seed(7)
 	c := Random(&seed, "recorded", 60, true)

@@ -8,12 +8,12 @@ import (
 	"controllerscope/core/zk"
 )
 
-// ContainerClock tags cases that need a server that soon looks for containers to remove. A Store that leaves that to a real
-// server's clock does not play them here.
+// ContainerClock tags cases that need a server that soon looks for containers to remove. A Store
+// that leaves that to a real server's clock does not play them here.
 const ContainerClock = "container-clock"
 
-// Run plays every case, recorded or found, on a Store of its own and reports each difference as a failure. Expected values
-// that only a real client knows (session states) are skipped and counted.
+// Run plays every case, recorded or found, on a Store of its own and reports each difference as a
+// failure. Expected values that only a real client knows (session states) are skipped and counted.
 func Run(t *testing.T, newStore func() zk.Store) {
 	t.Helper()
 	passed, checked, skipped := 0, 0, 0

@@ -2,8 +2,9 @@ package zktest
 
 import "slices"
 
-// Shrink makes a failing case smaller: it drops runs of steps, long ones first, as long as the case still fails, until no
-// single step can go and no two together. fails may be given a case that cannot be played; that is not failing.
+// Shrink makes a failing case smaller: it drops runs of steps, long ones first, as long as the case
+// still fails, until no single step can go and no two together. fails may be given a case that
+// cannot be played; that is not failing.
 func Shrink(c Case, fails func(*Case) bool) Case {
 	for size := max(1, len(c.Steps)/2); size > 0; {
 		dropped := false

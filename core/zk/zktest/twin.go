@@ -7,8 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Twin is a Store that gives every request to two and compares all they answer: results, effects and their order. The
-// first difference is the error of the request that showed it.
+// Twin is a Store that gives every request to two and compares all they answer: results, effects
+// and their order. The first difference is the error of the request that showed it.
 type Twin struct {
 	One, Other zk.Store
 	Requests   int // compared so far

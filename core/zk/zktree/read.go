@@ -58,7 +58,8 @@ func Read(file, text string) (Tree, error) {
 	for i, n := range r.tree {
 		if n.Creates < r.children[i] {
 			r.line = r.lines[i]
-			return nil, r.fail("%s has %d children, so creates=%d cannot be: it counts all that were ever made", n.Path, r.children[i], n.Creates)
+			return nil, r.fail("%s has %d children, so creates=%d cannot be: it counts all that were ever made",
+				n.Path, r.children[i], n.Creates)
 		}
 	}
 	r.tree.Sort()
@@ -104,7 +105,8 @@ func word(line string) (path, rest string, err error) {
 	return path, strings.TrimPrefix(line[len(quoted):], " "), nil
 }
 
-// mostCreates is the largest count that a Stat can show: its Cversion holds twice the count in 32 bits.
+// mostCreates is the largest count that a Stat can show: its Cversion holds twice the count in 32
+// bits.
 const mostCreates = math.MaxInt32 / 2
 
 // field reads the next KEY=VALUE.
@@ -144,7 +146,9 @@ func (r *reader) field(n *zk.Plant, text string) (key, rest string, err error) {
 		}
 		n.Owner = zk.SessionID(id)
 	default:
-		return "", "", fmt.Errorf("%q is not known here; a node has version=, creates=, owner= and last data= or quoted=", clip(text))
+		return "", "",
+			fmt.Errorf("%q is not known here; a node has version=, creates=, owner= and last data= or quoted=",
+				clip(text))
 	}
 	return key, rest, nil
 }

@@ -44,8 +44,8 @@ func planted(t *testing.T, tree Tree) *zkmem.Store {
 	return s
 }
 
-// TestPlanted: the emulator shows the tree as it was, and goes on from there: the next sequence name follows, the Cversion
-// is 2 × creates − children, the owner's end deletes its node.
+// TestPlanted: the emulator shows the tree as it was, and goes on from there: the next sequence
+// name follows, the Cversion is 2 × creates − children, the owner's end deletes its node.
 func TestPlanted(t *testing.T) {
 	tree, err := Read("small", small)
 	require.NoError(t, err)
@@ -69,7 +69,8 @@ func TestPlanted(t *testing.T) {
 func TestPlantRefuses(t *testing.T) {
 	for name, nodes := range map[string]Tree{
 		"no parent": {{Path: "/a/b"}}, "twice": {{Path: "/a"}, {Path: "/a"}}, "no path": {{Path: "a"}},
-		"below an ephemeral": {{Path: "/a", Owner: 1, Creates: 1}, {Path: "/a/b"}}, "creates": {{Path: "/a"}, {Path: "/a/b"}},
+		"below an ephemeral": {{Path: "/a", Owner: 1, Creates: 1}, {Path: "/a/b"}},
+		"creates":            {{Path: "/a"}, {Path: "/a/b"}},
 	} {
 		assert.ErrorIs(t, zkmem.New(zkmem.Options{}).Plant(0, nodes), zkmem.ErrPlanted, name)
 	}
@@ -82,20 +83,21 @@ func TestBadText(t *testing.T) {
 		"zktree/1\na":                         `t:2: version=N and creates=N are both needed, none below 0`,
 		"zktree/1\na version=0 creates=0":     `t:2: "a" is not a path; paths begin with a slash`,
 		"zktree/1\n/a//b version=0 creates=0": `t:2: "/a//b" is not a path: no name in it may be empty, . or ..`,
-		"zktree/1\n\"/a\\u0001\" version=0 creates=0":                                   `t:2: "/a\x01" is not a path: ZooKeeper does not allow the character '\x01'`,
-		"zktree/1\n\"/a version=0 creates=0":                                            `t:2: "\"/a version=0 creates=0" begins with a quote that does not end`,
-		"zktree/1\n/a version=x creates=0":                                              `t:2: version=x is not a number from 0 to 2147483647`,
-		"zktree/1\n/a version=0 creates=-1":                                             `t:2: creates=-1 is not a number from 0 to 1073741823`,
-		"zktree/1\n/a version=0 creates=0 owner=me":                                     `t:2: owner=me is not the id of a session, such as 0x100000000000001`,
-		"zktree/1\n/a version=0 creates=0 colour=red":                                   `t:2: "colour=red" is not known here; a node has version=, creates=, owner= and last data= or quoted=`,
-		"zktree/1\n/a version=0 creates=0 quoted=x":                                     `t:2: "x" is not a quoted string to the end of the line`,
-		"zktree/1\n/a version=0 creates=0\n/a version=0 creates=0":                      `t:3: /a stands twice`,
-		"zktree/1\n/a version=0 creates=0\n/ version=0 creates=1":                       `t:3: the root, /, must stand before all others and is nobody's ephemeral`,
-		"zktree/1\n/a/b version=0 creates=0":                                            `t:2: /a/b has no parent here; /a must stand before it`,
-		"zktree/1\n/a version=0 creates=1 owner=0x1\n/a/b version=0 creates=0":          `t:3: /a/b cannot be: its parent is ephemeral, and those have no children`,
-		"zktree/1\n# x\n/a version=0 creates=0\n/a/b version=0 creates=0":               `t:3: /a has 1 children, so creates=0 cannot be: it counts all that were ever made`,
-		"zktree/1\n/zookeeper/quota version=0 creates=0":                                `t:2: /zookeeper/quota belongs to ZooKeeper itself and cannot be part of a tree`,
-		"zktree/1\n/" + strings.Repeat("a", 80) + "/ version=0 creates=0 data=" + "x y": `t:2: "/` + strings.Repeat("a", 59) + `…" is not a path: no name in it may be empty, . or ..`,
+		"zktree/1\n\"/a\\u0001\" version=0 creates=0":                          `t:2: "/a\x01" is not a path: ZooKeeper does not allow the character '\x01'`,
+		"zktree/1\n\"/a version=0 creates=0":                                   `t:2: "\"/a version=0 creates=0" begins with a quote that does not end`,
+		"zktree/1\n/a version=x creates=0":                                     `t:2: version=x is not a number from 0 to 2147483647`,
+		"zktree/1\n/a version=0 creates=-1":                                    `t:2: creates=-1 is not a number from 0 to 1073741823`,
+		"zktree/1\n/a version=0 creates=0 owner=me":                            `t:2: owner=me is not the id of a session, such as 0x100000000000001`,
+		"zktree/1\n/a version=0 creates=0 colour=red":                          `t:2: "colour=red" is not known here; a node has version=, creates=, owner= and last data= or quoted=`,
+		"zktree/1\n/a version=0 creates=0 quoted=x":                            `t:2: "x" is not a quoted string to the end of the line`,
+		"zktree/1\n/a version=0 creates=0\n/a version=0 creates=0":             `t:3: /a stands twice`,
+		"zktree/1\n/a version=0 creates=0\n/ version=0 creates=1":              `t:3: the root, /, must stand before all others and is nobody's ephemeral`,
+		"zktree/1\n/a/b version=0 creates=0":                                   `t:2: /a/b has no parent here; /a must stand before it`,
+		"zktree/1\n/a version=0 creates=1 owner=0x1\n/a/b version=0 creates=0": `t:3: /a/b cannot be: its parent is ephemeral, and those have no children`,
+		"zktree/1\n# x\n/a version=0 creates=0\n/a/b version=0 creates=0":      `t:3: /a has 1 children, so creates=0 cannot be: it counts all that were ever made`,
+		"zktree/1\n/zookeeper/quota version=0 creates=0":                       `t:2: /zookeeper/quota belongs to ZooKeeper itself and cannot be part of a tree`,
+		"zktree/1\n/" + strings.Repeat("a", 80) + "/ version=0 creates=0 data=" + "x y": `t:2: "/` +
+			strings.Repeat("a", 59) + `…" is not a path: no name in it may be empty, . or ..`,
 	} {
 		_, err := Read("t", text)
 		assert.EqualError(t, err, want, text)
@@ -104,7 +106,15 @@ func TestBadText(t *testing.T) {
 
 // TestOrder: a node's children follow it at once, whatever else begins with its name.
 func TestOrder(t *testing.T) {
-	tree := Tree{{Path: "/a-b"}, {Path: "/a/z"}, {Path: "/a"}, {Path: "/"}, {Path: "/a.b"}, {Path: "/a/b/c"}, {Path: "/a/b"}}
+	tree := Tree{
+		{Path: "/a-b"},
+		{Path: "/a/z"},
+		{Path: "/a"},
+		{Path: "/"},
+		{Path: "/a.b"},
+		{Path: "/a/b/c"},
+		{Path: "/a/b"},
+	}
 	tree.Sort()
 	var paths []string
 	for _, n := range tree {
@@ -113,7 +123,8 @@ func TestOrder(t *testing.T) {
 	assert.Equal(t, []string{"/", "/a", "/a/b", "/a/b/c", "/a/z", "/a-b", "/a.b"}, paths)
 }
 
-// FuzzRead: any text is refused in a sentence, or is a tree that can be planted and comes back as the same text.
+// FuzzRead: any text is refused in a sentence, or is a tree that can be planted and comes back as
+// the same text.
 func FuzzRead(f *testing.F) {
 	f.Add(small)
 	f.Add("zktree/1\n\"/\\\"\" version=0 creates=0 quoted=\" \"\n/b version=1 creates=9 owner=1 data= x \n")

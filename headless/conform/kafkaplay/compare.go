@@ -43,7 +43,14 @@ func (c *comparison) skip(reason Skip, n int) {
 const most = 12
 
 func (c *comparison) differ(path, want, got string) {
-	c.failures = append(c.failures, Failure{Recording: c.rec.Name, Step: c.number, Do: c.step.Do, Path: path, Want: want, Got: got})
+	c.failures = append(c.failures, Failure{
+		Recording: c.rec.Name,
+		Step:      c.number,
+		Do:        c.step.Do,
+		Path:      path,
+		Want:      want,
+		Got:       got,
+	})
 }
 
 func (c *comparison) same(path string, want, got any) {
@@ -78,7 +85,13 @@ func (c *comparison) all(now map[string]znode) {
 	for _, part := range []struct {
 		name Part
 		f    func()
-	}{{Gauges, c.gauges}, {Znodes, func() { c.znodes(now) }}, {Transitions, c.transitions}, {Requests, c.requests}, {Zk, c.conversations}} {
+	}{
+		{Gauges, c.gauges},
+		{Znodes, func() { c.znodes(now) }},
+		{Transitions, c.transitions},
+		{Requests, c.requests},
+		{Zk, c.conversations},
+	} {
 		if c.opts.has(part.name) {
 			before := len(c.failures)
 			part.f()
@@ -92,11 +105,12 @@ func (c *comparison) all(now map[string]znode) {
 
 // startsDrift reports whether two or more topics are being deleted in the step.
 func (s *Step) startsDrift() bool {
-	return s.Metrics["TopicsToDeleteCount"] > 1 || strings.HasPrefix(s.Do, "topic delete ") && strings.Count(s.Do, " ") > 2
+	return s.Metrics["TopicsToDeleteCount"] > 1 || strings.HasPrefix(s.Do, "topic delete ") &&
+		strings.Count(s.Do, " ") > 2
 }
 
-// gauges compares the metrics of the active controller. PreferredReplicaImbalanceCount is free while two or more topics
-// are being deleted, and afterwards (rule 1: a race in 2.8.2 itself).
+// gauges compares the metrics of the active controller. PreferredReplicaImbalanceCount is free
+// while two or more topics are being deleted, and afterwards (rule 1: a race in 2.8.2 itself).
 func (c *comparison) gauges() {
 	if c.step.Metrics == nil {
 		return
@@ -126,7 +140,8 @@ func (c *comparison) change(now map[string]znode) (set map[string]object, delete
 	set = map[string]object{}
 	for path, n := range now {
 		old, had := c.before[path]
-		if had && old.stat.Czxid == n.stat.Czxid && old.stat.Version == n.stat.Version && string(old.data) == string(n.data) {
+		if had && old.stat.Czxid == n.stat.Czxid && old.stat.Version == n.stat.Version &&
+			string(old.data) == string(n.data) {
 			continue
 		}
 		set[path] = c.znode(path, n, had && old.stat.Czxid != n.stat.Czxid)

@@ -10,10 +10,10 @@ import (
 	"controllerscope/core/request"
 )
 
-// requests compares, per sender and recipient, the sequence of control requests with their answers. Requests to a
-// registration that ended in this step may be missing, unanswered or sent twice (rule 10); so may those to a broker that
-// crashed and whose session lives on, as nobody takes its connections. Below protocol 2.2 requests do not name the registration,
-// so all to that broker may.
+// requests compares, per sender and recipient, the sequence of control requests with their answers.
+// Requests to a registration that ended in this step may be missing, unanswered or sent twice (rule
+// 10); so may those to a broker that crashed and whose session lives on, as nobody takes its
+// connections. Below protocol 2.2 requests do not name the registration, so all to that broker may.
 func (c *comparison) requests() {
 	want, got := c.sent()
 	ending := func(r *sentRequest) bool {
@@ -52,8 +52,8 @@ func filter(list []*sentRequest, pass func(*sentRequest) bool) (out []*sentReque
 	return out
 }
 
-// dying compares what was sent to a registration that ended: without repetitions, what one side has more may be missing on
-// the other.
+// dying compares what was sent to a registration that ended: without repetitions, what one side has
+// more may be missing on the other.
 func (c *comparison) dying(lane string, want, got []*sentRequest) {
 	w, g := distinct(want), distinct(got)
 	if !within(w, g) && !within(g, w) {
@@ -61,7 +61,9 @@ func (c *comparison) dying(lane string, want, got []*sentRequest) {
 		return
 	}
 	c.skip(SkipDyingRequest, max(len(w)-len(g), len(g)-len(w)))
-	c.skip(SkipDyingResponse, len(filter(want, func(r *sentRequest) bool { return r.answer["response"] != unanswered })))
+	c.skip(SkipDyingResponse, len(filter(want, func(r *sentRequest) bool {
+		return r.answer["response"] != unanswered
+	})))
 }
 
 // distinct are the requests, each retry taken as the one before it.
@@ -97,9 +99,10 @@ func (c *comparison) sent() (want, got map[string][]*sentRequest) {
 	return want, got
 }
 
-// toControllers compares the requests of brokers to controllers. NOT_CONTROLLER is answered to a retry after a change of
-// controllers, and left out (rule 8); so is what a broker sent with the epoch of a registration that had ended, if it was
-// sent again and dealt with: how often is a matter of speed.
+// toControllers compares the requests of brokers to controllers. NOT_CONTROLLER is answered to a
+// retry after a change of controllers, and left out (rule 8); so is what a broker sent with the
+// epoch of a registration that had ended, if it was sent again and dealt with: how often is a
+// matter of speed.
 func (c *comparison) toControllers() {
 	var all []*sentRequest
 	for i, o := range c.step.ToController {
@@ -133,11 +136,15 @@ func (c *comparison) settled(all []*sentRequest) map[string][]*sentRequest {
 	return out
 }
 
-// isPartOf reports whether a later AlterIsr of the same broker proposes the same again and was dealt with.
+// isPartOf reports whether a later AlterIsr of the same broker proposes the same again and was
+// dealt with.
 func (r *sentRequest) isPartOf(later *sentRequest) bool {
 	again := sortedTexts(later.shown["partitions"])
-	return r.from == later.from && r.shown["kind"] == (request.AlterIsr{}).Kind() && later.answer["response"] == kafka.NONE.Error() &&
-		!slices.ContainsFunc(sortedTexts(r.shown["partitions"]), func(p string) bool { return !slices.Contains(again, p) })
+	return r.from == later.from && r.shown["kind"] == (request.AlterIsr{}).Kind() &&
+		later.answer["response"] == kafka.NONE.Error() &&
+		!slices.ContainsFunc(sortedTexts(r.shown["partitions"]), func(p string) bool {
+			return !slices.Contains(again, p)
+		})
 }
 
 func (c *comparison) lane(lane string, want, got []*sentRequest) {
@@ -182,16 +189,17 @@ var answerParts = []string{"partitionResponses", "remaining"}
 
 // sameAnswer reports whether two requests were answered alike.
 func (r *sentRequest) sameAnswer(s *sentRequest) bool {
-	return canon(r.answer["response"]) == canon(s.answer["response"]) && !slices.ContainsFunc(answerParts, func(part string) bool {
-		return !slices.Equal(sortedTexts(r.answer[part]), sortedTexts(s.answer[part]))
-	})
+	return canon(r.answer["response"]) == canon(s.answer["response"]) &&
+		!slices.ContainsFunc(answerParts, func(part string) bool {
+			return !slices.Equal(sortedTexts(r.answer[part]), sortedTexts(s.answer[part]))
+		})
 }
 
 func (r *sentRequest) lane() string { return r.from + "→" + r.to }
 
-// text is everything of a request that is compared. Partitions have an order (FORMAT.md, Orders); live brokers and leaders
-// come out of hash sets of objects, whose order changes from run to run, and are compared as sets; so are the partitions of
-// AlterIsr, which is an input (rule 8).
+// text is everything of a request that is compared. Partitions have an order (FORMAT.md, Orders);
+// live brokers and leaders come out of hash sets of objects, whose order changes from run to run,
+// and are compared as sets; so are the partitions of AlterIsr, which is an input (rule 8).
 func (r *sentRequest) text() string {
 	o := object{}
 	for k, v := range r.shown {
@@ -220,12 +228,20 @@ func sortedTexts(v any) []string {
 	return out
 }
 
-// idsSince are the versions since which a request carries topic ids, and its type. Older ones say nothing of them.
+// idsSince are the versions since which a request carries topic ids, and its type. Older ones say
+// nothing of them.
 var idsSince = map[string]int{"LeaderAndIsr": 5, "UpdateMetadata": 7}
 
-// recordedRequest is a request of the recording in the form of ours: a version without topic ids has the zero id.
+// recordedRequest is a request of the recording in the form of ours: a version without topic ids
+// has the zero id.
 func recordedRequest(o object) *sentRequest {
-	r := &sentRequest{from: by(o["from"]), to: by(o["to"]), epoch: by(o["brokerEpoch"]), shown: object{}, answer: object{}}
+	r := &sentRequest{
+		from:   by(o["from"]),
+		to:     by(o["to"]),
+		epoch:  by(o["brokerEpoch"]),
+		shown:  object{},
+		answer: object{},
+	}
 	for k, v := range o {
 		switch k {
 		case "from", "to", "version":
@@ -247,7 +263,8 @@ func recordedRequest(o object) *sentRequest {
 	return r
 }
 
-// fieldsSince are what a request says of a partition since a version of it, with what its absence amounts to.
+// fieldsSince are what a request says of a partition since a version of it, with what its absence
+// amounts to.
 var fieldsSince = map[string][]struct {
 	version int
 	field   string

@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// conversations compares the sequence of every lane. Requests that were in flight together are a set (rule 5). After a
-// failover a loser looks at /controller sooner or later, and once or twice more or less (rule 11).
+// conversations compares the sequence of every lane. Requests that were in flight together are a
+// set (rule 5). After a failover a loser looks at /controller sooner or later, and once or twice
+// more or less (rule 11).
 func (c *comparison) conversations() {
 	want, got := recorded(c.step.Zk), c.listener.said
 	keys := []laneKey{}
@@ -23,15 +24,18 @@ func (c *comparison) conversations() {
 			c.alignAPIReads(got, want, k.by)
 		}
 	}
-	slices.SortFunc(keys, func(a, b laneKey) int { return cmp.Or(strings.Compare(a.by, b.by), strings.Compare(a.lane, b.lane)) })
+	slices.SortFunc(keys, func(a, b laneKey) int {
+		return cmp.Or(strings.Compare(a.by, b.by), strings.Compare(a.lane, b.lane))
+	})
 	for _, k := range slices.Compact(keys) {
 		c.conversation(k, want[k], got[k])
 	}
 }
 
-// alignAPIReads takes out reads of a topic znode that an API handler made: at the controller it carries the watch flag, and
-// so stands in the main lane, when the controller had registered its handler by then, which is a race (rule 7). Whatever a
-// has more of in its main lane and b in its api lane is the same read.
+// alignAPIReads takes out reads of a topic znode that an API handler made: at the controller it
+// carries the watch flag, and so stands in the main lane, when the controller had registered its
+// handler by then, which is a race (rule 7). Whatever a has more of in its main lane and b in its
+// api lane is the same read.
 func (c *comparison) alignAPIReads(a, b conversations, by string) {
 	main, api := laneKey{by, mainLane}, laneKey{by, "api"}
 	for _, e := range slices.Clone(b[api]) {
@@ -95,8 +99,9 @@ func (c *comparison) conversation(k laneKey, want, got []*entry) {
 	}
 }
 
-// looksFreely reports whether two conversations of a loser differ in its looks at /controller as rule 11 allows: in a step
-// in which /controller went or came, by at most two pairs of exists and get.
+// looksFreely reports whether two conversations of a loser differ in its looks at /controller as
+// rule 11 allows: in a step in which /controller went or came, by at most two pairs of exists and
+// get.
 func (c *comparison) looksFreely(want, got []*entry) bool {
 	isElection := func(e *entry) bool { return e.event && e.shown.text("path") == "/controller" }
 	looks := func(list []*entry) int { return len(requestsOf(list)) - len(requestsOf(withoutLooks(list))) }

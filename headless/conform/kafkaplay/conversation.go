@@ -101,8 +101,9 @@ var (
 	deleteTopic = regexp.MustCompile(`^/admin/delete_topics/[^/]+$`)
 )
 
-// laneOf is the recorder's guess which thread of a broker sent a request (laneOf in its recorder.go): path, operation and
-// watch flag tell the threads apart. early: the session has not registered the broker yet.
+// laneOf is the recorder's guess which thread of a broker sent a request (laneOf in its
+// recorder.go): path, operation and watch flag tell the threads apart. early: the session has not
+// registered the broker yet.
 func laneOf(op, path string, watch, early bool) string {
 	writes := op == "create" || op == "set" || op == "exists"
 	switch {
@@ -110,7 +111,8 @@ func laneOf(op, path string, watch, early bool) string {
 		return "feature"
 	case early:
 		return "startup"
-	case path == "/latest_producer_id_block", path == "/brokers/topics/__consumer_offsets", path == "/brokers/topics/__transaction_state",
+	case path == "/latest_producer_id_block", path == "/brokers/topics/__consumer_offsets",
+		path == "/brokers/topics/__transaction_state",
 		op == "children" && configType.MatchString(path):
 		return "startup"
 	case op == "event" && strings.HasPrefix(path, "/config/"),
@@ -130,7 +132,13 @@ func laneOf(op, path string, watch, early bool) string {
 
 // showWatches is a setWatches request; each kind of watch is a set.
 func showWatches(watches []zk.Watch) object {
-	o := object{"op": "setWatches", "err": "OK", "data_watches": []any{}, "exists_watches": []any{}, "child_watches": []any{}}
+	o := object{
+		"op":             "setWatches",
+		"err":            "OK",
+		"data_watches":   []any{},
+		"exists_watches": []any{},
+		"child_watches":  []any{},
+	}
 	for _, x := range watches {
 		kind := "data_watches"
 		switch {

@@ -72,8 +72,9 @@ func withoutData(op zk.Op) zk.Op {
 	return op
 }
 
-// ends judges whether a session expires now. It is ZooKeeper that ends the session of a process that ended or stands still for
-// too long; while others go on trying to reach it there is no quiet that would tell when.
+// ends judges whether a session expires now. It is ZooKeeper that ends the session of a process
+// that ended or stands still for too long; while others go on trying to reach it there is no quiet
+// that would tell when.
 func (g *guide) ends(c *sim.Choice) fit {
 	client := strings.TrimPrefix(c.What, "session of ")
 	since, silent := g.silent[c.ID()]
@@ -89,7 +90,8 @@ func (g *guide) ends(c *sim.Choice) fit {
 	return held
 }
 
-// leaves reports whether a process that shuts down has asked the controller as often as it did in the recording.
+// leaves reports whether a process that shuts down has asked the controller as often as it did in
+// the recording.
 func (g *guide) leaves(client string) bool {
 	asked := 0
 	for _, r := range g.listener.toController {
@@ -100,8 +102,9 @@ func (g *guide) leaves(client string) bool {
 	return asked >= g.shutdowns[client]
 }
 
-// closes judges whether a process that shuts down goes on to close its session now: not before it has sent what it had to
-// send, and where its process ended by itself, in the step where that was recorded, after what it said before.
+// closes judges whether a process that shuts down goes on to close its session now: not before it
+// has sent what it had to send, and where its process ended by itself, in the step where that was
+// recorded, after what it said before.
 func (g *guide) closes(client string) fit {
 	if g.sends(client) {
 		return wrongMoment
@@ -120,7 +123,8 @@ func (g *guide) closes(client string) fit {
 	return notByItself
 }
 
-// withheld reports whether an answer did not come before the end of the recorded step, while the recipient lives.
+// withheld reports whether an answer did not come before the end of the recorded step, while the
+// recipient lives.
 func (g *guide) withheld(c *sim.Choice) bool {
 	lane, _, _ := strings.Cut(strings.TrimPrefix(c.ID(), "answer."), "#")
 	_, id, _ := strings.Cut(c.What, " ")
@@ -135,8 +139,8 @@ func (g *guide) withheld(c *sim.Choice) bool {
 // unanswered is what a recording has in the place of an answer that came after the step or never.
 const unanswered = "none"
 
-// sends reports whether a controller that shuts down has control requests to send yet: in a real process they leave while
-// the rest of it is still being closed.
+// sends reports whether a controller that shuts down has control requests to send yet: in a real
+// process they leave while the rest of it is still being closed.
 func (g *guide) sends(client string) bool {
 	sent, recorded := 0, 0
 	for _, r := range g.listener.reqs {
@@ -200,7 +204,8 @@ func (g *guide) lowest() int {
 	return low
 }
 
-// batchRank is the smallest rank among the writes in flight together with e: inside a batch they have no order.
+// batchRank is the smallest rank among the writes in flight together with e: inside a batch they
+// have no order.
 func (g *guide) batchRank(k laneKey, e *entry) int {
 	low := e.w
 	for _, x := range g.want[k] {
@@ -211,7 +216,8 @@ func (g *guide) batchRank(k laneKey, e *entry) int {
 	return low
 }
 
-// waits reports whether a watch event was recorded before the answer to e that has not been fired yet.
+// waits reports whether a watch event was recorded before the answer to e that has not been fired
+// yet.
 func (g *guide) waits(k laneKey, e *entry) bool {
 	place := 0
 	for _, x := range g.want[k] {
@@ -233,7 +239,8 @@ func (g *guide) waits(k laneKey, e *entry) bool {
 // firedBy reports whether the write e causes the event x itself.
 func firedBy(x, e *entry) bool { return e.w > 0 && strings.Contains(e.key, x.shown.text("path")) }
 
-// fires reports whether a write would now send a watch event to a conversation that is not there yet.
+// fires reports whether a write would now send a watch event to a conversation that is not there
+// yet.
 func (g *guide) fires(op zk.Op) bool {
 	for k, list := range g.want {
 		for _, x := range list {

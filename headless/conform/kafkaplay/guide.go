@@ -11,10 +11,11 @@ import (
 	"controllerscope/core/zk"
 )
 
-// The guide decides which of the pending choices of our world happens next, so that the step goes as the recorded one did:
-// a request reaches ZooKeeper where the tree gives its recorded answer, writes in the order of their ranks, a watch event
-// at the place in the conversation where it was recorded. Where nothing fits, what fits best happens, and the comparison
-// shows the difference. Sessions never expire by themselves: in recordings they end by a line.
+// The guide decides which of the pending choices of our world happens next, so that the step goes
+// as the recorded one did: a request reaches ZooKeeper where the tree gives its recorded answer,
+// writes in the order of their ranks, a watch event at the place in the conversation where it was
+// recorded. Where nothing fits, what fits best happens, and the comparison shows the difference.
+// Sessions never expire by themselves: in recordings they end by a line.
 
 // quietMS ends a step: so long, in virtual ms, no message moved. It is the recorder's own measure.
 const quietMS = 1200
@@ -29,12 +30,13 @@ const sessionMS = 30_000
 const restless = 20_000
 
 type guide struct {
-	world     *sim.World
-	tap       *tap
-	listener  *listener
-	doc       *trace.Document         // what the processes believe
-	launched  map[kafka.BrokerID]bool // the player's
-	silent    map[string]int64        // since when, in virtual ms, the process of a session is no more, by the id of its expiry
+	world    *sim.World
+	tap      *tap
+	listener *listener
+	doc      *trace.Document         // what the processes believe
+	launched map[kafka.BrokerID]bool // the player's
+	// since when, in virtual ms, the process of a session is no more, by the id of its expiry
+	silent    map[string]int64
 	want      conversations
 	requests  map[string][]*sentRequest // the recorded control requests of the step, by sender and recipient
 	shutdowns map[string]int            // recorded ControlledShutdown requests of the step, by sender
@@ -42,12 +44,14 @@ type guide struct {
 	scripted  map[int]bool              // see scriptedRequests
 	work      int                       // see DefaultBudget
 	window    int64                     // so long, in virtual ms, the step goes on without a message
-	deadline  int64                     // virtual time at which the recorder stops waiting for the end of the step, 0 while a line is carried out
-	moved     int64                     // virtual time of the last message
-	patient   bool                      // only what fits happens: the line is not over
-	hints     hints                     // what the search found out about the step
-	trail     trail
-	failed    bool // the step did not come to rest
+	// virtual time at which the recorder stops waiting for the end of the step, 0 while a line is
+	// carried out
+	deadline int64
+	moved    int64 // virtual time of the last message
+	patient  bool  // only what fits happens: the line is not over
+	hints    hints // what the search found out about the step
+	trail    trail
+	failed   bool // the step did not come to rest
 }
 
 // expect begins a group of steps, of which only the last is settled.
@@ -97,7 +101,8 @@ func (g *guide) runPatiently(ms int64, stop func() bool) {
 	g.patient, g.window = false, quietMS
 }
 
-// before lets happen what comes before a line: nothing, unless the search found out that something does.
+// before lets happen what comes before a line: nothing, unless the search found out that something
+// does.
 func (g *guide) before(line int) {
 	taken := 0
 	enough := func() bool { return g.hints.ahead[line] != everything && taken == g.hints.ahead[line] }
@@ -146,8 +151,8 @@ func (g *guide) next() bool {
 	return true
 }
 
-// late is a timer that fires after a quiet that is longer than the one that ends a step, because something was recorded that
-// has not happened yet.
+// late is a timer that fires after a quiet that is longer than the one that ends a step, because
+// something was recorded that has not happened yet.
 func (g *guide) late(choices []*sim.Choice) *sim.Choice {
 	if g.deadline == 0 || !g.expects() {
 		return nil
@@ -162,7 +167,8 @@ func (g *guide) expires(client string) bool {
 	}
 	for _, list := range g.want {
 		if slices.ContainsFunc(list, func(e *entry) bool {
-			return !e.matched && e.shown.text("event") == zk.NodeDeleted.String() && g.owner(e.shown.text("path")) == client
+			return !e.matched && e.shown.text("event") == zk.NodeDeleted.String() &&
+				g.owner(e.shown.text("path")) == client
 		}) {
 			return true
 		}
@@ -170,7 +176,8 @@ func (g *guide) expires(client string) bool {
 	return false
 }
 
-// comesBack is how ZooKeeper answered a broker that asked to resume its session in the step, "" when it did not ask.
+// comesBack is how ZooKeeper answered a broker that asked to resume its session in the step, ""
+// when it did not ask.
 func (g *guide) comesBack(client string) string {
 	for _, e := range g.want[laneKey{client, mainLane}] {
 		if e.connect && e.shown.text("session") == "resume" {
@@ -249,15 +256,17 @@ func (g *guide) match(k laneKey, e *entry) {
 	}
 }
 
-// answered holds an answer to a control request against the recorded one: one that differs says that something came in
-// another order before it.
+// answered holds an answer to a control request against the recorded one: one that differs says
+// that something came in another order before it.
 func (g *guide) answered(s *sentRequest) {
-	if r := g.counterpart(s); r != nil && r.text() == s.text() && r.answer["response"] != unanswered && !r.sameAnswer(s) {
+	if r := g.counterpart(s); r != nil && r.text() == s.text() && r.answer["response"] != unanswered &&
+		!r.sameAnswer(s) {
 		g.trail.strayed = true
 	}
 }
 
-// counterpart is the recorded control request at the place of ours, nil when there is none, or ours is of an earlier step.
+// counterpart is the recorded control request at the place of ours, nil when there is none, or ours
+// is of an earlier step.
 func (g *guide) counterpart(s *sentRequest) *sentRequest {
 	list, place := g.requests[s.lane()], 0
 	for _, r := range g.listener.reqs {
@@ -274,7 +283,8 @@ func (g *guide) counterpart(s *sentRequest) *sentRequest {
 	return nil
 }
 
-// find is the recorded entry that a request or event of ours is: the first unmatched one of its lane, or of its batch.
+// find is the recorded entry that a request or event of ours is: the first unmatched one of its
+// lane, or of its batch.
 func (g *guide) find(k laneKey, key string, event bool) *entry {
 	first := -1
 	for _, e := range g.want[k] {

@@ -12,8 +12,9 @@ import (
 	"controllerscope/core/zkdata"
 )
 
-// isrInput is what a leader of the recording decided on (FORMAT.md, rule 8): new ISRs, proposed in one AlterIsr or, below
-// protocol 2.7-IV2, written by the leader itself; or, without items, the announcement of what it wrote.
+// isrInput is what a leader of the recording decided on (FORMAT.md, rule 8): new ISRs, proposed in
+// one AlterIsr or, below protocol 2.7-IV2, written by the leader itself; or, without items, the
+// announcement of what it wrote.
 type isrInput struct {
 	from  kafka.BrokerID
 	epoch string // its broker epoch
@@ -30,7 +31,8 @@ func isrInputs(s *Step, want conversations, scripted map[int]bool) []isrInput {
 	out := leaderWrites(want)
 	for i, o := range s.ToController {
 		var r alterIsr
-		if json.Unmarshal([]byte(canon(o)), &r) != nil || r.Kind != "AlterIsr" || r.Response != kafka.NONE.Error() || scripted[i] {
+		if json.Unmarshal([]byte(canon(o)), &r) != nil || r.Kind != "AlterIsr" ||
+			r.Response != kafka.NONE.Error() || scripted[i] {
 			continue
 		}
 		in := isrInput{from: r.From, epoch: by(r.BrokerEpoch), rank: rankOf(want, r)}
@@ -42,8 +44,12 @@ func isrInputs(s *Step, want conversations, scripted map[int]bool) []isrInput {
 			in.old = in.old && p.Error == kafka.FENCED_LEADER_EPOCH.Error()
 		}
 		for _, p := range r.Partitions {
-			in.items = append(in.items, request.AlterIsrPartition{TopicPartition: kafka.TopicPartition{Topic: p.Topic, Partition: p.Partition},
-				LeaderEpoch: p.LeaderEpoch, ISR: p.NewIsr, ZkVersion: p.ZkVersion})
+			in.items = append(in.items, request.AlterIsrPartition{
+				TopicPartition: kafka.TopicPartition{Topic: p.Topic, Partition: p.Partition},
+				LeaderEpoch:    p.LeaderEpoch,
+				ISR:            p.NewIsr,
+				ZkVersion:      p.ZkVersion,
+			})
 		}
 		out = append(out, in)
 	}
@@ -62,8 +68,8 @@ func (in isrInput) place() int {
 // silent reports whether nothing in the conversations with ZooKeeper says when a proposal was made.
 func (in isrInput) silent() bool { return in.rank == 0 && in.tried == nil }
 
-// sooner has inputs come earlier, as the search found out, by number: one that wrote something so many writes, a silent one
-// so many places. It also says by how much each could be.
+// sooner has inputs come earlier, as the search found out, by number: one that wrote something so
+// many writes, a silent one so many places. It also says by how much each could be.
 func sooner(list []isrInput, by map[int]int) (moved []isrInput, most []int) {
 	moved = list
 	first := slices.IndexFunc(list, isrInput.silent)
@@ -152,7 +158,8 @@ func writesISR(e *entry, r alterIsr) bool {
 		data, _ := o["data"].(map[string]any)
 		for _, p := range r.Partitions {
 			path := "/brokers/topics/" + p.Topic + "/partitions/" + canon(p.Partition) + "/state"
-			if o["op"] == "set" && o["path"] == path && canon(o["version"]) == canon(p.ZkVersion) && canon(data["isr"]) == canon(p.NewIsr) {
+			if o["op"] == "set" && o["path"] == path && canon(o["version"]) == canon(p.ZkVersion) &&
+				canon(data["isr"]) == canon(p.NewIsr) {
 				return true
 			}
 		}
@@ -160,7 +167,8 @@ func writesISR(e *entry, r alterIsr) bool {
 	return false
 }
 
-// leaderWrites are the ISRs that leaders wrote themselves, each a plain set of a state znode, and their announcements.
+// leaderWrites are the ISRs that leaders wrote themselves, each a plain set of a state znode, and
+// their announcements.
 func leaderWrites(want conversations) (out []isrInput) {
 	for k, list := range want {
 		for _, e := range list {
@@ -178,26 +186,34 @@ func leaderWrites(want conversations) (out []isrInput) {
 				if json.Unmarshal([]byte(canon(e.shown["data"])), &state) != nil {
 					continue
 				}
-				out = append(out, isrInput{from: brokerID(k.by), rank: e.w, wrote: e, items: []request.AlterIsrPartition{{
-					TopicPartition: kafka.TopicPartition{Topic: topic, Partition: int32(partition)},
-					LeaderEpoch:    state.LeaderEpoch, ISR: state.ISR, ZkVersion: int32(e.shown.number("version"))}}})
+				out = append(out, isrInput{
+					from:  brokerID(k.by),
+					rank:  e.w,
+					wrote: e,
+					items: []request.AlterIsrPartition{{
+						TopicPartition: kafka.TopicPartition{Topic: topic, Partition: int32(partition)},
+						LeaderEpoch:    state.LeaderEpoch, ISR: state.ISR,
+						ZkVersion: int32(e.shown.number("version"))}},
+				})
 			}
 		}
 	}
 	return out
 }
 
-// dueISR is the place of the input that comes next in the recording, -1 when it is not time for any. A silent one that was
-// moved ahead of others comes when those before it have been made, its sender has the epoch that was recorded, and it would
-// be refused as it was. pressing asks for those only that come before anything else: what a leader writes itself is sent before
-// its process says more, as it may be controller too.
+// dueISR is the place of the input that comes next in the recording, -1 when it is not time for
+// any. A silent one that was moved ahead of others comes when those before it have been made, its
+// sender has the epoch that was recorded, and it would be refused as it was. pressing asks for
+// those only that come before anything else: what a leader writes itself is sent before its process
+// says more, as it may be controller too.
 func (g *guide) dueISR(pressing bool) int {
 	low := g.lowest()
 	for i, in := range g.isrs {
 		switch {
 		case in.silent():
 			last := !slices.ContainsFunc(g.isrs[i:], func(x isrInput) bool { return !x.silent() })
-			if i == 0 && !last && !pressing && g.listener.names.current[in.from] == in.epoch && (!in.old || g.isOld(in)) {
+			if i == 0 && !last && !pressing && g.listener.names.current[in.from] == in.epoch &&
+				(!in.old || g.isOld(in)) {
 				return i
 			}
 			return -1
@@ -213,15 +229,18 @@ func (g *guide) dueISR(pressing bool) int {
 	return -1
 }
 
-// leads reports whether the broker has been told that it leads the partitions, in the leader epochs of what it wrote.
+// leads reports whether the broker has been told that it leads the partitions, in the leader epochs
+// of what it wrote.
 func (g *guide) leads(in isrInput) bool {
 	return !slices.ContainsFunc(in.items, func(p request.AlterIsrPartition) bool {
 		at := []string{"broker", in.from.String(), "replica", p.TopicPartition.String()}
-		return g.doc.Get(append(at, "role")...) != "leader" || g.doc.Get(append(at, "leaderEpoch")...) != int64(p.LeaderEpoch)
+		return g.doc.Get(append(at, "role")...) != "leader" ||
+			g.doc.Get(append(at, "leaderEpoch")...) != int64(p.LeaderEpoch)
 	})
 }
 
-// isOld reports whether the controller in office knows later leader epochs than those of the proposal.
+// isOld reports whether the controller in office knows later leader epochs than those of the
+// proposal.
 func (g *guide) isOld(in isrInput) bool {
 	office := g.world.ControllerInOffice().String()
 	return !slices.ContainsFunc(in.items, func(p request.AlterIsrPartition) bool {

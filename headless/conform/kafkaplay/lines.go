@@ -13,13 +13,14 @@ import (
 	"controllerscope/core/zk"
 )
 
-// refusal is the outcome of a line that the cluster refused: a name of Kafka's or ZooKeeper's error.
+// refusal is the outcome of a line that the cluster refused: a name of Kafka's or ZooKeeper's
+// error.
 type refusal struct{ name string }
 
 func (r refusal) Error() string { return r.name }
 
-// do carries out one line of a recording with the recorder's meaning. The error is a refusal, or says what is wrong
-// with the line.
+// do carries out one line of a recording with the recorder's meaning. The error is a refusal, or
+// says what is wrong with the line.
 func (p *player) do(text string) error {
 	l, err := script.ParseLine("", 1, ours(text))
 	if err != nil {
@@ -97,7 +98,8 @@ func (p *player) config(l *script.Line) error {
 	return p.world.SetBrokerProps(brokerOf(l), props)
 }
 
-// ask sends what a line asks for to the controller, or to the broker that it is for, and waits for the answer.
+// ask sends what a line asks for to the controller, or to the broker that it is for, and waits for
+// the answer.
 func (p *player) ask(l *script.Line) error {
 	a, _, err := run.Asked(p.world, l)
 	if err != nil {
@@ -155,7 +157,8 @@ func (p *player) sendToController(send func(kafka.BrokerID) error) error {
 	}
 }
 
-// addPartitions looks up how many partitions there are first, as the recorder does, which gives up without the topic.
+// addPartitions looks up how many partitions there are first, as the recorder does, which gives up
+// without the topic.
 func (p *player) addPartitions(l *script.Line) error {
 	if p.tap.look(zk.Op{Kind: zk.Exists, Path: "/brokers/topics/" + l.Text("T")}).Err != zk.OK {
 		return refusal{"zk: node does not exist"}
@@ -185,8 +188,9 @@ func (p *player) deleteTopics(l *script.Line) error {
 	return err
 }
 
-// answerDue is what a request that only waits for its timeout needs next, until its answer has come: 1 ms is less than what
-// it waits for takes, and what happens after the answer belongs to the next line.
+// answerDue is what a request that only waits for its timeout needs next, until its answer has
+// come: 1 ms is less than what it waits for takes, and what happens after the answer belongs to the
+// next line.
 func (p *player) answerDue() *sim.Choice {
 	for _, c := range p.world.Choices() {
 		switch {
@@ -203,16 +207,17 @@ func (p *player) block(l *script.Line) error {
 	return p.world.BlockLog(brokerOf(l), int(l.Int("DIR")), l.Text("NAME"), l.Verb == "logdir block")
 }
 
-// How long the recorder waits, in ms, before it goes on: its clients for an answer (the request itself asks for less, see
-// baseSettings), for a process that ends cleanly, for a registration in a new session.
+// How long the recorder waits, in ms, before it goes on: its clients for an answer (the request
+// itself asks for less, see baseSettings), for a process that ends cleanly, for a registration in a
+// new session.
 const (
 	clientMS   = 10_000
 	stopMS     = 60_000
 	registerMS = 10_000
 )
 
-// within goes on until done says so, first only with what would happen in the quiet that ends a step, then with what a wait
-// of ms allows; it reports whether that came.
+// within goes on until done says so, first only with what would happen in the quiet that ends a
+// step, then with what a wait of ms allows; it reports whether that came.
 func (p *player) within(ms int64, done func() bool) bool {
 	// Retries can keep the cluster busy forever. The deadline is generous because virtual time also
 	// passes while the guide holds actions back.
@@ -224,7 +229,8 @@ func (p *player) within(ms int64, done func() bool) bool {
 	return done()
 }
 
-// expire ends a session. A process that lives on comes back with a new one, and the recorder waits for that.
+// expire ends a session. A process that lives on comes back with a new one, and the recorder waits
+// for that.
 func (p *player) expire(l *script.Line) error {
 	id := brokerOf(l)
 	p.touch(id)
@@ -293,8 +299,8 @@ func (p *player) loseReply(l *script.Line) error {
 	return p.world.LoseReply(brokerOf(l), l.Text("PATH"))
 }
 
-// produce appends records to the leader's log. Followers do not fetch here: what follows from it for the ISR stands in the
-// recording.
+// produce appends records to the leader's log. Followers do not fetch here: what follows from it
+// for the ISR stands in the recording.
 func (p *player) produce(l *script.Line) error {
 	tp, _ := l.Arg("T-P")
 	n := int64(1)

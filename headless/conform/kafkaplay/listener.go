@@ -38,7 +38,15 @@ type sentRequest struct {
 }
 
 func newListener(t *tap, w *sim.World) *listener {
-	l := &listener{tap: t, world: w, names: newNames(), fresh: map[string]bool{}, early: map[zk.SessionID]bool{}, writers: map[string]string{}, sent: map[string]*sentRequest{}}
+	l := &listener{
+		tap:     t,
+		world:   w,
+		names:   newNames(),
+		fresh:   map[string]bool{},
+		early:   map[zk.SessionID]bool{},
+		writers: map[string]string{},
+		sent:    map[string]*sentRequest{},
+	}
 	l.begin()
 	w.Listen(l.message)
 	return l
@@ -117,7 +125,8 @@ func (l *listener) lane(client string, id zk.SessionID, op zk.Op, name string) s
 	return laneOf(name, op.Path, op.Watch, l.early[id])
 }
 
-// registration takes notice of a broker's registration: from then on, even if it failed, its session is not early any more.
+// registration takes notice of a broker's registration: from then on, even if it failed, its
+// session is not early any more.
 func (l *listener) registration(s *said) {
 	ops := []zk.Op{s.op}
 	if s.op.Kind == zk.Multi {
@@ -133,7 +142,8 @@ func (l *listener) registration(s *said) {
 	}
 }
 
-// learned is a client that heard that its session is gone: on a real network it asked to resume it first.
+// learned is a client that heard that its session is gone: on a real network it asked to resume it
+// first.
 func (l *listener) learned(client string) {
 	k := laneKey{client, mainLane}
 	o := object{"op": "connect", "session": "resume", "err": zk.SessionExpired.Error()}

@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// names gives our values the names that recordings give theirs: broker epochs, topic ids, time stamps, addresses.
+// names gives our values the names that recordings give theirs: broker epochs, topic ids, time
+// stamps, addresses.
 type names struct {
 	epochs        map[int64]string       // czxid of a registration -> "E2.1"
 	registrations map[kafka.BrokerID]int // how many there were
@@ -22,8 +23,14 @@ type names struct {
 }
 
 func newNames() *names {
-	return &names{epochs: map[int64]string{}, registrations: map[kafka.BrokerID]int{}, current: map[kafka.BrokerID]string{},
-		topics: map[string]string{}, ids: map[string]int{}, fresh: map[string]bool{}}
+	return &names{
+		epochs:        map[int64]string{},
+		registrations: map[kafka.BrokerID]int{},
+		current:       map[kafka.BrokerID]string{},
+		topics:        map[string]string{},
+		ids:           map[string]int{},
+		fresh:         map[string]bool{},
+	}
 }
 
 var brokerPath = regexp.MustCompile(`^/brokers/ids/(\d+)$`)
@@ -86,8 +93,8 @@ func (n *names) topicID(topic, id string) string {
 	return s
 }
 
-// Brokers of a recording advertise the port P, listen on the port L and have a spare one, X; all on one host. Ours have a
-// host each.
+// Brokers of a recording advertise the port P, listen on the port L and have a spare one, X; all on
+// one host. Ours have a host each.
 var (
 	theirPort = regexp.MustCompile(`\b127\.0\.0\.1:([PLX])(\d+)\b`)
 	ourPort   = regexp.MustCompile(`\bbroker(\d+):(9092|9192|9292)\b`)
@@ -110,7 +117,8 @@ func ours(s string) string {
 	})
 }
 
-// data is znode data as a recording shows it: a JSON object with its values named, any other text, or null.
+// data is znode data as a recording shows it: a JSON object with its values named, any other text,
+// or null.
 func (n *names) data(path string, b []byte) any {
 	if b == nil {
 		return nil

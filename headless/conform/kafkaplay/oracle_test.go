@@ -10,8 +10,8 @@ import (
 	"controllerscope/site/fidelity"
 )
 
-// asked are recordings of our own choosing, made with make oracle, and their numbers of steps. A number behind a name is
-// another recording of the same script, which went another way.
+// asked are recordings of our own choosing, made with make oracle, and their numbers of steps. A
+// number behind a name is another recording of the same script, which went another way.
 var asked = map[string]int{
 	"registration-unmapped-listener":                    3,
 	"named-controller-asked":                            5,
@@ -135,15 +135,16 @@ var asked = map[string]int{
 	"registration-without-listener":     5,
 }
 
-// unordered are the recordings in which requests that were in flight together have another order than ours, with the reason.
-// Everywhere else the controller's are in Scala's order, one by one.
+// unordered are the recordings in which requests that were in flight together have another order
+// than ours, with the reason. Everywhere else the controller's are in Scala's order, one by one.
 var unordered = map[string]string{
 	"k04-preferred-partial-isr":        allOfCache,
 	"k09-controller-stops-beside-dead": allOfCache,
 	"l12-unclean-many":                 allOfCache,
 }
 
-const allOfCache = "an election for * takes the partitions out of an AnyRefMap of LongMaps, whose orders are not modelled"
+const allOfCache = "an election for * takes the partitions out of an AnyRefMap of LongMaps, whose " +
+	"orders are not modelled"
 
 func TestAskedRecordings(t *testing.T) {
 	files, err := filepath.Glob("testdata/oracle/*.json.gz")

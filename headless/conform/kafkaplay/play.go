@@ -14,14 +14,16 @@ import (
 	"controllerscope/core/zk"
 )
 
-// baseSettings are those of every recorded broker (FORMAT.md, Base settings). The last three are ours: the recorder's
-// clients ask with a timeout of 8 s, the ISR changes of real leaders are taken from the recording, and hash maps have
-// Scala's order.
+// baseSettings are those of every recorded broker (FORMAT.md, Base settings). The last three are
+// ours: the recorder's clients ask with a timeout of 8 s, the ISR changes of real leaders are taken
+// from the recording, and hash maps have Scala's order.
 var baseSettings = map[string]string{
 	"auto.leader.rebalance.enable": "false", "zookeeper.session.timeout.ms": "60000", "replica.fetch.backoff.ms": "100",
 	"log.cleaner.enable": "false", "num.network.threads": "2", "num.io.threads": "3", "background.threads": "3",
-	"num.recovery.threads.per.data.dir": "1", "offsets.topic.replication.factor": "1", "transaction.state.log.replication.factor": "1",
-	"transaction.state.log.min.isr": "1", "request.timeout.ms": "8000", "scope.alterisr.auto": "false", "scope.order": "scala",
+	"num.recovery.threads.per.data.dir": "1", "offsets.topic.replication.factor": "1",
+	"transaction.state.log.replication.factor": "1",
+	"transaction.state.log.min.isr":            "1", "request.timeout.ms": "8000", "scope.alterisr.auto": "false",
+	"scope.order": "scala",
 }
 
 // Part is one of the things that are compared.
@@ -177,18 +179,40 @@ func newPlayer(rec *Recording, opts Options) (*player, error) {
 	maps.Copy(setup.Props, rec.Cluster.Config)
 	for _, b := range rec.Cluster.Brokers {
 		skew, _ := b.skew() // check has read it
-		setup.Brokers = append(setup.Brokers, sim.BrokerSetup{ID: b.ID, Rack: b.Rack, Props: maps.Clone(b.Config), LogDirs: b.LogDirs, Skew: skew.Milliseconds()})
+		setup.Brokers = append(setup.Brokers, sim.BrokerSetup{
+			ID:      b.ID,
+			Rack:    b.Rack,
+			Props:   maps.Clone(b.Config),
+			LogDirs: b.LogDirs,
+			Skew:    skew.Milliseconds(),
+		})
 	}
 	t, err := newTap()
 	if err != nil {
 		return nil, err
 	}
-	p := &player{rec: rec, opts: opts, tap: t, before: map[string]znode{}, launched: map[kafka.BrokerID]bool{}, paused: map[kafka.BrokerID]bool{}, expired: map[kafka.BrokerID]bool{}, crashed: map[kafka.BrokerID]bool{}}
+	p := &player{
+		rec:      rec,
+		opts:     opts,
+		tap:      t,
+		before:   map[string]znode{},
+		launched: map[kafka.BrokerID]bool{},
+		paused:   map[kafka.BrokerID]bool{},
+		expired:  map[kafka.BrokerID]bool{},
+		crashed:  map[kafka.BrokerID]bool{},
+	}
 	p.recorder = trace.NewRecorder()
 	p.recorder.Sink = p.step
 	p.world = sim.New(sim.Config{Setup: setup, Seed: 1, Store: t, Recorder: p.recorder})
 	p.listener = newListener(t, p.world)
-	p.guide = &guide{world: p.world, tap: t, listener: p.listener, doc: p.recorder.Doc(), launched: p.launched, silent: map[string]int64{}}
+	p.guide = &guide{
+		world:    p.world,
+		tap:      t,
+		listener: p.listener,
+		doc:      p.recorder.Doc(),
+		launched: p.launched,
+		silent:   map[string]int64{},
+	}
 	p.listener.each, p.listener.back = p.guide.match, p.guide.answered
 	return p, nil
 }
@@ -223,7 +247,8 @@ func (p *player) over() (out []kafka.BrokerID) {
 	return out
 }
 
-// steps plays the lines from..to, of which only the last one was waited for, and compares what they came to.
+// steps plays the lines from..to, of which only the last one was waited for, and compares what they
+// came to.
 func (p *player) steps(from, to int) ([]StepReport, error) {
 	last := &p.rec.Steps[to]
 	p.gone = map[string]bool{}

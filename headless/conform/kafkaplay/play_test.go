@@ -100,8 +100,9 @@ var recordings = map[string]int{
 	"f12-broker-without-replicas-dies":  9,
 }
 
-// TestRecordings: every step of every recording passes. Nothing differs, the known defects of 2.8.2 included, even the gauge
-// that drifts by a different amount in each run: the order of answers that is found gives the recorded one.
+// TestRecordings: every step of every recording passes. Nothing differs, the known defects of 2.8.2
+// included, even the gauge that drifts by a different amount in each run: the order of answers that
+// is found gives the recorded one.
 func TestRecordings(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.json.gz")
 	require.NoError(t, err)
@@ -123,7 +124,8 @@ func TestRecordings(t *testing.T) {
 	checkPublished(t, "kafka-basic", rows, len(files))
 }
 
-// TestDamagedRecording changes one value at a time in what was recorded; each change must be found where it was made.
+// TestDamagedRecording changes one value at a time in what was recorded; each change must be found
+// where it was made.
 func TestDamagedRecording(t *testing.T) {
 	for _, c := range []struct {
 		name string
@@ -134,14 +136,23 @@ func TestDamagedRecording(t *testing.T) {
 		{"controller", func(s *Step) { s.Controller = 2 }, "controller"},
 		{"epoch", func(s *Step) { s.ControllerEpoch++ }, "controllerEpoch"},
 		{"gauge", func(s *Step) { s.Metrics["OfflinePartitionsCount"]++ }, "metrics.OfflinePartitionsCount"},
-		{"znode", func(s *Step) { s.Znodes.Set["/brokers/topics/t/partitions/0/state"]["version"] = 7 }, "znodes.set /brokers/topics/t/partitions/0/state"},
+		{"znode", func(s *Step) {
+			s.Znodes.Set["/brokers/topics/t/partitions/0/state"]["version"] = 7
+		}, "znodes.set /brokers/topics/t/partitions/0/state"},
 		{"deleted", func(s *Step) { s.Znodes.Deleted = nil }, "znodes.deleted"},
 		{"transition", func(s *Step) { s.Transitions = s.Transitions[1:] }, "transitions controller 1 t-1"},
 		{"request", func(s *Step) { s.Requests[0]["epoch"] = 9 }, "requests 1→1 #1"},
 		{"request missing", func(s *Step) { s.Requests = s.Requests[:len(s.Requests)-1] }, "requests 1→3 #4"},
 		{"answer", func(s *Step) { delete(s.Requests[2], "partitionResponses") }, "requests 1→1 #3 partitionResponses"},
 		{"proposal", func(s *Step) {
-			s.ToController = []object{{"from": 3.0, "to": 1.0, "kind": "AlterIsr", "brokerEpoch": "E3.1", "partitions": []any{}, "response": "STALE_BROKER_EPOCH"}}
+			s.ToController = []object{{
+				"from":        3.0,
+				"to":          1.0,
+				"kind":        "AlterIsr",
+				"brokerEpoch": "E3.1",
+				"partitions":  []any{},
+				"response":    "STALE_BROKER_EPOCH",
+			}}
 		}, "requests controller 3→1 #1"},
 		{"place of an event", func(s *Step) { s.Zk[1], s.Zk[2] = s.Zk[2], s.Zk[1] }, "zk 1 main events"},
 		{"conversation", func(s *Step) { s.Zk[2]["err"] = "NONODE" }, "zk 1 main #1"},
@@ -193,7 +204,14 @@ func TestUnsettledSteps(t *testing.T) {
 	no := false
 	first := Step{Do: "zk set /brokers/topics/t/partitions/9 x", Result: "error: NONODE", Settle: &no}
 	kill := rec.Steps[4]
-	kill.Zk = append([]object{{"by": "operator", "op": "set", "path": "/brokers/topics/t/partitions/9", "data": "x", "version": -1, "err": "NONODE"}}, kill.Zk...)
+	kill.Zk = append([]object{{
+		"by":      "operator",
+		"op":      "set",
+		"path":    "/brokers/topics/t/partitions/9",
+		"data":    "x",
+		"version": -1,
+		"err":     "NONODE",
+	}}, kill.Zk...)
 	rec.Steps = append(rec.Steps[:4:4], first, kill)
 	report, err := Play(rec, Options{})
 	require.NoError(t, err)
@@ -203,22 +221,33 @@ func TestUnsettledSteps(t *testing.T) {
 
 func TestReadRefuses(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
-		"no json":    {"steps: 1", "it is not JSON"},
-		"other":      {`{"format":"zkcases/1"}`, `its format is "zkcases/1"; only controllerscope-golden/1 can be read`},
-		"wrong type": {`{"format":"controllerscope-golden/1","steps":7}`, "is a damaged recording: field steps: a list is wanted"},
-		"in a step":  {`{"format":"controllerscope-golden/1","steps":[{"do":"start 1"},{"controller":"x"}]}`, "f.json is a damaged recording: step 2: field controller: a whole number is wanted, not a text"},
-		"brokers":    {`{"format":"controllerscope-golden/1","cluster":{"brokers":{"id":1}}}`, "f.json is a damaged recording: field cluster.brokers: a list is wanted, not an object"},
-		"format":     {`{"format":1}`, `its format is ""`},
-		"cut":        {`{"format":"controllerscope-golden/1","steps":[`, "it is not JSON (unexpected end of JSON input)"},
-		"name":       {`{"format":"controllerscope-golden/1","name":[]}`, "f.json is a damaged recording: field name: a text is wanted, not a list"},
+		"no json": {"steps: 1", "it is not JSON"},
+		"other": {`{"format":"zkcases/1"}`,
+			`its format is "zkcases/1"; only controllerscope-golden/1 can be read`},
+		"wrong type": {`{"format":"controllerscope-golden/1","steps":7}`,
+			"is a damaged recording: field steps: a list is wanted"},
+		"in a step": {`{"format":"controllerscope-golden/1","steps":[{"do":"start 1"},{"controller":"x"}]}`,
+			"f.json is a damaged recording: step 2: field controller: a whole number is wanted, not a text"},
+		"brokers": {`{"format":"controllerscope-golden/1","cluster":{"brokers":{"id":1}}}`,
+			"f.json is a damaged recording: field cluster.brokers: a list is wanted, not an object"},
+		"format": {`{"format":1}`, `its format is ""`},
+		"cut": {`{"format":"controllerscope-golden/1","steps":[`,
+			"it is not JSON (unexpected end of JSON input)"},
+		"name": {`{"format":"controllerscope-golden/1","name":[]}`,
+			"f.json is a damaged recording: field name: a text is wanted, not a list"},
 		"no brokers": {`{"format":"controllerscope-golden/1"}`, "needs at least one broker"},
-		"no steps":   {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}]},"steps":[]}`, "steps is empty; a recording without steps proves nothing"},
-		"gzip":       {"\x1f\x8bxx", "it is compressed with gzip and damaged: "},
-		"clock":      {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1,"clock":"soon"}]}}`, `f.json: broker 1: clock "soon" is not a duration like +20m`},
-		"logDirs":    {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1,"logDirs":2000000000}]}}`, "f.json: broker 1: logDirs is 2000000000; a broker has 1 to 100, 0 stands for one"},
-		"start":      {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}],"start":[2]}}`, "f.json: cluster.start names 2, which is not among cluster.brokers"},
-		"two lines":  {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}]},"steps":[{"do":"start 1\nstart 2"}]}`, `step 1 has several lines (do): "start 1\nstart 2"; a step is one`},
-		"no line":    {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}]},"steps":[{}]}`, "step 1 has no line"},
+		"no steps": {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}]},"steps":[]}`,
+			"steps is empty; a recording without steps proves nothing"},
+		"gzip": {"\x1f\x8bxx", "it is compressed with gzip and damaged: "},
+		"clock": {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1,"clock":"soon"}]}}`,
+			`f.json: broker 1: clock "soon" is not a duration like +20m`},
+		"logDirs": {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1,"logDirs":2000000000}]}}`,
+			"f.json: broker 1: logDirs is 2000000000; a broker has 1 to 100, 0 stands for one"},
+		"start": {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}],"start":[2]}}`,
+			"f.json: cluster.start names 2, which is not among cluster.brokers"},
+		"two lines": {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}]},"steps":[{"do":"start 1\nstart 2"}]}`, `step 1 has several lines (do): "start 1\nstart 2"; a step is one`},
+		"no line": {`{"format":"controllerscope-golden/1","cluster":{"brokers":[{"id":1}]},"steps":[{}]}`,
+			"step 1 has no line"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := Read("f.json", []byte(c.text))

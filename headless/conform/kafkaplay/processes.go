@@ -20,9 +20,11 @@ func (p *player) crash(l *script.Line) error {
 	return p.end(brokerOf(l), (*sim.World).CrashBroker, func(kafka.BrokerID) error { return nil })
 }
 
-// end ends the process of a broker, or does what is left to do when it has ended by itself. The recorder takes a process for
-// running until one of its lines ends it.
-func (p *player) end(id kafka.BrokerID, running func(*sim.World, kafka.BrokerID) error, ended func(kafka.BrokerID) error) error {
+// end ends the process of a broker, or does what is left to do when it has ended by itself. The
+// recorder takes a process for running until one of its lines ends it.
+func (p *player) end(
+	id kafka.BrokerID, running func(*sim.World, kafka.BrokerID) error, ended func(kafka.BrokerID) error,
+) error {
 	if !p.launched[id] {
 		return refusal{"broker " + id.String() + " does not run"}
 	}
@@ -62,7 +64,8 @@ func (p *player) boot(id kafka.BrokerID) error {
 	return nil
 }
 
-// stop sends SIGTERM and waits until the process is gone. Its retries come before anything that does not fit yet.
+// stop sends SIGTERM and waits until the process is gone. Its retries come before anything that
+// does not fit yet.
 func (p *player) stop(l *script.Line) error {
 	id := brokerOf(l)
 	err := p.end(id, (*sim.World).StopBroker, func(kafka.BrokerID) error { return nil })
@@ -100,9 +103,9 @@ func (p *player) resume(l *script.Line) error {
 	return nil
 }
 
-// stoodStill has the session of a paused process go as it did in the recording. How long the process stood still is not in
-// there, but what came of it is: after two thirds of the timeout its client comes back on a new connection, and after all of it
-// that is refused.
+// stoodStill has the session of a paused process go as it did in the recording. How long the
+// process stood still is not in there, but what came of it is: after two thirds of the timeout its
+// client comes back on a new connection, and after all of it that is refused.
 func (p *player) stoodStill(id kafka.BrokerID) error {
 	if p.expired[id] {
 		return nil

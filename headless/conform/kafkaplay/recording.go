@@ -1,8 +1,10 @@
-// Package kafkaplay replays recordings of a real Kafka 2.8.2 cluster (format controllerscope-golden/1) in the deterministic
-// world and compares what ours did with what the real one did, step by step.
+// Package kafkaplay replays recordings of a real Kafka 2.8.2 cluster (format
+// controllerscope-golden/1) in the deterministic world and compares what ours did with what the
+// real one did, step by step.
 //
-// Read recording.go (the format), play.go (the steps), lines.go and processes.go (what a line of a recording does), guide.go, fit.go and search.go (which of the
-// pending choices happens next), tap.go (what is seen of our world), compare*.go.
+// Read recording.go (the format), play.go (the steps), lines.go and processes.go (what a line of a
+// recording does), guide.go, fit.go and search.go (which of the pending choices happens next),
+// tap.go (what is seen of our world), compare*.go.
 package kafkaplay
 
 import (
@@ -43,8 +45,8 @@ type Broker struct {
 	LogDirs int               `json:"logDirs"`
 }
 
-// Step is one line of the scenario and what the cluster did until it was quiet again. A step with Settle false has only
-// its line and result: what happened stands in the next one.
+// Step is one line of the scenario and what the cluster did until it was quiet again. A step with
+// Settle false has only its line and result: what happened stands in the next one.
 type Step struct {
 	Do              string           `json:"do"`
 	Result          string           `json:"result"`
@@ -125,7 +127,8 @@ func Read(name string, data []byte) (*Recording, error) {
 	var syntax *json.SyntaxError
 	switch {
 	case errors.As(err, &syntax):
-		return nil, fmt.Errorf("%s is not a recording: it is not JSON (%w); give a file of the format %s", name, err, Format)
+		return nil, fmt.Errorf("%s is not a recording: it is not JSON (%w); give a file of the format %s",
+			name, err, Format)
 	case r.Format != Format:
 		return nil, fmt.Errorf("%s is not a recording: its format is %q; only %s can be read", name, r.Format, Format)
 	case err != nil:
@@ -164,19 +167,22 @@ func (b Broker) skew() (time.Duration, error) {
 // mostLogDirs is how many log directories a broker may have here; the recorder gives two.
 const mostLogDirs = 100
 
-// check refuses what cannot be played at all. Steps that are not understood fail by themselves, one by one.
+// check refuses what cannot be played at all. Steps that are not understood fail by themselves, one
+// by one.
 func (r *Recording) check(name string) error {
 	known := map[kafka.BrokerID]bool{}
 	for _, b := range r.Cluster.Brokers {
 		if b.ID < 0 || known[b.ID] {
-			return fmt.Errorf("%s: cluster.brokers lists the id %d twice, or a negative one; each broker needs an id of its own", name, b.ID)
+			return fmt.Errorf("%s: cluster.brokers lists the id %d twice, or a negative one; each "+
+				"broker needs an id of its own", name, b.ID)
 		}
 		known[b.ID] = true
 		if _, err := b.skew(); err != nil {
 			return fmt.Errorf("%s: broker %d: clock %q is not a duration like +20m", name, b.ID, b.Clock)
 		}
 		if b.LogDirs < 0 || b.LogDirs > mostLogDirs {
-			return fmt.Errorf("%s: broker %d: logDirs is %d; a broker has 1 to %d, 0 stands for one", name, b.ID, b.LogDirs, mostLogDirs)
+			return fmt.Errorf("%s: broker %d: logDirs is %d; a broker has 1 to %d, 0 stands for one",
+				name, b.ID, b.LogDirs, mostLogDirs)
 		}
 	}
 	for _, id := range r.Cluster.Start {

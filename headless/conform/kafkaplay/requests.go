@@ -15,7 +15,8 @@ func (n *names) showRequest(r request.ControlRequest) object {
 	case request.LeaderAndIsr:
 		for _, p := range r.Partitions {
 			x := n.leadership(p.TopicPartition, p.TopicID, p.ControllerEpoch, p.LeaderAndIsr)
-			x["replicas"], x["adding"], x["removing"] = ids(p.Assignment.Replicas), ids(p.Assignment.Adding), ids(p.Assignment.Removing)
+			x["replicas"], x["adding"], x["removing"] = ids(p.Assignment.Replicas),
+				ids(p.Assignment.Adding), ids(p.Assignment.Removing)
 			x["isNew"] = p.IsNew
 			partitions = append(partitions, x)
 		}
@@ -30,18 +31,31 @@ func (n *names) showRequest(r request.ControlRequest) object {
 		o["liveBrokers"] = liveBrokers(r.LiveBrokers)
 	case request.StopReplica:
 		for _, p := range r.Partitions {
-			partitions = append(partitions, object{"topic": p.Topic, "partition": p.Partition, "leaderEpoch": p.LeaderEpoch, "delete": p.Delete})
+			partitions = append(partitions, object{
+				"topic":       p.Topic,
+				"partition":   p.Partition,
+				"leaderEpoch": p.LeaderEpoch,
+				"delete":      p.Delete,
+			})
 		}
 	}
 	o["partitions"] = partitions
 	return o
 }
 
-// leadership is what two kinds of request say of a partition. Metadata of recordings has no topic id below its version 7,
-// and shows no zero id for a partition that is gone.
+// leadership is what two kinds of request say of a partition. Metadata of recordings has no topic
+// id below its version 7, and shows no zero id for a partition that is gone.
 func (n *names) leadership(tp kafka.TopicPartition, id kafka.UUID, epoch int32, l kafka.LeaderAndIsr) object {
-	return object{"topic": tp.Topic, "partition": tp.Partition, "topicId": n.topicID("", id.String()), "controllerEpoch": epoch,
-		"leader": l.Leader, "leaderEpoch": l.LeaderEpoch, "isr": ids(l.ISR), "zkVersion": l.ZkVersion}
+	return object{
+		"topic":           tp.Topic,
+		"partition":       tp.Partition,
+		"topicId":         n.topicID("", id.String()),
+		"controllerEpoch": epoch,
+		"leader":          l.Leader,
+		"leaderEpoch":     l.LeaderEpoch,
+		"isr":             ids(l.ISR),
+		"zkVersion":       l.ZkVersion,
+	}
 }
 
 // showAlterIsr is a leader's proposal.
@@ -54,7 +68,8 @@ func (n *names) showAlterIsr(r request.AlterIsr) object {
 	return object{"kind": r.Kind(), "brokerEpoch": n.epoch(r.BrokerEpoch), "partitions": partitions}
 }
 
-// showAnswer is an answer: its top-level error, of the partitions those with an error, accepted ISRs, remaining leaderships.
+// showAnswer is an answer: its top-level error, of the partitions those with an error, accepted
+// ISRs, remaining leaderships.
 func (n *names) showAnswer(r request.Request, answer request.Response) object {
 	o := object{"response": answer.TopError().Error()}
 	partitions := []any{}
@@ -62,7 +77,11 @@ func (n *names) showAnswer(r request.Request, answer request.Response) object {
 	case request.ControlResponse:
 		for _, p := range a.Errors {
 			if p.Error != kafka.NONE {
-				partitions = append(partitions, object{"topic": n.answered(r, p.Topic), "partition": p.Partition, "error": p.Error.Error()})
+				partitions = append(partitions, object{
+					"topic":     n.answered(r, p.Topic),
+					"partition": p.Partition,
+					"error":     p.Error.Error(),
+				})
 			}
 		}
 	case request.AlterIsrResponse:
@@ -71,7 +90,8 @@ func (n *names) showAnswer(r request.Request, answer request.Response) object {
 			if p.Error != kafka.NONE {
 				x["error"] = p.Error.Error()
 			} else {
-				x["leader"], x["leaderEpoch"], x["isr"], x["zkVersion"] = p.Leader, p.LeaderEpoch, ids(p.ISR), p.ZkVersion
+				x["leader"], x["leaderEpoch"], x["isr"], x["zkVersion"] = p.Leader, p.LeaderEpoch,
+					ids(p.ISR), p.ZkVersion
 			}
 			partitions = append(partitions, x)
 		}
@@ -88,9 +108,9 @@ func (n *names) showAnswer(r request.Request, answer request.Response) object {
 	return o
 }
 
-// answered is the topic in an answer to LeaderAndIsr: it carries the topic's id, which recordings show without "id:". The
-// recorder decodes answers as they come and names topic ids when the step has ended, so it shows nothing for an id that
-// is new in the step.
+// answered is the topic in an answer to LeaderAndIsr: it carries the topic's id, which recordings
+// show without "id:". The recorder decodes answers as they come and names topic ids when the step
+// has ended, so it shows nothing for an id that is new in the step.
 func (n *names) answered(r request.Request, topic string) string {
 	if r, ok := r.(request.LeaderAndIsr); ok {
 		for _, p := range r.Partitions {

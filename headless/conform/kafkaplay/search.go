@@ -7,12 +7,13 @@ import (
 	"strings"
 )
 
-// Where several pending choices fit, the guide takes the earliest, and it carries out lines that were not waited for at
-// once. When a step then does not come out as recorded, the search plays the recording again from its start with a hint
-// more for the step: a line comes later, after some of what fits (the first one too: the recorder's step begins before it),
-// or choices are held back until nothing else fits, first those shortly before the first thing that did not fit. The hint
-// that leads farthest is kept, until the step passes, or none leads any farther: then the difference is a real one, and it is
-// told as the first play had it.
+// Where several pending choices fit, the guide takes the earliest, and it carries out lines that
+// were not waited for at once. When a step then does not come out as recorded, the search plays the
+// recording again from its start with a hint more for the step: a line comes later, after some of
+// what fits (the first one too: the recorder's step begins before it), or choices are held back
+// until nothing else fits, first those shortly before the first thing that did not fit. The hint
+// that leads farthest is kept, until the step passes, or none leads any farther: then the
+// difference is a real one, and it is told as the first play had it.
 
 // attempts bounds the plays that one step may take.
 const attempts = 200
@@ -22,8 +23,9 @@ const attempts = 200
 // machine. A successful search is refunded, so that a long recording with many races still passes.
 const DefaultBudget = 1_500_000
 
-// nearby is how many choices before the first misfit are tried, each alone; nearbyAnswers is how far answers are looked for that
-// a controller's requests of one batch got, one from each broker: real brokers take their time, so these come late together.
+// nearby is how many choices before the first misfit are tried, each alone; nearbyAnswers is how
+// far answers are looked for that a controller's requests of one batch got, one from each broker:
+// real brokers take their time, so these come late together.
 const (
 	nearby        = 40
 	nearbyAnswers = 120
@@ -34,10 +36,12 @@ const everything = -1
 
 // hints are what a step is played with.
 type hints struct {
-	held   map[string]bool // ids of choices that wait until nothing else fits
-	ahead  map[int]int     // how many choices come before a line, after the one that was not waited for or the step's beginning, by line; 0 when none
-	sooner map[int]int     // by how much an AlterIsr that a leader sends comes earlier (isr.go), by its number
-	late   bool            // threads go on by choices of their own, so that one may overtake another of its process
+	held map[string]bool // ids of choices that wait until nothing else fits
+	// how many choices come before a line, after the one that was not waited for or the step's
+	// beginning, by line; 0 when none
+	ahead  map[int]int
+	sooner map[int]int // by how much an AlterIsr that a leader sends comes earlier (isr.go), by its number
+	late   bool        // threads go on by choices of their own, so that one may overtake another of its process
 }
 
 // change adds one hint.
@@ -55,7 +59,8 @@ func moving(input, places int) change {
 	return func(h *hints) { h.sooner[input] = places }
 }
 
-// allLater has all lines come later that single changes name: each of them alone may lead no farther.
+// allLater has all lines come later that single changes name: each of them alone may lead no
+// farther.
 func allLater(lines []change) change {
 	return func(h *hints) {
 		for _, later := range lines {
@@ -73,7 +78,8 @@ func (h hints) with(c change) hints {
 	return out
 }
 
-// trail is what was taken in a step up to the first thing that did not fit, and how far the recording was followed.
+// trail is what was taken in a step up to the first thing that did not fit, and how far the
+// recording was followed.
 type trail struct {
 	taken   []string
 	agreed  int // recorded requests and events that had happened
@@ -119,21 +125,24 @@ type outcome struct {
 	failures int
 }
 
-// better reports whether a play followed the recording farther than another, or as far with fewer differences.
+// better reports whether a play followed the recording farther than another, or as far with fewer
+// differences.
 func (o outcome) better(than outcome) bool {
 	return cmp.Or(cmp.Compare(o.agreed, than.agreed), cmp.Compare(than.failures, o.failures)) > 0
 }
 
-// changes are the hints that may help, the likeliest first: lines later, choices before the first misfit, latest first, the
-// answers to a batch together, lines a little earlier again.
+// changes are the hints that may help, the likeliest first: lines later, choices before the first
+// misfit, latest first, the answers to a batch together, lines a little earlier again.
 func (o outcome) changes() (out []change) {
 	first := min(1, len(o.lines))
 	out = o.later(o.lines[first:])
 	if len(out) > 1 {
 		out = append(out, allLater(out))
 	}
-	out = append(out, o.later(o.lines[:first])...)                                // what a leader decided just before the step's first line
-	for n := min(len(o.trail.sooner), o.made+3) - 1; n >= max(0, o.made-3); n-- { // those whose place nothing tells stand last
+	// what a leader decided just before the step's first line
+	out = append(out, o.later(o.lines[:first])...)
+	// those whose place nothing tells stand last
+	for n := min(len(o.trail.sooner), o.made+3) - 1; n >= max(0, o.made-3); n-- {
 		for places := 1; o.hints.sooner[n] == 0 && places <= o.trail.sooner[n]; places++ {
 			out = append(out, moving(n, places))
 		}
@@ -166,8 +175,8 @@ func (o outcome) later(lines []int) (out []change) {
 	return out
 }
 
-// answers are those that were taken before the first misfit, latest first, in groups: one sender's that came one after the
-// other, at most one from each broker.
+// answers are those that were taken before the first misfit, latest first, in groups: one sender's
+// that came one after the other, at most one from each broker.
 func (o outcome) answers() (groups [][]string) {
 	var group []string
 	near := o.taken[max(0, len(o.taken)-nearbyAnswers):]
@@ -177,7 +186,9 @@ func (o outcome) answers() (groups [][]string) {
 		if !ok || !strings.HasPrefix(lane, "answer.") || o.held[near[i]] {
 			continue
 		}
-		if slices.ContainsFunc(group, func(id string) bool { return !strings.HasPrefix(id, sender+">") || strings.HasPrefix(id, lane+"#") }) {
+		if slices.ContainsFunc(group, func(id string) bool {
+			return !strings.HasPrefix(id, sender+">") || strings.HasPrefix(id, lane+"#")
+		}) {
 			groups, group = append(groups, group), nil
 		}
 		group = append(group, near[i])
@@ -249,7 +260,8 @@ func (s *search) mismatches(report Report, step int) (n int) {
 	return n
 }
 
-// failed is the settled end of the first step that failed and was not searched yet, -1 when there is none.
+// failed is the settled end of the first step that failed and was not searched yet, -1 when there
+// is none.
 func (s *search) failed(report Report) int {
 	for i, x := range report.Steps {
 		if len(x.Failures) == 0 {
@@ -265,11 +277,12 @@ func (s *search) failed(report Report) int {
 	return -1
 }
 
-// mayBeOrder reports whether another order may help: not where the conversations went as recorded and only what they came
-// to differs.
+// mayBeOrder reports whether another order may help: not where the conversations went as recorded
+// and only what they came to differs.
 func mayBeOrder(failures []Failure, t trail) bool {
 	return t.strayed || len(t.lines) > 1 || slices.ContainsFunc(failures, func(f Failure) bool {
-		return strings.HasPrefix(f.Path, "zk ") || strings.HasPrefix(f.Path, "requests ") || strings.HasPrefix(f.Path, "transitions ") ||
+		return strings.HasPrefix(f.Path, "zk ") || strings.HasPrefix(f.Path, "requests ") ||
+			strings.HasPrefix(f.Path, "transitions ") ||
 			strings.HasPrefix(f.Path, "metrics.")
 	})
 }

@@ -9,8 +9,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// The earliest fitting choice leads astray where an API handler's read stood among those of the config listener; holding
-// back an answer finds the recorded order.
+// The earliest fitting choice leads astray where an API handler's read stood among those of the
+// config listener; holding back an answer finds the recorded order.
 func TestSearchFindsTheRecordedOrder(t *testing.T) {
 	rec := read(t, "37-config-coalesce")
 	greedy, trails, err := playTo(rec, Options{}, nil, len(rec.Steps)-1)
@@ -49,7 +49,8 @@ func TestTrailEndsWhereItStrays(t *testing.T) {
 	require.True(t, x.strayed)
 }
 
-// Two lines that were not waited for come later one by one, and together; then the step's first one does.
+// Two lines that were not waited for come later one by one, and together; then the step's first one
+// does.
 func TestAllLinesLater(t *testing.T) {
 	var x trail
 	x.came(2, 0)
@@ -59,20 +60,31 @@ func TestAllLinesLater(t *testing.T) {
 	for _, c := range (outcome{trail: x}).changes() {
 		ahead = append(ahead, hints{}.with(c).ahead)
 	}
-	require.Equal(t, []map[int]int{{3: everything}, {4: everything}, {3: everything, 4: everything}, {2: everything}}, ahead)
+	require.Equal(t, []map[int]int{
+		{3: everything},
+		{4: everything},
+		{3: everything, 4: everything},
+		{2: everything},
+	}, ahead)
 }
 
-// Answers to requests that a controller sent together may come late together: the latest of each broker, then those before.
+// Answers to requests that a controller sent together may come late together: the latest of each
+// broker, then those before.
 func TestAnswersComeLateTogether(t *testing.T) {
 	var x trail
-	for _, id := range []string{"answer.2>1#3", "answer.2>2#4", "answer.2>3#5", "zk.2#7", "answer.2>2#8", "net.2>3#2", "answer.2>3#9", "answer.1>3#6"} {
+	for _, id := range []string{"answer.2>1#3", "answer.2>2#4", "answer.2>3#5", "zk.2#7",
+		"answer.2>2#8", "net.2>3#2", "answer.2>3#9", "answer.1>3#6"} {
 		x.add(id, false)
 	}
-	require.Equal(t, [][]string{{"answer.2>3#9", "answer.2>2#8"}, {"answer.2>3#5", "answer.2>2#4", "answer.2>1#3"}}, outcome{trail: x}.answers())
+	require.Equal(t, [][]string{
+		{"answer.2>3#9", "answer.2>2#8"},
+		{"answer.2>3#5", "answer.2>2#4", "answer.2>1#3"},
+	}, outcome{trail: x}.answers())
 }
 
-// The election storm of 2.8.2: a preferred-election znode that names a partition without a leader ends every failover. How
-// many rounds there are is a matter of speed (the recording had nine), so only what each was is held against it.
+// The election storm of 2.8.2: a preferred-election znode that names a partition without a leader
+// ends every failover. How many rounds there are is a matter of speed (the recording had nine), so
+// only what each was is held against it.
 func TestElectionStorm(t *testing.T) {
 	rec := read(t, "unsteady/election-storm")
 	p, err := newPlayer(rec, Options{})
@@ -105,13 +117,15 @@ func TestElectionStorm(t *testing.T) {
 		}
 	}
 	require.GreaterOrEqual(t, failed, epoch-1, "each office tries the partition without a live replica once at least")
-	require.Equal(t, zk.OK, p.tap.look(zk.Op{Kind: zk.Get, Path: "/brokers/topics/v/partitions/0/state"}).Err, "the storm is over")
+	require.Equal(t, zk.OK, p.tap.look(zk.Op{Kind: zk.Get, Path: "/brokers/topics/v/partitions/0/state"}).Err,
+		"the storm is over")
 	require.Contains(t, []string{"1", "2"}, id.String())
 }
 
-// A registration written by hand supports features that nobody has finalized: the real controller takes it among its live
-// brokers, at once and in the next office, as ours does. The recording never rests, as the controller tries to reach that
-// broker for ever; so those steps are marked as idle here, which makes the replayer compare them.
+// A registration written by hand supports features that nobody has finalized: the real controller
+// takes it among its live brokers, at once and in the next office, as ours does. The recording
+// never rests, as the controller tries to reach that broker for ever; so those steps are marked as
+// idle here, which makes the replayer compare them.
 func TestFeaturesByHand(t *testing.T) {
 	rec := read(t, "unsteady/features-by-hand")
 	for i := range rec.Steps {

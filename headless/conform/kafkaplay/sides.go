@@ -11,15 +11,21 @@ import (
 	"controllerscope/core/trace"
 )
 
-// Sides are what a failed step was in the recording and with us, each as a trace for headless diff --per-lane: one lane per
-// conversation, per recipient of requests, per partition and replica that moved, and one for the tree and the gauges.
+// Sides are what a failed step was in the recording and with us, each as a trace for headless diff
+// --per-lane: one lane per conversation, per recipient of requests, per partition and replica that
+// moved, and one for the tree and the gauges.
 type Sides struct{ Want, Got *trace.Trace }
 
 // side collects one of them.
 type side struct{ recorder *trace.Recorder }
 
 func (s side) add(lane string, kind env.Kind, entity, text string) {
-	s.recorder.Record(0, lane, nil, env.Note{Kind: kind, Entity: entity, Msg: "conform", Args: []env.Arg{env.A("text", text)}})
+	s.recorder.Record(0, lane, nil, env.Note{
+		Kind:   kind,
+		Entity: entity,
+		Msg:    "conform",
+		Args:   []env.Arg{env.A("text", text)},
+	})
 }
 
 // sides builds both from the step as it was compared; set is our change of the tree.
@@ -51,7 +57,8 @@ func (c *comparison) sides(now map[string]znode) *Sides {
 // state is who is controller, the gauges, and the change of the tree.
 func (c *comparison) state(want, got side, now map[string]znode) {
 	id, epoch := c.controller()
-	want.add("state", env.CtxSet, "controller", fmt.Sprintf("%d in epoch %d", c.step.Controller, c.step.ControllerEpoch))
+	want.add("state", env.CtxSet, "controller", fmt.Sprintf("%d in epoch %d", c.step.Controller,
+		c.step.ControllerEpoch))
 	got.add("state", env.CtxSet, "controller", fmt.Sprintf("%d in epoch %d", id, epoch))
 	for _, name := range kafka.SortedKeys(c.step.Metrics) {
 		want.add("state", env.CtxSet, name, canon(c.step.Metrics[name]))
@@ -78,7 +85,8 @@ func (s side) requests(lane string, list []*sentRequest) {
 	}
 }
 
-// said is every conversation with ZooKeeper. What was in flight together in the recording has one order on both sides.
+// said is every conversation with ZooKeeper. What was in flight together in the recording has one
+// order on both sides.
 func (c *comparison) said(want, got side) {
 	w, g := recorded(c.step.Zk), c.listener.said
 	keys := []laneKey{}
@@ -87,7 +95,9 @@ func (c *comparison) said(want, got side) {
 			keys = append(keys, k)
 		}
 	}
-	slices.SortFunc(keys, func(a, b laneKey) int { return cmp.Or(strings.Compare(a.by, b.by), strings.Compare(a.lane, b.lane)) })
+	slices.SortFunc(keys, func(a, b laneKey) int {
+		return cmp.Or(strings.Compare(a.by, b.by), strings.Compare(a.lane, b.lane))
+	})
 	for _, k := range slices.Compact(keys) {
 		ours := slices.Clone(g[k])
 		theirs := slices.Clone(w[k])
@@ -99,7 +109,9 @@ func (c *comparison) said(want, got side) {
 			for _, list := range [][]*entry{theirs, ours} {
 				if i < len(list) {
 					part := list[i:min(i+n, len(list))]
-					slices.SortStableFunc(part, func(a, b *entry) int { return strings.Compare(canon(a.shown), canon(b.shown)) })
+					slices.SortStableFunc(part, func(a, b *entry) int {
+						return strings.Compare(canon(a.shown), canon(b.shown))
+					})
 				}
 			}
 			i += n

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// tap is the emulator with a line tapped: it writes down every conversation, in the order of the server.
+// tap is the emulator with a line tapped: it writes down every conversation, in the order of the
+// server.
 type tap struct {
 	*zkmem.Store
 	log  []said
@@ -42,11 +43,18 @@ func (t *tap) Open(now int64, timeoutMS int32) (zk.SessionID, int32, zk.Effects,
 	return id, ms, fx, err
 }
 
-// Apply puts the events of a request before it: ZooKeeper sends them before the answer, wherever they go.
+// Apply puts the events of a request before it: ZooKeeper sends them before the answer, wherever
+// they go.
 func (t *tap) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects, error) {
 	r, fx, err := t.Store.Apply(now, id, op)
 	t.fired(fx)
-	t.log = append(t.log, said{session: id, op: op, result: r, wrote: op.Kind.IsWrite() && r.Err == zk.OK, zxid: fx.Zxid})
+	t.log = append(t.log, said{
+		session: id,
+		op:      op,
+		result:  r,
+		wrote:   op.Kind.IsWrite() && r.Err == zk.OK,
+		zxid:    fx.Zxid,
+	})
 	return r, fx, err
 }
 
@@ -82,7 +90,8 @@ func (t *tap) look(op zk.Op) zk.Result {
 	return r
 }
 
-// wouldAnswer is the code that a request would get now. Inside a multi only creates before it are taken into account.
+// wouldAnswer is the code that a request would get now. Inside a multi only creates before it are
+// taken into account.
 func (t *tap) wouldAnswer(op zk.Op) zk.Code {
 	switch op.Kind {
 	case zk.Multi:
@@ -150,7 +159,8 @@ func hasPrefix(s, p string) bool { return len(s) >= len(p) && s[:len(p)] == p }
 func (t *tap) Heal(now int64, id zk.SessionID, relZxid int64, watches []zk.Watch) (bool, zk.Effects, error) {
 	ok, fx, err := t.Store.Heal(now, id, relZxid, watches)
 	if ok {
-		t.log = append(t.log, said{session: id, connect: "resume"}, said{session: id, set: slices.Clone(watches), sets: true})
+		t.log = append(t.log, said{session: id, connect: "resume"},
+			said{session: id, set: slices.Clone(watches), sets: true})
 	}
 	t.fired(fx)
 	return ok, fx, err

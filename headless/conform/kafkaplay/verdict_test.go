@@ -53,7 +53,8 @@ func TestSkippedComparisonsAreCounted(t *testing.T) {
 	c.dying("", []*sentRequest{answered, pending}, nil)
 	c.settled([]*sentRequest{answered, request("AlterIsr", "NOT_CONTROLLER")})
 	require.Equal(t, map[Skip]int{
-		SkipBusyStep: 1, SkipModelResponse: 1, SkipKafkaResponse: 2, SkipDyingRequest: 2, SkipDyingResponse: 1, SkipRetry: 1,
+		SkipBusyStep: 1, SkipModelResponse: 1, SkipKafkaResponse: 2, SkipDyingRequest: 2,
+		SkipDyingResponse: 1, SkipRetry: 1,
 	}, c.skipped)
 }
 

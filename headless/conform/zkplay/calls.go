@@ -17,13 +17,17 @@ var errorNames = []struct {
 	err  error
 	name string
 }{
-	{gozk.ErrConnectionClosed, "ErrConnectionClosed"}, {gozk.ErrUnknown, "ErrUnknown"}, {gozk.ErrAPIError, "ErrAPIError"},
+	{gozk.ErrConnectionClosed, "ErrConnectionClosed"}, {gozk.ErrUnknown, "ErrUnknown"},
+	{gozk.ErrAPIError, "ErrAPIError"},
 	{gozk.ErrNoNode, "ErrNoNode"}, {gozk.ErrNoAuth, "ErrNoAuth"}, {gozk.ErrBadVersion, "ErrBadVersion"},
 	{gozk.ErrNoChildrenForEphemerals, "ErrNoChildrenForEphemerals"}, {gozk.ErrNodeExists, "ErrNodeExists"},
-	{gozk.ErrNotEmpty, "ErrNotEmpty"}, {gozk.ErrSessionExpired, "ErrSessionExpired"}, {gozk.ErrInvalidACL, "ErrInvalidACL"},
+	{gozk.ErrNotEmpty, "ErrNotEmpty"}, {gozk.ErrSessionExpired, "ErrSessionExpired"},
+	{gozk.ErrInvalidACL, "ErrInvalidACL"},
 	{gozk.ErrInvalidFlags, "ErrInvalidFlags"}, {gozk.ErrAuthFailed, "ErrAuthFailed"}, {gozk.ErrClosing, "ErrClosing"},
-	{gozk.ErrNothing, "ErrNothing"}, {gozk.ErrSessionMoved, "ErrSessionMoved"}, {gozk.ErrReconfigDisabled, "ErrReconfigDisabled"},
-	{gozk.ErrBadArguments, "ErrBadArguments"}, {gozk.ErrInvalidPath, "ErrInvalidPath"}, {gozk.ErrNoServer, "ErrNoServer"},
+	{gozk.ErrNothing, "ErrNothing"}, {gozk.ErrSessionMoved, "ErrSessionMoved"},
+	{gozk.ErrReconfigDisabled, "ErrReconfigDisabled"},
+	{gozk.ErrBadArguments, "ErrBadArguments"}, {gozk.ErrInvalidPath, "ErrInvalidPath"},
+	{gozk.ErrNoServer, "ErrNoServer"},
 	{gozk.ErrShortBuffer, "ErrShortBuffer"}, {gozk.ErrUnhandledFieldType, "ErrUnhandledFieldType"},
 	{gozk.ErrPtrExpected, "ErrPtrExpected"},
 }
@@ -147,7 +151,12 @@ func (p *player) multi(s *session, ops []zktest.SubOp) zktest.Result {
 		path := p.names.Path(op.Path)
 		switch op.Op {
 		case "create":
-			requests[i] = &gozk.CreateRequest{Path: path, Data: bytes(op.Data), Acl: libraryACL(zktest.List(op.ACL, op.NoACL)), Flags: op.Flags}
+			requests[i] = &gozk.CreateRequest{
+				Path:  path,
+				Data:  bytes(op.Data),
+				Acl:   libraryACL(zktest.List(op.ACL, op.NoACL)),
+				Flags: op.Flags,
+			}
 		case "set":
 			requests[i] = &gozk.SetDataRequest{Path: path, Data: bytes(op.Data), Version: version(op.Version)}
 		case "delete":
@@ -183,7 +192,10 @@ func fill(c *gozk.Conn, path string, count int) error {
 
 // eventValue writes an event as results show it.
 func (p *player) eventValue(e gozk.Event) any {
-	out := map[string]any{"type": strings.TrimPrefix(e.Type.String(), "Event"), "state": strings.TrimPrefix(e.State.String(), "State")}
+	out := map[string]any{
+		"type":  strings.TrimPrefix(e.Type.String(), "Event"),
+		"state": strings.TrimPrefix(e.State.String(), "State"),
+	}
 	if e.Path != "" {
 		out["path"] = p.names.ShowPath(e.Path)
 	}

@@ -8,9 +8,10 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// Compare plays one case on two servers at the same time, each through a real client, and returns the first field in which
-// their results differ; nil if there is none. Expectations of the case play no part. A session that is to expire is ended
-// at once instead of after its timeout. An error means that a server could not be used or a step not be made.
+// Compare plays one case on two servers at the same time, each through a real client, and returns
+// the first field in which their results differ; nil if there is none. Expectations of the case
+// play no part. A session that is to expire is ended at once instead of after its timeout. An error
+// means that a server could not be used or a step not be made.
 func Compare(c *zktest.Case, want, got Target) (*zktest.Difference, error) {
 	one, err := newPlayer(want)
 	if err != nil {
@@ -20,7 +21,8 @@ func Compare(c *zktest.Case, want, got Target) (*zktest.Difference, error) {
 	if err != nil {
 		return nil, errors.Join(err, one.finish())
 	}
-	// The same full paths on both: a server deletes the ephemerals of a session in the order of the hashes of theirs.
+	// The same full paths on both: a server deletes the ephemerals of a session in the order of the
+	// hashes of theirs.
 	err = one.plant()
 	if err == nil {
 		err = other.plantAt(one.names.Base)
@@ -47,7 +49,8 @@ func both(c *zktest.Case, one, other *player) (results [2]tape, err error) {
 	return results, errors.Join(errs[:]...)
 }
 
-// Record plays a case on a server and makes what its client saw the expectations: a history becomes a case for a file.
+// Record plays a case on a server and makes what its client saw the expectations: a history becomes
+// a case for a file.
 func Record(c *zktest.Case, t Target) error {
 	p, err := newPlayer(t)
 	if err != nil {

@@ -28,8 +28,9 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// TestRandomHistories has a real server and the emulator agree on everything that a client sees of 200 random histories. A
-// failure names the seed and shows the shrunk history as a case that can be added to a file.
+// TestRandomHistories has a real server and the emulator agree on everything that a client sees of
+// 200 random histories. A failure names the seed and shows the shrunk history as a case that can be
+// added to a file.
 func TestRandomHistories(t *testing.T) {
 	t.Parallel()
 	real := zkensemble.ForTest(t, zkensemble.Options{})

@@ -10,9 +10,9 @@ import (
 	"controllerscope/core/zk/jute"
 )
 
-// expire ends the session that owns an ephemeral node, if it is one of the case's whose network is cut: it is resumed on
-// another connection and closed there. For everybody else, and for its client once the network is there again, that is what
-// an expiry is: one closeSession transaction.
+// expire ends the session that owns an ephemeral node, if it is one of the case's whose network is
+// cut: it is resumed on another connection and closed there. For everybody else, and for its client
+// once the network is there again, that is what an expiry is: one closeSession transaction.
 func (p *player) expire(path string) error {
 	there, stat, err := p.admin.conn.Exists(path)
 	if err != nil || !there {
@@ -41,7 +41,8 @@ func (p *player) end(id zk.SessionID, password []byte) error {
 		return err
 	}
 	if r, err := jute.DecodeConnectResponse(answer); err != nil || r.SessionID != id {
-		return fmt.Errorf("session 0x%x could not be resumed: it is answered 0x%x, %v", int64(id), int64(r.SessionID), err)
+		return fmt.Errorf("session 0x%x could not be resumed: it is answered 0x%x, %v", int64(id),
+			int64(r.SessionID), err)
 	}
 	_, err = ask(c, jute.Request{Xid: 1, Code: jute.OpClose}.Append)
 	return err

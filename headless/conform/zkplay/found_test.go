@@ -15,7 +15,8 @@ import (
 	"controllerscope/headless/zkserver"
 )
 
-// TestFound plays the cases of the differences found so far, on servers that look for containers to remove every second.
+// TestFound plays the cases of the differences found so far, on servers that look for containers to
+// remove every second.
 func TestFound(t *testing.T) {
 	t.Run("emulator", func(t *testing.T) {
 		t.Parallel()
@@ -25,7 +26,8 @@ func TestFound(t *testing.T) {
 	})
 	t.Run("real", func(t *testing.T) {
 		t.Parallel()
-		e := zkensemble.ForTest(t, zkensemble.Options{TickMS: 500, Java: []string{"-Dznode.container.checkIntervalMs=1000"}})
+		e := zkensemble.ForTest(t,
+			zkensemble.Options{TickMS: 500, Java: []string{"-Dznode.container.checkIntervalMs=1000"}})
 		playFound(t, tcp(e.Connect()))
 	})
 }
@@ -38,8 +40,9 @@ func playFound(t *testing.T, target Target) {
 	assert.Zero(t, report.Skipped)
 }
 
-// TestSessionsEndAlikeUnderOtherPaths: a server deletes a closing session's ephemerals in the order of the hashes of their
-// full paths. Two servers that have made other base nodes before must all the same agree on a history.
+// TestSessionsEndAlikeUnderOtherPaths: a server deletes a closing session's ephemerals in the order
+// of the hashes of their full paths. Two servers that have made other base nodes before must all
+// the same agree on a history.
 func TestSessionsEndAlikeUnderOtherPaths(t *testing.T) {
 	t.Parallel()
 	targets := map[string]Target{"emulator": pipe(ordinary(t, zkmem.Options{}))}
@@ -62,8 +65,8 @@ func TestSessionsEndAlikeUnderOtherPaths(t *testing.T) {
 	}
 }
 
-// TestNoSessionOutlivesItsHistory: a client that is still cut at the end could not close its session, which would end, and
-// take a zxid, in the middle of the next history.
+// TestNoSessionOutlivesItsHistory: a client that is still cut at the end could not close its
+// session, which would end, and take a zxid, in the middle of the next history.
 func TestNoSessionOutlivesItsHistory(t *testing.T) {
 	t.Parallel()
 	servers := []*zkserver.Server{ordinary(t, zkmem.Options{}), ordinary(t, zkmem.Options{})}
@@ -83,8 +86,9 @@ func TestNoSessionOutlivesItsHistory(t *testing.T) {
 	}
 }
 
-// TestWatchesAreSetAgainInOneOrder: the library writes SetWatches in the order of a Go map, and a server tells what was
-// missed in the order written. Twenty paths hardly ever come in order by themselves.
+// TestWatchesAreSetAgainInOneOrder: the library writes SetWatches in the order of a Go map, and a
+// server tells what was missed in the order written. Twenty paths hardly ever come in order by
+// themselves.
 func TestWatchesAreSetAgainInOneOrder(t *testing.T) {
 	t.Parallel()
 	c := zktest.Case{Name: "order", Steps: []zktest.Step{{Session: "A", Op: "open"}, {Session: "B", Op: "open"}}}
@@ -100,8 +104,13 @@ func TestWatchesAreSetAgainInOneOrder(t *testing.T) {
 	for _, state := range []string{"Disconnected", "Connecting", "Connected", "HasSession"} {
 		states = append(states, map[string]any{"type": "Session", "state": state})
 	}
-	c.Steps = slices.Concat(c.Steps, []zktest.Step{{Session: "A", Op: "events"}, {Session: "A", Op: "cut"}}, made, []zktest.Step{
-		{Session: "A", Op: "heal"}, {Session: "A", Op: "events", Expect: map[string]any{"events": append(states, want...)}}})
+	c.Steps = slices.Concat(c.Steps, []zktest.Step{{Session: "A", Op: "events"}, {Session: "A", Op: "cut"}},
+		made, []zktest.Step{
+			{Session: "A", Op: "heal"}, {
+				Session: "A",
+				Op:      "events",
+				Expect:  map[string]any{"events": append(states, want...)},
+			}})
 	report, err := Run(pipe(ordinary(t, zkmem.Options{})), &zktest.File{Cases: []zktest.Case{c}}, nil)
 	require.NoError(t, err)
 	assert.Empty(t, texts(report))

@@ -1,5 +1,5 @@
-// Package zkplay replays zkcases/1 files through the real client library, go-zookeeper v1.0.4, against any ZooKeeper
-// server: a real one, an ensemble, or the emulator of headless/zkserver.
+// Package zkplay replays zkcases/1 files through the real client library, go-zookeeper v1.0.4,
+// against any ZooKeeper server: a real one, an ensemble, or the emulator of headless/zkserver.
 package zkplay
 
 import (
@@ -15,7 +15,8 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// Target is the server or ensemble to play against. Nothing else may use it meanwhile: cases count zxids.
+// Target is the server or ensemble to play against. Nothing else may use it meanwhile: cases count
+// zxids.
 type Target struct {
 	Servers []string // host:port each
 	Chroot  string   // where the cases' base nodes are made; it exists already. "" is the root
@@ -38,7 +39,8 @@ type Report struct {
 	Left                     []string // base nodes that could not be removed, since a case locked something in them
 }
 
-// Failure is one thing that was not as expected; Broken says why a step could not be made, which ends its case.
+// Failure is one thing that was not as expected; Broken says why a step could not be made, which
+// ends its case.
 type Failure struct {
 	zktest.Difference
 	Broken string
@@ -52,8 +54,8 @@ func (f Failure) String() string {
 	return f.Difference.String()
 }
 
-// Run plays every case of a file. each, if not nil, hears of every case when it is done. An error means that the server
-// could not be used, not that a case failed.
+// Run plays every case of a file. each, if not nil, hears of every case when it is done. An error
+// means that the server could not be used, not that a case failed.
 func Run(t Target, f *zktest.File, each func(done int, failures []Failure)) (Report, error) {
 	var r Report
 	for i := range f.Cases {
@@ -137,7 +139,8 @@ type player struct {
 	names zktest.Names
 }
 
-// tidy closes the case's sessions and removes its base node. An error means that a session may live on until it expires.
+// tidy closes the case's sessions and removes its base node. An error means that a session may live
+// on until it expires.
 func (p *player) tidy() error {
 	var errs []error
 	for _, name := range slices.Sorted(maps.Keys(p.sessions)) {
@@ -160,7 +163,8 @@ func (p *player) plantAt(path string) error {
 		if path[i] != '/' {
 			continue
 		}
-		if _, err := p.admin.conn.Create(path[:i], []byte{}, 0, gozk.WorldACL(gozk.PermAll)); err != nil && err != gozk.ErrNodeExists {
+		if _, err := p.admin.conn.Create(path[:i], []byte{}, 0, gozk.WorldACL(gozk.PermAll)); err != nil &&
+			err != gozk.ErrNodeExists {
 			return fmt.Errorf("making %s: %w", path[:i], err)
 		}
 	}
@@ -181,7 +185,8 @@ func (p *player) base(path string, flags int32) error {
 	return nil
 }
 
-// leave closes a session that a case left open, with its network healed so that it does not linger until it expires.
+// leave closes a session that a case left open, with its network healed so that it does not linger
+// until it expires.
 func (p *player) leave(s *session) error {
 	var err error
 	if cut, stalled := s.tap.get(); cut || stalled {

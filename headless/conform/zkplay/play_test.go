@@ -20,8 +20,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
 
-// TestRecorded plays the recorded cases on every kind of server at the same time, since most of the time goes into waiting
-// for reconnects and expiries. Every case must pass on each.
+// TestRecorded plays the recorded cases on every kind of server at the same time, since most of the
+// time goes into waiting for reconnects and expiries. Every case must pass on each.
 func TestRecorded(t *testing.T) {
 	t.Run("emulator", func(t *testing.T) {
 		t.Parallel()
@@ -39,7 +39,10 @@ func TestRecorded(t *testing.T) {
 		standalone := zkensemble.ForTest(t, zkensemble.Options{TickMS: 500})
 		three := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, TickMS: 500})
 		// A follower has to ask the leader for every write.
-		playAll(t, "real", map[string]Target{"standalone": tcp(standalone.Connect()), "follower of three": tcp(three.Addresses()[three.Follower()])})
+		playAll(t, "real", map[string]Target{
+			"standalone":        tcp(standalone.Connect()),
+			"follower of three": tcp(three.Addresses()[three.Follower()]),
+		})
 	})
 }
 
@@ -74,7 +77,10 @@ func emulator(t *testing.T) *zkserver.Server {
 }
 
 func pipe(s *zkserver.Server) Target {
-	return Target{Servers: []string{"127.0.0.1:2181"}, Dial: func(string, string, time.Duration) (net.Conn, error) { return s.Dial() }}
+	return Target{
+		Servers: []string{"127.0.0.1:2181"},
+		Dial:    func(string, string, time.Duration) (net.Conn, error) { return s.Dial() },
+	}
 }
 
 func tcp(addresses ...string) Target { return Target{Servers: addresses, Dial: net.DialTimeout} }
@@ -82,7 +88,8 @@ func tcp(addresses ...string) Target { return Target{Servers: addresses, Dial: n
 // play reads steps of one case, after the opening of session A, and plays them on an emulator.
 func play(t *testing.T, tags, steps string) Report {
 	t.Helper()
-	f, err := zktest.Read("f", []byte(`{"format":"zkcases/1","cases":[{"name":"c","tags":[`+tags+`],"steps":[{"session":"A","op":"open"},`+steps+`]}]}`))
+	f, err := zktest.Read("f", []byte(`{"format":"zkcases/1","cases":[{"name":"c","tags":[`+tags+
+		`],"steps":[{"session":"A","op":"open"},`+steps+`]}]}`))
 	require.NoError(t, err)
 	r, err := Run(pipe(emulator(t)), f, nil)
 	require.NoError(t, err)
@@ -125,8 +132,8 @@ func TestMicroVersionIsCountedApart(t *testing.T) {
 	assert.Equal(t, [4]int{0, 0, 0, 1}, [4]int{r.Passed, r.Failed, r.MicroPassed, r.MicroFailed})
 }
 
-// TestStall has a call sent to a server that does not answer: it is applied all the same, and answered when the network
-// is there again (reference, section 0).
+// TestStall has a call sent to a server that does not answer: it is applied all the same, and
+// answered when the network is there again (reference, section 0).
 func TestStall(t *testing.T) {
 	t.Parallel()
 	r := play(t, ``, `
@@ -140,8 +147,8 @@ func TestStall(t *testing.T) {
 	assert.Empty(t, texts(r))
 }
 
-// TestStallForTooLong has the client give the connection up after 2/3 of its timeout of 3 s, and its call with it, though
-// it was applied; the session goes on (reference, 6.3 and 6.4).
+// TestStallForTooLong has the client give the connection up after 2/3 of its timeout of 3 s, and
+// its call with it, though it was applied; the session goes on (reference, 6.3 and 6.4).
 func TestStallForTooLong(t *testing.T) {
 	t.Parallel()
 	f, err := zktest.Read("f", []byte(`{"format":"zkcases/1","cases":[{"name":"c","steps":[

@@ -12,7 +12,8 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// patience bounds every wait: more than the longest session timeout that a server grants at default ticks (40 s).
+// patience bounds every wait: more than the longest session timeout that a server grants at default
+// ticks (40 s).
 const patience = 90 * time.Second
 
 // session is one client: a connection of go-zookeeper through a tap, with everything it was told.
@@ -27,11 +28,13 @@ type session struct {
 
 	mu    sync.Mutex
 	told  sync.Cond
-	log   []gozk.Event                   // not looked at yet
-	state gozk.State                     // the last one told
-	shown gozk.State                     // the session state that the last look ended with; stateNone if it ended with another event
+	log   []gozk.Event // not looked at yet
+	state gozk.State   // the last one told
+	// the session state that the last look ended with; stateNone if it ended with another event
+	shown gozk.State
 	armed map[<-chan gozk.Event]struct{} // every watch channel whose event has not been taken
-	owes  bool                           // the library held watches when it last got a session, and sets them again on its own
+	// the library held watches when it last got a session, and sets them again on its own
+	owes bool
 }
 
 // stateNone is no state of the library's.
@@ -45,9 +48,11 @@ func (quiet) Printf(string, ...any) {}
 // openSession connects and waits for HasSession.
 func openSession(name string, t Target, timeoutMS int32) (*session, error) {
 	s := &session{name: name, tap: newTap(t.Dial), ended: make(chan struct{}), shown: stateNone,
-		armed: map[<-chan gozk.Event]struct{}{}, watches: map[string]<-chan gozk.Event{}, calls: map[string]chan zktest.Result{}}
+		armed: map[<-chan gozk.Event]struct{}{}, watches: map[string]<-chan gozk.Event{},
+		calls: map[string]chan zktest.Result{}}
 	s.told.L = &s.mu
-	conn, events, err := gozk.Connect(t.Servers, time.Duration(timeoutMS)*time.Millisecond, gozk.WithDialer(s.tap.open), gozk.WithHostProvider(&s.servers),
+	conn, events, err := gozk.Connect(t.Servers, time.Duration(timeoutMS)*time.Millisecond,
+		gozk.WithDialer(s.tap.open), gozk.WithHostProvider(&s.servers),
 		gozk.WithEventCallback(s.hear), gozk.WithLogger(quiet{}), gozk.WithLogInfo(false))
 	if err != nil {
 		return nil, err
@@ -66,8 +71,8 @@ func openSession(name string, t Target, timeoutMS int32) (*session, error) {
 	return s, nil
 }
 
-// inTurn is the servers of a client, one after the other. The library pauses for a second before the rounds that it is told
-// of: here only when one has failed.
+// inTurn is the servers of a client, one after the other. The library pauses for a second before
+// the rounds that it is told of: here only when one has failed.
 type inTurn struct {
 	servers []string
 	next    int
@@ -95,13 +100,16 @@ func (s *session) hear(e gozk.Event) {
 		case gozk.StateHasSession:
 			s.owes = s.holdsWatch()
 		case gozk.StateExpired:
-			s.servers.Connected() // the server did answer; the library calls this in the goroutine that asks for the next one
+			// the server did answer; the library calls this in the goroutine that asks for the next
+			// one
+			s.servers.Connected()
 		}
 	}
 	s.told.Broadcast()
 }
 
-// holdsWatch reports whether a watch of the client is armed: its channel is empty. The lock is held.
+// holdsWatch reports whether a watch of the client is armed: its channel is empty. The lock is
+// held.
 func (s *session) holdsWatch() bool {
 	for ch := range s.armed {
 		if len(ch) == 0 {
@@ -145,8 +153,8 @@ func (s *session) until(limit time.Duration, ready func() bool) bool {
 	return true
 }
 
-// flush makes sure that everything the server has queued for this session is in: a sync and a read after it. Without a
-// session there is nothing to wait for.
+// flush makes sure that everything the server has queued for this session is in: a sync and a read
+// after it. Without a session there is nothing to wait for.
 func (s *session) flush(path string) {
 	if s.conn.State() != gozk.StateHasSession {
 		return
@@ -156,7 +164,8 @@ func (s *session) flush(path string) {
 	}
 }
 
-// events takes what was told since the last look: consecutive equal session states once, a run of NotWatching by path.
+// events takes what was told since the last look: consecutive equal session states once, a run of
+// NotWatching by path.
 func (s *session) events() []gozk.Event {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -195,7 +204,8 @@ func (s *session) close() error {
 	}
 }
 
-// cut breaks the network and waits until the client has noticed and tries to connect again, as it goes on to do.
+// cut breaks the network and waits until the client has noticed and tries to connect again, as it
+// goes on to do.
 func (s *session) cut() error {
 	s.tap.set(true, false)
 	if !s.await(gozk.StateConnecting, patience) {
@@ -204,9 +214,10 @@ func (s *session) cut() error {
 	return nil
 }
 
-// heal undoes cut and stall and waits for HasSession and for the watches. The library sends those in the background after
-// it has told HasSession; a call of another session would overtake them. What the session itself asks after they have been
-// sent is answered after the server has set them. They are one packet: up to 128 KiB of paths.
+// heal undoes cut and stall and waits for HasSession and for the watches. The library sends those
+// in the background after it has told HasSession; a call of another session would overtake them.
+// What the session itself asks after they have been sent is answered after the server has set them.
+// They are one packet: up to 128 KiB of paths.
 func (s *session) heal(path string) error {
 	s.tap.set(false, false)
 	if !s.await(gozk.StateHasSession, patience) {

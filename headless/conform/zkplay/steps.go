@@ -14,7 +14,8 @@ import (
 // Visible reports that the real client sees everything.
 func (p *player) Visible(_ *zktest.Step, _ string, want any) (any, int) { return want, 0 }
 
-// Do makes a step, and gives it up if it never ends. An expected field that the result does not have is null in it.
+// Do makes a step, and gives it up if it never ends. An expected field that the result does not
+// have is null in it.
 func (p *player) Do(st *zktest.Step) (zktest.Result, error) {
 	type outcome struct {
 		result zktest.Result
@@ -104,10 +105,12 @@ func (p *player) step(st *zktest.Step) (zktest.Result, error) {
 // defaultTimeoutMS is the session timeout asked for when a case names none.
 const defaultTimeoutMS = 10_000
 
-// queuePause is how long an async call gets to reach the library's queue when nothing shows that it has been sent.
+// queuePause is how long an async call gets to reach the library's queue when nothing shows that it
+// has been sent.
 const queuePause = 50 * time.Millisecond
 
-// start makes an async call and waits until it is queued: it has been sent, has returned, or had its time.
+// start makes an async call and waits until it is queued: it has been sent, has returned, or had
+// its time.
 func (p *player) start(s *session, st *zktest.Step) {
 	done, result := make(chan struct{}), make(chan zktest.Result, 1)
 	s.calls[st.Async] = result

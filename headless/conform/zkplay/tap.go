@@ -17,7 +17,8 @@ import (
 // Dial connects to a server, as net.DialTimeout does.
 type Dial func(network, address string, timeout time.Duration) (net.Conn, error)
 
-// tap stands between one client and its servers. It can cut the network and can hold back what servers send.
+// tap stands between one client and its servers. It can cut the network and can hold back what
+// servers send.
 type tap struct {
 	dial Dial
 
@@ -40,8 +41,8 @@ func newTap(dial Dial) *tap {
 // errCut is what dialing gives while the network is cut.
 var errCut = errors.New("the network is cut")
 
-// open is the client's dialer. While the network is cut it waits, as a dialer does whose packets get lost, so that the
-// client goes on as soon as the network is there again.
+// open is the client's dialer. While the network is cut it waits, as a dialer does whose packets
+// get lost, so that the client goes on as soon as the network is there again.
 func (t *tap) open(network, address string, timeout time.Duration) (net.Conn, error) {
 	if !t.passable(timeout) {
 		return nil, errCut
@@ -67,7 +68,8 @@ func (t *tap) passable(limit time.Duration) bool {
 	return t.until(limit, func() bool { return !t.cut })
 }
 
-// watchesSet waits until the client has sent SetWatches on its present connection, for as long as limit.
+// watchesSet waits until the client has sent SetWatches on its present connection, for as long as
+// limit.
 func (t *tap) watchesSet(limit time.Duration) bool {
 	return t.until(limit, func() bool { return t.rearmed })
 }
@@ -177,8 +179,8 @@ func (c *tapConn) notice(p []byte) {
 	}
 }
 
-// Write counts, and notes when the client sets its watches again. The library writes packet by packet. The first is the
-// connect request; the others begin with length, xid and type.
+// Write counts, and notes when the client sets its watches again. The library writes packet by
+// packet. The first is the connect request; the others begin with length, xid and type.
 func (c *tapConn) Write(p []byte) (int, error) {
 	sets := c.greeted && len(p) >= 12 && jute.OpCode(binary.BigEndian.Uint32(p[8:])) == jute.OpSetWatches
 	if sets {
@@ -196,8 +198,9 @@ func (c *tapConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// inOrder is a SetWatches packet with its paths in order. The library writes them in the order of a Go map, and a server
-// tells what was missed in the order written: the same history would be told in another order each time.
+// inOrder is a SetWatches packet with its paths in order. The library writes them in the order of a
+// Go map, and a server tells what was missed in the order written: the same history would be told
+// in another order each time.
 func inOrder(p []byte) []byte {
 	r, err := jute.DecodeRequest(p[4:])
 	if err != nil {

@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// ServerVersion asks a server for its release with the four-letter word srvr, which is allowed by default.
+// ServerVersion asks a server for its release with the four-letter word srvr, which is allowed by
+// default.
 func ServerVersion(address string) (string, error) {
 	text, err := FourLetterWord(address, "srvr")
 	if err != nil {

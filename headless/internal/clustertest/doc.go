@@ -1,2 +1,3 @@
-// Package clustertest tests live clusters as people start them: one operating-system process per broker, on real ZooKeeper.
+// Package clustertest tests live clusters as people start them: one operating-system process per
+// broker, on real ZooKeeper.
 package clustertest

@@ -34,7 +34,8 @@ func testMain(m *testing.M) int {
 		defer os.RemoveAll(dir)
 		headless = filepath.Join(dir, "headless")
 		var out []byte
-		if out, err = exec.Command("go", "build", "-o", headless, "controllerscope/headless").CombinedOutput(); err != nil {
+		if out, err = exec.Command("go", "build", "-o", headless,
+			"controllerscope/headless").CombinedOutput(); err != nil {
 			err = fmt.Errorf("%w: %s", err, out)
 		}
 	}
@@ -144,7 +145,8 @@ func observe(t *testing.T, zookeeper string) *observer {
 	require.NoError(t, zkreal.Prepare(a, nil))
 	o := &observer{t: t}
 	o.Lock()
-	o.session = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: o.Lock, Unlock: o.Unlock}).Open(o, zk.Options{TimeoutMS: 10_000})
+	o.session = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: o.Lock, Unlock: o.Unlock}).Open(o,
+		zk.Options{TimeoutMS: 10_000})
 	o.Unlock()
 	eventually(t, "the observer is connected", func() bool { o.Lock(); defer o.Unlock(); return o.connected })
 	t.Cleanup(func() { o.Lock(); o.session.Close(); o.Unlock() })

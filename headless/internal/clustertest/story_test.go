@@ -19,8 +19,9 @@ import (
 	"controllerscope/headless/kafkawire"
 )
 
-// Three processes on a three-server ensemble go through kills, a pause past the session, a deletion with a dead replica
-// and reassignments. What is left in ZooKeeper then holds every invariant that can be read from it.
+// Three processes on a three-server ensemble go through kills, a pause past the session, a deletion
+// with a dead replica and reassignments. What is left in ZooKeeper then holds every invariant that
+// can be read from it.
 func TestStoryOnAnEnsemble(t *testing.T) {
 	e := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, TickMS: tickMS})
 	at := e.Connect() + "/story"
@@ -29,7 +30,9 @@ func TestStoryOnAnEnsemble(t *testing.T) {
 	start := func(id kafka.BrokerID) {
 		p := cluster(t, at, id, timeoutMS)
 		processes[id] = p
-		eventually(t, fmt.Sprintf("broker %d runs", id), func() bool { return strings.Contains(p.stdout(), "state RUNNING") })
+		eventually(t, fmt.Sprintf("broker %d runs", id), func() bool {
+			return strings.Contains(p.stdout(), "state RUNNING")
+		})
 	}
 	for _, id := range []kafka.BrokerID{1, 2, 3} {
 		start(id)
@@ -99,14 +102,17 @@ func ask(t *testing.T, o *observer, r request.Request) request.Response {
 
 func create(t *testing.T, o *observer, topic string, replicas ...[]kafka.BrokerID) {
 	t.Helper()
-	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: topic}}}, ask(t, o, request.CreateTopics{
-		Topics: []request.NewTopic{{Name: topic, NumPartitions: -1, ReplicationFactor: -1, Assignment: replicas}}}))
+	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: topic}}},
+		ask(t, o, request.CreateTopics{
+			Topics: []request.NewTopic{{Name: topic, NumPartitions: -1, ReplicationFactor: -1, Assignment: replicas}}}))
 }
 
 func reassign(t *testing.T, o *observer, topic string, partition int32, replicas ...kafka.BrokerID) {
 	t.Helper()
 	tp := kafka.TopicPartition{Topic: topic, Partition: partition}
-	a, ok := ask(t, o, request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp, Replicas: replicas}}}).(request.PartitionResponse)
+	a, ok := ask(t, o,
+		request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp,
+			Replicas: replicas}}}).(request.PartitionResponse)
 	require.True(t, ok)
 	require.Equal(t, kafka.NONE, a.Error)
 	require.Len(t, a.Partitions, 1)
@@ -146,7 +152,8 @@ func (o *observer) inSync(topic string) bool {
 	return true
 }
 
-// inconsistencies are the invariants that ZooKeeper, at rest and with all brokers up, does not hold.
+// inconsistencies are the invariants that ZooKeeper, at rest and with all brokers up, does not
+// hold.
 func (o *observer) inconsistencies() (broken []string) {
 	o.t.Helper()
 	live := o.children(zkdata.BrokerIDsPath)
@@ -166,7 +173,9 @@ func (o *observer) inconsistencies() (broken []string) {
 			n, err := strconv.Atoi(p)
 			require.NoError(o.t, err)
 			s := o.state(kafka.TopicPartition{Topic: topic, Partition: int32(n)})
-			outside := slices.DeleteFunc(slices.Clone(s.ISR), func(b kafka.BrokerID) bool { return slices.Contains(replicas, b) })
+			outside := slices.DeleteFunc(slices.Clone(s.ISR), func(b kafka.BrokerID) bool {
+				return slices.Contains(replicas, b)
+			})
 			switch {
 			case len(s.ISR) == 0:
 				wrong("the ISR of %s-%s is empty", topic, p)
@@ -177,7 +186,8 @@ func (o *observer) inconsistencies() (broken []string) {
 			case len(outside) > 0:
 				wrong("the ISR of %s-%s has %v, which are not assigned", topic, p, outside)
 			case s.ControllerEpoch > o.epoch():
-				wrong("the state of %s-%s is of controller epoch %d, /controller_epoch is %d", topic, p, s.ControllerEpoch, o.epoch())
+				wrong("the state of %s-%s is of controller epoch %d, /controller_epoch is %d", topic,
+					p, s.ControllerEpoch, o.epoch())
 			}
 		}
 	}

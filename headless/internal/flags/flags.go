@@ -10,8 +10,9 @@ import (
 	"strings"
 )
 
-// Parse reads flags that may stand before, between or after the arguments, and returns the arguments. Who asks for help gets
-// the usage, and the error is flag.ErrHelp; any other has not been told yet.
+// Parse reads flags that may stand before, between or after the arguments, and returns the
+// arguments. Who asks for help gets the usage, and the error is flag.ErrHelp; any other has not
+// been told yet.
 func Parse(f *flag.FlagSet, args []string) (rest []string, err error) {
 	out := f.Output()
 	for err == nil {

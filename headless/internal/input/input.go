@@ -8,7 +8,8 @@ import (
 	"io"
 )
 
-// Plain unpacks what is compressed with gzip, whatever its file is called; everything else is as it is.
+// Plain unpacks what is compressed with gzip, whatever its file is called; everything else is as it
+// is.
 func Plain(data []byte) ([]byte, error) {
 	if !bytes.HasPrefix(data, []byte{0x1f, 0x8b}) {
 		return data, nil

@@ -22,7 +22,8 @@ import (
 	"controllerscope/headless/zkserver"
 )
 
-// cluster is three real brokers over the emulator in this process, and a client of it that looks on.
+// cluster is three real brokers over the emulator in this process, and a client of it that looks
+// on.
 type cluster struct {
 	t       *testing.T
 	libs    string
@@ -45,7 +46,15 @@ func newCluster(t *testing.T, libs string) *cluster {
 	conn, _, err := gozk.Connect([]string{l.Addr().String()}, 10*time.Second, gozk.WithLogInfo(false))
 	require.NoError(t, err)
 	t.Cleanup(conn.Close)
-	c := &cluster{t: t, libs: libs, dir: t.TempDir(), zk: l.Addr().String(), ports: map[int]int{}, running: map[int]*exec.Cmd{}, conn: conn}
+	c := &cluster{
+		t:       t,
+		libs:    libs,
+		dir:     t.TempDir(),
+		zk:      l.Addr().String(),
+		ports:   map[int]int{},
+		running: map[int]*exec.Cmd{},
+		conn:    conn,
+	}
 	for id := 1; id <= 3; id++ {
 		free, err := net.Listen("tcp", "127.0.0.1:0")
 		require.NoError(t, err)
@@ -62,20 +71,25 @@ func newCluster(t *testing.T, libs string) *cluster {
 
 // java runs a class of Kafka's.
 func (c *cluster) java(ctx context.Context, args ...string) *exec.Cmd {
-	return exec.CommandContext(ctx, "java", append([]string{"-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", c.libs + "/*"}, args...)...)
+	return exec.CommandContext(ctx, "java",
+		append([]string{"-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", c.libs + "/*"}, args...)...)
 }
 
 // start starts a broker and waits for its registration.
 func (c *cluster) start(id int) {
-	props := fmt.Sprintf("broker.id=%d\nlisteners=PLAINTEXT://127.0.0.1:%d\nzookeeper.connect=%s/kafka\nzookeeper.session.timeout.ms=6000\nlog.dirs=%s\n"+
-		"offsets.topic.replication.factor=2\noffsets.topic.num.partitions=3\nlog.cleaner.enable=false\ncontroller.socket.timeout.ms=10000\n",
+	props := fmt.Sprintf("broker.id=%d\nlisteners=PLAINTEXT://127.0.0.1:%d\nzookeeper.connect=%s/kafka\n"+
+		"zookeeper.session.timeout.ms=6000\nlog.dirs=%s\n"+
+		"offsets.topic.replication.factor=2\noffsets.topic.num.partitions=3\nlog.cleaner.enable=false\n"+
+		"controller.socket.timeout.ms=10000\n",
 		id, c.ports[id], c.zk, filepath.Join(c.dir, strconv.Itoa(id)))
 	file := filepath.Join(c.dir, fmt.Sprintf("%d.properties", id))
 	require.NoError(c.t, os.WriteFile(file, []byte(props), 0o644))
 	cmd := c.java(context.Background(), "kafka.Kafka", file)
 	require.NoError(c.t, cmd.Start())
 	c.running[id] = cmd
-	c.await(fmt.Sprintf("broker %d registers", id), func() bool { return c.text(fmt.Sprintf("/brokers/ids/%d", id)) != "" })
+	c.await(fmt.Sprintf("broker %d registers", id), func() bool {
+		return c.text(fmt.Sprintf("/brokers/ids/%d", id)) != ""
+	})
 }
 
 // kill ends a broker at once; its session lives until it expires.
@@ -124,8 +138,8 @@ func (c *cluster) await(what string, ready func() bool) {
 	require.Eventually(c.t, ready, patience, 100*time.Millisecond, what)
 }
 
-// TestRealClients: three real brokers on the emulator create a topic, take records and give them back while a leader and
-// the controller are killed and restarted, and delete the topic.
+// TestRealClients: three real brokers on the emulator create a topic, take records and give them
+// back while a leader and the controller are killed and restarted, and delete the topic.
 func TestRealClients(t *testing.T) {
 	oracle(t, 1)
 	libs := os.Getenv("ORACLE_LIBS")
@@ -143,7 +157,8 @@ func TestRealClients(t *testing.T) {
 	for id := range c.ports {
 		c.start(id)
 	}
-	c.tool(nil, "kafka.admin.TopicCommand", "--create", "--topic", "orders", "--partitions", "2", "--replication-factor", "3")
+	c.tool(nil, "kafka.admin.TopicCommand", "--create", "--topic", "orders", "--partitions", "2",
+		"--replication-factor", "3")
 	const state = "/brokers/topics/orders/partitions/0/state"
 	inSync := func() int { isr, _ := c.field(state, "isr").([]any); return len(isr) }
 	c.await("the topic has its ISR", func() bool { return inSync() == 3 })
@@ -170,9 +185,12 @@ func TestRealClients(t *testing.T) {
 		now := c.field("/controller", "brokerid")
 		return now != nil && now != float64(controller) && c.text("/controller_epoch") != epoch
 	})
-	c.await("its leaderships have moved", func() bool { return inSync() == 2 && c.field(state, "leader") != float64(controller) })
+	c.await("its leaderships have moved", func() bool {
+		return inSync() == 2 && c.field(state, "leader") != float64(controller)
+	})
 	produce()
-	got := strings.Split(strings.TrimSpace(c.tool(nil, "kafka.tools.ConsoleConsumer", "--topic", "orders", "--from-beginning",
+	got := strings.Split(strings.TrimSpace(c.tool(nil, "kafka.tools.ConsoleConsumer", "--topic",
+		"orders", "--from-beginning",
 		"--max-messages", strconv.Itoa(len(sent)), "--timeout-ms", "60000")), "\n")
 	slices.Sort(got)
 	slices.Sort(sent)

@@ -15,12 +15,17 @@ import (
 	"controllerscope/headless/conform/kafkaplay"
 )
 
-// scenarios are recorded again on the emulator. Of all recorded ones they are those without a race in their outcome.
-var scenarios = []string{"01-start-racks", "02-topic-create-delete", "03-add-partitions", "04-follower-dies", "05-leader-dies",
-	"06-controller-dies", "11-controlled-shutdown", "14-bounce", "15-session-expiry-broker", "16-session-expiry-controller",
-	"17-controller-znode-deleted", "20-elect-preferred-api", "23-reassign-full", "29-delete-dead-replica", "36-config-entities"}
+// scenarios are recorded again on the emulator. Of all recorded ones they are those without a race
+// in their outcome.
+var scenarios = []string{"01-start-racks", "02-topic-create-delete", "03-add-partitions",
+	"04-follower-dies", "05-leader-dies",
+	"06-controller-dies", "11-controlled-shutdown", "14-bounce", "15-session-expiry-broker",
+	"16-session-expiry-controller",
+	"17-controller-znode-deleted", "20-elect-preferred-api", "23-reassign-full",
+	"29-delete-dead-replica", "36-config-entities"}
 
-// oracle is the recorder's folder, and that of its recordings. Without one, or without what it needs, the test is skipped.
+// oracle is the recorder's folder, and that of its recordings. Without one, or without what it
+// needs, the test is skipped.
 func oracle(t *testing.T, tests int) (folder, goldens string) {
 	t.Helper()
 	folder = os.Getenv("ORACLE")
@@ -35,18 +40,21 @@ func oracle(t *testing.T, tests int) (folder, goldens string) {
 			t.Skipf("skipped %d: there is no %s on the PATH, which a real Kafka needs", tests, tool)
 		}
 	}
-	for _, goldens = range []string{os.Getenv("GOLDENS"), filepath.Join(folder, "goldens"), filepath.Join(folder, "..", "reference", "kafka-goldens")} {
+	for _, goldens = range []string{os.Getenv("GOLDENS"), filepath.Join(folder, "goldens"),
+		filepath.Join(folder, "..", "reference", "kafka-goldens")} {
 		if found, _ := filepath.Glob(filepath.Join(goldens, "01-*.json")); len(found) > 0 {
 			return folder, goldens
 		}
 	}
-	t.Skipf("skipped %d: there are no recordings in %s; set GOLDENS to their folder", tests, filepath.Join(folder, "goldens"))
+	t.Skipf("skipped %d: there are no recordings in %s; set GOLDENS to their folder", tests,
+		filepath.Join(folder, "goldens"))
 	return "", ""
 }
 
-// TestRealKafka records scenarios again with real Kafka 2.8.2 brokers whose ZooKeeper is the emulator: topics are created
-// and deleted, brokers and controllers die and come back. The result must equal the recording that was made on a real
-// ZooKeeper, and the deterministic world must explain it to the last request.
+// TestRealKafka records scenarios again with real Kafka 2.8.2 brokers whose ZooKeeper is the
+// emulator: topics are created and deleted, brokers and controllers die and come back. The result
+// must equal the recording that was made on a real ZooKeeper, and the deterministic world must
+// explain it to the last request.
 func TestRealKafka(t *testing.T) {
 	folder, goldens := oracle(t, len(scenarios))
 	java, err := exec.LookPath("java")
@@ -55,8 +63,10 @@ func TestRealKafka(t *testing.T) {
 	recorder := build(t, folder, filepath.Join(bin, "oracle"), ".")
 	slot := freeSlot(t)
 	emulator := build(t, "", filepath.Join(bin, "headless"), "controllerscope/headless")
-	// The recorder starts everything with the java of the PATH. This one starts the emulator where ZooKeeper is meant.
-	wrapper := fmt.Sprintf("#!/bin/sh\ncase \"$*\" in\n*QuorumPeerMain*) exec %s zookeeper --listen 127.0.0.1:%d --max-session 60000;;\nesac\nexec %s \"$@\"\n",
+	// The recorder starts everything with the java of the PATH. This one starts the emulator where
+	// ZooKeeper is meant.
+	wrapper := fmt.Sprintf("#!/bin/sh\ncase \"$*\" in\n*QuorumPeerMain*) exec %s zookeeper --listen "+
+		"127.0.0.1:%d --max-session 60000;;\nesac\nexec %s \"$@\"\n",
 		emulator, 22810+slot, java)
 	require.NoError(t, os.WriteFile(filepath.Join(bin, "java"), []byte(wrapper), 0o755))
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
@@ -96,8 +106,8 @@ func build(t *testing.T, folder, out, pkg string) string {
 	return out
 }
 
-// attempts is how often a scenario is recorded until it equals: on a busy machine brokers miss deadlines of Kafka's own,
-// whatever their ZooKeeper is.
+// attempts is how often a scenario is recorded until it equals: on a busy machine brokers miss
+// deadlines of Kafka's own, whatever their ZooKeeper is.
 const attempts = 2
 
 // record records one scenario, each time on a fresh emulator, and compares.
@@ -106,7 +116,8 @@ func record(t *testing.T, recorder, folder, work, goldens, name string, slot int
 	var differ, unexplained []string
 	for range attempts {
 		dir := t.TempDir()
-		cmd := exec.Command(recorder, "-slot", strconv.Itoa(slot), "-work", work, "-o", dir, filepath.Join(goldens, name+".yaml"))
+		cmd := exec.Command(recorder, "-slot", strconv.Itoa(slot), "-work", work, "-o", dir,
+			filepath.Join(goldens, name+".yaml"))
 		cmd.Dir = folder
 		out, err := cmd.CombinedOutput()
 		require.NoError(t, err, string(out))

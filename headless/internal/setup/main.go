@@ -1,5 +1,6 @@
-// Command setup provides what tests need besides Go: a real ZooKeeper, browsers, and the site's Node modules. It installs
-// Debian's packages when they are missing and we are root, and says what to run otherwise.
+// Command setup provides what tests need besides Go: a real ZooKeeper, browsers, and the site's
+// Node modules. It installs Debian's packages when they are missing and we are root, and says what
+// to run otherwise.
 package main
 
 import (
@@ -70,9 +71,13 @@ func packages() error {
 		return nil
 	}
 	if program("apt-get")() != nil || os.Geteuid() != 0 {
-		return fmt.Errorf("missing: %s; run as root: apt-get update && apt-get install -y %s", strings.Join(names, ", "), strings.Join(install, " "))
+		return fmt.Errorf("missing: %s; run as root: apt-get update && apt-get install -y %s",
+			strings.Join(names, ", "), strings.Join(install, " "))
 	}
-	for _, args := range [][]string{{"update"}, append([]string{"install", "-y", "--no-install-recommends"}, install...)} {
+	for _, args := range [][]string{
+		{"update"},
+		append([]string{"install", "-y", "--no-install-recommends"}, install...),
+	} {
 		if err := run("apt-get", args...); err != nil {
 			return err
 		}

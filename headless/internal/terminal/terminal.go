@@ -10,7 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// Text writes out what would move or colour a terminal, or turn its text round: \x1b, \u202e. Line ends and tabs stay.
+// Text writes out what would move or colour a terminal, or turn its text round: \x1b, \u202e. Line
+// ends and tabs stay.
 func Text(s string) string {
 	if strings.IndexFunc(s, hidden) < 0 && utf8.ValidString(s) {
 		return s
@@ -46,7 +47,8 @@ func (m messages) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// Progress overwrites one line of a terminal, and says nothing anywhere else. The last call clears it.
+// Progress overwrites one line of a terminal, and says nothing anywhere else. The last call clears
+// it.
 func Progress(w io.Writer, text string, last bool) {
 	if last {
 		text = strings.Repeat(" ", max(60, len(text)+8))

@@ -1,2 +1,3 @@
-// Package worldreal tests that a world on a real ZooKeeper is the world on the emulator. It holds tests only.
+// Package worldreal tests that a world on a real ZooKeeper is the world on the emulator. It holds
+// tests only.
 package worldreal

@@ -48,8 +48,8 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// played is the trace of a run on a store. On a real server every answer and event is compared with the emulator's on the
-// way, and the whole tree at the end: the first difference is an error.
+// played is the trace of a run on a store. On a real server every answer and event is compared with
+// the emulator's on the way, and the whole tree at the end: the first difference is an error.
 func played(t *testing.T, in run.Inputs, store zk.Store) *trace.Trace {
 	t.Helper()
 	r, err := run.Start(in, run.Options{Store: store, Record: true})
@@ -60,8 +60,8 @@ func played(t *testing.T, in run.Inputs, store zk.Store) *trace.Trace {
 	return r.Trace()
 }
 
-// same requires that the inputs make the same steps in the same order on the emulator and at every place, but for the names
-// of zxids and sessions.
+// same requires that the inputs make the same steps in the same order on the emulator and at every
+// place, but for the names of zxids and sessions.
 func same(t *testing.T, chroot string, in run.Inputs) {
 	for _, p := range places {
 		t.Run(p.name, func(t *testing.T) {
@@ -75,7 +75,8 @@ func same(t *testing.T, chroot string, in run.Inputs) {
 			if d := trace.Compare(emulated, real, trace.Whole); d != nil {
 				require.Fail(t, "the emulator (a) and the real server (b) part", "%s\n%s", d, in.Script)
 			}
-			require.Equal(t, trace.Normalise(emulated).Steps[len(emulated.Steps)-1].Hash, trace.Normalise(real).Steps[len(real.Steps)-1].Hash)
+			require.Equal(t, trace.Normalise(emulated).Steps[len(emulated.Steps)-1].Hash,
+				trace.Normalise(real).Steps[len(real.Steps)-1].Hash)
 		})
 	}
 }

@@ -1,5 +1,6 @@
-// Package zkensemble starts real ZooKeeper servers on loopback for tests: one, or several that form an ensemble. It uses
-// the jars of the Debian package zookeeper and installs nothing; headless/internal/setup does that.
+// Package zkensemble starts real ZooKeeper servers on loopback for tests: one, or several that form
+// an ensemble. It uses the jars of the Debian package zookeeper and installs nothing;
+// headless/internal/setup does that.
 package zkensemble
 
 import (
@@ -61,8 +62,8 @@ type server struct {
 // startLimit is how long a server may take until it serves.
 const startLimit = 60 * time.Second
 
-// Start starts the servers and returns when all of them serve. A port that somebody else took meanwhile is tried again
-// with others.
+// Start starts the servers and returns when all of them serve. A port that somebody else took
+// meanwhile is tried again with others.
 func Start(o Options) (*Ensemble, error) {
 	if err := Check(); err != nil {
 		return nil, err
@@ -92,8 +93,11 @@ func start(o Options) (*Ensemble, error) {
 		return nil, errors.Join(err, e.Stop())
 	}
 	for i := range o.Servers {
-		e.servers = append(e.servers, &server{dir: filepath.Join(dir, fmt.Sprint(i+1)), address: fmt.Sprintf("127.0.0.1:%d", ports[3*i]),
-			peer: fmt.Sprintf("127.0.0.1:%d:%d", ports[3*i+1], ports[3*i+2])})
+		e.servers = append(e.servers, &server{
+			dir:     filepath.Join(dir, fmt.Sprint(i+1)),
+			address: fmt.Sprintf("127.0.0.1:%d", ports[3*i]),
+			peer:    fmt.Sprintf("127.0.0.1:%d:%d", ports[3*i+1], ports[3*i+2]),
+		})
 	}
 	for i := range e.servers {
 		if err := e.launch(i); err != nil {
@@ -126,7 +130,8 @@ func freePorts(n int) ([]int, error) {
 func (e *Ensemble) config(s *server) string {
 	_, port, _ := net.SplitHostPort(s.address)
 	var b strings.Builder
-	fmt.Fprintf(&b, "tickTime=%d\ninitLimit=20\nsyncLimit=10\ndataDir=%s\nclientPortAddress=127.0.0.1\nclientPort=%s\n", e.options.TickMS, s.dir, port)
+	fmt.Fprintf(&b, "tickTime=%d\ninitLimit=20\nsyncLimit=10\ndataDir=%s\nclientPortAddress=127.0.0.1\n"+
+		"clientPort=%s\n", e.options.TickMS, s.dir, port)
 	fmt.Fprintf(&b, "maxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\n")
 	if len(e.servers) > 1 {
 		for i, peer := range e.servers {
@@ -155,8 +160,10 @@ func (e *Ensemble) launch(i int) error {
 	if err != nil {
 		return fmt.Errorf("zkensemble: %w", err)
 	}
-	args := append([]string{"-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"}, e.options.Java...)
-	s.cmd = exec.Command("java", append(args, "-cp", Jar, "org.apache.zookeeper.server.quorum.QuorumPeerMain", config)...)
+	args := append([]string{"-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"},
+		e.options.Java...)
+	s.cmd = exec.Command("java",
+		append(args, "-cp", Jar, "org.apache.zookeeper.server.quorum.QuorumPeerMain", config)...)
 	s.cmd.Stdout, s.cmd.Stderr = log, log
 	endWithParent(s.cmd)
 	if err := s.cmd.Start(); err != nil {
@@ -202,7 +209,8 @@ func (e *Ensemble) Mode(i int) string {
 	return ""
 }
 
-// Leader and Follower are the numbers, from 0, of the leader and of a server that is none; -1 if there is none at present.
+// Leader and Follower are the numbers, from 0, of the leader and of a server that is none; -1 if
+// there is none at present.
 func (e *Ensemble) Leader() int   { return e.first("leader") }
 func (e *Ensemble) Follower() int { return e.first("follower") }
 

@@ -23,7 +23,10 @@ func TestThree(t *testing.T) {
 	leader := e.Leader()
 	require.GreaterOrEqual(t, leader, 0)
 	require.NoError(t, e.Kill(leader))
-	require.Eventually(t, func() bool { l := e.Leader(); return l >= 0 && l != leader }, startLimit, 50*time.Millisecond)
+	require.Eventually(t, func() bool {
+		l := e.Leader()
+		return l >= 0 && l != leader
+	}, startLimit, 50*time.Millisecond)
 	require.NoError(t, e.Restart(leader))
 	assert.Equal(t, "follower", e.Mode(leader))
 }

@@ -2,8 +2,8 @@ package zkensemble
 
 import "testing"
 
-// ForTest starts servers for one test and stops them at its end. Without ZooKeeper the test fails with the sentence of
-// Check; under -short it is skipped, and the skip says what it left out.
+// ForTest starts servers for one test and stops them at its end. Without ZooKeeper the test fails
+// with the sentence of Check; under -short it is skipped, and the skip says what it left out.
 func ForTest(t testing.TB, o Options) *Ensemble {
 	t.Helper()
 	if testing.Short() {

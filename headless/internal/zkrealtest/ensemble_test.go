@@ -12,7 +12,8 @@ import (
 	"controllerscope/headless/internal/zkensemble"
 )
 
-// What the emulator's ensemble (zkmem.Ensemble, sim's LoseQuorum) claims of a real one, where it can be provoked.
+// What the emulator's ensemble (zkmem.Ensemble, sim's LoseQuorum) claims of a real one, where it
+// can be provoked.
 
 // quiet keeps the library's reconnections out of the output.
 type quiet struct{}
@@ -29,8 +30,8 @@ func connectTo(t *testing.T, timeout time.Duration, servers ...string) *gozk.Con
 	return c
 }
 
-// TestStaleRead: a client of a follower reads what was true a moment ago while a client of another server has written, and
-// never after a sync.
+// TestStaleRead: a client of a follower reads what was true a moment ago while a client of another
+// server has written, and never after a sync.
 func TestStaleRead(t *testing.T) {
 	e := ensemble(t)
 	leader := connectTo(t, 10*time.Second, e.Addresses()[e.Leader()])
@@ -54,13 +55,15 @@ func TestStaleRead(t *testing.T) {
 			stale[cure]++
 		}
 	}
-	t.Logf("%d of %d reads from the follower were stale, %d of %d after a sync", stale[false], times/2, stale[true], times/2)
+	t.Logf("%d of %d reads from the follower were stale, %d of %d after a sync", stale[false],
+		times/2, stale[true], times/2)
 	assert.Positive(t, stale[false], "a follower lags")
 	assert.Zero(t, stale[true], "a sync is the cure")
 }
 
-// TestMoveAndLostQuorum: a client whose server dies goes on elsewhere with its session; one whose ensemble has no quorum
-// is not answered, for longer than its timeout, and keeps its session and its ephemeral all the same.
+// TestMoveAndLostQuorum: a client whose server dies goes on elsewhere with its session; one whose
+// ensemble has no quorum is not answered, for longer than its timeout, and keeps its session and
+// its ephemeral all the same.
 func TestMoveAndLostQuorum(t *testing.T) {
 	e := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, TickMS: 500})
 	const timeout = 4 * time.Second
@@ -71,7 +74,10 @@ func TestMoveAndLostQuorum(t *testing.T) {
 	for i, address := range e.Addresses() {
 		if address == c.Server() {
 			require.NoError(t, e.Kill(i))
-			require.Eventually(t, func() bool { there, _, err := c.Exists("/e"); return err == nil && there }, 30*time.Second, 50*time.Millisecond)
+			require.Eventually(t, func() bool {
+				there, _, err := c.Exists("/e")
+				return err == nil && there
+			}, 30*time.Second, 50*time.Millisecond)
 			assert.Equal(t, id, c.SessionID(), "the same session at another server")
 			assert.NotEqual(t, address, c.Server())
 			require.NoError(t, e.Restart(i))
@@ -89,6 +95,9 @@ func TestMoveAndLostQuorum(t *testing.T) {
 	for _, i := range killed {
 		go func() { _ = e.Restart(i) }() // the client says whether it serves
 	}
-	require.Eventually(t, func() bool { there, _, err := c.Exists("/e"); return err == nil && there }, 60*time.Second, 50*time.Millisecond)
+	require.Eventually(t, func() bool {
+		there, _, err := c.Exists("/e")
+		return err == nil && there
+	}, 60*time.Second, 50*time.Millisecond)
 	assert.Equal(t, id, c.SessionID(), "no session expired meanwhile")
 }

@@ -33,7 +33,8 @@ func (l *live) Interested(string, zk.WatchKind) bool { return true }
 func newLive(t *testing.T, connect string, timeoutMS int32, dial zkreal.Dialer) *live {
 	t.Helper()
 	l := &live{t: t}
-	c := zkreal.NewConnector(zkreal.LiveOptions{Address: address(t, connect), Lock: l.Lock, Unlock: l.Unlock, Dial: dial})
+	c := zkreal.NewConnector(zkreal.LiveOptions{Address: address(t, connect), Lock: l.Lock,
+		Unlock: l.Unlock, Dial: dial})
 	l.Lock()
 	l.session = c.Open(l, zk.Options{TimeoutMS: timeoutMS, MaxInFlight: 10})
 	assert.Zero(t, l.session.ID())
@@ -104,7 +105,8 @@ func prepared(t *testing.T, connect string) string {
 	return connect
 }
 
-// TestBatchIsInOrder: many requests at once are executed in their order, more of them than fit in flight.
+// TestBatchIsInOrder: many requests at once are executed in their order, more of them than fit in
+// flight.
 func TestBatchIsInOrder(t *testing.T) {
 	for name, at := range map[string]string{"standalone": standalone(t).Connect(), "ensemble": ensemble(t).Connect()} {
 		t.Run(name, func(t *testing.T) {
@@ -135,7 +137,10 @@ func TestBatchIsInOrder(t *testing.T) {
 // TestMultiLive: all or nothing, each operation with its own code.
 func TestMultiLive(t *testing.T) {
 	l := newLive(t, prepared(t, standalone(t).Connect()+"/multi"), 10_000, nil)
-	got := l.do(zk.Op{Kind: zk.Multi, Ops: []zk.Op{{Kind: zk.Create, Path: "/a"}, {Kind: zk.Set, Path: "/a", Version: 0}}},
+	got := l.do(zk.Op{
+		Kind: zk.Multi,
+		Ops:  []zk.Op{{Kind: zk.Create, Path: "/a"}, {Kind: zk.Set, Path: "/a", Version: 0}},
+	},
 		zk.Op{Kind: zk.Multi, Ops: []zk.Op{{Kind: zk.Check, Path: "/a", Version: 1}, {Kind: zk.Create, Path: "/a"},
 			{Kind: zk.Delete, Path: "/a", Version: 1}}})
 	assert.Equal(t, "/a", got[0].Results[0].Path)
@@ -145,7 +150,8 @@ func TestMultiLive(t *testing.T) {
 		[]zk.Code{got[1].Results[0].Err, got[1].Results[1].Err, got[1].Results[2].Err})
 }
 
-// TestWatchEventBeforeAnswer: the owner has the event of a change before it gets an answer that shows the change.
+// TestWatchEventBeforeAnswer: the owner has the event of a change before it gets an answer that
+// shows the change.
 func TestWatchEventBeforeAnswer(t *testing.T) {
 	at := prepared(t, standalone(t).Connect()+"/watch")
 	a, b := newLive(t, at, 10_000, nil), newLive(t, at, 10_000, nil)
@@ -159,7 +165,8 @@ func TestWatchEventBeforeAnswer(t *testing.T) {
 	}
 }
 
-// TestLostConnection: the session, its ephemeral and its watches outlive a connection; a request without one is lost.
+// TestLostConnection: the session, its ephemeral and its watches outlive a connection; a request
+// without one is lost.
 func TestLostConnection(t *testing.T) {
 	at := prepared(t, standalone(t).Connect()+"/lost")
 	n := &network{}
@@ -179,7 +186,8 @@ func TestLostConnection(t *testing.T) {
 	assert.Equal(t, id, l.session.ID())
 }
 
-// TestExpiredIsFinal: after an expiry the session stays expired, though the library would go on in a new one.
+// TestExpiredIsFinal: after an expiry the session stays expired, though the library would go on in
+// a new one.
 func TestExpiredIsFinal(t *testing.T) {
 	at := prepared(t, standalone(t).Connect()+"/expired")
 	n := &network{}

@@ -18,7 +18,8 @@ type client struct {
 	watches map[zk.Watch]bool
 }
 
-// history plays random requests and faults on a store. The store itself compares every answer and event with its mirror.
+// history plays random requests and faults on a store. The store itself compares every answer and
+// event with its mirror.
 type history struct {
 	t       *testing.T
 	rnd     *rand.Rand
@@ -148,7 +149,8 @@ func play(t *testing.T, address string, seed uint64, steps int) {
 	t.Logf("seed %d: %+v", seed, store.Counts())
 }
 
-// TestRandomHistories plays random histories. Every answer and event is compared by the store itself.
+// TestRandomHistories plays random histories. Every answer and event is compared by the store
+// itself.
 func TestRandomHistories(t *testing.T) {
 	t.Run("standalone", func(t *testing.T) {
 		for seed := range uint64(4) {

@@ -15,7 +15,8 @@ import (
 
 // TestSuite plays the recorded cases.
 func TestSuite(t *testing.T) {
-	for name, e := range map[string]func(*testing.T) *zkensemble.Ensemble{"standalone": standalone, "ensemble": ensemble} {
+	for name, e := range map[string]func(*testing.T) *zkensemble.Ensemble{"standalone": standalone,
+		"ensemble": ensemble} {
 		t.Run(name, func(t *testing.T) {
 			at := address(t, e(t).Connect()+"/suite")
 			zktest.Run(t, func() zk.Store {
@@ -110,14 +111,16 @@ func TestReadsAreNotStale(t *testing.T) {
 	}
 }
 
-// TestForeignWriteIsADifference: what somebody else does to the run's tree is named with request, field and both sides.
+// TestForeignWriteIsADifference: what somebody else does to the run's tree is named with request,
+// field and both sides.
 func TestForeignWriteIsADifference(t *testing.T) {
 	at := standalone(t).Connect()
 	w := &world{t: t, Store: newStore(t, at+"/foreign"), now: 1}
 	id := w.open()
 	w.do(id, zk.Op{Kind: zk.Create, Path: "/n", Data: []byte("ours")})
 	stranger := newLive(t, at+"/", 5000, nil)
-	assert.Equal(t, zk.OK, stranger.do(zk.Op{Kind: zk.Set, Path: w.Root() + "/n", Data: []byte("theirs"), Version: 0})[0].Err)
+	assert.Equal(t, zk.OK,
+		stranger.do(zk.Op{Kind: zk.Set, Path: w.Root() + "/n", Data: []byte("theirs"), Version: 0})[0].Err)
 	_, _, err := w.Apply(2, id, zk.Op{Kind: zk.Get, Path: "/n"})
 	var d *zkreal.Difference
 	require.ErrorAs(t, err, &d)
@@ -138,7 +141,14 @@ func TestFinishedTree(t *testing.T) {
 	var seen []string
 	w.Walk(func(path string, data []byte, stat zk.Stat) {
 		if seen = append(seen, path); path == "/n" {
-			assert.Equal(t, zk.Stat{Czxid: fx.Zxid, Mzxid: fx.Zxid, Pzxid: fx.Zxid, Ctime: 6, Mtime: 6, DataLength: 1}, stat)
+			assert.Equal(t, zk.Stat{
+				Czxid:      fx.Zxid,
+				Mzxid:      fx.Zxid,
+				Pzxid:      fx.Zxid,
+				Ctime:      6,
+				Mtime:      6,
+				DataLength: 1,
+			}, stat)
 		}
 	})
 	assert.Equal(t, []string{"/", "/n", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"}, seen)
@@ -196,12 +206,15 @@ func TestGuest(t *testing.T) {
 	require.ErrorIs(t, err, zkreal.ErrNotOurs)
 	assert.Equal(t, []string{"data"}, root.do(zk.Op{Kind: zk.Children, Path: "/theirs"})[0].Children)
 
-	root.do(zk.Op{Kind: zk.Create, Path: "/leaf", Data: []byte("theirs")}, zk.Op{Kind: zk.Create, Path: "/session", Mode: zk.Ephemeral})
-	for chroot, holds := range map[string]string{"/leaf": "the znode itself, 6 bytes", "/session": "an ephemeral znode"} {
+	root.do(zk.Op{Kind: zk.Create, Path: "/leaf", Data: []byte("theirs")},
+		zk.Op{Kind: zk.Create, Path: "/session", Mode: zk.Ephemeral})
+	for chroot, holds := range map[string]string{"/leaf": "the znode itself, 6 bytes",
+		"/session": "an ephemeral znode"} {
 		require.ErrorIs(t, zkreal.Reach(address(t, at+chroot), nil), zkreal.ErrNotOurs)
 		err := zkreal.Prepare(address(t, at+chroot), nil)
 		require.ErrorIs(t, err, zkreal.ErrNotOurs)
-		assert.Contains(t, err.Error(), chroot+" on "+at+" holds somebody else's data ("+holds+"); choose another chroot")
+		assert.Contains(t, err.Error(),
+			chroot+" on "+at+" holds somebody else's data ("+holds+"); choose another chroot")
 		assert.Empty(t, root.do(zk.Op{Kind: zk.Children, Path: chroot})[0].Children, "nothing was made in it")
 	}
 
@@ -219,19 +232,22 @@ func TestGuest(t *testing.T) {
 
 	require.NoError(t, zkreal.Prepare(address(t, at+"/empty"), nil))
 	require.NoError(t, zkreal.Prepare(address(t, at+"/empty"), nil))
-	root.do(zk.Op{Kind: zk.Create, Path: "/empty/ids"}, zk.Op{Kind: zk.Create, Path: "/empty/ids/1", Mode: zk.Ephemeral})
+	root.do(zk.Op{Kind: zk.Create, Path: "/empty/ids"},
+		zk.Op{Kind: zk.Create, Path: "/empty/ids/1", Mode: zk.Ephemeral})
 	_, err = zkreal.Clean(address(t, at+"/empty"), nil)
 	assert.ErrorContains(t, err, "/empty is in use: /empty/ids/1 belongs to session 0x")
 	assert.ErrorContains(t, err, "; stop what runs there, or wait until the session has expired; nothing was removed")
 	assert.Equal(t, []string{"1"}, root.do(zk.Op{Kind: zk.Children, Path: "/empty/ids"})[0].Children)
-	root.do(zk.Op{Kind: zk.Delete, Path: "/empty/ids/1", Version: zk.AnyVersion}, zk.Op{Kind: zk.Delete, Path: "/empty/ids", Version: zk.AnyVersion})
+	root.do(zk.Op{Kind: zk.Delete, Path: "/empty/ids/1", Version: zk.AnyVersion},
+		zk.Op{Kind: zk.Delete, Path: "/empty/ids", Version: zk.AnyVersion})
 	n, err := zkreal.Clean(address(t, at+"/empty"), nil)
 	require.NoError(t, err)
 	assert.Equal(t, 1, n)
 	assert.Equal(t, zk.OK, root.do(zk.Op{Kind: zk.Exists, Path: "/empty"})[0].Err, "was there before, so it stays")
 }
 
-// TestOversizedRequest: a server drops the connection and the watches, keeps the session, and has applied nothing.
+// TestOversizedRequest: a server drops the connection and the watches, keeps the session, and has
+// applied nothing.
 func TestOversizedRequest(t *testing.T) {
 	w := &world{t: t, Store: newStore(t, standalone(t).Connect()+"/large"), now: 1}
 	id := w.open()

@@ -1,4 +1,5 @@
-// Package drawn has rapid make up random histories, so that it can make a failing one smaller. Only tests import it.
+// Package drawn has rapid make up random histories, so that it can make a failing one smaller. Only
+// tests import it.
 package drawn
 
 import (
@@ -10,10 +11,14 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// Defaults says how many histories rapid makes up, and of about how many steps; the command line may say otherwise. A test's
-// TestMain calls it.
+// Defaults says how many histories rapid makes up, and of about how many steps; the command line
+// may say otherwise. A test's TestMain calls it.
 func Defaults(histories, steps int) {
-	for name, value := range map[string]string{"rapid.checks": strconv.Itoa(histories), "rapid.steps": strconv.Itoa(steps), "rapid.nofailfile": "true"} {
+	for name, value := range map[string]string{
+		"rapid.checks":     strconv.Itoa(histories),
+		"rapid.steps":      strconv.Itoa(steps),
+		"rapid.nofailfile": "true",
+	} {
 		if err := flag.Set(name, value); err != nil {
 			panic(err) // rapid has these flags
 		}
