@@ -15,7 +15,7 @@ site: site/node_modules ## build site/dist, a folder for any static host (.gz an
 	$(GO) run ./site/build
 
 release: site ## out/release: one program per system with the site inside, the site as a zip, SHA256SUMS
-	$(GO) run ./site/release
+	$(GO) run ./headless/tools/release
 
 site/node_modules: site/package-lock.json # lit-html, signals-core, the type checker, axe-core
 	npm ci --prefix site --no-audit --no-fund
@@ -40,10 +40,10 @@ check: ## what everyone runs before a commit: format, vet, import law, short tes
 	$(GO) test -short -timeout 3h ./...
 
 soak: setup ## 100,000 random operations on a real ZooKeeper and on the emulator, which must agree; SEED=7 for others
-	SOAK=100000 SEED=$(SEED) $(GO) test -timeout 6h -count=1 -v -run TestSoak ./headless/conform
+	SOAK=100000 SEED=$(SEED) $(GO) test -timeout 6h -count=1 -v -run TestSoak ./headless/internal/conform
 
 fidelity: setup ## regenerate the conformance results that the Fidelity page publishes
-	$(GO) test -timeout 0 -run 'Recordings$$|^TestRecorded$$' ./headless/conform/kafkaplay ./headless/conform/zkplay -update
+	$(GO) test -timeout 0 -run 'Recordings$$|^TestRecorded$$' ./headless/internal/conform/kafkaplay ./headless/internal/conform/zkplay -update
 
 oracle: ## record the scripts marked oracle: true on a real Kafka and compare; ORACLE=DIR is the recorder, needs Java and Maven
 	$(GO) run ./headless oracle --recorder "$(ORACLE)"
@@ -55,7 +55,7 @@ bench: ## benchmark lines: ratios and counts of one run
 	$(GO) run ./headless bench
 
 setup: ## install what the tests need, when it is missing and this is root
-	$(GO) run ./headless/internal/setup
+	$(GO) run ./headless/tools/setup
 
 fmt: ## format all Go code
 	gofmt -w core headless lessons site wasm

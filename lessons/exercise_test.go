@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/exercise"
+	"controllerscope/core/course/exercise"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )

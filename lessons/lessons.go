@@ -16,7 +16,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"controllerscope/core/lesson"
+	"controllerscope/core/course/lesson"
 )
 
 //go:embed */lesson.yaml */*.md messages/*.yaml

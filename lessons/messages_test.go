@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka"
-	"controllerscope/core/lesson"
-	"controllerscope/core/run"
+	run "controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/parser"
 
-	"controllerscope/core/lesson"
+	"controllerscope/core/course/lesson"
 )
 
 // shape compares a document of YAML with the Go type that it is read into, so that what does not

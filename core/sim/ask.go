@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/server"
+	"controllerscope/core/kafka/server"
 )
 
 // What is asked of a world from outside.

@@ -4,7 +4,7 @@ import (
 	"container/heap"
 	"strconv"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // ChoiceKind says what would happen if a choice were taken.

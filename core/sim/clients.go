@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/zk"
-	"controllerscope/core/zkclient"
 )
 
 // clientTimeout is the session timeout that a plain client asks for, in ms: that of a broker.

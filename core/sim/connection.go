@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
 

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
 

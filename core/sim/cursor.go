@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // cursor is where notes come from: a lane, and the steps that become causes of its next one.

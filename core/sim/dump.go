@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
 

@@ -3,9 +3,9 @@ package sim
 import (
 	"fmt"
 
-	"controllerscope/core/broker"
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/env"
 )
 
 // Operations on a broker's replicas and disk.

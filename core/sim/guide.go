@@ -1,9 +1,9 @@
 package sim
 
 import (
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/zk"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
-	"controllerscope/core/zkdata"
 )
 
 // Invariant is a named sentence that must hold after every step (Settled: whenever the world is

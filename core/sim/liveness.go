@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
-	"controllerscope/core/zkdata"
 )
 
 // Liveness lists what a world must have come to once every fault is healed and it is at rest.

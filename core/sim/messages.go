@@ -1,6 +1,6 @@
 package sim
 
-import "controllerscope/core/env"
+import "controllerscope/core/kafka/env"
 
 // Messages lists the keys of what the world itself notes: ZooKeeper, the network, time, and
 // operations from outside.

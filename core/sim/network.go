@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/env"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
 )
 
 // ErrConnection is what a sender hears when its connection could not be made or broke.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/zk/zkmem"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace"
 )
 

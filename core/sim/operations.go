@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 )
 
 // The operations of scripts. Each is a step without a cause; what follows from it is taken choice

@@ -3,8 +3,8 @@ package sim
 import (
 	"strconv"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
 

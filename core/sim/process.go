@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
 )
 
 // process is one running process: a broker's server, or the operator's tools. It implements

@@ -4,8 +4,8 @@ import (
 	"container/heap"
 	"fmt"
 
-	"controllerscope/core/env"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
 )
 
 // What scripts do to the order of things: hold, release, deliver, drop, delay, duplicate.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
 

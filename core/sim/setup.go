@@ -3,10 +3,10 @@ package sim
 import (
 	"cmp"
 
-	"controllerscope/core/broker"
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
-	"controllerscope/core/server"
+	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/server"
 	"controllerscope/core/zk"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
 

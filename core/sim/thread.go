@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // thread is a coroutine of a process. This type alone creates, resumes and tears down coroutines.

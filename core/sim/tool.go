@@ -5,11 +5,11 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/admin"
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
-	"controllerscope/core/request"
-	"controllerscope/core/zkclient"
+	"controllerscope/core/kafka/admin"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/zkclient"
 )
 
 // apiTimeout is how long an admin client tries, in virtual ms. Kafka: default.api.timeout.ms.

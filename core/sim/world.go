@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
-	"controllerscope/core/request"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"

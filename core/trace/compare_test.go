@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 func TestNormalise(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 )
 
 // Order says how much of the order of steps two traces must share.

@@ -3,7 +3,7 @@ package trace
 import (
 	"slices"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Document is the world as one tree of words with values at its leaves. The zero value is not

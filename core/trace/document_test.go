@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 func TestDocument(t *testing.T) {

@@ -3,7 +3,7 @@ package trace
 import (
 	"encoding/json"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // election is a small run: two brokers exist, an operator kills broker 1, its session expires, the

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Hash is the running sum, over all leaves of a document, of a 32-bit hash of path and value. Since

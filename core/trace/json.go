@@ -3,9 +3,9 @@ package trace
 import (
 	"strconv"
 
-	"controllerscope/core/env"
-	"controllerscope/core/jsonvalue"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/jsonvalue"
 )
 
 // JSON writes the whole trace as one compact object with its keys in the order of the contract.

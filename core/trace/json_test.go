@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // TestJSON pins the form of the contract: keys, their order, what is left out.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 )
 
 // node is a place in the tree of a document: a leaf (it has a value), an inner node (something

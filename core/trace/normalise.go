@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 )
 
 // Normalise returns the trace in normal form: tagged strings (env.Zxid, Session, Time,

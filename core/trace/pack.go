@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Packing is the version of the packed form that this package writes, and the newest that it reads.

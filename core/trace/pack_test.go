@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // TestPack pins the packed form: what it leaves out and how it says the rest.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Read reads a trace in any form, one object, JSON lines or packed, and verifies it. name is what

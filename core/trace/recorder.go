@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Recorder turns notes into steps. It holds the document they add up to, and who wrote what last.

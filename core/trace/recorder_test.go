@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // TestRecordElection records how a broker takes office, a deletion and a second election, and

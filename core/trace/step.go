@@ -3,7 +3,7 @@ package trace
 import (
 	"slices"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Step is one line of a trace: what happened, where, what it changed and why. The steps of a trace

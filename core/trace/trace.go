@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Schema is the version of the trace contract that this package writes, and the newest that it

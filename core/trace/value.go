@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // equal reports whether two document values are the same. Absent (nil) equals only absent.

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"controllerscope/core/env"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 )
 
 // valueJSON is a document value: its numbers are whole and have 64 bits.

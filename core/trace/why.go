@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 // Link is one step of an answer to "why does this stand here?". The first link wrote the path that

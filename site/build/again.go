@@ -1,6 +1,6 @@
 package main
 
-import "controllerscope/core/lesson"
+import "controllerscope/core/course/lesson"
 
 // sideAgain is another question like the one of a stop (src/parts/again.ts). The page hands
 // exercise to the core, which deals the values, plays both parts of it and says which keys hold.

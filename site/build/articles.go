@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/run"
+	run "controllerscope/core/scenario"
 )
 
 // articlesFile is text/articles.yaml.

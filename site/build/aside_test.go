@@ -6,11 +6,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/controller"
-	"controllerscope/core/dynconfig"
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/controller"
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/sim"
-	"controllerscope/core/zkclient"
 )
 
 // TestPseudoNamesRealMessages: every mark of a line is a message of the core, every function stands
@@ -59,7 +59,7 @@ func TestEveryMessageHasItsFunction(t *testing.T) {
 	}
 	require.Greater(t, found, 60, "functions whose line is known")
 	_, err := s.function("controller.(*Controller).absent")
-	require.EqualError(t, err, "core/controller has no function (*Controller).absent")
+	require.EqualError(t, err, "package controller has no function (*Controller).absent")
 	_, err = s.function("controller")
 	require.EqualError(t, err, `src "controller" is no function; write PACKAGE.FUNCTION or PACKAGE.(*TYPE).METHOD`)
 	f, err := s.function("controller.(*Controller).elect")

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/lesson"
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/trace"
 	"controllerscope/lessons"
 )

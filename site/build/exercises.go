@@ -1,6 +1,6 @@
 package main
 
-import "controllerscope/core/exercise"
+import "controllerscope/core/course/exercise"
 
 // exercisesFill is what the page of exercises carries: its words, those of the sandbox that it
 // shares, and all exercises.

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/env"
-	"controllerscope/core/run"
+	"controllerscope/core/kafka/env"
+	run "controllerscope/core/scenario"
 )
 
 // fidelityFill is what the page says beside its prose; all of it is read from the program and from
@@ -52,7 +52,7 @@ func fillFidelity(b *builder, lang string) (any, error) {
 		}
 		out.Defects = append(out.Defects, entry)
 	}
-	comments, err := constants(filepath.Join(root, "core", "env", "env.go"))
+	comments, err := constants(filepath.Join(root, "core", "kafka", "env", "env.go"))
 	if err != nil {
 		return nil, err
 	}

@@ -3,8 +3,8 @@ package main
 import (
 	"fmt"
 
-	"controllerscope/core/lesson"
-	"controllerscope/core/script"
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/scenario/script"
 )
 
 // glossaryFile is text/glossary.yaml.

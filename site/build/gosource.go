@@ -50,14 +50,18 @@ func (s *sources) function(src string) (goFunction, error) {
 	}
 	f, ok := s.packages[pkg][name]
 	if !ok {
-		return goFunction{}, fmt.Errorf("core/%s has no function %s", pkg, name)
+		return goFunction{}, fmt.Errorf("package %s has no function %s", pkg, name)
 	}
 	return f, nil
 }
 
 // readPackage cuts every function out of the files of a package.
 func readPackage(root, pkg string) (map[string]goFunction, error) {
-	files, err := filepath.Glob(filepath.Join(root, "core", pkg, "*.go"))
+	dir := "core/" + pkg
+	if _, err := os.Stat(filepath.Join(root, dir)); err != nil {
+		dir = "core/kafka/" + pkg
+	}
+	files, err := filepath.Glob(filepath.Join(root, dir, "*.go"))
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +89,7 @@ func readPackage(root, pkg string) (map[string]goFunction, error) {
 				from = f.Doc.Pos()
 			}
 			begin, end := set.Position(from), set.Position(f.End())
-			out[nameOf(f)] = goFunction{"core/" + pkg + "/" + filepath.Base(file), begin.Line,
+			out[nameOf(f)] = goFunction{dir + "/" + filepath.Base(file), begin.Line,
 				string(text[begin.Offset:end.Offset])}
 		}
 	}

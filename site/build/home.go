@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/script"
+	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/env"
-	"controllerscope/core/lesson"
-	"controllerscope/core/run"
+	"controllerscope/core/course/lesson"
+	"controllerscope/core/kafka/env"
+	run "controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"

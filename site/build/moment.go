@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"controllerscope/core/env"
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka"
-	"controllerscope/core/lesson"
-	"controllerscope/core/script"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/run"
-	"controllerscope/core/script"
+	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
 	"controllerscope/wasm/measure"
 )

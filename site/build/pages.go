@@ -23,7 +23,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"controllerscope/core/lesson"
+	"controllerscope/core/course/lesson"
 	"controllerscope/lessons"
 	"controllerscope/site/serve"
 )

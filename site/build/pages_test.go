@@ -109,12 +109,12 @@ func TestTheArticlesLeadToStops(t *testing.T) {
 	}
 	require.Equal(t, partBox{
 		Kafka: "ControllerEventManager",
-		File:  "core/controller/queue.go",
+		File:  "core/kafka/controller/queue.go",
 		Type:  "queue",
 		Stops: f.Parts[0].Boxes[1].Stops,
 	}, f.Parts[0].Boxes[1])
-	_, err = testBuilder(t).part("X", "core/controller noSuchType", "en")
-	require.EqualError(t, err, "articles.yaml, X: core/controller has no type noSuchType")
+	_, err = testBuilder(t).part("X", "core/kafka/controller noSuchType", "en")
+	require.EqualError(t, err, "articles.yaml, X: core/kafka/controller has no type noSuchType")
 }
 
 // TestThePlanAsksTheLessonsQuestions and takes as long as it says.

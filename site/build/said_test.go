@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/lesson"
+	"controllerscope/core/course/lesson"
 )
 
 // TestWordsLeadToTerms: each term once, the longer word first, whole words only, and none in code,

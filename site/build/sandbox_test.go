@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/run"
+	run "controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 )
 

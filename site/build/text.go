@@ -3,7 +3,7 @@ package main
 import (
 	"strings"
 
-	"controllerscope/core/lesson"
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/trace"
 )
 

@@ -13,8 +13,8 @@ import (
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
 
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka"
-	"controllerscope/core/lesson"
 )
 
 //go:embed templates/*.html

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"controllerscope/core/run"
+	run "controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )

@@ -18,7 +18,7 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
-	"controllerscope/core/run"
+	run "controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 

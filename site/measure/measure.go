@@ -20,7 +20,7 @@ import (
 	cdpage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	"controllerscope/core/run"
+	run "controllerscope/core/scenario"
 	"controllerscope/site/serve"
 )
 

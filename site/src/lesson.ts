@@ -9,7 +9,7 @@ export interface Choice {
   why: string;
   right: boolean;
 }
-/** A question (core/lesson documents the kinds): order is what is right of kind order, states what kind move chooses from. */
+/** A question (core/course/lesson documents the kinds): order is what is right of kind order, states what kind move chooses from. */
 export interface Ask {
   kind: 'choice' | 'stop' | 'multi' | 'order' | 'value' | 'hotspot' | 'move';
   question: string;

@@ -58,22 +58,22 @@ articles:
 parts:
   - title: {en: What comes in, zh: 输入}
     boxes:
-      - {kafka: KafkaZkClient, ours: core/zkclient Client}
-      - {kafka: ControllerEventManager, ours: core/controller queue}
-      - {kafka: ZkNodeChangeNotificationListener, ours: core/dynconfig listener}
+      - {kafka: KafkaZkClient, ours: core/kafka/zkclient Client}
+      - {kafka: ControllerEventManager, ours: core/kafka/controller queue}
+      - {kafka: ZkNodeChangeNotificationListener, ours: core/kafka/dynconfig listener}
   - title: {en: What is believed and decided, zh: 认知与决定}
     boxes:
-      - {kafka: KafkaController, ours: core/controller Controller}
-      - {kafka: ControllerContext, ours: core/controller controllerContext}
-      - {kafka: ZkPartitionStateMachine, ours: core/controller partitionStateMachine}
-      - {kafka: ZkReplicaStateMachine, ours: core/controller replicaStateMachine}
-      - {kafka: Election, ours: core/controller strategy}
-      - {kafka: DynamicConfigManager, ours: core/dynconfig Manager}
+      - {kafka: KafkaController, ours: core/kafka/controller Controller}
+      - {kafka: ControllerContext, ours: core/kafka/controller controllerContext}
+      - {kafka: ZkPartitionStateMachine, ours: core/kafka/controller partitionStateMachine}
+      - {kafka: ZkReplicaStateMachine, ours: core/kafka/controller replicaStateMachine}
+      - {kafka: Election, ours: core/kafka/controller strategy}
+      - {kafka: DynamicConfigManager, ours: core/kafka/dynconfig Manager}
   - title: {en: What goes out, zh: 输出}
     boxes:
-      - {kafka: ControllerBrokerRequestBatch, ours: core/controller requestBatch}
-      - {kafka: ControllerChannelManager, ours: core/controller channelManager}
-      - {kafka: KafkaServer, ours: core/server Server}
+      - {kafka: ControllerBrokerRequestBatch, ours: core/kafka/controller requestBatch}
+      - {kafka: ControllerChannelManager, ours: core/kafka/controller channelManager}
+      - {kafka: KafkaServer, ours: core/kafka/server Server}
 # Names that the articles use and that 2.8 does not have: what does the work now, and since which release.
 old:
   - {name: BrokerChangeListener, since: "1.1.0", now: BrokerChangeHandler}

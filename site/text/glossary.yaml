@@ -1,5 +1,5 @@
 # The glossary: 40 terms. at is where a lesson shows it, LESSON#STOP. A figure is a few stops of one recording and the
-# values of the world there: label and expression (core/script); site/build reads them from the recording. said are the words
+# values of the world there: label and expression (core/scenario/script); site/build reads them from the recording. said are the words
 # that lead to a term from prose; the most common terms have none, since every sentence has them.
 terms:
   - id: controller

@@ -29,9 +29,9 @@ import (
 	"runtime/debug"
 	"strconv"
 
-	"controllerscope/core/jsonvalue"
-	"controllerscope/core/run"
-	"controllerscope/core/script"
+	"controllerscope/core/kafka/jsonvalue"
+	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/exercise"
-	"controllerscope/core/run"
-	"controllerscope/core/script"
+	"controllerscope/core/course/exercise"
+	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"

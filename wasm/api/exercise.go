@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"controllerscope/core/exercise"
-	"controllerscope/core/jsonvalue"
-	"controllerscope/core/run"
+	"controllerscope/core/course/exercise"
+	"controllerscope/core/kafka/jsonvalue"
+	run "controllerscope/core/scenario"
 )
 
 // student is who does an exercise: the exercise as the build wrote it (the JSON of

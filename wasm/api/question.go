@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"controllerscope/core/jsonvalue"
 	"controllerscope/core/kafka"
-	"controllerscope/core/run"
+	"controllerscope/core/kafka/jsonvalue"
+	run "controllerscope/core/scenario"
 )
 
 // fields are where the fields of a question go: *string, *int, *uint64.

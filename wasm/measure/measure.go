@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"controllerscope/core/run"
+	run "controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
 )

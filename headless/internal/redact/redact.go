@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/dynconfig"
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/env"
 )
 
 // Placeholder replaces a secret.

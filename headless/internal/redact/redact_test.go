@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"controllerscope/core/env"
+	"controllerscope/core/kafka/env"
 )
 
 func TestZnode(t *testing.T) {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/dynconfig"
-	"controllerscope/core/jsonvalue"
-	"controllerscope/core/zkdata"
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/jsonvalue"
+	"controllerscope/core/kafka/zkdata"
 )
 
 // Znode redacts the data of a znode. path may start at Kafka's chroot or anywhere above it. Data

@@ -1,0 +1,74 @@
+package core_test
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// layers lists the top-level folders of core. A package may import its own layer and earlier ones.
+var layers = []string{"zk", "kafka", "trace", "sim", "scenario", "course"}
+
+// nondeterministic lists the standard packages that do I/O, read the clock, draw random numbers or
+// imply concurrency. Components get these services from env.Env instead.
+var nondeterministic = []string{
+	"crypto/rand", "log", "log/slog", "math/rand", "math/rand/v2", "net", "net/http", "os",
+	"os/exec", "os/signal", "sync", "sync/atomic", "syscall", "syscall/js", "time",
+}
+
+// sourceFiles parses every non-test file of the layers, regardless of build tags, keyed by path.
+func sourceFiles(t *testing.T) map[string]*ast.File {
+	files := map[string]*ast.File{}
+	err := fs.WalkDir(os.DirFS("."), ".", func(path string, _ fs.DirEntry, err error) error {
+		isSource := strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go")
+		if err != nil || !isSource || path == "doc.go" {
+			return err
+		}
+		files[path], err = parser.ParseFile(token.NewFileSet(), path, nil, 0)
+		return err
+	})
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	return files
+}
+
+// layerOf returns the index of the layer that contains a path below core, or -1 if there is none.
+func layerOf(path string) int {
+	folder, _, _ := strings.Cut(path, "/")
+	return slices.Index(layers, folder)
+}
+
+func TestImportsFollowLayers(t *testing.T) {
+	for path, file := range sourceFiles(t) {
+		require.NotEqual(t, -1, layerOf(path), "%s is not in a layer", path)
+		for _, spec := range file.Imports {
+			imported := strings.Trim(spec.Path.Value, `"`)
+			if below, ok := strings.CutPrefix(imported, "controllerscope/core/"); ok {
+				assert.LessOrEqual(t, layerOf(below), layerOf(path), "%s imports %s", path, imported)
+			} else {
+				assert.NotRegexp(t, `^(controllerscope|github\.com/go-zookeeper)/`, imported, path)
+			}
+		}
+	}
+}
+
+func TestNoIOClockOrGoroutines(t *testing.T) {
+	for path, file := range sourceFiles(t) {
+		for _, spec := range file.Imports {
+			assert.NotContains(t, nondeterministic, strings.Trim(spec.Path.Value, `"`), path)
+		}
+		for node := range ast.Preorder(file) {
+			if _, ok := node.(*ast.GoStmt); ok {
+				t.Errorf("%s starts a goroutine; use env.Env.Go", path)
+			}
+		}
+	}
+}

@@ -1,0 +1,3 @@
+// Package scenarios tests that a world on a real ZooKeeper is the world on the emulator. It holds
+// tests only.
+package scenarios

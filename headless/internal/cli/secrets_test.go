@@ -1,0 +1,293 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/tools/zkensemble"
+)
+
+// canary is part of every planted secret and must not appear in any output.
+const canary = "CANARY"
+
+// canaryCluster is a Kafka tree with secrets. The quota 424242 is not one and must survive.
+var canaryCluster = map[string]string{
+	"/brokers/ids":         "",
+	"/admin/delete_topics": "",
+	"/brokers/topics/t":    `{"version":1,"partitions":{"0":[1]}}`,
+	"/config/users/alice": `{"version":1,"config":{"producer_byte_rate":"424242",` +
+		`"SCRAM-SHA-256":"salt=CANARY,stored_key=CANARY,server_key=CANARY,iterations=4096"}}`,
+	"/config/users/truncated": `{"version":1,"config":{"SCRAM-SHA-512":"CANARY`,
+	"/config/users/duplicate": `{"config":{"SCRAM-SHA-512":"CANARY"},"config":{}}`,
+	"/config/brokers/1": `{"version":1,"config":{"my.plugin":"CANARY",` +
+		`"listener.name.a.ssl.key.password":"encryptedPassword:CANARY,salt:CANARY"}}`,
+	"/config/topics/t":                         `{"version":1,"config":{"my.plugin":"CANARY"}}`,
+	"/config/changes/config_change_0000000000": `{"config":{"my.plugin":"CANARY"}}`,
+	"/delegation_token/tokens/id":              `{"version":1,"owner":"User:CANARY"}`,
+}
+
+// sharedZooKeeper is a server that other applications use too.
+type sharedZooKeeper struct {
+	*zk.Conn
+	t       *testing.T
+	address string
+}
+
+// onSharedZooKeeper runs test on the emulator and on a real server.
+func onSharedZooKeeper(t *testing.T, test func(*testing.T, sharedZooKeeper)) {
+	run := func(t *testing.T, address string) {
+		conn, _, err := zk.Connect([]string{address}, time.Minute, zk.WithLogger(silent{}))
+		require.NoError(t, err)
+		defer conn.Close()
+		test(t, sharedZooKeeper{conn, t, address})
+	}
+	t.Run("emulator", func(t *testing.T) { run(t, serveTree(t, "zktree/1\n")) })
+	t.Run("real", func(t *testing.T) { run(t, zkensemble.ForTest(t, zkensemble.Options{}).Connect()) })
+}
+
+// create creates a znode and its ancestors unless it exists.
+func (s sharedZooKeeper) create(znode, data string) {
+	_, err := s.Create(znode, []byte(data), 0, zk.WorldACL(zk.PermAll))
+	if err == zk.ErrNoNode {
+		s.create(path.Dir(znode), "")
+		s.create(znode, data)
+	} else if err != zk.ErrNodeExists {
+		require.NoError(s.t, err)
+	}
+}
+
+func (s sharedZooKeeper) plantCluster(chroot string) {
+	for znode, data := range canaryCluster {
+		s.create(chroot+znode, data)
+	}
+}
+
+// protect puts a digest ACL on a znode and returns the ACL's hash.
+func (s sharedZooKeeper) protect(znode string) string {
+	acl := zk.DigestACL(zk.PermAll, "kafka", canary)
+	_, err := s.SetACL(znode, acl, -1)
+	require.NoError(s.t, err)
+	return strings.TrimPrefix(acl[0].ID, "kafka:")
+}
+
+// worldReadableFile creates a file that an output is going to replace.
+func worldReadableFile(t *testing.T) string {
+	file := filepath.Join(t.TempDir(), "output")
+	require.NoError(t, os.WriteFile(file, bytes.Repeat([]byte(canary), 1<<17), 0o644))
+	require.NoError(t, os.Chmod(file, 0o644))
+	return file
+}
+
+// readPrivateFile checks that file has mode 0600 and returns its content.
+func readPrivateFile(t *testing.T, file string) string {
+	t.Helper()
+	info, err := os.Stat(file)
+	require.NoError(t, err)
+	assert.Equal(t, os.FileMode(0o600), info.Mode().Perm())
+	data, err := os.ReadFile(file)
+	require.NoError(t, err)
+	return string(data)
+}
+
+func assertNoCanary(t *testing.T, outputs ...string) {
+	t.Helper()
+	for line := range strings.Lines(strings.Join(outputs, "\n")) {
+		assert.NotContains(t, line, canary)
+	}
+}
+
+func TestDumpRedactsFromEveryRoot(t *testing.T) {
+	onSharedZooKeeper(t, func(t *testing.T, s sharedZooKeeper) {
+		roots := map[string]bool{"/": true}
+		for _, chroot := range []string{"", "/prod/kafka", "/prod/kafka/nested"} {
+			s.plantCluster(chroot)
+			for znode := range canaryCluster {
+				for root := chroot + znode; root != "/"; root = path.Dir(root) {
+					roots[root] = roots[root] || znode == "/config/users/alice"
+				}
+			}
+		}
+		for root, hasQuota := range roots {
+			code, out, errs := dumped("--zk", s.address+root)
+			require.Equal(t, exitOK, code, errs)
+			assertNoCanary(t, out, errs)
+			assert.Equal(t, hasQuota, strings.Contains(out, "424242"), root)
+		}
+
+		foreign := []string{"/app/db", "/app/controller", "/app/cluster/id", "/config/app/db", "/prod/kafka/notes"}
+		for _, znode := range foreign {
+			s.create(znode, "FOREIGN password="+canary)
+			_, out, _ := dumped("--zk", s.address+znode)
+			assert.Equal(t, "zktree/1\n/ version=0 creates=0 data=(omitted)\n", out)
+		}
+		_, out, errs := dumped("--zk", s.address)
+		assert.NotContains(t, out, "FOREIGN")
+		assert.Contains(t, errs, "--all-data")
+		file := worldReadableFile(t)
+		code, _, errs := dumped("--zk", s.address, "--all-data", "-o", file)
+		require.Equal(t, exitOK, code, errs)
+		out = readPrivateFile(t, file)
+		assert.Equal(t, len(foreign), strings.Count(out, "FOREIGN"))
+		assertNoCanary(t, out, errs)
+	})
+}
+
+func TestDumpNamesUnreadableSubtrees(t *testing.T) {
+	onSharedZooKeeper(t, func(t *testing.T, s sharedZooKeeper) {
+		s.plantCluster("/kafka")
+		s.protect("/kafka/delegation_token")
+		hash := s.protect("/kafka/config/users")
+		code, out, errs := dumped("--zk", s.address+"/kafka")
+		assert.Equal(t, exitEnvironment, code)
+		assert.Contains(t, out, canaryCluster["/brokers/topics/t"])
+		for _, output := range []string{out, errs} {
+			assert.Contains(t, output, "cannot read /kafka/config/users ")
+			assert.Contains(t, output, "cannot read /kafka/delegation_token ")
+			assert.NotContains(t, output, hash)
+		}
+		code, _, _ = dumped("--zk", s.address+"/kafka/config/users")
+		assert.Equal(t, exitEnvironment, code)
+
+		code, _, errs = headless("config", "explain", "user", "alice", "producer_byte_rate", "--zk", s.address+"/kafka")
+		assert.Equal(t, exitEnvironment, code)
+		assert.Contains(t, errs, "cannot read /config/users")
+		code, out, errs = headless("config", "explain", "broker", "1", "my.plugin", "--zk", s.address+"/kafka")
+		assert.Equal(t, exitOK, code, errs)
+		assertNoCanary(t, out, errs)
+	})
+}
+
+// stopWhenRunning collects a cluster's log and stops the cluster once a broker has started.
+type stopWhenRunning struct {
+	log  bytes.Buffer
+	stop func()
+}
+
+func (w *stopWhenRunning) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte("RUNNING")) {
+		w.stop()
+	}
+	return w.log.Write(line)
+}
+
+// startAndStopCluster runs the cluster command with broker 1 until that broker has started.
+func startAndStopCluster(args ...string) (code int, out, errs string) {
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	stdout := &stopWhenRunning{stop: stop}
+	var stderr bytes.Buffer
+	code = cluster(ctx, append(args, "--brokers", "1"), stdout, &stderr)
+	return code, stdout.log.String(), stderr.String()
+}
+
+func TestClusterRedactsLogAndTrace(t *testing.T) {
+	onSharedZooKeeper(t, func(t *testing.T, s sharedZooKeeper) {
+		address := zkreal.Address{Servers: []string{s.address}, Chroot: "/live"}
+		require.NoError(t, zkreal.Prepare(address, nil))
+		s.plantCluster("/live")
+		file := worldReadableFile(t)
+		code, out, errs := startAndStopCluster("--zk", address.String(), "--record", file,
+			"--props", "password.encoder.secret=CANARY", "my.plugin=CANARY", "num.partitions=7")
+		require.Equal(t, exitOK, code, errs)
+		recording := readPrivateFile(t, file)
+		assertNoCanary(t, out, errs, recording)
+		assert.Contains(t, recording, "424242")
+		assert.Contains(t, recording, `"num.partitions":"7"`)
+
+		code, _, errs = headless("run", "--trace", file)
+		assert.Equal(t, exitOK, code, errs)
+		data, _, err := s.Get("/live/config/users/alice")
+		require.NoError(t, err)
+		assert.Equal(t, canaryCluster["/config/users/alice"], string(data))
+	})
+}
+
+func TestRunRedactsLoadedTreeButNotScript(t *testing.T) {
+	dir := t.TempDir()
+	tree, script, file := filepath.Join(dir, "tree"), filepath.Join(dir, "script"), worldReadableFile(t)
+	require.NoError(t, os.WriteFile(tree, []byte(strings.ReplaceAll(secretTree, "geheim", canary)), 0o600))
+	require.NoError(t, os.WriteFile(script,
+		[]byte("cluster brokers=7 password.encoder.secret=mine\nbroker start 7\nuntil idle\n"), 0o600))
+	code, out, errs := headless("run", "--load", tree, "-f", script, "--json", "--record", file)
+	require.Equal(t, exitOK, code, errs)
+	recording := readPrivateFile(t, file)
+	assertNoCanary(t, out, errs, recording)
+	assert.Contains(t, recording, "password.encoder.secret=mine")
+}
+
+func TestPropertiesErrorDoesNotQuoteTheLine(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "server.properties")
+	require.NoError(t, os.WriteFile(file, []byte("ssl.keystore.key=\\\n  CANARY\n"), 0o600))
+	_, err := readProperties(file)
+	require.ErrorContains(t, err, file+":2")
+	assertNoCanary(t, err.Error())
+}
+
+func TestChrootInsideKafkaIsRefused(t *testing.T) {
+	const mark = "/" + zkreal.MarkNode
+	onSharedZooKeeper(t, func(t *testing.T, s sharedZooKeeper) {
+		for _, chroot := range []string{"", "/prod/kafka", "/secure", "/ours"} {
+			s.plantCluster(chroot)
+		}
+		s.protect("/secure")
+		s.create("/unstarted/config/changes", "")
+		s.create("/ours"+mark, `{"controllerscope":1}`)
+		s.create("/brokers/ids/leftover"+mark, `{"controllerscope":1}`)
+		s.create("/config/users"+mark, `{"controllerscope":1,"adopted":true}`)
+
+		_, before, _ := dumped("--zk", s.address)
+		for _, chroot := range []string{
+			"/prod/kafka/brokers/ids/lab", "/prod/kafka/brokers/topics/a/b/c", "/prod/kafka/lab",
+			"/brokers/ids", "/admin/delete_topics", "/admin/reassign_partitions", "/controller",
+			"/kafka-acl/lab", "/brokers/ids/leftover", "/brokers/ids/leftover/lab",
+			"/secure/brokers/ids/lab", "/unstarted/brokers/ids/lab", "/ours/brokers/ids/lab",
+		} {
+			refused := func(code int, _, errs string) {
+				require.Equal(t, exitUsage, code, "%s: %s", chroot, errs)
+				assert.Contains(t, errs, chroot+" belongs to the Kafka cluster at /")
+			}
+			refused(headless("run", "01-znodes", "--zk", s.address+chroot))
+			refused(headless("conform", "zookeeper", "--random", "1", "--zk", s.address+chroot))
+			refused(startAndStopCluster("--zk", s.address+chroot))
+		}
+		code, _, errs := headless("clean", "--zk", s.address+"/config/users")
+		assert.Equal(t, exitUsage, code, errs)
+		_, after, _ := dumped("--zk", s.address)
+		assert.Equal(t, before, after, "a refused command wrote to ZooKeeper")
+
+		code, _, errs = headless("clean", "--zk", s.address+"/brokers/ids/leftover")
+		assert.Equal(t, exitOK, code, errs)
+		assert.Empty(t, children(t, s.address, "/brokers/ids"))
+
+		for _, chroot := range []string{
+			"/controllerscope", "/prod/kafka2", "/prod/config/lab", "/ours/lab", "/new/brokers/ids/lab",
+		} {
+			for range 2 { // the znodes created the first time must not be mistaken for Kafka's
+				assert.NoError(t, zkreal.Prepare(zkreal.Address{Servers: []string{s.address}, Chroot: chroot}, nil))
+			}
+		}
+	})
+}
+
+func TestDumpKeepsEverythingInARealKafkaTree(t *testing.T) {
+	text, err := os.ReadFile("../core/scenario/testdata/kafka-2.8.2-tree.txt")
+	require.NoError(t, err)
+	code, out, errs := dumped("--zk", serveTree(t, string(text)))
+	require.Equal(t, exitOK, code, errs)
+	for line := range strings.Lines(string(text)) {
+		if strings.HasPrefix(line, "/") {
+			assert.Contains(t, out, line)
+		}
+	}
+}

@@ -1,0 +1,146 @@
+package live
+
+import (
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/zk"
+	"controllerscope/headless/internal/memtest"
+)
+
+func TestTopicChurnDoesNotLeak(t *testing.T) {
+	for _, record := range []bool{false, true} {
+		for _, distinct := range []bool{false, true} {
+			t.Run(fmt.Sprintf("record=%t,distinct=%t", record, distinct), func(t *testing.T) {
+				testTopicChurn(t, record, distinct)
+			})
+		}
+	}
+}
+
+func testTopicChurn(t *testing.T, record, distinct bool) {
+	deleted := make(chan struct{}, 1)
+	config := Config{
+		Brokers: []kafka.BrokerID{1, 2},
+		Props:   map[string]string{"controlled.shutdown.enable": "false"},
+		Hear: func(_ kafka.BrokerID, _ string, note env.Note) {
+			if note.Msg == "deletion.done" {
+				deleted <- struct{}{}
+			}
+		},
+	}
+	limit := 1500 // bytes per cycle; keeping only the ten partition states costs 2,600
+	if record {
+		config.Record = func() (*Recorder, error) { return NewRecorder(io.Discard, "test") }
+		limit = 15_000 // the recorder allocates in chunks, which adds noise
+	}
+	c, err := Start(config)
+	require.NoError(t, err)
+	defer c.Stop()
+	eventually(t, "the cluster is up", func() bool {
+		return running(c.Brokers[0]) && running(c.Brokers[1]) && c.Controller() != nil
+	})
+
+	// The heap is sampled over several cycles at each end, and the minimum counts, because requests
+	// may still be in flight during any one sample.
+	const warmup, samples, cycles = 10, 5, 80
+	before, after := math.MaxInt, math.MaxInt
+	topic := request.NewTopic{Name: "t", NumPartitions: -1, ReplicationFactor: -1,
+		Assignment: slices.Repeat([][]kafka.BrokerID{{1, 2}, {2, 1}}, 5)}
+	for i := -warmup; i < cycles+samples; i++ {
+		if distinct {
+			topic.Name = fmt.Sprint("t", i)
+		}
+		for _, r := range []request.Request{
+			request.CreateTopics{Topics: []request.NewTopic{topic}},
+			request.DeleteTopics{Topics: []string{topic.Name}},
+		} {
+			require.Equal(t, kafka.NONE, ask(t, c.Controller(), r).(request.TopicResponse).Topics[0].Error)
+		}
+		<-deleted
+		if i >= cycles {
+			after = min(after, retainedHeap(c.Recorder))
+		} else if i >= 0 && i < samples {
+			before = min(before, retainedHeap(c.Recorder))
+		}
+	}
+	t.Logf("heap growth: %d bytes per cycle", (after-before)/cycles)
+	require.Less(t, (after-before)/cycles, limit)
+}
+
+// retainedHeap returns the live heap without what the recorder is going to release anyway.
+func retainedHeap(r *Recorder) int {
+	if r != nil {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.trace.Doc().Compact(math.MaxInt)
+	}
+	return memtest.LiveHeap()
+}
+
+func TestRecorderForgetsOldDeletions(t *testing.T) {
+	r, err := NewRecorder(io.Discard, "test")
+	require.NoError(t, err)
+	at := &cursor{lane: "1"}
+	r.record(at, env.Note{Changes: []env.Change{env.Set(true, "x", "kept"), env.Set(true, "x", "gone")}})
+	r.record(at, env.Note{Changes: []env.Change{env.Unset("x", "gone")}})
+	hash := r.trace.Doc().Hash()
+	for _, remembered := range []bool{true, false} {
+		for range compactInterval {
+			r.record(at, env.Note{})
+		}
+		_, found := r.trace.LastWriter("x", "gone")
+		require.Equal(t, remembered, found)
+		_, found = r.trace.LastWriter("x", "kept")
+		require.True(t, found)
+		require.Equal(t, []string{"kept"}, r.trace.Doc().Names("x"))
+		require.Equal(t, hash, r.trace.Doc().Hash())
+	}
+}
+
+// A partition count takes four bytes to send, however large it is.
+func TestHugePartitionCountIsRejected(t *testing.T) {
+	c, _ := start(t, 1, 2, 3)
+	createTopic(t, c)
+	for _, r := range []request.Request{
+		request.CreateTopics{Topics: []request.NewTopic{{Name: "u", NumPartitions: math.MaxInt32,
+			ReplicationFactor: 1}}},
+		request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t", Count: math.MaxInt32}}},
+	} {
+		response := ask(t, c.Controller(), r).(request.TopicResponse)
+		require.Equal(t, kafka.INVALID_PARTITIONS, response.Topics[0].Error, r.Kind())
+	}
+}
+
+func TestRecorderPrunesDeletedZnodes(t *testing.T) {
+	r, err := NewRecorder(io.Discard, "test")
+	require.NoError(t, err)
+	at := &cursor{lane: "1"}
+	respond := func(kind zk.Kind, path string, zxid int64) {
+		for range compactInterval {
+			r.record(at, env.Note{})
+		}
+		r.beginBatch()
+		r.learn(at, env.Note{}, zk.Op{Kind: kind, Path: path}, zk.Result{Path: path, Zxid: zxid}, "")
+		r.endBatch()
+	}
+	respond(zk.Create, "/gone", 1)
+	r.beginBatch() // a slow read
+	respond(zk.Delete, "/gone", 2)
+	respond(zk.Create, "/kept", 3)
+	respond(zk.Set, "/kept", 4)
+	respond(zk.Get, "/gone", 1)
+	r.endBatch()
+	require.Equal(t, []string{"/kept"}, r.trace.Doc().Names("zk"))
+
+	respond(zk.Set, "/kept", 5)
+	require.Equal(t, map[string]int64{"": 5, "/kept": 5}, r.seen)
+}

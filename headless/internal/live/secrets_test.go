@@ -1,0 +1,53 @@
+package live
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/server"
+)
+
+func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
+	const key = "listener.name.plaintext.ssl.key.password"
+	recording := &file{}
+	c, err := Start(Config{
+		Brokers: []kafka.BrokerID{1},
+		Props:   map[string]string{"password.encoder.secret": "CANARY"},
+		Record:  func() (*Recorder, error) { return NewRecorder(recording, nil) },
+	})
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = c.Stop() })
+	eventually(t, "a controller is elected", func() bool { return c.Controller() != nil })
+
+	ask(t, c.Brokers[0], request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
+		Type: "brokers", Name: "1",
+		Ops: []request.ConfigOp{{Key: key, Value: "CANARY"}, {Key: "my.plugin", Value: "CANARY"}},
+	}}})
+	eventually(t, "the broker has the real password", func() (applied bool) {
+		c.Brokers[0].See(func(s *server.Server) { applied = s.Levels().Own[key] == "CANARY" })
+		return applied
+	})
+	require.NoError(t, c.Stop())
+
+	assert.Contains(t, recording.b.String(), key)
+	for line := range strings.Lines(recording.b.String()) {
+		assert.NotRegexp(t, "CANARY|encryptedPassword", line)
+	}
+}
+
+func TestLoggedErrorsAreRedacted(t *testing.T) {
+	var logged string
+	p := newProcess("1", nil, func(_ string, n env.Note) { logged = fmt.Sprint(n) })
+	p.enter(cursor{lane: "1"}, func() {
+		p.Note(env.Note{Args: []env.Arg{env.A("error", "cannot parse stored_key=CANARY")}})
+	})
+	assert.Contains(t, logged, "cannot parse")
+	assert.NotContains(t, logged, "CANARY")
+}

@@ -1,0 +1,28 @@
+package e2e
+
+import (
+	"os"
+	"time"
+)
+
+// exhaustive is true under "make test-all". Otherwise the tests sample their matrices of lessons,
+// window sizes, languages and themes.
+var exhaustive = os.Getenv("CONTROLLERSCOPE_TEST_ALL") != ""
+
+// hangTimeout limits a single wait for the browser. It only turns a hang into a useful failure,
+// so it is far longer than any wait takes on a slow machine.
+const hangTimeout = 2 * time.Minute
+
+// sample returns every nth item starting at offset, or all items in an exhaustive run. Passing the
+// index of an outer loop as the offset covers the diagonal of a matrix: every value of each
+// dimension is tested, but not every combination.
+func sample[T any](items []T, n, offset int) []T {
+	if exhaustive {
+		return items
+	}
+	var picked []T
+	for i := offset % n; i < len(items); i += n {
+		picked = append(picked, items[i])
+	}
+	return picked
+}

@@ -1,0 +1,5 @@
+//go:build !withsite
+
+package embedded
+
+var packed []byte

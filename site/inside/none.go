@@ -1,5 +1,0 @@
-//go:build !withsite
-
-package inside
-
-var packed []byte
