@@ -29,10 +29,10 @@ func exercises(t *testing.T) []*exercise.Exercise {
 }
 
 // handIn is a solution as its author would hand it in.
-func handIn(e *exercise.Exercise, who string, s exercise.Solution) *exercise.HandIn {
+func handIn(e *exercise.Exercise, who string, s exercise.Solution) *exercise.Submission {
 	seed := exercise.Seed("", who, e.ID)
 	v := e.Variant(seed)
-	h := &exercise.HandIn{Schema: 1, Exercise: e.ID, Version: e.Version, Who: who, Variant: exercise.SeedText(seed),
+	h := &exercise.Submission{Schema: 1, Exercise: e.ID, Version: e.Version, Who: who, Variant: exercise.SeedText(seed),
 		Ops: map[string]string{}, Answers: s.Answers}
 	for part, ops := range s.Ops {
 		h.Ops[part] = v.Fill(ops)

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/lesson"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
@@ -17,7 +17,7 @@ import (
 // play carries out one run of a lesson on the emulator.
 func play(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
 	t.Helper()
-	started, err := run.Start(l.Inputs(r), run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	started, err := scenario.Start(l.Inputs(r), scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
 	defer started.Close()
 	require.NoError(t, started.Finish())
@@ -92,7 +92,7 @@ func TestTheMuseumRunEndsWithALeaderThatHostsNothing(t *testing.T) {
 	require.NoError(t, err)
 	for _, r := range l.Runs {
 		tr := play(t, l, r)
-		broken := tr.Steps[len(tr.Steps)-1].Invariants
+		broken := tr.Events[len(tr.Events)-1].Invariants
 		if r.ID == "museum" {
 			assert.Contains(t, broken, "leader-hosts orders-1")
 		} else {

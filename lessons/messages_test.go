@@ -13,7 +13,7 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 
@@ -32,7 +32,7 @@ func names(template string) []string {
 }
 
 func TestEveryMessageHasASentenceAndNoOther(t *testing.T) {
-	messages := run.Messages()
+	messages := scenario.Messages()
 	for _, lang := range lesson.Languages() {
 		sentences, err := Sentences(lang)
 		require.NoError(t, err)
@@ -52,7 +52,7 @@ func TestEveryMessageHasASentenceAndNoOther(t *testing.T) {
 }
 
 func TestSentencesUseOnlyTheArgumentsOfTheirMessage(t *testing.T) {
-	messages := run.Messages()
+	messages := scenario.Messages()
 	limits := map[string]int{"en": 110, "zh": 50}
 	for _, lang := range lesson.Languages() {
 		sentences, err := Sentences(lang)
@@ -96,7 +96,7 @@ func TestStepsOfATourCarryTheArgumentsOfTheirMessage(t *testing.T) {
 	tr := play(t, &lesson.Lesson{ID: "tour"}, lesson.Run{ID: "main", Seed: 1, Script: string(tour)})
 	checkArguments(t, tr)
 	met := map[string]bool{}
-	for _, s := range tr.Steps {
+	for _, s := range tr.Events {
 		met[s.Msg] = true
 	}
 	for _, key := range []string{"deletion.start", "deletion.done", "reassign.done", "preferred.done",
@@ -110,10 +110,10 @@ func TestStepsOfATourCarryTheArgumentsOfTheirMessage(t *testing.T) {
 
 func checkArguments(t *testing.T, tr *trace.Trace) {
 	t.Helper()
-	messages := run.Messages()
+	messages := scenario.Messages()
 	en, err := Sentences("en")
 	require.NoError(t, err)
-	for _, s := range tr.Steps {
+	for _, s := range tr.Events {
 		declared, known := messages[s.Msg]
 		require.True(t, known, "step %s: no message %q", s.ID, s.Msg)
 		var has []string

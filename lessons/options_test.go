@@ -14,7 +14,7 @@ func TestCorrectOptionHasNoFavoritePosition(t *testing.T) {
 	for _, name := range Names() {
 		l, err := Embedded(name)
 		require.NoError(t, err)
-		for _, step := range l.Stops() {
+		for _, step := range l.Steps() {
 			if step.Ask == nil || step.Ask.Kind != "choice" && step.Ask.Kind != "stop" {
 				continue
 			}

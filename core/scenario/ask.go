@@ -20,7 +20,7 @@ type Asking struct {
 }
 
 // askings say what the lines of administrators' tools ask for, by verb.
-var askings = map[string]func(*sim.World, *script.Line) (Asking, error){
+var askings = map[string]func(*sim.Simulation, *script.Line) (Asking, error){
 	"topic create":         askCreateTopic,
 	"topic delete":         askDeleteTopics,
 	"topic add-partitions": askAddPartitions,
@@ -38,7 +38,7 @@ var askings = map[string]func(*sim.World, *script.Line) (Asking, error){
 
 // Asked is what a line asks for; ok is false for a line that asks nobody. Who is asked and how many
 // partitions a topic has is looked up in the world as it is now.
-func Asked(w *sim.World, l *script.Line) (a Asking, ok bool, err error) {
+func Asked(w *sim.Simulation, l *script.Line) (a Asking, ok bool, err error) {
 	f := askings[l.Verb]
 	if f == nil {
 		return a, false, nil
@@ -54,9 +54,9 @@ func (r *Run) ask(l *script.Line) error {
 		return err
 	}
 	if a.To == kafka.NoBroker {
-		r.world.Ask(a.Request, a.Entity)
+		r.world.SendToController(a.Request, a.Entity)
 	} else {
-		r.world.AskBroker(a.To, a.Request, a.Entity)
+		r.world.SendToBroker(a.To, a.Request, a.Entity)
 	}
 	return nil
 }
@@ -86,7 +86,7 @@ func textsOf(args []script.Arg) string {
 }
 
 // askCreateTopic: an explicit assignment, or PxR over the cluster's brokers.
-func askCreateTopic(w *sim.World, l *script.Line) (Asking, error) {
+func askCreateTopic(w *sim.Simulation, l *script.Line) (Asking, error) {
 	topic := request.NewTopic{Name: l.Text("T")}
 	for _, a := range l.All("PxR|[ids]") {
 		if a.Kind == script.Shape {
@@ -101,7 +101,7 @@ func askCreateTopic(w *sim.World, l *script.Line) (Asking, error) {
 	return toController(request.CreateTopics{Topics: []request.NewTopic{topic}}, topic.Name)
 }
 
-func askDeleteTopics(_ *sim.World, l *script.Line) (Asking, error) {
+func askDeleteTopics(_ *sim.Simulation, l *script.Line) (Asking, error) {
 	var r request.DeleteTopics
 	for _, a := range l.All("T") {
 		r.Topics = append(r.Topics, a.Text)
@@ -109,7 +109,7 @@ func askDeleteTopics(_ *sim.World, l *script.Line) (Asking, error) {
 	return toController(r, textsOf(l.All("T")))
 }
 
-func askAddPartitions(w *sim.World, l *script.Line) (Asking, error) {
+func askAddPartitions(w *sim.Simulation, l *script.Line) (Asking, error) {
 	t := request.NewPartitions{Name: l.Text("T"), Count: int32(w.PartitionCount(l.Text("T")))}
 	for _, a := range l.All("[ids]") {
 		t.Assignment = append(t.Assignment, brokersOf(a))
@@ -118,7 +118,7 @@ func askAddPartitions(w *sim.World, l *script.Line) (Asking, error) {
 	return toController(request.CreatePartitions{Topics: []request.NewPartitions{t}}, t.Name)
 }
 
-func askReassign(_ *sim.World, l *script.Line) (Asking, error) {
+func askReassign(_ *sim.Simulation, l *script.Line) (Asking, error) {
 	var r request.AlterPartitionReassignments
 	tps, lists := l.All("T-P"), l.All("[ids]")
 	for i, a := range tps {
@@ -128,7 +128,7 @@ func askReassign(_ *sim.World, l *script.Line) (Asking, error) {
 	return toController(r, textsOf(tps))
 }
 
-func askCancel(_ *sim.World, l *script.Line) (Asking, error) {
+func askCancel(_ *sim.Simulation, l *script.Line) (Asking, error) {
 	var r request.AlterPartitionReassignments
 	for _, a := range l.All("T-P") {
 		r.Partitions = append(r.Partitions, request.PartitionReassignment{TopicPartition: partitionOf(a)})
@@ -136,7 +136,7 @@ func askCancel(_ *sim.World, l *script.Line) (Asking, error) {
 	return toController(r, textsOf(l.All("T-P")))
 }
 
-func askElect(_ *sim.World, l *script.Line) (Asking, error) {
+func askElect(_ *sim.Simulation, l *script.Line) (Asking, error) {
 	r := request.ElectLeaders{Unclean: l.Verb == "elect unclean"}
 	args := l.All("T-P|*")
 	for _, a := range args {
@@ -152,7 +152,7 @@ func askElect(_ *sim.World, l *script.Line) (Asking, error) {
 
 // askConfig: topics and brokers by IncrementalAlterConfigs, a named broker at itself; users,
 // clients and ips by AlterClientQuotas.
-func askConfig(_ *sim.World, l *script.Line) (Asking, error) {
+func askConfig(_ *sim.Simulation, l *script.Line) (Asking, error) {
 	entity, remove := l.Text("TYPE/NAME"), l.Verb == "config delete"
 	entityType, name, _ := strings.Cut(entity, "/")
 	type change struct{ key, value string }
@@ -217,7 +217,7 @@ func quotaEntity(path string) (out []request.QuotaEntity) {
 	return out
 }
 
-func askProduce(w *sim.World, l *script.Line) (Asking, error) {
+func askProduce(w *sim.Simulation, l *script.Line) (Asking, error) {
 	a, _ := l.Arg("T-P")
 	tp, records := partitionOf(a), int64(1)
 	if n, given := l.Arg("COUNT"); given {
@@ -234,7 +234,7 @@ func askProduce(w *sim.World, l *script.Line) (Asking, error) {
 }
 
 // askAlterIsr sends AlterIsr to broker TO in the name of FROM.
-func askAlterIsr(w *sim.World, l *script.Line) (Asking, error) {
+func askAlterIsr(w *sim.Simulation, l *script.Line) (Asking, error) {
 	from := kafka.BrokerID(l.Int("FROM"))
 	epoch, err := epochOf(w, l, from)
 	if err != nil {
@@ -256,7 +256,7 @@ func askAlterIsr(w *sim.World, l *script.Line) (Asking, error) {
 }
 
 // askShutdown asks the controller to relieve broker N of its leaderships; its process goes on.
-func askShutdown(w *sim.World, l *script.Line) (Asking, error) {
+func askShutdown(w *sim.Simulation, l *script.Line) (Asking, error) {
 	id := brokerOf(l)
 	epoch, err := epochOf(w, l, id)
 	if err != nil {
@@ -267,7 +267,7 @@ func askShutdown(w *sim.World, l *script.Line) (Asking, error) {
 
 // epochOf is the broker epoch that a line names as E3.1, or the one of the broker's last
 // registration.
-func epochOf(w *sim.World, l *script.Line, id kafka.BrokerID) (int64, error) {
+func epochOf(w *sim.Simulation, l *script.Line, id kafka.BrokerID) (int64, error) {
 	if e, given := l.Arg("Ei.n"); given {
 		return w.NthRegistration(kafka.BrokerID(e.Ints[0]), int(e.Ints[1]))
 	}
@@ -275,7 +275,7 @@ func epochOf(w *sim.World, l *script.Line, id kafka.BrokerID) (int64, error) {
 }
 
 // askListener changes what broker N advertises, by its own dynamic configuration.
-func askListener(_ *sim.World, l *script.Line) (Asking, error) {
+func askListener(_ *sim.Simulation, l *script.Line) (Asking, error) {
 	id := brokerOf(l)
 	address, _ := l.Arg("HOST:PORT")
 	return Asking{

@@ -5,18 +5,18 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
 
 // played runs a script to its end; after every tenth step, and each that ends an operation, the
 // document and the dump of the world are the same.
-func played(t *testing.T, script string) *run.Run {
+func played(t *testing.T, script string) *scenario.Run {
 	t.Helper()
-	var r *run.Run
-	r = start(t, run.Inputs{Name: t.Name(), Script: script},
-		run.Options{OnStep: func(s *trace.Step, doc *trace.Document) {
+	var r *scenario.Run
+	r = start(t, scenario.Inputs{Name: t.Name(), Script: script},
+		scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) {
 			if s.I%10 == 0 || s.Msg == "admin.answer" {
 				dumped(t, r, s, doc)
 			}
@@ -26,8 +26,8 @@ func played(t *testing.T, script string) *run.Run {
 }
 
 // outcomes are what the operator's requests came to, in order.
-func outcomes(r *run.Run) (out []string) {
-	for _, s := range r.Trace().Steps {
+func outcomes(r *scenario.Run) (out []string) {
+	for _, s := range r.Trace().Events {
 		if s.Msg == "admin.answer" {
 			out = append(out, s.Arg("entity").(string)+": "+s.Arg("result").(string))
 		}
@@ -134,7 +134,8 @@ func TestLinesThatCannotBeCarriedOut(t *testing.T) {
 		"logdir block 9 0 x-0":        "no broker 9; the cluster has [1 2 3]",
 		"cluster brokers=1 logdirs=x": "the cluster is there already; cluster is the first operation of a script",
 	} {
-		r, err := run.Start(run.Inputs{Script: three + line + "\n"}, run.Options{Store: zkmem.New(zkmem.Options{})})
+		r, err := scenario.Start(scenario.Inputs{Script: three + line + "\n"},
+			scenario.Options{Store: zkmem.New(zkmem.Options{})})
 		require.NoError(t, err)
 		require.ErrorContains(t, r.Finish(), want)
 		require.NoError(t, r.Close())

@@ -10,7 +10,7 @@ import (
 
 // clientVerbs are what plain clients of ZooKeeper can be told.
 var clientVerbs = map[string]verb{
-	"client open":             onWord("NAME", (*sim.World).OpenClient),
+	"client open":             onWord("NAME", (*sim.Simulation).OpenClient),
 	"client register":         registerClient,
 	"client get":              onClient(zk.Op{Kind: zk.Get}),
 	"client exists":           onClient(zk.Op{Kind: zk.Exists}),
@@ -20,9 +20,9 @@ var clientVerbs = map[string]verb{
 	"client create-seq":       onClient(zk.Op{Kind: zk.Create, Mode: zk.PersistentSequential}),
 	"client set":              onClient(zk.Op{Kind: zk.Set}),
 	"client delete":           onClient(zk.Op{Kind: zk.Delete}),
-	"client silent":           onWord("NAME", (*sim.World).SilenceClient),
-	"client back":             onWord("NAME", (*sim.World).WakeClient),
-	"client close":            onWord("NAME", (*sim.World).CloseClient),
+	"client silent":           onWord("NAME", (*sim.Simulation).SilenceClient),
+	"client back":             onWord("NAME", (*sim.Simulation).WakeClient),
+	"client close":            onWord("NAME", (*sim.Simulation).CloseClient),
 }
 
 // onClient has a client send the request, with the path and the data of the line.

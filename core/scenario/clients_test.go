@@ -6,18 +6,18 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
 
 // clients plays a script in a world without brokers; after every step the document is what the
 // world dumps.
-func clients(t *testing.T, script string) *run.Run {
+func clients(t *testing.T, script string) *scenario.Run {
 	t.Helper()
-	var r *run.Run
-	r = start(t, run.Inputs{Name: "clients", Script: "cluster brokers=none\n" + script},
-		run.Options{OnStep: func(s *trace.Step, doc *trace.Document) { dumped(t, r, s, doc) }})
+	var r *scenario.Run
+	r = start(t, scenario.Inputs{Name: "clients", Script: "cluster brokers=none\n" + script},
+		scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) { dumped(t, r, s, doc) }})
 	require.NoError(t, r.Finish())
 	return r
 }
@@ -121,8 +121,8 @@ func TestWhatClientsAreRefused(t *testing.T) {
 		"client back A":             "client A is not silent",
 		"client register A data /x": `"data" cannot be watched; write children or node`,
 	} {
-		r, err := run.Start(run.Inputs{Name: "c", Script: "cluster brokers=none\nclient open A\n" + line},
-			run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		r, err := scenario.Start(scenario.Inputs{Name: "c", Script: "cluster brokers=none\nclient open A\n" + line},
+			scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 		require.NoError(t, err)
 		assert.EqualError(t, r.Finish(), "c:3: "+line+": "+want)
 		require.NoError(t, r.Close())

@@ -81,7 +81,7 @@ func (r *Run) words() []string {
 	for _, id := range r.world.Brokers() {
 		out = append(out, id.String(), id.String()+".controller", "zk."+id.String())
 	}
-	for _, c := range r.world.Choices() {
+	for _, c := range r.world.PendingActions() {
 		out = append(out, c.ID())
 	}
 	out = append(out, r.world.Clients()...)
@@ -149,7 +149,7 @@ func (r *Run) InOffice() string {
 	if r.world == nil {
 		return ""
 	}
-	if id := r.world.ControllerInOffice(); id >= 0 {
+	if id := r.world.ActiveController(); id >= 0 {
 		return strconv.Itoa(int(id))
 	}
 	return ""

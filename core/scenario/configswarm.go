@@ -122,7 +122,7 @@ func (s ConfigSwarm) lost(script string) ([]string, error) {
 }
 
 // unheard compares what running brokers apply with what ZooKeeper holds.
-func unheard(w *sim.World, doc *trace.Document) (out []string) {
+func unheard(w *sim.Simulation, doc *trace.Document) (out []string) {
 	for _, id := range w.Brokers() {
 		if !w.Started(id) {
 			continue

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // With clocks together and pauses below 15 minutes every broker ends with ZooKeeper's configs.
@@ -15,7 +15,7 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 		seeds = 10
 	}
 	for seed := range seeds {
-		lost, err := run.ConfigSwarm{Store: emulator}.Try(seed)
+		lost, err := scenario.ConfigSwarm{Store: emulator}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 		require.Nil(t, lost, "seed %d", seed)
 	}
@@ -24,11 +24,11 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 // With clocks 20 minutes off the swarm finds the lost update. What it shrinks to is the last act of
 // lesson 16-purge: a fast clock, a slow reader, a change.
 func TestSkewLosesAnUpdate(t *testing.T) {
-	var found *run.Lost
+	var found *scenario.Lost
 	for seed := uint64(0); found == nil; seed++ {
 		require.Less(t, seed, uint64(60), "no update was lost")
 		var err error
-		found, err = run.ConfigSwarm{Store: emulator, Skewed: true}.Try(seed)
+		found, err = scenario.ConfigSwarm{Store: emulator, Skewed: true}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 	}
 	require.NotEmpty(t, found.Where)

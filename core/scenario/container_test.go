@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
@@ -49,8 +49,8 @@ clock +10s
 }
 
 func TestContainersNeedTheEmulator(t *testing.T) {
-	r, err := run.Start(run.Inputs{Name: "e", Script: "cluster brokers=0\nzk create-container /c"},
-		run.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
+	r, err := scenario.Start(scenario.Inputs{Name: "e", Script: "cluster brokers=0\nzk create-container /c"},
+		scenario.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	require.NoError(t, err)
 	assert.EqualError(t, r.Finish(),
 		"e:2: zk create-container /c: a container needs the emulator: a real ZooKeeper removes it "+

@@ -17,8 +17,8 @@ type Defect struct {
 	Script string // shrunk: breaks it
 	Fix    string // the switch with which the script breaks nothing
 
-	afterLoss bool                     // it begins with the lost reply of a write of a partition's state
-	shows     func(s *trace.Step) bool // a step that it makes
+	afterLoss bool                      // it begins with the lost reply of a write of a partition's state
+	shows     func(s *trace.Event) bool // a step that it makes
 }
 
 // Defects lists the known true violations of 2.8.2: the invariants stay, and a swarm reports them
@@ -39,7 +39,7 @@ zk lose-reply 1 /brokers/topics/t0/partitions/0/state
 until idle
 `,
 	Fix: env.FixOwnWrite, afterLoss: true,
-	shows: func(s *trace.Step) bool {
+	shows: func(s *trace.Event) bool {
 		why, _ := s.Arg("error").(string)
 		return s.Msg == "psm.failed" && s.Arg("from") == "NewPartition" && strings.Contains(why, "NODEEXISTS")
 	},
@@ -61,9 +61,9 @@ broker resume 0
 until idle
 `,
 	Fix: env.FixOwnWrite, afterLoss: true,
-	shows: func(s *trace.Step) bool {
+	shows: func(s *trace.Event) bool {
 		verdicts, _ := s.Arg("partitions").(env.Record)
-		return s.Msg == "alterIsr.reply" && slices.ContainsFunc(verdicts, func(v env.Arg) bool {
+		return s.Msg == "alterIsr.reply" && slices.ContainsFunc(verdicts, func(v env.Field) bool {
 			return v.Value == "INVALID_UPDATE_VERSION"
 		})
 	},
@@ -86,7 +86,7 @@ broker resume 1
 until idle
 `,
 	Fix:   env.FixLogConfig,
-	shows: func(s *trace.Step) bool { return s.Msg == "broker.offline" },
+	shows: func(s *trace.Event) bool { return s.Msg == "broker.offline" },
 }, {
 	Name: "deletion-during-reassignment", Breaks: []string{"context-equals-zookeeper /admin/reassign_partitions"},
 	Kafka: "TopicDeletionManager.markTopicIneligibleForDeletion (TR-29 of the reference)",
@@ -106,7 +106,7 @@ topic delete t0
 until idle
 `,
 	Fix:   env.FixDeletionWaits,
-	shows: func(s *trace.Step) bool { return s.Msg == "deletion.queue" },
+	shows: func(s *trace.Event) bool { return s.Msg == "deletion.queue" },
 }, {
 	Name:   "reassignment-of-a-partition-never-led",
 	Breaks: []string{"reassignment-finishes", "context-equals-zookeeper /admin/reassign_partitions"},
@@ -173,15 +173,15 @@ topic delete t0
 until idle
 `,
 	Fix: env.FixBatchAfterMove,
-	shows: func(s *trace.Step) bool {
+	shows: func(s *trace.Event) bool {
 		why, _ := s.Arg("error").(string)
 		return strings.Contains(why, "batch is not empty while creating a new one")
 	},
 }}
 
 // neverLed is a step that fails because a partition under reassignment has no state yet.
-func neverLed(msg string) func(*trace.Step) bool {
-	return func(s *trace.Step) bool {
+func neverLed(msg string) func(*trace.Event) bool {
+	return func(s *trace.Event) bool {
 		why, _ := s.Arg("error").(string)
 		return s.Msg == msg && (strings.Contains(why, "isr path is empty") ||
 			strings.Contains(why, "there is no leadership"))

@@ -7,15 +7,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
 
 // steps finds the steps with a message key.
-func stepsOf(r *run.Run, key string) (out []*trace.Step) {
-	for _, s := range r.Trace().Steps {
+func stepsOf(r *scenario.Run, key string) (out []*trace.Event) {
+	for _, s := range r.Trace().Events {
 		if s.Msg == key {
 			out = append(out, s)
 		}
@@ -23,7 +23,7 @@ func stepsOf(r *run.Run, key string) (out []*trace.Step) {
 	return out
 }
 
-func arg(s *trace.Step, name string) any {
+func arg(s *trace.Event, name string) any {
 	for _, a := range s.Args {
 		if a.Name == name {
 			return a.Value
@@ -34,14 +34,14 @@ func arg(s *trace.Step, name string) any {
 
 // onEnsemble plays a script on an ensemble and holds the dump of the world against the document
 // after every operation.
-func onEnsemble(t *testing.T, script string) *run.Run {
-	r := start(t, run.Inputs{Name: "ensemble", Script: script, Seed: 1}, run.Options{})
+func onEnsemble(t *testing.T, script string) *scenario.Run {
+	r := start(t, scenario.Inputs{Name: "ensemble", Script: script, Seed: 1}, scenario.Options{})
 	for more := true; more; {
 		var err error
 		more, err = r.Advance()
 		require.NoError(t, err)
 		want := trace.NewDocument()
-		r.World().Dump(setter(func(v any, path ...string) { want.Set(v, path...) }))
+		r.Simulation().Dump(setter(func(v any, path ...string) { want.Set(v, path...) }))
 		for _, root := range []string{"session", "hold", "zk", "watch", "zxid"} {
 			require.Equal(t, want.Get(root), r.Doc().Get(root), root)
 		}
@@ -102,7 +102,7 @@ clock +5s
 	r = onEnsemble(t, before+"zk catch-up 2\nuntil idle\n")
 	assert.NotNil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
 	caught := stepsOf(r, "admin.zk.catch-up")[0]
-	fired := slices.IndexFunc(stepsOf(r, "zk.watch.fire"), func(s *trace.Step) bool {
+	fired := slices.IndexFunc(stepsOf(r, "zk.watch.fire"), func(s *trace.Event) bool {
 		return s.I > caught.I && s.Entity == "/brokers/ids"
 	})
 	assert.GreaterOrEqual(t, fired, 0)
@@ -162,14 +162,14 @@ func TestEnsembleErrors(t *testing.T) {
 			"zk move 1 1": "e:7: zk move 1 1: server 1 refuses client 1: it is behind what that " +
 			"client has seen; let it catch up first",
 	} {
-		r, err := run.Start(run.Inputs{Name: "e", Script: script},
-			run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		r, err := scenario.Start(scenario.Inputs{Name: "e", Script: script},
+			scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 		require.NoError(t, err)
 		assert.EqualError(t, r.Finish(), want)
 		require.NoError(t, r.Close())
 	}
-	r, err := run.Start(run.Inputs{Name: "e", Script: "cluster servers=3"},
-		run.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
+	r, err := scenario.Start(scenario.Inputs{Name: "e", Script: "cluster servers=3"},
+		scenario.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	require.NoError(t, err)
 	assert.EqualError(t, r.Finish(),
 		"e:1: cluster servers=3: servers=3 needs the emulator; a real ZooKeeper has the servers it has")

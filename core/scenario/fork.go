@@ -21,8 +21,8 @@ func (r *Run) Fork(i int, line string) (Inputs, error) {
 
 // At returns the inputs of a run that goes as this one to step i and ends there.
 func (r *Run) At(i int) (Inputs, error) {
-	if i < -1 || i >= r.Steps() {
-		return Inputs{}, fmt.Errorf("there is no step %d; the run has %d", i, r.Steps())
+	if i < -1 || i >= r.EventCount() {
+		return Inputs{}, fmt.Errorf("there is no step %d; the run has %d", i, r.EventCount())
 	}
 	out := r.in
 	out.Script = r.upTo(i)
@@ -34,7 +34,7 @@ func (r *Run) At(i int) (Inputs, error) {
 func (r *Run) upTo(i int) string {
 	var b strings.Builder
 	for n, op := range r.done {
-		end, failed := r.Steps(), false
+		end, failed := r.EventCount(), false
 		if n+1 < len(r.done) {
 			end = r.done[n+1].start
 		} else {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 
@@ -15,7 +15,7 @@ import (
 // prefix.
 func TestForkEverywhere(t *testing.T) {
 	all := lessonRuns(t)
-	all = append(all, run.Inputs{Name: "clock and bounce", Seed: 3, Script: `cluster brokers=0,1,2
+	all = append(all, scenario.Inputs{Name: "clock and bounce", Seed: 3, Script: `cluster brokers=0,1,2
 broker start 0
 broker start 1
 until idle
@@ -33,7 +33,7 @@ until idle
 		t.Run(in.Name, func(t *testing.T) {
 			t.Parallel()
 			whole := finished(t, in)
-			steps, there := whole.Trace().Steps, trace.NewCursor(whole.Trace())
+			steps, there := whole.Trace().Events, trace.NewCursor(whole.Trace())
 			stride := 1
 			switch {
 			case !exhaustive:
@@ -47,15 +47,15 @@ until idle
 				forked, err := whole.At(i)
 				require.NoError(t, err)
 				r := finished(t, forked)
-				require.Greater(t, r.Steps(), i, "%s", forked.Script)
-				samePrefix(t, steps, r.Trace().Steps, forked.Script)
-				there.Seek(r.Steps() - 1)
+				require.Greater(t, r.EventCount(), i, "%s", forked.Script)
+				samePrefix(t, steps, r.Trace().Events, forked.Script)
+				there.Seek(r.EventCount() - 1)
 				d, differs := there.Doc().FirstDifference(r.Doc())
 				require.False(t, differs, "%s at %d: %s", in.Name, i, d.Text())
 				if i%8 == 0 {
-					again, err := whole.At(r.Steps() - 1)
+					again, err := whole.At(r.EventCount() - 1)
 					require.NoError(t, err)
-					require.Equal(t, r.Steps(), finished(t, again).Steps(), "%s", again.Script)
+					require.Equal(t, r.EventCount(), finished(t, again).EventCount(), "%s", again.Script)
 				}
 			}
 		})
@@ -64,7 +64,7 @@ until idle
 
 // samePrefix holds that the steps of part are the first of whole, but for what a world at rest adds
 // to its last.
-func samePrefix(t *testing.T, whole, part []*trace.Step, script string) {
+func samePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 	t.Helper()
 	require.LessOrEqual(t, len(part), len(whole))
 	for n, s := range part {
@@ -85,14 +85,14 @@ func TestAppendEqualsFork(t *testing.T) {
 		if !strings.Contains(in.Setup+in.Script, "broker start 0") { // a world of plain clients
 			line = "client open late"
 		}
-		for _, i := range []int{-1, whole.Steps() / 3, whole.Steps() / 2, whole.Steps() - 1} {
+		for _, i := range []int{-1, whole.EventCount() / 3, whole.EventCount() / 2, whole.EventCount() - 1} {
 			forked, err := whole.Fork(i, line)
 			require.NoError(t, err)
 			executed := finished(t, forked)
 
 			prefix, err := whole.At(i)
 			require.NoError(t, err)
-			living := start(t, prefix, run.Options{})
+			living := start(t, prefix, scenario.Options{})
 			require.NoError(t, living.Finish())
 			require.NoError(t, living.Append(strings.Replace(line, " ", "  ", 1)))
 			require.Equal(t, string(executed.Trace().JSON()), string(living.Trace().JSON()))
@@ -103,7 +103,7 @@ func TestAppendEqualsFork(t *testing.T) {
 
 // TestRefusedChangesNothing appends what cannot be carried out: the run is as before and goes on.
 func TestRefusedChangesNothing(t *testing.T) {
-	in := run.Inputs{Name: "refused", Script: "broker start 0\nuntil idle\n"}
+	in := scenario.Inputs{Name: "refused", Script: "broker start 0\nuntil idle\n"}
 	r := finished(t, in)
 	before := string(r.Trace().JSON())
 	require.EqualError(t, r.Append("broker start 0"),
@@ -114,7 +114,7 @@ func TestRefusedChangesNothing(t *testing.T) {
 }
 
 func TestForkWithBadInput(t *testing.T) {
-	r := finished(t, run.Inputs{Name: "bad", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 3\n"})
+	r := finished(t, scenario.Inputs{Name: "bad", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 3\n"})
 	for line, want := range map[string]string{
 		"broker kil 2": "expected start, stop, kill, crash, bounce, pause, resume, config or " +
 			"set-listener after broker",
@@ -135,20 +135,23 @@ func TestForkWithBadInput(t *testing.T) {
 // TestAfterAFailure holds that a run that failed goes no further, and that what led to its failure
 // can be forked.
 func TestAfterAFailure(t *testing.T) {
-	in := run.Inputs{Name: "fails", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 7\nbroker kill 0\n"}
-	r := start(t, in, run.Options{})
-	var failure *run.Failure
+	in := scenario.Inputs{
+		Name:   "fails",
+		Script: "broker start 0\nuntil idle\nexpect broker[0].state = 7\nbroker kill 0\n",
+	}
+	r := start(t, in, scenario.Options{})
+	var failure *scenario.Failure
 	require.ErrorAs(t, r.Finish(), &failure)
 	require.ErrorAs(t, r.Append("broker kill 0"), &failure)
-	forked, err := r.Fork(r.Steps()-1, "broker kill 0")
+	forked, err := r.Fork(r.EventCount()-1, "broker kill 0")
 	require.NoError(t, err)
 	require.Equal(t, "broker start 0\nuntil idle\nbroker kill 0\n", forked.Script)
 	finished(t, forked)
 
 	never := "broker start 0\nnever ctl[0].isActive = true\nuntil idle\n"
-	r = start(t, run.Inputs{Name: "never", Script: never}, run.Options{})
+	r = start(t, scenario.Inputs{Name: "never", Script: never}, scenario.Options{})
 	require.ErrorAs(t, r.Finish(), &failure)
-	require.Equal(t, r.Steps()-1, failure.Step.I)
+	require.Equal(t, r.EventCount()-1, failure.Step.I)
 	before, err := r.At(failure.Step.I - 1)
 	require.NoError(t, err)
 	require.Equal(t, "broker start 0\nnever ctl[0].isActive = true\nuntil step.i >= "+itoa(failure.Step.I-1)+"\n",

@@ -6,16 +6,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
 )
 
 // lessonRuns are the inputs of every run of every lesson.
-func lessonRuns(t testing.TB) []run.Inputs {
+func lessonRuns(t testing.TB) []scenario.Inputs {
 	t.Helper()
-	var out []run.Inputs
+	var out []scenario.Inputs
 	for _, name := range lessons.Names() {
 		l, err := lessons.Embedded(name)
 		require.NoError(t, err)
@@ -27,22 +27,22 @@ func lessonRuns(t testing.TB) []run.Inputs {
 }
 
 // randomRun is the run of one seed's random script.
-func randomRun(t testing.TB, seed uint64) run.Inputs {
+func randomRun(t testing.TB, seed uint64) scenario.Inputs {
 	t.Helper()
-	text, err := run.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+	text, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
 	require.NoError(t, err, "seed %d:\n%s", seed, text)
-	return run.Inputs{Name: fmt.Sprintf("random %d", seed), Script: text, Seed: seed}
+	return scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Script: text, Seed: seed}
 }
 
 // start begins a recorded run that is closed, and proved to leave no coroutine, when the test ends.
-func start(t testing.TB, in run.Inputs, o run.Options) *run.Run {
+func start(t testing.TB, in scenario.Inputs, o scenario.Options) *scenario.Run {
 	t.Helper()
 	o.Store, o.Record = zkmem.New(zkmem.Options{}), true
-	r, err := run.Start(in, o)
+	r, err := scenario.Start(in, o)
 	require.NoError(t, err, in.Name)
 	t.Cleanup(func() {
 		require.NoError(t, r.Close())
-		if w := r.World(); w != nil {
+		if w := r.Simulation(); w != nil {
 			require.Zero(t, w.Threads(), "%s: coroutines left", in.Name)
 		}
 	})
@@ -50,11 +50,11 @@ func start(t testing.TB, in run.Inputs, o run.Options) *run.Run {
 }
 
 // finished is start and Finish.
-func finished(t testing.TB, in run.Inputs) *run.Run {
+func finished(t testing.TB, in scenario.Inputs) *scenario.Run {
 	t.Helper()
-	r := start(t, in, run.Options{})
+	r := start(t, in, scenario.Options{})
 	require.NoError(t, r.Finish(), "%s:\n%s", in.Name, in.Script)
 	return r
 }
 
-func stepText(s *trace.Step) string { return string(s.AppendJSON(nil)) }
+func stepText(s *trace.Event) string { return string(s.AppendJSON(nil)) }

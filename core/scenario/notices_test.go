@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk"
 )
 
@@ -24,8 +24,8 @@ until idle
 `
 
 // steps counts the steps with a message.
-func steps(r *run.Run, msg string) (n int) {
-	for _, s := range r.Trace().Steps {
+func steps(r *scenario.Run, msg string) (n int) {
+	for _, s := range r.Trace().Events {
 		if s.Msg == msg {
 			n++
 		}
@@ -33,7 +33,7 @@ func steps(r *run.Run, msg string) (n int) {
 	return n
 }
 
-func lastOf(r *run.Run, broker string) any {
+func lastOf(r *scenario.Run, broker string) any {
 	return r.Doc().Get("notices", broker, "/config/changes", "last")
 }
 
@@ -159,28 +159,32 @@ until idle
 func TestTwoChangesInAllOrders(t *testing.T) {
 	coalesced, separate := 0, 0
 	for k := 0; ; k++ {
-		r := start(t, run.Inputs{Name: t.Name(), Setup: alone}, run.Options{Bare: true})
+		r := start(t, scenario.Inputs{Name: t.Name(), Setup: alone}, scenario.Options{Bare: true})
 		change := func(n int) {
-			r.World().Zk(zk.Op{
+			r.Simulation().Zk(zk.Op{
 				Kind:    zk.Set,
 				Path:    "/config/topics/t",
 				Version: zk.AnyVersion,
 				Data:    fmt.Appendf(nil, `{"version":1,"config":{"retention.ms":"%d"}}`, n),
 			})
-			r.World().Zk(zk.Op{Kind: zk.Create, Path: "/config/changes/config_change_", Mode: zk.PersistentSequential,
-				Data: []byte(`{"version":2,"entity_path":"topics/t"}`)})
+			r.Simulation().Zk(zk.Op{
+				Kind: zk.Create,
+				Path: "/config/changes/config_change_",
+				Mode: zk.PersistentSequential,
+				Data: []byte(`{"version":2,"entity_path":"topics/t"}`),
+			})
 		}
 		change(1)
 		left := k
-		require.NoError(t, r.World().RunToIdle(0, func() bool { left--; return left < 0 }))
-		atRest := r.World().Idle()
+		require.NoError(t, r.Simulation().RunToIdle(0, func() bool { left--; return left < 0 }))
+		atRest := r.Simulation().Idle()
 		change(2)
-		require.NoError(t, r.World().RunToIdle(0, nil))
+		require.NoError(t, r.Simulation().RunToIdle(0, nil))
 		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
 			"after %d deliveries", k)
 		require.Equal(t, int64(1), lastOf(r, "0"))
 		created, listed, passes := -1, -1, 0
-		for _, s := range r.Trace().Steps {
+		for _, s := range r.Trace().Events {
 			switch {
 			case s.Kind == "zk.create" && strings.HasPrefix(s.Entity, "/config/changes/config_change_"):
 				created = s.I // the last one stays
@@ -257,7 +261,7 @@ until idle
 	require.Equal(t, []string{"t: NONE", "topics/t: INVALID_REQUEST", "brokers/0: INVALID_REQUEST",
 		"topics/t: INVALID_CONFIG"}, outcomes(r))
 	var why []any
-	for _, s := range r.Trace().Steps {
+	for _, s := range r.Trace().Events {
 		if s.Msg == "admin.refused" {
 			why = append(why, s.Arg("why"))
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
@@ -16,7 +16,7 @@ import (
 func TestViewOfNotices(t *testing.T) {
 	const path = "/config/changes/config_change_0000000000"
 	seen := map[string]env.Record{}
-	r := start(t, run.Inputs{Name: t.Name(), Script: `cluster brokers=0,1 auto.leader.rebalance.enable=false
+	r := start(t, scenario.Inputs{Name: t.Name(), Script: `cluster brokers=0,1 auto.leader.rebalance.enable=false
 broker start 0
 until idle
 broker start 1
@@ -30,9 +30,9 @@ until idle
 clock +6m
 config set topics/u retention.ms=1
 until idle
-`}, run.Options{OnStep: func(s *trace.Step, doc *trace.Document) {
+`}, scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) {
 		if s.Msg == "dynconfig.pass" && s.Arg("listed") == int64(2) {
-			b := s.Lane[:1]
+			b := s.Thread[:1]
 			seen[b], _ = doc.Get("view", "notice", path, b).(env.Record)
 		}
 	}})
@@ -43,7 +43,8 @@ until idle
 	}
 	require.Equal(t, int64(600_000), seen["1"].Get("age").(int64)-seen["0"].Get("age").(int64))
 	require.Nil(t, r.Doc().Get("view", "notice", path, "0"), "purged by broker 1")
-	require.Equal(t, env.Record{env.A("armed", int64(2)), env.A("naive", int64(4))}, r.Doc().Get("view", "watching"))
+	require.Equal(t, env.Record{env.Arg("armed", int64(2)), env.Arg("naive", int64(4))},
+		r.Doc().Get("view", "watching"))
 }
 
 // A broker is behind while it has not applied what the config znode says; a broker's own config
@@ -80,37 +81,37 @@ until idle
 func TestConfigChangesBesideTheCreationOfALog(t *testing.T) {
 	during, after := 0, 0
 	for k := 0; ; k++ {
-		r := start(t, run.Inputs{
+		r := start(t, scenario.Inputs{
 			Name:  t.Name(),
 			Setup: "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n",
-		}, run.Options{Bare: true})
+		}, scenario.Options{Bare: true})
 		require.NoError(t, r.Append("topic create t 1x1"))
 		left := k
-		require.NoError(t, r.World().RunToIdle(0, func() bool { left--; return left < 0 }))
-		atRest := r.World().Idle()
+		require.NoError(t, r.Simulation().RunToIdle(0, func() bool { left--; return left < 0 }))
+		atRest := r.Simulation().Idle()
 		if !r.Doc().Has("zk", "/config/topics/t") {
 			continue // nothing to change yet
 		}
-		r.World().Zk(zk.Op{
+		r.Simulation().Zk(zk.Op{
 			Kind:    zk.Set,
 			Path:    "/config/topics/t",
 			Version: zk.AnyVersion,
 			Data:    []byte(`{"version":1,"config":{"retention.ms":"2"}}`),
 		})
-		r.World().Zk(zk.Op{
+		r.Simulation().Zk(zk.Op{
 			Kind: zk.Create,
 			Path: "/config/changes/config_change_",
 			Mode: zk.PersistentSequential,
 			Data: []byte(`{"version":2,"entity_path":"topics/t"}`),
 		})
-		require.NoError(t, r.World().RunToIdle(0, nil))
+		require.NoError(t, r.Simulation().RunToIdle(0, nil))
 		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
 			"after %d deliveries", k)
 		require.True(t, r.Doc().Has("broker", "0", "log", "t-0"))
 		// The last read of the config by the broker comes after the write: it is the notice's, or
 		// the second one of the log.
 		written, read, logged, applied := -1, -1, -1, -1
-		for _, s := range r.Trace().Steps {
+		for _, s := range r.Trace().Events {
 			switch {
 			case s.Kind == "zk.set" && s.Entity == "/config/topics/t":
 				written = s.I
@@ -143,26 +144,26 @@ func TestConfigChangesBesideTheCreationOfALog(t *testing.T) {
 // happened on the way; time that is cut short has no second one.
 func TestTimeThatPassedIsAStep(t *testing.T) {
 	r := played(t, "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n")
-	before := r.Steps()
-	from := r.World().Now()
+	before := r.EventCount()
+	from := r.Simulation().Now()
 	require.NoError(t, r.Append("clock +15m"))
-	steps := r.Trace().Steps
+	steps := r.Trace().Events
 	begun, passed := steps[before], steps[len(steps)-1]
 	require.Equal(t, "admin.clock", begun.Msg)
 	require.Equal(t, from, begun.VTimeMS)
 	require.Equal(t, "clock.passed", passed.Msg)
 	require.Equal(t, from+900_000, passed.VTimeMS)
 	require.Equal(t, []int{before}, passed.Causes)
-	require.Equal(t, "admin", passed.Lane)
+	require.Equal(t, "admin", passed.Thread)
 	require.Equal(t, int64(900_000), passed.Arg("ms"))
 
 	in, err := r.Fork(before, "skew 0 +1m")
 	require.NoError(t, err)
 	fork := finished(t, in)
-	steps = fork.Trace().Steps
+	steps = fork.Trace().Events
 	require.Len(t, steps, before+2, "the fork leaves before the time passes")
 	require.Equal(t, "admin.skew", steps[before+1].Msg)
-	require.Equal(t, from, fork.World().Now())
+	require.Equal(t, from, fork.Simulation().Now())
 }
 
 func TestBrokerWithoutReplicaIsNotBehind(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // Brokers that start after it send partitions in Scala's order, which for one small topic is the
@@ -14,10 +14,10 @@ import (
 func TestOrderOfRequests(t *testing.T) {
 	for order, want := range map[string][]string{"sorted": {"t-0", "t-1"}, "scala": {"t-1", "t-0"}} {
 		r := finished(t,
-			run.Inputs{Script: "cluster brokers=1\norder " + order +
+			scenario.Inputs{Script: "cluster brokers=1\norder " + order +
 				"\nbroker start 1\nuntil idle\ntopic create t [1] [1]\nuntil idle\n"})
 		var sent []string
-		for _, s := range r.Trace().Steps {
+		for _, s := range r.Trace().Events {
 			if s.Msg != "batch.send" || s.Arg("request") != "LeaderAndIsr" {
 				continue
 			}

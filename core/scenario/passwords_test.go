@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // secretsOfSetup begin before the recording, so that its first document shows what is left of them.
@@ -49,7 +49,7 @@ until idle
 // applied it have what Kafka encrypted, the layers of a config say [hidden]. Setup and script are
 // the reader's own text and stay as they are, or the recording could not be executed again.
 func TestPasswordsAreNotRecorded(t *testing.T) {
-	r := start(t, run.Inputs{Name: t.Name(), Setup: secretsOfSetup, Script: secrets}, run.Options{})
+	r := start(t, scenario.Inputs{Name: t.Name(), Setup: secretsOfSetup, Script: secrets}, scenario.Options{})
 	require.NoError(t, r.Finish())
 	tr := *r.Trace()
 	require.Contains(t, string(tr.JSON()), "hush-7", "the script itself")

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk"
 )
 
@@ -41,7 +41,7 @@ func TestTheEdgeOfAPurge(t *testing.T) {
 	pass := func(skew int64) (age int64, stays bool) {
 		r := played(t, fmt.Sprintf("%sskew 0 +%dms\n%s", alone, skew, good))
 		times := map[string]int64{}
-		for _, s := range r.Trace().Steps {
+		for _, s := range r.Trace().Events {
 			for _, d := range s.Diff {
 				path := strings.Join(d.Path, " ")
 				if times[path] > times[born] && times[born] != 0 {
@@ -68,16 +68,17 @@ func TestTheEdgeOfAPurge(t *testing.T) {
 // A thousand notices, one watch, one pass, in the order of their numbers though ZooKeeper lists
 // them in another.
 func TestAThousandNoticesInOnePass(t *testing.T) {
-	r := start(t, run.Inputs{Name: t.Name(), Setup: alone + "hold client.0\n", Script: ""}, run.Options{Bare: true})
+	r := start(t, scenario.Inputs{Name: t.Name(), Setup: alone + "hold client.0\n", Script: ""},
+		scenario.Options{Bare: true})
 	for range 1000 {
-		r.World().Zk(zk.Op{Kind: zk.Create, Path: "/config/changes/config_change_", Mode: zk.PersistentSequential,
+		r.Simulation().Zk(zk.Op{Kind: zk.Create, Path: "/config/changes/config_change_", Mode: zk.PersistentSequential,
 			Data: []byte(`{"version":2,"entity_path":"topics/t"}`)})
 	}
-	require.NoError(t, r.World().RunToIdle(0, nil))
-	require.NoError(t, r.World().Release("client.0"))
-	require.NoError(t, r.World().RunToIdle(0, nil))
+	require.NoError(t, r.Simulation().RunToIdle(0, nil))
+	require.NoError(t, r.Simulation().Release("client.0"))
+	require.NoError(t, r.Simulation().RunToIdle(0, nil))
 	want, fired := int64(0), 0
-	for _, s := range r.Trace().Steps {
+	for _, s := range r.Trace().Events {
 		switch {
 		case s.Msg == "dynconfig.notice.done":
 			require.Equal(t, want, s.Arg("last"))
@@ -97,7 +98,7 @@ func TestNoticesThatArriveSinglyAreQuadratic(t *testing.T) {
 	const n = 40
 	read := func(text string) (reads int, listed any) {
 		r := played(t, alone+text)
-		for _, s := range r.Trace().Steps {
+		for _, s := range r.Trace().Events {
 			if s.Msg == "zk.get" && strings.HasPrefix(s.Entity, "/config/changes/") {
 				reads++
 			}

@@ -31,7 +31,7 @@ func (g *generator) pause() bool {
 
 // hold holds a controller thread, or the connection of something that is under way.
 func (g *generator) hold() bool {
-	if choices := g.run.world.Choices(); len(choices) > 0 && g.draw(2) == 0 {
+	if choices := g.run.world.PendingActions(); len(choices) > 0 && g.draw(2) == 0 {
 		g.do("hold %s", script.QuoteWord(choices[g.draw(len(choices))].ID()))
 		return true
 	}
@@ -49,7 +49,7 @@ func (g *generator) release() bool {
 
 // choose takes, loses, delays or doubles something that is under way.
 func (g *generator) choose() bool {
-	choices := g.run.world.Choices()
+	choices := g.run.world.PendingActions()
 	if len(choices) == 0 {
 		return false
 	}

@@ -39,7 +39,7 @@ type Options struct {
 	// Bare leaves the view/ paths out of the recording, which only pictures need.
 	Bare bool
 	// OnStep, if set, sees every recorded step with the document as it left it.
-	OnStep func(*trace.Step, *trace.Document)
+	OnStep func(*trace.Event, *trace.Document)
 	// MaxSteps, if not 0, bounds a recorded run.
 	MaxSteps int
 	// MaxChoices bounds one operation: how many choices it may take until the world is at rest, or
@@ -60,7 +60,7 @@ type Run struct {
 	done      []operation
 	failed    error        // why an operation could not be carried out; nothing comes after it
 	orphans   []sim.Orphan // sessions that came with the tree
-	world     *sim.World
+	world     *sim.Simulation
 	recorder  *trace.Recorder
 	projector *view.Projector
 
@@ -82,7 +82,7 @@ type operation struct {
 // reached, a never that happens. Everything else that goes wrong is bad input or the environment.
 type Failure struct {
 	Line *script.Line
-	Step *trace.Step // where, nil when there is none
+	Step *trace.Event // where, nil when there is none
 	Why  string
 }
 
@@ -144,7 +144,7 @@ func (r *Run) project() {
 }
 
 // onStep sees every step as it is recorded.
-func (r *Run) onStep(s *trace.Step) {
+func (r *Run) onStep(s *trace.Event) {
 	doc := r.recorder.Doc()
 	if (r.until != nil && !r.reached) || len(r.nevers) > 0 {
 		m := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: s}, Step: s}
@@ -179,7 +179,7 @@ func (r *Run) Advance() (more bool, err error) {
 	}
 	line := r.todo[0]
 	r.todo = r.todo[1:]
-	r.done = append(r.done, operation{line: line, start: r.Steps()})
+	r.done = append(r.done, operation{line: line, start: r.EventCount()})
 	r.failed = r.do(line)
 	return true, r.failed
 }
@@ -195,10 +195,10 @@ func (r *Run) Append(text string) error {
 	if err := r.Finish(); err != nil {
 		return err
 	}
-	before, steps := r.in.Script, r.Steps()
+	before, steps := r.in.Script, r.EventCount()
 	r.in.Script = r.upTo(steps-1) + line.String() + "\n"
 	r.todo = append(r.todo, line)
-	if _, err = r.Advance(); err == nil || r.Steps() > steps || !r.whole(err) {
+	if _, err = r.Advance(); err == nil || r.EventCount() > steps || !r.whole(err) {
 		return err
 	}
 	r.in.Script, r.done, r.failed = before, r.done[:len(r.done)-1], nil
@@ -208,7 +208,7 @@ func (r *Run) Append(text string) error {
 // whole reports whether the world is as it was before an operation that came to this error.
 func (r *Run) whole(err error) bool {
 	var failure *Failure
-	var restless sim.ErrRestless
+	var restless sim.ActionLimitError
 	return !errors.As(err, &failure) && !errors.As(err, &restless) && (r.world == nil || r.world.Err() == nil)
 }
 
@@ -244,7 +244,7 @@ func (r *Run) do(line *script.Line) error {
 	if r.violated != nil {
 		return r.violated
 	}
-	if r.opts.MaxSteps > 0 && r.Steps() > r.opts.MaxSteps {
+	if r.opts.MaxSteps > 0 && r.EventCount() > r.opts.MaxSteps {
 		return at(line, fmt.Errorf("more than %d steps; use a shorter script or raise the limit", r.opts.MaxSteps))
 	}
 	return nil
@@ -265,11 +265,11 @@ func at(line *script.Line, err error) error {
 // Inputs are what the run is made of so far.
 func (r *Run) Inputs() Inputs { return r.in }
 
-// World is the world of the run, nil before its cluster is known.
-func (r *Run) World() *sim.World { return r.world }
+// Simulation is the world of the run, nil before its cluster is known.
+func (r *Run) Simulation() *sim.Simulation { return r.world }
 
-// Steps is how many steps have been recorded.
-func (r *Run) Steps() int {
+// EventCount is how many steps have been recorded.
+func (r *Run) EventCount() int {
 	if r.recorder == nil {
 		return 0
 	}
@@ -298,7 +298,7 @@ func (r *Run) Trace() *trace.Trace {
 		Msgs:   map[string]env.Message{},
 	})
 	all := Messages()
-	for _, s := range t.Steps {
+	for _, s := range t.Events {
 		t.Msgs[s.Msg] = all[s.Msg]
 	}
 	return t

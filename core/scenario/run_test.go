@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 	"controllerscope/core/zk/zkmem"
@@ -30,7 +30,7 @@ func randomSeeds() uint64 {
 }
 
 // every is all lesson runs and the random ones.
-func every(t *testing.T) []run.Inputs {
+func every(t *testing.T) []scenario.Inputs {
 	all := lessonRuns(t)
 	for seed := range randomSeeds() {
 		all = append(all, randomRun(t, seed))
@@ -57,14 +57,15 @@ func TestEveryStep(t *testing.T) {
 	for _, in := range every(t) {
 		t.Run(in.Name, func(t *testing.T) {
 			t.Parallel()
-			var r *run.Run
-			r = start(t, in, run.Options{OnStep: func(s *trace.Step, doc *trace.Document) { dumped(t, r, s, doc) }})
+			var r *scenario.Run
+			r = start(t, in,
+				scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) { dumped(t, r, s, doc) }})
 			require.NoError(t, r.Finish(), in.Script)
 			tr := r.Trace()
 			require.NoError(t, tr.Verify())
 			explained(t, tr)
 			there := trace.NewCursor(tr)
-			again := start(t, in, run.Options{OnStep: func(s *trace.Step, doc *trace.Document) {
+			again := start(t, in, scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) {
 				there.Seek(s.I)
 				d, differs := there.Doc().FirstDifference(doc)
 				require.False(t, differs, "seek and execution differ at step %d: %s", s.I, d.Text())
@@ -108,9 +109,9 @@ func (a *against) Set(after any, path ...string) {
 
 // dumped holds the reduced document against the full dump of the world and against its full
 // projection.
-func dumped(t *testing.T, r *run.Run, s *trace.Step, doc *trace.Document) {
+func dumped(t *testing.T, r *scenario.Run, s *trace.Event, doc *trace.Document) {
 	full := &against{doc: doc}
-	r.World().Dump(full)
+	r.Simulation().Dump(full)
 	for _, c := range view.Full(doc) {
 		full.Set(c.After, c.Path...)
 	}
@@ -127,9 +128,9 @@ func dumped(t *testing.T, r *run.Run, s *trace.Step, doc *trace.Document) {
 // follows from its put.
 func explained(t *testing.T, tr *trace.Trace) {
 	put := map[string]int{}
-	for _, s := range tr.Steps {
-		event := strings.Split(s.Lane, ".")[0] + " " + s.IDs.Event
-		outside := s.Lane == "admin" && strings.HasPrefix(s.Msg, "admin.") && s.Msg != "admin.answer"
+	for _, s := range tr.Events {
+		event := strings.Split(s.Thread, ".")[0] + " " + s.IDs.Event
+		outside := s.Thread == "admin" && strings.HasPrefix(s.Msg, "admin.") && s.Msg != "admin.answer"
 		if outside {
 			require.Empty(t, s.Causes, stepText(s))
 		} else if !begun(tr) {
@@ -155,12 +156,12 @@ func begun(tr *trace.Trace) bool { return len(tr.Initial.Names()) > 0 }
 func TestRecordingChangesNothing(t *testing.T) {
 	for seed := range randomSeeds() {
 		in := randomRun(t, seed)
-		bare, err := run.Start(in, run.Options{Store: zkmem.New(zkmem.Options{})})
+		bare, err := scenario.Start(in, scenario.Options{Store: zkmem.New(zkmem.Options{})})
 		require.NoError(t, err)
 		require.NoError(t, bare.Finish())
 		want, got := trace.NewDocument(), trace.NewDocument()
-		finished(t, in).World().Dump(want)
-		bare.World().Dump(got)
+		finished(t, in).Simulation().Dump(want)
+		bare.Simulation().Dump(got)
 		d, differs := want.FirstDifference(got)
 		require.False(t, differs, "%s: %s", in.Name, d.Text())
 		require.NoError(t, bare.Close())

@@ -122,10 +122,10 @@ func (s Swarm) verdict(text string, seed uint64) (v verdict) {
 		err = r.live()
 	}
 	tr := r.Trace()
-	for _, step := range tr.Steps {
+	for _, step := range tr.Events {
 		v.note(tr, step)
 	}
-	var circles sim.ErrRestless
+	var circles sim.ActionLimitError
 	switch {
 	case errors.As(err, &circles):
 		// What is held keeps a world from rest by itself: others ask again and again.
@@ -138,7 +138,7 @@ func (s Swarm) verdict(text string, seed uint64) (v verdict) {
 	return v
 }
 
-func (v *verdict) note(tr *trace.Trace, step *trace.Step) {
+func (v *verdict) note(tr *trace.Trace, step *trace.Event) {
 	v.lost = v.lost || step.Msg == "world.reply-lost" && strings.HasSuffix(step.Entity, "/state")
 	for i := range Defects {
 		if d := &Defects[i]; (v.lost || !d.afterLoss) && d.shows(step) && !slices.Contains(v.shown, d) {

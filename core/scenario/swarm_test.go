@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
@@ -17,7 +17,7 @@ func emulator() zk.Store { return zkmem.New(zkmem.Options{}) }
 // TestSwarm: nothing but what Kafka 2.8.2 itself gets wrong.
 func TestSwarm(t *testing.T) {
 	for seed := range randomSeeds() {
-		found, err := run.Swarm{Store: emulator}.Try(seed)
+		found, err := scenario.Swarm{Store: emulator}.Try(seed)
 		require.NoError(t, err)
 		if found != nil {
 			require.NotNil(t, found.Known, "seed %d breaks %v:\n%s\n%s", seed, found.Broken, found.Shrunk, found.At)
@@ -28,7 +28,7 @@ func TestSwarm(t *testing.T) {
 // TestSwarmShrinks: seed 59 loses the reply of a write; of its script as little remains as breaks
 // the invariant.
 func TestSwarmShrinks(t *testing.T) {
-	found, err := run.Swarm{Store: emulator}.Try(59)
+	found, err := scenario.Swarm{Store: emulator}.Try(59)
 	require.NoError(t, err)
 	require.NotNil(t, found)
 	require.Equal(t,
@@ -43,16 +43,16 @@ func TestSwarmShrinks(t *testing.T) {
 // TestDefects: the script of each breaks what it says and nothing else, and breaks nothing with the
 // fix on.
 func TestDefects(t *testing.T) {
-	for _, d := range run.Defects {
+	for _, d := range scenario.Defects {
 		t.Run(d.Name, func(t *testing.T) {
-			broken, err := run.Swarm{Store: emulator}.Breaks(d.Script, 1)
+			broken, err := scenario.Swarm{Store: emulator}.Breaks(d.Script, 1)
 			require.NoError(t, err)
 			require.NotEmpty(t, broken)
 			for _, name := range broken {
 				kind, _, _ := strings.Cut(name, " ")
 				require.True(t, slices.Contains(d.Breaks, kind) || slices.Contains(d.Breaks, name), name)
 			}
-			broken, err = run.Swarm{Store: emulator}.Breaks(switched(d.Script, "fix."+d.Fix+" on"), 1)
+			broken, err = scenario.Swarm{Store: emulator}.Breaks(switched(d.Script, "fix."+d.Fix+" on"), 1)
 			require.NoError(t, err)
 			require.Empty(t, broken)
 		})
@@ -72,7 +72,7 @@ func switched(script, line string) string {
 func TestGuards(t *testing.T) {
 	for guard, after := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 3} {
 		line := "guard." + guard + " off"
-		swarm := run.Swarm{Random: run.Random{Switch: []string{line}}, Store: emulator}
+		swarm := scenario.Swarm{Random: scenario.Random{Switch: []string{line}}, Store: emulator}
 		seed := uint64(1)
 		for ; seed <= 100; seed++ {
 			found, err := swarm.Try(seed)

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
@@ -16,11 +16,11 @@ var configs = []string{"/config/topics/orders", "/config/brokers/0", "/config/br
 
 // printed plays a script and lists what the tools in it have printed, an end in brackets, and the
 // configs after the first.
-func printed(t *testing.T, script string) (lines, after []string, r *run.Run) {
-	r, err := run.Start(run.Inputs{Script: script, Seed: 1}, run.Options{
+func printed(t *testing.T, script string) (lines, after []string, r *scenario.Run) {
+	r, err := scenario.Start(scenario.Inputs{Script: script, Seed: 1}, scenario.Options{
 		Store:  zkmem.New(zkmem.Options{}),
 		Record: true,
-		OnStep: func(s *trace.Step, doc *trace.Document) {
+		OnStep: func(s *trace.Event, doc *trace.Document) {
 			switch s.Msg {
 			case "admin.tool.line":
 				lines = append(lines, s.Arg("line").(string))

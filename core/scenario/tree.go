@@ -33,7 +33,7 @@ func (r *Run) plant() error {
 			"own versions and sessions")
 	}
 	r.orphans = orphans(tree)
-	return planter.Plant(sim.Epoch, tree)
+	return planter.LoadSnapshot(sim.Epoch, tree)
 }
 
 // orphans are the sessions that own nodes of a tree, in the order in which they come up. A broker's

@@ -32,7 +32,7 @@ func takeOver(t *testing.T, script string) *Run {
 	r, err = Start(Inputs{Name: "take over", Tree: kafkaTree, Script: script, Seed: 1}, Options{
 		Store:  zkmem.New(zkmem.Options{}),
 		Record: true,
-		OnStep: func(s *trace.Step, doc *trace.Document) { assert.Empty(t, s.Invariants, "step %d", s.I) },
+		OnStep: func(s *trace.Event, doc *trace.Document) { assert.Empty(t, s.Invariants, "step %d", s.I) },
 	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, r.Close()) })
@@ -48,13 +48,13 @@ func TestTakeOver(t *testing.T) {
 	assert.Equal(t, "cluster brokers=1,2\nuntil idle\nbroker start 1\nuntil idle\nbroker start 2\nuntil idle\n",
 		r.Inputs().Script)
 	require.NoError(t, r.Finish())
-	steps := r.Trace().Steps
+	steps := r.Trace().Events
 	for i, client := range []string{"1", "2"} {
 		assert.Equal(t, env.SessionExpire, steps[i].Kind)
 		assert.Equal(t, "session "+client, steps[i].Entity)
 		assert.EqualValues(t, 18_000, steps[i].VTimeMS)
 	}
-	assert.Equal(t, kafka.BrokerID(1), r.World().ControllerInOffice())
+	assert.Equal(t, kafka.BrokerID(1), r.Simulation().ActiveController())
 	doc := r.Doc()
 	assert.Equal(t, "2", doc.Get("zk", "/controller_epoch", "data"))
 	assert.Equal(t, int64(2), doc.Get("ctx", "1", "epoch"))
@@ -76,11 +76,13 @@ func TestTreeShows(t *testing.T) {
 		if !more {
 			break
 		}
-		if r.World() == nil {
+		if r.Simulation() == nil {
 			continue
 		}
 		var want []env.Change
-		r.World().Dump(collect(func(v any, path ...string) { want = append(want, env.Change{Path: path, After: v}) }))
+		r.Simulation().Dump(collect(func(v any, path ...string) {
+			want = append(want, env.Change{Path: path, After: v})
+		}))
 		for _, c := range want {
 			require.Equal(t, c.After, r.Doc().Get(c.Path...), "%v", c.Path)
 		}
@@ -89,7 +91,7 @@ func TestTreeShows(t *testing.T) {
 	assert.Equal(t, `{"version":1,"config":{"producer_byte_rate":"1000"}}`,
 		first.Doc().Get("zk", "/config/users/alice", "data"))
 	assert.Equal(t, "1", first.Doc().Get("session", env.Session(0x100004609bb0001), "client"))
-	assert.Equal(t, kafka.BrokerID(3), r.World().ControllerInOffice(), "once 1's session has ended")
+	assert.Equal(t, kafka.BrokerID(3), r.Simulation().ActiveController(), "once 1's session has ended")
 }
 
 type collect func(any, ...string)
@@ -103,10 +105,10 @@ func TestTreeOnAnEnsemble(t *testing.T) {
 		"until idle\nzk move 3 1\nuntil idle\nzk lag 1\nbroker start 1\nuntil idle\nzk catch-up 1\nuntil idle\n")
 	require.NoError(t, r.Finish())
 	doc := r.Doc()
-	assert.Equal(t, kafka.BrokerID(3), r.World().ControllerInOffice())
+	assert.Equal(t, kafka.BrokerID(3), r.Simulation().ActiveController())
 	assert.Equal(t, true, doc.Get("ctx", "3", "allTopics", "t"))
-	ended := slices.IndexFunc(r.Trace().Steps, func(s *trace.Step) bool { return s.Kind == env.SessionExpire })
-	assert.Equal(t, "zxid:0x100000001", r.Trace().Steps[ended].IDs.Zxid,
+	ended := slices.IndexFunc(r.Trace().Events, func(s *trace.Event) bool { return s.Kind == env.SessionExpire })
+	assert.Equal(t, "zxid:0x100000001", r.Trace().Events[ended].IDs.Zxid,
 		"the first transaction of the first epoch ends a session of the tree")
 	assert.NotNil(t, doc.Get("ctx", "3", "liveBrokerEpochs", "1"))
 }
@@ -122,7 +124,7 @@ func TestTreeForks(t *testing.T) {
 	require.NoError(t, err)
 	defer again.Close()
 	require.NoError(t, again.Finish())
-	assert.Equal(t, r.Trace().Steps[50].Hash, again.Trace().Steps[50].Hash)
+	assert.Equal(t, r.Trace().Events[50].Hash, again.Trace().Events[50].Hash)
 }
 
 func TestTreeErrors(t *testing.T) {

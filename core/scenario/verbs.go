@@ -22,14 +22,14 @@ var verbs map[string]verb
 func init() {
 	verbs = map[string]verb{
 		"cluster":       (*Run).doCluster,
-		"broker start":  onBroker((*sim.World).StartBroker),
-		"start":         onBroker((*sim.World).StartBroker),
-		"broker stop":   onBroker((*sim.World).StopBroker),
-		"broker kill":   onBroker((*sim.World).KillBroker),
-		"broker crash":  onBroker((*sim.World).CrashBroker),
+		"broker start":  onBroker((*sim.Simulation).StartBroker),
+		"start":         onBroker((*sim.Simulation).StartBroker),
+		"broker stop":   onBroker((*sim.Simulation).StopBroker),
+		"broker kill":   onBroker((*sim.Simulation).KillBroker),
+		"broker crash":  onBroker((*sim.Simulation).CrashBroker),
 		"broker bounce": (*Run).bounce,
-		"broker pause":  onBroker((*sim.World).PauseBroker),
-		"broker resume": onBroker((*sim.World).ResumeBroker),
+		"broker pause":  onBroker((*sim.Simulation).PauseBroker),
+		"broker resume": onBroker((*sim.Simulation).ResumeBroker),
 		"broker config": func(r *Run, l *script.Line) error {
 			return r.world.SetBrokerProps(brokerOf(l), options(l))
 		},
@@ -70,12 +70,12 @@ func init() {
 			return nil
 		},
 		"zk delete":   onNode(zk.Delete),
-		"zk expire":   onBroker((*sim.World).ExpireSession),
-		"zk cut":      onBroker((*sim.World).CutSession),
-		"zk heal":     onBroker((*sim.World).HealSession),
+		"zk expire":   onBroker((*sim.Simulation).ExpireSession),
+		"zk cut":      onBroker((*sim.Simulation).CutSession),
+		"zk heal":     onBroker((*sim.Simulation).HealSession),
 		"zk sync":     onNode(zk.Sync),
-		"zk lag":      onServer((*sim.World).LagServer),
-		"zk catch-up": onServer((*sim.World).CatchUpServer),
+		"zk lag":      onServer((*sim.Simulation).LagServer),
+		"zk catch-up": onServer((*sim.Simulation).CatchUpServer),
 		"zk move": func(r *Run, l *script.Line) error {
 			return r.world.MoveClient(l.Text("CLIENT"), int(l.Int("SERVER")))
 		},
@@ -84,14 +84,14 @@ func init() {
 		"zk lose-reply": func(r *Run, l *script.Line) error {
 			return r.world.LoseReply(brokerOf(l), l.Text("PATH"))
 		},
-		"hold":    onWord("N[.THREAD]", (*sim.World).Hold),
-		"release": onWord("N[.THREAD]", (*sim.World).Release),
-		"deliver": onWord("ID", (*sim.World).Deliver),
-		"drop":    onWord("ID", (*sim.World).DropChoice),
+		"hold":    onWord("N[.THREAD]", (*sim.Simulation).Hold),
+		"release": onWord("N[.THREAD]", (*sim.Simulation).Release),
+		"deliver": onWord("ID", (*sim.Simulation).Deliver),
+		"drop":    onWord("ID", (*sim.Simulation).DropAction),
 		"delay": func(r *Run, l *script.Line) error {
-			return r.world.DelayChoice(l.Text("ID"), l.Int("TIME"))
+			return r.world.DelayAction(l.Text("ID"), l.Int("TIME"))
 		},
-		"duplicate":  onWord("ID", (*sim.World).DuplicateChoice),
+		"duplicate":  onWord("ID", (*sim.Simulation).DuplicateAction),
 		"clock":      (*Run).warp,
 		"wait":       (*Run).warp,
 		"skew":       func(r *Run, l *script.Line) error { return r.world.Skew(brokerOf(l), l.Int("TIME")) },
@@ -120,15 +120,15 @@ func verbNames() string { return strings.Join(kafka.SortedKeys(verbs), ", ") }
 
 func brokerOf(l *script.Line) kafka.BrokerID { return kafka.BrokerID(l.Int("N")) }
 
-func onBroker(f func(*sim.World, kafka.BrokerID) error) verb {
+func onBroker(f func(*sim.Simulation, kafka.BrokerID) error) verb {
 	return func(r *Run, l *script.Line) error { return f(r.world, brokerOf(l)) }
 }
 
-func onWord(slot string, f func(*sim.World, string) error) verb {
+func onWord(slot string, f func(*sim.Simulation, string) error) verb {
 	return func(r *Run, l *script.Line) error { return f(r.world, l.Text(slot)) }
 }
 
-func onServer(f func(*sim.World, int) error) verb {
+func onServer(f func(*sim.Simulation, int) error) verb {
 	return func(r *Run, l *script.Line) error { return f(r.world, int(l.Int("SERVER"))) }
 }
 
@@ -239,7 +239,7 @@ func (r *Run) cluster(setup sim.Setup) error {
 // meanwhile, as the recorder of real clusters does it.
 func (r *Run) bounce(l *script.Line) error {
 	id := brokerOf(l)
-	controller := r.world.ControllerInOffice()
+	controller := r.world.ActiveController()
 	if err := r.canBounce(id); err != nil {
 		return err
 	}
@@ -251,7 +251,7 @@ func (r *Run) bounce(l *script.Line) error {
 		func() error { return r.world.StartBroker(id) },
 		func() error { return r.rest(func() bool { return r.world.Started(id) || !r.world.Running(id) }) },
 		func() error {
-			op.resume = r.Steps()
+			op.resume = r.EventCount()
 			return r.world.ResumeBroker(controller)
 		},
 	}

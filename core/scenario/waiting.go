@@ -14,7 +14,7 @@ func (r *Run) rest(stop func() bool) error {
 
 // over reports whether the run ends here whatever its script says.
 func (r *Run) over() bool {
-	return r.violated != nil || (r.opts.MaxSteps > 0 && r.Steps() > r.opts.MaxSteps)
+	return r.violated != nil || (r.opts.MaxSteps > 0 && r.EventCount() > r.opts.MaxSteps)
 }
 
 // toIdle goes on until the world is idle, and holds it to the invariants of a world at rest.
@@ -31,14 +31,14 @@ func (r *Run) toIdle(*script.Line) error {
 // warp lets virtual time pass, with until at most to the step after which the expression holds.
 func (r *Run) warp(l *script.Line) error {
 	if l.Expr == nil {
-		return r.world.Warp(l.Int("TIME"), r.limit(), r.over)
+		return r.world.AdvanceClock(l.Int("TIME"), r.limit(), r.over)
 	}
 	if r.recorder == nil {
 		return errors.New("until EXPR needs a recording; it cannot stand in a setup")
 	}
 	r.until, r.reached = l.Expr, false
 	defer func() { r.until = nil }()
-	return r.world.Warp(l.Int("TIME"), r.limit(), func() bool { return r.reached || r.over() })
+	return r.world.AdvanceClock(l.Int("TIME"), r.limit(), func() bool { return r.reached || r.over() })
 }
 
 // doUntil goes on until the expression holds after a step.

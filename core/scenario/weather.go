@@ -21,7 +21,7 @@ func (r *Run) Gust(weather string) string {
 	if weather == "breezy" {
 		verbs = verbs[:gentle]
 	}
-	dice := generator{seed: r.in.Seed<<32 + uint64(r.Steps())}
+	dice := generator{seed: r.in.Seed<<32 + uint64(r.EventCount())}
 	for range 99 { // so often that what can happen is found
 		verb := verbs[dice.draw(len(verbs))]
 		for range all {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 const windy = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n" +
@@ -15,7 +15,7 @@ const windy = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1
 // blown is what a weather makes of a cluster: the lines of so many gusts, a little time after each.
 func blown(t *testing.T, weather string, seed uint64, gusts int) (lines []string) {
 	t.Helper()
-	r := start(t, run.Inputs{Name: "weather", Setup: windy, Seed: seed}, run.Options{Bare: true})
+	r := start(t, scenario.Inputs{Name: "weather", Setup: windy, Seed: seed}, scenario.Options{Bare: true})
 	require.NoError(t, r.Finish())
 	for range gusts {
 		line := r.Gust(weather)
@@ -50,5 +50,5 @@ func TestWeather(t *testing.T) {
 
 // TestWeatherWithoutAWorld: where nothing is, nothing can go wrong.
 func TestWeatherWithoutAWorld(t *testing.T) {
-	require.Empty(t, start(t, run.Inputs{Name: "weather", Seed: 1}, run.Options{Bare: true}).Gust("storm"))
+	require.Empty(t, start(t, scenario.Inputs{Name: "weather", Seed: 1}, scenario.Options{Bare: true}).Gust("storm"))
 }

@@ -20,7 +20,7 @@ type Option struct {
 // Pending is a choice: something that happens next unless something else happens before it.
 type Pending struct {
 	ID        string         `json:"id"`
-	Kind      sim.ChoiceKind `json:"kind"`
+	Kind      sim.ActionKind `json:"kind"`
 	What      string         `json:"what"`
 	Process   string         `json:"process,omitempty"` // that would act
 	Due       int64          `json:"due"`               // virtual ms
@@ -35,7 +35,7 @@ func (r *Run) Choices() []Pending {
 	if r.world == nil {
 		return out
 	}
-	for _, c := range r.world.Choices() {
+	for _, c := range r.world.PendingActions() {
 		p := Pending{ID: c.ID(), Kind: c.Kind, What: c.What, Process: c.Process(), Due: c.Due, Droppable: c.Droppable()}
 		p.Ways = ways(p)
 		p.Line = p.Ways[0].Line
@@ -87,7 +87,7 @@ func (r *Run) canBounce(id kafka.BrokerID) error {
 	if err := r.world.CanEnd(id); err != nil {
 		return err
 	}
-	controller := r.world.ControllerInOffice()
+	controller := r.world.ActiveController()
 	if controller == kafka.NoBroker || controller == id {
 		return errors.New("a bounce needs another broker in office as controller")
 	}

@@ -6,15 +6,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 func itoa(n int) string { return strconv.Itoa(n) }
 
 // tried is a finished run that is recorded without what only pictures need.
-func tried(t *testing.T, in run.Inputs) *run.Run {
+func tried(t *testing.T, in scenario.Inputs) *scenario.Run {
 	t.Helper()
-	r := start(t, in, run.Options{Bare: true})
+	r := start(t, in, scenario.Options{Bare: true})
 	require.NoError(t, r.Finish())
 	return r
 }
@@ -42,14 +42,14 @@ func TestOptionsTellTheTruth(t *testing.T) {
 	}
 }
 
-func tellsTheTruth(t *testing.T, in run.Inputs) {
+func tellsTheTruth(t *testing.T, in scenario.Inputs) {
 	whole := finished(t, in)
-	for i := 5; i < whole.Steps(); i += 97 {
+	for i := 5; i < whole.EventCount(); i += 97 {
 		prefix, err := whole.At(i)
 		require.NoError(t, err)
 		here := finished(t, prefix)
 		options := here.Options()
-		require.Len(t, options, 9*len(here.World().Brokers())+5)
+		require.Len(t, options, 9*len(here.Simulation().Brokers())+5)
 		refuses := tried(t, prefix) // what is refused leaves it as it is
 		for n, o := range options {
 			if !exhaustive && n%3 != i%3 {
@@ -76,7 +76,7 @@ func tellsTheTruth(t *testing.T, in run.Inputs) {
 }
 
 func TestOptionsAndChoicesOfARun(t *testing.T) {
-	r := finished(t, run.Inputs{
+	r := finished(t, scenario.Inputs{
 		Name:   "two",
 		Script: "cluster brokers=0,1\nbroker start 0\nuntil idle\nbroker start 1\nhold 1\n",
 	})
@@ -110,8 +110,8 @@ func TestOptionsAndChoicesOfARun(t *testing.T) {
 		"guard.controller-epoch off": "",
 	}, reasons)
 	first := r.Choices()[0]
-	require.Equal(t, run.Pending{ID: "1.startup#1", Kind: "wake", What: "start", Process: "1", Due: first.Due,
-		Line: "deliver 1.startup#1", Ways: []run.Option{
+	require.Equal(t, scenario.Pending{ID: "1.startup#1", Kind: "wake", What: "start", Process: "1", Due: first.Due,
+		Line: "deliver 1.startup#1", Ways: []scenario.Option{
 			{Line: "deliver 1.startup#1", Legal: true}, {Line: "hold 1.startup#1", Legal: true},
 			{Line: "delay 1.startup#1 1s", Legal: true},
 			{Line: "drop 1.startup#1", Reason: "only answers of ZooKeeper and requests between processes can be lost"},

@@ -11,7 +11,7 @@ import (
 
 // Settled reports whether the world is idle with nothing held, paused or cut off: what it believes
 // must then be true.
-func (w *World) Settled() bool {
+func (w *Simulation) Settled() bool {
 	if len(w.held)+len(w.lagging) > 0 || w.noQuorum || !w.Idle() {
 		return false
 	}
@@ -24,27 +24,27 @@ func (w *World) Settled() bool {
 }
 
 // Running reports whether broker id has a process.
-func (w *World) Running(id kafka.BrokerID) bool {
+func (w *Simulation) Running(id kafka.BrokerID) bool {
 	m := w.brokers[id]
 	return m != nil && m.server != nil
 }
 
 // Started reports whether broker id has a process that has reached RUNNING.
-func (w *World) Started(id kafka.BrokerID) bool {
+func (w *Simulation) Started(id kafka.BrokerID) bool {
 	return w.Running(id) && w.brokers[id].server.State() == server.Running
 }
 
 // Server is the running server of broker id, nil when none runs.
-func (w *World) Server(id kafka.BrokerID) *server.Server {
+func (w *Simulation) Server(id kafka.BrokerID) *server.Server {
 	if m := w.brokers[id]; m != nil {
 		return m.server
 	}
 	return nil
 }
 
-// ControllerInOffice is the running broker that thinks it is controller with the highest epoch,
+// ActiveController is the running broker that thinks it is controller with the highest epoch,
 // NoBroker when there is none.
-func (w *World) ControllerInOffice() kafka.BrokerID {
+func (w *Simulation) ActiveController() kafka.BrokerID {
 	office, epoch := kafka.NoBroker, int32(-1)
 	for _, id := range kafka.SortedKeys(w.brokers) {
 		if m := w.brokers[id]; m.server != nil && m.server.Controller().IsActive() &&
@@ -56,7 +56,7 @@ func (w *World) ControllerInOffice() kafka.BrokerID {
 }
 
 // Spread is the assignment PxR: replica j of partition p is the (p+j)th broker of the cluster.
-func (w *World) Spread(partitions, replicas int) [][]kafka.BrokerID {
+func (w *Simulation) Spread(partitions, replicas int) [][]kafka.BrokerID {
 	brokers := w.cfg.Setup.Brokers
 	out := make([][]kafka.BrokerID, partitions)
 	for p := range out {
@@ -69,7 +69,7 @@ func (w *World) Spread(partitions, replicas int) [][]kafka.BrokerID {
 
 // RegistrationEpoch is the broker epoch of the last registration that broker id has made, also if
 // its process is no more.
-func (w *World) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
+func (w *Simulation) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
 	m, err := w.machineOf(id)
 	if err != nil {
 		return 0, err

@@ -7,24 +7,24 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// ChoiceKind says what would happen if a choice were taken.
-type ChoiceKind string
+// ActionKind says what would happen if a choice were taken.
+type ActionKind string
 
 const (
-	RequestToStore ChoiceKind = "request"  // a request reaches ZooKeeper
-	AnswerToClient ChoiceKind = "answer"   // an answer reaches its client
-	WatchToClient  ChoiceKind = "watch"    // a watch event reaches a client
-	StateToClient  ChoiceKind = "state"    // a client learns a new state of its connection
-	ControlRequest ChoiceKind = "control"  // a request of the network reaches a process
-	ControlAnswer  ChoiceKind = "response" // its answer, or the loss of its connection, reaches the sender
-	ThreadWake     ChoiceKind = "wake"     // a thread goes on: the controller takes its next event
-	TimerFire      ChoiceKind = "timer"
-	SessionExpiry  ChoiceKind = "expiry" // ZooKeeper gives up a silent session
+	RequestToStore   ActionKind = "request"  // a request reaches ZooKeeper
+	ResponseToClient ActionKind = "answer"   // an answer reaches its client
+	WatchToClient    ActionKind = "watch"    // a watch event reaches a client
+	StateToClient    ActionKind = "state"    // a client learns a new state of its connection
+	ControlRequest   ActionKind = "control"  // a request of the network reaches a process
+	ControlResponse  ActionKind = "response" // its answer, or the loss of its connection, reaches the sender
+	ThreadWake       ActionKind = "wake"     // a thread goes on: the controller takes its next event
+	TimerFire        ActionKind = "timer"
+	SessionExpiry    ActionKind = "expiry" // ZooKeeper gives up a silent session
 )
 
-// Choice is something that may happen next.
-type Choice struct {
-	Kind ChoiceKind
+// Action is something that may happen next.
+type Action struct {
+	Kind ActionKind
 	Due  int64  // virtual ms at which the default policy takes it
 	What string // what is under way: an operation and path, a request's kind, an event's type and path, a timer's name
 
@@ -48,10 +48,10 @@ type Choice struct {
 
 // ID names the choice for deliver, drop, delay and hold: "zk.0#5". It is the same in every run of
 // the same inputs.
-func (c *Choice) ID() string { return c.name + "#" + strconv.Itoa(c.number) }
+func (c *Action) ID() string { return c.name + "#" + strconv.Itoa(c.number) }
 
 // Process names the process that a choice waits for, "" for none.
-func (c *Choice) Process() string {
+func (c *Action) Process() string {
 	if p := c.waitsFor(); p != nil {
 		return p.name
 	}
@@ -59,7 +59,7 @@ func (c *Choice) Process() string {
 }
 
 // waitsFor is the process that would act.
-func (c *Choice) waitsFor() *process {
+func (c *Action) waitsFor() *process {
 	if c.wire != nil {
 		return c.wire.w.procs[c.wire.conn.To.String()]
 	}
@@ -67,10 +67,10 @@ func (c *Choice) waitsFor() *process {
 }
 
 // Droppable reports whether drop makes sense for it.
-func (c *Choice) Droppable() bool { return c.dropped != nil }
+func (c *Action) Droppable() bool { return c.dropped != nil }
 
 // agenda orders choices by due time, then by creation.
-type agenda []*Choice
+type agenda []*Action
 
 func (a agenda) Len() int { return len(a) }
 func (a agenda) Less(i, j int) bool {
@@ -80,7 +80,7 @@ func (a agenda) Less(i, j int) bool {
 	return a[i].seq < a[j].seq
 }
 func (a agenda) Swap(i, j int) { a[i], a[j] = a[j], a[i] }
-func (a *agenda) Push(x any)   { *a = append(*a, x.(*Choice)) }
+func (a *agenda) Push(x any)   { *a = append(*a, x.(*Action)) }
 func (a *agenda) Pop() any {
 	old := *a
 	last := old[len(old)-1]
@@ -90,7 +90,7 @@ func (a *agenda) Pop() any {
 }
 
 // offer puts a choice on the agenda.
-func (w *World) offer(c *Choice) *Choice {
+func (w *Simulation) offer(c *Action) *Action {
 	w.seq++
 	c.seq = w.seq
 	heap.Push(&w.agenda, c)
@@ -99,16 +99,16 @@ func (w *World) offer(c *Choice) *Choice {
 
 // pipe is an ordered way between two parties: only its head is a choice.
 type pipe struct {
-	w       *World
+	w       *Simulation
 	name    string
 	latency int64
 	count   int
-	queue   []*Choice // head first
+	queue   []*Action // head first
 }
 
 // put appends a choice that takes the pipe's latency, on top of the delay that its Due already
 // says, and never overtakes the one before it.
-func (p *pipe) put(c *Choice) *Choice {
+func (p *pipe) put(c *Action) *Action {
 	p.count++
 	c.name, c.number, c.pipe = p.name, p.count, p
 	c.Due += p.w.now + p.latency

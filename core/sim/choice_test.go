@@ -16,8 +16,8 @@ import (
 
 // pending finds the choice whose id begins with prefix and that is about what, nil when there is
 // none.
-func pending(w *sim.World, prefix, what string) *sim.Choice {
-	for _, c := range w.Choices() {
+func pending(w *sim.Simulation, prefix, what string) *sim.Action {
+	for _, c := range w.PendingActions() {
 		if strings.HasPrefix(c.ID(), prefix) && strings.Contains(c.What, what) {
 			return c
 		}
@@ -26,7 +26,7 @@ func pending(w *sim.World, prefix, what string) *sim.Choice {
 }
 
 // underWay runs until such a choice is pending.
-func underWay(t *testing.T, w *sim.World, prefix, what string) *sim.Choice {
+func underWay(t *testing.T, w *sim.Simulation, prefix, what string) *sim.Action {
 	t.Helper()
 	require.NoError(t, w.RunToIdle(100_000, func() bool { return pending(w, prefix, what) != nil }))
 	c := pending(w, prefix, what)
@@ -44,7 +44,7 @@ func TestPipesKeepTheirOrder(t *testing.T) {
 	}
 	for range 20 {
 		w, _ := running(t, short)
-		w.Ask(orders(), "again")
+		w.SendToController(orders(), "again")
 		last := map[string]int{}
 		for i := range 400 {
 			switch i % 97 { // refused where the broker has no session just then
@@ -53,7 +53,7 @@ func TestPipesKeepTheirOrder(t *testing.T) {
 			case 60:
 				_ = w.HealSession(1)
 			}
-			choices := w.Choices()
+			choices := w.PendingActions()
 			if len(choices) == 0 {
 				break
 			}
@@ -87,12 +87,12 @@ func TestHoldAndRelease(t *testing.T) {
 	before := len(r.Steps())
 	rest(t, w)
 	require.Nil(t, pending(w, "client.0", ""), "what is held is no choice")
-	require.Empty(t, since(r, before, func(s *trace.Step) bool { return s.Lane == "0.controller" }))
+	require.Empty(t, since(r, before, func(s *trace.Event) bool { return s.Thread == "0.controller" }))
 	require.Equal(t, true, r.Doc().Get("hold", "client.0"))
 	require.False(t, w.Settled())
 	require.NoError(t, w.Release("client.0"))
 	rest(t, w)
-	require.NotEmpty(t, since(r, before, func(s *trace.Step) bool { return s.Lane == "0.controller" }))
+	require.NotEmpty(t, since(r, before, func(s *trace.Event) bool { return s.Thread == "0.controller" }))
 	require.Nil(t, r.Doc().Get("hold", "client.0"))
 	require.ErrorContains(t, w.Release("client.0"), "client.0 is not held; held are []")
 	require.ErrorContains(t, w.Hold("nine"), `"nine" cannot be held: expected a broker`)
@@ -129,8 +129,8 @@ func TestDeliver(t *testing.T) {
 	}
 	require.NotEmpty(t, id, "the error lists what is held too: %s", err)
 	require.NoError(t, w.Deliver(id))
-	require.Len(t, since(r, before, func(s *trace.Step) bool {
-		return s.Lane == "zk" && s.Arg("client") == "0" && s.Kind == env.ZkRead
+	require.Len(t, since(r, before, func(s *trace.Event) bool {
+		return s.Thread == "zk" && s.Arg("client") == "0" && s.Kind == env.ZkRead
 	}), 1)
 	require.NoError(t, w.PauseBroker(1))
 	require.NoError(t, w.CutSession(1))
@@ -145,7 +145,7 @@ func TestDeliver(t *testing.T) {
 }
 
 // firstOf is the id of what stands first in a connection, also when it is held.
-func firstOf(t *testing.T, w *sim.World, name string) string {
+func firstOf(t *testing.T, w *sim.Simulation, name string) string {
 	t.Helper()
 	for _, word := range strings.Fields(w.Deliver("none").Error()) {
 		if strings.HasPrefix(word, name+"#") {
@@ -163,27 +163,27 @@ func TestDrop(t *testing.T) {
 	answer := underWay(t, w, "client.0", "children /admin/delete_topics OK")
 	require.True(t, answer.Droppable())
 	before := len(r.Steps())
-	require.NoError(t, w.DropChoice(answer.ID()))
+	require.NoError(t, w.DropAction(answer.ID()))
 	rest(t, w)
-	require.Len(t, since(r, before, func(s *trace.Step) bool { return s.Msg == "zk.session.cut" }), 1)
-	require.Len(t, since(r, before, func(s *trace.Step) bool { return s.Msg == "zk.session.heal" }), 1)
+	require.Len(t, since(r, before, func(s *trace.Event) bool { return s.Msg == "zk.session.cut" }), 1)
+	require.Len(t, since(r, before, func(s *trace.Event) bool { return s.Msg == "zk.session.heal" }), 1)
 	healthy(t, w, r, 0)
 
 	late := orders()
 	late.Topics[0].Name = "late"
-	w.Ask(late, "late")
+	w.SendToController(late, "late")
 	request := underWay(t, w, "net.0>2", "LeaderAndIsr")
 	before = len(r.Steps())
-	require.NoError(t, w.DropChoice(request.ID()))
+	require.NoError(t, w.DropAction(request.ID()))
 	rest(t, w)
-	require.Len(t, since(r, before, func(s *trace.Step) bool { return s.Msg == "net.drop" }), 1)
-	require.NotEmpty(t, since(r, before, func(s *trace.Step) bool { return s.Msg == "channel.retry" }))
+	require.Len(t, since(r, before, func(s *trace.Event) bool { return s.Msg == "net.drop" }), 1)
+	require.NotEmpty(t, since(r, before, func(s *trace.Event) bool { return s.Msg == "channel.retry" }))
 	require.Equal(t, "leader", r.Doc().Get("broker", "2", "replica", "late-1", "role"), "the sender tried again")
 	healthy(t, w, r, 0)
 
 	w.Zk(zk.Op{Kind: zk.Get, Path: "/"})
 	wake := underWay(t, w, "admin.zk", "")
-	require.ErrorContains(t, w.DropChoice(wake.ID()),
+	require.ErrorContains(t, w.DropAction(wake.ID()),
 		"cannot be lost: only answers of ZooKeeper and requests between processes can")
 }
 
@@ -192,22 +192,22 @@ func TestDelay(t *testing.T) {
 	w, r := cluster(t, short)
 	late := orders()
 	late.Topics[0].Name = "late"
-	w.Ask(late, "late")
+	w.SendToController(late, "late")
 	request := underWay(t, w, "net.0>2", "LeaderAndIsr")
 	due := request.Due
-	require.NoError(t, w.DelayChoice(request.ID(), 500))
-	require.ErrorContains(t, w.DelayChoice(request.ID(), -1), "cannot arrive earlier than sent")
-	arrives := until(t, w, r, func(s *trace.Step) bool {
-		return s.Kind == env.ReqDeliver && s.Lane == "0>2" && s.Arg("kind") == "LeaderAndIsr"
+	require.NoError(t, w.DelayAction(request.ID(), 500))
+	require.ErrorContains(t, w.DelayAction(request.ID(), -1), "cannot arrive earlier than sent")
+	arrives := until(t, w, r, func(s *trace.Event) bool {
+		return s.Kind == env.RequestDeliver && s.Thread == "0>2" && s.Arg("kind") == "LeaderAndIsr"
 	})
 	require.Equal(t, max(due, 0)+500, arrives.VTimeMS)
 	rest(t, w)
 
 	require.NoError(t, w.CutSession(2))
-	require.NoError(t, w.DelayChoice(pending(w, "expiry.2", "").ID(), 1000))
+	require.NoError(t, w.DelayAction(pending(w, "expiry.2", "").ID(), 1000))
 	timer := pending(w, "timer.2.", "")
 	require.NotNil(t, timer)
-	require.NoError(t, w.DelayChoice(timer.ID(), 60_000))
+	require.NoError(t, w.DelayAction(timer.ID(), 60_000))
 	require.NoError(t, w.Advance(timeout+999))
 	require.NotNil(t, epoch(r, 2), "it would have expired")
 	require.NoError(t, w.HealSession(2))
@@ -224,21 +224,21 @@ func TestDuplicate(t *testing.T) {
 	w, r := cluster(t, short)
 	late := orders()
 	late.Topics[0].Name = "late"
-	w.Ask(late, "late")
+	w.SendToController(late, "late")
 	request := underWay(t, w, "net.0>2", "LeaderAndIsr")
 	before := len(r.Steps())
-	require.NoError(t, w.DuplicateChoice(request.ID()))
-	require.NoError(t, w.DuplicateChoice(request.ID()))
+	require.NoError(t, w.DuplicateAction(request.ID()))
+	require.NoError(t, w.DuplicateAction(request.ID()))
 	rest(t, w)
-	require.Len(t, since(r, before, func(s *trace.Step) bool {
-		return s.Kind == env.ReqDeliver && s.Lane == "0>2" && strings.HasPrefix(s.Entity, "LeaderAndIsr")
+	require.Len(t, since(r, before, func(s *trace.Event) bool {
+		return s.Kind == env.RequestDeliver && s.Thread == "0>2" && strings.HasPrefix(s.Entity, "LeaderAndIsr")
 	}), 3)
 	healthy(t, w, r, 0)
 	for _, id := range r.Doc().Names("lane", "0>2") {
 		require.Equal(t, "f", id[:1], "only the follower's fetch stays")
 	}
 	w.Zk(zk.Op{Kind: zk.Get, Path: "/"})
-	require.ErrorContains(t, w.DuplicateChoice(underWay(t, w, "admin.zk", "").ID()), "cannot be duplicated")
+	require.ErrorContains(t, w.DuplicateAction(underWay(t, w, "admin.zk", "").ID()), "cannot be duplicated")
 }
 
 // TestErrorsOfOperations: each is one sentence that says what to do.
@@ -250,5 +250,5 @@ func TestErrorsOfOperations(t *testing.T) {
 	up(t, w, 0)
 	require.EqualError(t, w.StartBroker(0), "broker 0 is running already; stop or kill it first")
 	require.EqualError(t, w.ResumeBroker(0), "broker 0 is not paused")
-	require.Equal(t, kafka.BrokerID(0), w.ControllerInOffice())
+	require.Equal(t, kafka.BrokerID(0), w.ActiveController())
 }

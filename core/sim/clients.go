@@ -32,14 +32,14 @@ type sight struct {
 }
 
 // clientOp notes what a client is asked to do from outside, and does it.
-func (w *World) clientOp(name, op string, changes []env.Change, f func()) {
-	w.outside(env.Note{Kind: env.Admin, Entity: "client " + name, Msg: "admin.client",
-		Args: []env.Arg{env.A("client", name), env.A("op", op)}, Changes: changes}, f)
+func (w *Simulation) clientOp(name, op string, changes []env.Change, f func()) {
+	w.outside(env.TraceEvent{Kind: env.Admin, Entity: "client " + name, Msg: "admin.client",
+		Args: []env.Field{env.Arg("client", name), env.Arg("op", op)}, Changes: changes}, f)
 }
 
 // OpenClient starts a client, which connects. Its name begins with a letter, so that no broker has
 // it.
-func (w *World) OpenClient(name string) error {
+func (w *Simulation) OpenClient(name string) error {
 	switch {
 	case w.clients[name] != nil:
 		return fmt.Errorf("client %s is open already; close it first", name)
@@ -76,7 +76,7 @@ func (c *client) work() {
 }
 
 // clientNamed finds an open client, or says which there are.
-func (w *World) clientNamed(name string) (*client, error) {
+func (w *Simulation) clientNamed(name string) (*client, error) {
 	if c := w.clients[name]; c != nil {
 		return c, nil
 	}
@@ -86,7 +86,7 @@ func (w *World) clientNamed(name string) (*client, error) {
 
 // RegisterClient gives a client a handler for a znode, or for its children. Nothing is sent: the
 // next read arms the watch.
-func (w *World) RegisterClient(name, path string, children bool) error {
+func (w *Simulation) RegisterClient(name, path string, children bool) error {
 	c, err := w.clientNamed(name)
 	if err != nil {
 		return err
@@ -113,15 +113,15 @@ func (c *client) told(event zk.EventType, path string) func() {
 	return func() {
 		c.heard[path]++
 		name := c.proc.name
-		c.proc.Note(env.Note{Kind: env.CtxSet, Lane: name, Entity: path, Msg: "client.told",
-			Args:    []env.Arg{env.A("client", name), env.A("event", event.String()), env.A("path", path)},
+		c.proc.Trace(env.TraceEvent{Kind: env.ContextUpdate, Thread: name, Entity: path, Msg: "client.told",
+			Args:    []env.Field{env.Arg("client", name), env.Arg("event", event.String()), env.Arg("path", path)},
 			Changes: []env.Change{env.Set(c.heard[path], "client", name, "heard", path)}})
 	}
 }
 
 // CallClient has a client send one request; what it learns from the answer is in the document then.
 // An answer to a write tells it nothing of the znode.
-func (w *World) CallClient(name string, op zk.Op) error {
+func (w *Simulation) CallClient(name string, op zk.Op) error {
 	c, err := w.clientNamed(name)
 	if err != nil {
 		return err
@@ -144,8 +144,8 @@ func opName(op zk.Op) string {
 func (c *client) call(op zk.Op) {
 	answers, err := c.zk.RetryRequestsUntilConnected([]zk.Op{op})
 	if err != nil || answers[0].Err == zk.Closed || answers[0].Err == zk.SessionExpired {
-		c.proc.Note(env.Note{Kind: env.CtxSet, Lane: c.proc.name, Entity: op.Path, Msg: "client.failed",
-			Args: []env.Arg{c.proc.client, env.A("path", op.Path)}})
+		c.proc.Trace(env.TraceEvent{Kind: env.ContextUpdate, Thread: c.proc.name, Entity: op.Path, Msg: "client.failed",
+			Args: []env.Field{c.proc.client, env.Arg("path", op.Path)}})
 		return
 	}
 	if r := answers[0]; !op.Kind.IsWrite() && (r.Err == zk.OK || r.Err == zk.NoNode) {
@@ -156,13 +156,13 @@ func (c *client) call(op zk.Op) {
 // learn keeps what a read says of a znode.
 func (c *client) learn(op zk.Op, r zk.Result) {
 	name, knows := c.proc.name, c.sees[op.Path]
-	n := env.Note{
-		Kind:   env.CtxSet,
-		Lane:   name,
+	n := env.TraceEvent{
+		Kind:   env.ContextUpdate,
+		Thread: name,
 		Entity: op.Path,
 		Msg:    "client.learns",
-		Reads:  []env.Path{env.P("zk", op.Path)},
-		Args:   []env.Arg{env.A("client", name), env.A("path", op.Path)},
+		Reads:  []env.Path{env.NewPath("zk", op.Path)},
+		Args:   []env.Field{env.Arg("client", name), env.Arg("path", op.Path)},
 	}
 	knows.exists = true
 	switch {
@@ -172,29 +172,29 @@ func (c *client) learn(op zk.Op, r zk.Result) {
 		if knows.data = nil; r.Data != nil {
 			knows.data = string(r.Data)
 		}
-		n.Args = append(n.Args, env.A("value", knows.data))
+		n.Args = append(n.Args, env.Arg("value", knows.data))
 	case op.Kind == zk.Children:
 		knows.children = env.Strings(slices.Sorted(slices.Values(r.Children))) // a server lists them in no order
-		n.Args = append(n.Args, env.A("value", knows.children))
+		n.Args = append(n.Args, env.Arg("value", knows.children))
 	default:
 		n.Msg = "client.exists"
 	}
 	c.sees[op.Path] = knows
 	n.Changes = knows.leaves(name, op.Path)
-	c.proc.Note(n)
+	c.proc.Trace(n)
 }
 
 // leaves is a sight in the document.
 func (s sight) leaves(client, path string) []env.Change {
 	leaf := func(name string, v any) env.Change {
-		return env.Change{Path: env.P("client", client, "sees", path, name), After: v}
+		return env.Change{Path: env.NewPath("client", client, "sees", path, name), After: v}
 	}
 	return []env.Change{leaf("exists", s.exists), leaf("data", s.data), leaf("children", s.children)}
 }
 
 // SilenceClient freezes a client: it sends no heartbeat any more, and its session lives until it
 // expires.
-func (w *World) SilenceClient(name string) error {
+func (w *Simulation) SilenceClient(name string) error {
 	c, err := w.clientNamed(name)
 	if err == nil && c.proc.paused {
 		err = fmt.Errorf("client %s is silent already", name)
@@ -213,7 +213,7 @@ func (w *World) SilenceClient(name string) error {
 
 // WakeClient lets a silent client go on. If its session has expired meanwhile, it hears that now
 // and opens the next one.
-func (w *World) WakeClient(name string) error {
+func (w *Simulation) WakeClient(name string) error {
 	c, err := w.clientNamed(name)
 	if err == nil && !c.proc.paused {
 		err = fmt.Errorf("client %s is not silent", name)
@@ -232,7 +232,7 @@ func (w *World) WakeClient(name string) error {
 }
 
 // CloseClient has a client close its session and end. What it was asked to do before is done first.
-func (w *World) CloseClient(name string) error {
+func (w *Simulation) CloseClient(name string) error {
 	c, err := w.clientNamed(name)
 	if err == nil && c.proc.paused {
 		err = fmt.Errorf("client %s is silent and closes nothing; write client back %s first", name, name)
@@ -246,15 +246,21 @@ func (w *World) CloseClient(name string) error {
 			c.ended, c.proc.dead = true, true
 			delete(w.clients, name)
 			delete(w.procs, name)
-			c.proc.Note(env.Note{Kind: env.CtxSet, Lane: name, Entity: "client " + name, Msg: "client.ended",
-				Args: []env.Arg{env.A("client", name)}, Changes: []env.Change{env.Unset("client", name)}})
+			c.proc.Trace(env.TraceEvent{
+				Kind:    env.ContextUpdate,
+				Thread:  name,
+				Entity:  "client " + name,
+				Msg:     "client.ended",
+				Args:    []env.Field{env.Arg("client", name)},
+				Changes: []env.Change{env.Unset("client", name)},
+			})
 		})
 	})
 	return nil
 }
 
 // Clients lists the open clients.
-func (w *World) Clients() []string { return kafka.SortedKeys(w.clients) }
+func (w *Simulation) Clients() []string { return kafka.SortedKeys(w.clients) }
 
 // dump sets what the notes of a client have written.
 func (c *client) dump(d env.Dump) {

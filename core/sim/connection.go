@@ -56,7 +56,7 @@ func (s *session) giveUpAfter() {
 	if s.expiry != nil || s.w.noQuorum {
 		return
 	}
-	s.expiry = s.w.offer(&Choice{
+	s.expiry = s.w.offer(&Action{
 		Kind:   SessionExpiry,
 		What:   "session of " + s.proc.name,
 		Due:    s.w.now + int64(s.timeout),
@@ -64,7 +64,7 @@ func (s *session) giveUpAfter() {
 		number: s.number,
 		cause:  s.w.at.last(),
 		run:    s.expire,
-		leaf:   env.P("session", s.tag(), "expires"),
+		leaf:   env.NewPath("session", s.tag(), "expires"),
 	})
 }
 
@@ -73,8 +73,15 @@ func (s *session) giveUpAfter() {
 func (s *session) mute() {
 	s.giveUpAfter()
 	if s.w.tracing() {
-		s.w.note(env.Note{Kind: env.SessionCut, Lane: "zk", Entity: "session " + s.proc.name, Msg: "zk.session.silent",
-			Args: []env.Arg{s.proc.client}, Changes: s.doc(), IDs: env.IDs{Session: s.tag()}})
+		s.w.note(env.TraceEvent{
+			Kind:    env.SessionCut,
+			Thread:  "zk",
+			Entity:  "session " + s.proc.name,
+			Msg:     "zk.session.silent",
+			Args:    []env.Field{s.proc.client},
+			Changes: s.doc(),
+			IDs:     env.IDs{Session: s.tag()},
+		})
 	}
 }
 
@@ -85,8 +92,15 @@ func (s *session) unmute() {
 	}
 	s.stopExpiry()
 	if s.w.tracing() {
-		s.w.note(env.Note{Kind: env.SessionHeal, Lane: "zk", Entity: "session " + s.proc.name, Msg: "zk.session.heard",
-			Args: []env.Arg{s.proc.client}, Changes: s.doc(), IDs: env.IDs{Session: s.tag()}})
+		s.w.note(env.TraceEvent{
+			Kind:    env.SessionHeal,
+			Thread:  "zk",
+			Entity:  "session " + s.proc.name,
+			Msg:     "zk.session.heard",
+			Args:    []env.Field{s.proc.client},
+			Changes: s.doc(),
+			IDs:     env.IDs{Session: s.tag()},
+		})
 	}
 }
 
@@ -109,11 +123,11 @@ func (s *session) cutOff(msg string) {
 	s.silence()
 	disarmed := s.disarm()
 	if s.w.tracing() {
-		s.w.note(env.Note{
+		s.w.note(env.TraceEvent{
 			Kind:    env.SessionCut,
 			Entity:  "session " + s.proc.name,
 			Msg:     msg,
-			Args:    []env.Arg{s.proc.client},
+			Args:    []env.Field{s.proc.client},
 			Changes: append(s.doc(), disarmed...),
 			IDs:     env.IDs{Session: s.tag()},
 		})
@@ -124,7 +138,7 @@ func (s *session) cutOff(msg string) {
 		s.out.clear()
 		s.in.clear()
 		s.unaware = true
-		s.in.put(&Choice{Kind: StateToClient, What: "Disconnected", proc: s.proc, run: func() {
+		s.in.put(&Action{Kind: StateToClient, What: "Disconnected", proc: s.proc, run: func() {
 			s.out.clear()
 			s.lose()
 		}})
@@ -140,7 +154,7 @@ func (s *session) heal() {
 		return
 	}
 	if s.proc.paused || s.unaware { // a library reconnects when it goes on and has seen that it must
-		s.in.put(&Choice{Kind: StateToClient, What: "reconnect", proc: s.proc, returns: s, run: s.heal})
+		s.in.put(&Action{Kind: StateToClient, What: "reconnect", proc: s.proc, returns: s, run: s.heal})
 		return
 	}
 	if s.withoutQuorum(s.heal) {
@@ -163,24 +177,24 @@ func (s *session) heal() {
 	s.server = connected
 	s.stopExpiry()
 	if s.w.tracing() {
-		s.w.note(env.Note{Kind: env.SessionHeal, Entity: "session " + s.proc.name, Msg: "zk.session.heal",
-			Args: []env.Arg{s.proc.client}, Changes: s.doc(), IDs: env.IDs{Session: s.tag()}})
+		s.w.note(env.TraceEvent{Kind: env.SessionHeal, Entity: "session " + s.proc.name, Msg: "zk.session.heal",
+			Args: []env.Field{s.proc.client}, Changes: s.doc(), IDs: env.IDs{Session: s.tag()}})
 	}
-	s.in.put(&Choice{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.become(zk.Connected) }})
+	s.in.put(&Action{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.become(zk.Connected) }})
 	s.w.noteArmed(fx)
 	s.w.effects(fx)
 }
 
 // learnExpiry tells the client, on its next contact, that its session is gone.
 func (s *session) learnExpiry() {
-	s.in.put(&Choice{Kind: StateToClient, What: "Expired", proc: s.proc, run: func() {
+	s.in.put(&Action{Kind: StateToClient, What: "Expired", proc: s.proc, run: func() {
 		if s.state == zk.Expired || s.state == zk.ClosedState {
 			return
 		}
 		s.drop()
 		if s.w.tracing() {
-			s.w.note(env.Note{Kind: env.SessionLearn, Entity: "session " + s.proc.name, Msg: "zk.session.learn",
-				Args: []env.Arg{s.proc.client}, IDs: env.IDs{Session: s.tag()}})
+			s.w.note(env.TraceEvent{Kind: env.SessionLearn, Entity: "session " + s.proc.name, Msg: "zk.session.learn",
+				Args: []env.Field{s.proc.client}, IDs: env.IDs{Session: s.tag()}})
 		}
 		s.become(zk.Expired)
 	}})
@@ -203,14 +217,14 @@ func (s *session) expire() {
 // loseConnection is the fault of a lost answer: the request was applied, its answer is withheld,
 // the connection breaks, and the client library comes back by itself.
 func (s *session) loseConnection(path string) {
-	s.w.note(env.Note{
+	s.w.note(env.TraceEvent{
 		Kind:   env.Fault,
 		Entity: path,
 		Msg:    "world.reply-lost",
-		Args:   []env.Arg{s.proc.client, env.A("path", path)},
+		Args:   []env.Field{s.proc.client, env.Arg("path", path)},
 	})
 	s.cutOff("zk.session.cut")
-	s.out.put(&Choice{Kind: StateToClient, What: "reconnect", Due: reconnect, returns: s, run: s.heal})
+	s.out.put(&Action{Kind: StateToClient, What: "reconnect", Due: reconnect, returns: s, run: s.heal})
 }
 
 // loseReply carries out an armed lose-reply fault if this write is the one.
@@ -222,7 +236,7 @@ func (s *session) writes(op zk.Op, path string) bool {
 }
 
 // loseReply reports whether the answer to op was withheld, as lose-reply asked for.
-func (w *World) loseReply(s *session, op zk.Op) bool {
+func (w *Simulation) loseReply(s *session, op zk.Op) bool {
 	armed := w.loseOn[s.proc.name]
 	i := slices.IndexFunc(armed, func(path string) bool { return s.writes(op, path) })
 	if i < 0 {
@@ -234,8 +248,8 @@ func (w *World) loseReply(s *session, op zk.Op) bool {
 		s.loseConnection(path)
 		return true
 	}
-	s.in.put(&Choice{
-		Kind: AnswerToClient,
+	s.in.put(&Action{
+		Kind: ResponseToClient,
 		What: "reply lost " + path,
 		proc: s.proc,
 		run:  func() { s.loseConnection(path) },

@@ -10,7 +10,7 @@ import (
 
 // watchContainers offers the next look, at a full minute, if there is something to look at. Alone
 // it does not keep the world from being idle.
-func (w *World) watchContainers() {
+func (w *Simulation) watchContainers() {
 	store, can := w.cfg.Store.(zk.ContainerChecker)
 	if !can || w.checking || !store.HasRemovable() {
 		return
@@ -18,7 +18,7 @@ func (w *World) watchContainers() {
 	w.checking = true
 	w.checks++
 	const minute = zk.CheckContainersEveryMS
-	w.offer(&Choice{
+	w.offer(&Action{
 		Kind:       TimerFire,
 		What:       "containers",
 		Due:        (w.now/minute + 1) * minute,
@@ -32,7 +32,7 @@ func (w *World) watchContainers() {
 
 // checkContainers removes what is due, each znode in a transaction of its own
 // (ContainerManager.checkContainers).
-func (w *World) checkContainers(store zk.ContainerChecker) {
+func (w *Simulation) checkContainers(store zk.ContainerChecker) {
 	w.checking = false
 	if !w.noQuorum {
 		w.at.lane = "zk"
@@ -42,7 +42,7 @@ func (w *World) checkContainers(store zk.ContainerChecker) {
 				ids := env.IDs{Zxid: env.Zxid(fx.Zxid)}
 				w.nodeChanges(fx)
 				w.notes.Set(ids.Zxid, "zxid")
-				w.notes.Note(env.ZkDelete, path, "zk.container.removed", ids, nil, []env.Arg{env.A("path", path)})
+				w.notes.Emit(env.ZkDelete, path, "zk.container.removed", ids, nil, []env.Field{env.Arg("path", path)})
 			}
 			w.effects(fx)
 		}

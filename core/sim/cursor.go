@@ -47,21 +47,21 @@ func (c *cursor) after(step int) {
 }
 
 // teller takes the notes of the world's own journal.
-type teller struct{ w *World }
+type teller struct{ w *Simulation }
 
 func (t teller) Tracing() bool { return t.w.tracing() }
 
-func (t teller) Note(n env.Note) { t.w.note(n) }
+func (t teller) Trace(n env.TraceEvent) { t.w.note(n) }
 
 // tracing reports whether notes are kept.
-func (w *World) tracing() bool { return w.cfg.Recorder != nil }
+func (w *Simulation) tracing() bool { return w.cfg.Recorder != nil }
 
 // note records a step on the current cursor; its causes are what the cursor has gathered.
-func (w *World) note(n env.Note) int {
+func (w *Simulation) note(n env.TraceEvent) int {
 	if w.cfg.Recorder == nil {
 		return -1
 	}
-	lane := n.Lane
+	lane := n.Thread
 	if lane == "" {
 		lane = w.at.lane
 	}
@@ -71,7 +71,7 @@ func (w *World) note(n env.Note) int {
 }
 
 // on runs f with the given cursor.
-func (w *World) on(c *cursor, f func()) {
+func (w *Simulation) on(c *cursor, f func()) {
 	saved := w.at
 	w.at = c
 	f()

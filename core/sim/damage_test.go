@@ -20,7 +20,7 @@ var damaged = []string{"", "{", "null", "[]", "7", `"x"`, "{}", `{"version":9}`,
 	`{"version":5,"endpoints":["nonsense"],"host":null,"port":-7,"listener_security_protocol_map":{}}`}
 
 // write sets a node's data from outside, or creates it.
-func write(t *testing.T, w *sim.World, path, data string) {
+func write(t *testing.T, w *sim.Simulation, path, data string) {
 	t.Helper()
 	out := w.Zk(zk.Op{Kind: zk.Set, Path: path, Data: []byte(data), Version: zk.AnyVersion})
 	calm(t, w)
@@ -34,10 +34,10 @@ func write(t *testing.T, w *sim.World, path, data string) {
 // calm runs to idle, or until brokers have long handed the office round: with a node that no
 // controller can read, each one fails to take office and gives it up, for ever. That is what Kafka
 // does, too.
-func calm(t *testing.T, w *sim.World) {
+func calm(t *testing.T, w *sim.Simulation) {
 	t.Helper()
 	if err := w.RunToIdle(1200, nil); err != nil {
-		require.ErrorAs(t, err, &sim.ErrRestless{})
+		require.ErrorAs(t, err, &sim.ActionLimitError{})
 	}
 }
 
@@ -83,10 +83,10 @@ func TestDamagedRegistration(t *testing.T) {
 	w, r := cluster(t, short)
 	before := len(r.Steps())
 	write(t, w, "/brokers/ids/1", "{")
-	failed := since(r, before, func(s *trace.Step) bool { return s.Kind == "event.fail" })
+	failed := since(r, before, func(s *trace.Event) bool { return s.Kind == "event.fail" })
 	require.Len(t, failed, 1)
 	require.Equal(t, "BrokerModifications", failed[0].Arg("event"))
-	require.Equal(t, kafka.BrokerID(0), w.ControllerInOffice())
+	require.Equal(t, kafka.BrokerID(0), w.ActiveController())
 	require.NotNil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
 }
 
@@ -95,7 +95,7 @@ func TestDamagedRegistration(t *testing.T) {
 func TestDamagedController(t *testing.T) {
 	w, r := cluster(t, short)
 	write(t, w, "/controller", "{")
-	require.Equal(t, kafka.NoBroker, w.ControllerInOffice())
+	require.Equal(t, kafka.NoBroker, w.ActiveController())
 	require.Equal(t, 1, count(r, "resign.begin", "0.controller"))
 	w.Zk(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
 	healthy(t, w, r, anybody)

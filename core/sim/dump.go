@@ -20,7 +20,7 @@ type walker interface {
 // Dump sets every leaf of the world document from the state itself. After each step it equals the
 // document that the diffs have built (a test holds it to that), so that no change can go unsaid.
 // Leaves under view/ are the projector's.
-func (w *World) Dump(d env.Dump) {
+func (w *Simulation) Dump(d env.Dump) {
 	w.dumpStore(d)
 	for _, key := range kafka.SortedKeys(w.wires) {
 		x := w.wires[key]
@@ -80,7 +80,7 @@ func (m *machine) dump(d env.Dump) {
 	m.disk.Dump(m.ID, d)
 }
 
-func (w *World) dumpStore(d env.Dump) {
+func (w *Simulation) dumpStore(d env.Dump) {
 	if tree, ok := w.cfg.Store.(walker); ok {
 		tree.Walk(func(path string, data []byte, stat zk.Stat) {
 			if ownNode(path) {
@@ -112,7 +112,7 @@ func (w *World) dumpStore(d env.Dump) {
 
 // Record begins a trace here: the document of the world as it stands is its start. What happened
 // before is set-up and has no steps.
-func (w *World) Record(r *trace.Recorder) {
+func (w *Simulation) Record(r *trace.Recorder) {
 	var start []env.Change
 	w.Dump(setter(func(after any, path ...string) { start = append(start, env.Change{Path: path, After: after}) }))
 	r.Begin(start...)
@@ -128,7 +128,7 @@ type setter func(after any, path ...string)
 func (f setter) Set(after any, path ...string) { f(after, path...) }
 
 // Summary is one line on the world for error messages: time, pending choices, threads.
-func (w *World) Summary() string {
+func (w *Simulation) Summary() string {
 	return "t=" + strconv.FormatInt(w.now, 10) + " ms, " + strconv.Itoa(len(w.agenda)) +
 		" choices, " + strconv.Itoa(w.threads) + " threads"
 }

@@ -19,7 +19,7 @@ import (
 )
 
 // contenders starts three brokers but for their controller threads, and then lets these go.
-func contenders(t *testing.T, w *sim.World) {
+func contenders(t *testing.T, w *sim.Simulation) {
 	t.Helper()
 	for id := range kafka.BrokerID(3) {
 		require.NoError(t, w.Hold(id.String()))
@@ -28,7 +28,7 @@ func contenders(t *testing.T, w *sim.World) {
 		require.NoError(t, w.StartBroker(id))
 		require.NoError(t, w.RunToIdle(20_000, nil))
 	}
-	require.Equal(t, kafka.NoBroker, w.ControllerInOffice())
+	require.Equal(t, kafka.NoBroker, w.ActiveController())
 	for id := range kafka.BrokerID(3) {
 		require.NoError(t, w.Release(id.String()))
 	}
@@ -36,12 +36,12 @@ func contenders(t *testing.T, w *sim.World) {
 
 // race is a world whose three contenders all watch a missing /controller and have asked nothing
 // else yet.
-func race(t *testing.T, r *trace.Recorder) (*sim.World, *zkmem.Store) {
+func race(t *testing.T, r *trace.Recorder) (*sim.Simulation, *zkmem.Store) {
 	store := zkmem.New(zkmem.Options{})
 	w := sim.New(sim.Config{Setup: c3(nil), Seed: 1, Store: store})
 	contenders(t, w)
 	asks := func() (n int) {
-		for _, c := range w.Choices() {
+		for _, c := range w.PendingActions() {
 			if _, _, op, ok := c.Zk(); ok && op.Kind == zk.Get && op.Path == "/controller" {
 				n++
 			}
@@ -58,7 +58,7 @@ func race(t *testing.T, r *trace.Recorder) (*sim.World, *zkmem.Store) {
 }
 
 // decided reports whether a process knows who is controller; until then its election is under way.
-func decided(w *sim.World, process string) bool {
+func decided(w *sim.Simulation, process string) bool {
 	id, err := strconv.Atoi(process)
 	return err == nil && w.Server(kafka.BrokerID(id)).Controller().ActiveControllerID() != kafka.NoBroker
 }
@@ -71,7 +71,7 @@ func TestElectionInEveryOrder(t *testing.T) {
 		t.Skip("skipped 1: -short leaves out 6,396 executions; TestElectionInRandomOrders stays")
 	}
 	x := &explorer{t: t, seen: map[uint64]bool{}, over: decided}
-	x.begin = func() (*sim.World, *zkmem.Store) { return race(t, nil) }
+	x.begin = func() (*sim.Simulation, *zkmem.Store) { return race(t, nil) }
 	x.explore(nil)
 	t.Logf("%d executions, %d states, %d kinds of order", x.runs, len(x.seen), len(x.ends))
 	winners := map[kafka.BrokerID]int{}
@@ -95,10 +95,12 @@ func TestElectionInEveryOrder(t *testing.T) {
 
 // oneWinner holds a finished election to what must be true of it, and says how many multis were
 // refused.
-func oneWinner(t *testing.T, w *sim.World, r *trace.Recorder, order []string) (winner kafka.BrokerID, refused int) {
+func oneWinner(
+	t *testing.T, w *sim.Simulation, r *trace.Recorder, order []string,
+) (winner kafka.BrokerID, refused int) {
 	t.Helper()
 	about := fmt.Sprint(order)
-	winner = w.ControllerInOffice()
+	winner = w.ActiveController()
 	won := 0
 	heard := map[string]int{}
 	for _, s := range r.Steps() {
@@ -108,7 +110,7 @@ func oneWinner(t *testing.T, w *sim.World, r *trace.Recorder, order []string) (w
 		case s.Msg == "zk.multi" && s.Entity == "/controller_epoch" && s.Kind == env.ZkError:
 			refused++
 			for _, d := range s.Diff { // a refused transaction has a zxid all the same
-				require.Equal(t, env.P("zxid"), d.Path, "a refused multi changed something; order %s", about)
+				require.Equal(t, env.NewPath("zxid"), d.Path, "a refused multi changed something; order %s", about)
 			}
 		case s.Kind == env.WatchFire && s.Entity == "/controller":
 			require.Equal(t, "NodeCreated", s.Arg("event"), about)
@@ -138,7 +140,7 @@ func TestWinnerWhoseReplyIsLost(t *testing.T) {
 	require.NoError(t, w.LoseReply(0, "/controller"))
 	require.NoError(t, w.Release("0"))
 	require.NoError(t, w.RunToIdle(20_000, nil))
-	require.Equal(t, kafka.BrokerID(0), w.ControllerInOffice())
+	require.Equal(t, kafka.BrokerID(0), w.ActiveController())
 	require.Equal(t, int32(1), w.Server(0).Controller().Epoch())
 	require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
 	require.Equal(t, []string{"zk.multi OK", "world.reply-lost", "zk.session.cut", "zk.session.heal",
@@ -173,7 +175,9 @@ func TestElectionInRandomOrders(t *testing.T) {
 		contenders(t, w)
 		w.Record(r)
 		for range 120 {
-			choices := slices.DeleteFunc(w.Choices(), func(c *sim.Choice) bool { return c.Kind == sim.TimerFire })
+			choices := slices.DeleteFunc(w.PendingActions(), func(c *sim.Action) bool {
+				return c.Kind == sim.TimerFire
+			})
 			if len(choices) == 0 {
 				break
 			}
@@ -184,7 +188,7 @@ func TestElectionInRandomOrders(t *testing.T) {
 		require.Len(t, told(r, "elect.won"), 1)
 		require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
 		for id := range kafka.BrokerID(3) {
-			require.Equal(t, w.ControllerInOffice(), w.Server(id).Controller().ActiveControllerID())
+			require.Equal(t, w.ActiveController(), w.Server(id).Controller().ActiveControllerID())
 		}
 		require.Empty(t, sim.CheckSettled(r.Doc()))
 		require.NoError(t, w.Close())

@@ -23,7 +23,7 @@ const (
 )
 
 // follower finds a server that can lag.
-func (w *World) follower(server int) (zk.Ensemble, error) {
+func (w *Simulation) follower(server int) (zk.Ensemble, error) {
 	e, ok := w.cfg.Store.(zk.Ensemble)
 	switch {
 	case !ok:
@@ -36,7 +36,7 @@ func (w *World) follower(server int) (zk.Ensemble, error) {
 
 // LagServer has a follower of the ensemble fall behind: the clients that are connected to it read
 // old data.
-func (w *World) LagServer(server int) error {
+func (w *Simulation) LagServer(server int) error {
 	e, err := w.follower(server)
 	if err != nil {
 		return err
@@ -48,7 +48,7 @@ func (w *World) LagServer(server int) error {
 }
 
 // CatchUpServer lets a follower catch up; watch events that it was late with are sent now.
-func (w *World) CatchUpServer(server int) error {
+func (w *Simulation) CatchUpServer(server int) error {
 	e, err := w.follower(server)
 	if err != nil {
 		return err
@@ -61,14 +61,14 @@ func (w *World) CatchUpServer(server int) error {
 	return nil
 }
 
-func serverNote(msg string, server int, changes ...env.Change) env.Note {
-	return env.Note{Kind: env.Fault, Entity: "ZooKeeper server " + strconv.Itoa(server), Msg: msg,
-		Args: []env.Arg{env.A("server", env.Int(int32(server)))}, Changes: changes}
+func serverNote(msg string, server int, changes ...env.Change) env.TraceEvent {
+	return env.TraceEvent{Kind: env.Fault, Entity: "ZooKeeper server " + strconv.Itoa(server), Msg: msg,
+		Args: []env.Field{env.Arg("server", env.Int(int32(server)))}, Changes: changes}
 }
 
 // MoveClient has the client of a process lose its connection and connect to another server, with
 // the same session. A server that is behind what the client has seen refuses it.
-func (w *World) MoveClient(client string, server int) error {
+func (w *Simulation) MoveClient(client string, server int) error {
 	if server != 0 {
 		if _, err := w.follower(server); err != nil {
 			return err
@@ -90,7 +90,7 @@ func (w *World) MoveClient(client string, server int) error {
 			"it catch up first", server, client)
 	}
 	n := serverNote("admin.zk.move", server, s.serverLeaf())
-	n.Args = append(n.Args, env.A("client", client), env.A("from", env.Int(int32(before))))
+	n.Args = append(n.Args, env.Arg("client", client), env.Arg("from", env.Int(int32(before))))
 	w.outside(n, func() {
 		s.cutOff("zk.session.cut")
 		s.comeBack(s.heal)
@@ -100,7 +100,7 @@ func (w *World) MoveClient(client string, server int) error {
 
 // serverLeaf is the follower that a session is connected to; the leader is not said.
 func (s *session) serverLeaf() env.Change {
-	path := env.P("session", s.tag(), "server")
+	path := env.NewPath("session", s.tag(), "server")
 	if e, ok := s.w.cfg.Store.(zk.Ensemble); ok && e.Server(s.id) != 0 {
 		return env.Set(env.Int(int32(e.Server(s.id))), path...)
 	}
@@ -109,12 +109,12 @@ func (s *session) serverLeaf() env.Change {
 
 // LoseQuorum takes the majority of ZooKeeper's servers away: those that are left answer nobody,
 // every connection breaks, and no session expires, since only a leader expires sessions.
-func (w *World) LoseQuorum() error {
+func (w *Simulation) LoseQuorum() error {
 	if w.noQuorum {
 		return errors.New("the quorum is lost already")
 	}
 	w.noQuorum = true
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:    env.Fault,
 		Entity:  "ZooKeeper",
 		Msg:     "admin.quorum.lost",
@@ -138,19 +138,26 @@ func (s *session) keep() {
 	}
 	s.stopExpiry()
 	if s.w.tracing() {
-		s.w.note(env.Note{Kind: env.SessionCut, Lane: "zk", Entity: "session " + s.proc.name, Msg: "zk.session.kept",
-			Args: []env.Arg{s.proc.client}, Changes: s.doc(), IDs: env.IDs{Session: s.tag()}})
+		s.w.note(env.TraceEvent{
+			Kind:    env.SessionCut,
+			Thread:  "zk",
+			Entity:  "session " + s.proc.name,
+			Msg:     "zk.session.kept",
+			Args:    []env.Field{s.proc.client},
+			Changes: s.doc(),
+			IDs:     env.IDs{Session: s.tag()},
+		})
 	}
 }
 
 // RegainQuorum brings the majority back. The new leader begins an epoch, which shows in its zxids,
 // and gives every session its whole timeout; clients that run come back with the sessions they had.
-func (w *World) RegainQuorum() error {
+func (w *Simulation) RegainQuorum() error {
 	if !w.noQuorum {
 		return errors.New("the quorum is not lost")
 	}
 	w.noQuorum = false
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:    env.Release,
 		Entity:  "ZooKeeper",
 		Msg:     "admin.quorum.back",
@@ -186,12 +193,12 @@ func (s *session) comeBack(what func()) {
 	if s.proc.dead {
 		return
 	}
-	s.out.put(&Choice{Kind: StateToClient, What: "reconnect", Due: reconnect, returns: s, run: what})
+	s.out.put(&Action{Kind: StateToClient, What: "reconnect", Due: reconnect, returns: s, run: what})
 	heap.Init(&s.w.agenda)
 }
 
 // dumpEnsemble shows what is wrong with the ensemble.
-func (w *World) dumpEnsemble(d env.Dump) {
+func (w *Simulation) dumpEnsemble(d env.Dump) {
 	for _, server := range kafka.SortedKeys(w.lagging) {
 		d.Set(true, "hold", lagWord+strconv.Itoa(server))
 	}

@@ -21,8 +21,8 @@ import (
 // same future, so only one of them is followed further.
 type explorer struct {
 	t     *testing.T
-	begin func() (*sim.World, *zkmem.Store)       // the world where orders begin to differ
-	over  func(w *sim.World, process string) bool // what this process still does is of no interest
+	begin func() (*sim.Simulation, *zkmem.Store)       // the world where orders begin to differ
+	over  func(w *sim.Simulation, process string) bool // what this process still does is of no interest
 	seen  map[uint64]bool
 	ends  [][]string // the orders, one of each kind
 	runs  int
@@ -52,8 +52,8 @@ func (x *explorer) explore(path []string) {
 }
 
 // take delivers a choice and remembers who saw what.
-func (x *explorer) take(w *sim.World, id string, told map[string][]string) {
-	for _, c := range w.Choices() {
+func (x *explorer) take(w *sim.Simulation, id string, told map[string][]string) {
+	for _, c := range w.PendingActions() {
 		if c.ID() == id {
 			who, _, _ := strings.Cut(id, "#")
 			told[who] = append(told[who], c.What)
@@ -68,18 +68,18 @@ func (x *explorer) take(w *sim.World, id string, told map[string][]string) {
 // left for later. What reaches a client changes nothing but its own process, so it comes before
 // everything else but what that process could do instead: every order with it later has an equal
 // one with it now.
-func (x *explorer) open(w *sim.World) []string {
+func (x *explorer) open(w *sim.Simulation) []string {
 	byProcess := map[string][]string{}
 	var all []string
 	first := ""
-	for _, c := range w.Choices() {
+	for _, c := range w.PendingActions() {
 		who, _, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(c.ID(), "client."), "zk."), ".")
 		who, _, _ = strings.Cut(who, "#")
 		if x.over(w, who) {
 			continue
 		}
 		switch c.Kind {
-		case sim.AnswerToClient, sim.WatchToClient, sim.StateToClient:
+		case sim.ResponseToClient, sim.WatchToClient, sim.StateToClient:
 			if first == "" {
 				first = who
 			}
@@ -99,12 +99,12 @@ func (x *explorer) open(w *sim.World) []string {
 }
 
 // isNew reports whether this state is met for the first time.
-func (x *explorer) isNew(w *sim.World, store *zkmem.Store, told map[string][]string) bool {
+func (x *explorer) isNew(w *sim.Simulation, store *zkmem.Store, told map[string][]string) bool {
 	h := fnv.New64a()
 	for _, who := range kafka.SortedKeys(told) {
 		fmt.Fprintln(h, who, told[who])
 	}
-	for _, c := range w.Choices() {
+	for _, c := range w.PendingActions() {
 		fmt.Fprintln(h, c.ID(), c.What)
 	}
 	store.Walk(func(path string, data []byte, stat zk.Stat) {

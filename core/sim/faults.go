@@ -11,7 +11,7 @@ import (
 // Operations on a broker's replicas and disk.
 
 // Lag holds the fetching of a follower back, or lets it catch up.
-func (w *World) Lag(id kafka.BrokerID, tp kafka.TopicPartition, on bool) error {
+func (w *Simulation) Lag(id kafka.BrokerID, tp kafka.TopicPartition, on bool) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
 		return err
@@ -24,14 +24,14 @@ func (w *World) Lag(id kafka.BrokerID, tp kafka.TopicPartition, on bool) error {
 		key = "admin.lag"
 	}
 	n := brokerNote(env.Fault, key, id)
-	n.Args = append(n.Args, env.A("partition", tp.String()))
+	n.Args = append(n.Args, env.Arg("partition", tp.String()))
 	w.inProcess(m, n, func() { m.server.Broker().Lag(tp, on) })
 	return nil
 }
 
 // BlockLog lays a plain file where log directory dir of broker id would get the log named name, or
 // takes it away.
-func (w *World) BlockLog(id kafka.BrokerID, dir int, name string, on bool) error {
+func (w *Simulation) BlockLog(id kafka.BrokerID, dir int, name string, on bool) error {
 	m, err := w.dirOf(id, dir)
 	if err != nil {
 		return err
@@ -41,13 +41,13 @@ func (w *World) BlockLog(id kafka.BrokerID, dir int, name string, on bool) error
 		key = "admin.logdir.block"
 	}
 	n := brokerNote(env.Fault, key, id)
-	n.Args = append(n.Args, env.A("dir", env.Int(dir)), env.A("name", name))
+	n.Args = append(n.Args, env.Arg("dir", env.Int(dir)), env.Arg("name", name))
 	w.outside(n, func() { m.disk.Block(dir, name, on) })
 	return nil
 }
 
 // FailLogDir makes log directory dir of a running broker fail.
-func (w *World) FailLogDir(id kafka.BrokerID, dir int) error {
+func (w *Simulation) FailLogDir(id kafka.BrokerID, dir int) error {
 	m, err := w.dirOf(id, dir)
 	if err == nil {
 		m, err = w.runningBroker(id)
@@ -59,12 +59,12 @@ func (w *World) FailLogDir(id kafka.BrokerID, dir int) error {
 		return fmt.Errorf("log directory %d of broker %d has failed already", dir, id)
 	}
 	n := brokerNote(env.Fault, "admin.logdir.fail", id)
-	n.Args = append(n.Args, env.A("dir", env.Int(dir)))
+	n.Args = append(n.Args, env.Arg("dir", env.Int(dir)))
 	w.inProcess(m, n, func() { m.server.Broker().FailLogDir(dir) })
 	return nil
 }
 
-func (w *World) dirOf(id kafka.BrokerID, dir int) (*machine, error) {
+func (w *Simulation) dirOf(id kafka.BrokerID, dir int) (*machine, error) {
 	m, err := w.machineOf(id)
 	if err == nil && (dir < 0 || dir >= len(m.disk.Dirs)) {
 		err = fmt.Errorf("broker %d has no log directory %d; they are 0 to %d", id, dir, len(m.disk.Dirs)-1)
@@ -74,13 +74,13 @@ func (w *World) dirOf(id kafka.BrokerID, dir int) (*machine, error) {
 
 // inProcess is outside for what happens inside a broker's process: its notes are on the process's
 // lane.
-func (w *World) inProcess(m *machine, n env.Note, f func()) {
+func (w *Simulation) inProcess(m *machine, n env.TraceEvent, f func()) {
 	w.outside(n, func() { w.on(w.at.fork(m.proc.name), f) })
 }
 
 // PartitionCount is how many partitions a topic has in the metadata of a running broker, the lowest
 // id first.
-func (w *World) PartitionCount(topic string) int {
+func (w *Simulation) PartitionCount(topic string) int {
 	n := 0
 	if b := w.anyBroker(); b != nil {
 		for _, tp := range b.CachedPartitions() {
@@ -94,7 +94,7 @@ func (w *World) PartitionCount(topic string) int {
 
 // Leader is who leads a partition by the metadata of a running broker, kafka.NoBroker when nobody
 // does.
-func (w *World) Leader(tp kafka.TopicPartition) kafka.BrokerID {
+func (w *Simulation) Leader(tp kafka.TopicPartition) kafka.BrokerID {
 	if b := w.anyBroker(); b != nil {
 		if p, known := b.CachedPartition(tp); known && p.Leader >= 0 {
 			return p.Leader
@@ -103,7 +103,7 @@ func (w *World) Leader(tp kafka.TopicPartition) kafka.BrokerID {
 	return kafka.NoBroker
 }
 
-func (w *World) anyBroker() *broker.Broker {
+func (w *Simulation) anyBroker() *broker.Broker {
 	for _, id := range kafka.SortedKeys(w.brokers) {
 		if m := w.brokers[id]; m.server != nil && !m.proc.paused {
 			return m.server.Broker()
@@ -115,7 +115,7 @@ func (w *World) anyBroker() *broker.Broker {
 // NthRegistration is the broker epoch of the nth registration that broker id has made in this
 // world, from 1 on. 0 is no registration: the unknown epoch -1, as the recorder of real clusters
 // takes it.
-func (w *World) NthRegistration(id kafka.BrokerID, n int) (int64, error) {
+func (w *Simulation) NthRegistration(id kafka.BrokerID, n int) (int64, error) {
 	m, err := w.machineOf(id)
 	if err != nil {
 		return 0, err

@@ -18,7 +18,7 @@ type asked struct {
 
 // Zk is what a pending choice asks of ZooKeeper: client is the process that asks. ok is false for
 // every choice that is not a request of an open session.
-func (c *Choice) Zk() (client string, id zk.SessionID, op zk.Op, ok bool) {
+func (c *Action) Zk() (client string, id zk.SessionID, op zk.Op, ok bool) {
 	if c.asked == nil {
 		return "", 0, zk.Op{}, false
 	}
@@ -26,7 +26,7 @@ func (c *Choice) Zk() (client string, id zk.SessionID, op zk.Op, ok bool) {
 }
 
 // Reconnects is the client that comes back on a new connection, "" for every other choice.
-func (c *Choice) Reconnects() string {
+func (c *Action) Reconnects() string {
 	if c.returns == nil {
 		return ""
 	}
@@ -35,14 +35,14 @@ func (c *Choice) Reconnects() string {
 
 // Take makes a pending choice happen now, whatever the default policy would do. It must come from
 // Choices, and nothing may have been taken since.
-func (w *World) Take(c *Choice) {
+func (w *Simulation) Take(c *Action) {
 	if w.failed == nil && !c.gone {
 		w.take(c)
 	}
 }
 
 // Client names the process that session id belongs or belonged to, "" for an unknown session.
-func (w *World) Client(id zk.SessionID) string {
+func (w *Simulation) Client(id zk.SessionID) string {
 	for _, s := range w.opened {
 		if s.id == id {
 			return s.proc.name
@@ -53,7 +53,7 @@ func (w *World) Client(id zk.SessionID) string {
 
 // leftBehind is a session of a process of broker id that is no more, nil when the server holds
 // none.
-func (w *World) leftBehind(id kafka.BrokerID) *session {
+func (w *Simulation) leftBehind(id kafka.BrokerID) *session {
 	for _, s := range w.opened {
 		if s.proc.name == id.String() && s.proc.dead && (s.server == connected || s.server == cut) {
 			return s
@@ -64,26 +64,26 @@ func (w *World) leftBehind(id kafka.BrokerID) *session {
 
 // Message is a request between processes as it leaves, or its answer as it comes back.
 type Message struct {
-	From    string
-	To      kafka.BrokerID
-	ID      string
-	Request request.Request
-	Answer  request.Response // nil when the request leaves, and when it was lost
-	Lost    bool             // its connection broke before an answer came
+	From     string
+	To       kafka.BrokerID
+	ID       string
+	Request  request.Request
+	Response request.Response // nil when the request leaves, and when it was lost
+	Lost     bool             // its connection broke before an answer came
 }
 
 // Listen has f hear every message of the network from now on.
-func (w *World) Listen(f func(Message)) { w.listener = f }
+func (w *Simulation) Listen(f func(Message)) { w.listener = f }
 
-func (w *World) heard(x *wire, answer request.Response, lost bool) {
+func (w *Simulation) heard(x *wire, answer request.Response, lost bool) {
 	if w.listener != nil {
-		w.listener(Message{From: x.from.name, To: x.conn.To, ID: x.id, Request: x.req, Answer: answer, Lost: lost})
+		w.listener(Message{From: x.from.name, To: x.conn.To, ID: x.id, Request: x.req, Response: answer, Lost: lost})
 	}
 }
 
 // ProposeISR has the leader broker id send an AlterIsr that somebody else decided on: its followers
 // are not modelled.
-func (w *World) ProposeISR(id kafka.BrokerID, items []request.AlterIsrPartition) error {
+func (w *Simulation) ProposeISR(id kafka.BrokerID, items []request.AlterIsrPartition) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
 		return err
@@ -94,7 +94,7 @@ func (w *World) ProposeISR(id kafka.BrokerID, items []request.AlterIsrPartition)
 
 // AnnounceISRs has the broker id tell the controller of the ISRs that it has written to ZooKeeper
 // itself (below protocol 2.7-IV2), at a moment that somebody else decided on.
-func (w *World) AnnounceISRs(id kafka.BrokerID) error {
+func (w *Simulation) AnnounceISRs(id kafka.BrokerID) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
 		return err
@@ -105,13 +105,13 @@ func (w *World) AnnounceISRs(id kafka.BrokerID) error {
 
 // Produce appends n records to the log of a partition's leader, wherever it runs, as a producer
 // with acks=1 does.
-func (w *World) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
+func (w *Simulation) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
 	code := kafka.NOT_LEADER_OR_FOLLOWER
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: tp.String(),
 		Msg:    "admin.produce",
-		Args:   []env.Arg{env.A("partition", tp.String()), env.A("records", n)},
+		Args:   []env.Field{env.Arg("partition", tp.String()), env.Arg("records", n)},
 	}, func() {
 		for _, id := range kafka.SortedKeys(w.brokers) {
 			m := w.brokers[id]
@@ -126,4 +126,4 @@ func (w *World) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
 
 // LateThreads has a thread go on by a choice of its own when ZooKeeper has answered it, as the
 // scheduler of a real machine may let another thread of the process act first.
-func (w *World) LateThreads(on bool) { w.late = on }
+func (w *Simulation) LateThreads(on bool) { w.late = on }

@@ -17,13 +17,13 @@ var brokerThreads = []string{"acl", "api", "config", "controller", "extended-acl
 
 // CanHold says why something cannot be held, nil if it can: a thread, a connection or a choice may
 // come to exist later, so that only its name is looked at.
-func (w *World) CanHold(what string) error {
+func (w *Simulation) CanHold(what string) error {
 	_, err := w.holdName(what)
 	return err
 }
 
 // holdName spells out what hold takes: a bare broker means its controller thread.
-func (w *World) holdName(what string) (string, error) {
+func (w *Simulation) holdName(what string) (string, error) {
 	lane, number, single := strings.Cut(what, "#")
 	if n, err := strconv.Atoi(number); single && (err != nil || n < 1) {
 		return "", fmt.Errorf("%q cannot be held: the number of a choice is 1 or more", what)
@@ -61,7 +61,7 @@ func (w *World) holdName(what string) (string, error) {
 
 // connection refuses what is no way from a process to a broker: 0>2, 0>2/2 for the second one made,
 // 0>2.fetch.
-func (w *World) connection(what, way string) error {
+func (w *Simulation) connection(what, way string) error {
 	from, to, ok := strings.Cut(way, ">")
 	if !ok {
 		return fmt.Errorf("%q cannot be held: a connection has a sender and a recipient, such as net.0>2", what)
@@ -75,7 +75,7 @@ func (w *World) connection(what, way string) error {
 }
 
 // processNamed refuses what is neither a broker nor the operator's tools.
-func (w *World) processNamed(what, name string) error {
+func (w *Simulation) processNamed(what, name string) error {
 	if name == "admin" {
 		return nil
 	}

@@ -48,7 +48,7 @@ func NewChecker() *Checker { return &Checker{map[string]readTopic{}} }
 
 // Check names the invariants that a step broke; it looks only at what the step changed. It fits
 // trace.Recorder.Check.
-func (c *Checker) Check(step *trace.Step, doc *trace.Document) []string {
+func (c *Checker) Check(step *trace.Event, doc *trace.Document) []string {
 	var broken []string
 	for _, d := range step.Diff {
 		switch {

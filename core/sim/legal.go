@@ -10,7 +10,7 @@ import (
 // itself would give.
 
 // CanStart is about StartBroker.
-func (w *World) CanStart(id kafka.BrokerID) error {
+func (w *Simulation) CanStart(id kafka.BrokerID) error {
 	m, err := w.machineOf(id)
 	if err == nil && m.server != nil {
 		err = fmt.Errorf("broker %d is running already; stop or kill it first", id)
@@ -19,13 +19,13 @@ func (w *World) CanStart(id kafka.BrokerID) error {
 }
 
 // CanEnd is about StopBroker, KillBroker and CrashBroker.
-func (w *World) CanEnd(id kafka.BrokerID) error {
+func (w *Simulation) CanEnd(id kafka.BrokerID) error {
 	_, err := w.runningBroker(id)
 	return err
 }
 
 // CanPause is about PauseBroker.
-func (w *World) CanPause(id kafka.BrokerID) error {
+func (w *Simulation) CanPause(id kafka.BrokerID) error {
 	m, err := w.runningBroker(id)
 	if err == nil && m.proc.paused {
 		err = fmt.Errorf("broker %d is paused already", id)
@@ -34,7 +34,7 @@ func (w *World) CanPause(id kafka.BrokerID) error {
 }
 
 // CanResume is about ResumeBroker.
-func (w *World) CanResume(id kafka.BrokerID) error {
+func (w *Simulation) CanResume(id kafka.BrokerID) error {
 	m, err := w.runningBroker(id)
 	if err == nil && !m.proc.paused {
 		err = fmt.Errorf("broker %d is not paused", id)
@@ -43,7 +43,7 @@ func (w *World) CanResume(id kafka.BrokerID) error {
 }
 
 // CanRelease is about Release; what is spelled out: "0.controller".
-func (w *World) CanRelease(what string) error {
+func (w *Simulation) CanRelease(what string) error {
 	if w.held[what] {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (w *World) CanRelease(what string) error {
 
 // HasSession reports whether the process of broker id has a session that ExpireSession, CutSession
 // and HealSession can work on, and whether its connection is cut.
-func (w *World) HasSession(id kafka.BrokerID) (has, isCut bool) {
+func (w *Simulation) HasSession(id kafka.BrokerID) (has, isCut bool) {
 	s, err := w.sessionOfBroker(id)
 	if err != nil {
 		return false, false
@@ -61,16 +61,16 @@ func (w *World) HasSession(id kafka.BrokerID) (has, isCut bool) {
 }
 
 // Brokers lists the machines of the cluster.
-func (w *World) Brokers() []kafka.BrokerID { return kafka.SortedKeys(w.brokers) }
+func (w *Simulation) Brokers() []kafka.BrokerID { return kafka.SortedKeys(w.brokers) }
 
 // GuardOn reports whether a protection of 2.8.2 is in force.
-func (w *World) GuardOn(name string) bool {
+func (w *Simulation) GuardOn(name string) bool {
 	on, set := w.guards[name]
 	return on || !set
 }
 
 // Held lists what is held, spelled out as Release takes it.
-func (w *World) Held() []string { return kafka.SortedKeys(w.held) }
+func (w *Simulation) Held() []string { return kafka.SortedKeys(w.held) }
 
 // Duplicable reports whether DuplicateChoice can work on the choice.
-func (c *Choice) Duplicable() bool { return c.wire != nil }
+func (c *Action) Duplicable() bool { return c.wire != nil }

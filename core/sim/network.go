@@ -21,11 +21,11 @@ type connKey struct {
 
 // wire is one request under way between processes.
 type wire struct {
-	w        *World
+	w        *Simulation
 	id       string
-	lane     string    // the key of its lane in the document: "0>2"
-	what     string    // it in short: "AlterIsr r7"
-	args     []env.Arg // what about says, once somebody asked
+	lane     string      // the key of its lane in the document: "0>2"
+	what     string      // it in short: "AlterIsr r7"
+	args     []env.Field // what about says, once somebody asked
 	from     *process
 	conn     request.Conn
 	req      request.Request
@@ -34,7 +34,7 @@ type wire struct {
 	answered bool
 	done     func(request.Response, error)
 	over     *connection
-	ready    *Choice // its answer, while that of a request before it is still to come
+	ready    *Action // its answer, while that of a request before it is still to come
 }
 
 // connection is one connection of the network: requests travel in a pipe, and their answers come in
@@ -49,7 +49,7 @@ type connection struct {
 
 // answer offers an answer, or keeps it until those of all requests before it have reached the
 // sender.
-func (c *connection) answer(x *wire, a *Choice) {
+func (c *connection) answer(x *wire, a *Action) {
 	c.w.seq++
 	a.seq = c.w.seq
 	if i := slices.Index(c.open, x); i > 0 {
@@ -107,16 +107,16 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 		}
 		lane := w.at.lane
 		w.at.lane = x.lane
-		w.notes.Note(env.ReqSend, x.what, byEpochs(r, "net.send", "net.send.control"), env.IDs{}, nil, x.about())
+		w.notes.Emit(env.RequestSend, x.what, byEpochs(r, "net.send", "net.send.control"), env.IDs{}, nil, x.about())
 		w.at.lane = lane
 	}
-	choice := p.put(&Choice{Kind: ControlRequest, What: x.what, wire: x, run: x.arrive})
+	choice := p.put(&Action{Kind: ControlRequest, What: x.what, wire: x, run: x.arrive})
 	choice.dropped = func() { x.lost("net.drop") }
 }
 
 // connName names a connection for hold: "net.0>2" is the controller's first to broker 2,
 // "net.0>2/2" the one after it was made anew, "net.0>2.fetch" another purpose.
-func (w *World) connName(x *wire) string {
+func (w *Simulation) connName(x *wire) string {
 	name := "net." + x.lane
 	if x.conn.Purpose != "control" {
 		name += "." + x.conn.Purpose
@@ -141,15 +141,15 @@ func (n network) Drop(c request.Conn) {
 
 // about is what notes say of a request: its kind, its recipient, and the two numbers that a control
 // request is fenced by.
-func (x *wire) about() []env.Arg {
+func (x *wire) about() []env.Field {
 	if x.args != nil {
 		return x.args
 	}
-	x.args = append(make([]env.Arg, 0, 4), env.A("kind", x.req.Kind()), env.A("to", env.Int(x.conn.To)))
+	x.args = append(make([]env.Field, 0, 4), env.Arg("kind", x.req.Kind()), env.Arg("to", env.Int(x.conn.To)))
 	if c, ok := x.req.(request.ControlRequest); ok {
 		h := c.Header()
-		x.args = append(x.args, env.A("controllerEpoch", env.Int(h.ControllerEpoch)),
-			env.A("brokerEpoch", env.Zxid(h.BrokerEpoch)))
+		x.args = append(x.args, env.Arg("controllerEpoch", env.Int(h.ControllerEpoch)),
+			env.Arg("brokerEpoch", env.Zxid(h.BrokerEpoch)))
 	}
 	return x.args
 }
@@ -176,7 +176,7 @@ func (x *wire) arrive() {
 	to.pending = append(to.pending, x)
 	if w.tracing() {
 		w.notes.Set(x.state, "lane", x.lane, x.id, "state")
-		w.notes.Note(env.ReqDeliver, x.what, byEpochs(x.req, "net.deliver", "net.deliver.control"),
+		w.notes.Emit(env.RequestDeliver, x.what, byEpochs(x.req, "net.deliver", "net.deliver.control"),
 			env.IDs{}, nil, x.about())
 	}
 	w.at.lane = to.name
@@ -204,8 +204,8 @@ func (x *wire) lose() {
 // lost is a request that nobody received.
 func (x *wire) lost(msg string) {
 	x.answered = true
-	x.w.note(env.Note{Kind: env.ReqDrop, Lane: x.lane, Entity: x.what, Msg: msg,
-		Args: []env.Arg{env.A("kind", x.req.Kind()), env.A("to", env.Int(x.conn.To))}})
+	x.w.note(env.TraceEvent{Kind: env.RequestDrop, Thread: x.lane, Entity: x.what, Msg: msg,
+		Args: []env.Field{env.Arg("kind", x.req.Kind()), env.Arg("to", env.Int(x.conn.To))}})
 	x.back(nil, ErrConnection)
 }
 
@@ -213,8 +213,8 @@ func (x *wire) lost(msg string) {
 // once, whatever else is under way.
 func (x *wire) back(r request.Response, err error) {
 	w := x.w
-	c := &Choice{
-		Kind:   ControlAnswer,
+	c := &Action{
+		Kind:   ControlResponse,
 		What:   x.what,
 		Due:    w.now + netBack,
 		name:   "answer." + x.lane,
@@ -229,9 +229,9 @@ func (x *wire) back(r request.Response, err error) {
 		w.at.lane = x.lane
 		if w.tracing() {
 			w.notes.Unset("lane", x.lane, x.id)
-			w.notes.Note(env.Resp, x.what, "net.response", env.IDs{}, nil,
-				[]env.Arg{env.A("kind", x.req.Kind()), env.A("from", env.Int(x.conn.To)),
-					env.A("error", outcome(r, err))})
+			w.notes.Emit(env.Response, x.what, "net.response", env.IDs{}, nil,
+				[]env.Field{env.Arg("kind", x.req.Kind()), env.Arg("from", env.Int(x.conn.To)),
+					env.Arg("error", outcome(r, err))})
 		}
 		w.at.lane = x.from.name
 		if x.done != nil && !x.from.dead {

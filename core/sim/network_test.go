@@ -19,7 +19,7 @@ func (s *shelf) Receive(_ string, _ request.Request, reply func(request.Response
 // twoUnderWay is a world in which process 0 has sent broker 1 two requests on one connection of a
 // purpose, both received; heard are those whose outcome process 0 knows, in the order in which it
 // heard.
-func twoUnderWay(t *testing.T, purpose string) (w *World, n network, at *shelf, heard *[]string) {
+func twoUnderWay(t *testing.T, purpose string) (w *Simulation, n network, at *shelf, heard *[]string) {
 	t.Helper()
 	w = New(Config{Store: zkmem.New(zkmem.Options{})})
 	at, heard = &shelf{}, &[]string{}
@@ -41,9 +41,9 @@ func twoUnderWay(t *testing.T, purpose string) (w *World, n network, at *shelf, 
 func TestAnswersOfAConnectionComeInOrder(t *testing.T) {
 	w, _, at, heard := twoUnderWay(t, "control")
 	at.replies[1](request.MetadataResponse{})
-	require.Empty(t, w.Choices(), "the second answer waits for the first")
+	require.Empty(t, w.PendingActions(), "the second answer waits for the first")
 	at.replies[0](request.MetadataResponse{})
-	require.Len(t, w.Choices(), 1, "and there is no choice between the two")
+	require.Len(t, w.PendingActions(), 1, "and there is no choice between the two")
 	require.NoError(t, w.RunToIdle(0, nil))
 	require.Equal(t, []string{"r1", "r2"}, *heard)
 	require.Empty(t, w.wires)
@@ -53,7 +53,7 @@ func TestAnswersOfManyClientsComeInAnyOrder(t *testing.T) {
 	w, _, at, heard := twoUnderWay(t, "api")
 	at.replies[1](request.MetadataResponse{})
 	at.replies[0](request.MetadataResponse{})
-	require.Len(t, w.Choices(), 2)
+	require.Len(t, w.PendingActions(), 2)
 	require.NoError(t, w.RunToIdle(0, nil))
 	require.Equal(t, []string{"r2", "r1"}, *heard)
 }
@@ -64,7 +64,7 @@ func TestABrokenConnectionIsHeardAtOnce(t *testing.T) {
 		require.ErrorIs(t, err, ErrConnection)
 		*heard = append(*heard, "r3 broken")
 	})
-	require.NoError(t, w.DropChoice(w.Choices()[0].ID()))
+	require.NoError(t, w.DropAction(w.PendingActions()[0].ID()))
 	require.NoError(t, w.RunToIdle(0, nil))
 	require.Equal(t, []string{"r3 broken"}, *heard)
 	at.replies[1](request.MetadataResponse{})

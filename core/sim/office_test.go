@@ -18,37 +18,37 @@ import (
 var plain = map[string]string{"controlled.shutdown.enable": "false"}
 
 // cluster is a watched world of three running brokers, 0 in office, and the topic orders.
-func cluster(t *testing.T, props map[string]string) (*sim.World, *trace.Recorder) {
+func cluster(t *testing.T, props map[string]string) (*sim.Simulation, *trace.Recorder) {
 	t.Helper()
 	w, r := watched(t, c3(props))
 	up(t, w, 0, 1, 2)
-	out := w.Ask(orders(), "orders")
+	out := w.SendToController(orders(), "orders")
 	rest(t, w)
 	require.Equal(t, "", out.Error)
 	return w, r
 }
 
 // running is cluster without the comparison of every step, for tests that make many.
-func running(t *testing.T, props map[string]string) (*sim.World, *trace.Recorder) {
+func running(t *testing.T, props map[string]string) (*sim.Simulation, *trace.Recorder) {
 	t.Helper()
 	r := trace.NewRecorder()
 	w := sim.New(sim.Config{Setup: c3(props), Seed: 1, Store: zkmem.New(zkmem.Options{}), Recorder: r})
 	up(t, w, 0, 1, 2)
-	w.Ask(orders(), "orders")
+	w.SendToController(orders(), "orders")
 	rest(t, w)
 	return w, r
 }
 
 // rest runs to idle.
-func rest(t *testing.T, w *sim.World) {
+func rest(t *testing.T, w *sim.Simulation) {
 	t.Helper()
 	require.NoError(t, w.RunToIdle(200_000, nil))
 }
 
 // until runs to the first step for which holds, which must come.
-func until(t *testing.T, w *sim.World, r *trace.Recorder, holds func(*trace.Step) bool) *trace.Step {
+func until(t *testing.T, w *sim.Simulation, r *trace.Recorder, holds func(*trace.Event) bool) *trace.Event {
 	t.Helper()
-	var found *trace.Step
+	var found *trace.Event
 	next := len(r.Steps())
 	require.NoError(t, w.RunToIdle(200_000, func() bool {
 		for ; next < len(r.Steps()) && found == nil; next++ {
@@ -63,8 +63,8 @@ func until(t *testing.T, w *sim.World, r *trace.Recorder, holds func(*trace.Step
 }
 
 // since are the steps from i on for which holds.
-func since(r *trace.Recorder, i int, holds func(*trace.Step) bool) []*trace.Step {
-	var out []*trace.Step
+func since(r *trace.Recorder, i int, holds func(*trace.Event) bool) []*trace.Event {
+	var out []*trace.Event
 	for _, s := range r.Steps()[i:] {
 		if holds(s) {
 			out = append(out, s)
@@ -74,8 +74,8 @@ func since(r *trace.Recorder, i int, holds func(*trace.Step) bool) []*trace.Step
 }
 
 // written are the writes of a client that changed the tree.
-func written(client string) func(*trace.Step) bool {
-	return func(s *trace.Step) bool {
+func written(client string) func(*trace.Event) bool {
+	return func(s *trace.Event) bool {
 		return s.Arg("client") == client && (s.Kind == env.ZkMulti || s.Kind == env.ZkSet ||
 			s.Kind == env.ZkCreate || s.Kind == env.ZkDelete)
 	}
@@ -83,12 +83,12 @@ func written(client string) func(*trace.Step) bool {
 
 // zombie is a world in which the controller sleeps in the middle of a broker-change event, with a
 // request to ZooKeeper under way that asleep chose, and another broker has taken office meanwhile.
-func zombie(t *testing.T, asleep func(zk.Op) bool) (*sim.World, *trace.Recorder) {
+func zombie(t *testing.T, asleep func(zk.Op) bool) (*sim.Simulation, *trace.Recorder) {
 	t.Helper()
 	w, r := cluster(t, plain)
 	require.NoError(t, w.KillBroker(2))
 	found := func() bool {
-		return slices.ContainsFunc(w.Choices(), func(c *sim.Choice) bool {
+		return slices.ContainsFunc(w.PendingActions(), func(c *sim.Action) bool {
 			client, _, op, ok := c.Zk()
 			return ok && client == "0" && asleep(op)
 		})
@@ -101,7 +101,7 @@ func zombie(t *testing.T, asleep func(zk.Op) bool) (*sim.World, *trace.Recorder)
 	rest(t, w)
 	require.True(t, gone.Done)
 	require.Equal(t, "", gone.Error)
-	require.Equal(t, kafka.BrokerID(1), w.ControllerInOffice())
+	require.Equal(t, kafka.BrokerID(1), w.ActiveController())
 	require.True(t, w.Server(0).Controller().IsActive(), "the old controller does not know yet")
 	require.Equal(t, int32(2), w.Server(1).Controller().Epoch())
 	require.Equal(t, moved, r.Doc().Get("zk", "/brokers/topics/orders/partitions/1/state", "data"))
@@ -133,11 +133,11 @@ func TestZombieController(t *testing.T) {
 			require.NoError(t, w.Release("zk.0"))
 			require.NoError(t, w.Release("0"))
 			rest(t, w)
-			fenced := since(r, before, func(s *trace.Step) bool {
+			fenced := since(r, before, func(s *trace.Event) bool {
 				return s.Kind == env.ZkError && s.Msg == "zk.multi" && s.Arg("client") == "0"
 			})
-			refused := since(r, before, func(s *trace.Step) bool {
-				return s.Kind == env.SmRefuse && s.Lane == "0.controller"
+			refused := since(r, before, func(s *trace.Event) bool {
+				return s.Kind == env.StateChangeFailed && s.Thread == "0.controller"
 			})
 			if name == "before it writes" {
 				require.Len(t, fenced, 1)
@@ -148,8 +148,8 @@ func TestZombieController(t *testing.T) {
 				require.Equal(t, "orders-1 was written by a newer controller with epoch 2; ours is 1",
 					refused[0].Arg("error"))
 			}
-			require.Len(t, since(r, before, func(s *trace.Step) bool {
-				return s.Msg == "resign.begin" && s.Lane == "0.controller"
+			require.Len(t, since(r, before, func(s *trace.Event) bool {
+				return s.Msg == "resign.begin" && s.Thread == "0.controller"
 			}), 1)
 			require.False(t, w.Server(0).Controller().IsActive())
 			require.Equal(t, kafka.BrokerID(1), w.Server(0).Controller().ActiveControllerID())
@@ -170,7 +170,7 @@ func TestBounce(t *testing.T) {
 	require.NoError(t, w.Hold("net.0>2"))
 	late := orders()
 	late.Topics[0].Name, late.Topics[0].Assignment = "late", [][]kafka.BrokerID{{2, 0}}
-	w.Ask(late, "late")
+	w.SendToController(late, "late")
 	rest(t, w)
 	bounce(t, w)
 	new := r.Doc().Get("zk", "/brokers/ids/2", "czxid")
@@ -179,7 +179,7 @@ func TestBounce(t *testing.T) {
 	require.NoError(t, w.Release("0"))
 	rest(t, w)
 
-	found := since(r, before, func(s *trace.Step) bool { return s.Msg == "brokers.changed" })
+	found := since(r, before, func(s *trace.Event) bool { return s.Msg == "brokers.changed" })
 	require.Len(t, found, 1)
 	require.Equal(t, []any{}, found[0].Arg("new"))
 	require.Equal(t, []any{}, found[0].Arg("dead"))
@@ -189,7 +189,7 @@ func TestBounce(t *testing.T) {
 		switch {
 		case s.Msg == "brokers.removeLive", s.Msg == "brokers.addLive":
 			order = append(order, s.Msg)
-		case s.Kind == env.SmMove && (s.Entity == "orders-1" || s.Entity == "orders-1·2"):
+		case s.Kind == env.StateChange && (s.Entity == "orders-1" || s.Entity == "orders-1·2"):
 			order = append(order, s.Entity+" "+s.Arg("to").(string))
 		}
 	}
@@ -197,20 +197,22 @@ func TestBounce(t *testing.T) {
 		"orders-1 OnlinePartition", "orders-1·2 OfflineReplica",
 		"brokers.addLive", "orders-1·2 OnlineReplica"}, order, "the failure pass, then the start-up pass")
 	require.Equal(t, "0", leaderIn(r, "orders", 1), "the failure pass moved it")
-	for _, s := range since(r, before, func(s *trace.Step) bool { return s.Kind == env.ReqSend && s.Lane == "0>2" }) {
+	for _, s := range since(r, before, func(s *trace.Event) bool {
+		return s.Kind == env.RequestSend && s.Thread == "0>2"
+	}) {
 		require.Equal(t, new, s.Arg("brokerEpoch"), s.Entity)
 	}
 
 	before = len(r.Steps())
 	require.NoError(t, w.Release("net.0>2"))
 	rest(t, w)
-	stale := since(r, before, func(s *trace.Step) bool { return s.Kind == env.ReqFenced })
+	stale := since(r, before, func(s *trace.Event) bool { return s.Kind == env.RequestFenced })
 	require.NotEmpty(t, stale)
 	for _, s := range stale {
 		require.Equal(t, "broker.fenced.brokerEpoch", s.Msg)
 	}
-	require.Equal(t, old, since(r, before, func(s *trace.Step) bool {
-		return s.Kind == env.ReqDeliver
+	require.Equal(t, old, since(r, before, func(s *trace.Event) bool {
+		return s.Kind == env.RequestDeliver
 	})[0].Arg("brokerEpoch"))
 	require.Empty(t, sim.CheckSettled(r.Doc()))
 }
@@ -224,7 +226,7 @@ func TestBounceWithoutBrokerEpoch(t *testing.T) {
 	before := len(r.Steps())
 	require.NoError(t, w.Release("0"))
 	rest(t, w)
-	require.Empty(t, since(r, before, func(s *trace.Step) bool {
+	require.Empty(t, since(r, before, func(s *trace.Event) bool {
 		return s.Msg == "brokers.removeLive" || s.Msg == "brokers.addLive"
 	}))
 	require.Equal(t, "2", leaderIn(r, "orders", 1))
@@ -232,7 +234,7 @@ func TestBounceWithoutBrokerEpoch(t *testing.T) {
 }
 
 // bounce stops and starts broker 2 while the controller thread of 0 is blocked.
-func bounce(t *testing.T, w *sim.World) {
+func bounce(t *testing.T, w *sim.Simulation) {
 	t.Helper()
 	require.NoError(t, w.Hold("0"))
 	require.NoError(t, w.StopBroker(2))

@@ -56,16 +56,17 @@ func TestOneRequestUnderWay(t *testing.T) {
 			return false
 		}))
 	}
-	w.Ask(request.CreateTopics{Topics: []request.NewTopic{{Name: "more", Assignment: w.Spread(6, 3)}}}, "more")
+	w.SendToController(request.CreateTopics{Topics: []request.NewTopic{{Name: "more", Assignment: w.Spread(6, 3)}}},
+		"more")
 	settle()
 	require.NoError(t, w.KillBroker(2))
 	settle()
 	require.NoError(t, w.StartBroker(2))
-	w.Ask(request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{
+	w.SendToController(request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{
 		{TopicPartition: kafka.TopicPartition{Topic: "more", Partition: 1}, Replicas: []kafka.BrokerID{2}}}}, "more-1")
 	settle()
 	require.NoError(t, w.StopBroker(0))
 	settle()
-	w.Ask(request.DeleteTopics{Topics: []string{"orders"}}, "orders")
+	w.SendToController(request.DeleteTopics{Topics: []string{"orders"}}, "orders")
 	settle()
 }

@@ -13,9 +13,9 @@ import (
 
 // outside notes an operation from outside and runs what it sets off. What the note says has changed
 // must have changed already.
-func (w *World) outside(n env.Note, f func()) {
-	if n.Lane == "" {
-		n.Lane = "admin"
+func (w *Simulation) outside(n env.TraceEvent, f func()) {
+	if n.Thread == "" {
+		n.Thread = "admin"
 	}
 	w.on(&cursor{lane: "admin"}, func() {
 		w.note(n)
@@ -25,7 +25,7 @@ func (w *World) outside(n env.Note, f func()) {
 }
 
 // machineOf finds a broker's machine, or says which there are.
-func (w *World) machineOf(id kafka.BrokerID) (*machine, error) {
+func (w *Simulation) machineOf(id kafka.BrokerID) (*machine, error) {
 	if m := w.brokers[id]; m != nil {
 		return m, nil
 	}
@@ -33,7 +33,7 @@ func (w *World) machineOf(id kafka.BrokerID) (*machine, error) {
 }
 
 // running finds the machine of a broker whose process runs.
-func (w *World) runningBroker(id kafka.BrokerID) (*machine, error) {
+func (w *Simulation) runningBroker(id kafka.BrokerID) (*machine, error) {
 	m, err := w.machineOf(id)
 	if err == nil && m.server == nil {
 		err = fmt.Errorf("broker %d is not running; start it first", id)
@@ -41,18 +41,18 @@ func (w *World) runningBroker(id kafka.BrokerID) (*machine, error) {
 	return m, err
 }
 
-func brokerNote(kind env.Kind, msg string, id kafka.BrokerID, changes ...env.Change) env.Note {
-	return env.Note{
+func brokerNote(kind env.Kind, msg string, id kafka.BrokerID, changes ...env.Change) env.TraceEvent {
+	return env.TraceEvent{
 		Kind:    kind,
 		Entity:  "broker " + id.String(),
 		Msg:     msg,
-		Args:    []env.Arg{env.A("broker", env.Int(id))},
+		Args:    []env.Field{env.Arg("broker", env.Int(id))},
 		Changes: changes,
 	}
 }
 
 // StartBroker switches a broker on.
-func (w *World) StartBroker(id kafka.BrokerID) error {
+func (w *Simulation) StartBroker(id kafka.BrokerID) error {
 	if err := w.CanStart(id); err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (w *World) StartBroker(id kafka.BrokerID) error {
 }
 
 // StopBroker asks a broker to stop, as SIGTERM does: a paused one stops when it goes on.
-func (w *World) StopBroker(id kafka.BrokerID) error {
+func (w *Simulation) StopBroker(id kafka.BrokerID) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
 		return err
@@ -91,16 +91,16 @@ func (p *process) signalled() {
 
 // KillBroker ends a broker's process at once and its session with it (the recorder's `broker
 // kill`).
-func (w *World) KillBroker(id kafka.BrokerID) error {
+func (w *Simulation) KillBroker(id kafka.BrokerID) error {
 	return w.crash(id, "admin.broker.kill", func(s *session) { s.expire() })
 }
 
 // CrashBroker ends a broker's process at once; its session lives on until it expires (kill -9).
-func (w *World) CrashBroker(id kafka.BrokerID) error {
+func (w *Simulation) CrashBroker(id kafka.BrokerID) error {
 	return w.crash(id, "admin.broker.crash", func(*session) {})
 }
 
-func (w *World) crash(id kafka.BrokerID, msg string, then func(*session)) error {
+func (w *Simulation) crash(id kafka.BrokerID, msg string, then func(*session)) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
 		return err
@@ -116,7 +116,7 @@ func (w *World) crash(id kafka.BrokerID, msg string, then func(*session)) error 
 }
 
 // PauseBroker freezes a process (SIGSTOP, or a long garbage collection); its session goes silent.
-func (w *World) PauseBroker(id kafka.BrokerID) error {
+func (w *Simulation) PauseBroker(id kafka.BrokerID) error {
 	if err := w.CanPause(id); err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func (w *World) PauseBroker(id kafka.BrokerID) error {
 }
 
 // ResumeBroker lets a paused process go on.
-func (w *World) ResumeBroker(id kafka.BrokerID) error {
+func (w *Simulation) ResumeBroker(id kafka.BrokerID) error {
 	if err := w.CanResume(id); err != nil {
 		return err
 	}
@@ -148,7 +148,7 @@ func (w *World) ResumeBroker(id kafka.BrokerID) error {
 }
 
 // SetBrokerProps changes server.properties of a broker's next start.
-func (w *World) SetBrokerProps(id kafka.BrokerID, props map[string]string) error {
+func (w *Simulation) SetBrokerProps(id kafka.BrokerID, props map[string]string) error {
 	m, err := w.machineOf(id)
 	if err != nil {
 		return err
@@ -165,7 +165,7 @@ func (w *World) SetBrokerProps(id kafka.BrokerID, props map[string]string) error
 
 // ExpireSession ends the session that broker id has, as ZooKeeper does when it hears nothing; the
 // process stays. A session that a crashed process left behind comes first.
-func (w *World) ExpireSession(id kafka.BrokerID) error {
+func (w *Simulation) ExpireSession(id kafka.BrokerID) error {
 	s := w.leftBehind(id)
 	if s == nil {
 		var err error
@@ -178,7 +178,7 @@ func (w *World) ExpireSession(id kafka.BrokerID) error {
 }
 
 // CutSession breaks the network between broker id and ZooKeeper until HealSession.
-func (w *World) CutSession(id kafka.BrokerID) error {
+func (w *Simulation) CutSession(id kafka.BrokerID) error {
 	s, err := w.sessionOfBroker(id)
 	if err != nil {
 		return err
@@ -188,7 +188,7 @@ func (w *World) CutSession(id kafka.BrokerID) error {
 }
 
 // HealSession mends what CutSession broke.
-func (w *World) HealSession(id kafka.BrokerID) error {
+func (w *Simulation) HealSession(id kafka.BrokerID) error {
 	s, err := w.sessionOfBroker(id)
 	if err != nil {
 		return err
@@ -197,7 +197,7 @@ func (w *World) HealSession(id kafka.BrokerID) error {
 	return nil
 }
 
-func (w *World) sessionOfBroker(id kafka.BrokerID) (*session, error) {
+func (w *Simulation) sessionOfBroker(id kafka.BrokerID) (*session, error) {
 	m, err := w.runningBroker(id)
 	if err != nil {
 		return nil, err
@@ -210,19 +210,19 @@ func (w *World) sessionOfBroker(id kafka.BrokerID) (*session, error) {
 
 // LoseReply arms a fault: the next write of path by broker id is applied, but its answer is lost
 // with the connection.
-func (w *World) LoseReply(id kafka.BrokerID, path string) error {
+func (w *Simulation) LoseReply(id kafka.BrokerID, path string) error {
 	m, err := w.runningBroker(id)
 	if err != nil {
 		return err
 	}
 	n := brokerNote(env.Fault, "admin.lose-reply", id)
-	n.Args = append(n.Args, env.A("path", path))
+	n.Args = append(n.Args, env.Arg("path", path))
 	w.outside(n, func() { w.loseOn[m.proc.name] = append(w.loseOn[m.proc.name], path) })
 	return nil
 }
 
 // SetGuard switches a protection of 2.8.2 off, or on again.
-func (w *World) SetGuard(name string, on bool) error {
+func (w *Simulation) SetGuard(name string, on bool) error {
 	if !slices.Contains(env.Guards(), name) {
 		return fmt.Errorf("no guard %s; there are %v", name, env.Guards())
 	}
@@ -231,13 +231,18 @@ func (w *World) SetGuard(name string, on bool) error {
 		change = env.Set(false, "guard", name)
 	}
 	w.guards[name] = on
-	w.outside(env.Note{Kind: env.Admin, Entity: "guard." + name, Msg: "admin.guard", Changes: []env.Change{change},
-		Args: []env.Arg{env.A("name", name), env.A("on", on)}}, func() {})
+	w.outside(env.TraceEvent{
+		Kind:    env.Admin,
+		Entity:  "guard." + name,
+		Msg:     "admin.guard",
+		Changes: []env.Change{change},
+		Args:    []env.Field{env.Arg("name", name), env.Arg("on", on)},
+	}, func() {})
 	return nil
 }
 
 // SetFix switches a later fix of a defect of 2.8.2 on, or off again.
-func (w *World) SetFix(name string, on bool) error {
+func (w *Simulation) SetFix(name string, on bool) error {
 	if !slices.Contains(env.Fixes(), name) {
 		return fmt.Errorf("no fix is called %s; there are %v", name, env.Fixes())
 	}
@@ -246,24 +251,24 @@ func (w *World) SetFix(name string, on bool) error {
 		change = env.Set(true, "fix", name)
 	}
 	w.fixes[name] = on
-	w.outside(env.Note{Kind: env.Admin, Entity: "fix." + name, Msg: "admin.fix", Changes: []env.Change{change},
-		Args: []env.Arg{env.A("name", name), env.A("on", on)}}, func() {})
+	w.outside(env.TraceEvent{Kind: env.Admin, Entity: "fix." + name, Msg: "admin.fix", Changes: []env.Change{change},
+		Args: []env.Field{env.Arg("name", name), env.Arg("on", on)}}, func() {})
 	return nil
 }
 
-// Warp lets ms of virtual time pass, at most until stop says so (nil: never). limit bounds its
-// choices; 0 is RunLimit. Two steps frame what happens meanwhile: that the time begins to pass,
+// AdvanceClock lets ms of virtual time pass, at most until stop says so (nil: never). limit bounds
+// its choices; 0 is RunLimit. Two steps frame what happens meanwhile: that the time begins to pass,
 // and, unless stop ended it, that it has passed.
-func (w *World) Warp(ms int64, limit int, stop func() bool) error {
+func (w *Simulation) AdvanceClock(ms int64, limit int, stop func() bool) error {
 	if ms < 0 {
 		return fmt.Errorf("time cannot go back; to set one broker's clock use skew")
 	}
-	n := env.Note{
-		Lane:   "admin",
-		Kind:   env.ClockWarp,
+	n := env.TraceEvent{
+		Thread: "admin",
+		Kind:   env.ClockAdvance,
 		Entity: "clock",
 		Msg:    "admin.clock",
-		Args:   []env.Arg{env.A("ms", ms)},
+		Args:   []env.Field{env.Arg("ms", ms)},
 	}
 	begun := -1
 	w.outside(n, func() { begun = w.at.last() })
@@ -276,7 +281,7 @@ func (w *World) Warp(ms int64, limit int, stop func() bool) error {
 }
 
 // Skew sets one broker's clock ms off virtual time.
-func (w *World) Skew(id kafka.BrokerID, ms int64) error {
+func (w *Simulation) Skew(id kafka.BrokerID, ms int64) error {
 	m, err := w.machineOf(id)
 	if err != nil {
 		return err
@@ -285,8 +290,8 @@ func (w *World) Skew(id kafka.BrokerID, ms int64) error {
 	if ms != 0 {
 		change = env.Set(ms, "clock", id.String())
 	}
-	n := brokerNote(env.ClockWarp, "admin.skew", id, change)
-	n.Args = append(n.Args, env.A("ms", ms))
+	n := brokerNote(env.ClockAdvance, "admin.skew", id, change)
+	n.Args = append(n.Args, env.Arg("ms", ms))
 	m.BrokerSetup.Skew = ms
 	if m.proc != nil {
 		m.proc.skew = ms

@@ -20,14 +20,14 @@ type operator struct {
 
 // Outcome is what an operation of the operator came to, once Done.
 type Outcome struct {
-	Done   bool
-	Result zk.Result        // of a ZooKeeper request
-	Answer request.Response // of an API request
-	Error  string           // "" for success: a name of Kafka's or ZooKeeper's error
+	Done     bool
+	Result   zk.Result        // of a ZooKeeper request
+	Response request.Response // of an API request
+	Error    string           // "" for success: a name of Kafka's or ZooKeeper's error
 }
 
 // operate is the operator's process, started when first needed.
-func (w *World) operate() *operator {
+func (w *Simulation) operate() *operator {
 	if w.operator == nil {
 		w.operator = &operator{proc: w.newProcess("admin", 0)}
 	}
@@ -41,18 +41,18 @@ func (*operator) StateChanged(zk.State)                {}
 func (*operator) Interested(string, zk.WatchKind) bool { return false }
 
 // Zk carries out one request to ZooKeeper as the operator's shell does.
-func (w *World) Zk(op zk.Op) *Outcome { return w.ZkAll(op) }
+func (w *Simulation) Zk(op zk.Op) *Outcome { return w.ZkAll(op) }
 
 // ZkAll is Zk with requests that are in flight together; the outcome is that of the first.
-func (w *World) ZkAll(ops ...zk.Op) *Outcome {
+func (w *Simulation) ZkAll(ops ...zk.Op) *Outcome {
 	op := ops[0]
 	out := &Outcome{}
 	o := w.operate()
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: op.Path,
 		Msg:    "admin.zk",
-		Args:   []env.Arg{env.A("op", op.Kind.String()), env.A("path", op.Path)},
+		Args:   []env.Field{env.Arg("op", op.Kind.String()), env.Arg("path", op.Path)},
 	}, func() {
 		if o.session == nil {
 			o.session = connector{o.proc}.Open(o, zk.Options{TimeoutMS: 30000})
@@ -76,30 +76,30 @@ const (
 	adminTries = 50
 )
 
-// Ask sends an API request to the controller, as an admin client does: it learns from a running
-// broker who that is, and asks again while nobody is.
-func (w *World) Ask(r request.Request, entity string) *Outcome {
+// SendToController sends an API request to the controller, as an admin client does: it learns from
+// a running broker who that is, and asks again while nobody is.
+func (w *Simulation) SendToController(r request.Request, entity string) *Outcome {
 	out := &Outcome{}
 	o := w.operate()
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: entity,
 		Msg:    "admin.ask",
-		Args:   []env.Arg{env.A("kind", r.Kind()), env.A("entity", entity)},
+		Args:   []env.Field{env.Arg("kind", r.Kind()), env.Arg("entity", entity)},
 	},
 		func() { w.ask(o, r, entity, out, adminTries) })
 	return out
 }
 
-// AskBroker sends a request to one broker, as the harness of the recordings does.
-func (w *World) AskBroker(to kafka.BrokerID, r request.Request, entity string) *Outcome {
+// SendToBroker sends a request to one broker, as the harness of the recordings does.
+func (w *Simulation) SendToBroker(to kafka.BrokerID, r request.Request, entity string) *Outcome {
 	out := &Outcome{}
 	o := w.operate()
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: entity,
 		Msg:    "admin.ask",
-		Args:   []env.Arg{env.A("kind", r.Kind()), env.A("entity", entity)},
+		Args:   []env.Field{env.Arg("kind", r.Kind()), env.Arg("entity", entity)},
 	}, func() {
 		o.send(to, r, func(answer request.Response, err error) {
 			if err != nil {
@@ -115,7 +115,7 @@ func (w *World) AskBroker(to kafka.BrokerID, r request.Request, entity string) *
 // ErrNoController is what an operation comes to that found no controller to ask.
 var ErrNoController = errors.New("no controller is known")
 
-func (w *World) ask(o *operator, r request.Request, entity string, out *Outcome, tries int) {
+func (w *Simulation) ask(o *operator, r request.Request, entity string, out *Outcome, tries int) {
 	again := func(why string) {
 		if tries == 0 {
 			w.settle(out, entity, nil, why)
@@ -143,28 +143,28 @@ func (w *World) ask(o *operator, r request.Request, entity string, out *Outcome,
 }
 
 // settle ends an operation and notes what it came to.
-func (w *World) settle(out *Outcome, entity string, answer request.Response, failure string) {
-	out.Done, out.Answer, out.Error = true, answer, failure
+func (w *Simulation) settle(out *Outcome, entity string, answer request.Response, failure string) {
+	out.Done, out.Response, out.Error = true, answer, failure
 	result := failure
 	if result == "" {
 		result = "NONE"
 	}
-	w.note(env.Note{
+	w.note(env.TraceEvent{
 		Kind:   env.Admin,
-		Lane:   "admin",
+		Thread: "admin",
 		Entity: entity,
 		Msg:    "admin.answer",
-		Args:   []env.Arg{env.A("entity", entity), env.A("result", result)},
+		Args:   []env.Field{env.Arg("entity", entity), env.Arg("result", result)},
 	})
 	refused, _ := answer.(request.EntityResponse)
 	for _, x := range refused.Entities {
 		if x.Message != "" {
-			w.note(env.Note{
+			w.note(env.TraceEvent{
 				Kind:   env.Admin,
-				Lane:   "admin",
+				Thread: "admin",
 				Entity: entity,
 				Msg:    "admin.refused",
-				Args:   []env.Arg{env.A("why", x.Message)},
+				Args:   []env.Field{env.Arg("why", x.Message)},
 			})
 		}
 	}
@@ -172,7 +172,7 @@ func (w *World) settle(out *Outcome, entity string, answer request.Response, fai
 
 // controllerByMetadata asks the running brokers, lowest id first, whom they hold for the
 // controller.
-func (w *World) controllerByMetadata() kafka.BrokerID {
+func (w *Simulation) controllerByMetadata() kafka.BrokerID {
 	for _, id := range kafka.SortedKeys(w.brokers) {
 		m := w.brokers[id]
 		if m.server == nil || m.proc.paused {

@@ -13,15 +13,15 @@ import (
 // process is one running process: a broker's server, or the operator's tools. It implements
 // env.Env.
 type process struct {
-	w        *World
-	name     string  // "0", "admin"
-	client   env.Arg // the name as an argument of notes
-	skew     int64   // its clock minus virtual time, in ms
+	w        *Simulation
+	name     string    // "0", "admin"
+	client   env.Field // the name as an argument of notes
+	skew     int64     // its clock minus virtual time, in ms
 	paused   bool
 	dead     bool
 	signal   func() // what a paused process does first when it goes on: SIGTERM waits for SIGCONT
 	threads  []*thread
-	timers   []*Choice
+	timers   []*Action
 	fired    int
 	sessions []*session
 	handler  request.Handler
@@ -31,8 +31,8 @@ type process struct {
 var _ env.Env = (*process)(nil)
 
 // newProcess starts an empty process.
-func (w *World) newProcess(name string, skew int64) *process {
-	p := &process{w: w, name: name, client: env.A("client", name), skew: skew}
+func (w *Simulation) newProcess(name string, skew int64) *process {
+	p := &process{w: w, name: name, client: env.Arg("client", name), skew: skew}
 	w.procs[name] = p
 	return p
 }
@@ -54,7 +54,7 @@ func (p *process) Wait(why string, ready func() bool) { p.w.mustRun().wait(why, 
 func (p *process) Sleep(why string, ms int64) { p.w.mustRun().sleep(why, ms) }
 
 // mustRun is the running thread; waiting anywhere else is our bug.
-func (w *World) mustRun() *thread {
+func (w *Simulation) mustRun() *thread {
 	if w.current == nil {
 		panic("sim: a callback waits; only threads may")
 	}
@@ -64,7 +64,7 @@ func (w *World) mustRun() *thread {
 // After offers a choice that fires the timer.
 func (p *process) After(t env.Timer, f func()) (cancel func()) {
 	p.fired++
-	c := &Choice{
+	c := &Action{
 		Kind:       TimerFire,
 		What:       t.Name,
 		Due:        p.w.now + t.MS,
@@ -74,7 +74,7 @@ func (p *process) After(t env.Timer, f func()) (cancel func()) {
 		background: t.Periodic,
 	}
 	if !t.Quiet {
-		c.leaf = env.P("timer", p.name, timerName(c))
+		c.leaf = env.NewPath("timer", p.name, timerName(c))
 	}
 	p.timers = append(p.timers, c)
 	p.noteTimer(env.TimerSet, c, c.Due)
@@ -96,10 +96,10 @@ func (p *process) After(t env.Timer, f func()) (cancel func()) {
 }
 
 // timerName is a timer's word in the document; several of one name can run.
-func timerName(c *Choice) string { return c.What + "#" + strconv.Itoa(c.number) }
+func timerName(c *Action) string { return c.What + "#" + strconv.Itoa(c.number) }
 
 // noteTimer says what became of a timer that is not quiet; due is nil when it is over.
-func (p *process) noteTimer(kind env.Kind, c *Choice, due any) {
+func (p *process) noteTimer(kind env.Kind, c *Action, due any) {
 	if c.leaf == nil || !p.w.tracing() {
 		return
 	}
@@ -110,17 +110,17 @@ func (p *process) noteTimer(kind env.Kind, c *Choice, due any) {
 	case due == nil:
 		msg = "world.timer.cancel"
 	}
-	p.w.note(env.Note{Kind: kind, Entity: c.What, Msg: msg, Changes: []env.Change{{Path: c.leaf, After: due}},
-		Args: []env.Arg{env.A("process", p.name), env.A("name", c.What), env.A("at", c.Due)}})
+	p.w.note(env.TraceEvent{Kind: kind, Entity: c.What, Msg: msg, Changes: []env.Change{{Path: c.leaf, After: due}},
+		Args: []env.Field{env.Arg("process", p.name), env.Arg("name", c.What), env.Arg("at", c.Due)}})
 }
 
-func (p *process) forgetTimer(c *Choice) {
-	p.timers = slices.DeleteFunc(p.timers, func(o *Choice) bool { return o == c })
+func (p *process) forgetTimer(c *Action) {
+	p.timers = slices.DeleteFunc(p.timers, func(o *Action) bool { return o == c })
 }
 
 func (p *process) Tracing() bool { return p.w.tracing() }
 
-func (p *process) Note(n env.Note) { p.w.note(n) }
+func (p *process) Trace(n env.TraceEvent) { p.w.note(n) }
 
 // Guard is on unless a script switched it off.
 func (p *process) Guard(name string) bool { return p.w.GuardOn(name) }

@@ -3,7 +3,7 @@ package sim
 import "fmt"
 
 // Idle reports whether nothing is pending but periodic timers and what is held.
-func (w *World) Idle() bool {
+func (w *Simulation) Idle() bool {
 	if w.peek() == nil {
 		return true
 	}
@@ -18,17 +18,17 @@ func (w *World) Idle() bool {
 // RunLimit bounds a run to rest: more choices than this are a livelock.
 const RunLimit = 20_000_000
 
-// ErrRestless says that a world did not come to rest.
-type ErrRestless struct{ Choices int }
+// ActionLimitError says that a world did not come to rest.
+type ActionLimitError struct{ Choices int }
 
-func (e ErrRestless) Error() string {
+func (e ActionLimitError) Error() string {
 	return fmt.Sprintf("the world did not come to rest within %d choices: something goes round in "+
 		"circles, or there is more to do than the limit allows", e.Choices)
 }
 
 // RunToIdle takes choices until the world is idle or stop says so (nil: never). limit 0 is
 // RunLimit.
-func (w *World) RunToIdle(limit int, stop func() bool) error {
+func (w *Simulation) RunToIdle(limit int, stop func() bool) error {
 	if limit == 0 {
 		limit = RunLimit
 	}
@@ -40,7 +40,7 @@ func (w *World) RunToIdle(limit int, stop func() bool) error {
 			return nil
 		}
 		if n == limit {
-			return ErrRestless{limit}
+			return ActionLimitError{limit}
 		}
 		w.Next()
 	}
@@ -48,10 +48,10 @@ func (w *World) RunToIdle(limit int, stop func() bool) error {
 
 // Advance lets ms of virtual time pass: everything due until then happens, then the clock stands at
 // the new time.
-func (w *World) Advance(ms int64) error { return w.advance(ms, 0, nil) }
+func (w *Simulation) Advance(ms int64) error { return w.advance(ms, 0, nil) }
 
 // advance is Advance that ends early, between two choices, when stop says so (nil: never).
-func (w *World) advance(ms int64, limit int, stop func() bool) error {
+func (w *Simulation) advance(ms int64, limit int, stop func() bool) error {
 	if limit == 0 {
 		limit = RunLimit
 	}
@@ -68,7 +68,7 @@ func (w *World) advance(ms int64, limit int, stop func() bool) error {
 			break
 		}
 		if n == limit {
-			return ErrRestless{n}
+			return ActionLimitError{n}
 		}
 		w.take(c)
 	}

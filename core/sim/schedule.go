@@ -12,19 +12,19 @@ import (
 
 // Hold keeps a thread ("0" is broker 0's controller thread, "0.startup" another), a connection
 // ("net.0>2") or one choice ("net.0>2#3") back.
-func (w *World) Hold(what string) error {
+func (w *Simulation) Hold(what string) error {
 	name, err := w.holdName(what)
 	if err != nil {
 		return err
 	}
 	w.held[name] = true
-	w.outside(env.Note{Kind: env.Hold, Entity: name, Msg: "admin.hold", Args: []env.Arg{env.A("what", name)},
+	w.outside(env.TraceEvent{Kind: env.Hold, Entity: name, Msg: "admin.hold", Args: []env.Field{env.Arg("what", name)},
 		Changes: []env.Change{env.Set(true, "hold", name)}}, func() {})
 	return nil
 }
 
 // Release lets what is held go on.
-func (w *World) Release(what string) error {
+func (w *Simulation) Release(what string) error {
 	name, err := w.holdName(what)
 	if err != nil {
 		return err
@@ -33,13 +33,18 @@ func (w *World) Release(what string) error {
 		return err
 	}
 	delete(w.held, name)
-	w.outside(env.Note{Kind: env.Release, Entity: name, Msg: "admin.release", Args: []env.Arg{env.A("what", name)},
-		Changes: []env.Change{env.Unset("hold", name)}}, w.unblock)
+	w.outside(env.TraceEvent{
+		Kind:    env.Release,
+		Entity:  name,
+		Msg:     "admin.release",
+		Args:    []env.Field{env.Arg("what", name)},
+		Changes: []env.Change{env.Unset("hold", name)},
+	}, w.unblock)
 	return nil
 }
 
 // Deliver takes a named choice now, before all others.
-func (w *World) Deliver(id string) error {
+func (w *Simulation) Deliver(id string) error {
 	c, err := w.find(id)
 	if err != nil {
 		return err
@@ -56,9 +61,9 @@ func (w *World) Deliver(id string) error {
 	return w.failed
 }
 
-// DropChoice loses what is under way: an answer is lost with its connection, a request of the
+// DropAction loses what is under way: an answer is lost with its connection, a request of the
 // network with its connection.
-func (w *World) DropChoice(id string) error {
+func (w *Simulation) DropAction(id string) error {
 	c, err := w.find(id)
 	if err != nil {
 		return err
@@ -66,7 +71,12 @@ func (w *World) DropChoice(id string) error {
 	if c.dropped == nil {
 		return fmt.Errorf("%s cannot be lost: only answers of ZooKeeper and requests between processes can", id)
 	}
-	w.outside(env.Note{Kind: env.Fault, Entity: id, Msg: "admin.drop", Args: []env.Arg{env.A("what", c.What)}}, func() {
+	w.outside(env.TraceEvent{
+		Kind:   env.Fault,
+		Entity: id,
+		Msg:    "admin.drop",
+		Args:   []env.Field{env.Arg("what", c.What)},
+	}, func() {
 		c.gone = true
 		if c.pipe != nil {
 			c.pipe.pop()
@@ -76,8 +86,8 @@ func (w *World) DropChoice(id string) error {
 	return nil
 }
 
-// DelayChoice makes what is under way arrive ms later.
-func (w *World) DelayChoice(id string, ms int64) error {
+// DelayAction makes what is under way arrive ms later.
+func (w *Simulation) DelayAction(id string, ms int64) error {
 	c, err := w.find(id)
 	if err != nil {
 		return err
@@ -92,19 +102,19 @@ func (w *World) DelayChoice(id string, ms int64) error {
 	}
 	c.Due = due
 	heap.Init(&w.agenda)
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:    env.Fault,
 		Entity:  id,
 		Msg:     "admin.delay",
-		Args:    []env.Arg{env.A("what", c.What), env.A("ms", ms)},
+		Args:    []env.Field{env.Arg("what", c.What), env.Arg("ms", ms)},
 		Changes: shown,
 	}, func() {})
 	return nil
 }
 
-// DuplicateChoice sends a request of the network a second time, behind what its connection carries;
+// DuplicateAction sends a request of the network a second time, behind what its connection carries;
 // the second answer is lost.
-func (w *World) DuplicateChoice(id string) error {
+func (w *Simulation) DuplicateAction(id string) error {
 	c, err := w.find(id)
 	if err != nil {
 		return err
@@ -112,11 +122,11 @@ func (w *World) DuplicateChoice(id string) error {
 	if c.wire == nil {
 		return fmt.Errorf("%s cannot be duplicated: only requests between processes can", id)
 	}
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:   env.Fault,
 		Entity: id,
 		Msg:    "admin.duplicate",
-		Args:   []env.Arg{env.A("what", c.What)},
+		Args:   []env.Field{env.Arg("what", c.What)},
 	}, func() {
 		x, again := c.wire, c.wire.id+"'"
 		for w.wires[x.lane+"/"+again] != nil {

@@ -12,7 +12,7 @@ import (
 // session is one ZooKeeper session as both ends see it. Requests stand in out, answers and watch
 // events in in: two pipes, so that each end keeps ZooKeeper's order.
 type session struct {
-	w       *World
+	w       *Simulation
 	proc    *process
 	owner   zk.Owner
 	opts    zk.Options
@@ -23,7 +23,7 @@ type session struct {
 	out, in *pipe
 
 	server   serverState
-	expiry   *Choice             // of a silent session
+	expiry   *Action             // of a silent session
 	armed    map[zk.ArmedAt]bool // watches the server holds for it
 	seen     int64               // last zxid in an answer the client read
 	watches  []zk.Watch
@@ -78,7 +78,7 @@ func (c connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 	s.out = &pipe{w: w, name: "zk." + suffix, latency: toStore}
 	s.in = &pipe{w: w, name: "client." + suffix, latency: toClient}
 	c.proc.sessions = append(c.proc.sessions, s)
-	s.out.put(&Choice{Kind: RequestToStore, What: "connect", run: s.connect})
+	s.out.put(&Action{Kind: RequestToStore, What: "connect", run: s.connect})
 	return s
 }
 
@@ -99,12 +99,12 @@ func (s *session) connect() {
 	s.number = len(s.w.opened)
 	s.w.committed(fx)
 	if s.w.tracing() {
-		s.w.note(env.Note{Kind: env.SessionOpen, Entity: "session " + s.proc.name, Msg: "zk.session.open",
-			Args:    []env.Arg{s.proc.client, env.A("timeout", env.Int(timeout))},
+		s.w.note(env.TraceEvent{Kind: env.SessionOpen, Entity: "session " + s.proc.name, Msg: "zk.session.open",
+			Args:    []env.Field{s.proc.client, env.Arg("timeout", env.Int(timeout))},
 			Changes: append(s.doc(), env.Set(env.Zxid(fx.Zxid), "zxid")),
 			IDs:     env.IDs{Zxid: env.Zxid(fx.Zxid), Session: s.tag()}})
 	}
-	s.in.put(&Choice{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.become(zk.Connected) }})
+	s.in.put(&Action{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.become(zk.Connected) }})
 }
 
 // become tells the owner a new state.
@@ -172,7 +172,7 @@ func (s *session) send() {
 		s.unsent = s.unsent[1:]
 		s.inFlight++
 		s.w.on(&c.thread.cursor, func() {
-			s.out.put(&Choice{Kind: RequestToStore, What: c.op().Kind.String() + " " + c.op().Subject(),
+			s.out.put(&Action{Kind: RequestToStore, What: c.op().Kind.String() + " " + c.op().Subject(),
 				asked: &asked{s, c.op()}, run: func() { s.apply(c) }})
 		})
 	}
@@ -196,8 +196,8 @@ func (s *session) apply(c call) {
 	if s.w.loseReply(s, op) {
 		return
 	}
-	answer := s.in.put(&Choice{
-		Kind: AnswerToClient,
+	answer := s.in.put(&Action{
+		Kind: ResponseToClient,
 		What: op.Kind.String() + " " + op.Subject() + " " + result.Err.Error(),
 		proc: s.proc,
 		run:  func() { s.answer(c, result, step) },
@@ -258,7 +258,7 @@ func (s *session) Close() {
 		return
 	}
 	s.closing = t
-	s.out.put(&Choice{Kind: RequestToStore, What: "closeSession", run: s.closeAtServer})
+	s.out.put(&Action{Kind: RequestToStore, What: "closeSession", run: s.closeAtServer})
 	t.park()
 }
 
@@ -268,7 +268,7 @@ func (s *session) closeAtServer() {
 	if s.server == connected {
 		s.end(closed, "zk.session.close", env.SessionClose, s.w.cfg.Store.Close)
 	}
-	s.in.put(&Choice{Kind: AnswerToClient, What: "closeSession", proc: s.proc, run: func() {
+	s.in.put(&Action{Kind: ResponseToClient, What: "closeSession", proc: s.proc, run: func() {
 		s.state = zk.ClosedState
 		s.drop()
 	}})
@@ -293,7 +293,7 @@ func (s *session) end(to serverState, msg string, kind env.Kind, call func(int64
 		s.w.nodeChanges(fx)
 		s.w.notes.Add(disarmed)
 		s.w.notes.Set(ids.Zxid, "zxid")
-		s.w.notes.Note(kind, "session "+s.proc.name, msg, ids, nil, []env.Arg{s.proc.client})
+		s.w.notes.Emit(kind, "session "+s.proc.name, msg, ids, nil, []env.Field{s.proc.client})
 	}
 	s.w.effects(fx)
 }

@@ -24,14 +24,14 @@ func epoch(r *trace.Recorder, id kafka.BrokerID) any {
 const anybody kafka.BrokerID = -2
 
 // healthy requires a world at rest in which all three brokers run, and office is the controller.
-func healthy(t *testing.T, w *sim.World, r *trace.Recorder, office kafka.BrokerID) {
+func healthy(t *testing.T, w *sim.Simulation, r *trace.Recorder, office kafka.BrokerID) {
 	t.Helper()
 	rest(t, w)
 	require.True(t, w.Settled(), w.Summary())
 	if office == anybody {
-		office = w.ControllerInOffice()
+		office = w.ActiveController()
 	}
-	require.Equal(t, office, w.ControllerInOffice())
+	require.Equal(t, office, w.ActiveController())
 	for id := range kafka.BrokerID(3) {
 		require.True(t, w.Started(id), "broker %d", id)
 		require.NotNil(t, epoch(r, id), "broker %d", id)
@@ -43,7 +43,7 @@ func healthy(t *testing.T, w *sim.World, r *trace.Recorder, office kafka.BrokerI
 }
 
 func count(r *trace.Recorder, msg, lane string) int {
-	return len(since(r, 0, func(s *trace.Step) bool { return s.Msg == msg && s.Lane == lane }))
+	return len(since(r, 0, func(s *trace.Event) bool { return s.Msg == msg && s.Thread == lane }))
 }
 
 func TestSessionOfTheControllerExpires(t *testing.T) {
@@ -111,7 +111,7 @@ func TestPauseAndResume(t *testing.T) {
 		rest(t, w)
 		office := kafka.BrokerID(0)
 		if late {
-			office = w.ControllerInOffice()
+			office = w.ActiveController()
 			require.NotEqual(t, kafka.BrokerID(0), office)
 		}
 		healthy(t, w, r, office)
@@ -132,7 +132,9 @@ func TestPausedHearsNothing(t *testing.T) {
 	require.NotNil(t, epoch(r, 2), "the silence is counted from its beginning")
 	require.NoError(t, w.Advance(1))
 	require.Nil(t, epoch(r, 2))
-	require.Empty(t, since(r, before, func(s *trace.Step) bool { return s.Lane == "2" || s.Lane == "2.controller" }))
+	require.Empty(t, since(r, before, func(s *trace.Event) bool {
+		return s.Thread == "2" || s.Thread == "2.controller"
+	}))
 	require.NoError(t, w.ResumeBroker(2))
 	healthy(t, w, r, 0)
 }
@@ -149,7 +151,7 @@ func TestBrokenConnectionIsSeenFirst(t *testing.T) {
 	require.NoError(t, w.ResumeBroker(0))
 	require.NoError(t, w.HealSession(0))
 	rest(t, w)
-	require.Equal(t, kafka.BrokerID(0), w.ControllerInOffice())
+	require.Equal(t, kafka.BrokerID(0), w.ActiveController())
 	require.Equal(t, 1, count(r, "elect.won", "0.controller"))
 }
 
@@ -159,7 +161,7 @@ func TestKilledWhilePaused(t *testing.T) {
 	require.NoError(t, w.PauseBroker(2))
 	late := orders()
 	late.Topics[0].Name = "late"
-	w.Ask(late, "late")
+	w.SendToController(late, "late")
 	rest(t, w)
 	require.NoError(t, w.KillBroker(2))
 	rest(t, w)
@@ -219,7 +221,7 @@ func TestStopClosesTheSession(t *testing.T) {
 	rest(t, w)
 	require.False(t, w.Running(0))
 	require.Nil(t, epoch(r, 0))
-	require.Len(t, since(r, 0, func(s *trace.Step) bool { return s.Msg == "zk.session.close" }), 1)
+	require.Len(t, since(r, 0, func(s *trace.Event) bool { return s.Msg == "zk.session.close" }), 1)
 	require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"))
 	require.NoError(t, w.StartBroker(0))
 	healthy(t, w, r, anybody)
@@ -227,9 +229,9 @@ func TestStopClosesTheSession(t *testing.T) {
 
 // TestStopWhileTheSessionEnds: whatever happens to the session under way, the process ends.
 func TestStopWhileTheSessionEnds(t *testing.T) {
-	for name, fault := range map[string]func(*sim.World) error{
-		"expire": func(w *sim.World) error { return w.ExpireSession(2) },
-		"cut":    func(w *sim.World) error { return w.CutSession(2) },
+	for name, fault := range map[string]func(*sim.Simulation) error{
+		"expire": func(w *sim.Simulation) error { return w.ExpireSession(2) },
+		"cut":    func(w *sim.Simulation) error { return w.CutSession(2) },
 	} {
 		for steps := 0; ; steps += 5 {
 			w, r := running(t, short)
@@ -264,7 +266,7 @@ func TestLostReplies(t *testing.T) {
 		require.NoError(t, w.LoseReply(0, path))
 		rest(t, w)
 		up(t, w, 2)
-		out := w.Ask(orders(), "orders")
+		out := w.SendToController(orders(), "orders")
 		rest(t, w)
 		require.True(t, out.Done, path)
 		require.Equal(t, "1", leaderIn(r, "orders", 0), path)
@@ -283,7 +285,7 @@ func TestEventBeforeALostReply(t *testing.T) {
 	require.NoError(t, w.StartBroker(0))
 	require.NoError(t, w.LoseReply(0, "/controller"))
 	rest(t, w)
-	require.Len(t, since(r, 0, func(s *trace.Step) bool {
+	require.Len(t, since(r, 0, func(s *trace.Event) bool {
 		return s.Msg == "zk.watch.fire" && s.Entity == "/controller"
 	}), 1)
 }
@@ -295,7 +297,7 @@ func TestLostReplyOfAPartitionState(t *testing.T) {
 	w, r := watched(t, c3(short))
 	up(t, w, 0, 1, 2)
 	require.NoError(t, w.LoseReply(0, "/brokers/topics/orders/partitions/0/state"))
-	out := w.Ask(orders(), "orders")
+	out := w.SendToController(orders(), "orders")
 	rest(t, w)
 	require.Equal(t, "REQUEST_TIMED_OUT", out.Error)
 	require.Equal(t, "1", leaderIn(r, "orders", 0))

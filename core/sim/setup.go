@@ -46,7 +46,7 @@ func endpoint(id kafka.BrokerID) kafka.Endpoint {
 }
 
 // props merges what all brokers have with what this one has.
-func (w *World) props(m *machine) map[string]string {
+func (w *Simulation) props(m *machine) map[string]string {
 	out := map[string]string{}
 	for _, from := range []map[string]string{w.cfg.Setup.Props, m.Props} {
 		for _, k := range kafka.SortedKeys(from) {
@@ -57,7 +57,7 @@ func (w *World) props(m *machine) map[string]string {
 }
 
 // boot starts a process on a machine.
-func (w *World) boot(m *machine) {
+func (w *Simulation) boot(m *machine) {
 	p := w.newProcess(m.ID.String(), m.Skew)
 	m.exit = ""
 	m.disk.Restart()
@@ -77,7 +77,7 @@ func (w *World) boot(m *machine) {
 
 // reap takes a process off its machine that has ended by itself; its session goes silent, unless it
 // closed it.
-func (w *World) reap() {
+func (w *Simulation) reap() {
 	for _, id := range kafka.SortedKeys(w.brokers) {
 		m := w.brokers[id]
 		if m.server == nil || m.proc.dead {
@@ -91,15 +91,21 @@ func (w *World) reap() {
 }
 
 // halt ends the process of a machine and cuts the connections of its sessions.
-func (w *World) halt(m *machine) {
+func (w *Simulation) halt(m *machine) {
 	p := m.proc
 	p.tearDown()
 	m.server = nil
 	delete(w.loseOn, p.name)
 	w.unblock() // what waited for a paused process finds nobody now
 	if w.tracing() {
-		w.note(env.Note{Kind: env.BrokerState, Lane: p.name, Entity: "broker " + p.name, Msg: "world.process-ended",
-			Args: []env.Arg{env.A("broker", env.Int(m.ID))}, Changes: w.gone(m)})
+		w.note(env.TraceEvent{
+			Kind:    env.BrokerState,
+			Thread:  p.name,
+			Entity:  "broker " + p.name,
+			Msg:     "world.process-ended",
+			Args:    []env.Field{env.Arg("broker", env.Int(m.ID))},
+			Changes: w.gone(m),
+		})
 	}
 	for _, s := range p.sessions {
 		s.cutOff("zk.session.cut")
@@ -109,7 +115,7 @@ func (w *World) halt(m *machine) {
 }
 
 // gone compares what the process showed of itself with what is left when it is no more.
-func (w *World) gone(m *machine) []env.Change {
+func (w *Simulation) gone(m *machine) []env.Change {
 	var out []env.Change
 	name := m.proc.name
 	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
@@ -127,7 +133,7 @@ func (w *World) gone(m *machine) []env.Change {
 
 // queued takes the requests out of the document that wait in the channels of a process; what has
 // left stays under way.
-func (w *World) queued(name string) []env.Change {
+func (w *Simulation) queued(name string) []env.Change {
 	var out []env.Change
 	doc := w.cfg.Recorder.Doc()
 	for _, to := range kafka.SortedKeys(w.brokers) {

@@ -20,7 +20,7 @@ var opNotes = map[zk.Kind]struct {
 
 // noteOp records a request applied by the store and the watches it armed; it returns the step of
 // the request.
-func (w *World) noteOp(s *session, op zk.Op, r zk.Result, fx zk.Effects) int {
+func (w *Simulation) noteOp(s *session, op zk.Op, r zk.Result, fx zk.Effects) int {
 	w.committed(fx)
 	if !w.tracing() {
 		w.noteArmed(fx)
@@ -32,53 +32,53 @@ func (w *World) noteOp(s *session, op zk.Op, r zk.Result, fx zk.Effects) int {
 		said.kind = env.ZkError
 	}
 	path, ids := op.Subject(), env.IDs{Session: s.tag()}
-	var some [5]env.Arg
-	args := append(some[:0], s.proc.client, env.A("path", path), w.code(r.Err))
+	var some [5]env.Field
+	args := append(some[:0], s.proc.client, env.Arg("path", path), w.code(r.Err))
 	switch op.Kind {
 	case zk.Multi:
-		args = append(args, env.A("ops", op.Outcomes(r)))
+		args = append(args, env.Arg("ops", op.Outcomes(r)))
 		for _, o := range op.Ops {
 			w.notes.Read("zk", o.Path)
 		}
 	case zk.Children:
-		args = append(args, env.A("children", env.Strings(r.Children)))
+		args = append(args, env.Arg("children", env.Strings(r.Children)))
 		w.notes.Read("zk", op.Path)
 	default:
 		w.notes.Read("zk", op.Path)
 	}
 	if r.Path != "" {
-		args = append(args, env.A("created", r.Path))
+		args = append(args, env.Arg("created", r.Path))
 	}
 	if fx.Zxid != 0 {
 		ids.Zxid = env.Zxid(fx.Zxid)
 		w.nodeChanges(fx)
 		w.notes.Set(ids.Zxid, "zxid")
 	}
-	w.notes.Note(said.kind, path, said.msg, ids, nil, args)
+	w.notes.Emit(said.kind, path, said.msg, ids, nil, args)
 	step := w.at.last()
 	w.noteArmed(fx)
 	return step
 }
 
 // code is an answer's code as an argument of notes, which all that say it share.
-func (w *World) code(c zk.Code) env.Arg {
+func (w *Simulation) code(c zk.Code) env.Field {
 	a, known := w.codes[c]
 	if !known {
-		a = env.A("code", c.Error())
+		a = env.Arg("code", c.Error())
 		w.codes[c] = a
 	}
 	return a
 }
 
 // committed remembers the last transaction.
-func (w *World) committed(fx zk.Effects) {
+func (w *Simulation) committed(fx zk.Effects) {
 	if fx.Zxid != 0 {
 		w.zxid = fx.Zxid
 	}
 }
 
 // noteArmed records watches that a read armed.
-func (w *World) noteArmed(fx zk.Effects) {
+func (w *Simulation) noteArmed(fx zk.Effects) {
 	for _, a := range fx.Armed {
 		if s := w.sessions[a.Session]; s != nil {
 			s.armed[a] = true
@@ -88,8 +88,9 @@ func (w *World) noteArmed(fx zk.Effects) {
 		}
 		session := env.Session(int64(a.Session))
 		w.notes.Set(true, "watch", a.Path, a.Kind.String(), session)
-		w.notes.Note(env.WatchArm, a.Path, "zk.watch.arm", env.IDs{Session: session}, nil,
-			[]env.Arg{env.A("client", w.clientOf(a.Session)), env.A("path", a.Path), env.A("kind", a.Kind.String())})
+		w.notes.Emit(env.WatchSet, a.Path, "zk.watch.arm", env.IDs{Session: session}, nil,
+			[]env.Field{env.Arg("client", w.clientOf(a.Session)), env.Arg("path", a.Path),
+				env.Arg("kind", a.Kind.String())})
 	}
 }
 
@@ -97,7 +98,7 @@ func watchPath(a zk.ArmedAt) []string {
 	return []string{"watch", a.Path, a.Kind.String(), env.Session(int64(a.Session))}
 }
 
-func (w *World) clientOf(id zk.SessionID) string {
+func (w *Simulation) clientOf(id zk.SessionID) string {
 	if s := w.sessions[id]; s != nil {
 		return s.proc.name
 	}
@@ -106,7 +107,7 @@ func (w *World) clientOf(id zk.SessionID) string {
 
 // effects sends the watch events of a transaction on their way and shows the changes that nobody
 // hears of.
-func (w *World) effects(fx zk.Effects) {
+func (w *Simulation) effects(fx zk.Effects) {
 	cause := w.at.last()
 	for _, f := range fx.Fired {
 		if s := w.sessions[f.Session]; s != nil {
@@ -125,21 +126,26 @@ func (w *World) effects(fx zk.Effects) {
 }
 
 // fire is a watch used up: its event is on its way to the client.
-func (w *World) fire(s *session, f zk.Fired) {
+func (w *Simulation) fire(s *session, f zk.Fired) {
 	for _, k := range f.Kinds {
 		delete(s.armed, zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: k})
 	}
 	if w.tracing() {
-		n := env.Note{Kind: env.WatchFire, Entity: f.Event.Path, Msg: "zk.watch.fire", IDs: env.IDs{Session: s.tag()},
-			Args:  []env.Arg{s.proc.client, env.A("event", f.Event.Type.String()), env.A("path", f.Event.Path)},
-			Reads: []env.Path{watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: firstKind(f)})}}
+		n := env.TraceEvent{
+			Kind:   env.WatchFire,
+			Entity: f.Event.Path,
+			Msg:    "zk.watch.fire",
+			IDs:    env.IDs{Session: s.tag()},
+			Args:   []env.Field{s.proc.client, env.Arg("event", f.Event.Type.String()), env.Arg("path", f.Event.Path)},
+			Reads:  []env.Path{watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: firstKind(f)})},
+		}
 		for _, k := range f.Kinds {
 			n.Changes = append(n.Changes,
 				env.Unset(watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: k})...))
 		}
 		w.note(n)
 	}
-	c := s.in.put(&Choice{Kind: WatchToClient, What: f.Event.Type.String() + " " + f.Event.Path, proc: s.proc})
+	c := s.in.put(&Action{Kind: WatchToClient, What: f.Event.Type.String() + " " + f.Event.Path, proc: s.proc})
 	c.run = func() {
 		for _, k := range f.Kinds {
 			s.release(f.Event.Path, k)
@@ -157,7 +163,7 @@ func firstKind(f zk.Fired) zk.WatchKind {
 
 // unseen notes, for each client that has a handler but no armed watch, a change it does not hear
 // of.
-func (w *World) unseen(fx zk.Effects) {
+func (w *Simulation) unseen(fx zk.Effects) {
 	heard := func(id zk.SessionID, path string) bool {
 		return slices.ContainsFunc(fx.Fired, func(f zk.Fired) bool { return f.Session == id && f.Event.Path == path })
 	}
@@ -172,12 +178,12 @@ func (w *World) unseen(fx zk.Effects) {
 				kind = zk.ChildWatch
 			}
 			if s.owner.Interested(n.Path, kind) && !heard(id, n.Path) {
-				w.note(env.Note{
+				w.note(env.TraceEvent{
 					Kind:   env.WatchLost,
 					Entity: n.Path,
 					Msg:    "zk.watch.lost",
 					IDs:    env.IDs{Session: env.Session(int64(id))},
-					Args:   []env.Arg{s.proc.client, env.A("path", n.Path), env.A("kind", kind.String())},
+					Args:   []env.Field{s.proc.client, env.Arg("path", n.Path), env.Arg("kind", kind.String())},
 				})
 			}
 		}
@@ -185,7 +191,7 @@ func (w *World) unseen(fx zk.Effects) {
 }
 
 // nodeChanges puts into the journal what a transaction did to the tree.
-func (w *World) nodeChanges(fx zk.Effects) {
+func (w *Simulation) nodeChanges(fx zk.Effects) {
 	for _, n := range fx.Nodes {
 		if ownNode(n.Path) {
 			continue

@@ -98,7 +98,7 @@ func (t *thread) tearDown() {
 }
 
 // forget takes a thread out of the list of those that wait.
-func (w *World) forget(t *thread) {
+func (w *Simulation) forget(t *thread) {
 	t.ready = nil
 	w.waiting = slices.DeleteFunc(w.waiting, func(o *thread) bool { return o == t })
 }
@@ -111,7 +111,7 @@ func (t *thread) wait(why string, ready func() bool) {
 }
 
 // wake offers a wake for each thread whose wait is over.
-func (w *World) wake() {
+func (w *Simulation) wake() {
 	for _, t := range w.waiting {
 		if !t.queued && t.ready != nil && t.ready() {
 			t.cursor.after(w.at.last())
@@ -125,7 +125,7 @@ func (t *thread) offerWake() {
 	w := t.proc.w
 	t.queued = true
 	t.wakes++
-	w.offer(&Choice{Kind: ThreadWake, What: t.why, Due: w.now, name: t.String(), number: t.wakes, cause: -1,
+	w.offer(&Action{Kind: ThreadWake, What: t.why, Due: w.now, name: t.String(), number: t.wakes, cause: -1,
 		proc: t.proc, thread: t, run: t.goOn})
 }
 

@@ -26,15 +26,15 @@ type ToolRun struct {
 
 // Reassign calls kafka-reassign-partitions on the operator's machine; the files that its options
 // name are given as text.
-func (w *World) Reassign(args []string) *ToolRun {
+func (w *Simulation) Reassign(args []string) *ToolRun {
 	run := &ToolRun{}
 	o := w.operate()
 	name := "kafka-reassign-partitions"
-	w.outside(env.Note{
+	w.outside(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: name,
 		Msg:    "admin.tool",
-		Args:   []env.Arg{env.A("tool", name), env.A("arguments", strings.Join(args, " "))},
+		Args:   []env.Field{env.Arg("tool", name), env.Arg("arguments", strings.Join(args, " "))},
 	}, func() {
 		o.requests++
 		thread := "tool" + strconv.Itoa(o.requests)
@@ -47,23 +47,23 @@ func (w *World) Reassign(args []string) *ToolRun {
 					if run.Lines = append(run.Lines, line); line == "" {
 						return
 					}
-					o.proc.Note(env.Note{
+					o.proc.Trace(env.TraceEvent{
 						Kind:   env.Admin,
-						Lane:   "admin",
+						Thread: "admin",
 						Entity: name,
 						Msg:    "admin.tool.line",
-						Args:   []env.Arg{env.A("tool", name), env.A("line", line)},
+						Args:   []env.Field{env.Arg("tool", name), env.Arg("line", line)},
 					})
 				},
 			}
 			run.OK = tool.Run(args)
 			run.Done = true
-			o.proc.Note(env.Note{
+			o.proc.Trace(env.TraceEvent{
 				Kind:   env.Admin,
-				Lane:   "admin",
+				Thread: "admin",
 				Entity: name,
 				Msg:    "admin.tool.end",
-				Args:   []env.Arg{env.A("tool", name), env.A("ok", run.OK)},
+				Args:   []env.Field{env.Arg("tool", name), env.Arg("ok", run.OK)},
 			})
 		})
 	})
@@ -110,7 +110,7 @@ func (o *operator) send(to kafka.BrokerID, r request.Request, done func(request.
 }
 
 // target is the running broker that a client would ask, NoBroker when there is none.
-func (w *World) target(to kafka.BrokerID) kafka.BrokerID {
+func (w *Simulation) target(to kafka.BrokerID) kafka.BrokerID {
 	switch {
 	case to == admin.Controller:
 		return w.controllerByMetadata()

@@ -32,18 +32,18 @@ type Config struct {
 	Recorder *trace.Recorder // nil records nothing until Record
 }
 
-// World is the running world. It is not safe for concurrent use; Close must be called.
-type World struct {
+// Simulation is the running world. It is not safe for concurrent use; Close must be called.
+type Simulation struct {
 	cfg     Config
 	now     int64
 	seq     int64
 	agenda  agenda
-	set     []*Choice // choices set aside because something holds them
+	set     []*Action // choices set aside because something holds them
 	at      *cursor
 	current *thread // the thread that runs right now, nil in callbacks
 	dice    dice
 	failed  error // the store failed; nothing goes on
-	notes   env.Journal
+	notes   env.Tracer
 	bodies  request.Bodies
 
 	procs    map[string]*process
@@ -58,7 +58,7 @@ type World struct {
 	wires    map[string]*wire
 	conns    map[connKey]*connection
 	made     map[string]int // connections made so far, by name
-	codes    map[zk.Code]env.Arg
+	codes    map[zk.Code]env.Field
 	held     map[string]bool
 	guards   map[string]bool     // false: switched off
 	fixes    map[string]bool     // true: switched on
@@ -75,13 +75,13 @@ type World struct {
 }
 
 // New makes a world in which nothing runs yet: brokers are machines that are switched off.
-func New(cfg Config) *World {
-	w := &World{cfg: cfg, procs: map[string]*process{}, brokers: map[kafka.BrokerID]*machine{},
+func New(cfg Config) *Simulation {
+	w := &Simulation{cfg: cfg, procs: map[string]*process{}, brokers: map[kafka.BrokerID]*machine{},
 		sessions: map[zk.SessionID]*session{}, wires: map[string]*wire{},
-		conns: map[connKey]*connection{}, made: map[string]int{}, codes: map[zk.Code]env.Arg{},
+		conns: map[connKey]*connection{}, made: map[string]int{}, codes: map[zk.Code]env.Field{},
 		held: map[string]bool{}, guards: map[string]bool{}, fixes: map[string]bool{},
 		loseOn: map[string][]string{}, lagging: map[int]bool{}, clients: map[string]*client{}}
-	w.dice, w.notes.Env = dice{cfg.Seed}, teller{w}
+	w.dice, w.notes.Sink = dice{cfg.Seed}, teller{w}
 	w.at = &cursor{lane: "world"}
 	for _, b := range cfg.Setup.Brokers {
 		w.brokers[b.ID] = newMachine(b)
@@ -96,20 +96,20 @@ func New(cfg Config) *World {
 }
 
 // Now is the virtual time in ms since the world began.
-func (w *World) Now() int64 { return w.now }
+func (w *Simulation) Now() int64 { return w.now }
 
 // Err is the store's failure, after which nothing goes on; nil while all is well.
-func (w *World) Err() error { return w.failed }
+func (w *Simulation) Err() error { return w.failed }
 
 // fail remembers the first failure of the store.
-func (w *World) fail(err error) {
+func (w *Simulation) fail(err error) {
 	if w.failed == nil && err != nil {
 		w.failed = err
 	}
 }
 
 // Close ends every process and releases the store.
-func (w *World) Close() error {
+func (w *Simulation) Close() error {
 	for _, name := range kafka.SortedKeys(w.procs) {
 		w.procs[name].tearDown()
 	}
@@ -117,14 +117,14 @@ func (w *World) Close() error {
 }
 
 // Threads counts the coroutines that exist.
-func (w *World) Threads() int { return w.threads }
+func (w *Simulation) Threads() int { return w.threads }
 
 // Batches counts how often a thread asked ZooKeeper something: one or more requests in flight
 // together.
-func (w *World) Batches() int { return w.batches }
+func (w *Simulation) Batches() int { return w.batches }
 
 // blocked reports whether something holds a choice back.
-func (w *World) blocked(c *Choice) bool {
+func (w *Simulation) blocked(c *Action) bool {
 	if p := c.waitsFor(); p != nil && p.paused {
 		return true
 	}
@@ -135,14 +135,14 @@ func (w *World) blocked(c *Choice) bool {
 }
 
 // peek returns the choice that the default policy takes next, nil when there is none.
-func (w *World) peek() *Choice {
+func (w *Simulation) peek() *Action {
 	for len(w.agenda) > 0 {
 		c := w.agenda[0]
 		switch {
 		case c.gone:
 			heap.Pop(&w.agenda)
 		case w.blocked(c):
-			w.set = append(w.set, heap.Pop(&w.agenda).(*Choice))
+			w.set = append(w.set, heap.Pop(&w.agenda).(*Action))
 		default:
 			return c
 		}
@@ -152,7 +152,7 @@ func (w *World) peek() *Choice {
 
 // unblock puts what was set aside back on the agenda, after a release; what can go on now goes on
 // because of that too.
-func (w *World) unblock() {
+func (w *Simulation) unblock() {
 	for _, c := range w.set {
 		if !w.blocked(c) {
 			c.freed = w.at.last() + 1
@@ -163,7 +163,7 @@ func (w *World) unblock() {
 }
 
 // Next takes the earliest choice: smallest due time, then oldest. It reports whether there was one.
-func (w *World) Next() bool {
+func (w *Simulation) Next() bool {
 	c := w.peek()
 	if c == nil || w.failed != nil {
 		return false
@@ -173,7 +173,7 @@ func (w *World) Next() bool {
 }
 
 // take makes a choice happen, then wakes the threads whose wait is over.
-func (w *World) take(c *Choice) {
+func (w *Simulation) take(c *Action) {
 	c.gone = true
 	w.now = max(w.now, c.Due)
 	if c.pipe != nil {
@@ -195,15 +195,15 @@ func (w *World) take(c *Choice) {
 	})
 }
 
-// Choices lists what may happen next, earliest first; held ones are left out.
-func (w *World) Choices() []*Choice {
-	var out []*Choice
+// PendingActions lists what may happen next, earliest first; held ones are left out.
+func (w *Simulation) PendingActions() []*Action {
+	var out []*Action
 	for _, c := range w.agenda {
 		if !c.gone && !w.blocked(c) {
 			out = append(out, c)
 		}
 	}
-	slices.SortFunc(out, func(a, b *Choice) int {
+	slices.SortFunc(out, func(a, b *Action) int {
 		if a.Due != b.Due {
 			return int(a.Due - b.Due)
 		}
@@ -213,9 +213,9 @@ func (w *World) Choices() []*Choice {
 }
 
 // find returns the pending choice with that ID, also when it is held.
-func (w *World) find(id string) (*Choice, error) {
+func (w *Simulation) find(id string) (*Action, error) {
 	var known []string
-	for _, list := range [][]*Choice{w.agenda, w.set} {
+	for _, list := range [][]*Action{w.agenda, w.set} {
 		for _, c := range list {
 			if c.gone {
 				continue

@@ -20,12 +20,12 @@ func c3(props map[string]string) sim.Setup {
 }
 
 // watched is a world whose every step is held against its full dump.
-func watched(t *testing.T, setup sim.Setup) (*sim.World, *trace.Recorder) {
+func watched(t *testing.T, setup sim.Setup) (*sim.Simulation, *trace.Recorder) {
 	t.Helper()
 	r := trace.NewRecorder()
 	w := sim.New(sim.Config{Setup: setup, Seed: 1, Store: zkmem.New(zkmem.Options{}), Recorder: r})
 	r.Check = sim.NewChecker().Check
-	r.Sink = func(s *trace.Step) {
+	r.Sink = func(s *trace.Event) {
 		full := trace.NewDocument()
 		w.Dump(full)
 		if d, differs := r.Doc().FirstDifference(full); differs {
@@ -40,7 +40,7 @@ func watched(t *testing.T, setup sim.Setup) (*sim.World, *trace.Recorder) {
 	return w, r
 }
 
-func up(t *testing.T, w *sim.World, ids ...kafka.BrokerID) {
+func up(t *testing.T, w *sim.Simulation, ids ...kafka.BrokerID) {
 	t.Helper()
 	for _, id := range ids {
 		require.NoError(t, w.StartBroker(id))
@@ -57,8 +57,8 @@ func orders() request.CreateTopics {
 func TestThreeBrokersAndATopic(t *testing.T) {
 	w, r := watched(t, c3(map[string]string{"controlled.shutdown.enable": "false"}))
 	up(t, w, 0, 1, 2)
-	require.Equal(t, kafka.BrokerID(0), w.ControllerInOffice())
-	out := w.Ask(orders(), "orders")
+	require.Equal(t, kafka.BrokerID(0), w.ActiveController())
+	out := w.SendToController(orders(), "orders")
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	require.True(t, out.Done)
 	require.Equal(t, "", out.Error)
@@ -68,7 +68,7 @@ func TestThreeBrokersAndATopic(t *testing.T) {
 	require.Equal(t, "leader", doc.Get("broker", "2", "replica", "orders-1", "role"))
 	require.Empty(t, sim.CheckSettled(doc))
 	for _, s := range r.Steps() {
-		outside := s.Lane == "admin" && strings.HasPrefix(s.Msg, "admin.") && s.Msg != "admin.answer"
+		outside := s.Thread == "admin" && strings.HasPrefix(s.Msg, "admin.") && s.Msg != "admin.answer"
 		require.Equal(t, outside, len(s.Causes) == 0, "step %d %s %s has causes %v", s.I, s.ID, s.Msg, s.Causes)
 		require.NotEqual(t, env.Kind(""), s.Kind)
 	}

@@ -24,9 +24,9 @@ const (
 type Divergence struct {
 	Step             string // id of the step; "" when already the initial documents differ
 	Field            string // "kind", "diff ctx[0].epoch", "order", "missing", ...
-	A, B             *Step  // nil on the side that has no such step
+	A, B             *Event // nil on the side that has no such step
 	ValueA, ValueB   string // the field on both sides, as text
-	CausesA, CausesB []*Step
+	CausesA, CausesB []*Event
 	textA, textB     string
 }
 
@@ -39,15 +39,15 @@ func Compare(a, b *Trace, order Order) *Divergence {
 	if d := c.initial(); d != nil {
 		return d
 	}
-	byID := make(map[string]*Step, len(b.Steps))
-	for _, s := range b.Steps {
+	byID := make(map[string]*Event, len(b.Events))
+	for _, s := range b.Events {
 		byID[s.ID] = s
 	}
-	for i, sa := range a.Steps {
+	for i, sa := range a.Events {
 		sb := byID[sa.ID]
-		if order == Whole && (i >= len(b.Steps) || b.Steps[i] != sb) {
-			if i < len(b.Steps) {
-				sb = b.Steps[i]
+		if order == Whole && (i >= len(b.Events) || b.Events[i] != sb) {
+			if i < len(b.Events) {
+				sb = b.Events[i]
 				return c.part(sa, sb, "order", sa.ID, sb.ID)
 			}
 			sb = nil
@@ -60,7 +60,7 @@ func Compare(a, b *Trace, order Order) *Divergence {
 			return c.part(sa, sb, field, va, vb)
 		}
 	}
-	for _, sb := range b.Steps {
+	for _, sb := range b.Events {
 		if byID[sb.ID] != nil {
 			return c.part(nil, sb, "missing", "none", sb.ID)
 		}
@@ -76,7 +76,7 @@ func (d *Divergence) String() string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "the traces part at %s: %s: %s | %s", d.Step, d.Field, d.ValueA, d.ValueB)
 	fmt.Fprintf(&out, "\na: %s\nb: %s", d.textA, d.textB)
-	for i, causes := range [][]*Step{d.CausesA, d.CausesB} {
+	for i, causes := range [][]*Event{d.CausesA, d.CausesB} {
 		for _, s := range causes {
 			fmt.Fprintf(&out, "\ncause in %c: #%d %s %s %s: %s", 'a'+i, s.I, s.ID, s.Kind, s.Entity, s.Msg)
 		}
@@ -90,7 +90,7 @@ type comparison struct {
 	there, back map[string]string
 }
 
-func (c *comparison) part(a, b *Step, field, va, vb string) *Divergence {
+func (c *comparison) part(a, b *Event, field, va, vb string) *Divergence {
 	d := &Divergence{A: a, B: b, Field: field, ValueA: va, ValueB: vb, textA: "no such step", textB: "no such step"}
 	if b != nil {
 		d.Step, d.textB, d.CausesB = b.ID, c.b.Text(b), causesOf(c.b, b)
@@ -101,10 +101,10 @@ func (c *comparison) part(a, b *Step, field, va, vb string) *Divergence {
 	return d
 }
 
-func causesOf(t *Trace, s *Step) []*Step {
-	var out []*Step
+func causesOf(t *Trace, s *Event) []*Event {
+	var out []*Event
 	for _, i := range s.Causes {
-		out = append(out, t.Steps[i])
+		out = append(out, t.Events[i])
 	}
 	return out
 }
@@ -147,7 +147,7 @@ func (c *comparison) asInA(path env.Path) env.Path {
 
 // step compares two steps of the same id and returns the first field they differ in, with both
 // values.
-func (c *comparison) step(a, b *Step) (field, va, vb string, same bool) {
+func (c *comparison) step(a, b *Event) (field, va, vb string, same bool) {
 	for _, f := range []struct {
 		name string
 		a, b any
@@ -206,7 +206,7 @@ func (c *comparison) same(a, b any) bool {
 		return ok && slices.EqualFunc(x, y, c.same)
 	case env.Record:
 		y, ok := b.(env.Record)
-		return ok && slices.EqualFunc(x, y, func(a, b env.Arg) bool {
+		return ok && slices.EqualFunc(x, y, func(a, b env.Field) bool {
 			return c.text(a.Name, b.Name) && c.same(a.Value, b.Value)
 		})
 	}
@@ -243,7 +243,7 @@ func (c *comparison) rename(a, b string) bool {
 	return metA && metB && pa == b && pb == a
 }
 
-func argValues(args []env.Arg) []any {
+func argValues(args []env.Field) []any {
 	out := make([]any, 0, 2*len(args))
 	for _, a := range args {
 		out = append(out, a.Name, a.Value)
@@ -261,10 +261,10 @@ func pathValues(paths []env.Path) []any {
 
 // causeIDs names the causes of a step, sorted: their order in the trace depends on how lanes were
 // interleaved.
-func causeIDs(t *Trace, s *Step) []any {
+func causeIDs(t *Trace, s *Event) []any {
 	ids := make([]string, len(s.Causes))
 	for i, c := range s.Causes {
-		ids[i] = t.Steps[c].ID
+		ids[i] = t.Events[c].ID
 	}
 	slices.Sort(ids)
 	return env.Strings(ids)

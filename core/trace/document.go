@@ -219,14 +219,14 @@ func (d *Document) Compact(before int) {
 }
 
 // Apply takes the document from before the step to after it.
-func (d *Document) Apply(s *Step) {
+func (d *Document) Apply(s *Event) {
 	for i := range s.Diff {
 		d.Change(env.Change{Path: s.Diff[i].Path, After: s.Diff[i].After}, nil)
 	}
 }
 
 // Revert takes the document from after the step to before it.
-func (d *Document) Revert(s *Step) {
+func (d *Document) Revert(s *Event) {
 	for i := len(s.Diff) - 1; i >= 0; i-- {
 		d.Change(env.Change{Path: s.Diff[i].Path, After: s.Diff[i].Before}, nil)
 	}

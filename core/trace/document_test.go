@@ -51,12 +51,12 @@ func TestChangeOfShape(t *testing.T) {
 	d.Set("old", "a", "b")
 	d.Set("other", "a", "c")
 	start := d.Hash()
-	s := &Step{Diff: d.Change(env.Set(int64(1), "a"), nil)}
+	s := &Event{Diff: d.Change(env.Set(int64(1), "a"), nil)}
 	assert.Equal(t, []Diff{
-		{env.P("a", "b"), "old", nil}, {env.P("a", "c"), "other", nil}, {env.P("a"), nil, int64(1)},
+		{env.NewPath("a", "b"), "old", nil}, {env.NewPath("a", "c"), "other", nil}, {env.NewPath("a"), nil, int64(1)},
 	}, s.Diff)
-	back := &Step{Diff: d.Change(env.Set("deep", "a", "b", "c"), nil)}
-	assert.Equal(t, []Diff{{env.P("a"), int64(1), nil}, {env.P("a", "b", "c"), nil, "deep"}}, back.Diff)
+	back := &Event{Diff: d.Change(env.Set("deep", "a", "b", "c"), nil)}
+	assert.Equal(t, []Diff{{env.NewPath("a"), int64(1), nil}, {env.NewPath("a", "b", "c"), nil, "deep"}}, back.Diff)
 	d.Revert(back)
 	assert.Equal(t, int64(1), d.Get("a"))
 	d.Revert(s)
@@ -67,7 +67,7 @@ func TestChangeOfShape(t *testing.T) {
 func TestFirstDifference(t *testing.T) {
 	a, b := NewDocument(), NewDocument()
 	for _, d := range []*Document{a, b} {
-		d.Set(env.Record{env.A("isr", env.Ints([]int{1, 2}))}, "ctx", "0", "info")
+		d.Set(env.Record{env.Arg("isr", env.Ints([]int{1, 2}))}, "ctx", "0", "info")
 		d.Set("same", "zk", "/a", "data")
 	}
 	assert.True(t, a.Equal(b))
@@ -75,10 +75,10 @@ func TestFirstDifference(t *testing.T) {
 	b.Set(int64(2), "zxid")
 	diff, ok := a.FirstDifference(b)
 	assert.True(t, ok)
-	assert.Equal(t, Diff{env.P("zk", "/a", "extra"), nil, "new"}, diff)
-	a.Set(env.Record{env.A("isr", env.Ints([]int{2, 1}))}, "ctx", "0", "info")
+	assert.Equal(t, Diff{env.NewPath("zk", "/a", "extra"), nil, "new"}, diff)
+	a.Set(env.Record{env.Arg("isr", env.Ints([]int{2, 1}))}, "ctx", "0", "info")
 	diff, _ = a.FirstDifference(b)
-	assert.Equal(t, env.P("ctx", "0", "info"), diff.Path)
+	assert.Equal(t, env.NewPath("ctx", "0", "info"), diff.Path)
 	assert.Equal(t, `{"isr":[2,1]}`, ValueText(diff.Before))
 }
 
@@ -101,13 +101,13 @@ func TestHashTellsValuesApart(t *testing.T) {
 	add("list 1", []any{int64(1)}, "a")
 	add("list 1 1", []any{int64(1), int64(1)}, "a")
 	add("nested", []any{[]any{int64(1)}, int64(1)}, "a")
-	add("record", env.Record{env.A("x", int64(1)), env.A("y", int64(2))}, "a")
-	add("record swapped", env.Record{env.A("x", int64(2)), env.A("y", int64(1))}, "a")
+	add("record", env.Record{env.Arg("x", int64(1)), env.Arg("y", int64(2))}, "a")
+	add("record swapped", env.Record{env.Arg("x", int64(2)), env.Arg("y", int64(1))}, "a")
 	add("path ab", "1", "ab")
 	add("path a b", "1", "a", "b")
 	add("empty", "", "a")
 	same := NewDocument()
-	same.Set(env.R(env.A("y", int64(2)), env.A("x", int64(1))), "a")
+	same.Set(env.NewRecord(env.Arg("y", int64(2)), env.Arg("x", int64(1))), "a")
 	assert.Equal(t, "record", seen[same.Hash()])
 }
 
@@ -139,10 +139,10 @@ func TestBackAndForth(t *testing.T) {
 				path = append(path, words[rng.Intn(3)])
 			}
 			values := []any{nil, nil, int64(rng.Intn(3)), fmt.Sprint(rng.Intn(3)), []any{int64(rng.Intn(2))},
-				env.Record{env.A("k", int64(rng.Intn(2)))}}
+				env.Record{env.Arg("k", int64(rng.Intn(2)))}}
 			changes = append(changes, env.Set(values[rng.Intn(len(values))], path...))
 		}
-		r.Record(0, "x", nil, env.Note{Kind: env.CtxSet, Changes: changes})
+		r.Record(0, "x", nil, env.TraceEvent{Kind: env.ContextUpdate, Changes: changes})
 	}
 	tr := r.Trace(Trace{})
 	assert.NoError(t, tr.Verify())
@@ -157,7 +157,7 @@ func TestBackAndForth(t *testing.T) {
 		})
 		want := Hash(0)
 		if at >= 0 {
-			want = tr.Steps[at].Hash
+			want = tr.Events[at].Hash
 		}
 		assert.Equal(t, want, c.Doc().Hash())
 		assert.Equal(t, want, fresh.Hash())
@@ -166,7 +166,7 @@ func TestBackAndForth(t *testing.T) {
 	c.Seek(1000)
 	assert.Equal(t, 299, c.At())
 	assert.True(t, c.Doc().Equal(r.Doc()))
-	assert.Equal(t, tr.Steps[299], c.Step())
+	assert.Equal(t, tr.Events[299], c.Step())
 }
 
 func TestPast(t *testing.T) {

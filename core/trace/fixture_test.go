@@ -12,26 +12,27 @@ func election(base int64) *Recorder {
 	r := NewRecorder()
 	r.Begin(env.Set("zxid:0x1", "broker", "1", "epoch"))
 	epoch := env.Zxid(base + 1)
-	start := r.Record(0, "op", nil, env.Note{Kind: env.Admin, Entity: "cluster", Msg: "op.cluster"})
-	reg := r.Record(2, "zk", []int{start}, env.Note{
+	start := r.Record(0, "op", nil, env.TraceEvent{Kind: env.Admin, Entity: "cluster", Msg: "op.cluster"})
+	reg := r.Record(2, "zk", []int{start}, env.TraceEvent{
 		Kind: env.ZkCreate, Entity: "/brokers/ids/1", Msg: "zk.created",
-		Args: []env.Arg{env.A("path", "/brokers/ids/1")},
+		Args: []env.Field{env.Arg("path", "/brokers/ids/1")},
 		Changes: []env.Change{
 			env.Set(`{"host":"b1","port":9092}`, "zk", "/brokers/ids/1", "data"),
 			env.Set(epoch, "zk", "/brokers/ids/1", "czxid"),
-			env.Set(env.Record{env.A("epoch", epoch), env.A("isr", env.Ints([]int{1, 2}))}, "ctx", "0", "info"),
+			env.Set(env.Record{env.Arg("epoch", epoch), env.Arg("isr", env.Ints([]int{1, 2}))}, "ctx", "0", "info"),
 		},
 		IDs: env.IDs{Zxid: epoch, Session: "session:0x100"},
 	})
-	kill := r.Record(5, "op", nil, env.Note{Kind: env.BrokerState, Entity: "broker 1", Msg: "op.kill"})
-	gone := r.Record(6, "zk", []int{kill}, env.Note{
-		Kind: env.SessionExpire, Msg: "session.expired", Reads: []env.Path{env.P("zk", "/brokers/ids/1")},
+	kill := r.Record(5, "op", nil, env.TraceEvent{Kind: env.BrokerState, Entity: "broker 1", Msg: "op.kill"})
+	gone := r.Record(6, "zk", []int{kill}, env.TraceEvent{
+		Kind: env.SessionExpire, Msg: "session.expired", Reads: []env.Path{env.NewPath("zk", "/brokers/ids/1")},
 		Changes: []env.Change{env.Unset("zk", "/brokers/ids/1"), env.Set(env.Zxid(base+2), "zxid")},
 	})
-	take := r.Record(7, "0.controller", []int{gone}, env.Note{Kind: env.EventTake, Msg: "event.broker-change"})
-	r.Record(8, "0.controller", []int{take}, env.Note{
-		Kind: env.CtxSet, Entity: "broker 1", Msg: "ctx.dead", Args: []env.Arg{env.A("text", "was <"+epoch+">")},
-		Reads:   []env.Path{env.P("ctx", "0", "info"), env.P("zk", "/brokers/ids/1", "data")},
+	take := r.Record(7, "0.controller", []int{gone}, env.TraceEvent{Kind: env.EventTake, Msg: "event.broker-change"})
+	r.Record(8, "0.controller", []int{take}, env.TraceEvent{
+		Kind: env.ContextUpdate, Entity: "broker 1", Msg: "ctx.dead",
+		Args:    []env.Field{env.Arg("text", "was <"+epoch+">")},
+		Reads:   []env.Path{env.NewPath("ctx", "0", "info"), env.NewPath("zk", "/brokers/ids/1", "data")},
 		Changes: []env.Change{env.Set(int64(1), "ctx", "0", "dead"), env.Unset("ctx", "0", "info")},
 	})
 	_ = reg

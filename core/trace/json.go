@@ -11,7 +11,7 @@ import (
 // JSON writes the whole trace as one compact object with its keys in the order of the contract.
 // Equal traces give equal bytes.
 func (t *Trace) JSON() []byte {
-	return t.appendSteps(t.appendHeader(make([]byte, 0, 1<<12+len(t.Steps)*256), false), 0)
+	return t.appendSteps(t.appendHeader(make([]byte, 0, 1<<12+len(t.Events)*256), false), 0)
 }
 
 // Tail writes the same for a reader who has the first n steps, and what held before them: neither
@@ -25,7 +25,7 @@ func (t *Trace) Tail(n int) []byte {
 // appendSteps ends the object with the steps from the n-th on.
 func (t *Trace) appendSteps(out []byte, n int) []byte {
 	out = append(out, `,"steps":[`...)
-	for i, s := range t.Steps[n:] {
+	for i, s := range t.Events[n:] {
 		out = comma(out, i)
 		out = s.AppendJSON(out)
 	}
@@ -101,14 +101,14 @@ func appendMessage(out []byte, m env.Message) []byte {
 }
 
 // AppendJSON writes the step as one compact object. Fields that are empty are left out.
-func (s *Step) AppendJSON(out []byte) []byte {
+func (s *Event) AppendJSON(out []byte) []byte {
 	out = append(out, `{"i":`...)
 	out = strconv.AppendInt(out, int64(s.I), 10)
 	out = append(out, `,"id":`...)
 	out = appendString(out, s.ID)
 	out = append(out, `,"vtime_ms":`...)
 	out = strconv.AppendInt(out, s.VTimeMS, 10)
-	out = appendField(out, "lane", s.Lane)
+	out = appendField(out, "lane", s.Thread)
 	out = s.appendSaid(out)
 	out = appendList(out, "diff", s.Diff, appendDiff)
 	out = appendList(out, "causes", s.Causes, func(out []byte, c int) []byte {
@@ -118,7 +118,7 @@ func (s *Step) AppendJSON(out []byte) []byte {
 }
 
 // appendSaid writes what the step is about.
-func (s *Step) appendSaid(out []byte) []byte {
+func (s *Event) appendSaid(out []byte) []byte {
 	out = appendField(out, "kind", string(s.Kind))
 	out = appendField(out, "entity", s.Entity)
 	if s.Msg != "" || len(s.Args) > 0 {
@@ -131,7 +131,7 @@ func (s *Step) appendSaid(out []byte) []byte {
 }
 
 // appendRest closes the step.
-func (s *Step) appendRest(out []byte) []byte {
+func (s *Event) appendRest(out []byte) []byte {
 	out = appendList(out, "reads", s.Reads, appendPath)
 	out = appendIDs(out, s.IDs)
 	out = appendList(out, "invariants", s.Invariants, appendString)
@@ -165,7 +165,7 @@ func appendList[T any](out []byte, name string, list []T, item func([]byte, T) [
 }
 
 // appendArgs keeps the order in which the station gave the arguments.
-func appendArgs(out []byte, args []env.Arg) []byte {
+func appendArgs(out []byte, args []env.Field) []byte {
 	if len(args) == 0 {
 		return out
 	}

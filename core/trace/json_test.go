@@ -13,7 +13,7 @@ import (
 // TestJSON pins the form of the contract: keys, their order, what is left out.
 func TestJSON(t *testing.T) {
 	tr := electionTrace(0x10)
-	h := func(i int) string { return tr.Steps[i].Hash.String() }
+	h := func(i int) string { return tr.Events[i].Hash.String() }
 	want := `{"schema":1,"core":"1.0","setup":{"brokers":[1,2]},"seed":7,"script":"broker kill 1\n",` +
 		`"initial":[{"path":["broker","1","epoch"],"after":"zxid:0x1"}],` +
 		`"msgs":{"ctx.dead":{"src":"controller.removeLiveBrokers","kafka":"ControllerContext.removeLiveBrokers","article":"S2"},` +
@@ -43,7 +43,7 @@ func TestJSON(t *testing.T) {
 
 func lines(tr *Trace) []byte {
 	out := tr.HeaderLine()
-	for _, s := range tr.Steps {
+	for _, s := range tr.Events {
 		out = append(s.AppendJSON(out), '\n')
 	}
 	return out
@@ -54,7 +54,7 @@ func TestReadBothForms(t *testing.T) {
 	whole, err := Read("t.json", tr.JSON())
 	require.NoError(t, err)
 	assert.Equal(t, tr.JSON(), whole.JSON())
-	assert.Equal(t, tr.Steps, whole.Steps)
+	assert.Equal(t, tr.Events, whole.Events)
 
 	byLine, err := Read("t.jsonl", lines(tr))
 	require.NoError(t, err)
@@ -66,27 +66,27 @@ func TestReadBothForms(t *testing.T) {
 		torn, err := Read("t.jsonl", data[:len(data)-cut])
 		require.NoError(t, err)
 		assert.True(t, torn.Torn)
-		assert.Equal(t, tr.Steps[:5], torn.Steps)
+		assert.Equal(t, tr.Events[:5], torn.Events)
 	}
 	marked, err := Read("t.jsonl", append([]byte("\ufeff"), data...)) // as some editors save
 	require.NoError(t, err)
-	assert.Equal(t, tr.Steps, marked.Steps)
+	assert.Equal(t, tr.Events, marked.Events)
 	complete, err := Read("t.jsonl", data[:len(data)-1])
 	require.NoError(t, err)
-	assert.Len(t, complete.Steps, 6, "a last line that lacks only its newline counts")
+	assert.Len(t, complete.Events, 6, "a last line that lacks only its newline counts")
 }
 
 func TestValuesSurviveJSON(t *testing.T) {
 	r := NewRecorder()
 	for _, v := range []any{"", "é <&> \u2028 \x01 \"\\", int64(-1 << 63), int64(1<<63 - 1), true, false, []any{},
 		[]any{"a", []any{int64(1)}, nil}, env.Record{},
-		env.Record{env.A("a", []any{false}), env.A("z", int64(1))}, "bad \xff"} {
-		r.Record(1, "l", nil, env.Note{Kind: env.CtxSet, Msg: "m", Changes: []env.Change{env.Set(v, "v")}})
+		env.Record{env.Arg("a", []any{false}), env.Arg("z", int64(1))}, "bad \xff"} {
+		r.Record(1, "l", nil, env.TraceEvent{Kind: env.ContextUpdate, Msg: "m", Changes: []env.Change{env.Set(v, "v")}})
 	}
 	tr := r.Trace(Trace{Msgs: map[string]env.Message{"m": {}}})
 	back, err := Read("x", tr.JSON())
 	require.NoError(t, err)
-	assert.Equal(t, tr.Steps, back.Steps)
+	assert.Equal(t, tr.Events, back.Events)
 }
 
 func TestReadErrors(t *testing.T) {
@@ -139,7 +139,7 @@ func TestReadErrors(t *testing.T) {
 		{sub(text, `"id":"op#2"`, `"id":"op#3"`), "t: step 2: its id is op#3, by its lane it is op#2"},
 		{sub(text, `"hash":"`+tr.Hash().String(), `"hash":"00000000`),
 			"t: its hash is 00000000, its steps give " + tr.Hash().String()},
-		{sub(text, `"hash":"`+tr.Steps[0].Hash.String(), `"hash":"12`), `t: step 0: hash "12" is not 8 hex digits`},
+		{sub(text, `"hash":"`+tr.Events[0].Hash.String(), `"hash":"12`), `t: step 0: hash "12" is not 8 hex digits`},
 		{sub(text, `{"path":["ctx","0","dead"],`, `{`), "t: step 5: field diff[0].path is missing"},
 		{sub(text, `"initial":[{"path":["broker","1","epoch"],`, `"initial":[{`),
 			"t: initial[0]: want a path and a value after"},

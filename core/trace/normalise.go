@@ -9,11 +9,11 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// Normalise returns the trace in normal form: tagged strings (env.Zxid, Session, Time,
+// Normalize returns the trace in normal form: tagged strings (env.Zxid, Session, Time,
 // Correlation), alone or inside longer strings, in values, arguments, ids and paths, become
 // "zxid:#1", "zxid:#2" ... in the order of their first occurrence, each kind by itself. Hashes are
 // those of the new values.
-func Normalise(t *Trace) *Trace {
+func Normalize(t *Trace) *Trace {
 	n := &namer{names: map[string]string{}, count: map[string]int{}}
 	out := &Trace{Core: t.Core, Setup: t.Setup, Seed: t.Seed, Script: t.Script, Msgs: t.Msgs, Torn: t.Torn,
 		Initial: NewDocument()}
@@ -28,12 +28,12 @@ func Normalise(t *Trace) *Trace {
 		})
 	}
 	doc := NewCursor(out).Doc()
-	for _, s := range t.Steps {
+	for _, s := range t.Events {
 		c := *s
 		n.step(&c)
 		doc.Apply(&c)
 		c.Hash = doc.Hash()
-		out.Steps = append(out.Steps, &c)
+		out.Events = append(out.Events, &c)
 	}
 	return out
 }
@@ -54,12 +54,12 @@ type namer struct {
 }
 
 // step rewrites a copy of a step, in the order of the contract.
-func (n *namer) step(s *Step) {
+func (n *namer) step(s *Event) {
 	s.Entity = n.text(s.Entity)
 	args, diff, reads := s.Args, s.Diff, s.Reads
 	s.Args, s.Diff, s.Reads = nil, nil, nil
 	for _, a := range args {
-		s.Args = append(s.Args, env.Arg{Name: a.Name, Value: n.value(a.Value)})
+		s.Args = append(s.Args, env.Field{Name: a.Name, Value: n.value(a.Value)})
 	}
 	for _, d := range diff {
 		path := n.path(d.Path)
@@ -97,7 +97,7 @@ func (n *namer) value(v any) any {
 		out := make(env.Record, len(x))
 		for i, f := range x {
 			name := n.text(f.Name)
-			out[i] = env.A(name, n.value(f.Value))
+			out[i] = env.Arg(name, n.value(f.Value))
 		}
 		return out.Sorted()
 	}

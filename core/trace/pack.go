@@ -16,10 +16,10 @@ const Packing = 1
 // Pack writes the trace in the form that travels to pages: what a reader can work out by itself is
 // left out (the package's text documents it). Read gives back the same trace, byte for byte.
 func (t *Trace) Pack() []byte {
-	out := t.appendHeader(make([]byte, 0, 1<<12+len(t.Steps)*192), true)
+	out := t.appendHeader(make([]byte, 0, 1<<12+len(t.Events)*192), true)
 	out = append(out, `,"steps":[`...)
 	var at int64
-	for i, s := range t.Steps {
+	for i, s := range t.Events {
 		out = comma(out, i)
 		out = s.appendPacked(out, at)
 		at = s.VTimeMS
@@ -30,9 +30,9 @@ func (t *Trace) Pack() []byte {
 }
 
 // appendPacked writes a step that follows one at the given time.
-func (s *Step) appendPacked(out []byte, after int64) []byte {
+func (s *Event) appendPacked(out []byte, after int64) []byte {
 	out = append(out, `{"lane":`...)
-	out = appendString(out, s.Lane)
+	out = appendString(out, s.Thread)
 	if s.VTimeMS != after {
 		out = append(out, `,"vtime_ms":`...)
 		out = strconv.AppendInt(out, s.VTimeMS-after, 10)
@@ -166,7 +166,7 @@ func newUnpacker(t *Trace) *unpacker { return &unpacker{NewCursor(t).Doc(), map[
 
 // step reads the ith step. What does not fit into the world as the steps before left it, Verify
 // finds.
-func (u *unpacker) step(i int, raw []byte) (*Step, error) {
+func (u *unpacker) step(i int, raw []byte) (*Event, error) {
 	var j stepJSON
 	if err := json.Unmarshal(raw, &j); err != nil {
 		return nil, JSONError(err)
@@ -175,9 +175,9 @@ func (u *unpacker) step(i int, raw []byte) (*Step, error) {
 	if err != nil {
 		return nil, err
 	}
-	u.lanes[s.Lane]++
+	u.lanes[s.Thread]++
 	u.vtime += s.VTimeMS
-	s.I, s.ID, s.VTimeMS = i, stepID(s.Lane, u.lanes[s.Lane]), u.vtime
+	s.I, s.ID, s.VTimeMS = i, stepID(s.Thread, u.lanes[s.Thread]), u.vtime
 	for k := range s.Causes {
 		s.Causes[k] = i - s.Causes[k]
 	}

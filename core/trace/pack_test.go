@@ -13,7 +13,7 @@ import (
 // TestPack pins the packed form: what it leaves out and how it says the rest.
 func TestPack(t *testing.T) {
 	tr := electionTrace(0x10)
-	h := func(i int) string { return tr.Steps[i].Hash.String() }
+	h := func(i int) string { return tr.Events[i].Hash.String() }
 	want := `{"schema":1,"packed":1,"core":"1.0","setup":{"brokers":[1,2]},"seed":7,"script":"broker kill 1\n",` +
 		`"initial":{"broker":{"1":{"epoch":"zxid:0x1"}}},` +
 		`"msgs":{"ctx.dead":{"src":"controller.removeLiveBrokers","kafka":"ControllerContext.removeLiveBrokers","article":"S2"},` +
@@ -39,7 +39,7 @@ func TestPack(t *testing.T) {
 
 	back, err := Read("t.json", tr.Pack())
 	require.NoError(t, err)
-	assert.Equal(t, tr.Steps, back.Steps)
+	assert.Equal(t, tr.Events, back.Events)
 	assert.Equal(t, string(tr.JSON()), string(back.JSON()))
 }
 
@@ -48,20 +48,20 @@ func TestPack(t *testing.T) {
 func TestPackKeepsEveryValue(t *testing.T) {
 	values := []any{"", "é <&> \u2028 \x01 \"\\", int64(-1 << 63), int64(1<<63 - 1), true, false,
 		[]any{}, []any{[]any{}},
-		[]any{"a", []any{int64(1)}, nil}, env.Record{}, env.Record{env.A("a", []any{false}), env.A("z", int64(1))}}
+		[]any{"a", []any{int64(1)}, nil}, env.Record{}, env.Record{env.Arg("a", []any{false}), env.Arg("z", int64(1))}}
 	r := NewRecorder()
 	for i, v := range values {
 		r.Begin(env.Set(v, "initial", stepID("leaf", i)))
 	}
 	for _, v := range values {
-		r.Record(1, "l", nil, env.Note{Kind: env.CtxSet, Msg: "m", Changes: []env.Change{
+		r.Record(1, "l", nil, env.TraceEvent{Kind: env.ContextUpdate, Msg: "m", Changes: []env.Change{
 			env.Set("first", "v"), env.Set(v, "v"), env.Set(v, "w", "below"), env.Unset("w"),
 			env.Unset("initial", "leaf#3")}})
 	}
 	tr := r.Trace(Trace{Msgs: map[string]env.Message{"m": {}}})
 	back, err := Read("x", tr.Pack())
 	require.NoError(t, err)
-	assert.Equal(t, tr.Steps, back.Steps)
+	assert.Equal(t, tr.Events, back.Events)
 	assert.Equal(t, string(tr.JSON()), string(back.JSON()))
 
 	empty := &Trace{}

@@ -34,7 +34,7 @@ func Read(name string, data []byte) (*Trace, error) {
 
 // documented checks that every step has a message, and that msgs says what it stands for.
 func (t *Trace) documented() error {
-	for i, s := range t.Steps {
+	for i, s := range t.Events {
 		if s.Msg == "" {
 			return fmt.Errorf("step %d (%s): field msg.key is missing", i, s.ID)
 		}
@@ -113,7 +113,7 @@ func read(data []byte) (*Trace, *hashJSON, error) {
 	if len(bytes.TrimSpace(rest)) > 0 {
 		return nil, nil, fmt.Errorf("line %d: something follows the trace", line)
 	}
-	next := func(_ int, raw []byte) (*Step, error) { return readStep(raw) }
+	next := func(_ int, raw []byte) (*Event, error) { return readStep(raw) }
 	if h.Packed > 0 {
 		next = newUnpacker(t).step
 	}
@@ -126,7 +126,7 @@ func read(data []byte) (*Trace, *hashJSON, error) {
 		if err != nil {
 			return nil, nil, fmt.Errorf("step %d: %w", i, err)
 		}
-		t.Steps = append(t.Steps, s)
+		t.Events = append(t.Events, s)
 	}
 	return t, h.Hash, nil
 }
@@ -198,13 +198,13 @@ func (t *Trace) readLines(data []byte, line int) error {
 		if err != nil {
 			return fmt.Errorf("line %d: %w", line, err)
 		}
-		t.Steps = append(t.Steps, s)
+		t.Events = append(t.Events, s)
 	}
 	return nil
 }
 
 // readStep reads a step that has every field of the contract.
-func readStep(raw []byte) (*Step, error) {
+func readStep(raw []byte) (*Event, error) {
 	var j stepJSON
 	if err := json.Unmarshal(raw, &j); err != nil {
 		return nil, JSONError(err)
@@ -233,7 +233,7 @@ func readStep(raw []byte) (*Step, error) {
 }
 
 // step makes a step of what was read, as yet without its diff.
-func (j *stepJSON) step() (*Step, error) {
+func (j *stepJSON) step() (*Event, error) {
 	switch {
 	case j.Lane == "":
 		return nil, errors.New("field lane is missing")
@@ -246,7 +246,7 @@ func (j *stepJSON) step() (*Step, error) {
 	if j.VTimeMS != nil {
 		vtime = *j.VTimeMS
 	}
-	return &Step{I: j.I, ID: j.ID, VTimeMS: vtime, Lane: j.Lane, Kind: j.Kind, Entity: j.Entity,
+	return &Event{I: j.I, ID: j.ID, VTimeMS: vtime, Thread: j.Lane, Kind: j.Kind, Entity: j.Entity,
 		Msg: j.Msg.Key, Args: j.Msg.Args, Causes: j.Causes, Reads: j.Reads, IDs: j.IDs,
 		Invariants: j.Invariants, Hash: Hash(*j.Hash)}, nil
 }

@@ -12,11 +12,11 @@ import (
 type Recorder struct {
 	// Project, if set, says what else each step changes: what pictures need is derived from the
 	// document as the step left it. Its changes join the step's diff before the hash is taken.
-	Project func(step *Step, doc *Document) []env.Change
+	Project func(step *Event, doc *Document) []env.Change
 	// Check, if set, names the invariants that do not hold after the step.
-	Check func(step *Step, doc *Document) []string
+	Check func(step *Event, doc *Document) []string
 	// Sink, if set, gets every finished step.
-	Sink func(step *Step)
+	Sink func(step *Event)
 	// Forget keeps no steps: only the Sink sees them, and only the document knows what they came
 	// to.
 	Forget bool
@@ -24,13 +24,13 @@ type Recorder struct {
 	count   int // steps so far
 	doc     *Document
 	initial *Document
-	steps   []*Step
+	steps   []*Event
 	lanes   map[string]*lane
 	lane    *lane // of the last step
 	id      []byte
 	room    struct { // for what steps keep
-		steps  room[Step]
-		args   room[env.Arg]
+		steps  room[Event]
+		args   room[env.Field]
 		diffs  room[Diff]
 		causes room[int]
 		reads  room[env.Path]
@@ -64,7 +64,7 @@ func (r *Recorder) Begin(changes ...env.Change) {
 func (r *Recorder) Doc() *Document { return r.doc }
 
 // Steps returns all steps so far, none of a recorder that forgets them.
-func (r *Recorder) Steps() []*Step { return r.steps }
+func (r *Recorder) Steps() []*Event { return r.steps }
 
 // LastWriter returns the last step that wrote path or anything below it; ok is false when none did.
 func (r *Recorder) LastWriter(path ...string) (step int, ok bool) {
@@ -79,11 +79,11 @@ func (r *Recorder) LastWriter(path ...string) (step int, ok bool) {
 // note says otherwise; causes are the steps it follows from, to which the last writers of what it
 // read are added. The lists of the note are copied; the values in them are kept and must not be
 // changed afterwards.
-func (r *Recorder) Record(vtimeMS int64, where string, causes []int, n env.Note) int {
+func (r *Recorder) Record(vtimeMS int64, where string, causes []int, n env.TraceEvent) int {
 	s := r.room.steps.one()
 	s.I, s.VTimeMS, s.Kind, s.Entity, s.Msg, s.Args, s.IDs = r.count, vtimeMS, n.Kind, n.Entity,
 		n.Msg, r.room.args.keep(n.Args), n.IDs
-	r.place(s, cmp.Or(n.Lane, where))
+	r.place(s, cmp.Or(n.Thread, where))
 	r.follow(s, causes, n.Reads)
 	r.doc.writer = int32(s.I) + 1
 	diff := r.apply(n.Changes, r.room.diffs.begin(few))
@@ -107,7 +107,7 @@ func (r *Recorder) Record(vtimeMS int64, where string, causes []int, n env.Note)
 }
 
 // place counts a step in its lane and names it.
-func (r *Recorder) place(s *Step, where string) {
+func (r *Recorder) place(s *Event, where string) {
 	l := r.lane
 	if l == nil || l.name != where {
 		if l = r.lanes[where]; l == nil {
@@ -118,7 +118,7 @@ func (r *Recorder) place(s *Step, where string) {
 	}
 	l.steps++
 	r.id = appendStepID(r.id[:0], l.name, l.steps)
-	s.Lane, s.ID = l.name, r.room.ids.keep(r.id)
+	s.Thread, s.ID = l.name, r.room.ids.keep(r.id)
 }
 
 // appendStepID writes the name of the nth step of a lane.
@@ -130,7 +130,7 @@ func stepID(lane string, n int) string { return string(appendStepID(nil, lane, n
 
 // follow says what a step follows from: the given causes and the last writers of what it read, each
 // once, in this order.
-func (r *Recorder) follow(s *Step, given []int, reads []env.Path) {
+func (r *Recorder) follow(s *Event, given []int, reads []env.Path) {
 	causes, latest := r.room.causes.begin(few), -1
 	add := func(c int) {
 		// who reads much mostly reads it in the order in which it was written

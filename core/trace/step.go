@@ -6,17 +6,17 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// Step is one line of a trace: what happened, where, what it changed and why. The steps of a trace
+// Event is one line of a trace: what happened, where, what it changed and why. The steps of a trace
 // are numbered from 0.
-type Step struct {
+type Event struct {
 	I          int
 	ID         string // "lane#n", n counts the steps of that lane from 1
 	VTimeMS    int64  // virtual time in ms since the start of the run (live: real time)
-	Lane       string // who did it: a thread ("0.controller") or a place ("zk", "0>1")
+	Thread     string // who did it: a thread ("0.controller") or a place ("zk", "0>1")
 	Kind       env.Kind
 	Entity     string // what it is about: "orders-0", "/controller"
 	Msg        string // key of the message
-	Args       []env.Arg
+	Args       []env.Field
 	Diff       []Diff
 	Causes     []int // earlier steps; outside operations have none
 	Reads      []env.Path
@@ -26,7 +26,7 @@ type Step struct {
 }
 
 // Arg returns the value of a message argument, nil when the step has none of that name.
-func (s *Step) Arg(name string) any {
+func (s *Event) Arg(name string) any {
 	for i := range s.Args {
 		if s.Args[i].Name == name {
 			return s.Args[i].Value
@@ -38,7 +38,7 @@ func (s *Step) Arg(name string) any {
 // Field returns what an expression calls step.WORDS, nil when there is no such thing: step.kind,
 // step.msg, step.args.NAME, step.ids.zxid, step.invariants. rest are the words that lead further
 // into the value.
-func (s *Step) Field(words ...string) (value any, rest []string) {
+func (s *Event) Field(words ...string) (value any, rest []string) {
 	if len(words) == 0 {
 		return nil, nil
 	}
@@ -51,7 +51,7 @@ func (s *Step) Field(words ...string) (value any, rest []string) {
 	case "vtime_ms":
 		return s.VTimeMS, rest
 	case "lane":
-		return s.Lane, rest
+		return s.Thread, rest
 	case "kind":
 		return string(s.Kind), rest
 	case "entity":

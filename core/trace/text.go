@@ -12,7 +12,7 @@ import (
 //	    ctx[0].epoch: none -> 1
 //
 // The step's causes are named by the trace it belongs to, which must hold them.
-func (t *Trace) Text(s *Step) string {
+func (t *Trace) Text(s *Event) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "#%d %d ms %s %s", s.I, s.VTimeMS, s.ID, s.Kind)
 	if s.Entity != "" {
@@ -25,7 +25,7 @@ func (t *Trace) Text(s *Step) string {
 		b.WriteString(" " + a.Name + "=" + ValueText(a.Value))
 	}
 	for i, c := range s.Causes {
-		b.WriteString([]string{" <- ", ", "}[min(i, 1)] + t.Steps[c].ID)
+		b.WriteString([]string{" <- ", ", "}[min(i, 1)] + t.Events[c].ID)
 	}
 	for _, name := range s.Invariants {
 		b.WriteString(" VIOLATED " + name)

@@ -19,7 +19,7 @@ type Trace struct {
 	Script  string
 	Initial *Document              // what holds before the first step
 	Msgs    map[string]env.Message // by message key
-	Steps   []*Step
+	Events  []*Event
 	Torn    bool // when read from JSON lines: the last line was incomplete and is left out
 }
 
@@ -27,14 +27,14 @@ type Trace struct {
 // Msgs are kept.
 func (r *Recorder) Trace(header Trace) *Trace {
 	header.Initial = r.initial
-	header.Steps = r.steps
+	header.Events = r.steps
 	return &header
 }
 
 // Hash identifies the run: it depends on the id and hash of every step, in order.
 func (t *Trace) Hash() Hash {
 	h := uint64(fnvOffset)
-	for _, s := range t.Steps {
+	for _, s := range t.Events {
 		h = mix(hashString(h, s.ID) ^ uint64(s.Hash))
 	}
 	return Hash(h >> 32)
@@ -46,12 +46,12 @@ func (t *Trace) Hash() Hash {
 func (t *Trace) Verify() error {
 	doc := NewCursor(t).Doc()
 	lanes := map[string]int{}
-	for i, s := range t.Steps {
+	for i, s := range t.Events {
 		if s.I != i {
 			return fmt.Errorf("step %d: its field i is %d; a step is missing, twice there or out of order", i, s.I)
 		}
-		lanes[s.Lane]++
-		if id := stepID(s.Lane, lanes[s.Lane]); s.ID != id {
+		lanes[s.Thread]++
+		if id := stepID(s.Thread, lanes[s.Thread]); s.ID != id {
 			return fmt.Errorf("step %d: its id is %s, by its lane it is %s", i, s.ID, id)
 		}
 		if s.VTimeMS < 0 {
@@ -102,13 +102,13 @@ func NewCursor(t *Trace) *Cursor {
 // Seek moves to just after step i; -1 is before the first. Outside of the trace it stops at its
 // ends.
 func (c *Cursor) Seek(i int) {
-	i = max(-1, min(i, len(c.trace.Steps)-1))
+	i = max(-1, min(i, len(c.trace.Events)-1))
 	for c.at < i {
 		c.at++
-		c.doc.Apply(c.trace.Steps[c.at])
+		c.doc.Apply(c.trace.Events[c.at])
 	}
 	for c.at > i {
-		c.doc.Revert(c.trace.Steps[c.at])
+		c.doc.Revert(c.trace.Events[c.at])
 		c.at--
 	}
 }
@@ -120,18 +120,18 @@ func (c *Cursor) At() int { return c.at }
 func (c *Cursor) Doc() *Document { return c.doc }
 
 // Step returns the step the cursor stands after, nil before the first.
-func (c *Cursor) Step() *Step {
+func (c *Cursor) Step() *Event {
 	if c.at < 0 {
 		return nil
 	}
-	return c.trace.Steps[c.at]
+	return c.trace.Events[c.at]
 }
 
 // Past is the document as it was before a step, for a document that stands after it. It answers
 // what script.Doc asks.
 type Past struct {
 	Doc  *Document
-	Step *Step
+	Step *Event
 }
 
 // Get returns the value of the leaf at path before the step.

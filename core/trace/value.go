@@ -17,7 +17,7 @@ func equal(a, b any) bool {
 		return ok && slices.EqualFunc(x, y, equal)
 	case env.Record:
 		y, ok := b.(env.Record)
-		return ok && slices.EqualFunc(x, y, func(a, b env.Arg) bool {
+		return ok && slices.EqualFunc(x, y, func(a, b env.Field) bool {
 			return a.Name == b.Name && equal(a.Value, b.Value)
 		})
 	}
@@ -47,7 +47,7 @@ func clean(v any, path []string) any {
 	case env.Record:
 		out := make(env.Record, len(x))
 		for i, f := range x {
-			out[i] = env.A(strings.ToValidUTF8(f.Name, "\ufffd"), clean(f.Value, path))
+			out[i] = env.Arg(strings.ToValidUTF8(f.Name, "\ufffd"), clean(f.Value, path))
 		}
 		return out.Sorted()
 	}

@@ -48,7 +48,7 @@ func whole(raw any) (any, error) {
 			if err != nil {
 				return nil, err
 			}
-			r[i] = env.A(k, v)
+			r[i] = env.Arg(k, v)
 		}
 		return r, nil
 	}
@@ -56,7 +56,7 @@ func whole(raw any) (any, error) {
 }
 
 // argsJSON reads an object in the order of its fields.
-type argsJSON []env.Arg
+type argsJSON []env.Field
 
 func (a *argsJSON) UnmarshalJSON(data []byte) error {
 	dec := json.NewDecoder(bytes.NewReader(data))
@@ -72,7 +72,7 @@ func (a *argsJSON) UnmarshalJSON(data []byte) error {
 		if err := dec.Decode(&v); err != nil {
 			return fmt.Errorf("field msg.args.%v: %w", name, err)
 		}
-		*a = append(*a, env.Arg{Name: name.(string), Value: v.value})
+		*a = append(*a, env.Field{Name: name.(string), Value: v.value})
 	}
 	return nil
 }

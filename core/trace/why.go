@@ -11,7 +11,7 @@ import (
 // was asked about, each next one is a cause of the link before it, the last one is an outside
 // operation.
 type Link struct {
-	Step *Step
+	Step *Event
 	// Path is what the link before read and this step wrote (the first link: what was asked). nil
 	// when this step is not the writer of a fact but what ran or was delivered before.
 	Path env.Path
@@ -32,7 +32,7 @@ type Fact struct {
 	Path   env.Path
 	Value  any      // nil when nothing or a subtree was there
 	Below  []string // the words that followed, when it was a subtree
-	Writer *Step    // who wrote it last; nil when nobody did since the start
+	Writer *Event   // who wrote it last; nil when nobody did since the start
 }
 
 // Text writes the fact: zk[/controller].data = "{...}", zk[/brokers/ids/9] = none,
@@ -88,7 +88,7 @@ func telling(links []Link) []Link {
 	for i := 1; i < len(links); i++ {
 		l := links[i]
 		last := i == len(links)-1
-		crosses := l.Step.Lane != links[i-1].Step.Lane || !last && l.Step.Lane != links[i+1].Step.Lane
+		crosses := l.Step.Thread != links[i-1].Step.Thread || !last && l.Step.Thread != links[i+1].Step.Thread
 		if !before {
 			l.Path = nil
 		}
@@ -101,7 +101,7 @@ func telling(links []Link) []Link {
 }
 
 // speaksOf reports whether the step read or wrote the path, or is about the entity.
-func (s *Step) speaksOf(path env.Path, entity string) bool {
+func (s *Event) speaksOf(path env.Path, entity string) bool {
 	about := func(p env.Path) bool { return covers(p, path) }
 	return entity != "" && s.Entity == entity || slices.ContainsFunc(s.Reads, about) ||
 		slices.ContainsFunc(s.Diff, func(d Diff) bool { return about(d.Path) })
@@ -126,7 +126,7 @@ func (l *Link) narrow(asked env.Path) {
 }
 
 // facts looks up what the step read, in the document as it was before the step.
-func facts(t *Trace, s *Step, before *Document) []Fact {
+func facts(t *Trace, s *Event, before *Document) []Fact {
 	var out []Fact
 	for _, path := range s.Reads {
 		out = append(out, Fact{
@@ -141,11 +141,11 @@ func facts(t *Trace, s *Step, before *Document) []Fact {
 
 // lastWriter returns the last step up to at that wrote path, something below it, or the leaf it
 // leads into.
-func lastWriter(t *Trace, path env.Path, at int) *Step {
-	for i := min(at, len(t.Steps)-1); i >= 0; i-- {
-		for _, d := range t.Steps[i].Diff {
+func lastWriter(t *Trace, path env.Path, at int) *Event {
+	for i := min(at, len(t.Events)-1); i >= 0; i-- {
+		for _, d := range t.Events[i].Diff {
 			if covers(d.Path, path) {
-				return t.Steps[i]
+				return t.Events[i]
 			}
 		}
 	}
@@ -154,13 +154,13 @@ func lastWriter(t *Trace, path env.Path, at int) *Step {
 
 // chain finds the shortest way along causes from s to the latest outside operation that s follows
 // from; where there is none, to the latest step whose cause lies before the recording.
-func chain(t *Trace, s *Step) []*Step {
+func chain(t *Trace, s *Event) []*Event {
 	parent := map[int]int{s.I: -1}
 	outside, operation := -1, false
 	for queue := []int{s.I}; len(queue) > 0; queue = queue[1:] {
 		i := queue[0]
-		causes := slices.Clone(t.Steps[i].Causes)
-		if op := t.Steps[i].Lane == operations; len(causes) == 0 &&
+		causes := slices.Clone(t.Events[i].Causes)
+		if op := t.Events[i].Thread == operations; len(causes) == 0 &&
 			(op && !operation || op == operation && i > outside) {
 			outside, operation = i, op
 		}
@@ -173,9 +173,9 @@ func chain(t *Trace, s *Step) []*Step {
 			}
 		}
 	}
-	var way []*Step
+	var way []*Event
 	for i := outside; i >= 0; i = parent[i] {
-		way = append(way, t.Steps[i])
+		way = append(way, t.Events[i])
 	}
 	slices.Reverse(way)
 	return way

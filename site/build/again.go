@@ -23,7 +23,7 @@ type againChoice struct {
 // againOf lists the questions of a lesson that can be asked again, by stop.
 func againOf(l *lesson.Lesson, lang string) map[string]sideAgain {
 	out := map[string]sideAgain{}
-	for _, s := range l.Stops() {
+	for _, s := range l.Steps() {
 		if s.Ask == nil || s.Ask.Again == nil {
 			continue
 		}

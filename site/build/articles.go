@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // articlesFile is text/articles.yaml.
@@ -181,7 +181,7 @@ func declares(file *ast.File, typeName string) bool {
 // znodes.
 func (b *builder) index(file *articlesFile, lang string) ([]indexRow, error) {
 	byName := map[string]*indexRow{}
-	for _, m := range run.Messages() {
+	for _, m := range scenario.Messages() {
 		if m.Kafka == "" {
 			continue
 		}

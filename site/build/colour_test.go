@@ -21,11 +21,11 @@ func themes(t *testing.T) map[string]map[string]rgb {
 	css, err := os.ReadFile(filepath.Join("..", "css", "tokens.css"))
 	require.NoError(t, err)
 	out := map[string]map[string]rgb{"light": {}, "dark": {}}
-	both := regexp.MustCompile(`--(\w+): light-dark\((#[0-9A-F]{6}), (#[0-9A-F]{6})\)`)
+	both := regexp.MustCompile(`--(\w+): light-dark\((#[0-9a-f]{6}), (#[0-9a-f]{6})\)`)
 	for _, m := range both.FindAllStringSubmatch(string(css), -1) {
 		out["light"][m[1]], out["dark"][m[1]] = colour(t, m[2]), colour(t, m[3])
 	}
-	one := regexp.MustCompile(`--(\w+): (#[0-9A-F]{6});`)
+	one := regexp.MustCompile(`--(\w+): (#[0-9a-f]{6});`)
 	for _, m := range one.FindAllStringSubmatch(string(css), -1) {
 		out["light"][m[1]], out["dark"][m[1]] = colour(t, m[2]), colour(t, m[2])
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // fidelityFill is what the page says beside its prose; all of it is read from the program and from
@@ -25,7 +25,7 @@ type fidelityFill struct {
 
 // defect is a known violation of 2.8.2; Lang is the language of Reason.
 type defect struct {
-	run.Defect
+	scenario.Defect
 	Text, Lang string
 }
 
@@ -45,7 +45,7 @@ func fillFidelity(b *builder, lang string) (any, error) {
 			return nil, err
 		}
 	}
-	for _, d := range run.Defects {
+	for _, d := range scenario.Defects {
 		entry := defect{d, d.Reason, "en"}
 		if told, ok := reasons[d.Name]; ok {
 			entry.Text, entry.Lang = told, lang
@@ -74,12 +74,12 @@ func constants(file string) (map[string]string, error) {
 	out := map[string]string{}
 	ast.Inspect(tree, func(n ast.Node) bool {
 		spec, ok := n.(*ast.ValueSpec)
-		if !ok || len(spec.Values) != 1 || spec.Comment == nil {
+		if !ok || len(spec.Values) != 1 {
 			return true
 		}
 		if lit, ok := spec.Values[0].(*ast.BasicLit); ok && lit.Kind == token.STRING {
 			if value, err := strconv.Unquote(lit.Value); err == nil {
-				out[value] = strings.TrimSpace(spec.Comment.Text())
+				out[value] = strings.TrimSpace(spec.Doc.Text() + spec.Comment.Text())
 			}
 		}
 		return true

@@ -139,7 +139,7 @@ func sides(t *trace.Trace, zk, ctl *script.Expr) map[int64][]side {
 	out := map[int64][]side{}
 	c := trace.NewCursor(t)
 	var now side
-	for i, s := range t.Steps {
+	for i, s := range t.Events {
 		c.Seek(i)
 		if next := sideAt(c, zk, ctl); next != now {
 			now = next

@@ -9,7 +9,7 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
@@ -49,7 +49,7 @@ func record(l *lesson.Lesson, s *siteFolder) (*recorded, error) {
 			out.at[stop.ID] = stops[i]
 		}
 		out.traces = append(out.traces, s.hashed(l.ID+"-"+r.ID+".json", t.Pack()))
-		for _, step := range t.Steps {
+		for _, step := range t.Events {
 			out.msgs[step.Msg] = true
 		}
 	}
@@ -57,7 +57,7 @@ func record(l *lesson.Lesson, s *siteFolder) (*recorded, error) {
 }
 
 func play(l *lesson.Lesson, r lesson.Run) (t *trace.Trace, stops []int, err error) {
-	run, err := run.Start(l.Inputs(r), run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	run, err := scenario.Start(l.Inputs(r), scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -157,7 +157,7 @@ func (r *recorded) inLanguage(lang string, sentences map[string]string) pageLess
 	return page
 }
 
-func ask(a *lesson.Ask, question string, options []lesson.Option) *pageAsk {
+func ask(a *lesson.Question, question string, options []lesson.Option) *pageAsk {
 	if a == nil {
 		return nil
 	}

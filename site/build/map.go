@@ -101,7 +101,7 @@ func (b *builder) here(l *recorded, lang string) mapLesson {
 		Sources: l.Sources,
 		Stops:   len(l.places()),
 	}
-	for _, s := range l.Stops() {
+	for _, s := range l.Steps() {
 		if s.Ask != nil {
 			m.Asks++
 		}

@@ -28,7 +28,7 @@ func (b *builder) lesson(id string) *recorded {
 type place struct {
 	Lesson *recorded
 	Run    lesson.Run
-	Stop   lesson.Stop
+	Stop   lesson.Step
 	N      int // number of the stop in its lesson, from 1
 }
 
@@ -59,7 +59,7 @@ func (r *recorded) places() []place {
 }
 
 // step is the step of the stop in its recording.
-func (p place) step() *trace.Step { return p.Lesson.runs[p.Run.ID].Steps[p.Lesson.at[p.Stop.ID]] }
+func (p place) step() *trace.Event { return p.Lesson.runs[p.Run.ID].Events[p.Lesson.at[p.Stop.ID]] }
 
 // href is the address of a stop from the root of a language, with the hash that the page checks.
 func (p place) href() string {

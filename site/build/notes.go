@@ -39,7 +39,7 @@ func fillNotes(b *builder, lang string) (any, error) {
 		}
 		notes.Do = append(notes.Do, f.Do[lang])
 		for _, t := range f.Try {
-			stops := b.lesson(f.Lesson).Stops()
+			stops := b.lesson(f.Lesson).Steps()
 			n := 0
 			for i := range stops {
 				if stops[i].ID == t.At {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
@@ -38,7 +38,7 @@ func TestWhatIfRecipes(t *testing.T) {
 }
 
 // atStop is a run of a lesson that stands right after the step of a stop.
-func atStop(t *testing.T, name, stop string) *run.Run {
+func atStop(t *testing.T, name, stop string) *scenario.Run {
 	t.Helper()
 	l, err := lessons.Embedded(name)
 	require.NoError(t, err)
@@ -49,14 +49,14 @@ func atStop(t *testing.T, name, stop string) *run.Run {
 			if s.ID != stop {
 				continue
 			}
-			whole, err := run.Start(l.Inputs(r), run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+			whole, err := scenario.Start(l.Inputs(r), scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 			require.NoError(t, err)
 			t.Cleanup(func() { whole.Close() })
 			require.NoError(t, whole.Finish())
-			require.Len(t, tr.Steps, whole.Steps())
+			require.Len(t, tr.Events, whole.EventCount())
 			in, err := whole.At(at[i])
 			require.NoError(t, err)
-			here, err := run.Start(in, run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+			here, err := scenario.Start(in, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 			require.NoError(t, err)
 			t.Cleanup(func() { here.Close() })
 			require.NoError(t, here.Finish())

@@ -79,10 +79,10 @@ func everyValue() *trace.Trace {
 	r := trace.NewRecorder()
 	for _, name := range []string{"list", "__proto__", "10", "9"} {
 		r.Begin(env.Set([]any{[]any{}, int64(1), "é\n"}, "start", name),
-			env.Set(env.Record{env.A("a", env.Record{})}, name, "record"))
+			env.Set(env.Record{env.Arg("a", env.Record{})}, name, "record"))
 	}
-	for _, v := range []any{"", int64(-7), false, []any{}, env.Record{env.A("k", []any{})}} {
-		r.Record(3, "lane", nil, env.Note{Kind: env.CtxSet, Reads: []env.Path{env.P("v", "w")},
+	for _, v := range []any{"", int64(-7), false, []any{}, env.Record{env.Arg("k", []any{})}} {
+		r.Record(3, "lane", nil, env.TraceEvent{Kind: env.ContextUpdate, Reads: []env.Path{env.NewPath("v", "w")},
 			Changes: []env.Change{env.Set(v, "v", "w"), env.Set("then", "v", "w"),
 				env.Unset("start", "10"), env.Set(v, "__proto__", "record")}})
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 )
 
@@ -18,8 +18,8 @@ func TestPresetsRun(t *testing.T) {
 	require.NoError(t, err)
 	for _, p := range presets {
 		t.Run(p.ID, func(t *testing.T) {
-			r, err := run.Start(run.Inputs{Name: p.ID, Setup: p.whole(), Script: p.Script, Seed: 1},
-				run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+			r, err := scenario.Start(scenario.Inputs{Name: p.ID, Setup: p.whole(), Script: p.Script, Seed: 1},
+				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 			require.NoError(t, err)
 			defer r.Close()
 			require.NoError(t, r.Finish())

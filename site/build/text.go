@@ -108,13 +108,13 @@ func textOf(p place, s pageStop) textStop {
 		Src:      msg.Src,
 		Kafka:    msg.Kafka,
 		Article:  msg.Article,
-		Lane:     step.Lane,
+		Lane:     step.Thread,
 	}
 }
 
 // facts are what a step changed in the world; what exists only for pictures (view) is no fact. A
 // znode that appears or goes is told in two rows, its data and its stat.
-func facts(s *trace.Step) []fact {
+func facts(s *trace.Event) []fact {
 	var out []fact
 	whole := map[string]int{} // row of the stat of a znode that appears or goes
 	for _, d := range s.Diff {

@@ -19,12 +19,12 @@ const typesFile = "src/gen/trace.ts"
 // write: a full trace shows every field, an empty one which of them may be left out.
 func types() ([]byte, error) {
 	// every step has these two
-	full, empty := &trace.Trace{}, &trace.Trace{Steps: []*trace.Step{{Kind: env.Fault, Lane: "x"}}}
+	full, empty := &trace.Trace{}, &trace.Trace{Events: []*trace.Event{{Kind: env.Fault, Thread: "x"}}}
 	fill(reflect.ValueOf(full).Elem())
 	full.Setup, empty.Setup = json.RawMessage(`{}`), json.RawMessage(`{}`)
 	full.Initial = trace.NewDocument()
 	full.Initial.Set("x", "x")
-	full.Steps[0].Diff = []trace.Diff{{Path: env.P("x"), Before: "x", After: "x"}}
+	full.Events[0].Diff = []trace.Diff{{Path: env.NewPath("x"), Before: "x", After: "x"}}
 	shown, least := map[string]json.RawMessage{}, map[string]json.RawMessage{}
 	for text, into := range map[*trace.Trace]map[string]json.RawMessage{full: shown, empty: least} {
 		if err := json.Unmarshal(text.JSON(), &into); err != nil {

@@ -52,8 +52,8 @@ func TestPagesAnswerWhyAsTheCore(t *testing.T) {
 		tr, err := trace.Read(lessonRun.Name, full)
 		require.NoError(t, err)
 		asked, answers := [][2]any{}, [][]int{}
-		for i := 0; i < len(tr.Steps); i += 7 {
-			for _, d := range tr.Steps[i].Diff {
+		for i := 0; i < len(tr.Events); i += 7 {
+			for _, d := range tr.Events[i].Diff {
 				if d.Path[0] == "view" {
 					continue
 				}

@@ -93,7 +93,7 @@ func smokeIn(t *testing.T, name string, command func(program, url string) *exec.
 	report := make(chan []byte, 1)
 	files := serve.Handler(os.DirFS(shared.folder))
 	script := strings.NewReplacer("RUNS", strconv.Itoa(len(l.Runs)), "STOPS",
-		strconv.Itoa(len(l.Stops()))).Replace(smoke)
+		strconv.Itoa(len(l.Steps()))).Replace(smoke)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.URL.Path == "/report":
@@ -133,8 +133,8 @@ func smokeIn(t *testing.T, name string, command func(program, url string) *exec.
 	require.Equal(t, []string{"navigator.share", "long tasks"}, seen.Lacks, "as the package's documentation says")
 	require.Empty(t, seen.Errors)
 	require.True(t, seen.Core, "the core answers")
-	require.Len(t, seen.Headlines, len(l.Stops()))
-	for i, stop := range l.Stops() {
+	require.Len(t, seen.Headlines, len(l.Steps()))
+	for i, stop := range l.Steps() {
 		require.Contains(t, seen.Headlines[i], asShown(l.Texts["en"].Stops[stop.ID].Headline), stop.ID)
 	}
 }

@@ -50,7 +50,8 @@ func TestCodeInSync(t *testing.T) {
 	p.focus("#form-pseudo")
 	p.keys(kb.ArrowRight)
 	p.until("document.querySelector('.lines.go') !== null")
-	require.Contains(t, eval[string](p, "document.querySelector('#form h3').textContent"), "core/kafka/controller/brokers.go")
+	require.Contains(t, eval[string](p, "document.querySelector('#form h3').textContent"),
+		"core/kafka/controller/brokers.go")
 	require.Contains(t, eval[string](p, "document.querySelector('.lines.go').textContent"), "processBrokerChange")
 	p.keys(kb.ArrowRight)
 	p.until("document.querySelector('#form a') !== null")

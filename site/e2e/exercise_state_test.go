@@ -71,7 +71,7 @@ func (p *page) awaitScript(script string) {
 }
 
 // submission clicks Hand in and parses the result.
-func (p *page) submission() *exercise.HandIn {
+func (p *page) submission() *exercise.Submission {
 	p.t.Helper()
 	p.click(submitButton + ":enabled")
 	p.until("controllerscopePage.ready() && document.querySelector('.written') !== null")
@@ -199,7 +199,7 @@ func (m *exerciseModel) pick(values ...string) string { return values[m.rng.IntN
 func (m *exerciseModel) variant(tab *exerciseTab) (exercise.Variant, []exercise.Part) {
 	e := m.exercises[tab.id()]
 	v := e.Variant(exercise.Seed(tab.class, tab.name, e.ID))
-	return v, e.Deal(v)
+	return v, e.Instantiate(v)
 }
 
 // navigate performs one random navigation and describes it.

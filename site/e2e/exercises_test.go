@@ -70,7 +70,7 @@ func TestExerciseFromStartToHandIn(t *testing.T) {
 	}
 	p.until("document.querySelectorAll('.criteria .good').length === 3")
 	require.Equal(t, "4 of 5 operations used", eval[string](p, "document.querySelector('.used').textContent"))
-	parts := e.Deal(v)
+	parts := e.Instantiate(v)
 	for i, part := range parts[1:] {
 		p.click(fmt.Sprintf(".goal .tabs button:nth-child(%d)", i+2))
 		p.until("document.querySelector('.criteria input[type=radio]') !== null && controllerscopePage.ready()")

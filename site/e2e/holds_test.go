@@ -30,7 +30,7 @@ func TestLesson10ByKeyboardAlone(t *testing.T) {
 	p := open(t, setting{})
 	p.visit("lessons/10-bounce/")
 	p.until(fmt.Sprintf("controllerscopePage.runs() === %d", len(l.Runs)))
-	for n, stop := range l.Stops() {
+	for n, stop := range l.Steps() {
 		if n > 0 {
 			p.strike(kb.ArrowRight)
 		}
@@ -76,7 +76,7 @@ func TestLesson10WithoutTheCore(t *testing.T) {
 	p := open(t, setting{serve: stricter(t, "script-src 'self'")})
 	p.visit("lessons/10-bounce/")
 	p.until(fmt.Sprintf("controllerscopePage.runs() === %d", len(l.Runs)))
-	for n, stop := range l.Stops() {
+	for n, stop := range l.Steps() {
 		if n > 0 {
 			p.press("ArrowRight", false)
 		}
@@ -104,7 +104,7 @@ func TestLesson10AsText(t *testing.T) {
 			p.load("zh/lessons/10-bounce/text/")
 		}
 		l := embedded(t, "10-bounce")
-		for n, stop := range l.Stops() {
+		for n, stop := range l.Steps() {
 			where := fmt.Sprintf("%s, stop %d (%s)", lang, n+1, stop.ID)
 			said := eval[string](p,
 				fmt.Sprintf("document.querySelector('#s%d').textContent.replace(/\\s+/g, ' ')", n+1))
@@ -174,7 +174,7 @@ func TestEveryPrediction(t *testing.T) {
 			p.visit("lessons/" + name + "/")
 			p.until(fmt.Sprintf("controllerscopePage.runs() === %d", len(l.Runs)))
 			before := map[string]string{}
-			for _, stop := range l.Stops() {
+			for _, stop := range l.Steps() {
 				if stop.Ask == nil {
 					continue
 				}

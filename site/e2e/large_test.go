@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/site/measure"
 )
 
@@ -50,7 +50,7 @@ func TestLargeStage(t *testing.T) {
 // TestTraceLargeStep: a step with hundreds of changes shows the first of them, the rest and its
 // JSON when they are asked for.
 func TestTraceLargeStep(t *testing.T) {
-	tr := recorded(t, run.Inputs{
+	tr := recorded(t, scenario.Inputs{
 		Name: "large",
 		Seed: 1,
 		Setup: "cluster brokers=0,1,2\nbroker start 0\nbroker start 1\nbroker start 2\nuntil idle\n" +
@@ -58,7 +58,7 @@ func TestTraceLargeStep(t *testing.T) {
 		Script: "broker kill 2\nuntil idle\n",
 	})
 	at, most := 0, 0
-	for i, s := range tr.Steps {
+	for i, s := range tr.Events {
 		n := 0
 		for _, d := range s.Diff {
 			if d.Path[0] != "view" {
@@ -74,7 +74,7 @@ func TestTraceLargeStep(t *testing.T) {
 	p.load("trace/")
 	p.drop(chooser, "large.json", string(tr.JSON()))
 	p.until(fmt.Sprintf("controllerscopePage.length() === %d && document.querySelector('.film input') !== null",
-		len(tr.Steps)))
+		len(tr.Events)))
 	eval[int](p,
 		fmt.Sprintf("(s => { s.value = '%d'; s.dispatchEvent(new Event('input')); return %s; "+
 			"})(document.querySelector('.film input'))", at, drawn))

@@ -11,7 +11,7 @@ import (
 
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
@@ -22,7 +22,7 @@ func answerAll(p *page, name string) {
 	l, err := lessons.Embedded(name)
 	require.NoError(p.t, err)
 	answers := map[string]string{}
-	for _, s := range l.Stops() {
+	for _, s := range l.Steps() {
 		if s.Ask != nil {
 			answers[s.ID] = ""
 		}
@@ -36,7 +36,7 @@ func answerAll(p *page, name string) {
 func stopNumber(t *testing.T, name, id string) string {
 	l, err := lessons.Embedded(name)
 	require.NoError(t, err)
-	for i, s := range l.Stops() {
+	for i, s := range l.Steps() {
 		if s.ID == id {
 			return strconv.Itoa(i + 1)
 		}
@@ -70,9 +70,9 @@ func dump(doc *trace.Document) string {
 }
 
 // recorded carries a run out as its inputs say.
-func recorded(t *testing.T, in run.Inputs) *trace.Trace {
+func recorded(t *testing.T, in scenario.Inputs) *trace.Trace {
 	t.Helper()
-	r, err := run.Start(in, run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	r, err := scenario.Start(in, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
 	defer r.Close()
 	require.NoError(t, r.Finish())

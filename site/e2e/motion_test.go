@@ -175,7 +175,7 @@ func TestWatchLinesOnlyWhereTheyMatter(t *testing.T) {
 	p, tr := openScript(t, zombie, setting{})
 	p.until("document.querySelector('.watchlines') !== null")
 	armed := -1
-	for i, s := range tr.Steps {
+	for i, s := range tr.Events {
 		if s.Kind == "watch.arm" && s.Entity == "/brokers/ids" {
 			armed = i
 		}
@@ -184,13 +184,13 @@ func TestWatchLinesOnlyWhereTheyMatter(t *testing.T) {
 	p.gotoStep(armed)
 	require.Equal(t, 1, eval[int](p, "document.querySelectorAll('.watchlines .armed').length"))
 	p.gotoStep(armed + 1)
-	if tr.Steps[armed+1].Kind != "watch.arm" {
+	if tr.Events[armed+1].Kind != "watch.arm" {
 		require.Zero(t, eval[int](p, "document.querySelectorAll('.watchlines path').length"))
 	}
-	p.gotoStep(len(tr.Steps) - 1)
+	p.gotoStep(len(tr.Events) - 1)
 	require.Zero(t, eval[int](p, "document.querySelectorAll('.watchlines path').length"))
 	c := trace.NewCursor(tr)
-	c.Seek(len(tr.Steps) - 1)
+	c.Seek(len(tr.Events) - 1)
 	clients := map[string]bool{}
 	for _, kind := range c.Doc().Names("watch", "/controller") {
 		for _, session := range c.Doc().Names("watch", "/controller", kind) {

@@ -203,7 +203,7 @@ func TestWithoutScripts(t *testing.T) {
 		p.arrives("/lessons/10-bounce/text/")
 		l := embedded(t, "10-bounce")
 		text := eval[string](p, "document.body.textContent")
-		for _, s := range l.Stops() {
+		for _, s := range l.Steps() {
 			told := l.Texts[lang].Stops[s.ID]
 			require.Contains(t, text, plainText(told.Headline))
 			require.Contains(t, text, plainText(told.Sentence))
@@ -214,7 +214,7 @@ func TestWithoutScripts(t *testing.T) {
 				}
 			}
 		}
-		require.Equal(t, len(l.Stops()), eval[int](p, "document.querySelectorAll('.stop').length"))
+		require.Equal(t, len(l.Steps()), eval[int](p, "document.querySelectorAll('.stop').length"))
 		require.Greater(t, eval[int](p, "document.querySelectorAll('.stop table tbody tr').length"), 20)
 		require.False(t, eval[bool](p, "[...document.querySelectorAll('details')].some(d => d.open)"),
 			"no answer stands open")

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/lessons"
 )
@@ -31,7 +31,7 @@ func openScript(t *testing.T, script string, s setting) (*page, *trace.Trace) {
 // openTold does so with or without stops; without, the page tells each step in its own words.
 func openTold(t *testing.T, script string, s setting, told bool) (*page, *trace.Trace) {
 	t.Helper()
-	tr := recorded(t, run.Inputs{Seed: 1, Script: script})
+	tr := recorded(t, scenario.Inputs{Seed: 1, Script: script})
 	sentences, err := lessons.Sentences("en")
 	require.NoError(t, err)
 	type stop struct {
@@ -44,7 +44,7 @@ func openTold(t *testing.T, script string, s setting, told bool) (*page, *trace.
 		Sentence string `json:"sentence"`
 	}
 	stops := []stop{}
-	for i, step := range tr.Steps {
+	for i, step := range tr.Events {
 		if !told {
 			break
 		}
@@ -114,7 +114,7 @@ func TestTwoControllersStandBesideOneTruth(t *testing.T) {
 	p, tr := openScript(t, zombie, setting{})
 	c := trace.NewCursor(tr)
 	at := -1
-	for i := range tr.Steps {
+	for i := range tr.Events {
 		c.Seek(i)
 		if len(c.Doc().Names("view", "controller")) == 2 && shown(c.Doc().Get("view", "mismatch", "0")) != "0" {
 			at = i
@@ -144,7 +144,7 @@ func TestTwoControllersStandBesideOneTruth(t *testing.T) {
 	require.GreaterOrEqual(t, compared, 5)
 
 	refused := -1
-	for i, s := range tr.Steps {
+	for i, s := range tr.Events {
 		if s.Kind == "zk.error" && s.Msg == "zk.multi" {
 			refused = i
 		}
@@ -172,7 +172,7 @@ func TestAStepTellsItselfInItsRoom(t *testing.T) {
 	p.until("controllerscopePage.length() > 0")
 	p.press("Home", false)
 	all := eval[[][2]string](p, captions)
-	require.Len(t, all, len(tr.Steps))
+	require.Len(t, all, len(tr.Events))
 	key := regexp.MustCompile(`^[a-zA-Z]+(\.[a-zA-Z-]+)+$`)
 	for i, c := range all {
 		require.NotEmpty(t, c[0], "step %d", i)
@@ -232,8 +232,8 @@ func TestManyBrokersAggregate(t *testing.T) {
 	p, tr := openTold(t, script, setting{}, false)
 	p.until("controllerscopePage.length() > 0")
 	p.press("End", false)
-	eval[int](p, fmt.Sprintf("(location.hash = '#r=0&i=%d', %s)", len(tr.Steps)-1, drawn))
-	p.until(fmt.Sprintf("controllerscopePage.at() === %d", len(tr.Steps)-1))
+	eval[int](p, fmt.Sprintf("(location.hash = '#r=0&i=%d', %s)", len(tr.Events)-1, drawn))
+	p.until(fmt.Sprintf("controllerscopePage.at() === %d", len(tr.Events)-1))
 	require.Equal(t, []string{"0", "1", "2", "3", "6"},
 		eval[[]string](p, "[...document.querySelectorAll('.slot[data-b]')].map(e => e.dataset.b)"))
 	require.Contains(t, eval[string](p, "document.querySelector('.slot.rest').innerText"), "2 more brokers: 4 5")
@@ -279,7 +279,7 @@ func TestPicturesAreTheSameBothWays(t *testing.T) {
 			p.until("controllerscopePage.onTheWay() === 0")
 			got := eval[[]string](p, bothWays+"(false, 99)")
 			require.Len(t, got, 1, strings.Join(got, "\n"))
-			require.Equal(t, strconv.Itoa(len(embedded(t, name).Stops())), got[0])
+			require.Equal(t, strconv.Itoa(len(embedded(t, name).Steps())), got[0])
 			p.clean()
 		})
 	}
@@ -289,7 +289,7 @@ func TestPicturesAreTheSameBothWays(t *testing.T) {
 		if exhaustive {
 			steps = 160
 		}
-		p.gotoStep(len(tr.Steps) - 160)
+		p.gotoStep(len(tr.Events) - 160)
 		got := eval[[]string](p, fmt.Sprintf("%s(true, %d)", bothWays, steps))
 		require.Len(t, got, 1, strings.Join(got, "\n"))
 		p.clean()

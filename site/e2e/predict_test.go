@@ -24,7 +24,7 @@ func TestNothingGivesAPredictionAway(t *testing.T) {
 			p := open(t, setting{})
 			p.visit("lessons/" + name + "/")
 			p.until(fmt.Sprintf("controllerscopePage.runs() === %d", len(l.Runs)))
-			all := l.Stops()
+			all := l.Steps()
 			for n, stop := range all {
 				if stop.Ask == nil {
 					continue

@@ -36,7 +36,7 @@ func (p *page) untilStep(step int, question bool) {
 // optionIDs returns the display order of a question's options.
 func optionIDs(t *testing.T, name, stepID string) (ids []string) {
 	l := embedded(t, name)
-	for _, step := range l.Stops() {
+	for _, step := range l.Steps() {
 		if step.ID == stepID {
 			for _, option := range l.Options(step, "en") {
 				ids = append(ids, option.ID)
@@ -50,7 +50,7 @@ func optionIDs(t *testing.T, name, stepID string) (ids []string) {
 
 func TestLinksOpenTheirStepInAFreshBrowser(t *testing.T) {
 	p := open(t, setting{})
-	steps := embedded(t, "10-bounce").Stops()
+	steps := embedded(t, "10-bounce").Steps()
 	for _, n := range []int{6, 9, len(steps)} {
 		p.load(fmt.Sprintf("l/10/%d", n))
 		p.untilStep(n, steps[n-1].Ask != nil)
@@ -76,7 +76,7 @@ func TestLinksOpenTheirStepInAFreshBrowser(t *testing.T) {
 
 func TestQuestionsDoNotBlockNavigation(t *testing.T) {
 	p := open(t, setting{})
-	steps := embedded(t, "10-bounce").Stops()
+	steps := embedded(t, "10-bounce").Steps()
 	p.visit("lessons/10-bounce/#s=1")
 	for i, step := range steps {
 		if step.Ask != nil {
@@ -123,7 +123,7 @@ func TestPlayContinuesPastQuestionsUnlessTheReaderStartsAnswering(t *testing.T) 
 	p.untilStep(6, true)
 	p.press(" ", false)
 	eval[int](p, "(fireTimers(100), "+drawn+")")
-	p.untilStep(len(embedded(t, "10-bounce").Stops()), false)
+	p.untilStep(len(embedded(t, "10-bounce").Steps()), false)
 	p.clean()
 }
 
@@ -143,7 +143,7 @@ func TestPageAndHandoutShowOptionsInTheSameOrder(t *testing.T) {
 	for lang, prefix := range map[string]string{"en": "", "zh": "zh/"} {
 		p.visit(prefix + "lessons/13-deletion/#s=1")
 		var texts []string
-		for i, step := range l.Stops() {
+		for i, step := range l.Steps() {
 			if step.Ask == nil || !step.Ask.Listed() {
 				continue
 			}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 )
 
@@ -20,7 +20,7 @@ func TestRandomWorlds(t *testing.T) {
 	}
 	for _, seed := range sample([]uint64{0, 1, 2}, 3, 0) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			script, err := run.Random{Operations: operations}.Script(seed, zkmem.New(zkmem.Options{}))
+			script, err := scenario.Random{Operations: operations}.Script(seed, zkmem.New(zkmem.Options{}))
 			require.NoError(t, err)
 			p, tr := openScript(t, script, setting{})
 			p.press("Home", false)
@@ -70,7 +70,7 @@ func TestLargeWorldsAggregate(t *testing.T) {
 	for _, size := range [][2]int64{{1440, 900}, {1024, 768}, {390, 844}} {
 		p, tr := openScript(t, crowd, setting{width: size[0], height: size[1]})
 		for k := 1; k <= 8; k++ {
-			at := k*len(tr.Steps)/8 - 1
+			at := k*len(tr.Events)/8 - 1
 			p.gotoStep(at)
 			require.Empty(t, eval[[]string](p, outside), "step %d at %d", at, size[0])
 			require.Equal(t, size[0], eval[int64](p, "document.documentElement.scrollWidth"),

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 )
 
@@ -18,7 +18,7 @@ const savedText = "{ const url = URL.createObjectURL; URL.createObjectURL = (b) 
 // TestRegressionOfDamagedData: a znode whose data only looks like JSON is expected as the text that
 // it is.
 func TestRegressionOfDamagedData(t *testing.T) {
-	in := run.Inputs{
+	in := scenario.Inputs{
 		Name:   "damaged",
 		Seed:   1,
 		Script: "cluster brokers=0\nbroker start 0\nuntil idle\nzk set /brokers/topics {half\nuntil idle\n",
@@ -28,7 +28,7 @@ func TestRegressionOfDamagedData(t *testing.T) {
 	p.load("trace/")
 	p.drop(chooser, "damaged.json", string(tr.JSON()))
 	p.until(fmt.Sprintf("controllerscopePage.length() === %d && document.querySelector('.filters "+
-		"input[type=search]') !== null", len(tr.Steps)))
+		"input[type=search]') !== null", len(tr.Events)))
 	eval[int](p, "(i => { i.value = '/brokers/topics'; i.dispatchEvent(new Event('input')); return "+
 		drawn+" })(document.querySelector('.filters input[type=search]'))")
 	eval[int](p,
@@ -83,8 +83,8 @@ func TestRegressionScript(t *testing.T) {
 	require.Equal(t, 2, strings.Count(script, "until step.msg = "), script)
 
 	check := func(script string) error {
-		r, err := run.Start(run.Inputs{Name: "regression", Script: script, Seed: 1},
-			run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+		r, err := scenario.Start(scenario.Inputs{Name: "regression", Script: script, Seed: 1},
+			scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 		require.NoError(t, err)
 		defer r.Close()
 		return r.Finish()

@@ -99,7 +99,7 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	told := embedded(t, "10-bounce")
 	p.until(fmt.Sprintf("controllerscopePage.runs() === %d && "+
 		"document.querySelector('#headline').innerText.trim() === '···'", len(told.Runs)))
-	require.NotContains(t, eval[string](p, everyWord), told.Texts["en"].Stops[told.Stops()[2].ID].Headline)
+	require.NotContains(t, eval[string](p, everyWord), told.Texts["en"].Stops[told.Steps()[2].ID].Headline)
 	require.Contains(t, eval[string](p, "location.hash"), "&h=1", "a reload stays hidden")
 	p.clickOutline(6)
 	p.until("document.querySelector('form.predict') !== null")
@@ -134,7 +134,7 @@ func TestShareFiles(t *testing.T) {
 		lines := strings.Split(strings.TrimSpace(string(p.file("10-bounce.md"))), "\n")
 		require.Contains(t, lines[2], saved.Hash().String())
 		from := max(0, eval[int](p, "controllerscopePage.from(0)"))
-		require.Len(t, lines[6:], len(saved.Steps)-from)
+		require.Len(t, lines[6:], len(saved.Events)-from)
 		require.True(t, strings.HasPrefix(lines[6], fmt.Sprintf("| %d | ", from)), lines[6])
 		p.clean()
 	}
@@ -229,7 +229,7 @@ func TestEmbed(t *testing.T) {
 		eval[int](p, "(inner().document.dispatchEvent(new (inner().KeyboardEvent)('keydown', {key: "+
 			quote(k)+", bubbles: true})), 1)")
 	}
-	last, runs := len(embedded(t, "10-bounce").Stops()), len(embedded(t, "10-bounce").Runs)
+	last, runs := len(embedded(t, "10-bounce").Steps()), len(embedded(t, "10-bounce").Runs)
 	p.until(fmt.Sprintf("inner().controllerscopePage.runs() === %d", runs))
 	key("End")
 	p.until(fmt.Sprintf("inner().document.querySelector('.embedbar .count').innerText === '%d / %d'", last, last))

@@ -53,12 +53,12 @@ func TestEveryStopHasAShortAddress(t *testing.T) {
 		require.NoError(t, err)
 		number := strings.TrimLeft(name[:2], "0")
 		for _, lang := range []string{"", "zh/"} {
-			for i := range l.Stops() {
+			for i := range l.Steps() {
 				path := fmt.Sprintf("%sl/%s/%d/", lang, number, i+1)
 				require.Contains(t, all[path],
 					fmt.Sprintf(`content="0; url=../../../lessons/%s/#s=%d"`, name, i+1), path)
 			}
-			require.NotContains(t, all, fmt.Sprintf("%sl/%s/%d/", lang, number, len(l.Stops())+1))
+			require.NotContains(t, all, fmt.Sprintf("%sl/%s/%d/", lang, number, len(l.Steps())+1))
 		}
 	}
 	var kept []string

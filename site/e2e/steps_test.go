@@ -92,7 +92,7 @@ func requireWalk(t *testing.T, tr *trace.Trace, n, from int, steps []walked) int
 	t.Helper()
 	c := trace.NewCursor(tr)
 	rows, ages := 0, 0
-	for i := from; i < len(tr.Steps); i++ {
+	for i := from; i < len(tr.Events); i++ {
 		require.Less(t, i-from, len(steps), "run %d, step %d", n, i)
 		s := steps[i-from]
 		require.Equal(t, [2]int{n, i}, [2]int{s.Run, s.At})
@@ -108,7 +108,7 @@ func requireWalk(t *testing.T, tr *trace.Trace, n, from int, steps []walked) int
 		ages += s.Ages
 	}
 	require.Positive(t, rows+ages, "run %d: the ledger never had a row", n)
-	return len(tr.Steps) - from
+	return len(tr.Events) - from
 }
 
 // requireSame compares long texts and shows where they part.

@@ -7,14 +7,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // bounce is the recording of lesson 10's first run in the form of the command line.
 func bounce(t *testing.T) (whole string, steps int, hash string) {
 	l := embedded(t, "10-bounce")
 	tr := recorded(t, l.Inputs(l.Runs[0]))
-	return string(tr.JSON()), len(tr.Steps), tr.Hash().String()
+	return string(tr.JSON()), len(tr.Events), tr.Hash().String()
 }
 
 // drop hands the page a file, as choosing it does.
@@ -103,7 +103,7 @@ func TestTraceCompares(t *testing.T) {
 	l := embedded(t, "10-bounce")
 	in := l.Inputs(l.Runs[0])
 	in.Script = strings.Replace(in.Script, "release 0\n", "broker kill 1\nrelease 0\n", 1)
-	other := recorded(t, run.Inputs{Setup: in.Setup, Script: in.Script, Seed: in.Seed})
+	other := recorded(t, scenario.Inputs{Setup: in.Setup, Script: in.Script, Seed: in.Seed})
 	p := open(t, setting{})
 	p.load("trace/")
 	p.drop(chooser, "one.json", whole)

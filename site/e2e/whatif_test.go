@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/wasm/api"
 	"controllerscope/wasm/measure"
@@ -29,12 +29,12 @@ func (p *page) act(line string) {
 }
 
 // requireExecuted compares the page's run with the one that its inputs give natively.
-func (p *page) requireExecuted() run.Inputs {
+func (p *page) requireExecuted() scenario.Inputs {
 	p.t.Helper()
-	var in run.Inputs
+	var in scenario.Inputs
 	require.NoError(p.t, json.Unmarshal([]byte(eval[string](p, "controllerscopePage.inputs()")), &in))
 	tr := recorded(p.t, in)
-	require.Equal(p.t, len(tr.Steps), eval[int](p, "controllerscopePage.length()"))
+	require.Equal(p.t, len(tr.Events), eval[int](p, "controllerscopePage.length()"))
 	require.Equal(p.t, tr.Hash().String(), eval[string](p, "controllerscopePage.hash()"))
 	return in
 }
@@ -161,9 +161,9 @@ func TestNativeEqualsWASM(t *testing.T) {
 		seeds = 50
 	}
 	for seed := range seeds {
-		text, err := run.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+		text, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
-		all = append(all, run.Inputs{Name: fmt.Sprintf("random/%d", seed), Script: text, Seed: seed})
+		all = append(all, scenario.Inputs{Name: fmt.Sprintf("random/%d", seed), Script: text, Seed: seed})
 	}
 	native := api.New()
 	for _, in := range all {

@@ -1,5 +1,5 @@
-// Package embedded is the site inside a released program. make release puts it there; a program built
-// otherwise has none.
+// Package embedded is the site inside a released program. make release puts it there; a program
+// built otherwise has none.
 package embedded
 
 import (

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
@@ -20,7 +20,7 @@ const (
 // LargeWorld is a topic of 200 partitions with three replicas each on ten brokers: a broker dies
 // and comes back, leaders are elected where they belong, the controller dies and another one takes
 // over.
-func LargeWorld() run.Inputs {
+func LargeWorld() scenario.Inputs {
 	var setup strings.Builder
 	ids := make([]string, LargeBrokers)
 	for b := range ids {
@@ -31,7 +31,7 @@ func LargeWorld() run.Inputs {
 		fmt.Fprintf(&setup, "broker start %s\nuntil idle\n", b)
 	}
 	fmt.Fprintf(&setup, "topic create orders %dx3\nuntil idle\n", LargePartitions)
-	return run.Inputs{
+	return scenario.Inputs{
 		Name:  "large",
 		Seed:  1,
 		Setup: setup.String(),
@@ -115,7 +115,7 @@ func TakeLarge(parent context.Context, folder string) (l Large, err error) {
 	if err != nil {
 		return l, err
 	}
-	l.Steps = len(t.Steps)
+	l.Steps = len(t.Events)
 	for _, part := range []struct {
 		name string
 		take func() error
@@ -132,8 +132,8 @@ func TakeLarge(parent context.Context, folder string) (l Large, err error) {
 	return l, nil
 }
 
-func record(in run.Inputs) (*trace.Trace, error) {
-	r, err := run.Start(in, run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+func record(in scenario.Inputs) (*trace.Trace, error) {
+	r, err := scenario.Start(in, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	if err != nil {
 		return nil, err
 	}
@@ -147,8 +147,8 @@ func record(in run.Inputs) (*trace.Trace, error) {
 // heaviest is the step with most changes.
 func heaviest(t *trace.Trace) int {
 	most := 0
-	for i, s := range t.Steps {
-		if len(s.Diff) > len(t.Steps[most].Diff) {
+	for i, s := range t.Events {
+		if len(s.Diff) > len(t.Events[most].Diff) {
 			most = i
 		}
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
 
@@ -148,7 +148,9 @@ func scrub(ctx context.Context, places []float64) (s Scrubbed, err error) {
 }
 
 // sandbox opens the world in the sandbox by its link, its core ready and nothing under way.
-func sandbox(parent context.Context, folder string, in run.Inputs, before string) (context.Context, func(), error) {
+func sandbox(
+	parent context.Context, folder string, in scenario.Inputs, before string,
+) (context.Context, func(), error) {
 	link, err := link(in)
 	if err != nil {
 		return nil, func() {}, err
@@ -162,7 +164,7 @@ func sandbox(parent context.Context, folder string, in run.Inputs, before string
 }
 
 // link is the fragment that opens a run in the sandbox.
-func link(in run.Inputs) (string, error) {
+func link(in scenario.Inputs) (string, error) {
 	texts, err := json.Marshal([]string{in.Setup, in.Script})
 	if err != nil {
 		return "", err
@@ -179,7 +181,7 @@ func link(in run.Inputs) (string, error) {
 }
 
 // stage plays the sandbox.
-func (l *Large) stage(parent context.Context, folder string, in run.Inputs, heavy int) error {
+func (l *Large) stage(parent context.Context, folder string, in scenario.Inputs, heavy int) error {
 	ctx, end, err := sandbox(parent, folder, in, "")
 	defer end()
 	if err == nil {
@@ -189,7 +191,7 @@ func (l *Large) stage(parent context.Context, folder string, in run.Inputs, heav
 }
 
 // acts does single lines at the end of the run; what follows by itself is let wait.
-func (l *Large) acts(parent context.Context, folder string, in run.Inputs) error {
+func (l *Large) acts(parent context.Context, folder string, in scenario.Inputs) error {
 	ctx, end, err := sandbox(parent, folder, in, "large.timeWorkers();")
 	defer end()
 	if err != nil {
@@ -202,7 +204,7 @@ func (l *Large) acts(parent context.Context, folder string, in run.Inputs) error
 
 // memory steps through the sandbox: once to fill what is kept, then five times 1,000 steps forth
 // and 1,000 back.
-func (l *Large) memory(parent context.Context, folder string, in run.Inputs) error {
+func (l *Large) memory(parent context.Context, folder string, in scenario.Inputs) error {
 	ctx, end, err := sandbox(parent, folder, in, "large.atOnce();")
 	defer end()
 	if err != nil {

@@ -55,7 +55,7 @@ func TestPlaces(t *testing.T) {
 func TestLargeWorld(t *testing.T) {
 	tr, err := record(LargeWorld())
 	require.NoError(t, err)
-	require.Greater(t, len(tr.Steps), 1000)
+	require.Greater(t, len(tr.Events), 1000)
 	assert.Equal(t, LargeBrokers, len(tr.Initial.Names("broker")))
 	assert.Equal(t, LargePartitions, len(tr.Initial.Names("ctx", "0", "partitionStates")))
 	assert.Equal(t, 3*LargePartitions, len(tr.Initial.Names("ctx", "0", "replicaStates")))

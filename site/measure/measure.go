@@ -20,7 +20,7 @@ import (
 	cdpage "github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/site/serve"
 )
 
@@ -81,7 +81,7 @@ func browser(ctx context.Context) (context.Context, func(), error) {
 
 // Take measures the built site in folder: the first step of some lessons, and the rest with the
 // first of them and with one of its runs.
-func Take(parent context.Context, folder string, lessons []string, in run.Inputs) (t Times, err error) {
+func Take(parent context.Context, folder string, lessons []string, in scenario.Inputs) (t Times, err error) {
 	ctx, stop, err := browser(parent)
 	if err != nil {
 		return t, err
@@ -211,7 +211,7 @@ globalThis.times = (async () => {
 })();
 </script>`
 
-func acts(ctx context.Context, folder string, in run.Inputs) ([]float64, error) {
+func acts(ctx context.Context, folder string, in scenario.Inputs) ([]float64, error) {
 	question, err := json.Marshal(map[string]any{"setup": in.Setup, "script": in.Script, "seed": in.Seed})
 	if err != nil {
 		return nil, err

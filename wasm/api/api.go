@@ -30,7 +30,7 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka/jsonvalue"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -42,11 +42,11 @@ import (
 // API answers calls, one at a time. It keeps runs alive, so that a call at the end of one goes on
 // instead of executing it again; both ways give the same bytes.
 type API struct {
-	run     *run.Run // the present run
-	probe   *run.Run // the present run up to step probeAt; nil when there is none
+	run     *scenario.Run // the present run
+	probe   *scenario.Run // the present run up to step probeAt; nil when there is none
 	probeAt int
-	now     *run.Run        // the run that a call works on, for a panic's report
-	inputs  run.Inputs      // of that run
+	now     *scenario.Run   // the run that a call works on, for a panic's report
+	inputs  scenario.Inputs // of that run
 	store   func() zk.Store // makes an empty store
 }
 
@@ -93,7 +93,7 @@ func (a *API) panicked(cause any, stack string) string {
 		Stack:   stack,
 	}
 	if a.now != nil {
-		p.Step = a.now.Steps() - 1
+		p.Step = a.now.EventCount() - 1
 		p.Script = a.now.Inputs().Script
 	}
 	a.run, a.probe, a.now = nil, nil, nil
@@ -115,7 +115,7 @@ func (a *API) call(name, text string) (string, error) {
 }
 
 func (a *API) load(text string) (string, error) {
-	in := run.Inputs{Name: "script"}
+	in := scenario.Inputs{Name: "script"}
 	var s student
 	var tail bool
 	if err := s.fields(fields{
@@ -140,11 +140,11 @@ func (a *API) load(text string) (string, error) {
 		}
 		a.present(r)
 	}
-	return begun(a.run, tail, a.run.Steps()) + `}`, nil
+	return begun(a.run, tail, a.run.EventCount()) + `}`, nil
 }
 
 // plant reads the tree of a run, and says what its brokers do when nothing is said.
-func plant(in *run.Inputs) error {
+func plant(in *scenario.Inputs) error {
 	if in.Tree == "" {
 		return nil
 	}
@@ -154,14 +154,14 @@ func plant(in *run.Inputs) error {
 	}
 	in.Tree = tree.String()
 	if in.Setup == "" && in.Script == "" {
-		in.Script, err = run.TakeOver(tree)
+		in.Script, err = scenario.TakeOver(tree)
 	}
 	return err
 }
 
 // begun is what an answer says of a run, of which with tail the page has the first n steps; the
 // object is left open.
-func begun(r *run.Run, tail bool, n int) string {
+func begun(r *scenario.Run, tail bool, n int) string {
 	t := r.Trace()
 	var text []byte
 	if tail {
@@ -172,13 +172,13 @@ func begun(r *run.Run, tail bool, n int) string {
 	return `{"trace":` + string(text) + `,"inputs":` + inputsText(r) + failure(r)
 }
 
-func inputsText(r *run.Run) string { return string(jsonvalue.Append(nil, inputs(r.Inputs()))) }
+func inputsText(r *scenario.Run) string { return string(jsonvalue.Append(nil, inputs(r.Inputs()))) }
 
 // execute carries a script out. A script that does not go as it says is no error: its run shows
 // how.
-func (a *API) execute(in run.Inputs) (*run.Run, error) {
+func (a *API) execute(in scenario.Inputs) (*scenario.Run, error) {
 	a.now, a.inputs = nil, in
-	r, err := run.Start(in, run.Options{Store: a.store(), Record: true})
+	r, err := scenario.Start(in, scenario.Options{Store: a.store(), Record: true})
 	if err != nil {
 		return nil, err
 	}
@@ -190,8 +190,8 @@ func (a *API) execute(in run.Inputs) (*run.Run, error) {
 }
 
 // present makes r the present run.
-func (a *API) present(r *run.Run) {
-	for _, old := range []*run.Run{a.run, a.probe} {
+func (a *API) present(r *scenario.Run) {
+	for _, old := range []*scenario.Run{a.run, a.probe} {
 		if old != nil && old != r {
 			_ = old.Close() // a store in memory always closes
 		}
@@ -200,12 +200,12 @@ func (a *API) present(r *run.Run) {
 }
 
 func failed(err error) bool {
-	var f *run.Failure
+	var f *scenario.Failure
 	return errors.As(err, &f)
 }
 
 // failure is the end of an answer about a run that did not go as its script says.
-func failure(r *run.Run) string {
+func failure(r *scenario.Run) string {
 	if r.Failed() == nil {
 		return ""
 	}
@@ -213,11 +213,11 @@ func failure(r *run.Run) string {
 }
 
 // at is a living run that goes as the present one and stands right after step i.
-func (a *API) at(i int) (*run.Run, error) {
+func (a *API) at(i int) (*scenario.Run, error) {
 	switch {
 	case a.run == nil:
 		return nil, errors.New("no run is loaded; load one first")
-	case i == a.run.Steps()-1 && a.run.Failed() == nil:
+	case i == a.run.EventCount()-1 && a.run.Failed() == nil:
 		return a.run, nil
 	case a.probe != nil && a.probeAt == i:
 		return a.probe, nil
@@ -249,7 +249,7 @@ func (a *API) act(text string) (string, error) {
 		return "", err
 	}
 	a.now, a.inputs = r, r.Inputs()
-	from := r.Steps()
+	from := r.EventCount()
 	if err := r.Append(line); err != nil && !failed(err) {
 		return "", err
 	}
@@ -303,8 +303,8 @@ func (a *API) eval(text string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if at < -1 || at >= a.run.Steps() {
-		return "", fmt.Errorf("there is no step %d; the run has %d", at, a.run.Steps())
+	if at < -1 || at >= a.run.EventCount() {
+		return "", fmt.Errorf("there is no step %d; the run has %d", at, a.run.EventCount())
 	}
 	c := trace.NewCursor(a.run.Trace())
 	c.Seek(at)

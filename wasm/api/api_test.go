@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -45,16 +45,16 @@ type (
 
 // reply is any answer.
 type reply struct {
-	Trace   json.RawMessage `json:"trace"`
-	Inputs  loadQuestion    `json:"inputs"`
-	From    int             `json:"from"`
-	Failure string          `json:"failure"`
-	Choices []run.Pending   `json:"choices"`
-	Verbs   []run.Option    `json:"verbs"`
-	Value   any             `json:"value"`
-	Below   []string        `json:"below"`
-	Error   string          `json:"error"`
-	Panic   *Panic          `json:"panic"`
+	Trace   json.RawMessage    `json:"trace"`
+	Inputs  loadQuestion       `json:"inputs"`
+	From    int                `json:"from"`
+	Failure string             `json:"failure"`
+	Choices []scenario.Pending `json:"choices"`
+	Verbs   []scenario.Option  `json:"verbs"`
+	Value   any                `json:"value"`
+	Below   []string           `json:"below"`
+	Error   string             `json:"error"`
+	Panic   *Panic             `json:"panic"`
 }
 
 func ask(t *testing.T, a *API, name string, question any) reply {
@@ -80,8 +80,8 @@ func loaded(t *testing.T, script string) (*API, *trace.Trace) {
 // executed is the trace of a script on its own.
 func executed(t *testing.T, in loadQuestion) string {
 	t.Helper()
-	r, err := run.Start(run.Inputs{Setup: in.Setup, Script: in.Script, Seed: in.Seed},
-		run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	r, err := scenario.Start(scenario.Inputs{Setup: in.Setup, Script: in.Script, Seed: in.Seed},
+		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
 	defer r.Close()
 	require.NoError(t, r.Finish())
@@ -92,14 +92,14 @@ func executed(t *testing.T, in loadQuestion) string {
 // gives on its own.
 func TestActsEqualExecution(t *testing.T) {
 	a, tr := loaded(t, play)
-	middle := len(tr.Steps) / 2
+	middle := len(tr.Events) / 2
 	first := ask(t, a, "act", actQuestion{middle, "broker kill 1"})
 	require.Equal(t, executed(t, first.Inputs), string(first.Trace))
 	fork, err := trace.Read("fork", first.Trace)
 	require.NoError(t, err)
-	require.Equal(t, "admin.broker.kill", fork.Steps[first.From].Msg)
+	require.Equal(t, "admin.broker.kill", fork.Events[first.From].Msg)
 
-	on := ask(t, a, "act", actQuestion{len(fork.Steps) - 1, "until idle"}) // goes on, without executing again
+	on := ask(t, a, "act", actQuestion{len(fork.Events) - 1, "until idle"}) // goes on, without executing again
 	require.Equal(t, executed(t, on.Inputs), string(on.Trace))
 	require.Equal(t, first.Inputs.Script+"until idle\n", on.Inputs.Script)
 
@@ -112,14 +112,14 @@ func TestActsEqualExecution(t *testing.T) {
 // TestTails: a page that has the run is told only what it lacks, and has the same then.
 func TestTails(t *testing.T) {
 	a, tr := loaded(t, play)
-	base := len(tr.Steps) / 2
+	base := len(tr.Events) / 2
 	question := map[string]any{"base": base, "line": "broker kill 1", "tail": true}
 	tail := ask(t, a, "act", question)
 	head, steps, found := strings.Cut(string(tail.Trace), `"steps":[`)
 	require.True(t, found)
 	require.Contains(t, head, `"initial":[],`)
 	whole := executed(t, tail.Inputs)
-	first := string(tr.Steps[base].AppendJSON(nil)) // the last one that the page has
+	first := string(tr.Events[base].AppendJSON(nil)) // the last one that the page has
 	require.True(t, strings.HasSuffix(whole, first+","+steps), "steps and hash are the whole run's")
 	require.Contains(t, steps, `{"i":`+strconv.Itoa(tail.From)+`,`)
 
@@ -132,12 +132,12 @@ func TestTails(t *testing.T) {
 // made for the answer.
 func TestChoicesThenAct(t *testing.T) {
 	a, tr := loaded(t, play)
-	at := len(tr.Steps) / 3
+	at := len(tr.Events) / 3
 	c := ask(t, a, "choices", choicesQuestion{at})
 	require.NotEmpty(t, c.Choices)
 	require.Equal(t, "deliver "+c.Choices[0].ID, c.Choices[0].Line)
-	require.Contains(t, c.Verbs, run.Option{Line: "broker kill 0", Legal: true})
-	require.Contains(t, c.Verbs, run.Option{
+	require.Contains(t, c.Verbs, scenario.Option{Line: "broker kill 0", Legal: true})
+	require.Contains(t, c.Verbs, scenario.Option{
 		Line:   "broker start 0",
 		Reason: "broker 0 is running already; stop or kill it first",
 	})
@@ -150,7 +150,7 @@ func TestChoicesThenAct(t *testing.T) {
 // TestWeather: the line that blows comes with the choices, and can be done.
 func TestWeather(t *testing.T) {
 	a, tr := loaded(t, play)
-	last := len(tr.Steps) - 1
+	last := len(tr.Events) - 1
 	for _, weather := range []string{"breezy", "storm"} {
 		var out struct{ Gust string }
 		require.NoError(t,
@@ -164,7 +164,7 @@ func TestWeather(t *testing.T) {
 
 func TestEval(t *testing.T) {
 	a, tr := loaded(t, play)
-	last := len(tr.Steps) - 1
+	last := len(tr.Events) - 1
 	require.Equal(t, "1", ask(t, a, "eval", evalQuestion{last, "zk[/controller_epoch].data"}).Value)
 	require.Equal(t, []string{"0", "1"}, ask(t, a, "eval", evalQuestion{last, "ctx[0].liveBrokerEpochs"}).Below)
 	require.Equal(t, true, ask(t, a, "eval", evalQuestion{last, "broker[2].up = false"}).Value)
@@ -241,7 +241,7 @@ func TestPanicIsReported(t *testing.T) {
 	a.store = func() zk.Store { return faulty{zkmem.New(zkmem.Options{})} }
 	require.Empty(t, ask(t, a, "load", loadQuestion{setup, play, 1}).Error)
 	require.Empty(t, ask(t, a, "act", actQuestion{9, "zk create /boom"}).Error)
-	last := a.run.Steps() - 1
+	last := a.run.EventCount() - 1
 	p := ask(t, a, "act", actQuestion{last, "until idle"}).Panic
 	require.NotNil(t, p)
 	require.Equal(t, "the store is broken", p.Message)
@@ -260,7 +260,7 @@ func TestChoicesSayWhatCanBeDone(t *testing.T) {
 	var r struct {
 		Choices []struct {
 			Kind string
-			Ways []run.Option
+			Ways []scenario.Option
 		}
 		Office   string
 		Complete []string
@@ -272,7 +272,7 @@ func TestChoicesSayWhatCanBeDone(t *testing.T) {
 			}
 		}
 	}
-	at := strconv.Itoa(len(tr.Steps) - 1)
+	at := strconv.Itoa(len(tr.Events) - 1)
 	require.NoError(t,
 		json.Unmarshal([]byte(a.Call("choices", `{"at":`+at+`,"line":"broker kill ","forms":true}`)), &r))
 	require.Equal(t, "0", r.Office)
@@ -311,7 +311,7 @@ func TestATreeIsTakenOver(t *testing.T) {
 		r.Inputs.Script)
 	tr, err := trace.Read("answer", r.Trace)
 	require.NoError(t, err)
-	require.EqualValues(t, 0, ask(t, a, "eval", evalQuestion{len(tr.Steps) - 1, "ctl[0].active"}).Value)
+	require.EqualValues(t, 0, ask(t, a, "eval", evalQuestion{len(tr.Events) - 1, "ctl[0].active"}).Value)
 	require.Contains(t, a.Call("load", `{"tree":"nonsense","seed":1}`), "tree:1:")
 }
 

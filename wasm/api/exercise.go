@@ -7,7 +7,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/kafka/jsonvalue"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // student is who does an exercise: the exercise as the build wrote it (the JSON of
@@ -39,11 +39,11 @@ func (a *API) begin(s student) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, p := range e.Deal(v) {
+	for _, p := range e.Instantiate(v) {
 		if p.ID != s.part {
 			continue
 		}
-		in := run.Inputs{Name: p.ID, Setup: p.Setup, Script: p.Script, Seed: p.Seed}
+		in := scenario.Inputs{Name: p.ID, Setup: p.Setup, Script: p.Script, Seed: p.Seed}
 		if p.Kind == exercise.Value {
 			in.Script = "" // what comes out is asked for, not shown
 		}
@@ -99,7 +99,7 @@ func (a *API) grade(s student, handin string) (string, error) {
 	}
 	given["schema"], given["exercise"], given["version"] = jsonvalue.Number("1"), e.ID,
 		jsonvalue.Number(strconv.Itoa(e.Version))
-	given["who"], given["variant"], given["core"] = s.who, exercise.SeedText(v.Seed), run.Version
+	given["who"], given["variant"], given["core"] = s.who, exercise.SeedText(v.Seed), scenario.Version
 	h, err := exercise.Read(jsonvalue.Append(nil, given))
 	if err != nil {
 		return "", err

@@ -7,7 +7,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/jsonvalue"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 )
 
 // fields are where the fields of a question go: *string, *int, *uint64.
@@ -78,7 +78,7 @@ func (p Panic) value() map[string]any {
 
 func number(n uint64) jsonvalue.Number { return jsonvalue.Number(strconv.FormatUint(n, 10)) }
 
-func inputs(in run.Inputs) map[string]any {
+func inputs(in scenario.Inputs) map[string]any {
 	out := map[string]any{"setup": in.Setup, "script": in.Script, "seed": number(in.Seed)}
 	if in.Tree != "" {
 		out["tree"] = in.Tree
@@ -86,7 +86,7 @@ func inputs(in run.Inputs) map[string]any {
 	return out
 }
 
-func pending(c run.Pending) map[string]any {
+func pending(c scenario.Pending) map[string]any {
 	out := map[string]any{
 		"id":        c.ID,
 		"kind":      string(c.Kind),
@@ -102,7 +102,7 @@ func pending(c run.Pending) map[string]any {
 	return out
 }
 
-func option(o run.Option) map[string]any {
+func option(o scenario.Option) map[string]any {
 	out := map[string]any{"line": o.Line, "legal": o.Legal}
 	if o.Reason != "" {
 		out["reason"] = o.Reason
@@ -110,9 +110,9 @@ func option(o run.Option) map[string]any {
 	return out
 }
 
-func form(v run.VerbForm) map[string]any {
+func form(v scenario.VerbForm) map[string]any {
 	out := map[string]any{"words": v.Words, "usage": v.Usage, "about": v.About, "dotted": v.Dotted}
-	out["slots"] = listed(v.Slots, func(s run.SlotForm) map[string]any {
+	out["slots"] = listed(v.Slots, func(s scenario.SlotForm) map[string]any {
 		return map[string]any{
 			"name":     s.Name,
 			"lead":     s.Lead,

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
 )
@@ -24,11 +24,11 @@ func Hashes(random uint64, out io.Writer) error {
 		return err
 	}
 	for seed := range random {
-		text, err := run.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+		text, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
 		if err != nil {
 			return fmt.Errorf("random script %d: %w", seed, err)
 		}
-		all = append(all, run.Inputs{Name: fmt.Sprintf("random/%d", seed), Script: text, Seed: seed})
+		all = append(all, scenario.Inputs{Name: fmt.Sprintf("random/%d", seed), Script: text, Seed: seed})
 	}
 	for _, in := range all {
 		steps, trace, err := Record(in)
@@ -41,8 +41,8 @@ func Hashes(random uint64, out io.Writer) error {
 }
 
 // LessonRuns are the inputs of every run of every lesson.
-func LessonRuns() ([]run.Inputs, error) {
-	var out []run.Inputs
+func LessonRuns() ([]scenario.Inputs, error) {
+	var out []scenario.Inputs
 	for _, name := range lessons.Names() {
 		l, err := lessons.Embedded(name)
 		if err != nil {
@@ -56,18 +56,18 @@ func LessonRuns() ([]run.Inputs, error) {
 }
 
 // Record carries inputs out and returns the trace.
-func Record(in run.Inputs) (steps int, trace []byte, err error) {
-	r, err := execute(in, run.Options{Record: true})
+func Record(in scenario.Inputs) (steps int, trace []byte, err error) {
+	r, err := execute(in, scenario.Options{Record: true})
 	if err != nil {
 		return 0, nil, err
 	}
 	defer r.Close()
-	return r.Steps(), r.Trace().JSON(), nil
+	return r.EventCount(), r.Trace().JSON(), nil
 }
 
-func execute(in run.Inputs, o run.Options) (*run.Run, error) {
+func execute(in scenario.Inputs, o scenario.Options) (*scenario.Run, error) {
 	o.Store = zkmem.New(zkmem.Options{})
-	r, err := run.Start(in, o)
+	r, err := scenario.Start(in, o)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func execute(in run.Inputs, o run.Options) (*run.Run, error) {
 }
 
 // busy is a cluster with a topic whose brokers come and go; none of its lines needs a recording.
-var busy = run.Inputs{
+var busy = scenario.Inputs{
 	Name: "busy",
 	Seed: 1,
 	Script: "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
@@ -106,7 +106,7 @@ func Speed(atLeast time.Duration) (Speeds, error) {
 		return Speeds{}, err
 	}
 	const turns = 15
-	ways := []run.Options{{}, {Record: true, Bare: true}, {Record: true}}
+	ways := []scenario.Options{{}, {Record: true, Bare: true}, {Record: true}}
 	took := make([][]float64, len(ways))
 	var before, after runtime.MemStats
 	var runs int
@@ -132,7 +132,7 @@ func Speed(atLeast time.Duration) (Speeds, error) {
 }
 
 // turn runs the busy script again and again, and returns what one run took on average.
-func turn(o run.Options, atLeast time.Duration) (each time.Duration, runs int, err error) {
+func turn(o scenario.Options, atLeast time.Duration) (each time.Duration, runs int, err error) {
 	begin := time.Now()
 	for runs == 0 || time.Since(begin) < atLeast {
 		r, err := execute(busy, o)

@@ -53,10 +53,10 @@ func small() *Exercise {
 }
 
 // handed is a hand-in by ada, of the class "c".
-func handed(ops string, answers map[string]string) *HandIn {
+func handed(ops string, answers map[string]string) *Submission {
 	e := small()
 	seed := Seed("c", "ada", e.ID)
-	return &HandIn{Schema: 1, Exercise: e.ID, Version: 2, Who: "ada", Variant: SeedText(seed),
+	return &Submission{Schema: 1, Exercise: e.ID, Version: 2, Who: "ada", Variant: SeedText(seed),
 		Ops: map[string]string{"do": e.Variant(seed).Fill(ops)}, Answers: answers}
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -69,7 +69,7 @@ type Note struct {
 // Grade executes the hand-in again, on the variant that belongs to its author, and gives the
 // points. store makes an empty store for each part. With only, no other part is graded. Any error
 // other than ErrWrongVariant and ErrWrongVersion is a bug in the exercise.
-func (e *Exercise) Grade(h *HandIn, class string, store func() zk.Store, only ...string) (*Report, error) {
+func (e *Exercise) Grade(h *Submission, class string, store func() zk.Store, only ...string) (*Report, error) {
 	seed := Seed(class, h.Who, e.ID)
 	out := &Report{Of: e.Points()}
 	if h.Version != e.Version {
@@ -78,7 +78,7 @@ func (e *Exercise) Grade(h *HandIn, class string, store func() zk.Store, only ..
 	if h.Variant != SeedText(seed) {
 		return nil, ErrWrongVariant
 	}
-	parts := e.Deal(e.Variant(seed))
+	parts := e.Instantiate(e.Variant(seed))
 	out.unknown(h, parts)
 	for i := range parts {
 		if len(only) > 0 && !slices.Contains(only, parts[i].ID) {
@@ -104,7 +104,7 @@ func (r *Report) note(part, key, text string) {
 }
 
 // unknown notes what the hand-in has for parts and criteria that are not there.
-func (r *Report) unknown(h *HandIn, parts []Part) {
+func (r *Report) unknown(h *Submission, parts []Part) {
 	var ops, answers []string
 	for i := range parts {
 		ops = append(ops, parts[i].ID)
@@ -154,8 +154,9 @@ func (g *grading) execute(store zk.Store) error {
 		}
 		g.tests = append(g.tests, t)
 	}
-	r, err := run.Start(run.Inputs{Name: g.part.ID, Setup: g.part.Setup, Script: g.part.Script, Seed: g.part.Seed},
-		run.Options{
+	r, err := scenario.Start(scenario.Inputs{Name: g.part.ID, Setup: g.part.Setup,
+		Script: g.part.Script, Seed: g.part.Seed},
+		scenario.Options{
 			Store:      store,
 			Record:     true,
 			Bare:       !g.hashed,
@@ -182,7 +183,7 @@ func (g *grading) execute(store zk.Store) error {
 
 // drive carries out the student's operations, as many as are allowed, and lets the world come to
 // rest.
-func (g *grading) drive(r *run.Run) {
+func (g *grading) drive(r *scenario.Run) {
 	used := 0
 	for n, text := range strings.Split(g.ops, "\n") {
 		line, err := script.ParseLine(g.part.ID, n+1, text)
@@ -237,7 +238,7 @@ func passes(l *script.Line) bool {
 }
 
 // onStep sees every recorded step.
-func (g *grading) onStep(s *trace.Step, doc *trace.Document) {
+func (g *grading) onStep(s *trace.Event, doc *trace.Document) {
 	m := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: s}, Step: s}
 	for i := range g.tests {
 		g.tests[i].see(m, s.I)
@@ -246,9 +247,9 @@ func (g *grading) onStep(s *trace.Step, doc *trace.Document) {
 
 // judge gives the points of all criteria. What must never happen counts only when everything else
 // is met: doing nothing breaks nothing.
-func (g *grading) judge(r *run.Run) {
+func (g *grading) judge(r *scenario.Run) {
 	end := r.Moment()
-	last := r.Steps() - 1
+	last := r.EventCount() - 1
 	first, all := len(g.report.Results), true
 	for i := range g.tests {
 		t := &g.tests[i]

@@ -14,11 +14,11 @@ import (
 	"controllerscope/core/kafka/jsonvalue"
 )
 
-// HandIn is what a student hands in, as a file of JSON or as one line of text.
+// Submission is what a student hands in, as a file of JSON or as one line of text.
 //
 //	{"schema":1,"exercise":"E10","version":1,"who":"ada","variant":"0123456789abcdef","core":"0.1.0",
 //	 "ops":{"drive":"hold 0\nbroker kill 1\n"},"answers":{"first.case":"bounced"},"hashes":{"drive":"ad64cce7"}}
-type HandIn struct {
+type Submission struct {
 	Schema   int // 1
 	Exercise string
 	Version  int
@@ -39,12 +39,12 @@ const (
 )
 
 // Line writes the hand-in as one line of text.
-func (h *HandIn) Line() string {
+func (h *Submission) Line() string {
 	return linePrefix + base64.RawURLEncoding.EncodeToString(h.JSON())
 }
 
 // JSON writes the hand-in as a file holds it.
-func (h *HandIn) JSON() []byte {
+func (h *Submission) JSON() []byte {
 	out := map[string]any{
 		"schema":   int64(h.Schema),
 		"exercise": h.Exercise,
@@ -66,7 +66,7 @@ func (h *HandIn) JSON() []byte {
 }
 
 // Read reads a hand-in in either form. The error says in one sentence what is wrong with it.
-func Read(data []byte) (*HandIn, error) {
+func Read(data []byte) (*Submission, error) {
 	if len(data) > MaxFile {
 		return nil, fmt.Errorf("it has more than %d bytes; a hand-in is far smaller", MaxFile)
 	}
@@ -89,7 +89,7 @@ func Read(data []byte) (*HandIn, error) {
 	if !ok {
 		return nil, errors.New("it is no hand-in: that is an object in braces")
 	}
-	var h HandIn
+	var h Submission
 	for _, name := range kafka.SortedKeys(fields) {
 		if err := h.put(name, fields[name]); err != nil {
 			return nil, fmt.Errorf("it is no hand-in: %w", err)
@@ -99,7 +99,7 @@ func Read(data []byte) (*HandIn, error) {
 }
 
 // put takes one field.
-func (h *HandIn) put(name string, value any) error {
+func (h *Submission) put(name string, value any) error {
 	texts := map[string]*string{"exercise": &h.Exercise, "who": &h.Who, "variant": &h.Variant, "core": &h.Core}
 	numbers := map[string]*int{"schema": &h.Schema, "version": &h.Version}
 	groups := map[string]*map[string]string{"ops": &h.Ops, "answers": &h.Answers, "hashes": &h.Hashes}
@@ -133,7 +133,7 @@ func textsOf(value any) (map[string]string, bool) {
 	return out, ok
 }
 
-func (h *HandIn) check() error {
+func (h *Submission) check() error {
 	switch {
 	case h.Schema != schema:
 		return fmt.Errorf("it is of schema %d; this grader reads schema %d", h.Schema, schema)

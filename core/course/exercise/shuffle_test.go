@@ -14,7 +14,7 @@ func TestOptionOrderVariesByStudentButGradingOrderDoesNot(t *testing.T) {
 	counts := map[string]int{}
 	for student := range 6000 {
 		v := e.Variant(Seed("class", strconv.Itoa(student), e.ID))
-		criterion := e.Deal(v)[0].Criteria[0]
+		criterion := e.Instantiate(v)[0].Criteria[0]
 		order := v.OptionOrder("p", criterion)
 		require.Equal(t, order, v.OptionOrder("p", criterion))
 		require.Equal(t, choices(), criterion.Choices)

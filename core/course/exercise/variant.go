@@ -55,8 +55,8 @@ func (e *Exercise) Variant(seed uint64) Variant {
 // speaks of a broker that is dealt.
 func (v Variant) Fill(text string) string { return v.values.Replace(v.values.Replace(text)) }
 
-// Deal gives the parts of the exercise as this variant has them.
-func (e *Exercise) Deal(v Variant) []Part {
+// Instantiate gives the parts of the exercise as this variant has them.
+func (e *Exercise) Instantiate(v Variant) []Part {
 	out := make([]Part, len(e.Parts))
 	for i := range e.Parts {
 		out[i] = *v.part(&e.Parts[i])

@@ -8,10 +8,10 @@ import (
 	"controllerscope/core/course/exercise"
 )
 
-// Again is a question like the one of a stop, asked of another world: the core deals values to its
-// names (package exercise), {name} stands for the value in every text of it, and what is right
-// follows from the keys.
-type Again struct {
+// QuestionVariant is a question like the one of a stop, asked of another world: the core deals
+// values to its names (package exercise), {name} stands for the value in every text of it, and what
+// is right follows from the keys.
+type QuestionVariant struct {
 	Vary   []exercise.Vary `yaml:"vary"`
 	Setup  string          `yaml:"setup"`  // its steps are not shown
 	Script string          `yaml:"script"` // shown before the question
@@ -36,7 +36,7 @@ type AgainText struct {
 const right = "right"
 
 // KindFor is the kind of the question that is asked again.
-func (a *Again) KindFor(first *Ask) string {
+func (a *QuestionVariant) KindFor(first *Question) string {
 	if a.Kind == "" {
 		return first.Kind
 	}
@@ -45,7 +45,7 @@ func (a *Again) KindFor(first *Ask) string {
 
 // Exercise is how the core deals the question: an exercise with two parts and nothing that points
 // are given for. Part "seen" ends where the question is asked, part "run" goes on to the answer.
-func (a *Again) Exercise(id string) *exercise.Exercise {
+func (a *QuestionVariant) Exercise(id string) *exercise.Exercise {
 	seen := exercise.Part{ID: "seen", Kind: exercise.Detect, Seed: 1, Setup: a.Setup, Script: a.Script}
 	run := seen
 	run.ID, run.Script = "run", a.Script+a.Then
@@ -54,7 +54,7 @@ func (a *Again) Exercise(id string) *exercise.Exercise {
 
 // validateAgain checks that a question says of itself whether it can be asked again, and what can
 // be checked of that without running.
-func (a *Ask) validateAgain(id string) error {
+func (a *Question) validateAgain(id string) error {
 	switch {
 	case (a.Again != nil) == (a.Fixed != ""):
 		return fmt.Errorf("give again: with a run whose values are dealt, or fixed: REASON when the " +
@@ -68,7 +68,7 @@ func (a *Ask) validateAgain(id string) error {
 	return in("again", a.Again.Exercise(id).Validate())
 }
 
-func (a *Again) validate(kind string) error {
+func (a *QuestionVariant) validate(kind string) error {
 	valued := kind == "value" || kind == "move"
 	switch {
 	case kind == "order" || !slices.Contains(kinds, kind):
@@ -100,7 +100,7 @@ func (a *Again) validate(kind string) error {
 
 // completeAgain checks that a question asked again is said in whole; names are gaps, {value} among
 // them.
-func (t StopText) completeAgain(a *Ask) error {
+func (t StopText) completeAgain(a *Question) error {
 	if a.Again == nil {
 		if t.Again.Question != "" {
 			return fmt.Errorf("a question is asked again that lesson.yaml does not have")
@@ -124,7 +124,7 @@ func (t StopText) completeAgain(a *Ask) error {
 }
 
 // gaps checks that every {name} of the text is one that is dealt.
-func (t AgainText) gaps(a *Again) error {
+func (t AgainText) gaps(a *QuestionVariant) error {
 	known := []string{"value"}
 	for _, v := range a.Vary {
 		known = append(known, v.Names...)

@@ -15,9 +15,13 @@ func again(t *testing.T) *Lesson {
 	t.Helper()
 	l := small(t)
 	l.Runs[0].Stops[0].Ask.Fixed = ""
-	l.Runs[0].Stops[0].Ask.Again = &Again{Vary: []exercise.Vary{{Names: []string{"b"}, Of: []string{"1", "2"}}},
-		Setup: "cluster brokers=0,1,2\n", Script: "broker start {b}\n", Then: "until idle\n",
-		Choices: []Choice{{"up", "broker[{b}].up"}, {"down", "not broker[{b}].up"}}}
+	l.Runs[0].Stops[0].Ask.Again = &QuestionVariant{
+		Vary:    []exercise.Vary{{Names: []string{"b"}, Of: []string{"1", "2"}}},
+		Setup:   "cluster brokers=0,1,2\n",
+		Script:  "broker start {b}\n",
+		Then:    "until idle\n",
+		Choices: []Choice{{"up", "broker[{b}].up"}, {"down", "not broker[{b}].up"}},
+	}
 	for _, lang := range Languages() {
 		edit(l, lang, "start", func(s *StopText) {
 			s.Again = AgainText{"Is broker {b} up?", []ChoiceText{{"up", "yes", "it was started"},
@@ -31,51 +35,53 @@ func again(t *testing.T) *Lesson {
 func TestAQuestionSaysWhetherItCanBeAskedAgain(t *testing.T) {
 	for _, c := range []struct {
 		name   string
-		damage func(l *Lesson, a *Again)
+		damage func(l *Lesson, a *QuestionVariant)
 		want   string
 	}{
-		{"neither", func(l *Lesson, _ *Again) { l.Runs[0].Stops[0].Ask.Again = nil },
+		{"neither", func(l *Lesson, _ *QuestionVariant) { l.Runs[0].Stops[0].Ask.Again = nil },
 			"x/lesson.yaml: stop start: give again: with a run whose values are dealt, or fixed: " +
 				"REASON when the answer is the same in every world"},
-		{"both", func(l *Lesson, _ *Again) { l.Runs[0].Stops[0].Ask.Fixed = "so it is" },
+		{"both", func(l *Lesson, _ *QuestionVariant) { l.Runs[0].Stops[0].Ask.Fixed = "so it is" },
 			"x/lesson.yaml: stop start: give again: with a run whose values are dealt, or fixed: " +
 				"REASON when the answer is the same in every world"},
-		{"kind", func(_ *Lesson, a *Again) { a.Kind = "order" },
+		{"kind", func(_ *Lesson, a *QuestionVariant) { a.Kind = "order" },
 			`x/lesson.yaml: stop start: again: it is of kind "order"; the kinds are those of questions but for order`},
-		{"nothing varies", func(_ *Lesson, a *Again) { a.Vary = nil },
+		{"nothing varies", func(_ *Lesson, a *QuestionVariant) { a.Vary = nil },
 			"x/lesson.yaml: stop start: again: nothing varies; give vary: with names and values"},
-		{"nothing follows", func(_ *Lesson, a *Again) { a.Then = " " },
+		{"nothing follows", func(_ *Lesson, a *QuestionVariant) { a.Then = " " },
 			"x/lesson.yaml: stop start: again: nothing is asked about; give then: with what happens " +
 				"after the question"},
-		{"a value of a choice", func(_ *Lesson, a *Again) { a.Value = "broker[{b}].up" },
+		{"a value of a choice", func(_ *Lesson, a *QuestionVariant) { a.Value = "broker[{b}].up" },
 			"x/lesson.yaml: stop start: again: kinds value and move need value: EXPRESSION, and only they"},
-		{"choices of a value", func(_ *Lesson, a *Again) { a.Kind, a.Value = "value", "broker[{b}].up" },
+		{"choices of a value", func(_ *Lesson, a *QuestionVariant) { a.Kind, a.Value = "value", "broker[{b}].up" },
 			"x/lesson.yaml: stop start: again: kind value has one choice, right, without a key"},
-		{"one choice", func(_ *Lesson, a *Again) { a.Choices = a.Choices[:1] },
+		{"one choice", func(_ *Lesson, a *QuestionVariant) { a.Choices = a.Choices[:1] },
 			"x/lesson.yaml: stop start: again: 1 choices; give two at least"},
-		{"no key", func(_ *Lesson, a *Again) { a.Choices[1].Key = "" },
+		{"no key", func(_ *Lesson, a *QuestionVariant) { a.Choices[1].Key = "" },
 			"x/lesson.yaml: stop start: again: choice down needs a key"},
-		{"a line that cannot be read", func(_ *Lesson, a *Again) { a.Script = "broker begin {b}\n" },
+		{"a line that cannot be read", func(_ *Lesson, a *QuestionVariant) { a.Script = "broker begin {b}\n" },
 			`x/lesson.yaml: stop start: exercise x/start: part seen: script:1:8:`},
-		{"a key that cannot be read", func(_ *Lesson, a *Again) { a.Choices[0].Key = "broker[{b}" },
+		{"a key that cannot be read", func(_ *Lesson, a *QuestionVariant) { a.Choices[0].Key = "broker[{b}" },
 			"x/lesson.yaml: stop start: again: up: 1:"},
-		{"a moment that cannot be read", func(_ *Lesson, a *Again) { a.At = "= 3" },
+		{"a moment that cannot be read", func(_ *Lesson, a *QuestionVariant) { a.At = "= 3" },
 			"x/lesson.yaml: stop start: again: at: 1:1:"},
-		{"not said", func(l *Lesson, _ *Again) { edit(l, "zh", "start", func(s *StopText) { s.Again = AgainText{} }) },
+		{"not said", func(l *Lesson, _ *QuestionVariant) {
+			edit(l, "zh", "start", func(s *StopText) { s.Again = AgainText{} })
+		},
 			"x/zh.md: stop start: lesson.yaml asks again here; add ### again, the question, and one " +
 				"list item per choice"},
-		{"choice not said", func(l *Lesson, _ *Again) {
+		{"choice not said", func(l *Lesson, _ *QuestionVariant) {
 			edit(l, "en", "start", func(s *StopText) { s.Again.Choices = s.Again.Choices[:1] })
 		}, "x/en.md: stop start: again: choice down needs a list item: - **down** ANSWER — WHY"},
-		{"choice too many", func(l *Lesson, _ *Again) {
+		{"choice too many", func(l *Lesson, _ *QuestionVariant) {
 			edit(l, "en", "start", func(s *StopText) {
 				s.Again.Choices = append(s.Again.Choices, ChoiceText{"c", "C", "no"})
 			})
 		}, "x/en.md: stop start: again: 3 choices are written, lesson.yaml has 2"},
-		{"a gap that nothing fills", func(l *Lesson, _ *Again) {
+		{"a gap that nothing fills", func(l *Lesson, _ *QuestionVariant) {
 			edit(l, "en", "start", func(s *StopText) { s.Again.Question = "Is {c} up?" })
 		}, "x/en.md: stop start: again: {c} is not dealt; there are [value b]"},
-		{"said but not there", func(l *Lesson, _ *Again) {
+		{"said but not there", func(l *Lesson, _ *QuestionVariant) {
 			l.Runs[0].Stops[0].Ask.Again, l.Runs[0].Stops[0].Ask.Fixed = nil, "so it is"
 		}, "x/en.md: stop start: a question is asked again that lesson.yaml does not have"},
 	} {
@@ -107,7 +113,7 @@ func TestAgainIsDealtAsAnExercise(t *testing.T) {
 	v := e.Variant(exercise.Seed("", "3", "x/start"))
 	b := v.Fill("{b}")
 	require.Contains(t, []string{"1", "2"}, b)
-	parts := e.Deal(v)
+	parts := e.Instantiate(v)
 	require.Len(t, parts, 2)
 	assert.Equal(t, "broker start "+b+"\n", parts[0].Script)
 	assert.Equal(t, "broker start "+b+"\nuntil idle\n", parts[1].Script)

@@ -8,9 +8,9 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// Ask is a prediction asked before the stop is shown. Its answers are vouched for by the core: see
-// Resolve.
-type Ask struct {
+// Question is a prediction asked before the stop is shown. Its answers are vouched for by the core:
+// see Resolve.
+type Question struct {
 	// Kind is one of
 	//
 	//	choice   one of several; each that is right will do
@@ -28,8 +28,8 @@ type Ask struct {
 	When    string   `yaml:"when" json:"when,omitempty"`
 	Choices []Choice `yaml:"choices" json:"choices"`
 
-	Again *Again `yaml:"again" json:"-"` // another question like this one
-	Fixed string `yaml:"fixed" json:"-"` // why there can be none: the answer is the same in every world
+	Again *QuestionVariant `yaml:"again" json:"-"` // another question like this one
+	Fixed string           `yaml:"fixed" json:"-"` // why there can be none: the answer is the same in every world
 }
 
 // Choice is one answer; Key is an expression. It must hold for a right choice and must not hold for
@@ -44,7 +44,7 @@ var kinds = []string{"choice", "stop", "multi", "order", "value", "hotspot", "mo
 
 // Listed reports whether the choices are shown with the question; of the other kinds they would
 // give the answer away.
-func (a *Ask) Listed() bool { return slices.Contains(kinds[:4], a.Kind) }
+func (a *Question) Listed() bool { return slices.Contains(kinds[:4], a.Kind) }
 
 var states = map[string][]string{
 	"Partition": {"NonExistentPartition", "NewPartition", "OnlinePartition", "OfflinePartition"},
@@ -54,7 +54,7 @@ var states = map[string][]string{
 
 // States lists the states that a question of kind move chooses from: those of the machine that its
 // answer is about.
-func (a *Ask) States() []string {
+func (a *Question) States() []string {
 	if a.Kind != "move" || len(a.Right) == 0 {
 		return nil
 	}
@@ -67,7 +67,7 @@ func (a *Ask) States() []string {
 	return nil
 }
 
-func (a *Ask) ids() []string {
+func (a *Question) ids() []string {
 	var ids []string
 	for _, c := range a.Choices {
 		ids = append(ids, c.ID)
@@ -76,7 +76,7 @@ func (a *Ask) ids() []string {
 }
 
 // validate checks what can be checked without running.
-func (a *Ask) validate() error {
+func (a *Question) validate() error {
 	if a == nil {
 		return nil
 	}
@@ -129,7 +129,7 @@ func readable(all []expression) error {
 }
 
 // expressions of the question.
-func (a *Ask) expressions() []expression {
+func (a *Question) expressions() []expression {
 	out := []expression{{"value", "value", a.Value}, {"when", "when", a.When}}
 	for i, c := range a.Choices {
 		out = append(out, expression{fmt.Sprintf("choices[%d].key", i), "choice " + c.ID, c.Key})
@@ -138,7 +138,7 @@ func (a *Ask) expressions() []expression {
 }
 
 // validateOrder checks that right orders all choices.
-func (a *Ask) validateOrder(ids []string) error {
+func (a *Question) validateOrder(ids []string) error {
 	if len(a.Right) != len(ids) || len(ids) < 2 {
 		return fmt.Errorf("right puts %d of %d choices in order; it must list all, two at least",
 			len(a.Right), len(ids))
@@ -147,7 +147,7 @@ func (a *Ask) validateOrder(ids []string) error {
 }
 
 // keyed checks that every choice has a key.
-func (a *Ask) keyed() error {
+func (a *Question) keyed() error {
 	for _, c := range a.Choices {
 		if c.Key == "" {
 			return fmt.Errorf("choice %s needs a key: kind %s has one for every choice", c.ID, a.Kind)
@@ -157,7 +157,7 @@ func (a *Ask) keyed() error {
 }
 
 // validateIDs checks the ids of kinds whose ids are answers.
-func (a *Ask) validateIDs(ids []string) error {
+func (a *Question) validateIDs(ids []string) error {
 	switch a.Kind {
 	case "stop":
 		if slices.Sort(ids); !slices.Equal(ids, []string{"continue", "stop"}) {

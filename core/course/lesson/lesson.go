@@ -16,13 +16,13 @@ import (
 
 // Lesson is one lesson. The yaml names are those of lesson.yaml.
 type Lesson struct {
-	ID      string   `yaml:"id" json:"id"`           // folder name: "10-bounce"
-	Needs   []string `yaml:"needs" json:"needs"`     // lessons to know before
-	Sources []string `yaml:"sources" json:"sources"` // source articles: "S0" .. "S4"
-	Kafka   []string `yaml:"kafka" json:"kafka"`     // Kafka's own tests and methods it follows
-	Minutes int      `yaml:"minutes" json:"minutes"` // to work through, with the predictions
-	Acts    []Act    `yaml:"acts" json:"acts"`
-	Runs    []Run    `yaml:"runs" json:"runs"`
+	ID      string    `yaml:"id" json:"id"`           // folder name: "10-bounce"
+	Needs   []string  `yaml:"needs" json:"needs"`     // lessons to know before
+	Sources []string  `yaml:"sources" json:"sources"` // source articles: "S0" .. "S4"
+	Kafka   []string  `yaml:"kafka" json:"kafka"`     // Kafka's own tests and methods it follows
+	Minutes int       `yaml:"minutes" json:"minutes"` // to work through, with the predictions
+	Acts    []Section `yaml:"acts" json:"acts"`
+	Runs    []Run     `yaml:"runs" json:"runs"`
 
 	// graded work at the end; nil when there is none
 	Exercise *exercise.Exercise `yaml:"exercise" json:"exercise,omitempty"`
@@ -33,9 +33,9 @@ type Lesson struct {
 	Places map[string]Place `yaml:"-" json:"-"`
 }
 
-// Act groups stops; Charts says how the state charts stand during it: closed, open or first; age
-// puts the ages of change notifications in place of the columns.
-type Act struct {
+// Section groups stops; Charts says how the state charts stand during it: closed, open or first;
+// age puts the ages of change notifications in place of the columns.
+type Section struct {
 	ID     string `yaml:"id" json:"id"`
 	Charts string `yaml:"charts" json:"charts,omitempty"`
 }
@@ -46,27 +46,27 @@ type Run struct {
 	Seed   uint64 `yaml:"seed" json:"seed"`
 	Setup  string `yaml:"setup" json:"setup"`
 	Script string `yaml:"script" json:"script"`
-	Stops  []Stop `yaml:"stops" json:"stops"`
+	Stops  []Step `yaml:"stops" json:"stops"`
 }
 
-// Stop is a step the lesson halts at: the first one after the stop before it for which At holds.
-type Stop struct {
+// Step is a step the lesson halts at: the first one after the stop before it for which At holds.
+type Step struct {
 	ID     string `yaml:"id" json:"id"`
 	Act    string `yaml:"act" json:"act"`
 	At     string `yaml:"at" json:"at"`
 	Method string `yaml:"method" json:"method,omitempty"` // Kafka method or kind shown beside the headline
 	// zones: zookeeper controller requests brokers; futures shows the end of this run beside that
 	// of the first
-	Focus []string `yaml:"focus" json:"focus,omitempty"`
-	Ask   *Ask     `yaml:"ask" json:"ask,omitempty"`
+	Focus []string  `yaml:"focus" json:"focus,omitempty"`
+	Ask   *Question `yaml:"ask" json:"ask,omitempty"`
 }
 
 // Languages are those that every lesson has.
 func Languages() []string { return []string{"en", "zh"} }
 
-// Stops lists all stops of all runs, in order.
-func (l *Lesson) Stops() []Stop {
-	var out []Stop
+// Steps lists all stops of all runs, in order.
+func (l *Lesson) Steps() []Step {
+	var out []Step
 	for _, r := range l.Runs {
 		out = append(out, r.Stops...)
 	}
@@ -136,7 +136,7 @@ func (l *Lesson) validateHead() error {
 		if a.Charts != "" {
 			err = oneOf("charts", a.Charts, charts)
 		}
-		if slices.ContainsFunc(l.Acts[:i], func(other Act) bool { return other.ID == a.ID }) {
+		if slices.ContainsFunc(l.Acts[:i], func(other Section) bool { return other.ID == a.ID }) {
 			err = fmt.Errorf("it stands there twice")
 		}
 		if err != nil {
@@ -153,8 +153,8 @@ func (l *Lesson) validateHead() error {
 }
 
 // validate checks one stop. Its errors do not name it.
-func (s *Stop) validate(l *Lesson) error {
-	if !slices.ContainsFunc(l.Acts, func(a Act) bool { return a.ID == s.Act }) {
+func (s *Step) validate(l *Lesson) error {
+	if !slices.ContainsFunc(l.Acts, func(a Section) bool { return a.ID == s.Act }) {
 		return in("act", fmt.Errorf("it is in act %q, which is not listed under acts", s.Act))
 	}
 	if strings.TrimSpace(s.At) == "" {
@@ -190,11 +190,11 @@ func (l *Lesson) validateText(lang string) error {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(t.Acts)) {
-		if !slices.ContainsFunc(l.Acts, func(a Act) bool { return a.ID == id }) {
+		if !slices.ContainsFunc(l.Acts, func(a Section) bool { return a.ID == id }) {
 			return fmt.Errorf("%s: there is a title for an act %s that lesson.yaml does not have", file, id)
 		}
 	}
-	stops := l.Stops()
+	stops := l.Steps()
 	for _, s := range stops {
 		text, ok := t.Stops[s.ID]
 		if !ok {
@@ -211,7 +211,7 @@ func (l *Lesson) validateText(lang string) error {
 		return fmt.Errorf("%s: %w", file, err)
 	}
 	for _, id := range t.order {
-		if !slices.ContainsFunc(stops, func(s Stop) bool { return s.ID == id }) {
+		if !slices.ContainsFunc(stops, func(s Step) bool { return s.ID == id }) {
 			return fmt.Errorf("%s: there is text for a stop %s that lesson.yaml does not have", file, id)
 		}
 	}

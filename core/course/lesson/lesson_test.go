@@ -11,13 +11,13 @@ import (
 // small is a lesson of one run and two stops, complete in both languages.
 func small(t *testing.T) *Lesson {
 	t.Helper()
-	l := &Lesson{ID: "x", Acts: []Act{{ID: "one"}}, Texts: map[string]*Text{},
-		Runs: []Run{{ID: "main", Stops: []Stop{
+	l := &Lesson{ID: "x", Acts: []Section{{ID: "one"}}, Texts: map[string]*Text{},
+		Runs: []Run{{ID: "main", Stops: []Step{
 			{
 				ID:  "start",
 				Act: "one",
 				At:  "step.i = 0",
-				Ask: &Ask{
+				Ask: &Question{
 					Kind:    "choice",
 					Right:   []string{"a"},
 					Choices: []Choice{{ID: "a"}, {ID: "b"}},
@@ -48,7 +48,7 @@ func TestValidate(t *testing.T) {
 		want   string
 	}{
 		{"act twice", func(l *Lesson) {
-			l.Acts = append(l.Acts, Act{ID: "one"})
+			l.Acts = append(l.Acts, Section{ID: "one"})
 		}, "x/lesson.yaml: act one: it stands there twice"},
 		{"stop twice", func(l *Lesson) {
 			l.Runs[0].Stops[1].ID = "start"

@@ -18,7 +18,7 @@ type Option struct {
 // Authors tend to write the correct option first, so everything that shows options gets them from
 // here. The shuffle is seeded by the lesson and step IDs: option B is the same on the projector, on
 // the handout and in every language. An ordering question never starts out solved.
-func (l *Lesson) Options(s Stop, lang string) []Option {
+func (l *Lesson) Options(s Step, lang string) []Option {
 	if s.Ask == nil {
 		return nil
 	}
@@ -34,7 +34,7 @@ func (l *Lesson) Options(s Stop, lang string) []Option {
 }
 
 // PracticeOptions is like Options for the step's "Another one like this" question.
-func (l *Lesson) PracticeOptions(s Stop, lang string) []Option {
+func (l *Lesson) PracticeOptions(s Step, lang string) []Option {
 	if s.Ask == nil || s.Ask.Again == nil {
 		return nil
 	}

@@ -15,7 +15,7 @@ func TestOptionOrdersAreUniform(t *testing.T) {
 	for name, test := range map[string]struct {
 		kind    string
 		right   []string
-		options func(*Lesson, Stop, string) []Option
+		options func(*Lesson, Step, string) []Option
 		orders  int
 	}{
 		"choice":   {"choice", []string{"a"}, (*Lesson).Options, 6},
@@ -24,8 +24,8 @@ func TestOptionOrdersAreUniform(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			choices := []Choice{{ID: "a"}, {ID: "b"}, {ID: "c"}}
-			step := Stop{ID: "step", Ask: &Ask{
-				Kind: test.kind, Right: test.right, Choices: choices, Again: &Again{Choices: choices},
+			step := Step{ID: "step", Ask: &Question{
+				Kind: test.kind, Right: test.right, Choices: choices, Again: &QuestionVariant{Choices: choices},
 			}}
 			l := &Lesson{Texts: map[string]*Text{"en": texts(a, b, c), "zh": texts(c, a, b)}}
 			counts := map[string]int{}

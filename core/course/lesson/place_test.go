@@ -66,7 +66,7 @@ func TestErrorsBeginWithTheLine(t *testing.T) {
 func TestWhatDoesNotComeTrueBeginsWithTheLine(t *testing.T) {
 	l := &Lesson{
 		ID:     "x",
-		Runs:   []Run{{ID: "other"}, {ID: "main", Stops: []Stop{{ID: "s", At: "step.i = 1", Ask: asks()["stop"]}}}},
+		Runs:   []Run{{ID: "other"}, {ID: "main", Stops: []Step{{ID: "s", At: "step.i = 1", Ask: asks()["stop"]}}}},
 		Places: map[string]Place{"runs[1].stops[0].ask.choices[0].key": {Line: 8}, "runs[1].stops[0].at": {Line: 5}},
 	}
 	l.Runs[1].Stops[0].Ask.Right = []string{"continue"}

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
 
 // Inputs of one run of the lesson.
-func (l *Lesson) Inputs(r Run) run.Inputs {
-	return run.Inputs{Name: l.ID + "/" + r.ID, Setup: r.Setup, Script: r.Script, Seed: r.Seed}
+func (l *Lesson) Inputs(r Run) scenario.Inputs {
+	return scenario.Inputs{Name: l.ID + "/" + r.ID, Setup: r.Setup, Script: r.Script, Seed: r.Seed}
 }
 
 // Resolve finds the step of each stop: the first one after the stop before it for which the anchor

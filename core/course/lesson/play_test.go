@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
@@ -18,44 +18,44 @@ const script3 = "hold 0\nhold 1\nhold 0.startup\nrelease 0\nrelease 1\nrelease 0
 func play(t *testing.T) *trace.Trace {
 	t.Helper()
 	l := &Lesson{ID: "x"}
-	r, err := run.Start(l.Inputs(Run{ID: "main", Seed: 1, Setup: "cluster brokers=0,1\n", Script: script3}),
-		run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	r, err := scenario.Start(l.Inputs(Run{ID: "main", Seed: 1, Setup: "cluster brokers=0,1\n", Script: script3}),
+		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
 	defer r.Close()
 	require.NoError(t, r.Finish())
 	tr := r.Trace()
-	require.Len(t, tr.Steps, 6)
+	require.Len(t, tr.Events, 6)
 	return tr
 }
 
 func TestInputsAreNamedAfterLessonAndRun(t *testing.T) {
 	in := (&Lesson{ID: "10-bounce"}).Inputs(Run{ID: "main", Seed: 7, Setup: "a", Script: "b"})
-	assert.Equal(t, run.Inputs{Name: "10-bounce/main", Setup: "a", Script: "b", Seed: 7}, in)
+	assert.Equal(t, scenario.Inputs{Name: "10-bounce/main", Setup: "a", Script: "b", Seed: 7}, in)
 }
 
 func TestResolve(t *testing.T) {
 	tr := play(t)
 	for _, c := range []struct {
 		name  string
-		stops []Stop
+		stops []Step
 		want  []int
 		err   string
 	}{
-		{"each is the first after the one before", []Stop{
+		{"each is the first after the one before", []Step{
 			{ID: "a", At: "step.args.what = '0.controller'"},
 			{ID: "b", At: "step.kind = release"},
 		}, []int{0, 3}, ""},
-		{"the last may hold again", []Stop{{ID: "a", At: "step.kind = hold"}}, []int{0}, ""},
-		{"before is the step before", []Stop{{ID: "a", At: "hold[0.startup] and not before.hold[0.startup]"}},
+		{"the last may hold again", []Step{{ID: "a", At: "step.kind = hold"}}, []int{0}, ""},
+		{"before is the step before", []Step{{ID: "a", At: "hold[0.startup] and not before.hold[0.startup]"}},
 			[]int{2}, ""},
 		{"none", nil, []int{}, ""},
-		{"never", []Stop{{ID: "a", At: "step.kind = hold and step.i = 2"}, {ID: "b", At: "step.kind = admin"}}, nil,
+		{"never", []Step{{ID: "a", At: "step.kind = hold and step.i = 2"}, {ID: "b", At: "step.kind = admin"}}, nil,
 			"x/lesson.yaml: stop b: its anchor holds at no step after stop a: step.kind = admin"},
-		{"only before", []Stop{{ID: "a", At: "step.i = 3"}, {ID: "b", At: "step.kind = hold"}}, nil,
+		{"only before", []Step{{ID: "a", At: "step.i = 3"}, {ID: "b", At: "step.kind = hold"}}, nil,
 			"x/lesson.yaml: stop b: its anchor holds at no step after stop a: step.kind = hold"},
-		{"never, the first", []Stop{{ID: "a", At: "step.i = 9"}}, nil,
+		{"never, the first", []Step{{ID: "a", At: "step.i = 9"}}, nil,
 			"x/lesson.yaml: stop a: its anchor holds at no step after stop (the start): step.i = 9"},
-		{"twice", []Stop{{ID: "a", At: "step.kind = hold"}, {ID: "b", At: "step.kind = release"}}, nil,
+		{"twice", []Step{{ID: "a", At: "step.kind = hold"}, {ID: "b", At: "step.kind = release"}}, nil,
 			"x/lesson.yaml: stop a: its anchor holds at step 0 and again at step 1, before stop b; " +
 				"make it narrower: step.kind = hold"},
 	} {
@@ -73,7 +73,7 @@ func TestResolve(t *testing.T) {
 }
 
 func TestResolveNamesTheWordOfABadAnchor(t *testing.T) {
-	_, err := (&Lesson{ID: "x"}).Resolve(Run{Stops: []Stop{{ID: "a", At: "step.kind = = hold"}}}, play(t))
+	_, err := (&Lesson{ID: "x"}).Resolve(Run{Stops: []Step{{ID: "a", At: "step.kind = = hold"}}}, play(t))
 	assert.EqualError(t, err, "x/lesson.yaml: stop a: at: 1:13: expected a path, a value, not or (\n"+
 		"    step.kind = = hold\n"+
 		"                ^")
@@ -81,8 +81,8 @@ func TestResolveNamesTheWordOfABadAnchor(t *testing.T) {
 
 func TestKeysMustSayWhatIsRight(t *testing.T) {
 	tr := play(t)
-	ask := func(right, a, b string) []Stop {
-		return []Stop{{ID: "s", At: "step.i = 1", Ask: &Ask{Kind: "choice", Right: []string{right},
+	ask := func(right, a, b string) []Step {
+		return []Step{{ID: "s", At: "step.i = 1", Ask: &Question{Kind: "choice", Right: []string{right},
 			Choices: []Choice{{ID: "a", Key: a}, {ID: "b", Key: b}, {ID: "c"}}}}}
 	}
 	held, free := "exists(hold[1.controller])", "not exists(hold[1.controller])"

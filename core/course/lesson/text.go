@@ -40,7 +40,7 @@ type ChoiceText struct {
 var limits = map[string][2]int{"en": {52, 160}, "zh": {22, 60}}
 
 // complete checks that everything is said, and not at too great length.
-func (t StopText) complete(s Stop, lang string) error {
+func (t StopText) complete(s Step, lang string) error {
 	limit := limits[lang]
 	switch {
 	case t.Headline == "":

@@ -11,7 +11,7 @@ import (
 )
 
 // vouch lets the core check the answers of a stop's question. The cursor is at the stop.
-func (a *Ask) vouch(t *trace.Trace, c *trace.Cursor) error {
+func (a *Question) vouch(t *trace.Trace, c *trace.Cursor) error {
 	if a == nil {
 		return nil
 	}
@@ -53,7 +53,7 @@ func keyWrong(i int, format string, args ...any) error {
 }
 
 // vouchValue compares the value with the answers that are known.
-func (a *Ask) vouchValue(c *trace.Cursor) error {
+func (a *Question) vouchValue(c *trace.Cursor) error {
 	if a.Value == "" {
 		return nil
 	}
@@ -70,7 +70,7 @@ func (a *Ask) vouchValue(c *trace.Cursor) error {
 }
 
 // vouchOrder finds the step at which each key holds first; they must come as right says.
-func (a *Ask) vouchOrder(t *trace.Trace) error {
+func (a *Question) vouchOrder(t *trace.Trace) error {
 	first := map[string]int{}
 	for i, choice := range a.Choices {
 		key, err := script.ParseExpr(choice.Key)
@@ -92,7 +92,7 @@ func (a *Ask) vouchOrder(t *trace.Trace) error {
 
 // valueAt is the answer of kinds value and move: what the expression says at the cursor, of a move
 // before the step too.
-func (a *Ask) valueAt(c *trace.Cursor) (string, error) {
+func (a *Question) valueAt(c *trace.Cursor) (string, error) {
 	e, err := script.ParseExpr(a.Value)
 	if err != nil {
 		return "", err

@@ -58,8 +58,8 @@ func (b *Broker) propose(p *partition, isr []kafka.BrokerID, key string) {
 	}}
 	b.proposals.unsent[p.tp] = p.proposal
 	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), key, env.A("isr", env.Ints(p.isr)), env.A("proposed", env.Ints(isr)),
-			env.A("zkVersion", env.Int(p.zkVersion)))
+		b.note(env.BrokerState, p.tp.String(), key, env.Arg("isr", env.Ints(p.isr)), env.Arg("proposed", env.Ints(isr)),
+			env.Arg("zkVersion", env.Int(p.zkVersion)))
 	}
 }
 
@@ -221,13 +221,13 @@ func (b *Broker) isrAnswered(it *proposal, x request.AlterIsrResult) {
 	case x.Error == kafka.UNKNOWN_TOPIC_OR_PARTITION || x.Error == kafka.FENCED_LEADER_EPOCH ||
 		x.Error == kafka.INVALID_UPDATE_VERSION:
 		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.isr.giveUp", env.A("error", x.Error.Error()))
+			b.note(env.BrokerState, p.tp.String(), "broker.isr.giveUp", env.Arg("error", x.Error.Error()))
 		}
 	case x.Error != kafka.NONE:
 		b.proposals.unsent[p.tp] = it
 	case x.LeaderEpoch != p.leaderEpoch || x.ZkVersion < p.zkVersion:
 		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.isr.ignored", env.A("zkVersion", env.Int(x.ZkVersion)))
+			b.note(env.BrokerState, p.tp.String(), "broker.isr.ignored", env.Arg("zkVersion", env.Int(x.ZkVersion)))
 		}
 	default:
 		p.isr, p.zkVersion, p.proposal = slices.Clone(x.ISR), x.ZkVersion, nil
@@ -236,8 +236,8 @@ func (b *Broker) isrAnswered(it *proposal, x request.AlterIsrResult) {
 		}
 		b.show(p)
 		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.isr.updated", env.A("isr", env.Ints(p.isr)),
-				env.A("zkVersion", env.Int(p.zkVersion)))
+			b.note(env.BrokerState, p.tp.String(), "broker.isr.updated", env.Arg("isr", env.Ints(p.isr)),
+				env.Arg("zkVersion", env.Int(p.zkVersion)))
 		}
 		b.expandWaiting(p)
 	}

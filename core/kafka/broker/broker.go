@@ -117,11 +117,11 @@ func (b *Broker) stale(r request.ControlRequest) bool {
 		return false
 	}
 	if b.on() {
-		b.because(env.ReqFenced, "broker "+b.id, "broker.fenced.brokerEpoch",
-			[]env.Path{env.P("broker", b.id, "epoch")},
-			env.A("kind", r.Kind()), env.A("controller", env.Int(r.Header().ControllerID)),
-			env.A("epoch", env.Zxid(asked)), env.A("own", env.Zxid(own)),
-			env.A("error", kafka.STALE_BROKER_EPOCH.Error()))
+		b.because(env.RequestFenced, "broker "+b.id, "broker.fenced.brokerEpoch",
+			[]env.Path{env.NewPath("broker", b.id, "epoch")},
+			env.Arg("kind", r.Kind()), env.Arg("controller", env.Int(r.Header().ControllerID)),
+			env.Arg("epoch", env.Zxid(asked)), env.Arg("own", env.Zxid(own)),
+			env.Arg("error", kafka.STALE_BROKER_EPOCH.Error()))
 	}
 	return true
 }
@@ -134,10 +134,10 @@ func (b *Broker) fencedByController(r request.ControlRequest) bool {
 	epoch := r.Header().ControllerEpoch
 	if epoch < b.controllerEpoch {
 		if b.on() {
-			b.because(env.ReqFenced, "broker "+b.id, "broker.fenced.controllerEpoch",
-				[]env.Path{env.P("broker", b.id, "controllerEpoch")}, env.A("kind", r.Kind()),
-				env.A("controller", env.Int(r.Header().ControllerID)), env.A("epoch", env.Int(epoch)),
-				env.A("own", env.Int(b.controllerEpoch)), env.A("error", kafka.STALE_CONTROLLER_EPOCH.Error()))
+			b.because(env.RequestFenced, "broker "+b.id, "broker.fenced.controllerEpoch",
+				[]env.Path{env.NewPath("broker", b.id, "controllerEpoch")}, env.Arg("kind", r.Kind()),
+				env.Arg("controller", env.Int(r.Header().ControllerID)), env.Arg("epoch", env.Int(epoch)),
+				env.Arg("own", env.Int(b.controllerEpoch)), env.Arg("error", kafka.STALE_CONTROLLER_EPOCH.Error()))
 		}
 		return true
 	}
@@ -145,8 +145,8 @@ func (b *Broker) fencedByController(r request.ControlRequest) bool {
 		b.controllerEpoch = epoch
 		b.set(env.Int(epoch), "broker", b.id, "controllerEpoch")
 		if b.on() {
-			b.note(env.BrokerState, "broker "+b.id, "broker.controllerEpoch", env.A("epoch", env.Int(epoch)),
-				env.A("controller", env.Int(r.Header().ControllerID)))
+			b.note(env.BrokerState, "broker "+b.id, "broker.controllerEpoch", env.Arg("epoch", env.Int(epoch)),
+				env.Arg("controller", env.Int(r.Header().ControllerID)))
 		}
 	}
 	return false

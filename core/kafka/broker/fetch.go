@@ -150,8 +150,8 @@ func (b *Broker) follow(p *partition, x request.FetchResult) {
 	}
 	b.show(p)
 	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), key, env.A("from", before.EndOffset),
-			env.A("leo", l.EndOffset), env.A("hw", l.HighWatermark))
+		b.note(env.BrokerState, p.tp.String(), key, env.Arg("from", before.EndOffset),
+			env.Arg("leo", l.EndOffset), env.Arg("hw", l.HighWatermark))
 	}
 }
 

@@ -70,8 +70,8 @@ func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) 
 	if b.raiseHW(p) {
 		b.show(p)
 		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.hw", env.A("hw", p.log.HighWatermark),
-				env.A("follower", env.Int(follower)))
+			b.note(env.BrokerState, p.tp.String(), "broker.hw", env.Arg("hw", p.log.HighWatermark),
+				env.Arg("follower", env.Int(follower)))
 		}
 		b.wakeFollowers(p)
 	}

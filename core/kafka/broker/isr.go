@@ -90,7 +90,7 @@ func (b *Broker) Append(tp kafka.TopicPartition, n int64) kafka.Error {
 	b.raiseHW(p)
 	b.show(p)
 	if b.on() {
-		b.note(env.BrokerState, tp.String(), "broker.append", env.A("records", n), env.A("leo", p.log.EndOffset))
+		b.note(env.BrokerState, tp.String(), "broker.append", env.Arg("records", n), env.Arg("leo", p.log.EndOffset))
 	}
 	b.wakeFollowers(p)
 	b.flushSessions()
@@ -112,7 +112,7 @@ func (b *Broker) Lag(tp kafka.TopicPartition, on bool) bool {
 		b.fetchFrom(p)
 	}
 	if b.on() {
-		b.note(env.BrokerState, tp.String(), "broker.lagging", env.A("on", on))
+		b.note(env.BrokerState, tp.String(), "broker.lagging", env.Arg("on", on))
 	}
 	b.sendFetches()
 	return true

@@ -78,9 +78,9 @@ func (b *Broker) check(x request.LeaderAndIsrPartition) kafka.Error {
 func (b *Broker) refuse(x request.LeaderAndIsrPartition, p *partition, err kafka.Error) kafka.Error {
 	if b.on() {
 		b.because(env.BrokerState, x.TopicPartition.String(), "broker.refuse",
-			[]env.Path{env.P("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
-			env.A("leaderEpoch", env.Int(x.LeaderEpoch)), env.A("own", env.Int(p.leaderEpoch)),
-			env.A("error", err.Error()))
+			[]env.Path{env.NewPath("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
+			env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)), env.Arg("own", env.Int(p.leaderEpoch)),
+			env.Arg("error", err.Error()))
 	}
 	return err
 }
@@ -103,8 +103,8 @@ func (b *Broker) makeLeader(x request.LeaderAndIsrPartition) kafka.Error {
 	b.raiseHW(p)
 	b.show(p)
 	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), "broker.leader", env.A("leaderEpoch", env.Int(p.leaderEpoch)),
-			env.A("isr", env.Ints(p.isr)), env.A("zkVersion", env.Int(p.zkVersion)))
+		b.note(env.BrokerState, p.tp.String(), "broker.leader", env.Arg("leaderEpoch", env.Int(p.leaderEpoch)),
+			env.Arg("isr", env.Ints(p.isr)), env.Arg("zkVersion", env.Int(p.zkVersion)))
 	}
 	b.wakeFollowers(p)
 	return kafka.NONE
@@ -140,8 +140,8 @@ func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 		b.show(p)
 		if b.on() {
 			b.because(env.BrokerState, p.tp.String(), "broker.leaderNotAlive",
-				[]env.Path{env.P("broker", b.id, "meta", "brokers")},
-				env.A("leader", env.Int(x.Leader)), env.A("leaderEpoch", env.Int(x.LeaderEpoch)))
+				[]env.Path{env.NewPath("broker", b.id, "meta", "brokers")},
+				env.Arg("leader", env.Int(x.Leader)), env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
 		}
 		return kafka.NONE
 	}
@@ -154,8 +154,8 @@ func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 	p.role, p.leader, p.followers = RoleFollower, x.Leader, nil
 	b.show(p)
 	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), "broker.follower", env.A("leader", env.Int(p.leader)),
-			env.A("leaderEpoch", env.Int(p.leaderEpoch)), env.A("zkVersion", env.Int(p.zkVersion)))
+		b.note(env.BrokerState, p.tp.String(), "broker.follower", env.Arg("leader", env.Int(p.leader)),
+			env.Arg("leaderEpoch", env.Int(p.leaderEpoch)), env.Arg("zkVersion", env.Int(p.zkVersion)))
 	}
 	b.wakeFollowers(p)
 	b.fetchFrom(p)

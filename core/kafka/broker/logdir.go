@@ -31,7 +31,7 @@ func (b *Broker) FailLogDir(dir int) {
 		b.flushSessions()
 		b.sendFetches()
 		if b.on() {
-			b.note(env.BrokerState, "broker "+b.id, "broker.logDir.failed", env.A("dir", env.Int(dir)))
+			b.note(env.BrokerState, "broker "+b.id, "broker.logDir.failed", env.Arg("dir", env.Int(dir)))
 		}
 		if !b.disk.anyOnline() {
 			b.cfg.Halt("all log directories have failed")

@@ -50,8 +50,8 @@ func (b *Broker) updateCache(r request.UpdateMetadata) {
 		for i, x := range m.brokers {
 			ids[i] = x.ID
 		}
-		b.note(env.BrokerState, "broker "+b.id, "broker.metadata", env.A("controller", env.Int(m.controller)),
-			env.A("brokers", env.Ints(ids)), env.A("partitions", env.Int(len(r.Partitions))))
+		b.note(env.BrokerState, "broker "+b.id, "broker.metadata", env.Arg("controller", env.Int(m.controller)),
+			env.Arg("brokers", env.Ints(ids)), env.Arg("partitions", env.Int(len(r.Partitions))))
 	}
 	b.proposals.metadataChanged(b)
 }
@@ -151,7 +151,7 @@ func brokersValue(brokers []kafka.Broker) env.Record {
 		for i, e := range b.Endpoints {
 			addresses[i] = e.String()
 		}
-		record = append(record, env.A(b.ID.String(), addresses))
+		record = append(record, env.Arg(b.ID.String(), addresses))
 	}
 	return record.Sorted()
 }
@@ -170,8 +170,8 @@ func sameValue(a, b request.UpdateMetadataPartition) bool {
 }
 
 func partitionValue(p request.UpdateMetadataPartition) env.Record {
-	return env.R(env.A("controllerEpoch", env.Int(p.ControllerEpoch)), env.A("isr", env.Ints(p.ISR)),
-		env.A("leader", env.Int(p.Leader)), env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
-		env.A("offline", env.Ints(p.Offline)), env.A("replicas", env.Ints(p.Replicas)),
-		env.A("zkVersion", env.Int(p.ZkVersion)))
+	return env.NewRecord(env.Arg("controllerEpoch", env.Int(p.ControllerEpoch)), env.Arg("isr", env.Ints(p.ISR)),
+		env.Arg("leader", env.Int(p.Leader)), env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
+		env.Arg("offline", env.Ints(p.Offline)), env.Arg("replicas", env.Ints(p.Replicas)),
+		env.Arg("zkVersion", env.Int(p.ZkVersion)))
 }

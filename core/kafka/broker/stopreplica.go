@@ -37,9 +37,9 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	if err := refusal(x, p); err != kafka.NONE {
 		if b.on() {
 			b.because(env.BrokerState, x.TopicPartition.String(), "broker.stopRefused",
-				[]env.Path{env.P("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
-				env.A("leaderEpoch", env.Int(x.LeaderEpoch)), env.A("own", env.Int(p.leaderEpoch)),
-				env.A("error", err.Error()))
+				[]env.Path{env.NewPath("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
+				env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)), env.Arg("own", env.Int(p.leaderEpoch)),
+				env.Arg("error", err.Error()))
 		}
 		return err
 	}
@@ -51,7 +51,7 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	}
 	if b.on() {
 		b.note(env.BrokerState, x.TopicPartition.String(), "broker.stopped",
-			env.A("leaderEpoch", env.Int(x.LeaderEpoch)))
+			env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
 	}
 	return kafka.NONE
 }
@@ -92,7 +92,7 @@ func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kaf
 		b.unset("broker", b.id, "replica", name)
 	}
 	if b.on() {
-		b.note(env.BrokerState, name, "broker.deleted", env.A("leaderEpoch", env.Int(x.LeaderEpoch)))
+		b.note(env.BrokerState, name, "broker.deleted", env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
 	}
 	return kafka.NONE
 }

@@ -42,7 +42,7 @@ type node struct {
 	epoch   int64
 	topics  []string // whose configuration was read
 	failing error
-	notes   []env.Note
+	notes   []env.TraceEvent
 	dropped map[request.Conn]bool
 }
 
@@ -88,7 +88,7 @@ func (n *node) After(t env.Timer, f func()) func() {
 	return func() { x.f = nil }
 }
 
-func (n *node) Note(note env.Note) {
+func (n *node) Trace(note env.TraceEvent) {
 	n.notes = append(n.notes, note)
 	for _, c := range note.Changes {
 		key := strings.Join(c.Path, "|")

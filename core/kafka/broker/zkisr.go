@@ -110,7 +110,7 @@ func (b *Broker) PropagateISRChanges() {
 	} else {
 		z.lastSentMS = b.e.Now()
 		if b.on() {
-			b.note(env.BrokerState, "broker "+b.id, "broker.isr.announced", env.A("partitions", partitionNames(tps)))
+			b.note(env.BrokerState, "broker "+b.id, "broker.isr.announced", env.Arg("partitions", partitionNames(tps)))
 		}
 	}
 	b.scheduleISRPropagation()

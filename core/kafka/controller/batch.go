@@ -194,7 +194,7 @@ func (b *requestBatch) show(key string) {
 		b.x.j.set(list, "batch", b.x.j.id, b.machine, k.kind, k.to.String())
 	}
 	clear(b.dirty)
-	b.x.j.flush(b.machine, key, env.A("machine", b.machine))
+	b.x.j.flush(b.machine, key, env.Arg("machine", b.machine))
 }
 
 func (b *requestBatch) dump(d env.Dump) {

@@ -72,7 +72,7 @@ func (b *requestBatch) dispatch(
 	to kafka.BrokerID, kind string, epoch int32, build func(request.Control) request.ControlRequest,
 ) {
 	j := b.x.j
-	tray := env.P("batch", j.id, b.machine, kind, to.String())
+	tray := env.NewPath("batch", j.id, b.machine, kind, to.String())
 	j.unset(tray...)
 	brokerEpoch, live := b.x.liveBrokerEpochs[to]
 	if !live || b.channels.channels[to] == nil {
@@ -80,8 +80,8 @@ func (b *requestBatch) dispatch(
 		if live {
 			key = "batch.noChannel"
 		}
-		j.because(env.ReqDrop, "broker "+to.String(), key, []env.Path{tray}, env.A("broker", env.Int(to)),
-			env.A("request", kind), env.A("machine", b.machine))
+		j.because(env.RequestDrop, "broker "+to.String(), key, []env.Path{tray}, env.Arg("broker", env.Int(to)),
+			env.Arg("request", kind), env.Arg("machine", b.machine))
 		return
 	}
 	if b.protocol < kafka.V2_2_IV0 {
@@ -95,9 +95,9 @@ func (b *requestBatch) dispatch(
 		answered: func(resp request.ControlResponse) { b.answered(to, id, r, resp) },
 	})
 	if j.on() {
-		j.because(env.ReqBatch, "broker "+to.String(), "batch.send",
-			[]env.Path{tray, env.P("ctx", j.id, "liveBrokerEpochs", to.String())},
-			env.A("broker", env.Int(to)), env.A("request", kind), env.A("id", id), env.A("machine", b.machine))
+		j.because(env.RequestBatch, "broker "+to.String(), "batch.send",
+			[]env.Path{tray, env.NewPath("ctx", j.id, "liveBrokerEpochs", to.String())},
+			env.Arg("broker", env.Int(to)), env.Arg("request", kind), env.Arg("id", id), env.Arg("machine", b.machine))
 	}
 	b.channels.pump(to)
 }

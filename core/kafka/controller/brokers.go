@@ -95,16 +95,16 @@ func (c *Controller) noteBrokerChange(change brokerChange, current map[kafka.Bro
 	var cached, read env.Record
 	reads := []env.Path{}
 	for _, id := range c.ctx.liveOrShuttingDownBrokerIDs() {
-		cached = append(cached, env.A(id.String(), env.Zxid(c.ctx.liveBrokerEpochs[id])))
-		reads = append(reads, env.P("ctx", c.j.id, "liveBrokerEpochs", id.String()))
+		cached = append(cached, env.Arg(id.String(), env.Zxid(c.ctx.liveBrokerEpochs[id])))
+		reads = append(reads, env.NewPath("ctx", c.j.id, "liveBrokerEpochs", id.String()))
 	}
 	for _, id := range kafka.SortedKeys(current) {
-		read = append(read, env.A(id.String(), env.Zxid(current[id].epoch)))
-		reads = append(reads, env.P("zk", brokerPath(id), "czxid"))
+		read = append(read, env.Arg(id.String(), env.Zxid(current[id].epoch)))
+		reads = append(reads, env.NewPath("zk", brokerPath(id), "czxid"))
 	}
-	c.j.because(env.CtxSet, brokersPath, "brokers.changed", reads, brokerArg("new", change.new),
+	c.j.because(env.ContextUpdate, brokersPath, "brokers.changed", reads, brokerArg("new", change.new),
 		brokerArg("dead", change.dead),
-		brokerArg("bounced", change.bounced), env.A("cached", cached.Sorted()), env.A("read", read.Sorted()))
+		brokerArg("bounced", change.bounced), env.Arg("cached", cached.Sorted()), env.Arg("read", read.Sorted()))
 }
 
 func (c *Controller) addLive(ids []kafka.BrokerID, current map[kafka.BrokerID]liveBroker) {
@@ -113,12 +113,12 @@ func (c *Controller) addLive(ids []kafka.BrokerID, current map[kafka.BrokerID]li
 		brokers = append(brokers, current[id])
 	}
 	c.ctx.addLiveBrokers(brokers)
-	c.j.note(env.CtxSet, brokersPath, "brokers.addLive", brokerArg("brokers", ids))
+	c.j.note(env.ContextUpdate, brokersPath, "brokers.addLive", brokerArg("brokers", ids))
 }
 
 func (c *Controller) removeLive(ids []kafka.BrokerID) {
 	c.ctx.removeLiveBrokers(ids)
-	c.j.note(env.CtxSet, brokersPath, "brokers.removeLive", brokerArg("brokers", ids))
+	c.j.note(env.ContextUpdate, brokersPath, "brokers.removeLive", brokerArg("brokers", ids))
 }
 
 // onBrokerStartup tells everybody, gives the new brokers their replicas and elects where that
@@ -159,7 +159,7 @@ func (c *Controller) onBrokerFailure(ids []kafka.BrokerID) error {
 		}
 	}
 	if len(left) > 0 {
-		c.j.note(env.CtxSet, brokersPath, "brokers.shutDown", brokerArg("brokers", left))
+		c.j.note(env.ContextUpdate, brokersPath, "brokers.shutDown", brokerArg("brokers", left))
 	}
 	if err := c.onReplicasBecomeOffline(c.ctx.replicasOnBrokers(ids)); err != nil {
 		return err
@@ -184,7 +184,7 @@ func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) 
 	queued := func(r kafka.PartitionReplica) bool { return c.isQueuedUpForDeletion(r.Topic) }
 	leaderless := x.partitionsWithOfflineLeader()
 	if c.j.on() {
-		c.j.note(env.CtxSet, brokersPath, "replicas.offline", replicaArg("replicas", replicas),
+		c.j.note(env.ContextUpdate, brokersPath, "replicas.offline", replicaArg("replicas", replicas),
 			c.j.partitionArg("leaderless", leaderless))
 	}
 	lost := leaderless
@@ -230,8 +230,9 @@ func (c *Controller) processBrokerModification(id kafka.BrokerID) error {
 		return nil
 	}
 	c.ctx.updateBrokerMetadata(now)
-	c.j.because(env.CtxSet, brokerPath(id), "brokers.modified", []env.Path{env.P("zk", brokerPath(id), "data")},
-		env.A("broker", env.Int(id)))
+	c.j.because(env.ContextUpdate, brokerPath(id), "brokers.modified",
+		[]env.Path{env.NewPath("zk", brokerPath(id), "data")},
+		env.Arg("broker", env.Int(id)))
 	return c.sendUpdateMetadata(c.ctx.liveOrShuttingDownBrokerIDs(), nil)
 }
 

@@ -64,7 +64,7 @@ func (m *channelManager) addBroker(b kafka.Broker) error {
 	m.channels[b.ID] = &channel{conn: request.Conn{To: b.ID, Address: address, Purpose: "control", Ordinal: m.ordinal}}
 	if m.j.on() {
 		m.j.set(true, "channel", m.j.id, b.ID.String())
-		m.j.note(env.CtxSet, "broker "+b.ID.String(), "channel.open", env.A("broker", env.Int(b.ID)))
+		m.j.note(env.ContextUpdate, "broker "+b.ID.String(), "channel.open", env.Arg("broker", env.Int(b.ID)))
 	}
 	return nil
 }
@@ -100,8 +100,8 @@ func (m *channelManager) removeBroker(id kafka.BrokerID) error {
 				m.j.unset("lane", m.lane(id), q.id)
 			}
 		}
-		m.j.note(env.CtxSet, "broker "+id.String(), "channel.close", env.A("broker", env.Int(id)),
-			env.A("dropped", dropped))
+		m.j.note(env.ContextUpdate, "broker "+id.String(), "channel.close", env.Arg("broker", env.Int(id)),
+			env.Arg("dropped", dropped))
 	}
 	if ch.cancel != nil {
 		ch.cancel()
@@ -190,8 +190,8 @@ func (m *channelManager) retry(to kafka.BrokerID, ch *channel, q queuedRequest) 
 	ch.conn.Ordinal, ch.onWire = m.ordinal, false
 	if m.j.on() {
 		m.j.add(request.Leaves(q.request, queuedState, m.lane(to), q.id))
-		m.j.note(env.ReqDrop, "broker "+to.String(), "channel.retry", env.A("broker", env.Int(to)),
-			env.A("id", q.id), env.A("request", q.request.Kind()), env.A("backoffMs", env.Int(retryBackoffMS)))
+		m.j.note(env.RequestDrop, "broker "+to.String(), "channel.retry", env.Arg("broker", env.Int(to)),
+			env.Arg("id", q.id), env.Arg("request", q.request.Kind()), env.Arg("backoffMs", env.Int(retryBackoffMS)))
 	}
 	ch.cancel = m.j.e.After(env.Timer{Name: "retry " + to.String(), MS: retryBackoffMS, Periodic: true,
 		Quiet: true}, func() {

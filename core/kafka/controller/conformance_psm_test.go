@@ -215,7 +215,7 @@ func TestPSM_16(t *testing.T) {
 	require.Equal(t, kafka.OfflinePartition, movePartition(t, p, kafka.OnlinePartition, offlineStrategy(false)))
 	require.Empty(t, w.stateWrites())
 	require.Empty(t, w.sent, "the batch that is sent is empty")
-	require.Contains(t, w.keys(env.SmRefuse), "psm.failed")
+	require.Contains(t, w.keys(env.StateChangeFailed), "psm.failed")
 	require.NoError(t, p.ctl.psm.batch.newBatch(), "and nothing is left in it")
 }
 

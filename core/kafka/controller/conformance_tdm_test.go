@@ -99,7 +99,7 @@ func TestTDM_02(t *testing.T) {
 		stops := keep(w.to(id), func(s string) bool { return strings.HasPrefix(s, "StopReplica") })
 		require.Equal(t, []string{stop(" epoch=-2 delete=false"), stop(" epoch=-2 delete=true")}, stops)
 	}
-	metadata := keep(w.notes, func(n env.Note) bool {
+	metadata := keep(w.notes, func(n env.TraceEvent) bool {
 		return n.Msg == "batch.send" && arg(n, "machine") == "controller"
 	})
 	require.Len(t, metadata, 3, "metadata is sent once, one request per broker")

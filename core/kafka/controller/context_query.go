@@ -243,22 +243,22 @@ func (x *controllerContext) isTopicQueuedUpForDeletion(topic string) bool {
 // factsOf are the document paths that a decision about a partition's leader is made from.
 func (x *controllerContext) factsOf(tp kafka.TopicPartition) []env.Path {
 	b, name := x.j.id, tp.String()
-	reads := []env.Path{env.P("ctx", b, "partitionAssignments", name)}
+	reads := []env.Path{env.NewPath("ctx", b, "partitionAssignments", name)}
 	for _, r := range x.assignment(tp).Replicas {
-		reads = append(reads, env.P("ctx", b, "liveBrokerEpochs", r.String()))
+		reads = append(reads, env.NewPath("ctx", b, "liveBrokerEpochs", r.String()))
 	}
 	return reads
 }
 
 func assignmentRecord(a kafka.ReplicaAssignment) env.Record {
-	return env.R(env.A("adding", env.Ints(a.Adding)), env.A("removing", env.Ints(a.Removing)),
-		env.A("replicas", env.Ints(a.Replicas)))
+	return env.NewRecord(env.Arg("adding", env.Ints(a.Adding)), env.Arg("removing", env.Ints(a.Removing)),
+		env.Arg("replicas", env.Ints(a.Replicas)))
 }
 
 func leadershipRecord(l kafka.Leadership) env.Record {
-	return env.R(env.A("controllerEpoch", env.Int(l.ControllerEpoch)), env.A("isr", env.Ints(l.ISR)),
-		env.A("leader", env.Int(l.Leader)), env.A("leaderEpoch", env.Int(l.LeaderEpoch)),
-		env.A("zkVersion", env.Int(l.ZkVersion)))
+	return env.NewRecord(env.Arg("controllerEpoch", env.Int(l.ControllerEpoch)), env.Arg("isr", env.Ints(l.ISR)),
+		env.Arg("leader", env.Int(l.Leader)), env.Arg("leaderEpoch", env.Int(l.LeaderEpoch)),
+		env.Arg("zkVersion", env.Int(l.ZkVersion)))
 }
 
 func brokerRecord(b kafka.Broker) env.Record {
@@ -266,7 +266,7 @@ func brokerRecord(b kafka.Broker) env.Record {
 	for i, e := range b.Endpoints {
 		endpoints[i] = e.String()
 	}
-	return env.R(env.A("endpoints", endpoints), env.A("rack", b.Rack))
+	return env.NewRecord(env.Arg("endpoints", endpoints), env.Arg("rack", b.Rack))
 }
 
 func contains[T comparable](list []T, x T) bool { return slices.Contains(list, x) }

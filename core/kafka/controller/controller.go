@@ -137,12 +137,12 @@ func (c *Controller) step(item *queuedEvent) {
 	switch {
 	case err == nil:
 	case isMoved(err):
-		c.j.event(env.EventFail, item, "controller.moved", env.A("error", err.Error()))
+		c.j.event(env.EventFail, item, "controller.moved", env.Arg("error", err.Error()))
 		if err := c.maybeResign(); err != nil {
-			c.j.event(env.EventFail, item, "controller.failed", env.A("error", err.Error()))
+			c.j.event(env.EventFail, item, "controller.failed", env.Arg("error", err.Error()))
 		}
 	default:
-		c.j.event(env.EventFail, item, "controller.failed", env.A("error", err.Error()))
+		c.j.event(env.EventFail, item, "controller.failed", env.Arg("error", err.Error()))
 	}
 	c.updateMetrics()
 	c.state, c.inProcess = Idle, ""
@@ -189,7 +189,7 @@ func (c *Controller) fence() int32 { return c.ctx.epochZkVersion }
 func (c *Controller) setActive(id kafka.BrokerID) {
 	c.activeControllerID = id
 	c.noteActive()
-	c.j.note(env.CtxSet, "", "controller.known", env.A("controller", env.Int(id)))
+	c.j.note(env.ContextUpdate, "", "controller.known", env.Arg("controller", env.Int(id)))
 }
 
 func (c *Controller) noteActive() {

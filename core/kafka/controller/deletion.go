@@ -36,8 +36,8 @@ func (c *Controller) initDeletions() error {
 	for _, t := range held {
 		c.ctx.markIneligible(t, true)
 	}
-	c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.init", env.A("topics", env.Strings(marked)),
-		env.A("ineligible", env.Strings(held)))
+	c.j.note(env.ContextUpdate, zkdata.DeleteTopicsPath, "deletion.init", env.Arg("topics", env.Strings(marked)),
+		env.Arg("ineligible", env.Strings(held)))
 	return nil
 }
 
@@ -73,9 +73,9 @@ func (c *Controller) processTopicDeletion() error {
 	marked = kafka.SortedKeys(setOf(marked...))
 	unknown := keep(marked, func(t string) bool { return !c.ctx.allTopics.has(t) })
 	known := keep(marked, func(t string) bool { return c.ctx.allTopics.has(t) })
-	c.j.because(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.asked",
-		[]env.Path{env.P("zk", zkdata.DeleteTopicsPath, "pzxid"), env.P("ctx", c.j.id, "allTopics")},
-		env.A("topics", env.Strings(known)), env.A("unknown", env.Strings(unknown)))
+	c.j.because(env.ContextUpdate, zkdata.DeleteTopicsPath, "deletion.asked",
+		[]env.Path{env.NewPath("zk", zkdata.DeleteTopicsPath, "pzxid"), env.NewPath("ctx", c.j.id, "allTopics")},
+		env.Arg("topics", env.Strings(known)), env.Arg("unknown", env.Strings(unknown)))
 	if len(unknown) > 0 {
 		if err := c.zk.DeleteTopicDeletions(unknown, c.fence()); err != nil {
 			return err
@@ -94,7 +94,7 @@ func (c *Controller) processTopicDeletion() error {
 	}
 	c.markTopicsIneligible(keep(known, c.topicsReassigning().has), "reassignment")
 	c.ctx.queueTopicDeletion(known)
-	c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.queue", env.A("topics", env.Strings(known)))
+	c.j.note(env.ContextUpdate, zkdata.DeleteTopicsPath, "deletion.queue", env.Arg("topics", env.Strings(known)))
 	return c.resumeDeletions()
 }
 
@@ -106,8 +106,8 @@ func (c *Controller) markTopicsIneligible(topics []string, reason string) {
 		c.ctx.markIneligible(t, true)
 	}
 	if len(held) > 0 {
-		c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.hold", env.A("topics", env.Strings(held)),
-			env.A("reason", reason))
+		c.j.note(env.ContextUpdate, zkdata.DeleteTopicsPath, "deletion.hold", env.Arg("topics", env.Strings(held)),
+			env.Arg("reason", reason))
 	}
 }
 
@@ -121,7 +121,7 @@ func (c *Controller) resumeDeletionForTopics(topics []string) error {
 	for _, t := range queued {
 		c.ctx.markIneligible(t, false)
 	}
-	c.j.note(env.CtxSet, zkdata.DeleteTopicsPath, "deletion.resume", env.A("topics", env.Strings(queued)))
+	c.j.note(env.ContextUpdate, zkdata.DeleteTopicsPath, "deletion.resume", env.Arg("topics", env.Strings(queued)))
 	return c.resumeDeletions()
 }
 
@@ -202,7 +202,7 @@ func (c *Controller) onTopicDeletion(topics []string) error {
 	for _, t := range topics {
 		x.markDeletionStarted(t, true)
 	}
-	c.j.flush(zkdata.DeleteTopicsPath, "deletion.start", env.A("topics", env.Strings(topics)))
+	c.j.flush(zkdata.DeleteTopicsPath, "deletion.start", env.Arg("topics", env.Strings(topics)))
 	if err := c.sendUpdateMetadata(x.liveOrShuttingDownBrokerIDs(), all); err != nil {
 		return err
 	}
@@ -298,6 +298,6 @@ func (c *Controller) completeDeleteTopic(topic string) error {
 	if c.cfg.PruneDeletedPartitions {
 		c.ctx.prunePartitions(topic)
 	}
-	c.j.note(env.CtxSet, zkdata.TopicPath(topic), "deletion.done", env.A("topic", topic))
+	c.j.note(env.ContextUpdate, zkdata.TopicPath(topic), "deletion.done", env.Arg("topic", topic))
 	return nil
 }

@@ -61,7 +61,7 @@ func (c *Controller) elect() error {
 	}
 	c.setActive(id)
 	if id != kafka.NoBroker {
-		c.j.note(env.CtxSet, controllerPath, "elect.taken", env.A("controller", env.Int(id)))
+		c.j.note(env.ContextUpdate, controllerPath, "elect.taken", env.Arg("controller", env.Int(id)))
 		return nil
 	}
 	err = c.takeOffice()
@@ -76,11 +76,11 @@ func (c *Controller) elect() error {
 		if c.activeControllerID == kafka.NoBroker {
 			key = "elect.lostToNobody"
 		}
-		c.j.note(env.CtxSet, controllerPath, key, env.A("controller", env.Int(c.activeControllerID)),
-			env.A("error", err.Error()))
+		c.j.note(env.ContextUpdate, controllerPath, key, env.Arg("controller", env.Int(c.activeControllerID)),
+			env.Arg("error", err.Error()))
 		return nil
 	default:
-		c.j.note(env.CtxSet, "", "elect.failed", env.A("error", err.Error()))
+		c.j.note(env.ContextUpdate, "", "elect.failed", env.Arg("error", err.Error()))
 		return c.triggerControllerMove()
 	}
 }
@@ -94,8 +94,8 @@ func (c *Controller) takeOffice() error {
 	c.ctx.setEpoch(epoch, zkVersion)
 	c.activeControllerID = c.cfg.BrokerID
 	c.noteActive()
-	c.j.note(env.CtxSet, controllerPath, "elect.won", env.A("controller", env.Int(c.cfg.BrokerID)),
-		env.A("epoch", env.Int(epoch)))
+	c.j.note(env.ContextUpdate, controllerPath, "elect.won", env.Arg("controller", env.Int(c.cfg.BrokerID)),
+		env.Arg("epoch", env.Int(epoch)))
 	return c.onControllerFailover()
 }
 
@@ -128,14 +128,14 @@ func (c *Controller) triggerControllerMove() error {
 	}
 	c.setActive(id)
 	if !c.IsActive() {
-		c.j.note(env.CtxSet, "", "move.notController", env.A("controller", env.Int(id)))
+		c.j.note(env.ContextUpdate, "", "move.notController", env.Arg("controller", env.Int(id)))
 		return nil
 	}
 	fence := c.fence()
 	c.setActive(kafka.NoBroker)
 	c.onControllerResignation()
 	if err := c.zk.DeleteController(fence); isMoved(err) {
-		c.j.note(env.CtxSet, controllerPath, "move.tooLate", env.A("error", err.Error()))
+		c.j.note(env.ContextUpdate, controllerPath, "move.tooLate", env.Arg("error", err.Error()))
 	} else if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (c *Controller) triggerControllerMove() error {
 // Kafka: KafkaController.handleIllegalState.
 func (c *Controller) handleIllegalState(err error) error {
 	c.batch.clear()
-	c.j.note(env.CtxSet, "", "controller.illegalState", env.A("error", err.Error()))
+	c.j.note(env.ContextUpdate, "", "controller.illegalState", env.Arg("error", err.Error()))
 	if moveErr := c.triggerControllerMove(); moveErr != nil {
 		return moveErr
 	}

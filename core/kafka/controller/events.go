@@ -35,7 +35,7 @@ const (
 type event interface {
 	name() string
 	state() State
-	args() []env.Arg // what it carries, for the trace
+	args() []env.Field // what it carries, for the trace
 }
 
 // plain is an event that carries nothing.
@@ -44,9 +44,9 @@ type plain struct {
 	doing State
 }
 
-func (p plain) name() string    { return p.title }
-func (p plain) state() State    { return p.doing }
-func (p plain) args() []env.Arg { return nil }
+func (p plain) name() string      { return p.title }
+func (p plain) state() State      { return p.doing }
+func (p plain) args() []env.Field { return nil }
 
 // The events that carry nothing, under Kafka's names.
 var (
@@ -70,9 +70,11 @@ var (
 // brokerModifications: the data of /brokers/ids/BROKER changed.
 type brokerModifications struct{ broker kafka.BrokerID }
 
-func (brokerModifications) name() string       { return "BrokerModifications" }
-func (brokerModifications) state() State       { return StateBrokerChange }
-func (ev brokerModifications) args() []env.Arg { return []env.Arg{env.A("broker", env.Int(ev.broker))} }
+func (brokerModifications) name() string { return "BrokerModifications" }
+func (brokerModifications) state() State { return StateBrokerChange }
+func (ev brokerModifications) args() []env.Field {
+	return []env.Field{env.Arg("broker", env.Int(ev.broker))}
+}
 
 // partitionReassignmentIsrChange: the state of a partition under reassignment changed; only below
 // protocol 2.7-IV2.
@@ -80,16 +82,16 @@ type partitionReassignmentIsrChange struct{ tp kafka.TopicPartition }
 
 func (partitionReassignmentIsrChange) name() string { return "PartitionReassignmentIsrChange" }
 func (partitionReassignmentIsrChange) state() State { return StateAlterPartitionReassignment }
-func (ev partitionReassignmentIsrChange) args() []env.Arg {
-	return []env.Arg{env.A("partition", ev.tp.String())}
+func (ev partitionReassignmentIsrChange) args() []env.Field {
+	return []env.Field{env.Arg("partition", ev.tp.String())}
 }
 
 // partitionModifications: the data of /brokers/topics/TOPIC changed.
 type partitionModifications struct{ topic string }
 
-func (partitionModifications) name() string       { return "PartitionModifications" }
-func (partitionModifications) state() State       { return StateTopicChange }
-func (ev partitionModifications) args() []env.Arg { return []env.Arg{env.A("topic", ev.topic)} }
+func (partitionModifications) name() string         { return "PartitionModifications" }
+func (partitionModifications) state() State         { return StateTopicChange }
+func (ev partitionModifications) args() []env.Field { return []env.Field{env.Arg("topic", ev.topic)} }
 
 // replicaLeaderElection asks for elections of one kind. partitions nil means those listed in the
 // znode.
@@ -102,9 +104,9 @@ type replicaLeaderElection struct {
 
 func (replicaLeaderElection) name() string { return "ReplicaLeaderElection" }
 func (replicaLeaderElection) state() State { return StateManualLeaderBalance }
-func (ev replicaLeaderElection) args() []env.Arg {
-	return []env.Arg{partitionArg("partitions", ev.partitions), env.A("election", ev.election.String()),
-		env.A("trigger", ev.trigger.String())}
+func (ev replicaLeaderElection) args() []env.Field {
+	return []env.Field{partitionArg("partitions", ev.partitions), env.Arg("election", ev.election.String()),
+		env.Arg("trigger", ev.trigger.String())}
 }
 
 // controlledShutdown is a broker's request to be relieved of its leaderships.
@@ -115,8 +117,9 @@ type controlledShutdown struct {
 
 func (controlledShutdown) name() string { return "ControlledShutdown" }
 func (controlledShutdown) state() State { return StateControlledShutdown }
-func (ev controlledShutdown) args() []env.Arg {
-	return []env.Arg{env.A("broker", env.Int(ev.req.BrokerID)), env.A("brokerEpoch", env.Zxid(ev.req.BrokerEpoch))}
+func (ev controlledShutdown) args() []env.Field {
+	return []env.Field{env.Arg("broker", env.Int(ev.req.BrokerID)),
+		env.Arg("brokerEpoch", env.Zxid(ev.req.BrokerEpoch))}
 }
 
 // alterIsrReceived is a leader's proposal of new ISRs.
@@ -127,9 +130,10 @@ type alterIsrReceived struct {
 
 func (alterIsrReceived) name() string { return "AlterIsrReceived" }
 func (alterIsrReceived) state() State { return StateIsrChange }
-func (ev alterIsrReceived) args() []env.Arg {
-	return []env.Arg{env.A("broker", env.Int(ev.req.BrokerID)), env.A("brokerEpoch", env.Zxid(ev.req.BrokerEpoch)),
-		env.A("partitions", isrPartitions(ev.req))}
+func (ev alterIsrReceived) args() []env.Field {
+	return []env.Field{env.Arg("broker", env.Int(ev.req.BrokerID)),
+		env.Arg("brokerEpoch", env.Zxid(ev.req.BrokerEpoch)),
+		env.Arg("partitions", isrPartitions(ev.req))}
 }
 
 func isrPartitions(req request.AlterIsr) []any {
@@ -152,16 +156,16 @@ type controlResponse struct {
 
 func (ev controlResponse) name() string { return ev.title }
 func (ev controlResponse) state() State { return ev.doing }
-func (ev controlResponse) args() []env.Arg {
+func (ev controlResponse) args() []env.Field {
 	failed := []any{}
 	for _, p := range ev.resp.Errors {
 		if p.Error != kafka.NONE {
 			failed = append(failed, p.TopicPartition.String()+" "+p.Error.Error())
 		}
 	}
-	return []env.Arg{env.A("broker", env.Int(ev.broker)), env.A("request", ev.request),
-		env.A("error", ev.resp.Error.Error()),
-		env.A("errors", failed)}
+	return []env.Field{env.Arg("broker", env.Int(ev.broker)), env.Arg("request", ev.request),
+		env.Arg("error", ev.resp.Error.Error()),
+		env.Arg("errors", failed)}
 }
 
 // electionType and electionTrigger are Kafka's words. Kafka: ElectionType, ElectionTrigger.

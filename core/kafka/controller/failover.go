@@ -52,7 +52,7 @@ func (c *Controller) onControllerFailover() error {
 }
 
 func (c *Controller) ready() error {
-	c.j.note(env.CtxSet, "", "failover.ready", env.A("epoch", env.Int(c.ctx.epoch)))
+	c.j.note(env.ContextUpdate, "", "failover.ready", env.Arg("epoch", env.Int(c.ctx.epoch)))
 	return nil
 }
 
@@ -98,13 +98,14 @@ func (c *Controller) initializeControllerContext() error {
 		brokers = append(brokers, current[id])
 	}
 	x.setLiveBrokers(brokers)
-	c.j.note(env.CtxSet, brokersPath, "failover.brokers", brokerArg("brokers", x.liveOrShuttingDownBrokerIDs()))
+	c.j.note(env.ContextUpdate, brokersPath, "failover.brokers", brokerArg("brokers", x.liveOrShuttingDownBrokerIDs()))
 	names, err := c.zk.GetAllTopicsInCluster(true)
 	if err != nil {
 		return err
 	}
 	x.setAllTopics(setOf(names...))
-	c.j.note(env.CtxSet, topicsPath, "failover.topics", env.A("topics", env.Strings(kafka.SortedKeys(x.allTopics))))
+	c.j.note(env.ContextUpdate, topicsPath, "failover.topics",
+		env.Arg("topics", env.Strings(kafka.SortedKeys(x.allTopics))))
 	if err := c.loadTopics(x.order.TopicReads(x.order.NameTable(names))); err != nil {
 		return err
 	}
@@ -117,8 +118,8 @@ func (c *Controller) initializeControllerContext() error {
 	if err := c.channels.startup(x.liveOrShuttingDownBrokers()); err != nil {
 		return err
 	}
-	c.j.note(env.CtxSet, "", "failover.context", brokerArg("brokers", x.liveOrShuttingDownBrokerIDs()),
-		env.A("topics", env.Int(len(x.allTopics))))
+	c.j.note(env.ContextUpdate, "", "failover.context", brokerArg("brokers", x.liveOrShuttingDownBrokerIDs()),
+		env.Arg("topics", env.Int(len(x.allTopics))))
 	return nil
 }
 

@@ -15,12 +15,12 @@ type updateFeatures struct {
 
 func (updateFeatures) name() string { return "UpdateFeatures" }
 func (updateFeatures) state() State { return StateUpdateFeatures }
-func (ev updateFeatures) args() []env.Arg {
+func (ev updateFeatures) args() []env.Field {
 	names := make([]any, len(ev.updates))
 	for i, u := range ev.updates {
 		names[i] = u.Feature
 	}
-	return []env.Arg{env.A("features", names)}
+	return []env.Field{env.Arg("features", names)}
 }
 
 // UpdateFeatures queues a request of the API. Kafka: KafkaController.updateFeatures.

@@ -30,7 +30,7 @@ type world struct {
 	admin    zk.SessionID
 	owners   map[zk.SessionID]zk.Owner
 	doc      *trace.Document
-	notes    []env.Note
+	notes    []env.TraceEvent
 	times    []int64  // when the notes were made
 	sent     []string // requests as text, in the order of sending
 	asked    []string // ZooKeeper requests of the running thread as text, "N: op path"
@@ -211,7 +211,7 @@ func (p *proc) fire(name string) {
 func (p *proc) Tracing() bool          { return !p.w.mute }
 func (p *proc) Guard(name string) bool { return !p.guards[name] }
 func (p *proc) Fix(string) bool        { return false }
-func (p *proc) Note(n env.Note) {
+func (p *proc) Trace(n env.TraceEvent) {
 	w := p.w
 	for _, c := range n.Changes {
 		w.doc.Set(c.After, c.Path...)
@@ -251,8 +251,8 @@ func (p *proc) Send(c request.Conn, id string, r request.Request, done func(requ
 		w.pending = append(w.pending, func() { resp, err := w.answer(c.To, r); done(resp, err) })
 		return
 	}
-	p.Note(env.Note{
-		Kind:    env.ReqSend,
+	p.Trace(env.TraceEvent{
+		Kind:    env.RequestSend,
 		Msg:     "net.send",
 		Changes: []env.Change{env.Unset("lane", p.id.String()+">"+c.To.String(), id)},
 	})
@@ -512,17 +512,17 @@ func (w *world) alterIsr(
 }
 
 // find is the first note with that key.
-func (w *world) find(key string) env.Note {
+func (w *world) find(key string) env.TraceEvent {
 	for _, n := range w.notes {
 		if n.Msg == key {
 			return n
 		}
 	}
 	require.Fail(w.t, "no note "+key)
-	return env.Note{}
+	return env.TraceEvent{}
 }
 
-func arg(n env.Note, name string) any {
+func arg(n env.TraceEvent, name string) any {
 	for _, a := range n.Args {
 		if a.Name == name {
 			return a.Value
@@ -562,7 +562,7 @@ var messageArgs = func() map[string][]string {
 }()
 
 // checkMessage: every note has a listed key and just the arguments that are listed for it.
-func (w *world) checkMessage(n env.Note) {
+func (w *world) checkMessage(n env.TraceEvent) {
 	want, listed := messageArgs[n.Msg]
 	require.True(w.t, listed, "the key %q is not listed", n.Msg)
 	var got []string

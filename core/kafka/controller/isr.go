@@ -27,8 +27,8 @@ func (c *Controller) processAlterIsr(ev alterIsrReceived) error {
 	}
 	results, err := c.alterIsrs(ev.req)
 	if err != nil {
-		c.j.note(env.CtxSet, "", "alterIsr.failed", env.A("broker", env.Int(ev.req.BrokerID)),
-			env.A("error", err.Error()))
+		c.j.note(env.ContextUpdate, "", "alterIsr.failed", env.Arg("broker", env.Int(ev.req.BrokerID)),
+			env.Arg("error", err.Error()))
 		c.replyAlterIsr(ev, request.AlterIsrResponse{Error: kafka.UNKNOWN_SERVER_ERROR})
 		return nil
 	}
@@ -79,11 +79,11 @@ func (c *Controller) alterIsrs(req request.AlterIsr) (map[kafka.TopicPartition]r
 			updates = append(updates, zkclient.PartitionLeaderAndIsr{TopicPartition: tp, LeaderAndIsr: proposed})
 		}
 		if c.j.on() {
-			c.j.because(env.CtxSet, tp.String(), "alterIsr.decide",
-				[]env.Path{env.P("ctx", c.j.id, "partitionLeadershipInfo", tp.String())},
-				env.A("broker", env.Int(req.BrokerID)), env.A("isr", env.Ints(p.ISR)),
-				env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
-				env.A("zkVersion", env.Int(p.ZkVersion)), env.A("verdict", verdict))
+			c.j.because(env.ContextUpdate, tp.String(), "alterIsr.decide",
+				[]env.Path{env.NewPath("ctx", c.j.id, "partitionLeadershipInfo", tp.String())},
+				env.Arg("broker", env.Int(req.BrokerID)), env.Arg("isr", env.Ints(p.ISR)),
+				env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
+				env.Arg("zkVersion", env.Int(p.ZkVersion)), env.Arg("verdict", verdict))
 		}
 	}
 	written, err := c.zk.UpdateLeaderAndIsr(c.inMapOrder(updates,
@@ -120,11 +120,11 @@ func (c *Controller) replyAlterIsr(ev alterIsrReceived, resp request.AlterIsrRes
 	if c.j.on() {
 		var verdicts env.Record
 		for _, p := range resp.Partitions {
-			verdicts = append(verdicts, env.A(p.TopicPartition.String(), p.Error.Error()))
+			verdicts = append(verdicts, env.Arg(p.TopicPartition.String(), p.Error.Error()))
 		}
-		c.j.note(env.CtxSet, "broker "+ev.req.BrokerID.String(), "alterIsr.reply",
-			env.A("broker", env.Int(ev.req.BrokerID)),
-			env.A("error", resp.Error.Error()), env.A("partitions", verdicts.Sorted()))
+		c.j.note(env.ContextUpdate, "broker "+ev.req.BrokerID.String(), "alterIsr.reply",
+			env.Arg("broker", env.Int(ev.req.BrokerID)),
+			env.Arg("error", resp.Error.Error()), env.Arg("partitions", verdicts.Sorted()))
 	}
 	ev.reply(resp)
 }

@@ -49,7 +49,7 @@ func TestPartitionMachineAllPairs(t *testing.T) {
 				require.Equal(t, want, p.ctl.ctx.partitionState(tp),
 					"a state znode that exists keeps a new partition new")
 				if !from.CanBecome(to) {
-					require.Equal(t, []string{"psm.invalid"}, w.keys(env.SmRefuse))
+					require.Equal(t, []string{"psm.invalid"}, w.keys(env.StateChangeFailed))
 				}
 			})
 		}
@@ -69,7 +69,7 @@ func TestReplicaMachineAllPairs(t *testing.T) {
 				switch {
 				case !from.CanBecome(to):
 					require.Equal(t, from, got)
-					require.Equal(t, []string{"rsm.invalid"}, w.keys(env.SmRefuse))
+					require.Equal(t, []string{"rsm.invalid"}, w.keys(env.StateChangeFailed))
 				case to == kafka.NonExistentReplica:
 					require.Zero(t, got)
 					require.Equal(t, ids(1), p.ctl.ctx.assignment(r.TopicPartition).Replicas)
@@ -139,5 +139,5 @@ func TestElectionRetriesVersionConflictsOnly(t *testing.T) {
 	}
 	w.kill(two)
 	require.Equal(t, "1/[1]/1", w.state("a-0"))
-	require.Equal(t, []string{"psm.again", "psm.again"}, w.keys(env.SmRefuse))
+	require.Equal(t, []string{"psm.again", "psm.again"}, w.keys(env.StateChangeFailed))
 }

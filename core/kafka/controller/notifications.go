@@ -39,7 +39,7 @@ func (c *Controller) takeInIsrChanges(sequences []string) error {
 	if len(tps) == 0 {
 		return nil
 	}
-	c.j.note(env.CtxSet, zkdata.IsrChangeNotificationPath, "isrChange.take", c.j.partitionArg("partitions", tps))
+	c.j.note(env.ContextUpdate, zkdata.IsrChangeNotificationPath, "isrChange.take", c.j.partitionArg("partitions", tps))
 	if err := c.updateLeaderAndIsrCache(tps); err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func (c *Controller) processLogDirEventNotification() error {
 	ids, err := c.zk.GetBrokerIDsFromLogDirEvents(sequences)
 	if err == nil {
 		ids = kafka.SortedKeys(setOf(ids...))
-		c.j.note(env.CtxSet, zkdata.LogDirEventNotificationPath, "logDir.failed", brokerArg("brokers", ids))
+		c.j.note(env.ContextUpdate, zkdata.LogDirEventNotificationPath, "logDir.failed", brokerArg("brokers", ids))
 		err = c.rsm.handleStateChanges(c.ctx.replicasOnBrokers(ids), kafka.OnlineReplica)
 	}
 	if deleteErr := c.zk.DeleteLogDirEventNotifications(sequences, c.fence()); deleteErr != nil {

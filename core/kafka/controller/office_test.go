@@ -151,7 +151,7 @@ func TestRaceForTheOffice(t *testing.T) {
 	require.True(t, raced)
 	require.False(t, two.ctl.IsActive())
 	require.Equal(t, kafka.BrokerID(3), two.ctl.ActiveControllerID())
-	require.Contains(t, w.keys(env.CtxSet), "elect.lost")
+	require.Contains(t, w.keys(env.ContextUpdate), "elect.lost")
 	data, _, _ := w.store.Node("/controller_epoch")
 	require.Equal(t, "2", string(data), "the loser's multi was undone as a whole")
 }
@@ -203,7 +203,7 @@ func TestZombieIsFencedInTheMiddleOfABrokerChange(t *testing.T) {
 	require.Equal(t, int32(0), one.ctl.Epoch())
 	require.Equal(t, "3/[3 2]/0", w.state("a-0"), "the write was refused")
 	require.Equal(t, []string{"controller.moved"}, w.keys(env.EventFail))
-	require.Contains(t, w.keys(env.SmRefuse), "psm.moved")
+	require.Contains(t, w.keys(env.StateChangeFailed), "psm.moved")
 }
 
 // Without the fence the same zombie overwrites the state.
@@ -232,12 +232,12 @@ func TestPoisonedBatch(t *testing.T) {
 	w.kill(three)
 	require.Equal(t, "1/[1 3]/0", w.state("a-0"))
 	require.True(t, one.ctl.IsActive(), "/controller still names it")
-	require.Contains(t, w.keys(env.SmRefuse), "rsm.moved")
+	require.Contains(t, w.keys(env.StateChangeFailed), "rsm.moved")
 	require.ErrorContains(t, one.ctl.rsm.batch.newBatch(), "StopReplica")
 	w.forgetLog()
 	w.do(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
 	require.True(t, one.ctl.IsActive(), "it is elected again")
-	require.Contains(t, w.keys(env.SmRefuse), "rsm.error")
+	require.Contains(t, w.keys(env.StateChangeFailed), "rsm.error")
 	require.Equal(t, "1/[1 3]/0", w.state("a-0"), "and the dead broker stays in the ISR")
 }
 
@@ -277,7 +277,7 @@ func TestFailedFailoverDeletesController(t *testing.T) {
 		}
 	}
 	one := w.start(1)
-	require.Equal(t, []string{"elect.failed"}, keep(w.keys(env.CtxSet), func(k string) bool {
+	require.Equal(t, []string{"elect.failed"}, keep(w.keys(env.ContextUpdate), func(k string) bool {
 		return k == "elect.failed"
 	}))
 	require.True(t, one.ctl.IsActive())

@@ -76,11 +76,12 @@ func (m *partitionStateMachine) handleStateChanges(tps []kafka.TopicPartition, t
 	}
 	m.batch.show("batch.add")
 	if isMoved(err) {
-		m.c.j.note(env.SmRefuse, "", "psm.moved", env.A("target", target.String()), env.A("error", err.Error()))
+		m.c.j.note(env.StateChangeFailed, "", "psm.moved", env.Arg("target", target.String()),
+			env.Arg("error", err.Error()))
 		return nil, err
 	}
-	m.c.j.note(env.SmRefuse, "", "psm.error", env.A("target", target.String()),
-		m.c.j.partitionArg("partitions", tps), env.A("error", err.Error()))
+	m.c.j.note(env.StateChangeFailed, "", "psm.error", env.Arg("target", target.String()),
+		m.c.j.partitionArg("partitions", tps), env.Arg("error", err.Error()))
 	results = map[kafka.TopicPartition]electionResult{}
 	for _, tp := range tps {
 		results[tp] = electionResult{err: err}
@@ -170,7 +171,7 @@ func (m *partitionStateMachine) initializeLeaderAndIsr(tps []kafka.TopicPartitio
 		live := keep(x.assignment(tp).Replicas, func(b kafka.BrokerID) bool { return x.isReplicaOnline(b, tp) })
 		if len(live) == 0 {
 			m.refuse(tp, kafka.OnlinePartition, "psm.noLiveReplica", x.factsOf(tp),
-				env.A("replicas", env.Ints(x.assignment(tp).Replicas)))
+				env.Arg("replicas", env.Ints(x.assignment(tp).Replicas)))
 			continue
 		}
 		states[tp] = kafka.Leadership{ControllerEpoch: x.epoch,
@@ -211,17 +212,18 @@ func (m *partitionStateMachine) move(tp kafka.TopicPartition, target kafka.Parti
 	from := m.c.ctx.partitionState(tp)
 	m.c.ctx.putPartitionState(tp, target)
 	if m.c.j.on() {
-		m.c.j.note(env.SmMove, tp.String(), "psm.move", env.A("from", from.String()), env.A("to", target.String()))
+		m.c.j.note(env.StateChange, tp.String(), "psm.move", env.Arg("from", from.String()),
+			env.Arg("to", target.String()))
 	}
 }
 
 // decided notes which leadership a partition is to get, before it is written.
 func (m *partitionStateMachine) decided(
-	tp kafka.TopicPartition, key string, reads []env.Path, l kafka.LeaderAndIsr, args ...env.Arg,
+	tp kafka.TopicPartition, key string, reads []env.Path, l kafka.LeaderAndIsr, args ...env.Field,
 ) {
 	if m.c.j.on() {
-		m.c.j.because(env.CtxSet, tp.String(), key, reads, append(args, env.A("leader", env.Int(l.Leader)),
-			env.A("leaderEpoch", env.Int(l.LeaderEpoch)), env.A("isr", env.Ints(l.ISR)))...)
+		m.c.j.because(env.ContextUpdate, tp.String(), key, reads, append(args, env.Arg("leader", env.Int(l.Leader)),
+			env.Arg("leaderEpoch", env.Int(l.LeaderEpoch)), env.Arg("isr", env.Ints(l.ISR)))...)
 	}
 }
 
@@ -229,15 +231,15 @@ func (m *partitionStateMachine) decided(
 // Kafka: PartitionStateMachine.logFailedStateChange.
 func (m *partitionStateMachine) failed(tp kafka.TopicPartition, target kafka.PartitionState, err error) {
 	if m.c.j.on() {
-		m.refuse(tp, target, "psm.failed", m.facts(tp), env.A("error", err.Error()))
+		m.refuse(tp, target, "psm.failed", m.facts(tp), env.Arg("error", err.Error()))
 	}
 }
 
 func (m *partitionStateMachine) refuse(
-	tp kafka.TopicPartition, target kafka.PartitionState, key string, reads []env.Path, args ...env.Arg,
+	tp kafka.TopicPartition, target kafka.PartitionState, key string, reads []env.Path, args ...env.Field,
 ) {
 	if m.c.j.on() {
-		m.c.j.because(env.SmRefuse, tp.String(), key, reads, append([]env.Arg{
-			env.A("from", m.c.ctx.partitionState(tp).String()), env.A("to", target.String())}, args...)...)
+		m.c.j.because(env.StateChangeFailed, tp.String(), key, reads, append([]env.Field{
+			env.Arg("from", m.c.ctx.partitionState(tp).String()), env.Arg("to", target.String())}, args...)...)
 	}
 }

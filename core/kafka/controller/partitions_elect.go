@@ -108,8 +108,8 @@ func (m *partitionStateMachine) writeElected(updates []zkclient.PartitionLeaderA
 	m.batch.show("psm.stored")
 	for _, tp := range written.PartitionsToRetry {
 		if m.c.j.on() {
-			m.c.j.note(env.SmRefuse, tp.String(), "psm.again", env.A("from", x.partitionState(tp).String()),
-				env.A("to", kafka.OnlinePartition.String()))
+			m.c.j.note(env.StateChangeFailed, tp.String(), "psm.again", env.Arg("from", x.partitionState(tp).String()),
+				env.Arg("to", kafka.OnlinePartition.String()))
 		}
 	}
 	return written.PartitionsToRetry, nil

@@ -29,8 +29,8 @@ func (c *Controller) electPendingPreferred() error {
 			pending = append(pending, tp)
 		}
 	}
-	c.j.because(env.CtxSet, zkdata.PreferredReplicaElectionPath, "preferred.pending",
-		[]env.Path{env.P("zk", zkdata.PreferredReplicaElectionPath, "data")},
+	c.j.because(env.ContextUpdate, zkdata.PreferredReplicaElectionPath, "preferred.pending",
+		[]env.Path{env.NewPath("zk", zkdata.PreferredReplicaElectionPath, "data")},
 		c.j.partitionArg("listed", listed), c.j.partitionArg("pending", pending))
 	_, err = c.onReplicaElection(pending, preferredElection, zkTriggered)
 	return err
@@ -46,8 +46,8 @@ func (c *Controller) onReplicaElection(
 	if t == uncleanElection {
 		s = offlineStrategy(trigger == adminClientTriggered)
 	}
-	c.j.note(env.CtxSet, "", "preferred.elect", env.A("election", t.String()),
-		env.A("trigger", trigger.String()), c.j.partitionArg("partitions", tps))
+	c.j.note(env.ContextUpdate, "", "preferred.elect", env.Arg("election", t.String()),
+		env.Arg("trigger", trigger.String()), c.j.partitionArg("partitions", tps))
 	results, err := c.psm.handleStateChanges(tps, kafka.OnlinePartition, s)
 	if trigger == adminClientTriggered {
 		return results, err
@@ -71,7 +71,7 @@ func (c *Controller) removePreferredElection(tps []kafka.TopicPartition, trigger
 			key = "preferred.failed"
 		}
 		if c.j.on() {
-			c.j.note(env.CtxSet, tp.String(), key, env.A("leader", env.Int(info.Leader)))
+			c.j.note(env.ContextUpdate, tp.String(), key, env.Arg("leader", env.Int(info.Leader)))
 		}
 	}
 	if trigger != zkTriggered {

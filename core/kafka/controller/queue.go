@@ -11,8 +11,8 @@ import (
 type queuedEvent struct {
 	id      string // "e17", unique in the process
 	event   event
-	said    [2]env.Arg // what notes say of it, once there was one: its name and id
-	started bool       // the controller thread has begun to process it
+	said    [2]env.Field // what notes say of it, once there was one: its name and id
+	started bool         // the controller thread has begun to process it
 }
 
 // queue is the controller's one queue: first in, first out, without limit, without priority and
@@ -83,7 +83,7 @@ func (q *queue) noteSize() { q.j.set(env.Int(q.len()), "metric", q.j.id, "EventQ
 
 // record is an event as a document value.
 func record(ev event) env.Record {
-	return append(env.R(env.A("name", ev.name())), ev.args()...).Sorted()
+	return append(env.NewRecord(env.Arg("name", ev.name())), ev.args()...).Sorted()
 }
 
 func (q *queue) dump(d env.Dump) {

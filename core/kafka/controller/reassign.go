@@ -26,9 +26,9 @@ func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.Re
 	if err != nil {
 		return err
 	}
-	c.j.note(env.CtxSet, tp.String(), "reassign.check", env.A("complete", complete),
-		env.A("replicas", env.Ints(a.Replicas)),
-		env.A("adding", env.Ints(a.Adding)), env.A("removing", env.Ints(a.Removing)))
+	c.j.note(env.ContextUpdate, tp.String(), "reassign.check", env.Arg("complete", complete),
+		env.Arg("replicas", env.Ints(a.Replicas)),
+		env.Arg("adding", env.Ints(a.Adding)), env.Arg("removing", env.Ints(a.Removing)))
 	if complete {
 		return c.completeReassignment(tp, a)
 	}
@@ -126,8 +126,8 @@ func (c *Controller) processPartitionReassignmentIsrChange(tp kafka.TopicPartiti
 
 func (c *Controller) storeAssignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment, key string) error {
 	err := c.ctx.putAssignment(tp, a)
-	c.j.note(env.CtxSet, tp.String(), key, env.A("replicas", env.Ints(a.Replicas)),
-		env.A("adding", env.Ints(a.Adding)), env.A("removing", env.Ints(a.Removing)))
+	c.j.note(env.ContextUpdate, tp.String(), key, env.Arg("replicas", env.Ints(a.Replicas)),
+		env.Arg("adding", env.Ints(a.Adding)), env.Arg("removing", env.Ints(a.Removing)))
 	return err
 }
 
@@ -218,7 +218,8 @@ func (c *Controller) updateLeaderEpoch(tp kafka.TopicPartition) (kafka.Leadershi
 			}
 			info = kafka.Leadership{LeaderAndIsr: f.LeaderAndIsr, ControllerEpoch: c.ctx.epoch}
 			err := c.ctx.putLeadership(tp, info)
-			c.j.note(env.CtxSet, tp.String(), "reassign.leaderEpoch", env.A("leaderEpoch", env.Int(info.LeaderEpoch)))
+			c.j.note(env.ContextUpdate, tp.String(), "reassign.leaderEpoch",
+				env.Arg("leaderEpoch", env.Int(info.LeaderEpoch)))
 			return info, err
 		}
 	}

@@ -18,13 +18,13 @@ type apiPartitionReassignment struct {
 
 func (apiPartitionReassignment) name() string { return "ApiPartitionReassignment" }
 func (apiPartitionReassignment) state() State { return StateAlterPartitionReassignment }
-func (ev apiPartitionReassignment) args() []env.Arg {
+func (ev apiPartitionReassignment) args() []env.Field {
 	list := make([]any, len(ev.asked))
 	for i, r := range ev.asked {
-		list[i] = env.R(env.A("cancel", r.Replicas == nil), env.A("partition", r.TopicPartition.String()),
-			env.A("replicas", env.Ints(r.Replicas)))
+		list[i] = env.NewRecord(env.Arg("cancel", r.Replicas == nil), env.Arg("partition", r.TopicPartition.String()),
+			env.Arg("replicas", env.Ints(r.Replicas)))
 	}
-	return []env.Arg{env.A("reassignments", list)}
+	return []env.Field{env.Arg("reassignments", list)}
 }
 
 // listPartitionReassignments asks what is under way; partitions nil means everything.
@@ -35,8 +35,8 @@ type listPartitionReassignments struct {
 
 func (listPartitionReassignments) name() string { return "ListPartitionReassignments" }
 func (listPartitionReassignments) state() State { return StateListPartitionReassignment }
-func (ev listPartitionReassignments) args() []env.Arg {
-	return []env.Arg{partitionArg("partitions", ev.partitions)}
+func (ev listPartitionReassignments) args() []env.Field {
+	return []env.Field{partitionArg("partitions", ev.partitions)}
 }
 
 // AlterPartitionReassignments queues a request of the API. Kafka:
@@ -182,7 +182,7 @@ func (c *Controller) triggerReassignments(
 		}
 		results[tp] = request.PartitionResult{TopicPartition: tp}
 		if err != nil {
-			c.j.note(env.EventFail, tp.String(), "reassign.failed", env.A("error", err.Error()))
+			c.j.note(env.EventFail, tp.String(), "reassign.failed", env.Arg("error", err.Error()))
 			results[tp] = request.PartitionResult{TopicPartition: tp, Error: kafka.UNKNOWN_SERVER_ERROR,
 				Message: err.Error()}
 		}
@@ -265,7 +265,7 @@ func (c *Controller) forgetReassignment(tp kafka.TopicPartition, a kafka.Replica
 		return err
 	}
 	c.ctx.markReassigned(tp, false)
-	c.j.note(env.CtxSet, tp.String(), "reassign.done", env.A("replicas", env.Ints(a.Replicas)))
+	c.j.note(env.ContextUpdate, tp.String(), "reassign.done", env.Arg("replicas", env.Ints(a.Replicas)))
 	return nil
 }
 

@@ -50,10 +50,10 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 			return ok && info.Leader != b
 		})
 		due := len(misplaced)*100 > c.cfg.LeaderImbalancePercentage*len(preferring[b])
-		c.j.note(env.CtxSet, "broker "+b.String(), "rebalance.check", env.A("broker", env.Int(b)),
-			env.A("misplaced", env.Int(len(misplaced))),
-			env.A("of", env.Int(len(preferring[b]))),
-			env.A("percentage", env.Int(c.cfg.LeaderImbalancePercentage)), env.A("due", due))
+		c.j.note(env.ContextUpdate, "broker "+b.String(), "rebalance.check", env.Arg("broker", env.Int(b)),
+			env.Arg("misplaced", env.Int(len(misplaced))),
+			env.Arg("of", env.Int(len(preferring[b]))),
+			env.Arg("percentage", env.Int(c.cfg.LeaderImbalancePercentage)), env.Arg("due", due))
 		if !due {
 			continue
 		}

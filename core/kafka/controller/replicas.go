@@ -50,10 +50,12 @@ func (m *replicaStateMachine) handleStateChanges(replicas []kafka.PartitionRepli
 	}
 	m.batch.show("batch.add")
 	if isMoved(err) {
-		m.c.j.note(env.SmRefuse, "", "rsm.moved", env.A("target", target.String()), env.A("error", err.Error()))
+		m.c.j.note(env.StateChangeFailed, "", "rsm.moved", env.Arg("target", target.String()),
+			env.Arg("error", err.Error()))
 		return err
 	}
-	m.c.j.note(env.SmRefuse, "", "rsm.error", env.A("target", target.String()), env.A("error", err.Error()))
+	m.c.j.note(env.StateChangeFailed, "", "rsm.error", env.Arg("target", target.String()),
+		env.Arg("error", err.Error()))
 	return nil
 }
 
@@ -257,13 +259,15 @@ func (m *replicaStateMachine) move(r kafka.PartitionReplica, target kafka.Replic
 
 func (m *replicaStateMachine) noteMove(r kafka.PartitionReplica, from, to kafka.ReplicaState) {
 	if m.c.j.on() {
-		m.c.j.note(env.SmMove, r.String(), "rsm.move", env.A("from", from.String()), env.A("to", to.String()))
+		m.c.j.note(env.StateChange, r.String(), "rsm.move", env.Arg("from", from.String()), env.Arg("to", to.String()))
 	}
 }
 
-func (m *replicaStateMachine) refuse(r kafka.PartitionReplica, target kafka.ReplicaState, key string, args ...env.Arg) {
+func (m *replicaStateMachine) refuse(
+	r kafka.PartitionReplica, target kafka.ReplicaState, key string, args ...env.Field,
+) {
 	if m.c.j.on() {
-		m.c.j.note(env.SmRefuse, r.String(), key, append([]env.Arg{
-			env.A("from", m.c.ctx.replicaState(r).String()), env.A("to", target.String())}, args...)...)
+		m.c.j.note(env.StateChangeFailed, r.String(), key, append([]env.Field{
+			env.Arg("from", m.c.ctx.replicaState(r).String()), env.Arg("to", target.String())}, args...)...)
 	}
 }

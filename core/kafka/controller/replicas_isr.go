@@ -69,7 +69,7 @@ func (m *replicaStateMachine) removeOnce(
 			m.noteShrink(tp, b, info.LeaderAndIsr, shrunk)
 		}
 	}
-	m.c.j.flush("broker "+b.String(), "rsm.notInIsr", env.A("broker", env.Int(b)))
+	m.c.j.flush("broker "+b.String(), "rsm.notInIsr", env.Arg("broker", env.Int(b)))
 	written, err := m.c.zk.UpdateLeaderAndIsr(m.c.inMapOrder(updates,
 		func(tps []kafka.TopicPartition) []kafka.TopicPartition {
 			return x.order.PartitionSubset(read, kafka.PartitionOrder(x.order, tps, nil))
@@ -87,7 +87,7 @@ func (m *replicaStateMachine) removeOnce(
 			return nil, err
 		}
 	}
-	m.c.j.flush("broker "+b.String(), "rsm.stored", env.A("broker", env.Int(b)))
+	m.c.j.flush("broker "+b.String(), "rsm.stored", env.Arg("broker", env.Int(b)))
 	return written.PartitionsToRetry, nil
 }
 
@@ -128,10 +128,11 @@ func withoutReplica(l kafka.LeaderAndIsr, b kafka.BrokerID) kafka.LeaderAndIsr {
 
 func (m *replicaStateMachine) noteShrink(tp kafka.TopicPartition, b kafka.BrokerID, before, after kafka.LeaderAndIsr) {
 	if m.c.j.on() {
-		m.c.j.because(env.CtxSet, tp.String(), "rsm.shrinkIsr",
-			[]env.Path{env.P("zk", zkdata.TopicPartitionStatePath(tp), "data")},
-			env.A("broker", env.Int(b)), env.A("isrBefore", env.Ints(before.ISR)), env.A("isr", env.Ints(after.ISR)),
-			env.A("leader", env.Int(after.Leader)), env.A("leaderEpoch", env.Int(after.LeaderEpoch)))
+		m.c.j.because(env.ContextUpdate, tp.String(), "rsm.shrinkIsr",
+			[]env.Path{env.NewPath("zk", zkdata.TopicPartitionStatePath(tp), "data")},
+			env.Arg("broker", env.Int(b)), env.Arg("isrBefore", env.Ints(before.ISR)),
+			env.Arg("isr", env.Ints(after.ISR)),
+			env.Arg("leader", env.Int(after.Leader)), env.Arg("leaderEpoch", env.Int(after.LeaderEpoch)))
 	}
 }
 
@@ -139,5 +140,5 @@ func (m *replicaStateMachine) noteShrink(tp kafka.TopicPartition, b kafka.Broker
 // ReplicaStateMachine.logFailedStateChange.
 func (m *replicaStateMachine) failed(tp kafka.TopicPartition, b kafka.BrokerID, err error) {
 	m.refuse(kafka.PartitionReplica{TopicPartition: tp, Replica: b}, kafka.OfflineReplica,
-		"rsm.failed", env.A("error", err.Error()))
+		"rsm.failed", env.Arg("error", err.Error()))
 }

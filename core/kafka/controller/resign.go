@@ -12,7 +12,7 @@ import (
 // unless the fix batch-after-move is on. It is harmless on a broker that never was the controller.
 // Kafka: KafkaController.onControllerResignation.
 func (c *Controller) onControllerResignation() {
-	c.j.note(env.CtxSet, "", "resign.begin", env.A("epoch", env.Int(c.ctx.epoch)))
+	c.j.note(env.ContextUpdate, "", "resign.begin", env.Arg("epoch", env.Int(c.ctx.epoch)))
 	c.zk.UnregisterZNodeChildChangeHandler(zkdata.IsrChangeNotificationPath)
 	c.zk.UnregisterZNodeChangeHandler(zkdata.ReassignPartitionsPath)
 	c.zk.UnregisterZNodeChangeHandler(zkdata.PreferredReplicaElectionPath)
@@ -37,7 +37,7 @@ func (c *Controller) onControllerResignation() {
 		}
 	}
 	c.ctx.resetContext()
-	c.j.note(env.CtxSet, "", "resign.done")
+	c.j.note(env.ContextUpdate, "", "resign.done")
 }
 
 func (c *Controller) unregisterPartitionModificationsHandler(topic string) {

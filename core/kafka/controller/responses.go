@@ -53,7 +53,7 @@ func (c *Controller) processLeaderAndIsrResponse(ev controlResponse) error {
 		}
 	}
 	c.ctx.setReplicasOnOfflineDirs(ev.broker, current)
-	c.j.flush("broker "+ev.broker.String(), "response.offlineDirs", env.A("broker", env.Int(ev.broker)))
+	c.j.flush("broker "+ev.broker.String(), "response.offlineDirs", env.Arg("broker", env.Int(ev.broker)))
 	if len(newly) == 0 {
 		return nil
 	}
@@ -61,6 +61,6 @@ func (c *Controller) processLeaderAndIsrResponse(ev controlResponse) error {
 }
 
 func (c *Controller) noteResponseError(ev controlResponse) {
-	c.j.note(env.CtxSet, "broker "+ev.broker.String(), "response.error", env.A("broker", env.Int(ev.broker)),
-		env.A("request", ev.request), env.A("error", ev.resp.Error.Error()))
+	c.j.note(env.ContextUpdate, "broker "+ev.broker.String(), "response.error", env.Arg("broker", env.Int(ev.broker)),
+		env.Arg("request", ev.request), env.Arg("error", ev.resp.Error.Error()))
 }

@@ -22,9 +22,9 @@ func (c *Controller) processControlledShutdown(ev controlledShutdown) error {
 	if err != nil {
 		text = err.Error()
 	}
-	c.j.note(env.CtxSet, "broker "+ev.req.BrokerID.String(), "shutdown.reply",
-		env.A("broker", env.Int(ev.req.BrokerID)),
-		env.A("error", resp.Error.Error()), env.A("reason", text), c.j.partitionArg("remaining", remaining))
+	c.j.note(env.ContextUpdate, "broker "+ev.req.BrokerID.String(), "shutdown.reply",
+		env.Arg("broker", env.Int(ev.req.BrokerID)),
+		env.Arg("error", resp.Error.Error()), env.Arg("reason", text), c.j.partitionArg("remaining", remaining))
 	ev.reply(resp)
 	return nil
 }
@@ -63,7 +63,7 @@ func (c *Controller) doControlledShutdown(req request.ControlledShutdown) ([]kaf
 		}
 	}
 	led, followed = x.order.PartitionSubset(len(hosted), led), x.order.PartitionSubset(len(hosted), followed)
-	c.j.note(env.CtxSet, "broker "+id.String(), "shutdown.begin", env.A("broker", env.Int(id)),
+	c.j.note(env.ContextUpdate, "broker "+id.String(), "shutdown.begin", env.Arg("broker", env.Int(id)),
 		c.j.partitionArg("led", led), c.j.partitionArg("followed", followed))
 	if _, err := c.psm.handleStateChanges(led, kafka.OnlinePartition,
 		&strategy{kind: controlledShutdownElection}); err != nil {

@@ -57,12 +57,12 @@ func (m *partitionStateMachine) choose(s *strategy, c candidate, unclean unclean
 		key = "election.unclean"
 	}
 	if m.c.j.on() {
-		m.c.j.because(env.CtxSet, c.tp.String(), key, m.facts(c.tp), env.A("strategy", s.kind.String()),
-			env.A("replicas", env.Ints(a.Replicas)), env.A("isrBefore", env.Ints(c.state.ISR)),
-			env.A("leaderBefore", env.Int(c.state.Leader)),
-			env.A("leader", env.Int(r.Next.Leader)), env.A("leaderEpoch", env.Int(r.Next.LeaderEpoch)),
-			env.A("isr", env.Ints(r.Next.ISR)), env.A("recipients", env.Ints(r.Recipients)),
-			env.A("permittedBy", unclean.source))
+		m.c.j.because(env.ContextUpdate, c.tp.String(), key, m.facts(c.tp), env.Arg("strategy", s.kind.String()),
+			env.Arg("replicas", env.Ints(a.Replicas)), env.Arg("isrBefore", env.Ints(c.state.ISR)),
+			env.Arg("leaderBefore", env.Int(c.state.Leader)),
+			env.Arg("leader", env.Int(r.Next.Leader)), env.Arg("leaderEpoch", env.Int(r.Next.LeaderEpoch)),
+			env.Arg("isr", env.Ints(r.Next.ISR)), env.Arg("recipients", env.Ints(r.Recipients)),
+			env.Arg("permittedBy", unclean.source))
 	}
 	return r, true
 }
@@ -70,5 +70,5 @@ func (m *partitionStateMachine) choose(s *strategy, c candidate, unclean unclean
 // facts are what an election decides from: the stored state, the assignment, and which replicas are
 // on live brokers.
 func (m *partitionStateMachine) facts(tp kafka.TopicPartition) []env.Path {
-	return append(m.c.ctx.factsOf(tp), env.P("zk", zkdata.TopicPartitionStatePath(tp), "data"))
+	return append(m.c.ctx.factsOf(tp), env.NewPath("zk", zkdata.TopicPartitionStatePath(tp), "data"))
 }

@@ -24,9 +24,9 @@ func (c *Controller) processTopicChange() error {
 	added := keep(names, func(t string) bool { return !old.has(t) })
 	deleted := keep(kafka.SortedKeys(old), func(t string) bool { return !now.has(t) })
 	x.setAllTopics(now)
-	c.j.because(env.CtxSet, topicsPath, "topics.changed",
-		[]env.Path{env.P("ctx", c.j.id, "allTopics"), env.P("zk", topicsPath, "pzxid")},
-		env.A("new", env.Strings(added)), env.A("deleted", env.Strings(deleted)))
+	c.j.because(env.ContextUpdate, topicsPath, "topics.changed",
+		[]env.Path{env.NewPath("ctx", c.j.id, "allTopics"), env.NewPath("zk", topicsPath, "pzxid")},
+		env.Arg("new", env.Strings(added)), env.Arg("deleted", env.Strings(deleted)))
 	c.registerPartitionModificationsHandlers(added)
 	topics, err := c.zk.GetReplicaAssignmentAndTopicIDs(x.order.TopicReads(added))
 	if err != nil {
@@ -35,7 +35,7 @@ func (c *Controller) processTopicChange() error {
 	for _, t := range deleted {
 		x.removeTopic(t)
 	}
-	c.j.flush(topicsPath, "topics.removed", env.A("topics", env.Strings(deleted)))
+	c.j.flush(topicsPath, "topics.removed", env.Arg("topics", env.Strings(deleted)))
 	if err := c.processTopicIDs(topics); err != nil {
 		return err
 	}
@@ -126,10 +126,10 @@ func (c *Controller) processPartitionModifications(topic string) error {
 		}
 	}
 	if c.j.on() {
-		c.j.because(env.CtxSet, zkdata.TopicPath(topic), "topics.modified",
-			[]env.Path{env.P("zk", zkdata.TopicPath(topic), "data")},
-			env.A("topic", topic), env.A("added", env.Ints(kafka.SortedKeys(added.Partitions))),
-			env.A("queuedForDeletion", c.isQueuedUpForDeletion(topic)))
+		c.j.because(env.ContextUpdate, zkdata.TopicPath(topic), "topics.modified",
+			[]env.Path{env.NewPath("zk", zkdata.TopicPath(topic), "data")},
+			env.Arg("topic", topic), env.Arg("added", env.Ints(kafka.SortedKeys(added.Partitions))),
+			env.Arg("queuedForDeletion", c.isQueuedUpForDeletion(topic)))
 	}
 	switch {
 	case len(added.Partitions) == 0:

@@ -7,8 +7,8 @@ type topicUncleanLeaderElectionEnable struct{ topic string }
 
 func (topicUncleanLeaderElectionEnable) name() string { return "TopicUncleanLeaderElectionEnable" }
 func (topicUncleanLeaderElectionEnable) state() State { return StateTopicUncleanLeaderElectionEnable }
-func (ev topicUncleanLeaderElectionEnable) args() []env.Arg {
-	return []env.Arg{env.A("topic", ev.topic)}
+func (ev topicUncleanLeaderElectionEnable) args() []env.Field {
+	return []env.Field{env.Arg("topic", ev.topic)}
 }
 
 // SetUncleanLeaderElection takes over the broker's dynamic default of

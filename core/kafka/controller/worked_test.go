@@ -114,7 +114,7 @@ func TestA3FollowerDies(t *testing.T) {
 		"UpdateMetadata>1 live=[1 2]",
 		"UpdateMetadata>2 live=[1 2]",
 	}, w.sent)
-	require.Equal(t, []string{"batch.notLive"}, w.keys(env.ReqDrop), "the StopReplica to 3 is dropped at sending")
+	require.Equal(t, []string{"batch.notLive"}, w.keys(env.RequestDrop), "the StopReplica to 3 is dropped at sending")
 }
 
 func TestA4LeaderDiesAndReturns(t *testing.T) {
@@ -135,7 +135,7 @@ func TestA4LeaderDiesAndReturns(t *testing.T) {
 		"LeaderAndIsr>1 a-0 1/[1 3]/1 new=false",
 		"UpdateMetadata>1 live=[1 3]; a-0 1/[1 3]/1 offline=[2]",
 	}, w.to(1), "twice the same epoch, and no UpdateMetadata without partitions")
-	require.Equal(t, []string{"psm.move", "psm.move", "rsm.move"}, w.keys(env.SmMove))
+	require.Equal(t, []string{"psm.move", "psm.move", "rsm.move"}, w.keys(env.StateChange))
 	lost := w.find("replicas.offline")
 	require.Equal(t, []any{"a-0·2"}, arg(lost, "replicas"))
 	require.Equal(t, []any{"a-0"}, arg(lost, "leaderless"))
@@ -190,7 +190,7 @@ func TestA5UncleanElection(t *testing.T) {
 			w.forgetLog()
 			w.kill(two)
 			require.Equal(t, "3/[3]/1", w.state("a-0"))
-			require.Contains(t, w.keys(env.CtxSet), "election.unclean")
+			require.Contains(t, w.keys(env.ContextUpdate), "election.unclean")
 		})
 	}
 }

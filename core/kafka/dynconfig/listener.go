@@ -53,7 +53,7 @@ func (l *listener) enqueue() {
 	switch {
 	case l.closed:
 	case l.token:
-		l.note(env.NoticeSkip, l.root, "dynconfig.asked")
+		l.note(env.NotificationSkip, l.root, "dynconfig.asked")
 	default:
 		l.token = true
 		l.changed(env.EventPut, l.root, "dynconfig.ask", l.set("asked", true))
@@ -70,7 +70,8 @@ func (l *listener) run() {
 		l.changed(env.ConfigApply, l.root, "dynconfig.take", l.set("asked", nil))
 		if err := l.pass(); err != nil && !l.closed {
 			l.passing = false
-			l.changed(env.NoticeSkip, l.root, "dynconfig.pass.failed", l.set("now", nil), env.A("error", err.Error()))
+			l.changed(env.NotificationSkip, l.root, "dynconfig.pass.failed", l.set("now", nil),
+				env.Arg("error", err.Error()))
 		}
 	}
 	l.terminated = true
@@ -120,7 +121,7 @@ func (l *listener) pass() error {
 	}
 	l.passing = false
 	l.changed(env.ConfigApply, l.root, "dynconfig.pass.done", l.set("now", nil),
-		env.A("purged", env.Int(purged)), env.A("kept", env.Int(len(names)-purged)))
+		env.Arg("purged", env.Int(purged)), env.Arg("kept", env.Int(len(names)-purged)))
 	return nil
 }
 
@@ -141,8 +142,8 @@ func (l *listener) begin(names []string) {
 	if l.listed > 0 {
 		changes = append(changes, l.set("listed", l.listed))
 	}
-	l.e.Note(env.Note{Kind: env.ConfigApply, Entity: l.root, Msg: "dynconfig.pass", Changes: changes,
-		Args: []env.Arg{env.A("listed", env.Int(len(names))), env.A("seen", env.Int(seen))}})
+	l.e.Trace(env.TraceEvent{Kind: env.ConfigApply, Entity: l.root, Msg: "dynconfig.pass", Changes: changes,
+		Args: []env.Field{env.Arg("listed", env.Int(len(names))), env.Arg("seen", env.Int(seen))}})
 }
 
 // number reads what follows the prefix's length, whatever stands before it.
@@ -166,15 +167,15 @@ func (l *listener) carryOut(name string, number int64) error {
 	case err != nil:
 		return err
 	case !found || data == nil:
-		l.note(env.NoticeSkip, path, "dynconfig.notice.absent")
+		l.note(env.NotificationSkip, path, "dynconfig.notice.absent")
 	default:
 		if err := l.process(data); err != nil {
-			l.note(env.NoticeSkip, path, "dynconfig.notice.failed", env.A("error", err.Error()))
+			l.note(env.NotificationSkip, path, "dynconfig.notice.failed", env.Arg("error", err.Error()))
 		}
 	}
 	l.last = number
 	if !l.closed {
-		l.changed(env.ConfigApply, path, "dynconfig.notice.done", l.set("last", number), env.A("last", number))
+		l.changed(env.ConfigApply, path, "dynconfig.notice.done", l.set("last", number), env.Arg("last", number))
 	}
 	return nil
 }
@@ -195,7 +196,7 @@ func (l *listener) purge(names []string) (purged int, err error) {
 		if !found || data == nil || l.now-stat.Ctime <= expirationMS {
 			continue
 		}
-		l.note(env.NoticePurge, path, "dynconfig.notice.purge", env.A("age", l.now-stat.Ctime))
+		l.note(env.NotificationPurge, path, "dynconfig.notice.purge", env.Arg("age", l.now-stat.Ctime))
 		if _, err := l.zk.DeleteRecursive(path, kafka.MatchAnyVersion); err != nil {
 			return purged, err
 		}
@@ -222,18 +223,18 @@ func (l *listener) dump(d env.Dump) {
 }
 
 func (l *listener) set(leaf string, after any) env.Change {
-	return env.Change{Path: env.P("notices", l.broker, l.root, leaf), After: after}
+	return env.Change{Path: env.NewPath("notices", l.broker, l.root, leaf), After: after}
 }
 
-func (l *listener) note(kind env.Kind, entity, key string, args ...env.Arg) {
+func (l *listener) note(kind env.Kind, entity, key string, args ...env.Field) {
 	if l.e.Tracing() {
-		l.e.Note(env.Note{Kind: kind, Entity: entity, Msg: key, Args: args})
+		l.e.Trace(env.TraceEvent{Kind: kind, Entity: entity, Msg: key, Args: args})
 	}
 }
 
 // changed is a note of something that is different from now on.
-func (l *listener) changed(kind env.Kind, entity, key string, change env.Change, args ...env.Arg) {
+func (l *listener) changed(kind env.Kind, entity, key string, change env.Change, args ...env.Field) {
 	if l.e.Tracing() {
-		l.e.Note(env.Note{Kind: kind, Entity: entity, Msg: key, Args: args, Changes: []env.Change{change}})
+		l.e.Trace(env.TraceEvent{Kind: kind, Entity: entity, Msg: key, Args: args, Changes: []env.Change{change}})
 	}
 }

@@ -126,17 +126,18 @@ func (m *Manager) apply(entityType, entity string, config map[string]string) err
 	if err != nil || !concerned {
 		return err
 	}
-	note := env.Note{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply"}
+	note := env.TraceEvent{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply"}
 	if entityType == zkdata.ConfigTypeTopics && !m.hasLog(entity) {
 		// A topic config lives in the topic's logs (TopicConfigHandler.updateLogConfig). The
 		// handler still runs, because the controller may have to start an unclean election.
-		note.Msg, note.Args = "dynconfig.noLog", []env.Arg{env.A("topic", entity)}
+		note.Msg, note.Args = "dynconfig.noLog", []env.Field{env.Arg("topic", entity)}
 	} else {
-		note.Args = []env.Arg{env.A("type", entityType), env.A("entity", entity), env.A("keys", env.Int(len(config)))}
+		note.Args = []env.Field{env.Arg("type", entityType), env.Arg("entity", entity),
+			env.Arg("keys", env.Int(len(config)))}
 		note.Changes = []env.Change{m.store(entityType, entity, config)}
 	}
 	if m.e.Tracing() {
-		m.e.Note(note)
+		m.e.Trace(note)
 	}
 	if h := m.handlers[entityType]; h != nil {
 		return h(entity, config)
@@ -211,7 +212,7 @@ func (m *Manager) Dump(d env.Dump) {
 func record(config map[string]string) env.Record {
 	r := make(env.Record, len(config))
 	for i, k := range kafka.SortedKeys(config) {
-		r[i] = env.A(k, config[k])
+		r[i] = env.Arg(k, config[k])
 	}
 	return r
 }

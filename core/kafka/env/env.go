@@ -1,6 +1,6 @@
 // Package env is what a process of ours gets from outside: a clock, threads, timers, ids, and a
-// place to say what it did. The deterministic world (core/sim) and real time (headless/internal/live)
-// implement Env; the code that uses it cannot tell which.
+// place to say what it did. The deterministic world (core/sim) and real time
+// (headless/internal/live) implement Env; the code that uses it cannot tell which.
 //
 // # Threads
 //
@@ -35,8 +35,8 @@ type Env interface {
 	After(t Timer, f func()) (cancel func())
 	// Tracing reports whether notes are kept. Build a Note only if it is true.
 	Tracing() bool
-	// Note records one thing that happened in this process.
-	Note(Note)
+	// Trace records one thing that happened in this process.
+	Trace(TraceEvent)
 	// Guard reports whether a protection that 2.8.2 has is in force (true unless a script switched
 	// it off).
 	Guard(name string) bool

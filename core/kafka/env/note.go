@@ -10,64 +10,65 @@ import (
 type Kind string
 
 const (
-	ZkRead        Kind = "zk.read"
-	ZkCreate      Kind = "zk.create"
-	ZkSet         Kind = "zk.set"
-	ZkDelete      Kind = "zk.delete"
-	ZkMulti       Kind = "zk.multi"
-	ZkCheck       Kind = "zk.check"
-	ZkError       Kind = "zk.error"
-	WatchArm      Kind = "watch.arm"
-	WatchFire     Kind = "watch.fire"
-	WatchLost     Kind = "watch.lost"
-	SessionOpen   Kind = "session.open"
-	SessionCut    Kind = "session.cut"
-	SessionHeal   Kind = "session.heal"
-	SessionClose  Kind = "session.close"
-	SessionExpire Kind = "session.expire"
-	SessionLearn  Kind = "session.learn"
-	EventPut      Kind = "event.put"
-	EventTake     Kind = "event.take"
-	EventDone     Kind = "event.done"
-	EventPreempt  Kind = "event.preempt"
-	EventFail     Kind = "event.fail"
-	CtxSet        Kind = "ctx.set"
-	SmMove        Kind = "sm.move"
-	SmRefuse      Kind = "sm.refuse"
-	ReqBatch      Kind = "req.batch"
-	ReqSend       Kind = "req.send"
-	ReqDeliver    Kind = "req.deliver"
-	ReqFenced     Kind = "req.fenced"
-	ReqDrop       Kind = "req.drop"
-	Resp          Kind = "resp"
-	BrokerState   Kind = "broker.state"
-	ConfigApply   Kind = "config.apply"
-	NoticeSkip    Kind = "notice.skip"
-	NoticePurge   Kind = "notice.purge"
-	TimerSet      Kind = "timer.set"
-	TimerFire     Kind = "timer.fire"
-	Hold          Kind = "hold"
-	Release       Kind = "release"
-	Admin         Kind = "admin"
-	ClockWarp     Kind = "clock.warp"
-	Fault         Kind = "fault"
+	ZkRead            Kind = "zk.read"
+	ZkCreate          Kind = "zk.create"
+	ZkSet             Kind = "zk.set"
+	ZkDelete          Kind = "zk.delete"
+	ZkMulti           Kind = "zk.multi"
+	ZkCheck           Kind = "zk.check"
+	ZkError           Kind = "zk.error"
+	WatchSet          Kind = "watch.arm"
+	WatchFire         Kind = "watch.fire"
+	WatchLost         Kind = "watch.lost"
+	SessionOpen       Kind = "session.open"
+	SessionCut        Kind = "session.cut"
+	SessionHeal       Kind = "session.heal"
+	SessionClose      Kind = "session.close"
+	SessionExpire     Kind = "session.expire"
+	SessionLearn      Kind = "session.learn"
+	EventPut          Kind = "event.put"
+	EventTake         Kind = "event.take"
+	EventDone         Kind = "event.done"
+	EventPreempt      Kind = "event.preempt"
+	EventFail         Kind = "event.fail"
+	ContextUpdate     Kind = "ctx.set"
+	StateChange       Kind = "sm.move"
+	StateChangeFailed Kind = "sm.refuse"
+	RequestBatch      Kind = "req.batch"
+	RequestSend       Kind = "req.send"
+	RequestDeliver    Kind = "req.deliver"
+	RequestFenced     Kind = "req.fenced"
+	RequestDrop       Kind = "req.drop"
+	Response          Kind = "resp"
+	BrokerState       Kind = "broker.state"
+	ConfigApply       Kind = "config.apply"
+	NotificationSkip  Kind = "notice.skip"
+	NotificationPurge Kind = "notice.purge"
+	TimerSet          Kind = "timer.set"
+	TimerFire         Kind = "timer.fire"
+	Hold              Kind = "hold"
+	Release           Kind = "release"
+	Admin             Kind = "admin"
+	ClockAdvance      Kind = "clock.warp"
+	Fault             Kind = "fault"
 )
 
 // Kinds lists the closed set, in the order of the contract.
 func Kinds() []Kind {
-	return []Kind{ZkRead, ZkCreate, ZkSet, ZkDelete, ZkMulti, ZkCheck, ZkError, WatchArm, WatchFire, WatchLost,
+	return []Kind{ZkRead, ZkCreate, ZkSet, ZkDelete, ZkMulti, ZkCheck, ZkError, WatchSet, WatchFire, WatchLost,
 		SessionOpen, SessionCut, SessionHeal, SessionClose, SessionExpire, SessionLearn,
-		EventPut, EventTake, EventDone, EventPreempt, EventFail, CtxSet, SmMove, SmRefuse,
-		ReqBatch, ReqSend, ReqDeliver, ReqFenced, ReqDrop, Resp, BrokerState, ConfigApply, NoticeSkip, NoticePurge,
-		TimerSet, TimerFire, Hold, Release, Admin, ClockWarp, Fault}
+		EventPut, EventTake, EventDone, EventPreempt, EventFail, ContextUpdate, StateChange, StateChangeFailed,
+		RequestBatch, RequestSend, RequestDeliver, RequestFenced, RequestDrop, Response, BrokerState,
+		ConfigApply, NotificationSkip, NotificationPurge,
+		TimerSet, TimerFire, Hold, Release, Admin, ClockAdvance, Fault}
 }
 
 // Path addresses one value, or a subtree, in the world document. Its first word is the station;
 // trace documents them all.
 type Path []string
 
-// P makes a Path: env.P("ctx", "0", "epoch").
-func P(words ...string) Path { return words }
+// NewPath makes a Path: env.P("ctx", "0", "epoch").
+func NewPath(words ...string) Path { return words }
 
 // Change says that the value at Path is After from now on. After nil removes Path and everything
 // below it. Values are string, bool, int64 (use Int), []any of these, or a Record, which is always
@@ -81,20 +82,20 @@ type Change struct {
 func Set(after any, path ...string) Change { return Change{path, after} }
 func Unset(path ...string) Change          { return Change{path, nil} }
 
-// Arg is one typed argument of a message.
-type Arg struct {
+// Field is one typed argument of a message.
+type Field struct {
 	Name  string
 	Value any // as in Change.After
 }
 
-// A makes an Arg.
-func A(name string, value any) Arg { return Arg{name, value} }
+// Arg makes an Arg.
+func Arg(name string, value any) Field { return Field{name, value} }
 
 // Record is a small record as a document value: its fields in the order of their names, each once.
-type Record []Arg
+type Record []Field
 
-// R makes a Record of fields that may come in any order.
-func R(fields ...Arg) Record { return append(Record(nil), fields...).Sorted() }
+// NewRecord makes a Record of fields that may come in any order.
+func NewRecord(fields ...Field) Record { return append(Record(nil), fields...).Sorted() }
 
 // Get returns a field, nil when there is none of that name.
 func (r Record) Get(name string) any {
@@ -114,7 +115,7 @@ func (r Record) Field(i int) (name string, value any) { return r[i].Name, r[i].V
 
 // Sorted puts fields that were gathered one by one into order.
 func (r Record) Sorted() Record {
-	kafka.Sort(r, func(a, b Arg) int { return strings.Compare(a.Name, b.Name) })
+	kafka.Sort(r, func(a, b Field) int { return strings.Compare(a.Name, b.Name) })
 	return r
 }
 
@@ -127,14 +128,14 @@ type IDs struct {
 	Correlation string `json:"correlation,omitempty"`
 }
 
-// Note is one thing that happened, as the station that did it says so. Who gets it copies its lists
-// if it keeps them, and keeps the values in them, which nobody changes afterwards.
-type Note struct {
+// TraceEvent is one thing that happened, as the station that did it says so. Who gets it copies its
+// lists if it keeps them, and keeps the values in them, which nobody changes afterwards.
+type TraceEvent struct {
 	Kind    Kind
-	Lane    string   // "" is the lane of the running thread
+	Thread  string   // "" is the lane of the running thread
 	Entity  string   // what it is about: "orders-0", "/controller", "broker 2"
 	Msg     string   // key of the message; text lives outside the core
-	Args    []Arg    // arguments of the message
+	Args    []Field  // arguments of the message
 	Changes []Change // what is different from now on
 	Reads   []Path   // the facts a decision was made from; their last writers become causes
 	IDs     IDs

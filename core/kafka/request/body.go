@@ -12,43 +12,45 @@ func Body(r Request) env.Record {
 	case LeaderAndIsr:
 		return r.body(LeaderAndIsrPartition.record)
 	case UpdateMetadata:
-		return env.R(env.A("controllerId", env.Int(r.ControllerID)), env.A("liveBrokers", ids(r.LiveBrokers)),
-			env.A("partitions", list(r.Partitions, func(p UpdateMetadataPartition) env.Record {
-				return env.R(env.A("controllerEpoch", env.Int(p.ControllerEpoch)), env.A("isr", env.Ints(p.ISR)),
-					env.A("leader", env.Int(p.Leader)), env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
-					env.A("offline", env.Ints(p.Offline)), env.A("partition", p.TopicPartition.String()),
-					env.A("replicas", env.Ints(p.Replicas)), env.A("topicId", p.TopicID.String()),
-					env.A("zkVersion", env.Int(p.ZkVersion)))
+		return env.NewRecord(env.Arg("controllerId", env.Int(r.ControllerID)),
+			env.Arg("liveBrokers", ids(r.LiveBrokers)),
+			env.Arg("partitions", list(r.Partitions, func(p UpdateMetadataPartition) env.Record {
+				return env.NewRecord(env.Arg("controllerEpoch", env.Int(p.ControllerEpoch)),
+					env.Arg("isr", env.Ints(p.ISR)),
+					env.Arg("leader", env.Int(p.Leader)), env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
+					env.Arg("offline", env.Ints(p.Offline)), env.Arg("partition", p.TopicPartition.String()),
+					env.Arg("replicas", env.Ints(p.Replicas)), env.Arg("topicId", p.TopicID.String()),
+					env.Arg("zkVersion", env.Int(p.ZkVersion)))
 			})))
 	case StopReplica:
-		return env.R(env.A("controllerId", env.Int(r.ControllerID)),
-			env.A("partitions", list(r.Partitions, func(p StopReplicaPartition) env.Record {
-				return env.R(env.A("delete", p.Delete), env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
-					env.A("partition", p.TopicPartition.String()))
+		return env.NewRecord(env.Arg("controllerId", env.Int(r.ControllerID)),
+			env.Arg("partitions", list(r.Partitions, func(p StopReplicaPartition) env.Record {
+				return env.NewRecord(env.Arg("delete", p.Delete), env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
+					env.Arg("partition", p.TopicPartition.String()))
 			})))
 	case AlterIsr:
-		return env.R(env.A("broker", env.Int(r.BrokerID)), env.A("brokerEpoch", env.Zxid(r.BrokerEpoch)),
-			env.A("partitions", list(r.Partitions, func(p AlterIsrPartition) env.Record {
-				return env.R(env.A("isr", env.Ints(p.ISR)), env.A("leaderEpoch", env.Int(p.LeaderEpoch)),
-					env.A("partition", p.TopicPartition.String()), env.A("zkVersion", env.Int(p.ZkVersion)))
+		return env.NewRecord(env.Arg("broker", env.Int(r.BrokerID)), env.Arg("brokerEpoch", env.Zxid(r.BrokerEpoch)),
+			env.Arg("partitions", list(r.Partitions, func(p AlterIsrPartition) env.Record {
+				return env.NewRecord(env.Arg("isr", env.Ints(p.ISR)), env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
+					env.Arg("partition", p.TopicPartition.String()), env.Arg("zkVersion", env.Int(p.ZkVersion)))
 			})))
 	case ControlledShutdown:
-		return env.R(env.A("broker", env.Int(r.BrokerID)), env.A("brokerEpoch", env.Zxid(r.BrokerEpoch)))
+		return env.NewRecord(env.Arg("broker", env.Int(r.BrokerID)), env.Arg("brokerEpoch", env.Zxid(r.BrokerEpoch)))
 	case Fetch:
-		return env.R(env.A("broker", env.Int(r.ReplicaID)), env.A("full", r.Full),
-			env.A("partitions", list(r.Partitions, func(p FetchPartition) env.Record {
-				return env.R(env.A("leaderEpoch", env.Int(p.LeaderEpoch)), env.A("offset", p.Offset),
-					env.A("partition", p.TopicPartition.String()))
+		return env.NewRecord(env.Arg("broker", env.Int(r.ReplicaID)), env.Arg("full", r.Full),
+			env.Arg("partitions", list(r.Partitions, func(p FetchPartition) env.Record {
+				return env.NewRecord(env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)), env.Arg("offset", p.Offset),
+					env.Arg("partition", p.TopicPartition.String()))
 			})))
 	case CreateTopics:
-		return env.R(env.A("topics", list(r.Topics, func(t NewTopic) env.Record {
-			return env.R(env.A("name", t.Name))
+		return env.NewRecord(env.Arg("topics", list(r.Topics, func(t NewTopic) env.Record {
+			return env.NewRecord(env.Arg("name", t.Name))
 		})))
 	case DeleteTopics:
-		return env.R(env.A("topics", env.Strings(r.Topics)))
+		return env.NewRecord(env.Arg("topics", env.Strings(r.Topics)))
 	case CreatePartitions:
-		return env.R(env.A("topics", list(r.Topics, func(t NewPartitions) env.Record {
-			return env.R(env.A("count", env.Int(t.Count)), env.A("name", t.Name))
+		return env.NewRecord(env.Arg("topics", list(r.Topics, func(t NewPartitions) env.Record {
+			return env.NewRecord(env.Arg("count", env.Int(t.Count)), env.Arg("name", t.Name))
 		})))
 	}
 	return adminBody(r)
@@ -58,28 +60,31 @@ func Body(r Request) env.Record {
 func adminBody(r Request) env.Record {
 	switch r := r.(type) {
 	case ElectLeaders:
-		return env.R(env.A("all", r.Partitions == nil), env.A("partitions", names(r.Partitions)),
-			env.A("unclean", r.Unclean))
+		return env.NewRecord(env.Arg("all", r.Partitions == nil), env.Arg("partitions", names(r.Partitions)),
+			env.Arg("unclean", r.Unclean))
 	case AlterPartitionReassignments:
-		return env.R(env.A("partitions", list(r.Partitions, func(p PartitionReassignment) env.Record {
-			return env.R(env.A("cancel", p.Replicas == nil), env.A("partition", p.String()),
-				env.A("replicas", env.Ints(p.Replicas)))
+		return env.NewRecord(env.Arg("partitions", list(r.Partitions, func(p PartitionReassignment) env.Record {
+			return env.NewRecord(env.Arg("cancel", p.Replicas == nil), env.Arg("partition", p.String()),
+				env.Arg("replicas", env.Ints(p.Replicas)))
 		})))
 	case ListPartitionReassignments:
-		return env.R(env.A("all", r.Partitions == nil), env.A("partitions", names(r.Partitions)))
+		return env.NewRecord(env.Arg("all", r.Partitions == nil), env.Arg("partitions", names(r.Partitions)))
 	case Metadata:
-		return env.R(env.A("topics", env.Strings(r.Topics)))
+		return env.NewRecord(env.Arg("topics", env.Strings(r.Topics)))
 	case Produce:
-		return env.R(env.A("partition", r.String()), env.A("records", r.Records))
+		return env.NewRecord(env.Arg("partition", r.String()), env.Arg("records", r.Records))
 	case IncrementalAlterConfigs:
-		return env.R(env.A("resources", list(r.Resources, func(x AlterConfigs) env.Record {
-			return env.R(env.A("keys", words(x.Ops, func(o ConfigOp) string { return o.Key })), env.A("name", x.Name),
-				env.A("type", x.Type))
+		return env.NewRecord(env.Arg("resources", list(r.Resources, func(x AlterConfigs) env.Record {
+			return env.NewRecord(env.Arg("keys", words(x.Ops, func(o ConfigOp) string { return o.Key })),
+				env.Arg("name", x.Name),
+				env.Arg("type", x.Type))
 		})))
 	case AlterClientQuotas:
-		return env.R(env.A("entries", list(r.Entries, func(x AlterQuotas) env.Record {
-			return env.R(env.A("entity", words(x.Entity, func(e QuotaEntity) string { return e.Type + "=" + e.Name })),
-				env.A("keys", words(x.Ops, func(o QuotaOp) string { return o.Key })))
+		return env.NewRecord(env.Arg("entries", list(r.Entries, func(x AlterQuotas) env.Record {
+			return env.NewRecord(env.Arg("entity", words(x.Entity, func(e QuotaEntity) string {
+				return e.Type + "=" + e.Name
+			})),
+				env.Arg("keys", words(x.Ops, func(o QuotaOp) string { return o.Key })))
 		})))
 	}
 	return env.Record{}
@@ -95,16 +100,17 @@ func Leaves(r Request, state, lane, id string) []env.Change {
 
 // body is Body, with a record for each partition.
 func (r LeaderAndIsr) body(record func(LeaderAndIsrPartition) env.Record) env.Record {
-	return env.R(env.A("controllerId", env.Int(r.ControllerID)), env.A("liveLeaders", ids(r.LiveLeaders)),
-		env.A("partitions", list(r.Partitions, record)))
+	return env.NewRecord(env.Arg("controllerId", env.Int(r.ControllerID)), env.Arg("liveLeaders", ids(r.LiveLeaders)),
+		env.Arg("partitions", list(r.Partitions, record)))
 }
 
 func (p LeaderAndIsrPartition) record() env.Record {
-	return env.R(env.A("adding", env.Ints(p.Assignment.Adding)), env.A("controllerEpoch", env.Int(p.ControllerEpoch)),
-		env.A("isNew", p.IsNew), env.A("isr", env.Ints(p.ISR)), env.A("leader", env.Int(p.Leader)),
-		env.A("leaderEpoch", env.Int(p.LeaderEpoch)), env.A("partition", p.TopicPartition.String()),
-		env.A("removing", env.Ints(p.Assignment.Removing)), env.A("replicas", env.Ints(p.Assignment.Replicas)),
-		env.A("topicId", p.TopicID.String()), env.A("zkVersion", env.Int(p.ZkVersion)))
+	return env.NewRecord(env.Arg("adding", env.Ints(p.Assignment.Adding)),
+		env.Arg("controllerEpoch", env.Int(p.ControllerEpoch)),
+		env.Arg("isNew", p.IsNew), env.Arg("isr", env.Ints(p.ISR)), env.Arg("leader", env.Int(p.Leader)),
+		env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)), env.Arg("partition", p.TopicPartition.String()),
+		env.Arg("removing", env.Ints(p.Assignment.Removing)), env.Arg("replicas", env.Ints(p.Assignment.Replicas)),
+		env.Arg("topicId", p.TopicID.String()), env.Arg("zkVersion", env.Int(p.ZkVersion)))
 }
 
 // Bodies makes the leaves of requests that one sender queues. It remembers the last UpdateMetadata,

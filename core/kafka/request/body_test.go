@@ -26,7 +26,7 @@ func TestBodiesAreShared(t *testing.T) {
 		LeaderAndIsr:   kafka.LeaderAndIsr{Leader: 1, ISR: []kafka.BrokerID{1, 2}},
 		Assignment:     kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{1, 2}},
 	}
-	told := func(change func(*request.LeaderAndIsrPartition)) *env.Arg {
+	told := func(change func(*request.LeaderAndIsrPartition)) *env.Field {
 		p := order
 		change(&p)
 		list := body(request.LeaderAndIsr{Partitions: []request.LeaderAndIsrPartition{p}}).Get("partitions").([]any)

@@ -95,11 +95,11 @@ func TestCreatePartitions(t *testing.T) {
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1, 2}}})
 	before := len(store.said[store.order[0]])
 	ask := func(count int32, assignment ...[]kafka.BrokerID) request.TopicResult {
-		out := w.Ask(request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t",
+		out := w.SendToController(request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t",
 			Count: count, Assignment: assignment}}}, "t")
 		require.NoError(t, w.RunToIdle(100_000, nil))
 		require.True(t, out.Done)
-		return out.Answer.(request.TopicResponse).Topics[0]
+		return out.Response.(request.TopicResponse).Topics[0]
 	}
 	require.Equal(t, request.TopicResult{Name: "t"}, ask(3, []kafka.BrokerID{2, 3}, []kafka.BrokerID{3, 1}))
 	var texts []string
@@ -139,20 +139,20 @@ func TestDeleteTopicRefusals(t *testing.T) {
 	start(t, w, 1, 2)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1, 2}}})
 	before := len(store.said[store.order[0]])
-	out := w.Ask(request.DeleteTopics{Topics: []string{"ghost"}}, "ghost")
+	out := w.SendToController(request.DeleteTopics{Topics: []string{"ghost"}}, "ghost")
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	require.Equal(t, "UNKNOWN_TOPIC_OR_PARTITION", out.Error)
 	require.Len(t, store.said[store.order[0]], before, "the metadata cache knows it")
-	out = w.AskBroker(2, request.DeleteTopics{Topics: []string{"t"}}, "t")
+	out = w.SendToBroker(2, request.DeleteTopics{Topics: []string{"t"}}, "t")
 	require.NoError(t, w.RunToIdle(100_000, func() bool { return out.Done }))
-	require.Equal(t, kafka.NOT_CONTROLLER, out.Answer.(request.TopicResponse).Topics[0].Error)
+	require.Equal(t, kafka.NOT_CONTROLLER, out.Response.(request.TopicResponse).Topics[0].Error)
 
 	require.NoError(t, w.SetBrokerProps(1, map[string]string{"delete.topic.enable": "false"}))
 	require.NoError(t, w.StopBroker(2))
 	require.NoError(t, w.StopBroker(1))
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	start(t, w, 1)
-	out = w.Ask(request.DeleteTopics{Topics: []string{"t"}}, "t")
+	out = w.SendToController(request.DeleteTopics{Topics: []string{"t"}}, "t")
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	require.Equal(t, "TOPIC_DELETION_DISABLED", out.Error)
 }

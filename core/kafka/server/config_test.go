@@ -12,13 +12,13 @@ import (
 )
 
 // write makes the operator write to ZooKeeper and lets the world come to rest.
-func write(t *testing.T, w *sim.World, kind zk.Kind, mode zk.Mode, path, data string) {
+func write(t *testing.T, w *sim.Simulation, kind zk.Kind, mode zk.Mode, path, data string) {
 	out := w.Zk(zk.Op{Kind: kind, Path: path, Data: []byte(data), Version: zk.AnyVersion, Mode: mode})
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	require.Equal(t, "", out.Error)
 }
 
-func notify(t *testing.T, w *sim.World, entityPath string) {
+func notify(t *testing.T, w *sim.Simulation, entityPath string) {
 	write(t, w, zk.Create, zk.PersistentSequential, "/config/changes/config_change_",
 		`{"version":2,"entity_path":"`+entityPath+`"}`)
 }

@@ -70,8 +70,8 @@ func (s *Server) topicConfigChanged(topic string, config map[string]string) erro
 func (s *Server) brokerConfigChanged(entity string, config map[string]string) error {
 	usable, dropped := dynconfig.UsableBroker(config, entity != zkdata.DefaultEntity, s.passwords)
 	if len(dropped) > 0 && s.e.Tracing() {
-		s.e.Note(env.Note{Kind: env.NoticeSkip, Entity: "brokers/" + entity, Msg: "server.config.dropped",
-			Args: []env.Arg{env.A("entity", entity), env.A("keys", env.Strings(dropped))}})
+		s.e.Trace(env.TraceEvent{Kind: env.NotificationSkip, Entity: "brokers/" + entity, Msg: "server.config.dropped",
+			Args: []env.Field{env.Arg("entity", entity), env.Arg("keys", env.Strings(dropped))}})
 	}
 	old := s.layers()
 	if entity == zkdata.DefaultEntity {

@@ -78,7 +78,7 @@ func (t *tap) lanes(id zk.SessionID) map[string][]string {
 	return out
 }
 
-func world(t *testing.T, brokers ...kafka.BrokerID) (*sim.World, *tap) {
+func world(t *testing.T, brokers ...kafka.BrokerID) (*sim.Simulation, *tap) {
 	setup := sim.Setup{Props: map[string]string{
 		"controlled.shutdown.enable":   "false",
 		"zookeeper.session.timeout.ms": "60000",
@@ -93,7 +93,7 @@ func world(t *testing.T, brokers ...kafka.BrokerID) (*sim.World, *tap) {
 	return w, store
 }
 
-func start(t *testing.T, w *sim.World, ids ...kafka.BrokerID) {
+func start(t *testing.T, w *sim.Simulation, ids ...kafka.BrokerID) {
 	for _, id := range ids {
 		require.NoError(t, w.StartBroker(id))
 		require.NoError(t, w.RunToIdle(100_000, nil))
@@ -108,9 +108,9 @@ func lastSession(store *tap) zk.SessionID {
 	}
 }
 
-func create(t *testing.T, w *sim.World, topics ...request.NewTopic) request.TopicResponse {
-	out := w.Ask(request.CreateTopics{Topics: topics}, topics[0].Name)
+func create(t *testing.T, w *sim.Simulation, topics ...request.NewTopic) request.TopicResponse {
+	out := w.SendToController(request.CreateTopics{Topics: topics}, topics[0].Name)
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	require.True(t, out.Done)
-	return out.Answer.(request.TopicResponse)
+	return out.Response.(request.TopicResponse)
 }

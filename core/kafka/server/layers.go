@@ -36,9 +36,9 @@ func (s *Server) layers() map[string]env.Record {
 		if len(all) == 0 {
 			continue
 		}
-		out[key] = env.R(env.A("layers", all))
+		out[key] = env.NewRecord(env.Arg("layers", all))
 		if value != nil {
-			out[key] = append(out[key], env.A("source", source), env.A("value", value))
+			out[key] = append(out[key], env.Arg("source", source), env.Arg("value", value))
 		}
 	}
 	return out
@@ -60,8 +60,8 @@ func (s *Server) noteLayers(entity string, old map[string]env.Record) {
 		changes = append(changes, env.Set(now[key], "layers", s.id, key))
 	}
 	if len(changes) > 0 {
-		s.e.Note(env.Note{Kind: env.ConfigApply, Entity: "brokers/" + entity, Msg: "server.config.layers",
-			Args: []env.Arg{env.A("keys", env.Strings(kafka.SortedKeys(now)))}, Changes: changes})
+		s.e.Trace(env.TraceEvent{Kind: env.ConfigApply, Entity: "brokers/" + entity, Msg: "server.config.layers",
+			Args: []env.Field{env.Arg("keys", env.Strings(kafka.SortedKeys(now)))}, Changes: changes})
 	}
 }
 

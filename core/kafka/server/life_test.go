@@ -87,9 +87,9 @@ func TestDocumentOfAProcessThatEnds(t *testing.T) {
 	r := trace.NewRecorder()
 	w := sim.New(sim.Config{Setup: sim.Setup{Brokers: []sim.BrokerSetup{{ID: 1}, {ID: 2}}}, Seed: 1,
 		Store: zkmem.New(zkmem.Options{}), Recorder: r})
-	r.Sink = func(s *trace.Step) {
+	r.Sink = func(s *trace.Event) {
 		if s.Msg == "world.process-ended" || s.Kind == env.SessionCut || s.Kind == env.WatchLost ||
-			s.Kind == env.ReqDrop {
+			s.Kind == env.RequestDrop {
 			return // the world's own steps while it takes a process away
 		}
 		full := trace.NewDocument()

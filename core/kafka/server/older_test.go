@@ -31,13 +31,13 @@ func TestISRThroughZooKeeper(t *testing.T) {
 
 	n, m := len(store.said[store.order[1]]), len(store.said[store.order[0]])
 	require.NoError(t, w.Lag(3, tp("t", 0), true))
-	require.Empty(t, settled(t, w, w.AskBroker(2, request.Produce{TopicPartition: tp("t", 0), Records: 5}, "t-0")))
-	require.NoError(t, w.Warp(5000, 0, nil))
+	require.Empty(t, settled(t, w, w.SendToBroker(2, request.Produce{TopicPartition: tp("t", 0), Records: 5}, "t-0")))
+	require.NoError(t, w.AdvanceClock(5000, 0, nil))
 	state := "/brokers/topics/t/partitions/0/state"
 	require.Equal(t, `{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,"isr":[2]}`, data(t, store, state))
 	require.Equal(t, []string{"set " + state}, store.asked(store.order[1], n, ""), "not announced yet")
 	require.Empty(t, store.asked(store.order[0], m, ""))
-	require.NoError(t, w.Warp(8000, 0, nil))
+	require.NoError(t, w.AdvanceClock(8000, 0, nil))
 	require.Equal(t, []string{"set " + state, "create /isr_change_notification/isr_change_"},
 		store.asked(store.order[1], n, ""))
 	require.Equal(t, []string{"children /isr_change_notification",
@@ -68,8 +68,8 @@ func TestISRThroughZooKeeperGivesUp(t *testing.T) {
 		`{"controller_epoch":1,"leader":2,"version":1,"leader_epoch":0,"isr":[2,3]}`)
 	n := len(store.said[store.order[1]])
 	require.NoError(t, w.Lag(3, tp("t", 0), true))
-	require.Empty(t, settled(t, w, w.AskBroker(2, request.Produce{TopicPartition: tp("t", 0), Records: 1}, "t-0")))
-	require.NoError(t, w.Warp(20_000, 0, nil))
+	require.Empty(t, settled(t, w, w.SendToBroker(2, request.Produce{TopicPartition: tp("t", 0), Records: 1}, "t-0")))
+	require.NoError(t, w.AdvanceClock(20_000, 0, nil))
 	require.Equal(t, []string{"set " + state + " BADVERSION", "get " + state}, store.asked(store.order[1], n, ""))
 	s, _ := w.Server(2).Broker().Hosted(tp("t", 0))
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
@@ -82,7 +82,7 @@ func TestReassignThroughZooKeeper(t *testing.T) {
 	start(t, w, 1, 2, 3, 4)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 1}}})
 	n := len(store.said[store.order[0]])
-	out := w.Ask(
+	out := w.SendToController(
 		request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp("t", 0),
 			Replicas: []kafka.BrokerID{3, 4}}}}, "t-0")
 	require.Empty(t, settled(t, w, out))
@@ -168,7 +168,7 @@ func TestLogDirFailure(t *testing.T) {
 			data(t, store, "/brokers/topics/"+topic+"/partitions/0/state"), topic)
 	}
 	require.Equal(t, "KAFKA_STORAGE_ERROR",
-		settled(t, w, w.AskBroker(2, request.Produce{TopicPartition: tp("b", 0), Records: 1}, "b-0")))
+		settled(t, w, w.SendToBroker(2, request.Produce{TopicPartition: tp("b", 0), Records: 1}, "b-0")))
 	require.NoError(t, w.StopBroker(2))
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	require.NoError(t, w.BlockLog(2, 1, "d-0", false))
@@ -190,7 +190,7 @@ func TestListenerChange(t *testing.T) {
 	start(t, w, 1, 2, 3)
 	n := len(store.said[store.order[1]])
 	require.Empty(t, settled(t, w,
-		w.AskBroker(2, set("brokers", "2", "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,EXTRA:PLAINTEXT",
+		w.SendToBroker(2, set("brokers", "2", "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,EXTRA:PLAINTEXT",
 			"listeners", "PLAINTEXT://broker2:9092,EXTRA://broker2:9093", "advertised.listeners",
 			"PLAINTEXT://broker2:9092,EXTRA://broker2:9093"), "brokers/2")))
 	require.Equal(t, []string{"children /brokers/ids", "get /brokers/ids/1", "get /brokers/ids/2",
@@ -201,7 +201,7 @@ func TestListenerChange(t *testing.T) {
 	extra := kafka.Endpoint{Listener: "EXTRA", Protocol: "PLAINTEXT", Host: "broker2", Port: 9093}
 	require.Contains(t, w.Server(3).Broker().AliveBrokers()[1].Endpoints, extra, "everybody was told")
 	require.Empty(t,
-		settled(t, w, w.AskBroker(2, unset("brokers", "2", "listener.security.protocol.map",
+		settled(t, w, w.SendToBroker(2, unset("brokers", "2", "listener.security.protocol.map",
 			"listeners", "advertised.listeners"), "brokers/2")))
 	require.Contains(t, data(t, store, "/brokers/ids/2"), `"endpoints":["PLAINTEXT://broker2:9092"]`)
 	require.NotContains(t, w.Server(3).Broker().AliveBrokers()[1].Endpoints, extra)
@@ -225,10 +225,12 @@ func TestUncleanElectionSwitchedOn(t *testing.T) {
 	start(t, w, 3)
 	leader := func(topic string) string { return data(t, store, "/brokers/topics/"+topic+"/partitions/0/state") }
 	require.Contains(t, leader("a"), `"leader":-1`)
-	require.Empty(t, settled(t, w, w.Ask(set("topics", "a", "unclean.leader.election.enable", "true"), "a")))
+	require.Empty(t,
+		settled(t, w, w.SendToController(set("topics", "a", "unclean.leader.election.enable", "true"), "a")))
 	require.Contains(t, leader("a"), `"leader":3,"version":1,"leader_epoch":3,"isr":[3]`)
 	require.Contains(t, leader("b"), `"leader":-1`)
-	require.Empty(t, settled(t, w, w.Ask(set("brokers", "", "unclean.leader.election.enable", "true"), "brokers")))
+	require.Empty(t,
+		settled(t, w, w.SendToController(set("brokers", "", "unclean.leader.election.enable", "true"), "brokers")))
 	require.Contains(t, leader("b"), `"leader":3`)
 }
 
@@ -239,11 +241,11 @@ func TestUnreadableThrottle(t *testing.T) {
 	start(t, w, 1)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{1}}})
 	require.Empty(t,
-		settled(t, w, w.Ask(set("topics", "t", "leader.replication.throttled.replicas", "0:1,,1:1",
+		settled(t, w, w.SendToController(set("topics", "t", "leader.replication.throttled.replicas", "0:1,,1:1",
 			"unclean.leader.election.enable", "true"), "t")))
 	require.Equal(t, "0:1,,1:1", w.Server(1).Config().Config("topics", "t")["leader.replication.throttled.replicas"])
 	require.Equal(t, "INVALID_REQUEST",
-		settled(t, w, w.Ask(set("topics", "t", "leader.replication.throttled.replicas", "0"), "t")))
+		settled(t, w, w.SendToController(set("topics", "t", "leader.replication.throttled.replicas", "0"), "t")))
 }
 
 // kafka-znodes-and-config.md 6.4: after ZooKeeper's tree was wiped a broker finds another cluster

@@ -16,7 +16,7 @@ const keystore = "listener.name.ext.ssl.keystore.password"
 
 // secretWorld is a world over a store with broker 1 started, and these properties besides the usual
 // ones.
-func secretWorld(t *testing.T, store zk.Store, props map[string]string) *sim.World {
+func secretWorld(t *testing.T, store zk.Store, props map[string]string) *sim.Simulation {
 	setup := sim.Setup{
 		Props: map[string]string{"controlled.shutdown.enable": "false", "auto.leader.rebalance.enable": "false",
 			"password.encoder.iterations": "1024"},
@@ -29,11 +29,14 @@ func secretWorld(t *testing.T, store zk.Store, props map[string]string) *sim.Wor
 	return w
 }
 
-func setPassword(t *testing.T, w *sim.World, value string) request.EntityResult {
-	out := w.Ask(request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{Type: "brokers", Name: "1",
-		Ops: []request.ConfigOp{{Key: keystore, Value: value}}}}}, "brokers/1")
+func setPassword(t *testing.T, w *sim.Simulation, value string) request.EntityResult {
+	out := w.SendToController(request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
+		Type: "brokers",
+		Name: "1",
+		Ops:  []request.ConfigOp{{Key: keystore, Value: value}},
+	}}}, "brokers/1")
 	require.NoError(t, w.RunToIdle(100_000, nil))
-	return out.Answer.(request.EntityResponse).Entities[0]
+	return out.Response.(request.EntityResponse).Entities[0]
 }
 
 // storedConfig is the text of broker 1's config znode.
@@ -45,7 +48,7 @@ func storedConfig(t *testing.T, store *tap) string {
 	return string(result.Data)
 }
 
-func restart(t *testing.T, w *sim.World, store *tap, props map[string]string) *sim.World {
+func restart(t *testing.T, w *sim.Simulation, store *tap, props map[string]string) *sim.Simulation {
 	require.NoError(t, w.StopBroker(1))
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	return secretWorld(t, store, props)

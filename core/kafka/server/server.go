@@ -206,8 +206,8 @@ func (s *Server) Config() *dynconfig.Manager         { return s.config }
 func (s *Server) setState(state State, changes ...env.Change) {
 	s.state = state
 	if s.e.Tracing() {
-		s.e.Note(env.Note{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.state",
-			Args:    []env.Arg{env.A("state", state.String()), env.A("value", env.Int(state))},
+		s.e.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.state",
+			Args:    []env.Field{env.Arg("state", state.String()), env.Arg("value", env.Int(state))},
 			Changes: append([]env.Change{env.Set(env.Int(state), "broker", s.id, "state")}, changes...)})
 	}
 }
@@ -225,8 +225,8 @@ func (s *Server) register() (int64, error) {
 		s.cfg.Registered(epoch)
 	}
 	if s.e.Tracing() {
-		s.e.Note(env.Note{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.registered",
-			Args:    []env.Arg{env.A("epoch", env.Zxid(epoch))},
+		s.e.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.registered",
+			Args:    []env.Field{env.Arg("epoch", env.Zxid(epoch))},
 			Changes: []env.Change{env.Set(env.Zxid(epoch), "broker", s.id, "epoch")}})
 	}
 	return epoch, nil
@@ -257,11 +257,11 @@ func (s *Server) end(why string) {
 	}
 	s.state = NotRunning
 	if s.e.Tracing() {
-		s.e.Note(env.Note{
+		s.e.Trace(env.TraceEvent{
 			Kind:    env.BrokerState,
 			Entity:  "broker " + s.id,
 			Msg:     "server.exit",
-			Args:    []env.Arg{env.A("why", why)},
+			Args:    []env.Field{env.Arg("why", why)},
 			Changes: append(changes, env.Set(env.Int(NotRunning), "broker", s.id, "state")),
 		})
 	}

@@ -48,9 +48,9 @@ func (s *Server) controlledShutdown() {
 	for left := s.set.shutdownRetries; left > 0; left-- {
 		outcome := c.attempt()
 		if s.e.Tracing() {
-			s.e.Note(env.Note{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.shutdown.controlled",
-				Args: []env.Arg{env.A("attempt", env.Int(s.set.shutdownRetries-left+1)),
-					env.A("controller", env.Int(c.id())), env.A("outcome", outcome)}})
+			s.e.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.shutdown.controlled",
+				Args: []env.Field{env.Arg("attempt", env.Int(s.set.shutdownRetries-left+1)),
+					env.Arg("controller", env.Int(c.id())), env.Arg("outcome", outcome)}})
 		}
 		if outcome == kafka.NONE.Error() {
 			break

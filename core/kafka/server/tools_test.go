@@ -14,7 +14,7 @@ import (
 )
 
 // custom is world with more server.properties.
-func custom(t *testing.T, props map[string]string, brokers ...sim.BrokerSetup) (*sim.World, *tap) {
+func custom(t *testing.T, props map[string]string, brokers ...sim.BrokerSetup) (*sim.Simulation, *tap) {
 	setup := sim.Setup{
 		Props:   map[string]string{"zookeeper.session.timeout.ms": "60000", "auto.leader.rebalance.enable": "false"},
 		Brokers: brokers,
@@ -36,7 +36,7 @@ func ids(list ...kafka.BrokerID) (out []sim.BrokerSetup) {
 }
 
 // settled lets an operation end and returns its error name.
-func settled(t *testing.T, w *sim.World, out *sim.Outcome) string {
+func settled(t *testing.T, w *sim.Simulation, out *sim.Outcome) string {
 	t.Helper()
 	require.NoError(t, w.RunToIdle(1_000_000, nil))
 	require.True(t, out.Done)
@@ -93,11 +93,12 @@ func TestConfigEntities(t *testing.T) {
 	start(t, w, 1, 2)
 	require.Empty(t,
 		settled(t, w,
-			w.Ask(request.CreateTopics{Topics: []request.NewTopic{{Name: "t",
+			w.SendToController(request.CreateTopics{Topics: []request.NewTopic{{Name: "t",
 				Assignment: [][]kafka.BrokerID{{1, 2}}}}}, "t")))
 	one := store.order[0]
 	n := len(store.said[one])
-	require.Empty(t, settled(t, w, w.Ask(set("topics", "t", "retention.ms", "1000", "max.message.bytes", "2000"), "t")))
+	require.Empty(t,
+		settled(t, w, w.SendToController(set("topics", "t", "retention.ms", "1000", "max.message.bytes", "2000"), "t")))
 	require.Equal(t, []string{"get /config/topics/t", "exists /brokers/topics/t",
 		"exists /brokers/topics/t", "set /config/topics/t",
 		"create /config/changes NODEEXISTS", "create /config/changes/config_change_"}, store.asked(one, n, "")[:6])
@@ -106,9 +107,9 @@ func TestConfigEntities(t *testing.T) {
 	require.Equal(t, `{"version":2,"entity_path":"topics/t"}`,
 		data(t, store, "/config/changes/config_change_0000000000"))
 
-	require.Empty(t, settled(t, w, w.AskBroker(2, set("brokers", "2", "log.cleaner.threads", "2"), "brokers/2")))
+	require.Empty(t, settled(t, w, w.SendToBroker(2, set("brokers", "2", "log.cleaner.threads", "2"), "brokers/2")))
 	n = len(store.said[one])
-	require.Empty(t, settled(t, w, w.Ask(set("brokers", "", "background.threads", "5"), "brokers")))
+	require.Empty(t, settled(t, w, w.SendToController(set("brokers", "", "background.threads", "5"), "brokers")))
 	require.Equal(t, []string{"get /config/brokers/<default> NONODE",
 		"set /config/brokers/<default> NONODE", "create /config/brokers/<default>"},
 		store.asked(one, n, "/config/brokers/<default>")[:3])
@@ -117,21 +118,22 @@ func TestConfigEntities(t *testing.T) {
 	for _, r := range []request.Request{quota("producer_byte_rate", 1000, user),
 		quota("consumer_byte_rate", 500, request.QuotaEntity{Type: "user", Default: true}),
 		quota("request_percentage", 50, client)} {
-		require.Empty(t, settled(t, w, w.Ask(r, "quota")))
+		require.Empty(t, settled(t, w, w.SendToController(r, "quota")))
 	}
 	n = len(store.said[one])
-	require.Empty(t, settled(t, w, w.Ask(quota("producer_byte_rate", 10, user, client), "quota")))
+	require.Empty(t, settled(t, w, w.SendToController(quota("producer_byte_rate", 10, user, client), "quota")))
 	require.Equal(t, []string{"get /config/users/alice/clients/app-1 NONODE",
 		"set /config/users/alice/clients/app-1 NONODE",
 		"create /config/users/alice/clients/app-1 NONODE", "create /config/users/alice/clients",
 		"create /config/users/alice/clients/app-1"},
 		store.asked(one, n, "/config/users/alice/clients")[:5])
 	require.Empty(t, settled(t, w,
-		w.Ask(quota("connection_creation_rate", 100, request.QuotaEntity{Type: "ip", Name: "127.0.0.1"}), "quota")))
-	require.Empty(t, settled(t, w, w.Ask(unset("topics", "t", "retention.ms"), "t")))
+		w.SendToController(quota("connection_creation_rate", 100,
+			request.QuotaEntity{Type: "ip", Name: "127.0.0.1"}), "quota")))
+	require.Empty(t, settled(t, w, w.SendToController(unset("topics", "t", "retention.ms"), "t")))
 	removal := quota("producer_byte_rate", 0, user)
 	removal.Entries[0].Ops[0].Remove = true
-	require.Empty(t, settled(t, w, w.Ask(removal, "quota")))
+	require.Empty(t, settled(t, w, w.SendToController(removal, "quota")))
 	for path, want := range map[string]string{
 		"topics/t":                  `{"version":1,"config":{"max.message.bytes":"2000"}}`,
 		"brokers/2":                 `{"version":1,"config":{"log.cleaner.threads":"2"}}`,
@@ -236,7 +238,7 @@ func TestInvalidRequests(t *testing.T) {
 		{request.ElectLeaders{Partitions: []kafka.TopicPartition{tp("t", 0)}}, "ELECTION_NOT_NEEDED"},
 		{request.ElectLeaders{Partitions: []kafka.TopicPartition{tp("g", 0)}}, "UNKNOWN_TOPIC_OR_PARTITION"},
 	} {
-		require.Equal(t, c.want, settled(t, w, w.Ask(c.ask, "x")), "%+v", c.ask)
+		require.Equal(t, c.want, settled(t, w, w.SendToController(c.ask, "x")), "%+v", c.ask)
 	}
 	require.Equal(t, before, writes())
 }
@@ -249,23 +251,24 @@ func TestElectLeaders(t *testing.T) {
 	require.NoError(t, w.KillBroker(2))
 	require.NoError(t, w.RunToIdle(100_000, nil))
 	preferred := func(tps ...kafka.TopicPartition) string {
-		return settled(t, w, w.Ask(request.ElectLeaders{Partitions: tps}, "elect"))
+		return settled(t, w, w.SendToController(request.ElectLeaders{Partitions: tps}, "elect"))
 	}
 	require.Equal(t, "PREFERRED_LEADER_NOT_AVAILABLE", preferred(tp("t", 0)))
 	start(t, w, 2)
 	require.Empty(t, preferred(tp("t", 0)))
 	require.Equal(t, "ELECTION_NOT_NEEDED", preferred(tp("t", 0)))
-	out := w.Ask(request.ElectLeaders{}, "*")
+	out := w.SendToController(request.ElectLeaders{}, "*")
 	require.Empty(t, settled(t, w, out))
 	require.Equal(t, []request.PartitionResult{{TopicPartition: tp("t", 2)}},
-		out.Answer.(request.PartitionResponse).Partitions,
+		out.Response.(request.PartitionResponse).Partitions,
 		"those that need no election are left out")
 	require.Contains(t, data(t, store, "/brokers/topics/t/partitions/2/state"), `"leader":2`)
 
 	create(t, w, request.NewTopic{Name: "u", Assignment: [][]kafka.BrokerID{{2, 3}}})
 	unclean := func() string {
 		return settled(t, w,
-			w.Ask(request.ElectLeaders{Unclean: true, Partitions: []kafka.TopicPartition{tp("u", 0)}}, "elect"))
+			w.SendToController(request.ElectLeaders{Unclean: true, Partitions: []kafka.TopicPartition{tp("u", 0)}},
+				"elect"))
 	}
 	require.Equal(t, "ELECTION_NOT_NEEDED", unclean())
 	require.NoError(t, w.KillBroker(3))
@@ -285,19 +288,19 @@ func TestReassign(t *testing.T) {
 	start(t, w, 1, 2, 3, 4, 5)
 	create(t, w, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 3}}})
 	require.NoError(t, w.PauseBroker(5))
-	out := w.Ask(
+	out := w.SendToController(
 		request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{{TopicPartition: tp("t", 0),
 			Replicas: []kafka.BrokerID{4, 5}}}}, "t-0")
 	require.NoError(t, w.RunToIdle(1_000_000, func() bool { return out.Done }))
 	require.Empty(t, out.Error)
-	listed := w.Ask(request.ListPartitionReassignments{}, "*")
+	listed := w.SendToController(request.ListPartitionReassignments{}, "*")
 	require.NoError(t, w.RunToIdle(1_000_000, func() bool { return listed.Done }))
 	require.Equal(t, []request.OngoingReassignment{{
 		TopicPartition: tp("t", 0),
 		ReplicaAssignment: kafka.ReplicaAssignment{
 			Replicas: []kafka.BrokerID{4, 5, 2, 3}, Adding: []kafka.BrokerID{4, 5}, Removing: []kafka.BrokerID{2, 3}},
 	}},
-		listed.Answer.(request.ListPartitionReassignmentsResponse).Partitions)
+		listed.Response.(request.ListPartitionReassignmentsResponse).Partitions)
 	require.NoError(t, w.ResumeBroker(5))
 	require.NoError(t, w.RunToIdle(1_000_000, nil))
 	require.Contains(t, data(t, store, "/brokers/topics/t"), `"partitions":{"0":[4,5]}`)

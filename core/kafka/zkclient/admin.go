@@ -28,11 +28,11 @@ func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) 
 		return entries, err
 	}
 	if c.e.Tracing() {
-		c.e.Note(env.Note{
+		c.e.Trace(env.TraceEvent{
 			Kind:   env.ZkError,
 			Entity: zkdata.ReassignPartitionsPath,
 			Msg:    "zkclient.reassignment.malformed",
-			Args:   []env.Arg{env.A("error", err.Error())},
+			Args:   []env.Field{env.Arg("error", err.Error())},
 		})
 	}
 	return nil, nil

@@ -105,8 +105,8 @@ func (c *Client) Close() {
 		clear(c.changeHandlers)
 		clear(c.childHandlers)
 		if c.e.Tracing() {
-			c.e.Note(env.Note{
-				Kind:    env.CtxSet,
+			c.e.Trace(env.TraceEvent{
+				Kind:    env.ContextUpdate,
 				Msg:     "zkclient.handler.clear",
 				Changes: []env.Change{env.Unset("handler", c.o.Client)},
 			})
@@ -173,8 +173,8 @@ func (c *Client) noteSession(s zk.State) {
 
 func (c *Client) note(key string) {
 	if c.e.Tracing() {
-		c.e.Note(env.Note{Kind: env.SessionLearn, Entity: "session " + c.o.Client, Msg: key,
-			Args: []env.Arg{env.A("client", c.o.Client)}, IDs: env.IDs{Session: env.Session(int64(c.SessionID()))}})
+		c.e.Trace(env.TraceEvent{Kind: env.SessionLearn, Entity: "session " + c.o.Client, Msg: key,
+			Args: []env.Field{env.Arg("client", c.o.Client)}, IDs: env.IDs{Session: env.Session(int64(c.SessionID()))}})
 	}
 }
 

@@ -198,7 +198,7 @@ func TestListingWithoutWatchKeepsTheWatch(t *testing.T) { // ZKC-08
 }
 
 // leaves reduces notes to the document's leaves.
-func leaves(notes []env.Note) map[string]any {
+func leaves(notes []env.TraceEvent) map[string]any {
 	doc := map[string]any{}
 	for _, n := range notes {
 		for _, ch := range n.Changes {

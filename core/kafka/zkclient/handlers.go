@@ -117,18 +117,18 @@ func (c *Client) shouldWatch(op *zk.Op) bool {
 }
 
 func (c *Client) handlerPath(kind zk.WatchKind, path string) env.Path {
-	return env.P("handler", c.o.Client, kind.String()+":"+path)
+	return env.NewPath("handler", c.o.Client, kind.String()+":"+path)
 }
 
 func (c *Client) noteHandler(kind zk.WatchKind, path string, registered bool) {
 	if !c.e.Tracing() {
 		return
 	}
-	n := env.Note{Kind: env.CtxSet, Entity: path, Msg: "zkclient.handler.unregister",
-		Args:    []env.Arg{env.A("path", path), env.A("watch", kind.String())},
+	n := env.TraceEvent{Kind: env.ContextUpdate, Entity: path, Msg: "zkclient.handler.unregister",
+		Args:    []env.Field{env.Arg("path", path), env.Arg("watch", kind.String())},
 		Changes: []env.Change{{Path: c.handlerPath(kind, path)}}}
 	if registered {
 		n.Msg, n.Changes[0].After = "zkclient.handler.register", true
 	}
-	c.e.Note(n)
+	c.e.Trace(n)
 }

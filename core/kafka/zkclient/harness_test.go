@@ -20,7 +20,7 @@ type world struct {
 	store  *zkmem.Store
 	log    []string // the conversation: requests with their codes, watch events, connection states
 	events []func()
-	notes  []env.Note
+	notes  []env.TraceEvent
 	guards map[string]bool // guards that are off
 	uuids  byte
 	open   map[zk.SessionID]*session
@@ -52,7 +52,7 @@ func (w *world) NewUUID() kafka.UUID         { w.uuids++; return kafka.UUID{w.uu
 func (w *world) Go(name string, body func()) { w.events = append(w.events, body) }
 func (w *world) Sleep(string, int64)         { w.t.Fatal("nothing here sleeps") }
 func (w *world) Tracing() bool               { return true }
-func (w *world) Note(n env.Note)             { w.notes = append(w.notes, n) }
+func (w *world) Trace(n env.TraceEvent)      { w.notes = append(w.notes, n) }
 func (w *world) Guard(name string) bool      { return !w.guards[name] }
 func (w *world) Fix(string) bool             { return false }
 

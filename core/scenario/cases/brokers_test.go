@@ -86,7 +86,7 @@ func TestBEP_01(t *testing.T) {
 func TestBEP_03(t *testing.T) {
 	s := cluster(t, 2)
 	s.play("topic create new-topic [0,1]\nuntil idle")
-	b, err := s.World().RegistrationEpoch(1)
+	b, err := s.Simulation().RegistrationEpoch(1)
 	require.NoError(t, err)
 	head := request.Control{ControllerID: 2, ControllerEpoch: 1, BrokerEpoch: b}
 	tp := kafka.TopicPartition{Topic: "new-topic"}
@@ -95,10 +95,10 @@ func TestBEP_03(t *testing.T) {
 	both := []kafka.BrokerID{0, 1}
 	leads := kafka.LeaderAndIsr{Leader: 1, LeaderEpoch: 1, ISR: both}
 	send := func(r request.Request) {
-		out := s.World().AskBroker(1, r, "new-topic-0")
+		out := s.Simulation().SendToBroker(1, r, "new-topic-0")
 		s.play("until idle")
 		require.True(t, out.Done)
-		answer := out.Answer.(request.ControlResponse)
+		answer := out.Response.(request.ControlResponse)
 		require.Equal(t, kafka.NONE, answer.Error)
 		for _, p := range answer.Errors {
 			require.Equal(t, kafka.NONE, p.Error)

@@ -30,7 +30,7 @@ func TestDYN_01(t *testing.T) {
 func quotas(t *testing.T, entity, user, client string) {
 	s := cluster(t, 1)
 	limit := func(key string) float64 {
-		n, _, found := s.World().Server(0).Config().Quota(user, client, key)
+		n, _, found := s.Simulation().Server(0).Config().Quota(user, client, key)
 		if !found {
 			return -1
 		}
@@ -68,7 +68,7 @@ func TestDYN_11(t *testing.T) {
 		broker start 0
 		until idle`)
 	for ip, want := range map[string]int64{"1.2.3.4": 10, "2.4.6.8": 20} {
-		rate, found := s.World().Server(0).Config().ConnectionRateOf(ip)
+		rate, found := s.Simulation().Server(0).Config().ConnectionRateOf(ip)
 		require.True(t, found)
 		require.Equal(t, want, rate)
 	}
@@ -126,7 +126,7 @@ func TestDYN_21(t *testing.T) {
 // DYN-22: a negative throttle rate.
 func TestDYN_22(t *testing.T) {
 	s := cluster(t, 1)
-	out := s.World().AskBroker(0, request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{
+	out := s.Simulation().SendToBroker(0, request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{
 		{
 			Type: "brokers",
 			Name: "0",
@@ -134,7 +134,7 @@ func TestDYN_22(t *testing.T) {
 		}}}, "brokers/0")
 	s.play("until idle\nexpect not exists(zk[/config/brokers/0])")
 	require.True(t, out.Done)
-	answer := out.Answer.(request.EntityResponse)
+	answer := out.Response.(request.EntityResponse)
 	require.NotEqual(t, kafka.NONE, answer.Entities[0].Error)
 	require.Contains(t, answer.Entities[0].Message, "Value must be at least 0")
 }
@@ -163,7 +163,7 @@ func TestADM_07(t *testing.T) {
 		s.play("until idle")
 		for id := range 3 {
 			for _, key := range []string{"leader.replication.throttled.rate", "follower.replication.throttled.rate"} {
-				got := s.World().Server(kafka.BrokerID(id)).Config().Config("brokers", fmt.Sprint(id))[key]
+				got := s.Simulation().Server(kafka.BrokerID(id)).Config().Config("brokers", fmt.Sprint(id))[key]
 				stored := fmt.Sprintf("zk[/config/brokers/%d].data.config[%s]", id, key)
 				if rate == 0 {
 					require.Empty(t, got)
@@ -189,7 +189,7 @@ func TestADM_08(t *testing.T) {
 		until idle
 		expect count(config[0].clients) = 1`)
 	for key, want := range map[string]float64{"producer_byte_rate": 1000, "consumer_byte_rate": 2000} {
-		n, entity, found := s.World().Server(0).Config().Quota("ANONYMOUS", "my-client", key)
+		n, entity, found := s.Simulation().Server(0).Config().Quota("ANONYMOUS", "my-client", key)
 		require.True(t, found)
 		require.Equal(t, want, n)
 		require.Equal(t, "clients/my-client", entity)

@@ -39,11 +39,11 @@ const oneLeads = "expect zk[/brokers/topics/test/partitions/0/state].data.leader
 func TestLEC_01(t *testing.T) {
 	for _, id := range []kafka.BrokerID{1, 0} {
 		s := preferred(t)
-		out := s.World().AskBroker(id, request.ElectLeaders{}, "all")
+		out := s.Simulation().SendToBroker(id, request.ElectLeaders{}, "all")
 		s.play("until idle")
 		require.True(t, out.Done)
 		if id != 0 { // not the controller: a client asks that one then
-			require.Equal(t, kafka.NOT_CONTROLLER.Error(), errorOf(out.Answer))
+			require.Equal(t, kafka.NOT_CONTROLLER.Error(), errorOf(out.Response))
 			require.Empty(t, errorOf(ask[request.PartitionResponse](s, request.ElectLeaders{})))
 		}
 		s.play(oneLeads)
@@ -66,10 +66,10 @@ func errorOf(r request.Response) string {
 // nobodyThere asks for an election where no broker runs: the client gives up.
 func nobodyThere(t *testing.T, unclean bool) {
 	s := tell(t, "cluster brokers=0,1,2")
-	out := s.World().Ask(request.ElectLeaders{Unclean: unclean}, "all")
+	out := s.Simulation().SendToController(request.ElectLeaders{Unclean: unclean}, "all")
 	s.play("until idle")
 	require.True(t, out.Done)
-	require.Nil(t, out.Answer)
+	require.Nil(t, out.Response)
 	require.NotEmpty(t, out.Error)
 }
 

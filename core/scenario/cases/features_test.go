@@ -35,9 +35,9 @@ func TestUpdateFeatures(t *testing.T) {
 		},
 	}}, answer)
 	s.play("expect zk[/feature].version = 0")
-	out := s.World().AskBroker(1, request.UpdateFeatures{}, "features")
+	out := s.Simulation().SendToBroker(1, request.UpdateFeatures{}, "features")
 	s.play("until idle")
-	require.Equal(t, request.UpdateFeaturesResponse{Error: kafka.NOT_CONTROLLER}, out.Answer)
+	require.Equal(t, request.UpdateFeaturesResponse{Error: kafka.NOT_CONTROLLER}, out.Response)
 }
 
 // Below protocol 2.7-IV0 there is no feature versioning; an authorizer may deny it.

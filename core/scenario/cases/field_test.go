@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
@@ -42,7 +42,7 @@ func field(t *testing.T, id string, broken ...string) *fieldRun {
 	c := readField(t, id)
 	f := &fieldRun{story: tell(t, c.Setup)}
 	f.broken = broken
-	f.seen = len(f.Trace().Steps)
+	f.seen = len(f.Trace().Events)
 	f.states = f.remembered()
 	for i, step := range c.Steps {
 		f.at = fmt.Sprintf("%s, step %d: %s", id, i+1, step.Do)
@@ -91,7 +91,7 @@ func (f *fieldRun) doLines(text string) {
 		}
 		parsed, err := script.ParseLine(f.Name(), 1, line)
 		require.NoError(f, err)
-		asking, ok, err := run.Asked(f.World(), parsed)
+		asking, ok, err := scenario.Asked(f.Simulation(), parsed)
 		require.NoError(f, err, line)
 		if !ok {
 			f.play(line)
@@ -102,9 +102,9 @@ func (f *fieldRun) doLines(text string) {
 		}
 		a := &answered{of: asking.Request}
 		if to == kafka.NoBroker {
-			a.out = f.World().Ask(asking.Request, asking.Entity)
+			a.out = f.Simulation().SendToController(asking.Request, asking.Entity)
 		} else {
-			a.out = f.World().AskBroker(to, asking.Request, asking.Entity)
+			a.out = f.Simulation().SendToBroker(to, asking.Request, asking.Entity)
 		}
 		f.reply = append(f.reply, a)
 		f.play("until idle")
@@ -114,7 +114,7 @@ func (f *fieldRun) doLines(text string) {
 // compare holds a step to what is expected of it, and begins the next one.
 func (f *fieldRun) compare(expect map[string]any) {
 	f.Helper()
-	steps := f.Trace().Steps[f.seen:]
+	steps := f.Trace().Events[f.seen:]
 	now := f.remembered()
 	for key, want := range expect {
 		switch key {

@@ -37,19 +37,19 @@ func TestF05(t *testing.T) {
 	require.Len(t, f.reply, 4)
 	require.Equal(t, kafka.NOT_CONTROLLER.Error(), f.reply[0].out.Error, "%+v", f.reply[0].out)
 	require.Equal(t, kafka.NOT_CONTROLLER.Error(), f.reply[1].out.Error, "%+v", f.reply[1].out)
-	require.Equal(t, kafka.STALE_CONTROLLER_EPOCH, f.reply[2].out.Answer.(request.ControlledShutdownResponse).Error)
+	require.Equal(t, kafka.STALE_CONTROLLER_EPOCH, f.reply[2].out.Response.(request.ControlledShutdownResponse).Error)
 	require.False(t, f.reply[3].out.Done, "nobody answers an AlterIsr that was preempted")
 	var order []string
-	for _, s := range f.Trace().Steps {
+	for _, s := range f.Trace().Events {
 		event := fmt.Sprint(argOf(s, "event"))
 		switch {
-		case s.Kind == "event.preempt" && s.Lane[0] == '1':
+		case s.Kind == "event.preempt" && s.Thread[0] == '1':
 			order = append(order, "preempt "+event)
 		case s.Kind == "event.done" && event == "Expire":
 			order = append(order, "Expire done")
 		case s.Kind == "session.open" && len(order) > 0:
 			order = append(order, "new session")
-		case s.Kind == "event.done" && s.Lane[0] == '1' && event == "RegisterBrokerAndReelect":
+		case s.Kind == "event.done" && s.Thread[0] == '1' && event == "RegisterBrokerAndReelect":
 			order = append(order, "registered")
 		}
 	}

@@ -22,12 +22,12 @@ type configRun struct {
 // at its end.
 func (c *configRun) calls() map[string][]string {
 	out := map[string][]string{}
-	for _, s := range c.Trace().Steps[c.seen:] {
+	for _, s := range c.Trace().Events[c.seen:] {
 		name, topic := strings.CutPrefix(s.Entity, "topics/")
 		if s.Kind != "config.apply" || !topic {
 			continue
 		}
-		broker, thread, _ := strings.Cut(s.Lane, ".")
+		broker, thread, _ := strings.Cut(s.Thread, ".")
 		call := name + " empty configuration"
 		if config, ok := c.Doc().Get("config", broker, "topics", name).(env.Record); ok {
 			call = fmt.Sprintf("%s retention.ms=%v", name, config.Get("retention.ms"))
@@ -37,7 +37,7 @@ func (c *configRun) calls() map[string][]string {
 		}
 		out[broker] = append(out[broker], call)
 	}
-	c.seen = len(c.Trace().Steps)
+	c.seen = len(c.Trace().Events)
 	return out
 }
 
@@ -87,7 +87,7 @@ func untilQuarter(t *testing.T, skew int64) (c *configRun, purgedAt int64) {
 		notice write '{"version":2,"entity_path":"topics/u"}'
 		until idle`)
 	require.Equal(t, map[string][]string{"1": {"u retention.ms=7"}}, c.calls())
-	for _, s := range c.Trace().Steps {
+	for _, s := range c.Trace().Events {
 		if s.Kind == "notice.purge" && strings.HasSuffix(s.Entity, "0000000000") {
 			purgedAt = argOf(s, "age").(int64)
 		}

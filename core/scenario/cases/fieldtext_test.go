@@ -91,7 +91,7 @@ func spread(t require.TestingT, lines []string) (out []string) {
 
 // writes are the successful writes of brokers in these steps, below the paths that the cases look
 // at.
-func writes(steps []*trace.Step, tr *trace.Trace, from int) (out []string) {
+func writes(steps []*trace.Event, tr *trace.Trace, from int) (out []string) {
 	cursor := trace.NewCursor(tr)
 	for i, s := range steps {
 		client := fmt.Sprint(argOf(s, "client"))
@@ -168,7 +168,7 @@ func assignmentText(a kafka.ReplicaAssignment, adding, removing string) string {
 	return out
 }
 
-func argOf(s *trace.Step, name string) any {
+func argOf(s *trace.Event, name string) any {
 	for _, a := range s.Args {
 		if a.Name == name {
 			return a.Value
@@ -178,12 +178,12 @@ func argOf(s *trace.Step, name string) any {
 }
 
 // requests are the control requests that controllers gave to their channels in these steps.
-func requests(steps []*trace.Step) (out []string) {
+func requests(steps []*trace.Event) (out []string) {
 	for _, s := range steps {
 		if s.Msg != "batch.send" {
 			continue
 		}
-		from, _, _ := strings.Cut(s.Lane, ".")
+		from, _, _ := strings.Cut(s.Thread, ".")
 		var epoch any
 		var body env.Record
 		for _, d := range s.Diff {
@@ -247,7 +247,7 @@ func partitionText(p env.Record, metadata bool) string {
 
 // text is an answer in the words of the cases.
 func (a *answered) text() string {
-	switch r := a.out.Answer.(type) {
+	switch r := a.out.Response.(type) {
 	case request.AlterIsrResponse:
 		if r.Error != kafka.NONE {
 			return r.Error.Error()
@@ -264,5 +264,5 @@ func (a *answered) text() string {
 		}
 		return strings.Join(parts, "; ")
 	}
-	return fmt.Sprint(a.out.Answer, a.out.Error)
+	return fmt.Sprint(a.out.Response, a.out.Error)
 }

@@ -20,7 +20,7 @@ func fixed(t *testing.T, id, fix string, n int) *fieldRun {
 	first, rest, _ := strings.Cut(c.Setup, "\n")
 	f := &fieldRun{story: tell(t, first+"\nfix."+fix+" on\n"+rest)}
 	for _, step := range c.Steps[:n] {
-		f.seen = len(f.Trace().Steps)
+		f.seen = len(f.Trace().Events)
 		f.doLines(step.Script)
 	}
 	return f
@@ -51,7 +51,8 @@ func TestF09Fixed(t *testing.T) {
 func TestF12Fixed(t *testing.T) {
 	f := fixed(t, "F12", "metadata-new-offline", 2)
 	require.ElementsMatch(t, []string{"UpdateMetadata from 4 (epoch 1) to 2, live brokers [2, 4]: no partitions",
-		"UpdateMetadata from 4 (epoch 1) to 4, live brokers [2, 4]: no partitions"}, requests(f.Trace().Steps[f.seen:]))
+		"UpdateMetadata from 4 (epoch 1) to 4, live brokers [2, 4]: no partitions"},
+		requests(f.Trace().Events[f.seen:]))
 }
 
 // The poisoned batch (recording 45): a controller is fenced while it takes a dead replica out of an

@@ -20,7 +20,7 @@ func TestZNL_01(t *testing.T) {
 		s.play("until idle")
 	}
 	handled := func() (sources []string) {
-		for _, step := range s.Trace().Steps {
+		for _, step := range s.Trace().Events {
 			if step.Kind == "config.apply" && step.Entity == "topics/t" {
 				sources = append(sources, step.ID)
 			}

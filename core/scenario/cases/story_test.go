@@ -10,7 +10,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
@@ -20,18 +20,19 @@ import (
 // looks at.
 type story struct {
 	*testing.T
-	*run.Run
+	*scenario.Run
 	broken []string // invariants that may break, since 2.8.2 breaks them
 }
 
 // tell begins a story and plays a script; every expectation in it must hold.
 func tell(t *testing.T, script string) *story {
 	t.Helper()
-	r, err := run.Start(run.Inputs{Name: t.Name()}, run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	r, err := scenario.Start(scenario.Inputs{Name: t.Name()},
+		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
 	s := &story{T: t, Run: r}
 	t.Cleanup(func() {
-		for _, step := range r.Trace().Steps {
+		for _, step := range r.Trace().Events {
 			require.Subset(t, s.broken, step.Invariants, "step %d %s", step.I, step.Msg)
 		}
 		require.NoError(t, r.Close())
@@ -54,11 +55,11 @@ func (s *story) play(script string) {
 // world is at rest.
 func ask[R request.Response](s *story, r request.Request) R {
 	s.Helper()
-	out := s.World().Ask(r, r.Kind())
+	out := s.Simulation().SendToController(r, r.Kind())
 	s.play("until idle")
 	require.True(s, out.Done, "%s was not answered", r.Kind())
-	answer, ok := out.Answer.(R)
-	require.True(s, ok, "%s was answered by %s %q", r.Kind(), out.Answer, out.Error)
+	answer, ok := out.Response.(R)
+	require.True(s, ok, "%s was answered by %s %q", r.Kind(), out.Response, out.Error)
 	return answer
 }
 
@@ -124,7 +125,7 @@ func (s *story) count(text string) (n int) {
 	s.Helper()
 	line, err := script.ParseLine("count", 1, "expect "+text)
 	require.NoError(s, err)
-	for _, step := range s.Trace().Steps {
+	for _, step := range s.Trace().Events {
 		if line.Expr.True(&script.Moment{Now: s.Doc(), Before: trace.Past{Doc: s.Doc(), Step: step}, Step: step}) {
 			n++
 		}

@@ -103,8 +103,8 @@ func TestDEL_09(t *testing.T) {
 // ZkAdminManager.deleteTopics does.
 func TestDEL_11(t *testing.T) {
 	s := deletion(t)
-	first := s.World().Ask(request.DeleteTopics{Topics: []string{"test"}}, "test")
-	second := s.World().Ask(request.DeleteTopics{Topics: []string{"test"}}, "test")
+	first := s.Simulation().SendToController(request.DeleteTopics{Topics: []string{"test"}}, "test")
+	second := s.Simulation().SendToController(request.DeleteTopics{Topics: []string{"test"}}, "test")
 	s.play("until idle")
 	require.True(t, first.Done && second.Done)
 	require.Empty(t, first.Error+second.Error)

@@ -190,15 +190,15 @@ func (p *Projector) computeBelief(b, znode string) {
 	}
 	record := make(env.Record, 0, 5)
 	if c.brief != "" {
-		record = append(record, env.A("brief", c.brief))
+		record = append(record, env.Arg("brief", c.brief))
 	}
-	record = append(record, env.A("field", c.field))
+	record = append(record, env.Arg("field", c.field))
 	if from := was.Get("from"); from != nil {
-		record = append(record, env.A("from", from))
+		record = append(record, env.Arg("from", from))
 	} else if c.from != nil {
-		record = append(record, env.A("from", env.Strings(c.from)))
+		record = append(record, env.Arg("from", env.Strings(c.from)))
 	}
-	p.set(append(record, env.A("mark", mark), env.A("value", c.value)), "belief", b, znode)
+	p.set(append(record, env.Arg("mark", mark), env.Arg("value", c.value)), "belief", b, znode)
 }
 
 // at is a path of the document, until the next one is asked for.

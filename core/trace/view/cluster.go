@@ -89,7 +89,7 @@ func (p *Projector) computeBell(znode, kind string) {
 	was := p.record("bell", znode, kind)
 	if list, _ := was.Get("blind").([]any); was.Get("armed") != armed ||
 		!slices.EqualFunc(list, blind, func(a any, b string) bool { return a == b }) {
-		p.set(env.R(env.A("armed", armed), env.A("blind", env.Strings(blind))), "bell", znode, kind)
+		p.set(env.NewRecord(env.Arg("armed", armed), env.Arg("blind", env.Strings(blind))), "bell", znode, kind)
 	}
 }
 
@@ -182,8 +182,8 @@ func (p *Projector) computeChip(b, tp string) {
 	was := p.record("chip", b, tp)
 	if was.Get("state") != state || was.Get("role") != role || was.Get("isr") != isr ||
 		was.Get("zk") != zk || was.Get("ctl") != ctl || was.Get("log") != log {
-		p.set(env.R(env.A("ctl", ctl), env.A("isr", isr), env.A("log", log), env.A("role", role),
-			env.A("state", state), env.A("zk", zk)), "chip", b, tp)
+		p.set(env.NewRecord(env.Arg("ctl", ctl), env.Arg("isr", isr), env.Arg("log", log), env.Arg("role", role),
+			env.Arg("state", state), env.Arg("zk", zk)), "chip", b, tp)
 	}
 }
 
@@ -202,7 +202,8 @@ func (p *Projector) computePartition(tp, _ string) {
 	really, produce := p.reality(state.Leader, tp)
 	was := p.record("partition", tp)
 	if was.Get("zk") != zk || was.Get("ctl") != ctl || was.Get("really") != really || was.Get("produce") != produce {
-		p.set(env.R(env.A("ctl", ctl), env.A("produce", produce), env.A("really", really), env.A("zk", zk)),
+		p.set(env.NewRecord(env.Arg("ctl", ctl), env.Arg("produce", produce), env.Arg("really", really),
+			env.Arg("zk", zk)),
 			"partition", tp)
 	}
 }

@@ -59,13 +59,13 @@ func (p *Projector) computeNotice(znode, b string) {
 	x := make(env.Record, 0, 4)
 	now, passing := moment(p.doc.Get("notices", b, configChangesPath, "now"))
 	if passing {
-		x = append(x, env.A("age", now-born))
+		x = append(x, env.Arg("age", now-born))
 	}
-	x = append(x, env.A("done", err == nil && n <= number(p.doc.Get("notices", b, configChangesPath, "last"), -1)))
+	x = append(x, env.Arg("done", err == nil && n <= number(p.doc.Get("notices", b, configChangesPath, "last"), -1)))
 	if passing {
-		x = append(x, env.A("old", now-born > expirationMS))
+		x = append(x, env.Arg("old", now-born > expirationMS))
 	}
-	x = append(x, env.A("over", env.Time(born+expirationMS-skew)))
+	x = append(x, env.Arg("over", env.Time(born+expirationMS-skew)))
 	p.set(x, "notice", znode, b)
 }
 
@@ -143,6 +143,6 @@ func (p *Projector) computeWatching(string, string) {
 		p.unset("watching")
 		return
 	}
-	p.set(env.R(env.A("armed", int64(len(p.doc.Names("watch", configChangesPath, "child")))),
-		env.A("naive", int64(len(p.listeners)*len(p.entities)))), "watching")
+	p.set(env.NewRecord(env.Arg("armed", int64(len(p.doc.Names("watch", configChangesPath, "child")))),
+		env.Arg("naive", int64(len(p.listeners)*len(p.entities)))), "watching")
 }

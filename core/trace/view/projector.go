@@ -97,7 +97,7 @@ func New() *Projector {
 
 // Project is a trace.Recorder's Project hook: what else a step changes, given the document as it
 // left it. The answer is valid until the next call.
-func (p *Projector) Project(step *trace.Step, doc *trace.Document) []env.Change {
+func (p *Projector) Project(step *trace.Event, doc *trace.Document) []env.Change {
 	p.doc = doc
 	for i := range step.Diff {
 		p.touch(step.Diff[i].Path, step.Diff[i].Before, step.Diff[i].After)

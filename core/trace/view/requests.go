@@ -23,7 +23,7 @@ func (p *Projector) computeLane(lane, id string) {
 			v = code(kind, body)
 		}
 		if v != nil {
-			record = append(record, env.A(name, v))
+			record = append(record, env.Arg(name, v))
 		}
 	}
 	p.set(record, "lane", lane, id)

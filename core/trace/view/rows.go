@@ -38,7 +38,8 @@ func (p *Projector) computePlace(znode string) {
 		return
 	}
 	label, depth, order, fold := place(znode)
-	p.set(env.R(env.A("depth", int64(depth)), env.A("fold", fold), env.A("label", label), env.A("order", order)),
+	p.set(env.NewRecord(env.Arg("depth", int64(depth)), env.Arg("fold", fold), env.Arg("label", label),
+		env.Arg("order", order)),
 		"row", znode, "at")
 }
 

@@ -18,7 +18,7 @@ func record(steps ...[]env.Change) *trace.Document {
 	r := trace.NewRecorder()
 	r.Project = New().Project
 	for _, changes := range steps {
-		r.Record(0, "test", nil, env.Note{Kind: env.Fault, Changes: changes})
+		r.Record(0, "test", nil, env.TraceEvent{Kind: env.Fault, Changes: changes})
 	}
 	return r.Doc()
 }
@@ -29,12 +29,13 @@ func znode(path, data, czxid string, version int) []env.Change {
 }
 
 func leadershipRecord(leader int, isr []int, epoch, version, controllerEpoch int) env.Record {
-	return env.Record{env.A("controllerEpoch", env.Int(controllerEpoch)), env.A("isr", env.Ints(isr)),
-		env.A("leader", env.Int(leader)), env.A("leaderEpoch", env.Int(epoch)), env.A("zkVersion", env.Int(version))}
+	return env.Record{env.Arg("controllerEpoch", env.Int(controllerEpoch)), env.Arg("isr", env.Ints(isr)),
+		env.Arg("leader", env.Int(leader)), env.Arg("leaderEpoch", env.Int(epoch)),
+		env.Arg("zkVersion", env.Int(version))}
 }
 
 func assignmentRecord(replicas ...int) env.Record {
-	return env.Record{env.A("adding", []any{}), env.A("removing", []any{}), env.A("replicas", env.Ints(replicas))}
+	return env.Record{env.Arg("adding", []any{}), env.Arg("removing", []any{}), env.Arg("replicas", env.Ints(replicas))}
 }
 
 // cluster is two brokers, one partition, broker 0 the controller, all agreed.
@@ -73,21 +74,22 @@ func TestEverythingAgrees(t *testing.T) {
 	require.Equal(t, "0", d.Get("view", "row", "/controller", "brief"))
 	require.Equal(t, "czxid zxid:0x34", d.Get("view", "row", "/brokers/ids/1", "value"))
 	require.Equal(t, "0:[1,0]", d.Get("view", "row", "/brokers/topics/orders", "value"))
-	require.Equal(t, env.Record{env.A("depth", int64(2)), env.A("fold", false), env.A("label", "…/0/state"),
-		env.A("order", "03/orders/0000000000")},
+	require.Equal(t, env.Record{env.Arg("depth", int64(2)), env.Arg("fold", false), env.Arg("label", "…/0/state"),
+		env.Arg("order", "03/orders/0000000000")},
 		d.Get("view", "row", "/brokers/topics/orders/partitions/0/state", "at"))
-	require.Equal(t, env.Record{env.A("brief", "1"), env.A("field", "epoch · zkVersion"),
-		env.A("from", []any{"ctx", "0", "epoch"}), env.A("mark", "="), env.A("value", "1 · v1")},
+	require.Equal(t, env.Record{env.Arg("brief", "1"), env.Arg("field", "epoch · zkVersion"),
+		env.Arg("from", []any{"ctx", "0", "epoch"}), env.Arg("mark", "="), env.Arg("value", "1 · v1")},
 		d.Get("view", "belief", "0", "/controller_epoch"))
-	require.Equal(t, env.Record{env.A("field", "topicsToBeDeleted"),
-		env.A("from", []any{"ctx", "0", "topicsToBeDeleted"}),
-		env.A("mark", "="), env.A("value", "∅")}, d.Get("view", "belief", "0", "/admin/delete_topics"))
+	require.Equal(t, env.Record{env.Arg("field", "topicsToBeDeleted"),
+		env.Arg("from", []any{"ctx", "0", "topicsToBeDeleted"}),
+		env.Arg("mark", "="), env.Arg("value", "∅")}, d.Get("view", "belief", "0", "/admin/delete_topics"))
 	require.Equal(t, int64(2), d.Get("view", "chart", "0", "replica", "OnlineReplica"))
-	require.Equal(t, env.Record{env.A("ctl", true), env.A("isr", true), env.A("log", true), env.A("role", "leader"),
-		env.A("state", "OnlineReplica"), env.A("zk", true)},
+	require.Equal(t, env.Record{env.Arg("ctl", true), env.Arg("isr", true), env.Arg("log", true),
+		env.Arg("role", "leader"),
+		env.Arg("state", "OnlineReplica"), env.Arg("zk", true)},
 		d.Get("view", "chip", "1", "orders-0"))
-	require.Equal(t, env.Record{env.A("ctl", int64(1)), env.A("produce", "NONE"), env.A("really", "leader"),
-		env.A("zk", int64(1))},
+	require.Equal(t, env.Record{env.Arg("ctl", int64(1)), env.Arg("produce", "NONE"), env.Arg("really", "leader"),
+		env.Arg("zk", int64(1))},
 		d.Get("view", "partition", "orders-0"))
 	require.Equal(t, "RUNNING (3)", d.Get("view", "broker", "1"))
 }
@@ -96,12 +98,13 @@ func TestABounceIsAMismatchOfEpochsAndAnEmptyBroker(t *testing.T) {
 	d := record(cluster(), []env.Change{
 		env.Unset("zk", "/brokers/ids/1"), env.Unset("broker", "1", "replica"),
 	}, znode("/brokers/ids/1", "{}", "zxid:0x7a", 1))
-	require.Equal(t, env.Record{env.A("field", "broker 1"), env.A("from", []any{"ctx", "0", "liveBrokerEpochs", "1"}),
-		env.A("mark", "≠"), env.A("value", "zxid:0x34")}, d.Get("view", "belief", "0", "/brokers/ids/1"))
+	require.Equal(t,
+		env.Record{env.Arg("field", "broker 1"), env.Arg("from", []any{"ctx", "0", "liveBrokerEpochs", "1"}),
+			env.Arg("mark", "≠"), env.Arg("value", "zxid:0x34")}, d.Get("view", "belief", "0", "/brokers/ids/1"))
 	require.Equal(t, int64(1), d.Get("view", "mismatch", "0"))
 	require.Equal(t, "", d.Get("view", "chip", "1", "orders-0").(env.Record).Get("role"))
-	require.Equal(t, env.Record{env.A("ctl", int64(1)), env.A("produce", "UNKNOWN_TOPIC_OR_PARTITION"),
-		env.A("really", "nothing"), env.A("zk", int64(1))},
+	require.Equal(t, env.Record{env.Arg("ctl", int64(1)), env.Arg("produce", "UNKNOWN_TOPIC_OR_PARTITION"),
+		env.Arg("really", "nothing"), env.Arg("zk", int64(1))},
 		d.Get("view", "partition", "orders-0"))
 }
 
@@ -111,7 +114,7 @@ func TestAbsentButBelievedAndAbsentButWatched(t *testing.T) {
 	require.Nil(t, d.Get("view", "row", "/brokers/ids/1", "value"))
 	require.NotNil(t, d.Get("view", "row", "/brokers/ids/1", "at"))
 	require.Nil(t, d.Get("view", "row", "/admin/reassign_partitions", "value"))
-	require.Equal(t, env.Record{env.A("armed", int64(1)), env.A("blind", []any{})},
+	require.Equal(t, env.Record{env.Arg("armed", int64(1)), env.Arg("blind", []any{})},
 		d.Get("view", "bell", "/admin/reassign_partitions", "data"))
 	require.Equal(t, "=", d.Get("view", "belief", "0", "/admin/reassign_partitions").(env.Record).Get("mark"))
 }
@@ -135,9 +138,9 @@ func TestABellIsBlindWhileAHandlerHasNoWatch(t *testing.T) {
 		env.Set(true, "watch", "/brokers/ids", "child", "session:0x1")}
 	fired := []env.Change{env.Unset("watch", "/brokers/ids", "child", "session:0x1")}
 	expired := []env.Change{env.Set("expired", "session", "session:0x1", "state")}
-	require.Equal(t, env.Record{env.A("armed", int64(1)), env.A("blind", []any{})},
+	require.Equal(t, env.Record{env.Arg("armed", int64(1)), env.Arg("blind", []any{})},
 		record(session).Get("view", "bell", "/brokers/ids", "child"))
-	require.Equal(t, env.Record{env.A("armed", int64(0)), env.A("blind", []any{"0"})},
+	require.Equal(t, env.Record{env.Arg("armed", int64(0)), env.Arg("blind", []any{"0"})},
 		record(session, fired).Get("view", "bell", "/brokers/ids", "child"))
 	require.Nil(t, record(session, fired, expired).Get("view", "bell", "/brokers/ids", "child"))
 	require.Equal(t, "session:0x1", record(session, fired, expired).Get("view", "ring", "0"))
@@ -159,9 +162,9 @@ func TestALaterEpochMakesAControllerStale(t *testing.T) {
 func TestALeadershipOfAnotherVersionDiffers(t *testing.T) {
 	d := record(cluster(),
 		[]env.Change{env.Set(env.Int(1), "zk", "/brokers/topics/orders/partitions/0/state", "version")})
-	require.Equal(t, env.Record{env.A("field", "orders-0"),
-		env.A("from", []any{"ctx", "0", "partitionLeadershipInfo", "orders-0"}), env.A("mark", "≠"),
-		env.A("value", "1 [1,0] e0 v0")},
+	require.Equal(t, env.Record{env.Arg("field", "orders-0"),
+		env.Arg("from", []any{"ctx", "0", "partitionLeadershipInfo", "orders-0"}), env.Arg("mark", "≠"),
+		env.Arg("value", "1 [1,0] e0 v0")},
 		d.Get("view", "belief", "0", "/brokers/topics/orders/partitions/0/state"))
 }
 
@@ -182,8 +185,9 @@ func TestRequestsHaveCodes(t *testing.T) {
 		Partitions: []request.StopReplicaPartition{{TopicPartition: kafka.TopicPartition{Topic: "orders"},
 			Delete: true}}}
 	queued := request.Leaves(stop, "queued", "0>1", "r1")
-	want := env.Record{env.A("brokerEpoch", "zxid:0x34"), env.A("code", "SR✕"), env.A("controllerEpoch", int64(1)),
-		env.A("state", "queued")}
+	want := env.Record{env.Arg("brokerEpoch", "zxid:0x34"), env.Arg("code", "SR✕"),
+		env.Arg("controllerEpoch", int64(1)),
+		env.Arg("state", "queued")}
 	require.Equal(t, want, record(queued).Get("view", "lane", "0>1", "r1"))
 	sent := []env.Change{env.Set("flight", "lane", "0>1", "r1", "state")}
 	want[3].Value = "flight"
@@ -202,7 +206,7 @@ func TestIncrementalEqualsFull(t *testing.T) {
 			for range 1 + dice.Intn(5) {
 				changes = append(changes, randomChange(dice)...)
 			}
-			r.Record(0, "test", nil, env.Note{Kind: env.Fault, Changes: changes})
+			r.Record(0, "test", nil, env.TraceEvent{Kind: env.Fault, Changes: changes})
 			want, got := trace.NewDocument(), trace.NewDocument()
 			for _, c := range Full(r.Doc()) {
 				want.Change(c, nil)

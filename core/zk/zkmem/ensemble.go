@@ -30,7 +30,7 @@ func (s *Store) Ensemble(servers int) zk.Ensemble {
 	e := &Ensemble{Store: s, home: map[zk.SessionID]int{}}
 	for range servers - 1 {
 		f := &follower{Store: New(s.options)}
-		_ = f.Plant(s.planted.now, s.planted.nodes) // the leader took them
+		_ = f.LoadSnapshot(s.planted.now, s.planted.nodes) // the leader took them
 		e.followers = append(e.followers, f)
 	}
 	s.planted = planting{}

@@ -188,7 +188,7 @@ func TestElection(t *testing.T) {
 func TestEnsembleOverATree(t *testing.T) {
 	s := New(Options{})
 	const owner = 0x5000000000000007
-	require.NoError(t, s.Plant(7, []zk.Plant{
+	require.NoError(t, s.LoadSnapshot(7, []zk.SnapshotNode{
 		{Path: "/a", Creates: 3, Version: 2, Data: []byte("x")},
 		{Path: "/a/b", Owner: owner},
 	}))

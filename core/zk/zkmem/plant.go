@@ -17,13 +17,13 @@ const orphanTimeoutMS = 18_000
 // planting is what a store began with: for the followers of an ensemble.
 type planting struct {
 	now   int64
-	nodes []zk.Plant
+	nodes []zk.SnapshotNode
 	zxid  int64 // after it
 }
 
-// Plant implements zk.Planter. Each node gets a transaction of its own. On an error the store is
-// unusable.
-func (s *Store) Plant(now int64, nodes []zk.Plant) error {
+// LoadSnapshot implements zk.Planter. Each node gets a transaction of its own. On an error the
+// store is unusable.
+func (s *Store) LoadSnapshot(now int64, nodes []zk.SnapshotNode) error {
 	if s.zxid != 0 {
 		return fmt.Errorf("%w: the server has transactions already", ErrPlanted)
 	}
@@ -41,7 +41,7 @@ func (s *Store) Plant(now int64, nodes []zk.Plant) error {
 	return nil
 }
 
-func (s *Store) plantNode(now int64, p *zk.Plant) error {
+func (s *Store) plantNode(now int64, p *zk.SnapshotNode) error {
 	if p.Path == "/" {
 		s.root.data, s.root.version, s.root.creates = p.Data, p.Version, p.Creates
 		return nil

@@ -68,7 +68,7 @@ func Read(file, text string) (Tree, error) {
 
 // node reads one line.
 func (r *reader) node(line string) error {
-	n := zk.Plant{Version: -1, Creates: -1}
+	n := zk.SnapshotNode{Version: -1, Creates: -1}
 	path, rest, err := word(line)
 	if err != nil {
 		return r.fail("%v", err)
@@ -110,7 +110,7 @@ func word(line string) (path, rest string, err error) {
 const mostCreates = math.MaxInt32 / 2
 
 // field reads the next KEY=VALUE.
-func (r *reader) field(n *zk.Plant, text string) (key, rest string, err error) {
+func (r *reader) field(n *zk.SnapshotNode, text string) (key, rest string, err error) {
 	key, value, found := strings.Cut(text, "=")
 	switch {
 	case !found:
@@ -154,7 +154,7 @@ func (r *reader) field(n *zk.Plant, text string) (key, rest string, err error) {
 }
 
 // add puts a node under its parent.
-func (r *reader) add(n zk.Plant) error {
+func (r *reader) add(n zk.SnapshotNode) error {
 	if problem := badPath(n.Path); problem != "" {
 		return r.fail("%s", problem)
 	}

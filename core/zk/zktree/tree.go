@@ -30,10 +30,10 @@ import (
 const Format = "zktree/1"
 
 // Tree is a tree in order of its paths: parents first.
-type Tree []zk.Plant
+type Tree []zk.SnapshotNode
 
 // Sort puts the nodes into the order of a text.
-func (t Tree) Sort() { slices.SortFunc(t, func(a, b zk.Plant) int { return compare(a.Path, b.Path) }) }
+func (t Tree) Sort() { slices.SortFunc(t, func(a, b zk.SnapshotNode) int { return compare(a.Path, b.Path) }) }
 
 // compare orders paths as if the slash came before every other character, so that a node's children
 // follow it at once.
@@ -67,8 +67,8 @@ func Of(walk func(visit func(path string, data []byte, stat zk.Stat))) Tree {
 
 // Node is a node as a tree holds it. The count of creates is hidden in the Cversion, which a server
 // shows as 2 × creates − children.
-func Node(path string, data []byte, stat zk.Stat) zk.Plant {
-	return zk.Plant{
+func Node(path string, data []byte, stat zk.Stat) zk.SnapshotNode {
+	return zk.SnapshotNode{
 		Path:    path,
 		Data:    data,
 		Version: stat.Version,
@@ -91,7 +91,7 @@ func (t Tree) String() string {
 }
 
 // Line is one node as text.
-func Line(n *zk.Plant) string {
+func Line(n *zk.SnapshotNode) string {
 	path := n.Path
 	if strings.ContainsAny(path, " \"#") || !showable(path) {
 		path = strconv.Quote(path)

@@ -40,7 +40,7 @@ func TestRoundTrip(t *testing.T) {
 // planted is a fresh emulator that begins with a tree.
 func planted(t *testing.T, tree Tree) *zkmem.Store {
 	s := zkmem.New(zkmem.Options{})
-	require.NoError(t, s.Plant(1000, tree))
+	require.NoError(t, s.LoadSnapshot(1000, tree))
 	return s
 }
 
@@ -63,7 +63,7 @@ func TestPlanted(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "/a/é", fx.Nodes[0].Path)
 	assert.True(t, fx.Nodes[0].Gone)
-	assert.ErrorIs(t, s.Plant(0, tree), zkmem.ErrPlanted)
+	assert.ErrorIs(t, s.LoadSnapshot(0, tree), zkmem.ErrPlanted)
 }
 
 func TestPlantRefuses(t *testing.T) {
@@ -72,7 +72,7 @@ func TestPlantRefuses(t *testing.T) {
 		"below an ephemeral": {{Path: "/a", Owner: 1, Creates: 1}, {Path: "/a/b"}},
 		"creates":            {{Path: "/a"}, {Path: "/a/b"}},
 	} {
-		assert.ErrorIs(t, zkmem.New(zkmem.Options{}).Plant(0, nodes), zkmem.ErrPlanted, name)
+		assert.ErrorIs(t, zkmem.New(zkmem.Options{}).LoadSnapshot(0, nodes), zkmem.ErrPlanted, name)
 	}
 }
 

@@ -152,9 +152,9 @@ func checkTraces(t *testing.T, processes map[kafka.BrokerID]*process, first, sec
 		require.NoError(t, err)
 		tr, err := trace.Read(p.trace, data)
 		require.NoError(t, err)
-		require.Equal(t, len(tr.Steps), strings.Count(told.stdout(), "\n"))
+		require.Equal(t, len(tr.Events), strings.Count(told.stdout(), "\n"))
 		won := 0
-		for _, s := range tr.Steps {
+		for _, s := range tr.Events {
 			if s.Msg == "elect.won" {
 				won++
 			}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
@@ -50,9 +50,9 @@ func TestMain(m *testing.M) {
 
 // played is the trace of a run on a store. On a real server every answer and event is compared with
 // the emulator's on the way, and the whole tree at the end: the first difference is an error.
-func played(t *testing.T, in run.Inputs, store zk.Store) *trace.Trace {
+func played(t *testing.T, in scenario.Inputs, store zk.Store) *trace.Trace {
 	t.Helper()
-	r, err := run.Start(in, run.Options{Store: store, Record: true})
+	r, err := scenario.Start(in, scenario.Options{Store: store, Record: true})
 	require.NoError(t, err)
 	err = r.Finish()
 	require.NoError(t, r.Close())
@@ -62,7 +62,7 @@ func played(t *testing.T, in run.Inputs, store zk.Store) *trace.Trace {
 
 // same requires that the inputs make the same steps in the same order on the emulator and at every
 // place, but for the names of zxids and sessions.
-func same(t *testing.T, chroot string, in run.Inputs) {
+func same(t *testing.T, chroot string, in scenario.Inputs) {
 	for _, p := range places {
 		t.Run(p.name, func(t *testing.T) {
 			address, err := zkreal.ParseAddress(p.connect(t) + "/" + chroot)
@@ -71,12 +71,12 @@ func same(t *testing.T, chroot string, in run.Inputs) {
 			require.NoError(t, err)
 			real := played(t, in, store)
 			emulated := played(t, in, zkmem.New(zkmem.Options{}))
-			require.NotEmpty(t, real.Steps)
+			require.NotEmpty(t, real.Events)
 			if d := trace.Compare(emulated, real, trace.Whole); d != nil {
 				require.Fail(t, "the emulator (a) and the real server (b) part", "%s\n%s", d, in.Script)
 			}
-			require.Equal(t, trace.Normalise(emulated).Steps[len(emulated.Steps)-1].Hash,
-				trace.Normalise(real).Steps[len(real.Steps)-1].Hash)
+			require.Equal(t, trace.Normalize(emulated).Events[len(emulated.Events)-1].Hash,
+				trace.Normalize(real).Events[len(real.Events)-1].Hash)
 		})
 	}
 }
@@ -97,10 +97,10 @@ func TestRandomScripts(t *testing.T) {
 		seeds = 20
 	}
 	for seed := range seeds {
-		text, err := run.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+		text, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			same(t, "random", run.Inputs{Name: fmt.Sprintf("random %d", seed), Script: text, Seed: seed})
+			same(t, "random", scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Script: text, Seed: seed})
 		})
 	}
 }

@@ -1,2 +1,3 @@
-// Package zookeeper tests headless/internal/zkreal on servers that the tests start. It holds tests only.
+// Package zookeeper tests headless/internal/zkreal on servers that the tests start. It holds tests
+// only.
 package zookeeper

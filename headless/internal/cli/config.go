@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/zkdata"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/zkreal"
 )
@@ -205,8 +205,8 @@ func (o configSource) played(id kafka.BrokerID) (configValues, int, error) {
 	if err != nil {
 		return configValues{}, exitUsage, err
 	}
-	r, err := run.Start(run.Inputs{Name: scriptName(o.file), Script: text, Seed: o.seed},
-		run.Options{Store: embedded(), Record: true, Bare: true})
+	r, err := scenario.Start(scenario.Inputs{Name: scriptName(o.file), Script: text, Seed: o.seed},
+		scenario.Options{Store: newEmulator(), Record: true, Bare: true})
 	if err != nil {
 		return configValues{}, exitUsage, err
 	}
@@ -214,13 +214,13 @@ func (o configSource) played(id kafka.BrokerID) (configValues, int, error) {
 	if err := r.Finish(); err != nil {
 		return configValues{}, exitFailed, err
 	}
-	if r.World() == nil {
+	if r.Simulation() == nil {
 		return configValues{}, exitUsage, fmt.Errorf("the script makes no cluster")
 	}
 	var s *server.Server
-	for _, b := range r.World().Brokers() {
-		if (id < 0 || b == id) && r.World().Running(b) && s == nil {
-			s, id = r.World().Server(b), b
+	for _, b := range r.Simulation().Brokers() {
+		if (id < 0 || b == id) && r.Simulation().Running(b) && s == nil {
+			s, id = r.Simulation().Server(b), b
 		}
 	}
 	if s == nil {

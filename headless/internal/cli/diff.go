@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/input"
@@ -40,7 +40,7 @@ func diffCommand(args []string, out, errw io.Writer) int {
 		fmt.Fprintln(out, d)
 		return exitFailed
 	}
-	fmt.Fprintf(out, "the traces agree: %d steps\n", len(a.Steps))
+	fmt.Fprintf(out, "the traces agree: %d steps\n", len(a.Events))
 	return exitOK
 }
 
@@ -55,7 +55,7 @@ func readTrace(file string) (*trace.Trace, error) {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	t, err := trace.Read(file, data)
-	if err != nil || t.Core != run.Version {
+	if err != nil || t.Core != scenario.Version {
 		return t, err
 	}
 	var setup string // that of a live cluster is no text

@@ -53,7 +53,7 @@ func serveTree(t *testing.T, text string) string {
 	tree, err := zktree.Read("tree", text)
 	require.NoError(t, err)
 	store := zkmem.New(zkmem.Options{})
-	require.NoError(t, store.Plant(1000, tree))
+	require.NoError(t, store.LoadSnapshot(1000, tree))
 	s := zkserver.New(store, zkserver.Options{})
 	t.Cleanup(func() { assert.NoError(t, s.Close()) })
 	l, err := net.Listen("tcp", "127.0.0.1:0")

@@ -133,7 +133,7 @@ func newGrader(class, lang string) (*grader, error) {
 		lang:      lang,
 		exercises: map[string]*exercise.Exercise{},
 		texts:     map[string]*exercise.Text{},
-		store:     embedded,
+		store:     newEmulator,
 	}
 	for _, name := range lessons.Names() {
 		l, err := lessons.Embedded(name)
@@ -216,7 +216,7 @@ func (g *grader) file(dir, name string) (out graded) {
 	return out
 }
 
-func readHandIn(file string) (*exercise.HandIn, error) {
+func readHandIn(file string) (*exercise.Submission, error) {
 	f, err := os.Open(file)
 	if err != nil {
 		return nil, errors.New("it cannot be read")

@@ -12,7 +12,7 @@ import (
 )
 
 func TestGradeDoesNotScoreMismatchedSubmissions(t *testing.T) {
-	type submission = exercise.HandIn
+	type submission = exercise.Submission
 	for _, c := range []struct {
 		name, studentClass, graderClass string
 		edit                            func(*submission)

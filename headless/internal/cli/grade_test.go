@@ -29,10 +29,10 @@ func put(t *testing.T, dir, name string, data []byte) {
 }
 
 // bounce is the hand-in of a student who bounces broker b of her variant.
-func bounce(class, who string) *exercise.HandIn {
+func bounce(class, who string) *exercise.Submission {
 	l, _ := lessons.Embedded("10-bounce")
 	v := l.Exercise.Variant(exercise.Seed(class, who, "E10"))
-	return &exercise.HandIn{
+	return &exercise.Submission{
 		Schema:   1,
 		Exercise: "E10",
 		Version:  1,
@@ -48,7 +48,7 @@ func TestGradeAFolder(t *testing.T) {
 	dir := t.TempDir()
 	put(t, dir, "ada.kcl.json", bounce("", "ada").JSON())
 	put(t, dir, "grace.txt", []byte(bounce("", "grace").Line()+"\n"))
-	put(t, dir, "nothing.json", (&exercise.HandIn{
+	put(t, dir, "nothing.json", (&exercise.Submission{
 		Schema:   1,
 		Exercise: "E10",
 		Version:  1,

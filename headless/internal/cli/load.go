@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/redact"
 )
@@ -25,12 +25,12 @@ func (t *teller) loaded(errw io.Writer) int {
 	for i, node := range tree {
 		tree[i].Data = redact.Znode(node.Path, node.Data)
 	}
-	in := run.Inputs{Name: filepath.Base(t.o.load), Tree: tree.String(), Seed: t.o.seed}
+	in := scenario.Inputs{Name: filepath.Base(t.o.load), Tree: tree.String(), Seed: t.o.seed}
 	if t.o.file != "" {
 		in.Name = scriptName(t.o.file)
 		in.Script, err = readScript(t.o.file)
 	} else {
-		in.Script, err = run.TakeOver(tree)
+		in.Script, err = scenario.TakeOver(tree)
 	}
 	if err != nil {
 		return fail(errw, exitUsage, "%v", err)

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
@@ -64,7 +64,7 @@ func recordedTree(t *testing.T, file string) zktree.Tree {
 	var tree zktree.Tree
 	for _, path := range kafka.SortedKeys(nodes) {
 		n := nodes[path]
-		plant := zk.Plant{Path: path, Data: plain(n.Data), Version: n.Version}
+		plant := zk.SnapshotNode{Path: path, Data: plain(n.Data), Version: n.Version}
 		if n.Ephemeral != nil {
 			plant.Owner = zk.SessionID(0x1000 + *n.Ephemeral)
 		}
@@ -117,16 +117,16 @@ func TestRealTreesAreTakenOver(t *testing.T) {
 			again, err := zktree.Read("tree", tree.String())
 			require.NoError(t, err)
 			require.Equal(t, tree.String(), again.String())
-			script, err := run.TakeOver(tree)
+			script, err := scenario.TakeOver(tree)
 			require.NoError(t, err)
-			r, err := run.Start(run.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
-				run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+			r, err := scenario.Start(scenario.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
+				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 			require.NoError(t, err)
 			defer r.Close()
 			require.NoError(t, r.Finish())
-			id := r.World().ControllerInOffice()
+			id := r.Simulation().ActiveController()
 			require.NotEqual(t, kafka.NoBroker, id)
-			assert.Greater(t, int(r.World().Server(id).Controller().Epoch()), epochIn(tree))
+			assert.Greater(t, int(r.Simulation().Server(id).Controller().Epoch()), epochIn(tree))
 			assert.Empty(t, sim.CheckSettled(r.Doc()))
 			assert.Empty(t, sim.CheckLive(r.Doc()))
 		})
@@ -158,17 +158,17 @@ func TestDamagedTrees(t *testing.T) {
 	} {
 		t.Run(x.path+" "+x.data, func(t *testing.T) {
 			tree := recordedTree(t, "../conform/kafkaplay/testdata/25-reassign-cancel.json.gz")
-			i := slices.IndexFunc(tree, func(n zk.Plant) bool { return n.Path == x.path })
+			i := slices.IndexFunc(tree, func(n zk.SnapshotNode) bool { return n.Path == x.path })
 			require.GreaterOrEqual(t, i, 0)
 			tree[i].Data = []byte(x.data)
-			script, err := run.TakeOver(tree)
+			script, err := scenario.TakeOver(tree)
 			require.NoError(t, err)
-			r, err := run.Start(run.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
-				run.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+			r, err := scenario.Start(scenario.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
+				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 			require.NoError(t, err)
 			defer r.Close()
 			require.NoError(t, r.Finish())
-			assert.Equal(t, x.controller, r.World().ControllerInOffice())
+			assert.Equal(t, x.controller, r.Simulation().ActiveController())
 		})
 	}
 }

@@ -99,7 +99,7 @@ func (r *reporter) line(id kafka.BrokerID, what string, parts ...string) {
 }
 
 // hear is told every note.
-func (r *reporter) hear(id kafka.BrokerID, lane string, n env.Note) {
+func (r *reporter) hear(id kafka.BrokerID, lane string, n env.TraceEvent) {
 	switch {
 	case n.Msg == "server.state":
 		if text := argOf(n, "state"); text == server.Running.String() {
@@ -119,7 +119,7 @@ func (r *reporter) hear(id kafka.BrokerID, lane string, n env.Note) {
 }
 
 // argOf is an argument that is a word.
-func argOf(n env.Note, name string) string {
+func argOf(n env.TraceEvent, name string) string {
 	for _, a := range n.Args {
 		if a.Name == name {
 			text, _ := a.Value.(string)
@@ -130,7 +130,7 @@ func argOf(n env.Note, name string) string {
 }
 
 // event follows an event of the controller thread from take to done.
-func (r *reporter) event(id kafka.BrokerID, n env.Note) {
+func (r *reporter) event(id kafka.BrokerID, n env.TraceEvent) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	story := r.events[id]
@@ -145,17 +145,17 @@ func (r *reporter) event(id kafka.BrokerID, n env.Note) {
 	case n.Kind == env.EventDone:
 		delete(r.events, id)
 		r.line(id, n.Entity, story.tell(r.words)...)
-	case n.Kind == env.SmMove:
+	case n.Kind == env.StateChange:
 		what := "replicas"
 		if n.Msg == "psm.move" {
 			what = "partitions"
 		}
 		story.move(fmt.Sprintf("%s %s", what, argOf(n, "to")))
-	case n.Kind == env.ReqBatch:
+	case n.Kind == env.RequestBatch:
 		story.requests++
-	case n.Kind == env.EventFail, n.Kind == env.SmRefuse, telling[n.Msg]:
+	case n.Kind == env.EventFail, n.Kind == env.StateChangeFailed, telling[n.Msg]:
 		story.outcome = append(story.outcome,
-			sentence(r.teller.sentences, &trace.Step{Msg: n.Msg, Args: n.Args, Entity: n.Entity}))
+			sentence(r.teller.sentences, &trace.Event{Msg: n.Msg, Args: n.Args, Entity: n.Entity}))
 	}
 }
 

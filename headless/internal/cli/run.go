@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course/lesson"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -51,7 +51,8 @@ func runCommand(args []string, out, errw io.Writer) int {
 	f.StringVar(&o.why, "why", "",
 		"print why a value stands where it does: `PATH[@EXPR]`, EXPR says when (default: at the end)")
 	f.StringVar(&o.only, "only", "", "of a lesson with several runs, the run with this `ID`")
-	f.IntVar(&o.limit, "limit", run.RecordedLimit, "end an operation that does not come to rest within `N` choices")
+	f.IntVar(&o.limit, "limit", scenario.RecordedLimit,
+		"end an operation that does not come to rest within `N` choices")
 	f.Uint64Var(&o.seed, "seed", 1, "of a script: what its dice start from")
 	rest, err := parse(f, args)
 	if err != nil {
@@ -200,7 +201,7 @@ func (t *teller) script(errw io.Writer) int {
 	if err != nil {
 		return fail(errw, exitUsage, "%v", err)
 	}
-	return t.inputs(run.Inputs{Name: scriptName(t.o.file), Script: text, Seed: t.o.seed}, errw)
+	return t.inputs(scenario.Inputs{Name: scriptName(t.o.file), Script: text, Seed: t.o.seed}, errw)
 }
 
 // scriptName is what errors call a script file.
@@ -222,12 +223,12 @@ func readScript(file string) (string, error) {
 }
 
 // inputs plays what is no lesson.
-func (t *teller) inputs(in run.Inputs, errw io.Writer) int {
+func (t *teller) inputs(in scenario.Inputs, errw io.Writer) int {
 	tr, code := t.play(in, errw)
 	if tr == nil {
 		return code
 	}
-	if code == exitOK && len(tr.Steps) == 0 {
+	if code == exitOK && len(tr.Events) == 0 {
 		fmt.Fprintf(errw, "headless: %s came to no step: no operation in it makes anybody do anything\n", in.Name)
 	}
 	if code == exitOK {
@@ -258,7 +259,7 @@ func (t *teller) recorded(errw io.Writer) int {
 
 // play carries inputs out. Without a trace there is nothing to tell, and code says why; with one,
 // code is what the run itself came to (a failed expect still has a trace that shows how).
-func (t *teller) play(in run.Inputs, errw io.Writer) (*trace.Trace, int) {
+func (t *teller) play(in scenario.Inputs, errw io.Writer) (*trace.Trace, int) {
 	ctx := context.Background()
 	if t.o.zk != "" {
 		var stop context.CancelFunc
@@ -269,7 +270,7 @@ func (t *teller) play(in run.Inputs, errw io.Writer) (*trace.Trace, int) {
 	if err != nil {
 		return nil, fail(errw, code, "%v", err)
 	}
-	r, err := run.Start(in, run.Options{Store: store, Record: true, MaxChoices: t.o.limit})
+	r, err := scenario.Start(in, scenario.Options{Store: store, Record: true, MaxChoices: t.o.limit})
 	if err != nil {
 		return nil, t.failure(err, errw)
 	}
@@ -294,8 +295,8 @@ func (t *teller) failure(err error, errw io.Writer) int {
 		err = t.locate(err)
 	}
 	fmt.Fprintf(errw, "headless: %v\n", err)
-	var failed *run.Failure
-	var restless sim.ErrRestless
+	var failed *scenario.Failure
+	var restless sim.ActionLimitError
 	switch {
 	case errors.As(err, &failed), errors.As(err, &restless):
 		return exitFailed
@@ -320,11 +321,11 @@ func (t *teller) cut(tr *trace.Trace) (*trace.Trace, error) {
 // cutAt keeps the steps up to the first one for which the expression holds; nil when there is none.
 func cutAt(tr *trace.Trace, e *script.Expr) *trace.Trace {
 	c := trace.NewCursor(tr)
-	for i := range tr.Steps {
+	for i := range tr.Events {
 		c.Seek(i)
 		if e.True(&script.Moment{Now: c.Doc(), Before: trace.Past{Doc: c.Doc(), Step: c.Step()}, Step: c.Step()}) {
 			cut := *tr
-			cut.Steps = tr.Steps[:i+1]
+			cut.Events = tr.Events[:i+1]
 			return &cut
 		}
 	}
@@ -349,5 +350,5 @@ func (t *teller) after(tr *trace.Trace, errw io.Writer, code int) int {
 	return code
 }
 
-// embedded is the emulator.
-func embedded() zk.Store { return zkmem.New(zkmem.Options{}) }
+// newEmulator is the emulator.
+func newEmulator() zk.Store { return zkmem.New(zkmem.Options{}) }

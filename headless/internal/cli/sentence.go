@@ -10,7 +10,7 @@ import (
 // sentence fills the template of the step's message; without one it shows the key and the
 // arguments. The templates know no logic: {name} stands for an argument, {entity} for what the step
 // is about.
-func sentence(templates map[string]string, s *trace.Step) string {
+func sentence(templates map[string]string, s *trace.Event) string {
 	template, ok := templates[s.Msg]
 	if !ok {
 		parts := []string{s.Msg}

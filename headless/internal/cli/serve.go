@@ -11,7 +11,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	inside "controllerscope/site/embedded"
+	"controllerscope/site/embedded"
 	"controllerscope/site/serve"
 )
 
@@ -53,7 +53,7 @@ func serveCommand(args []string, out, errw io.Writer) int {
 // site fills.
 func siteOf(dir string) (fs.FS, error) {
 	if dir == "" {
-		if site, err := inside.Site(); site != nil || err != nil {
+		if site, err := embedded.Site(); site != nil || err != nil {
 			return site, err
 		}
 		dir = "site/dist"

@@ -12,7 +12,7 @@ import (
 // ctx ends, so does a run on a real ZooKeeper, with errInterrupted.
 func openStore(ctx context.Context, address string) (store zk.Store, code int, err error) {
 	if address == "" {
-		return embedded(), exitOK, nil
+		return newEmulator(), exitOK, nil
 	}
 	a, err := zkreal.ParseAddress(address)
 	if err != nil {

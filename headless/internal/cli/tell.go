@@ -32,7 +32,7 @@ func (t *teller) title(l *lesson.Lesson) {
 // tell writes the steps, and the stops of a lesson where they stand.
 func (t *teller) tell(tr *trace.Trace, l *lesson.Lesson, r lesson.Run, stops []int) {
 	next, act := 0, ""
-	for i, s := range tr.Steps {
+	for i, s := range tr.Events {
 		if t.o.json {
 			t.out.Write(append(s.AppendJSON(nil), '\n'))
 			continue
@@ -49,7 +49,7 @@ func (t *teller) tell(tr *trace.Trace, l *lesson.Lesson, r lesson.Run, stops []i
 
 // stop writes a stop and, where a new act begins, the act. A question stands before the headline,
 // which answers it.
-func (t *teller) stop(l *lesson.Lesson, s lesson.Stop, act *string) {
+func (t *teller) stop(l *lesson.Lesson, s lesson.Step, act *string) {
 	text := l.Texts[t.o.lang]
 	if s.Act != *act {
 		*act = s.Act
@@ -79,8 +79,8 @@ func (t *teller) stop(l *lesson.Lesson, s lesson.Stop, act *string) {
 }
 
 // line is one step as a sentence.
-func (t *teller) line(s *trace.Step) string {
-	out := fmt.Sprintf("%5d %8.3f s  %-18s %s", s.I, float64(s.VTimeMS)/1000, s.Lane, sentence(t.sentences, s))
+func (t *teller) line(s *trace.Event) string {
+	out := fmt.Sprintf("%5d %8.3f s  %-18s %s", s.I, float64(s.VTimeMS)/1000, s.Thread, sentence(t.sentences, s))
 	for _, broken := range s.Invariants {
 		out += "  !! " + broken
 	}
@@ -90,7 +90,7 @@ func (t *teller) line(s *trace.Step) string {
 // world prints the document at the end of the trace, without what is only for pictures.
 func (t *teller) world(tr *trace.Trace) {
 	c := trace.NewCursor(tr)
-	c.Seek(len(tr.Steps) - 1)
+	c.Seek(len(tr.Events) - 1)
 	c.Doc().Walk(func(path env.Path, value any) bool {
 		switch {
 		case path[0] == "view":
@@ -112,7 +112,7 @@ func (t *teller) explain(tr *trace.Trace) error {
 			return fmt.Errorf("--why %s: what stands behind the @ holds at no step", t.o.why)
 		}
 	}
-	links := trace.Why(tr, t.o.whyPath, len(tr.Steps)-1)
+	links := trace.Why(tr, t.o.whyPath, len(tr.Events)-1)
 	if len(links) == 0 {
 		return fmt.Errorf("--why %s: no step wrote it", t.o.why)
 	}

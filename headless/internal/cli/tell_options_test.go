@@ -16,7 +16,7 @@ func TestTerminalShowsOptionsInDisplayOrder(t *testing.T) {
 	for _, lang := range lesson.Languages() {
 		var out strings.Builder
 		printer := teller{out: &out, o: runFlags{lang: lang}}
-		for _, step := range l.Stops() {
+		for _, step := range l.Steps() {
 			if step.Ask == nil || !step.Ask.Listed() {
 				continue
 			}

@@ -78,8 +78,8 @@ func (b *Broker) takeAway() {
 	}
 	if b.Tracing() {
 		b.on(&cursor{lane: b.name, prev: b.last}, func() {
-			b.Note(env.Note{Kind: env.BrokerState, Entity: "broker " + b.name, Msg: "world.process-ended",
-				Args: []env.Arg{env.A("broker", b.name)}, Changes: b.gone()})
+			b.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + b.name, Msg: "world.process-ended",
+				Args: []env.Field{env.Arg("broker", b.name)}, Changes: b.gone()})
 		})
 	}
 	b.end()

@@ -30,7 +30,7 @@ type Config struct {
 	Record func() (*Recorder, error)
 	// Hear hears the notes of all brokers, each broker's under its own lock, so several at a time;
 	// nil for nobody.
-	Hear func(broker kafka.BrokerID, lane string, n env.Note)
+	Hear func(broker kafka.BrokerID, lane string, n env.TraceEvent)
 }
 
 // Cluster is the brokers of one operating-system process. Stop must be called.
@@ -64,7 +64,7 @@ func Start(c Config) (*Cluster, error) {
 	for i, id := range c.Brokers {
 		var hear Hear
 		if c.Hear != nil {
-			hear = func(lane string, n env.Note) { c.Hear(id, lane, n) }
+			hear = func(lane string, n env.TraceEvent) { c.Hear(id, lane, n) }
 		}
 		cluster.Brokers = append(cluster.Brokers, StartBroker(BrokerConfig{
 			ID:       id,

@@ -176,7 +176,7 @@ func TestThreeBrokers(t *testing.T) {
 	require.Equal(t, 1, count(tr, "elect.won"), "one election")
 	at := trace.NewCursor(tr)
 	online := -1
-	for i, s := range tr.Steps {
+	for i, s := range tr.Events {
 		for _, cause := range s.Causes {
 			require.Less(t, cause, i)
 		}
@@ -205,7 +205,7 @@ func TestThreeBrokers(t *testing.T) {
 }
 
 func count(tr *trace.Trace, msg string) (n int) {
-	for _, s := range tr.Steps {
+	for _, s := range tr.Events {
 		if s.Msg == msg {
 			n++
 		}

@@ -31,7 +31,7 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 	config := Config{
 		Brokers: []kafka.BrokerID{1, 2},
 		Props:   map[string]string{"controlled.shutdown.enable": "false"},
-		Hear: func(_ kafka.BrokerID, _ string, note env.Note) {
+		Hear: func(_ kafka.BrokerID, _ string, note env.TraceEvent) {
 			if note.Msg == "deletion.done" {
 				deleted <- struct{}{}
 			}
@@ -90,12 +90,12 @@ func TestRecorderForgetsOldDeletions(t *testing.T) {
 	r, err := NewRecorder(io.Discard, "test")
 	require.NoError(t, err)
 	at := &cursor{lane: "1"}
-	r.record(at, env.Note{Changes: []env.Change{env.Set(true, "x", "kept"), env.Set(true, "x", "gone")}})
-	r.record(at, env.Note{Changes: []env.Change{env.Unset("x", "gone")}})
+	r.record(at, env.TraceEvent{Changes: []env.Change{env.Set(true, "x", "kept"), env.Set(true, "x", "gone")}})
+	r.record(at, env.TraceEvent{Changes: []env.Change{env.Unset("x", "gone")}})
 	hash := r.trace.Doc().Hash()
 	for _, remembered := range []bool{true, false} {
 		for range compactInterval {
-			r.record(at, env.Note{})
+			r.record(at, env.TraceEvent{})
 		}
 		_, found := r.trace.LastWriter("x", "gone")
 		require.Equal(t, remembered, found)
@@ -126,10 +126,10 @@ func TestRecorderPrunesDeletedZnodes(t *testing.T) {
 	at := &cursor{lane: "1"}
 	respond := func(kind zk.Kind, path string, zxid int64) {
 		for range compactInterval {
-			r.record(at, env.Note{})
+			r.record(at, env.TraceEvent{})
 		}
 		r.beginBatch()
-		r.learn(at, env.Note{}, zk.Op{Kind: kind, Path: path}, zk.Result{Path: path, Zxid: zxid}, "")
+		r.learn(at, env.TraceEvent{}, zk.Op{Kind: kind, Path: path}, zk.Result{Path: path, Zxid: zxid}, "")
 		r.endBatch()
 	}
 	respond(zk.Create, "/gone", 1)

@@ -56,9 +56,14 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 	x.at = n.p.at.fork(x.lane())
 	if n.p.Tracing() {
 		n.p.on(&x.at, func() {
-			n.p.Note(env.Note{Kind: env.ReqSend, Entity: r.Kind() + " " + id, Msg: "net.send", IDs: correlation(n.last),
-				Args:    append([]env.Arg{env.A("kind", r.Kind()), env.A("to", env.Int(c.To))}, epochs(r)...),
-				Changes: request.Leaves(r, "flight", x.lane(), id)})
+			n.p.Trace(env.TraceEvent{
+				Kind:    env.RequestSend,
+				Entity:  r.Kind() + " " + id,
+				Msg:     "net.send",
+				IDs:     correlation(n.last),
+				Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(c.To))}, epochs(r)...),
+				Changes: request.Leaves(r, "flight", x.lane(), id),
+			})
 		})
 		n.p.recorder.left(x.key, x.lane(), id, x.at.prev)
 	}
@@ -85,11 +90,11 @@ func (n *network) abort() {
 func correlation(n int32) env.IDs { return env.IDs{Correlation: env.Correlation(int64(n))} }
 
 // epochs are the two numbers that a control request is fenced by.
-func epochs(r request.Request) []env.Arg {
+func epochs(r request.Request) []env.Field {
 	if c, ok := r.(request.ControlRequest); ok {
 		h := c.Header()
-		return []env.Arg{env.A("controllerEpoch", env.Int(h.ControllerEpoch)),
-			env.A("brokerEpoch", env.Zxid(h.BrokerEpoch))}
+		return []env.Field{env.Arg("controllerEpoch", env.Int(h.ControllerEpoch)),
+			env.Arg("brokerEpoch", env.Zxid(h.BrokerEpoch))}
 	}
 	return nil
 }
@@ -124,8 +129,9 @@ func (x *outgoing) answered(answer request.Response, err error) {
 			} else {
 				outcome = answer.TopError().Error()
 			}
-			p.Note(env.Note{Kind: env.Resp, Entity: x.kind + " " + x.id, Msg: "net.response",
-				Args:    []env.Arg{env.A("kind", x.kind), env.A("from", env.Int(x.conn.To)), env.A("error", outcome)},
+			p.Trace(env.TraceEvent{Kind: env.Response, Entity: x.kind + " " + x.id, Msg: "net.response",
+				Args: []env.Field{env.Arg("kind", x.kind), env.Arg("from", env.Int(x.conn.To)),
+					env.Arg("error", outcome)},
 				Changes: []env.Change{env.Unset("lane", x.lane(), x.id)}})
 		}
 		if alive {
@@ -174,10 +180,15 @@ func (x *incoming) note() {
 	if x.own {
 		x.p.at.after([]int{x.place.step})
 	}
-	x.p.Note(env.Note{Kind: env.ReqDeliver, Lane: x.place.lane, Entity: r.Kind() + " " + x.place.id, Msg: "net.deliver",
+	x.p.Trace(env.TraceEvent{
+		Kind:    env.RequestDeliver,
+		Thread:  x.place.lane,
+		Entity:  r.Kind() + " " + x.place.id,
+		Msg:     "net.deliver",
 		IDs:     correlation(x.wire.Correlation),
-		Args:    append([]env.Arg{env.A("kind", r.Kind()), env.A("to", env.Int(x.to))}, epochs(r)...),
-		Changes: request.Leaves(r, "waiting", x.place.lane, x.place.id)})
+		Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(x.to))}, epochs(r)...),
+		Changes: request.Leaves(r, "waiting", x.place.lane, x.place.id),
+	})
 }
 
 // reply sends the answer. The lock is held.
@@ -186,14 +197,14 @@ func (x *incoming) reply(answer request.Response) {
 	case x.own:
 		x.p.recorder.answered(x.wire.From+"/"+strconv.Itoa(int(x.wire.Correlation)), x.p.at.prev)
 	case x.p.Tracing():
-		x.p.Note(env.Note{
-			Kind:   env.Resp,
-			Lane:   x.place.lane,
+		x.p.Trace(env.TraceEvent{
+			Kind:   env.Response,
+			Thread: x.place.lane,
 			Entity: x.wire.Request.Kind() + " " + x.place.id,
 			Msg:    "net.response",
 			IDs:    correlation(x.wire.Correlation),
-			Args: []env.Arg{env.A("kind", x.wire.Request.Kind()), env.A("from", env.Int(x.to)),
-				env.A("error", answer.TopError().Error())},
+			Args: []env.Field{env.Arg("kind", x.wire.Request.Kind()), env.Arg("from", env.Int(x.to)),
+				env.Arg("error", answer.TopError().Error())},
 			Changes: []env.Change{env.Unset("lane", x.place.lane, x.place.id)},
 		})
 	}

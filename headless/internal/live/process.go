@@ -14,7 +14,7 @@ import (
 
 // Hear hears every note of a process with the lane that it comes from, under the process's lock; it
 // must not block. nil is nobody. The note is redacted and has no Changes.
-type Hear func(lane string, n env.Note)
+type Hear func(lane string, n env.TraceEvent)
 
 // Process is one running process. It implements env.Env.
 type Process struct {
@@ -170,27 +170,27 @@ func (p *Process) After(t env.Timer, f func()) (cancel func()) {
 
 func (p *Process) noteTimer(kind env.Kind, msg, name string, x *timer, change env.Change) {
 	if p.recorder != nil && !x.quiet {
-		p.Note(env.Note{Kind: kind, Entity: name, Msg: msg, Changes: []env.Change{change},
-			Args: []env.Arg{env.A("process", p.name), env.A("name", name), env.A("at", x.due)}})
+		p.Trace(env.TraceEvent{Kind: kind, Entity: name, Msg: msg, Changes: []env.Change{change},
+			Args: []env.Field{env.Arg("process", p.name), env.Arg("name", name), env.Arg("at", x.due)}})
 	}
 }
 
 // Tracing is true when somebody hears notes.
 func (p *Process) Tracing() bool { return p.recorder != nil || p.hear != nil }
 
-// Note records a note and tells it to who listens.
-func (p *Process) Note(n env.Note) {
+// Trace records a note and tells it to who listens.
+func (p *Process) Trace(n env.TraceEvent) {
 	p.recorder.record(p.at, n)
 	p.noted(n)
 }
 
 // noted does what follows every note that was recorded.
-func (p *Process) noted(n env.Note) {
+func (p *Process) noted(n env.TraceEvent) {
 	p.last = p.at.prev
 	if p.hear == nil {
 		return
 	}
-	lane := n.Lane
+	lane := n.Thread
 	if lane == "" {
 		lane = p.at.lane
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"controllerscope/core/kafka/env"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 	"controllerscope/headless/internal/redact"
@@ -54,13 +54,13 @@ func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	if err != nil {
 		return nil, err
 	}
-	header := r.trace.Trace(trace.Trace{Core: run.Version, Setup: text, Msgs: run.Messages()})
+	header := r.trace.Trace(trace.Trace{Core: scenario.Version, Setup: text, Msgs: scenario.Messages()})
 	_, err = out.Write(header.HeaderLine())
 	return r, err
 }
 
 // write appends one step. After the first error nothing more is written. The lock is held.
-func (r *Recorder) write(s *trace.Step) {
+func (r *Recorder) write(s *trace.Event) {
 	if r.err == nil {
 		_, r.err = r.out.Write(append(s.AppendJSON(nil), '\n'))
 	}
@@ -80,7 +80,7 @@ func (r *Recorder) Err() error {
 func (r *Recorder) since(t time.Time) int64 { return t.Sub(r.started).Milliseconds() }
 
 // record makes a step of a note.
-func (r *Recorder) record(at *cursor, n env.Note) {
+func (r *Recorder) record(at *cursor, n env.TraceEvent) {
 	if r == nil {
 		return
 	}
@@ -90,7 +90,7 @@ func (r *Recorder) record(at *cursor, n env.Note) {
 }
 
 // step is record with the lock held.
-func (r *Recorder) step(at *cursor, n env.Note) {
+func (r *Recorder) step(at *cursor, n env.TraceEvent) {
 	step := r.trace.Record(r.since(time.Now()), at.lane, at.prev, redact.Note(n))
 	at.prev = append(at.prev[:0:0], step)
 	if doc := r.trace.Doc(); step-r.compactedAt >= max(compactInterval, doc.Leaves()) {

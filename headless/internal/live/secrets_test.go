@@ -44,9 +44,9 @@ func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 
 func TestLoggedErrorsAreRedacted(t *testing.T) {
 	var logged string
-	p := newProcess("1", nil, func(_ string, n env.Note) { logged = fmt.Sprint(n) })
+	p := newProcess("1", nil, func(_ string, n env.TraceEvent) { logged = fmt.Sprint(n) })
 	p.enter(cursor{lane: "1"}, func() {
-		p.Note(env.Note{Args: []env.Arg{env.A("error", "cannot parse stored_key=CANARY")}})
+		p.Trace(env.TraceEvent{Args: []env.Field{env.Arg("error", "cannot parse stored_key=CANARY")}})
 	})
 	assert.Contains(t, logged, "cannot parse")
 	assert.NotContains(t, logged, "CANARY")

@@ -163,9 +163,10 @@ func (s *session) WatchEvent(e zk.Event) {
 			return
 		}
 		if s.p.Tracing() {
-			n := env.Note{Kind: env.WatchFire, Lane: "zk", Entity: e.Path, Msg: "zk.watch.fire", IDs: s.ids(),
-				Args:  []env.Arg{env.A("client", s.p.name), env.A("event", e.Type.String()), env.A("path", e.Path)},
-				Reads: []env.Path{env.P("zk", e.Path)}}
+			n := env.TraceEvent{Kind: env.WatchFire, Thread: "zk", Entity: e.Path, Msg: "zk.watch.fire", IDs: s.ids(),
+				Args: []env.Field{env.Arg("client", s.p.name), env.Arg("event", e.Type.String()),
+					env.Arg("path", e.Path)},
+				Reads: []env.Path{env.NewPath("zk", e.Path)}}
 			for _, kind := range used(e.Type) {
 				key := watchKey{e.Path, kind}
 				s.fired[key] = true
@@ -175,7 +176,7 @@ func (s *session) WatchEvent(e zk.Event) {
 					n.Changes = append(n.Changes, env.Unset(s.watchPath(key)...))
 				}
 			}
-			s.p.Note(n)
+			s.p.Trace(n)
 		}
 		s.owner.WatchEvent(e)
 	})
@@ -202,7 +203,7 @@ func (s *session) StateChanged(state zk.State) {
 		switch {
 		case state == zk.Connected && !s.opened:
 			s.opened = true
-			s.note(env.SessionOpen, "zk.session.open", s.doc("connected"), env.A("timeout", env.Int(s.timeout)))
+			s.note(env.SessionOpen, "zk.session.open", s.doc("connected"), env.Arg("timeout", env.Int(s.timeout)))
 		case state == zk.Connected:
 			s.note(env.SessionHeal, "zk.session.heal", s.doc("connected"))
 		case state == zk.Disconnected && s.opened:
@@ -219,16 +220,16 @@ func (s *session) Interested(path string, kind zk.WatchKind) bool {
 	return s.owner.Interested(path, kind)
 }
 
-func (s *session) note(kind env.Kind, msg string, changes []env.Change, args ...env.Arg) {
+func (s *session) note(kind env.Kind, msg string, changes []env.Change, args ...env.Field) {
 	if s.p.Tracing() {
-		s.p.Note(env.Note{
+		s.p.Trace(env.TraceEvent{
 			Kind:    kind,
-			Lane:    "zk",
+			Thread:  "zk",
 			Entity:  "session " + s.p.name,
 			Msg:     msg,
 			Changes: changes,
 			IDs:     s.ids(),
-			Args:    append([]env.Arg{env.A("client", s.p.name)}, args...),
+			Args:    append([]env.Field{env.Arg("client", s.p.name)}, args...),
 		})
 	}
 }
@@ -243,7 +244,7 @@ func (s *session) doc(state string) []env.Change {
 }
 
 func (s *session) watchPath(k watchKey) env.Path {
-	return env.P("watch", k.path, k.kind.String(), env.Session(int64(s.real.ID())))
+	return env.NewPath("watch", k.path, k.kind.String(), env.Session(int64(s.real.ID())))
 }
 
 // disarm forgets all watches.

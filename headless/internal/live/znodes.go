@@ -25,22 +25,22 @@ func (s *session) noteOp(op zk.Op, r zk.Result) {
 	if r.Err != zk.OK && !(r.Err == zk.NoNode && kind == env.ZkRead) {
 		kind = env.ZkError
 	}
-	n := env.Note{Kind: kind, Lane: "zk", Entity: path, Msg: "zk." + op.Kind.String(), IDs: s.ids(),
-		Args: []env.Arg{env.A("client", s.p.name), env.A("path", path), env.A("code", r.Err.Error())}}
+	n := env.TraceEvent{Kind: kind, Thread: "zk", Entity: path, Msg: "zk." + op.Kind.String(), IDs: s.ids(),
+		Args: []env.Field{env.Arg("client", s.p.name), env.Arg("path", path), env.Arg("code", r.Err.Error())}}
 	switch op.Kind {
 	case zk.Multi:
-		n.Args = append(n.Args, env.A("ops", op.Outcomes(r)))
+		n.Args = append(n.Args, env.Arg("ops", op.Outcomes(r)))
 		for _, o := range op.Ops {
-			n.Reads = append(n.Reads, env.P("zk", o.Path))
+			n.Reads = append(n.Reads, env.NewPath("zk", o.Path))
 		}
 	case zk.Children:
-		n.Args = append(n.Args, env.A("children", env.Strings(r.Children)))
-		n.Reads = []env.Path{env.P("zk", path)}
+		n.Args = append(n.Args, env.Arg("children", env.Strings(r.Children)))
+		n.Reads = []env.Path{env.NewPath("zk", path)}
 	default:
-		n.Reads = []env.Path{env.P("zk", path)}
+		n.Reads = []env.Path{env.NewPath("zk", path)}
 	}
 	if r.Path != "" {
-		n.Args = append(n.Args, env.A("created", r.Path))
+		n.Args = append(n.Args, env.Arg("created", r.Path))
 	}
 	if op.Kind.IsWrite() && r.Zxid != 0 {
 		n.IDs.Zxid = env.Zxid(r.Zxid)
@@ -63,14 +63,14 @@ func (s *session) noteArmed(op zk.Op, r zk.Result) {
 		return
 	}
 	s.armed[key] = true
-	s.p.Note(env.Note{Kind: env.WatchArm, Lane: "zk", Entity: op.Path, Msg: "zk.watch.arm", IDs: s.ids(),
-		Args:    []env.Arg{env.A("client", s.p.name), env.A("path", op.Path), env.A("kind", key.kind.String())},
+	s.p.Trace(env.TraceEvent{Kind: env.WatchSet, Thread: "zk", Entity: op.Path, Msg: "zk.watch.arm", IDs: s.ids(),
+		Args:    []env.Field{env.Arg("client", s.p.name), env.Arg("path", op.Path), env.Arg("kind", key.kind.String())},
 		Changes: []env.Change{env.Set(true, s.watchPath(key)...)}})
 }
 
 // learn records a note with what its answer tells of nodes, where the document does not know
 // better.
-func (r *Recorder) learn(at *cursor, n env.Note, op zk.Op, res zk.Result, session string) {
+func (r *Recorder) learn(at *cursor, n env.TraceEvent, op zk.Op, res zk.Result, session string) {
 	if r == nil {
 		return
 	}
@@ -172,7 +172,7 @@ func created(op zk.Op, res zk.Result, session string) []env.Change {
 
 // leaves spells out a Stat, times where it has them.
 func leaves(path string, s zk.Stat) []env.Change {
-	leaf := func(name string, v any) env.Change { return env.Change{Path: env.P("zk", path, name), After: v} }
+	leaf := func(name string, v any) env.Change { return env.Change{Path: env.NewPath("zk", path, name), After: v} }
 	out := []env.Change{leaf("version", env.Int(s.Version)), leaf("cversion", env.Int(s.Cversion)),
 		leaf("aversion", env.Int(s.Aversion)),
 		leaf("czxid", env.Zxid(s.Czxid)), leaf("mzxid", env.Zxid(s.Mzxid)), leaf("pzxid", env.Zxid(s.Pzxid))}

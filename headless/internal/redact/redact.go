@@ -70,7 +70,7 @@ func configValue(key, value string) string {
 
 // Note redacts a trace event. It must run before the event is recorded, so that the hashes in the
 // trace cover the redacted values. Package trace documents the paths.
-func Note(note env.Note) env.Note {
+func Note(note env.TraceEvent) env.TraceEvent {
 	note.Args = record(note.Args)
 	note.Changes = slices.Clone(note.Changes)
 	for i, change := range note.Changes {
@@ -90,7 +90,7 @@ func changedValue(change env.Change) any {
 			config := make(env.Record, len(after))
 			for i, entry := range after {
 				text, _ := entry.Value.(string)
-				config[i] = env.A(entry.Name, configValue(entry.Name, text))
+				config[i] = env.Arg(entry.Name, configValue(entry.Name, text))
 			}
 			return config
 		}

@@ -59,12 +59,13 @@ func TestZnode(t *testing.T) {
 }
 
 func TestNoteDoesNotModifyItsArgument(t *testing.T) {
-	note := func(secret string) env.Note {
-		return env.Note{
-			Args: []env.Arg{env.A("errors", []any{"/brokers/topics/password: no data", "bad password=" + secret})},
+	note := func(secret string) env.TraceEvent {
+		return env.TraceEvent{
+			Args: []env.Field{env.Arg("errors", []any{"/brokers/topics/password: no data", "bad password=" + secret})},
 			Changes: []env.Change{
 				env.Set(secret, "zk", "/config/users/a", "data"),
-				env.Set(env.R(env.A("k", secret), env.A("producer_byte_rate", "9")), "config", "1", "users", "a"),
+				env.Set(env.NewRecord(env.Arg("k", secret), env.Arg("producer_byte_rate", "9")),
+					"config", "1", "users", "a"),
 				env.Unset("config", "2"),
 			},
 		}

@@ -22,21 +22,21 @@ const (
 )
 
 // fit judges one choice.
-func (g *guide) fit(c *sim.Choice) fit {
+func (g *guide) fit(c *sim.Action) fit {
 	if f := g.judge(c); f != fits || !g.hints.held[c.ID()] {
 		return f
 	}
 	return held
 }
 
-func (g *guide) judge(c *sim.Choice) fit {
+func (g *guide) judge(c *sim.Action) fit {
 	switch {
 	case c.Kind == sim.SessionExpiry:
 		return g.ends(c)
 	case c.Reconnects() != "" && c.Reconnects() != "admin" && g.comesBack(c.Reconnects()) == "":
 		return notByItself // its client waits for up to a second before it tries, and the step was over
 	}
-	if c.Kind == sim.ControlAnswer && g.withheld(c) {
+	if c.Kind == sim.ControlResponse && g.withheld(c) {
 		return notByItself
 	}
 	if c.Kind == sim.ThreadWake && strings.HasPrefix(c.ID(), c.Process()+".shutdown#") && g.leaves(c.Process()) {
@@ -75,7 +75,7 @@ func withoutData(op zk.Op) zk.Op {
 // ends judges whether a session expires now. It is ZooKeeper that ends the session of a process
 // that ended or stands still for too long; while others go on trying to reach it there is no quiet
 // that would tell when.
-func (g *guide) ends(c *sim.Choice) fit {
+func (g *guide) ends(c *sim.Action) fit {
 	client := strings.TrimPrefix(c.What, "session of ")
 	since, silent := g.silent[c.ID()]
 	if !silent && !g.world.Running(brokerID(client)) {
@@ -125,7 +125,7 @@ func (g *guide) closes(client string) fit {
 
 // withheld reports whether an answer did not come before the end of the recorded step, while the
 // recipient lives.
-func (g *guide) withheld(c *sim.Choice) bool {
+func (g *guide) withheld(c *sim.Action) bool {
 	lane, _, _ := strings.Cut(strings.TrimPrefix(c.ID(), "answer."), "#")
 	_, id, _ := strings.Cut(c.What, " ")
 	s := g.listener.sent[lane+"/"+id]

@@ -30,7 +30,7 @@ const sessionMS = 30_000
 const restless = 20_000
 
 type guide struct {
-	world    *sim.World
+	world    *sim.Simulation
 	tap      *tap
 	listener *listener
 	doc      *trace.Document         // what the processes believe
@@ -120,10 +120,10 @@ func (g *guide) before(line int) {
 
 // next makes one thing happen; it reports whether there was one.
 func (g *guide) next() bool {
-	choices := g.world.Choices()
+	choices := g.world.PendingActions()
 	g.work += 1 + len(choices)
-	best := g.best(choices, func(c *sim.Choice) bool { return c.Kind != sim.TimerFire })
-	timer := g.best(choices, func(c *sim.Choice) bool { return c.Kind == sim.TimerFire && c.Due <= g.moved+g.window })
+	best := g.best(choices, func(c *sim.Action) bool { return c.Kind != sim.TimerFire })
+	timer := g.best(choices, func(c *sim.Action) bool { return c.Kind == sim.TimerFire && c.Due <= g.moved+g.window })
 	late := g.late(choices)
 	due, pressing := g.dueISR(false), g.dueISR(true)
 	switch {
@@ -153,11 +153,11 @@ func (g *guide) next() bool {
 
 // late is a timer that fires after a quiet that is longer than the one that ends a step, because
 // something was recorded that has not happened yet.
-func (g *guide) late(choices []*sim.Choice) *sim.Choice {
+func (g *guide) late(choices []*sim.Action) *sim.Action {
 	if g.deadline == 0 || !g.expects() {
 		return nil
 	}
-	return g.best(choices, func(c *sim.Choice) bool { return c.Kind == sim.TimerFire && c.Due <= g.deadline })
+	return g.best(choices, func(c *sim.Action) bool { return c.Kind == sim.TimerFire && c.Due <= g.deadline })
 }
 
 // expires reports whether the end of a broker's session was recorded and has not come yet.
@@ -206,8 +206,8 @@ func (g *guide) expects() bool {
 }
 
 // best is the choice that fits best, the earliest of those, nil when there is none.
-func (g *guide) best(choices []*sim.Choice, eligible func(*sim.Choice) bool) *sim.Choice {
-	var found *sim.Choice
+func (g *guide) best(choices []*sim.Action, eligible func(*sim.Action) bool) *sim.Action {
+	var found *sim.Action
 	how := notByItself + 1
 	for _, c := range choices {
 		if !eligible(c) {
@@ -223,7 +223,7 @@ func (g *guide) best(choices []*sim.Choice, eligible func(*sim.Choice) bool) *si
 	return found
 }
 
-func (g *guide) take(c *sim.Choice) {
+func (g *guide) take(c *sim.Action) {
 	_, _, _, isZk := c.Zk()
 	before := len(g.tap.log)
 	g.trail.add(c.ID(), g.fit(c) > held)
@@ -239,8 +239,8 @@ func (g *guide) take(c *sim.Choice) {
 
 // isBrokerResponse reports whether c delivers a response from one broker to another. Failed
 // connections to a broker that never started do not count: a controller retries those forever.
-func (g *guide) isBrokerResponse(c *sim.Choice) bool {
-	if c.Kind != sim.ControlAnswer || strings.HasPrefix(c.Process(), "admin") {
+func (g *guide) isBrokerResponse(c *sim.Action) bool {
+	if c.Kind != sim.ControlResponse || strings.HasPrefix(c.Process(), "admin") {
 		return false
 	}
 	channel, _, _ := strings.Cut(c.ID(), "#")

@@ -242,7 +242,7 @@ func (g *guide) leads(in isrInput) bool {
 // isOld reports whether the controller in office knows later leader epochs than those of the
 // proposal.
 func (g *guide) isOld(in isrInput) bool {
-	office := g.world.ControllerInOffice().String()
+	office := g.world.ActiveController().String()
 	return !slices.ContainsFunc(in.items, func(p request.AlterIsrPartition) bool {
 		info, _ := g.doc.Get("ctx", office, "partitionLeadershipInfo", p.TopicPartition.String()).(env.Record)
 		epoch, known := info.Get("leaderEpoch").(int64)

@@ -7,7 +7,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
-	run "controllerscope/core/scenario"
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk"
@@ -101,7 +101,7 @@ func (p *player) config(l *script.Line) error {
 // ask sends what a line asks for to the controller, or to the broker that it is for, and waits for
 // the answer.
 func (p *player) ask(l *script.Line) error {
-	a, _, err := run.Asked(p.world, l)
+	a, _, err := scenario.Asked(p.world, l)
 	if err != nil {
 		return err
 	}
@@ -117,12 +117,12 @@ func (p *player) ask(l *script.Line) error {
 }
 
 // send sends a request to one broker and returns the first error in the response.
-func (p *player) send(to kafka.BrokerID, a run.Asking) error {
-	out := p.world.AskBroker(to, a.Request, a.Entity)
+func (p *player) send(to kafka.BrokerID, a scenario.Asking) error {
+	out := p.world.SendToBroker(to, a.Request, a.Entity)
 	if err := p.await(out); err != nil {
 		return err
 	}
-	if r, ok := out.Answer.(request.AlterIsrResponse); ok {
+	if r, ok := out.Response.(request.AlterIsrResponse); ok {
 		for _, x := range r.Partitions {
 			if x.Error != kafka.NONE {
 				return refusal{x.Error.Error()}
@@ -168,14 +168,14 @@ func (p *player) addPartitions(l *script.Line) error {
 
 // deleteTopics does not wait until the topics are gone: the recorder asks with a timeout of 1 ms.
 func (p *player) deleteTopics(l *script.Line) error {
-	a, _, err := run.Asked(p.world, l)
+	a, _, err := scenario.Asked(p.world, l)
 	if err != nil {
 		return err
 	}
 	r, _ := a.Request.(request.DeleteTopics)
 	r.TimeoutMS = 1
 	err = p.sendToController(func(id kafka.BrokerID) error {
-		out := p.world.AskBroker(id, r, a.Entity)
+		out := p.world.SendToBroker(id, r, a.Entity)
 		p.guide.run(func() bool { return out.Done || p.answerDue() != nil })
 		for c := p.answerDue(); c != nil && !out.Done; c = p.answerDue() {
 			p.guide.take(c)
@@ -191,12 +191,12 @@ func (p *player) deleteTopics(l *script.Line) error {
 // answerDue is what a request that only waits for its timeout needs next, until its answer has
 // come: 1 ms is less than what it waits for takes, and what happens after the answer belongs to the
 // next line.
-func (p *player) answerDue() *sim.Choice {
-	for _, c := range p.world.Choices() {
+func (p *player) answerDue() *sim.Action {
+	for _, c := range p.world.PendingActions() {
 		switch {
 		case c.Kind == sim.TimerFire && c.What == "request-timeout",
 			c.Kind == sim.ThreadWake && c.What == "metadata",
-			c.Kind == sim.ControlAnswer && strings.HasPrefix(c.Process(), "admin"):
+			c.Kind == sim.ControlResponse && strings.HasPrefix(c.Process(), "admin"):
 			return c
 		}
 	}

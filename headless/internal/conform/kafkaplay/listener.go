@@ -12,7 +12,7 @@ import (
 // listener turns what happens in our world into the words of a recording, one step at a time.
 type listener struct {
 	tap   *tap
-	world *sim.World
+	world *sim.Simulation
 	names *names
 	read  int                   // entries of the tap's log so far
 	each  func(laneKey, *entry) // hears every entry
@@ -37,7 +37,7 @@ type sentRequest struct {
 	operator bool   // a line sent it, in the name of a broker
 }
 
-func newListener(t *tap, w *sim.World) *listener {
+func newListener(t *tap, w *sim.Simulation) *listener {
 	l := &listener{
 		tap:     t,
 		world:   w,
@@ -155,14 +155,14 @@ func (l *listener) learned(client string) {
 func (l *listener) message(m sim.Message) {
 	l.catchUp()
 	id := m.From + ">" + m.To.String() + "/" + m.ID
-	if m.Answer == nil && !m.Lost {
+	if m.Response == nil && !m.Lost {
 		l.leaves(id, m)
 		return
 	}
 	s := l.sent[id]
 	delete(l.sent, id)
 	if s != nil && !m.Lost {
-		s.answer = l.names.showAnswer(m.Request, m.Answer)
+		s.answer = l.names.showAnswer(m.Request, m.Response)
 		l.back(s)
 	}
 }

@@ -124,7 +124,7 @@ type player struct {
 	rec      *Recording
 	opts     Options
 	tap      *tap
-	world    *sim.World
+	world    *sim.Simulation
 	recorder *trace.Recorder
 	listener *listener
 	guide    *guide
@@ -218,15 +218,16 @@ func newPlayer(rec *Recording, opts Options) (*player, error) {
 }
 
 // step takes from the trace what the store and the network do not see.
-func (p *player) step(s *trace.Step) {
+func (p *player) step(s *trace.Event) {
 	p.guide.work++
 	text := func(name string) string { v, _ := s.Arg(name).(string); return v }
 	switch {
-	case s.Kind == env.SmMove:
-		p.listener.moved(s.Lane, s.Entity, text("from"), text("to"), false)
-	case s.Kind == env.SmRefuse && (s.Msg == "psm.invalid" || s.Msg == "psm.failed" || s.Msg == "psm.noLiveReplica" ||
+	case s.Kind == env.StateChange:
+		p.listener.moved(s.Thread, s.Entity, text("from"), text("to"), false)
+	case s.Kind == env.StateChangeFailed && (s.Msg == "psm.invalid" || s.Msg == "psm.failed" ||
+		s.Msg == "psm.noLiveReplica" ||
 		s.Msg == "rsm.invalid" || s.Msg == "rsm.failed"):
-		p.listener.moved(s.Lane, s.Entity, text("from"), text("to"), true)
+		p.listener.moved(s.Thread, s.Entity, text("from"), text("to"), true)
 	case s.Msg == "zk.session.learn":
 		p.listener.learned(text("client"))
 	}

@@ -11,19 +11,19 @@ import (
 
 // kill ends a process and its session.
 func (p *player) kill(l *script.Line) error {
-	return p.end(brokerOf(l), (*sim.World).KillBroker, p.expireAtOnce)
+	return p.end(brokerOf(l), (*sim.Simulation).KillBroker, p.expireAtOnce)
 }
 
 // crash ends a process and leaves its session alone.
 func (p *player) crash(l *script.Line) error {
 	p.crashed[brokerOf(l)] = true
-	return p.end(brokerOf(l), (*sim.World).CrashBroker, func(kafka.BrokerID) error { return nil })
+	return p.end(brokerOf(l), (*sim.Simulation).CrashBroker, func(kafka.BrokerID) error { return nil })
 }
 
 // end ends the process of a broker, or does what is left to do when it has ended by itself. The
 // recorder takes a process for running until one of its lines ends it.
 func (p *player) end(
-	id kafka.BrokerID, running func(*sim.World, kafka.BrokerID) error, ended func(kafka.BrokerID) error,
+	id kafka.BrokerID, running func(*sim.Simulation, kafka.BrokerID) error, ended func(kafka.BrokerID) error,
 ) error {
 	if !p.launched[id] {
 		return refusal{"broker " + id.String() + " does not run"}
@@ -68,7 +68,7 @@ func (p *player) boot(id kafka.BrokerID) error {
 // does not fit yet.
 func (p *player) stop(l *script.Line) error {
 	id := brokerOf(l)
-	err := p.end(id, (*sim.World).StopBroker, func(kafka.BrokerID) error { return nil })
+	err := p.end(id, (*sim.Simulation).StopBroker, func(kafka.BrokerID) error { return nil })
 	if err != nil {
 		return err
 	}

@@ -20,11 +20,11 @@ type Sides struct{ Want, Got *trace.Trace }
 type side struct{ recorder *trace.Recorder }
 
 func (s side) add(lane string, kind env.Kind, entity, text string) {
-	s.recorder.Record(0, lane, nil, env.Note{
+	s.recorder.Record(0, lane, nil, env.TraceEvent{
 		Kind:   kind,
 		Entity: entity,
 		Msg:    "conform",
-		Args:   []env.Arg{env.A("text", text)},
+		Args:   []env.Field{env.Arg("text", text)},
 	})
 }
 
@@ -39,7 +39,7 @@ func (c *comparison) sides(now map[string]znode) *Sides {
 		byEntity := moves(s.moves)
 		for _, k := range kafka.SortedKeys(byEntity) {
 			for _, m := range byEntity[k] {
-				s.add(k, env.SmMove, k, m)
+				s.add(k, env.StateChange, k, m)
 			}
 		}
 	}
@@ -57,12 +57,12 @@ func (c *comparison) sides(now map[string]znode) *Sides {
 // state is who is controller, the gauges, and the change of the tree.
 func (c *comparison) state(want, got side, now map[string]znode) {
 	id, epoch := c.controller()
-	want.add("state", env.CtxSet, "controller", fmt.Sprintf("%d in epoch %d", c.step.Controller,
+	want.add("state", env.ContextUpdate, "controller", fmt.Sprintf("%d in epoch %d", c.step.Controller,
 		c.step.ControllerEpoch))
-	got.add("state", env.CtxSet, "controller", fmt.Sprintf("%d in epoch %d", id, epoch))
+	got.add("state", env.ContextUpdate, "controller", fmt.Sprintf("%d in epoch %d", id, epoch))
 	for _, name := range kafka.SortedKeys(c.step.Metrics) {
-		want.add("state", env.CtxSet, name, canon(c.step.Metrics[name]))
-		got.add("state", env.CtxSet, name, canon(c.gauge(name)))
+		want.add("state", env.ContextUpdate, name, canon(c.step.Metrics[name]))
+		got.add("state", env.ContextUpdate, name, canon(c.gauge(name)))
 	}
 	set, deleted := c.change(now)
 	for _, path := range kafka.SortedKeys(c.step.Znodes.Set) {
@@ -81,7 +81,7 @@ func (c *comparison) state(want, got side, now map[string]znode) {
 
 func (s side) requests(lane string, list []*sentRequest) {
 	for _, r := range list {
-		s.add("requests "+lane, env.ReqSend, fmt.Sprint(r.shown["kind"]), r.text()+" answer "+canon(r.answer))
+		s.add("requests "+lane, env.RequestSend, fmt.Sprint(r.shown["kind"]), r.text()+" answer "+canon(r.answer))
 	}
 }
 

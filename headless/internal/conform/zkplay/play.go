@@ -1,5 +1,6 @@
 // Package zkplay replays zkcases/1 files through the real client library, go-zookeeper v1.0.4,
-// against any ZooKeeper server: a real one, an ensemble, or the emulator of headless/internal/zkserver.
+// against any ZooKeeper server: a real one, an ensemble, or the emulator of
+// headless/internal/zkserver.
 package zkplay
 
 import (
