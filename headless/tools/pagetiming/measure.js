@@ -1,0 +1,51 @@
+// In-page measurements for the pagetiming command. This script runs before the site's own scripts
+// and uses only what a visitor sees, so it works on production builds.
+delete Navigator.prototype.serviceWorker; // its prefetching would compete with the page
+
+globalThis.measure = (() => {
+  const nextFrame = () => new Promise(requestAnimationFrame);
+  const nextPaint = () => nextFrame().then(() => new Promise((resolve) => setTimeout(resolve)));
+  const headline = () => document.querySelector('#headline')?.textContent;
+  const press = (key) => document.dispatchEvent(new KeyboardEvent('keydown', { key }));
+
+  async function waitFor(condition) {
+    const deadline = performance.now() + 60_000;
+    while (!condition()) {
+      if (performance.now() > deadline) throw new Error(`timed out waiting for ${condition}`);
+      await nextFrame();
+    }
+  }
+
+  /** Milliseconds from the start of the navigation until the first step is painted. */
+  const firstStep = waitFor(headline)
+    .then(nextPaint)
+    .then(() => performance.now());
+
+  /** Plays a lesson for ten seconds and returns the frames per second. */
+  async function frameRate() {
+    await firstStep;
+    const before = headline();
+    press(' ');
+    await waitFor(() => headline() !== before);
+    const start = await nextFrame();
+    let frames = 0;
+    while ((await nextFrame()) - start <= 10_000) frames++;
+    return frames / 10;
+  }
+
+  /** Enters a sandbox command and returns the milliseconds until its result is painted. */
+  async function command(line) {
+    await firstStep;
+    const input = document.querySelector('form[class*=command] input');
+    input.value = line;
+    input.dispatchEvent(new Event('input'));
+    await new Promise((resolve) => setTimeout(resolve, 2000)); // the time a person takes to type
+    const start = performance.now();
+    input.form.requestSubmit();
+    await waitFor(() => input.value === '');
+    await nextPaint();
+    return performance.now() - start;
+  }
+
+  return { firstStep, frameRate, command };
+})();
