@@ -36,7 +36,7 @@ func doctorCommand(args []string, out, errw io.Writer) int {
 		{"go", "everything", version("go", "version")},
 		{"java", "tests on real ZooKeeper servers", version("java", "-version")},
 		{"zookeeper", "tests on real ZooKeeper servers", func() (string, error) {
-			return zkensemble.Jar, zkensemble.Check()
+			return zkensemble.Classpath()
 		}},
 		{"node", "building and testing the site", version("node", "--version")},
 		{"chromium", "tests of the site in a browser", version("chromium", "--version")},

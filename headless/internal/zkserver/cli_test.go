@@ -68,7 +68,10 @@ var unstable = regexp.MustCompile(
 func shell(t *testing.T, address string) (lines, events []string) {
 	ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "java", "-cp", zkensemble.Jar, "org.apache.zookeeper.ZooKeeperMain",
+	classpath, err := zkensemble.Classpath()
+	require.NoError(t, err)
+	cmd := exec.CommandContext(ctx, "java", "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+		"-cp", classpath, "org.apache.zookeeper.ZooKeeperMain",
 		"-waitforconnection", "-server", address)
 	cmd.Stdin = strings.NewReader(cliScript)
 	out, _ := cmd.CombinedOutput() // its exit code is that of the last command

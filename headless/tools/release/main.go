@@ -1,6 +1,6 @@
-// Command release makes what is given to others, into out/release: one program per system with the
-// site inside, the site as a zip, and SHA256SUMS. It takes the built site from site/dist (make
-// site).
+// Command release builds the release files in out/release: a binary for each platform with the site
+// embedded, the site as a zip file, the third-party license notices and SHA256SUMS. Run it through
+// "make release", which builds the site first.
 package main
 
 import (
@@ -20,26 +20,29 @@ import (
 	"time"
 )
 
-// systems are those that programs are made for: GOOS/GOARCH.
-var systems = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64", "windows/amd64", "windows/arm64"}
+// platforms lists the release targets as GOOS/GOARCH.
+var platforms = []string{"linux/amd64", "linux/arm64", "darwin/amd64", "darwin/arm64", "windows/amd64", "windows/arm64"}
 
 func main() {
-	site := flag.String("site", "site/dist", "the built site, a `folder`")
+	site := flag.String("site", "site/dist", "the `folder` of the built site")
 	out := flag.String("out", "out/release", "`folder` to write")
-	only := flag.String("only", "", "only these `systems`, such as linux/amd64, separated by commas")
+	only := flag.String("only", "", "only these `platforms`, such as linux/amd64, separated by commas")
+	version := flag.String("version", "", "the `version` that the binaries report")
 	flag.Parse()
 	if *only != "" {
-		systems = strings.Split(*only, ",")
+		platforms = strings.Split(*only, ",")
 	}
-	if err := release(os.DirFS(*site), *out); err != nil {
-		fmt.Fprintln(os.Stderr, "headless/tools/release:", err)
+	if err := release(os.DirFS(*site), *out, *version); err != nil {
+		fmt.Fprintln(os.Stderr, "release:", err)
 		os.Exit(1)
 	}
 }
 
-func release(site fs.FS, out string) error {
-	if _, err := fs.Stat(site, "index.html"); err != nil {
-		return fmt.Errorf("there is no built site; run: make site")
+func release(site fs.FS, out, version string) error {
+	const noticesFile = "THIRD-PARTY-NOTICES.txt"
+	notices, err := fs.ReadFile(site, noticesFile)
+	if err != nil {
+		return fmt.Errorf(`read the built site: %w (run "make site")`, err)
 	}
 	if err := os.RemoveAll(out); err != nil {
 		return err
@@ -47,29 +50,31 @@ func release(site fs.FS, out string) error {
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
-	var packed bytes.Buffer
-	if err := pack(&packed, site); err != nil {
+	if err := os.WriteFile(filepath.Join(out, noticesFile), notices, 0o644); err != nil {
 		return err
 	}
-	inside := filepath.Join("site", "embedded", "site.zip")
-	if err := os.WriteFile(inside, packed.Bytes(), 0o644); err != nil {
+	var archive bytes.Buffer
+	if err := writeZip(&archive, site); err != nil {
 		return err
 	}
-	defer os.Remove(inside)
-	if err := os.WriteFile(filepath.Join(out, "controllerscope-site.zip"), packed.Bytes(), 0o644); err != nil {
+	embedded := filepath.Join("site", "embedded", "site.zip")
+	if err := os.WriteFile(embedded, archive.Bytes(), 0o644); err != nil {
 		return err
 	}
-	for _, s := range systems {
-		if err := compile(s, out); err != nil {
+	defer os.Remove(embedded)
+	if err := os.WriteFile(filepath.Join(out, "controllerscope-site.zip"), archive.Bytes(), 0o644); err != nil {
+		return err
+	}
+	for _, s := range platforms {
+		if err := compile(s, out, version); err != nil {
 			return err
 		}
 	}
-	return sums(out)
+	return writeChecksums(out)
 }
 
-// pack writes the site as a zip that depends on its files only: sorted, without times. What is
-// packed already is stored.
-func pack(w io.Writer, site fs.FS) error {
+// writeZip writes the site as a reproducible zip file, with sorted entries and fixed timestamps.
+func writeZip(w io.Writer, site fs.FS) error {
 	var names []string
 	err := fs.WalkDir(site, ".", func(name string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
@@ -106,27 +111,29 @@ func pack(w io.Writer, site fs.FS) error {
 	return z.Close()
 }
 
-// compile makes the program for one system.
-func compile(system, out string) error {
-	goos, goarch, ok := strings.Cut(system, "/")
+// compile builds the binary for one platform.
+func compile(platform, out, version string) error {
+	goos, goarch, ok := strings.Cut(platform, "/")
 	if !ok {
-		return fmt.Errorf("%q is no system; write it like linux/amd64", system)
+		return fmt.Errorf("invalid platform %q (want GOOS/GOARCH, such as linux/amd64)", platform)
 	}
 	name := "controllerscope-" + goos + "-" + goarch
 	if goos == "windows" {
 		name += ".exe"
 	}
-	cmd := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-tags=withsite", "-o",
+	fmt.Println("Building", name)
+	ldflags := "-ldflags=-s -w -X controllerscope/headless/internal/cli.version=" + version
+	cmd := exec.Command("go", "build", "-trimpath", ldflags, "-tags=withsite", "-o",
 		filepath.Join(out, name), "./headless")
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0")
 	if text, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w\n%s", system, err, text)
+		return fmt.Errorf("%s: %w\n%s", platform, err, text)
 	}
 	return nil
 }
 
-// sums writes the checksum of every file, as sha256sum -c reads them.
-func sums(out string) error {
+// writeChecksums writes SHA256SUMS in the format that "sha256sum -c" reads.
+func writeChecksums(out string) error {
 	files, err := os.ReadDir(out)
 	if err != nil {
 		return err

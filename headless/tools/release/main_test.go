@@ -10,15 +10,17 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestThePackedSiteIsTheSiteAndTheSameEveryTime(t *testing.T) {
+// TestSiteZipIsReproducible checks the contents of the release's zip file and that two builds of it
+// are identical.
+func TestSiteZipIsReproducible(t *testing.T) {
 	site := fstest.MapFS{
 		"index.html": {Data: []byte("home")},
 		"a/x.js":     {Data: bytes.Repeat([]byte("x"), 1000)},
 		"a/x.js.br":  {Data: []byte("b")},
 	}
 	var once, twice bytes.Buffer
-	require.NoError(t, pack(&once, site))
-	require.NoError(t, pack(&twice, site))
+	require.NoError(t, writeZip(&once, site))
+	require.NoError(t, writeZip(&twice, site))
 	require.Equal(t, once.Bytes(), twice.Bytes())
 	z, err := zip.NewReader(bytes.NewReader(once.Bytes()), int64(once.Len()))
 	require.NoError(t, err)
@@ -30,6 +32,6 @@ func TestThePackedSiteIsTheSiteAndTheSameEveryTime(t *testing.T) {
 		[]uint16{z.File[0].Method, z.File[1].Method, z.File[2].Method})
 }
 
-func TestWithoutABuiltSiteThereIsNoRelease(t *testing.T) {
-	require.ErrorContains(t, release(fstest.MapFS{}, t.TempDir()), "make site")
+func TestReleaseNeedsBuiltSite(t *testing.T) {
+	require.ErrorContains(t, release(fstest.MapFS{}, t.TempDir(), "v1.0.0"), "make site")
 }

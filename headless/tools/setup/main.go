@@ -1,114 +1,116 @@
-// Command setup provides what tests need besides Go: a real ZooKeeper, browsers, and the site's
-// Node modules. It installs Debian's packages when they are missing and we are root, and says what
-// to run otherwise.
+// Command setup checks that the programs the tests need are installed, and downloads ZooKeeper.
+//
+// It reports everything that is missing at once, with the command that installs it. When it runs
+// as root on a system with apt-get, such as a fresh CI container, it runs that command itself.
 package main
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 
+	"controllerscope/headless/tools/chrome"
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// need is something that tests need.
-type need struct {
-	name     string
-	check    func() error
-	packages []string // Debian's
+// A requirement is a program that the tests run.
+type requirement struct {
+	name      string
+	installed func() bool
+	apt       string // Debian packages, separated by spaces
+	brew      string // Homebrew package, if there is one
 }
 
-func needs() []need {
-	return []need{
-		{"ZooKeeper", zkensemble.Check, []string{"zookeeper", "default-jre-headless"}},
-		{"Chromium", program("chromium"), []string{"chromium", "fonts-wqy-microhei"}},
-		{"Firefox", program("firefox-esr"), []string{"firefox-esr"}},
-		{"WebKitGTK", webkit, []string{"webkit2gtk-driver", "xvfb", "xauth"}},
-		{"Node.js", program("npm"), []string{"nodejs", "npm"}},
-	}
+// testRequirements are needed by "make test".
+var testRequirements = []requirement{
+	{"Node.js", onPath("node", "npm"), "nodejs npm", "node"},
+	{"Java", onPath("java"), "default-jre-headless", "temurin"},
+	{"Chrome or Chromium", hasChrome, "chromium fonts-wqy-microhei", "google-chrome"},
 }
 
-func program(name string) func() error {
-	return func() error {
-		_, err := exec.LookPath(name)
-		return err
-	}
-}
-
-// webkit looks for WebKitGTK's small browser and for a screen without a monitor for it.
-func webkit() error {
-	if found, _ := filepath.Glob("/usr/lib/*/webkit2gtk-4.*/MiniBrowser"); len(found) == 0 {
-		return errors.New("WebKitGTK's MiniBrowser is missing")
-	}
-	return errors.Join(program("xvfb-run")(), program("xauth")())
+// testAllRequirements are also needed by "make test-all", which runs only on Linux.
+var testAllRequirements = []requirement{
+	{"Firefox", onPath("firefox-esr"), "firefox-esr", ""},
+	{"WebKitGTK", hasWebKit, "webkit2gtk-driver", ""},
+	{"Xvfb", onPath("xvfb-run", "xauth"), "xvfb xauth", ""},
+	{"a JDK", onPath("javac", "jar"), "default-jdk-headless", ""},
+	{"Maven", onPath("mvn"), "maven", ""},
 }
 
 func main() {
-	code := 0
-	for _, step := range []func() error{packages, modules} {
-		if err := step(); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			code = 3 // environment
-		}
+	all := flag.Bool("all", false, `also check the requirements of "make test-all"`)
+	flag.Parse()
+	requirements := testRequirements
+	if *all {
+		requirements = append(requirements, testAllRequirements...)
 	}
-	os.Exit(code)
+	if err := setup(requirements); err != nil {
+		fmt.Fprintln(os.Stderr, "setup:", err)
+		os.Exit(1)
+	}
 }
 
-// packages installs what is missing.
-func packages() error {
-	var names, install []string
-	for _, n := range needs() {
-		if n.check() == nil {
-			fmt.Println(n.name, "is installed.")
-			continue
+func setup(requirements []requirement) error {
+	var names, apt, brew []string
+	for _, r := range requirements {
+		if !r.installed() {
+			names = append(names, r.name)
+			apt = append(apt, r.apt)
+			brew = append(brew, r.brew)
 		}
-		names, install = append(names, n.name), append(install, n.packages...)
 	}
-	if len(install) == 0 {
-		return nil
-	}
-	if program("apt-get")() != nil || os.Geteuid() != 0 {
-		return fmt.Errorf("missing: %s; run as root: apt-get update && apt-get install -y %s",
-			strings.Join(names, ", "), strings.Join(install, " "))
-	}
-	for _, args := range [][]string{
-		{"update"},
-		append([]string{"install", "-y", "--no-install-recommends"}, install...),
-	} {
-		if err := run("apt-get", args...); err != nil {
+	if len(names) > 0 {
+		fmt.Println("Missing:", strings.Join(names, ", "))
+		if err := install(strings.Join(apt, " "), strings.Join(brew, " ")); err != nil {
 			return err
 		}
 	}
-	var errs []error
-	for _, n := range needs() {
-		errs = append(errs, n.check())
-	}
-	return errors.Join(errs...)
+	fmt.Println("Checking ZooKeeper (downloaded once, into your cache directory)")
+	_, err := zkensemble.Classpath()
+	return err
 }
 
-// modules brings the site's Node modules as the lock file names them.
-func modules() error {
-	have, err := os.Stat(filepath.Join("site", "node_modules", "lit-html"))
-	lock, missing := os.Stat(filepath.Join("site", "package-lock.json"))
-	switch {
-	case missing != nil:
-		return fmt.Errorf("run this in the project's folder: %w", missing)
-	case err == nil && have.ModTime().After(lock.ModTime()):
-		fmt.Println("The site's Node modules are installed.")
-		return nil
+// install installs the packages if it can, and otherwise returns an error that says how.
+func install(apt, brew string) error {
+	if runtime.GOOS == "darwin" {
+		return errors.New("install with: brew install " + brew)
 	}
-	return run("npm", "ci", "--prefix", "site", "--no-audit", "--no-fund")
-}
-
-func run(name string, args ...string) error {
-	cmd := exec.Command(name, args...)
+	command := "apt-get install -y --no-install-recommends " + apt
+	if os.Geteuid() != 0 || !onPath("apt-get")() {
+		return errors.New("on Debian, install with: sudo " + command)
+	}
+	fmt.Println("Running", command)
+	cmd := exec.Command("sh", "-c", "apt-get update && "+command)
 	cmd.Env = append(os.Environ(), "DEBIAN_FRONTEND=noninteractive")
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	if err := cmd.Run(); err != nil {
-		return fmt.Errorf("%s %s failed (%w); see its messages above", name, args[0], err)
+		return fmt.Errorf("%s: %w", command, err)
 	}
 	return nil
+}
+
+func onPath(programs ...string) func() bool {
+	return func() bool {
+		for _, program := range programs {
+			if _, err := exec.LookPath(program); err != nil {
+				return false
+			}
+		}
+		return true
+	}
+}
+
+func hasChrome() bool {
+	_, err := chrome.Find()
+	return err == nil
+}
+
+func hasWebKit() bool {
+	found, _ := filepath.Glob("/usr/lib/*/webkit2gtk-4.*/MiniBrowser")
+	return len(found) > 0
 }

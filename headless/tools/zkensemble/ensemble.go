@@ -1,11 +1,11 @@
-// Package zkensemble starts real ZooKeeper servers on loopback for tests: one, or several that form
-// an ensemble. It uses the jars of the Debian package zookeeper and installs nothing;
-// headless/tools/setup does that.
+// Package zkensemble runs real ZooKeeper servers on loopback ports for tests, either standalone or
+// as an ensemble. It needs Java and downloads ZooKeeper itself on first use.
 package zkensemble
 
 import (
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"os"
 	"os/exec"
@@ -15,39 +15,20 @@ import (
 	"time"
 )
 
-// Jar is ZooKeeper's; the class path of the others is in its manifest.
-const Jar = "/usr/share/java/zookeeper.jar"
-
-// InstallCommand is what provides it, and Java.
-const InstallCommand = "go run ./headless/tools/setup (as root; it runs apt-get install -y zookeeper)"
-
-// ErrMissing says that ZooKeeper cannot be run here.
-var ErrMissing = errors.New("ZooKeeper is not installed")
-
-// Check reports, in one sentence with the command that helps, what is missing to run ZooKeeper.
-func Check() error {
-	if _, err := os.Stat(Jar); err != nil {
-		return fmt.Errorf("%w: there is no %s; run %s", ErrMissing, Jar, InstallCommand)
-	}
-	if _, err := exec.LookPath("java"); err != nil {
-		return fmt.Errorf("%w: there is no java on the PATH; run %s", ErrMissing, InstallCommand)
-	}
-	return nil
-}
-
-// Options of an ensemble; the zero value is one standalone server with ZooKeeper's defaults.
+// Options configures an ensemble. The zero value is one standalone server with default settings.
 type Options struct {
 	Servers int               // 1 if 0
 	TickMS  int               // tickTime, 2000 if 0
-	Config  map[string]string // more lines of zoo.cfg
-	Java    []string          // more arguments of java, such as -Dzookeeper.extendedTypesEnabled=true
+	Config  map[string]string // additional zoo.cfg settings
+	Java    []string          // additional JVM arguments, such as -Dzookeeper.extendedTypesEnabled=true
 }
 
 // Ensemble is a set of running servers.
 type Ensemble struct {
-	dir     string
-	options Options
-	servers []*server
+	dir       string
+	classpath string
+	options   Options
+	servers   []*server
 }
 
 // server is one ZooKeeper process.
@@ -56,29 +37,32 @@ type server struct {
 	address string // host:port for clients
 	peer    string // quorum and election ports, as zoo.cfg writes them
 	cmd     *exec.Cmd
-	done    chan struct{} // the process has ended
+	done    chan struct{} // closed when the process exits
 }
 
-// startLimit is how long a server may take until it serves.
-const startLimit = 60 * time.Second
+// startTimeout is how long a server may take to start serving clients.
+const startTimeout = 3 * time.Minute
 
-// Start starts the servers and returns when all of them serve. A port that somebody else took
-// meanwhile is tried again with others.
+// Start launches the servers and waits until all of them serve clients. It makes three attempts,
+// because another process can take a port between choosing and binding it.
 func Start(o Options) (*Ensemble, error) {
-	if err := Check(); err != nil {
+	if _, err := exec.LookPath("java"); err != nil {
+		return nil, errors.New(`ZooKeeper needs Java, which is not on the PATH (run "make setup")`)
+	}
+	classpath, err := Classpath()
+	if err != nil {
 		return nil, err
 	}
-	var err error
 	for range 3 {
 		var e *Ensemble
-		if e, err = start(o); err == nil {
+		if e, err = start(o, classpath); err == nil {
 			return e, nil
 		}
 	}
 	return nil, err
 }
 
-func start(o Options) (*Ensemble, error) {
+func start(o Options, classpath string) (*Ensemble, error) {
 	o.Servers, o.TickMS = max(o.Servers, 1), max(o.TickMS, 0)
 	if o.TickMS == 0 {
 		o.TickMS = 2000
@@ -87,7 +71,7 @@ func start(o Options) (*Ensemble, error) {
 	if err != nil {
 		return nil, fmt.Errorf("zkensemble: %w", err)
 	}
-	e := &Ensemble{dir: dir, options: o}
+	e := &Ensemble{dir: dir, options: o, classpath: classpath}
 	ports, err := freePorts(3 * o.Servers)
 	if err != nil {
 		return nil, errors.Join(err, e.Stop())
@@ -120,13 +104,13 @@ func freePorts(n int) ([]int, error) {
 		if err != nil {
 			return nil, fmt.Errorf("zkensemble: no free port: %w", err)
 		}
-		defer l.Close() // all are held until all are found, so that they differ
+		defer l.Close() // hold every port until the end, so that they are distinct
 		ports[i] = l.Addr().(*net.TCPAddr).Port
 	}
 	return ports, nil
 }
 
-// config is a server's zoo.cfg.
+// config returns the zoo.cfg of a server.
 func (e *Ensemble) config(s *server) string {
 	_, port, _ := net.SplitHostPort(s.address)
 	var b strings.Builder
@@ -144,7 +128,7 @@ func (e *Ensemble) config(s *server) string {
 	return b.String()
 }
 
-// launch starts the process of server i over whatever data it has.
+// launch starts the process of server i, keeping any existing data.
 func (e *Ensemble) launch(i int) error {
 	s := e.servers[i]
 	if err := os.MkdirAll(s.dir, 0o755); err != nil {
@@ -163,43 +147,43 @@ func (e *Ensemble) launch(i int) error {
 	args := append([]string{"-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"},
 		e.options.Java...)
 	s.cmd = exec.Command("java",
-		append(args, "-cp", Jar, "org.apache.zookeeper.server.quorum.QuorumPeerMain", config)...)
+		append(args, "-cp", e.classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", config)...)
 	s.cmd.Stdout, s.cmd.Stderr = log, log
-	endWithParent(s.cmd)
+	killWithParent(s.cmd)
 	if err := s.cmd.Start(); err != nil {
 		return fmt.Errorf("zkensemble: %w", err)
 	}
 	s.done = make(chan struct{})
 	go func(cmd *exec.Cmd, done chan struct{}) {
-		_ = cmd.Wait() // how it ended is in its log
+		_ = cmd.Wait() // the reason for the exit is in the log
 		close(done)
 	}(s.cmd, s.done)
 	return nil
 }
 
-// Await waits until server i serves clients: alone, as leader or as follower.
+// Await waits until server i serves clients.
 func (e *Ensemble) Await(i int) error {
 	s := e.servers[i]
-	for end := time.Now().Add(startLimit); time.Now().Before(end); {
+	for end := time.Now().Add(startTimeout); time.Now().Before(end); {
 		if e.Mode(i) != "" {
 			return nil
 		}
 		select {
 		case <-s.done:
-			return fmt.Errorf("zkensemble: server %d ended: %s", i+1, s.lastWords())
+			return fmt.Errorf("zkensemble: server %d exited: %s", i+1, s.logTail())
 		case <-time.After(50 * time.Millisecond):
 		}
 	}
-	return fmt.Errorf("zkensemble: server %d does not serve after %v: %s", i+1, startLimit, s.lastWords())
+	return fmt.Errorf("zkensemble: server %d is not serving after %v: %s", i+1, startTimeout, s.logTail())
 }
 
-// lastWords are the end of a server's log.
-func (s *server) lastWords() string {
+// logTail returns the end of the server's log, for error messages.
+func (s *server) logTail() string {
 	b, _ := os.ReadFile(filepath.Join(s.dir, "log"))
 	return strings.TrimSpace(string(b[max(0, len(b)-800):]))
 }
 
-// Mode is standalone, leader or follower, or empty while the server does not serve.
+// Mode returns "standalone", "leader" or "follower", or "" while server i is not serving.
 func (e *Ensemble) Mode(i int) string {
 	for _, line := range strings.Split(fourLetterWord(e.servers[i].address, "srvr"), "\n") {
 		if mode, ok := strings.CutPrefix(line, "Mode: "); ok {
@@ -209,9 +193,10 @@ func (e *Ensemble) Mode(i int) string {
 	return ""
 }
 
-// Leader and Follower are the numbers, from 0, of the leader and of a server that is none; -1 if
-// there is none at present.
-func (e *Ensemble) Leader() int   { return e.first("leader") }
+// Leader returns the index of the leader, or -1 if there is none.
+func (e *Ensemble) Leader() int { return e.first("leader") }
+
+// Follower returns the index of a follower, or -1 if there is none.
 func (e *Ensemble) Follower() int { return e.first("follower") }
 
 func (e *Ensemble) first(mode string) int {
@@ -223,7 +208,7 @@ func (e *Ensemble) first(mode string) int {
 	return -1
 }
 
-// Addresses are the servers' host:port for clients.
+// Addresses returns the client address (host:port) of each server.
 func (e *Ensemble) Addresses() []string {
 	out := make([]string, len(e.servers))
 	for i, s := range e.servers {
@@ -232,10 +217,10 @@ func (e *Ensemble) Addresses() []string {
 	return out
 }
 
-// Connect is the connection string of all servers, without a chroot.
+// Connect returns the connection string of the ensemble, without a chroot.
 func (e *Ensemble) Connect() string { return strings.Join(e.Addresses(), ",") }
 
-// Kill ends server i at once, as a crash does, and returns when it is gone. Its data stay.
+// Kill crashes server i and waits for its process to exit. Its data is kept.
 func (e *Ensemble) Kill(i int) error {
 	s := e.servers[i]
 	if s.cmd == nil {
@@ -249,7 +234,7 @@ func (e *Ensemble) Kill(i int) error {
 	return err
 }
 
-// Restart starts server i again over its data, after Kill, and returns when it serves.
+// Restart starts server i after Kill and waits until it serves clients.
 func (e *Ensemble) Restart(i int) error {
 	if err := e.launch(i); err != nil {
 		return err
@@ -257,14 +242,29 @@ func (e *Ensemble) Restart(i int) error {
 	return e.Await(i)
 }
 
-// Stop ends all servers and removes their data.
+// Stop kills all servers and removes their data.
 func (e *Ensemble) Stop() error {
 	var wait sync.WaitGroup
 	for i, s := range e.servers {
 		if s.cmd != nil && s.cmd.Process != nil {
-			wait.Go(func() { _ = e.Kill(i) }) // one that is gone already is fine
+			wait.Go(func() { _ = e.Kill(i) }) // the server may have exited already
 		}
 	}
 	wait.Wait()
 	return os.RemoveAll(e.dir)
+}
+
+// fourLetterWord sends an admin command such as "srvr". It returns "" if the server is unreachable.
+func fourLetterWord(address, command string) string {
+	conn, err := net.DialTimeout("tcp", address, 10*time.Second)
+	if err != nil {
+		return ""
+	}
+	defer conn.Close()
+	_ = conn.SetDeadline(time.Now().Add(10 * time.Second))
+	if _, err := io.WriteString(conn, command); err != nil {
+		return ""
+	}
+	response, _ := io.ReadAll(conn)
+	return string(response)
 }

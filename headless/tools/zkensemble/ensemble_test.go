@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// TestStandalone starts, kills and restarts a single real ZooKeeper server.
 func TestStandalone(t *testing.T) {
 	e := ForTest(t, Options{})
 	assert.Equal(t, "standalone", e.Mode(0))
@@ -18,7 +19,7 @@ func TestStandalone(t *testing.T) {
 	assert.Equal(t, "standalone", e.Mode(0))
 }
 
-func TestThree(t *testing.T) {
+func TestLeaderFailover(t *testing.T) {
 	e := ForTest(t, Options{Servers: 3, TickMS: 500})
 	leader := e.Leader()
 	require.GreaterOrEqual(t, leader, 0)
@@ -26,7 +27,7 @@ func TestThree(t *testing.T) {
 	require.Eventually(t, func() bool {
 		l := e.Leader()
 		return l >= 0 && l != leader
-	}, startLimit, 50*time.Millisecond)
+	}, startTimeout, 50*time.Millisecond)
 	require.NoError(t, e.Restart(leader))
 	assert.Equal(t, "follower", e.Mode(leader))
 }

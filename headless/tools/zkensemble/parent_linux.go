@@ -5,9 +5,9 @@ import (
 	"syscall"
 )
 
-// endWithParent has the kernel end a server whose test was killed and could not stop it. The signal
-// goes out when the thread that started the server ends, and Go keeps that thread unless a locked
+// killWithParent makes the kernel kill a server if the test process dies without stopping it. The
+// signal is tied to the thread that started the server, which Go keeps alive unless a locked
 // goroutine exits on it.
-func endWithParent(cmd *exec.Cmd) {
+func killWithParent(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 }

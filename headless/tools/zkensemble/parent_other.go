@@ -4,5 +4,6 @@ package zkensemble
 
 import "os/exec"
 
-// endWithParent does nothing where the kernel offers nothing for it.
-func endWithParent(*exec.Cmd) {}
+// killWithParent does nothing: only Linux can kill a server automatically when the test process
+// dies.
+func killWithParent(*exec.Cmd) {}

@@ -46,7 +46,7 @@ func playFound(t *testing.T, target Target) {
 func TestSessionsEndAlikeUnderOtherPaths(t *testing.T) {
 	t.Parallel()
 	targets := map[string]Target{"emulator": pipe(ordinary(t, zkmem.Options{}))}
-	if zkensemble.Check() == nil && !testing.Short() {
+	if !testing.Short() {
 		targets["real"] = tcp(zkensemble.ForTest(t, zkensemble.Options{}).Connect())
 	}
 	c := zktest.Case{Name: "ends", Steps: []zktest.Step{{Session: "A", Op: "open"}, {Session: "B", Op: "open"}}}

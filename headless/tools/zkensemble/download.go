@@ -1,0 +1,115 @@
+package zkensemble
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+// Classpath returns the Java class path of ZooKeeper 3.8.0. It downloads any jar that is missing
+// from the user's cache directory, from Maven Central or the mirror in $MAVEN_REPOSITORY.
+func Classpath() (string, error) {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return "", err
+	}
+	repository := cmp.Or(os.Getenv("MAVEN_REPOSITORY"), "https://repo.maven.apache.org/maven2")
+	var files []string
+	for _, jar := range jars {
+		file := filepath.Join(cache, "controllerscope", "zookeeper", path.Base(jar.path))
+		if err := fetch(repository+"/"+jar.path, jar.sha256, file); err != nil {
+			return "", fmt.Errorf("download ZooKeeper: %w (set MAVEN_REPOSITORY to use a mirror)", err)
+		}
+		files = append(files, file)
+	}
+	return strings.Join(files, string(os.PathListSeparator)), nil
+}
+
+// jars lists ZooKeeper and the libraries that its server and shell load.
+var jars = []struct{ path, sha256 string }{
+	{
+		"org/apache/zookeeper/zookeeper/3.8.0/zookeeper-3.8.0.jar",
+		"5a6591c242acbd3cb04eb4afc6d218664c9708b5b7174535b1ed68e44346e55c",
+	},
+	{
+		"org/apache/zookeeper/zookeeper-jute/3.8.0/zookeeper-jute-3.8.0.jar",
+		"2e390ceb0f128c519f2e0effa4d109102127517af9f11c5bb3f3f492b1dca9e1",
+	},
+	{
+		"org/slf4j/slf4j-api/1.7.30/slf4j-api-1.7.30.jar",
+		"cdba07964d1bb40a0761485c6b1e8c2f8fd9eb1d19c53928ac0d7f9510105c57",
+	},
+	{
+		"org/slf4j/slf4j-simple/1.7.30/slf4j-simple-1.7.30.jar",
+		"8b9279cbff6b9f88594efae3cf02039b6995030eec023ed43928748c41670fee",
+	},
+	{
+		"io/dropwizard/metrics/metrics-core/4.1.12.1/metrics-core-4.1.12.1.jar",
+		"cec34936faa625039f4e46123eccaa10a9eb9d9a40c6075830cd81330e259cf9",
+	},
+	{
+		"org/xerial/snappy/snappy-java/1.1.7.7/snappy-java-1.1.7.7.jar",
+		"4e3a4e5cababf1a19c2b5f1acd200c1b0e33703acf7dc580019ce26c7e79d048",
+	},
+	{
+		"commons-io/commons-io/2.11.0/commons-io-2.11.0.jar",
+		"961b2f6d87dbacc5d54abf45ab7a6e2495f89b75598962d8c723cea9bc210908",
+	},
+	{
+		"commons-cli/commons-cli/1.4/commons-cli-1.4.jar",
+		"fd3c7c9545a9cdb2051d1f9155c4f76b1e4ac5a57304404a6eedb578ffba7328",
+	},
+}
+
+// fetch downloads url to file, unless the file already has the wanted SHA-256 checksum.
+func fetch(url, want, file string) error {
+	if data, err := os.ReadFile(file); err == nil && checksum(data) == want {
+		return nil
+	}
+	client := http.Client{Timeout: 10 * time.Minute}
+	response, err := client.Get(url)
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		return fmt.Errorf("%s: %s", url, response.Status)
+	}
+	data, err := io.ReadAll(response.Body)
+	if err != nil {
+		return fmt.Errorf("%s: %w", url, err)
+	}
+	if got := checksum(data); got != want {
+		return fmt.Errorf("%s: checksum is %s, want %s", url, got, want)
+	}
+	return writeAtomically(file, data)
+}
+
+func checksum(data []byte) string {
+	return fmt.Sprintf("%x", sha256.Sum256(data))
+}
+
+// writeAtomically keeps test packages that run in parallel from seeing a partly written jar.
+func writeAtomically(file string, data []byte) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+		return err
+	}
+	temp, err := os.CreateTemp(filepath.Dir(file), "download-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(temp.Name())
+	_, err = temp.Write(data)
+	if err := errors.Join(err, temp.Close()); err != nil {
+		return err
+	}
+	return os.Rename(temp.Name(), file)
+}
