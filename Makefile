@@ -1,61 +1,97 @@
-# Controllerscope. `make help` lists the targets.
+# Run "make help" for the list of targets.
 GO ?= go
 SHELL := /bin/bash
 
-.PHONY: help run site release types test test-all test-short check bench fmt setup swarm soak oracle fidelity
+FOLDERS := core headless lessons site wasm
+# Source files and their folders. A folder's timestamp changes when a file in it is deleted.
+FIND_SOURCES := find go.mod $(FOLDERS) \( -name node_modules -o -path 'site/dist*' \) -prune -o
+GO_FILES = $$($(FIND_SOURCES) -name '*.go' -print)
 
-help: ## this list
+STATICCHECK := $(GO) run honnef.co/go/tools/cmd/staticcheck@v0.8.2
+ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+
+# Every wait in a test has its own deadline, so the limit per package can be generous enough for
+# any machine.
+GO_TEST := $(GO) test -timeout 6h
+CONCURRENT := $(addprefix ./headless/internal/,kafkawire live zkreal zkserver) ./site/serve
+
+.NOTPARALLEL:
+.PHONY: help run build site release check fmt test test-short test-race test-all setup \
+	bench fuzz fidelity screenshot
+
+help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
 
-run: site/node_modules ## build everything and serve the site on 127.0.0.1:8080
-	$(GO) run ./site/build -fast
-	$(GO) run ./headless serve
+run: site/node_modules ## build the site and serve it at http://127.0.0.1:8080/
+	@if [ -f site/dist/index.html ] && \
+		[ -z "$$($(FIND_SOURCES) ! -path site -newer site/dist/index.html -print)" ]; then \
+		echo "The site is up to date."; \
+	else \
+		echo "Compiling the controller to WASM and building the site (slow the first time)..."; \
+		$(GO) run ./site/build -fast; \
+	fi
+	@echo "Starting the server..."
+	@$(GO) build -o out/controllerscope ./headless
+	@out/controllerscope serve $(if $(PORT),--port $(PORT))
 
-site: site/node_modules ## build site/dist, a folder for any static host (.gz and .br beside each file)
-	$(GO) run ./site/build
+build: ## build the command line tool, out/controllerscope
+	$(GO) build -o out/controllerscope ./headless
 
-release: site ## out/release: one program per system with the site inside, the site as a zip, SHA256SUMS
-	$(GO) run ./headless/tools/release
+site: site/node_modules ## build site/dist, precompressed, for any static host
+	$(GO) run ./site/build $(if $(BASE),-base $(BASE))
 
-site/node_modules: site/package-lock.json # lit-html, signals-core, the type checker, axe-core
-	npm ci --prefix site --no-audit --no-fund
+release: site ## build out/release: binaries with the site embedded, for six platforms
+	$(GO) run ./headless/tools/release -version "$$(git describe --tags --always --dirty)"
+
+site/node_modules: site/package-lock.json
+	@command -v npm >/dev/null || \
+		{ echo "Missing: Node.js. On Debian: sudo apt-get install nodejs npm"; exit 1; }
+	@echo "Installing the site's npm packages..."
+	@npm ci --prefix site --no-audit --no-fund
 	@touch $@
 
-types: site/node_modules ## check the site's TypeScript, strictly
-	cd site && node_modules/.bin/tsc -p .
-
-test: setup types ## run the tests, sampling the browser matrices and the random runs
-	$(GO) test -timeout 3h ./...
-
-test-all: setup types ## run every test in full, also in Firefox and WebKit
-	CONTROLLERSCOPE_TEST_ALL=1 $(GO) test -timeout 12h ./...
-
-test-short: ## what needs nothing but Go; tests that need a server are counted as skipped
-	$(GO) test -short -timeout 3h ./...
-
-check: ## what everyone runs before a commit: format, vet, import law, short tests
-	@test -z "$$(gofmt -l core headless lessons site wasm)" || { echo "gofmt: run make fmt:"; gofmt -l core headless lessons site wasm; exit 1; }
+check: site/node_modules ## check formatting and types, and run the linters
+	@! gofmt -l $(GO_FILES) | sed 's/$$/: not formatted (run "make fmt")/' | grep .
+	@! perl -CSD -nle 's/\t/    /g; print "$$ARGV:$$.: over 120 columns" if length > 120;' \
+		-e 'close ARGV if eof' $(GO_FILES) | grep .
 	$(GO) vet ./...
-	GOOS=js GOARCH=wasm $(GO) vet ./core/...
-	$(GO) test -short -timeout 3h ./...
+	GOOS=js GOARCH=wasm $(GO) vet ./wasm
+	$(STATICCHECK) ./...
+	$(ACTIONLINT) .github/workflows/*.yml
+	npm run --prefix site check
 
-soak: setup ## 100,000 random operations on a real ZooKeeper and on the emulator, which must agree; SEED=7 for others
-	SOAK=100000 SEED=$(SEED) $(GO) test -timeout 6h -count=1 -v -run TestSoak ./headless/internal/conform
+fmt: site/node_modules ## format Go, TypeScript and CSS
+	@gofmt -w $(GO_FILES)
+	npm run --prefix site format
 
-fidelity: setup ## regenerate the conformance results that the Fidelity page publishes
-	$(GO) test -timeout 0 -run 'Recordings$$|^TestRecorded$$' ./headless/internal/conform/kafkaplay ./headless/internal/conform/zkplay -update
+test: setup site/node_modules ## run the tests, sampling the browser matrices and random runs
+	npm test --prefix site
+	$(GO_TEST) ./...
 
-oracle: ## record the scripts marked oracle: true on a real Kafka and compare; ORACLE=DIR is the recorder, needs Java and Maven
-	$(GO) run ./headless oracle --recorder "$(ORACLE)"
+test-short: ## run the tests that need only Go
+	$(GO_TEST) -short ./...
 
-swarm: ## random scripts with the invariants on; SEED=7 RUNS=10000 for others
-	$(GO) run ./headless swarm --seed $(or $(SEED),1) --runs $(or $(RUNS),1000)
+test-race: ## run the concurrent packages under the race detector
+	$(GO_TEST) -race -short $(CONCURRENT)
 
-bench: ## benchmark lines: ratios and counts of one run
-	$(GO) run ./headless bench
+test-all: ## run everything: full matrices, soak tests, Firefox, WebKit and real Kafka
+	$(GO) run ./headless/tools/setup -all
+	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test GO_TEST="$(GO_TEST) -p 1"
 
-setup: ## install what the tests need, when it is missing and this is root
-	$(GO) run ./headless/tools/setup
+setup: ## check the requirements of the tests and download ZooKeeper
+	@$(GO) run ./headless/tools/setup
 
-fmt: ## format all Go code
-	gofmt -w core headless lessons site wasm
+bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
+	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./wasm/...
+	$(GO) run ./headless/tools/pagetiming site/dist $(OLD)
+
+fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
+	$(GO) run ./headless fuzz --seed $(or $(SEED),1) --runs $(or $(RUNS),1000)
+
+fidelity: setup ## regenerate the conformance results on the Fidelity page
+	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$' \
+		./headless/internal/conform/kafkaplay ./headless/internal/conform/zkplay -update
+
+screenshot: site/node_modules ## regenerate the picture in the README
+	$(GO) run ./site/build -fast
+	$(GO) run ./headless/tools/screenshot
