@@ -21,7 +21,7 @@ func main() {
 	site := flag.String("site", "site", "the site's `folder`")
 	out := flag.String("out", "", "`folder` to write (default site/dist)")
 	wasm := flag.String("wasm", "", "the compiled core, a `file`; made when none is given")
-	only := flag.Bool("types", false, "only write "+typesFile)
+	only := flag.Bool("types", false, "only write "+typesDir)
 	fast := flag.Bool("fast", false, "do not pack (for work on the pages)")
 	base := flag.String("base", "/",
 		"the `path` of the site's root on its host; only the page for wrong addresses needs it")
@@ -37,21 +37,6 @@ func main() {
 		fmt.Fprintln(os.Stderr, "site/build:", err)
 		os.Exit(1)
 	}
-}
-
-func writeTypes(site string) error {
-	text, err := types()
-	if err != nil {
-		return err
-	}
-	file := filepath.Join(site, typesFile)
-	if have, err := os.ReadFile(file); err == nil && string(have) == string(text) {
-		return nil
-	}
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-		return err
-	}
-	return os.WriteFile(file, text, 0o644)
 }
 
 // options say what to build from what.

@@ -2,16 +2,19 @@ package main
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// TestTypesAreFresh fails when a Go struct of the trace changed and the page's types did not.
-func TestTypesAreFresh(t *testing.T) {
-	want, err := types()
+// TestGeneratedTypesAreUpToDate checks the committed TypeScript types against their Go sources.
+func TestGeneratedTypesAreUpToDate(t *testing.T) {
+	files, err := generateTypes("..")
 	require.NoError(t, err)
-	have, err := os.ReadFile("../" + typesFile)
-	require.NoError(t, err)
-	require.Equal(t, string(want), string(have), "run: go run ./site/build -types")
+	for name, want := range files {
+		got, err := os.ReadFile(filepath.Join("..", typesDir, name))
+		require.NoError(t, err)
+		require.Equal(t, want, string(got), `%s is stale; run "go run ./site/build -types"`, name)
+	}
 }

@@ -1,0 +1,124 @@
+// Package tsgen translates Go type declarations into TypeScript types for their JSON encoding. It
+// works on source code rather than by reflection so that doc comments carry over.
+//
+// Three struct tags are recognized: json gives the name and, with omitempty or omitzero, makes the
+// field optional; enum restricts a string to a comma-separated list of values; and ts replaces the
+// translated type. Go's any becomes Value, which the caller must declare.
+package tsgen
+
+import (
+	"cmp"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"reflect"
+	"strings"
+)
+
+// Translate returns the TypeScript form of the types declared in a Go file. If names is not nil,
+// only the types that it lists are translated, each under the name that it maps to.
+func Translate(filename string, names map[string]string) (string, error) {
+	file, err := parser.ParseFile(token.NewFileSet(), filename, nil, parser.ParseComments)
+	if err != nil {
+		return "", err
+	}
+	g := generator{names: names}
+	for _, decl := range file.Decls {
+		if decl, ok := decl.(*ast.GenDecl); ok && decl.Tok == token.TYPE {
+			for _, spec := range decl.Specs {
+				g.writeType(spec.(*ast.TypeSpec), decl.Doc)
+			}
+		}
+	}
+	if g.err != nil {
+		return "", fmt.Errorf("translate %s: %w", filename, g.err)
+	}
+	return g.out.String(), nil
+}
+
+type generator struct {
+	names map[string]string
+	out   strings.Builder
+	err   error
+}
+
+func (g *generator) writeType(spec *ast.TypeSpec, doc *ast.CommentGroup) {
+	goName := spec.Name.Name
+	if g.names != nil && g.names[goName] == "" {
+		return
+	}
+	name := cmp.Or(g.names[goName], goName)
+	g.out.WriteString("\n")
+	g.writeComment("", doc, goName, name)
+	structType, ok := spec.Type.(*ast.StructType)
+	if !ok {
+		fmt.Fprintf(&g.out, "export type %s = %s;\n", name, g.typeOf(spec.Type, ""))
+		return
+	}
+	fmt.Fprintf(&g.out, "export interface %s {\n", name)
+	for _, field := range structType.Fields.List {
+		g.writeField(field)
+	}
+	g.out.WriteString("}\n")
+}
+
+func (g *generator) writeField(field *ast.Field) {
+	if field.Tag == nil || len(field.Names) != 1 {
+		g.err = fmt.Errorf("field %v must have one name and a json tag", field.Names)
+		return
+	}
+	tag := reflect.StructTag(strings.Trim(field.Tag.Value, "`"))
+	name, option, _ := strings.Cut(tag.Get("json"), ",")
+	g.writeComment("  ", cmp.Or(field.Doc, field.Comment), field.Names[0].Name, "`"+name+"`")
+	if option == "omitempty" || option == "omitzero" {
+		name += "?"
+	}
+	typ := tag.Get("ts")
+	if typ == "" {
+		typ = g.typeOf(field.Type, tag.Get("enum"))
+	}
+	fmt.Fprintf(&g.out, "  %s: %s;\n", name, typ)
+}
+
+// writeComment writes doc as a JSDoc comment, replacing a leading goName with name.
+func (g *generator) writeComment(indent string, doc *ast.CommentGroup, goName, name string) {
+	text := strings.TrimSpace(doc.Text())
+	if rest, ok := strings.CutPrefix(text, goName+" "); ok {
+		text = name + " " + rest
+	}
+	switch {
+	case strings.Contains(text, "\n"):
+		fmt.Fprintf(&g.out, "%s/**\n", indent)
+		for line := range strings.Lines(text) {
+			fmt.Fprintf(&g.out, "%s %s\n", indent, strings.TrimSpace("* "+line))
+		}
+		fmt.Fprintf(&g.out, "%s */\n", indent)
+	case text != "":
+		fmt.Fprintf(&g.out, "%s/** %s */\n", indent, text)
+	}
+}
+
+var basicTypes = map[string]string{"bool": "boolean", "int": "number", "int64": "number", "any": "Value"}
+
+func (g *generator) typeOf(expr ast.Expr, enum string) string {
+	switch expr := expr.(type) {
+	case *ast.Ident:
+		if enum != "" {
+			return "'" + strings.ReplaceAll(enum, ",", "' | '") + "'"
+		}
+		return cmp.Or(g.names[expr.Name], basicTypes[expr.Name], expr.Name)
+	case *ast.StarExpr:
+		return g.typeOf(expr.X, enum)
+	case *ast.ArrayType:
+		if enum != "" {
+			return "(" + g.typeOf(expr.Elt, enum) + ")[]"
+		}
+		return g.typeOf(expr.Elt, "") + "[]"
+	case *ast.MapType:
+		return "Record<string, " + g.typeOf(expr.Value, enum) + ">"
+	}
+	g.err = fmt.Errorf("unsupported type %s (add a ts tag)", types.ExprString(expr))
+	return ""
+}
