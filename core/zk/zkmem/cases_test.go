@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"controllerscope/core/zk"
-	"controllerscope/core/zk/zktest"
+	"controllerscope/core/zk/zktest/storetest"
 )
 
 func TestRecordedCases(t *testing.T) {
-	zktest.Run(t, func() zk.Store { return New(Options{}) })
+	storetest.Run(t, func() zk.Store { return New(Options{}) })
 }

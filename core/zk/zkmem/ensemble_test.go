@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktest"
+	"controllerscope/core/zk/zktest/storetest"
 )
 
 // placed is an ensemble that connects every new session to one of its servers.
@@ -32,7 +33,7 @@ func three(at func(opened int) int) *placed {
 // TestEnsemblePlaysTheRecordedCases: while no server lags, nobody can tell an ensemble from one
 // server.
 func TestEnsemblePlaysTheRecordedCases(t *testing.T) {
-	zktest.Run(t, func() zk.Store { return three(func(n int) int { return n % 3 }) })
+	storetest.Run(t, func() zk.Store { return three(func(n int) int { return n % 3 }) })
 }
 
 // firstEpoch is where the zxids of an ensemble begin.

@@ -14,6 +14,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktest"
 	"controllerscope/core/zk/zktest/drawn"
+	"controllerscope/core/zk/zktest/storetest"
 )
 
 // playBoth plays a case on the emulator and on the plain model and compares every answer, the final
@@ -179,7 +180,7 @@ func (c *counting) Heal(now int64, id zk.SessionID, rel int64, watches []zk.Watc
 
 // TestModelPlaysTheRecordedCases: the second opinion agrees with the real server too.
 func TestModelPlaysTheRecordedCases(t *testing.T) {
-	zktest.Run(t, func() zk.Store { return plainStore{newPlain()} })
+	storetest.Run(t, func() zk.Store { return plainStore{newPlain()} })
 }
 
 // TestDifferencesAreFoundAndShrunk: whatever one side gets wrong is found, and the history left is

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk"
-	"controllerscope/core/zk/zktest"
+	"controllerscope/core/zk/zktest/storetest"
 	"controllerscope/headless/internal/zkreal"
 	"controllerscope/headless/tools/zkensemble"
 )
@@ -19,7 +19,7 @@ func TestSuite(t *testing.T) {
 		"ensemble": ensemble} {
 		t.Run(name, func(t *testing.T) {
 			at := address(t, e(t).Connect()+"/suite")
-			zktest.Run(t, func() zk.Store {
+			storetest.Run(t, func() zk.Store {
 				s, err := zkreal.NewStore(at, nil)
 				require.NoError(t, err)
 				return s
