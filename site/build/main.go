@@ -14,7 +14,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"controllerscope/wasm/measure"
+	"controllerscope/wasm/wasmbuild"
 )
 
 func main() {
@@ -57,7 +57,7 @@ func buildAll(o options) error {
 			return err
 		}
 		defer os.RemoveAll(folder)
-		if o.wasm, err = measure.Build(context.Background(), "controllerscope/wasm", folder); err != nil {
+		if o.wasm, err = wasmbuild.Build(context.Background(), folder); err != nil {
 			return err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
-	"controllerscope/wasm/measure"
+	"controllerscope/wasm/wasmtest"
 )
 
 // readByPage gives traces, one a line, to the page's own reader, and returns what it made of each.
@@ -23,7 +23,7 @@ func readByPage(t *testing.T, traces ...[]byte) []string {
 		t.Skip("needs Node")
 	}
 	if _, err := exec.LookPath("node"); err != nil {
-		require.NoError(t, measure.ErrNoNode)
+		require.NoError(t, wasmtest.ErrNoNode)
 	}
 	root, err := filepath.Abs("..")
 	require.NoError(t, err)
@@ -54,11 +54,11 @@ func readByPage(t *testing.T, traces ...[]byte) []string {
 // TestPagesReadBothForms holds the page's reader to the core's, for every recording of every lesson
 // and for every kind of value, packed and in full.
 func TestPagesReadBothForms(t *testing.T) {
-	runs, err := measure.LessonRuns()
+	runs, err := wasmtest.LessonRuns()
 	require.NoError(t, err)
 	var all []*trace.Trace
 	for _, in := range runs {
-		_, full, err := measure.Record(in)
+		_, full, err := wasmtest.Record(in)
 		require.NoError(t, err)
 		tr, err := trace.Read(in.Name, full)
 		require.NoError(t, err)

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/trace"
-	"controllerscope/wasm/measure"
+	"controllerscope/wasm/wasmtest"
 )
 
 // TestPagesAnswerWhyAsTheCore asks page and core where values come from, in every lesson: for each
@@ -42,12 +42,12 @@ func TestPagesAnswerWhyAsTheCore(t *testing.T) {
 	require.Empty(t, result.Errors)
 	file := filepath.Join(t.TempDir(), "why.mjs")
 	require.NoError(t, os.WriteFile(file, result.OutputFiles[0].Contents, 0o600))
-	runs, err := measure.LessonRuns()
+	runs, err := wasmtest.LessonRuns()
 	require.NoError(t, err)
 	var in bytes.Buffer
 	var want []string
 	for _, lessonRun := range runs {
-		_, full, err := measure.Record(lessonRun)
+		_, full, err := wasmtest.Record(lessonRun)
 		require.NoError(t, err)
 		tr, err := trace.Read(lessonRun.Name, full)
 		require.NoError(t, err)

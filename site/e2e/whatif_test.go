@@ -16,7 +16,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/wasm/api"
-	"controllerscope/wasm/measure"
+	"controllerscope/wasm/wasmtest"
 )
 
 // act presses a button of "what if" by its line, and waits for the future that follows.
@@ -154,7 +154,7 @@ func TestNativeEqualsWASM(t *testing.T) {
 		return true
 	}})
 	p.load("probe")
-	all, err := measure.LessonRuns()
+	all, err := wasmtest.LessonRuns()
 	require.NoError(t, err)
 	seeds := uint64(3)
 	if exhaustive {

@@ -1,19 +1,28 @@
-// Loads a core.wasm and answers each line of standard input, [name, question], with a line that holds the core's answer.
-// usage: node calls.cjs WASM_EXEC_JS CORE_WASM
+// Test driver that calls the WebAssembly module under Node.js. It reads a JSON array of
+// {method, request} from stdin and prints the exported methods and the SHA-256 of each response.
+//
+// Usage: node calls.cjs WASM_EXEC_JS CORE_WASM
 'use strict';
-const fs = require('fs');
-require(process.argv[2]);
+const { createHash } = require('crypto');
+const { readFileSync } = require('fs');
+
+const [loaderPath, modulePath] = process.argv.slice(2);
+require(loaderPath);
 
 async function main() {
   const go = new Go();
-  const { instance } = await WebAssembly.instantiate(fs.readFileSync(process.argv[3]), go.importObject);
+  const { instance } = await WebAssembly.instantiate(readFileSync(modulePath), go.importObject);
   void go.run(instance);
-  const names = Object.keys(globalThis.controllerscope).sort();
-  let answers = JSON.stringify(names) + '\n';
-  for (const line of fs.readFileSync(0, 'utf8').split('\n').filter(Boolean)) {
-    const [name, question] = JSON.parse(line);
-    answers += globalThis.controllerscope[name](question) + '\n';
-  }
-  process.stdout.write(answers, () => process.exit(0));
+
+  const api = globalThis.controllerscope;
+  const digests = JSON.parse(readFileSync(0, 'utf8')).map(({ method, request }) =>
+    createHash('sha256').update(api[method](request)).digest('hex'),
+  );
+  const result = JSON.stringify({ methods: Object.keys(api), digests });
+  process.stdout.write(result, () => process.exit(0));
 }
-main().catch((e) => { process.stderr.write(String(e.stack) + '\n'); process.exit(1); });
+
+main().catch((error) => {
+  console.error(error);
+  process.exit(1);
+});

@@ -1,0 +1,23 @@
+// Package wasmbuild compiles the WebAssembly module that the site ships. The site build and the
+// tests share it, so the tests run the same module as users do.
+package wasmbuild
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+)
+
+// Build compiles the module into dir and returns the path of the file. The working directory must
+// be inside the repository.
+func Build(ctx context.Context, dir string) (string, error) {
+	file := filepath.Join(dir, "core.wasm")
+	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags=-s -w", "-o", file, "controllerscope/wasm")
+	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("build WebAssembly module: %w\n%s", err, out)
+	}
+	return file, nil
+}
