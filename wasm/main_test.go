@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/wasm/api"
 	"controllerscope/wasm/wasmbuild"
@@ -81,7 +82,7 @@ func randomRuns(t *testing.T) []scenario.Inputs {
 	}
 	var runs []scenario.Inputs
 	for seed := range seeds {
-		script, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+		script, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		runs = append(runs, scenario.Inputs{Script: script, Seed: seed})
 	}

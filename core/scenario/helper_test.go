@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
@@ -29,7 +30,7 @@ func lessonRuns(t testing.TB) []scenario.Inputs {
 // randomRun is the run of one seed's random script.
 func randomRun(t testing.TB, seed uint64) scenario.Inputs {
 	t.Helper()
-	text, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+	text, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 	require.NoError(t, err, "seed %d:\n%s", seed, text)
 	return scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Script: text, Seed: seed}
 }

@@ -240,7 +240,7 @@ func (r *Run) cluster(setup sim.Setup) error {
 func (r *Run) bounce(l *script.Line) error {
 	id := brokerOf(l)
 	controller := r.world.ActiveController()
-	if err := r.canBounce(id); err != nil {
+	if err := r.CanBounce(id); err != nil {
 		return err
 	}
 	op := &r.done[len(r.done)-1]

@@ -85,3 +85,21 @@ func (r *Run) doNever(l *script.Line) error {
 	r.nevers = append(r.nevers, l)
 	return nil
 }
+
+// retries is how long, in virtual ms, a world at rest is given before it is asked what it has come
+// to: retries of fetches and ISR proposals are a second apart and do not keep a world from resting.
+const retries = 5000
+
+// live lets the retries of a healed world pass and notes what it should have come to and did not.
+func (r *Run) CheckLiveness() error {
+	if err := r.world.Advance(retries); err != nil {
+		return err
+	}
+	if err := r.rest(nil); err != nil {
+		return err
+	}
+	if r.world.Settled() {
+		r.recorder.Violated(sim.CheckLive(r.Doc())...)
+	}
+	return nil
+}

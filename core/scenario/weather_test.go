@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 )
 
 const windy = "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n" +
@@ -18,8 +19,8 @@ func blown(t *testing.T, weather string, seed uint64, gusts int) (lines []string
 	r := start(t, scenario.Inputs{Name: "weather", Setup: windy, Seed: seed}, scenario.Options{Bare: true})
 	require.NoError(t, r.Finish())
 	for range gusts {
-		line := r.Gust(weather)
-		require.Equal(t, line, r.Gust(weather), "the same place has the same weather")
+		line := fuzz.RandomFault(r, weather)
+		require.Equal(t, line, fuzz.RandomFault(r, weather), "the same place has the same weather")
 		require.NotEmpty(t, line)
 		require.NoError(t, r.Append(line), "%v: %s", lines, line)
 		lines = append(lines, line)

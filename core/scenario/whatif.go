@@ -62,7 +62,7 @@ func (r *Run) Options() []Option {
 		for _, verb := range []string{"stop", "kill", "crash"} {
 			add(r.world.CanEnd(id), "broker %s %d", verb, id)
 		}
-		add(r.canBounce(id), "broker bounce %d", id)
+		add(r.CanBounce(id), "broker bounce %d", id)
 		add(r.world.CanPause(id), "broker pause %d", id)
 		add(r.world.CanResume(id), "broker resume %d", id)
 		thread := id.String() + ".controller"
@@ -82,8 +82,8 @@ func (r *Run) Options() []Option {
 	return out
 }
 
-// canBounce is about broker bounce.
-func (r *Run) canBounce(id kafka.BrokerID) error {
+// CanBounce is about broker bounce.
+func (r *Run) CanBounce(id kafka.BrokerID) error {
 	if err := r.world.CanEnd(id); err != nil {
 		return err
 	}

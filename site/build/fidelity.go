@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
-	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 )
 
 // fidelityFill is what the page says beside its prose; all of it is read from the program and from
@@ -25,7 +25,7 @@ type fidelityFill struct {
 
 // defect is a known violation of 2.8.2; Lang is the language of Reason.
 type defect struct {
-	scenario.Defect
+	fuzz.Defect
 	Text, Lang string
 }
 
@@ -45,7 +45,7 @@ func fillFidelity(b *builder, lang string) (any, error) {
 			return nil, err
 		}
 	}
-	for _, d := range scenario.Defects {
+	for _, d := range fuzz.Defects {
 		entry := defect{d, d.Reason, "en"}
 		if told, ok := reasons[d.Name]; ok {
 			entry.Text, entry.Lang = told, lang

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
 )
 
@@ -20,7 +20,7 @@ func TestRandomWorlds(t *testing.T) {
 	}
 	for _, seed := range sample([]uint64{0, 1, 2}, 3, 0) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			script, err := scenario.Random{Operations: operations}.Script(seed, zkmem.New(zkmem.Options{}))
+			script, err := fuzz.Generator{Operations: operations}.Script(seed, zkmem.New(zkmem.Options{}))
 			require.NoError(t, err)
 			p, tr := openScript(t, script, setting{})
 			p.press("Home", false)

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/wasm/api"
 	"controllerscope/wasm/wasmtest"
@@ -161,7 +162,7 @@ func TestNativeEqualsWASM(t *testing.T) {
 		seeds = 50
 	}
 	for seed := range seeds {
-		text, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+		text, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		all = append(all, scenario.Inputs{Name: fmt.Sprintf("random/%d", seed), Script: text, Seed: seed})
 	}

@@ -31,6 +31,7 @@ import (
 
 	"controllerscope/core/kafka/jsonvalue"
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -278,7 +279,7 @@ func (a *API) choices(text string) (string, error) {
 		out["complete"] = r.Complete(line)
 	}
 	if weather != "" {
-		out["gust"] = r.Gust(weather)
+		out["gust"] = fuzz.RandomFault(r, weather)
 	}
 	if forms {
 		out["forms"] = listed(r.Verbs(), form)

@@ -11,7 +11,6 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/scenario"
-	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
@@ -277,7 +276,7 @@ func TestChoicesSayWhatCanBeDone(t *testing.T) {
 		json.Unmarshal([]byte(a.Call("choices", `{"at":`+at+`,"line":"broker kill ","forms":true}`)), &r))
 	require.Equal(t, "0", r.Office)
 	require.Equal(t, []string{"0", "1", "2"}, r.Complete)
-	require.Len(t, r.Forms, len(script.Verbs()))
+	require.Len(t, r.Forms, len(scenario.Commands()))
 	require.Equal(t, "broker start", r.Forms[1].Words)
 	require.Equal(t, []string{"0", "1", "2"}, r.Forms[1].Slots[0].Values)
 	require.NotEmpty(t, r.Choices)

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 )
 
@@ -140,7 +141,7 @@ func (p *Part) validate() error {
 		return fmt.Errorf("operations: N belongs to parts of kind drive, and to all of them")
 	}
 	for name, text := range map[string]string{"setup": p.Setup, "script": p.Script} {
-		if _, err := script.Parse(name, text); err != nil {
+		if _, err := scenario.Parse(name, text); err != nil {
 			return err
 		}
 	}

@@ -186,7 +186,7 @@ func (g *grading) execute(store zk.Store) error {
 func (g *grading) drive(r *scenario.Run) {
 	used := 0
 	for n, text := range strings.Split(g.ops, "\n") {
-		line, err := script.ParseLine(g.part.ID, n+1, text)
+		line, err := scenario.ParseLine(g.part.ID, n+1, text)
 		switch {
 		case err != nil:
 			g.report.note(g.part.ID, "refused", err.Error())

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/core/scenario/script"
+	"controllerscope/core/scenario"
 )
 
 // Place is where a value stands in lesson.yaml: its line, of a block of lines the first of them,
@@ -60,7 +60,7 @@ func (l *Lesson) scriptAt(field, text string) error {
 	at := l.Places[field]
 	indent := strings.Repeat(" ", at.Indent)
 	text = strings.Repeat("\n", max(0, at.Line-1)) + indent + strings.ReplaceAll(text, "\n", "\n"+indent)
-	_, err := script.Parse(l.ID+"/lesson.yaml", text)
+	_, err := scenario.Parse(l.ID+"/lesson.yaml", text)
 	return err
 }
 

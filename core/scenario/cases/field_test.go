@@ -14,7 +14,6 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
-	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
 
@@ -89,7 +88,7 @@ func (f *fieldRun) doLines(text string) {
 			require.NoError(f, err)
 			to, line = kafka.BrokerID(n), rest
 		}
-		parsed, err := script.ParseLine(f.Name(), 1, line)
+		parsed, err := scenario.ParseLine(f.Name(), 1, line)
 		require.NoError(f, err)
 		asking, ok, err := scenario.Asked(f.Simulation(), parsed)
 		require.NoError(f, err, line)

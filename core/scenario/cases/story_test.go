@@ -123,7 +123,7 @@ func brokerList(ids []kafka.BrokerID) string {
 // count is how many steps so far an expression holds for.
 func (s *story) count(text string) (n int) {
 	s.Helper()
-	line, err := script.ParseLine("count", 1, "expect "+text)
+	line, err := scenario.ParseLine("count", 1, "expect "+text)
 	require.NoError(s, err)
 	for _, step := range s.Trace().Events {
 		if line.Expr.True(&script.Moment{Now: s.Doc(), Before: trace.Past{Doc: s.Doc(), Step: step}, Step: step}) {

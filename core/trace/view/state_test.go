@@ -14,6 +14,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 	"controllerscope/core/zk/zkmem"
@@ -32,7 +33,7 @@ func TestStateDescribesLessons(t *testing.T) {
 
 func TestStateDescribesRandomScripts(t *testing.T) {
 	for seed := range uint64(20) {
-		script, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+		script, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		checkRun(t, scenario.Inputs{Name: "random", Script: script, Seed: seed})
 	}

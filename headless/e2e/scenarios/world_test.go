@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
@@ -97,7 +98,7 @@ func TestRandomScripts(t *testing.T) {
 		seeds = 20
 	}
 	for seed := range seeds {
-		text, err := scenario.Random{}.Script(seed, zkmem.New(zkmem.Options{}))
+		text, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
 		require.NoError(t, err)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			same(t, "random", scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Script: text, Seed: seed})

@@ -7,7 +7,6 @@ import (
 	"os"
 
 	"controllerscope/core/scenario"
-	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/input"
 )
@@ -60,8 +59,8 @@ func readTrace(file string) (*trace.Trace, error) {
 	}
 	var setup string // that of a live cluster is no text
 	_ = json.Unmarshal(t.Setup, &setup)
-	if _, err = script.Parse(file+": setup", setup); err == nil {
-		_, err = script.Parse(file+": script", t.Script)
+	if _, err = scenario.Parse(file+": setup", setup); err == nil {
+		_, err = scenario.Parse(file+": script", t.Script)
 	}
 	return t, err
 }

@@ -9,7 +9,7 @@ import (
 	"os"
 	"slices"
 
-	"controllerscope/core/scenario/script"
+	"controllerscope/core/scenario"
 	"controllerscope/headless/internal/flags"
 	"controllerscope/headless/internal/terminal"
 )
@@ -87,7 +87,7 @@ func helpOn(topic []string, out, errw io.Writer) int {
 		help(out)
 		return exitOK
 	case topic[0] == "script":
-		fmt.Fprint(out, script.Help())
+		fmt.Fprint(out, scenario.Help())
 		return exitOK
 	}
 	return dispatch([]string{topic[0], "-h"}, out, errw)

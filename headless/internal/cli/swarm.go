@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/scenario"
-	"controllerscope/core/scenario/script"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/headless/internal/terminal"
 )
 
@@ -48,13 +48,13 @@ func swarmCommand(args []string, out, errw io.Writer) int {
 	case *config && len(lines) > 0:
 		return fail(errw, exitUsage, "--switch does not go with --config")
 	case *config:
-		return configSwarm(scenario.ConfigSwarm{Operations: *steps, Skewed: *skew, Store: newEmulator},
+		return configSwarm(fuzz.ConfigFuzzer{Operations: *steps, Skewed: *skew, Store: newEmulator},
 			*seed, *runs, out, errw)
 	}
 	if err := switches(lines); err != nil {
 		return fail(errw, exitUsage, "--switch %v", err)
 	}
-	swarm := scenario.Swarm{Random: scenario.Random{Operations: *steps, Switch: lines}, Store: newEmulator}
+	swarm := fuzz.Fuzzer{Generator: fuzz.Generator{Operations: *steps, Switch: lines}, Store: newEmulator}
 	known, broken := map[string]int{}, 0
 	for i := range *runs {
 		terminal.Progress(errw, fmt.Sprintf("%d of %d scripts, %d findings", i, *runs, broken), false)
@@ -75,7 +75,7 @@ func swarmCommand(args []string, out, errw io.Writer) int {
 			fmt.Fprintln(out, finding(found))
 		}
 	}
-	for _, d := range scenario.Defects {
+	for _, d := range fuzz.Defects {
 		if n := known[d.Name]; n > 0 {
 			fmt.Fprintf(out, "# known in 2.8.2: %s, met by %d scripts\n", d.Name, n)
 		}
@@ -91,7 +91,7 @@ func swarmCommand(args []string, out, errw io.Writer) int {
 // there.
 func switches(lines []string) error {
 	for _, line := range lines {
-		parsed, err := script.Parse("", line)
+		parsed, err := scenario.Parse("", line)
 		if err != nil {
 			return err
 		}
@@ -114,7 +114,7 @@ func switches(lines []string) error {
 // configSwarm tries random scripts of config changes and prints, shrunk, each after which a broker
 // has other configs than ZooKeeper. With clocks that disagree that is what 2.8.2 does, and no
 // failure.
-func configSwarm(swarm scenario.ConfigSwarm, seed uint64, runs int, out, errw io.Writer) int {
+func configSwarm(swarm fuzz.ConfigFuzzer, seed uint64, runs int, out, errw io.Writer) int {
 	broken, lost := 0, 0
 	for i := range runs {
 		terminal.Progress(errw, fmt.Sprintf("%d of %d scripts, %d lost updates", i, runs, lost), false)
@@ -148,7 +148,7 @@ func configSwarm(swarm scenario.ConfigSwarm, seed uint64, runs int, out, errw io
 }
 
 // finding is a script that can be run again as it is printed.
-func finding(f *scenario.Finding) string {
+func finding(f *fuzz.Finding) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# seed %d breaks %s (run this with: headless run --seed %d -f FILE)\n%s",
 		f.Seed, strings.Join(f.Broken, ", "), f.Seed, f.Shrunk)

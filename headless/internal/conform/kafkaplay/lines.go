@@ -22,7 +22,7 @@ func (r refusal) Error() string { return r.name }
 // do carries out one line of a recording with the recorder's meaning. The error is a refusal, or
 // says what is wrong with the line.
 func (p *player) do(text string) error {
-	l, err := script.ParseLine("", 1, ours(text))
+	l, err := scenario.ParseLine("", 1, ours(text))
 	if err != nil {
 		return fmt.Errorf("this line is not understood: %s", strings.SplitN(err.Error(), "\n", 2)[0])
 	}

@@ -1,13 +1,14 @@
-package scenario_test
+package fuzz_test
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
@@ -17,7 +18,7 @@ func emulator() zk.Store { return zkmem.New(zkmem.Options{}) }
 // TestSwarm: nothing but what Kafka 2.8.2 itself gets wrong.
 func TestSwarm(t *testing.T) {
 	for seed := range randomSeeds() {
-		found, err := scenario.Swarm{Store: emulator}.Try(seed)
+		found, err := fuzz.Fuzzer{Store: emulator}.Try(seed)
 		require.NoError(t, err)
 		if found != nil {
 			require.NotNil(t, found.Known, "seed %d breaks %v:\n%s\n%s", seed, found.Broken, found.Shrunk, found.At)
@@ -28,7 +29,7 @@ func TestSwarm(t *testing.T) {
 // TestSwarmShrinks: seed 59 loses the reply of a write; of its script as little remains as breaks
 // the invariant.
 func TestSwarmShrinks(t *testing.T) {
-	found, err := scenario.Swarm{Store: emulator}.Try(59)
+	found, err := fuzz.Fuzzer{Store: emulator}.Try(59)
 	require.NoError(t, err)
 	require.NotNil(t, found)
 	require.Equal(t,
@@ -43,16 +44,16 @@ func TestSwarmShrinks(t *testing.T) {
 // TestDefects: the script of each breaks what it says and nothing else, and breaks nothing with the
 // fix on.
 func TestDefects(t *testing.T) {
-	for _, d := range scenario.Defects {
+	for _, d := range fuzz.Defects {
 		t.Run(d.Name, func(t *testing.T) {
-			broken, err := scenario.Swarm{Store: emulator}.Breaks(d.Script, 1)
+			broken, err := fuzz.Fuzzer{Store: emulator}.Breaks(d.Script, 1)
 			require.NoError(t, err)
 			require.NotEmpty(t, broken)
 			for _, name := range broken {
 				kind, _, _ := strings.Cut(name, " ")
 				require.True(t, slices.Contains(d.Breaks, kind) || slices.Contains(d.Breaks, name), name)
 			}
-			broken, err = scenario.Swarm{Store: emulator}.Breaks(switched(d.Script, "fix."+d.Fix+" on"), 1)
+			broken, err = fuzz.Fuzzer{Store: emulator}.Breaks(switched(d.Script, "fix."+d.Fix+" on"), 1)
 			require.NoError(t, err)
 			require.Empty(t, broken)
 		})
@@ -72,7 +73,7 @@ func switched(script, line string) string {
 func TestGuards(t *testing.T) {
 	for guard, after := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 3} {
 		line := "guard." + guard + " off"
-		swarm := scenario.Swarm{Random: scenario.Random{Switch: []string{line}}, Store: emulator}
+		swarm := fuzz.Fuzzer{Generator: fuzz.Generator{Switch: []string{line}}, Store: emulator}
 		seed := uint64(1)
 		for ; seed <= 100; seed++ {
 			found, err := swarm.Try(seed)
@@ -83,4 +84,13 @@ func TestGuards(t *testing.T) {
 		}
 		require.Equal(t, after, seed, guard)
 	}
+}
+
+var exhaustive = os.Getenv("CONTROLLERSCOPE_TEST_ALL") != ""
+
+func randomSeeds() uint64 {
+	if !exhaustive {
+		return 4
+	}
+	return 50
 }

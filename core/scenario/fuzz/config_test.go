@@ -1,11 +1,11 @@
-package scenario_test
+package fuzz_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
 )
 
 // With clocks together and pauses below 15 minutes every broker ends with ZooKeeper's configs.
@@ -15,7 +15,7 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 		seeds = 10
 	}
 	for seed := range seeds {
-		lost, err := scenario.ConfigSwarm{Store: emulator}.Try(seed)
+		lost, err := fuzz.ConfigFuzzer{Store: emulator}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 		require.Nil(t, lost, "seed %d", seed)
 	}
@@ -24,11 +24,11 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 // With clocks 20 minutes off the swarm finds the lost update. What it shrinks to is the last act of
 // lesson 16-purge: a fast clock, a slow reader, a change.
 func TestSkewLosesAnUpdate(t *testing.T) {
-	var found *scenario.Lost
+	var found *fuzz.Lost
 	for seed := uint64(0); found == nil; seed++ {
 		require.Less(t, seed, uint64(60), "no update was lost")
 		var err error
-		found, err = scenario.ConfigSwarm{Store: emulator, Skewed: true}.Try(seed)
+		found, err = fuzz.ConfigFuzzer{Store: emulator, Skewed: true}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 	}
 	require.NotEmpty(t, found.Where)

@@ -1,15 +1,16 @@
-package scenario
+package fuzz
 
 import (
 	"fmt"
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk"
 )
 
-// Random bounds a random script. The zero value is usable.
-type Random struct {
+// Generator bounds a random script. The zero value is usable.
+type Generator struct {
 	Operations int // about how many lines between the start of the cluster and its coming to rest; 0 is 24
 	Brokers    int // at most; 0 is 5
 	Partitions int // at most, of all topics together; 0 is 10
@@ -25,8 +26,8 @@ type Random struct {
 // so that every line is legal where it stands; at its end everything is released, healed and
 // running again, and the world at rest. When the world itself fails (it does not come to rest) the
 // script so far comes back with the error.
-func (o Random) Script(seed uint64, store zk.Store) (string, error) {
-	g := &generator{Random: o, seed: seed}
+func (o Generator) Script(seed uint64, store zk.Store) (string, error) {
+	g := &generator{Generator: o, seed: seed}
 	for _, d := range []struct {
 		value *int
 		is    int
@@ -36,8 +37,8 @@ func (o Random) Script(seed uint64, store zk.Store) (string, error) {
 		}
 	}
 	var err error
-	if g.run, err = Start(Inputs{Name: fmt.Sprintf("random %d", seed), Seed: seed},
-		Options{Store: store, MaxChoices: restless}); err != nil {
+	if g.run, err = scenario.Start(scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Seed: seed},
+		scenario.Options{Store: store, MaxChoices: restless}); err != nil {
 		return "", err
 	}
 	defer g.run.Close()
@@ -55,8 +56,8 @@ const restless = 30_000
 
 // generator writes one random script.
 type generator struct {
-	Random
-	run    *Run
+	Generator
+	run    *scenario.Run
 	seed   uint64 // the dice
 	text   strings.Builder
 	err    error
@@ -160,7 +161,7 @@ func (g *generator) pick() action {
 // broker draws one of the brokers that fit.
 func (g *generator) broker(fits func(id kafka.BrokerID) bool) (kafka.BrokerID, bool) {
 	var list []kafka.BrokerID
-	for _, id := range g.run.world.Brokers() {
+	for _, id := range g.run.Simulation().Brokers() {
 		if fits(id) {
 			list = append(list, id)
 		}
@@ -181,16 +182,16 @@ func (g *generator) onBroker(format string, fits func(id kafka.BrokerID) bool) b
 }
 
 func (g *generator) start() bool {
-	return g.onBroker("broker start %d", func(id kafka.BrokerID) bool { return g.run.world.CanStart(id) == nil })
+	return g.onBroker("broker start %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanStart(id) == nil })
 }
 
 func (g *generator) end() bool {
 	verb := []string{"stop", "kill", "crash", "bounce"}[g.draw(4)]
 	return g.onBroker("broker "+verb+" %d", func(id kafka.BrokerID) bool {
 		if verb == "bounce" {
-			return g.run.canBounce(id) == nil
+			return g.run.CanBounce(id) == nil
 		}
-		return g.run.world.CanEnd(id) == nil
+		return g.run.Simulation().CanEnd(id) == nil
 	})
 }
 
@@ -201,7 +202,7 @@ func (g *generator) createTopic() bool {
 	partitions := 1 + g.draw(min(4, g.left))
 	g.left -= partitions
 	g.topics = append(g.topics, fmt.Sprintf("t%d", len(g.topics)))
-	g.do("topic create %s %dx%d", g.topics[len(g.topics)-1], partitions, 1+g.draw(min(3, len(g.run.world.Brokers()))))
+	g.do("topic create %s %dx%d", g.topics[len(g.topics)-1], partitions, 1+g.draw(min(3, len(g.run.Simulation().Brokers()))))
 	return true
 }
 
@@ -232,7 +233,7 @@ func (g *generator) reassign() bool {
 		g.do("reassign cancel %s", tp)
 		return true
 	}
-	ids := g.run.world.Brokers()
+	ids := g.run.Simulation().Brokers()
 	first, n := g.draw(len(ids)), 1+g.draw(min(3, len(ids)))
 	words := make([]string, n)
 	for i := range words {

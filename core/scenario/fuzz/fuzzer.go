@@ -1,4 +1,4 @@
-package scenario
+package fuzz
 
 import (
 	"errors"
@@ -6,14 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
 
-// Swarm tries random scripts and holds every step of them to the invariants.
-type Swarm struct {
-	Random
+// Fuzzer tries random scripts and holds every step of them to the invariants.
+type Fuzzer struct {
+	Generator
 	Store func() zk.Store // a fresh one for every run
 }
 
@@ -35,7 +36,7 @@ const (
 )
 
 // Try makes the random script of a seed and runs it; nil when nothing is wrong with it.
-func (s Swarm) Try(seed uint64) (*Finding, error) {
+func (s Fuzzer) Try(seed uint64) (*Finding, error) {
 	text, err := s.draw(seed)
 	if err != nil && text == "" {
 		return nil, err
@@ -61,13 +62,13 @@ func (s Swarm) Try(seed uint64) (*Finding, error) {
 
 // Breaks runs a script and names the invariants and the liveness that it breaks, in the order in
 // which they broke. The error says that it is no script, or that one of its operations was refused.
-func (s Swarm) Breaks(script string, seed uint64) ([]string, error) {
+func (s Fuzzer) Breaks(script string, seed uint64) ([]string, error) {
 	v := s.verdict(script, seed)
 	return v.broken, v.refused
 }
 
 // draw is Script, with a script that brings the program down as one that is still worth trying.
-func (s Swarm) draw(seed uint64) (text string, err error) {
+func (s Fuzzer) draw(seed uint64) (text string, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("seed %d: %s while the script was drawn: %v", seed, Panicked, r)
@@ -85,41 +86,23 @@ type verdict struct {
 	refused error // an operation could not be carried out: the script is no script
 }
 
-// retries is how long, in virtual ms, a world at rest is given before it is asked what it has come
-// to: retries of fetches and ISR proposals are a second apart and do not keep a world from resting.
-const retries = 5000
-
-// live lets the retries of a healed world pass and notes what it should have come to and did not.
-func (r *Run) live() error {
-	if err := r.world.Advance(retries); err != nil {
-		return err
-	}
-	if err := r.rest(nil); err != nil {
-		return err
-	}
-	if r.world.Settled() {
-		r.recorder.Violated(sim.CheckLive(r.Doc())...)
-	}
-	return nil
-}
-
 // verdict runs a script and gathers what it breaks.
-func (s Swarm) verdict(text string, seed uint64) (v verdict) {
-	var r *Run
+func (s Fuzzer) verdict(text string, seed uint64) (v verdict) {
+	var r *scenario.Run
 	defer func() {
 		if p := recover(); p != nil {
 			v.broken = append(v.broken, fmt.Sprintf("%s: %v", Panicked, p))
 		}
 	}()
-	r, err := Start(Inputs{Name: "swarm", Script: text, Seed: seed},
-		Options{Store: s.Store(), Record: true, MaxChoices: restless})
+	r, err := scenario.Start(scenario.Inputs{Name: "swarm", Script: text, Seed: seed},
+		scenario.Options{Store: s.Store(), Record: true, MaxChoices: restless})
 	if err != nil {
 		return verdict{refused: err}
 	}
 	defer r.Close()
 	err = r.Finish()
-	if err == nil && r.world != nil && r.world.Settled() {
-		err = r.live()
+	if err == nil && r.Simulation() != nil && r.Simulation().Settled() {
+		err = r.CheckLiveness()
 	}
 	tr := r.Trace()
 	for _, step := range tr.Events {
@@ -129,7 +112,7 @@ func (s Swarm) verdict(text string, seed uint64) (v verdict) {
 	switch {
 	case errors.As(err, &circles):
 		// What is held keeps a world from rest by itself: others ask again and again.
-		if len(r.world.Held()) == 0 {
+		if len(r.Simulation().Held()) == 0 {
 			v.broken = append(v.broken, Restless)
 		}
 	case err != nil:
@@ -169,7 +152,7 @@ func (v *verdict) known() *Defect {
 
 // shrink takes lines out, many at a time at first, as long as the same invariant still breaks; at
 // last also lines that can only go in pairs, such as hold and release.
-func (s Swarm) shrink(text string, seed uint64, name string) string {
+func (s Fuzzer) shrink(text string, seed uint64, name string) string {
 	lines := strings.SplitAfter(strings.TrimSuffix(text, "\n")+"\n", "\n")
 	lines = lines[:len(lines)-1]
 	without := func(from, to, also int) bool {

@@ -1,4 +1,4 @@
-package scenario
+package fuzz
 
 import (
 	"controllerscope/core/kafka"
@@ -9,12 +9,12 @@ import (
 // held, lost, delayed or doubled on its way, and the end of them all.
 
 func (g *generator) hasSession(id kafka.BrokerID) bool {
-	has, _ := g.run.world.HasSession(id)
+	has, _ := g.run.Simulation().HasSession(id)
 	return has
 }
 
 func (g *generator) isCut(id kafka.BrokerID) bool {
-	_, isCut := g.run.world.HasSession(id)
+	_, isCut := g.run.Simulation().HasSession(id)
 	return isCut
 }
 
@@ -25,21 +25,21 @@ func (g *generator) cut() bool {
 }
 
 func (g *generator) pause() bool {
-	return g.onBroker("broker resume %d", func(id kafka.BrokerID) bool { return g.run.world.CanResume(id) == nil }) ||
-		g.onBroker("broker pause %d", func(id kafka.BrokerID) bool { return g.run.world.CanPause(id) == nil })
+	return g.onBroker("broker resume %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanResume(id) == nil }) ||
+		g.onBroker("broker pause %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanPause(id) == nil })
 }
 
 // hold holds a controller thread, or the connection of something that is under way.
 func (g *generator) hold() bool {
-	if choices := g.run.world.PendingActions(); len(choices) > 0 && g.draw(2) == 0 {
+	if choices := g.run.Simulation().PendingActions(); len(choices) > 0 && g.draw(2) == 0 {
 		g.do("hold %s", script.QuoteWord(choices[g.draw(len(choices))].ID()))
 		return true
 	}
-	return g.onBroker("hold %d.controller", func(id kafka.BrokerID) bool { return g.run.world.CanEnd(id) == nil })
+	return g.onBroker("hold %d.controller", func(id kafka.BrokerID) bool { return g.run.Simulation().CanEnd(id) == nil })
 }
 
 func (g *generator) release() bool {
-	held := g.run.world.Held()
+	held := g.run.Simulation().Held()
 	if len(held) == 0 {
 		return false
 	}
@@ -49,7 +49,7 @@ func (g *generator) release() bool {
 
 // choose takes, loses, delays or doubles something that is under way.
 func (g *generator) choose() bool {
-	choices := g.run.world.PendingActions()
+	choices := g.run.Simulation().PendingActions()
 	if len(choices) == 0 {
 		return false
 	}
@@ -73,7 +73,7 @@ func (g *generator) loseReply() bool {
 	if len(g.topics) > 0 {
 		path = "/brokers/topics/" + g.topics[g.draw(len(g.topics))] + "/partitions/0/state"
 	}
-	return g.onBroker("zk lose-reply %d "+path, func(id kafka.BrokerID) bool { return g.run.world.CanEnd(id) == nil })
+	return g.onBroker("zk lose-reply %d "+path, func(id kafka.BrokerID) bool { return g.run.Simulation().CanEnd(id) == nil })
 }
 
 // settle undoes every fault, lets the world come to rest, starts what does not run, and lets it
@@ -82,7 +82,7 @@ func (g *generator) settle() {
 	if g.err != nil {
 		return
 	}
-	w := g.run.world
+	w := g.run.Simulation()
 	for _, what := range w.Held() {
 		g.do("release %s", script.QuoteWord(what))
 	}

@@ -1,4 +1,4 @@
-package scenario
+package fuzz
 
 import (
 	"fmt"
@@ -7,15 +7,16 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
 
-// ConfigSwarm tries random scripts of config changes, restarts, expiries and slow readers. In a
+// ConfigFuzzer tries random scripts of config changes, restarts, expiries and slow readers. In a
 // world at rest every broker has the configs that ZooKeeper has, as long as clocks agree within 15
 // minutes and nobody is held for longer.
-type ConfigSwarm struct {
+type ConfigFuzzer struct {
 	Operations int  // about how many lines; 0 is 24
 	Skewed     bool // clocks may be 20 minutes off
 	Store      func() zk.Store
@@ -29,11 +30,11 @@ type Lost struct {
 }
 
 // Try makes the random script of a seed and runs it; nil when no update is lost.
-func (s ConfigSwarm) Try(seed uint64) (*Lost, error) {
+func (s ConfigFuzzer) Try(seed uint64) (*Lost, error) {
 	g := &generator{seed: seed}
 	var err error
-	if g.run, err = Start(Inputs{Name: "configs", Seed: seed},
-		Options{Store: s.Store(), MaxChoices: restless}); err != nil {
+	if g.run, err = scenario.Start(scenario.Inputs{Name: "configs", Seed: seed},
+		scenario.Options{Store: s.Store(), MaxChoices: restless}); err != nil {
 		return nil, err
 	}
 	defer g.run.Close()
@@ -51,12 +52,12 @@ func (s ConfigSwarm) Try(seed uint64) (*Lost, error) {
 	for range operations {
 		s.operation(g)
 	}
-	for _, held := range g.run.world.Held() {
+	for _, held := range g.run.Simulation().Held() {
 		g.do("release %s", held)
 	}
 	g.do("until idle")
-	for _, id := range g.run.world.Brokers() {
-		if g.run.world.CanStart(id) == nil {
+	for _, id := range g.run.Simulation().Brokers() {
+		if g.run.Simulation().CanStart(id) == nil {
 			g.do("broker start %d", id)
 		}
 	}
@@ -73,7 +74,7 @@ func (s ConfigSwarm) Try(seed uint64) (*Lost, error) {
 }
 
 // operation writes one line. All the time that a script lets pass is below 15 minutes.
-func (s ConfigSwarm) operation(g *generator) {
+func (s ConfigFuzzer) operation(g *generator) {
 	entities := []string{"topics/t0 retention.ms", "topics/t1 retention.ms",
 		"users/alice producer_byte_rate", "clients/app consumer_byte_rate",
 		"brokers/<default> log.retention.ms"}
@@ -84,7 +85,7 @@ func (s ConfigSwarm) operation(g *generator) {
 	case 4:
 		g.do("clock +%ds", 1+g.draw(800/(1+max(24, s.Operations))))
 	case 5:
-		if held := g.run.world.Held(); len(held) > 0 {
+		if held := g.run.Simulation().Held(); len(held) > 0 {
 			g.do("release %s", held[g.draw(len(held))])
 		} else {
 			g.do("hold client.%d", g.draw(3))
@@ -93,7 +94,7 @@ func (s ConfigSwarm) operation(g *generator) {
 		if g.draw(2) == 0 {
 			g.expire()
 		} else if !g.start() {
-			g.onBroker("broker kill %d", func(id kafka.BrokerID) bool { return g.run.world.CanEnd(id) == nil })
+			g.onBroker("broker kill %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanEnd(id) == nil })
 		}
 	case 7:
 		if s.Skewed {
@@ -105,9 +106,9 @@ func (s ConfigSwarm) operation(g *generator) {
 }
 
 // lost says which brokers have another config than ZooKeeper once a script has come to rest.
-func (s ConfigSwarm) lost(script string) ([]string, error) {
-	r, err := Start(Inputs{Name: "configs", Script: script},
-		Options{Store: s.Store(), Record: true, Bare: true, MaxChoices: restless})
+func (s ConfigFuzzer) lost(script string) ([]string, error) {
+	r, err := scenario.Start(scenario.Inputs{Name: "configs", Script: script},
+		scenario.Options{Store: s.Store(), Record: true, Bare: true, MaxChoices: restless})
 	if err != nil {
 		return nil, err
 	}
@@ -115,10 +116,10 @@ func (s ConfigSwarm) lost(script string) ([]string, error) {
 	if err := r.Finish(); err != nil {
 		return nil, err
 	}
-	if r.world == nil || !r.world.Settled() {
+	if r.Simulation() == nil || !r.Simulation().Settled() {
 		return nil, nil
 	}
-	return unheard(r.world, r.Doc()), nil
+	return unheard(r.Simulation(), r.Doc()), nil
 }
 
 // unheard compares what running brokers apply with what ZooKeeper holds.
@@ -151,7 +152,7 @@ func unheard(w *sim.Simulation, doc *trace.Document) (out []string) {
 func configText(config map[string]string) string { return string(zkdata.EncodeConfig(config)) }
 
 // shrink takes lines out, one at a time and in pairs, as long as an update is still lost.
-func (s ConfigSwarm) shrink(text string) string {
+func (s ConfigFuzzer) shrink(text string) string {
 	lines := strings.SplitAfter(text, "\n")
 	without := func(drop ...int) bool {
 		var rest []string

@@ -1,4 +1,4 @@
-package scenario
+package fuzz
 
 import (
 	"slices"
