@@ -95,6 +95,11 @@ func write(s *siteFolder, o options) error {
 		return err
 	}
 	s.write("icon.svg", icon)
+	notices, err := thirdPartyNotices(o.site)
+	if err != nil {
+		return err
+	}
+	s.write(noticesFile, notices)
 	if err := pages(s, assets, o); err != nil {
 		return err
 	}

@@ -27,6 +27,7 @@ var types = map[string]string{
 	".json": "application/json",
 	".wasm": "application/wasm",
 	".svg":  "image/svg+xml",
+	".txt":  "text/plain; charset=utf-8",
 }
 
 // Handler serves the files of site, except dotfiles. For a directory on disk, pass a Dir.

@@ -1,0 +1,34 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// TestNoticesCoverShippedDependencies checks that the third-party license notices include each
+// kind of shipped dependency and leave out development tools.
+func TestNoticesCoverShippedDependencies(t *testing.T) {
+	if testing.Short() {
+		t.Skip("requires site/node_modules")
+	}
+	notices, err := thirdPartyNotices("..")
+	require.NoError(t, err)
+	for _, want := range []string{
+		"Apache Kafka and Apache ZooKeeper",
+		"\nGo 1.",
+		"The Go Authors",
+		"github.com/hack-pad/safejs v",
+		"github.com/go-zookeeper/zk v",
+		"\nlit-html ",
+		"\n@preact/signals-core ",
+	} {
+		require.Contains(t, string(notices), want)
+	}
+	require.NotContains(t, string(notices), "axe-core")
+}
+
+func TestMissingLicenseIsAnError(t *testing.T) {
+	_, err := readLicenses(t.TempDir())
+	require.ErrorContains(t, err, "no license file")
+}
