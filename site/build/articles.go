@@ -1,248 +1,231 @@
 package main
 
+// This file builds the Articles page, which maps the articles that the course is based on, and the
+// Kafka names they mention, to lesson steps and Go code.
+
 import (
 	"cmp"
 	"fmt"
 	"go/ast"
-	"go/parser"
-	"go/token"
-	"io/fs"
-	"path/filepath"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/scenario"
 )
 
-// articlesFile is text/articles.yaml.
+// articlesFile is the schema of text/articles.yaml.
 type articlesFile struct {
 	Articles []struct {
 		ID, Title string
-		About     bilingual
+		About     localized
 		Sections  []struct {
-			Heading, En  string
-			Kafka, Stops []string
+			Heading string
+			English string `yaml:"en"`
+			Kafka   []string
+			Steps   []string `yaml:"stops"`
 		}
 	}
-	Parts []struct {
-		Title bilingual
-		Boxes []struct{ Kafka, Ours string }
-	}
-	Old []struct {
-		Name, Since, Now string
-		At               []string
-	}
+	ComponentGroups []struct {
+		Title      localized
+		Components []struct{ Kafka, Ours string } `yaml:"boxes"`
+	} `yaml:"parts"`
+	ObsoleteNames []struct {
+		Name, Since string
+		Replacement string   `yaml:"now"`
+		Related     []string `yaml:"at"`
+	} `yaml:"old"`
 	Znodes []struct{ Path, Match string }
 }
 
-// articlesFill is what the page needs.
-type articlesFill struct {
-	Articles []article
-	Parts    []partsColumn
-	Index    []indexRow
+type articlesData struct {
+	Articles        []article
+	ComponentGroups []componentGroup
+	Index           []indexEntry
 }
 
 type article struct {
 	ID, Title, About string
-	Sections         []section
+	Sections         []articleSection
 }
 
-type section struct {
-	Heading, En string
-	Stops       []stopLink
+type articleSection struct {
+	Heading, English string // the original Chinese heading and its translation
+	Steps            []stepLink
 }
 
-// stopLink leads to a stop of a lesson.
-type stopLink struct {
-	Href, Text string
-	Lesson, N  int
+type componentGroup struct {
+	Title      string
+	Components []component
 }
 
-type partsColumn struct {
-	Title string
-	Boxes []partBox
-}
-
-// partBox is a part of Kafka's controller and the Go type that mirrors it.
-type partBox struct {
+// component pairs a Kafka class with the Go type that mirrors it.
+type component struct {
 	Kafka, File, Type string
-	Stops             []stopLink
+	Steps             []stepLink
 }
 
-// indexRow is one line of what the find box looks through. Kind is class, old or znode.
-type indexRow struct {
-	Name, Kind, Now, Since string
-	Ours                   []string
-	Stops                  []stopLink
+// indexEntry is a row of the searchable name index.
+type indexEntry struct {
+	Name               string
+	Kind               string // "class", "old" or "znode"
+	Replacement, Since string // kind "old": the name in Kafka 2.8 and the release that changed it
+	GoFunctions        []string
+	Steps              []stepLink
 }
 
-func fillArticles(b *builder, lang string) (any, error) {
+func (b *builder) articles(lang string) (data articlesData, err error) {
 	var file articlesFile
-	if err := b.readYAML("articles.yaml", &file); err != nil {
-		return nil, err
+	if err := readYAML(b.site, "articles.yaml", &file); err != nil {
+		return data, err
 	}
-	var out articlesFill
-	for _, a := range file.Articles {
-		art := article{ID: a.ID, Title: a.Title, About: a.About[lang]}
-		for _, s := range a.Sections {
-			stops := b.at(lang, s.Kafka, a.ID)
-			for _, name := range s.Stops {
-				p, err := b.place(name)
+	for _, spec := range file.Articles {
+		a := article{ID: spec.ID, Title: spec.Title, About: spec.About[lang]}
+		for _, section := range spec.Sections {
+			links := b.stepsAbout(lang, spec.ID, section.Kafka...)
+			for _, ref := range section.Steps {
+				step, err := b.findStep(ref)
 				if err != nil {
-					return nil, fmt.Errorf("articles.yaml, %s: %w", a.ID, err)
+					return data, fmt.Errorf("articles.yaml: %s: %w", spec.ID, err)
 				}
-				stops = append(stops, b.link(p, lang))
+				links = append(links, step.link(lang))
 			}
-			art.Sections = append(art.Sections, section{s.Heading, s.En, stops})
+			a.Sections = append(a.Sections,
+				articleSection{Heading: section.Heading, English: section.English, Steps: links})
 		}
-		out.Articles = append(out.Articles, art)
+		data.Articles = append(data.Articles, a)
 	}
-	for _, p := range file.Parts {
-		column := partsColumn{Title: p.Title[lang]}
-		for _, box := range p.Boxes {
-			found, err := b.part(box.Kafka, box.Ours, lang)
+	for _, spec := range file.ComponentGroups {
+		group := componentGroup{Title: spec.Title[lang]}
+		for _, names := range spec.Components {
+			c, err := b.findComponent(names.Kafka, names.Ours, lang)
 			if err != nil {
-				return nil, err
+				return data, fmt.Errorf("articles.yaml: %s: %w", names.Kafka, err)
 			}
-			column.Boxes = append(column.Boxes, found)
+			group.Components = append(group.Components, c)
 		}
-		out.Parts = append(out.Parts, column)
+		data.ComponentGroups = append(data.ComponentGroups, group)
 	}
-	var err error
-	out.Index, err = b.index(&file, lang)
-	return out, err
+	data.Index, err = b.nameIndex(&file, lang)
+	return data, err
 }
 
-func (b *builder) link(p place, lang string) stopLink {
-	return stopLink{p.href(), p.Lesson.Texts[lang].Stops[p.Stop.ID].Title, p.Lesson.number, p.N}
-}
-
-// at lists the stops at one of these Kafka names: the stop's method, or the method that its step
-// mirrors. Lessons that name the source article come first.
-func (b *builder) at(lang string, names []string, source string) []stopLink {
-	var first, then []stopLink
+// stepsAbout returns links to the steps that cover any of the Kafka names. If articleID is not
+// empty, lessons based on that article come first.
+func (b *builder) stepsAbout(lang, articleID string, names ...string) []stepLink {
+	var preferred, others []stepLink
 	for _, l := range b.lessons {
-		for _, p := range l.places() {
-			if !slices.ContainsFunc(names, p.tellsOf) {
+		for _, step := range l.steps {
+			if !slices.ContainsFunc(names, step.covers) {
 				continue
 			}
-			if source == "" || slices.Contains(l.Sources, source) {
-				first = append(first, b.link(p, lang))
+			if slices.Contains(l.Sources, articleID) {
+				preferred = append(preferred, step.link(lang))
 			} else {
-				then = append(then, b.link(p, lang))
+				others = append(others, step.link(lang))
 			}
 		}
 	}
-	return append(first, then...)
+	return append(preferred, others...)
 }
 
-// tellsOf reports whether the stop is at a Kafka name: "Class.method", or one of the two.
-func (p place) tellsOf(name string) bool {
-	if p.Stop.Method == name {
-		return true
-	}
-	mirrors := p.Lesson.runs[p.Run.ID].Msgs[p.step().Msg].Kafka
-	for _, have := range []string{p.Stop.Method, mirrors} {
-		if have == name || strings.HasSuffix(have, "."+name) || strings.HasPrefix(have, name+".") {
+// covers reports whether the step or its trace event refers to a Kafka name, which has the form
+// "Class.method", "Class" or "method".
+func (s tracedStep) covers(name string) bool {
+	for _, method := range []string{s.Method, s.message().Kafka} {
+		if method == name || strings.HasSuffix(method, "."+name) || strings.HasPrefix(method, name+".") {
 			return true
 		}
 	}
 	return false
 }
 
-// part finds the file that declares a Go type: ours is "core/PACKAGE TYPE".
-func (b *builder) part(name, ours, lang string) (partBox, error) {
-	folder, typeName, _ := strings.Cut(ours, " ")
-	root := filepath.Join(b.site, "..")
-	packages, err := parser.ParseDir(token.NewFileSet(), filepath.Join(root, folder), func(f fs.FileInfo) bool {
-		return !strings.HasSuffix(f.Name(), "_test.go")
-	}, 0)
-	if err != nil {
-		return partBox{}, fmt.Errorf("articles.yaml, %s: %w", name, err)
-	}
-	for _, p := range packages {
-		for file, tree := range p.Files {
-			if declares(tree, typeName) {
-				return partBox{name, folder + "/" + filepath.Base(file), typeName, b.at(lang, []string{name}, "")}, nil
-			}
+// findComponent locates the declaration of goType, which has the form "DIRECTORY TYPE".
+func (b *builder) findComponent(kafkaClass, goType, lang string) (component, error) {
+	dir, typeName, _ := strings.Cut(goType, " ")
+	c := component{Kafka: kafkaClass, Type: typeName, Steps: b.stepsAbout(lang, "", kafkaClass)}
+	err := b.inspectPackage(dir, func(file string, node ast.Node) {
+		if spec, ok := node.(*ast.TypeSpec); ok && spec.Name.Name == typeName {
+			c.File = file
 		}
+	})
+	if err == nil && c.File == "" {
+		err = fmt.Errorf("%s has no type %s", dir, typeName)
 	}
-	return partBox{}, fmt.Errorf("articles.yaml, %s: %s has no type %s", name, folder, typeName)
+	return c, err
 }
 
-func declares(file *ast.File, typeName string) bool {
-	o := file.Scope.Lookup(typeName)
-	return o != nil && o.Kind == ast.Typ
-}
-
-// index lists what one may look for: Kafka's classes with their methods, names of older releases,
-// znodes.
-func (b *builder) index(file *articlesFile, lang string) ([]indexRow, error) {
-	byName := map[string]*indexRow{}
-	for _, m := range scenario.Messages() {
-		if m.Kafka == "" {
-			continue
-		}
-		row := byName[m.Kafka]
-		if row == nil {
-			row = &indexRow{Name: m.Kafka, Kind: "class", Stops: b.at(lang, []string{m.Kafka}, "")}
-			byName[m.Kafka] = row
-		}
-		if m.Src != "" && !slices.Contains(row.Ours, m.Src) {
-			row.Ours = append(row.Ours, m.Src)
-		}
-	}
-	for _, l := range b.lessons {
-		for _, p := range l.places() {
-			if name := p.Stop.Method; classLike.MatchString(name) && byName[name] == nil {
-				byName[name] = &indexRow{Name: name, Kind: "class", Stops: b.at(lang, []string{name}, "")}
-			}
-		}
-	}
-	var out []indexRow
-	for _, name := range kafka.SortedKeys(byName) {
-		slices.Sort(byName[name].Ours)
-		out = append(out, *byName[name])
-	}
-	for _, o := range file.Old {
-		out = append(out, indexRow{
-			Name:  o.Name,
-			Kind:  "old",
-			Now:   o.Now,
-			Since: o.Since,
-			Stops: b.at(lang, append(o.At, o.Now), ""),
+// nameIndex lists Kafka's classes and methods, names from older releases, and znodes, sorted
+// alphabetically.
+func (b *builder) nameIndex(file *articlesFile, lang string) ([]indexEntry, error) {
+	index := b.classIndex(lang)
+	for _, old := range file.ObsoleteNames {
+		index = append(index, indexEntry{
+			Name:        old.Name,
+			Kind:        "old",
+			Replacement: old.Replacement,
+			Since:       old.Since,
+			Steps:       b.stepsAbout(lang, "", append(old.Related, old.Replacement)...),
 		})
 	}
-	for _, z := range file.Znodes {
-		match, err := regexp.Compile(z.Match)
+	for _, znode := range file.Znodes {
+		pattern, err := regexp.Compile(znode.Match)
 		if err != nil {
-			return nil, fmt.Errorf("articles.yaml, %s: %w", z.Path, err)
+			return nil, fmt.Errorf("articles.yaml: %s: %w", znode.Path, err)
 		}
-		out = append(out, indexRow{Name: z.Path, Kind: "znode", Stops: b.touching(match, lang)})
+		index = append(index,
+			indexEntry{Name: znode.Path, Kind: "znode", Steps: b.stepsChanging(pattern, lang)})
 	}
-	slices.SortStableFunc(out, func(a, b indexRow) int {
+	slices.SortStableFunc(index, func(a, b indexEntry) int {
 		return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
 	})
-	return out, nil
+	return index, nil
 }
 
-// classLike are stop methods that name something in Kafka's code.
-var classLike = regexp.MustCompile(`^[A-Za-z]+(\.[A-Za-z]+)?$`)
+// kafkaIdentifier matches class and method names. A step's method may also be a znode or a setting.
+var kafkaIdentifier = regexp.MustCompile(`^[A-Za-z]+(\.[A-Za-z]+)?$`)
 
-// touching lists the stops whose step changes a znode that matches.
-func (b *builder) touching(match *regexp.Regexp, lang string) []stopLink {
-	var out []stopLink
+// classIndex lists the Kafka classes and methods that trace messages and lesson steps refer to.
+func (b *builder) classIndex(lang string) []indexEntry {
+	goFunctions := map[string][]string{}
 	for _, l := range b.lessons {
-		for _, p := range l.places() {
-			for _, d := range p.step().Diff {
-				if d.Path[0] == "zk" && match.MatchString(d.Path[1]) {
-					out = append(out, b.link(p, lang))
+		for _, step := range l.steps {
+			if kafkaIdentifier.MatchString(step.Method) {
+				goFunctions[step.Method] = nil
+			}
+		}
+	}
+	for _, message := range scenario.Messages() {
+		if message.Kafka != "" {
+			goFunctions[message.Kafka] = append(goFunctions[message.Kafka], message.Src)
+		}
+	}
+	var index []indexEntry
+	for _, name := range slices.Sorted(maps.Keys(goFunctions)) {
+		slices.Sort(goFunctions[name])
+		index = append(index, indexEntry{
+			Name:        name,
+			Kind:        "class",
+			GoFunctions: slices.Compact(goFunctions[name]),
+			Steps:       b.stepsAbout(lang, "", name),
+		})
+	}
+	return index
+}
+
+// stepsChanging returns links to the steps whose trace event changes a matching znode.
+func (b *builder) stepsChanging(znode *regexp.Regexp, lang string) []stepLink {
+	var links []stepLink
+	for _, l := range b.lessons {
+		for _, step := range l.steps {
+			for _, change := range step.event().Diff {
+				if change.Path[0] == "zk" && znode.MatchString(change.Path[1]) {
+					links = append(links, step.link(lang))
 					break
 				}
 			}
 		}
 	}
-	return out
+	return links
 }

@@ -37,7 +37,7 @@ type conformanceText struct {
 // readConformance loads the published results and their explanations in one language.
 func (b *builder) readConformance(lang string) (conformance, error) {
 	var text conformanceText
-	if err := b.readYAML("fidelity.yaml", &text); err != nil {
+	if err := readYAML(b.site, "fidelity.yaml", &text); err != nil {
 		return conformance{}, err
 	}
 	root := filepath.Join(b.site, "..")

@@ -1,5 +1,7 @@
 package main
 
+// These tests cover the summary of conformance results on the Fidelity page.
+
 import (
 	"testing"
 

@@ -2,9 +2,9 @@ package main
 
 import "controllerscope/core/course/exercise"
 
-// exercisesFill is what the page of exercises carries: its words, those of the sandbox that it
-// shares, and all exercises.
-type exercisesFill struct {
+// exercisesData is the JSON embedded in the Exercises page: every lesson's exercise and the UI
+// strings, including those of the sandbox controls that the page reuses.
+type exercisesData struct {
 	Words   map[string]string `json:"words"`
 	Sandbox map[string]string `json:"sandbox"`
 	Entries []exerciseEntry   `json:"entries"`
@@ -18,22 +18,27 @@ type exerciseEntry struct {
 	Text        *exercise.Text     `json:"text"`
 }
 
-func fillExercises(b *builder, lang string) (any, error) {
+func (b *builder) exercises(lang string) (exercisesData, error) {
 	words, err := readWords(b.site, "exercises.")
 	if err != nil {
-		return nil, err
+		return exercisesData{}, err
 	}
-	ofSandbox, err := readWords(b.site, "sandbox.")
+	sandboxWords, err := readWords(b.site, "sandbox.")
 	if err != nil {
-		return nil, err
+		return exercisesData{}, err
 	}
-	out := exercisesFill{Words: words[lang], Sandbox: ofSandbox[lang]}
+	data := exercisesData{Words: words[lang], Sandbox: sandboxWords[lang]}
 	for _, l := range b.lessons {
-		if l.Exercise != nil {
-			text := l.Texts[lang]
-			out.Entries = append(out.Entries, exerciseEntry{l.ID, text.Title, l.Exercise.Points(),
-				l.Exercise, text.Exercise})
+		if l.Exercise == nil {
+			continue
 		}
+		data.Entries = append(data.Entries, exerciseEntry{
+			Lesson:      l.ID,
+			LessonTitle: l.Texts[lang].Title,
+			Points:      l.Exercise.Points(),
+			Exercise:    l.Exercise,
+			Text:        l.Texts[lang].Exercise,
+		})
 	}
-	return out, nil
+	return data, nil
 }

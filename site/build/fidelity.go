@@ -3,10 +3,7 @@ package main
 import (
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/token"
-	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -14,80 +11,81 @@ import (
 	"controllerscope/core/scenario/fuzz"
 )
 
-// fidelityFill is what the page says beside its prose; all of it is read from the program and from
-// what tests wrote.
-type fidelityFill struct {
-	Results conformance
-	Defects []defect
-	Guards  []switched
-	Fixes   []switched
+// fidelityData is the generated part of the Fidelity page, which documents how closely the
+// simulation matches Kafka. It comes from the code and from the published test results.
+type fidelityData struct {
+	Results  conformance
+	Defects  []knownDefect
+	Switches []behaviorSwitch
 }
 
-// defect is a known violation of 2.8.2; Lang is the language of Reason.
-type defect struct {
-	fuzz.Defect
-	Text, Lang string
+// knownDefect is a bug in Kafka 2.8.2 that the simulation reproduces.
+type knownDefect struct {
+	Name, Kafka, Fix, Script string
+	Breaks                   []string // invariant names
+	Text, Lang               string   // the explanation, in English if it has no translation
 }
 
-// switched is a guard or a fix that scripts can switch, with what the source says of it.
-type switched struct{ Line, Text string }
+// behaviorSwitch is a script command that disables a safety check or enables a later fix.
+type behaviorSwitch struct{ Command, Text string }
 
-func fillFidelity(b *builder, lang string) (any, error) {
-	root := filepath.Join(b.site, "..")
-	results, err := b.readConformance(lang)
-	if err != nil {
-		return nil, err
+func (b *builder) fidelity(lang string) (data fidelityData, err error) {
+	if data.Results, err = b.readConformance(lang); err != nil {
+		return data, err
 	}
-	out := fidelityFill{Results: results}
-	reasons := map[string]string{}
+	translations := map[string]string{}
 	if lang != "en" {
-		if err := b.readYAML("defects."+lang+".yaml", &reasons); err != nil {
-			return nil, err
+		if err := readYAML(b.site, "defects."+lang+".yaml", &translations); err != nil {
+			return data, err
 		}
 	}
 	for _, d := range fuzz.Defects {
-		entry := defect{d, d.Reason, "en"}
-		if told, ok := reasons[d.Name]; ok {
-			entry.Text, entry.Lang = told, lang
+		defect := knownDefect{
+			Name:   d.Name,
+			Kafka:  d.Kafka,
+			Fix:    d.Fix,
+			Script: d.Script,
+			Breaks: d.Breaks,
+			Text:   d.Reason,
+			Lang:   "en",
 		}
-		out.Defects = append(out.Defects, entry)
+		if text, ok := translations[d.Name]; ok {
+			defect.Text, defect.Lang = text, lang
+		}
+		data.Defects = append(data.Defects, defect)
 	}
-	comments, err := constants(filepath.Join(root, "core", "kafka", "env", "env.go"))
+	data.Switches, err = b.behaviorSwitches()
+	return data, err
+}
+
+// behaviorSwitches describes each guard and fix with the comment on its constant in package env.
+func (b *builder) behaviorSwitches() ([]behaviorSwitch, error) {
+	const dir = "core/kafka/env"
+	comments := map[string]string{} // by the constant's value
+	err := b.inspectPackage(dir, func(_ string, node ast.Node) {
+		spec, ok := node.(*ast.ValueSpec)
+		if !ok || len(spec.Values) != 1 {
+			return
+		}
+		if literal, ok := spec.Values[0].(*ast.BasicLit); ok && literal.Kind == token.STRING {
+			value, _ := strconv.Unquote(literal.Value) // The parser has validated the literal.
+			comments[value] = strings.TrimSpace(spec.Doc.Text() + spec.Comment.Text())
+		}
+	})
 	if err != nil {
 		return nil, err
 	}
+	var switches []behaviorSwitch
 	for _, name := range env.Guards() {
-		out.Guards = append(out.Guards, switched{"guard." + name + " off", comments[name]})
+		switches = append(switches, behaviorSwitch{"guard." + name + " off", comments[name]})
 	}
 	for _, name := range env.Fixes() {
-		out.Fixes = append(out.Fixes, switched{"fix." + name + " on", comments[name]})
+		switches = append(switches, behaviorSwitch{"fix." + name + " on", comments[name]})
 	}
-	return out, nil
-}
-
-// constants reads the comment behind each text constant of a Go file, by the constant's value.
-func constants(file string) (map[string]string, error) {
-	tree, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.ParseComments)
-	if err != nil {
-		return nil, fmt.Errorf("the switches: %w", err)
-	}
-	out := map[string]string{}
-	ast.Inspect(tree, func(n ast.Node) bool {
-		spec, ok := n.(*ast.ValueSpec)
-		if !ok || len(spec.Values) != 1 {
-			return true
-		}
-		if lit, ok := spec.Values[0].(*ast.BasicLit); ok && lit.Kind == token.STRING {
-			if value, err := strconv.Unquote(lit.Value); err == nil {
-				out[value] = strings.TrimSpace(spec.Doc.Text() + spec.Comment.Text())
-			}
-		}
-		return true
-	})
-	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
-		if out[name] == "" {
-			return nil, fmt.Errorf("%s: the switch %s has no comment", file, name)
+	for _, s := range switches {
+		if s.Text == "" {
+			return nil, fmt.Errorf("%s: the constant for %q needs a comment", dir, s.Command)
 		}
 	}
-	return out, nil
+	return switches, nil
 }

@@ -7,122 +7,130 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// glossaryFile is text/glossary.yaml.
+// glossaryFile is the schema of text/glossary.yaml, the source of the Glossary page.
 type glossaryFile struct {
-	Terms []struct {
-		ID         string
-		Name, Text bilingual
-		Said       map[string][]string // words in prose that lead here, by language
-		At         string
-		Figure     *struct {
-			Stops []string
-			Show  []struct {
-				Label bilingual
-				Value string
-			}
-		}
-	}
+	Terms []termSpec
 }
 
-// term is an entry of the glossary; Other is its name in the other language.
-type term struct {
-	ID, Name, Other, Text string
-	At                    *stopLink
-	Figure                []panel
+type termSpec struct {
+	ID         string
+	Name, Text localized
+	Aliases    map[string][]string `yaml:"said"` // by language
+	Example    string              `yaml:"at"`   // "LESSON#STEP"
+	Figure     *figureSpec
 }
 
-// panel is one stop of a figure, with the values there.
-type panel struct {
+// figureSpec illustrates a term with the values of some expressions at a few lesson steps.
+type figureSpec struct {
+	Steps []string        `yaml:"stops"`
+	Rows  []figureRowSpec `yaml:"show"`
+}
+
+type figureRowSpec struct {
+	Label      localized
+	Expression string `yaml:"value"`
+}
+
+// glossaryTerm is an entry on the Glossary page.
+type glossaryTerm struct {
+	ID, Name, Text string
+	Translation    string // the name in the other language
+	Example        *stepLink
+	Figure         []figurePanel
+}
+
+// figurePanel shows a figure's values at one lesson step.
+type figurePanel struct {
 	Title string
-	Stop  stopLink
-	Rows  []panelRow
+	Step  stepLink
+	Rows  []figureRow
 }
 
-// panelRow is one value; Changed says that it was another one in the panel before.
-type panelRow struct {
+type figureRow struct {
 	Label, Value string
-	Changed      bool
+	Changed      bool // differs from the previous panel
 }
 
-func fillGlossary(b *builder, lang string) (any, error) {
+func (b *builder) glossary(lang string) ([]glossaryTerm, error) {
 	var file glossaryFile
-	if err := b.readYAML("glossary.yaml", &file); err != nil {
+	if err := readYAML(b.site, "glossary.yaml", &file); err != nil {
 		return nil, err
 	}
-	var out []term
-	for _, t := range file.Terms {
-		entry := term{ID: t.ID, Name: t.Name[lang], Text: t.Text[lang]}
-		for _, l := range lesson.Languages() {
-			if l != lang {
-				entry.Other = t.Name[l]
-			}
-			if t.Name[l] == "" || t.Text[l] == "" {
-				return nil, fmt.Errorf("glossary.yaml: %s has no name or text in %s", t.ID, l)
-			}
+	var terms []glossaryTerm
+	for _, spec := range file.Terms {
+		term, err := b.glossaryTerm(spec, lang)
+		if err != nil {
+			return nil, fmt.Errorf("glossary.yaml: term %s: %w", spec.ID, err)
 		}
-		if t.At != "" {
-			p, err := b.place(t.At)
-			if err != nil {
-				return nil, fmt.Errorf("glossary.yaml: %s: %w", t.ID, err)
-			}
-			at := b.link(p, lang)
-			entry.At = &at
-		}
-		if t.Figure != nil {
-			var shows []show
-			for _, s := range t.Figure.Show {
-				shows = append(shows, show{s.Label[lang], s.Value})
-			}
-			var err error
-			if entry.Figure, err = b.figure(t.Figure.Stops, shows, lang); err != nil {
-				return nil, fmt.Errorf("glossary.yaml: %s: %w", t.ID, err)
-			}
-		}
-		out = append(out, entry)
+		terms = append(terms, term)
 	}
-	return out, nil
+	return terms, nil
 }
 
-// show is a value of a figure: an expression with its label.
-type show struct{ label, value string }
+func (b *builder) glossaryTerm(spec termSpec, lang string) (term glossaryTerm, err error) {
+	term = glossaryTerm{ID: spec.ID, Name: spec.Name[lang], Text: spec.Text[lang]}
+	if term.Name == "" || term.Text == "" {
+		return term, fmt.Errorf("missing %q name or text", lang)
+	}
+	for _, other := range lesson.Languages() {
+		if other != lang {
+			term.Translation = spec.Name[other]
+		}
+	}
+	if spec.Example != "" {
+		step, err := b.findStep(spec.Example)
+		if err != nil {
+			return term, err
+		}
+		link := step.link(lang)
+		term.Example = &link
+	}
+	if spec.Figure != nil {
+		term.Figure, err = b.figure(*spec.Figure, lang)
+	}
+	return term, err
+}
 
-// figure reads the values at each stop from the recording. A figure in which nothing moves is an
-// error.
-func (b *builder) figure(stops []string, shows []show, lang string) ([]panel, error) {
-	var out []panel
-	moved := false
-	for i, name := range stops {
-		p, err := b.place(name)
+// figure evaluates a figure against the lesson traces. It fails if no value changes, which usually
+// means that an expression is mistyped or that the lesson has changed.
+func (b *builder) figure(spec figureSpec, lang string) ([]figurePanel, error) {
+	var panels []figurePanel
+	changed := false
+	for i, ref := range spec.Steps {
+		step, err := b.findStep(ref)
 		if err != nil {
 			return nil, err
 		}
-		c := p.cursor()
-		next := panel{Title: p.Lesson.Texts[lang].Stops[p.Stop.ID].Headline, Stop: b.link(p, lang)}
-		for k, s := range shows {
-			e, err := script.ParseExpr(s.value)
+		cursor := step.cursor()
+		panel := figurePanel{
+			Title: step.lesson.Texts[lang].Stops[step.ID].Headline,
+			Step:  step.link(lang),
+		}
+		for j, rowSpec := range spec.Rows {
+			expr, err := script.ParseExpr(rowSpec.Expression)
 			if err != nil {
 				return nil, err
 			}
-			row := panelRow{Label: s.label, Value: b.valueText(eval(e, c), lang)}
-			row.Changed = i > 0 && out[i-1].Rows[k].Value != row.Value
-			moved = moved || row.Changed
-			next.Rows = append(next.Rows, row)
+			row := figureRow{Label: rowSpec.Label[lang], Value: b.figureValue(eval(expr, cursor), lang)}
+			row.Changed = i > 0 && panels[i-1].Rows[j].Value != row.Value
+			changed = changed || row.Changed
+			panel.Rows = append(panel.Rows, row)
 		}
-		out = append(out, next)
+		panels = append(panels, panel)
 	}
-	if !moved {
-		return nil, fmt.Errorf("the values of its figure are the same at all of %v", stops)
+	if !changed {
+		return nil, fmt.Errorf("no figure value changes across steps %v", spec.Steps)
 	}
-	return out, nil
+	return panels, nil
 }
 
-// valueText is a value as figures write it: truth in words.
-func (b *builder) valueText(v any, lang string) string {
-	if x, ok := v.(bool); ok {
-		if x {
-			return b.words[lang]["yes"]
-		}
+// figureValue is like formatValue but translates Booleans to yes and no.
+func (b *builder) figureValue(value any, lang string) string {
+	switch value {
+	case true:
+		return b.words[lang]["yes"]
+	case false:
 		return b.words[lang]["no"]
 	}
-	return text(v)
+	return formatValue(value)
 }

@@ -2,162 +2,151 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
 
-// The figure of the home page: the bounce of lesson 10 with the broker-epoch check and without it,
-// read from the two recordings. At every instant it says whom ZooKeeper and the controller name as
-// leader of the partition, and what that broker really does with it.
+// The home page animates a fast broker restart twice, with and without the broker epoch check
+// (KIP-380). Each frame compares a partition's leader according to ZooKeeper and the controller
+// cache with that broker's actual role. The frames come from two runs of a lesson.
 const (
-	figureLesson, figureWith, figureWithout = "10-bounce", "main", "museum"
-	figurePartition                         = "orders-1"
-	figureZk                                = "zk[/brokers/topics/orders/partitions/1/state].data.leader"
-	figureCtl                               = "ctx[0].partitionLeadershipInfo[orders-1].leader"
+	animationLesson    = "10-bounce"
+	animationPartition = "orders-1"
+	runWithCheck       = "main"
+	runWithoutCheck    = "museum"
+	leaderInZooKeeper  = "zk[/brokers/topics/orders/partitions/1/state].data.leader"
+	leaderInController = "ctx[0].partitionLeadershipInfo[orders-1].leader"
 )
 
-// homeFill is what the home page needs.
-type homeFill struct {
-	Frames       []frame
-	Last         frame
-	Partition    string
-	Bounce       string    // address of the stop that asks about the second notice
-	First        mapLesson // the first lesson that is here
-	Lessons      int
-	Least, Most  int // minutes of a lesson
-	LessonTitles map[string]homeLesson
+type homeData struct {
+	Frames                 []animationFrame
+	LastFrame              animationFrame // shown without JavaScript
+	Partition              string
+	BounceHref             string // the lesson step that explains the animation
+	FirstLesson            lessonSummary
+	MinMinutes, MaxMinutes int
+	Lessons                map[string]resumeEntry // by lesson ID
 }
 
-// homeLesson is what the card of the lesson one left needs.
-type homeLesson struct {
+// resumeEntry labels the link that resumes the most recently opened lesson.
+type resumeEntry struct {
 	Title string `json:"title"`
-	Stops int    `json:"stops"`
+	Steps int    `json:"stops"`
 }
 
-// frame is one instant of the figure: what held in both futures at that virtual time.
-type frame struct {
-	MS      int64 `json:"ms"`
-	With    side  `json:"with"`
-	Without side  `json:"without"`
+// animationFrame is the state of both runs at one virtual time.
+type animationFrame struct {
+	TimeMS  int64      `json:"ms"`
+	With    leadership `json:"with"`
+	Without leadership `json:"without"`
 }
 
-// side is what one future says of the partition.
-type side struct {
-	Zk     string `json:"zk"`     // leader by ZooKeeper
-	Ctl    string `json:"ctl"`    // leader by the controller's cache
-	Broker string `json:"broker"` // the broker that the controller names
-	Does   string `json:"does"`   // what it really does: leader, follower, nothing (hosts nothing) or down
+// leadership is each component's view of who leads animationPartition.
+type leadership struct {
+	ZooKeeper  string `json:"zk"`
+	Controller string `json:"ctl"`
+	Broker     string `json:"broker"` // the leader according to the controller
+	Role       string `json:"does"`   // Broker's role: "leader", "follower", "nothing" or "down"
 }
 
-func fillHome(b *builder, lang string) (any, error) {
-	l := b.lesson(figureLesson)
-	if l == nil {
-		return nil, fmt.Errorf("the figure is drawn from lesson %s, which is not there", figureLesson)
-	}
-	frames, err := figureFrames(l.runs[figureWith], l.runs[figureWithout])
+func (b *builder) home(lang string) (homeData, error) {
+	bounce, err := b.findStep(animationLesson + "#bounced")
 	if err != nil {
-		return nil, err
+		return homeData{}, err
 	}
-	see, err := b.place(figureLesson + "#bounced")
+	frames, err := animationFrames(bounce.lesson)
 	if err != nil {
-		return nil, err
+		return homeData{}, err
 	}
-	units, err := b.units(lang)
-	if err != nil {
-		return nil, err
-	}
-	f := homeFill{
-		Frames:       frames,
-		Last:         frames[len(frames)-1],
-		Partition:    figurePartition,
-		Bounce:       see.href(),
-		LessonTitles: map[string]homeLesson{},
-	}
-	for _, u := range units {
-		for _, l := range u.Lessons {
-			if !l.Here {
-				continue
-			}
-			if f.First.Folder == "" {
-				f.First = l
-			}
-			f.Lessons++
-			f.Least, f.Most = least(f.Least, l.Minutes), max(f.Most, l.Minutes)
-		}
+	data := homeData{
+		Frames:      frames,
+		LastFrame:   frames[len(frames)-1],
+		Partition:   animationPartition,
+		BounceHref:  bounce.href(),
+		FirstLesson: b.summarize(b.lessons[0], lang),
+		MinMinutes:  b.lessons[0].Minutes,
+		Lessons:     map[string]resumeEntry{},
 	}
 	for _, l := range b.lessons {
-		f.LessonTitles[l.ID] = homeLesson{fmt.Sprintf("%d · %s", l.number, l.Texts[lang].Title), len(l.places())}
+		data.MinMinutes = min(data.MinMinutes, l.Minutes)
+		data.MaxMinutes = max(data.MaxMinutes, l.Minutes)
+		title := fmt.Sprintf("%d · %s", l.number, l.Texts[lang].Title)
+		data.Lessons[l.ID] = resumeEntry{Title: title, Steps: len(l.steps)}
 	}
-	return f, nil
+	return data, nil
 }
 
-func least(a, b int) int {
-	if a == 0 {
-		return b
-	}
-	return min(a, b)
-}
-
-// figureFrames lists the instants at which one of the futures changes.
-func figureFrames(with, without *trace.Trace) ([]frame, error) {
-	zk, err := script.ParseExpr(figureZk)
+// animationFrames merges the two runs by virtual time, with a frame for every change in either.
+func animationFrames(l *tracedLesson) ([]animationFrame, error) {
+	with, err := leadershipChanges(l.traces[runWithCheck])
 	if err != nil {
 		return nil, err
 	}
-	ctl, err := script.ParseExpr(figureCtl)
+	without, err := leadershipChanges(l.traces[runWithoutCheck])
 	if err != nil {
 		return nil, err
 	}
-	a, b := sides(with, zk, ctl), sides(without, zk, ctl)
-	times := append(kafka.SortedKeys(a), kafka.SortedKeys(b)...)
+	times := slices.AppendSeq(slices.Collect(maps.Keys(with)), maps.Keys(without))
 	slices.Sort(times)
-	var out []frame
-	var now frame
+	var frames []animationFrame
+	var frame animationFrame
 	for _, ms := range slices.Compact(times) {
-		for k := range max(len(a[ms]), len(b[ms])) {
-			now.MS = ms
-			if k < len(a[ms]) {
-				now.With = a[ms][k]
+		frame.TimeMS = ms
+		for i := range max(len(with[ms]), len(without[ms])) {
+			if i < len(with[ms]) {
+				frame.With = with[ms][i]
 			}
-			if k < len(b[ms]) {
-				now.Without = b[ms][k]
+			if i < len(without[ms]) {
+				frame.Without = without[ms][i]
 			}
-			out = append(out, now)
+			frames = append(frames, frame)
 		}
 	}
-	if len(out) < 3 {
-		return nil, fmt.Errorf("the figure of the home page does not move: %d instants", len(out))
+	if len(frames) < 3 {
+		return nil, fmt.Errorf("lesson %s yields only %d animation frames", l.ID, len(frames))
 	}
-	return out, nil
+	return frames, nil
 }
 
-// sides is what changes in a recording, by virtual time.
-func sides(t *trace.Trace, zk, ctl *script.Expr) map[int64][]side {
-	out := map[int64][]side{}
-	c := trace.NewCursor(t)
-	var now side
-	for i, s := range t.Events {
-		c.Seek(i)
-		if next := sideAt(c, zk, ctl); next != now {
-			now = next
-			out[s.VTimeMS] = append(out[s.VTimeMS], now)
+// leadershipChanges returns the successive states in a trace, grouped by virtual time.
+func leadershipChanges(t *trace.Trace) (map[int64][]leadership, error) {
+	inZooKeeper, err := script.ParseExpr(leaderInZooKeeper)
+	if err != nil {
+		return nil, err
+	}
+	inController, err := script.ParseExpr(leaderInController)
+	if err != nil {
+		return nil, err
+	}
+	changes := map[int64][]leadership{}
+	cursor := trace.NewCursor(t)
+	var previous leadership
+	for i, event := range t.Events {
+		cursor.Seek(i)
+		leader := formatValue(eval(inController, cursor))
+		current := leadership{
+			ZooKeeper:  formatValue(eval(inZooKeeper, cursor)),
+			Controller: leader,
+			Broker:     leader,
+			Role:       brokerRole(cursor, leader),
+		}
+		if current != previous {
+			changes[event.VTimeMS] = append(changes[event.VTimeMS], current)
+			previous = current
 		}
 	}
-	return out
+	return changes, nil
 }
 
-func sideAt(c *trace.Cursor, zk, ctl *script.Expr) side {
-	leader := text(eval(ctl, c))
-	s := side{Zk: text(eval(zk, c)), Ctl: leader, Broker: leader, Does: "nothing"}
-	role := c.Doc().Get("broker", leader, "replica", figurePartition, "role")
-	switch {
-	case c.Doc().Get("broker", leader, "up") != true:
-		s.Does = "down"
-	case role != nil:
-		s.Does = text(role)
+func brokerRole(cursor *trace.Cursor, broker string) string {
+	if cursor.Doc().Get("broker", broker, "up") != true {
+		return "down"
 	}
-	return s
+	if role := cursor.Doc().Get("broker", broker, "replica", animationPartition, "role"); role != nil {
+		return formatValue(role)
+	}
+	return "nothing"
 }

@@ -1,9 +1,12 @@
-// Command build makes the static site: it bundles site/src and site/css, records every lesson with
-// the core, writes one page per lesson and language, and packs everything into site/dist with
-// hashed names, .gz and .br.
+// Command build generates the static site. It bundles the TypeScript and CSS, compiles the engine
+// to WASM, runs every lesson to capture its traces, and renders each page in English and Chinese.
+// Any static host can serve the result.
 //
-//	go run ./site/build            build site/dist
-//	go run ./site/build -types     write the page's types of a trace
+//	go run ./site/build          build site/dist
+//	go run ./site/build -fast    skip the precompressed .gz and .br copies
+//	go run ./site/build -types   only regenerate the TypeScript types
+//
+// See pages.go for the list of pages and how to add one.
 package main
 
 import (
@@ -18,20 +21,19 @@ import (
 )
 
 func main() {
-	site := flag.String("site", "site", "the site's `folder`")
-	out := flag.String("out", "", "`folder` to write (default site/dist)")
-	wasm := flag.String("wasm", "", "the compiled core, a `file`; made when none is given")
-	only := flag.Bool("types", false, "only write "+typesDir)
-	fast := flag.Bool("fast", false, "do not pack (for work on the pages)")
-	base := flag.String("base", "/",
-		"the `path` of the site's root on its host; only the page for wrong addresses needs it")
+	site := flag.String("site", "site", "source `directory`")
+	out := flag.String("out", "", "output `directory` (default site/dist)")
+	wasm := flag.String("wasm", "", "use this WASM `file` instead of compiling the engine")
+	typesOnly := flag.Bool("types", false, "only write "+typesDir)
+	fast := flag.Bool("fast", false, "skip gzip and Brotli compression")
+	base := flag.String("base", "/", "URL `path` of the site root (used only by the 404 page)")
 	flag.Parse()
 	if *out == "" {
 		*out = filepath.Join(*site, "dist")
 	}
 	err := writeTypes(*site)
-	if err == nil && !*only {
-		err = buildAll(options{*site, *out, *wasm, *base, !*fast})
+	if err == nil && !*typesOnly {
+		err = buildAll(options{site: *site, out: *out, wasm: *wasm, base: *base, compress: !*fast})
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "site/build:", err)
@@ -39,17 +41,17 @@ func main() {
 	}
 }
 
-// options say what to build from what.
+// options holds the command-line flags.
 type options struct {
 	site, out, wasm string
-	base            string // the path of the site's root on its host, with a slash at both ends
-	pack            bool
+	base            string // URL path of the site root, with leading and trailing slashes
+	compress        bool
 }
 
-// buildAll builds the site with the given core, or makes the core first.
+// buildAll compiles the WASM engine, unless one was supplied, and builds the site.
 func buildAll(o options) error {
 	if !strings.HasPrefix(o.base, "/") || !strings.HasSuffix(o.base, "/") {
-		return fmt.Errorf("-base %s: a path with a slash at both ends is wanted, such as /kafka/", o.base)
+		return fmt.Errorf("invalid -base %q (want leading and trailing slashes, as in /kafka/)", o.base)
 	}
 	if o.wasm == "" {
 		folder, err := os.MkdirTemp("", "controllerscope-core-")
@@ -64,32 +66,33 @@ func buildAll(o options) error {
 	return build(o)
 }
 
-// build writes the whole site beside out and puts it in out's place when all went well.
+// build writes the site to a staging directory and then moves it into place, so that a failed build
+// leaves the previous site intact.
 func build(o options) error {
-	next := filepath.Clean(o.out) + ".next"
-	if err := os.RemoveAll(next); err != nil {
+	staging := filepath.Clean(o.out) + ".next"
+	if err := os.RemoveAll(staging); err != nil {
 		return err
 	}
-	if err := write(&siteFolder{dir: next}, o); err != nil {
-		os.RemoveAll(next)
+	if err := writeSite(&siteFolder{dir: staging}, o); err != nil {
+		os.RemoveAll(staging)
 		return err
 	}
 	if err := os.RemoveAll(o.out); err != nil {
 		return err
 	}
-	return os.Rename(next, o.out)
+	return os.Rename(staging, o.out)
 }
 
-func write(s *siteFolder, o options) error {
+func writeSite(s *siteFolder, o options) error {
 	assets, err := bundle(o.site, s)
 	if err != nil {
 		return err
 	}
-	core, err := os.ReadFile(o.wasm)
+	engine, err := os.ReadFile(o.wasm)
 	if err != nil {
-		return fmt.Errorf("the core: %w", err)
+		return fmt.Errorf("read WASM engine: %w", err)
 	}
-	assets.Wasm = s.hashed("core.wasm", core)
+	assets.Wasm = s.hashed("core.wasm", engine)
 	icon, err := os.ReadFile(filepath.Join(o.site, "icon.svg"))
 	if err != nil {
 		return err
@@ -100,12 +103,12 @@ func write(s *siteFolder, o options) error {
 		return err
 	}
 	s.write(noticesFile, notices)
-	if err := pages(s, assets, o); err != nil {
+	if err := writePages(s, assets, o); err != nil {
 		return err
 	}
-	s.offline(assets.offline)
-	if o.pack {
-		s.pack()
+	s.writeServiceWorker(assets.offline)
+	if o.compress {
+		s.compress()
 	}
 	return s.err
 }

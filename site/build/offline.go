@@ -1,5 +1,7 @@
 package main
 
+// This file generates the service worker that makes the site available offline.
+
 import (
 	"crypto/sha256"
 	"encoding/hex"
@@ -9,15 +11,15 @@ import (
 	"strings"
 )
 
-// shortAddress finds the pages that only lead to others.
-var shortAddress = regexp.MustCompile(`^(?:\w+/)?l/`)
+// shortLinkPath matches the redirect pages, which are too numerous to be worth caching.
+var shortLinkPath = regexp.MustCompile(`^(?:\w+/)?l/`)
 
-// offline writes the service worker, and the list of all files so far that it keeps, short
-// addresses apart. Pages stand in it by the address of their folder.
-func (s *siteFolder) offline(worker []byte) {
+// writeServiceWorker writes the service worker and the list of URLs that it caches. It must run
+// after every other file has been written.
+func (s *siteFolder) writeServiceWorker(worker []byte) {
 	var files []string
 	for _, f := range s.files {
-		if shortAddress.MatchString(f) {
+		if shortLinkPath.MatchString(f) {
 			continue
 		}
 		if path.Base(f) == "index.html" {
@@ -31,7 +33,8 @@ func (s *siteFolder) offline(worker []byte) {
 	s.write("offline.js", append([]byte("const version="+string(toJSON(version))+";\n"), worker...))
 }
 
-// version names what the site's files hold: another one means that something changed.
+// version returns a hash of the whole site. Browsers reinstall a service worker when its bytes
+// change, so embedding the hash refreshes the cache whenever any file changes.
 func (s *siteFolder) version() string {
 	sum := sha256.New()
 	for _, name := range slices.Sorted(slices.Values(s.files)) {

@@ -1,19 +1,16 @@
-// How a page is made. A page is one line in sitePages plus files named after it:
-//
-//	templates/NAME.html            its main part as a template; {{.W.KEY}} is a word, {{.Fill}} what its Fill function returned
-//	text/pages/NAME.en.md, .zh.md  its prose; a page without a template of its own is this text
-//	src/pages/NAME.ts              its script, when it needs one; others have that of page.ts (theme, offline). It may import
-//	                               a style sheet of its own: import '../../css/NAME.css'
-//
-// Its words stand in text/pages.en.json and pages.zh.json: nav.NAME in the top bar, title.NAME,
-// about.NAME (the description). A page with App is drawn by its script into #app, which carries the
-// same data as a lesson's: data-words, data-messages, data-worker, data-wasm, data-home,
-// data-other, data-nav, and data-fill with what Fill returned as JSON; its prose is for browsers
-// without scripts. Every page exists in English at PATH and in Chinese at zh/PATH.
 package main
+
+// This file lists the site's pages and renders them. Every page exists in English at PATH and in
+// Chinese at zh/PATH. To add one, add an entry to sitePages, the UI strings title.NAME, about.NAME
+// (the description) and nav.NAME, and any of these files:
+//
+//	templates/NAME.html      the template; without one, the page shows only its prose
+//	text/pages/NAME.LANG.md  the prose
+//	src/pages/NAME.ts        the script; the default is page.ts
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"html/template"
@@ -28,66 +25,84 @@ import (
 	"controllerscope/site/serve"
 )
 
-// sitePage is one page in every language.
+// sitePage declares a page other than a lesson.
 type sitePage struct {
-	Path string // below the language's root, with a slash at its end; "" is the home page
+	Path string // relative to the language root, with a trailing slash; "" is the home page
 	Name string
-	Nav  bool // stands in the top bar
-	App  bool
-	Fill func(b *builder, lang string) (any, error) // nil when the page needs nothing
+	Nav  bool       // listed in the navigation bar
+	App  bool       // rendered by its script, which receives Data as JSON in data-fill
+	Data dataLoader // optional
 }
 
-// sitePages are the pages beside the lessons, in the order of the top bar.
+// dataLoader computes a page's own template data in one language.
+type dataLoader func(b *builder, lang string) (any, error)
+
+// loader adapts a builder method with a typed result to a dataLoader.
+func loader[T any](load func(*builder, string) (T, error)) dataLoader {
+	return func(b *builder, lang string) (any, error) { return load(b, lang) }
+}
+
+// sitePages lists the pages in navigation order.
 var sitePages = []sitePage{
-	{Path: "", Name: "home", Fill: fillHome},
-	{Path: "lessons/", Name: "lessons", Nav: true, Fill: fillMap},
-	{Path: "sandbox/", Name: "sandbox", Nav: true, App: true, Fill: fillSandbox},
-	{Path: "exercises/", Name: "exercises", Nav: true, App: true, Fill: fillExercises},
-	{Path: "trace/", Name: "trace", Nav: true, App: true, Fill: fillTrace},
-	{Path: "articles/", Name: "articles", Nav: true, Fill: fillArticles},
-	{Path: "glossary/", Name: "glossary", Nav: true, Fill: fillGlossary},
-	{Path: "teach/", Name: "teach", Nav: true, Fill: fillTeach},
-	{Path: "teach/notes/", Name: "notes", Fill: fillNotes},
-	{Path: "fidelity/", Name: "fidelity", Nav: true, Fill: fillFidelity},
+	{Path: "", Name: "home", Data: loader((*builder).home)},
+	{Path: "lessons/", Name: "lessons", Nav: true, Data: loader((*builder).courseMap)},
+	{Path: "sandbox/", Name: "sandbox", Nav: true, App: true, Data: loader((*builder).sandbox)},
+	{Path: "exercises/", Name: "exercises", Nav: true, App: true, Data: loader((*builder).exercises)},
+	{Path: "trace/", Name: "trace", Nav: true, App: true, Data: loader((*builder).traceViewer)},
+	{Path: "articles/", Name: "articles", Nav: true, Data: loader((*builder).articles)},
+	{Path: "glossary/", Name: "glossary", Nav: true, Data: loader((*builder).glossary)},
+	{Path: "teach/", Name: "teach", Nav: true, Data: loader((*builder).classPlan)},
+	{Path: "teach/notes/", Name: "notes", Data: loader((*builder).speakerNotes)},
+	{Path: "fidelity/", Name: "fidelity", Nav: true, Data: loader((*builder).fidelity)},
 	{Path: "about/", Name: "about", Nav: true},
 }
 
-// page is what the templates are filled with. Up leads to the site's root and Home to that of the
-// language, so that the site works below any path.
+// page is the value that templates are executed with. URLs are relative, so that the site can be
+// hosted under any path.
 type page struct {
-	Lang, Up, Home, OtherPage, Policy string
-	Name, Title, Description          string
-	W                                 map[string]string // words
-	Nav                               []navItem
 	*assets
-	Sheet                   string // style sheet
-	WordsFile, MessagesFile string
-	Cards                   string // what the cards of the stage say
-	LaterWords              string // of a lesson, whose WordsFile has those of the first picture only
-	Script                  pageScript
-	Prose                   template.HTML
-	Terms                   *prosePage // renders prose with links to the glossary
-	Fill                    any
+	file string // output file, relative to the site root
+
+	Lang, Name, Title, Description string
+
+	Root      string // URL of the site root
+	Home      string // URL of the language root
+	OtherPage string // URL of this page in the other language
+	Policy    string // Content Security Policy
+	Nav       []navItem
+
+	// These paths are relative to Root.
+	Stylesheet   string
+	WordsFile    string
+	LaterWords   string // a lesson's UI strings that the first render does not need
+	MessagesFile string
+	TooltipsFile string
+	Script       pageScript
+
+	Words map[string]string // UI strings by key
+	Prose template.HTML
+	Terms *termLinker
+	Data  any // specific to the template
 }
 
-// navItem is a link of the top bar; Path is relative to the root of the language.
+// navItem is a link in the navigation bar. Path is relative to the language root.
 type navItem struct {
 	Name, Path, Text string
 }
 
-// builder is what pages are made from.
+// builder holds the inputs that all pages share, and the output directory.
 type builder struct {
 	*siteFolder
 	assets  *assets
-	site    string // the folder of the sources
-	lessons []*recorded
-	words   map[string]map[string]string // by language
-	said    map[string]*said             // by language
+	site    string // source directory
+	lessons []*tracedLesson
+	words   map[string]map[string]string // UI strings by language and key
+	terms   map[string]*termMatcher      // by language
 	sources *sources
 }
 
-// pages writes every page in every language.
-func pages(s *siteFolder, a *assets, o options) error {
+// writePages writes every page and its data files in every language.
+func writePages(s *siteFolder, a *assets, o options) error {
 	site, err := filepath.Abs(o.site)
 	if err != nil {
 		return err
@@ -96,191 +111,152 @@ func pages(s *siteFolder, a *assets, o options) error {
 		siteFolder: s,
 		assets:     a,
 		site:       o.site,
-		said:       map[string]*said{},
+		terms:      map[string]*termMatcher{},
 		sources:    &sources{filepath.Dir(site), map[string]map[string]goFunction{}},
 	}
-	if b.lessons, err = readLessons(s); err != nil {
+	if b.lessons, err = traceLessons(s); err != nil {
 		return err
 	}
-	first, err := readWords(o.site, "")
-	if err != nil {
-		return err
-	}
-	later, err := readWords(o.site, "later.")
-	if err != nil {
-		return err
-	}
-	if b.words, err = readWords(o.site, "pages."); err != nil {
+	if err := b.writeUIStrings(); err != nil {
 		return err
 	}
 	for _, lang := range lesson.Languages() {
-		sentences, err := lessons.Sentences(lang)
-		if err != nil {
+		if err := b.writeLanguage(lang); err != nil {
 			return err
-		}
-		a.first[lang] = s.hashed("words-first-"+lang+".json", toJSON(first[lang]))
-		a.later[lang] = s.hashed("words-later-"+lang+".json", toJSON(later[lang]))
-		cards, err := cardsIn(o.site, lang)
-		if err != nil {
-			return err
-		}
-		b.said[lang] = newSaid(cards.Terms)
-		a.cards[lang] = s.hashed("cards-"+lang+".json", toJSON(cards))
-		maps.Copy(later[lang], first[lang])
-		a.words[lang] = s.hashed("words-"+lang+".json", toJSON(later[lang]))
-		a.messages[lang] = s.hashed("messages-"+lang+".json", toJSON(sentences))
-		for _, p := range sitePages {
-			if err := b.sitePage(p, lang); err != nil {
-				return fmt.Errorf("page %s in %s: %w", p.Name, lang, err)
-			}
-		}
-		for _, l := range b.lessons {
-			if err := b.lessonPage(l, lang, sentences); err != nil {
-				return err
-			}
 		}
 	}
-	return b.missing(o.base)
+	return b.writeNotFoundPage(o.base)
 }
 
-// missing writes the page for wrong addresses, which hosts show below any path: its own links begin
-// at the host's root.
-func (b *builder) missing(base string) error {
-	p := b.page("", "en")
-	p.Name, p.Title, p.Up, p.Home, p.OtherPage = "missing", p.W["missing"]+" · "+p.W["app"], base, base, base+"zh/"
-	p.Fill = b.words
-	var out bytes.Buffer
-	if err := templates.ExecuteTemplate(&out, "missing", p); err != nil {
+// writeUIStrings writes the catalogs that scripts fetch and loads the one that templates use.
+func (b *builder) writeUIStrings() error {
+	first, err := readWords(b.site, "")
+	if err != nil {
 		return err
 	}
-	b.write("404.html", out.Bytes())
-	return b.err
+	later, err := readWords(b.site, "later.")
+	if err != nil {
+		return err
+	}
+	for _, lang := range lesson.Languages() {
+		b.assets.first[lang] = b.hashed("words-first-"+lang+".json", toJSON(first[lang]))
+		b.assets.later[lang] = b.hashed("words-later-"+lang+".json", toJSON(later[lang]))
+		maps.Copy(later[lang], first[lang])
+		b.assets.words[lang] = b.hashed("words-"+lang+".json", toJSON(later[lang]))
+	}
+	b.words, err = readWords(b.site, "pages.")
+	return err
 }
 
-// page begins a page at a path below the root of its language.
-func (b *builder) page(path, lang string) page {
-	root, other := "", "zh/"
-	if lang != "en" {
-		root, other = lang+"/", ""
+func (b *builder) writeLanguage(lang string) error {
+	sentences, err := lessons.Sentences(lang)
+	if err != nil {
+		return err
 	}
-	depth := strings.Count(path, "/")
+	tips, err := readTooltips(b.site, lang)
+	if err != nil {
+		return err
+	}
+	b.terms[lang] = newTermMatcher(tips.Terms)
+	b.assets.cards[lang] = b.hashed("cards-"+lang+".json", toJSON(tips))
+	b.assets.messages[lang] = b.hashed("messages-"+lang+".json", toJSON(sentences))
+	for _, spec := range sitePages {
+		if err := b.writeSitePage(spec, lang); err != nil {
+			return fmt.Errorf("%s page (%s): %w", spec.Name, lang, err)
+		}
+	}
+	for _, l := range b.lessons {
+		if err := b.writeLesson(l, lang, sentences); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// writeNotFoundPage writes 404.html. Hosts serve it at arbitrary URLs, so unlike every other page
+// it needs absolute links, which start with base.
+func (b *builder) writeNotFoundPage(base string) error {
+	p := b.newPage("", "en")
+	p.file = "404.html"
+	p.Name = "missing"
+	p.Title = p.Words["missing"] + " · " + p.Words["app"]
+	p.Root, p.Home, p.OtherPage = base, base, base+"zh/"
+	p.Data = b.words
+	return b.render("notfound", p)
+}
+
+// newPage returns the defaults for a page at path, which is relative to the language root.
+func (b *builder) newPage(path, lang string) page {
+	prefix, otherPrefix := "", "zh/"
+	if lang != "en" {
+		prefix, otherPrefix = lang+"/", ""
+	}
+	root := strings.Repeat("../", strings.Count(prefix+path, "/"))
+	home := cmp.Or(strings.Repeat("../", strings.Count(path, "/")), "./")
 	p := page{
-		Lang:         lang,
-		Up:           strings.Repeat("../", depth+strings.Count(root, "/")),
-		Home:         strings.Repeat("../", depth),
-		Policy:       serve.Policy,
-		W:            b.words[lang],
 		assets:       b.assets,
-		Sheet:        b.assets.Pages,
+		file:         prefix + path + "index.html",
+		Lang:         lang,
+		Root:         root,
+		Home:         home,
+		OtherPage:    root + otherPrefix + path,
+		Policy:       serve.Policy,
+		Stylesheet:   b.assets.Pages,
 		WordsFile:    b.assets.words[lang],
 		MessagesFile: b.assets.messages[lang],
-		Cards:        b.assets.cards[lang],
+		TooltipsFile: b.assets.cards[lang],
 		Script:       b.assets.scripts["page"],
+		Words:        b.words[lang],
+		Terms:        b.terms[lang].newLinker(home),
 	}
-	p.OtherPage = p.Up + other + path
-	if p.Home == "" {
-		p.Home = "./"
-	}
-	p.Terms = &prosePage{b.said[lang], p.Home, map[string]bool{}}
 	for _, s := range sitePages {
-		if s.Nav && b.exists(s) {
-			p.Nav = append(p.Nav, navItem{s.Name, s.Path, p.W["nav."+s.Name]})
+		if s.Nav {
+			p.Nav = append(p.Nav, navItem{Name: s.Name, Path: s.Path, Text: p.Words["nav."+s.Name]})
 		}
 	}
 	return p
 }
 
-// exists tells whether a page that its script draws has that script.
-func (b *builder) exists(p sitePage) bool {
-	_, ok := b.assets.scripts[p.Name]
-	return ok || !p.App
-}
-
-func (b *builder) sitePage(s sitePage, lang string) error {
-	if !b.exists(s) {
-		return nil
+func (b *builder) writeSitePage(spec sitePage, lang string) error {
+	p := b.newPage(spec.Path, lang)
+	p.Name = spec.Name
+	p.Description = p.Words["about."+spec.Name]
+	p.Title = p.Words["title."+spec.Name] + " · " + p.Words["app"]
+	if spec.Path == "" {
+		p.Title = p.Words["app"] + " · " + p.Words["title.home"]
 	}
-	p := b.page(s.Path, lang)
-	p.Name, p.Title, p.Description = s.Name, p.W["title."+s.Name]+" · "+p.W["app"], p.W["about."+s.Name]
-	if s.Path == "" {
-		p.Title = p.W["app"] + " · " + p.W["title.home"]
+	if script, ok := b.assets.scripts[spec.Name]; ok {
+		p.Script = script
 	}
-	if own, ok := b.assets.scripts[s.Name]; ok {
-		p.Script = own
-	}
-	if s.App {
-		p.Sheet = b.assets.Style
-	}
-	var err error
-	if p.Prose, err = b.prose(s.Name, lang, p.Terms); err != nil {
+	content, err := os.ReadFile(filepath.Join(b.site, "text", "pages", spec.Name+"."+lang+".md"))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if s.Fill != nil {
-		if p.Fill, err = s.Fill(b, lang); err != nil {
+	if p.Prose, err = p.Terms.Markdown(string(content)); err != nil {
+		return err
+	}
+	if spec.Data != nil {
+		if p.Data, err = spec.Data(b, lang); err != nil {
 			return err
 		}
 	}
-	kind := s.Name
 	switch {
-	case s.App:
-		kind = "app"
-	case templates.Lookup(s.Name) == nil:
-		kind = "prose"
+	case spec.App:
+		p.Stylesheet = b.assets.Style
+		return b.render("app", p)
+	case templates.Lookup(spec.Name) == nil:
+		return b.render("prose", p)
+	default:
+		return b.render(spec.Name, p)
 	}
-	return b.writePage(s.Path, kind, p)
 }
 
-// prose reads the text of a page, "" when it has none.
-func (b *builder) prose(name, lang string, terms *prosePage) (template.HTML, error) {
-	text, err := os.ReadFile(filepath.Join(b.site, "text", "pages", name+"."+lang+".md"))
-	if errors.Is(err, fs.ErrNotExist) {
-		return "", nil
-	}
-	if err != nil {
-		return "", err
-	}
-	return terms.Markdown(string(text))
-}
-
-// writePage writes a page at a path below the root of its language.
-func (b *builder) writePage(path, kind string, p page) error {
+// render executes a template and writes the page's file.
+func (b *builder) render(templateName string, p page) error {
 	var out bytes.Buffer
-	if err := templates.ExecuteTemplate(&out, kind, p); err != nil {
-		return fmt.Errorf("%s: %w", path, err)
+	if err := templates.ExecuteTemplate(&out, templateName, p); err != nil {
+		return fmt.Errorf("render %s: %w", p.file, err)
 	}
-	root := ""
-	if p.Lang != "en" {
-		root = p.Lang + "/"
-	}
-	b.write(root+path+"index.html", out.Bytes())
+	b.write(p.file, out.Bytes())
 	return b.err
-}
-
-// lessonFill is what the page of a lesson needs.
-type lessonFill struct {
-	Lesson      pageLesson
-	Intro, File string
-}
-
-func (b *builder) lessonPage(l *recorded, lang string, sentences map[string]string) error {
-	path := "lessons/" + l.ID + "/"
-	text := l.inLanguage(lang, sentences)
-	p := b.page(path, lang)
-	p.Name, p.Title, p.Description, p.Sheet = "lesson", text.Title+" · "+p.W["app"], l.Texts[lang].Intro, b.assets.Style
-	p.WordsFile, p.LaterWords = b.assets.first[lang], b.assets.later[lang]
-	side, err := b.asideOf(l, lang)
-	if err != nil {
-		return err
-	}
-	text.Side = side
-	file := b.hashed(l.ID+"-"+lang+".json", toJSON(text))
-	text.Runs[0].Trace = "a/" + text.Runs[0].Trace
-	p.Fill = lessonFill{text, l.Texts[lang].Intro, file}
-	if err := b.writePage(path, "lesson", p); err != nil {
-		return err
-	}
-	if err := b.shortPages(l, lang, text); err != nil {
-		return err
-	}
-	return b.textPage(l, lang, text)
 }

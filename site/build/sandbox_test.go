@@ -1,32 +1,37 @@
 package main
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/course/lesson"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zkmem"
 )
 
-// Every preset runs, and has its words in both languages.
+// TestPresetsRun checks that every sandbox preset runs without error and is described in every
+// language.
 func TestPresetsRun(t *testing.T) {
-	presets, err := readPresets("..")
-	require.NoError(t, err)
-	require.NotEmpty(t, presets)
-	words, err := readWords("..", "sandbox.")
-	require.NoError(t, err)
+	var presets []preset
+	for _, lang := range lesson.Languages() {
+		data, err := testBuilder(t).sandbox(lang)
+		require.NoError(t, err)
+		presets = data.Presets
+		require.NotEmpty(t, presets)
+		for _, p := range presets {
+			require.NotEmpty(t, p.Title, "%s (%s)", p.ID, lang)
+			require.NotEmpty(t, p.About, "%s (%s)", p.ID, lang)
+		}
+	}
 	for _, p := range presets {
 		t.Run(p.ID, func(t *testing.T) {
-			r, err := scenario.Start(scenario.Inputs{Name: p.ID, Setup: p.whole(), Script: p.Script, Seed: 1},
-				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
-			require.NoError(t, err)
-			defer r.Close()
-			require.NoError(t, r.Finish())
-			for lang := range words {
-				require.NotEmpty(t, words[lang]["preset."+p.ID], lang)
-				require.NotEmpty(t, words[lang]["preset."+p.ID+".about"], lang)
+			inputs := scenario.Inputs{Name: p.ID, Setup: p.Setup, Script: p.Script, Seed: 1}
+			if p.Repeat != nil {
+				inputs.Setup += strings.Repeat(p.Repeat.Command+"\n", p.Repeat.Times) + "until idle\n"
 			}
+			_, err := traceScenario(inputs)
+			require.NoError(t, err)
 		})
 	}
 }

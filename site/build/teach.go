@@ -5,95 +5,97 @@ import (
 	"strings"
 )
 
-// teachFile is text/teach.yaml.
-type teachFile struct {
+// classPlanFile is the schema of text/teach.yaml, the timed class plan on the Teach page.
+type classPlanFile struct {
 	Minutes int
 	Blocks  []struct {
-		Minutes   int
-		Title, Do bilingual
-		Lesson    string
-		Ask       []string
-		Try       []teachTry
+		Minutes      int
+		Title        localized
+		Lesson       string
+		Instructions localized    `yaml:"do"`
+		Questions    []string     `yaml:"ask"` // step IDs
+		Experiments  []experiment `yaml:"try"`
 	}
 }
 
-// teachTry is a future worth a look: from a stop on, lines of script, what is seen then, and an
-// expression that says so.
-type teachTry struct {
-	At     string
-	Lines  []string
-	See    bilingual
-	Expect string
+// experiment is a what-if branch for the instructor to demonstrate.
+type experiment struct {
+	Step     string    `yaml:"at"`
+	Commands []string  `yaml:"lines"`
+	Outcome  localized `yaml:"see"`
+	Expect   string    // Outcome as an expression, which a test verifies
 }
 
-// teachFill is the plan of a class.
-type teachFill struct {
-	Minutes int
-	Blocks  []teachBlock
+// classBlock is one time slot of the class plan.
+type classBlock struct {
+	From, To            int // minutes since the start of the class
+	Title, Instructions string
+	Lesson              *lessonSummary
+	Questions           []classQuestion
 }
 
-// teachBlock is a part of it: From and To are minutes since the beginning.
-type teachBlock struct {
-	From, To     int
-	Title, Do    string
-	Lesson, Href string
-	Number       int
-	Ask          []teachQuestion
+type classQuestion struct {
+	stepLink
+	Question, Answer, Explanation string
 }
 
-// teachQuestion is a question of a lesson with where it is asked and what is right.
-type teachQuestion struct {
-	stopLink
-	Question, Answer, Why string
-}
-
-func fillTeach(b *builder, lang string) (any, error) {
-	var file teachFile
-	if err := b.readYAML("teach.yaml", &file); err != nil {
+func (b *builder) classPlan(lang string) ([]classBlock, error) {
+	var file classPlanFile
+	if err := readYAML(b.site, "teach.yaml", &file); err != nil {
 		return nil, err
 	}
-	out := teachFill{Minutes: file.Minutes}
-	at := 0
-	for _, f := range file.Blocks {
-		block := teachBlock{From: at, To: at + f.Minutes, Title: f.Title[lang], Do: f.Do[lang]}
-		at = block.To
-		if f.Lesson != "" {
-			l := b.lesson(f.Lesson)
-			if l == nil {
-				return nil, fmt.Errorf("teach.yaml: there is no lesson %s", f.Lesson)
-			}
-			block.Lesson, block.Number, block.Href = l.Texts[lang].Title, l.number, "lessons/"+l.ID+"/"
+	var blocks []classBlock
+	elapsed := 0
+	for _, spec := range file.Blocks {
+		block := classBlock{
+			From:         elapsed,
+			To:           elapsed + spec.Minutes,
+			Title:        spec.Title[lang],
+			Instructions: spec.Instructions[lang],
 		}
-		for _, stop := range f.Ask {
-			q, err := b.question(f.Lesson+"#"+stop, lang)
+		elapsed = block.To
+		if spec.Lesson != "" {
+			l, err := b.findLesson(spec.Lesson)
 			if err != nil {
 				return nil, fmt.Errorf("teach.yaml: %w", err)
 			}
-			block.Ask = append(block.Ask, q)
+			summary := b.summarize(l, lang)
+			block.Lesson = &summary
 		}
-		out.Blocks = append(out.Blocks, block)
+		for _, stepID := range spec.Questions {
+			question, err := b.classQuestion(spec.Lesson+"#"+stepID, lang)
+			if err != nil {
+				return nil, fmt.Errorf("teach.yaml: %w", err)
+			}
+			block.Questions = append(block.Questions, question)
+		}
+		blocks = append(blocks, block)
 	}
-	if at != file.Minutes {
-		return nil, fmt.Errorf("teach.yaml: the blocks take %d minutes, not %d", at, file.Minutes)
+	if elapsed != file.Minutes {
+		return nil, fmt.Errorf("teach.yaml: blocks add up to %d minutes, want %d", elapsed, file.Minutes)
 	}
-	return out, nil
+	return blocks, nil
 }
 
-// question reads the question of a stop and its right answer from the lesson.
-func (b *builder) question(name, lang string) (teachQuestion, error) {
-	p, err := b.place(name)
+// classQuestion returns the question at the step "LESSON#STEP" with its correct answer.
+func (b *builder) classQuestion(ref, lang string) (classQuestion, error) {
+	step, err := b.findStep(ref)
 	if err != nil {
-		return teachQuestion{}, err
+		return classQuestion{}, err
 	}
-	a := ask(p.Stop.Ask, p.Lesson.Texts[lang].Stops[p.Stop.ID].Question, p.Lesson.Options(p.Stop, lang))
-	if a == nil {
-		return teachQuestion{}, fmt.Errorf("%s asks nothing", name)
+	question := step.question(lang)
+	if question == nil {
+		return classQuestion{}, fmt.Errorf("step %s has no question", ref)
 	}
-	q := teachQuestion{stopLink: b.link(p, lang), Question: a.Question}
-	var answers, reasons []string
-	for _, c := range a.right() {
-		answers, reasons = append(answers, c.Text), append(reasons, c.Why)
+	var answers, explanations []string
+	for _, option := range question.correctOptions() {
+		answers = append(answers, option.Text)
+		explanations = append(explanations, option.Explanation)
 	}
-	q.Answer, q.Why = strings.Join(answers, " · "), strings.Join(reasons, " ")
-	return q, nil
+	return classQuestion{
+		stepLink:    step.link(lang),
+		Question:    question.Text,
+		Answer:      strings.Join(answers, " · "),
+		Explanation: strings.Join(explanations, " "),
+	}, nil
 }

@@ -1,5 +1,7 @@
 package fidelity
 
+// These tests cover reading, updating and checking the published conformance results.
+
 import (
 	"os"
 	"path/filepath"

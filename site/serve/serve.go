@@ -1,8 +1,9 @@
-// Package serve hands out the built site: right MIME types, packed siblings where the browser takes
-// them, the security policy as a header, long caching for hashed names.
+// Package serve serves the built site over HTTP, with precompressed responses, security headers and
+// long-term caching of content-hashed assets.
 package serve
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
 	"mime"
@@ -13,14 +14,22 @@ import (
 	"strings"
 )
 
-// Policy is the content security policy of every page; site/build writes it into the pages too, for
-// hosts that send no headers. frame-ancestors works as a header only.
-const Policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src " +
-	"'self' data:; connect-src 'self'; " +
-	"worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; " +
-	"require-trusted-types-for 'script'; trusted-types lit-html wk keep"
+// Policy is the Content Security Policy of every page. site/build also puts it in a meta tag for
+// static hosts. It omits frame-ancestors, which works only in a header.
+const Policy = "default-src 'none'; " +
+	"script-src 'self' 'wasm-unsafe-eval'; " +
+	"style-src 'self'; " +
+	"img-src 'self' data:; " +
+	"connect-src 'self'; " +
+	"worker-src 'self'; " +
+	"manifest-src 'self'; " +
+	"base-uri 'none'; " +
+	"form-action 'none'; " +
+	"require-trusted-types-for 'script'; " +
+	"trusted-types lit-html wk keep"
 
-var types = map[string]string{
+// contentTypes overrides the system's MIME table, which varies between machines.
+var contentTypes = map[string]string{
 	".html": "text/html; charset=utf-8",
 	".js":   "text/javascript; charset=utf-8",
 	".css":  "text/css; charset=utf-8",
@@ -35,11 +44,11 @@ func Handler(site fs.FS) http.Handler {
 	site = withoutDotfiles{site}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
-			http.Error(w, "only GET and HEAD are served here", http.StatusMethodNotAllowed)
+			http.Error(w, "method not allowed", http.StatusMethodNotAllowed)
 			return
 		}
 		name := strings.TrimPrefix(path.Clean("/"+r.URL.Path), "/")
-		if info, err := fs.Stat(site, orDot(name)); err == nil && info.IsDir() {
+		if info, err := fs.Stat(site, cmp.Or(name, ".")); err == nil && info.IsDir() {
 			if !strings.HasSuffix(r.URL.Path, "/") {
 				http.Redirect(w, r, path.Base(r.URL.Path)+"/", http.StatusMovedPermanently)
 				return
@@ -50,38 +59,31 @@ func Handler(site fs.FS) http.Handler {
 	})
 }
 
-func orDot(name string) string {
-	if name == "" {
-		return "."
-	}
-	return name
-}
-
 func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) {
 	header := w.Header()
-	header.Set("Content-Security-Policy", Policy+"; frame-ancestors "+ancestors(r))
+	header.Set("Content-Security-Policy", Policy+"; frame-ancestors "+frameAncestors(r))
 	header.Set("X-Content-Type-Options", "nosniff")
 	header.Set("Referrer-Policy", "no-referrer")
 	header.Set("Vary", "Accept-Encoding")
 	status := http.StatusOK
-	data, encoding, err := read(site, name, r.Header.Get("Accept-Encoding"))
+	data, encoding, err := readEncoded(site, name, r.Header.Get("Accept-Encoding"))
 	if err != nil {
 		status, name = http.StatusNotFound, "404.html"
-		data, encoding, err = read(site, name, r.Header.Get("Accept-Encoding"))
+		data, encoding, err = readEncoded(site, name, r.Header.Get("Accept-Encoding"))
 	}
 	if err != nil {
-		http.Error(w, "there is no page here: "+r.URL.Path, http.StatusNotFound)
+		http.Error(w, "page not found: "+r.URL.Path, http.StatusNotFound)
 		return
 	}
-	kind := types[path.Ext(name)]
-	if kind == "" {
-		kind = mime.TypeByExtension(path.Ext(name))
+	contentType := contentTypes[path.Ext(name)]
+	if contentType == "" {
+		contentType = mime.TypeByExtension(path.Ext(name))
 	}
-	header.Set("Content-Type", kind)
+	header.Set("Content-Type", contentType)
 	if encoding != "" {
 		header.Set("Content-Encoding", encoding)
 	}
-	if path.Dir(name) == "a" {
+	if path.Dir(name) == "a" { // These files have a content hash in their name.
 		header.Set("Cache-Control", "public, max-age=31536000, immutable")
 	} else {
 		header.Set("Cache-Control", "no-cache")
@@ -93,22 +95,22 @@ func serveFile(w http.ResponseWriter, r *http.Request, site fs.FS, name string) 
 	}
 }
 
-// ancestors are the pages that may show this one in a frame: those of the site, and any page for an
-// address with embed=1, which shows a stage without accounts, forms or anything else that a click
-// could be stolen for.
-func ancestors(r *http.Request) string {
+// frameAncestors returns the origins that may frame the response. Any site may frame a URL with
+// embed=1, because an embedded lesson has no controls worth clickjacking.
+func frameAncestors(r *http.Request) string {
 	if r.URL.Query().Get("embed") == "1" {
 		return "*"
 	}
 	return "'self'"
 }
 
-// read takes the packed sibling that the browser accepts, else the file itself.
-func read(site fs.FS, name, accepts string) (data []byte, encoding string, err error) {
-	for _, packed := range []struct{ name, ext string }{{"br", ".br"}, {"gzip", ".gz"}} {
-		if strings.Contains(accepts, packed.name) {
-			if data, err := fs.ReadFile(site, name+packed.ext); err == nil {
-				return data, packed.name, nil
+// readEncoded returns a precompressed copy of a file if the client accepts one, and otherwise the
+// file itself with an empty encoding.
+func readEncoded(site fs.FS, name, acceptEncoding string) (data []byte, encoding string, err error) {
+	for _, format := range []struct{ name, ext string }{{"br", ".br"}, {"gzip", ".gz"}} {
+		if strings.Contains(acceptEncoding, format.name) {
+			if data, err := fs.ReadFile(site, name+format.ext); err == nil {
+				return data, format.name, nil
 			}
 		}
 	}
@@ -116,36 +118,37 @@ func read(site fs.FS, name, accepts string) (data []byte, encoding string, err e
 	return data, "", err
 }
 
-// Listen takes the port on this machine, or on every address of it for a local network, or another
-// free port when it is taken; note says so then.
-func Listen(port int, lan bool) (l net.Listener, note string, err error) {
+// Listen listens on the loopback interface, or on all interfaces if lan is set. If the port is
+// unavailable, it picks a free one and returns a warning for the user.
+func Listen(port int, lan bool) (listener net.Listener, warning string, err error) {
 	host := "127.0.0.1"
 	if lan {
 		host = ""
 	}
-	l, err = net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port)))
+	listener, err = net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(port)))
 	if err == nil {
-		return l, "", nil
+		return listener, "", nil
 	}
-	l, other := net.Listen("tcp", net.JoinHostPort(host, "0"))
-	if other != nil {
+	listener, fallbackErr := net.Listen("tcp", net.JoinHostPort(host, "0"))
+	if fallbackErr != nil {
 		return nil, "", err
 	}
-	return l, fmt.Sprintf("port %d is taken; serving on another one", port), nil
+	return listener, fmt.Sprintf("port %d is unavailable; using a free port instead", port), nil
 }
 
-// Addresses are what to open in a browser: this machine, and what the local network calls it.
-func Addresses(l net.Listener, lan bool) []string {
-	_, port, _ := net.SplitHostPort(l.Addr().String())
-	out := []string{"http://" + net.JoinHostPort("127.0.0.1", port) + "/"}
+// Addresses returns the URLs of a listener: the loopback URL and, if lan is set, one for each of
+// the machine's other IPv4 addresses.
+func Addresses(listener net.Listener, lan bool) []string {
+	_, port, _ := net.SplitHostPort(listener.Addr().String())
+	urls := []string{"http://" + net.JoinHostPort("127.0.0.1", port) + "/"}
 	if !lan {
-		return out
+		return urls
 	}
-	own, _ := net.InterfaceAddrs() // unknown addresses are only not named
-	for _, a := range own {
+	addrs, _ := net.InterfaceAddrs() // On failure, the loopback URL still works.
+	for _, a := range addrs {
 		if ip, ok := a.(*net.IPNet); ok && ip.IP.To4() != nil && !ip.IP.IsLoopback() {
-			out = append(out, "http://"+net.JoinHostPort(ip.IP.String(), port)+"/")
+			urls = append(urls, "http://"+net.JoinHostPort(ip.IP.String(), port)+"/")
 		}
 	}
-	return out
+	return urls
 }

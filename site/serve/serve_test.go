@@ -9,11 +9,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// site is a minimal built site for testing the HTTP handler.
 var site = fstest.MapFS{
-	"index.html":             {Data: []byte("home")},
-	"404.html":               {Data: []byte("missing")},
-	"lessons/x/index.html":   {Data: []byte("lesson")},
-	"a/core-0123456789.wasm": {Data: []byte("plain")}, "a/core-0123456789.wasm.br": {Data: []byte("b")},
+	"index.html":                {Data: []byte("home")},
+	"404.html":                  {Data: []byte("missing")},
+	"lessons/x/index.html":      {Data: []byte("lesson")},
+	"a/core-0123456789.wasm":    {Data: []byte("plain")},
+	"a/core-0123456789.wasm.br": {Data: []byte("b")},
 }
 
 func get(t *testing.T, url, accepts string) *httptest.ResponseRecorder {
@@ -25,7 +27,7 @@ func get(t *testing.T, url, accepts string) *httptest.ResponseRecorder {
 	return w
 }
 
-func TestPagesCarryThePolicy(t *testing.T) {
+func TestPageHeaders(t *testing.T) {
 	w := get(t, "/", "")
 	require.Equal(t, 200, w.Code)
 	require.Equal(t, "home", w.Body.String())
@@ -34,7 +36,7 @@ func TestPagesCarryThePolicy(t *testing.T) {
 	require.Equal(t, "no-cache", w.Header().Get("Cache-Control"))
 }
 
-func TestOnlyWhatIsToBeEmbeddedMayBeFramedElsewhere(t *testing.T) {
+func TestCrossOriginFramingRequiresEmbedParameter(t *testing.T) {
 	for url, ancestors := range map[string]string{
 		"/lessons/x/":           "'self'",
 		"/lessons/x/?embed=1":   "*",
@@ -46,7 +48,7 @@ func TestOnlyWhatIsToBeEmbeddedMayBeFramedElsewhere(t *testing.T) {
 	}
 }
 
-func TestPackedSiblingIsServedWithTheTypeOfTheFile(t *testing.T) {
+func TestPrecompressedFileKeepsContentType(t *testing.T) {
 	w := get(t, "/a/core-0123456789.wasm", "gzip, br")
 	require.Equal(t, "b", w.Body.String())
 	require.Equal(t, "br", w.Header().Get("Content-Encoding"))
@@ -55,21 +57,21 @@ func TestPackedSiblingIsServedWithTheTypeOfTheFile(t *testing.T) {
 	require.Equal(t, "plain", get(t, "/a/core-0123456789.wasm", "gzip").Body.String())
 }
 
-func TestFoldersNeedTheirSlash(t *testing.T) {
+func TestDirectoryRedirectsToTrailingSlash(t *testing.T) {
 	w := get(t, "/lessons/x", "")
 	require.Equal(t, 301, w.Code)
 	require.Equal(t, "/lessons/x/", w.Header().Get("Location"))
 	require.Equal(t, "lesson", get(t, "/lessons/x/", "").Body.String())
 }
 
-func TestWhatIsNotThereOrOutsideIsNotFound(t *testing.T) {
+func TestNotFoundAndPathTraversal(t *testing.T) {
 	require.Equal(t, 404, get(t, "/nothing.js", "").Code)
 	require.Equal(t, "missing", get(t, "/nothing/", "").Body.String())
 	require.Equal(t, "no-cache", get(t, "/a/gone-0123456789.js", "").Header().Get("Cache-Control"))
-	require.Equal(t, 200, get(t, "/../../index.html", "").Code, "a path stays below the site")
+	require.Equal(t, 200, get(t, "/../../index.html", "").Code, "a path must not escape the site root")
 }
 
-func TestATakenPortIsSaid(t *testing.T) {
+func TestListenFallsBackToFreePort(t *testing.T) {
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer taken.Close()
@@ -77,6 +79,6 @@ func TestATakenPortIsSaid(t *testing.T) {
 	l, note, err := Listen(port, false)
 	require.NoError(t, err)
 	defer l.Close()
-	require.Contains(t, note, "is taken")
+	require.Contains(t, note, "is unavailable")
 	require.NotEqual(t, port, l.Addr().(*net.TCPAddr).Port)
 }

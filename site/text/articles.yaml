@@ -1,5 +1,5 @@
-# The five source articles: what each is, its sections by their own headings, and the Kafka methods that a section tells
-# of. site/build finds the stops of the lessons at those methods; a section without any says that no lesson tells it yet.
+# The articles that the course is based on. Each section lists the Kafka names it covers (`kafka`),
+# and the build links it to the lesson steps about them. `stops` adds more links, as LESSON#STEP.
 articles:
   - id: S0
     title: Kafka Controller模块（五）：Controller 集群成员管理与主题管理
@@ -54,7 +54,7 @@ articles:
       - {heading: b. 配置变更处理, en: b. A pass over the notices, kafka: [addChangeNotification, processNotifications, processNotification, lastExecutedChange]}
       - {heading: c. 清除过期通知, en: c. The purge, kafka: [purgeObsoleteNotifications, deletePath, Time.milliseconds]}
       - {heading: Handler 实现, en: What is done with a notice, kafka: [ConfigChangedNotificationHandler, TopicConfigHandler.processConfigChanges, UserConfigHandler, DynamicBrokerConfig.updateCurrentConfig, enableTopicUncleanLeaderElection]}
-# The parts of a controller, each with the Go type that mirrors it ("core/PACKAGE type"), in the columns of the picture.
+# The controller's components, by column. `ours` names the matching Go type as "DIRECTORY TYPE".
 parts:
   - title: {en: What comes in, zh: 输入}
     boxes:
@@ -74,7 +74,8 @@ parts:
       - {kafka: ControllerBrokerRequestBatch, ours: core/kafka/controller requestBatch}
       - {kafka: ControllerChannelManager, ours: core/kafka/controller channelManager}
       - {kafka: KafkaServer, ours: core/kafka/server Server}
-# Names that the articles use and that 2.8 does not have: what does the work now, and since which release.
+# Names in the articles that Kafka 2.8 no longer has, with the replacement (`now`) and the release
+# that introduced it (`since`).
 old:
   - {name: BrokerChangeListener, since: "1.1.0", now: BrokerChangeHandler}
   - {name: TopicChangeListener, since: "1.1.0", now: TopicChangeHandler}
@@ -95,7 +96,7 @@ old:
   - {name: RunningAsController, since: "0.10.1", now: BrokerState, at: [KafkaServer.startup]}
   - {name: RecoveringFromUncleanShutdown, since: "2.8.0", now: BrokerState, at: [KafkaServer.startup]}
   - {name: addLiveBrokersAndEpochs, since: "2.6.0", now: addLiveBrokers}
-# Znodes, by the pattern of their paths.
+# Znodes for the name index. Each links to the steps that change a path matching `match`.
 znodes:
   - {path: /controller, match: "^/controller$"}
   - {path: /controller_epoch, match: "^/controller_epoch$"}

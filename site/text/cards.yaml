@@ -1,5 +1,5 @@
-# What each of Kafka's znodes is for, as the cards of the stage say it. A * stands for one name. Every line of the ledger of
-# every lesson has one; site/build checks it.
+# Tooltips for Kafka's znodes. A * matches one path element. A test checks that every Kafka znode
+# shown in a lesson has exactly one.
 - {path: /admin, en: "Where administrators leave orders for the controller.", zh: "管理员给控制器留下指令的地方。"}
 - {path: /admin/delete_topics, en: "Topics that wait to be deleted. The controller watches the children.", zh: "等待删除的主题。控制器监听它的子节点。"}
 - {path: /admin/delete_topics/*, en: "The order to delete this topic. It goes away when the deletion is complete.", zh: "删除这个主题的指令。删除完成后它就消失。"}

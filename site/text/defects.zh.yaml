@@ -1,4 +1,4 @@
-# The reasons of core/scenario's defects in Chinese, by name; one that is missing here is shown in English.
+# Chinese explanations of the known Kafka defects (core/scenario/fuzz), by name.
 lost-reply-of-partition-state: 控制器创建分区的 state 节点，应答丢失。KafkaZkClient.retryRequestsUntilConnected 重发，第二次得到 NODEEXISTS，而 PartitionStateMachine.initializeLeaderAndIsrForPartitions 把它当作状态转移失败。对这个控制器来说，该分区一直没有 Leader，直到另一个控制器读到该节点。
 lost-reply-of-alter-isr: 控制器写入 Leader 提议的 ISR，应答丢失。第二次得到 BADVERSION，KafkaController.processAlterIsr 不再重读就回答 INVALID_UPDATE_VERSION。控制器与 Leader 都继续使用旧的 ISR 与 zkVersion。
 log-not-created-when-the-session-ends: Broker 在 ZooKeeper 会话结束时得知一个新分区，读不到主题配置，于是没有创建日志；ReplicaManager.becomeLeaderOrFollower 把该分区标为离线，此后对它一律回答 KAFKA_STORAGE_ERROR（StopReplica 也不例外），直到进程重新启动。

@@ -1,6 +1,6 @@
-# The glossary: 40 terms. at is where a lesson shows it, LESSON#STOP. A figure is a few stops of one recording and the
-# values of the world there: label and expression (core/scenario/script); site/build reads them from the recording. said are the words
-# that lead to a term from prose; the most common terms have none, since every sentence has them.
+# The glossary. `at` is a lesson step that demonstrates the term, as LESSON#STEP. A `figure` shows
+# the values of script expressions (`show`) at a few steps (`stops`). `said` lists the phrases that
+# are linked to the term automatically; very common terms have none, to avoid clutter.
 terms:
   - id: controller
     name: {en: controller, zh: 控制器}

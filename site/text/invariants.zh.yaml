@@ -1,4 +1,4 @@
-# The sentences of sim.Invariants in Chinese, by name.
+# Chinese descriptions of sim.Invariants, by name.
 leader-in-isr: 分区的 Leader 在它的 ISR 中，或者没有 Leader。
 isr-in-assignment: ISR 是分配（AR）的子集。
 isr-not-empty: ISR 从不为空。

@@ -1,5 +1,5 @@
-# Worlds that the sandbox can begin with: setup is carried out before the recording, at its end the line of often so many times
-# over; script is recorded line by line.
+# Starting clusters for the sandbox. `setup` runs before tracing starts, and `often` appends one
+# command to it many times. Each command in `script` is traced and appears in the history.
 - id: three
   setup: &three |
     cluster brokers=0,1,2

@@ -1,5 +1,5 @@
-# Kafka's main functions in few lines. at: the messages of the steps that a line makes; a test checks that each exists.
-# Names of methods and znodes are Kafka's own; what a line adds stands in the reader's language.
+# Pseudocode for Kafka's main methods, shown in the inspector. `at` lists the keys of the trace
+# messages that highlight a line. Method and znode names are not translated.
 - kafka: KafkaController.elect
   lines:
     - {en: "id = read /controller", zh: "id = 读取 /controller", at: [zk.get, controller.known]}

@@ -1,5 +1,5 @@
-# The plan of a class of 90 minutes. ask names stops whose question the class answers first; the questions are the lessons'
-# own. site/build checks that the minutes add up.
+# The class plan on the Teach page. `ask` lists the steps whose questions to put to the class, and
+# `try` suggests what-if experiments. The build checks that the minutes add up.
 minutes: 90
 blocks:
   - minutes: 6

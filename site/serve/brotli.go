@@ -6,12 +6,12 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-// Pack is data as the .br files of a built site hold it: brotli at its best quality with the
-// largest window that every browser takes.
+// Brotli returns data compressed with Brotli, as stored in the .br files of a built site. It uses
+// the highest quality and the largest window that all browsers support.
 func Pack(data []byte) []byte {
 	var b bytes.Buffer
 	w := brotli.NewWriterOptions(&b, brotli.WriterOptions{Quality: brotli.BestCompression, LGWin: 24})
-	_, _ = w.Write(data) // into memory
+	_, _ = w.Write(data) // Writing to a bytes.Buffer cannot fail.
 	_ = w.Close()
 	return b.Bytes()
 }

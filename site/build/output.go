@@ -12,15 +12,16 @@ import (
 	"controllerscope/site/serve"
 )
 
-// siteFolder collects what is written; the first failure stays in err.
+// siteFolder is the build's output directory. The first write error is kept in err and turns later
+// writes into no-ops, so callers need to check only once.
 type siteFolder struct {
 	dir   string
 	files []string
-	sums  map[string][]byte // a hash of each file's content
+	sums  map[string][]byte // SHA-256 by file name
 	err   error
 }
 
-// write puts a file at its path below the folder.
+// write creates a file. name is slash-separated and relative to the site root.
 func (s *siteFolder) write(name string, data []byte) {
 	if s.err != nil {
 		return
@@ -37,7 +38,8 @@ func (s *siteFolder) write(name string, data []byte) {
 	s.sums[name] = sum[:]
 }
 
-// hashed writes a file under a/ with a hash of its content in its name, and returns that name.
+// hashed writes an asset under a/ with a content hash in its name, which lets browsers cache it
+// forever. It returns the asset's path relative to the site root.
 func (s *siteFolder) hashed(name string, data []byte) string {
 	sum := sha256.Sum256(data)
 	ext := filepath.Ext(name)
@@ -46,8 +48,8 @@ func (s *siteFolder) hashed(name string, data []byte) string {
 	return full
 }
 
-// pack writes .gz and .br beside every file that gains by it.
-func (s *siteFolder) pack() {
+// compress writes .gz and .br copies of each file, where they are smaller than the original.
+func (s *siteFolder) compress() {
 	for _, name := range s.files {
 		if s.err != nil {
 			return
@@ -59,12 +61,12 @@ func (s *siteFolder) pack() {
 			return
 		}
 		var gz bytes.Buffer
-		g, _ := gzip.NewWriterLevel(&gz, gzip.BestCompression)
-		g.Write(data)
-		g.Close()
-		for ext, packed := range map[string][]byte{".gz": gz.Bytes(), ".br": serve.Pack(data)} {
-			if len(packed) < len(data) && s.err == nil {
-				s.err = os.WriteFile(file+ext, packed, 0o644)
+		writer, _ := gzip.NewWriterLevel(&gz, gzip.BestCompression)
+		writer.Write(data)
+		writer.Close()
+		for ext, compressed := range map[string][]byte{".gz": gz.Bytes(), ".br": serve.Pack(data)} {
+			if len(compressed) < len(data) && s.err == nil {
+				s.err = os.WriteFile(file+ext, compressed, 0o644)
 			}
 		}
 	}

@@ -1,5 +1,8 @@
 package main
 
+// These tests check that the pseudocode, Go source and invariants shown in the inspector panel
+// match the engine.
+
 import (
 	"strings"
 	"testing"
@@ -13,38 +16,36 @@ import (
 	"controllerscope/core/sim"
 )
 
-// TestPseudoNamesRealMessages: every mark of a line is a message of the core, every function stands
-// in a known file of Kafka's, and both languages say something on every line.
-func TestPseudoNamesRealMessages(t *testing.T) {
+func TestPseudocodeRefersToKnownMessages(t *testing.T) {
 	known := map[string]bool{}
 	for _, list := range [][]env.Message{controller.Messages, dynconfig.Messages, sim.Messages, zkclient.Messages} {
 		for _, m := range list {
 			known[m.Key] = true
 		}
 	}
-	file, err := readPseudo("..")
+	chinese, err := readPseudocode("..", "zh")
 	require.NoError(t, err)
-	require.Len(t, file, 12)
-	for _, f := range file {
-		_, ok := addressOf(f.Kafka)
+	methods, err := readPseudocode("..", "en")
+	require.NoError(t, err)
+	require.Len(t, methods, 12)
+	for i, f := range methods {
+		_, ok := findKafkaSource(f.Kafka)
 		require.True(t, ok, f.Kafka)
 		require.True(t, len(f.Lines) >= 4 && len(f.Lines) <= 20, "%s has %d lines", f.Kafka, len(f.Lines))
 		marked := 0
-		for _, l := range f.Lines {
-			require.NotEmpty(t, l.En, f.Kafka)
-			require.NotEmpty(t, l.Zh, f.Kafka)
-			for _, key := range l.At {
-				require.True(t, known[key], "%s: %s is no message", f.Kafka, key)
+		for j, line := range f.Lines {
+			require.NotEmpty(t, line.Text, f.Kafka)
+			require.NotEmpty(t, chinese[i].Lines[j].Text, f.Kafka)
+			for _, key := range line.MessageKeys {
+				require.True(t, known[key], "%s: unknown message %s", f.Kafka, key)
 				marked++
 			}
 		}
-		require.Positive(t, marked, "%s: no step leads to it", f.Kafka)
+		require.Positive(t, marked, "%s: no line refers to a message", f.Kafka)
 	}
 }
 
-// TestEveryMessageHasItsFunction cuts the function of every message of these packages out of its
-// file.
-func TestEveryMessageHasItsFunction(t *testing.T) {
+func TestEveryMessageHasSourceCode(t *testing.T) {
 	s := &sources{"../..", map[string]map[string]goFunction{}}
 	found := 0
 	for _, m := range append(append([]env.Message{}, controller.Messages...), dynconfig.Messages...) {
@@ -57,7 +58,7 @@ func TestEveryMessageHasItsFunction(t *testing.T) {
 			found++
 		}
 	}
-	require.Greater(t, found, 60, "functions whose line is known")
+	require.Greater(t, found, 60, "messages with a known source line")
 	_, err := s.function("controller.(*Controller).absent")
 	require.EqualError(t, err, "package controller has no function (*Controller).absent")
 	_, err = s.function("controller")
@@ -71,24 +72,14 @@ func TestEveryMessageHasItsFunction(t *testing.T) {
 	require.Len(t, f.mentions("elect.taken"), 1)
 }
 
-// TestInvariantsInBothLanguages has a sentence for each, and no other.
-func TestInvariantsInBothLanguages(t *testing.T) {
+func TestInvariantsAreTranslated(t *testing.T) {
 	for _, lang := range []string{"en", "zh"} {
-		list, err := invariants("..", lang)
+		list, err := readInvariants("..", lang)
 		require.NoError(t, err)
 		require.Len(t, list, len(sim.Invariants()))
 		for i, x := range list {
 			require.Equal(t, sim.Invariants()[i].Name, x.Name)
-			require.Equal(t, sim.Invariants()[i].Settled, x.Settled)
+			require.Equal(t, sim.Invariants()[i].Settled, x.IdleOnly)
 		}
 	}
-}
-
-func TestAddressOf(t *testing.T) {
-	a, ok := addressOf("KafkaController.elect")
-	require.True(t, ok)
-	require.Equal(t,
-		"https://github.com/apache/kafka/blob/2.8.2/core/src/main/scala/kafka/controller/KafkaController.scala", a.URL)
-	_, ok = addressOf("")
-	require.False(t, ok)
 }

@@ -1,5 +1,8 @@
 package main
 
+// These tests check that the site's color palette meets the WCAG contrast ratios and remains
+// distinguishable for color-blind readers.
+
 import (
 	"math"
 	"os"
@@ -12,35 +15,35 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// rgb is a colour, each part from 0 to 1, as sRGB encodes it.
+// rgb is an sRGB color with components from 0 to 1.
 type rgb [3]float64
 
-// themes reads the colours of css/tokens.css: by theme, then by name.
-func themes(t *testing.T) map[string]map[string]rgb {
+// readThemes returns the CSS color tokens by theme and name.
+func readThemes(t *testing.T) map[string]map[string]rgb {
 	t.Helper()
 	css, err := os.ReadFile(filepath.Join("..", "css", "tokens.css"))
 	require.NoError(t, err)
 	out := map[string]map[string]rgb{"light": {}, "dark": {}}
-	both := regexp.MustCompile(`--(\w+): light-dark\((#[0-9a-f]{6}), (#[0-9a-f]{6})\)`)
-	for _, m := range both.FindAllStringSubmatch(string(css), -1) {
-		out["light"][m[1]], out["dark"][m[1]] = colour(t, m[2]), colour(t, m[3])
+	themed := regexp.MustCompile(`--(\w+): light-dark\((#[0-9a-f]{6}), (#[0-9a-f]{6})\)`)
+	for _, m := range themed.FindAllStringSubmatch(string(css), -1) {
+		out["light"][m[1]], out["dark"][m[1]] = parseColor(t, m[2]), parseColor(t, m[3])
 	}
-	one := regexp.MustCompile(`--(\w+): (#[0-9a-f]{6});`)
-	for _, m := range one.FindAllStringSubmatch(string(css), -1) {
-		out["light"][m[1]], out["dark"][m[1]] = colour(t, m[2]), colour(t, m[2])
+	fixed := regexp.MustCompile(`--(\w+): (#[0-9a-f]{6});`)
+	for _, m := range fixed.FindAllStringSubmatch(string(css), -1) {
+		out["light"][m[1]], out["dark"][m[1]] = parseColor(t, m[2]), parseColor(t, m[2])
 	}
-	require.GreaterOrEqual(t, len(out["light"]), 40, "19 tokens, and 7 states with fill, ink and line")
+	require.GreaterOrEqual(t, len(out["light"]), 40, "19 tokens, and 7 states with fill, text and border")
 	return out
 }
 
-func colour(t *testing.T, text string) rgb {
+func parseColor(t *testing.T, text string) rgb {
 	t.Helper()
 	n, err := strconv.ParseUint(strings.TrimPrefix(text, "#"), 16, 32)
 	require.NoError(t, err)
 	return rgb{float64(n>>16) / 255, float64(n>>8&255) / 255, float64(n&255) / 255}
 }
 
-// linear undoes the encoding of sRGB.
+// linear removes the sRGB gamma encoding.
 func (c rgb) linear() rgb {
 	for i, v := range c {
 		if v <= 0.04045 {
@@ -52,7 +55,7 @@ func (c rgb) linear() rgb {
 	return c
 }
 
-// contrast is WCAG's ratio of two colours.
+// contrast returns the WCAG contrast ratio of two colors.
 func contrast(a, b rgb) float64 {
 	la, lb := luminance(a), luminance(b)
 	return (max(la, lb) + 0.05) / (min(la, lb) + 0.05)
@@ -63,20 +66,21 @@ func luminance(c rgb) float64 {
 	return 0.2126*l[0] + 0.7152*l[1] + 0.0722*l[2]
 }
 
-// sight is how a colour is seen: Machado, Oliveira and Fernandes 2009, severity 1, on linear RGB.
-var sight = map[string][3][3]float64{
+// colorVision has the linear RGB matrices that simulate color blindness at full severity (Machado,
+// Oliveira and Fernandes, 2009).
+var colorVision = map[string][3][3]float64{
 	"normal": {{1, 0, 0}, {0, 1, 0}, {0, 0, 1}},
 	"protan": {{0.152286, 1.052583, -0.204868}, {0.114503, 0.786281, 0.099216}, {-0.003882, -0.048116, 1.051998}},
 	"deutan": {{0.367322, 0.860646, -0.227968}, {0.280085, 0.672501, 0.047413}, {-0.011820, 0.042940, 0.968881}},
 	"tritan": {{1.255528, -0.076749, -0.178779}, {-0.078411, 0.930809, 0.147602}, {0.004733, 0.691367, 0.303900}},
 }
 
-// lab is a colour in CIELAB (D65) as an eye sees it.
-func lab(c rgb, eye [3][3]float64) [3]float64 {
+// lab converts a color to CIELAB (D65) after applying a colorVision matrix.
+func lab(c rgb, vision [3][3]float64) [3]float64 {
 	l := c.linear()
 	var s rgb
 	for i := range 3 {
-		s[i] = min(1, max(0, eye[i][0]*l[0]+eye[i][1]*l[1]+eye[i][2]*l[2]))
+		s[i] = min(1, max(0, vision[i][0]*l[0]+vision[i][1]*l[1]+vision[i][2]*l[2]))
 	}
 	x := (0.4124564*s[0] + 0.3575761*s[1] + 0.1804375*s[2]) / 0.95047
 	y := 0.2126729*s[0] + 0.7151522*s[1] + 0.0721750*s[2]
@@ -90,7 +94,7 @@ func lab(c rgb, eye [3][3]float64) [3]float64 {
 	return [3]float64{116*f(y) - 16, 500 * (f(x) - f(y)), 200 * (f(y) - f(z))}
 }
 
-// ciede2000 is the difference of two colours in CIELAB, after Sharma, Wu and Dalal 2005.
+// ciede2000 returns the perceptual difference of two CIELAB colors (Sharma, Wu and Dalal, 2005).
 func ciede2000(a, b [3]float64) float64 {
 	const deg = math.Pi / 180
 	pow7 := func(c float64) float64 { return math.Sqrt(math.Pow(c, 7) / (math.Pow(c, 7) + math.Pow(25, 7))) }
@@ -124,7 +128,7 @@ func ciede2000(a, b [3]float64) float64 {
 	return math.Sqrt(dl*dl + dc*dc + dH*dH + rt*dc*dH)
 }
 
-// TestCIEDE2000 compares with pairs of the paper's table of test data.
+// TestCIEDE2000 uses the test data from the paper.
 func TestCIEDE2000(t *testing.T) {
 	for _, c := range []struct {
 		a, b [3]float64
@@ -142,17 +146,18 @@ func TestCIEDE2000(t *testing.T) {
 	require.InDelta(t, 21, contrast(rgb{0, 0, 0}, rgb{1, 1, 1}), 1e-9)
 }
 
-// states are the fills of partitions and replicas.
-var states = []string{"NX", "NW", "ON", "OF", "DS", "DX", "DI"}
+// stateTokens names the fill colors of the partition and replica states.
+var stateTokens = []string{"NX", "NW", "ON", "OF", "DS", "DX", "DI"}
 
-// TestContrasts: text has 4.5 on what it stands on, lines that mean something 3.
-func TestContrasts(t *testing.T) {
-	for theme, c := range themes(t) {
-		for _, ground := range []string{"page", "surface", "raised", "sunk"} {
+// TestContrastMeetsWCAG requires a ratio of 4.5 for text and 3 for meaningful borders.
+func TestContrastMeetsWCAG(t *testing.T) {
+	for theme, c := range readThemes(t) {
+		for _, background := range []string{"page", "surface", "raised", "sunk"} {
 			for _, text := range []string{"ink", "muted", "accent", "now", "ok", "err"} {
-				require.GreaterOrEqual(t, contrast(c[text], c[ground]), 4.5, "%s: %s on %s", theme, text, ground)
+				require.GreaterOrEqual(t, contrast(c[text], c[background]), 4.5, "%s: %s on %s",
+					theme, text, background)
 			}
-			require.GreaterOrEqual(t, contrast(c["edge"], c[ground]), 3.0, "%s: edge on %s", theme, ground)
+			require.GreaterOrEqual(t, contrast(c["edge"], c[background]), 3.0, "%s: edge on %s", theme, background)
 		}
 		for tint, texts := range map[string][]string{
 			"accentT": {"ink", "muted", "accent"},
@@ -166,25 +171,24 @@ func TestContrasts(t *testing.T) {
 		}
 		require.GreaterOrEqual(t, contrast(c["onaccent"], c["accent"]), 4.5, theme)
 		require.GreaterOrEqual(t, contrast(c["onnow"], c["now"]), 4.5, theme)
-		for _, s := range states {
-			require.GreaterOrEqual(t, contrast(c[s+"i"], c[s]), 4.5, "%s: the ink of %s", theme, s)
-			require.GreaterOrEqual(t, contrast(c[s+"l"], c["surface"]), 3.0, "%s: the line of %s", theme, s)
+		for _, s := range stateTokens {
+			require.GreaterOrEqual(t, contrast(c[s+"i"], c[s]), 4.5, "%s: text of %s", theme, s)
+			require.GreaterOrEqual(t, contrast(c[s+"l"], c["surface"]), 3.0, "%s: border of %s", theme, s)
 		}
 	}
 }
 
-// TestStatesAreTold: any two fills differ by 17 at least, for every kind of sight.
-func TestStatesAreTold(t *testing.T) {
-	for theme, c := range themes(t) {
-		for name, eye := range sight {
-			least := math.Inf(1)
-			for i, a := range states {
-				for _, b := range states[:i] {
-					least = min(least, ciede2000(lab(c[a], eye), lab(c[b], eye)))
-					require.GreaterOrEqual(t, least, 17.0, "%s, %s: %s and %s", theme, name, a, b)
+func TestStateColorsAreDistinguishable(t *testing.T) {
+	for theme, c := range readThemes(t) {
+		for name, vision := range colorVision {
+			closest := math.Inf(1)
+			for i, a := range stateTokens {
+				for _, b := range stateTokens[:i] {
+					closest = min(closest, ciede2000(lab(c[a], vision), lab(c[b], vision)))
+					require.GreaterOrEqual(t, closest, 17.0, "%s, %s: %s and %s", theme, name, a, b)
 				}
 			}
-			t.Logf("%s, %s: the closest two differ by %.1f", theme, name, least)
+			t.Logf("%s, %s: the closest two differ by %.1f", theme, name, closest)
 		}
 	}
 }

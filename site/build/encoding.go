@@ -1,0 +1,37 @@
+package main
+
+// This file has the helpers for reading the YAML content in site/text and for writing JSON.
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/goccy/go-yaml"
+)
+
+// localized maps language codes to the translations of one text.
+type localized map[string]string
+
+// readYAML decodes the named file in site/text. Unknown fields are errors.
+func readYAML(site, name string, into any) error {
+	file := filepath.Join(site, "text", name)
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	if err := yaml.UnmarshalWithOptions(data, into, yaml.Strict()); err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+	return nil
+}
+
+// toJSON encodes plain data. It panics on a value that JSON cannot represent.
+func toJSON(v any) []byte {
+	text, err := json.Marshal(v)
+	if err != nil {
+		panic(err)
+	}
+	return text
+}

@@ -1,0 +1,29 @@
+package main
+
+import (
+	"os"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// sharedLessons runs every lesson once and shares the traces among all tests.
+var sharedLessons = sync.OnceValues(func() ([]*tracedLesson, error) {
+	folder, err := os.MkdirTemp("", "lessons")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(folder)
+	return traceLessons(&siteFolder{dir: folder})
+})
+
+// testBuilder returns a builder that can compute page data but has no output directory.
+func testBuilder(t *testing.T) *builder {
+	t.Helper()
+	all, err := sharedLessons()
+	require.NoError(t, err)
+	words, err := readWords("..", "pages.")
+	require.NoError(t, err)
+	return &builder{site: "..", lessons: all, words: words}
+}

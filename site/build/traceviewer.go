@@ -1,0 +1,29 @@
+package main
+
+// traceViewerData is the JSON embedded in the trace viewer page: its UI strings and the lesson
+// traces that it offers as examples.
+type traceViewerData struct {
+	Words    map[string]string `json:"words"`
+	Examples []exampleTrace    `json:"ready"`
+}
+
+type exampleTrace struct {
+	Title string `json:"title"`
+	Run   string `json:"run"`
+	File  string `json:"file"` // relative to the site root
+}
+
+func (b *builder) traceViewer(lang string) (traceViewerData, error) {
+	words, err := readWords(b.site, "trace.")
+	if err != nil {
+		return traceViewerData{}, err
+	}
+	data := traceViewerData{Words: words[lang]}
+	for _, l := range b.lessons {
+		for i, run := range l.Runs {
+			data.Examples = append(data.Examples,
+				exampleTrace{Title: l.Texts[lang].Title, Run: run.ID, File: l.traceFiles[i]})
+		}
+	}
+	return data, nil
+}

@@ -1,5 +1,0 @@
-//go:build !withsite
-
-package embedded
-
-var packed []byte
