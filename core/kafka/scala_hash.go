@@ -3,71 +3,54 @@ package kafka
 import (
 	"cmp"
 	"math/bits"
+	"slices"
 	"unicode/utf16"
 )
 
-// hashed is a key by its place in a list, with its hash.
-type hashed struct {
-	place int32
-	hash  uint32
-}
+// This file reproduces the hash functions and iteration order of Scala 2.13's hash collections.
 
-// byHash has keys put into an order that depends on their hashes; each is computed once.
-func byHash[K any](keys []K, hash func(K) uint32, order func([]hashed) []hashed) []K {
-	list := make([]hashed, len(keys))
-	for i, k := range keys {
-		list[i] = hashed{int32(i), hash(k)}
-	}
-	out := make([]K, len(keys))
-	for i, h := range order(list) {
-		out[i] = keys[h.place]
-	}
-	return out
-}
-
-// hashOrder puts keys into the order of Scala 2.13's mutable.HashMap: by bucket, inside a bucket by
-// signed hash; equal ones keep theirs.
+// hashOrder returns keys in the iteration order of a mutable.HashMap: by bucket, and by signed
+// hash within a bucket. Keys with equal hashes keep their order. It grows t to fit the keys.
 func hashOrder[K any](keys []K, hash func(K) uint32, t *Table) []K {
-	return byHash(keys, hash, t.inBuckets)
-}
-
-func (t *Table) inBuckets(list []hashed) []hashed {
-	t.MakeRoom(len(list))
+	t.MakeRoom(len(keys))
 	mask := uint32(t.buckets - 1)
-	Sort(list, func(a, b hashed) int {
-		x, y := improved(a.hash), improved(b.hash)
+	ordered := append([]K{}, keys...)
+	slices.SortStableFunc(ordered, func(a, b K) int {
+		x, y := improved(hash(a)), improved(hash(b))
 		return cmp.Or(cmp.Compare(x&mask, y&mask), cmp.Compare(int32(x), int32(y)))
 	})
-	return list
+	return ordered
 }
 
-// trieOrder puts keys into the order of immutable.HashSet.
+// trieOrder returns keys in the iteration order of an immutable.HashSet. Each level of that trie
+// is indexed by five bits of the hash, and a node yields its own keys before those of its children.
+// Keys with equal hashes keep their order.
 func trieOrder[K any](keys []K, hash func(K) uint32) []K {
-	return byHash(keys, hash, func(list []hashed) []hashed { return walkTrie(list, 0, make([]hashed, 0, len(list))) })
-}
-
-// walkTrie appends the keys of a node: its own members before those of its children, both by five
-// bits of the hash. Those of the same hash are in one node, as they came.
-func walkTrie(list []hashed, shift int, out []hashed) []hashed {
-	if shift > 31 {
-		return append(out, list...)
-	}
-	var nodes [32][]hashed
-	for _, h := range list {
-		i := trieHash(h.hash) >> shift & 31
-		nodes[i] = append(nodes[i], h)
-	}
-	for _, n := range nodes {
-		if len(n) == 1 {
-			out = append(out, n[0])
+	ordered := make([]K, 0, len(keys))
+	var walk func(node []K, shift int)
+	walk = func(node []K, shift int) {
+		if shift > 31 {
+			ordered = append(ordered, node...)
+			return
+		}
+		var slots [32][]K
+		for _, key := range node {
+			i := trieHash(hash(key)) >> shift & 31
+			slots[i] = append(slots[i], key)
+		}
+		for _, slot := range slots {
+			if len(slot) == 1 {
+				ordered = append(ordered, slot[0])
+			}
+		}
+		for _, slot := range slots {
+			if len(slot) > 1 {
+				walk(slot, shift+5)
+			}
 		}
 	}
-	for _, n := range nodes {
-		if len(n) > 1 {
-			out = walkTrie(n, shift+5, out)
-		}
-	}
-	return out
+	walk(keys, 0)
+	return ordered
 }
 
 // improved mixes the upper half of a hash into the lower one. Scala: mutable.HashMap.improveHash,

@@ -2,12 +2,12 @@ package dynconfig
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka/jsonvalue"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -23,8 +23,10 @@ func decodeNotice(data []byte) (n notice, ok bool, err error) {
 	if len(bytes.TrimSpace(data)) == 0 {
 		return n, false, errors.New("config change notification is empty")
 	}
-	v, _, wrong := jsonvalue.First(string(data))
-	if wrong != nil {
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder.UseNumber()
+	var v any
+	if decoder.Decode(&v) != nil {
 		return n, false, nil
 	}
 	fields, isObject := v.(map[string]any)
@@ -33,7 +35,7 @@ func decodeNotice(data []byte) (n notice, ok bool, err error) {
 			fmt.Errorf("config change notification has an unexpected value, the format is "+
 				"{\"version\":1 or 2, ...}: %s", data)
 	}
-	version, isNumber := fields["version"].(jsonvalue.Number)
+	version, isNumber := fields["version"].(json.Number)
 	if !isNumber {
 		return n, false, fmt.Errorf("config change notification has no whole number as its version: %s", data)
 	}

@@ -1,10 +1,17 @@
 package dynconfig
 
 import (
+	"bytes"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/pbkdf2"
+	"crypto/sha512"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"strconv"
 	"strings"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"controllerscope/core/kafka"
@@ -73,16 +80,22 @@ func (p *PasswordEncoder) Encode(password string) (string, error) {
 		return "", errNoSecret
 	}
 	salt := p.random(256)
-	key, err := p.keyOf(p.keyFactory, p.algorithm, p.key, p.iterations, salt)
+	block, err := p.newCipher(p.keyFactory, p.algorithm, p.key, p.iterations, salt)
 	if err != nil {
 		return "", err
 	}
-	iv := [16]byte(p.random(16))
-	return strings.Join([]string{"encryptedPassword:" + base64(key.encryptCBC(iv, []byte(password))),
-		"keyLength:" + p.key, "cipherAlgorithm:" + aesCBC,
-		"initializationVector:" + base64(iv[:]), "keyFactoryAlgorithm:" + keyFactory,
+	iv := p.random(aes.BlockSize)
+	encode := base64.StdEncoding.EncodeToString
+	return strings.Join([]string{
+		"encryptedPassword:" + encode(encryptCBC(block, iv, password)),
+		"keyLength:" + p.key,
+		"cipherAlgorithm:" + aesCBC,
+		"initializationVector:" + encode(iv),
+		"keyFactoryAlgorithm:" + keyFactory,
 		"passwordLength:" + strconv.Itoa(javaLength(password)),
-		"salt:" + base64(salt), "iterations:" + p.iterations}, ","), nil
+		"salt:" + encode(salt),
+		"iterations:" + p.iterations,
+	}, ","), nil
 }
 
 // Decode undoes Encode, whatever key length and iterations it was done with.
@@ -95,23 +108,23 @@ func (p *PasswordEncoder) Decode(text string) (string, error) {
 		name, value, _ := strings.Cut(strings.TrimSpace(part), ":")
 		fields[name] = value
 	}
-	salt, errSalt := unbase64(fields["salt"])
-	iv, errIV := unbase64(fields["initializationVector"])
-	data, errData := unbase64(fields["encryptedPassword"])
+	salt, errSalt := decodeBase64(fields["salt"])
+	iv, errIV := decodeBase64(fields["initializationVector"])
+	data, errData := decodeBase64(fields["encryptedPassword"])
 	if err := errors.Join(errSalt, errIV, errData); err != nil {
 		return "", err
 	}
-	key, err := p.keyOf(fields["keyFactoryAlgorithm"], fields["cipherAlgorithm"], fields["keyLength"],
-		fields["iterations"], salt)
+	block, err := p.newCipher(fields["keyFactoryAlgorithm"], fields["cipherAlgorithm"],
+		fields["keyLength"], fields["iterations"], salt)
 	if err != nil {
 		return "", err
 	}
-	if len(iv) != 16 {
+	if len(iv) != aes.BlockSize {
 		return "", errors.New("its initialization vector has no 16 bytes")
 	}
-	password, err := key.decryptCBC([16]byte(iv), data)
+	password, ok := decryptCBC(block, iv, data)
 	switch {
-	case err != nil || !utf8.Valid(password):
+	case !ok || !utf8.Valid(password):
 		return "", errors.New("Password could not be decoded")
 	case strconv.Itoa(javaLength(string(password))) != fields["passwordLength"]:
 		return "", errors.New("Password could not be decoded, sanity check of length failed")
@@ -119,8 +132,11 @@ func (p *PasswordEncoder) Decode(text string) (string, error) {
 	return string(password), nil
 }
 
-// keyOf derives the key. More iterations than a million would take minutes.
-func (p *PasswordEncoder) keyOf(factory, algorithm, length, iterations string, salt []byte) (aesKey, error) {
+// newCipher derives an AES key from the secret and salt. The parameters may come from a znode, so
+// the iteration count is capped to keep bad data from stalling the broker.
+func (p *PasswordEncoder) newCipher(
+	factory, algorithm, length, iterations string, salt []byte,
+) (cipher.Block, error) {
 	switch {
 	case factory != keyFactory:
 		return nil, fmt.Errorf("there is no key factory %q here; %s is", factory, keyFactory)
@@ -135,8 +151,49 @@ func (p *PasswordEncoder) keyOf(factory, algorithm, length, iterations string, s
 	if err != nil || bits%64 != 0 || bits < 128 || bits > 256 {
 		return nil, fmt.Errorf("a key length of %q: want 128, 192 or 256", length)
 	}
-	return newAESKey(deriveKey([]byte(p.secret), salt, n, bits/8))
+	key, err := pbkdf2.Key(sha512.New, p.secret, salt, n, bits/8)
+	if err != nil {
+		return nil, err
+	}
+	return aes.NewCipher(key)
 }
+
+// encryptCBC adds PKCS #5 padding to plaintext and encrypts it in CBC mode.
+func encryptCBC(block cipher.Block, iv []byte, plaintext string) []byte {
+	n := aes.BlockSize - len(plaintext)%aes.BlockSize
+	data := append([]byte(plaintext), padding(n)...)
+	cipher.NewCBCEncrypter(block, iv).CryptBlocks(data, data)
+	return data
+}
+
+// decryptCBC reverses encryptCBC. It returns false if the length or padding is invalid. Bad padding
+// usually means that the key is wrong.
+func decryptCBC(block cipher.Block, iv, ciphertext []byte) ([]byte, bool) {
+	if len(ciphertext) == 0 || len(ciphertext)%aes.BlockSize != 0 {
+		return nil, false
+	}
+	data := make([]byte, len(ciphertext))
+	cipher.NewCBCDecrypter(block, iv).CryptBlocks(data, ciphertext)
+	n := int(data[len(data)-1])
+	if n < 1 || n > aes.BlockSize {
+		return nil, false
+	}
+	return bytes.CutSuffix(data, padding(n))
+}
+
+func padding(n int) []byte { return bytes.Repeat([]byte{byte(n)}, n) }
+
+// decodeBase64 decodes standard base64. Like Java, and unlike Go, it rejects line breaks.
+func decodeBase64(s string) ([]byte, error) {
+	data, err := base64.StdEncoding.DecodeString(s)
+	if err != nil || strings.ContainsAny(s, "\r\n") {
+		return nil, fmt.Errorf("%q is not base64", s)
+	}
+	return data, nil
+}
+
+// javaLength returns the length of s in UTF-16 code units, like Java's String.length.
+func javaLength(s string) int { return len(utf16.Encode([]rune(s))) }
 
 // EncodeAll is a config as its znode holds it: passwords encrypted. Kafka:
 // DynamicBrokerConfig.toPersistentProps.

@@ -1,6 +1,7 @@
 package dynconfig
 
 import (
+	"encoding/base64"
 	"strings"
 	"testing"
 
@@ -25,8 +26,9 @@ func ofJava() (text, password string, random func(n int) []byte) {
 		return bytes(n, 1)
 	}
 	return "encryptedPassword:cqD5gvVelYqSGYZvccYnqQ==,keyLength:128,cipherAlgorithm:AES/CBC/PKCS5Padding," +
-		"initializationVector:AAcOFRwjKjE4P0ZNVFtiaQ==,keyFactoryAlgorithm:PBKDF2WithHmacSHA512,passwordLength:12," +
-		"salt:" + base64(bytes(256, 1)) + ",iterations:4096", "pass\U0001F600word-ü", random
+			"initializationVector:AAcOFRwjKjE4P0ZNVFtiaQ==,keyFactoryAlgorithm:PBKDF2WithHmacSHA512,passwordLength:12," +
+			"salt:" + base64.StdEncoding.EncodeToString(bytes(256, 1)) + ",iterations:4096",
+		"pass\U0001F600word-ü", random
 }
 
 func TestPasswordsAreStoredAsJavaStoresThem(t *testing.T) {
@@ -40,13 +42,14 @@ func TestPasswordsAreStoredAsJavaStoresThem(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, password, back)
 
-	for bits, length := range map[string]string{"192": "0", "256": "17"} {
+	// A 16-byte password needs a whole block of padding.
+	for bits, length := range map[string]int{"128": 16, "192": 4, "256": 20} {
 		p := NewPasswordEncoder(config{
 			"s":                           "x",
 			"password.encoder.key.length": bits,
 			"password.encoder.iterations": "1024",
 		}, "s", random)
-		password := strings.Repeat("p", len(length)*16-15+len(bits)) // both sides of a block
+		password := strings.Repeat("p", length)
 		text, err := p.Encode(password)
 		require.NoError(t, err)
 		require.Contains(t, text, "keyLength:"+bits)

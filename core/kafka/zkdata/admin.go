@@ -29,18 +29,17 @@ func (e PartitionReplicas) Boxed() kafka.BoxedReplicas {
 // order.
 // Kafka: ReassignPartitionsZNode.encode.
 func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
-	b := appendList([]byte(`{"version":1,"partitions":`), '[', ']', entries,
-		func(b []byte, e PartitionReplicas) []byte {
-			topic, replicas := []byte("null"), []byte("null")
-			if !e.nullTopic {
-				topic = appendString(nil, e.Topic)
-			}
-			if e.Replicas != nil {
-				replicas = appendBoxed(nil, e.Boxed())
-			}
-			return fmt.Appendf(b, `{"topic":%s,"partition":%d,"replicas":%s}`, topic, e.Partition, replicas)
-		})
-	return append(b, '}')
+	list := formatList(entries, func(e PartitionReplicas) string {
+		topic, replicas := "null", "null"
+		if !e.nullTopic {
+			topic = quote(e.Topic)
+		}
+		if e.Replicas != nil {
+			replicas = formatReplicas(e.Boxed())
+		}
+		return fmt.Sprintf(`{"topic":%s,"partition":%d,"replicas":%s}`, topic, e.Partition, replicas)
+	})
+	return fmt.Appendf(nil, `{"version":1,"partitions":%s}`, list)
 }
 
 // DecodePartitionReassignment reads it, in the order of the text; of two entries for one partition
@@ -139,12 +138,10 @@ func DecodePreferredReplicaElection(data []byte) ([]kafka.TopicPartition, error)
 }
 
 func encodePartitions(partitions []kafka.TopicPartition) []byte {
-	b := appendList([]byte(`{"version":1,"partitions":`), '[', ']', partitions,
-		func(b []byte, p kafka.TopicPartition) []byte {
-			b = appendInt(append(appendString(append(b, `{"topic":`...), p.Topic), `,"partition":`...), p.Partition)
-			return append(b, '}')
-		})
-	return append(b, '}')
+	list := formatList(partitions, func(p kafka.TopicPartition) string {
+		return fmt.Sprintf(`{"topic":%s,"partition":%d}`, quote(p.Topic), p.Partition)
+	})
+	return fmt.Appendf(nil, `{"version":1,"partitions":%s}`, list)
 }
 
 // decodePartitions reads a list of partitions as a set, in the order of first occurrence.

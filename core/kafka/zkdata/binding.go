@@ -1,6 +1,7 @@
 package zkdata
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -8,7 +9,6 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/jsonvalue"
 )
 
 // Kafka reads /admin/reassign_partitions with Jackson's data binding, which coerces scalars and
@@ -21,13 +21,24 @@ var ErrNullInPlan = errors.New("missing or null value")
 
 // bindObject calls bind for each field in order, including repeated fields. Null has no fields.
 func bindObject(text string, bind func(name, value string) error) error {
-	members, ok := jsonvalue.Members(text)
-	if !ok && text != "null" {
+	if text == "null" {
+		return nil
+	}
+	decoder := json.NewDecoder(strings.NewReader(text))
+	if token, err := decoder.Token(); err != nil || token != json.Delim('{') {
 		return errors.New("expected a JSON object")
 	}
-	for _, m := range members {
-		if err := bind(m.Name, m.Text); err != nil {
-			return fmt.Errorf("field %q: %w", m.Name, err)
+	for decoder.More() {
+		name, err := decoder.Token()
+		if err != nil {
+			return err
+		}
+		var value json.RawMessage
+		if err := decoder.Decode(&value); err != nil {
+			return err
+		}
+		if err := bind(name.(string), string(value)); err != nil {
+			return fmt.Errorf("field %q: %w", name, err)
 		}
 	}
 	return nil
@@ -38,13 +49,13 @@ func bindList[T any](text string, bind func(string) (T, error)) (list []T, err e
 	if text == "null" {
 		return nil, nil
 	}
-	items, ok := jsonvalue.Items(text)
-	if !ok {
+	var items []json.RawMessage
+	if json.Unmarshal([]byte(text), &items) != nil {
 		return nil, errors.New("expected a list")
 	}
 	list = make([]T, len(items))
 	for i, item := range items {
-		if list[i], err = bind(item); err != nil {
+		if list[i], err = bind(string(item)); err != nil {
 			return nil, fmt.Errorf("entry %d: %w", i+1, err)
 		}
 	}
@@ -53,13 +64,13 @@ func bindList[T any](text string, bind func(string) (T, error)) (list []T, err e
 
 // bindString accepts any scalar. Numbers and booleans keep their spelling; null becomes "".
 func bindString(text string) (string, error) {
-	value, err := jsonvalue.Parse(text)
+	value, _, err := firstValue(text)
 	switch value := value.(type) {
 	case nil:
 		return "", err
 	case string:
 		return value, nil
-	case bool, jsonvalue.Number:
+	case bool, json.Number:
 		return text, nil
 	}
 	return "", errors.New("expected a string")
@@ -67,7 +78,7 @@ func bindString(text string) (string, error) {
 
 // bindInt truncates fractions and parses strings. Null, "null" and blank strings become 0.
 func bindInt(text string) (int32, error) {
-	value, err := jsonvalue.Parse(text)
+	value, _, err := firstValue(text)
 	switch value := value.(type) {
 	case nil:
 		return 0, err
@@ -76,8 +87,8 @@ func bindInt(text string) (int32, error) {
 		if value == "" || value == "null" {
 			return 0, nil
 		}
-		return asInt32(jsonvalue.Number(value))
-	case jsonvalue.Number:
+		return asInt32(json.Number(value))
+	case json.Number:
 		if f, err := value.Float64(); err == nil && f >= math.MinInt32 && f <= math.MaxInt32 {
 			return int32(f), nil
 		}
@@ -87,39 +98,46 @@ func bindInt(text string) (int32, error) {
 
 // bindReplica accepts any value; see kafka.BoxedReplica.
 func bindReplica(text string) (kafka.BoxedReplica, error) {
-	return kafka.BoxedReplica(appendUntyped(nil, text)), nil
+	text, err := bindUntyped(text)
+	return kafka.BoxedReplica(text), err
 }
 
-// appendUntyped appends a value as Jackson writes it after binding it to java.lang.Object.
-func appendUntyped(b []byte, text string) []byte {
-	if items, ok := jsonvalue.Items(text); ok {
-		return appendList(b, '[', ']', items, appendUntyped)
-	}
-	if members, ok := jsonvalue.Members(text); ok {
-		var names []string
-		values := map[string]string{}
-		for _, m := range members {
-			if _, seen := values[m.Name]; !seen {
-				names = append(names, m.Name)
-			}
-			values[m.Name] = m.Text
-		}
-		return appendList(b, '{', '}', names, func(b []byte, name string) []byte {
-			return appendUntyped(append(appendString(b, name), ':'), values[name])
-		})
-	}
-	switch value, _ := jsonvalue.Parse(text); value := value.(type) {
+// bindUntyped returns a value as Jackson writes it after binding it to java.lang.Object.
+func bindUntyped(text string) (string, error) {
+	value, _, err := firstValue(text)
+	switch value := value.(type) {
+	case []any:
+		items, err := bindList(text, bindUntyped)
+		return "[" + strings.Join(items, ",") + "]", err
+	case map[string]any:
+		return bindUntypedObject(text)
 	case string:
-		return appendString(b, value)
-	case jsonvalue.Number:
+		return quote(value), nil
+	case json.Number:
 		if strings.ContainsAny(text, ".eE") {
 			f, _ := value.Float64() // overflows to infinity, as in Java
-			text = formatDouble(f)
-		} else if text == "-0" {
-			text = "0"
+			return formatDouble(f), nil
+		}
+		if text == "-0" {
+			return "0", nil
 		}
 	}
-	return append(b, text...)
+	return text, err
+}
+
+// bindUntypedObject is bindUntyped for objects. Jackson binds them to a LinkedHashMap, so a
+// repeated field keeps its first position and its last value.
+func bindUntypedObject(text string) (string, error) {
+	var names []string
+	values := map[string]string{}
+	err := bindObject(text, func(name, value string) (err error) {
+		if _, seen := values[name]; !seen {
+			names = append(names, name)
+		}
+		values[name], err = bindUntyped(value)
+		return err
+	})
+	return formatObject(names, func(name string) string { return values[name] }), err
 }
 
 // formatDouble mirrors Java's Double.toString, with infinities quoted as Jackson quotes them.
@@ -143,8 +161,6 @@ func formatDouble(f float64) string {
 	return withFraction(mantissa) + "E" + strconv.Itoa(exponent)
 }
 
-func appendBoxed(b []byte, list kafka.BoxedReplicas) []byte {
-	return appendList(b, '[', ']', list, func(b []byte, r kafka.BoxedReplica) []byte {
-		return append(b, r...)
-	})
+func formatReplicas(list kafka.BoxedReplicas) string {
+	return formatList(list, func(r kafka.BoxedReplica) string { return string(r) })
 }

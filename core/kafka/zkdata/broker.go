@@ -3,6 +3,7 @@ package zkdata
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -28,34 +29,31 @@ func DefaultBrokerInfo(b kafka.Broker) BrokerInfo {
 func EncodeBroker(info BrokerInfo, timestampMS int64) []byte {
 	b := []byte{'{'}
 	if info.Version >= 5 {
-		b = append(appendFeatures(append(b, `"features":`...), info.Features, "min_version", "max_version"), ',')
+		features := formatFeatures(info.Features, "min_version", "max_version")
+		b = fmt.Appendf(b, `"features":%s,`, features)
 	}
 	if info.Version >= 4 {
-		b = append(b, `"listener_security_protocol_map":`...)
-		b = appendList(b, '{', '}', info.Endpoints, func(b []byte, e kafka.Endpoint) []byte {
-			return appendString(append(appendString(b, e.Listener), ':'), e.Protocol)
+		protocols := join(info.Endpoints, func(e kafka.Endpoint) string {
+			return quote(e.Listener) + ":" + quote(e.Protocol)
 		})
-		b = append(b, ',')
+		b = fmt.Appendf(b, `"listener_security_protocol_map":{%s},`, protocols)
 	}
-	b = appendList(append(b, `"endpoints":`...), '[', ']', info.Endpoints, func(b []byte, e kafka.Endpoint) []byte {
-		return appendString(b, connectionString(e))
+	endpoints := formatList(info.Endpoints, func(e kafka.Endpoint) string {
+		return quote(connectionString(e))
 	})
+	b = fmt.Appendf(b, `"endpoints":%s,`, endpoints)
 	if info.Rack != "" {
-		b = appendString(append(b, `,"rack":`...), info.Rack)
+		b = fmt.Appendf(b, `"rack":%s,`, quote(info.Rack))
 	}
-	b = appendInt(append(b, `,"jmx_port":`...), info.JmxPort)
-	host, port := []byte("null"), int32(-1)
+	host, port := "null", int32(-1)
 	for _, e := range info.Endpoints {
 		if e.Protocol == "PLAINTEXT" {
-			host, port = appendString(nil, e.Host), e.Port
+			host, port = quote(e.Host), e.Port
 			break
 		}
 	}
-	b = appendInt(append(b, `,"port":`...), port)
-	b = append(append(b, `,"host":`...), host...)
-	b = appendInt(append(b, `,"version":`...), info.Version)
-	b = appendInt(append(b, `,"timestamp":"`...), timestampMS)
-	return append(b, `"}`...)
+	return fmt.Appendf(b, `"jmx_port":%d,"port":%d,"host":%s,"version":%d,"timestamp":"%d"}`,
+		info.JmxPort, port, host, info.Version, timestampMS)
 }
 
 // connectionString prints an endpoint, an IPv6 address in brackets. Kafka:
@@ -192,10 +190,11 @@ func endpointsOf(o object) ([]kafka.Endpoint, error) {
 // stays empty.
 // Kafka: EndPoint.createEndPoint.
 func ParseEndpoint(s string) (kafka.Endpoint, error) {
-	listener, host, digits, ok := splitEndpoint(s)
-	if !ok {
+	match := endpointPattern.FindStringSubmatch(s)
+	if match == nil {
 		return kafka.Endpoint{}, fmt.Errorf("%q is not an endpoint: expected LISTENER://host:port", s)
 	}
+	listener, host, digits := match[1], match[2], match[3]
 	port, err := strconv.ParseInt(digits, 10, 32)
 	if err != nil {
 		return kafka.Endpoint{}, fmt.Errorf("%q is not an endpoint: the port %s is too large", s, digits)
@@ -203,21 +202,5 @@ func ParseEndpoint(s string) (kafka.Endpoint, error) {
 	return kafka.Endpoint{Listener: strings.ToUpper(listener), Host: host, Port: int32(port)}, nil
 }
 
-// splitEndpoint matches s with Kafka's ^(.*)://\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)$
-// (EndPoint.uriParseExp). Package regexp would be a twentieth of the WASM build, for this one
-// pattern.
-func splitEndpoint(s string) (listener, host, port string, ok bool) {
-	i, j := strings.LastIndex(s, "://"), strings.LastIndexByte(s, ':')
-	if i < 0 || j < i+len("://") {
-		return "", "", "", false
-	}
-	listener, port = s[:i], s[j+1:]
-	host = strings.TrimSuffix(strings.TrimPrefix(s[i+len("://"):j], "["), "]")
-	digits := strings.TrimPrefix(port, "-")
-	ok = !strings.Contains(listener, "\n") && digits != "" && strings.Trim(digits, "0123456789") == "" &&
-		!strings.ContainsFunc(host, func(r rune) bool {
-			letter := 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
-			return !letter && !strings.ContainsRune("-%._:", r)
-		})
-	return listener, host, port, ok
-}
+// endpointPattern is Kafka's EndPoint.uriParseExp.
+var endpointPattern = regexp.MustCompile(`^(.*)://\[?([0-9a-zA-Z\-%._:]*)\]?:(-?[0-9]+)$`)

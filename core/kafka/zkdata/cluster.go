@@ -10,10 +10,7 @@ import (
 // EncodeController is the data of /controller; timestampMS is a clock in ms since 1970. Kafka:
 // ControllerZNode.encode.
 func EncodeController(id kafka.BrokerID, timestampMS int64) []byte {
-	b := appendInt([]byte(`{"version":1,"brokerid":`), id)
-	b = append(b, `,"timestamp":"`...)
-	b = appendInt(b, timestampMS)
-	return append(b, `"}`...)
+	return fmt.Appendf(nil, `{"version":1,"brokerid":%d,"timestamp":"%d"}`, id, timestampMS)
 }
 
 // DecodeController reads the id out of /controller. Text that is not JSON is ok=false, "no
@@ -45,7 +42,7 @@ func DecodeControllerEpoch(data []byte) (int32, error) {
 
 // EncodeClusterID is the data of /cluster/id. Kafka: ClusterIdZNode.toJson.
 func EncodeClusterID(id string) []byte {
-	return append(appendString([]byte(`{"version":"1","id":`), id), '}')
+	return fmt.Appendf(nil, `{"version":"1","id":%s}`, quote(id))
 }
 
 // DecodeClusterID reads it; anything else is an error. Kafka: ClusterIdZNode.fromJson.
@@ -70,10 +67,8 @@ type ProducerIDBlock struct {
 // EncodeProducerIDBlock is the data of /latest_producer_id_block. Kafka:
 // ProducerIdManager.generateProducerIdBlockJson.
 func EncodeProducerIDBlock(block ProducerIDBlock) []byte {
-	b := appendInt([]byte(`{"version":1,"broker":`), block.Broker)
-	b = appendInt(append(b, `,"block_start":"`...), block.Start)
-	b = appendInt(append(b, `","block_end":"`...), block.End)
-	return append(b, `"}`...)
+	return fmt.Appendf(nil, `{"version":1,"broker":%d,"block_start":"%d","block_end":"%d"}`,
+		block.Broker, block.Start, block.End)
 }
 
 // DecodeProducerIDBlock reads it. Kafka: ProducerIdManager.parseProducerIdBlockData.

@@ -9,11 +9,10 @@ import (
 // EncodeConfig is the data of a config entity, keys in the order of a Java Properties table. Kafka:
 // ConfigEntityZNode.encode.
 func EncodeConfig(config map[string]string) []byte {
-	b := appendList([]byte(`{"version":1,"config":`), '{', '}', kafka.StringKeys(config),
-		func(b []byte, key string) []byte {
-			return appendString(append(appendString(b, key), ':'), config[key])
-		})
-	return append(b, '}')
+	entries := formatObject(kafka.StringKeys(config), func(key string) string {
+		return quote(config[key])
+	})
+	return fmt.Appendf(nil, `{"version":1,"config":%s}`, entries)
 }
 
 // DecodeConfig reads the config of an entity at path. No data, text that is not JSON, JSON that is

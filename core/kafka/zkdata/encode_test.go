@@ -136,7 +136,7 @@ func TestEncodeTopicWhileReassigning(t *testing.T) {
 
 func TestStringsAreEscapedAsJacksonDoes(t *testing.T) {
 	require.Equal(t, `"a\"b\\c/<>&\b\t\n\f\r\u0001\u001F`+"\u007f\u2028é€😀"+`"`,
-		string(appendString(nil, "a\"b\\c/<>&\b\t\n\f\r\x01\x1f\u007f\u2028é€😀")))
+		quote("a\"b\\c/<>&\b\t\n\f\r\x01\x1f\u007f\u2028é€😀"))
 }
 
 func TestPaths(t *testing.T) {
@@ -170,17 +170,5 @@ func TestStatePathParts(t *testing.T) {
 		"/config/topics/t/partitions/0/state"} {
 		_, _, ok := StatePathParts(other)
 		require.False(t, ok, other)
-	}
-}
-
-func BenchmarkDecodeTopicPartitionState(b *testing.B) {
-	data := EncodeTopicPartitionState(kafka.Leadership{
-		LeaderAndIsr:    kafka.LeaderAndIsr{Leader: 1, LeaderEpoch: 1, ISR: ids(1, 2, 3)},
-		ControllerEpoch: 1,
-	})
-	for b.Loop() {
-		if _, _, err := DecodeTopicPartitionState(tp("orders", 12), data, 3); err != nil {
-			b.Fatal(err)
-		}
 	}
 }

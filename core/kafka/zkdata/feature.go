@@ -29,9 +29,8 @@ type FeatureZNode struct {
 
 // EncodeFeature is the data of /feature. Kafka: FeatureZNode.encode.
 func EncodeFeature(f FeatureZNode) []byte {
-	b := appendFeatures([]byte(`{"features":`), f.Features, "min_version_level", "max_version_level")
-	b = appendInt(append(b, `,"version":1,"status":`...), f.Status)
-	return append(b, '}')
+	features := formatFeatures(f.Features, "min_version_level", "max_version_level")
+	return fmt.Appendf(nil, `{"features":%s,"version":1,"status":%d}`, features, f.Status)
 }
 
 // DecodeFeature reads it. All three fields and a known status are required. Kafka:
@@ -77,14 +76,12 @@ func decodeFeature(data []byte) (f FeatureZNode, err error) {
 	return f, nil
 }
 
-// appendFeatures writes the names in alphabetical order; the original's order of two and more
-// features is a Java hash map's.
-func appendFeatures(b []byte, features Features, minKey, maxKey string) []byte {
-	return appendList(b, '{', '}', kafka.SortedKeys(features), func(b []byte, name string) []byte {
-		b = append(appendString(b, name), ":{"...)
-		b = appendInt(append(appendString(b, minKey), ':'), features[name].Min)
-		b = appendInt(append(appendString(append(b, ','), maxKey), ':'), features[name].Max)
-		return append(b, '}')
+// formatFeatures formats features in alphabetical order. Kafka uses hash order, so the bytes can
+// differ when there are two or more features.
+func formatFeatures(features Features, minKey, maxKey string) string {
+	return formatObject(kafka.SortedKeys(features), func(name string) string {
+		levels := features[name]
+		return fmt.Sprintf(`{"%s":%d,"%s":%d}`, minKey, levels.Min, maxKey, levels.Max)
 	})
 }
 

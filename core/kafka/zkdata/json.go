@@ -1,6 +1,7 @@
 package zkdata
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
@@ -9,7 +10,6 @@ import (
 	"unicode/utf8"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/jsonvalue"
 )
 
 // errNotJSON is the original's JsonProcessingException: the text is not JSON at all.
@@ -17,11 +17,10 @@ var errNotJSON = errors.New("the text is not JSON")
 
 var errNoData = errors.New("the znode has no data")
 
-// appendString appends s as a JSON string the way Jackson does: only the quote, the backslash and
-// control characters are escaped.
-func appendString(b []byte, s string) []byte {
-	const hex = "0123456789ABCDEF"
-	b = append(b, '"')
+// quote returns s as a JSON string, escaped as Jackson does it. encoding/json differs: it writes
+// lowercase hex digits and always escapes U+2028 and U+2029.
+func quote(s string) string {
+	b := []byte{'"'}
 	for _, r := range s {
 		switch {
 		case r == '"' || r == '\\':
@@ -37,31 +36,42 @@ func appendString(b []byte, s string) []byte {
 		case r == '\r':
 			b = append(b, `\r`...)
 		case r < 0x20:
-			b = append(b, `\u00`...)
-			b = append(b, hex[r>>4], hex[r&15])
+			b = fmt.Appendf(b, `\u%04X`, r)
 		default:
 			b = utf8.AppendRune(b, r)
 		}
 	}
-	return append(b, '"')
+	return string(b) + `"`
 }
 
-func appendInt[N ~int32 | ~int64](b []byte, n N) []byte { return strconv.AppendInt(b, int64(n), 10) }
-
-func appendBrokers(b []byte, ids []kafka.BrokerID) []byte {
-	return appendList(b, '[', ']', ids, func(b []byte, id kafka.BrokerID) []byte { return appendInt(b, id) })
-}
-
-// appendList appends items between the two brackets, separated by commas.
-func appendList[T any](b []byte, open, end byte, items []T, each func([]byte, T) []byte) []byte {
-	b = append(b, open)
-	for i, x := range items {
-		if i > 0 {
-			b = append(b, ',')
-		}
-		b = each(b, x)
+// join formats items and separates them with commas.
+func join[T any](items []T, format func(T) string) string {
+	parts := make([]string, len(items))
+	for i, item := range items {
+		parts[i] = format(item)
 	}
-	return append(b, end)
+	return strings.Join(parts, ",")
+}
+
+// formatList returns a JSON array. format must return JSON.
+func formatList[T any](items []T, format func(T) string) string {
+	return "[" + join(items, format) + "]"
+}
+
+// formatObject returns a JSON object with its fields in the order of keys. value must return JSON.
+func formatObject(keys []string, value func(key string) string) string {
+	return "{" + join(keys, func(key string) string { return quote(key) + ":" + value(key) }) + "}"
+}
+
+// firstValue decodes the JSON value at the start of text and returns the remaining input. Numbers
+// are decoded as json.Number, because Kafka distinguishes 7 from 7.0.
+func firstValue(text string) (value any, rest string, err error) {
+	decoder := json.NewDecoder(strings.NewReader(text))
+	decoder.UseNumber()
+	if err := decoder.Decode(&value); err != nil {
+		return nil, "", err
+	}
+	return value, text[decoder.InputOffset():], nil
 }
 
 // object is a parsed JSON object.
@@ -84,7 +94,7 @@ func parseWithText(data []byte) (value any, text string, err error) {
 	if text == "" {
 		return nil, "", nil
 	}
-	value, rest, err := jsonvalue.First(text)
+	value, rest, err := firstValue(text)
 	text = text[:len(text)-len(rest)]
 	if err != nil || !utf8.ValidString(text) {
 		return nil, "", errNotJSON
@@ -92,7 +102,7 @@ func parseWithText(data []byte) (value any, text string, err error) {
 	// Jackson looks one character past a number or keyword to check that the token has ended.
 	if next, size := utf8.DecodeRuneInString(rest); size > 0 {
 		switch value.(type) {
-		case jsonvalue.Number:
+		case json.Number:
 			if !strings.ContainsRune(whitespace, next) {
 				return nil, "", errNotJSON
 			}
@@ -167,7 +177,7 @@ func (o object) list(key string) ([]any, error) {
 }
 
 func asInt32(v any) (int32, error) {
-	n, isNumber := v.(jsonvalue.Number)
+	n, isNumber := v.(json.Number)
 	if isNumber {
 		if i, err := strconv.ParseInt(string(n), 10, 32); err == nil {
 			return int32(i), nil

@@ -1,6 +1,10 @@
 package zkdata
 
-import "controllerscope/core/kafka"
+import (
+	"fmt"
+
+	"controllerscope/core/kafka"
+)
 
 // EncodeIsrChange is the data of an ISR change notification, partitions in the given order.
 // Kafka: IsrChangeNotificationSequenceZNode.encode.
@@ -16,7 +20,7 @@ func DecodeIsrChange(sequence string, data []byte) ([]kafka.TopicPartition, erro
 // EncodeLogDirEvent is the data of a log-dir notification of a failed directory. Kafka:
 // LogDirEventNotificationSequenceZNode.encode.
 func EncodeLogDirEvent(id kafka.BrokerID) []byte {
-	return append(appendInt([]byte(`{"version":1,"broker":`), id), `,"event":1}`...)
+	return fmt.Appendf(nil, `{"version":1,"broker":%d,"event":1}`, id)
 }
 
 // DecodeLogDirEvent reads the broker of one; text that is not JSON is ok=false. Kafka:
@@ -37,5 +41,5 @@ func DecodeLogDirEvent(sequence string, data []byte) (id kafka.BrokerID, ok bool
 // path such as "topics/orders" or "users/alice/clients/app-1". Kafka:
 // ConfigEntityChangeNotificationSequenceZNode.encode.
 func EncodeConfigChange(entityPath string) []byte {
-	return append(appendString([]byte(`{"version":2,"entity_path":`), entityPath), '}')
+	return fmt.Appendf(nil, `{"version":2,"entity_path":%s}`, quote(entityPath))
 }

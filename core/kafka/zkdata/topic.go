@@ -32,18 +32,17 @@ func EncodeTopic(id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) []
 			removing[key] = a.Removing
 		}
 	}
-	b := appendReplicaMap([]byte(`{"partitions":`), replicas)
+	b := fmt.Appendf(nil, `{"partitions":%s,`, formatReplicaMap(replicas))
 	if !id.IsZero() {
-		b = appendString(append(b, `,"topic_id":`...), id.String())
+		b = fmt.Appendf(b, `"topic_id":"%s",`, id)
 	}
-	b = appendReplicaMap(append(b, `,"adding_replicas":`...), adding)
-	b = appendReplicaMap(append(b, `,"removing_replicas":`...), removing)
-	return append(b, `,"version":3}`...)
+	return fmt.Appendf(b, `"adding_replicas":%s,"removing_replicas":%s,"version":3}`,
+		formatReplicaMap(adding), formatReplicaMap(removing))
 }
 
-func appendReplicaMap(b []byte, lists map[string]kafka.BoxedReplicas) []byte {
-	return appendList(b, '{', '}', kafka.StringKeys(lists), func(b []byte, key string) []byte {
-		return appendBoxed(append(appendString(b, key), ':'), lists[key])
+func formatReplicaMap(lists map[string]kafka.BoxedReplicas) string {
+	return formatObject(kafka.StringKeys(lists), func(partition string) string {
+		return formatReplicas(lists[partition])
 	})
 }
 
@@ -111,27 +110,15 @@ func replicasOf(o object, partition string) ([]kafka.BrokerID, error) {
 // EncodeTopicPartitionState is the data of a partition's state znode. Kafka:
 // TopicPartitionStateZNode.encode.
 func EncodeTopicPartitionState(l kafka.Leadership) []byte {
-	b := appendInt([]byte(`{"controller_epoch":`), l.ControllerEpoch)
-	b = appendInt(append(b, `,"leader":`...), l.Leader)
-	b = appendInt(append(b, `,"version":1,"leader_epoch":`...), l.LeaderEpoch)
-	b = appendBrokers(append(b, `,"isr":`...), l.ISR)
-	return append(b, '}')
+	return fmt.Appendf(nil,
+		`{"controller_epoch":%d,"leader":%d,"version":1,"leader_epoch":%d,"isr":%s}`,
+		l.ControllerEpoch, l.Leader, l.LeaderEpoch, formatList(l.ISR, kafka.BrokerID.String))
 }
 
 // DecodeTopicPartitionState reads a state znode whose dataVersion is zkVersion. Text that is not
 // JSON is ok=false, as if the znode were absent; JSON of another shape is an error. Kafka:
 // TopicPartitionStateZNode.decode.
 func DecodeTopicPartitionState(
-	p kafka.TopicPartition, data []byte, zkVersion int32,
-) (l kafka.Leadership, ok bool, err error) {
-	if l, ok = canonicalState(data); ok {
-		l.ZkVersion = zkVersion
-		return l, true, nil
-	}
-	return decodeTopicPartitionState(p, data, zkVersion)
-}
-
-func decodeTopicPartitionState(
 	p kafka.TopicPartition, data []byte, zkVersion int32,
 ) (l kafka.Leadership, ok bool, err error) {
 	fail := func(err error) (kafka.Leadership, bool, error) {
