@@ -2,66 +2,66 @@ package request
 
 import "controllerscope/core/kafka"
 
-// IncrementalAlterConfigs changes entries of the configs of topics and brokers. Any broker serves
-// topics and the default of all brokers; a named broker is served by itself. Kafka:
-// IncrementalAlterConfigsRequest.
+// IncrementalAlterConfigs changes individual topic or broker configs. A per-broker change must be
+// sent to that broker; any broker can handle the others. It mirrors IncrementalAlterConfigsRequest.
 type IncrementalAlterConfigs struct {
 	Resources []AlterConfigs
 }
 
-// AlterConfigs changes one entity: Type is "topics" or "brokers"; the Name "" stands for all
-// brokers.
+// AlterConfigs holds the changes to one entity. Type is "topics" or "brokers". An empty broker Name
+// selects the cluster-wide default.
 type AlterConfigs struct {
 	Type, Name string
 	Ops        []ConfigOp
 }
 
-// ConfigOp sets an entry, or deletes it when Delete is set. Kafka: AlterConfigOp, SET and DELETE.
+// ConfigOp sets or deletes a config. It mirrors the SET and DELETE types of AlterConfigOp.
 type ConfigOp struct {
 	Key, Value string
 	Delete     bool
 }
 
-// AlterClientQuotas changes quotas of users, clients and ips; any broker serves it. Kafka:
+// AlterClientQuotas changes user, client or IP quotas. Any broker can handle it. It mirrors
 // AlterClientQuotasRequest.
 type AlterClientQuotas struct {
 	Entries []AlterQuotas
 }
 
-// AlterQuotas changes one entity.
+// AlterQuotas holds the quota changes for one entity.
 type AlterQuotas struct {
 	Entity []QuotaEntity
 	Ops    []QuotaOp
 }
 
-// QuotaEntity is one part of a quota entity: Type is "user", "client-id" or "ip". Kafka:
-// ClientQuotaEntity.
+// QuotaEntity is one component of a ClientQuotaEntity. Type is "user", "client-id" or "ip".
 type QuotaEntity struct {
 	Type, Name string
-	Default    bool // stands for all without their own
+	Default    bool // selects the default entity of the type instead of Name
 }
 
-// QuotaOp sets a quota, or removes it. Kafka: ClientQuotaAlteration.Op.
+// QuotaOp sets or removes a quota. It mirrors ClientQuotaAlteration.Op.
 type QuotaOp struct {
 	Key    string
 	Value  float64
 	Remove bool
 }
 
-// EntityResponse answers both: one result per entity, in the order of the request.
+// EntityResponse is the response to IncrementalAlterConfigs and AlterClientQuotas. It has one
+// result per entity, in request order.
 type EntityResponse struct {
 	Of       string
 	Error    kafka.Error
 	Entities []EntityResult
 }
 
-// EntityResult is the outcome for one entity, named as the request names it; Message is Kafka's
-// sentence.
+// EntityResult holds the error code and error message for one entity.
 type EntityResult struct {
 	Type, Name string
 	Error      kafka.Error
 	Message    string
 }
+
+// These methods implement Request and Response.
 
 func (IncrementalAlterConfigs) Kind() string   { return "IncrementalAlterConfigs" }
 func (AlterClientQuotas) Kind() string         { return "AlterClientQuotas" }

@@ -2,33 +2,35 @@ package request
 
 import "controllerscope/core/kafka"
 
-// UpdateFeatures asks the controller's server to finalize levels of features. Kafka:
-// UpdateFeaturesRequest.
+// UpdateFeatures asks the active controller to change finalized feature versions (KIP-584). It
+// mirrors UpdateFeaturesRequest.
 type UpdateFeatures struct {
 	Updates []FeatureUpdate
 }
 
-// FeatureUpdate finalizes a feature up to a level; a level below 1 with AllowDowngrade deletes it.
+// FeatureUpdate sets a feature's maximum version level. With AllowDowngrade, a level below 1
+// deletes the finalized feature.
 type FeatureUpdate struct {
 	Feature         string
 	MaxVersionLevel int16
 	AllowDowngrade  bool
 }
 
-// UpdateFeaturesResponse has one result per update, unless Error refuses all of them; Message is
-// Kafka's sentence about Error.
+// UpdateFeaturesResponse has either a top-level error and message or one result per update.
 type UpdateFeaturesResponse struct {
 	Error   kafka.Error
 	Message string
 	Results []FeatureResult
 }
 
-// FeatureResult is the outcome for one feature; Message is Kafka's sentence.
+// FeatureResult holds the error code and error message for one feature.
 type FeatureResult struct {
 	Feature string
 	Error   kafka.Error
 	Message string
 }
+
+// These methods implement Request and Response.
 
 func (UpdateFeatures) Kind() string                    { return "UpdateFeatures" }
 func (UpdateFeaturesResponse) Kind() string            { return "UpdateFeatures" }

@@ -2,18 +2,18 @@ package request
 
 import "controllerscope/core/kafka"
 
-// Fetch is a follower's fetch, as numbers only: how far its log goes and under which epoch. It
-// names the partitions whose state changed since the fetch before; the leader remembers the rest.
-// Kafka: FetchRequest with a fetch session.
+// Fetch is a follower's fetch request. Replication is modeled with offsets and epochs only, without
+// record data. As in an incremental fetch session (KIP-227), the request lists only the partitions
+// that changed since the previous fetch.
 type Fetch struct {
 	ReplicaID  kafka.BrokerID
-	Full       bool // begins a session: the leader forgets what it was asked before
+	Full       bool // starts a new fetch session
 	Partitions []FetchPartition
 }
 
-// FetchPartition asks for the records from Offset on. LastEpoch is the leader epoch of the record
-// before Offset, kafka.NoEpoch in an empty log; HighWatermark is the last one that the follower was
-// told.
+// FetchPartition requests the records starting at Offset. LastEpoch is the leader epoch of the
+// preceding record, or kafka.NoEpoch if the log is empty. HighWatermark is the latest value that
+// the follower received.
 type FetchPartition struct {
 	kafka.TopicPartition
 	LeaderEpoch   int32
@@ -22,32 +22,34 @@ type FetchPartition struct {
 	HighWatermark int64
 }
 
-// FetchResponse has a result for each partition with news; the others go on waiting.
+// FetchResponse has a result for each partition that changed or failed.
 type FetchResponse struct {
 	Error      kafka.Error
 	Partitions []FetchResult
 }
 
-// FetchResult says how far the leader's log goes. Diverging means that the follower holds records
-// that the leader does not: it must cut its log back to where DivergingEpoch ends at DivergingEnd,
-// or before.
+// FetchResult describes the leader's log. If Diverging is set, the follower has records that the
+// leader lacks and must truncate to at most DivergingEnd, the leader's end offset for
+// DivergingEpoch.
 type FetchResult struct {
 	kafka.TopicPartition
 	Error          kafka.Error
-	LeaderEpoch    int32 // of the request
+	LeaderEpoch    int32 // copied from the request
 	EndOffset      int64
 	HighWatermark  int64
-	Epochs         []EpochStart // leader epochs that begin at or after the asked offset
+	Epochs         []EpochStart // leader epochs that start at or after the fetch offset
 	Diverging      bool
 	DivergingEpoch int32
 	DivergingEnd   int64
 }
 
-// EpochStart says at which offset the records of a leader epoch begin.
+// EpochStart is the first offset of a leader epoch.
 type EpochStart struct {
 	Epoch  int32
 	Offset int64
 }
+
+// These methods implement Request and Response.
 
 func (Fetch) Kind() string                    { return "Fetch" }
 func (FetchResponse) Kind() string            { return "Fetch" }

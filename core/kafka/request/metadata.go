@@ -2,19 +2,18 @@ package request
 
 import "controllerscope/core/kafka"
 
-// Metadata asks any broker what its metadata cache holds: its live brokers, and the topics named.
-// Kafka: MetadataRequest.
+// Metadata asks a broker for the live brokers and the given topics in its metadata cache. It
+// mirrors MetadataRequest.
 type Metadata struct{ Topics []string }
 
-// MetadataResponse has one entry per topic asked for. Kafka: MetadataResponse.
+// MetadataResponse has one entry per requested topic.
 type MetadataResponse struct {
 	Brokers    []kafka.Broker
 	Controller kafka.BrokerID
 	Topics     []MetadataTopic
 }
 
-// MetadataTopic is what the cache knows of a topic; one that it does not know is
-// UNKNOWN_TOPIC_OR_PARTITION.
+// MetadataTopic describes a topic. Error is UNKNOWN_TOPIC_OR_PARTITION if it is not in the cache.
 type MetadataTopic struct {
 	Name       string
 	Error      kafka.Error
@@ -26,6 +25,8 @@ type MetadataPartition struct {
 	Partition int32
 	Replicas  []kafka.BrokerID
 }
+
+// These methods implement Request and Response.
 
 func (Metadata) Kind() string                  { return "Metadata" }
 func (MetadataResponse) Kind() string          { return "Metadata" }

@@ -2,13 +2,13 @@ package request
 
 import "controllerscope/core/kafka"
 
-// CreateTopics asks the controller's server to create topics. Kafka: CreateTopicsRequest.
+// CreateTopics asks the active controller to create topics. It mirrors CreateTopicsRequest.
 type CreateTopics struct {
 	Topics []NewTopic
 }
 
-// NewTopic is one topic: an explicit Assignment (partition i at index i), or NumPartitions and
-// ReplicationFactor.
+// NewTopic describes a topic to create. Set either Assignment, which is indexed by partition, or
+// NumPartitions and ReplicationFactor.
 type NewTopic struct {
 	Name              string
 	NumPartitions     int32
@@ -17,18 +17,18 @@ type NewTopic struct {
 	Config            []ConfigEntry
 }
 
-// ConfigEntry is one key and value, in the order the caller gave them.
+// ConfigEntry is a topic config override.
 type ConfigEntry struct{ Key, Value string }
 
-// DeleteTopics asks the controller's server to delete topics. Kafka: DeleteTopicsRequest.
+// DeleteTopics asks the active controller to delete topics. It mirrors DeleteTopicsRequest.
 type DeleteTopics struct {
 	Topics []string
-	// how long the answer waits until the topics are gone, in ms; 0 is the server's own measure;
-	// not carried on the wire
+	// TimeoutMS is how long the broker waits for the deletion before it responds. Zero selects the
+	// broker's default. The field is not sent over the wire.
 	TimeoutMS int64
 }
 
-// CreatePartitions asks the controller's server to give topics more partitions. Kafka:
+// CreatePartitions asks the active controller to add partitions to existing topics. It mirrors
 // CreatePartitionsRequest.
 type CreatePartitions struct {
 	Topics []NewPartitions
@@ -42,19 +42,21 @@ type NewPartitions struct {
 	Assignment [][]kafka.BrokerID
 }
 
-// TopicResponse answers the requests about topics: one result per topic.
+// TopicResponse is the response to CreateTopics, DeleteTopics and CreatePartitions.
 type TopicResponse struct {
 	Of     string
 	Error  kafka.Error
 	Topics []TopicResult
 }
 
-// TopicResult is the outcome for one topic; Message is Kafka's sentence.
+// TopicResult holds the error code and error message for one topic.
 type TopicResult struct {
 	Name    string
 	Error   kafka.Error
 	Message string
 }
+
+// These methods implement Request and Response.
 
 func (CreateTopics) Kind() string             { return "CreateTopics" }
 func (DeleteTopics) Kind() string             { return "DeleteTopics" }

@@ -10,31 +10,31 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// TestBodiesAreShared: what is the same for all recipients is one value, and nothing that differs
-// is taken for the same.
+// TestBodiesAreShared checks that BodyCache reuses the record of an identical partition entry and
+// builds a new one when a field differs.
 func TestBodiesAreShared(t *testing.T) {
-	var b request.Bodies
+	var cache request.Bodies
 	body := func(r request.Request) env.Record {
 		var out env.Changes
-		b.Leaves(&out, r, "queued", "0>1", "r1")
+		cache.Leaves(&out, r, "queued", "0>1", "r1")
 		require.Equal(t, request.Leaves(r, "queued", "0>1", "r1"), out.List)
 		return out.List[len(out.List)-1].After.(env.Record)
 	}
 	tp := kafka.TopicPartition{Topic: "orders"}
-	order := request.LeaderAndIsrPartition{
+	original := request.LeaderAndIsrPartition{
 		TopicPartition: tp,
 		LeaderAndIsr:   kafka.LeaderAndIsr{Leader: 1, ISR: []kafka.BrokerID{1, 2}},
 		Assignment:     kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{1, 2}},
 	}
-	told := func(change func(*request.LeaderAndIsrPartition)) *env.Field {
-		p := order
+	firstField := func(change func(*request.LeaderAndIsrPartition)) *env.Field {
+		p := original
 		change(&p)
 		list := body(request.LeaderAndIsr{Partitions: []request.LeaderAndIsrPartition{p}}).Get("partitions").([]any)
 		return &list[0].(env.Record)[0]
 	}
-	same := func(*request.LeaderAndIsrPartition) {}
-	first := told(same)
-	require.Same(t, first, told(func(p *request.LeaderAndIsrPartition) { p.ISR = []kafka.BrokerID{1, 2} }))
+	unchanged := func(*request.LeaderAndIsrPartition) {}
+	first := firstField(unchanged)
+	require.Same(t, first, firstField(func(p *request.LeaderAndIsrPartition) { p.ISR = []kafka.BrokerID{1, 2} }))
 	for name, change := range map[string]func(*request.LeaderAndIsrPartition){
 		"isNew": func(p *request.LeaderAndIsrPartition) { p.IsNew = true },
 		"isr": func(p *request.LeaderAndIsrPartition) {
@@ -45,11 +45,11 @@ func TestBodiesAreShared(t *testing.T) {
 		"replicas":    func(p *request.LeaderAndIsrPartition) { p.Assignment.Adding = []kafka.BrokerID{3} },
 		"topicId":     func(p *request.LeaderAndIsrPartition) { p.TopicID[0] = 1 },
 		"partition":   func(p *request.LeaderAndIsrPartition) { p.Partition = 1 }} {
-		before := told(same)
-		require.NotSame(t, before, told(change), name)
+		before := firstField(unchanged)
+		require.NotSame(t, before, firstField(change), name)
 	}
-	all := request.UpdateMetadata{Partitions: []request.UpdateMetadataPartition{{TopicPartition: tp}}}
-	require.Same(t, &body(all)[0], &body(all)[0])
-	all.Partitions = []request.UpdateMetadataPartition{{TopicPartition: tp, Offline: []kafka.BrokerID{2}}}
-	body(all)
+	metadata := request.UpdateMetadata{Partitions: []request.UpdateMetadataPartition{{TopicPartition: tp}}}
+	require.Same(t, &body(metadata)[0], &body(metadata)[0])
+	metadata.Partitions = []request.UpdateMetadataPartition{{TopicPartition: tp, Offline: []kafka.BrokerID{2}}}
+	body(metadata)
 }

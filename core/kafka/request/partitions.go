@@ -2,44 +2,44 @@ package request
 
 import "controllerscope/core/kafka"
 
-// ElectLeaders asks the controller's server to elect leaders. Partitions nil means all of its
-// metadata cache.
-// Kafka: ElectLeadersRequest.
+// This file defines the client requests that operate on partitions.
+
+// ElectLeaders asks the active controller to elect partition leaders. A nil Partitions selects
+// every partition in the broker's metadata cache. It mirrors ElectLeadersRequest.
 type ElectLeaders struct {
-	Unclean    bool // may take a replica that is not in the ISR; else the preferred replica is asked for
+	Unclean    bool // run an unclean election instead of a preferred one
 	Partitions []kafka.TopicPartition
 }
 
-// AlterPartitionReassignments asks the controller's server to move partitions. Kafka:
-// AlterPartitionReassignmentsRequest.
+// AlterPartitionReassignments asks the active controller to start or cancel reassignments. It
+// mirrors AlterPartitionReassignmentsRequest.
 type AlterPartitionReassignments struct {
 	Partitions []PartitionReassignment
 }
 
-// PartitionReassignment names the replicas that a partition shall have; nil cancels what is under
-// way.
+// PartitionReassignment holds a partition's target replicas. A nil Replicas cancels the
+// reassignment in progress.
 type PartitionReassignment struct {
 	kafka.TopicPartition
 	Replicas []kafka.BrokerID
 }
 
-// PartitionResponse answers the requests about partitions: one result per partition.
+// PartitionResponse is the response to a request that has one result per partition.
 type PartitionResponse struct {
 	Of         string
 	Error      kafka.Error
 	Partitions []PartitionResult
 }
 
-// PartitionResult is the outcome for one partition; Message is Kafka's sentence.
+// PartitionResult holds the error code and error message for one partition.
 type PartitionResult struct {
 	kafka.TopicPartition
 	Error   kafka.Error
 	Message string
 }
 
-// ListPartitionReassignments asks the controller's server what is under way. Partitions nil means
-// everything.
-// Kafka: ListPartitionReassignmentsRequest.
+// ListPartitionReassignments asks the active controller for the reassignments in progress. A nil
+// Partitions selects all of them. It mirrors ListPartitionReassignmentsRequest.
 type ListPartitionReassignments struct {
 	Partitions []kafka.TopicPartition
 }
@@ -50,23 +50,27 @@ type ListPartitionReassignmentsResponse struct {
 	Partitions []OngoingReassignment
 }
 
-// OngoingReassignment is one entry of a listing.
+// OngoingReassignment is a partition that is being reassigned, with its current assignment.
 type OngoingReassignment struct {
 	kafka.TopicPartition
 	kafka.ReplicaAssignment
 }
 
-// Produce asks a leader to append Records small records, acks=1. Kafka: ProduceRequest, as numbers
-// only.
+// Produce asks a leader to append records with acks=1. Unlike Kafka's ProduceRequest, it carries
+// only the number of records.
 type Produce struct {
 	kafka.TopicPartition
 	Records int64
 }
 
+// These methods implement Request and Response.
+
 func (ElectLeaders) Kind() string                { return "ElectLeaders" }
 func (AlterPartitionReassignments) Kind() string { return "AlterPartitionReassignments" }
 func (ListPartitionReassignments) Kind() string  { return "ListPartitionReassignments" }
 func (Produce) Kind() string                     { return "Produce" }
+
+// These methods implement Request and Response.
 
 func (r PartitionResponse) Kind() string                           { return r.Of }
 func (r PartitionResponse) TopError() kafka.Error                  { return r.Error }
