@@ -7,8 +7,10 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// PartitionReplicas is one entry of /admin/reassign_partitions: the replicas that a partition shall
-// have.
+// This file encodes and decodes the znodes under /admin that request partition reassignments and
+// preferred replica elections.
+
+// PartitionReplicas is an entry of a reassignment plan: a partition and its target replicas.
 type PartitionReplicas struct {
 	kafka.TopicPartition
 	Replicas []kafka.BrokerID // nil if the field is missing or null
@@ -25,9 +27,8 @@ func (e PartitionReplicas) Boxed() kafka.BoxedReplicas {
 	return kafka.Box(e.Replicas)
 }
 
-// EncodePartitionReassignment is the data of /admin/reassign_partitions, entries in the given
-// order.
-// Kafka: ReassignPartitionsZNode.encode.
+// EncodePartitionReassignment encodes /admin/reassign_partitions, preserving the order of entries.
+// It mirrors ReassignPartitionsZNode.encode.
 func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
 	list := formatList(entries, func(e PartitionReplicas) string {
 		topic, replicas := "null", "null"
@@ -42,12 +43,12 @@ func EncodePartitionReassignment(entries []PartitionReplicas) []byte {
 	return fmt.Appendf(nil, `{"version":1,"partitions":%s}`, list)
 }
 
-// DecodePartitionReassignment reads it, in the order of the text; of two entries for one partition
-// the later one counts. Values are coerced as Jackson coerces them. Kafka treats any error other
-// than ErrNullInPlan as an empty plan. Kafka: ReassignPartitionsZNode.decode.
+// DecodePartitionReassignment decodes /admin/reassign_partitions, preserving the order of entries.
+// If a partition is repeated, its last entry wins. Kafka treats any error other than ErrNullInPlan
+// as an empty plan. It mirrors ReassignPartitionsZNode.decode.
 func DecodePartitionReassignment(data []byte) ([]PartitionReplicas, error) {
 	entries, err := decodePartitionReassignment(data)
-	return entries, at(ReassignPartitionsPath, err)
+	return entries, withPath(ReassignPartitionsPath, err)
 }
 
 var errUnknownField = errors.New("unknown field")
@@ -124,17 +125,17 @@ func bindPartitionReplicas(text string) (*PartitionReplicas, error) {
 	return e, err
 }
 
-// EncodePreferredReplicaElection is the data of /admin/preferred_replica_election. Kafka:
+// EncodePreferredReplicaElection encodes /admin/preferred_replica_election. It mirrors
 // PreferredReplicaElectionZNode.encode.
 func EncodePreferredReplicaElection(partitions []kafka.TopicPartition) []byte {
 	return encodePartitions(partitions)
 }
 
-// DecodePreferredReplicaElection reads it; text that is not JSON is an empty set. Kafka:
-// PreferredReplicaElectionZNode.decode.
+// DecodePreferredReplicaElection decodes /admin/preferred_replica_election. Invalid JSON yields no
+// partitions and no error. It mirrors PreferredReplicaElectionZNode.decode.
 func DecodePreferredReplicaElection(data []byte) ([]kafka.TopicPartition, error) {
 	partitions, err := decodePartitions(data)
-	return partitions, at(PreferredReplicaElectionPath, err)
+	return partitions, withPath(PreferredReplicaElectionPath, err)
 }
 
 func encodePartitions(partitions []kafka.TopicPartition) []byte {
@@ -144,7 +145,7 @@ func encodePartitions(partitions []kafka.TopicPartition) []byte {
 	return fmt.Appendf(nil, `{"version":1,"partitions":%s}`, list)
 }
 
-// decodePartitions reads a list of partitions as a set, in the order of first occurrence.
+// decodePartitions decodes the "partitions" field and drops duplicates.
 func decodePartitions(data []byte) ([]kafka.TopicPartition, error) {
 	o, ok, err := parseObject(data)
 	if err != nil || !ok {
@@ -159,15 +160,15 @@ func decodePartitions(data []byte) ([]kafka.TopicPartition, error) {
 	for i, x := range list {
 		m, isObject := x.(map[string]any)
 		if !isObject {
-			return nil, fmt.Errorf("entry %d of the partitions: expected an object", i+1)
+			return nil, fmt.Errorf("partition entry %d: expected an object", i+1)
 		}
 		topic, err := object(m).string("topic")
 		if err != nil {
-			return nil, fmt.Errorf("entry %d of the partitions: %w", i+1, err)
+			return nil, fmt.Errorf("partition entry %d: %w", i+1, err)
 		}
 		number, err := object(m).int32("partition")
 		if err != nil {
-			return nil, fmt.Errorf("entry %d of the partitions: %w", i+1, err)
+			return nil, fmt.Errorf("partition entry %d: %w", i+1, err)
 		}
 		if p := (kafka.TopicPartition{Topic: topic, Partition: number}); !seen[p] {
 			seen[p] = true

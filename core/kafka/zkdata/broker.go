@@ -3,6 +3,7 @@ package zkdata
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,21 +12,22 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// BrokerInfo is a broker's registration. Kafka: BrokerInfo.
+// BrokerInfo is the registration that a broker stores in /brokers/ids/ID. It mirrors
+// kafka.zk.BrokerInfo.
 type BrokerInfo struct {
 	kafka.Broker
 	Features Features
-	Version  int32 // 5; 4 below inter.broker.protocol.version 2.7-IV0
+	Version  int32 // 5, or 4 if inter.broker.protocol.version is below 2.7-IV0
 	JmxPort  int32 // -1 when JMX is off
 }
 
-// DefaultBrokerInfo is the registration of b at the protocol version of 2.8.2, without JMX.
+// DefaultBrokerInfo returns a version 5 registration for b with JMX disabled.
 func DefaultBrokerInfo(b kafka.Broker) BrokerInfo {
 	return BrokerInfo{Broker: b, Features: Features{}, Version: 5, JmxPort: -1}
 }
 
-// EncodeBroker is the data of /brokers/ids/N. host and port are those of the first endpoint whose
-// security protocol is PLAINTEXT, null and -1 if there is none. Kafka: BrokerIdZNode.encode.
+// EncodeBroker encodes /brokers/ids/ID. The legacy host and port fields describe the first
+// PLAINTEXT endpoint, and are null and -1 if there is none. It mirrors BrokerIdZNode.encode.
 func EncodeBroker(info BrokerInfo, timestampMS int64) []byte {
 	b := []byte{'{'}
 	if info.Version >= 5 {
@@ -56,7 +58,7 @@ func EncodeBroker(info BrokerInfo, timestampMS int64) []byte {
 		info.JmxPort, port, host, info.Version, timestampMS)
 }
 
-// connectionString prints an endpoint, an IPv6 address in brackets. Kafka:
+// connectionString formats an endpoint, with brackets around an IPv6 address. It mirrors
 // EndPoint.connectionString.
 func connectionString(e kafka.Endpoint) string {
 	host := e.Host
@@ -66,19 +68,15 @@ func connectionString(e kafka.Endpoint) string {
 	return e.Listener + "://" + host + ":" + strconv.Itoa(int(e.Port))
 }
 
-// DecodeBroker reads a registration of any version from 1 on. Text that is not JSON, a version
-// below 1, an unreadable endpoint or two endpoints with one listener name are errors. Kafka:
-// BrokerIdZNode.decode.
+// DecodeBroker decodes a broker registration of version 1 or later. Invalid JSON, a malformed
+// endpoint and a duplicate listener name are errors. It mirrors BrokerIdZNode.decode.
 func DecodeBroker(id kafka.BrokerID, data []byte) (BrokerInfo, error) {
 	info, err := decodeBroker(id, data)
-	return info, at(BrokerIDPath(id), err)
+	return info, withPath(BrokerIDPath(id), err)
 }
 
 func decodeBroker(id kafka.BrokerID, data []byte) (info BrokerInfo, err error) {
-	o, ok, err := parseObject(data)
-	if err == nil && !ok {
-		err = errNotJSON
-	}
+	o, err := requireObject(data)
 	if err != nil {
 		return info, err
 	}
@@ -93,9 +91,9 @@ func decodeBroker(id kafka.BrokerID, data []byte) (info BrokerInfo, err error) {
 	case info.Version < 1:
 		return info, fmt.Errorf("the version %d of the registration is not supported", info.Version)
 	case info.Version == 1:
-		info.Endpoints, err = endpointOfVersion1(o)
+		info.Endpoints, err = decodeLegacyEndpoint(o)
 	default:
-		info.Endpoints, err = endpointsOf(o)
+		info.Endpoints, err = decodeEndpoints(o)
 	}
 	if err != nil {
 		return info, err
@@ -113,11 +111,11 @@ func decodeBroker(id kafka.BrokerID, data []byte) (info BrokerInfo, err error) {
 	if err != nil {
 		return info, err
 	}
-	info.Features, err = asFeatures(features, "min_version", "max_version")
+	info.Features, err = decodeFeatures(features, "min_version", "max_version")
 	return info, err
 }
 
-func endpointOfVersion1(o object) ([]kafka.Endpoint, error) {
+func decodeLegacyEndpoint(o object) ([]kafka.Endpoint, error) {
 	host, err := o.string("host")
 	if err != nil {
 		return nil, err
@@ -131,18 +129,18 @@ var securityProtocols = []string{"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL
 // listenerProtocols maps a registration's listener names to security protocols. Every entry must be
 // valid, even if no endpoint uses it. Without a map, listeners must be named after a protocol.
 func listenerProtocols(registration object) (map[string]string, error) {
-	given, err := registration.object("listener_security_protocol_map")
+	declared, err := registration.object("listener_security_protocol_map")
 	if err != nil {
 		return nil, err
 	}
 	protocols := map[string]string{}
-	if given == nil {
+	if declared == nil {
 		for _, name := range securityProtocols {
 			protocols[name] = name
 		}
 	}
-	for _, listener := range kafka.SortedKeys(given) {
-		name, err := given.string(listener)
+	for _, listener := range slices.Sorted(maps.Keys(declared)) {
+		name, err := declared.string(listener)
 		if err != nil {
 			return nil, err
 		}
@@ -154,7 +152,7 @@ func listenerProtocols(registration object) (map[string]string, error) {
 	return protocols, nil
 }
 
-func endpointsOf(o object) ([]kafka.Endpoint, error) {
+func decodeEndpoints(o object) ([]kafka.Endpoint, error) {
 	protocols, err := listenerProtocols(o)
 	if err != nil {
 		return nil, err
@@ -186,9 +184,8 @@ func endpointsOf(o object) ([]kafka.Endpoint, error) {
 	return endpoints, nil
 }
 
-// ParseEndpoint reads "LISTENER://host:port"; the listener name becomes upper case, the protocol
-// stays empty.
-// Kafka: EndPoint.createEndPoint.
+// ParseEndpoint parses "LISTENER://host:port". It converts the listener name to uppercase and
+// leaves Protocol empty. It mirrors EndPoint.createEndPoint.
 func ParseEndpoint(s string) (kafka.Endpoint, error) {
 	match := endpointPattern.FindStringSubmatch(s)
 	if match == nil {

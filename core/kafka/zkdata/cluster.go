@@ -7,30 +7,34 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// EncodeController is the data of /controller; timestampMS is a clock in ms since 1970. Kafka:
+// This file encodes and decodes the cluster-wide znodes: /controller, /controller_epoch,
+// /cluster/id and /latest_producer_id_block.
+
+// EncodeController encodes /controller. timestampMS is Unix time in milliseconds. It mirrors
 // ControllerZNode.encode.
 func EncodeController(id kafka.BrokerID, timestampMS int64) []byte {
 	return fmt.Appendf(nil, `{"version":1,"brokerid":%d,"timestamp":"%d"}`, id, timestampMS)
 }
 
-// DecodeController reads the id out of /controller. Text that is not JSON is ok=false, "no
-// controller"; JSON without a brokerid is an error. Kafka: ControllerZNode.decode.
+// DecodeController returns the broker ID in /controller. Invalid JSON counts as no controller and
+// sets ok to false, but valid JSON without a broker ID is an error. It mirrors
+// ControllerZNode.decode.
 func DecodeController(data []byte) (id kafka.BrokerID, ok bool, err error) {
 	o, ok, err := parseObject(data)
 	if err != nil || !ok {
-		return kafka.NoBroker, false, at(ControllerPath, err)
+		return kafka.NoBroker, false, withPath(ControllerPath, err)
 	}
 	n, err := o.int32("brokerid")
 	if err != nil {
-		return kafka.NoBroker, false, at(ControllerPath, err)
+		return kafka.NoBroker, false, withPath(ControllerPath, err)
 	}
 	return kafka.BrokerID(n), true, nil
 }
 
-// EncodeControllerEpoch is the data of /controller_epoch. Kafka: ControllerEpochZNode.encode.
+// EncodeControllerEpoch encodes /controller_epoch. It mirrors ControllerEpochZNode.encode.
 func EncodeControllerEpoch(epoch int32) []byte { return strconv.AppendInt(nil, int64(epoch), 10) }
 
-// DecodeControllerEpoch reads it; anything but a decimal number is an error. Kafka:
+// DecodeControllerEpoch decodes /controller_epoch, which must be a decimal integer. It mirrors
 // ControllerEpochZNode.decode.
 func DecodeControllerEpoch(data []byte) (int32, error) {
 	n, err := strconv.ParseInt(string(data), 10, 32)
@@ -40,44 +44,41 @@ func DecodeControllerEpoch(data []byte) (int32, error) {
 	return int32(n), nil
 }
 
-// EncodeClusterID is the data of /cluster/id. Kafka: ClusterIdZNode.toJson.
+// EncodeClusterID encodes /cluster/id. It mirrors ClusterIdZNode.toJson.
 func EncodeClusterID(id string) []byte {
 	return fmt.Appendf(nil, `{"version":"1","id":%s}`, quote(id))
 }
 
-// DecodeClusterID reads it; anything else is an error. Kafka: ClusterIdZNode.fromJson.
+// DecodeClusterID decodes /cluster/id. Invalid JSON is an error. It mirrors
+// ClusterIdZNode.fromJson.
 func DecodeClusterID(data []byte) (string, error) {
-	o, ok, err := parseObject(data)
-	if err == nil && !ok {
-		err = errNotJSON
-	}
+	o, err := requireObject(data)
 	if err != nil {
-		return "", at(ClusterIDPath, err)
+		return "", withPath(ClusterIDPath, err)
 	}
 	id, err := o.string("id")
-	return id, at(ClusterIDPath, err)
+	return id, withPath(ClusterIDPath, err)
 }
 
-// ProducerIDBlock is a claimed range of producer ids, both ends included. Kafka: ProducerIdBlock.
+// ProducerIDBlock is an inclusive range of producer IDs reserved by a broker. It mirrors
+// ProducerIdBlock.
 type ProducerIDBlock struct {
 	Broker     kafka.BrokerID
 	Start, End int64
 }
 
-// EncodeProducerIDBlock is the data of /latest_producer_id_block. Kafka:
+// EncodeProducerIDBlock encodes /latest_producer_id_block. It mirrors
 // ProducerIdManager.generateProducerIdBlockJson.
 func EncodeProducerIDBlock(block ProducerIDBlock) []byte {
 	return fmt.Appendf(nil, `{"version":1,"broker":%d,"block_start":"%d","block_end":"%d"}`,
 		block.Broker, block.Start, block.End)
 }
 
-// DecodeProducerIDBlock reads it. Kafka: ProducerIdManager.parseProducerIdBlockData.
+// DecodeProducerIDBlock decodes /latest_producer_id_block. It mirrors
+// ProducerIdManager.parseProducerIdBlockData.
 func DecodeProducerIDBlock(data []byte) (ProducerIDBlock, error) {
-	fail := func(err error) (ProducerIDBlock, error) { return ProducerIDBlock{}, at(ProducerIDBlockPath, err) }
-	o, ok, err := parseObject(data)
-	if err == nil && !ok {
-		err = errNotJSON
-	}
+	fail := func(err error) (ProducerIDBlock, error) { return ProducerIDBlock{}, withPath(ProducerIDBlockPath, err) }
+	o, err := requireObject(data)
 	if err != nil {
 		return fail(err)
 	}
@@ -85,19 +86,19 @@ func DecodeProducerIDBlock(data []byte) (ProducerIDBlock, error) {
 	if err != nil {
 		return fail(err)
 	}
-	start, err := o.int64Text("block_start")
+	start, err := o.quotedInt64("block_start")
 	if err != nil {
 		return fail(err)
 	}
-	end, err := o.int64Text("block_end")
+	end, err := o.quotedInt64("block_end")
 	if err != nil {
 		return fail(err)
 	}
 	return ProducerIDBlock{kafka.BrokerID(broker), start, end}, nil
 }
 
-// int64Text reads a number that is written as a string.
-func (o object) int64Text(key string) (int64, error) {
+// quotedInt64 returns an integer field that is encoded as a string.
+func (o object) quotedInt64(key string) (int64, error) {
 	s, err := o.string(key)
 	if err != nil {
 		return 0, err
@@ -109,8 +110,8 @@ func (o object) int64Text(key string) (int64, error) {
 	return n, nil
 }
 
-// at puts the path in front of a decoder's complaint.
-func at(path string, err error) error {
+// withPath prefixes err with a znode path. It returns nil if err is nil.
+func withPath(path string, err error) error {
 	if err == nil {
 		return nil
 	}

@@ -2,12 +2,14 @@ package zkdata
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"controllerscope/core/kafka"
 )
 
-// EncodeConfig is the data of a config entity, keys in the order of a Java Properties table. Kafka:
-// ConfigEntityZNode.encode.
+// EncodeConfig encodes the config overrides stored in /config/TYPE/NAME, with keys in Java's hash
+// order. It mirrors ConfigEntityZNode.encode.
 func EncodeConfig(config map[string]string) []byte {
 	entries := formatObject(kafka.StringKeys(config), func(key string) string {
 		return quote(config[key])
@@ -15,9 +17,9 @@ func EncodeConfig(config map[string]string) []byte {
 	return fmt.Appendf(nil, `{"version":1,"config":%s}`, entries)
 }
 
-// DecodeConfig reads the config of an entity at path. No data, text that is not JSON, JSON that is
-// no object and a missing "config" are an empty map; a value that is not a string is an error.
-// Kafka: ConfigEntityZNode.decode.
+// DecodeConfig decodes the config znode at path. Data without a "config" object, including invalid
+// JSON, yields an empty map. A value that is not a string is an error. It mirrors
+// ConfigEntityZNode.decode.
 func DecodeConfig(path string, data []byte) (map[string]string, error) {
 	config := map[string]string{}
 	if data == nil {
@@ -35,10 +37,10 @@ func DecodeConfig(path string, data []byte) (map[string]string, error) {
 	if !isObject {
 		return config, nil
 	}
-	for _, key := range kafka.SortedKeys(entries) {
+	for _, key := range slices.Sorted(maps.Keys(entries)) {
 		s, isString := entries[key].(string)
 		if !isString {
-			return nil, at(path, fmt.Errorf("the value of the config %q: expected a string", key))
+			return nil, withPath(path, fmt.Errorf("the value of the config %q: expected a string", key))
 		}
 		config[key] = s
 	}

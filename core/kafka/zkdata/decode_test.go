@@ -9,8 +9,10 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// outcome checks an error: "" is success, anything else the exact text.
-func outcome(t *testing.T, want string, err error, in string) {
+// These tests check the results and error messages of the znode decoders.
+
+// requireErrorText requires err to have the message want, or to be nil if want is empty.
+func requireErrorText(t *testing.T, want string, err error, in string) {
 	t.Helper()
 	if want == "" {
 		require.NoError(t, err, in)
@@ -27,7 +29,7 @@ func TestDecodeController(t *testing.T) {
 		err string
 	}{
 		{`{"version":1,"brokerid":7,"timestamp":"1"}`, 7, true, ""},
-		{`{"brokerid":7} and what follows does not count`, 7, true, ""},
+		{`{"brokerid":7} trailing text is ignored`, 7, true, ""},
 		{`not json`, -1, false, ""},
 		{`{"version":1}`, -1, false, `/controller: the field "brokerid" is missing`},
 		{`{"brokerid":"7"}`, -1, false, `/controller: the field "brokerid": expected a whole number of 32 bits`},
@@ -37,7 +39,7 @@ func TestDecodeController(t *testing.T) {
 		{``, -1, false, `/controller: expected a JSON object`},
 	} {
 		id, ok, err := DecodeController([]byte(c.in))
-		outcome(t, c.err, err, c.in)
+		requireErrorText(t, c.err, err, c.in)
 		require.Equal(t, c.id, id, c.in)
 		require.Equal(t, c.ok, ok, c.in)
 	}
@@ -80,23 +82,36 @@ func TestDecodeBroker(t *testing.T) {
 		info.Endpoints, "the listener's name is the protocol when the map is absent")
 	require.Empty(t, info.Rack)
 
-	for in, want := range map[string]string{
-		`not json`:                    `the text is not JSON`,
-		``:                            `expected a JSON object`,
-		`{"version":5}`:               `the field "jmx_port" is missing`,
-		`{"version":0,"jmx_port":-1}`: `the version 0 of the registration is not supported`,
-		`{"version":1,"jmx_port":-1,"host":null,"port":1}`:                                         `the field "host": expected a string`,
-		`{"version":5,"jmx_port":-1}`:                                                              `the field "endpoints": expected a list`,
-		`{"version":5,"jmx_port":-1,"endpoints":[1]}`:                                              `the field "endpoints": expected a list of strings`,
-		`{"version":5,"jmx_port":-1,"endpoints":["kafka1:9092"]}`:                                  `"kafka1:9092" is not an endpoint: expected LISTENER://host:port`,
-		`{"version":5,"jmx_port":-1,"endpoints":["A://h:99999999999"]}`:                            `"A://h:99999999999" is not an endpoint: the port 99999999999 is too large`,
-		`{"version":5,"jmx_port":-1,"endpoints":["A://h:1"],"listener_security_protocol_map":{}}`:  `no security protocol defined for listener "A"`,
-		`{"version":5,"jmx_port":-1,"endpoints":["SSL://h:1","SSL://h:2"]}`:                        `the listener name "SSL" stands twice`,
-		`{"version":5,"jmx_port":-1,"endpoints":["SSL://h:1"],"rack":1}`:                           `the field "rack": expected a string`,
-		`{"version":5,"jmx_port":-1,"endpoints":["SSL://h:1"],"features":{"f":{"min_version":1}}}`: `feature "f": the field "max_version" is missing`,
+	const v5 = `{"version":5,"jmx_port":-1`
+	for _, test := range []struct{ in, want string }{
+		{`not json`, `the text is not JSON`},
+		{``, `expected a JSON object`},
+		{`{"version":5}`, `the field "jmx_port" is missing`},
+		{`{"version":0,"jmx_port":-1}`, `the version 0 of the registration is not supported`},
+		{`{"version":1,"jmx_port":-1,"host":null,"port":1}`, `the field "host": expected a string`},
+		{v5 + `}`, `the field "endpoints": expected a list`},
+		{v5 + `,"endpoints":[1]}`, `the field "endpoints": expected a list of strings`},
+		{
+			v5 + `,"endpoints":["kafka1:9092"]}`,
+			`"kafka1:9092" is not an endpoint: expected LISTENER://host:port`,
+		},
+		{
+			v5 + `,"endpoints":["A://h:99999999999"]}`,
+			`"A://h:99999999999" is not an endpoint: the port 99999999999 is too large`,
+		},
+		{
+			v5 + `,"endpoints":["A://h:1"],"listener_security_protocol_map":{}}`,
+			`no security protocol defined for listener "A"`,
+		},
+		{v5 + `,"endpoints":["SSL://h:1","SSL://h:2"]}`, `the listener name "SSL" stands twice`},
+		{v5 + `,"endpoints":["SSL://h:1"],"rack":1}`, `the field "rack": expected a string`},
+		{
+			v5 + `,"endpoints":["SSL://h:1"],"features":{"f":{"min_version":1}}}`,
+			`feature "f": the field "max_version" is missing`,
+		},
 	} {
-		_, err := DecodeBroker(3, []byte(in))
-		require.EqualError(t, err, "/brokers/ids/3: "+want, in)
+		_, err := DecodeBroker(3, []byte(test.in))
+		require.EqualError(t, err, "/brokers/ids/3: "+test.want, test.in)
 	}
 }
 
@@ -193,7 +208,7 @@ func TestDecodePartitionReassignment(t *testing.T) {
 	require.Equal(t, []PartitionReplicas{
 		{TopicPartition: tp("t", 1), Replicas: []kafka.BrokerID{}},
 		{TopicPartition: tp("t", 0), Replicas: ids(2)},
-	}, got, "the later entry for t-1 counts")
+	}, got, "the last entry for t-1 wins")
 	for in, want := range map[string]string{
 		`not json`:                         `the text is not JSON`,
 		``:                                 `expected a JSON object`,
@@ -212,8 +227,8 @@ func TestDecodePartitionReassignment(t *testing.T) {
 }
 
 func TestDecodePreferredReplicaElectionAndIsrChange(t *testing.T) {
-	text := []byte(
-		`{"version":7,"partitions":[{"topic":"b","partition":1},{"topic":"a","partition":0,"x":1},{"topic":"b","partition":1}]}`)
+	text := []byte(`{"version":7,"partitions":[{"topic":"b","partition":1},` +
+		`{"topic":"a","partition":0,"x":1},{"topic":"b","partition":1}]}`)
 	want := []kafka.TopicPartition{tp("b", 1), tp("a", 0)}
 	got, err := DecodePreferredReplicaElection(text)
 	require.NoError(t, err)
@@ -227,11 +242,12 @@ func TestDecodePreferredReplicaElectionAndIsrChange(t *testing.T) {
 	_, err = DecodePreferredReplicaElection([]byte(`{}`))
 	require.EqualError(t, err, `/admin/preferred_replica_election: the field "partitions": expected a list`)
 	for in, want := range map[string]string{
-		`{"partitions":[1]}`:                             `entry 1 of the partitions: expected an object`,
-		`{"partitions":[{"partition":0}]}`:               `entry 1 of the partitions: the field "topic" is missing`,
-		`{"partitions":[{"topic":"t","partition":"0"}]}`: `entry 1 of the partitions: the field "partition": expected a whole number of 32 bits`,
+		`1`:                             `expected an object`,
+		`{"partition":0}`:               `the field "topic" is missing`,
+		`{"topic":"t","partition":"0"}`: `the field "partition": expected a whole number of 32 bits`,
 	} {
-		_, err = DecodeIsrChange("0000000004", []byte(in))
+		want = "partition entry 1: " + want
+		_, err = DecodeIsrChange("0000000004", []byte(`{"partitions":[`+in+`]}`))
 		require.EqualError(t, err, "/isr_change_notification/isr_change_0000000004: "+want)
 	}
 }
@@ -271,7 +287,8 @@ func TestDecodeConfig(t *testing.T) {
 
 func TestDecodeFeature(t *testing.T) {
 	f := FeatureZNode{FeatureEnabled, Features{"a": {1, 2}, "b": {3, 4}}}
-	text := `{"features":{"a":{"min_version_level":1,"max_version_level":2},"b":{"min_version_level":3,"max_version_level":4}},"version":1,"status":1}`
+	text := `{"features":{"a":{"min_version_level":1,"max_version_level":2},` +
+		`"b":{"min_version_level":3,"max_version_level":4}},"version":1,"status":1}`
 	require.Equal(t, text, string(EncodeFeature(f)))
 	got, err := DecodeFeature([]byte(text))
 	require.NoError(t, err)

@@ -1,9 +1,11 @@
-// Package zkdata is Kafka's part of the ZooKeeper tree: the paths of its znodes, the bytes it
-// writes into them, and what it makes of the bytes it finds. It mirrors kafka.zk.ZkData of Kafka
-// 2.8.2.
+// Package zkdata defines the paths and data formats of Kafka's znodes. It mirrors kafka.zk.ZkData
+// in Kafka 2.8.2.
 //
-// Encoders write byte for byte what the Scala 2.13 build writes: no whitespace, UTF-8, fields in
-// the iteration order of the map that the original fills. Decoders follow the original's three
-// outcomes: a value; "as if the node said nothing", where Kafka swallows text that is not JSON; and
-// an error, where Kafka throws.
+// The encoders produce the same bytes as the Scala 2.13 build of Kafka. Field order there follows
+// the iteration order of Scala maps, which is why the encoders use format strings instead of
+// json.Marshal.
+//
+// The decoders accept and reject the same input as Kafka's, because operators edit znodes by hand
+// and the controller's reaction to bad data is observable. Where Kafka throws an exception, they
+// return an error. Where Kafka ignores invalid JSON, they return an empty result.
 package zkdata

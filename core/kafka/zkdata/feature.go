@@ -3,48 +3,47 @@ package zkdata
 import (
 	"errors"
 	"fmt"
-
-	"controllerscope/core/kafka"
+	"maps"
+	"slices"
 )
 
-// FeatureStatus says whether feature versioning is in force. Kafka: FeatureZNodeStatus.
+// FeatureStatus indicates whether feature versioning (KIP-584) is enabled in /feature. It mirrors
+// FeatureZNodeStatus.
 type FeatureStatus int32
 
+// The values of the status field in /feature.
 const (
 	FeatureDisabled FeatureStatus = 0
 	FeatureEnabled  FeatureStatus = 1
 )
 
-// VersionRange is a range of feature levels, both ends included.
+// VersionRange is an inclusive range of feature versions.
 type VersionRange struct{ Min, Max int32 }
 
-// Features maps the name of a feature to its levels; stock 2.8.2 has none.
+// Features maps feature names to version ranges. Kafka 2.8.2 defines no features itself.
 type Features map[string]VersionRange
 
-// FeatureZNode is the content of /feature. Kafka: FeatureZNode.
+// FeatureZNode holds the cluster's finalized features, as stored in /feature.
 type FeatureZNode struct {
 	Status   FeatureStatus
 	Features Features
 }
 
-// EncodeFeature is the data of /feature. Kafka: FeatureZNode.encode.
+// EncodeFeature encodes /feature. It mirrors FeatureZNode.encode.
 func EncodeFeature(f FeatureZNode) []byte {
 	features := formatFeatures(f.Features, "min_version_level", "max_version_level")
 	return fmt.Appendf(nil, `{"features":%s,"version":1,"status":%d}`, features, f.Status)
 }
 
-// DecodeFeature reads it. All three fields and a known status are required. Kafka:
+// DecodeFeature decodes /feature. The version, features and status fields are required. It mirrors
 // FeatureZNode.decode.
 func DecodeFeature(data []byte) (FeatureZNode, error) {
 	f, err := decodeFeature(data)
-	return f, at(FeaturePath, err)
+	return f, withPath(FeaturePath, err)
 }
 
 func decodeFeature(data []byte) (f FeatureZNode, err error) {
-	o, ok, err := parseObject(data)
-	if err == nil && !ok {
-		err = errNotJSON
-	}
+	o, err := requireObject(data)
 	if err != nil {
 		return f, err
 	}
@@ -62,7 +61,7 @@ func decodeFeature(data []byte) (f FeatureZNode, err error) {
 	if err != nil {
 		return f, err
 	}
-	if f.Features, err = asFeatures(features, "min_version_level", "max_version_level"); err != nil {
+	if f.Features, err = decodeFeatures(features, "min_version_level", "max_version_level"); err != nil {
 		return f, err
 	}
 	status, err := o.int32("status")
@@ -79,15 +78,15 @@ func decodeFeature(data []byte) (f FeatureZNode, err error) {
 // formatFeatures formats features in alphabetical order. Kafka uses hash order, so the bytes can
 // differ when there are two or more features.
 func formatFeatures(features Features, minKey, maxKey string) string {
-	return formatObject(kafka.SortedKeys(features), func(name string) string {
+	return formatObject(slices.Sorted(maps.Keys(features)), func(name string) string {
 		levels := features[name]
 		return fmt.Sprintf(`{"%s":%d,"%s":%d}`, minKey, levels.Min, maxKey, levels.Max)
 	})
 }
 
-func asFeatures(o object, minKey, maxKey string) (Features, error) {
+func decodeFeatures(o object, minKey, maxKey string) (Features, error) {
 	features := Features{}
-	for _, name := range kafka.SortedKeys(o) {
+	for _, name := range slices.Sorted(maps.Keys(o)) {
 		levels, err := o.object(name)
 		if err != nil {
 			return nil, err
@@ -100,7 +99,7 @@ func asFeatures(o object, minKey, maxKey string) (Features, error) {
 		if err != nil {
 			return nil, fmt.Errorf("feature %q: %w", name, err)
 		}
-		for _, key := range kafka.SortedKeys(levels) {
+		for _, key := range slices.Sorted(maps.Keys(levels)) {
 			if _, err := levels.int32(key); err != nil {
 				return nil, fmt.Errorf("feature %q: %w", name, err)
 			}

@@ -12,7 +12,10 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// errNotJSON is the original's JsonProcessingException: the text is not JSON at all.
+// This file adapts encoding/json to the behavior of Jackson, Kafka's JSON library, and provides the
+// typed field accessors of kafka.utils.json.
+
+// errNotJSON corresponds to Jackson's JsonProcessingException.
 var errNotJSON = errors.New("the text is not JSON")
 
 var errNoData = errors.New("the znode has no data")
@@ -77,8 +80,8 @@ func firstValue(text string) (value any, rest string, err error) {
 // object is a parsed JSON object.
 type object map[string]any
 
-// parse reads the first JSON value of data. Like Jackson it ignores what follows it and refuses
-// null bytes; empty data is no value at all, which no caller accepts as an object.
+// parse decodes the first JSON value in data and, like Jackson, ignores the rest. Nil data is an
+// error. Empty data yields a nil value.
 func parse(data []byte) (any, error) {
 	value, _, err := parseWithText(data)
 	return value, err
@@ -115,7 +118,8 @@ func parseWithText(data []byte) (value any, text string, err error) {
 	return value, text, nil
 }
 
-// parseObject reads data as a JSON object. ok is false, without an error, when data is not JSON.
+// parseObject decodes a JSON object. For invalid JSON it sets ok to false without an error, like
+// Kafka's Json.parseBytes.
 func parseObject(data []byte) (o object, ok bool, err error) {
 	v, err := parse(data)
 	if errors.Is(err, errNotJSON) {
@@ -129,6 +133,15 @@ func parseObject(data []byte) (o object, ok bool, err error) {
 		return nil, false, errors.New("expected a JSON object")
 	}
 	return m, true, nil
+}
+
+// requireObject is like parseObject but treats invalid JSON as an error.
+func requireObject(data []byte) (object, error) {
+	o, ok, err := parseObject(data)
+	if !ok && err == nil {
+		return nil, errNotJSON
+	}
+	return o, err
 }
 
 func (o object) int32(key string) (int32, error) {
@@ -155,7 +168,7 @@ func (o object) string(key string) (string, error) {
 	return s, nil
 }
 
-// object returns the object under key; nil when the key is missing.
+// object returns the nested object at key, or nil if the field is missing.
 func (o object) object(key string) (object, error) {
 	v, found := o[key]
 	if !found {

@@ -7,6 +7,8 @@ import (
 	"strings"
 )
 
+// This file identifies Kafka's znodes in a ZooKeeper tree that other applications may share.
+
 // topLevelPaths are the znodes that Kafka creates directly under its chroot (ZkData.scala).
 // /migration is used by Kafka 3.4 and later (KIP-866).
 var topLevelPaths = []string{

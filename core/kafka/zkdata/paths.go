@@ -7,7 +7,7 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Paths of single znodes and of the parents of the numbered ones.
+// Fixed znode paths, relative to Kafka's chroot.
 const (
 	ConsumersPath                = "/consumers"
 	ControllerPath               = "/controller"
@@ -28,94 +28,109 @@ const (
 	ClusterPath                  = "/cluster"
 	ClusterIDPath                = "/cluster/id"
 	FeaturePath                  = "/feature"
-	configChangePrefix           = "config_change_"
 	ACLChangesPath               = "/kafka-acl-changes"
 	ExtendedACLChangesPath       = "/kafka-acl-extended-changes"
 	TokenChangesPath             = "/delegation_token/token_changes"
-	aclChangePrefix              = "acl_changes_"
-	tokenChangePrefix            = "token_change_"
-	ACLChangeSequencePath        = ACLChangesPath + "/" + aclChangePrefix
-	ExtendedACLSequencePath      = ExtendedACLChangesPath + "/" + aclChangePrefix
-	TokenChangeSequencePath      = TokenChangesPath + "/" + tokenChangePrefix
-	isrChangePrefix              = "isr_change_"
-	logDirEventPrefix            = "log_dir_event_"
-	ConfigChangeSequencePath     = ConfigChangesPath + "/" + configChangePrefix
-	IsrChangeSequencePath        = IsrChangeNotificationPath + "/" + isrChangePrefix
-	LogDirEventSequencePath      = LogDirEventNotificationPath + "/" + logDirEventPrefix
-	ConfigTypeTopics             = "topics"
-	ConfigTypeClients            = "clients"
-	ConfigTypeUsers              = "users"
-	ConfigTypeBrokers            = "brokers"
-	ConfigTypeIPs                = "ips"
-	// name of an entity that stands for all without their own. Kafka: ConfigEntityName.Default
-	DefaultEntity = "<default>"
 )
 
-// ConfigTypes lists the entity types in Kafka's order. Kafka: ConfigType.all.
+// Name and path prefixes of notification znodes. ZooKeeper appends a ten-digit sequence number.
+const (
+	configChangePrefix       = "config_change_"
+	isrChangePrefix          = "isr_change_"
+	logDirEventPrefix        = "log_dir_event_"
+	aclChangePrefix          = "acl_changes_"
+	tokenChangePrefix        = "token_change_"
+	ACLChangeSequencePath    = ACLChangesPath + "/" + aclChangePrefix
+	ExtendedACLSequencePath  = ExtendedACLChangesPath + "/" + aclChangePrefix
+	TokenChangeSequencePath  = TokenChangesPath + "/" + tokenChangePrefix
+	ConfigChangeSequencePath = ConfigChangesPath + "/" + configChangePrefix
+	IsrChangeSequencePath    = IsrChangeNotificationPath + "/" + isrChangePrefix
+	LogDirEventSequencePath  = LogDirEventNotificationPath + "/" + logDirEventPrefix
+)
+
+// Config entity types. Each is the name of a child of /config.
+const (
+	ConfigTypeTopics  = "topics"
+	ConfigTypeClients = "clients"
+	ConfigTypeUsers   = "users"
+	ConfigTypeBrokers = "brokers"
+	ConfigTypeIPs     = "ips"
+)
+
+// DefaultEntity is the name under which an entity type's default config is stored. It mirrors
+// ConfigEntityName.Default.
+const DefaultEntity = "<default>"
+
+// ConfigTypes returns the config entity types in the order of Kafka's ConfigType.all.
 func ConfigTypes() []string {
 	return []string{ConfigTypeTopics, ConfigTypeClients, ConfigTypeUsers, ConfigTypeBrokers, ConfigTypeIPs}
 }
 
-// PersistentPaths lists what every broker makes sure of at its start, in order. Kafka:
+// PersistentPaths returns the paths that a broker creates at startup, in order. It mirrors
 // ZkData.PersistentZkPaths.
 func PersistentPaths() []string {
-	paths := []string{ConsumersPath, BrokerIDsPath, TopicsPath, ConfigChangesPath, DeleteTopicsPath,
-		BrokerSequenceIDPath,
-		IsrChangeNotificationPath, ProducerIDBlockPath, LogDirEventNotificationPath}
+	paths := []string{
+		ConsumersPath, BrokerIDsPath, TopicsPath, ConfigChangesPath, DeleteTopicsPath,
+		BrokerSequenceIDPath, IsrChangeNotificationPath, ProducerIDBlockPath,
+		LogDirEventNotificationPath,
+	}
 	for _, t := range ConfigTypes() {
 		paths = append(paths, ConfigEntityTypePath(t))
 	}
 	return paths
 }
 
-// BrokerIDPath is the registration of a broker.
+// BrokerIDPath returns the path of a broker's registration.
 func BrokerIDPath(id kafka.BrokerID) string { return BrokerIDsPath + "/" + id.String() }
 
-// TopicPath holds the assignment of a topic.
+// TopicPath returns the path of the znode that holds a topic's replica assignment.
 func TopicPath(topic string) string { return TopicsPath + "/" + topic }
 
-// TopicPartitionsPath is the parent of a topic's partitions.
+// TopicPartitionsPath returns the parent path of a topic's partition znodes.
 func TopicPartitionsPath(topic string) string { return TopicPath(topic) + "/partitions" }
 
-// TopicPartitionPath is the parent of a partition's state.
-func TopicPartitionPath(p kafka.TopicPartition) string { return partitionPath(p, "") }
-
-// partitionPath is a path of a partition in one piece: a failover needs one for each.
-func partitionPath(p kafka.TopicPartition, below string) string {
-	return TopicsPath + "/" + p.Topic + "/partitions/" + strconv.Itoa(int(p.Partition)) + below
+// TopicPartitionPath returns the parent path of a partition's state znode.
+func TopicPartitionPath(p kafka.TopicPartition) string {
+	return TopicPartitionsPath(p.Topic) + "/" + strconv.Itoa(int(p.Partition))
 }
 
-// TopicPartitionStatePath holds a partition's leadership.
-func TopicPartitionStatePath(p kafka.TopicPartition) string { return partitionPath(p, "/state") }
+// TopicPartitionStatePath returns the path of the znode that holds a partition's leader and ISR.
+func TopicPartitionStatePath(p kafka.TopicPartition) string {
+	return TopicPartitionPath(p) + "/state"
+}
 
-// StatePathParts takes a path apart as TopicPartitionStatePath makes it; partition is text, which
-// nobody has read yet.
+// SplitStatePath extracts the topic and partition from a partition state path. It does not check
+// that partition is a number.
 func StatePathParts(path string) (topic, partition string, ok bool) {
-	rest, below := strings.CutPrefix(path, TopicsPath+"/")
-	topic, rest, has := strings.Cut(rest, "/partitions/")
-	partition, state := strings.CutSuffix(rest, "/state")
-	if !below || !has || !state || strings.Contains(topic, "/") || strings.Contains(partition, "/") {
+	rest, hasPrefix := strings.CutPrefix(path, TopicsPath+"/")
+	topic, rest, hasPartitions := strings.Cut(rest, "/partitions/")
+	partition, hasSuffix := strings.CutSuffix(rest, "/state")
+	if !hasPrefix || !hasPartitions || !hasSuffix || strings.Contains(topic, "/") || strings.Contains(partition, "/") {
 		return "", "", false
 	}
 	return topic, partition, true
 }
 
-// ConfigEntityTypePath is the parent of the entities of one type.
+// ConfigEntityTypePath returns the parent path of the config znodes of an entity type.
 func ConfigEntityTypePath(entityType string) string { return ConfigPath + "/" + entityType }
 
-// ConfigEntityPath holds the config of one entity. name is sanitised; a client of a user is
-// "alice/clients/app-1".
+// ConfigEntityPath returns the path of an entity's config. The name must already be sanitized. A
+// user and client pair has a name such as "alice/clients/app-1".
 func ConfigEntityPath(entityType, name string) string {
 	return ConfigEntityTypePath(entityType) + "/" + name
 }
 
-// DeleteTopicPath is the marker that asks for the deletion of a topic.
+// DeleteTopicPath returns the path of the znode that marks a topic for deletion.
 func DeleteTopicPath(topic string) string { return DeleteTopicsPath + "/" + topic }
 
-// IsrChangePath and LogDirEventPath name one notification by the digits after its prefix.
-func IsrChangePath(sequence string) string   { return IsrChangeSequencePath + sequence }
+// IsrChangePath returns the path of the ISR change notification with a sequence number.
+func IsrChangePath(sequence string) string { return IsrChangeSequencePath + sequence }
+
+// LogDirEventPath returns the path of the log directory notification with a sequence number.
 func LogDirEventPath(sequence string) string { return LogDirEventSequencePath + sequence }
 
-// IsrChangeSequence and LogDirEventSequence return the digits of a notification's node name.
-func IsrChangeSequence(name string) string   { return strings.TrimPrefix(name, isrChangePrefix) }
+// IsrChangeSequence returns the sequence number in the name of an ISR change notification.
+func IsrChangeSequence(name string) string { return strings.TrimPrefix(name, isrChangePrefix) }
+
+// LogDirEventSequence returns the sequence number in the name of a log directory notification.
 func LogDirEventSequence(name string) string { return strings.TrimPrefix(name, logDirEventPrefix) }

@@ -5,9 +5,8 @@ import (
 	"strings"
 )
 
-// Sanitize is the name of a user or client as it stands in a path and in configs: percent-encoded
-// UTF-8, letters, digits,
-// - _ . left as they are. Kafka: Sanitizer.sanitize.
+// Sanitize percent-encodes a user name or client ID for use in a znode path. ASCII letters, digits,
+// '-', '_' and '.' are not escaped. It mirrors Sanitizer.sanitize.
 func Sanitize(name string) string {
 	var b strings.Builder
 	for i := range len(name) {

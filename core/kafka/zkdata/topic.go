@@ -3,22 +3,23 @@ package zkdata
 import (
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 
 	"controllerscope/core/kafka"
 )
 
-// TopicAssignment is the content of a topic's znode; ID is the zero id when the znode has none.
-// Kafka: TopicZNode.TopicIdReplicaAssignment.
+// TopicAssignment is the content of /brokers/topics/TOPIC. ID is zero if the topic has no ID. It
+// mirrors TopicZNode.TopicIdReplicaAssignment.
 type TopicAssignment struct {
 	Topic      string
 	ID         kafka.UUID
 	Partitions map[int32]kafka.ReplicaAssignment
 }
 
-// EncodeTopic is the data of /brokers/topics/T, always version 3; topic_id is left out when the
-// topic has none.
-// Kafka: TopicZNode.encode.
+// EncodeTopic encodes a version 3 topic znode. It omits topic_id if id is zero. It mirrors
+// TopicZNode.encode.
 func EncodeTopic(id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) []byte {
 	type lists = map[string]kafka.BoxedReplicas
 	replicas, adding, removing := lists{}, lists{}, lists{}
@@ -46,11 +47,11 @@ func formatReplicaMap(lists map[string]kafka.BoxedReplicas) string {
 	})
 }
 
-// DecodeTopic reads a topic's znode of any version. Text that is not JSON is a topic without
-// partitions and id; JSON of another shape is an error. Kafka: TopicZNode.decode.
+// DecodeTopic decodes a topic znode of any version. Invalid JSON yields a topic with no ID or
+// partitions, but valid JSON of the wrong shape is an error. It mirrors TopicZNode.decode.
 func DecodeTopic(topic string, data []byte) (TopicAssignment, error) {
 	t, err := decodeTopic(topic, data)
-	return t, at(TopicPath(topic), err)
+	return t, withPath(TopicPath(topic), err)
 }
 
 func decodeTopic(topic string, data []byte) (TopicAssignment, error) {
@@ -74,7 +75,7 @@ func decodeTopic(topic string, data []byte) (TopicAssignment, error) {
 	if err := errors.Join(err1, err2, err3); err != nil {
 		return t, err
 	}
-	for _, key := range kafka.SortedKeys(replicas) {
+	for _, key := range slices.Sorted(maps.Keys(replicas)) {
 		p, err := strconv.ParseInt(key, 10, 32)
 		if err != nil {
 			return t, fmt.Errorf("%q is not a partition number", key)
@@ -83,10 +84,10 @@ func decodeTopic(topic string, data []byte) (TopicAssignment, error) {
 		if a.Replicas, err = asBrokers(replicas[key]); err != nil {
 			return t, fmt.Errorf("partition %s: %w", key, err)
 		}
-		if a.Adding, err = replicasOf(adding, key); err != nil {
+		if a.Adding, err = optionalReplicas(adding, key); err != nil {
 			return t, err
 		}
-		if a.Removing, err = replicasOf(removing, key); err != nil {
+		if a.Removing, err = optionalReplicas(removing, key); err != nil {
 			return t, err
 		}
 		t.Partitions[int32(p)] = a
@@ -94,8 +95,8 @@ func decodeTopic(topic string, data []byte) (TopicAssignment, error) {
 	return t, nil
 }
 
-// replicasOf is the list under a partition; a partition that is not there has an empty one.
-func replicasOf(o object, partition string) ([]kafka.BrokerID, error) {
+// optionalReplicas returns the replicas listed for partition in o, or nil if it has no entry.
+func optionalReplicas(o object, partition string) ([]kafka.BrokerID, error) {
 	v, found := o[partition]
 	if !found {
 		return nil, nil
@@ -107,7 +108,7 @@ func replicasOf(o object, partition string) ([]kafka.BrokerID, error) {
 	return ids, nil
 }
 
-// EncodeTopicPartitionState is the data of a partition's state znode. Kafka:
+// EncodeTopicPartitionState encodes a partition state znode. It mirrors
 // TopicPartitionStateZNode.encode.
 func EncodeTopicPartitionState(l kafka.Leadership) []byte {
 	return fmt.Appendf(nil,
@@ -115,14 +116,14 @@ func EncodeTopicPartitionState(l kafka.Leadership) []byte {
 		l.ControllerEpoch, l.Leader, l.LeaderEpoch, formatList(l.ISR, kafka.BrokerID.String))
 }
 
-// DecodeTopicPartitionState reads a state znode whose dataVersion is zkVersion. Text that is not
-// JSON is ok=false, as if the znode were absent; JSON of another shape is an error. Kafka:
-// TopicPartitionStateZNode.decode.
+// DecodeTopicPartitionState decodes a partition state znode whose data version is zkVersion.
+// Invalid JSON sets ok to false, as if the znode did not exist. Valid JSON of the wrong shape is an
+// error. It mirrors TopicPartitionStateZNode.decode.
 func DecodeTopicPartitionState(
 	p kafka.TopicPartition, data []byte, zkVersion int32,
 ) (l kafka.Leadership, ok bool, err error) {
 	fail := func(err error) (kafka.Leadership, bool, error) {
-		return kafka.Leadership{}, false, at(TopicPartitionStatePath(p), err)
+		return kafka.Leadership{}, false, withPath(TopicPartitionStatePath(p), err)
 	}
 	o, ok, err := parseObject(data)
 	if err != nil || !ok {
