@@ -9,15 +9,15 @@ import (
 	"controllerscope/core/zk"
 )
 
-// ReassignPartitionsInProgress asks whether /admin/reassign_partitions exists. Kafka:
-// KafkaZkClient.reassignPartitionsInProgress.
+// This file reads and writes the reassignment and preferred replica election znodes under /admin.
+
+// ReassignPartitionsInProgress reports whether /admin/reassign_partitions exists.
 func (c *Client) ReassignPartitionsInProgress() (bool, error) {
 	return c.PathExists(zkdata.ReassignPartitionsPath)
 }
 
-// GetPartitionReassignment reads /admin/reassign_partitions in the order of its text. Text that
-// does not bind to the expected shape is told in the trace and is no reassignment. Kafka:
-// KafkaZkClient.getPartitionReassignment.
+// GetPartitionReassignment returns the plan in /admin/reassign_partitions. A malformed plan is
+// traced and treated as empty, except that zkdata.ErrNullInPlan is returned to the caller.
 func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.ReassignPartitionsPath)
 	if err != nil || !found {
@@ -27,8 +27,8 @@ func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) 
 	if err == nil || errors.Is(err, zkdata.ErrNullInPlan) {
 		return entries, err
 	}
-	if c.e.Tracing() {
-		c.e.Trace(env.TraceEvent{
+	if c.env.Tracing() {
+		c.env.Trace(env.TraceEvent{
 			Kind:   env.ZkError,
 			Entity: zkdata.ReassignPartitionsPath,
 			Msg:    "zkclient.reassignment.malformed",
@@ -38,8 +38,7 @@ func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) 
 	return nil, nil
 }
 
-// SetOrCreatePartitionReassignment rewrites /admin/reassign_partitions, or creates it, both fenced.
-// Kafka: KafkaZkClient.setOrCreatePartitionReassignment.
+// SetOrCreatePartitionReassignment overwrites or creates /admin/reassign_partitions.
 func (c *Client) SetOrCreatePartitionReassignment(entries []zkdata.PartitionReplicas, expectedZkVersion int32) error {
 	path, data := zkdata.ReassignPartitionsPath, zkdata.EncodePartitionReassignment(entries)
 	r, err := c.retryFenced(setOp(path, data, zk.AnyVersion), expectedZkVersion)
@@ -49,32 +48,30 @@ func (c *Client) SetOrCreatePartitionReassignment(entries []zkdata.PartitionRepl
 	if err != nil {
 		return err
 	}
-	return throw(path, r.Err)
+	return codeError(path, r.Err)
 }
 
-// CreatePartitionReassignment creates it, unfenced; an existing one is the error zk.NodeExists.
-// Kafka: KafkaZkClient.createPartitionReassignment.
+// CreatePartitionReassignment creates /admin/reassign_partitions. It fails with zk.NodeExists if a
+// plan is already there.
 func (c *Client) CreatePartitionReassignment(entries []zkdata.PartitionReplicas) error {
 	return c.CreateRecursive(zkdata.ReassignPartitionsPath, zkdata.EncodePartitionReassignment(entries), true)
 }
 
-// DeletePartitionReassignment deletes it with anything below it, fenced; a missing one is fine.
-// Kafka: KafkaZkClient.deletePartitionReassignment.
+// DeletePartitionReassignment recursively deletes /admin/reassign_partitions if it exists.
 func (c *Client) DeletePartitionReassignment(expectedZkVersion int32) error {
 	_, err := c.DeleteRecursive(zkdata.ReassignPartitionsPath, expectedZkVersion)
 	return err
 }
 
-// CreatePreferredReplicaElection creates /admin/preferred_replica_election; an existing one is the
-// error zk.NodeExists.
-// Kafka: KafkaZkClient.createPreferredReplicaElection.
+// CreatePreferredReplicaElection creates /admin/preferred_replica_election. It fails with
+// zk.NodeExists if an election is already pending.
 func (c *Client) CreatePreferredReplicaElection(partitions []kafka.TopicPartition) error {
 	return c.CreateRecursive(zkdata.PreferredReplicaElectionPath,
 		zkdata.EncodePreferredReplicaElection(partitions), true)
 }
 
-// GetPreferredReplicaElection reads it as a set, in the order of its text; a missing one is empty.
-// Kafka: KafkaZkClient.getPreferredReplicaElection.
+// GetPreferredReplicaElection returns the partitions in /admin/preferred_replica_election, or nil
+// if the znode does not exist.
 func (c *Client) GetPreferredReplicaElection() ([]kafka.TopicPartition, error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.PreferredReplicaElectionPath)
 	if err != nil || !found {
@@ -83,8 +80,8 @@ func (c *Client) GetPreferredReplicaElection() ([]kafka.TopicPartition, error) {
 	return zkdata.DecodePreferredReplicaElection(data)
 }
 
-// DeletePreferredReplicaElection deletes it, fenced; the code of the delete itself is ignored.
-// Kafka: KafkaZkClient.deletePreferredReplicaElection.
+// DeletePreferredReplicaElection deletes /admin/preferred_replica_election. It reports a failed
+// epoch check but ignores the result of the delete.
 func (c *Client) DeletePreferredReplicaElection(expectedZkVersion int32) error {
 	return c.deleteMany([]string{zkdata.PreferredReplicaElectionPath}, expectedZkVersion)
 }

@@ -10,24 +10,26 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file registers brokers under /brokers/ids and reads their registrations.
+
 // BrokerAndEpoch is a registered broker and its broker epoch, the czxid of its registration.
 type BrokerAndEpoch struct {
 	zkdata.BrokerInfo
 	Epoch int64
 }
 
-// RegisterBroker writes the registration of a broker and returns its broker epoch. A registration
-// that this very session made before counts as success and stays as it is; that of another session
-// is an error (zk.NodeExists).
-// Kafka: KafkaZkClient.registerBroker.
+// RegisterBroker creates a broker's ephemeral znode and returns its broker epoch. If the current
+// session already owns the znode, it succeeds without changing it. If another process owns the
+// znode, it fails with zk.NodeExists.
 func (c *Client) RegisterBroker(info zkdata.BrokerInfo) (epoch int64, err error) {
-	stat, err := c.checkedEphemeralCreate(zkdata.BrokerIDPath(info.ID), zkdata.EncodeBroker(info, c.e.Now()))
+	stat, err := c.checkedEphemeralCreate(zkdata.BrokerIDPath(info.ID), zkdata.EncodeBroker(info, c.env.Now()))
 	return stat.Czxid, err
 }
 
-// checkedEphemeralCreate creates an ephemeral znode in one multi: create with null data, then set
-// the data. Where the znode exists, its owner decides. It loops only while the znode keeps going
-// away. Kafka: KafkaZkClient.CheckedEphemeral.
+// checkedEphemeralCreate creates an ephemeral znode and returns its Stat. It sends a create and a
+// setData in one multi because the setData result includes the Stat. NODEEXISTS is not necessarily
+// a conflict, since a retry after a lost response also causes it. It mirrors
+// KafkaZkClient.CheckedEphemeral.
 func (c *Client) checkedEphemeralCreate(path string, data []byte) (zk.Stat, error) {
 	for {
 		r, err := c.retry(zk.Op{
@@ -39,28 +41,30 @@ func (c *Client) checkedEphemeralCreate(path string, data []byte) (zk.Stat, erro
 		}
 		switch r.Err {
 		case zk.OK:
-			c.registeredIn = c.SessionID()
+			c.registeredSession = c.SessionID()
 			return r.Results[1].Stat, nil
 		case zk.NodeExists:
-			stat, again, err := c.getAfterNodeExists(path)
-			if again {
+			stat, retry, err := c.getAfterNodeExists(path)
+			if retry {
 				continue
 			}
 			if err == nil {
-				c.registeredIn = c.SessionID()
+				c.registeredSession = c.SessionID()
 			}
 			return stat, err
 		default:
-			return zk.Stat{}, throw(path, r.Err)
+			return zk.Stat{}, codeError(path, r.Err)
 		}
 	}
 }
 
-// getAfterNodeExists looks at the owner of an ephemeral znode that exists already. again means:
-// create it anew, because it went away or was left over from this process's previous session
-// (ZOOKEEPER-2985) and has been deleted. Where 2.8.2 fails with a NullPointerException when the
-// znode went away, this does what that code means to do.
-func (c *Client) getAfterNodeExists(path string) (stat zk.Stat, again bool, err error) {
+// getAfterNodeExists checks the owner of an existing ephemeral znode. It sets retry if the znode
+// has disappeared, or if it was left by this client's previous session (ZOOKEEPER-2985) and has now
+// been deleted.
+//
+// Kafka 2.8.2 means to retry in the first case too, but throws a NullPointerException. That bug is
+// not reproduced.
+func (c *Client) getAfterNodeExists(path string) (stat zk.Stat, retry bool, err error) {
 	r, err := c.retry(getOp(path))
 	if err != nil {
 		return zk.Stat{}, false, err
@@ -70,11 +74,11 @@ func (c *Client) getAfterNodeExists(path string) (stat zk.Stat, again bool, err 
 	case r.Err == zk.NoNode:
 		return zk.Stat{}, true, nil
 	case r.Err != zk.OK:
-		return zk.Stat{}, false, throw(path, r.Err)
+		return zk.Stat{}, false, codeError(path, r.Err)
 	case r.Stat.EphemeralOwner == current:
 		return r.Stat, false, nil
-	case c.registeredIn == 0 || r.Stat.EphemeralOwner != c.registeredIn:
-		return zk.Stat{}, false, throw(path, zk.NodeExists)
+	case c.registeredSession == 0 || r.Stat.EphemeralOwner != c.registeredSession:
+		return zk.Stat{}, false, codeError(path, zk.NodeExists)
 	}
 	if err := c.DeletePath(path, kafka.MatchAnyVersion); err != nil {
 		return zk.Stat{}, false, err
@@ -82,19 +86,17 @@ func (c *Client) getAfterNodeExists(path string) (stat zk.Stat, again bool, err 
 	return zk.Stat{}, true, nil
 }
 
-// UpdateBrokerInfo rewrites the registration of a broker, whoever owns it. Kafka:
-// KafkaZkClient.updateBrokerInfo.
+// UpdateBrokerInfo overwrites a broker's registration without checking which session owns it.
 func (c *Client) UpdateBrokerInfo(info zkdata.BrokerInfo) error {
 	path := zkdata.BrokerIDPath(info.ID)
-	r, err := c.retry(setOp(path, zkdata.EncodeBroker(info, c.e.Now()), zk.AnyVersion))
+	r, err := c.retry(setOp(path, zkdata.EncodeBroker(info, c.env.Now()), zk.AnyVersion))
 	if err != nil {
 		return err
 	}
-	return throw(path, r.Err)
+	return codeError(path, r.Err)
 }
 
-// GetSortedBrokerList lists the ids of the registered brokers, ascending. Kafka:
-// KafkaZkClient.getSortedBrokerList.
+// GetSortedBrokerList returns the IDs of the registered brokers in ascending order.
 func (c *Client) GetSortedBrokerList() ([]kafka.BrokerID, error) {
 	children, err := c.GetChildren(zkdata.BrokerIDsPath)
 	if err != nil {
@@ -112,9 +114,8 @@ func (c *Client) GetSortedBrokerList() ([]kafka.BrokerID, error) {
 	return ids, nil
 }
 
-// GetAllBrokerAndEpochsInCluster lists the brokers and reads all registrations in one batch; one
-// that vanished in between is left out. Brokers come by ascending id. Kafka:
-// KafkaZkClient.getAllBrokerAndEpochsInCluster.
+// GetAllBrokerAndEpochsInCluster returns the registered brokers and their epochs, sorted by ID. It
+// skips a broker whose znode disappears between the listing and the read.
 func (c *Client) GetAllBrokerAndEpochsInCluster() ([]BrokerAndEpoch, error) {
 	ids, err := c.GetSortedBrokerList()
 	if err != nil {
@@ -136,8 +137,7 @@ func (c *Client) GetAllBrokerAndEpochsInCluster() ([]BrokerAndEpoch, error) {
 	return brokers, nil
 }
 
-// GetAllBrokersInCluster is the same conversation without the epochs. Kafka:
-// KafkaZkClient.getAllBrokersInCluster.
+// GetAllBrokersInCluster is like GetAllBrokerAndEpochsInCluster but omits the epochs.
 func (c *Client) GetAllBrokersInCluster() ([]zkdata.BrokerInfo, error) {
 	brokers, err := c.GetAllBrokerAndEpochsInCluster()
 	infos := make([]zkdata.BrokerInfo, len(brokers))
@@ -147,7 +147,7 @@ func (c *Client) GetAllBrokersInCluster() ([]zkdata.BrokerInfo, error) {
 	return infos, err
 }
 
-// GetBroker reads one registration. Kafka: KafkaZkClient.getBroker.
+// GetBroker returns a broker's registration. found is false if the broker is not registered.
 func (c *Client) GetBroker(id kafka.BrokerID) (info zkdata.BrokerInfo, found bool, err error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.BrokerIDPath(id))
 	if err != nil || !found {
@@ -157,8 +157,8 @@ func (c *Client) GetBroker(id kafka.BrokerID) (info zkdata.BrokerInfo, found boo
 	return info, err == nil, err
 }
 
-// GenerateBrokerSequenceID draws the next number for a broker without a configured id: the version
-// of /brokers/seqid after one more write. Kafka: KafkaZkClient.generateBrokerSequenceId.
+// GenerateBrokerSequenceID returns a unique number for a broker without a configured ID. It uses
+// the data version of /brokers/seqid as an atomic counter.
 func (c *Client) GenerateBrokerSequenceID() (int32, error) {
 	path := zkdata.BrokerSequenceIDPath
 	for {
@@ -167,7 +167,7 @@ func (c *Client) GenerateBrokerSequenceID() (int32, error) {
 			return 0, err
 		}
 		if r.Err != zk.NoNode {
-			return r.Stat.Version, throw(path, r.Err)
+			return r.Stat.Version, codeError(path, r.Err)
 		}
 		if err := c.CreateRecursive(path, []byte{}, false); err != nil {
 			return 0, err

@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// These tests cover broker registration, including lost responses and stale ephemeral znodes.
+
 func broker(id kafka.BrokerID, host string) zkdata.BrokerInfo {
 	return zkdata.DefaultBrokerInfo(kafka.Broker{
 		ID:        id,
@@ -19,31 +21,27 @@ func broker(id kafka.BrokerID, host string) zkdata.BrokerInfo {
 
 const registration = "1 multi[create /brokers/ids/1 ephemeral, set /brokers/ids/1 v0]"
 
-func clusterFixture(t *testing.T) (*world, *Client) {
-	w, c := fixture(t)
-	require.NoError(t, c.CreateTopLevelPaths())
-	w.take()
-	return w, c
-}
-
-func TestRegisterBroker(t *testing.T) { // ZKC-30
-	w, c := clusterFixture(t)
+func TestRegisterBroker(t *testing.T) {
+	h, c := clusterFixture(t)
 	epoch, err := c.RegisterBroker(broker(1, "a"))
 	require.NoError(t, err)
-	_, stat, found := w.store.Node("/brokers/ids/1")
+	_, stat, found := h.store.Node("/brokers/ids/1")
 	require.True(t, found)
 	require.Equal(t, epoch, stat.Czxid)
 	require.EqualValues(t, 1, stat.Version, "created with null data, then set, in one transaction")
 	require.Equal(t, stat.Czxid, stat.Mzxid)
-	require.Equal(t, []string{registration + " OK"}, w.take())
+	require.Equal(t, []string{registration + " OK"}, h.takeLog())
 
 	again, err := c.RegisterBroker(broker(1, "b"))
 	require.NoError(t, err)
 	require.Equal(t, epoch, again)
-	require.Equal(t, []string{registration + " NODEEXISTS RUNTIMEINCONSISTENCY", "1 get /brokers/ids/1 OK"}, w.take())
+	require.Equal(t, []string{
+		registration + " NODEEXISTS RUNTIMEINCONSISTENCY",
+		"1 get /brokers/ids/1 OK",
+	}, h.takeLog())
 
-	other := w.second()
-	w.take()
+	other := h.secondClient()
+	h.takeLog()
 	_, err = other.RegisterBroker(broker(1, "b"))
 	require.ErrorIs(t, err, zk.NodeExists)
 	require.EqualError(t, err, "ZooKeeper answered NODEEXISTS for /brokers/ids/1")
@@ -53,48 +51,63 @@ func TestRegisterBroker(t *testing.T) { // ZKC-30
 	require.Equal(t, "a", info.Endpoints[0].Host)
 }
 
-func TestRegisterBrokerAfterALostAnswer(t *testing.T) {
-	w, c := clusterFixture(t)
-	c.current().faults = []fault{lostAnswer}
+func TestRegisterBrokerAfterLostResponse(t *testing.T) {
+	h, c := clusterFixture(t)
+	c.testSession().faults = []fault{lostResponse}
 	epoch, err := c.RegisterBroker(broker(1, "a"))
 	require.NoError(t, err)
-	_, stat, _ := w.store.Node("/brokers/ids/1")
+	_, stat, _ := h.store.Node("/brokers/ids/1")
 	require.Equal(t, stat.Czxid, epoch)
-	require.Equal(t, []string{registration + " OK", "Disconnected", "Connected",
-		registration + " NODEEXISTS RUNTIMEINCONSISTENCY", "1 get /brokers/ids/1 OK"}, w.take())
+	require.Equal(t, []string{
+		registration + " OK",
+		"Disconnected",
+		"Connected",
+		registration + " NODEEXISTS RUNTIMEINCONSISTENCY",
+		"1 get /brokers/ids/1 OK",
+	}, h.takeLog())
 }
 
-func TestRegisterBrokerOverItsOwnLeftOver(t *testing.T) { // ZOOKEEPER-2985
-	w, c := clusterFixture(t)
+func TestRegisterBrokerReplacesOwnStaleZNode(t *testing.T) { // ZOOKEEPER-2985
+	h, c := clusterFixture(t)
 	first, err := c.RegisterBroker(broker(1, "a"))
 	require.NoError(t, err)
-	// The client believes its session is over, but the server has kept the ephemeral znode.
-	c.current().become(zk.Expired)
-	w.Wait("session", func() bool { return c.State() == zk.Connected })
-	w.take()
+	// The client sees its session expire, but the server keeps the ephemeral znode.
+	c.testSession().setState(zk.Expired)
+	h.Wait("session", func() bool { return c.State() == zk.Connected })
+	h.takeLog()
 	second, err := c.RegisterBroker(broker(1, "a"))
 	require.NoError(t, err)
 	require.Greater(t, second, first)
-	require.Equal(t, []string{registration + " NODEEXISTS RUNTIMEINCONSISTENCY", "1 get /brokers/ids/1 OK",
-		"1 delete /brokers/ids/1 v-1 OK", registration + " OK"}, w.take())
+	require.Equal(t, []string{
+		registration + " NODEEXISTS RUNTIMEINCONSISTENCY",
+		"1 get /brokers/ids/1 OK",
+		"1 delete /brokers/ids/1 v-1 OK",
+		registration + " OK",
+	}, h.takeLog())
 }
 
-func TestRegisterBrokerWhenTheLeftOverGoesAway(t *testing.T) {
-	w, c := clusterFixture(t)
-	other := w.second()
+func TestRegisterBrokerRetriesWhenZNodeDisappears(t *testing.T) {
+	h, c := clusterFixture(t)
+	other := h.secondClient()
 	_, err := other.RegisterBroker(broker(1, "b"))
 	require.NoError(t, err)
-	w.take()
-	c.current().faults = []fault{none, lostRequest}
-	w.events = append(w.events, other.current().expire)
+	h.takeLog()
+	c.testSession().faults = []fault{noFault, lostRequest}
+	h.events = append(h.events, other.testSession().expire)
 	_, err = c.RegisterBroker(broker(1, "a"))
 	require.NoError(t, err)
-	require.Equal(t, []string{registration + " NODEEXISTS RUNTIMEINCONSISTENCY", "Disconnected", "Expired", "Connected",
-		"1 get /brokers/ids/1 NONODE", registration + " OK"}, w.take())
+	require.Equal(t, []string{
+		registration + " NODEEXISTS RUNTIMEINCONSISTENCY",
+		"Disconnected",
+		"Expired",
+		"Connected",
+		"1 get /brokers/ids/1 NONODE",
+		registration + " OK",
+	}, h.takeLog())
 }
 
-func TestReadingBrokers(t *testing.T) { // ZKC-32
-	w, c := clusterFixture(t)
+func TestReadingBrokers(t *testing.T) {
+	h, c := clusterFixture(t)
 	brokers, err := c.GetAllBrokerAndEpochsInCluster()
 	require.NoError(t, err)
 	require.Empty(t, brokers)
@@ -107,14 +120,17 @@ func TestReadingBrokers(t *testing.T) { // ZKC-32
 		epochs[id], err = c.RegisterBroker(broker(id, "h"))
 		require.NoError(t, err)
 	}
-	w.take()
+	h.takeLog()
 	c.RegisterZNodeChildChangeHandler("/brokers/ids", func() {})
 	c.RegisterZNodeChangeHandler("/brokers/ids/10", ZNodeChangeHandler{})
 	brokers, err = c.GetAllBrokerAndEpochsInCluster()
 	require.NoError(t, err)
 	require.Equal(t, []BrokerAndEpoch{{broker(9, "h"), epochs[9]}, {broker(10, "h"), epochs[10]}}, brokers)
-	require.Equal(t, []string{"1 children /brokers/ids watch OK", "2 get /brokers/ids/9 OK",
-		"2 get /brokers/ids/10 watch OK"}, w.take())
+	require.Equal(t, []string{
+		"1 children /brokers/ids watch OK",
+		"2 get /brokers/ids/9 OK",
+		"2 get /brokers/ids/10 watch OK",
+	}, h.takeLog())
 
 	require.NoError(t, c.UpdateBrokerInfo(broker(9, "new")))
 	infos, err := c.GetAllBrokersInCluster()
@@ -122,31 +138,31 @@ func TestReadingBrokers(t *testing.T) { // ZKC-32
 	require.Equal(t, []zkdata.BrokerInfo{broker(9, "new"), broker(10, "h")}, infos)
 	require.ErrorIs(t, c.UpdateBrokerInfo(broker(3, "h")), zk.NoNode)
 
-	w.put("/brokers/ids/x", "")
+	h.put("/brokers/ids/x", "")
 	_, err = c.GetSortedBrokerList()
 	require.EqualError(t, err, `/brokers/ids/x: "x" is not a broker id`)
 }
 
 func TestVanishedBrokerIsSkipped(t *testing.T) {
-	w, c := clusterFixture(t)
-	other := w.second()
+	h, c := clusterFixture(t)
+	other := h.secondClient()
 	_, err := other.RegisterBroker(broker(1, "h"))
 	require.NoError(t, err)
 	_, err = c.RegisterBroker(broker(2, "h"))
 	require.NoError(t, err)
-	c.current().faults = []fault{none, lostRequest}
-	w.events = append(w.events, other.current().expire)
+	c.testSession().faults = []fault{noFault, lostRequest}
+	h.events = append(h.events, other.testSession().expire)
 	infos, err := c.GetAllBrokersInCluster()
 	require.NoError(t, err)
 	require.Equal(t, []zkdata.BrokerInfo{broker(2, "h")}, infos)
 }
 
 func TestBrokerSequenceID(t *testing.T) {
-	w, c := fixture(t)
+	h, c := fixture(t)
 	for want := int32(1); want <= 2; want++ {
 		n, err := c.GenerateBrokerSequenceID()
 		require.NoError(t, err)
 		require.Equal(t, want, n)
 	}
-	require.Equal(t, "1 set /brokers/seqid v-1 NONODE", w.take()[0])
+	require.Equal(t, "1 set /brokers/seqid v-1 NONODE", h.takeLog()[0])
 }

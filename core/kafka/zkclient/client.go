@@ -1,86 +1,104 @@
-// Package zkclient is Kafka's conversation with ZooKeeper: pipelined batches with retries, handlers
-// of watch events, the life of a session, fencing by the controller epoch, and one method per thing
-// that Kafka asks for. It mirrors kafka.zookeeper.ZooKeeperClient and kafka.zk.KafkaZkClient of
-// Kafka 2.8.2.
+// Package zkclient is the ZooKeeper client used by the controller, the brokers and the admin tools.
+// It combines ZooKeeperClient and KafkaZkClient from Kafka 2.8.2. Unless noted otherwise, a method
+// mirrors the Kafka method of the same name.
+//
+// # Retries
+//
+// Requests are sent in pipelined batches. A request that fails with CONNECTIONLOSS is resent after
+// the client reconnects. The server may already have applied it, so a retry can fail with
+// NODEEXISTS or BADVERSION because of the client's own write. Broker registration and controller
+// election read the znode back to detect this.
+//
+// # Fencing
+//
+// A controller can be replaced without knowing it, for example during a long pause. To keep it from
+// overwriting its successor's state, methods with an expectedZkVersion parameter make each write
+// conditional on that data version of /controller_epoch. Every election changes the version, so the
+// old controller's writes fail with [ErrControllerMoved]. Pass kafka.MatchAnyVersion to skip the
+// check. Methods without the parameter are not fenced.
+//
+// # Watches
+//
+// Registering a handler does not contact the server. The next read of the path sets the watch. A
+// watch fires once, so the path must be read again after each event. Handlers survive session
+// expiration, but watches do not.
 package zkclient
 
 import (
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
 
-// Options of a client. TimeoutMS is the session timeout asked for. ConnectionTimeoutMS bounds the
-// wait for the first connection; 0 means TimeoutMS. MaxInFlight is
-// zookeeper.max.in.flight.requests, 0 is no limit.
+// Options configures a Client.
 type Options struct {
-	Client              string // its name in the world document: the broker id, or "admin"
-	TimeoutMS           int32
-	ConnectionTimeoutMS int64
-	MaxInFlight         int
+	Client              string // name in the state document: the broker ID, or "admin"
+	TimeoutMS           int32  // requested session timeout
+	ConnectionTimeoutMS int64  // limit on the wait in Connect; 0 means TimeoutMS
+	MaxInFlight         int    // zookeeper.max.in.flight.requests; 0 means no limit
 }
 
-// Client is the ZooKeeper client of one process; all its threads share it. It implements zk.Owner.
-// After an expiry it opens the next session by itself.
+// Client is a ZooKeeper client shared by all threads of a process. It opens a new session when the
+// current one expires. It implements zk.Owner.
 type Client struct {
-	e    env.Env
-	conn zk.Connector
-	o    Options
+	env       env.Env
+	connector zk.Connector
+	options   Options
 
 	session        zk.Session
 	state          zk.State
 	reinitializing bool
-	// registeredIn is the session in which this process last registered its broker, 0 before that.
-	// Kafka: KafkaZkClient.currentZooKeeperSessionId.
-	registeredIn zk.SessionID
+	// registeredSession is the session that last registered the broker, or 0. It mirrors
+	// KafkaZkClient.currentZooKeeperSessionId.
+	registeredSession zk.SessionID
 
 	changeHandlers map[string]ZNodeChangeHandler
 	childHandlers  map[string]func()
 	stateHandlers  []StateChangeHandler
 }
 
-// StateChangeHandler hears of a session's end and of the next one's beginning.
-// BeforeInitializingSession may block; AfterInitializingSession runs without waiting for the
-// connection. Either may be nil. Kafka: StateChangeHandler.
+// StateChangeHandler is called before and after the client replaces an expired session.
+// BeforeInitializingSession may block to delay the new session. AfterInitializingSession may run
+// before that session has connected. Either function may be nil.
 type StateChangeHandler struct {
 	Name                      string
 	BeforeInitializingSession func()
 	AfterInitializingSession  func()
 }
 
-// ErrClientExpired says that the session ended while a request waited for the connection;
-// ErrClientTimeout, that the first connection did not come in time. Kafka:
-// ZooKeeperClientExpiredException, ZooKeeperClientTimeoutException.
 var (
+	// ErrClientExpired corresponds to Kafka's ZooKeeperClientExpiredException.
 	ErrClientExpired = errors.New("the ZooKeeper session expired while waiting for the connection")
+	// ErrClientTimeout corresponds to Kafka's ZooKeeperClientTimeoutException.
 	ErrClientTimeout = errors.New("timed out waiting for the connection to ZooKeeper")
 )
 
-// New makes a client that is not connected yet.
-func New(e env.Env, conn zk.Connector, o Options) *Client {
-	if o.ConnectionTimeoutMS == 0 {
-		o.ConnectionTimeoutMS = int64(o.TimeoutMS)
+// New returns a Client. Call Connect before sending requests.
+func New(e env.Env, connector zk.Connector, options Options) *Client {
+	if options.ConnectionTimeoutMS == 0 {
+		options.ConnectionTimeoutMS = int64(options.TimeoutMS)
 	}
 	return &Client{
-		e:              e,
-		conn:           conn,
-		o:              o,
+		env:            e,
+		connector:      connector,
+		options:        options,
 		changeHandlers: map[string]ZNodeChangeHandler{},
 		childHandlers:  map[string]func(){},
 	}
 }
 
-// Connect opens the session and waits for the connection; without one in time it closes the session
-// again and returns ErrClientTimeout. Kafka: the constructor of ZooKeeperClient.
+// Connect opens a session and waits until it is connected, like the ZooKeeperClient constructor. On
+// failure it closes the client and returns ErrClientTimeout or ErrClientExpired.
 func (c *Client) Connect() error {
 	c.open()
 	timedOut := false
-	cancel := c.e.After(env.Timer{Name: "zk-connect", MS: c.o.ConnectionTimeoutMS, Quiet: true},
-		func() { timedOut = true })
-	c.e.Wait("zk-connect", func() bool { return timedOut || c.state != zk.Connecting && c.state != zk.Disconnected })
+	timer := env.Timer{Name: "zk-connect", MS: c.options.ConnectionTimeoutMS, Quiet: true}
+	cancel := c.env.After(timer, func() { timedOut = true })
+	c.env.Wait("zk-connect", func() bool { return timedOut || !c.connecting() })
 	cancel()
 	switch c.state {
 	case zk.Connected:
@@ -93,32 +111,35 @@ func (c *Client) Connect() error {
 	return ErrClientTimeout
 }
 
+// connecting reports whether the session is still trying to connect or reconnect.
+func (c *Client) connecting() bool { return c.state == zk.Connecting || c.state == zk.Disconnected }
+
 func (c *Client) open() {
 	c.state = zk.Connecting
-	c.session = c.conn.Open(c, zk.Options{TimeoutMS: c.o.TimeoutMS, MaxInFlight: c.o.MaxInFlight})
+	c.session = c.connector.Open(c, zk.Options{TimeoutMS: c.options.TimeoutMS, MaxInFlight: c.options.MaxInFlight})
 }
 
-// Close forgets all handlers and ends the session. Kafka: ZooKeeperClient.close.
+// Close unregisters all handlers and closes the session.
 func (c *Client) Close() {
 	c.stateHandlers = nil
 	if len(c.changeHandlers)+len(c.childHandlers) > 0 {
 		clear(c.changeHandlers)
 		clear(c.childHandlers)
-		if c.e.Tracing() {
-			c.e.Trace(env.TraceEvent{
+		if c.env.Tracing() {
+			c.env.Trace(env.TraceEvent{
 				Kind:    env.ContextUpdate,
 				Msg:     "zkclient.handler.clear",
-				Changes: []env.Change{env.Unset("handler", c.o.Client)},
+				Changes: []env.Change{env.Unset("handler", c.options.Client)},
 			})
 		}
 	}
-	c.state = zk.ClosedState // whoever waits for the connection gives up, and no expiry opens another session
+	c.state = zk.ClosedState // releases waiting threads and prevents a new session
 	if c.session != nil {
 		c.session.Close()
 	}
 }
 
-// SessionID is the id of the current session, 0 before the first connection.
+// SessionID returns the ID of the current session, or 0 before it has connected.
 func (c *Client) SessionID() zk.SessionID {
 	if c.session == nil {
 		return 0
@@ -126,7 +147,7 @@ func (c *Client) SessionID() zk.SessionID {
 	return c.session.ID()
 }
 
-// State is the state of the current session's connection.
+// State returns the connection state of the current session.
 func (c *Client) State() zk.State { return c.state }
 
 // RegisterStateChangeHandler adds h, replacing one of the same name. Handlers run in the order of
@@ -138,53 +159,56 @@ func (c *Client) RegisterStateChangeHandler(h StateChangeHandler) {
 
 // UnregisterStateChangeHandler removes the handler of that name, if any.
 func (c *Client) UnregisterStateChangeHandler(name string) {
-	for i, h := range c.stateHandlers {
-		if h.Name == name {
-			c.stateHandlers = append(c.stateHandlers[:i:i], c.stateHandlers[i+1:]...)
-			return
-		}
-	}
+	c.stateHandlers = slices.DeleteFunc(c.stateHandlers, func(h StateChangeHandler) bool {
+		return h.Name == name
+	})
 }
 
-// StateChanged implements zk.Owner. An expiry starts the thread "zk-reinit"; a closed client hears
-// nothing any more.
+// StateChanged implements zk.Owner. When the session expires, it starts the "zk-reinit" thread to
+// open a new one. A closed client ignores state changes.
 func (c *Client) StateChanged(s zk.State) {
 	if c.state == zk.ClosedState {
 		return
 	}
 	c.state = s
-	c.noteSession(s)
+	c.traceStateChange(s)
 	if s == zk.Expired && !c.reinitializing {
 		c.reinitializing = true
-		c.e.Go("zk-reinit", c.reinitialize)
+		c.env.Go("zk-reinit", c.reinitialize)
 	}
 }
 
-func (c *Client) noteSession(s zk.State) {
+func (c *Client) traceStateChange(s zk.State) {
 	keys := map[zk.State]string{
 		zk.Connected:    "zkclient.session.connected",
 		zk.Disconnected: "zkclient.session.disconnected",
 		zk.Expired:      "zkclient.session.expired",
 	}
 	if key, known := keys[s]; known {
-		c.note(key)
+		c.traceSession(key)
 	}
 }
 
-func (c *Client) note(key string) {
-	if c.e.Tracing() {
-		c.e.Trace(env.TraceEvent{Kind: env.SessionLearn, Entity: "session " + c.o.Client, Msg: key,
-			Args: []env.Field{env.Arg("client", c.o.Client)}, IDs: env.IDs{Session: env.Session(int64(c.SessionID()))}})
+func (c *Client) traceSession(key string) {
+	if c.env.Tracing() {
+		c.env.Trace(env.TraceEvent{
+			Kind:   env.SessionLearn,
+			Entity: "session " + c.options.Client,
+			Msg:    key,
+			Args:   []env.Field{env.Arg("client", c.options.Client)},
+			IDs:    env.IDs{Session: env.Session(int64(c.SessionID()))},
+		})
 	}
 }
 
-// reinitialize runs after an expiry: the handlers' before-part, a new session, the handlers'
-// after-part. So no new session exists before the work of the old one has ended. Should the new
-// session expire before it is done, it runs again.
-// Kafka: ZooKeeperClient.reinitialize.
+// reinitialize replaces an expired session, and repeats if the new one expires in the meantime.
+//
+// The BeforeInitializingSession handlers finish before the new session opens. The controller relies
+// on this to resign first, so that work begun under the old session cannot continue under the new
+// one. The handler list is copied because it can change while a handler blocks.
 func (c *Client) reinitialize() {
 	for c.state == zk.Expired {
-		for _, h := range c.copyOfStateHandlers() {
+		for _, h := range slices.Clone(c.stateHandlers) {
 			if h.BeforeInitializingSession != nil {
 				h.BeforeInitializingSession()
 			}
@@ -192,9 +216,9 @@ func (c *Client) reinitialize() {
 		if c.state == zk.ClosedState {
 			break
 		}
-		c.note("zkclient.session.reinitialize")
+		c.traceSession("zkclient.session.reinitialize")
 		c.open()
-		for _, h := range c.copyOfStateHandlers() {
+		for _, h := range slices.Clone(c.stateHandlers) {
 			if h.AfterInitializingSession != nil {
 				h.AfterInitializingSession()
 			}
@@ -203,30 +227,25 @@ func (c *Client) reinitialize() {
 	c.reinitializing = false
 }
 
-func (c *Client) copyOfStateHandlers() []StateChangeHandler {
-	return append([]StateChangeHandler(nil), c.stateHandlers...)
-}
-
-// waitUntilConnected blocks, without limit, until the connection is there. It fails once the
-// session has expired or was closed and no next one exists. Kafka:
-// ZooKeeperClient.waitUntilConnected.
+// waitUntilConnected blocks, with no timeout, until the session is connected. It returns
+// ErrClientExpired if the session has expired or been closed.
 func (c *Client) waitUntilConnected() error {
 	if c.state != zk.Connected {
-		c.note("zkclient.session.waiting")
+		c.traceSession("zkclient.session.waiting")
 	}
-	c.e.Wait("zk-connected", func() bool { return c.state != zk.Connecting && c.state != zk.Disconnected })
+	c.env.Wait("zk-connected", func() bool { return !c.connecting() })
 	if c.state != zk.Connected {
 		return fmt.Errorf("%w (state %s)", ErrClientExpired, c.state)
 	}
 	return nil
 }
 
-// Dump sets the leaves that the notes of this client have written: its handlers.
+// Dump writes the registered watch handlers to the state document.
 func (c *Client) Dump(d env.Dump) {
-	for _, path := range kafka.SortedKeys(c.changeHandlers) {
+	for _, path := range slices.Sorted(maps.Keys(c.changeHandlers)) {
 		d.Set(true, c.handlerPath(zk.DataWatch, path)...)
 	}
-	for _, path := range kafka.SortedKeys(c.childHandlers) {
+	for _, path := range slices.Sorted(maps.Keys(c.childHandlers)) {
 		d.Set(true, c.handlerPath(zk.ChildWatch, path)...)
 	}
 }

@@ -10,7 +10,9 @@ import (
 	"controllerscope/core/zk"
 )
 
-// GetClusterID reads /cluster/id. Kafka: KafkaZkClient.getClusterId.
+// This file manages the cluster ID, the finalized features and producer ID blocks.
+
+// GetClusterID returns the ID in /cluster/id. found is false if the znode does not exist.
 func (c *Client) GetClusterID() (id string, found bool, err error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.ClusterIDPath)
 	if err != nil || !found {
@@ -20,8 +22,7 @@ func (c *Client) GetClusterID() (id string, found bool, err error) {
 	return id, err == nil, err
 }
 
-// CreateOrGetClusterID creates /cluster/id with the proposed id, or returns the one that is there.
-// Kafka: KafkaZkClient.createOrGetClusterId.
+// CreateOrGetClusterID stores the proposed cluster ID unless one exists, and returns the stored ID.
 func (c *Client) CreateOrGetClusterID(proposed string) (string, error) {
 	err := c.CreateRecursive(zkdata.ClusterIDPath, zkdata.EncodeClusterID(proposed), true)
 	if err == nil {
@@ -37,31 +38,29 @@ func (c *Client) CreateOrGetClusterID(proposed string) (string, error) {
 	return id, err
 }
 
-// CreateFeatureZNode creates /feature, unfenced. Kafka: KafkaZkClient.createFeatureZNode.
+// CreateFeatureZNode creates /feature.
 func (c *Client) CreateFeatureZNode(f zkdata.FeatureZNode) error {
 	r, err := c.retry(createOp(zkdata.FeaturePath, zkdata.EncodeFeature(f)))
 	if err != nil {
 		return err
 	}
-	return throw(zkdata.FeaturePath, r.Err)
+	return codeError(zkdata.FeaturePath, r.Err)
 }
 
-// UpdateFeatureZNode rewrites /feature at any version, unfenced, and returns the new version.
-// Kafka: KafkaZkClient.updateFeatureZNode.
+// UpdateFeatureZNode overwrites /feature unconditionally and returns its new data version.
 func (c *Client) UpdateFeatureZNode(f zkdata.FeatureZNode) (int32, error) {
 	r, err := c.retry(setOp(zkdata.FeaturePath, zkdata.EncodeFeature(f), zk.AnyVersion))
 	if err != nil {
 		return UnknownVersion, err
 	}
-	return r.Stat.Version, throw(zkdata.FeaturePath, r.Err)
+	return r.Stat.Version, codeError(zkdata.FeaturePath, r.Err)
 }
 
-// producerIDBlockSize is how many ids a block holds. Kafka: ProducerIdManager.PidBlockSize.
+// producerIDBlockSize is Kafka's ProducerIdManager.PidBlockSize.
 const producerIDBlockSize = 1000
 
-// NewProducerIDBlock claims the next block of producer ids for broker id: it reads the last block
-// and sets the next one at the version read, again and again until that succeeds. Kafka:
-// ProducerIdManager.getNewProducerIdBlock.
+// NewProducerIDBlock reserves the next block of producer IDs for broker id. Brokers compete with a
+// conditional update and retry until they win. It mirrors ProducerIdManager.getNewProducerIdBlock.
 func (c *Client) NewProducerIDBlock(id kafka.BrokerID) (zkdata.ProducerIDBlock, error) {
 	for {
 		data, version, err := c.GetDataAndVersion(zkdata.ProducerIDBlockPath)
@@ -88,8 +87,9 @@ func (c *Client) NewProducerIDBlock(id kafka.BrokerID) (zkdata.ProducerIDBlock, 
 	}
 }
 
-// checkProducerIDBlock tells whether the stored block is the one that this broker tried to write.
-// Kafka: ProducerIdManager.checkProducerIdBlockZkData.
+// checkProducerIDBlock reports whether the stored block is the one that this broker tried to write,
+// which means that only the response was lost. It mirrors
+// ProducerIdManager.checkProducerIdBlockZkData.
 func (c *Client) checkProducerIDBlock(expected zkdata.ProducerIDBlock) (bool, int32, error) {
 	data, version, err := c.GetDataAndVersion(zkdata.ProducerIDBlockPath)
 	if err != nil || data == nil {

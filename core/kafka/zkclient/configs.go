@@ -7,9 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// GetEntityConfigs reads the config of one entity; a missing znode is an empty map. name is
-// sanitised.
-// Kafka: KafkaZkClient.getEntityConfigs.
+// GetEntityConfigs returns the config overrides in /config/TYPE/NAME, or an empty map if the znode
+// does not exist. The name must be sanitized.
 func (c *Client) GetEntityConfigs(entityType, name string) (map[string]string, error) {
 	path := zkdata.ConfigEntityPath(entityType, name)
 	data, _, found, err := c.GetDataAndStat(path)
@@ -22,9 +21,9 @@ func (c *Client) GetEntityConfigs(entityType, name string) (map[string]string, e
 	return zkdata.DecodeConfig(path, data)
 }
 
-// GetLogConfigs reads the overrides of topics in one batch. A topic without a znode has none; one
-// whose read or decoding failed is in failed instead. Kafka: KafkaZkClient.getLogConfigs, where the
-// caller's defaults are merged in already.
+// GetLogConfigs reads the config overrides of topics in one batch. A topic without a znode has no
+// overrides. ZooKeeper errors are reported per topic in failed, but a decoding error fails the
+// call. Unlike Kafka's method, it does not merge in the broker's defaults.
 func (c *Client) GetLogConfigs(
 	topics []string,
 ) (configs map[string]map[string]string, failed map[string]error, err error) {
@@ -32,13 +31,13 @@ func (c *Client) GetLogConfigs(
 	for i, topic := range topics {
 		ops[i] = getOp(zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, topic))
 	}
-	answers, err := c.RetryRequestsUntilConnected(ops)
+	results, err := c.RetryRequestsUntilConnected(ops)
 	if err != nil {
 		return nil, nil, err
 	}
 	configs, failed = map[string]map[string]string{}, map[string]error{}
 	for i, topic := range topics {
-		switch path, r := ops[i].Path, answers[i]; r.Err {
+		switch path, r := ops[i].Path, results[i]; r.Err {
 		case zk.OK:
 			overrides, err := zkdata.DecodeConfig(path, r.Data)
 			if err != nil {
@@ -48,21 +47,18 @@ func (c *Client) GetLogConfigs(
 		case zk.NoNode:
 			configs[topic] = map[string]string{}
 		default:
-			failed[topic] = throw(path, r.Err)
+			failed[topic] = codeError(path, r.Err)
 		}
 	}
 	return configs, failed, nil
 }
 
-// GetAllEntitiesWithConfig lists the entities of a type in the server's order. Kafka:
-// KafkaZkClient.getAllEntitiesWithConfig.
+// GetAllEntitiesWithConfig returns the names under /config/TYPE, unsorted.
 func (c *Client) GetAllEntitiesWithConfig(entityType string) ([]string, error) {
 	return c.GetChildren(zkdata.ConfigEntityTypePath(entityType))
 }
 
-// SetOrCreateEntityConfigs replaces the config of an entity, creating its znode and parents where
-// needed, unfenced.
-// Kafka: KafkaZkClient.setOrCreateEntityConfigs.
+// SetOrCreateEntityConfigs replaces an entity's config, creating its znode and parents if needed.
 func (c *Client) SetOrCreateEntityConfigs(entityType, name string, config map[string]string) error {
 	path, data := zkdata.ConfigEntityPath(entityType, name), zkdata.EncodeConfig(config)
 	set := func() (zk.Result, error) { return c.retry(setOp(path, data, zk.AnyVersion)) }
@@ -76,11 +72,11 @@ func (c *Client) SetOrCreateEntityConfigs(entityType, name string, config map[st
 	if err != nil {
 		return err
 	}
-	return throw(path, r.Err)
+	return codeError(path, r.Err)
 }
 
-// CreateConfigChangeNotification announces a change of an entity path such as "topics/orders".
-// Kafka: KafkaZkClient.createConfigChangeNotification.
+// CreateConfigChangeNotification notifies all brokers that the config of an entity such as
+// "topics/orders" has changed.
 func (c *Client) CreateConfigChangeNotification(entityPath string) error {
 	if err := c.MakeSurePersistentPathExists(zkdata.ConfigChangesPath); err != nil {
 		return err
@@ -89,8 +85,7 @@ func (c *Client) CreateConfigChangeNotification(entityPath string) error {
 	return err
 }
 
-// DeleteTopicConfigs deletes the configs of topics in one fenced batch; single codes are ignored.
-// Kafka: KafkaZkClient.deleteTopicConfigs.
+// DeleteTopicConfigs deletes the config znodes of topics, ignoring failures of individual deletes.
 func (c *Client) DeleteTopicConfigs(topics []string, expectedZkVersion int32) error {
 	paths := make([]string, len(topics))
 	for i, topic := range topics {

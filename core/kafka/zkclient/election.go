@@ -8,9 +8,10 @@ import (
 	"controllerscope/core/zk"
 )
 
-// GetControllerID reads /controller; without one, or with text that is not JSON, it is
-// kafka.NoBroker.
-// Kafka: KafkaZkClient.getControllerId.
+// This file implements controller election on top of /controller and /controller_epoch.
+
+// GetControllerID returns the ID of the active controller, or kafka.NoBroker if /controller is
+// missing or is not valid JSON.
 func (c *Client) GetControllerID() (kafka.BrokerID, error) {
 	data, _, found, err := c.GetDataAndStat(zkdata.ControllerPath)
 	if err != nil || !found {
@@ -20,8 +21,7 @@ func (c *Client) GetControllerID() (kafka.BrokerID, error) {
 	return id, err
 }
 
-// GetControllerEpoch reads /controller_epoch and its zkVersion. Kafka:
-// KafkaZkClient.getControllerEpoch.
+// GetControllerEpoch returns the controller epoch and the data version of its znode.
 func (c *Client) GetControllerEpoch() (epoch, zkVersion int32, found bool, err error) {
 	data, stat, found, err := c.GetDataAndStat(zkdata.ControllerEpochPath)
 	if err != nil || !found {
@@ -31,13 +31,15 @@ func (c *Client) GetControllerEpoch() (epoch, zkVersion int32, found bool, err e
 	return epoch, stat.Version, err == nil, err
 }
 
-// RegisterControllerAndIncrementControllerEpoch makes broker id the controller: one multi creates
-// /controller and raises /controller_epoch, which is first created with 0 where it is missing. It
-// returns the new epoch and its zkVersion. When the multi is refused because of an earlier try of
-// its own whose answer was lost, that counts as success; when another broker won, the error is
-// ErrControllerMoved. Kafka: KafkaZkClient.registerControllerAndIncrementControllerEpoch.
+// RegisterControllerAndIncrementControllerEpoch tries to make broker id the active controller. It
+// returns the new epoch and the data version with which to fence later writes, or
+// ErrControllerMoved if another broker won.
+//
+// One multi creates /controller and increments /controller_epoch. With separate writes, a broker
+// could create /controller, lose its session, and then increment the epoch after its successor had,
+// fencing out the legitimate controller.
 func (c *Client) RegisterControllerAndIncrementControllerEpoch(id kafka.BrokerID) (epoch, zkVersion int32, err error) {
-	timestamp := c.e.Now()
+	timestamp := c.env.Now()
 	current, version, found, err := c.GetControllerEpoch()
 	if err == nil && !found {
 		current, version, err = c.maybeCreateControllerEpochZNode()
@@ -64,18 +66,18 @@ func (c *Client) RegisterControllerAndIncrementControllerEpoch(id kafka.BrokerID
 		zkVersion, err = c.checkControllerAndEpoch(id, epoch)
 		return epoch, zkVersion, err
 	}
-	return 0, 0, throw(zkdata.ControllerPath, r.Err)
+	return 0, 0, codeError(zkdata.ControllerPath, r.Err)
 }
 
-// maybeCreateControllerEpochZNode creates /controller_epoch with 0, or reads what another broker
-// created meanwhile.
+// maybeCreateControllerEpochZNode creates /controller_epoch with epoch 0. If another broker created
+// it first, it returns the stored epoch and version.
 func (c *Client) maybeCreateControllerEpochZNode() (epoch, zkVersion int32, err error) {
 	r, err := c.retry(createOp(zkdata.ControllerEpochPath, zkdata.EncodeControllerEpoch(0)))
 	if err != nil {
 		return 0, 0, err
 	}
 	if r.Err != zk.NodeExists {
-		return 0, 0, throw(zkdata.ControllerEpochPath, r.Err)
+		return 0, 0, codeError(zkdata.ControllerEpochPath, r.Err)
 	}
 	epoch, zkVersion, found, err := c.GetControllerEpoch()
 	if err == nil && !found {
@@ -84,13 +86,14 @@ func (c *Client) maybeCreateControllerEpochZNode() (epoch, zkVersion int32, err 
 	return epoch, zkVersion, err
 }
 
-// checkControllerAndEpoch finds out whether a refused election had in truth succeeded before.
+// checkControllerAndEpoch determines whether a failed election was the retry of one that succeeded.
+// Both the broker ID and the epoch must match: the ID alone could be left from an earlier election.
 func (c *Client) checkControllerAndEpoch(id kafka.BrokerID, epoch int32) (zkVersion int32, err error) {
-	holder, err := c.GetControllerID()
+	controllerID, err := c.GetControllerID()
 	if err != nil {
 		return 0, err
 	}
-	if holder != id {
+	if controllerID != id {
 		return 0, ErrControllerMoved
 	}
 	stored, zkVersion, found, err := c.GetControllerEpoch()
@@ -105,8 +108,8 @@ func (c *Client) checkControllerAndEpoch(id kafka.BrokerID, epoch int32) (zkVers
 	return zkVersion, nil
 }
 
-// DeleteController gives up /controller, fenced; the code of the delete itself is ignored. Kafka:
-// KafkaZkClient.deleteController.
+// DeleteController deletes /controller, which triggers an election. It reports a failed epoch check
+// but ignores the result of the delete.
 func (c *Client) DeleteController(expectedZkVersion int32) error {
 	return c.deleteMany([]string{zkdata.ControllerPath}, expectedZkVersion)
 }

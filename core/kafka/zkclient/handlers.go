@@ -7,60 +7,58 @@ import (
 	"controllerscope/core/zk"
 )
 
-// ZNodeChangeHandler hears of one znode; a nil function ignores that kind of event. The functions
-// run outside any thread and only enqueue something. Kafka: ZNodeChangeHandler.
+// ZNodeChangeHandler receives the watch events of one znode. Nil functions are skipped. The
+// functions run outside any thread and must not block.
 type ZNodeChangeHandler struct {
 	Created, Deleted, DataChanged func()
 }
 
-// RegisterZNodeChangeHandler makes h the handler of path, replacing any other. Nothing is sent: the
-// next exists or get of that path arms the watch. Kafka:
-// ZooKeeperClient.registerZNodeChangeHandler.
+// RegisterZNodeChangeHandler sets the handler for path, replacing any existing one. The next exists
+// or getData request for path sets the watch.
 func (c *Client) RegisterZNodeChangeHandler(path string, h ZNodeChangeHandler) {
-	_, again := c.changeHandlers[path]
+	_, exists := c.changeHandlers[path]
 	c.changeHandlers[path] = h
-	if !again {
-		c.noteHandler(zk.DataWatch, path, true)
+	if !exists {
+		c.traceHandler(zk.DataWatch, path, true)
 	}
 }
 
-// UnregisterZNodeChangeHandler forgets the handler of path. A watch that the server holds fires in
-// vain.
+// UnregisterZNodeChangeHandler removes the handler for path. A watch that is already set stays on
+// the server, and its event is ignored.
 func (c *Client) UnregisterZNodeChangeHandler(path string) {
 	if _, found := c.changeHandlers[path]; found {
 		delete(c.changeHandlers, path)
-		c.noteHandler(zk.DataWatch, path, false)
+		c.traceHandler(zk.DataWatch, path, false)
 	}
 }
 
-// RegisterZNodeChildChangeHandler makes changed the handler of path's children; the next listing
-// that wants a watch arms it. Kafka: ZooKeeperClient.registerZNodeChildChangeHandler.
+// RegisterZNodeChildChangeHandler sets the handler for changes to the children of path. The next
+// GetChildren call for path sets the watch.
 func (c *Client) RegisterZNodeChildChangeHandler(path string, changed func()) {
-	_, again := c.childHandlers[path]
+	_, exists := c.childHandlers[path]
 	c.childHandlers[path] = changed
-	if !again {
-		c.noteHandler(zk.ChildWatch, path, true)
+	if !exists {
+		c.traceHandler(zk.ChildWatch, path, true)
 	}
 }
 
-// UnregisterZNodeChildChangeHandler forgets the handler of path's children.
+// UnregisterZNodeChildChangeHandler removes the child change handler for path.
 func (c *Client) UnregisterZNodeChildChangeHandler(path string) {
 	if _, found := c.childHandlers[path]; found {
 		delete(c.childHandlers, path)
-		c.noteHandler(zk.ChildWatch, path, false)
+		c.traceHandler(zk.ChildWatch, path, false)
 	}
 }
 
-// RegisterZNodeChangeHandlerAndCheckExistence registers h and asks whether path exists, which arms
-// the watch either way.
-// Kafka: KafkaZkClient.registerZNodeChangeHandlerAndCheckExistence.
+// RegisterZNodeChangeHandlerAndCheckExistence registers h and reports whether path exists. Unlike
+// getData, an exists request sets a watch even if the znode is missing.
 func (c *Client) RegisterZNodeChangeHandlerAndCheckExistence(path string, h ZNodeChangeHandler) (bool, error) {
 	c.RegisterZNodeChangeHandler(path, h)
 	return c.PathExists(path)
 }
 
-// WatchEvent implements zk.Owner: it calls the handler that is registered at this moment, if any.
-// The deletion of a znode never reaches a handler of its children. Kafka:
+// WatchEvent implements zk.Owner by calling the currently registered handler, if any. A child
+// change handler is not called when the parent itself is deleted. It mirrors
 // ZooKeeperClient.ZooKeeperClientWatcher.
 func (c *Client) WatchEvent(e zk.Event) {
 	var handle func()
@@ -79,7 +77,7 @@ func (c *Client) WatchEvent(e zk.Event) {
 	}
 }
 
-// Interested implements zk.Owner: whether a handler of that kind is registered.
+// Interested implements zk.Owner. It reports whether path has a handler of the given kind.
 func (c *Client) Interested(path string, kind zk.WatchKind) bool {
 	if kind == zk.ChildWatch {
 		_, found := c.childHandlers[path]
@@ -89,23 +87,17 @@ func (c *Client) Interested(path string, kind zk.WatchKind) bool {
 	return found
 }
 
-// withWatches are ops with the watch flags that the handlers registered at the time of sending
-// want; where those differ it is a new list.
+// withWatches returns a copy of ops whose watch flags reflect the currently registered handlers.
 func (c *Client) withWatches(ops []zk.Op) []zk.Op {
-	given := true
+	ops = slices.Clone(ops)
 	for i := range ops {
-		if wanted := c.shouldWatch(&ops[i]); wanted != ops[i].Watch {
-			if given {
-				ops, given = slices.Clone(ops), false
-			}
-			ops[i].Watch = wanted
-		}
+		ops[i].Watch = c.shouldWatch(&ops[i])
 	}
 	return ops
 }
 
-// shouldWatch: exists and get ask for a watch if there is a handler for the path, children if the
-// caller wants one and there is a handler too. Kafka: ZooKeeperClient.shouldWatch.
+// shouldWatch reports whether op should set a watch. That requires a registered handler and, for
+// getChildren, that the caller asked for a watch.
 func (c *Client) shouldWatch(op *zk.Op) bool {
 	switch op.Kind {
 	case zk.Exists, zk.Get:
@@ -117,18 +109,22 @@ func (c *Client) shouldWatch(op *zk.Op) bool {
 }
 
 func (c *Client) handlerPath(kind zk.WatchKind, path string) env.Path {
-	return env.NewPath("handler", c.o.Client, kind.String()+":"+path)
+	return env.NewPath("handler", c.options.Client, kind.String()+":"+path)
 }
 
-func (c *Client) noteHandler(kind zk.WatchKind, path string, registered bool) {
-	if !c.e.Tracing() {
+func (c *Client) traceHandler(kind zk.WatchKind, path string, registered bool) {
+	if !c.env.Tracing() {
 		return
 	}
-	n := env.TraceEvent{Kind: env.ContextUpdate, Entity: path, Msg: "zkclient.handler.unregister",
+	event := env.TraceEvent{
+		Kind:    env.ContextUpdate,
+		Entity:  path,
+		Msg:     "zkclient.handler.unregister",
 		Args:    []env.Field{env.Arg("path", path), env.Arg("watch", kind.String())},
-		Changes: []env.Change{{Path: c.handlerPath(kind, path)}}}
-	if registered {
-		n.Msg, n.Changes[0].After = "zkclient.handler.register", true
+		Changes: []env.Change{{Path: c.handlerPath(kind, path)}},
 	}
-	c.e.Trace(n)
+	if registered {
+		event.Msg, event.Changes[0].After = "zkclient.handler.register", true
+	}
+	c.env.Trace(event)
 }

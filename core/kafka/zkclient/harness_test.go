@@ -13,59 +13,76 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// world runs clients over one store on the test's own goroutine. Where a client waits, the world
-// runs its events (threads, timers, reconnections) until the client may go on.
-type world struct {
-	t      *testing.T
-	store  *zkmem.Store
-	log    []string // the conversation: requests with their codes, watch events, connection states
-	events []func()
-	notes  []env.TraceEvent
-	guards map[string]bool // guards that are off
-	uuids  byte
-	open   map[zk.SessionID]*session
+// harness runs clients against an in-memory ZooKeeper on the test's goroutine. It implements
+// env.Env and zk.Connector. When a client blocks, the harness runs queued events (threads, timers
+// and reconnections) until the client can continue.
+type harness struct {
+	t     *testing.T
+	store *zkmem.Store
+	// log records watch events, connection states and requests. A request is logged as "BATCH-SIZE
+	// OPERATION CODE", for example "2 get /a NONODE".
+	log            []string
+	events         []func()
+	traced         []env.TraceEvent
+	disabledGuards map[string]bool
+	uuids          byte
+	open           map[zk.SessionID]*session
 }
 
-func newWorld(t *testing.T) *world {
-	return &world{t: t, store: zkmem.New(zkmem.Options{}), guards: map[string]bool{}, open: map[zk.SessionID]*session{}}
+func newHarness(t *testing.T) *harness {
+	return &harness{
+		t:              t,
+		store:          zkmem.New(zkmem.Options{}),
+		disabledGuards: map[string]bool{},
+		open:           map[zk.SessionID]*session{},
+	}
 }
 
-// client is a connected client whose conversation is logged from now on.
-func (w *world) client(name string) *Client {
-	c := New(w, w, Options{Client: name, TimeoutMS: 18000})
-	require.NoError(w.t, c.Connect())
-	w.log = nil
+// client returns a connected client and clears the log.
+func (h *harness) client(name string) *Client {
+	c := New(h, h, Options{Client: name, TimeoutMS: 18000})
+	require.NoError(h.t, c.Connect())
+	h.log = nil
 	return c
 }
 
-// take returns the log and empties it.
-func (w *world) take() []string {
-	l := w.log
-	w.log = nil
+// secondClient connects another client without running the events that are already queued.
+func (h *harness) secondClient() *Client {
+	c := New(h, h, Options{Client: "1", TimeoutMS: 18000})
+	c.open()
+	h.events[len(h.events)-1]()
+	h.events = h.events[:len(h.events)-1]
+	return c
+}
+
+// takeLog returns the log and clears it.
+func (h *harness) takeLog() []string {
+	l := h.log
+	h.log = nil
 	return l
 }
 
 const now = int64(1669713420123)
 
-func (w *world) Now() int64                  { return now }
-func (w *world) NewUUID() kafka.UUID         { w.uuids++; return kafka.UUID{w.uuids} }
-func (w *world) Go(name string, body func()) { w.events = append(w.events, body) }
-func (w *world) Sleep(string, int64)         { w.t.Fatal("nothing here sleeps") }
-func (w *world) Tracing() bool               { return true }
-func (w *world) Trace(n env.TraceEvent)      { w.notes = append(w.notes, n) }
-func (w *world) Guard(name string) bool      { return !w.guards[name] }
-func (w *world) Fix(string) bool             { return false }
+func (h *harness) Now() int64                  { return now }
+func (h *harness) NewUUID() kafka.UUID         { h.uuids++; return kafka.UUID{h.uuids} }
+func (h *harness) Go(name string, body func()) { h.events = append(h.events, body) }
+func (h *harness) Sleep(string, int64)         { h.t.Fatal("unexpected Sleep") }
+func (h *harness) Tracing() bool               { return true }
+func (h *harness) Trace(n env.TraceEvent)      { h.traced = append(h.traced, n) }
+func (h *harness) Guard(name string) bool      { return !h.disabledGuards[name] }
+func (h *harness) Fix(string) bool             { return false }
 
-// After keeps f for the moment at which nothing else can happen.
-func (w *world) After(_ env.Timer, f func()) func() {
-	cancelled := false
-	w.events = append(w.events, func() {
-		if cancelled {
+// After runs f once no other events remain.
+func (h *harness) After(_ env.Timer, f func()) func() {
+	canceled := false
+	h.events = append(h.events, func() {
+		if canceled {
 			return
 		}
-		if len(w.events) > 0 {
-			w.After(env.Timer{}, func() {
-				if !cancelled {
+		if len(h.events) > 0 {
+			h.After(env.Timer{}, func() {
+				if !canceled {
 					f()
 				}
 			})
@@ -73,32 +90,31 @@ func (w *world) After(_ env.Timer, f func()) func() {
 		}
 		f()
 	})
-	return func() { cancelled = true }
+	return func() { canceled = true }
 }
 
-func (w *world) Wait(why string, ready func() bool) {
+func (h *harness) Wait(why string, ready func() bool) {
 	for !ready() {
-		require.NotEmpty(w.t, w.events, "the wait for %q would never end", why)
-		w.step()
+		require.NotEmpty(h.t, h.events, "deadlock waiting for %q", why)
+		h.step()
 	}
 }
 
-func (w *world) step() {
-	e := w.events[0]
-	w.events = w.events[1:]
+func (h *harness) step() {
+	e := h.events[0]
+	h.events = h.events[1:]
 	e()
 }
 
-func (w *world) idle() {
-	for len(w.events) > 0 {
-		w.step()
+func (h *harness) runUntilIdle() {
+	for len(h.events) > 0 {
+		h.step()
 	}
 }
 
-// session is a zk.Session over the store. faults are used up by the requests that it sends, one
-// each.
+// session implements zk.Session with fault injection. Each request consumes one entry of faults.
 type session struct {
-	w      *world
+	h      *harness
 	owner  zk.Owner
 	id     zk.SessionID
 	state  zk.State
@@ -108,26 +124,26 @@ type session struct {
 type fault int
 
 const (
-	none        fault = iota
-	lostRequest       // never reached the server
-	lostAnswer        // was applied
-	expiry            // lost, and the session is expired when the client comes back
+	noFault      fault = iota
+	lostRequest        // the request does not reach the server
+	lostResponse       // the request is applied, but the response is lost
+	expiry             // the request is lost, and the session expires before reconnecting
 )
 
-func (w *world) Open(owner zk.Owner, o zk.Options) zk.Session {
-	s := &session{w: w, owner: owner}
-	w.events = append(w.events, func() {
-		id, _, _, err := w.store.Open(now, o.TimeoutMS)
-		require.NoError(w.t, err)
-		s.id, w.open[id] = id, s
-		s.become(zk.Connected)
+func (h *harness) Open(owner zk.Owner, o zk.Options) zk.Session {
+	s := &session{h: h, owner: owner}
+	h.events = append(h.events, func() {
+		id, _, _, err := h.store.Open(now, o.TimeoutMS)
+		require.NoError(h.t, err)
+		s.id, h.open[id] = id, s
+		s.setState(zk.Connected)
 	})
 	return s
 }
 
-func (s *session) become(state zk.State) {
+func (s *session) setState(state zk.State) {
 	s.state = state
-	s.w.log = append(s.w.log, state.String())
+	s.h.log = append(s.h.log, state.String())
 	s.owner.StateChanged(state)
 }
 
@@ -148,16 +164,16 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 			results[i].Err = zk.ConnectionLoss
 			continue
 		}
-		f := none
+		f := noFault
 		if len(s.faults) > 0 {
 			f, s.faults = s.faults[0], s.faults[1:]
 		}
-		if f == none || f == lostAnswer {
+		if f == noFault || f == lostResponse {
 			r := s.apply(op)
-			s.w.log = append(s.w.log, fmt.Sprintf("%d %s %s", len(ops), describe(op), codes(op, r)))
+			s.h.log = append(s.h.log, fmt.Sprintf("%d %s %s", len(ops), describe(op), codes(op, r)))
 			results[i] = r
 		}
-		if f != none {
+		if f != noFault {
 			results[i] = zk.Result{Err: zk.ConnectionLoss}
 			s.disconnect(f)
 		}
@@ -165,45 +181,44 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 	return results
 }
 
-// apply carries one request out; the watch events that it causes arrive before its answer.
+// apply executes a request. As in ZooKeeper, watch events are delivered before the response.
 func (s *session) apply(op zk.Op) zk.Result {
-	r, fx, err := s.w.store.Apply(now, s.id, op)
-	require.NoError(s.w.t, err)
-	for _, f := range fx.Fired {
-		to := s.w.open[f.Session]
-		s.w.log = append(s.w.log, f.Event.Type.String()+" "+f.Event.Path)
+	r, effects, err := s.h.store.Apply(now, s.id, op)
+	require.NoError(s.h.t, err)
+	for _, f := range effects.Fired {
+		to := s.h.open[f.Session]
+		s.h.log = append(s.h.log, f.Event.Type.String()+" "+f.Event.Path)
 		to.owner.WatchEvent(f.Event)
 	}
 	return r
 }
 
 func (s *session) disconnect(f fault) {
-	s.become(zk.Disconnected)
-	s.w.events = append(s.w.events, func() {
+	s.setState(zk.Disconnected)
+	s.h.events = append(s.h.events, func() {
 		if f == expiry {
 			s.expire()
 		} else {
-			s.become(zk.Connected)
+			s.setState(zk.Connected)
 		}
 	})
 }
 
 func (s *session) expire() {
-	_, err := s.w.store.Expire(now, s.id)
-	require.NoError(s.w.t, err)
-	s.become(zk.Expired)
+	_, err := s.h.store.Expire(now, s.id)
+	require.NoError(s.h.t, err)
+	s.setState(zk.Expired)
 }
 
 func (s *session) Close() {
 	if s.id != 0 {
-		_, err := s.w.store.Close(now, s.id)
-		require.NoError(s.w.t, err)
+		_, err := s.h.store.Close(now, s.id)
+		require.NoError(s.h.t, err)
 	}
 	s.state = zk.ClosedState
 }
 
-// describe prints a request: "set /a v3", "get /a watch", "multi[check /controller_epoch v1, delete
-// /a v-1]".
+// describe formats a request for the log, for example "set /a v3" or "get /a watch".
 func describe(op zk.Op) string {
 	b := op.Kind.String()
 	if op.Kind == zk.Multi {
@@ -237,24 +252,32 @@ func codes(op zk.Op, r zk.Result) string {
 	return strings.Join(all, " ")
 }
 
-// current is the session that a client uses now.
-func (c *Client) current() *session { return c.session.(*session) }
+// testSession returns the client's current session.
+func (c *Client) testSession() *session { return c.session.(*session) }
 
-// put writes a persistent znode behind the client's back.
-func (w *world) put(path, data string) {
-	id, _, _, err := w.store.Open(now, 18000)
-	require.NoError(w.t, err)
-	s := &session{w: w, id: id}
+// put creates a persistent znode from a separate session.
+func (h *harness) put(path, data string) {
+	id, _, _, err := h.store.Open(now, 18000)
+	require.NoError(h.t, err)
+	s := &session{h: h, id: id}
 	r := s.apply(zk.Op{Kind: zk.Create, Path: path, Data: []byte(data)})
-	require.Equal(w.t, zk.OK, r.Err, path)
+	require.Equal(h.t, zk.OK, r.Err, path)
 }
 
-// fixture is a client on a ZooKeeper with nothing but /controller_epoch = 1 at version 0 (fixture
-// F-ZKC).
-func fixture(t *testing.T) (*world, *Client) {
-	w := newWorld(t)
-	c := w.client("0")
-	w.put("/controller_epoch", "1")
-	w.take()
-	return w, c
+// fixture returns a client whose ZooKeeper contains only /controller_epoch, with epoch 1 at data
+// version 0.
+func fixture(t *testing.T) (*harness, *Client) {
+	h := newHarness(t)
+	c := h.client("0")
+	h.put("/controller_epoch", "1")
+	h.takeLog()
+	return h, c
+}
+
+// clusterFixture is like fixture but also creates Kafka's top-level paths.
+func clusterFixture(t *testing.T) (*harness, *Client) {
+	h, c := fixture(t)
+	require.NoError(t, c.CreateTopLevelPaths())
+	h.takeLog()
+	return h, c
 }

@@ -2,7 +2,7 @@ package zkclient
 
 import "controllerscope/core/kafka/env"
 
-// Messages documents the keys of this package's notes.
+// Messages describes the trace events that this package emits.
 var Messages = []env.Message{
 	{
 		Key:   "zkclient.handler.register",

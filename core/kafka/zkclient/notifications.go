@@ -6,19 +6,20 @@ import (
 	"controllerscope/core/zk"
 )
 
-// GetAllIsrChangeNotifications lists the sequence numbers of the ISR change notifications, in the
-// server's order.
-// Kafka: KafkaZkClient.getAllIsrChangeNotifications.
+// This file handles the ISR change and log directory failure notifications that brokers send to the
+// controller through sequential znodes.
+
+// GetAllIsrChangeNotifications returns the sequence numbers of the pending ISR change
+// notifications, unsorted.
 func (c *Client) GetAllIsrChangeNotifications() ([]string, error) {
 	return c.sequences(zkdata.IsrChangeNotificationPath, zkdata.IsrChangeSequence)
 }
 
-// GetPartitionsFromIsrChangeNotifications reads notifications in one batch and returns the
-// partitions of each; missing ones are left out.
-// Kafka: KafkaZkClient.getPartitionsFromIsrChangeNotifications.
+// GetPartitionsFromIsrChangeNotifications returns the partitions in each of the given
+// notifications, skipping those that no longer exist.
 func (c *Client) GetPartitionsFromIsrChangeNotifications(sequences []string) ([][]kafka.TopicPartition, error) {
 	var all [][]kafka.TopicPartition
-	err := c.getMany(pathsOf(sequences, zkdata.IsrChangePath), func(i int, r zk.Result) error {
+	err := c.getMany(mapStrings(sequences, zkdata.IsrChangePath), func(i int, r zk.Result) error {
 		partitions, err := zkdata.DecodeIsrChange(sequences[i], r.Data)
 		all = append(all, partitions)
 		return err
@@ -29,13 +30,13 @@ func (c *Client) GetPartitionsFromIsrChangeNotifications(sequences []string) ([]
 	return all, nil
 }
 
-// DeleteIsrChangeNotifications deletes the numbered ones in one fenced batch; single codes are
-// ignored.
+// DeleteIsrChangeNotifications deletes the given notifications, ignoring failures of individual
+// deletes.
 func (c *Client) DeleteIsrChangeNotifications(sequences []string, expectedZkVersion int32) error {
-	return c.deleteMany(pathsOf(sequences, zkdata.IsrChangePath), expectedZkVersion)
+	return c.deleteMany(mapStrings(sequences, zkdata.IsrChangePath), expectedZkVersion)
 }
 
-// DeleteAllIsrChangeNotifications lists, with a watch, and deletes all. Kafka:
+// DeleteAllIsrChangeNotifications deletes every pending ISR change notification. It mirrors
 // KafkaZkClient.deleteIsrChangeNotifications.
 func (c *Client) DeleteAllIsrChangeNotifications(expectedZkVersion int32) error {
 	sequences, err := c.GetAllIsrChangeNotifications()
@@ -45,25 +46,23 @@ func (c *Client) DeleteAllIsrChangeNotifications(expectedZkVersion int32) error 
 	return c.DeleteIsrChangeNotifications(sequences, expectedZkVersion)
 }
 
-// PropagateIsrChanges writes one notification. Kafka: KafkaZkClient.propagateIsrChanges.
+// PropagateIsrChanges notifies the controller that the ISRs of partitions have changed.
 func (c *Client) PropagateIsrChanges(partitions []kafka.TopicPartition) error {
 	_, err := c.CreateSequentialPersistentPath(zkdata.IsrChangeSequencePath, zkdata.EncodeIsrChange(partitions))
 	return err
 }
 
-// GetAllLogDirEventNotifications lists the sequence numbers of the log-dir notifications, in the
-// server's order.
-// Kafka: KafkaZkClient.getAllLogDirEventNotifications.
+// GetAllLogDirEventNotifications returns the sequence numbers of the pending log directory
+// notifications, unsorted.
 func (c *Client) GetAllLogDirEventNotifications() ([]string, error) {
 	return c.sequences(zkdata.LogDirEventNotificationPath, zkdata.LogDirEventSequence)
 }
 
-// GetBrokerIDsFromLogDirEvents reads notifications in one batch and keeps duplicates; missing ones
-// are left out.
-// Kafka: KafkaZkClient.getBrokerIdsFromLogDirEvents.
+// GetBrokerIDsFromLogDirEvents returns the broker in each of the given notifications, including
+// duplicates. It skips notifications that are missing or are not valid JSON.
 func (c *Client) GetBrokerIDsFromLogDirEvents(sequences []string) ([]kafka.BrokerID, error) {
 	var ids []kafka.BrokerID
-	err := c.getMany(pathsOf(sequences, zkdata.LogDirEventPath), func(i int, r zk.Result) error {
+	err := c.getMany(mapStrings(sequences, zkdata.LogDirEventPath), func(i int, r zk.Result) error {
 		id, ok, err := zkdata.DecodeLogDirEvent(sequences[i], r.Data)
 		if ok {
 			ids = append(ids, id)
@@ -76,13 +75,13 @@ func (c *Client) GetBrokerIDsFromLogDirEvents(sequences []string) ([]kafka.Broke
 	return ids, nil
 }
 
-// DeleteLogDirEventNotifications deletes the numbered ones in one fenced batch; single codes are
-// ignored.
+// DeleteLogDirEventNotifications deletes the given notifications, ignoring failures of individual
+// deletes.
 func (c *Client) DeleteLogDirEventNotifications(sequences []string, expectedZkVersion int32) error {
-	return c.deleteMany(pathsOf(sequences, zkdata.LogDirEventPath), expectedZkVersion)
+	return c.deleteMany(mapStrings(sequences, zkdata.LogDirEventPath), expectedZkVersion)
 }
 
-// DeleteAllLogDirEventNotifications lists, with a watch, and deletes all. Kafka:
+// DeleteAllLogDirEventNotifications deletes every pending log directory notification. It mirrors
 // KafkaZkClient.deleteLogDirEventNotifications.
 func (c *Client) DeleteAllLogDirEventNotifications(expectedZkVersion int32) error {
 	sequences, err := c.GetAllLogDirEventNotifications()
@@ -92,23 +91,22 @@ func (c *Client) DeleteAllLogDirEventNotifications(expectedZkVersion int32) erro
 	return c.DeleteLogDirEventNotifications(sequences, expectedZkVersion)
 }
 
-// PropagateLogDirEvent tells the controller that a log directory of broker id failed. Kafka:
-// KafkaZkClient.propagateLogDirEvent.
+// PropagateLogDirEvent notifies the controller that a log directory on broker id has failed.
 func (c *Client) PropagateLogDirEvent(id kafka.BrokerID) error {
 	_, err := c.CreateSequentialPersistentPath(zkdata.LogDirEventSequencePath, zkdata.EncodeLogDirEvent(id))
 	return err
 }
 
-// sequences lists a parent of numbered znodes and keeps what follows their prefix.
+// sequences returns the sequence numbers of the children of parent.
 func (c *Client) sequences(parent string, sequence func(name string) string) ([]string, error) {
 	children, err := c.GetChildren(parent)
 	if err != nil {
 		return nil, err
 	}
-	return pathsOf(children, sequence), nil
+	return mapStrings(children, sequence), nil
 }
 
-func pathsOf(names []string, path func(string) string) []string {
+func mapStrings(names []string, path func(string) string) []string {
 	paths := make([]string, len(names))
 	for i, name := range names {
 		paths[i] = path(name)

@@ -10,21 +10,22 @@ import (
 	"controllerscope/core/zk"
 )
 
-// GetAllTopicsInCluster lists the topics in the server's order; registerWatch asks for a watch if
-// there is a child handler.
-// Kafka: KafkaZkClient.getAllTopicsInCluster.
+// This file manages topic znodes and the markers under /admin/delete_topics.
+
+// GetAllTopicsInCluster returns the topic names, unsorted. It sets a watch if registerWatch is true
+// and a child change handler is registered.
 func (c *Client) GetAllTopicsInCluster(registerWatch bool) ([]string, error) {
 	return c.getChildren(zkdata.TopicsPath, registerWatch)
 }
 
-// TopicExists asks for the topic's znode. Kafka: KafkaZkClient.topicExists.
+// TopicExists reports whether the topic's znode exists.
 func (c *Client) TopicExists(topic string) (bool, error) {
 	return c.PathExists(zkdata.TopicPath(topic))
 }
 
-// GetReplicaAssignmentAndTopicIDs reads the znodes of topics in one batch and returns one entry per
-// topic, in the same order; a topic that is not there has no partitions and no id.
-// Kafka: KafkaZkClient.getReplicaAssignmentAndTopicIdForTopics.
+// GetReplicaAssignmentAndTopicIDs returns the assignment of each topic, in order. A topic that does
+// not exist has no ID or partitions. It mirrors
+// KafkaZkClient.getReplicaAssignmentAndTopicIdForTopics.
 func (c *Client) GetReplicaAssignmentAndTopicIDs(topics []string) ([]zkdata.TopicAssignment, error) {
 	assignments := make([]zkdata.TopicAssignment, len(topics))
 	paths := make([]string, len(topics))
@@ -42,8 +43,8 @@ func (c *Client) GetReplicaAssignmentAndTopicIDs(topics []string) ([]zkdata.Topi
 	return assignments, nil
 }
 
-// GetFullReplicaAssignment is the same conversation as one map over all partitions.
-// Kafka: KafkaZkClient.getFullReplicaAssignmentForTopics.
+// GetFullReplicaAssignment returns the assignment of every partition of topics. It mirrors
+// KafkaZkClient.getFullReplicaAssignmentForTopics.
 func (c *Client) GetFullReplicaAssignment(topics []string) (map[kafka.TopicPartition]kafka.ReplicaAssignment, error) {
 	assignments, err := c.GetReplicaAssignmentAndTopicIDs(topics)
 	if err != nil {
@@ -58,7 +59,7 @@ func (c *Client) GetFullReplicaAssignment(topics []string) (map[kafka.TopicParti
 	return full, nil
 }
 
-// GetTopicIDs reads the ids of topics; those without one are left out. Kafka:
+// GetTopicIDs returns the IDs of those topics that have one. It mirrors
 // KafkaZkClient.getTopicIdsForTopics.
 func (c *Client) GetTopicIDs(topics []string) (map[string]kafka.UUID, error) {
 	assignments, err := c.GetReplicaAssignmentAndTopicIDs(topics)
@@ -74,8 +75,8 @@ func (c *Client) GetTopicIDs(topics []string) (map[string]kafka.UUID, error) {
 	return ids, nil
 }
 
-// GetTopicPartitionCount is the number of partitions of a topic; found is false for none.
-// Kafka: KafkaZkClient.getTopicPartitionCount.
+// GetTopicPartitionCount returns the number of partitions of a topic. found is false if the topic
+// does not exist or has no partitions.
 func (c *Client) GetTopicPartitionCount(topic string) (n int, found bool, err error) {
 	assignments, err := c.GetReplicaAssignmentAndTopicIDs([]string{topic})
 	if err != nil {
@@ -85,9 +86,8 @@ func (c *Client) GetTopicPartitionCount(topic string) (n int, found bool, err er
 	return n, n > 0, nil
 }
 
-// GetAllPartitions lists partitions from the tree of partition znodes, not from the assignments,
-// sorted.
-// Kafka: KafkaZkClient.getAllPartitions.
+// GetAllPartitions returns all partitions that have a znode, sorted. A newly assigned partition is
+// not included until the controller creates its znode.
 func (c *Client) GetAllPartitions() ([]kafka.TopicPartition, error) {
 	topics, err := c.GetAllTopicsInCluster(false)
 	if err != nil {
@@ -97,16 +97,16 @@ func (c *Client) GetAllPartitions() ([]kafka.TopicPartition, error) {
 	for i, topic := range topics {
 		ops[i] = zk.Op{Kind: zk.Children, Path: zkdata.TopicPartitionsPath(topic)}
 	}
-	answers, err := c.RetryRequestsUntilConnected(ops)
+	results, err := c.RetryRequestsUntilConnected(ops)
 	if err != nil {
 		return nil, err
 	}
 	var partitions []kafka.TopicPartition
-	for i, r := range answers {
+	for i, r := range results {
 		if r.Err == zk.NoNode {
 			continue
 		}
-		if err := throw(ops[i].Path, r.Err); err != nil {
+		if err := codeError(ops[i].Path, r.Err); err != nil {
 			return nil, err
 		}
 		for _, child := range r.Children {
@@ -117,88 +117,76 @@ func (c *Client) GetAllPartitions() ([]kafka.TopicPartition, error) {
 			partitions = append(partitions, kafka.TopicPartition{Topic: topics[i], Partition: int32(n)})
 		}
 	}
-	kafka.Sort(partitions, kafka.ComparePartitions)
+	slices.SortFunc(partitions, kafka.ComparePartitions)
 	return partitions, nil
 }
 
-// CreateTopicAssignment creates the znode of a new topic, unfenced. Kafka:
-// KafkaZkClient.createTopicAssignment.
+// CreateTopicAssignment creates a topic's znode. It fails with zk.NodeExists if the topic exists.
 func (c *Client) CreateTopicAssignment(
 	topic string, id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment,
 ) error {
 	return c.CreateRecursive(zkdata.TopicPath(topic), zkdata.EncodeTopic(id, partitions), true)
 }
 
-// SetTopicAssignmentRaw rewrites the znode of a topic at any version, fenced, and returns the
-// answer.
-// Kafka: KafkaZkClient.setTopicAssignmentRaw.
+// SetTopicAssignmentRaw overwrites a topic's znode, regardless of its data version, and returns
+// ZooKeeper's result.
 func (c *Client) SetTopicAssignmentRaw(topic string, id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment,
 	expectedZkVersion int32) (zk.Result, error) {
 	return c.retryFenced(setOp(zkdata.TopicPath(topic), zkdata.EncodeTopic(id, partitions), zk.AnyVersion),
 		expectedZkVersion)
 }
 
-// SetTopicAssignment is SetTopicAssignmentRaw where any code but OK is an error.
-// kafka.MatchAnyVersion writes unfenced, as adding partitions does. Kafka:
-// KafkaZkClient.setTopicAssignment.
+// SetTopicAssignment is like SetTopicAssignmentRaw but converts the result code to an error.
 func (c *Client) SetTopicAssignment(topic string, id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment,
 	expectedZkVersion int32) error {
 	r, err := c.SetTopicAssignmentRaw(topic, id, partitions, expectedZkVersion)
 	if err != nil {
 		return err
 	}
-	return throw(zkdata.TopicPath(topic), r.Err)
+	return codeError(zkdata.TopicPath(topic), r.Err)
 }
 
-// SetTopicIDs gives each of the topics, which must have none, a new random id, writes all of them
-// in one fenced batch and returns them as if every write had succeeded. Kafka:
-// KafkaZkClient.setTopicIds.
+// SetTopicIDs assigns random IDs to topics, which must not have any yet, and returns the updated
+// assignments. As in Kafka, failures of individual writes are ignored.
 func (c *Client) SetTopicIDs(
 	topics []zkdata.TopicAssignment, expectedZkVersion int32,
 ) ([]zkdata.TopicAssignment, error) {
-	named := slices.Clone(topics)
-	ops := make([]zk.Op, len(named))
-	for i, t := range named {
+	withIDs := slices.Clone(topics)
+	ops := make([]zk.Op, len(withIDs))
+	for i, t := range withIDs {
 		if !t.ID.IsZero() {
-			return nil, fmt.Errorf("the topic %s has the id %s already: it must not get another", t.Topic, t.ID)
+			return nil, fmt.Errorf("topic %s already has ID %s", t.Topic, t.ID)
 		}
-		named[i].ID = c.e.NewUUID()
-		ops[i] = setOp(zkdata.TopicPath(t.Topic), zkdata.EncodeTopic(named[i].ID, t.Partitions), zk.AnyVersion)
+		withIDs[i].ID = c.env.NewUUID()
+		ops[i] = setOp(zkdata.TopicPath(t.Topic), zkdata.EncodeTopic(withIDs[i].ID, t.Partitions), zk.AnyVersion)
 	}
 	if _, err := c.RetryFenced(ops, expectedZkVersion); err != nil {
 		return nil, err
 	}
-	return named, nil
+	return withIDs, nil
 }
 
-// DeleteTopicZNode deletes the znode of a topic with everything below it; a missing one is fine.
-// Kafka: KafkaZkClient.deleteTopicZNode.
+// DeleteTopicZNode recursively deletes a topic's znode if it exists.
 func (c *Client) DeleteTopicZNode(topic string, expectedZkVersion int32) error {
 	_, err := c.DeleteRecursive(zkdata.TopicPath(topic), expectedZkVersion)
 	return err
 }
 
-// CreateDeleteTopicPath marks a topic for deletion; an existing marker is the error zk.NodeExists.
-// Kafka: KafkaZkClient.createDeleteTopicPath.
+// CreateDeleteTopicPath marks a topic for deletion. It fails with zk.NodeExists if the topic is
+// already marked.
 func (c *Client) CreateDeleteTopicPath(topic string) error {
 	return c.CreateRecursive(zkdata.DeleteTopicPath(topic), nil, true)
 }
 
-// IsTopicMarkedForDeletion asks for the marker. Kafka: KafkaZkClient.isTopicMarkedForDeletion.
+// IsTopicMarkedForDeletion reports whether /admin/delete_topics/TOPIC exists.
 func (c *Client) IsTopicMarkedForDeletion(topic string) (bool, error) {
 	return c.PathExists(zkdata.DeleteTopicPath(topic))
 }
 
-// GetTopicDeletions lists the topics marked for deletion, in the server's order. Kafka:
-// KafkaZkClient.getTopicDeletions.
+// GetTopicDeletions returns the topics marked for deletion, unsorted.
 func (c *Client) GetTopicDeletions() ([]string, error) { return c.GetChildren(zkdata.DeleteTopicsPath) }
 
-// DeleteTopicDeletions removes markers in one fenced batch; single codes are ignored. Kafka:
-// deleteTopicDeletions.
+// DeleteTopicDeletions removes deletion markers, ignoring failures of individual deletes.
 func (c *Client) DeleteTopicDeletions(topics []string, expectedZkVersion int32) error {
-	paths := make([]string, len(topics))
-	for i, topic := range topics {
-		paths[i] = zkdata.DeleteTopicPath(topic)
-	}
-	return c.deleteMany(paths, expectedZkVersion)
+	return c.deleteMany(mapStrings(topics, zkdata.DeleteTopicPath), expectedZkVersion)
 }

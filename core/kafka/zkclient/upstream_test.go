@@ -11,11 +11,10 @@ import (
 	"controllerscope/core/zk"
 )
 
-// The cases of Kafka's KafkaZkClientTest that are about what a controller reads and writes, by id,
-// and those of other classes that are about the form of a znode. Fixture F-ZKC: nothing but
-// /controller_epoch = 1 at version 0.
+// These tests are ported from Kafka's KafkaZkClientTest and from its tests of the admin znode
+// formats.
 
-// must is the value of a call that shall not fail.
+// must returns v and panics if err is not nil.
 func must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
@@ -23,27 +22,25 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-func (w *world) node(path string) string {
-	data, _, found := w.store.Node(path)
+func (h *harness) node(path string) string {
+	data, _, found := h.store.Node(path)
 	if !found {
 		return "none"
 	}
 	return string(data)
 }
 
-// ZKC-04: recursive delete without fencing.
-func TestZKC_04(t *testing.T) {
+func TestDeleteRecursiveWithoutFencing(t *testing.T) {
 	_, c := fixture(t)
 	require.False(t, must(c.DeleteRecursive("/delete/does-not-exist", kafka.MatchAnyVersion)))
 	require.NoError(t, c.CreateRecursive("/delete/some/random/path", nil, true))
 	require.True(t, must(c.DeleteRecursive("/delete", kafka.MatchAnyVersion)))
 	require.False(t, must(c.PathExists("/delete")))
 	_, err := c.DeleteRecursive("delete-invalid-path", kafka.MatchAnyVersion)
-	require.EqualError(t, err, `the path "delete-invalid-path" must begin with a slash`)
+	require.EqualError(t, err, `path "delete-invalid-path" must begin with a slash`)
 }
 
-// ZKC-06: recursive create.
-func TestZKC_06(t *testing.T) {
+func TestCreateRecursiveCreatesParents(t *testing.T) {
 	_, c := fixture(t)
 	require.NoError(t, c.CreateRecursive("/create-newrootpath", nil, true))
 	require.NoError(t, c.CreateRecursive("/create/some/random/long/path", nil, true))
@@ -51,11 +48,10 @@ func TestZKC_06(t *testing.T) {
 	require.True(t, must(c.PathExists("/create-newrootpath")))
 	require.True(t, must(c.PathExists("/create/some/random/long/path")))
 	require.EqualError(t, c.CreateRecursive("create-invalid-path", nil, true),
-		`the path "create-invalid-path" must begin with a slash`)
+		`path "create-invalid-path" must begin with a slash`)
 }
 
-// ZKC-07: a topic's znode: created, read back in all views, overwritten.
-func TestZKC_07(t *testing.T) {
+func TestTopicAssignmentRoundTrip(t *testing.T) {
 	_, c := clusterFixture(t)
 	one := []string{"topic1"}
 	require.False(t, must(c.TopicExists("topic1")))
@@ -64,7 +60,7 @@ func TestZKC_07(t *testing.T) {
 	require.False(t, counted)
 	require.Empty(t, must(c.GetFullReplicaAssignment(one)))
 	require.Empty(t, must(c.GetFullReplicaAssignment(one))[tp("topic1", 2)].Replicas)
-	three := plain(ids(0, 1), ids(0, 1), ids(1, 2, 3))
+	three := assignments(ids(0, 1), ids(0, 1), ids(1, 2, 3))
 	require.NoError(t, c.CreateTopicAssignment("topic1", kafka.UUID{}, three))
 	require.True(t, must(c.TopicExists("topic1")))
 	n, _, _ := c.GetTopicPartitionCount("topic1")
@@ -73,9 +69,9 @@ func TestZKC_07(t *testing.T) {
 		tp("topic1", 0): {Replicas: ids(0, 1)},
 		tp("topic1", 1): {Replicas: ids(0, 1)},
 		tp("topic1", 2): {Replicas: ids(1, 2, 3)},
-	}, must(c.GetFullReplicaAssignment(one)), "nothing adding or removing")
+	}, must(c.GetFullReplicaAssignment(one)), "no reassignment is in progress")
 	require.Equal(t, three, must(c.GetReplicaAssignmentAndTopicIDs(one))[0].Partitions)
-	two := plain(ids(0, 1), ids(0, 1))
+	two := assignments(ids(0, 1), ids(0, 1))
 	require.NoError(t, c.SetTopicAssignment("topic1", kafka.UUID{}, two, kafka.MatchAnyVersion))
 	n, _, _ = c.GetTopicPartitionCount("topic1")
 	require.Equal(t, 2, n)
@@ -83,20 +79,18 @@ func TestZKC_07(t *testing.T) {
 	require.ElementsMatch(t, []string{"topic1", "topic2"}, must(c.GetAllTopicsInCluster(false)))
 }
 
-// ZKC-08: listing topics with a watch arms the child watch; listing without one does not disarm it.
-func TestZKC_08(t *testing.T) {
+func TestTopicCreationFiresChildWatch(t *testing.T) {
 	_, c := clusterFixture(t)
 	fired := 0
 	c.RegisterZNodeChildChangeHandler("/brokers/topics", func() { fired++ })
 	require.Empty(t, must(c.GetAllTopicsInCluster(true)))
 	require.Empty(t, must(c.GetAllTopicsInCluster(false)))
-	require.NoError(t, c.CreateTopicAssignment("topic1", kafka.UUID{}, plain()))
+	require.NoError(t, c.CreateTopicAssignment("topic1", kafka.UUID{}, assignments()))
 	require.Equal(t, 1, fired)
 	require.True(t, must(c.TopicExists("topic1")))
 }
 
-// ZKC-10: data and version of a znode.
-func TestZKC_10(t *testing.T) {
+func TestConditionalUpdateIncrementsVersion(t *testing.T) {
 	_, c := fixture(t)
 	data, version, err := c.GetDataAndVersion("/testpath")
 	require.NoError(t, err)
@@ -115,52 +109,48 @@ func TestZKC_10(t *testing.T) {
 	}
 }
 
-// ZKC-12: sequential znodes are numbered with ten digits.
-func TestZKC_12(t *testing.T) {
-	w, c := fixture(t)
+func TestSequentialZNodesHaveTenDigits(t *testing.T) {
+	h, c := fixture(t)
 	require.NoError(t, c.CreateRecursive("/testpath", nil, true))
 	require.Equal(t, "/testpath/sequence_0000000000",
 		must(c.CreateSequentialPersistentPath("/testpath/sequence_", nil)))
 	require.Equal(t, "/testpath/sequence_0000000001",
 		must(c.CreateSequentialPersistentPath("/testpath/sequence_", []byte("some value"))))
-	data, _, found := w.store.Node("/testpath/sequence_0000000000")
+	data, _, found := h.store.Node("/testpath/sequence_0000000000")
 	require.True(t, found)
 	require.Nil(t, data)
-	require.Equal(t, "some value", w.node("/testpath/sequence_0000000001"))
+	require.Equal(t, "some value", h.node("/testpath/sequence_0000000001"))
 }
 
-// ZKC-13: the form of ISR-change notifications.
-func TestZKC_13(t *testing.T) {
-	w, c := clusterFixture(t)
+func TestIsrChangeNotificationFormat(t *testing.T) {
+	h, c := clusterFixture(t)
 	require.NoError(t, c.PropagateIsrChanges([]kafka.TopicPartition{tp("topic-a", 0), tp("topic-b", 0)}))
 	require.NoError(t, c.PropagateIsrChanges([]kafka.TopicPartition{tp("topic-b", 0)}))
 	require.Equal(t, `{"version":1,"partitions":[{"topic":"topic-a","partition":0},{"topic":"topic-b","partition":0}]}`,
-		w.node("/isr_change_notification/isr_change_0000000000"))
+		h.node("/isr_change_notification/isr_change_0000000000"))
 	require.Equal(t, `{"version":1,"partitions":[{"topic":"topic-b","partition":0}]}`,
-		w.node("/isr_change_notification/isr_change_0000000001"))
+		h.node("/isr_change_notification/isr_change_0000000001"))
 }
 
-// ZKC-16: the form of log-directory event notifications.
-func TestZKC_16(t *testing.T) {
-	w, c := clusterFixture(t)
+func TestLogDirEventFormat(t *testing.T) {
+	h, c := clusterFixture(t)
 	for _, id := range ids(3, 3, 4) {
 		require.NoError(t, c.PropagateLogDirEvent(id))
 	}
 	for n, want := range []string{`{"version":1,"broker":3,"event":1}`,
 		`{"version":1,"broker":3,"event":1}`, `{"version":1,"broker":4,"event":1}`} {
-		require.Equal(t, want, w.node("/log_dir_event_notification/log_dir_event_000000000"+string(rune('0'+n))))
+		require.Equal(t, want, h.node("/log_dir_event_notification/log_dir_event_000000000"+string(rune('0'+n))))
 	}
 }
 
-// logDirEvents creates the parent and one notification per broker.
+// logDirEvents creates one log directory notification per broker.
 func logDirEvents(t *testing.T, c *Client, from ...kafka.BrokerID) {
 	for _, id := range from {
 		require.NoError(t, c.PropagateLogDirEvent(id))
 	}
 }
 
-// ZKC-17: reading log-directory events keeps duplicates.
-func TestZKC_17(t *testing.T) {
+func TestLogDirEventsKeepDuplicates(t *testing.T) {
 	_, c := fixture(t)
 	first := []string{"0000000000"}
 	require.Empty(t, must(c.GetAllLogDirEventNotifications()))
@@ -174,8 +164,7 @@ func TestZKC_17(t *testing.T) {
 	require.Equal(t, ids(3, 3, 4), must(c.GetBrokerIDsFromLogDirEvents(all)))
 }
 
-// ZKC-18: deleting log-directory events is fenced.
-func TestZKC_18(t *testing.T) {
+func TestLogDirEventDeletionIsFenced(t *testing.T) {
 	_, c := fixture(t)
 	two := []string{"0000000000", "0000000002"}
 	require.NoError(t, c.DeleteLogDirEventNotifications(two, 0))
@@ -190,8 +179,7 @@ func TestZKC_18(t *testing.T) {
 	require.Empty(t, must(c.GetAllLogDirEventNotifications()))
 }
 
-// ZKC-21: the children of a znode.
-func TestZKC_21(t *testing.T) {
+func TestGetChildren(t *testing.T) {
 	_, c := fixture(t)
 	require.Empty(t, must(c.GetChildren("/testpath")))
 	for _, child := range []string{"child1", "child2", "child3"} {
@@ -200,17 +188,15 @@ func TestZKC_21(t *testing.T) {
 	require.ElementsMatch(t, []string{"child1", "child2", "child3"}, must(c.GetChildren("/testpath")))
 }
 
-// ZKC-24: deleting a topic's znode, also if it is missing.
-func TestZKC_24(t *testing.T) {
+func TestDeleteTopicZNodeToleratesMissingTopic(t *testing.T) {
 	_, c := clusterFixture(t)
 	require.NoError(t, c.DeleteTopicZNode("topic1", 0))
-	require.NoError(t, c.CreateTopicAssignment("topic1", kafka.UUID{}, plain(ids(0))))
+	require.NoError(t, c.CreateTopicAssignment("topic1", kafka.UUID{}, assignments(ids(0))))
 	require.NoError(t, c.DeleteTopicZNode("topic1", 0))
 	require.False(t, must(c.TopicExists("topic1")))
 }
 
-// ZKC-27: a topic's configs: set, overwritten, listed, deleted.
-func TestZKC_27(t *testing.T) {
+func TestTopicConfigsAreReplacedNotMerged(t *testing.T) {
 	_, c := clusterFixture(t)
 	full := map[string]string{"cleanup.policy": "compact", "retention.ms": "1000", "segment.bytes": "2048"}
 	reduced := maps.Clone(full)
@@ -227,21 +213,19 @@ func TestZKC_27(t *testing.T) {
 	require.Empty(t, must(c.GetAllEntitiesWithConfig("topics")))
 }
 
-// ZKC-28: the form of config-change notifications; the text that is handed in is stored as it is.
-func TestZKC_28(t *testing.T) {
-	w, c := fixture(t)
+func TestConfigChangeStoresEntityPathVerbatim(t *testing.T) {
+	h, c := fixture(t)
 	require.NoError(t, c.CreateConfigChangeNotification("/config/topics/topic1"))
 	require.NoError(t, c.CreateConfigChangeNotification("/config/topics/topic2"))
 	require.Equal(t, `{"version":2,"entity_path":"/config/topics/topic1"}`,
-		w.node("/config/changes/config_change_0000000000"))
+		h.node("/config/changes/config_change_0000000000"))
 	require.Equal(t, `{"version":2,"entity_path":"/config/topics/topic2"}`,
-		w.node("/config/changes/config_change_0000000001"))
+		h.node("/config/changes/config_change_0000000001"))
 }
 
-// ZKC-30: the registration of a broker, and two with one id.
-func TestZKC_30(t *testing.T) {
-	w, c := clusterFixture(t)
-	other := w.second()
+func TestDuplicateBrokerIDKeepsFirstRegistration(t *testing.T) {
+	h, c := clusterFixture(t)
+	other := h.secondClient()
 	must(c.RegisterBroker(broker(1, "a")))
 	same := func() {
 		for _, reader := range []*Client{c, other} {
@@ -259,10 +243,9 @@ func TestZKC_30(t *testing.T) {
 	same()
 }
 
-// ZKC-32: reading the registrations of brokers.
-func TestZKC_32(t *testing.T) {
-	w, c := clusterFixture(t)
-	other := w.second()
+func TestBrokersAreSortedByID(t *testing.T) {
+	h, c := clusterFixture(t)
+	other := h.secondClient()
 	require.Empty(t, must(c.GetAllBrokersInCluster()))
 	require.Empty(t, must(c.GetSortedBrokerList()))
 	_, found, err := c.GetBroker(0)
@@ -281,13 +264,12 @@ func TestZKC_32(t *testing.T) {
 	require.Equal(t, broker(0, "zero").Broker, zero.Broker)
 }
 
-// stateOf makes the state znode of a partition, with its parents.
-func stateOf(t *testing.T, c *Client, p kafka.TopicPartition, l kafka.Leadership) {
+// createState creates a partition's state znode and its parents.
+func createState(t *testing.T, c *Client, p kafka.TopicPartition, l kafka.Leadership) {
 	require.NoError(t, c.CreateRecursive(zkdata.TopicPartitionStatePath(p), zkdata.EncodeTopicPartitionState(l), true))
 }
 
-// ZKC-36: all partitions are listed from the tree, not from the assignments.
-func TestZKC_36(t *testing.T) {
+func TestGetAllPartitionsListsPartitionZNodes(t *testing.T) {
 	_, c := fixture(t)
 	require.Empty(t, must(c.GetAllTopicsInCluster(false)))
 	require.Empty(t, must(c.GetAllPartitions()))
@@ -296,22 +278,20 @@ func TestZKC_36(t *testing.T) {
 	require.ElementsMatch(t, []string{"topic1", "topic2"}, must(c.GetAllTopicsInCluster(false)))
 	require.Empty(t, must(c.GetAllPartitions()))
 	for p := range int32(2) {
-		stateOf(t, c, tp("topic1", p),
+		createState(t, c, tp("topic1", p),
 			kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: 1, ISR: ids(1)}, ControllerEpoch: 4})
 	}
 	require.ElementsMatch(t, []kafka.TopicPartition{tp("topic1", 0), tp("topic1", 1)}, must(c.GetAllPartitions()))
 }
 
-// ZKC-39: "reassignment in progress" means that the znode exists.
-func TestZKC_39(t *testing.T) {
+func TestReassignmentIsInProgressWhileZNodeExists(t *testing.T) {
 	_, c := fixture(t)
 	require.False(t, must(c.ReassignPartitionsInProgress()))
 	require.NoError(t, c.CreateRecursive("/admin/reassign_partitions", nil, true))
 	require.True(t, must(c.ReassignPartitionsInProgress()))
 }
 
-// ZKC-40: reading states skips partitions that have none.
-func TestZKC_40(t *testing.T) {
+func TestMissingPartitionStatesAreSkipped(t *testing.T) {
 	_, c := fixture(t)
 	none := func(p kafka.TopicPartition) {
 		_, found, err := c.GetTopicPartitionState(p)
@@ -327,8 +307,8 @@ func TestZKC_40(t *testing.T) {
 		LeaderAndIsr:    kafka.LeaderAndIsr{Leader: 0, LeaderEpoch: 10, ISR: ids(0, 1)},
 		ControllerEpoch: 4,
 	}
-	stateOf(t, c, tp("topic1", 0), first)
-	stateOf(t, c, tp("topic1", 1), second)
+	createState(t, c, tp("topic1", 0), first)
+	createState(t, c, tp("topic1", 1), second)
 	require.Equal(t, []PartitionLeadership{{tp("topic1", 0), first}, {tp("topic1", 1), second}},
 		must(c.GetTopicPartitionStates([]kafka.TopicPartition{tp("topic1", 0), tp("topic1", 1)})))
 	got, found, err := c.GetTopicPartitionState(tp("topic1", 0))
@@ -341,8 +321,7 @@ func TestZKC_40(t *testing.T) {
 	none(tp("topic1", 2))
 }
 
-// ZKC-41: the znode of the controller epoch: created, set, conflicts.
-func TestZKC_41(t *testing.T) {
+func TestControllerEpochWriteConflicts(t *testing.T) {
 	_, c := fixture(t)
 	require.NoError(t, c.DeletePath(zkdata.ControllerEpochPath, kafka.MatchAnyVersion))
 	_, _, found, err := c.GetControllerEpoch()
@@ -370,8 +349,7 @@ func TestZKC_41(t *testing.T) {
 	require.Equal(t, zk.BadVersion, set().Err)
 }
 
-// ZKC-42: registering and removing a controller.
-func TestZKC_42(t *testing.T) {
+func TestRegisterAndDeleteController(t *testing.T) {
 	_, c := fixture(t)
 	require.Equal(t, kafka.NoBroker, must(c.GetControllerID()))
 	epoch, version, err := c.RegisterControllerAndIncrementControllerEpoch(1)
@@ -383,8 +361,7 @@ func TestZKC_42(t *testing.T) {
 	require.Equal(t, kafka.NoBroker, must(c.GetControllerID()))
 }
 
-// ZKC-43: a change handler sees the creation of a znode that did not exist.
-func TestZKC_43(t *testing.T) {
+func TestChangeHandlerSeesCreation(t *testing.T) {
 	_, c := fixture(t)
 	created := 0
 	require.False(t,
@@ -393,8 +370,7 @@ func TestZKC_43(t *testing.T) {
 	require.Equal(t, 1, created)
 }
 
-// ZKC-44: the cluster's id.
-func TestZKC_44(t *testing.T) {
+func TestClusterIDRoundTrip(t *testing.T) {
 	_, c := fixture(t)
 	require.Equal(t, "proposed", must(c.CreateOrGetClusterID("proposed")))
 	id, found, err := c.GetClusterID()
@@ -403,8 +379,7 @@ func TestZKC_44(t *testing.T) {
 	require.Equal(t, "proposed", id)
 }
 
-// ZKC-46: the top-level paths.
-func TestZKC_46(t *testing.T) {
+func TestCreateTopLevelPaths(t *testing.T) {
 	_, c := fixture(t)
 	require.NoError(t, c.CreateTopLevelPaths())
 	for _, path := range []string{"/consumers", "/brokers/ids", "/brokers/topics", "/config/changes",
@@ -415,8 +390,7 @@ func TestZKC_46(t *testing.T) {
 	}
 }
 
-// ZKC-47: the znode of preferred elections: created once, its delete is fenced.
-func TestZKC_47(t *testing.T) {
+func TestPreferredElectionDeletionIsFenced(t *testing.T) {
 	_, c := clusterFixture(t)
 	both := []kafka.TopicPartition{tp("topic1", 0), tp("topic1", 1)}
 	require.Empty(t, must(c.GetPreferredReplicaElection()))
@@ -429,27 +403,24 @@ func TestZKC_47(t *testing.T) {
 	require.Empty(t, must(c.GetPreferredReplicaElection()))
 }
 
-// LEC-11: the election znode round-trips: version 1 and the list of partitions.
-func TestLEC_11(t *testing.T) {
-	w, c := clusterFixture(t)
+func TestPreferredElectionFormat(t *testing.T) {
+	h, c := clusterFixture(t)
 	both := []kafka.TopicPartition{tp("test", 1), tp("test2", 1)}
 	require.NoError(t, c.CreatePreferredReplicaElection(both))
 	require.ElementsMatch(t, both, must(c.GetPreferredReplicaElection()))
 	require.JSONEq(t, `{"version":1,"partitions":[{"topic":"test","partition":1},{"topic":"test2","partition":1}]}`,
-		w.node("/admin/preferred_replica_election"))
+		h.node("/admin/preferred_replica_election"))
 }
 
 const legacyReassignment = `{"version":1,"partitions":[{"topic":"foo","partition":0,"replicas":[1,2]}]}`
 
-// RSN-12: the encoding of the legacy reassignment znode.
-func TestRSN_12(t *testing.T) {
+func TestReassignmentEncoding(t *testing.T) {
 	require.Equal(t, legacyReassignment,
 		string(zkdata.EncodePartitionReassignment([]zkdata.PartitionReplicas{{TopicPartition: tp("foo", 0),
 			Replicas: ids(1, 2)}})))
 }
 
-// RSN-14: the decoding of the legacy reassignment znode.
-func TestRSN_14(t *testing.T) {
+func TestReassignmentDecoding(t *testing.T) {
 	require.Equal(t, []zkdata.PartitionReplicas{{TopicPartition: tp("foo", 0), Replicas: ids(1, 2)}},
 		must(zkdata.DecodePartitionReassignment([]byte(legacyReassignment))))
 }

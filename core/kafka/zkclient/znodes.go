@@ -8,22 +8,23 @@ import (
 	"controllerscope/core/zk"
 )
 
-// UnknownVersion is the version of a znode that does not exist. Kafka: ZkVersion.UnknownVersion.
+// This file provides the generic znode operations on which the Kafka-specific methods are built.
+
+// UnknownVersion is the version of a znode that does not exist. It mirrors
+// ZkVersion.UnknownVersion.
 const UnknownVersion int32 = -2
 
-// PathExists asks whether path exists, with a watch if it has a handler. Kafka:
-// KafkaZkClient.pathExists.
+// PathExists reports whether path exists. It sets a watch if path has a change handler.
 func (c *Client) PathExists(path string) (bool, error) {
 	r, err := c.retry(zk.Op{Kind: zk.Exists, Path: path})
 	if err != nil || r.Err == zk.NoNode {
 		return false, err
 	}
-	return r.Err == zk.OK, throw(path, r.Err)
+	return r.Err == zk.OK, codeError(path, r.Err)
 }
 
-// GetChildren lists path, with a watch if it has a child handler. A missing path has no children,
-// and then no watch either.
-// Kafka: KafkaZkClient.getChildren.
+// GetChildren returns the children of path and sets a watch if path has a child change handler. If
+// path does not exist, it returns nil and no watch is set.
 func (c *Client) GetChildren(path string) ([]string, error) { return c.getChildren(path, true) }
 
 func (c *Client) getChildren(path string, registerWatch bool) ([]string, error) {
@@ -31,11 +32,10 @@ func (c *Client) getChildren(path string, registerWatch bool) ([]string, error) 
 	if err != nil || r.Err == zk.NoNode {
 		return nil, err
 	}
-	return r.Children, throw(path, r.Err)
+	return r.Children, codeError(path, r.Err)
 }
 
-// GetDataAndVersion reads path; a missing one is nil data and UnknownVersion. Kafka:
-// KafkaZkClient.getDataAndVersion.
+// GetDataAndVersion returns a znode's data and version, or nil and UnknownVersion if it is missing.
 func (c *Client) GetDataAndVersion(path string) ([]byte, int32, error) {
 	data, stat, found, err := c.GetDataAndStat(path)
 	if !found {
@@ -44,44 +44,45 @@ func (c *Client) GetDataAndVersion(path string) ([]byte, int32, error) {
 	return data, stat.Version, nil
 }
 
-// GetDataAndStat reads path; found is false for a missing one. Kafka: KafkaZkClient.getDataAndStat.
+// GetDataAndStat returns a znode's data and Stat. found is false if it does not exist.
 func (c *Client) GetDataAndStat(path string) (data []byte, stat zk.Stat, found bool, err error) {
 	r, err := c.retry(getOp(path))
 	if err != nil || r.Err == zk.NoNode {
 		return nil, zk.Stat{}, false, err
 	}
-	return r.Data, r.Stat, r.Err == zk.OK, throw(path, r.Err)
+	return r.Data, r.Stat, r.Err == zk.OK, codeError(path, r.Err)
 }
 
-// getMany reads paths in one batch and calls each for those that exist. Codes but OK and NONODE are
-// errors.
-func (c *Client) getMany(paths []string, each func(i int, r zk.Result) error) error {
+// getMany reads paths in one batch and calls visit for each znode that exists. It stops at the
+// first error.
+func (c *Client) getMany(paths []string, visit func(i int, r zk.Result) error) error {
 	ops := make([]zk.Op, len(paths))
 	for i, path := range paths {
 		ops[i] = getOp(path)
 	}
-	answers, err := c.RetryRequestsUntilConnected(ops)
+	results, err := c.RetryRequestsUntilConnected(ops)
 	if err != nil {
 		return err
 	}
-	for i, r := range answers {
+	for i, r := range results {
 		if r.Err == zk.NoNode {
 			continue
 		}
-		if err := throw(paths[i], r.Err); err != nil {
+		if err := codeError(paths[i], r.Err); err != nil {
 			return err
 		}
-		if err := each(i, r); err != nil {
+		if err := visit(i, r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// ConditionalUpdatePath sets path if it has expectVersion. On BADVERSION it asks check, if given,
-// whether an earlier try of this very update went through; else, and on NONODE, updated is false
-// and the version UnknownVersion.
-// Kafka: KafkaZkClient.conditionalUpdatePath.
+// ConditionalUpdatePath writes data if the znode has expectVersion, and returns the new version. If
+// the znode is missing or has another version, it returns false and UnknownVersion.
+//
+// A version conflict can be caused by the client's own write after a lost response. If check is not
+// nil, it is called on a conflict and determines the result.
 func (c *Client) ConditionalUpdatePath(path string, data []byte, expectVersion int32,
 	check func() (updated bool, version int32, err error)) (updated bool, version int32, err error) {
 	r, err := c.retry(setOp(path, data, expectVersion))
@@ -99,11 +100,10 @@ func (c *Client) ConditionalUpdatePath(path string, data []byte, expectVersion i
 	case zk.NoNode:
 		return false, UnknownVersion, nil
 	}
-	return false, UnknownVersion, throw(path, r.Err)
+	return false, UnknownVersion, codeError(path, r.Err)
 }
 
-// CreateTopLevelPaths makes sure of the paths that every broker needs. Kafka:
-// KafkaZkClient.createTopLevelPaths.
+// CreateTopLevelPaths creates any of zkdata.PersistentPaths that are missing.
 func (c *Client) CreateTopLevelPaths() error {
 	for _, path := range zkdata.PersistentPaths() {
 		if err := c.MakeSurePersistentPathExists(path); err != nil {
@@ -113,18 +113,16 @@ func (c *Client) CreateTopLevelPaths() error {
 	return nil
 }
 
-// MakeSurePersistentPathExists creates path and its missing parents with null data. Kafka:
-// makeSurePersistentPathExists.
+// MakeSurePersistentPathExists creates path and its parents, with null data, if they are missing.
 func (c *Client) MakeSurePersistentPathExists(path string) error {
 	return c.CreateRecursive(path, nil, false)
 }
 
-// CreateRecursive creates a persistent path: the leaf is tried first, its missing parents are made
-// with null data, then the leaf again. An existing leaf is an error only if throwIfPathExists.
-// Kafka: KafkaZkClient.createRecursive.
-func (c *Client) CreateRecursive(path string, data []byte, throwIfPathExists bool) error {
+// CreateRecursive creates a persistent znode. If its parents are missing, it creates them with null
+// data and tries again. An existing znode is an error only if failIfExists is set.
+func (c *Client) CreateRecursive(path string, data []byte, failIfExists bool) error {
 	if !strings.HasPrefix(path, "/") {
-		return fmt.Errorf("the path %q must begin with a slash", path)
+		return fmt.Errorf("path %q must begin with a slash", path)
 	}
 	r, err := c.retry(createOp(path, data))
 	if err != nil {
@@ -138,10 +136,10 @@ func (c *Client) CreateRecursive(path string, data []byte, throwIfPathExists boo
 			return err
 		}
 	}
-	if r.Err == zk.NodeExists && !throwIfPathExists {
+	if r.Err == zk.NodeExists && !failIfExists {
 		return nil
 	}
-	return throw(path, r.Err)
+	return codeError(path, r.Err)
 }
 
 func (c *Client) createParent(path string) error {
@@ -152,28 +150,27 @@ func (c *Client) createParent(path string) error {
 	return c.CreateRecursive(parent, nil, false)
 }
 
-// CreateSequentialPersistentPath creates a numbered child and returns its finished path.
-// Kafka: KafkaZkClient.createSequentialPersistentPath.
+// CreateSequentialPersistentPath creates a sequential znode and returns its full path. A retry
+// after a lost response creates a second znode.
 func (c *Client) CreateSequentialPersistentPath(path string, data []byte) (string, error) {
 	r, err := c.retry(zk.Op{Kind: zk.Create, Path: path, Data: data, Mode: zk.PersistentSequential})
 	if err != nil {
 		return "", err
 	}
-	return r.Path, throw(path, r.Err)
+	return r.Path, codeError(path, r.Err)
 }
 
-// DeleteRecursive deletes path with everything below it, children first, each delete fenced by
-// expectedZkVersion. It is not atomic. It reports whether path was there. Kafka:
-// KafkaZkClient.deleteRecursive.
+// DeleteRecursive deletes path and its descendants, children first, and reports whether path
+// existed. It is not atomic.
 func (c *Client) DeleteRecursive(path string, expectedZkVersion int32) (bool, error) {
 	if !strings.HasPrefix(path, "/") {
-		return false, fmt.Errorf("the path %q must begin with a slash", path)
+		return false, fmt.Errorf("path %q must begin with a slash", path)
 	}
 	r, err := c.retry(zk.Op{Kind: zk.Children, Path: path, Watch: true})
 	if err != nil || r.Err == zk.NoNode {
 		return false, err
 	}
-	if err := throw(path, r.Err); err != nil {
+	if err := codeError(path, r.Err); err != nil {
 		return false, err
 	}
 	for _, child := range r.Children {
@@ -187,17 +184,16 @@ func (c *Client) DeleteRecursive(path string, expectedZkVersion int32) (bool, er
 	return true, nil
 }
 
-// DeletePath deletes path alone; a missing one is fine. Kafka: KafkaZkClient.deletePath without
-// recursion.
+// DeletePath deletes a znode if it exists. Unlike Kafka's default, it is not recursive.
 func (c *Client) DeletePath(path string, expectedZkVersion int32) error {
 	r, err := c.retryFenced(deleteOp(path), expectedZkVersion)
 	if err != nil || r.Err == zk.NoNode {
 		return err
 	}
-	return throw(path, r.Err)
+	return codeError(path, r.Err)
 }
 
-// deleteMany deletes paths in one fenced batch and ignores the codes of the single deletes.
+// deleteMany deletes paths in one fenced batch, ignoring failures of individual deletes.
 func (c *Client) deleteMany(paths []string, expectedZkVersion int32) error {
 	ops := make([]zk.Op, len(paths))
 	for i, path := range paths {

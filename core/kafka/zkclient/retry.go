@@ -10,8 +10,11 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Error is a code of ZooKeeper that Kafka throws; errors.Is(err, zk.NodeExists) looks at the code.
-// Kafka: KeeperException.
+// This file sends batches of requests, retries them after a connection loss, and fences writes with
+// the controller epoch.
+
+// Error is a failed ZooKeeper request, like KeeperException. Use errors.Is to test for a code such
+// as zk.NodeExists.
 type Error struct {
 	Code zk.Code
 	Path string
@@ -19,29 +22,29 @@ type Error struct {
 
 func (e *Error) Error() string { return "ZooKeeper answered " + e.Code.Error() + " for " + e.Path }
 
-// Unwrap is the code.
+// Unwrap returns the ZooKeeper error code.
 func (e *Error) Unwrap() error { return e.Code }
 
-// ErrControllerMoved says that another controller has been elected. Kafka:
+// ErrControllerMoved indicates that another broker has been elected controller. It mirrors
 // ControllerMovedException.
 var ErrControllerMoved = errors.New("the controller moved to another broker")
 
 // errNeverConnected guards against requests before Connect.
 var errNeverConnected = errors.New("the ZooKeeper client was never connected: call Connect first")
 
-// throw is nil for OK. Kafka: AsyncResponse.maybeThrow.
-func throw(path string, code zk.Code) error {
+// codeError converts a result code to an *Error, or to nil for zk.OK. It mirrors
+// AsyncResponse.maybeThrow.
+func codeError(path string, code zk.Code) error {
 	if code == zk.OK {
 		return nil
 	}
 	return &Error{code, path}
 }
 
-// RetryRequestsUntilConnected sends ops in flight together and returns one answer per op, at the
-// same index. Only requests that were lost with the connection are sent again, as a new batch, once
-// it is back; there is no limit. A lost request may have been applied. The error is
-// ErrClientExpired, when the session ended meanwhile; every other outcome is an answer.
-// Kafka: KafkaZkClient.retryRequestsUntilConnected.
+// RetryRequestsUntilConnected sends ops as one pipelined batch and returns their results in the
+// same order. It resends those that fail with CONNECTIONLOSS after reconnecting, with no retry
+// limit. Other codes are left in the results. It returns ErrClientExpired if the session ends while
+// it waits to reconnect.
 func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 	if len(ops) == 0 {
 		return nil, nil
@@ -49,38 +52,39 @@ func (c *Client) RetryRequestsUntilConnected(ops []zk.Op) ([]zk.Result, error) {
 	if c.session == nil {
 		return nil, errNeverConnected
 	}
-	answers := c.session.Do(c.withWatches(ops)...)
+	results := c.session.Do(c.withWatches(ops)...)
 	for {
 		var lost []int
-		var again []zk.Op
-		for i, r := range answers {
+		var retries []zk.Op
+		for i, r := range results {
 			if r.Err == zk.ConnectionLoss {
-				lost, again = append(lost, i), append(again, ops[i])
+				lost, retries = append(lost, i), append(retries, ops[i])
 			}
 		}
 		if len(lost) == 0 {
-			return answers, nil
+			return results, nil
 		}
 		if err := c.waitUntilConnected(); err != nil {
 			return nil, err
 		}
-		for i, r := range c.session.Do(c.withWatches(again)...) {
-			answers[lost[i]] = r
+		for i, r := range c.session.Do(c.withWatches(retries)...) {
+			results[lost[i]] = r
 		}
 	}
 }
 
-// RetryFenced is RetryRequestsUntilConnected for creates, sets and deletes of a controller: each
-// becomes a multi that first checks that /controller_epoch still has expectedZkVersion. A batch is
-// not one transaction. kafka.MatchAnyVersion sends the ops plainly, and so does switching the guard
-// controller-epoch off. The error is ErrControllerMoved when a check failed with BADVERSION,
-// another code of the check otherwise. Kafka: wrapRequestWithControllerEpochCheck, unwrapResponse….
+// RetryFenced is like RetryRequestsUntilConnected, but wraps each write in a multi that first
+// checks the data version of /controller_epoch. It returns ErrControllerMoved if the version is not
+// expectedZkVersion. The batch is not atomic, so earlier writes may have been applied by then.
+//
+// The check is skipped for kafka.MatchAnyVersion, or if env.GuardControllerEpoch is disabled. See
+// KafkaZkClient.wrapRequestWithControllerEpochCheck.
 func (c *Client) RetryFenced(ops []zk.Op, expectedZkVersion int32) ([]zk.Result, error) {
 	if expectedZkVersion < kafka.MatchAnyVersion {
-		return nil, fmt.Errorf("the expected version %d of %s must be -1 or more", expectedZkVersion,
+		return nil, fmt.Errorf("invalid expected version %d for %s (want -1 or greater)", expectedZkVersion,
 			zkdata.ControllerEpochPath)
 	}
-	if expectedZkVersion == kafka.MatchAnyVersion || !c.e.Guard(env.GuardControllerEpoch) {
+	if expectedZkVersion == kafka.MatchAnyVersion || !c.env.Guard(env.GuardControllerEpoch) {
 		return c.RetryRequestsUntilConnected(ops)
 	}
 	check := zk.Op{Kind: zk.Check, Path: zkdata.ControllerEpochPath, Version: expectedZkVersion}
@@ -88,28 +92,29 @@ func (c *Client) RetryFenced(ops []zk.Op, expectedZkVersion int32) ([]zk.Result,
 	for i, op := range ops {
 		fenced[i] = zk.Op{Kind: zk.Multi, Ops: []zk.Op{check, op}}
 	}
-	answers, err := c.RetryRequestsUntilConnected(fenced)
+	results, err := c.RetryRequestsUntilConnected(fenced)
 	if err != nil {
 		return nil, err
 	}
-	for i, r := range answers {
-		if answers[i], err = unfence(ops[i], r); err != nil {
+	for i, r := range results {
+		if results[i], err = unwrapFenced(ops[i], r); err != nil {
 			return nil, err
 		}
 	}
-	return answers, nil
+	return results, nil
 }
 
-// unfence turns the answer of a fenced multi into that of its second op.
-func unfence(op zk.Op, r zk.Result) (zk.Result, error) {
+// unwrapFenced extracts the result of op from its multi, or returns an error if the epoch check
+// failed. It mirrors KafkaZkClient.unwrapResponseWithControllerEpochCheck.
+func unwrapFenced(op zk.Op, r zk.Result) (zk.Result, error) {
 	if len(r.Results) != 2 {
 		return r, &Error{r.Err, op.Path}
 	}
 	switch check := r.Results[0].Err; check {
 	case zk.OK:
-		answer := r.Results[1]
-		answer.Zxid = r.Zxid
-		return answer, nil
+		result := r.Results[1]
+		result.Zxid = r.Zxid
+		return result, nil
 	case zk.BadVersion:
 		return r, ErrControllerMoved
 	default:
@@ -119,20 +124,20 @@ func unfence(op zk.Op, r zk.Result) (zk.Result, error) {
 
 // retry is RetryRequestsUntilConnected for one request.
 func (c *Client) retry(op zk.Op) (zk.Result, error) {
-	answers, err := c.RetryRequestsUntilConnected([]zk.Op{op})
+	results, err := c.RetryRequestsUntilConnected([]zk.Op{op})
 	if err != nil {
 		return zk.Result{}, err
 	}
-	return answers[0], nil
+	return results[0], nil
 }
 
 // retryFenced is RetryFenced for one request.
 func (c *Client) retryFenced(op zk.Op, expectedZkVersion int32) (zk.Result, error) {
-	answers, err := c.RetryFenced([]zk.Op{op}, expectedZkVersion)
+	results, err := c.RetryFenced([]zk.Op{op}, expectedZkVersion)
 	if err != nil {
 		return zk.Result{}, err
 	}
-	return answers[0], nil
+	return results[0], nil
 }
 
 func getOp(path string) zk.Op { return zk.Op{Kind: zk.Get, Path: path} }
