@@ -10,107 +10,113 @@ import (
 	"controllerscope/core/kafka/zkclient"
 )
 
-// expirationMS is the age at which a notification is purged. Kafka: DynamicConfigManager passes no
-// other on.
+// This file implements the thread that processes and purges change notifications.
+
+// expirationMS is the age after which a notification is purged. Kafka has no config for it.
 const expirationMS = 15 * 60 * 1000
 
-// listener watches a directory of numbered notifications. Each broker keeps in memory the number of
-// the last one that it carried out, and after each pass purges those that are older than 15 minutes
-// by its own clock.
-// Kafka: ZkNodeChangeNotificationListener.
+// listener processes the sequential children of a znode in order. It mirrors
+// ZkNodeChangeNotificationListener.
+//
+// Every broker must see every notification, so a broker cannot delete one after processing it.
+// Instead, each remembers the last sequence number it processed, and any broker purges the
+// notifications that have expired. The number is kept only in memory, so a restarted broker
+// processes the remaining notifications again. That is harmless because they name an entity and
+// carry no values.
 type listener struct {
-	e          env.Env
+	env        env.Env
 	zk         *zkclient.Client
-	broker     string // whose listener this is, as documents name it
-	root       string
-	prefix     string // of the children's names; their number begins after as many characters
+	broker     string // broker ID, for state document paths
+	root       string // parent znode of the notifications
+	prefix     string // precedes the sequence number in a child's name
 	thread     string
 	process    func(data []byte) error
-	last       int64 // lastExecutedChange
-	token      bool  // the work item: a pass is asked for; one taken by the thread does not count
-	listed     int64 // names that all passes so far have listed: each is looked at once more by the purge
-	passing    bool  // a pass has read the clock and is not over
-	now        int64 // what the clock said then
-	open       bool  // init has been called, close has not
+	last       int64 // last sequence number processed, or -1
+	queued     bool  // a pass is waiting for the thread
+	listed     int64 // total number of children listed by all passes
+	inPass     bool  // a pass is in progress
+	passStart  int64 // start time of that pass, in Unix milliseconds
+	open       bool  // between init and close
 	closed     bool
-	terminated bool
+	terminated bool // the thread has exited
 }
 
-// init registers for changes, asks for the first pass, which arms the watch, and starts the thread.
+// init registers the handlers and starts the thread. The first pass sets the watch.
 func (l *listener) init() {
 	l.last = -1
-	l.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{Name: "change-notification-" + l.root,
-		AfterInitializingSession: l.enqueue})
+	l.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{
+		Name:                     "change-notification-" + l.root,
+		AfterInitializingSession: l.enqueue,
+	})
 	l.zk.RegisterZNodeChildChangeHandler(l.root, l.enqueue)
 	l.open = true
-	l.changed(env.ConfigApply, l.root, "dynconfig.listen", l.set("last", l.last))
+	l.traceChange(env.ConfigApply, l.root, "dynconfig.listen", l.set("last", l.last))
 	l.enqueue()
-	l.e.Go(l.thread, l.run)
+	l.env.Go(l.thread, l.run)
 }
 
-// enqueue asks for a pass unless one is asked for already. Kafka: addChangeNotification.
+// enqueue schedules a pass over the notifications unless one is already queued. It mirrors
+// addChangeNotification.
 func (l *listener) enqueue() {
 	switch {
 	case l.closed:
-	case l.token:
-		l.note(env.NotificationSkip, l.root, "dynconfig.asked")
+	case l.queued:
+		l.trace(env.NotificationSkip, l.root, "dynconfig.asked")
 	default:
-		l.token = true
-		l.changed(env.EventPut, l.root, "dynconfig.ask", l.set("asked", true))
+		l.queued = true
+		l.traceChange(env.EventPut, l.root, "dynconfig.ask", l.set("asked", true))
 	}
 }
 
 func (l *listener) run() {
 	for !l.closed {
-		l.e.Wait("notices", func() bool { return l.token || l.closed })
+		l.env.Wait("notices", func() bool { return l.queued || l.closed })
 		if l.closed {
 			break
 		}
-		l.token = false
-		l.changed(env.ConfigApply, l.root, "dynconfig.take", l.set("asked", nil))
-		if err := l.pass(); err != nil && !l.closed {
-			l.passing = false
-			l.changed(env.NotificationSkip, l.root, "dynconfig.pass.failed", l.set("now", nil),
+		l.queued = false
+		l.traceChange(env.ConfigApply, l.root, "dynconfig.take", l.set("asked", nil))
+		if err := l.processNotifications(); err != nil && !l.closed {
+			l.inPass = false
+			l.traceChange(env.NotificationSkip, l.root, "dynconfig.pass.failed", l.set("now", nil),
 				env.Arg("error", err.Error()))
 		}
 	}
 	l.terminated = true
 }
 
-// close stops the thread and waits for its end. Where the original interrupts a request, this one
-// lets it be answered.
+// close stops the thread and waits for it to exit. Kafka interrupts a pending ZooKeeper request,
+// whereas this implementation lets it complete.
 func (l *listener) close() {
-	l.closed, l.token, l.passing = true, false, false
+	l.closed, l.queued, l.inPass = true, false, false
 	if l.open {
 		l.open = false
-		l.changed(env.ConfigApply, l.root, "dynconfig.closed", env.Unset("notices", l.broker, l.root))
+		l.traceChange(env.ConfigApply, l.root, "dynconfig.closed", env.Unset("notices", l.broker, l.root))
 	}
 	l.zk.UnregisterStateChangeHandler("change-notification-" + l.root)
 	l.zk.UnregisterZNodeChildChangeHandler(l.root)
-	l.e.Wait("notices-closed", func() bool { return l.terminated })
+	l.env.Wait("notices-closed", func() bool { return l.terminated })
 }
 
-// pass lists the notifications, carries out those with a number above the last one, and purges the
-// old ones of that list. The clock is read once, before anything is carried out. An error ends the
-// pass: the rest is done by the next.
-// Kafka: processNotifications.
-func (l *listener) pass() error {
+// processNotifications makes one pass: it lists the notifications, processes the new ones and
+// purges the expired ones. An error aborts the pass and leaves the rest to the next one.
+func (l *listener) processNotifications() error {
 	names, err := l.zk.GetChildren(l.root)
 	if err != nil {
 		return err
 	}
 	slices.Sort(names)
-	l.begin(names)
+	l.beginPass(names)
 	for _, name := range names {
 		if l.closed {
 			return nil
 		}
-		number, err := l.number(name)
+		number, err := l.sequenceNumber(name)
 		if err != nil {
 			return err
 		}
 		if number > l.last {
-			if err := l.carryOut(name, number); err != nil {
+			if err := l.processNotification(name, number); err != nil {
 				return err
 			}
 		}
@@ -119,69 +125,75 @@ func (l *listener) pass() error {
 	if err != nil || l.closed {
 		return err
 	}
-	l.passing = false
-	l.changed(env.ConfigApply, l.root, "dynconfig.pass.done", l.set("now", nil),
+	l.inPass = false
+	l.traceChange(env.ConfigApply, l.root, "dynconfig.pass.done", l.set("now", nil),
 		env.Arg("purged", env.Int(purged)), env.Arg("kept", env.Int(len(names)-purged)))
 	return nil
 }
 
-// begin reads the clock and says how many of the names the pass will leave alone.
-func (l *listener) begin(names []string) {
-	l.now, l.passing = l.e.Now(), true
+// beginPass records the start time and traces how many notifications were already processed.
+func (l *listener) beginPass(names []string) {
+	l.passStart, l.inPass = l.env.Now(), true
 	l.listed += int64(len(names))
-	if !l.e.Tracing() {
+	if !l.env.Tracing() {
 		return
 	}
 	seen := 0
 	for _, name := range names {
-		if n, err := l.number(name); err == nil && n <= l.last {
+		if n, err := l.sequenceNumber(name); err == nil && n <= l.last {
 			seen++
 		}
 	}
-	changes := []env.Change{l.set("now", env.Time(l.now))}
+	changes := []env.Change{l.set("now", env.Time(l.passStart))}
 	if l.listed > 0 {
 		changes = append(changes, l.set("listed", l.listed))
 	}
-	l.e.Trace(env.TraceEvent{Kind: env.ConfigApply, Entity: l.root, Msg: "dynconfig.pass", Changes: changes,
-		Args: []env.Field{env.Arg("listed", env.Int(len(names))), env.Arg("seen", env.Int(seen))}})
+	l.env.Trace(env.TraceEvent{
+		Kind:    env.ConfigApply,
+		Entity:  l.root,
+		Msg:     "dynconfig.pass",
+		Changes: changes,
+		Args:    []env.Field{env.Arg("listed", env.Int(len(names))), env.Arg("seen", env.Int(seen))},
+	})
 }
 
-// number reads what follows the prefix's length, whatever stands before it.
-func (l *listener) number(name string) (int64, error) {
+// sequenceNumber parses the number in a notification's name. Like Kafka, it skips the length of the
+// prefix without checking that the prefix matches.
+func (l *listener) sequenceNumber(name string) (int64, error) {
 	if len(name) < len(l.prefix) {
-		return 0, fmt.Errorf("the name of %s/%s is shorter than %s: it carries no number", l.root, name, l.prefix)
+		return 0, fmt.Errorf("%s/%s: name is shorter than the prefix %q", l.root, name, l.prefix)
 	}
 	n, err := strconv.ParseInt(name[len(l.prefix):], 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("%s/%s: %q is not the number of a notification", l.root, name, name[len(l.prefix):])
+		return 0, fmt.Errorf("%s/%s: invalid sequence number %q", l.root, name, name[len(l.prefix):])
 	}
 	return n, nil
 }
 
-// carryOut reads one notification and handles it. What the handler makes of it does not count: the
-// number is taken for done, and it is never retried.
-func (l *listener) carryOut(name string, number int64) error {
+// processNotification reads and handles one notification. A handler error is traced, but the
+// notification still counts as processed and is not retried.
+func (l *listener) processNotification(name string, number int64) error {
 	path := l.root + "/" + name
 	data, _, found, err := l.zk.GetDataAndStat(path)
 	switch {
 	case err != nil:
 		return err
 	case !found || data == nil:
-		l.note(env.NotificationSkip, path, "dynconfig.notice.absent")
+		l.trace(env.NotificationSkip, path, "dynconfig.notice.absent")
 	default:
 		if err := l.process(data); err != nil {
-			l.note(env.NotificationSkip, path, "dynconfig.notice.failed", env.Arg("error", err.Error()))
+			l.trace(env.NotificationSkip, path, "dynconfig.notice.failed", env.Arg("error", err.Error()))
 		}
 	}
 	l.last = number
 	if !l.closed {
-		l.changed(env.ConfigApply, path, "dynconfig.notice.done", l.set("last", number), env.Arg("last", number))
+		l.traceChange(env.ConfigApply, path, "dynconfig.notice.done", l.set("last", number), env.Arg("last", number))
 	}
 	return nil
 }
 
-// purge deletes the notifications that are older than 15 minutes by the clock as it was when the
-// pass began, carried out or not. One without data is never deleted. Kafka:
+// purge deletes the notifications that had expired when the pass began. It compares the broker's
+// clock with ZooKeeper's creation time, and never deletes a znode with null data. It mirrors
 // purgeObsoleteNotifications.
 func (l *listener) purge(names []string) (purged int, err error) {
 	for _, name := range names {
@@ -193,10 +205,10 @@ func (l *listener) purge(names []string) (purged int, err error) {
 		if err != nil {
 			return purged, err
 		}
-		if !found || data == nil || l.now-stat.Ctime <= expirationMS {
+		if !found || data == nil || l.passStart-stat.Ctime <= expirationMS {
 			continue
 		}
-		l.note(env.NotificationPurge, path, "dynconfig.notice.purge", env.Arg("age", l.now-stat.Ctime))
+		l.trace(env.NotificationPurge, path, "dynconfig.notice.purge", env.Arg("age", l.passStart-stat.Ctime))
 		if _, err := l.zk.DeleteRecursive(path, kafka.MatchAnyVersion); err != nil {
 			return purged, err
 		}
@@ -205,7 +217,7 @@ func (l *listener) purge(names []string) (purged int, err error) {
 	return purged, nil
 }
 
-// dump adds notices/B/ROOT.
+// dump writes the listener's state to the state document at notices/BROKER/ROOT.
 func (l *listener) dump(d env.Dump) {
 	if !l.open {
 		return
@@ -214,27 +226,33 @@ func (l *listener) dump(d env.Dump) {
 	if l.listed > 0 {
 		d.Set(l.listed, "notices", l.broker, l.root, "listed")
 	}
-	if l.token {
+	if l.queued {
 		d.Set(true, "notices", l.broker, l.root, "asked")
 	}
-	if l.passing {
-		d.Set(env.Time(l.now), "notices", l.broker, l.root, "now")
+	if l.inPass {
+		d.Set(env.Time(l.passStart), "notices", l.broker, l.root, "now")
 	}
 }
 
-func (l *listener) set(leaf string, after any) env.Change {
-	return env.Change{Path: env.NewPath("notices", l.broker, l.root, leaf), After: after}
+func (l *listener) set(field string, after any) env.Change {
+	return env.Change{Path: env.NewPath("notices", l.broker, l.root, field), After: after}
 }
 
-func (l *listener) note(kind env.Kind, entity, key string, args ...env.Field) {
-	if l.e.Tracing() {
-		l.e.Trace(env.TraceEvent{Kind: kind, Entity: entity, Msg: key, Args: args})
+func (l *listener) trace(kind env.Kind, entity, key string, args ...env.Field) {
+	if l.env.Tracing() {
+		l.env.Trace(env.TraceEvent{Kind: kind, Entity: entity, Msg: key, Args: args})
 	}
 }
 
-// changed is a note of something that is different from now on.
-func (l *listener) changed(kind env.Kind, entity, key string, change env.Change, args ...env.Field) {
-	if l.e.Tracing() {
-		l.e.Trace(env.TraceEvent{Kind: kind, Entity: entity, Msg: key, Args: args, Changes: []env.Change{change}})
+// traceChange emits a trace event that changes the state document.
+func (l *listener) traceChange(kind env.Kind, entity, key string, change env.Change, args ...env.Field) {
+	if l.env.Tracing() {
+		l.env.Trace(env.TraceEvent{
+			Kind:    kind,
+			Entity:  entity,
+			Msg:     key,
+			Args:    args,
+			Changes: []env.Change{change},
+		})
 	}
 }

@@ -1,11 +1,16 @@
-// Package dynconfig is how dynamic configuration reaches a broker: notifications below
-// /config/changes name an entity whose config has changed, the broker reads its current config and
-// applies it, and old notifications are purged.
+// Package dynconfig validates dynamic topic, broker and quota configs and delivers them to brokers.
+//
+// The controller does not distribute configs. A writer stores an entity's complete config in
+// /config/TYPE/NAME and then creates a sequential notification under /config/changes. On every
+// broker, a [Manager] watches that one parent, rereads each entity that a notification names, and
+// applies its config. A broker therefore needs one watch rather than one per entity. At startup it
+// reads all configs, in case notifications were purged while it was down.
 package dynconfig
 
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -15,13 +20,13 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// Handler applies the whole config of one entity; an empty map means that all overrides are gone.
-// Kafka: ConfigHandler.
+// Handler applies the complete config of an entity. An empty map means that all overrides were
+// removed. It mirrors ConfigHandler.
 type Handler func(entity string, config map[string]string) error
 
-// Manager keeps the dynamic configuration of one broker. Kafka: DynamicConfigManager.
+// Manager tracks and applies the dynamic configs of one broker. It mirrors DynamicConfigManager.
 type Manager struct {
-	e        env.Env
+	env      env.Env
 	zk       *zkclient.Client
 	id       kafka.BrokerID
 	handlers map[string]Handler
@@ -30,28 +35,48 @@ type Manager struct {
 	listener listener
 }
 
-// New makes a manager. handlers are called after the config has been taken over, by entity type; a
-// missing one is fine. hasLog reports whether the broker has a local log of a topic.
-func New(e env.Env, zk *zkclient.Client, id kafka.BrokerID, handlers map[string]Handler,
-	hasLog func(topic string) bool) *Manager {
-	m := &Manager{e: e, zk: zk, id: id, handlers: handlers, hasLog: hasLog,
-		applied: map[string]map[string]map[string]string{}}
-	m.listener = listener{e: e, zk: zk, broker: id.String(), root: zkdata.ConfigChangesPath,
-		prefix: strings.TrimPrefix(zkdata.ConfigChangeSequencePath, zkdata.ConfigChangesPath+"/"),
-		thread: "config", process: m.processNotice}
+// New returns a Manager for broker id. handlers holds an optional Handler per entity type, which is
+// called after the config is stored. hasLog reports whether the broker has a log for a topic.
+func New(
+	e env.Env, zk *zkclient.Client, id kafka.BrokerID,
+	handlers map[string]Handler, hasLog func(topic string) bool,
+) *Manager {
+	m := &Manager{
+		env:      e,
+		zk:       zk,
+		id:       id,
+		handlers: handlers,
+		hasLog:   hasLog,
+		applied:  map[string]map[string]map[string]string{},
+	}
+	m.listener = listener{
+		env:     e,
+		zk:      zk,
+		broker:  id.String(),
+		root:    zkdata.ConfigChangesPath,
+		prefix:  strings.TrimPrefix(zkdata.ConfigChangeSequencePath, zkdata.ConfigChangesPath+"/"),
+		thread:  "config",
+		process: m.processNotification,
+	}
 	return m
 }
 
-// Startup starts the listener and applies what is configured already. The walk runs on the caller's
-// thread beside the listener's; an error ends it. Kafka: DynamicConfigManager.startup.
+// Startup starts the listener thread and then applies all existing configs on the caller's thread,
+// stopping at the first error. It mirrors DynamicConfigManager.startup.
 func (m *Manager) Startup() error {
 	m.listener.init()
 	for _, step := range []struct {
-		entityType string
-		children   bool
-	}{{zkdata.ConfigTypeTopics, false}, {zkdata.ConfigTypeClients, false}, {zkdata.ConfigTypeUsers, false},
-		{zkdata.ConfigTypeUsers, true}, {zkdata.ConfigTypeIPs, false}, {zkdata.ConfigTypeBrokers, false}} {
-		entities, err := m.entities(step.entityType, step.children)
+		entityType     string
+		clientsOfUsers bool
+	}{
+		{entityType: zkdata.ConfigTypeTopics},
+		{entityType: zkdata.ConfigTypeClients},
+		{entityType: zkdata.ConfigTypeUsers},
+		{entityType: zkdata.ConfigTypeUsers, clientsOfUsers: true},
+		{entityType: zkdata.ConfigTypeIPs},
+		{entityType: zkdata.ConfigTypeBrokers},
+	} {
+		entities, err := m.entities(step.entityType, step.clientsOfUsers)
 		if err != nil {
 			return err
 		}
@@ -62,7 +87,7 @@ func (m *Manager) Startup() error {
 	return nil
 }
 
-// Shutdown stops the listener. Kafka: DynamicConfigManager.shutdown.
+// Shutdown stops the listener. It mirrors DynamicConfigManager.shutdown.
 func (m *Manager) Shutdown() { m.listener.close() }
 
 // entities lists the entities of a type, or the clients of all users as "alice/clients/app-1".
@@ -103,9 +128,9 @@ func (m *Manager) applyAll(entityType string, entities []string) error {
 	return nil
 }
 
-// processNotice reads the entity's config as it is now: the notice carries none.
-func (m *Manager) processNotice(data []byte) error {
-	n, ok, err := decodeNotice(data)
+// processNotification reads and applies the current config of the entity that a notification names.
+func (m *Manager) processNotification(data []byte) error {
+	n, ok, err := decodeNotification(data)
 	if err != nil || !ok {
 		return err
 	}
@@ -119,25 +144,25 @@ func (m *Manager) processNotice(data []byte) error {
 	return m.apply(n.entityType, n.entity, config)
 }
 
-// apply takes the config over where it concerns this broker. Kafka: the ConfigHandlers'
-// processConfigChanges.
+// apply stores a config and calls its handler, unless the config is for another broker. It mirrors
+// ConfigHandler.processConfigChanges.
 func (m *Manager) apply(entityType, entity string, config map[string]string) error {
-	concerned, err := m.concerns(entityType, entity)
-	if err != nil || !concerned {
+	applies, err := m.appliesHere(entityType, entity)
+	if err != nil || !applies {
 		return err
 	}
-	note := env.TraceEvent{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply"}
+	event := env.TraceEvent{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply"}
 	if entityType == zkdata.ConfigTypeTopics && !m.hasLog(entity) {
 		// A topic config lives in the topic's logs (TopicConfigHandler.updateLogConfig). The
 		// handler still runs, because the controller may have to start an unclean election.
-		note.Msg, note.Args = "dynconfig.noLog", []env.Field{env.Arg("topic", entity)}
+		event.Msg, event.Args = "dynconfig.noLog", []env.Field{env.Arg("topic", entity)}
 	} else {
-		note.Args = []env.Field{env.Arg("type", entityType), env.Arg("entity", entity),
+		event.Args = []env.Field{env.Arg("type", entityType), env.Arg("entity", entity),
 			env.Arg("keys", env.Int(len(config)))}
-		note.Changes = []env.Change{m.store(entityType, entity, config)}
+		event.Changes = []env.Change{m.store(entityType, entity, config)}
 	}
-	if m.e.Tracing() {
-		m.e.Trace(note)
+	if m.env.Tracing() {
+		m.env.Trace(event)
 	}
 	if h := m.handlers[entityType]; h != nil {
 		return h(entity, config)
@@ -172,9 +197,9 @@ func (m *Manager) SetLogConfig(topic string, config map[string]string) []env.Cha
 // HasLog reports whether the broker has a log of the topic. Without one it keeps no config for it.
 func (m *Manager) HasLog(topic string) bool { return m.hasLog(topic) }
 
-// concerns reports whether this broker applies configs of that entity, or why there can be no such
-// entity.
-func (m *Manager) concerns(entityType, entity string) (bool, error) {
+// appliesHere reports whether an entity's config applies to this broker. It returns an error if the
+// entity name is malformed.
+func (m *Manager) appliesHere(entityType, entity string) (bool, error) {
 	switch entityType {
 	case zkdata.ConfigTypeBrokers:
 		if entity == zkdata.DefaultEntity {
@@ -194,12 +219,12 @@ func (m *Manager) concerns(entityType, entity string) (bool, error) {
 	return true, nil
 }
 
-// Config is what is applied for an entity now; nil for nothing.
+// Config returns the overrides in effect for an entity, or nil if there are none.
 func (m *Manager) Config(entityType, entity string) map[string]string {
 	return m.applied[entityType][entity]
 }
 
-// Dump adds config/B/TYPE/NAME and notices/B/PATH.
+// Dump writes config/BROKER/TYPE/NAME and the listener's state to the state document.
 func (m *Manager) Dump(d env.Dump) {
 	for entityType, entities := range m.applied {
 		for entity, config := range entities {
@@ -211,90 +236,8 @@ func (m *Manager) Dump(d env.Dump) {
 
 func record(config map[string]string) env.Record {
 	r := make(env.Record, len(config))
-	for i, k := range kafka.SortedKeys(config) {
+	for i, k := range slices.Sorted(maps.Keys(config)) {
 		r[i] = env.Arg(k, config[k])
 	}
 	return r
-}
-
-// Messages documents the keys of this package's notes.
-var Messages = []env.Message{
-	{
-		Key:     "dynconfig.apply",
-		Src:     "dynconfig.(*Manager).apply",
-		Kafka:   "ConfigHandler.processConfigChanges",
-		Article: "S4",
-		Args:    []string{"type", "entity", "keys"},
-	},
-	{Key: "dynconfig.noLog", Src: "dynconfig.(*Manager).apply", Kafka: "TopicConfigHandler.updateLogConfig",
-		Article: "S4", Args: []string{"topic"}},
-	{
-		Key:     "dynconfig.listen",
-		Src:     "dynconfig.(*listener).init",
-		Kafka:   "ZkNodeChangeNotificationListener.init",
-		Article: "S4",
-	},
-	{Key: "dynconfig.closed", Src: "dynconfig.(*listener).close", Kafka: "ZkNodeChangeNotificationListener.close"},
-	{
-		Key:     "dynconfig.ask",
-		Src:     "dynconfig.(*listener).enqueue",
-		Kafka:   "ZkNodeChangeNotificationListener.addChangeNotification",
-		Article: "S4",
-	},
-	{
-		Key:     "dynconfig.asked",
-		Src:     "dynconfig.(*listener).enqueue",
-		Kafka:   "ZkNodeChangeNotificationListener.addChangeNotification",
-		Article: "S4",
-	},
-	{
-		Key:   "dynconfig.take",
-		Src:   "dynconfig.(*listener).run",
-		Kafka: "ZkNodeChangeNotificationListener.ChangeEventProcessThread",
-	},
-	{
-		Key:     "dynconfig.pass",
-		Src:     "dynconfig.(*listener).begin",
-		Kafka:   "ZkNodeChangeNotificationListener.processNotifications",
-		Article: "S4",
-		Args:    []string{"listed", "seen"},
-	},
-	{
-		Key:     "dynconfig.pass.done",
-		Src:     "dynconfig.(*listener).pass",
-		Kafka:   "ZkNodeChangeNotificationListener.processNotifications",
-		Article: "S4",
-		Args:    []string{"purged", "kept"},
-	},
-	{
-		Key:     "dynconfig.notice.done",
-		Src:     "dynconfig.(*listener).carryOut",
-		Kafka:   "ZkNodeChangeNotificationListener.processNotification",
-		Article: "S4",
-		Args:    []string{"last"},
-	},
-	{
-		Key:   "dynconfig.notice.absent",
-		Src:   "dynconfig.(*listener).carryOut",
-		Kafka: "ZkNodeChangeNotificationListener.processNotification",
-	},
-	{
-		Key:   "dynconfig.notice.failed",
-		Src:   "dynconfig.(*listener).carryOut",
-		Kafka: "ZkNodeChangeNotificationListener.processNotification",
-		Args:  []string{"error"},
-	},
-	{
-		Key:     "dynconfig.notice.purge",
-		Src:     "dynconfig.(*listener).purge",
-		Kafka:   "ZkNodeChangeNotificationListener.purgeObsoleteNotifications",
-		Article: "S4",
-		Args:    []string{"age"},
-	},
-	{
-		Key:   "dynconfig.pass.failed",
-		Src:   "dynconfig.(*listener).pass",
-		Kafka: "ZkNodeChangeNotificationListener.processNotifications",
-		Args:  []string{"error"},
-	},
 }

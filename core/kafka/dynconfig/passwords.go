@@ -9,21 +9,29 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf16"
 	"unicode/utf8"
-
-	"controllerscope/core/kafka"
 )
 
-// passwordConfigs are the dynamic configs whose values are secret; behind a listener's prefix too,
-// and whatever else ends like them. Kafka: DynamicBrokerConfig.DynamicPasswordConfigs.
-var passwordConfigs = []string{"ssl.keystore.password", "ssl.keystore.key",
-	"ssl.keystore.certificate.chain", "ssl.key.password",
-	"ssl.truststore.password", "ssl.truststore.certificates", "sasl.jaas.config"}
+// This file encrypts the passwords in dynamic broker configs for storage in ZooKeeper (KIP-226).
 
-// IsPassword reports whether the value of a broker config is secret. Kafka:
+// passwordConfigs are the dynamic configs of type PASSWORD. They are matched by suffix, to allow
+// for listener prefixes. See DynamicBrokerConfig.DynamicPasswordConfigs.
+var passwordConfigs = []string{
+	"ssl.keystore.password",
+	"ssl.keystore.key",
+	"ssl.keystore.certificate.chain",
+	"ssl.key.password",
+	"ssl.truststore.password",
+	"ssl.truststore.certificates",
+	"sasl.jaas.config",
+}
+
+// IsPassword reports whether the value of a broker config is secret. It mirrors
 // DynamicBrokerConfig.isPasswordConfig.
 func IsPassword(key string) bool {
 	for _, name := range passwordConfigs {
@@ -34,53 +42,59 @@ func IsPassword(key string) bool {
 	return false
 }
 
-// hidden is what is shown of a password. Kafka: Password.HIDDEN.
+// hidden replaces a secret in output, like Kafka's Password.HIDDEN.
 const hidden = "[hidden]"
 
-// The algorithms that passwords are stored with unless server.properties says otherwise, and the
-// only ones here.
+// Kafka's default algorithms, which are the only ones supported here.
 const (
 	keyFactory = "PBKDF2WithHmacSHA512"
 	aesCBC     = "AES/CBC/PKCS5Padding"
 )
 
-// PasswordEncoder writes and reads passwords as config znodes hold them: encrypted, with all that
-// is needed to decrypt them but the secret. A nil one has no secret, and refuses. Kafka:
-// PasswordEncoder.
+// PasswordEncoder encrypts and decrypts passwords. An encoded password includes every parameter
+// needed to decrypt it except the secret. A nil encoder represents a broker without a secret, and
+// its Encode and Decode methods fail. It mirrors kafka.utils.PasswordEncoder.
 type PasswordEncoder struct {
 	secret                string
-	key, iterations       string // as server.properties has them
+	keyLength, iterations string // unparsed values from server.properties
 	keyFactory, algorithm string
 	random                func(n int) []byte
 }
 
-// NewPasswordEncoder makes an encoder of what stands in server.properties under secret
-// (password.encoder.secret, or password.encoder.old.secret); nil when nothing does. random draws
-// bytes.
-func NewPasswordEncoder(properties map[string]string, secret string, random func(n int) []byte) *PasswordEncoder {
-	text, set := properties[secret]
+// NewPasswordEncoder returns an encoder for the secret in properties[secretName], or nil if it is
+// not set. secretName is password.encoder.secret or password.encoder.old.secret. random supplies
+// salts and initialization vectors.
+func NewPasswordEncoder(properties map[string]string, secretName string, random func(n int) []byte) *PasswordEncoder {
+	secret, set := properties[secretName]
 	if !set {
 		return nil
 	}
-	or := func(key, otherwise string) string {
+	property := func(key, fallback string) string {
 		if value, set := properties["password.encoder."+key]; set {
 			return value
 		}
-		return otherwise
+		return fallback
 	}
-	return &PasswordEncoder{secret: text, key: or("key.length", "128"), iterations: or("iterations", "4096"),
-		keyFactory: or("keyfactory.algorithm", keyFactory), algorithm: or("cipher.algorithm", aesCBC), random: random}
+	return &PasswordEncoder{
+		secret:     secret,
+		keyLength:  property("key.length", "128"),
+		iterations: property("iterations", "4096"),
+		keyFactory: property("keyfactory.algorithm", keyFactory),
+		algorithm:  property("cipher.algorithm", aesCBC),
+		random:     random,
+	}
 }
 
+//lint:ignore ST1005 This is Kafka's message.
 var errNoSecret = errors.New("Password encoder secret not configured")
 
-// Encode encrypts a password with a key made of the secret and a new salt.
+// Encode encrypts a password with a key derived from the secret and a fresh salt.
 func (p *PasswordEncoder) Encode(password string) (string, error) {
 	if p == nil {
 		return "", errNoSecret
 	}
 	salt := p.random(256)
-	block, err := p.newCipher(p.keyFactory, p.algorithm, p.key, p.iterations, salt)
+	block, err := p.newCipher(p.keyFactory, p.algorithm, p.keyLength, p.iterations, salt)
 	if err != nil {
 		return "", err
 	}
@@ -88,7 +102,7 @@ func (p *PasswordEncoder) Encode(password string) (string, error) {
 	encode := base64.StdEncoding.EncodeToString
 	return strings.Join([]string{
 		"encryptedPassword:" + encode(encryptCBC(block, iv, password)),
-		"keyLength:" + p.key,
+		"keyLength:" + p.keyLength,
 		"cipherAlgorithm:" + aesCBC,
 		"initializationVector:" + encode(iv),
 		"keyFactoryAlgorithm:" + keyFactory,
@@ -98,7 +112,7 @@ func (p *PasswordEncoder) Encode(password string) (string, error) {
 	}, ","), nil
 }
 
-// Decode undoes Encode, whatever key length and iterations it was done with.
+// Decode decrypts an encoded password, using the key length and iteration count stored in it.
 func (p *PasswordEncoder) Decode(text string) (string, error) {
 	if p == nil {
 		return "", errNoSecret
@@ -120,13 +134,15 @@ func (p *PasswordEncoder) Decode(text string) (string, error) {
 		return "", err
 	}
 	if len(iv) != aes.BlockSize {
-		return "", errors.New("its initialization vector has no 16 bytes")
+		return "", errors.New("initialization vector must be 16 bytes")
 	}
 	password, ok := decryptCBC(block, iv, data)
 	switch {
 	case !ok || !utf8.Valid(password):
+		//lint:ignore ST1005 This is Kafka's message.
 		return "", errors.New("Password could not be decoded")
 	case strconv.Itoa(javaLength(string(password))) != fields["passwordLength"]:
+		//lint:ignore ST1005 This is Kafka's message.
 		return "", errors.New("Password could not be decoded, sanity check of length failed")
 	}
 	return string(password), nil
@@ -195,16 +211,17 @@ func decodeBase64(s string) ([]byte, error) {
 // javaLength returns the length of s in UTF-16 code units, like Java's String.length.
 func javaLength(s string) int { return len(utf16.Encode([]rune(s))) }
 
-// EncodeAll is a config as its znode holds it: passwords encrypted. Kafka:
-// DynamicBrokerConfig.toPersistentProps.
+// EncodeAll returns a copy of config with its passwords encrypted. Passwords are allowed only in
+// per-broker configs. It mirrors DynamicBrokerConfig.toPersistentProps.
 func (p *PasswordEncoder) EncodeAll(config map[string]string, perBroker bool) (map[string]string, error) {
 	out := map[string]string{}
-	for _, key := range kafka.SortedKeys(config) {
+	for _, key := range slices.Sorted(maps.Keys(config)) {
 		out[key] = config[key]
 		if !IsPassword(key) {
 			continue
 		}
 		if !perBroker {
+			//lint:ignore ST1005 This is Kafka's message.
 			return nil, errors.New("Password config can be defined only at broker level")
 		}
 		text, err := p.Encode(config[key])
@@ -216,21 +233,21 @@ func (p *PasswordEncoder) EncodeAll(config map[string]string, perBroker bool) (m
 	return out, nil
 }
 
-// Reencode replaces what this encoder of the old secret can decode by what the one of the new
-// secret makes of it; found is false when the config has no password, and nothing is to be written.
-// Kafka: DynamicBrokerConfig.maybeReEncodePasswords.
+// Reencode rotates the secret: it decrypts each password with p and encrypts it with next.
+// Passwords that p cannot decrypt are left unchanged. found reports whether config contains any
+// password. It mirrors DynamicBrokerConfig.maybeReEncodePasswords.
 func (p *PasswordEncoder) Reencode(
-	config map[string]string, with *PasswordEncoder,
+	config map[string]string, next *PasswordEncoder,
 ) (out map[string]string, found bool, err error) {
 	out = map[string]string{}
-	for _, key := range kafka.SortedKeys(config) {
+	for _, key := range slices.Sorted(maps.Keys(config)) {
 		out[key] = config[key]
 		if !IsPassword(key) {
 			continue
 		}
 		found = true
 		if password, err := p.Decode(config[key]); err == nil {
-			if out[key], err = with.Encode(password); err != nil {
+			if out[key], err = next.Encode(password); err != nil {
 				return nil, false, err
 			}
 		}

@@ -9,9 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// ofJava was encrypted by a JVM's javax.crypto, as PasswordEncoder calls it: salt 0 to 255,
-// initialization vector 0, 7, 14 ….
-func ofJava() (text, password string, random func(n int) []byte) {
+// These tests check that password encryption is compatible with Kafka's PasswordEncoder.
+
+// javaTestVector returns a password encrypted by javax.crypto, its plaintext, and a source of bytes
+// that reproduces its salt and initialization vector.
+func javaTestVector() (text, password string, random func(n int) []byte) {
 	bytes := func(n int, step byte) []byte {
 		out := make([]byte, n)
 		for i := range out {
@@ -25,14 +27,15 @@ func ofJava() (text, password string, random func(n int) []byte) {
 		}
 		return bytes(n, 1)
 	}
-	return "encryptedPassword:cqD5gvVelYqSGYZvccYnqQ==,keyLength:128,cipherAlgorithm:AES/CBC/PKCS5Padding," +
-			"initializationVector:AAcOFRwjKjE4P0ZNVFtiaQ==,keyFactoryAlgorithm:PBKDF2WithHmacSHA512,passwordLength:12," +
-			"salt:" + base64.StdEncoding.EncodeToString(bytes(256, 1)) + ",iterations:4096",
-		"pass\U0001F600word-ü", random
+	text = "encryptedPassword:cqD5gvVelYqSGYZvccYnqQ==,keyLength:128,cipherAlgorithm:AES/CBC/PKCS5Padding," +
+		"initializationVector:AAcOFRwjKjE4P0ZNVFtiaQ==," +
+		"keyFactoryAlgorithm:PBKDF2WithHmacSHA512,passwordLength:12," +
+		"salt:" + base64.StdEncoding.EncodeToString(bytes(256, 1)) + ",iterations:4096"
+	return text, "pass\U0001F600word-ü", random
 }
 
-func TestPasswordsAreStoredAsJavaStoresThem(t *testing.T) {
-	text, password, random := ofJava()
+func TestPasswordEncodingMatchesJava(t *testing.T) {
+	text, password, random := javaTestVector()
 	p := NewPasswordEncoder(config{"password.encoder.secret": "dynamic-config-secret-é"},
 		"password.encoder.secret", random)
 	got, err := p.Encode(password)
@@ -61,7 +64,7 @@ func TestPasswordsAreStoredAsJavaStoresThem(t *testing.T) {
 }
 
 func TestPasswordsThatCannotBeDecoded(t *testing.T) {
-	text, _, random := ofJava()
+	text, _, random := javaTestVector()
 	p := NewPasswordEncoder(config{"s": "dynamic-config-secret-é"}, "s", random)
 	for _, c := range []struct{ old, new, want string }{
 		{"passwordLength:12", "passwordLength:13", "Password could not be decoded, sanity check of length failed"},
@@ -73,7 +76,7 @@ func TestPasswordsThatCannotBeDecoded(t *testing.T) {
 		{"HmacSHA512", "HmacSHA1", `there is no key factory "PBKDF2WithHmacSHA1" here; PBKDF2WithHmacSHA512 is`},
 		{"cqD5gvVelYqSGYZvccYnqQ==", "cqD5", "Password could not be decoded"},
 		{"cqD5gvVelYqSGYZvccYnqQ==", "cq?", `"cq?" is not base64`},
-		{"AAcOFRwjKjE4P0ZNVFtiaQ==", "AAcO", "its initialization vector has no 16 bytes"},
+		{"AAcOFRwjKjE4P0ZNVFtiaQ==", "AAcO", "initialization vector must be 16 bytes"},
 	} {
 		require.Contains(t, text, c.old)
 		_, err := p.Decode(strings.Replace(text, c.old, c.new, 1))
@@ -89,11 +92,11 @@ func TestPasswordsThatCannotBeDecoded(t *testing.T) {
 	require.Nil(t, NewPasswordEncoder(config{}, "s", random))
 }
 
-// A level's passwords: encoded on the way to ZooKeeper, dropped on the way back when they cannot be
-// decoded, encoded anew when the secret has changed.
-func TestPasswordsOfALevel(t *testing.T) {
+// Passwords are encrypted for storage, dropped if they cannot be decrypted, and re-encrypted when
+// the secret changes.
+func TestPasswordRotation(t *testing.T) {
 	const key = "listener.name.ext.ssl.keystore.password"
-	_, _, random := ofJava()
+	_, _, random := javaTestVector()
 	old := NewPasswordEncoder(config{"s": "old", "password.encoder.iterations": "1024"}, "s", random)
 	next := NewPasswordEncoder(config{"s": "new", "password.encoder.iterations": "1024"}, "s", random)
 	stored, err := old.EncodeAll(config{key: "p", "num.io.threads": "9"}, true)
@@ -115,7 +118,7 @@ func TestPasswordsOfALevel(t *testing.T) {
 	require.True(t, found)
 	usable, _ = UsableBroker(again, true, next)
 	require.Equal(t, config{key: "p", "num.io.threads": "9"}, usable)
-	same, found, err := old.Reencode(again, next) // the old secret cannot read it: left as it is
+	same, found, err := old.Reencode(again, next) // already rotated, so left unchanged
 	require.NoError(t, err)
 	require.True(t, found)
 	require.Equal(t, again, same)

@@ -40,7 +40,7 @@ until idle
 		{
 			[]string{"broker", "1", "my.plugin.token", "-f", file},
 			exitOK,
-			"brokers/1 my.plugin.token (not a config of Kafka)\n" +
+			"brokers/1 my.plugin.token (not a Kafka config)\n" +
 				"  wins DYNAMIC_BROKER_CONFIG:my.plugin.token=[hidden]\n",
 		},
 		{

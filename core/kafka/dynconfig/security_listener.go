@@ -9,30 +9,28 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// Changes is a listener of notifications that this project does not act on: those of ACLs and of
-// delegation tokens go the same way as those of configs, with a work item, a number in memory and a
-// purge of their own.
+// SecurityListener consumes ACL or delegation token change notifications. Neither feature is
+// implemented, so it ignores their content, but it reads and purges them as a real broker does.
 type Changes struct{ listener listener }
 
-// inert lists the paths of such notifications: for each the config that makes a broker listen, and
-// the thread's name.
-// Kafka: AclAuthorizer.startZkChangeListeners, DelegationTokenManager.startup.
-var inert = []struct{ enabledBy, sequence, thread string }{
+// securityNotifications lists each kind of notification with the config that enables it. See
+// AclAuthorizer.startZkChangeListeners and DelegationTokenManager.startup.
+var securityNotifications = []struct{ enabledBy, sequence, thread string }{
 	{"delegation.token.secret.key", zkdata.TokenChangeSequencePath, "token"},
 	{"authorizer.class.name", zkdata.ACLChangeSequencePath, "acl"},
 	{"authorizer.class.name", zkdata.ExtendedACLSequencePath, "extended-acl"},
 }
 
-// InertChanges are the listeners that server.properties ask for. Kafka's authorizer has a ZooKeeper
-// session of its own; here its listeners use the broker's.
+// NewSecurityListeners returns the listeners that the broker's properties enable. They share the
+// broker's ZooKeeper session, whereas Kafka's authorizer opens its own.
 func InertChanges(e env.Env, zk *zkclient.Client, id kafka.BrokerID, props map[string]string) (out []*Changes) {
-	for _, x := range inert {
+	for _, x := range securityNotifications {
 		if props[x.enabledBy] == "" {
 			continue
 		}
 		i := strings.LastIndexByte(x.sequence, '/')
 		out = append(out, &Changes{listener{
-			e:       e,
+			env:     e,
 			zk:      zk,
 			broker:  id.String(),
 			root:    x.sequence[:i],
@@ -44,7 +42,7 @@ func InertChanges(e env.Env, zk *zkclient.Client, id kafka.BrokerID, props map[s
 	return out
 }
 
-// Startup makes sure of the directory and starts the listener.
+// Startup creates the parent znode if necessary and starts the listener.
 func (c *Changes) Startup() error {
 	if err := c.listener.zk.MakeSurePersistentPathExists(c.listener.root); err != nil {
 		return err
@@ -60,5 +58,5 @@ func (c *Changes) Shutdown() {
 	}
 }
 
-// Dump adds notices/B/PATH.
+// Dump writes the listener's state to the state document at notices/BROKER/PATH.
 func (c *Changes) Dump(d env.Dump) { c.listener.dump(d) }

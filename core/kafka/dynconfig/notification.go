@@ -11,14 +11,13 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// notice is what a config change notification names: an entity, whose current config the receiver
-// reads.
-type notice struct{ entityType, entity string }
+// notification is a decoded config change notification. It names the entity whose config changed.
+type notification struct{ entityType, entity string }
 
-// decodeNotice reads a notification of version 1 or 2. ok is false, without an error, when data is
-// not JSON: such notices came from brokers before 0.9 and are ignored. Kafka:
+// decodeNotification decodes a version 1 or 2 notification. Invalid JSON sets ok to false without
+// an error, because brokers before 0.9 wrote notifications in another format. It mirrors
 // DynamicConfigManager.ConfigChangedNotificationHandler.
-func decodeNotice(data []byte) (n notice, ok bool, err error) {
+func decodeNotification(data []byte) (n notification, ok bool, err error) {
 	data = bytes.TrimPrefix(data, []byte("\ufeff")) // Jackson skips a byte order mark
 	if len(bytes.TrimSpace(data)) == 0 {
 		return n, false, errors.New("config change notification is empty")
@@ -37,7 +36,7 @@ func decodeNotice(data []byte) (n notice, ok bool, err error) {
 	}
 	version, isNumber := fields["version"].(json.Number)
 	if !isNumber {
-		return n, false, fmt.Errorf("config change notification has no whole number as its version: %s", data)
+		return n, false, fmt.Errorf("config change notification has no numeric version: %s", data)
 	}
 	switch version {
 	case "1":
@@ -45,12 +44,12 @@ func decodeNotice(data []byte) (n notice, ok bool, err error) {
 	case "2":
 		n, err = decodeVersion2(fields)
 	default:
-		err = fmt.Errorf("version %s is not supported, only 1 and 2", version)
+		err = fmt.Errorf("version %s is not supported (want 1 or 2)", version)
 	}
 	return n, err == nil, err
 }
 
-func decodeVersion1(fields map[string]any) (n notice, err error) {
+func decodeVersion1(fields map[string]any) (n notification, err error) {
 	n.entityType, _ = fields["entity_type"].(string)
 	if n.entityType != zkdata.ConfigTypeTopics && n.entityType != zkdata.ConfigTypeClients {
 		return n, errors.New("version 1 config change notification must have 'entity_type' set to " +
@@ -64,7 +63,7 @@ func decodeVersion1(fields map[string]any) (n notice, err error) {
 	return n, nil
 }
 
-func decodeVersion2(fields map[string]any) (n notice, err error) {
+func decodeVersion2(fields map[string]any) (n notification, err error) {
 	path, found := fields["entity_path"].(string)
 	if !found {
 		return n, errors.New("version 2 config change notification must specify 'entity_path'")
@@ -76,14 +75,14 @@ func decodeVersion2(fields map[string]any) (n notice, err error) {
 			strings.Join(zkdata.ConfigTypes(), ", "), path)
 	}
 	if entity == "" {
-		return n, fmt.Errorf("the entity path %q names no entity", path)
+		return n, fmt.Errorf("entity path %q has no entity name", path)
 	}
-	return notice{entityType, entity}, nil
+	return notification{entityType, entity}, nil
 }
 
-// checkPath refuses an entity that no znode can have, as ZooKeeper's client does before it asks the
-// server. ZooKeeper: PathUtils.validatePath.
-func (n notice) checkPath() error {
+// checkPath rejects an entity name with an empty or relative path segment, as
+// PathUtils.validatePath does in the ZooKeeper client.
+func (n notification) checkPath() error {
 	for _, name := range strings.Split(n.entity, "/") {
 		if name == "" || name == "." || name == ".." {
 			return fmt.Errorf("invalid path %s: the node name %q is not allowed",

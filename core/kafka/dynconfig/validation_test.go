@@ -10,9 +10,11 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// These tests cover the validation and precedence of topic configs, quotas and broker configs.
+
 type config = map[string]string
 
-func TestCheckTopic(t *testing.T) {
+func TestValidateTopicConfig(t *testing.T) {
 	for _, c := range []struct {
 		config  config
 		want    string
@@ -76,7 +78,7 @@ func TestCheckTopic(t *testing.T) {
 	}
 }
 
-// kafka-znodes-and-config.md 4.3, the table of throttle values.
+// A throttled replica list can pass validation and still fail to parse on the broker.
 func TestThrottles(t *testing.T) {
 	key := LeaderThrottledReplicas
 	for value, ok := range map[string]bool{
@@ -91,20 +93,20 @@ func TestThrottles(t *testing.T) {
 	} {
 		require.Equal(t, ok, CheckTopic(config{key: value}) == nil, "%q", value)
 	}
-	of := func(value string, id kafka.BrokerID) (Throttle, bool) {
+	parse := func(value string, id kafka.BrokerID) (Throttle, bool) {
 		throttle, marked, err := ThrottleOf(config{key: value}, key, id)
 		require.NoError(t, err)
 		return throttle, marked
 	}
-	throttle, marked := of("*", 5)
+	throttle, marked := parse("*", 5)
 	require.True(t, marked && throttle.All)
-	throttle, marked = of("0:101,1:102,2:101", 101)
+	throttle, marked = parse("0:101,1:102,2:101", 101)
 	require.True(t, marked)
 	require.Equal(t, []int32{0, 2}, throttle.Partitions)
-	throttle, marked = of("0:101", 7)
-	require.True(t, marked, "marked, with nothing of its own")
+	throttle, marked = parse("0:101", 7)
+	require.True(t, marked, "the list is set but has no entry for this broker")
 	require.Empty(t, throttle.Partitions)
-	_, marked = of("", 101)
+	_, marked = parse("", 101)
 	require.False(t, marked)
 	require.NoError(t, CheckThrottles(config{key: "0:101, 1:102"}, 101))
 	require.EqualError(t, CheckThrottles(config{key: "0:101, 1:102"}, 102),
@@ -130,7 +132,7 @@ func TestQuotaValues(t *testing.T) {
 	}
 	text, _, err := QuotaValue(zkdata.ConfigTypeUsers, "producer_byte_rate", 8.9999999)
 	require.NoError(t, err)
-	require.Equal(t, "9", text, "whole within 1e-6")
+	require.Equal(t, "9", text, "values within 1e-6 of an integer are rounded")
 	_, _, err = QuotaValue(zkdata.ConfigTypeUsers, "producer_byte_rate", 8.5)
 	require.EqualError(t, err, "Configuration producer_byte_rate must be a Long value")
 	_, known, _ := QuotaValue(zkdata.ConfigTypeIPs, "producer_byte_rate", 1)
@@ -143,7 +145,7 @@ func TestQuotaValues(t *testing.T) {
 	require.Error(t, CheckQuotas(zkdata.ConfigTypeIPs, "no.such.host", config{}))
 }
 
-// 4.4: the most specific entity with the quota wins.
+// The most specific entity that defines a quota wins.
 func TestQuotaPrecedence(t *testing.T) {
 	const key, d = "producer_byte_rate", zkdata.DefaultEntity
 	order := []struct{ entityType, entity string }{
@@ -171,7 +173,7 @@ func TestQuotaPrecedence(t *testing.T) {
 	require.False(t, found)
 }
 
-// 4.6: the throttle rates count in a broker's own config only.
+// A throttle rate takes effect only when it is set for an individual broker.
 func TestReplicationRate(t *testing.T) {
 	const key = "leader.replication.throttled.rate"
 	m := &Manager{
@@ -186,7 +188,8 @@ func TestReplicationRate(t *testing.T) {
 	require.Equal(t, int64(7), rate)
 }
 
-// 4.6: levels, synonyms, and what is dropped where an alteration would be refused.
+// Dynamic configs override static ones and their synonyms. Entries that an update would reject are
+// dropped when they are read from ZooKeeper.
 func TestBrokerLevels(t *testing.T) {
 	static := config{"log.retention.hours": "2", "num.io.threads": "8", "broker.id": "1"}
 	require.Equal(t, config{"log.retention.ms": "5", "num.io.threads": "6", "broker.id": "1"},

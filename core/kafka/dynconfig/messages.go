@@ -1,0 +1,94 @@
+package dynconfig
+
+import "controllerscope/core/kafka/env"
+
+// Messages describes the trace events that this package emits.
+var Messages = []env.Message{
+	{
+		Key:     "dynconfig.apply",
+		Src:     "dynconfig.(*Manager).apply",
+		Kafka:   "ConfigHandler.processConfigChanges",
+		Article: "S4",
+		Args:    []string{"type", "entity", "keys"},
+	},
+	{
+		Key:     "dynconfig.noLog",
+		Src:     "dynconfig.(*Manager).apply",
+		Kafka:   "TopicConfigHandler.updateLogConfig",
+		Article: "S4",
+		Args:    []string{"topic"},
+	},
+	{
+		Key:     "dynconfig.listen",
+		Src:     "dynconfig.(*listener).init",
+		Kafka:   "ZkNodeChangeNotificationListener.init",
+		Article: "S4",
+	},
+	{
+		Key:   "dynconfig.closed",
+		Src:   "dynconfig.(*listener).close",
+		Kafka: "ZkNodeChangeNotificationListener.close",
+	},
+	{
+		Key:     "dynconfig.ask",
+		Src:     "dynconfig.(*listener).enqueue",
+		Kafka:   "ZkNodeChangeNotificationListener.addChangeNotification",
+		Article: "S4",
+	},
+	{
+		Key:     "dynconfig.asked",
+		Src:     "dynconfig.(*listener).enqueue",
+		Kafka:   "ZkNodeChangeNotificationListener.addChangeNotification",
+		Article: "S4",
+	},
+	{
+		Key:   "dynconfig.take",
+		Src:   "dynconfig.(*listener).run",
+		Kafka: "ZkNodeChangeNotificationListener.ChangeEventProcessThread",
+	},
+	{
+		Key:     "dynconfig.pass",
+		Src:     "dynconfig.(*listener).beginPass",
+		Kafka:   "ZkNodeChangeNotificationListener.processNotifications",
+		Article: "S4",
+		Args:    []string{"listed", "seen"},
+	},
+	{
+		Key:     "dynconfig.pass.done",
+		Src:     "dynconfig.(*listener).processNotifications",
+		Kafka:   "ZkNodeChangeNotificationListener.processNotifications",
+		Article: "S4",
+		Args:    []string{"purged", "kept"},
+	},
+	{
+		Key:     "dynconfig.notice.done",
+		Src:     "dynconfig.(*listener).processNotification",
+		Kafka:   "ZkNodeChangeNotificationListener.processNotification",
+		Article: "S4",
+		Args:    []string{"last"},
+	},
+	{
+		Key:   "dynconfig.notice.absent",
+		Src:   "dynconfig.(*listener).processNotification",
+		Kafka: "ZkNodeChangeNotificationListener.processNotification",
+	},
+	{
+		Key:   "dynconfig.notice.failed",
+		Src:   "dynconfig.(*listener).processNotification",
+		Kafka: "ZkNodeChangeNotificationListener.processNotification",
+		Args:  []string{"error"},
+	},
+	{
+		Key:     "dynconfig.notice.purge",
+		Src:     "dynconfig.(*listener).purge",
+		Kafka:   "ZkNodeChangeNotificationListener.purgeObsoleteNotifications",
+		Article: "S4",
+		Args:    []string{"age"},
+	},
+	{
+		Key:   "dynconfig.pass.failed",
+		Src:   "dynconfig.(*listener).processNotifications",
+		Kafka: "ZkNodeChangeNotificationListener.processNotifications",
+		Args:  []string{"error"},
+	},
+}
