@@ -6,34 +6,38 @@ import (
 	"strings"
 )
 
-// APIVersion is an inter.broker.protocol.version: its place in the list of all that 2.8.2 knows.
-// Kafka: kafka.api.ApiVersion.
+// APIVersion is a value of inter.broker.protocol.version. Newer versions compare greater than older
+// ones. It mirrors kafka.api.ApiVersion.
 type APIVersion int
 
-// apiVersions are the names, oldest first. Kafka: ApiVersion.allVersions.
-var apiVersions = strings.Fields("0.8.0 0.8.1 0.8.2 0.9.0 0.10.0-IV0 0.10.0-IV1 0.10.1-IV0 0.10.1-IV1 " +
-	"0.10.1-IV2 0.10.2-IV0 " +
-	"0.11.0-IV0 0.11.0-IV1 0.11.0-IV2 1.0-IV0 1.1-IV0 2.0-IV0 2.0-IV1 2.1-IV0 2.1-IV1 2.1-IV2 " +
-	"2.2-IV0 2.2-IV1 2.3-IV0 2.3-IV1 " +
-	"2.4-IV0 2.4-IV1 2.5-IV0 2.6-IV0 2.7-IV0 2.7-IV1 2.7-IV2 2.8-IV0 2.8-IV1")
+// apiVersions lists the version names, oldest first. It mirrors ApiVersion.allVersions.
+var apiVersions = []string{
+	"0.8.0", "0.8.1", "0.8.2", "0.9.0",
+	"0.10.0-IV0", "0.10.0-IV1", "0.10.1-IV0", "0.10.1-IV1", "0.10.1-IV2", "0.10.2-IV0",
+	"0.11.0-IV0", "0.11.0-IV1", "0.11.0-IV2", "1.0-IV0", "1.1-IV0",
+	"2.0-IV0", "2.0-IV1", "2.1-IV0", "2.1-IV1", "2.1-IV2", "2.2-IV0", "2.2-IV1",
+	"2.3-IV0", "2.3-IV1", "2.4-IV0", "2.4-IV1", "2.5-IV0", "2.6-IV0",
+	"2.7-IV0", "2.7-IV1", "2.7-IV2", "2.8-IV0", "2.8-IV1",
+}
 
-// The versions from which on something in this project is different (kafka-controller.md, 0.7).
+// Protocol versions that change the behavior of the controller or the brokers.
 var (
-	V1_0_IV0 = mustAPIVersion("1.0-IV0") // LeaderAndIsr says what is new, UpdateMetadata which replicas are offline
-	V2_2_IV0 = mustAPIVersion("2.2-IV0") // requests carry broker epochs
-	V2_4_IV0 = mustAPIVersion("2.4-IV0") // LeaderAndIsr carries adding and removing replicas
-	V2_6_IV0 = mustAPIVersion("2.6-IV0") // StopReplica carries leader epochs, and deletes per partition
-	V2_7_IV0 = mustAPIVersion("2.7-IV0") // features, registrations of version 5
-	V2_7_IV2 = mustAPIVersion("2.7-IV2") // AlterIsr
-	V2_8_IV0 = mustAPIVersion("2.8-IV0") // topic ids are assigned
-	V2_8_IV1 = mustAPIVersion("2.8-IV1") // topic ids in requests; the default of 2.8.2
+	V1_0_IV0 = mustAPIVersion("1.0-IV0") // isNew in LeaderAndIsr, offline replicas in UpdateMetadata
+	V2_2_IV0 = mustAPIVersion("2.2-IV0") // broker epochs in control requests (KIP-380)
+	V2_4_IV0 = mustAPIVersion("2.4-IV0") // adding and removing replicas in LeaderAndIsr (KIP-455)
+	V2_6_IV0 = mustAPIVersion("2.6-IV0") // leader epochs in StopReplica (KIP-570)
+	V2_7_IV0 = mustAPIVersion("2.7-IV0") // feature versioning (KIP-584)
+	V2_7_IV2 = mustAPIVersion("2.7-IV2") // AlterIsr (KIP-497)
+	V2_8_IV0 = mustAPIVersion("2.8-IV0") // topic IDs in ZooKeeper (KIP-516)
+	V2_8_IV1 = mustAPIVersion("2.8-IV1") // topic IDs in control requests
 )
 
-// LatestAPIVersion is the default of 2.8.2.
+// LatestAPIVersion returns the default protocol version of Kafka 2.8.2.
 func LatestAPIVersion() APIVersion { return V2_8_IV1 }
 
-// ParseAPIVersion reads a name. A name without its -IVn stands for the last of that release; what
-// follows the release, as in 2.8.2, does not count. Kafka: ApiVersion.apply.
+// ParseAPIVersion parses a version such as "2.7-IV1", "2.7" or "2.8.2". Without an -IV suffix it
+// selects the last internal version of the release and ignores the patch number. It mirrors
+// ApiVersion.apply.
 func ParseAPIVersion(text string) (APIVersion, error) {
 	if i := slices.Index(apiVersions, text); i >= 0 {
 		return APIVersion(i), nil

@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestAPIVersions(t *testing.T) {
+// TestParseAPIVersion checks how inter.broker.protocol.version values are resolved.
+func TestParseAPIVersion(t *testing.T) {
 	for text, want := range map[string]string{
 		"2.6":      "2.6-IV0",
 		"2.7":      "2.7-IV2",

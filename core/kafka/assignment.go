@@ -2,9 +2,9 @@ package kafka
 
 import "slices"
 
-// ReplicaAssignment is the ordered replica list of a partition with what a reassignment adds and
-// removes.
-// Kafka: ReplicaAssignment in ControllerContext.scala.
+// ReplicaAssignment is the ordered replica list of a partition. The first replica is the preferred
+// leader. During a reassignment, Replicas is the union of the old and new replicas, and Adding and
+// Removing are subsets of it (KIP-455). It mirrors kafka.controller.ReplicaAssignment.
 type ReplicaAssignment struct {
 	Replicas, Adding, Removing []BrokerID
 
@@ -26,14 +26,15 @@ func (a ReplicaAssignment) IsAdding(id BrokerID) bool {
 	return slices.Contains(a.Adding, id)
 }
 
-// Origin is the list before the reassignment: replicas without the adding ones.
+// Origin returns the replicas that the partition had before the reassignment.
 func (a ReplicaAssignment) Origin() []BrokerID { return Without(a.Replicas, a.Adding) }
 
-// Target is the list after the reassignment: replicas without the removing ones.
+// Target returns the replicas that the partition will have after the reassignment.
 func (a ReplicaAssignment) Target() []BrokerID { return Without(a.Replicas, a.Removing) }
 
-// ReassignTo starts, replaces or cancels a reassignment: the target comes first, then what is left
-// of the origin.
+// ReassignTo returns the assignment for a move to target: the target replicas, followed by the
+// remaining origin replicas. It replaces any reassignment in progress, so passing Origin cancels
+// one.
 func (a ReplicaAssignment) ReassignTo(target []BrokerID) ReplicaAssignment {
 	return a.Boxed().ReassignTo(Box(target))
 }
@@ -46,15 +47,17 @@ func (a ReplicaAssignment) Completed() ReplicaAssignment {
 	return ReplicaAssignment{Replicas: a.Target()}
 }
 
-// RemoveReplica drops b from all three lists.
+// RemoveReplica returns a copy of the assignment without broker b.
 func (a ReplicaAssignment) RemoveReplica(b BrokerID) ReplicaAssignment {
 	drop := []BrokerID{b}
 	return ReplicaAssignment{
-		Replicas: Without(a.Replicas, drop), Adding: Without(a.Adding, drop), Removing: Without(a.Removing, drop),
+		Replicas: Without(a.Replicas, drop),
+		Adding:   Without(a.Adding, drop),
+		Removing: Without(a.Removing, drop),
 	}
 }
 
-// Equal compares all three ordered lists.
+// Equal reports whether both assignments have the same three lists in the same order.
 func (a ReplicaAssignment) Equal(o ReplicaAssignment) bool {
 	if a.boxed != nil || o.boxed != nil {
 		x, y := a.Boxed(), o.Boxed()
@@ -64,7 +67,7 @@ func (a ReplicaAssignment) Equal(o ReplicaAssignment) bool {
 		slices.Equal(a.Removing, o.Removing)
 }
 
-// Without returns the members of list that are not in drop, in their order, as a new slice.
+// Without returns a copy of list without the brokers in drop.
 func Without(list, drop []BrokerID) []BrokerID {
 	kept := make([]BrokerID, 0, len(list))
 	for _, b := range list {

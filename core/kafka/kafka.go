@@ -1,6 +1,9 @@
-// Package kafka holds the nouns that every other package speaks of: brokers, partitions,
-// assignments, leadership, error codes, and the states of partitions and replicas with their legal
-// moves. It knows no ZooKeeper and no time.
+// Package kafka defines the value types shared by the controller, the broker and the tools: broker
+// IDs, partitions, replica assignments, leader and ISR records, error codes, and the states of the
+// partition and replica state machines.
+//
+// It also reproduces the iteration order of Scala's collections (see [Order]), which determines the
+// order of Kafka's requests and of the keys in its znodes.
 package kafka
 
 import (
@@ -12,27 +15,28 @@ import (
 	"strings"
 )
 
-// BrokerID is the number of a broker; NoLeader and the other sentinels share its type.
+// BrokerID is a broker's broker.id. Negative values are sentinels.
 type BrokerID int32
 
+// Sentinel broker IDs.
 const (
-	NoLeader           BrokerID = -1 // a partition without a leader. Kafka: LeaderAndIsr.NoLeader
+	NoLeader           BrokerID = -1 // the partition has no leader
 	LeaderDuringDelete BrokerID = -2 // in UpdateMetadata only: the topic is being deleted
 	NoBroker           BrokerID = -1 // activeControllerId when no controller is known
 )
 
 func (b BrokerID) String() string { return strconv.Itoa(int(b)) }
 
-// Epoch and version sentinels. Kafka: LeaderAndIsr, ZkVersion, AbstractControlRequest.
+// Special epochs and versions, from Kafka's LeaderAndIsr, ZkVersion and AbstractControlRequest.
 const (
 	NoEpoch            int32 = -1 // StopReplica leader epoch when no leadership is known
 	EpochDuringDelete  int32 = -2 // StopReplica leader epoch for a topic queued for deletion
 	InitialLeaderEpoch int32 = 0
 	MatchAnyVersion    int32 = -1
-	UnknownBrokerEpoch int64 = -1 // a request that carries it is not checked
+	UnknownBrokerEpoch int64 = -1 // disables the recipient's broker epoch check
 )
 
-// TopicPartition names one partition.
+// TopicPartition identifies a partition.
 type TopicPartition struct {
 	Topic     string
 	Partition int32
@@ -40,25 +44,26 @@ type TopicPartition struct {
 
 func (p TopicPartition) String() string { return p.Topic + "-" + strconv.Itoa(int(p.Partition)) }
 
-// ParseTopicPartition reads "orders-0"; the part after the last dash is the number.
+// ParseTopicPartition parses a name such as "orders-0". The topic may itself contain dashes.
 func ParseTopicPartition(s string) (TopicPartition, error) {
 	i := strings.LastIndexByte(s, '-')
 	if i <= 0 {
-		return TopicPartition{}, fmt.Errorf("%q is not a partition: expected TOPIC-NUMBER, as in orders-0", s)
+		return TopicPartition{}, fmt.Errorf("invalid partition %q (want TOPIC-NUMBER, such as orders-0)", s)
 	}
 	n, err := strconv.ParseInt(s[i+1:], 10, 32)
 	if err != nil || n < 0 {
-		return TopicPartition{}, fmt.Errorf("%q is not a partition: %q is not a partition number", s, s[i+1:])
+		return TopicPartition{}, fmt.Errorf("invalid partition %q: %q is not a partition number", s, s[i+1:])
 	}
 	return TopicPartition{s[:i], int32(n)}, nil
 }
 
-// ComparePartitions orders by topic, then by number: the default order of everything observable.
+// ComparePartitions orders partitions by topic and then by number.
 func ComparePartitions(a, b TopicPartition) int {
 	return cmp.Or(strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Partition, b.Partition))
 }
 
-// PartitionReplica is one replica of one partition. Kafka: PartitionAndReplica.
+// PartitionReplica identifies the replica of a partition on one broker. It mirrors
+// PartitionAndReplica.
 type PartitionReplica struct {
 	TopicPartition
 	Replica BrokerID
@@ -68,9 +73,9 @@ func (r PartitionReplica) String() string {
 	return r.TopicPartition.String() + "·" + r.Replica.String()
 }
 
-// LeaderAndIsr is the leadership of a partition as its state znode holds it; ZkVersion is that
-// znode's dataVersion.
-// Kafka: kafka.api.LeaderAndIsr.
+// LeaderAndIsr is a partition's leader and in-sync replica set. ZkVersion is the data version of
+// the partition state znode. Updates are conditional on it, so a writer with stale state cannot
+// overwrite a newer one. It mirrors kafka.api.LeaderAndIsr.
 type LeaderAndIsr struct {
 	Leader      BrokerID
 	LeaderEpoch int32
@@ -78,13 +83,14 @@ type LeaderAndIsr struct {
 	ZkVersion   int32
 }
 
-// Leadership adds the epoch of the controller that wrote it. Kafka: LeaderIsrAndControllerEpoch.
+// Leadership is a LeaderAndIsr with the epoch of the controller that wrote it. It mirrors
+// LeaderIsrAndControllerEpoch.
 type Leadership struct {
 	LeaderAndIsr
 	ControllerEpoch int32
 }
 
-// Equal compares all fields, the ISR as an ordered list.
+// Equal reports whether all fields are equal, including the order of the ISR.
 func (l LeaderAndIsr) Equal(o LeaderAndIsr) bool {
 	return l.Leader == o.Leader && l.LeaderEpoch == o.LeaderEpoch && l.ZkVersion == o.ZkVersion &&
 		slices.Equal(l.ISR, o.ISR)
@@ -100,7 +106,7 @@ func (e Endpoint) String() string {
 	return e.Listener + "://" + e.Host + ":" + strconv.Itoa(int(e.Port))
 }
 
-// Broker is what a registration znode says of a broker. Rack is "" when unset. Kafka:
+// Broker describes a registered broker. Rack is empty if broker.rack is not set. It mirrors
 // kafka.cluster.Broker.
 type Broker struct {
 	ID        BrokerID
@@ -108,20 +114,18 @@ type Broker struct {
 	Rack      string
 }
 
-// UUID is a topic id.
+// UUID is a topic ID (KIP-516).
 type UUID [16]byte
 
-// IsZero reports whether u is the zero id: "no topic id".
+// IsZero reports whether u is the zero UUID, which means that the topic has no ID.
 func (u UUID) IsZero() bool { return u == UUID{} }
 
-// String is Kafka's form: 22 characters of URL-safe base64 without padding.
+// String formats u as Kafka does: 22 characters of unpadded URL-safe base64.
 func (u UUID) String() string {
-	var text [22]byte
-	base64.RawURLEncoding.Encode(text[:], u[:])
-	return string(text[:])
+	return base64.RawURLEncoding.EncodeToString(u[:])
 }
 
-// ParseUUID reads what String prints.
+// ParseUUID parses the format produced by UUID.String.
 func ParseUUID(s string) (UUID, error) {
 	b, err := base64.RawURLEncoding.DecodeString(s)
 	if err != nil || len(b) != 16 {

@@ -16,7 +16,7 @@ func hashOrder[K any](keys []K, hash func(K) uint32, t *Table) []K {
 	mask := uint32(t.buckets - 1)
 	ordered := append([]K{}, keys...)
 	slices.SortStableFunc(ordered, func(a, b K) int {
-		x, y := improved(hash(a)), improved(hash(b))
+		x, y := spreadHash(hash(a)), spreadHash(hash(b))
 		return cmp.Or(cmp.Compare(x&mask, y&mask), cmp.Compare(int32(x), int32(y)))
 	})
 	return ordered
@@ -53,11 +53,11 @@ func trieOrder[K any](keys []K, hash func(K) uint32) []K {
 	return ordered
 }
 
-// improved mixes the upper half of a hash into the lower one. Scala: mutable.HashMap.improveHash,
-// Java: HashMap.hash.
-func improved(h uint32) uint32 { return h ^ h>>16 }
+// spreadHash mixes the upper half of a hash into the lower half, like Scala's
+// mutable.HashMap.improveHash and Java's HashMap.hash.
+func spreadHash(h uint32) uint32 { return h ^ h>>16 }
 
-// trieHash is the hash that immutable collections use. Scala: Hashing.improve.
+// trieHash scrambles a hash for the immutable collections, like Scala's Hashing.improve.
 func trieHash(h uint32) uint32 {
 	h += ^(h << 9)
 	h ^= h >> 14
@@ -83,8 +83,8 @@ func hashPartition(tp TopicPartition) uint32 {
 	return 31*(31+uint32(tp.Partition)) + hashString(tp.Topic)
 }
 
-// hashAnnounced is the hash of a Java map with the entries topic and partition.
-func hashAnnounced(tp TopicPartition) uint32 {
+// hashIsrChange is the hash code of a Java map with the keys "topic" and "partition".
+func hashIsrChange(tp TopicPartition) uint32 {
 	return hashString("topic") ^ hashString(tp.Topic) + (hashString("partition") ^ uint32(tp.Partition))
 }
 
@@ -96,10 +96,11 @@ func hashReplica(r PartitionReplica) uint32 {
 // hashTopicRead is the hash of the GetDataRequest for a topic's znode, which has the topic as its
 // context.
 func hashTopicRead(topic string) uint32 {
-	return hashProduct("GetDataRequest", hashString("/brokers/topics/"+topic), hashProduct("Some", hashString(topic)))
+	context := hashProduct("Some", hashString(topic))
+	return hashProduct("GetDataRequest", hashString("/brokers/topics/"+topic), context)
 }
 
-// hashProduct is the hash of a case class. Scala: MurmurHash3.productHash.
+// hashProduct is the hash code of a case class, computed by Scala's MurmurHash3.productHash.
 func hashProduct(name string, parts ...uint32) uint32 {
 	h := uint32(0xcafebabe)
 	for _, part := range append([]uint32{hashString(name)}, parts...) {

@@ -1,91 +1,89 @@
 package kafka
 
-// PartitionState is a state of the partition state machine; the values are Kafka's bytes. Kafka:
-// PartitionState.
+import "slices"
+
+// PartitionState is a state of the controller's partition state machine. The numeric values match
+// Kafka's PartitionState.state.
 type PartitionState uint8
 
+// The partition states.
 const (
-	NewPartition PartitionState = iota
-	OnlinePartition
-	OfflinePartition
-	NonExistentPartition
+	NewPartition         PartitionState = iota // has replicas assigned but no leader yet
+	OnlinePartition                            // has a leader
+	OfflinePartition                           // lost its leader, or is being deleted
+	NonExistentPartition                       // never created, or deleted
 	numPartitionStates
 )
 
-var partitionNames = [numPartitionStates]string{"NewPartition", "OnlinePartition", "OfflinePartition",
-	"NonExistentPartition"}
+var partitionNames = [numPartitionStates]string{
+	"NewPartition", "OnlinePartition", "OfflinePartition", "NonExistentPartition",
+}
 
 func (s PartitionState) String() string { return partitionNames[s] }
 
-// partitionFrom holds, per target, the states that a partition may come from. Kafka:
+// validPreviousPartitionStates lists the states from which each state can be entered. It mirrors
 // PartitionState.validPreviousStates.
-var partitionFrom = [numPartitionStates]set{
-	NewPartition:         of(NonExistentPartition),
-	OnlinePartition:      of(NewPartition, OnlinePartition, OfflinePartition),
-	OfflinePartition:     of(NewPartition, OnlinePartition, OfflinePartition),
-	NonExistentPartition: of(OfflinePartition),
+var validPreviousPartitionStates = [numPartitionStates][]PartitionState{
+	NewPartition:         {NonExistentPartition},
+	OnlinePartition:      {NewPartition, OnlinePartition, OfflinePartition},
+	OfflinePartition:     {NewPartition, OnlinePartition, OfflinePartition},
+	NonExistentPartition: {OfflinePartition},
 }
 
-// CanBecome reports whether the move from s to target is legal.
+// CanBecome reports whether the transition from s to target is valid.
 func (s PartitionState) CanBecome(target PartitionState) bool {
-	return partitionFrom[target].has(uint8(s))
+	return slices.Contains(validPreviousPartitionStates[target], s)
 }
 
-// PartitionStates lists all of them in Kafka's order.
+// PartitionStates returns all partition states in numeric order.
 func PartitionStates() []PartitionState {
 	return []PartitionState{NewPartition, OnlinePartition, OfflinePartition, NonExistentPartition}
 }
 
-// ReplicaState is a state of the replica state machine; the values are Kafka's bytes, 0 is unused.
-// Kafka: ReplicaState.
+// ReplicaState is a state of the controller's replica state machine. The numeric values match
+// Kafka's ReplicaState.state and start at 1.
 type ReplicaState uint8
 
+// The replica states.
 const (
-	NewReplica ReplicaState = iota + 1
-	OnlineReplica
-	OfflineReplica
-	ReplicaDeletionStarted
-	ReplicaDeletionSuccessful
-	ReplicaDeletionIneligible
-	NonExistentReplica
+	NewReplica                ReplicaState = iota + 1 // added by topic creation or a reassignment
+	OnlineReplica                                     // can be the leader or a follower
+	OfflineReplica                                    // on a failed broker or log directory, or stopped
+	ReplicaDeletionStarted                            // its broker has been asked to delete it
+	ReplicaDeletionSuccessful                         // its broker confirmed the deletion
+	ReplicaDeletionIneligible                         // deletion failed or cannot start
+	NonExistentReplica                                // never created, or deleted
 	numReplicaStates
 )
 
-var replicaNames = [numReplicaStates]string{"", "NewReplica", "OnlineReplica", "OfflineReplica",
-	"ReplicaDeletionStarted",
-	"ReplicaDeletionSuccessful", "ReplicaDeletionIneligible", "NonExistentReplica"}
+var replicaNames = [numReplicaStates]string{
+	"", "NewReplica", "OnlineReplica", "OfflineReplica", "ReplicaDeletionStarted",
+	"ReplicaDeletionSuccessful", "ReplicaDeletionIneligible", "NonExistentReplica",
+}
 
 func (s ReplicaState) String() string { return replicaNames[s] }
 
-// replicaFrom holds, per target, the states that a replica may come from. Kafka:
+// validPreviousReplicaStates lists the states from which each state can be entered. It mirrors
 // ReplicaState.validPreviousStates.
-var replicaFrom = [numReplicaStates]set{
-	NewReplica:                of(NonExistentReplica),
-	OnlineReplica:             of(NewReplica, OnlineReplica, OfflineReplica, ReplicaDeletionIneligible),
-	OfflineReplica:            of(NewReplica, OnlineReplica, OfflineReplica, ReplicaDeletionIneligible),
-	ReplicaDeletionStarted:    of(OfflineReplica),
-	ReplicaDeletionSuccessful: of(ReplicaDeletionStarted),
-	ReplicaDeletionIneligible: of(OfflineReplica, ReplicaDeletionStarted),
-	NonExistentReplica:        of(ReplicaDeletionSuccessful),
+var validPreviousReplicaStates = [numReplicaStates][]ReplicaState{
+	NewReplica:                {NonExistentReplica},
+	OnlineReplica:             {NewReplica, OnlineReplica, OfflineReplica, ReplicaDeletionIneligible},
+	OfflineReplica:            {NewReplica, OnlineReplica, OfflineReplica, ReplicaDeletionIneligible},
+	ReplicaDeletionStarted:    {OfflineReplica},
+	ReplicaDeletionSuccessful: {ReplicaDeletionStarted},
+	ReplicaDeletionIneligible: {OfflineReplica, ReplicaDeletionStarted},
+	NonExistentReplica:        {ReplicaDeletionSuccessful},
 }
 
-// CanBecome reports whether the move from s to target is legal.
-func (s ReplicaState) CanBecome(target ReplicaState) bool { return replicaFrom[target].has(uint8(s)) }
+// CanBecome reports whether the transition from s to target is valid.
+func (s ReplicaState) CanBecome(target ReplicaState) bool {
+	return slices.Contains(validPreviousReplicaStates[target], s)
+}
 
-// ReplicaStates lists all of them in Kafka's order.
+// ReplicaStates returns all replica states in numeric order.
 func ReplicaStates() []ReplicaState {
-	return []ReplicaState{NewReplica, OnlineReplica, OfflineReplica, ReplicaDeletionStarted, ReplicaDeletionSuccessful,
-		ReplicaDeletionIneligible, NonExistentReplica}
-}
-
-// set is a set of small state numbers.
-type set uint16
-
-func of[S ~uint8](states ...S) (s set) {
-	for _, x := range states {
-		s |= 1 << x
+	return []ReplicaState{
+		NewReplica, OnlineReplica, OfflineReplica, ReplicaDeletionStarted,
+		ReplicaDeletionSuccessful, ReplicaDeletionIneligible, NonExistentReplica,
 	}
-	return s
 }
-
-func (s set) has(x uint8) bool { return s&(1<<x) != 0 }

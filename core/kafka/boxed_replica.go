@@ -67,7 +67,7 @@ func (list BoxedReplicas) IDs() []BrokerID {
 	return ids
 }
 
-// Check returns an error if unboxing an element would throw. Scala: BoxesRunTime.unboxToInt.
+// Check returns an error if unboxing an element would throw. See BoxesRunTime.unboxToInt.
 func (list BoxedReplicas) Check() error {
 	for _, r := range list {
 		if !r.isInt() && r != nullReplica {
@@ -101,7 +101,7 @@ func (b BoxedAssignment) Origin() BoxedReplicas { return b.Replicas.Without(b.Ad
 func (b BoxedAssignment) Target() BoxedReplicas { return b.Replicas.Without(b.Removing) }
 
 // ReassignTo returns the assignment that moves the origin replicas to target.
-// Kafka: ReplicaAssignment.reassignTo.
+// It mirrors ReplicaAssignment.reassignTo.
 func (b BoxedAssignment) ReassignTo(target BoxedReplicas) ReplicaAssignment {
 	origin := b.Origin()
 	var full BoxedReplicas
