@@ -124,7 +124,7 @@ expect not broker[2].up
 
 func TestLinesThatCannotBeCarriedOut(t *testing.T) {
 	for line, want := range map[string]string{
-		"elect preferred t-0 *":       "* stands for all partitions; give it alone",
+		"elect preferred t-0 *":       "* cannot be combined with other partitions",
 		"produce x-0":                 "x-0 has no leader to produce to",
 		"config set users/a x=y":      "the quota x=y is not a number",
 		"config set brokers/one a=b":  `"one" is not a broker id; write brokers/1 or brokers/<default>`,
@@ -132,7 +132,7 @@ func TestLinesThatCannotBeCarriedOut(t *testing.T) {
 		"lag 3 x-0":                   "broker 3 does not follow x-0; only a follower can lag",
 		"logdir fail 2 2":             "broker 2 has no log directory 2; they are 0 to 1",
 		"logdir block 9 0 x-0":        "no broker 9; the cluster has [1 2 3]",
-		"cluster brokers=1 logdirs=x": "the cluster is there already; cluster is the first operation of a script",
+		"cluster brokers=1 logdirs=x": "the cluster is already defined; cluster must be the first command",
 	} {
 		r, err := scenario.Start(scenario.Inputs{Script: three + line + "\n"},
 			scenario.Options{Store: zkmem.New(zkmem.Options{})})

@@ -172,5 +172,5 @@ func TestEnsembleErrors(t *testing.T) {
 		scenario.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	require.NoError(t, err)
 	assert.EqualError(t, r.Finish(),
-		"e:1: cluster servers=3: servers=3 needs the emulator; a real ZooKeeper has the servers it has")
+		"e:1: cluster servers=3: servers=3 requires the ZooKeeper emulator")
 }

@@ -5,12 +5,13 @@ import (
 	"strings"
 )
 
-// Fork returns the inputs of a run that goes as this one to step i and then does line: the script
-// up to there, an `until step.i >= i` where an operation is left in the middle, and the line. i =
-// -1 forks before the first step. A fork never falls between the steps that one choice made: then
-// it goes on to the last of them.
+// Fork returns the inputs of a branch that replays this run through trace event i and then executes
+// line. An index of -1 branches before the first event.
+//
+// Actions are atomic, so if the action that emitted event i emitted more events, the branch starts
+// after the last of them.
 func (r *Run) Fork(i int, line string) (Inputs, error) {
-	parsed, err := r.parse(line)
+	parsed, err := r.parseCommand(line)
 	if err != nil {
 		return Inputs{}, err
 	}
@@ -19,59 +20,60 @@ func (r *Run) Fork(i int, line string) (Inputs, error) {
 	return out, err
 }
 
-// At returns the inputs of a run that goes as this one to step i and ends there.
+// At returns the inputs of a run that replays this one through trace event i and stops there.
 func (r *Run) At(i int) (Inputs, error) {
 	if i < -1 || i >= r.EventCount() {
-		return Inputs{}, fmt.Errorf("there is no step %d; the run has %d", i, r.EventCount())
+		return Inputs{}, fmt.Errorf("no trace event %d; the run has %d", i, r.EventCount())
 	}
-	out := r.in
-	out.Script = r.upTo(i)
+	out := r.inputs
+	out.Script = r.scriptThrough(i)
 	return out, nil
 }
 
-// upTo is the part of the script that leads to step i. What makes no step right after it is part of
-// it, unless it could not be carried out.
-func (r *Run) upTo(i int) string {
+// scriptThrough returns a script that reproduces the trace through event i. It keeps the commands
+// that directly follow that event if they succeeded without emitting any events.
+func (r *Run) scriptThrough(i int) string {
 	var b strings.Builder
-	for n, op := range r.done {
+	for n, e := range r.executed {
 		end, failed := r.EventCount(), false
-		if n+1 < len(r.done) {
-			end = r.done[n+1].start
+		if n+1 < len(r.executed) {
+			end = r.executed[n+1].start
 		} else {
-			failed = r.failed != nil
+			failed = r.err != nil
 		}
 		switch {
-		case op.start > i && (end > op.start || failed):
+		case e.start > i && (end > e.start || failed):
 			return b.String()
-		case end > i+1 && op.goesOn(i):
-			b.WriteString(op.cut(i))
+		case end > i+1 && e.interruptible(i):
+			b.WriteString(e.truncate(i))
 			return b.String()
 		}
-		fmt.Fprintln(&b, op.line)
+		fmt.Fprintln(&b, e.line)
 	}
 	return b.String()
 }
 
-// cut is what the operation did up to step i, as lines.
-func (op operation) cut(i int) string {
-	switch op.line.Verb {
+// truncate returns script lines that perform the command only as far as event i.
+func (e executedLine) truncate(i int) string {
+	switch e.line.Verb {
 	case "clock", "wait":
-		return fmt.Sprintf("%s %s until step.i >= %d\n", op.line.Verb, op.line.Text("TIME"), i)
+		return fmt.Sprintf("%s %s until step.i >= %d\n", e.line.Verb, e.line.Text("TIME"), i)
 	case "broker bounce":
-		id := op.line.Int("N")
+		id := e.line.Int("N")
 		return fmt.Sprintf("broker pause %d\nbroker kill %d\nbroker start %d\nuntil step.i >= %d\n",
-			op.behind, id, id, i)
+			e.controller, id, id, i)
 	}
 	return fmt.Sprintf("until step.i >= %d\n", i)
 }
 
-// goesOn reports whether the operation takes choices after step i, so that a fork may fall there.
-func (op operation) goesOn(i int) bool {
-	switch op.line.Verb {
+// interruptible reports whether the command can be stopped after event i, which is the case while
+// it is advancing the simulation.
+func (e executedLine) interruptible(i int) bool {
+	switch e.line.Verb {
 	case "until", "until idle", "run", "clock", "wait":
 		return true
 	case "broker bounce":
-		return i < op.resume
+		return i < e.resume
 	}
 	return false
 }

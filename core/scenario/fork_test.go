@@ -118,18 +118,18 @@ func TestForkWithBadInput(t *testing.T) {
 	for line, want := range map[string]string{
 		"broker kil 2": "expected start, stop, kill, crash, bounce, pause, resume, config or " +
 			"set-listener after broker",
-		"":                   "nothing is to be done; write one operation, such as broker kill 2",
-		"# only a comment":   "nothing is to be done; write one operation, such as broker kill 2",
-		"broker kill":        "expected a broker id, such as 1: broker kill N",
+		"":                   "expected a command, such as broker kill 2",
+		"# only a comment":   "expected a command, such as broker kill 2",
+		"broker kill":        "expected a broker ID (such as 1): broker kill N",
 		"clock +1s untill x": "expected until",
 	} {
 		_, err := r.Fork(3, line)
 		require.ErrorContains(t, err, want)
 	}
 	_, err := r.Fork(100_000, "broker kill 0")
-	require.ErrorContains(t, err, "there is no step 100000; the run has ")
+	require.ErrorContains(t, err, "no trace event 100000; the run has ")
 	_, err = r.Fork(-2, "broker kill 0")
-	require.ErrorContains(t, err, "there is no step -2; the run has ")
+	require.ErrorContains(t, err, "no trace event -2; the run has ")
 }
 
 // TestAfterAFailure holds that a run that failed goes no further, and that what led to its failure

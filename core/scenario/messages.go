@@ -10,6 +10,17 @@ import (
 	"controllerscope/core/sim"
 )
 
-// messages are the keys of all packages that note.
+// messages collects the trace message definitions of all packages that emit trace events.
 var messages = [][]env.Message{sim.Messages, zkclient.Messages, controller.Messages, broker.Messages,
 	dynconfig.Messages, server.Messages}
+
+// Messages returns the definition of every trace message, keyed by message ID.
+func Messages() map[string]env.Message {
+	all := map[string]env.Message{}
+	for _, list := range messages {
+		for _, m := range list {
+			all[m.Key] = m
+		}
+	}
+	return all
+}

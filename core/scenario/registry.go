@@ -1,17 +1,93 @@
 package scenario
 
-import "controllerscope/core/scenario/script"
+import (
+	"slices"
 
-// Parse parses a script.
-func Parse(file, text string) (*script.Script, error) { return script.Parse(file, text) }
+	"controllerscope/core/kafka"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
 
-// ParseLine parses one line of a script.
-func ParseLine(file string, number int, text string) (*script.Line, error) {
-	return script.ParseLine(file, number, text)
+// registry lists every script command, in the order used by the help text and README.md. To add a
+// command, declare it in the matching commands_*.go file.
+var registry = slices.Concat(
+	clusterCommands,
+	brokerCommands,
+	topicCommands,
+	configCommands,
+	replicaCommands,
+	zookeeperCommands,
+	clientCommands,
+	schedulerCommands,
+	timeCommands,
+	assertionCommands,
+	switchCommands,
+)
+
+// command declares a script command. The first group of fields gives its syntax and help text, as
+// in script.Command.
+type command struct {
+	name   string
+	params []script.Param
+	dotted bool
+	repeat bool
+	help   string
+
+	// Exactly one of run and request is set. Commands that only send a Kafka request set request,
+	// which lets BuildRequest return it to callers that want to inspect the response.
+	run     handler
+	request func(*sim.Simulation, *script.Line) (Asking, error)
 }
 
-// Commands returns the syntax of every script command.
-func Commands() []script.Verb { return script.Verbs() }
+// handler executes one script line. It must validate its arguments before it changes anything,
+// because Run.Append continues the run after a rejected command.
+type handler func(r *Run, line *script.Line) error
+
+var grammar, commandsByName = indexRegistry()
+
+func indexRegistry() (script.Grammar, map[string]command) {
+	var syntax script.Grammar
+	byName := map[string]command{}
+	for _, c := range registry {
+		byName[c.name] = c
+		syntax = append(syntax, script.Command{
+			Name:   c.name,
+			Params: c.params,
+			Dotted: c.dotted,
+			Repeat: c.repeat,
+			Help:   c.help,
+		})
+	}
+	return syntax, byName
+}
+
+// Commands returns the syntax of every script command. The caller must not modify it.
+func Commands() script.Grammar { return grammar }
 
 // Help returns the usage and description of every script command.
-func Help() string { return script.Help() }
+func Help() string { return grammar.Help() }
+
+// Parse parses a script. See [script.Grammar.Parse].
+func Parse(file, text string) (*script.Script, error) { return grammar.Parse(file, text) }
+
+// ParseLine parses one line of a script. See [script.Grammar.ParseLine].
+func ParseLine(file string, number int, text string) (*script.Line, error) {
+	return grammar.ParseLine(file, number, text)
+}
+
+// execute runs the command's handler, or sends its request without waiting for the response.
+func (c command) execute(r *Run, line *script.Line) error {
+	if c.run != nil {
+		return c.run(r, line)
+	}
+	call, err := c.request(r.simulation, line)
+	if err != nil {
+		return err
+	}
+	if call.To == kafka.NoBroker {
+		r.simulation.SendToController(call.Request, call.Entity)
+	} else {
+		r.simulation.SendToBroker(call.To, call.Request, call.Entity)
+	}
+	return nil
+}

@@ -1,18 +1,16 @@
-// Package scenario carries out scripts: it hands sim the store it is given, records the trace, and
-// answers from it.
-//
-// The inputs of a run are the truth. A run is (setup, script, seed); nothing is ever saved or
-// cloned: to fork, a run is executed again from its start to the step where it forks (fork.go).
-// Setup lines run before the recording begins.
+// This file implements Run, which executes a script one command at a time and records its trace.
+
 package scenario
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
+	"strconv"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
-	"controllerscope/core/kafka/jsonvalue"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -20,93 +18,97 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Version of the core, written into traces.
+// Version is the engine version that is written into traces.
 const Version = "0.1.0"
 
-// Inputs are what a run is made of; the same inputs give the same trace, byte for byte.
+// Inputs fully determine a run: equal inputs produce byte-identical traces.
 type Inputs struct {
-	Name   string `json:"name,omitempty"` // what errors call the script: a file or a lesson
-	Setup  string `json:"setup"`
+	Name   string `json:"name,omitempty"` // file or lesson name, used in errors
+	Setup  string `json:"setup"`          // commands to run before tracing starts
 	Script string `json:"script"`
 	Seed   uint64 `json:"seed"`
-	Tree   string `json:"tree,omitempty"` // what the store begins with (package zktree); empty is a fresh server
+	Tree   string `json:"tree,omitempty"` // initial znodes in zktree format, if any
 }
 
-// Options say what a run is carried out on, and how.
+// Options configure how a run is executed and recorded.
 type Options struct {
-	Store  zk.Store
-	Record bool // keep a trace; until EXPR, expect, never and Why need it
-	// Bare leaves the view/ paths out of the recording, which only pictures need.
+	// Store is the ZooKeeper to run against. Run.Close shuts it down.
+	Store zk.Store
+	// Record enables tracing, which commands that evaluate an expression require.
+	Record bool
+	// SkipView omits the view model, which only the site needs, from the state document.
 	Bare bool
-	// OnStep, if set, sees every recorded step with the document as it left it.
+	// OnEvent, if set, is called with each trace event and the state document after it.
 	OnStep func(*trace.Event, *trace.Document)
-	// MaxSteps, if not 0, bounds a recorded run.
+	// MaxEvents limits the length of the trace. Zero means no limit.
 	MaxSteps int
-	// MaxChoices bounds one operation: how many choices it may take until the world is at rest, or
-	// until the time that it lets pass is over. 0 is RecordedLimit for what is recorded and
-	// sim.RunLimit for what is not.
+	// MaxActions limits the actions that one command may run. Zero means RecordedActionLimit while
+	// recording, and the simulation's default otherwise.
 	MaxChoices int
 }
 
-// RecordedLimit is how many choices an operation may take while all is recorded: about 1 GB of
-// steps. Damage can make real controllers elect each other for ever.
+// RecordedActionLimit is the default number of actions that one command may run while recording,
+// which amounts to about 1 GB of trace events. A limit is needed because corrupt znodes can send
+// controllers into an endless election loop, as they do in real Kafka.
 const RecordedLimit = 400_000
 
-// Run is a run under way. Close must be called.
+// Run is a script execution in progress. It is not safe for concurrent use, and the caller must
+// Close it.
 type Run struct {
-	in        Inputs
-	opts      Options
-	todo      []*script.Line // operations of the script that are still to come
-	done      []operation
-	failed    error        // why an operation could not be carried out; nothing comes after it
-	orphans   []sim.Orphan // sessions that came with the tree
-	world     *sim.Simulation
-	recorder  *trace.Recorder
-	projector *view.Projector
+	inputs     Inputs
+	options    Options
+	remaining  []*script.Line // commands not yet executed
+	executed   []executedLine
+	err        error        // the error that ended the run
+	orphans    []sim.Orphan // sessions loaded from Inputs.Tree
+	simulation *sim.Simulation
+	recorder   *trace.Recorder
+	projector  *view.Projector
 
-	until    *script.Expr // what the present until waits for
-	reached  bool
-	nevers   []*script.Line
-	violated error
+	until    *script.Expr   // condition that the current command is waiting for
+	reached  bool           // whether until has become true
+	nevers   []*script.Line // active "never" assertions
+	violated error          // the first of them that failed
 }
 
-// operation is a line of the script that was carried out.
-type operation struct {
-	line   *script.Line
-	start  int            // how many steps there were before it
-	behind kafka.BrokerID // of a bounce: the controller behind whose back it was
-	resume int            // of a bounce: how many steps there were before that one went on
+// executedLine records where in the trace a script line ran, so that Fork can cut the script there.
+type executedLine struct {
+	line       *script.Line
+	start      int            // event count before the line ran
+	controller kafka.BrokerID // "broker bounce" only: the paused controller
+	resume     int            // "broker bounce" only: event count when the controller resumed
 }
 
-// Failure is a script that did not go as it says: an expect that fails, an until that is never
-// reached, a never that happens. Everything else that goes wrong is bad input or the environment.
+// Failure is the error for a failed "expect", "never" or "until". Other errors from a run indicate
+// invalid input, an exceeded limit or a failing store.
 type Failure struct {
 	Line *script.Line
-	Step *trace.Event // where, nil when there is none
+	Step *trace.Event // the event at which it failed, if any
 	Why  string
 }
 
 func (f *Failure) Error() string {
 	at := ""
 	if f.Step != nil {
-		at = fmt.Sprintf(" (step %d, %s, %d ms)", f.Step.I, f.Step.ID, f.Step.VTimeMS)
+		at = fmt.Sprintf(" (event %d, %s, %d ms)", f.Step.I, f.Step.ID, f.Step.VTimeMS)
 	}
 	return fmt.Sprintf("%s:%d: %s: %s%s", f.Line.File, f.Line.Number, f.Line, f.Why, at)
 }
 
-// Start parses both texts and carries out the setup. The error names file, line and word.
-func Start(in Inputs, o Options) (*Run, error) {
-	if in.Name == "" {
-		in.Name = "script"
+// Start parses the inputs, executes the setup and returns a run positioned before the first command
+// of the script. Syntax errors wrap *script.Error.
+func Start(inputs Inputs, options Options) (*Run, error) {
+	if inputs.Name == "" {
+		inputs.Name = "script"
 	}
-	r := &Run{in: in, opts: o}
-	setup, errSetup := script.Parse(in.Name+" setup", in.Setup)
-	parsed, errScript := script.Parse(in.Name, in.Script)
+	r := &Run{inputs: inputs, options: options}
+	setup, errSetup := Parse(inputs.Name+" setup", inputs.Setup)
+	parsed, errScript := Parse(inputs.Name, inputs.Script)
 	if err := errors.Join(errSetup, errScript); err != nil {
 		return nil, err
 	}
-	r.todo = setup.Operations()
-	err := r.plant()
+	r.remaining = setup.Operations()
+	err := r.loadTree()
 	if err == nil {
 		err = r.Finish()
 	}
@@ -114,55 +116,55 @@ func Start(in Inputs, o Options) (*Run, error) {
 		r.Close()
 		return nil, err
 	}
-	r.todo, r.done = parsed.Operations(), nil
-	if o.Record {
+	r.remaining, r.executed = parsed.Operations(), nil
+	if options.Record {
 		r.startRecording()
 	}
 	return r, nil
 }
 
-// startRecording begins the trace with the world as it stands.
+// startRecording starts a trace whose initial state document is the state left by the setup.
 func (r *Run) startRecording() {
 	r.recorder, r.projector = trace.NewRecorder(), view.New()
-	if r.world != nil {
-		r.world.Record(r.recorder)
-		r.project()
+	if r.simulation != nil {
+		r.simulation.Record(r.recorder)
+		r.addInitialView()
 	}
-	if !r.opts.Bare {
+	if !r.options.Bare {
 		r.recorder.Project = r.projector.Project
 	}
 	r.recorder.Check = sim.NewChecker().Check
-	r.recorder.Sink = r.onStep
+	r.recorder.Sink = r.onEvent
 }
 
-// project adds the view to the document that the trace begins with.
-func (r *Run) project() {
-	if r.opts.Bare {
+// addInitialView adds the view model to the trace's initial state document.
+func (r *Run) addInitialView() {
+	if r.options.Bare {
 		return
 	}
 	r.recorder.Begin(r.projector.Begin(r.recorder.Doc())...)
 }
 
-// onStep sees every step as it is recorded.
-func (r *Run) onStep(s *trace.Event) {
+// onEvent evaluates the active "until" and "never" expressions after each trace event.
+func (r *Run) onEvent(s *trace.Event) {
 	doc := r.recorder.Doc()
 	if (r.until != nil && !r.reached) || len(r.nevers) > 0 {
 		m := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: s}, Step: s}
 		if r.until != nil && !r.reached {
 			r.reached = r.until.True(m)
 		}
-		for _, n := range r.nevers {
-			if r.violated == nil && n.Expr.True(m) {
-				r.violated = &Failure{n, s, "it happened"}
+		for _, never := range r.nevers {
+			if r.violated == nil && never.Expr.True(m) {
+				r.violated = &Failure{Line: never, Step: s, Why: "expression became true"}
 			}
 		}
 	}
-	if r.opts.OnStep != nil {
-		r.opts.OnStep(s, doc)
+	if r.options.OnStep != nil {
+		r.options.OnStep(s, doc)
 	}
 }
 
-// Finish carries out what is left of the script.
+// Finish executes the rest of the script and stops at the first error.
 func (r *Run) Finish() error {
 	for {
 		more, err := r.Advance()
@@ -172,86 +174,85 @@ func (r *Run) Finish() error {
 	}
 }
 
-// Advance carries out the next operation of the script; more is false when there was none.
+// Advance executes the next command and reports whether there was one. After an error, every later
+// call returns that error.
 func (r *Run) Advance() (more bool, err error) {
-	if r.failed != nil || len(r.todo) == 0 {
-		return false, r.failed
+	if r.err != nil || len(r.remaining) == 0 {
+		return false, r.err
 	}
-	line := r.todo[0]
-	r.todo = r.todo[1:]
-	r.done = append(r.done, operation{line: line, start: r.EventCount()})
-	r.failed = r.do(line)
-	return true, r.failed
+	line := r.remaining[0]
+	r.remaining = r.remaining[1:]
+	r.executed = append(r.executed, executedLine{line: line, start: r.EventCount()})
+	r.err = r.execute(line)
+	return true, r.err
 }
 
-// Append adds a line to the end of the script and carries it out, after what is left of the script.
-// The run is then the one that Fork of its last step and this line would give. A line that cannot
-// be read, or that is refused because the world is not so, changes nothing; a Failure ends the run.
+// Append finishes the script, then appends one command and executes it. The result is the same as
+// forking at the last trace event, but without the replay.
+//
+// A syntax error or a rejected command, such as starting a running broker, leaves the run unchanged
+// and usable. Any other error ends the run.
 func (r *Run) Append(text string) error {
-	line, err := r.parse(text)
+	line, err := r.parseCommand(text)
 	if err != nil {
 		return err
 	}
 	if err := r.Finish(); err != nil {
 		return err
 	}
-	before, steps := r.in.Script, r.EventCount()
-	r.in.Script = r.upTo(steps-1) + line.String() + "\n"
-	r.todo = append(r.todo, line)
-	if _, err = r.Advance(); err == nil || r.EventCount() > steps || !r.whole(err) {
+	before, events := r.inputs.Script, r.EventCount()
+	r.inputs.Script = r.scriptThrough(events-1) + line.String() + "\n"
+	r.remaining = append(r.remaining, line)
+	if _, err = r.Advance(); err == nil || r.EventCount() > events || !r.recoverable(err) {
 		return err
 	}
-	r.in.Script, r.done, r.failed = before, r.done[:len(r.done)-1], nil
+	r.inputs.Script, r.executed, r.err = before, r.executed[:len(r.executed)-1], nil
 	return err
 }
 
-// whole reports whether the world is as it was before an operation that came to this error.
-func (r *Run) whole(err error) bool {
+// recoverable reports whether err merely rejected a command, so that the run can continue.
+func (r *Run) recoverable(err error) bool {
 	var failure *Failure
-	var restless sim.ActionLimitError
-	return !errors.As(err, &failure) && !errors.As(err, &restless) && (r.world == nil || r.world.Err() == nil)
+	var limitErr sim.ActionLimitError
+	return !errors.As(err, &failure) && !errors.As(err, &limitErr) && (r.simulation == nil || r.simulation.Err() == nil)
 }
 
-// Failed is why the run goes no further; nil while it can.
-func (r *Run) Failed() error { return r.failed }
+// Err returns the error that ended the run, or nil.
+func (r *Run) Failed() error { return r.err }
 
-// parse reads one more operation.
-func (r *Run) parse(text string) (*script.Line, error) {
-	line, err := script.ParseLine(r.in.Name, len(r.done)+1, text)
+// parseCommand parses a line to be added to the script. The line must contain a command.
+func (r *Run) parseCommand(text string) (*script.Line, error) {
+	line, err := ParseLine(r.inputs.Name, len(r.executed)+1, text)
 	if err == nil && line.Verb == "" {
-		err = errors.New("nothing is to be done; write one operation, such as broker kill 2")
+		err = errors.New("expected a command, such as broker kill 2")
 	}
 	return line, err
 }
 
-// do carries out one operation.
-func (r *Run) do(line *script.Line) error {
-	do, known := verbs[line.Verb]
-	if !known {
-		return at(line, fmt.Errorf("%s is not built yet; the verbs that are: %s", line.Verb, verbNames()))
-	}
-	if r.world == nil && line.Verb != "cluster" {
-		if err := r.cluster(sim.Setup{}); err != nil {
-			return at(line, err)
+// execute runs one command, first creating the default cluster if none was defined.
+func (r *Run) execute(line *script.Line) error {
+	if r.simulation == nil && line.Verb != "cluster" {
+		if err := r.createSimulation(sim.Setup{}); err != nil {
+			return withPosition(line, err)
 		}
 	}
-	if err := do(r, line); err != nil {
-		return at(line, err)
+	if err := commandsByName[line.Verb].execute(r, line); err != nil {
+		return withPosition(line, err)
 	}
-	if err := r.world.Err(); err != nil { // the store failed under an operation that had nothing to wait for
-		return at(line, err)
+	if err := r.simulation.Err(); err != nil { // the store can fail without the handler noticing
+		return withPosition(line, err)
 	}
 	if r.violated != nil {
 		return r.violated
 	}
-	if r.opts.MaxSteps > 0 && r.EventCount() > r.opts.MaxSteps {
-		return at(line, fmt.Errorf("more than %d steps; use a shorter script or raise the limit", r.opts.MaxSteps))
+	if r.options.MaxSteps > 0 && r.EventCount() > r.options.MaxSteps {
+		return withPosition(line, fmt.Errorf("more than %d trace events; use a shorter script or raise the limit", r.options.MaxSteps))
 	}
 	return nil
 }
 
-// at adds file, line and operation to an error that has none of them yet.
-func at(line *script.Line, err error) error {
+// withPosition prefixes err with the position and text of line. A Failure already includes them.
+func withPosition(line *script.Line, err error) error {
 	var failure *Failure
 	if errors.As(err, &failure) {
 		return err
@@ -262,13 +263,13 @@ func at(line *script.Line, err error) error {
 	return fmt.Errorf("%s:%d: %s: %w", line.File, line.Number, line, err)
 }
 
-// Inputs are what the run is made of so far.
-func (r *Run) Inputs() Inputs { return r.in }
+// Inputs returns the inputs that reproduce the run, including appended commands.
+func (r *Run) Inputs() Inputs { return r.inputs }
 
-// Simulation is the world of the run, nil before its cluster is known.
-func (r *Run) Simulation() *sim.Simulation { return r.world }
+// Simulation returns the underlying simulation, or nil before the first command has run.
+func (r *Run) Simulation() *sim.Simulation { return r.simulation }
 
-// EventCount is how many steps have been recorded.
+// EventCount returns the number of trace events recorded so far.
 func (r *Run) EventCount() int {
 	if r.recorder == nil {
 		return 0
@@ -276,7 +277,7 @@ func (r *Run) EventCount() int {
 	return len(r.recorder.Steps())
 }
 
-// Doc is the document as the last step left it; nil without a recording.
+// Doc returns the current state document, or nil if the run is not recorded.
 func (r *Run) Doc() *trace.Document {
 	if r.recorder == nil {
 		return nil
@@ -284,17 +285,17 @@ func (r *Run) Doc() *trace.Document {
 	return r.recorder.Doc()
 }
 
-// Trace is the recording so far, with what documents the messages in it; nil without one.
+// Trace returns the trace so far, including the definitions of the messages it uses, or nil if the
+// run is not recorded.
 func (r *Run) Trace() *trace.Trace {
 	if r.recorder == nil {
 		return nil
 	}
-	setup := jsonvalue.AppendString(nil, r.in.Setup)
 	t := r.recorder.Trace(trace.Trace{
 		Core:   Version,
-		Setup:  setup,
-		Seed:   int64(r.in.Seed),
-		Script: r.in.Script,
+		Setup:  jsonString(r.inputs.Setup),
+		Seed:   int64(r.inputs.Seed),
+		Script: r.inputs.Script,
 		Msgs:   map[string]env.Message{},
 	})
 	all := Messages()
@@ -304,40 +305,51 @@ func (r *Run) Trace() *trace.Trace {
 	return t
 }
 
-// limit is how many choices one operation may take.
-func (r *Run) limit() int {
-	if r.opts.MaxChoices == 0 && r.recorder != nil {
+// jsonString encodes s without HTML escaping, so that "<default>" stays readable in trace files.
+func jsonString(s string) []byte {
+	var b strings.Builder
+	encoder := json.NewEncoder(&b)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(s) // encoding a string into memory cannot fail
+	return []byte(strings.TrimSuffix(b.String(), "\n"))
+}
+
+// actionLimit returns the number of actions that one command may run. Zero selects the simulation's
+// default.
+func (r *Run) actionLimit() int {
+	if r.options.MaxChoices == 0 && r.recorder != nil {
 		return RecordedLimit
 	}
-	return r.opts.MaxChoices
+	return r.options.MaxChoices
 }
 
-// Close ends the world and releases the store.
+// Close stops the simulation and shuts down the store.
 func (r *Run) Close() error {
-	if r.world == nil {
-		return r.opts.Store.Shutdown()
+	if r.simulation == nil {
+		return r.options.Store.Shutdown()
 	}
-	return r.world.Close()
+	return r.simulation.Close()
 }
 
-// Moment is where expressions are evaluated now: the document and the last step.
+// Scope returns the scope for evaluating expressions after the latest trace event. The run must be
+// recorded.
 func (r *Run) Moment() *script.Moment {
 	doc := r.recorder.Doc()
 	m := &script.Moment{Now: doc}
-	if steps := r.recorder.Steps(); len(steps) > 0 {
-		last := steps[len(steps)-1]
+	if events := r.recorder.Steps(); len(events) > 0 {
+		last := events[len(events)-1]
 		m.Before, m.Step = trace.Past{Doc: doc, Step: last}, last
 	}
 	return m
 }
 
-// Messages is what documents the message keys of all packages.
-func Messages() map[string]env.Message {
-	all := map[string]env.Message{}
-	for _, list := range messages {
-		for _, m := range list {
-			all[m.Key] = m
-		}
+// ActiveController returns the broker ID of the active controller, or "" if there is none.
+func (r *Run) InOffice() string {
+	if r.simulation == nil {
+		return ""
 	}
-	return all
+	if id := r.simulation.ActiveController(); id >= 0 {
+		return strconv.Itoa(int(id))
+	}
+	return ""
 }

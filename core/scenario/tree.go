@@ -1,8 +1,11 @@
+// This file starts a run from a dump of a ZooKeeper tree, such as one taken from a real cluster.
+
 package scenario
 
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,31 +17,31 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// orphanTimeoutMS is what is left to the sessions of a tree: Kafka's zookeeper.session.timeout.ms.
+// orphanTimeoutMS is the timeout of sessions loaded from a dump. It is Kafka's default
+// zookeeper.session.timeout.ms.
 const orphanTimeoutMS = 18_000
 
-// plant begins the store with the tree of the inputs. Whoever owned nodes of it is gone, as after a
-// crash: its session expires when it would.
-func (r *Run) plant() error {
-	if r.in.Tree == "" {
+// loadTree loads Inputs.Tree into the store. The owners of its ephemeral znodes are treated as
+// crashed, so their sessions expire after the timeout.
+func (r *Run) loadTree() error {
+	if r.inputs.Tree == "" {
 		return nil
 	}
-	tree, err := zktree.Read(r.in.Name+" tree", r.in.Tree)
+	tree, err := zktree.Read(r.inputs.Name+" tree", r.inputs.Tree)
 	if err != nil {
 		return err
 	}
-	planter, can := r.opts.Store.(zk.Planter)
-	if !can {
-		return errors.New("a tree can be loaded into the emulator only: a real ZooKeeper makes its " +
-			"own versions and sessions")
+	loader, ok := r.options.Store.(zk.Planter)
+	if !ok {
+		return errors.New("loading a tree requires the ZooKeeper emulator")
 	}
-	r.orphans = orphans(tree)
-	return planter.LoadSnapshot(sim.Epoch, tree)
+	r.orphans = orphanSessions(tree)
+	return loader.LoadSnapshot(sim.Epoch, tree)
 }
 
-// orphans are the sessions that own nodes of a tree, in the order in which they come up. A broker's
-// is known by its registration.
-func orphans(tree zktree.Tree) (out []sim.Orphan) {
+// orphanSessions returns the sessions that own ephemeral znodes in tree, in order of first
+// appearance. A session is attributed to a broker if it owns that broker's registration.
+func orphanSessions(tree zktree.Tree) (out []sim.Orphan) {
 	for _, n := range tree {
 		if n.Owner == 0 {
 			continue
@@ -48,50 +51,49 @@ func orphans(tree zktree.Tree) (out []sim.Orphan) {
 			i = len(out)
 			out = append(out, sim.Orphan{Session: n.Owner, TimeoutMS: orphanTimeoutMS, Broker: kafka.NoBroker})
 		}
-		if id, is := registration(n.Path); is {
+		if id, ok := registeredBroker(n.Path); ok {
 			out[i].Broker = id
 		}
 	}
 	return out
 }
 
-// registration is the broker whose znode this is.
-func registration(path string) (kafka.BrokerID, bool) {
-	word, below := strings.CutPrefix(path, zkdata.BrokerIDsPath+"/")
+// registeredBroker extracts N from the path /brokers/ids/N.
+func registeredBroker(path string) (kafka.BrokerID, bool) {
+	word, found := strings.CutPrefix(path, zkdata.BrokerIDsPath+"/")
 	id, err := strconv.ParseInt(word, 10, 32)
-	return kafka.BrokerID(id), below && err == nil && id >= 0
+	return kafka.BrokerID(id), found && err == nil && id >= 0
 }
 
-// TakeOver is a script in which the brokers of a tree, all of them gone, start again one after the
-// other: those that were registered, and those that replicas are assigned to. A topic that cannot
-// be read names none.
+// RestartScript returns a script that waits for the sessions in tree to expire and then starts, one
+// at a time, every broker that is registered or has replicas assigned. It returns an error if there
+// is no such broker.
 func TakeOver(tree zktree.Tree) (string, error) {
 	ids := map[kafka.BrokerID]bool{}
 	for _, n := range tree {
-		if id, is := registration(n.Path); is {
+		if id, ok := registeredBroker(n.Path); ok {
 			ids[id] = true
 		}
-		topic, below := strings.CutPrefix(n.Path, zkdata.TopicsPath+"/")
-		if !below || strings.Contains(topic, "/") {
+		topic, found := strings.CutPrefix(n.Path, zkdata.TopicsPath+"/")
+		if !found || strings.Contains(topic, "/") {
 			continue
 		}
 		t, err := zkdata.DecodeTopic(topic, n.Data)
 		if err != nil {
-			continue // what a controller makes of a damaged topic is what the run shows
+			continue // the run itself will show how the controller handles the corrupt znode
 		}
-		for _, p := range kafka.SortedKeys(t.Partitions) {
-			for _, id := range t.Partitions[p].Replicas {
+		for _, assignment := range t.Partitions {
+			for _, id := range assignment.Replicas {
 				ids[id] = true
 			}
 		}
 	}
 	if len(ids) == 0 {
-		return "", errors.New("the tree knows no broker: nothing is under " + zkdata.BrokerIDsPath +
-			" and no replica is assigned; is it a Kafka's?")
+		return "", errors.New("no broker registrations or replica assignments in the tree; is it a Kafka dump?")
 	}
 	var words []string
 	var starts strings.Builder
-	for _, id := range kafka.SortedKeys(ids) {
+	for _, id := range slices.Sorted(maps.Keys(ids)) {
 		words = append(words, id.String())
 		fmt.Fprintf(&starts, "broker start %d\nuntil idle\n", id)
 	}

@@ -134,10 +134,10 @@ func TestTreeErrors(t *testing.T) {
 		`x tree:2: "data" is not known here; a node has version=, creates=, owner= and last data= or quoted=`)
 	_, err = Start(Inputs{Name: "x", Tree: kafkaTree}, Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	assert.EqualError(t, err,
-		"a tree can be loaded into the emulator only: a real ZooKeeper makes its own versions and sessions")
+		"loading a tree requires the ZooKeeper emulator")
 	_, err = TakeOver(zktree.Tree{{Path: "/a"}})
 	assert.EqualError(t, err,
-		"the tree knows no broker: nothing is under /brokers/ids and no replica is assigned; is it a Kafka's?")
+		"no broker registrations or replica assignments in the tree; is it a Kafka dump?")
 	script, err := TakeOver(zktree.Tree{{
 		Path: "/brokers/topics/t",
 		Data: []byte(`{"version":2,"partitions":{"0":[7,5]},"adding_replicas":{},"removing_replicas":{}}`),

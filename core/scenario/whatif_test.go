@@ -23,7 +23,7 @@ func tried(t *testing.T, in scenario.Inputs) *scenario.Run {
 // would do nothing.
 func harmless(reason string) bool {
 	switch reason {
-	case "there is no /controller to delete", "the guard broker-epoch is on already",
+	case "/controller does not exist", "the guard broker-epoch is on already",
 		"the guard broker-epoch is off already",
 		"the guard controller-epoch is on already", "the guard controller-epoch is off already":
 		return true
@@ -89,7 +89,7 @@ func TestOptionsAndChoicesOfARun(t *testing.T) {
 		"broker stop 0":              "",
 		"broker kill 0":              "",
 		"broker crash 0":             "",
-		"broker bounce 0":            "a bounce needs another broker in office as controller",
+		"broker bounce 0":            "a bounce requires another broker to be the active controller",
 		"broker pause 0":             "",
 		"broker resume 0":            "broker 0 is not paused",
 		"hold 0.controller":          "",
@@ -101,7 +101,7 @@ func TestOptionsAndChoicesOfARun(t *testing.T) {
 		"broker bounce 1":            "",
 		"broker pause 1":             "",
 		"broker resume 1":            "broker 1 is not paused",
-		"hold 1.controller":          "1.controller is held already; release it first",
+		"hold 1.controller":          "1.controller is already held; release it first",
 		"release 1.controller":       "",
 		"zk delete /controller":      "",
 		"guard.broker-epoch on":      "the guard broker-epoch is on already",
@@ -114,7 +114,7 @@ func TestOptionsAndChoicesOfARun(t *testing.T) {
 		Line: "deliver 1.startup#1", Ways: []scenario.Option{
 			{Line: "deliver 1.startup#1", Legal: true}, {Line: "hold 1.startup#1", Legal: true},
 			{Line: "delay 1.startup#1 1s", Legal: true},
-			{Line: "drop 1.startup#1", Reason: "only answers of ZooKeeper and requests between processes can be lost"},
+			{Line: "drop 1.startup#1", Reason: "only ZooKeeper responses and requests between processes can be dropped"},
 			{Line: "duplicate 1.startup#1", Reason: "only requests between processes can be duplicated"},
 		}}, first)
 }

@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// Complete returns the words that could come where the line ends, sorted: words that continue the
-// last one when the line does not end with a space. values gives what exists for arguments of a
-// kind (ids of brokers, partitions, paths); it may be nil.
-func Complete(line string, values func(Kind) []string) []string {
+// Complete returns the sorted completions for the last word of line, or for the next word if line
+// ends with a space. If values is not nil, it supplies candidates that depend on the cluster, such
+// as broker IDs.
+func (g Grammar) Complete(line string, values func(Kind) []string) []string {
 	cut := strings.LastIndexByte(line, ' ') + 1
 	head, prefix := line[:cut], line[cut:]
 	var out []string
-	for _, word := range next(head, values) {
+	for _, word := range g.candidates(head, values) {
 		if strings.HasPrefix(word, prefix) {
 			out = append(out, word)
 		}
@@ -21,37 +21,37 @@ func Complete(line string, values func(Kind) []string) []string {
 	return slices.Compact(out)
 }
 
-// next returns what could follow the complete words of a line.
-func next(head string, values func(Kind) []string) []string {
-	p := &lineParser{source: head, line: &Line{}}
+// candidates returns the words that can follow head, which ends at a word boundary.
+func (g Grammar) candidates(head string, values func(Kind) []string) []string {
+	p := &lineParser{grammar: g, source: head, line: &Line{}}
 	first, found, err := p.peek()
 	if err != nil || p.line.Comment != "" {
 		return nil
 	}
 	if !found {
-		return verbWords()
+		return g.firstWords()
 	}
 	var out []string
 	if strings.TrimSpace(head) == first.text {
-		for i := range verbs {
-			if second, ok := strings.CutPrefix(verbs[i].Words, first.text+" "); ok {
+		for _, command := range p.grammar {
+			if second, ok := strings.CutPrefix(command.Name, first.text+" "); ok {
 				out = append(out, second)
 			}
 		}
 	}
-	if err := p.parse(); err != nil && strings.TrimSpace(err.Source[byteOf(err):]) != "" {
-		return out // something before the end is wrong
+	if err := p.parse(); err != nil && strings.TrimSpace(err.Source[byteOffset(err):]) != "" {
+		return out // the line is invalid, not just incomplete
 	}
 	if p.line.Expr != nil {
 		return []string{"and", "or"}
 	}
-	for _, o := range p.open {
-		if o.lead {
-			out = append(out, o.slot.Lead)
+	for _, o := range p.expecting {
+		if o.keyword {
+			out = append(out, o.param.Keyword)
 			continue
 		}
-		for _, k := range o.slot.Kinds {
-			out = append(out, fixed(k)...)
+		for _, k := range o.param.Kinds {
+			out = append(out, staticValues(k)...)
 			if values != nil {
 				out = append(out, values(k)...)
 			}
@@ -60,8 +60,8 @@ func next(head string, values func(Kind) []string) []string {
 	return out
 }
 
-// byteOf returns the byte at which an error stands in its line.
-func byteOf(e *Error) int {
+// byteOffset converts the error's column to a byte offset in its source line.
+func byteOffset(e *Error) int {
 	n := 1
 	for i := range e.Source {
 		if n == e.Col {
@@ -72,8 +72,8 @@ func byteOf(e *Error) int {
 	return len(e.Source)
 }
 
-// fixed returns the words of a kind that do not depend on the world.
-func fixed(k Kind) []string {
+// staticValues returns the candidates for a kind that do not depend on the cluster.
+func staticValues(k Kind) []string {
 	switch k {
 	case Switch:
 		return []string{"off", "on"}

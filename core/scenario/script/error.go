@@ -7,44 +7,42 @@ import (
 	"unicode/utf8"
 )
 
-// Error is one place that could not be read.
+// Error is a syntax error in a script line or an expression.
 type Error struct {
-	File      string // as the caller named it; may be empty
-	Line, Col int    // from 1; Col counts characters
-	Source    string // the line
-	Width     int    // how many characters are wrong, at least 1
-	Message   string // what was expected
+	File      string // may be empty
+	Line, Col int    // 1-based; Col counts runes
+	Source    string // the offending line
+	Width     int    // number of runes to underline, at least 1
+	Message   string
 }
 
-// shownBefore and shown are how much of a long line is shown: that much before the wrong word, and
-// that much in all.
+// A long line is cut to excerptWidth runes, starting at most excerptLead runes before the error.
 const (
-	shownBefore = 80
-	shown       = 160
+	excerptLead  = 80
+	excerptWidth = 160
 )
 
-// Error gives the place, what was expected, and the line with the wrong word underlined; of a long
-// line, what is around it.
+// Error returns the position and message, followed by the source line with the error underlined.
 func (e *Error) Error() string {
-	place := fmt.Sprintf("%d:%d", e.Line, e.Col)
+	position := fmt.Sprintf("%d:%d", e.Line, e.Col)
 	if e.File != "" {
-		place = e.File + ":" + place
+		position = e.File + ":" + position
 	}
 	source, before, width := e.excerpt()
-	return place + ": " + clip(e.Message) + "\n    " + source + "\n    " + strings.Repeat(" ",
-		before) + strings.Repeat("^", width)
+	underline := strings.Repeat(" ", before) + strings.Repeat("^", width)
+	return fmt.Sprintf("%s: %s\n    %s\n    %s", position, clip(e.Message), source, underline)
 }
 
-// excerpt is the line, or the part of it around the wrong word, which begins after so many
-// characters and is so wide.
+// excerpt returns the source line, shortened if necessary, with the offset and width of the
+// underline in runes.
 func (e *Error) excerpt() (source string, before, width int) {
 	text := []rune(strings.Map(printable, e.Source))
 	before, width = e.Col-1, e.Width
-	if len(text) <= shown {
+	if len(text) <= excerptWidth {
 		return string(text), before, width
 	}
-	from := max(0, min(before, len(text))-shownBefore)
-	to := min(len(text), from+shown)
+	from := max(0, min(before, len(text))-excerptLead)
+	to := min(len(text), from+excerptWidth)
 	head, tail := "", ""
 	if from > 0 {
 		head = "…"
@@ -53,10 +51,11 @@ func (e *Error) excerpt() (source string, before, width int) {
 		tail = "…"
 	}
 	before -= from
-	return head + string(text[from:to]) + tail, before + len([]rune(head)), max(1, min(width, shown-before))
+	return head + string(text[from:to]) + tail, before + len([]rune(head)), max(1, min(width, excerptWidth-before))
 }
 
-// printable replaces what would move or colour a terminal.
+// printable replaces control characters with spaces, so that input cannot send escape sequences to
+// a terminal.
 func printable(c rune) rune {
 	if unicode.IsControl(c) {
 		return ' '
@@ -66,13 +65,13 @@ func printable(c rune) rune {
 
 // clip shortens a message that quotes a very long word.
 func clip(message string) string {
-	if text := []rune(strings.Map(printable, message)); len(text) > 4*shown {
-		return string(text[:2*shown]) + " … " + string(text[len(text)-shown:])
+	if text := []rune(strings.Map(printable, message)); len(text) > 4*excerptWidth {
+		return string(text[:2*excerptWidth]) + " … " + string(text[len(text)-excerptWidth:])
 	}
 	return message
 }
 
-// errorAt makes an Error of the bytes from..to of a line.
+// errorAt returns an Error that underlines source[from:to].
 func errorAt(source string, from, to int, format string, args ...any) *Error {
 	return &Error{
 		Line: 1, Col: 1 + utf8.RuneCountInString(source[:from]), Source: source,

@@ -235,7 +235,7 @@ func TestExprErrors(t *testing.T) {
 	roots := "batch, broker, channel, client, clock, config, ctl, ctx, fix, guard, handler, hold, " +
 		"lane, layers, metric, notices, queue, session, timer, view, watch, zk, zxid"
 	either := strings.Replace(roots, ", zxid", " or zxid", 1)
-	operand := "expected a path, a value, not or ("
+	operand := "expected a path, a value, 'not' or '('"
 	for _, c := range []struct {
 		in         string
 		col, width int
@@ -244,23 +244,23 @@ func TestExprErrors(t *testing.T) {
 		{"", 1, 1, operand},
 		{"ctx[0].epoch =", 15, 1, operand},
 		{"ctx[0].epoch = and", 16, 3, operand},
-		{"ctx[0].epoch 2", 14, 1, "expected an operator (= != < <= > >= in contains), and, or, or the end"},
+		{"ctx[0].epoch 2", 14, 1, "expected an operator (= != < <= > >= in contains), 'and', 'or' or the end of the expression"},
 		{"ctx[0].epoch == 2", 15, 1, operand},
-		{"1 = 1 = 1", 7, 1, "expected and, or, or the end; a comparison has two sides"},
-		{"ctxx[0].epoch = 2", 1, 13, "expected a path; ctxx[0].epoch starts with none of " + roots +
-			", step, before and after (text stands in quotes)"},
-		{"zk[/a].data = é and leader = 1", 21, 6, "expected a path; leader starts with none of " +
-			roots + ", step, before and after (text stands in quotes)"},
-		{"zk[/a].data = foo[1]", 15, 6, "expected a path; foo[1] starts with none of " + roots +
-			", step, before and after (text stands in quotes)"},
+		{"1 = 1 = 1", 7, 1, "expected 'and' or 'or'; comparisons cannot be chained"},
+		{"ctxx[0].epoch = 2", 1, 13, "expected a path; ctxx[0].epoch does not start with " + roots +
+			", step, before or after (quote it if it is a string)"},
+		{"zk[/a].data = é and leader = 1", 21, 6, "expected a path; leader does not start with " +
+			roots + ", step, before or after (quote it if it is a string)"},
+		{"zk[/a].data = foo[1]", 15, 6, "expected a path; foo[1] does not start with " + roots +
+			", step, before or after (quote it if it is a string)"},
 		{"idle", 1, 4,
-			"expected a path; idle starts with none of " + roots + ", step, before and after (text stands in quotes)"},
-		{"zk[/a", 3, 3, "the bracket is not closed; expected ] before the end"},
-		{"zk[] = 1", 3, 2, "expected a word between the brackets"},
+			"expected a path; idle does not start with " + roots + ", step, before or after (quote it if it is a string)"},
+		{"zk[/a", 3, 3, "unterminated bracket; expected ]"},
+		{"zk[] = 1", 3, 2, "expected a name between the brackets"},
 		{"zk[/a]data = 1", 7, 1, "expected . or [ after the bracket"},
-		{"zk..a = 1", 1, 5, "expected a word at each side of every dot"},
-		{"zk.a. = 1", 1, 5, "expected a word at each side of every dot"},
-		{"zk.[a] = 1", 1, 6, "expected a word at each side of every dot"},
+		{"zk..a = 1", 1, 5, "expected a name on both sides of each dot"},
+		{"zk.a. = 1", 1, 5, "expected a name on both sides of each dot"},
+		{"zk.[a] = 1", 1, 6, "expected a name on both sides of each dot"},
 		{"step.colour = red", 1, 11,
 			"expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, " +
 				"invariants, kind, lane, msg or vtime_ms"},
@@ -274,21 +274,21 @@ func TestExprErrors(t *testing.T) {
 		{"before", 1, 6, "expected before.PATH, where PATH starts with " + either},
 		{"size(zk) = 1", 1, 4, "there is no function size; expected count or exists"},
 		{"count(5) = 1", 7, 1,
-			"expected a path; 5 starts with none of " + roots + ", step, before and after (text stands in quotes)"},
+			"expected a path; 5 does not start with " + roots + ", step, before or after (quote it if it is a string)"},
 		{"count() = 1", 7, 1, "expected a path"},
 		{"count(zk = 1", 10, 1, "expected )"},
 		{"(zxid", 6, 1, "expected )"},
-		{"zxid)", 5, 1, "expected an operator (= != < <= > >= in contains), and, or, or the end"},
-		{"zxid = \"a", 8, 2, "the quote is not closed; expected \" before the end of the line"},
+		{"zxid)", 5, 1, "expected an operator (= != < <= > >= in contains), 'and', 'or' or the end of the expression"},
+		{"zxid = \"a", 8, 2, "unterminated string; expected \" before the end of the line"},
 		{"zxid in [1,", 12, 1, "expected a value or ]"},
 		{"zxid in [1 2]", 12, 1, "expected , or ]"},
 		{"zxid in [1,]", 12, 1, "expected a value"},
 		{"zxid ! 1", 6, 1, "expected a path, a value or an operator"},
 		{"zxid = {1}", 8, 1, "expected a path, a value or an operator"},
-		{"zxid # c", 6, 3, "expected the end; an expression has no comment here"},
-		{strings.Repeat("(", 101) + "1", 101, 1, "expected less nesting: at most 100 levels"},
-		{strings.Repeat("not ", 101) + "1", 401, 3, "expected less nesting: at most 100 levels"},
-		{"1 in " + strings.Repeat("[", 101), 106, 1, "expected less nesting: at most 100 levels"},
+		{"zxid # c", 6, 3, "a comment is not allowed in this expression"},
+		{strings.Repeat("(", 101) + "1", 101, 1, "expected at most 100 levels of nesting"},
+		{strings.Repeat("not ", 101) + "1", 401, 3, "expected at most 100 levels of nesting"},
+		{"1 in " + strings.Repeat("[", 101), 106, 1, "expected at most 100 levels of nesting"},
 	} {
 		_, err := ParseExpr(c.in)
 		if assert.Error(t, err, c.in) {
@@ -320,8 +320,8 @@ func TestParsePath(t *testing.T) {
 	}
 	for in, want := range map[string]string{
 		"": "1:1: expected a path", "zk..b": "1:1: expected a word at each side", "zxid x": "1:6: expected an operator",
-		"zxid = 1": "1:1: expected a path of the world document", "zk[b": "1:3: the bracket is not closed",
-		"before.zxid": "1:1: expected a path of the world document", "5": "1:1: expected a path of the world document",
+		"zxid = 1": "1:1: expected a state document path", "zk[b": "1:3: the bracket is not closed",
+		"before.zxid": "1:1: expected a state document path", "5": "1:1: expected a state document path",
 	} {
 		_, err := ParsePath(in)
 		if assert.Error(t, err, in) {

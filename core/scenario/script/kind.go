@@ -1,18 +1,20 @@
 package script
 
 import (
+	"math"
 	"strconv"
 	"strings"
 )
 
-// Kind is what one argument of a verb consists of.
+// Kind is the type of a command argument. It determines the syntax and the Arg fields that hold the
+// value.
 type Kind int
 
 const (
-	Broker     Kind = iota // id of a broker: Arg.Int
-	Int                    // whole number: Arg.Int
+	Broker     Kind = iota // broker ID: Arg.Int
+	Int                    // integer: Arg.Int
 	Word                   // any word
-	Path                   // path of a znode
+	Path                   // znode path
 	Partition              // orders-0: Arg.Topic, Arg.Int
 	All                    // the word *
 	List                   // [1,2,0]: Arg.Ints
@@ -28,50 +30,53 @@ const (
 	Expression             // an expression up to the end of the line: Line.Expr
 )
 
-// kinds says of each kind what errors and completion call it, and how one is read.
+// kinds holds each kind's description for error messages and its parser. Raw and Expression span
+// several words, so lineParser handles them directly.
 var kinds = map[Kind]struct {
-	want string
-	read func(text string, a *Arg) bool
+	want  string
+	parse func(text string, a *Arg) bool
 }{
-	Broker: {"a broker id, such as 1", readID},
-	Int:    {"a whole number", readInt},
+	Broker: {"a broker ID (such as 1)", parseID},
+	Int:    {"an integer", parseInt},
 	Word:   {"a word", func(text string, a *Arg) bool { return text != "" }},
-	Path: {"the path of a znode, such as /controller", func(text string, a *Arg) bool {
+	Path: {"a znode path (such as /controller)", func(text string, a *Arg) bool {
 		return strings.HasPrefix(text, "/")
 	}},
-	Partition:  {"a partition, such as orders-0", readPartition},
+	Partition:  {"a partition (such as orders-0)", parsePartition},
 	All:        {"*", func(text string, a *Arg) bool { return text == "*" }},
-	List:       {"a list of broker ids, such as [1,2,0]", readList},
-	Shape:      {"partitions x replicas up to a million, such as 2x3", readShape},
-	Duration:   {"a time, such as 4s, +15m or 250ms", readDuration},
-	Epoch:      {"a registration, such as E3.1", func(text string, a *Arg) bool { return readPair(text, "E", ".", a) }},
-	Switch:     {"on or off", readSwitch},
-	Entity:     {"an entity, such as topics/orders or brokers/<default>", readEntity},
-	HostPort:   {"host:port", readHostPort},
+	List:       {"a list of broker IDs (such as [1,2,0])", parseList},
+	Shape:      {"partitions x replicas (such as 2x3, up to a million in total)", parseShape},
+	Duration:   {"a duration (such as 4s, +15m or 250ms)", parseDuration},
+	Epoch:      {"a broker epoch (such as E3.1)", parseEpoch},
+	Switch:     {"on or off", parseSwitch},
+	Entity:     {"a config entity (such as topics/orders or brokers/<default>)", parseEntity},
+	HostPort:   {"host:port", parseHostPort},
 	Key:        {"a name", func(text string, a *Arg) bool { return text != "" && !strings.Contains(text, "=") }},
 	KeyValue:   {"name=value", func(text string, a *Arg) bool { return strings.Index(text, "=") > 0 }},
 	Raw:        {"data", nil},
-	Expression: {"an expression, such as ctx[0].epoch = 2", nil},
+	Expression: {"an expression (such as ctx[0].epoch = 2)", nil},
 }
 
-func readID(text string, a *Arg) bool { return readInt(text, a) && a.Int >= 0 && a.Int <= 1<<31-1 }
+func parseID(text string, a *Arg) bool {
+	return parseInt(text, a) && a.Int >= 0 && a.Int <= math.MaxInt32
+}
 
-func readInt(text string, a *Arg) (ok bool) {
+func parseInt(text string, a *Arg) (ok bool) {
 	n, err := strconv.ParseInt(text, 10, 64)
 	a.Int = n
 	return err == nil
 }
 
-func readPartition(text string, a *Arg) bool {
+func parsePartition(text string, a *Arg) bool {
 	dash := strings.LastIndexByte(text, '-')
 	if dash < 1 {
 		return false
 	}
 	a.Topic = text[:dash]
-	return readID(text[dash+1:], a)
+	return parseID(text[dash+1:], a)
 }
 
-func readList(text string, a *Arg) bool {
+func parseList(text string, a *Arg) bool {
 	inner, open := strings.CutPrefix(text, "[")
 	inner, closed := strings.CutSuffix(inner, "]")
 	if !open || !closed {
@@ -81,9 +86,9 @@ func readList(text string, a *Arg) bool {
 	if inner == "" {
 		return true
 	}
-	for _, part := range strings.Split(inner, ",") {
+	for _, element := range strings.Split(inner, ",") {
 		var one Arg
-		if !readInt(part, &one) {
+		if !parseInt(element, &one) {
 			return false
 		}
 		a.Ints = append(a.Ints, one.Int)
@@ -91,24 +96,33 @@ func readList(text string, a *Arg) bool {
 	return true
 }
 
-// readShape keeps worlds at a size that a computer holds.
-func readShape(text string, a *Arg) bool {
-	return readPair(text, "", "x", a) && a.Ints[0]*a.Ints[1] <= 1_000_000
+// parseShape parses PxR. It allows at most a million replicas, so that a typo cannot exhaust
+// memory.
+func parseShape(text string, a *Arg) bool {
+	return parsePair(text, "", "x", a) && a.Ints[0]*a.Ints[1] <= 1_000_000
 }
 
-func readPair(text, prefix, separator string, a *Arg) bool {
+func parseEpoch(text string, a *Arg) bool { return parsePair(text, "E", ".", a) }
+
+func parsePair(text, prefix, separator string, a *Arg) bool {
 	text, ok := strings.CutPrefix(text, prefix)
 	left, right, cut := strings.Cut(text, separator)
 	var l, r Arg
-	if !ok || !cut || !readID(left, &l) || !readID(right, &r) {
+	if !ok || !cut || !parseID(left, &l) || !parseID(right, &r) {
 		return false
 	}
 	a.Ints = []int64{l.Int, r.Int}
 	return true
 }
 
-// readDuration reads a sign and whole numbers with units: h, m, s, ms.
-func readDuration(text string, a *Arg) bool {
+// durationUnits lists "ms" before "m" because the first matching prefix wins.
+var durationUnits = []struct {
+	name string
+	ms   int64
+}{{"ms", 1}, {"h", 3_600_000}, {"m", 60_000}, {"s", 1000}}
+
+// parseDuration parses an optional sign followed by integers with the units h, m, s or ms.
+func parseDuration(text string, a *Arg) bool {
 	sign := int64(1)
 	rest := strings.TrimPrefix(text, "+")
 	if rest == text {
@@ -125,10 +139,7 @@ func readDuration(text string, a *Arg) bool {
 		number, err := strconv.ParseInt(rest[:n], 10, 32)
 		rest = rest[n:]
 		unit := int64(0)
-		for _, u := range []struct {
-			name string
-			ms   int64
-		}{{"ms", 1}, {"h", 3_600_000}, {"m", 60_000}, {"s", 1000}} {
+		for _, u := range durationUnits {
 			if strings.HasPrefix(rest, u.name) {
 				rest, unit = rest[len(u.name):], u.ms
 				break
@@ -143,15 +154,15 @@ func readDuration(text string, a *Arg) bool {
 	return true
 }
 
-func readSwitch(text string, a *Arg) bool {
+func parseSwitch(text string, a *Arg) bool {
 	if text == "on" {
 		a.Int = 1
 	}
 	return text == "on" || text == "off"
 }
 
-// readEntity reads pairs of an entity type and a name.
-func readEntity(text string, a *Arg) bool {
+// parseEntity accepts one or more TYPE/NAME pairs separated by slashes.
+func parseEntity(text string, a *Arg) bool {
 	parts := strings.Split(text, "/")
 	for i := 0; i < len(parts); i += 2 {
 		switch parts[i] {
@@ -166,11 +177,11 @@ func readEntity(text string, a *Arg) bool {
 	return true
 }
 
-func readHostPort(text string, a *Arg) bool {
+func parseHostPort(text string, a *Arg) bool {
 	colon := strings.LastIndexByte(text, ':')
 	if colon < 1 {
 		return false
 	}
 	a.Topic = text[:colon]
-	return readID(text[colon+1:], a) && a.Int <= 65535
+	return parseID(text[colon+1:], a) && a.Int <= 65535
 }

@@ -6,26 +6,26 @@ import (
 	"strings"
 )
 
-// Script is a parsed text: its lines, also the empty ones and those with only a comment.
+// Script is a parsed script. Blank lines and comments are kept so that it can be formatted again.
 type Script struct {
 	Lines []*Line
 }
 
-// Line is one operation.
+// Line is a parsed script line, with at most one command.
 type Line struct {
 	File    string
-	Number  int      // from 1
-	Verb    string   // "topic create"; empty on a line without operation
+	Number  int      // 1-based
+	Verb    string   // command name; empty for a blank or comment-only line
 	Args    []Arg    // in the order written
 	Options []Option // k=v, in the order written
-	Expr    *Expr    // of until, expect and never, and behind the time of clock and wait
-	Comment string   // from # on
-	verb    *Verb
+	Expr    *Expr    // the Expression argument, if any
+	Comment string   // including the leading #
+	command *Command
 }
 
-// Arg is one argument. Which of the values are set depends on Kind.
+// Arg is a positional argument. Its Kind determines which of Int, Ints and Topic are set.
 type Arg struct {
-	Name  string // of the slot: "N", "T-P", "[ids]"
+	Name  string // parameter name, such as "N" or "T-P"
 	Kind  Kind
 	Text  string // as written, without quotes
 	Int   int64
@@ -33,16 +33,16 @@ type Arg struct {
 	Topic string
 }
 
-// Option is one k=v.
+// Option is a key=value argument.
 type Option struct{ Key, Value string }
 
-// maxErrors is how many lines that could not be read are told of one by one: a file that is no
-// script has one in every line.
+// maxErrors limits the syntax errors that Parse reports, since a file that is not a script has one
+// on every line.
 const maxErrors = 20
 
-// Parse reads a script, with or without a byte order mark. file is what errors call it. The error
-// joins an *Error for every line that could not be read, up to maxErrors of them.
-func Parse(file, text string) (*Script, error) {
+// Parse parses a script, ignoring a leading byte order mark. The file name is used in error
+// messages. The returned error joins one *Error per invalid line, up to maxErrors.
+func (g Grammar) Parse(file, text string) (*Script, error) {
 	s := &Script{}
 	var errs []error
 	text = strings.TrimSuffix(strings.TrimPrefix(text, "\ufeff"), "\n")
@@ -50,12 +50,10 @@ func Parse(file, text string) (*Script, error) {
 		return s, nil
 	}
 	for i, source := range strings.Split(text, "\n") {
-		line, err := ParseLine(file, i+1, strings.TrimSuffix(source, "\r"))
+		line, err := g.ParseLine(file, i+1, strings.TrimSuffix(source, "\r"))
 		if err != nil {
 			if errs = append(errs, err); len(errs) == maxErrors {
-				errs = append(errs,
-					fmt.Errorf("%d lines cannot be read so far; what follows line %d was not looked at",
-						maxErrors, i+1))
+				errs = append(errs, fmt.Errorf("too many errors; stopped at line %d", i+1))
 				break
 			}
 			continue
@@ -68,7 +66,7 @@ func Parse(file, text string) (*Script, error) {
 	return s, nil
 }
 
-// Operations returns the lines that do something.
+// Commands returns the lines that contain a command.
 func (s *Script) Operations() []*Line {
 	var out []*Line
 	for _, l := range s.Lines {
@@ -79,7 +77,7 @@ func (s *Script) Operations() []*Line {
 	return out
 }
 
-// String prints the script in canonical spacing, each line ended by a newline.
+// String formats the script in canonical form, with a newline after each line.
 func (s *Script) String() string {
 	var b strings.Builder
 	for _, l := range s.Lines {
@@ -89,7 +87,7 @@ func (s *Script) String() string {
 	return b.String()
 }
 
-// Arg returns the first argument of the given slot.
+// Arg returns the first argument of the named parameter.
 func (l *Line) Arg(name string) (Arg, bool) {
 	for _, a := range l.Args {
 		if a.Name == name {
@@ -99,19 +97,19 @@ func (l *Line) Arg(name string) (Arg, bool) {
 	return Arg{}, false
 }
 
-// Text returns the text of the first argument of the given slot, "" when there is none.
+// Text returns the text of the named parameter's first argument, or "" if there is none.
 func (l *Line) Text(name string) string {
 	a, _ := l.Arg(name)
 	return a.Text
 }
 
-// Int returns the number of the first argument of the given slot, 0 when there is none.
+// Int returns the value of the named parameter's first argument, or 0 if there is none.
 func (l *Line) Int(name string) int64 {
 	a, _ := l.Arg(name)
 	return a.Int
 }
 
-// All returns every argument of the given slot.
+// All returns all arguments of the named parameter.
 func (l *Line) All(name string) []Arg {
 	var out []Arg
 	for _, a := range l.Args {
@@ -122,7 +120,7 @@ func (l *Line) All(name string) []Arg {
 	return out
 }
 
-// Option returns the value of k=v.
+// Option returns the value of the first option with the given key.
 func (l *Line) Option(key string) (string, bool) {
 	for _, o := range l.Options {
 		if o.Key == key {
@@ -132,27 +130,27 @@ func (l *Line) Option(key string) (string, bool) {
 	return "", false
 }
 
-// String prints the line in canonical spacing.
+// String formats the line in canonical form.
 func (l *Line) String() string {
 	words := []string{}
 	if l.Verb != "" {
 		words = append(words, l.Verb)
 	}
 	for i, a := range l.Args {
-		text := quoted(a, l.Comment != "")
-		if i == 0 && l.verb.Dotted {
+		text := formatArg(a, l.Comment != "")
+		if i == 0 && l.command.Dotted {
 			words[0] += "." + text
 		} else {
 			words = append(words, text)
 		}
 	}
 	if len(l.Options) > 0 || l.Expr != nil {
-		if word := l.verb.Slots[len(l.verb.Slots)-1].Lead; word != "" {
+		if word := l.command.Params[len(l.command.Params)-1].Keyword; word != "" {
 			words = append(words, word)
 		}
 	}
 	for _, o := range l.Options {
-		words = append(words, optionText(o))
+		words = append(words, formatOption(o))
 	}
 	if l.Expr != nil {
 		words = append(words, l.Expr.String())
@@ -163,8 +161,9 @@ func (l *Line) String() string {
 	return strings.Join(words, " ")
 }
 
-// quoted prints an argument as it can be read again.
-func quoted(a Arg, comment bool) string {
+// formatArg quotes an argument if necessary. Raw data must be quoted when a comment follows, or the
+// comment would become part of the data.
+func formatArg(a Arg, comment bool) string {
 	switch {
 	case a.Kind == List:
 		return a.Text
@@ -176,7 +175,7 @@ func quoted(a Arg, comment bool) string {
 	return a.Text
 }
 
-func optionText(o Option) string {
+func formatOption(o Option) string {
 	if strings.ContainsAny(o.Key, " \t'\"#[") {
 		return quote(o.Key + "=" + o.Value)
 	}
@@ -186,7 +185,7 @@ func optionText(o Option) string {
 	return o.Key + "=" + o.Value
 }
 
-// QuoteWord writes a word so that a line has it as one word.
+// QuoteWord quotes s if it would not otherwise parse as a single argument.
 func QuoteWord(s string) string {
 	if s == "" || strings.ContainsAny(s, " \t'\"") || s[0] == '#' || s[0] == '[' {
 		return quote(s)

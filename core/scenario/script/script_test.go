@@ -214,10 +214,10 @@ func TestDurations(t *testing.T) {
 
 func TestLineErrors(t *testing.T) {
 	for _, c := range []struct{ in, want string }{
-		{"broker start two", `f:7:14: expected a broker id, such as 1: broker start N
+		{"broker start two", `f:7:14: expected a broker ID (such as 1): broker start N
     broker start two
                  ^^^`},
-		{"broker start", `f:7:13: expected a broker id, such as 1: broker start N
+		{"broker start", `f:7:13: expected a broker ID (such as 1): broker start N
     broker start
                 ^`},
 		{"broker strat 1",
@@ -231,36 +231,36 @@ func TestLineErrors(t *testing.T) {
     broker start 1 2
                    ^`},
 		{"topic create t [1,x]",
-			`f:7:16: expected partitions x replicas up to a million, such as 2x3 or a list of broker ids, such as [1,2,0]: topic create T PxR|[ids]... [config K=V...]
+			`f:7:16: expected partitions x replicas (such as 2x3, up to a million in total) or a list of broker IDs (such as [1,2,0]): topic create T PxR|[ids]... [config K=V...]
     topic create t [1,x]
                    ^^^^^`},
 		{"topic create t 1001x1000",
-			`f:7:16: expected partitions x replicas up to a million, such as 2x3 or a list of broker ids, such as [1,2,0]: topic create T PxR|[ids]... [config K=V...]
+			`f:7:16: expected partitions x replicas (such as 2x3, up to a million in total) or a list of broker IDs (such as [1,2,0]): topic create T PxR|[ids]... [config K=V...]
     topic create t 1001x1000
                    ^^^^^^^^^`},
 		{"topic create t 2x3 conf a=b",
-			`f:7:20: expected partitions x replicas up to a million, such as 2x3, a list of broker ids, such as [1,2,0], config or the end of the line: topic create T PxR|[ids]... [config K=V...]
+			`f:7:20: expected partitions x replicas (such as 2x3, up to a million in total), a list of broker IDs (such as [1,2,0]), config or the end of the line: topic create T PxR|[ids]... [config K=V...]
     topic create t 2x3 conf a=b
                        ^^^^`},
 		{"topic create t 2x3 config", `f:7:26: expected name=value: topic create T PxR|[ids]... [config K=V...]
     topic create t 2x3 config
                              ^`},
-		{"topic create t [1,2", `f:7:16: the list is not closed; expected ] before the end of the line
+		{"topic create t [1,2", `f:7:16: unterminated list; expected ] before the end of the line
     topic create t [1,2
                    ^^^^`},
-		{"reassign t-0 [1] t-1", `f:7:21: expected a list of broker ids, such as [1,2,0]: reassign T-P [ids] ...
+		{"reassign t-0 [1] t-1", `f:7:21: expected a list of broker IDs (such as [1,2,0]): reassign T-P [ids] ...
     reassign t-0 [1] t-1
                         ^`},
-		{"zk get controller", `f:7:8: expected the path of a znode, such as /controller: zk get PATH
+		{"zk get controller", `f:7:8: expected a znode path (such as /controller): zk get PATH
     zk get controller
            ^^^^^^^^^^`},
-		{"topic delete é 'x", `f:7:16: the quote is not closed; expected ' before the end of the line
+		{"topic delete é 'x", `f:7:16: unterminated string; expected ' before the end of the line
     topic delete é 'x
                    ^^`},
-		{"topic create \"untermin [0]", `f:7:14: the quote is not closed; expected " before the end of the line
+		{"topic create \"untermin [0]", `f:7:14: unterminated string; expected " before the end of the line
     topic create "untermin [0]
                  ^^^^^^^^^^^^^`},
-		{"config set topics/t a=\"b", `f:7:23: the quote is not closed; expected " before the end of the line
+		{"config set topics/t a=\"b", `f:7:23: unterminated string; expected " before the end of the line
     config set topics/t a="b
                           ^^`},
 		{"notice write", `f:7:13: expected data: notice write JSON
@@ -269,17 +269,17 @@ func TestLineErrors(t *testing.T) {
 		{"guard.x maybe", `f:7:9: expected on or off: guard.NAME on|off
     guard.x maybe
             ^^^^^`},
-		{"guard. on", `f:7:1: expected a name after the dot: guard.NAME on|off
+		{"guard. on", `f:7:1: expected a name after the dot; usage: guard.NAME on|off
     guard. on
     ^^^^^^`},
 		{"config set planets/mars a=b",
-			`f:7:12: expected an entity, such as topics/orders or brokers/<default>: config set TYPE/NAME K=V...
+			`f:7:12: expected a config entity (such as topics/orders or brokers/<default>): config set TYPE/NAME K=V...
     config set planets/mars a=b
                ^^^^^^^^^^^^`},
-		{"until", `f:7:6: expected a path, a value, not or (
+		{"until", `f:7:6: expected a path, a value, 'not' or '('
     until
          ^`},
-		{"expect ctx[0].epoch = # x", `f:7:23: expected a path, a value, not or (
+		{"expect ctx[0].epoch = # x", `f:7:23: expected a path, a value, 'not' or '('
     expect ctx[0].epoch = # x
                           ^`},
 	} {
@@ -341,7 +341,7 @@ func TestALongLineIsShownAroundTheWrongWord(t *testing.T) {
 	require.Error(t, err)
 	shown := strings.Split(err.Error(), "\n")
 	require.Len(t, shown, 3)
-	assert.Equal(t, "x:1:1015: the quote is not closed; expected ' before the end of the line", shown[0])
+	assert.Equal(t, "x:1:1015: unterminated string; expected ' before the end of the line", shown[0])
 	assert.Equal(t, "    …"+strings.Repeat("a", 79)+" 'open "+strings.Repeat("b", 74)+"…", shown[1])
 	assert.Equal(t, "     "+strings.Repeat(" ", 80)+strings.Repeat("^", 80), shown[2])
 }

@@ -1,3 +1,5 @@
+// This file parses the operands of an expression: literals, lists, paths and function calls.
+
 package script
 
 import (
@@ -6,43 +8,44 @@ import (
 	"strings"
 )
 
-// noPath says that a bare word is no path where only a path makes sense.
-func (p *exprParser) noPath(t exprToken) *Error {
+// notAPath returns the error for a bare word where a path is required. Treating it as a string
+// would make a misspelled path silently true or false.
+func (p *exprParser) notAPath(t exprToken) *Error {
 	return errorAt(p.source, t.from, t.to,
-		"expected a path; %s starts with none of %s, step, before and after (text stands in quotes)",
+		"expected a path; %s does not start with %s, step, before or after (quote it if it is a string)",
 		t.text, strings.Join(roots, ", "))
 }
 
-// operand reads a value. textual says that a bare word without brackets that starts with a station
-// is text.
-func (p *exprParser) operand(textual bool) (node, *Error) {
-	t := p.tok
+// operand parses a literal, path, function call or parenthesized expression. If preferText is set,
+// a word without brackets is a string even if it starts with a root, as in "step.kind = zk.create".
+func (p *exprParser) operand(preferText bool) (node, *Error) {
+	t := p.token
 	switch {
-	case t.kind == tokString:
+	case t.kind == tokenString:
 		return &literal{value: t.value}, p.advance()
 	case p.is("("):
 		return p.parenthesis()
 	case p.is("["):
 		items, err := p.list()
 		return &literal{value: items}, err
-	case t.kind == tokWord && !keyword(t.text):
+	case t.kind == tokenWord && !isKeyword(t.text):
 		if err := p.advance(); err != nil {
 			return nil, err
 		}
-		if p.is("(") && p.tok.from == t.to {
+		if p.is("(") && p.token.from == t.to {
 			return p.call(t)
 		}
-		return p.word(t, textual)
+		return p.word(t, preferText)
 	}
-	return nil, p.wrong("a path, a value, not or (")
+	return nil, p.expected("a path, a value, 'not' or '('")
 }
 
-func keyword(text string) bool {
+func isKeyword(text string) bool {
 	return slices.Contains([]string{"and", "or", "not", "in", "contains"}, text)
 }
 
 func (p *exprParser) parenthesis() (node, *Error) {
-	if err := p.deeper(); err != nil {
+	if err := p.nest(); err != nil {
 		return nil, err
 	}
 	defer func() { p.depth-- }()
@@ -54,40 +57,40 @@ func (p *exprParser) parenthesis() (node, *Error) {
 		return nil, err
 	}
 	if !p.is(")") {
-		return nil, p.wrong(")")
+		return nil, p.expected(")")
 	}
 	return inner, p.advance()
 }
 
-// list reads [1, orders-0, [2,3]]: bare words are text.
+// list parses a list literal such as [1, orders-0, [2,3]]. Its elements are never paths.
 func (p *exprParser) list() ([]any, *Error) {
-	if err := p.deeper(); err != nil {
+	if err := p.nest(); err != nil {
 		return nil, err
 	}
 	defer func() { p.depth-- }()
 	out := []any{}
 	err := p.advance()
 	for err == nil && !p.is("]") {
-		switch t := p.tok; {
+		switch t := p.token; {
 		case p.is("["):
 			var inner []any
 			inner, err = p.list()
 			out = append(out, inner)
-		case t.kind == tokString:
+		case t.kind == tokenString:
 			out = append(out, t.value)
 			err = p.advance()
-		case t.kind == tokWord && !t.brackets:
+		case t.kind == tokenWord && !t.brackets:
 			out = append(out, constant(t.text))
 			err = p.advance()
 		default:
-			return nil, p.wrong("a value or ]")
+			return nil, p.expected("a value or ]")
 		}
 		if err == nil && !p.is("]") {
 			if !p.is(",") {
-				return nil, p.wrong(", or ]")
+				return nil, p.expected(", or ]")
 			}
 			if err = p.advance(); err == nil && p.is("]") {
-				return nil, p.wrong("a value")
+				return nil, p.expected("a value")
 			}
 		}
 	}
@@ -97,20 +100,20 @@ func (p *exprParser) list() ([]any, *Error) {
 	return out, p.advance()
 }
 
-// functions take one path.
+// functions is the set of built-in functions. Each takes one path.
 var functions = map[string]bool{"count": true, "exists": true}
 
 func (p *exprParser) call(name exprToken) (node, *Error) {
 	if !functions[name.text] {
 		return nil,
-			errorAt(p.source, name.from, name.to, "there is no function %s; expected count or exists", name.text)
+			errorAt(p.source, name.from, name.to, "unknown function %q; expected count or exists", name.text)
 	}
 	if err := p.advance(); err != nil {
 		return nil, err
 	}
-	t := p.tok
-	if t.kind != tokWord {
-		return nil, p.wrong("a path")
+	t := p.token
+	if t.kind != tokenWord {
+		return nil, p.expected("a path")
 	}
 	if err := p.advance(); err != nil {
 		return nil, err
@@ -121,54 +124,54 @@ func (p *exprParser) call(name exprToken) (node, *Error) {
 	}
 	path, ok := inner.(*pathNode)
 	if !ok {
-		return nil, p.noPath(t)
+		return nil, p.notAPath(t)
 	}
 	if !p.is(")") {
-		return nil, p.wrong(")")
+		return nil, p.expected(")")
 	}
 	return &callNode{name.text, path}, p.advance()
 }
 
-// word makes a constant or a path of a bare word.
-func (p *exprParser) word(t exprToken, textual bool) (node, *Error) {
+// word interprets a bare word as a literal or a path.
+func (p *exprParser) word(t exprToken, preferText bool) (node, *Error) {
 	first, _, _ := strings.Cut(t.text, ".")
 	first, _, _ = strings.Cut(first, "[")
 	special := first == "step" || first == "before" || first == "after"
-	station := slices.Contains(roots, first)
-	if !special && (!station || textual && !t.brackets) {
+	isRoot := slices.Contains(roots, first)
+	if !special && (!isRoot || preferText && !t.brackets) {
 		if t.brackets {
-			return nil, p.noPath(t)
+			return nil, p.notAPath(t)
 		}
 		value := constant(t.text)
 		_, text := value.(string)
-		_, isNumber := tagged(t.text)
+		_, isNumber := parseTagged(t.text)
 		return &literal{value: value, bare: text && !isNumber}, nil
 	}
-	if t.words == nil {
-		return nil, errorAt(p.source, t.from, t.to, "expected a word at each side of every dot")
+	if t.segments == nil {
+		return nil, errorAt(p.source, t.from, t.to, "expected a name on both sides of each dot")
 	}
-	n := &pathNode{words: t.words}
+	n := &pathNode{segments: t.segments}
 	switch first {
 	case "step":
-		n.from, n.words = fromStep, n.words[1:]
-		return n, p.checkStep(t, n.words)
+		n.from, n.segments = fromStep, n.segments[1:]
+		return n, p.checkEventField(t, n.segments)
 	case "before", "after":
 		if first == "before" {
 			n.from = fromBefore
 		}
-		n.words = n.words[1:]
-		if len(n.words) == 0 || !slices.Contains(roots, n.words[0]) {
+		n.segments = n.segments[1:]
+		if len(n.segments) == 0 || !slices.Contains(roots, n.segments[0]) {
 			return nil, errorAt(p.source, t.from, t.to, "expected %s.PATH, where PATH starts with %s",
-				first, either(roots))
+				first, orList(roots))
 		}
 	}
 	return n, nil
 }
 
-// checkStep reports a field that no step has.
-func (p *exprParser) checkStep(t exprToken, words []string) *Error {
-	if len(words) > 0 {
-		if more, known := stepFields[words[0]]; known && (!more || len(words) > 1) {
+// checkEventField returns an error unless segments name a trace event field.
+func (p *exprParser) checkEventField(t exprToken, segments []string) *Error {
+	if len(segments) > 0 {
+		if more, known := stepFields[segments[0]]; known && (!more || len(segments) > 1) {
 			return nil
 		}
 	}
@@ -177,7 +180,7 @@ func (p *exprParser) checkStep(t exprToken, words []string) *Error {
 			"kind, lane, msg or vtime_ms")
 }
 
-// constant reads a bare word as a value: none, true, false, a number, else text.
+// constant converts a bare word to nil (for "none"), a bool, a number or a string.
 func constant(text string) any {
 	switch text {
 	case "none":
@@ -196,7 +199,8 @@ func constant(text string) any {
 	return text
 }
 
-// decimal reads digits, a dot and digits; text with other forms of numbers stays text.
+// decimal parses plain decimal notation. It rejects the other forms that strconv accepts, so that
+// words like "1e5" and "inf" remain strings.
 func decimal(text string) (float64, bool) {
 	if strings.Trim(text, "0123456789.-") != "" || strings.Count(text, ".") != 1 {
 		return 0, false

@@ -1,29 +1,25 @@
+// This file implements the comparison operators of the expression language.
+
 package script
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
 )
 
-// same compares for equality: numbers by number, lists and records member by member.
-func same(a, b any) bool {
+// equal implements the = operator. Lists and records are compared by element, two strings as text,
+// and a number with a numeric string by value.
+func equal(a, b any) bool {
 	switch x := a.(type) {
 	case []any:
 		y, ok := b.([]any)
-		return ok && slices.EqualFunc(x, y, same)
+		return ok && slices.EqualFunc(x, y, equal)
 	case map[string]any:
 		y, ok := b.(map[string]any)
-		if !ok || len(x) != len(y) {
-			return false
-		}
-		for k, v := range x {
-			if w, has := y[k]; !has || !same(v, w) {
-				return false
-			}
-		}
-		return true
+		return ok && maps.EqualFunc(x, y, equal)
 	case Subtree:
 		return false
 	case string:
@@ -35,50 +31,50 @@ func same(a, b any) bool {
 	case nil:
 		return b == nil
 	}
-	c, ok := order(a, b)
+	c, ok := compare(a, b)
 	return ok && c == 0
 }
 
-// order compares two numbers, or two texts that are not both numbers. ok is false for what has no
-// order.
-func order(a, b any) (c int, ok bool) {
-	x, xok := number(a)
-	y, yok := number(b)
+// compare orders two values numerically if both are numeric, or else lexically if both are strings.
+// Otherwise ok is false.
+func compare(a, b any) (c int, ok bool) {
+	x, xok := toNumber(a)
+	y, yok := toNumber(b)
 	if xok && yok {
 		return compareNumbers(x, y), true
 	}
 	s, sok := a.(string)
-	t, tok := b.(string)
-	if sok && tok {
+	t, token := b.(string)
+	if sok && token {
 		return strings.Compare(s, t), true
 	}
 	return 0, false
 }
 
-// compareNumbers compares int64 and float64, whole numbers exactly.
+// compareNumbers compares int64 and float64 values, without rounding if both are integers.
 func compareNumbers(a, b any) int {
 	x, xok := a.(int64)
 	y, yok := b.(int64)
 	if xok && yok {
 		return cmp.Compare(x, y)
 	}
-	return cmp.Compare(float(a), float(b))
+	return cmp.Compare(toFloat(a), toFloat(b))
 }
 
-func float(v any) float64 {
+func toFloat(v any) float64 {
 	if n, ok := v.(int64); ok {
 		return float64(n)
 	}
 	return v.(float64)
 }
 
-// number reads numbers, text that is one, and tagged numbers, as int64 or float64.
-func number(v any) (any, bool) {
+// toNumber converts a number, numeric string or tagged number to an int64 or float64.
+func toNumber(v any) (any, bool) {
 	switch x := v.(type) {
 	case int64, float64:
 		return x, true
 	case string:
-		if n, ok := tagged(x); ok {
+		if n, ok := parseTagged(x); ok {
 			return n, true
 		}
 		switch n := constant(x).(type) {
@@ -89,8 +85,9 @@ func number(v any) (any, bool) {
 	return nil, false
 }
 
-// tagged reads zxid:0x7a, session:0x1, time:5, corr:3, and their normal form zxid:#3.
-func tagged(s string) (int64, bool) {
+// parseTagged parses a tagged number: zxid:0x7a, session:0x1, time:5, corr:3, or a normalized form
+// such as zxid:#3.
+func parseTagged(s string) (int64, bool) {
 	kind, text, found := strings.Cut(s, ":")
 	if !found {
 		return 0, false
@@ -111,27 +108,27 @@ func tagged(s string) (int64, bool) {
 	return n, err == nil && n >= 0
 }
 
-// has reports whether a list has the member, a record or subtree the word, a text the text.
-func has(whole, part any) bool {
-	switch x := whole.(type) {
+// contains implements the "in" and "contains" operators for list elements, keys and substrings.
+func contains(container, element any) bool {
+	switch x := container.(type) {
 	case []any:
-		return slices.ContainsFunc(x, func(e any) bool { return same(e, part) })
+		return slices.ContainsFunc(x, func(e any) bool { return equal(e, element) })
 	case map[string]any:
-		word, ok := plainText(part)
+		word, ok := toText(element)
 		_, found := x[word]
 		return ok && found
 	case Subtree:
-		word, ok := plainText(part)
+		word, ok := toText(element)
 		return ok && x.Has(word)
 	case string:
-		text, ok := plainText(part)
+		text, ok := toText(element)
 		return ok && strings.Contains(x, text)
 	}
 	return false
 }
 
-// plainText writes a text or whole number as a word.
-func plainText(v any) (string, bool) {
+// toText converts a string or an integer to a string.
+func toText(v any) (string, bool) {
 	switch x := v.(type) {
 	case string:
 		return x, true

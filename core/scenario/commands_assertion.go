@@ -1,0 +1,72 @@
+package scenario
+
+import (
+	"errors"
+
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
+
+// assertionCommands check expressions against the state document and end the run with a Failure if
+// the check fails.
+var assertionCommands = []command{
+	{
+		name:   "expect",
+		params: []script.Param{exprParam},
+		help:   "Fails unless EXPR is true now.",
+		run:    (*Run).expect,
+	},
+	{
+		name:   "never",
+		params: []script.Param{exprParam},
+		help:   "Fails if EXPR is true now or after any later trace event.",
+		run:    (*Run).never,
+	},
+}
+
+var errNotRecorded = errors.New("expressions cannot be used in a setup or an unrecorded run")
+
+func (r *Run) expect(line *script.Line) error {
+	if r.recorder == nil {
+		return errNotRecorded
+	}
+	if line.Expr.True(r.Moment()) {
+		return nil
+	}
+	failure := &Failure{Line: line, Why: "expression is false"}
+	if events := r.recorder.Steps(); len(events) > 0 {
+		failure.Step = events[len(events)-1]
+	}
+	return failure
+}
+
+// never registers an assertion that onEvent checks after every later trace event.
+func (r *Run) never(line *script.Line) error {
+	if r.recorder == nil {
+		return errNotRecorded
+	}
+	if line.Expr.True(r.Moment()) {
+		return &Failure{Line: line, Why: "expression is already true"}
+	}
+	r.nevers = append(r.nevers, line)
+	return nil
+}
+
+// retryGraceMS is the virtual time that CheckLiveness allows for retries. Fetches and ISR proposals
+// are retried once a second, and those timers do not keep the simulation from being idle.
+const retryGraceMS = 5000
+
+// CheckLiveness lets pending retries complete and, if the cluster is then settled, adds any
+// liveness violations to the trace. The run must be recorded and have a simulation.
+func (r *Run) CheckLiveness() error {
+	if err := r.simulation.Advance(retryGraceMS); err != nil {
+		return err
+	}
+	if err := r.runToIdle(nil); err != nil {
+		return err
+	}
+	if r.simulation.Settled() {
+		r.recorder.Violated(sim.CheckLive(r.Doc())...)
+	}
+	return nil
+}

@@ -1,0 +1,125 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+	"controllerscope/core/zk"
+)
+
+// clusterCommands define the simulated cluster.
+var clusterCommands = []command{
+	{
+		name:   "cluster",
+		params: []script.Param{optionsParam},
+		help: "Defines the cluster and must come first. The keys brokers, racks, logdirs and " +
+			"servers set its topology, and any other key is a server.properties entry for all " +
+			"brokers.",
+		run: (*Run).defineCluster,
+	},
+}
+
+// maxLogDirs limits the log directories per broker to a number that the site can still draw.
+const maxLogDirs = 100
+
+// defineCluster creates the simulation from options such as "brokers=0,1,2 racks=a,b,c
+// logdirs=1,2,1".
+func (r *Run) defineCluster(line *script.Line) error {
+	if r.simulation != nil {
+		return errors.New("the cluster is already defined; cluster must be the first command")
+	}
+	setup := sim.Setup{Props: map[string]string{}}
+	var racks, dirs []string
+	for _, option := range line.Options {
+		switch option.Key {
+		case "brokers":
+			if option.Value == "none" {
+				setup.Brokers = []sim.BrokerSetup{}
+				continue
+			}
+			for _, word := range strings.Split(option.Value, ",") {
+				id, err := strconv.ParseInt(word, 10, 32)
+				if err != nil || id < 0 {
+					return fmt.Errorf("invalid broker ID %q (want a list such as brokers=0,1,2)", word)
+				}
+				setup.Brokers = append(setup.Brokers, sim.BrokerSetup{ID: kafka.BrokerID(id)})
+			}
+		case "servers":
+			if err := r.useEnsemble(option.Value); err != nil {
+				return err
+			}
+		case "racks":
+			racks = strings.Split(option.Value, ",")
+		case "logdirs":
+			dirs = strings.Split(option.Value, ",")
+		default:
+			setup.Props[option.Key] = option.Value
+		}
+	}
+	if len(racks) > 0 && len(racks) != len(setup.Brokers) {
+		return fmt.Errorf("got %d racks for %d brokers (want one per broker)", len(racks), len(setup.Brokers))
+	}
+	for i := range racks {
+		setup.Brokers[i].Rack = racks[i]
+	}
+	if len(dirs) > 0 && len(dirs) != len(setup.Brokers) {
+		return fmt.Errorf("got %d logdirs values for %d brokers (want one per broker)",
+			len(dirs), len(setup.Brokers))
+	}
+	for i, word := range dirs {
+		n, err := strconv.Atoi(word)
+		if err != nil || n < 1 || n > maxLogDirs {
+			return fmt.Errorf("invalid log directory count %q (want 1 to %d)",
+				word, maxLogDirs)
+		}
+		setup.Brokers[i].LogDirs = n
+	}
+	return r.createSimulation(setup)
+}
+
+// createSimulation creates the simulation. If setup.Brokers is nil, the cluster has brokers 0, 1
+// and 2.
+func (r *Run) createSimulation(setup sim.Setup) error {
+	if setup.Brokers == nil {
+		setup.Brokers = []sim.BrokerSetup{{ID: 0}, {ID: 1}, {ID: 2}}
+	}
+	seen := map[kafka.BrokerID]bool{}
+	for _, b := range setup.Brokers {
+		if seen[b.ID] {
+			return fmt.Errorf("duplicate broker ID %d", b.ID)
+		}
+		seen[b.ID] = true
+	}
+	setup.Orphans = r.orphans
+	r.simulation = sim.New(sim.Config{Setup: setup, Seed: r.inputs.Seed, Store: r.options.Store, Recorder: r.recorder})
+	if r.recorder != nil {
+		r.addInitialView()
+	}
+	return nil
+}
+
+// useEnsemble replaces the store with an emulated ensemble of the given size.
+func (r *Run) useEnsemble(word string) error {
+	servers, err := strconv.Atoi(word)
+	if err != nil || servers < 1 || servers > 7 || servers%2 == 0 {
+		return fmt.Errorf("invalid ensemble size %q (want 1, 3, 5 or 7)", word)
+	}
+	if servers == 1 {
+		return nil
+	}
+	emulator, ok := r.options.Store.(interface{ Ensemble(servers int) zk.Ensemble })
+	if !ok {
+		return fmt.Errorf("servers=%d requires the ZooKeeper emulator", servers)
+	}
+	ensemble := emulator.Ensemble(servers)
+	if ensemble == nil {
+		return fmt.Errorf("servers=%d requires an unused ZooKeeper emulator", servers)
+	}
+	r.options.Store = ensemble
+	return nil
+}

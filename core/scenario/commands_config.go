@@ -1,0 +1,114 @@
+package scenario
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+	"controllerscope/core/zk"
+)
+
+// configCommands change dynamic configs and client quotas.
+var configCommands = []command{
+	{
+		name:   "config set",
+		params: []script.Param{one("TYPE/NAME", script.Entity), optionsParam},
+		help: "Sets dynamic configs. TYPE is topics, brokers, users, clients or ips. Except for " +
+			"topics, NAME may be <default>.",
+		request: alterConfigRequest,
+	},
+	{
+		name:    "config delete",
+		params:  []script.Param{one("TYPE/NAME", script.Entity), many("K", script.Key)},
+		help:    "Deletes dynamic configs.",
+		request: alterConfigRequest,
+	},
+	{
+		name:   "notice write",
+		params: []script.Param{one("JSON", script.Raw)},
+		help:   "Writes a config change notification to /config/changes without validating it.",
+		run:    (*Run).writeNotification,
+	},
+}
+
+// alterConfigRequest picks the API as kafka-configs does: IncrementalAlterConfigs for topics and
+// brokers, and AlterClientQuotas for users, clients and IPs. A per-broker config must be sent to
+// the broker it applies to.
+func alterConfigRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+	var ops []request.ConfigOp
+	for _, option := range line.Options {
+		ops = append(ops, request.ConfigOp{Key: option.Key, Value: option.Value})
+	}
+	for _, key := range line.All("K") {
+		ops = append(ops, request.ConfigOp{Key: key.Text, Delete: true})
+	}
+
+	entity := line.Text("TYPE/NAME")
+	entityType, name, _ := strings.Cut(entity, "/")
+	if entityType != zkdata.ConfigTypeTopics && entityType != zkdata.ConfigTypeBrokers {
+		return alterQuotasRequest(entity, ops)
+	}
+	to := kafka.NoBroker
+	if entityType == zkdata.ConfigTypeBrokers {
+		if name == zkdata.DefaultEntity {
+			name = ""
+		} else if id, err := strconv.ParseInt(name, 10, 32); err == nil {
+			to = kafka.BrokerID(id)
+		} else {
+			return Asking{}, fmt.Errorf("invalid broker ID %q (want a number or <default>)", name)
+		}
+	}
+	resources := []request.AlterConfigs{{Type: entityType, Name: name, Ops: ops}}
+	return toBroker(to, request.IncrementalAlterConfigs{Resources: resources}, entity)
+}
+
+func alterQuotasRequest(entity string, ops []request.ConfigOp) (Asking, error) {
+	entry := request.AlterQuotas{Entity: quotaEntity(entity)}
+	for _, op := range ops {
+		quota := request.QuotaOp{Key: op.Key, Remove: op.Delete}
+		if !op.Delete {
+			var err error
+			if quota.Value, err = strconv.ParseFloat(op.Value, 64); err != nil {
+				return Asking{}, fmt.Errorf("quota %s=%s is not a number", op.Key, op.Value)
+			}
+		}
+		entry.Ops = append(entry.Ops, quota)
+	}
+	return toController(request.AlterClientQuotas{Entries: []request.AlterQuotas{entry}}, entity)
+}
+
+// quotaEntity parses a path such as "users/alice/clients/app-1".
+func quotaEntity(path string) (out []request.QuotaEntity) {
+	parts := strings.Split(path, "/")
+	types := map[string]string{
+		zkdata.ConfigTypeUsers:   "user",
+		zkdata.ConfigTypeClients: "client-id",
+		zkdata.ConfigTypeIPs:     "ip",
+	}
+	for i := 0; i+1 < len(parts); i += 2 {
+		e := request.QuotaEntity{Type: types[parts[i]], Name: parts[i+1], Default: parts[i+1] == zkdata.DefaultEntity}
+		if e.Type == "" {
+			e.Type = parts[i]
+		}
+		if e.Default {
+			e.Name = ""
+		}
+		out = append(out, e)
+	}
+	return out
+}
+
+func (r *Run) writeNotification(line *script.Line) error {
+	r.simulation.Zk(zk.Op{
+		Kind: zk.Create,
+		Path: zkdata.ConfigChangeSequencePath,
+		Mode: zk.PersistentSequential,
+		Data: []byte(line.Text("JSON")),
+	})
+	return nil
+}

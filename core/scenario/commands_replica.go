@@ -1,0 +1,141 @@
+package scenario
+
+import (
+	"fmt"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
+
+// replicaCommands affect replication: they produce records, stall followers, impersonate brokers
+// and fail log directories.
+var replicaCommands = []command{
+	{
+		name:    "produce",
+		params:  []script.Param{partitionParam, optional(one("COUNT", script.Int))},
+		help:    "Produces COUNT records (default 1) to the partition leader with acks=1.",
+		request: produceRequest,
+	},
+	{
+		name:   "lag",
+		params: []script.Param{brokerParam, partitionParam},
+		help:   "Makes the follower on broker N fall behind the leader.",
+		run:    setLagging(true),
+	},
+	{
+		name:   "catch-up",
+		params: []script.Param{brokerParam, partitionParam},
+		help:   "Lets the follower on broker N catch up with the leader.",
+		run:    setLagging(false),
+	},
+	{
+		name: "alterisr",
+		params: []script.Param{
+			one("TO", script.Broker),
+			one("FROM", script.Broker),
+			partitionParam,
+			one("LEADER-EPOCH", script.Int),
+			one("ZK-VERSION", script.Int),
+			one("[isr]", script.List),
+			epochParam,
+		},
+		help:    "Sends an AlterIsr request to broker TO on behalf of broker FROM.",
+		request: alterIsrRequest,
+	},
+	{
+		name:    "request shutdown",
+		params:  []script.Param{brokerParam, epochParam},
+		help:    "Sends a ControlledShutdown request on behalf of broker N, which keeps running.",
+		request: controlledShutdownRequest,
+	},
+	{
+		name:   "logdir block",
+		params: []script.Param{brokerParam, one("DIR", script.Int), one("NAME", script.Word)},
+		help:   "Prevents broker N from creating the log NAME in log directory DIR.",
+		run:    setLogBlocked(true),
+	},
+	{
+		name:   "logdir unblock",
+		params: []script.Param{brokerParam, one("DIR", script.Int), one("NAME", script.Word)},
+		help:   "Undoes logdir block.",
+		run:    setLogBlocked(false),
+	},
+	{
+		name:   "logdir fail",
+		params: []script.Param{brokerParam, optional(one("DIR", script.Int))},
+		help:   "Fails log directory DIR (default 0) of broker N.",
+		run: func(r *Run, line *script.Line) error {
+			return r.simulation.FailLogDir(brokerOf(line), int(line.Int("DIR")))
+		},
+	},
+}
+
+func produceRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+	arg, _ := line.Arg("T-P")
+	tp, records := partitionOf(arg), int64(1)
+	if n, ok := line.Arg("COUNT"); ok {
+		records = n.Int
+	}
+	leader := s.Leader(tp)
+	switch {
+	case records < 1:
+		return Asking{}, fmt.Errorf("invalid record count %d (want at least 1)", records)
+	case leader == kafka.NoBroker:
+		return Asking{}, fmt.Errorf("%s has no leader to produce to", tp)
+	}
+	return toBroker(leader, request.Produce{TopicPartition: tp, Records: records}, tp.String())
+}
+
+func alterIsrRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+	from := kafka.BrokerID(line.Int("FROM"))
+	epoch, err := epochOf(s, line, from)
+	if err != nil {
+		return Asking{}, err
+	}
+	list, _ := line.Arg("[isr]")
+	arg, _ := line.Arg("T-P")
+	req := request.AlterIsr{
+		BrokerID:    from,
+		BrokerEpoch: epoch,
+		Partitions: []request.AlterIsrPartition{{
+			TopicPartition: partitionOf(arg),
+			LeaderEpoch:    int32(line.Int("LEADER-EPOCH")),
+			ISR:            brokersOf(list),
+			ZkVersion:      int32(line.Int("ZK-VERSION")),
+		}},
+	}
+	return toBroker(kafka.BrokerID(line.Int("TO")), req, arg.Text)
+}
+
+func controlledShutdownRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+	id := brokerOf(line)
+	epoch, err := epochOf(s, line, id)
+	if err != nil {
+		return Asking{}, err
+	}
+	return toController(request.ControlledShutdown{BrokerID: id, BrokerEpoch: epoch}, "broker "+id.String())
+}
+
+// epochOf returns the broker epoch that the line specifies, as in "E3.1". It defaults to the epoch
+// of the latest registration of broker id.
+func epochOf(s *sim.Simulation, line *script.Line, id kafka.BrokerID) (int64, error) {
+	if e, ok := line.Arg("Ei.n"); ok {
+		return s.NthRegistration(kafka.BrokerID(e.Ints[0]), int(e.Ints[1]))
+	}
+	return s.RegistrationEpoch(id)
+}
+
+func setLagging(on bool) handler {
+	return func(r *Run, line *script.Line) error {
+		arg, _ := line.Arg("T-P")
+		return r.simulation.Lag(brokerOf(line), partitionOf(arg), on)
+	}
+}
+
+func setLogBlocked(on bool) handler {
+	return func(r *Run, line *script.Line) error {
+		return r.simulation.BlockLog(brokerOf(line), int(line.Int("DIR")), line.Text("NAME"), on)
+	}
+}

@@ -1,0 +1,50 @@
+package scenario
+
+import (
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
+
+// schedulerCommands override the order in which the simulation runs its pending actions, so that a
+// script can reproduce a specific race or message loss.
+var schedulerCommands = []command{
+	{
+		name:   "hold",
+		params: []script.Param{targetParam},
+		help: "Suspends a thread, a connection or a pending action. A bare broker ID means that " +
+			"broker's controller thread.",
+		run: onWord(targetParam, (*sim.Simulation).Hold),
+	},
+	{
+		name:   "release",
+		params: []script.Param{targetParam},
+		help:   "Undoes hold.",
+		run:    onWord(targetParam, (*sim.Simulation).Release),
+	},
+	{
+		name:   "deliver",
+		params: []script.Param{actionParam},
+		help:   "Runs the given pending action next.",
+		run:    onWord(actionParam, (*sim.Simulation).Deliver),
+	},
+	{
+		name:   "drop",
+		params: []script.Param{actionParam},
+		help:   "Drops an in-flight request or ZooKeeper response.",
+		run:    onWord(actionParam, (*sim.Simulation).DropAction),
+	},
+	{
+		name:   "delay",
+		params: []script.Param{actionParam, timeParam},
+		help:   "Postpones a pending action.",
+		run: func(r *Run, line *script.Line) error {
+			return r.simulation.DelayAction(line.Text("ID"), line.Int("TIME"))
+		},
+	},
+	{
+		name:   "duplicate",
+		params: []script.Param{actionParam},
+		help:   "Delivers an in-flight request twice.",
+		run:    onWord(actionParam, (*sim.Simulation).DuplicateAction),
+	},
+}

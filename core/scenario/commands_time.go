@@ -1,0 +1,98 @@
+package scenario
+
+import (
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
+
+// timeCommands advance the simulation and control its clocks. Most other commands only schedule
+// work, which does not run until the script advances the simulation.
+var timeCommands = []command{
+	{
+		name:   "clock",
+		params: []script.Param{timeParam, clause("until", exprParam)},
+		help:   "Advances virtual time by TIME, stopping early if EXPR becomes true.",
+		run:    (*Run).advanceClock,
+	},
+	{
+		name:   "skew",
+		params: []script.Param{brokerParam, timeParam},
+		help:   "Offsets the wall clock of broker N from virtual time.",
+		run: func(r *Run, line *script.Line) error {
+			return r.simulation.Skew(brokerOf(line), line.Int("TIME"))
+		},
+	},
+	{
+		name:   "wait",
+		params: []script.Param{timeParam, clause("until", exprParam)},
+		help:   "Alias for clock.",
+		run:    (*Run).advanceClock,
+	},
+	{
+		name: "until idle",
+		help: "Runs until only periodic timers and held actions are pending.",
+		run:  (*Run).untilIdle,
+	},
+	{
+		name:   "until",
+		params: []script.Param{exprParam},
+		help:   "Runs until EXPR is true, and fails if the simulation becomes idle first.",
+		run:    (*Run).untilTrue,
+	},
+	{
+		name: "run",
+		help: "Alias for until idle.",
+		run:  (*Run).untilIdle,
+	},
+}
+
+func (r *Run) advanceClock(line *script.Line) error {
+	if line.Expr == nil {
+		return r.simulation.AdvanceClock(line.Int("TIME"), r.actionLimit(), r.aborted)
+	}
+	if r.recorder == nil {
+		return errNotRecorded
+	}
+	r.until, r.reached = line.Expr, false
+	defer func() { r.until = nil }()
+	return r.simulation.AdvanceClock(line.Int("TIME"), r.actionLimit(), func() bool { return r.reached || r.aborted() })
+}
+
+// untilIdle runs until the simulation is idle. If no fault is still in effect, it then checks the
+// invariants that apply only to a settled cluster.
+func (r *Run) untilIdle(*script.Line) error {
+	if err := r.runToIdle(nil); err != nil {
+		return err
+	}
+	if r.recorder != nil && r.simulation.Settled() {
+		r.recorder.Violated(sim.CheckSettled(r.recorder.Doc())...)
+	}
+	return nil
+}
+
+func (r *Run) untilTrue(line *script.Line) error {
+	if r.recorder == nil {
+		return errNotRecorded
+	}
+	r.until, r.reached = line.Expr, line.Expr.True(r.Moment())
+	defer func() { r.until = nil }()
+	if err := r.runToIdle(func() bool { return r.reached }); err != nil {
+		return err
+	}
+	if !r.reached && r.violated == nil {
+		reason := "expression never became true; the simulation is idle at " + r.simulation.Summary()
+		return &Failure{Line: line, Why: reason}
+	}
+	return nil
+}
+
+// runToIdle runs until the simulation is idle, the run is aborted, or stop (if not nil) returns
+// true.
+func (r *Run) runToIdle(stop func() bool) error {
+	return r.simulation.RunToIdle(r.actionLimit(), func() bool { return r.aborted() || (stop != nil && stop()) })
+}
+
+// aborted reports whether a "never" assertion has failed or the event limit was exceeded.
+func (r *Run) aborted() bool {
+	return r.violated != nil || (r.options.MaxSteps > 0 && r.EventCount() > r.options.MaxSteps)
+}

@@ -1,0 +1,176 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
+
+// topicCommands create and delete topics, reassign partitions and trigger leader elections.
+var topicCommands = []command{
+	{
+		name: "topic create",
+		params: []script.Param{
+			one("T", script.Word),
+			many("PxR|[ids]", script.Shape, script.List),
+			clause("config", optionsParam),
+		},
+		help: "Creates a topic, either with P partitions of R replicas assigned round-robin, or " +
+			"with one replica list per partition.",
+		request: createTopicRequest,
+	},
+	{
+		name:    "topic delete",
+		params:  []script.Param{many("T", script.Word)},
+		help:    "Deletes topics.",
+		request: deleteTopicsRequest,
+	},
+	{
+		name:    "topic add-partitions",
+		params:  []script.Param{one("T", script.Word), many("[ids]", script.List)},
+		help:    "Adds one partition to the topic for each replica list.",
+		request: addPartitionsRequest,
+	},
+	{
+		name:   "kafka-reassign-partitions",
+		params: []script.Param{one("OPTIONS", script.Raw)},
+		help: "Runs Kafka's reassignment tool with --bootstrap-server X or --zookeeper X. In " +
+			"place of a file name, pass the file's contents in single quotes.",
+		run: (*Run).reassignTool,
+	},
+	{
+		name:    "reassign cancel",
+		params:  []script.Param{many("T-P", script.Partition)},
+		help:    "Cancels ongoing reassignments.",
+		request: cancelReassignmentRequest,
+	},
+	{
+		name:    "reassign",
+		params:  []script.Param{partitionParam, one("[ids]", script.List)},
+		repeat:  true,
+		help:    "Reassigns partitions to the given replicas (AlterPartitionReassignments).",
+		request: reassignRequest,
+	},
+	{
+		name:    "elect preferred",
+		params:  []script.Param{many("T-P|*", script.All, script.Partition)},
+		help:    "Triggers a preferred leader election (ElectLeaders).",
+		request: electLeadersRequest,
+	},
+	{
+		name:    "elect unclean",
+		params:  []script.Param{many("T-P|*", script.All, script.Partition)},
+		help:    "Triggers an unclean leader election, which may pick a replica outside the ISR.",
+		request: electLeadersRequest,
+	},
+}
+
+func createTopicRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+	topic := request.NewTopic{Name: line.Text("T")}
+	for _, arg := range line.All("PxR|[ids]") {
+		if arg.Kind == script.Shape {
+			topic.Assignment = append(topic.Assignment, s.Spread(int(arg.Ints[0]), int(arg.Ints[1]))...)
+		} else {
+			topic.Assignment = append(topic.Assignment, brokersOf(arg))
+		}
+	}
+	for _, option := range line.Options {
+		topic.Config = append(topic.Config, request.ConfigEntry{Key: option.Key, Value: option.Value})
+	}
+	return toController(request.CreateTopics{Topics: []request.NewTopic{topic}}, topic.Name)
+}
+
+func deleteTopicsRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+	var r request.DeleteTopics
+	for _, arg := range line.All("T") {
+		r.Topics = append(r.Topics, arg.Text)
+	}
+	return toController(r, joinArgs(line.All("T")))
+}
+
+func addPartitionsRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+	t := request.NewPartitions{Name: line.Text("T"), Count: int32(s.PartitionCount(line.Text("T")))}
+	for _, arg := range line.All("[ids]") {
+		t.Assignment = append(t.Assignment, brokersOf(arg))
+		t.Count++
+	}
+	return toController(request.CreatePartitions{Topics: []request.NewPartitions{t}}, t.Name)
+}
+
+func reassignRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+	var r request.AlterPartitionReassignments
+	partitions, lists := line.All("T-P"), line.All("[ids]")
+	for i, arg := range partitions {
+		r.Partitions = append(r.Partitions,
+			request.PartitionReassignment{TopicPartition: partitionOf(arg), Replicas: brokersOf(lists[i])})
+	}
+	return toController(r, joinArgs(partitions))
+}
+
+// cancelReassignmentRequest leaves the target replicas nil, which means "cancel" (KIP-455).
+func cancelReassignmentRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+	var r request.AlterPartitionReassignments
+	for _, arg := range line.All("T-P") {
+		r.Partitions = append(r.Partitions, request.PartitionReassignment{TopicPartition: partitionOf(arg)})
+	}
+	return toController(r, joinArgs(line.All("T-P")))
+}
+
+func electLeadersRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+	r := request.ElectLeaders{Unclean: line.Verb == "elect unclean"}
+	args := line.All("T-P|*")
+	for _, arg := range args {
+		if arg.Kind == script.All && len(args) > 1 {
+			return Asking{}, errors.New("* cannot be combined with other partitions")
+		}
+		if arg.Kind != script.All {
+			r.Partitions = append(r.Partitions, partitionOf(arg))
+		}
+	}
+	return toController(r, joinArgs(args))
+}
+
+// reassignTool starts kafka-reassign-partitions. Its output and exit status appear as trace events
+// when the simulation advances.
+func (r *Run) reassignTool(line *script.Line) error {
+	args, err := shellWords(line.Text("OPTIONS"))
+	if err == nil {
+		r.simulation.Reassign(args)
+	}
+	return err
+}
+
+// shellWords splits a command line at spaces and tabs outside of single or double quotes, and
+// strips the quotes.
+func shellWords(text string) (words []string, err error) {
+	var word strings.Builder
+	open, inWord := rune(0), false
+	for _, c := range text {
+		switch {
+		case open != 0 && c == open:
+			open = 0
+		case open == 0 && (c == '\'' || c == '"'):
+			open, inWord = c, true
+		case open == 0 && (c == ' ' || c == '\t'):
+			if inWord {
+				words = append(words, word.String())
+				word.Reset()
+			}
+			inWord = false
+		default:
+			word.WriteRune(c)
+			inWord = true
+		}
+	}
+	if open != 0 {
+		return nil, fmt.Errorf("missing closing quote %c", open)
+	}
+	if inWord {
+		words = append(words, word.String())
+	}
+	return words, nil
+}

@@ -1,0 +1,147 @@
+package scenario
+
+import (
+	"errors"
+
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+	"controllerscope/core/zk"
+)
+
+// zookeeperCommands access znodes as an operator would with zkCli, and inject session and ensemble
+// faults.
+var zookeeperCommands = []command{
+	{
+		name:   "zk get",
+		params: []script.Param{pathParam},
+		help:   "Reads a znode.",
+		run:    adminOp(zk.Op{Kind: zk.Get}),
+	},
+	{
+		name:   "zk set",
+		params: []script.Param{pathParam, dataParam},
+		help:   "Sets the data of a znode.",
+		run:    adminOp(zk.Op{Kind: zk.Set}),
+	},
+	{
+		name:   "zk create",
+		params: []script.Param{pathParam, dataParam},
+		help:   "Creates a persistent znode.",
+		run:    adminOp(zk.Op{Kind: zk.Create}),
+	},
+	{
+		name:   "zk create-seq",
+		params: []script.Param{pathParam, dataParam},
+		help:   "Creates a persistent sequential znode.",
+		run:    adminOp(zk.Op{Kind: zk.Create, Mode: zk.PersistentSequential}),
+	},
+	{
+		name:   "zk create-container",
+		params: []script.Param{pathParam, dataParam},
+		help: "Creates a container znode, which ZooKeeper removes within a minute after its " +
+			"last child is deleted.",
+		run: (*Run).createContainer,
+	},
+	{
+		name:   "zk delete",
+		params: []script.Param{pathParam},
+		help:   "Deletes a znode.",
+		run:    adminOp(zk.Op{Kind: zk.Delete}),
+	},
+	{
+		name:   "zk expire",
+		params: []script.Param{brokerParam},
+		help:   "Expires the session of broker N. The broker keeps running and opens a new one.",
+		run:    onBroker((*sim.Simulation).ExpireSession),
+	},
+	{
+		name:   "zk cut",
+		params: []script.Param{brokerParam},
+		help:   "Disconnects broker N from ZooKeeper. Its session remains until it times out.",
+		run:    onBroker((*sim.Simulation).CutSession),
+	},
+	{
+		name:   "zk heal",
+		params: []script.Param{brokerParam},
+		help:   "Lets broker N reconnect to ZooKeeper.",
+		run:    onBroker((*sim.Simulation).HealSession),
+	},
+	{
+		name:   "zk sync",
+		params: []script.Param{pathParam},
+		help:   "Makes the operator's ZooKeeper server catch up with the ensemble leader.",
+		run:    adminOp(zk.Op{Kind: zk.Sync}),
+	},
+	{
+		name:   "zk lag",
+		params: []script.Param{serverParam},
+		help: "Makes a ZooKeeper follower fall behind, so that its clients read stale data. " +
+			"Requires servers=3 or more.",
+		run: onServer((*sim.Simulation).LagServer),
+	},
+	{
+		name:   "zk catch-up",
+		params: []script.Param{serverParam},
+		help:   "Lets a lagging ZooKeeper follower catch up.",
+		run:    onServer((*sim.Simulation).CatchUpServer),
+	},
+	{
+		name:   "zk move",
+		params: []script.Param{one("CLIENT", script.Word), serverParam},
+		help: "Reconnects CLIENT (a broker ID or admin) to another ZooKeeper server. Server 0 " +
+			"is the leader.",
+		run: func(r *Run, line *script.Line) error {
+			return r.simulation.MoveClient(line.Text("CLIENT"), int(line.Int("SERVER")))
+		},
+	},
+	{
+		name: "zk lose-quorum",
+		help: "Takes down the ZooKeeper quorum. No requests are served and no sessions expire.",
+		run: func(r *Run, _ *script.Line) error {
+			return r.simulation.LoseQuorum()
+		},
+	},
+	{
+		name: "zk regain-quorum",
+		help: "Restores the ZooKeeper quorum.",
+		run: func(r *Run, _ *script.Line) error {
+			return r.simulation.RegainQuorum()
+		},
+	},
+	{
+		name:   "zk lose-reply",
+		params: []script.Param{brokerParam, pathParam},
+		help: "Applies broker N's next write to PATH, but drops the connection before the " +
+			"response arrives.",
+		run: func(r *Run, line *script.Line) error {
+			return r.simulation.LoseReply(brokerOf(line), line.Text("PATH"))
+		},
+	},
+}
+
+// adminOp returns a handler that sends op on the operator's session.
+func adminOp(op zk.Op) handler {
+	return func(r *Run, line *script.Line) error {
+		r.simulation.Zk(withArgs(op, line))
+		return nil
+	}
+}
+
+// withArgs fills in op's path and data from line and makes it match any znode version.
+func withArgs(op zk.Op, line *script.Line) zk.Op {
+	op.Path, op.Version = line.Text("PATH"), zk.AnyVersion
+	if data, ok := line.Arg("DATA"); ok {
+		op.Data = []byte(data.Text)
+	}
+	return op
+}
+
+// createContainer creates a container znode. A real ZooKeeper removes empty containers on a
+// wall-clock timer, which would make the run nondeterministic.
+func (r *Run) createContainer(line *script.Line) error {
+	if _, ok := r.options.Store.(zk.ContainerChecker); !ok {
+		return errors.New("container znodes require the ZooKeeper emulator")
+	}
+	r.simulation.Zk(withArgs(zk.Op{Kind: zk.Create, Mode: zk.Container}, line))
+	return nil
+}

@@ -1,0 +1,80 @@
+// This file splits a script line into words, handling quotes, lists and comments.
+
+package script
+
+import "strings"
+
+// peek returns the next word without consuming it, or found = false at the end of the line. It does
+// consume a trailing comment, which it stores in p.line.
+func (p *lineParser) peek() (t token, found bool, err *Error) {
+	for p.pos < len(p.source) && isSpace(p.source[p.pos]) {
+		p.pos++
+	}
+	if p.pos == len(p.source) {
+		return token{from: p.pos, to: p.pos}, false, nil
+	}
+	if p.source[p.pos] == '#' {
+		p.line.Comment = strings.TrimRight(p.source[p.pos:], " \t")
+		p.pos = len(p.source)
+		return token{from: p.pos, to: p.pos}, false, nil
+	}
+	if p.source[p.pos] == '[' {
+		return p.list()
+	}
+	var text strings.Builder
+	t.from = p.pos
+	i := p.pos
+	for i < len(p.source) && !isSpace(p.source[i]) {
+		quote := p.source[i]
+		if quote != '\'' && quote != '"' {
+			text.WriteByte(quote)
+			i++
+			continue
+		}
+		inner, end, closed := unquote(p.source, i)
+		if !closed {
+			return t, false, unclosedQuote(p.source, i)
+		}
+		text.WriteString(inner)
+		i = end
+	}
+	t.text, t.to = text.String(), i
+	return t, true, nil
+}
+
+// list scans a list such as "[1, 2, 0]" as one token, with the spaces removed.
+func (p *lineParser) list() (token, bool, *Error) {
+	n := strings.IndexByte(p.source[p.pos:], ']')
+	if n < 0 {
+		return token{}, false,
+			errorAt(p.source, p.pos, len(p.source), "unterminated list; expected ] before the end of the line")
+	}
+	end := p.pos + n + 1
+	for end < len(p.source) && !isSpace(p.source[end]) {
+		end++
+	}
+	text := strings.NewReplacer(" ", "", "\t", "").Replace(p.source[p.pos:end])
+	return token{text: text, from: p.pos, to: end}, true, nil
+}
+
+// unquote scans the quoted string that starts at s[from] and returns its contents and end offset. A
+// doubled quote character represents a literal one.
+func unquote(s string, from int) (text string, end int, closed bool) {
+	var b strings.Builder
+	for i := from + 1; i < len(s); i++ {
+		if s[i] == s[from] {
+			if i+1 == len(s) || s[i+1] != s[from] {
+				return b.String(), i + 1, true
+			}
+			i++
+		}
+		b.WriteByte(s[i])
+	}
+	return "", 0, false
+}
+
+func unclosedQuote(s string, from int) *Error {
+	return errorAt(s, from, len(s), "unterminated string; expected %c before the end of the line", s[from])
+}
+
+func isSpace(c byte) bool { return c == ' ' || c == '\t' }

@@ -1,0 +1,248 @@
+// This file parses a script line into a command and its arguments, following a Grammar.
+
+package script
+
+import (
+	"cmp"
+	"strings"
+)
+
+// token is one word of a command line.
+type token struct {
+	text     string // with quotes, and spaces inside a list, removed
+	from, to int    // byte offsets in the line
+}
+
+// lineParser parses a command line from left to right.
+type lineParser struct {
+	grammar   Grammar
+	source    string
+	pos       int
+	line      *Line
+	expecting []expectation // valid continuations at pos
+}
+
+// expectation is a parameter that could come next, or its keyword. The parser tracks expectations
+// for syntax errors and completion.
+type expectation struct {
+	param   *Param
+	keyword bool
+}
+
+// ParseLine parses a single line. The file name and line number are used in error messages. Errors
+// are of type *Error.
+func (g Grammar) ParseLine(file string, number int, source string) (*Line, error) {
+	p := &lineParser{grammar: g, source: source, line: &Line{File: file, Number: number}}
+	if err := p.parse(); err != nil {
+		err.File, err.Line = file, number
+		return nil, err
+	}
+	return p.line, nil
+}
+
+func (p *lineParser) parse() *Error {
+	first, found, err := p.peek()
+	if err != nil || !found {
+		return err
+	}
+	command, err := p.command(first)
+	if err != nil {
+		return err
+	}
+	p.line.Verb, p.line.command = command.Name, command
+	for {
+		if err := p.params(command); err != nil {
+			return err
+		}
+		next, found, err := p.peek()
+		if err != nil || found && !command.Repeat {
+			return cmp.Or(err, p.expected(next, command, "the end of the line"))
+		}
+		if !found {
+			return nil
+		}
+	}
+}
+
+// command consumes the command name. A two-word name wins over a one-word name, so "until idle" is
+// not parsed as "until EXPR".
+func (p *lineParser) command(first token) (*Command, *Error) {
+	if name, _, dotted := strings.Cut(first.text, "."); dotted {
+		for _, command := range p.grammar {
+			if command.Dotted && command.Name == name {
+				if first.text == name+"." {
+					return nil,
+						errorAt(p.source, first.from, first.to, "expected a name after the dot; usage: %s", command.Usage())
+				}
+				p.pos = first.from + len(name) + 1
+				return &command, nil
+			}
+		}
+	}
+	var oneWord *Command
+	var subcommands []string
+	p.pos = first.to
+	second, found, err := p.peek()
+	if err != nil {
+		second, found = token{from: len(p.source), to: len(p.source)}, false
+	}
+	for _, command := range p.grammar {
+		word, next, hasSubcommand := strings.Cut(command.Name, " ")
+		switch {
+		case word != first.text || command.Dotted:
+		case !hasSubcommand:
+			oneWord = &command
+		case found && next == second.text:
+			p.pos = second.to
+			return &command, nil
+		default:
+			subcommands = append(subcommands, next)
+		}
+	}
+	switch {
+	case oneWord != nil:
+		return oneWord, nil
+	case len(subcommands) > 0:
+		return nil, errorAt(p.source, second.from, second.to, "expected %s after %s", orList(subcommands), first.text)
+	}
+	return nil, errorAt(p.source, first.from, first.to, "unknown command %q; expected %s",
+		first.text, orList(p.grammar.firstWords()))
+}
+
+// params consumes the arguments for each of the command's parameters.
+func (p *lineParser) params(command *Command) *Error {
+	p.expecting = nil
+	for i := range command.Params {
+		param := &command.Params[i]
+		next, found, err := p.peek()
+		rest := param.Kinds[0] == Raw || param.Kinds[0] == Expression
+		switch {
+		case err != nil && (!rest || param.Keyword != ""):
+			return err
+		case err == nil && !found && param.Optional:
+			p.expecting = append(p.expecting, expectation{param, param.Keyword != ""})
+			continue
+		case param.Keyword != "" && next.text == param.Keyword:
+			p.pos, p.expecting = next.to, nil
+		case param.Keyword != "":
+			p.expecting = append(p.expecting, expectation{param, true})
+			continue
+		}
+		if rest {
+			p.expecting = append(p.expecting, expectation{param: param})
+			if param.Kinds[0] == Expression {
+				return p.expression()
+			}
+			return p.raw(param, command)
+		}
+		taken, err := p.param(param)
+		if err != nil {
+			return err
+		}
+		if taken > 0 {
+			p.expecting = nil
+		}
+		if taken == 0 || param.Variadic {
+			p.expecting = append(p.expecting, expectation{param: param})
+		}
+		if taken == 0 && (!param.Optional || param.Keyword != "") {
+			next, _, _ := p.peek()
+			return p.expected(next, command)
+		}
+	}
+	if command.Repeat {
+		p.expecting = append(p.expecting, expectation{param: &command.Params[0]})
+	}
+	return nil
+}
+
+// param consumes the arguments for one parameter and returns their number.
+func (p *lineParser) param(param *Param) (taken int, err *Error) {
+	for {
+		next, found, err := p.peek()
+		if err != nil || !found || !p.accept(param, next) {
+			return taken, err
+		}
+		taken++
+		p.pos = next.to
+		if !param.Variadic {
+			return taken, nil
+		}
+	}
+}
+
+// accept adds t to the line as the first of the parameter's kinds that matches, and reports whether
+// any did.
+func (p *lineParser) accept(param *Param, t token) bool {
+	for _, kind := range param.Kinds {
+		a := Arg{Name: param.Name, Kind: kind, Text: t.text}
+		if !kinds[kind].parse(t.text, &a) {
+			continue
+		}
+		if kind == KeyValue {
+			key, value, _ := strings.Cut(t.text, "=")
+			p.line.Options = append(p.line.Options, Option{Key: key, Value: value})
+		} else {
+			p.line.Args = append(p.line.Args, a)
+		}
+		return true
+	}
+	return false
+}
+
+// raw consumes the rest of the line verbatim, or a single-quoted string if it starts with one.
+func (p *lineParser) raw(param *Param, command *Command) *Error {
+	for p.pos < len(p.source) && isSpace(p.source[p.pos]) {
+		p.pos++
+	}
+	text := strings.TrimRight(p.source[p.pos:], " \t")
+	if text == "" {
+		return p.expected(token{from: p.pos, to: p.pos}, command)
+	}
+	if text[0] == '\'' {
+		inner, end, closed := unquote(p.source, p.pos)
+		if !closed {
+			return unclosedQuote(p.source, p.pos)
+		}
+		text, p.pos = inner, end
+	} else {
+		p.pos = len(p.source)
+	}
+	p.line.Args = append(p.line.Args, Arg{Name: param.Name, Kind: Raw, Text: text})
+	return nil
+}
+
+// expression consumes the rest of the line, up to a comment, as an expression.
+func (p *lineParser) expression() *Error {
+	expr, end, err := parseExpr(p.source, p.pos)
+	if err != nil {
+		return err
+	}
+	p.line.Expr, p.pos = expr, end
+	return nil
+}
+
+// expected returns an error at t that lists the current expectations and any in more.
+func (p *lineParser) expected(t token, command *Command, more ...string) *Error {
+	var expected []string
+	for _, o := range p.expecting {
+		if o.keyword {
+			expected = append(expected, o.param.Keyword)
+			continue
+		}
+		for _, k := range o.param.Kinds {
+			expected = append(expected, kinds[k].want)
+		}
+	}
+	return errorAt(p.source, t.from, t.to, "expected %s; usage: %s",
+		orList(append(expected, more...)), command.Usage())
+}
+
+// orList formats words as "a, b or c".
+func orList(words []string) string {
+	if len(words) < 2 {
+		return strings.Join(words, "")
+	}
+	n := len(words) - 1
+	return strings.Join(words[:n], ", ") + " or " + words[n]
+}

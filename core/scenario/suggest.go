@@ -1,0 +1,127 @@
+package scenario
+
+import (
+	"errors"
+	"fmt"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/sim"
+)
+
+// Suggestion is a script command that an interactive user might run next. If it is not legal in the
+// current state, Reason explains why.
+type Option struct {
+	Line   string `json:"line"`
+	Legal  bool   `json:"legal"`
+	Reason string `json:"reason,omitempty"`
+}
+
+// PendingAction describes an action that the simulation has scheduled but not yet run.
+type Pending struct {
+	ID        string         `json:"id"`
+	Kind      sim.ActionKind `json:"kind"`
+	What      string         `json:"what"`
+	Process   string         `json:"process,omitempty"` // process that runs the action
+	Due       int64          `json:"due"`               // virtual time in milliseconds
+	Droppable bool           `json:"droppable"`
+	Line      string         `json:"line"` // command that runs the action now
+	Ways      []Option       `json:"ways"` // deliver, hold, delay, drop and duplicate
+}
+
+// PendingActions returns the pending actions, earliest first.
+func (r *Run) Choices() []Pending {
+	out := []Pending{}
+	if r.simulation == nil {
+		return out
+	}
+	for _, c := range r.simulation.PendingActions() {
+		p := Pending{
+			ID:        c.ID(),
+			Kind:      c.Kind,
+			What:      c.What,
+			Process:   c.Process(),
+			Due:       c.Due,
+			Droppable: c.Droppable(),
+		}
+		p.Ways = suggestionsFor(p)
+		p.Line = p.Ways[0].Line
+		out = append(out, p)
+	}
+	return out
+}
+
+// Suggestions returns the common fault and recovery commands for each broker and for the cluster,
+// including those that are not currently legal.
+func (r *Run) Options() []Option {
+	out := []Option{}
+	if r.simulation == nil {
+		return out
+	}
+	add := func(err error, format string, args ...any) {
+		o := Option{Line: fmt.Sprintf(format, args...), Legal: err == nil}
+		if err != nil {
+			o.Reason = err.Error()
+		}
+		out = append(out, o)
+	}
+	for _, id := range r.simulation.Brokers() {
+		add(r.simulation.CanStart(id), "broker start %d", id)
+		for _, name := range []string{"stop", "kill", "crash"} {
+			add(r.simulation.CanEnd(id), "broker %s %d", name, id)
+		}
+		add(r.CanBounce(id), "broker bounce %d", id)
+		add(r.simulation.CanPause(id), "broker pause %d", id)
+		add(r.simulation.CanResume(id), "broker resume %d", id)
+		thread := id.String() + ".controller"
+		add(r.canHold(thread), "hold %s", thread)
+		add(r.simulation.CanRelease(thread), "release %s", thread)
+	}
+	add(r.canDeleteController(), "zk delete /controller")
+	for _, name := range env.Guards() {
+		for _, word := range []string{"on", "off"} {
+			var err error
+			if r.simulation.GuardOn(name) == (word == "on") {
+				err = fmt.Errorf("guard %s is already %s", name, word)
+			}
+			add(err, "guard.%s %s", name, word)
+		}
+	}
+	return out
+}
+
+// canHold rejects a thread that is already held. The command would succeed but have no effect.
+func (r *Run) canHold(thread string) error {
+	if r.simulation.CanRelease(thread) == nil {
+		return fmt.Errorf("%s is already held; release it first", thread)
+	}
+	return nil
+}
+
+// canDeleteController rejects deleting a missing /controller, which would only return NONODE.
+func (r *Run) canDeleteController() error {
+	if r.recorder != nil && !r.Doc().Has("zk", "/controller") {
+		return errors.New("/controller does not exist")
+	}
+	return nil
+}
+
+// suggestionsFor returns the scheduler commands for a pending action, in the order deliver, hold,
+// delay, drop, duplicate.
+func suggestionsFor(p Pending) []Option {
+	id := script.QuoteWord(p.ID)
+	out := []Option{
+		{Line: "deliver " + id, Legal: true},
+		{Line: "hold " + id, Legal: true},
+		{Line: "delay " + id + " 1s", Legal: true},
+	}
+	drop := Option{Line: "drop " + id, Legal: p.Droppable}
+	if !drop.Legal {
+		drop.Reason = "only ZooKeeper responses and requests between processes can be dropped"
+	}
+	duplicate := Option{Line: "duplicate " + id, Legal: p.Kind == sim.ControlRequest}
+	if !duplicate.Legal {
+		duplicate.Reason = "only requests between processes can be duplicated"
+	}
+	return append(out, drop, duplicate)
+}
