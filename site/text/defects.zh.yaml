@@ -1,8 +1,9 @@
-# Chinese explanations of the known Kafka defects (core/scenario/fuzz), by name.
-lost-reply-of-partition-state: 控制器创建分区的 state 节点，应答丢失。KafkaZkClient.retryRequestsUntilConnected 重发，第二次得到 NODEEXISTS，而 PartitionStateMachine.initializeLeaderAndIsrForPartitions 把它当作状态转移失败。对这个控制器来说，该分区一直没有 Leader，直到另一个控制器读到该节点。
-lost-reply-of-alter-isr: 控制器写入 Leader 提议的 ISR，应答丢失。第二次得到 BADVERSION，KafkaController.processAlterIsr 不再重读就回答 INVALID_UPDATE_VERSION。控制器与 Leader 都继续使用旧的 ISR 与 zkVersion。
-log-not-created-when-the-session-ends: Broker 在 ZooKeeper 会话结束时得知一个新分区，读不到主题配置，于是没有创建日志；ReplicaManager.becomeLeaderOrFollower 把该分区标为离线，此后对它一律回答 KAFKA_STORAGE_ERROR（StopReplica 也不例外），直到进程重新启动。
-deletion-during-reassignment: 正在重分配的主题本应暂缓删除，但检查只看已排队的主题，而它是之后才排队的：删除立即开始，其分区仍算作正在重分配，直到另一个控制器上任；其间自动平衡被关闭。
-reassignment-of-a-partition-never-led: 对从未有过 Leader 的分区做重分配：Leader 纪元无法提升，请求得到 UNKNOWN_SERVER_ERROR，但分配方案已经写入。等分区有了第一个 Leader，所有目标副本都已在 ISR 中，于是再没有 ISR 变化来完成这次重分配，直到另一个控制器上任。
-election-storm-of-a-partition-never-led: 同上一条，随后在该分区仍没有 Leader 时另一个控制器上任：要继续重分配，它必须提升一个根本不存在的 Leader 纪元，因此无法上任，只好放弃；下一个也一样，循环往复，直到该分区有一个副本存活。
-batch-left-filled: 控制器在状态机填充请求批次时失去角色：状态机停在原处，批次没有清空。同一进程再次成为控制器时，该状态机拒绝每一个批次，直到进程结束。
+# Chinese descriptions of the known Kafka defects in core/scenario/fuzz/defects.go, keyed by name.
+# A defect without an entry is shown in English.
+lost-reply-of-partition-state: Controller 创建了分区状态节点，但响应丢失。KafkaZkClient.retryRequestsUntilConnected 重试后得到 NODEEXISTS，PartitionStateMachine.initializeLeaderAndIsrForPartitions 将其视为状态转换失败。在下一任 Controller 读取该节点之前，分区一直没有 Leader。
+lost-reply-of-alter-isr: Controller 写入了 Leader 提交的新 ISR，但响应丢失。重试得到 BADVERSION，KafkaController.processAlterIsr 不重新读取节点就返回 INVALID_UPDATE_VERSION。写入其实已经成功，Controller 和 Leader 却仍在使用旧的 ISR 和 zkVersion。
+log-not-created-when-the-session-ends: Broker 收到新分区的 LeaderAndIsr 请求时，ZooKeeper 会话恰好过期。由于读不到主题配置，日志创建失败，ReplicaManager.becomeLeaderOrFollower 将该分区标记为离线。重启之前，Broker 对该分区的请求（包括 StopReplica）一律返回 KAFKA_STORAGE_ERROR。
+deletion-during-reassignment: 删除主题本应等待分区重分配完成。但只有已进入删除队列的主题才能被标记为暂不可删除，而 Controller 是先标记、后入队，因此删除会立即开始。在下一次 Controller 切换之前，该分区一直被视为正在重分配，Leader 自动均衡也因此失效。
+reassignment-of-a-partition-never-led: 对从未选出过 Leader 的分区发起重分配。Controller 写入新的分配方案后，因 Leader epoch 不存在而无法递增，返回 UNKNOWN_SERVER_ERROR。等分区选出第一个 Leader 时，目标副本已全部在 ISR 中，不会再有 ISR 变更来触发收尾，重分配会一直卡到下一次 Controller 切换。
+election-storm-of-a-partition-never-led: 从未选出过 Leader 的分区正在重分配时发生 Controller 切换。新 Controller 恢复重分配时需要递增并不存在的 Leader epoch，于是初始化失败并卸任。之后当选的 Controller 都会同样失败，直到该分区有副本上线。
+batch-left-filled: 状态机正在构建请求批次时，Controller 因 epoch 过期而写入失败。状态机中途退出，没有清空批次。如果同一进程再次当选 Controller，该状态机每次新建批次都会失败，直到 Broker 重启。

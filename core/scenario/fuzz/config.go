@@ -1,11 +1,10 @@
 package fuzz
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
@@ -13,102 +12,102 @@ import (
 	"controllerscope/core/zk"
 )
 
-// ConfigFuzzer tries random scripts of config changes, restarts, expiries and slow readers. In a
-// world at rest every broker has the configs that ZooKeeper has, as long as clocks agree within 15
-// minutes and nobody is held for longer.
+// ConfigFuzzer checks that dynamic config changes reach every broker despite restarts, session
+// expirations and slow ZooKeeper clients. Brokers purge change notifications after 15 minutes, so
+// Kafka guarantees this only if clock skew and delays stay below that.
 type ConfigFuzzer struct {
-	Operations int  // about how many lines; 0 is 24
-	Skewed     bool // clocks may be 20 minutes off
+	Operations int  // approximate number of random commands; zero means 24
+	Skewed     bool // allow 20 minutes of clock skew, which does lose updates
 	Store      func() zk.Store
 }
 
-// Lost is a script after which brokers have other configs than ZooKeeper.
+// LostUpdate is a generated script after which a broker's config differs from ZooKeeper's.
 type Lost struct {
-	Script string   // as drawn
-	Shrunk string   // without every line that it fails without
-	Where  []string // "1 topics/t0": broker and entity, of the shrunk script
+	Script string   // as generated
+	Shrunk string   // the minimized script, which the following fields describe
+	Where  []string // broker ID and entity of each stale config, as in "1 topics/t0"
 }
 
-// Try makes the random script of a seed and runs it; nil when no update is lost.
-func (s ConfigFuzzer) Try(seed uint64) (*Lost, error) {
-	g := &generator{seed: seed}
-	var err error
-	if g.run, err = scenario.Start(scenario.Inputs{Name: "configs", Seed: seed},
-		scenario.Options{Store: s.Store(), MaxChoices: restless}); err != nil {
+// Try generates and runs the script for a seed. It returns nil if no update was lost.
+func (f ConfigFuzzer) Try(seed uint64) (*Lost, error) {
+	b, err := newBuilder("configs", seed, f.Store())
+	if err != nil {
 		return nil, err
 	}
-	defer g.run.Close()
-	g.do("cluster brokers=0,1,2 auto.leader.rebalance.enable=false")
+	defer b.run.Close()
+	b.emit("cluster brokers=0,1,2 auto.leader.rebalance.enable=false")
 	for id := range 3 {
-		g.do("broker start %d", id)
+		b.emit("broker start %d", id)
 	}
 	for _, line := range []string{"until idle", "topic create t0 1x3", "topic create t1 1x3", "until idle"} {
-		g.do("%s", line)
+		b.emit("%s", line)
 	}
-	operations := s.Operations
-	if operations == 0 {
-		operations = 24
+	for range cmp.Or(f.Operations, defaultCommands) {
+		f.randomCommand(b)
 	}
-	for range operations {
-		s.operation(g)
+	for _, held := range b.run.Simulation().Held() {
+		b.emit("release %s", held)
 	}
-	for _, held := range g.run.Simulation().Held() {
-		g.do("release %s", held)
-	}
-	g.do("until idle")
-	for _, id := range g.run.Simulation().Brokers() {
-		if g.run.Simulation().CanStart(id) == nil {
-			g.do("broker start %d", id)
+	b.emit("until idle")
+	for _, id := range b.run.Simulation().Brokers() {
+		if b.run.Simulation().CanStart(id) == nil {
+			b.emit("broker start %d", id)
 		}
 	}
-	g.do("until idle")
-	if g.err != nil {
-		return nil, g.err
+	b.emit("until idle")
+	if b.err != nil {
+		return nil, b.err
 	}
-	if where, err := s.lost(g.text.String()); err != nil || len(where) == 0 {
+	if stale, err := f.check(b.text.String()); err != nil || len(stale) == 0 {
 		return nil, err
 	}
-	found := &Lost{Script: g.text.String(), Shrunk: s.shrink(g.text.String())}
-	found.Where, err = s.lost(found.Shrunk)
+	shrink := newShrinker(b.text.String(), func(candidate string) bool {
+		stale, err := f.check(candidate)
+		return err == nil && len(stale) > 0
+	})
+	shrink.removeLines()
+	shrink.removePairs()
+	found := &Lost{Script: b.text.String(), Shrunk: shrink.script()}
+	found.Where, err = f.check(found.Shrunk)
 	return found, err
 }
 
-// operation writes one line. All the time that a script lets pass is below 15 minutes.
-func (s ConfigFuzzer) operation(g *generator) {
+// randomCommand emits at most one command. Clock advances are sized to total less than 15 minutes.
+func (f ConfigFuzzer) randomCommand(b *builder) {
 	entities := []string{"topics/t0 retention.ms", "topics/t1 retention.ms",
 		"users/alice producer_byte_rate", "clients/app consumer_byte_rate",
 		"brokers/<default> log.retention.ms"}
-	key := entities[g.draw(len(entities))]
-	switch g.draw(10) {
+	key := entities[b.intN(len(entities))]
+	switch b.intN(10) {
 	case 0, 1, 2, 3:
-		g.do("config set %s=%d", key, 1+g.draw(9))
+		b.emit("config set %s=%d", key, 1+b.intN(9))
 	case 4:
-		g.do("clock +%ds", 1+g.draw(800/(1+max(24, s.Operations))))
+		b.emit("clock +%ds", 1+b.intN(800/(1+max(defaultCommands, f.Operations))))
 	case 5:
-		if held := g.run.Simulation().Held(); len(held) > 0 {
-			g.do("release %s", held[g.draw(len(held))])
+		if held := b.run.Simulation().Held(); len(held) > 0 {
+			b.emit("release %s", held[b.intN(len(held))])
 		} else {
-			g.do("hold client.%d", g.draw(3))
+			b.emit("hold client.%d", b.intN(3))
 		}
 	case 6:
-		if g.draw(2) == 0 {
-			g.expire()
-		} else if !g.start() {
-			g.onBroker("broker kill %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanEnd(id) == nil })
+		if b.intN(2) == 0 {
+			b.expire()
+		} else if !b.start() {
+			b.onBroker("broker kill %d", b.canEnd)
 		}
 	case 7:
-		if s.Skewed {
-			g.do("skew %d %s", g.draw(3), []string{"+20m", "-20m"}[g.draw(2)])
+		if f.Skewed {
+			b.emit("skew %d %s", b.intN(3), []string{"+20m", "-20m"}[b.intN(2)])
 		}
 	default:
-		g.do("until idle")
+		b.emit("until idle")
 	}
 }
 
-// lost says which brokers have another config than ZooKeeper once a script has come to rest.
-func (s ConfigFuzzer) lost(script string) ([]string, error) {
+// check runs a script and returns the stale configs at its end, provided the cluster has settled.
+func (f ConfigFuzzer) check(script string) ([]string, error) {
 	r, err := scenario.Start(scenario.Inputs{Name: "configs", Script: script},
-		scenario.Options{Store: s.Store(), Record: true, Bare: true, MaxChoices: restless})
+		scenario.Options{Store: f.Store(), Record: true, Bare: true, MaxChoices: livelockLimit})
 	if err != nil {
 		return nil, err
 	}
@@ -119,13 +118,13 @@ func (s ConfigFuzzer) lost(script string) ([]string, error) {
 	if r.Simulation() == nil || !r.Simulation().Settled() {
 		return nil, nil
 	}
-	return unheard(r.Simulation(), r.Doc()), nil
+	return staleConfigs(r.Simulation(), r.Doc()), nil
 }
 
-// unheard compares what running brokers apply with what ZooKeeper holds.
-func unheard(w *sim.Simulation, doc *trace.Document) (out []string) {
-	for _, id := range w.Brokers() {
-		if !w.Started(id) {
+// staleConfigs compares the configs that each running broker has applied with those in ZooKeeper.
+func staleConfigs(simulation *sim.Simulation, doc *trace.Document) (out []string) {
+	for _, id := range simulation.Brokers() {
+		if !simulation.Started(id) {
 			continue
 		}
 		for _, path := range doc.Names("zk") {
@@ -135,12 +134,12 @@ func unheard(w *sim.Simulation, doc *trace.Document) (out []string) {
 				strings.HasPrefix(path, zkdata.ConfigChangesPath+"/") {
 				continue
 			}
-			if entityType == zkdata.ConfigTypeTopics && !w.Server(id).Config().HasLog(name) {
+			if entityType == zkdata.ConfigTypeTopics && !simulation.Server(id).Config().HasLog(name) {
 				continue
 			}
 			data, _ := doc.Get("zk", path, "data").(string)
 			stored, err := zkdata.DecodeConfig(path, []byte(data))
-			applied := w.Server(id).Config().Config(entityType, name)
+			applied := simulation.Server(id).Config().Config(entityType, name)
 			if err == nil && configText(stored) != configText(applied) {
 				out = append(out, fmt.Sprintf("%d %s", id, entity))
 			}
@@ -150,36 +149,3 @@ func unheard(w *sim.Simulation, doc *trace.Document) (out []string) {
 }
 
 func configText(config map[string]string) string { return string(zkdata.EncodeConfig(config)) }
-
-// shrink takes lines out, one at a time and in pairs, as long as an update is still lost.
-func (s ConfigFuzzer) shrink(text string) string {
-	lines := strings.SplitAfter(text, "\n")
-	without := func(drop ...int) bool {
-		var rest []string
-		for i, line := range lines {
-			if !slices.Contains(drop, i) {
-				rest = append(rest, line)
-			}
-		}
-		where, err := s.lost(strings.Join(rest, ""))
-		if err == nil && len(where) > 0 {
-			lines = rest
-			return true
-		}
-		return false
-	}
-	for again := true; again; {
-		again = false
-		for i := len(lines) - 1; i >= 0; i-- {
-			again = without(i) || again
-		}
-	}
-	for i := 0; i < len(lines); i++ {
-		for j := i + 1; j < len(lines); j++ {
-			if without(i, j) {
-				i, j = -1, len(lines)
-			}
-		}
-	}
-	return strings.Join(lines, "")
-}

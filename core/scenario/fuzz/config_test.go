@@ -8,21 +8,17 @@ import (
 	"controllerscope/core/scenario/fuzz"
 )
 
-// With clocks together and pauses below 15 minutes every broker ends with ZooKeeper's configs.
+// Without clock skew, every broker ends up with the dynamic configs that are stored in ZooKeeper.
 func TestConfigsReachEveryBroker(t *testing.T) {
-	seeds := uint64(40)
-	if !exhaustive {
-		seeds = 10
-	}
-	for seed := range seeds {
+	for seed := range sample(5, 40) {
 		lost, err := fuzz.ConfigFuzzer{Store: emulator}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 		require.Nil(t, lost, "seed %d", seed)
 	}
 }
 
-// With clocks 20 minutes off the swarm finds the lost update. What it shrinks to is the last act of
-// lesson 16-purge: a fast clock, a slow reader, a change.
+// With clock skew, the fuzzer finds a lost update: a broker with a fast clock purges a notification
+// before a slow broker reads it.
 func TestSkewLosesAnUpdate(t *testing.T) {
 	var found *fuzz.Lost
 	for seed := uint64(0); found == nil; seed++ {

@@ -8,49 +8,50 @@ import (
 	"controllerscope/core/trace"
 )
 
-// Defect is something that Kafka 2.8.2 really does and that breaks an invariant.
+// Defect is a known bug in Kafka 2.8.2 that the simulation reproduces and that violates an
+// invariant.
 type Defect struct {
 	Name   string
-	Breaks []string // invariants, and liveness after healing
-	Kafka  string   // its number, or where in Kafka it is
+	Breaks []string // the invariants and liveness properties that it can violate
+	Kafka  string   // related JIRA issues, or the Kafka methods involved
 	Reason string
-	Script string // shrunk: breaks it
-	Fix    string // the switch with which the script breaks nothing
+	Script string // a minimal reproducer
+	Fix    string // NAME in the "fix.NAME on" command that prevents it
 
-	afterLoss bool                      // it begins with the lost reply of a write of a partition's state
-	shows     func(s *trace.Event) bool // a step that it makes
+	afterLostReply bool                          // requires a lost response to a partition state write
+	symptom        func(event *trace.Event) bool // matches a trace event that is typical of it
 }
 
-// Defects lists the known true violations of 2.8.2: the invariants stay, and a swarm reports them
-// as known.
+// Defects lists the known defects that the fuzzer recognizes.
 var Defects = []Defect{{
-	Name: "lost-reply-of-partition-state", Breaks: []string{"context-equals-zookeeper", "leader-hosts",
+	Name: "lost-reply-of-partition-state",
+	Breaks: []string{"context-equals-zookeeper", "leader-hosts",
 		"live-isr-has-leader"},
-	Kafka: "KAFKA-1382, KAFKA-2729 (class of problem); F03, recording 49",
-	Reason: "The controller creates a partition's state and the reply is lost: " +
-		"KafkaZkClient.retryRequestsUntilConnected sends it " +
-		"again, the second try is answered NODEEXISTS, which " +
-		"PartitionStateMachine.initializeLeaderAndIsrForPartitions takes for a " +
-		"failed state change. The partition stays without leader for this controller until another " +
-		"one reads the state.",
+	Kafka: "KAFKA-1382, KAFKA-2729 (same class of problem)",
+	Reason: "The controller creates a partition state znode, but the response is lost. " +
+		"KafkaZkClient.retryRequestsUntilConnected retries and gets NODEEXISTS, which " +
+		"PartitionStateMachine.initializeLeaderAndIsrForPartitions treats as a failed state " +
+		"change. The partition has no leader until the next controller reads the znode.",
 	Script: `broker start 1
 topic create t0 1x2
 zk lose-reply 1 /brokers/topics/t0/partitions/0/state
 until idle
 `,
-	Fix: env.FixOwnWrite, afterLoss: true,
-	shows: func(s *trace.Event) bool {
-		why, _ := s.Arg("error").(string)
-		return s.Msg == "psm.failed" && s.Arg("from") == "NewPartition" && strings.Contains(why, "NODEEXISTS")
+	Fix:            env.FixOwnWrite,
+	afterLostReply: true,
+	symptom: func(event *trace.Event) bool {
+		message, _ := event.Arg("error").(string)
+		return event.Msg == "psm.failed" && event.Arg("from") == "NewPartition" &&
+			strings.Contains(message, "NODEEXISTS")
 	},
 }, {
-	Name: "lost-reply-of-alter-isr", Breaks: []string{"context-equals-zookeeper"},
-	Kafka: "KAFKA-1382, KAFKA-2729 (class of problem); F03",
-	Reason: "The controller writes an ISR that a leader proposed and the reply is lost: its second " +
-		"try is answered BADVERSION, " +
-		"which KafkaController.processAlterIsr answers with INVALID_UPDATE_VERSION without reading " +
-		"the state again. Controller and " +
-		"leader go on with the old ISR and zkVersion.",
+	Name:   "lost-reply-of-alter-isr",
+	Breaks: []string{"context-equals-zookeeper"},
+	Kafka:  "KAFKA-1382, KAFKA-2729 (same class of problem)",
+	Reason: "The controller writes an ISR proposed by a leader, but the response is lost. The " +
+		"retry fails with BADVERSION, and KafkaController.processAlterIsr returns " +
+		"INVALID_UPDATE_VERSION without rereading the znode. Both the controller and the " +
+		"leader keep the old ISR and zkVersion, although the write succeeded.",
 	Script: `broker start 0
 broker start 1
 topic create t0 2x2
@@ -60,22 +61,25 @@ zk lose-reply 1 /brokers/topics/t0/partitions/0/state
 broker resume 0
 until idle
 `,
-	Fix: env.FixOwnWrite, afterLoss: true,
-	shows: func(s *trace.Event) bool {
-		verdicts, _ := s.Arg("partitions").(env.Record)
-		return s.Msg == "alterIsr.reply" && slices.ContainsFunc(verdicts, func(v env.Field) bool {
+	Fix:            env.FixOwnWrite,
+	afterLostReply: true,
+	symptom: func(event *trace.Event) bool {
+		verdicts, _ := event.Arg("partitions").(env.Record)
+		return event.Msg == "alterIsr.reply" && slices.ContainsFunc(verdicts, func(v env.Field) bool {
 			return v.Value == "INVALID_UPDATE_VERSION"
 		})
 	},
 }, {
-	Name:   "log-not-created-when-the-session-ends",
-	Breaks: []string{"live-isr-has-leader", "deletion-finishes", "reassignment-finishes", "leader-hosts"},
-	Kafka:  "Partition.createLog, LogManager.fetchLogConfig",
-	Reason: "A broker is told of a new partition while its ZooKeeper session ends: the topic's " +
-		"configuration cannot be read, so " +
-		"no log is created, ReplicaManager.becomeLeaderOrFollower marks the partition offline, and " +
-		"the broker answers " +
-		"KAFKA_STORAGE_ERROR for it, also to StopReplica, until its process starts again.",
+	Name: "log-not-created-when-the-session-ends",
+	Breaks: []string{
+		"live-isr-has-leader", "deletion-finishes", "reassignment-finishes", "leader-hosts",
+	},
+	Kafka: "Partition.createLog, LogManager.fetchLogConfig",
+	Reason: "A broker receives LeaderAndIsr for a new partition just as its ZooKeeper session " +
+		"expires. It cannot read the topic config, so it fails to create the log, and " +
+		"ReplicaManager.becomeLeaderOrFollower marks the partition offline. Until the " +
+		"broker restarts, it returns KAFKA_STORAGE_ERROR for that partition, even to " +
+		"StopReplica.",
 	Script: `broker start 0
 broker start 1
 until idle
@@ -85,16 +89,17 @@ until idle
 broker resume 1
 until idle
 `,
-	Fix:   env.FixLogConfig,
-	shows: func(s *trace.Event) bool { return s.Msg == "broker.offline" },
+	Fix:     env.FixLogConfig,
+	symptom: func(event *trace.Event) bool { return event.Msg == "broker.offline" },
 }, {
-	Name: "deletion-during-reassignment", Breaks: []string{"context-equals-zookeeper /admin/reassign_partitions"},
-	Kafka: "TopicDeletionManager.markTopicIneligibleForDeletion (TR-29 of the reference)",
-	Reason: "A topic with a reassignment under way is to be held back from deletion, but only topics " +
-		"that are queued already are, " +
-		"and it is queued afterwards: the deletion starts at once, and its partition counts as being " +
-		"reassigned until another " +
-		"controller takes office, which switches automatic rebalance off.",
+	Name:   "deletion-during-reassignment",
+	Breaks: []string{"context-equals-zookeeper /admin/reassign_partitions"},
+	Kafka:  "TopicDeletionManager.markTopicIneligibleForDeletion",
+	Reason: "Deleting a topic should wait for its reassignments to finish. However, only topics " +
+		"already queued for deletion can be marked ineligible, and the controller marks the " +
+		"topic before queuing it, so deletion starts immediately. The partition stays in " +
+		"the set of ongoing reassignments until the next failover, which disables automatic " +
+		"leader rebalancing.",
 	Script: `cluster brokers=0,1,2
 broker start 0
 broker start 1
@@ -105,19 +110,19 @@ reassign t0-1 [2,0,1]
 topic delete t0
 until idle
 `,
-	Fix:   env.FixDeletionWaits,
-	shows: func(s *trace.Event) bool { return s.Msg == "deletion.queue" },
+	Fix:     env.FixDeletionWaits,
+	symptom: func(event *trace.Event) bool { return event.Msg == "deletion.queue" },
 }, {
-	Name:   "reassignment-of-a-partition-never-led",
-	Breaks: []string{"reassignment-finishes", "context-equals-zookeeper /admin/reassign_partitions"},
-	Kafka:  "KafkaController.updateCurrentReassignment, updateLeaderEpoch (IllegalStateException)",
-	Reason: "A partition that never had a leader is reassigned: it counts as being reassigned and " +
-		"its assignment is written, then its " +
-		"leader epoch cannot be raised and the request is answered UNKNOWN_SERVER_ERROR. When the " +
-		"partition gets its first leader all " +
-		"target replicas are in the ISR, so no ISR change ever comes that would complete the " +
-		"reassignment, until another controller " +
-		"takes office.",
+	Name: "reassignment-of-a-partition-never-led",
+	Breaks: []string{
+		"reassignment-finishes", "context-equals-zookeeper /admin/reassign_partitions",
+	},
+	Kafka: "KafkaController.updateCurrentReassignment, updateLeaderEpoch (IllegalStateException)",
+	Reason: "A partition that has never had a leader is reassigned. The controller writes the " +
+		"new assignment, fails to bump the nonexistent leader epoch and returns " +
+		"UNKNOWN_SERVER_ERROR. When the partition gets its first leader, all target " +
+		"replicas are already in the ISR, so the ISR change that would complete the " +
+		"reassignment never happens. It remains stuck until the next failover.",
 	Script: `broker start 2
 broker start 0
 until idle
@@ -131,15 +136,16 @@ reassign t1-0 [2]
 release 2.controller
 until idle
 `,
-	Fix: env.FixNeverLed, shows: neverLed("reassign.failed"),
+	Fix:     env.FixNeverLed,
+	symptom: missingLeaderEpoch("reassign.failed"),
 }, {
-	Name: "election-storm-of-a-partition-never-led", Breaks: []string{Restless},
-	Kafka: "KafkaController.initializePartitionReassignments, elect",
-	Reason: "The same, and then another controller takes office while the partition still has no " +
-		"leader: to go on with the " +
-		"reassignment it must raise a leader epoch that is nowhere, so it cannot take office and " +
-		"gives it up; nor can the next one, " +
-		"for ever, until a replica of the partition lives.",
+	Name:   "election-storm-of-a-partition-never-led",
+	Breaks: []string{Livelock},
+	Kafka:  "KafkaController.initializePartitionReassignments, elect",
+	Reason: "A failover happens while a partition that has never had a leader is being " +
+		"reassigned. To resume the reassignment, the new controller must bump a leader " +
+		"epoch that does not exist, so its initialization fails and it resigns. Every " +
+		"successor fails the same way until one of the partition's replicas comes online.",
 	Script: `broker start 0
 until idle
 topic create t0 2x1
@@ -150,15 +156,18 @@ broker start 1
 reassign t0-1 [1,0]
 until idle
 `,
-	Fix: env.FixNeverLed, shows: neverLed("elect.failed"),
+	Fix:     env.FixNeverLed,
+	symptom: missingLeaderEpoch("elect.failed"),
 }, {
-	Name: "batch-left-filled", Breaks: []string{"deletion-finishes", "reassignment-finishes",
-		"live-isr-has-leader", "leader-hosts"},
-	Kafka: "AbstractControllerBrokerRequestBatch.newBatch (TR-14 of the reference, recorded)",
-	Reason: "A controller loses its office while a state machine fills a batch of requests: the " +
-		"machine stops where it is and the batch " +
-		"stays filled. When the same process is controller again, that machine refuses every batch, " +
-		"for as long as the process lives.",
+	Name: "batch-left-filled",
+	Breaks: []string{
+		"deletion-finishes", "reassignment-finishes", "live-isr-has-leader", "leader-hosts",
+	},
+	Kafka: "AbstractControllerBrokerRequestBatch.newBatch",
+	Reason: "A controller is fenced while a state machine is building a request batch. The " +
+		"state machine aborts without clearing the batch. If the same process becomes the " +
+		"controller again, that state machine fails every time it starts a new batch, until " +
+		"the broker restarts.",
 	Script: `cluster brokers=0,1,2,3,4 controlled.shutdown.enable=true
 broker start 0
 broker start 2
@@ -173,17 +182,18 @@ topic delete t0
 until idle
 `,
 	Fix: env.FixBatchAfterMove,
-	shows: func(s *trace.Event) bool {
-		why, _ := s.Arg("error").(string)
-		return strings.Contains(why, "batch is not empty while creating a new one")
+	symptom: func(event *trace.Event) bool {
+		message, _ := event.Arg("error").(string)
+		return strings.Contains(message, "batch is not empty while creating a new one")
 	},
 }}
 
-// neverLed is a step that fails because a partition under reassignment has no state yet.
-func neverLed(msg string) func(*trace.Event) bool {
-	return func(s *trace.Event) bool {
-		why, _ := s.Arg("error").(string)
-		return s.Msg == msg && (strings.Contains(why, "isr path is empty") ||
-			strings.Contains(why, "there is no leadership"))
+// missingLeaderEpoch matches events with the given message ID that failed because the partition has
+// no state znode yet.
+func missingLeaderEpoch(msg string) func(*trace.Event) bool {
+	return func(event *trace.Event) bool {
+		message, _ := event.Arg("error").(string)
+		return event.Msg == msg && (strings.Contains(message, "isr path is empty") ||
+			strings.Contains(message, "there is no leadership"))
 	}
 }

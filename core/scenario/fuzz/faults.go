@@ -1,3 +1,6 @@
+// This file generates the fault commands of a random script (session loss, pauses, and held,
+// dropped, delayed or duplicated messages) and the recovery at its end.
+
 package fuzz
 
 import (
@@ -5,102 +8,107 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// The faults of a random script: sessions that expire or are cut off, processes that pause, what is
-// held, lost, delayed or doubled on its way, and the end of them all.
-
-func (g *generator) hasSession(id kafka.BrokerID) bool {
-	has, _ := g.run.Simulation().HasSession(id)
+func (b *builder) hasSession(id kafka.BrokerID) bool {
+	has, _ := b.run.Simulation().HasSession(id)
 	return has
 }
 
-func (g *generator) isCut(id kafka.BrokerID) bool {
-	_, isCut := g.run.Simulation().HasSession(id)
+func (b *builder) isCut(id kafka.BrokerID) bool {
+	_, isCut := b.run.Simulation().HasSession(id)
 	return isCut
 }
 
-func (g *generator) expire() bool { return g.onBroker("zk expire %d", g.hasSession) }
+func (b *builder) expire() bool { return b.onBroker("zk expire %d", b.hasSession) }
 
-func (g *generator) cut() bool {
-	return g.onBroker("zk heal %d", g.isCut) || g.onBroker("zk cut %d", g.hasSession)
+func (b *builder) cut() bool {
+	return b.onBroker("zk heal %d", b.isCut) || b.onBroker("zk cut %d", b.hasSession)
 }
 
-func (g *generator) pause() bool {
-	return g.onBroker("broker resume %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanResume(id) == nil }) ||
-		g.onBroker("broker pause %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanPause(id) == nil })
+func (b *builder) pause() bool {
+	return b.onBroker("broker resume %d", b.canResume) ||
+		b.onBroker("broker pause %d", b.canPause)
 }
 
-// hold holds a controller thread, or the connection of something that is under way.
-func (g *generator) hold() bool {
-	if choices := g.run.Simulation().PendingActions(); len(choices) > 0 && g.draw(2) == 0 {
-		g.do("hold %s", script.QuoteWord(choices[g.draw(len(choices))].ID()))
+// hold suspends a pending action or a controller thread.
+func (b *builder) hold() bool {
+	if pending := b.run.Simulation().PendingActions(); len(pending) > 0 && b.intN(2) == 0 {
+		b.emit("hold %s", script.QuoteWord(pending[b.intN(len(pending))].ID()))
 		return true
 	}
-	return g.onBroker("hold %d.controller", func(id kafka.BrokerID) bool { return g.run.Simulation().CanEnd(id) == nil })
+	return b.onBroker("hold %d.controller", b.canEnd)
 }
 
-func (g *generator) release() bool {
-	held := g.run.Simulation().Held()
+func (b *builder) release() bool {
+	held := b.run.Simulation().Held()
 	if len(held) == 0 {
 		return false
 	}
-	g.do("release %s", script.QuoteWord(held[g.draw(len(held))]))
+	b.emit("release %s", script.QuoteWord(held[b.intN(len(held))]))
 	return true
 }
 
-// choose takes, loses, delays or doubles something that is under way.
-func (g *generator) choose() bool {
-	choices := g.run.Simulation().PendingActions()
-	if len(choices) == 0 {
+// perturb delivers, drops, delays or duplicates a random pending action.
+func (b *builder) perturb() bool {
+	pending := b.run.Simulation().PendingActions()
+	if len(pending) == 0 {
 		return false
 	}
-	c := choices[g.draw(len(choices))]
+	c := pending[b.intN(len(pending))]
 	id := script.QuoteWord(c.ID())
-	switch n := g.draw(8); {
+	switch n := b.intN(8); {
 	case n == 0 && c.Droppable():
-		g.do("drop %s", id)
+		b.emit("drop %s", id)
 	case n == 1:
-		g.do("delay %s %dms", id, 1+g.draw(50))
+		b.emit("delay %s %dms", id, 1+b.intN(50))
 	case n == 2 && c.Duplicable():
-		g.do("duplicate %s", id)
+		b.emit("duplicate %s", id)
 	default:
-		g.do("deliver %s", id)
+		b.emit("deliver %s", id)
 	}
 	return true
 }
 
-func (g *generator) loseReply() bool {
+func (b *builder) loseReply() bool {
 	path := "/controller_epoch"
-	if len(g.topics) > 0 {
-		path = "/brokers/topics/" + g.topics[g.draw(len(g.topics))] + "/partitions/0/state"
+	if len(b.topics) > 0 {
+		path = "/brokers/topics/" + b.topics[b.intN(len(b.topics))] + "/partitions/0/state"
 	}
-	return g.onBroker("zk lose-reply %d "+path, func(id kafka.BrokerID) bool { return g.run.Simulation().CanEnd(id) == nil })
+	return b.onBroker("zk lose-reply %d "+path, b.canEnd)
 }
 
-// settle undoes every fault, lets the world come to rest, starts what does not run, and lets it
-// rest again.
-func (g *generator) settle() {
-	if g.err != nil {
+// heal undoes every fault, restarts stopped brokers and runs until idle, so that the liveness
+// checks apply.
+func (b *builder) heal() {
+	if b.err != nil {
 		return
 	}
-	w := g.run.Simulation()
-	for _, what := range w.Held() {
-		g.do("release %s", script.QuoteWord(what))
+	simulation := b.run.Simulation()
+	for _, target := range simulation.Held() {
+		b.emit("release %s", script.QuoteWord(target))
 	}
-	for _, id := range w.Brokers() {
-		if w.CanResume(id) == nil {
-			g.do("broker resume %d", id)
+	for _, id := range simulation.Brokers() {
+		if simulation.CanResume(id) == nil {
+			b.emit("broker resume %d", id)
 		}
 	}
-	for _, id := range w.Brokers() {
-		if g.isCut(id) {
-			g.do("zk heal %d", id)
+	for _, id := range simulation.Brokers() {
+		if b.isCut(id) {
+			b.emit("zk heal %d", id)
 		}
 	}
-	g.do("until idle")
-	for _, id := range w.Brokers() {
-		if w.CanStart(id) == nil {
-			g.do("broker start %d", id)
+	b.emit("until idle")
+	for _, id := range simulation.Brokers() {
+		if simulation.CanStart(id) == nil {
+			b.emit("broker start %d", id)
 		}
 	}
-	g.do("until idle")
+	b.emit("until idle")
 }
+
+func (b *builder) canEnd(id kafka.BrokerID) bool { return b.run.Simulation().CanEnd(id) == nil }
+
+func (b *builder) canStart(id kafka.BrokerID) bool { return b.run.Simulation().CanStart(id) == nil }
+
+func (b *builder) canPause(id kafka.BrokerID) bool { return b.run.Simulation().CanPause(id) == nil }
+
+func (b *builder) canResume(id kafka.BrokerID) bool { return b.run.Simulation().CanResume(id) == nil }

@@ -12,92 +12,97 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Fuzzer tries random scripts and holds every step of them to the invariants.
+// Fuzzer runs random scripts and checks the invariants after every trace event.
 type Fuzzer struct {
 	Generator
-	Store func() zk.Store // a fresh one for every run
+	Store func() zk.Store // returns an empty store for each run
 }
 
-// Finding is a random script on which something is not as it should be.
+// Finding is a generated script that caused a violation.
 type Finding struct {
 	Seed   uint64
-	Script string   // as drawn
-	Shrunk string   // without every line that it fails without
-	Broken []string // invariants in the order in which they broke, "restless", or "panic: ..."
-	At     string   // the step of the shrunk script that broke the first one
-	Known  *Defect  // what in Kafka 2.8.2 itself explains all of it, nil when nothing does
+	Script string   // as generated
+	Shrunk string   // the minimized script, which the following fields describe
+	Broken []string // violations in order: invariant names, Livelock or "panic: ..."
+	At     string   // text of the trace event with the first violation
+	Known  *Defect  // the Kafka defect that explains all violations, if any
 }
 
-// Restless and Panicked are what a Finding calls a world that never comes to rest, and a program
-// that fell over.
+// Violations that the fuzzer reports in addition to the invariants.
 const (
-	Restless = "restless"
+	Livelock = "livelock" // the simulation never became idle
 	Panicked = "panic"
 )
 
-// Try makes the random script of a seed and runs it; nil when nothing is wrong with it.
-func (s Fuzzer) Try(seed uint64) (*Finding, error) {
-	text, err := s.draw(seed)
+// Try generates and runs the script for a seed. It returns nil if there was no violation.
+func (f Fuzzer) Try(seed uint64) (*Finding, error) {
+	text, err := f.generate(seed)
 	if err != nil && text == "" {
 		return nil, err
 	}
-	first := s.verdict(text, seed)
-	if first.refused != nil {
-		return nil, fmt.Errorf("seed %d: the random script is not one: %w", seed, first.refused)
+	first := f.check(text, seed)
+	if first.err != nil {
+		return nil, fmt.Errorf("seed %d: generated an invalid script: %w", seed, first.err)
 	}
-	if len(first.broken) == 0 {
+	if len(first.violations) == 0 {
 		return nil, nil
 	}
-	shrunk := s.shrink(text, seed, first.broken[0])
-	last := s.verdict(shrunk, seed)
+	sameInvariant := func(name string) bool { return invariantName(name) == invariantName(first.violations[0]) }
+	shrink := newShrinker(text, func(candidate string) bool {
+		v := f.check(candidate, seed)
+		return v.err == nil && slices.ContainsFunc(v.violations, sameInvariant)
+	})
+	shrink.removeChunks()
+	shrink.removePairs()
+	shrunk := shrink.script()
+	last := f.check(shrunk, seed)
 	return &Finding{
 		Seed:   seed,
 		Script: text,
 		Shrunk: shrunk,
-		Broken: last.broken,
-		At:     last.at,
-		Known:  last.known(),
+		Broken: last.violations,
+		At:     last.firstEvent,
+		Known:  last.knownDefect(),
 	}, nil
 }
 
-// Breaks runs a script and names the invariants and the liveness that it breaks, in the order in
-// which they broke. The error says that it is no script, or that one of its operations was refused.
-func (s Fuzzer) Breaks(script string, seed uint64) ([]string, error) {
-	v := s.verdict(script, seed)
-	return v.broken, v.refused
+// Violations runs a script and returns its violations in order of occurrence. It returns an error
+// if the script does not parse or a command fails.
+func (f Fuzzer) Violations(script string, seed uint64) ([]string, error) {
+	v := f.check(script, seed)
+	return v.violations, v.err
 }
 
-// draw is Script, with a script that brings the program down as one that is still worth trying.
-func (s Fuzzer) draw(seed uint64) (text string, err error) {
+// generate calls Script and converts a panic into an error.
+func (f Fuzzer) generate(seed uint64) (text string, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = fmt.Errorf("seed %d: %s while the script was drawn: %v", seed, Panicked, r)
+			err = fmt.Errorf("seed %d: %s while generating the script: %v", seed, Panicked, r)
 		}
 	}()
-	return s.Script(seed, s.Store())
+	return f.Script(seed, f.Store())
 }
 
-// verdict is what a run came to.
+// verdict is the result of checking one script.
 type verdict struct {
-	broken  []string
-	at      string
-	lost    bool // the reply of a write of a partition's state
-	shown   []*Defect
-	refused error // an operation could not be carried out: the script is no script
+	violations []string
+	firstEvent string
+	lostReply  bool      // whether the response to a partition state write was lost
+	suspects   []*Defect // defects whose symptom appeared in the trace
+	err        error     // set if the script is invalid
 }
 
-// verdict runs a script and gathers what it breaks.
-func (s Fuzzer) verdict(text string, seed uint64) (v verdict) {
-	var r *scenario.Run
+// check runs a script, followed by the liveness checks, and collects the violations.
+func (f Fuzzer) check(text string, seed uint64) (v verdict) {
 	defer func() {
 		if p := recover(); p != nil {
-			v.broken = append(v.broken, fmt.Sprintf("%s: %v", Panicked, p))
+			v.violations = append(v.violations, fmt.Sprintf("%s: %v", Panicked, p))
 		}
 	}()
-	r, err := scenario.Start(scenario.Inputs{Name: "swarm", Script: text, Seed: seed},
-		scenario.Options{Store: s.Store(), Record: true, MaxChoices: restless})
+	r, err := scenario.Start(scenario.Inputs{Name: "fuzz", Script: text, Seed: seed},
+		scenario.Options{Store: f.Store(), Record: true, MaxChoices: livelockLimit})
 	if err != nil {
-		return verdict{refused: err}
+		return verdict{err: err}
 	}
 	defer r.Close()
 	err = r.Finish()
@@ -105,93 +110,55 @@ func (s Fuzzer) verdict(text string, seed uint64) (v verdict) {
 		err = r.CheckLiveness()
 	}
 	tr := r.Trace()
-	for _, step := range tr.Events {
-		v.note(tr, step)
+	for _, event := range tr.Events {
+		v.observe(tr, event)
 	}
-	var circles sim.ActionLimitError
+	var limitErr sim.ActionLimitError
 	switch {
-	case errors.As(err, &circles):
-		// What is held keeps a world from rest by itself: others ask again and again.
+	case errors.As(err, &limitErr):
+		// Endless retries against a held thread are expected and are not a livelock.
 		if len(r.Simulation().Held()) == 0 {
-			v.broken = append(v.broken, Restless)
+			v.violations = append(v.violations, Livelock)
 		}
 	case err != nil:
-		v.refused = err
+		v.err = err
 	}
 	return v
 }
 
-func (v *verdict) note(tr *trace.Trace, step *trace.Event) {
-	v.lost = v.lost || step.Msg == "world.reply-lost" && strings.HasSuffix(step.Entity, "/state")
+// observe records the violations and defect symptoms in a trace event.
+func (v *verdict) observe(tr *trace.Trace, event *trace.Event) {
+	v.lostReply = v.lostReply || event.Msg == "world.reply-lost" && strings.HasSuffix(event.Entity, "/state")
 	for i := range Defects {
-		if d := &Defects[i]; (v.lost || !d.afterLoss) && d.shows(step) && !slices.Contains(v.shown, d) {
-			v.shown = append(v.shown, d)
+		if d := &Defects[i]; (v.lostReply || !d.afterLostReply) && d.symptom(event) && !slices.Contains(v.suspects, d) {
+			v.suspects = append(v.suspects, d)
 		}
 	}
-	for _, name := range step.Invariants {
-		if len(v.broken) == 0 {
-			v.at = tr.Text(step)
+	for _, name := range event.Invariants {
+		if len(v.violations) == 0 {
+			v.firstEvent = tr.Text(event)
 		}
-		if !slices.Contains(v.broken, name) {
-			v.broken = append(v.broken, name)
+		if !slices.Contains(v.violations, name) {
+			v.violations = append(v.violations, name)
 		}
 	}
 }
 
-// known is the defect that showed itself and explains everything that broke.
-func (v *verdict) known() *Defect {
-	for _, d := range v.shown {
-		if !slices.ContainsFunc(v.broken, func(name string) bool {
-			return !slices.Contains(d.Breaks, kindOf(name)) && !slices.Contains(d.Breaks, name)
-		}) {
+// knownDefect returns the first suspected defect that explains every violation, or nil.
+func (v *verdict) knownDefect() *Defect {
+	for _, d := range v.suspects {
+		unexplained := func(name string) bool {
+			return !slices.Contains(d.Breaks, invariantName(name)) && !slices.Contains(d.Breaks, name)
+		}
+		if !slices.ContainsFunc(v.violations, unexplained) {
 			return d
 		}
 	}
 	return nil
 }
 
-// shrink takes lines out, many at a time at first, as long as the same invariant still breaks; at
-// last also lines that can only go in pairs, such as hold and release.
-func (s Fuzzer) shrink(text string, seed uint64, name string) string {
-	lines := strings.SplitAfter(strings.TrimSuffix(text, "\n")+"\n", "\n")
-	lines = lines[:len(lines)-1]
-	without := func(from, to, also int) bool {
-		rest := slices.Concat(lines[:from], lines[to:])
-		if also >= to {
-			rest = slices.Delete(rest, also-(to-from), also-(to-from)+1)
-		}
-		v := s.verdict(strings.Join(rest, ""), seed)
-		if v.refused == nil && slices.ContainsFunc(v.broken, func(n string) bool { return kindOf(n) == kindOf(name) }) {
-			lines = rest
-			return true
-		}
-		return false
-	}
-	for size := len(lines) / 2; size > 0; {
-		shorter := false
-		for from := 0; from+size <= len(lines); {
-			if without(from, from+size, -1) {
-				shorter = true
-			} else {
-				from += size
-			}
-		}
-		if size > 1 || !shorter {
-			size /= 2
-		}
-	}
-	for i := 0; i < len(lines); i++ {
-		for j := i + 1; j < len(lines); j++ {
-			if without(i, i+1, j) {
-				i, j = -1, len(lines)
-			}
-		}
-	}
-	return strings.Join(lines, "")
-}
-
-// kindOf is the invariant without the partition that it broke for.
-func kindOf(name string) string {
+// invariantName strips the partition or path from a violation such as "leader-hosts t-0".
+func invariantName(name string) string {
 	kind, _, _ := strings.Cut(name, " ")
 	return kind
 }

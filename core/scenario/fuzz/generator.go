@@ -1,6 +1,7 @@
 package fuzz
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -9,244 +10,233 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Generator bounds a random script. The zero value is usable.
+// Generator generates random scripts. The zero value is ready to use.
 type Generator struct {
-	Operations int // about how many lines between the start of the cluster and its coming to rest; 0 is 24
-	Brokers    int // at most; 0 is 5
-	Partitions int // at most, of all topics together; 0 is 10
-	// Calm leaves out what only a world under control can do: choosing the next delivery, losing
-	// messages, pausing processes, virtual time.
-	Calm bool
-	// Switch are lines such as guard.broker-epoch off or fix.own-write on, played once the cluster
-	// is there.
+	// Commands is the number of random commands between cluster startup and the final recovery.
+	// Zero means 24.
+	Operations int
+	// Switches are script lines, such as "guard.broker-epoch off", to run before any broker starts.
 	Switch []string
 }
 
-// Script makes the random script of a seed. It is written while it runs, on the empty store given,
-// so that every line is legal where it stands; at its end everything is released, healed and
-// running again, and the world at rest. When the world itself fails (it does not come to rest) the
-// script so far comes back with the error.
-func (o Generator) Script(seed uint64, store zk.Store) (string, error) {
-	g := &generator{Generator: o, seed: seed}
-	for _, d := range []struct {
-		value *int
-		is    int
-	}{{&g.Operations, 24}, {&g.Brokers, 5}, {&g.Partitions, 10}} {
-		if *d.value == 0 {
-			*d.value = d.is
-		}
-	}
-	var err error
-	if g.run, err = scenario.Start(scenario.Inputs{Name: fmt.Sprintf("random %d", seed), Seed: seed},
-		scenario.Options{Store: store, MaxChoices: restless}); err != nil {
+const (
+	defaultCommands = 24
+	maxBrokers      = 5
+	maxPartitions   = 10 // across all topics
+)
+
+// Script returns the script for a seed. It executes each line on store as it generates it, so that
+// it only picks commands that are legal at that point. The store must be empty and is shut down
+// afterward. The script ends by undoing all faults and running until idle.
+//
+// If a line fails, for example in a livelock, Script returns the script so far with the error.
+func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
+	b, err := newBuilder(fmt.Sprintf("random %d", seed), seed, store)
+	if err != nil {
 		return "", err
 	}
-	defer g.run.Close()
-	g.cluster()
-	for range g.Operations {
-		g.operation()
+	defer b.run.Close()
+	b.startCluster(g.Switch)
+	for range cmp.Or(g.Operations, defaultCommands) {
+		b.randomCommand()
 	}
-	g.settle()
-	return g.text.String(), g.err
+	b.heal()
+	return b.text.String(), b.err
 }
 
-// restless is how many choices a random script may take on its way to rest before it counts as
-// going round in circles.
-const restless = 30_000
+// livelockLimit is the number of actions after which a command is assumed to be in a livelock.
+const livelockLimit = 30_000
 
-// generator writes one random script.
-type generator struct {
-	Generator
-	run    *scenario.Run
-	seed   uint64 // the dice
-	text   strings.Builder
-	err    error
-	topics []string
-	left   int // partitions that may still be made
+// builder builds a script while executing it.
+type builder struct {
+	rng
+	run            *scenario.Run
+	text           strings.Builder
+	err            error    // the first error; once set, emit does nothing
+	topics         []string // all topics requested so far, including deleted ones
+	partitionsLeft int
 }
 
-// draw is a number below n (splitmix64).
-func (g *generator) draw(n int) int {
-	g.seed += 0x9e3779b97f4a7c15
-	z := g.seed
-	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
-	z = (z ^ z>>27) * 0x94d049bb133111eb
-	return int((z ^ z>>31) % uint64(n))
+func newBuilder(name string, seed uint64, store zk.Store) (*builder, error) {
+	inputs := scenario.Inputs{Name: name, Seed: seed}
+	run, err := scenario.Start(inputs, scenario.Options{Store: store, MaxChoices: livelockLimit})
+	if err != nil {
+		return nil, err
+	}
+	return &builder{rng: rng{state: seed}, run: run, partitionsLeft: maxPartitions}, nil
 }
 
-// do writes a line and carries it out.
-func (g *generator) do(format string, args ...any) {
-	if g.err != nil {
+// emit appends a line to the script and executes it.
+func (b *builder) emit(format string, args ...any) {
+	if b.err != nil {
 		return
 	}
 	line := fmt.Sprintf(format, args...)
-	fmt.Fprintln(&g.text, line)
-	g.err = g.run.Append(line)
+	fmt.Fprintln(&b.text, line)
+	b.err = b.run.Append(line)
 }
 
-// cluster makes a cluster of 1 to Brokers brokers and starts most of them.
-func (g *generator) cluster() {
-	n := 1 + g.draw(g.Brokers)
+// startCluster defines a cluster of random size and starts most of its brokers.
+func (b *builder) startCluster(switches []string) {
+	n := 1 + b.intN(maxBrokers)
 	ids := make([]string, n)
 	for i := range ids {
 		ids[i] = fmt.Sprint(i)
 	}
-	g.left = g.Partitions
-	g.do("cluster brokers=%s controlled.shutdown.enable=%t", strings.Join(ids, ","), g.draw(2) == 0)
-	for _, line := range g.Switch {
-		g.do("%s", line)
+	b.emit("cluster brokers=%s controlled.shutdown.enable=%t", strings.Join(ids, ","), b.intN(2) == 0)
+	for _, line := range switches {
+		b.emit("%s", line)
 	}
 	for i := range ids {
-		if i == 0 || g.draw(5) > 0 {
-			g.do("broker start %d", i)
+		if i == 0 || b.intN(5) > 0 {
+			b.emit("broker start %d", i)
 		}
 	}
-	g.do("until idle")
+	b.emit("until idle")
 }
 
-// action is one kind of operation: it writes a line and reports whether there was one to write.
-type action struct {
+// weightedCommand is a kind of command with its relative frequency.
+type weightedCommand struct {
 	weight int
-	wild   bool // only in a world under control
-	do     func(g *generator) bool
+	emit   func(b *builder) bool // returns false if the command is not possible now
 }
 
-// actions are what a random script is made of.
-var actions = []action{
-	{4, false, (*generator).start},
-	{2, false, (*generator).end},
-	{3, false, (*generator).createTopic},
-	{1, false, (*generator).deleteTopic},
-	{2, false, (*generator).reassign},
-	{1, false, (*generator).elect},
-	{1, false, (*generator).expire},
-	{2, true, (*generator).cut},
-	{2, true, (*generator).pause},
-	{2, true, (*generator).hold},
-	{2, true, (*generator).release},
-	{4, true, (*generator).choose},
-	{1, true, (*generator).loseReply},
-	{3, true, func(g *generator) bool { g.do("wait %dms", 1+g.draw(12)); return true }},
-	{1, true, func(g *generator) bool { g.do("clock +%ds", 1+g.draw(40)); return true }},
-	{1, false, func(g *generator) bool { g.do("zk delete /controller"); return true }},
-	{6, false, func(g *generator) bool { g.do("until idle"); return true }},
+// commandMix is the distribution of generated commands. Changing it changes the script of every
+// seed.
+var commandMix = []weightedCommand{
+	{4, (*builder).start},
+	{2, (*builder).stop},
+	{3, (*builder).createTopic},
+	{1, (*builder).deleteTopic},
+	{2, (*builder).reassign},
+	{1, (*builder).elect},
+	{1, (*builder).expire},
+	{2, (*builder).cut},
+	{2, (*builder).pause},
+	{2, (*builder).hold},
+	{2, (*builder).release},
+	{4, (*builder).perturb},
+	{1, (*builder).loseReply},
+	{3, func(b *builder) bool { b.emit("wait %dms", 1+b.intN(12)); return true }},
+	{1, func(b *builder) bool { b.emit("clock +%ds", 1+b.intN(40)); return true }},
+	{1, func(b *builder) bool { b.emit("zk delete /controller"); return true }},
+	{6, func(b *builder) bool { b.emit("until idle"); return true }},
 }
 
-// operation writes one line that is legal now.
-func (g *generator) operation() {
-	for g.err == nil {
-		if a := g.pick(); (!a.wild || !g.Calm) && a.do(g) {
-			break
+// randomCommand emits one command that is legal in the current state.
+func (b *builder) randomCommand() {
+	for b.err == nil {
+		if b.pick().emit(b) {
+			return
 		}
 	}
-	if g.Calm {
-		g.do("until idle")
-	}
 }
 
-func (g *generator) pick() action {
+func (b *builder) pick() weightedCommand {
 	total := 0
-	for _, a := range actions {
+	for _, a := range commandMix {
 		total += a.weight
 	}
-	n := g.draw(total)
-	for _, a := range actions {
+	n := b.intN(total)
+	for _, a := range commandMix {
 		if n -= a.weight; n < 0 {
 			return a
 		}
 	}
-	panic("run: weights do not add up")
+	panic("unreachable")
 }
 
-// broker draws one of the brokers that fit.
-func (g *generator) broker(fits func(id kafka.BrokerID) bool) (kafka.BrokerID, bool) {
+// pickBroker returns a random eligible broker, if there is one.
+func (b *builder) pickBroker(eligible func(id kafka.BrokerID) bool) (kafka.BrokerID, bool) {
 	var list []kafka.BrokerID
-	for _, id := range g.run.Simulation().Brokers() {
-		if fits(id) {
+	for _, id := range b.run.Simulation().Brokers() {
+		if eligible(id) {
 			list = append(list, id)
 		}
 	}
 	if len(list) == 0 {
 		return 0, false
 	}
-	return list[g.draw(len(list))], true
+	return list[b.intN(len(list))], true
 }
 
-// onBroker writes a line about a broker that fits.
-func (g *generator) onBroker(format string, fits func(id kafka.BrokerID) bool) bool {
-	id, ok := g.broker(fits)
+// onBroker emits a command for a random eligible broker and reports whether there was one.
+func (b *builder) onBroker(format string, eligible func(id kafka.BrokerID) bool) bool {
+	id, ok := b.pickBroker(eligible)
 	if ok {
-		g.do(format, id)
+		b.emit(format, id)
 	}
 	return ok
 }
 
-func (g *generator) start() bool {
-	return g.onBroker("broker start %d", func(id kafka.BrokerID) bool { return g.run.Simulation().CanStart(id) == nil })
+func (b *builder) start() bool {
+	return b.onBroker("broker start %d", b.canStart)
 }
 
-func (g *generator) end() bool {
-	verb := []string{"stop", "kill", "crash", "bounce"}[g.draw(4)]
-	return g.onBroker("broker "+verb+" %d", func(id kafka.BrokerID) bool {
-		if verb == "bounce" {
-			return g.run.CanBounce(id) == nil
+func (b *builder) stop() bool {
+	command := []string{"stop", "kill", "crash", "bounce"}[b.intN(4)]
+	return b.onBroker("broker "+command+" %d", func(id kafka.BrokerID) bool {
+		if command == "bounce" {
+			return b.run.CanBounce(id) == nil
 		}
-		return g.run.Simulation().CanEnd(id) == nil
+		return b.run.Simulation().CanEnd(id) == nil
 	})
 }
 
-func (g *generator) createTopic() bool {
-	if g.left == 0 {
+func (b *builder) createTopic() bool {
+	if b.partitionsLeft == 0 {
 		return false
 	}
-	partitions := 1 + g.draw(min(4, g.left))
-	g.left -= partitions
-	g.topics = append(g.topics, fmt.Sprintf("t%d", len(g.topics)))
-	g.do("topic create %s %dx%d", g.topics[len(g.topics)-1], partitions, 1+g.draw(min(3, len(g.run.Simulation().Brokers()))))
+	partitions := 1 + b.intN(min(4, b.partitionsLeft))
+	b.partitionsLeft -= partitions
+	topic := fmt.Sprintf("t%d", len(b.topics))
+	b.topics = append(b.topics, topic)
+	replicas := 1 + b.intN(min(3, len(b.run.Simulation().Brokers())))
+	b.emit("topic create %s %dx%d", topic, partitions, replicas)
 	return true
 }
 
-// topic draws one of the topics that were asked for, deleted ones included.
-func (g *generator) topic() (string, bool) {
-	if len(g.topics) == 0 {
+// pickTopic returns a random topic, which may have been deleted.
+func (b *builder) pickTopic() (string, bool) {
+	if len(b.topics) == 0 {
 		return "", false
 	}
-	return g.topics[g.draw(len(g.topics))], true
+	return b.topics[b.intN(len(b.topics))], true
 }
 
-func (g *generator) deleteTopic() bool {
-	topic, ok := g.topic()
+func (b *builder) deleteTopic() bool {
+	topic, ok := b.pickTopic()
 	if ok {
-		g.do("topic delete %s", topic)
+		b.emit("topic delete %s", topic)
 	}
 	return ok
 }
 
-// reassign moves a partition to one to three brokers, or takes such a move back.
-func (g *generator) reassign() bool {
-	topic, ok := g.topic()
+// reassign reassigns a partition to up to three brokers, or cancels its reassignment.
+func (b *builder) reassign() bool {
+	topic, ok := b.pickTopic()
 	if !ok {
 		return false
 	}
-	tp := fmt.Sprintf("%s-%d", topic, g.draw(2))
-	if g.draw(4) == 0 {
-		g.do("reassign cancel %s", tp)
+	tp := fmt.Sprintf("%s-%d", topic, b.intN(2))
+	if b.intN(4) == 0 {
+		b.emit("reassign cancel %s", tp)
 		return true
 	}
-	ids := g.run.Simulation().Brokers()
-	first, n := g.draw(len(ids)), 1+g.draw(min(3, len(ids)))
+	ids := b.run.Simulation().Brokers()
+	first, n := b.intN(len(ids)), 1+b.intN(min(3, len(ids)))
 	words := make([]string, n)
 	for i := range words {
 		words[i] = ids[(first+i)%len(ids)].String()
 	}
-	g.do("reassign %s [%s]", tp, strings.Join(words, ","))
+	b.emit("reassign %s [%s]", tp, strings.Join(words, ","))
 	return true
 }
 
-func (g *generator) elect() bool {
-	kind := []string{"preferred", "preferred", "unclean"}[g.draw(3)]
-	if len(g.topics) > 0 {
-		g.do("elect %s *", kind)
+func (b *builder) elect() bool {
+	kind := []string{"preferred", "preferred", "unclean"}[b.intN(3)]
+	if len(b.topics) > 0 {
+		b.emit("elect %s *", kind)
 	}
-	return len(g.topics) > 0
+	return len(b.topics) > 0
 }

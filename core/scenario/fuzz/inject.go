@@ -1,36 +1,50 @@
+// This file picks random faults for the sandbox's fault injection mode.
+
 package fuzz
 
 import (
+	"slices"
 	"strings"
 
 	"controllerscope/core/scenario"
 )
 
-// gusts are the verbs that go wrong by themselves, the gentle ones first: a breeze has those only,
-// a storm all. Both also undo what they did, so that nothing stays held, paused or down for good.
-const gusts = "broker start,broker resume,release,delay,hold,broker pause,broker bounce,broker " +
-	"stop,broker kill,broker crash,drop,duplicate,zk delete"
-
-// gentle is how many of them a breeze has.
-const gentle = 7
-
-// Gust is the line that the weather blows now, breezy or storm, drawn by the run's seed and step:
-// first a verb that could be carried out, then one of its lines. "" when nothing can happen.
-func RandomFault(r *scenario.Run, weather string) string {
-	all := r.Options()
-	for _, p := range r.Choices() {
-		all = append(all, p.Ways[2:]...) // what is under way is not held: no option lets it go
+// The commands that RandomFault chooses from. The mild ones include recovery commands, so that no
+// broker stays down, paused or held indefinitely.
+var (
+	mildFaults = []string{
+		"broker start", "broker resume", "release", "delay", "hold", "broker pause", "broker bounce",
 	}
-	verbs := strings.Split(gusts, ",")
-	if weather == "breezy" {
-		verbs = verbs[:gentle]
+	severeFaults = []string{
+		"broker stop", "broker kill", "broker crash", "drop", "duplicate", "zk delete",
 	}
-	dice := generator{seed: r.Inputs().Seed<<32 + uint64(r.EventCount())}
-	for range 99 { // so often that what can happen is found
-		verb := verbs[dice.draw(len(verbs))]
-		for range all {
-			if o := &all[dice.draw(len(all))]; o.Legal && strings.HasPrefix(o.Line, verb) {
-				return o.Line
+)
+
+// maxFaultAttempts is high enough that a legal command is almost certainly found if one exists.
+const maxFaultAttempts = 99
+
+// RandomFault returns a fault or recovery command that is legal in the current state of r, or ""
+// if it finds none. The level "breezy" allows only mild faults; any other level adds the severe
+// ones. The choice is seeded by the run's seed and event count.
+func RandomFault(r *scenario.Run, level string) string {
+	candidates := r.Options()
+	for _, weightedCommand := range r.Choices() {
+		// Skip deliver and hold. No candidate would ever release a held action.
+		candidates = append(candidates, weightedCommand.Ways[2:]...)
+	}
+	commands := mildFaults
+	if level != "breezy" {
+		commands = slices.Concat(mildFaults, severeFaults)
+	}
+
+	// Pick the command first, so that commands with many candidates do not dominate.
+	random := rng{state: r.Inputs().Seed<<32 + uint64(r.EventCount())}
+	for range maxFaultAttempts {
+		command := commands[random.intN(len(commands))]
+		for range candidates {
+			candidate := candidates[random.intN(len(candidates))]
+			if candidate.Legal && strings.HasPrefix(candidate.Line, command) {
+				return candidate.Line
 			}
 		}
 	}

@@ -1,0 +1,11 @@
+// Package fuzz tests the controller with randomly generated scripts.
+//
+// A [Generator] turns a seed into a script of admin operations and faults. A [Fuzzer] runs that
+// script, checks the invariants of package sim, and shrinks a failing script to a short
+// reproducer. [ConfigFuzzer] does the same for the propagation of dynamic configs, and
+// [RandomFault] injects faults into an interactive run. All results are reproducible from the seed.
+//
+// The simulation reproduces Kafka 2.8.2 including its bugs, so some violations are expected.
+// Instead of weakening the invariants, [Defects] describes these bugs, and the fuzzer labels the
+// findings that one of them explains.
+package fuzz
