@@ -13,16 +13,15 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// TestContainers: ZooKeeper removes a container at the full minute after its last child has gone,
-// and no other; the removal is a transaction that fires watches. A container that never had a child
-// stays.
+// ZooKeeper checks container znodes once a minute and deletes those whose last child is gone. A
+// container that never had a child is kept.
 func TestContainers(t *testing.T) {
 	for name, cluster := range map[string]string{
 		"one server":    "cluster brokers=0",
 		"three servers": "cluster brokers=0 servers=3",
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := onEnsemble(t, cluster+`
+			r := runOnEnsemble(t, cluster+`
 zk create-container /had
 zk create-container /never
 until idle
@@ -35,7 +34,7 @@ clock +50s
 expect zk[/had].version = 0
 clock +10s
 `)
-			removed := stepsOf(r, "zk.container.removed")
+			removed := findEvents(r, "zk.container.removed")
 			require.Len(t, removed, 1)
 			assert.Equal(t, []any{"/had", int64(120_000), env.ZkDelete},
 				[]any{removed[0].Entity, removed[0].VTimeMS, removed[0].Kind})
@@ -53,6 +52,5 @@ func TestContainersNeedTheEmulator(t *testing.T) {
 		scenario.Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	require.NoError(t, err)
 	assert.EqualError(t, r.Finish(),
-		"e:2: zk create-container /c: a container needs the emulator: a real ZooKeeper removes it "+
-			"when its own clock says so, not the world's")
+		"e:2: zk create-container /c: container znodes require the ZooKeeper emulator")
 }

@@ -1,3 +1,5 @@
+// This file tests scripts on a multi-server ZooKeeper ensemble: lagging followers and quorum loss.
+
 package scenario_test
 
 import (
@@ -13,35 +15,15 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// steps finds the steps with a message key.
-func stepsOf(r *scenario.Run, key string) (out []*trace.Event) {
-	for _, s := range r.Trace().Events {
-		if s.Msg == key {
-			out = append(out, s)
-		}
-	}
-	return out
-}
-
-func arg(s *trace.Event, name string) any {
-	for _, a := range s.Args {
-		if a.Name == name {
-			return a.Value
-		}
-	}
-	return nil
-}
-
-// onEnsemble plays a script on an ensemble and holds the dump of the world against the document
-// after every operation.
-func onEnsemble(t *testing.T, script string) *scenario.Run {
+// runOnEnsemble runs a script and compares the ZooKeeper state with a full dump after each command.
+func runOnEnsemble(t *testing.T, script string) *scenario.Run {
 	r := start(t, scenario.Inputs{Name: "ensemble", Script: script, Seed: 1}, scenario.Options{})
 	for more := true; more; {
 		var err error
 		more, err = r.Advance()
 		require.NoError(t, err)
 		want := trace.NewDocument()
-		r.Simulation().Dump(setter(func(v any, path ...string) { want.Set(v, path...) }))
+		r.Simulation().Dump(want)
 		for _, root := range []string{"session", "hold", "zk", "watch", "zxid"} {
 			require.Equal(t, want.Get(root), r.Doc().Get(root), root)
 		}
@@ -49,14 +31,9 @@ func onEnsemble(t *testing.T, script string) *scenario.Run {
 	return r
 }
 
-type setter func(any, ...string)
-
-func (f setter) Set(v any, path ...string) { f(v, path...) }
-
-// TestStaleRead: the operator's shell is connected to a follower that lags and reads what is no
-// more; a sync before the read is the cure.
+// A client of a lagging follower reads stale data until it calls sync.
 func TestStaleRead(t *testing.T) {
-	r := onEnsemble(t, `cluster brokers=0,1 servers=3
+	r := runOnEnsemble(t, `cluster brokers=0,1 servers=3
 broker start 0
 until idle
 zk create /x old
@@ -74,18 +51,18 @@ zk get /brokers/ids/1
 until idle
 `)
 	var codes []any
-	for _, s := range stepsOf(r, "zk.get") {
-		if arg(s, "client") == "admin" {
-			codes = append(codes, arg(s, "code"))
+	for _, s := range findEvents(r, "zk.get") {
+		if s.Arg("client") == "admin" {
+			codes = append(codes, s.Arg("code"))
 		}
 	}
 	assert.Equal(t, []any{"NONODE", "OK"}, codes)
 	assert.Equal(t, true, r.Doc().Get("hold", "zk.server.1"))
-	assert.Equal(t, true, r.Doc().Has("zk", "/brokers/ids/1"), "the picture shows the leader's tree")
+	assert.Equal(t, true, r.Doc().Has("zk", "/brokers/ids/1"), "the state document shows the leader's tree")
 }
 
-// TestLateWatchEvent: the controller is connected to a follower that lags; a broker that joins is
-// news to it only when the follower has caught up.
+// A controller connected to a lagging follower learns of a new broker only when the follower
+// catches up.
 func TestLateWatchEvent(t *testing.T) {
 	const before = `cluster brokers=0,1 servers=3
 broker start 0
@@ -96,23 +73,22 @@ zk lag 2
 broker start 1
 clock +5s
 `
-	r := onEnsemble(t, before)
-	assert.Equal(t, int64(2), r.Doc().Get("session", stepsOf(r, "zk.session.open")[0].IDs.Session, "server"))
+	r := runOnEnsemble(t, before)
+	assert.Equal(t, int64(2), r.Doc().Get("session", findEvents(r, "zk.session.open")[0].IDs.Session, "server"))
 	assert.Nil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
-	r = onEnsemble(t, before+"zk catch-up 2\nuntil idle\n")
+	r = runOnEnsemble(t, before+"zk catch-up 2\nuntil idle\n")
 	assert.NotNil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
-	caught := stepsOf(r, "admin.zk.catch-up")[0]
-	fired := slices.IndexFunc(stepsOf(r, "zk.watch.fire"), func(s *trace.Event) bool {
+	caught := findEvents(r, "admin.zk.catch-up")[0]
+	fired := slices.IndexFunc(findEvents(r, "zk.watch.fire"), func(s *trace.Event) bool {
 		return s.I > caught.I && s.Entity == "/brokers/ids"
 	})
 	assert.GreaterOrEqual(t, fired, 0)
 }
 
-// TestLostQuorum: without a quorum nobody is answered and no session expires, however long it
-// lasts; then the clients come back with the sessions they had and their brokers are still
-// registered.
+// Without a quorum, no requests are served and no sessions expire. Afterward, the brokers reconnect
+// with their old sessions and are still registered.
 func TestLostQuorum(t *testing.T) {
-	r := onEnsemble(t, `cluster brokers=0,1 servers=3
+	r := runOnEnsemble(t, `cluster brokers=0,1 servers=3
 broker start 0
 broker start 1
 until idle
@@ -124,26 +100,26 @@ zk regain-quorum
 until idle
 clock +1m
 `)
-	assert.Empty(t, stepsOf(r, "zk.session.expire"))
-	assert.Len(t, stepsOf(r, "zk.session.open"), 3, "two brokers, and the operator once there is a quorum")
-	assert.Len(t, stepsOf(r, "zk.session.heal"), 2)
-	create := stepsOf(r, "zk.create")
+	assert.Empty(t, findEvents(r, "zk.session.expire"))
+	assert.Len(t, findEvents(r, "zk.session.open"), 3, "two brokers, and the operator once there is a quorum")
+	assert.Len(t, findEvents(r, "zk.session.heal"), 2)
+	create := findEvents(r, "zk.create")
 	assert.Equal(t, "/x", create[len(create)-1].Entity)
 	assert.GreaterOrEqual(t, create[len(create)-1].VTimeMS, int64(20*60_000))
 	assert.True(t, r.Doc().Has("zk", "/brokers/ids/1"))
 	assert.False(t, r.Doc().Has("hold"))
-	first := stepsOf(r, "zk.session.open")
+	first := findEvents(r, "zk.session.open")
 	assert.Equal(t, "zxid:0x100000001", first[0].IDs.Zxid, "an ensemble's first leader has epoch 1")
 	assert.Equal(t, "zxid:0x200000001", first[2].IDs.Zxid, "the next leader begins the next epoch")
 
-	// A process that dies meanwhile cannot come back: its session expires a whole timeout after the
-	// quorum is back.
-	r = onEnsemble(t, "cluster brokers=0,1 servers=3\nbroker start 0\nbroker start 1\nuntil idle\n"+
+	// A crashed broker does not reconnect. Its session expires a full timeout after the quorum is
+	// restored.
+	r = runOnEnsemble(t, "cluster brokers=0,1 servers=3\nbroker start 0\nbroker start 1\nuntil idle\n"+
 		"broker crash 1\nzk lose-quorum\nclock +10m\nzk regain-quorum\nuntil idle\n")
-	back, expired := stepsOf(r, "admin.quorum.back"), stepsOf(r, "zk.session.expire")
+	back, expired := findEvents(r, "admin.quorum.back"), findEvents(r, "zk.session.expire")
 	require.Len(t, expired, 1)
 	assert.Equal(t, back[0].VTimeMS+18_000, expired[0].VTimeMS)
-	assert.Len(t, stepsOf(r, "zk.session.kept"), 1)
+	assert.Len(t, findEvents(r, "zk.session.kept"), 1)
 }
 
 func TestEnsembleErrors(t *testing.T) {
@@ -152,8 +128,7 @@ func TestEnsembleErrors(t *testing.T) {
 			"write servers=3 into the cluster line",
 		"zk move 0 1": "e:1: zk move 0 1: ZooKeeper is one server in this world; " +
 			"write servers=3 into the cluster line",
-		"cluster servers=4": "e:1: cluster servers=4: servers=4 is no size of a " +
-			"ZooKeeper ensemble; 1, 3, 5 and 7 are",
+		"cluster servers=4":           `e:1: cluster servers=4: invalid ensemble size "4" (want 1, 3, 5 or 7)`,
 		"cluster servers=3\nzk lag 3": "e:2: zk lag 3: no follower 3; server 0 leads, the followers are 1 to 2",
 		"cluster servers=3\nzk move 0 1": "e:2: zk move 0 1: 0 is not connected to ZooKeeper; " +
 			"clients are processes, such as 0 for broker 0, and admin",

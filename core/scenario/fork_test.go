@@ -1,6 +1,9 @@
+// This file tests branching a run at a trace event and appending commands to a run.
+
 package scenario_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -10,10 +13,9 @@ import (
 	"controllerscope/core/trace"
 )
 
-// TestForkEverywhere forks at every step: what comes before the fork is the same, byte for byte,
-// and so is the document that diffs lead to; a fork at the end of a fork's own prefix is that
-// prefix.
-func TestForkEverywhere(t *testing.T) {
+// A branch must reproduce the events and the state document of the original run up to the branch
+// point. Cutting again at the branch's last event must not extend it.
+func TestForkReplaysPrefix(t *testing.T) {
 	all := lessonRuns(t)
 	all = append(all, scenario.Inputs{Name: "clock and bounce", Seed: 3, Script: `cluster brokers=0,1,2
 broker start 0
@@ -29,42 +31,42 @@ broker crash 1
 clock +20s
 until idle
 `})
-	for _, in := range all {
+	for n, in := range all {
 		t.Run(in.Name, func(t *testing.T) {
 			t.Parallel()
-			whole := finished(t, in)
-			steps, there := whole.Trace().Events, trace.NewCursor(whole.Trace())
+			whole := runToEnd(t, in)
+			events, cursor := whole.Trace().Events, trace.NewCursor(whole.Trace())
 			stride := 1
 			switch {
 			case !exhaustive:
 				stride = 41
 			case in.Seed == 3:
 				stride = 31 // a long script
-			case in.Name != "10-bounce/main" && in.Name != "03-election/race":
-				stride = 17 // the others go through the same code
+			case n%10 != 0:
+				stride = 17 // forking at every event is quadratic, so only every tenth run does
 			}
-			for i := -1; i < len(steps); i += stride {
+			for i := -1; i < len(events); i += stride {
 				forked, err := whole.At(i)
 				require.NoError(t, err)
-				r := finished(t, forked)
+				r := runToEnd(t, forked)
 				require.Greater(t, r.EventCount(), i, "%s", forked.Script)
-				samePrefix(t, steps, r.Trace().Events, forked.Script)
-				there.Seek(r.EventCount() - 1)
-				d, differs := there.Doc().FirstDifference(r.Doc())
+				requirePrefix(t, events, r.Trace().Events, forked.Script)
+				cursor.Seek(r.EventCount() - 1)
+				d, differs := cursor.Doc().FirstDifference(r.Doc())
 				require.False(t, differs, "%s at %d: %s", in.Name, i, d.Text())
 				if i%8 == 0 {
 					again, err := whole.At(r.EventCount() - 1)
 					require.NoError(t, err)
-					require.Equal(t, r.EventCount(), finished(t, again).EventCount(), "%s", again.Script)
+					require.Equal(t, r.EventCount(), runToEnd(t, again).EventCount(), "%s", again.Script)
 				}
 			}
 		})
 	}
 }
 
-// samePrefix holds that the steps of part are the first of whole, but for what a world at rest adds
-// to its last.
-func samePrefix(t *testing.T, whole, part []*trace.Event, script string) {
+// requirePrefix checks that part is a prefix of whole. It ignores the violations of the last event,
+// because "until idle" may add to them.
+func requirePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 	t.Helper()
 	require.LessOrEqual(t, len(part), len(whole))
 	for n, s := range part {
@@ -72,39 +74,36 @@ func samePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 		if n == len(part)-1 {
 			want.Invariants = s.Invariants
 		}
-		require.Equal(t, stepText(&want), stepText(s), "%s", script)
+		require.Equal(t, eventJSON(&want), eventJSON(s), "%s", script)
 	}
 }
 
-// TestAppendEqualsFork does a line at the end of a living run, and in a run executed again from the
-// start.
 func TestAppendEqualsFork(t *testing.T) {
 	for _, in := range lessonRuns(t) {
-		whole := finished(t, in)
+		whole := runToEnd(t, in)
 		line := "broker crash 0"
-		if !strings.Contains(in.Setup+in.Script, "broker start 0") { // a world of plain clients
+		if !strings.Contains(in.Setup+in.Script, "broker start 0") { // the lesson has no brokers
 			line = "client open late"
 		}
 		for _, i := range []int{-1, whole.EventCount() / 3, whole.EventCount() / 2, whole.EventCount() - 1} {
 			forked, err := whole.Fork(i, line)
 			require.NoError(t, err)
-			executed := finished(t, forked)
+			executed := runToEnd(t, forked)
 
 			prefix, err := whole.At(i)
 			require.NoError(t, err)
-			living := start(t, prefix, scenario.Options{})
-			require.NoError(t, living.Finish())
-			require.NoError(t, living.Append(strings.Replace(line, " ", "  ", 1)))
-			require.Equal(t, string(executed.Trace().JSON()), string(living.Trace().JSON()))
-			require.Equal(t, forked, living.Inputs())
+			appended := start(t, prefix, scenario.Options{})
+			require.NoError(t, appended.Finish())
+			require.NoError(t, appended.Append(strings.Replace(line, " ", "  ", 1)))
+			require.Equal(t, string(executed.Trace().JSON()), string(appended.Trace().JSON()))
+			require.Equal(t, forked, appended.Inputs())
 		}
 	}
 }
 
-// TestRefusedChangesNothing appends what cannot be carried out: the run is as before and goes on.
-func TestRefusedChangesNothing(t *testing.T) {
+func TestRejectedCommandLeavesRunUnchanged(t *testing.T) {
 	in := scenario.Inputs{Name: "refused", Script: "broker start 0\nuntil idle\n"}
-	r := finished(t, in)
+	r := runToEnd(t, in)
 	before := string(r.Trace().JSON())
 	require.EqualError(t, r.Append("broker start 0"),
 		"refused:3: broker start 0: broker 0 is running already; stop or kill it first")
@@ -114,13 +113,13 @@ func TestRefusedChangesNothing(t *testing.T) {
 }
 
 func TestForkWithBadInput(t *testing.T) {
-	r := finished(t, scenario.Inputs{Name: "bad", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 3\n"})
+	r := runToEnd(t, scenario.Inputs{Name: "bad", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 3\n"})
 	for line, want := range map[string]string{
 		"broker kil 2": "expected start, stop, kill, crash, bounce, pause, resume, config or " +
 			"set-listener after broker",
 		"":                   "expected a command, such as broker kill 2",
 		"# only a comment":   "expected a command, such as broker kill 2",
-		"broker kill":        "expected a broker ID (such as 1): broker kill N",
+		"broker kill":        "expected a broker ID (such as 1); usage: broker kill N",
 		"clock +1s untill x": "expected until",
 	} {
 		_, err := r.Fork(3, line)
@@ -132,9 +131,7 @@ func TestForkWithBadInput(t *testing.T) {
 	require.ErrorContains(t, err, "no trace event -2; the run has ")
 }
 
-// TestAfterAFailure holds that a run that failed goes no further, and that what led to its failure
-// can be forked.
-func TestAfterAFailure(t *testing.T) {
+func TestFailedRunCanBeForkedButNotContinued(t *testing.T) {
 	in := scenario.Inputs{
 		Name:   "fails",
 		Script: "broker start 0\nuntil idle\nexpect broker[0].state = 7\nbroker kill 0\n",
@@ -146,7 +143,7 @@ func TestAfterAFailure(t *testing.T) {
 	forked, err := r.Fork(r.EventCount()-1, "broker kill 0")
 	require.NoError(t, err)
 	require.Equal(t, "broker start 0\nuntil idle\nbroker kill 0\n", forked.Script)
-	finished(t, forked)
+	runToEnd(t, forked)
 
 	never := "broker start 0\nnever ctl[0].isActive = true\nuntil idle\n"
 	r = start(t, scenario.Inputs{Name: "never", Script: never}, scenario.Options{})
@@ -154,6 +151,33 @@ func TestAfterAFailure(t *testing.T) {
 	require.Equal(t, r.EventCount()-1, failure.Step.I)
 	before, err := r.At(failure.Step.I - 1)
 	require.NoError(t, err)
-	require.Equal(t, "broker start 0\nnever ctl[0].isActive = true\nuntil step.i >= "+itoa(failure.Step.I-1)+"\n",
+	require.Equal(t, "broker start 0\nnever ctl[0].isActive = true\nuntil step.i >= "+
+		strconv.Itoa(failure.Step.I-1)+"\n",
 		before.Script)
+}
+
+// Advancing the clock emits an event at each end of the interval. A branch from the first event
+// starts before any time has passed.
+func TestForkDuringClockAdvance(t *testing.T) {
+	r := runScript(t, "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n")
+	before := r.EventCount()
+	from := r.Simulation().Now()
+	require.NoError(t, r.Append("clock +15m"))
+	events := r.Trace().Events
+	begun, passed := events[before], events[len(events)-1]
+	require.Equal(t, "admin.clock", begun.Msg)
+	require.Equal(t, from, begun.VTimeMS)
+	require.Equal(t, "clock.passed", passed.Msg)
+	require.Equal(t, from+900_000, passed.VTimeMS)
+	require.Equal(t, []int{before}, passed.Causes)
+	require.Equal(t, "admin", passed.Thread)
+	require.Equal(t, int64(900_000), passed.Arg("ms"))
+
+	in, err := r.Fork(before, "skew 0 +1m")
+	require.NoError(t, err)
+	fork := runToEnd(t, in)
+	events = fork.Trace().Events
+	require.Len(t, events, before+2, "the branch starts before the clock advances")
+	require.Equal(t, "admin.skew", events[before+1].Msg)
+	require.Equal(t, from, fork.Simulation().Now())
 }

@@ -9,11 +9,11 @@ import (
 	"controllerscope/core/scenario"
 )
 
-// Brokers that start after it send partitions in Scala's order, which for one small topic is the
-// descending one.
+// The "order" command controls the order of partitions in a LeaderAndIsr request. For this topic,
+// Scala's hash order is descending.
 func TestOrderOfRequests(t *testing.T) {
 	for order, want := range map[string][]string{"sorted": {"t-0", "t-1"}, "scala": {"t-1", "t-0"}} {
-		r := finished(t,
+		r := runToEnd(t,
 			scenario.Inputs{Script: "cluster brokers=1\norder " + order +
 				"\nbroker start 1\nuntil idle\ntopic create t [1] [1]\nuntil idle\n"})
 		var sent []string

@@ -1,3 +1,5 @@
+// This file tests that plaintext passwords do not leak into traces.
+
 package scenario_test
 
 import (
@@ -9,8 +11,10 @@ import (
 	"controllerscope/core/scenario"
 )
 
-// secretsOfSetup begin before the recording, so that its first document shows what is left of them.
-const secretsOfSetup = `cluster brokers=0,1 auto.leader.rebalance.enable=false password.encoder.secret=hush-1 password.encoder.iterations=1024 listener.name.ext.ssl.key.password=hush-2 delegation.token.master.key=hush-3
+// passwordSetup sets passwords before tracing starts, to cover the initial state document.
+const passwordSetup = `cluster brokers=0,1 auto.leader.rebalance.enable=false ` +
+	`password.encoder.secret=hush-1 password.encoder.iterations=1024 ` +
+	`listener.name.ext.ssl.key.password=hush-2 delegation.token.master.key=hush-3
 broker start 0
 until idle
 broker start 1
@@ -20,9 +24,9 @@ until idle
 config set brokers/1 listener.name.ext.ssl.keystore.password=hush-5
 `
 
-// secrets are passwords that are set, changed, deleted, refused, encrypted anew with another
-// secret, and lost with it.
-const secrets = `until idle
+// passwordScript sets, changes and deletes passwords, has some rejected, and rotates the encoder
+// secret, first with the correct old secret and then with a wrong one.
+const passwordScript = `until idle
 config set brokers/0 listener.name.ext.ssl.keystore.password=hush-6 log.cleaner.threads=2
 hold net.admin>0
 config set brokers/0 listener.name.ext.scram-sha-256.sasl.jaas.config=hush-7
@@ -45,11 +49,10 @@ broker start 0
 until idle
 `
 
-// Nobody reads a password in a recording: requests name the keys that they change, a znode and who
-// applied it have what Kafka encrypted, the layers of a config say [hidden]. Setup and script are
-// the reader's own text and stay as they are, or the recording could not be executed again.
+// A trace may contain only config keys, ciphertext and "[hidden]". The exceptions are the setup and
+// the script, which are kept verbatim so that the trace can be replayed.
 func TestPasswordsAreNotRecorded(t *testing.T) {
-	r := start(t, scenario.Inputs{Name: t.Name(), Setup: secretsOfSetup, Script: secrets}, scenario.Options{})
+	r := start(t, scenario.Inputs{Name: t.Name(), Setup: passwordSetup, Script: passwordScript}, scenario.Options{})
 	require.NoError(t, r.Finish())
 	tr := *r.Trace()
 	require.Contains(t, string(tr.JSON()), "hush-7", "the script itself")
@@ -60,7 +63,7 @@ func TestPasswordsAreNotRecorded(t *testing.T) {
 			t.Errorf("%s: …%s…", form, text[max(0, at-200):min(len(text), at+100)])
 		}
 		require.Equal(t, 3, strings.Count(text, `{"key":"admin.refused"`),
-			"without a listener, for all brokers, beside a value that is no number")
+			"rejected: no listener prefix, cluster-wide password, and invalid number")
 		for _, part := range []string{`"keys":["listener.name.ext.scram-sha-256.sasl.jaas.config"]`,
 			`[hidden]`, `encryptedPassword:`, `"server.config.dropped"`} {
 			require.Contains(t, text, part, form)

@@ -246,7 +246,8 @@ func (r *Run) execute(line *script.Line) error {
 		return r.violated
 	}
 	if r.options.MaxSteps > 0 && r.EventCount() > r.options.MaxSteps {
-		return withPosition(line, fmt.Errorf("more than %d trace events; use a shorter script or raise the limit", r.options.MaxSteps))
+		return withPosition(line,
+			fmt.Errorf("more than %d trace events; use a shorter script or raise the limit", r.options.MaxSteps))
 	}
 	return nil
 }

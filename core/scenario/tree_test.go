@@ -1,3 +1,5 @@
+// This file tests runs that start from a dump of a ZooKeeper tree.
+
 package scenario
 
 import (
@@ -20,8 +22,9 @@ import (
 //go:embed testdata/kafka-2.8.2-tree.txt
 var kafkaTree string
 
-// takeOver starts the brokers of a real Kafka's tree again.
-func takeOver(t *testing.T, script string) *Run {
+// startFromDump starts a run on a tree dumped from real Kafka. An empty script restarts its
+// brokers.
+func startFromDump(t *testing.T, script string) *Run {
 	tree, err := zktree.Read("kafka", kafkaTree)
 	require.NoError(t, err)
 	if script == "" {
@@ -32,27 +35,25 @@ func takeOver(t *testing.T, script string) *Run {
 	r, err = Start(Inputs{Name: "take over", Tree: kafkaTree, Script: script, Seed: 1}, Options{
 		Store:  zkmem.New(zkmem.Options{}),
 		Record: true,
-		OnStep: func(s *trace.Event, doc *trace.Document) { assert.Empty(t, s.Invariants, "step %d", s.I) },
+		OnStep: func(s *trace.Event, doc *trace.Document) { assert.Empty(t, s.Invariants, "event %d", s.I) },
 	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, r.Close()) })
 	return r
 }
 
-// TestTakeOver: a new controller takes office over the tree of a real Kafka. The old sessions, 1's
-// and 2's, expire as after a crash; then broker 1 is elected with the next epoch and finds topic t
-// with the leader it had; 2 leaves the ISR, which takes a leader epoch, and comes back, which takes
-// none.
-func TestTakeOver(t *testing.T) {
-	r := takeOver(t, "")
+// After the old sessions expire, broker 1 becomes the controller with the next epoch and keeps the
+// leader of t-0. Removing broker 2 from the ISR bumps the leader epoch; adding it back does not.
+func TestRestartFromDump(t *testing.T) {
+	r := startFromDump(t, "")
 	assert.Equal(t, "cluster brokers=1,2\nuntil idle\nbroker start 1\nuntil idle\nbroker start 2\nuntil idle\n",
 		r.Inputs().Script)
 	require.NoError(t, r.Finish())
-	steps := r.Trace().Events
+	events := r.Trace().Events
 	for i, client := range []string{"1", "2"} {
-		assert.Equal(t, env.SessionExpire, steps[i].Kind)
-		assert.Equal(t, "session "+client, steps[i].Entity)
-		assert.EqualValues(t, 18_000, steps[i].VTimeMS)
+		assert.Equal(t, env.SessionExpire, events[i].Kind)
+		assert.Equal(t, "session "+client, events[i].Entity)
+		assert.EqualValues(t, 18_000, events[i].VTimeMS)
 	}
 	assert.Equal(t, kafka.BrokerID(1), r.Simulation().ActiveController())
 	doc := r.Doc()
@@ -66,10 +67,8 @@ func TestTakeOver(t *testing.T) {
 	assert.Empty(t, sim.CheckSettled(doc))
 }
 
-// TestTreeShows: the trace begins with the tree, and at every step the world dumps what the diffs
-// have built.
-func TestTreeShows(t *testing.T) {
-	r := takeOver(t, "cluster brokers=1,2,3\nbroker start 3\nzk expire 1\nuntil idle\n")
+func TestTreeAppearsInStateDocument(t *testing.T) {
+	r := startFromDump(t, "cluster brokers=1,2,3\nbroker start 3\nzk expire 1\nuntil idle\n")
 	for {
 		more, err := r.Advance()
 		require.NoError(t, err)
@@ -80,7 +79,7 @@ func TestTreeShows(t *testing.T) {
 			continue
 		}
 		var want []env.Change
-		r.Simulation().Dump(collect(func(v any, path ...string) {
+		r.Simulation().Dump(dumpFunc(func(v any, path ...string) {
 			want = append(want, env.Change{Path: path, After: v})
 		}))
 		for _, c := range want {
@@ -94,14 +93,14 @@ func TestTreeShows(t *testing.T) {
 	assert.Equal(t, kafka.BrokerID(3), r.Simulation().ActiveController(), "once 1's session has ended")
 }
 
-type collect func(any, ...string)
+type dumpFunc func(any, ...string)
 
-func (f collect) Set(v any, path ...string) { f(v, path...) }
+func (f dumpFunc) Set(v any, path ...string) { f(v, path...) }
 
-// TestTreeOnAnEnsemble: servers=3 goes with a tree. Broker 3, which is connected to a follower that
-// lags, takes office over the tree all the same: its own writes make its server catch up.
+// A tree can be loaded into an ensemble. The controller, connected to a lagging follower, sees a
+// new broker once that follower catches up.
 func TestTreeOnAnEnsemble(t *testing.T) {
-	r := takeOver(t, "cluster brokers=1,2,3 servers=3\nzk expire 1\nzk expire 2\nbroker start 3\n"+
+	r := startFromDump(t, "cluster brokers=1,2,3 servers=3\nzk expire 1\nzk expire 2\nbroker start 3\n"+
 		"until idle\nzk move 3 1\nuntil idle\nzk lag 1\nbroker start 1\nuntil idle\nzk catch-up 1\nuntil idle\n")
 	require.NoError(t, r.Finish())
 	doc := r.Doc()
@@ -113,10 +112,8 @@ func TestTreeOnAnEnsemble(t *testing.T) {
 	assert.NotNil(t, doc.Get("ctx", "3", "liveBrokerEpochs", "1"))
 }
 
-// TestTreeForks: the tree is part of the inputs, so a run that is carried out again goes the same
-// way.
-func TestTreeForks(t *testing.T) {
-	r := takeOver(t, "")
+func TestForkKeepsTree(t *testing.T) {
+	r := startFromDump(t, "")
 	require.NoError(t, r.Finish())
 	in, err := r.At(50)
 	require.NoError(t, err)

@@ -1,24 +1,30 @@
-package script
+// This file tests the help text and tab completion that are derived from a Grammar.
+
+package script_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 )
 
 func TestHelp(t *testing.T) {
-	help := Help()
-	for _, v := range Verbs() {
-		assert.NotEmpty(t, v.About)
-		assert.Contains(t, help, v.Usage()+"\n    "+v.About+"\n")
+	help := scenario.Help()
+	for _, v := range scenario.Commands() {
+		assert.NotEmpty(t, v.Help)
+		assert.Contains(t, help, v.Usage()+"\n    "+v.Help+"\n")
 	}
 	assert.Contains(t, help, "alterisr TO FROM T-P LEADER-EPOCH ZK-VERSION [isr] [Ei.n]\n")
 	assert.Contains(t, help, "reassign T-P [ids] ...\n")
 }
 
 func TestComplete(t *testing.T) {
-	values := func(k Kind) []string {
-		return map[Kind][]string{Broker: {"1", "2"}, Partition: {"orders-0", "t-0"}}[k]
+	values := func(k script.Kind) []string {
+		return map[script.Kind][]string{script.Broker: {"1", "2"}, script.Partition: {"orders-0", "t-0"}}[k]
 	}
 	for in, want := range map[string][]string{
 		"bro":                      {"broker"},
@@ -41,8 +47,12 @@ func TestComplete(t *testing.T) {
 		"broker start x ":          nil,
 		"# bro":                    nil,
 	} {
-		assert.Equal(t, want, Complete(in, values), in)
+		assert.Equal(t, want, scenario.Commands().Complete(in, values), in)
 	}
-	assert.Len(t, Complete("", nil), 33)
-	assert.Contains(t, Complete("until zx", nil), "zxid")
+	firstWords := map[string]bool{}
+	for _, command := range scenario.Commands() {
+		firstWords[strings.Fields(command.Name)[0]] = true
+	}
+	assert.Len(t, scenario.Commands().Complete("", nil), len(firstWords))
+	assert.Contains(t, scenario.Commands().Complete("until zx", nil), "zxid")
 }

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// FuzzExpr checks that the expression parser never panics, and that formatting an expression
+// preserves its meaning.
 func FuzzExpr(f *testing.F) {
 	for _, text := range []string{
 		"ctx[0].epoch = 2 and not zk[/controller]", "count(zk[/a]) >= 1 or exists(step.args.x)",
@@ -16,7 +18,7 @@ func FuzzExpr(f *testing.F) {
 	} {
 		f.Add(text)
 	}
-	m := moment()
+	m := testScope()
 	f.Fuzz(func(t *testing.T, in string) {
 		e, err := ParseExpr(in)
 		if err != nil {
@@ -34,7 +36,7 @@ func FuzzExpr(f *testing.F) {
 func BenchmarkTrue(b *testing.B) {
 	e, err := ParseExpr("ctx[0].epoch = 2 and zk[/controller].data.brokerid = 2 and step.kind = zk.create")
 	require.NoError(b, err)
-	m := moment()
+	m := testScope()
 	for b.Loop() {
 		e.True(m)
 	}

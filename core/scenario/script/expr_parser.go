@@ -74,7 +74,8 @@ func parseExpr(source string, from int) (*Expr, int, *Error) {
 		return nil, 0, err
 	}
 	if p.token.kind != tokenEnd {
-		return nil, 0, p.expected("an operator (%s), 'and', 'or' or the end of the expression", strings.Join(operators, " "))
+		return nil, 0, p.expected("an operator (%s), 'and', 'or' or the end of the expression",
+			strings.Join(operators, " "))
 	}
 	return &Expr{root, joinTokens(p.consumed)}, p.token.from, nil
 }

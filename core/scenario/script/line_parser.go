@@ -72,7 +72,8 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 			if command.Dotted && command.Name == name {
 				if first.text == name+"." {
 					return nil,
-						errorAt(p.source, first.from, first.to, "expected a name after the dot; usage: %s", command.Usage())
+						errorAt(p.source, first.from, first.to, "expected a name after the dot; usage: %s",
+							command.Usage())
 				}
 				p.pos = first.from + len(name) + 1
 				return &command, nil

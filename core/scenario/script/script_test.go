@@ -1,4 +1,7 @@
-package script
+// This file tests the parsing and formatting of script lines, using the commands of package
+// scenario.
+
+package script_test
 
 import (
 	"strings"
@@ -6,10 +9,13 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 )
 
-// everyVerb has each verb of the language at least once, in canonical spacing.
-const everyVerb = `# two brokers of three
+// everyCommand uses each command at least once.
+const everyCommand = `# two brokers of three
 cluster brokers=0,1,2 racks=a,b,c auto.leader.rebalance.enable=false
 
 start 1
@@ -99,17 +105,17 @@ order scala
 fix.kafka-12345 on
 `
 
-func TestPrintsWhatItParsed(t *testing.T) {
-	canonical := strings.ReplaceAll(everyVerb, `[/controller, "/a b"]`, `[/controller,"/a b"]`)
-	s, err := Parse("all", canonical)
+func TestFormatRoundTrip(t *testing.T) {
+	canonical := strings.ReplaceAll(everyCommand, `[/controller, "/a b"]`, `[/controller,"/a b"]`)
+	s, err := scenario.Parse("all", canonical)
 	require.NoError(t, err)
 	assert.Equal(t, canonical, s.String())
 	seen := map[string]bool{}
 	for _, l := range s.Operations() {
 		seen[l.Verb] = true
 	}
-	for _, v := range Verbs() {
-		assert.True(t, seen[v.Words], "%s is not in the test", v.Words)
+	for _, v := range scenario.Commands() {
+		assert.True(t, seen[v.Name], "add %s to everyCommand", v.Name)
 	}
 	assert.Len(t, s.Operations(), strings.Count(canonical, "\n")-2, "all lines but the comment and the empty one")
 }
@@ -130,14 +136,14 @@ func TestCanonicalSpacing(t *testing.T) {
 		"topic delete 'a b' '#x' '[y'":                 "topic delete 'a b' '#x' '[y'",
 		`topic delete "a b" "it's" "x""y" '"' "t"`:     `topic delete 'a b' 'it''s' 'x"y' '"' t`,
 		`config set topics/t a="b ""c" "d=e"`:          `config set topics/t a='b "c' d=e`,
-		`zk set /a "x`:                                 `zk set /a "x`, // data as it stands
+		`zk set /a "x`:                                 `zk set /a "x`, // data is taken verbatim
 		"#only":                                        "#only",
 		"":                                             "",
 	} {
-		l, err := ParseLine("", 1, in)
+		l, err := scenario.ParseLine("", 1, in)
 		if assert.NoError(t, err, in) {
 			assert.Equal(t, want, l.String())
-			again, err := ParseLine("", 1, want)
+			again, err := scenario.ParseLine("", 1, want)
 			if assert.NoError(t, err, want) {
 				assert.Equal(t, want, again.String())
 			}
@@ -145,52 +151,58 @@ func TestCanonicalSpacing(t *testing.T) {
 	}
 }
 
-func line(t *testing.T, text string) *Line {
-	l, err := ParseLine("", 1, text)
+func mustParse(t *testing.T, text string) *script.Line {
+	l, err := scenario.ParseLine("", 1, text)
 	require.NoError(t, err)
 	return l
 }
 
 func TestArguments(t *testing.T) {
-	l := line(t, "topic create orders [1,2,0] [2,0,1] config retention.ms=1000 a=b=c")
+	l := mustParse(t, "topic create orders [1,2,0] [2,0,1] config retention.ms=1000 a=b=c")
 	assert.Equal(t, "topic create", l.Verb)
 	assert.Equal(t, "orders", l.Text("T"))
-	assert.Equal(t, []Arg{
-		{Name: "PxR|[ids]", Kind: List, Text: "[1,2,0]", Ints: []int64{1, 2, 0}},
-		{Name: "PxR|[ids]", Kind: List, Text: "[2,0,1]", Ints: []int64{2, 0, 1}},
+	assert.Equal(t, []script.Arg{
+		{Name: "PxR|[ids]", Kind: script.List, Text: "[1,2,0]", Ints: []int64{1, 2, 0}},
+		{Name: "PxR|[ids]", Kind: script.List, Text: "[2,0,1]", Ints: []int64{2, 0, 1}},
 	}, l.All("PxR|[ids]"))
-	assert.Equal(t, []Option{{"retention.ms", "1000"}, {"a", "b=c"}}, l.Options)
+	assert.Equal(t, []script.Option{{"retention.ms", "1000"}, {"a", "b=c"}}, l.Options)
 	v, ok := l.Option("a")
 	assert.Equal(t, "b=c", v)
 	assert.True(t, ok)
 	_, ok = l.Option("x")
 	assert.False(t, ok)
 
-	assert.Equal(t, []Arg{{Name: "PxR|[ids]", Kind: Shape, Text: "2x3", Ints: []int64{2, 3}}},
-		line(t, "topic create t 2x3").Args[1:])
-	assert.Equal(t, []Arg{
-		{Name: "T-P", Kind: Partition, Text: "a-b-10", Topic: "a-b", Int: 10},
-		{Name: "[ids]", Kind: List, Text: "[]", Ints: []int64{}},
-		{Name: "T-P", Kind: Partition, Text: "c-0", Topic: "c"},
-		{Name: "[ids]", Kind: List, Text: "[3]", Ints: []int64{3}},
-	}, line(t, "reassign a-b-10 [] c-0 [3]").Args)
-	l = line(t, "alterisr 4 2 t-0 -1 7 [2] E2.1")
+	assert.Equal(t, []script.Arg{{Name: "PxR|[ids]", Kind: script.Shape, Text: "2x3", Ints: []int64{2, 3}}},
+		mustParse(t, "topic create t 2x3").Args[1:])
+	assert.Equal(t, []script.Arg{
+		{Name: "T-P", Kind: script.Partition, Text: "a-b-10", Topic: "a-b", Int: 10},
+		{Name: "[ids]", Kind: script.List, Text: "[]", Ints: []int64{}},
+		{Name: "T-P", Kind: script.Partition, Text: "c-0", Topic: "c"},
+		{Name: "[ids]", Kind: script.List, Text: "[3]", Ints: []int64{3}},
+	}, mustParse(t, "reassign a-b-10 [] c-0 [3]").Args)
+	l = mustParse(t, "alterisr 4 2 t-0 -1 7 [2] E2.1")
 	assert.Equal(t, []int64{4, 2, -1, 7}, []int64{l.Int("TO"), l.Int("FROM"), l.Int("LEADER-EPOCH"),
 		l.Int("ZK-VERSION")})
 	e, _ := l.Arg("Ei.n")
 	assert.Equal(t, []int64{2, 1}, e.Ints)
-	l = line(t, "guard.broker-epoch off")
+	l = mustParse(t, "guard.broker-epoch off")
 	assert.Equal(t, "guard", l.Verb)
 	assert.Equal(t, "broker-epoch", l.Text("NAME"))
 	assert.Equal(t, int64(0), l.Int("on|off"))
-	assert.Equal(t, int64(1), line(t, "fix.x on").Int("on|off"))
-	l = line(t, "broker set-listener 2 [::1]:9093")
-	assert.Equal(t, Arg{Name: "HOST:PORT", Kind: HostPort, Text: "[::1]:9093", Topic: "[::1]", Int: 9093}, l.Args[1])
-	l = line(t, "zk create /a {\"x\": [1, 2]} # no comment")
+	assert.Equal(t, int64(1), mustParse(t, "fix.x on").Int("on|off"))
+	l = mustParse(t, "broker set-listener 2 [::1]:9093")
+	assert.Equal(t, script.Arg{
+		Name:  "HOST:PORT",
+		Kind:  script.HostPort,
+		Text:  "[::1]:9093",
+		Topic: "[::1]",
+		Int:   9093,
+	}, l.Args[1])
+	l = mustParse(t, "zk create /a {\"x\": [1, 2]} # no comment")
 	assert.Equal(t, "{\"x\": [1, 2]} # no comment", l.Text("DATA"))
-	_, ok = line(t, "zk create /a").Arg("DATA")
-	assert.False(t, ok, "no data is not empty data")
-	a, ok := line(t, "zk create /a '' # c").Arg("DATA")
+	_, ok = mustParse(t, "zk create /a").Arg("DATA")
+	assert.False(t, ok, "missing data must differ from empty data")
+	a, ok := mustParse(t, "zk create /a '' # c").Arg("DATA")
 	assert.True(t, ok)
 	assert.Equal(t, "", a.Text)
 }
@@ -204,54 +216,66 @@ func TestDurations(t *testing.T) {
 		"1h30m": 5_400_000,
 		"1m1ms": 60_001,
 	} {
-		assert.Equal(t, want, line(t, "wait "+in).Int("TIME"), in)
+		assert.Equal(t, want, mustParse(t, "wait "+in).Int("TIME"), in)
 	}
 	for _, in := range []string{"4", "s", "+", "4x", "1.5s", "--4s", "4s5", "99999999999h"} {
-		_, err := ParseLine("", 1, "wait "+in)
+		_, err := scenario.ParseLine("", 1, "wait "+in)
 		assert.Error(t, err, in)
 	}
 }
 
 func TestLineErrors(t *testing.T) {
 	for _, c := range []struct{ in, want string }{
-		{"broker start two", `f:7:14: expected a broker ID (such as 1): broker start N
+		{"broker start two", `f:7:14: expected a broker ID (such as 1); usage: broker start N
     broker start two
                  ^^^`},
-		{"broker start", `f:7:13: expected a broker ID (such as 1): broker start N
+		{"broker start", `f:7:13: expected a broker ID (such as 1); usage: broker start N
     broker start
                 ^`},
 		{"broker strat 1",
-			`f:7:8: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker
+			"f:7:8: expected start, stop, kill, crash, bounce, pause, resume, config or " +
+				"set-listener after broker" + `
     broker strat 1
            ^^^^^`},
-		{"broker", `f:7:7: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker
+		{"broker",
+			"f:7:7: expected start, stop, kill, crash, bounce, pause, resume, config or " +
+				"set-listener after broker" + `
     broker
           ^`},
-		{"broker start 1 2", `f:7:16: expected the end of the line: broker start N
+		{"broker start 1 2", `f:7:16: expected the end of the line; usage: broker start N
     broker start 1 2
                    ^`},
 		{"topic create t [1,x]",
-			`f:7:16: expected partitions x replicas (such as 2x3, up to a million in total) or a list of broker IDs (such as [1,2,0]): topic create T PxR|[ids]... [config K=V...]
+			"f:7:16: expected partitions x replicas (such as 2x3, up to a million in total) " +
+				"or a list of broker IDs (such as [1,2,0]); usage: topic create T PxR|[ids]... " +
+				"[config K=V...]" + `
     topic create t [1,x]
                    ^^^^^`},
 		{"topic create t 1001x1000",
-			`f:7:16: expected partitions x replicas (such as 2x3, up to a million in total) or a list of broker IDs (such as [1,2,0]): topic create T PxR|[ids]... [config K=V...]
+			"f:7:16: expected partitions x replicas (such as 2x3, up to a million in total) " +
+				"or a list of broker IDs (such as [1,2,0]); usage: topic create T PxR|[ids]... " +
+				"[config K=V...]" + `
     topic create t 1001x1000
                    ^^^^^^^^^`},
 		{"topic create t 2x3 conf a=b",
-			`f:7:20: expected partitions x replicas (such as 2x3, up to a million in total), a list of broker IDs (such as [1,2,0]), config or the end of the line: topic create T PxR|[ids]... [config K=V...]
+			"f:7:20: expected partitions x replicas (such as 2x3, up to a million in total), " +
+				"a list of broker IDs (such as [1,2,0]), config or the end of the line; usage: " +
+				"topic create T PxR|[ids]... [config K=V...]" + `
     topic create t 2x3 conf a=b
                        ^^^^`},
-		{"topic create t 2x3 config", `f:7:26: expected name=value: topic create T PxR|[ids]... [config K=V...]
+		{"topic create t 2x3 config",
+			"f:7:26: expected name=value; usage: topic create T PxR|[ids]... [config K=V...]" + `
     topic create t 2x3 config
                              ^`},
 		{"topic create t [1,2", `f:7:16: unterminated list; expected ] before the end of the line
     topic create t [1,2
                    ^^^^`},
-		{"reassign t-0 [1] t-1", `f:7:21: expected a list of broker IDs (such as [1,2,0]): reassign T-P [ids] ...
+		{"reassign t-0 [1] t-1",
+			"f:7:21: expected a list of broker IDs (such as [1,2,0]); usage: reassign T-P " +
+				"[ids] ..." + `
     reassign t-0 [1] t-1
                         ^`},
-		{"zk get controller", `f:7:8: expected a znode path (such as /controller): zk get PATH
+		{"zk get controller", `f:7:8: expected a znode path (such as /controller); usage: zk get PATH
     zk get controller
            ^^^^^^^^^^`},
 		{"topic delete é 'x", `f:7:16: unterminated string; expected ' before the end of the line
@@ -263,17 +287,18 @@ func TestLineErrors(t *testing.T) {
 		{"config set topics/t a=\"b", `f:7:23: unterminated string; expected " before the end of the line
     config set topics/t a="b
                           ^^`},
-		{"notice write", `f:7:13: expected data: notice write JSON
+		{"notice write", `f:7:13: expected data; usage: notice write JSON
     notice write
                 ^`},
-		{"guard.x maybe", `f:7:9: expected on or off: guard.NAME on|off
+		{"guard.x maybe", `f:7:9: expected on or off; usage: guard.NAME on|off
     guard.x maybe
             ^^^^^`},
 		{"guard. on", `f:7:1: expected a name after the dot; usage: guard.NAME on|off
     guard. on
     ^^^^^^`},
 		{"config set planets/mars a=b",
-			`f:7:12: expected a config entity (such as topics/orders or brokers/<default>): config set TYPE/NAME K=V...
+			"f:7:12: expected a config entity (such as topics/orders or brokers/<default>); " +
+				"usage: config set TYPE/NAME K=V..." + `
     config set planets/mars a=b
                ^^^^^^^^^^^^`},
 		{"until", `f:7:6: expected a path, a value, 'not' or '('
@@ -283,43 +308,43 @@ func TestLineErrors(t *testing.T) {
     expect ctx[0].epoch = # x
                           ^`},
 	} {
-		_, err := ParseLine("f", 7, c.in)
+		_, err := scenario.ParseLine("f", 7, c.in)
 		if assert.Error(t, err, c.in) {
 			assert.Equal(t, c.want, err.Error())
 		}
 	}
-	_, err := ParseLine("", 2, "guard on")
+	_, err := scenario.ParseLine("", 2, "guard on")
 	assert.Contains(t, err.Error(),
-		"2:1: there is no verb guard; expected alterisr, broker, catch-up, client, clock, cluster, config,")
+		`2:1: unknown command "guard"; expected alterisr, broker, catch-up, client, clock, cluster, config,`)
 	assert.Contains(t, err.Error(), "fix.NAME, guard.NAME, hold,")
 }
 
 func TestParseReportsEveryLine(t *testing.T) {
-	_, err := Parse("s", "broker start 1\r\n\nbroker x\nrun\nrun 1\n")
+	_, err := scenario.Parse("s", "broker start 1\r\n\nbroker x\nrun\nrun 1\n")
 	require.Error(t, err)
 	assert.Contains(t, err.Error(), "s:3:8: expected start,")
-	assert.Contains(t, err.Error(), "s:5:5: expected the end of the line: run")
-	s, err := Parse("s", "")
+	assert.Contains(t, err.Error(), "s:5:5: expected the end of the line; usage: run")
+	s, err := scenario.Parse("s", "")
 	assert.NoError(t, err)
 	assert.Equal(t, "", s.String())
 }
 
 func FuzzLine(f *testing.F) {
-	for _, l := range strings.Split(everyVerb, "\n") {
+	for _, l := range strings.Split(everyCommand, "\n") {
 		f.Add(l)
 	}
 	f.Fuzz(func(t *testing.T, in string) {
 		if strings.ContainsAny(in, "\r\n") {
 			return
 		}
-		Complete(in, nil)
-		l, err := ParseLine("f", 1, in)
+		scenario.Commands().Complete(in, nil)
+		l, err := scenario.ParseLine("f", 1, in)
 		if err != nil {
 			assert.NotEmpty(t, err.Error())
 			return
 		}
 		once := l.String()
-		again, err := ParseLine("f", 1, once)
+		again, err := scenario.ParseLine("f", 1, once)
 		if assert.NoError(t, err, "%q from %q", once, in) {
 			assert.Equal(t, once, again.String())
 			assert.Equal(t, l.Args, again.Args)
@@ -328,16 +353,16 @@ func FuzzLine(f *testing.F) {
 	})
 }
 
-func TestAFileThatIsNoScriptIsToldInFewWords(t *testing.T) {
-	_, err := Parse("x", strings.Repeat("foo\n", 100_000))
+func TestParseLimitsErrorCount(t *testing.T) {
+	_, err := scenario.Parse("x", strings.Repeat("foo\n", 100_000))
 	require.Error(t, err)
-	assert.Equal(t, 20, strings.Count(err.Error(), "there is no verb foo"))
+	assert.Equal(t, 20, strings.Count(err.Error(), `unknown command "foo"`))
 	assert.True(t,
-		strings.HasSuffix(err.Error(), "\n20 lines cannot be read so far; what follows line 20 was not looked at"), err)
+		strings.HasSuffix(err.Error(), "\ntoo many errors; stopped at line 20"), err)
 }
 
-func TestALongLineIsShownAroundTheWrongWord(t *testing.T) {
-	_, err := Parse("x", "topic delete "+strings.Repeat("a", 1000)+" 'open "+strings.Repeat("b", 1000))
+func TestErrorShortensLongLine(t *testing.T) {
+	_, err := scenario.Parse("x", "topic delete "+strings.Repeat("a", 1000)+" 'open "+strings.Repeat("b", 1000))
 	require.Error(t, err)
 	shown := strings.Split(err.Error(), "\n")
 	require.Len(t, shown, 3)
@@ -346,15 +371,15 @@ func TestALongLineIsShownAroundTheWrongWord(t *testing.T) {
 	assert.Equal(t, "     "+strings.Repeat(" ", 80)+strings.Repeat("^", 80), shown[2])
 }
 
-func TestAWrongWordWithoutEndIsCut(t *testing.T) {
-	_, err := Parse("x", strings.Repeat("\x00", 1_000_000))
+func TestErrorShortensLongWord(t *testing.T) {
+	_, err := scenario.Parse("x", strings.Repeat("\x00", 1_000_000))
 	require.Error(t, err)
 	assert.Less(t, len(err.Error()), 3000)
 	assert.NotContains(t, err.Error(), "\x00")
 }
 
-func TestAByteOrderMarkIsNoWord(t *testing.T) {
-	s, err := Parse("x", "\ufeffuntil idle\r\n")
+func TestParseIgnoresByteOrderMark(t *testing.T) {
+	s, err := scenario.Parse("x", "\ufeffuntil idle\r\n")
 	require.NoError(t, err)
 	assert.Equal(t, "until idle\n", s.String())
 }

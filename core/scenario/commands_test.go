@@ -1,3 +1,5 @@
+// This file tests the script commands for topics, reassignments, elections, configs and replicas.
+
 package scenario_test
 
 import (
@@ -6,40 +8,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
 
-// played runs a script to its end; after every tenth step, and each that ends an operation, the
-// document and the dump of the world are the same.
-func played(t *testing.T, script string) *scenario.Run {
-	t.Helper()
-	var r *scenario.Run
-	r = start(t, scenario.Inputs{Name: t.Name(), Script: script},
-		scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) {
-			if s.I%10 == 0 || s.Msg == "admin.answer" {
-				dumped(t, r, s, doc)
-			}
-		}})
-	require.NoError(t, r.Finish())
-	return r
-}
-
-// outcomes are what the operator's requests came to, in order.
-func outcomes(r *scenario.Run) (out []string) {
-	for _, s := range r.Trace().Events {
-		if s.Msg == "admin.answer" {
-			out = append(out, s.Arg("entity").(string)+": "+s.Arg("result").(string))
-		}
-	}
-	return out
-}
-
-const three = "cluster brokers=1,2,3 logdirs=1,2,1 auto.leader.rebalance.enable=false\nstart 1\n" +
+const threeBrokers = "cluster brokers=1,2,3 logdirs=1,2,1 auto.leader.rebalance.enable=false\nstart 1\n" +
 	"until idle\nstart 2\nstart 3\nuntil idle\n"
 
-func TestTopicsByScript(t *testing.T) {
-	r := played(t, three+`topic create t [1,2] [2,3]
+func TestTopicCommands(t *testing.T) {
+	r := runScript(t, threeBrokers+`topic create t [1,2] [2,3]
 until idle
 topic add-partitions t [3,1] [1,3]
 until idle
@@ -50,11 +26,11 @@ topic delete t ghost
 until idle
 expect not zk[/brokers/topics/t] and zk[/brokers/topics/u]
 `)
-	require.Equal(t, []string{"t: NONE", "t: NONE", "u: NONE", "t ghost: UNKNOWN_TOPIC_OR_PARTITION"}, outcomes(r))
+	require.Equal(t, []string{"t: NONE", "t: NONE", "u: NONE", "t ghost: UNKNOWN_TOPIC_OR_PARTITION"}, adminResults(r))
 }
 
-func TestReassignmentsAndElectionsByScript(t *testing.T) {
-	r := played(t, three+`topic create t [1,2] [2,1]
+func TestReassignAndElectCommands(t *testing.T) {
+	r := runScript(t, threeBrokers+`topic create t [1,2] [2,1]
 until idle
 broker pause 3
 reassign t-0 [1,3] t-1 [3,2]
@@ -82,11 +58,11 @@ request shutdown 3
 until idle
 `)
 	require.Equal(t, []string{"t: NONE", "t-0 t-1: NONE", "t-0: NONE", "t-0 t-1: ELECTION_NOT_NEEDED", "*: NONE",
-		"broker 3: STALE_BROKER_EPOCH", "broker 3: NONE"}, outcomes(r))
+		"broker 3: STALE_BROKER_EPOCH", "broker 3: NONE"}, adminResults(r))
 }
 
-func TestConfigsAndFaultsByScript(t *testing.T) {
-	r := played(t, three+`topic create t [2,3]
+func TestConfigAndReplicaCommands(t *testing.T) {
+	r := runScript(t, threeBrokers+`topic create t [2,3]
 until idle
 config set topics/t retention.ms=1000
 config set brokers/2 log.cleaner.threads=2
@@ -122,22 +98,46 @@ expect not broker[2].up
 	require.Equal(t, "all log directories have failed", r.Doc().Get("broker", "2", "exit"))
 }
 
-func TestLinesThatCannotBeCarriedOut(t *testing.T) {
+func TestCommandErrors(t *testing.T) {
 	for line, want := range map[string]string{
 		"elect preferred t-0 *":       "* cannot be combined with other partitions",
 		"produce x-0":                 "x-0 has no leader to produce to",
-		"config set users/a x=y":      "the quota x=y is not a number",
-		"config set brokers/one a=b":  `"one" is not a broker id; write brokers/1 or brokers/<default>`,
+		"config set users/a x=y":      "quota x=y is not a number",
+		"config set brokers/one a=b":  `invalid broker ID "one" (want a number or <default>)`,
 		"request shutdown 3 E3.2":     "broker 3 has registered 1 times; there is no registration 2",
 		"lag 3 x-0":                   "broker 3 does not follow x-0; only a follower can lag",
 		"logdir fail 2 2":             "broker 2 has no log directory 2; they are 0 to 1",
 		"logdir block 9 0 x-0":        "no broker 9; the cluster has [1 2 3]",
 		"cluster brokers=1 logdirs=x": "the cluster is already defined; cluster must be the first command",
 	} {
-		r, err := scenario.Start(scenario.Inputs{Script: three + line + "\n"},
+		r, err := scenario.Start(scenario.Inputs{Script: threeBrokers + line + "\n"},
 			scenario.Options{Store: zkmem.New(zkmem.Options{})})
 		require.NoError(t, err)
 		require.ErrorContains(t, r.Finish(), want)
 		require.NoError(t, r.Close())
 	}
+}
+
+func TestRejectedConfigsReportKafkasMessage(t *testing.T) {
+	r := runScript(t, oneBroker+`config set topics/t retention.ms=-5
+until idle
+config set brokers/0 broker.id=4
+until idle
+config set topics/t nonsense=1
+until idle
+`)
+	require.Equal(t, []string{"t: NONE", "topics/t: INVALID_REQUEST", "brokers/0: INVALID_REQUEST",
+		"topics/t: INVALID_CONFIG"}, adminResults(r))
+	var reasons []any
+	for _, s := range r.Trace().Events {
+		if s.Msg == "admin.refused" {
+			reasons = append(reasons, s.Arg("why"))
+		}
+	}
+	require.Equal(t, []any{
+		"Invalid config value for resource ConfigResource(type=TOPIC, name='t'): Invalid value -5 " +
+			"for configuration retention.ms: Value must be at least -1",
+		"Invalid config value for resource ConfigResource(type=BROKER, name='0'): Cannot update " +
+			"these configs dynamically: Set(broker.id)",
+		"Unknown topic config name: nonsense"}, reasons)
 }

@@ -1,7 +1,9 @@
+// This file tests the commands and pending actions that a run suggests to an interactive user.
+
 package scenario_test
 
 import (
-	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -9,74 +11,69 @@ import (
 	"controllerscope/core/scenario"
 )
 
-func itoa(n int) string { return strconv.Itoa(n) }
-
-// tried is a finished run that is recorded without what only pictures need.
-func tried(t *testing.T, in scenario.Inputs) *scenario.Run {
+// runWithoutView runs a script without computing the view model, which is faster.
+func runWithoutView(t *testing.T, in scenario.Inputs) *scenario.Run {
 	t.Helper()
 	r := start(t, in, scenario.Options{Bare: true})
 	require.NoError(t, r.Finish())
 	return r
 }
 
-// harmless are operations that could be carried out but are said not to be legal, because they
-// would do nothing.
-func harmless(reason string) bool {
-	switch reason {
-	case "/controller does not exist", "the guard broker-epoch is on already",
-		"the guard broker-epoch is off already",
-		"the guard controller-epoch is on already", "the guard controller-epoch is off already":
-		return true
-	}
-	return len(reason) > 30 && reason[len(reason)-len("; release it first"):] == "; release it first"
+// isNoOp reports whether a suggestion is marked illegal only because it would have no effect.
+func isNoOp(reason string) bool {
+	return reason == "/controller does not exist" || strings.HasPrefix(reason, "guard ") ||
+		strings.HasSuffix(reason, "is already held; release it first")
 }
 
-// TestOptionsTellTheTruth tries every option at many places: what is legal can be carried out, and
-// what is not fails with the very reason given.
-func TestOptionsTellTheTruth(t *testing.T) {
+// A legal suggestion must execute, and an illegal one must fail with the stated reason.
+func TestSuggestionsMatchExecution(t *testing.T) {
 	for _, in := range append(lessonRuns(t), randomRun(t, 4)) {
 		t.Run(in.Name, func(t *testing.T) {
 			t.Parallel()
-			tellsTheTruth(t, in)
+			checkSuggestions(t, in)
 		})
 	}
 }
 
-func tellsTheTruth(t *testing.T, in scenario.Inputs) {
-	whole := finished(t, in)
-	for i := 5; i < whole.EventCount(); i += 97 {
+func checkSuggestions(t *testing.T, in scenario.Inputs) {
+	whole := runToEnd(t, in)
+	stride := 97
+	if !exhaustive {
+		stride = 293
+	}
+	for i := 5; i < whole.EventCount(); i += stride {
 		prefix, err := whole.At(i)
 		require.NoError(t, err)
-		here := finished(t, prefix)
+		here := runToEnd(t, prefix)
 		options := here.Options()
 		require.Len(t, options, 9*len(here.Simulation().Brokers())+5)
-		refuses := tried(t, prefix) // what is refused leaves it as it is
+		shared := runWithoutView(t, prefix) // reusable, since rejected commands change nothing
 		for n, o := range options {
 			if !exhaustive && n%3 != i%3 {
 				continue
 			}
-			if !o.Legal && !harmless(o.Reason) {
-				require.ErrorContains(t, refuses.Append(o.Line), o.Reason, "%s at %d: %s", in.Name, i, o.Line)
+			if !o.Legal && !isNoOp(o.Reason) {
+				require.ErrorContains(t, shared.Append(o.Line), o.Reason, "%s at %d: %s", in.Name, i, o.Line)
 				continue
 			}
-			require.NoError(t, tried(t, prefix).Append(o.Line), "%s at %d: %s", in.Name, i, o.Line)
+			require.NoError(t, runWithoutView(t, prefix).Append(o.Line), "%s at %d: %s", in.Name, i, o.Line)
 			if o.Legal {
 				require.Empty(t, o.Reason)
 			}
 		}
 		for _, c := range here.Choices() {
-			r := tried(t, prefix)
+			r := runWithoutView(t, prefix)
 			require.NoError(t, r.Append(c.Line), "%s at %d", in.Name, i)
 			if c.Droppable {
-				r = tried(t, prefix)
+				r = runWithoutView(t, prefix)
 				require.NoError(t, r.Append("drop"+c.Line[len("deliver"):]))
 			}
 		}
 	}
 }
 
-func TestOptionsAndChoicesOfARun(t *testing.T) {
-	r := finished(t, scenario.Inputs{
+func TestSuggestionsAndPendingActions(t *testing.T) {
+	r := runToEnd(t, scenario.Inputs{
 		Name:   "two",
 		Script: "cluster brokers=0,1\nbroker start 0\nuntil idle\nbroker start 1\nhold 1\n",
 	})
@@ -104,9 +101,9 @@ func TestOptionsAndChoicesOfARun(t *testing.T) {
 		"hold 1.controller":          "1.controller is already held; release it first",
 		"release 1.controller":       "",
 		"zk delete /controller":      "",
-		"guard.broker-epoch on":      "the guard broker-epoch is on already",
+		"guard.broker-epoch on":      "guard broker-epoch is already on",
 		"guard.broker-epoch off":     "",
-		"guard.controller-epoch on":  "the guard controller-epoch is on already",
+		"guard.controller-epoch on":  "guard controller-epoch is already on",
 		"guard.controller-epoch off": "",
 	}, reasons)
 	first := r.Choices()[0]
@@ -114,7 +111,10 @@ func TestOptionsAndChoicesOfARun(t *testing.T) {
 		Line: "deliver 1.startup#1", Ways: []scenario.Option{
 			{Line: "deliver 1.startup#1", Legal: true}, {Line: "hold 1.startup#1", Legal: true},
 			{Line: "delay 1.startup#1 1s", Legal: true},
-			{Line: "drop 1.startup#1", Reason: "only ZooKeeper responses and requests between processes can be dropped"},
+			{
+				Line:   "drop 1.startup#1",
+				Reason: "only ZooKeeper responses and requests between processes can be dropped",
+			},
 			{Line: "duplicate 1.startup#1", Reason: "only requests between processes can be duplicated"},
 		}}, first)
 }

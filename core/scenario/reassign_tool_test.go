@@ -1,3 +1,6 @@
+// This file tests the kafka-reassign-partitions command. The expected output is that of Kafka's
+// ReassignPartitionsCommand.
+
 package scenario_test
 
 import (
@@ -11,12 +14,12 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// configs are the nodes whose data printed adds where the first tool has ended.
-var configs = []string{"/config/topics/orders", "/config/brokers/0", "/config/brokers/3"}
+// throttlePaths are the config znodes that runTool captures.
+var throttlePaths = []string{"/config/topics/orders", "/config/brokers/0", "/config/brokers/3"}
 
-// printed plays a script and lists what the tools in it have printed, an end in brackets, and the
-// configs after the first.
-func printed(t *testing.T, script string) (lines, after []string, r *scenario.Run) {
+// runTool runs a script and returns the tool's output, with "[ok]" or "[failed]" after each
+// invocation, and the data of throttlePaths after the first invocation.
+func runTool(t *testing.T, script string) (lines, after []string, r *scenario.Run) {
 	r, err := scenario.Start(scenario.Inputs{Script: script, Seed: 1}, scenario.Options{
 		Store:  zkmem.New(zkmem.Options{}),
 		Record: true,
@@ -25,8 +28,8 @@ func printed(t *testing.T, script string) (lines, after []string, r *scenario.Ru
 			case "admin.tool.line":
 				lines = append(lines, s.Arg("line").(string))
 			case "admin.tool.end":
-				for _, path := range configs {
-					if data, ok := doc.Get("zk", path, "data").(string); ok && len(after) < len(configs) {
+				for _, path := range throttlePaths {
+					if data, ok := doc.Get("zk", path, "data").(string); ok && len(after) < len(throttlePaths) {
 						after = append(after, data)
 					}
 				}
@@ -40,8 +43,8 @@ func printed(t *testing.T, script string) (lines, after []string, r *scenario.Ru
 	return lines, after, r
 }
 
-// clusterOf4 has brokers 0 to 3 on two racks and a topic on brokers 0 and 1.
-const clusterOf4 = `cluster brokers=0,1,2,3 racks=a,b,a,b
+// fourBrokers has brokers 0 to 3 on two racks and a topic on brokers 0 and 1.
+const fourBrokers = `cluster brokers=0,1,2,3 racks=a,b,a,b
 broker start 0
 broker start 1
 broker start 2
@@ -51,6 +54,9 @@ topic create orders [0,1] [1,0]
 until idle
 `
 
+const throttledBroker = `{"version":1,"config":{"leader.replication.throttled.rate":"1000",` +
+	`"follower.replication.throttled.rate":"1000"}}`
+
 const tool = "kafka-reassign-partitions "
 
 func moveOrders0(to string) string {
@@ -58,12 +64,13 @@ func moveOrders0(to string) string {
 		to + `}]}'` + "\n"
 }
 
-const before = `{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[0,1],"log_dirs":["any","any"]}]}`
+const originalAssignment = `{"version":1,"partitions":[` +
+	`{"topic":"orders","partition":0,"replicas":[0,1],"log_dirs":["any","any"]}]}`
 
-// TestReassignToolThroughItsStages: begun with a throttle, refused a second time, listed, verified,
-// throttles gone at the end.
-func TestReassignToolThroughItsStages(t *testing.T) {
-	lines, after, r := printed(t, clusterOf4+
+// A throttled reassignment blocks a second one, appears in --list, and has its throttles removed by
+// --verify once it completes.
+func TestReassignToolLifecycle(t *testing.T) {
+	lines, after, r := runTool(t, fourBrokers+
 		tool+"--bootstrap-server x --execute --throttle 1000"+moveOrders0("[2,3]")+
 		"until step.msg = admin.tool.end\n"+
 		tool+"--bootstrap-server x --execute"+moveOrders0("[1,0]")+"until step.msg = admin.tool.end\n"+
@@ -72,7 +79,7 @@ func TestReassignToolThroughItsStages(t *testing.T) {
 		tool+"--bootstrap-server x --verify"+moveOrders0("[2,3]")+"until idle\n"+
 		tool+"--bootstrap-server x --verify --preserve-throttles"+moveOrders0("[0,3]")+"until idle\n")
 	require.Equal(t, []string{
-		"Current partition replica assignment", before,
+		"Current partition replica assignment", originalAssignment,
 		"Save this to use as the --reassignment-json-file option during rollback",
 		"Warning: You must run --verify periodically, until the reassignment completes, to ensure " +
 			"the throttle is removed.",
@@ -90,24 +97,26 @@ func TestReassignToolThroughItsStages(t *testing.T) {
 		"There is no active reassignment of partition orders-0, but replica set is 2,3 rather than 0,3.", "[ok]",
 	}, lines)
 	require.Equal(t, []string{
-		`{"version":1,"config":{"leader.replication.throttled.replicas":"0:0,0:1","follower.replication.throttled.replicas":"0:2,0:3"}}`,
-		`{"version":1,"config":{"leader.replication.throttled.rate":"1000","follower.replication.throttled.rate":"1000"}}`,
-		`{"version":1,"config":{"leader.replication.throttled.rate":"1000","follower.replication.throttled.rate":"1000"}}`}, after)
+		`{"version":1,"config":{"leader.replication.throttled.replicas":"0:0,0:1",` +
+			`"follower.replication.throttled.replicas":"0:2,0:3"}}`,
+		throttledBroker,
+		throttledBroker,
+	}, after)
 	for _, path := range []string{"/config/topics/orders", "/config/brokers/0", "/config/brokers/1",
 		"/config/brokers/2", "/config/brokers/3"} {
 		require.Equal(t, `{"version":1,"config":{}}`, r.Doc().Get("zk", path, "data"), path)
 	}
 }
 
-// TestReassignToolCancels: what is under way goes back; what is not is left alone.
+// Canceling reverts an ongoing reassignment and otherwise does nothing.
 func TestReassignToolCancels(t *testing.T) {
-	lines, _, r := printed(t, clusterOf4+"hold 2\n"+
+	lines, _, r := runTool(t, fourBrokers+"hold 2\n"+
 		tool+"--bootstrap-server x --execute"+moveOrders0("[2,3]")+"until step.msg = admin.tool.end\n"+
 		tool+"--bootstrap-server x --cancel --preserve-throttles"+moveOrders0("[2,3]")+
 		"until step.msg = admin.tool.end\nrelease 2\nuntil idle\n"+
 		tool+"--bootstrap-server x --cancel --preserve-throttles"+moveOrders0("[2,3]")+"until idle\n")
 	require.Equal(t, []string{
-		"Current partition replica assignment", before,
+		"Current partition replica assignment", originalAssignment,
 		"Save this to use as the --reassignment-json-file option during rollback",
 		"Successfully started partition reassignment for orders-0", "[ok]",
 		"Successfully cancelled partition reassignment for: orders-0",
@@ -125,17 +134,16 @@ func partitionsIn(doc *trace.Document) string {
 	return text + "}"
 }
 
-// TestReassignToolOverZooKeeper: the legacy form writes configs and the znode itself, over a
-// session of its own.
+// With --zookeeper, the tool writes the configs and /admin/reassign_partitions directly.
 func TestReassignToolOverZooKeeper(t *testing.T) {
-	lines, after, r := printed(t, clusterOf4+
+	lines, after, r := runTool(t, fourBrokers+
 		tool+"--zookeeper x --execute --throttle 1000"+moveOrders0("[1,3]")+"until step.msg = admin.tool.end\n"+
 		"expect zk[/admin/reassign_partitions].data.partitions != none\n"+
 		tool+"--zookeeper x --execute"+moveOrders0("[1,0]")+"until step.msg = admin.tool.end\nuntil idle\n"+
 		tool+"--zookeeper x --verify"+moveOrders0("[1,3]")+"until idle\n")
 	deprecated := "Warning: --zookeeper is deprecated, and will be removed in a future version of Kafka."
 	require.Equal(t, []string{deprecated,
-		"Current partition replica assignment", before,
+		"Current partition replica assignment", originalAssignment,
 		"Save this to use as the --reassignment-json-file option during rollback",
 		"Warning: You must run --verify periodically, until the reassignment completes, to ensure " +
 			"the throttle is removed.",
@@ -153,15 +161,16 @@ func TestReassignToolOverZooKeeper(t *testing.T) {
 		"Clearing broker-level throttles on brokers 0,1,2,3", "Clearing topic-level throttles on topic orders", "[ok]",
 	}, lines)
 	require.Equal(t, []string{
-		`{"version":1,"config":{"leader.replication.throttled.replicas":"0:0,0:1","follower.replication.throttled.replicas":"0:3"}}`,
-		`{"version":1,"config":{"leader.replication.throttled.rate":"1000","follower.replication.throttled.rate":"1000"}}`,
-		`{"version":1,"config":{"leader.replication.throttled.rate":"1000","follower.replication.throttled.rate":"1000"}}`}, after)
+		`{"version":1,"config":{"leader.replication.throttled.replicas":"0:0,0:1",` +
+			`"follower.replication.throttled.replicas":"0:3"}}`,
+		throttledBroker,
+		throttledBroker,
+	}, after)
 	require.False(t, r.Doc().Has("zk", "/admin/reassign_partitions"))
 	require.Equal(t, `{"version":1,"config":{}}`, r.Doc().Get("zk", "/config/topics/orders", "data"))
 }
 
-// TestReassignToolRefusals: by name what the tool, a broker and the controller refuse.
-func TestReassignToolRefusals(t *testing.T) {
+func TestReassignToolErrors(t *testing.T) {
 	for options, want := range map[string][]string{
 		"--bootstrap-server x --execute" + moveOrders0("[0,9]"): {"Error: Unknown broker id 9"},
 		"--zookeeper x --execute" +
@@ -189,29 +198,31 @@ func TestReassignToolRefusals(t *testing.T) {
 			"Error: Replication factor: 2 larger than available brokers: 1."},
 		"--list\n": {"Please specify --bootstrap-server"},
 	} {
-		lines, _, _ := printed(t, clusterOf4+tool+options+"until idle\n")
+		lines, _, _ := runTool(t, fourBrokers+tool+options+"until idle\n")
 		require.Equal(t, append(want, "[failed]"), lines, options)
 	}
 }
 
-// TestReassignToolGenerates: rack-aware over the brokers named, which no two replicas of one rack
-// share.
+// The proposed assignment uses only the listed brokers, with or without rack awareness.
 func TestReassignToolGenerates(t *testing.T) {
-	lines, _, _ := printed(t, clusterOf4+
-		tool+`--bootstrap-server x --generate --broker-list 1,2 --topics-to-move-json-file '{"topics":[{"topic":"orders"}],"version":1}'`+"\nuntil idle\n"+
-		tool+`--zookeeper x --generate --broker-list 1,3 --disable-rack-aware --topics-to-move-json-file '{"topics":[{"topic":"orders"}]}'`+"\nuntil idle\n")
+	lines, _, _ := runTool(t, fourBrokers+
+		tool+`--bootstrap-server x --generate --broker-list 1,2 `+
+		`--topics-to-move-json-file '{"topics":[{"topic":"orders"}],"version":1}'`+"\nuntil idle\n"+
+		tool+`--zookeeper x --generate --broker-list 1,3 --disable-rack-aware `+
+		`--topics-to-move-json-file '{"topics":[{"topic":"orders"}]}'`+"\nuntil idle\n")
 	require.Len(t, lines, 11)
 	require.Equal(t, []string{"Current partition replica assignment",
-		`{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[0,1],"log_dirs":["any","any"]},{"topic":"orders","partition":1,"replicas":[1,0],"log_dirs":["any","any"]}]}`,
+		`{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[0,1],"log_dirs":["any","any"]},` +
+			`{"topic":"orders","partition":1,"replicas":[1,0],"log_dirs":["any","any"]}]}`,
 		"Proposed partition reassignment configuration"}, lines[:3])
 	for _, at := range []int{3, 9} {
 		other := map[int]string{3: "2", 9: "3"}[at]
-		require.Contains(t, []string{placed("1", other), placed(other, "1")}, lines[at])
+		require.Contains(t, []string{proposal("1", other), proposal(other, "1")}, lines[at])
 	}
 }
 
-// placed is what two partitions over two brokers come to, the first led by a.
-func placed(a, b string) string {
+// proposal returns the assignment of two partitions to brokers a and b in which a leads the first.
+func proposal(a, b string) string {
 	return `{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[` + a + "," + b +
 		`],"log_dirs":["any","any"]},` +
 		`{"topic":"orders","partition":1,"replicas":[` + b + "," + a + `],"log_dirs":["any","any"]}]}`

@@ -1,3 +1,5 @@
+// This file tests how brokers purge config change notifications that are older than 15 minutes.
+
 package scenario_test
 
 import (
@@ -12,14 +14,16 @@ import (
 	"controllerscope/core/zk"
 )
 
-// the first goes, by one 20 minutes ahead all three, by one 20 minutes behind none.
-func TestSurvivorsOfAPurge(t *testing.T) {
+// The notifications are 16m, 14m50s and 0s old. A broker with an accurate clock purges the first,
+// one that is 20 minutes ahead purges all, and one that is 20 minutes behind purges none.
+func TestPurgeUsesBrokerClock(t *testing.T) {
 	for skew, want := range map[string][]bool{
 		"+0m":  {false, true, true},
 		"+20m": {false, false, false},
 		"-20m": {true, true, true},
 	} {
-		r := played(t, alone+"skew 0 "+skew+"\nhold client.0\n"+`notice write '{"version":2,"entity_path":"topics/t"}'
+		r := runScript(t,
+			oneBroker+"skew 0 "+skew+"\nhold client.0\n"+`notice write '{"version":2,"entity_path":"topics/t"}'
 clock +70s
 notice write '{"version":2,"entity_path":"topics/t"}'
 clock +890s
@@ -29,32 +33,31 @@ until idle
 `)
 		for n, stays := range want {
 			require.Equal(t, stays, r.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)),
-				"%s notice %d", skew, n)
+				"skew %s, notification %d", skew, n)
 		}
 	}
 }
 
-// To the millisecond: what is exactly 15:00.000 old when the pass reads the clock stays, what is
-// 15:00.001 old goes.
-func TestTheEdgeOfAPurge(t *testing.T) {
-	const born = "zk /config/changes/config_change_0000000000 ctime"
+// A notification that is exactly 15 minutes old is kept. One millisecond later, it is purged.
+func TestPurgeAgeBoundary(t *testing.T) {
+	const createdPath = "zk /config/changes/config_change_0000000000 ctime"
 	pass := func(skew int64) (age int64, stays bool) {
-		r := played(t, fmt.Sprintf("%sskew 0 +%dms\n%s", alone, skew, good))
+		r := runScript(t, fmt.Sprintf("%sskew 0 +%dms\n%s", oneBroker, skew, validNotification))
 		times := map[string]int64{}
 		for _, s := range r.Trace().Events {
 			for _, d := range s.Diff {
 				path := strings.Join(d.Path, " ")
-				if times[path] > times[born] && times[born] != 0 {
-					continue // the purge rings again, and the clock is read again
+				if times[path] > times[createdPath] && times[createdPath] != 0 {
+					continue // ignore the later pass that the purge itself triggers
 				}
-				if text, is := d.After.(string); is && strings.HasPrefix(text, "time:") {
+				if text, ok := d.After.(string); ok && strings.HasPrefix(text, "time:") {
 					ms, err := strconv.ParseInt(strings.TrimPrefix(text, "time:"), 10, 64)
 					require.NoError(t, err)
 					times[path] = ms
 				}
 			}
 		}
-		return times["notices 0 /config/changes now"] - times[born],
+		return times["notices 0 /config/changes now"] - times[createdPath],
 			r.Doc().Has("zk", "/config/changes/config_change_0000000000")
 	}
 	young, _ := pass(1)
@@ -65,10 +68,10 @@ func TestTheEdgeOfAPurge(t *testing.T) {
 	}
 }
 
-// A thousand notices, one watch, one pass, in the order of their numbers though ZooKeeper lists
-// them in another.
-func TestAThousandNoticesInOnePass(t *testing.T) {
-	r := start(t, scenario.Inputs{Name: t.Name(), Setup: alone + "hold client.0\n", Script: ""},
+// One watch event is enough to process 1,000 notifications in sequence order, although ZooKeeper
+// lists them unordered.
+func TestBacklogIsProcessedInOnePass(t *testing.T) {
+	r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker + "hold client.0\n", Script: ""},
 		scenario.Options{Bare: true})
 	for range 1000 {
 		r.Simulation().Zk(zk.Op{Kind: zk.Create, Path: "/config/changes/config_change_", Mode: zk.PersistentSequential,
@@ -89,15 +92,16 @@ func TestAThousandNoticesInOnePass(t *testing.T) {
 	}
 	require.Equal(t, int64(1000), want)
 	require.Equal(t, 1, fired)
-	require.Equal(t, 1, steps(r, "dynconfig.pass.done"))
+	require.Equal(t, 1, countEvents(r, "dynconfig.pass.done"))
 	require.Equal(t, int64(1000), r.Doc().Get("notices", "0", "/config/changes", "listed"))
 }
 
-// cost 1+2+…+n of these reads on a broker, and n when one pass finds them all.
-func TestNoticesThatArriveSinglyAreQuadratic(t *testing.T) {
+// Each pass reads every notification to check its age. For n notifications, that takes 1+2+…+n
+// reads if they arrive one at a time, and n if they arrive together.
+func TestPurgeReadsGrowQuadratically(t *testing.T) {
 	const n = 40
 	read := func(text string) (reads int, listed any) {
-		r := played(t, alone+text)
+		r := runScript(t, oneBroker+text)
 		for _, s := range r.Trace().Events {
 			if s.Msg == "zk.get" && strings.HasPrefix(s.Entity, "/config/changes/") {
 				reads++
@@ -105,10 +109,10 @@ func TestNoticesThatArriveSinglyAreQuadratic(t *testing.T) {
 		}
 		return reads, r.Doc().Get("notices", "0", "/config/changes", "listed")
 	}
-	reads, listed := read(strings.Repeat(good, n))
+	reads, listed := read(strings.Repeat(validNotification, n))
 	require.Equal(t, int64(820), listed, "40·41/2")
-	require.Equal(t, n+820, reads, "each to carry it out, and the purge's")
-	reads, listed = read("hold client.0\n" + strings.Repeat(good, n) + "release client.0\nuntil idle\n")
+	require.Equal(t, n+820, reads, "one read to process each, plus the reads for purging")
+	reads, listed = read("hold client.0\n" + strings.Repeat(validNotification, n) + "release client.0\nuntil idle\n")
 	require.Equal(t, int64(n), listed)
 	require.Equal(t, n+n, reads)
 }

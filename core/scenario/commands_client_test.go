@@ -1,3 +1,5 @@
+// This file tests the script commands for standalone ZooKeeper clients.
+
 package scenario_test
 
 import (
@@ -11,18 +13,18 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// clients plays a script in a world without brokers; after every step the document is what the
-// world dumps.
-func clients(t *testing.T, script string) *scenario.Run {
+// runClients runs a script without brokers and compares the state document with a full dump after
+// every trace event.
+func runClients(t *testing.T, script string) *scenario.Run {
 	t.Helper()
 	var r *scenario.Run
 	r = start(t, scenario.Inputs{Name: "clients", Script: "cluster brokers=none\n" + script},
-		scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) { dumped(t, r, s, doc) }})
+		scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) { requireMatchesDump(t, r, s, doc) }})
 	require.NoError(t, r.Finish())
 	return r
 }
 
-const watching = `client open A
+const watchSetup = `client open A
 client open B
 until idle
 client create A /p
@@ -34,26 +36,26 @@ until idle
 expect watch[/p].child
 `
 
-// A watch tells of the first change; the next one goes unseen until the client has read again.
-func TestAClientHearsOnce(t *testing.T) {
-	r := clients(t, watching+`client create A /p/1
+// A watch reports only the first change. The client misses later ones until it reads again.
+func TestWatchFiresOnce(t *testing.T) {
+	r := runClients(t, watchSetup+`client create A /p/1
 until idle
 client create A /p/2
 until idle
 expect client[B].heard[/p] = 1 and count(client[B].sees[/p].children) = 0 and not watch[/p]
 client children B /p
 until idle
-expect client[B].heard[/p] = 1 and 1 in client[B].sees[/p].children and 2 in client[B].sees[/p].children and watch[/p].child
+expect client[B].heard[/p] = 1 and 1 in client[B].sees[/p].children
+expect 2 in client[B].sees[/p].children and watch[/p].child
 `)
-	lost := stepsOf(r, "zk.watch.lost")
+	lost := findEvents(r, "zk.watch.lost")
 	require.Len(t, lost, 1)
-	assert.Equal(t, []any{"B", "/p"}, []any{arg(lost[0], "client"), lost[0].Entity})
+	assert.Equal(t, []any{"B", "/p"}, []any{lost[0].Arg("client"), lost[0].Entity})
 	assert.Equal(t, []any{"1", "2"}, r.Doc().Get("client", "B", "sees", "/p", "children"))
 }
 
-// Without a handler a read arms nothing; a question for a missing znode arms, with one.
-func TestAClientsReadsArmForItsHandlers(t *testing.T) {
-	clients(t, `client open A
+func TestReadSetsWatchOnlyWithHandler(t *testing.T) {
+	runClients(t, `client open A
 client get A /x
 client exists A /x
 until idle
@@ -76,10 +78,10 @@ expect client[A].heard[/x] = 2 and not exists(client[A].sees[/x].data)
 `)
 }
 
-// A silent client's znodes go when its session expires, not before; back again it has a new session
-// and no watch.
-func TestASilentClientExpires(t *testing.T) {
-	r := clients(t, watching+`client create-ephemeral B /e
+// Ephemeral znodes last until the session times out. The client then gets a new session without its
+// watches.
+func TestSilentClientExpires(t *testing.T) {
+	r := runClients(t, watchSetup+`client create-ephemeral B /e
 client create A /d
 client create-seq A /d/s-
 client set A /p new
@@ -106,20 +108,20 @@ client get A /p
 until idle
 expect client[A].sees[/p].data = new
 `)
-	expired := stepsOf(r, "zk.session.expire")
+	expired := findEvents(r, "zk.session.expire")
 	require.Len(t, expired, 1)
-	silent := stepsOf(r, "zk.session.silent")
+	silent := findEvents(r, "zk.session.silent")
 	assert.Equal(t, silent[0].VTimeMS+18_000, expired[0].VTimeMS)
 }
 
-func TestWhatClientsAreRefused(t *testing.T) {
+func TestClientCommandErrors(t *testing.T) {
 	for line, want := range map[string]string{
 		"client open 7":             `"7" cannot name a client: letters and digits with a letter first, and not admin`,
 		"client open admin":         `"admin" cannot name a client: letters and digits with a letter first, and not admin`,
 		"client open A":             "client A is open already; close it first",
 		"client get B /x":           "no client B is open; open are [A]; write client open B",
 		"client back A":             "client A is not silent",
-		"client register A data /x": `"data" cannot be watched; write children or node`,
+		"client register A data /x": `invalid handler type "data" (want children or node)`,
 	} {
 		r, err := scenario.Start(scenario.Inputs{Name: "c", Script: "cluster brokers=none\nclient open A\n" + line},
 			scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})

@@ -1,0 +1,310 @@
+// This file tests how brokers process the notifications in /config/changes, as in Kafka's
+// ZkNodeChangeNotificationListener. A pass lists the notifications, applies the new ones and purges
+// the expired ones.
+
+package scenario_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/scenario"
+	"controllerscope/core/zk"
+)
+
+const oneBroker = `cluster brokers=0 auto.leader.rebalance.enable=false
+broker start 0
+until idle
+topic create t 1x1
+until idle
+`
+
+const validNotification = `notice write '{"version":2,"entity_path":"topics/t"}'
+until idle
+`
+
+// lastProcessed returns the sequence number of the last notification that the broker processed.
+func lastProcessed(r *scenario.Run, broker string) any {
+	return r.Doc().Get("notices", broker, "/config/changes", "last")
+}
+
+// A malformed notification is skipped and does not block later ones.
+func TestMalformedNotifications(t *testing.T) {
+	for payload, failed := range map[string]int{
+		"not json": 0, "[]": 1, "7": 1, `"x"`: 1, `{"entity_path":"topics/t"}`: 1,
+		`{"version":"2","entity_path":"topics/t"}`: 1,
+		`{"version":3,"entity_path":"topics/t"}`:   1, `{"version":1,"entity_name":"t"}`: 1,
+		`{"version":1,"entity_type":"users","entity_name":"t"}`: 1,
+		`{"version":1,"entity_type":"topics"}`:                  1, `{"version":2}`: 1,
+		`{"version":2,"entity_path":null}`: 1, `{"version":2,"entity_path":"planets/t"}`: 1,
+		`{"version":2,"entity_path":"topics"}`:  1,
+		`{"version":2,"entity_path":"topics/"}`: 1, `{"version":2,"entity_path":"users/a/b"}`: 1,
+		`{"version":2,"entity_path":"topics//t"}`: 1,
+		`{"version":2,"entity_path":"brokers/x"}`: 1, `{"version":2,"entity_path":"ips/no.such.host"}`: 1,
+		`{"version":2,"entity_path":"topics/none"}`: 0,
+	} {
+		r := runScript(t, oneBroker+"notice write '"+payload+"'\nuntil idle\n"+validNotification)
+		require.Equal(t, failed, countEvents(r, "dynconfig.notice.failed"), payload)
+		require.Equal(t, int64(1), lastProcessed(r, "0"), payload)
+		require.Equal(t, true, r.Doc().Get("broker", "0", "up"), payload)
+	}
+}
+
+func TestNotificationFailures(t *testing.T) {
+	t.Run("without data: skipped, and never purged", func(t *testing.T) {
+		r := runScript(t,
+			oneBroker+"zk create-seq /config/changes/config_change_\nuntil idle\nclock +16m\n"+validNotification)
+		require.Equal(t, 1, countEvents(r, "dynconfig.notice.absent"))
+		require.Equal(t, int64(1), lastProcessed(r, "0"))
+		require.True(t, r.Doc().Has("zk", "/config/changes/config_change_0000000000"))
+	})
+	t.Run("deleted between listing and reading", func(t *testing.T) {
+		r := runScript(t, oneBroker+`hold client.0
+notice write '{"version":2,"entity_path":"topics/t"}'
+until idle
+release client.0
+until step.kind = zk.read and step.entity = /config/changes and exists(zk[/config/changes/config_change_0000000000])
+zk delete /config/changes/config_change_0000000000
+until idle
+`)
+		require.Equal(t, 1, countEvents(r, "dynconfig.notice.absent"))
+		require.Equal(t, int64(0), lastProcessed(r, "0"))
+		require.Zero(t, countEvents(r, "dynconfig.notice.purge"))
+	})
+	t.Run("session expired while reading a notification", func(t *testing.T) {
+		r := runScript(t, oneBroker+`notice write '{"version":2,"entity_path":"topics/t"}'
+until step.msg = dynconfig.pass and step.args.listed = 1
+zk expire 0
+until idle
+`)
+		require.Equal(t, 1, countEvents(r, "dynconfig.pass.failed"))
+		require.Equal(t, int64(0), lastProcessed(r, "0"), "processing resumes in the new session")
+	})
+	t.Run("failed listing leaves no watch until the next session", func(t *testing.T) {
+		r := runScript(t, oneBroker+`notice write '{"version":2,"entity_path":"topics/t"}'
+until step.msg = dynconfig.take
+zk expire 0
+until step.msg = dynconfig.pass.failed
+expect not exists(watch[/config/changes])
+expect notices[0][/config/changes].last = -1
+until idle
+`)
+		require.Equal(t, 1, countEvents(r, "dynconfig.pass.failed"))
+		require.Equal(t, int64(0), lastProcessed(r, "0"))
+		require.Equal(t, 1, r.Doc().Count("watch", "/config/changes", "child"))
+	})
+	t.Run("restarted sequence numbers are ignored", func(t *testing.T) {
+		r := runScript(t,
+			oneBroker+validNotification+validNotification+`zk delete /config/changes/config_change_0000000000
+zk delete /config/changes/config_change_0000000001
+zk delete /config/changes
+zk create /config/changes
+zk expire 0
+until idle
+zk set /config/topics/t {"version":1,"config":{"retention.ms":"7"}}
+`+validNotification)
+		require.True(t, r.Doc().Has("zk", "/config/changes/config_change_0000000000"))
+		require.Equal(t, int64(1), lastProcessed(r, "0"), "as before")
+		require.Nil(t, r.Doc().Get("config", "0", "topics", "t"))
+		require.Equal(t, "≠", r.Doc().Get("view", "behind", "/config/topics/t", "0"))
+	})
+	t.Run("short name aborts the pass before purging", func(t *testing.T) {
+		r := runScript(t,
+			oneBroker+validNotification+"zk create /config/changes/foo x\nuntil idle\nclock +16m\n"+
+				validNotification+"clock +16m\n"+validNotification)
+		require.Equal(t, int64(3), lastProcessed(r, "0"), "earlier names are still processed")
+		require.Equal(t, 3, countEvents(r, "dynconfig.pass.failed"))
+		require.Zero(t, countEvents(r, "dynconfig.notice.purge"))
+	})
+	t.Run("non-numeric sequence number", func(t *testing.T) {
+		r := runScript(t, oneBroker+"zk create /config/changes/config_change_abc x\nuntil idle\n")
+		require.Equal(t, 1, countEvents(r, "dynconfig.pass.failed"))
+		require.Equal(t, int64(-1), lastProcessed(r, "0"))
+	})
+	t.Run("deleting the parent loses the watch until the next session", func(t *testing.T) {
+		r := runScript(t,
+			oneBroker+"zk delete /config/changes\nuntil idle\nzk create /config/changes\nuntil idle\n"+
+				validNotification)
+		require.Equal(t, int64(-1), lastProcessed(r, "0"))
+		require.NoError(t, r.Append("zk expire 0"))
+		require.NoError(t, r.Append("until idle"))
+		require.Equal(t, int64(0), lastProcessed(r, "0"))
+	})
+	t.Run("overflowed sequence numbers are ignored but purged", func(t *testing.T) {
+		r := runScript(t,
+			oneBroker+`zk create /config/changes/config_change_2147483647 {"version":2,"entity_path":"topics/t"}
+until idle
+zk create /config/changes/config_change_-2147483648 {"version":2,"entity_path":"topics/t"}
+until idle
+clock +16m
+zk create /config/changes/config_change_-2147483647 {"version":2,"entity_path":"topics/t"}
+until idle
+`)
+		require.Equal(t, int64(2147483647), lastProcessed(r, "0"))
+		require.Equal(t, 1, countEvents(r, "dynconfig.notice.done"))
+		require.Equal(t, 2, countEvents(r, "dynconfig.notice.purge"))
+		require.True(t, r.Doc().Has("zk", "/config/changes/config_change_-2147483647"))
+	})
+}
+
+// The second change is made after every possible number of actions. Both are handled in one pass
+// exactly if the second precedes the listing, and the last value always wins.
+func TestTwoChangesInAllOrders(t *testing.T) {
+	coalesced, separate := 0, 0
+	for k := 0; ; k++ {
+		r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker}, scenario.Options{Bare: true})
+		change := func(n int) {
+			r.Simulation().Zk(zk.Op{
+				Kind:    zk.Set,
+				Path:    "/config/topics/t",
+				Version: zk.AnyVersion,
+				Data:    fmt.Appendf(nil, `{"version":1,"config":{"retention.ms":"%d"}}`, n),
+			})
+			r.Simulation().Zk(zk.Op{
+				Kind: zk.Create,
+				Path: "/config/changes/config_change_",
+				Mode: zk.PersistentSequential,
+				Data: []byte(`{"version":2,"entity_path":"topics/t"}`),
+			})
+		}
+		change(1)
+		left := k
+		require.NoError(t, r.Simulation().RunToIdle(0, func() bool { left--; return left < 0 }))
+		idle := r.Simulation().Idle()
+		change(2)
+		require.NoError(t, r.Simulation().RunToIdle(0, nil))
+		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
+			"after %d deliveries", k)
+		require.Equal(t, int64(1), lastProcessed(r, "0"))
+		created, listed, passes := -1, -1, 0
+		for _, s := range r.Trace().Events {
+			switch {
+			case s.Kind == "zk.create" && strings.HasPrefix(s.Entity, "/config/changes/config_change_"):
+				created = s.I // ends up as the second notification
+			case s.Msg == "zk.children" && s.Entity == "/config/changes" && listed < 0:
+				listed = s.I
+			case s.Msg == "dynconfig.pass":
+				passes++
+			}
+		}
+		want := 2
+		if created < listed {
+			want, coalesced = 1, coalesced+1
+		} else {
+			separate++
+		}
+		require.Equal(t, want, passes, "after %d deliveries", k)
+		if idle {
+			break
+		}
+	}
+	require.Positive(t, coalesced)
+	require.Positive(t, separate)
+}
+
+// While the listener thread is held, the watch queues a pass. The new session does not queue
+// another.
+func TestQueuedPassIsNotDuplicated(t *testing.T) {
+	r := runScript(t, oneBroker+"hold 0.config\n"+validNotification+"zk expire 0\nuntil idle\n")
+	require.Equal(t, 2, countEvents(r, "dynconfig.ask"), "once at startup and once by the watch")
+	require.Equal(t, 1, countEvents(r, "dynconfig.asked"))
+	require.Equal(t, true, r.Doc().Get("notices", "0", "/config/changes", "asked"))
+	require.NoError(t, r.Append("release 0.config"))
+	require.NoError(t, r.Append("until idle"))
+	require.Equal(t, int64(0), lastProcessed(r, "0"))
+	require.Equal(t, 1, countEvents(r, "dynconfig.notice.done"))
+	require.Nil(t, r.Doc().Get("notices", "0", "/config/changes", "asked"))
+}
+
+// ACL and delegation token notifications are processed and purged like config notifications.
+func TestACLAndTokenNotifications(t *testing.T) {
+	r := runScript(t,
+		`cluster brokers=0 authorizer.class.name=kafka.security.authorizer.AclAuthorizer `+
+			`delegation.token.secret.key=secret
+broker start 0
+until idle
+zk create-seq /kafka-acl-changes/acl_changes_ Topic:t
+zk create-seq /delegation_token/token_changes/token_change_ owner
+until idle
+clock +16m
+zk create-seq /kafka-acl-changes/acl_changes_ Topic:u
+until idle
+`)
+	doc := r.Doc()
+	require.Equal(t, int64(1), doc.Get("notices", "0", "/kafka-acl-changes", "last"))
+	require.Equal(t, int64(0), doc.Get("notices", "0", "/delegation_token/token_changes", "last"))
+	require.Equal(t, int64(-1), doc.Get("notices", "0", "/kafka-acl-extended-changes", "last"))
+	require.False(t, doc.Has("zk", "/kafka-acl-changes/acl_changes_0000000000"), "purged")
+	require.True(t, doc.Has("zk", "/delegation_token/token_changes/token_change_0000000000"), "no pass, no purge")
+	require.NoError(t, r.Append("broker stop 0"))
+	require.NoError(t, r.Append("until idle"))
+	require.False(t, doc.Has("notices", "0"))
+}
+
+// The broker must end up with the new topic config, at whatever point during log creation it
+// changes.
+func TestConfigChangeRacesWithLogCreation(t *testing.T) {
+	during, after := 0, 0
+	for k := 0; ; k++ {
+		r := start(t, scenario.Inputs{
+			Name:  t.Name(),
+			Setup: "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n",
+		}, scenario.Options{Bare: true})
+		require.NoError(t, r.Append("topic create t 1x1"))
+		left := k
+		require.NoError(t, r.Simulation().RunToIdle(0, func() bool { left--; return left < 0 }))
+		idle := r.Simulation().Idle()
+		if !r.Doc().Has("zk", "/config/topics/t") {
+			continue // nothing to change yet
+		}
+		r.Simulation().Zk(zk.Op{
+			Kind:    zk.Set,
+			Path:    "/config/topics/t",
+			Version: zk.AnyVersion,
+			Data:    []byte(`{"version":1,"config":{"retention.ms":"2"}}`),
+		})
+		r.Simulation().Zk(zk.Op{
+			Kind: zk.Create,
+			Path: "/config/changes/config_change_",
+			Mode: zk.PersistentSequential,
+			Data: []byte(`{"version":2,"entity_path":"topics/t"}`),
+		})
+		require.NoError(t, r.Simulation().RunToIdle(0, nil))
+		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
+			"after %d deliveries", k)
+		require.True(t, r.Doc().Has("broker", "0", "log", "t-0"))
+		// The broker must read the config after the write, either because of the notification or
+		// when it rereads the config after creating the log.
+		written, read, logged, applied := -1, -1, -1, -1
+		for _, s := range r.Trace().Events {
+			switch {
+			case s.Kind == "zk.set" && s.Entity == "/config/topics/t":
+				written = s.I
+			case s.Msg == "zk.get" && s.Entity == "/config/topics/t":
+				read = s.I
+			case s.Msg == "dynconfig.apply" || s.Msg == "dynconfig.noLog":
+				applied = s.I
+			}
+			for _, c := range s.Diff {
+				if len(c.Path) == 4 && c.Path[2] == "log" && c.Before == nil {
+					logged = s.I
+				}
+			}
+		}
+		require.Greater(t, read, written, "after %d deliveries", k)
+		if applied < logged {
+			during++
+		} else {
+			after++
+		}
+		if idle {
+			break
+		}
+	}
+	require.Positive(t, during)
+	require.Positive(t, after)
+}

@@ -1,0 +1,15 @@
+package scenario
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// Every script command needs a unique name and exactly one implementation.
+func TestRegistryIsWellFormed(t *testing.T) {
+	assert.Equal(t, len(registry), len(commandsByName), "duplicate command name")
+	for _, c := range registry {
+		assert.NotEqual(t, c.run == nil, c.request == nil, "%s: set either run or request", c.name)
+	}
+}
