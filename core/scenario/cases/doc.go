@@ -1,9 +1,31 @@
-// Package cases holds Kafka 2.8.2 to its own tests and to cases from the field, as stories of a
-// whole cluster. It has tests only. Each case is a test named by its id (TestCTL_07 is case
-// CTL-07); cases that need no cluster stand beside the package that they are about
-// (conformance_*_test.go), under the same names, so that
+// Package cases checks a whole simulated cluster against the behavior of Apache Kafka 2.8.2. It
+// contains only tests, which come from two sources.
 //
-//	go test ./... -run CTL.07
+// Most restate an integration test of Apache Kafka 2.8.2 (https://github.com/apache/kafka,
+// copyright The Apache Software Foundation, Apache License 2.0) as a script, and name the original
+// in their comment. Restated tests that do not need a cluster are in the packages they exercise.
 //
-// runs a case wherever it is, and TestTable counts them all.
+// The incident tests replay situations reported in Kafka's JIRA. Each file in testdata lists the
+// steps of one incident with the znode writes, requests and state changes expected from them.
+//
+// # Not modeled
+//
+// These Kafka tests have no counterpart, because they cover features outside the simulation:
+//
+//   - Log segments, checkpoint files and the log cleaner:
+//     DynamicConfigChangeTest.testDynamicTopicConfigChange,
+//     DeleteTopicTest.testDeleteTopicWithCleaner, and ServerShutdownTest's testCleanShutdown and
+//     testCleanShutdownAfterFailedStartupDueToCorruptLogs.
+//   - Moving a replica between log directories: ReassignPartitionsIntegrationTest's
+//     testLogDirReassignment and testAlterLogDirReassignmentThrottle.
+//   - Replication quota managers (the throttled replica lists are only validated and parsed):
+//     AdminZkClientTest.testTopicConfigChange.
+//   - The metrics registry: ControllerEventManagerTest.testMetricsCleanedOnClose.
+//   - JVM threads and DNS: ServerShutdownTest's testCleanShutdownWithDeleteTopicEnabled and
+//     testCleanShutdownAfterFailedStartup.
+//   - The Netty client socket: KafkaZkClientTest.testConnectionViaNettyClient.
+//   - Consumer offsets in ZooKeeper (before 0.9): KafkaZkClientTest's testSetAndGetConsumerOffset,
+//     testGetConsumerOffsetNoData and testConsumerOffsetPath.
+//   - Stored ACLs, znode ACLs and delegation tokens: KafkaZkClientTest's testAclManagementMethods,
+//     testAclMethods, testCreateTokenChangeNotification and testDelegationTokenMethods.
 package cases

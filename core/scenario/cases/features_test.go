@@ -1,3 +1,5 @@
+// This file tests feature versioning (KIP-584): the UpdateFeatures request and the /feature znode.
+
 package cases
 
 import (
@@ -9,16 +11,16 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// UpdateFeatures is an event of the controller's that no case is about (kafka-controller.md 14.6).
-// Stock 2.8.2 supports no feature, so each update has its own refusal, and /feature stays as it is.
+// Kafka 2.8.2 supports no features, so every update is rejected and /feature does not change.
 func TestUpdateFeatures(t *testing.T) {
-	s := cluster(t, 2)
-	answer := ask[request.UpdateFeaturesResponse](s, request.UpdateFeatures{Updates: []request.FeatureUpdate{
-		{Feature: "", MaxVersionLevel: 1},
-		{Feature: "x", MaxVersionLevel: 0, AllowDowngrade: true},
-		{Feature: "y", MaxVersionLevel: 0},
-		{Feature: "z", MaxVersionLevel: 2},
-	}})
+	c := startCluster(t, 2)
+	response := callController[request.UpdateFeaturesResponse](c,
+		request.UpdateFeatures{Updates: []request.FeatureUpdate{
+			{Feature: "", MaxVersionLevel: 1},
+			{Feature: "x", MaxVersionLevel: 0, AllowDowngrade: true},
+			{Feature: "y", MaxVersionLevel: 0},
+			{Feature: "z", MaxVersionLevel: 2},
+		}})
 	require.Equal(t, request.UpdateFeaturesResponse{Results: []request.FeatureResult{
 		{Feature: "", Error: kafka.INVALID_REQUEST, Message: "Feature name can not be empty."},
 		{Feature: "x", Error: kafka.INVALID_REQUEST, Message: "Can not delete non-existing finalized feature."},
@@ -33,21 +35,62 @@ func TestUpdateFeatures(t *testing.T) {
 			Error:   kafka.INVALID_REQUEST,
 			Message: "Could not apply finalized feature update because the provided feature is not supported.",
 		},
-	}}, answer)
-	s.play("expect zk[/feature].version = 0")
-	out := s.Simulation().SendToBroker(1, request.UpdateFeatures{}, "features")
-	s.play("until idle")
+	}}, response)
+	c.run("expect zk[/feature].version = 0")
+	out := c.Simulation().SendToBroker(1, request.UpdateFeatures{}, "features")
+	c.run("until idle")
 	require.Equal(t, request.UpdateFeaturesResponse{Error: kafka.NOT_CONTROLLER}, out.Response)
 }
 
-// Below protocol 2.7-IV0 there is no feature versioning; an authorizer may deny it.
-func TestUpdateFeaturesRefused(t *testing.T) {
+func TestUpdateFeaturesRequiresProtocolAndPermission(t *testing.T) {
 	updates := request.UpdateFeatures{Updates: []request.FeatureUpdate{{Feature: "x", MaxVersionLevel: 1}}}
-	answer := ask[request.UpdateFeaturesResponse](cluster(t, 1, "inter.broker.protocol.version=2.6-IV0"), updates)
+	response := callController[request.UpdateFeaturesResponse](startCluster(t, 1,
+		"inter.broker.protocol.version=2.6-IV0"), updates)
 	require.Equal(t, request.UpdateFeaturesResponse{
 		Error:   kafka.INVALID_REQUEST,
 		Message: "Feature versioning system is disabled.",
-	}, answer)
-	answer = ask[request.UpdateFeaturesResponse](cluster(t, 1, "scope.deny=ALTER"), updates)
-	require.Equal(t, request.UpdateFeaturesResponse{Error: kafka.CLUSTER_AUTHORIZATION_FAILED}, answer)
+	}, response)
+	response = callController[request.UpdateFeaturesResponse](startCluster(t, 1, "scope.deny=ALTER"), updates)
+	require.Equal(t, request.UpdateFeaturesResponse{Error: kafka.CLUSTER_AUTHORIZATION_FAILED}, response)
+}
+
+// checkFeatureZnode starts a broker with the given inter-broker protocol and checks the data of
+// /feature. If before is not empty, the znode is created with that data first.
+func checkFeatureZnode(t *testing.T, protocol, before, after string) {
+	c := startScript(t, "cluster brokers=0 inter.broker.protocol.version="+protocol)
+	if before != "" {
+		c.run("zk create /feature " + before + "\nuntil idle")
+	}
+	c.run("broker start 0\nuntil idle\nexpect ctl[0].isActive\nexpect zk[/feature].version = 0")
+	data, _ := c.znode("/feature")
+	require.JSONEq(t, after, data)
+}
+
+const (
+	featuresEnabled  = `{"version":1,"status":1,"features":{}}`
+	featuresDisabled = `{"version":1,"status":0,"features":{}}`
+)
+
+// Restates this test from ControllerIntegrationTest:
+// testControllerFeatureZNodeSetupWhenFeatureVersioningIsEnabledWithNonExistingFeatureZNode.
+func TestFeatureZnodeIsCreatedEnabled(t *testing.T) {
+	checkFeatureZnode(t, "2.7-IV0", "", featuresEnabled)
+}
+
+// Restates this test from ControllerIntegrationTest:
+// testControllerFeatureZNodeSetupWhenFeatureVersioningIsEnabledWithEnabledExistingFeatureZNode.
+func TestEnabledFeatureZnodeIsKept(t *testing.T) {
+	checkFeatureZnode(t, "2.7-IV0", featuresEnabled, featuresEnabled)
+}
+
+// Restates this test from ControllerIntegrationTest:
+// testControllerFeatureZNodeSetupWhenFeatureVersioningIsDisabledWithNonExistingFeatureZNode.
+func TestFeatureZnodeIsCreatedDisabledOnOldProtocol(t *testing.T) {
+	checkFeatureZnode(t, "2.6-IV0", "", featuresDisabled)
+}
+
+// Restates this test from ControllerIntegrationTest:
+// testControllerFeatureZNodeSetupWhenFeatureVersioningIsDisabledWithDisabledExistingFeatureZNode.
+func TestDisabledFeatureZnodeIsKeptOnOldProtocol(t *testing.T) {
+	checkFeatureZnode(t, "2.6-IV0", featuresDisabled, featuresDisabled)
 }

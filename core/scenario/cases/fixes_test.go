@@ -1,3 +1,5 @@
+// This file tests that the "fix.NAME on" switches correct the Kafka 2.8.2 defects they target.
+
 package cases
 
 import (
@@ -11,53 +13,50 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// The later fixes of known defects of 2.8.2: each case is the field case with the switch on, and
-// what is different then.
-
-// fixed begins a field case with a fix on and plays its first n steps.
-func fixed(t *testing.T, id, fix string, n int) *fieldRun {
-	c := readField(t, id)
+// replayWithFix runs the first n steps of an incident with a fix enabled, without checking their
+// expectations.
+func replayWithFix(t *testing.T, id, fix string, n int) *incidentRun {
+	c := readIncident(t, id)
 	first, rest, _ := strings.Cut(c.Setup, "\n")
-	f := &fieldRun{story: tell(t, first+"\nfix."+fix+" on\n"+rest)}
+	r := &incidentRun{testCluster: startScript(t, first+"\nfix."+fix+" on\n"+rest)}
 	for _, step := range c.Steps[:n] {
-		f.seen = len(f.Trace().Events)
-		f.doLines(step.Script)
+		r.seen = len(r.Trace().Events)
+		r.runStep(step.Script)
 	}
-	return f
+	return r
 }
 
-// F03 with own-write: a committed write whose reply was lost is a success, so nothing is elected
-// twice, and the ISR that a leader proposed is what controller and leader hold. No invariant
-// breaks.
-func TestF03Fixed(t *testing.T) {
-	f := fixed(t, "F03", "own-write", 1)
-	f.state("t-0", "leader=2 leader_epoch=1 isr=[2, 3] controller_epoch=1 version=1")
-	f.state("t-1", "leader=2 leader_epoch=1 isr=[2, 3] controller_epoch=1 version=1")
-	f.doLines("zk lose-reply 4 /brokers/topics/t/partitions/0/state\nalterisr 4 2 t-0 1 1 [2]")
-	f.state("t-0", "leader=2 leader_epoch=1 isr=[2] controller_epoch=1 version=2")
-	require.Equal(t, "t-0: leader=2 leader_epoch=1 isr=[2] version=2", f.reply[0].text())
+// The controller recognizes its own write after a lost response. It elects only once, and it
+// accepts the proposed ISR.
+func TestOwnWriteFix(t *testing.T) {
+	r := replayWithFix(t, "lost-write-response", "own-write", 1)
+	r.requireState("t-0", "leader=2 leader_epoch=1 isr=[2, 3] controller_epoch=1 version=1")
+	r.requireState("t-1", "leader=2 leader_epoch=1 isr=[2, 3] controller_epoch=1 version=1")
+	r.runStep("zk lose-reply 4 /brokers/topics/t/partitions/0/state\nalterisr 4 2 t-0 1 1 [2]")
+	r.requireState("t-0", "leader=2 leader_epoch=1 isr=[2] controller_epoch=1 version=2")
+	require.Equal(t, "t-0: leader=2 leader_epoch=1 isr=[2] version=2", r.calls[0].formatResponse())
 }
 
-// F09 with rebalance-foreign: the reassignment of b-0 holds back b-0 only, so the tick of step 5
-// does what that of step 7 does without it.
-func TestF09Fixed(t *testing.T) {
-	f := fixed(t, "F09", "rebalance-foreign", 5)
-	f.state("a-0", "leader=1 leader_epoch=4 isr=[2, 1] controller_epoch=1 version=6")
-	f.state("a-9", "leader=1 leader_epoch=3 isr=[2, 1] controller_epoch=1 version=5")
-	f.play("expect metric[3].PreferredReplicaImbalanceCount = 0")
+// Reassigning b-0 no longer blocks the rebalancing of other partitions, which happens in step 5
+// instead of step 7.
+func TestRebalanceForeignFix(t *testing.T) {
+	r := replayWithFix(t, "auto-rebalance-blocked", "rebalance-foreign", 5)
+	r.requireState("a-0", "leader=1 leader_epoch=4 isr=[2, 1] controller_epoch=1 version=6")
+	r.requireState("a-9", "leader=1 leader_epoch=3 isr=[2, 1] controller_epoch=1 version=5")
+	r.run("expect metric[3].PreferredReplicaImbalanceCount = 0")
 }
 
-// F12 with metadata-new-offline: everybody learns at once that the broker without replicas is gone.
-func TestF12Fixed(t *testing.T) {
-	f := fixed(t, "F12", "metadata-new-offline", 2)
+// The remaining brokers learn immediately that the broker without replicas has failed.
+func TestMetadataNewOfflineFix(t *testing.T) {
+	r := replayWithFix(t, "empty-broker-fails", "metadata-new-offline", 2)
 	require.ElementsMatch(t, []string{"UpdateMetadata from 4 (epoch 1) to 2, live brokers [2, 4]: no partitions",
 		"UpdateMetadata from 4 (epoch 1) to 4, live brokers [2, 4]: no partitions"},
-		requests(f.Trace().Events[f.seen:]))
+		formatRequests(r.Trace().Events[r.seen:]))
 }
 
-// The poisoned batch (recording 45): a controller is fenced while it takes a dead replica out of an
-// ISR. Elected again, it cannot take broker 3 out of any ISR; with batch-after-move it can.
-func TestPoisonedBatchFixed(t *testing.T) {
+// The controller is fenced while removing broker 3 from an ISR, which leaves its request batch
+// nonempty. After reelection, it can shrink the ISR only if the fix is on.
+func TestBatchAfterMoveFix(t *testing.T) {
 	const script = `cluster brokers=1,2,3 auto.leader.rebalance.enable=false
 %s
 broker start 1
@@ -77,11 +76,11 @@ until ctl[1].isActive
 release 2.controller
 until idle`
 	for fix, isr := range map[string]string{"off": "[1, 3]", "on": "[1]"} {
-		s := tell(t, fmt.Sprintf(script, "fix.batch-after-move "+fix))
-		data, _ := s.node("/brokers/topics/t/partitions/0/state")
+		c := startScript(t, fmt.Sprintf(script, "fix.batch-after-move "+fix))
+		data, _ := c.znode("/brokers/topics/t/partitions/0/state")
 		l, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(data), 0)
 		require.NoError(t, err)
 		require.True(t, ok)
-		require.Equal(t, isr, brokerList(l.ISR), fix)
+		require.Equal(t, isr, formatBrokers(l.ISR), fix)
 	}
 }

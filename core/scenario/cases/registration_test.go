@@ -1,14 +1,15 @@
+// This file tests broker registrations with unusable listeners. The first two failures were
+// observed on Kafka 2.8.2. They loop until an operator intervenes, so the number of rounds depends
+// on timing and cannot be checked against a recording.
+
 package cases
 
 import "testing"
 
-// The first two failures were observed on Kafka 2.8.2. They loop until an operator steps in, so the
-// number of rounds depends on timing and they are tested here instead of by replaying a recording.
-
 func TestFailoverFailsWhileRegistrationLacksListener(t *testing.T) {
-	s := cluster(t, 1)
-	s.broken = []string{"context-equals-zookeeper /brokers/ids/5"} // registered, but never live
-	s.play(`
+	c := startCluster(t, 1)
+	c.allowedViolations = []string{"context-equals-zookeeper /brokers/ids/5"} // registered, but never live
+	c.run(`
 		zk create /brokers/ids/5 {"version":4,"jmx_port":-1,"endpoints":["SSL://h:9"]}
 		until idle
 		expect not ctx[0].liveBrokers[5]
@@ -24,7 +25,7 @@ func TestFailoverFailsWhileRegistrationLacksListener(t *testing.T) {
 }
 
 func TestRegistrationWithoutHostBlocksChannelsUntilFailover(t *testing.T) {
-	cluster(t, 1).play(`
+	startCluster(t, 1).run(`
 		zk create /brokers/ids/5 {"version":4,"jmx_port":-1,"endpoints":["PLAINTEXT://:9"]}
 		clock 1s
 		zk delete /brokers/ids/5
@@ -38,7 +39,7 @@ func TestRegistrationWithoutHostBlocksChannelsUntilFailover(t *testing.T) {
 }
 
 func TestListenerWithoutHostAdvertisesHostName(t *testing.T) {
-	tell(t, `
+	startScript(t, `
 		cluster brokers=0 listeners=PLAINTEXT://:9092
 		broker start 0
 		until idle

@@ -1,4 +1,4 @@
-id: F11
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "/admin/reassign_partitions is overwritten while a reassignment runs"
 source: "KAFKA-9478"
 theme: "watches, reassignment"
@@ -82,7 +82,7 @@ steps:
       state_changes:
         t-0 on 2: NewReplica
         t-1 on 3: NewReplica
-      note: "the new controller reads the znode and starts both entries. A real Kafka starts t-1 first (hash order, see oracle/FORMAT.md, Orders): its version 3 is 0:[1, 3]; 1:[2, 3, 1] adding [3] removing [1], version 4 as here"
+      note: "the new controller reads the znode and starts both entries. A real Kafka starts t-1 first (hash order): its version 3 is 0:[1, 3]; 1:[2, 3, 1] adding [3] removing [1], version 4 as here"
 final:
   t-0: {leader: 1, leader_epoch: 4, isr: [1, 3], controller_epoch: 2, version: 5}
   t-1: {leader: 2, leader_epoch: 1, isr: [2, 1], controller_epoch: 2, version: 1}

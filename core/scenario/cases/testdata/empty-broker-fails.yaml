@@ -1,4 +1,4 @@
-id: F12
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "A broker without replicas dies while some other partition is offline"
 source: "KAFKA-13225"
 theme: "metadata propagation"

@@ -1,4 +1,4 @@
-id: F10
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "Every step of one reassignment: znodes, epochs, requests"
 source: "KAFKA-9212, KAFKA-9672, KAFKA-10314"
 theme: "reassignment"

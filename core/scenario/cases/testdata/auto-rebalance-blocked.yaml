@@ -1,5 +1,5 @@
-id: F09
-title: "Automatic leader rebalance: the threshold, and a foreign reassignment that blocks it"
+# A Kafka incident with its expected effects, replayed by incident_test.go.
+title: "Automatic leader rebalance: the threshold, and an unrelated reassignment that blocks it"
 source: "KAFKA-10149, KAFKA-9866"
 theme: "preferred leader, reassignment"
 initial:
@@ -114,7 +114,7 @@ steps:
       metrics: {PreferredReplicaImbalanceCount: 10}
       note: "no partition is a candidate while any partition of the cluster is being reassigned"
   - step: 6
-    do: "the reassignment of b-0 is cancelled (null target)"
+    do: "the reassignment of b-0 is canceled (null target)"
     script: |
       reassign cancel b-0
     expect:

@@ -1,4 +1,4 @@
-id: F04
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "The operator deletes /controller while the old controller is busy"
 source: "KAFKA-6082, KAFKA-4447"
 theme: "fencing, old controller"

@@ -1,8 +1,12 @@
+// This file formats znode writes, requests and responses in the notation that the incident files in
+// testdata use for their expectations.
+
 package cases
 
 import (
 	"fmt"
-	"sort"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/goccy/go-yaml"
@@ -15,33 +19,32 @@ import (
 	"controllerscope/core/trace"
 )
 
-func text(v any) string { s, _ := v.(string); return s }
+func asString(v any) string { s, _ := v.(string); return s }
 
-// texts reads a list of lines.
-func texts(v any) (out []string) {
+func asStrings(v any) (out []string) {
 	for _, x := range v.([]any) {
 		out = append(out, x.(string))
 	}
 	return out
 }
 
-// record reads a map whose order does not count; lists are printed as Kafka's brokers: [1, 2].
-func record(v any) map[string]string {
+// asStringMap converts a YAML mapping, formatting its values with formatValue.
+func asStringMap(v any) map[string]string {
 	out := map[string]string{}
 	switch m := v.(type) {
 	case map[string]any:
 		for k, x := range m {
-			out[k] = valueText(x)
+			out[k] = formatValue(x)
 		}
 	case yaml.MapSlice:
 		for _, item := range m {
-			out[fmt.Sprint(item.Key)] = valueText(item.Value)
+			out[fmt.Sprint(item.Key)] = formatValue(item.Value)
 		}
 	}
 	return out
 }
 
-func valueText(v any) string {
+func formatValue(v any) string {
 	list, ok := v.([]any)
 	if !ok {
 		return fmt.Sprint(v)
@@ -53,8 +56,8 @@ func valueText(v any) string {
 	return "[" + strings.Join(words, ", ") + "]"
 }
 
-// grouped puts lines under what their order counts for.
-func grouped(lines []string, key func(string) string) map[string][]string {
+// groupBy groups lines by key and preserves their order within each group.
+func groupBy(lines []string, key func(string) string) map[string][]string {
 	out := map[string][]string{}
 	for _, l := range lines {
 		out[key(l)] = append(out[key(l)], l)
@@ -62,10 +65,11 @@ func grouped(lines []string, key func(string) string) map[string][]string {
 	return out
 }
 
-// writtenPath is what a write is of: "set /a -> version 1: ...", "create /a: ...", "delete /a".
+// writtenPath extracts the path from a line such as "set /a -> version 1: ...".
 func writtenPath(line string) string { return strings.TrimSuffix(strings.Fields(line)[1], ":") }
 
-// recipient is the channel of "LeaderAndIsr from 4 (epoch 1) to 1: ...".
+// recipient extracts "4 (epoch 1) to 1" from a line such as "LeaderAndIsr from 4 (epoch 1) to 1:
+// ...".
 func recipient(line string) string {
 	_, rest, _ := strings.Cut(line, " from ")
 	channel, _, _ := strings.Cut(rest, ": ")
@@ -73,8 +77,8 @@ func recipient(line string) string {
 	return channel
 }
 
-// spread makes one line per recipient.
-func spread(t require.TestingT, lines []string) (out []string) {
+// expandRecipients splits a request "to 1,2" into one line per broker.
+func expandRecipients(t require.TestingT, lines []string) (out []string) {
 	for _, l := range lines {
 		before, after, found := strings.Cut(l, " to ")
 		require.True(t, found, l)
@@ -89,22 +93,22 @@ func spread(t require.TestingT, lines []string) (out []string) {
 	return out
 }
 
-// writes are the successful writes of brokers in these steps, below the paths that the cases look
-// at.
-func writes(steps []*trace.Event, tr *trace.Trace, from int) (out []string) {
+// formatWrites returns the brokers' successful znode writes in events, which start at index from of
+// tr.
+func formatWrites(events []*trace.Event, tr *trace.Trace, from int) (out []string) {
 	cursor := trace.NewCursor(tr)
-	for i, s := range steps {
-		client := fmt.Sprint(argOf(s, "client"))
-		if !strings.HasPrefix(string(s.Kind), "zk.") || client == "admin" || argOf(s, "client") == nil {
+	for i, e := range events {
+		client := fmt.Sprint(e.Arg("client"))
+		if !strings.HasPrefix(string(e.Kind), "zk.") || client == "admin" || e.Arg("client") == nil {
 			continue
 		}
 		cursor.Seek(from + i)
-		for _, d := range s.Diff {
-			if len(d.Path) != 3 || d.Path[0] != "zk" || d.Path[2] != "version" || !watched(d.Path[1]) {
+		for _, d := range e.Diff {
+			if len(d.Path) != 3 || d.Path[0] != "zk" || d.Path[2] != "version" || !isCheckedPath(d.Path[1]) {
 				continue
 			}
 			path := d.Path[1]
-			content := nodeText(path, text(cursor.Doc().Get("zk", path, "data")))
+			content := formatZnode(path, asString(cursor.Doc().Get("zk", path, "data")))
 			switch {
 			case d.After == nil:
 				out = append(out, "delete "+path)
@@ -120,7 +124,7 @@ func writes(steps []*trace.Event, tr *trace.Trace, from int) (out []string) {
 	return out
 }
 
-func watched(path string) bool {
+func isCheckedPath(path string) bool {
 	for _, root := range []string{"/brokers/topics", "/config", "/admin", "/controller", "/controller_epoch"} {
 		if path == root || strings.HasPrefix(path, root+"/") {
 			return true
@@ -129,64 +133,54 @@ func watched(path string) bool {
 	return false
 }
 
-// nodeText is the data of a znode in the words of the cases.
-func nodeText(path, data string) string {
+func formatZnode(path, data string) string {
 	switch {
 	case path == zkdata.ControllerPath:
 		id, _, _ := zkdata.DecodeController([]byte(data))
 		return fmt.Sprintf("brokerid=%d (ephemeral)", id)
 	case strings.HasSuffix(path, "/state"):
 		l, _, _ := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(data), 0)
-		return fmt.Sprintf("%s controller_epoch=%d", leadership(l.LeaderAndIsr), l.ControllerEpoch)
+		return fmt.Sprintf("%s controller_epoch=%d", formatLeaderAndIsr(l.LeaderAndIsr), l.ControllerEpoch)
 	case path == zkdata.ReassignPartitionsPath:
 		entries, _ := zkdata.DecodePartitionReassignment([]byte(data))
 		var parts []string
 		for _, e := range entries {
-			parts = append(parts, e.TopicPartition.String()+" -> "+brokerList(e.Replicas))
+			parts = append(parts, e.TopicPartition.String()+" -> "+formatBrokers(e.Replicas))
 		}
 		return strings.Join(parts, "; ")
 	case strings.HasPrefix(path, zkdata.TopicsPath+"/") && data != "":
 		topic, _ := zkdata.DecodeTopic("t", []byte(data))
 		var parts []string
-		for _, p := range kafka.SortedKeys(topic.Partitions) {
+		for _, p := range slices.Sorted(maps.Keys(topic.Partitions)) {
 			parts = append(parts,
-				fmt.Sprintf("%d:%s", p, assignmentText(topic.Partitions[p], " adding ", " removing ")))
+				fmt.Sprintf("%d:%s", p, formatAssignment(topic.Partitions[p])))
 		}
 		return strings.Join(parts, "; ")
 	}
 	return data
 }
 
-func assignmentText(a kafka.ReplicaAssignment, adding, removing string) string {
-	out := brokerList(a.Replicas)
+func formatAssignment(a kafka.ReplicaAssignment) string {
+	out := formatBrokers(a.Replicas)
 	if len(a.Adding) > 0 {
-		out += adding + brokerList(a.Adding)
+		out += " adding " + formatBrokers(a.Adding)
 	}
 	if len(a.Removing) > 0 {
-		out += removing + brokerList(a.Removing)
+		out += " removing " + formatBrokers(a.Removing)
 	}
 	return out
 }
 
-func argOf(s *trace.Event, name string) any {
-	for _, a := range s.Args {
-		if a.Name == name {
-			return a.Value
-		}
-	}
-	return nil
-}
-
-// requests are the control requests that controllers gave to their channels in these steps.
-func requests(steps []*trace.Event) (out []string) {
-	for _, s := range steps {
-		if s.Msg != "batch.send" {
+// formatRequests returns the control requests that controllers sent in events.
+func formatRequests(events []*trace.Event) (out []string) {
+	for _, e := range events {
+		if e.Msg != "batch.send" {
 			continue
 		}
-		from, _, _ := strings.Cut(s.Thread, ".")
+		from, _, _ := strings.Cut(e.Thread, ".")
 		var epoch any
 		var body env.Record
-		for _, d := range s.Diff {
+		for _, d := range e.Diff {
 			if len(d.Path) == 4 && d.Path[0] == "lane" && d.After != nil {
 				switch d.Path[3] {
 				case "controllerEpoch":
@@ -196,46 +190,45 @@ func requests(steps []*trace.Event) (out []string) {
 				}
 			}
 		}
-		out = append(out, fmt.Sprintf("%v from %s (epoch %v) to %v%s", argOf(s, "request"), from,
-			epoch, argOf(s, "broker"), bodyText(body)))
+		out = append(out, fmt.Sprintf("%v from %s (epoch %v) to %v%s", e.Arg("request"), from,
+			epoch, e.Arg("broker"), formatBody(body)))
 	}
 	return out
 }
 
-// bodyText is what the cases say of a request after its recipient.
-func bodyText(body env.Record) string {
+func formatBody(body env.Record) string {
 	live := ""
 	if brokers := body.Get("liveBrokers"); brokers != nil {
-		live = ", live brokers " + valueText(brokers)
+		live = ", live brokers " + formatValue(brokers)
 	}
 	var parts []string
 	for _, x := range body.Get("partitions").([]any) {
-		parts = append(parts, partitionText(x.(env.Record), live != ""))
+		parts = append(parts, formatPartition(x.(env.Record), live != ""))
 	}
-	sort.Strings(parts)
+	slices.Sort(parts)
 	if len(parts) == 0 {
 		parts = []string{"no partitions"}
 	}
 	return live + ": " + strings.Join(parts, "; ")
 }
 
-func partitionText(p env.Record, metadata bool) string {
+func formatPartition(p env.Record, metadata bool) string {
 	out := fmt.Sprintf("%v", p.Get("partition"))
 	if del := p.Get("delete"); del != nil {
 		return fmt.Sprintf("%s leader_epoch=%v delete=%s", out, p.Get("leaderEpoch"),
 			map[any]string{true: "yes", false: "no"}[del])
 	}
 	out += fmt.Sprintf(" leader=%v leader_epoch=%v isr=%s", p.Get("leader"), p.Get("leaderEpoch"),
-		valueText(p.Get("isr")))
+		formatValue(p.Get("isr")))
 	if metadata {
-		if offline := valueText(p.Get("offline")); offline != "[]" {
+		if offline := formatValue(p.Get("offline")); offline != "[]" {
 			out += " offline=" + offline
 		}
 		return out
 	}
-	out += fmt.Sprintf(" zk_version=%v replicas=%s", p.Get("zkVersion"), valueText(p.Get("replicas")))
+	out += fmt.Sprintf(" zk_version=%v replicas=%s", p.Get("zkVersion"), formatValue(p.Get("replicas")))
 	for _, list := range []string{"adding", "removing"} {
-		if text := valueText(p.Get(list)); text != "[]" {
+		if text := formatValue(p.Get(list)); text != "[]" {
 			out += " " + list + "=" + text
 		}
 	}
@@ -245,9 +238,8 @@ func partitionText(p env.Record, metadata bool) string {
 	return out
 }
 
-// text is an answer in the words of the cases.
-func (a *answered) text() string {
-	switch r := a.out.Response.(type) {
+func (a *call) formatResponse() string {
+	switch r := a.outcome.Response.(type) {
 	case request.AlterIsrResponse:
 		if r.Error != kafka.NONE {
 			return r.Error.Error()
@@ -256,7 +248,7 @@ func (a *answered) text() string {
 		if p.Error != kafka.NONE {
 			return p.TopicPartition.String() + ": " + p.Error.Error()
 		}
-		return fmt.Sprintf("%s: %s version=%d", p.TopicPartition, leadership(p.LeaderAndIsr), p.ZkVersion)
+		return fmt.Sprintf("%s: %s version=%d", p.TopicPartition, formatLeaderAndIsr(p.LeaderAndIsr), p.ZkVersion)
 	case request.PartitionResponse:
 		var parts []string
 		for _, p := range r.Partitions {
@@ -264,5 +256,5 @@ func (a *answered) text() string {
 		}
 		return strings.Join(parts, "; ")
 	}
-	return fmt.Sprint(a.out.Response, a.out.Error)
+	return fmt.Sprint(a.outcome.Response, a.outcome.Error)
 }

@@ -1,4 +1,4 @@
-id: F01b
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "The dead leader was also the controller"
 source: "KAFKA-3143"
 theme: "controller failover, leader epoch"

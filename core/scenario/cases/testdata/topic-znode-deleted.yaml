@@ -1,4 +1,4 @@
-id: F07
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "The operator removes a topic znode by hand and creates the topic again"
 source: "KIP-688 (describes the workaround)"
 theme: "state machines, topic znode"
@@ -31,7 +31,7 @@ steps:
       znode_writes: []
       requests: []
       state_changes: {}
-      note: "the controller forgets assignment and leadership of t, but the partition and replica states stay in its memory"
+      note: "the controller forgets assignment and leadership of t, but the partition and replica states stay in its cache"
   - step: 2
     do: "topic t is created again with t-0 on [2, 1]"
     script: |
@@ -80,7 +80,7 @@ steps:
         - "LeaderAndIsr from 1 (epoch 2) to 1,2: t-0 leader=2 leader_epoch=0 isr=[2, 1] zk_version=0 replicas=[2, 1] isNew"
         - "UpdateMetadata from 1 (epoch 2) to 1,2,4, live brokers [1, 2, 4]: t-0 leader=2 leader_epoch=0 isr=[2, 1]"
       state_changes: {}
-      note: "only a new controller, starting from empty memory, initialises the partition"
+      note: "only a new controller, starting from an empty cache, initializes the partition"
 final:
   t-0: {leader: 2, leader_epoch: 0, isr: [2, 1], controller_epoch: 2, version: 0}
   controller: 1

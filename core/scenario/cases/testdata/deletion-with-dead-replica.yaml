@@ -1,4 +1,4 @@
-id: F06
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "A topic is deleted while one replica is on a dead broker"
 source: "KAFKA-10548 (open limitation), KAFKA-8366"
 theme: "topic deletion"
@@ -67,7 +67,7 @@ steps:
       metrics: {TopicsToDeleteCount: 1, TopicsIneligibleToDeleteCount: 1, ReplicasToDeleteCount: 4, ReplicasIneligibleToDeleteCount: 1, OfflinePartitionsCount: 0}
       note: "order of StopReplica: first without deletion, then with deletion; leader_epoch -2 marks a topic being deleted. The dead replica goes straight to ReplicaDeletionIneligible and is sent nothing"
   - step: 3
-    do: "brokers 1 and 3 answer the StopReplica (delete) requests without error, 1 first"
+    do: "brokers 1 and 3 respond to the StopReplica (delete) requests without error, 1 first"
     script: |
       release net.4>1
       until idle
@@ -103,7 +103,7 @@ steps:
         t-0 on 2: ReplicaDeletionStarted
       metrics: {TopicsToDeleteCount: 1, TopicsIneligibleToDeleteCount: 0, ReplicasToDeleteCount: 1, ReplicasIneligibleToDeleteCount: 0, OfflinePartitionsCount: 0}
   - step: 5
-    do: "broker 2 answers the StopReplica (delete) without error"
+    do: "broker 2 responds to the StopReplica (delete) without error"
     script: |
       release net.4>2/2
       until idle

@@ -1,4 +1,4 @@
-id: F03
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "The reply of a committed write is lost and the client repeats the write"
 source: "KAFKA-1382, KAFKA-2729 (class of problem)"
 theme: "connection loss, conditional writes"
@@ -55,7 +55,7 @@ steps:
         - "UpdateMetadata from 4 (epoch 1) to 2,3,4, live brokers [2, 3, 4]: t-0 leader=2 leader_epoch=2 isr=[2, 3] offline=[1]"
       state_changes: {}
       reply: "t-0: INVALID_UPDATE_VERSION"
-      note: "the znode has the new ISR at version 3, but the leader is told it failed and the controller keeps the old ISR in its cache and in UpdateMetadata. A 2.8.2 leader gives up on this answer: the change stays pending, it goes on waiting for broker 3 and proposes nothing more until it gets a larger leader epoch"
+      note: "the znode has the new ISR at version 3, but the leader is told it failed and the controller keeps the old ISR in its cache and in UpdateMetadata. A 2.8.2 leader gives up on this response: the change stays pending, it keeps waiting for broker 3 and proposes nothing more until it gets a larger leader epoch"
   - step: 3
     do: "the harness sends the same proposal again (leader_epoch 2, version 2)"
     script: |
@@ -92,7 +92,7 @@ steps:
         - "UpdateMetadata from 4 (epoch 1) to 2,4, live brokers [2, 4]: t-0 leader=2 leader_epoch=2 isr=[2] offline=[1, 3]"
       state_changes: {}
       reply: "t-0: leader=2 leader_epoch=2 isr=[2] version=3"
-      note: "now it equals what the controller remembers: success with the current version, without a write"
+      note: "now it equals the controller cache: success with the current version, without a write"
 final:
   t-0: {leader: 2, leader_epoch: 2, isr: [2], controller_epoch: 1, version: 3}
   t-1: {leader: 2, leader_epoch: 2, isr: [2], controller_epoch: 1, version: 2}

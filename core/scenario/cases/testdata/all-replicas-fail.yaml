@@ -1,4 +1,4 @@
-id: F01a
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "All replicas of a partition fail one after another, then return in the wrong order"
 source: "KAFKA-5083, KAFKA-3096"
 theme: "ISR, offline partitions"

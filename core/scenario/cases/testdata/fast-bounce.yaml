@@ -1,4 +1,4 @@
-id: F02
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "A broker restarts so fast that the controller sees no missing child"
 source: "KAFKA-1120, KAFKA-7235"
 theme: "broker epoch, watches"

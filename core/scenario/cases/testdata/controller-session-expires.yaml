@@ -1,4 +1,4 @@
-id: F05
+# A Kafka incident with its expected effects, replayed by incident_test.go.
 title: "The session of the active controller expires while requests wait in its event queue"
 source: "KAFKA-10193, KAFKA-5473"
 theme: "session expiry, event queue"
@@ -62,7 +62,7 @@ steps:
       state_changes:
         t-0 on 1: OfflineReplica
   - step: 3
-    do: "broker 1 learns that its session expired: the queue is drained, Expire is put and handled, and only then a new session is opened"
+    do: "broker 1 learns that its session expired: the queue is drained, Expire is enqueued and handled, and only then a new session is opened"
     script: |
       release client.1
       until idle
@@ -72,7 +72,7 @@ steps:
       znode_writes: []
       requests: []
       reply: "AlterPartitionReassignments: NOT_CONTROLLER; ElectLeaders: NOT_CONTROLLER; ControlledShutdown: ControllerMoved(NOT_CONTROLLER); AlterIsr: dropped silently; rebalance tick: dropped silently"
-      note: "AlterIsr is dropped without any answer: the leader waits until its request fails at the connection or it gets a new LeaderAndIsr"
+      note: "AlterIsr is dropped without a response: the leader waits until its request fails at the connection or it gets a new LeaderAndIsr"
   - step: 4
     do: "broker 1 opens a new session, registers /brokers/ids/1 again, then looks at /controller"
     script: |

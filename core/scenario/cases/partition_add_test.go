@@ -1,0 +1,79 @@
+// This file tests adding partitions to an existing topic.
+
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
+)
+
+func clusterWithFourTopics(t *testing.T) *testCluster {
+	c := startCluster(t, 4)
+	c.run(`
+		topic create new-topic1 [0,1]
+		until idle
+		topic create new-topic2 [1,2]
+		until idle
+		topic create new-topic3 [2,3,0,1]
+		until idle
+		topic create new-topic4 [0,3]
+		until idle`)
+	return c
+}
+
+// Restates AddPartitionsTest.testWrongReplicaCount.
+func TestAddPartitionsRejectsWrongReplicaCount(t *testing.T) {
+	c := clusterWithFourTopics(t)
+	c.run("never zk[/brokers/topics/new-topic1].version > 0")
+	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT,
+		topicError(c, request.CreatePartitions{Topics: []request.NewPartitions{
+			{Name: "new-topic1", Count: 2, Assignment: [][]kafka.BrokerID{{0, 1, 2}}}}}))
+}
+
+// Restates AddPartitionsTest.testIncrementPartitions.
+func TestAddPartitions(t *testing.T) {
+	c := clusterWithFourTopics(t)
+	require.Equal(t, kafka.NONE,
+		topicError(c, request.CreatePartitions{Topics: []request.NewPartitions{{Name: "new-topic1", Count: 3}}}))
+	c.requireState("new-topic1-1", "leader=1 leader_epoch=0 isr=[1, 2] controller_epoch=1 version=0")
+	c.requireState("new-topic1-2", "leader=2 leader_epoch=0 isr=[2, 3] controller_epoch=1 version=0")
+	c.run(`
+		expect broker[0].meta.partition[new-topic1-0].replicas = [0,1]
+		expect broker[0].meta.partition[new-topic1-1].replicas = [1,2]
+		expect broker[0].meta.partition[new-topic1-1].leader = 1
+		expect broker[0].meta.partition[new-topic1-2].replicas = [2,3]
+		expect broker[0].meta.partition[new-topic1-2].leader = 2
+		expect not exists(broker[0].meta.partition[new-topic1-3])`)
+}
+
+// Restates AddPartitionsTest.testManualAssignmentOfReplicas.
+func TestAddPartitionsWithManualAssignment(t *testing.T) {
+	c := clusterWithFourTopics(t)
+	require.Equal(t, kafka.NONE, topicError(c, request.CreatePartitions{Topics: []request.NewPartitions{
+		{Name: "new-topic2", Count: 3, Assignment: [][]kafka.BrokerID{{0, 1}, {2, 3}}}}}))
+	c.requireState("new-topic2-1", "leader=0 leader_epoch=0 isr=[0, 1] controller_epoch=1 version=0")
+	c.requireState("new-topic2-2", "leader=2 leader_epoch=0 isr=[2, 3] controller_epoch=1 version=0")
+	c.run(`
+		expect broker[0].meta.partition[new-topic2-0].replicas = [1,2]
+		expect broker[0].meta.partition[new-topic2-1].replicas = [0,1]
+		expect broker[0].meta.partition[new-topic2-1].leader = 0
+		expect broker[0].meta.partition[new-topic2-2].leader = 2
+		expect not exists(broker[0].meta.partition[new-topic2-3])`)
+}
+
+// Restates AddPartitionsTest.testReplicaPlacementPartialServers.
+func TestAddPartitionsContinuesRoundRobin(t *testing.T) {
+	c := clusterWithFourTopics(t)
+	require.Equal(t, kafka.NONE,
+		topicError(c, request.CreatePartitions{Topics: []request.NewPartitions{{Name: "new-topic2", Count: 3}}}))
+	c.run(`
+		expect zk[/brokers/topics/new-topic2].data.partitions.0 = [1,2]
+		expect zk[/brokers/topics/new-topic2].data.partitions.1 = [2,0]
+		expect zk[/brokers/topics/new-topic2].data.partitions.2 = [3,1]`)
+	c.requireState("new-topic2-1", "leader=2 leader_epoch=0 isr=[2, 0] controller_epoch=1 version=0")
+	c.requireState("new-topic2-2", "leader=3 leader_epoch=0 isr=[3, 1] controller_epoch=1 version=0")
+}

@@ -1,0 +1,106 @@
+// This file tests the validation and replica placement of new topics.
+
+package cases
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+)
+
+func createTopicRequest(name string, assignment ...[]kafka.BrokerID) request.CreateTopics {
+	return request.CreateTopics{Topics: []request.NewTopic{{Name: name, Assignment: assignment}}}
+}
+
+// Restates AdminZkClientTest.testManualReplicaAssignment. The cases with gaps in the partition
+// numbers are omitted because request.NewTopic cannot express them.
+func TestManualAssignmentIsValidated(t *testing.T) {
+	c := startCluster(t, 5)
+	c.run("never exists(zk[/brokers/topics/test])")
+	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT,
+		topicError(c, createTopicRequest("test", []kafka.BrokerID{0, 0})))
+	require.Equal(t, kafka.INVALID_REPLICA_ASSIGNMENT,
+		topicError(c, createTopicRequest("test", []kafka.BrokerID{0, 1}, []kafka.BrokerID{0})))
+	c = startCluster(t, 5)
+	require.Equal(t, kafka.NONE,
+		topicError(c, createTopicRequest("test", []kafka.BrokerID{0, 1, 2}, []kafka.BrokerID{1, 2, 3})))
+	c.run(`
+		expect zk[/brokers/topics/test].data.partitions.0 = [0,1,2]
+		expect zk[/brokers/topics/test].data.partitions.1 = [1,2,3]
+		expect count(zk[/brokers/topics/test].data.adding_replicas) = 0
+		expect count(zk[/brokers/topics/test].data.removing_replicas) = 0`)
+}
+
+// Restates AdminZkClientTest.testTopicCreationInZK.
+func TestTopicZnodeStoresAssignment(t *testing.T) {
+	c := startCluster(t, 5)
+	lists := [][]kafka.BrokerID{
+		{0, 1, 2},
+		{1, 2, 3},
+		{2, 3, 4},
+		{3, 4, 0},
+		{4, 0, 1},
+		{0, 2, 3},
+		{1, 3, 4},
+		{2, 4, 0},
+		{3, 0, 1},
+		{4, 1, 2},
+		{1, 2, 3},
+		{1, 3, 4},
+	}
+	require.Equal(t, kafka.NONE, topicError(c, createTopicRequest("test", lists...)))
+	for p, list := range lists {
+		c.run(fmt.Sprintf("expect zk[/brokers/topics/test].data.partitions.%d = %s", p, formatBrokers(list)))
+	}
+	require.Equal(t, kafka.TOPIC_ALREADY_EXISTS, topicError(c, createTopicRequest("test", lists...)))
+}
+
+// Restates AdminZkClientTest.testTopicCreationWithCollision.
+func TestTopicNamesCollideOnDotAndUnderscore(t *testing.T) {
+	c := startCluster(t, 5)
+	require.Equal(t, kafka.NONE,
+		topicError(c, createTopicRequest("test.topic", []kafka.BrokerID{0}, []kafka.BrokerID{1}, []kafka.BrokerID{2})))
+	require.Equal(t, kafka.INVALID_TOPIC_EXCEPTION,
+		topicError(c, createTopicRequest("test_topic", []kafka.BrokerID{0})))
+}
+
+// Restates RackAwareAutoTopicCreationTest.testAutoCreateTopic. Automatic topic creation is not
+// modeled, so the test sends CreateTopics, which uses the same placement.
+func TestTopicCreationIsRackAware(t *testing.T) {
+	c := startScript(t, `
+		cluster brokers=0,1,2,3 racks=0,0,1,1 num.partitions=8 default.replication.factor=2
+		broker start 0
+		broker start 1
+		broker start 2
+		broker start 3
+		until idle`)
+	for id, rack := range []string{"0", "0", "1", "1"} {
+		c.run(fmt.Sprintf("expect zk[/brokers/ids/%d].data.rack = '%s'", id, rack))
+	}
+	require.Equal(t, kafka.NONE, topicError(c,
+		request.CreateTopics{Topics: []request.NewTopic{{Name: "auto", NumPartitions: -1, ReplicationFactor: -1}}}))
+	leads, holds := map[int64]int{}, map[int64]int{}
+	for p := range 8 {
+		record := c.Doc().Get("ctx", "0", "partitionAssignments", fmt.Sprintf("auto-%d", p)).(env.Record)
+		replicas := record.Get("replicas").([]any)
+		require.Len(t, replicas, 2)
+		a, b := replicas[0].(int64), replicas[1].(int64)
+		require.NotEqual(t, a/2, b/2, "two racks")
+		leads[a]++
+		holds[a]++
+		holds[b]++
+		c.run(fmt.Sprintf("expect broker[0].meta.partition[auto-%d].leader = %d", p, a))
+	}
+	require.Nil(t, c.Doc().Get("ctx", "0", "partitionAssignments", "auto-8"))
+	require.Equal(t, map[int64]int{0: 2, 1: 2, 2: 2, 3: 2}, leads)
+	require.Equal(t, map[int64]int{0: 4, 1: 4, 2: 4, 3: 4}, holds)
+	c.run(`
+		produce auto-0
+		until idle`)
+	require.Equal(t, 1, c.countEvents("step.msg = admin.answer and step.entity = auto-0 and step.args.result = NONE"))
+}

@@ -1,0 +1,89 @@
+// This file tests unclean.leader.election.enable, which trades data loss for availability when no
+// in-sync replica is alive.
+
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
+)
+
+// loseLeaderWithStaleFollower stops follower 1, produces a record that only leader 0 has, stops the
+// leader and restarts the follower.
+func loseLeaderWithStaleFollower(t *testing.T, config string, options ...string) *testCluster {
+	c := startCluster(t, 2, append(options, "controlled.shutdown.max.retries=1")...)
+	c.run("topic create t [0,1] " + config + `
+		until idle
+		produce t-0
+		until idle
+		expect broker[0].replica[t-0].hw = 1
+		expect broker[1].replica[t-0].hw = 1
+		broker stop 1
+		until idle
+		produce t-0
+		until idle
+		expect broker[0].replica[t-0].hw = 2
+		broker stop 0
+		until idle
+		broker start 1
+		until idle`)
+	return c
+}
+
+// requireUncleanElection checks that the stale follower became the leader and that the record it
+// missed is lost.
+func requireUncleanElection(c *testCluster) {
+	c.run(`
+		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 1
+		expect zk[/brokers/topics/t/partitions/0/state].data.isr = [1]
+		expect broker[1].replica[t-0].leo = 1
+		produce t-0
+		until idle
+		expect broker[1].replica[t-0].leo = 2`)
+	require.Equal(c, 1, c.countEvents("step.msg = election.unclean"), "UncleanLeaderElectionsPerSec")
+}
+
+// Restates UncleanLeaderElectionTest.testUncleanLeaderElectionEnabled.
+func TestUncleanElectionEnabled(t *testing.T) {
+	requireUncleanElection(loseLeaderWithStaleFollower(t, "", "unclean.leader.election.enable=true"))
+}
+
+// Restates UncleanLeaderElectionTest.testUncleanLeaderElectionEnabledByTopicOverride.
+func TestUncleanElectionEnabledByTopicOverride(t *testing.T) {
+	requireUncleanElection(loseLeaderWithStaleFollower(t, "config unclean.leader.election.enable=true",
+		"unclean.leader.election.enable=false"))
+}
+
+// Restates UncleanLeaderElectionTest.testUncleanLeaderElectionDisabled.
+func TestUncleanElectionDisabledWaitsForISR(t *testing.T) {
+	c := loseLeaderWithStaleFollower(t, "")
+	c.run("expect zk[/brokers/topics/t/partitions/0/state].data.leader = -1")
+	require.ErrorContains(t, c.Append("produce t-0"), "t-0 has no leader to produce to")
+	c.run(`
+		broker start 0
+		until idle
+		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 0
+		produce t-0
+		until idle
+		expect zk[/brokers/topics/t/partitions/0/state].data.isr contains 1
+		broker stop 0
+		until idle
+		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 1
+		expect broker[1].replica[t-0].leo = 3`)
+	require.Zero(t, c.countEvents("step.msg = election.unclean"))
+}
+
+// Restates UncleanLeaderElectionTest.testUncleanLeaderElectionInvalidTopicOverride.
+func TestInvalidUncleanElectionConfigIsRejected(t *testing.T) {
+	c := startCluster(t, 1)
+	c.run("never exists(zk[/brokers/topics/t])")
+	require.Equal(t, kafka.INVALID_CONFIG, topicError(c, request.CreateTopics{Topics: []request.NewTopic{{
+		Name:       "t",
+		Assignment: [][]kafka.BrokerID{{0}},
+		Config:     []request.ConfigEntry{{Key: "unclean.leader.election.enable", Value: "invalid"}},
+	}}}))
+}
