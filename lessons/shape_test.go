@@ -47,7 +47,7 @@ func TestWhatDoesNotFitIsToldWithItsPlace(t *testing.T) {
 			":34:14: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker\n" +
 				"          broker stopp 2\n                 ^^^^^"},
 		{"at: step.kind = hold and step.args.what = '0.controller'", "at: step.kind = = hold",
-			":43: stop busy: at: 1:13: expected a path, a value, not or (\n" +
+			":43: stop busy: at: 1:13: expected a path, a value, 'not' or '('\n" +
 				"    step.kind = = hold\n                ^"},
 	} {
 		t.Run(c.new, func(t *testing.T) {

@@ -305,7 +305,7 @@ func (a *API) eval(text string) (string, error) {
 		return "", err
 	}
 	if at < -1 || at >= a.run.EventCount() {
-		return "", fmt.Errorf("there is no step %d; the run has %d", at, a.run.EventCount())
+		return "", fmt.Errorf("no trace event %d; the run has %d", at, a.run.EventCount())
 	}
 	c := trace.NewCursor(a.run.Trace())
 	c.Seek(at)

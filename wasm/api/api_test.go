@@ -175,7 +175,7 @@ func TestAFailureIsShown(t *testing.T) {
 	a, _ := loaded(t, play)
 	r := ask(t, a, "load", loadQuestion{setup, "broker kill 0\nexpect broker[0].up = true\n", 1})
 	require.Empty(t, r.Error)
-	require.Contains(t, r.Failure, "script:2: expect broker[0].up = true: it does not hold")
+	require.Contains(t, r.Failure, "script:2: expect broker[0].up = true: expression is false")
 	require.Contains(t, string(r.Trace), "admin.broker.kill")
 	fork := ask(t, a, "act", actQuestion{0, "broker start 0"})
 	require.Empty(t, fork.Error+fork.Failure)
@@ -205,11 +205,11 @@ func TestBadInput(t *testing.T) {
 	}
 	a, tr := loaded(t, play)
 	for _, c := range [][3]string{
-		{"act", `{"base":100000,"line":"until idle"}`, "there is no step 100000; the run has "},
+		{"act", `{"base":100000,"line":"until idle"}`, "no trace event 100000; the run has "},
 		{"act", `{"base":3,"line":"broker kil 1"}`, "there is no"},
 		{"act", `{"base":3,"line":"broker kill 7"}`, "no broker 7; the cluster has [0 1 2]"},
-		{"choices", `{"at":-7}`, "there is no step -7; the run has "},
-		{"eval", `{"at":100000,"expr":"zk"}`, "there is no step 100000; the run has "},
+		{"choices", `{"at":-7}`, "no trace event -7; the run has "},
+		{"eval", `{"at":100000,"expr":"zk"}`, "no trace event 100000; the run has "},
 		{"eval", `{"at":0,"expr":"zk["}`, "expected"},
 	} {
 		var r reply

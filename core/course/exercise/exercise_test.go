@@ -135,7 +135,7 @@ func TestRefusedOperations(t *testing.T) {
 		"until step.nothing = 1\n":                    "step.nothing",
 		strings.Repeat("until idle\n", 500):           "until idle",
 		"hold 9\nuntil zk[/controller].data = 1\n":    "",
-		"hold {x}\nuntil zk[/controller].data = 1\n":  "it never held",
+		"hold {x}\nuntil zk[/controller].data = 1\n":  "expression never became true",
 		"hold {x}\n" + strings.Repeat("x", 5000) + "": "there is no",
 	} {
 		r, err := small().Grade(handed(ops, nil), "c", memory)
@@ -226,7 +226,7 @@ func TestValidate(t *testing.T) {
 			"the other ways to value and detect": func(e *Exercise) {
 			e.Parts[1].Criteria[0] = Criterion{ID: "held", Points: 1, End: "zxid"}
 		},
-		"there is no verb": func(e *Exercise) { e.Parts[2].Script = "hodl\n" },
+		"unknown command": func(e *Exercise) { e.Parts[2].Script = "hodl\n" },
 	} {
 		e := small()
 		damage(e)

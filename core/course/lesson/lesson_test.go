@@ -73,9 +73,9 @@ func TestValidate(t *testing.T) {
 			"x/lesson.yaml:2:8: expected start, stop, kill, crash, bounce, pause, resume, config or " +
 				"set-listener after broker\n    broker begin 1\n           ^^^^^"},
 		{"unreadable anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = "= 3" },
-			"x/lesson.yaml: stop end: at: 1:1: expected a path, a value, not or (\n    = 3\n    ^"},
+			"x/lesson.yaml: stop end: at: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
 		{"unreadable key", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].Key = "= 3" },
-			"x/lesson.yaml: stop start: choice b: 1:1: expected a path, a value, not or (\n    = 3\n    ^"},
+			"x/lesson.yaml: stop start: choice b: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
 		{"right is no choice", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Right = []string{"c"} },
 			"x/lesson.yaml: stop start: right names c, which is no choice; the choices are [a b]"},
 		{"nothing right", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Right = nil },

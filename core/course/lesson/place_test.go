@@ -20,12 +20,12 @@ func TestErrorsBeginWithTheLine(t *testing.T) {
 		{"act", func(l *Lesson) { l.Acts[0].Charts = "x" },
 			`x/lesson.yaml:3: act one: charts: there is no "x"; there are closed, open, first, age`},
 		{"anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = "= 3" },
-			"x/lesson.yaml:11: stop end: at: 1:1: expected a path, a value, not or (\n    = 3\n    ^"},
+			"x/lesson.yaml:11: stop end: at: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
 		{"stop", func(l *Lesson) {
 			l.Runs[0].Stops[1].Act = "two"
 		}, `x/lesson.yaml:10: stop end: it is in act "two", which is not listed under acts`},
 		{"key", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].Key = "= 3" },
-			"x/lesson.yaml:9: stop start: choice b: 1:1: expected a path, a value, not or (\n    = 3\n    ^"},
+			"x/lesson.yaml:9: stop start: choice b: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
 		{"question", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Kind = "order" },
 			"x/lesson.yaml:7: stop start: right puts 1 of 2 choices in order; it must list all, two at least"},
 		{"script", func(l *Lesson) { l.Runs[0].Script = "until idle\nbroker\n" },
@@ -36,7 +36,7 @@ func TestErrorsBeginWithTheLine(t *testing.T) {
 			l.Exercise = &exercise.Exercise{ID: "E", Version: 1, Parts: []exercise.Part{{ID: "a", Kind: exercise.Value,
 				Criteria: []exercise.Criterion{{ID: "c", Points: 1, Value: "step.i"},
 					{ID: "d", Points: 1, Value: "= 3"}}}}}
-		}, "x/lesson.yaml:32: exercise E: part a: criterion d: 1:1: expected a path, a value, not or (\n" +
+		}, "x/lesson.yaml:32: exercise E: part a: criterion d: 1:1: expected a path, a value, 'not' or '('\n" +
 			"    = 3\n    ^"},
 		{"part", func(l *Lesson) {
 			l.Exercise = &exercise.Exercise{ID: "E", Version: 1, Parts: []exercise.Part{{ID: "a", Kind: "x"}}}
@@ -86,10 +86,10 @@ func TestAnErrorOfARunIsOneOfAFile(t *testing.T) {
 		Places: map[string]Place{"runs[1].script": {Line: 20}, "runs[1].setup": {Line: 10}},
 	}
 	for was, want := range map[string]string{
-		"x/main:3: until false: it never held": "x/lesson.yaml:22: until false: it never held",
-		"x/main setup:1: broker start 7: no":   "x/lesson.yaml:10: broker start 7: no",
-		"x/other:3: no place":                  "x/other:3: no place",
-		"ZooKeeper is not available":           "ZooKeeper is not available",
+		"x/main:3: until false: expression never became true": "x/lesson.yaml:22: until false: expression never became true",
+		"x/main setup:1: broker start 7: no":                  "x/lesson.yaml:10: broker start 7: no",
+		"x/other:3: no place":                                 "x/other:3: no place",
+		"ZooKeeper is not available":                          "ZooKeeper is not available",
 	} {
 		err := errors.New(was)
 		got := l.Located(l.Runs[1], err)

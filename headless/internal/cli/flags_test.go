@@ -238,7 +238,7 @@ func TestALessonThatFailsSaysInWhichLine(t *testing.T) {
 	require.NoError(t, err)
 	for new, want := range map[string]string{
 		"until broker[1].up = nobody": "headless: 10-bounce/lesson.yaml:35: until broker[1].up = " +
-			"nobody: it never held;",
+			"nobody: expression never became true;",
 		"broker start 9": "headless: 10-bounce/lesson.yaml:35: broker start 9: no " +
 			"broker 9; the cluster has [0 1 2]\n",
 	} {

@@ -106,22 +106,22 @@ func TestAScriptThatFails(t *testing.T) {
 	code, out, errw := headless("run", "-f", f)
 	assert.Equal(t, exitFailed, code)
 	assert.Regexp(t,
-		`^headless: a\.txt:4: expect broker\[0\]\.state = 4: it does not hold \(step \d+, \S+, \d+ ms\)\n$`, errw)
+		`^headless: a\.txt:4: expect broker\[0\]\.state = 4: expression is false \(event \d+, \S+, \d+ ms\)\n$`, errw)
 	assert.Contains(t, out, "Operation: start broker 0\n") // the steps that led there are told all the same
 
 	code, _, errw = headless("run", "-f",
 		file(t, "b.txt", start+"never broker[1].up = true\nbroker start 1\nuntil idle\n"))
 	assert.Equal(t, exitFailed, code)
-	assert.Contains(t, errw, "headless: b.txt:4: never broker[1].up = true: it happened")
+	assert.Contains(t, errw, "headless: b.txt:4: never broker[1].up = true: expression became true")
 
 	code, _, errw = headless("run", "-f", file(t, "c.txt", start+"until broker[1].up = true\n"))
 	assert.Equal(t, exitFailed, code)
-	assert.Contains(t, errw, "headless: c.txt:4: until broker[1].up = true: it never held")
+	assert.Contains(t, errw, "headless: c.txt:4: until broker[1].up = true: expression never became true")
 }
 
 func TestAScriptThatIsWrong(t *testing.T) {
 	for _, c := range []struct{ script, want string }{
-		{"cluster brokers=0\nbrker start 0\n", "headless: s.txt:2:1: there is no verb brker; expected "},
+		{"cluster brokers=0\nbrker start 0\n", "headless: s.txt:2:1: unknown command \"brker\"; expected "},
 		{"cluster brokers=0\nbroker start 5\n",
 			"headless: s.txt:2: broker start 5: no broker 5; the cluster has [0]\n"},
 		{"cluster brokers=0\nexpect broker[0\n", "headless: s.txt:2:14: the bracket is not closed"},
@@ -185,7 +185,7 @@ func TestBadInput(t *testing.T) {
 		{[]string{"run", "-f", "no-such-file"}, "headless: open no-such-file: no such file or directory\n"},
 		{
 			[]string{"run", "-f", script, "--upto", "step.i ="},
-			"headless: --upto: 1:9: expected a path, a value, not or (\n",
+			"headless: --upto: 1:9: expected a path, a value, 'not' or '('\n",
 		},
 		{
 			[]string{"run", "-f", script, "--upto", "step.i = 9999"},

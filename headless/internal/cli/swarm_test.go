@@ -58,7 +58,7 @@ func TestSwarmRefusesLinesThatAreNoSwitches(t *testing.T) {
 		"guard.nosuch off": "no guard nosuch; there are [broker-epoch controller-epoch]",
 		"broker start 0": "--switch broker start 0: that is no switch; write guard.NAME " +
 			"on|off, fix.NAME on|off or order sorted|scala",
-		"guard.broker-epoch maybe": "expected on or off: guard.NAME on|off",
+		"guard.broker-epoch maybe": "expected on or off; usage: guard.NAME on|off",
 	} {
 		code, out, errs := headless("swarm", "--switch", line)
 		assert.Equal(t, exitUsage, code, line)

@@ -115,7 +115,7 @@ func TestADamagedTraceIsToldInASentence(t *testing.T) {
 		code, _, errw := headless("run", "--trace", bad)
 		assert.Equal(t, exitUsage, code)
 		assert.True(t,
-			strings.HasPrefix(errw, "headless: "+bad+": "+field+":1:1: there is no verb clutter; expected "), errw)
+			strings.HasPrefix(errw, "headless: "+bad+": "+field+":1:1: unknown command \"clutter\"; expected "), errw)
 	}
 	for name, want := range map[string]string{
 		"":          "the file is empty; record the trace again",
