@@ -6,7 +6,8 @@ globalThis.measure = (() => {
   const nextFrame = () => new Promise(requestAnimationFrame);
   const nextPaint = () => nextFrame().then(() => new Promise((resolve) => setTimeout(resolve)));
   const headline = () => document.querySelector('#headline')?.textContent;
-  const press = (key) => document.dispatchEvent(new KeyboardEvent('keydown', { key }));
+  const press = (key) =>
+    document.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
 
   async function waitFor(condition) {
     const deadline = performance.now() + 60_000;
