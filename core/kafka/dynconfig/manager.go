@@ -207,7 +207,7 @@ func (m *Manager) appliesHere(entityType, entity string) (bool, error) {
 		}
 		n, err := strconv.ParseInt(entity, 10, 32)
 		if err != nil {
-			return false, fmt.Errorf("the broker %q is not a number", entity)
+			return false, fmt.Errorf("invalid broker ID %q", entity)
 		}
 		return kafka.BrokerID(n) == m.id, nil
 	case zkdata.ConfigTypeUsers:

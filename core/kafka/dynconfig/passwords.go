@@ -155,9 +155,9 @@ func (p *PasswordEncoder) newCipher(
 ) (cipher.Block, error) {
 	switch {
 	case factory != keyFactory:
-		return nil, fmt.Errorf("there is no key factory %q here; %s is", factory, keyFactory)
+		return nil, fmt.Errorf("unsupported key factory %q (want %s)", factory, keyFactory)
 	case algorithm != aesCBC:
-		return nil, fmt.Errorf("there is no cipher %q here; %s is", algorithm, aesCBC)
+		return nil, fmt.Errorf("unsupported cipher %q (want %s)", algorithm, aesCBC)
 	}
 	n, err := strconv.Atoi(iterations)
 	if err != nil || n < 1 || n > 1_000_000 {
@@ -165,7 +165,7 @@ func (p *PasswordEncoder) newCipher(
 	}
 	bits, err := strconv.Atoi(length)
 	if err != nil || bits%64 != 0 || bits < 128 || bits > 256 {
-		return nil, fmt.Errorf("a key length of %q: want 128, 192 or 256", length)
+		return nil, fmt.Errorf("invalid key length %q (want 128, 192 or 256)", length)
 	}
 	key, err := pbkdf2.Key(sha512.New, p.secret, salt, n, bits/8)
 	if err != nil {

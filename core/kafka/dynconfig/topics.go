@@ -122,13 +122,13 @@ func ThrottleOf(config map[string]string, key string, id kafka.BrokerID) (t Thro
 		p, b, _ := strings.Cut(item, ":")
 		if b != id.String() {
 			if _, err := strconv.ParseInt(b, 10, 32); err != nil {
-				return t, false, fmt.Errorf("%s: %q names no replica", key, item)
+				return t, false, fmt.Errorf("%s: invalid replica %q", key, item)
 			}
 			continue
 		}
 		n, err := strconv.ParseInt(p, 10, 32)
 		if err != nil {
-			return t, false, fmt.Errorf("%s: %q is not the number of a partition", key, p)
+			return t, false, fmt.Errorf("%s: %q is not a partition number", key, p)
 		}
 		t.Partitions = append(t.Partitions, int32(n))
 	}

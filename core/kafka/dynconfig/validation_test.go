@@ -110,7 +110,7 @@ func TestThrottles(t *testing.T) {
 	require.False(t, marked)
 	require.NoError(t, CheckThrottles(config{key: "0:101, 1:102"}, 101))
 	require.EqualError(t, CheckThrottles(config{key: "0:101, 1:102"}, 102),
-		`leader.replication.throttled.replicas: " 1" is not the number of a partition`)
+		`leader.replication.throttled.replicas: " 1" is not a partition number`)
 	require.Error(t, CheckThrottles(config{key: "0:1,,1:2"}, 1))
 	require.Error(t, CheckThrottles(config{key: "0:1,,1:2"}, 2), "on every broker")
 }

@@ -78,5 +78,5 @@ func TestMalformedReassignmentIsIgnored(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, got)
 	require.Equal(t, "zkclient.reassignment.malformed", h.traced[traced].Msg)
-	require.Equal(t, "/admin/reassign_partitions: the text is not JSON", h.traced[traced].Args[0].Value)
+	require.Equal(t, "/admin/reassign_partitions: invalid JSON", h.traced[traced].Args[0].Value)
 }

@@ -106,7 +106,7 @@ func (c *Client) GetSortedBrokerList() ([]kafka.BrokerID, error) {
 	for i, child := range children {
 		n, err := strconv.ParseInt(child, 10, 32)
 		if err != nil {
-			return nil, fmt.Errorf("%s/%s: %q is not a broker id", zkdata.BrokerIDsPath, child, child)
+			return nil, fmt.Errorf("%s/%s: invalid broker ID %q", zkdata.BrokerIDsPath, child, child)
 		}
 		ids[i] = kafka.BrokerID(n)
 	}

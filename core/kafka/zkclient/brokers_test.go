@@ -140,7 +140,7 @@ func TestReadingBrokers(t *testing.T) {
 
 	h.put("/brokers/ids/x", "")
 	_, err = c.GetSortedBrokerList()
-	require.EqualError(t, err, `/brokers/ids/x: "x" is not a broker id`)
+	require.EqualError(t, err, `/brokers/ids/x: invalid broker ID "x"`)
 }
 
 func TestVanishedBrokerIsSkipped(t *testing.T) {

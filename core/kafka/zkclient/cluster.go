@@ -74,7 +74,7 @@ func (c *Client) NewProducerIDBlock(id kafka.BrokerID) (zkdata.ProducerIDBlock, 
 				return last, err
 			}
 			if last.End > math.MaxInt64-producerIDBlockSize {
-				return last, errors.New("all producer ids are used up: the last block ends at " + fmt.Sprint(last.End))
+				return last, errors.New("producer IDs exhausted: the last block ends at " + fmt.Sprint(last.End))
 			}
 			next.Start, next.End = last.End+1, last.End+producerIDBlockSize
 		}

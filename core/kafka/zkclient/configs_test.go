@@ -49,7 +49,7 @@ func TestEntityConfigs(t *testing.T) {
 	require.Empty(t, config)
 	h.put("/config/topics/bad", `{"config":{"retention.ms":1000}}`)
 	_, _, err = c.GetLogConfigs([]string{"bad"})
-	require.EqualError(t, err, `/config/topics/bad: the value of the config "retention.ms": expected a string`)
+	require.EqualError(t, err, `/config/topics/bad: config "retention.ms": expected a string`)
 	c.testSession().expire()
 	_, failed, err = c.GetLogConfigs([]string{"t"})
 	require.NoError(t, err)

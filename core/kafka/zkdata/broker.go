@@ -89,7 +89,7 @@ func decodeBroker(id kafka.BrokerID, data []byte) (info BrokerInfo, err error) {
 	}
 	switch {
 	case info.Version < 1:
-		return info, fmt.Errorf("the version %d of the registration is not supported", info.Version)
+		return info, fmt.Errorf("unsupported registration version %d", info.Version)
 	case info.Version == 1:
 		info.Endpoints, err = decodeLegacyEndpoint(o)
 	default:
@@ -166,7 +166,7 @@ func decodeEndpoints(o object) ([]kafka.Endpoint, error) {
 	for _, l := range listeners {
 		text, isString := l.(string)
 		if !isString {
-			return nil, errors.New(`the field "endpoints": expected a list of strings`)
+			return nil, errors.New(`field "endpoints": expected a list of strings`)
 		}
 		e, err := ParseEndpoint(text)
 		if err != nil {
@@ -176,7 +176,7 @@ func decodeEndpoints(o object) ([]kafka.Endpoint, error) {
 			return nil, fmt.Errorf("no security protocol defined for listener %q", e.Listener)
 		}
 		if seen[e.Listener] {
-			return nil, fmt.Errorf("the listener name %q stands twice", e.Listener)
+			return nil, fmt.Errorf("duplicate listener name %q", e.Listener)
 		}
 		seen[e.Listener] = true
 		endpoints = append(endpoints, e)

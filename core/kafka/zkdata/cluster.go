@@ -105,7 +105,7 @@ func (o object) quotedInt64(key string) (int64, error) {
 	}
 	n, err := strconv.ParseInt(s, 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("the field %q: %q is not a whole number", key, s)
+		return 0, fmt.Errorf("field %q: %q is not an integer", key, s)
 	}
 	return n, nil
 }

@@ -40,7 +40,7 @@ func DecodeConfig(path string, data []byte) (map[string]string, error) {
 	for _, key := range slices.Sorted(maps.Keys(entries)) {
 		s, isString := entries[key].(string)
 		if !isString {
-			return nil, withPath(path, fmt.Errorf("the value of the config %q: expected a string", key))
+			return nil, withPath(path, fmt.Errorf("config %q: expected a string", key))
 		}
 		config[key] = s
 	}

@@ -31,10 +31,10 @@ func TestDecodeController(t *testing.T) {
 		{`{"version":1,"brokerid":7,"timestamp":"1"}`, 7, true, ""},
 		{`{"brokerid":7} trailing text is ignored`, 7, true, ""},
 		{`not json`, -1, false, ""},
-		{`{"version":1}`, -1, false, `/controller: the field "brokerid" is missing`},
-		{`{"brokerid":"7"}`, -1, false, `/controller: the field "brokerid": expected a whole number of 32 bits`},
-		{`{"brokerid":7.0}`, -1, false, `/controller: the field "brokerid": expected a whole number of 32 bits`},
-		{`{"brokerid":2147483648}`, -1, false, `/controller: the field "brokerid": expected a whole number of 32 bits`},
+		{`{"version":1}`, -1, false, `/controller: missing field "brokerid"`},
+		{`{"brokerid":"7"}`, -1, false, `/controller: field "brokerid": expected a 32-bit integer`},
+		{`{"brokerid":7.0}`, -1, false, `/controller: field "brokerid": expected a 32-bit integer`},
+		{`{"brokerid":2147483648}`, -1, false, `/controller: field "brokerid": expected a 32-bit integer`},
 		{`[7]`, -1, false, `/controller: expected a JSON object`},
 		{``, -1, false, `/controller: expected a JSON object`},
 	} {
@@ -44,7 +44,7 @@ func TestDecodeController(t *testing.T) {
 		require.Equal(t, c.ok, ok, c.in)
 	}
 	_, _, err := DecodeController(nil)
-	require.EqualError(t, err, "/controller: the znode has no data")
+	require.EqualError(t, err, "/controller: znode has no data")
 	_, ok, err := DecodeController([]byte("{\"brokerid\":7,\"x\":\"\xff\"}"))
 	require.NoError(t, err)
 	require.False(t, ok, "text that is not UTF-8 is not JSON")
@@ -84,13 +84,13 @@ func TestDecodeBroker(t *testing.T) {
 
 	const v5 = `{"version":5,"jmx_port":-1`
 	for _, test := range []struct{ in, want string }{
-		{`not json`, `the text is not JSON`},
+		{`not json`, `invalid JSON`},
 		{``, `expected a JSON object`},
-		{`{"version":5}`, `the field "jmx_port" is missing`},
-		{`{"version":0,"jmx_port":-1}`, `the version 0 of the registration is not supported`},
-		{`{"version":1,"jmx_port":-1,"host":null,"port":1}`, `the field "host": expected a string`},
-		{v5 + `}`, `the field "endpoints": expected a list`},
-		{v5 + `,"endpoints":[1]}`, `the field "endpoints": expected a list of strings`},
+		{`{"version":5}`, `missing field "jmx_port"`},
+		{`{"version":0,"jmx_port":-1}`, `unsupported registration version 0`},
+		{`{"version":1,"jmx_port":-1,"host":null,"port":1}`, `field "host": expected a string`},
+		{v5 + `}`, `field "endpoints": expected a list`},
+		{v5 + `,"endpoints":[1]}`, `field "endpoints": expected a list of strings`},
 		{
 			v5 + `,"endpoints":["kafka1:9092"]}`,
 			`"kafka1:9092" is not an endpoint: expected LISTENER://host:port`,
@@ -103,11 +103,11 @@ func TestDecodeBroker(t *testing.T) {
 			v5 + `,"endpoints":["A://h:1"],"listener_security_protocol_map":{}}`,
 			`no security protocol defined for listener "A"`,
 		},
-		{v5 + `,"endpoints":["SSL://h:1","SSL://h:2"]}`, `the listener name "SSL" stands twice`},
-		{v5 + `,"endpoints":["SSL://h:1"],"rack":1}`, `the field "rack": expected a string`},
+		{v5 + `,"endpoints":["SSL://h:1","SSL://h:2"]}`, `duplicate listener name "SSL"`},
+		{v5 + `,"endpoints":["SSL://h:1"],"rack":1}`, `field "rack": expected a string`},
 		{
 			v5 + `,"endpoints":["SSL://h:1"],"features":{"f":{"min_version":1}}}`,
-			`feature "f": the field "max_version" is missing`,
+			`feature "f": missing field "max_version"`,
 		},
 	} {
 		_, err := DecodeBroker(3, []byte(test.in))
@@ -143,18 +143,18 @@ func TestDecodeTopic(t *testing.T) {
 	for in, want := range map[string]string{
 		``:                           `expected a JSON object`,
 		`[]`:                         `expected a JSON object`,
-		`{"partitions":[[1]]}`:       `the field "partitions": expected an object`,
+		`{"partitions":[[1]]}`:       `field "partitions": expected an object`,
 		`{"partitions":{"x":[1]}}`:   `"x" is not a partition number`,
-		`{"partitions":{"0":1}}`:     `partition 0: expected a list of broker ids`,
-		`{"partitions":{"0":["1"]}}`: `partition 0: a broker id: expected a whole number of 32 bits`,
-		`{"partitions":{"0":[1]},"adding_replicas":{"0":true}}`: `partition 0: expected a list of broker ids`,
+		`{"partitions":{"0":1}}`:     `partition 0: expected a list of broker IDs`,
+		`{"partitions":{"0":["1"]}}`: `partition 0: broker ID: expected a 32-bit integer`,
+		`{"partitions":{"0":[1]},"adding_replicas":{"0":true}}`: `partition 0: expected a list of broker IDs`,
 		`{"topic_id":"x"}`: `"x" is not a topic id: expected 22 characters of URL-safe base64`,
 	} {
 		_, err := DecodeTopic("t", []byte(in))
 		require.EqualError(t, err, "/brokers/topics/t: "+want, in)
 	}
 	_, err := DecodeTopic("t", nil)
-	require.EqualError(t, err, "/brokers/topics/t: the znode has no data")
+	require.EqualError(t, err, "/brokers/topics/t: znode has no data")
 }
 
 func TestDecodeTopicPartitionState(t *testing.T) {
@@ -171,10 +171,10 @@ func TestDecodeTopicPartitionState(t *testing.T) {
 	require.False(t, ok)
 	full := `{"controller_epoch":9,"leader":1,"leader_epoch":3,"isr":[2]}`
 	for field, want := range map[string]string{
-		`"controller_epoch":9,`: `the field "controller_epoch" is missing`,
-		`"leader":1,`:           `the field "leader" is missing`,
-		`"leader_epoch":3,`:     `the field "leader_epoch" is missing`,
-		`,"isr":[2]`:            `the field "isr": expected a list of broker ids`,
+		`"controller_epoch":9,`: `missing field "controller_epoch"`,
+		`"leader":1,`:           `missing field "leader"`,
+		`"leader_epoch":3,`:     `missing field "leader_epoch"`,
+		`,"isr":[2]`:            `field "isr": expected a list of broker IDs`,
 	} {
 		_, ok, err = DecodeTopicPartitionState(tp("t", 0), []byte(strings.Replace(full, field, "", 1)), 0)
 		require.EqualError(t, err, "/brokers/topics/t/partitions/0/state: "+want)
@@ -210,7 +210,7 @@ func TestDecodePartitionReassignment(t *testing.T) {
 		{TopicPartition: tp("t", 0), Replicas: ids(2)},
 	}, got, "the last entry for t-1 wins")
 	for in, want := range map[string]string{
-		`not json`:                         `the text is not JSON`,
+		`not json`:                         `invalid JSON`,
 		``:                                 `expected a JSON object`,
 		`[]`:                               `expected a JSON object`,
 		`{"version":1}`:                    `field "partitions": missing or null value`,
@@ -240,11 +240,11 @@ func TestDecodePreferredReplicaElectionAndIsrChange(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, got)
 	_, err = DecodePreferredReplicaElection([]byte(`{}`))
-	require.EqualError(t, err, `/admin/preferred_replica_election: the field "partitions": expected a list`)
+	require.EqualError(t, err, `/admin/preferred_replica_election: field "partitions": expected a list`)
 	for in, want := range map[string]string{
 		`1`:                             `expected an object`,
-		`{"partition":0}`:               `the field "topic" is missing`,
-		`{"topic":"t","partition":"0"}`: `the field "partition": expected a whole number of 32 bits`,
+		`{"partition":0}`:               `missing field "topic"`,
+		`{"topic":"t","partition":"0"}`: `field "partition": expected a 32-bit integer`,
 	} {
 		want = "partition entry 1: " + want
 		_, err = DecodeIsrChange("0000000004", []byte(`{"partitions":[`+in+`]}`))
@@ -261,7 +261,7 @@ func TestDecodeLogDirEvent(t *testing.T) {
 	require.NoError(t, err)
 	require.False(t, ok)
 	_, _, err = DecodeLogDirEvent("0000000000", []byte(`{"event":1}`))
-	require.EqualError(t, err, `/log_dir_event_notification/log_dir_event_0000000000: the field "broker" is missing`)
+	require.EqualError(t, err, `/log_dir_event_notification/log_dir_event_0000000000: missing field "broker"`)
 }
 
 func TestDecodeConfig(t *testing.T) {
@@ -282,7 +282,7 @@ func TestDecodeConfig(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, got)
 	_, err = DecodeConfig("/config/topics/t", []byte(`{"config":{"retention.ms":1000}}`))
-	require.EqualError(t, err, `/config/topics/t: the value of the config "retention.ms": expected a string`)
+	require.EqualError(t, err, `/config/topics/t: config "retention.ms": expected a string`)
 }
 
 func TestDecodeFeature(t *testing.T) {
@@ -294,14 +294,14 @@ func TestDecodeFeature(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, f, got)
 	for in, want := range map[string]string{
-		`x`:                                      `the text is not JSON`,
-		`{"features":{},"status":1}`:             `the field "version" is missing`,
-		`{"features":{},"version":0}`:            `the version 0 is not supported`,
-		`{"version":1,"status":1}`:               `the field "features" is missing`,
-		`{"features":{},"version":1}`:            `the field "status" is missing`,
-		`{"features":{},"version":1,"status":2}`: `the status 2 is neither 0 (disabled) nor 1 (enabled)`,
-		`{"features":{"a":1},"version":1}`:       `the field "a": expected an object`,
-		`{"features":{"a":{}},"version":1}`:      `feature "a": the field "min_version_level" is missing`,
+		`x`:                                      `invalid JSON`,
+		`{"features":{},"status":1}`:             `missing field "version"`,
+		`{"features":{},"version":0}`:            `unsupported version 0`,
+		`{"version":1,"status":1}`:               `missing field "features"`,
+		`{"features":{},"version":1}`:            `missing field "status"`,
+		`{"features":{},"version":1,"status":2}`: `status 2 is neither 0 (disabled) nor 1 (enabled)`,
+		`{"features":{"a":1},"version":1}`:       `field "a": expected an object`,
+		`{"features":{"a":{}},"version":1}`:      `feature "a": missing field "min_version_level"`,
 	} {
 		_, err := DecodeFeature([]byte(in))
 		require.EqualError(t, err, "/feature: "+want, in)
@@ -313,18 +313,18 @@ func TestDecodeClusterIDAndProducerIDBlock(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "abc", id)
 	_, err = DecodeClusterID([]byte(`abc`))
-	require.EqualError(t, err, "/cluster/id: the text is not JSON")
+	require.EqualError(t, err, "/cluster/id: invalid JSON")
 	_, err = DecodeClusterID([]byte(`{}`))
-	require.EqualError(t, err, `/cluster/id: the field "id" is missing`)
+	require.EqualError(t, err, `/cluster/id: missing field "id"`)
 
 	block, err := DecodeProducerIDBlock([]byte(`{"version":1,"broker":2,"block_start":"1000","block_end":"1999"}`))
 	require.NoError(t, err)
 	require.Equal(t, ProducerIDBlock{2, 1000, 1999}, block)
 	for in, want := range map[string]string{
-		`x`:                              `the text is not JSON`,
-		`{"broker":2}`:                   `the field "block_start" is missing`,
-		`{"broker":2,"block_start":"x"}`: `the field "block_start": "x" is not a whole number`,
-		`{"broker":2,"block_start":"0","block_end":9}`: `the field "block_end": expected a string`,
+		`x`:                              `invalid JSON`,
+		`{"broker":2}`:                   `missing field "block_start"`,
+		`{"broker":2,"block_start":"x"}`: `field "block_start": "x" is not an integer`,
+		`{"broker":2,"block_start":"0","block_end":9}`: `field "block_end": expected a string`,
 	} {
 		_, err := DecodeProducerIDBlock([]byte(in))
 		require.EqualError(t, err, "/latest_producer_id_block: "+want, in)

@@ -52,11 +52,11 @@ func decodeFeature(data []byte) (f FeatureZNode, err error) {
 		return f, err
 	}
 	if version < 1 {
-		return f, fmt.Errorf("the version %d is not supported", version)
+		return f, fmt.Errorf("unsupported version %d", version)
 	}
 	features, err := o.object("features")
 	if err == nil && features == nil {
-		err = errors.New(`the field "features" is missing`)
+		err = errors.New(`missing field "features"`)
 	}
 	if err != nil {
 		return f, err
@@ -70,7 +70,7 @@ func decodeFeature(data []byte) (f FeatureZNode, err error) {
 	}
 	f.Status = FeatureStatus(status)
 	if f.Status != FeatureDisabled && f.Status != FeatureEnabled {
-		return f, fmt.Errorf("the status %d is neither 0 (disabled) nor 1 (enabled)", status)
+		return f, fmt.Errorf("status %d is neither 0 (disabled) nor 1 (enabled)", status)
 	}
 	return f, nil
 }

@@ -16,9 +16,9 @@ import (
 // typed field accessors of kafka.utils.json.
 
 // errNotJSON corresponds to Jackson's JsonProcessingException.
-var errNotJSON = errors.New("the text is not JSON")
+var errNotJSON = errors.New("invalid JSON")
 
-var errNoData = errors.New("the znode has no data")
+var errNoData = errors.New("znode has no data")
 
 // quote returns s as a JSON string, escaped as Jackson does it. encoding/json differs: it writes
 // lowercase hex digits and always escapes U+2028 and U+2029.
@@ -147,11 +147,11 @@ func requireObject(data []byte) (object, error) {
 func (o object) int32(key string) (int32, error) {
 	v, found := o[key]
 	if !found {
-		return 0, fmt.Errorf("the field %q is missing", key)
+		return 0, fmt.Errorf("missing field %q", key)
 	}
 	n, err := asInt32(v)
 	if err != nil {
-		return 0, fmt.Errorf("the field %q: %w", key, err)
+		return 0, fmt.Errorf("field %q: %w", key, err)
 	}
 	return n, nil
 }
@@ -159,11 +159,11 @@ func (o object) int32(key string) (int32, error) {
 func (o object) string(key string) (string, error) {
 	v, found := o[key]
 	if !found {
-		return "", fmt.Errorf("the field %q is missing", key)
+		return "", fmt.Errorf("missing field %q", key)
 	}
 	s, isString := v.(string)
 	if !isString {
-		return "", fmt.Errorf("the field %q: expected a string", key)
+		return "", fmt.Errorf("field %q: expected a string", key)
 	}
 	return s, nil
 }
@@ -176,7 +176,7 @@ func (o object) object(key string) (object, error) {
 	}
 	m, isObject := v.(map[string]any)
 	if !isObject {
-		return nil, fmt.Errorf("the field %q: expected an object", key)
+		return nil, fmt.Errorf("field %q: expected an object", key)
 	}
 	return m, nil
 }
@@ -184,7 +184,7 @@ func (o object) object(key string) (object, error) {
 func (o object) list(key string) ([]any, error) {
 	l, isList := o[key].([]any)
 	if !isList {
-		return nil, fmt.Errorf("the field %q: expected a list", key)
+		return nil, fmt.Errorf("field %q: expected a list", key)
 	}
 	return l, nil
 }
@@ -196,19 +196,19 @@ func asInt32(v any) (int32, error) {
 			return int32(i), nil
 		}
 	}
-	return 0, errors.New("expected a whole number of 32 bits")
+	return 0, errors.New("expected a 32-bit integer")
 }
 
 func asBrokers(v any) ([]kafka.BrokerID, error) {
 	l, isList := v.([]any)
 	if !isList {
-		return nil, errors.New("expected a list of broker ids")
+		return nil, errors.New("expected a list of broker IDs")
 	}
 	ids := make([]kafka.BrokerID, len(l))
 	for i, x := range l {
 		n, err := asInt32(x)
 		if err != nil {
-			return nil, fmt.Errorf("a broker id: %w", err)
+			return nil, fmt.Errorf("broker ID: %w", err)
 		}
 		ids[i] = kafka.BrokerID(n)
 	}

@@ -137,7 +137,7 @@ func DecodeTopicPartitionState(
 		return fail(err)
 	}
 	if l.ISR, err = asBrokers(o["isr"]); err != nil {
-		return fail(fmt.Errorf(`the field "isr": %w`, err))
+		return fail(fmt.Errorf(`field "isr": %w`, err))
 	}
 	if l.ControllerEpoch, err = o.int32("controller_epoch"); err != nil {
 		return fail(err)
