@@ -46,7 +46,7 @@ func (w *Simulation) Server(id kafka.BrokerID) *server.Server {
 // NoBroker when there is none.
 func (w *Simulation) ActiveController() kafka.BrokerID {
 	office, epoch := kafka.NoBroker, int32(-1)
-	for _, id := range kafka.SortedKeys(w.brokers) {
+	for _, id := range w.Brokers() {
 		if m := w.brokers[id]; m.server != nil && m.server.Controller().IsActive() &&
 			m.server.Controller().Epoch() > epoch {
 			office, epoch = id, m.server.Controller().Epoch()

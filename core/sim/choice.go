@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"container/heap"
 	"strconv"
 
@@ -72,15 +73,15 @@ func (c *Action) Droppable() bool { return c.dropped != nil }
 // agenda orders choices by due time, then by creation.
 type agenda []*Action
 
-func (a agenda) Len() int { return len(a) }
-func (a agenda) Less(i, j int) bool {
-	if a[i].Due != a[j].Due {
-		return a[i].Due < a[j].Due
-	}
-	return a[i].seq < a[j].seq
+// compareActions orders actions by due time, then by creation order.
+func compareActions(a, b *Action) int {
+	return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.seq, b.seq))
 }
-func (a agenda) Swap(i, j int) { a[i], a[j] = a[j], a[i] }
-func (a *agenda) Push(x any)   { *a = append(*a, x.(*Action)) }
+
+func (a agenda) Len() int           { return len(a) }
+func (a agenda) Less(i, j int) bool { return compareActions(a[i], a[j]) < 0 }
+func (a agenda) Swap(i, j int)      { a[i], a[j] = a[j], a[i] }
+func (a *agenda) Push(x any)        { *a = append(*a, x.(*Action)) }
 func (a *agenda) Pop() any {
 	old := *a
 	last := old[len(old)-1]

@@ -42,7 +42,7 @@ func TestPipesKeepTheirOrder(t *testing.T) {
 		dice = dice*6364136223846793005 + 1442695040888963407
 		return int(dice>>33) % n
 	}
-	for range 20 {
+	for range iterations(4, 20) {
 		w, _ := running(t, short)
 		w.SendToController(orders(), "again")
 		last := map[string]int{}

@@ -2,9 +2,10 @@ package sim
 
 import (
 	"fmt"
+	"maps"
+	"regexp"
 	"slices"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/zk"
@@ -43,7 +44,7 @@ func (w *Simulation) OpenClient(name string) error {
 	switch {
 	case w.clients[name] != nil:
 		return fmt.Errorf("client %s is open already; close it first", name)
-	case !letter(name) || name == "admin":
+	case !clientNamePattern.MatchString(name) || name == "admin":
 		return fmt.Errorf("%q cannot name a client: letters and digits with a letter first, and not admin", name)
 	}
 	c := &client{proc: w.newProcess(name, 0), heard: map[string]int64{}, sees: map[string]sight{}}
@@ -56,14 +57,7 @@ func (w *Simulation) OpenClient(name string) error {
 	return nil
 }
 
-func letter(name string) bool {
-	for i, r := range name {
-		if isLetter := r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z'; !isLetter && (i == 0 || r < '0' || r > '9') {
-			return false
-		}
-	}
-	return name != ""
-}
+var clientNamePattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]*$`)
 
 // work is the client's thread.
 func (c *client) work() {
@@ -81,7 +75,7 @@ func (w *Simulation) clientNamed(name string) (*client, error) {
 		return c, nil
 	}
 	return nil, fmt.Errorf("no client %s is open; open are %v; write client open %s", name,
-		kafka.SortedKeys(w.clients), name)
+		slices.Sorted(maps.Keys(w.clients)), name)
 }
 
 // RegisterClient gives a client a handler for a znode, or for its children. Nothing is sent: the
@@ -260,16 +254,16 @@ func (w *Simulation) CloseClient(name string) error {
 }
 
 // Clients lists the open clients.
-func (w *Simulation) Clients() []string { return kafka.SortedKeys(w.clients) }
+func (w *Simulation) Clients() []string { return slices.Sorted(maps.Keys(w.clients)) }
 
 // dump sets what the notes of a client have written.
 func (c *client) dump(d env.Dump) {
 	name := c.proc.name
 	d.Set(true, "client", name, "up")
-	for _, path := range kafka.SortedKeys(c.heard) {
+	for _, path := range slices.Sorted(maps.Keys(c.heard)) {
 		d.Set(c.heard[path], "client", name, "heard", path)
 	}
-	for _, path := range kafka.SortedKeys(c.sees) {
+	for _, path := range slices.Sorted(maps.Keys(c.sees)) {
 		for _, x := range c.sees[path].leaves(name, path) {
 			if x.After != nil {
 				d.Set(x.After, x.Path...)

@@ -10,12 +10,13 @@ import (
 type cursor struct {
 	lane string
 	prev []int
-	some [4]int // where prev begins: mostly it stays that short
-	most int    // the latest of prev, once there are many
+	most int // highest index among the causes
 }
 
-// many causes are the answers of a batch, each of which is a cause of what its thread does next.
-const many = 16
+// reset makes event the only cause of the next trace event.
+func (c *cursor) reset(event int) {
+	c.prev, c.most = append(c.prev[:0], event), event
+}
 
 // fork is a cursor on another lane that goes on from the same causes.
 func (c *cursor) fork(lane string) *cursor {
@@ -32,17 +33,10 @@ func (c *cursor) last() int {
 // after adds a cause for the next note, unless it is one already. Answers are read in the order of
 // their steps, so a later one need not be looked for among many.
 func (c *cursor) after(step int) {
-	n := len(c.prev)
-	if n == many {
-		c.most = slices.Max(c.prev)
-	}
-	if step < 0 || (n < many || step <= c.most) && slices.Contains(c.prev, step) {
+	if step < 0 || step <= c.most && slices.Contains(c.prev, step) {
 		return
 	}
 	c.most = max(c.most, step)
-	if c.prev == nil {
-		c.prev = c.some[:0]
-	}
 	c.prev = append(c.prev, step)
 }
 
@@ -66,7 +60,7 @@ func (w *Simulation) note(n env.TraceEvent) int {
 		lane = w.at.lane
 	}
 	step := w.cfg.Recorder.Record(w.now, lane, w.at.prev, n)
-	w.at.prev = append(w.at.prev[:0], step)
+	w.at.reset(step)
 	return step
 }
 

@@ -11,12 +11,12 @@ import (
 // in whatever order they come; what is no step is no cause.
 func TestCursorHasEachCauseOnce(t *testing.T) {
 	for name, step := range map[string]func(i int) int{
-		"ascending":      func(i int) int { return i },
-		"each twice":     func(i int) int { return i / 2 },
-		"descending":     func(i int) int { return 400 - i },
-		"round in turns": func(i int) int { return i % (3 * many) },
-		"to and fro":     func(i int) int { return i ^ 5 },
-		"no step":        func(i int) int { return i%2*(i+1) - 1 },
+		"ascending":  func(i int) int { return i },
+		"each twice": func(i int) int { return i / 2 },
+		"descending": func(i int) int { return 400 - i },
+		"cyclic":     func(i int) int { return i % 48 },
+		"to and fro": func(i int) int { return i ^ 5 },
+		"no step":    func(i int) int { return i%2*(i+1) - 1 },
 	} {
 		t.Run(name, func(t *testing.T) {
 			var c cursor
@@ -40,14 +40,15 @@ func TestCursorHasEachCauseOnce(t *testing.T) {
 
 // After a note its step is the only cause; what was a cause before may be one again.
 func TestCursorBeginsAnew(t *testing.T) {
+	const n = 32
 	var c cursor
-	for i := range 2 * many {
+	for i := range n {
 		c.after(i)
 	}
-	c.prev = append(c.prev[:0], 2*many)
-	for i := range 2 * many {
+	c.reset(n)
+	for i := range n {
 		c.after(i)
 		c.after(i)
 	}
-	require.Len(t, c.prev, 2*many+1)
+	require.Len(t, c.prev, n+1)
 }

@@ -44,14 +44,27 @@ func calm(t *testing.T, w *sim.Simulation) {
 // TestDamagedNodes: whatever stands in a znode nothing falls over, and no change goes untold: while
 // the controller in office reads it, and again when others take office or start over it.
 func TestDamagedNodes(t *testing.T) {
-	for _, path := range []string{"/brokers/ids/1", "/controller", "/controller_epoch", "/brokers/topics/orders",
-		"/brokers/topics/orders/partitions/0/state", "/admin/reassign_partitions", "/admin/preferred_replica_election",
-		"/isr_change_notification/isr_change_0000000001", "/log_dir_event_notification/log_dir_event_0000000001",
-		"/admin/delete_topics/orders", "/config/changes/config_change_0000000001",
-		"/config/topics/orders", "/feature", "/cluster/id"} {
+	paths := []string{
+		"/brokers/ids/1",
+		"/controller",
+		"/controller_epoch",
+		"/brokers/topics/orders",
+		"/brokers/topics/orders/partitions/0/state",
+		"/admin/reassign_partitions",
+		"/admin/preferred_replica_election",
+		"/isr_change_notification/isr_change_0000000001",
+		"/log_dir_event_notification/log_dir_event_0000000001",
+		"/admin/delete_topics/orders",
+		"/config/changes/config_change_0000000001",
+		"/config/topics/orders",
+		"/feature",
+		"/cluster/id",
+	}
+	for pathIndex, path := range paths {
 		t.Run(path, func(t *testing.T) {
 			for i, data := range damaged {
-				if testing.Short() && i%4 != 1 {
+				// The sample covers every path and every payload at least once.
+				if !exhaustive() && i%len(paths) != pathIndex {
 					continue
 				}
 				w, r := running(t, short)

@@ -1,10 +1,10 @@
 package sim
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace"
@@ -22,27 +22,27 @@ type walker interface {
 // Leaves under view/ are the projector's.
 func (w *Simulation) Dump(d env.Dump) {
 	w.dumpStore(d)
-	for _, key := range kafka.SortedKeys(w.wires) {
+	for _, key := range slices.Sorted(maps.Keys(w.wires)) {
 		x := w.wires[key]
 		for _, c := range request.Leaves(x.req, x.state, x.lane, x.id) {
 			d.Set(c.After, c.Path...)
 		}
 	}
 	w.dumpEnsemble(d)
-	for _, what := range kafka.SortedKeys(w.held) {
+	for _, what := range slices.Sorted(maps.Keys(w.held)) {
 		d.Set(true, "hold", what)
 	}
-	for _, name := range kafka.SortedKeys(w.guards) {
+	for _, name := range slices.Sorted(maps.Keys(w.guards)) {
 		if !w.guards[name] {
 			d.Set(false, "guard", name)
 		}
 	}
-	for _, name := range kafka.SortedKeys(w.fixes) {
+	for _, name := range slices.Sorted(maps.Keys(w.fixes)) {
 		if w.fixes[name] {
 			d.Set(true, "fix", name)
 		}
 	}
-	for _, name := range kafka.SortedKeys(w.procs) {
+	for _, name := range slices.Sorted(maps.Keys(w.procs)) {
 		p := w.procs[name]
 		if p.paused {
 			d.Set(true, "hold", name)
@@ -53,10 +53,10 @@ func (w *Simulation) Dump(d env.Dump) {
 			}
 		}
 	}
-	for _, id := range kafka.SortedKeys(w.brokers) {
+	for _, id := range w.Brokers() {
 		w.brokers[id].dump(d)
 	}
-	for _, name := range kafka.SortedKeys(w.clients) {
+	for _, name := range slices.Sorted(maps.Keys(w.clients)) {
 		w.clients[name].dump(d)
 	}
 }

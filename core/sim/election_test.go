@@ -2,6 +2,8 @@ package sim_test
 
 import (
 	"fmt"
+	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -67,10 +69,7 @@ func decided(w *sim.Simulation, process string) bool {
 // its answers come, one wins, the epoch rises by one, the multi of a loser leaves nothing behind,
 // and each of the three hears of the winner.
 func TestElectionInEveryOrder(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped 1: -short leaves out 6,396 executions; TestElectionInRandomOrders stays")
-	}
-	x := &explorer{t: t, seen: map[uint64]bool{}, over: decided}
+	x := &explorer{t: t, seen: map[uint64]bool{}, over: decided, maxRuns: iterations(50, math.MaxInt)}
 	x.begin = func() (*sim.Simulation, *zkmem.Store) { return race(t, nil) }
 	x.explore(nil)
 	t.Logf("%d executions, %d states, %d kinds of order", x.runs, len(x.seen), len(x.ends))
@@ -88,8 +87,12 @@ func TestElectionInEveryOrder(t *testing.T) {
 		shapes[refused]++
 		require.NoError(t, w.Close())
 	}
+	require.NotEmpty(t, winners)
+	if !exhaustive() {
+		return // only the full search is sure to reach every outcome
+	}
 	assert.Len(t, winners, 3, "each broker can win")
-	assert.ElementsMatch(t, []int{0, 1, 2}, kafka.SortedKeys(shapes),
+	assert.ElementsMatch(t, []int{0, 1, 2}, slices.Sorted(maps.Keys(shapes)),
 		"a loser finds the office taken, or its multi is refused: %v", shapes)
 }
 
@@ -169,7 +172,7 @@ func told(r *trace.Recorder, msgs ...string) []string {
 // but still finds the winner.
 func TestElectionInRandomOrders(t *testing.T) {
 	dice := uint64(7)
-	for range 150 {
+	for range iterations(20, 150) {
 		r := trace.NewRecorder()
 		w := sim.New(sim.Config{Setup: c3(nil), Seed: 1, Store: zkmem.New(zkmem.Options{})})
 		contenders(t, w)

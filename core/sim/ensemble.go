@@ -4,9 +4,10 @@ import (
 	"container/heap"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
@@ -199,7 +200,7 @@ func (s *session) comeBack(what func()) {
 
 // dumpEnsemble shows what is wrong with the ensemble.
 func (w *Simulation) dumpEnsemble(d env.Dump) {
-	for _, server := range kafka.SortedKeys(w.lagging) {
+	for _, server := range slices.Sorted(maps.Keys(w.lagging)) {
 		d.Set(true, "hold", lagWord+strconv.Itoa(server))
 	}
 	if w.noQuorum {

@@ -3,13 +3,13 @@ package sim_test
 import (
 	"fmt"
 	"hash/fnv"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
@@ -20,12 +20,13 @@ import (
 // the same things in the same order, and have left the same tree and the same choices, have the
 // same future, so only one of them is followed further.
 type explorer struct {
-	t     *testing.T
-	begin func() (*sim.Simulation, *zkmem.Store)       // the world where orders begin to differ
-	over  func(w *sim.Simulation, process string) bool // what this process still does is of no interest
-	seen  map[uint64]bool
-	ends  [][]string // the orders, one of each kind
-	runs  int
+	t       *testing.T
+	begin   func() (*sim.Simulation, *zkmem.Store)       // the world where orders begin to differ
+	over    func(w *sim.Simulation, process string) bool // what this process still does is of no interest
+	seen    map[uint64]bool
+	ends    [][]string // the orders, one of each kind
+	runs    int
+	maxRuns int // stop branching after this many runs
 }
 
 // explore follows the first choice from the end of path, and every other one in a world of its own.
@@ -44,7 +45,9 @@ func (x *explorer) explore(path []string) {
 			return
 		}
 		for _, other := range open[1:] {
-			x.explore(append(slices.Clone(path), other))
+			if x.runs < x.maxRuns {
+				x.explore(append(slices.Clone(path), other))
+			}
 		}
 		x.take(w, open[0], told)
 		path = append(slices.Clone(path), open[0])
@@ -101,7 +104,7 @@ func (x *explorer) open(w *sim.Simulation) []string {
 // isNew reports whether this state is met for the first time.
 func (x *explorer) isNew(w *sim.Simulation, store *zkmem.Store, told map[string][]string) bool {
 	h := fnv.New64a()
-	for _, who := range kafka.SortedKeys(told) {
+	for _, who := range slices.Sorted(maps.Keys(told)) {
 		fmt.Fprintln(h, who, told[who])
 	}
 	for _, c := range w.PendingActions() {

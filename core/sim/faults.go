@@ -104,7 +104,7 @@ func (w *Simulation) Leader(tp kafka.TopicPartition) kafka.BrokerID {
 }
 
 func (w *Simulation) anyBroker() *broker.Broker {
-	for _, id := range kafka.SortedKeys(w.brokers) {
+	for _, id := range w.Brokers() {
 		if m := w.brokers[id]; m.server != nil && !m.proc.paused {
 			return m.server.Broker()
 		}

@@ -113,7 +113,7 @@ func (w *Simulation) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
 		Msg:    "admin.produce",
 		Args:   []env.Field{env.Arg("partition", tp.String()), env.Arg("records", n)},
 	}, func() {
-		for _, id := range kafka.SortedKeys(w.brokers) {
+		for _, id := range w.Brokers() {
 			m := w.brokers[id]
 			if m.server == nil || m.proc.paused || code == kafka.NONE {
 				continue

@@ -2,6 +2,8 @@ package sim
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"controllerscope/core/kafka"
 )
@@ -47,7 +49,7 @@ func (w *Simulation) CanRelease(what string) error {
 	if w.held[what] {
 		return nil
 	}
-	return fmt.Errorf("%s is not held; held are %v", what, kafka.SortedKeys(w.held))
+	return fmt.Errorf("%s is not held; held are %v", what, slices.Sorted(maps.Keys(w.held)))
 }
 
 // HasSession reports whether the process of broker id has a session that ExpireSession, CutSession
@@ -61,7 +63,7 @@ func (w *Simulation) HasSession(id kafka.BrokerID) (has, isCut bool) {
 }
 
 // Brokers lists the machines of the cluster.
-func (w *Simulation) Brokers() []kafka.BrokerID { return kafka.SortedKeys(w.brokers) }
+func (w *Simulation) Brokers() []kafka.BrokerID { return slices.Sorted(maps.Keys(w.brokers)) }
 
 // GuardOn reports whether a protection of 2.8.2 is in force.
 func (w *Simulation) GuardOn(name string) bool {
@@ -70,7 +72,7 @@ func (w *Simulation) GuardOn(name string) bool {
 }
 
 // Held lists what is held, spelled out as Release takes it.
-func (w *Simulation) Held() []string { return kafka.SortedKeys(w.held) }
+func (w *Simulation) Held() []string { return slices.Sorted(maps.Keys(w.held)) }
 
 // Duplicable reports whether DuplicateChoice can work on the choice.
 func (c *Action) Duplicable() bool { return c.wire != nil }

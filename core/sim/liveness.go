@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,7 +50,7 @@ func CheckLive(doc *trace.Document) []string {
 			}
 			continue
 		}
-		for _, p := range kafka.SortedKeys(partitions) {
+		for _, p := range slices.Sorted(maps.Keys(partitions)) {
 			tp := kafka.TopicPartition{Topic: topic, Partition: p}
 			is, ok := state(tp, text(doc.Get("zk", zkdata.TopicPartitionStatePath(tp), "data")))
 			if ok && dead(is.Leader) && slices.ContainsFunc(is.ISR, func(b kafka.BrokerID) bool { return live[b] }) {
@@ -65,7 +66,7 @@ func CheckLive(doc *trace.Document) []string {
 
 // all lists the replicas of all partitions.
 func all(partitions map[int32]kafka.ReplicaAssignment) (out []kafka.BrokerID) {
-	for _, p := range kafka.SortedKeys(partitions) {
+	for _, p := range slices.Sorted(maps.Keys(partitions)) {
 		out = append(out, partitions[p].Replicas...)
 	}
 	return out

@@ -145,7 +145,7 @@ func (x *wire) about() []env.Field {
 	if x.args != nil {
 		return x.args
 	}
-	x.args = append(make([]env.Field, 0, 4), env.Arg("kind", x.req.Kind()), env.Arg("to", env.Int(x.conn.To)))
+	x.args = []env.Field{env.Arg("kind", x.req.Kind()), env.Arg("to", env.Int(x.conn.To))}
 	if c, ok := x.req.(request.ControlRequest); ok {
 		h := c.Header()
 		x.args = append(x.args, env.Arg("controllerEpoch", env.Int(h.ControllerEpoch)),

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -29,7 +30,7 @@ func (w *Simulation) machineOf(id kafka.BrokerID) (*machine, error) {
 	if m := w.brokers[id]; m != nil {
 		return m, nil
 	}
-	return nil, fmt.Errorf("no broker %d; the cluster has %v", id, kafka.SortedKeys(w.brokers))
+	return nil, fmt.Errorf("no broker %d; the cluster has %v", id, w.Brokers())
 }
 
 // running finds the machine of a broker whose process runs.
@@ -156,9 +157,7 @@ func (w *Simulation) SetBrokerProps(id kafka.BrokerID, props map[string]string) 
 	if m.Props == nil {
 		m.Props = map[string]string{}
 	}
-	for _, k := range kafka.SortedKeys(props) {
-		m.Props[k] = props[k]
-	}
+	maps.Copy(m.Props, props)
 	w.outside(brokerNote(env.Admin, "admin.broker.config", id), func() {})
 	return nil
 }

@@ -173,7 +173,7 @@ func (w *Simulation) settle(out *Outcome, entity string, answer request.Response
 // controllerByMetadata asks the running brokers, lowest id first, whom they hold for the
 // controller.
 func (w *Simulation) controllerByMetadata() kafka.BrokerID {
-	for _, id := range kafka.SortedKeys(w.brokers) {
+	for _, id := range w.Brokers() {
 		m := w.brokers[id]
 		if m.server == nil || m.proc.paused {
 			continue

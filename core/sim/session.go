@@ -17,7 +17,6 @@ type session struct {
 	owner   zk.Owner
 	opts    zk.Options
 	id      zk.SessionID
-	tagged  string // id as text, once somebody asked
 	timeout int32
 	state   zk.State // as the client knows it
 	out, in *pipe
@@ -93,7 +92,7 @@ func (s *session) connect() {
 		s.w.fail(err)
 		return
 	}
-	s.id, s.tagged, s.timeout, s.server = id, "", timeout, connected
+	s.id, s.timeout, s.server = id, timeout, connected
 	s.w.sessions[id] = s
 	s.w.opened = append(s.w.opened, s)
 	s.number = len(s.w.opened)
@@ -117,12 +116,7 @@ func (s *session) become(state zk.State) {
 }
 
 // tag is the session's id in the document.
-func (s *session) tag() string {
-	if s.tagged == "" {
-		s.tagged = env.Session(int64(s.id))
-	}
-	return s.tagged
-}
+func (s *session) tag() string { return env.Session(int64(s.id)) }
 
 func (s *session) ID() zk.SessionID { return s.id }
 func (s *session) State() zk.State  { return s.state }

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"maps"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
@@ -48,11 +49,8 @@ func endpoint(id kafka.BrokerID) kafka.Endpoint {
 // props merges what all brokers have with what this one has.
 func (w *Simulation) props(m *machine) map[string]string {
 	out := map[string]string{}
-	for _, from := range []map[string]string{w.cfg.Setup.Props, m.Props} {
-		for _, k := range kafka.SortedKeys(from) {
-			out[k] = from[k]
-		}
-	}
+	maps.Copy(out, w.cfg.Setup.Props)
+	maps.Copy(out, m.Props)
 	return out
 }
 
@@ -78,7 +76,7 @@ func (w *Simulation) boot(m *machine) {
 // reap takes a process off its machine that has ended by itself; its session goes silent, unless it
 // closed it.
 func (w *Simulation) reap() {
-	for _, id := range kafka.SortedKeys(w.brokers) {
+	for _, id := range w.Brokers() {
 		m := w.brokers[id]
 		if m.server == nil || m.proc.dead {
 			continue
@@ -136,7 +134,7 @@ func (w *Simulation) gone(m *machine) []env.Change {
 func (w *Simulation) queued(name string) []env.Change {
 	var out []env.Change
 	doc := w.cfg.Recorder.Doc()
-	for _, to := range kafka.SortedKeys(w.brokers) {
+	for _, to := range w.Brokers() {
 		lane := name + ">" + to.String()
 		for _, id := range doc.Names("lane", lane) {
 			if doc.Get("lane", lane, id, "state") == "queued" {

@@ -2,10 +2,10 @@ package sim
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 )
@@ -32,8 +32,7 @@ func (w *Simulation) noteOp(s *session, op zk.Op, r zk.Result, fx zk.Effects) in
 		said.kind = env.ZkError
 	}
 	path, ids := op.Subject(), env.IDs{Session: s.tag()}
-	var some [5]env.Field
-	args := append(some[:0], s.proc.client, env.Arg("path", path), w.code(r.Err))
+	args := []env.Field{s.proc.client, env.Arg("path", path), env.Arg("code", r.Err.Error())}
 	switch op.Kind {
 	case zk.Multi:
 		args = append(args, env.Arg("ops", op.Outcomes(r)))
@@ -58,16 +57,6 @@ func (w *Simulation) noteOp(s *session, op zk.Op, r zk.Result, fx zk.Effects) in
 	step := w.at.last()
 	w.noteArmed(fx)
 	return step
-}
-
-// code is an answer's code as an argument of notes, which all that say it share.
-func (w *Simulation) code(c zk.Code) env.Field {
-	a, known := w.codes[c]
-	if !known {
-		a = env.Arg("code", c.Error())
-		w.codes[c] = a
-	}
-	return a
 }
 
 // committed remembers the last transaction.
@@ -111,15 +100,15 @@ func (w *Simulation) effects(fx zk.Effects) {
 	cause := w.at.last()
 	for _, f := range fx.Fired {
 		if s := w.sessions[f.Session]; s != nil {
-			w.at.prev = append(w.at.prev[:0], cause)
+			w.at.reset(cause)
 			w.fire(s, f)
 		}
 	}
 	if w.tracing() && len(fx.Nodes) > 0 {
-		w.at.prev = append(w.at.prev[:0], cause)
+		w.at.reset(cause)
 		w.unseen(fx)
 	}
-	w.at.prev = append(w.at.prev[:0], cause)
+	w.at.reset(cause)
 	if cause < 0 {
 		w.at.prev = w.at.prev[:0]
 	}
@@ -265,7 +254,7 @@ func (s *session) disarm() []env.Change {
 
 // watchesHeld lists the watches that the server holds for the session, by path, then kind.
 func (s *session) watchesHeld() []zk.ArmedAt {
-	return kafka.SortedFunc(s.armed, func(a, b zk.ArmedAt) int {
+	return slices.SortedFunc(maps.Keys(s.armed), func(a, b zk.ArmedAt) int {
 		return cmp.Or(strings.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind))
 	})
 }

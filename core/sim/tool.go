@@ -120,7 +120,7 @@ func (w *Simulation) target(to kafka.BrokerID) kafka.BrokerID {
 		}
 		return to
 	}
-	for _, id := range kafka.SortedKeys(w.brokers) {
+	for _, id := range w.Brokers() {
 		if w.Running(id) && !w.brokers[id].proc.paused && w.brokers[id].server.ControllerID() != kafka.NoBroker {
 			return id
 		}

@@ -3,6 +3,7 @@ package sim
 import (
 	"container/heap"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -58,7 +59,6 @@ type Simulation struct {
 	wires    map[string]*wire
 	conns    map[connKey]*connection
 	made     map[string]int // connections made so far, by name
-	codes    map[zk.Code]env.Field
 	held     map[string]bool
 	guards   map[string]bool     // false: switched off
 	fixes    map[string]bool     // true: switched on
@@ -76,11 +76,21 @@ type Simulation struct {
 
 // New makes a world in which nothing runs yet: brokers are machines that are switched off.
 func New(cfg Config) *Simulation {
-	w := &Simulation{cfg: cfg, procs: map[string]*process{}, brokers: map[kafka.BrokerID]*machine{},
-		sessions: map[zk.SessionID]*session{}, wires: map[string]*wire{},
-		conns: map[connKey]*connection{}, made: map[string]int{}, codes: map[zk.Code]env.Field{},
-		held: map[string]bool{}, guards: map[string]bool{}, fixes: map[string]bool{},
-		loseOn: map[string][]string{}, lagging: map[int]bool{}, clients: map[string]*client{}}
+	w := &Simulation{
+		cfg:      cfg,
+		procs:    map[string]*process{},
+		brokers:  map[kafka.BrokerID]*machine{},
+		sessions: map[zk.SessionID]*session{},
+		wires:    map[string]*wire{},
+		conns:    map[connKey]*connection{},
+		made:     map[string]int{},
+		held:     map[string]bool{},
+		guards:   map[string]bool{},
+		fixes:    map[string]bool{},
+		loseOn:   map[string][]string{},
+		lagging:  map[int]bool{},
+		clients:  map[string]*client{},
+	}
 	w.dice, w.notes.Sink = dice{cfg.Seed}, teller{w}
 	w.at = &cursor{lane: "world"}
 	for _, b := range cfg.Setup.Brokers {
@@ -110,7 +120,7 @@ func (w *Simulation) fail(err error) {
 
 // Close ends every process and releases the store.
 func (w *Simulation) Close() error {
-	for _, name := range kafka.SortedKeys(w.procs) {
+	for _, name := range slices.Sorted(maps.Keys(w.procs)) {
 		w.procs[name].tearDown()
 	}
 	return w.cfg.Store.Shutdown()
@@ -203,12 +213,7 @@ func (w *Simulation) PendingActions() []*Action {
 			out = append(out, c)
 		}
 	}
-	slices.SortFunc(out, func(a, b *Action) int {
-		if a.Due != b.Due {
-			return int(a.Due - b.Due)
-		}
-		return int(a.seq - b.seq)
-	})
+	slices.SortFunc(out, compareActions)
 	return out
 }
 

@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -13,6 +14,17 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
 )
+
+// exhaustive reports whether long tests run in full instead of being sampled.
+func exhaustive() bool { return os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" }
+
+// iterations returns full in an exhaustive run and sampled otherwise.
+func iterations(sampled, full int) int {
+	if exhaustive() {
+		return full
+	}
+	return sampled
+}
 
 // c3 is the standard cluster of the lessons: brokers 0, 1, 2.
 func c3(props map[string]string) sim.Setup {

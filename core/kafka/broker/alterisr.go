@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -72,10 +73,7 @@ func (a *alterIsr) drop(b *Broker) {
 	clear(a.unsent)
 	a.stopTimer()
 	b.zkIsr.stop()
-	if a.open {
-		a.open = false
-		b.net.Drop(a.conn)
-	}
+	a.disconnect(b)
 }
 
 // send sends all unsent items unless a request is in flight. Kafka: maybePropagateIsrChanges.
@@ -93,7 +91,7 @@ func (a *alterIsr) send(b *Broker) {
 	}
 	items := make([]*proposal, 0, len(a.unsent))
 	r := request.AlterIsr{BrokerID: b.cfg.ID, BrokerEpoch: b.cfg.BrokerEpoch()}
-	for _, tp := range kafka.SortedFunc(a.unsent, kafka.ComparePartitions) {
+	for _, tp := range slices.SortedFunc(maps.Keys(a.unsent), kafka.ComparePartitions) {
 		items = append(items, a.unsent[tp])
 		r.Partitions = append(r.Partitions, a.unsent[tp].AlterIsrPartition)
 	}

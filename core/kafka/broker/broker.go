@@ -9,6 +9,10 @@
 package broker
 
 import (
+	"maps"
+	"slices"
+	"strconv"
+
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
@@ -103,7 +107,7 @@ func (b *Broker) Start() {
 // ReplicaManager.shutdown.
 func (b *Broker) Shutdown() {
 	b.stopped = true
-	for _, leader := range kafka.SortedKeys(b.fetchers) {
+	for _, leader := range slices.Sorted(maps.Keys(b.fetchers)) {
 		b.dropFetcher(leader)
 	}
 	b.proposals.drop(b)
@@ -165,7 +169,7 @@ func (b *Broker) unlock() { b.changing = false }
 // nextID names a request of this broker: "a1" for AlterIsr, "f2" for Fetch.
 func (b *Broker) nextID(prefix string) string {
 	b.requests++
-	return prefix + itoa(b.requests)
+	return prefix + strconv.FormatInt(b.requests, 10)
 }
 
 // conn names a new connection to a broker of the metadata cache.

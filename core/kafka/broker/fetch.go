@@ -1,6 +1,9 @@
 package broker
 
 import (
+	"maps"
+	"slices"
+
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
@@ -64,7 +67,7 @@ func (b *Broker) dropFetcher(leader kafka.BrokerID) {
 
 // sendFetches sends what the fetchers have to ask.
 func (b *Broker) sendFetches() {
-	for _, leader := range kafka.SortedKeys(b.fetchers) {
+	for _, leader := range slices.Sorted(maps.Keys(b.fetchers)) {
 		f := b.fetchers[leader]
 		switch {
 		case len(f.assigned) == 0:
@@ -77,7 +80,7 @@ func (b *Broker) sendFetches() {
 
 func (b *Broker) sendFetch(leader kafka.BrokerID, f *fetcher) {
 	r := request.Fetch{ReplicaID: b.cfg.ID, Full: !f.started}
-	for _, tp := range kafka.SortedFunc(f.want, kafka.ComparePartitions) {
+	for _, tp := range slices.SortedFunc(maps.Keys(f.want), kafka.ComparePartitions) {
 		p := f.assigned[tp]
 		r.Partitions = append(r.Partitions, request.FetchPartition{TopicPartition: tp, LeaderEpoch: p.leaderEpoch,
 			Offset: p.log.EndOffset, LastEpoch: p.log.lastEpoch(), HighWatermark: p.log.HighWatermark})

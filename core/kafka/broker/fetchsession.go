@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -114,7 +115,7 @@ func (b *Broker) wakeFollowers(p *partition) {
 // expandWaiting looks at the followers whose fetches came while a proposal was pending: a real
 // follower asks again after replica.fetch.wait.max.ms, these wait for news.
 func (b *Broker) expandWaiting(p *partition) {
-	for _, follower := range kafka.SortedKeys(b.sessions) {
+	for _, follower := range slices.Sorted(maps.Keys(b.sessions)) {
 		s := b.sessions[follower]
 		if x, asked := s.asked[p.tp]; asked && s.reply != nil && p.followers[follower] != nil {
 			if _, err := b.fetchable(x); err == kafka.NONE {
@@ -126,13 +127,13 @@ func (b *Broker) expandWaiting(p *partition) {
 
 // flushSessions answers each waiting fetch that has news.
 func (b *Broker) flushSessions() {
-	for _, follower := range kafka.SortedKeys(b.sessions) {
+	for _, follower := range slices.Sorted(maps.Keys(b.sessions)) {
 		s := b.sessions[follower]
 		if s.reply == nil || len(s.news) == 0 {
 			continue
 		}
 		answer := request.FetchResponse{}
-		for _, tp := range kafka.SortedFunc(s.news, kafka.ComparePartitions) {
+		for _, tp := range slices.SortedFunc(maps.Keys(s.news), kafka.ComparePartitions) {
 			answer.Partitions = append(answer.Partitions, b.fetchResult(follower, s.asked[tp]))
 			delete(s.asked, tp)
 		}

@@ -1,10 +1,6 @@
 package broker
 
-import (
-	"strconv"
-
-	"controllerscope/core/kafka/env"
-)
+import "controllerscope/core/kafka/env"
 
 // journal is the broker's env.Journal.
 type journal struct {
@@ -29,5 +25,3 @@ func (j *journal) note(kind env.Kind, entity, key string, args ...env.Field) {
 func (j *journal) because(kind env.Kind, entity, key string, reads []env.Path, args ...env.Field) {
 	j.all.Emit(kind, entity, key, env.IDs{}, reads, args)
 }
-
-func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -1,6 +1,8 @@
 package broker
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -38,7 +40,7 @@ func (b *Broker) updateCache(r request.UpdateMetadata) {
 	b.set(env.Int(m.controller), "broker", b.id, "meta", "controller")
 	before := m.brokers
 	m.brokers = slices.Clone(r.LiveBrokers)
-	kafka.Sort(m.brokers, func(x, y kafka.Broker) int { return int(x.ID) - int(y.ID) })
+	slices.SortStableFunc(m.brokers, func(x, y kafka.Broker) int { return cmp.Compare(x.ID, y.ID) })
 	if b.on() && (before == nil || !slices.EqualFunc(before, m.brokers, sameEndpoints)) {
 		b.set(brokersValue(m.brokers), "broker", b.id, "meta", "brokers")
 	}
@@ -82,7 +84,7 @@ func (b *Broker) mergePartition(p request.UpdateMetadataPartition) {
 // alive finds a live broker of the cache.
 func (m *metadataCache) alive(id kafka.BrokerID) (kafka.Broker, bool) {
 	i, ok := slices.BinarySearchFunc(m.brokers, id, func(b kafka.Broker, id kafka.BrokerID) int {
-		return int(b.ID) - int(id)
+		return cmp.Compare(b.ID, id)
 	})
 	if !ok {
 		return kafka.Broker{}, false
@@ -110,7 +112,7 @@ func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 			all = append(all, kafka.TopicPartition{Topic: topic, Partition: p})
 		}
 	}
-	kafka.Sort(all, kafka.ComparePartitions)
+	slices.SortStableFunc(all, kafka.ComparePartitions)
 	return all
 }
 
@@ -118,7 +120,7 @@ func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 // MetadataCache.getTopicMetadata.
 func (b *Broker) CachedTopic(topic string) []request.UpdateMetadataPartition {
 	var out []request.UpdateMetadataPartition
-	for _, p := range kafka.SortedKeys(b.meta.topics[topic]) {
+	for _, p := range slices.Sorted(maps.Keys(b.meta.topics[topic])) {
 		out = append(out, b.meta.topics[topic][p])
 	}
 	return out

@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -82,7 +83,7 @@ func (b *Broker) Hosted(tp kafka.TopicPartition) (State, bool) {
 
 // HostedPartitions lists what this broker hosts, in order.
 func (b *Broker) HostedPartitions() []kafka.TopicPartition {
-	return kafka.SortedFunc(b.partitions, kafka.ComparePartitions)
+	return slices.SortedFunc(maps.Keys(b.partitions), kafka.ComparePartitions)
 }
 
 // maximalISR is the committed ISR with those that a pending proposal adds. Kafka:
@@ -186,7 +187,7 @@ func (p *partition) checkOrSetTopicID(id kafka.UUID) bool {
 // old one.
 // Kafka: LogManager.topicConfigUpdated.
 func (b *Broker) TopicConfigUpdated(topic string) {
-	for _, tp := range kafka.SortedFunc(b.initializing, kafka.ComparePartitions) {
+	for _, tp := range slices.SortedFunc(maps.Keys(b.initializing), kafka.ComparePartitions) {
 		if tp.Topic == topic && !b.initializing[tp] {
 			b.initializing[tp] = true
 			if b.on() {

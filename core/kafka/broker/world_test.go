@@ -2,6 +2,7 @@ package broker
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -175,7 +176,7 @@ func (w *world) pass(ms int64) {
 			break
 		}
 		x := w.timers[best]
-		w.timers = append(w.timers[:best:best], w.timers[best+1:]...)
+		w.timers = slices.Delete(w.timers, best, best+1)
 		w.now = x.due
 		x.f()
 	}

@@ -1,6 +1,9 @@
 package broker
 
 import (
+	"maps"
+	"slices"
+
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
@@ -44,7 +47,7 @@ func (b *Broker) writeISRs() {
 	b.zkIsr.writing = true
 	b.e.Go("isr", func() {
 		for len(b.proposals.unsent) > 0 {
-			b.writeISR(b.proposals.unsent[kafka.SortedFunc(b.proposals.unsent, kafka.ComparePartitions)[0]])
+			b.writeISR(b.proposals.unsent[slices.SortedFunc(maps.Keys(b.proposals.unsent), kafka.ComparePartitions)[0]])
 		}
 		b.zkIsr.writing = false
 		b.flushSessions()
@@ -101,7 +104,7 @@ func (b *Broker) AnnounceISRs() { b.e.Go("isr-change-propagation", b.PropagateIS
 // announced again later. It runs on a thread. Kafka: ZkIsrManager.maybePropagateIsrChanges.
 func (b *Broker) PropagateISRChanges() {
 	z := &b.zkIsr
-	tps := kafka.SortedFunc(z.changed, kafka.ComparePartitions)
+	tps := slices.SortedFunc(maps.Keys(z.changed), kafka.ComparePartitions)
 	clear(z.changed)
 	if err := b.cfg.ISRs.PropagateIsrChanges(tps); err != nil {
 		for _, tp := range tps {

@@ -2,8 +2,8 @@ package server
 
 import (
 	"maps"
+	"slices"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/env"
 )
@@ -51,17 +51,17 @@ func (s *Server) noteLayers(entity string, old map[string]env.Record) {
 	}
 	now := s.layers()
 	var changes []env.Change
-	for _, key := range kafka.SortedKeys(old) {
+	for _, key := range slices.Sorted(maps.Keys(old)) {
 		if now[key] == nil {
 			changes = append(changes, env.Unset("layers", s.id, key))
 		}
 	}
-	for _, key := range kafka.SortedKeys(now) {
+	for _, key := range slices.Sorted(maps.Keys(now)) {
 		changes = append(changes, env.Set(now[key], "layers", s.id, key))
 	}
 	if len(changes) > 0 {
 		s.e.Trace(env.TraceEvent{Kind: env.ConfigApply, Entity: "brokers/" + entity, Msg: "server.config.layers",
-			Args: []env.Field{env.Arg("keys", env.Strings(kafka.SortedKeys(now)))}, Changes: changes})
+			Args: []env.Field{env.Arg("keys", env.Strings(slices.Sorted(maps.Keys(now))))}, Changes: changes})
 	}
 }
 

@@ -101,5 +101,3 @@ func (s *Server) thread(body func()) {
 		delete(s.handlers, name)
 	})
 }
-
-func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -2,6 +2,8 @@ package server
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 
 	"controllerscope/core/kafka"
@@ -98,7 +100,7 @@ func parseSettings(props map[string]string) (settings, error) {
 		protocol:           kafka.LatestAPIVersion(),
 	}
 	readers := s.readers()
-	for _, key := range kafka.SortedKeys(props) {
+	for _, key := range slices.Sorted(maps.Keys(props)) {
 		if read := readers[key]; read != nil {
 			if err := read(props[key]); err != nil {
 				return s, fmt.Errorf("invalid value %s for configuration %s: %w", props[key], key, err)

@@ -3,6 +3,7 @@ package server
 import (
 	"errors"
 	"slices"
+	"strconv"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
@@ -147,8 +148,8 @@ func (c *shutdownConn) ask() (answer request.Response, err error) {
 	if c.s.set.protocol < kafka.V2_2_IV0 { // version 1 of the request has no epoch
 		epoch = kafka.UnknownBrokerEpoch
 	}
-	c.s.net.Send(c.conn, "s"+itoa(c.s.requests), request.ControlledShutdown{BrokerID: c.s.cfg.ID,
-		BrokerEpoch: epoch}, finish)
+	r := request.ControlledShutdown{BrokerID: c.s.cfg.ID, BrokerEpoch: epoch}
+	c.s.net.Send(c.conn, "s"+strconv.FormatInt(c.s.requests, 10), r, finish)
 	c.s.e.Wait("controlled-shutdown", func() bool { return done })
 	cancel()
 	return answer, err

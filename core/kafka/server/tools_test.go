@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"maps"
 	"strings"
 	"testing"
 
@@ -19,9 +20,7 @@ func custom(t *testing.T, props map[string]string, brokers ...sim.BrokerSetup) (
 		Props:   map[string]string{"zookeeper.session.timeout.ms": "60000", "auto.leader.rebalance.enable": "false"},
 		Brokers: brokers,
 	}
-	for k, v := range props {
-		setup.Props[k] = v
-	}
+	maps.Copy(setup.Props, props)
 	store := newTap()
 	w := sim.New(sim.Config{Setup: setup, Seed: 1, Store: store})
 	t.Cleanup(func() { require.NoError(t, w.Close()) })
