@@ -9,44 +9,47 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// Waiting times of the sender in ms, and how many failures in a row count as a state to live with:
-// from then on the retry timer no longer keeps a world from being idle.
+// Submission of ISR changes to the controller with AlterIsr requests (KIP-497).
+
+// Retry policy for AlterIsr requests.
 const (
-	alterIsrRetryMS  = 50
-	controllerPollMS = 100
-	steadyFailures   = 20
+	alterISRRetryMS  = 50  // backoff after a top-level error
+	controllerPollMS = 100 // backoff when the controller is unknown or unreachable
+
+	// After this many consecutive failures, retries no longer keep a simulation from being idle.
+	foregroundAlterISRRetries = 20
 )
 
-// alterIsr sends ISR proposals to the controller, all unsent ones in one request, one request at a
-// time.
-// Kafka: DefaultAlterIsrManager and BrokerToControllerChannelManager.
-type alterIsr struct {
-	unsent   map[kafka.TopicPartition]*proposal // an item leaves when its answer has been dealt with
+// alterISRManager batches ISR proposals and sends them to the controller, with at most one request
+// in flight. It mirrors DefaultAlterIsrManager and BrokerToControllerChannelManager.
+type alterISRManager struct {
+	unsent   map[kafka.TopicPartition]*proposal // kept until the response is handled
 	inFlight bool
 	conn     request.Conn
 	open     bool
 	failures int
-	cancel   func() // the retry timer, nil when none runs
+	cancel   func() // cancels the retry timer; nil if none is set
 }
 
-// proposal is one item. Kafka: AlterIsrItem.
+// proposal is a requested ISR change, like Kafka's AlterIsrItem. Proposals are compared by pointer
+// to recognize responses to superseded ones.
 type proposal struct{ request.AlterIsrPartition }
 
-// ProposeISR submits proposals that somebody else decided on, as the recordings of real followers
-// give them.
+// ProposeISR submits the given ISR changes. A replayer uses it to inject the changes in a
+// recording.
 func (b *Broker) ProposeISR(items []request.AlterIsrPartition) {
 	for _, x := range items {
-		it := &proposal{x}
+		item := &proposal{x}
 		if p := b.partitions[x.TopicPartition]; p != nil && p.role == RoleLeader {
-			p.proposal = it
+			p.proposal = item
 		}
-		b.proposals.unsent[x.TopicPartition] = it
+		b.proposals.unsent[x.TopicPartition] = item
 	}
 	b.proposals.send(b)
 }
 
-// propose submits a new ISR of a partition that this broker leads; one proposal per partition at a
-// time.
+// propose queues an ISR change unless the partition already has one queued. It traces the change
+// with the given message key.
 func (b *Broker) propose(p *partition, isr []kafka.BrokerID, key string) {
 	if b.stopped || b.proposals.unsent[p.tp] != nil {
 		return
@@ -58,27 +61,28 @@ func (b *Broker) propose(p *partition, isr []kafka.BrokerID, key string) {
 		ZkVersion:      p.zkVersion,
 	}}
 	b.proposals.unsent[p.tp] = p.proposal
-	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), key, env.Arg("isr", env.Ints(p.isr)), env.Arg("proposed", env.Ints(isr)),
+	if b.tracing() {
+		b.emit(env.BrokerState, p.tp.String(), key, env.Arg("isr", env.Ints(p.isr)), env.Arg("proposed", env.Ints(isr)),
 			env.Arg("zkVersion", env.Int(p.zkVersion)))
 	}
 }
 
-// clear forgets an item: a new leadership made it void. One that is in flight is ignored when its
-// answer comes.
-func (a *alterIsr) clear(tp kafka.TopicPartition) { delete(a.unsent, tp) }
+// clear discards a partition's proposal after a leadership change. If it is already in flight, its
+// response will be ignored.
+func (a *alterISRManager) clear(tp kafka.TopicPartition) { delete(a.unsent, tp) }
 
-// drop ends the sender.
-func (a *alterIsr) drop(b *Broker) {
+// shutdown discards all proposals, cancels the retry timers and closes the connection.
+func (a *alterISRManager) shutdown(b *Broker) {
 	clear(a.unsent)
 	a.stopTimer()
-	b.zkIsr.stop()
+	b.zkISR.stop()
 	a.disconnect(b)
 }
 
-// send sends all unsent items unless a request is in flight. Kafka: maybePropagateIsrChanges.
-func (a *alterIsr) send(b *Broker) {
-	if b.cfg.ISRs != nil && !b.stopped {
+// send submits all queued proposals unless a request is in flight or a retry is scheduled. It
+// mirrors DefaultAlterIsrManager.maybePropagateIsrChanges.
+func (a *alterISRManager) send(b *Broker) {
+	if b.config.ISRs != nil && !b.stopped {
 		b.writeISRs()
 		return
 	}
@@ -90,98 +94,99 @@ func (a *alterIsr) send(b *Broker) {
 		return
 	}
 	items := make([]*proposal, 0, len(a.unsent))
-	r := request.AlterIsr{BrokerID: b.cfg.ID, BrokerEpoch: b.cfg.BrokerEpoch()}
+	r := request.AlterIsr{BrokerID: b.config.ID, BrokerEpoch: b.config.BrokerEpoch()}
 	for _, tp := range slices.SortedFunc(maps.Keys(a.unsent), kafka.ComparePartitions) {
 		items = append(items, a.unsent[tp])
 		r.Partitions = append(r.Partitions, a.unsent[tp].AlterIsrPartition)
 	}
 	a.inFlight = true
-	giveUp := a.timeout(b)
-	b.net.Send(a.conn, b.nextID("a"), r, func(answer request.Response, err error) {
-		giveUp()
+	cancelTimeout := a.startTimeout(b)
+	b.net.Send(a.conn, b.nextRequestID("a"), r, func(response request.Response, err error) {
+		cancelTimeout()
 		a.inFlight = false
-		a.answered(b, items, answer, err)
+		a.handleResponse(b, items, response, err)
 	})
 }
 
-// timeout breaks the connection when an answer does not come, as that of a frozen controller, or
-// one whose session expired with the proposal in its queue. The proposals stay unsent.
-func (a *alterIsr) timeout(b *Broker) (cancel func()) {
+// startTimeout starts a timer that closes the connection and retries. No response arrives if the
+// controller is paused, or if its session expires while the request is in its event queue.
+func (a *alterISRManager) startTimeout(b *Broker) (cancel func()) {
 	t := env.Timer{
 		Name:     "alter-isr-timeout",
-		MS:       b.cfg.SocketTimeoutMS,
-		Periodic: a.failures > steadyFailures,
+		MS:       b.config.SocketTimeoutMS,
+		Periodic: a.failures > foregroundAlterISRRetries,
 		Quiet:    true,
 	}
-	return b.e.After(t, func() {
+	return b.env.After(t, func() {
 		a.inFlight = false
 		a.disconnect(b)
 		a.retry(b, controllerPollMS)
 	})
 }
 
-// connect makes sure that there is a connection to the controller of the metadata cache.
-func (a *alterIsr) connect(b *Broker) bool {
+// connect opens a connection to the controller in the metadata cache, if needed, and reports
+// whether one is open.
+func (a *alterISRManager) connect(b *Broker) bool {
 	if a.open {
 		return true
 	}
-	to, ok := b.meta.alive(b.meta.controller)
+	to, ok := b.metadata.aliveBroker(b.metadata.controller)
 	if !ok {
 		return false
 	}
-	a.conn, a.open = b.conn(to, "alterisr"), true
+	a.conn, a.open = b.newConn(to, "alterisr"), true
 	return true
 }
 
-// disconnect gives the connection up, so that the next request goes to the controller that the
-// cache names then.
-func (a *alterIsr) disconnect(b *Broker) {
+// disconnect closes the connection, so that the next request looks up the controller again.
+func (a *alterISRManager) disconnect(b *Broker) {
 	if a.open {
 		a.open = false
 		b.net.Drop(a.conn)
 	}
 }
 
-// answered deals with an answer. Kafka: handleAlterIsrResponse; NOT_CONTROLLER in
+// handleResponse processes the result of an AlterIsr request. It mirrors
+// DefaultAlterIsrManager.handleAlterIsrResponse and the NOT_CONTROLLER handling in
 // BrokerToControllerRequestThread.
-func (a *alterIsr) answered(b *Broker, items []*proposal, answer request.Response, err error) {
-	if err != nil || answer.TopError() == kafka.NOT_CONTROLLER {
+func (a *alterISRManager) handleResponse(b *Broker, items []*proposal, response request.Response, err error) {
+	if err != nil || response.TopError() == kafka.NOT_CONTROLLER {
 		a.disconnect(b)
 		a.retry(b, controllerPollMS)
 		return
 	}
-	if answer.TopError() != kafka.NONE {
-		a.retry(b, alterIsrRetryMS)
+	if response.TopError() != kafka.NONE {
+		a.retry(b, alterISRRetryMS)
 		return
 	}
 	a.failures = 0
 	results := map[kafka.TopicPartition]request.AlterIsrResult{}
-	if r, ok := answer.(request.AlterIsrResponse); ok {
+	if r, ok := response.(request.AlterIsrResponse); ok {
 		for _, x := range r.Partitions {
 			results[x.TopicPartition] = x
 		}
 	}
-	for _, it := range items {
-		x, ok := results[it.TopicPartition]
+	for _, item := range items {
+		x, ok := results[item.TopicPartition]
 		if !ok {
-			continue // it stays unsent and travels again
+			continue // stays queued for the next request
 		}
-		if a.unsent[it.TopicPartition] == it {
-			delete(a.unsent, it.TopicPartition)
+		if a.unsent[item.TopicPartition] == item {
+			delete(a.unsent, item.TopicPartition)
 		}
-		b.isrAnswered(it, x)
+		b.handleISRResult(item, x)
 	}
 	b.flushSessions()
 	a.send(b)
 }
 
-// retry sends again after a while, or as soon as the metadata cache names another controller.
-func (a *alterIsr) retry(b *Broker, ms int64) {
+// retry schedules another send after ms milliseconds.
+func (a *alterISRManager) retry(b *Broker, ms int64) {
 	a.failures++
-	a.cancel = b.e.After(env.Timer{
+	a.cancel = b.env.After(env.Timer{
 		Name:     "send-alter-isr",
 		MS:       ms,
-		Periodic: a.failures > steadyFailures,
+		Periodic: a.failures > foregroundAlterISRRetries,
 		Quiet:    true,
 	}, func() {
 		a.cancel = nil
@@ -189,16 +194,17 @@ func (a *alterIsr) retry(b *Broker, ms int64) {
 	})
 }
 
-func (a *alterIsr) stopTimer() {
+func (a *alterISRManager) stopTimer() {
 	if a.cancel != nil {
 		a.cancel()
 		a.cancel = nil
 	}
 }
 
-// metadataChanged sends at once what waited for a controller.
-func (a *alterIsr) metadataChanged(b *Broker) {
-	if a.open && a.conn.To != b.meta.controller && !a.inFlight {
+// metadataChanged closes an idle connection to a former controller and, if disconnected, retries
+// without waiting for the backoff.
+func (a *alterISRManager) metadataChanged(b *Broker) {
+	if a.open && a.conn.To != b.metadata.controller && !a.inFlight {
 		a.disconnect(b)
 	}
 	if !a.open && a.cancel != nil {
@@ -207,36 +213,38 @@ func (a *alterIsr) metadataChanged(b *Broker) {
 	}
 }
 
-// isrAnswered applies the outcome for one partition, unless a new leadership came in between. After
-// 3, 74 and 95 the proposal stays pending, so that nothing is proposed before a new LeaderAndIsr.
-// Kafka: Partition.handleAlterIsrResponse.
-func (b *Broker) isrAnswered(it *proposal, x request.AlterIsrResult) {
-	p := b.partitions[it.TopicPartition]
-	if p == nil || p.proposal != it || p.role != RoleLeader {
+// handleISRResult applies the result of one proposal, unless leadership has changed since. It
+// mirrors Partition.handleAlterIsrResponse.
+//
+// Three errors mean that the leader's state is stale, so retrying cannot help. The proposal then
+// stays pending, which blocks further proposals until the next LeaderAndIsr request.
+func (b *Broker) handleISRResult(item *proposal, x request.AlterIsrResult) {
+	p := b.partitions[item.TopicPartition]
+	if p == nil || p.proposal != item || p.role != RoleLeader {
 		return
 	}
 	switch {
 	case x.Error == kafka.UNKNOWN_TOPIC_OR_PARTITION || x.Error == kafka.FENCED_LEADER_EPOCH ||
 		x.Error == kafka.INVALID_UPDATE_VERSION:
-		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.isr.giveUp", env.Arg("error", x.Error.Error()))
+		if b.tracing() {
+			b.emit(env.BrokerState, p.tp.String(), "broker.isr.giveUp", env.Arg("error", x.Error.Error()))
 		}
 	case x.Error != kafka.NONE:
-		b.proposals.unsent[p.tp] = it
+		b.proposals.unsent[p.tp] = item
 	case x.LeaderEpoch != p.leaderEpoch || x.ZkVersion < p.zkVersion:
-		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.isr.ignored", env.Arg("zkVersion", env.Int(x.ZkVersion)))
+		if b.tracing() {
+			b.emit(env.BrokerState, p.tp.String(), "broker.isr.ignored", env.Arg("zkVersion", env.Int(x.ZkVersion)))
 		}
 	default:
 		p.isr, p.zkVersion, p.proposal = slices.Clone(x.ISR), x.ZkVersion, nil
-		if b.raiseHW(p) {
+		if b.advanceHighWatermark(p) {
 			b.wakeFollowers(p)
 		}
-		b.show(p)
-		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.isr.updated", env.Arg("isr", env.Ints(p.isr)),
+		b.stagePartition(p)
+		if b.tracing() {
+			b.emit(env.BrokerState, p.tp.String(), "broker.isr.updated", env.Arg("isr", env.Ints(p.isr)),
 				env.Arg("zkVersion", env.Int(p.zkVersion)))
 		}
-		b.expandWaiting(p)
+		b.expandISRForWaitingFollowers(p)
 	}
 }

@@ -1,11 +1,14 @@
-// Package broker is what a broker keeps and does besides its ZooKeeper session: the replicas it
-// hosts, the logs on its disk as numbers, its metadata cache, and a leader's care for the ISR. It
-// obeys or refuses the requests of controllers. It never imports the controller: the two meet in
-// package server and on the wire.
+// Package broker models the replica management of a Kafka broker: hosted partitions, replication,
+// ISR maintenance and the metadata cache. Logs store offsets and leader epochs but no records,
+// which is enough to show high watermarks, truncation and data loss.
 //
-// Methods named Handle… answer requests. They run in a thread of the process and may block on
-// ZooKeeper (a new log reads its topic's configuration), Fetch excepted, which is answered by
-// callback.
+// The broker is the receiving end of the controller's LeaderAndIsr, StopReplica and UpdateMetadata
+// requests. Three epochs protect it from stale ones. The broker epoch rejects requests meant for an
+// earlier registration of this broker, the controller epoch rejects requests from a former
+// controller, and the leader epoch rejects outdated changes to a single partition.
+//
+// HandleLeaderAndIsr and HandleStopReplica can block and must run on a thread. The other handlers
+// never block. This package does not import the controller; package server connects the two.
 package broker
 
 import (
@@ -18,127 +21,136 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// Config is what a broker is told at its start.
+// Config holds a broker's settings and its callbacks into the server.
 type Config struct {
 	ID       kafka.BrokerID
 	Listener string // inter-broker listener name, PLAINTEXT by default
 	// ReplicaLagTimeMaxMS is replica.lag.time.max.ms: how long a follower may lag before the leader
-	// proposes to drop it.
+	// removes it from the ISR.
 	ReplicaLagTimeMaxMS int64
 	// FetchBackoffMS is replica.fetch.backoff.ms: how long a follower waits after a failed fetch.
 	FetchBackoffMS int64
-	// SocketTimeoutMS is controller.socket.timeout.ms: how long the answer to a proposal may take.
+	// SocketTimeoutMS is controller.socket.timeout.ms, the timeout for AlterIsr requests.
 	SocketTimeoutMS int64
-	// Fetching is false when followers do not fetch and leaders propose no ISR by themselves: a
-	// replayer injects the proposals of a recording with ProposeISR.
+	// Fetching enables replication and automatic ISR changes. A replayer disables it and calls
+	// ProposeISR instead.
 	Fetching bool
-	// ISRs is where leaders write ISRs below protocol 2.7-IV2; nil means that they propose them to
-	// the controller.
+	// ISRs, if set, makes leaders write ISR changes to ZooKeeper instead of sending AlterIsr, as
+	// they do before inter-broker protocol 2.7-IV2.
 	ISRs ISRStore
-	// LogDirFailed tells the controller that a log directory has failed; Halt ends the process at
-	// once.
+	// LogDirFailed notifies the controller of a log directory failure.
 	LogDirFailed func() error
-	Halt         func(why string)
-	// BrokerEpoch is the epoch of the broker's own registration. Kafka:
-	// KafkaController.brokerEpoch.
+	// Halt terminates the process immediately.
+	Halt func(why string)
+	// BrokerEpoch returns the epoch of the broker's current registration.
 	BrokerEpoch func() int64
-	// TopicConfig reads the topic's configuration before a log is created; it blocks. An error
-	// leaves the log uncreated.
+	// TopicConfig reads a topic's config for a new log, and may block. If it fails, the log is not
+	// created.
 	TopicConfig func(topic string) (map[string]string, error)
 	// SetLogConfig receives the config of a topic's first local log, and nil when its last log is
 	// deleted. It returns the resulting trace changes. It may be nil.
 	SetLogConfig func(topic string, config map[string]string) []env.Change
 }
 
-// Broker is the state of one broker process. Kafka: ReplicaManager, MetadataCache, AlterIsrManager.
+// Broker is the in-memory replica state of one broker process. It combines Kafka's ReplicaManager,
+// MetadataCache and AlterIsrManager.
 type Broker struct {
-	journal
-	cfg  Config
-	net  request.Net
-	disk *Disk
+	traceWriter
+	config Config
+	net    request.Net
+	disk   *Disk
 
 	controllerEpoch int32 // highest seen in a control request
-	changing        bool  // replicaStateChangeLock
+	locked          bool  // replicaStateChangeLock
 	stopped         bool  // ReplicaManager.isShuttingDown
 	partitions      map[kafka.TopicPartition]*partition
-	meta            metadataCache
-	proposals       alterIsr
-	zkIsr           zkIsr
-	initializing    map[kafka.TopicPartition]bool // logs being created; true: the topic's config has changed since
-	failing         map[int]bool                  // log directories whose failure is about to be handled
+	metadata        metadataCache
+	proposals       alterISRManager
+	zkISR           zkISRManager
+	initializing    map[kafka.TopicPartition]bool // logs being created; true if their config is stale
+	failingDirs     map[int]bool                  // log directories with an unhandled failure
 	fetchers        map[kafka.BrokerID]*fetcher
 	sessions        map[kafka.BrokerID]*fetchSession
-	lagging         map[kafka.TopicPartition]bool // partitions that a script holds back from fetching
-	ordinals        int64
-	requests        int64
+	lagging         map[kafka.TopicPartition]bool // see Lag
+	connectionCount int64
+	requestCount    int64
 }
 
-// New makes the broker of a process that has just started; nothing is hosted before a controller
-// says so.
+// New returns a broker that hosts no partitions until it receives a LeaderAndIsr request, even if
+// the disk has logs. It brings all log directories back online.
 func New(cfg Config, e env.Env, net request.Net, disk *Disk) *Broker {
 	if cfg.Listener == "" {
 		cfg.Listener = "PLAINTEXT"
 	}
 	disk.Restart()
-	b := &Broker{journal: newJournal(e, cfg.ID.String()), cfg: cfg, net: net, disk: disk,
-		partitions: map[kafka.TopicPartition]*partition{},
-		fetchers:   map[kafka.BrokerID]*fetcher{}, sessions: map[kafka.BrokerID]*fetchSession{},
-		lagging: map[kafka.TopicPartition]bool{}, failing: map[int]bool{},
-		initializing: map[kafka.TopicPartition]bool{}}
-	b.zkIsr = zkIsr{
+	b := &Broker{
+		traceWriter:  newTraceWriter(e, cfg.ID.String()),
+		config:       cfg,
+		net:          net,
+		disk:         disk,
+		partitions:   map[kafka.TopicPartition]*partition{},
+		fetchers:     map[kafka.BrokerID]*fetcher{},
+		sessions:     map[kafka.BrokerID]*fetchSession{},
+		lagging:      map[kafka.TopicPartition]bool{},
+		failingDirs:  map[int]bool{},
+		initializing: map[kafka.TopicPartition]bool{},
+	}
+	b.zkISR = zkISRManager{
 		changed:      map[kafka.TopicPartition]bool{},
 		startedMS:    e.Now(),
 		lastChangeMS: e.Now(),
 		lastSentMS:   e.Now(),
 	}
-	b.meta = metadataCache{controller: kafka.NoBroker, topics: map[string]map[int32]request.UpdateMetadataPartition{}}
+	b.metadata = metadataCache{
+		controller: kafka.NoBroker,
+		topics:     map[string]map[int32]request.UpdateMetadataPartition{},
+	}
 	b.proposals.unsent = map[kafka.TopicPartition]*proposal{}
 	return b
 }
 
-// Start begins the leader's periodic check of lagging followers. Kafka: ReplicaManager.startup.
+// Start begins the periodic check for lagging followers. It mirrors ReplicaManager.startup.
 func (b *Broker) Start() {
-	if b.cfg.Fetching {
-		b.scheduleIsrExpiration()
+	if b.config.Fetching {
+		b.scheduleISRExpiration()
 	}
 }
 
-// Shutdown stops fetching and proposing; what is hosted stays as it is. Kafka:
-// ReplicaManager.shutdown.
+// Shutdown stops replication and ISR changes. It mirrors ReplicaManager.shutdown.
 func (b *Broker) Shutdown() {
 	b.stopped = true
 	for _, leader := range slices.Sorted(maps.Keys(b.fetchers)) {
 		b.dropFetcher(leader)
 	}
-	b.proposals.drop(b)
+	b.proposals.shutdown(b)
 }
 
-// stale applies the broker epoch check of KIP-380 to a control request and notes a refusal.
-// Kafka: KafkaApis.isBrokerEpochStale.
-func (b *Broker) stale(r request.ControlRequest) bool {
-	own, asked := b.cfg.BrokerEpoch(), r.Header().BrokerEpoch
-	if asked == kafka.UnknownBrokerEpoch || asked >= own || !b.e.Guard(env.GuardBrokerEpoch) {
+// isBrokerEpochStale reports whether a request was meant for an earlier registration of this broker
+// (KIP-380). A newer epoch is accepted, because the controller can see a registration before the
+// broker receives ZooKeeper's response to it. It mirrors KafkaApis.isBrokerEpochStale.
+func (b *Broker) isBrokerEpochStale(r request.ControlRequest) bool {
+	own, requested := b.config.BrokerEpoch(), r.Header().BrokerEpoch
+	if requested == kafka.UnknownBrokerEpoch || requested >= own || !b.env.Guard(env.GuardBrokerEpoch) {
 		return false
 	}
-	if b.on() {
-		b.because(env.RequestFenced, "broker "+b.id, "broker.fenced.brokerEpoch",
+	if b.tracing() {
+		b.emitDecision(env.RequestFenced, "broker "+b.id, "broker.fenced.brokerEpoch",
 			[]env.Path{env.NewPath("broker", b.id, "epoch")},
 			env.Arg("kind", r.Kind()), env.Arg("controller", env.Int(r.Header().ControllerID)),
-			env.Arg("epoch", env.Zxid(asked)), env.Arg("own", env.Zxid(own)),
+			env.Arg("epoch", env.Zxid(requested)), env.Arg("own", env.Zxid(own)),
 			env.Arg("error", kafka.STALE_BROKER_EPOCH.Error()))
 	}
 	return true
 }
 
-// fencedByController compares the controller epoch with the highest seen, and remembers a higher
-// one.
-// Kafka: the first lines of ReplicaManager.becomeLeaderOrFollower, stopReplicas,
+// fenceStaleController reports whether a request comes from an outdated controller, and otherwise
+// records its epoch. ReplicaManager makes this check in becomeLeaderOrFollower, stopReplicas and
 // maybeUpdateMetadataCache.
-func (b *Broker) fencedByController(r request.ControlRequest) bool {
+func (b *Broker) fenceStaleController(r request.ControlRequest) bool {
 	epoch := r.Header().ControllerEpoch
 	if epoch < b.controllerEpoch {
-		if b.on() {
-			b.because(env.RequestFenced, "broker "+b.id, "broker.fenced.controllerEpoch",
+		if b.tracing() {
+			b.emitDecision(env.RequestFenced, "broker "+b.id, "broker.fenced.controllerEpoch",
 				[]env.Path{env.NewPath("broker", b.id, "controllerEpoch")}, env.Arg("kind", r.Kind()),
 				env.Arg("controller", env.Int(r.Header().ControllerID)), env.Arg("epoch", env.Int(epoch)),
 				env.Arg("own", env.Int(b.controllerEpoch)), env.Arg("error", kafka.STALE_CONTROLLER_EPOCH.Error()))
@@ -148,40 +160,41 @@ func (b *Broker) fencedByController(r request.ControlRequest) bool {
 	if epoch > b.controllerEpoch {
 		b.controllerEpoch = epoch
 		b.set(env.Int(epoch), "broker", b.id, "controllerEpoch")
-		if b.on() {
-			b.note(env.BrokerState, "broker "+b.id, "broker.controllerEpoch", env.Arg("epoch", env.Int(epoch)),
+		if b.tracing() {
+			b.emit(env.BrokerState, "broker "+b.id, "broker.controllerEpoch", env.Arg("epoch", env.Int(epoch)),
 				env.Arg("controller", env.Int(r.Header().ControllerID)))
 		}
 	}
 	return false
 }
 
-// lock waits until no other request changes replicas. Kafka: ReplicaManager.replicaStateChangeLock.
+// lock acquires the equivalent of ReplicaManager.replicaStateChangeLock. Only one thread runs at a
+// time, but a handler yields when it reads from ZooKeeper.
 func (b *Broker) lock() {
-	for b.changing {
-		b.e.Wait("replicas", func() bool { return !b.changing })
+	for b.locked {
+		b.env.Wait("replicas", func() bool { return !b.locked })
 	}
-	b.changing = true
+	b.locked = true
 }
 
-func (b *Broker) unlock() { b.changing = false }
+func (b *Broker) unlock() { b.locked = false }
 
-// nextID names a request of this broker: "a1" for AlterIsr, "f2" for Fetch.
-func (b *Broker) nextID(prefix string) string {
-	b.requests++
-	return prefix + strconv.FormatInt(b.requests, 10)
+// nextRequestID returns a new request ID, such as "a1" for AlterIsr or "f2" for Fetch.
+func (b *Broker) nextRequestID(prefix string) string {
+	b.requestCount++
+	return prefix + strconv.FormatInt(b.requestCount, 10)
 }
 
-// conn names a new connection to a broker of the metadata cache.
-func (b *Broker) conn(to kafka.Broker, purpose string) request.Conn {
-	b.ordinals++
-	return request.Conn{To: to.ID, Address: b.endpoint(to), Purpose: purpose, Ordinal: b.ordinals}
+// newConn returns the identifier of a new connection to a broker.
+func (b *Broker) newConn(to kafka.Broker, purpose string) request.Conn {
+	b.connectionCount++
+	return request.Conn{To: to.ID, Address: b.endpoint(to), Purpose: purpose, Ordinal: b.connectionCount}
 }
 
-// endpoint is the broker's address on the inter-broker listener, or its first one.
+// endpoint returns a broker's inter-broker endpoint, falling back to its first endpoint.
 func (b *Broker) endpoint(to kafka.Broker) kafka.Endpoint {
 	for _, e := range to.Endpoints {
-		if e.Listener == b.cfg.Listener {
+		if e.Listener == b.config.Listener {
 			return e
 		}
 	}
@@ -191,14 +204,14 @@ func (b *Broker) endpoint(to kafka.Broker) kafka.Endpoint {
 	return kafka.Endpoint{}
 }
 
-// Dump adds everything below broker/B that this package writes.
+// Dump writes the broker's replicas, metadata cache and logs to the state document.
 func (b *Broker) Dump(d env.Dump) {
 	if b.controllerEpoch != 0 {
 		d.Set(env.Int(b.controllerEpoch), "broker", b.id, "controllerEpoch")
 	}
 	for tp, p := range b.partitions {
-		p.values(func(after any, leaf string) { d.Set(after, "broker", b.id, "replica", tp.String(), leaf) })
+		p.visitFields(func(after any, field string) { d.Set(after, "broker", b.id, "replica", tp.String(), field) })
 	}
-	b.meta.dump(b.id, d)
-	b.disk.Dump(b.cfg.ID, d)
+	b.metadata.dump(b.id, d)
+	b.disk.Dump(b.config.ID, d)
 }

@@ -9,47 +9,44 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// fetchSession is what a leader keeps of one follower's fetches: what it asked last per partition,
-// which of these have news, and the request that waits for an answer. Kafka: FetchSession and the
-// fetch purgatory.
+// fetchSession is the leader's state for the fetches of one follower. It combines Kafka's
+// FetchSession with the delayed fetch purgatory.
 type fetchSession struct {
-	asked map[kafka.TopicPartition]request.FetchPartition
-	news  map[kafka.TopicPartition]bool
-	reply func(request.Response)
+	positions map[kafka.TopicPartition]request.FetchPartition // the follower's latest positions
+	ready     map[kafka.TopicPartition]bool                   // partitions with a result to return
+	reply     func(request.Response)                          // completes the waiting fetch; may be nil
 }
 
-// HandleFetch records how far a follower has come and answers when there is news for it. It does
-// not block.
-// Kafka: KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages.
+// HandleFetch records a follower's position and calls reply once there is something to return. It
+// does not block. It mirrors KafkaApis.handleFetchRequest and ReplicaManager.fetchMessages.
 func (b *Broker) HandleFetch(r request.Fetch, reply func(request.Response)) {
 	s := b.sessions[r.ReplicaID]
 	if s == nil || r.Full {
 		s = &fetchSession{
-			asked: map[kafka.TopicPartition]request.FetchPartition{},
-			news:  map[kafka.TopicPartition]bool{},
+			positions: map[kafka.TopicPartition]request.FetchPartition{},
+			ready:     map[kafka.TopicPartition]bool{},
 		}
 		b.sessions[r.ReplicaID] = s
 	}
 	if s.reply != nil {
-		s.reply(request.FetchResponse{}) // a newer request takes the place of the one that waits
+		s.reply(request.FetchResponse{}) // the new request supersedes the waiting one
 	}
 	s.reply = reply
 	for _, x := range r.Partitions {
-		s.asked[x.TopicPartition] = x
-		delete(s.news, x.TopicPartition)
+		s.positions[x.TopicPartition] = x
+		delete(s.ready, x.TopicPartition)
 		if b.recordFetch(r.ReplicaID, x) {
-			s.news[x.TopicPartition] = true
+			s.ready[x.TopicPartition] = true
 		}
 	}
 	b.flushSessions()
 	b.proposals.send(b)
 }
 
-// recordFetch updates the leader's book and reports whether there is something to tell the follower
-// at once.
-// Kafka: Partition.updateFollowerFetchState.
+// recordFetch updates the follower's state and reports whether records, a new high watermark or an
+// error can be returned immediately. It mirrors Partition.updateFollowerFetchState.
 func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) bool {
-	p, err := b.fetchable(x)
+	p, err := b.partitionForFetch(x)
 	if err != kafka.NONE {
 		return true
 	}
@@ -60,7 +57,9 @@ func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) 
 	if f == nil {
 		return true
 	}
-	now := b.e.Now()
+	now := b.env.Now()
+	// Under steady writes, a healthy follower may never reach the current log end. Reaching the log
+	// end as of its previous fetch shows that it was caught up at that time.
 	if x.Offset >= p.log.EndOffset {
 		f.lastCaughtUpMS = max(f.lastCaughtUpMS, now)
 	} else if x.Offset >= f.lastFetchEnd {
@@ -68,10 +67,10 @@ func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) 
 	}
 	f.endOffset, f.lastFetchEnd, f.lastFetchMS = x.Offset, p.log.EndOffset, now
 	b.maybeExpandISR(p, follower)
-	if b.raiseHW(p) {
-		b.show(p)
-		if b.on() {
-			b.note(env.BrokerState, p.tp.String(), "broker.hw", env.Arg("hw", p.log.HighWatermark),
+	if b.advanceHighWatermark(p) {
+		b.stagePartition(p)
+		if b.tracing() {
+			b.emit(env.BrokerState, p.tp.String(), "broker.hw", env.Arg("hw", p.log.HighWatermark),
 				env.Arg("follower", env.Int(follower)))
 		}
 		b.wakeFollowers(p)
@@ -79,8 +78,8 @@ func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) 
 	return x.Offset < p.log.EndOffset || x.HighWatermark < p.log.HighWatermark
 }
 
-// fetchable finds the partition that a follower asks for, or says why it cannot be served.
-func (b *Broker) fetchable(x request.FetchPartition) (*partition, kafka.Error) {
+// partitionForFetch returns the partition if this broker leads it in the requested leader epoch.
+func (b *Broker) partitionForFetch(x request.FetchPartition) (*partition, kafka.Error) {
 	p := b.partitions[x.TopicPartition]
 	switch {
 	case p == nil:
@@ -97,56 +96,57 @@ func (b *Broker) fetchable(x request.FetchPartition) (*partition, kafka.Error) {
 	return p, kafka.NONE
 }
 
-// diverges reports whether the follower holds records that the leader does not: end is how far the
-// leader's log goes in the epoch of the follower's last record.
+// diverges reports whether the follower has records that the leader lacks, given the leader's end
+// offset for the follower's last epoch.
 func diverges(x request.FetchPartition, end EpochStart) bool {
 	return x.LastEpoch != kafka.NoEpoch && (end.Epoch < x.LastEpoch || end.Offset < x.Offset)
 }
 
-// wakeFollowers says that those who wait for this partition have news.
+// wakeFollowers marks the partition as ready in every session that is fetching it. The responses
+// are sent by flushSessions.
 func (b *Broker) wakeFollowers(p *partition) {
 	for _, s := range b.sessions {
-		if _, asked := s.asked[p.tp]; asked {
-			s.news[p.tp] = true
+		if _, requested := s.positions[p.tp]; requested {
+			s.ready[p.tp] = true
 		}
 	}
 }
 
-// expandWaiting looks at the followers whose fetches came while a proposal was pending: a real
-// follower asks again after replica.fetch.wait.max.ms, these wait for news.
-func (b *Broker) expandWaiting(p *partition) {
+// expandISRForWaitingFollowers reconsiders followers that caught up while another proposal was
+// pending. Real followers would trigger this by fetching again after replica.fetch.wait.max.ms.
+func (b *Broker) expandISRForWaitingFollowers(p *partition) {
 	for _, follower := range slices.Sorted(maps.Keys(b.sessions)) {
 		s := b.sessions[follower]
-		if x, asked := s.asked[p.tp]; asked && s.reply != nil && p.followers[follower] != nil {
-			if _, err := b.fetchable(x); err == kafka.NONE {
+		if x, requested := s.positions[p.tp]; requested && s.reply != nil && p.followers[follower] != nil {
+			if _, err := b.partitionForFetch(x); err == kafka.NONE {
 				b.maybeExpandISR(p, follower)
 			}
 		}
 	}
 }
 
-// flushSessions answers each waiting fetch that has news.
+// flushSessions responds to every waiting fetch that has a ready partition.
 func (b *Broker) flushSessions() {
 	for _, follower := range slices.Sorted(maps.Keys(b.sessions)) {
 		s := b.sessions[follower]
-		if s.reply == nil || len(s.news) == 0 {
+		if s.reply == nil || len(s.ready) == 0 {
 			continue
 		}
-		answer := request.FetchResponse{}
-		for _, tp := range slices.SortedFunc(maps.Keys(s.news), kafka.ComparePartitions) {
-			answer.Partitions = append(answer.Partitions, b.fetchResult(follower, s.asked[tp]))
-			delete(s.asked, tp)
+		response := request.FetchResponse{}
+		for _, tp := range slices.SortedFunc(maps.Keys(s.ready), kafka.ComparePartitions) {
+			response.Partitions = append(response.Partitions, b.fetchResult(follower, s.positions[tp]))
+			delete(s.positions, tp)
 		}
-		clear(s.news)
+		clear(s.ready)
 		reply := s.reply
 		s.reply = nil
-		reply(answer)
+		reply(response)
 	}
 }
 
 func (b *Broker) fetchResult(follower kafka.BrokerID, x request.FetchPartition) request.FetchResult {
 	result := request.FetchResult{TopicPartition: x.TopicPartition, LeaderEpoch: x.LeaderEpoch}
-	p, err := b.fetchable(x)
+	p, err := b.partitionForFetch(x)
 	if err == kafka.NONE && p.followers[follower] == nil {
 		err = kafka.UNKNOWN_LEADER_EPOCH
 	}

@@ -9,11 +9,13 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// accept is a controller that accepts every proposal.
-func accept(r request.AlterIsr) request.AlterIsrResponse {
-	answer := request.AlterIsrResponse{}
+// Tests for replication, ISR changes and the AlterIsr protocol.
+
+// acceptAll responds like a controller that accepts every proposal.
+func acceptAll(r request.AlterIsr) request.AlterIsrResponse {
+	response := request.AlterIsrResponse{}
 	for _, p := range r.Partitions {
-		answer.Partitions = append(answer.Partitions, request.AlterIsrResult{TopicPartition: p.TopicPartition,
+		response.Partitions = append(response.Partitions, request.AlterIsrResult{TopicPartition: p.TopicPartition,
 			LeaderAndIsr: kafka.LeaderAndIsr{
 				Leader:      r.BrokerID,
 				LeaderEpoch: p.LeaderEpoch,
@@ -21,36 +23,36 @@ func accept(r request.AlterIsr) request.AlterIsrResponse {
 				ZkVersion:   p.ZkVersion + 1,
 			}})
 	}
-	return answer
+	return response
 }
 
-// pair makes two brokers, 2 leads and 3 follows; 3 is not in the ISR yet.
-func pair(t *testing.T, tps ...kafka.TopicPartition) (w *world, leader, follower *node) {
-	w = newWorld(t)
-	w.alter = accept
-	leader, follower = w.start(2, NewDisk(1)), w.start(3, NewDisk(1))
-	for _, n := range []*node{leader, follower} {
-		n.HandleUpdateMetadata(um(1, 1, 2, 3))
+// leaderAndFollower starts broker 2 as the leader and broker 3 as a follower outside the ISR.
+func leaderAndFollower(t *testing.T, tps ...kafka.TopicPartition) (h *harness, leader, follower *testBroker) {
+	h = newHarness(t)
+	h.controller = acceptAll
+	leader, follower = h.start(2, NewDisk(1)), h.start(3, NewDisk(1))
+	for _, n := range []*testBroker{leader, follower} {
+		n.HandleUpdateMetadata(updateMetadata(1, 1, 2, 3))
 	}
-	w.lead(0, leader, follower, tps...)
-	return w, leader, follower
+	h.assignLeader(0, leader, follower, tps...)
+	return h, leader, follower
 }
 
-// lead tells both brokers of a leadership with an ISR of the leader alone.
-func (w *world) lead(epoch int32, leader, follower *node, tps ...kafka.TopicPartition) {
-	for _, n := range []*node{leader, follower} {
-		r := lai(1)
+// assignLeader sends both brokers a LeaderAndIsr request with only the leader in the ISR.
+func (h *harness) assignLeader(epoch int32, leader, follower *testBroker, tps ...kafka.TopicPartition) {
+	for _, n := range []*testBroker{leader, follower} {
+		r := leaderAndISR(1)
 		for _, tp := range tps {
-			e := entry(tp, leader.cfg.ID, epoch, 2, 3)
-			e.ISR = []kafka.BrokerID{leader.cfg.ID}
+			e := entry(tp, leader.config.ID, epoch, 2, 3)
+			e.ISR = []kafka.BrokerID{leader.config.ID}
 			r.Partitions = append(r.Partitions, e)
 		}
-		require.Equal(w.t, kafka.NONE, n.HandleLeaderAndIsr(r).Error)
+		require.Equal(h.t, kafka.NONE, n.HandleLeaderAndIsr(r).Error)
 	}
 }
 
-func (w *world) proposals() (list []request.AlterIsr) {
-	for _, r := range w.sent {
+func (h *harness) proposals() (list []request.AlterIsr) {
+	for _, r := range h.sent {
 		if a, ok := r.(request.AlterIsr); ok {
 			list = append(list, a)
 		}
@@ -59,17 +61,17 @@ func (w *world) proposals() (list []request.AlterIsr) {
 }
 
 func TestFollowerThatCatchesUpJoins(t *testing.T) {
-	w, leader, follower := pair(t, t0)
-	w.settle()
+	h, leader, follower := leaderAndFollower(t, t0)
+	h.deliverAll()
 	require.Equal(t, []request.AlterIsr{{BrokerID: 2, BrokerEpoch: 50, Partitions: []request.AlterIsrPartition{
-		{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}}}}, w.proposals())
+		{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}}}}, h.proposals())
 	s, _ := leader.Hosted(t0)
-	require.Equal(t, State{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
+	require.Equal(t, ReplicaState{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
 
 	require.Equal(t, kafka.NONE, leader.Append(t0, 2))
-	w.settle()
+	h.deliverAll()
 	s, _ = leader.Hosted(t0)
-	require.Equal(t, State{
+	require.Equal(t, ReplicaState{
 		Role:      RoleLeader,
 		Leader:    2,
 		ZkVersion: 1,
@@ -78,150 +80,158 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 		HW:        2,
 	}, s)
 	s, _ = follower.Hosted(t0)
-	require.Equal(t, State{Role: RoleFollower, Leader: 2, EndOffset: 2, HW: 2}, s)
+	require.Equal(t, ReplicaState{Role: RoleFollower, Leader: 2, EndOffset: 2, HW: 2}, s)
 	require.Equal(t, kafka.NOT_LEADER_OR_FOLLOWER, follower.Append(t0, 1))
 
-	sent := len(w.sent)
-	w.pass(3_600_000)
-	require.Len(t, w.sent, sent, "where nothing happens nothing is exchanged")
-	require.Len(t, w.proposals(), 1)
+	sent := len(h.sent)
+	h.advance(3_600_000)
+	require.Len(t, h.sent, sent, "an idle cluster should send no requests")
+	require.Len(t, h.proposals(), 1)
 }
 
-// The high watermark waits for a member of the ISR that lags; the leader proposes to drop it at the
-// first check after more than replica.lag.time.max.ms, and takes it in again when it has caught up.
+// A lagging ISR member holds back the high watermark. The leader removes it at the first check
+// after replica.lag.time.max.ms and adds it back once it catches up.
 func TestShrinkAndExpand(t *testing.T) {
-	w, leader, follower := pair(t, t0)
-	w.settle()
+	h, leader, follower := leaderAndFollower(t, t0)
+	h.deliverAll()
 	require.True(t, follower.Lag(t0, true))
 	leader.Append(t0, 3)
-	w.pass(44_999)
-	require.Len(t, w.proposals(), 1)
+	h.advance(44_999)
+	require.Len(t, h.proposals(), 1)
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, int64(0), s.HW)
-	w.pass(1)
-	w.settle()
+	h.advance(1)
+	h.deliverAll()
 	require.Equal(t, []request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2}, ZkVersion: 1}},
-		w.proposals()[1].Partitions)
+		h.proposals()[1].Partitions)
 	s, _ = leader.Hosted(t0)
-	require.Equal(t, State{Role: RoleLeader, Leader: 2, ZkVersion: 2, ISR: []kafka.BrokerID{2}, EndOffset: 3, HW: 3}, s)
+	require.Equal(t, ReplicaState{
+		Role:      RoleLeader,
+		Leader:    2,
+		ZkVersion: 2,
+		ISR:       []kafka.BrokerID{2},
+		EndOffset: 3,
+		HW:        3,
+	}, s)
 	require.True(t, follower.Lag(t0, false))
-	w.settle()
+	h.deliverAll()
 	require.Equal(t, []request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}, ZkVersion: 2}},
-		w.proposals()[2].Partitions)
+		h.proposals()[2].Partitions)
 	s, _ = follower.Hosted(t0)
 	require.Equal(t, int64(3), s.EndOffset)
 	require.False(t, leader.Lag(t0, true), "a leader does not fetch")
 }
 
-// A silent follower whose log ends where the leader's ends is never dropped by the leader.
+// A follower that stops fetching stays in the ISR as long as it has the entire log.
 func TestSilentFollowerWithoutLagStays(t *testing.T) {
-	w, _, _ := pair(t, t0)
-	w.settle()
-	w.down[2] = true
-	w.pass(600_000)
-	require.Len(t, w.proposals(), 1)
+	h, _, _ := leaderAndFollower(t, t0)
+	h.deliverAll()
+	h.down[2] = true
+	h.advance(600_000)
+	require.Len(t, h.proposals(), 1)
 }
 
-// An unclean election loses records: the old leader cuts its log back to where the logs part.
+// After an unclean election, the old leader truncates its log at the point of divergence.
 func TestTruncationAfterUncleanElection(t *testing.T) {
-	w, old, young := pair(t, t0)
+	h, old, successor := leaderAndFollower(t, t0)
 	old.Append(t0, 3)
-	w.settle()
-	young.Lag(t0, true)
+	h.deliverAll()
+	successor.Lag(t0, true)
 	old.Append(t0, 2)
-	w.settle()
-	delete(young.lagging, t0)
-	for _, n := range []*node{young, old} {
+	h.deliverAll()
+	delete(successor.lagging, t0)
+	for _, n := range []*testBroker{successor, old} {
 		e := entry(t0, 3, 1, 2, 3)
 		e.ISR = []kafka.BrokerID{3}
-		n.HandleLeaderAndIsr(lai(1, e))
+		n.HandleLeaderAndIsr(leaderAndISR(1, e))
 	}
-	young.Append(t0, 1)
-	require.Equal(t, []EpochStart{{0, 0}, {1, 3}}, young.disk.Logs[t0].Epochs)
+	successor.Append(t0, 1)
+	require.Equal(t, []EpochStart{{0, 0}, {1, 3}}, successor.disk.Logs[t0].Epochs)
 	require.Equal(t, int64(5), old.disk.Logs[t0].EndOffset)
-	w.settle()
+	h.deliverAll()
 	require.Equal(t, int64(4), old.disk.Logs[t0].EndOffset)
 	require.Equal(t, []EpochStart{{0, 0}, {1, 3}}, old.disk.Logs[t0].Epochs)
-	require.Contains(t, old.keys(), "broker.truncated")
+	require.Contains(t, old.messageKeys(), "broker.truncated")
 	require.Equal(t, int64(4), old.disk.Logs[t0].HighWatermark)
 }
 
 func TestAlterIsrOneRequestInFlight(t *testing.T) {
-	w, _, _ := pair(t, t0, t1)
-	w.settle()
+	h, _, _ := leaderAndFollower(t, t0, t1)
+	h.deliverAll()
 	var sizes []int
-	for _, r := range w.proposals() {
+	for _, r := range h.proposals() {
 		sizes = append(sizes, len(r.Partitions))
 	}
-	// The fetch that names both partitions expands both before anything is sent.
+	// Proposals triggered by the same fetch share one request.
 	require.Equal(t, []int{2}, sizes)
 
-	w, leader, _ := pair(t)
+	h, leader, _ := leaderAndFollower(t)
 	for _, tp := range []kafka.TopicPartition{t0, t1} {
-		w.lead(0, leader, w.brokers[3], tp)
+		h.assignLeader(0, leader, h.brokers[3], tp)
 	}
-	w.settle()
-	require.Len(t, w.proposals(), 2, "the second partition waits for the answer about the first")
-	require.Equal(t, t1, w.proposals()[1].Partitions[0].TopicPartition)
+	h.deliverAll()
+	require.Len(t, h.proposals(), 2, "the second proposal should wait for the first response")
+	require.Equal(t, t1, h.proposals()[1].Partitions[0].TopicPartition)
 }
 
 func TestAlterIsrTopLevelErrorsAreRetried(t *testing.T) {
-	w, leader, _ := pair(t, t0)
+	h, leader, _ := leaderAndFollower(t, t0)
 	refused := 0
-	w.alter = func(r request.AlterIsr) request.AlterIsrResponse {
+	h.controller = func(r request.AlterIsr) request.AlterIsrResponse {
 		if refused++; refused <= 2 {
 			return request.AlterIsrResponse{Error: kafka.STALE_BROKER_EPOCH}
 		}
-		return accept(r)
+		return acceptAll(r)
 	}
-	w.settle()
+	h.deliverAll()
 	require.Equal(t, 1, refused)
-	w.pass(49)
+	h.advance(49)
 	require.Equal(t, 1, refused)
-	w.pass(1)
-	w.settle()
+	h.advance(1)
+	h.deliverAll()
 	require.Equal(t, 2, refused)
-	w.pass(50)
-	w.settle()
+	h.advance(50)
+	h.deliverAll()
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
 	require.Nil(t, s.Pending)
 }
 
-// NOT_CONTROLLER makes the sender ask the controller that the next UpdateMetadata names.
+// After NOT_CONTROLLER, the leader retries with the controller from the next UpdateMetadata
+// request.
 func TestAlterIsrFollowsTheController(t *testing.T) {
-	w, leader, _ := pair(t, t0)
-	w.alter = func(request.AlterIsr) request.AlterIsrResponse {
+	h, leader, _ := leaderAndFollower(t, t0)
+	h.controller = func(request.AlterIsr) request.AlterIsrResponse {
 		return request.AlterIsrResponse{Error: kafka.NOT_CONTROLLER}
 	}
-	w.settle()
+	h.deliverAll()
 	require.Equal(t, kafka.BrokerID(1), leader.ActiveController())
-	w.alter = accept
-	r := um(2, 1, 2, 3)
+	h.controller = acceptAll
+	r := updateMetadata(2, 1, 2, 3)
 	r.ControllerID = 3
 	leader.HandleUpdateMetadata(r)
-	w.settle()
+	h.deliverAll()
 	require.Equal(t, kafka.BrokerID(3), leader.proposals.conn.To)
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
 }
 
-// After 3, 74 and 95 the proposal stays pending and nothing more is proposed before a new
-// LeaderAndIsr; others are retried.
+// Errors that indicate stale leader state block proposals until the next LeaderAndIsr request.
+// Other errors are retried.
 func TestAlterIsrPartitionErrors(t *testing.T) {
 	for _, code := range []kafka.Error{kafka.UNKNOWN_TOPIC_OR_PARTITION, kafka.FENCED_LEADER_EPOCH,
 		kafka.INVALID_UPDATE_VERSION, kafka.UNKNOWN_SERVER_ERROR} {
-		w, leader, follower := pair(t, t0)
+		h, leader, follower := leaderAndFollower(t, t0)
 		times := 0
-		w.alter = func(r request.AlterIsr) request.AlterIsrResponse {
+		h.controller = func(r request.AlterIsr) request.AlterIsrResponse {
 			if times++; times > 1 {
-				return accept(r)
+				return acceptAll(r)
 			}
 			return request.AlterIsrResponse{Partitions: []request.AlterIsrResult{{TopicPartition: t0, Error: code}}}
 		}
-		w.settle()
+		h.deliverAll()
 		leader.Append(t0, 1)
-		w.settle()
+		h.deliverAll()
 		s, _ := leader.Hosted(t0)
 		if code == kafka.UNKNOWN_SERVER_ERROR {
 			require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR, code)
@@ -230,96 +240,95 @@ func TestAlterIsrPartitionErrors(t *testing.T) {
 		require.Equal(t, 1, times, code)
 		require.Equal(t, []kafka.BrokerID{2}, s.ISR, code)
 		require.Equal(t, []kafka.BrokerID{2, 3}, s.Pending, code)
-		w.lead(1, leader, follower, t0)
-		w.settle()
+		h.assignLeader(1, leader, follower, t0)
+		h.deliverAll()
 		s, _ = leader.Hosted(t0)
 		require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR, code)
 		require.Nil(t, s.Pending)
 	}
 }
 
-func TestAlterIsrOldAnswersAreIgnored(t *testing.T) {
+func TestAlterIsrStaleResponsesAreIgnored(t *testing.T) {
 	for _, change := range []func(*request.AlterIsrResult){
 		func(x *request.AlterIsrResult) { x.LeaderEpoch = 1 }, func(x *request.AlterIsrResult) { x.ZkVersion = -1 }} {
-		w, leader, _ := pair(t, t0)
-		w.alter = func(r request.AlterIsr) request.AlterIsrResponse {
-			a := accept(r)
+		h, leader, _ := leaderAndFollower(t, t0)
+		h.controller = func(r request.AlterIsr) request.AlterIsrResponse {
+			a := acceptAll(r)
 			change(&a.Partitions[0])
 			return a
 		}
-		w.settle()
+		h.deliverAll()
 		s, _ := leader.Hosted(t0)
 		require.Equal(t, []kafka.BrokerID{2}, s.ISR)
 		require.Equal(t, int32(0), s.ZkVersion)
 	}
 }
 
-// With fetching off nothing is proposed but what a replayer says.
-func TestProposalsOfARecording(t *testing.T) {
-	w := newWorld(t)
-	w.alter = accept
+// With fetching disabled, only injected proposals are sent.
+func TestInjectedProposals(t *testing.T) {
+	h := newHarness(t)
+	h.controller = acceptAll
 	manual := func(c *Config) { c.Fetching = false }
-	leader, follower := w.start(2, NewDisk(1), manual), w.start(3, NewDisk(1), manual)
-	for _, n := range []*node{leader, follower} {
-		n.HandleUpdateMetadata(um(1, 1, 2, 3))
+	leader, follower := h.start(2, NewDisk(1), manual), h.start(3, NewDisk(1), manual)
+	for _, n := range []*testBroker{leader, follower} {
+		n.HandleUpdateMetadata(updateMetadata(1, 1, 2, 3))
 	}
-	w.lead(0, leader, follower, t0)
-	w.pass(100_000)
-	require.Empty(t, w.sent)
+	h.assignLeader(0, leader, follower, t0)
+	h.advance(100_000)
+	require.Empty(t, h.sent)
 	leader.ProposeISR([]request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}})
-	w.settle()
+	h.deliverAll()
 	s, _ := leader.Hosted(t0)
-	require.Equal(t, State{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
+	require.Equal(t, ReplicaState{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
 }
 
-// A follower that hears of the new epoch before its leader does tries again after
-// replica.fetch.backoff.ms, also when the leader cannot be reached.
+// A follower retries after replica.fetch.backoff.ms if the leader does not know the partition yet
+// or is unreachable.
 func TestFetchBackOff(t *testing.T) {
-	w, leader, follower := pair(t)
+	h, leader, follower := leaderAndFollower(t)
 	e := entry(t0, 2, 0, 2, 3)
 	e.ISR = []kafka.BrokerID{2}
-	follower.HandleLeaderAndIsr(lai(1, e))
-	w.settle()
-	w.down[2] = true
-	leader.HandleLeaderAndIsr(lai(1, e))
-	w.pass(999)
-	require.Empty(t, w.proposals())
-	w.pass(1) // refused: the leader is down
-	w.settle()
-	w.down[2] = false
-	w.pass(999)
-	require.Empty(t, w.proposals())
-	w.pass(1)
-	w.settle()
-	require.Len(t, w.proposals(), 1)
+	follower.HandleLeaderAndIsr(leaderAndISR(1, e))
+	h.deliverAll()
+	h.down[2] = true
+	leader.HandleLeaderAndIsr(leaderAndISR(1, e))
+	h.advance(999)
+	require.Empty(t, h.proposals())
+	h.advance(1) // refused: the leader is down
+	h.deliverAll()
+	h.down[2] = false
+	h.advance(999)
+	require.Empty(t, h.proposals())
+	h.advance(1)
+	h.deliverAll()
+	require.Len(t, h.proposals(), 1)
 }
 
-// A follower that was not told of a new epoch is fenced and stays out, as after a controlled
+// A follower with an old leader epoch is fenced and stays out of the ISR, as in a controlled
 // shutdown.
 func TestFencedFollowerStopsFetching(t *testing.T) {
-	w, leader, follower := pair(t, t0)
-	w.settle()
+	h, leader, follower := leaderAndFollower(t, t0)
+	h.deliverAll()
 	e := entry(t0, 2, 1, 2, 3)
 	e.ISR = []kafka.BrokerID{2}
-	leader.HandleLeaderAndIsr(lai(1, e))
-	w.pass(100_000)
-	require.Len(t, w.proposals(), 1)
+	leader.HandleLeaderAndIsr(leaderAndISR(1, e))
+	h.advance(100_000)
+	require.Len(t, h.proposals(), 1)
 	require.Empty(t, follower.fetchers)
 }
 
-// A controller that does not answer is given up after controller.socket.timeout.ms, and asked again
-// 100 ms later.
-func TestAlterIsrWithoutAnswer(t *testing.T) {
-	w, leader, _ := pair(t, t0)
-	w.silent = true
-	w.pass(30_099)
-	require.Len(t, w.proposals(), 1)
-	w.silent = false
-	w.pass(1)
-	w.settle()
-	require.Len(t, w.proposals(), 2)
+// An AlterIsr request times out after controller.socket.timeout.ms and is retried 100 ms later.
+func TestAlterIsrTimeout(t *testing.T) {
+	h, leader, _ := leaderAndFollower(t, t0)
+	h.controllerPaused = true
+	h.advance(30_099)
+	require.Len(t, h.proposals(), 1)
+	h.controllerPaused = false
+	h.advance(1)
+	h.deliverAll()
+	require.Len(t, h.proposals(), 2)
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
-	w.pass(100_000)
-	require.Len(t, w.proposals(), 2)
+	h.advance(100_000)
+	require.Len(t, h.proposals(), 2)
 }

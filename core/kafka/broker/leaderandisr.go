@@ -8,55 +8,56 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// HandleLeaderAndIsr makes this broker leader or follower of partitions, each at most once per
-// leader epoch.
-// Kafka: KafkaApis.handleLeaderAndIsrRequest, ReplicaManager.becomeLeaderOrFollower.
+// HandleLeaderAndIsr makes this broker the leader or a follower of each partition whose leader
+// epoch in the request is newer than the local one. It mirrors KafkaApis.handleLeaderAndIsrRequest
+// and ReplicaManager.becomeLeaderOrFollower.
 func (b *Broker) HandleLeaderAndIsr(r request.LeaderAndIsr) request.ControlResponse {
-	if b.stale(r) {
-		return refuseAll(r, kafka.STALE_BROKER_EPOCH)
+	if b.isBrokerEpochStale(r) {
+		return rejectAll(r, kafka.STALE_BROKER_EPOCH)
 	}
 	b.lock()
 	defer b.unlock()
-	if b.fencedByController(r) {
-		return refuseAll(r, kafka.STALE_CONTROLLER_EPOCH)
+	if b.fenceStaleController(r) {
+		return rejectAll(r, kafka.STALE_CONTROLLER_EPOCH)
 	}
-	errors := make([]kafka.Error, len(r.Partitions))
+	codes := make([]kafka.Error, len(r.Partitions))
 	var leaders, followers []int
 	for i, x := range r.Partitions {
-		errors[i] = b.check(x)
+		codes[i] = b.validatePartitionState(x)
 		switch {
-		case errors[i] != kafka.NONE:
-		case x.Leader == b.cfg.ID:
+		case codes[i] != kafka.NONE:
+		case x.Leader == b.config.ID:
 			leaders = append(leaders, i)
 		default:
 			followers = append(followers, i)
 		}
 	}
 	for _, i := range leaders {
-		errors[i] = b.makeLeader(r.Partitions[i])
+		codes[i] = b.makeLeader(r.Partitions[i])
 	}
 	for _, i := range followers {
-		errors[i] = b.makeFollower(r.Partitions[i])
+		codes[i] = b.makeFollower(r.Partitions[i])
 	}
 	b.afterLeaderAndIsr(r)
-	answer := request.ControlResponse{Of: r.Kind(), Errors: make([]request.PartitionError, len(r.Partitions))}
+	response := request.ControlResponse{Of: r.Kind(), Errors: make([]request.PartitionError, len(r.Partitions))}
 	for i, x := range r.Partitions {
-		answer.Errors[i] = request.PartitionError{TopicPartition: x.TopicPartition, Error: errors[i]}
+		response.Errors[i] = request.PartitionError{TopicPartition: x.TopicPartition, Error: codes[i]}
 	}
-	return answer
+	return response
 }
 
-func refuseAll(r request.LeaderAndIsr, err kafka.Error) request.ControlResponse {
-	answer := request.ControlResponse{Of: r.Kind(), Error: err}
+func rejectAll(r request.LeaderAndIsr, err kafka.Error) request.ControlResponse {
+	response := request.ControlResponse{Of: r.Kind(), Error: err}
 	for _, x := range r.Partitions {
-		answer.Errors = append(answer.Errors, request.PartitionError{TopicPartition: x.TopicPartition, Error: err})
+		response.Errors = append(response.Errors, request.PartitionError{TopicPartition: x.TopicPartition, Error: err})
 	}
-	return answer
+	return response
 }
 
-// check decides whether an entry is accepted; it creates the partition if it is unknown, accepted
-// or not.
-func (b *Broker) check(x request.LeaderAndIsrPartition) kafka.Error {
+// validatePartitionState checks one entry of a LeaderAndIsr request. As in Kafka, an unknown
+// partition is created even if the entry is rejected, and a stale leader epoch is reported as
+// STALE_CONTROLLER_EPOCH.
+func (b *Broker) validatePartitionState(x request.LeaderAndIsrPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	if p == nil {
 		p = newPartition(x.TopicPartition)
@@ -64,20 +65,20 @@ func (b *Broker) check(x request.LeaderAndIsrPartition) kafka.Error {
 	}
 	switch {
 	case p.role == RoleOffline:
-		return b.refuse(x, p, kafka.KAFKA_STORAGE_ERROR)
+		return b.reject(x, p, kafka.KAFKA_STORAGE_ERROR)
 	case !p.checkOrSetTopicID(x.TopicID):
-		return b.refuse(x, p, kafka.INCONSISTENT_TOPIC_ID)
+		return b.reject(x, p, kafka.INCONSISTENT_TOPIC_ID)
 	case x.LeaderEpoch <= p.leaderEpoch:
-		return b.refuse(x, p, kafka.STALE_CONTROLLER_EPOCH)
-	case !slices.Contains(x.Assignment.Replicas, b.cfg.ID):
-		return b.refuse(x, p, kafka.UNKNOWN_TOPIC_OR_PARTITION)
+		return b.reject(x, p, kafka.STALE_CONTROLLER_EPOCH)
+	case !slices.Contains(x.Assignment.Replicas, b.config.ID):
+		return b.reject(x, p, kafka.UNKNOWN_TOPIC_OR_PARTITION)
 	}
 	return kafka.NONE
 }
 
-func (b *Broker) refuse(x request.LeaderAndIsrPartition, p *partition, err kafka.Error) kafka.Error {
-	if b.on() {
-		b.because(env.BrokerState, x.TopicPartition.String(), "broker.refuse",
+func (b *Broker) reject(x request.LeaderAndIsrPartition, p *partition, err kafka.Error) kafka.Error {
+	if b.tracing() {
+		b.emitDecision(env.BrokerState, x.TopicPartition.String(), "broker.refuse",
 			[]env.Path{env.NewPath("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
 			env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)), env.Arg("own", env.Int(p.leaderEpoch)),
 			env.Arg("error", err.Error()))
@@ -85,94 +86,93 @@ func (b *Broker) refuse(x request.LeaderAndIsrPartition, p *partition, err kafka
 	return err
 }
 
-// makeLeader takes the leadership over. A topic configuration that cannot be read leaves the
-// partition as it was, and the answer is NONE all the same. Kafka: Partition.makeLeader.
+// makeLeader makes this broker the leader of a partition. It mirrors Partition.makeLeader.
 func (b *Broker) makeLeader(x request.LeaderAndIsrPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	b.stopFetching(p)
 	p.assignment, p.isr, p.proposal = x.Assignment, slices.Clone(x.ISR), nil
-	if err := b.attach(p, x.IsNew); err != kafka.NONE {
-		return b.notAttached(p, err)
+	if err := b.ensureLog(p, x.IsNew); err != kafka.NONE {
+		return reportedLogError(err)
 	}
-	p.startOffset = p.log.EndOffset
+	p.epochStartOffset = p.log.EndOffset
 	p.leaderEpoch, p.zkVersion, p.controllerEpoch = x.LeaderEpoch, x.ZkVersion, x.ControllerEpoch
 	b.proposals.clear(p.tp)
-	p.log.assign(p.leaderEpoch)
+	p.log.startEpoch(p.leaderEpoch)
 	b.resetFollowers(p)
-	p.role, p.leader = RoleLeader, b.cfg.ID
-	b.raiseHW(p)
-	b.show(p)
-	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), "broker.leader", env.Arg("leaderEpoch", env.Int(p.leaderEpoch)),
+	p.role, p.leader = RoleLeader, b.config.ID
+	b.advanceHighWatermark(p)
+	b.stagePartition(p)
+	if b.tracing() {
+		b.emit(env.BrokerState, p.tp.String(), "broker.leader", env.Arg("leaderEpoch", env.Int(p.leaderEpoch)),
 			env.Arg("isr", env.Ints(p.isr)), env.Arg("zkVersion", env.Int(p.zkVersion)))
 	}
 	b.wakeFollowers(p)
 	return kafka.NONE
 }
 
-// resetFollowers starts the leader's book about its followers anew; ISR members count as caught up
-// now.
+// resetFollowers initializes follower state for a new leader epoch. ISR members count as caught up,
+// which gives them the full lag time to start fetching.
 func (b *Broker) resetFollowers(p *partition) {
 	wasLeader, old := p.role == RoleLeader, p.followers
 	p.followers = map[kafka.BrokerID]*followerState{}
-	for _, r := range kafka.Without(p.assignment.Replicas, []kafka.BrokerID{b.cfg.ID}) {
+	for _, r := range kafka.Without(p.assignment.Replicas, []kafka.BrokerID{b.config.ID}) {
 		f := &followerState{endOffset: -1}
 		if wasLeader && old[r] != nil {
 			f = old[r]
 		}
-		f.lastFetchEnd, f.lastFetchMS, f.lastCaughtUpMS = p.startOffset, b.e.Now(), 0
+		f.lastFetchEnd, f.lastFetchMS, f.lastCaughtUpMS = p.epochStartOffset, b.env.Now(), 0
 		if slices.Contains(p.isr, r) {
-			f.lastCaughtUpMS = b.e.Now()
+			f.lastCaughtUpMS = b.env.Now()
 		}
 		p.followers[r] = f
 	}
 }
 
-// makeFollower follows a live leader. A leader that the metadata cache does not know as alive (or
-// none) is not followed: the log is created, the local leader epoch stays, the answer is NONE.
-// Kafka: ReplicaManager.makeFollowers.
+// makeFollower makes this broker a follower of a partition. If the leader is not alive according to
+// the metadata cache, it only creates the log, keeps the old leader epoch and still returns NONE.
+// It mirrors ReplicaManager.makeFollowers.
 func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
-	if _, alive := b.meta.alive(x.Leader); !alive {
-		if err := b.attach(p, x.IsNew); err != kafka.NONE {
-			return b.notAttached(p, err)
+	if _, alive := b.metadata.aliveBroker(x.Leader); !alive {
+		if err := b.ensureLog(p, x.IsNew); err != kafka.NONE {
+			return reportedLogError(err)
 		}
-		b.show(p)
-		if b.on() {
-			b.because(env.BrokerState, p.tp.String(), "broker.leaderNotAlive",
+		b.stagePartition(p)
+		if b.tracing() {
+			b.emitDecision(env.BrokerState, p.tp.String(), "broker.leaderNotAlive",
 				[]env.Path{env.NewPath("broker", b.id, "meta", "brokers")},
 				env.Arg("leader", env.Int(x.Leader)), env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
 		}
 		return kafka.NONE
 	}
 	p.assignment, p.isr, p.proposal = x.Assignment, nil, nil
-	if err := b.attach(p, x.IsNew); err != kafka.NONE {
-		return b.notAttached(p, err)
+	if err := b.ensureLog(p, x.IsNew); err != kafka.NONE {
+		return reportedLogError(err)
 	}
 	p.leaderEpoch, p.zkVersion = x.LeaderEpoch, x.ZkVersion
 	b.proposals.clear(p.tp)
 	p.role, p.leader, p.followers = RoleFollower, x.Leader, nil
-	b.show(p)
-	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), "broker.follower", env.Arg("leader", env.Int(p.leader)),
+	b.stagePartition(p)
+	if b.tracing() {
+		b.emit(env.BrokerState, p.tp.String(), "broker.follower", env.Arg("leader", env.Int(p.leader)),
 			env.Arg("leaderEpoch", env.Int(p.leaderEpoch)), env.Arg("zkVersion", env.Int(p.zkVersion)))
 	}
 	b.wakeFollowers(p)
-	b.fetchFrom(p)
+	b.startFetching(p)
 	return kafka.NONE
 }
 
-// notAttached is the answer when a partition got no log: an unreadable configuration is not the
-// controller's to know.
-func (b *Broker) notAttached(p *partition, err kafka.Error) kafka.Error {
+// reportedLogError maps a failure to create a log to the code in the response. Only storage errors
+// are reported; the controller never learns that a topic config could not be read.
+func reportedLogError(err kafka.Error) kafka.Error {
 	if err == kafka.KAFKA_STORAGE_ERROR {
 		return err
 	}
 	return kafka.NONE
 }
 
-// afterLeaderAndIsr marks every partition of the request offline that has no local log, accepted or
-// not, and sends the fetches that the request gave cause for.
+// afterLeaderAndIsr marks each requested partition that has no log as offline, even if its entry
+// was rejected. It then completes waiting fetches and starts new ones.
 func (b *Broker) afterLeaderAndIsr(r request.LeaderAndIsr) {
 	for _, x := range r.Partitions {
 		if p := b.partitions[x.TopicPartition]; p != nil && p.log == nil && p.role != RoleOffline {

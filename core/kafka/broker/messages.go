@@ -2,24 +2,24 @@ package broker
 
 import "controllerscope/core/kafka/env"
 
-// Messages documents the keys of this package's notes.
+// Messages declares the trace messages that this package emits.
 var Messages = []env.Message{
 	{
 		Key:     "broker.fenced.brokerEpoch",
-		Src:     "broker.(*Broker).stale",
+		Src:     "broker.(*Broker).isBrokerEpochStale",
 		Kafka:   "KafkaApis.isBrokerEpochStale",
 		Article: "S0",
 		Args:    []string{"kind", "controller", "epoch", "own", "error"},
 	},
 	{
 		Key:   "broker.fenced.controllerEpoch",
-		Src:   "broker.(*Broker).fencedByController",
+		Src:   "broker.(*Broker).fenceStaleController",
 		Kafka: "ReplicaManager.becomeLeaderOrFollower",
 		Args:  []string{"kind", "controller", "epoch", "own", "error"},
 	},
 	{
 		Key:   "broker.controllerEpoch",
-		Src:   "broker.(*Broker).fencedByController",
+		Src:   "broker.(*Broker).fenceStaleController",
 		Kafka: "ReplicaManager.controllerEpoch",
 		Args:  []string{"epoch", "controller"},
 	},
@@ -49,7 +49,7 @@ var Messages = []env.Message{
 	},
 	{
 		Key:   "broker.refuse",
-		Src:   "broker.(*Broker).check",
+		Src:   "broker.(*Broker).validatePartitionState",
 		Kafka: "ReplicaManager.becomeLeaderOrFollower",
 		Args:  []string{"leaderEpoch", "own", "error"},
 	},
@@ -98,19 +98,19 @@ var Messages = []env.Message{
 	},
 	{
 		Key:   "broker.isr.updated",
-		Src:   "broker.(*Broker).isrAnswered",
+		Src:   "broker.(*Broker).handleISRResult",
 		Kafka: "Partition.handleAlterIsrResponse",
 		Args:  []string{"isr", "zkVersion"},
 	},
 	{
 		Key:   "broker.isr.giveUp",
-		Src:   "broker.(*Broker).isrAnswered",
+		Src:   "broker.(*Broker).handleISRResult",
 		Kafka: "Partition.handleAlterIsrResponse",
 		Args:  []string{"error"},
 	},
 	{
 		Key:   "broker.isr.ignored",
-		Src:   "broker.(*Broker).isrAnswered",
+		Src:   "broker.(*Broker).handleISRResult",
 		Kafka: "Partition.handleAlterIsrResponse",
 		Args:  []string{"zkVersion"},
 	},
@@ -141,13 +141,13 @@ var Messages = []env.Message{
 	},
 	{
 		Key:   "broker.fetched",
-		Src:   "broker.(*Broker).follow",
+		Src:   "broker.(*Broker).applyFetchResult",
 		Kafka: "ReplicaFetcherThread.processPartitionData",
 		Args:  []string{"from", "leo", "hw"},
 	},
 	{
 		Key:   "broker.truncated",
-		Src:   "broker.(*Broker).follow",
+		Src:   "broker.(*Broker).applyFetchResult",
 		Kafka: "ReplicaFetcherThread.truncate",
 		Args:  []string{"from", "leo", "hw"},
 	},

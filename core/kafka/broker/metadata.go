@@ -10,79 +10,80 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// metadataCache is what the broker was told of the cluster. Kafka: kafka.server.MetadataCache.
+// metadataCache is the broker's view of the cluster, built from the controller's UpdateMetadata
+// requests. It mirrors kafka.server.MetadataCache.
 type metadataCache struct {
 	controller kafka.BrokerID
-	brokers    []kafka.Broker // alive, ascending by id
+	brokers    []kafka.Broker // live brokers, sorted by ID
 	topics     map[string]map[int32]request.UpdateMetadataPartition
 }
 
-// HandleUpdateMetadata replaces the live brokers and merges the partitions. Kafka:
-// KafkaApis.handleUpdateMetadataRequest.
+// HandleUpdateMetadata replaces the list of live brokers and merges the partition states into the
+// metadata cache. It mirrors KafkaApis.handleUpdateMetadataRequest.
 func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlResponse {
-	answer := request.ControlResponse{Of: r.Kind()}
+	response := request.ControlResponse{Of: r.Kind()}
 	switch {
-	case b.stale(r):
-		answer.Error = kafka.STALE_BROKER_EPOCH
-	case b.fencedByController(r):
-		answer.Error = kafka.STALE_CONTROLLER_EPOCH
+	case b.isBrokerEpochStale(r):
+		response.Error = kafka.STALE_BROKER_EPOCH
+	case b.fenceStaleController(r):
+		response.Error = kafka.STALE_CONTROLLER_EPOCH
 	default:
 		b.updateCache(r)
 	}
-	return answer
+	return response
 }
 
-// updateCache takes the request as it is: no leader epoch is compared, the last write wins. Kafka:
+// updateCache applies a request without comparing leader epochs, so the last write wins. It mirrors
 // MetadataCache.updateMetadata.
 func (b *Broker) updateCache(r request.UpdateMetadata) {
-	m := &b.meta
+	m := &b.metadata
 	m.controller = r.ControllerID
 	b.set(env.Int(m.controller), "broker", b.id, "meta", "controller")
 	before := m.brokers
 	m.brokers = slices.Clone(r.LiveBrokers)
 	slices.SortStableFunc(m.brokers, func(x, y kafka.Broker) int { return cmp.Compare(x.ID, y.ID) })
-	if b.on() && (before == nil || !slices.EqualFunc(before, m.brokers, sameEndpoints)) {
+	if b.tracing() && (before == nil || !slices.EqualFunc(before, m.brokers, sameEndpoints)) {
 		b.set(brokersValue(m.brokers), "broker", b.id, "meta", "brokers")
 	}
 	for _, p := range r.Partitions {
 		b.mergePartition(p)
 	}
-	if b.on() {
+	if b.tracing() {
 		ids := make([]kafka.BrokerID, len(m.brokers))
 		for i, x := range m.brokers {
 			ids[i] = x.ID
 		}
-		b.note(env.BrokerState, "broker "+b.id, "broker.metadata", env.Arg("controller", env.Int(m.controller)),
+		b.emit(env.BrokerState, "broker "+b.id, "broker.metadata", env.Arg("controller", env.Int(m.controller)),
 			env.Arg("brokers", env.Ints(ids)), env.Arg("partitions", env.Int(len(r.Partitions))))
 	}
 	b.proposals.metadataChanged(b)
 }
 
 func (b *Broker) mergePartition(p request.UpdateMetadataPartition) {
-	topic := b.meta.topics[p.Topic]
+	topic := b.metadata.topics[p.Topic]
 	if p.Leader == kafka.LeaderDuringDelete {
 		if _, known := topic[p.Partition]; known {
 			delete(topic, p.Partition)
 			b.unset("broker", b.id, "meta", "partition", p.TopicPartition.String())
 		}
 		if len(topic) == 0 {
-			delete(b.meta.topics, p.Topic)
+			delete(b.metadata.topics, p.Topic)
 		}
 		return
 	}
 	if topic == nil {
 		topic = map[int32]request.UpdateMetadataPartition{}
-		b.meta.topics[p.Topic] = topic
+		b.metadata.topics[p.Topic] = topic
 	}
-	was, known := topic[p.Partition]
+	previous, known := topic[p.Partition]
 	topic[p.Partition] = p
-	if b.on() && !(known && sameValue(was, p)) {
+	if b.tracing() && !(known && samePartitionValue(previous, p)) {
 		b.set(partitionValue(p), "broker", b.id, "meta", "partition", p.TopicPartition.String())
 	}
 }
 
-// alive finds a live broker of the cache.
-func (m *metadataCache) alive(id kafka.BrokerID) (kafka.Broker, bool) {
+// aliveBroker looks up a live broker.
+func (m *metadataCache) aliveBroker(id kafka.BrokerID) (kafka.Broker, bool) {
 	i, ok := slices.BinarySearchFunc(m.brokers, id, func(b kafka.Broker, id kafka.BrokerID) int {
 		return cmp.Compare(b.ID, id)
 	})
@@ -92,22 +93,20 @@ func (m *metadataCache) alive(id kafka.BrokerID) (kafka.Broker, bool) {
 	return m.brokers[i], true
 }
 
-// ActiveController is the controller that the cache names, kafka.NoBroker before the first
-// UpdateMetadata.
-func (b *Broker) ActiveController() kafka.BrokerID { return b.meta.controller }
+// ActiveController returns the cached controller ID, or kafka.NoBroker before the first
+// UpdateMetadata request.
+func (b *Broker) ActiveController() kafka.BrokerID { return b.metadata.controller }
 
-// AliveBrokers lists the live brokers of the cache, ascending by id. Kafka:
-// MetadataCache.getAliveBrokers.
-func (b *Broker) AliveBrokers() []kafka.Broker { return b.meta.brokers }
+// AliveBrokers returns the cached live brokers, sorted by ID. The caller must not modify the slice.
+func (b *Broker) AliveBrokers() []kafka.Broker { return b.metadata.brokers }
 
-// HasTopic reports whether the cache knows the topic. Kafka: MetadataCache.contains.
-func (b *Broker) HasTopic(topic string) bool { return b.meta.topics[topic] != nil }
+// HasTopic reports whether the topic is in the metadata cache.
+func (b *Broker) HasTopic(topic string) bool { return b.metadata.topics[topic] != nil }
 
-// CachedPartitions lists the partitions of the cache, in order. Kafka:
-// MetadataCache.getAllPartitions.
+// CachedPartitions returns all partitions in the metadata cache, sorted.
 func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 	all := []kafka.TopicPartition{}
-	for topic, partitions := range b.meta.topics {
+	for topic, partitions := range b.metadata.topics {
 		for p := range partitions {
 			all = append(all, kafka.TopicPartition{Topic: topic, Partition: p})
 		}
@@ -116,19 +115,18 @@ func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 	return all
 }
 
-// CachedTopic lists what the cache knows of a topic's partitions, by number. Kafka:
-// MetadataCache.getTopicMetadata.
+// CachedTopic returns the cached states of a topic's partitions, sorted by partition number.
 func (b *Broker) CachedTopic(topic string) []request.UpdateMetadataPartition {
 	var out []request.UpdateMetadataPartition
-	for _, p := range slices.Sorted(maps.Keys(b.meta.topics[topic])) {
-		out = append(out, b.meta.topics[topic][p])
+	for _, p := range slices.Sorted(maps.Keys(b.metadata.topics[topic])) {
+		out = append(out, b.metadata.topics[topic][p])
 	}
 	return out
 }
 
-// CachedPartition is the state of a partition in the cache. Kafka: MetadataCache.getPartitionInfo.
+// CachedPartition returns the cached state of a partition.
 func (b *Broker) CachedPartition(tp kafka.TopicPartition) (request.UpdateMetadataPartition, bool) {
-	p, ok := b.meta.topics[tp.Topic][tp.Partition]
+	p, ok := b.metadata.topics[tp.Topic][tp.Partition]
 	return p, ok
 }
 
@@ -145,7 +143,7 @@ func (m *metadataCache) dump(id string, d env.Dump) {
 	}
 }
 
-// brokersValue is the record of live brokers: id to the list of endpoints.
+// brokersValue returns the state document record that maps broker IDs to endpoints.
 func brokersValue(brokers []kafka.Broker) env.Record {
 	record := make(env.Record, 0, len(brokers))
 	for _, b := range brokers {
@@ -158,13 +156,13 @@ func brokersValue(brokers []kafka.Broker) env.Record {
 	return record.Sorted()
 }
 
-// sameEndpoints reports whether brokersValue says the same of both.
+// sameEndpoints reports whether a and b are equal in the fields that brokersValue uses.
 func sameEndpoints(a, b kafka.Broker) bool {
 	return a.ID == b.ID && slices.Equal(a.Endpoints, b.Endpoints)
 }
 
-// sameValue reports whether partitionValue says the same of both.
-func sameValue(a, b request.UpdateMetadataPartition) bool {
+// samePartitionValue reports whether a and b are equal in the fields that partitionValue uses.
+func samePartitionValue(a, b request.UpdateMetadataPartition) bool {
 	return a.Leader == b.Leader && a.LeaderEpoch == b.LeaderEpoch && slices.Equal(a.ISR, b.ISR) &&
 		a.ZkVersion == b.ZkVersion &&
 		a.ControllerEpoch == b.ControllerEpoch && slices.Equal(a.Replicas, b.Replicas) &&

@@ -8,9 +8,10 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// Roles of a hosted partition, as the document shows them. A partition is idle between its creation
-// and the first leadership that names a live leader; it is offline when its log could not be
-// created or its directory failed.
+// The broker's local state for each partition that it hosts.
+
+// Roles of a hosted partition. A partition is idle until a LeaderAndIsr request names a live
+// leader. It is offline if its log could not be created or its directory has failed.
 const (
 	RoleIdle     = "idle"
 	RoleLeader   = "leader"
@@ -18,29 +19,28 @@ const (
 	RoleOffline  = "offline"
 )
 
-// partition is what the broker hosts of one partition. Kafka: HostedPartition and
-// kafka.cluster.Partition.
+// partition is a local replica. It mirrors kafka.cluster.Partition and HostedPartition.
 type partition struct {
 	tp          kafka.TopicPartition
 	role        string
-	log         *Log // nil until attached. Kafka: Partition.log
+	log         *Log // nil until ensureLog succeeds
 	leader      kafka.BrokerID
 	leaderEpoch int32
 	zkVersion   int32
-	// controllerEpoch is that of the last accepted leadership, which a leader that writes ISRs
-	// itself writes with them.
+	// controllerEpoch comes from the request that made this broker the leader. It is needed when
+	// the leader writes ISR changes to ZooKeeper.
 	controllerEpoch int32
-	isr             []kafka.BrokerID // committed; a follower's is empty
-	// proposed and not decided, nil for none. Kafka: PendingExpandIsr, PendingShrinkIsr
-	proposal    *proposal
-	assignment  kafka.ReplicaAssignment
-	startOffset int64 // leader: log end when its epoch began. Kafka: leaderEpochStartOffsetOpt
-	followers   map[kafka.BrokerID]*followerState
-	fetcher     *fetcher // follower: the fetcher it is assigned to
-	shown       bool     // whether the document has it: from its first note on
+	isr             []kafka.BrokerID // the committed ISR; empty on a follower
+	// proposal is the uncommitted ISR change, if any (PendingExpandIsr or PendingShrinkIsr).
+	proposal         *proposal
+	assignment       kafka.ReplicaAssignment
+	epochStartOffset int64 // first offset of the current leader epoch
+	followers        map[kafka.BrokerID]*followerState
+	fetcher          *fetcher // set while fetching as a follower
+	published        bool     // present in the state document
 }
 
-// followerState is what a leader knows of a follower. Kafka: kafka.cluster.Replica.
+// followerState is the leader's view of a follower. It mirrors kafka.cluster.Replica.
 type followerState struct {
 	endOffset      int64 // -1 until it fetches
 	lastCaughtUpMS int64
@@ -52,25 +52,25 @@ func newPartition(tp kafka.TopicPartition) *partition {
 	return &partition{tp: tp, role: RoleIdle, leader: kafka.NoLeader, leaderEpoch: -1}
 }
 
-// State is a hosted partition as others may read it.
-type State struct {
+// ReplicaState is a snapshot of a hosted partition.
+type ReplicaState struct {
 	Role        string
 	Leader      kafka.BrokerID
 	LeaderEpoch int32
 	ZkVersion   int32
 	ISR         []kafka.BrokerID
-	Pending     []kafka.BrokerID // the ISR proposed to the controller, nil for none
+	Pending     []kafka.BrokerID // the proposed ISR, or nil
 	EndOffset   int64
 	HW          int64
 }
 
-// Hosted is the state of a partition that this broker hosts.
-func (b *Broker) Hosted(tp kafka.TopicPartition) (State, bool) {
+// Hosted returns the state of the local replica of tp and whether there is one.
+func (b *Broker) Hosted(tp kafka.TopicPartition) (ReplicaState, bool) {
 	p := b.partitions[tp]
 	if p == nil {
-		return State{}, false
+		return ReplicaState{}, false
 	}
-	s := State{Role: p.role, Leader: p.leader, LeaderEpoch: p.leaderEpoch, ZkVersion: p.zkVersion,
+	s := ReplicaState{Role: p.role, Leader: p.leader, LeaderEpoch: p.leaderEpoch, ZkVersion: p.zkVersion,
 		ISR: slices.Clone(p.isr)}
 	if p.proposal != nil {
 		s.Pending = slices.Clone(p.proposal.ISR)
@@ -81,13 +81,13 @@ func (b *Broker) Hosted(tp kafka.TopicPartition) (State, bool) {
 	return s, true
 }
 
-// HostedPartitions lists what this broker hosts, in order.
+// HostedPartitions returns the partitions that have a local replica, sorted.
 func (b *Broker) HostedPartitions() []kafka.TopicPartition {
 	return slices.SortedFunc(maps.Keys(b.partitions), kafka.ComparePartitions)
 }
 
-// maximalISR is the committed ISR with those that a pending proposal adds. Kafka:
-// IsrState.maximalIsr.
+// maximalISR returns the union of the committed and proposed ISRs. The controller may already have
+// committed the proposal, so the high watermark must wait for both. It mirrors IsrState.maximalIsr.
 func (p *partition) maximalISR() []kafka.BrokerID {
 	if p.proposal == nil {
 		return p.isr
@@ -101,9 +101,9 @@ func (p *partition) maximalISR() []kafka.BrokerID {
 	return all
 }
 
-// values calls f with each leaf of the partition in the document.
-func (p *partition) values(f func(after any, leaf string)) {
-	if !p.shown {
+// visitFields calls f for each of the partition's fields in the state document.
+func (p *partition) visitFields(f func(after any, field string)) {
+	if !p.published {
 		return
 	}
 	f(p.role, "role")
@@ -122,10 +122,10 @@ func (p *partition) values(f func(after any, leaf string)) {
 	}
 }
 
-// show collects the changes that bring the document up to the partition as it stands.
-func (b *Broker) show(p *partition) {
-	p.shown = true
-	if !b.on() {
+// stagePartition adds the partition's current state to the next trace event.
+func (b *Broker) stagePartition(p *partition) {
+	p.published = true
+	if !b.tracing() {
 		return
 	}
 	name := p.tp.String()
@@ -134,21 +134,20 @@ func (b *Broker) show(p *partition) {
 	} else if p.role != RoleLeader {
 		b.unset("broker", b.id, "replica", name, "isr")
 	}
-	p.values(func(after any, leaf string) { b.set(after, "broker", b.id, "replica", name, leaf) })
+	p.visitFields(func(after any, field string) { b.set(after, "broker", b.id, "replica", name, field) })
 	if l := b.disk.Logs[p.tp]; l != nil {
 		b.set(l.EndOffset, "broker", b.id, "log", name)
 	}
 }
 
-// attach gives the partition its log, creating it where allowed. A log may be created while a
-// directory is offline only if the controller says that the replica is new: else it would hide a
-// lost one.
-// Kafka: Partition.createLogIfNotExists, LogManager.getOrCreateLog.
-func (b *Broker) attach(p *partition, isNew bool) kafka.Error {
+// ensureLog opens or creates the partition's log. While a directory is offline, only a new replica
+// may get a new log: an existing replica's data could be in that directory, and an empty log would
+// hide the loss. It mirrors Partition.createLogIfNotExists and LogManager.getOrCreateLog.
+func (b *Broker) ensureLog(p *partition, isNew bool) kafka.Error {
 	if p.log != nil {
 		return kafka.NONE
 	}
-	l := b.disk.online(p.tp)
+	l := b.disk.onlineLog(p.tp)
 	if l == nil {
 		if b.disk.anyOffline() && !isNew {
 			return kafka.KAFKA_STORAGE_ERROR
@@ -170,9 +169,9 @@ func (b *Broker) attach(p *partition, isNew bool) kafka.Error {
 	return kafka.NONE
 }
 
-// checkOrSetTopicID reports whether the topic id of a request agrees with the log's. A log gets its
-// id here, so not from the request that creates it but from the next one, accepted or not. Kafka:
-// Partition.checkOrSetTopicId.
+// checkOrSetTopicID reports whether id is consistent with the log's topic ID, setting that if it is
+// unset. The check precedes log creation, so a log gets its ID only from the second request. It
+// mirrors Partition.checkOrSetTopicId.
 func (p *partition) checkOrSetTopicID(id kafka.UUID) bool {
 	if id.IsZero() || p.log == nil {
 		return true
@@ -183,29 +182,28 @@ func (p *partition) checkOrSetTopicID(id kafka.UUID) bool {
 	return p.log.TopicID == id
 }
 
-// TopicConfigUpdated hears of a new config of a topic: logs that are being created have read the
-// old one.
-// Kafka: LogManager.topicConfigUpdated.
+// TopicConfigUpdated flags the topic's logs that are being created, because they may have read the
+// old config. It mirrors LogManager.topicConfigUpdated.
 func (b *Broker) TopicConfigUpdated(topic string) {
 	for _, tp := range slices.SortedFunc(maps.Keys(b.initializing), kafka.ComparePartitions) {
 		if tp.Topic == topic && !b.initializing[tp] {
 			b.initializing[tp] = true
-			if b.on() {
-				b.note(env.BrokerState, tp.String(), "broker.log.marked")
+			if b.tracing() {
+				b.emit(env.BrokerState, tp.String(), "broker.log.marked")
 			}
 		}
 	}
 }
 
-// finishInitializing reads the config of a new log once more if it changed meanwhile (KAFKA-8813).
-// Kafka: LogManager.finishedInitializingLog.
+// finishInitializing rereads the config of a new log if it changed during creation (KAFKA-8813). It
+// mirrors LogManager.finishedInitializingLog.
 func (b *Broker) finishInitializing(tp kafka.TopicPartition, created bool) error {
 	changed := b.initializing[tp]
 	delete(b.initializing, tp)
 	if changed && created {
 		b.set(b.disk.Logs[tp].EndOffset, "broker", b.id, "log", tp.String())
-		b.note(env.BrokerState, tp.String(), "broker.log.reread")
-		config, err := b.cfg.TopicConfig(tp.Topic)
+		b.emit(env.BrokerState, tp.String(), "broker.log.reread")
+		config, err := b.config.TopicConfig(tp.Topic)
 		if err != nil {
 			return err
 		}
@@ -216,13 +214,13 @@ func (b *Broker) finishInitializing(tp kafka.TopicPartition, created bool) error
 	return nil
 }
 
-// markOffline makes the partition one that answers KAFKA_STORAGE_ERROR from now on. Kafka:
+// markOffline makes later requests for the partition fail with KAFKA_STORAGE_ERROR. It mirrors
 // ReplicaManager.markPartitionOffline.
 func (b *Broker) markOffline(p *partition) {
 	b.stopFetching(p)
 	p.role, p.log, p.isr, p.proposal, p.followers = RoleOffline, nil, nil, nil, nil
-	b.show(p)
-	if b.on() {
-		b.note(env.BrokerState, p.tp.String(), "broker.offline")
+	b.stagePartition(p)
+	if b.tracing() {
+		b.emit(env.BrokerState, p.tp.String(), "broker.offline")
 	}
 }

@@ -6,37 +6,36 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// HandleStopReplica stops replicas and deletes those that it says. An equal leader epoch is refused
-// as an older one is.
-// Kafka: KafkaApis.handleStopReplicaRequest, ReplicaManager.stopReplicas.
+// HandleStopReplica stops fetching the requested partitions and deletes those marked for deletion.
+// It mirrors KafkaApis.handleStopReplicaRequest and ReplicaManager.stopReplicas.
 func (b *Broker) HandleStopReplica(r request.StopReplica) request.ControlResponse {
-	answer := request.ControlResponse{Of: r.Kind()}
-	if b.stale(r) {
-		answer.Error = kafka.STALE_BROKER_EPOCH
-		return answer
+	response := request.ControlResponse{Of: r.Kind()}
+	if b.isBrokerEpochStale(r) {
+		response.Error = kafka.STALE_BROKER_EPOCH
+		return response
 	}
 	b.lock()
 	defer b.unlock()
-	if b.fencedByController(r) {
-		answer.Error = kafka.STALE_CONTROLLER_EPOCH
-		return answer
+	if b.fenceStaleController(r) {
+		response.Error = kafka.STALE_CONTROLLER_EPOCH
+		return response
 	}
 	for _, x := range r.Partitions {
-		answer.Errors = append(answer.Errors, request.PartitionError{TopicPartition: x.TopicPartition,
+		response.Errors = append(response.Errors, request.PartitionError{TopicPartition: x.TopicPartition,
 			Error: b.stopReplica(x)})
 	}
 	b.flushSessions()
 	b.sendFetches()
-	return answer
+	return response
 }
 
-// stopReplica decides on one entry and carries it out. An unknown partition is accepted: its log,
-// if any, goes.
+// stopReplica handles one entry. It accepts unknown partitions, so that a log left on disk by an
+// earlier process can be deleted.
 func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
-	if err := refusal(x, p); err != kafka.NONE {
-		if b.on() {
-			b.because(env.BrokerState, x.TopicPartition.String(), "broker.stopRefused",
+	if err := validateStopReplica(x, p); err != kafka.NONE {
+		if b.tracing() {
+			b.emitDecision(env.BrokerState, x.TopicPartition.String(), "broker.stopRefused",
 				[]env.Path{env.NewPath("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
 				env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)), env.Arg("own", env.Int(p.leaderEpoch)),
 				env.Arg("error", err.Error()))
@@ -49,15 +48,16 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	if x.Delete {
 		return b.deleteReplica(x, p)
 	}
-	if b.on() {
-		b.note(env.BrokerState, x.TopicPartition.String(), "broker.stopped",
+	if b.tracing() {
+		b.emit(env.BrokerState, x.TopicPartition.String(), "broker.stopped",
 			env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
 	}
 	return kafka.NONE
 }
 
-// refusal compares leader epochs; -1 and -2 are always accepted.
-func refusal(x request.StopReplicaPartition, p *partition) kafka.Error {
+// validateStopReplica requires a leader epoch that is strictly newer than the local one, or one of
+// the sentinel values that bypass the check.
+func validateStopReplica(x request.StopReplicaPartition, p *partition) kafka.Error {
 	switch {
 	case p == nil:
 		return kafka.NONE
@@ -69,9 +69,8 @@ func refusal(x request.StopReplicaPartition, p *partition) kafka.Error {
 	return kafka.FENCED_LEADER_EPOCH
 }
 
-// deleteReplica forgets the partition and deletes its log. A log on a failed directory cannot be
-// deleted.
-// Kafka: ReplicaManager.stopPartitions.
+// deleteReplica removes a partition and its log. It fails if the log's directory is offline. It
+// mirrors ReplicaManager.stopPartitions.
 func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kafka.Error {
 	name := x.TopicPartition.String()
 	if l := b.disk.Logs[x.TopicPartition]; l != nil {
@@ -91,8 +90,8 @@ func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kaf
 		b.wakeFollowers(p)
 		b.unset("broker", b.id, "replica", name)
 	}
-	if b.on() {
-		b.note(env.BrokerState, name, "broker.deleted", env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
+	if b.tracing() {
+		b.emit(env.BrokerState, name, "broker.deleted", env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
 	}
 	return kafka.NONE
 }

@@ -9,86 +9,92 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// ISRStore is where leaders write ISRs themselves, as they do below inter.broker.protocol.version
-// 2.7-IV2.
+// ISRStore writes ISR changes directly to ZooKeeper, as leaders do before
+// inter.broker.protocol.version 2.7-IV2.
 type ISRStore interface {
-	// UpdateISR writes the state of a partition if its znode still has ZkVersion; a znode that says
-	// the same already is as good. Kafka: ReplicationUtils.updateLeaderAndIsr.
+	// UpdateISR writes a partition's state if the znode is still at l.ZkVersion. It also succeeds
+	// if the znode already holds that state. It mirrors ReplicationUtils.updateLeaderAndIsr.
 	UpdateISR(tp kafka.TopicPartition, l kafka.Leadership) (version int32, updated bool, err error)
-	// PropagateIsrChanges tells the controller which partitions have changed.
+	// PropagateIsrChanges notifies the controller that the partitions' ISRs have changed.
 	PropagateIsrChanges([]kafka.TopicPartition) error
 }
 
-// When changes are announced, in ms: looked at every checkMS, once nothing changed for lingerMS or
-// the last announcement is older than maxDelayMS. Kafka: IsrChangePropagationConfig.
+// ISR change notifications are batched. Every isrCheckMS, the broker sends one if no ISR has
+// changed for isrLingerMS or none has been sent for isrMaxDelayMS. See IsrChangePropagationConfig.
 const (
 	isrCheckMS    = 2500
 	isrLingerMS   = 5000
 	isrMaxDelayMS = 60000
 )
 
-// zkIsr writes ISRs to ZooKeeper, one after the other, and announces them now and then. Kafka:
-// ZkIsrManager.
-type zkIsr struct {
-	writing      bool // the thread "isr" runs
+// zkISRManager tracks the ISR changes that are in ZooKeeper but of which the controller has not
+// been notified. It mirrors ZkIsrManager.
+type zkISRManager struct {
+	writing      bool // the "isr" thread is running
 	changed      map[kafka.TopicPartition]bool
 	startedMS    int64
 	lastChangeMS int64
 	lastSentMS   int64
-	cancel       func() // the next look, nil when nothing is to be announced
+	cancel       func() // cancels the next check; nil if none is scheduled
 }
 
-// writeISRs writes the unsent proposals. Kafka: ZkIsrManager.submit, on the thread that found the
-// change.
+// writeISRs writes the queued proposals one at a time on the "isr" thread. Kafka's
+// ZkIsrManager.submit uses the calling thread, but here the caller may be a callback, which cannot
+// block.
 func (b *Broker) writeISRs() {
-	if b.zkIsr.writing || len(b.proposals.unsent) == 0 {
+	if b.zkISR.writing || len(b.proposals.unsent) == 0 {
 		return
 	}
-	b.zkIsr.writing = true
-	b.e.Go("isr", func() {
+	b.zkISR.writing = true
+	b.env.Go("isr", func() {
 		for len(b.proposals.unsent) > 0 {
 			b.writeISR(b.proposals.unsent[slices.SortedFunc(maps.Keys(b.proposals.unsent), kafka.ComparePartitions)[0]])
 		}
-		b.zkIsr.writing = false
+		b.zkISR.writing = false
 		b.flushSessions()
 	})
 }
 
-// writeISR writes one, with the controller epoch of the leadership that this broker was given.
-// Without success nothing is proposed for the partition before its next LeaderAndIsr.
-func (b *Broker) writeISR(it *proposal) {
-	tp := it.TopicPartition
+// writeISR writes one proposal. A failure blocks further proposals for the partition until the next
+// LeaderAndIsr request.
+func (b *Broker) writeISR(item *proposal) {
+	tp := item.TopicPartition
 	delete(b.proposals.unsent, tp)
 	p := b.partitions[tp]
-	if p == nil || p.proposal != it {
+	if p == nil || p.proposal != item {
 		return
 	}
-	next := kafka.LeaderAndIsr{Leader: b.cfg.ID, LeaderEpoch: it.LeaderEpoch, ISR: it.ISR, ZkVersion: it.ZkVersion}
-	version, updated, err := b.cfg.ISRs.UpdateISR(tp,
+	next := kafka.LeaderAndIsr{
+		Leader:      b.config.ID,
+		LeaderEpoch: item.LeaderEpoch,
+		ISR:         item.ISR,
+		ZkVersion:   item.ZkVersion,
+	}
+	version, updated, err := b.config.ISRs.UpdateISR(tp,
 		kafka.Leadership{LeaderAndIsr: next, ControllerEpoch: p.controllerEpoch})
 	result := request.AlterIsrResult{TopicPartition: tp, LeaderAndIsr: next}
 	result.ZkVersion = version
 	if err != nil || !updated {
 		result.Error = kafka.INVALID_UPDATE_VERSION
 	} else {
-		b.zkIsr.changed[tp] = true
-		b.zkIsr.lastChangeMS = b.e.Now()
+		b.zkISR.changed[tp] = true
+		b.zkISR.lastChangeMS = b.env.Now()
 		b.scheduleISRPropagation()
 	}
-	b.isrAnswered(it, result)
+	b.handleISRResult(item, result)
 }
 
-// scheduleISRPropagation looks at the changes at the next multiple of checkMS since the start. A
-// replayer that decides on ISRs also decides when they are announced.
+// scheduleISRPropagation schedules a check at the next multiple of isrCheckMS since startup. It
+// does nothing if fetching is disabled, because a replayer then calls AnnounceISRs.
 func (b *Broker) scheduleISRPropagation() {
-	z := &b.zkIsr
-	if z.cancel != nil || len(z.changed) == 0 || b.stopped || !b.cfg.Fetching {
+	z := &b.zkISR
+	if z.cancel != nil || len(z.changed) == 0 || b.stopped || !b.config.Fetching {
 		return
 	}
-	ms := isrCheckMS - (b.e.Now()-z.startedMS)%isrCheckMS
-	z.cancel = b.e.After(env.Timer{Name: "isr-change-propagation", MS: ms}, func() {
+	ms := isrCheckMS - (b.env.Now()-z.startedMS)%isrCheckMS
+	z.cancel = b.env.After(env.Timer{Name: "isr-change-propagation", MS: ms}, func() {
 		z.cancel = nil
-		now := b.e.Now()
+		now := b.env.Now()
 		if !b.stopped && (z.lastChangeMS+isrLingerMS < now || z.lastSentMS+isrMaxDelayMS < now) {
 			b.AnnounceISRs()
 		} else {
@@ -97,29 +103,29 @@ func (b *Broker) scheduleISRPropagation() {
 	})
 }
 
-// AnnounceISRs announces changes now, whatever the time.
-func (b *Broker) AnnounceISRs() { b.e.Go("isr-change-propagation", b.PropagateISRChanges) }
+// AnnounceISRs starts a thread that notifies the controller of ISR changes without further delay.
+func (b *Broker) AnnounceISRs() { b.env.Go("isr-change-propagation", b.PropagateISRChanges) }
 
-// PropagateISRChanges announces what has changed since the last time; without success it is
-// announced again later. It runs on a thread. Kafka: ZkIsrManager.maybePropagateIsrChanges.
+// PropagateISRChanges notifies the controller of the accumulated ISR changes, keeping them for a
+// later attempt if that fails. It blocks. It mirrors ZkIsrManager.maybePropagateIsrChanges.
 func (b *Broker) PropagateISRChanges() {
-	z := &b.zkIsr
+	z := &b.zkISR
 	tps := slices.SortedFunc(maps.Keys(z.changed), kafka.ComparePartitions)
 	clear(z.changed)
-	if err := b.cfg.ISRs.PropagateIsrChanges(tps); err != nil {
+	if err := b.config.ISRs.PropagateIsrChanges(tps); err != nil {
 		for _, tp := range tps {
 			z.changed[tp] = true
 		}
 	} else {
-		z.lastSentMS = b.e.Now()
-		if b.on() {
-			b.note(env.BrokerState, "broker "+b.id, "broker.isr.announced", env.Arg("partitions", partitionNames(tps)))
+		z.lastSentMS = b.env.Now()
+		if b.tracing() {
+			b.emit(env.BrokerState, "broker "+b.id, "broker.isr.announced", env.Arg("partitions", partitionNames(tps)))
 		}
 	}
 	b.scheduleISRPropagation()
 }
 
-func (z *zkIsr) stop() {
+func (z *zkISRManager) stop() {
 	if z.cancel != nil {
 		z.cancel()
 		z.cancel = nil

@@ -1,0 +1,235 @@
+package broker
+
+import (
+	"maps"
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+)
+
+// fetcher replicates partitions from one leader. It mirrors ReplicaFetcherThread with incremental
+// fetch sessions (KIP-227): a request lists only the partitions whose state has changed.
+//
+// Unlike in Kafka, a fetch has no maximum wait. The leader holds it until there is something to
+// return, so a quiet cluster sends no requests and the simulation can become idle.
+type fetcher struct {
+	conn          request.Conn
+	assigned      map[kafka.TopicPartition]*partition
+	dirty         map[kafka.TopicPartition]bool // to include in the next request
+	delayed       map[kafka.TopicPartition]bool // backing off after an error
+	outstanding   int
+	started       bool // the initial full fetch has been sent
+	broken        bool // disconnected and waiting to reconnect
+	failures      int  // consecutive failures
+	cancelBackoff func()
+}
+
+// startFetching assigns a partition to the fetcher for its leader. The caller must then call
+// sendFetches.
+func (b *Broker) startFetching(p *partition) {
+	b.stopFetching(p)
+	if b.stopped || !b.config.Fetching || b.lagging[p.tp] {
+		return
+	}
+	leader, ok := b.metadata.aliveBroker(p.leader)
+	if !ok {
+		return
+	}
+	f := b.fetchers[p.leader]
+	if f == nil {
+		f = &fetcher{conn: b.newConn(leader, "fetch"), assigned: map[kafka.TopicPartition]*partition{},
+			dirty: map[kafka.TopicPartition]bool{}, delayed: map[kafka.TopicPartition]bool{}}
+		b.fetchers[p.leader] = f
+	}
+	p.fetcher = f
+	f.assigned[p.tp], f.dirty[p.tp] = p, true
+}
+
+// stopFetching removes a partition from its fetcher. The next sendFetches closes empty fetchers.
+func (b *Broker) stopFetching(p *partition) {
+	if f := p.fetcher; f != nil {
+		delete(f.assigned, p.tp)
+		delete(f.dirty, p.tp)
+		delete(f.delayed, p.tp)
+		p.fetcher = nil
+	}
+}
+
+func (b *Broker) dropFetcher(leader kafka.BrokerID) {
+	f := b.fetchers[leader]
+	if f.cancelBackoff != nil {
+		f.cancelBackoff()
+	}
+	delete(b.fetchers, leader)
+	b.net.Drop(f.conn)
+}
+
+// sendFetches sends a request for each fetcher that has changes to report or no request
+// outstanding.
+func (b *Broker) sendFetches() {
+	for _, leader := range slices.Sorted(maps.Keys(b.fetchers)) {
+		f := b.fetchers[leader]
+		switch {
+		case len(f.assigned) == 0:
+			b.dropFetcher(leader)
+		case !f.broken && (len(f.dirty) > 0 || f.outstanding == 0 && len(f.assigned) > len(f.delayed)):
+			b.sendFetch(leader, f)
+		}
+	}
+}
+
+func (b *Broker) sendFetch(leader kafka.BrokerID, f *fetcher) {
+	r := request.Fetch{ReplicaID: b.config.ID, Full: !f.started}
+	for _, tp := range slices.SortedFunc(maps.Keys(f.dirty), kafka.ComparePartitions) {
+		p := f.assigned[tp]
+		r.Partitions = append(r.Partitions, request.FetchPartition{TopicPartition: tp, LeaderEpoch: p.leaderEpoch,
+			Offset: p.log.EndOffset, LastEpoch: p.log.lastEpoch(), HighWatermark: p.log.HighWatermark})
+	}
+	clear(f.dirty)
+	f.started = true
+	f.outstanding++
+	b.net.Send(f.conn, b.nextRequestID("f"), r, func(response request.Response, err error) {
+		f.outstanding--
+		if b.fetchers[leader] != f {
+			return
+		}
+		if x, ok := response.(request.FetchResponse); err == nil && ok && x.Error == kafka.NONE {
+			b.handleFetchResponse(f, x)
+		} else {
+			b.fetchFailed(leader, f)
+		}
+	})
+}
+
+// handleFetchResponse applies a response and sends the next fetch.
+func (b *Broker) handleFetchResponse(f *fetcher, x request.FetchResponse) {
+	needsBackoff := false
+	for _, result := range x.Partitions {
+		p := f.assigned[result.TopicPartition]
+		switch {
+		case p == nil || p.leaderEpoch != result.LeaderEpoch:
+			// The partition was stopped or changed leaders while the response was in flight.
+		case result.Error == kafka.NONE:
+			b.applyFetchResult(p, result)
+			f.dirty[p.tp] = true
+		case result.Error == kafka.FENCED_LEADER_EPOCH:
+			// Wait for the next LeaderAndIsr, as in AbstractFetcherThread.onPartitionFenced.
+			b.stopFetching(p)
+		default:
+			f.delayed[p.tp], needsBackoff = true, true
+		}
+	}
+	switch {
+	case len(x.Partitions) == 0: // superseded by a newer fetch
+	case !needsBackoff:
+		f.failures = 0
+	default:
+		f.failures++
+		b.backOff(f, func() {
+			for tp := range f.delayed {
+				f.dirty[tp] = true
+			}
+			clear(f.delayed)
+		})
+	}
+	b.sendFetches()
+}
+
+// applyFetchResult truncates the follower's log if it has diverged from the leader's, and otherwise
+// appends to it.
+func (b *Broker) applyFetchResult(p *partition, x request.FetchResult) {
+	l, before := p.log, *p.log
+	if x.Diverging {
+		end := l.endOffsetFor(x.DivergingEpoch)
+		l.truncate(min(x.DivergingEnd, end.Offset))
+	} else {
+		l.appendAsFollower(x.EndOffset, epochStarts(x.Epochs))
+		l.HighWatermark = min(x.HighWatermark, l.EndOffset)
+	}
+	if l.EndOffset == before.EndOffset && l.HighWatermark == before.HighWatermark {
+		return
+	}
+	key := "broker.fetched"
+	if l.EndOffset < before.EndOffset {
+		key = "broker.truncated"
+	}
+	b.stagePartition(p)
+	if b.tracing() {
+		b.emit(env.BrokerState, p.tp.String(), key, env.Arg("from", before.EndOffset),
+			env.Arg("leo", l.EndOffset), env.Arg("hw", l.HighWatermark))
+	}
+}
+
+func epochStarts(list []request.EpochStart) []EpochStart {
+	out := make([]EpochStart, len(list))
+	for i, e := range list {
+		out[i] = EpochStart(e)
+	}
+	return out
+}
+
+// fetchFailed closes the connection and, after a backoff, starts a new fetch session at the
+// leader's current address.
+func (b *Broker) fetchFailed(leader kafka.BrokerID, f *fetcher) {
+	if f.broken {
+		return
+	}
+	b.net.Drop(f.conn)
+	f.broken, f.started, f.outstanding = true, false, 0
+	f.failures++
+	b.backOff(f, func() {
+		to, ok := b.metadata.aliveBroker(leader)
+		if !ok {
+			to = kafka.Broker{ID: leader, Endpoints: []kafka.Endpoint{f.conn.Address}}
+		}
+		f.conn, f.broken = b.newConn(to, "fetch"), false
+		clear(f.delayed)
+		for tp := range f.assigned {
+			f.dirty[tp] = true
+		}
+	})
+}
+
+// foregroundFetchRetries is the number of consecutive failures after which retries no longer keep a
+// simulation from being idle.
+const foregroundFetchRetries = 2
+
+// backOff waits for replica.fetch.backoff.ms, calls prepare and fetches again.
+func (b *Broker) backOff(f *fetcher, prepare func()) {
+	if f.cancelBackoff != nil {
+		f.cancelBackoff()
+	}
+	f.cancelBackoff = b.env.After(env.Timer{
+		Name:     "fetch-backoff",
+		MS:       b.config.FetchBackoffMS,
+		Periodic: f.failures > foregroundFetchRetries,
+		Quiet:    true,
+	}, func() {
+		f.cancelBackoff = nil
+		prepare()
+		b.sendFetches()
+	})
+}
+
+// Lag suspends or resumes fetching of a partition to simulate a slow follower. It reports whether
+// this broker is a follower of the partition.
+func (b *Broker) Lag(tp kafka.TopicPartition, on bool) bool {
+	p := b.partitions[tp]
+	if p == nil || p.role != RoleFollower {
+		return false
+	}
+	if on {
+		b.lagging[tp] = true
+		b.stopFetching(p)
+	} else {
+		delete(b.lagging, tp)
+		b.startFetching(p)
+	}
+	if b.tracing() {
+		b.emit(env.BrokerState, tp.String(), "broker.lagging", env.Arg("on", on))
+	}
+	b.sendFetches()
+	return true
+}
