@@ -9,12 +9,11 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// An authorizer decides who may do what on which resource. Here there is one principal and the
-// cluster is the one resource: scope.deny in server.properties names the operations on it that are
-// denied, ALTER or DESCRIBE or both. Without it there is no authorizer, and everything is allowed.
+// A minimal authorizer with a single principal and a single resource, the cluster. The scope.deny
+// property lists the denied operations: ALTER, DESCRIBE or both. By default everything is allowed.
 
-// denied are the operations on the cluster that nobody may do. Kafka: AclOperation.
-func denied(into *[]string) reader {
+// operationsParser parses a comma-separated list of AclOperation names.
+func operationsParser(into *[]string) parser {
 	return func(value string) error {
 		for _, op := range strings.Split(value, ",") {
 			if op != "ALTER" && op != "DESCRIBE" {
@@ -26,11 +25,9 @@ func denied(into *[]string) reader {
 	}
 }
 
-// operation is what a request does to the cluster, "" when its handler asks about another resource
-// or about none.
-// Kafka: KafkaApis.authorizeClusterOperation and what handleElectReplicaLeader and
-// handleUpdateFeatures ask.
-func operation(r request.Request) string {
+// requiredOperation returns the cluster operation that KafkaApis authorizes for a request, or "" if
+// this authorizer does not cover the request.
+func requiredOperation(r request.Request) string {
 	switch r.(type) {
 	case request.ElectLeaders, request.AlterPartitionReassignments, request.UpdateFeatures:
 		return "ALTER"
@@ -40,21 +37,22 @@ func operation(r request.Request) string {
 	return ""
 }
 
-// refuse answers a request that the authorizer denies; it reports whether it did.
-func (s *Server) refuse(r request.Request, reply func(request.Response)) bool {
-	op := operation(r)
-	if op == "" || !slices.Contains(s.set.denied, op) {
+// rejectUnauthorized responds with CLUSTER_AUTHORIZATION_FAILED if the request is denied, and
+// reports whether it did.
+func (s *Server) rejectUnauthorized(r request.Request, reply func(request.Response)) bool {
+	op := requiredOperation(r)
+	if op == "" || !slices.Contains(s.settings.denied, op) {
 		return false
 	}
 	switch r := r.(type) {
 	case request.ElectLeaders:
-		reply(forbidden(r.Kind(), r.Partitions))
+		reply(unauthorizedResponse(r.Kind(), r.Partitions))
 	case request.AlterPartitionReassignments:
 		var tps []kafka.TopicPartition
 		for _, p := range r.Partitions {
 			tps = append(tps, p.TopicPartition)
 		}
-		reply(forbidden(r.Kind(), tps))
+		reply(unauthorizedResponse(r.Kind(), tps))
 	case request.UpdateFeatures:
 		reply(request.UpdateFeaturesResponse{Error: kafka.CLUSTER_AUTHORIZATION_FAILED})
 	case request.ListPartitionReassignments:
@@ -63,12 +61,12 @@ func (s *Server) refuse(r request.Request, reply func(request.Response)) bool {
 	return true
 }
 
-// forbidden is the answer for each partition and as a whole.
-func forbidden(kind string, tps []kafka.TopicPartition) request.PartitionResponse {
-	answer := request.PartitionResponse{Of: kind, Error: kafka.CLUSTER_AUTHORIZATION_FAILED}
+// unauthorizedResponse sets the authorization error at the top level and for every partition.
+func unauthorizedResponse(kind string, tps []kafka.TopicPartition) request.PartitionResponse {
+	response := request.PartitionResponse{Of: kind, Error: kafka.CLUSTER_AUTHORIZATION_FAILED}
 	for _, tp := range tps {
-		answer.Partitions = append(answer.Partitions,
+		response.Partitions = append(response.Partitions,
 			request.PartitionResult{TopicPartition: tp, Error: kafka.CLUSTER_AUTHORIZATION_FAILED})
 	}
-	return answer
+	return response
 }

@@ -10,8 +10,10 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// Why a process ends over /feature: the first reading did not come in time, the node demands
-// features that a stock 2.8.2 does not support, or it is older than what was read before.
+// The listener that keeps the broker's cache of finalized features (KIP-584) in sync with /feature.
+
+// Fatal errors of the feature listener. Kafka 2.8.2 supports no features, so any finalized feature
+// is incompatible.
 var (
 	errFeatureTimeout     = errors.New("timed out waiting for the first reading of " + zkdata.FeaturePath)
 	errFeatureUnsupported = errors.New("the finalized features in " + zkdata.FeaturePath +
@@ -20,26 +22,26 @@ var (
 		" is lower than the one in the feature cache")
 )
 
-// featureListener keeps the cache of finalized features up to date, on a thread of its own.
-// Kafka: FinalizedFeatureChangeListener with FinalizedFeatureCache.
+// featureListener rereads /feature on its own thread whenever the znode changes. It mirrors
+// FinalizedFeatureChangeListener and FinalizedFeatureCache.
 type featureListener struct {
-	e          env.Env
-	zk         *zkclient.Client
-	version    int32 // of /feature in the cache, -1 while it is empty
-	updates    int   // readings asked for
-	read       bool  // the first one is done
-	closed     bool
-	terminated bool
-	failed     func(error)
+	env          env.Env
+	zk           *zkclient.Client
+	version      int32 // cached znode version, or -1 if the cache is empty
+	pendingReads int
+	initialized  bool // the first read has completed
+	closed       bool
+	terminated   bool
+	onFatal      func(error)
 }
 
 const featureHandler = "change-notification-" + zkdata.FeaturePath
 
-// init starts the thread, watches /feature and waits for the first reading, at most for ms. Kafka:
-// initOrThrow.
-func (l *featureListener) init(ms int64) error {
-	l.e.Go("feature", l.run)
-	update := func() { l.updates++ }
+// start starts the thread, sets a watch on /feature and waits up to ms milliseconds for the first
+// read. It mirrors FinalizedFeatureChangeListener.initOrThrow.
+func (l *featureListener) start(ms int64) error {
+	l.env.Go("feature", l.run)
+	update := func() { l.pendingReads++ }
 	l.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{Name: featureHandler, AfterInitializingSession: update})
 	_, err := l.zk.RegisterZNodeChangeHandlerAndCheckExistence(zkdata.FeaturePath,
 		zkclient.ZNodeChangeHandler{Created: update, Deleted: update, DataChanged: update})
@@ -47,11 +49,11 @@ func (l *featureListener) init(ms int64) error {
 		return err
 	}
 	update()
-	late := false
-	cancel := l.e.After(env.Timer{Name: "feature", MS: ms, Quiet: true}, func() { late = true })
-	l.e.Wait("feature", func() bool { return l.read || l.terminated || late })
+	timedOut := false
+	cancel := l.env.After(env.Timer{Name: "feature", MS: ms, Quiet: true}, func() { timedOut = true })
+	l.env.Wait("feature", func() bool { return l.initialized || l.terminated || timedOut })
 	cancel()
-	if !l.read {
+	if !l.initialized {
 		return errFeatureTimeout
 	}
 	return nil
@@ -59,31 +61,30 @@ func (l *featureListener) init(ms int64) error {
 
 func (l *featureListener) run() {
 	for {
-		l.e.Wait("feature", func() bool { return l.updates > 0 || l.closed })
+		l.env.Wait("feature", func() bool { return l.pendingReads > 0 || l.closed })
 		if l.closed {
 			break
 		}
-		l.updates--
+		l.pendingReads--
 		if err := l.update(); err != nil && !l.closed {
-			l.failed(err)
+			l.onFatal(err)
 			break
 		}
-		l.read = true
+		l.initialized = true
 	}
 	l.terminated = true
 }
 
-// update reads /feature into the cache. A missing node, a disabled status and data that cannot be
-// read empty it.
-// Kafka: FeatureCacheUpdater.updateLatestOrThrow.
+// update reads /feature into the cache, or clears the cache if the znode is missing, disabled or
+// malformed. It mirrors FeatureCacheUpdater.updateLatestOrThrow.
 func (l *featureListener) update() error {
 	data, version, err := l.zk.GetDataAndVersion(zkdata.FeaturePath)
 	if err != nil {
 		return err
 	}
-	f, undecodable := zkdata.DecodeFeature(data)
+	f, decodeErr := zkdata.DecodeFeature(data)
 	switch {
-	case version < 0 || undecodable != nil || f.Status == zkdata.FeatureDisabled:
+	case version < 0 || decodeErr != nil || f.Status == zkdata.FeatureDisabled:
 		l.version = -1
 	case version < l.version:
 		return errFeatureOlder
@@ -95,22 +96,22 @@ func (l *featureListener) update() error {
 	return nil
 }
 
-// updateFeatures hands updates to the controller. Kafka: KafkaApis.handleUpdateFeatures.
+// updateFeatures forwards a request to the controller. It mirrors KafkaApis.handleUpdateFeatures.
 func (s *Server) updateFeatures(r request.UpdateFeatures, reply func(request.Response)) {
-	if s.set.protocol < kafka.V2_7_IV0 {
+	if s.settings.protocol < kafka.V2_7_IV0 {
 		reply(request.UpdateFeaturesResponse{
 			Error:   kafka.INVALID_REQUEST,
 			Message: "Feature versioning system is disabled.",
 		})
 		return
 	}
-	s.controller.UpdateFeatures(r.Updates, func(answer request.UpdateFeaturesResponse) { reply(answer) })
+	s.controller.UpdateFeatures(r.Updates, func(response request.UpdateFeaturesResponse) { reply(response) })
 }
 
-// close stops the thread and waits for its end.
+// close stops the thread and waits for it to exit.
 func (l *featureListener) close() {
 	l.zk.UnregisterStateChangeHandler(featureHandler)
 	l.zk.UnregisterZNodeChangeHandler(zkdata.FeaturePath)
 	l.closed = true
-	l.e.Wait("feature-closed", func() bool { return l.terminated })
+	l.env.Wait("feature-closed", func() bool { return l.terminated })
 }

@@ -6,15 +6,15 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// isrStore writes ISRs as leaders do below protocol 2.7-IV2. Kafka: ReplicationUtils.
+// isrStore implements broker.ISRStore on ZooKeeper, for inter-broker protocols before 2.7-IV2.
 type isrStore struct {
 	zk    *zkclient.Client
 	order kafka.Order
 }
 
-// UpdateISR writes the state of a partition at its version, unfenced. After BADVERSION it looks
-// whether the znode says just that, because an answer may have been lost. Kafka:
-// ReplicationUtils.updateLeaderAndIsr, checkLeaderAndIsrZkData.
+// UpdateISR conditionally writes a partition's state, without a controller epoch check. After
+// BADVERSION it compares the stored state with l, because an earlier attempt may have succeeded and
+// lost its response. It mirrors ReplicationUtils.updateLeaderAndIsr and checkLeaderAndIsrZkData.
 func (s isrStore) UpdateISR(tp kafka.TopicPartition, l kafka.Leadership) (version int32, updated bool, err error) {
 	path := zkdata.TopicPartitionStatePath(tp)
 	same := func() (bool, int32, error) {
@@ -31,7 +31,7 @@ func (s isrStore) UpdateISR(tp kafka.TopicPartition, l kafka.Leadership) (versio
 	return version, updated, err
 }
 
-// PropagateIsrChanges writes one notification.
+// PropagateIsrChanges creates a znode under /isr_change_notification.
 func (s isrStore) PropagateIsrChanges(tps []kafka.TopicPartition) error {
 	return s.zk.PropagateIsrChanges(s.order.AnnouncedSet(tps))
 }

@@ -7,57 +7,59 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// received is a request that waits for the process to open its request processing.
-type received struct {
-	r     request.Request
-	reply func(request.Response)
+// Dispatch of incoming requests to the broker, the controller and the admin manager.
+
+// queuedRequest is a request that arrived before startup completed.
+type queuedRequest struct {
+	request request.Request
+	reply   func(request.Response)
 }
 
-// Receive implements request.Handler. Requests that come before the process is RUNNING wait; after
-// it began to shut down they stay without an answer.
+// Receive implements request.Handler. Requests are queued until startup completes and are dropped
+// once the server is in the SHUTTING_DOWN state.
 func (s *Server) Receive(_ string, r request.Request, reply func(request.Response)) {
 	switch {
 	case s.processing:
 		s.handle(r, reply)
 	case !s.stopping && !s.exited:
-		s.waiting = append(s.waiting, received{r, reply})
+		s.waiting = append(s.waiting, queuedRequest{r, reply})
 	}
 }
 
-// open begins to process requests, first those that came early. Kafka:
+// startProcessingRequests handles the queued requests and accepts new ones. It mirrors
 // SocketServer.startProcessingRequests.
-func (s *Server) open() {
+func (s *Server) startProcessingRequests() {
 	s.processing = true
 	early := s.waiting
 	s.waiting = nil
 	for _, x := range early {
-		s.handle(x.r, x.reply)
+		s.handle(x.request, x.reply)
 	}
 }
 
-// handle answers a request; what may block on ZooKeeper runs on a thread of its own. Kafka:
+// handle dispatches a request, starting a thread for handlers that can block. It mirrors
 // KafkaApis.handle.
 func (s *Server) handle(r request.Request, reply func(request.Response)) {
-	if s.refuse(r, reply) {
+	if s.rejectUnauthorized(r, reply) {
 		return
 	}
 	switch r := r.(type) {
 	case request.UpdateMetadata:
 		reply(s.broker.HandleUpdateMetadata(r))
 	case request.LeaderAndIsr:
-		s.thread(func() { reply(s.broker.HandleLeaderAndIsr(r)) })
+		s.goHandler(func() { reply(s.broker.HandleLeaderAndIsr(r)) })
 	case request.StopReplica:
-		s.thread(func() { reply(s.broker.HandleStopReplica(r)) })
+		s.goHandler(func() { reply(s.broker.HandleStopReplica(r)) })
 	case request.Fetch:
 		s.broker.HandleFetch(r, reply)
 	case request.AlterIsr:
 		s.alterIsr(r, reply)
 	case request.ControlledShutdown:
-		s.controller.ControlledShutdown(r, func(answer request.ControlledShutdownResponse) { reply(answer) })
+		s.controller.ControlledShutdown(r, func(response request.ControlledShutdownResponse) { reply(response) })
 	case request.CreateTopics:
-		s.thread(func() { reply(s.admin.CreateTopics(s.controller.IsActive(), r)) })
+		s.goHandler(func() { reply(s.admin.CreateTopics(s.controller.IsActive(), r)) })
 	case request.DeleteTopics:
-		s.thread(func() { reply(s.admin.DeleteTopics(s.controller.IsActive(), r)) })
+		s.goHandler(func() { reply(s.admin.DeleteTopics(s.controller.IsActive(), r)) })
 	case request.ElectLeaders:
 		s.electLeaders(r, reply)
 	case request.AlterPartitionReassignments:
@@ -69,34 +71,34 @@ func (s *Server) handle(r request.Request, reply func(request.Response)) {
 	case request.Metadata:
 		reply(s.metadata(r))
 	case request.IncrementalAlterConfigs:
-		s.thread(func() { reply(s.admin.IncrementalAlterConfigs(r)) })
+		s.goHandler(func() { reply(s.admin.IncrementalAlterConfigs(r)) })
 	case request.AlterClientQuotas:
-		s.thread(func() { reply(s.admin.AlterClientQuotas(r)) })
+		s.goHandler(func() { reply(s.admin.AlterClientQuotas(r)) })
 	case request.Produce:
 		s.produce(r, reply)
 	case request.CreatePartitions:
-		s.thread(func() { reply(s.admin.CreatePartitions(s.controller.IsActive(), r)) })
+		s.goHandler(func() { reply(s.admin.CreatePartitions(s.controller.IsActive(), r)) })
 	}
 }
 
-// alterIsr hands a leader's proposal to the controller. Kafka: KafkaApis.handleAlterIsrRequest.
+// alterIsr forwards a request to the controller. It mirrors KafkaApis.handleAlterIsrRequest.
 func (s *Server) alterIsr(r request.AlterIsr, reply func(request.Response)) {
 	if !s.controller.IsActive() {
 		reply(request.AlterIsrResponse{Error: kafka.NOT_CONTROLLER})
 		return
 	}
-	s.controller.AlterIsr(r, func(answer request.AlterIsrResponse) { reply(answer) })
+	s.controller.AlterIsr(r, func(response request.AlterIsrResponse) { reply(response) })
 }
 
-// thread runs a request handler on a thread with the lowest free name: api-0, api-1, ...
-func (s *Server) thread(body func()) {
+// goHandler runs body on a new thread named api-N, using the lowest free N.
+func (s *Server) goHandler(body func()) {
 	n := 0
 	for s.handlers["api-"+strconv.Itoa(n)] {
 		n++
 	}
 	name := "api-" + strconv.Itoa(n)
 	s.handlers[name] = true
-	s.e.Go(name, func() {
+	s.env.Go(name, func() {
 		body()
 		delete(s.handlers, name)
 	})

@@ -1,9 +1,12 @@
-// Package server is one Kafka process: a ZooKeeper session, a broker, a controller, the dynamic
-// configuration and the handlers of API requests, with the start-up and the shutdown of Kafka
-// 2.8.2. It is the same in the world and live.
+// Package server assembles a Kafka 2.8.2 process from a ZooKeeper client, a broker, a controller,
+// the dynamic config manager and the request handlers. It implements startup, shutdown and request
+// dispatch, like Kafka's KafkaServer and KafkaApis.
 //
-// Threads: startup, shutdown, controller, config, feature, zk-reinit, and api-N for each request
-// that may block.
+// A Server reaches the outside world only through env.Env, zk.Connector and request.Net, so the
+// same code runs in the simulation and against a real ZooKeeper ensemble.
+//
+// Its main threads are named startup, shutdown, controller, config, feature and zk-reinit. Each
+// request that can block gets a thread named api-N.
 package server
 
 import (
@@ -21,22 +24,23 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Config is what a process is started with.
+// Config holds the settings of a server.
 type Config struct {
 	ID        kafka.BrokerID
 	Endpoints []kafka.Endpoint  // advertised listeners
 	Rack      string            // broker.rack, "" for none
-	Props     map[string]string // the rest of server.properties, under Kafka's names
-	Disk      *broker.Disk      // survives the process
-	// Registered hears of the broker epoch of each registration; nil for nobody.
+	Props     map[string]string // the remaining server.properties
+	Disk      *broker.Disk      // persists across restarts
+	// Registered, if set, is called with the broker epoch after each registration.
 	Registered func(epoch int64)
 	// PruneDeletedPartitions is passed on to controller.Config.
 	PruneDeletedPartitions bool
 }
 
-// State is a broker's state. Kafka: org.apache.kafka.metadata.BrokerState.
+// State is a broker's life cycle state. It mirrors org.apache.kafka.metadata.BrokerState.
 type State int8
 
+// The values are those of Kafka's BrokerState metric.
 const (
 	NotRunning                State = 0
 	Starting                  State = 1
@@ -55,93 +59,110 @@ var stateNames = map[State]string{
 	ShuttingDown:              "SHUTTING_DOWN",
 }
 
+// String returns Kafka's name for the state.
 func (s State) String() string { return stateNames[s] }
 
-// Server is one process. Kafka: KafkaServer.
+// Server is one Kafka process. It mirrors KafkaServer and cannot be restarted after it exits.
 type Server struct {
-	cfg  Config
-	set  settings
-	bad  error // what is wrong with Props
-	e    env.Env
-	id   string
-	info zkdata.BrokerInfo
+	config      Config
+	settings    settings
+	settingsErr error // reported at startup
+	env         env.Env
+	id          string
+	info        zkdata.BrokerInfo
 
-	zk         *zkclient.Client
-	broker     *broker.Broker
-	controller *controller.Controller
-	config     *dynconfig.Manager
-	changes    []*dynconfig.Changes // of ACLs and tokens, where there are any
-	features   *featureListener
-	dynamic    dynamicConfig
-	passwords  *dynconfig.PasswordEncoder
-	clusterID  string
-	admin      *admin.Manager
-	net        request.Net
+	zk              *zkclient.Client
+	broker          *broker.Broker
+	controller      *controller.Controller
+	configManager   *dynconfig.Manager
+	changeListeners []*dynconfig.Changes // for ACLs and delegation tokens, if enabled
+	features        *featureListener
+	dynamic         dynamicConfig
+	passwords       *dynconfig.PasswordEncoder
+	clusterID       string
+	admin           *admin.Manager
+	net             request.Net
 
-	state    State
-	up       bool
-	epoch    int64 // of the own registration, 0 before it. Kafka: KafkaController.brokerEpoch
-	exited   bool
-	exit     string // why the process ended by itself
-	starting bool
-	complete bool // startupComplete
-	stopping bool
+	state           State
+	up              bool
+	epoch           int64 // broker epoch; 0 until registered
+	exited          bool
+	exitReason      string // empty after a clean shutdown
+	starting        bool
+	startupComplete bool
+	stopping        bool
 
-	// What has been started, in the order of start-up; shutdown stops only these.
+	// These flags record which components have started, so that shutdown stops only those.
 	featuresUp, brokerUp, controllerUp, configUp bool
 
-	processing bool            // requests are processed
-	waiting    []received      // came before that
-	handlers   map[string]bool // names of the running api threads
-	requests   int64
+	processing   bool            // accepting requests
+	waiting      []queuedRequest // received during startup
+	handlers     map[string]bool // names of the running api threads
+	requestCount int64
 }
 
-// New makes a process that does nothing before Start.
+// New returns a server that has not been started. Invalid properties make its startup fail; use
+// CheckProps to detect them earlier.
 func New(cfg Config, e env.Env, conn zk.Connector, net request.Net) *Server {
-	set, err := parseSettings(cfg.Props)
-	s := &Server{cfg: cfg, set: set, bad: err, e: e, id: cfg.ID.String(), net: net, handlers: map[string]bool{},
-		info: zkdata.DefaultBrokerInfo(kafka.Broker{ID: cfg.ID, Endpoints: cfg.Endpoints, Rack: cfg.Rack})}
-	if set.protocol < kafka.V2_7_IV0 {
+	parsed, err := parseSettings(cfg.Props)
+	s := &Server{
+		config:      cfg,
+		settings:    parsed,
+		settingsErr: err,
+		env:         e,
+		id:          cfg.ID.String(),
+		net:         net,
+		handlers:    map[string]bool{},
+		info:        zkdata.DefaultBrokerInfo(kafka.Broker{ID: cfg.ID, Endpoints: cfg.Endpoints, Rack: cfg.Rack}),
+	}
+	if parsed.protocol < kafka.V2_7_IV0 {
 		s.info.Version = 4
 	}
-	s.zk = zkclient.New(e, conn, zkclient.Options{Client: s.id, TimeoutMS: set.sessionTimeoutMS,
-		ConnectionTimeoutMS: set.connectTimeoutMS, MaxInFlight: set.maxInFlight})
-	s.features = &featureListener{e: e, zk: s.zk, version: -1, failed: s.fatal}
+	s.zk = zkclient.New(e, conn, zkclient.Options{Client: s.id, TimeoutMS: parsed.sessionTimeoutMS,
+		ConnectionTimeoutMS: parsed.connectTimeoutMS, MaxInFlight: parsed.maxInFlight})
+	s.features = &featureListener{env: e, zk: s.zk, version: -1, onFatal: s.fatal}
 	var isrs broker.ISRStore
-	if set.protocol < kafka.V2_7_IV2 {
-		isrs = isrStore{s.zk, set.order}
+	if parsed.protocol < kafka.V2_7_IV2 {
+		isrs = isrStore{s.zk, parsed.order}
 	}
-	s.config = dynconfig.New(e, s.zk, cfg.ID, s.configHandlers(), cfg.Disk.HasTopic)
-	s.broker = broker.New(broker.Config{ID: cfg.ID, Listener: set.listener, ReplicaLagTimeMaxMS: set.lagTimeMaxMS,
-		FetchBackoffMS: set.fetchBackoffMS, SocketTimeoutMS: set.socketTimeoutMS,
-		Fetching: set.autoAlterIsr, BrokerEpoch: func() int64 { return s.epoch },
-		TopicConfig: s.readTopicConfig, SetLogConfig: s.config.SetLogConfig,
-		ISRs: isrs, LogDirFailed: func() error {
-			return s.zk.PropagateLogDirEvent(cfg.ID)
-		}, Halt: s.end}, e, net, cfg.Disk)
+	s.configManager = dynconfig.New(e, s.zk, cfg.ID, s.configHandlers(), cfg.Disk.HasTopic)
+	s.broker = broker.New(broker.Config{
+		ID:                  cfg.ID,
+		Listener:            parsed.listener,
+		ReplicaLagTimeMaxMS: parsed.lagTimeMaxMS,
+		FetchBackoffMS:      parsed.fetchBackoffMS,
+		SocketTimeoutMS:     parsed.socketTimeoutMS,
+		Fetching:            parsed.autoAlterIsr,
+		BrokerEpoch:         s.Epoch,
+		TopicConfig:         s.readTopicConfig,
+		SetLogConfig:        s.configManager.SetLogConfig,
+		ISRs:                isrs,
+		LogDirFailed:        func() error { return s.zk.PropagateLogDirEvent(cfg.ID) },
+		Halt:                s.markExited,
+	}, e, net, cfg.Disk)
 	s.controller = controller.New(controller.Config{
 		BrokerID:                            cfg.ID,
-		Protocol:                            set.protocol,
-		Listener:                            set.listener,
-		AutoLeaderRebalance:                 set.autoRebalance,
-		LeaderImbalancePercentage:           set.imbalancePercent,
-		LeaderImbalanceCheckIntervalSeconds: set.imbalanceSeconds,
-		UncleanLeaderElection:               set.unclean,
-		DeleteTopic:                         set.deleteTopic,
-		Order:                               set.order,
+		Protocol:                            parsed.protocol,
+		Listener:                            parsed.listener,
+		AutoLeaderRebalance:                 parsed.autoRebalance,
+		LeaderImbalancePercentage:           parsed.imbalancePercent,
+		LeaderImbalanceCheckIntervalSeconds: parsed.imbalanceSeconds,
+		UncleanLeaderElection:               parsed.unclean,
+		DeleteTopic:                         parsed.deleteTopic,
+		Order:                               parsed.order,
 		RegisterBroker:                      s.register,
 		PruneDeletedPartitions:              cfg.PruneDeletedPartitions,
 		FeatureVersion:                      func() int32 { return s.features.version },
 	}, e, s.zk, net)
 	s.passwords = s.passwordEncoder("password.encoder.secret")
-	s.changes = dynconfig.InertChanges(e, s.zk, cfg.ID, cfg.Props)
+	s.changeListeners = dynconfig.InertChanges(e, s.zk, cfg.ID, cfg.Props)
 	s.admin = admin.New(admin.Config{
 		BrokerID:          cfg.ID,
-		NumPartitions:     set.numPartitions,
-		ReplicationFactor: set.replicationFactor,
-		DeleteTopic:       set.deleteTopic,
-		TimeoutMS:         set.requestTimeoutMS,
-		TopicIDs:          set.protocol >= kafka.V2_8_IV0,
+		NumPartitions:     parsed.numPartitions,
+		ReplicationFactor: parsed.replicationFactor,
+		DeleteTopic:       parsed.deleteTopic,
+		TimeoutMS:         parsed.requestTimeoutMS,
+		TopicIDs:          parsed.protocol >= kafka.V2_8_IV0,
 		QueuedForDeletion: s.controller.IsQueuedUpForDeletion,
 		ValidateBroker:    s.validateBroker,
 		Passwords:         s.passwords,
@@ -149,180 +170,141 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Net) *Server {
 	return s
 }
 
-// Start begins the start-up on the thread "startup".
+// Start begins startup on a new thread and returns immediately.
 func (s *Server) Start() {
 	s.up, s.starting = true, true
 	s.setState(Starting, env.Set(true, "broker", s.id, "up"), env.Unset("broker", s.id, "exit"))
-	s.e.Go("startup", s.startup)
+	s.env.Go("startup", s.startup)
 }
 
-// Stop begins the shutdown on the thread "shutdown". A process that is still starting up cannot be
-// shut down: it ends as it stands, and its session lingers. Kafka: the shutdown hook with
-// KafkaServer.shutdown.
+// Stop begins shutdown on a new thread, like SIGTERM. As in Kafka, a server that is still starting
+// exits without cleanup, so its ZooKeeper session remains until it expires.
 func (s *Server) Stop() {
 	if s.starting {
-		s.end("Kafka server is still starting up, cannot shut down!")
+		s.markExited("Kafka server is still starting up, cannot shut down!")
 		return
 	}
-	s.hook("")
+	s.runShutdownHook("")
 }
 
-// fatal ends the process as a thread with a fatal error does: the hook shuts it down, as SIGTERM
-// would, if it had started.
-// Kafka: FatalExitError in ShutdownableThread.run, Exit.exit.
+// fatal is like Stop, but records err as the exit reason. It mirrors the handling of FatalExitError
+// in ShutdownableThread.run.
 func (s *Server) fatal(err error) {
 	if s.starting {
-		s.end(err.Error())
+		s.markExited(err.Error())
 		return
 	}
-	s.hook(err.Error())
+	s.runShutdownHook(err.Error())
 }
 
-// hook shuts a started process down; why is "" after SIGTERM.
-func (s *Server) hook(why string) {
+// runShutdownHook starts the shutdown thread unless the server is already stopping.
+func (s *Server) runShutdownHook(reason string) {
 	if !s.exited && !s.stopping {
-		s.e.Go("shutdown", func() { s.shutdown(); s.end(why) })
+		s.env.Go("shutdown", func() { s.shutdown(); s.markExited(reason) })
 	}
 }
 
-// Exited reports whether the process has ended by itself, and why; after a normal stop why is "".
-func (s *Server) Exited() (done bool, why string) { return s.exited, s.exit }
+// Exited reports whether the server has exited, and why. The reason is empty after a clean
+// shutdown.
+func (s *Server) Exited() (done bool, reason string) { return s.exited, s.exitReason }
 
-// State is the broker's state.
+// State returns the broker's life cycle state.
 func (s *Server) State() State { return s.state }
 
-// Epoch is the broker epoch of the process's own registration, 0 before it.
+// Epoch returns the broker epoch, or 0 if the broker has not registered.
 func (s *Server) Epoch() int64 { return s.epoch }
 
-// ControllerID is the controller that the process's metadata cache names: where an admin client is
-// sent.
+// ControllerID returns the controller according to the metadata cache, as reported to clients.
 func (s *Server) ControllerID() kafka.BrokerID { return s.broker.ActiveController() }
 
-// Controller, Broker and Config are the parts of the process.
+// Controller returns the server's controller, which exists even when it is not the active one.
 func (s *Server) Controller() *controller.Controller { return s.controller }
-func (s *Server) Broker() *broker.Broker             { return s.broker }
-func (s *Server) Config() *dynconfig.Manager         { return s.config }
+
+// Broker returns the server's replica manager and metadata cache.
+func (s *Server) Broker() *broker.Broker { return s.broker }
+
+// Config returns the server's dynamic config manager.
+func (s *Server) Config() *dynconfig.Manager { return s.configManager }
 
 func (s *Server) setState(state State, changes ...env.Change) {
 	s.state = state
-	if s.e.Tracing() {
-		s.e.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.state",
+	if s.env.Tracing() {
+		s.env.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.state",
 			Args:    []env.Field{env.Arg("state", state.String()), env.Arg("value", env.Int(state))},
 			Changes: append([]env.Change{env.Set(env.Int(state), "broker", s.id, "state")}, changes...)})
 	}
 }
 
-// register writes the registration of this process and keeps its czxid as the broker epoch.
-// Kafka: KafkaZkClient.registerBroker as KafkaServer.startup and processRegisterBrokerAndReelect
-// call it.
+// register creates /brokers/ids/ID and stores its czxid as the broker epoch. It runs at startup and
+// again after a session expires (KafkaController.processRegisterBrokerAndReelect).
 func (s *Server) register() (int64, error) {
 	epoch, err := s.zk.RegisterBroker(s.info)
 	if err != nil {
 		return 0, err
 	}
 	s.epoch = epoch
-	if s.cfg.Registered != nil {
-		s.cfg.Registered(epoch)
+	if s.config.Registered != nil {
+		s.config.Registered(epoch)
 	}
-	if s.e.Tracing() {
-		s.e.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.registered",
+	if s.env.Tracing() {
+		s.env.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.registered",
 			Args:    []env.Field{env.Arg("epoch", env.Zxid(epoch))},
 			Changes: []env.Change{env.Set(env.Zxid(epoch), "broker", s.id, "epoch")}})
 	}
 	return epoch, nil
 }
 
-// readTopicConfig reads the config that a log is created with. Where the session ends meanwhile
-// Kafka gives up.
+// readTopicConfig reads the config for a log. Kafka 2.8.2 gives up if the session expires during
+// the read; with env.FixLogConfig, it retries on the new session.
 func (s *Server) readTopicConfig(topic string) (map[string]string, error) {
 	for {
 		config, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, topic)
 		ended := errors.Is(err, zkclient.ErrClientExpired) || errors.Is(err, zk.SessionExpired)
-		if !ended || s.stopping || !s.e.Fix(env.FixLogConfig) {
+		if !ended || s.stopping || !s.env.Fix(env.FixLogConfig) {
 			return config, err
 		}
-		s.e.Wait("connection", func() bool { return s.stopping || s.zk.State() == zk.Connected })
+		s.env.Wait("connection", func() bool { return s.stopping || s.zk.State() == zk.Connected })
 	}
 }
 
-// end says that the process is no more. Whoever runs it takes it away.
-func (s *Server) end(why string) {
+// markExited records that the process has exited. The caller of Exited releases its resources.
+func (s *Server) markExited(reason string) {
 	if s.exited {
 		return
 	}
-	s.exited, s.exit, s.processing, s.up = true, why, false, false
+	s.exited, s.exitReason, s.processing, s.up = true, reason, false, false
 	changes := []env.Change{env.Set(false, "broker", s.id, "up")}
-	if why != "" {
-		changes = append(changes, env.Set(why, "broker", s.id, "exit"))
+	if reason != "" {
+		changes = append(changes, env.Set(reason, "broker", s.id, "exit"))
 	}
 	s.state = NotRunning
-	if s.e.Tracing() {
-		s.e.Trace(env.TraceEvent{
+	if s.env.Tracing() {
+		s.env.Trace(env.TraceEvent{
 			Kind:    env.BrokerState,
 			Entity:  "broker " + s.id,
 			Msg:     "server.exit",
-			Args:    []env.Field{env.Arg("why", why)},
+			Args:    []env.Field{env.Arg("why", reason)},
 			Changes: append(changes, env.Set(env.Int(NotRunning), "broker", s.id, "state")),
 		})
 	}
 }
 
-// Dump adds every leaf of the document that this process owns.
+// Dump writes the state of the server and all its components to the state document.
 func (s *Server) Dump(d env.Dump) {
 	d.Set(env.Int(s.state), "broker", s.id, "state")
 	d.Set(s.up, "broker", s.id, "up")
 	if s.epoch != 0 {
 		d.Set(env.Zxid(s.epoch), "broker", s.id, "epoch")
 	}
-	if s.exit != "" {
-		d.Set(s.exit, "broker", s.id, "exit")
+	if s.exitReason != "" {
+		d.Set(s.exitReason, "broker", s.id, "exit")
 	}
 	s.broker.Dump(d)
 	s.zk.Dump(d)
 	s.controller.Dump(d)
-	s.config.Dump(d)
-	for _, c := range s.changes {
+	s.configManager.Dump(d)
+	for _, c := range s.changeListeners {
 		c.Dump(d)
 	}
 	s.dumpLayers(d)
-}
-
-// Messages documents the keys of this package's notes.
-var Messages = []env.Message{
-	{
-		Key:     "server.state",
-		Src:     "server.(*Server).setState",
-		Kafka:   "BrokerState",
-		Article: "S2",
-		Args:    []string{"state", "value"},
-	},
-	{
-		Key:     "server.registered",
-		Src:     "server.(*Server).register",
-		Kafka:   "KafkaZkClient.registerBroker",
-		Article: "S2",
-		Args:    []string{"epoch"},
-	},
-	{
-		Key:     "server.config.dropped",
-		Src:     "server.(*Server).brokerConfigChanged",
-		Kafka:   "DynamicBrokerConfig.fromPersistentProps",
-		Article: "S4",
-		Args:    []string{"entity", "keys"},
-	},
-	{
-		Key:     "server.config.layers",
-		Src:     "server.(*Server).noteLayers",
-		Kafka:   "DynamicBrokerConfig.updateCurrentConfig",
-		Article: "S4",
-		Args:    []string{"keys"},
-	},
-	{Key: "server.exit", Src: "server.(*Server).end", Kafka: "KafkaServer.startup", Args: []string{"why"}},
-	{
-		Key:     "server.shutdown.controlled",
-		Src:     "server.(*Server).controlledShutdown",
-		Kafka:   "KafkaServer.controlledShutdown",
-		Article: "S2",
-		Args:    []string{"attempt", "controller", "outcome"},
-	},
 }

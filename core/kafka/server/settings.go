@@ -10,11 +10,11 @@ import (
 	"controllerscope/core/kafka/dynconfig"
 )
 
-// settings are the entries of server.properties that this code reads, under Kafka's names and with
-// Kafka's defaults.
+// settings holds the parsed server.properties. Names and defaults are Kafka's, except for the
+// scope.* properties, which are specific to Controllerscope.
 type settings struct {
 	sessionTimeoutMS   int32 // zookeeper.session.timeout.ms
-	connectTimeoutMS   int64 // zookeeper.connection.timeout.ms; 0 is the session timeout
+	connectTimeoutMS   int64 // zookeeper.connection.timeout.ms; 0 means the session timeout
 	maxInFlight        int   // zookeeper.max.in.flight.requests
 	listener           string
 	controlledShutdown bool // controlled.shutdown.enable
@@ -32,35 +32,35 @@ type settings struct {
 	autoRebalance      bool
 	imbalancePercent   int
 	imbalanceSeconds   int64
-	order              kafka.Order // scope.order, ours: sorted or scala
-	denied             []string    // scope.deny, ours: operations on the cluster that the authorizer denies
-	autoAlterIsr       bool        // scope.alterisr.auto, ours: followers fetch and leaders propose ISRs by themselves
+	order              kafka.Order // scope.order: "sorted" or "scala" iteration order
+	denied             []string    // scope.deny: denied cluster operations
+	autoAlterIsr       bool        // scope.alterisr.auto: see broker.Config.Fetching
 }
 
-// readers says how each entry is read. An entry that is not here is kept by nobody: Kafka accepts
-// unknown names too.
-func (s *settings) readers() map[string]reader {
-	return map[string]reader{
-		"zookeeper.session.timeout.ms":            number(&s.sessionTimeoutMS, 1),
-		"zookeeper.connection.timeout.ms":         number(&s.connectTimeoutMS, 1),
-		"zookeeper.max.in.flight.requests":        number(&s.maxInFlight, 1),
+// parsers returns the parser for each property in settings. Like Kafka, the server ignores unknown
+// properties.
+func (s *settings) parsers() map[string]parser {
+	return map[string]parser{
+		"zookeeper.session.timeout.ms":            intParser(&s.sessionTimeoutMS, 1),
+		"zookeeper.connection.timeout.ms":         intParser(&s.connectTimeoutMS, 1),
+		"zookeeper.max.in.flight.requests":        intParser(&s.maxInFlight, 1),
 		"inter.broker.listener.name":              func(v string) error { s.listener = v; return nil },
-		"controlled.shutdown.enable":              boolean(&s.controlledShutdown),
-		"controlled.shutdown.max.retries":         number(&s.shutdownRetries, 0),
-		"controlled.shutdown.retry.backoff.ms":    number(&s.shutdownBackoffMS, 0),
-		"controller.socket.timeout.ms":            number(&s.socketTimeoutMS, 1),
-		"replica.lag.time.max.ms":                 number(&s.lagTimeMaxMS, 1),
-		"replica.fetch.backoff.ms":                number(&s.fetchBackoffMS, 0),
-		"num.partitions":                          number(&s.numPartitions, 1),
-		"default.replication.factor":              number(&s.replicationFactor, 1),
-		"request.timeout.ms":                      number(&s.requestTimeoutMS, 1),
-		"unclean.leader.election.enable":          boolean(&s.unclean),
-		"delete.topic.enable":                     boolean(&s.deleteTopic),
-		"auto.leader.rebalance.enable":            boolean(&s.autoRebalance),
-		"leader.imbalance.per.broker.percentage":  number(&s.imbalancePercent, 0),
-		"leader.imbalance.check.interval.seconds": number(&s.imbalanceSeconds, 1),
-		"scope.alterisr.auto":                     boolean(&s.autoAlterIsr),
-		"scope.deny":                              denied(&s.denied),
+		"controlled.shutdown.enable":              boolParser(&s.controlledShutdown),
+		"controlled.shutdown.max.retries":         intParser(&s.shutdownRetries, 0),
+		"controlled.shutdown.retry.backoff.ms":    intParser(&s.shutdownBackoffMS, 0),
+		"controller.socket.timeout.ms":            intParser(&s.socketTimeoutMS, 1),
+		"replica.lag.time.max.ms":                 intParser(&s.lagTimeMaxMS, 1),
+		"replica.fetch.backoff.ms":                intParser(&s.fetchBackoffMS, 0),
+		"num.partitions":                          intParser(&s.numPartitions, 1),
+		"default.replication.factor":              intParser(&s.replicationFactor, 1),
+		"request.timeout.ms":                      intParser(&s.requestTimeoutMS, 1),
+		"unclean.leader.election.enable":          boolParser(&s.unclean),
+		"delete.topic.enable":                     boolParser(&s.deleteTopic),
+		"auto.leader.rebalance.enable":            boolParser(&s.autoRebalance),
+		"leader.imbalance.per.broker.percentage":  intParser(&s.imbalancePercent, 0),
+		"leader.imbalance.check.interval.seconds": intParser(&s.imbalanceSeconds, 1),
+		"scope.alterisr.auto":                     boolParser(&s.autoAlterIsr),
+		"scope.deny":                              operationsParser(&s.denied),
 		"scope.order": func(v string) (err error) {
 			s.order, err = kafka.ParseOrder(v)
 			return err
@@ -72,7 +72,7 @@ func (s *settings) readers() map[string]reader {
 	}
 }
 
-// CheckProps says which entry of server.properties cannot be read, if any.
+// CheckProps returns an error for the first invalid property, in key order.
 func CheckProps(props map[string]string) error {
 	_, err := parseSettings(props)
 	return err
@@ -99,10 +99,10 @@ func parseSettings(props map[string]string) (settings, error) {
 		autoAlterIsr:       true,
 		protocol:           kafka.LatestAPIVersion(),
 	}
-	readers := s.readers()
+	parsers := s.parsers()
 	for _, key := range slices.Sorted(maps.Keys(props)) {
-		if read := readers[key]; read != nil {
-			if err := read(props[key]); err != nil {
+		if parse := parsers[key]; parse != nil {
+			if err := parse(props[key]); err != nil {
 				return s, fmt.Errorf("invalid value %s for configuration %s: %w", props[key], key, err)
 			}
 		} else if err := dynconfig.CheckBrokerValue(key, props[key]); err != nil {
@@ -112,23 +112,24 @@ func parseSettings(props map[string]string) (settings, error) {
 	return s, nil
 }
 
-type reader func(value string) error
+// parser parses a property value and stores the result.
+type parser func(value string) error
 
-func number[N int | int16 | int32 | int64](into *N, least N) reader {
+func intParser[N int | int16 | int32 | int64](into *N, minimum N) parser {
 	return func(value string) error {
 		n, err := strconv.ParseInt(value, 10, 64)
 		if err != nil || int64(N(n)) != n {
 			return fmt.Errorf("not a number of this type")
 		}
-		if N(n) < least {
-			return fmt.Errorf("value must be at least %d", least)
+		if N(n) < minimum {
+			return fmt.Errorf("value must be at least %d", minimum)
 		}
 		*into = N(n)
 		return nil
 	}
 }
 
-func boolean(into *bool) reader {
+func boolParser(into *bool) parser {
 	return func(value string) error {
 		switch value {
 		case "true", "false":

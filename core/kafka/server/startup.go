@@ -9,38 +9,48 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// The topics whose partition counts the coordinators read at start. Kafka:
-// Topic.GROUP_METADATA_TOPIC_NAME, TRANSACTION_STATE_TOPIC_NAME.
+// The broker startup sequence, which sends the same ZooKeeper requests as Kafka, in the same order.
+
+// Internal topics whose partition counts the coordinators read at startup.
 const (
 	groupTopic       = "__consumer_offsets"
 	transactionTopic = "__transaction_state"
 )
 
-// startup is the start-up thread. Whatever fails shuts down what has been started and ends the
-// process.
-// Kafka: KafkaServer.startup.
+// startup runs the startup phases in order. If one fails, the server shuts down and exits. It
+// mirrors KafkaServer.startup.
 func (s *Server) startup() {
-	err := s.bad
-	for _, step := range []func() error{s.connect, s.initFeatures, s.readClusterID, s.readDynamicConfig, s.recoverLogs,
-		s.startBroker, s.startController, s.startCoordinators, s.startConfig} {
+	err := s.settingsErr
+	phases := []func() error{
+		s.connect,
+		s.initFeatures,
+		s.readClusterID,
+		s.readDynamicConfig,
+		s.recoverLogs,
+		s.startBroker,
+		s.startController,
+		s.startCoordinators,
+		s.startConfig,
+	}
+	for _, phase := range phases {
 		if err != nil {
 			break
 		}
-		err = step()
+		err = phase()
 	}
 	s.starting = false
 	if err != nil {
 		s.shutdown()
-		s.end(err.Error())
+		s.markExited(err.Error())
 		return
 	}
-	s.complete = true
+	s.startupComplete = true
 	s.setState(Running)
-	s.open()
+	s.startProcessingRequests()
 }
 
-// connect opens the ZooKeeper session and makes sure of the paths that every broker needs. Kafka:
-// initZkClient.
+// connect opens the ZooKeeper session and creates the top-level paths. It mirrors
+// KafkaServer.initZkClient.
 func (s *Server) connect() error {
 	if err := s.zk.Connect(); err != nil {
 		return err
@@ -49,29 +59,28 @@ func (s *Server) connect() error {
 }
 
 func (s *Server) initFeatures() error {
-	if s.set.protocol < kafka.V2_7_IV0 {
+	if s.settings.protocol < kafka.V2_7_IV0 {
 		return nil
 	}
 	s.featuresUp = true
-	ms := s.set.connectTimeoutMS
+	ms := s.settings.connectTimeoutMS
 	if ms == 0 {
-		ms = int64(s.set.sessionTimeoutMS)
+		ms = int64(s.settings.sessionTimeoutMS)
 	}
-	return s.features.init(ms)
+	return s.features.start(ms)
 }
 
-// readClusterID reads or draws the cluster's id and compares it with meta.properties: a broker
-// whose logs are another cluster's does not start. Kafka: getOrGenerateClusterId,
-// getBrokerMetadataAndOfflineDirs.
+// readClusterID reads or generates the cluster ID, like KafkaServer.getOrGenerateClusterId. It
+// fails if meta.properties shows that the logs belong to another cluster.
 func (s *Server) readClusterID() error {
 	id, found, err := s.zk.GetClusterID()
 	if err == nil && !found {
-		id, err = s.zk.CreateOrGetClusterID(s.e.NewUUID().String())
+		id, err = s.zk.CreateOrGetClusterID(s.env.NewUUID().String())
 	}
 	if err != nil {
 		return err
 	}
-	if stored := s.cfg.Disk.ClusterID; stored != "" && stored != id {
+	if stored := s.config.Disk.ClusterID; stored != "" && stored != id {
 		return fmt.Errorf("the cluster id %s doesn't match the stored cluster id %s in "+
 			"meta.properties: the broker is trying to join the wrong cluster", id, stored)
 	}
@@ -79,49 +88,49 @@ func (s *Server) readClusterID() error {
 	return nil
 }
 
-// readDynamicConfig reads the two levels of the broker's dynamic configuration. Kafka:
+// readDynamicConfig loads the cluster-wide and per-broker configs. It mirrors
 // DynamicBrokerConfig.initialize.
 func (s *Server) readDynamicConfig() error {
-	all, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeBrokers, zkdata.DefaultEntity)
+	clusterWide, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeBrokers, zkdata.DefaultEntity)
 	if err != nil {
 		return err
 	}
-	own, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeBrokers, s.id)
+	perBroker, err := s.zk.GetEntityConfigs(zkdata.ConfigTypeBrokers, s.id)
 	if err == nil {
-		own, err = s.reencoded(own)
+		perBroker, err = s.reencodePasswords(perBroker)
 	}
 	if err != nil {
 		return err
 	}
-	return s.takeOver(all, own)
+	return s.initDynamicConfig(clusterWide, perBroker)
 }
 
-// reencoded has the broker's own passwords encrypted with the new secret when the old one is still
-// configured, and tells everybody. Kafka: DynamicBrokerConfig.maybeReEncodePasswords.
-func (s *Server) reencoded(own map[string]string) (map[string]string, error) {
+// reencodePasswords re-encrypts the per-broker passwords with the current secret and stores them,
+// if password.encoder.old.secret is set. It mirrors DynamicBrokerConfig.maybeReEncodePasswords.
+func (s *Server) reencodePasswords(perBroker map[string]string) (map[string]string, error) {
 	old := s.passwordEncoder("password.encoder.old.secret")
 	if old == nil {
-		return own, nil
+		return perBroker, nil
 	}
-	own, found, err := old.Reencode(own, s.passwords)
+	perBroker, found, err := old.Reencode(perBroker, s.passwords)
 	if err != nil || !found {
-		return own, err
+		return perBroker, err
 	}
-	if err := s.zk.SetOrCreateEntityConfigs(zkdata.ConfigTypeBrokers, s.id, own); err != nil {
+	if err := s.zk.SetOrCreateEntityConfigs(zkdata.ConfigTypeBrokers, s.id, perBroker); err != nil {
 		return nil, err
 	}
-	return own, s.zk.CreateConfigChangeNotification(zkdata.ConfigTypeBrokers + "/" + s.id)
+	return perBroker, s.zk.CreateConfigChangeNotification(zkdata.ConfigTypeBrokers + "/" + s.id)
 }
 
-// recoverLogs enters RECOVERY, always, and reads the config of each topic, one after the other.
-// Kafka: LogManager.startup.
+// recoverLogs enters RECOVERY, even after a clean shutdown, and reads each topic's config in turn.
+// It mirrors LogManager.startup.
 func (s *Server) recoverLogs() error {
 	s.setState(Recovery)
 	topics, err := s.zk.GetAllTopicsInCluster(false)
 	if err != nil {
 		return err
 	}
-	for _, topic := range s.set.order.NameSet(topics) {
+	for _, topic := range s.settings.order.NameSet(topics) {
 		if _, err := s.readTopicConfig(topic); err != nil {
 			return err
 		}
@@ -139,11 +148,11 @@ func (s *Server) startBroker() error {
 	if _, err := s.register(); err != nil {
 		return err
 	}
-	s.cfg.Disk.ClusterID = s.clusterID // checkpointBrokerMetadata
+	s.config.Disk.ClusterID = s.clusterID // checkpointBrokerMetadata
 	return nil
 }
 
-// checkEndpoints refuses an address that another registered broker advertises. Kafka:
+// checkEndpoints fails if another registered broker advertises one of the addresses. It mirrors
 // KafkaServer.createBrokerInfo.
 func (s *Server) checkEndpoints(endpoints []kafka.Endpoint) error {
 	others, err := s.zk.GetAllBrokersInCluster()
@@ -152,7 +161,7 @@ func (s *Server) checkEndpoints(endpoints []kafka.Endpoint) error {
 	}
 	own := addresses(endpoints)
 	for _, other := range others {
-		if other.ID == s.cfg.ID {
+		if other.ID == s.config.ID {
 			continue
 		}
 		common := slices.DeleteFunc(addresses(other.Endpoints), func(a string) bool { return !slices.Contains(own, a) })
@@ -178,27 +187,26 @@ func (s *Server) startController() error {
 	return nil
 }
 
-// startCoordinators reads what the group and the transaction coordinator read, and claims a block
-// of producer ids.
+// startCoordinators sends the ZooKeeper requests that the group and transaction coordinators send
+// at startup. The coordinators are not otherwise modeled.
 func (s *Server) startCoordinators() error {
 	if _, _, err := s.zk.GetTopicPartitionCount(groupTopic); err != nil {
 		return err
 	}
-	if _, err := s.zk.NewProducerIDBlock(s.cfg.ID); err != nil {
+	if _, err := s.zk.NewProducerIDBlock(s.config.ID); err != nil {
 		return err
 	}
 	_, _, err := s.zk.GetTopicPartitionCount(transactionTopic)
 	return err
 }
 
-// startConfig starts what listens to notifications. Kafka: KafkaServer.startup, from the authorizer
-// on.
+// startConfig starts the listeners for ACL, delegation token and config change notifications.
 func (s *Server) startConfig() error {
 	s.configUp = true
-	for _, c := range s.changes {
+	for _, c := range s.changeListeners {
 		if err := c.Startup(); err != nil {
 			return err
 		}
 	}
-	return s.config.Startup()
+	return s.configManager.Startup()
 }

@@ -8,20 +8,20 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// Levels are the values of this broker: server.properties and both dynamic levels as it last heard
-// of them.
+// Reporting of which config layer (per-broker, cluster-wide, static or default) supplies each
+// value.
+
+// Levels returns the broker's static, cluster-wide and per-broker configs.
 func (s *Server) Levels() dynconfig.Levels {
-	return dynconfig.Levels{Static: s.cfg.Props, All: s.dynamic.all, Own: s.dynamic.own}
+	return dynconfig.Levels{Static: s.config.Props, All: s.dynamic.clusterWide, Own: s.dynamic.perBroker}
 }
 
-// layers is what layers/B/KEY say: one record for each config that a dynamic level sets. Of levels
-// that do not fit together none of the dynamic ones may be in effect.
+// layers returns a state document record for each dynamically set key, listing its value in every
+// layer and the value in effect. That need not be the top layer's if an update failed validation.
 func (s *Server) layers() map[string]env.Record {
-	keys := maps.Clone(s.dynamic.all)
-	if keys == nil {
-		keys = map[string]string{}
-	}
-	maps.Copy(keys, s.dynamic.own)
+	keys := map[string]string{}
+	maps.Copy(keys, s.dynamic.clusterWide)
+	maps.Copy(keys, s.dynamic.perBroker)
 	out := map[string]env.Record{}
 	for key := range keys {
 		var value, source any
@@ -44,9 +44,9 @@ func (s *Server) layers() map[string]env.Record {
 	return out
 }
 
-// noteLayers says which values are in effect now, and no longer as in old.
-func (s *Server) noteLayers(entity string, old map[string]env.Record) {
-	if !s.e.Tracing() {
+// traceLayers traces the current layers and removes the keys that appear only in old.
+func (s *Server) traceLayers(entity string, old map[string]env.Record) {
+	if !s.env.Tracing() {
 		return
 	}
 	now := s.layers()
@@ -60,12 +60,12 @@ func (s *Server) noteLayers(entity string, old map[string]env.Record) {
 		changes = append(changes, env.Set(now[key], "layers", s.id, key))
 	}
 	if len(changes) > 0 {
-		s.e.Trace(env.TraceEvent{Kind: env.ConfigApply, Entity: "brokers/" + entity, Msg: "server.config.layers",
+		s.env.Trace(env.TraceEvent{Kind: env.ConfigApply, Entity: "brokers/" + entity, Msg: "server.config.layers",
 			Args: []env.Field{env.Arg("keys", env.Strings(slices.Sorted(maps.Keys(now))))}, Changes: changes})
 	}
 }
 
-// dumpLayers adds layers/B/KEY.
+// dumpLayers writes layers/BROKER/KEY to the state document.
 func (s *Server) dumpLayers(d env.Dump) {
 	for key, x := range s.layers() {
 		d.Set(x, "layers", s.id, key)

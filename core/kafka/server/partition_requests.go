@@ -8,10 +8,10 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// electLeaders hands an election to the controller and answers when the metadata cache shows what
-// was elected. With all partitions asked for, those that need no election are left out of the
-// answer.
-// Kafka: KafkaApis.handleElectReplicaLeader, ReplicaManager.electLeaders.
+// Handlers for leader election, reassignment, metadata and produce requests.
+
+// electLeaders asks the controller to elect leaders and responds once they appear in the metadata
+// cache. It mirrors KafkaApis.handleElectReplicaLeader and ReplicaManager.electLeaders.
 func (s *Server) electLeaders(r request.ElectLeaders, reply func(request.Response)) {
 	tps, all := r.Partitions, r.Partitions == nil
 	if all {
@@ -24,72 +24,73 @@ func (s *Server) electLeaders(r request.ElectLeaders, reply func(request.Respons
 				elected[tp] = result.Leader
 			}
 		}
-		answer := func(late []kafka.TopicPartition) {
-			reply(elections(s.set.order, r, results, late, all))
+		response := func(timedOut []kafka.TopicPartition) {
+			reply(electionResponse(s.settings.order, r, results, timedOut, all))
 		}
 		if len(elected) == 0 {
-			answer(nil)
+			response(nil)
 			return
 		}
-		s.thread(func() { answer(s.admin.AwaitElected(elected)) })
+		s.goHandler(func() { response(s.admin.AwaitElected(elected)) })
 	})
 }
 
-// elections is the answer: the results, grouped by topic, each group in the order of the map that
-// Kafka keeps them in.
-func elections(
+// electionResponse lists the results in Kafka's order. If the request was for all partitions, it
+// omits those that needed no election.
+func electionResponse(
 	order kafka.Order, r request.ElectLeaders, results map[kafka.TopicPartition]controller.ElectionResult,
-	late []kafka.TopicPartition, all bool,
+	timedOut []kafka.TopicPartition, all bool,
 ) request.PartitionResponse {
-	answer := request.PartitionResponse{Of: r.Kind()}
+	response := request.PartitionResponse{Of: r.Kind()}
 	for _, tp := range order.GroupedByTopic(kafka.PartitionKeys(order, results, nil)) {
 		x := request.PartitionResult{TopicPartition: tp, Error: results[tp].Error}
 		switch {
 		case all && x.Error == kafka.ELECTION_NOT_NEEDED:
 			continue
-		case slices.Contains(late, tp):
+		case slices.Contains(timedOut, tp):
 			x.Error = kafka.REQUEST_TIMED_OUT
 		}
-		answer.Partitions = append(answer.Partitions, x)
+		response.Partitions = append(response.Partitions, x)
 	}
-	return answer
+	return response
 }
 
-// alterReassignments hands reassignments to the controller. Kafka:
+// alterReassignments forwards a request to the controller. It mirrors
 // KafkaApis.handleAlterPartitionReassignmentsRequest.
 func (s *Server) alterReassignments(r request.AlterPartitionReassignments, reply func(request.Response)) {
 	s.controller.AlterPartitionReassignments(r.Partitions, func(results []request.PartitionResult, err kafka.Error) {
-		reply(request.PartitionResponse{Of: r.Kind(), Error: err, Partitions: grouped(s.set.order, results)})
+		reply(request.PartitionResponse{Of: r.Kind(), Error: err, Partitions: groupByTopic(s.settings.order, results)})
 	})
 }
 
-// grouped puts results into the order in which Kafka answers: by topic, each group as the map that
-// it keeps them in.
-func grouped(order kafka.Order, results []request.PartitionResult) []request.PartitionResult {
+// groupByTopic orders results as in Kafka's response: by topic, in map iteration order.
+func groupByTopic(order kafka.Order, results []request.PartitionResult) []request.PartitionResult {
 	if order == kafka.Sorted {
 		return results
 	}
-	of := map[kafka.TopicPartition]request.PartitionResult{}
+	byPartition := map[kafka.TopicPartition]request.PartitionResult{}
 	for _, r := range results {
-		of[r.TopicPartition] = r
+		byPartition[r.TopicPartition] = r
 	}
 	var out []request.PartitionResult
-	for _, tp := range order.GroupedByTopic(kafka.PartitionKeys(order, of, nil)) {
-		out = append(out, of[tp])
+	for _, tp := range order.GroupedByTopic(kafka.PartitionKeys(order, byPartition, nil)) {
+		out = append(out, byPartition[tp])
 	}
 	return out
 }
 
-// listReassignments asks the controller. Kafka: KafkaApis.handleListPartitionReassignmentsRequest.
+// listReassignments forwards a request to the controller. It mirrors
+// KafkaApis.handleListPartitionReassignmentsRequest.
 func (s *Server) listReassignments(r request.ListPartitionReassignments, reply func(request.Response)) {
 	s.controller.ListPartitionReassignments(r.Partitions, func(list []request.OngoingReassignment, err kafka.Error) {
 		reply(request.ListPartitionReassignmentsResponse{Error: err, Partitions: list})
 	})
 }
 
-// metadata is what this broker's metadata cache holds. Kafka: KafkaApis.handleTopicMetadataRequest.
+// metadata serves a request from the metadata cache. It mirrors
+// KafkaApis.handleTopicMetadataRequest.
 func (s *Server) metadata(r request.Metadata) request.MetadataResponse {
-	answer := request.MetadataResponse{Brokers: s.broker.AliveBrokers(), Controller: s.broker.ActiveController()}
+	response := request.MetadataResponse{Brokers: s.broker.AliveBrokers(), Controller: s.broker.ActiveController()}
 	for _, topic := range r.Topics {
 		t := request.MetadataTopic{Name: topic}
 		for _, p := range s.broker.CachedTopic(topic) {
@@ -98,12 +99,12 @@ func (s *Server) metadata(r request.Metadata) request.MetadataResponse {
 		if t.Partitions == nil {
 			t.Error = kafka.UNKNOWN_TOPIC_OR_PARTITION
 		}
-		answer.Topics = append(answer.Topics, t)
+		response.Topics = append(response.Topics, t)
 	}
-	return answer
+	return response
 }
 
-// produce appends what a producer sends. Kafka: KafkaApis.handleProduceRequest.
+// produce appends records and responds without waiting for replication, as with acks=1.
 func (s *Server) produce(r request.Produce, reply func(request.Response)) {
 	reply(request.PartitionResponse{Of: r.Kind(), Partitions: []request.PartitionResult{
 		{TopicPartition: r.TopicPartition, Error: s.broker.Append(r.TopicPartition, r.Records)}}})
