@@ -116,10 +116,10 @@ expect client[A].sees[/p].data = new
 
 func TestClientCommandErrors(t *testing.T) {
 	for line, want := range map[string]string{
-		"client open 7":             `"7" cannot name a client: letters and digits with a letter first, and not admin`,
-		"client open admin":         `"admin" cannot name a client: letters and digits with a letter first, and not admin`,
-		"client open A":             "client A is open already; close it first",
-		"client get B /x":           "no client B is open; open are [A]; write client open B",
+		"client open 7":             `invalid client name "7": use letters and digits, starting with a letter (admin is reserved)`,
+		"client open admin":         `invalid client name "admin": use letters and digits, starting with a letter (admin is reserved)`,
+		"client open A":             "client A is already open; close it first",
+		"client get B /x":           "client B is not open (open clients: [A]); run client open B",
 		"client back A":             "client A is not silent",
 		"client register A data /x": `invalid handler type "data" (want children or node)`,
 	} {

@@ -124,18 +124,18 @@ clock +1m
 
 func TestEnsembleErrors(t *testing.T) {
 	for script, want := range map[string]string{
-		"zk lag 1": "e:1: zk lag 1: ZooKeeper is one server in this world; " +
-			"write servers=3 into the cluster line",
-		"zk move 0 1": "e:1: zk move 0 1: ZooKeeper is one server in this world; " +
-			"write servers=3 into the cluster line",
+		"zk lag 1": "e:1: zk lag 1: ZooKeeper has only one server; " +
+			"add servers=3 to the cluster command",
+		"zk move 0 1": "e:1: zk move 0 1: ZooKeeper has only one server; " +
+			"add servers=3 to the cluster command",
 		"cluster servers=4":           `e:1: cluster servers=4: invalid ensemble size "4" (want 1, 3, 5 or 7)`,
-		"cluster servers=3\nzk lag 3": "e:2: zk lag 3: no follower 3; server 0 leads, the followers are 1 to 2",
+		"cluster servers=3\nzk lag 3": "e:2: zk lag 3: invalid follower 3 (want 1 to 2; server 0 is the leader)",
 		"cluster servers=3\nzk move 0 1": "e:2: zk move 0 1: 0 is not connected to ZooKeeper; " +
-			"clients are processes, such as 0 for broker 0, and admin",
+			"use a broker ID, a client name or admin",
 		"zk regain-quorum": "e:1: zk regain-quorum: the quorum is not lost",
 		"cluster servers=3\nbroker start 0\nuntil idle\nzk lag 1\nbroker start 1\nuntil idle\n" +
-			"zk move 1 1": "e:7: zk move 1 1: server 1 refuses client 1: it is behind what that " +
-			"client has seen; let it catch up first",
+			"zk move 1 1": "e:7: zk move 1 1: server 1 is behind the last zxid seen by " +
+			"client 1; let it catch up first",
 	} {
 		r, err := scenario.Start(scenario.Inputs{Name: "e", Script: script},
 			scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})

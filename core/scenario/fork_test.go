@@ -106,7 +106,7 @@ func TestRejectedCommandLeavesRunUnchanged(t *testing.T) {
 	r := runToEnd(t, in)
 	before := string(r.Trace().JSON())
 	require.EqualError(t, r.Append("broker start 0"),
-		"refused:3: broker start 0: broker 0 is running already; stop or kill it first")
+		"refused:3: broker start 0: broker 0 is already running; stop or kill it first")
 	require.Equal(t, before, string(r.Trace().JSON()))
 	require.NoError(t, r.Append("broker kill 0"))
 	require.Equal(t, in.Script+"broker kill 0\n", r.Inputs().Script)

@@ -82,7 +82,7 @@ func TestSuggestionsAndPendingActions(t *testing.T) {
 		reasons[o.Line] = o.Reason
 	}
 	require.Equal(t, map[string]string{
-		"broker start 0":             "broker 0 is running already; stop or kill it first",
+		"broker start 0":             "broker 0 is already running; stop or kill it first",
 		"broker stop 0":              "",
 		"broker kill 0":              "",
 		"broker crash 0":             "",
@@ -90,8 +90,8 @@ func TestSuggestionsAndPendingActions(t *testing.T) {
 		"broker pause 0":             "",
 		"broker resume 0":            "broker 0 is not paused",
 		"hold 0.controller":          "",
-		"release 0.controller":       "0.controller is not held; held are [1.controller]",
-		"broker start 1":             "broker 1 is running already; stop or kill it first",
+		"release 0.controller":       "0.controller is not held; currently held: [1.controller]",
+		"broker start 1":             "broker 1 is already running; stop or kill it first",
 		"broker stop 1":              "",
 		"broker kill 1":              "",
 		"broker crash 1":             "",

@@ -26,11 +26,11 @@ func BenchmarkControllerFailover(b *testing.B) {
 			Brokers: []sim.BrokerSetup{{ID: 0}},
 			Props:   map[string]string{"auto.leader.rebalance.enable": "false"},
 		}
-		w := sim.New(sim.Config{Setup: setup, Seed: 1, Store: storeWithPartitions(b, partitions)})
-		defer w.Close()
+		e := sim.New(sim.Config{Setup: setup, Seed: 1, Store: storeWithPartitions(b, partitions)})
+		defer e.Close()
 
-		measure(b, w, func() error { return w.StartBroker(0) })
-		require.Equal(b, kafka.BrokerID(0), w.ActiveController())
+		measure(b, e, func() error { return e.StartBroker(0) })
+		require.Equal(b, kafka.BrokerID(0), e.ActiveController())
 	})
 }
 
@@ -46,24 +46,24 @@ func BenchmarkBrokerFailure(b *testing.B) {
 		for id := range kafka.BrokerID(10) {
 			setup.Brokers = append(setup.Brokers, sim.BrokerSetup{ID: id})
 		}
-		w := sim.New(sim.Config{Setup: setup, Seed: 1, Store: zkmem.New(zkmem.Options{})})
-		defer w.Close()
-		for _, id := range w.Brokers() {
-			require.NoError(b, w.StartBroker(id))
-			require.NoError(b, w.RunToIdle(0, nil))
+		e := sim.New(sim.Config{Setup: setup, Seed: 1, Store: zkmem.New(zkmem.Options{})})
+		defer e.Close()
+		for _, id := range e.Brokers() {
+			require.NoError(b, e.StartBroker(id))
+			require.NoError(b, e.RunToIdle(0, nil))
 		}
 		var create request.CreateTopics
 		for i := range topics {
 			create.Topics = append(create.Topics, request.NewTopic{
 				Name:       fmt.Sprintf("t%d", i),
-				Assignment: w.Spread(partitions/topics, 3),
+				Assignment: e.Spread(partitions/topics, 3),
 			})
 		}
-		w.SendToController(create, "all")
-		require.NoError(b, w.RunToIdle(0, nil))
+		e.SendToController(create, "all")
+		require.NoError(b, e.RunToIdle(0, nil))
 
-		measure(b, w, func() error { return w.KillBroker(9) })
-		require.Equal(b, kafka.BrokerID(0), w.Leader(kafka.TopicPartition{Topic: "t0", Partition: 9}))
+		measure(b, e, func() error { return e.KillBroker(9) })
+		require.Equal(b, kafka.BrokerID(0), e.Leader(kafka.TopicPartition{Topic: "t0", Partition: 9}))
 	})
 }
 
@@ -81,12 +81,12 @@ func benchmarkSizes(b *testing.B, iteration func(b *testing.B, partitions int)) 
 }
 
 // measure times command and everything that follows until the simulation is idle.
-func measure(b *testing.B, w *sim.Simulation, command func() error) {
+func measure(b *testing.B, e *sim.Simulation, command func() error) {
 	runtime.GC()
 	b.StartTimer()
 	defer b.StopTimer()
 	require.NoError(b, command())
-	require.NoError(b, w.RunToIdle(0, nil))
+	require.NoError(b, e.RunToIdle(0, nil))
 }
 
 // storeWithPartitions returns a store with topics of 100 partitions each, all on broker 0.

@@ -5,47 +5,47 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Containers are removed by the server itself, which looks for them once a minute of the world's
-// clock: those that had a child and have none. Kafka makes none; an operator may.
+// Cleanup of container znodes. Once a minute, ZooKeeper deletes the containers whose last child has
+// been removed. Kafka creates no containers, but a script can.
 
-// watchContainers offers the next look, at a full minute, if there is something to look at. Alone
-// it does not keep the world from being idle.
-func (w *Simulation) watchContainers() {
-	store, can := w.cfg.Store.(zk.ContainerChecker)
-	if !can || w.checking || !store.HasRemovable() {
+// scheduleContainerCheck schedules a check at the next full minute if any container is removable.
+func (sim *Simulation) scheduleContainerCheck() {
+	store, ok := sim.config.Store.(zk.ContainerChecker)
+	if !ok || sim.containerCheckDue || !store.HasRemovable() {
 		return
 	}
-	w.checking = true
-	w.checks++
+	sim.containerCheckDue = true
+	sim.containerChecks++
 	const minute = zk.CheckContainersEveryMS
-	w.offer(&Action{
+	sim.schedule(&Action{
 		Kind:       TimerFire,
 		What:       "containers",
-		Due:        (w.now/minute + 1) * minute,
+		Due:        (sim.now/minute + 1) * minute,
 		name:       "zk.containers",
-		number:     w.checks,
+		number:     sim.containerChecks,
 		background: true,
-		cause:      w.at.last(),
-		run:        func() { w.checkContainers(store) },
+		cause:      sim.context.last(),
+		run:        func() { sim.checkContainers(store) },
 	})
 }
 
-// checkContainers removes what is due, each znode in a transaction of its own
-// (ContainerManager.checkContainers).
-func (w *Simulation) checkContainers(store zk.ContainerChecker) {
-	w.checking = false
-	if !w.noQuorum {
-		w.at.lane = "zk"
-		for _, fx := range store.CheckContainers(Epoch + w.now) {
-			w.committed(fx)
-			if path := fx.Nodes[0].Path; w.tracing() {
-				ids := env.IDs{Zxid: env.Zxid(fx.Zxid)}
-				w.nodeChanges(fx)
-				w.notes.Set(ids.Zxid, "zxid")
-				w.notes.Emit(env.ZkDelete, path, "zk.container.removed", ids, nil, []env.Field{env.Arg("path", path)})
+// checkContainers deletes each removable container in its own transaction. It mirrors
+// ContainerManager.checkContainers.
+func (sim *Simulation) checkContainers(store zk.ContainerChecker) {
+	sim.containerCheckDue = false
+	if !sim.noQuorum {
+		sim.context.thread = "zk"
+		for _, effects := range store.CheckContainers(Epoch + sim.now) {
+			sim.recordZxid(effects)
+			if path := effects.Nodes[0].Path; sim.tracing() {
+				ids := env.IDs{Zxid: env.Zxid(effects.Zxid)}
+				sim.stageNodeChanges(effects)
+				sim.tracer.Set(ids.Zxid, "zxid")
+				sim.tracer.Emit(env.ZkDelete, path, "zk.container.removed", ids, nil,
+					[]env.Field{env.Arg("path", path)})
 			}
-			w.effects(fx)
+			sim.dispatchWatches(effects)
 		}
 	}
-	w.watchContainers()
+	sim.scheduleContainerCheck()
 }

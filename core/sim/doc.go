@@ -1,19 +1,27 @@
-// Package sim is the deterministic world: processes over any zk.Store, a network, virtual time, and
-// faults.
+// Package sim runs a Kafka cluster as a deterministic discrete-event simulation, with virtual time,
+// a simulated network and fault injection. The same configuration, seed and commands always produce
+// the same trace. Kafka's logic lives in package server and its dependencies; this package supplies
+// their environment on top of any zk.Store.
 //
-// A world is a list of choices. Whatever can happen next (a request reaching ZooKeeper, an answer
-// or a watch event reaching a client, a control request reaching a broker, a thread taking its next
-// event, a timer, a session's expiry) is a pending Choice; a schedule is the order in which they
-// are taken. Next takes the earliest one; Deliver takes a named one. The guarantees of ZooKeeper
-// and TCP are never violated, because what travels in order stands in a pipe and only the head of a
-// pipe is a choice.
+// # Scheduling
 //
-// Threads of processes are coroutines: exactly one runs at a time, to its next store batch or wait,
-// so that other actors may act between any two store requests of one event. Nothing about Kafka is
-// decided here.
+// Everything that can happen next is a pending [Action]: a message arrives, a thread resumes, a
+// timer fires or a session expires. [Simulation.Next] runs the earliest one. [Simulation.Deliver]
+// and [Simulation.Hold] override that order to reproduce races. Only the oldest message on a
+// connection is ever pending, so every schedule respects the ordering guarantees of TCP and
+// ZooKeeper.
 //
-// Read world.go (time and choices), cursor.go (where a step gets its causes), rest.go (running
-// until nothing is due), thread.go, process.go (what a process gets: env.Env), session.go
-// (zk.Session over the store), network.go, operations.go and schedule.go (what scripts do from
-// outside), clients.go (clients of ZooKeeper that are no brokers), invariants.go.
+// # Threads
+//
+// Threads are coroutines. One runs at a time, until it waits or calls ZooKeeper. Kafka's code can
+// therefore keep its blocking style, and other processes can still act between any two ZooKeeper
+// calls of a single controller event.
+//
+// # Commands and tracing
+//
+// Methods such as [Simulation.KillBroker] implement script commands. They only start something;
+// call [Simulation.RunToIdle] to play out the consequences. With a recorder attached, each state
+// change emits a trace event that lists its causes and its changes to the state document.
+//
+// Start reading at simulation.go and action.go, then thread.go, session.go and network.go.
 package sim

@@ -1,9 +1,9 @@
 package sim
 
 import (
+	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
@@ -11,53 +11,54 @@ import (
 	"controllerscope/core/zk"
 )
 
-// walker is a store that can show its tree; every store that a recorded world runs on can.
+// Full snapshots of the simulation as a state document.
+
+// walker is a store that can enumerate its znodes, which tracing requires.
 type walker interface {
 	// Walk visits all nodes, parents first.
 	Walk(visit func(path string, data []byte, stat zk.Stat))
 }
 
-// Dump sets every leaf of the world document from the state itself. After each step it equals the
-// document that the diffs have built (a test holds it to that), so that no change can go unsaid.
-// Leaves under view/ are the projector's.
-func (w *Simulation) Dump(d env.Dump) {
-	w.dumpStore(d)
-	for _, key := range slices.Sorted(maps.Keys(w.wires)) {
-		x := w.wires[key]
-		for _, c := range request.Leaves(x.req, x.state, x.lane, x.id) {
+// Dump writes the whole state document from the live state, except for the derived values under
+// view/. Tests compare it with the document built from trace events to detect untraced changes.
+func (sim *Simulation) Dump(d env.Dump) {
+	sim.dumpStore(d)
+	for _, key := range slices.Sorted(maps.Keys(sim.exchanges)) {
+		x := sim.exchanges[key]
+		for _, c := range request.Leaves(x.request, x.state, x.channel, x.id) {
 			d.Set(c.After, c.Path...)
 		}
 	}
-	w.dumpEnsemble(d)
-	for _, what := range slices.Sorted(maps.Keys(w.held)) {
+	sim.dumpEnsemble(d)
+	for _, what := range slices.Sorted(maps.Keys(sim.held)) {
 		d.Set(true, "hold", what)
 	}
-	for _, name := range slices.Sorted(maps.Keys(w.guards)) {
-		if !w.guards[name] {
+	for _, name := range slices.Sorted(maps.Keys(sim.guards)) {
+		if !sim.guards[name] {
 			d.Set(false, "guard", name)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(w.fixes)) {
-		if w.fixes[name] {
+	for _, name := range slices.Sorted(maps.Keys(sim.fixes)) {
+		if sim.fixes[name] {
 			d.Set(true, "fix", name)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(w.procs)) {
-		p := w.procs[name]
+	for _, name := range slices.Sorted(maps.Keys(sim.processes)) {
+		p := sim.processes[name]
 		if p.paused {
 			d.Set(true, "hold", name)
 		}
 		for _, c := range p.timers {
-			if c.leaf != nil {
-				d.Set(c.Due, c.leaf...)
+			if c.duePath != nil {
+				d.Set(c.Due, c.duePath...)
 			}
 		}
 	}
-	for _, id := range w.Brokers() {
-		w.brokers[id].dump(d)
+	for _, id := range sim.Brokers() {
+		sim.brokers[id].dump(d)
 	}
-	for _, name := range slices.Sorted(maps.Keys(w.clients)) {
-		w.clients[name].dump(d)
+	for _, name := range slices.Sorted(maps.Keys(sim.clients)) {
+		sim.clients[name].dump(d)
 	}
 }
 
@@ -74,20 +75,20 @@ func (m *machine) dump(d env.Dump) {
 	}
 	d.Set(int64(0), "broker", m.ID.String(), "state")
 	d.Set(false, "broker", m.ID.String(), "up")
-	if m.exit != "" {
-		d.Set(m.exit, "broker", m.ID.String(), "exit")
+	if m.exitReason != "" {
+		d.Set(m.exitReason, "broker", m.ID.String(), "exit")
 	}
 	m.disk.Dump(m.ID, d)
 }
 
-func (w *Simulation) dumpStore(d env.Dump) {
-	if tree, ok := w.cfg.Store.(walker); ok {
+func (sim *Simulation) dumpStore(d env.Dump) {
+	if tree, ok := sim.config.Store.(walker); ok {
 		tree.Walk(func(path string, data []byte, stat zk.Stat) {
-			if ownNode(path) {
+			if isSystemNode(path) {
 				return
 			}
 			var leaves env.Changes
-			node(zk.Node{Path: path, Data: data, Stat: stat}, &leaves)
+			addNodeFields(zk.Node{Path: path, Data: data, Stat: stat}, &leaves)
 			for _, c := range leaves.List {
 				if c.After != nil {
 					d.Set(c.After, c.Path...)
@@ -95,40 +96,38 @@ func (w *Simulation) dumpStore(d env.Dump) {
 			}
 		})
 	}
-	if w.zxid != 0 {
-		d.Set(env.Zxid(w.zxid), "zxid")
+	if sim.zxid != 0 {
+		d.Set(env.Zxid(sim.zxid), "zxid")
 	}
-	for _, s := range w.opened {
-		for _, c := range s.doc() {
+	for _, s := range sim.allSessions {
+		for _, c := range s.changes() {
 			if c.After != nil {
 				d.Set(c.After, c.Path...)
 			}
 		}
-		for _, a := range s.watchesHeld() {
+		for _, a := range s.sortedServerWatches() {
 			d.Set(true, watchPath(a)...)
 		}
 	}
 }
 
-// Record begins a trace here: the document of the world as it stands is its start. What happened
-// before is set-up and has no steps.
-func (w *Simulation) Record(r *trace.Recorder) {
+// Record starts tracing to r, with the current state as the initial state document.
+func (sim *Simulation) Record(r *trace.Recorder) {
 	var start []env.Change
-	w.Dump(setter(func(after any, path ...string) { start = append(start, env.Change{Path: path, After: after}) }))
+	sim.Dump(dumpFunc(func(after any, path ...string) { start = append(start, env.Change{Path: path, After: after}) }))
 	r.Begin(start...)
-	w.cfg.Recorder = r
-	for _, c := range slices.Concat(w.agenda, w.set) {
-		c.cause = -1
+	sim.config.Recorder = r
+	for _, action := range slices.Concat(sim.queue, sim.blockedActions) {
+		action.cause = -1
 	}
 }
 
-// setter makes a function an env.Dump.
-type setter func(after any, path ...string)
+// dumpFunc adapts a function to env.Dump.
+type dumpFunc func(after any, path ...string)
 
-func (f setter) Set(after any, path ...string) { f(after, path...) }
+func (f dumpFunc) Set(after any, path ...string) { f(after, path...) }
 
-// Summary is one line on the world for error messages: time, pending choices, threads.
-func (w *Simulation) Summary() string {
-	return "t=" + strconv.FormatInt(w.now, 10) + " ms, " + strconv.Itoa(len(w.agenda)) +
-		" choices, " + strconv.Itoa(w.threads) + " threads"
+// Summary returns a one-line description of the simulation for error messages.
+func (sim *Simulation) Summary() string {
+	return fmt.Sprintf("t=%d ms, %d queued actions, %d threads", sim.now, len(sim.queue), sim.threads)
 }

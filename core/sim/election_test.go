@@ -20,72 +20,74 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// contenders starts three brokers but for their controller threads, and then lets these go.
-func contenders(t *testing.T, w *sim.Simulation) {
+// Tests that a controller election has exactly one winner under any interleaving.
+
+// startCandidates starts three brokers with their controller threads held, then releases all three.
+func startCandidates(t *testing.T, s *sim.Simulation) {
 	t.Helper()
 	for id := range kafka.BrokerID(3) {
-		require.NoError(t, w.Hold(id.String()))
+		require.NoError(t, s.Hold(id.String()))
 	}
 	for id := range kafka.BrokerID(3) {
-		require.NoError(t, w.StartBroker(id))
-		require.NoError(t, w.RunToIdle(20_000, nil))
+		require.NoError(t, s.StartBroker(id))
+		require.NoError(t, s.RunToIdle(20_000, nil))
 	}
-	require.Equal(t, kafka.NoBroker, w.ActiveController())
+	require.Equal(t, kafka.NoBroker, s.ActiveController())
 	for id := range kafka.BrokerID(3) {
-		require.NoError(t, w.Release(id.String()))
+		require.NoError(t, s.Release(id.String()))
 	}
 }
 
-// race is a world whose three contenders all watch a missing /controller and have asked nothing
-// else yet.
-func race(t *testing.T, r *trace.Recorder) (*sim.Simulation, *zkmem.Store) {
+// newElectionRace returns a simulation in which three brokers are watching the missing /controller
+// znode and are about to read it.
+func newElectionRace(t *testing.T, r *trace.Recorder) (*sim.Simulation, *zkmem.Store) {
 	store := zkmem.New(zkmem.Options{})
-	w := sim.New(sim.Config{Setup: c3(nil), Seed: 1, Store: store})
-	contenders(t, w)
-	asks := func() (n int) {
-		for _, c := range w.PendingActions() {
-			if _, _, op, ok := c.Zk(); ok && op.Kind == zk.Get && op.Path == "/controller" {
+	s := sim.New(sim.Config{Setup: threeBrokers(nil), Seed: 1, Store: store})
+	startCandidates(t, s)
+	pendingReads := func() (n int) {
+		for _, action := range s.PendingActions() {
+			if _, _, op, ok := action.Zk(); ok && op.Kind == zk.Get && op.Path == "/controller" {
 				n++
 			}
 		}
 		return n
 	}
-	for asks() < 3 {
-		require.True(t, w.Next())
+	for pendingReads() < 3 {
+		require.True(t, s.Next())
 	}
 	if r != nil {
-		w.Record(r)
+		s.Record(r)
 	}
-	return w, store
+	return s, store
 }
 
-// decided reports whether a process knows who is controller; until then its election is under way.
-func decided(w *sim.Simulation, process string) bool {
+// knowsController reports whether a broker has learned the result of the election.
+func knowsController(s *sim.Simulation, process string) bool {
 	id, err := strconv.Atoi(process)
-	return err == nil && w.Server(kafka.BrokerID(id)).Controller().ActiveControllerID() != kafka.NoBroker
+	return err == nil && s.Server(kafka.BrokerID(id)).Controller().ActiveControllerID() != kafka.NoBroker
 }
 
-// TestElectionInEveryOrder: whatever order ZooKeeper serves three contenders in, and however late
-// its answers come, one wins, the epoch rises by one, the multi of a loser leaves nothing behind,
-// and each of the three hears of the winner.
-func TestElectionInEveryOrder(t *testing.T) {
-	x := &explorer{t: t, seen: map[uint64]bool{}, over: decided, maxRuns: iterations(50, math.MaxInt)}
-	x.begin = func() (*sim.Simulation, *zkmem.Store) { return race(t, nil) }
+// In every interleaving of three candidates, one wins, the epoch increases by one, failed
+// transactions change nothing, and all brokers learn the result. The full search takes about 6,400
+// runs.
+func TestElectionInterleavings(t *testing.T) {
+	x := &explorer{t: t, seen: map[uint64]bool{}, finished: knowsController, maxRuns: iterations(50, math.MaxInt)}
+	x.setup = func() (*sim.Simulation, *zkmem.Store) { return newElectionRace(t, nil) }
 	x.explore(nil)
-	t.Logf("%d executions, %d states, %d kinds of order", x.runs, len(x.seen), len(x.ends))
+	t.Logf("%d runs, %d states, %d distinct schedules", x.runs, len(x.seen), len(x.schedules))
 	winners := map[kafka.BrokerID]int{}
-	shapes := map[int]int{} // by refused multis
-	for _, order := range x.ends {
+	shapes := map[int]int{} // schedules by number of failed transactions
+	for _, order := range x.schedules {
 		r := trace.NewRecorder()
-		w, _ := race(t, r)
+		s, _ := newElectionRace(t, r)
 		for _, id := range order {
-			require.NoError(t, w.Deliver(id))
+			require.NoError(t, s.Deliver(id))
 		}
-		require.NoError(t, w.RunToIdle(20_000, nil))
-		winner, refused := oneWinner(t, w, r, order)
+		require.NoError(t, s.RunToIdle(20_000, nil))
+		winner, refused := requireOneWinner(t, s, r, order)
 		winners[winner]++
 		shapes[refused]++
-		require.NoError(t, w.Close())
+		require.NoError(t, s.Close())
 	}
 	require.NotEmpty(t, winners)
 	if !exhaustive() {
@@ -93,107 +95,107 @@ func TestElectionInEveryOrder(t *testing.T) {
 	}
 	assert.Len(t, winners, 3, "each broker can win")
 	assert.ElementsMatch(t, []int{0, 1, 2}, slices.Sorted(maps.Keys(shapes)),
-		"a loser finds the office taken, or its multi is refused: %v", shapes)
+		"each loser either finds a controller or fails its transaction: %v", shapes)
 }
 
-// oneWinner holds a finished election to what must be true of it, and says how many multis were
-// refused.
-func oneWinner(
-	t *testing.T, w *sim.Simulation, r *trace.Recorder, order []string,
+// requireOneWinner checks a finished election and returns the winner and the number of failed
+// transactions.
+func requireOneWinner(
+	t *testing.T, s *sim.Simulation, r *trace.Recorder, order []string,
 ) (winner kafka.BrokerID, refused int) {
 	t.Helper()
 	about := fmt.Sprint(order)
-	winner = w.ActiveController()
+	winner = s.ActiveController()
 	won := 0
-	heard := map[string]int{}
-	for _, s := range r.Steps() {
+	notified := map[string]int{}
+	for _, e := range r.Steps() {
 		switch {
-		case s.Msg == "elect.won":
+		case e.Msg == "elect.won":
 			won++
-		case s.Msg == "zk.multi" && s.Entity == "/controller_epoch" && s.Kind == env.ZkError:
+		case e.Msg == "zk.multi" && e.Entity == "/controller_epoch" && e.Kind == env.ZkError:
 			refused++
-			for _, d := range s.Diff { // a refused transaction has a zxid all the same
+			for _, d := range e.Diff { // even a failed transaction consumes a zxid
 				require.Equal(t, env.NewPath("zxid"), d.Path, "a refused multi changed something; order %s", about)
 			}
-		case s.Kind == env.WatchFire && s.Entity == "/controller":
-			require.Equal(t, "NodeCreated", s.Arg("event"), about)
-			heard[s.Arg("client").(string)]++
+		case e.Kind == env.WatchFire && e.Entity == "/controller":
+			require.Equal(t, "NodeCreated", e.Arg("event"), about)
+			notified[e.Arg("client").(string)]++
 		}
 	}
 	require.Equal(t, 1, won, about)
-	require.Equal(t, map[string]int{"0": 1, "1": 1, "2": 1}, heard, about)
+	require.Equal(t, map[string]int{"0": 1, "1": 1, "2": 1}, notified, about)
 	doc := r.Doc()
 	require.Equal(t, "1", doc.Get("zk", "/controller_epoch", "data"), about)
 	require.Equal(t, int64(1), doc.Get("zk", "/controller_epoch", "version"), about)
 	require.Contains(t, doc.Get("zk", "/controller", "data"), `"brokerid":`+winner.String(), about)
 	for id := range kafka.BrokerID(3) {
-		require.Equal(t, winner, w.Server(id).Controller().ActiveControllerID(), about)
-		require.Equal(t, id == winner, w.Server(id).Controller().IsActive(), about)
+		require.Equal(t, winner, s.Server(id).Controller().ActiveControllerID(), about)
+		require.Equal(t, id == winner, s.Server(id).Controller().IsActive(), about)
 	}
 	require.Empty(t, sim.CheckSettled(doc), about)
 	return winner, refused
 }
 
-// TestWinnerWhoseReplyIsLost: the multi was applied, its answer is lost with the connection; when
-// the client is back it tries again, is refused by its own /controller, and finds out that it won.
-func TestWinnerWhoseReplyIsLost(t *testing.T) {
-	w, r := watched(t, c3(nil))
-	require.NoError(t, w.Hold("0"))
-	up(t, w, 0)
-	require.NoError(t, w.LoseReply(0, "/controller"))
-	require.NoError(t, w.Release("0"))
-	require.NoError(t, w.RunToIdle(20_000, nil))
-	require.Equal(t, kafka.BrokerID(0), w.ActiveController())
-	require.Equal(t, int32(1), w.Server(0).Controller().Epoch())
+// If the response to the winning transaction is lost, the retry fails with NODEEXISTS. The broker
+// then reads /controller and discovers that it won.
+func TestElectionWithLostResponse(t *testing.T) {
+	s, r := checkedSimulation(t, threeBrokers(nil))
+	require.NoError(t, s.Hold("0"))
+	startBrokers(t, s, 0)
+	require.NoError(t, s.LoseReply(0, "/controller"))
+	require.NoError(t, s.Release("0"))
+	require.NoError(t, s.RunToIdle(20_000, nil))
+	require.Equal(t, kafka.BrokerID(0), s.ActiveController())
+	require.Equal(t, int32(1), s.Server(0).Controller().Epoch())
 	require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
 	require.Equal(t, []string{"zk.multi OK", "world.reply-lost", "zk.session.cut", "zk.session.heal",
 		"zk.multi NODEEXISTS",
-		"zk.get OK", "zk.get OK", "elect.won"}, told(r, "world.reply-lost", "zk.session.cut",
+		"zk.get OK", "zk.get OK", "elect.won"}, messagesWithCodes(r, "world.reply-lost", "zk.session.cut",
 		"zk.session.heal", "zk.multi", "elect.won", "elect.lost",
 		"zk.get /controller", "zk.get /controller_epoch")[3:11])
 	require.Empty(t, sim.CheckSettled(r.Doc()))
 }
 
-// told lists the steps with one of the given messages ("zk.get /controller" only about that path),
-// each with its code.
-func told(r *trace.Recorder, msgs ...string) []string {
+// messagesWithCodes returns the message and result code of each trace event that matches msgs. An
+// entry such as "zk.get /controller" also matches on the path.
+func messagesWithCodes(r *trace.Recorder, msgs ...string) []string {
 	var out []string
-	for _, s := range r.Steps() {
-		if !slices.Contains(msgs, s.Msg) && !slices.Contains(msgs, s.Msg+" "+s.Entity) {
+	for _, e := range r.Steps() {
+		if !slices.Contains(msgs, e.Msg) && !slices.Contains(msgs, e.Msg+" "+e.Entity) {
 			continue
 		}
-		code, _ := s.Arg("code").(string)
-		out = append(out, strings.TrimSpace(s.Msg+" "+code))
+		code, _ := e.Arg("code").(string)
+		out = append(out, strings.TrimSpace(e.Msg+" "+code))
 	}
 	return out
 }
 
-// TestElectionInRandomOrders begins earlier, before anybody watches: who comes late hears nothing
-// but still finds the winner.
+// These schedules diverge before any watch is set, so a slow broker may get no watch event. It must
+// still find the winner.
 func TestElectionInRandomOrders(t *testing.T) {
-	dice := uint64(7)
+	rng := uint64(7)
 	for range iterations(20, 150) {
 		r := trace.NewRecorder()
-		w := sim.New(sim.Config{Setup: c3(nil), Seed: 1, Store: zkmem.New(zkmem.Options{})})
-		contenders(t, w)
-		w.Record(r)
+		s := sim.New(sim.Config{Setup: threeBrokers(nil), Seed: 1, Store: zkmem.New(zkmem.Options{})})
+		startCandidates(t, s)
+		s.Record(r)
 		for range 120 {
-			choices := slices.DeleteFunc(w.PendingActions(), func(c *sim.Action) bool {
-				return c.Kind == sim.TimerFire
+			actions := slices.DeleteFunc(s.PendingActions(), func(action *sim.Action) bool {
+				return action.Kind == sim.TimerFire
 			})
-			if len(choices) == 0 {
+			if len(actions) == 0 {
 				break
 			}
-			dice = dice*6364136223846793005 + 1442695040888963407
-			w.Take(choices[int(dice>>33)%min(len(choices), 9)])
+			rng = rng*6364136223846793005 + 1442695040888963407
+			s.Take(actions[int(rng>>33)%min(len(actions), 9)])
 		}
-		require.NoError(t, w.RunToIdle(20_000, nil))
-		require.Len(t, told(r, "elect.won"), 1)
+		require.NoError(t, s.RunToIdle(20_000, nil))
+		require.Len(t, messagesWithCodes(r, "elect.won"), 1)
 		require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
 		for id := range kafka.BrokerID(3) {
-			require.Equal(t, w.ActiveController(), w.Server(id).Controller().ActiveControllerID())
+			require.Equal(t, s.ActiveController(), s.Server(id).Controller().ActiveControllerID())
 		}
 		require.Empty(t, sim.CheckSettled(r.Doc()))
-		require.NoError(t, w.Close())
+		require.NoError(t, s.Close())
 	}
 }

@@ -12,168 +12,168 @@ import (
 	"controllerscope/core/zk"
 )
 
-// What clients see of a ZooKeeper of several servers: reads from a follower that lags, sync, a move
-// to another server, the loss of the quorum. It is there only in worlds whose Store is a
-// zk.Ensemble; everywhere else one server answers.
+// Faults of a ZooKeeper ensemble as its clients see them: stale reads from a lagging follower,
+// reconnection to another server, and quorum loss. The first two require a zk.Ensemble store.
 
-// quorumLost is the document's word for it, under hold; a follower that lags is lagWord and its
-// number.
+// Keys under hold/ in the state document.
 const (
-	quorumLost = "zk.quorum"
-	lagWord    = "zk.server."
+	quorumLostKey       = "zk.quorum"
+	laggingServerPrefix = "zk.server."
 )
 
-// follower finds a server that can lag.
-func (w *Simulation) follower(server int) (zk.Ensemble, error) {
-	e, ok := w.cfg.Store.(zk.Ensemble)
+var errSingleServer = errors.New("ZooKeeper has only one server; add servers=3 to the cluster command")
+
+// ensembleWithFollower returns the ensemble, or an error if server is not one of its followers.
+func (sim *Simulation) ensembleWithFollower(server int) (zk.Ensemble, error) {
+	e, ok := sim.config.Store.(zk.Ensemble)
 	switch {
 	case !ok:
-		return nil, errors.New("ZooKeeper is one server in this world; write servers=3 into the cluster line")
+		return nil, errSingleServer
 	case server < 1 || server >= e.Servers():
-		return nil, fmt.Errorf("no follower %d; server 0 leads, the followers are 1 to %d", server, e.Servers()-1)
+		return nil, fmt.Errorf("invalid follower %d (want 1 to %d; server 0 is the leader)", server, e.Servers()-1)
 	}
 	return e, nil
 }
 
-// LagServer has a follower of the ensemble fall behind: the clients that are connected to it read
-// old data.
-func (w *Simulation) LagServer(server int) error {
-	e, err := w.follower(server)
+// LagServer makes a ZooKeeper follower fall behind, so that its clients read stale data.
+func (sim *Simulation) LagServer(server int) error {
+	e, err := sim.ensembleWithFollower(server)
 	if err != nil {
 		return err
 	}
-	w.lagging[server] = true
+	sim.lagging[server] = true
 	e.Lag(server, true)
-	w.outside(serverNote("admin.zk.lag", server, env.Set(true, "hold", lagWord+strconv.Itoa(server))), func() {})
+	sim.command(serverEvent("admin.zk.lag", server,
+		env.Set(true, "hold", laggingServerPrefix+strconv.Itoa(server))), func() {})
 	return nil
 }
 
-// CatchUpServer lets a follower catch up; watch events that it was late with are sent now.
-func (w *Simulation) CatchUpServer(server int) error {
-	e, err := w.follower(server)
+// CatchUpServer lets a lagging follower catch up and send its delayed watch events.
+func (sim *Simulation) CatchUpServer(server int) error {
+	e, err := sim.ensembleWithFollower(server)
 	if err != nil {
 		return err
 	}
-	delete(w.lagging, server)
-	w.outside(serverNote("admin.zk.catch-up", server, env.Unset("hold", lagWord+strconv.Itoa(server))), func() {
-		w.at.lane = "zk"
-		w.effects(e.Lag(server, false))
+	delete(sim.lagging, server)
+	sim.command(serverEvent("admin.zk.catch-up", server,
+		env.Unset("hold", laggingServerPrefix+strconv.Itoa(server))), func() {
+		sim.context.thread = "zk"
+		sim.dispatchWatches(e.Lag(server, false))
 	})
 	return nil
 }
 
-func serverNote(msg string, server int, changes ...env.Change) env.TraceEvent {
+func serverEvent(msg string, server int, changes ...env.Change) env.TraceEvent {
 	return env.TraceEvent{Kind: env.Fault, Entity: "ZooKeeper server " + strconv.Itoa(server), Msg: msg,
 		Args: []env.Field{env.Arg("server", env.Int(int32(server)))}, Changes: changes}
 }
 
-// MoveClient has the client of a process lose its connection and connect to another server, with
-// the same session. A server that is behind what the client has seen refuses it.
-func (w *Simulation) MoveClient(client string, server int) error {
+// MoveClient reconnects the session of a process to another server. It fails if that server is
+// behind the last zxid the client has seen, because a client must never go back in time.
+func (sim *Simulation) MoveClient(client string, server int) error {
 	if server != 0 {
-		if _, err := w.follower(server); err != nil {
+		if _, err := sim.ensembleWithFollower(server); err != nil {
 			return err
 		}
 	}
-	e, ok := w.cfg.Store.(zk.Ensemble)
-	p := w.procs[client]
+	e, ok := sim.config.Store.(zk.Ensemble)
+	p := sim.processes[client]
 	switch {
 	case !ok:
-		return errors.New("ZooKeeper is one server in this world; write servers=3 into the cluster line")
+		return errSingleServer
 	case p == nil || p.session() == nil || p.session().server != connected:
-		return fmt.Errorf("%s is not connected to ZooKeeper; clients are processes, such as 0 for "+
-			"broker 0, and admin", client)
+		return fmt.Errorf("%s is not connected to ZooKeeper; use a broker ID, a client name or admin", client)
 	}
 	s := p.session()
 	before := e.Server(s.id)
-	if !e.Move(s.id, server, s.seen) {
-		return fmt.Errorf("server %d refuses client %s: it is behind what that client has seen; let "+
-			"it catch up first", server, client)
+	if !e.Move(s.id, server, s.lastZxid) {
+		return fmt.Errorf("server %d is behind the last zxid seen by client %s; let it catch up first", server, client)
 	}
-	n := serverNote("admin.zk.move", server, s.serverLeaf())
-	n.Args = append(n.Args, env.Arg("client", client), env.Arg("from", env.Int(int32(before))))
-	w.outside(n, func() {
-		s.cutOff("zk.session.cut")
-		s.comeBack(s.heal)
+	event := serverEvent("admin.zk.move", server, s.serverChange())
+	event.Args = append(event.Args, env.Arg("client", client), env.Arg("from", env.Int(int32(before))))
+	sim.command(event, func() {
+		s.disconnect("zk.session.cut")
+		s.scheduleReconnect(s.reconnect)
 	})
 	return nil
 }
 
-// serverLeaf is the follower that a session is connected to; the leader is not said.
-func (s *session) serverLeaf() env.Change {
-	path := env.NewPath("session", s.tag(), "server")
-	if e, ok := s.w.cfg.Store.(zk.Ensemble); ok && e.Server(s.id) != 0 {
+// serverChange returns the state document entry for the session's server. The entry is absent for
+// the leader.
+func (s *session) serverChange() env.Change {
+	path := env.NewPath("session", s.key(), "server")
+	if e, ok := s.sim.config.Store.(zk.Ensemble); ok && e.Server(s.id) != 0 {
 		return env.Set(env.Int(int32(e.Server(s.id))), path...)
 	}
 	return env.Unset(path...)
 }
 
-// LoseQuorum takes the majority of ZooKeeper's servers away: those that are left answer nobody,
-// every connection breaks, and no session expires, since only a leader expires sessions.
-func (w *Simulation) LoseQuorum() error {
-	if w.noQuorum {
-		return errors.New("the quorum is lost already")
+// LoseQuorum takes down a majority of the ZooKeeper servers. Every connection breaks, but no
+// session expires, because only a leader expires sessions.
+func (sim *Simulation) LoseQuorum() error {
+	if sim.noQuorum {
+		return errors.New("the quorum is already lost")
 	}
-	w.noQuorum = true
-	w.outside(env.TraceEvent{
+	sim.noQuorum = true
+	sim.command(env.TraceEvent{
 		Kind:    env.Fault,
 		Entity:  "ZooKeeper",
 		Msg:     "admin.quorum.lost",
-		Changes: []env.Change{env.Set(true, "hold", quorumLost)},
+		Changes: []env.Change{env.Set(true, "hold", quorumLostKey)},
 	}, func() {
-		for _, s := range w.opened {
+		for _, s := range sim.allSessions {
 			if s.server == connected {
-				s.cutOff("zk.session.cut")
-				s.withoutQuorum(s.heal)
+				s.disconnect("zk.session.cut")
+				s.deferUntilQuorum(s.reconnect)
 			}
-			s.keep()
+			s.suspendExpiry()
 		}
 	})
 	return nil
 }
 
-// keep takes a session's expiry back: there is no leader that would expire it.
-func (s *session) keep() {
+// suspendExpiry cancels the session timeout while the ensemble has no leader.
+func (s *session) suspendExpiry() {
 	if s.expiry == nil {
 		return
 	}
 	s.stopExpiry()
-	if s.w.tracing() {
-		s.w.note(env.TraceEvent{
+	if s.sim.tracing() {
+		s.sim.emit(env.TraceEvent{
 			Kind:    env.SessionCut,
 			Thread:  "zk",
 			Entity:  "session " + s.proc.name,
 			Msg:     "zk.session.kept",
-			Args:    []env.Field{s.proc.client},
-			Changes: s.doc(),
-			IDs:     env.IDs{Session: s.tag()},
+			Args:    []env.Field{s.proc.clientArg},
+			Changes: s.changes(),
+			IDs:     env.IDs{Session: s.key()},
 		})
 	}
 }
 
-// RegainQuorum brings the majority back. The new leader begins an epoch, which shows in its zxids,
-// and gives every session its whole timeout; clients that run come back with the sessions they had.
-func (w *Simulation) RegainQuorum() error {
-	if !w.noQuorum {
+// RegainQuorum restores the majority. The new leader starts a new zxid epoch and restarts every
+// session timeout, so running clients reconnect with their old sessions.
+func (sim *Simulation) RegainQuorum() error {
+	if !sim.noQuorum {
 		return errors.New("the quorum is not lost")
 	}
-	w.noQuorum = false
-	w.outside(env.TraceEvent{
+	sim.noQuorum = false
+	sim.command(env.TraceEvent{
 		Kind:    env.Release,
 		Entity:  "ZooKeeper",
 		Msg:     "admin.quorum.back",
-		Changes: []env.Change{env.Unset("hold", quorumLost)},
+		Changes: []env.Change{env.Unset("hold", quorumLostKey)},
 	}, func() {
-		if e, many := w.cfg.Store.(zk.Ensemble); many {
+		if e, isEnsemble := sim.config.Store.(zk.Ensemble); isEnsemble {
 			e.Elect()
 		}
-		for _, s := range w.opened {
-			if s.server == cut {
-				s.mute()
+		for _, s := range sim.allSessions {
+			if s.server == disconnected {
+				s.stopHeartbeats()
 			}
 		}
-		due := w.atQuorum
-		w.atQuorum = nil
+		due := sim.quorumRetries
+		sim.quorumRetries = nil
 		for _, again := range due {
 			again()
 		}
@@ -181,29 +181,30 @@ func (w *Simulation) RegainQuorum() error {
 	return nil
 }
 
-// withoutQuorum reports whether nobody answers; then the client tries again once somebody does.
-func (s *session) withoutQuorum(what func()) bool {
-	if s.w.noQuorum {
-		s.w.atQuorum = append(s.w.atQuorum, func() { s.comeBack(what) })
+// deferUntilQuorum reports whether the quorum is lost and, if so, arranges for retry to run after
+// it is restored.
+func (s *session) deferUntilQuorum(retry func()) bool {
+	if s.sim.noQuorum {
+		s.sim.quorumRetries = append(s.sim.quorumRetries, func() { s.scheduleReconnect(retry) })
 	}
-	return s.w.noQuorum
+	return s.sim.noQuorum
 }
 
-// comeBack has the client library try again, after the pause that it makes.
-func (s *session) comeBack(what func()) {
+// scheduleReconnect runs retry after the client library's reconnect delay.
+func (s *session) scheduleReconnect(retry func()) {
 	if s.proc.dead {
 		return
 	}
-	s.out.put(&Action{Kind: StateToClient, What: "reconnect", Due: reconnect, returns: s, run: what})
-	heap.Init(&s.w.agenda)
+	s.out.push(&Action{Kind: StateToClient, What: "reconnect", Due: reconnectDelayMS, reconnects: s, run: retry})
+	heap.Init(&s.sim.queue)
 }
 
-// dumpEnsemble shows what is wrong with the ensemble.
-func (w *Simulation) dumpEnsemble(d env.Dump) {
-	for _, server := range slices.Sorted(maps.Keys(w.lagging)) {
-		d.Set(true, "hold", lagWord+strconv.Itoa(server))
+// dumpEnsemble writes the active ensemble faults to the state document.
+func (sim *Simulation) dumpEnsemble(d env.Dump) {
+	for _, server := range slices.Sorted(maps.Keys(sim.lagging)) {
+		d.Set(true, "hold", laggingServerPrefix+strconv.Itoa(server))
 	}
-	if w.noQuorum {
-		d.Set(true, "hold", quorumLost)
+	if sim.noQuorum {
+		d.Set(true, "hold", quorumLostKey)
 	}
 }

@@ -9,80 +9,81 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// brokerThreads are the threads that a broker can have; several of one name have numbers: api-0,
-// api-1. The operator's tools have theirs, one for each thing that they ask: zk1, zk2.
-var brokerThreads = []string{"acl", "api", "config", "controller", "extended-acl", "feature", "isr",
-	"isr-change-propagation",
-	"log-dir-failure", "shutdown", "startup", "token", "zk-reinit"}
+// Parsing and validation of the targets of the hold and release commands.
 
-// CanHold says why something cannot be held, nil if it can: a thread, a connection or a choice may
-// come to exist later, so that only its name is looked at.
-func (w *Simulation) CanHold(what string) error {
-	_, err := w.holdName(what)
+// brokerThreads lists the names of a broker's threads, without numeric suffixes as in "api-0".
+var brokerThreads = []string{
+	"acl", "api", "config", "controller", "extended-acl", "feature", "isr",
+	"isr-change-propagation", "log-dir-failure", "shutdown", "startup", "token", "zk-reinit",
+}
+
+// CanHold returns the error that Hold would return. It checks only the name, because a thread,
+// connection or action can be held before it exists.
+func (sim *Simulation) CanHold(target string) error {
+	_, err := sim.resolveHoldTarget(target)
 	return err
 }
 
-// holdName spells out what hold takes: a bare broker means its controller thread.
-func (w *Simulation) holdName(what string) (string, error) {
-	lane, number, single := strings.Cut(what, "#")
-	if n, err := strconv.Atoi(number); single && (err != nil || n < 1) {
-		return "", fmt.Errorf("%q cannot be held: the number of a choice is 1 or more", what)
+// resolveHoldTarget validates target and returns its full name. A bare broker ID means that
+// broker's controller thread.
+func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
+	name, number, isAction := strings.Cut(target, "#")
+	if n, err := strconv.Atoi(number); isAction && (err != nil || n < 1) {
+		return "", fmt.Errorf("cannot hold %q: the action number must be a positive integer", target)
 	}
-	kind, rest, dotted := strings.Cut(lane, ".")
+	kind, rest, dotted := strings.Cut(name, ".")
 	switch {
-	case kind == "net", kind == "answer" && single:
-		return what, w.connection(what, rest)
+	case kind == "net", kind == "answer" && isAction:
+		return target, sim.checkConnectionName(target, rest)
 	case kind == "zk", kind == "client":
 		process, _, _ := strings.Cut(rest, "'") // the second session of a process is 0'1
-		return what, w.processNamed(what, process)
-	case kind == "timer" && single, kind == "expiry" && single:
+		return target, sim.checkProcessName(target, process)
+	case kind == "timer" && isAction, kind == "expiry" && isAction:
 		process, _, _ := strings.Cut(rest, ".")
-		return what, w.processNamed(what, process)
+		return target, sim.checkProcessName(target, process)
 	case kind == "admin" && dotted:
-		return what, nil
+		return target, nil
 	}
 	if _, err := strconv.Atoi(kind); err != nil {
-		return "",
-			fmt.Errorf("%q cannot be held: expected a broker (its controller thread), BROKER.THREAD, "+
-				"a connection (net.0>2, zk.0 to ZooKeeper, client.0 back), or the id of a choice", what)
+		return "", fmt.Errorf("cannot hold %q: expected a broker ID, BROKER.THREAD, "+
+			"a connection (net.0>2, zk.0, client.0) or an action ID", target)
 	}
-	if err := w.processNamed(what, kind); err != nil {
+	if err := sim.checkProcessName(target, kind); err != nil {
 		return "", err
 	}
 	if !dotted {
 		return kind + ".controller", nil
 	}
 	if !slices.Contains(brokerThreads, strings.TrimRight(strings.TrimRight(rest, "0123456789"), "-")) {
-		return "", fmt.Errorf("%q cannot be held: a broker has no thread %q; it has %s", what, rest,
+		return "", fmt.Errorf("cannot hold %q: unknown thread %q (want one of %s)", target, rest,
 			strings.Join(brokerThreads, ", "))
 	}
-	return what, nil
+	return target, nil
 }
 
-// connection refuses what is no way from a process to a broker: 0>2, 0>2/2 for the second one made,
-// 0>2.fetch.
-func (w *Simulation) connection(what, way string) error {
-	from, to, ok := strings.Cut(way, ">")
+// checkConnectionName validates a route such as "0>2", "0>2/2" or "0>2.fetch".
+func (sim *Simulation) checkConnectionName(target, route string) error {
+	from, to, ok := strings.Cut(route, ">")
 	if !ok {
-		return fmt.Errorf("%q cannot be held: a connection has a sender and a recipient, such as net.0>2", what)
+		return fmt.Errorf("cannot hold %q: a connection needs a sender and a recipient, as in net.0>2", target)
 	}
 	to, _, _ = strings.Cut(to, "/")
 	to, _, _ = strings.Cut(to, ".")
-	if err := w.processNamed(what, from); err != nil {
+	if err := sim.checkProcessName(target, from); err != nil {
 		return err
 	}
-	return w.processNamed(what, to)
+	return sim.checkProcessName(target, to)
 }
 
-// processNamed refuses what is neither a broker nor the operator's tools.
-func (w *Simulation) processNamed(what, name string) error {
+// checkProcessName returns an error unless name is "admin" or a broker of the cluster.
+func (sim *Simulation) checkProcessName(target, name string) error {
 	if name == "admin" {
 		return nil
 	}
 	id, err := strconv.ParseInt(name, 10, 32)
 	if err != nil {
-		return fmt.Errorf("%q cannot be held: %q is no broker", what, name)
+		return fmt.Errorf("cannot hold %q: invalid broker ID %q", target, name)
 	}
-	_, err = w.machineOf(kafka.BrokerID(id))
+	_, err = sim.findMachine(kafka.BrokerID(id))
 	return err
 }

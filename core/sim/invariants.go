@@ -10,103 +10,112 @@ import (
 	"controllerscope/core/trace"
 )
 
-// Invariant is a named sentence that must hold after every step (Settled: whenever the world is
-// idle).
+// Invariant describes a correctness property of the cluster.
 type Invariant struct {
 	Name     string
 	Sentence string
-	Settled  bool
+	Settled  bool // checked only once the simulation has settled, not after every trace event
 }
 
-// Invariants lists them all.
+// Invariants returns the properties verified by Checker and CheckSettled.
 func Invariants() []Invariant {
 	return []Invariant{
-		{"leader-in-isr", "A partition's leader is in its ISR, or there is none.", false},
-		{"isr-in-assignment", "The ISR is a subset of the assignment.", false},
-		{"isr-not-empty", "The ISR is never empty.", false},
-		{"leader-epoch-rises", "A partition's leader epoch never falls.", false},
-		{"controller-epoch-rises", "The controller epoch never falls, nor does that of a partition's state.", false},
-		{"one-controller", "At most one process holds each controller epoch.", false},
-		{"leader-hosts",
-			"A live broker that ZooKeeper and the controller both name leader hosts the partition as leader.", true},
-		{"context-equals-zookeeper", "The controller in office believes what ZooKeeper holds.", true},
+		{Name: "leader-in-isr", Sentence: "If a partition has a leader, the leader is in the ISR."},
+		{Name: "isr-in-assignment", Sentence: "Every ISR member is an assigned replica."},
+		{Name: "isr-not-empty", Sentence: "The ISR is never empty."},
+		{Name: "leader-epoch-rises", Sentence: "A partition's leader epoch never decreases."},
+		{
+			Name:     "controller-epoch-rises",
+			Sentence: "The controller epoch never decreases, in /controller_epoch or in any partition state.",
+		},
+		{Name: "one-controller", Sentence: "Each controller epoch has at most one controller."},
+		{
+			Name: "leader-hosts",
+			Sentence: "If ZooKeeper and the controller agree that a live broker leads a partition, " +
+				"that broker is acting as its leader.",
+			Settled: true,
+		},
+		{
+			Name:     "context-equals-zookeeper",
+			Sentence: "The active controller's cache matches ZooKeeper.",
+			Settled:  true,
+		},
 	}
 }
 
-// Checker holds a recording to the invariants. It remembers topics that it has read, each while its
-// znode stays.
-type Checker struct{ topics map[string]readTopic }
+// Checker verifies the invariants that must hold after every trace event.
+type Checker struct{ topics map[string]cachedTopic }
 
-// readTopic is the text of a topic's znode and what it says.
-type readTopic struct {
+// cachedTopic holds the data of a topic znode and its decoded assignment.
+type cachedTopic struct {
 	data       string
 	partitions map[int32]kafka.ReplicaAssignment
 }
 
-// NewChecker returns the Checker of one recording.
-func NewChecker() *Checker { return &Checker{map[string]readTopic{}} }
+// NewChecker returns a Checker for one trace.
+func NewChecker() *Checker { return &Checker{map[string]cachedTopic{}} }
 
-// Check names the invariants that a step broke; it looks only at what the step changed. It fits
-// trace.Recorder.Check.
-func (c *Checker) Check(step *trace.Event, doc *trace.Document) []string {
-	var broken []string
-	for _, d := range step.Diff {
+// Check returns the sorted names of the invariants that an event violates. It examines only the
+// values that the event changed. Assign it to trace.Recorder.Check.
+func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
+	var violations []string
+	for _, d := range event.Diff {
 		switch {
 		case len(d.Path) == 3 && d.Path[0] == "zk" && d.Path[2] == "data":
-			broken = append(broken, c.checkNode(d, doc)...)
+			violations = append(violations, c.checkNode(d, doc)...)
 		case len(d.Path) == 3 && d.Path[0] == "ctx" && d.Path[2] == "epoch" && d.After != nil:
-			broken = append(broken, checkOffice(d, doc)...)
+			violations = append(violations, checkSingleController(d, doc)...)
 		}
 	}
-	slices.Sort(broken)
-	return slices.Compact(broken)
+	slices.Sort(violations)
+	return slices.Compact(violations)
 }
 
-// checkNode looks at one znode whose data changed.
+// checkNode checks a znode whose data has changed.
 func (c *Checker) checkNode(d trace.Diff, doc *trace.Document) []string {
-	path, after := d.Path[1], text(d.After)
-	before := text(d.Before)
+	path, after := d.Path[1], asString(d.After)
+	before := asString(d.Before)
 	if path == "/controller_epoch" && before != "" {
-		was, _ := strconv.Atoi(before)
-		if is, _ := strconv.Atoi(after); is < was {
+		previous, _ := strconv.Atoi(before)
+		if current, _ := strconv.Atoi(after); current < previous {
 			return []string{"controller-epoch-rises"}
 		}
 	}
-	tp, ok := statePartition(path)
+	tp, ok := parseStatePath(path)
 	if !ok || after == "" {
 		return nil
 	}
-	is, ok := state(tp, after)
+	current, ok := decodeState(tp, after)
 	if !ok {
 		return nil
 	}
-	var broken []string
-	if is.Leader != kafka.NoLeader && !slices.Contains(is.ISR, is.Leader) {
-		broken = append(broken, "leader-in-isr")
+	var violations []string
+	if current.Leader != kafka.NoLeader && !slices.Contains(current.ISR, current.Leader) {
+		violations = append(violations, "leader-in-isr")
 	}
-	if len(is.ISR) == 0 {
-		broken = append(broken, "isr-not-empty")
+	if len(current.ISR) == 0 {
+		violations = append(violations, "isr-not-empty")
 	}
-	if assigned := c.topic(doc, tp.Topic)[tp.Partition].Replicas; assigned != nil {
-		for _, b := range is.ISR {
+	if assigned := c.assignment(doc, tp.Topic)[tp.Partition].Replicas; assigned != nil {
+		for _, b := range current.ISR {
 			if !slices.Contains(assigned, b) {
-				broken = append(broken, "isr-in-assignment")
+				violations = append(violations, "isr-in-assignment")
 			}
 		}
 	}
-	if was, ok := state(tp, before); ok {
-		if is.LeaderEpoch < was.LeaderEpoch {
-			broken = append(broken, "leader-epoch-rises")
+	if previous, ok := decodeState(tp, before); ok {
+		if current.LeaderEpoch < previous.LeaderEpoch {
+			violations = append(violations, "leader-epoch-rises")
 		}
-		if is.ControllerEpoch < was.ControllerEpoch {
-			broken = append(broken, "controller-epoch-rises")
+		if current.ControllerEpoch < previous.ControllerEpoch {
+			violations = append(violations, "controller-epoch-rises")
 		}
 	}
-	return broken
+	return violations
 }
 
-// checkOffice looks for a second holder of a controller epoch.
-func checkOffice(d trace.Diff, doc *trace.Document) []string {
+// checkSingleController checks that no other broker holds the same controller epoch.
+func checkSingleController(d trace.Diff, doc *trace.Document) []string {
 	for _, other := range doc.Names("ctx") {
 		if other != d.Path[1] && doc.Get("ctx", other, "epoch") == d.After {
 			return []string{"one-controller"}
@@ -115,24 +124,24 @@ func checkOffice(d trace.Diff, doc *trace.Document) []string {
 	return nil
 }
 
-// CheckSettled names the invariants that an idle world breaks, each with the partition or path it
-// is about.
+// CheckSettled returns the violations in a settled simulation. Each is an invariant name followed
+// by the affected partition or path.
 func CheckSettled(doc *trace.Document) []string {
-	var broken []string
+	var violations []string
 	for _, path := range doc.Names("zk") {
-		tp, ok := statePartition(path)
+		tp, ok := parseStatePath(path)
 		if !ok {
 			continue
 		}
-		is, ok := state(tp, text(doc.Get("zk", path, "data")))
-		if !ok || is.Leader < 0 {
+		current, ok := decodeState(tp, asString(doc.Get("zk", path, "data")))
+		if !ok || current.Leader < 0 {
 			continue
 		}
-		leader := is.Leader.String()
+		leader := current.Leader.String()
 		named := doc.Get("broker", leader, "up") == true && doc.Has("zk", "/brokers/ids/"+leader) &&
-			believed(doc, tp, is.Leader)
+			isCachedLeader(doc, tp, current.Leader)
 		if named && doc.Get("broker", leader, "replica", tp.String(), "role") != "leader" {
-			broken = append(broken, "leader-hosts "+tp.String())
+			violations = append(violations, "leader-hosts "+tp.String())
 		}
 	}
 	for _, b := range doc.Names("view", "controller") {
@@ -140,16 +149,16 @@ func CheckSettled(doc *trace.Document) []string {
 			continue
 		}
 		for _, path := range doc.Names("view", "belief", b) {
-			if belief, ok := doc.Get("view", "belief", b, path).(env.Record); ok && belief.Get("mark") == "≠" {
-				broken = append(broken, "context-equals-zookeeper "+path)
+			if cached, ok := doc.Get("view", "belief", b, path).(env.Record); ok && cached.Get("mark") == "≠" {
+				violations = append(violations, "context-equals-zookeeper "+path)
 			}
 		}
 	}
-	return broken
+	return violations
 }
 
-// believed reports whether a controller in office holds leader for the leader of tp.
-func believed(doc *trace.Document, tp kafka.TopicPartition, leader kafka.BrokerID) bool {
+// isCachedLeader reports whether any controller cache lists leader as the leader of tp.
+func isCachedLeader(doc *trace.Document, tp kafka.TopicPartition, leader kafka.BrokerID) bool {
 	for _, b := range doc.Names("ctx") {
 		if record, ok := doc.Get("ctx", b, "partitionLeadershipInfo", tp.String()).(env.Record); ok &&
 			record.Get("leader") == int64(leader) {
@@ -159,13 +168,13 @@ func believed(doc *trace.Document, tp kafka.TopicPartition, leader kafka.BrokerI
 	return false
 }
 
-func text(v any) string {
+func asString(v any) string {
 	s, _ := v.(string)
 	return s
 }
 
-// statePartition reads the partition out of a state znode's path.
-func statePartition(path string) (kafka.TopicPartition, bool) {
+// parseStatePath extracts the partition from the path of a partition state znode.
+func parseStatePath(path string) (kafka.TopicPartition, bool) {
 	topic, number, ok := zkdata.StatePathParts(path)
 	if !ok {
 		return kafka.TopicPartition{}, false
@@ -174,7 +183,7 @@ func statePartition(path string) (kafka.TopicPartition, bool) {
 	return kafka.TopicPartition{Topic: topic, Partition: int32(n)}, err == nil
 }
 
-func state(tp kafka.TopicPartition, data string) (kafka.Leadership, bool) {
+func decodeState(tp kafka.TopicPartition, data string) (kafka.Leadership, bool) {
 	if data == "" {
 		return kafka.Leadership{}, false
 	}
@@ -182,20 +191,21 @@ func state(tp kafka.TopicPartition, data string) (kafka.Leadership, bool) {
 	return l, ok && err == nil
 }
 
-// topic is storedTopic, read once for each text of the znode: every partition asks for it.
-func (c *Checker) topic(doc *trace.Document, topic string) map[int32]kafka.ReplicaAssignment {
-	data := text(doc.Get("zk", zkdata.TopicPath(topic), "data"))
+// assignment is a memoized storedAssignment. Decoding the topic for each of its partitions would
+// take quadratic time.
+func (c *Checker) assignment(doc *trace.Document, topic string) map[int32]kafka.ReplicaAssignment {
+	data := asString(doc.Get("zk", zkdata.TopicPath(topic), "data"))
 	if known, ok := c.topics[topic]; ok && known.data == data {
 		return known.partitions
 	}
-	read := readTopic{data, storedTopic(doc, topic)}
+	read := cachedTopic{data, storedAssignment(doc, topic)}
 	c.topics[topic] = read
 	return read.partitions
 }
 
-// storedTopic is what a topic's znode says, by partition; one that cannot be read says nothing.
-func storedTopic(doc *trace.Document, topic string) map[int32]kafka.ReplicaAssignment {
-	t, err := zkdata.DecodeTopic(topic, []byte(text(doc.Get("zk", zkdata.TopicPath(topic), "data"))))
+// storedAssignment decodes a topic's znode. It returns nil if the znode is missing or malformed.
+func storedAssignment(doc *trace.Document, topic string) map[int32]kafka.ReplicaAssignment {
+	t, err := zkdata.DecodeTopic(topic, []byte(asString(doc.Get("zk", zkdata.TopicPath(topic), "data"))))
 	if err != nil {
 		return nil
 	}

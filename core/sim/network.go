@@ -10,143 +10,143 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// ErrConnection is what a sender hears when its connection could not be made or broke.
+// The simulated network that carries Kafka requests and responses between processes.
+
+// ErrConnection is returned to a sender whose connection was refused or broke.
 var ErrConnection = errors.New("connection refused or reset")
 
-// connKey names a connection of one process.
-type connKey struct {
+// connectionKey identifies an outgoing connection of a process.
+type connectionKey struct {
 	from *process
 	conn request.Conn
 }
 
-// wire is one request under way between processes.
-type wire struct {
-	w        *Simulation
-	id       string
-	lane     string      // the key of its lane in the document: "0>2"
-	what     string      // it in short: "AlterIsr r7"
-	args     []env.Field // what about says, once somebody asked
-	from     *process
-	conn     request.Conn
-	req      request.Request
-	to       *process // once received
-	state    string   // flight, waiting
-	answered bool
-	done     func(request.Response, error)
-	over     *connection
-	ready    *Action // its answer, while that of a request before it is still to come
+// exchange tracks a Kafka request from when it is sent until the sender sees the result.
+type exchange struct {
+	sim        *Simulation
+	id         string
+	channel    string      // key in the state document, such as "0>2"
+	label      string      // such as "AlterIsr r7"
+	args       []env.Field // cached by traceArgs
+	from       *process
+	conn       request.Conn
+	request    request.Request
+	to         *process // set on delivery
+	state      string   // "flight" until delivered, then "waiting"
+	responded  bool
+	done       func(request.Response, error)
+	connection *connection
+	response   *Action // set while the response waits behind an earlier one
 }
 
-// connection is one connection of the network: requests travel in a pipe, and their answers come in
-// the order of the requests. Kafka: SocketServer, which reads the next request of a connection when
-// the one before is answered.
+// connection delivers requests in order and returns their responses in the same order. Kafka's
+// SocketServer guarantees this by not reading a request until it has responded to the previous one.
 type connection struct {
 	*pipe
-	// open are the requests whose answers have not reached the sender, oldest first. It stays empty
-	// on the operator's connection, which stands for those of many clients.
-	open []*wire
+	// outstanding holds the incomplete requests, oldest first. It stays empty for the operator's
+	// connection, which represents many independent clients.
+	outstanding []*exchange
 }
 
-// answer offers an answer, or keeps it until those of all requests before it have reached the
-// sender.
-func (c *connection) answer(x *wire, a *Action) {
-	c.w.seq++
-	a.seq = c.w.seq
-	if i := slices.Index(c.open, x); i > 0 {
-		x.ready = a
+// scheduleResponse schedules a response, or defers it until all earlier requests have completed.
+func (c *connection) scheduleResponse(x *exchange, a *Action) {
+	c.sim.sequence++
+	a.sequence = c.sim.sequence
+	if i := slices.Index(c.outstanding, x); i > 0 {
+		x.response = a
 		return
 	}
-	heap.Push(&c.w.agenda, a)
+	heap.Push(&c.sim.queue, a)
 }
 
-// close takes a request away that the sender has heard of, and offers the answer that waited for it
-// alone.
-func (c *connection) close(x *wire) {
-	c.open = slices.DeleteFunc(c.open, func(o *wire) bool { return o == x })
-	if len(c.open) > 0 && c.open[0].ready != nil {
-		next := c.open[0].ready
-		c.open[0].ready = nil
-		next.Due = max(next.Due, c.w.now)
-		heap.Push(&c.w.agenda, next)
+// complete removes a finished request and schedules the next response if it is ready.
+func (c *connection) complete(x *exchange) {
+	c.outstanding = slices.DeleteFunc(c.outstanding, func(o *exchange) bool { return o == x })
+	if len(c.outstanding) > 0 && c.outstanding[0].response != nil {
+		next := c.outstanding[0].response
+		c.outstanding[0].response = nil
+		next.Due = max(next.Due, c.sim.now)
+		heap.Push(&c.sim.queue, next)
 	}
 }
 
-// network is a process's request.Net.
+// network implements request.Net for one process.
 type network struct{ proc *process }
 
 // Send implements request.Net.
 func (n network) Send(c request.Conn, id string, r request.Request, done func(request.Response, error)) {
-	w := n.proc.w
-	x := &wire{
-		w:     w,
-		id:    id,
-		lane:  n.proc.name + ">" + c.To.String(),
-		what:  r.Kind() + " " + id,
-		from:  n.proc,
-		conn:  c,
-		req:   r,
-		state: "flight",
-		done:  done,
+	sim := n.proc.sim
+	x := &exchange{
+		sim:     sim,
+		id:      id,
+		channel: n.proc.name + ">" + c.To.String(),
+		label:   r.Kind() + " " + id,
+		from:    n.proc,
+		conn:    c,
+		request: r,
+		state:   "flight",
+		done:    done,
 	}
-	key := connKey{n.proc, c}
-	p := w.conns[key]
+	key := connectionKey{n.proc, c}
+	p := sim.connections[key]
 	if p == nil {
-		p = &connection{pipe: &pipe{w: w, name: w.connName(x), latency: onNet}}
-		w.conns[key] = p
+		p = &connection{pipe: &pipe{sim: sim, name: sim.nextConnectionName(x), latency: kafkaRequestLatencyMS}}
+		sim.connections[key] = p
 	}
-	if x.over = p; c.Purpose != "api" {
-		p.open = append(p.open, x)
+	if x.connection = p; c.Purpose != "api" {
+		p.outstanding = append(p.outstanding, x)
 	}
-	w.wires[x.lane+"/"+id] = x
-	w.heard(x, nil, false)
-	if w.tracing() {
-		if w.cfg.Recorder.Doc().Has("lane", x.lane, id) { // it waited in a channel
-			w.notes.Set(x.state, "lane", x.lane, id, "state")
+	sim.exchanges[x.channel+"/"+id] = x
+	sim.notifyListener(x, nil, false)
+	if sim.tracing() {
+		if sim.config.Recorder.Doc().Has("lane", x.channel, id) { // already traced when it was queued
+			sim.tracer.Set(x.state, "lane", x.channel, id, "state")
 		} else {
-			w.bodies.Leaves(&w.notes.Changes, r, x.state, x.lane, id)
+			sim.bodies.Leaves(&sim.tracer.Changes, r, x.state, x.channel, id)
 		}
-		lane := w.at.lane
-		w.at.lane = x.lane
-		w.notes.Emit(env.RequestSend, x.what, byEpochs(r, "net.send", "net.send.control"), env.IDs{}, nil, x.about())
-		w.at.lane = lane
+		channel := sim.context.thread
+		sim.context.thread = x.channel
+		sim.tracer.Emit(env.RequestSend, x.label, messageKey(r, "net.send", "net.send.control"),
+			env.IDs{}, nil, x.traceArgs())
+		sim.context.thread = channel
 	}
-	choice := p.put(&Action{Kind: ControlRequest, What: x.what, wire: x, run: x.arrive})
-	choice.dropped = func() { x.lost("net.drop") }
+	action := p.push(&Action{Kind: ControlRequest, What: x.label, exchange: x, run: x.deliver})
+	action.onDrop = func() { x.drop("net.drop") }
 }
 
-// connName names a connection for hold: "net.0>2" is the controller's first to broker 2,
-// "net.0>2/2" the one after it was made anew, "net.0>2.fetch" another purpose.
-func (w *Simulation) connName(x *wire) string {
-	name := "net." + x.lane
+// nextConnectionName returns the name that Hold uses for a new connection: "net.0>2" for the first
+// control connection from broker 0 to broker 2, "net.0>2/2" for the second, and "net.0>2.fetch" for
+// one with another purpose.
+func (sim *Simulation) nextConnectionName(x *exchange) string {
+	name := "net." + x.channel
 	if x.conn.Purpose != "control" {
 		name += "." + x.conn.Purpose
 	}
-	w.made[name]++
-	if n := w.made[name]; n > 1 {
+	sim.connectionCounts[name]++
+	if n := sim.connectionCounts[name]; n > 1 {
 		name += "/" + strconv.Itoa(n)
 	}
 	return name
 }
 
-// Drop implements request.Net: answers of the connection are not heard any more, requests stay
-// under way.
+// Drop implements request.Net. Responses are discarded, but requests in flight still arrive, which
+// is how a stale control request can reach a restarted broker.
 func (n network) Drop(c request.Conn) {
-	for _, x := range n.proc.w.wires {
+	for _, x := range n.proc.sim.exchanges {
 		if x.from == n.proc && x.conn == c {
 			x.done = nil
 		}
 	}
-	delete(n.proc.w.conns, connKey{n.proc, c})
+	delete(n.proc.sim.connections, connectionKey{n.proc, c})
 }
 
-// about is what notes say of a request: its kind, its recipient, and the two numbers that a control
-// request is fenced by.
-func (x *wire) about() []env.Field {
+// traceArgs returns the request's kind and recipient and, for a control request, its two epochs.
+func (x *exchange) traceArgs() []env.Field {
 	if x.args != nil {
 		return x.args
 	}
-	x.args = []env.Field{env.Arg("kind", x.req.Kind()), env.Arg("to", env.Int(x.conn.To))}
-	if c, ok := x.req.(request.ControlRequest); ok {
+	x.args = []env.Field{env.Arg("kind", x.request.Kind()), env.Arg("to", env.Int(x.conn.To))}
+	if c, ok := x.request.(request.ControlRequest); ok {
 		h := c.Header()
 		x.args = append(x.args, env.Arg("controllerEpoch", env.Int(h.ControllerEpoch)),
 			env.Arg("brokerEpoch", env.Zxid(h.BrokerEpoch)))
@@ -154,102 +154,101 @@ func (x *wire) about() []env.Field {
 	return x.args
 }
 
-// byEpochs is the message key of a request: those that carry the two epochs have one of their own,
-// which says them.
-func byEpochs(r request.Request, key, control string) string {
+// messageKey returns control for a control request and key for any other.
+func messageKey(r request.Request, key, control string) string {
 	if _, ok := r.(request.ControlRequest); ok {
 		return control
 	}
 	return key
 }
 
-// arrive is the request reaching the address it was sent to: whoever runs there now gets it.
-func (x *wire) arrive() {
-	w := x.w
-	w.at.lane = x.lane
-	to := w.procs[x.conn.To.String()]
+// deliver passes the request to the process that is currently running at the destination.
+func (x *exchange) deliver() {
+	sim := x.sim
+	sim.context.thread = x.channel
+	to := sim.processes[x.conn.To.String()]
 	if to == nil || to.handler == nil {
-		x.lost("net.refused")
+		x.drop("net.refused")
 		return
 	}
 	x.to, x.state = to, "waiting"
 	to.pending = append(to.pending, x)
-	if w.tracing() {
-		w.notes.Set(x.state, "lane", x.lane, x.id, "state")
-		w.notes.Emit(env.RequestDeliver, x.what, byEpochs(x.req, "net.deliver", "net.deliver.control"),
-			env.IDs{}, nil, x.about())
+	if sim.tracing() {
+		sim.tracer.Set(x.state, "lane", x.channel, x.id, "state")
+		sim.tracer.Emit(env.RequestDeliver, x.label, messageKey(x.request, "net.deliver", "net.deliver.control"),
+			env.IDs{}, nil, x.traceArgs())
 	}
-	w.at.lane = to.name
-	to.handler.Receive(x.from.name, x.req, x.reply)
+	sim.context.thread = to.name
+	to.handler.Receive(x.from.name, x.request, x.reply)
 }
 
-// reply is the recipient's answer.
-func (x *wire) reply(r request.Response) {
-	if x.answered || x.to.dead {
+// reply sends the recipient's response.
+func (x *exchange) reply(r request.Response) {
+	if x.responded || x.to.dead {
 		return
 	}
-	x.answered = true
-	x.to.pending = slices.DeleteFunc(x.to.pending, func(o *wire) bool { return o == x })
-	x.back(r, nil)
+	x.responded = true
+	x.to.pending = slices.DeleteFunc(x.to.pending, func(o *exchange) bool { return o == x })
+	x.respond(r, nil)
 }
 
-// lose is the recipient's process ending before it answered.
-func (x *wire) lose() {
-	if !x.answered {
-		x.answered = true
-		x.back(nil, ErrConnection)
+// abort fails the request because the recipient exited before responding.
+func (x *exchange) abort() {
+	if !x.responded {
+		x.responded = true
+		x.respond(nil, ErrConnection)
 	}
 }
 
-// lost is a request that nobody received.
-func (x *wire) lost(msg string) {
-	x.answered = true
-	x.w.note(env.TraceEvent{Kind: env.RequestDrop, Thread: x.lane, Entity: x.what, Msg: msg,
-		Args: []env.Field{env.Arg("kind", x.req.Kind()), env.Arg("to", env.Int(x.conn.To))}})
-	x.back(nil, ErrConnection)
+// drop fails a request that was never delivered.
+func (x *exchange) drop(msg string) {
+	x.responded = true
+	x.sim.emit(env.TraceEvent{Kind: env.RequestDrop, Thread: x.channel, Entity: x.label, Msg: msg,
+		Args: []env.Field{env.Arg("kind", x.request.Kind()), env.Arg("to", env.Int(x.conn.To))}})
+	x.respond(nil, ErrConnection)
 }
 
-// back sends the answer, or the news that the connection broke, to the sender. A break is heard at
-// once, whatever else is under way.
-func (x *wire) back(r request.Response, err error) {
-	w := x.w
-	c := &Action{
+// respond sends a response or a connection error to the sender. An error does not wait for the
+// responses to earlier requests.
+func (x *exchange) respond(r request.Response, err error) {
+	sim := x.sim
+	action := &Action{
 		Kind:   ControlResponse,
-		What:   x.what,
-		Due:    w.now + netBack,
-		name:   "answer." + x.lane,
-		number: int(w.seq) + 1,
-		cause:  w.at.last(),
+		What:   x.label,
+		Due:    sim.now + kafkaResponseLatencyMS,
+		name:   "answer." + x.channel,
+		number: int(sim.sequence) + 1,
+		cause:  sim.context.last(),
 		proc:   x.from,
 	}
-	c.run = func() {
-		x.over.close(x)
-		delete(w.wires, x.lane+"/"+x.id)
-		w.heard(x, r, err != nil)
-		w.at.lane = x.lane
-		if w.tracing() {
-			w.notes.Unset("lane", x.lane, x.id)
-			w.notes.Emit(env.Response, x.what, "net.response", env.IDs{}, nil,
-				[]env.Field{env.Arg("kind", x.req.Kind()), env.Arg("from", env.Int(x.conn.To)),
-					env.Arg("error", outcome(r, err))})
+	action.run = func() {
+		x.connection.complete(x)
+		delete(sim.exchanges, x.channel+"/"+x.id)
+		sim.notifyListener(x, r, err != nil)
+		sim.context.thread = x.channel
+		if sim.tracing() {
+			sim.tracer.Unset("lane", x.channel, x.id)
+			sim.tracer.Emit(env.Response, x.label, "net.response", env.IDs{}, nil,
+				[]env.Field{env.Arg("kind", x.request.Kind()), env.Arg("from", env.Int(x.conn.To)),
+					env.Arg("error", resultText(r, err))})
 		}
-		w.at.lane = x.from.name
+		sim.context.thread = x.from.name
 		if x.done != nil && !x.from.dead {
 			x.done(r, err)
 		}
 	}
 	if x.from.dead {
-		c.proc = nil
+		action.proc = nil
 	}
 	if err != nil {
-		w.offer(c)
+		sim.schedule(action)
 		return
 	}
-	x.over.answer(x, c)
+	x.connection.scheduleResponse(x, action)
 }
 
-// outcome is what an answer says at the top.
-func outcome(r request.Response, err error) string {
+// resultText returns the connection error or the response's top-level error code.
+func resultText(r request.Response, err error) string {
 	if err != nil {
 		return err.Error()
 	}

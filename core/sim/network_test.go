@@ -9,79 +9,82 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// shelf is a process that keeps the requests that it receives, to answer them in any order.
-type shelf struct{ replies []func(request.Response) }
+// Tests for the order of responses and errors on the simulated network.
 
-func (s *shelf) Receive(_ string, _ request.Request, reply func(request.Response)) {
+// manualHandler collects reply callbacks so that a test can respond in any order.
+type manualHandler struct{ replies []func(request.Response) }
+
+func (s *manualHandler) Receive(_ string, _ request.Request, reply func(request.Response)) {
 	s.replies = append(s.replies, reply)
 }
 
-// twoUnderWay is a world in which process 0 has sent broker 1 two requests on one connection of a
-// purpose, both received; heard are those whose outcome process 0 knows, in the order in which it
-// heard.
-func twoUnderWay(t *testing.T, purpose string) (w *Simulation, n network, at *shelf, heard *[]string) {
+// sendTwoRequests delivers two requests from process 0 to process 1 on one connection. Their IDs
+// are appended to completed as the sender sees their results.
+func sendTwoRequests(
+	t *testing.T, purpose string,
+) (sim *Simulation, n network, handler *manualHandler, completed *[]string) {
 	t.Helper()
-	w = New(Config{Store: zkmem.New(zkmem.Options{})})
-	at, heard = &shelf{}, &[]string{}
-	w.newProcess("1", 0).handler = at
-	n = network{w.newProcess("0", 0)}
+	sim = New(Config{Store: zkmem.New(zkmem.Options{})})
+	handler, completed = &manualHandler{}, &[]string{}
+	sim.newProcess("1", 0).handler = handler
+	n = network{sim.newProcess("0", 0)}
 	for _, id := range []string{"r1", "r2"} {
 		n.Send(request.Conn{To: 1, Purpose: purpose}, id, request.Metadata{}, func(_ request.Response, err error) {
 			if err != nil {
 				id += " broken"
 			}
-			*heard = append(*heard, id)
+			*completed = append(*completed, id)
 		})
 	}
-	require.NoError(t, w.RunToIdle(0, nil))
-	require.Len(t, at.replies, 2)
-	return w, n, at, heard
+	require.NoError(t, sim.RunToIdle(0, nil))
+	require.Len(t, handler.replies, 2)
+	return sim, n, handler, completed
 }
 
-func TestAnswersOfAConnectionComeInOrder(t *testing.T) {
-	w, _, at, heard := twoUnderWay(t, "control")
-	at.replies[1](request.MetadataResponse{})
-	require.Empty(t, w.PendingActions(), "the second answer waits for the first")
-	at.replies[0](request.MetadataResponse{})
-	require.Len(t, w.PendingActions(), 1, "and there is no choice between the two")
-	require.NoError(t, w.RunToIdle(0, nil))
-	require.Equal(t, []string{"r1", "r2"}, *heard)
-	require.Empty(t, w.wires)
+func TestResponsesArriveInRequestOrder(t *testing.T) {
+	sim, _, handler, completed := sendTwoRequests(t, "control")
+	handler.replies[1](request.MetadataResponse{})
+	require.Empty(t, sim.PendingActions(), "the second response should wait for the first")
+	handler.replies[0](request.MetadataResponse{})
+	require.Len(t, sim.PendingActions(), 1, "only the first response should be pending")
+	require.NoError(t, sim.RunToIdle(0, nil))
+	require.Equal(t, []string{"r1", "r2"}, *completed)
+	require.Empty(t, sim.exchanges)
 }
 
-func TestAnswersOfManyClientsComeInAnyOrder(t *testing.T) {
-	w, _, at, heard := twoUnderWay(t, "api")
-	at.replies[1](request.MetadataResponse{})
-	at.replies[0](request.MetadataResponse{})
-	require.Len(t, w.PendingActions(), 2)
-	require.NoError(t, w.RunToIdle(0, nil))
-	require.Equal(t, []string{"r2", "r1"}, *heard)
+func TestAdminResponsesCanBeReordered(t *testing.T) {
+	sim, _, handler, completed := sendTwoRequests(t, "api")
+	handler.replies[1](request.MetadataResponse{})
+	handler.replies[0](request.MetadataResponse{})
+	require.Len(t, sim.PendingActions(), 2)
+	require.NoError(t, sim.RunToIdle(0, nil))
+	require.Equal(t, []string{"r2", "r1"}, *completed)
 }
 
-func TestABrokenConnectionIsHeardAtOnce(t *testing.T) {
-	w, n, at, heard := twoUnderWay(t, "control")
+func TestConnectionErrorsAreNotQueued(t *testing.T) {
+	sim, n, handler, completed := sendTwoRequests(t, "control")
 	n.Send(request.Conn{To: 1, Purpose: "control"}, "r3", request.Metadata{}, func(_ request.Response, err error) {
 		require.ErrorIs(t, err, ErrConnection)
-		*heard = append(*heard, "r3 broken")
+		*completed = append(*completed, "r3 broken")
 	})
-	require.NoError(t, w.DropAction(w.PendingActions()[0].ID()))
-	require.NoError(t, w.RunToIdle(0, nil))
-	require.Equal(t, []string{"r3 broken"}, *heard)
-	at.replies[1](request.MetadataResponse{})
-	w.procs["1"].pending[0].lose() // broker 1 ends before it answers the first
-	require.NoError(t, w.RunToIdle(0, nil))
-	require.Equal(t, []string{"r3 broken", "r1 broken", "r2"}, *heard)
+	require.NoError(t, sim.DropAction(sim.PendingActions()[0].ID()))
+	require.NoError(t, sim.RunToIdle(0, nil))
+	require.Equal(t, []string{"r3 broken"}, *completed)
+	handler.replies[1](request.MetadataResponse{})
+	sim.processes["1"].pending[0].abort() // broker 1 exits before responding to r1
+	require.NoError(t, sim.RunToIdle(0, nil))
+	require.Equal(t, []string{"r3 broken", "r1 broken", "r2"}, *completed)
 }
 
-func TestANewConnectionOwesTheOldOneNothing(t *testing.T) {
-	w, n, at, heard := twoUnderWay(t, "control")
+func TestNewConnectionDoesNotWaitForOld(t *testing.T) {
+	sim, n, handler, completed := sendTwoRequests(t, "control")
 	n.Drop(request.Conn{To: 1, Purpose: "control"})
 	n.Send(request.Conn{To: 1, Purpose: "control", Ordinal: 1}, "r3", request.Metadata{},
 		func(request.Response, error) {
-			*heard = append(*heard, "r3")
+			*completed = append(*completed, "r3")
 		})
-	require.NoError(t, w.RunToIdle(0, nil))
-	at.replies[2](request.MetadataResponse{})
-	require.NoError(t, w.RunToIdle(0, nil))
-	require.Equal(t, []string{"r3"}, *heard)
+	require.NoError(t, sim.RunToIdle(0, nil))
+	handler.replies[2](request.MetadataResponse{})
+	require.NoError(t, sim.RunToIdle(0, nil))
+	require.Equal(t, []string{"r3"}, *completed)
 }

@@ -10,45 +10,45 @@ import (
 	"controllerscope/core/zk"
 )
 
-// operator is the person outside: a process of tools with a ZooKeeper session and API clients of
-// its own.
+// operator is the "admin" process, which plays the cluster administrator. It sends the ZooKeeper
+// and Kafka admin requests of script commands.
 type operator struct {
 	proc     *process
 	session  zk.Session
 	requests int
 }
 
-// Outcome is what an operation of the operator came to, once Done.
+// Outcome is the result of an asynchronous admin request. It is valid once Done is true.
 type Outcome struct {
 	Done     bool
-	Result   zk.Result        // of a ZooKeeper request
-	Response request.Response // of an API request
-	Error    string           // "" for success: a name of Kafka's or ZooKeeper's error
+	Result   zk.Result        // for a ZooKeeper request
+	Response request.Response // for a Kafka request
+	Error    string           // the Kafka, ZooKeeper or connection error; "" on success
 }
 
-// operate is the operator's process, started when first needed.
-func (w *Simulation) operate() *operator {
-	if w.operator == nil {
-		w.operator = &operator{proc: w.newProcess("admin", 0)}
+// ensureOperator returns the operator, starting its process on first use.
+func (sim *Simulation) ensureOperator() *operator {
+	if sim.operator == nil {
+		sim.operator = &operator{proc: sim.newProcess("admin", 0)}
 	}
-	return w.operator
+	return sim.operator
 }
 
-// WatchEvent, StateChanged and Interested make the operator the owner of a session that watches
-// nothing.
+// The operator sets no watches, so its session callbacks do nothing.
+
 func (*operator) WatchEvent(zk.Event)                  {}
 func (*operator) StateChanged(zk.State)                {}
 func (*operator) Interested(string, zk.WatchKind) bool { return false }
 
-// Zk carries out one request to ZooKeeper as the operator's shell does.
-func (w *Simulation) Zk(op zk.Op) *Outcome { return w.ZkAll(op) }
+// SendToZooKeeper sends one request on the operator's session, like zkCli.
+func (sim *Simulation) Zk(op zk.Op) *Outcome { return sim.ZkAll(op) }
 
-// ZkAll is Zk with requests that are in flight together; the outcome is that of the first.
-func (w *Simulation) ZkAll(ops ...zk.Op) *Outcome {
+// SendBatchToZooKeeper pipelines one or more requests and returns the outcome of the first.
+func (sim *Simulation) ZkAll(ops ...zk.Op) *Outcome {
 	op := ops[0]
 	out := &Outcome{}
-	o := w.operate()
-	w.outside(env.TraceEvent{
+	o := sim.ensureOperator()
+	sim.command(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: op.Path,
 		Msg:    "admin.zk",
@@ -70,96 +70,95 @@ func (w *Simulation) ZkAll(ops ...zk.Op) *Outcome {
 	return out
 }
 
-// adminRetry is how long an admin client waits before it asks again, adminTries how often it asks.
+// Retry policy of the admin client.
 const (
-	adminRetry = 100
-	adminTries = 50
+	adminBackoffMS  = 100
+	adminMaxRetries = 50
 )
 
-// SendToController sends an API request to the controller, as an admin client does: it learns from
-// a running broker who that is, and asks again while nobody is.
-func (w *Simulation) SendToController(r request.Request, entity string) *Outcome {
+// SendToController sends a request as an admin client would: it looks up the controller in a
+// broker's metadata cache and retries if that fails or is stale. The entity labels trace events.
+func (sim *Simulation) SendToController(r request.Request, entity string) *Outcome {
 	out := &Outcome{}
-	o := w.operate()
-	w.outside(env.TraceEvent{
+	o := sim.ensureOperator()
+	sim.command(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: entity,
 		Msg:    "admin.ask",
 		Args:   []env.Field{env.Arg("kind", r.Kind()), env.Arg("entity", entity)},
-	},
-		func() { w.ask(o, r, entity, out, adminTries) })
+	}, func() { sim.sendWithRetries(o, r, entity, out, adminMaxRetries) })
 	return out
 }
 
-// SendToBroker sends a request to one broker, as the harness of the recordings does.
-func (w *Simulation) SendToBroker(to kafka.BrokerID, r request.Request, entity string) *Outcome {
+// SendToBroker sends a request to a specific broker, without retries.
+func (sim *Simulation) SendToBroker(to kafka.BrokerID, r request.Request, entity string) *Outcome {
 	out := &Outcome{}
-	o := w.operate()
-	w.outside(env.TraceEvent{
+	o := sim.ensureOperator()
+	sim.command(env.TraceEvent{
 		Kind:   env.Admin,
 		Entity: entity,
 		Msg:    "admin.ask",
 		Args:   []env.Field{env.Arg("kind", r.Kind()), env.Arg("entity", entity)},
 	}, func() {
-		o.send(to, r, func(answer request.Response, err error) {
+		o.send(to, r, func(response request.Response, err error) {
 			if err != nil {
-				w.settle(out, entity, nil, err.Error())
+				sim.completeOutcome(out, entity, nil, err.Error())
 				return
 			}
-			w.settle(out, entity, answer, firstError(answer))
+			sim.completeOutcome(out, entity, response, firstError(response))
 		})
 	})
 	return out
 }
 
-// ErrNoController is what an operation comes to that found no controller to ask.
+// ErrNoController indicates that an admin request found no controller.
 var ErrNoController = errors.New("no controller is known")
 
-func (w *Simulation) ask(o *operator, r request.Request, entity string, out *Outcome, tries int) {
-	again := func(why string) {
+func (sim *Simulation) sendWithRetries(o *operator, r request.Request, entity string, out *Outcome, tries int) {
+	retry := func(reason string) {
 		if tries == 0 {
-			w.settle(out, entity, nil, why)
+			sim.completeOutcome(out, entity, nil, reason)
 			return
 		}
-		o.proc.After(env.Timer{Name: "admin-retry", MS: adminRetry, Quiet: true}, func() {
-			w.ask(o, r, entity, out, tries-1)
+		o.proc.After(env.Timer{Name: "admin-retry", MS: adminBackoffMS, Quiet: true}, func() {
+			sim.sendWithRetries(o, r, entity, out, tries-1)
 		})
 	}
-	to := w.controllerByMetadata()
+	to := sim.controllerByMetadata()
 	if to == kafka.NoBroker {
-		again(ErrNoController.Error())
+		retry(ErrNoController.Error())
 		return
 	}
-	o.send(to, r, func(answer request.Response, err error) {
+	o.send(to, r, func(response request.Response, err error) {
 		switch {
 		case err != nil:
-			again(err.Error())
-		case notController(answer):
-			again(kafka.NOT_CONTROLLER.Error())
+			retry(err.Error())
+		case notController(response):
+			retry(kafka.NOT_CONTROLLER.Error())
 		default:
-			w.settle(out, entity, answer, firstError(answer))
+			sim.completeOutcome(out, entity, response, firstError(response))
 		}
 	})
 }
 
-// settle ends an operation and notes what it came to.
-func (w *Simulation) settle(out *Outcome, entity string, answer request.Response, failure string) {
-	out.Done, out.Response, out.Error = true, answer, failure
+// completeOutcome fills in out and traces the result.
+func (sim *Simulation) completeOutcome(out *Outcome, entity string, response request.Response, failure string) {
+	out.Done, out.Response, out.Error = true, response, failure
 	result := failure
 	if result == "" {
 		result = "NONE"
 	}
-	w.note(env.TraceEvent{
+	sim.emit(env.TraceEvent{
 		Kind:   env.Admin,
 		Thread: "admin",
 		Entity: entity,
 		Msg:    "admin.answer",
 		Args:   []env.Field{env.Arg("entity", entity), env.Arg("result", result)},
 	})
-	refused, _ := answer.(request.EntityResponse)
+	refused, _ := response.(request.EntityResponse)
 	for _, x := range refused.Entities {
 		if x.Message != "" {
-			w.note(env.TraceEvent{
+			sim.emit(env.TraceEvent{
 				Kind:   env.Admin,
 				Thread: "admin",
 				Entity: entity,
@@ -170,15 +169,15 @@ func (w *Simulation) settle(out *Outcome, entity string, answer request.Response
 	}
 }
 
-// controllerByMetadata asks the running brokers, lowest id first, whom they hold for the
-// controller.
-func (w *Simulation) controllerByMetadata() kafka.BrokerID {
-	for _, id := range w.Brokers() {
-		m := w.brokers[id]
+// controllerByMetadata returns the first running controller found in the metadata caches of the
+// responsive brokers, in ID order, or NoBroker.
+func (sim *Simulation) controllerByMetadata() kafka.BrokerID {
+	for _, id := range sim.Brokers() {
+		m := sim.brokers[id]
 		if m.server == nil || m.proc.paused {
 			continue
 		}
-		if c := m.server.ControllerID(); c != kafka.NoBroker && w.brokers[c] != nil && w.brokers[c].server != nil {
+		if c := m.server.ControllerID(); c != kafka.NoBroker && sim.brokers[c] != nil && sim.brokers[c].server != nil {
 			return c
 		}
 	}
@@ -187,34 +186,42 @@ func (w *Simulation) controllerByMetadata() kafka.BrokerID {
 
 func notController(r request.Response) bool { return firstError(r) == kafka.NOT_CONTROLLER.Error() }
 
-// firstError is the first error of an answer, "" when there is none.
+// firstError returns the name of the first error in a response, or "".
 func firstError(r request.Response) string {
 	if e := r.TopError(); e != kafka.NONE {
 		return e.Error()
 	}
-	var errors []kafka.Error
+	var codes []kafka.Error
 	switch r := r.(type) {
 	case request.TopicResponse:
 		for _, x := range r.Topics {
-			errors = append(errors, x.Error)
+			codes = append(codes, x.Error)
 		}
 	case request.PartitionResponse:
 		for _, x := range r.Partitions {
-			errors = append(errors, x.Error)
+			codes = append(codes, x.Error)
 		}
 	case request.EntityResponse:
 		for _, x := range r.Entities {
-			errors = append(errors, x.Error)
+			codes = append(codes, x.Error)
 		}
 	case request.UpdateFeaturesResponse:
 		for _, x := range r.Results {
-			errors = append(errors, x.Error)
+			codes = append(codes, x.Error)
 		}
 	}
-	for _, e := range errors {
+	for _, e := range codes {
 		if e != kafka.NONE {
 			return e.Error()
 		}
 	}
 	return ""
+}
+
+// send sends an admin request. Each represents a separate client, so responses can arrive in any
+// order.
+func (o *operator) send(to kafka.BrokerID, r request.Request, done func(request.Response, error)) {
+	o.requests++
+	network{o.proc}.Send(request.Conn{To: to, Address: endpoint(to), Purpose: "api"},
+		"a"+strconv.Itoa(o.requests), r, done)
 }

@@ -8,29 +8,46 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Orphan is a session that the store has from before the world began, with a tree that grew
-// elsewhere: its process is no more, as after a crash, and the session expires when it would.
+// Orphan is a session that already exists in the store when the simulation starts, for example
+// after loading a dump. It behaves like the session of a crashed process and eventually expires.
 type Orphan struct {
 	Session   zk.SessionID   `json:"session"`
 	TimeoutMS int32          `json:"timeoutMS"`
-	Broker    kafka.BrokerID `json:"broker"` // whose process it was; NoBroker for anybody else's
+	Broker    kafka.BrokerID `json:"broker"` // the owner, or NoBroker for other clients
 }
 
-// inherit makes an orphan the session of a dead process. That of a broker of the cluster is the one
-// its machine ran last.
-func (w *Simulation) inherit(o Orphan) {
-	p := &process{w: w, name: o.Broker.String(), client: env.Arg("client", o.Broker.String()), dead: true}
+// adoptOrphan attaches the session to a dead placeholder process and starts its timeout.
+func (sim *Simulation) adoptOrphan(o Orphan) {
+	p := &process{sim: sim, name: o.Broker.String(), clientArg: env.Arg("client", o.Broker.String()), dead: true}
 	if o.Broker == kafka.NoBroker {
-		p.name = "before" + strconv.Itoa(len(w.opened))
-	} else if m := w.brokers[o.Broker]; m != nil {
+		p.name = "before" + strconv.Itoa(len(sim.allSessions))
+	} else if m := sim.brokers[o.Broker]; m != nil {
 		m.proc = p
 	}
-	s := &session{w: w, proc: p, id: o.Session, timeout: o.TimeoutMS, server: cut, state: zk.Disconnected, number: 1,
-		armed: map[zk.ArmedAt]bool{}}
-	s.out = &pipe{w: w, name: "zk." + p.name, latency: toStore}
-	s.in = &pipe{w: w, name: "client." + p.name, latency: toClient}
+	s := &session{
+		sim:           sim,
+		proc:          p,
+		id:            o.Session,
+		timeout:       o.TimeoutMS,
+		server:        disconnected,
+		state:         zk.Disconnected,
+		number:        1,
+		serverWatches: map[zk.ArmedAt]bool{},
+	}
+	s.out = &pipe{sim: sim, name: "zk." + p.name, latency: zkRequestLatencyMS}
+	s.in = &pipe{sim: sim, name: "client." + p.name, latency: zkResponseLatencyMS}
 	p.sessions = []*session{s}
-	w.sessions[s.id] = s
-	w.opened = append(w.opened, s)
-	s.giveUpAfter()
+	sim.sessions[s.id] = s
+	sim.allSessions = append(sim.allSessions, s)
+	s.scheduleExpiry()
+}
+
+// orphanedSession returns an unexpired session of a dead process of broker id, or nil.
+func (sim *Simulation) orphanedSession(id kafka.BrokerID) *session {
+	for _, s := range sim.allSessions {
+		if s.proc.name == id.String() && s.proc.dead && (s.server == connected || s.server == disconnected) {
+			return s
+		}
+	}
+	return nil
 }

@@ -10,97 +10,97 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// process is one running process: a broker's server, or the operator's tools. It implements
-// env.Env.
+// process is a simulated OS process: a broker, a standalone client or the operator. It implements
+// env.Env, providing threads, timers, a clock and tracing.
 type process struct {
-	w        *Simulation
-	name     string    // "0", "admin"
-	client   env.Field // the name as an argument of notes
-	skew     int64     // its clock minus virtual time, in ms
-	paused   bool
-	dead     bool
-	signal   func() // what a paused process does first when it goes on: SIGTERM waits for SIGCONT
-	threads  []*thread
-	timers   []*Action
-	fired    int
-	sessions []*session
-	handler  request.Handler
-	pending  []*wire // received, not yet answered
+	sim        *Simulation
+	name       string    // "0", "admin"
+	clientArg  env.Field // name as a trace argument
+	skew       int64     // clock offset from virtual time, in ms
+	paused     bool
+	dead       bool
+	signal     func() // handles a SIGTERM that arrived while paused
+	threads    []*thread
+	timers     []*Action
+	timerCount int
+	sessions   []*session
+	handler    request.Handler
+	pending    []*exchange // received requests that await a response
 }
 
 var _ env.Env = (*process)(nil)
 
-// newProcess starts an empty process.
-func (w *Simulation) newProcess(name string, skew int64) *process {
-	p := &process{w: w, name: name, client: env.Arg("client", name), skew: skew}
-	w.procs[name] = p
+// newProcess registers a process that has no threads yet.
+func (sim *Simulation) newProcess(name string, skew int64) *process {
+	p := &process{sim: sim, name: name, clientArg: env.Arg("client", name), skew: skew}
+	sim.processes[name] = p
 	return p
 }
 
-// Now is the process's own clock.
-func (p *process) Now() int64 { return Epoch + p.w.now + p.skew }
+// Now returns the process's wall clock, including skew, in Unix milliseconds.
+func (p *process) Now() int64 { return Epoch + p.sim.now + p.skew }
 
-// NewUUID draws from the world's dice.
+// NewUUID returns a UUID from the simulation's seeded generator.
 func (p *process) NewUUID() (id kafka.UUID) {
-	binary.BigEndian.PutUint64(id[:8], p.w.dice.next())
-	binary.BigEndian.PutUint64(id[8:], p.w.dice.next())
+	binary.BigEndian.PutUint64(id[:8], p.sim.rng.next())
+	binary.BigEndian.PutUint64(id[8:], p.sim.rng.next())
 	return id
 }
 
 func (p *process) Go(name string, body func()) { p.spawn(name, body) }
 
-func (p *process) Wait(why string, ready func() bool) { p.w.mustRun().wait(why, ready) }
+func (p *process) Wait(reason string, ready func() bool) { p.sim.currentThread().wait(reason, ready) }
 
-func (p *process) Sleep(why string, ms int64) { p.w.mustRun().sleep(why, ms) }
+func (p *process) Sleep(reason string, ms int64) { p.sim.currentThread().sleep(reason, ms) }
 
-// mustRun is the running thread; waiting anywhere else is our bug.
-func (w *Simulation) mustRun() *thread {
-	if w.current == nil {
-		panic("sim: a callback waits; only threads may")
+// currentThread returns the running thread. It panics in a callback, which must not block.
+func (sim *Simulation) currentThread() *thread {
+	if sim.current == nil {
+		panic("sim: blocking call outside a thread")
 	}
-	return w.current
+	return sim.current
 }
 
-// After offers a choice that fires the timer.
+// After schedules f to run when the timer fires.
 func (p *process) After(t env.Timer, f func()) (cancel func()) {
-	p.fired++
-	c := &Action{
+	p.timerCount++
+	action := &Action{
 		Kind:       TimerFire,
 		What:       t.Name,
-		Due:        p.w.now + t.MS,
+		Due:        p.sim.now + t.MS,
 		name:       "timer." + p.name + "." + t.Name,
-		number:     p.fired,
+		number:     p.timerCount,
 		proc:       p,
 		background: t.Periodic,
 	}
 	if !t.Quiet {
-		c.leaf = env.NewPath("timer", p.name, timerName(c))
+		action.duePath = env.NewPath("timer", p.name, timerName(action))
 	}
-	p.timers = append(p.timers, c)
-	p.noteTimer(env.TimerSet, c, c.Due)
-	c.cause = p.w.at.last()
-	c.run = func() {
-		p.forgetTimer(c)
-		p.noteTimer(env.TimerFire, c, nil)
+	p.timers = append(p.timers, action)
+	p.traceTimer(env.TimerSet, action, action.Due)
+	action.cause = p.sim.context.last()
+	action.run = func() {
+		p.forgetTimer(action)
+		p.traceTimer(env.TimerFire, action, nil)
 		f()
 	}
-	p.w.offer(c)
+	p.sim.schedule(action)
 	return func() {
-		if c.gone {
+		if action.done {
 			return
 		}
-		c.gone = true
-		p.forgetTimer(c)
-		p.noteTimer(env.TimerSet, c, nil)
+		action.done = true
+		p.forgetTimer(action)
+		p.traceTimer(env.TimerSet, action, nil)
 	}
 }
 
-// timerName is a timer's word in the document; several of one name can run.
-func timerName(c *Action) string { return c.What + "#" + strconv.Itoa(c.number) }
+// timerName returns a timer's unique key in the state document.
+func timerName(action *Action) string { return action.What + "#" + strconv.Itoa(action.number) }
 
-// noteTimer says what became of a timer that is not quiet; due is nil when it is over.
-func (p *process) noteTimer(kind env.Kind, c *Action, due any) {
-	if c.leaf == nil || !p.w.tracing() {
+// traceTimer traces a timer unless it is quiet. A nil due means that it fired or was canceled.
+func (p *process) traceTimer(kind env.Kind, action *Action, due any) {
+	if action.duePath == nil || !p.sim.tracing() {
 		return
 	}
 	msg := "world.timer.set"
@@ -110,44 +110,57 @@ func (p *process) noteTimer(kind env.Kind, c *Action, due any) {
 	case due == nil:
 		msg = "world.timer.cancel"
 	}
-	p.w.note(env.TraceEvent{Kind: kind, Entity: c.What, Msg: msg, Changes: []env.Change{{Path: c.leaf, After: due}},
-		Args: []env.Field{env.Arg("process", p.name), env.Arg("name", c.What), env.Arg("at", c.Due)}})
+	p.sim.emit(env.TraceEvent{
+		Kind:    kind,
+		Entity:  action.What,
+		Msg:     msg,
+		Changes: []env.Change{{Path: action.duePath, After: due}},
+		Args:    []env.Field{env.Arg("process", p.name), env.Arg("name", action.What), env.Arg("at", action.Due)},
+	})
 }
 
-func (p *process) forgetTimer(c *Action) {
-	p.timers = slices.DeleteFunc(p.timers, func(o *Action) bool { return o == c })
+func (p *process) forgetTimer(action *Action) {
+	p.timers = slices.DeleteFunc(p.timers, func(o *Action) bool { return o == action })
 }
 
-func (p *process) Tracing() bool { return p.w.tracing() }
+func (p *process) Tracing() bool { return p.sim.tracing() }
 
-func (p *process) Trace(n env.TraceEvent) { p.w.note(n) }
+func (p *process) Trace(event env.TraceEvent) { p.sim.emit(event) }
 
-// Guard is on unless a script switched it off.
-func (p *process) Guard(name string) bool { return p.w.GuardOn(name) }
+// Guard reports whether a safety check is enabled.
+func (p *process) Guard(name string) bool { return p.sim.GuardOn(name) }
 
-// Fix is off unless a script switched it on.
-func (p *process) Fix(name string) bool { return p.w.fixes[name] }
+// Fix reports whether a bug fix is enabled.
+func (p *process) Fix(name string) bool { return p.sim.fixes[name] }
 
-// tearDown ends a process at once: its threads never come back, its timers are gone, its
-// connections break. What its sessions become at the server is the caller's to say.
-func (p *process) tearDown() {
+// terminate stops the process's threads and timers and fails the requests it was handling. The
+// caller is responsible for its ZooKeeper sessions.
+func (p *process) terminate() {
 	if p.dead {
 		return
 	}
 	p.dead = true
 	p.paused = false
 	for len(p.threads) > 0 {
-		p.threads[0].tearDown()
+		p.threads[0].terminate()
 	}
-	for _, c := range p.timers {
-		c.gone = true
+	for _, action := range p.timers {
+		action.done = true
 	}
 	p.timers = nil
 	for _, x := range slices.Clone(p.pending) {
-		x.lose()
+		x.abort()
 	}
 	p.pending = nil
-	if p.w.procs[p.name] == p {
-		delete(p.w.procs, p.name)
+	if p.sim.processes[p.name] == p {
+		delete(p.sim.processes, p.name)
 	}
+}
+
+// session returns the process's most recent session, or nil.
+func (p *process) session() *session {
+	if len(p.sessions) == 0 {
+		return nil
+	}
+	return p.sessions[len(p.sessions)-1]
 }

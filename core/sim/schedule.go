@@ -8,131 +8,136 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// What scripts do to the order of things: hold, release, deliver, drop, delay, duplicate.
+// Script commands that override the default schedule: hold, release, deliver, drop, delay and
+// duplicate.
 
-// Hold keeps a thread ("0" is broker 0's controller thread, "0.startup" another), a connection
-// ("net.0>2") or one choice ("net.0>2#3") back.
-func (w *Simulation) Hold(what string) error {
-	name, err := w.holdName(what)
+// Hold blocks a thread ("0.startup", or "0" for broker 0's controller thread), a connection
+// ("net.0>2") or a single action ("net.0>2#3") until it is released.
+func (sim *Simulation) Hold(target string) error {
+	name, err := sim.resolveHoldTarget(target)
 	if err != nil {
 		return err
 	}
-	w.held[name] = true
-	w.outside(env.TraceEvent{Kind: env.Hold, Entity: name, Msg: "admin.hold", Args: []env.Field{env.Arg("what", name)},
-		Changes: []env.Change{env.Set(true, "hold", name)}}, func() {})
+	sim.held[name] = true
+	sim.command(env.TraceEvent{
+		Kind:    env.Hold,
+		Entity:  name,
+		Msg:     "admin.hold",
+		Args:    []env.Field{env.Arg("what", name)},
+		Changes: []env.Change{env.Set(true, "hold", name)},
+	}, func() {})
 	return nil
 }
 
-// Release lets what is held go on.
-func (w *Simulation) Release(what string) error {
-	name, err := w.holdName(what)
+// Release undoes Hold.
+func (sim *Simulation) Release(target string) error {
+	name, err := sim.resolveHoldTarget(target)
 	if err != nil {
 		return err
 	}
-	if err := w.CanRelease(name); err != nil {
+	if err := sim.CanRelease(name); err != nil {
 		return err
 	}
-	delete(w.held, name)
-	w.outside(env.TraceEvent{
+	delete(sim.held, name)
+	sim.command(env.TraceEvent{
 		Kind:    env.Release,
 		Entity:  name,
 		Msg:     "admin.release",
 		Args:    []env.Field{env.Arg("what", name)},
 		Changes: []env.Change{env.Unset("hold", name)},
-	}, w.unblock)
+	}, sim.unblock)
 	return nil
 }
 
-// Deliver takes a named choice now, before all others.
-func (w *Simulation) Deliver(id string) error {
-	c, err := w.find(id)
+// Deliver runs the action with the given ID now, even if it is held or not yet due.
+func (sim *Simulation) Deliver(id string) error {
+	action, err := sim.findAction(id)
 	if err != nil {
 		return err
 	}
-	if c.pipe != nil && c.pipe.queue[0] != c {
-		return fmt.Errorf("%s stands behind %s, which travels the same way; deliver that first", id,
-			c.pipe.queue[0].ID())
+	if action.pipe != nil && action.pipe.queue[0] != action {
+		return fmt.Errorf("%s is queued behind %s on the same connection; deliver that first", id,
+			action.pipe.queue[0].ID())
 	}
-	if p := c.waitsFor(); p != nil && p.paused {
-		return fmt.Errorf("%s waits for broker %s, which is paused; resume that first", id, p.name)
+	if p := action.targetProcess(); p != nil && p.paused {
+		return fmt.Errorf("cannot deliver %s: broker %s is paused; resume it first", id, p.name)
 	}
-	c.Due = w.now
-	w.take(c)
-	return w.failed
+	action.Due = sim.now
+	sim.execute(action)
+	return sim.err
 }
 
-// DropAction loses what is under way: an answer is lost with its connection, a request of the
-// network with its connection.
-func (w *Simulation) DropAction(id string) error {
-	c, err := w.find(id)
+// DropAction discards a ZooKeeper response or a Kafka request. TCP does not lose individual
+// messages, so the requester sees a connection error.
+func (sim *Simulation) DropAction(id string) error {
+	action, err := sim.findAction(id)
 	if err != nil {
 		return err
 	}
-	if c.dropped == nil {
-		return fmt.Errorf("%s cannot be lost: only answers of ZooKeeper and requests between processes can", id)
+	if action.onDrop == nil {
+		return fmt.Errorf("cannot drop %s: only ZooKeeper responses and Kafka requests can be dropped", id)
 	}
-	w.outside(env.TraceEvent{
+	sim.command(env.TraceEvent{
 		Kind:   env.Fault,
 		Entity: id,
 		Msg:    "admin.drop",
-		Args:   []env.Field{env.Arg("what", c.What)},
+		Args:   []env.Field{env.Arg("what", action.What)},
 	}, func() {
-		c.gone = true
-		if c.pipe != nil {
-			c.pipe.pop()
+		action.done = true
+		if action.pipe != nil {
+			action.pipe.pop()
 		}
-		c.dropped()
+		action.onDrop()
 	})
 	return nil
 }
 
-// DelayAction makes what is under way arrive ms later.
-func (w *Simulation) DelayAction(id string, ms int64) error {
-	c, err := w.find(id)
+// DelayAction postpones an action by ms milliseconds.
+func (sim *Simulation) DelayAction(id string, ms int64) error {
+	action, err := sim.findAction(id)
 	if err != nil {
 		return err
 	}
 	if ms < 0 {
-		return fmt.Errorf("%s cannot arrive earlier than sent; to have it now use deliver", id)
+		return fmt.Errorf("cannot delay %s by a negative duration; use deliver to run it now", id)
 	}
-	due := max(c.Due, w.now) + ms
-	var shown []env.Change
-	if c.leaf != nil {
-		shown = append(shown, env.Set(due, c.leaf...))
+	due := max(action.Due, sim.now) + ms
+	var changes []env.Change
+	if action.duePath != nil {
+		changes = append(changes, env.Set(due, action.duePath...))
 	}
-	c.Due = due
-	heap.Init(&w.agenda)
-	w.outside(env.TraceEvent{
+	action.Due = due
+	heap.Init(&sim.queue)
+	sim.command(env.TraceEvent{
 		Kind:    env.Fault,
 		Entity:  id,
 		Msg:     "admin.delay",
-		Args:    []env.Field{env.Arg("what", c.What), env.Arg("ms", ms)},
-		Changes: shown,
+		Args:    []env.Field{env.Arg("what", action.What), env.Arg("ms", ms)},
+		Changes: changes,
 	}, func() {})
 	return nil
 }
 
-// DuplicateAction sends a request of the network a second time, behind what its connection carries;
-// the second answer is lost.
-func (w *Simulation) DuplicateAction(id string) error {
-	c, err := w.find(id)
+// DuplicateAction sends a copy of a Kafka request on the same connection and ignores its response.
+func (sim *Simulation) DuplicateAction(id string) error {
+	action, err := sim.findAction(id)
 	if err != nil {
 		return err
 	}
-	if c.wire == nil {
-		return fmt.Errorf("%s cannot be duplicated: only requests between processes can", id)
+	if action.exchange == nil {
+		return fmt.Errorf("cannot duplicate %s: only Kafka requests can be duplicated", id)
 	}
-	w.outside(env.TraceEvent{
+	sim.command(env.TraceEvent{
 		Kind:   env.Fault,
 		Entity: id,
 		Msg:    "admin.duplicate",
-		Args:   []env.Field{env.Arg("what", c.What)},
+		Args:   []env.Field{env.Arg("what", action.What)},
 	}, func() {
-		x, again := c.wire, c.wire.id+"'"
-		for w.wires[x.lane+"/"+again] != nil {
+		x, again := action.exchange, action.exchange.id+"'"
+		for sim.exchanges[x.channel+"/"+again] != nil {
 			again += "'"
 		}
-		network{x.from}.Send(x.conn, again, x.req, func(request.Response, error) {})
+		network{x.from}.Send(x.conn, again, x.request, func(request.Response, error) {})
 	})
 	return nil
 }

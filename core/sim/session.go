@@ -9,48 +9,51 @@ import (
 	"controllerscope/core/zk"
 )
 
-// session is one ZooKeeper session as both ends see it. Requests stand in out, answers and watch
-// events in in: two pipes, so that each end keeps ZooKeeper's order.
+// session models both ends of a ZooKeeper session and implements zk.Session. The ends can disagree:
+// a client may consider itself connected long after the server has expired it.
+//
+// Requests travel through the out pipe. Responses and watch events share the in pipe, which gives
+// ZooKeeper's guarantee that a client sees a watch event before it can read the changed data.
 type session struct {
-	w       *Simulation
+	sim     *Simulation
 	proc    *process
 	owner   zk.Owner
-	opts    zk.Options
+	options zk.Options
 	id      zk.SessionID
 	timeout int32
-	state   zk.State // as the client knows it
+	state   zk.State // the client's view
 	out, in *pipe
 
-	server   serverState
-	expiry   *Action             // of a silent session
-	armed    map[zk.ArmedAt]bool // watches the server holds for it
-	seen     int64               // last zxid in an answer the client read
-	watches  []zk.Watch
-	batches  []*batch // under way, of all threads of the process
-	unsent   []call   // requests that wait for a free place in flight
-	inFlight int
-	unaware  bool    // its connection broke while it was paused, and it has not noticed yet
-	closing  *thread // waits for the end of the session
-	number   int     // among all sessions ever opened, from 1
+	server            serverState
+	expiry            *Action // set while the server receives no heartbeats
+	serverWatches     map[zk.ArmedAt]bool
+	lastZxid          int64 // highest zxid the client has seen
+	clientWatches     []zk.Watch
+	batches           []*batch // outstanding calls to Do
+	unsent            []call   // requests held back by MaxInFlight
+	inFlight          int
+	disconnectPending bool    // the connection broke during a pause
+	closing           *thread // the thread blocked in Close
+	number            int     // 1-based position among all sessions
 }
 
-// serverState is what the server knows of a session.
+// serverState is the server's view of a session.
 type serverState string
 
 const (
-	unopened  serverState = ""
-	connected serverState = "connected"
-	cut       serverState = "cut" // no connection, or a silent one
-	expired   serverState = "expired"
-	closed    serverState = "closed"
+	unopened     serverState = ""
+	connected    serverState = "connected"
+	disconnected serverState = "cut" // disconnected but not yet expired
+	expired      serverState = "expired"
+	closed       serverState = "closed"
 )
 
-// batch is one call of Do under way.
+// batch is an outstanding call to Do.
 type batch struct {
 	thread  *thread
 	ops     []zk.Op
 	results []zk.Result
-	missing int // answers still to come
+	missing int // responses not yet received
 }
 
 // call is one request of a batch.
@@ -61,53 +64,52 @@ type call struct {
 
 func (c call) op() zk.Op { return c.ops[c.i] }
 
-// connector makes a process's sessions.
+// connector implements zk.Connector for one process.
 type connector struct{ proc *process }
 
-// Open implements zk.Connector: the session exists at once, the server is asked when the connect
-// request arrives.
+// Open returns a new session immediately and connects it asynchronously.
 func (c connector) Open(owner zk.Owner, o zk.Options) zk.Session {
-	w := c.proc.w
-	s := &session{w: w, proc: c.proc, owner: owner, opts: o, armed: map[zk.ArmedAt]bool{}}
+	sim := c.proc.sim
+	s := &session{sim: sim, proc: c.proc, owner: owner, options: o, serverWatches: map[zk.ArmedAt]bool{}}
 	n := len(c.proc.sessions)
 	suffix := c.proc.name
 	if n > 0 {
 		suffix += "'" + strconv.Itoa(n)
 	}
-	s.out = &pipe{w: w, name: "zk." + suffix, latency: toStore}
-	s.in = &pipe{w: w, name: "client." + suffix, latency: toClient}
+	s.out = &pipe{sim: sim, name: "zk." + suffix, latency: zkRequestLatencyMS}
+	s.in = &pipe{sim: sim, name: "client." + suffix, latency: zkResponseLatencyMS}
 	c.proc.sessions = append(c.proc.sessions, s)
-	s.out.put(&Action{Kind: RequestToStore, What: "connect", run: s.connect})
+	s.out.push(&Action{Kind: RequestToStore, What: "connect", run: s.connect})
 	return s
 }
 
-// connect is the connect request arriving at the server.
+// connect handles the connect request on the server.
 func (s *session) connect() {
-	if s.withoutQuorum(s.connect) {
+	if s.deferUntilQuorum(s.connect) {
 		return
 	}
-	s.w.at.lane = "zk"
-	id, timeout, fx, err := s.w.cfg.Store.Open(Epoch+s.w.now, s.opts.TimeoutMS)
+	s.sim.context.thread = "zk"
+	id, timeout, effects, err := s.sim.config.Store.Open(Epoch+s.sim.now, s.options.TimeoutMS)
 	if err != nil {
-		s.w.fail(err)
+		s.sim.fail(err)
 		return
 	}
 	s.id, s.timeout, s.server = id, timeout, connected
-	s.w.sessions[id] = s
-	s.w.opened = append(s.w.opened, s)
-	s.number = len(s.w.opened)
-	s.w.committed(fx)
-	if s.w.tracing() {
-		s.w.note(env.TraceEvent{Kind: env.SessionOpen, Entity: "session " + s.proc.name, Msg: "zk.session.open",
-			Args:    []env.Field{s.proc.client, env.Arg("timeout", env.Int(timeout))},
-			Changes: append(s.doc(), env.Set(env.Zxid(fx.Zxid), "zxid")),
-			IDs:     env.IDs{Zxid: env.Zxid(fx.Zxid), Session: s.tag()}})
+	s.sim.sessions[id] = s
+	s.sim.allSessions = append(s.sim.allSessions, s)
+	s.number = len(s.sim.allSessions)
+	s.sim.recordZxid(effects)
+	if s.sim.tracing() {
+		s.sim.emit(env.TraceEvent{Kind: env.SessionOpen, Entity: "session " + s.proc.name, Msg: "zk.session.open",
+			Args:    []env.Field{s.proc.clientArg, env.Arg("timeout", env.Int(timeout))},
+			Changes: append(s.changes(), env.Set(env.Zxid(effects.Zxid), "zxid")),
+			IDs:     env.IDs{Zxid: env.Zxid(effects.Zxid), Session: s.key()}})
 	}
-	s.in.put(&Action{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.become(zk.Connected) }})
+	s.in.push(&Action{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.setState(zk.Connected) }})
 }
 
-// become tells the owner a new state.
-func (s *session) become(state zk.State) {
+// setState updates the client's state and notifies the owner.
+func (s *session) setState(state zk.State) {
 	if s.state == state || s.state == zk.ClosedState {
 		return
 	}
@@ -115,28 +117,25 @@ func (s *session) become(state zk.State) {
 	s.owner.StateChanged(state)
 }
 
-// tag is the session's id in the document.
-func (s *session) tag() string { return env.Session(int64(s.id)) }
+// key returns the session ID as it appears in the state document.
+func (s *session) key() string { return env.Session(int64(s.id)) }
 
 func (s *session) ID() zk.SessionID { return s.id }
 func (s *session) State() zk.State  { return s.state }
 
-// Do implements zk.Session. Threads of one process share the connection: their requests travel in
-// one order.
+// Do pipelines ops and blocks the calling thread until all have completed. Threads share the
+// connection, so ZooKeeper sees their requests in a single order.
 func (s *session) Do(ops ...zk.Op) []zk.Result {
 	results := make([]zk.Result, len(ops))
-	code := s.refusal()
+	code := s.stateError()
 	for i := range results {
-		results[i].Err = cmp.Or(code, zk.ConnectionLoss) // until the answer comes
+		results[i].Err = cmp.Or(code, zk.ConnectionLoss) // overwritten by the response
 	}
-	if code != zk.OK {
+	if code != zk.OK || len(ops) == 0 {
 		return results
 	}
-	if len(ops) == 0 {
-		return results
-	}
-	s.w.batches++
-	b := &batch{thread: s.w.mustRun(), ops: ops, results: results, missing: len(ops)}
+	s.sim.batches++
+	b := &batch{thread: s.sim.currentThread(), ops: ops, results: results, missing: len(ops)}
 	s.batches = append(s.batches, b)
 	for i := range ops {
 		s.unsent = append(s.unsent, call{b, i})
@@ -146,8 +145,8 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 	return results
 }
 
-// refusal is the code that a request gets at once in the present state; OK lets it go.
-func (s *session) refusal() zk.Code {
+// stateError returns the error with which requests fail immediately in the current state, or OK.
+func (s *session) stateError() zk.Code {
 	switch s.state {
 	case zk.Expired:
 		return zk.SessionExpired
@@ -159,65 +158,65 @@ func (s *session) refusal() zk.Code {
 	return zk.OK
 }
 
-// send hands requests to the pipe, as many as may be in flight together.
+// send transmits queued requests, up to the in-flight limit.
 func (s *session) send() {
-	for len(s.unsent) > 0 && (s.opts.MaxInFlight == 0 || s.inFlight < s.opts.MaxInFlight) {
+	for len(s.unsent) > 0 && (s.options.MaxInFlight == 0 || s.inFlight < s.options.MaxInFlight) {
 		c := s.unsent[0]
 		s.unsent = s.unsent[1:]
 		s.inFlight++
-		s.w.on(&c.thread.cursor, func() {
-			s.out.put(&Action{Kind: RequestToStore, What: c.op().Kind.String() + " " + c.op().Subject(),
-				asked: &asked{s, c.op()}, run: func() { s.apply(c) }})
+		s.sim.withContext(&c.thread.context, func() {
+			s.out.push(&Action{Kind: RequestToStore, What: c.op().Kind.String() + " " + c.op().Subject(),
+				zkRequest: &zkRequest{s, c.op()}, run: func() { s.apply(c) }})
 		})
 	}
 }
 
-// apply is a request arriving at the server.
+// apply executes a request on the server and sends the response.
 func (s *session) apply(c call) {
 	if s.server != connected {
-		return // the connection is gone: nobody reads this request
+		return // the request was lost with the connection
 	}
-	s.w.at.lane = "zk"
+	s.sim.context.thread = "zk"
 	op := c.op()
-	result, fx, err := s.w.cfg.Store.Apply(Epoch+s.w.now, s.id, op)
+	result, effects, err := s.sim.config.Store.Apply(Epoch+s.sim.now, s.id, op)
 	if err != nil {
-		s.w.fail(err)
+		s.sim.fail(err)
 		return
 	}
-	step := s.w.noteOp(s, op, result, fx)
-	s.w.effects(fx)
-	s.w.watchContainers()
-	if s.w.loseReply(s, op) {
+	event := s.sim.recordOp(s, op, result, effects)
+	s.sim.dispatchWatches(effects)
+	s.sim.scheduleContainerCheck()
+	if s.sim.loseReply(s, op) {
 		return
 	}
-	answer := s.in.put(&Action{
+	response := s.in.push(&Action{
 		Kind: ResponseToClient,
 		What: op.Kind.String() + " " + op.Subject() + " " + result.Err.Error(),
 		proc: s.proc,
-		run:  func() { s.answer(c, result, step) },
+		run:  func() { s.receive(c, result, event) },
 	})
-	answer.cause = step
-	answer.dropped = func() { s.loseConnection(op.Subject()) }
+	response.cause = event
+	response.onDrop = func() { s.loseConnection(op.Subject()) }
 }
 
-// answer is an answer arriving at the client; the last one of a batch lets its thread go on.
-func (s *session) answer(c call, r zk.Result, step int) {
+// receive handles a response on the client. The last response of a batch resumes its thread.
+func (s *session) receive(c call, r zk.Result, event int) {
 	c.results[c.i] = r
 	c.missing--
 	s.inFlight--
-	s.seen = max(s.seen, r.Zxid)
-	s.hold(c.op(), r)
-	c.thread.cursor.after(step)
+	s.lastZxid = max(s.lastZxid, r.Zxid)
+	s.rememberWatch(c.op(), r)
+	c.thread.context.addCause(event)
 	s.send()
 	if c.missing > 0 {
 		return
 	}
 	s.batches = slices.DeleteFunc(s.batches, func(o *batch) bool { return o == c.batch })
-	c.thread.answered()
+	c.thread.onCallComplete()
 }
 
-// hold keeps the client's own list of watches, which it sets again after a reconnect.
-func (s *session) hold(op zk.Op, r zk.Result) {
+// rememberWatch records the watch that op set, if any, so the client can restore it on reconnect.
+func (s *session) rememberWatch(op zk.Op, r zk.Result) {
 	if !op.Watch {
 		return
 	}
@@ -232,12 +231,14 @@ func (s *session) hold(op zk.Op, r zk.Result) {
 	default:
 		return
 	}
-	s.release(held.Path, held.Kind)
-	s.watches = append(s.watches, held)
+	s.forgetWatch(held.Path, held.Kind)
+	s.clientWatches = append(s.clientWatches, held)
 }
 
-func (s *session) release(path string, kind zk.WatchKind) {
-	s.watches = slices.DeleteFunc(s.watches, func(x zk.Watch) bool { return x.Path == path && x.Kind == kind })
+func (s *session) forgetWatch(path string, kind zk.WatchKind) {
+	s.clientWatches = slices.DeleteFunc(s.clientWatches, func(x zk.Watch) bool {
+		return x.Path == path && x.Kind == kind
+	})
 }
 
 // Close implements zk.Session.
@@ -246,64 +247,70 @@ func (s *session) Close() {
 		s.state = zk.ClosedState
 		return
 	}
-	t := s.w.mustRun()
+	t := s.sim.currentThread()
 	if s.server != connected {
 		s.state = zk.ClosedState // the server will expire it
 		return
 	}
 	s.closing = t
-	s.out.put(&Action{Kind: RequestToStore, What: "closeSession", run: s.closeAtServer})
+	s.out.push(&Action{Kind: RequestToStore, What: "closeSession", run: s.closeAtServer})
 	t.park()
 }
 
-// closeAtServer is the close request arriving; everything the session owned goes in one
-// transaction.
+// closeAtServer handles the close request on the server.
 func (s *session) closeAtServer() {
 	if s.server == connected {
-		s.end(closed, "zk.session.close", env.SessionClose, s.w.cfg.Store.Close)
+		s.end(closed, "zk.session.close", env.SessionClose, s.sim.config.Store.Close)
 	}
-	s.in.put(&Action{Kind: ResponseToClient, What: "closeSession", proc: s.proc, run: func() {
+	s.in.push(&Action{Kind: ResponseToClient, What: "closeSession", proc: s.proc, run: func() {
 		s.state = zk.ClosedState
-		s.drop()
+		s.dropConnection()
 	}})
 }
 
-// end ends the session at the server: by close or by expiry, the same transaction.
+// end closes or expires the session on the server, which deletes all its ephemeral znodes in one
+// transaction.
 func (s *session) end(to serverState, msg string, kind env.Kind, call func(int64, zk.SessionID) (zk.Effects, error)) {
-	s.w.at.lane = "zk"
-	fx, err := call(Epoch+s.w.now, s.id)
+	s.sim.context.thread = "zk"
+	effects, err := call(Epoch+s.sim.now, s.id)
 	if err != nil {
-		s.w.fail(err)
+		s.sim.fail(err)
 		return
 	}
 	s.server = to
-	s.w.committed(fx)
+	s.sim.recordZxid(effects)
 	s.stopExpiry()
-	delete(s.w.sessions, s.id)
-	disarmed := s.disarm()
-	if s.w.tracing() {
-		ids := env.IDs{Zxid: env.Zxid(fx.Zxid), Session: s.tag()}
-		s.w.notes.Add(s.doc())
-		s.w.nodeChanges(fx)
-		s.w.notes.Add(disarmed)
-		s.w.notes.Set(ids.Zxid, "zxid")
-		s.w.notes.Emit(kind, "session "+s.proc.name, msg, ids, nil, []env.Field{s.proc.client})
+	delete(s.sim.sessions, s.id)
+	watchChanges := s.clearServerWatches()
+	if s.sim.tracing() {
+		ids := env.IDs{Zxid: env.Zxid(effects.Zxid), Session: s.key()}
+		s.sim.tracer.Add(s.changes())
+		s.sim.stageNodeChanges(effects)
+		s.sim.tracer.Add(watchChanges)
+		s.sim.tracer.Set(ids.Zxid, "zxid")
+		s.sim.tracer.Emit(kind, "session "+s.proc.name, msg, ids, nil, []env.Field{s.proc.clientArg})
 	}
-	s.w.effects(fx)
+	s.sim.dispatchWatches(effects)
 }
 
-// doc is the session's part of the document.
-func (s *session) doc() []env.Change {
-	id := s.tag()
-	changes := []env.Change{env.Set(s.proc.name, "session", id, "client"),
-		env.Set(string(s.server), "session", id, "state"),
-		env.Set(env.Int(s.timeout), "session", id, "timeout"), env.Set(env.Int(s.number), "session", id, "number"),
-		env.Unset("session", id, "expires")}
+// changes returns the session's entries in the state document.
+func (s *session) changes() []env.Change {
+	id := s.key()
+	expires := env.Unset("session", id, "expires")
 	if s.expiry != nil {
-		changes[4] = env.Set(s.expiry.Due, "session", id, "expires")
+		expires = env.Set(s.expiry.Due, "session", id, "expires")
 	}
-	if _, many := s.w.cfg.Store.(zk.Ensemble); many {
-		changes = append(changes, s.serverLeaf())
+	changes := []env.Change{
+		env.Set(s.proc.name, "session", id, "client"),
+		env.Set(string(s.server), "session", id, "state"),
+		env.Set(env.Int(s.timeout), "session", id, "timeout"),
+		env.Set(env.Int(s.number), "session", id, "number"),
+		expires,
+	}
+	if _, isEnsemble := s.sim.config.Store.(zk.Ensemble); isEnsemble {
+		changes = append(changes, s.serverChange())
 	}
 	return changes
 }
+
+var _ zk.Connector = connector{}

@@ -10,300 +10,265 @@ import (
 	"controllerscope/core/trace"
 )
 
-// timeout is the session timeout of these tests, in ms.
-const timeout = 6000
+// Tests for recovery from ZooKeeper session faults: expiration, disconnection, pauses and lost
+// responses.
 
-var short = map[string]string{"controlled.shutdown.enable": "false", "zookeeper.session.timeout.ms": "6000"}
-
-// epoch is the broker epoch in ZooKeeper, nil when the broker is not registered.
-func epoch(r *trace.Recorder, id kafka.BrokerID) any {
-	return r.Doc().Get("zk", "/brokers/ids/"+id.String(), "czxid")
-}
-
-// anybody says that the test does not care who is in office.
-const anybody kafka.BrokerID = -2
-
-// healthy requires a world at rest in which all three brokers run, and office is the controller.
-func healthy(t *testing.T, w *sim.Simulation, r *trace.Recorder, office kafka.BrokerID) {
-	t.Helper()
-	rest(t, w)
-	require.True(t, w.Settled(), w.Summary())
-	if office == anybody {
-		office = w.ActiveController()
-	}
-	require.Equal(t, office, w.ActiveController())
-	for id := range kafka.BrokerID(3) {
-		require.True(t, w.Started(id), "broker %d", id)
-		require.NotNil(t, epoch(r, id), "broker %d", id)
-		require.Equal(t, epoch(r, id), r.Doc().Get("ctx", office.String(), "liveBrokerEpochs", id.String()),
-			"broker %d", id)
-		require.Equal(t, office, w.Server(id).Controller().ActiveControllerID(), "broker %d", id)
-	}
-	require.Empty(t, sim.CheckSettled(r.Doc()))
-}
-
-func count(r *trace.Recorder, msg, lane string) int {
-	return len(since(r, 0, func(s *trace.Event) bool { return s.Msg == msg && s.Thread == lane }))
-}
-
-func TestSessionOfTheControllerExpires(t *testing.T) {
-	w, r := cluster(t, short)
-	old := epoch(r, 0)
-	require.NoError(t, w.ExpireSession(0))
-	healthy(t, w, r, anybody)
-	require.Equal(t, 1, count(r, "resign.begin", "0.controller"))
-	require.Equal(t, 1, count(r, "zk.session.learn", "0"))
-	require.NotEqual(t, old, epoch(r, 0), "registered anew")
+func TestControllerSessionExpires(t *testing.T) {
+	s, r := checkedCluster(t, shortSession)
+	old := brokerEpoch(r, 0)
+	require.NoError(t, s.ExpireSession(0))
+	requireHealthy(t, s, r, anyController)
+	require.Equal(t, 1, countEvents(r, "resign.begin", "0.controller"))
+	require.Equal(t, 1, countEvents(r, "zk.session.learn", "0"))
+	require.NotEqual(t, old, brokerEpoch(r, 0), "the broker should have registered again")
 	require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"))
 }
 
-func TestSessionOfABrokerExpires(t *testing.T) {
-	w, r := cluster(t, short)
-	old := epoch(r, 2)
-	require.NoError(t, w.ExpireSession(2))
-	healthy(t, w, r, 0)
-	require.NotEqual(t, old, epoch(r, 2))
+func TestBrokerSessionExpires(t *testing.T) {
+	s, r := checkedCluster(t, shortSession)
+	old := brokerEpoch(r, 2)
+	require.NoError(t, s.ExpireSession(2))
+	requireHealthy(t, s, r, 0)
+	require.NotEqual(t, old, brokerEpoch(r, 2))
 	require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
-	require.Equal(t, 1, count(r, "resign.begin", "2.controller"), "Expire resigns whatever the process was")
+	require.Equal(t, 1, countEvents(r, "resign.begin", "2.controller"),
+		"the Expire event triggers resignation on any broker")
 }
 
-func TestCutAndHealInTime(t *testing.T) {
+func TestReconnectBeforeTimeout(t *testing.T) {
 	for id := range kafka.BrokerID(3) {
-		w, r := cluster(t, short)
-		old := epoch(r, id)
-		require.NoError(t, w.CutSession(id))
-		require.NoError(t, w.Advance(timeout-1))
-		require.NoError(t, w.HealSession(id))
-		healthy(t, w, r, 0)
-		require.Equal(t, old, epoch(r, id), "the same session, the same registration")
+		s, r := checkedCluster(t, shortSession)
+		old := brokerEpoch(r, id)
+		require.NoError(t, s.CutSession(id))
+		require.NoError(t, s.Advance(sessionTimeoutMS-1))
+		require.NoError(t, s.HealSession(id))
+		requireHealthy(t, s, r, 0)
+		require.Equal(t, old, brokerEpoch(r, id), "the same session, the same registration")
 		require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
 	}
 }
 
-func TestCutAndHealTooLate(t *testing.T) {
+func TestReconnectAfterTimeout(t *testing.T) {
 	for id := range kafka.BrokerID(3) {
-		w, r := cluster(t, short)
-		old := epoch(r, id)
-		require.NoError(t, w.CutSession(id))
-		require.NoError(t, w.Advance(timeout))
-		require.Nil(t, epoch(r, id), "expired after exactly its timeout")
-		require.NoError(t, w.Advance(200))
+		s, r := checkedCluster(t, shortSession)
+		old := brokerEpoch(r, id)
+		require.NoError(t, s.CutSession(id))
+		require.NoError(t, s.Advance(sessionTimeoutMS))
+		require.Nil(t, brokerEpoch(r, id), "expired after exactly its timeout")
+		require.NoError(t, s.Advance(200))
 		if id == 0 {
-			require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"), "somebody else took the office")
-			require.True(t, w.Server(0).Controller().IsActive(), "and the old one has not heard of it")
+			require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"),
+				"another broker should have been elected")
+			require.True(t, s.Server(0).Controller().IsActive(), "the old controller should not know yet")
 		}
-		require.NoError(t, w.HealSession(id))
-		healthy(t, w, r, anybody)
-		require.NotEqual(t, old, epoch(r, id))
-		require.Equal(t, id == 0, !w.Server(0).Controller().IsActive())
+		require.NoError(t, s.HealSession(id))
+		requireHealthy(t, s, r, anyController)
+		require.NotEqual(t, old, brokerEpoch(r, id))
+		require.Equal(t, id == 0, !s.Server(0).Controller().IsActive())
 	}
 }
 
 func TestPauseAndResume(t *testing.T) {
-	for late, ms := range map[bool]int64{false: timeout - 1, true: timeout} {
-		w, r := cluster(t, short)
-		old := epoch(r, 0)
-		require.NoError(t, w.PauseBroker(0))
-		require.ErrorContains(t, w.PauseBroker(0), "broker 0 is paused already")
-		require.NoError(t, w.Advance(ms))
-		require.Equal(t, late, epoch(r, 0) == nil)
-		require.NoError(t, w.ResumeBroker(0))
-		rest(t, w)
-		office := kafka.BrokerID(0)
+	for late, ms := range map[bool]int64{false: sessionTimeoutMS - 1, true: sessionTimeoutMS} {
+		s, r := checkedCluster(t, shortSession)
+		old := brokerEpoch(r, 0)
+		require.NoError(t, s.PauseBroker(0))
+		require.ErrorContains(t, s.PauseBroker(0), "broker 0 is already paused")
+		require.NoError(t, s.Advance(ms))
+		require.Equal(t, late, brokerEpoch(r, 0) == nil)
+		require.NoError(t, s.ResumeBroker(0))
+		runToIdle(t, s)
+		controller := kafka.BrokerID(0)
 		if late {
-			office = w.ActiveController()
-			require.NotEqual(t, kafka.BrokerID(0), office)
+			controller = s.ActiveController()
+			require.NotEqual(t, kafka.BrokerID(0), controller)
 		}
-		healthy(t, w, r, office)
-		require.Equal(t, late, old != epoch(r, 0))
+		requireHealthy(t, s, r, controller)
+		require.Equal(t, late, old != brokerEpoch(r, 0))
 	}
 }
 
-// TestPausedHearsNothing: a frozen process does not notice that its connection breaks, heals or
-// that its session is gone.
-func TestPausedHearsNothing(t *testing.T) {
-	w, r := cluster(t, short)
-	require.NoError(t, w.PauseBroker(2))
-	require.NoError(t, w.Advance(2000))
+// A paused broker does not react to disconnection, reconnection or session expiration.
+func TestPausedBrokerReceivesNoEvents(t *testing.T) {
+	s, r := checkedCluster(t, shortSession)
+	require.NoError(t, s.PauseBroker(2))
+	require.NoError(t, s.Advance(2000))
 	before := len(r.Steps())
-	require.NoError(t, w.CutSession(2))
-	require.NoError(t, w.HealSession(2))
-	require.NoError(t, w.Advance(timeout-2001))
-	require.NotNil(t, epoch(r, 2), "the silence is counted from its beginning")
-	require.NoError(t, w.Advance(1))
-	require.Nil(t, epoch(r, 2))
-	require.Empty(t, since(r, before, func(s *trace.Event) bool {
-		return s.Thread == "2" || s.Thread == "2.controller"
+	require.NoError(t, s.CutSession(2))
+	require.NoError(t, s.HealSession(2))
+	require.NoError(t, s.Advance(sessionTimeoutMS-2001))
+	require.NotNil(t, brokerEpoch(r, 2), "the timeout should run from the start of the pause")
+	require.NoError(t, s.Advance(1))
+	require.Nil(t, brokerEpoch(r, 2))
+	require.Empty(t, eventsSince(r, before, func(e *trace.Event) bool {
+		return e.Thread == "2" || e.Thread == "2.controller"
 	}))
-	require.NoError(t, w.ResumeBroker(2))
-	healthy(t, w, r, 0)
+	require.NoError(t, s.ResumeBroker(2))
+	requireHealthy(t, s, r, 0)
 }
 
-// TestBrokenConnectionIsSeenFirst: what a process sends over a connection that broke while it was
-// frozen is lost, also when the connection is mended at once.
-func TestBrokenConnectionIsSeenFirst(t *testing.T) {
-	w, r := watched(t, c3(short))
-	require.NoError(t, w.Hold("0"))
-	up(t, w, 0)
-	require.NoError(t, w.PauseBroker(0))
-	require.NoError(t, w.CutSession(0))
-	require.NoError(t, w.Release("0"))
-	require.NoError(t, w.ResumeBroker(0))
-	require.NoError(t, w.HealSession(0))
-	rest(t, w)
-	require.Equal(t, kafka.BrokerID(0), w.ActiveController())
-	require.Equal(t, 1, count(r, "elect.won", "0.controller"))
+// Requests sent on a connection that broke during a pause are lost, even if the network has
+// recovered by then.
+func TestDisconnectWhilePaused(t *testing.T) {
+	s, r := checkedSimulation(t, threeBrokers(shortSession))
+	require.NoError(t, s.Hold("0"))
+	startBrokers(t, s, 0)
+	require.NoError(t, s.PauseBroker(0))
+	require.NoError(t, s.CutSession(0))
+	require.NoError(t, s.Release("0"))
+	require.NoError(t, s.ResumeBroker(0))
+	require.NoError(t, s.HealSession(0))
+	runToIdle(t, s)
+	require.Equal(t, kafka.BrokerID(0), s.ActiveController())
+	require.Equal(t, 1, countEvents(r, "elect.won", "0.controller"))
 }
 
-// TestKilledWhilePaused: what waited for the frozen process hears that it is gone.
+// Killing a paused broker fails the requests that were waiting for it.
 func TestKilledWhilePaused(t *testing.T) {
-	w, r := cluster(t, short)
-	require.NoError(t, w.PauseBroker(2))
-	late := orders()
+	s, r := checkedCluster(t, shortSession)
+	require.NoError(t, s.PauseBroker(2))
+	late := createOrders()
 	late.Topics[0].Name = "late"
-	w.SendToController(late, "late")
-	rest(t, w)
-	require.NoError(t, w.KillBroker(2))
-	rest(t, w)
-	require.Empty(t, r.Doc().Names("lane", "0>2"), "nothing is under way to it")
-	require.NoError(t, w.StartBroker(2))
-	healthy(t, w, r, 0)
+	s.SendToController(late, "late")
+	runToIdle(t, s)
+	require.NoError(t, s.KillBroker(2))
+	runToIdle(t, s)
+	require.Empty(t, r.Doc().Names("lane", "0>2"), "no request should remain in flight")
+	require.NoError(t, s.StartBroker(2))
+	requireHealthy(t, s, r, 0)
 }
 
-// TestStopWhilePaused: SIGTERM waits for SIGCONT, also at a process that is still starting and
-// would end at once.
+// A paused broker handles SIGTERM only after it resumes, even during startup.
 func TestStopWhilePaused(t *testing.T) {
-	w, _ := watched(t, c3(map[string]string{"controlled.shutdown.enable": "false"}))
-	up(t, w, 0)
-	require.NoError(t, w.StartBroker(1))
+	s, _ := checkedSimulation(t, threeBrokers(map[string]string{"controlled.shutdown.enable": "false"}))
+	startBrokers(t, s, 0)
+	require.NoError(t, s.StartBroker(1))
 	for _, id := range []kafka.BrokerID{0, 1} {
-		require.NoError(t, w.PauseBroker(id))
-		require.NoError(t, w.StopBroker(id))
-		require.NoError(t, w.RunToIdle(0, nil))
-		require.True(t, w.Running(id), "broker %d ended while it was paused", id)
+		require.NoError(t, s.PauseBroker(id))
+		require.NoError(t, s.StopBroker(id))
+		require.NoError(t, s.RunToIdle(0, nil))
+		require.True(t, s.Running(id), "broker %d ended while it was paused", id)
 	}
 	for _, id := range []kafka.BrokerID{1, 0} {
-		require.NoError(t, w.ResumeBroker(id))
-		require.NoError(t, w.RunToIdle(0, nil))
-		require.False(t, w.Running(id), "broker %d goes on", id)
+		require.NoError(t, s.ResumeBroker(id))
+		require.NoError(t, s.RunToIdle(0, nil))
+		require.False(t, s.Running(id), "broker %d should have exited", id)
 	}
 }
 
 func TestCrashLeavesTheSession(t *testing.T) {
-	w, r := cluster(t, short)
-	require.NoError(t, w.CrashBroker(1))
-	require.NoError(t, w.Advance(timeout-1))
-	require.NotNil(t, epoch(r, 1))
-	require.Equal(t, "1", leaderIn(r, "orders", 0), "the controller does not know yet")
-	require.NoError(t, w.Advance(1))
-	require.Nil(t, epoch(r, 1))
-	rest(t, w)
-	require.Equal(t, "2", leaderIn(r, "orders", 0))
-	require.NoError(t, w.StartBroker(1))
-	healthy(t, w, r, 0)
+	s, r := checkedCluster(t, shortSession)
+	require.NoError(t, s.CrashBroker(1))
+	require.NoError(t, s.Advance(sessionTimeoutMS-1))
+	require.NotNil(t, brokerEpoch(r, 1))
+	require.Equal(t, "1", storedLeader(r, "orders", 0), "the controller does not know yet")
+	require.NoError(t, s.Advance(1))
+	require.Nil(t, brokerEpoch(r, 1))
+	runToIdle(t, s)
+	require.Equal(t, "2", storedLeader(r, "orders", 0))
+	require.NoError(t, s.StartBroker(1))
+	requireHealthy(t, s, r, 0)
 }
 
-// TestRestartBeforeExpiry: the node of the old session is in the way until it expires.
+// A crashed broker cannot register again until its old session has expired.
 func TestRestartBeforeExpiry(t *testing.T) {
-	w, r := cluster(t, short)
-	require.NoError(t, w.CrashBroker(1))
-	require.NoError(t, w.StartBroker(1))
-	rest(t, w)
-	require.False(t, w.Started(1), "Kafka does not start while /brokers/ids/1 belongs to another session")
-	require.Nil(t, epoch(r, 1))
-	require.NoError(t, w.StartBroker(1))
-	healthy(t, w, r, 0)
+	s, r := checkedCluster(t, shortSession)
+	require.NoError(t, s.CrashBroker(1))
+	require.NoError(t, s.StartBroker(1))
+	runToIdle(t, s)
+	require.False(t, s.Started(1), "Kafka does not start while /brokers/ids/1 belongs to another session")
+	require.Nil(t, brokerEpoch(r, 1))
+	require.NoError(t, s.StartBroker(1))
+	requireHealthy(t, s, r, 0)
 }
 
 func TestStopClosesTheSession(t *testing.T) {
-	w, r := cluster(t, short)
-	require.NoError(t, w.StopBroker(0))
-	rest(t, w)
-	require.False(t, w.Running(0))
-	require.Nil(t, epoch(r, 0))
-	require.Len(t, since(r, 0, func(s *trace.Event) bool { return s.Msg == "zk.session.close" }), 1)
+	s, r := checkedCluster(t, shortSession)
+	require.NoError(t, s.StopBroker(0))
+	runToIdle(t, s)
+	require.False(t, s.Running(0))
+	require.Nil(t, brokerEpoch(r, 0))
+	require.Len(t, eventsSince(r, 0, func(e *trace.Event) bool { return e.Msg == "zk.session.close" }), 1)
 	require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"))
-	require.NoError(t, w.StartBroker(0))
-	healthy(t, w, r, anybody)
+	require.NoError(t, s.StartBroker(0))
+	requireHealthy(t, s, r, anyController)
 }
 
-// TestStopWhileTheSessionEnds: whatever happens to the session under way, the process ends.
+// Shutdown completes regardless of when the session expires or disconnects.
 func TestStopWhileTheSessionEnds(t *testing.T) {
 	for name, fault := range map[string]func(*sim.Simulation) error{
-		"expire": func(w *sim.Simulation) error { return w.ExpireSession(2) },
-		"cut":    func(w *sim.Simulation) error { return w.CutSession(2) },
+		"expire": func(s *sim.Simulation) error { return s.ExpireSession(2) },
+		"cut":    func(s *sim.Simulation) error { return s.CutSession(2) },
 	} {
 		for steps := 0; ; steps += 5 {
-			w, r := running(t, short)
-			require.NoError(t, w.StopBroker(2))
+			s, r := uncheckedCluster(t, shortSession)
+			require.NoError(t, s.StopBroker(2))
 			for range steps {
-				w.Next()
+				s.Next()
 			}
-			if !w.Running(2) {
-				require.NoError(t, w.Close())
+			if !s.Running(2) {
+				require.NoError(t, s.Close())
 				break
 			}
-			require.NoError(t, fault(w))
-			rest(t, w)
-			require.False(t, w.Running(2), "%s after %d choices", name, steps)
-			require.Nil(t, epoch(r, 2), "%s after %d choices", name, steps)
-			require.NoError(t, w.StartBroker(2))
-			healthy(t, w, r, 0)
-			require.NoError(t, w.Close())
-			require.Zero(t, w.Threads())
+			require.NoError(t, fault(s))
+			runToIdle(t, s)
+			require.False(t, s.Running(2), "%s after %d actions", name, steps)
+			require.Nil(t, brokerEpoch(r, 2), "%s after %d actions", name, steps)
+			require.NoError(t, s.StartBroker(2))
+			requireHealthy(t, s, r, 0)
+			require.NoError(t, s.Close())
+			require.Zero(t, s.Threads())
 		}
 	}
 }
 
-// TestLostReplies: whichever write of a broker's life loses its answer, the cluster comes to rest
-// as if it had not.
+// The cluster recovers when the response to a write is lost.
 func TestLostReplies(t *testing.T) {
 	for _, path := range []string{"/brokers/ids/1", "/brokers/topics/orders", "/controller_epoch", "/brokers/seqid"} {
-		w, r := watched(t, c3(short))
-		up(t, w, 0)
-		require.NoError(t, w.StartBroker(1))
-		require.NoError(t, w.LoseReply(1, path))
-		require.NoError(t, w.LoseReply(0, path))
-		rest(t, w)
-		up(t, w, 2)
-		out := w.SendToController(orders(), "orders")
-		rest(t, w)
+		s, r := checkedSimulation(t, threeBrokers(shortSession))
+		startBrokers(t, s, 0)
+		require.NoError(t, s.StartBroker(1))
+		require.NoError(t, s.LoseReply(1, path))
+		require.NoError(t, s.LoseReply(0, path))
+		runToIdle(t, s)
+		startBrokers(t, s, 2)
+		out := s.SendToController(createOrders(), "orders")
+		runToIdle(t, s)
 		require.True(t, out.Done, path)
-		require.Equal(t, "1", leaderIn(r, "orders", 0), path)
-		require.NoError(t, w.KillBroker(0))
-		rest(t, w)
-		require.NoError(t, w.StartBroker(0))
-		healthy(t, w, r, anybody)
+		require.Equal(t, "1", storedLeader(r, "orders", 0), path)
+		require.NoError(t, s.KillBroker(0))
+		runToIdle(t, s)
+		require.NoError(t, s.StartBroker(0))
+		requireHealthy(t, s, r, anyController)
 	}
 }
 
-// TestEventBeforeALostReply: what ZooKeeper sent before the answer that is lost has arrived. The
-// client hears that /controller was made, by itself, and not a second time when it sets its watches
-// again.
+// A watch event sent before a lost response still arrives, and does not fire again when the client
+// restores its watches.
 func TestEventBeforeALostReply(t *testing.T) {
-	w, r := watched(t, c3(short))
-	require.NoError(t, w.StartBroker(0))
-	require.NoError(t, w.LoseReply(0, "/controller"))
-	rest(t, w)
-	require.Len(t, since(r, 0, func(s *trace.Event) bool {
-		return s.Msg == "zk.watch.fire" && s.Entity == "/controller"
+	s, r := checkedSimulation(t, threeBrokers(shortSession))
+	require.NoError(t, s.StartBroker(0))
+	require.NoError(t, s.LoseReply(0, "/controller"))
+	runToIdle(t, s)
+	require.Len(t, eventsSince(r, 0, func(e *trace.Event) bool {
+		return e.Msg == "zk.watch.fire" && e.Entity == "/controller"
 	}), 1)
 }
 
-// TestLostReplyOfAPartitionState: the controller created the state and does not learn of it; its
-// second try finds the node in the way and Kafka 2.8.2 calls that a failed state change, so nobody
-// is told to lead. The next controller reads the state.
-func TestLostReplyOfAPartitionState(t *testing.T) {
-	w, r := watched(t, c3(short))
-	up(t, w, 0, 1, 2)
-	require.NoError(t, w.LoseReply(0, "/brokers/topics/orders/partitions/0/state"))
-	out := w.SendToController(orders(), "orders")
-	rest(t, w)
+// If the response to creating a partition state znode is lost, the retry fails with NODEEXISTS.
+// Kafka 2.8.2 treats that as a failed state change and sends no LeaderAndIsr request, so the
+// partition has no acting leader until the next failover.
+func TestLostPartitionStateResponse(t *testing.T) {
+	s, r := checkedSimulation(t, threeBrokers(shortSession))
+	startBrokers(t, s, 0, 1, 2)
+	require.NoError(t, s.LoseReply(0, "/brokers/topics/orders/partitions/0/state"))
+	out := s.SendToController(createOrders(), "orders")
+	runToIdle(t, s)
 	require.Equal(t, "REQUEST_TIMED_OUT", out.Error)
-	require.Equal(t, "1", leaderIn(r, "orders", 0))
+	require.Equal(t, "1", storedLeader(r, "orders", 0))
 	require.Nil(t, r.Doc().Get("broker", "1", "replica", "orders-0", "role"))
 	require.Equal(t, "leader", r.Doc().Get("broker", "2", "replica", "orders-1", "role"))
-	require.NoError(t, w.ExpireSession(0))
-	healthy(t, w, r, anybody)
+	require.NoError(t, s.ExpireSession(0))
+	requireHealthy(t, s, r, anyController)
 	require.Equal(t, "leader", r.Doc().Get("broker", "1", "replica", "orders-0", "role"))
 }

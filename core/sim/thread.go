@@ -9,39 +9,41 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// thread is a coroutine of a process. This type alone creates, resumes and tears down coroutines.
+// thread is a simulated thread, implemented as an iter.Pull coroutine. Control passes explicitly
+// between it and the scheduler, so the Go runtime cannot affect the order of events.
 type thread struct {
-	proc   *process
-	name   string
-	cursor cursor
-	wakes  int
-	ready  func() bool // of the wait it is in; nil while it runs or waits for answers
-	why    string
-	queued bool // a wake is on the agenda
-	ended  bool
+	proc       *process
+	name       string
+	context    causalContext
+	wakes      int
+	ready      func() bool // the condition passed to wait, or nil outside wait
+	waitReason string
+	queued     bool // a wakeup is already scheduled
+	ended      bool
 
 	next  func() (struct{}, bool)
 	stop  func()
 	yield func(struct{}) bool
 }
 
-// Crash is what the world panics with when the body of a thread did: a mistake of ours. Stack is
-// where the body was; the stack of the panic itself begins in the world.
+// ThreadPanic wraps a panic in a simulated thread, which indicates a bug. It preserves the thread's
+// stack, which would otherwise be lost when the panic propagates to the scheduler.
 type Crash struct {
 	Cause any
 	Stack string
 }
 
+// Error returns the original panic value as text.
 func (c *Crash) Error() string { return fmt.Sprint(c.Cause) }
 
-// unwind leaves the body of a thread whose process is gone.
+// unwind is the panic value that unwinds the stack of a terminated thread.
 type unwind struct{}
 
-// spawn makes a thread that begins as soon as the world takes the choice.
+// spawn creates a thread and schedules its start.
 func (p *process) spawn(name string, body func()) {
 	t := &thread{proc: p, name: name}
-	t.cursor.lane = t.String()
-	t.cursor.after(p.w.at.last())
+	t.context.thread = t.String()
+	t.context.addCause(p.sim.context.last())
 	t.next, t.stop = iter.Pull(func(yield func(struct{}) bool) {
 		defer func() {
 			if r := recover(); r != nil && r != (unwind{}) {
@@ -52,85 +54,94 @@ func (p *process) spawn(name string, body func()) {
 		body()
 	})
 	p.threads = append(p.threads, t)
-	p.w.threads++
-	t.why = "start"
-	t.offerWake()
+	p.sim.threads++
+	t.waitReason = "start"
+	t.scheduleWakeup()
 }
 
-// String is the name that hold takes: "0.controller".
+// String returns the name that Hold uses for the thread, such as "0.controller".
 func (t *thread) String() string { return t.proc.name + "." + t.name }
 
-// park gives control back to the world until somebody resumes the thread.
+// park yields to the scheduler until the thread is resumed.
 func (t *thread) park() {
 	if !t.yield(struct{}{}) {
 		panic(unwind{})
 	}
 }
 
-// resume runs the thread to its next park, or to its end.
+// resume runs the thread until it parks or returns.
 func (t *thread) resume() {
-	w := t.proc.w
-	at, current := w.at, w.current
-	w.at, w.current = &t.cursor, t
+	sim := t.proc.sim
+	at, current := sim.context, sim.current
+	sim.context, sim.current = &t.context, t
 	_, alive := t.next()
-	w.at, w.current = at, current
-	at.after(t.cursor.last()) // what else comes of this choice follows from what the thread did
+	sim.context, sim.current = at, current
+	at.addCause(t.context.last()) // the rest of this action depends on the thread's work
 	if !alive {
 		t.finish()
 	}
 }
 
-// finish forgets a thread that has ended.
+// finish removes an exited thread from its process.
 func (t *thread) finish() {
 	if t.ended {
 		return
 	}
-	t.ended, t.proc.w.ended = true, true
-	t.proc.w.threads--
+	t.ended, t.proc.sim.threadExited = true, true
+	t.proc.sim.threads--
 	t.proc.threads = slices.DeleteFunc(t.proc.threads, func(o *thread) bool { return o == t })
 }
 
-// tearDown ends a thread wherever it is.
-func (t *thread) tearDown() {
-	t.proc.w.forget(t)
+// terminate stops a parked thread.
+func (t *thread) terminate() {
+	t.proc.sim.stopWaiting(t)
 	t.stop()
 	t.finish()
 }
 
-// forget takes a thread out of the list of those that wait.
-func (w *Simulation) forget(t *thread) {
+// stopWaiting removes t from the list of waiting threads.
+func (sim *Simulation) stopWaiting(t *thread) {
 	t.ready = nil
-	w.waiting = slices.DeleteFunc(w.waiting, func(o *thread) bool { return o == t })
+	sim.waiting = slices.DeleteFunc(sim.waiting, func(o *thread) bool { return o == t })
 }
 
-// wait parks the running thread until ready. It always parks, so that other actors may act first.
-func (t *thread) wait(why string, ready func() bool) {
-	t.why, t.ready = why, ready
-	t.proc.w.waiting = append(t.proc.w.waiting, t)
+// wait parks the thread until ready returns true. It parks even if that is already the case, to
+// give other actions a chance to run first.
+func (t *thread) wait(reason string, ready func() bool) {
+	t.waitReason, t.ready = reason, ready
+	t.proc.sim.waiting = append(t.proc.sim.waiting, t)
 	t.park()
 }
 
-// wake offers a wake for each thread whose wait is over.
-func (w *Simulation) wake() {
-	for _, t := range w.waiting {
+// wakeReadyThreads schedules a wakeup for every thread whose wait condition holds.
+func (sim *Simulation) wakeReadyThreads() {
+	for _, t := range sim.waiting {
 		if !t.queued && t.ready != nil && t.ready() {
-			t.cursor.after(w.at.last())
-			t.offerWake()
+			t.context.addCause(sim.context.last())
+			t.scheduleWakeup()
 		}
 	}
 }
 
-// offerWake puts the thread's going on onto the agenda.
-func (t *thread) offerWake() {
-	w := t.proc.w
+func (t *thread) scheduleWakeup() {
+	sim := t.proc.sim
 	t.queued = true
 	t.wakes++
-	w.offer(&Action{Kind: ThreadWake, What: t.why, Due: w.now, name: t.String(), number: t.wakes, cause: -1,
-		proc: t.proc, thread: t, run: t.goOn})
+	sim.schedule(&Action{
+		Kind:   ThreadWake,
+		What:   t.waitReason,
+		Due:    sim.now,
+		name:   t.String(),
+		number: t.wakes,
+		cause:  -1,
+		proc:   t.proc,
+		thread: t,
+		run:    t.wakeUp,
+	})
 }
 
-// goOn is a wake taken: the thread runs, unless what it waited for is gone again.
-func (t *thread) goOn() {
+// wakeUp resumes the thread, unless its condition has become false since the wakeup was scheduled.
+func (t *thread) wakeUp() {
 	t.queued = false
 	if t.ended {
 		return
@@ -139,26 +150,26 @@ func (t *thread) goOn() {
 		if !t.ready() {
 			return
 		}
-		t.proc.w.forget(t)
+		t.proc.sim.stopWaiting(t)
 	}
-	t.cursor.after(t.proc.w.at.last())
+	t.context.addCause(t.proc.sim.context.last())
 	t.resume()
 }
 
-// answered lets a thread go on whose store batch is complete: at once, or by a choice of its own,
-// when it is held or late.
-func (t *thread) answered() {
-	if t.proc.w.late || t.proc.w.held[t.String()] {
-		t.why = "answer"
-		t.offerWake()
+// onCallComplete resumes a thread whose ZooKeeper call has finished. If the thread is held or
+// wakeups are deferred, it schedules a wakeup instead.
+func (t *thread) onCallComplete() {
+	if t.proc.sim.deferWakeups || t.proc.sim.held[t.String()] {
+		t.waitReason = "answer"
+		t.scheduleWakeup()
 		return
 	}
 	t.resume()
 }
 
 // sleep parks the thread for ms of virtual time.
-func (t *thread) sleep(why string, ms int64) {
+func (t *thread) sleep(reason string, ms int64) {
 	over := false
-	t.proc.After(env.Timer{Name: why, MS: ms}, func() { over = true })
-	t.wait(why, func() bool { return over })
+	t.proc.After(env.Timer{Name: reason, MS: ms}, func() { over = true })
+	t.wait(reason, func() bool { return over })
 }

@@ -8,18 +8,18 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-func brokenBody() { panic("a mistake") }
+func panickingBody() { panic("a mistake") }
 
-// TestCrashShowsWhere holds that a panic in a thread names the place in the thread.
-func TestCrashShowsWhere(t *testing.T) {
-	w := New(Config{Setup: Setup{}, Store: zkmem.New(zkmem.Options{})})
-	w.newProcess("p", 0).Go("body", brokenBody)
+// A panic in a simulated thread reaches the caller with that thread's stack trace.
+func TestThreadPanicKeepsStack(t *testing.T) {
+	sim := New(Config{Setup: Setup{}, Store: zkmem.New(zkmem.Options{})})
+	sim.newProcess("p", 0).Go("body", panickingBody)
 	defer func() {
 		crash, ok := recover().(*Crash)
 		require.True(t, ok)
 		require.EqualError(t, crash, "a mistake")
-		require.Contains(t, crash.Stack, "brokenBody")
+		require.Contains(t, crash.Stack, "panickingBody")
 	}()
-	_ = w.RunToIdle(0, nil)
+	_ = sim.RunToIdle(0, nil)
 	require.Fail(t, "no panic")
 }

@@ -90,7 +90,7 @@ func TestSandboxLinks(t *testing.T) {
 func TestSandboxSaysWhatCannotBe(t *testing.T) {
 	p := open(t, setting{})
 	sandbox(p, "sandbox/", "orders", 1)
-	require.Equal(t, "broker 0 is running already; stop or kill it first", eval[string](p,
+	require.Equal(t, "broker 0 is already running; stop or kill it first", eval[string](p,
 		"[...document.querySelectorAll('.palette .box.no')].find(b => b.textContent.startsWith('start')).title"))
 	eval[int](p,
 		"(i => { i.value = 'broker kil'; i.dispatchEvent(new Event('input')); return 1; "+

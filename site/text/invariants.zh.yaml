@@ -1,9 +1,9 @@
-# Chinese descriptions of sim.Invariants, by name.
-leader-in-isr: 分区的 Leader 在它的 ISR 中，或者没有 Leader。
-isr-in-assignment: ISR 是分配（AR）的子集。
-isr-not-empty: ISR 从不为空。
-leader-epoch-rises: 分区的 Leader 纪元从不下降。
-controller-epoch-rises: 控制器纪元从不下降，分区状态中的也是。
-one-controller: 每个控制器纪元最多由一个进程持有。
-leader-hosts: ZooKeeper 和控制器都称为 Leader 的存活 Broker，确实以 Leader 身份承载该分区。
-context-equals-zookeeper: 在任控制器的认知，就是 ZooKeeper 所存的。
+# Chinese descriptions of sim.Invariants, keyed by invariant name.
+leader-in-isr: 如果分区有 Leader，该 Leader 一定在 ISR 中。
+isr-in-assignment: ISR 中的副本都属于该分区的已分配副本（AR）。
+isr-not-empty: ISR 始终不为空。
+leader-epoch-rises: 分区的 Leader Epoch 只增不减。
+controller-epoch-rises: /controller_epoch 和各分区状态中记录的 Controller Epoch 都只增不减。
+one-controller: 同一个 Controller Epoch 最多对应一个 Controller。
+leader-hosts: 如果 ZooKeeper 和 Controller 都认为某个存活的 Broker 是分区的 Leader，该 Broker 上的副本就确实处于 Leader 角色。
+context-equals-zookeeper: 当前 Controller 的缓存与 ZooKeeper 中的数据一致。

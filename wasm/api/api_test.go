@@ -138,10 +138,10 @@ func TestChoicesThenAct(t *testing.T) {
 	require.Contains(t, c.Verbs, scenario.Option{Line: "broker kill 0", Legal: true})
 	require.Contains(t, c.Verbs, scenario.Option{
 		Line:   "broker start 0",
-		Reason: "broker 0 is running already; stop or kill it first",
+		Reason: "broker 0 is already running; stop or kill it first",
 	})
 	refused := ask(t, a, "act", actQuestion{at, "broker start 0"})
-	require.Contains(t, refused.Error, "broker 0 is running already")
+	require.Contains(t, refused.Error, "broker 0 is already running")
 	act := ask(t, a, "act", actQuestion{at, c.Choices[0].Line})
 	require.Equal(t, executed(t, act.Inputs), string(act.Trace))
 }

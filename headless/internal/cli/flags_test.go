@@ -182,13 +182,13 @@ func TestAWorldThatNeverRestsEndsAndIsTold(t *testing.T) {
 		"zk set /brokers/ids/1 {\nuntil idle\nbroker kill 0\nuntil idle\n")
 	code, out, errw := headless("run", "--limit", "5000", "-f", f)
 	assert.Equal(t, exitFailed, code)
-	assert.Equal(t, "headless: storm.txt:8: until idle: the world did not come to rest within 5000 choices: "+
-		"something goes round in circles, or there is more to do than the limit allows\n", errw)
+	assert.Equal(t, "headless: storm.txt:8: until idle: the simulation did not become idle within 5000 actions: "+
+		"it is in a livelock, or the limit is too low\n", errw)
 	assert.Greater(t, strings.Count(out, "This broker cannot take the office and gives it up"), 10)
 	f = file(t, "long.txt", start+"clock 1000h\n")
 	code, _, errw = headless("run", "--limit", "1000", "-f", f)
 	assert.Equal(t, exitFailed, code)
-	assert.Contains(t, errw, "long.txt:4: clock 1000h: the world did not come to rest within 1000 choices")
+	assert.Contains(t, errw, "long.txt:4: clock 1000h: the simulation did not become idle within 1000 actions")
 	for _, limit := range []string{"-1", "0"} {
 		code, _, errw = headless("run", "--limit", limit, "-f", f)
 		assert.Equal(t, exitUsage, code)

@@ -55,7 +55,7 @@ func TestSwarmPrintsAScript(t *testing.T) {
 
 func TestSwarmRefusesLinesThatAreNoSwitches(t *testing.T) {
 	for line, want := range map[string]string{
-		"guard.nosuch off": "no guard nosuch; there are [broker-epoch controller-epoch]",
+		"guard.nosuch off": "unknown guard nosuch; available guards: [broker-epoch controller-epoch]",
 		"broker start 0": "--switch broker start 0: that is no switch; write guard.NAME " +
 			"on|off, fix.NAME on|off or order sorted|scala",
 		"guard.broker-epoch maybe": "expected on or off; usage: guard.NAME on|off",

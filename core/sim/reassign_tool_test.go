@@ -6,11 +6,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestReassignToolEveryStep: at every step of the tool, over both ways, the world dumps what the
-// diffs have built; without a broker that answers it gives up after a minute.
-func TestReassignToolEveryStep(t *testing.T) {
-	w, _ := cluster(t, map[string]string{})
-	defer w.Close()
+// The reassignment tool works with both --bootstrap-server and --zookeeper, and times out when no
+// broker is running.
+func TestReassignTool(t *testing.T) {
+	s, _ := checkedCluster(t, map[string]string{})
+	defer s.Close()
 	file := `{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,0]}]}`
 	for _, args := range [][]string{
 		{"--bootstrap-server", "x", "--execute", "--throttle", "1000", "--reassignment-json-file", file},
@@ -18,15 +18,15 @@ func TestReassignToolEveryStep(t *testing.T) {
 		{"--zookeeper", "x", "--verify", "--reassignment-json-file", file},
 		{"--zookeeper", "x", "--execute", "--throttle", "1000", "--reassignment-json-file", file},
 	} {
-		tool := w.Reassign(args)
-		rest(t, w)
+		tool := s.Reassign(args)
+		runToIdle(t, s)
 		require.True(t, tool.Done && tool.OK, "%v: %v", args, tool.Lines)
 	}
-	for _, id := range w.Brokers() {
-		require.NoError(t, w.KillBroker(id))
+	for _, id := range s.Brokers() {
+		require.NoError(t, s.KillBroker(id))
 	}
-	tool := w.Reassign([]string{"--bootstrap-server", "x", "--list"})
-	rest(t, w)
+	tool := s.Reassign([]string{"--bootstrap-server", "x", "--list"})
+	runToIdle(t, s)
 	require.True(t, tool.Done)
 	require.False(t, tool.OK)
 	require.Equal(t,

@@ -1,0 +1,146 @@
+package sim
+
+import (
+	"cmp"
+	"maps"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/server"
+)
+
+// Cluster configuration and the life cycle of broker processes.
+
+// Setup describes the cluster to simulate.
+type Setup struct {
+	Brokers []BrokerSetup     `json:"brokers"`
+	Props   map[string]string `json:"props,omitempty"` // server.properties of all brokers
+	Orphans []Orphan          `json:"orphans,omitempty"`
+}
+
+// BrokerSetup describes one broker.
+type BrokerSetup struct {
+	ID      kafka.BrokerID    `json:"id"`
+	Rack    string            `json:"rack,omitempty"`
+	Props   map[string]string `json:"props,omitempty"`   // overrides Setup.Props
+	Skew    int64             `json:"skew,omitempty"`    // clock offset from virtual time, in ms
+	LogDirs int               `json:"logDirs,omitempty"` // defaults to 1
+}
+
+// machine is a broker's host. It holds the state that survives a restart.
+type machine struct {
+	BrokerSetup
+	disk       *broker.Disk
+	server     *server.Server // nil while the broker is not running
+	proc       *process
+	exitReason string  // the error with which the last process exited
+	epochs     []int64 // broker epochs of its registrations, in order
+}
+
+func newMachine(b BrokerSetup) *machine {
+	return &machine{BrokerSetup: b, disk: broker.NewDisk(max(1, b.LogDirs))}
+}
+
+// endpoint returns the address that broker id advertises by default.
+func endpoint(id kafka.BrokerID) kafka.Endpoint {
+	return kafka.Endpoint{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: "broker" + id.String(), Port: 9092}
+}
+
+// props returns the cluster-wide properties with the broker's overrides applied.
+func (sim *Simulation) props(m *machine) map[string]string {
+	out := map[string]string{}
+	maps.Copy(out, sim.config.Setup.Props)
+	maps.Copy(out, m.Props)
+	return out
+}
+
+// boot starts a process on a machine.
+func (sim *Simulation) boot(m *machine) {
+	p := sim.newProcess(m.ID.String(), m.Skew)
+	m.exitReason = ""
+	m.disk.Restart()
+	m.proc = p
+	props := sim.props(m)
+	m.server = server.New(server.Config{
+		ID:         m.ID,
+		Endpoints:  []kafka.Endpoint{endpoint(m.ID)},
+		Rack:       cmp.Or(m.Rack, props["broker.rack"]),
+		Props:      props,
+		Disk:       m.disk,
+		Registered: func(epoch int64) { m.epochs = append(m.epochs, epoch) },
+	}, p, connector{p}, network{p})
+	p.handler = m.server
+	sim.withContext(sim.context.fork(p.name), m.server.Start)
+}
+
+// reap cleans up the processes whose servers have exited.
+func (sim *Simulation) reap() {
+	for _, id := range sim.Brokers() {
+		m := sim.brokers[id]
+		if m.server == nil || m.proc.dead {
+			continue
+		}
+		if done, reason := m.server.Exited(); done {
+			m.exitReason = reason
+			sim.halt(m)
+		}
+	}
+}
+
+// halt terminates a machine's process and disconnects its sessions.
+func (sim *Simulation) halt(m *machine) {
+	p := m.proc
+	p.terminate()
+	m.server = nil
+	delete(sim.repliesToLose, p.name)
+	sim.unblock() // actions that were blocked by a pause can now fail
+	if sim.tracing() {
+		sim.emit(env.TraceEvent{
+			Kind:    env.BrokerState,
+			Thread:  p.name,
+			Entity:  "broker " + p.name,
+			Msg:     "world.process-ended",
+			Args:    []env.Field{env.Arg("broker", env.Int(m.ID))},
+			Changes: sim.exitChanges(m),
+		})
+	}
+	for _, s := range p.sessions {
+		s.disconnect("zk.session.cut")
+		s.out.clear()
+		s.in.clear()
+	}
+}
+
+// exitChanges returns the changes that remove a process's in-memory state from the state document.
+func (sim *Simulation) exitChanges(m *machine) []env.Change {
+	var out []env.Change
+	name := m.proc.name
+	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
+		"config", "notices", "layers", "timer"} {
+		out = append(out, env.Unset(root, name))
+	}
+	for _, part := range []string{"replica", "meta"} {
+		out = append(out, env.Unset("broker", name, part))
+	}
+	out = append(out, sim.discardQueuedRequests(name)...)
+	return append(out, env.Unset("broker", name, "epoch"), env.Unset("broker", name, "controllerEpoch"),
+		env.Unset("hold", name),
+		env.Set(int64(0), "broker", name, "state"), env.Set(false, "broker", name, "up"))
+}
+
+// discardQueuedRequests returns the changes that remove a process's unsent requests from the state
+// document. Requests in flight remain.
+func (sim *Simulation) discardQueuedRequests(name string) []env.Change {
+	var out []env.Change
+	doc := sim.config.Recorder.Doc()
+	for _, to := range sim.Brokers() {
+		channel := name + ">" + to.String()
+		for _, id := range doc.Names("lane", channel) {
+			if doc.Get("lane", channel, id, "state") == "queued" {
+				out = append(out, env.Unset("lane", channel, id))
+			}
+		}
+	}
+	return out
+}

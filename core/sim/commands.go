@@ -1,0 +1,298 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+)
+
+// Script commands that control brokers, their ZooKeeper sessions and the clock.
+
+// command traces a script command, as an event without causes, and runs f as its consequence. The
+// caller must already have applied the state changes that the event reports.
+func (sim *Simulation) command(event env.TraceEvent, f func()) {
+	if event.Thread == "" {
+		event.Thread = "admin"
+	}
+	sim.withContext(&causalContext{thread: "admin"}, func() {
+		sim.emit(event)
+		f()
+		sim.wakeReadyThreads()
+	})
+}
+
+// findMachine returns the machine of broker id, or an error that lists the valid IDs.
+func (sim *Simulation) findMachine(id kafka.BrokerID) (*machine, error) {
+	if m := sim.brokers[id]; m != nil {
+		return m, nil
+	}
+	return nil, fmt.Errorf("no broker %d; the cluster has %v", id, sim.Brokers())
+}
+
+// runningBroker is like findMachine, but also fails if the broker is not running.
+func (sim *Simulation) runningBroker(id kafka.BrokerID) (*machine, error) {
+	m, err := sim.findMachine(id)
+	if err == nil && m.server == nil {
+		err = fmt.Errorf("broker %d is not running; start it first", id)
+	}
+	return m, err
+}
+
+func brokerEvent(kind env.Kind, msg string, id kafka.BrokerID, changes ...env.Change) env.TraceEvent {
+	return env.TraceEvent{
+		Kind:    kind,
+		Entity:  "broker " + id.String(),
+		Msg:     msg,
+		Args:    []env.Field{env.Arg("broker", env.Int(id))},
+		Changes: changes,
+	}
+}
+
+// StartBroker starts a new process for broker id.
+func (sim *Simulation) StartBroker(id kafka.BrokerID) error {
+	if err := sim.CanStart(id); err != nil {
+		return err
+	}
+	m := sim.brokers[id]
+	sim.command(brokerEvent(env.Admin, "admin.broker.start", id), func() { sim.boot(m) })
+	return nil
+}
+
+// StopBroker begins a graceful shutdown, like SIGTERM. A paused broker reacts when it is resumed.
+func (sim *Simulation) StopBroker(id kafka.BrokerID) error {
+	m, err := sim.runningBroker(id)
+	if err != nil {
+		return err
+	}
+	p := m.proc
+	sim.command(brokerEvent(env.Admin, "admin.broker.stop", id), func() {
+		at := sim.context.fork(p.name)
+		p.signal = func() {
+			at.addCause(sim.context.last())
+			sim.withContext(at, m.server.Stop)
+		}
+		if !p.paused {
+			p.handleSignal()
+		}
+	})
+	return nil
+}
+
+// handleSignal runs the pending signal handler, if any.
+func (p *process) handleSignal() {
+	if f := p.signal; f != nil {
+		p.signal = nil
+		f()
+	}
+}
+
+// KillBroker terminates a broker and expires its ZooKeeper session immediately.
+func (sim *Simulation) KillBroker(id kafka.BrokerID) error {
+	return sim.crash(id, "admin.broker.kill", func(s *session) { s.expire() })
+}
+
+// CrashBroker terminates a broker, like kill -9. Its session remains until it times out.
+func (sim *Simulation) CrashBroker(id kafka.BrokerID) error {
+	return sim.crash(id, "admin.broker.crash", func(*session) {})
+}
+
+func (sim *Simulation) crash(id kafka.BrokerID, msg string, then func(*session)) error {
+	m, err := sim.runningBroker(id)
+	if err != nil {
+		return err
+	}
+	sim.command(brokerEvent(env.Fault, msg, id), func() {
+		s := m.proc.session()
+		sim.halt(m)
+		if s != nil {
+			then(s)
+		}
+	})
+	return nil
+}
+
+// PauseBroker freezes a broker, like SIGSTOP or a long GC pause. Its ZooKeeper heartbeats stop.
+func (sim *Simulation) PauseBroker(id kafka.BrokerID) error {
+	if err := sim.CanPause(id); err != nil {
+		return err
+	}
+	m := sim.brokers[id]
+	m.proc.paused = true
+	sim.command(brokerEvent(env.Fault, "admin.broker.pause", id, env.Set(true, "hold", id.String())), func() {
+		if s := m.proc.session(); s != nil && s.server == connected {
+			s.stopHeartbeats()
+		}
+	})
+	return nil
+}
+
+// ResumeBroker resumes a paused broker.
+func (sim *Simulation) ResumeBroker(id kafka.BrokerID) error {
+	if err := sim.CanResume(id); err != nil {
+		return err
+	}
+	m := sim.brokers[id]
+	m.proc.paused = false
+	sim.command(brokerEvent(env.Release, "admin.broker.resume", id, env.Unset("hold", id.String())), func() {
+		sim.unblock()
+		if s := m.proc.session(); s != nil {
+			s.resumeHeartbeats()
+		}
+		m.proc.handleSignal()
+	})
+	return nil
+}
+
+// SetBrokerProps merges props into a broker's server.properties, effective at its next start.
+func (sim *Simulation) SetBrokerProps(id kafka.BrokerID, props map[string]string) error {
+	m, err := sim.findMachine(id)
+	if err != nil {
+		return err
+	}
+	if m.Props == nil {
+		m.Props = map[string]string{}
+	}
+	maps.Copy(m.Props, props)
+	sim.command(brokerEvent(env.Admin, "admin.broker.config", id), func() {})
+	return nil
+}
+
+// ExpireSession expires a ZooKeeper session of broker id without stopping the broker. A session
+// left by a crashed process takes precedence over the current one.
+func (sim *Simulation) ExpireSession(id kafka.BrokerID) error {
+	s := sim.orphanedSession(id)
+	if s == nil {
+		var err error
+		if s, err = sim.brokerSession(id); err != nil {
+			return err
+		}
+	}
+	sim.command(brokerEvent(env.Fault, "admin.session.expire", id), s.expire)
+	return nil
+}
+
+// CutSession disconnects broker id from ZooKeeper until HealSession is called.
+func (sim *Simulation) CutSession(id kafka.BrokerID) error {
+	s, err := sim.brokerSession(id)
+	if err != nil {
+		return err
+	}
+	sim.command(brokerEvent(env.Fault, "admin.session.cut", id), func() { s.disconnect("zk.session.cut") })
+	return nil
+}
+
+// HealSession lets broker id reconnect to ZooKeeper.
+func (sim *Simulation) HealSession(id kafka.BrokerID) error {
+	s, err := sim.brokerSession(id)
+	if err != nil {
+		return err
+	}
+	sim.command(brokerEvent(env.Fault, "admin.session.heal", id), s.reconnect)
+	return nil
+}
+
+func (sim *Simulation) brokerSession(id kafka.BrokerID) (*session, error) {
+	m, err := sim.runningBroker(id)
+	if err != nil {
+		return nil, err
+	}
+	if s := m.proc.session(); s != nil && s.id != 0 {
+		return s, nil
+	}
+	return nil, fmt.Errorf("broker %d has no ZooKeeper session yet; run until it has started", id)
+}
+
+// LoseReply injects a fault into the next write to path by broker id: ZooKeeper applies the write,
+// but the connection breaks before the response arrives.
+func (sim *Simulation) LoseReply(id kafka.BrokerID, path string) error {
+	m, err := sim.runningBroker(id)
+	if err != nil {
+		return err
+	}
+	event := brokerEvent(env.Fault, "admin.lose-reply", id)
+	event.Args = append(event.Args, env.Arg("path", path))
+	sim.command(event, func() { sim.repliesToLose[m.proc.name] = append(sim.repliesToLose[m.proc.name], path) })
+	return nil
+}
+
+// SetGuard enables or disables one of the Kafka 2.8.2 safety checks listed in env.Guards.
+func (sim *Simulation) SetGuard(name string, on bool) error {
+	if !slices.Contains(env.Guards(), name) {
+		return fmt.Errorf("unknown guard %s; available guards: %v", name, env.Guards())
+	}
+	change := env.Unset("guard", name)
+	if !on {
+		change = env.Set(false, "guard", name)
+	}
+	sim.guards[name] = on
+	sim.command(env.TraceEvent{
+		Kind:    env.Admin,
+		Entity:  "guard." + name,
+		Msg:     "admin.guard",
+		Changes: []env.Change{change},
+		Args:    []env.Field{env.Arg("name", name), env.Arg("on", on)},
+	}, func() {})
+	return nil
+}
+
+// SetFix enables or disables one of the fixes for Kafka 2.8.2 bugs listed in env.Fixes.
+func (sim *Simulation) SetFix(name string, on bool) error {
+	if !slices.Contains(env.Fixes(), name) {
+		return fmt.Errorf("unknown fix %s; available fixes: %v", name, env.Fixes())
+	}
+	change := env.Unset("fix", name)
+	if on {
+		change = env.Set(true, "fix", name)
+	}
+	sim.fixes[name] = on
+	sim.command(env.TraceEvent{Kind: env.Admin, Entity: "fix." + name, Msg: "admin.fix", Changes: []env.Change{change},
+		Args: []env.Field{env.Arg("name", name), env.Arg("on", on)}}, func() {})
+	return nil
+}
+
+// AdvanceClock is the script command for Advance; limit and stop work as in RunToIdle. It emits one
+// trace event at the start and, unless it ends early, another at the end.
+func (sim *Simulation) AdvanceClock(ms int64, limit int, stop func() bool) error {
+	if ms < 0 {
+		return errors.New("cannot move time backward; use skew to change one broker's clock")
+	}
+	event := env.TraceEvent{
+		Thread: "admin",
+		Kind:   env.ClockAdvance,
+		Entity: "clock",
+		Msg:    "admin.clock",
+		Args:   []env.Field{env.Arg("ms", ms)},
+	}
+	startEvent := -1
+	sim.command(event, func() { startEvent = sim.context.last() })
+	if err := sim.advance(ms, limit, stop); err != nil || stop != nil && stop() {
+		return err
+	}
+	event.Msg = "clock.passed"
+	sim.withContext(&causalContext{causes: []int{startEvent}}, func() { sim.emit(event) })
+	return nil
+}
+
+// Skew sets the offset of a broker's clock from virtual time, in milliseconds.
+func (sim *Simulation) Skew(id kafka.BrokerID, ms int64) error {
+	m, err := sim.findMachine(id)
+	if err != nil {
+		return err
+	}
+	change := env.Unset("clock", id.String())
+	if ms != 0 {
+		change = env.Set(ms, "clock", id.String())
+	}
+	event := brokerEvent(env.ClockAdvance, "admin.skew", id, change)
+	event.Args = append(event.Args, env.Arg("ms", ms))
+	m.BrokerSetup.Skew = ms
+	if m.proc != nil {
+		m.proc.skew = ms
+	}
+	sim.command(event, func() {})
+	return nil
+}

@@ -1,0 +1,65 @@
+package sim
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"controllerscope/core/kafka"
+)
+
+// Preconditions of script commands, which let a UI or fuzzer offer only valid commands.
+
+// CanStart returns the error that StartBroker would return.
+func (sim *Simulation) CanStart(id kafka.BrokerID) error {
+	m, err := sim.findMachine(id)
+	if err == nil && m.server != nil {
+		err = fmt.Errorf("broker %d is already running; stop or kill it first", id)
+	}
+	return err
+}
+
+// CanStop returns the error that StopBroker, KillBroker or CrashBroker would return.
+func (sim *Simulation) CanEnd(id kafka.BrokerID) error {
+	_, err := sim.runningBroker(id)
+	return err
+}
+
+// CanPause returns the error that PauseBroker would return.
+func (sim *Simulation) CanPause(id kafka.BrokerID) error {
+	m, err := sim.runningBroker(id)
+	if err == nil && m.proc.paused {
+		err = fmt.Errorf("broker %d is already paused", id)
+	}
+	return err
+}
+
+// CanResume returns the error that ResumeBroker would return.
+func (sim *Simulation) CanResume(id kafka.BrokerID) error {
+	m, err := sim.runningBroker(id)
+	if err == nil && !m.proc.paused {
+		err = fmt.Errorf("broker %d is not paused", id)
+	}
+	return err
+}
+
+// CanRelease returns an error unless target, a full name such as "0.controller", is held.
+func (sim *Simulation) CanRelease(target string) error {
+	if sim.held[target] {
+		return nil
+	}
+	return fmt.Errorf("%s is not held; currently held: %v", target, slices.Sorted(maps.Keys(sim.held)))
+}
+
+// HasSession reports whether broker id is running and has opened a ZooKeeper session, and whether
+// that session is disconnected.
+func (sim *Simulation) HasSession(id kafka.BrokerID) (has, isCut bool) {
+	s, err := sim.brokerSession(id)
+	if err != nil {
+		return false, false
+	}
+	return true, s.server == disconnected
+}
+
+// Duplicable reports whether DuplicateAction accepts the action.
+func (a *Action) Duplicable() bool { return a.exchange != nil }

@@ -1,0 +1,147 @@
+package sim
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/server"
+)
+
+// Read-only queries about the state of a simulation.
+
+// Settled reports whether the simulation is idle with nothing held, paused, lagging or
+// disconnected. Only then can caches be expected to agree with ZooKeeper.
+func (sim *Simulation) Settled() bool {
+	if len(sim.held)+len(sim.lagging) > 0 || sim.noQuorum || !sim.Idle() {
+		return false
+	}
+	for _, p := range sim.processes {
+		if s := p.session(); p.paused || s != nil && s.server == disconnected {
+			return false
+		}
+	}
+	return true
+}
+
+// Running reports whether broker id has a process.
+func (sim *Simulation) Running(id kafka.BrokerID) bool {
+	m := sim.brokers[id]
+	return m != nil && m.server != nil
+}
+
+// Started reports whether broker id is in the RUNNING state.
+func (sim *Simulation) Started(id kafka.BrokerID) bool {
+	return sim.Running(id) && sim.brokers[id].server.State() == server.Running
+}
+
+// Server returns the server of broker id, or nil if it is not running.
+func (sim *Simulation) Server(id kafka.BrokerID) *server.Server {
+	if m := sim.brokers[id]; m != nil {
+		return m.server
+	}
+	return nil
+}
+
+// ActiveController returns the broker that considers itself the controller, or NoBroker. If several
+// do, it returns the one with the highest epoch; the others are zombies.
+func (sim *Simulation) ActiveController() kafka.BrokerID {
+	controller, epoch := kafka.NoBroker, int32(-1)
+	for _, id := range sim.Brokers() {
+		if m := sim.brokers[id]; m.server != nil && m.server.Controller().IsActive() &&
+			m.server.Controller().Epoch() > epoch {
+			controller, epoch = id, m.server.Controller().Epoch()
+		}
+	}
+	return controller
+}
+
+// RoundRobinAssignment returns an assignment that places replica j of partition p on the (p+j)th
+// broker of the cluster, wrapping around.
+func (sim *Simulation) Spread(partitions, replicas int) [][]kafka.BrokerID {
+	brokers := sim.config.Setup.Brokers
+	out := make([][]kafka.BrokerID, partitions)
+	for p := range out {
+		for j := range replicas {
+			out[p] = append(out[p], brokers[(p+j)%len(brokers)].ID)
+		}
+	}
+	return out
+}
+
+// RegistrationEpoch returns the broker epoch of the latest registration of broker id, even if that
+// process has exited.
+func (sim *Simulation) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
+	m, err := sim.findMachine(id)
+	if err != nil {
+		return 0, err
+	}
+	if len(m.epochs) == 0 {
+		return 0, fmt.Errorf("broker %d has not registered yet; start it first", id)
+	}
+	return m.epochs[len(m.epochs)-1], nil
+}
+
+// PartitionCount returns a topic's partition count according to the metadata cache of the first
+// responsive broker, or 0 if it is unknown.
+func (sim *Simulation) PartitionCount(topic string) int {
+	n := 0
+	if b := sim.firstResponsiveBroker(); b != nil {
+		for _, tp := range b.CachedPartitions() {
+			if tp.Topic == topic {
+				n++
+			}
+		}
+	}
+	return n
+}
+
+// Leader returns a partition's leader according to the metadata cache of the first responsive
+// broker, or kafka.NoBroker.
+func (sim *Simulation) Leader(tp kafka.TopicPartition) kafka.BrokerID {
+	if b := sim.firstResponsiveBroker(); b != nil {
+		if p, known := b.CachedPartition(tp); known && p.Leader >= 0 {
+			return p.Leader
+		}
+	}
+	return kafka.NoBroker
+}
+
+func (sim *Simulation) firstResponsiveBroker() *broker.Broker {
+	for _, id := range sim.Brokers() {
+		if m := sim.brokers[id]; m.server != nil && !m.proc.paused {
+			return m.server.Broker()
+		}
+	}
+	return nil
+}
+
+// NthRegistration returns the broker epoch of the nth registration of broker id, counting from 1.
+// For n = 0 it returns kafka.UnknownBrokerEpoch, as in recordings of real Kafka.
+func (sim *Simulation) NthRegistration(id kafka.BrokerID, n int) (int64, error) {
+	m, err := sim.findMachine(id)
+	if err != nil {
+		return 0, err
+	}
+	if n == 0 {
+		return kafka.UnknownBrokerEpoch, nil
+	}
+	if n > len(m.epochs) {
+		return 0, fmt.Errorf("broker %d has registered %d times; there is no registration %d", id, len(m.epochs), n)
+	}
+	return m.epochs[n-1], nil
+}
+
+// Brokers returns the IDs of all brokers, running or not, in ascending order.
+func (sim *Simulation) Brokers() []kafka.BrokerID { return slices.Sorted(maps.Keys(sim.brokers)) }
+
+// GuardEnabled reports whether a safety check listed in env.Guards is enabled, as is the default.
+func (sim *Simulation) GuardOn(name string) bool {
+	on, set := sim.guards[name]
+	return on || !set
+}
+
+// Held returns the full names of all held targets, sorted.
+func (sim *Simulation) Held() []string { return slices.Sorted(maps.Keys(sim.held)) }

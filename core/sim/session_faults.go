@@ -1,0 +1,261 @@
+package sim
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/zk"
+)
+
+// Connection loss, reconnection and expiration of ZooKeeper sessions.
+
+// reconnectDelayMS is how long the client library waits before it reconnects.
+const reconnectDelayMS = 1000
+
+// dropConnection discards all messages in flight and notifies the client immediately.
+func (s *session) dropConnection() {
+	s.out.clear()
+	s.in.clear()
+	s.onDisconnected()
+}
+
+// onDisconnected runs when the client notices a broken connection. Outstanding requests fail with
+// ConnectionLoss, which Do has already stored as their default result.
+func (s *session) onDisconnected() {
+	s.disconnectPending = false
+	lost := s.batches
+	s.batches, s.unsent, s.inFlight = nil, nil, 0
+	s.setState(zk.Disconnected)
+	for _, b := range lost {
+		b.thread.context.addCause(s.sim.context.last())
+		b.thread.onCallComplete()
+	}
+	s.finishClose()
+}
+
+// finishClose resumes the thread that is blocked in Close, if any.
+func (s *session) finishClose() {
+	if t := s.closing; t != nil {
+		s.closing, s.state = nil, zk.ClosedState
+		t.context.addCause(s.sim.context.last())
+		t.onCallComplete()
+	}
+}
+
+// markDisconnected records that the server has lost the connection and starts the session timeout.
+func (s *session) markDisconnected() {
+	if s.server != connected {
+		return
+	}
+	s.server = disconnected
+	s.scheduleExpiry()
+}
+
+// scheduleExpiry starts the session timeout unless it is already running. Sessions cannot expire
+// without a quorum.
+func (s *session) scheduleExpiry() {
+	if s.expiry != nil || s.sim.noQuorum {
+		return
+	}
+	s.expiry = s.sim.schedule(&Action{
+		Kind:    SessionExpiry,
+		What:    "session of " + s.proc.name,
+		Due:     s.sim.now + int64(s.timeout),
+		name:    "expiry." + s.proc.name,
+		number:  s.number,
+		cause:   s.sim.context.last(),
+		run:     s.expire,
+		duePath: env.NewPath("session", s.key(), "expires"),
+	})
+}
+
+// stopHeartbeats starts the session timeout without closing the connection, as happens when the
+// client is paused.
+func (s *session) stopHeartbeats() {
+	s.scheduleExpiry()
+	if s.sim.tracing() {
+		s.sim.emit(env.TraceEvent{
+			Kind:    env.SessionCut,
+			Thread:  "zk",
+			Entity:  "session " + s.proc.name,
+			Msg:     "zk.session.silent",
+			Args:    []env.Field{s.proc.clientArg},
+			Changes: s.changes(),
+			IDs:     env.IDs{Session: s.key()},
+		})
+	}
+}
+
+// resumeHeartbeats cancels the session timeout if the session is still connected.
+func (s *session) resumeHeartbeats() {
+	if s.server != connected || s.expiry == nil {
+		return
+	}
+	s.stopExpiry()
+	if s.sim.tracing() {
+		s.sim.emit(env.TraceEvent{
+			Kind:    env.SessionHeal,
+			Thread:  "zk",
+			Entity:  "session " + s.proc.name,
+			Msg:     "zk.session.heard",
+			Args:    []env.Field{s.proc.clientArg},
+			Changes: s.changes(),
+			IDs:     env.IDs{Session: s.key()},
+		})
+	}
+}
+
+func (s *session) stopExpiry() {
+	if s.expiry != nil {
+		s.expiry.done = true
+		s.expiry = nil
+	}
+}
+
+// disconnect breaks the connection. The server drops the session's watches, which belong to the
+// connection, but keeps the session until it times out.
+func (s *session) disconnect(msg string) {
+	if s.server != connected {
+		return
+	}
+	if err := s.sim.config.Store.Cut(s.id); err != nil {
+		s.sim.fail(err)
+		return
+	}
+	s.markDisconnected()
+	watchChanges := s.clearServerWatches()
+	if s.sim.tracing() {
+		s.sim.emit(env.TraceEvent{
+			Kind:    env.SessionCut,
+			Entity:  "session " + s.proc.name,
+			Msg:     msg,
+			Args:    []env.Field{s.proc.clientArg},
+			Changes: append(s.changes(), watchChanges...),
+			IDs:     env.IDs{Session: s.key()},
+		})
+	}
+	switch {
+	case s.proc.dead:
+	case s.proc.paused: // it notices after resuming; anything it sends before then is lost
+		s.out.clear()
+		s.in.clear()
+		s.disconnectPending = true
+		s.in.push(&Action{Kind: StateToClient, What: "Disconnected", proc: s.proc, run: func() {
+			s.out.clear()
+			s.onDisconnected()
+		}})
+	default:
+		s.dropConnection()
+	}
+}
+
+// reconnect restores the connection and the client's watches. If the session has expired in the
+// meantime, the client is notified of that instead.
+func (s *session) reconnect() {
+	if s.proc.dead || s.state == zk.Expired || s.state == zk.ClosedState || s.server == connected {
+		return
+	}
+	if s.proc.paused || s.disconnectPending { // the client must first notice the disconnection
+		s.in.push(&Action{Kind: StateToClient, What: "reconnect", proc: s.proc, reconnects: s, run: s.reconnect})
+		return
+	}
+	if s.deferUntilQuorum(s.reconnect) {
+		return
+	}
+	if s.server != disconnected {
+		s.notifyExpired()
+		return
+	}
+	s.sim.context.thread = "zk"
+	ok, effects, err := s.sim.config.Store.Heal(Epoch+s.sim.now, s.id, s.lastZxid, slices.Clone(s.clientWatches))
+	if err != nil {
+		s.sim.fail(err)
+		return
+	}
+	if !ok {
+		s.notifyExpired()
+		return
+	}
+	s.server = connected
+	s.stopExpiry()
+	if s.sim.tracing() {
+		s.sim.emit(env.TraceEvent{Kind: env.SessionHeal, Entity: "session " + s.proc.name, Msg: "zk.session.heal",
+			Args: []env.Field{s.proc.clientArg}, Changes: s.changes(), IDs: env.IDs{Session: s.key()}})
+	}
+	s.in.push(&Action{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.setState(zk.Connected) }})
+	s.sim.recordWatches(effects)
+	s.sim.dispatchWatches(effects)
+}
+
+// notifyExpired schedules delivery of the Expired state to the client.
+func (s *session) notifyExpired() {
+	s.in.push(&Action{Kind: StateToClient, What: "Expired", proc: s.proc, run: func() {
+		if s.state == zk.Expired || s.state == zk.ClosedState {
+			return
+		}
+		s.dropConnection()
+		if s.sim.tracing() {
+			s.sim.emit(env.TraceEvent{Kind: env.SessionLearn, Entity: "session " + s.proc.name, Msg: "zk.session.learn",
+				Args: []env.Field{s.proc.clientArg}, IDs: env.IDs{Session: s.key()}})
+		}
+		s.setState(zk.Expired)
+	}})
+}
+
+// expire ends the session on the server. A connected client is notified; a disconnected one finds
+// out only when it reconnects.
+func (s *session) expire() {
+	if s.server != connected && s.server != disconnected {
+		return
+	}
+	wasConnected := s.server == connected
+	s.end(expired, "zk.session.expire", env.SessionExpire, s.sim.config.Store.Expire)
+	s.out.clear()
+	if wasConnected && !s.proc.dead {
+		s.notifyExpired()
+	}
+}
+
+// loseConnection breaks the connection after a request was applied but before its response arrives.
+// The client reconnects automatically, without knowing whether the request succeeded.
+func (s *session) loseConnection(path string) {
+	s.sim.emit(env.TraceEvent{
+		Kind:   env.Fault,
+		Entity: path,
+		Msg:    "world.reply-lost",
+		Args:   []env.Field{s.proc.clientArg, env.Arg("path", path)},
+	})
+	s.disconnect("zk.session.cut")
+	s.out.push(&Action{Kind: StateToClient, What: "reconnect", Due: reconnectDelayMS, reconnects: s, run: s.reconnect})
+}
+
+// writesPath reports whether op modifies path.
+func writesPath(op zk.Op, path string) bool {
+	if op.Kind == zk.Multi {
+		return slices.ContainsFunc(op.Ops, func(o zk.Op) bool { return o.Kind != zk.Check && o.Path == path })
+	}
+	return op.Kind.IsWrite() && op.Path == path
+}
+
+// loseReply drops the response to op if it matches a LoseReply fault, and reports whether it did.
+// Messages sent before that response still arrive.
+func (sim *Simulation) loseReply(s *session, op zk.Op) bool {
+	paths := sim.repliesToLose[s.proc.name]
+	i := slices.IndexFunc(paths, func(path string) bool { return writesPath(op, path) })
+	if i < 0 {
+		return false
+	}
+	path := paths[i]
+	sim.repliesToLose[s.proc.name] = slices.Delete(paths, i, i+1)
+	if len(s.in.queue) == 0 {
+		s.loseConnection(path)
+		return true
+	}
+	s.in.push(&Action{
+		Kind: ResponseToClient,
+		What: "reply lost " + path,
+		proc: s.proc,
+		run:  func() { s.loseConnection(path) },
+	})
+	return true
+}
