@@ -7,8 +7,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// assertionCommands check expressions against the state document and end the run with a Failure if
-// the check fails.
+// assertionCommands are the script commands that check expressions against the state document and
+// end the run with a Failure if the check fails.
 var assertionCommands = []command{
 	{
 		name:   "expect",

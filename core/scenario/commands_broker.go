@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// brokerCommands control the lifecycle and configuration of broker processes.
+// brokerCommands are the script commands that control the lifecycle and configuration of broker
+// processes.
 var brokerCommands = []command{
 	{
 		name:   "broker start",

@@ -8,8 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// clientCommands drive standalone ZooKeeper clients, which demonstrate sessions and watches without
-// any brokers.
+// clientCommands are the script commands that drive standalone ZooKeeper clients, which demonstrate
+// sessions and watches without any brokers.
 var clientCommands = []command{
 	{
 		name:   "client open",

@@ -115,9 +115,10 @@ expect client[A].sees[/p].data = new
 }
 
 func TestClientCommandErrors(t *testing.T) {
+	const nameRule = "use letters and digits, starting with a letter (admin is reserved)"
 	for line, want := range map[string]string{
-		"client open 7":             `invalid client name "7": use letters and digits, starting with a letter (admin is reserved)`,
-		"client open admin":         `invalid client name "admin": use letters and digits, starting with a letter (admin is reserved)`,
+		"client open 7":             `invalid client name "7": ` + nameRule,
+		"client open admin":         `invalid client name "admin": ` + nameRule,
 		"client open A":             "client A is already open; close it first",
 		"client get B /x":           "client B is not open (open clients: [A]); run client open B",
 		"client back A":             "client A is not silent",

@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/zk"
 )
 
-// clusterCommands define the simulated cluster.
+// clusterCommands are the script commands that define the simulated cluster.
 var clusterCommands = []command{
 	{
 		name:   "cluster",
@@ -74,8 +74,7 @@ func (r *Run) defineCluster(line *script.Line) error {
 	for i, word := range dirs {
 		n, err := strconv.Atoi(word)
 		if err != nil || n < 1 || n > maxLogDirs {
-			return fmt.Errorf("invalid log directory count %q (want 1 to %d)",
-				word, maxLogDirs)
+			return fmt.Errorf("invalid log directory count %q (want 1 to %d)", word, maxLogDirs)
 		}
 		setup.Brokers[i].LogDirs = n
 	}
@@ -96,7 +95,12 @@ func (r *Run) createSimulation(setup sim.Setup) error {
 		seen[b.ID] = true
 	}
 	setup.Orphans = r.orphans
-	r.simulation = sim.New(sim.Config{Setup: setup, Seed: r.inputs.Seed, Store: r.options.Store, Recorder: r.recorder})
+	r.simulation = sim.New(sim.Config{
+		Setup:    setup,
+		Seed:     r.inputs.Seed,
+		Store:    r.options.Store,
+		Recorder: r.recorder,
+	})
 	if r.recorder != nil {
 		r.addInitialView()
 	}

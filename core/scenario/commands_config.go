@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/zk"
 )
 
-// configCommands change dynamic configs and client quotas.
+// configCommands are the script commands that change dynamic configs and client quotas.
 var configCommands = []command{
 	{
 		name:   "config set",

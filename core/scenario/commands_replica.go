@@ -9,8 +9,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// replicaCommands affect replication: they produce records, stall followers, impersonate brokers
-// and fail log directories.
+// replicaCommands are the script commands that affect replication: they produce records, stall
+// followers, impersonate brokers and fail log directories.
 var replicaCommands = []command{
 	{
 		name:    "produce",

@@ -5,8 +5,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// schedulerCommands override the order in which the simulation runs its pending actions, so that a
-// script can reproduce a specific race or message loss.
+// schedulerCommands are the script commands that override the order in which the simulation runs
+// its pending actions, so that a script can reproduce a specific race or message loss.
 var schedulerCommands = []command{
 	{
 		name:   "hold",

@@ -5,7 +5,8 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// switchCommands toggle variations of Kafka's behavior: safeguards, bug fixes and iteration order.
+// switchCommands are the script commands that toggle variations of Kafka's behavior: safeguards,
+// bug fixes and iteration order.
 var switchCommands = []command{
 	{
 		name:   "guard",

@@ -5,8 +5,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// timeCommands advance the simulation and control its clocks. Most other commands only schedule
-// work, which does not run until the script advances the simulation.
+// timeCommands are the script commands that advance the simulation and control its clocks. Most
+// other commands only schedule work, which does not run until the script advances the simulation.
 var timeCommands = []command{
 	{
 		name:   "clock",

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/sim"
 )
 
-// topicCommands create and delete topics, reassign partitions and trigger leader elections.
+// topicCommands are the script commands that create and delete topics, reassign partitions and
+// trigger leader elections.
 var topicCommands = []command{
 	{
 		name: "topic create",

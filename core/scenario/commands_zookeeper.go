@@ -8,8 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// zookeeperCommands access znodes as an operator would with zkCli, and inject session and ensemble
-// faults.
+// zookeeperCommands are the script commands that access znodes as an operator would with zkCli, and
+// inject session and ensemble faults.
 var zookeeperCommands = []command{
 	{
 		name:   "zk get",

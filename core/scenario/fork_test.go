@@ -69,12 +69,12 @@ until idle
 func requirePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 	t.Helper()
 	require.LessOrEqual(t, len(part), len(whole))
-	for n, s := range part {
+	for n, e := range part {
 		want := *whole[n]
 		if n == len(part)-1 {
-			want.Invariants = s.Invariants
+			want.Invariants = e.Invariants
 		}
-		require.Equal(t, eventJSON(&want), eventJSON(s), "%s", script)
+		require.Equal(t, eventJSON(&want), eventJSON(e), "%s", script)
 	}
 }
 

@@ -75,7 +75,7 @@ func runToEnd(t testing.TB, in scenario.Inputs) *scenario.Run {
 	return r
 }
 
-func eventJSON(s *trace.Event) string { return string(s.AppendJSON(nil)) }
+func eventJSON(e *trace.Event) string { return string(e.AppendJSON(nil)) }
 
 // exhaustive is true under "make test-all". Otherwise the long runs are sampled.
 var exhaustive = os.Getenv("CONTROLLERSCOPE_TEST_ALL") != ""
@@ -86,9 +86,9 @@ func runScript(t *testing.T, script string) *scenario.Run {
 	t.Helper()
 	var r *scenario.Run
 	r = start(t, scenario.Inputs{Name: t.Name(), Script: script},
-		scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) {
-			if s.I%10 == 0 || s.Msg == "admin.answer" {
-				requireMatchesDump(t, r, s, doc)
+		scenario.Options{OnStep: func(e *trace.Event, doc *trace.Document) {
+			if e.I%10 == 0 || e.Msg == "admin.answer" {
+				requireMatchesDump(t, r, e, doc)
 			}
 		}})
 	require.NoError(t, r.Finish())
@@ -97,9 +97,9 @@ func runScript(t *testing.T, script string) *scenario.Run {
 
 // findEvents returns the trace events with the given message ID.
 func findEvents(r *scenario.Run, key string) (out []*trace.Event) {
-	for _, s := range r.Trace().Events {
-		if s.Msg == key {
-			out = append(out, s)
+	for _, e := range r.Trace().Events {
+		if e.Msg == key {
+			out = append(out, e)
 		}
 	}
 	return out
@@ -107,9 +107,9 @@ func findEvents(r *scenario.Run, key string) (out []*trace.Event) {
 
 // adminResults returns the results of the admin requests, in order, as "entity: ERROR".
 func adminResults(r *scenario.Run) (out []string) {
-	for _, s := range r.Trace().Events {
-		if s.Msg == "admin.answer" {
-			out = append(out, s.Arg("entity").(string)+": "+s.Arg("result").(string))
+	for _, e := range r.Trace().Events {
+		if e.Msg == "admin.answer" {
+			out = append(out, e.Arg("entity").(string)+": "+e.Arg("result").(string))
 		}
 	}
 	return out
@@ -142,7 +142,7 @@ func (a *dumpChecker) Set(after any, path ...string) {
 
 // requireMatchesDump checks that doc, which was built from diffs, equals a full dump of the
 // simulation plus a freshly computed view model.
-func requireMatchesDump(t *testing.T, r *scenario.Run, s *trace.Event, doc *trace.Document) {
+func requireMatchesDump(t *testing.T, r *scenario.Run, e *trace.Event, doc *trace.Document) {
 	full := &dumpChecker{doc: doc}
 	r.Simulation().Dump(full)
 	for _, c := range view.Full(doc) {
@@ -153,8 +153,8 @@ func requireMatchesDump(t *testing.T, r *scenario.Run, s *trace.Event, doc *trac
 			full.leaves, doc.Leaves())
 	}
 	if full.mismatch != "" {
-		require.Fail(t, "document and dump differ", "after event %d %s %s %s %v:\n%s", s.I, s.ID,
-			s.Kind, s.Msg, s.Args, full.mismatch)
+		require.Fail(t, "document and dump differ", "after event %d %s %s %s %v:\n%s", e.I, e.ID,
+			e.Kind, e.Msg, e.Args, full.mismatch)
 	}
 }
 

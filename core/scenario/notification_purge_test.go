@@ -44,8 +44,8 @@ func TestPurgeAgeBoundary(t *testing.T) {
 	pass := func(skew int64) (age int64, stays bool) {
 		r := runScript(t, fmt.Sprintf("%sskew 0 +%dms\n%s", oneBroker, skew, validNotification))
 		times := map[string]int64{}
-		for _, s := range r.Trace().Events {
-			for _, d := range s.Diff {
+		for _, e := range r.Trace().Events {
+			for _, d := range e.Diff {
 				path := strings.Join(d.Path, " ")
 				if times[path] > times[createdPath] && times[createdPath] != 0 {
 					continue // ignore the later pass that the purge itself triggers
@@ -81,12 +81,12 @@ func TestBacklogIsProcessedInOnePass(t *testing.T) {
 	require.NoError(t, r.Simulation().Release("client.0"))
 	require.NoError(t, r.Simulation().RunToIdle(0, nil))
 	want, fired := int64(0), 0
-	for _, s := range r.Trace().Events {
+	for _, e := range r.Trace().Events {
 		switch {
-		case s.Msg == "dynconfig.notice.done":
-			require.Equal(t, want, s.Arg("last"))
+		case e.Msg == "dynconfig.notice.done":
+			require.Equal(t, want, e.Arg("last"))
 			want++
-		case s.Kind == "watch.fire" && s.Entity == "/config/changes":
+		case e.Kind == "watch.fire" && e.Entity == "/config/changes":
 			fired++
 		}
 	}
@@ -102,8 +102,8 @@ func TestPurgeReadsGrowQuadratically(t *testing.T) {
 	const n = 40
 	read := func(text string) (reads int, listed any) {
 		r := runScript(t, oneBroker+text)
-		for _, s := range r.Trace().Events {
-			if s.Msg == "zk.get" && strings.HasPrefix(s.Entity, "/config/changes/") {
+		for _, e := range r.Trace().Events {
+			if e.Msg == "zk.get" && strings.HasPrefix(e.Entity, "/config/changes/") {
 				reads++
 			}
 		}

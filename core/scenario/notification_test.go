@@ -181,13 +181,13 @@ func TestTwoChangesInAllOrders(t *testing.T) {
 			"after %d deliveries", k)
 		require.Equal(t, int64(1), lastProcessed(r, "0"))
 		created, listed, passes := -1, -1, 0
-		for _, s := range r.Trace().Events {
+		for _, e := range r.Trace().Events {
 			switch {
-			case s.Kind == "zk.create" && strings.HasPrefix(s.Entity, "/config/changes/config_change_"):
-				created = s.I // ends up as the second notification
-			case s.Msg == "zk.children" && s.Entity == "/config/changes" && listed < 0:
-				listed = s.I
-			case s.Msg == "dynconfig.pass":
+			case e.Kind == "zk.create" && strings.HasPrefix(e.Entity, "/config/changes/config_change_"):
+				created = e.I // ends up as the second notification
+			case e.Msg == "zk.children" && e.Entity == "/config/changes" && listed < 0:
+				listed = e.I
+			case e.Msg == "dynconfig.pass":
 				passes++
 			}
 		}
@@ -280,18 +280,18 @@ func TestConfigChangeRacesWithLogCreation(t *testing.T) {
 		// The broker must read the config after the write, either because of the notification or
 		// when it rereads the config after creating the log.
 		written, read, logged, applied := -1, -1, -1, -1
-		for _, s := range r.Trace().Events {
+		for _, e := range r.Trace().Events {
 			switch {
-			case s.Kind == "zk.set" && s.Entity == "/config/topics/t":
-				written = s.I
-			case s.Msg == "zk.get" && s.Entity == "/config/topics/t":
-				read = s.I
-			case s.Msg == "dynconfig.apply" || s.Msg == "dynconfig.noLog":
-				applied = s.I
+			case e.Kind == "zk.set" && e.Entity == "/config/topics/t":
+				written = e.I
+			case e.Msg == "zk.get" && e.Entity == "/config/topics/t":
+				read = e.I
+			case e.Msg == "dynconfig.apply" || e.Msg == "dynconfig.noLog":
+				applied = e.I
 			}
-			for _, c := range s.Diff {
+			for _, c := range e.Diff {
 				if len(c.Path) == 4 && c.Path[2] == "log" && c.Before == nil {
-					logged = s.I
+					logged = e.I
 				}
 			}
 		}

@@ -146,21 +146,21 @@ func (r *Run) addInitialView() {
 }
 
 // onEvent evaluates the active "until" and "never" expressions after each trace event.
-func (r *Run) onEvent(s *trace.Event) {
+func (r *Run) onEvent(event *trace.Event) {
 	doc := r.recorder.Doc()
 	if (r.until != nil && !r.reached) || len(r.nevers) > 0 {
-		m := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: s}, Step: s}
+		scope := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: event}, Step: event}
 		if r.until != nil && !r.reached {
-			r.reached = r.until.True(m)
+			r.reached = r.until.True(scope)
 		}
 		for _, never := range r.nevers {
-			if r.violated == nil && never.Expr.True(m) {
-				r.violated = &Failure{Line: never, Step: s, Why: "expression became true"}
+			if r.violated == nil && never.Expr.True(scope) {
+				r.violated = &Failure{Line: never, Step: event, Why: "expression became true"}
 			}
 		}
 	}
 	if r.options.OnStep != nil {
-		r.options.OnStep(s, doc)
+		r.options.OnStep(event, doc)
 	}
 }
 
@@ -214,7 +214,10 @@ func (r *Run) Append(text string) error {
 func (r *Run) recoverable(err error) bool {
 	var failure *Failure
 	var limitErr sim.ActionLimitError
-	return !errors.As(err, &failure) && !errors.As(err, &limitErr) && (r.simulation == nil || r.simulation.Err() == nil)
+	if errors.As(err, &failure) || errors.As(err, &limitErr) {
+		return false
+	}
+	return r.simulation == nil || r.simulation.Err() == nil
 }
 
 // Err returns the error that ended the run, or nil.
@@ -300,8 +303,8 @@ func (r *Run) Trace() *trace.Trace {
 		Msgs:   map[string]env.Message{},
 	})
 	all := Messages()
-	for _, s := range t.Events {
-		t.Msgs[s.Msg] = all[s.Msg]
+	for _, event := range t.Events {
+		t.Msgs[event.Msg] = all[event.Msg]
 	}
 	return t
 }
@@ -336,12 +339,12 @@ func (r *Run) Close() error {
 // recorded.
 func (r *Run) Moment() *script.Moment {
 	doc := r.recorder.Doc()
-	m := &script.Moment{Now: doc}
+	scope := &script.Moment{Now: doc}
 	if events := r.recorder.Steps(); len(events) > 0 {
 		last := events[len(events)-1]
-		m.Before, m.Step = trace.Past{Doc: doc, Step: last}, last
+		scope.Before, scope.Step = trace.Past{Doc: doc, Step: last}, last
 	}
-	return m
+	return scope
 }
 
 // ActiveController returns the broker ID of the active controller, or "" if there is none.

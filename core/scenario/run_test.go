@@ -50,18 +50,18 @@ func TestTraceIsConsistent(t *testing.T) {
 			t.Parallel()
 			var r *scenario.Run
 			r = start(t, in,
-				scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) {
-					requireMatchesDump(t, r, s, doc)
+				scenario.Options{OnStep: func(e *trace.Event, doc *trace.Document) {
+					requireMatchesDump(t, r, e, doc)
 				}})
 			require.NoError(t, r.Finish(), in.Script)
 			tr := r.Trace()
 			require.NoError(t, tr.Verify())
 			requireCauses(t, tr)
 			cursor := trace.NewCursor(tr)
-			again := start(t, in, scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) {
-				cursor.Seek(s.I)
+			again := start(t, in, scenario.Options{OnStep: func(e *trace.Event, doc *trace.Document) {
+				cursor.Seek(e.I)
 				d, differs := cursor.Doc().FirstDifference(doc)
-				require.False(t, differs, "seek and execution differ at event %d: %s", s.I, d.Text())
+				require.False(t, differs, "seek and execution differ at event %d: %s", e.I, d.Text())
 			}})
 			require.NoError(t, again.Finish(), in.Script)
 			require.Equal(t, string(tr.JSON()), string(again.Trace().JSON()), "traces differ")
@@ -79,20 +79,20 @@ func TestTraceIsConsistent(t *testing.T) {
 // and that dequeuing a controller event is caused by enqueuing it.
 func requireCauses(t *testing.T, tr *trace.Trace) {
 	put := map[string]int{}
-	for _, s := range tr.Events {
-		event := strings.Split(s.Thread, ".")[0] + " " + s.IDs.Event
-		outside := s.Thread == "admin" && strings.HasPrefix(s.Msg, "admin.") && s.Msg != "admin.answer"
+	for _, e := range tr.Events {
+		event := strings.Split(e.Thread, ".")[0] + " " + e.IDs.Event
+		outside := e.Thread == "admin" && strings.HasPrefix(e.Msg, "admin.") && e.Msg != "admin.answer"
 		if outside {
-			require.Empty(t, s.Causes, eventJSON(s))
+			require.Empty(t, e.Causes, eventJSON(e))
 		} else if !hasInitialState(tr) {
-			require.NotEmpty(t, s.Causes, eventJSON(s))
+			require.NotEmpty(t, e.Causes, eventJSON(e))
 		}
-		switch s.Kind {
+		switch e.Kind {
 		case "event.put":
-			put[event] = s.I
+			put[event] = e.I
 		case "event.take", "event.preempt":
 			if at, known := put[event]; known {
-				require.Contains(t, s.Causes, at, eventJSON(s))
+				require.Contains(t, e.Causes, at, eventJSON(e))
 			}
 		}
 	}

@@ -47,7 +47,9 @@ func (f Fuzzer) Try(seed uint64) (*Finding, error) {
 	if len(first.violations) == 0 {
 		return nil, nil
 	}
-	sameInvariant := func(name string) bool { return invariantName(name) == invariantName(first.violations[0]) }
+	sameInvariant := func(name string) bool {
+		return invariantName(name) == invariantName(first.violations[0])
+	}
 	shrink := newShrinker(text, func(candidate string) bool {
 		v := f.check(candidate, seed)
 		return v.err == nil && slices.ContainsFunc(v.violations, sameInvariant)
@@ -128,9 +130,13 @@ func (f Fuzzer) check(text string, seed uint64) (v verdict) {
 
 // observe records the violations and defect symptoms in a trace event.
 func (v *verdict) observe(tr *trace.Trace, event *trace.Event) {
-	v.lostReply = v.lostReply || event.Msg == "world.reply-lost" && strings.HasSuffix(event.Entity, "/state")
+	if event.Msg == "world.reply-lost" && strings.HasSuffix(event.Entity, "/state") {
+		v.lostReply = true
+	}
 	for i := range Defects {
-		if d := &Defects[i]; (v.lostReply || !d.afterLostReply) && d.symptom(event) && !slices.Contains(v.suspects, d) {
+		d := &Defects[i]
+		possible := v.lostReply || !d.afterLostReply
+		if possible && d.symptom(event) && !slices.Contains(v.suspects, d) {
 			v.suspects = append(v.suspects, d)
 		}
 	}

@@ -28,9 +28,9 @@ const maxFaultAttempts = 99
 // ones. The choice is seeded by the run's seed and event count.
 func RandomFault(r *scenario.Run, level string) string {
 	candidates := r.Options()
-	for _, weightedCommand := range r.Choices() {
+	for _, action := range r.Choices() {
 		// Skip deliver and hold. No candidate would ever release a held action.
-		candidates = append(candidates, weightedCommand.Ways[2:]...)
+		candidates = append(candidates, action.Ways[2:]...)
 	}
 	commands := mildFaults
 	if level != "breezy" {

@@ -68,15 +68,14 @@ func (p *lineParser) parse() *Error {
 // not parsed as "until EXPR".
 func (p *lineParser) command(first token) (*Command, *Error) {
 	if name, _, dotted := strings.Cut(first.text, "."); dotted {
-		for _, command := range p.grammar {
+		for i, command := range p.grammar {
 			if command.Dotted && command.Name == name {
 				if first.text == name+"." {
-					return nil,
-						errorAt(p.source, first.from, first.to, "expected a name after the dot; usage: %s",
-							command.Usage())
+					return nil, errorAt(p.source, first.from, first.to,
+						"expected a name after the dot; usage: %s", command.Usage())
 				}
 				p.pos = first.from + len(name) + 1
-				return &command, nil
+				return &p.grammar[i], nil
 			}
 		}
 	}
@@ -87,15 +86,15 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 	if err != nil {
 		second, found = token{from: len(p.source), to: len(p.source)}, false
 	}
-	for _, command := range p.grammar {
+	for i, command := range p.grammar {
 		word, next, hasSubcommand := strings.Cut(command.Name, " ")
 		switch {
 		case word != first.text || command.Dotted:
 		case !hasSubcommand:
-			oneWord = &command
+			oneWord = &p.grammar[i]
 		case found && next == second.text:
 			p.pos = second.to
-			return &command, nil
+			return &p.grammar[i], nil
 		default:
 			subcommands = append(subcommands, next)
 		}
@@ -121,12 +120,12 @@ func (p *lineParser) params(command *Command) *Error {
 		case err != nil && (!rest || param.Keyword != ""):
 			return err
 		case err == nil && !found && param.Optional:
-			p.expecting = append(p.expecting, expectation{param, param.Keyword != ""})
+			p.expecting = append(p.expecting, expectation{param: param, keyword: param.Keyword != ""})
 			continue
 		case param.Keyword != "" && next.text == param.Keyword:
 			p.pos, p.expecting = next.to, nil
 		case param.Keyword != "":
-			p.expecting = append(p.expecting, expectation{param, true})
+			p.expecting = append(p.expecting, expectation{param: param, keyword: true})
 			continue
 		}
 		if rest {
