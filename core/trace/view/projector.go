@@ -1,265 +1,226 @@
 package view
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
 )
 
-// set is a set of words.
-type set map[string]struct{}
-
-// part is one kind of derived value. Those of a lower kind are computed first and may make later
-// ones stale.
-type part uint8
-
-const (
-	lead part = iota
-	controllers
-	rows
-	beliefs
-	mismatches
-	bells
-	charts
-	brokers
-	chips
-	partitions
-	lanes
-	trays
-	rings
-	metrics
-	notices
-	behind
-	watching
-	numParts
-)
-
-// item names one derived value within its kind.
-type item struct{ a, b string }
-
-// Projector keeps the view paths of one run up to date. Besides what is stale it remembers only
-// indexes of the document, so its answers do not depend on how the document came about.
+// Projector keeps the view subtree of a state document up to date.
+//
+// It handles an event in two phases. First the on... methods examine each changed leaf, maintain
+// the indexes and invalidate the view entries that depend on the leaf. Then the update... methods
+// recompute each invalidated entry once. Invalidating too much is harmless, because the document
+// ignores writes that change nothing.
+//
+// Broker IDs and partitions are strings throughout, as they are in document paths.
 type Projector struct {
-	doc   *trace.Document
-	fresh bool // what the document holds of the view is not looked at
-	stale [numParts][]item
-	out   []env.Change
-	words []string // of the paths in out
-	from  env.Path // where a belief stands
+	doc     *trace.Document
+	invalid [numSections][]entryKey
+	changes []env.Change
 
-	rows     set                   // znodes that have a line
-	topics   map[string]topicNode  // parsed topic znodes
-	states   map[string]leadership // parsed state znodes, by partition
-	plan     set                   // partitions named in /admin/reassign_partitions
-	moving   set                   // partitions that topic znodes show as reassigning
-	listing  map[string]set        // children of the znodes that serve as lists
-	assigned map[string]map[string]set
-	active   set            // brokers that think they are the controller
-	differ   map[string]set // by controller and list: members that belief and truth do not share
-	unlike   map[string]set // by controller: paths marked ≠
-	handlers map[item]set   // by path and kind: clients
-	sessions map[string]set // by client
-	counts   map[item]int64 // by controller and kind/state
-	leadNow  string
-	led      map[string]set    // partitions by the leader that ZooKeeper names
-	beans    map[string]string // JMX names of the gauges met
+	// Indexes of the ZooKeeper state.
+	assignments       map[string]topicAssignment // parsed topic znodes, by topic
+	states            map[string]leaderAndISR    // parsed state znodes, by partition
+	ledPartitions     multimap[string]           // by the leader in their state znode
+	reassignRequested set                        // partitions in /admin/reassign_partitions
+	reassigning       set                        // partitions with adding or removing replicas
+	children          multimap[string]           // of the znodes that act as work queues
+	configZnodes      set
+	sessions          multimap[string]   // session IDs, by client
+	handlers          multimap[watchKey] // clients that have a handler
+	rows              set                // znodes that have a row
 
-	listeners set // brokers that listen to config changes
-	entities  set // znodes that hold a config
+	// Indexes of the brokers' state.
+	controllers      set                // brokers that consider themselves the controller
+	primary          string             // see View.PrimaryController
+	cachedPartitions multimap[cacheKey] // partition numbers cached for a topic znode
+	differences      multimap[cacheKey] // members of a collection that differ from ZooKeeper
+	mismatches       multimap[string]   // znodes whose cache entry differs, by controller
+	stateCounts      map[entryKey]int64 // by controller and "MACHINE/STATE"
+	listeners        set                // brokers that listen for config changes
 }
 
-// New returns a projector for a document that is still empty.
+// New returns a projector for an empty document. Call Begin if the document is not empty.
 func New() *Projector {
 	return &Projector{
-		beans:     map[string]string{},
-		rows:      set{},
-		topics:    map[string]topicNode{},
-		states:    map[string]leadership{},
-		plan:      set{},
-		moving:    set{},
-		listing:   map[string]set{},
-		assigned:  map[string]map[string]set{},
-		active:    set{},
-		differ:    map[string]set{},
-		unlike:    map[string]set{},
-		handlers:  map[item]set{},
-		sessions:  map[string]set{},
-		counts:    map[item]int64{},
-		led:       map[string]set{},
-		listeners: set{},
-		entities:  set{},
+		assignments:      map[string]topicAssignment{},
+		states:           map[string]leaderAndISR{},
+		ledPartitions:    multimap[string]{},
+		reassigning:      set{},
+		children:         multimap[string]{},
+		configZnodes:     set{},
+		sessions:         multimap[string]{},
+		handlers:         multimap[watchKey]{},
+		rows:             set{},
+		controllers:      set{},
+		cachedPartitions: multimap[cacheKey]{},
+		differences:      multimap[cacheKey]{},
+		mismatches:       multimap[string]{},
+		stateCounts:      map[entryKey]int64{},
+		listeners:        set{},
 	}
 }
 
-// Project is a trace.Recorder's Project hook: what else a step changes, given the document as it
-// left it. The answer is valid until the next call.
-func (p *Projector) Project(step *trace.Event, doc *trace.Document) []env.Change {
+// Compute returns the changes that build the view of doc from scratch. Any view that doc already
+// contains is ignored.
+func Full(doc *trace.Document) []env.Change { return New().Begin(doc) }
+
+// Begin initializes a new projector from doc and returns the changes that build its view.
+func (p *Projector) Begin(doc *trace.Document) []env.Change {
 	p.doc = doc
-	for i := range step.Diff {
-		p.touch(step.Diff[i].Path, step.Diff[i].Before, step.Diff[i].After)
+	doc.Walk(func(path env.Path, value any) bool {
+		p.onChange(trace.Diff{Path: path, After: value})
+		return true
+	})
+	return slices.DeleteFunc(p.flush(), func(change env.Change) bool { return change.After == nil })
+}
+
+// Project returns the changes to the view that follow from event, which must already have been
+// applied to doc. It is meant to be used as trace.Recorder.Project.
+func (p *Projector) Project(event *trace.Event, doc *trace.Document) []env.Change {
+	p.doc = doc
+	for _, diff := range event.Diff {
+		p.onChange(diff)
 	}
 	return p.flush()
 }
 
-// Begin takes over a document that already holds something and returns its view paths.
-func (p *Projector) Begin(doc *trace.Document) []env.Change {
-	p.doc, p.fresh = doc, true
-	doc.Walk(func(path env.Path, value any) bool {
-		p.touch(path, nil, value)
-		return true
-	})
-	changes := p.flush()
-	p.fresh = false
-	return changes
-}
-
-// Full computes all view paths of a document from scratch. View paths that doc holds already are
-// not looked at.
-func Full(doc *trace.Document) []env.Change { return New().Begin(doc) }
-
-// mark makes a derived value stale.
-func (p *Projector) mark(k part, a, b string) {
-	list, i := p.stale[k], item{a, b}
-	if n := len(list); n == 0 || list[n-1] != i {
-		p.stale[k] = append(list, i)
+// onChange dispatches a changed leaf. See State for the meaning of the path segments.
+func (p *Projector) onChange(diff trace.Diff) {
+	switch path := diff.Path; path[0] {
+	case "zk":
+		p.onZnodeChange(diff)
+	case "watch":
+		p.onWatchChange(diff)
+	case "handler":
+		p.onHandlerChange(diff)
+	case "session":
+		p.onSessionChange(diff)
+	case "ctl":
+		p.onControllerChange(diff)
+	case "ctx":
+		p.onContextChange(diff)
+	case "broker":
+		p.onBrokerChange(diff)
+	case "notices":
+		p.onListenerChange(diff)
+	case "lane":
+		p.invalidate(requestSection, path[1], path[2])
+	case "batch":
+		from, owner, kind, to := path[1], path[2], path[3], path[4]
+		p.invalidate(batchSection, from+">"+to, owner+"."+kind)
+	case "config":
+		broker, entityType, entity := path[1], path[2], path[3]
+		p.invalidate(staleConfigSection, configPrefix+entityType+"/"+entity, broker)
+	case "clock":
+		p.invalidateNotifications(path[1])
+	case "metric":
+		p.invalidate(metricSection, path[1], path[2])
 	}
 }
 
-// markBeliefs makes stale what controllers believe about a znode.
-func (p *Projector) markBeliefs(znode string) {
-	for b := range p.active {
-		p.mark(beliefs, b, znode)
-	}
+// section identifies a field of View. Sections are updated in this order, so an update may
+// invalidate entries of later sections only.
+type section int
+
+const (
+	primarySection section = iota
+	controllerSection
+	rowSection
+	cacheSection
+	mismatchSection
+	watchSection
+	stateCountSection
+	brokerSection
+	replicaSection
+	partitionSection
+	requestSection
+	batchSection
+	sessionSection
+	metricSection
+	notificationSection
+	staleConfigSection
+	configWatchSection
+	numSections
+)
+
+// entryKey identifies an entry within a section. It holds the arguments of its update method.
+type entryKey [2]string
+
+func (p *Projector) invalidate(s section, args ...string) {
+	var key entryKey
+	copy(key[:], args)
+	p.invalid[s] = append(p.invalid[s], key)
 }
 
-// markBelief makes stale what one controller believes about a znode, and whether the znode has a
-// line for that.
-func (p *Projector) markBelief(b, znode string) {
-	p.mark(rows, znode, "at")
-	if p.active.has(b) {
-		p.mark(beliefs, b, znode)
-	}
-}
-
-// is returns what the document holds at a path of the view; nil when that is not to be looked at.
-func (p *Projector) is(path ...string) any {
-	if p.fresh {
-		return nil
-	}
-	return p.doc.At("view").Get(path...)
-}
-
-// record is is for a record; a nil one has no fields.
-func (p *Projector) record(path ...string) env.Record {
-	m, _ := p.is(path...).(env.Record)
-	return m
-}
-
-// set gives a path of the view a value.
-func (p *Projector) set(after any, path ...string) {
-	from := len(p.words)
-	p.words = append(append(p.words, "view"), path...)
-	p.out = append(p.out, env.Change{Path: slices.Clip(p.words[from:]), After: after})
-}
-
-// setText is set for a text that mostly stands there already.
-func (p *Projector) setText(after string, path ...string) {
-	if p.is(path...) != after {
-		p.set(after, path...)
-	}
-}
-
-// unset takes away what may be at and below a path of the view.
-func (p *Projector) unset(path ...string) {
-	if !p.fresh {
-		p.set(nil, path...)
-	}
-}
-
-var compute = [numParts]func(p *Projector, a, b string){
-	lead:        (*Projector).computeLead,
-	controllers: (*Projector).computeController,
-	rows:        (*Projector).computeRow,
-	beliefs:     (*Projector).computeBelief,
-	mismatches:  (*Projector).computeMismatch,
-	bells:       (*Projector).computeBell,
-	charts:      (*Projector).computeChart,
-	brokers:     (*Projector).computeBroker,
-	chips:       (*Projector).computeChip,
-	partitions:  (*Projector).computePartition,
-	lanes:       (*Projector).computeLane,
-	trays:       (*Projector).computeTray,
-	rings:       (*Projector).computeRing,
-	metrics:     (*Projector).computeMetric,
-	notices:     (*Projector).computeNotice,
-	behind:      (*Projector).computeBehind,
-	watching:    (*Projector).computeWatching,
-}
-
-// flush computes what is stale, kind by kind, each kind in the order of its names.
+// flush recomputes the invalidated entries. They are often found by iterating over maps, so they
+// are sorted to keep traces deterministic.
 func (p *Projector) flush() []env.Change {
-	p.out, p.words = p.out[:0], p.words[:0]
-	for k := range compute {
-		list := p.stale[k]
-		if len(list) > 1 {
-			kafka.Sort(list, compareItems)
-			list = slices.Compact(list)
+	p.changes = nil
+	for s := range numSections {
+		keys := p.invalid[s]
+		p.invalid[s] = keys[:0]
+		slices.SortFunc(keys, func(a, b entryKey) int { return slices.Compare(a[:], b[:]) })
+		for _, key := range slices.Compact(keys) {
+			p.update(s, key)
 		}
-		for _, i := range list {
-			compute[k](p, i.a, i.b)
-		}
-		p.stale[k] = p.stale[k][:0]
 	}
-	p.doc = nil
-	return p.out
+	return p.changes
 }
 
-func compareItems(x, y item) int { return cmp.Or(cmp.Compare(x.a, y.a), cmp.Compare(x.b, y.b)) }
-
-// put adds or removes a member; a set that is empty goes away.
-func put[K comparable](m map[K]set, key K, member string, in bool) {
-	if in {
-		if m[key] == nil {
-			m[key] = set{}
-		}
-		m[key][member] = struct{}{}
-		return
-	}
-	delete(m[key], member)
-	if len(m[key]) == 0 {
-		delete(m, key)
+func (p *Projector) update(s section, key entryKey) {
+	switch s {
+	case primarySection:
+		p.updatePrimary()
+	case controllerSection:
+		p.updateController(key[0])
+	case rowSection:
+		p.updateRow(key[0], key[1])
+	case cacheSection:
+		p.updateCacheEntry(key[0], key[1])
+	case mismatchSection:
+		p.updateMismatches(key[0])
+	case watchSection:
+		p.updateWatch(key[0], key[1])
+	case stateCountSection:
+		p.updateStateCount(key[0], key[1])
+	case brokerSection:
+		p.updateBroker(key[0])
+	case replicaSection:
+		p.updateReplica(key[0], key[1])
+	case partitionSection:
+		p.updatePartition(key[0])
+	case requestSection:
+		p.updateRequest(key[0], key[1])
+	case batchSection:
+		p.updateBatch(key[0], key[1])
+	case sessionSection:
+		p.updateCurrentSession(key[0])
+	case metricSection:
+		p.updateMetric(key[0], key[1])
+	case notificationSection:
+		p.updateNotification(key[0], key[1])
+	case staleConfigSection:
+		p.updateStaleConfig(key[0], key[1])
+	case configWatchSection:
+		p.updateConfigWatches()
 	}
 }
 
-func (s set) has(member string) bool { _, ok := s[member]; return ok }
-
-func (s set) put(member string, in bool) {
-	if in {
-		s[member] = struct{}{}
-	} else {
-		delete(s, member)
-	}
+// set writes a value at a path relative to the view.
+func (p *Projector) set(value any, path ...string) {
+	p.changes = append(p.changes, env.Set(value, slices.Concat([]string{"view"}, path)...))
 }
 
-func (s set) sorted() []string {
-	if len(s) == 0 {
-		return nil
-	}
-	return slices.Sorted(maps.Keys(s))
-}
+// unset removes the subtree at a path relative to the view.
+func (p *Projector) unset(path ...string) { p.set(nil, path...) }
 
-func number(v any, otherwise int64) int64 {
-	if n, ok := v.(int64); ok {
-		return n
+// setIf writes value if present is true and otherwise removes the path.
+func (p *Projector) setIf(present bool, value any, path ...string) {
+	if !present {
+		value = nil
 	}
-	return otherwise
-}
-
-func text(v any) string {
-	s, _ := v.(string)
-	return s
+	p.set(value, path...)
 }

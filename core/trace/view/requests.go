@@ -1,55 +1,54 @@
 package view
 
 import (
+	"slices"
 	"strings"
 
 	"controllerscope/core/kafka/env"
 )
 
-// computeLane describes one request between controller and broker that is queued or under way; what
-// brokers and clients say to each other is no business of the lanes.
-func (p *Projector) computeLane(lane, id string) {
-	place := p.doc.At("lane", lane, id)
-	kind := text(place.Get("kind"))
-	if codes[kind] == nil {
-		p.unset("lane", lane, id)
-		return
-	}
-	body, _ := place.Get("body").(env.Record)
-	record := make(env.Record, 0, 5)
-	for _, name := range []string{"brokerEpoch", "code", "controllerEpoch", "error", "state"} {
-		v := place.Get(name)
-		if name == "code" {
-			v = code(kind, body)
-		}
-		if v != nil {
-			record = append(record, env.Arg(name, v))
-		}
-	}
-	p.set(record, "lane", lane, id)
+// This file derives the summaries of requests between controllers and brokers.
+
+// requestCodes abbreviates the requests that the view shows. Others, such as Fetch, are omitted.
+var requestCodes = map[string]string{
+	"LeaderAndIsr":       "LI",
+	"UpdateMetadata":     "UM",
+	"StopReplica":        "SR",
+	"AlterIsr":           "AI",
+	"ControlledShutdown": "CS",
 }
 
-var codes = map[string]any{"LeaderAndIsr": "LI", "UpdateMetadata": "UM", "StopReplica": "SR", "AlterIsr": "AI",
-	"ControlledShutdown": "CS"}
-
-// code is the two letters of a request; a StopReplica that deletes bears a cross.
-func code(kind string, body env.Record) any {
-	if list, ok := body.Get("partitions").([]any); ok && kind == "StopReplica" {
-		for _, e := range list {
-			if m, ok := e.(env.Record); ok && m.Get("delete") == true {
-				return "SR✕"
-			}
-		}
-	}
-	return codes[kind]
-}
-
-func (p *Projector) computeTray(lane, what string) {
-	from, to, _ := strings.Cut(lane, ">")
-	machine, kind, _ := strings.Cut(what, ".")
-	if !p.doc.Has("batch", from, machine, kind, to) {
-		p.unset("tray", lane, what)
+func (p *Projector) updateRequest(channel, id string) {
+	field := func(name string) any { return p.doc.Get("lane", channel, id, name) }
+	kind := asString(field("kind"))
+	if requestCodes[kind] == "" {
+		p.unset("lane", channel, id)
 		return
 	}
-	p.setText(text(code(kind, nil)), "tray", lane, what)
+	summary := RequestSummary{
+		Code:        requestCodes[kind],
+		State:       asString(field("state")),
+		BrokerEpoch: asString(field("brokerEpoch")),
+	}
+	if epoch, ok := field("controllerEpoch").(int64); ok {
+		summary.ControllerEpoch = &epoch
+	}
+	if kind == "StopReplica" && deletesReplica(asRecord(field("body"))) {
+		summary.Code += "✕"
+	}
+	p.set(encodeRequest(summary), "lane", channel, id)
+}
+
+// deletesReplica reports whether the body of a StopReplica request deletes any replica.
+func deletesReplica(body env.Record) bool {
+	partitions, _ := body.Get("partitions").([]any)
+	return slices.ContainsFunc(partitions, func(partition any) bool {
+		return asRecord(partition).Get("delete") == true
+	})
+}
+
+func (p *Projector) updateBatch(channel, ownerAndKind string) {
+	from, to, _ := strings.Cut(channel, ">")
+	owner, kind, _ := strings.Cut(ownerAndKind, ".")
+	p.setIf(p.doc.Has("batch", from, owner, kind, to), requestCodes[kind], "tray", channel, ownerAndKind)
 }
