@@ -1,8 +1,8 @@
 //go:build js
 
-// Command wasm is the core in the browser: it puts an object `controllerscope` on the global scope
-// with one function per call of package api, each from one JSON text to another, and then waits for
-// ever.
+// Command wasm runs the simulator in the browser. It defines a global JavaScript object named
+// controllerscope with one function for each method of package api. Each function takes a JSON
+// string and returns one.
 package main
 
 import (
@@ -11,39 +11,41 @@ import (
 	"controllerscope/wasm/api"
 )
 
+const usageError = `{"error":"want exactly one argument, a JSON string"}`
+
 func main() {
 	if err := register(api.New()); err != nil {
 		panic(err)
 	}
-	select {}
+	select {} // the functions can only be called while the program is running
 }
 
 func register(a *api.API) error {
-	class, err := safejs.Global().Get("Object")
+	objectClass, err := safejs.Global().Get("Object")
 	if err != nil {
 		return err
 	}
-	calls, err := class.New()
+	exports, err := objectClass.New()
 	if err != nil {
 		return err
 	}
-	for _, name := range api.Names() {
-		f, err := safejs.FuncOf(func(_ safejs.Value, args []safejs.Value) any {
+	for _, method := range api.Methods() {
+		function, err := safejs.FuncOf(func(_ safejs.Value, args []safejs.Value) any {
 			if len(args) != 1 {
-				return `{"error":"a call takes one JSON text"}`
+				return usageError
 			}
-			text, err := args[0].String()
+			request, err := args[0].String()
 			if err != nil {
-				return `{"error":"a call takes one JSON text"}`
+				return usageError
 			}
-			return a.Call(name, text)
+			return a.Call(method, request)
 		})
 		if err != nil {
 			return err
 		}
-		if err := calls.Set(name, f); err != nil {
+		if err := exports.Set(method, function); err != nil {
 			return err
 		}
 	}
-	return safejs.Global().Set("controllerscope", calls)
+	return safejs.Global().Set("controllerscope", exports)
 }

@@ -1,40 +1,36 @@
 package trace
 
 import (
+	"cmp"
 	"slices"
 
 	"controllerscope/core/kafka/env"
 )
 
-// Document is the world as one tree of words with values at its leaves. The zero value is not
-// usable; see NewDocument. Values handed in or out, and paths handed out, must not be changed
-// afterwards.
+// Document is the state document: a tree with string path segments and values at its leaves. Use
+// NewDocument to create one.
+//
+// Values and returned paths are shared rather than copied, so callers must not modify them.
 type Document struct {
 	root   node
 	hash   Hash
 	leaves int
-	writer int32   // 1 + the step that changes are put down to; 0 for none
-	way    []*node // to the leaf that was changed last, from the root on: changes come in bunches below one path
-	nodes  room[node]
-	paths  room[string]
+	writer int // index of the event that changes are attributed to, or noEvent
 }
 
-// Diff says what one step did to one leaf: Before and After are its values, nil where it was or is
-// absent.
+// Diff is a change to one leaf. Before is nil if the leaf was added and After if it was removed.
 type Diff struct {
 	Path   env.Path
 	Before any
 	After  any
 }
 
-// NewDocument returns a document without leaves.
+// NewDocument returns an empty document.
 func NewDocument() *Document {
-	d := &Document{root: node{words: fnvOffset}}
-	d.way = append(d.way, &d.root)
-	return d
+	return &Document{root: node{pathHash: fnvOffset, lastWriter: noEvent}, writer: noEvent}
 }
 
-// Get returns the value of the leaf at path; nil when nothing or a subtree is there.
+// Get returns the value at path, or nil if path is not a leaf.
 func (d *Document) Get(path ...string) any {
 	if n := d.root.find(path); n != nil {
 		return n.value
@@ -42,247 +38,143 @@ func (d *Document) Get(path ...string) any {
 	return nil
 }
 
-// Place is what stands at and below one path, for who asks for much of it. It holds until the
-// document changes.
-type Place struct{ node *node }
-
-// At returns the place at path; where nothing is, nothing is below.
-func (d *Document) At(path ...string) Place { return Place{d.root.find(path)} }
-
-// Get is Document.Get below the place.
-func (p Place) Get(path ...string) any {
-	if p.node != nil {
-		if n := p.node.find(path); n != nil {
-			return n.value
-		}
-	}
-	return nil
-}
-
-// Has reports whether a leaf or a subtree is at path.
+// Has reports whether there is a leaf at or below path.
 func (d *Document) Has(path ...string) bool {
 	n := d.root.find(path)
 	return n != nil && !n.isEmpty()
 }
 
-// Names returns the words that follow path, sorted; none when a leaf or nothing is there.
+// Names returns the sorted names of the children of path.
 func (d *Document) Names(path ...string) []string {
-	n := d.root.find(path)
-	if n == nil {
-		return nil
+	if n := d.root.find(path); n != nil {
+		return n.names()
 	}
-	return n.names()
+	return nil
 }
 
-// Count returns how many words follow path: len(Names(path...)) without the sorting.
+// Count returns the number of children of path.
 func (d *Document) Count(path ...string) int {
-	n := d.root.find(path)
-	if n == nil {
-		return 0
+	if n := d.root.find(path); n != nil {
+		return len(n.children)
 	}
-	return int(n.live)
+	return 0
 }
 
-// Leaves returns how many values the document holds.
+// Leaves returns the number of leaves in the document.
 func (d *Document) Leaves() int { return d.leaves }
 
-// Hash returns the hash of what the document holds now.
+// Hash returns the hash of the document's current contents.
 func (d *Document) Hash() Hash { return d.hash }
 
-// Walk calls f for every leaf below the given path, in the order of the sorted words, until f
-// returns false. f may keep the path.
-func (d *Document) Walk(f func(path env.Path, value any) bool, under ...string) {
-	if n := d.root.find(under); n != nil {
-		n.walk(f)
+// Walk calls visit for each leaf at or below prefix, in path order, until visit returns false.
+// The paths remain valid after the call.
+func (d *Document) Walk(visit func(path env.Path, value any) bool, prefix ...string) {
+	if n := d.root.find(prefix); n != nil {
+		n.walk(visit)
 	}
 }
 
-func (n *node) walk(f func(env.Path, any) bool) bool {
-	if n.value != nil {
-		return f(n.path, n.value)
+// Set stores value at path. A nil value removes path and everything below it.
+func (d *Document) Set(value any, path ...string) {
+	d.Change(env.Set(value, path...), nil)
+}
+
+// Change applies change and appends one entry to diffs for each leaf that actually changed. Storing
+// a value first removes any subtree at its path and any leaf above it. Invalid UTF-8 is replaced
+// with U+FFFD, and a value of an unsupported type causes a panic. The path is not retained.
+func (d *Document) Change(change env.Change, diffs []Diff) []Diff {
+	return d.update(&d.root, change.Path, change.After, diffs)
+}
+
+// update implements Change for a path relative to n.
+func (d *Document) update(n *node, path env.Path, value any, diffs []Diff) []Diff {
+	if len(path) == 0 {
+		return d.replace(n, sanitize(value, n.path), diffs)
 	}
-	for _, name := range n.names() {
-		if !n.kid(name).walk(f) {
-			return false
+	child := n.children[path[0]]
+	if child == nil {
+		if value == nil {
+			return diffs
 		}
-	}
-	return true
-}
-
-// Set makes the document an env.Dump: the value at path is after from now on; nil removes path and
-// everything below it.
-func (d *Document) Set(after any, path ...string) {
-	d.Change(env.Change{Path: path, After: after}, nil)
-}
-
-// Change applies one change and appends what it did, leaf by leaf, to diff. What already stands
-// there gives no entry. A value that replaces a subtree, or grows below another value, removes that
-// first. The change's path is not kept.
-func (d *Document) Change(c env.Change, diff []Diff) []Diff {
-	if c.After == nil {
-		return d.remove(c.Path, diff)
-	}
-	same := 0 // words that the path shares with that of the change before
-	for same < len(c.Path) && same+1 < len(d.way) && d.way[same+1].path[same] == c.Path[same] {
-		same++
-	}
-	way := d.way[:same+1]
-	n := way[same]
-	for _, word := range c.Path[same:] {
 		if n.value != nil {
-			diff = d.clear(n, diff)
+			diffs = d.replace(n, nil, diffs)
 		}
-		n = d.grow(n, word)
-		way = append(way, n)
+		child = n.addChild(path[0])
 	}
-	d.way = way
-	after, h, differs := n.differs(c.After)
-	if !differs {
-		return diff
+	updated := d.update(child, path[1:], value, diffs)
+	if len(updated) > len(diffs) {
+		n.lastWriter = d.writer
 	}
-	if n.live > 0 {
-		diff = d.clear(n, diff)
+	if child.isEmpty() {
+		n.removeChild(path[0])
 	}
-	d.hash += h - n.hash
-	if n.value == nil {
+	return updated
+}
+
+// replace removes the children of n and sets its value, which may be nil.
+func (d *Document) replace(n *node, value any, diffs []Diff) []Diff {
+	for _, name := range n.names() {
+		diffs = d.update(n, env.Path{name}, nil, diffs)
+	}
+	if equal(n.value, value) {
+		return diffs
+	}
+	diffs = append(diffs, Diff{Path: n.path, Before: n.value, After: value})
+	if n.value != nil {
+		d.hash -= n.leafHash
+		d.leaves--
+	}
+	if value != nil {
+		n.leafHash = hashLeaf(n.pathHash, value)
+		d.hash += n.leafHash
 		d.leaves++
 	}
-	diff = append(diff, Diff{n.path, n.value, after})
-	n.value, n.hash = after, h
-	revive(way)
-	d.wrote(way)
-	return diff
+	n.value, n.lastWriter = value, d.writer
+	return diffs
 }
 
-// remove takes away what is at path and every inner node that is left without leaves by that.
-func (d *Document) remove(path []string, diff []Diff) []Diff {
-	var some [8]*node
-	n := &d.root
-	way := append(some[:0], n)
-	for _, word := range path {
-		if n = n.kid(word); n == nil {
-			return diff
-		}
-		way = append(way, n)
-	}
-	if n.isEmpty() {
-		return diff
-	}
-	diff = d.clear(n, diff)
-	bury(way)
-	d.wrote(way)
-	return diff
-}
+// Compact frees the memory of paths that were removed before the event with the given index. The
+// contents and hash are unaffected, but Recorder.LastWriter forgets those removals.
+func (d *Document) Compact(before int) { d.root.compact(before) }
 
-// clear empties n, writes down the removal of every leaf at or below it, and takes their shares out
-// of the hash.
-func (d *Document) clear(n *node, diff []Diff) []Diff {
-	n.last = d.writer
-	if n.value != nil {
-		diff = append(diff, Diff{n.path, n.value, nil})
-		d.hash -= n.hash
-		d.leaves--
-		n.value, n.hash = nil, 0
-		return diff
-	}
-	for _, k := range n.sorted() {
-		diff = d.clear(k.node, diff)
-	}
-	n.live = 0
-	return diff
-}
-
-// wrote puts a change down to its step, all along the way to it.
-func (d *Document) wrote(way []*node) {
-	for _, n := range way {
-		n.last = d.writer
+// Apply makes the changes of event. The document must be in the state just before it.
+func (d *Document) Apply(event *Event) {
+	for _, diff := range event.Diff {
+		d.Set(diff.After, diff.Path...)
 	}
 }
 
-// Compact frees the nodes of paths that were removed before the given step. The contents and the
-// hash do not change, but Recorder.LastWriter no longer knows which step removed those paths.
-func (d *Document) Compact(before int) {
-	// Nodes are allocated in chunks, so the survivors must move for any chunk to be freed.
-	old := d.root
-	d.root.kids, d.root.index = nil, nil
-	d.nodes, d.paths, d.way = room[node]{}, room[string]{}, []*node{&d.root}
-	var copyNode func(to, from *node)
-	copyNode = func(to, from *node) {
-		to.value, to.hash, to.last, to.live = from.value, from.hash, from.last, from.live
-		for _, child := range from.kids {
-			if !child.isEmpty() || int(child.last) > before {
-				copyNode(d.grow(to, child.word), child.node)
-			}
-		}
-	}
-	copyNode(&d.root, &old)
-}
-
-// Apply takes the document from before the step to after it.
-func (d *Document) Apply(s *Event) {
-	for i := range s.Diff {
-		d.Change(env.Change{Path: s.Diff[i].Path, After: s.Diff[i].After}, nil)
+// Revert undoes the changes of event. The document must be in the state just after it.
+func (d *Document) Revert(event *Event) {
+	for _, diff := range slices.Backward(event.Diff) {
+		d.Set(diff.Before, diff.Path...)
 	}
 }
 
-// Revert takes the document from after the step to before it.
-func (d *Document) Revert(s *Event) {
-	for i := len(s.Diff) - 1; i >= 0; i-- {
-		d.Change(env.Change{Path: s.Diff[i].Path, After: s.Diff[i].Before}, nil)
-	}
+// Equal reports whether two documents have the same leaves.
+func (d *Document) Equal(other *Document) bool { return d.root.equal(&other.root) }
+
+// FirstDifference returns the first leaf, in path order, at which two documents differ. Before is
+// the value in d and After the value in other. It returns false if the documents are equal.
+func (d *Document) FirstDifference(other *Document) (Diff, bool) {
+	return firstDifference(nil, &d.root, &other.root)
 }
 
-// FirstDifference returns the first leaf, in the order of Walk, that the two documents do not agree
-// on, with both values (nil where absent). ok is false when they are equal.
-func (d *Document) FirstDifference(other *Document) (diff Diff, ok bool) {
-	if same(&d.root, &other.root) {
+func firstDifference(path env.Path, a, b *node) (Diff, bool) {
+	if a.equal(b) {
 		return Diff{}, false
 	}
-	return firstDifference(&d.root, &other.root)
-}
-
-// Equal reports whether both documents have the same leaves.
-func (d *Document) Equal(other *Document) bool {
-	return same(&d.root, &other.root)
-}
-
-func firstDifference(a, b *node) (Diff, bool) {
 	if !equal(a.value, b.value) {
-		path := a.path
-		if a.isEmpty() {
-			path = b.path
-		}
-		return Diff{path, a.value, b.value}, true
+		return Diff{Path: path, Before: a.value, After: b.value}, true
 	}
 	names := append(a.names(), b.names()...)
 	slices.Sort(names)
+	absent := &node{}
 	for _, name := range slices.Compact(names) {
-		if diff, ok := firstDifference(a.below(name), b.below(name)); ok {
+		childA, childB := cmp.Or(a.children[name], absent), cmp.Or(b.children[name], absent)
+		if diff, found := firstDifference(append(path, name), childA, childB); found {
 			return diff, true
 		}
 	}
 	return Diff{}, false
-}
-
-// below is kid for who does not care whether anything ever stood there.
-func (n *node) below(word string) *node {
-	if k := n.kid(word); k != nil {
-		return k
-	}
-	return &node{}
-}
-
-// same reports whether both nodes hold the same; it is quicker than to look for the first
-// difference.
-func same(a, b *node) bool {
-	if a.live != b.live || !equal(a.value, b.value) {
-		return false
-	}
-	for _, k := range a.kids[:a.live] {
-		other := b.kid(k.word)
-		if other == nil || !same(k.node, other) {
-			return false
-		}
-	}
-	return true
 }

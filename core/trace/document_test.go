@@ -1,8 +1,6 @@
 package trace
 
 import (
-	"fmt"
-	"math/rand"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -10,6 +8,7 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// TestDocument checks setting, listing, walking and removing the leaves of a state document.
 func TestDocument(t *testing.T) {
 	d := NewDocument()
 	d.Set("x", "zk", "/b", "data")
@@ -44,22 +43,20 @@ func TestDocument(t *testing.T) {
 	assert.False(t, d.Has())
 }
 
-// TestChangeOfShape checks that a value may replace a subtree and the other way round, and that
-// both can be reverted.
-func TestChangeOfShape(t *testing.T) {
+func TestLeafAndSubtreeReplaceEachOther(t *testing.T) {
 	d := NewDocument()
 	d.Set("old", "a", "b")
 	d.Set("other", "a", "c")
 	start := d.Hash()
-	s := &Event{Diff: d.Change(env.Set(int64(1), "a"), nil)}
+	collapse := &Event{Diff: d.Change(env.Set(int64(1), "a"), nil)}
 	assert.Equal(t, []Diff{
 		{env.NewPath("a", "b"), "old", nil}, {env.NewPath("a", "c"), "other", nil}, {env.NewPath("a"), nil, int64(1)},
-	}, s.Diff)
-	back := &Event{Diff: d.Change(env.Set("deep", "a", "b", "c"), nil)}
-	assert.Equal(t, []Diff{{env.NewPath("a"), int64(1), nil}, {env.NewPath("a", "b", "c"), nil, "deep"}}, back.Diff)
-	d.Revert(back)
+	}, collapse.Diff)
+	expand := &Event{Diff: d.Change(env.Set("deep", "a", "b", "c"), nil)}
+	assert.Equal(t, []Diff{{env.NewPath("a"), int64(1), nil}, {env.NewPath("a", "b", "c"), nil, "deep"}}, expand.Diff)
+	d.Revert(expand)
 	assert.Equal(t, int64(1), d.Get("a"))
-	d.Revert(s)
+	d.Revert(collapse)
 	assert.Equal(t, start, d.Hash())
 	assert.Equal(t, "other", d.Get("a", "c"))
 }
@@ -82,103 +79,16 @@ func TestFirstDifference(t *testing.T) {
 	assert.Equal(t, `{"isr":[2,1]}`, ValueText(diff.Before))
 }
 
-// TestHashTellsValuesApart: values that print alike, fields in another place, words cut
-// differently.
-func TestHashTellsValuesApart(t *testing.T) {
-	seen := map[Hash]string{}
-	add := func(name string, v any, path ...string) {
-		d := NewDocument()
-		d.Set(v, path...)
-		if old, met := seen[d.Hash()]; met {
-			t.Errorf("%s and %s have one hash", old, name)
-		}
-		seen[d.Hash()] = name
-	}
-	add("text 1", "1", "a")
-	add("number 1", int64(1), "a")
-	add("true", true, "a")
-	add("false", false, "a")
-	add("list 1", []any{int64(1)}, "a")
-	add("list 1 1", []any{int64(1), int64(1)}, "a")
-	add("nested", []any{[]any{int64(1)}, int64(1)}, "a")
-	add("record", env.Record{env.Arg("x", int64(1)), env.Arg("y", int64(2))}, "a")
-	add("record swapped", env.Record{env.Arg("x", int64(2)), env.Arg("y", int64(1))}, "a")
-	add("path ab", "1", "ab")
-	add("path a b", "1", "a", "b")
-	add("empty", "", "a")
-	same := NewDocument()
-	same.Set(env.NewRecord(env.Arg("y", int64(2)), env.Arg("x", int64(1))), "a")
-	assert.Equal(t, "record", seen[same.Hash()])
-}
-
-func TestBadValues(t *testing.T) {
+func TestInvalidValues(t *testing.T) {
 	d := NewDocument()
 	assert.PanicsWithValue(t,
-		"trace: ctx[0].epoch: a int is no document value; use string, bool, env.Int, []any or env.Record",
+		"trace: ctx[0].epoch: unsupported type int (want string, bool, int64, []any or env.Record)",
 		func() { d.Set(1, "ctx", "0", "epoch") })
 	assert.Panics(t, func() { d.Set([]any{int32(1)}, "a") })
 	d.Set("a\xffb", "zk", "/\xfe", "data")
-	assert.Equal(t, "a\ufffdb", d.Get("zk", "/\ufffd", "data"), "what JSON cannot carry is replaced")
+	assert.Equal(t, "a\ufffdb", d.Get("zk", "/\ufffd", "data"), "invalid UTF-8 is replaced")
 	list := []any{"\xff", int64(1)}
 	d.Set(list, "l")
 	assert.Equal(t, []any{"\ufffd", int64(1)}, d.Get("l"))
-	assert.Equal(t, "\xff", list[0], "the caller's value stays")
-}
-
-// TestBackAndForth applies random changes, and checks the hash after every step of a walk back and
-// forth against a document that is built anew.
-func TestBackAndForth(t *testing.T) {
-	rng := rand.New(rand.NewSource(1))
-	r := NewRecorder()
-	words := []string{"a", "b", "c"}
-	for range 300 {
-		var changes []env.Change
-		for range rng.Intn(4) {
-			var path []string
-			for range 1 + rng.Intn(4) {
-				path = append(path, words[rng.Intn(3)])
-			}
-			values := []any{nil, nil, int64(rng.Intn(3)), fmt.Sprint(rng.Intn(3)), []any{int64(rng.Intn(2))},
-				env.Record{env.Arg("k", int64(rng.Intn(2)))}}
-			changes = append(changes, env.Set(values[rng.Intn(len(values))], path...))
-		}
-		r.Record(0, "x", nil, env.TraceEvent{Kind: env.ContextUpdate, Changes: changes})
-	}
-	tr := r.Trace(Trace{})
-	assert.NoError(t, tr.Verify())
-	c := NewCursor(tr)
-	for range 100 {
-		at := rng.Intn(301) - 1
-		c.Seek(at)
-		fresh := NewDocument()
-		c.Doc().Walk(func(p env.Path, v any) bool {
-			fresh.Set(v, p...)
-			return true
-		})
-		want := Hash(0)
-		if at >= 0 {
-			want = tr.Events[at].Hash
-		}
-		assert.Equal(t, want, c.Doc().Hash())
-		assert.Equal(t, want, fresh.Hash())
-		assert.Equal(t, fresh.Leaves(), c.Doc().Leaves())
-	}
-	c.Seek(1000)
-	assert.Equal(t, 299, c.At())
-	assert.True(t, c.Doc().Equal(r.Doc()))
-	assert.Equal(t, tr.Events[299], c.Step())
-}
-
-func TestPast(t *testing.T) {
-	r := election(0x10)
-	c := NewCursor(r.Trace(Trace{}))
-	c.Seek(3)
-	p := Past{c.Doc(), c.Step()}
-	assert.Equal(t, `{"host":"b1","port":9092}`, p.Get("zk", "/brokers/ids/1", "data"))
-	assert.Nil(t, c.Doc().Get("zk", "/brokers/ids/1", "data"))
-	assert.Nil(t, p.Get("zxid"))
-	assert.Equal(t, "zxid:0x12", c.Doc().Get("zxid"))
-	assert.True(t, p.Has("zk", "/brokers/ids/1"))
-	assert.Equal(t, 2, p.Count("zk", "/brokers/ids/1"))
-	assert.Equal(t, r.Steps()[3].Hash, c.Doc().Hash(), "asking leaves the document as it was")
+	assert.Equal(t, "\xff", list[0], "the argument is not modified")
 }

@@ -6,14 +6,15 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// election is a small run: two brokers exist, an operator kills broker 1, its session expires, the
-// controller hears of it and looks who is alive. base shifts the zxids, as on another ZooKeeper.
-func election(base int64) *Recorder {
+// sampleRecorder records the run that most tests in this package use: broker 1 registers and is
+// killed, its session expires, and the controller drops it from its cache. Different values of
+// baseZxid imitate the same run on different ZooKeeper servers.
+func sampleRecorder(baseZxid int64) *Recorder {
 	r := NewRecorder()
 	r.Begin(env.Set("zxid:0x1", "broker", "1", "epoch"))
-	epoch := env.Zxid(base + 1)
+	epoch := env.Zxid(baseZxid + 1)
 	start := r.Record(0, "op", nil, env.TraceEvent{Kind: env.Admin, Entity: "cluster", Msg: "op.cluster"})
-	reg := r.Record(2, "zk", []int{start}, env.TraceEvent{
+	r.Record(2, "zk", []int{start}, env.TraceEvent{
 		Kind: env.ZkCreate, Entity: "/brokers/ids/1", Msg: "zk.created",
 		Args: []env.Field{env.Arg("path", "/brokers/ids/1")},
 		Changes: []env.Change{
@@ -24,23 +25,22 @@ func election(base int64) *Recorder {
 		IDs: env.IDs{Zxid: epoch, Session: "session:0x100"},
 	})
 	kill := r.Record(5, "op", nil, env.TraceEvent{Kind: env.BrokerState, Entity: "broker 1", Msg: "op.kill"})
-	gone := r.Record(6, "zk", []int{kill}, env.TraceEvent{
+	expire := r.Record(6, "zk", []int{kill}, env.TraceEvent{
 		Kind: env.SessionExpire, Msg: "session.expired", Reads: []env.Path{env.NewPath("zk", "/brokers/ids/1")},
-		Changes: []env.Change{env.Unset("zk", "/brokers/ids/1"), env.Set(env.Zxid(base+2), "zxid")},
+		Changes: []env.Change{env.Unset("zk", "/brokers/ids/1"), env.Set(env.Zxid(baseZxid+2), "zxid")},
 	})
-	take := r.Record(7, "0.controller", []int{gone}, env.TraceEvent{Kind: env.EventTake, Msg: "event.broker-change"})
+	take := r.Record(7, "0.controller", []int{expire}, env.TraceEvent{Kind: env.EventTake, Msg: "event.broker-change"})
 	r.Record(8, "0.controller", []int{take}, env.TraceEvent{
 		Kind: env.ContextUpdate, Entity: "broker 1", Msg: "ctx.dead",
 		Args:    []env.Field{env.Arg("text", "was <"+epoch+">")},
 		Reads:   []env.Path{env.NewPath("ctx", "0", "info"), env.NewPath("zk", "/brokers/ids/1", "data")},
 		Changes: []env.Change{env.Set(int64(1), "ctx", "0", "dead"), env.Unset("ctx", "0", "info")},
 	})
-	_ = reg
 	return r
 }
 
-func electionTrace(base int64) *Trace {
-	return election(base).Trace(Trace{
+func sampleTrace(baseZxid int64) *Trace {
+	return sampleRecorder(baseZxid).Trace(Trace{
 		Core: "1.0", Setup: json.RawMessage(`{ "brokers": [1, 2] }`), Seed: 7, Script: "broker kill 1\n",
 		Msgs: map[string]env.Message{
 			"op.cluster": {}, "op.kill": {}, "session.expired": {}, "event.broker-change": {},

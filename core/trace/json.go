@@ -1,262 +1,159 @@
 package trace
 
 import (
-	"strconv"
+	"encoding/json"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
-	"controllerscope/core/kafka/jsonvalue"
 )
 
-// JSON writes the whole trace as one compact object with its keys in the order of the contract.
-// Equal traces give equal bytes.
-func (t *Trace) JSON() []byte {
-	return t.appendSteps(t.appendHeader(make([]byte, 0, 1<<12+len(t.Events)*256), false), 0)
+// This file defines the JSON format of a trace and writes it. The site's TypeScript types are
+// generated from these structs; see site/build/tsgen for the ts tags.
+
+// schemaVersion is the format version that this package writes and the newest that it reads.
+const schemaVersion = 1
+
+// traceJSON is a recorded run.
+type traceJSON[T any] struct {
+	Schema *int `json:"schema"`
+	Packed int  `json:"packed,omitempty" ts:"-"`
+	// Version is the version of the simulator that recorded the trace.
+	Version string          `json:"core"`
+	Setup   json.RawMessage `json:"setup" ts:"unknown"`
+	Seed    int64           `json:"seed"`
+	Script  string          `json:"script"`
+	// Initial is the state before the first event.
+	Initial  T                      `json:"initial" ts:"Diff[]"`
+	Messages map[string]messageJSON `json:"msgs"`
+	Events   T                      `json:"steps,omitempty" ts:"Step[],required"`
+	Hash     *string                `json:"hash,omitempty" ts:",required"`
 }
 
-// Tail writes the same for a reader who has the first n steps, and what held before them: neither
-// is in it. The hash is that of the whole.
-func (t *Trace) Tail(n int) []byte {
-	head := *t
-	head.Initial = nil
-	return t.appendSteps(head.appendHeader(nil, false), n)
+// The shapes of the initial state and the events depend on whether the trace is packed, so decoding
+// them has to wait for the rest of the header.
+type (
+	outputTrace = traceJSON[any]
+	inputTrace  = traceJSON[json.RawMessage]
+)
+
+// messageJSON links a message ID to the Go function that emits it and the Kafka method it mirrors.
+type messageJSON struct {
+	Source  string `json:"src"`
+	Kafka   string `json:"kafka"`
+	Article string `json:"article,omitempty"`
 }
 
-// appendSteps ends the object with the steps from the n-th on.
-func (t *Trace) appendSteps(out []byte, n int) []byte {
-	out = append(out, `,"steps":[`...)
-	for i, s := range t.Events[n:] {
-		out = comma(out, i)
-		out = s.AppendJSON(out)
+// eventJSON is one trace event.
+type eventJSON struct {
+	Index  int    `json:"i"`
+	ID     string `json:"id"`
+	TimeMS *int64 `json:"vtime_ms"`
+	// Thread names the thread or channel on which the event occurred.
+	Thread      string          `json:"lane"`
+	Kind        env.Kind        `json:"kind" ts:"Kind"`
+	Entity      string          `json:"entity,omitempty"`
+	Description descriptionJSON `json:"msg,omitzero"`
+	Diff        []diffJSON      `json:"diff,omitempty"`
+	// Causes holds the indexes of earlier events.
+	Causes []int      `json:"causes,omitempty"`
+	Reads  []env.Path `json:"reads,omitempty" ts:"string[][]"`
+	IDs    idsJSON    `json:"ids,omitzero"`
+	// Violations names the invariants that are violated after the event.
+	Violations []string `json:"invariants,omitempty"`
+	// Hash is the hash of the state document after the event.
+	Hash string `json:"hash"`
+}
+
+// descriptionJSON is the ID and the arguments of the message that describes an event.
+type descriptionJSON struct {
+	Key  string   `json:"key"`
+	Args argsJSON `json:"args,omitempty" ts:"Record<string, Value>"`
+}
+
+// idsJSON ties an event to a transaction, session, controller event or request.
+type idsJSON struct {
+	Zxid        string `json:"zxid,omitempty"`
+	Session     string `json:"session,omitempty"`
+	Event       string `json:"event,omitempty"`
+	Correlation string `json:"correlation,omitempty"`
+}
+
+// diffJSON is a change to one leaf of the state document. Absent values are omitted.
+type diffJSON struct {
+	Path   []string `json:"path"`
+	Before any      `json:"before,omitempty"`
+	After  any      `json:"after,omitempty"`
+}
+
+// JSON encodes the trace as one JSON object. Equal traces produce equal bytes.
+func (t *Trace) JSON() []byte { return marshal(t.JSONValue()) }
+
+// JSONValue returns the value that JSON encodes. Embedding it in a larger message spares
+// encoding/json a second pass over what can be megabytes of text.
+func (t *Trace) JSONValue() any { return t.encode(t.initialLeaves(), t.Events) }
+
+// TailJSONValue is like JSONValue but omits the initial state and the first n events, for a client
+// that already has them. The hash still covers the whole trace.
+func (t *Trace) TailJSONValue(n int) any { return t.encode(nil, t.Events[n:]) }
+
+// HeaderLine returns the first line of the JSON Lines format, including the newline: the trace
+// without its events and hash. Each further line holds one event, as written by Event.AppendJSON.
+func (t *Trace) HeaderLine() []byte {
+	return append(marshal(t.header(encodeDiffs(t.initialLeaves()))), '\n')
+}
+
+// AppendJSON appends the event to buf as a JSON object, without a newline.
+func (e *Event) AppendJSON(buf []byte) []byte { return append(buf, marshal(e.encode())...) }
+
+func (t *Trace) encode(initial []Diff, events []*Event) outputTrace {
+	encoded := make([]eventJSON, len(events))
+	for i, event := range events {
+		encoded[i] = event.encode()
 	}
-	out = append(out, `],"hash":"`...)
-	out = append(out, t.Hash().String()...)
-	return append(out, '"', '}')
+	out := t.header(encodeDiffs(initial))
+	out.Events, out.Hash = encoded, new(t.Hash().String())
+	return out
 }
 
-// HeaderLine writes the first line of the JSON-lines form, newline included: the trace without
-// steps and hash. Each step follows on a line of its own (Step.AppendJSON), as it happens.
-func (t *Trace) HeaderLine() []byte { return append(t.appendHeader(nil, false), '}', '\n') }
-
-// appendHeader leaves the object open.
-func (t *Trace) appendHeader(out []byte, packed bool) []byte {
-	out = append(out, `{"schema":`...)
-	out = strconv.AppendInt(out, Schema, 10)
-	if packed {
-		out = append(out, `,"packed":`...)
-		out = strconv.AppendInt(out, Packing, 10)
+func (t *Trace) header(initial any) outputTrace {
+	out := outputTrace{
+		Schema:   new(schemaVersion),
+		Version:  t.Core,
+		Seed:     t.Seed,
+		Script:   t.Script,
+		Initial:  initial,
+		Messages: map[string]messageJSON{},
 	}
-	out = append(out, `,"core":`...)
-	out = appendString(out, t.Core)
-	out = append(out, `,"setup":`...)
-	out = appendRaw(out, t.Setup)
-	out = append(out, `,"seed":`...)
-	out = strconv.AppendInt(out, t.Seed, 10)
-	out = append(out, `,"script":`...)
-	out = appendString(out, t.Script)
-	out = append(out, `,"initial":`...)
-	switch {
-	case packed && t.Initial != nil:
-		out = appendTree(out, &t.Initial.root)
-	case packed:
-		out = append(out, '{', '}')
-	default:
-		out = t.appendInitial(out)
+	if json.Valid(t.Setup) {
+		out.Setup = t.Setup
 	}
-	out = append(out, `,"msgs":{`...)
-	for i, key := range kafka.SortedKeys(t.Msgs) {
-		out = comma(out, i)
-		out = appendString(out, key)
-		out = append(out, ':')
-		out = appendMessage(out, t.Msgs[key])
-	}
-	return append(out, '}')
-}
-
-// appendInitial lists the leaves that hold before the first step.
-func (t *Trace) appendInitial(out []byte) []byte {
-	out = append(out, '[')
-	if t.Initial != nil {
-		first := 0
-		t.Initial.Walk(func(path env.Path, value any) bool {
-			out = comma(out, first)
-			out = appendDiff(out, Diff{Path: path, After: value})
-			first++
-			return true
-		})
-	}
-	return append(out, ']')
-}
-
-func appendMessage(out []byte, m env.Message) []byte {
-	out = append(out, `{"src":`...)
-	out = appendString(out, m.Src)
-	out = append(out, `,"kafka":`...)
-	out = appendString(out, m.Kafka)
-	if m.Article != "" {
-		out = append(out, `,"article":`...)
-		out = appendString(out, m.Article)
-	}
-	return append(out, '}')
-}
-
-// AppendJSON writes the step as one compact object. Fields that are empty are left out.
-func (s *Event) AppendJSON(out []byte) []byte {
-	out = append(out, `{"i":`...)
-	out = strconv.AppendInt(out, int64(s.I), 10)
-	out = append(out, `,"id":`...)
-	out = appendString(out, s.ID)
-	out = append(out, `,"vtime_ms":`...)
-	out = strconv.AppendInt(out, s.VTimeMS, 10)
-	out = appendField(out, "lane", s.Thread)
-	out = s.appendSaid(out)
-	out = appendList(out, "diff", s.Diff, appendDiff)
-	out = appendList(out, "causes", s.Causes, func(out []byte, c int) []byte {
-		return strconv.AppendInt(out, int64(c), 10)
-	})
-	return s.appendRest(out)
-}
-
-// appendSaid writes what the step is about.
-func (s *Event) appendSaid(out []byte) []byte {
-	out = appendField(out, "kind", string(s.Kind))
-	out = appendField(out, "entity", s.Entity)
-	if s.Msg != "" || len(s.Args) > 0 {
-		out = append(out, `,"msg":{"key":`...)
-		out = appendString(out, s.Msg)
-		out = appendArgs(out, s.Args)
-		out = append(out, '}')
+	for id, message := range t.Msgs {
+		out.Messages[id] = messageJSON{Source: message.Src, Kafka: message.Kafka, Article: message.Article}
 	}
 	return out
 }
 
-// appendRest closes the step.
-func (s *Event) appendRest(out []byte) []byte {
-	out = appendList(out, "reads", s.Reads, appendPath)
-	out = appendIDs(out, s.IDs)
-	out = appendList(out, "invariants", s.Invariants, appendString)
-	out = append(out, `,"hash":"`...)
-	out = append(out, s.Hash.String()...)
-	return append(out, '"', '}')
+func (e *Event) encode() eventJSON {
+	return eventJSON{
+		Index:       e.I,
+		ID:          e.ID,
+		TimeMS:      &e.VTimeMS,
+		Thread:      e.Thread,
+		Kind:        e.Kind,
+		Entity:      e.Entity,
+		Description: descriptionJSON{Key: e.Msg, Args: e.Args},
+		Diff:        encodeDiffs(e.Diff),
+		Causes:      e.Causes,
+		Reads:       e.Reads,
+		IDs:         idsJSON(e.IDs),
+		Violations:  e.Invariants,
+		Hash:        e.Hash.String(),
+	}
 }
 
-func appendField(out []byte, name, value string) []byte {
-	if value == "" {
-		return out
+func encodeDiffs(diffs []Diff) []diffJSON {
+	encoded := make([]diffJSON, len(diffs))
+	for i, diff := range diffs {
+		encoded[i] = diffJSON{Path: diff.Path, Before: encodeValue(diff.Before), After: encodeValue(diff.After)}
 	}
-	out = append(out, ',', '"')
-	out = append(out, name...)
-	out = append(out, '"', ':')
-	return appendString(out, value)
-}
-
-func appendList[T any](out []byte, name string, list []T, item func([]byte, T) []byte) []byte {
-	if len(list) == 0 {
-		return out
-	}
-	out = append(out, ',', '"')
-	out = append(out, name...)
-	out = append(out, `":[`...)
-	for i, v := range list {
-		out = comma(out, i)
-		out = item(out, v)
-	}
-	return append(out, ']')
-}
-
-// appendArgs keeps the order in which the station gave the arguments.
-func appendArgs(out []byte, args []env.Field) []byte {
-	if len(args) == 0 {
-		return out
-	}
-	out = append(out, `,"args":{`...)
-	for i, a := range args {
-		out = comma(out, i)
-		out = appendString(out, a.Name)
-		out = append(out, ':')
-		out = appendValue(out, a.Value)
-	}
-	return append(out, '}')
-}
-
-func appendIDs(out []byte, ids env.IDs) []byte {
-	if ids == (env.IDs{}) {
-		return out
-	}
-	at := len(out)
-	out = appendField(out, "zxid", ids.Zxid)
-	out = appendField(out, "session", ids.Session)
-	out = appendField(out, "event", ids.Event)
-	out = appendField(out, "correlation", ids.Correlation)
-	fields := string(out[at+1:])
-	return append(append(append(out[:at], `,"ids":{`...), fields...), '}')
-}
-
-func appendPath(out []byte, path env.Path) []byte {
-	out = append(out, '[')
-	for i, word := range path {
-		out = comma(out, i)
-		out = appendString(out, word)
-	}
-	return append(out, ']')
-}
-
-func appendDiff(out []byte, d Diff) []byte {
-	out = append(out, `{"path":`...)
-	out = appendPath(out, d.Path)
-	if d.Before != nil {
-		out = append(out, `,"before":`...)
-		out = appendValue(out, d.Before)
-	}
-	if d.After != nil {
-		out = append(out, `,"after":`...)
-		out = appendValue(out, d.After)
-	}
-	return append(out, '}')
-}
-
-// appendValue writes a document value.
-func appendValue(out []byte, value any) []byte {
-	switch v := value.(type) {
-	case string:
-		return appendString(out, v)
-	case int64:
-		return strconv.AppendInt(out, v, 10)
-	case bool:
-		return strconv.AppendBool(out, v)
-	case []any:
-		out = append(out, '[')
-		for i, e := range v {
-			out = comma(out, i)
-			out = appendValue(out, e)
-		}
-		return append(out, ']')
-	case env.Record:
-		out = append(out, '{')
-		for i, f := range v {
-			out = comma(out, i)
-			out = appendString(out, f.Name)
-			out = append(out, ':')
-			out = appendValue(out, f.Value)
-		}
-		return append(out, '}')
-	}
-	return append(out, "null"...)
-}
-
-func comma(out []byte, i int) []byte {
-	if i > 0 {
-		return append(out, ',')
-	}
-	return out
-}
-
-func appendString(out []byte, s string) []byte { return jsonvalue.AppendString(out, s) }
-
-// appendRaw compacts JSON text; what is no JSON becomes null.
-func appendRaw(out []byte, raw []byte) []byte {
-	if longer, ok := jsonvalue.AppendCompact(out, string(raw)); ok {
-		return longer
-	}
-	return append(out, "null"...)
+	return encoded
 }

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,187 +11,213 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// Packing is the version of the packed form that this package writes, and the newest that it reads.
-const Packing = 1
-
-// Pack writes the trace in the form that travels to pages: what a reader can work out by itself is
-// left out (the package's text documents it). Read gives back the same trace, byte for byte.
+// Pack encodes the trace in the packed format, a smaller but lossless form of JSON that omits
+// whatever a reader can compute. It differs from the plain format as follows:
+//
+//   - The header has "packed":1.
+//   - The initial state is a tree of objects. A leaf that is a list or a record is wrapped in a
+//     one-element array to distinguish it from an inner node.
+//   - Events have no index or ID. Times are relative to the previous event, and causes count
+//     backward from the current one.
+//   - A diff is [path, new value], or [path] for a removal. A path may start with a number, which
+//     stands for that many leading segments of the previous path in the same event.
 func (t *Trace) Pack() []byte {
-	out := t.appendHeader(make([]byte, 0, 1<<12+len(t.Events)*192), true)
-	out = append(out, `,"steps":[`...)
-	var at int64
-	for i, s := range t.Events {
-		out = comma(out, i)
-		out = s.appendPacked(out, at)
-		at = s.VTimeMS
+	events := make([]packedEventJSON, len(t.Events))
+	var previousMS int64
+	for i, event := range t.Events {
+		events[i] = packEvent(event, previousMS)
+		previousMS = event.VTimeMS
 	}
-	out = append(out, `],"hash":"`...)
-	out = append(out, t.Hash().String()...)
-	return append(out, '"', '}')
+	initial := cmp.Or(t.Initial, NewDocument())
+	out := t.header(packTree(&initial.root))
+	out.Packed, out.Events, out.Hash = packedVersion, events, new(t.Hash().String())
+	return marshal(out)
 }
 
-// appendPacked writes a step that follows one at the given time.
-func (s *Event) appendPacked(out []byte, after int64) []byte {
-	out = append(out, `{"lane":`...)
-	out = appendString(out, s.Thread)
-	if s.VTimeMS != after {
-		out = append(out, `,"vtime_ms":`...)
-		out = strconv.AppendInt(out, s.VTimeMS-after, 10)
-	}
-	out = s.appendSaid(out)
-	var last env.Path
-	out = appendList(out, "diff", s.Diff, func(out []byte, d Diff) []byte {
-		out = appendPackedDiff(out, d, last)
-		last = d.Path
-		return out
-	})
-	out = appendList(out, "causes", s.Causes, func(out []byte, c int) []byte {
-		return strconv.AppendInt(out, int64(s.I-c), 10)
-	})
-	return s.appendRest(out)
+// packedVersion is the packed format that this package writes and the newest that it reads.
+const packedVersion = 1
+
+type packedEventJSON struct {
+	Thread       string          `json:"lane"`
+	ElapsedMS    int64           `json:"vtime_ms,omitempty"`
+	Kind         env.Kind        `json:"kind"`
+	Entity       string          `json:"entity,omitempty"`
+	Description  descriptionJSON `json:"msg,omitzero"`
+	Diff         [][]any         `json:"diff,omitempty"`
+	CauseOffsets []int           `json:"causes,omitempty"`
+	Reads        []env.Path      `json:"reads,omitempty"`
+	IDs          idsJSON         `json:"ids,omitzero"`
+	Violations   []string        `json:"invariants,omitempty"`
+	Hash         string          `json:"hash"`
 }
 
-// appendPackedDiff writes a diff that follows one at the path last: how many words they share
-// stands for these.
-func appendPackedDiff(out []byte, d Diff, last env.Path) []byte {
+func packEvent(event *Event, previousMS int64) packedEventJSON {
+	packed := packedEventJSON{
+		Thread:      event.Thread,
+		ElapsedMS:   event.VTimeMS - previousMS,
+		Kind:        event.Kind,
+		Entity:      event.Entity,
+		Description: descriptionJSON{Key: event.Msg, Args: event.Args},
+		Reads:       event.Reads,
+		IDs:         idsJSON(event.IDs),
+		Violations:  event.Invariants,
+		Hash:        event.Hash.String(),
+	}
+	for _, cause := range event.Causes {
+		packed.CauseOffsets = append(packed.CauseOffsets, event.I-cause)
+	}
+	var previous env.Path
+	for _, diff := range event.Diff {
+		packed.Diff = append(packed.Diff, packDiff(diff, previous))
+		previous = diff.Path
+	}
+	return packed
+}
+
+func packDiff(diff Diff, previous env.Path) []any {
 	shared := 0
-	for shared < min(len(d.Path), len(last)) && d.Path[shared] == last[shared] {
+	for shared < min(len(diff.Path), len(previous)) && diff.Path[shared] == previous[shared] {
 		shared++
 	}
-	out = append(out, '[', '[')
+	path := env.Strings(diff.Path[shared:])
 	if shared > 0 {
-		out = strconv.AppendInt(out, int64(shared), 10)
+		path = append([]any{shared}, path...)
 	}
-	for i, word := range d.Path[shared:] {
-		out = appendString(comma(out, shared+i), word)
+	if diff.After == nil {
+		return []any{path}
 	}
-	out = append(out, ']')
-	if d.After != nil {
-		out = appendValue(append(out, ','), d.After)
-	}
-	return append(out, ']')
+	return []any{path, encodeValue(diff.After)}
 }
 
-// appendTree writes a node as an object of what is below it. A value that is itself a list or a
-// record stands in a list of its own, so that every object is an inner node.
-func appendTree(out []byte, n *node) []byte {
+func packTree(n *node) any {
 	switch n.value.(type) {
 	case nil:
+		object := make(map[string]any, len(n.children))
+		for name, child := range n.children {
+			object[name] = packTree(child)
+		}
+		return object
 	case []any, env.Record:
-		return append(appendValue(append(out, '['), n.value), ']')
-	default:
-		return appendValue(out, n.value)
+		return []any{encodeValue(n.value)}
 	}
-	out = append(out, '{')
-	for i, name := range n.names() {
-		out = appendString(comma(out, i), name)
-		out = appendTree(append(out, ':'), n.kid(name))
-	}
-	return append(out, '}')
+	return n.value
 }
 
-// readTree reads what appendTree wrote of what holds before the first step.
-func (t *Trace) readTree(raw []byte) error {
-	var tree valueJSON
-	if err := tree.UnmarshalJSON(raw); err != nil {
-		return fmt.Errorf("initial: %w", err)
+// unpackInitial decodes a packed initial state into doc.
+func unpackInitial(data []byte, doc *Document) error {
+	var object map[string]any
+	if err := unmarshal(data, &object); err != nil || object == nil {
+		return errors.New("want an object")
 	}
-	if _, isObject := tree.value.(env.Record); !isObject {
-		return errors.New("initial: want an object of what holds")
+	tree, err := decodeValue(object)
+	if err != nil {
+		return err
 	}
-	return t.Initial.setTree(tree.value, nil)
+	return unpackTree(tree, nil, doc)
 }
 
-func (d *Document) setTree(tree any, at []string) error {
-	value := tree
-	switch x := tree.(type) {
+func unpackTree(tree any, path env.Path, doc *Document) error {
+	switch tree := tree.(type) {
 	case nil:
-		return fmt.Errorf("initial: %s has no value", PathText(at))
+		return fmt.Errorf("%s has no value", PathText(path))
 	case env.Record:
-		for _, f := range x {
-			if err := d.setTree(f.Value, append(slices.Clip(at), f.Name)); err != nil {
+		for _, child := range tree {
+			if err := unpackTree(child.Value, append(path, child.Name), doc); err != nil {
 				return err
 			}
 		}
-		return nil
 	case []any:
-		if len(x) != 1 || x[0] == nil {
-			return fmt.Errorf("initial: %s: want one value in a list of its own", PathText(at))
+		if len(tree) != 1 || tree[0] == nil {
+			return fmt.Errorf("%s: want an array of exactly one value", PathText(path))
 		}
-		value = x[0]
+		doc.Set(tree[0], path...)
+	default:
+		doc.Set(tree, path...)
 	}
-	d.Set(value, at...)
 	return nil
 }
 
-// readPackedDiff reads a path, followed by the value after unless the leaf goes. The path begins
-// with how many words it shares with last, if it shares any.
-func readPackedDiff(raw []byte, last env.Path) (d Diff, err error) {
-	var parts, words []json.RawMessage
-	if json.Unmarshal(raw, &parts) != nil || len(parts) < 1 || len(parts) > 2 ||
-		json.Unmarshal(parts[0], &words) != nil || len(words) == 0 {
-		return d, errors.New("want a list of a path and the value after")
-	}
-	var shared int
-	if json.Unmarshal(words[0], &shared) == nil {
-		if shared < 1 || shared > len(last) {
-			return d, fmt.Errorf("its path shares %d words with the one before, which has %d", shared, len(last))
-		}
-		words = words[1:]
-	}
-	d.Path = slices.Clone(last[:shared])
-	for _, raw := range words {
-		var word string
-		if json.Unmarshal(raw, &word) != nil {
-			return d, fmt.Errorf("%s is no word of a path", raw)
-		}
-		d.Path = append(d.Path, word)
-	}
-	if len(parts) == 1 {
-		return d, nil
-	}
-	var after valueJSON
-	err = after.UnmarshalJSON(parts[1])
-	d.After = after.value
-	return d, err
-}
-
-// unpacker holds what the steps read so far say about the next.
+// unpacker restores the omitted fields of packed events by replaying them in order. It leaves
+// consistency checks to Trace.Verify.
 type unpacker struct {
-	doc   *Document
-	lanes map[string]int
-	vtime int64
+	doc    *Document
+	ids    idSequence
+	index  int
+	timeMS int64
 }
 
-func newUnpacker(t *Trace) *unpacker { return &unpacker{NewCursor(t).Doc(), map[string]int{}, 0} }
+func newUnpacker(t *Trace) *unpacker {
+	return &unpacker{doc: NewCursor(t).Doc(), ids: idSequence{}}
+}
 
-// step reads the ith step. What does not fit into the world as the steps before left it, Verify
-// finds.
-func (u *unpacker) step(i int, raw []byte) (*Event, error) {
-	var j stepJSON
-	if err := json.Unmarshal(raw, &j); err != nil {
-		return nil, JSONError(err)
+func (u *unpacker) readEvent(data []byte) (*Event, error) {
+	var packed packedEventJSON
+	if err := unmarshal(data, &packed); err != nil {
+		return nil, err
 	}
-	s, err := j.step()
+	u.timeMS += packed.ElapsedMS
+	plain := eventJSON{
+		Index:       u.index,
+		ID:          u.ids.next(packed.Thread),
+		TimeMS:      &u.timeMS,
+		Thread:      packed.Thread,
+		Kind:        packed.Kind,
+		Entity:      packed.Entity,
+		Description: packed.Description,
+		Reads:       packed.Reads,
+		IDs:         packed.IDs,
+		Violations:  packed.Violations,
+		Hash:        packed.Hash,
+	}
+	u.index++
+	event, err := plain.decode()
 	if err != nil {
 		return nil, err
 	}
-	u.lanes[s.Thread]++
-	u.vtime += s.VTimeMS
-	s.I, s.ID, s.VTimeMS = i, stepID(s.Thread, u.lanes[s.Thread]), u.vtime
-	for k := range s.Causes {
-		s.Causes[k] = i - s.Causes[k]
+	for _, offset := range packed.CauseOffsets {
+		event.Causes = append(event.Causes, event.I-offset)
 	}
-	var last env.Path
-	for k, raw := range j.Diff {
-		d, err := readPackedDiff(raw, last)
+	var previous env.Path
+	for i, entry := range packed.Diff {
+		diff, err := unpackDiff(entry, previous)
 		if err != nil {
-			return nil, fmt.Errorf("field diff[%d]: %w", k, err)
+			return nil, fmt.Errorf("diff %d: %w", i, err)
 		}
-		last = d.Path
-		d.Before = u.doc.Get(d.Path...)
-		u.doc.Set(d.After, d.Path...)
-		s.Diff = append(s.Diff, d)
+		diff.Before = u.doc.Get(diff.Path...)
+		u.doc.Set(diff.After, diff.Path...)
+		event.Diff = append(event.Diff, diff)
+		previous = diff.Path
 	}
-	return s, nil
+	return event, nil
+}
+
+// unpackDiff is the inverse of packDiff. It does not set Before.
+func unpackDiff(entry []any, previous env.Path) (Diff, error) {
+	var segments []any
+	if len(entry) == 1 || len(entry) == 2 {
+		segments, _ = entry[0].([]any)
+	}
+	if len(segments) == 0 {
+		return Diff{}, errors.New("want [path] or [path, value]")
+	}
+	var diff diffJSON
+	if number, ok := segments[0].(json.Number); ok {
+		shared, err := strconv.Atoi(number.String())
+		if err != nil || shared < 1 || shared > len(previous) {
+			return Diff{}, fmt.Errorf("invalid prefix length %s (the previous path has %d segments)",
+				number, len(previous))
+		}
+		diff.Path, segments = slices.Clone(previous[:shared]), segments[1:]
+	}
+	for _, segment := range segments {
+		name, ok := segment.(string)
+		if !ok {
+			return Diff{}, fmt.Errorf("path segment %s is not a string", marshal(segment))
+		}
+		diff.Path = append(diff.Path, name)
+	}
+	if len(entry) == 2 {
+		diff.After = entry[1]
+	}
+	return diff.decode()
 }

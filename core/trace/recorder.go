@@ -3,171 +3,142 @@ package trace
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	"controllerscope/core/kafka/env"
 )
 
-// Recorder turns notes into steps. It holds the document they add up to, and who wrote what last.
+// Recorder builds a trace from the events that components report, and maintains the state document
+// as it goes. Its hooks are optional and run in the order in which they are declared. A Recorder is
+// not safe for concurrent use.
 type Recorder struct {
-	// Project, if set, says what else each step changes: what pictures need is derived from the
-	// document as the step left it. Its changes join the step's diff before the hash is taken.
-	Project func(step *Event, doc *Document) []env.Change
-	// Check, if set, names the invariants that do not hold after the step.
-	Check func(step *Event, doc *Document) []string
-	// Sink, if set, gets every finished step.
-	Sink func(step *Event)
-	// Forget keeps no steps: only the Sink sees them, and only the document knows what they came
-	// to.
+	// Project returns derived changes to add to an event. It is called once the event's own
+	// changes have been applied.
+	Project func(event *Event, doc *Document) []env.Change
+	// Check returns the names of the invariants that are violated after an event.
+	Check func(event *Event, doc *Document) []string
+	// Sink receives each completed event.
+	Sink func(event *Event)
+	// DiscardEvents drops events after passing them to Sink, for runs of unbounded length.
 	Forget bool
 
-	count   int // steps so far
-	doc     *Document
 	initial *Document
-	steps   []*Event
-	lanes   map[string]*lane
-	lane    *lane // of the last step
-	id      []byte
-	room    struct { // for what steps keep
-		steps  room[Event]
-		args   room[env.Field]
-		diffs  room[Diff]
-		causes room[int]
-		reads  room[env.Path]
-		ids    texts
-	}
+	doc     *Document
+	events  []*Event
+	count   int // includes discarded events
+	ids     idSequence
 }
 
-// lane is where things happen, with the steps that happened there so far.
-type lane struct {
-	name  string
-	steps int
-}
-
-// NewRecorder starts a trace with an empty document.
+// NewRecorder returns a recorder with an empty state document.
 func NewRecorder() *Recorder {
-	return &Recorder{doc: NewDocument(), initial: NewDocument(), lanes: map[string]*lane{}}
+	return &Recorder{initial: NewDocument(), doc: NewDocument(), ids: idSequence{}}
 }
 
-// Begin sets what holds before the first step. It must not be called after Record.
+// Begin applies changes to the initial state. It panics if called after Record.
 func (r *Recorder) Begin(changes ...env.Change) {
 	if r.count > 0 {
-		panic("trace: Begin after the first step")
+		panic("trace: Begin called after Record")
 	}
-	for _, c := range changes {
-		r.doc.Change(c, nil)
-		r.initial.Change(c, nil)
+	for _, change := range changes {
+		r.initial.Change(change, nil)
+		r.doc.Change(change, nil)
 	}
 }
 
-// Doc returns the document as the last step left it. Only the recorder changes it.
+// Doc returns the current state document. Callers must not change its contents.
 func (r *Recorder) Doc() *Document { return r.doc }
 
-// Steps returns all steps so far, none of a recorder that forgets them.
-func (r *Recorder) Steps() []*Event { return r.steps }
+// Events returns the events recorded so far, or nil if they are being discarded.
+func (r *Recorder) Steps() []*Event { return r.events }
 
-// LastWriter returns the last step that wrote path or anything below it; ok is false when none did.
-func (r *Recorder) LastWriter(path ...string) (step int, ok bool) {
+// Trace returns header completed with the initial state and the events recorded so far.
+func (r *Recorder) Trace(header Trace) *Trace {
+	header.Initial, header.Events = r.initial, r.events
+	return &header
+}
+
+// LastWriter returns the index of the last event that set or removed a leaf at or below path.
+func (r *Recorder) LastWriter(path ...string) (index int, ok bool) {
 	n := r.doc.root.find(path)
-	if n == nil || n.last == 0 {
+	if n == nil || n.lastWriter == noEvent {
 		return 0, false
 	}
-	return int(n.last) - 1, true
+	return n.lastWriter, true
 }
 
-// Record makes a step of a note and returns its index. where is the lane it happened in unless the
-// note says otherwise; causes are the steps it follows from, to which the last writers of what it
-// read are added. The lists of the note are copied; the values in them are kept and must not be
-// changed afterwards.
-func (r *Recorder) Record(vtimeMS int64, where string, causes []int, n env.TraceEvent) int {
-	s := r.room.steps.one()
-	s.I, s.VTimeMS, s.Kind, s.Entity, s.Msg, s.Args, s.IDs = r.count, vtimeMS, n.Kind, n.Entity,
-		n.Msg, r.room.args.keep(n.Args), n.IDs
-	r.place(s, cmp.Or(n.Thread, where))
-	r.follow(s, causes, n.Reads)
-	r.doc.writer = int32(s.I) + 1
-	diff := r.apply(n.Changes, r.room.diffs.begin(few))
+// Record appends an event and returns its index. The event belongs to thread unless report names
+// another. Its causes are the given ones followed by the last writers of the paths it read.
+//
+// The caller may reuse the slices of report but must not modify the values in them.
+func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.TraceEvent) int {
+	thread = cmp.Or(report.Thread, thread)
+	event := &Event{
+		I:       r.count,
+		ID:      r.ids.next(thread),
+		VTimeMS: timeMS,
+		Thread:  thread,
+		Kind:    report.Kind,
+		Entity:  report.Entity,
+		Msg:     report.Msg,
+		Args:    append([]env.Field(nil), report.Args...),
+		Causes:  r.allCauses(causes, report.Reads),
+		IDs:     report.IDs,
+	}
+	for _, path := range report.Reads {
+		event.Reads = append(event.Reads, slices.Clone(path))
+	}
+
+	r.doc.writer = event.I
+	r.apply(event, report.Changes)
 	if r.Project != nil {
-		s.Diff = diff
-		diff = r.apply(r.Project(s, r.doc), diff)
+		r.apply(event, r.Project(event, r.doc))
 	}
-	s.Diff = r.room.diffs.end(diff)
-	s.Hash = r.doc.Hash()
+	event.Hash = r.doc.Hash()
 	if r.Check != nil {
-		s.Invariants = r.Check(s, r.doc)
+		event.Invariants = r.Check(event, r.doc)
 	}
+
 	r.count++
 	if !r.Forget {
-		r.steps = append(r.steps, s)
+		r.events = append(r.events, event)
 	}
 	if r.Sink != nil {
-		r.Sink(s)
+		r.Sink(event)
 	}
-	return s.I
+	return event.I
 }
 
-// place counts a step in its lane and names it.
-func (r *Recorder) place(s *Event, where string) {
-	l := r.lane
-	if l == nil || l.name != where {
-		if l = r.lanes[where]; l == nil {
-			l = &lane{name: where}
-			r.lanes[where] = l
-		}
-		r.lane = l
-	}
-	l.steps++
-	r.id = appendStepID(r.id[:0], l.name, l.steps)
-	s.Thread, s.ID = l.name, r.room.ids.keep(r.id)
-}
-
-// appendStepID writes the name of the nth step of a lane.
-func appendStepID(out []byte, lane string, n int) []byte {
-	return strconv.AppendInt(append(append(out, lane...), '#'), int64(n), 10)
-}
-
-func stepID(lane string, n int) string { return string(appendStepID(nil, lane, n)) }
-
-// follow says what a step follows from: the given causes and the last writers of what it read, each
-// once, in this order.
-func (r *Recorder) follow(s *Event, given []int, reads []env.Path) {
-	causes, latest := r.room.causes.begin(few), -1
-	add := func(c int) {
-		// who reads much mostly reads it in the order in which it was written
-		if c > latest || !slices.Contains(causes, c) {
-			causes, latest = append(causes, c), max(latest, c)
+// allCauses returns the direct causes and then the last writers of reads, without duplicates.
+func (r *Recorder) allCauses(direct []int, reads []env.Path) []int {
+	var causes []int
+	seen := map[int]bool{}
+	add := func(cause int) {
+		if !seen[cause] {
+			seen[cause] = true
+			causes = append(causes, cause)
 		}
 	}
-	for _, c := range given {
-		add(c)
+	for _, cause := range direct {
+		add(cause)
 	}
-	s.Reads = r.room.reads.keep(reads)
-	for i, path := range reads {
-		n := r.doc.root.find(path)
-		if n == nil {
-			s.Reads[i] = slices.Clone(path)
-			continue
-		}
-		s.Reads[i] = n.path
-		if n.last > 0 {
-			add(int(n.last) - 1)
+	for _, path := range reads {
+		if writer, ok := r.LastWriter(path...); ok {
+			add(writer)
 		}
 	}
-	s.Causes = r.room.causes.end(causes)
+	return causes
 }
 
-// apply takes changes into the document and the step's diff.
-func (r *Recorder) apply(changes []env.Change, diff []Diff) []Diff {
-	for i := range changes {
-		diff = r.doc.Change(changes[i], diff)
+func (r *Recorder) apply(event *Event, changes []env.Change) {
+	for _, change := range changes {
+		event.Diff = r.doc.Change(change, event.Diff)
 	}
-	return diff
 }
 
-// Violated adds invariants to the last step that only a world at rest can be held to.
+// AddViolations adds violated invariants to the last event. It serves invariants that can only be
+// checked once the simulation is idle, which is not yet known when that event is recorded.
 func (r *Recorder) Violated(names ...string) {
-	if n := len(r.steps); n > 0 && len(names) > 0 {
-		last := r.steps[n-1]
-		last.Invariants = append(slices.Clip(last.Invariants), names...)
+	if len(r.events) > 0 && len(names) > 0 {
+		last := r.events[len(r.events)-1]
+		last.Invariants = slices.Concat(last.Invariants, names)
 	}
 }

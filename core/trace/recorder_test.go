@@ -8,12 +8,12 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// TestRecordElection records how a broker takes office, a deletion and a second election, and
-// checks every field.
-func TestRecordElection(t *testing.T) {
+// TestRecord checks the IDs, causes and diffs that the recorder computes for a controller election
+// followed by the deletion of /controller.
+func TestRecord(t *testing.T) {
 	r := NewRecorder()
-	one := r.Record(0, "admin", nil, env.TraceEvent{Kind: env.Admin, Msg: "admin.start"})
-	two := r.Record(3, "zk", []int{one}, env.TraceEvent{
+	start := r.Record(0, "admin", nil, env.TraceEvent{Kind: env.Admin, Msg: "admin.start"})
+	create := r.Record(3, "zk", []int{start}, env.TraceEvent{
 		Kind: env.ZkCreate, Entity: "/controller", Msg: "zk.created",
 		Changes: []env.Change{
 			env.Set(`{"brokerid":0}`, "zk", "/controller", "data"),
@@ -22,67 +22,66 @@ func TestRecordElection(t *testing.T) {
 		},
 		IDs: env.IDs{Zxid: "zxid:0x7"},
 	})
-	three := r.Record(4, "0.controller", []int{one, two, two}, env.TraceEvent{
+	elect := r.Record(4, "0.controller", []int{start, create, create}, env.TraceEvent{
 		Kind: env.ContextUpdate, Msg: "election.won", Args: []env.Field{env.Arg("brokerId", int64(0))},
-		Reads:   []env.Path{env.NewPath("zk", "/controller"), env.NewPath("zk", "/nobody"), env.NewPath("zxid")},
+		Reads:   []env.Path{env.NewPath("zk", "/controller"), env.NewPath("zk", "/missing"), env.NewPath("zxid")},
 		Changes: []env.Change{env.Set(int64(1), "ctx", "0", "epoch"), env.Set(int64(1), "ctx", "0", "epoch")},
 	})
-	four := r.Record(9, "0.controller", nil, env.TraceEvent{
+	remove := r.Record(9, "0.controller", nil, env.TraceEvent{
 		Thread: "zk", Kind: env.ZkDelete, Entity: "/controller",
 		Changes: []env.Change{env.Unset("zk", "/controller"), env.Unset("zk", "/controller")},
 	})
-	assert.Equal(t, []int{0, 1, 2, 3}, []int{one, two, three, four})
+	assert.Equal(t, []int{0, 1, 2, 3}, []int{start, create, elect, remove})
 
-	steps := r.Steps()
+	events := r.Steps()
 	assert.Equal(t, []string{"admin#1", "zk#1", "0.controller#1", "zk#2"},
-		[]string{steps[0].ID, steps[1].ID, steps[2].ID, steps[3].ID})
-	assert.Equal(t, []int{0, 1}, steps[2].Causes, "each cause once; /nobody was never written")
-	assert.Equal(t, []Diff{{Path: env.NewPath("ctx", "0", "epoch"), After: int64(1)}}, steps[2].Diff,
-		"an equal value is no change")
+		[]string{events[0].ID, events[1].ID, events[2].ID, events[3].ID})
+	assert.Equal(t, []int{0, 1}, events[2].Causes, "causes are deduplicated; /missing has no writer")
+	assert.Equal(t, []Diff{{Path: env.NewPath("ctx", "0", "epoch"), After: int64(1)}}, events[2].Diff,
+		"writing the same value adds no diff")
 	assert.Equal(t, []Diff{
 		{Path: env.NewPath("zk", "/controller", "data"), Before: `{"brokerid":0}`},
 		{Path: env.NewPath("zk", "/controller", "version"), Before: int64(0)},
-	}, steps[3].Diff, "a removed subtree is a diff per leaf, sorted")
-	assert.Equal(t, int64(0), steps[2].Arg("brokerId"))
-	assert.Nil(t, steps[2].Arg("epoch"))
+	}, events[3].Diff, "removing a subtree yields one diff per leaf, in path order")
+	assert.Equal(t, int64(0), events[2].Arg("brokerId"))
+	assert.Nil(t, events[2].Arg("epoch"))
 
 	w, ok := r.LastWriter("zk", "/controller", "data")
 	assert.True(t, ok)
-	assert.Equal(t, four, w, "who removed it wrote it last")
+	assert.Equal(t, remove, w, "a removal counts as a write")
 	w, _ = r.LastWriter("zxid")
-	assert.Equal(t, two, w)
+	assert.Equal(t, create, w)
 	_, ok = r.LastWriter("ctx", "1")
 	assert.False(t, ok)
-	assert.False(t, r.Doc().Has("zk"), "no inner node without leaves stays")
-	assert.Equal(t, steps[3].Hash, r.Doc().Hash())
-	assert.NotEqual(t, steps[2].Hash, steps[3].Hash)
+	assert.False(t, r.Doc().Has("zk"), "empty inner nodes are removed")
+	assert.Equal(t, events[3].Hash, r.Doc().Hash())
+	assert.NotEqual(t, events[2].Hash, events[3].Hash)
 }
 
-// TestHooks checks their order: the projection before the hash and the check, the sink last.
-func TestHooks(t *testing.T) {
+func TestHooksRunInOrder(t *testing.T) {
 	r := NewRecorder()
-	var sunk []*Event
-	r.Project = func(s *Event, d *Document) []env.Change {
+	var received []*Event
+	r.Project = func(event *Event, d *Document) []env.Change {
 		return []env.Change{env.Set(env.Int(d.Count("zk")), "view", "znodes")}
 	}
-	r.Check = func(s *Event, d *Document) []string {
-		assert.Equal(t, s.Hash, d.Hash())
+	r.Check = func(event *Event, d *Document) []string {
+		assert.Equal(t, event.Hash, d.Hash())
 		if d.Get("view", "znodes") == int64(2) {
 			return []string{"at-most-one-znode"}
 		}
 		return nil
 	}
-	r.Sink = func(s *Event) { sunk = append(sunk, s) }
+	r.Sink = func(event *Event) { received = append(received, event) }
 	for _, name := range []string{"/a", "/a", "/b"} {
 		r.Record(0, "zk", nil,
 			env.TraceEvent{Kind: env.ZkCreate, Changes: []env.Change{env.Set("", "zk", name, "data")}})
 	}
-	assert.Equal(t, r.Steps(), sunk)
-	assert.Len(t, sunk[0].Diff, 2)
-	assert.Empty(t, sunk[1].Diff)
-	assert.Empty(t, sunk[1].Invariants)
-	assert.Equal(t, []string{"at-most-one-znode"}, sunk[2].Invariants)
-	assert.Equal(t, Diff{env.NewPath("view", "znodes"), int64(1), int64(2)}, sunk[2].Diff[1])
+	assert.Equal(t, r.Steps(), received)
+	assert.Len(t, received[0].Diff, 2)
+	assert.Empty(t, received[1].Diff)
+	assert.Empty(t, received[1].Invariants)
+	assert.Equal(t, []string{"at-most-one-znode"}, received[2].Invariants)
+	assert.Equal(t, Diff{env.NewPath("view", "znodes"), int64(1), int64(2)}, received[2].Diff[1])
 }
 
 func BenchmarkRecord(b *testing.B) {

@@ -2,87 +2,69 @@ package trace
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 )
 
-// Text writes the step for a terminal: a line that says what happened, an indented line per
-// difference.
+// Text formats one of the trace's events for a terminal, with an indented line per changed leaf:
 //
 //	#3 350 ms 0.controller#2 ctx.set orders-0: election.won brokerId=0 <- zk#4, 0.controller#1
 //	    ctx[0].epoch: none -> 1
-//
-// The step's causes are named by the trace it belongs to, which must hold them.
-func (t *Trace) Text(s *Event) string {
+func (t *Trace) Text(event *Event) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "#%d %d ms %s %s", s.I, s.VTimeMS, s.ID, s.Kind)
-	if s.Entity != "" {
-		b.WriteString(" " + s.Entity)
+	fmt.Fprintf(&b, "#%d %d ms %s %s", event.I, event.VTimeMS, event.ID, event.Kind)
+	if event.Entity != "" {
+		b.WriteString(" " + event.Entity)
 	}
-	if s.Msg != "" {
-		b.WriteString(": " + s.Msg)
+	if event.Msg != "" {
+		b.WriteString(": " + event.Msg)
 	}
-	for _, a := range s.Args {
-		b.WriteString(" " + a.Name + "=" + ValueText(a.Value))
+	for _, arg := range event.Args {
+		b.WriteString(" " + arg.Name + "=" + ValueText(arg.Value))
 	}
-	for i, c := range s.Causes {
-		b.WriteString([]string{" <- ", ", "}[min(i, 1)] + t.Events[c].ID)
+	if len(event.Causes) > 0 {
+		b.WriteString(" <- " + strings.Join(t.causeIDs(event), ", "))
 	}
-	for _, name := range s.Invariants {
+	for _, name := range event.Invariants {
 		b.WriteString(" VIOLATED " + name)
 	}
-	for _, d := range s.Diff {
-		b.WriteString("\n    " + d.Text())
+	for _, diff := range event.Diff {
+		b.WriteString("\n    " + diff.Text())
 	}
 	return b.String()
 }
 
-// Text writes one difference: ctx[0].epoch: none -> 1.
+// Text formats the diff, as in "ctx[0].epoch: none -> 1".
 func (d Diff) Text() string {
 	return PathText(d.Path) + ": " + ValueText(d.Before) + " -> " + ValueText(d.After)
 }
 
-// ValueText writes a document value as JSON, and the absent value as none.
+// ValueText formats a document value as JSON, or as "none" if it is nil.
 func ValueText(value any) string {
 	if value == nil {
 		return "none"
 	}
-	return string(appendValue(nil, value))
+	return string(marshal(encodeValue(value)))
 }
 
-// PathText writes a path as expressions do: zk[/controller].data, ctx[0].liveBrokerEpochs[2]. A
-// word that is not a plain name stands in brackets as it is; a closing bracket or backslash inside
-// it is escaped by a backslash.
+var (
+	identifierPattern = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
+	segmentEscaper    = strings.NewReplacer(`]`, `\]`, `\`, `\\`)
+)
+
+// PathText formats a path in the syntax of script expressions, as in "zk[/controller].data".
+// Segments that are not identifiers go in brackets, with "]" and "\" escaped by a backslash.
 func PathText(path []string) string {
 	var b strings.Builder
-	for i, word := range path {
+	for i, segment := range path {
 		switch {
-		case !plainWord(word):
-			b.WriteByte('[')
-			for j := 0; j < len(word); j++ {
-				if word[j] == ']' || word[j] == '\\' {
-					b.WriteByte('\\')
-				}
-				b.WriteByte(word[j])
-			}
-			b.WriteByte(']')
+		case !identifierPattern.MatchString(segment):
+			b.WriteString("[" + segmentEscaper.Replace(segment) + "]")
 		case i > 0:
-			b.WriteByte('.')
-			fallthrough
+			b.WriteString("." + segment)
 		default:
-			b.WriteString(word)
+			b.WriteString(segment)
 		}
 	}
 	return b.String()
-}
-
-// plainWord reports whether word is a letter followed by letters, digits, - and _.
-func plainWord(word string) bool {
-	for i := 0; i < len(word); i++ {
-		c := word[i]
-		letter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
-		if !letter && (i == 0 || !(c >= '0' && c <= '9' || c == '-' || c == '_')) {
-			return false
-		}
-	}
-	return word != ""
 }

@@ -9,62 +9,74 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// equal reports whether two document values are the same. Absent (nil) equals only absent.
+// This file compares and validates the values that a state document holds.
+
+// equal reports whether two document values are deeply equal.
 func equal(a, b any) bool {
-	switch x := a.(type) {
+	switch a := a.(type) {
 	case []any:
-		y, ok := b.([]any)
-		return ok && slices.EqualFunc(x, y, equal)
+		b, ok := b.([]any)
+		return ok && slices.EqualFunc(a, b, equal)
 	case env.Record:
-		y, ok := b.(env.Record)
-		return ok && slices.EqualFunc(x, y, func(a, b env.Field) bool {
-			return a.Name == b.Name && equal(a.Value, b.Value)
+		b, ok := b.(env.Record)
+		return ok && slices.EqualFunc(a, b, func(x, y env.Field) bool {
+			return x.Name == y.Name && equal(x.Value, y.Value)
 		})
-	}
-	switch b.(type) {
-	case []any, env.Record:
-		return false
 	}
 	return a == b
 }
 
-// clean returns v with every string made valid UTF-8, since JSON could not carry it otherwise. It
-// panics when v is no document value: that is a mistake of the station that wrote it, not of any
-// input.
-func clean(v any, path []string) any {
-	if _, ok := hashValue(0, v); ok {
-		return v
+// sanitize returns value with invalid UTF-8 replaced. Encoding it as JSON would do that anyway, and
+// the saved trace would then no longer match its hashes.
+//
+// It panics on an unsupported type, which is a bug in the component that wrote to path.
+func sanitize(value any, path env.Path) any {
+	if isValidUTF8(value, path) {
+		return value
 	}
-	switch x := v.(type) {
-	case string:
-		return strings.ToValidUTF8(x, "\ufffd")
-	case []any:
-		out := make([]any, len(x))
-		for i, e := range x {
-			out[i] = clean(e, path)
-		}
-		return out
-	case env.Record:
-		out := make(env.Record, len(x))
-		for i, f := range x {
-			out[i] = env.Arg(strings.ToValidUTF8(f.Name, "\ufffd"), clean(f.Value, path))
-		}
-		return out.Sorted()
-	}
-	panic(fmt.Sprintf("trace: %s: a %T is no document value; use string, bool, env.Int, []any or env.Record",
-		PathText(path), v))
+	return mapStrings(value, toValidUTF8)
 }
 
-// cleanPath makes every word valid UTF-8.
-func cleanPath(path []string) []string {
-	for _, word := range path {
-		if !utf8.ValidString(word) {
-			out := make([]string, len(path))
-			for i, w := range path {
-				out[i] = strings.ToValidUTF8(w, "\ufffd")
-			}
-			return out
+func isValidUTF8(value any, path env.Path) bool {
+	valid := true
+	switch value := value.(type) {
+	case nil, bool, int64:
+	case string:
+		valid = utf8.ValidString(value)
+	case []any:
+		for _, element := range value {
+			valid = isValidUTF8(element, path) && valid
 		}
+	case env.Record:
+		for _, field := range value {
+			valid = isValidUTF8(field.Value, path) && utf8.ValidString(field.Name) && valid
+		}
+	default:
+		panic(fmt.Sprintf("trace: %s: unsupported type %T (want string, bool, int64, []any or env.Record)",
+			PathText(path), value))
 	}
-	return path
+	return valid
+}
+
+func toValidUTF8(s string) string { return strings.ToValidUTF8(s, "\ufffd") }
+
+// mapStrings returns a copy of value with f applied to every string, including field names.
+func mapStrings(value any, f func(string) string) any {
+	switch value := value.(type) {
+	case string:
+		return f(value)
+	case []any:
+		list := make([]any, len(value))
+		for i, element := range value {
+			list[i] = mapStrings(element, f)
+		}
+		return list
+	case env.Record:
+		record := make(env.Record, len(value))
+		for i, field := range value {
+			record[i] = env.Arg(f(field.Name), mapStrings(field.Value, f))
+		}
+		return record.Sorted()
+	}
+	return value
 }

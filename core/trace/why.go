@@ -7,36 +7,61 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// Link is one step of an answer to "why does this stand here?". The first link wrote the path that
-// was asked about, each next one is a cause of the link before it, the last one is an outside
-// operation.
+// Why explains how path got the value that it has after the event with the given index. It returns
+// a chain of causes, newest first, from the event that wrote the value back to the most recent
+// script command that contributed to it. Unrelated work in between is omitted. The result is nil if
+// no event wrote path.
+//
+// The path may extend into a leaf, for example to a field of a znode's JSON data.
+func Why(t *Trace, path env.Path, index int) []Link {
+	writer := lastWriter(t, path, index)
+	if writer == nil {
+		return nil
+	}
+	chain := causalChain(t, writer)
+	links := make([]Link, len(chain))
+	cursor := NewCursor(t)
+	for i, event := range slices.Backward(chain) { // oldest first, so the cursor only moves forward
+		cursor.Seek(event.I - 1)
+		links[i] = Link{Step: event, Facts: readFacts(t, event, cursor.Doc())}
+	}
+	links[0].Path = path
+	for i := 1; i < len(links); i++ {
+		for _, fact := range links[i-1].Facts {
+			if fact.Writer == links[i].Step {
+				links[i].Path = fact.Path
+				break
+			}
+		}
+	}
+	links = relevantLinks(links)
+	for i := range links {
+		links[i].limitFacts(path)
+	}
+	return links
+}
+
+// Link is one event in the causal chain that Why returns.
 type Link struct {
 	Step *Event
-	// Path is what the link before read and this step wrote (the first link: what was asked). nil
-	// when this step is not the writer of a fact but what ran or was delivered before.
+	// Path was written by this event and read by the previous link; in the first link it is the
+	// queried path. It is nil if the two are related only by program order or message delivery.
 	Path env.Path
-	// Facts are what the step's decision was made from. When there are many, they are those that
-	// speak of what was asked.
+	// Facts holds up to five of the values that the event read.
 	Facts []Fact
-	More  int // how many facts were left out
+	// OmittedFacts is the number of further values that the event read.
+	More int
 }
 
-// operations is the lane of what is done from outside.
-const operations = "admin"
-
-// many is when a decision has more facts than a reader takes in.
-const many = 5
-
-// Fact is one path that a step read.
+// Fact is a value in the state document as an event read it.
 type Fact struct {
 	Path   env.Path
-	Value  any      // nil when nothing or a subtree was there
-	Below  []string // the words that followed, when it was a subtree
-	Writer *Event   // who wrote it last; nil when nobody did since the start
+	Value  any      // nil unless Path was a leaf
+	Below  []string // names of the children, if Path was a subtree
+	Writer *Event   // the event that last changed Path, or nil
 }
 
-// Text writes the fact: zk[/controller].data = "{...}", zk[/brokers/ids/9] = none,
-// ctx[0].liveBrokerEpochs: 0, 1, 2.
+// Text formats the fact, as in "ctx[0].epoch = 1" or "ctx[0].liveBrokerEpochs: 0, 1, 2".
 func (f Fact) Text() string {
 	if len(f.Below) > 0 {
 		return PathText(f.Path) + ": " + strings.Join(f.Below, ", ")
@@ -44,139 +69,119 @@ func (f Fact) Text() string {
 	return PathText(f.Path) + " = " + ValueText(f.Value)
 }
 
-// Why answers where the value at path, as it stands after step at, comes from: the chain of causes
-// from its last writer to the outside operation that led to it, which is the latest one among all
-// that have a part in it; the chain is the shortest to there. What a thread only did in between is
-// left out. It is empty when no step up to at wrote path. A path may lead on into a leaf that is
-// JSON text.
-func Why(t *Trace, path env.Path, at int) []Link {
-	first := lastWriter(t, path, at)
-	if first == nil {
-		return nil
-	}
-	way := chain(t, first)
-	links := make([]Link, len(way))
-	cursor := NewCursor(t)
-	for i := len(way) - 1; i >= 0; i-- { // from the earliest, so that the cursor only moves forward
-		s := way[i]
-		cursor.Seek(s.I - 1)
-		links[i] = Link{Step: s, Facts: facts(t, s, cursor.Doc())}
-	}
-	links[0].Path = path
-	for i := range links[1:] {
-		for _, f := range links[i].Facts {
-			if f.Writer == links[i+1].Step {
-				links[i+1].Path = f.Path
-				break
+const (
+	commandThread = "admin" // the thread on which script commands are recorded
+	maxFacts      = 5
+)
+
+// causalChain returns a shortest path along causes from start to the most recent script command
+// among its ancestors or, if there is no such command, to the most recent ancestor without causes.
+func causalChain(t *Trace, start *Event) []*Event {
+	effectOf := map[int]int{start.I: noEvent} // the breadth-first search tree
+	root, command := noEvent, noEvent
+	for queue := []int{start.I}; len(queue) > 0; queue = queue[1:] {
+		event := t.Events[queue[0]]
+		if len(event.Causes) == 0 {
+			root = max(root, event.I)
+			if event.Thread == commandThread {
+				command = max(command, event.I)
+			}
+		}
+		// Among paths of equal length, prefer the one through more recent events.
+		for _, cause := range slices.Backward(slices.Sorted(slices.Values(event.Causes))) {
+			if _, seen := effectOf[cause]; !seen {
+				effectOf[cause] = event.I
+				queue = append(queue, cause)
 			}
 		}
 	}
-	links = telling(links)
-	for i := range links {
-		links[i].narrow(path)
+	if command != noEvent {
+		root = command
 	}
-	return links
+	var chain []*Event
+	for i := root; i != noEvent; i = effectOf[i] {
+		chain = append(chain, t.Events[i])
+	}
+	slices.Reverse(chain)
+	return chain
 }
 
-// telling leaves out what a thread did between the steps that have a part in the answer. A link
-// stays when it wrote a fact that one which stays has read, when something reached it from another
-// lane or left it for one, and when it speaks of what was asked.
-func telling(links []Link) []Link {
-	asked, entity := links[0].Path, links[0].Step.Entity
-	kept := links[:1:1]
-	before := true // whether the link before stays
+// relevantLinks drops the links that are in the chain only because a thread executed them in
+// between. It keeps both ends, links at which the chain changes threads, links that wrote something
+// a kept link read, and links that concern the queried path or entity.
+func relevantLinks(links []Link) []Link {
+	queried, entity := links[0].Path, links[0].Step.Entity
+	kept := []Link{links[0]}
 	for i := 1; i < len(links); i++ {
-		l := links[i]
-		last := i == len(links)-1
-		crosses := l.Step.Thread != links[i-1].Step.Thread || !last && l.Step.Thread != links[i+1].Step.Thread
-		if !before {
-			l.Path = nil
+		link, previous := links[i], links[i-1].Step
+		if kept[len(kept)-1].Step != previous {
+			link.Path = nil // its reader was dropped
 		}
-		before = last || crosses || l.Path != nil || l.Step.speaksOf(asked, entity)
-		if before {
-			kept = append(kept, l)
+		thread := link.Step.Thread
+		atBoundary := i == len(links)-1 || thread != previous.Thread || thread != links[i+1].Step.Thread
+		if atBoundary || link.Path != nil || link.Step.concerns(queried, entity) {
+			kept = append(kept, link)
 		}
 	}
 	return kept
 }
 
-// speaksOf reports whether the step read or wrote the path, or is about the entity.
-func (s *Event) speaksOf(path env.Path, entity string) bool {
-	about := func(p env.Path) bool { return covers(p, path) }
-	return entity != "" && s.Entity == entity || slices.ContainsFunc(s.Reads, about) ||
-		slices.ContainsFunc(s.Diff, func(d Diff) bool { return about(d.Path) })
-}
-
-// narrow keeps of many facts those about the member that was asked about, else the first.
-func (l *Link) narrow(asked env.Path) {
+// limitFacts cuts the facts down to maxFacts. It prefers those that mention the last segment of the
+// queried path, which is typically a broker or a partition.
+func (l *Link) limitFacts(queried env.Path) {
 	all := l.Facts
-	if len(all) <= many {
+	if len(all) <= maxFacts {
 		return
 	}
-	member := asked[len(asked)-1]
-	l.Facts = slices.DeleteFunc(slices.Clone(all), func(f Fact) bool {
-		return !slices.ContainsFunc(f.Path, func(word string) bool {
-			return word == member || strings.HasSuffix(word, "/"+member)
-		})
+	subject := queried[len(queried)-1]
+	isSubject := func(segment string) bool {
+		return segment == subject || strings.HasSuffix(segment, "/"+subject)
+	}
+	l.Facts = slices.DeleteFunc(slices.Clone(all), func(fact Fact) bool {
+		return !slices.ContainsFunc(fact.Path, isSubject)
 	})
-	if len(l.Facts) == 0 || len(l.Facts) > many {
-		l.Facts = all[:many]
+	if len(l.Facts) == 0 || len(l.Facts) > maxFacts {
+		l.Facts = all[:maxFacts]
 	}
 	l.More = len(all) - len(l.Facts)
 }
 
-// facts looks up what the step read, in the document as it was before the step.
-func facts(t *Trace, s *Event, before *Document) []Fact {
-	var out []Fact
-	for _, path := range s.Reads {
-		out = append(out, Fact{
+// readFacts looks up the paths that event read in the document as it was before the event.
+func readFacts(t *Trace, event *Event, before *Document) []Fact {
+	var facts []Fact
+	for _, path := range event.Reads {
+		facts = append(facts, Fact{
 			Path:   path,
 			Value:  before.Get(path...),
 			Below:  before.Names(path...),
-			Writer: lastWriter(t, path, s.I-1),
+			Writer: lastWriter(t, path, event.I-1),
 		})
 	}
-	return out
+	return facts
 }
 
-// lastWriter returns the last step up to at that wrote path, something below it, or the leaf it
-// leads into.
-func lastWriter(t *Trace, path env.Path, at int) *Event {
-	for i := min(at, len(t.Events)-1); i >= 0; i-- {
-		for _, d := range t.Events[i].Diff {
-			if covers(d.Path, path) {
-				return t.Events[i]
-			}
+// lastWriter returns the last event at or before index that changed path, or nil.
+func lastWriter(t *Trace, path env.Path, index int) *Event {
+	for i := min(index, len(t.Events)-1); i >= 0; i-- {
+		if t.Events[i].wrote(path) {
+			return t.Events[i]
 		}
 	}
 	return nil
 }
 
-// chain finds the shortest way along causes from s to the latest outside operation that s follows
-// from; where there is none, to the latest step whose cause lies before the recording.
-func chain(t *Trace, s *Event) []*Event {
-	parent := map[int]int{s.I: -1}
-	outside, operation := -1, false
-	for queue := []int{s.I}; len(queue) > 0; queue = queue[1:] {
-		i := queue[0]
-		causes := slices.Clone(t.Events[i].Causes)
-		if op := t.Events[i].Thread == operations; len(causes) == 0 &&
-			(op && !operation || op == operation && i > outside) {
-			outside, operation = i, op
-		}
-		slices.Sort(causes)
-		slices.Reverse(causes) // of equally short ways, the one through the latest steps
-		for _, c := range causes {
-			if _, met := parent[c]; !met {
-				parent[c] = i
-				queue = append(queue, c)
-			}
-		}
-	}
-	var way []*Event
-	for i := outside; i >= 0; i = parent[i] {
-		way = append(way, t.Events[i])
-	}
-	slices.Reverse(way)
-	return way
+func (e *Event) wrote(path env.Path) bool {
+	return slices.ContainsFunc(e.Diff, func(diff Diff) bool { return overlaps(diff.Path, path) })
+}
+
+// concerns reports whether the event read or wrote path or has entity as its subject.
+func (e *Event) concerns(path env.Path, entity string) bool {
+	read := slices.ContainsFunc(e.Reads, func(read env.Path) bool { return overlaps(read, path) })
+	return read || e.wrote(path) || entity != "" && e.Entity == entity
+}
+
+// overlaps reports whether one path is a prefix of the other.
+func overlaps(a, b env.Path) bool {
+	n := min(len(a), len(b))
+	return slices.Equal(a[:n], b[:n])
 }

@@ -47,7 +47,7 @@ func TestTracesThatPart(t *testing.T) {
 	b, _ := record(t, "cluster brokers=0,1\nbroker start 1\nuntil idle\n")
 	code, out, errw := headless("diff", a, b)
 	assert.Equal(t, exitFailed, code, errw)
-	assert.Equal(t, "the traces part at admin#1: entity: \"broker 0\" | \"broker 1\"", lines(out)[0])
+	assert.Equal(t, "traces diverge at admin#1: entity: \"broker 0\" | \"broker 1\"", lines(out)[0])
 	assert.Contains(t, out, "\na: #0 0 ms admin#1 admin broker 0: admin.broker.start broker=0")
 	assert.Contains(t, out, "\nb: #0 0 ms admin#1 admin broker 1: admin.broker.start broker=1")
 }

@@ -1,9 +1,13 @@
 // Package tsgen translates Go type declarations into TypeScript types for their JSON encoding. It
 // works on source code rather than by reflection so that doc comments carry over.
 //
-// Three struct tags are recognized: json gives the name and, with omitempty or omitzero, makes the
-// field optional; enum restricts a string to a comma-separated list of values; and ts replaces the
-// translated type. Go's any becomes Value, which the caller must declare.
+// Go's any becomes Value, which the caller must declare. These struct tags are recognized:
+//
+//	json:"name,omitempty"  names the field; omitempty or omitzero makes it optional
+//	enum:"a,b"             restricts a string to the listed values
+//	ts:"Type"              replaces the translated type
+//	ts:",required"         overrides omitempty; may follow a type
+//	ts:"-"                 omits the field
 package tsgen
 
 import (
@@ -70,12 +74,15 @@ func (g *generator) writeField(field *ast.Field) {
 		return
 	}
 	tag := reflect.StructTag(strings.Trim(field.Tag.Value, "`"))
+	typ, required := strings.CutSuffix(tag.Get("ts"), ",required")
+	if typ == "-" {
+		return
+	}
 	name, option, _ := strings.Cut(tag.Get("json"), ",")
 	g.writeComment("  ", cmp.Or(field.Doc, field.Comment), field.Names[0].Name, "`"+name+"`")
-	if option == "omitempty" || option == "omitzero" {
+	if !required && (option == "omitempty" || option == "omitzero") {
 		name += "?"
 	}
-	typ := tag.Get("ts")
 	if typ == "" {
 		typ = g.typeOf(field.Type, tag.Get("enum"))
 	}

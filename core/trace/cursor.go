@@ -1,0 +1,79 @@
+package trace
+
+import "slices"
+
+// Cursor reconstructs the state document at any point in a trace by applying and reverting diffs.
+type Cursor struct {
+	trace *Trace
+	doc   *Document
+	index int
+}
+
+// NewCursor returns a cursor positioned before the first event.
+func NewCursor(t *Trace) *Cursor {
+	doc := NewDocument()
+	for _, leaf := range t.initialLeaves() {
+		doc.Set(leaf.After, leaf.Path...)
+	}
+	return &Cursor{trace: t, doc: doc, index: -1}
+}
+
+// Seek moves to just after the event with the given index, or to the initial state for -1. An index
+// out of range is clamped.
+func (c *Cursor) Seek(index int) {
+	index = max(-1, min(index, len(c.trace.Events)-1))
+	for c.index < index {
+		c.index++
+		c.doc.Apply(c.trace.Events[c.index])
+	}
+	for c.index > index {
+		c.doc.Revert(c.trace.Events[c.index])
+		c.index--
+	}
+}
+
+// Index returns the index of the last applied event, or -1.
+func (c *Cursor) At() int { return c.index }
+
+// Doc returns the document at the cursor. Seek updates it in place.
+func (c *Cursor) Doc() *Document { return c.doc }
+
+// Event returns the last applied event, or nil.
+func (c *Cursor) Step() *Event {
+	if c.index < 0 {
+		return nil
+	}
+	return c.trace.Events[c.index]
+}
+
+// PriorState reads the state just before an event, given the document just after it. It backs the
+// "before" prefix of script expressions.
+type Past struct {
+	Doc  *Document
+	Step *Event
+}
+
+// Get is like Document.Get for the state before the event.
+func (p Past) Get(path ...string) any {
+	for _, diff := range p.Step.Diff {
+		if slices.Equal(diff.Path, path) {
+			return diff.Before
+		}
+	}
+	return p.Doc.Get(path...)
+}
+
+// Has is like Document.Has for the state before the event. It temporarily modifies the document.
+func (p Past) Has(path ...string) bool {
+	p.Doc.Revert(p.Step)
+	defer p.Doc.Apply(p.Step)
+	return p.Doc.Has(path...)
+}
+
+// Count is like Document.Count for the state before the event. It temporarily modifies the
+// document.
+func (p Past) Count(path ...string) int {
+	p.Doc.Revert(p.Step)
+	defer p.Doc.Apply(p.Step)
+	return p.Doc.Count(path...)
+}

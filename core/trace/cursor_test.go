@@ -1,0 +1,69 @@
+package trace
+
+import (
+	"fmt"
+	"math/rand"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"controllerscope/core/kafka/env"
+)
+
+// TestCursorSeek seeks back and forth through a random trace. At each position, the hash must match
+// both the recorded hash and that of a freshly built copy of the document.
+func TestCursorSeek(t *testing.T) {
+	rng := rand.New(rand.NewSource(1))
+	r := NewRecorder()
+	segments := []string{"a", "b", "c"}
+	for range 300 {
+		var changes []env.Change
+		for range rng.Intn(4) {
+			var path []string
+			for range 1 + rng.Intn(4) {
+				path = append(path, segments[rng.Intn(3)])
+			}
+			values := []any{nil, nil, int64(rng.Intn(3)), fmt.Sprint(rng.Intn(3)), []any{int64(rng.Intn(2))},
+				env.Record{env.Arg("k", int64(rng.Intn(2)))}}
+			changes = append(changes, env.Set(values[rng.Intn(len(values))], path...))
+		}
+		r.Record(0, "x", nil, env.TraceEvent{Kind: env.ContextUpdate, Changes: changes})
+	}
+	tr := r.Trace(Trace{})
+	assert.NoError(t, tr.Verify())
+	c := NewCursor(tr)
+	for range 100 {
+		at := rng.Intn(301) - 1
+		c.Seek(at)
+		fresh := NewDocument()
+		c.Doc().Walk(func(p env.Path, v any) bool {
+			fresh.Set(v, p...)
+			return true
+		})
+		want := Hash(0)
+		if at >= 0 {
+			want = tr.Events[at].Hash
+		}
+		assert.Equal(t, want, c.Doc().Hash())
+		assert.Equal(t, want, fresh.Hash())
+		assert.Equal(t, fresh.Leaves(), c.Doc().Leaves())
+	}
+	c.Seek(1000)
+	assert.Equal(t, 299, c.At())
+	assert.True(t, c.Doc().Equal(r.Doc()))
+	assert.Equal(t, tr.Events[299], c.Step())
+}
+
+func TestPriorState(t *testing.T) {
+	r := sampleRecorder(0x10)
+	c := NewCursor(r.Trace(Trace{}))
+	c.Seek(3)
+	p := Past{c.Doc(), c.Step()}
+	assert.Equal(t, `{"host":"b1","port":9092}`, p.Get("zk", "/brokers/ids/1", "data"))
+	assert.Nil(t, c.Doc().Get("zk", "/brokers/ids/1", "data"))
+	assert.Nil(t, p.Get("zxid"))
+	assert.Equal(t, "zxid:0x12", c.Doc().Get("zxid"))
+	assert.True(t, p.Has("zk", "/brokers/ids/1"))
+	assert.Equal(t, 2, p.Count("zk", "/brokers/ids/1"))
+	assert.Equal(t, r.Steps()[3].Hash, c.Doc().Hash(), "the document is restored")
+}

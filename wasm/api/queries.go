@@ -1,0 +1,86 @@
+package api
+
+import (
+	"fmt"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/trace"
+)
+
+// This file implements the read-only API methods: listing what the user can do at a trace event
+// ("choices") and evaluating an expression there ("eval").
+
+func (a *API) choices(request choicesRequest) (any, error) {
+	run, err := a.runAt(request.At)
+	if err != nil {
+		return nil, err
+	}
+	response := choicesResponse{
+		PendingActions:   orEmpty(run.Choices()),
+		Commands:         orEmpty(run.Options()),
+		ActiveController: run.InOffice(),
+	}
+	if request.Prefix != nil {
+		response.Completions = orEmpty(run.Complete(*request.Prefix))
+	}
+	if request.FaultLevel != "" {
+		response.Fault = new(fuzz.RandomFault(run, request.FaultLevel))
+	}
+	if request.Syntax {
+		response.Syntax = describeCommands(run)
+	}
+	return response, nil
+}
+
+func describeCommands(run *scenario.Run) []commandSyntax {
+	commands := []commandSyntax{}
+	for _, form := range run.Verbs() {
+		parameters := []parameter{}
+		for _, slot := range form.Slots {
+			parameters = append(parameters, parameter{
+				Name:        slot.Name,
+				Prefix:      slot.Lead,
+				Optional:    slot.Optional,
+				Repeated:    slot.Many,
+				Suggestions: orEmpty(slot.Values),
+			})
+		}
+		commands = append(commands, commandSyntax{
+			Name:       form.Words,
+			Usage:      form.Usage,
+			Summary:    form.About,
+			Dotted:     form.Dotted,
+			Parameters: parameters,
+		})
+	}
+	return commands
+}
+
+func (a *API) eval(request evalRequest) (any, error) {
+	if request.Exercise != "" {
+		return a.grade(request.exerciseRequest, request.Submission)
+	}
+	if a.current == nil {
+		return nil, errNoRun
+	}
+	expr, err := script.ParseExpr(request.Expression)
+	if err != nil {
+		return nil, err
+	}
+	if count := a.current.EventCount(); request.At < -1 || request.At >= count {
+		return nil, fmt.Errorf("no trace event %d; the run has %d", request.At, count)
+	}
+	cursor := trace.NewCursor(a.current.Trace())
+	cursor.Seek(request.At)
+	scope := &script.Moment{Now: cursor.Doc()}
+	if event := cursor.Step(); event != nil {
+		scope.Before, scope.Step = trace.Past{Doc: cursor.Doc(), Step: event}, event
+	}
+	value := expr.Eval(scope)
+	if subtree, ok := value.(script.Subtree); ok {
+		return subtreeResponse{Children: orEmpty(cursor.Doc().Names(subtree.Path()...))}, nil
+	}
+	return valueResponse{Value: value}, nil
+}

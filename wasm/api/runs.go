@@ -1,0 +1,137 @@
+package api
+
+import (
+	"errors"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/zk/zktree"
+)
+
+// This file implements the API methods that run a script ("load") and branch from it ("act").
+
+var errNoRun = errors.New("no run is loaded; load one first")
+
+func (a *API) load(request loadRequest) (any, error) {
+	if request.Exercise != "" {
+		return a.loadExercise(request.exerciseRequest)
+	}
+	inputs, err := request.inputs()
+	if err != nil {
+		return nil, err
+	}
+	if a.current == nil || a.current.Inputs() != inputs {
+		run, err := a.execute(inputs)
+		if err != nil {
+			return nil, err
+		}
+		a.setCurrent(run)
+	}
+	return newRunResponse(a.current, request.Tail, a.current.EventCount()), nil
+}
+
+func (r loadRequest) inputs() (scenario.Inputs, error) {
+	inputs := scenario.Inputs{Name: "script", Setup: r.Setup, Script: r.Script, Seed: r.Seed}
+	if r.Tree == "" {
+		return inputs, nil
+	}
+	tree, err := zktree.Read("tree", r.Tree)
+	if err != nil {
+		return inputs, err
+	}
+	inputs.Tree = tree.String()
+	if r.Setup == "" && r.Script == "" {
+		inputs.Script, err = scenario.TakeOver(tree)
+	}
+	return inputs, err
+}
+
+func (a *API) act(request actRequest) (any, error) {
+	run, err := a.runAt(request.Base)
+	if err != nil {
+		return nil, err
+	}
+	a.lastRun, a.lastInputs = run, run.Inputs()
+	commandEvent := run.EventCount()
+	if err := run.Append(request.Command); err != nil && !isScriptFailure(err) {
+		return nil, err
+	}
+	a.setCurrent(run)
+	response := newRunResponse(run, request.Tail, request.Base+1)
+	response.CommandEvent = &commandEvent
+	return response, nil
+}
+
+// newRunResponse describes run. If tail is true, the trace starts at the event with index from.
+func newRunResponse(run *scenario.Run, tail bool, from int) runResponse {
+	response := runResponse{Inputs: run.Inputs()}
+	response.Inputs.Name = "" // load does not accept a name
+	if tail {
+		response.Trace = run.Trace().TailJSONValue(from)
+	} else {
+		response.Trace = run.Trace().JSONValue()
+	}
+	if failure := run.Failed(); failure != nil {
+		response.Failure = failure.Error()
+	}
+	return response
+}
+
+// runAt returns an open run that matches the current run and has stopped after the given event.
+func (a *API) runAt(index int) (*scenario.Run, error) {
+	switch {
+	case a.current == nil:
+		return nil, errNoRun
+	case index == a.current.EventCount()-1 && a.current.Failed() == nil:
+		return a.current, nil
+	case a.replay != nil && a.replayIndex == index:
+		return a.replay, nil
+	}
+	inputs, err := a.current.At(index)
+	if err != nil {
+		return nil, err
+	}
+	run, err := a.execute(inputs)
+	if err != nil {
+		return nil, err
+	}
+	closeRun(a.replay)
+	a.replay, a.replayIndex = run, index
+	return run, nil
+}
+
+// execute runs a script and leaves the run open. A script failure, such as an unmet expectation, is
+// not an error here, because the user needs the trace to see what went wrong.
+func (a *API) execute(inputs scenario.Inputs) (*scenario.Run, error) {
+	a.lastRun, a.lastInputs = nil, inputs
+	run, err := scenario.Start(inputs, scenario.Options{Store: a.newStore(), Record: true})
+	if err != nil {
+		return nil, err
+	}
+	a.lastRun = run
+	if err := run.Finish(); err != nil && !isScriptFailure(err) {
+		closeRun(run)
+		return nil, err
+	}
+	return run, nil
+}
+
+// setCurrent makes run the current run and closes all others.
+func (a *API) setCurrent(run *scenario.Run) {
+	for _, old := range []*scenario.Run{a.current, a.replay} {
+		if old != run {
+			closeRun(old)
+		}
+	}
+	a.current, a.replay = run, nil
+}
+
+func closeRun(run *scenario.Run) {
+	if run != nil {
+		_ = run.Close() // cannot fail on the emulator
+	}
+}
+
+func isScriptFailure(err error) bool {
+	_, ok := errors.AsType[*scenario.Failure](err)
+	return ok
+}

@@ -1,0 +1,86 @@
+package api
+
+import (
+	"encoding/json"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk"
+	"controllerscope/core/zk/zktree"
+)
+
+// These tests cover running scripts through the API and branching from them.
+
+func TestBranchesMatchFreshRuns(t *testing.T) {
+	a, tr := loadScript(t, sampleScript)
+	middle := len(tr.Events) / 2
+	first := call(t, a, "act", actRequest{Base: middle, Command: "broker kill 1"})
+	require.Equal(t, traceOf(t, first.Inputs), string(first.Trace))
+	branch, err := trace.Read("branch", first.Trace)
+	require.NoError(t, err)
+	require.Equal(t, "admin.broker.kill", branch.Events[first.From].Msg)
+
+	// continues the open run
+	resumed := call(t, a, "act", actRequest{Base: len(branch.Events) - 1, Command: "until idle"})
+	require.Equal(t, traceOf(t, resumed.Inputs), string(resumed.Trace))
+	require.Equal(t, first.Inputs.Script+"until idle\n", resumed.Inputs.Script)
+
+	back := call(t, a, "act", actRequest{Base: 3, Command: "zk delete /controller"})
+	require.Equal(t, traceOf(t, back.Inputs), string(back.Trace))
+	again := call(t, a, "load", scriptRequest(sampleScript))
+	require.Equal(t, string(tr.JSON()), string(again.Trace))
+}
+
+func TestTailOmitsKnownEvents(t *testing.T) {
+	a, tr := loadScript(t, sampleScript)
+	base := len(tr.Events) / 2
+	request := map[string]any{"base": base, "line": "broker kill 1", "tail": true}
+	tail := call(t, a, "act", request)
+	head, events, found := strings.Cut(string(tail.Trace), `"steps":[`)
+	require.True(t, found)
+	require.Contains(t, head, `"initial":[],`)
+	full := traceOf(t, tail.Inputs)
+	lastKnown := string(tr.Events[base].AppendJSON(nil)) // the last event that the client has
+	require.True(t, strings.HasSuffix(full, lastKnown+","+events), "the tail must match the end of the full trace")
+	require.Contains(t, events, `{"i":`+strconv.Itoa(tail.From)+`,`)
+
+	back := call(t, a, "load", map[string]any{"setup": setup, "script": sampleScript, "seed": 1, "tail": true})
+	require.Contains(t, string(back.Trace), `"steps":[],"hash":"`+tr.Hash().String()+`"}`)
+	require.Equal(t, scenario.Inputs{Setup: setup, Script: sampleScript, Seed: 1}, back.Inputs)
+}
+
+func TestScriptFailureStillReturnsTrace(t *testing.T) {
+	a, _ := loadScript(t, sampleScript)
+	r := call(t, a, "load", scriptRequest("broker kill 0\nexpect broker[0].up = true\n"))
+	require.Empty(t, r.Error)
+	require.Contains(t, r.Failure, "script:2: expect broker[0].up = true: expression is false")
+	require.Contains(t, string(r.Trace), "admin.broker.kill")
+	branch := call(t, a, "act", actRequest{Base: 0, Command: "broker start 0"})
+	require.Empty(t, branch.Error+branch.Failure)
+}
+
+func TestLoadStartsBrokersFromZooKeeperDump(t *testing.T) {
+	tree := zktree.Tree{zktree.Node("/brokers", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
+		zktree.Node("/brokers/topics", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
+		zktree.Node("/brokers/topics/orders",
+			[]byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`),
+			zk.Stat{})}.String()
+	request, err := json.Marshal(map[string]any{"tree": tree, "seed": 1})
+	require.NoError(t, err)
+	a := New()
+	var r anyResponse
+	unmarshal(t, a.Call("load", string(request)), &r)
+	require.Empty(t, r.Error)
+	require.Equal(t, "cluster brokers=0,1\nuntil idle\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n",
+		r.Inputs.Script)
+	tr, err := trace.Read("response", r.Trace)
+	require.NoError(t, err)
+	controller := call(t, a, "eval", evalRequest{At: len(tr.Events) - 1, Expression: "ctl[0].active"})
+	require.EqualValues(t, 0, controller.Value)
+	require.Contains(t, a.Call("load", `{"tree":"nonsense","seed":1}`), "tree:1:")
+}
