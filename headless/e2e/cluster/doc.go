@@ -1,3 +1,3 @@
-// Package cluster tests live clusters as people start them: one operating-system process per
-// broker, on real ZooKeeper.
+// Package cluster tests "controllerscope cluster" end to end, with one operating system process per
+// broker and a real ZooKeeper.
 package cluster

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,63 +17,62 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/zkdata"
-	"controllerscope/core/zk"
-	"controllerscope/headless/internal/zkreal"
 )
 
-// headless is the binary under test.
-var headless string
+// This file builds the binary and manages the processes that the cluster tests start.
+
+// binary is the path of the controllerscope binary, which TestMain builds.
+var binary string
 
 func TestMain(m *testing.M) { os.Exit(testMain(m)) }
 
 func testMain(m *testing.M) int {
-	dir, err := os.MkdirTemp("", "headless-")
+	dir, err := os.MkdirTemp("", "controllerscope-")
 	if err == nil {
 		defer os.RemoveAll(dir)
-		headless = filepath.Join(dir, "headless")
+		binary = filepath.Join(dir, "controllerscope")
 		var out []byte
-		if out, err = exec.Command("go", "build", "-o", headless,
+		if out, err = exec.Command("go", "build", "-o", binary,
 			"controllerscope/headless").CombinedOutput(); err != nil {
 			err = fmt.Errorf("%w: %s", err, out)
 		}
 	}
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "clustertest: cannot build headless:", err)
+		fmt.Fprintln(os.Stderr, "build controllerscope:", err)
 		return 1
 	}
 	return m.Run()
 }
 
-// patience bounds every wait for a condition.
-const patience = 60 * time.Second
+// waitTimeout bounds every wait for a condition.
+const waitTimeout = 60 * time.Second
 
-func eventually(t *testing.T, what string, holds func() bool) {
+func eventually(t *testing.T, description string, condition func() bool) {
 	t.Helper()
-	require.Eventually(t, holds, patience, 10*time.Millisecond, what)
+	require.Eventually(t, condition, waitTimeout, 10*time.Millisecond, description)
 }
 
-// process is a running headless.
+// process is a running controllerscope command.
 type process struct {
-	t     *testing.T
-	cmd   *exec.Cmd
-	trace string
-	ended chan struct{}
+	t      *testing.T
+	cmd    *exec.Cmd
+	trace  string
+	exited chan struct{}
 
 	mu       sync.Mutex
 	out, err bytes.Buffer
 }
 
-// writer is one of a process's outputs.
-type writer struct {
-	p *process
-	b *bytes.Buffer
+// lockedWriter lets a test read the output of a process while it runs.
+type lockedWriter struct {
+	mu     *sync.Mutex
+	buffer *bytes.Buffer
 }
 
-func (w writer) Write(data []byte) (int, error) {
-	w.p.mu.Lock()
-	defer w.p.mu.Unlock()
-	return w.b.Write(data)
+func (w lockedWriter) Write(data []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.buffer.Write(data)
 }
 
 func (p *process) stdout() string {
@@ -83,26 +81,26 @@ func (p *process) stdout() string {
 	return p.out.String()
 }
 
-// run starts headless; the test's end kills it if it still runs.
-func run(t *testing.T, args ...string) *process {
+// startProcess starts controllerscope and kills it, if necessary, when the test ends.
+func startProcess(t *testing.T, args ...string) *process {
 	t.Helper()
-	p := &process{t: t, cmd: exec.Command(headless, args...), ended: make(chan struct{})}
-	p.cmd.Stdout, p.cmd.Stderr = writer{p, &p.out}, writer{p, &p.err}
+	p := &process{t: t, cmd: exec.Command(binary, args...), exited: make(chan struct{})}
+	p.cmd.Stdout, p.cmd.Stderr = lockedWriter{&p.mu, &p.out}, lockedWriter{&p.mu, &p.err}
 	require.NoError(t, p.cmd.Start())
 	go func() {
-		_ = p.cmd.Wait() // how it ended is in the process's state
-		close(p.ended)
+		_ = p.cmd.Wait() // the exit status is read from ProcessState
+		close(p.exited)
 	}()
 	t.Cleanup(func() { p.signal(syscall.SIGKILL) })
 	return p
 }
 
-// cluster starts one broker in a process of its own and records it.
-func cluster(t *testing.T, zookeeper string, id kafka.BrokerID, timeoutMS int) *process {
+// startBroker starts one broker in its own process and records its trace.
+func startBroker(t *testing.T, zookeeper string, id kafka.BrokerID, sessionTimeoutMS int) *process {
 	t.Helper()
 	trace := filepath.Join(t.TempDir(), "trace.jsonl")
-	p := run(t, "cluster", "--brokers", id.String(), "--zk", zookeeper, "--record", trace,
-		"--props", "zookeeper.session.timeout.ms="+strconv.Itoa(timeoutMS), "replica.fetch.backoff.ms=50")
+	p := startProcess(t, "cluster", "--brokers", id.String(), "--zk", zookeeper, "--record", trace,
+		"--props", "zookeeper.session.timeout.ms="+strconv.Itoa(sessionTimeoutMS), "replica.fetch.backoff.ms=50")
 	p.trace = trace
 	return p
 }
@@ -113,100 +111,21 @@ func (p *process) signal(s syscall.Signal) {
 	}
 }
 
-// wait waits for the end and returns the exit code and what was said on standard error.
+// wait blocks until the process exits and returns its exit code and standard error.
 func (p *process) wait() (code int, stderr string) {
 	p.t.Helper()
 	select {
-	case <-p.ended:
-	case <-time.After(patience):
-		require.Fail(p.t, "it does not end", p.stdout())
+	case <-p.exited:
+	case <-time.After(waitTimeout):
+		require.Fail(p.t, "the process did not exit", p.stdout())
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.cmd.ProcessState.ExitCode(), p.err.String()
 }
 
-// observer is a ZooKeeper client of the test's own.
-type observer struct {
-	t *testing.T
-	sync.Mutex
-	session   zk.Session
-	connected bool
-}
-
-func (o *observer) WatchEvent(zk.Event)                  {}
-func (o *observer) StateChanged(s zk.State)              { o.connected = s == zk.Connected }
-func (o *observer) Interested(string, zk.WatchKind) bool { return false }
-
-func observe(t *testing.T, zookeeper string) *observer {
-	t.Helper()
-	a, err := zkreal.ParseAddress(zookeeper)
-	require.NoError(t, err)
-	require.NoError(t, zkreal.Prepare(a, nil))
-	o := &observer{t: t}
-	o.Lock()
-	o.session = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: o.Lock, Unlock: o.Unlock}).Open(o,
-		zk.Options{TimeoutMS: 10_000})
-	o.Unlock()
-	eventually(t, "the observer is connected", func() bool { o.Lock(); defer o.Unlock(); return o.connected })
-	t.Cleanup(func() { o.Lock(); o.session.Close(); o.Unlock() })
-	return o
-}
-
-// get reads a node; ok is false if there is none.
-func (o *observer) get(path string) (r zk.Result, ok bool) {
-	o.Lock()
-	defer o.Unlock()
-	r = o.session.Do(zk.Op{Kind: zk.Get, Path: path})[0]
-	return r, r.Err == zk.OK
-}
-
-// controller is who holds /controller, kafka.NoBroker if nobody does.
-func (o *observer) controller() kafka.BrokerID {
-	r, ok := o.get(zkdata.ControllerPath)
-	if !ok {
-		return kafka.NoBroker
-	}
-	id, _, err := zkdata.DecodeController(r.Data)
-	require.NoError(o.t, err)
-	return id
-}
-
-func (o *observer) epoch() int32 {
-	r, _ := o.get(zkdata.ControllerEpochPath)
-	epoch, err := zkdata.DecodeControllerEpoch(r.Data)
-	require.NoError(o.t, err)
-	return epoch
-}
-
-// brokers counts the registered brokers.
-func (o *observer) brokers() int {
-	o.Lock()
-	defer o.Unlock()
-	return len(o.session.Do(zk.Op{Kind: zk.Children, Path: zkdata.BrokerIDsPath})[0].Children)
-}
-
-// state is the stored state of a partition.
-func (o *observer) state(tp kafka.TopicPartition) (l kafka.Leadership) {
-	if r, ok := o.get(zkdata.TopicPartitionStatePath(tp)); ok {
-		var err error
-		l, _, err = zkdata.DecodeTopicPartitionState(tp, r.Data, r.Stat.Version)
-		require.NoError(o.t, err)
-	}
-	return l
-}
-
-// address is where a broker is registered.
-func (o *observer) address(id kafka.BrokerID) string {
-	r, ok := o.get(zkdata.BrokerIDPath(id))
-	require.True(o.t, ok)
-	b, err := zkdata.DecodeBroker(id, r.Data)
-	require.NoError(o.t, err)
-	return net.JoinHostPort(b.Endpoints[0].Host, strconv.Itoa(int(b.Endpoints[0].Port)))
-}
-
-// oneSentence checks that standard error is one line that says all of these.
-func oneSentence(t *testing.T, stderr string, parts ...string) {
+// requireOneLine checks that stderr is a single line that contains all the parts.
+func requireOneLine(t *testing.T, stderr string, parts ...string) {
 	t.Helper()
 	require.Equal(t, 1, strings.Count(stderr, "\n"), stderr)
 	for _, part := range parts {

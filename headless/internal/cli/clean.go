@@ -2,30 +2,46 @@ package cli
 
 import (
 	"fmt"
-	"io"
 
+	"github.com/spf13/cobra"
+
+	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zkreal"
 )
 
-// cleanCommand removes from a ZooKeeper what this program has left there, and nothing else.
-func cleanCommand(args []string, out, errw io.Writer) int {
-	f := newFlags("clean", errw)
-	address := f.String("zk", "", "the ZooKeeper and the chroot to remove: `HOST:PORT[,HOST:PORT…]/CHROOT`")
-	rest, err := parse(f, args)
-	if err != nil {
-		return usage(err)
+// cleanCommand returns the command that removes our chroot from a real ZooKeeper.
+func (a *app) cleanCommand() *cobra.Command {
+	var connect string
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "clean --zk ADDRESS",
+		Short: "Remove a controllerscope chroot from ZooKeeper",
+		Long: `Remove the znodes that run, cluster or conform left in a chroot (by default
+/controllerscope). A chroot that holds another application's data is refused.`,
+		Example: "  controllerscope clean --zk localhost:2181/lab",
+		Args:    exactArgs(),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if connect == "" {
+				return usageErrorf(cmd, "--zk is required")
+			}
+			address, err := zkreal.ParseAddress(connect)
+			if err != nil {
+				return err
+			}
+			terminal.ShowProgress(a.stderr, "Cleaning %s", address)
+			removed, err := zkreal.Clean(address, nil)
+			terminal.ClearProgress(a.stderr)
+			if err != nil {
+				return zookeeperError(err)
+			}
+			if asJSON {
+				return a.printJSON(map[string]any{"zk": address.String(), "removed": removed})
+			}
+			fmt.Fprintf(a.stdout, "%d znodes removed from %s\n", removed, address)
+			return nil
+		},
 	}
-	if *address == "" || len(rest) > 0 {
-		return fail(errw, exitUsage, "clean takes --zk HOST:PORT/CHROOT and nothing else")
-	}
-	a, err := zkreal.ParseAddress(*address)
-	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	removed, err := zkreal.Clean(a, nil)
-	if err != nil {
-		return fail(errw, zkExit(err), "%v", err)
-	}
-	fmt.Fprintf(out, "%d nodes removed from %s\n", removed, *address)
-	return exitOK
+	cmd.Flags().StringVar(&connect, "zk", "", "ZooKeeper "+zkSyntax)
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object")
+	return cmd
 }

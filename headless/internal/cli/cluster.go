@@ -3,15 +3,14 @@ package cli
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
-	"io"
+	"math"
 	"os"
-	"os/signal"
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
+
+	"github.com/spf13/cobra"
 
 	"controllerscope/core/kafka"
 	"controllerscope/headless/internal/live"
@@ -20,182 +19,149 @@ import (
 	"controllerscope/lessons"
 )
 
-// maxBrokerID is the highest id that Kafka lets an administrator choose (reserved.broker.max.id).
-const maxBrokerID = 1000
-
-// shutdownBackoff is our default of controlled.shutdown.retry.backoff.ms: who stops the whole
-// cluster need not wait 5 s for another controller.
-const shutdownBackoff = "500"
-
-// clusterFlags are what `headless cluster` takes.
-type clusterFlags struct {
-	brokers, record, lang string
-	config                live.Config
+// clusterOptions holds the flags of the cluster command, which runs brokers in real time.
+type clusterOptions struct {
+	brokers, connect, recordFile, language string
+	listenBase                             int
+	properties                             []string // KEY=VALUE
 }
 
-// clusterCommand runs live brokers until it is interrupted.
-func clusterCommand(args []string, out, errw io.Writer) int {
-	ctx, stop := interrupt()
+const (
+	maxBrokerID   = 1000 // Kafka's default reserved.broker.max.id
+	maxListenBase = math.MaxUint16 - maxBrokerID
+)
+
+func (a *app) clusterCommand() *cobra.Command {
+	var opts clusterOptions
+	cmd := &cobra.Command{
+		Use:   "cluster --brokers IDS [--props KEY=VALUE...]",
+		Short: "Run live brokers until interrupted",
+		Long: `Run brokers in real time, over real connections, and log one line for each
+controller event. Without --zk they use an in-process ZooKeeper emulator.
+Processes that share a --zk address form one cluster.
+
+Ctrl+C starts a controlled shutdown; a second Ctrl+C exits immediately.`,
+		Example: `  controllerscope cluster --brokers 1,2,3
+
+  # Start one process per broker, then kill the controller to watch a failover
+  controllerscope cluster --brokers 1 --zk localhost:2181/lab \
+    --props zookeeper.session.timeout.ms=6000`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			opts.properties = append(opts.properties, args...) // --props A=1 B=2
+			return a.runCluster(cmd.Context(), opts)
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&opts.brokers, "brokers", "", "comma-separated `IDS` of the brokers to run")
+	flags.StringVar(&opts.connect, "zk", "", "use the real ZooKeeper at "+zkSyntax)
+	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N (default: free ports)")
+	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
+	flags.StringArrayVar(&opts.properties, "props", nil, "one or more server.properties entries, each `KEY=VALUE`")
+	addLanguageFlag(cmd, &opts.language)
+	return cmd
+}
+
+// runCluster runs the brokers until an interrupt arrives or all of them have exited.
+func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
+	config, err := opts.liveConfig()
+	if err != nil {
+		return err
+	}
+	if err := checkWritable("--record", opts.recordFile); err != nil {
+		return err
+	}
+	templates, err := lessons.Sentences(opts.language)
+	if err != nil {
+		return err
+	}
+	ctx, stop := withInterrupt(ctx)
 	defer stop()
-	return cluster(ctx, args, out, errw)
-}
+	log := a.newClusterLog(templates, opts.language)
+	defer log.close()
+	config.Hear = log.observe
 
-// interrupt is a context that ends with the first interrupt; a second one ends the program at once.
-func interrupt() (context.Context, context.CancelFunc) {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop)
-	return ctx, stop
-}
-
-// cluster runs until ctx ends or no broker is left.
-func cluster(ctx context.Context, args []string, out, errw io.Writer) int {
-	o, err := parseCluster(args, errw)
-	if errors.Is(err, flag.ErrHelp) {
-		return exitOK
-	}
-	if err != nil {
-		return exitUsage
-	}
-	sentences, err := lessons.Sentences(o.lang)
-	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	r := newReporter(out, sentences, o.lang)
-	defer r.close()
-	o.config.Hear = r.hear
-	if o.record != "" {
+	if opts.recordFile != "" {
+		setup := map[string]any{"brokers": config.Brokers, "zk": config.ZK, "props": redact.Properties(config.Props)}
 		var file *os.File
-		defer func() { file.Close() }() // of nil it is an error that says nothing
-		o.config.Record = func() (rec *live.Recorder, err error) {
-			if file, err = createPrivate(o.record); err == nil {
-				rec, err = live.NewRecorder(file, o.setup())
+		defer func() { file.Close() }() // safe on a nil file
+		// The file is created on demand, so a cluster that fails to start leaves none behind.
+		config.Record = func() (recorder *live.Recorder, err error) {
+			if file, err = createPrivate(opts.recordFile); err == nil {
+				recorder, err = live.NewRecorder(file, map[string]any{"cluster": setup})
 			}
-			if err != nil {
-				return nil, fmt.Errorf("%w: %w", errRecord, named("--record", o.record, err))
-			}
-			return rec, nil
+			return recorder, withExitCode(exitEnvironment, outputError("--record", opts.recordFile, err))
 		}
 	}
-	c, err := live.Start(o.config)
-	if err != nil {
-		return fail(errw, clusterCode(err), "%v", err)
+	cluster, err := live.Start(config)
+	switch {
+	case errors.Is(err, zkreal.ErrServer), errors.Is(err, live.ErrPort):
+		return withExitCode(exitEnvironment, err)
+	case err != nil:
+		return err
 	}
-	return o.await(ctx, c, errw)
-}
-
-// errRecord is wrapped by what keeps a trace from being begun, though its file could be written.
-var errRecord = errors.New("the trace cannot be begun")
-
-// clusterCode tells what is missing outside from a configuration that makes no sense.
-func clusterCode(err error) int {
-	if errors.Is(err, zkreal.ErrServer) || errors.Is(err, live.ErrPort) || errors.Is(err, errRecord) {
-		return exitEnvironment
-	}
-	return exitUsage
-}
-
-// await runs the cluster to its end and stops it.
-func (o *clusterFlags) await(ctx context.Context, c *live.Cluster, errw io.Writer) int {
-	left := make(chan struct{})
-	go func() {
-		for _, b := range c.Brokers {
-			<-b.Ended()
-		}
-		close(left)
-	}()
-	select {
-	case <-ctx.Done():
-	case <-left:
-	}
-	code := exitOK
-	if err := c.Stop(); err != nil {
-		code = fail(errw, exitEnvironment, "%v", err)
-	} else {
-		for i, b := range c.Brokers {
-			if why := b.Why(); why != "" {
-				code = fail(errw, exitEnvironment, "broker %d ended: %s", o.config.Brokers[i], why)
-			}
+	for _, broker := range cluster.Brokers {
+		select {
+		case <-ctx.Done():
+		case <-broker.Ended():
 		}
 	}
-	if err := c.Recorder.Err(); err != nil {
-		code = fail(errw, exitEnvironment, "the trace is incomplete: %v", err)
-	}
-	return code
+	return withExitCode(exitEnvironment, stopCluster(cluster, config.Brokers))
 }
 
-// setup is what a trace says of how it came about.
-func (o *clusterFlags) setup() any {
-	return map[string]any{"cluster": map[string]any{"brokers": o.config.Brokers, "zk": o.config.ZK,
-		"props": redact.Properties(o.config.Props)}}
-}
-
-// parseCluster reads the flags; what is wrong has been said.
-func parseCluster(args []string, errw io.Writer) (*clusterFlags, error) {
-	o := &clusterFlags{config: live.Config{Props: map[string]string{"controlled.shutdown.retry.backoff.ms": shutdownBackoff}}}
-	f := newFlags("cluster", errw)
-	f.StringVar(&o.brokers, "brokers", "", "the brokers that run here: `ID,ID,…`")
-	f.StringVar(&o.config.ZK, "zk", "",
-		"a real ZooKeeper: `HOST:PORT[,HOST:PORT…]/CHROOT`; without it the emulator in this process")
-	f.IntVar(&o.config.ListenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N; 0 takes free ports")
-	f.StringVar(&o.record, "record", "", "write the trace to `FILE` as it comes, one step a line")
-	f.StringVar(&o.lang, "lang", "en", "language: `en|zh`")
-	var entries []string
-	f.Func("props", "entries of server.properties: `KEY=VALUE` …", func(entry string) error {
-		entries = append(entries, entry)
-		return nil
-	})
-	rest, err := parse(f, args)
-	if err != nil {
-		return nil, err
-	}
-	for _, entry := range append(entries, rest...) {
-		if err = o.property(entry); err != nil {
-			break
-		}
-	}
+// stopCluster shuts a cluster down and reports any broker or recorder that failed.
+func stopCluster(cluster *live.Cluster, ids []kafka.BrokerID) error {
+	err := cluster.Stop()
 	if err == nil {
-		o.config.Brokers, err = parseBrokers(o.brokers)
+		for i, broker := range cluster.Brokers {
+			if reason := broker.Why(); reason != "" {
+				err = errors.Join(err, fmt.Errorf("broker %d exited: %s", ids[i], reason))
+			}
+		}
 	}
-	if highest := o.config.ListenBase + maxBrokerID; err == nil && (o.config.ListenBase < 0 || highest > 65535) {
-		err = fmt.Errorf("--listen-base is 0, or 1 to %d", 65535-maxBrokerID)
+	if recordErr := cluster.Recorder.Err(); recordErr != nil {
+		err = errors.Join(err, fmt.Errorf("the trace is incomplete: %w", recordErr))
 	}
-	if err == nil {
-		err = writable("--record", o.record)
-	}
-	if err != nil {
-		fail(errw, exitUsage, "cluster: %v", err)
-	}
-	return o, err
+	return err
 }
 
-// property takes one entry of server.properties.
-func (o *clusterFlags) property(entry string) error {
-	key, value, ok := strings.Cut(entry, "=")
-	if !ok || key == "" {
-		return fmt.Errorf("%q is no entry of server.properties; write --props KEY=VALUE KEY=VALUE", entry)
+func (o clusterOptions) liveConfig() (config live.Config, err error) {
+	config = live.Config{
+		ZK:         o.connect,
+		ListenBase: o.listenBase,
+		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
+		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
 	}
-	if key == "broker.id" {
-		return errors.New("broker.id is one broker's own; write --brokers 1,2,3")
+	for _, entry := range o.properties {
+		key, value, ok := strings.Cut(entry, "=")
+		if !ok || key == "" {
+			return config, fmt.Errorf("invalid property %q (want KEY=VALUE)", entry)
+		}
+		if key == "broker.id" {
+			return config, errors.New("broker.id cannot be set with --props; use --brokers")
+		}
+		config.Props[key] = value
 	}
-	o.config.Props[key] = value
-	return nil
+	if o.listenBase < 0 || o.listenBase > maxListenBase {
+		return config, fmt.Errorf("invalid --listen-base %d (want 0 to %d)", o.listenBase, maxListenBase)
+	}
+	config.Brokers, err = parseBrokerIDs(o.brokers)
+	return config, err
 }
 
-// parseBrokers reads the ids of --brokers.
-func parseBrokers(list string) ([]kafka.BrokerID, error) {
+func parseBrokerIDs(list string) ([]kafka.BrokerID, error) {
 	if list == "" {
-		return nil, errors.New("--brokers is missing; write for example --brokers 1,2,3")
+		return nil, errors.New("--brokers is required, for example --brokers 1,2,3")
 	}
-	var out []kafka.BrokerID
-	for _, word := range strings.Split(list, ",") {
-		n, err := strconv.Atoi(strings.TrimSpace(word))
+	var ids []kafka.BrokerID
+	for _, field := range strings.Split(list, ",") {
+		n, err := strconv.Atoi(strings.TrimSpace(field))
 		if err != nil || n < 0 || n > maxBrokerID {
-			return nil, fmt.Errorf("--brokers %s: %q is no broker id; 0 to %d are", list, word, maxBrokerID)
+			return nil, fmt.Errorf("--brokers %s: invalid broker ID %q (want 0 to %d)", list, field, maxBrokerID)
 		}
-		if slices.Contains(out, kafka.BrokerID(n)) {
-			return nil, fmt.Errorf("--brokers %s: broker %d stands twice", list, n)
+		if slices.Contains(ids, kafka.BrokerID(n)) {
+			return nil, fmt.Errorf("--brokers %s: duplicate broker ID %d", list, n)
 		}
-		out = append(out, kafka.BrokerID(n))
+		ids = append(ids, kafka.BrokerID(n))
 	}
-	return out, nil
+	return ids, nil
 }

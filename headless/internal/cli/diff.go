@@ -1,66 +1,63 @@
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
-	"io"
-	"os"
 
-	"controllerscope/core/scenario"
+	"github.com/spf13/cobra"
+
 	"controllerscope/core/trace"
-	"controllerscope/headless/internal/input"
+	"controllerscope/headless/internal/terminal"
 )
 
-// diffCommand says whether two traces agree once zxids, sessions, times and correlation ids are
-// renumbered, or where they part.
-func diffCommand(args []string, out, errw io.Writer) int {
-	f := newFlags("diff", errw)
-	perLane := f.Bool("per-lane", false, "let the lanes stand in any order: compare each lane and the causes only")
-	files, err := parse(f, args)
-	if err != nil {
-		return usage(err)
+// diffCommand returns the command that finds the first difference between two traces.
+func (a *app) diffCommand() *cobra.Command {
+	var perThread, asJSON bool
+	cmd := &cobra.Command{
+		Use:   "diff TRACE1 TRACE2",
+		Short: "Find the first difference between two traces",
+		Long: `Compare two traces and print the first event that differs, with its causes.
+Zxids and session IDs only have to correspond, so a trace from a real ZooKeeper
+can match one from the emulator. The exit code is 1 if the traces differ.`,
+		Example: `  controllerscope run 03-election --record emulated.json
+  controllerscope run 03-election --record real.json --zk localhost:2181/lab
+  controllerscope diff emulated.json real.json`,
+		Args: exactArgs("TRACE1", "TRACE2"),
+		RunE: func(_ *cobra.Command, args []string) error {
+			order := trace.Whole
+			if perThread {
+				order = trace.PerLane
+			}
+			return a.diff(args[0], args[1], order, asJSON)
+		},
 	}
-	if len(files) != 2 {
-		return fail(errw, exitUsage, "diff takes two trace files, got %d", len(files))
-	}
-	a, err := readTrace(files[0])
-	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	b, err := readTrace(files[1])
-	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	order := trace.Whole
-	if *perLane {
-		order = trace.PerLane
-	}
-	if d := trace.Compare(a, b, order); d != nil {
-		fmt.Fprintln(out, d)
-		return exitFailed
-	}
-	fmt.Fprintf(out, "the traces agree: %d steps\n", len(a.Events))
-	return exitOK
+	cmd.Flags().BoolVar(&perThread, "per-lane", false, "compare thread by thread, ignoring how threads interleave")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object")
+	return cmd
 }
 
-// readTrace reads a trace file in any form, compressed with gzip or not. Of a trace of this very
-// core, setup and script must be scripts: it is executed again from them.
-func readTrace(file string) (*trace.Trace, error) {
-	data, err := os.ReadFile(file)
+func (a *app) diff(firstFile, secondFile string, order trace.Order, asJSON bool) error {
+	first, err := readTrace(firstFile)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if data, err = input.Plain(data); err != nil {
-		return nil, fmt.Errorf("%s: %w", file, err)
+	second, err := readTrace(secondFile)
+	if err != nil {
+		return err
 	}
-	t, err := trace.Read(file, data)
-	if err != nil || t.Core != scenario.Version {
-		return t, err
+	d := trace.Compare(first, second, order)
+	switch {
+	case d == nil && asJSON:
+		return a.printJSON(map[string]any{"equal": true, "events": len(first.Events)})
+	case d == nil:
+		fmt.Fprintf(a.stdout, "%s: %d events\n", a.style.Green("the traces agree"), len(first.Events))
+		return nil
+	case asJSON:
+		result := map[string]any{"equal": false, "event": d.Step, "field": d.Field, "a": d.ValueA, "b": d.ValueB}
+		if err := a.printJSON(result); err != nil {
+			return err
+		}
+	default:
+		fmt.Fprintln(a.stdout, terminal.Escape(d.String()))
 	}
-	var setup string // that of a live cluster is no text
-	_ = json.Unmarshal(t.Setup, &setup)
-	if _, err = scenario.Parse(file+": setup", setup); err == nil {
-		_, err = scenario.Parse(file+": script", t.Script)
-	}
-	return t, err
+	return errCheckFailed
 }

@@ -2,85 +2,147 @@ package cli
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/redact"
+	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zkreal"
 )
 
-// dumpCommand prints the tree of any ZooKeeper as text. It only reads. Secrets that Kafka keeps
-// there are left out.
-func dumpCommand(args []string, out, errw io.Writer) int {
-	var server, file string
-	f := newFlags("dump", errw)
-	f.StringVar(&server, "zk", "", "the ZooKeeper: `HOST:PORT[,HOST:PORT…][/CHROOT]`; without a chroot the whole tree")
-	f.StringVar(&file, "o", "", "write to `FILE` (mode 0600) instead of standard output")
-	allData := f.Bool("all-data", false,
-		"include the data of znodes that are not Kafka's; it may hold secrets that are not recognized")
-	rest, err := parse(f, args)
-	switch {
-	case err != nil:
-		return usage(err)
-	case len(rest) > 0 || server == "":
-		return fail(errw, exitUsage, "dump takes --zk HOST:PORT/CHROOT and nothing else but -o FILE and --all-data")
+// dumpOptions holds the flags of the dump command, which prints a ZooKeeper tree without secrets.
+type dumpOptions struct {
+	connect, output string
+	allData, json   bool
+}
+
+func (a *app) dumpCommand() *cobra.Command {
+	var opts dumpOptions
+	cmd := &cobra.Command{
+		Use:   "dump --zk ADDRESS",
+		Short: "Print a ZooKeeper tree with secrets redacted",
+		Long: `Print the znodes under a chroot, or the whole tree, in the format that --load
+reads. The command never writes to ZooKeeper.
+
+Kafka's secrets are redacted and other applications' data is omitted. Znode
+names are kept. If an ACL hides a subtree, the rest is printed and the exit
+code is 3.`,
+		Example: `  # Simulate a new controller taking over a real cluster
+  controllerscope dump --zk localhost:2181/kafka -o tree.txt
+  controllerscope run --load tree.txt`,
+		Args: exactArgs(),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if opts.connect == "" {
+				return usageErrorf(cmd, "--zk is required")
+			}
+			return a.dump(opts)
+		},
 	}
-	if !strings.Contains(server, "/") {
-		server += "/"
-	}
-	address, err := zkreal.ParseAddress(server)
-	if err == nil {
-		err = writable("-o", file)
-	}
+	flags := cmd.Flags()
+	flags.StringVar(&opts.connect, "zk", "", "ZooKeeper "+zkSyntax)
+	flags.StringVarP(&opts.output, "output", "o", "", "write to `FILE` (mode 0600) instead of standard output")
+	flags.BoolVar(&opts.allData, "all-data", false, "include non-Kafka data, which may hold unrecognized secrets")
+	flags.BoolVar(&opts.json, "json", false, "print one JSON object per znode (not readable by --load)")
+	return cmd
+}
+
+func (a *app) dump(opts dumpOptions) error {
+	address, err := parseReadOnlyAddress(opts.connect)
 	if err != nil {
-		return fail(errw, exitUsage, "dump: %v", err)
+		return err
 	}
+	if err := checkWritable("-o", opts.output); err != nil {
+		return err
+	}
+	terminal.ShowProgress(a.stderr, "Reading %s", address)
 	nodes, err := zkreal.Snapshot(address, nil)
+	terminal.ClearProgress(a.stderr)
 	switch {
 	case errors.Is(err, zk.NoNode):
-		return fail(errw, exitUsage, "dump: %v", err)
+		return err
 	case err != nil:
-		return fail(errw, exitEnvironment, "dump: %v", err)
+		return withExitCode(exitEnvironment, err)
 	}
-	tree, summary := dumpTree(nodes, *allData)
-	var text bytes.Buffer
-	text.WriteString(tree.String())
+
+	tree, summary := redactSnapshot(nodes, opts.allData)
 	var problems []string
 	for _, node := range nodes {
 		if node.Unreadable {
-			problem := "cannot read " + node.ServerPath + " or list its children: denied by its ACL"
-			problems = append(problems, problem)
-			fmt.Fprintf(&text, "# incomplete: %s\n", problem)
+			problems = append(problems, "cannot read "+node.ServerPath+" or list its children: denied by its ACL")
 		}
 	}
-	if file == "" {
-		_, err = text.WriteTo(out)
+	format := formatDumpText
+	if opts.json {
+		format = formatDumpJSON
+	}
+	if data := format(tree, problems); opts.output == "" {
+		_, err = a.stdout.Write(data)
 	} else {
-		err = named("-o", file, writeWithMode(file, text.Bytes(), privateMode))
+		err = writeOutput("-o", opts.output, data, privateMode)
 	}
 	if err != nil {
-		return fail(errw, exitEnvironment, "dump: %v", err)
+		return withExitCode(exitEnvironment, err)
 	}
-	fmt.Fprintf(errw, "%s: %s\n", address, summary)
-	for _, problem := range problems {
-		fmt.Fprintln(errw, problem)
-	}
+	fmt.Fprintf(a.stderr, "%s: %s\n", address, summary)
 	if len(problems) > 0 {
-		return fail(errw, exitEnvironment,
-			"dump is incomplete: grant this host read access to the znodes above, or dump a path without them")
+		fmt.Fprintln(a.stderr, strings.Join(problems, "\n"))
+		return withExitCode(exitEnvironment, errors.New(
+			"dump is incomplete: grant this host read access to the znodes above, or dump a path without them"))
 	}
-	return exitOK
+	return nil
+}
+
+func formatDumpText(tree zktree.Tree, problems []string) []byte {
+	text := []byte(tree.String())
+	for _, problem := range problems {
+		text = fmt.Appendf(text, "# incomplete: %s\n", problem)
+	}
+	return text
+}
+
+func formatDumpJSON(tree zktree.Tree, problems []string) []byte {
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text) // cannot fail on strings and integers
+	encoder.SetEscapeHTML(false)
+	for _, node := range tree {
+		object := map[string]any{"path": node.Path, "version": node.Version, "creates": node.Creates}
+		if node.Owner != 0 {
+			object["owner"] = fmt.Sprintf("%#x", uint64(node.Owner))
+		}
+		if !utf8.Valid(node.Data) {
+			object["base64"] = node.Data
+		} else if node.Data != nil {
+			object["data"] = string(node.Data)
+		}
+		_ = encoder.Encode(object)
+	}
+	for _, problem := range problems {
+		_ = encoder.Encode(map[string]string{"incomplete": problem})
+	}
+	return text.Bytes()
+}
+
+// parseReadOnlyAddress parses --zk for a command that only reads. Without a chroot, such a command
+// sees the whole tree instead of zkreal.DefaultChroot.
+func parseReadOnlyAddress(connect string) (zkreal.Address, error) {
+	if !strings.Contains(connect, "/") {
+		connect += "/"
+	}
+	return zkreal.ParseAddress(connect)
 }
 
 // omittedData replaces the data of a znode that is not Kafka's.
 const omittedData = "(omitted)"
 
-// dumpTree redacts a snapshot and, unless allData is set, omits other applications' data.
-func dumpTree(nodes []zkreal.Znode, allData bool) (tree zktree.Tree, summary string) {
+// redactSnapshot removes secrets and, unless allData is set, other applications' data.
+func redactSnapshot(nodes []zkreal.Znode, allData bool) (tree zktree.Tree, summary string) {
 	var ephemeral, redacted, omitted int
 	for _, node := range nodes {
 		var data []byte

@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"bytes"
+	"encoding/csv"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -16,151 +16,165 @@ import (
 	"controllerscope/lessons"
 )
 
-// grading runs the command on a folder; it returns the exit code and both outputs.
-func grading(dir string, flags ...string) (int, string, string) {
-	var out, errw bytes.Buffer
-	code := gradeCommand(append(flags, dir), &out, &errw)
-	return code, out.String(), errw.String()
+// These tests run the grade command on valid, mismatched, corrupt and malicious submissions.
+
+func runGrade(dir string, flags ...string) (code int, stdout, stderr string) {
+	return runCLI(append([]string{"grade", dir}, flags...)...)
 }
 
-func put(t *testing.T, dir, name string, data []byte) {
-	t.Helper()
-	require.NoError(t, os.WriteFile(filepath.Join(dir, name), data, 0o600))
-}
-
-// bounce is the hand-in of a student who bounces broker b of her variant.
-func bounce(class, who string) *exercise.Submission {
+// bounceSubmission returns a submission that bounces the right broker but answers no questions.
+func bounceSubmission(class, student string) *exercise.Submission {
 	l, _ := lessons.Embedded("10-bounce")
-	v := l.Exercise.Variant(exercise.Seed(class, who, "E10"))
+	variant := l.Exercise.Variant(exercise.Seed(class, student, "E10"))
 	return &exercise.Submission{
 		Schema:   1,
 		Exercise: "E10",
 		Version:  1,
-		Who:      who,
-		Variant:  exercise.SeedText(exercise.Seed(class, who, "E10")),
-		Ops: map[string]string{"drive": v.Fill("hold 0\nbroker kill {b}\nbroker start {b}\n" +
+		Who:      student,
+		Variant:  exercise.SeedText(exercise.Seed(class, student, "E10")),
+		Ops: map[string]string{"drive": variant.Fill("hold 0\nbroker kill {b}\nbroker start {b}\n" +
 			"until broker[{b}].state = 3\nrelease 0\n")},
 		Answers: map[string]string{},
 	}
 }
 
-func TestGradeAFolder(t *testing.T) {
+func TestGradeDirectory(t *testing.T) {
 	dir := t.TempDir()
-	put(t, dir, "ada.kcl.json", bounce("", "ada").JSON())
-	put(t, dir, "grace.txt", []byte(bounce("", "grace").Line()+"\n"))
-	put(t, dir, "nothing.json", (&exercise.Submission{
+	writeFile(t, dir, "ada.kcl.json", bounceSubmission("", "ada").JSON())
+	writeFile(t, dir, "grace.txt", []byte(bounceSubmission("", "grace").Line()+"\n"))
+	writeFile(t, dir, "nothing.json", (&exercise.Submission{
 		Schema:   1,
 		Exercise: "E10",
 		Version:  1,
 		Who:      "=1+1",
 		Variant:  exercise.SeedText(exercise.Seed("", "=1+1", "E10")),
 	}).JSON())
-	put(t, dir, "broken.json", []byte(`{"schema":1,`))
-	put(t, dir, "other.json", []byte(`{"schema":1,"who":"x","exercise":"E99"}`))
+	writeFile(t, dir, "broken.json", []byte(`{"schema":1,`))
+	writeFile(t, dir, "other.json", []byte(`{"schema":1,"who":"x","exercise":"E99"}`))
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "folder"), 0o700))
-	file := filepath.Join(t.TempDir(), "marks.csv")
-	code, out, errs := grading(dir, "--csv", file)
+	file := filepath.Join(t.TempDir(), "scores.csv")
+	code, out, stderr := runGrade(dir, "--csv", file)
 	assert.Equal(t, exitUsage, code)
 	assert.Empty(t, out)
-	assert.Equal(t, "left out, for only files are graded: folder\n3 graded, 2 unreadable\n", errs)
-	marks, err := os.ReadFile(file)
-	require.NoError(t, err)
-	const notBounced = "drive.bounced: It never found %[1]s bounced: the end and the start of the " +
-		"process must both fall between two looks at /brokers/ids."
-	lines := strings.SplitN(string(marks), "\n", 3)
-	assert.Equal(t, "file,who,exercise,points,of,status,remarks", lines[0])
-	assert.True(t, strings.HasPrefix(lines[1], `ada.kcl.json,ada,E10,6,10,graded,"first.case, step `), lines[1])
-	for _, want := range []string{
-		"\nbroken.json,,,,,unreadable,it is no hand-in: the JSON text ends too early\n",
-		"\ngrace.txt,grace,E10,6,10,graded,",
-		"\nnothing.json,'=1+1,E10,0,10,graded,\"" + fmt.Sprintf(notBounced, broker("=1+1")),
-		"\nother.json,x,,,,unreadable,\"there is no exercise \"\"E99\"\"\"\n",
-	} {
-		assert.Contains(t, string(marks), want)
-	}
+	assert.Equal(t, "skipped (not regular files): folder\n3 graded, 2 unreadable\n", stderr)
+	assertGolden(t, "scores", string(readFile(t, file)))
 }
 
-// A name that stands in two files is told to who marks; which of them counts is the teacher's to
-// say.
-func TestGradeTellsOfTwoHandInsOfOneName(t *testing.T) {
+// Files saved by earlier releases remain valid.
+func TestGradeSavedSubmissions(t *testing.T) {
+	assert.Equal(t, 2, strings.Count(mustRun(t, "grade", "testdata/submissions"), ",graded,"))
+}
+
+func TestGradeFlagsDuplicates(t *testing.T) {
 	dir := t.TempDir()
-	put(t, dir, "a.json", bounce("", "ada").JSON())
-	put(t, dir, "b.txt", []byte(bounce("", "ada").Line()))
-	put(t, dir, "c.json", bounce("", "grace").JSON())
-	code, out, errs := grading(dir)
-	require.Equal(t, exitOK, code, errs)
-	assert.Equal(t, 1, strings.Count(out, "the same name has handed this exercise in as a.json too"))
-	_, out, _ = grading(dir, "--json")
+	writeFile(t, dir, "a.json", bounceSubmission("", "ada").JSON())
+	writeFile(t, dir, "b.txt", []byte(bounceSubmission("", "ada").Line()))
+	writeFile(t, dir, "c.json", bounceSubmission("", "grace").JSON())
+	code, out, stderr := runGrade(dir)
+	require.Equal(t, exitOK, code, stderr)
+	assert.Equal(t, 1, strings.Count(out, "this student also submitted the exercise as a.json"))
+	_, out, _ = runGrade(dir, "--json")
 	assert.Equal(t, 1, strings.Count(out, `"also":"a.json"`))
 	assert.Contains(t, strings.Split(out, "\n")[1], `"file":"b.txt"`)
 }
 
-func TestGradeNamesTheFileThatCannotBeWritten(t *testing.T) {
-	dir := t.TempDir()
-	put(t, dir, "a.json", bounce("", "ada").JSON())
-	file := filepath.Join(dir, "no", "marks.csv")
-	code, _, errs := grading(dir, "--csv", file)
-	assert.Equal(t, exitUsage, code)
-	assert.Equal(t, "headless: grade: --csv "+file+": no such file or directory\n", errs)
-}
-
-// broker is the broker of a student's variant.
-func broker(who string) string {
-	l, _ := lessons.Embedded("10-bounce")
-	return l.Exercise.Variant(exercise.Seed("", who, "E10")).Fill("{b}")
-}
-
-func TestGradeRefuses(t *testing.T) {
-	empty := t.TempDir()
+func TestGradeDoesNotScoreMismatchedSubmissions(t *testing.T) {
+	type submission = exercise.Submission
 	for _, c := range []struct {
-		dir  string
-		args []string
-		want string
+		name, studentClass, graderClass string
+		edit                            func(*submission)
+		status, remark                  string
 	}{
-		{filepath.Join(empty, "no"), nil, "is no folder that can be read; give the folder with the hand-ins"},
-		{empty, nil, "no hand-in is in "},
-		{empty, []string{"--lang", "fr"}, `there is no language "fr"; there are en and zh`},
-		{empty, []string{"-j", "0"}, "grade takes one folder of hand-ins, and -j of at least 1"},
+		{"class omitted", "fall", "", nil, "wrong-variant", `--class ""`},
+		{"class mistyped", "fall", "Fall", nil, "wrong-variant", `--class "Fall"`},
+		{"student omitted class", "", "fall", nil, "wrong-variant", "without --class"},
+		{"copied", "fall", "fall", func(s *submission) { s.Who = "bob" }, "wrong-variant", `"bob"`},
+		{"variant removed", "", "", func(s *submission) { s.Variant = "" }, "wrong-variant", `"ada"`},
+		{"exercise edited", "", "", func(s *submission) { s.Exercise = "E3" }, "wrong-variant", `"ada"`},
+		{"other version", "", "", func(s *submission) { s.Version = 99 }, "wrong-version", "version 99"},
 	} {
-		code, out, errs := grading(c.dir, c.args...)
-		assert.Equal(t, exitUsage, code)
-		assert.Empty(t, out)
-		assert.Contains(t, errs, c.want)
+		t.Run(c.name, func(t *testing.T) {
+			dir := t.TempDir()
+			s := bounceSubmission(c.studentClass, "ada")
+			if c.edit != nil {
+				c.edit(s)
+			}
+			writeFile(t, dir, "a.json", s.JSON())
+			writeFile(t, dir, "b.json", bounceSubmission(c.graderClass, "grace").JSON())
+
+			code, out, stderr := runGrade(dir, "--class", c.graderClass)
+			assert.Equal(t, exitUsage, code)
+			assert.Contains(t, stderr, "1 graded, 0 unreadable, 1 "+c.status)
+			table, err := csv.NewReader(strings.NewReader(out)).ReadAll()
+			require.NoError(t, err)
+			assert.Equal(t, []string{"", "", c.status}, table[1][3:6])
+			assert.Contains(t, table[1][6], c.remark)
+			assert.Equal(t, []string{"6", "10", "graded"}, table[2][3:6])
+
+			code, out, _ = runGrade(dir, "--class", c.graderClass, "--json", "--lang", "zh")
+			assert.Equal(t, exitUsage, code)
+			first, _, _ := strings.Cut(out, "\n")
+			assert.Contains(t, first, `"status":"`+c.status+`"`)
+			assert.NotContains(t, first, "points")
+			assert.NotContains(t, first, "%!")
+		})
 	}
 }
 
-// Two hundred random hand-ins, broken and hostile ones among them, give the same bytes whatever the
-// order of the work.
-func TestGradingTwiceGivesTheSameBytes(t *testing.T) {
+func TestGradeEscapesFormulas(t *testing.T) {
+	for text, want := range map[string]string{
+		"=1+1":          "'=1+1",
+		" =1+1":         "' =1+1",
+		"＝1+1":          "'＝1+1",
+		"x;=1+1;":       "x;'=1+1;",
+		`x;"=1+1";`:     `x;'"=1+1";`,
+		"x;+1;-1; @A1":  "x;'+1;'-1;' @A1",
+		"x\t\t=1":       "x\t\t'=1",
+		"x\r\n=1":       "x\r\n'=1",
+		"Anne-Marie; b": "Anne-Marie; b",
+		"a@example.org": "a@example.org",
+	} {
+		row := csvRows([]gradeResult{{File: text, Student: text, Reason: text}}, "en")[1]
+		assert.Equal(t, []string{want, want, want}, []string{row[0], row[1], row[6]})
+	}
+}
+
+// Random submissions, some of them corrupt, produce the same output at any level of parallelism.
+func TestGradeIsDeterministic(t *testing.T) {
 	const seed = 7
-	dice := rand.New(rand.NewPCG(seed, 0))
+	count := 40
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		count = 200
+	}
+	rng := rand.New(rand.NewPCG(seed, 0))
 	dir := t.TempDir()
-	pieces := []string{"hold 0", "hold 1", "broker kill 1", "broker kill 2", "broker start 1",
+	commands := []string{"hold 0", "hold 1", "broker kill 1", "broker kill 2", "broker start 1",
 		"broker start 2", "broker stop 2",
 		"until broker[2].state = 3", "until idle", "release 0", "zk delete /controller", "hold zk.0",
 		"deliver nothing", "until step.i > 1000000",
 		"broker pause 0", "broker resume 0", "until count(zk) < 0", "'", "\x00"}
-	for i := range 200 {
-		h := bounce("c", fmt.Sprintf("student %d", i))
+	for i := range count {
+		submission := bounceSubmission("c", fmt.Sprintf("student %d", i))
 		if i%4 > 0 {
 			var ops []string
-			for range dice.IntN(8) {
-				ops = append(ops, pieces[dice.IntN(len(pieces))])
+			for range rng.IntN(8) {
+				ops = append(ops, commands[rng.IntN(len(commands))])
 			}
-			h.Ops["drive"] = strings.Join(ops, "\n")
+			submission.Ops["drive"] = strings.Join(ops, "\n")
 		}
-		h.Answers["first.case"] = []string{"bounced", "dead", "dead-new", strings.Repeat("9", 1000)}[dice.IntN(4)]
-		h.Answers["first.step"] = fmt.Sprint(dice.IntN(1 << 30))
-		data := h.JSON()
+		submission.Answers["first.case"] = []string{"bounced", "dead", "dead-new",
+			strings.Repeat("9", 1000)}[rng.IntN(4)]
+		submission.Answers["first.step"] = fmt.Sprint(rng.IntN(1 << 30))
+		data := submission.JSON()
 		if i%10 == 9 {
-			data[dice.IntN(len(data))] ^= byte(1 + dice.IntN(255))
+			data[rng.IntN(len(data))] ^= byte(1 + rng.IntN(255))
 		}
-		put(t, dir, fmt.Sprintf("%03d", i), data)
+		writeFile(t, dir, fmt.Sprintf("%03d", i), data)
 	}
-	first, out1, _ := grading(dir, "--class", "c", "--json", "-j", "1")
-	second, out2, _ := grading(dir, "--class", "c", "--json", "-j", "8")
+	first, out1, _ := runGrade(dir, "--class", "c", "--json", "-j", "1")
+	second, out2, _ := runGrade(dir, "--class", "c", "--json", "-j", "8")
 	assert.Equal(t, first, second, "seed %d", seed)
 	assert.Equal(t, out1, out2, "seed %d", seed)
-	assert.Equal(t, 200, strings.Count(out1, "\n"))
-	assert.NotContains(t, out1, "mistake of this program")
+	assert.Equal(t, count, strings.Count(out1, "\n"))
+	assert.NotContains(t, out1, "internal error")
 }

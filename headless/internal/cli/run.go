@@ -1,354 +1,368 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
-	"io"
 	"math"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"controllerscope/core/course/lesson"
+	"github.com/spf13/cobra"
+
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk"
-	"controllerscope/core/zk/zkmem"
+	"controllerscope/core/zk/zktree"
+	"controllerscope/headless/internal/redact"
+	"controllerscope/headless/internal/terminal"
+	"controllerscope/headless/internal/zkreal"
 	"controllerscope/lessons"
 )
 
-// runFlags are what `headless run` takes.
-type runFlags struct {
-	file, traceFile, load, zk, record, lang, upto, why, only string
-	json, brief                                              bool
-	seed                                                     uint64
-	limit                                                    int
+// runner implements the run command, which simulates a lesson or script, or prints a saved trace.
+type runner struct {
+	*app
 
-	until   *script.Expr // of upto, nil without one
-	whyPath []string     // of why
-	whyAt   *script.Expr // of why, nil at the end
+	// Flags.
+	scriptFile, traceFile, treeFile, recordFile string
+	connect, language, upto, why, only          string
+	json, verbose, stepsOnly                    bool
+	seed                                        uint64
+	limit                                       int
+
+	// Derived from the flags by prepare.
+	uptoExpr  *script.Expr // nil without --upto
+	whyPath   []string
+	whyExpr   *script.Expr // nil to explain the final value
+	templates messageTemplates
 }
 
-// runCommand plays a lesson, a script, or a recorded trace, and tells it step by step.
-func runCommand(args []string, out, errw io.Writer) int {
-	var o runFlags
-	f := newFlags("run", errw)
-	f.StringVar(&o.file, "f", "", "a script `FILE` instead of a lesson (- is standard input)")
-	f.StringVar(&o.traceFile, "trace", "", "tell a recorded trace `FILE` instead of running anything")
-	f.StringVar(&o.load, "load", "",
-		"begin with the tree in `FILE` (what headless dump prints); without -f its brokers start again")
-	f.StringVar(&o.zk, "zk", "", "run on a real ZooKeeper: `HOST:PORT[,HOST:PORT…]/CHROOT`")
-	f.StringVar(&o.record, "record", "", "write the trace to `FILE`")
-	f.BoolVar(&o.json, "json", false, "print steps as JSON lines")
-	f.BoolVar(&o.brief, "stops", false, "of a lesson, tell the stops only")
-	f.StringVar(&o.lang, "lang", "en", "language: `en|zh`")
-	f.StringVar(&o.upto, "upto", "", "stop at the first step for which `EXPR` holds, and print the world there")
-	f.StringVar(&o.why, "why", "",
-		"print why a value stands where it does: `PATH[@EXPR]`, EXPR says when (default: at the end)")
-	f.StringVar(&o.only, "only", "", "of a lesson with several runs, the run with this `ID`")
-	f.IntVar(&o.limit, "limit", scenario.RecordedLimit,
-		"end an operation that does not come to rest within `N` choices")
-	f.Uint64Var(&o.seed, "seed", 1, "of a script: what its dice start from")
-	rest, err := parse(f, args)
-	if err != nil {
-		return usage(err)
+func (a *app) runCommand() *cobra.Command {
+	r := &runner{app: a}
+	cmd := &cobra.Command{
+		Use:        "run {LESSON | -f SCRIPT | --load TREE | --trace FILE}",
+		SuggestFor: []string{"play"},
+		Short:      "Run a lesson or script, or print a recorded trace",
+		Long: `Run a lesson or script in the deterministic simulation, or print a recorded trace.
+
+LESSON is a name from "controllerscope lessons" or a lesson directory. A lesson
+prints its narrated steps; -v adds every trace event. Scripts and traces have no
+narration and always print their events. See "controllerscope help script".
+
+A lesson may have several runs. --record, --upto and --why use only the first,
+or the one selected with --only.`,
+		Example: `  controllerscope run 10-bounce
+  controllerscope run 03-election -v --lang zh
+
+  # Stop at an event and print the cluster state
+  controllerscope run 10-bounce --upto 'step.msg = brokers.changed'
+
+  # Trace a value in the controller's cache back to its causes
+  controllerscope run 10-bounce --why 'ctx[0].liveBrokerEpochs[2]'
+
+  # Run your own script on a real ZooKeeper and save the trace
+  controllerscope run -f script.txt --zk localhost:2181/lab --record trace.json`,
+		ValidArgsFunction: completeLesson,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := r.checkCombination(cmd, args); err != nil {
+				return err
+			}
+			if err := r.prepare(); err != nil {
+				return err
+			}
+			switch {
+			case len(args) == 1:
+				return r.runLesson(cmd.Context(), args[0])
+			case r.traceFile != "":
+				return r.replayTrace()
+			}
+			return r.runScript(cmd.Context())
+		},
 	}
-	sentences, err := lessons.Sentences(o.lang)
-	if err == nil {
-		err = o.parse()
-	}
-	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	if err := fits(f, len(rest) == 1 && o.file == "" && o.load == "", o.traceFile == ""); err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	t := &teller{out: out, sentences: sentences, o: o}
-	switch {
-	case o.load != "" && len(rest) == 0 && o.traceFile == "":
-		return t.loaded(errw)
-	case o.traceFile != "" && len(rest) == 0 && o.file == "" && o.load == "" && o.zk == "":
-		return t.recorded(errw)
-	case o.file != "" && len(rest) == 0:
-		return t.script(errw)
-	case o.file == "" && o.traceFile == "" && o.load == "" && len(rest) == 1:
-		return t.lesson(rest[0], errw)
-	}
-	return fail(errw, exitUsage,
-		"run takes one lesson (lessons/10-bounce), or -f SCRIPT, or --trace FILE; --load goes with "+
-			"-f or alone, --zk not with --trace")
+	flags := cmd.Flags()
+	flags.StringVarP(&r.scriptFile, "file", "f", "", "run the script in `FILE` (- for standard input)")
+	flags.StringVar(&r.traceFile, "trace", "", "print the recorded trace in `FILE`")
+	flags.StringVar(&r.treeFile, "load", "", "start from the dump in `FILE`; without -f, restart its brokers")
+	flags.StringVar(&r.connect, "zk", "", "use the real ZooKeeper at "+zkSyntax)
+	flags.StringVar(&r.recordFile, "record", "", "write the trace to `FILE` (mode 0600)")
+	flags.BoolVar(&r.json, "json", false, "print one JSON object per trace event")
+	flags.BoolVarP(&r.verbose, "verbose", "v", false, "print every trace event of a lesson")
+	flags.BoolVar(&r.stepsOnly, "stops", false, "print only the narrated steps of a lesson (the default)")
+	flags.StringVar(&r.upto, "upto", "", "stop at the first event where `EXPR` is true and print the state")
+	flags.StringVar(&r.why, "why", "", "explain the value at `PATH[@EXPR]`, at the end or once EXPR is true")
+	flags.StringVar(&r.only, "only", "", "select the lesson's run with this `ID`")
+	flags.IntVar(&r.limit, "limit", scenario.RecordedLimit, "fail a script command after `N` scheduler actions")
+	flags.Uint64Var(&r.seed, "seed", 1, "random `SEED` for a script")
+	addLanguageFlag(cmd, &r.language)
+	return cmd
 }
 
-// fits refuses flags that would change nothing in what is played.
-func fits(f *flag.FlagSet, lesson, played bool) (err error) {
-	f.Visit(func(given *flag.Flag) {
-		switch {
-		case given.Name == "seed" && lesson:
-			err = errors.New("--seed goes with -f or --load; each run of a lesson has a seed of its " +
-				"own, with which its stops were checked")
-		case (given.Name == "stops" || given.Name == "only") && !lesson:
-			err = fmt.Errorf("--%s goes with a lesson", given.Name)
-		case (given.Name == "seed" || given.Name == "limit") && !played:
-			err = fmt.Errorf("--%s goes with what is played; a trace is only told", given.Name)
+// checkCombination requires exactly one input and rejects flags that would have no effect on it.
+func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
+	inputs, kind, inapplicable := len(args), "a lesson", []string{"seed"}
+	if r.scriptFile != "" || r.treeFile != "" {
+		inputs++
+		kind, inapplicable = "a script", []string{"stops", "only"}
+	}
+	if r.traceFile != "" {
+		inputs++
+		kind, inapplicable = "a recorded trace", []string{"stops", "only", "seed", "limit", "zk"}
+	}
+	if inputs != 1 {
+		return usageErrorf(cmd, "specify one input: a lesson, a script (-f, --load) or --trace")
+	}
+	for _, name := range inapplicable {
+		if cmd.Flags().Changed(name) {
+			return fmt.Errorf("--%s cannot be used with %s", name, kind)
 		}
-	})
-	return err
+	}
+	switch {
+	case r.stepsOnly && r.verbose:
+		return errors.New("--stops cannot be used with --verbose")
+	case r.why != "" && r.json:
+		return errors.New("--why cannot be used with --json")
+	}
+	return nil
 }
 
-// parse checks the flags and reads the expressions among them, so that a mistake is told before
-// anything is played.
-func (o *runFlags) parse() (err error) {
-	if o.limit < 1 {
-		return errors.New("--limit is a number of choices, 1 or more")
+// prepare validates and parses the flag values, so that mistakes are reported before anything runs.
+func (r *runner) prepare() (err error) {
+	if r.limit < 1 {
+		return fmt.Errorf("invalid --limit %d (want 1 or more)", r.limit)
 	}
-	if o.seed > math.MaxInt64 {
-		return fmt.Errorf("--seed is a whole number from 0 to %d, the most that a trace can keep", math.MaxInt64)
+	if r.seed > maxSeed {
+		return fmt.Errorf("invalid --seed %d (want 0 to %d)", r.seed, maxSeed)
 	}
-	if err = writable("--record", o.record); err != nil {
+	if err = checkWritable("--record", r.recordFile); err != nil {
 		return err
 	}
-	if o.upto != "" {
-		if o.until, err = script.ParseExpr(o.upto); err != nil {
+	if r.upto != "" {
+		if r.uptoExpr, err = script.ParseExpr(r.upto); err != nil {
 			return fmt.Errorf("--upto: %w", err)
 		}
 	}
-	if o.why == "" {
-		return nil
-	}
-	if o.json {
-		return errors.New("--why answers in sentences; leave --json out")
-	}
-	path, when, timed := strings.Cut(o.why, "@")
-	if o.whyPath, err = script.ParsePath(path); err == nil && timed {
-		o.whyAt, err = script.ParseExpr(when)
-	}
-	if err != nil {
-		return fmt.Errorf("--why: %w", err)
-	}
-	return nil
-}
-
-// lesson plays the runs of a lesson one after the other.
-func (t *teller) lesson(name string, errw io.Writer) int {
-	l, err := openLesson(name)
-	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r lesson.Run) bool {
-		return t.o.only != "" && r.ID != t.o.only
-	})
-	if len(runs) == 0 {
-		return fail(errw, exitUsage, "lesson %s has no run %q", l.ID, t.o.only)
-	}
-	for i, r := range runs {
-		t.locate = func(err error) error { return l.Located(r, err) }
-		tr, code := t.play(l.Inputs(r), errw)
-		if tr == nil {
-			return code
-		}
-		if i == 0 {
-			t.title(l)
-		}
-		stops, err := l.Resolve(r, tr)
-		var unreadable *script.Error
-		if errors.As(err, &unreadable) {
-			return fail(errw, exitUsage, "%v", err)
+	if r.why != "" {
+		path, condition, hasCondition := strings.Cut(r.why, "@")
+		if r.whyPath, err = script.ParsePath(path); err == nil && hasCondition {
+			r.whyExpr, err = script.ParseExpr(condition)
 		}
 		if err != nil {
-			return fail(errw, exitFailed, "%v", err)
-		}
-		if tr, err = t.cut(tr); err != nil {
-			return fail(errw, exitUsage, "%v", err)
-		}
-		t.tell(tr, l, r, stops)
-		if code := t.after(tr, errw, code); code != exitOK {
-			return code
-		}
-		if t.o.record != "" || t.o.upto != "" || t.o.why != "" {
-			break // one trace, one file, one answer: the first run (or the one that --only names)
+			return fmt.Errorf("--why: %w", err)
 		}
 	}
-	return exitOK
+	r.templates, err = lessons.Sentences(r.language)
+	return err
 }
 
-// openLesson takes a folder, or the name of an embedded lesson.
-func openLesson(name string) (*lesson.Lesson, error) {
-	if _, err := os.Stat(filepath.Join(name, "lesson.yaml")); err == nil {
-		return lessons.Open(filepath.Clean(name))
-	}
-	switch info, err := os.Stat(name); {
-	case err == nil && info.IsDir():
-		return nil, fmt.Errorf("%s is no lesson: no lesson.yaml is in it", name)
-	case err == nil:
-		return nil,
-			fmt.Errorf("%s is no lesson, which is a folder; a script is given with -f, a trace with --trace", name)
-	}
-	id := strings.TrimSuffix(strings.TrimPrefix(name, "lessons/"), "/")
-	if id == "" {
-		id = name
-	}
-	return lessons.Embedded(id)
-}
+// maxSeed is the largest seed that a trace file can store.
+const maxSeed uint64 = math.MaxInt64
 
-// script plays a script file.
-func (t *teller) script(errw io.Writer) int {
-	text, err := readScript(t.o.file)
+func (r *runner) runLesson(ctx context.Context, name string) error {
+	l, err := openLesson(name)
 	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
+		return err
 	}
-	return t.inputs(scenario.Inputs{Name: scriptName(t.o.file), Script: text, Seed: t.o.seed}, errw)
-}
-
-// scriptName is what errors call a script file.
-func scriptName(file string) string {
-	if file == "-" {
-		return "standard input"
-	}
-	return filepath.Base(file)
-}
-
-// readScript reads a script file; - is standard input.
-func readScript(file string) (string, error) {
-	if file == "-" {
-		data, err := io.ReadAll(os.Stdin)
-		return string(data), err
-	}
-	data, err := os.ReadFile(file)
-	return string(data), err
-}
-
-// inputs plays what is no lesson.
-func (t *teller) inputs(in scenario.Inputs, errw io.Writer) int {
-	tr, code := t.play(in, errw)
-	if tr == nil {
-		return code
-	}
-	if code == exitOK && len(tr.Events) == 0 {
-		fmt.Fprintf(errw, "headless: %s came to no step: no operation in it makes anybody do anything\n", in.Name)
-	}
-	if code == exitOK {
-		var err error
-		if tr, err = t.cut(tr); err != nil {
-			return fail(errw, exitUsage, "%v", err)
+	runs := l.Runs
+	if r.only != "" {
+		i := slices.Index(runIDs(l), r.only)
+		if i < 0 {
+			return fmt.Errorf("lesson %s has no run %q (want one of %s)", l.ID, r.only, strings.Join(runIDs(l), ", "))
 		}
+		runs = runs[i : i+1]
 	}
-	t.tell(tr, nil, lesson.Run{}, nil)
-	return t.after(tr, errw, code)
-}
-
-// recorded tells a trace file.
-func (t *teller) recorded(errw io.Writer) int {
-	tr, err := readTrace(t.o.traceFile)
-	if err == nil {
-		tr, err = t.cut(tr)
-	}
-	if err != nil {
-		return fail(errw, exitUsage, "%v", err)
-	}
-	t.tell(tr, nil, lesson.Run{}, nil)
-	if tr.Torn {
-		fmt.Fprintln(errw, "headless: the last line of the trace was incomplete and is left out")
-	}
-	return t.after(tr, errw, exitOK)
-}
-
-// play carries inputs out. Without a trace there is nothing to tell, and code says why; with one,
-// code is what the run itself came to (a failed expect still has a trace that shows how).
-func (t *teller) play(in scenario.Inputs, errw io.Writer) (*trace.Trace, int) {
-	ctx := context.Background()
-	if t.o.zk != "" {
-		var stop context.CancelFunc
-		ctx, stop = interrupt()
-		defer stop()
-	}
-	store, code, err := openStore(ctx, t.o.zk)
-	if err != nil {
-		return nil, fail(errw, code, "%v", err)
-	}
-	r, err := scenario.Start(in, scenario.Options{Store: store, Record: true, MaxChoices: t.o.limit})
-	if err != nil {
-		return nil, t.failure(err, errw)
-	}
-	if err = r.Finish(); errors.Is(err, errInterrupted) {
-		code = exitInterrupted
-	} else if err != nil {
-		code = t.failure(err, errw)
-	}
-	// On a real ZooKeeper the end of a run compares the whole tree and removes the run's folder.
-	if closed := r.Close(); closed != nil && code != exitEnvironment {
-		code = t.failure(closed, errw)
-	}
-	if code != exitOK && code != exitFailed {
-		return nil, code
-	}
-	return r.Trace(), code
-}
-
-// failure prints what went wrong and says what kind it is.
-func (t *teller) failure(err error, errw io.Writer) int {
-	if t.locate != nil {
-		err = t.locate(err)
-	}
-	fmt.Fprintf(errw, "headless: %v\n", err)
-	var failed *scenario.Failure
-	var restless sim.ActionLimitError
-	switch {
-	case errors.As(err, &failed), errors.As(err, &restless):
-		return exitFailed
-	case environmental(err):
-		return zkExit(err)
-	}
-	return exitUsage
-}
-
-// cut keeps what --upto asks for, everything without it.
-func (t *teller) cut(tr *trace.Trace) (*trace.Trace, error) {
-	if t.o.until == nil {
-		return tr, nil
-	}
-	cut := cutAt(tr, t.o.until)
-	if cut == nil {
-		return nil, fmt.Errorf("--upto %s: it holds at no step", t.o.upto)
-	}
-	return cut, nil
-}
-
-// cutAt keeps the steps up to the first one for which the expression holds; nil when there is none.
-func cutAt(tr *trace.Trace, e *script.Expr) *trace.Trace {
-	c := trace.NewCursor(tr)
-	for i := range tr.Events {
-		c.Seek(i)
-		if e.True(&script.Moment{Now: c.Doc(), Before: trace.Past{Doc: c.Doc(), Step: c.Step()}, Step: c.Step()}) {
-			cut := *tr
-			cut.Events = tr.Events[:i+1]
-			return &cut
+	for i, run := range runs {
+		tr, runErr := r.simulate(ctx, l.Inputs(run), func(err error) error { return l.Located(run, err) })
+		if tr == nil {
+			return runErr
+		}
+		if i == 0 {
+			r.printIntroduction(l)
+		}
+		anchors, err := l.Resolve(run, tr)
+		if err != nil {
+			code := exitFailed
+			if _, isSyntax := errors.AsType[*script.Error](err); isSyntax {
+				code = exitUsage
+			}
+			return withExitCode(code, errors.Join(runErr, err))
+		}
+		if tr, err = r.applyUpto(tr); err != nil {
+			return supersede(runErr, err)
+		}
+		r.printLessonRun(tr, l, run, anchors)
+		if err := supersede(runErr, r.finish(tr)); err != nil {
+			return err
+		}
+		if r.recordFile != "" || r.upto != "" || r.why != "" {
+			break // these flags refer to a single trace
 		}
 	}
 	return nil
 }
 
-// after does what is asked for once the telling is over: the world at --upto, --why, --record.
-func (t *teller) after(tr *trace.Trace, errw io.Writer, code int) int {
-	if t.o.upto != "" {
-		t.world(tr)
+// supersede reports both errors, either of which may be nil. The later one decides the exit code.
+func supersede(earlier, later error) error {
+	if later == nil || earlier == nil || earlier.Error() == "" {
+		return cmp.Or(later, earlier)
 	}
-	if t.o.why != "" {
-		if err := t.explain(tr); err != nil {
-			return fail(errw, exitUsage, "%v", err)
-		}
-	}
-	if t.o.record != "" {
-		if err := named("--record", t.o.record, writeWithMode(t.o.record, tr.JSON(), privateMode)); err != nil {
-			return fail(errw, exitEnvironment, "%v", err)
-		}
-	}
-	return code
+	return withExitCode(exitCode(later), errors.Join(earlier, later))
 }
 
-// newEmulator is the emulator.
-func newEmulator() zk.Store { return zkmem.New(zkmem.Options{}) }
+func (r *runner) runScript(ctx context.Context) error {
+	inputs, err := r.scriptInputs()
+	if err != nil {
+		return err
+	}
+	tr, runErr := r.simulate(ctx, inputs, func(err error) error { return err })
+	if tr == nil {
+		return runErr
+	}
+	if runErr == nil {
+		if len(tr.Events) == 0 {
+			fmt.Fprintf(r.stderr, "warning: %s produced no trace events\n", inputs.Name)
+		}
+		if tr, err = r.applyUpto(tr); err != nil {
+			return err
+		}
+	}
+	r.printEvents(tr)
+	return supersede(runErr, r.finish(tr))
+}
+
+// scriptInputs reads the files named by --load and --file. Without a script, it generates one that
+// restarts the brokers of the loaded tree.
+func (r *runner) scriptInputs() (inputs scenario.Inputs, err error) {
+	inputs.Seed = r.seed
+	var tree zktree.Tree
+	if r.treeFile != "" {
+		if tree, err = readTree(r.treeFile); err != nil {
+			return inputs, fmt.Errorf("--load: %w", err)
+		}
+		// The tree ends up in the trace, and the file may not have come from dump.
+		for i, node := range tree {
+			tree[i].Data = redact.Znode(node.Path, node.Data)
+		}
+		inputs.Tree = tree.String()
+	}
+	if r.scriptFile == "" {
+		inputs.Name = filepath.Base(r.treeFile)
+		inputs.Script, err = scenario.TakeOver(tree)
+	} else {
+		inputs.Name = scriptName(r.scriptFile)
+		inputs.Script, err = readScript(r.scriptFile)
+	}
+	return inputs, err
+}
+
+func (r *runner) replayTrace() error {
+	tr, err := readTrace(r.traceFile)
+	if err != nil {
+		return err
+	}
+	if tr, err = r.applyUpto(tr); err != nil {
+		return err
+	}
+	r.printEvents(tr)
+	if tr.Torn {
+		fmt.Fprintln(r.stderr, "warning: ignored the incomplete last line of the trace")
+	}
+	return r.finish(tr)
+}
+
+// simulate runs a script to its end. If a check fails, it returns both the error and the trace,
+// which shows what led to the failure. For any other error the trace is nil. The function locate
+// adds a source position to errors.
+func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs, locate func(error) error) (*trace.Trace, error) {
+	if r.connect != "" { // the emulator needs no cleanup, so Ctrl+C may simply kill the process
+		var stop context.CancelFunc
+		ctx, stop = withInterrupt(ctx)
+		defer stop()
+	}
+	terminal.ShowProgress(r.stderr, "Running %s", inputs.Name)
+	defer terminal.ClearProgress(r.stderr)
+	store, err := openStore(ctx, r.connect)
+	if err != nil {
+		return nil, err
+	}
+	run, err := scenario.Start(inputs, scenario.Options{Store: store, Record: true, MaxChoices: r.limit})
+	if err != nil {
+		return nil, simulationError(locate(err))
+	}
+	if err = run.Finish(); err != nil {
+		err = simulationError(locate(err))
+	}
+	// On a real ZooKeeper, Close compares the final tree with the emulator's and deletes it. If the
+	// server is already known to be unavailable, a second error adds nothing.
+	if closeErr := run.Close(); closeErr != nil && exitCode(err) != exitEnvironment {
+		err = supersede(err, simulationError(locate(closeErr)))
+	}
+	if err != nil && exitCode(err) != exitFailed {
+		return nil, err
+	}
+	return run.Trace(), err
+}
+
+// simulationError attaches an exit code to an error from package scenario.
+func simulationError(err error) error {
+	var (
+		failure    *scenario.Failure
+		limit      sim.ActionLimitError
+		difference *zkreal.Difference
+	)
+	switch {
+	case errors.Is(err, errInterrupted):
+		return &exitError{code: exitInterrupted}
+	case errors.As(err, &failure), errors.As(err, &limit):
+		return withExitCode(exitFailed, err)
+	case errors.Is(err, zkreal.ErrServer), errors.As(err, &difference):
+		return zookeeperError(err)
+	}
+	return err
+}
+
+// applyUpto truncates a trace as --upto requests.
+func (r *runner) applyUpto(tr *trace.Trace) (*trace.Trace, error) {
+	if r.uptoExpr == nil {
+		return tr, nil
+	}
+	if tr = truncateTrace(tr, r.uptoExpr); tr == nil {
+		return nil, fmt.Errorf("--upto %s: the condition is never true", r.upto)
+	}
+	return tr, nil
+}
+
+// truncateTrace returns the trace up to and including the first event at which condition is true,
+// or nil if there is no such event.
+func truncateTrace(tr *trace.Trace, condition *script.Expr) *trace.Trace {
+	cursor := trace.NewCursor(tr)
+	for i := range tr.Events {
+		cursor.Seek(i)
+		doc, event := cursor.Doc(), cursor.Step()
+		if condition.True(&script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: event}, Step: event}) {
+			prefix := *tr
+			prefix.Events = tr.Events[:i+1]
+			return &prefix
+		}
+	}
+	return nil
+}
+
+// finish produces the output of --upto, --why and --record, which follows the events.
+func (r *runner) finish(tr *trace.Trace) error {
+	if r.upto != "" {
+		r.printState(tr)
+	}
+	if r.why != "" {
+		if err := r.printCauses(tr); err != nil {
+			return err
+		}
+	}
+	if r.recordFile != "" {
+		return writeOutput("--record", r.recordFile, tr.JSON(), privateMode)
+	}
+	return nil
+}

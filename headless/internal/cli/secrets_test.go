@@ -8,15 +8,17 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/go-zookeeper/zk"
+	gozk "github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/internal/zkreal"
 	"controllerscope/headless/tools/zkensemble"
 )
+
+// These tests check that no command leaks secrets from a shared ZooKeeper or writes into another
+// Kafka cluster's znodes.
 
 // canary is part of every planted secret and must not appear in any output.
 const canary = "CANARY"
@@ -39,7 +41,7 @@ var canaryCluster = map[string]string{
 
 // sharedZooKeeper is a server that other applications use too.
 type sharedZooKeeper struct {
-	*zk.Conn
+	*gozk.Conn
 	t       *testing.T
 	address string
 }
@@ -47,10 +49,7 @@ type sharedZooKeeper struct {
 // onSharedZooKeeper runs test on the emulator and on a real server.
 func onSharedZooKeeper(t *testing.T, test func(*testing.T, sharedZooKeeper)) {
 	run := func(t *testing.T, address string) {
-		conn, _, err := zk.Connect([]string{address}, time.Minute, zk.WithLogger(silent{}))
-		require.NoError(t, err)
-		defer conn.Close()
-		test(t, sharedZooKeeper{conn, t, address})
+		test(t, sharedZooKeeper{connect(t, address), t, address})
 	}
 	t.Run("emulator", func(t *testing.T) { run(t, serveTree(t, "zktree/1\n")) })
 	t.Run("real", func(t *testing.T) { run(t, zkensemble.ForTest(t, zkensemble.Options{}).Connect()) })
@@ -58,11 +57,11 @@ func onSharedZooKeeper(t *testing.T, test func(*testing.T, sharedZooKeeper)) {
 
 // create creates a znode and its ancestors unless it exists.
 func (s sharedZooKeeper) create(znode, data string) {
-	_, err := s.Create(znode, []byte(data), 0, zk.WorldACL(zk.PermAll))
-	if err == zk.ErrNoNode {
+	_, err := s.Create(znode, []byte(data), 0, gozk.WorldACL(gozk.PermAll))
+	if err == gozk.ErrNoNode {
 		s.create(path.Dir(znode), "")
 		s.create(znode, data)
-	} else if err != zk.ErrNodeExists {
+	} else if err != gozk.ErrNodeExists {
 		require.NoError(s.t, err)
 	}
 }
@@ -75,7 +74,7 @@ func (s sharedZooKeeper) plantCluster(chroot string) {
 
 // protect puts a digest ACL on a znode and returns the ACL's hash.
 func (s sharedZooKeeper) protect(znode string) string {
-	acl := zk.DigestACL(zk.PermAll, "kafka", canary)
+	acl := gozk.DigestACL(gozk.PermAll, "kafka", canary)
 	_, err := s.SetACL(znode, acl, -1)
 	require.NoError(s.t, err)
 	return strings.TrimPrefix(acl[0].ID, "kafka:")
@@ -119,27 +118,30 @@ func TestDumpRedactsFromEveryRoot(t *testing.T) {
 			}
 		}
 		for root, hasQuota := range roots {
-			code, out, errs := dumped("--zk", s.address+root)
-			require.Equal(t, exitOK, code, errs)
-			assertNoCanary(t, out, errs)
+			code, out, stderr := runDump("--zk", s.address+root)
+			require.Equal(t, exitOK, code, stderr)
+			assertNoCanary(t, out, stderr)
 			assert.Equal(t, hasQuota, strings.Contains(out, "424242"), root)
+			code, out, stderr = runDump("--zk", s.address+root, "--json")
+			require.Equal(t, exitOK, code, stderr)
+			assertNoCanary(t, out, stderr)
 		}
 
 		foreign := []string{"/app/db", "/app/controller", "/app/cluster/id", "/config/app/db", "/prod/kafka/notes"}
 		for _, znode := range foreign {
 			s.create(znode, "FOREIGN password="+canary)
-			_, out, _ := dumped("--zk", s.address+znode)
+			_, out, _ := runDump("--zk", s.address+znode)
 			assert.Equal(t, "zktree/1\n/ version=0 creates=0 data=(omitted)\n", out)
 		}
-		_, out, errs := dumped("--zk", s.address)
+		_, out, stderr := runDump("--zk", s.address)
 		assert.NotContains(t, out, "FOREIGN")
-		assert.Contains(t, errs, "--all-data")
+		assert.Contains(t, stderr, "--all-data")
 		file := worldReadableFile(t)
-		code, _, errs := dumped("--zk", s.address, "--all-data", "-o", file)
-		require.Equal(t, exitOK, code, errs)
+		code, _, stderr := runDump("--zk", s.address, "--all-data", "-o", file)
+		require.Equal(t, exitOK, code, stderr)
 		out = readPrivateFile(t, file)
 		assert.Equal(t, len(foreign), strings.Count(out, "FOREIGN"))
-		assertNoCanary(t, out, errs)
+		assertNoCanary(t, out, stderr)
 	})
 }
 
@@ -148,47 +150,34 @@ func TestDumpNamesUnreadableSubtrees(t *testing.T) {
 		s.plantCluster("/kafka")
 		s.protect("/kafka/delegation_token")
 		hash := s.protect("/kafka/config/users")
-		code, out, errs := dumped("--zk", s.address+"/kafka")
+		code, out, stderr := runDump("--zk", s.address+"/kafka")
 		assert.Equal(t, exitEnvironment, code)
 		assert.Contains(t, out, canaryCluster["/brokers/topics/t"])
-		for _, output := range []string{out, errs} {
+		for _, output := range []string{out, stderr} {
 			assert.Contains(t, output, "cannot read /kafka/config/users ")
 			assert.Contains(t, output, "cannot read /kafka/delegation_token ")
 			assert.NotContains(t, output, hash)
 		}
-		code, _, _ = dumped("--zk", s.address+"/kafka/config/users")
+		code, _, _ = runDump("--zk", s.address+"/kafka/config/users")
 		assert.Equal(t, exitEnvironment, code)
 
-		code, _, errs = headless("config", "explain", "user", "alice", "producer_byte_rate", "--zk", s.address+"/kafka")
+		code, _, stderr = runCLI("config", "explain", "user", "alice", "producer_byte_rate", "--zk", s.address+"/kafka")
 		assert.Equal(t, exitEnvironment, code)
-		assert.Contains(t, errs, "cannot read /config/users")
-		code, out, errs = headless("config", "explain", "broker", "1", "my.plugin", "--zk", s.address+"/kafka")
-		assert.Equal(t, exitOK, code, errs)
-		assertNoCanary(t, out, errs)
+		assert.Contains(t, stderr, "cannot read /config/users")
+		code, out, stderr = runCLI("config", "explain", "broker", "1", "my.plugin", "--zk", s.address+"/kafka")
+		assert.Equal(t, exitOK, code, stderr)
+		assertNoCanary(t, out, stderr)
 	})
 }
 
-// stopWhenRunning collects a cluster's log and stops the cluster once a broker has started.
-type stopWhenRunning struct {
-	log  bytes.Buffer
-	stop func()
-}
-
-func (w *stopWhenRunning) Write(line []byte) (int, error) {
-	if bytes.Contains(line, []byte("RUNNING")) {
-		w.stop()
-	}
-	return w.log.Write(line)
-}
-
 // startAndStopCluster runs the cluster command with broker 1 until that broker has started.
-func startAndStopCluster(args ...string) (code int, out, errs string) {
+func startAndStopCluster(args ...string) (code int, out, stderr string) {
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
-	stdout := &stopWhenRunning{stop: stop}
-	var stderr bytes.Buffer
-	code = cluster(ctx, append(args, "--brokers", "1"), stdout, &stderr)
-	return code, stdout.log.String(), stderr.String()
+	stdout := &outputWatcher{text: "RUNNING", count: 1, onMatch: stop}
+	var errOutput bytes.Buffer
+	code = execute(ctx, append([]string{"cluster", "--brokers", "1"}, args...), stdout, &errOutput)
+	return code, stdout.output.String(), errOutput.String()
 }
 
 func TestClusterRedactsLogAndTrace(t *testing.T) {
@@ -197,16 +186,16 @@ func TestClusterRedactsLogAndTrace(t *testing.T) {
 		require.NoError(t, zkreal.Prepare(address, nil))
 		s.plantCluster("/live")
 		file := worldReadableFile(t)
-		code, out, errs := startAndStopCluster("--zk", address.String(), "--record", file,
+		code, out, stderr := startAndStopCluster("--zk", address.String(), "--record", file,
 			"--props", "password.encoder.secret=CANARY", "my.plugin=CANARY", "num.partitions=7")
-		require.Equal(t, exitOK, code, errs)
+		require.Equal(t, exitOK, code, stderr)
 		recording := readPrivateFile(t, file)
-		assertNoCanary(t, out, errs, recording)
+		assertNoCanary(t, out, stderr, recording)
 		assert.Contains(t, recording, "424242")
 		assert.Contains(t, recording, `"num.partitions":"7"`)
 
-		code, _, errs = headless("run", "--trace", file)
-		assert.Equal(t, exitOK, code, errs)
+		code, _, stderr = runCLI("run", "--trace", file)
+		assert.Equal(t, exitOK, code, stderr)
 		data, _, err := s.Get("/live/config/users/alice")
 		require.NoError(t, err)
 		assert.Equal(t, canaryCluster["/config/users/alice"], string(data))
@@ -216,13 +205,13 @@ func TestClusterRedactsLogAndTrace(t *testing.T) {
 func TestRunRedactsLoadedTreeButNotScript(t *testing.T) {
 	dir := t.TempDir()
 	tree, script, file := filepath.Join(dir, "tree"), filepath.Join(dir, "script"), worldReadableFile(t)
-	require.NoError(t, os.WriteFile(tree, []byte(strings.ReplaceAll(secretTree, "geheim", canary)), 0o600))
+	require.NoError(t, os.WriteFile(tree, []byte(strings.ReplaceAll(secretTree, "hunter2", canary)), 0o600))
 	require.NoError(t, os.WriteFile(script,
 		[]byte("cluster brokers=7 password.encoder.secret=mine\nbroker start 7\nuntil idle\n"), 0o600))
-	code, out, errs := headless("run", "--load", tree, "-f", script, "--json", "--record", file)
-	require.Equal(t, exitOK, code, errs)
+	code, out, stderr := runCLI("run", "--load", tree, "-f", script, "--json", "--record", file)
+	require.Equal(t, exitOK, code, stderr)
 	recording := readPrivateFile(t, file)
-	assertNoCanary(t, out, errs, recording)
+	assertNoCanary(t, out, stderr, recording)
 	assert.Contains(t, recording, "password.encoder.secret=mine")
 }
 
@@ -246,28 +235,28 @@ func TestChrootInsideKafkaIsRefused(t *testing.T) {
 		s.create("/brokers/ids/leftover"+mark, `{"controllerscope":1}`)
 		s.create("/config/users"+mark, `{"controllerscope":1,"adopted":true}`)
 
-		_, before, _ := dumped("--zk", s.address)
+		_, before, _ := runDump("--zk", s.address)
 		for _, chroot := range []string{
 			"/prod/kafka/brokers/ids/lab", "/prod/kafka/brokers/topics/a/b/c", "/prod/kafka/lab",
 			"/brokers/ids", "/admin/delete_topics", "/admin/reassign_partitions", "/controller",
 			"/kafka-acl/lab", "/brokers/ids/leftover", "/brokers/ids/leftover/lab",
 			"/secure/brokers/ids/lab", "/unstarted/brokers/ids/lab", "/ours/brokers/ids/lab",
 		} {
-			refused := func(code int, _, errs string) {
-				require.Equal(t, exitUsage, code, "%s: %s", chroot, errs)
-				assert.Contains(t, errs, chroot+" belongs to the Kafka cluster at /")
+			refused := func(code int, _, stderr string) {
+				require.Equal(t, exitUsage, code, "%s: %s", chroot, stderr)
+				assert.Contains(t, stderr, chroot+" belongs to the Kafka cluster at /")
 			}
-			refused(headless("run", "01-znodes", "--zk", s.address+chroot))
-			refused(headless("conform", "zookeeper", "--random", "1", "--zk", s.address+chroot))
+			refused(runCLI("run", "01-znodes", "--zk", s.address+chroot))
+			refused(runCLI("conform", "zookeeper", "--random", "1", "--zk", s.address+chroot))
 			refused(startAndStopCluster("--zk", s.address+chroot))
 		}
-		code, _, errs := headless("clean", "--zk", s.address+"/config/users")
-		assert.Equal(t, exitUsage, code, errs)
-		_, after, _ := dumped("--zk", s.address)
+		code, _, stderr := runCLI("clean", "--zk", s.address+"/config/users")
+		assert.Equal(t, exitUsage, code, stderr)
+		_, after, _ := runDump("--zk", s.address)
 		assert.Equal(t, before, after, "a refused command wrote to ZooKeeper")
 
-		code, _, errs = headless("clean", "--zk", s.address+"/brokers/ids/leftover")
-		assert.Equal(t, exitOK, code, errs)
+		code, _, stderr = runCLI("clean", "--zk", s.address+"/brokers/ids/leftover")
+		assert.Equal(t, exitOK, code, stderr)
 		assert.Empty(t, children(t, s.address, "/brokers/ids"))
 
 		for _, chroot := range []string{
@@ -281,10 +270,10 @@ func TestChrootInsideKafkaIsRefused(t *testing.T) {
 }
 
 func TestDumpKeepsEverythingInARealKafkaTree(t *testing.T) {
-	text, err := os.ReadFile("../core/scenario/testdata/kafka-2.8.2-tree.txt")
+	text, err := os.ReadFile(kafkaTreeFile)
 	require.NoError(t, err)
-	code, out, errs := dumped("--zk", serveTree(t, string(text)))
-	require.Equal(t, exitOK, code, errs)
+	code, out, stderr := runDump("--zk", serveTree(t, string(text)))
+	require.Equal(t, exitOK, code, stderr)
 	for line := range strings.Lines(string(text)) {
 		if strings.HasPrefix(line, "/") {
 			assert.Contains(t, out, line)

@@ -1,57 +1,80 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
-	"net"
+	"math"
 	"net/http"
-	"os"
-	"os/signal"
-	"syscall"
+
+	"github.com/spf13/cobra"
 
 	"controllerscope/site/embedded"
 	"controllerscope/site/serve"
 )
 
-// serveCommand hands out the built site until it is interrupted.
-func serveCommand(args []string, out, errw io.Writer) int {
-	f := newFlags("serve", errw)
-	dir := f.String("dir", "", "the built site, a `folder`; without it the site inside this program, or site/dist")
-	port := f.Int("port", 8080, "`port`; another free one when it is taken")
-	lan := f.Bool("lan", false, "also for other machines of the local network")
-	rest, err := parse(f, args)
-	if err != nil {
-		return usage(err)
-	}
-	switch {
-	case len(rest) > 0:
-		return fail(errw, exitUsage, "serve takes no arguments, only flags; got %q", rest[0])
-	case *port < 0 || *port > 65535:
-		return fail(errw, exitUsage, "--port %d is no port; choose one from 0 (any free one) to 65535", *port)
-	}
-	site, err := siteOf(*dir)
-	if err != nil {
-		return fail(errw, exitEnvironment, "%v", err)
-	}
-	l, note, err := serve.Listen(*port, *lan)
-	if err != nil {
-		return fail(errw, exitEnvironment, "no port can be opened: %v", err)
-	}
-	if note != "" {
-		fmt.Fprintln(errw, note)
-	}
-	for _, a := range serve.Addresses(l, *lan) {
-		fmt.Fprintln(out, a)
-	}
-	fmt.Fprintln(errw, "Ctrl+C ends it.")
-	return serveUntil(l, site, interrupted(), errw)
+// serveOptions holds the flags of the serve command, which serves the website over HTTP.
+type serveOptions struct {
+	dir  string
+	port int
+	lan  bool
 }
 
-// siteOf is the site of a folder; without one that inside this program, else the folder that make
-// site fills.
-func siteOf(dir string) (fs.FS, error) {
+func (a *app) serveCommand() *cobra.Command {
+	var opts serveOptions
+	cmd := &cobra.Command{
+		Use:   "serve",
+		Short: "Serve the website",
+		Long: `Serve the website until interrupted. Release binaries contain the site; other
+builds serve site/dist, which "make site" creates.`,
+		Example: `  controllerscope serve
+
+  # Share the site with a classroom
+  controllerscope serve --lan --port 8000`,
+		Args: exactArgs(),
+		RunE: func(cmd *cobra.Command, _ []string) error { return a.serveSite(cmd.Context(), opts) },
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&opts.dir, "dir", "", "serve the built site in `DIR`")
+	flags.IntVar(&opts.port, "port", 8080, "listen on `PORT`, or on a free one if it is taken or 0")
+	flags.BoolVar(&opts.lan, "lan", false, "accept connections from other machines")
+	return cmd
+}
+
+func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
+	if opts.port < 0 || opts.port > math.MaxUint16 {
+		return fmt.Errorf("invalid --port %d (want 0 to %d)", opts.port, math.MaxUint16)
+	}
+	site, err := openSite(opts.dir)
+	if err != nil {
+		return withExitCode(exitEnvironment, err)
+	}
+	ctx, stop := withInterrupt(ctx)
+	defer stop()
+	listener, warning, err := serve.Listen(opts.port, opts.lan)
+	if err != nil {
+		return withExitCode(exitEnvironment, err)
+	}
+	if warning != "" {
+		fmt.Fprintln(a.stderr, warning)
+	}
+	for _, address := range serve.Addresses(listener, opts.lan) {
+		fmt.Fprintln(a.stdout, a.style.Cyan(address))
+	}
+	fmt.Fprintln(a.stderr, "Press Ctrl+C to stop.")
+
+	server := &http.Server{Handler: serve.Handler(site)}
+	context.AfterFunc(ctx, func() { server.Close() })
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return withExitCode(exitEnvironment, err)
+	}
+	return nil
+}
+
+// openSite returns the built site in dir. If dir is empty, it prefers the site embedded in the
+// binary and falls back to site/dist.
+func openSite(dir string) (fs.FS, error) {
 	if dir == "" {
 		if site, err := embedded.Site(); site != nil || err != nil {
 			return site, err
@@ -59,26 +82,7 @@ func siteOf(dir string) (fs.FS, error) {
 		dir = "site/dist"
 	}
 	if _, err := fs.Stat(serve.Dir(dir), "index.html"); err != nil {
-		return nil, fmt.Errorf("%s holds no built site; run: make site", dir)
+		return nil, fmt.Errorf(`no built site in %s (run "make site")`, dir)
 	}
 	return serve.Dir(dir), nil
-}
-
-func interrupted() <-chan os.Signal {
-	c := make(chan os.Signal, 1)
-	signal.Notify(c, os.Interrupt, syscall.SIGTERM)
-	return c
-}
-
-// serveUntil serves until the first signal.
-func serveUntil(l net.Listener, site fs.FS, end <-chan os.Signal, errw io.Writer) int {
-	server := &http.Server{Handler: serve.Handler(site)}
-	go func() {
-		<-end
-		server.Close()
-	}()
-	if err := server.Serve(l); !errors.Is(err, http.ErrServerClosed) {
-		return fail(errw, exitEnvironment, "serving ended: %v", err)
-	}
-	return exitOK
 }

@@ -12,6 +12,7 @@ import (
 	"controllerscope/site/serve"
 )
 
+// The serve command must expose neither dotfiles nor files outside the site, even through symlinks.
 func TestServeHidesDotfilesAndOutsideFiles(t *testing.T) {
 	base := filepath.Join(t.TempDir(), ".cache") // a dot above the site must not matter
 	for name, content := range map[string]string{
@@ -33,7 +34,7 @@ func TestServeHidesDotfilesAndOutsideFiles(t *testing.T) {
 	} {
 		require.NoError(t, os.Symlink(target, filepath.Join(base, link)))
 	}
-	site, err := siteOf(filepath.Join(base, "current"))
+	site, err := openSite(filepath.Join(base, "current"))
 	require.NoError(t, err)
 
 	for status, urls := range map[int][]string{

@@ -3,9 +3,7 @@ package conform
 import (
 	"context"
 	"fmt"
-	"os"
-	"os/signal"
-	"syscall"
+	"io"
 	"time"
 
 	"controllerscope/core/zk/zkmem"
@@ -15,138 +13,138 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
+// RandomOptions configures a randomized comparison of the emulator with a real ZooKeeper.
+type RandomOptions struct {
+	Operations int       // the minimum number of operations to compare
+	Seed       uint64    // of the first history; later histories count up from it
+	Stdout     io.Writer // receives differences and the summary line
+	Stderr     io.Writer // receives progress and warnings
+}
+
 const (
-	// historySteps is the length of one random history, without the reading at its end.
+	// historySteps is the length of a random history, not counting the reads at its end.
 	historySteps = 100
-	// shrinkLimit bounds how long a difference is made smaller; every try plays both servers. The
-	// steps of a failing history are dropped one by one and in pairs: that takes about 100 tries.
-	// rapid, which makes the histories of go test, takes thousands: nothing in memory, but half an
-	// hour on a real server.
-	shrinkLimit = 2 * time.Minute
-	// reportEvery is how often progress is told where nobody watches a terminal.
-	reportEvery = 10 * time.Second
+	// shrinkTimeout bounds the minimization of a failing history. Each attempt replays it on the
+	// real server, so we use zktest.Shrink, which takes about 100 attempts; rapid takes thousands.
+	shrinkTimeout = 2 * time.Minute
+	// logInterval is the time between progress lines when Stderr is not a terminal.
+	logInterval = 10 * time.Second
 )
 
-// comparison is a run of random histories on a real server and on the emulator.
-type comparison struct {
-	*zookeeperRun
-	ctx        context.Context
-	play       func(*zktest.Case) (*zktest.Difference, error)
-	record     func(*zktest.Case) error // makes the real server's answers the expectations
-	start      time.Time
-	told       time.Time // when progress was told last
-	operations int
-	histories  int
-	expiries   int
-	once       int // differences that did not come a second time
-}
-
-// compare plays random histories on the real server and the emulator until so many operations were
-// made or one differs.
-func (r *zookeeperRun) compare() int {
-	real, code := r.reach()
-	if code != exitOK {
-		return code
-	}
+// CompareRandom runs random histories (sequences of client operations) on target and on the
+// emulator. It reports whether all of them completed with the same results, so a canceled
+// comparison does not pass. An error means that a server became unusable.
+func CompareRandom(ctx context.Context, target zkplay.Target, options RandomOptions) (passed bool, err error) {
 	server := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{})
 	defer server.Close()
-	ours := emulator(server)
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	c := &comparison{zookeeperRun: r, ctx: ctx,
-		play:   func(c *zktest.Case) (*zktest.Difference, error) { return zkplay.Compare(c, real, ours) },
-		record: func(c *zktest.Case) error { return zkplay.Record(c, real) }}
-	return c.run()
+	emulator := zkplay.Target{Servers: []string{emulatorAddress}, Dial: dialInProcess(server)}
+	c := &comparison{
+		RandomOptions: options,
+		compare: func(history *zktest.Case) (*zktest.Difference, error) {
+			return zkplay.Compare(history, target, emulator)
+		},
+		record: func(history *zktest.Case) error { return zkplay.Record(history, target) },
+	}
+	return c.run(ctx)
 }
 
-// run plays history after history. A difference always fails the run: one that comes again ends it
-// with a shrunk case, one that does not is told and counted.
-func (c *comparison) run() int {
-	c.start = time.Now()
-	c.told = c.start
-	seed := c.seed
-	for ; c.operations < c.random; seed++ {
-		if c.ctx.Err() != nil {
-			c.summary(fmt.Sprintf("stopped; go on with --seed %d --random %d", seed, c.random-c.operations))
-			return exitFailed
+// comparison is the state of CompareRandom.
+type comparison struct {
+	RandomOptions
+	compare func(*zktest.Case) (*zktest.Difference, error)
+	record  func(*zktest.Case) error // stores the real server's responses as the expectations
+
+	start, lastLog time.Time
+	completed      int // operations
+	histories      int
+	expirations    int
+}
+
+// run stops at the first reproducible difference and prints it as a minimized case. After a
+// difference that does not recur it keeps going, but still fails in the end.
+func (c *comparison) run(ctx context.Context) (passed bool, err error) {
+	c.start, c.lastLog = time.Now(), time.Now()
+	unreproducible := 0
+	for seed := c.Seed; c.completed < c.Operations; seed++ {
+		resume := fmt.Sprintf("resume with --seed %d --random %d", seed, c.Operations-c.completed)
+		if ctx.Err() != nil {
+			c.printSummary("stopped; " + resume)
+			return false, nil
 		}
+		c.showProgress(seed)
 		history := zkplay.Random(seed, historySteps)
-		d, err := c.play(&history)
-		if err != nil {
-			fmt.Fprintf(c.errw, "conform zookeeper: seed %d: %v\n", seed, err)
-			c.summary(fmt.Sprintf("not finished; go on with --seed %d --random %d", seed, c.random-c.operations))
-			return exitEnvironment
-		}
-		if d != nil && c.again(&history) {
-			history.Steps = history.Steps[:d.Step]
-			small := c.smaller(history)
-			if err := c.record(&small); err != nil {
-				fmt.Fprintf(c.errw, "conform zookeeper: the case has no expectations: %v\n", err)
+		difference, err := c.compare(&history)
+		terminal.ClearProgress(c.Stderr)
+		switch {
+		case err != nil:
+			c.printSummary("not finished; " + resume)
+			return false, fmt.Errorf("seed %d: %w", seed, err)
+		case difference != nil && c.failsAgain(&history):
+			history.Steps = history.Steps[:difference.Step]
+			minimal := c.shrink(history)
+			if err := c.record(&minimal); err != nil {
+				fmt.Fprintf(c.Stderr, "warning: cannot record the expected responses: %v\n", err)
 			}
-			fmt.Fprintf(c.out, "seed %d: %v\n%s\n", seed, d, small.JSON())
-			c.summary(fmt.Sprintf("a difference at seed %d", seed))
-			return exitFailed
-		}
-		if d != nil {
-			c.once++
-			fmt.Fprintf(c.out, "seed %d, not a second time: %v\n", seed, d)
+			fmt.Fprintf(c.Stdout, "seed %d: %v\n%s\n", seed, difference, minimal.JSON())
+			c.printSummary(fmt.Sprintf("a difference at seed %d", seed))
+			return false, nil
+		case difference != nil:
+			unreproducible++
+			fmt.Fprintf(c.Stdout, "seed %d, not reproducible: %v\n", seed, difference)
 		}
 		c.count(&history)
-		c.report(seed)
 	}
-	if c.once > 0 {
-		c.summary(fmt.Sprintf("%d differences that did not come a second time", c.once))
-		return exitFailed
+	if unreproducible > 0 {
+		c.printSummary(fmt.Sprintf("%d differences that could not be reproduced", unreproducible))
+		return false, nil
 	}
-	c.summary("no difference")
-	return exitOK
+	c.printSummary("no difference")
+	return true, nil
 }
 
-// count adds a history that was played.
+// count adds a completed history to the statistics.
 func (c *comparison) count(history *zktest.Case) {
 	c.histories++
-	c.operations += len(history.Steps)
+	c.completed += len(history.Steps)
 	for i := range history.Steps {
 		if history.Steps[i].Op == "await_gone" {
-			c.expiries++
+			c.expirations++
 		}
 	}
 }
 
-// rate is operations a second so far.
-func (c *comparison) rate() float64 { return float64(c.operations) / time.Since(c.start).Seconds() }
+// rate returns the average number of operations per second.
+func (c *comparison) rate() float64 { return float64(c.completed) / time.Since(c.start).Seconds() }
 
-// report tells how far it is: on a terminal in one line, elsewhere a line now and then.
-func (c *comparison) report(seed uint64) {
-	text := fmt.Sprintf("%d of %d operations, %.0f a second, seed %d", c.operations, c.random, c.rate(), seed)
-	terminal.Progress(c.errw, text, c.operations >= c.random)
-	if !terminal.Watched(c.errw) && time.Since(c.told) >= reportEvery {
-		c.told = time.Now()
-		fmt.Fprintln(c.errw, text)
+func (c *comparison) showProgress(seed uint64) {
+	text := fmt.Sprintf("%d of %d operations, %.0f per second, seed %d", c.completed, c.Operations, c.rate(), seed)
+	if terminal.IsTerminal(c.Stderr) {
+		terminal.ShowProgress(c.Stderr, "%s", text)
+	} else if time.Since(c.lastLog) >= logInterval {
+		c.lastLog = time.Now()
+		fmt.Fprintln(c.Stderr, text)
 	}
 }
 
-// summary is the last line.
-func (c *comparison) summary(outcome string) {
-	fmt.Fprintf(c.out,
+func (c *comparison) printSummary(outcome string) {
+	fmt.Fprintf(c.Stdout,
 		"%d operations in %d histories from seed %d, %d sessions expired, %v, %.0f operations a second: %s\n",
-		c.operations, c.histories, c.seed, c.expiries, time.Since(c.start).Round(time.Millisecond), c.rate(), outcome)
+		c.completed, c.histories, c.Seed, c.expirations, time.Since(c.start).Round(time.Millisecond), c.rate(), outcome)
 }
 
-// again reports whether a history differs when it is played once more.
-func (c *comparison) again(history *zktest.Case) bool {
-	d, err := c.play(history)
-	return err != nil || d != nil
+func (c *comparison) failsAgain(history *zktest.Case) bool {
+	difference, err := c.compare(history)
+	return err != nil || difference != nil
 }
 
-// smaller is a part of the case that still differs, as small as could be found in the time.
-func (c *comparison) smaller(history zktest.Case) zktest.Case {
-	end := time.Now().Add(shrinkLimit)
+// shrink returns the smallest failing part of a history that it finds within shrinkTimeout.
+func (c *comparison) shrink(history zktest.Case) zktest.Case {
+	deadline := time.Now().Add(shrinkTimeout)
 	return zktest.Shrink(history, func(part *zktest.Case) bool {
-		if time.Now().After(end) {
+		if time.Now().After(deadline) {
 			return false
 		}
-		d, err := c.play(part)
-		return err == nil && d != nil
+		difference, err := c.compare(part)
+		return err == nil && difference != nil
 	})
 }

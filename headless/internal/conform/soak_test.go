@@ -2,27 +2,27 @@ package conform
 
 import (
 	"os"
-	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/headless/internal/zkreal"
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// TestSoak compares as many random operations as SOAK says, from seed SEED on, on a real server of
-// its own (make soak).
+// TestSoak compares the emulator with a real ZooKeeper on random operations. It runs a small sample
+// unless CONTROLLERSCOPE_TEST_ALL is set. For other seeds, use "controllerscope conform zookeeper
+// --random".
 func TestSoak(t *testing.T) {
-	operations, err := strconv.Atoi(os.Getenv("SOAK"))
-	if err != nil {
-		t.Skip("skipped 1: SOAK is not set to a number of operations; make soak sets 100000")
+	options := RandomOptions{Operations: 200, Seed: 1, Stdout: t.Output(), Stderr: t.Output()}
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		options.Operations = 100_000
 	}
-	seed := os.Getenv("SEED")
-	if seed == "" {
-		seed = "1"
-	}
-	e := zkensemble.ForTest(t, zkensemble.Options{})
-	code := Zookeeper([]string{"--random", strconv.Itoa(operations), "--seed", seed, "--zk", e.Connect()},
-		os.Stdout, os.Stderr)
-	require.Equal(t, exitOK, code)
+	address, err := zkreal.ParseAddress(zkensemble.ForTest(t, zkensemble.Options{}).Connect())
+	require.NoError(t, err)
+	target, err := RealTarget(address, t.Output())
+	require.NoError(t, err)
+	passed, err := CompareRandom(t.Context(), target, options)
+	require.NoError(t, err)
+	require.True(t, passed)
 }

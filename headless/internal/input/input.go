@@ -1,25 +1,27 @@
-// Package input reads the files that people give to the command line.
+// Package input decodes the files that users pass to the command line.
 package input
 
 import (
 	"bytes"
 	"compress/gzip"
-	"errors"
+	"fmt"
 	"io"
 )
 
-// Plain unpacks what is compressed with gzip, whatever its file is called; everything else is as it
-// is.
+var gzipMagic = []byte{0x1f, 0x8b}
+
+// Decompress returns the contents of gzip data, which it recognizes by the magic number. Any other
+// data is returned unchanged.
 func Plain(data []byte) ([]byte, error) {
-	if !bytes.HasPrefix(data, []byte{0x1f, 0x8b}) {
+	if !bytes.HasPrefix(data, gzipMagic) {
 		return data, nil
 	}
-	z, err := gzip.NewReader(bytes.NewReader(data))
+	reader, err := gzip.NewReader(bytes.NewReader(data))
 	if err == nil {
-		data, err = io.ReadAll(z)
+		data, err = io.ReadAll(reader)
 	}
 	if err != nil {
-		return nil, errors.New("it is compressed with gzip and damaged: " + err.Error())
+		return nil, fmt.Errorf("corrupt gzip data: %w", err)
 	}
 	return data, nil
 }

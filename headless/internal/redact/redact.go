@@ -68,15 +68,15 @@ func configValue(key, value string) string {
 	return Text(value)
 }
 
-// Note redacts a trace event. It must run before the event is recorded, so that the hashes in the
-// trace cover the redacted values. Package trace documents the paths.
-func Note(note env.TraceEvent) env.TraceEvent {
-	note.Args = record(note.Args)
-	note.Changes = slices.Clone(note.Changes)
-	for i, change := range note.Changes {
-		note.Changes[i].After = changedValue(change)
+// TraceEvent redacts a trace event. It must run before the event is recorded, so that the hashes in
+// the trace cover the redacted values. Package trace documents the paths.
+func Note(event env.TraceEvent) env.TraceEvent {
+	event.Args = record(event.Args)
+	event.Changes = slices.Clone(event.Changes)
+	for i, change := range event.Changes {
+		event.Changes[i].After = changedValue(change)
 	}
-	return note
+	return event
 }
 
 func changedValue(change env.Change) any {

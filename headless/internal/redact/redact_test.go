@@ -9,6 +9,7 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// Redaction removes every secret from znode data, under any chroot, and leaves the rest unchanged.
 func TestZnode(t *testing.T) {
 	// In want, # is the placeholder. An empty want means unchanged.
 	for _, c := range []struct{ path, data, want string }{
@@ -58,8 +59,8 @@ func TestZnode(t *testing.T) {
 	}
 }
 
-func TestNoteDoesNotModifyItsArgument(t *testing.T) {
-	note := func(secret string) env.TraceEvent {
+func TestTraceEventDoesNotModifyItsArgument(t *testing.T) {
+	event := func(secret string) env.TraceEvent {
 		return env.TraceEvent{
 			Args: []env.Field{env.Arg("errors", []any{"/brokers/topics/password: no data", "bad password=" + secret})},
 			Changes: []env.Change{
@@ -70,7 +71,7 @@ func TestNoteDoesNotModifyItsArgument(t *testing.T) {
 			},
 		}
 	}
-	original := note("x")
-	assert.Equal(t, note(Placeholder), Note(original))
-	assert.Equal(t, note("x"), original)
+	original := event("x")
+	assert.Equal(t, event(Placeholder), Note(original))
+	assert.Equal(t, event("x"), original)
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/dynconfig"
-	"controllerscope/core/kafka/jsonvalue"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -91,7 +90,8 @@ func scalar(value []byte) []byte {
 	var text string
 	if json.Unmarshal(value, &text) == nil {
 		if redacted := Text(text); redacted != text {
-			return jsonvalue.AppendString(nil, redacted)
+			quoted, _ := json.Marshal(redacted) // cannot fail on a string
+			return quoted
 		}
 	}
 	return value

@@ -1,77 +1,70 @@
-// Package terminal writes what a person may look at on a terminal.
+// Package terminal provides color, progress lines and escaping of untrusted text for terminal
+// output. Color and progress are suppressed when the output is a file or a pipe.
 package terminal
 
 import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
-	"unicode"
-	"unicode/utf8"
+	"runtime"
 )
 
-// Text writes out what would move or colour a terminal, or turn its text round: \x1b, \u202e. Line
-// ends and tabs stay.
-func Text(s string) string {
-	if strings.IndexFunc(s, hidden) < 0 && utf8.ValidString(s) {
-		return s
-	}
-	var b strings.Builder
-	for i, r := range s {
-		switch {
-		case r == utf8.RuneError && !strings.HasPrefix(s[i:], "\ufffd"), hidden(r) && r < 0x80:
-			fmt.Fprintf(&b, `\x%02x`, s[i])
-		case hidden(r):
-			fmt.Fprintf(&b, `\u%04x`, r)
-		default:
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
-}
-
-func hidden(r rune) bool {
-	return r != '\n' && r != '\t' && unicode.In(r, unicode.Cc, unicode.Cf)
-}
-
-// messages passes on text as Text has it.
-type messages struct{ w io.Writer }
-
-// Messages is where messages go that may quote anybody's text.
-func Messages(w io.Writer) io.Writer { return messages{w} }
-
-func (m messages) Write(p []byte) (int, error) {
-	if _, err := io.WriteString(m.w, Text(string(p))); err != nil {
-		return 0, err
-	}
-	return len(p), nil
-}
-
-// Progress overwrites one line of a terminal, and says nothing anywhere else. The last call clears
-// it.
-func Progress(w io.Writer, text string, last bool) {
-	if last {
-		text = strings.Repeat(" ", max(60, len(text)+8))
-	}
-	if Watched(w) {
-		fmt.Fprintf(bare(w), "\r%s\r", text)
-	}
-}
-
-// Watched reports whether somebody watches.
-func Watched(w io.Writer) bool {
-	f, ok := bare(w).(*os.File)
-	if !ok {
+// IsTerminal reports whether w is a terminal that understands ANSI escape sequences. It looks
+// through a writer returned by NewEscaper.
+func IsTerminal(w io.Writer) bool {
+	file, ok := unwrap(w).(*os.File)
+	if !ok || os.Getenv("TERM") == "dumb" {
 		return false
 	}
-	info, err := f.Stat()
+	// Unlike Windows Terminal, the legacy console prints escape sequences literally by default.
+	if runtime.GOOS == "windows" && os.Getenv("WT_SESSION") == "" {
+		return false
+	}
+	info, err := file.Stat()
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
-// bare is where messages go in the end.
-func bare(w io.Writer) io.Writer {
-	if m, ok := w.(messages); ok {
-		return m.w
+// ShowProgress replaces the current line with a status message if w is a terminal. Call
+// ClearProgress before printing anything else.
+func ShowProgress(w io.Writer, format string, args ...any) {
+	const eraseLine = "\r\x1b[K"
+	if IsTerminal(w) {
+		fmt.Fprint(unwrap(w), eraseLine, Escape(fmt.Sprintf(format, args...)))
 	}
-	return w
+}
+
+// ClearProgress erases the message of ShowProgress.
+func ClearProgress(w io.Writer) { ShowProgress(w, "") }
+
+// Style colors text with ANSI escape sequences. The zero value leaves text unchanged.
+type Style struct{ enabled bool }
+
+// StyleFor enables color if w is a terminal and NO_COLOR is unset or empty (https://no-color.org).
+func StyleFor(w io.Writer) Style {
+	return Style{enabled: IsTerminal(w) && os.Getenv("NO_COLOR") == ""}
+}
+
+// Bold marks headings.
+func (s Style) Bold(text string) string { return s.apply(1, text) }
+
+// Dim marks secondary details such as timestamps.
+func (s Style) Dim(text string) string { return s.apply(2, text) }
+
+// Red marks failures.
+func (s Style) Red(text string) string { return s.apply(31, text) }
+
+// Green marks successes.
+func (s Style) Green(text string) string { return s.apply(32, text) }
+
+// Yellow marks questions.
+func (s Style) Yellow(text string) string { return s.apply(33, text) }
+
+// Cyan marks names and labels.
+func (s Style) Cyan(text string) string { return s.apply(36, text) }
+
+func (s Style) apply(code int, text string) string {
+	if !s.enabled {
+		return text
+	}
+	return fmt.Sprintf("\x1b[%dm%s\x1b[0m", code, text)
 }

@@ -3,13 +3,15 @@ package terminal
 import (
 	"bytes"
 	"fmt"
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-func TestWhatWouldMoveATerminalIsWrittenOut(t *testing.T) {
+// Untrusted text must not be able to move the cursor, change colors or reverse the text direction.
+func TestEscape(t *testing.T) {
 	for in, want := range map[string]string{
 		"plain\ttext\n":        "plain\ttext\n",
 		"名字，\u3000€ é\u00a0\n": "名字，\u3000€ é\u00a0\n",
@@ -17,9 +19,9 @@ func TestWhatWouldMoveATerminalIsWrittenOut(t *testing.T) {
 		"\u009b1m\u202eabc":    `\u009b1m\u202eabc`,
 		"\ufffd\xff\xfe":       "\ufffd" + `\xff\xfe`,
 	} {
-		assert.Equal(t, want, Text(in))
+		assert.Equal(t, want, Escape(in))
 		var b bytes.Buffer
-		n, err := fmt.Fprint(Messages(&b), in)
+		n, err := fmt.Fprint(NewEscaper(&b), in)
 		require.NoError(t, err)
 		assert.Equal(t, len(in), n)
 		assert.Equal(t, want, b.String())
@@ -28,7 +30,19 @@ func TestWhatWouldMoveATerminalIsWrittenOut(t *testing.T) {
 
 func TestProgressIsOnlyForTerminals(t *testing.T) {
 	var b bytes.Buffer
-	Progress(&b, "1 of 2", false)
-	Progress(Messages(&b), "1 of 2", true)
+	ShowProgress(&b, "1 of 2")
+	ShowProgress(NewEscaper(&b), "1 of 2")
 	assert.Empty(t, b.String())
+}
+
+func TestColor(t *testing.T) {
+	device, err := os.Open(os.DevNull) // a character device, like a terminal
+	require.NoError(t, err)
+	defer device.Close()
+	t.Setenv("TERM", "xterm")
+	t.Setenv("NO_COLOR", "")
+	assert.Equal(t, "\x1b[31mx\x1b[0m", StyleFor(device).Red("x"))
+	assert.Equal(t, "x", StyleFor(&bytes.Buffer{}).Red("x"))
+	t.Setenv("NO_COLOR", "1")
+	assert.Equal(t, "x", StyleFor(device).Red("x"))
 }

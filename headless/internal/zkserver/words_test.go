@@ -1,8 +1,6 @@
 package zkserver
 
 import (
-	"bytes"
-	"context"
 	"io"
 	"net"
 	"strings"
@@ -87,35 +85,4 @@ func TestLatency(t *testing.T) {
 	l.add(2500 * time.Microsecond)
 	assert.Equal(t, "1.75", l.avgMS())
 	assert.Equal(t, latency{count: 2, total: 3500, min: 1000, max: 2500}, l)
-}
-
-func TestCommand(t *testing.T) {
-	run := func(ctx context.Context, args ...string) (int, string, string) {
-		var out, errw bytes.Buffer
-		code := command(ctx, args, &out, &errw)
-		return code, out.String(), errw.String()
-	}
-	ended, end := context.WithCancel(context.Background())
-	end()
-	code, out, errs := run(ended, "--listen", "127.0.0.1:0")
-	assert.Equal(t, 0, code, errs)
-	assert.Regexp(t, `^ZooKeeper 3\.8\.0-controllerscope, .* on 127\.0\.0\.1:\d+\n$`, out)
-	taken, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer taken.Close()
-	code, _, errs = run(ended, "--listen", taken.Addr().String())
-	assert.Equal(t, 3, code)
-	assert.Contains(t, errs, "choose another address with --listen")
-	for _, wrong := range []string{"here", "127.0.0.1:99999", "127.0.0.1:port:2"} {
-		code, _, errs = run(ended, "--listen", wrong)
-		assert.Equal(t, 2, code, errs)
-	}
-	code, out, errs = run(ended, "--listen=")
-	assert.Equal(t, []any{2, ""}, []any{code, out})
-	assert.Contains(t, errs, "--listen is empty, which would be any port of every interface; write host:port")
-	code, _, _ = run(ended, "--listen")
-	assert.Equal(t, 2, code)
-	code, _, errs = run(ended, "--tick", "0")
-	assert.Equal(t, 2, code)
-	assert.Contains(t, errs, "--tick is 1 to 1000000 ms")
 }

@@ -1,0 +1,152 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// invalidCommands lists command lines that must be rejected with exit code 2 and no output. Their
+// error messages are in testdata/errors.golden.
+const invalidCommands = `rnu
+rnu --zk x
+swarm --runs 1
+help nosuch
+conform kakfa
+completion nosuch
+lessons extra
+run
+run 10-bounce 03-election
+run 10-bounce -f script.txt
+run 10-bounce --load tree.txt
+run 10-bounce --recrod x
+run 10-bounce -jsno
+run 10-bounce --seed 2
+run 10-bounce --lang xx
+run 10-bounce --only x
+run 10-bounce --stops -v
+run 10-bounce --zk=
+run 10-bonuce
+run bounse
+run 99-nowhere
+run script.txt
+run empty
+run -f
+run -f=
+run -f missing.txt
+run -f typo.txt
+run -f unknown-broker.txt
+run -f bracket.txt
+run -f script.txt --seed x
+run -f script.txt --seed 9223372036854775808
+run -f script.txt --limit 0
+run -f script.txt --limit -1
+run -f script.txt --stops
+run -f script.txt --json=maybe
+run -f script.txt --record=
+run -f script.txt --lang=
+run -f script.txt --upto=
+run -f script.txt --upto 'step.i ='
+run -f script.txt --upto 'step.i = 9999'
+run -f script.txt --why=
+run -f script.txt --why zk[
+run -f script.txt --why zk[/x] --json
+run --load tree.txt
+run --load missing.txt
+run --trace t.json --load tree.txt
+run --trace t.json --zk 127.0.0.1:1/x
+run --trace t.json --seed 2
+run --trace t.json --limit 2
+run --trace t.json --only main
+run --trace empty.json
+run --trace corrupt.gz
+diff script.txt
+serve --port 65536
+grade missing
+grade empty
+grade empty --lang fr
+grade empty -j 0
+cluster --brokers 1 --zk=
+cluster --brokers 1 --props broker.id=7
+cluster --brokers 1 --props num.io.threads=abc
+cluster --brokers 1 --props num.partitions=0
+zookeeper --listen
+zookeeper --listen=
+zookeeper --listen here
+zookeeper --listen 127.0.0.1:99999
+zookeeper --listen 127.0.0.1:port:2
+zookeeper --tick 0
+dump --zk=
+dump --zk localhost:port
+clean
+clean --zk ''
+clean --zk :
+clean --zk h:1/a//b
+clean --zk h:99999/x
+config --zk= 1
+config explain broker 1 k
+config explain planet 7 k -f script.txt
+config explain broker x num.io.threads -f script.txt
+config explain broker 7 num.io.threads -f script.txt
+config explain broker 0 num.io.threads -f script.txt --broker -2
+config explain broker 0 num.io.threads -f script.txt --properties x
+fuzz x
+fuzz --runs 0
+fuzz --seed 9223372036854775807
+fuzz --skew
+fuzz --config --switch 'guard.broker-epoch off'
+fuzz --switch 'guard.nosuch off'
+fuzz --switch 'broker start 0'
+fuzz --switch 'guard.broker-epoch maybe'
+conform kafka
+conform kafka missing.json
+conform kafka empty
+conform kafka script.txt
+conform kafka script.txt --only colors
+conform zookeeper
+conform zookeeper --random 5
+conform zookeeper --random 0 --zk 127.0.0.1:1
+conform zookeeper --random 5 --zk 127.0.0.1:1 cases.json
+conform zookeeper --random 5 --zk 127.0.0.1:1 --json
+conform zookeeper cases.json --seed 7
+conform zookeeper cases.json --zk=
+conform zookeeper cases.json --zk localhost:port
+conform zookeeper cases.json cases.json
+conform zookeeper missing.json
+conform zookeeper no-cases.json`
+
+func TestInvalidInput(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.Mkdir("empty", 0o700))
+	for name, content := range map[string]string{
+		"script.txt":         startScript,
+		"typo.txt":           "cluster brokers=0\nbrker start 0\n",
+		"unknown-broker.txt": "cluster brokers=0\nbroker start 5\n",
+		"bracket.txt":        "cluster brokers=0\nexpect broker[0\n",
+		"tree.txt":           "zktree/1\n/a creates=1\n",
+		"empty.json":         "",
+		"corrupt.gz":         "\x1f\x8bx",
+		"cases.json":         `{"format":"zkcases/1","cases":[` + passingCase + `]}`,
+		"no-cases.json":      `{"format":"zkcases/1"}`,
+	} {
+		writeFile(t, ".", name, []byte(content))
+	}
+	word := regexp.MustCompile(`'[^']*'|\S+`)
+	var transcript strings.Builder
+	for _, command := range lines(invalidCommands) {
+		args := word.FindAllString(command, -1)
+		for i := range args {
+			args[i] = strings.Trim(args[i], "'")
+		}
+		code, out, stderr := runCLI(args...)
+		assert.Equal(t, exitUsage, code, command)
+		assert.Empty(t, out, command)
+		fmt.Fprintf(&transcript, "$ %s\n%s", command, stderr)
+	}
+	assertGolden(t, "errors", transcript.String())
+}

@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	gozk "github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/tools/zkensemble"
+)
+
+// These tests cover run --zk and clean on a real ZooKeeper, including outages and interrupts.
+
+type discardLogger struct{}
+
+func (discardLogger) Printf(string, ...any) {}
+
+// connect opens a session that lasts until the end of the test.
+func connect(t *testing.T, server string) *gozk.Conn {
+	t.Helper()
+	conn, _, err := gozk.Connect([]string{server}, time.Minute, gozk.WithLogger(discardLogger{}))
+	require.NoError(t, err)
+	t.Cleanup(conn.Close)
+	return conn
+}
+
+// children returns the children of a znode, or nil if it does not exist.
+func children(t *testing.T, server, path string) []string {
+	t.Helper()
+	names, _, err := connect(t, server).Children(path)
+	if errors.Is(err, gozk.ErrNoNode) {
+		return nil
+	}
+	require.NoError(t, err)
+	return names
+}
+
+func TestRunAndCleanOnRealServer(t *testing.T) {
+	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	t.Chdir(t.TempDir())
+	mustRun(t, "run", "03-election", "--zk", server+"/lab", "--record", "real.json")
+	mustRun(t, "run", "03-election", "--record", "emulated.json")
+	mustRun(t, "diff", "real.json", "emulated.json")
+	require.Equal(t, []string{zkreal.MarkNode}, children(t, server, "/lab"))
+
+	require.Equal(t, "2 znodes removed from "+server+"/lab\n", mustRun(t, "clean", "--zk", server+"/lab"))
+	require.Nil(t, children(t, server, "/lab"))
+	assert.JSONEq(t, `{"removed":0,"zk":"`+server+`/lab"}`, mustRun(t, "clean", "--json", "--zk", server+"/lab"))
+}
+
+func TestForeignChrootIsRefused(t *testing.T) {
+	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	c := connect(t, server)
+	for _, path := range []string{"/theirs", "/theirs/brokers"} {
+		_, err := c.Create(path, nil, 0, gozk.WorldACL(gozk.PermAll))
+		require.NoError(t, err)
+	}
+	record := filepath.Join(t.TempDir(), "trace")
+	for _, args := range [][]string{{"run", "lessons/03-election", "--record", record}, {"clean"}} {
+		code, _, stderr := runCLI(append(args, "--zk", server+"/theirs")...)
+		assert.Equal(t, exitUsage, code, stderr)
+		assertOneError(t, stderr)
+		assert.Contains(t, stderr, "/theirs")
+	}
+	assert.NoFileExists(t, record)
+	assert.Equal(t, []string{"brokers"}, children(t, server, "/theirs"))
+}
+
+func TestUnreachableServer(t *testing.T) {
+	record := filepath.Join(t.TempDir(), "trace")
+	for _, args := range [][]string{
+		{"run", "03-election", "--record", record},
+		{"clean"},
+		{"conform", "zookeeper", "--random", "5"},
+		{"conform", "zookeeper", casesFile(t, passingCase)},
+	} {
+		code, out, stderr := runCLI(append(args, "--zk", "127.0.0.1:1/x")...)
+		assert.Equal(t, exitEnvironment, code, stderr)
+		assert.Empty(t, out)
+		assertOneError(t, stderr)
+		assert.Contains(t, stderr, zkreal.ErrServer.Error())
+		assert.Contains(t, stderr, "127.0.0.1:1")
+	}
+	assert.NoFileExists(t, record)
+}
+
+// runDisrupted runs a long script in the chroot /lab and calls disrupt once it has elected a
+// controller. It checks that the run prints no events and writes no file.
+func runDisrupted(t *testing.T, server string, disrupt func() error) (code int, stderr string) {
+	script := tempFile(t, "long.txt", startScript+strings.Repeat("zk set /controller_epoch 1\nuntil idle\n", 20_000))
+	conn := connect(t, server)
+	elected := func() bool {
+		exists, _, err := conn.Exists("/lab/run-0000000001/controller")
+		return err == nil && exists
+	}
+	var background sync.WaitGroup
+	defer background.Wait()
+	background.Go(func() {
+		if assert.Eventually(t, elected, waitTimeout, 5*time.Millisecond) {
+			assert.NoError(t, disrupt())
+		}
+	})
+	dir := t.TempDir()
+	code, out, stderr := runCLI("run", "-f", script, "--zk", server+"/lab", "--record", filepath.Join(dir, "trace"))
+	assert.Empty(t, out)
+	files, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	assert.Empty(t, files)
+	return code, stderr
+}
+
+func TestServerCrashDuringRun(t *testing.T) {
+	ensemble := zkensemble.ForTest(t, zkensemble.Options{})
+	code, stderr := runDisrupted(t, ensemble.Connect(), func() error { return ensemble.Kill(0) })
+	assert.Equal(t, exitEnvironment, code, stderr)
+	assertOneError(t, stderr)
+	assert.Contains(t, stderr, zkreal.ErrServer.Error())
+}
+
+func TestInterruptedRunCleansUp(t *testing.T) {
+	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	code, stderr := runDisrupted(t, server, func() error { return syscall.Kill(os.Getpid(), syscall.SIGINT) })
+	assert.Equal(t, exitInterrupted, code)
+	assert.Empty(t, stderr)
+	assert.Equal(t, []string{zkreal.MarkNode}, children(t, server, "/lab"))
+}

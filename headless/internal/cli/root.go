@@ -1,0 +1,126 @@
+// Package cli implements the controllerscope command line on top of Cobra.
+//
+// Each command has a file named after it and is registered in app.rootCommand. Commands write
+// results to standard output and progress to standard error. They return their errors instead of
+// printing them; exit.go maps errors to exit codes. The user guide is headless/README.md.
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"github.com/spf13/cobra"
+
+	"controllerscope/headless/internal/terminal"
+)
+
+// Main runs the command in os.Args and returns its exit code.
+func Main() int {
+	return execute(context.Background(), os.Args[1:], os.Stdout, os.Stderr)
+}
+
+// app holds the output streams that all commands share.
+type app struct {
+	stdout io.Writer
+	stderr io.Writer      // escapes control characters, because errors quote untrusted input
+	style  terminal.Style // for stdout
+}
+
+// execute runs one command line and returns its exit code. Canceling ctx has the same effect as
+// Ctrl+C on the commands that shut down gracefully.
+func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+	output := &stickyWriter{writer: stdout}
+	a := &app{stdout: output, stderr: terminal.NewEscaper(stderr), style: terminal.StyleFor(stdout)}
+	root := a.rootCommand()
+	root.SetArgs(normalizeFlags(root, args))
+	err := root.ExecuteContext(ctx)
+
+	prefix := terminal.StyleFor(stderr).Red("controllerscope:")
+	if err != nil && err.Error() != "" {
+		fmt.Fprintln(stderr, prefix, terminal.Escape(err.Error()))
+	}
+	// Truncated output, on a full disk for example, must not pass for a complete result.
+	if output.err != nil && exitCode(err) != exitEnvironment {
+		fmt.Fprintln(stderr, prefix, "output is incomplete:", output.err)
+		return exitEnvironment
+	}
+	return exitCode(err)
+}
+
+func init() {
+	cobra.EnableCommandSorting = false // the help lists commands in the order of rootCommand
+}
+
+func (a *app) rootCommand() *cobra.Command {
+	root := &cobra.Command{
+		Use: "controllerscope",
+		Long: `Controllerscope shows how the ZooKeeper-based Apache Kafka controller (2.8.2) works.
+
+Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
+3 a server, port or disk is unavailable, 130 interrupted.`,
+		Example: `  controllerscope lessons
+  controllerscope run 03-election
+  controllerscope serve`,
+		Version:           readBuildInfo().String(),
+		Args:              cobra.ArbitraryArgs,
+		RunE:              requireSubcommand,
+		PersistentPreRunE: rejectEmptyFlags,
+		SilenceErrors:     true,
+		SilenceUsage:      true,
+	}
+	root.SetOut(a.stdout)
+	root.SetErr(a.stderr)
+	root.SetFlagErrorFunc(explainFlagError)
+	root.SetVersionTemplate("{{.Version}}\n")
+	root.Flags().Bool("version", false, "print the version") // Cobra's default would also claim -v
+
+	addGroup := func(title string, commands ...*cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title})
+		for _, cmd := range commands {
+			cmd.GroupID = title
+			root.AddCommand(cmd)
+		}
+	}
+	addGroup("Learn and Teach:", a.lessonsCommand(), a.runCommand(), a.serveCommand(), a.gradeCommand())
+	addGroup("Run and Inspect Clusters:",
+		a.clusterCommand(), a.zookeeperCommand(), a.dumpCommand(), a.configCommand(), a.cleanCommand())
+	addGroup("Verify:", a.diffCommand(), a.fuzzCommand(), a.conformCommand())
+	root.AddCommand(a.versionCommand())
+	addHelp(root)
+	addCompletion(root)
+	return root
+}
+
+// printJSON prints a value as one line of JSON.
+func (a *app) printJSON(value any) error {
+	encoder := json.NewEncoder(a.stdout)
+	encoder.SetEscapeHTML(false)
+	return withExitCode(exitEnvironment, encoder.Encode(value))
+}
+
+// stickyWriter remembers the first write error and rejects all later writes, so that commands can
+// print without checking each call.
+type stickyWriter struct {
+	writer io.Writer
+	err    error
+}
+
+func (w *stickyWriter) Write(data []byte) (n int, err error) {
+	if w.err == nil {
+		n, w.err = w.writer.Write(data)
+	}
+	return n, w.err
+}
+
+// withInterrupt returns a context that the first SIGINT or SIGTERM cancels. The default handler is
+// then restored, so a second signal ends a shutdown that hangs.
+func withInterrupt(parent context.Context) (context.Context, context.CancelFunc) {
+	ctx, stop := signal.NotifyContext(parent, os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, stop)
+	return ctx, stop
+}

@@ -1,0 +1,51 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+)
+
+// maxTypos is the largest edit distance at which a mistyped name gets a suggestion.
+const maxTypos = 2
+
+// similar returns the candidates that contain word or are within maxTypos edits of it.
+func similar(word string, candidates []string) []string {
+	word = strings.ToLower(word)
+	var matches []string
+	for _, candidate := range candidates {
+		// Any word of maxTypos letters or fewer is that close to every other short word.
+		isTypo := len(word) > maxTypos && editDistance(word, candidate) <= maxTypos
+		if isTypo || len(word) > 1 && strings.Contains(candidate, word) {
+			matches = append(matches, candidate)
+		}
+	}
+	return matches
+}
+
+// didYouMean formats suggestions as the tail of an error message. It returns "" if there are none.
+func didYouMean(suggestions []string) string {
+	if len(suggestions) == 0 {
+		return ""
+	}
+	return "; did you mean " + strings.Join(suggestions, " or ") + "?"
+}
+
+// editDistance returns the Levenshtein distance between a and b, in bytes.
+func editDistance(a, b string) int {
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range len(a) {
+		previous := slices.Clone(row)
+		row[0] = i + 1
+		for j := range len(b) {
+			substitution := previous[j]
+			if a[i] != b[j] {
+				substitution++
+			}
+			row[j+1] = min(substitution, previous[j+1]+1, row[j]+1)
+		}
+	}
+	return row[len(b)]
+}

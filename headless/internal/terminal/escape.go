@@ -1,0 +1,48 @@
+package terminal
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Escape makes untrusted text safe to print on a terminal. It replaces control characters, format
+// characters (such as right-to-left overrides) and invalid UTF-8 with escapes like \x1b and \u202e.
+// Newlines and tabs are kept.
+func Escape(text string) string {
+	var b strings.Builder
+	for i, r := range text {
+		invalid := r == utf8.RuneError && !strings.HasPrefix(text[i:], "\ufffd")
+		control := r != '\n' && r != '\t' && unicode.In(r, unicode.Cc, unicode.Cf)
+		switch {
+		case invalid, control && r < utf8.RuneSelf:
+			fmt.Fprintf(&b, `\x%02x`, text[i])
+		case control:
+			fmt.Fprintf(&b, `\u%04x`, r)
+		default:
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+// NewEscaper returns a writer that applies Escape to each write and passes it on to w.
+func NewEscaper(w io.Writer) io.Writer { return escaper{w} }
+
+type escaper struct{ writer io.Writer }
+
+func (e escaper) Write(data []byte) (int, error) {
+	if _, err := io.WriteString(e.writer, Escape(string(data))); err != nil {
+		return 0, err
+	}
+	return len(data), nil
+}
+
+func unwrap(w io.Writer) io.Writer {
+	if e, ok := w.(escaper); ok {
+		return e.writer
+	}
+	return w
+}
