@@ -1,90 +1,101 @@
-// Package env is what a process of ours gets from outside: a clock, threads, timers, ids, and a
-// place to say what it did. The deterministic world (core/sim) and real time
-// (headless/internal/live) implement Env; the code that uses it cannot tell which.
+// Package env defines the environment that the Kafka components run in: a clock, threads, timers,
+// random IDs and tracing. The deterministic simulation (core/sim) and the live cluster both
+// implement [Env], so the same controller and broker code runs in either.
 //
 // # Threads
 //
-// What waits in Kafka is a thread here: a body that runs blocking code and gives up control only
-// inside zk.Session.Do, Env.Wait and Env.Sleep. Between those points nothing else of the same
-// process runs, so its data need no locks: in the world because everything is one coroutine at a
-// time, live because every process holds one lock while it runs. Callbacks (watch events, answers,
-// timers) run outside any thread, under the same rule, and must not block.
+// Threads are cooperative. A thread runs ordinary blocking code and yields only inside
+// zk.Session.Do, [Env.Wait] and [Env.Sleep]. Between those points nothing else in the same process
+// runs, so its data needs no locks: the simulation runs one coroutine at a time, and a live process
+// holds a lock while it runs. Callbacks for watches, responses and timers have the same guarantee,
+// but run outside any thread and must not block.
 //
-// A process can be killed at any such point: its threads never come back from the call they are in.
-// A body must therefore not recover and must not do observable work in a defer.
+// A process can be killed at any yield point, in which case the call never returns. Thread code
+// must therefore not recover from panics or do observable work in deferred calls.
+//
+// # Tracing
+//
+// The state document is a tree of values that describes the whole cluster: znodes, controller
+// caches, broker state and requests in flight. Components report each action as a [TraceEvent] that
+// includes its changes to the document, usually through a [Tracer]. Replaying the events
+// reconstructs the state at any point in a run.
 package env
 
 import "controllerscope/core/kafka"
 
-// Env is the surroundings of one process (a broker, or an administrator's tool).
+// Env is the environment of one process, such as a broker or an admin tool.
 type Env interface {
-	// Now is this process's own clock in ms since 1970. Each broker's clock may be skewed.
+	// Now returns the process's clock, which may be skewed, in Unix milliseconds.
 	Now() int64
-	// NewUUID draws a random id.
+	// NewUUID returns a random UUID.
 	NewUUID() kafka.UUID
-	// Go starts a thread. name is unique among the running threads of the process ("controller",
-	// "startup", "config").
+	// Go starts a thread. The name must be unique among the process's running threads.
 	Go(name string, body func())
-	// Wait parks the calling thread until ready reports true. ready is called often: it must be
-	// cheap and without effect. why is one word for the trace and for hold ("queue", "metadata").
-	Wait(why string, ready func() bool)
-	// Sleep parks the calling thread for ms of this process's time.
-	Sleep(why string, ms int64)
-	// After runs f once, outside any thread, in ms. Periodic work re-arms itself and says so: a
-	// periodic timer alone does not keep the world from being idle.
+	// Wait blocks the calling thread until ready returns true. ready is polled, so it must be cheap
+	// and free of side effects. reason is a one-word label for traces and scripts, such as "queue".
+	Wait(reason string, ready func() bool)
+	// Sleep blocks the calling thread for ms milliseconds.
+	Sleep(reason string, ms int64)
+	// After calls f once, outside any thread, when the timer expires.
 	After(t Timer, f func()) (cancel func())
-	// Tracing reports whether notes are kept. Build a Note only if it is true.
+	// Tracing reports whether trace events are recorded. If not, callers can skip building them.
 	Tracing() bool
-	// Trace records one thing that happened in this process.
+	// Trace records an event.
 	Trace(TraceEvent)
-	// Guard reports whether a protection that 2.8.2 has is in force (true unless a script switched
-	// it off).
+	// Guard reports whether one of [Guards] is enabled. Guards are enabled by default.
 	Guard(name string) bool
-	// Fix reports whether a later fix of a known 2.8.2 defect is in force (false unless a script
-	// switched it on).
+	// Fix reports whether one of [Fixes] is enabled. Fixes are disabled by default.
 	Fix(name string) bool
 }
 
-// Timer says what a timer is for. A quiet one is housekeeping (a timeout that hardly ever ends
-// anything, a retry, a periodic look): it makes no steps and no leaves, and what follows from it
-// follows from what set it.
+// Timer describes a one-shot timer for [Env.After].
 type Timer struct {
-	Name     string
-	MS       int64
+	Name string
+	// MS is the delay in milliseconds.
+	MS int64
+	// Periodic marks a timer that its owner keeps rescheduling. Such a timer does not prevent the
+	// simulation from becoming idle.
 	Periodic bool
-	Quiet    bool
+	// Quiet omits a housekeeping timer, such as a retry backoff, from the trace and the state
+	// document. Its effects are attributed to whatever set the timer.
+	Quiet bool
 }
 
-// Guards that scripts can switch off, each documented where it is defined.
+// Guards are safety mechanisms of Kafka 2.8.2 that a script can disable to show why they exist. The
+// site's fidelity page displays the comment on each guard and fix, so write them for that audience.
 const (
-	GuardBrokerEpoch     = "broker-epoch"     // controller and brokers compare broker epochs (KIP-380)
-	GuardControllerEpoch = "controller-epoch" // writes are fenced by /controller_epoch (KAFKA-6082)
+	// Broker epochs let the controller detect restarts and brokers reject stale requests (KIP-380).
+	GuardBrokerEpoch = "broker-epoch"
+	// The controller's ZooKeeper writes fail once /controller_epoch has changed (KAFKA-6082).
+	GuardControllerEpoch = "controller-epoch"
 )
 
-// Guards lists the names that guard.NAME takes.
+// Guards returns the names that a script can use in guard.NAME.
 func Guards() []string { return []string{GuardBrokerEpoch, GuardControllerEpoch} }
 
-// Later fixes of defects of 2.8.2 that scripts can switch on, each documented where it is defined.
+// Fixes are corrections for known bugs in Kafka 2.8.2 that a script can enable.
 const (
-	// a reassignment of a partition that never had a leader is refused before anything is written
+	// Reassigning a partition that has never had a leader fails before anything is written.
 	FixNeverLed = "never-led"
-	// a write that was applied and repeated is known by its data (KAFKA-1382, KAFKA-2729)
+	// A retried write that had already been applied is recognized by its data (KAFKA-1382,
+	// KAFKA-2729).
 	FixOwnWrite = "own-write"
-	// a reassignment holds back the rebalance of its own partitions only (KAFKA-10149, Kafka 3.4.0)
+	// A reassignment blocks the leader rebalance only for its own partitions (KAFKA-10149,
+	// Kafka 3.4.0).
 	FixRebalanceForeign = "rebalance-foreign"
-	// a fenced controller's half-filled request batches are cleared when it resigns
+	// A controller discards its unsent request batches when it resigns.
 	FixBatchAfterMove = "batch-after-move"
-	// the deletion of a topic waits for the end of its reassignments (TR-29 of the reference)
+	// Topic deletion waits for the topic's reassignments to finish.
 	FixDeletionWaits = "deletion-waits"
-	// a broker whose session ends while it creates a log reads the topic's config over its next
-	// session
+	// A broker whose session expires while it creates a log reads the topic config in its next
+	// session.
 	FixLogConfig = "log-config"
-	// only newly leaderless partitions stand for the metadata of a failed broker (KAFKA-13225,
-	// Kafka 3.1.0)
+	// Brokers are notified of a broker failure even if some partition was already offline
+	// (KAFKA-13225, Kafka 3.1.0).
 	FixMetadataNewOffline = "metadata-new-offline"
 )
 
-// Fixes lists the names that fix.NAME takes.
+// Fixes returns the names that a script can use in fix.NAME.
 func Fixes() []string {
 	return []string{FixBatchAfterMove, FixDeletionWaits, FixLogConfig, FixMetadataNewOffline,
 		FixNeverLed, FixOwnWrite, FixRebalanceForeign}

@@ -8,9 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// TestRecordsAreInOrder: lists of fields are compared and written as they stand, so their order
-// must not depend on who made them.
-func TestRecordsAreInOrder(t *testing.T) {
+// TestRecordFieldsAreSorted checks that a record does not depend on the order in which its fields
+// were given, since records are compared and serialized field by field.
+func TestRecordFieldsAreSorted(t *testing.T) {
 	want := env.Record{{Name: "10", Value: "c"}, {Name: "9", Value: int64(2)}, {Name: "a", Value: true}}
 	fields := []env.Field{env.Arg("a", true), env.Arg("9", int64(2)), env.Arg("10", "c")}
 	r := env.NewRecord(fields...)
