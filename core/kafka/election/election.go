@@ -1,72 +1,100 @@
-// Package election chooses leaders. The four strategies of Kafka 2.8.2's controller are pure
-// functions from what is known of a partition to its next leadership. Each strategy has two layers,
-// as in Kafka: an algorithm that picks a broker (PartitionLeaderElectionAlgorithms), and the
-// election around it that makes the new state and names who must hear of it
-// (kafka.controller.Election).
+// Package election implements the four partition leader election strategies of Kafka 2.8.2 as pure
+// functions.
+//
+// There is no voting and no comparison of logs. Every member of the in-sync replica set (ISR) has
+// all committed records, so the controller can safely choose any of them, and it takes the first
+// eligible one in assignment order.
+//
+// As in Kafka, each strategy has two layers. The functions in algorithms.go choose a broker.
+// [Offline], [Reassign], [Preferred] and [ControlledShutdown] call them, and also compute the new
+// ISR and the brokers to notify.
 package election
 
-import (
-	"slices"
+import "controllerscope/core/kafka"
 
-	"controllerscope/core/kafka"
-)
-
-// Set says whether a broker belongs to a set: the brokers on which a replica is online, or those
-// shutting down.
-type Set func(kafka.BrokerID) bool
-
-// Of is the set of the listed brokers.
-func Of(members ...kafka.BrokerID) Set {
-	return func(b kafka.BrokerID) bool { return slices.Contains(members, b) }
+// Result is the outcome of one election. It mirrors ElectionResult.
+type Result struct {
+	// Next is the new state, valid only if Elected is set. Its leader epoch is incremented, and its
+	// ZkVersion is unchanged so that it can be used for a conditional write.
+	Next    kafka.LeaderAndIsr
+	Elected bool
+	// Unclean reports that the leader was not in the ISR, so committed records may be lost.
+	Unclean bool
+	// Recipients are the brokers that must receive a LeaderAndIsr request.
+	Recipients []kafka.BrokerID
 }
 
-// OfflinePartitionLeader picks the first assigned replica that is online and in the ISR; if there
-// is none and unclean election is allowed, the first that is online, and wasUnclean is true:
-// messages may be lost.
-// Kafka: PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection.
-func OfflinePartitionLeader(
-	assignment, isr []kafka.BrokerID, online Set, allowUnclean bool,
-) (leader kafka.BrokerID, found, wasUnclean bool) {
-	if leader, found = first(assignment, isr, online); found || !allowUnclean {
-		return leader, found, false
+// Offline elects a leader for a partition that has lost its leader. Offline replicas leave the ISR.
+// After an unclean election the ISR contains only the new leader, whose log becomes authoritative.
+// It mirrors Election.leaderForOffline.
+func Offline(
+	current kafka.LeaderAndIsr, assignment []kafka.BrokerID, online Set, allowUnclean bool,
+) Result {
+	leader, found, unclean := OfflinePartitionLeader(assignment, current.ISR, online, allowUnclean)
+	isr := filter(current.ISR, online)
+	if unclean {
+		isr = []kafka.BrokerID{leader}
 	}
-	for _, b := range assignment {
-		if online(b) {
-			return b, true, true
+	return Result{
+		Next:       newLeaderAndIsr(current, leader, isr),
+		Elected:    found,
+		Unclean:    unclean,
+		Recipients: filter(assignment, online),
+	}
+}
+
+// Reassign elects a leader among the target replicas of a reassignment. The ISR is unchanged. It
+// mirrors Election.leaderForReassign.
+func Reassign(current kafka.LeaderAndIsr, target []kafka.BrokerID, online Set) Result {
+	leader, found := ReassignPartitionLeader(target, current.ISR, online)
+	return Result{Next: newLeaderAndIsr(current, leader, current.ISR), Elected: found, Recipients: target}
+}
+
+// Preferred elects the first assigned replica, even if it is already the leader. The ISR is
+// unchanged. It mirrors Election.leaderForPreferredReplica.
+func Preferred(current kafka.LeaderAndIsr, assignment []kafka.BrokerID, online Set) Result {
+	leader, found := PreferredReplicaLeader(assignment, current.ISR, online)
+	return Result{
+		Next:       newLeaderAndIsr(current, leader, current.ISR),
+		Elected:    found,
+		Recipients: assignment,
+	}
+}
+
+// ControlledShutdown elects a leader that is not shutting down, and removes every broker that is
+// shutting down from the ISR. Those brokers remain recipients, so the old leader learns that it
+// must step down. It mirrors Election.leaderForControlledShutdown.
+func ControlledShutdown(
+	current kafka.LeaderAndIsr, assignment []kafka.BrokerID, onlineOrShuttingDown, shuttingDown Set,
+) Result {
+	leader, found := ControlledShutdownLeader(assignment, current.ISR, onlineOrShuttingDown, shuttingDown)
+	isr := filter(current.ISR, func(b kafka.BrokerID) bool { return !shuttingDown(b) })
+	return Result{
+		Next:       newLeaderAndIsr(current, leader, isr),
+		Elected:    found,
+		Recipients: filter(assignment, onlineOrShuttingDown),
+	}
+}
+
+// newLeaderAndIsr returns the state that follows current. It mirrors LeaderAndIsr.newLeaderAndIsr.
+func newLeaderAndIsr(
+	current kafka.LeaderAndIsr, leader kafka.BrokerID, isr []kafka.BrokerID,
+) kafka.LeaderAndIsr {
+	return kafka.LeaderAndIsr{
+		Leader:      leader,
+		LeaderEpoch: current.LeaderEpoch + 1,
+		ISR:         isr,
+		ZkVersion:   current.ZkVersion,
+	}
+}
+
+// filter returns a new slice with the members of list that are in s.
+func filter(list []kafka.BrokerID, s Set) []kafka.BrokerID {
+	kept := make([]kafka.BrokerID, 0, len(list))
+	for _, b := range list {
+		if s(b) {
+			kept = append(kept, b)
 		}
 	}
-	return kafka.NoLeader, false, false
-}
-
-// ReassignPartitionLeader picks the first target replica that is online and in the ISR.
-// Kafka: PartitionLeaderElectionAlgorithms.reassignPartitionLeaderElection.
-func ReassignPartitionLeader(target, isr []kafka.BrokerID, online Set) (leader kafka.BrokerID, found bool) {
-	return first(target, isr, online)
-}
-
-// PreferredReplicaLeader picks the first assigned replica, or nobody if that one is not online or
-// not in the ISR.
-// Kafka: PartitionLeaderElectionAlgorithms.preferredReplicaPartitionLeaderElection.
-func PreferredReplicaLeader(assignment, isr []kafka.BrokerID, online Set) (leader kafka.BrokerID, found bool) {
-	return first(assignment[:min(1, len(assignment))], isr, online)
-}
-
-// ControlledShutdownLeader picks the first assigned replica that is online, in the ISR and not
-// shutting down. Brokers that are shutting down count as online here, which changes nothing for the
-// choice.
-// Kafka: PartitionLeaderElectionAlgorithms.controlledShutdownPartitionLeaderElection.
-func ControlledShutdownLeader(
-	assignment, isr []kafka.BrokerID, online, shuttingDown Set,
-) (leader kafka.BrokerID, found bool) {
-	return first(assignment, isr, func(b kafka.BrokerID) bool { return online(b) && !shuttingDown(b) })
-}
-
-// first is the first candidate that is eligible and in the ISR.
-func first(candidates, isr []kafka.BrokerID, eligible Set) (kafka.BrokerID, bool) {
-	for _, b := range candidates {
-		if eligible(b) && slices.Contains(isr, b) {
-			return b, true
-		}
-	}
-	return kafka.NoLeader, false
+	return kept
 }
