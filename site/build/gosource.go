@@ -7,39 +7,66 @@ import (
 	"go/token"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
 
-// goFunction is the text of one of our functions, with its comment, as it stands in its file.
+// goFunction is the source code of a Go function, including its doc comment. The site shows it next
+// to the trace events that the function emits.
 type goFunction struct {
-	File string `json:"file"`
-	Line int    `json:"line"` // of the first line of Text, from 1
+	File string `json:"file"` // relative to the repository root
+	Line int    `json:"line"` // 1-based line of the start of Text
 	Text string `json:"text"`
+
+	// pkg holds all functions of the same package, keyed by nameOf.
+	pkg map[string]goFunction
 }
 
-// mentions lists the lines that name a message key, from 0.
+// mentions returns the 0-based lines of Text to highlight for a message key: those that contain the
+// quoted key or, if there are none, those that call a helper that contains it. Helpers are matched
+// by name within the package, one call deep.
 func (f goFunction) mentions(key string) []int {
-	var out []int
-	for i, line := range strings.Split(f.Text, "\n") {
-		if strings.Contains(line, strconv.Quote(key)) {
-			out = append(out, i)
+	quoted := strconv.Quote(key)
+	if lines := f.linesMatching(regexp.QuoteMeta(quoted)); len(lines) > 0 {
+		return lines
+	}
+	var lines []int
+	for name, helper := range f.pkg {
+		if strings.Contains(helper.Text, quoted) {
+			unqualified := name[strings.LastIndex(name, ".")+1:]
+			lines = append(lines, f.linesMatching(`\b`+unqualified+`\(`)...)
 		}
 	}
-	return out
+	slices.Sort(lines)
+	return slices.Compact(lines)
 }
 
-// sources reads functions of the packages below core by the names that messages give as src.
+// linesMatching returns the 0-based lines of Text that match a regular expression.
+func (f goFunction) linesMatching(pattern string) []int {
+	re := regexp.MustCompile(pattern)
+	var lines []int
+	for i, line := range strings.Split(f.Text, "\n") {
+		if re.MatchString(line) {
+			lines = append(lines, i)
+		}
+	}
+	return lines
+}
+
+// sources looks up functions in the packages under core. It parses each package once.
 type sources struct {
-	root     string // of the repository
+	root     string // repository root
 	packages map[string]map[string]goFunction
 }
 
-// function finds "controller.(*Controller).elect", "sim.network.Send" or "env.P".
+// function returns the function named by a message's Src, such as "controller.(*Controller).elect",
+// "sim.network.Send" or "env.NewPath".
 func (s *sources) function(src string) (goFunction, error) {
 	pkg, name, ok := strings.Cut(src, ".")
 	if !ok {
-		return goFunction{}, fmt.Errorf("src %q is no function; write PACKAGE.FUNCTION or PACKAGE.(*TYPE).METHOD", src)
+		return goFunction{}, fmt.Errorf("invalid src %q (want PACKAGE.FUNCTION or PACKAGE.(*TYPE).METHOD)", src)
 	}
 	if s.packages[pkg] == nil {
 		read, err := readPackage(s.root, pkg)
@@ -55,7 +82,7 @@ func (s *sources) function(src string) (goFunction, error) {
 	return f, nil
 }
 
-// readPackage cuts every function out of the files of a package.
+// readPackage returns the non-test functions of core/PKG or core/kafka/PKG, keyed by nameOf.
 func readPackage(root, pkg string) (map[string]goFunction, error) {
 	dir := "core/" + pkg
 	if _, err := os.Stat(filepath.Join(root, dir)); err != nil {
@@ -89,14 +116,18 @@ func readPackage(root, pkg string) (map[string]goFunction, error) {
 				from = f.Doc.Pos()
 			}
 			begin, end := set.Position(from), set.Position(f.End())
-			out[nameOf(f)] = goFunction{dir + "/" + filepath.Base(file), begin.Line,
-				string(text[begin.Offset:end.Offset])}
+			out[nameOf(f)] = goFunction{
+				File: dir + "/" + filepath.Base(file),
+				Line: begin.Line,
+				Text: string(text[begin.Offset:end.Offset]),
+				pkg:  out,
+			}
 		}
 	}
 	return out, nil
 }
 
-// nameOf is a function's name as stack traces write it, without its package.
+// nameOf returns a function's name as it appears in stack traces, without the package.
 func nameOf(f *ast.FuncDecl) string {
 	if f.Recv == nil {
 		return f.Name.Name

@@ -62,12 +62,12 @@ func TestEveryMessageHasSourceCode(t *testing.T) {
 	_, err := s.function("controller.(*Controller).absent")
 	require.EqualError(t, err, "package controller has no function (*Controller).absent")
 	_, err = s.function("controller")
-	require.EqualError(t, err, `src "controller" is no function; write PACKAGE.FUNCTION or PACKAGE.(*TYPE).METHOD`)
+	require.EqualError(t, err, `invalid src "controller" (want PACKAGE.FUNCTION or PACKAGE.(*TYPE).METHOD)`)
 	f, err := s.function("controller.(*Controller).elect")
 	require.NoError(t, err)
 	lines := strings.Split(f.Text, "\n")
 	for _, n := range f.mentions("elect.taken") {
-		require.Contains(t, lines[n], `"elect.taken"`)
+		require.Contains(t, lines[n], "c.trace.controllerExists(", "the call to the helper that emits the key")
 	}
 	require.Len(t, f.mentions("elect.taken"), 1)
 }

@@ -8,10 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// processBrokerChange compares the registered brokers with those that the controller knows. A
-// broker that is in both lists but registered later than the controller knows has bounced: it is
-// treated as failed, then as started. New brokers come first, then bounced, then dead ones: these
-// count as live until their turn. Kafka: processBrokerChange.
+// processBrokerChange handles brokers joining, leaving and restarting. The watch on /brokers/ids
+// reports only that the children changed, so it reads all registrations and compares them with the
+// cache. One event can cover any number of changes. It mirrors KafkaController.processBrokerChange.
 func (c *Controller) processBrokerChange() error {
 	if !c.IsActive() {
 		return nil
@@ -21,62 +20,74 @@ func (c *Controller) processBrokerChange() error {
 		return err
 	}
 	change := c.compareBrokers(current)
-	c.noteBrokerChange(change, current)
+	c.trace.brokersChanged(c.ctx, change, current)
+
+	// Update the channels first, because the steps below send requests. A bounced broker gets a new
+	// channel, which discards requests queued for its previous incarnation.
 	for _, id := range change.new {
-		if err := c.channels.addBroker(current[id].Broker); err != nil {
+		if err := c.channelManager.addBroker(current[id].Broker); err != nil {
 			return err
 		}
 	}
 	for _, id := range change.bounced {
-		if err := c.channels.removeBroker(id); err != nil {
+		if err := c.channelManager.removeBroker(id); err != nil {
 			return err
 		}
 	}
 	for _, id := range change.bounced {
-		if err := c.channels.addBroker(current[id].Broker); err != nil {
+		if err := c.channelManager.addBroker(current[id].Broker); err != nil {
 			return err
 		}
 	}
 	for _, id := range change.dead {
-		if err := c.channels.removeBroker(id); err != nil {
+		if err := c.channelManager.removeBroker(id); err != nil {
 			return err
 		}
 	}
+
+	// Dead brokers stay in the cache until the last step. An election in an earlier step can
+	// therefore choose one of them, and the last step then has to elect again.
 	if len(change.new) > 0 {
-		c.addLive(change.new, current)
+		c.addLiveBrokers(change.new, current)
 		if err := c.onBrokerStartup(change.new); err != nil {
 			return err
 		}
 	}
 	if len(change.bounced) > 0 {
-		c.removeLive(change.bounced)
+		// Replay the failure that the controller missed, then the startup.
+		c.removeLiveBrokers(change.bounced)
 		if err := c.onBrokerFailure(change.bounced); err != nil {
 			return err
 		}
-		c.addLive(change.bounced, current)
+		c.addLiveBrokers(change.bounced, current)
 		if err := c.onBrokerStartup(change.bounced); err != nil {
 			return err
 		}
 	}
 	if len(change.dead) > 0 {
-		c.removeLive(change.dead)
+		c.removeLiveBrokers(change.dead)
 		return c.onBrokerFailure(change.dead)
 	}
 	return nil
 }
 
-// brokerChange holds three sorted lists of ids.
+// brokerChange is the difference between /brokers/ids and the cache. Each list is sorted.
 type brokerChange struct{ new, dead, bounced []kafka.BrokerID }
 
-// compareBrokers tells which registrations are new, gone, or made anew. Without the broker-epoch
-// guard nobody bounces.
+// compareBrokers classifies brokers as new, dead or bounced.
+//
+// Comparing IDs is not enough. If a broker restarts before the controller reads /brokers/ids, the
+// set of IDs is unchanged, yet the new process does not know which partitions it leads or follows
+// and would wait indefinitely for a LeaderAndIsr request. KIP-380 solves this with the broker
+// epoch, the zxid that created the registration (czxid). Zxids only increase, so an epoch higher
+// than the cached one proves that the broker registered again.
 func (c *Controller) compareBrokers(current map[kafka.BrokerID]liveBroker) (change brokerChange) {
-	for _, id := range kafka.SortedKeys(current) {
+	for _, id := range sortedKeys(current) {
 		cached, known := c.ctx.liveBrokerEpochs[id]
 		switch {
 		case !known:
 			change.new = append(change.new, id)
-		case current[id].epoch > cached && c.e.Guard(env.GuardBrokerEpoch):
+		case current[id].epoch > cached && c.env.Guard(env.GuardBrokerEpoch):
 			change.bounced = append(change.bounced, id)
 		}
 	}
@@ -88,78 +99,54 @@ func (c *Controller) compareBrokers(current map[kafka.BrokerID]liveBroker) (chan
 	return change
 }
 
-func (c *Controller) noteBrokerChange(change brokerChange, current map[kafka.BrokerID]liveBroker) {
-	if !c.j.on() {
-		return
-	}
-	var cached, read env.Record
-	reads := []env.Path{}
-	for _, id := range c.ctx.liveOrShuttingDownBrokerIDs() {
-		cached = append(cached, env.Arg(id.String(), env.Zxid(c.ctx.liveBrokerEpochs[id])))
-		reads = append(reads, env.NewPath("ctx", c.j.id, "liveBrokerEpochs", id.String()))
-	}
-	for _, id := range kafka.SortedKeys(current) {
-		read = append(read, env.Arg(id.String(), env.Zxid(current[id].epoch)))
-		reads = append(reads, env.NewPath("zk", brokerPath(id), "czxid"))
-	}
-	c.j.because(env.ContextUpdate, brokersPath, "brokers.changed", reads, brokerArg("new", change.new),
-		brokerArg("dead", change.dead),
-		brokerArg("bounced", change.bounced), env.Arg("cached", cached.Sorted()), env.Arg("read", read.Sorted()))
-}
-
-func (c *Controller) addLive(ids []kafka.BrokerID, current map[kafka.BrokerID]liveBroker) {
-	var brokers []liveBroker
-	for _, id := range ids {
-		brokers = append(brokers, current[id])
-	}
-	c.ctx.addLiveBrokers(brokers)
-	c.j.note(env.ContextUpdate, brokersPath, "brokers.addLive", brokerArg("brokers", ids))
-}
-
-func (c *Controller) removeLive(ids []kafka.BrokerID) {
-	c.ctx.removeLiveBrokers(ids)
-	c.j.note(env.ContextUpdate, brokersPath, "brokers.removeLive", brokerArg("brokers", ids))
-}
-
-// onBrokerStartup tells everybody, gives the new brokers their replicas and elects where that
-// helps.
-// Kafka: KafkaController.onBrokerStartup.
+// onBrokerStartup brings brokers that have just registered into the cluster. It does not add them
+// back to their ISRs: each partition's leader does that once the replica has caught up. It mirrors
+// KafkaController.onBrokerStartup.
 func (c *Controller) onBrokerStartup(ids []kafka.BrokerID) error {
-	x := c.ctx
-	c.forgetOfflineDirs(ids)
-	if err := c.sendUpdateMetadata(kafka.Without(x.liveOrShuttingDownBrokerIDs(), ids), nil); err != nil {
+	ctx := c.ctx
+	c.clearOfflineDirs(ids)
+
+	// Existing brokers need only the new broker list. The new ones need all partitions as well.
+	existing := kafka.Without(ctx.liveOrShuttingDownBrokerIDs(), ids)
+	if err := c.sendUpdateMetadataRequest(existing, nil); err != nil {
 		return err
 	}
-	if err := c.sendUpdateMetadata(ids, x.partitionsWithLeaders()); err != nil {
+	if err := c.sendUpdateMetadataRequest(ids, ctx.partitionsWithLeaders()); err != nil {
 		return err
 	}
-	replicas := x.replicasOnBrokers(ids)
-	if err := c.rsm.handleStateChanges(replicas, kafka.OnlineReplica); err != nil {
+
+	// Send each new broker the leader and ISR of every partition that it hosts.
+	replicas := ctx.replicasOnBrokers(ids)
+	if err := c.replicaStateMachine.handleStateChanges(replicas, kafka.OnlineReplica); err != nil {
 		return err
 	}
-	if err := c.psm.triggerOnlinePartitionStateChange(); err != nil {
+
+	// Offline partitions, reassignments and deletions may have been waiting for these brokers.
+	if err := c.partitionStateMachine.triggerOnlinePartitionStateChange(); err != nil {
 		return err
 	}
 	if err := c.resumeReassignmentsTo(ids); err != nil {
 		return err
 	}
-	if err := c.resumeDeletionsOn(replicas); err != nil {
+	if err := c.deletionManager.resumeDeletionForTopics(topicsOf(replicas)); err != nil {
 		return err
 	}
 	return c.registerBrokerModificationsHandlers(ids)
 }
 
-// onBrokerFailure. Kafka: KafkaController.onBrokerFailure.
+// onBrokerFailure takes the replicas on dead brokers offline. The caller must already have removed
+// the brokers from the live set, so that they cannot be elected. It mirrors
+// KafkaController.onBrokerFailure.
 func (c *Controller) onBrokerFailure(ids []kafka.BrokerID) error {
-	c.forgetOfflineDirs(ids)
-	var left []kafka.BrokerID
+	c.clearOfflineDirs(ids)
+	var shutDown []kafka.BrokerID
 	for _, id := range ids {
-		if c.ctx.forgetShuttingDown(id) {
-			left = append(left, id)
+		if c.ctx.clearShuttingDown(id) {
+			shutDown = append(shutDown, id)
 		}
 	}
-	if len(left) > 0 {
-		c.j.note(env.ContextUpdate, brokersPath, "brokers.shutDown", brokerArg("brokers", left))
+	if len(shutDown) > 0 {
+		c.trace.brokersShutDown(shutDown)
 	}
 	if err := c.onReplicasBecomeOffline(c.ctx.replicasOnBrokers(ids)); err != nil {
 		return err
@@ -168,85 +155,104 @@ func (c *Controller) onBrokerFailure(ids []kafka.BrokerID) error {
 	return nil
 }
 
-func (c *Controller) forgetOfflineDirs(ids []kafka.BrokerID) {
-	for _, id := range ids {
-		c.ctx.setReplicasOnOfflineDirs(id, nil)
-	}
-	c.j.flush(brokersPath, "brokers.forgetOfflineDirs", brokerArg("brokers", ids))
-}
-
-// onReplicasBecomeOffline elects new leaders first and takes the replicas out of the ISRs
-// afterwards. Brokers that lost no leader, nowhere in the cluster, learn by an UpdateMetadata
-// without partitions; with the fix metadata-new-offline a partition that was without leader before
-// does not count. Kafka: onReplicasBecomeOffline.
+// onReplicasBecomeOffline handles replicas lost to a broker or log directory failure. It elects new
+// leaders before it shrinks the remaining ISRs, so that unavailable partitions recover first. It
+// mirrors KafkaController.onReplicasBecomeOffline.
 func (c *Controller) onReplicasBecomeOffline(replicas []kafka.PartitionReplica) error {
-	x := c.ctx
-	queued := func(r kafka.PartitionReplica) bool { return c.isQueuedUpForDeletion(r.Topic) }
-	leaderless := x.partitionsWithOfflineLeader()
-	if c.j.on() {
-		c.j.note(env.ContextUpdate, brokersPath, "replicas.offline", replicaArg("replicas", replicas),
-			c.j.partitionArg("leaderless", leaderless))
+	ctx := c.ctx
+	queued := func(r kafka.PartitionReplica) bool {
+		return c.deletionManager.isTopicQueuedUpForDeletion(r.Topic)
 	}
+	leaderless := ctx.partitionsWithOfflineLeader()
+	c.trace.replicasOffline(replicas, leaderless)
 	lost := leaderless
-	if c.e.Fix(env.FixMetadataNewOffline) {
-		lost = keep(leaderless, func(tp kafka.TopicPartition) bool {
-			return x.partitionState(tp) != kafka.OfflinePartition
+	if c.env.Fix(env.FixMetadataNewOffline) {
+		lost = filter(leaderless, func(tp kafka.TopicPartition) bool {
+			return ctx.partitionState(tp) != kafka.OfflinePartition
 		})
 	}
-	if _, err := c.psm.handleStateChanges(leaderless, kafka.OfflinePartition, nil); err != nil {
+	if _, err := c.partitionStateMachine.handleStateChanges(leaderless, kafka.OfflinePartition, nil); err != nil {
 		return err
 	}
-	if err := c.psm.triggerOnlinePartitionStateChange(); err != nil {
+	if err := c.partitionStateMachine.triggerOnlinePartitionStateChange(); err != nil {
 		return err
 	}
-	stay := x.order.ReplicaSubset(len(replicas), slices.DeleteFunc(slices.Clone(replicas), queued))
-	if err := c.rsm.handleStateChanges(stay, kafka.OfflineReplica); err != nil {
+	notDeleting := slices.DeleteFunc(slices.Clone(replicas), queued)
+	notDeleting = ctx.order.ReplicaSubset(len(replicas), notDeleting)
+	if err := c.replicaStateMachine.handleStateChanges(notDeleting, kafka.OfflineReplica); err != nil {
 		return err
 	}
-	if doomed := keep(replicas, queued); len(doomed) > 0 {
-		if err := c.failReplicaDeletion(doomed); err != nil {
+	if deleting := filter(replicas, queued); len(deleting) > 0 {
+		if err := c.deletionManager.failReplicaDeletion(deleting); err != nil {
 			return err
 		}
 	}
+
+	// Brokers must learn of the failure even if no leader changed. Kafka 2.8.2 assumes that any
+	// leaderless partition caused an UpdateMetadata request above. That is false for a partition
+	// that was already offline, and brokers can then keep a stale broker list (KAFKA-13225).
 	if len(lost) == 0 {
-		return c.sendUpdateMetadata(x.liveOrShuttingDownBrokerIDs(), nil)
+		return c.sendUpdateMetadataRequest(ctx.liveOrShuttingDownBrokerIDs(), nil)
 	}
 	return nil
 }
 
-// processBrokerModification: a registration's data changed. Only endpoints and features matter; a
-// changed rack alone is ignored. Kafka: KafkaController.processBrokerModification, onBrokerUpdate.
+// processBrokerModification handles an update to a live broker's registration, such as a listener
+// change. It ignores updates that change neither endpoints nor features. It mirrors
+// KafkaController.processBrokerModification.
 func (c *Controller) processBrokerModification(id kafka.BrokerID) error {
 	if !c.IsActive() {
 		return nil
 	}
-	now, exists, err := c.zk.GetBroker(id)
+	updated, exists, err := c.zk.GetBroker(id)
 	if err != nil {
 		return err
 	}
 	old, known := c.ctx.liveBrokers[id]
-	unchanged := slices.Equal(now.Endpoints, old.Endpoints) && maps.Equal(now.Features, c.ctx.brokerFeatures[id])
+	unchanged := slices.Equal(updated.Endpoints, old.Endpoints) &&
+		maps.Equal(updated.Features, c.ctx.brokerFeatures[id])
 	if !exists || !known || unchanged {
 		return nil
 	}
-	c.ctx.updateBrokerMetadata(now)
-	c.j.because(env.ContextUpdate, brokerPath(id), "brokers.modified",
-		[]env.Path{env.NewPath("zk", brokerPath(id), "data")},
-		env.Arg("broker", env.Int(id)))
-	return c.sendUpdateMetadata(c.ctx.liveOrShuttingDownBrokerIDs(), nil)
+	c.ctx.updateBrokerMetadata(updated)
+	c.trace.brokerModified(id)
+	return c.sendUpdateMetadataRequest(c.ctx.liveOrShuttingDownBrokerIDs(), nil)
 }
 
-// sendUpdateMetadata sends one batch of the controller's own. Kafka:
-// KafkaController.sendUpdateMetadataRequest.
-func (c *Controller) sendUpdateMetadata(brokers []kafka.BrokerID, tps []kafka.TopicPartition) error {
-	if err := c.batch.newBatch(); err != nil {
-		return c.handleIllegalState(err)
+// readBrokers returns the registered brokers with their epochs, and sets the watch on /brokers/ids.
+func (c *Controller) readBrokers() (map[kafka.BrokerID]liveBroker, error) {
+	list, err := c.zk.GetAllBrokerAndEpochsInCluster()
+	if err != nil {
+		return nil, err
 	}
-	if err := c.batch.addUpdateMetadata(brokers, tps); err != nil {
-		return err
+	out := make(map[kafka.BrokerID]liveBroker, len(list))
+	for _, b := range list {
+		out[b.ID] = liveBroker{b.Broker, b.Epoch, b.Features}
 	}
-	if err := c.batch.sendRequestsToBrokers(c.ctx.epoch); err != nil {
-		return c.handleIllegalState(err)
+	return out, nil
+}
+
+// addLiveBrokers copies the registrations of the given brokers from current into the cache.
+func (c *Controller) addLiveBrokers(ids []kafka.BrokerID, current map[kafka.BrokerID]liveBroker) {
+	var brokers []liveBroker
+	for _, id := range ids {
+		brokers = append(brokers, current[id])
 	}
-	return nil
+	c.ctx.addLiveBrokers(brokers)
+	c.trace.liveBrokersAdded(ids)
+}
+
+// removeLiveBrokers removes brokers from the cache, which makes them ineligible as leaders.
+func (c *Controller) removeLiveBrokers(ids []kafka.BrokerID) {
+	c.ctx.removeLiveBrokers(ids)
+	c.trace.liveBrokersRemoved(ids)
+}
+
+// clearOfflineDirs discards the known log directory failures of brokers. A disk may be repaired
+// during a restart; if not, the next LeaderAndIsr response reports it again.
+func (c *Controller) clearOfflineDirs(ids []kafka.BrokerID) {
+	for _, id := range ids {
+		c.ctx.setReplicasOnOfflineDirs(id, nil)
+	}
+	c.trace.offlineDirsCleared(ids)
 }

@@ -4,34 +4,34 @@ import (
 	"fmt"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/zkdata"
 )
 
-// controllerContext is what the controller knows of the cluster: a cache of ZooKeeper, plus the two
-// kinds of states that live nowhere else. Only the controller thread changes it. Kafka:
-// ControllerContext.
+// controllerContext is the controller cache: a copy of the cluster metadata in ZooKeeper, plus
+// state that exists only in memory, such as partition and replica states. It is rebuilt on failover
+// and cleared on resignation. It mirrors ControllerContext.
 type controllerContext struct {
-	j     *journal
-	order kafka.Order // in which its queries list what Kafka keeps in maps and sets
+	trace *tracer
+	order kafka.Order // see scala_order.go
 
-	epoch, epochZkVersion int32
-	epochSet              bool // the two are known: this process was elected since the last reset
+	epoch          int32 // controller epoch; fences requests to brokers
+	epochZkVersion int32 // version of /controller_epoch; fences writes to ZooKeeper
+	epochSet       bool  // both are in the state document
 
-	liveBrokers           map[kafka.BrokerID]kafka.Broker // includes those that shut down
+	liveBrokers           map[kafka.BrokerID]kafka.Broker // includes brokers that are shutting down
 	liveBrokerEpochs      map[kafka.BrokerID]int64
 	brokerFeatures        map[kafka.BrokerID]zkdata.Features
 	shuttingDownBrokerIDs set[kafka.BrokerID]
-	liveIDs               []kafka.BrokerID // keys of liveBrokerEpochs, sorted; nil after a change
+	liveIDs               []kafka.BrokerID // cached sorted keys of liveBrokerEpochs, or nil
 
 	allTopics  set[string]
 	topicIDs   map[string]kafka.UUID
 	topicNames map[kafka.UUID]string
 
-	partitions            map[string]map[int32]*partition // by topic
-	partitionsLed         int                             // how many have leadership
-	partitionsReassigned  set[kafka.TopicPartition]       // Kafka: partitionsBeingReassigned
-	replicasOnOfflineDirs map[kafka.BrokerID]set[kafka.TopicPartition]
+	partitions                map[string]map[int32]*cachedPartition // by topic and number
+	leadershipCount           int                                   // entries with hasLeadership
+	partitionsBeingReassigned set[kafka.TopicPartition]
+	replicasOnOfflineDirs     map[kafka.BrokerID]set[kafka.TopicPartition]
 
 	topicsToBeDeleted           set[string]
 	topicsWithDeletionStarted   set[string]
@@ -39,262 +39,279 @@ type controllerContext struct {
 
 	offlinePartitionCount          int
 	preferredReplicaImbalanceCount int
-	countsSet                      bool // the two stand in the document
+	countsSet                      bool // both are in the state document
 
-	// Indexes over the above, so that an event about one broker does not read every partition.
-	hosted       index           // broker -> partitions whose full replica list holds it
-	led          index           // leader (also -1) -> partitions
-	newOrOffline set[*partition] // partitions in NewPartition and OfflinePartition
-	// deletionCounts are counts over the replicas of topics to be deleted; a change of a replica of
-	// the topic voids its entry.
-	deletionCounts map[string]deletionCount
+	// Indexes that Kafka does not have. They avoid scanning every partition on each event.
+	partitionsByBroker brokerIndex
+	partitionsByLeader brokerIndex // includes kafka.NoLeader
+	newOrOffline       set[*cachedPartition]
+	deletionCounts     map[string]deletionCount // see countDeletion
 }
 
-func newContext(j *journal, order kafka.Order) *controllerContext {
-	x := &controllerContext{j: j, order: order}
-	x.clear()
-	return x
+func newContext(trace *tracer, order kafka.Order) *controllerContext {
+	ctx := &controllerContext{trace: trace, order: order}
+	ctx.clear()
+	return ctx
 }
 
-func (x *controllerContext) clear() {
-	*x = controllerContext{j: x.j, order: x.order,
-		liveBrokers: map[kafka.BrokerID]kafka.Broker{}, liveBrokerEpochs: map[kafka.BrokerID]int64{},
-		brokerFeatures:        map[kafka.BrokerID]zkdata.Features{},
-		shuttingDownBrokerIDs: set[kafka.BrokerID]{}, allTopics: set[string]{}, topicIDs: map[string]kafka.UUID{},
-		topicNames: map[kafka.UUID]string{}, partitions: map[string]map[int32]*partition{},
-		partitionsReassigned:  set[kafka.TopicPartition]{},
-		replicasOnOfflineDirs: map[kafka.BrokerID]set[kafka.TopicPartition]{},
-		topicsToBeDeleted:     set[string]{}, topicsWithDeletionStarted: set[string]{},
+func (ctx *controllerContext) clear() {
+	*ctx = controllerContext{
+		trace:                       ctx.trace,
+		order:                       ctx.order,
+		liveBrokers:                 map[kafka.BrokerID]kafka.Broker{},
+		liveBrokerEpochs:            map[kafka.BrokerID]int64{},
+		brokerFeatures:              map[kafka.BrokerID]zkdata.Features{},
+		shuttingDownBrokerIDs:       set[kafka.BrokerID]{},
+		allTopics:                   set[string]{},
+		topicIDs:                    map[string]kafka.UUID{},
+		topicNames:                  map[kafka.UUID]string{},
+		partitions:                  map[string]map[int32]*cachedPartition{},
+		partitionsBeingReassigned:   set[kafka.TopicPartition]{},
+		replicasOnOfflineDirs:       map[kafka.BrokerID]set[kafka.TopicPartition]{},
+		topicsToBeDeleted:           set[string]{},
+		topicsWithDeletionStarted:   set[string]{},
 		topicsIneligibleForDeletion: set[string]{},
-		hosted:                      index{}, led: index{}, newOrOffline: set[*partition]{},
-		deletionCounts: map[string]deletionCount{},
+		partitionsByBroker:          brokerIndex{},
+		partitionsByLeader:          brokerIndex{},
+		newOrOffline:                set[*cachedPartition]{},
+		deletionCounts:              map[string]deletionCount{},
 	}
 }
 
-// resetContext forgets everything. Kafka: ControllerContext.resetContext.
-func (x *controllerContext) resetContext() {
-	x.clear()
-	x.j.unset("ctx", x.j.id)
+// resetContext empties the cache. This resets epochZkVersion to 0, so any stray write after a
+// resignation is fenced. It mirrors ControllerContext.resetContext.
+func (ctx *controllerContext) resetContext() {
+	ctx.clear()
+	ctx.trace.unsetContext()
 }
 
-// setEpoch stores what the election gave.
-func (x *controllerContext) setEpoch(epoch, zkVersion int32) {
-	x.epoch, x.epochZkVersion, x.epochSet = epoch, zkVersion, true
-	if x.j.on() {
-		x.j.set(env.Int(epoch), "ctx", x.j.id, "epoch")
-		x.j.set(env.Int(zkVersion), "ctx", x.j.id, "epochZkVersion")
-	}
+func (ctx *controllerContext) setEpoch(epoch, zkVersion int32) {
+	ctx.epoch, ctx.epochZkVersion, ctx.epochSet = epoch, zkVersion, true
+	ctx.trace.setEpoch(epoch, zkVersion)
 }
 
-// liveBroker is a registered broker with the czxid of its registration.
+// liveBroker is a broker's registration. Its epoch is the czxid of the registration znode.
 type liveBroker struct {
 	kafka.Broker
 	epoch    int64
 	features zkdata.Features
 }
 
-// addLiveBrokers adds or replaces. Kafka: ControllerContext.addLiveBrokers; setLiveBrokers is the
-// same after a reset.
-func (x *controllerContext) addLiveBrokers(brokers []liveBroker) {
+func (ctx *controllerContext) setLiveBrokers(brokers []liveBroker) {
+	ctx.removeLiveBrokers(ctx.liveOrShuttingDownBrokerIDs())
+	ctx.addLiveBrokers(brokers)
+}
+
+func (ctx *controllerContext) addLiveBrokers(brokers []liveBroker) {
 	for _, b := range brokers {
-		x.liveBrokers[b.ID] = b.Broker
-		x.brokerFeatures[b.ID] = b.features
-		x.liveBrokerEpochs[b.ID] = b.epoch
-		x.liveIDs = nil
-		if x.j.on() {
-			x.j.set(brokerRecord(b.Broker), "ctx", x.j.id, "liveBrokers", b.ID.String())
-			x.j.set(env.Zxid(b.epoch), "ctx", x.j.id, "liveBrokerEpochs", b.ID.String())
-		}
+		ctx.liveBrokers[b.ID] = b.Broker
+		ctx.brokerFeatures[b.ID] = b.features
+		ctx.liveBrokerEpochs[b.ID] = b.epoch
+		ctx.liveIDs = nil
+		ctx.trace.setLiveBroker(b)
 	}
 }
 
-// setLiveBrokers replaces the whole set. Kafka: ControllerContext.setLiveBrokers.
-func (x *controllerContext) setLiveBrokers(brokers []liveBroker) {
-	x.removeLiveBrokers(x.liveOrShuttingDownBrokerIDs())
-	x.addLiveBrokers(brokers)
-}
-
-// removeLiveBrokers. Kafka: ControllerContext.removeLiveBrokers.
-func (x *controllerContext) removeLiveBrokers(ids []kafka.BrokerID) {
+func (ctx *controllerContext) removeLiveBrokers(ids []kafka.BrokerID) {
 	for _, id := range ids {
-		delete(x.liveBrokers, id)
-		delete(x.brokerFeatures, id)
-		delete(x.liveBrokerEpochs, id)
-		x.liveIDs = nil
-		if x.j.on() {
-			x.j.unset("ctx", x.j.id, "liveBrokers", id.String())
-			x.j.unset("ctx", x.j.id, "liveBrokerEpochs", id.String())
-		}
+		delete(ctx.liveBrokers, id)
+		delete(ctx.brokerFeatures, id)
+		delete(ctx.liveBrokerEpochs, id)
+		ctx.liveIDs = nil
+		ctx.trace.unsetLiveBroker(id)
 	}
 }
 
-// updateBrokerMetadata replaces what is known of a broker, not its epoch. Kafka:
-// ControllerContext.updateBrokerMetadata.
-func (x *controllerContext) updateBrokerMetadata(b zkdata.BrokerInfo) {
-	x.liveBrokers[b.ID], x.brokerFeatures[b.ID] = b.Broker, b.Features
-	if x.j.on() {
-		x.j.set(brokerRecord(b.Broker), "ctx", x.j.id, "liveBrokers", b.ID.String())
-	}
+// updateBrokerMetadata replaces a broker's cached registration but keeps its epoch.
+func (ctx *controllerContext) updateBrokerMetadata(b zkdata.BrokerInfo) {
+	ctx.liveBrokers[b.ID], ctx.brokerFeatures[b.ID] = b.Broker, b.Features
+	ctx.trace.setBrokerMetadata(b)
 }
 
-func (x *controllerContext) setShuttingDown(id kafka.BrokerID) {
-	x.shuttingDownBrokerIDs.add(id)
-	if x.j.on() {
-		x.j.set(true, "ctx", x.j.id, "shuttingDownBrokerIds", id.String())
-	}
+func (ctx *controllerContext) setShuttingDown(id kafka.BrokerID) {
+	ctx.shuttingDownBrokerIDs.add(id)
+	ctx.trace.setShuttingDown(id)
 }
 
-func (x *controllerContext) forgetShuttingDown(id kafka.BrokerID) bool {
-	if !x.shuttingDownBrokerIDs.has(id) {
+// clearShuttingDown ends a broker's controlled shutdown and reports whether one was in progress.
+func (ctx *controllerContext) clearShuttingDown(id kafka.BrokerID) bool {
+	if !ctx.shuttingDownBrokerIDs.has(id) {
 		return false
 	}
-	delete(x.shuttingDownBrokerIDs, id)
-	x.j.unset("ctx", x.j.id, "shuttingDownBrokerIds", id.String())
+	delete(ctx.shuttingDownBrokerIDs, id)
+	ctx.trace.unsetShuttingDown(id)
 	return true
 }
 
-// setReplicasOnOfflineDirs replaces what is known of a broker's failed directories.
-func (x *controllerContext) setReplicasOnOfflineDirs(b kafka.BrokerID, offline set[kafka.TopicPartition]) {
-	if x.j.on() {
-		for _, tp := range sortedPartitions(x.replicasOnOfflineDirs[b]) {
-			if !offline.has(tp) {
-				x.j.unset("ctx", x.j.id, "replicasOnOfflineDirs", b.String(), tp.String())
-			}
-		}
-		for _, tp := range sortedPartitions(offline) {
-			if !x.replicasOnOfflineDirs[b].has(tp) {
-				x.j.set(true, "ctx", x.j.id, "replicasOnOfflineDirs", b.String(), tp.String())
-			}
-		}
+// liveOrShuttingDownBrokerIDs returns the sorted IDs of all registered brokers. The caller must not
+// modify the result.
+func (ctx *controllerContext) liveOrShuttingDownBrokerIDs() []kafka.BrokerID {
+	if ctx.liveIDs == nil {
+		ctx.liveIDs = sortedKeys(ctx.liveBrokerEpochs)
 	}
-	delete(x.replicasOnOfflineDirs, b)
+	return ctx.liveIDs
+}
+
+func (ctx *controllerContext) liveOrShuttingDownBrokers() []kafka.Broker {
+	out := make([]kafka.Broker, 0, len(ctx.liveBrokers))
+	for _, id := range sortedKeys(ctx.liveBrokers) {
+		out = append(out, ctx.liveBrokers[id])
+	}
+	return out
+}
+
+// isLiveOrShuttingDown reports whether b is registered, and so receives requests.
+func (ctx *controllerContext) isLiveOrShuttingDown(b kafka.BrokerID) bool {
+	_, ok := ctx.liveBrokerEpochs[b]
+	return ok
+}
+
+// isLive reports whether b is registered and has not begun a controlled shutdown.
+func (ctx *controllerContext) isLive(b kafka.BrokerID) bool {
+	return ctx.isLiveOrShuttingDown(b) && !ctx.shuttingDownBrokerIDs.has(b)
+}
+
+// isReplicaOnline reports whether the replica is on a live broker and a working log directory. Only
+// such a replica can be elected. It mirrors ControllerContext.isReplicaOnline.
+func (ctx *controllerContext) isReplicaOnline(b kafka.BrokerID, tp kafka.TopicPartition) bool {
+	return ctx.isLive(b) && !ctx.replicasOnOfflineDirs[b].has(tp)
+}
+
+// isReplicaOnlineOrShuttingDown is like isReplicaOnline but accepts a broker that is shutting down.
+func (ctx *controllerContext) isReplicaOnlineOrShuttingDown(
+	b kafka.BrokerID, tp kafka.TopicPartition,
+) bool {
+	return ctx.isLiveOrShuttingDown(b) && !ctx.replicasOnOfflineDirs[b].has(tp)
+}
+
+// setReplicasOnOfflineDirs replaces the set of broker b's replicas on failed log directories.
+func (ctx *controllerContext) setReplicasOnOfflineDirs(
+	b kafka.BrokerID, offline set[kafka.TopicPartition],
+) {
+	ctx.trace.setOfflineDirs(b, ctx.replicasOnOfflineDirs[b], offline)
+	delete(ctx.replicasOnOfflineDirs, b)
 	if len(offline) > 0 {
-		x.replicasOnOfflineDirs[b] = offline
+		ctx.replicasOnOfflineDirs[b] = offline
 	}
 }
 
-// setAllTopics replaces the set of topic names. Kafka: ControllerContext.setAllTopics.
-func (x *controllerContext) setAllTopics(topics set[string]) {
-	if x.j.on() {
-		for _, t := range kafka.SortedKeys(x.allTopics) {
-			if !topics.has(t) {
-				x.j.unset("ctx", x.j.id, "allTopics", t)
-			}
-		}
-		for _, t := range kafka.SortedKeys(topics) {
-			if !x.allTopics.has(t) {
-				x.j.set(true, "ctx", x.j.id, "allTopics", t)
-			}
-		}
-	}
-	x.allTopics = topics
+func (ctx *controllerContext) setAllTopics(topics set[string]) {
+	ctx.trace.setAllTopics(ctx.allTopics, topics)
+	ctx.allTopics = topics
 }
 
-// addTopicID keeps the two id maps consistent; a conflict is an illegal state. Kafka:
-// ControllerContext.addTopicId.
-func (x *controllerContext) addTopicID(topic string, id kafka.UUID) error {
-	if !x.allTopics.has(topic) {
+// addTopicID records a topic's ID. It fails if the topic is unknown or if either the name or the ID
+// is already mapped differently. It mirrors ControllerContext.addTopicId.
+func (ctx *controllerContext) addTopicID(topic string, id kafka.UUID) error {
+	if !ctx.allTopics.has(topic) {
 		return illegalState(fmt.Sprintf("topic %s is not contained in all topics", topic))
 	}
-	if known, ok := x.topicIDs[topic]; ok && known != id {
+	if known, ok := ctx.topicIDs[topic]; ok && known != id {
 		return illegalState(fmt.Sprintf("topic id map already contained id for topic %s and new id "+
 			"%s did not match existing id %s", topic, id, known))
 	}
-	if known, ok := x.topicNames[id]; ok && known != topic {
+	if known, ok := ctx.topicNames[id]; ok && known != topic {
 		return illegalState(fmt.Sprintf("topic name map already contained id %s and new name %s did "+
 			"not match existing name %s", id, topic, known))
 	}
-	if _, ok := x.topicIDs[topic]; !ok && x.j.on() {
-		x.j.set(id.String(), "ctx", x.j.id, "topicIds", topic)
+	if _, ok := ctx.topicIDs[topic]; !ok {
+		ctx.trace.setTopicID(topic, id)
 	}
-	x.topicIDs[topic], x.topicNames[id] = id, topic
+	ctx.topicIDs[topic], ctx.topicNames[id] = id, topic
 	return nil
 }
 
-// putAssignment stores the full assignment of a partition and keeps the imbalance count. Without
-// replicas Kafka trips over the missing preferred replica, after it has stored the assignment.
-// Kafka: ControllerContext.updatePartitionFullReplicaAssignment.
-func (x *controllerContext) putAssignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
-	p := x.partitionFor(tp)
-	old := *p
-	p.assignment, p.assigned = a, true
-	delete(x.deletionCounts, tp.Topic)
-	for _, b := range old.assignment.Replicas {
-		x.hosted.remove(b, p)
+// removeTopic removes a topic's ID, assignments and leaders. As in Kafka, its partition and replica
+// states remain, as do its entries in topicsIneligibleForDeletion and partitionsBeingReassigned. It
+// mirrors ControllerContext.removeTopic.
+func (ctx *controllerContext) removeTopic(topic string) {
+	if !ctx.topicsToBeDeleted.has(topic) {
+		ctx.cleanPreferredReplicaImbalanceMetric(topic)
 	}
-	for _, b := range a.Replicas {
-		x.hosted.add(b, p)
+	ctx.markToBeDeleted(topic, false)
+	ctx.markDeletionStarted(topic, false)
+	if ctx.allTopics.has(topic) {
+		delete(ctx.allTopics, topic)
+		ctx.trace.unsetTopic(topic)
 	}
-	if x.j.on() {
-		x.j.set(assignmentRecord(a), "ctx", x.j.id, "partitionAssignments", tp.String())
+	if id, ok := ctx.topicIDs[topic]; ok {
+		delete(ctx.topicIDs, topic)
+		delete(ctx.topicNames, id)
+		ctx.trace.unsetTopicID(topic)
 	}
-	return x.recount(&old, p)
+	for _, tp := range ctx.partitionsForTopic(topic) {
+		p := ctx.partition(tp)
+		for _, b := range p.assignment.Replicas {
+			ctx.partitionsByBroker.remove(b, p)
+		}
+		if p.hasLeadership {
+			ctx.partitionsByLeader.remove(p.leadership.Leader, p)
+			ctx.leadershipCount--
+		}
+		p.assignment, p.hasAssignment = kafka.ReplicaAssignment{}, false
+		p.leadership, p.hasLeadership = kafka.Leadership{}, false
+		ctx.trace.unsetPartition(tp)
+	}
+	delete(ctx.deletionCounts, topic)
 }
 
-// putLeadership stores leadership and keeps the imbalance count. Kafka:
-// ControllerContext.putPartitionLeadershipInfo.
-func (x *controllerContext) putLeadership(tp kafka.TopicPartition, info kafka.Leadership) error {
-	p := x.partitionFor(tp)
-	old := *p
-	p.leadership, p.led = info, true
-	if !old.led {
-		x.partitionsLed++
+// queueTopicDeletion adds topics to topicsToBeDeleted. It subtracts their imbalanced partitions
+// from the metric even if they were already queued, so the metric can drift, as in Kafka 2.8.2. It
+// mirrors ControllerContext.queueTopicDeletion.
+func (ctx *controllerContext) queueTopicDeletion(topics []string) {
+	for _, t := range topics {
+		ctx.markToBeDeleted(t, true)
 	}
-	if !old.led || old.leadership.Leader != info.Leader {
-		x.led.remove(old.leadership.Leader, p)
-		x.led.add(info.Leader, p)
+	for _, t := range topics {
+		ctx.cleanPreferredReplicaImbalanceMetric(t)
 	}
-	if x.j.on() {
-		x.j.set(leadershipRecord(info), "ctx", x.j.id, "partitionLeadershipInfo", tp.String())
-	}
-	return x.recount(&old, p)
 }
 
-// recount moves the imbalance count from a partition as it was to the same as it is; without
-// assignment or leadership it does not count. Kafka:
-// ControllerContext.updatePreferredReplicaImbalanceMetric.
-func (x *controllerContext) recount(old, now *partition) error {
-	if x.isTopicQueuedUpForDeletion(now.Topic) {
-		return nil
-	}
-	change := 0
-	var err error
-	for i, p := range [...]*partition{old, now} {
-		if !p.assigned || !p.led {
-			continue
-		}
-		if len(p.assignment.Replicas) == 0 {
-			return noPreferredReplica(p.TopicPartition)
-		}
-		if err = p.assignment.CheckPreferred(); err != nil {
-			break // the old assignment may already have been subtracted
-		}
-		if !hasPreferredLeader(p.assignment, p.leadership) {
-			change += 2*i - 1 // off for what was, on for what is
-		}
-	}
-	if change != 0 {
-		x.preferredReplicaImbalanceCount += change
-		x.noteCounts()
-	}
-	return err
+func (ctx *controllerContext) isTopicQueuedUpForDeletion(topic string) bool {
+	return ctx.topicsToBeDeleted.has(topic)
 }
 
-// hasPreferredLeader reports whether the first replica leads. While it is being added by a
-// reassignment, the partition is balanced until it has joined the ISR. Kafka:
-// ControllerContext.hasPreferredLeader.
-func hasPreferredLeader(a kafka.ReplicaAssignment, l kafka.Leadership) bool {
-	preferred := a.Replicas[0]
-	if a.IsAdding(preferred) {
-		return !contains(l.ISR, preferred)
-	}
-	return l.Leader == preferred
+func (ctx *controllerContext) markToBeDeleted(topic string, present bool) {
+	ctx.mark(ctx.topicsToBeDeleted, "topicsToBeDeleted", topic, present)
 }
 
-func (x *controllerContext) noteCounts() {
-	x.countsSet = true
-	if x.j.on() {
-		x.j.set(env.Int(x.offlinePartitionCount), "ctx", x.j.id, "offlinePartitionCount")
-		x.j.set(env.Int(x.preferredReplicaImbalanceCount), "ctx", x.j.id, "preferredReplicaImbalanceCount")
+func (ctx *controllerContext) markDeletionStarted(topic string, present bool) {
+	ctx.mark(ctx.topicsWithDeletionStarted, "topicsWithDeletionStarted", topic, present)
+}
+
+func (ctx *controllerContext) markIneligible(topic string, present bool) {
+	ctx.mark(ctx.topicsIneligibleForDeletion, "topicsIneligibleForDeletion", topic, present)
+}
+
+// mark adds topic to s or removes it. name is the set's name in the state document.
+func (ctx *controllerContext) mark(s set[string], name, topic string, present bool) {
+	if s.has(topic) == present {
+		return
 	}
+	if present {
+		s.add(topic)
+	} else {
+		delete(s, topic)
+	}
+	ctx.trace.setMember(name, topic, present)
+}
+
+func (ctx *controllerContext) markReassigning(tp kafka.TopicPartition, present bool) {
+	if ctx.partitionsBeingReassigned.has(tp) == present {
+		return
+	}
+	if present {
+		ctx.partitionsBeingReassigned.add(tp)
+	} else {
+		delete(ctx.partitionsBeingReassigned, tp)
+	}
+	ctx.trace.setMember("partitionsBeingReassigned", tp.String(), present)
+}
+
+func (ctx *controllerContext) topicsBeingReassigned() set[string] {
+	topics := set[string]{}
+	for tp := range ctx.partitionsBeingReassigned {
+		topics.add(tp.Topic)
+	}
+	return topics
 }

@@ -1,21 +1,54 @@
 package controller
 
 import (
-	"errors"
-
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkclient"
 )
 
-// Config is what the controller needs of its broker's configuration and of the rest of its process.
+// Controller is the controller component of one broker. Every broker has one, but only the active
+// controller manages the cluster; the others watch /controller, ready to take over. It mirrors
+// KafkaController.
+type Controller struct {
+	config Config
+	env    env.Env
+	zk     *zkclient.Client
+	trace  *tracer
+
+	ctx                   *controllerContext
+	eventManager          *eventManager
+	channelManager        *channelManager
+	batch                 *requestBatch // for requests sent outside the state machines
+	partitionStateMachine *partitionStateMachine
+	replicaStateMachine   *replicaStateMachine
+	deletionManager       *topicDeletionManager
+
+	// activeControllerID is the last value read from /controller. It can be stale.
+	activeControllerID kafka.BrokerID
+
+	startedUp      bool // Startup has been called
+	running        bool // the event thread is alive
+	stopping       bool // the event thread must exit after the current event
+	state          State
+	currentEventID string // empty between events
+
+	gauges          gauges
+	gaugesPublished bool // the gauges are in the state document
+
+	schedulerRunning bool
+	cancelRebalance  func() // nil unless a leader imbalance check is scheduled
+
+	brokerHandlers set[kafka.BrokerID] // brokers whose znode has a change handler
+	topicHandlers  set[string]         // topics whose znode has a change handler
+}
+
+// Config holds the broker settings and callbacks that the controller depends on.
 type Config struct {
 	BrokerID kafka.BrokerID
-	// Protocol is inter.broker.protocol.version; older ones change what is asked and written
-	// (kafka-controller.md, 0.7).
+	// Protocol is inter.broker.protocol.version. It selects request fields and znode formats.
 	Protocol kafka.APIVersion
-	// Listener names the listener that control requests go to; "" is each broker's first.
+	// Listener is the inter-broker listener name. If empty, each broker's first endpoint is used.
 	Listener string
 
 	AutoLeaderRebalance                 bool  // auto.leader.rebalance.enable
@@ -24,7 +57,8 @@ type Config struct {
 	UncleanLeaderElection               bool  // unclean.leader.election.enable
 	DeleteTopic                         bool  // delete.topic.enable
 
-	Order kafka.Order // of what Kafka keeps in hash maps and sets
+	// Order selects the iteration order of collections; see scala_order.go.
+	Order kafka.Order
 
 	// PruneDeletedPartitions drops the NonExistentPartition states that a deleted topic leaves in
 	// the context. Kafka 2.8.2 keeps them until the controller resigns, and so does the simulation;
@@ -34,53 +68,35 @@ type Config struct {
 	// RegisterBroker registers the broker again after its session expired and returns the new
 	// broker epoch.
 	RegisterBroker func() (int64, error)
-	// FeatureVersion is the version of /feature that the process's feature cache has reached, -1
-	// for none; nil means that the process has no such cache.
+	// FeatureVersion returns the version of /feature in the broker's feature cache, or -1 if the
+	// cache is empty. It is nil if the broker has no feature cache.
 	FeatureVersion func() int32
 }
 
-// Controller is the controller of one broker, in office or not. Kafka: KafkaController.
-type Controller struct {
-	cfg      Config
-	e        env.Env
-	zk       *zkclient.Client
-	j        *journal
-	queue    *queue
-	ctx      *controllerContext
-	channels *channelManager
-	batch    *requestBatch // the controller's own
-	psm      *partitionStateMachine
-	rsm      *replicaStateMachine
-
-	startedUp          bool
-	running, stopping  bool // the controller thread
-	state              State
-	inProcess          string // id of the event in process
-	activeControllerID kafka.BrokerID
-	gauges             gauges
-	gaugesShown        bool
-	cancelRebalance    func() // the scheduled check of the leader balance
-	scheduler          bool   // the controller's scheduler runs
-
-	modifications set[kafka.BrokerID] // brokers whose registration has a handler
-	topicHandlers set[string]         // topics whose znode has a handler
-}
-
-// New makes a controller that does nothing before Startup.
-func New(cfg Config, e env.Env, zk *zkclient.Client, net request.Net) *Controller {
-	j := newJournal(e, cfg.BrokerID.String())
-	c := &Controller{cfg: cfg, e: e, zk: zk, j: j, queue: &queue{j: j}, ctx: newContext(j, cfg.Order),
-		channels: newChannelManager(j, net, cfg.Listener), activeControllerID: kafka.NoBroker,
-		modifications: set[kafka.BrokerID]{}, topicHandlers: set[string]{}}
+// New returns a controller that is inert until [Controller.Startup] is called.
+func New(config Config, e env.Env, zk *zkclient.Client, net request.Net) *Controller {
+	trace := newTracer(e, config.BrokerID.String())
+	c := &Controller{
+		config:             config,
+		env:                e,
+		zk:                 zk,
+		trace:              trace,
+		ctx:                newContext(trace, config.Order),
+		eventManager:       &eventManager{trace: trace},
+		channelManager:     newChannelManager(e, trace, net, config.Listener),
+		activeControllerID: kafka.NoBroker,
+		brokerHandlers:     set[kafka.BrokerID]{},
+		topicHandlers:      set[string]{},
+	}
 	c.batch = newRequestBatch("controller", c)
-	c.psm = &partitionStateMachine{c: c, batch: newRequestBatch("psm", c)}
-	c.rsm = &replicaStateMachine{c: c, batch: newRequestBatch("rsm", c)}
+	c.partitionStateMachine = newPartitionStateMachine(c)
+	c.replicaStateMachine = newReplicaStateMachine(c)
+	c.deletionManager = newTopicDeletionManager(c)
 	return c
 }
 
-// Startup registers for news of the session, puts the Startup event and starts the controller
-// thread.
-// Kafka: KafkaController.startup.
+// Startup subscribes to ZooKeeper session changes and starts the event thread, whose first event
+// runs the controller election. It mirrors KafkaController.startup.
 func (c *Controller) Startup() {
 	c.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{
 		Name:                      "controller-state-change-handler",
@@ -88,159 +104,179 @@ func (c *Controller) Startup() {
 		AfterInitializingSession:  func() { c.putEvent(registerBrokerAndReelectEvent) },
 	})
 	c.startedUp, c.running = true, true
-	c.noteActive()
-	c.noteState()
-	c.queue.put(startupEvent)
-	c.e.Go("controller", c.run)
+	c.trace.setActiveController(c)
+	c.trace.setControllerState(c)
+	c.eventManager.put(startupEvent)
+	c.env.Go("controller", c.run)
 }
 
-// beforeInitializingSession runs on the thread that makes a new session: everything queued is
-// preempted, and the new session waits until Expire begins to be processed (not until it is done).
+// beforeInitializingSession runs when the ZooKeeper session has expired, before the client opens a
+// new one. It replaces all queued events with Expire and blocks until the event thread takes it.
+// The wait ensures that a handler that started under the old session has finished, so it cannot
+// continue on the new session as though this broker were still the controller.
 func (c *Controller) beforeInitializingSession() {
-	expire := c.queue.clearAndPut(expireEvent, c.preempt)
-	c.e.Wait("expire", func() bool { return expire.started })
+	expire := c.eventManager.clearAndPut(expireEvent, c.preempt)
+	c.env.Wait("expire", func() bool { return expire.started })
 }
 
-// Shutdown stops the controller thread, waits for its end and resigns; it does not delete
-// /controller, which goes with the session. It blocks, so it runs on a thread of its own. Kafka:
+// Shutdown stops the event thread, waits for it to exit, and resigns. It must be called from
+// another thread. /controller remains until the broker closes its session. It mirrors
 // KafkaController.shutdown.
 func (c *Controller) Shutdown() {
 	if c.running {
 		c.stopping = true
-		c.queue.clearAndPut(shutdownEventThreadEvent, c.preempt)
-		c.e.Wait("controller", func() bool { return !c.running })
+		c.eventManager.clearAndPut(shutdownEventThreadEvent, c.preempt)
+		c.env.Wait("controller", func() bool { return !c.running })
 	}
 	c.onControllerResignation()
 }
 
-// run is the controller thread: one event after the other. Kafka: ControllerEventThread.doWork.
+// IsActive reports whether this broker considers itself the active controller. That is true from
+// the moment it wins the election, before the cache is loaded, and stays true on a deposed
+// controller until it notices. It mirrors KafkaController.isActive.
+func (c *Controller) IsActive() bool { return c.activeControllerID == c.config.BrokerID }
+
+// ActiveControllerID returns the broker ID last read from /controller, or [kafka.NoBroker].
+func (c *Controller) ActiveControllerID() kafka.BrokerID { return c.activeControllerID }
+
+// Epoch returns the controller epoch with which this broker was elected, or 0 if it is not active.
+func (c *Controller) Epoch() int32 { return c.ctx.epoch }
+
+// putEvent enqueues ev. It does not block, so callbacks and other threads may call it.
+func (c *Controller) putEvent(ev event) { c.eventManager.put(ev) }
+
+// run is the body of the event thread. It mirrors ControllerEventThread.doWork.
 func (c *Controller) run() {
 	for !c.stopping {
-		c.e.Wait("queue", func() bool { return c.queue.len() > 0 })
-		item := c.queue.take()
+		c.env.Wait("queue", func() bool { return c.eventManager.len() > 0 })
+		item := c.eventManager.take()
 		if item.event == event(shutdownEventThreadEvent) {
-			c.j.event(env.EventTake, item, "event.take")
+			c.trace.eventTaken(item)
 			break
 		}
-		c.step(item)
+		c.process(item)
 	}
 	c.running = false
 }
 
-// step processes one event: whatever it throws is noted, and it is lost; only the loss of the
-// controllership has a consequence. Kafka: KafkaController.process.
-func (c *Controller) step(item *queuedEvent) {
-	c.state, c.inProcess = item.event.state(), item.id
-	c.noteState()
-	c.j.event(env.EventTake, item, "event.take")
-	err := c.process(item.event)
+// process handles one event. It mirrors KafkaController.process.
+//
+// A failed event is neither retried nor rolled back: Kafka logs the exception and continues with
+// the next event. The only error that it acts on is a fenced write, which suggests that another
+// broker has become the controller.
+func (c *Controller) process(item *queuedEvent) {
+	c.state, c.currentEventID = item.event.state(), item.id
+	c.trace.setControllerState(c)
+	c.trace.eventTaken(item)
+	err := c.dispatchEvent(item.event)
 	switch {
 	case err == nil:
-	case isMoved(err):
-		c.j.event(env.EventFail, item, "controller.moved", env.Arg("error", err.Error()))
+	case isControllerMoved(err):
+		c.trace.controllerMoved(item, err)
 		if err := c.maybeResign(); err != nil {
-			c.j.event(env.EventFail, item, "controller.failed", env.Arg("error", err.Error()))
+			c.trace.eventFailed(item, err)
 		}
 	default:
-		c.j.event(env.EventFail, item, "controller.failed", env.Arg("error", err.Error()))
+		c.trace.eventFailed(item, err)
 	}
 	c.updateMetrics()
-	c.state, c.inProcess = Idle, ""
-	c.noteState()
-	c.j.event(env.EventDone, item, "event.done")
+	c.state, c.currentEventID = StateIdle, ""
+	c.trace.setControllerState(c)
+	c.trace.eventDone(item)
 }
 
-func isMoved(err error) bool { return errors.Is(err, zkclient.ErrControllerMoved) }
-
-// putEvent appends an event to the queue; it may be called from anywhere in the process.
-func (c *Controller) putEvent(ev event) { c.queue.put(ev) }
-
-// IsActive reports whether this broker takes itself for the controller. It is true before the
-// context is loaded.
-// Kafka: KafkaController.isActive.
-func (c *Controller) IsActive() bool { return c.activeControllerID == c.cfg.BrokerID }
-
-// ActiveControllerID is the controller as this broker last read it, kafka.NoBroker if none.
-func (c *Controller) ActiveControllerID() kafka.BrokerID { return c.activeControllerID }
-
-// Epoch is the controller epoch that this broker was elected with, 0 when it is not the controller.
-func (c *Controller) Epoch() int32 { return c.ctx.epoch }
-
-// AlterIsr queues a leader's proposal. If the controller's session expires first, reply never runs,
-// as in 2.8.2.
-// Kafka: KafkaController.alterIsrs.
-func (c *Controller) AlterIsr(req request.AlterIsr, reply func(request.AlterIsrResponse)) {
-	c.putEvent(alterIsrReceived{req, reply})
+// dispatchEvent calls the handler for ev.
+func (c *Controller) dispatchEvent(ev event) error {
+	switch ev := ev.(type) {
+	case simpleEvent:
+		return c.dispatchSimpleEvent(ev)
+	case brokerModifications:
+		return c.processBrokerModification(ev.broker)
+	case partitionReassignmentIsrChange:
+		return c.processPartitionReassignmentIsrChange(ev.tp)
+	case partitionModifications:
+		return c.processPartitionModifications(ev.topic)
+	case controlResponse:
+		return c.processControlResponse(ev)
+	case alterIsrReceived:
+		return c.processAlterIsr(ev)
+	case replicaLeaderElection:
+		return c.processReplicaLeaderElection(ev)
+	case controlledShutdown:
+		return c.processControlledShutdown(ev)
+	case apiPartitionReassignment:
+		return c.processAPIPartitionReassignment(ev)
+	case listPartitionReassignments:
+		return c.processListPartitionReassignments(ev)
+	case updateFeatures:
+		return c.processUpdateFeatures(ev)
+	case topicUncleanLeaderElectionEnable:
+		return c.processTopicUncleanLeaderElectionEnable(ev.topic)
+	}
+	return illegalState("there is no handler for the event " + ev.name())
 }
 
-// ControlledShutdown queues a broker's request to be relieved of its leaderships. Kafka:
-// controlledShutdown.
-func (c *Controller) ControlledShutdown(
-	req request.ControlledShutdown, reply func(request.ControlledShutdownResponse),
-) {
-	c.putEvent(controlledShutdown{req, reply})
+func (c *Controller) dispatchSimpleEvent(ev simpleEvent) error {
+	switch ev {
+	case startupEvent:
+		return c.processStartup()
+	case controllerChangeEvent:
+		return c.maybeResign()
+	case reelectEvent:
+		return c.processReelect()
+	case registerBrokerAndReelectEvent:
+		return c.processRegisterBrokerAndReelect()
+	case expireEvent:
+		return c.processExpire()
+	case brokerChangeEvent:
+		return c.processBrokerChange()
+	case topicChangeEvent:
+		return c.processTopicChange()
+	case autoLeaderRebalanceEvent:
+		return c.processAutoPreferredReplicaLeaderElection()
+	case topicDeletionEvent:
+		return c.processTopicDeletion()
+	case zkPartitionReassignmentEvent:
+		return c.processZkPartitionReassignment()
+	case isrChangeNotificationEvent:
+		return c.processIsrChangeNotification()
+	case logDirEventNotificationEvent:
+		return c.processLogDirEventNotification()
+	case uncleanLeaderElectionEnableEvent:
+		return c.processUncleanLeaderElectionEnable()
+	}
+	return illegalState("there is no handler for the event " + ev.eventName)
 }
 
-// fence is the version of /controller_epoch that writes are checked against (unless
-// guard.controller-epoch is off: see zkclient). After a resignation it is 0, so a stray write is
-// refused.
-func (c *Controller) fence() int32 { return c.ctx.epochZkVersion }
-
-func (c *Controller) setActive(id kafka.BrokerID) {
-	c.activeControllerID = id
-	c.noteActive()
-	c.j.note(env.ContextUpdate, "", "controller.known", env.Arg("controller", env.Int(id)))
-}
-
-func (c *Controller) noteActive() {
-	if c.j.on() {
-		c.j.set(env.Int(c.activeControllerID), "ctl", c.j.id, "active")
-		c.j.set(c.IsActive(), "ctl", c.j.id, "isActive")
-		c.j.set(c.activeCount(), "metric", c.j.id, "ActiveControllerCount")
+// preempt sends an error response for an event that was discarded from the queue. As in Kafka
+// 2.8.2, AlterIsr and UpdateFeatures requests get no response. It mirrors KafkaController.preempt.
+func (c *Controller) preempt(ev event) {
+	switch ev := ev.(type) {
+	case replicaLeaderElection:
+		ev.respondWithError(kafka.NOT_CONTROLLER)
+	case controlledShutdown:
+		ev.reply(request.ControlledShutdownResponse{Error: kafka.STALE_CONTROLLER_EPOCH})
+	case apiPartitionReassignment:
+		ev.reply(nil, kafka.NOT_CONTROLLER)
+	case listPartitionReassignments:
+		ev.reply(nil, kafka.NOT_CONTROLLER)
 	}
 }
 
-// activeCount is the gauge ActiveControllerCount: 1 on the controller, 0 elsewhere.
-func (c *Controller) activeCount() int64 {
-	if c.IsActive() {
-		return 1
+// sendUpdateMetadataRequest sends the state of the given partitions to brokers. The request always
+// lists the live brokers, so it is useful even with no partitions. It mirrors
+// KafkaController.sendUpdateMetadataRequest.
+func (c *Controller) sendUpdateMetadataRequest(
+	brokers []kafka.BrokerID, partitions []kafka.TopicPartition,
+) error {
+	if err := c.batch.newBatch(); err != nil {
+		return c.handleIllegalState(err)
 	}
-	return 0
-}
-
-func (c *Controller) noteState() {
-	if !c.j.on() {
-		return
+	if err := c.batch.addUpdateMetadata(brokers, partitions); err != nil {
+		return err
 	}
-	c.j.set(env.Int(c.state), "ctl", c.j.id, "state")
-	if c.inProcess == "" {
-		c.j.unset("ctl", c.j.id, "event")
-	} else {
-		c.j.set(c.inProcess, "ctl", c.j.id, "event")
+	if err := c.batch.sendRequestsToBrokers(c.ctx.epoch); err != nil {
+		return c.handleIllegalState(err)
 	}
-}
-
-// Dump sets every leaf of the document that the controller owns.
-func (c *Controller) Dump(d env.Dump) {
-	if !c.startedUp {
-		return
-	}
-	d.Set(env.Int(c.activeControllerID), "ctl", c.j.id, "active")
-	d.Set(c.IsActive(), "ctl", c.j.id, "isActive")
-	d.Set(c.activeCount(), "metric", c.j.id, "ActiveControllerCount")
-	d.Set(env.Int(c.state), "ctl", c.j.id, "state")
-	if c.inProcess != "" {
-		d.Set(c.inProcess, "ctl", c.j.id, "event")
-	}
-	c.queue.dump(d)
-	c.ctx.dump(d)
-	c.channels.dump(d)
-	for _, b := range []*requestBatch{c.batch, c.psm.batch, c.rsm.batch} {
-		b.dump(d)
-	}
-	if c.gaugesShown {
-		for _, g := range c.gauges.list() {
-			d.Set(env.Int(g.value), "metric", c.j.id, g.name)
-		}
-	}
+	return nil
 }

@@ -5,22 +5,21 @@ import (
 	"fmt"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/zkclient"
 )
 
-// illegalStateError is Kafka's IllegalStateException: the controller contradicts itself.
-type illegalStateError struct{ reason string }
+// This file defines the errors that correspond to the exceptions of Kafka's controller. Their text
+// is recorded in traces, so changing it changes trace hashes.
 
-func (e illegalStateError) Error() string { return "illegal state: " + e.reason }
+// isControllerMoved reports whether err corresponds to ControllerMovedException: this broker lost
+// an election, or one of its writes was fenced.
+func isControllerMoved(err error) bool { return errors.Is(err, zkclient.ErrControllerMoved) }
 
-func illegalState(reason string) error { return illegalStateError{reason} }
+// illegalState returns an error for a violated invariant, like IllegalStateException.
+func illegalState(reason string) error { return errors.New("illegal state: " + reason) }
 
-func isIllegalState(err error) bool {
-	var e illegalStateError
-	return errors.As(err, &e)
-}
-
-// stateChangeFailedError is Kafka's StateChangeFailedException: a partition or replica could not be
-// moved.
+// stateChangeFailedError reports that a valid partition or replica transition could not be
+// completed. It mirrors StateChangeFailedException.
 type stateChangeFailedError struct{ reason string }
 
 func (e stateChangeFailedError) Error() string { return e.reason }
@@ -34,8 +33,26 @@ func isStateChangeFailed(err error) bool {
 	return errors.As(err, &e)
 }
 
-// noPreferredReplica: Kafka asks an empty replica list for its head and fails with
-// NoSuchElementException.
+// noPreferredReplica corresponds to the NoSuchElementException for the head of an empty replica
+// list.
 func noPreferredReplica(tp kafka.TopicPartition) error {
 	return fmt.Errorf("%s has an empty replica list, so it has no preferred replica", tp)
+}
+
+// missingLeadership corresponds to the NoSuchElementException for a partition that has never had a
+// leader.
+func missingLeadership(tp kafka.TopicPartition) error {
+	return illegalState("there is no leadership of " + tp.String())
+}
+
+// errorCode maps err to a protocol error code. It mirrors Errors.forException.
+func errorCode(err error) kafka.Error {
+	var code kafka.Error
+	switch {
+	case errors.As(err, &code):
+		return code
+	case isControllerMoved(err):
+		return kafka.STALE_CONTROLLER_EPOCH
+	}
+	return kafka.UNKNOWN_SERVER_ERROR
 }

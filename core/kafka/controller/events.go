@@ -6,12 +6,22 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// State is what the controller is doing; the values are those of Kafka's gauge ControllerState.
-// Kafka: ControllerState.
+// event is a unit of work for the controller's event thread. It mirrors ControllerEvent.
+type event interface {
+	// name returns the name of Kafka's event class.
+	name() string
+	// state returns the state that the controller reports while it processes the event.
+	state() State
+	// traceArgs describes the payload. The implementations are in trace_events.go.
+	traceArgs() []env.Field
+}
+
+// State identifies the kind of event being processed. It mirrors ControllerState.
 type State uint8
 
+// The values are those reported by Kafka's ControllerState gauge.
 const (
-	Idle                                  State = 0
+	StateIdle                             State = 0
 	StateControllerChange                 State = 1
 	StateBrokerChange                     State = 2
 	StateTopicChange                      State = 3
@@ -31,161 +41,141 @@ const (
 	StateUpdateFeatures                   State = 17
 )
 
-// event is what stands in the controller's queue. Kafka: ControllerEvent.
-type event interface {
-	name() string
-	state() State
-	args() []env.Field // what it carries, for the trace
+// simpleEvent is an event without a payload. Most come from ZooKeeper watches, which report only
+// that something changed; the handler reads the current state itself.
+type simpleEvent struct {
+	eventName  string
+	eventState State
 }
 
-// plain is an event that carries nothing.
-type plain struct {
-	title string
-	doing State
-}
+func (p simpleEvent) name() string { return p.eventName }
 
-func (p plain) name() string      { return p.title }
-func (p plain) state() State      { return p.doing }
-func (p plain) args() []env.Field { return nil }
+func (p simpleEvent) state() State { return p.eventState }
 
-// The events that carry nothing, under Kafka's names.
 var (
-	startupEvent                  = plain{"Startup", StateControllerChange}
-	controllerChangeEvent         = plain{"ControllerChange", StateControllerChange}
-	reelectEvent                  = plain{"Reelect", StateControllerChange}
-	registerBrokerAndReelectEvent = plain{"RegisterBrokerAndReelect", StateControllerChange}
-	expireEvent                   = plain{"Expire", StateControllerChange}
-	shutdownEventThreadEvent      = plain{"ShutdownEventThread", StateControllerShutdown}
-	brokerChangeEvent             = plain{"BrokerChange", StateBrokerChange}
-	topicChangeEvent              = plain{"TopicChange", StateTopicChange}
-	topicDeletionEvent            = plain{"TopicDeletion", StateTopicDeletion}
-	zkPartitionReassignmentEvent  = plain{"ZkPartitionReassignment", StateAlterPartitionReassignment}
-	isrChangeNotificationEvent    = plain{"IsrChangeNotification", StateIsrChange}
-	logDirEventNotificationEvent  = plain{"LogDirEventNotification", StateLogDirChange}
-	autoLeaderRebalanceEvent      = plain{"AutoPreferredReplicaLeaderElection", StateAutoLeaderBalance}
+	startupEvent                  = simpleEvent{"Startup", StateControllerChange}
+	controllerChangeEvent         = simpleEvent{"ControllerChange", StateControllerChange}
+	reelectEvent                  = simpleEvent{"Reelect", StateControllerChange}
+	registerBrokerAndReelectEvent = simpleEvent{"RegisterBrokerAndReelect", StateControllerChange}
+	expireEvent                   = simpleEvent{"Expire", StateControllerChange}
+	shutdownEventThreadEvent      = simpleEvent{"ShutdownEventThread", StateControllerShutdown}
+	brokerChangeEvent             = simpleEvent{"BrokerChange", StateBrokerChange}
+	topicChangeEvent              = simpleEvent{"TopicChange", StateTopicChange}
+	topicDeletionEvent            = simpleEvent{"TopicDeletion", StateTopicDeletion}
+	zkPartitionReassignmentEvent  = simpleEvent{"ZkPartitionReassignment", StateAlterPartitionReassignment}
+	isrChangeNotificationEvent    = simpleEvent{"IsrChangeNotification", StateIsrChange}
+	logDirEventNotificationEvent  = simpleEvent{"LogDirEventNotification", StateLogDirChange}
+	autoLeaderRebalanceEvent      = simpleEvent{"AutoPreferredReplicaLeaderElection", StateAutoLeaderBalance}
 
-	uncleanLeaderElectionEnableEvent = plain{"UncleanLeaderElectionEnable", StateUncleanLeaderElectionEnable}
+	uncleanLeaderElectionEnableEvent = simpleEvent{"UncleanLeaderElectionEnable", StateUncleanLeaderElectionEnable}
 )
 
-// brokerModifications: the data of /brokers/ids/BROKER changed.
+// brokerModifications reports that the data of /brokers/ids/<broker> changed.
 type brokerModifications struct{ broker kafka.BrokerID }
 
 func (brokerModifications) name() string { return "BrokerModifications" }
-func (brokerModifications) state() State { return StateBrokerChange }
-func (ev brokerModifications) args() []env.Field {
-	return []env.Field{env.Arg("broker", env.Int(ev.broker))}
-}
 
-// partitionReassignmentIsrChange: the state of a partition under reassignment changed; only below
-// protocol 2.7-IV2.
+func (brokerModifications) state() State { return StateBrokerChange }
+
+// partitionModifications reports that the data of /brokers/topics/<topic> changed.
+type partitionModifications struct{ topic string }
+
+func (partitionModifications) name() string { return "PartitionModifications" }
+
+func (partitionModifications) state() State { return StateTopicChange }
+
+// partitionReassignmentIsrChange reports that the state znode of a partition under reassignment
+// changed. It is used only before protocol 2.7-IV2.
 type partitionReassignmentIsrChange struct{ tp kafka.TopicPartition }
 
 func (partitionReassignmentIsrChange) name() string { return "PartitionReassignmentIsrChange" }
+
 func (partitionReassignmentIsrChange) state() State { return StateAlterPartitionReassignment }
-func (ev partitionReassignmentIsrChange) args() []env.Field {
-	return []env.Field{env.Arg("partition", ev.tp.String())}
+
+// topicUncleanLeaderElectionEnable reports that a topic's config now allows unclean elections.
+type topicUncleanLeaderElectionEnable struct{ topic string }
+
+func (topicUncleanLeaderElectionEnable) name() string { return "TopicUncleanLeaderElectionEnable" }
+
+func (topicUncleanLeaderElectionEnable) state() State {
+	return StateTopicUncleanLeaderElectionEnable
 }
 
-// partitionModifications: the data of /brokers/topics/TOPIC changed.
-type partitionModifications struct{ topic string }
-
-func (partitionModifications) name() string         { return "PartitionModifications" }
-func (partitionModifications) state() State         { return StateTopicChange }
-func (ev partitionModifications) args() []env.Field { return []env.Field{env.Arg("topic", ev.topic)} }
-
-// replicaLeaderElection asks for elections of one kind. partitions nil means those listed in the
-// znode.
+// replicaLeaderElection requests preferred or unclean elections. If partitions is nil, they are
+// read from /admin/preferred_replica_election.
 type replicaLeaderElection struct {
 	partitions []kafka.TopicPartition
 	election   electionType
 	trigger    electionTrigger
-	reply      func(map[kafka.TopicPartition]ElectionResult) // nil when nobody asked
+	reply      func(map[kafka.TopicPartition]ElectionResult) // nil unless a client is waiting
 }
 
 func (replicaLeaderElection) name() string { return "ReplicaLeaderElection" }
-func (replicaLeaderElection) state() State { return StateManualLeaderBalance }
-func (ev replicaLeaderElection) args() []env.Field {
-	return []env.Field{partitionArg("partitions", ev.partitions), env.Arg("election", ev.election.String()),
-		env.Arg("trigger", ev.trigger.String())}
-}
 
-// controlledShutdown is a broker's request to be relieved of its leaderships.
+func (replicaLeaderElection) state() State { return StateManualLeaderBalance }
+
+// controlledShutdown carries a broker's ControlledShutdown request.
 type controlledShutdown struct {
-	req   request.ControlledShutdown
-	reply func(request.ControlledShutdownResponse)
+	request request.ControlledShutdown
+	reply   func(request.ControlledShutdownResponse)
 }
 
 func (controlledShutdown) name() string { return "ControlledShutdown" }
-func (controlledShutdown) state() State { return StateControlledShutdown }
-func (ev controlledShutdown) args() []env.Field {
-	return []env.Field{env.Arg("broker", env.Int(ev.req.BrokerID)),
-		env.Arg("brokerEpoch", env.Zxid(ev.req.BrokerEpoch))}
-}
 
-// alterIsrReceived is a leader's proposal of new ISRs.
+func (controlledShutdown) state() State { return StateControlledShutdown }
+
+// alterIsrReceived carries a partition leader's AlterIsr request.
 type alterIsrReceived struct {
-	req   request.AlterIsr
-	reply func(request.AlterIsrResponse)
+	request request.AlterIsr
+	reply   func(request.AlterIsrResponse)
 }
 
 func (alterIsrReceived) name() string { return "AlterIsrReceived" }
+
 func (alterIsrReceived) state() State { return StateIsrChange }
-func (ev alterIsrReceived) args() []env.Field {
-	return []env.Field{env.Arg("broker", env.Int(ev.req.BrokerID)),
-		env.Arg("brokerEpoch", env.Zxid(ev.req.BrokerEpoch)),
-		env.Arg("partitions", isrPartitions(ev.req))}
+
+// apiPartitionReassignment carries an AlterPartitionReassignments request.
+type apiPartitionReassignment struct {
+	reassignments []request.PartitionReassignment
+	reply         func([]request.PartitionResult, kafka.Error)
 }
 
-func isrPartitions(req request.AlterIsr) []any {
-	out := make([]any, len(req.Partitions))
-	for i, p := range req.Partitions {
-		out[i] = p.TopicPartition.String()
-	}
-	return out
+func (apiPartitionReassignment) name() string { return "ApiPartitionReassignment" }
+
+func (apiPartitionReassignment) state() State { return StateAlterPartitionReassignment }
+
+// listPartitionReassignments carries a ListPartitionReassignments request. If partitions is nil,
+// all reassignments are listed.
+type listPartitionReassignments struct {
+	partitions []kafka.TopicPartition
+	reply      func([]request.OngoingReassignment, kafka.Error)
 }
 
-// controlResponse is what a broker answered to a control request: LeaderAndIsrResponseReceived,
-// UpdateMetadataResponseReceived or TopicDeletionStopReplicaResponseReceived.
+func (listPartitionReassignments) name() string { return "ListPartitionReassignments" }
+
+func (listPartitionReassignments) state() State { return StateListPartitionReassignment }
+
+// updateFeatures carries an UpdateFeatures request.
+type updateFeatures struct {
+	updates []request.FeatureUpdate
+	reply   func(request.UpdateFeaturesResponse)
+}
+
+func (updateFeatures) name() string { return "UpdateFeatures" }
+
+func (updateFeatures) state() State { return StateUpdateFeatures }
+
+// controlResponse carries a broker's response to the controller. It covers three Kafka events:
+// LeaderAndIsrResponseReceived, UpdateMetadataResponseReceived and
+// TopicDeletionStopReplicaResponseReceived.
 type controlResponse struct {
-	title   string
-	doing   State
-	broker  kafka.BrokerID
-	request string // id of the request that is answered
-	resp    request.ControlResponse
+	eventName  string
+	eventState State
+	broker     kafka.BrokerID
+	requestID  string
+	response   request.ControlResponse
 }
 
-func (ev controlResponse) name() string { return ev.title }
-func (ev controlResponse) state() State { return ev.doing }
-func (ev controlResponse) args() []env.Field {
-	failed := []any{}
-	for _, p := range ev.resp.Errors {
-		if p.Error != kafka.NONE {
-			failed = append(failed, p.TopicPartition.String()+" "+p.Error.Error())
-		}
-	}
-	return []env.Field{env.Arg("broker", env.Int(ev.broker)), env.Arg("request", ev.request),
-		env.Arg("error", ev.resp.Error.Error()),
-		env.Arg("errors", failed)}
-}
+func (ev controlResponse) name() string { return ev.eventName }
 
-// electionType and electionTrigger are Kafka's words. Kafka: ElectionType, ElectionTrigger.
-type electionType uint8
-
-const (
-	preferredElection electionType = iota
-	uncleanElection
-)
-
-func (t electionType) String() string { return [...]string{"PREFERRED", "UNCLEAN"}[t] }
-
-type electionTrigger uint8
-
-const (
-	autoTriggered electionTrigger = iota
-	zkTriggered
-	adminClientTriggered
-)
-
-func (t electionTrigger) String() string {
-	return [...]string{"AutoTriggered", "ZkTriggered", "AdminClientTriggered"}[t]
-}
+func (ev controlResponse) state() State { return ev.eventState }

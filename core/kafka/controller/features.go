@@ -1,57 +1,126 @@
 package controller
 
 import (
+	"errors"
 	"fmt"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/zkclient"
+	"controllerscope/core/kafka/zkdata"
 )
 
-type updateFeatures struct {
-	updates []request.FeatureUpdate
-	reply   func(request.UpdateFeaturesResponse)
-}
+// This file implements feature versioning (KIP-584). Kafka 2.8.2 has the mechanism but defines no
+// features, so the controller only maintains an empty /feature znode and rejects all updates.
 
-func (updateFeatures) name() string { return "UpdateFeatures" }
-func (updateFeatures) state() State { return StateUpdateFeatures }
-func (ev updateFeatures) args() []env.Field {
-	names := make([]any, len(ev.updates))
-	for i, u := range ev.updates {
-		names[i] = u.Feature
+// featureTimeoutMS limits the wait for the broker's feature cache. Kafka uses
+// zookeeper.connection.timeout.ms, which defaults to the session timeout.
+const featureTimeoutMS = 18000
+
+var errFeatureTimeout = errors.New("the feature cache did not reach the version of /feature in time")
+
+// maybeSetupFeatureVersioning ensures that /feature exists and is enabled, or disabled before
+// protocol 2.7-IV0. As in Kafka, these writes are not fenced. It mirrors
+// KafkaController.maybeSetupFeatureVersioning.
+func (c *Controller) maybeSetupFeatureVersioning() error {
+	if c.config.Protocol < kafka.V2_7_IV0 {
+		return c.disableFeatureVersioning()
 	}
-	return []env.Field{env.Arg("features", names)}
+	data, version, err := c.zk.GetDataAndVersion(zkdata.FeaturePath)
+	if err != nil {
+		return err
+	}
+	wanted := zkdata.FeatureZNode{Status: zkdata.FeatureEnabled, Features: zkdata.Features{}}
+	if version == zkclient.UnknownVersion {
+		if err := c.zk.CreateFeatureZNode(wanted); err != nil {
+			return err
+		}
+		if _, version, err = c.zk.GetDataAndVersion(zkdata.FeaturePath); err != nil {
+			return err
+		}
+		return c.waitForFeatures(version)
+	}
+	found, err := zkdata.DecodeFeature(data)
+	if err != nil || found.Status == zkdata.FeatureEnabled {
+		return err
+	}
+	if version, err = c.zk.UpdateFeatureZNode(wanted); err != nil {
+		return err
+	}
+	return c.waitForFeatures(version)
 }
 
-// UpdateFeatures queues a request of the API. Kafka: KafkaController.updateFeatures.
-func (c *Controller) UpdateFeatures(updates []request.FeatureUpdate, reply func(request.UpdateFeaturesResponse)) {
+func (c *Controller) disableFeatureVersioning() error {
+	data, version, err := c.zk.GetDataAndVersion(zkdata.FeaturePath)
+	if err != nil {
+		return err
+	}
+	wanted := zkdata.FeatureZNode{Status: zkdata.FeatureDisabled, Features: zkdata.Features{}}
+	if version == zkclient.UnknownVersion {
+		if err := c.zk.CreateFeatureZNode(wanted); err != nil {
+			return err
+		}
+		_, _, err = c.zk.GetDataAndVersion(zkdata.FeaturePath)
+		return err
+	}
+	found, err := zkdata.DecodeFeature(data)
+	if err != nil || found.Status == zkdata.FeatureDisabled && len(found.Features) == 0 {
+		return err
+	}
+	_, err = c.zk.UpdateFeatureZNode(wanted)
+	return err
+}
+
+// waitForFeatures blocks until the broker's feature cache has reached the given version of
+// /feature, or the timeout expires.
+func (c *Controller) waitForFeatures(version int32) error {
+	if c.config.FeatureVersion == nil {
+		return nil
+	}
+	timedOut := false
+	cancel := c.env.After(env.Timer{Name: "features", MS: featureTimeoutMS, Quiet: true}, func() {
+		timedOut = true
+	})
+	c.env.Wait("features", func() bool { return timedOut || c.config.FeatureVersion() >= version })
+	cancel()
+	if c.config.FeatureVersion() < version {
+		return errFeatureTimeout
+	}
+	return nil
+}
+
+// UpdateFeatures enqueues an UpdateFeatures request. It mirrors KafkaController.updateFeatures.
+func (c *Controller) UpdateFeatures(
+	updates []request.FeatureUpdate, reply func(request.UpdateFeaturesResponse),
+) {
 	c.putEvent(updateFeatures{updates, reply})
 }
 
-// processUpdateFeatures refuses every update: a stock 2.8.2 supports no feature, and so has none
-// finalized, because a broker whose /feature has one ends. So /feature is never written here. For
-// the same reason there is no filter of live brokers by their features
-// (KafkaController.partitionOnFeatureCompatibility): it asks whether a broker supports what is
-// finalized, and with nothing finalized every broker does, whatever its registration says. Kafka:
-// KafkaController.processFeatureUpdates.
+// processUpdateFeatures rejects every update, because no feature is supported. With no finalized
+// features every broker is compatible, so KafkaController.partitionOnFeatureCompatibility needs no
+// counterpart either. It mirrors KafkaController.processFeatureUpdates.
 func (c *Controller) processUpdateFeatures(ev updateFeatures) error {
 	if !c.IsActive() {
 		ev.reply(request.UpdateFeaturesResponse{Error: kafka.NOT_CONTROLLER})
 		return nil
 	}
-	var answer request.UpdateFeaturesResponse
+	var response request.UpdateFeaturesResponse
 	for _, u := range ev.updates {
-		answer.Results = append(answer.Results,
-			request.FeatureResult{Feature: u.Feature, Error: kafka.INVALID_REQUEST, Message: whyNotUpdated(u)})
+		response.Results = append(response.Results,
+			request.FeatureResult{
+				Feature: u.Feature,
+				Error:   kafka.INVALID_REQUEST,
+				Message: featureUpdateErrorMessage(u),
+			})
 	}
-	ev.reply(answer)
+	ev.reply(response)
 	return nil
 }
 
-// whyNotUpdated is Kafka's sentence about an update of a feature that is neither supported nor
-// finalized.
-// Kafka: KafkaController.validateFeatureUpdate, newFinalizedVersionRangeOrIncompatibilityError.
-func whyNotUpdated(u request.FeatureUpdate) string {
+// featureUpdateErrorMessage returns Kafka's message for an update to an unknown feature. See
+// KafkaController.validateFeatureUpdate.
+func featureUpdateErrorMessage(u request.FeatureUpdate) string {
 	switch {
 	case u.Feature == "":
 		return "Feature name can not be empty."

@@ -1,7 +1,6 @@
 package controller
 
 import (
-	"errors"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -10,35 +9,46 @@ import (
 	"controllerscope/core/kafka/zkclient"
 )
 
-// processAlterIsr stores the ISRs that a leader proposes. The leader epoch stays and no
-// LeaderAndIsr goes out; metadata of all named partitions goes to everybody, also of those that
-// were refused. An error, even the loss of the controllership, is only told to the caller. Kafka:
-// KafkaController.processAlterIsr.
+// This file handles ISR changes that partition leaders initiate when a follower falls behind or
+// catches up. From protocol 2.7-IV2, the leader sends an AlterIsr request and the controller writes
+// the state znode (KIP-497). Before that, the leader writes the znode itself and creates a
+// notification under /isr_change_notification.
+
+func (c *Controller) isAlterIsrEnabled() bool { return c.config.Protocol >= kafka.V2_7_IV2 }
+
+// AlterIsr enqueues a leader's request to change ISRs. If the event is preempted, reply is never
+// called. It mirrors KafkaController.alterIsrs.
+func (c *Controller) AlterIsr(req request.AlterIsr, reply func(request.AlterIsrResponse)) {
+	c.putEvent(alterIsrReceived{req, reply})
+}
+
+// processAlterIsr handles an AlterIsr request and completes any reassignment that was waiting for
+// the new ISR. If the write is fenced, the leader gets UNKNOWN_SERVER_ERROR and the controller does
+// not resign. It mirrors KafkaController.processAlterIsr.
 func (c *Controller) processAlterIsr(ev alterIsrReceived) error {
-	x := c.ctx
+	ctx := c.ctx
 	if !c.IsActive() {
 		c.replyAlterIsr(ev, request.AlterIsrResponse{Error: kafka.NOT_CONTROLLER})
 		return nil
 	}
-	epoch, live := x.liveBrokerEpochs[ev.req.BrokerID]
-	if !live || epoch != ev.req.BrokerEpoch && c.e.Guard(env.GuardBrokerEpoch) {
+	epoch, live := ctx.liveBrokerEpochs[ev.request.BrokerID]
+	if !live || epoch != ev.request.BrokerEpoch && c.env.Guard(env.GuardBrokerEpoch) {
 		c.replyAlterIsr(ev, request.AlterIsrResponse{Error: kafka.STALE_BROKER_EPOCH})
 		return nil
 	}
-	results, err := c.alterIsrs(ev.req)
+	results, err := c.alterIsrs(ev.request)
 	if err != nil {
-		c.j.note(env.ContextUpdate, "", "alterIsr.failed", env.Arg("broker", env.Int(ev.req.BrokerID)),
-			env.Arg("error", err.Error()))
+		c.trace.alterIsrFailed(ev.request.BrokerID, err)
 		c.replyAlterIsr(ev, request.AlterIsrResponse{Error: kafka.UNKNOWN_SERVER_ERROR})
 		return nil
 	}
 	resp := request.AlterIsrResponse{}
-	for _, p := range ev.req.Partitions {
+	for _, p := range ev.request.Partitions {
 		resp.Partitions = append(resp.Partitions, results[p.TopicPartition])
 	}
 	c.replyAlterIsr(ev, resp)
 	for _, r := range resp.Partitions {
-		if r.Error == kafka.NONE && x.partitionsReassigned.has(r.TopicPartition) {
+		if r.Error == kafka.NONE && ctx.partitionsBeingReassigned.has(r.TopicPartition) {
 			if err := c.maybeCompleteReassignment(r.TopicPartition); err != nil {
 				return err
 			}
@@ -47,96 +57,124 @@ func (c *Controller) processAlterIsr(ev alterIsrReceived) error {
 	return nil
 }
 
-// alterIsrs decides per partition, writes, refreshes the context and sends metadata.
-func (c *Controller) alterIsrs(req request.AlterIsr) (map[kafka.TopicPartition]request.AlterIsrResult, error) {
-	x := c.ctx
+// alterIsrs validates and stores the proposed ISRs. The leader epoch does not change and no
+// LeaderAndIsr request is sent, since the leader learns the result from the response. All brokers
+// receive metadata for every requested partition, even a rejected one.
+func (c *Controller) alterIsrs(
+	req request.AlterIsr,
+) (map[kafka.TopicPartition]request.AlterIsrResult, error) {
+	ctx := c.ctx
 	results := map[kafka.TopicPartition]request.AlterIsrResult{}
 	var updates []zkclient.PartitionLeaderAndIsr
-	var named []kafka.TopicPartition
+	var requested []kafka.TopicPartition
 	for _, p := range req.Partitions {
 		tp := p.TopicPartition
-		named = append(named, tp)
+		requested = append(requested, tp)
 		proposed := kafka.LeaderAndIsr{
 			Leader:      req.BrokerID,
 			LeaderEpoch: p.LeaderEpoch,
 			ISR:         p.ISR,
 			ZkVersion:   p.ZkVersion,
 		}
-		info, known := x.leadership(tp)
-		verdict := "write"
+		info, known := ctx.leadership(tp)
 		switch {
 		case !known:
-			results[tp] = refusedIsr(tp, kafka.UNKNOWN_TOPIC_OR_PARTITION)
-			verdict = kafka.UNKNOWN_TOPIC_OR_PARTITION.Error()
+			results[tp] = alterIsrError(tp, kafka.UNKNOWN_TOPIC_OR_PARTITION)
+			c.trace.isrProposal(req.BrokerID, p, results[tp].Error.Error())
 		case p.LeaderEpoch < info.LeaderEpoch:
-			results[tp] = refusedIsr(tp, kafka.FENCED_LEADER_EPOCH)
-			verdict = kafka.FENCED_LEADER_EPOCH.Error()
+			results[tp] = alterIsrError(tp, kafka.FENCED_LEADER_EPOCH)
+			c.trace.isrProposal(req.BrokerID, p, results[tp].Error.Error())
 		case proposed.Leader == info.Leader && proposed.LeaderEpoch == info.LeaderEpoch &&
 			slices.Equal(proposed.ISR, info.ISR):
+			// Already applied, as when the leader retries after a lost response.
 			results[tp] = request.AlterIsrResult{TopicPartition: tp, LeaderAndIsr: info.LeaderAndIsr}
-			verdict = "unchanged"
+			c.trace.isrProposal(req.BrokerID, p, "unchanged")
 		default:
 			updates = append(updates, zkclient.PartitionLeaderAndIsr{TopicPartition: tp, LeaderAndIsr: proposed})
-		}
-		if c.j.on() {
-			c.j.because(env.ContextUpdate, tp.String(), "alterIsr.decide",
-				[]env.Path{env.NewPath("ctx", c.j.id, "partitionLeadershipInfo", tp.String())},
-				env.Arg("broker", env.Int(req.BrokerID)), env.Arg("isr", env.Ints(p.ISR)),
-				env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
-				env.Arg("zkVersion", env.Int(p.ZkVersion)), env.Arg("verdict", verdict))
+			c.trace.isrProposal(req.BrokerID, p, "write")
 		}
 	}
-	written, err := c.zk.UpdateLeaderAndIsr(c.inMapOrder(updates,
-		func(tps []kafka.TopicPartition) []kafka.TopicPartition {
-			return kafka.PartitionOrder(c.cfg.Order, tps, nil)
-		}), x.epoch, c.fence())
+	updates = ctx.orderProposedUpdates(updates)
+	written, err := c.zk.UpdateLeaderAndIsr(updates, ctx.epoch, ctx.epochZkVersion)
 	if err != nil {
 		return nil, err
 	}
 	var stored []kafka.TopicPartition
 	for _, f := range written.Finished {
 		if f.Err != nil {
-			results[f.TopicPartition] = refusedIsr(f.TopicPartition, errorFor(f.Err))
+			results[f.TopicPartition] = alterIsrError(f.TopicPartition, errorCode(f.Err))
 			continue
 		}
-		results[f.TopicPartition] = request.AlterIsrResult{TopicPartition: f.TopicPartition,
-			LeaderAndIsr: f.LeaderAndIsr}
+		results[f.TopicPartition] = request.AlterIsrResult{
+			TopicPartition: f.TopicPartition,
+			LeaderAndIsr:   f.LeaderAndIsr,
+		}
 		stored = append(stored, f.TopicPartition)
 	}
+
+	// A version conflict means that the proposal was based on stale state, so it is not retried.
 	for _, tp := range written.PartitionsToRetry {
-		results[tp] = refusedIsr(tp, kafka.INVALID_UPDATE_VERSION)
+		results[tp] = alterIsrError(tp, kafka.INVALID_UPDATE_VERSION)
 	}
-	if err := c.updateLeaderAndIsrCache(c.cfg.Order.PartitionSet(stored)); err != nil {
+	if err := c.updateLeaderAndIsrCache(c.ctx.order.PartitionSet(stored)); err != nil {
 		return nil, err
 	}
-	return results, c.sendUpdateMetadata(x.liveOrShuttingDownBrokerIDs(), named)
+	return results, c.sendUpdateMetadataRequest(ctx.liveOrShuttingDownBrokerIDs(), requested)
 }
 
-func refusedIsr(tp kafka.TopicPartition, e kafka.Error) request.AlterIsrResult {
+func alterIsrError(tp kafka.TopicPartition, e kafka.Error) request.AlterIsrResult {
 	return request.AlterIsrResult{TopicPartition: tp, Error: e}
 }
 
+// replyAlterIsr sends the response to the leader.
 func (c *Controller) replyAlterIsr(ev alterIsrReceived, resp request.AlterIsrResponse) {
-	if c.j.on() {
-		var verdicts env.Record
-		for _, p := range resp.Partitions {
-			verdicts = append(verdicts, env.Arg(p.TopicPartition.String(), p.Error.Error()))
-		}
-		c.j.note(env.ContextUpdate, "broker "+ev.req.BrokerID.String(), "alterIsr.reply",
-			env.Arg("broker", env.Int(ev.req.BrokerID)),
-			env.Arg("error", resp.Error.Error()), env.Arg("partitions", verdicts.Sorted()))
-	}
+	c.trace.alterIsrResponse(ev.request.BrokerID, resp)
 	ev.reply(resp)
 }
 
-// errorFor is the protocol's code for an error of ours. Kafka: Errors.forException.
-func errorFor(err error) kafka.Error {
-	var code kafka.Error
-	switch {
-	case errors.As(err, &code):
-		return code
-	case isMoved(err):
-		return kafka.STALE_CONTROLLER_EPOCH
+// processIsrChangeNotification handles ISR changes that leaders wrote to ZooKeeper. It deletes the
+// notifications that it read, even if processing fails; newer ones trigger another event. It
+// mirrors KafkaController.processIsrChangeNotification.
+func (c *Controller) processIsrChangeNotification() error {
+	if !c.IsActive() {
+		return nil
 	}
-	return kafka.UNKNOWN_SERVER_ERROR
+	sequences, err := c.zk.GetAllIsrChangeNotifications()
+	if err != nil {
+		return err
+	}
+	err = c.propagateIsrChanges(sequences)
+	if deleteErr := c.zk.DeleteIsrChangeNotifications(sequences, c.ctx.epochZkVersion); deleteErr != nil {
+		return deleteErr
+	}
+	return err
+}
+
+// propagateIsrChanges refreshes the cache for the partitions in the given notifications and sends
+// their metadata to all brokers. As in Kafka, a partition listed twice is read twice.
+func (c *Controller) propagateIsrChanges(sequences []string) error {
+	notifications, err := c.zk.GetPartitionsFromIsrChangeNotifications(sequences)
+	if err != nil {
+		return err
+	}
+	var partitions []kafka.TopicPartition
+	for _, named := range notifications {
+		partitions = append(partitions, c.ctx.order.PartitionSet(named)...)
+	}
+	if len(partitions) == 0 {
+		return nil
+	}
+	c.trace.isrChangesReceived(partitions)
+	if err := c.updateLeaderAndIsrCache(partitions); err != nil {
+		return err
+	}
+	if err := c.sendUpdateMetadataRequest(c.ctx.liveOrShuttingDownBrokerIDs(), partitions); err != nil {
+		return err
+	}
+	for _, tp := range partitions {
+		if err := c.maybeCompleteReassignment(tp); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -1,15 +1,18 @@
 package controller
 
-import (
-	"controllerscope/core/kafka/env"
-)
+import "controllerscope/core/kafka"
 
-// gauges are copies that are refreshed after each event, under the names of Kafka's MBeans
-// (kafka.controller:type=KafkaController). Kafka: KafkaController.updateMetrics.
+// gauges holds the metrics that Kafka exposes under kafka.controller:type=KafkaController. They are
+// refreshed after each event, so they lag while a long event runs.
 type gauges struct {
-	offlinePartitions, preferredReplicaImbalance, topics, partitions int
-	topicsToDelete, replicasToDelete, topicsIneligible               int
-	replicasIneligible                                               int
+	offlinePartitions         int
+	preferredReplicaImbalance int
+	topics                    int
+	partitions                int // counts only partitions with a cached leader and ISR
+	topicsToDelete            int
+	replicasToDelete          int
+	topicsIneligible          int
+	replicasIneligible        int
 }
 
 type gauge struct {
@@ -17,6 +20,7 @@ type gauge struct {
 	value int
 }
 
+// list returns the gauges under their MBean names.
 func (g gauges) list() []gauge {
 	return []gauge{
 		{"OfflinePartitionsCount", g.offlinePartitions},
@@ -30,55 +34,83 @@ func (g gauges) list() []gauge {
 	}
 }
 
-// updateMetrics refreshes the gauges while this broker is the controller; resignation sets them to
-// zero. GlobalPartitionCount counts the partitions with leadership info.
+// updateMetrics recomputes the gauges on the active controller. It mirrors
+// KafkaController.updateMetrics.
 func (c *Controller) updateMetrics() {
 	if !c.IsActive() {
-		c.showGauges(c.gauges)
+		c.publishGauges(c.gauges)
 		return
 	}
-	x := c.ctx
-	g := gauges{offlinePartitions: x.offlinePartitionCount, preferredReplicaImbalance: x.preferredReplicaImbalanceCount,
-		topics: len(x.allTopics), partitions: x.partitionsLed, topicsToDelete: len(x.topicsToBeDeleted)}
-	for topic := range x.topicsToBeDeleted {
-		if x.countDeletion(topic).err != nil {
+	ctx := c.ctx
+	g := gauges{
+		offlinePartitions:         ctx.offlinePartitionCount,
+		preferredReplicaImbalance: ctx.preferredReplicaImbalanceCount,
+		topics:                    len(ctx.allTopics),
+		partitions:                ctx.leadershipCount,
+		topicsToDelete:            len(ctx.topicsToBeDeleted),
+	}
+	for topic := range ctx.topicsToBeDeleted {
+		if ctx.countDeletion(topic).err != nil {
 			// Kafka throws at this point, so the remaining gauges keep their values.
 			g.replicasToDelete = c.gauges.replicasToDelete
 			g.topicsIneligible, g.replicasIneligible = c.gauges.topicsIneligible, c.gauges.replicasIneligible
-			c.showGauges(g)
+			c.publishGauges(g)
 			return
 		}
 	}
-	g.topicsIneligible = len(x.topicsIneligibleForDeletion)
+	g.topicsIneligible = len(ctx.topicsIneligibleForDeletion)
 	g.replicasToDelete, g.replicasIneligible = c.replicasInDeletion()
-	c.showGauges(g)
+	c.publishGauges(g)
 }
 
-// replicasInDeletion counts, over the topics to be deleted, the replicas that are not deleted yet,
-// and those that cannot be. Kafka maps its set of topics to a set of counts: topics with the same
-// count are counted once.
+// replicasInDeletion returns the ReplicasToDeleteCount and ReplicasIneligibleToDeleteCount gauges.
+// Kafka maps a Set of topics to a Set of counts before summing, so topics with equal counts are
+// counted only once. That bug is reproduced here.
 func (c *Controller) replicasInDeletion() (toDelete, ineligible int) {
-	left, stuck := map[int]bool{}, map[int]bool{}
+	remainingCounts, ineligibleCounts := map[int]bool{}, map[int]bool{}
 	for topic := range c.ctx.topicsToBeDeleted {
 		n := c.ctx.countDeletion(topic)
-		left[n.left], stuck[n.stuck] = true, true
+		remainingCounts[n.remaining], ineligibleCounts[n.ineligible] = true, true
 	}
-	for n := range left {
+	for n := range remainingCounts {
 		toDelete += n
 	}
-	for n := range stuck {
+	for n := range ineligibleCounts {
 		ineligible += n
 	}
 	return toDelete, ineligible
 }
 
-// showGauges stores g and sets what changed; the caller's next note carries it.
-func (c *Controller) showGauges(g gauges) {
-	before := c.gauges.list()
-	for i, now := range g.list() {
-		if c.j.on() && (!c.gaugesShown || now != before[i]) {
-			c.j.set(env.Int(now.value), "metric", c.j.id, now.name)
-		}
+func (c *Controller) publishGauges(g gauges) {
+	c.trace.setGauges(c.gauges, g, c.gaugesPublished)
+	c.gauges, c.gaugesPublished = g, true
+}
+
+// deletionCount summarizes the deletion progress of one topic's replicas.
+type deletionCount struct {
+	remaining  int   // not yet deleted
+	ineligible int   // in ReplicaDeletionIneligible
+	err        error // from checkTopicReplicas
+}
+
+// countDeletion returns the deletion progress of topic. The result is cached, because the metrics
+// need it after every event.
+func (ctx *controllerContext) countDeletion(topic string) deletionCount {
+	n, counted := ctx.deletionCounts[topic]
+	if counted {
+		return n
 	}
-	c.gauges, c.gaugesShown = g, true
+	ctx.anyReplica(topic, func(r kafka.PartitionReplica) bool {
+		switch ctx.replicaState(r) {
+		case kafka.ReplicaDeletionSuccessful:
+			return false
+		case kafka.ReplicaDeletionIneligible:
+			n.ineligible++
+		}
+		n.remaining++
+		return false
+	})
+	n.err = ctx.checkTopicReplicas(topic)
+	ctx.deletionCounts[topic] = n
+	return n
 }

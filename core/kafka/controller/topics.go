@@ -8,109 +8,108 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// processTopicChange compares the topics of the tree with those that the controller knows. An error
-// after the set of names was replaced hides new topics until the next failover, as in 2.8.2. Kafka:
-// KafkaController.processTopicChange.
+// processTopicChange handles topic creation by comparing the children of /brokers/topics with the
+// cache. It mirrors KafkaController.processTopicChange.
+//
+// The cached names are replaced before the assignments are read. If that read fails, for example on
+// one malformed znode, the topics no longer look new and get no leaders until the next failover.
 func (c *Controller) processTopicChange() error {
 	if !c.IsActive() {
 		return nil
 	}
-	x := c.ctx
+	ctx := c.ctx
 	names, err := c.zk.GetAllTopicsInCluster(true)
 	if err != nil {
 		return err
 	}
-	now, old := setOf(names...), x.allTopics
-	added := keep(names, func(t string) bool { return !old.has(t) })
-	deleted := keep(kafka.SortedKeys(old), func(t string) bool { return !now.has(t) })
-	x.setAllTopics(now)
-	c.j.because(env.ContextUpdate, topicsPath, "topics.changed",
-		[]env.Path{env.NewPath("ctx", c.j.id, "allTopics"), env.NewPath("zk", topicsPath, "pzxid")},
-		env.Arg("new", env.Strings(added)), env.Arg("deleted", env.Strings(deleted)))
+	current, old := setOf(names...), ctx.allTopics
+	added := filter(names, func(t string) bool { return !old.has(t) })
+	deleted := filter(sortedKeys(old), func(t string) bool { return !current.has(t) })
+	ctx.setAllTopics(current)
+	c.trace.topicsChanged(added, deleted)
 	c.registerPartitionModificationsHandlers(added)
-	topics, err := c.zk.GetReplicaAssignmentAndTopicIDs(x.order.TopicReads(added))
+	topics, err := c.zk.GetReplicaAssignmentAndTopicIDs(ctx.order.TopicReads(added))
 	if err != nil {
 		return err
 	}
 	for _, t := range deleted {
-		x.removeTopic(t)
+		ctx.removeTopic(t)
 	}
-	c.j.flush(topicsPath, "topics.removed", env.Arg("topics", env.Strings(deleted)))
+	c.trace.topicsRemoved(deleted)
 	if err := c.processTopicIDs(topics); err != nil {
 		return err
 	}
 	var created []kafka.TopicPartition
 	for _, t := range topics {
-		tps, err := c.storeAssignments(t)
+		partitions, err := c.cacheAssignments(t)
 		if err != nil {
 			return err
 		}
-		created = append(created, tps...)
+		created = append(created, partitions...)
 	}
-	c.j.flush(topicsPath, "topics.assigned", c.j.partitionArg("partitions", created))
+	c.trace.topicsAssigned(created)
 	if len(topics) == 0 {
 		return nil
 	}
 	return c.onNewPartitionCreation(created)
 }
 
-// storeAssignments puts a topic's assignments into the context and lists its partitions.
-func (c *Controller) storeAssignments(t zkdata.TopicAssignment) ([]kafka.TopicPartition, error) {
-	var tps []kafka.TopicPartition
-	for _, p := range kafka.SortedKeys(t.Partitions) {
+// cacheAssignments adds a topic's assignments to the cache and returns its partitions.
+func (c *Controller) cacheAssignments(t zkdata.TopicAssignment) ([]kafka.TopicPartition, error) {
+	var partitions []kafka.TopicPartition
+	for _, p := range sortedKeys(t.Partitions) {
 		tp := kafka.TopicPartition{Topic: t.Topic, Partition: p}
 		if err := c.ctx.putAssignment(tp, t.Partitions[p]); err != nil {
 			return nil, err
 		}
-		tps = append(tps, tp)
+		partitions = append(partitions, tp)
 	}
-	return tps, nil
+	return partitions, nil
 }
 
-// processTopicIDs gives topics without an id a random one, written with the assignment, and
-// remembers all ids. Below protocol 2.8-IV0 it only remembers.
-// Kafka: KafkaController.processTopicIds.
+// processTopicIDs caches topic IDs (KIP-516). From protocol 2.8-IV0, it first generates and stores
+// an ID for each topic that lacks one. It mirrors KafkaController.processTopicIds.
 func (c *Controller) processTopicIDs(topics []zkdata.TopicAssignment) error {
-	with := keep(topics, func(t zkdata.TopicAssignment) bool { return !t.ID.IsZero() })
-	without := keep(topics, func(t zkdata.TopicAssignment) bool { return t.ID.IsZero() })
-	if c.cfg.Protocol < kafka.V2_8_IV0 {
-		without = nil
+	withID := filter(topics, func(t zkdata.TopicAssignment) bool { return !t.ID.IsZero() })
+	missingID := filter(topics, func(t zkdata.TopicAssignment) bool { return t.ID.IsZero() })
+	if c.config.Protocol < kafka.V2_8_IV0 {
+		missingID = nil
 	}
-	named, err := c.zk.SetTopicIDs(without, c.fence())
+	generated, err := c.zk.SetTopicIDs(missingID, c.ctx.epochZkVersion)
 	if err != nil {
 		return err
 	}
-	for _, t := range append(with, named...) {
+	for _, t := range append(withID, generated...) {
 		if err := c.ctx.addTopicID(t.Topic, t.ID); err != nil {
 			return err
 		}
 	}
-	c.j.flush(topicsPath, "topics.ids")
+	c.trace.topicIDsCached()
 	return nil
 }
 
-// onNewPartitionCreation brings new partitions and their replicas to life: both are new first, then
-// the partitions go online, which tells the brokers, then the replicas. Kafka:
-// KafkaController.onNewPartitionCreation.
-func (c *Controller) onNewPartitionCreation(tps []kafka.TopicPartition) error {
-	tps = c.cfg.Order.PartitionSet(tps)
-	if _, err := c.psm.handleStateChanges(tps, kafka.NewPartition, nil); err != nil {
+// onNewPartitionCreation moves new partitions and their replicas to New and then to Online. The
+// transition to OnlinePartition does the real work: it creates the state znodes and notifies the
+// brokers. It mirrors KafkaController.onNewPartitionCreation.
+func (c *Controller) onNewPartitionCreation(partitions []kafka.TopicPartition) error {
+	partitions = c.ctx.order.PartitionSet(partitions)
+	if _, err := c.partitionStateMachine.handleStateChanges(partitions, kafka.NewPartition, nil); err != nil {
 		return err
 	}
-	replicas := c.ctx.replicasForPartitions(tps)
-	if err := c.rsm.handleStateChanges(replicas, kafka.NewReplica); err != nil {
+	replicas := c.ctx.replicasForPartitions(partitions)
+	if err := c.replicaStateMachine.handleStateChanges(replicas, kafka.NewReplica); err != nil {
 		return err
 	}
-	if _, err := c.psm.handleStateChanges(tps, kafka.OnlinePartition, offlineStrategy(false)); err != nil {
+	_, err := c.partitionStateMachine.handleStateChanges(partitions, kafka.OnlinePartition, offlineStrategy(false))
+	if err != nil {
 		return err
 	}
-	return c.rsm.handleStateChanges(replicas, kafka.OnlineReplica)
+	return c.replicaStateMachine.handleStateChanges(replicas, kafka.OnlineReplica)
 }
 
-// processPartitionModifications takes up partitions that were added to a topic. Changes to
-// partitions that exist are ignored until the next failover; partitions added to a topic that is
-// being deleted are rolled back.
-// Kafka: KafkaController.processPartitionModifications.
+// processPartitionModifications creates the partitions that were added to a topic's znode. Edits to
+// existing partitions are ignored until the next failover, and additions to a topic that is being
+// deleted are reverted. It mirrors KafkaController.processPartitionModifications.
 func (c *Controller) processPartitionModifications(topic string) error {
 	if !c.IsActive() {
 		return nil
@@ -125,30 +124,25 @@ func (c *Controller) processPartitionModifications(topic string) error {
 			added.Partitions[p] = a
 		}
 	}
-	if c.j.on() {
-		c.j.because(env.ContextUpdate, zkdata.TopicPath(topic), "topics.modified",
-			[]env.Path{env.NewPath("zk", zkdata.TopicPath(topic), "data")},
-			env.Arg("topic", topic), env.Arg("added", env.Ints(kafka.SortedKeys(added.Partitions))),
-			env.Arg("queuedForDeletion", c.isQueuedUpForDeletion(topic)))
-	}
+	deleting := c.deletionManager.isTopicQueuedUpForDeletion(topic)
+	c.trace.topicModified(topic, added, deleting)
 	switch {
 	case len(added.Partitions) == 0:
 		return nil
-	case c.isQueuedUpForDeletion(topic):
-		return c.restorePartitions(topics[0])
+	case deleting:
+		return c.restorePartitionReplicaAssignment(topics[0])
 	}
-	tps, err := c.storeAssignments(added)
+	partitions, err := c.cacheAssignments(added)
 	if err != nil {
 		return err
 	}
-	c.j.flush(zkdata.TopicPath(topic), "topics.assigned", c.j.partitionArg("partitions", tps))
-	return c.onNewPartitionCreation(c.cfg.Order.PartitionSubset(len(topics[0].Partitions), tps))
+	c.trace.partitionsAssigned(topic, partitions)
+	return c.onNewPartitionCreation(c.ctx.order.PartitionSubset(len(topics[0].Partitions), partitions))
 }
 
-// restorePartitions rewrites the znode of a topic that is being deleted with the partitions that
-// have a znode.
-// Kafka: restorePartitionReplicaAssignment.
-func (c *Controller) restorePartitions(t zkdata.TopicAssignment) error {
+// restorePartitionReplicaAssignment rewrites a topic's znode to list only the partitions that
+// already have a znode of their own.
+func (c *Controller) restorePartitionReplicaAssignment(t zkdata.TopicAssignment) error {
 	children, err := c.zk.GetChildren(zkdata.TopicPartitionsPath(t.Topic))
 	if err != nil {
 		return err
@@ -160,5 +154,50 @@ func (c *Controller) restorePartitions(t zkdata.TopicAssignment) error {
 			kept[p] = c.ctx.assignment(kafka.TopicPartition{Topic: t.Topic, Partition: p})
 		}
 	}
-	return c.zk.SetTopicAssignment(t.Topic, c.ctx.topicIDs[t.Topic], kept, c.fence())
+	return c.zk.SetTopicAssignment(t.Topic, c.ctx.topicIDs[t.Topic], kept, c.ctx.epochZkVersion)
+}
+
+// processTopicDeletion queues the topics listed under /admin/delete_topics for deletion. Requests
+// for unknown topics are discarded, including a request that is processed before the topic's
+// creation. It mirrors KafkaController.processTopicDeletion.
+func (c *Controller) processTopicDeletion() error {
+	if !c.IsActive() {
+		return nil
+	}
+	marked, err := c.zk.GetTopicDeletions()
+	if err != nil {
+		return err
+	}
+	marked = sortedKeys(setOf(marked...))
+	unknown := filter(marked, func(t string) bool { return !c.ctx.allTopics.has(t) })
+	known := filter(marked, func(t string) bool { return c.ctx.allTopics.has(t) })
+	c.trace.deletionRequested(known, unknown)
+	if len(unknown) > 0 {
+		if err := c.zk.DeleteTopicDeletions(unknown, c.ctx.epochZkVersion); err != nil {
+			return err
+		}
+	}
+	if !c.config.DeleteTopic {
+		return c.zk.DeleteTopicDeletions(known, c.ctx.epochZkVersion)
+	}
+	if len(known) == 0 {
+		return nil
+	}
+
+	// Deletion is meant to wait for reassignments. But only a queued topic can be marked
+	// ineligible, and Kafka 2.8.2 marks before it queues, so a new deletion starts regardless.
+	if c.env.Fix(env.FixDeletionWaits) {
+		c.ctx.queueTopicDeletion(known)
+	}
+	reassigning := filter(known, c.ctx.topicsBeingReassigned().has)
+	c.deletionManager.markTopicIneligibleForDeletion(reassigning, "reassignment")
+	c.ctx.queueTopicDeletion(known)
+	c.trace.deletionQueued(known)
+	return c.deletionManager.resumeDeletions()
+}
+
+// IsQueuedUpForDeletion reports whether this controller has accepted a deletion of topic and not
+// yet completed it.
+func (c *Controller) IsQueuedUpForDeletion(topic string) bool {
+	return c.deletionManager.isTopicQueuedUpForDeletion(topic)
 }

@@ -1,0 +1,56 @@
+package controller
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
+)
+
+// These tests cover the delivery of requests to an unreachable broker.
+
+func TestChannelRetriesTheSameRequest(t *testing.T) {
+	cluster, one, _, _ := threeBrokers(t, "a", ids(2, 1))
+	fail := true
+	cluster.respond = func(to kafka.BrokerID, r request.Request) (request.ControlResponse, error) {
+		if to == 2 && fail {
+			return request.ControlResponse{}, errors.New("the connection broke")
+		}
+		return successResponse(r), nil
+	}
+	cluster.createTopic("b", ids(2))
+	require.Equal(t, []string{"LeaderAndIsr>2 b-0 2/[2]/0 new=true"}, cluster.sentTo(2),
+		"the UpdateMetadata waits behind it")
+	require.Len(t, cluster.doc.Names("lane", "1>2"), 2, "the failed request is queued again")
+	one.fireTimer("retry 2")
+	require.Len(t, cluster.sentTo(2), 2)
+	fail = false
+	one.fireTimer("retry 2")
+	require.Equal(t, []string{
+		"LeaderAndIsr>2 b-0 2/[2]/0 new=true",
+		"LeaderAndIsr>2 b-0 2/[2]/0 new=true",
+		"LeaderAndIsr>2 b-0 2/[2]/0 new=true",
+		"UpdateMetadata>2 live=[1 2 3]; b-0 2/[2]/0 offline=[]",
+	}, cluster.sentTo(2))
+	require.Empty(t, cluster.doc.Names("lane", "1>2"))
+	require.Len(t, cluster.sentTo(3), 1, "other brokers are not blocked")
+}
+
+func TestRemoveBrokerDiscardsQueuedRequests(t *testing.T) {
+	cluster, one, two, _ := threeBrokers(t, "a", ids(2, 1))
+	cluster.respond = func(to kafka.BrokerID, r request.Request) (request.ControlResponse, error) {
+		if to == 2 {
+			return request.ControlResponse{}, errors.New("the connection broke")
+		}
+		return successResponse(r), nil
+	}
+	cluster.createTopic("b", ids(2, 1))
+	cluster.kill(two)
+	require.Empty(t, one.timers, "the retry timer is canceled")
+	require.Empty(t, cluster.doc.Names("lane", "1>2"))
+	require.False(t, cluster.doc.Has("channel", "1", "2"))
+	require.Equal(t, []any{"r13", "r15"}, argValue(cluster.findEvent("channel.close"), "dropped"))
+}

@@ -1,0 +1,99 @@
+package controller
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+)
+
+// This file implements auto.leader.rebalance.enable. A restarted broker comes back as a follower,
+// so leadership accumulates on the other brokers. A periodic check returns it to each partition's
+// preferred replica, the first one in the assignment.
+
+// firstRebalanceDelayMS is the time from failover to the first check.
+const firstRebalanceDelayMS = 5000
+
+func (c *Controller) startScheduler() {
+	c.schedulerRunning = true
+	if c.config.AutoLeaderRebalance {
+		c.scheduleAutoLeaderRebalanceTask(firstRebalanceDelayMS)
+	}
+}
+
+func (c *Controller) stopScheduler() {
+	c.schedulerRunning = false
+	if c.cancelRebalance != nil {
+		c.cancelRebalance()
+		c.cancelRebalance = nil
+	}
+}
+
+// scheduleAutoLeaderRebalanceTask enqueues one check after ms milliseconds. It mirrors
+// KafkaController.scheduleAutoLeaderRebalanceTask.
+func (c *Controller) scheduleAutoLeaderRebalanceTask(ms int64) {
+	c.cancelRebalance = c.env.After(env.Timer{Name: "auto-leader-rebalance-task", MS: ms, Periodic: true}, func() {
+		c.cancelRebalance = nil
+		c.putEvent(autoLeaderRebalanceEvent)
+	})
+}
+
+// processAutoPreferredReplicaLeaderElection runs a check and then schedules the next, even after an
+// error. Scheduling one at a time keeps checks from piling up in a slow queue. It mirrors
+// KafkaController.processAutoPreferredReplicaLeaderElection.
+func (c *Controller) processAutoPreferredReplicaLeaderElection() error {
+	if !c.IsActive() {
+		return nil
+	}
+	err := c.checkAndTriggerAutoLeaderRebalance()
+	if c.schedulerRunning {
+		c.scheduleAutoLeaderRebalanceTask(c.config.LeaderImbalanceCheckIntervalSeconds * 1000)
+	}
+	return err
+}
+
+// checkAndTriggerAutoLeaderRebalance runs preferred elections for each broker whose imbalance
+// exceeds leader.imbalance.per.broker.percentage. A broker's imbalance is the share of the
+// partitions preferring it that it does not lead. It mirrors
+// KafkaController.checkAndTriggerAutoLeaderRebalance.
+func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
+	ctx := c.ctx
+	preferring := map[kafka.BrokerID][]kafka.TopicPartition{}
+	for _, tp := range ctx.allPartitions() {
+		if a := ctx.assignment(tp); !c.deletionManager.isTopicQueuedUpForDeletion(tp.Topic) && len(a.Replicas) > 0 {
+			if err := a.CheckPreferred(); err != nil {
+				return err
+			}
+			preferring[a.Replicas[0]] = append(preferring[a.Replicas[0]], tp)
+		}
+	}
+	for _, b := range ctx.order.Grouped(sortedKeys(preferring)) {
+		misplaced := filter(preferring[b], func(tp kafka.TopicPartition) bool {
+			info, ok := ctx.leadership(tp)
+			return ok && info.Leader != b
+		})
+		due := len(misplaced)*100 > c.config.LeaderImbalancePercentage*len(preferring[b])
+		c.trace.imbalanceChecked(b, len(misplaced), len(preferring[b]), c.config.LeaderImbalancePercentage, due)
+		if !due {
+			continue
+		}
+		candidates := filter(misplaced, func(tp kafka.TopicPartition) bool {
+			info, _ := ctx.leadership(tp)
+			return !c.isRebalanceBlocked(tp) && ctx.allTopics.has(tp.Topic) &&
+				ctx.isReplicaOnline(b, tp) && slices.Contains(info.ISR, b)
+		})
+		if _, err := c.onReplicaElection(candidates, preferredElection, autoTriggered); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// isRebalanceBlocked reports whether a reassignment prevents rebalancing tp. In Kafka 2.8.2, any
+// reassignment blocks the whole cluster.
+func (c *Controller) isRebalanceBlocked(tp kafka.TopicPartition) bool {
+	if c.env.Fix(env.FixRebalanceForeign) {
+		return c.ctx.partitionsBeingReassigned.has(tp)
+	}
+	return len(c.ctx.partitionsBeingReassigned) > 0
+}

@@ -1,0 +1,289 @@
+package controller
+
+import (
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/election"
+	"controllerscope/core/kafka/zkclient"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+)
+
+// This file contains the leader election of the partition state machine: read the state znodes,
+// choose leaders with package election, and write the result back conditionally.
+
+// electionStrategy selects the rule for choosing a leader. It mirrors
+// PartitionLeaderElectionStrategy.
+type electionStrategy struct {
+	kind         strategyKind
+	allowUnclean bool // for offlineElection: overrides unclean.leader.election.enable
+}
+
+type strategyKind uint8
+
+const (
+	offlineElection strategyKind = iota
+	reassignElection
+	preferredReplicaElection
+	controlledShutdownElection
+)
+
+func (k strategyKind) String() string {
+	return [...]string{
+		"OfflinePartitionLeaderElectionStrategy",
+		"ReassignPartitionLeaderElectionStrategy",
+		"PreferredReplicaPartitionLeaderElectionStrategy",
+		"ControlledShutdownPartitionLeaderElectionStrategy",
+	}[k]
+}
+
+func offlineStrategy(allowUnclean bool) *electionStrategy {
+	return &electionStrategy{offlineElection, allowUnclean}
+}
+
+// electionOutcome is a partition's new leader and ISR, or the reason why its election failed.
+type electionOutcome struct {
+	info kafka.LeaderAndIsr
+	err  error
+}
+
+type electionOutcomes map[kafka.TopicPartition]electionOutcome
+
+// storedState is a partition's leader and ISR as just read from ZooKeeper.
+type storedState struct {
+	tp    kafka.TopicPartition
+	state kafka.LeaderAndIsr
+}
+
+// electLeaderForPartitions elects leaders, retrying version conflicts until none remain. Other
+// failures are not retried here. It mirrors ZkPartitionStateMachine.electLeaderForPartitions.
+func (m *partitionStateMachine) electLeaderForPartitions(
+	partitions []kafka.TopicPartition, s *electionStrategy,
+) (electionOutcomes, error) {
+	if s == nil {
+		return nil, illegalState("an election needs a strategy")
+	}
+	results := make(electionOutcomes, len(partitions))
+	for len(partitions) > 0 {
+		retry, err := m.doElectLeaderForPartitions(partitions, s, results)
+		if err != nil {
+			return nil, err
+		}
+		for _, tp := range partitions {
+			if r, done := results[tp]; done && r.err != nil {
+				m.logFailedStateChange(tp, r.err)
+			}
+		}
+		partitions = retry
+	}
+	return results, nil
+}
+
+// doElectLeaderForPartitions makes one attempt, adds the outcomes to results, and returns the
+// partitions to retry. It mirrors ZkPartitionStateMachine.doElectLeaderForPartitions.
+//
+// It reads the ISR from ZooKeeper instead of the cache because, before AlterIsr, leaders shrink the
+// ISR there without involving the controller. Electing from a stale ISR could choose a replica that
+// lacks acknowledged records. For the same reason, the write succeeds only if the znode still has
+// the version that was read.
+func (m *partitionStateMachine) doElectLeaderForPartitions(
+	partitions []kafka.TopicPartition, s *electionStrategy, results electionOutcomes,
+) ([]kafka.TopicPartition, error) {
+	candidates, err := m.readStates(partitions, results)
+	if err != nil {
+		for _, tp := range partitions {
+			results[tp] = electionOutcome{err: err}
+		}
+		return nil, nil
+	}
+	if len(candidates) == 0 {
+		return nil, nil
+	}
+	unclean := map[kafka.TopicPartition]uncleanPermission{}
+	if s.kind == offlineElection {
+		if unclean, err = m.collectUncleanLeaderElectionState(candidates, s.allowUnclean, results); err != nil {
+			return nil, err
+		}
+	}
+	recipients := map[kafka.TopicPartition][]kafka.BrokerID{}
+	var updates []zkclient.PartitionLeaderAndIsr
+	for _, c := range candidates {
+		if _, done := results[c.tp]; done {
+			continue // its config could not be read
+		}
+		if err := m.ctx.assignment(c.tp).CheckReplicas(); err != nil {
+			return nil, err
+		}
+		chosen, ok := m.chooseLeader(s, c, unclean[c.tp])
+		if !ok {
+			results[c.tp] = electionOutcome{err: stateChangeFailed(
+				"failed to elect a leader for %s under the strategy %s", c.tp, s.kind)}
+			continue
+		}
+		recipients[c.tp] = chosen.Recipients
+		updates = append(updates, zkclient.PartitionLeaderAndIsr{
+			TopicPartition: c.tp,
+			LeaderAndIsr:   chosen.Next,
+		})
+	}
+	return m.storeElectedLeaders(updates, recipients, results)
+}
+
+// readStates reads the state znodes. Partitions whose znode is unreadable, or was written by a
+// newer controller, are omitted and get an error in results.
+func (m *partitionStateMachine) readStates(
+	partitions []kafka.TopicPartition, results electionOutcomes,
+) ([]storedState, error) {
+	responses, err := m.zk.GetTopicPartitionStatesRaw(partitions)
+	if err != nil {
+		return nil, err
+	}
+	var out []storedState
+	for i, tp := range partitions {
+		info, ok, err := decodeState(tp, responses[i])
+		switch {
+		case err != nil:
+			results[tp] = electionOutcome{err: err}
+		case !ok:
+			results[tp] = electionOutcome{err: stateChangeFailed("LeaderAndIsr information doesn't exist for %s", tp)}
+		case info.ControllerEpoch > m.ctx.epoch:
+			results[tp] = electionOutcome{err: stateChangeFailed(
+				"%s was written by a newer controller with epoch %d; ours is %d",
+				tp, info.ControllerEpoch, m.ctx.epoch)}
+		default:
+			out = append(out, storedState{tp, info.LeaderAndIsr})
+		}
+	}
+	return out, nil
+}
+
+// decodeState decodes the result of reading a state znode. ok is false if the znode is missing or
+// is not valid JSON.
+func decodeState(tp kafka.TopicPartition, r zk.Result) (info kafka.Leadership, ok bool, err error) {
+	switch r.Err {
+	case zk.OK:
+		return zkdata.DecodeTopicPartitionState(tp, r.Data, r.Stat.Version)
+	case zk.NoNode:
+		return info, false, nil
+	}
+	return info, false, &zkclient.Error{Code: r.Err, Path: zkdata.TopicPartitionStatePath(tp)}
+}
+
+// chooseLeader applies the strategy to one partition and reports whether it found a leader.
+func (m *partitionStateMachine) chooseLeader(
+	s *electionStrategy, c storedState, unclean uncleanPermission,
+) (election.Result, bool) {
+	ctx := m.ctx
+	online := func(b kafka.BrokerID) bool { return ctx.isReplicaOnline(b, c.tp) }
+	a := ctx.assignment(c.tp)
+	var r election.Result
+	switch s.kind {
+	case offlineElection:
+		r = election.Offline(c.state, a.Replicas, online, unclean.allowed)
+	case reassignElection:
+		r = election.Reassign(c.state, a.Target(), online)
+	case preferredReplicaElection:
+		r = election.Preferred(c.state, a.Replicas, online)
+	case controlledShutdownElection:
+		reachable := func(b kafka.BrokerID) bool {
+			return ctx.isReplicaOnlineOrShuttingDown(b, c.tp)
+		}
+		r = election.ControlledShutdown(c.state, a.Replicas, reachable, ctx.shuttingDownBrokerIDs.has)
+	}
+	if !r.Elected {
+		return r, false
+	}
+	m.trace.leaderChosen(ctx, s, c, r, unclean)
+	return r, true
+}
+
+// storeElectedLeaders writes election results to ZooKeeper. Only successful writes reach the cache
+// and the request batch. It returns the partitions that had a version conflict.
+func (m *partitionStateMachine) storeElectedLeaders(
+	updates []zkclient.PartitionLeaderAndIsr,
+	recipients map[kafka.TopicPartition][]kafka.BrokerID,
+	results electionOutcomes,
+) ([]kafka.TopicPartition, error) {
+	ctx := m.ctx
+	updates = ctx.orderElectedUpdates(updates)
+	written, err := m.zk.UpdateLeaderAndIsr(updates, ctx.epoch, ctx.epochZkVersion)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range written.Finished {
+		results[f.TopicPartition] = electionOutcome{info: f.LeaderAndIsr, err: f.Err}
+		if f.Err != nil {
+			continue
+		}
+		info := kafka.Leadership{LeaderAndIsr: f.LeaderAndIsr, ControllerEpoch: ctx.epoch}
+		if err := ctx.putLeadership(f.TopicPartition, info); err != nil {
+			return nil, err
+		}
+		tp := f.TopicPartition
+		if err := m.batch.addLeaderAndIsr(recipients[tp], tp, info, ctx.assignment(tp), false); err != nil {
+			return nil, err
+		}
+	}
+	m.trace.leadershipStored(m.batch)
+	for _, tp := range written.PartitionsToRetry {
+		m.trace.electionRetried(ctx, tp)
+	}
+	return written.PartitionsToRetry, nil
+}
+
+const uncleanLeaderElectionConfig = "unclean.leader.election.enable"
+
+// uncleanPermission records whether a leader may be chosen from outside the ISR.
+type uncleanPermission struct {
+	allowed bool
+	source  string // where the setting came from: "request", "topic" or "broker"
+}
+
+// collectUncleanLeaderElectionState determines which partitions may have an unclean election. The
+// question arises only when no ISR member is online. Unless allow is set, the topic's config is
+// read from ZooKeeper, with the broker's setting as the default. It mirrors
+// ZkPartitionStateMachine.collectUncleanLeaderElectionState.
+func (m *partitionStateMachine) collectUncleanLeaderElectionState(
+	candidates []storedState, allow bool, results electionOutcomes,
+) (map[kafka.TopicPartition]uncleanPermission, error) {
+	permissions := map[kafka.TopicPartition]uncleanPermission{}
+	var needConfig []storedState
+	for _, c := range candidates {
+		online := filter(c.state.ISR, func(b kafka.BrokerID) bool {
+			return m.ctx.isReplicaOnline(b, c.tp)
+		})
+		switch {
+		case len(online) > 0:
+			// A clean election is possible.
+		case allow:
+			permissions[c.tp] = uncleanPermission{true, "request"}
+		default:
+			needConfig = append(needConfig, c)
+		}
+	}
+	if len(needConfig) == 0 {
+		return permissions, nil
+	}
+	topics := []string{}
+	seen := set[string]{}
+	for _, c := range needConfig {
+		if !seen.has(c.tp.Topic) {
+			seen.add(c.tp.Topic)
+			topics = append(topics, c.tp.Topic)
+		}
+	}
+	configs, failed, err := m.zk.GetLogConfigs(topics)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range needConfig {
+		if err := failed[c.tp.Topic]; err != nil {
+			results[c.tp] = electionOutcome{err: err}
+			continue
+		}
+		permissions[c.tp] = uncleanPermission{m.config.UncleanLeaderElection, "broker"}
+		if v, ok := configs[c.tp.Topic][uncleanLeaderElectionConfig]; ok {
+			permissions[c.tp] = uncleanPermission{v == "true", "topic"}
+		}
+	}
+	return permissions, nil
+}
