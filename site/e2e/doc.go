@@ -1,14 +1,13 @@
-// Package e2e drives the built site in Chromium. Its tests need `npm ci` in site/ and a
-// Chromium; `make test` sees to both.
+// Package e2e tests the built site in a real browser. It needs "npm ci" in site/ and Chrome or
+// Chromium; set CHROME to choose the executable.
 //
-// Lesson 10 is also played in Debian's Firefox ESR and in WebKitGTK, from its first stop to its
-// last, with the core answering at the end (browsers_test.go). What differs there from Chromium, as
-// seen:
+// The site is built once and all tests share one browser. Each test opens its own tab on its own
+// server port, and so has its own localStorage. Screenshots go to out/screens.
 //
-//   - Both run the pages under the same policy, Trusted Types included, without a violation; layout, motion by
-//     Element.animate, light-dark() and :has() are there.
-//   - Neither reports tasks over 50 ms (the Long Tasks API), so the page's speed is measured in Chromium alone.
-//   - None of the three offers navigator.share on Linux; sharing is by link, file and clipboard.
-//   - WebKitGTK's small browser opens a window 1024 wide whatever it is told, so it shows the narrow layout, where a question
-//     opens over the stage.
+// Tests must not depend on the speed of the machine. Wait for a condition, never for a duration,
+// and use the fake timers in testdata/helpers/clock.js to show that something does not happen. The
+// scripts in testdata/helpers run before every page and define the global e2e object.
+//
+// By default the tests sample their matrices of lessons, viewports, languages and themes. With
+// CONTROLLERSCOPE_TEST_ALL set, they run in full and also play a lesson in Firefox and WebKit.
 package e2e

@@ -1,17 +1,18 @@
 package e2e
 
+// These tests cover the service worker: browsing offline and picking up a new deployment.
+
 import (
 	"net/http"
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 )
 
-// cutOff ends a request as a network that is gone would.
-func cutOff(w http.ResponseWriter) bool {
+// dropConnection simulates a network failure. It returns true for use in interceptors.
+func dropConnection(w http.ResponseWriter) bool {
 	conn, _, err := w.(http.Hijacker).Hijack()
 	if err == nil {
 		conn.Close()
@@ -19,74 +20,74 @@ func cutOff(w http.ResponseWriter) bool {
 	return true
 }
 
-// TestOffline opens one page, takes the network away, and goes on: to that page, a lesson with its
-// core, another language, from the root of a host and from a path below it.
-func TestOffline(t *testing.T) {
-	for _, prefix := range []string{"/", "/a/b/"} {
-		var gone atomic.Bool
-		p := open(t, setting{
-			prefix:  prefix,
-			offline: true,
-			serve:   func(w http.ResponseWriter, _ *http.Request) bool { return gone.Load() && cutOff(w) },
+func TestSiteWorksOfflineAfterOneVisit(t *testing.T) {
+	for _, prefix := range sample([]string{"/", "/a/b/"}, 2, 1) {
+		var offline atomic.Bool
+		p := newPage(t, pageOptions{
+			prefix:        prefix,
+			serviceWorker: true,
+			intercept: func(w http.ResponseWriter,
+				_ *http.Request) bool {
+				return offline.Load() && dropConnection(w)
+			},
 		})
 		p.load("")
-		p.until("navigator.serviceWorker.controller !== null")
-		p.clean()
-		gone.Store(true)
+		p.waitUntil("navigator.serviceWorker.controller !== null")
+		p.requireNoErrors()
+		offline.Store(true)
 		p.load("")
-		require.Equal(t, "The Kafka controller, one step at a time",
-			eval[string](p, "document.querySelector('h1').innerText"))
+		require.Equal(t, "The Kafka controller, one step at a time", p.visibleText("h1"))
 		p.visit("lessons/10-bounce/")
-		p.press("f", false)
-		p.until("document.querySelector('.inspector .choices, .inspector .do') !== null") // the core is there too
+		p.press("f")
+		p.waitFor(".inspector .choices, .inspector .do") // The engine has loaded.
 		p.load("zh/glossary/")
-		require.Equal(t, "术语", eval[string](p, "document.querySelector('h1').innerText"))
+		require.Equal(t, "术语", p.visibleText("h1"))
 		p.load("lessons/10-bounce/text/index.html")
-		require.Contains(t, eval[string](p, "document.querySelector('h1').innerText"), "10")
+		require.Contains(t, p.visibleText("h1"), "10")
 	}
 }
 
-// TestANewSiteIsTaken deploys another site while a page is open: its pages are shown at once, its
-// files are fetched, and the old ones are dropped when no page of the old site is open any more.
-func TestANewSiteIsTaken(t *testing.T) {
-	var deployed, gone atomic.Bool
+// TestNewDeploymentReplacesCache checks that new pages appear at once, that unchanged assets are
+// reused, and that the old cache is deleted once no page uses it.
+func TestNewDeploymentReplacesCache(t *testing.T) {
+	var deployed, offline atomic.Bool
 	var fetched atomic.Int64
-	p := open(t, setting{offline: true, serve: func(w http.ResponseWriter, r *http.Request) bool {
-		switch {
-		case gone.Load():
-			return cutOff(w)
-		case deployed.Load() && strings.HasPrefix(r.URL.Path, "/a/"):
-			fetched.Add(1)
-		case deployed.Load() && r.URL.Path == "/about/":
-			w.Header().Set("Content-Type", "text/html")
-			w.Write([]byte("<!doctype html><title>new</title><h1>Another about</h1>"))
-			return true
-		case deployed.Load() && r.URL.Path == "/offline.js":
-			w.Header().Set("Content-Type", "text/javascript")
-			w.Write([]byte(strings.Replace(file(t, "offline.js"), "version=", "version='x'+", 1)))
-			return true
-		}
-		return false
-	}})
+	p := newPage(t,
+		pageOptions{serviceWorker: true, intercept: func(w http.ResponseWriter, r *http.Request) bool {
+			switch {
+			case offline.Load():
+				return dropConnection(w)
+			case deployed.Load() && strings.HasPrefix(r.URL.Path, "/a/"):
+				fetched.Add(1)
+			case deployed.Load() && r.URL.Path == "/about/":
+				w.Header().Set("Content-Type", "text/html")
+				w.Write([]byte("<!doctype html><title>new</title><h1>Another about</h1>"))
+				return true
+			case deployed.Load() && r.URL.Path == "/offline.js":
+				w.Header().Set("Content-Type", "text/javascript")
+				w.Write([]byte(strings.Replace(readSiteFile(t, "offline.js"), "version=",
+					"version='x'+", 1)))
+				return true
+			}
+			return false
+		}})
 	p.load("")
-	p.until("navigator.serviceWorker.controller !== null")
+	p.waitUntil("navigator.serviceWorker.controller !== null")
 	require.Len(t, eval[[]string](p, "caches.keys()"), 1)
 	deployed.Store(true)
 	p.load("about/")
-	require.Equal(t, "Another about", eval[string](p, "document.querySelector('h1').innerText"),
-		"a page is asked for anew")
+	require.Equal(t, "Another about", p.visibleText("h1"),
+		"pages must come from the network when it is available")
 	eval[int](p, "navigator.serviceWorker.getRegistration().then(r => r.update()).then(() => 1)")
-	p.until("navigator.serviceWorker.getRegistration().then(r => r.waiting !== null || r.active?.state " +
-		"=== 'activated' && r.installing === null)")
-	require.Zero(t, fetched.Load(), "what has not changed is taken over, not fetched again")
-	taken := false
-	// the browser changes workers while no page is open, in its own time
-	for deadline := time.Now().Add(hangTimeout); !taken && time.Now().Before(deadline); {
-		p.load("about/") // about:blank in between: no page of the old site is open
-		taken = eval[bool](p, "caches.keys().then(k => k.length === 1 && k[0].includes(' x'))")
-	}
-	require.True(t, taken, "the new site's files replace those of the old one")
-	gone.Store(true)
+	p.waitUntil(`navigator.serviceWorker.getRegistration().then(r =>
+		r.waiting !== null || r.active?.state === 'activated' && r.installing === null)`)
+	require.Zero(t, fetched.Load(), "unchanged assets must be reused")
+	p.poll("the new cache to replace the old one", func() bool {
+		p.navigate("about:blank") // The new worker activates only while no page uses the old one.
+		p.load("about/")
+		return eval[bool](p, "caches.keys().then(k => k.length === 1 && k[0].includes(' x'))")
+	})
+	offline.Store(true)
 	p.load("about/")
-	require.Equal(t, "Another about", eval[string](p, "document.querySelector('h1').innerText"))
+	require.Equal(t, "Another about", p.visibleText("h1"))
 }

@@ -1,20 +1,23 @@
 package e2e
 
+// These tests check how unanswered questions are presented: they must neither block navigation nor
+// reveal their answers. Several rely on step 6 being the first question of the bounce lesson.
+
 import (
 	"fmt"
-	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/course/exercise"
+	"controllerscope/lessons"
 )
 
 const (
 	shownStep     = "Number(document.querySelector('.count b')?.textContent)"
 	questionShown = "(document.querySelector('#headline')?.textContent === 'Predict first')"
-	shownOptions  = "[...document.querySelectorAll('form.predict [name=choice]')].map(e => e.value)"
+	shownOptions  = "e2e.all('form.predict [name=choice]').map(e => e.value)"
 )
 
 // clickOutline clicks a step, numbered from 1, in the outline.
@@ -22,20 +25,21 @@ func (p *page) clickOutline(step int) {
 	p.t.Helper()
 	button := fmt.Sprintf("document.querySelectorAll('.rail li button')[%d]", step-1)
 	if eval[bool](p, button+" === undefined") {
-		p.press("l", false) // in this layout the outline is in the menu
+		p.press("l") // In this layout, the outline is in the menu.
 	}
-	eval[int](p, "("+button+".click(), "+drawn+")")
+	p.execute(button + ".click()")
 }
 
-// untilStep waits until the page shows a step's question, or else its outcome.
-func (p *page) untilStep(step int, question bool) {
+// waitForStep waits until the page shows a step's question, or else its outcome.
+func (p *page) waitForStep(step int, question bool) {
 	p.t.Helper()
-	p.until(fmt.Sprintf("%s === %d && %s === %t", shownStep, step, questionShown, question))
+	p.waitUntil(fmt.Sprintf("%s === %d && %s === %t", shownStep, step, questionShown, question))
+	p.waitForRender()
 }
 
 // optionIDs returns the display order of a question's options.
 func optionIDs(t *testing.T, name, stepID string) (ids []string) {
-	l := embedded(t, name)
+	l := loadLesson(t, name)
 	for _, step := range l.Steps() {
 		if step.ID == stepID {
 			for _, option := range l.Options(step, "en") {
@@ -46,102 +50,62 @@ func optionIDs(t *testing.T, name, stepID string) (ids []string) {
 	return ids
 }
 
-// In the tests below, step 6 of the bounce lesson has its first question.
-
-func TestLinksOpenTheirStepInAFreshBrowser(t *testing.T) {
-	p := open(t, setting{})
-	steps := embedded(t, "10-bounce").Steps()
-	for _, n := range []int{6, 9, len(steps)} {
-		p.load(fmt.Sprintf("l/10/%d", n))
-		p.untilStep(n, steps[n-1].Ask != nil)
-		p.load(fmt.Sprintf("lessons/10-bounce/?embed=1#s=%d", n))
-		p.untilStep(n, false)
-	}
-	p.visit("")
-	p.click(`a[href*="10-bounce/#s="]`)
-	p.reached("10-bounce", "bounced", "en")
-
-	// The address bar reproduces a question, its outcome, and the trace event after that.
-	p.visit("lessons/10-bounce/#s=6")
-	for range 3 {
-		const state = "controllerscopePage.at() + document.querySelector('#headline').textContent"
-		want := eval[string](p, state)
-		p.visit("lessons/10-bounce/" + eval[string](p, "location.hash"))
-		require.Equal(t, want, eval[string](p, state))
-		p.press("ArrowRight", true)
-		require.NotEqual(t, want, eval[string](p, state))
-	}
-	p.clean()
-}
-
 func TestQuestionsDoNotBlockNavigation(t *testing.T) {
-	p := open(t, setting{})
-	steps := embedded(t, "10-bounce").Steps()
+	p := newPage(t, pageOptions{})
+	steps := loadLesson(t, "10-bounce").Steps()
 	p.visit("lessons/10-bounce/#s=1")
+	p.waitForTraces(loadLesson(t, "10-bounce"))
 	for i, step := range steps {
 		if step.Ask != nil {
-			p.untilStep(i+1, true)
+			p.waitForStep(i+1, true)
 			p.click(".transport [aria-label=Next]")
 		}
-		p.untilStep(i+1, false)
+		p.waitForStep(i+1, false)
 		p.click(".transport [aria-label=Next]")
 	}
 	const scrubToEnd = `(r => (r.value = r.max, r.dispatchEvent(new Event('input'))))(
 		document.querySelector('.track input'))`
-	for _, way := range []struct {
+	for _, test := range []struct {
 		leave func()
 		step  int
 	}{
-		{func() { p.press("ArrowRight", false) }, 6},
-		{func() { p.press("ArrowLeft", false) }, 5},
-		{func() { p.focus("form.predict [name=sure]"); p.keys(kb.PageDown) }, 6},
-		{func() { p.press("End", false) }, len(steps)},
+		{func() { p.press("ArrowRight") }, 6},
+		{func() { p.press("ArrowLeft") }, 5},
+		{func() { p.focus("form.predict [name=sure]"); p.typeKeys(kb.PageDown) }, 6},
+		{func() { p.press("End") }, len(steps)},
 		{func() { p.clickOutline(9) }, 9},
 		{func() { eval[bool](p, scrubToEnd) }, len(steps)},
 	} {
 		p.clickOutline(6)
-		p.untilStep(6, true) // passing a question does not use it up
-		way.leave()
-		p.untilStep(way.step, false)
+		p.waitForStep(6, true) // Moving past a question leaves it unanswered.
+		test.leave()
+		p.waitForStep(test.step, false)
 	}
-	p.clean()
+	p.requireNoErrors()
 }
 
 func TestPlayContinuesPastQuestionsUnlessTheReaderStartsAnswering(t *testing.T) {
-	p := open(t, setting{})
+	p := newPage(t, pageOptions{})
 	p.visit("lessons/10-bounce/#s=5")
-	// Replace the timers with ones that fire only when the test says so.
-	eval[int](p, `{ const timers = new Map(); let id = 1e6;
-		setTimeout = f => (timers.set(++id, f), id);
-		clearTimeout = id => timers.delete(id);
-		window.fireTimers = n => { while (n--) for (const [id, f] of [...timers]) if (timers.delete(id)) f(); };
-		1 }`)
-	p.press(" ", false)
-	p.untilStep(6, true)
+	p.waitForTraces(loadLesson(t, "10-bounce"))
+	p.execute("e2e.useFakeTimers()")
+	p.press(" ")
+	p.waitForStep(6, true)
 	eval[bool](p, "document.querySelector('form.predict').dispatchEvent(new Event('pointerdown'))")
-	eval[int](p, "(fireTimers(100), "+drawn+")")
-	p.untilStep(6, true)
-	p.press(" ", false)
-	eval[int](p, "(fireTimers(100), "+drawn+")")
-	p.untilStep(len(embedded(t, "10-bounce").Steps()), false)
-	p.clean()
-}
-
-func TestNextSkipsAPracticeQuestion(t *testing.T) {
-	p := ask(t, "10-bounce", "anything", setting{})
-	p.click("form.predict .row2 button[type=button]")
-	p.click(".again button:not(:disabled)")
-	p.until(questionShown)
-	p.press("ArrowRight", false)
-	p.until("!" + questionShown + " && document.querySelector('.told .choice.good') !== null")
-	p.clean()
+	p.execute("e2e.fireTimers(100)")
+	p.waitForStep(6, true)
+	p.press(" ")
+	p.execute("e2e.fireTimers(100)")
+	p.waitForStep(len(loadLesson(t, "10-bounce").Steps()), false)
+	p.requireNoErrors()
 }
 
 func TestPageAndHandoutShowOptionsInTheSameOrder(t *testing.T) {
-	l := embedded(t, "13-deletion")
-	p := open(t, setting{})
+	l := loadLesson(t, "13-deletion")
+	p := newPage(t, pageOptions{})
 	for lang, prefix := range map[string]string{"en": "", "zh": "zh/"} {
 		p.visit(prefix + "lessons/13-deletion/#s=1")
+		p.waitForTraces(l)
 		var texts []string
 		for i, step := range l.Steps() {
 			if step.Ask == nil || !step.Ask.Listed() {
@@ -149,7 +113,7 @@ func TestPageAndHandoutShowOptionsInTheSameOrder(t *testing.T) {
 			}
 			p.clickOutline(i + 1)
 			require.Equal(t, optionIDs(t, l.ID, step.ID), eval[[]string](p, shownOptions))
-			require.Zero(t, eval[int](p, "document.querySelectorAll('form.predict :checked').length"),
+			require.Zero(t, p.count("form.predict :checked"),
 				"the previous question's selection carried over")
 			p.click("form.predict input")
 			for _, option := range l.Options(step, lang) {
@@ -157,30 +121,85 @@ func TestPageAndHandoutShowOptionsInTheSameOrder(t *testing.T) {
 			}
 		}
 		p.load(prefix + "lessons/13-deletion/text/")
-		require.Equal(t, texts,
-			eval[[]string](p, "[...document.querySelectorAll('.question li')].map(e => e.textContent)"))
+		require.Equal(t, texts, p.texts(".question li"))
 	}
-	p.clean()
+	p.requireNoErrors()
 }
 
-func TestSavedMultipleChoiceAnswerIsCorrectInAnyOrder(t *testing.T) {
-	p := ask(t, "16-purge", "skip", setting{})
-	for answer, correct := range map[string]bool{"2,3": true, "3,2": true, "3": false, "3,2,1": false} {
-		eval[int](p, fmt.Sprintf("(controllerscopePage.answer({skip: %q}), %s)", answer, drawn))
-		require.Equal(t, correct, eval[bool](p, "document.querySelector('.rail .ask.good') !== null"), answer)
-	}
+func TestHeadlineAppearsAfterAnswering(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.visitStep("10-bounce", "second")
+	headline := loadLesson(t, "10-bounce").Texts["en"].Stops["second"].Headline
+	p.waitFor("form.predict")
+	require.NotContains(t, eval[string](p, "document.body.innerText"), headline)
+	p.click("form.predict input")
+	p.click("form.predict .primary")
+	p.waitUntil("document.querySelector('#headline').innerText.includes(" + quote(headline) + ")")
+	p.requireNoErrors()
 }
 
-func TestExerciseShowsOptionsInTheStudentsOrder(t *testing.T) {
-	e := embedded(t, "10-bounce").Exercise
-	variant := e.Variant(exercise.Seed("class", "ada", e.ID))
-	p := open(t, setting{})
-	exercises(p, "exercises/", "ada", "class", e.ID)
-	for i, part := range e.Parts[1:] {
-		p.click(".goal .tabs button:nth-child(" + strconv.Itoa(i+2) + ")")
-		radios := fmt.Sprintf(`[...document.querySelectorAll('input[name$="%s.case"]')]`, part.ID)
-		p.until(radios + ".length > 0 && controllerscopePage.ready()")
-		require.Equal(t, variant.OptionOrder(part.ID, part.Criteria[0]), eval[[]string](p, radios+".map(e => e.value)"))
+// TestOpenQuestionsHaveNoSpoilers searches the page for the step's text, the explanations, later
+// headlines in the section, and highlighted changes.
+func TestOpenQuestionsHaveNoSpoilers(t *testing.T) {
+	for _, name := range sample(lessons.Names(), 3, 0) {
+		t.Run(name, func(t *testing.T) {
+			l := loadLesson(t, name)
+			text := l.Texts["en"]
+			p := newPage(t, pageOptions{})
+			p.visit("lessons/" + name + "/")
+			p.waitForTraces(l)
+			steps := l.Steps()
+			for n, step := range steps {
+				if step.Ask == nil {
+					continue
+				}
+				p.clickOutline(n + 1)
+				p.waitFor("form.predict")
+				where := fmt.Sprintf("%s, before step %d (%s)", name, n+1, step.ID)
+				require.Contains(t, p.text("form.predict legend"), text.Stops[step.ID].Question, where)
+
+				// The question's own text is not a spoiler.
+				pageText := strings.ReplaceAll(eval[string](p, "e2e.accessibleText()"),
+					strings.ReplaceAll(text.Stops[step.ID].Question, "`", ""), "")
+				spoilers := []string{text.Stops[step.ID].Headline, text.Stops[step.ID].Sentence}
+				for _, c := range text.Stops[step.ID].Choices {
+					spoilers = append(spoilers, c.Why)
+				}
+				for _, later := range steps[n+1:] {
+					if later.Act == step.Act {
+						spoilers = append(spoilers, text.Stops[later.ID].Headline)
+					}
+				}
+				for _, spoiler := range spoilers {
+					require.NotContains(t, pageText, renderedText(spoiler), where)
+				}
+				titles := p.texts(".rail li .title")
+				require.Len(t, titles, len(steps))
+				for i := n; i < len(steps); i++ {
+					require.Equal(t, steps[i].Act == step.Act, titles[i] == "···", where)
+				}
+				for _, hidden := range []string{
+					".ne",
+					".wrong",
+					".row.now",
+					".rep.now",
+					".tok.now",
+					".notice-of.now",
+					".clock.now",
+					".edge.now",
+					".token.now",
+					".card.changed",
+					".refusal",
+					".unseen",
+				} {
+					require.Zero(t, p.count(hidden), "%s: %s", where, hidden)
+				}
+				require.Equal(t, "Predict first", strings.TrimSpace(p.visibleText("#pane")), where)
+				p.click("form.predict .row2 button[type=button]")
+			}
+			p.press("End")
+			require.False(t, p.exists("form.predict"))
+			p.requireNoErrors()
+		})
 	}
-	p.clean()
 }

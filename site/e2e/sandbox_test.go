@@ -1,7 +1,10 @@
 package e2e
 
+// These tests cover the sandbox's presets, commands, links and znode tree import.
+
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -11,61 +14,59 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// idle waits until the core has answered everything.
-func (p *page) idle() { p.t.Helper(); p.until("controllerscopePage.ready()") }
-
-// sandbox opens the sandbox and begins with a preset, all of whose lines are done.
-func sandbox(p *page, path, preset string, lines int) {
+// openSandbox starts the sandbox from a preset and waits for its commands, of which there are the
+// given number.
+func (p *page) openSandbox(path, preset string, commands int) {
 	p.t.Helper()
 	p.load(path)
-	p.until("document.querySelector('.presets .card:not([disabled])') !== null")
+	p.waitFor(".presets .card:not([disabled])")
 	p.click(".presets .card[data-id=" + preset + "]")
-	p.until(fmt.Sprintf("controllerscopePage.ops() === %d && controllerscopePage.ready()", lines+1))
+	p.waitForHistory(commands + 1)
 }
 
-// do types one line into the command bar.
-func (p *page) do(line string) {
+// waitForHistory waits until the engine is idle and the history has n entries, counting the setup.
+func (p *page) waitForHistory(n int) {
+	p.t.Helper()
+	p.waitUntil(fmt.Sprintf("controllerscopePage.ops() === %d && controllerscopePage.ready()", n))
+	p.waitForRender()
+}
+
+// runCommand runs a script command in the sandbox and waits for its history entry.
+func (p *page) runCommand(line string) {
 	p.t.Helper()
 	before := eval[int](p, "controllerscopePage.ops()")
-	eval[int](p,
-		"(i => { i.value = "+quote(line)+"; i.dispatchEvent(new Event('input')); "+
-			"i.form.requestSubmit(); return 1; })(document.querySelector('.command input'))")
-	p.until(fmt.Sprintf("controllerscopePage.ops() === %d && controllerscopePage.ready()", before+1))
+	p.submitText(".command input", line)
+	p.waitForHistory(before + 1)
 }
 
-// TestSandboxArrangesTheBounce: a preset, the key that lets the thread go, a second future from the
-// past, both side by side; each future is what `headless run` makes of its script.
-func TestSandboxArrangesTheBounce(t *testing.T) {
-	p := open(t, setting{})
-	sandbox(p, "sandbox/", "bounce", 3)
-	p.press("a", false)
-	p.until("controllerscopePage.ops() === 5 && controllerscopePage.ready()")
-	in := p.requireExecuted()
-	require.True(t, strings.HasSuffix(in.Script, "broker start 2\nuntil idle\nrelease 0\nuntil idle\n"), in.Script)
-	require.Equal(t, "2", eval[string](p,
-		"document.querySelectorAll('.cluster .broker:nth-of-type(3) .star, .cluster .i.star').length.toString()"))
-	p.press("u", false) // back before the release
-	p.do("guard.broker-epoch off")
-	p.do("release 0")
-	off := p.requireExecuted()
+func TestSandboxComparesBounceWithAndWithoutEpochCheck(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/", "bounce", 3)
+	p.press("a")
+	p.waitForHistory(5)
+	inputs := p.requireMatchesNativeRun()
+	require.True(t, strings.HasSuffix(inputs.Script, "broker start 2\nuntil idle\nrelease 0\nuntil idle\n"),
+		inputs.Script)
+	require.Equal(t, 2, p.count(".cluster .broker:nth-of-type(3) .star, .cluster .i.star"))
+	p.press("u") // Undo the release.
+	p.runCommand("guard.broker-epoch off")
+	p.runCommand("release 0")
+	off := p.requireMatchesNativeRun()
 	require.Contains(t, off.Script, "guard.broker-epoch off\n")
 	require.NotContains(t, off.Script, "release 0\nuntil idle\nguard")
-	require.Equal(t, 7, eval[int](p, "document.querySelectorAll('.history li').length"))
-	eval[int](p,
-		"(s => { s.value = [...s.options].at(-1).value; s.dispatchEvent(new Event('change')); return "+
-			"1; })(document.querySelector('.history select'))")
-	p.until("document.querySelector('.main.two .verdict.bad') !== null && " +
-		"document.querySelector('.main.two .verdict.good') !== null")
-	p.press("Escape", false)
-	p.until("document.querySelector('.bench') !== null")
-	p.clean()
+	require.Equal(t, 7, p.count(".history li"))
+	p.compareWithLastBranch()
+	p.waitFor(".main.two .verdict.bad")
+	p.waitFor(".main.two .verdict.good")
+	p.press("Escape")
+	p.waitFor(".bench")
+	p.requireNoErrors()
 }
 
-// TestSandboxLinks: a link is the script; it opens on its hash, and a wrong hash is said.
 func TestSandboxLinks(t *testing.T) {
-	p := open(t, setting{})
-	sandbox(p, "sandbox/", "orders", 1)
-	p.do("broker kill 1")
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/", "orders", 1)
+	p.runCommand("broker kill 1")
 	hash := eval[string](p, "controllerscopePage.hash()")
 	link := eval[string](p, "controllerscopePage.link()")
 	require.Less(t, len(link), 400)
@@ -75,75 +76,99 @@ func TestSandboxLinks(t *testing.T) {
 	} {
 		p.load("sandbox/" + fragment)
 		if strings.HasPrefix(notice, "This link") {
-			p.until("document.querySelector('.notice')?.textContent.includes(" + quote(notice) + ") === true")
+			p.waitForText(".notice", notice)
 			require.Equal(t, 0, eval[int](p, "controllerscopePage.ops()"))
 			continue
 		}
-		p.until("controllerscopePage.ops() === 1 && controllerscopePage.ready()")
+		p.waitForHistory(1)
 		require.Equal(t, hash, eval[string](p, "controllerscopePage.hash()"))
-		p.until("document.querySelector('.notice')?.textContent.includes(" + quote(notice) + ") === true")
+		p.waitForText(".notice", notice)
 	}
-	p.clean()
+	p.requireNoErrors()
 }
 
-// TestSandboxSaysWhatCannotBe: refused operations, completion, forms, and a choice by hand.
-func TestSandboxSaysWhatCannotBe(t *testing.T) {
-	p := open(t, setting{})
-	sandbox(p, "sandbox/", "orders", 1)
-	require.Equal(t, "broker 0 is already running; stop or kill it first", eval[string](p,
-		"[...document.querySelectorAll('.palette .box.no')].find(b => b.textContent.startsWith('start')).title"))
-	eval[int](p,
-		"(i => { i.value = 'broker kil'; i.dispatchEvent(new Event('input')); return 1; "+
-			"})(document.querySelector('.command input'))")
-	p.until("[...document.querySelectorAll('#offers .box')].map(b => b.textContent).join() === 'kill'")
-	eval[int](p,
-		"(i => { i.value = 'broker kil 1'; i.dispatchEvent(new Event('input')); i.form.requestSubmit(); "+
-			"return 1; })(document.querySelector('.command input'))")
-	p.until("document.querySelector('.notice')?.textContent.includes('kil') === true")
+// TestSandboxCommandEntry covers unavailable and invalid commands, completion, command forms and
+// manual scheduling.
+func TestSandboxCommandEntry(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/", "orders", 1)
+	require.Equal(t, "broker 0 is already running; stop or kill it first",
+		eval[string](p, "e2e.all('.palette .box.no').find(b => b.textContent.startsWith('start')).title"))
+	p.typeInto(".command input", 0, "broker kil")
+	p.waitUntil("e2e.all('#offers .box').map(b => b.textContent).join() === 'kill'")
+	p.submitText(".command input", "broker kil 1")
+	p.waitForText(".notice", "kil")
 	p.click("[aria-expanded][title^='topic delete ']")
-	eval[int](p,
-		"(i => { i.value = 'orders'; i.dispatchEvent(new Event('input')); return 1; "+
-			"})(document.querySelector('.verb input'))")
-	p.until("document.querySelector('.verb .echo').textContent === 'topic delete orders'")
-	p.click(".next .seg button:first-child") // by hand from now on
+	p.typeInto(".verb input", 0, "orders")
+	p.waitUntil("document.querySelector('.verb .echo').textContent === 'topic delete orders'")
+	p.click(".next .seg button:first-child") // Switch to manual scheduling.
 	p.click(".verb .primary")
-	p.until("controllerscopePage.ops() === 3 && controllerscopePage.ready() && " +
+	p.waitUntil("controllerscopePage.ops() === 3", "controllerscopePage.ready()",
 		"document.querySelector('.next li .box') !== null")
-	require.NotContains(t, p.requireExecuted().Script, "topic delete orders\nuntil idle")
+	require.NotContains(t, p.requireMatchesNativeRun().Script, "topic delete orders\nuntil idle")
 	p.click(".next li .box:not([disabled])")
-	p.until("controllerscopePage.ops() === 4 && controllerscopePage.ready()")
-	require.Contains(t, p.requireExecuted().Script, "\ndeliver ")
-	p.clean()
+	p.waitForHistory(4)
+	require.Contains(t, p.requireMatchesNativeRun().Script, "\ndeliver ")
+	p.requireNoErrors()
 }
 
-// TestSandboxTakesATree: what would a new controller do with it; a damaged one is named by its
-// line.
-func TestSandboxTakesATree(t *testing.T) {
-	p := open(t, setting{})
+func TestSandboxImportsZnodeTree(t *testing.T) {
+	p := newPage(t, pageOptions{})
 	p.load("sandbox/")
 	parent := zk.Stat{Cversion: 1, NumChildren: 1}
-	tree := zktree.Tree{zktree.Node("/brokers", nil, parent), zktree.Node("/brokers/topics", nil, parent),
+	tree := zktree.Tree{
+		zktree.Node("/brokers", nil, parent),
+		zktree.Node("/brokers/topics", nil, parent),
 		zktree.Node("/brokers/topics/orders",
 			[]byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`),
-			zk.Stat{})}.String()
+			zk.Stat{}),
+	}.String()
 	paste := func(text string) {
-		p.until("document.querySelector('.begin textarea') !== null && document.querySelector('.presets " +
-			".card:not([disabled])') !== null")
-		eval[int](p, "(a => { a.value = "+quote(text)+
-			"; a.form.requestSubmit(); return 1; })(document.querySelector('.begin textarea'))")
+		p.waitFor(".begin textarea")
+		p.waitFor(".presets .card:not([disabled])")
+		p.submitText(".begin textarea", text)
 	}
 	paste("no tree at all")
-	p.until("document.querySelector('.notice')?.textContent.startsWith('tree:1: ') === true")
+	p.waitUntil("document.querySelector('.notice')?.textContent.startsWith('tree:1: ') === true")
 	paste(tree)
-	p.until("controllerscopePage.ops() === 1 && controllerscopePage.ready()")
-	in := p.requireExecuted()
-	require.Equal(t, tree, in.Tree)
-	require.Contains(t, eval[string](p, "document.querySelector('.ledger').textContent"), "orders")
-	p.clean()
+	p.waitForHistory(1)
+	inputs := p.requireMatchesNativeRun()
+	require.Equal(t, tree, inputs.Tree)
+	require.Contains(t, p.text(".ledger"), "orders")
+	p.requireNoErrors()
 }
 
-// TestSandboxEverywhere: no violation for axe and nothing wider than the page, at every width, in
-// both languages and themes.
-func TestSandboxEverywhere(t *testing.T) {
-	everywhere(t, "sandbox", func(p *page, lang string, _ int64) { sandbox(p, lang+"sandbox/", "zombie", 3) })
+func TestSandboxTimedBrokerPause(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/", "orders", 1)
+	p.click(".palette [title^='broker pause 0 · clock']")
+	p.waitForHistory(5)
+	require.Contains(t, p.requireMatchesNativeRun().Script,
+		"broker pause 0\nclock +20s\nbroker resume 0\nuntil idle\n")
+	p.requireNoErrors()
+}
+
+// TestSandboxPurgesThousandNotifications also checks that the preset's repetitive setup compresses
+// to a short link.
+func TestSandboxPurgesThousandNotifications(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/", "notices", 1)
+	notifications := func() int {
+		czxid := regexp.MustCompile(`(?m)^\["zk","/config/changes/[^"]+","czxid"\]`)
+		return len(czxid.FindAllString(eval[string](p, "controllerscopePage.dump()"), -1))
+	}
+	require.Equal(t, 1001, notifications())
+	inputs := p.requireMatchesNativeRun()
+	require.Equal(t, 1000, strings.Count(inputs.Setup, "config set topics/orders retention.ms=60000\n"))
+	require.Less(t, eval[int](p, "controllerscopePage.link().then(l => l.length)"), 600)
+	p.press("z")
+	p.waitForHistory(3)
+	p.runCommand("config set topics/orders retention.ms=90000")
+	require.Equal(t, 1, notifications(), "only the new notification survives the purge")
+	p.requireNoErrors()
+}
+
+func TestSandboxLayouts(t *testing.T) {
+	checkLayouts(t, "sandbox",
+		func(p *page, lang string, _ int64) { p.openSandbox(lang+"sandbox/", "zombie", 3) })
 }

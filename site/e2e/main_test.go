@@ -1,0 +1,102 @@
+package e2e
+
+// This file builds the site and starts the browser that all tests share.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/headless/tools/chrome"
+)
+
+// siteDir is the site's source directory, relative to this package.
+const siteDir = ".."
+
+// shared holds the built site and the browser.
+var shared struct {
+	sync.Once
+	dir      string
+	browser  context.Context
+	cleanups []func()
+	err      error
+}
+
+func TestMain(m *testing.M) {
+	code := m.Run()
+	for i := len(shared.cleanups) - 1; i >= 0; i-- {
+		shared.cleanups[i]()
+	}
+	os.Exit(code)
+}
+
+// setUp builds the site and starts the browser on first use.
+func setUp(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("requires a browser")
+	}
+	shared.Do(func() { shared.err = errors.Join(buildSite(), startBrowser()) })
+	require.NoError(t, shared.err)
+}
+
+func buildSite() error {
+	if _, err := os.Stat(filepath.Join(siteDir, "node_modules", "lit-html")); err != nil {
+		return errors.New("site/node_modules is missing; run: npm ci --prefix site")
+	}
+	dir, err := os.MkdirTemp("", "site")
+	if err != nil {
+		return err
+	}
+	shared.cleanups = append(shared.cleanups, func() { os.RemoveAll(dir) })
+	shared.dir = filepath.Join(dir, "dist")
+	cmd := exec.Command("go", "run", "./site/build", "-fast", "-out", shared.dir)
+	cmd.Dir = filepath.Join(siteDir, "..")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: %s", err, out)
+	}
+	return nil
+}
+
+func startBrowser() error {
+	browser, stop, err := chrome.Start(context.Background())
+	if err != nil {
+		return err
+	}
+	shared.browser = browser
+	shared.cleanups = append(shared.cleanups, stop)
+	return nil
+}
+
+// readSiteFile returns a file of the built site.
+func readSiteFile(t *testing.T, url string) string {
+	data, err := os.ReadFile(filepath.Join(shared.dir, filepath.FromSlash(url)))
+	require.NoError(t, err)
+	return string(data)
+}
+
+// htmlPages returns the HTML of every built page by URL path.
+func htmlPages(t *testing.T) map[string]string {
+	t.Helper()
+	setUp(t)
+	out := map[string]string{}
+	require.NoError(t,
+		fs.WalkDir(os.DirFS(shared.dir), ".", func(name string, d fs.DirEntry, err error) error {
+			if err != nil || d.IsDir() || filepath.Ext(name) != ".html" {
+				return err
+			}
+			text, err := os.ReadFile(filepath.Join(shared.dir, name))
+			out[strings.TrimSuffix(name, "index.html")] = string(text)
+			return err
+		}))
+	return out
+}

@@ -1,0 +1,52 @@
+package e2e
+
+// These tests cover saving, exporting and importing the reader's progress through the lessons.
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestProgressIsSharedBetweenLanguages(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.skipQuestions("10-bounce")
+	p.execute("localStorage.setItem('controllerscope.answers.10-bounce', '{\"second\":\"yes\"}')")
+	p.visit("lessons/10-bounce/#s=7")
+	p.waitUntil("controllerscopePage.at() > 0 && location.hash.startsWith('#s=7&')")
+	p.click(".top .lang")
+	p.waitUntil("location.pathname === '/zh/lessons/10-bounce/'", "location.hash.startsWith('#s=7&')")
+	p.waitFor(lessonRendered)
+	require.Equal(t, `{"second":"yes"}`, p.savedAnswers("10-bounce"))
+	p.load("zh/lessons/")
+	require.Contains(t, p.visibleText("[data-lesson='10-bounce']"), "第 7 / 20 个停靠点")
+	require.Contains(t, p.visibleText("[data-lesson='03-election']"), "未开始")
+	require.Contains(t, p.visibleText(".resume"), "错 1 个")
+	p.load("")
+	require.Contains(t, p.visibleText(".continue"), "10 · The bounce")
+	p.click(".continue")
+	p.waitUntil("location.pathname === '/lessons/10-bounce/'", "location.hash.startsWith('#s=7')")
+	p.requireNoErrors()
+}
+
+func TestExportAndImportProgress(t *testing.T) {
+	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
+	p.load("lessons/")
+	p.execute(`localStorage['controllerscope.places'] = JSON.stringify({
+		last: '08-broker-dies',
+		at: {'08-broker-dies': {n: 3, of: 21, right: 0, wrong: 0}},
+	})`)
+	p.click("[data-do=export]")
+	text := string(p.download(".json"))
+	require.Contains(t, text, `"format":"controllerscope/progress/1"`)
+	importFile := func(text string) {
+		p.upload("input[type=file]", "progress.json", text)
+	}
+	p.execute("localStorage.clear()")
+	importFile(text)
+	p.waitForText("[data-is=said]", "taken over")
+	require.Contains(t, p.visibleText("[data-lesson='08-broker-dies']"), "stop 3 of")
+	importFile(`{"format":"something else"}`)
+	p.waitForText("[data-is=said]", "no progress")
+	p.requireNoErrors()
+}

@@ -1,0 +1,80 @@
+package e2e
+
+// These tests cover the pages that are rendered at build time, such as Articles and Glossary.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// staticPages returns the paths of those pages. One lesson's handout represents all handouts.
+func staticPages(t *testing.T) []string {
+	t.Helper()
+	var out []string
+	for path, text := range htmlPages(t) {
+		if strings.Contains(text, `class="plainpage`) && (!strings.HasSuffix(path, "/text/") ||
+			strings.HasSuffix(path, "10-bounce/text/")) {
+			out = append(out, path)
+		}
+	}
+	slices.Sort(out)
+	require.GreaterOrEqual(t, len(out), 17, "want eight pages in two languages and the 404 page")
+	return out
+}
+
+// TestStaticPageLayouts checks accessibility and horizontal overflow, also with longer text.
+func TestStaticPageLayouts(t *testing.T) {
+	paths := staticPages(t)
+	for i, size := range []viewport{desktop, tablet, phone, smallPhone} {
+		p := newPage(t, pageOptions{viewport: size})
+		for _, path := range sample(paths, 8, i*3) {
+			p.load(path)
+			requireFits := func(where string) {
+				if p.scrollWidth() != size.width {
+					t.Fatalf("%s overflows: %v", where, eval[[]string](p, "e2e.unclippedOverflow()"))
+				}
+			}
+			where := fmt.Sprintf("%q at %d px", path, size.width)
+			requireFits(where)
+			if size != smallPhone {
+				p.setTheme("light")
+				p.requireAccessible(where)
+				p.setTheme("dark") // Only the color rules can have a different result.
+				p.requireAccessible(where+", dark", "color-contrast", "link-in-text-block")
+				require.Positive(t, eval[int](p, "e2e.pseudoLocalize()"))
+				requireFits(where + " with longer text")
+			}
+		}
+		p.requireNoErrors()
+	}
+}
+
+func TestTouchTargetSizes(t *testing.T) {
+	p := newPage(t, pageOptions{viewport: phone})
+	for _, path := range sample(staticPages(t), 2, 0) {
+		p.load(path)
+		small := eval[[]string](p, "e2e.smallTouchTargets()")
+		require.Empty(t, small, path)
+	}
+}
+
+func TestArticleIndexSearch(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.load("articles/")
+	find := func(text string) []string {
+		p.typeInto(".find input", 0, text)
+		return eval[[]string](p,
+			"e2e.all('[data-find]').filter(r => !r.hidden).map(r => r.dataset.find)")
+	}
+	require.Equal(t, []string{"ZookeeperLeaderElector"}, find("zookeeperleader"))
+	require.Contains(t, p.visibleText("[data-find=ZookeeperLeaderElector]"), "KafkaController.elect")
+	require.Equal(t, []string{"/controller_epoch"}, find("/controller_e"))
+	require.Empty(t, find("no such name"))
+	require.Equal(t, "Nothing here has this name.", p.visibleText(".find [data-is=said]"))
+	require.Greater(t, len(find("")), 200)
+	p.requireNoErrors()
+}

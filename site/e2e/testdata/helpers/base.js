@@ -1,0 +1,54 @@
+// Basic helpers for waiting, sending input and reading the page.
+
+const realSetTimeout = setTimeout.bind(globalThis);
+
+Object.assign(e2e, {
+  all: (selector) => [...document.querySelectorAll(selector)],
+
+  collapseSpaces: (text) => text.replace(/\s+/g, ' '),
+
+  appText: () => e2e.collapseSpaces(document.querySelector('#app').innerText),
+
+  findByLabel: (selector, label) =>
+    e2e.all(selector).find((element) => element.textContent.trim() === label),
+
+  nextFrame: () =>
+    new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+
+  /** Polls until condition returns a truthy value, and returns that value. */
+  async waitFor(condition) {
+    const deadline = Date.now() + e2e.hangTimeout;
+    for (;;) {
+      const value = await condition();
+      if (value) return value;
+      if (Date.now() > deadline) throw new Error(`timed out waiting for ${condition}`);
+      await new Promise((resolve) => realSetTimeout(resolve, 5));
+    }
+  },
+
+  /** Waits until the page has rendered, including any modules that it loads on demand. */
+  async rendered() {
+    const loading = () => globalThis.controllerscopePage?.onTheWay?.() > 0;
+    await e2e.nextFrame();
+    while (loading()) {
+      await e2e.waitFor(() => !loading());
+      await e2e.nextFrame();
+    }
+  },
+
+  press(key, shiftKey = false) {
+    document.dispatchEvent(new KeyboardEvent('keydown', { key, shiftKey, bubbles: true }));
+    return e2e.rendered();
+  },
+
+  /** Returns all text that the page exposes, whether on screen or to a screen reader. */
+  accessibleText() {
+    const attributes = ['title', 'aria-label', 'aria-valuetext'].flatMap((name) =>
+      e2e.all(`[${name}]`).map((element) => element.getAttribute(name)),
+    );
+    const offscreen = e2e.all('#live, #app .hidden').map((element) => element.textContent);
+    return e2e.collapseSpaces(
+      [document.title, document.body.innerText, ...attributes, ...offscreen].join('\n'),
+    );
+  },
+});

@@ -1,0 +1,92 @@
+// Stubs and spies for browser APIs. Tests install them with pageOptions.script.
+
+function onAnimate(listener) {
+  const animate = Element.prototype.animate;
+  Element.prototype.animate = function (frames, options) {
+    const animation = animate.call(this, frames, options);
+    listener(this, frames, options.duration, animation);
+    return animation;
+  };
+}
+
+Object.assign(e2e, {
+  animations: [],
+  downloads: [],
+
+  denyStorage() {
+    Object.defineProperty(globalThis, 'localStorage', {
+      get() {
+        throw new DOMException('denied', 'SecurityError');
+      },
+    });
+  },
+
+  /** Redirects downloads to e2e.downloads and copied text to e2e.clipboard. */
+  captureExports() {
+    const createObjectURL = URL.createObjectURL;
+    URL.createObjectURL = (blob) => {
+      e2e.downloads.push({ blob });
+      return createObjectURL(blob);
+    };
+    const click = HTMLAnchorElement.prototype.click;
+    HTMLAnchorElement.prototype.click = function () {
+      if (this.download) e2e.downloads.at(-1).name = this.download;
+      else click.call(this);
+    };
+    const writeText = async (text) => {
+      e2e.clipboard = text;
+    };
+    Object.defineProperty(navigator, 'clipboard', { value: { writeText } });
+  },
+
+  /** Waits for a download whose file name ends with suffix and returns its Blob. */
+  download: (suffix) =>
+    e2e.waitFor(() => e2e.downloads.find((file) => file.name?.endsWith(suffix))?.blob),
+
+  async downloadBase64(suffix) {
+    const blob = await e2e.download(suffix);
+    const bytes = new Uint8Array(await blob.arrayBuffer());
+    return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  },
+
+  /** Logs overlay animations. While e2e.pauseAnimations is set, they never finish on their own. */
+  logOverlayAnimations() {
+    onAnimate((element, frames, durationMS, animation) => {
+      if (element.parentElement?.className !== 'motion') return;
+      if (e2e.pauseAnimations) animation.pause();
+      e2e.animations.push({
+        kind: element.dataset.kind ?? '',
+        class: element.className,
+        durationMS,
+        moves: frames.some(({ transform }) => transform && transform !== frames[0].transform),
+        text: element.textContent,
+      });
+    });
+  },
+
+  /** Logs the age view's animations as "hand MS" or, for a bar, "NOTIFICATION BROKER MS". */
+  logAgeAnimations() {
+    onAnimate((element, _frames, duration) => {
+      if (!element.closest('.ages')) return;
+      e2e.animations.push(`${element.dataset.bar?.slice(-4) ?? 'hand'} ${duration}`);
+    });
+  },
+
+  /** Stores in e2e.firstRender what the page shows and has fetched when its headline appears. */
+  captureFirstRender() {
+    const hasContent = (selector) => document.querySelector(selector)?.childElementCount > 0;
+    const withoutPathAndHash = (url) => url.replace(/.*\/|-[^-]*$/g, '');
+    new MutationObserver((_records, observer) => {
+      if (!document.querySelector('#headline')) return;
+      observer.disconnect();
+      const urls = performance.getEntriesByType('resource').map((entry) => entry.name);
+      e2e.firstRender = {
+        bounds: e2e.panelBounds(),
+        rows: e2e.all('.ledger .row').length,
+        cards: e2e.all('.card').length,
+        sidePanels: ['.rail', '.inspector', '.handle', '.score', '.transport'].filter(hasContent),
+        assets: urls.filter((url) => url.includes('/a/')).map(withoutPathAndHash),
+      };
+    }).observe(document, { childList: true, subtree: true });
+  },
+});
