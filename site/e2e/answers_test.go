@@ -124,7 +124,7 @@ func TestEmptyAnswerIsRejectedAndConfidenceIsTallied(t *testing.T) {
 	p.click("form.predict button.primary")
 	p.requireFeedback("16-purge", "skip", "2,3", true)
 	require.Equal(t, "Predictions: 1 of 1 right. Of those you were sure of: 1 of 1.",
-		strings.TrimSpace(p.text(".tally")))
+		p.text(".tally"))
 	p.visit("lessons/16-purge/")
 	p.waitForText(".tally", "sure of: 1 of 1")
 	p.requireNoErrors()

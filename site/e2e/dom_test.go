@@ -23,16 +23,16 @@ func (p *page) exists(selector string) bool {
 	return p.count(selector) > 0
 }
 
-// text returns the textContent of the first match.
+// text returns the trimmed textContent of the first match.
 func (p *page) text(selector string) string {
 	p.t.Helper()
-	return eval[string](p, query(selector)+".textContent")
+	return eval[string](p, query(selector)+".textContent.trim()")
 }
 
-// texts returns the textContent of every match.
+// texts returns the trimmed textContent of every match.
 func (p *page) texts(selector string) []string {
 	p.t.Helper()
-	return eval[[]string](p, "e2e.all("+quote(selector)+").map(e => e.textContent)")
+	return eval[[]string](p, "e2e.all("+quote(selector)+").map(e => e.textContent.trim())")
 }
 
 // visibleText returns the innerText of the first match.

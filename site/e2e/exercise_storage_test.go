@@ -23,7 +23,7 @@ const (
 func (p *page) waitForExercise(id string) {
 	p.t.Helper()
 	p.waitUntil(`globalThis.controllerscopePage?.ready() === true &&
-		(document.querySelector('.goal h2')?.textContent.split(' ')[0] ?? '') === ` + quote(id))
+		(document.querySelector('.goal h2')?.textContent.trim().split(' ')[0] ?? '') === ` + quote(id))
 	p.waitForRender()
 }
 

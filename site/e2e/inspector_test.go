@@ -91,7 +91,7 @@ func TestMismatchMetricsAndInvariantTabs(t *testing.T) {
 	marks := p.count(".ledger .ne")
 	require.Positive(t, marks)
 	require.Equal(t, marks, p.count("#pane tbody tr"))
-	require.Equal(t, "/brokers/ids/2", strings.TrimSpace(p.text("#pane tbody th")))
+	require.Equal(t, "/brokers/ids/2", p.text("#pane tbody th"))
 	p.click("#pane tbody th .link")
 	require.Equal(t, "/brokers/ids/2",
 		eval[string](p, "document.activeElement.closest('[data-path]')?.dataset.path ?? ''"))

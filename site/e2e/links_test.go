@@ -141,10 +141,10 @@ func TestPresenterShortLinkOpensSameStep(t *testing.T) {
 		student := newPage(t, pageOptions{viewport: phone})
 		student.load(shown[strings.Index(shown, lang+"l/"):])
 		student.waitUntil("location.pathname.endsWith('/"+lang+"lessons/10-bounce/')",
-			"document.querySelector('.top .count b')?.textContent === '3'")
+			"document.querySelector('.top .count b')?.textContent.trim() === '3'")
 		student.load(lang + "l/10/8")
 		student.waitUntil("location.pathname.endsWith('/"+lang+"lessons/10-bounce/')",
-			"document.querySelector('.top .count b')?.textContent === '8'")
+			"document.querySelector('.top .count b')?.textContent.trim() === '8'")
 		student.requireNoErrors()
 	}
 }

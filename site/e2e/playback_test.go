@@ -97,7 +97,7 @@ func TestSpecialViewsRewind(t *testing.T) {
 			p.press("End")
 			p.waitFor(view)
 			p.execute("location.hash = '#s=1'")
-			p.waitUntil("document.querySelector('.rail .here span').textContent === '1'")
+			p.waitUntil("document.querySelector('.rail .here span').textContent.trim() === '1'")
 			p.waitUntil("controllerscopePage.onTheWay() === 0")
 			visited := p.requireRewindRestoresText("{byEvent: false}")
 			require.Len(t, loadLesson(t, name).Steps(), visited)

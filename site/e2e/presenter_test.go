@@ -86,7 +86,7 @@ func TestSpeakerNotes(t *testing.T) {
 		eval[string](p, "new URL(window.opened[0], location.href).href"))
 	notes := newTab(t, p.base, pageOptions{viewport: viewport{560, 820}, script: "e2e.freezeClock()"})
 	notes.load("teach/notes/")
-	notes.waitUntil("document.querySelector('.where').textContent === '10 · The bounce · stop 1 of 20'")
+	notes.waitUntil("document.querySelector('.where').textContent.trim() === '10 · The bounce · stop 1 of 20'")
 	require.Equal(t, "The controller's thread is busy", notes.text(".speaker h1"))
 	require.Equal(t, "2 · Broker 2 goes down", notes.text(".ahead li"))
 	require.Equal(t, 3, notes.count(".ahead li"))
@@ -95,7 +95,7 @@ func TestSpeakerNotes(t *testing.T) {
 
 	notes.click("[data-key=ArrowRight]")
 	notes.waitUntil("document.querySelector('.where').textContent.endsWith('stop 2 of 20')")
-	p.waitUntil("document.querySelector('.count b').textContent === '2'")
+	p.waitUntil("document.querySelector('.count b').textContent.trim() === '2'")
 	for range 4 {
 		notes.press("ArrowRight")
 	}
@@ -108,10 +108,10 @@ func TestSpeakerNotes(t *testing.T) {
 	require.Equal(t, "0:00", notes.text("[role=timer]"))
 	notes.click("[data-do=timer]")
 	notes.execute("e2e.now += 1000")
-	notes.waitUntil("document.querySelector('[role=timer]').textContent === '0:01'")
+	notes.waitUntil("document.querySelector('[role=timer]').textContent.trim() === '0:01'")
 
 	p.visit("lessons/08-broker-dies/")
-	notes.waitUntil("document.querySelector('.where').textContent.startsWith('8 · ')")
+	notes.waitUntil("document.querySelector('.where').textContent.trim().startsWith('8 · ')")
 	notes.requireNoErrors()
 	p.requireNoErrors()
 }

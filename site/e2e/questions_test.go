@@ -16,7 +16,7 @@ import (
 
 const (
 	shownStep     = "Number(document.querySelector('.count b')?.textContent)"
-	questionShown = "(document.querySelector('#headline')?.textContent === 'Predict first')"
+	questionShown = "(document.querySelector('#headline')?.textContent.trim() === 'Predict first')"
 	shownOptions  = "e2e.all('form.predict [name=choice]').map(e => e.value)"
 )
 

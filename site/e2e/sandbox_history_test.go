@@ -22,7 +22,7 @@ func createTwoBranches(p *page) {
 	p.execute(`const name = document.querySelector('.history .with input');
 		name.value = ' without 2 ';
 		name.dispatchEvent(new Event('change'))`)
-	p.waitUntil("document.querySelector('.history .here button').textContent === 'without 2'")
+	p.waitUntil("document.querySelector('.history .here button').textContent.trim() === 'without 2'")
 	p.press("u")
 	p.runCommand("broker kill 1")
 }
@@ -131,7 +131,7 @@ func TestHistoryOnPhone(t *testing.T) {
 			p.waitForCount(".sheet .history li", 4)
 			require.Equal(t, labels[1], p.text(".history .offshoot small"))
 			const smallControls = `e2e.all('.history :is(button, input, select)')
-				.filter(e => e.offsetHeight < 44).map(e => e.textContent)`
+				.filter(e => e.offsetHeight < 44).map(e => e.textContent.trim())`
 			require.Empty(t, eval[[]string](p, smallControls))
 			require.True(t,
 				eval[bool](p, "(s => s.scrollWidth <= s.clientWidth)(document.querySelector('.sheet'))"))

@@ -93,14 +93,14 @@ func TestSandboxCommandEntry(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/", "orders", 1)
 	require.Equal(t, "broker 0 is already running; stop or kill it first",
-		eval[string](p, "e2e.all('.palette .box.no').find(b => b.textContent.startsWith('start')).title"))
+		eval[string](p, "e2e.all('.palette .box.no').find(b => b.textContent.trim().startsWith('start')).title"))
 	p.typeInto(".command input", 0, "broker kil")
-	p.waitUntil("e2e.all('#offers .box').map(b => b.textContent).join() === 'kill'")
+	p.waitUntil("e2e.all('#offers .box').map(b => b.textContent.trim()).join() === 'kill'")
 	p.submitText(".command input", "broker kil 1")
 	p.waitForText(".notice", "kil")
 	p.click("[aria-expanded][title^='topic delete ']")
 	p.typeInto(".verb input", 0, "orders")
-	p.waitUntil("document.querySelector('.verb .echo').textContent === 'topic delete orders'")
+	p.waitUntil("document.querySelector('.verb .echo').textContent.trim() === 'topic delete orders'")
 	p.click(".next .seg button:first-child") // Switch to manual scheduling.
 	p.click(".verb .primary")
 	p.waitUntil("controllerscopePage.ops() === 3", "controllerscopePage.ready()",
@@ -129,7 +129,7 @@ func TestSandboxImportsZnodeTree(t *testing.T) {
 		p.submitText(".begin textarea", text)
 	}
 	paste("no tree at all")
-	p.waitUntil("document.querySelector('.notice')?.textContent.startsWith('tree:1: ') === true")
+	p.waitUntil("document.querySelector('.notice')?.textContent.trim().startsWith('tree:1: ') === true")
 	paste(tree)
 	p.waitForHistory(1)
 	inputs := p.requireMatchesNativeRun()

@@ -53,7 +53,7 @@ func TestZnodeTooltip(t *testing.T) {
 	p.focus(".ledger")
 	p.typeKeys(kb.ArrowDown)
 	p.typeKeys(kb.ArrowDown)
-	p.waitUntil("document.querySelector('.tip')?.textContent.startsWith('/controller') === true")
+	p.waitUntil("document.querySelector('.tip')?.textContent.trim().startsWith('/controller') === true")
 	p.press("?")
 	p.waitFor(".sheet.help")
 	p.typeKeys(kb.Escape)

@@ -32,7 +32,7 @@ func TestTraceViewerOpensFilesAndExamples(t *testing.T) {
 	p.load("trace/")
 	for name, text := range map[string]string{"whole.json": traceJSON, "lines.jsonl": lines} {
 		p.upload(traceFileInput, name, text)
-		p.waitUntil("document.querySelector('section.file h2')?.textContent === " + quote(name))
+		p.waitUntil("document.querySelector('section.file h2')?.textContent.trim() === " + quote(name))
 		require.Equal(t, events, eval[int](p, "controllerscopePage.length()"))
 		p.click("section.file > button:last-child")
 		p.waitFor(".door")
@@ -165,7 +165,7 @@ func TestTraceViewerTruncatesLargeEvent(t *testing.T) {
 	require.False(t, p.exists(more))
 	require.Zero(t, p.count(".detail pre"))
 	p.click(".detail summary")
-	p.waitUntil("document.querySelector('.detail pre')?.textContent.startsWith('{') === true")
+	p.waitUntil("document.querySelector('.detail pre')?.textContent.trim().startsWith('{') === true")
 	p.requireNoErrors()
 }
 

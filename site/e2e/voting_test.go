@@ -11,7 +11,7 @@ import (
 )
 
 // voteCountsJS evaluates to the vote counts, separated by spaces.
-const voteCountsJS = "e2e.all('.hands output').map(e => e.textContent).join(' ')"
+const voteCountsJS = "e2e.all('.hands output').map(e => e.textContent.trim()).join(' ')"
 
 // TestVotingByKeyboard checks that during a question, letters add votes instead of acting as
 // shortcuts, + and - adjust the last count, and R reveals the answer.
