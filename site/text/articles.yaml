@@ -59,7 +59,7 @@ parts:
   - title: {en: What comes in, zh: 输入}
     boxes:
       - {kafka: KafkaZkClient, ours: core/kafka/zkclient Client}
-      - {kafka: ControllerEventManager, ours: core/kafka/controller queue}
+      - {kafka: ControllerEventManager, ours: core/kafka/controller eventManager}
       - {kafka: ZkNodeChangeNotificationListener, ours: core/kafka/dynconfig listener}
   - title: {en: What is believed and decided, zh: 认知与决定}
     boxes:
@@ -67,7 +67,7 @@ parts:
       - {kafka: ControllerContext, ours: core/kafka/controller controllerContext}
       - {kafka: ZkPartitionStateMachine, ours: core/kafka/controller partitionStateMachine}
       - {kafka: ZkReplicaStateMachine, ours: core/kafka/controller replicaStateMachine}
-      - {kafka: Election, ours: core/kafka/controller strategy}
+      - {kafka: Election, ours: core/kafka/controller electionStrategy}
       - {kafka: DynamicConfigManager, ours: core/kafka/dynconfig Manager}
   - title: {en: What goes out, zh: 输出}
     boxes:
