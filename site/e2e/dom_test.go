@@ -11,7 +11,7 @@ import (
 )
 
 // query returns a JavaScript expression for the first element that matches selector.
-func query(selector string) string { return query(selector) + "" }
+func query(selector string) string { return "document.querySelector(" + quote(selector) + ")" }
 
 func (p *page) count(selector string) int {
 	p.t.Helper()
