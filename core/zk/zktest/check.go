@@ -1,7 +1,6 @@
 package zktest
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -68,50 +67,6 @@ func namesOf(m map[[2]string]bool, session string) string {
 	}
 	slices.Sort(out)
 	return strings.Join(out, ", ")
-}
-
-// writes are the operations that could change a tree outside the base node.
-const writes = "create create_container create_ttl delete set set_acl fill multi"
-
-// CheckConfined returns an error if the case writes outside its base znode. Such a case may only
-// run on a server that is discarded afterwards.
-func (c *Case) CheckConfined() error {
-	for i := range c.Steps {
-		if path := c.Steps[i].outsideWrite(); path != "" {
-			return fmt.Errorf("case %s, step %d (%s): writing %q, outside the base znode ~, "+
-				"is supported only on the emulator", c.Name, i+1, c.Steps[i].Op, path)
-		}
-	}
-	return nil
-}
-
-// outsideWrite returns a path outside the base znode that the step writes, or "". Writes that are
-// expected to fail and writes to ZooKeeper's built-in znodes do not count.
-func (s *Step) outsideWrite() string {
-	if expected, _ := s.Expect["error"].(string); expected != "" || !hasWord(writes, s.Op) {
-		return ""
-	}
-	paths := []string{s.Args.Path}
-	if s.Op == "multi" {
-		paths = nil
-		for _, o := range s.Args.Ops {
-			if o.Op != "check" {
-				paths = append(paths, o.Path)
-			}
-		}
-	}
-	for _, p := range paths {
-		switch {
-		case strings.HasPrefix(p, "~"):
-		case strings.HasPrefix(s.Op, "create"), s.Op == "fill":
-			return p // even on a built-in znode: a sequential create of "/" adds a top-level znode
-		case p == "", p == "/", p == "/zookeeper", p == "/zookeeper/config",
-			p == "/zookeeper/quota":
-		default:
-			return p
-		}
-	}
-	return ""
 }
 
 // statFields are the fields of a stat that is written out.

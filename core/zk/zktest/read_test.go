@@ -73,23 +73,6 @@ func TestBadFiles(t *testing.T) {
 	}
 }
 
-func TestCheckConfined(t *testing.T) {
-	for step, confined := range map[string]bool{
-		`"op":"get","args":{"path":"/a"}`:                                       true,
-		`"op":"create","args":{"path":"~/a"}`:                                   true,
-		`"op":"create","args":{"path":"a"},"expect":{"error":"ErrInvalidPath"}`: true,
-		`"op":"set","args":{"path":"/"}`:                                        true,
-		`"op":"create","args":{"path":"/a"}`:                                    false,
-		`"op":"create","args":{"path":"/","flags":2}`:                           false,
-		`"op":"multi","args":{"ops":[{"op":"set","path":"/a"}]}`:                false,
-	} {
-		f, err := Read("f", file(open+`{"session":"A",`+step+`}`))
-		require.NoError(t, err, step)
-		require.NoError(t, f.Cases[0].Err, step)
-		assert.Equal(t, confined, f.Cases[0].CheckConfined() == nil, step)
-	}
-}
-
 func TestCaseIsWrittenAsItIsRead(t *testing.T) {
 	for _, c := range Recorded().Cases {
 		f, err := Read("again", []byte(`{"format":"zkcases/1","cases":[`+c.JSON()+`]}`))

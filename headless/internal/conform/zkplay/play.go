@@ -74,9 +74,9 @@ func Run(t Target, f *zktest.File, each func(done int, failures []Failure)) (Rep
 
 // runCase plays one case and adds it to the report. An unsupported case fails without being played.
 func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err error) {
-	unsupported := c.Err
+	playable, unsupported := c, c.Err
 	if unsupported == nil && t.NewServer == nil {
-		unsupported = c.CheckConfined()
+		playable, unsupported = c.Confine()
 	}
 	if unsupported != nil {
 		failures = []Failure{{Difference: zktest.Difference{Case: c.Name}, Broken: unsupported.Error()}}
@@ -97,7 +97,7 @@ func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err erro
 	if err := p.plant(); err != nil {
 		return nil, errors.Join(err, p.finish())
 	}
-	outcome, err := zktest.Replay(c, p)
+	outcome, err := zktest.Replay(playable, p)
 	for _, d := range outcome.Differences {
 		failures = append(failures, Failure{Difference: d})
 	}
