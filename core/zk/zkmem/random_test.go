@@ -13,7 +13,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktest"
-	"controllerscope/core/zk/zktest/drawn"
+	"controllerscope/core/zk/zktest/rapidgen"
 	"controllerscope/core/zk/zktest/storetest"
 )
 
@@ -69,7 +69,7 @@ func sameState(emulator *Store, model *plain) error {
 }
 
 func TestMain(m *testing.M) {
-	drawn.Defaults(500, 80)
+	rapidgen.Defaults(500, 80)
 	os.Exit(m.Run())
 }
 
@@ -78,7 +78,7 @@ func TestMain(m *testing.M) {
 // case that can be added to a file.
 func TestRandomHistories(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		c := drawn.History(t, false)
+		c := rapidgen.History(t, false)
 		if differ := playBoth(&c); differ != nil {
 			t.Fatalf("%v\nwith the model's answers:\n%s", differ, modelled(t, c))
 		}

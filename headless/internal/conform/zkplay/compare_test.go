@@ -11,7 +11,7 @@ import (
 
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktest"
-	"controllerscope/core/zk/zktest/drawn"
+	"controllerscope/core/zk/zktest/rapidgen"
 	"controllerscope/headless/internal/zkserver"
 	"controllerscope/headless/tools/zkensemble"
 )
@@ -24,7 +24,7 @@ func ordinary(t *testing.T, o zkmem.Options) *zkserver.Server {
 }
 
 func TestMain(m *testing.M) {
-	drawn.Defaults(200, 40)
+	rapidgen.Defaults(200, 40)
 	os.Exit(m.Run())
 }
 
@@ -37,7 +37,7 @@ func TestRandomHistories(t *testing.T) {
 	s := ordinary(t, zkmem.Options{})
 	operations, expired := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
-		c := readBack(drawn.History(t, true))
+		c := readBack(rapidgen.History(t, true))
 		d, err := Compare(&c, tcp(real.Connect()), pipe(s))
 		require.NoError(t, err)
 		if d != nil {

@@ -1,6 +1,6 @@
-// Package drawn has rapid make up random histories, so that it can make a failing one smaller. Only
+// Package rapidgen has rapid make up random histories, so that it can make a failing one smaller. Only
 // tests import it.
-package drawn
+package rapidgen
 
 import (
 	"flag"
