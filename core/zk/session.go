@@ -1,43 +1,44 @@
 package zk
 
-// Connector makes sessions: what constructing a ZooKeeper client is in Kafka. An owner has at most
-// one open session; after Expired it opens the next.
+// Connector opens ZooKeeper sessions, as constructing a ZooKeeper client does in Kafka. An Owner
+// has at most one open session and opens a new one after Expired.
 type Connector interface {
-	// Open asks for a session. It does not block; the owner is told Connected or Disconnected
-	// through its Owner.
+	// Open starts connecting and returns without blocking. The outcome is reported through
+	// owner.StateChanged.
 	Open(owner Owner, o Options) Session
 }
 
-// Options of a session.
+// Options configures a session.
 type Options struct {
-	TimeoutMS   int32 // asked session timeout
-	MaxInFlight int   // unanswered requests at most, zookeeper.max.in.flight.requests; 0 is no limit
+	TimeoutMS   int32 // requested session timeout
+	MaxInFlight int   // zookeeper.max.in.flight.requests; 0 means no limit
 }
 
-// Owner hears of a session. Its methods run outside any thread and must not block.
+// Owner receives a session's callbacks, like ZooKeeper's Watcher. Its methods run outside any
+// thread and must not block.
 type Owner interface {
-	// WatchEvent delivers a watch event, always before the answer to any read that shows the
-	// change.
+	// WatchEvent delivers a watch notification. It always precedes the response to any read that
+	// reflects the change.
 	WatchEvent(Event)
-	// StateChanged delivers a new state of the connection.
+	// StateChanged reports a change of the connection state.
 	StateChanged(State)
-	// Interested reports whether a handler would act on watch events of this path and kind, so that
-	// a trace can show a change that nobody heard of because no watch was armed.
+	// Interested reports whether a handler is registered for path and kind. Traces use it to show
+	// changes that the owner missed because it had no watch set.
 	Interested(path string, kind WatchKind) bool
 }
 
-// Session is a client's connection to ZooKeeper. One Session is one ZooKeeper session: it never
-// turns into another.
+// Session is the client side of one ZooKeeper session. It cannot be reused after it expires.
 type Session interface {
-	// ID is the session's id, 0 before the first Connected.
+	// ID returns the session ID, or 0 before the first Connected.
 	ID() SessionID
-	// State is the state last told to the owner.
+	// State returns the state last reported to the owner.
 	State() State
-	// Do sends the requests so that they are in flight together, in order, and blocks the calling
-	// thread until each has its answer. Answers stand at the index of their request, in a list that
-	// is the caller's. A request that was lost with the connection is answered ConnectionLoss (it
-	// may have been applied); after an expiry SessionExpired, after Close Closed.
+	// Do pipelines ops and blocks the calling thread until all have completed. It returns one
+	// result per op, in order, in a slice that the caller owns.
+	//
+	// A request that fails with ConnectionLoss may still have been applied. Requests fail with
+	// SessionExpired after the session expires, and with Closed after Close.
 	Do(ops ...Op) []Result
-	// Close ends the session at the server and blocks until it answered.
+	// Close ends the session and blocks until the server responds.
 	Close()
 }

@@ -1,76 +1,73 @@
 package zk
 
-// Store is ZooKeeper as the world sees it: a state that answers one request at a time. now is the
-// world's virtual time in ms; a store in memory stamps it on nodes, a real server has its own clock
-// and its Stats are translated (see zkreal).
+// Store is the server side of ZooKeeper: a state machine that the simulation drives one request at
+// a time. The now parameters are virtual time in milliseconds. The emulator uses them as znode
+// timestamps; a real server has its own clock, so package zkreal translates its Stats.
 //
-// Every method returns what it caused in Effects. Errors of ZooKeeper are Codes inside results; a
-// Go error means that the store itself failed (a real server that went away) and the run cannot go
-// on.
+// ZooKeeper errors are reported in Result.Err. A Go error means that the store itself has failed (a
+// real server became unreachable, for example) and the simulation cannot continue.
 type Store interface {
-	// Open makes a new session and returns its id and the negotiated timeout.
+	// Open creates a session and returns its ID and negotiated timeout.
 	Open(now int64, timeoutMS int32) (id SessionID, negotiatedMS int32, fx Effects, err error)
-	// Apply executes one request of a session whose connection is up. A request of an expired or
-	// closed session is answered SessionExpired.
+	// Apply executes one request of a connected session. The result is SessionExpired if the
+	// session has expired or been closed.
 	Apply(now int64, id SessionID, op Op) (Result, Effects, error)
-	// Close ends the session by the client's own wish, Expire by the server's: the same
-	// transaction.
+	// Close ends a session at the client's request and deletes its ephemeral znodes.
 	Close(now int64, id SessionID) (Effects, error)
+	// Expire ends a session that timed out. It commits the same transaction as Close.
 	Expire(now int64, id SessionID) (Effects, error)
-	// Cut breaks the connection: the server drops the session's watches, keeps the session.
+	// Cut breaks the connection. The server keeps the session but drops its watches.
 	Cut(id SessionID) error
-	// Heal resumes the session and sets the given watches again as a client library does after a
-	// reconnect (SetWatches with relZxid, the last zxid that the client saw): changes missed
-	// meanwhile come back as Effects.Events. ok is false when the session is gone. On a connection
-	// that is up it only sets the watches.
+	// Heal reconnects a session and restores its watches, like a client's SetWatches request.
+	// relZxid is the last zxid the client saw; later changes are reported in Effects.Fired. ok is
+	// false if the session has ended. If the session is connected, Heal only sets the watches.
 	Heal(now int64, id SessionID, relZxid int64, watches []Watch) (ok bool, fx Effects, err error)
-	// Shutdown releases what the store holds outside memory (connections).
+	// Shutdown releases external resources, such as network connections.
 	Shutdown() error
 }
 
-// CheckContainersEveryMS is how often a server looks for containers and TTL nodes to remove
-// (znode.container.checkIntervalMs).
+// ContainerCheckIntervalMS is the default of znode.container.checkIntervalMs, the interval at which
+// a server deletes emptied containers and expired TTL znodes.
 const CheckContainersEveryMS = 60_000
 
-// ContainerChecker is a Store that removes empty containers and outlived TTL nodes when it is told
-// the time; every removal is a transaction of its own. A real server does it by itself, once a
-// minute (ContainerManager.checkContainers).
+// ContainerChecker is implemented by stores that have no clock and rely on the caller to trigger
+// ContainerManager.checkContainers.
 type ContainerChecker interface {
+	// CheckContainers deletes emptied containers and expired TTL znodes, one per transaction.
 	CheckContainers(now int64) []Effects
-	// HasRemovable reports whether any container or TTL node exists, so that CheckContainers may
-	// have something to do.
+	// HasRemovable reports whether any container or TTL znode exists.
 	HasRemovable() bool
 }
 
-// Sizer is a Store that knows its own size, as a server's mntr shows it.
+// Sizer is implemented by stores that provide the size metrics of the mntr command.
 type Sizer interface {
 	Sizes() Sizes
 }
 
-// Sizes counts what a Store holds. Watches counts entries of sessions; DataBytes is paths and data
-// together (DataTree.approximateDataSize).
+// Sizes holds a store's size metrics. Watches counts each session's watches separately. DataBytes
+// is the total length of all paths and data, as in DataTree.approximateDataSize.
 type Sizes struct {
 	Nodes, Ephemerals, Watches int
 	DataBytes                  int64
 }
 
-// Watch is a watch a client holds; Exists marks a data watch that was set on a missing node.
+// Watch is a watch as a client tracks it. Exists marks a data watch set on a missing znode.
 type Watch struct {
 	Path   string
 	Kind   WatchKind
 	Exists bool
 }
 
-// Effects is what one transaction caused, in the server's order.
+// Effects describes the changes that one call to a Store caused, in server order.
 type Effects struct {
-	Zxid    int64     // the transaction, 0 for none
-	Nodes   []Node    // nodes that changed, as they stand afterwards
-	Fired   []Fired   // watches used up, in the order in which the server sends their events
-	Armed   []ArmedAt // watches this request armed (new entries only)
-	Dropped []ArmedAt // watches that went away without an event (session closed or cut)
+	Zxid    int64     // 0 if no transaction was committed
+	Nodes   []Node    // znodes that changed
+	Fired   []Fired   // notifications, in the order they are sent
+	Armed   []ArmedAt // watches set that the session did not already hold
+	Dropped []ArmedAt // watches removed without a notification
 }
 
-// Node is a changed znode as it stands after the transaction; Gone means it was deleted.
+// Node is the state of a znode after a transaction changed or deleted it.
 type Node struct {
 	Path string
 	Gone bool
@@ -78,57 +75,57 @@ type Node struct {
 	Stat Stat
 }
 
-// Fired is one watch event on its way to one session. Kinds are the entries it used up (a delete
-// can use up two).
+// Notification is a watch event addressed to one session. Kinds lists the watches that it consumed;
+// a deletion can consume both a data watch and a child watch.
 type Fired struct {
 	Session SessionID
 	Event   Event
 	Kinds   []WatchKind
 }
 
-// ArmedAt is one entry of a session's watch sets.
+// SessionWatch is a watch as the server tracks it.
 type ArmedAt struct {
 	Session SessionID
 	Path    string
 	Kind    WatchKind
 }
 
-// Planter is a Store that can begin with a tree that grew elsewhere.
+// SnapshotLoader is implemented by stores that can start from an existing tree.
 type Planter interface {
-	// LoadSnapshot puts nodes into a Store that nobody has written to yet, in the order given: parents
-	// first, the root may be among them. Each owner becomes a session without a connection, with
-	// the id that it had.
+	// LoadSnapshot adds nodes to a store that has no transactions yet. Parents must precede their
+	// children; the root is optional. Each ephemeral owner becomes a disconnected session with its
+	// original ID.
 	LoadSnapshot(now int64, nodes []SnapshotNode) error
 }
 
-// SnapshotNode is a znode as it goes from one tree to another: what matters of it to whoever takes the
-// tree over. Creates counts the children that it ever had; sequence names and the Cversion come
-// from it.
+// SnapshotNode is the part of a znode that is portable between servers. Creates is the number of
+// children ever created, which determines the next sequence number and Stat.Cversion.
 type SnapshotNode struct {
 	Path             string
 	Data             []byte
 	Version, Creates int32
-	Owner            SessionID // of an ephemeral, else 0
+	Owner            SessionID // 0 unless the znode is ephemeral
 }
 
-// Ensemble is a Store of several servers: 0 leads, the others follow and may lag. Every session is
-// connected to one of them, at first to the leader. Reads are answered by that server as it stands;
-// its own writes, and a sync, make it catch up first. Effects name the watch events of all servers
-// that have come as far.
+// Ensemble is a replicated Store. Server 0 is the leader; the others are followers, which may lag.
+// Each session is connected to one server, initially the leader.
+//
+// That server handles reads locally, so they can be stale. A write or sync by the session makes it
+// catch up first. A notification appears in Effects when the watching session's server applies the
+// transaction.
 type Ensemble interface {
 	Store
-	// Servers is how many there are.
+	// Servers returns the number of servers.
 	Servers() int
-	// Lag has a follower fall behind from now on, or catch up, which may fire watches of its
-	// sessions.
-	Lag(server int, lags bool) Effects
-	// Server is the server a session is connected to.
+	// Lag pauses or resumes replication to a follower. Catching up may fire watches.
+	Lag(server int, lagging bool) Effects
+	// Server returns the server that a session is connected to.
 	Server(id SessionID) int
-	// Move has a session that is cut connect to another server with its next Heal. A server that
-	// has not come as far as seen, the last zxid that the client saw, refuses
-	// (ZooKeeperServer.processConnectRequest); false then.
-	Move(id SessionID, server int, seen int64) bool
-	// Elect has a new leader begin the next epoch: the upper 32 bits of its zxids; the lower ones
-	// start again.
+	// Move selects the server that a disconnected session uses at its next Heal. It returns false
+	// if that server is behind lastZxid, the last zxid the client saw, because
+	// ZooKeeperServer.processConnectRequest rejects such a client.
+	Move(id SessionID, server int, lastZxid int64) bool
+	// Elect simulates a leader election. It increments the epoch (the upper 32 bits of the zxid)
+	// and resets the counter (the lower 32 bits).
 	Elect()
 }

@@ -1,17 +1,20 @@
-// Package zk is the border between Kafka's code and ZooKeeper: what a request, an answer, a Stat
-// and a watch event are, and the two ports. Session is what Kafka's code sees of ZooKeeper; Store
-// is what the world sees of it. zkmem is a Store in memory, zkreal is both over a real ensemble,
-// sim makes Sessions over any Store.
+// Package zk defines the ZooKeeper data model (requests, results, Stats and watch events) and the
+// two interfaces built on it.
+//
+// Session is the client API that the Kafka code calls. Store is the server that the simulation
+// drives. Package zkmem implements Store in memory, package zkreal implements both on a real
+// ensemble, and package sim provides Sessions on top of any Store.
 package zk
 
 import "strconv"
 
-// SessionID names a ZooKeeper session; 0 is none.
+// SessionID identifies a ZooKeeper session. Zero means no session.
 type SessionID int64
 
-// Kind is the kind of a request.
+// Kind is a request type.
 type Kind uint8
 
+// Request types.
 const (
 	Create Kind = iota + 1
 	Delete
@@ -24,7 +27,7 @@ const (
 	Sync
 	GetACL
 	SetACL
-	AddAuth // gives a credential to the session's connection; it is lost with the connection
+	AddAuth // adds a credential that lasts as long as the connection
 )
 
 var kindNames = [...]string{"", "create", "delete", "exists", "get", "set", "children", "check", "multi", "sync",
@@ -32,15 +35,15 @@ var kindNames = [...]string{"", "create", "delete", "exists", "get", "set", "chi
 
 func (k Kind) String() string { return kindNames[k] }
 
-// IsWrite reports whether a request of this kind goes through the transaction log (and so takes a
-// zxid).
+// IsWrite reports whether requests of this kind are logged as transactions and consume a zxid.
 func (k Kind) IsWrite() bool {
 	return k == Create || k == Delete || k == Set || k == Multi || k == SetACL
 }
 
-// Mode is a create mode; the values are ZooKeeper's flags.
+// Mode mirrors ZooKeeper's CreateMode.
 type Mode int32
 
+// Create modes. The values are the flags used on the wire.
 const (
 	Persistent           Mode = 0
 	Ephemeral            Mode = 1
@@ -51,25 +54,25 @@ const (
 	TTLSequential        Mode = 6
 )
 
-// AnyVersion as the version of a set, delete or check matches every version.
+// AnyVersion disables the version check of a request.
 const AnyVersion int32 = -1
 
-// Op is one request. Data nil is ZooKeeper's null, which differs from empty data.
+// Op is a request. Nil Data represents null, which ZooKeeper distinguishes from empty data.
 type Op struct {
 	Kind    Kind
 	Path    string
 	Data    []byte
-	Version int32 // Set, Delete, Check, SetACL (there the Aversion)
+	Version int32 // Set, Delete, Check: expected Version; SetACL: expected Aversion
 	Mode    Mode  // Create
 	TTL     int64 // Create with a TTL mode, in ms
-	ACL     []ACL // Create, SetACL; nil is world:anyone with all permissions, empty is refused as InvalidACL
+	ACL     []ACL // Create, SetACL; nil means OPEN_ACL_UNSAFE, and an empty list is invalid
 	Watch   bool  // Exists, Get, Children
 	Ops     []Op  // Multi
 	Auth    Auth  // AddAuth
 }
 
-// Subject is the path that names a request: of a multi, that of its last operation (the first is
-// often a check).
+// PrimaryPath returns the path that best describes the request. For a multi this is the path of the
+// last operation, because the first is usually the controller epoch check.
 func (op Op) Subject() string {
 	if op.Kind == Multi && len(op.Ops) > 0 {
 		return op.Ops[len(op.Ops)-1].Path
@@ -77,7 +80,8 @@ func (op Op) Subject() string {
 	return op.Path
 }
 
-// Outcomes shows each operation of a multi with its own code: "check /controller_epoch OK".
+// Outcomes formats each operation of a multi with its code in r, such as "check /controller_epoch
+// OK".
 func (op Op) Outcomes(r Result) []any {
 	out := make([]any, len(op.Ops))
 	for i, o := range op.Ops {
@@ -90,7 +94,7 @@ func (op Op) Outcomes(r Result) []any {
 	return out
 }
 
-// Auth is a credential: scheme "digest" with "user:password", or "ip" with nothing.
+// Auth is a credential. Data is "user:password" for the digest scheme and unused for ip.
 type Auth struct {
 	Scheme string
 	Data   []byte
@@ -102,8 +106,7 @@ type ACL struct {
 	Scheme, ID string
 }
 
-// Stat is ZooKeeper's Stat, all fields as the server shows them. Times are ms since 1970 by the
-// server's clock.
+// Stat is a znode's metadata. Times are Unix milliseconds on the server's clock.
 type Stat struct {
 	Czxid, Mzxid, Pzxid         int64
 	Ctime, Mtime                int64
@@ -112,22 +115,23 @@ type Stat struct {
 	DataLength, NumChildren     int32
 }
 
-// Result answers one Op. A failed Multi has the code of its first failure in Err and every op's own
-// code in Results.
+// Result is the response to an Op. If a Multi fails, Err is the code of the operation that failed
+// and Results holds a code for every operation.
 type Result struct {
 	Err      Code
-	Path     string   // Create: the finished name
+	Path     string   // Create: the path, including any sequence number
 	Data     []byte   // Get
-	Stat     Stat     // Exists, Get, Set, Children, GetACL, SetACL; Create too where the store knows it
+	Stat     Stat     // Exists, Get, Set, Children, GetACL, SetACL; Create in some stores
 	Children []string // Children, in the server's order
 	Results  []Result // Multi; nil if it failed as a whole (MarshallingError)
 	ACL      []ACL    // GetACL
-	Zxid     int64    // of a write: its transaction, also when refused; of a read: the last one applied
+	Zxid     int64    // a write's zxid, even if it failed; for a read, the last zxid applied
 }
 
-// Code is ZooKeeper's error code; OK is success. A Code other than OK is an error.
+// Code mirrors KeeperException.Code. Every value other than OK is an error.
 type Code int32
 
+// Result codes.
 const (
 	OK                      Code = 0
 	RuntimeInconsistency    Code = -2
@@ -145,7 +149,7 @@ const (
 	InvalidACL              Code = -114
 	AuthFailed              Code = -115
 	SessionMoved            Code = -118
-	// Closed is the client's own: its session was closed by itself.
+	// Closed means that the client has closed the session. Servers never send it.
 	Closed Code = -1000
 )
 
@@ -169,7 +173,7 @@ var codeNames = map[Code]string{
 	Closed:                  "CLOSED",
 }
 
-// Error is the name that Kafka's logs and the recordings give the code.
+// Error returns the code's name as it appears in Kafka's logs.
 func (c Code) Error() string {
 	if n, ok := codeNames[c]; ok {
 		return n
@@ -180,6 +184,7 @@ func (c Code) Error() string {
 // EventType is the type of a watch event.
 type EventType uint8
 
+// Watch event types.
 const (
 	NodeCreated EventType = iota + 1
 	NodeDeleted
@@ -197,24 +202,26 @@ type Event struct {
 	Path string
 }
 
-// WatchKind tells the two sets of watches apart that a server keeps per connection.
+// WatchKind distinguishes data watches from child watches.
 type WatchKind uint8
 
+// Watch kinds.
 const (
-	DataWatch  WatchKind = iota + 1 // armed by Get and Exists (also on a missing node)
-	ChildWatch                      // armed by Children
+	DataWatch  WatchKind = iota + 1 // set by Get and Exists
+	ChildWatch                      // set by Children
 )
 
 func (k WatchKind) String() string { return [...]string{"", "data", "child"}[k] }
 
-// State is the state of a client's connection, as it tells its owner.
+// State is a client's connection state.
 type State uint8
 
+// Connection states.
 const (
 	Connecting State = iota
 	Connected
 	Disconnected
-	Expired // final: the owner opens another session
+	Expired // terminal; the owner must open a new session
 	ClosedState
 )
 

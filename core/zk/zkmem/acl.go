@@ -10,7 +10,7 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Permissions of an access control list.
+// ACL permission bits, as in ZooDefs.Perms.
 const (
 	permRead int32 = 1 << iota
 	permWrite
@@ -20,7 +20,7 @@ const (
 	permAll = permRead | permWrite | permCreate | permDelete | permAdmin
 )
 
-// aclList is a checked list, shared by nodes and never changed.
+// aclList is a validated ACL. It is immutable, so znodes can share it.
 type aclList struct{ entries []zk.ACL }
 
 var (
@@ -28,17 +28,16 @@ var (
 	readOnlyACL = &aclList{[]zk.ACL{{Perms: permRead, Scheme: "world", ID: "anyone"}}}
 )
 
-// identity is one credential of a connection, as an entry would name it.
+// identity is an authenticated identity of a connection, in the form that ACL entries use.
 type identity struct{ scheme, id string }
 
-// clientAddress is the address every session of the store comes from; ip entries are matched
-// against it.
+// clientAddress is the source address assumed for every session when matching ip entries.
 const clientAddress = "127.0.0.1"
 
-func newAuth() []identity { return []identity{{"ip", clientAddress}} }
+func defaultAuth() []identity { return []identity{{"ip", clientAddress}} }
 
-// fixupACL checks a list and replaces auth entries by the connection's credentials
-// (PrepRequestProcessor.fixupACL). nil stands for world:anyone with all permissions.
+// fixupACL validates list, removes duplicates and expands "auth" entries to the connection's digest
+// identities. A nil list means openACL. It mirrors PrepRequestProcessor.fixupACL.
 func fixupACL(list []zk.ACL, auth []identity) (*aclList, zk.Code) {
 	if list == nil {
 		return openACL, zk.OK
@@ -72,8 +71,8 @@ func fixupACL(list []zk.ACL, auth []identity) (*aclList, zk.Code) {
 	return &aclList{out}, zk.OK
 }
 
-// validDigest is DigestAuthenticationProvider.isValid: Java's split at colons, which forgets empty
-// parts at the end, gives two.
+// validDigest mirrors DigestAuthenticationProvider.isValid, which requires two colon-separated
+// parts. Java's String.split ignores trailing empty parts.
 func validDigest(id string) bool {
 	trimmed := strings.TrimRight(id, ":")
 	return trimmed != "" && strings.Count(trimmed, ":") == 1
@@ -84,7 +83,7 @@ func validIP(id string) bool {
 	return ok
 }
 
-// parseIP reads an address with optional /bits.
+// parseIP parses an IP address or a CIDR prefix.
 func parseIP(id string) (netip.Prefix, bool) {
 	if !strings.Contains(id, "/") {
 		addr, err := netip.ParseAddr(id)
@@ -97,8 +96,8 @@ func parseIP(id string) (netip.Prefix, bool) {
 	return prefix, err == nil
 }
 
-// allows reports whether a connection with these credentials has one of the permissions
-// (ZooKeeperServer.checkACL).
+// allows reports whether the ACL grants auth at least one of perms. It mirrors
+// ZooKeeperServer.checkACL.
 func (l *aclList) allows(perms int32, auth []identity) bool {
 	for _, a := range l.entries {
 		if a.Perms&perms == 0 {
@@ -124,8 +123,9 @@ func matches(id identity, pattern string) bool {
 	return ok && prefix.Contains(netip.MustParseAddr(id.id))
 }
 
-// shown is the list as get_acl gives it: a caller who is not admin does not see the digests.
-func (l *aclList) shown(auth []identity) []zk.ACL {
+// visibleTo returns the ACL as getACL reports it: password digests are masked unless the caller has
+// the admin permission.
+func (l *aclList) visibleTo(auth []identity) []zk.ACL {
 	out := slices.Clone(l.entries)
 	if l.allows(permAdmin, auth) {
 		return out
@@ -138,20 +138,21 @@ func (l *aclList) shown(auth []identity) []zk.ACL {
 	return out
 }
 
-// addAuth adds a credential to the connection. digest accepts anything; a scheme the server has no
-// provider for fails, and a server then drops the connection.
-func (ss *session) addAuth(a zk.Auth) zk.Code {
+// addAuth adds a credential to the connection. The digest scheme accepts any password; a wrong one
+// just matches no ACL. An unknown scheme fails, and the caller should then drop the connection as a
+// real server does.
+func (sess *session) addAuth(a zk.Auth) zk.Code {
 	switch a.Scheme {
 	case "digest":
 		user, _, _ := strings.Cut(string(a.Data), ":")
 		sum := sha1.Sum(a.Data)
 		id := identity{a.Scheme, user + ":" + base64.StdEncoding.EncodeToString(sum[:])}
-		if !slices.Contains(ss.auth, id) {
-			ss.auth = append(ss.auth, id)
+		if !slices.Contains(sess.auth, id) {
+			sess.auth = append(sess.auth, id)
 		}
 		return zk.OK
 	case "ip":
-		return zk.OK // the address is among the credentials already
+		return zk.OK // every connection already has its ip identity
 	}
 	return zk.AuthFailed
 }

@@ -8,6 +8,7 @@ import (
 	"controllerscope/core/zk"
 )
 
+// TestFixupACL checks which access control lists the server accepts.
 func TestFixupACL(t *testing.T) {
 	one := func(scheme, id string) []zk.ACL { return []zk.ACL{{Perms: 31, Scheme: scheme, ID: id}} }
 	for _, c := range []struct {
@@ -21,7 +22,7 @@ func TestFixupACL(t *testing.T) {
 		{one("digest", "a:b:"), zk.OK}, {one("ip", "10.0.0.0/8"), zk.OK}, {one("ip", "10.0.0.1"), zk.OK},
 		{one("ip", "10.0.0.0/99"), zk.InvalidACL}, {one("ip", "ten"), zk.InvalidACL},
 	} {
-		_, code := fixupACL(c.list, newAuth())
+		_, code := fixupACL(c.list, defaultAuth())
 		assert.Equal(t, c.want, code, "%v", c.list)
 	}
 }
@@ -36,26 +37,26 @@ func TestIPEntriesMatchTheAddress(t *testing.T) {
 	} {
 		l, code := fixupACL([]zk.ACL{{Perms: permRead, Scheme: "ip", ID: id}}, nil)
 		assert.Equal(t, zk.OK, code)
-		assert.Equal(t, want, l.allows(permRead, newAuth()), id)
-		assert.False(t, l.allows(permWrite, newAuth()))
+		assert.Equal(t, want, l.allows(permRead, defaultAuth()), id)
+		assert.False(t, l.allows(permWrite, defaultAuth()))
 	}
 }
 
-func TestGetACLHidesDigestsFromWhoIsNotAdmin(t *testing.T) {
-	b := newBench(t, Options{})
+func TestGetACLHidesDigestsFromNonAdmins(t *testing.T) {
+	f := newFixture(t, Options{})
 	list := []zk.ACL{
 		{Perms: 31, Scheme: "digest", ID: "u:Jq7wMyA/w2Vd5WIDAKdu4OIIFEQ="},
 		{Perms: 1, Scheme: "world", ID: "anyone"},
 	}
-	b.do(zk.Op{Kind: zk.Create, Path: "/d", ACL: list})
-	r, _ := b.do(zk.Op{Kind: zk.GetACL, Path: "/d"})
+	f.do(zk.Op{Kind: zk.Create, Path: "/d", ACL: list})
+	r, _ := f.do(zk.Op{Kind: zk.GetACL, Path: "/d"})
 	assert.Equal(t, "u:x", r.ACL[0].ID)
-	r, _ = b.do(zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: "digest", Data: []byte("u:p")}})
+	r, _ = f.do(zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: "digest", Data: []byte("u:p")}})
 	assert.Equal(t, zk.OK, r.Err)
-	r, _ = b.do(zk.Op{Kind: zk.GetACL, Path: "/d"})
+	r, _ = f.do(zk.Op{Kind: zk.GetACL, Path: "/d"})
 	assert.Equal(t, list, r.ACL)
 	for _, scheme := range []string{"world", "nosuch"} {
-		r, _ = b.do(zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: scheme, Data: []byte("anyone")}})
+		r, _ = f.do(zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: scheme, Data: []byte("anyone")}})
 		assert.Equal(t, zk.AuthFailed, r.Err)
 	}
 }

@@ -7,17 +7,19 @@ import (
 	"controllerscope/core/zk"
 )
 
-// kafkaShape calls visit with the paths of a tree as Kafka makes it for that many partitions,
-// parents first: about 3.3 nodes a partition with 3 partitions a topic, 10⁶ for 300,000 partitions.
-func kafkaShape(partitions int, visit func(path string, data []byte)) {
+// This file benchmarks writes to a tree with Kafka's znode layout.
+
+// walkKafkaTree visits, parents first, the znodes of a cluster with the given total number of
+// partitions, three per topic.
+func walkKafkaTree(partitions int, visit func(path string, data []byte)) {
 	state := []byte(`{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,3]}`)
 	for _, p := range []string{"/brokers", "/brokers/topics", "/config", "/config/topics"} {
 		visit(p, nil)
 	}
 	for t := range partitions / 3 {
 		topic := fmt.Sprintf("/brokers/topics/topic-%06d", t)
-		visit(topic,
-			[]byte(`{"version":2,"partitions":{"0":[1,2,3],"1":[2,3,1],"2":[3,1,2]},"adding_replicas":{},"removing_replicas":{}}`))
+		visit(topic, []byte(`{"version":2,"partitions":{"0":[1,2,3],"1":[2,3,1],"2":[3,1,2]},`+
+			`"adding_replicas":{},"removing_replicas":{}}`))
 		visit(topic+"/partitions", nil)
 		for p := range 3 {
 			visit(fmt.Sprintf("%s/partitions/%d", topic, p), nil)
@@ -27,11 +29,11 @@ func kafkaShape(partitions int, visit func(path string, data []byte)) {
 	}
 }
 
-func loaded(partitions int) (*Store, zk.SessionID, []string) {
+func newKafkaStore(partitions int) (*Store, zk.SessionID, []string) {
 	s := New(Options{})
 	id, _, _, _ := s.Open(0, 10_000)
 	var paths []string
-	kafkaShape(partitions, func(path string, data []byte) {
+	walkKafkaTree(partitions, func(path string, data []byte) {
 		r, _, _ := s.Apply(0, id, zk.Op{Kind: zk.Create, Path: path, Data: data})
 		if r.Err != zk.OK {
 			panic(r.Err)
@@ -41,8 +43,8 @@ func loaded(partitions int) (*Store, zk.SessionID, []string) {
 	return s, id, paths
 }
 
-// scattered visits the paths in an order that is not that of their creation.
-func scattered(n int) func() int {
+// strideIndexes returns a generator of non-consecutive indexes in [0, n).
+func strideIndexes(n int) func() int {
 	at := 0
 	return func() int {
 		at = (at + 7_368_787) % n
@@ -50,10 +52,10 @@ func scattered(n int) func() int {
 	}
 }
 
-// BenchmarkMulti is a multi of 100 sets, as ns a set.
+// BenchmarkMulti measures the time per setData in a multi of 100.
 func BenchmarkMulti(b *testing.B) {
-	s, id, paths := loaded(3000)
-	next := scattered(len(paths))
+	s, id, paths := newKafkaStore(3000)
+	next := strideIndexes(len(paths))
 	for b.Loop() {
 		op := zk.Op{Kind: zk.Multi, Ops: make([]zk.Op, 100)}
 		for i := range op.Ops {

@@ -7,14 +7,14 @@ import (
 	"controllerscope/core/zk"
 )
 
-// HasRemovable implements zk.ContainerChecker.
+// HasRemovable reports whether any container or TTL znode exists for CheckContainers to clean up.
 func (s *Store) HasRemovable() bool { return len(s.removable) > 0 }
 
-// CheckContainers removes what a server's own check would remove now, each node in a transaction of
-// its own (ContainerManager.checkContainers): containers that had a child and have none, and TTL
-// nodes without children that nobody set for longer than their TTL. The store has no clock: whoever
-// drives it calls this every zk.CheckContainersEveryMS. Candidates are chosen before the first is
-// removed and go in order of their paths.
+// CheckContainers deletes containers that have lost their last child, and childless TTL znodes that
+// have not been modified within their TTL. It mirrors ContainerManager.checkContainers. The store
+// has no clock, so its user must call this every zk.ContainerCheckIntervalMS.
+//
+// Candidates are selected up front, then deleted in path order, one per transaction.
 func (s *Store) CheckContainers(now int64) []zk.Effects {
 	var due []*node
 	for _, path := range slices.Sorted(maps.Keys(s.removable)) {
@@ -28,11 +28,11 @@ func (s *Store) CheckContainers(now int64) []zk.Effects {
 	}
 	var all []zk.Effects
 	for _, n := range due {
-		t := transaction{store: s, zxid: s.draw(), now: now}
+		t := transaction{store: s, zxid: s.nextZxid(), now: now}
 		t.remove(n)
 		t.finish()
-		t.fx.Zxid = t.zxid
-		all = append(all, t.fx)
+		t.effects.Zxid = t.zxid
+		all = append(all, t.effects)
 	}
 	return all
 }

@@ -9,89 +9,65 @@ import (
 	"controllerscope/core/zk"
 )
 
-func (b *bench) at(now int64, op zk.Op) zk.Code {
-	r, _, err := b.Apply(now, b.a, op)
-	require.NoError(b.t, err)
+// This file tests the automatic deletion of container and TTL znodes.
+
+func (f *fixture) doAt(now int64, op zk.Op) zk.Code {
+	r, _, err := f.Apply(now, f.session, op)
+	require.NoError(f.t, err)
 	return r.Err
 }
 
-func gonePaths(all []zk.Effects) []string {
+func deletedPaths(all []zk.Effects) []string {
 	var out []string
-	for _, fx := range all {
-		out = append(out, fx.Nodes[0].Path)
+	for _, effects := range all {
+		out = append(out, effects.Nodes[0].Path)
 	}
 	return out
 }
 
-func TestContainersGoOnceTheyHadAChild(t *testing.T) {
-	b := newBench(t, Options{})
-	assert.False(t, b.HasRemovable())
-	b.create("/k", zk.Container)
-	b.create("/k/in", zk.Container)
-	b.create("/new", zk.Container)
-	assert.True(t, b.HasRemovable())
-	assert.Empty(t, b.CheckContainers(60_000), "one has a child, the others never had one")
-	b.create("/k/in/e", zk.Ephemeral)
-	b.do(zk.Op{Kind: zk.Delete, Path: "/k/in/e", Version: -1})
-	b.watch(b.a, zk.Children, "/k")
-	before := b.Zxid()
-	all := b.CheckContainers(120_000)
-	require.Equal(t, []string{"/k/in"}, gonePaths(all), "the outer one had a child when the check began")
+func TestEmptiedContainersAreDeleted(t *testing.T) {
+	f := newFixture(t, Options{})
+	assert.False(t, f.HasRemovable())
+	f.create("/k", zk.Container)
+	f.create("/k/in", zk.Container)
+	f.create("/new", zk.Container)
+	assert.True(t, f.HasRemovable())
+	assert.Empty(t, f.CheckContainers(60_000), "one has a child, the others never had one")
+	f.create("/k/in/e", zk.Ephemeral)
+	f.do(zk.Op{Kind: zk.Delete, Path: "/k/in/e", Version: -1})
+	f.watch(f.session, zk.Children, "/k")
+	before := f.Zxid()
+	all := f.CheckContainers(120_000)
+	require.Equal(t, []string{"/k/in"}, deletedPaths(all), "the outer one had a child when the check began")
 	assert.Equal(t, before+1, all[0].Zxid)
-	assert.Equal(t, []zk.Fired{fired(b.a, zk.NodeChildrenChanged, "/k", zk.ChildWatch)}, all[0].Fired)
-	assert.Equal(t, []string{"/k"}, gonePaths(b.CheckContainers(180_000)))
-	before = b.Zxid()
-	assert.Empty(t, b.CheckContainers(240_000))
-	assert.Equal(t, before, b.Zxid(), "a check without candidates takes no zxid")
+	assert.Equal(t, []zk.Fired{fired(f.session, zk.NodeChildrenChanged, "/k", zk.ChildWatch)}, all[0].Fired)
+	assert.Equal(t, []string{"/k"}, deletedPaths(f.CheckContainers(180_000)))
+	before = f.Zxid()
+	assert.Empty(t, f.CheckContainers(240_000))
+	assert.Equal(t, before, f.Zxid(), "a check that deletes nothing consumes no zxid")
 }
 
 func TestTTLRunsFromMtimeAndNeedsTheOption(t *testing.T) {
-	b := newBench(t, Options{})
+	f := newFixture(t, Options{})
 	ttl := zk.Op{Kind: zk.Create, Path: "/t", Mode: zk.TTL, TTL: 1000}
-	assert.Equal(t, zk.Unimplemented, b.at(0, ttl))
+	assert.Equal(t, zk.Unimplemented, f.doAt(0, ttl))
 
-	b = newBench(t, Options{ExtendedTypes: true})
+	f = newFixture(t, Options{ExtendedTypes: true})
 	for ttl, want := range map[int64]zk.Code{
 		0:         zk.BadArguments,
 		-1:        zk.BadArguments,
 		1 << 40:   zk.BadArguments,
 		1<<40 - 1: zk.OK,
 	} {
-		assert.Equal(t, want, b.at(0, zk.Op{Kind: zk.Create, Path: "/limit", Mode: zk.TTL, TTL: ttl}), ttl)
+		assert.Equal(t, want, f.doAt(0, zk.Op{Kind: zk.Create, Path: "/limit", Mode: zk.TTL, TTL: ttl}), ttl)
 	}
-	require.Equal(t, zk.OK, b.at(5000, ttl))
-	_, st, _ := b.Node("/t")
+	require.Equal(t, zk.OK, f.doAt(5000, ttl))
+	_, st, _ := f.Node("/t")
 	assert.Zero(t, st.EphemeralOwner)
-	require.Equal(t, zk.OK, b.at(5500, zk.Op{Kind: zk.Set, Path: "/t", Version: -1}))
-	assert.Empty(t, b.CheckContainers(6500), "exactly the TTL is not over it")
-	require.Equal(t, zk.OK, b.at(6500, zk.Op{Kind: zk.Create, Path: "/t/c"}))
-	assert.Empty(t, b.CheckContainers(9000), "it has a child")
-	require.Equal(t, zk.OK, b.at(9000, zk.Op{Kind: zk.Delete, Path: "/t/c", Version: -1}))
-	assert.Equal(t, []string{"/t"}, gonePaths(b.CheckContainers(9001)))
-}
-
-// TestRequestSizes is section 2.5: the largest data under a path of L bytes.
-func TestRequestSizes(t *testing.T) {
-	b := newBench(t, Options{})
-	const path = "/big" // 4 bytes
-	data := func(n int) []byte { return make([]byte, n) }
-	before := b.Zxid()
-	b.watch(b.a, zk.Exists, path)
-	r, fx := b.do(zk.Op{Kind: zk.Create, Path: path, Data: data(1_048_528 - 4 + 1)})
-	assert.Equal(t, zk.Result{Err: zk.ConnectionLoss, Zxid: before}, r)
-	assert.Equal(t, zk.Effects{Dropped: []zk.ArmedAt{{Session: b.a, Path: path, Kind: zk.DataWatch}}}, fx)
-	r, _ = b.do(zk.Op{Kind: zk.Exists, Path: path})
-	assert.Equal(t, zk.ConnectionLoss, r.Err, "the connection is gone")
-	_, _, err := b.Heal(0, b.a, before, nil)
-	require.NoError(t, err)
-	assert.Equal(t, zk.OK, b.at(0, zk.Op{Kind: zk.Create, Path: path, Data: data(1_048_528 - 4)}))
-	assert.Equal(t, zk.OK, b.at(0, zk.Op{Kind: zk.Set, Path: path, Data: data(1_048_555 - 4), Version: -1}))
-	assert.Equal(t, zk.ConnectionLoss, b.at(0, zk.Op{Kind: zk.Set, Path: path, Data: data(1_048_555 - 3), Version: -1}))
-	_, _, err = b.Heal(0, b.a, before, nil)
-	require.NoError(t, err)
-	// 17 bytes around a multi, 48 + path + data for each create.
-	multi := zk.Op{Kind: zk.Multi, Ops: []zk.Op{{Kind: zk.Create, Path: "/m", Data: data(maxRequest - 17 - 48 - 2)}}}
-	assert.Equal(t, zk.OK, b.at(0, multi))
-	multi.Ops[0].Path = "/mm"
-	assert.Equal(t, zk.ConnectionLoss, b.at(0, multi))
+	require.Equal(t, zk.OK, f.doAt(5500, zk.Op{Kind: zk.Set, Path: "/t", Version: -1}))
+	assert.Empty(t, f.CheckContainers(6500), "the TTL must be exceeded, not just reached")
+	require.Equal(t, zk.OK, f.doAt(6500, zk.Op{Kind: zk.Create, Path: "/t/c"}))
+	assert.Empty(t, f.CheckContainers(9000), "it has a child")
+	require.Equal(t, zk.OK, f.doAt(9000, zk.Op{Kind: zk.Delete, Path: "/t/c", Version: -1}))
+	assert.Equal(t, []string{"/t"}, deletedPaths(f.CheckContainers(9001)))
 }

@@ -2,64 +2,62 @@ package zkmem
 
 import "controllerscope/core/zk"
 
-// Ensemble is several servers over one history: a leader, which is the Store itself, and followers
-// that apply its transactions, at once or, while they lag, later. It shows what a client can see of
-// an ensemble: reads from a follower that is behind, sync, a move to another server. Elections and
-// the network between servers are not modelled.
+// Ensemble emulates a replicated ZooKeeper: the embedded Store is the leader, and followers replay
+// its transactions, possibly with a delay. It models what clients can observe (stale reads, sync
+// and reconnecting to another server), but not the ZAB protocol.
 type Ensemble struct {
 	*Store
 	followers []*follower
-	home      map[zk.SessionID]int // 0, the leader, is left out
+	serverOf  map[zk.SessionID]int // a missing entry means the leader
 }
 
-// follower is a server with a copy of the tree. Its sessions are all sessions; watches are those of
-// its own.
+// follower is a replica of the leader. It knows every session, but holds watches only for those
+// connected to it.
 type follower struct {
 	*Store
-	lags    bool
-	pending []func(*Store) zk.Effects // transactions it has not applied, in order
+	lagging bool
+	pending []func(*Store) zk.Effects // transactions not yet applied, in order
 }
 
-// Ensemble makes a server the leader of an ensemble of that many servers, in its first epoch; nil
-// if it has transactions of its own already. A tree that was planted in it has grown at the
-// followers too.
+// Ensemble makes s the leader of a new ensemble with the given number of servers and starts epoch
+// 1. A loaded snapshot is copied to the followers. Ensemble returns nil if s has committed any
+// other transaction.
 func (s *Store) Ensemble(servers int) zk.Ensemble {
-	if s.zxid != s.planted.zxid {
+	if s.zxid != s.snapshot.zxid {
 		return nil
 	}
-	e := &Ensemble{Store: s, home: map[zk.SessionID]int{}}
+	e := &Ensemble{Store: s, serverOf: map[zk.SessionID]int{}}
 	for range servers - 1 {
 		f := &follower{Store: New(s.options)}
-		_ = f.LoadSnapshot(s.planted.now, s.planted.nodes) // the leader took them
+		_ = f.LoadSnapshot(s.snapshot.now, s.snapshot.nodes) // already validated by the leader
 		e.followers = append(e.followers, f)
 	}
-	s.planted = planting{}
+	s.snapshot = snapshot{}
 	e.Elect()
 	return e
 }
 
-// Elect implements zk.Ensemble. A follower that lags hears of it when it catches up.
+// Elect implements zk.Ensemble. A lagging follower enters the new epoch when it catches up.
 func (e *Ensemble) Elect() {
-	e.epoch()
+	e.startEpoch()
 	e.commit(0, &zk.Effects{}, func(s *Store) zk.Effects {
-		s.epoch()
-		return zk.Effects{} // it fires nothing
+		s.startEpoch()
+		return zk.Effects{}
 	})
 }
 
-// epoch begins the next one.
-func (s *Store) epoch() {
-	const counter = 32 // bits of a zxid below the epoch
-	s.zxid = (s.zxid>>counter + 1) << counter
+// startEpoch increments the epoch half of the zxid and clears the counter half.
+func (s *Store) startEpoch() {
+	const counterBits = 32
+	s.zxid = (s.zxid>>counterBits + 1) << counterBits
 }
 
 // Servers implements zk.Ensemble.
 func (e *Ensemble) Servers() int { return 1 + len(e.followers) }
 
 // Server implements zk.Ensemble.
-func (e *Ensemble) Server(id zk.SessionID) int { return e.home[id] }
+func (e *Ensemble) Server(id zk.SessionID) int { return e.serverOf[id] }
 
-// server is the store of a server.
 func (e *Ensemble) server(n int) *Store {
 	if n == 0 {
 		return e.Store
@@ -67,94 +65,96 @@ func (e *Ensemble) server(n int) *Store {
 	return e.followers[n-1].Store
 }
 
-// catchUp applies what a follower has not applied yet. Only the watches it fires are news: the
-// leader has shown the rest.
-func (f *follower) catchUp(fx *zk.Effects) {
+// catchUp applies the pending transactions. It adds only watch activity to effects, because the
+// leader has already reported the znode changes.
+func (f *follower) catchUp(effects *zk.Effects) {
 	for _, apply := range f.pending {
-		mine := apply(f.Store)
-		fx.Fired, fx.Dropped = append(fx.Fired, mine.Fired...), append(fx.Dropped, mine.Dropped...)
+		local := apply(f.Store)
+		effects.Fired, effects.Dropped = append(effects.Fired, local.Fired...),
+			append(effects.Dropped, local.Dropped...)
 	}
 	f.pending = nil
 }
 
-// commit hands a transaction of the leader to the followers. The server that asked for it applies
-// it before it answers.
-func (e *Ensemble) commit(asking int, fx *zk.Effects, apply func(*Store) zk.Effects) {
+// commit replicates a transaction to the followers. The server that received the request, origin,
+// catches up even if it is lagging, so that clients read their own writes.
+func (e *Ensemble) commit(origin int, effects *zk.Effects, apply func(*Store) zk.Effects) {
 	for i, f := range e.followers {
 		f.pending = append(f.pending, apply)
-		if !f.lags || asking == i+1 {
-			f.catchUp(fx)
+		if !f.lagging || origin == i+1 {
+			f.catchUp(effects)
 		}
 	}
 }
 
 // Lag implements zk.Ensemble.
-func (e *Ensemble) Lag(server int, lags bool) (fx zk.Effects) {
+func (e *Ensemble) Lag(server int, lagging bool) (effects zk.Effects) {
 	f := e.followers[server-1]
-	if f.lags = lags; !lags {
-		f.catchUp(&fx)
+	if f.lagging = lagging; !lagging {
+		f.catchUp(&effects)
 	}
-	return fx
+	return effects
 }
 
 // Open implements zk.Store.
 func (e *Ensemble) Open(now int64, timeoutMS int32) (zk.SessionID, int32, zk.Effects, error) {
-	id, negotiated, fx, err := e.Store.Open(now, timeoutMS)
-	e.commit(0, &fx, func(s *Store) zk.Effects {
-		_, _, mine, _ := s.Open(now, timeoutMS) // an emulator always opens
-		return mine
+	id, negotiated, effects, err := e.Store.Open(now, timeoutMS)
+	e.commit(0, &effects, func(s *Store) zk.Effects {
+		_, _, local, _ := s.Open(now, timeoutMS) // never fails
+		return local
 	})
-	return id, negotiated, fx, err
+	return id, negotiated, effects, err
 }
 
 // Apply implements zk.Store.
 func (e *Ensemble) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects, error) {
-	home := e.home[id]
+	server := e.serverOf[id]
 	if !op.Kind.IsWrite() && op.Kind != zk.Check {
-		return e.ask(now, id, op, home)
+		return e.applyLocally(now, id, op, server)
 	}
-	ss := e.sessions[id]
-	r, fx, err := e.Store.Apply(now, id, op)
-	if fx.Zxid == 0 {
-		if r.Err == zk.ConnectionLoss { // too large a request: the server breaks the connection
-			_ = e.Cut(id) // an emulator always can
+	sess := e.sessions[id]
+	r, effects, err := e.Store.Apply(now, id, op)
+	if effects.Zxid == 0 {
+		if r.Err == zk.ConnectionLoss { // an oversized request closes the connection
+			_ = e.Cut(id) // never fails
 		}
-		return r, fx, err
+		return r, effects, err
 	}
-	auth := ss.auth
-	e.commit(home, &fx, func(s *Store) zk.Effects {
-		mine := zk.Effects{Zxid: s.draw()}
-		as := *s.sessions[id] // its connection, and the credentials on it, are elsewhere
-		as.auth = auth
-		s.write(now, &as, &op, &mine)
-		return mine
+	auth := sess.auth
+	e.commit(server, &effects, func(s *Store) zk.Effects {
+		local := zk.Effects{Zxid: s.nextZxid()}
+		// Credentials belong to the connection and are not replicated, so supply them here.
+		writer := *s.sessions[id]
+		writer.auth = auth
+		s.write(now, &writer, &op, &local)
+		return local
 	})
-	return r, fx, err
+	return r, effects, err
 }
 
-// ask has the session's own server answer. Credentials go to the leader as well, which judges
-// writes.
-func (e *Ensemble) ask(now int64, id zk.SessionID, op zk.Op, home int) (zk.Result, zk.Effects, error) {
-	var fx zk.Effects
-	if op.Kind == zk.Sync && home != 0 {
-		e.followers[home-1].catchUp(&fx)
+// applyLocally runs a non-write request on the session's server. Credentials also go to the leader,
+// which authorizes writes.
+func (e *Ensemble) applyLocally(now int64, id zk.SessionID, op zk.Op, server int) (zk.Result, zk.Effects, error) {
+	var effects zk.Effects
+	if op.Kind == zk.Sync && server != 0 {
+		e.followers[server-1].catchUp(&effects)
 	}
-	r, mine, err := e.server(home).Apply(now, id, op)
-	if op.Kind == zk.AddAuth && home != 0 {
-		_, _, _ = e.Store.Apply(now, id, op) // as on the server that answered
+	r, local, err := e.server(server).Apply(now, id, op)
+	if op.Kind == zk.AddAuth && server != 0 {
+		_, _, _ = e.Store.Apply(now, id, op) // same result as above
 	}
-	mine.Fired, mine.Dropped = append(fx.Fired, mine.Fired...), append(fx.Dropped, mine.Dropped...)
-	return r, mine, err
+	local.Fired, local.Dropped = append(effects.Fired, local.Fired...), append(effects.Dropped, local.Dropped...)
+	return r, local, err
 }
 
 // Close implements zk.Store.
 func (e *Ensemble) Close(now int64, id zk.SessionID) (zk.Effects, error) {
-	fx := e.end(id)
-	if fx.Zxid != 0 {
-		e.commit(e.home[id], &fx, func(s *Store) zk.Effects { return s.end(id) })
+	effects := e.closeSession(id)
+	if effects.Zxid != 0 {
+		e.commit(e.serverOf[id], &effects, func(s *Store) zk.Effects { return s.closeSession(id) })
 	}
-	delete(e.home, id)
-	return fx, nil
+	delete(e.serverOf, id)
+	return effects, nil
 }
 
 // Expire implements zk.Store.
@@ -166,9 +166,9 @@ func (e *Ensemble) CheckContainers(now int64) []zk.Effects {
 	for i := range all {
 		path := all[i].Nodes[0].Path
 		e.commit(0, &all[i], func(s *Store) zk.Effects {
-			t := transaction{store: s, zxid: s.draw(), now: now}
+			t := transaction{store: s, zxid: s.nextZxid(), now: now}
 			t.remove(s.nodes[path])
-			return t.fx
+			return t.effects
 		})
 	}
 	return all
@@ -176,8 +176,8 @@ func (e *Ensemble) CheckContainers(now int64) []zk.Effects {
 
 // Cut implements zk.Store.
 func (e *Ensemble) Cut(id zk.SessionID) error {
-	if home := e.home[id]; home != 0 {
-		_ = e.server(home).Cut(id) // an emulator always can
+	if server := e.serverOf[id]; server != 0 {
+		_ = e.server(server).Cut(id) // never fails
 	}
 	return e.Store.Cut(id)
 }
@@ -187,22 +187,24 @@ func (e *Ensemble) Move(id zk.SessionID, server int, seen int64) bool {
 	if s := e.server(server); s.zxid < seen || s.sessions[id] == nil {
 		return false
 	}
-	e.home[id] = server
+	e.serverOf[id] = server
 	return true
 }
 
-// Heal implements zk.Store. A client whose server is behind what it has seen goes to the leader.
+// Heal implements zk.Store. If the session's server is behind relZxid, the session reconnects to
+// the leader instead.
 func (e *Ensemble) Heal(now int64, id zk.SessionID, relZxid int64, watches []zk.Watch) (bool, zk.Effects, error) {
-	home := e.home[id]
-	if home != 0 && !e.Move(id, home, relZxid) {
-		home = 0
-		delete(e.home, id)
+	server := e.serverOf[id]
+	if server != 0 && !e.Move(id, server, relZxid) {
+		server = 0
+		delete(e.serverOf, id)
 	}
-	if home == 0 {
+	if server == 0 {
 		return e.Store.Heal(now, id, relZxid, watches)
 	}
-	if ok, _, _ := e.Store.Heal(now, id, relZxid, nil); !ok { // the leader knows whether the session lives
+	// Only the leader knows for certain whether the session is still alive.
+	if ok, _, _ := e.Store.Heal(now, id, relZxid, nil); !ok {
 		return false, zk.Effects{}, nil
 	}
-	return e.server(home).Heal(now, id, relZxid, watches)
+	return e.server(server).Heal(now, id, relZxid, watches)
 }

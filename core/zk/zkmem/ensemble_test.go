@@ -12,85 +12,86 @@ import (
 	"controllerscope/core/zk/zktest/storetest"
 )
 
-// placed is an ensemble that connects every new session to one of its servers.
-type placed struct {
+// This file tests replication: stale reads, moving between servers and leader elections.
+
+// routedEnsemble connects each new session to the server chosen by route.
+type routedEnsemble struct {
 	zk.Ensemble
-	at func(opened int) int
-	n  int
+	route  func(opened int) int
+	opened int
 }
 
-func (p *placed) Open(now int64, ms int32) (zk.SessionID, int32, zk.Effects, error) {
-	id, negotiated, fx, err := p.Ensemble.Open(now, ms)
-	p.Move(id, p.at(p.n), 0)
-	p.n++
-	return id, negotiated, fx, err
+func (p *routedEnsemble) Open(now int64, ms int32) (zk.SessionID, int32, zk.Effects, error) {
+	id, negotiated, effects, err := p.Ensemble.Open(now, ms)
+	p.Move(id, p.route(p.opened), 0)
+	p.opened++
+	return id, negotiated, effects, err
 }
 
-func three(at func(opened int) int) *placed {
-	return &placed{Ensemble: New(Options{}).Ensemble(3), at: at}
+func newRoutedEnsemble(at func(opened int) int) *routedEnsemble {
+	return &routedEnsemble{Ensemble: New(Options{}).Ensemble(3), route: at}
 }
 
-// TestEnsemblePlaysTheRecordedCases: while no server lags, nobody can tell an ensemble from one
+// TestEnsemblePassesRecordedCases checks that an ensemble without lag behaves like a standalone
 // server.
-func TestEnsemblePlaysTheRecordedCases(t *testing.T) {
-	storetest.Run(t, func() zk.Store { return three(func(n int) int { return n % 3 }) })
+func TestEnsemblePassesRecordedCases(t *testing.T) {
+	storetest.Run(t, func() zk.Store { return newRoutedEnsemble(func(n int) int { return n % 3 }) })
 }
 
-// firstEpoch is where the zxids of an ensemble begin.
+// firstEpoch is the initial zxid of an ensemble.
 const firstEpoch int64 = 1 << 32
 
-// TestEnsembleRandomHistories compares one server, whose zxids are made to begin with an epoch,
-// with an ensemble whose sessions are all at one follower.
+// TestEnsembleRandomHistories compares a standalone server with an ensemble whose sessions are all
+// connected to one follower.
 func TestEnsembleRandomHistories(t *testing.T) {
 	for i := range 300 {
 		seed := zktest.Seed(i)
 		c := zktest.Random(&seed, fmt.Sprintf("random-seed-%d", i), 80, false)
-		e := three(func(int) int { return 1 })
+		e := newRoutedEnsemble(func(int) int { return 1 })
 		one := New(Options{})
 		one.zxid = firstEpoch
-		p, err := zktest.NewStorePlayer(&zktest.Twin{One: one, Other: e}, "/base")
+		p, err := zktest.NewStorePlayer(&zktest.DifferentialStore{Left: one, Right: e}, "/base")
 		require.NoError(t, err)
 		for j := range c.Steps {
 			_, err := p.Do(&c.Steps[j])
 			require.NoError(t, err, "seed %d, step %d (%s)", i, j+1, c.Steps[j].Op)
 		}
 		for server := 1; server < 3; server++ {
-			assert.Equal(t, treeOf(e.Ensemble.(*Ensemble).Store),
-				treeOf(e.Ensemble.(*Ensemble).server(server)), "seed %d, server %d", i, server)
+			assert.Equal(t, dumpTree(e.Ensemble.(*Ensemble).Store),
+				dumpTree(e.Ensemble.(*Ensemble).server(server)), "seed %d, server %d", i, server)
 		}
 	}
 }
 
-func treeOf(s *Store) (out []string) {
+func dumpTree(s *Store) (out []string) {
 	s.Walk(func(path string, data []byte, stat zk.Stat) {
 		out = append(out, fmt.Sprintf("%s %q %+v", path, data, stat))
 	})
 	return out
 }
 
-// client is a session for the tests of lag.
-type lagClient struct {
-	t  *testing.T
-	e  zk.Ensemble
-	id zk.SessionID
+// ensembleClient sends requests on one session.
+type ensembleClient struct {
+	t        *testing.T
+	ensemble zk.Ensemble
+	id       zk.SessionID
 }
 
-func (c lagClient) do(op zk.Op) (zk.Result, zk.Effects) {
-	r, fx, err := c.e.Apply(1, c.id, op)
+func (c ensembleClient) do(op zk.Op) (zk.Result, zk.Effects) {
+	r, effects, err := c.ensemble.Apply(1, c.id, op)
 	require.NoError(c.t, err)
-	return r, fx
+	return r, effects
 }
 
-// TestLaggingFollower: reads from a follower that lags are old, a sync before a read and an own
-// write are the cures, and the watch event comes when the server does, before the new data can be
-// read there.
+// TestLaggingFollower checks that a lagging follower serves stale reads until its client syncs or
+// writes, and that it delivers notifications before it serves the new data.
 func TestLaggingFollower(t *testing.T) {
 	e := New(Options{}).Ensemble(3)
-	client := func(server int) lagClient {
+	client := func(server int) ensembleClient {
 		id, _, _, err := e.Open(1, 10_000)
 		require.NoError(t, err)
 		require.True(t, e.Move(id, server, 0))
-		return lagClient{t, e, id}
+		return ensembleClient{t, e, id}
 	}
 	writer, reader, other := client(0), client(1), client(2)
 	writer.do(zk.Op{Kind: zk.Create, Path: "/a", Data: []byte("old")})
@@ -99,17 +100,17 @@ func TestLaggingFollower(t *testing.T) {
 	assert.Equal(t, "old", string(r.Data))
 	other.do(get)
 	e.Lag(1, true)
-	_, fx := writer.do(zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("new"), Version: -1})
+	_, effects := writer.do(zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("new"), Version: -1})
 	assert.Equal(t, []zk.Fired{{
 		Session: other.id,
 		Event:   zk.Event{Type: zk.NodeDataChanged, Path: "/a"},
 		Kinds:   []zk.WatchKind{zk.DataWatch},
-	}}, fx.Fired)
+	}}, effects.Fired)
 	r, _ = reader.do(get)
 	assert.Equal(t, "old", string(r.Data), "the follower lags")
-	assert.EqualValues(t, firstEpoch+4, r.Zxid, "and says how far it has come: three sessions and the create")
+	assert.EqualValues(t, firstEpoch+4, r.Zxid, "the follower has applied three sessions and the create")
 
-	// A client that has seen the write may not go back to it.
+	// A client that has seen the write cannot move to a server that has not.
 	require.NoError(t, e.Cut(writer.id))
 	assert.False(t, e.Move(writer.id, 1, firstEpoch+5))
 	assert.True(t, e.Move(writer.id, 2, firstEpoch+5))
@@ -118,41 +119,41 @@ func TestLaggingFollower(t *testing.T) {
 	assert.True(t, ok)
 	assert.Equal(t, 2, e.Server(writer.id))
 
-	r, fx = reader.do(zk.Op{Kind: zk.Sync, Path: "/"})
+	r, effects = reader.do(zk.Op{Kind: zk.Sync, Path: "/"})
 	assert.Equal(t, zk.OK, r.Err)
-	assert.Len(t, fx.Fired, 1, "the event comes before the answer to the sync")
-	assert.Equal(t, reader.id, fx.Fired[0].Session)
+	assert.Len(t, effects.Fired, 1, "the notification precedes the sync response")
+	assert.Equal(t, reader.id, effects.Fired[0].Session)
 	r, _ = reader.do(get)
 	assert.Equal(t, "new", string(r.Data))
 
 	writer.do(zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("newer"), Version: -1})
-	r, fx = reader.do(zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("x"), Version: 1})
-	assert.Equal(t, zk.BadVersion, r.Err, "the leader judges writes")
-	assert.Len(t, fx.Fired, 1, "an own write, refused or not, makes the server catch up before it answers")
+	r, effects = reader.do(zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("x"), Version: 1})
+	assert.Equal(t, zk.BadVersion, r.Err, "the leader validates writes")
+	assert.Len(t, effects.Fired, 1, "even a failed write makes the follower catch up")
 	r, _ = reader.do(get)
 	assert.Equal(t, "newer", string(r.Data))
 	writer.do(zk.Op{Kind: zk.Delete, Path: "/a", Version: -1})
 	assert.Equal(t, zk.NodeDeleted, e.Lag(1, false).Fired[0].Event.Type)
 }
 
-// TestMovedSession keeps its ephemerals, and hears of what it missed, when it comes back at another
-// server.
+// TestMovedSession checks that a session that reconnects to another server keeps its ephemeral
+// znodes and is notified of the changes it missed.
 func TestMovedSession(t *testing.T) {
 	e := New(Options{}).Ensemble(2)
 	id, _, _, err := e.Open(1, 10_000)
 	require.NoError(t, err)
-	c := lagClient{t, e, id}
+	c := ensembleClient{t, e, id}
 	c.do(zk.Op{Kind: zk.Create, Path: "/e", Mode: zk.Ephemeral})
 	c.do(zk.Op{Kind: zk.Exists, Path: "/x", Watch: true})
 	require.NoError(t, e.Cut(id))
 	other, _, _, err := e.Open(1, 10_000)
 	require.NoError(t, err)
-	lagClient{t, e, other}.do(zk.Op{Kind: zk.Create, Path: "/x"})
+	ensembleClient{t, e, other}.do(zk.Op{Kind: zk.Create, Path: "/x"})
 	require.True(t, e.Move(id, 1, firstEpoch+2))
-	ok, fx, err := e.Heal(1, id, firstEpoch+2, []zk.Watch{{Path: "/x", Kind: zk.DataWatch, Exists: true}})
+	ok, effects, err := e.Heal(1, id, firstEpoch+2, []zk.Watch{{Path: "/x", Kind: zk.DataWatch, Exists: true}})
 	require.NoError(t, err)
 	assert.True(t, ok)
-	assert.Equal(t, zk.Event{Type: zk.NodeCreated, Path: "/x"}, fx.Fired[0].Event)
+	assert.Equal(t, zk.Event{Type: zk.NodeCreated, Path: "/x"}, effects.Fired[0].Event)
 	r, _ := c.do(zk.Op{Kind: zk.Exists, Path: "/e"})
 	assert.Equal(t, id, r.Stat.EphemeralOwner)
 	_, err = e.Expire(1, id)
@@ -160,16 +161,16 @@ func TestMovedSession(t *testing.T) {
 	ok, _, err = e.Heal(1, id, firstEpoch+2, nil)
 	require.NoError(t, err)
 	assert.False(t, ok)
-	assert.Nil(t, e.(*Ensemble).Store.Ensemble(2), "only a server that nobody has used becomes a leader")
+	assert.Nil(t, e.(*Ensemble).Store.Ensemble(2), "only an unused store can become a leader")
 }
 
-// TestElection: the next leader's zxids begin again in the next epoch, also at a follower that lags
-// meanwhile.
+// TestElection checks that an election starts a new zxid epoch, which a lagging follower adopts
+// when it catches up.
 func TestElection(t *testing.T) {
 	e := New(Options{}).Ensemble(3)
 	id, _, _, err := e.Open(1, 10_000)
 	require.NoError(t, err)
-	c := lagClient{t, e, id}
+	c := ensembleClient{t, e, id}
 	r, _ := c.do(zk.Op{Kind: zk.Create, Path: "/a"})
 	assert.EqualValues(t, 0x100000002, r.Stat.Czxid)
 	e.Lag(1, true)
@@ -178,15 +179,14 @@ func TestElection(t *testing.T) {
 	assert.EqualValues(t, 0x200000001, r.Stat.Czxid)
 	require.True(t, e.Move(id, 1, 0))
 	r, _ = c.do(zk.Op{Kind: zk.Get, Path: "/a"})
-	assert.EqualValues(t, 0x100000002, r.Zxid, "the follower has not heard of the election")
+	assert.EqualValues(t, 0x100000002, r.Zxid, "the follower is still in the old epoch")
 	c.do(zk.Op{Kind: zk.Sync, Path: "/"})
 	r, _ = c.do(zk.Op{Kind: zk.Get, Path: "/a"})
 	assert.EqualValues(t, []int64{0x200000001, 0x100000002, 0x200000001}, []int64{r.Zxid, r.Stat.Mzxid, r.Stat.Pzxid})
 }
 
-// TestEnsembleOverATree: a tree that was planted grows at every server, and its sessions live at
-// all of them.
-func TestEnsembleOverATree(t *testing.T) {
+// TestEnsembleFromSnapshot checks that a snapshot's znodes and sessions reach every server.
+func TestEnsembleFromSnapshot(t *testing.T) {
 	s := New(Options{})
 	const owner = 0x5000000000000007
 	require.NoError(t, s.LoadSnapshot(7, []zk.SnapshotNode{
@@ -197,13 +197,13 @@ func TestEnsembleOverATree(t *testing.T) {
 	require.NotNil(t, e)
 	id, _, _, err := e.Open(1, 10_000)
 	require.NoError(t, err)
-	c := lagClient{t, e, id}
+	c := ensembleClient{t, e, id}
 	require.True(t, e.Move(id, 2, 0))
 	e.Lag(2, true)
 	_, err = e.Expire(8, owner)
 	require.NoError(t, err)
 	r, _ := c.do(zk.Op{Kind: zk.Exists, Path: "/a/b"})
-	assert.EqualValues(t, owner, r.Stat.EphemeralOwner, "a follower that lags still shows what was planted")
+	assert.EqualValues(t, owner, r.Stat.EphemeralOwner, "the lagging follower still has the znode")
 	c.do(zk.Op{Kind: zk.Sync, Path: "/"})
 	r, _ = c.do(zk.Op{Kind: zk.Get, Path: "/a"})
 	assert.Equal(t, zk.Stat{
@@ -217,6 +217,6 @@ func TestEnsembleOverATree(t *testing.T) {
 		DataLength: 1,
 	}, r.Stat)
 	for server := 1; server < 3; server++ {
-		assert.Equal(t, treeOf(e.(*Ensemble).Store), treeOf(e.(*Ensemble).server(server)))
+		assert.Equal(t, dumpTree(e.(*Ensemble).Store), dumpTree(e.(*Ensemble).server(server)))
 	}
 }

@@ -2,10 +2,10 @@ package zkmem
 
 import "iter"
 
-// hashSet is java.util.HashSet as far as its order shows: the server keeps the names of a node's
-// children and the ephemerals of a session in one, and lists and deletes them in its iteration
-// order (bucket by bucket, within a bucket by age). The table doubles when it is more than three
-// quarters full and never shrinks.
+// hashSet reproduces the iteration order of java.util.HashSet: by bucket, then by insertion.
+// Clients can observe that order, because ZooKeeper uses it to list children and to delete a
+// session's ephemeral znodes. The table doubles when more than three quarters full and never
+// shrinks.
 type hashSet struct {
 	table []*entry
 	count int
@@ -20,17 +20,17 @@ type entry struct {
 const (
 	childrenCapacity   = 8  // new HashSet<>(8) in DataNode
 	ephemeralsCapacity = 16 // new HashSet<>() in DataTree
-	// A chain that grows beyond this many entries doubles a table smaller than smallTable. (In a
-	// larger one Java makes the chain a tree, whose order is not modelled: it takes nine names of
-	// one table slot.)
-	longChain  = 8
-	smallTable = 64
+	// A bucket longer than treeifyThreshold doubles a table smaller than minTreeifyCapacity. In
+	// larger tables Java converts the bucket to a tree. That requires nine colliding names and is
+	// not modeled.
+	treeifyThreshold   = 8
+	minTreeifyCapacity = 64
 )
 
 func newHashSet(capacity int) *hashSet { return &hashSet{table: make([]*entry, capacity)} }
 
-// hashOf is Java's String.hashCode over UTF-16 units, spread as HashMap does.
-func hashOf(s string) uint32 {
+// javaHash returns String.hashCode of s, mixed as in HashMap.hash.
+func javaHash(s string) uint32 {
 	var h uint32
 	for _, r := range s {
 		if r > 0xFFFF {
@@ -43,10 +43,10 @@ func hashOf(s string) uint32 {
 	return h ^ h>>16
 }
 
-// add puts in an entry whose node is not in the set.
+// add inserts e, whose node must not already be in the set.
 func (s *hashSet) add(e *entry) {
 	length := s.append(e)
-	if length > longChain && len(s.table) < smallTable {
+	if length > treeifyThreshold && len(s.table) < minTreeifyCapacity {
 		s.grow()
 	}
 	s.count++
@@ -116,8 +116,8 @@ func (s *hashSet) all() iter.Seq[*node] {
 	}
 }
 
-// clone is HashSet.clone, whose table is sized for what is in the set now: the smallest power of
-// two of at least count/0.75 + 1.
+// clone mirrors HashSet.clone for a set keyed by full path. The new table is sized for the current
+// contents, so the clone may iterate in a different order.
 func (s *hashSet) clone() *hashSet {
 	capacity := 1
 	for capacity < int(float32(s.count)/0.75+1) {
@@ -125,7 +125,7 @@ func (s *hashSet) clone() *hashSet {
 	}
 	c := newHashSet(capacity)
 	for n := range s.all() {
-		c.add(&entry{hash: hashOf(n.path), node: n})
+		c.add(&entry{hash: javaHash(n.path), node: n})
 	}
 	return c
 }

@@ -13,8 +13,9 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// plainSet is a Java HashSet: what is in it by age, and the size of its table.
-type plainSet struct {
+// modelSet is a naive model of java.util.HashSet, used to check the iteration order of hashSet. It
+// stores the items in insertion order and the table size.
+type modelSet struct {
 	items []string
 	table int
 }
@@ -27,7 +28,7 @@ func bucket(item string, table int) int {
 	return int(h^h>>16) % table
 }
 
-func (s plainSet) with(item string) plainSet {
+func (s modelSet) with(item string) modelSet {
 	s.items = append(slices.Clone(s.items), item)
 	same := 0
 	for _, other := range s.items {
@@ -44,20 +45,20 @@ func (s plainSet) with(item string) plainSet {
 	return s
 }
 
-func (s plainSet) without(item string) plainSet {
+func (s modelSet) without(item string) modelSet {
 	s.items = slices.DeleteFunc(slices.Clone(s.items), func(i string) bool { return i == item })
 	return s
 }
 
-func (s plainSet) inOrder() []string {
+func (s modelSet) inOrder() []string {
 	out := append([]string{}, s.items...)
 	slices.SortStableFunc(out, func(a, b string) int { return bucket(a, s.table) - bucket(b, s.table) })
 	return out
 }
 
-// clone is HashSet.clone, whose table is as small as can be.
-func (s plainSet) clone() plainSet {
-	c := plainSet{table: 1}
+// clone mirrors HashSet.clone, which uses the smallest table that fits.
+func (s modelSet) clone() modelSet {
+	c := modelSet{table: 1}
 	for c.table < len(s.items)*4/3+1 {
 		c.table *= 2
 	}
@@ -67,59 +68,56 @@ func (s plainSet) clone() plainSet {
 	return c
 }
 
-// TestHashOf: values of Java's String.hashCode, spread.
-func TestHashOf(t *testing.T) {
+func TestJavaHash(t *testing.T) {
 	for s, h := range map[string]uint32{
 		"": 0, "a": 97, "ab": 31*97 + 98, "Aa": 2112, "BB": 2112,
 		"é": 0xe9, "😀": 31*0xD83D + 0xDE00,
 	} {
-		assert.Equal(t, h^h>>16, hashOf(s), s)
+		assert.Equal(t, h^h>>16, javaHash(s), s)
 	}
 }
 
-// TestOrderOfSmallSets: worked out by hand. The hashes of "0" to "5" are 48 to 53, in a table of 8
-// the slots 0 to 5; "8" (56) falls into slot 0 behind "0". The seventh name doubles the table and
-// parts them.
+// TestOrderOfSmallSets uses hand-computed orders. "0" to "5" hash to 48 to 53, which are buckets 0
+// to 5 of 8, and "8" (56) collides with "0". The seventh name doubles the table and separates them.
 func TestOrderOfSmallSets(t *testing.T) {
-	b := newBench(t, Options{})
-	b.create("/p", zk.Persistent)
+	f := newFixture(t, Options{})
+	f.create("/p", zk.Persistent)
 	children := func() []string {
-		r, _ := b.do(zk.Op{Kind: zk.Children, Path: "/p"})
+		r, _ := f.do(zk.Op{Kind: zk.Children, Path: "/p"})
 		return r.Children
 	}
 	assert.Equal(t, []string{}, children())
 	for _, name := range []string{"2", "0", "8", "1"} {
-		b.create("/p/"+name, zk.Persistent)
+		f.create("/p/"+name, zk.Persistent)
 	}
 	assert.Equal(t, []string{"0", "8", "1", "2"}, children())
 	for _, name := range []string{"5", "4", "3"} {
-		b.create("/p/"+name, zk.Persistent)
+		f.create("/p/"+name, zk.Persistent)
 	}
 	assert.Equal(t, []string{"0", "1", "2", "3", "4", "5", "8"}, children())
-	_, _ = b.do(zk.Op{Kind: zk.Delete, Path: "/p/0", Version: -1})
-	b.create("/p/0", zk.Persistent)
+	_, _ = f.do(zk.Op{Kind: zk.Delete, Path: "/p/0", Version: -1})
+	f.create("/p/0", zk.Persistent)
 	assert.Equal(t, []string{"0", "1", "2", "3", "4", "5", "8"}, children())
 }
 
-// TestOrderAgainstThePlainSet compares both sets on many names, deletions between them, and names
-// of one slot.
-func TestOrderAgainstThePlainSet(t *testing.T) {
+// TestHashSetMatchesModel applies random insertions and deletions, including colliding names.
+func TestHashSetMatchesModel(t *testing.T) {
 	for seed := range 30 {
-		dice := zktest.Seed(seed)
-		n, parent := dice.Roll(400), &node{path: "/"}
-		s, plain, nodes := newHashSet(8), plainSet{table: 8}, []*node{}
+		source := zktest.Seed(seed)
+		n, parent := source.IntN(400), &node{path: "/"}
+		s, plain, nodes := newHashSet(8), modelSet{table: 8}, []*node{}
 		for i := range n {
-			name := fmt.Sprintf("%c%d", 'a'+dice.Roll(3), dice.Roll(1_000_000))
+			name := fmt.Sprintf("%c%d", 'a'+source.IntN(3), source.IntN(1_000_000))
 			if seed%2 == 0 {
-				name = string(rune(64*(i+1) + 0x3000)) // one slot in every table of up to 64
+				name = string(rune(64*(i+1) + 0x3000)) // these collide in tables of up to 64 buckets
 			}
 			c := &node{path: "/" + name, parent: parent}
-			s.add(&entry{hash: hashOf(name), node: c})
+			s.add(&entry{hash: javaHash(name), node: c})
 			plain, nodes = plain.with(name), append(nodes, c)
 			require.Equal(t, plain.table, len(s.table), "after %d names", i+1)
-			if dice.Roll(3) == 0 {
-				at := dice.Roll(len(nodes))
-				s.remove(hashOf(nodes[at].name()), nodes[at])
+			if source.IntN(3) == 0 {
+				at := source.IntN(len(nodes))
+				s.remove(javaHash(nodes[at].name()), nodes[at])
 				plain = plain.without(nodes[at].name())
 				nodes = append(nodes[:at], nodes[at+1:]...)
 			}
@@ -132,19 +130,19 @@ func TestOrderAgainstThePlainSet(t *testing.T) {
 	}
 }
 
-// TestClosingSessionDeletesInTheOrderOfACloneOfItsSet: "/0" to "/9" hash to 31·47+48 = 1505 to
-// 1514. Ten names clone into a table of 16, where they stand at 1, 2, … 10.
-func TestClosingSessionDeletesInTheOrderOfACloneOfItsSet(t *testing.T) {
-	b := newBench(t, Options{})
+// TestEphemeralDeletionOrder checks that closing a session deletes its znodes in HashSet order.
+// "/0" to "/9" hash to 1505 to 1514, which are buckets 1 to 10 of 16.
+func TestEphemeralDeletionOrder(t *testing.T) {
+	f := newFixture(t, Options{})
 	for _, name := range []string{"/7", "/3", "/9", "/0", "/1", "/8", "/2", "/5", "/6", "/4"} {
-		b.create(name, zk.Ephemeral)
+		f.create(name, zk.Ephemeral)
 	}
 	want := []string{"/0", "/1", "/2", "/3", "/4", "/5", "/6", "/7", "/8", "/9"}
-	assert.Equal(t, want, b.Ephemerals(b.a))
-	fx, err := b.Close(0, b.a)
+	assert.Equal(t, want, f.Ephemerals(f.session))
+	effects, err := f.Close(0, f.session)
 	require.NoError(t, err)
 	var gone []string
-	for _, n := range fx.Nodes {
+	for _, n := range effects.Nodes {
 		if n.Gone {
 			gone = append(gone, n.Path)
 		}

@@ -11,35 +11,36 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// plain is a second, plain model of ZooKeeper to compare the emulator with: values in maps, copied
-// before every request, so that a refused write is undone by going back to the copy. It is slow,
-// and knows world and digest ACLs only.
-type plain struct {
-	nodes       map[string]plainNode
-	owned       map[zk.SessionID]plainSet // paths, of every session that lives; 0 owns what is not ephemeral
+// model is an independent, deliberately naive implementation of ZooKeeper for differential tests of
+// the emulator. It copies its state before each request and restores the copy if a write fails. It
+// supports only world and digest ACLs.
+type model struct {
+	nodes       map[string]modelNode
+	owned       map[zk.SessionID]modelSet // paths by live session; 0 owns the non-ephemeral znodes
 	credentials map[zk.SessionID][]string
-	watches     []zk.ArmedAt // by age
+	watches     []zk.ArmedAt // oldest first
 	zxid, now   int64
-	opened, id  zk.SessionID // how many sessions there were, and whose request is at hand
-	touched     []string     // the paths that it changed
-	told        []zk.Fired
+	opened      zk.SessionID // number of sessions opened
+	id          zk.SessionID // session of the current request
+	touched     []string     // paths changed by the current request
+	fired       []zk.Fired
 }
 
-type plainNode struct {
+type modelNode struct {
 	zk.Stat  // without Cversion, NumChildren and DataLength
 	data     []byte
 	acl      []zk.ACL
 	creates  int32
-	children plainSet // their names
+	children modelSet // names, not paths
 }
 
-func newPlain() *plain {
-	leaf := plainNode{data: []byte{}, acl: world(31), children: plainSet{table: 8}}
+func newModel() *model {
+	leaf := modelNode{data: []byte{}, acl: worldACL(31), children: modelSet{table: 8}}
 	root, system, config := leaf, leaf, leaf
 	root.children, system.children = leaf.children.with("zookeeper"), leaf.children.with("quota").with("config")
-	config.acl, config.Aversion = world(1), -1
-	return &plain{owned: map[zk.SessionID]plainSet{0: {table: 16}}, credentials: map[zk.SessionID][]string{},
-		nodes: map[string]plainNode{
+	config.acl, config.Aversion = worldACL(1), -1
+	return &model{owned: map[zk.SessionID]modelSet{0: {table: 16}}, credentials: map[zk.SessionID][]string{},
+		nodes: map[string]modelNode{
 			"/":                 root,
 			"/zookeeper":        system,
 			"/zookeeper/quota":  leaf,
@@ -47,123 +48,122 @@ func newPlain() *plain {
 		}}
 }
 
-func world(perms int32) []zk.ACL { return []zk.ACL{{Perms: perms, Scheme: "world", ID: "anyone"}} }
-func above(path string) string   { return path[:max(strings.LastIndex(path, "/"), 1)] }
+func worldACL(perms int32) []zk.ACL { return []zk.ACL{{Perms: perms, Scheme: "world", ID: "anyone"}} }
+func parentOf(path string) string   { return path[:max(strings.LastIndex(path, "/"), 1)] }
 
-func (n plainNode) shown() zk.Stat {
+func (n modelNode) stat() zk.Stat {
 	n.NumChildren, n.DataLength = int32(len(n.children.items)), int32(len(n.data))
 	n.Cversion = 2*n.creates - n.NumChildren
 	return n.Stat
 }
 
-func (p *plain) open(ms int32) (id zk.SessionID, negotiated int32) {
-	p.zxid, p.opened = p.zxid+1, p.opened+1
-	id = 1<<56 + p.opened - 1
-	p.owned[id] = plainSet{table: 16}
+func (m *model) open(ms int32) (id zk.SessionID, negotiated int32) {
+	m.zxid, m.opened = m.zxid+1, m.opened+1
+	id = 1<<56 + m.opened - 1
+	m.owned[id] = modelSet{table: 16}
 	return id, min(max(ms, 4000), 40000)
 }
 
-// close deletes what the session owns, in the order of a clone of the set.
-func (p *plain) close() {
-	p.zxid++
-	for _, path := range p.owned[p.id].clone().inOrder() {
-		p.link(path, p.nodes[path], zk.NodeDeleted)
+// close ends the current session and deletes its ephemeral znodes.
+func (m *model) close() {
+	m.zxid++
+	for _, path := range m.owned[m.id].clone().inOrder() {
+		m.link(path, m.nodes[path], zk.NodeDeleted)
 	}
-	p.cut()
-	delete(p.owned, p.id)
+	m.cut()
+	delete(m.owned, m.id)
 }
 
-func (p *plain) cut() {
-	delete(p.credentials, p.id)
-	p.watches = slices.DeleteFunc(p.watches, func(w zk.ArmedAt) bool { return w.Session == p.id })
+func (m *model) cut() {
+	delete(m.credentials, m.id)
+	m.watches = slices.DeleteFunc(m.watches, func(w zk.ArmedAt) bool { return w.Session == m.id })
 }
 
-// heal sets watches again: those on data, on missing nodes, on children. What one of them missed is
-// told at once.
-func (p *plain) heal(seen int64, watches []zk.Watch) {
+// heal restores data, existence and child watches, in that order, firing those that missed a
+// change.
+func (m *model) heal(seen int64, watches []zk.Watch) {
 	for _, group := range []zk.Watch{{Kind: zk.DataWatch}, {Kind: zk.DataWatch, Exists: true}, {Kind: zk.ChildWatch}} {
 		for _, w := range watches {
-			n, there := p.nodes[w.Path]
+			n, exists := m.nodes[w.Path]
 			switch group.Path = w.Path; {
 			case w != group:
-			case w.Exists && there:
-				p.tell(p.id, zk.NodeCreated, w.Path, w.Kind)
-			case !w.Exists && !there:
-				p.tell(p.id, zk.NodeDeleted, w.Path, w.Kind)
+			case w.Exists && exists:
+				m.notify(m.id, zk.NodeCreated, w.Path, w.Kind)
+			case !w.Exists && !exists:
+				m.notify(m.id, zk.NodeDeleted, w.Path, w.Kind)
 			case !w.Exists && w.Kind == zk.DataWatch && n.Mzxid > seen:
-				p.tell(p.id, zk.NodeDataChanged, w.Path, w.Kind)
+				m.notify(m.id, zk.NodeDataChanged, w.Path, w.Kind)
 			case w.Kind == zk.ChildWatch && n.Pzxid > seen:
-				p.tell(p.id, zk.NodeChildrenChanged, w.Path, w.Kind)
+				m.notify(m.id, zk.NodeChildrenChanged, w.Path, w.Kind)
 			default:
-				p.arm(true, w.Path, w.Kind)
+				m.addWatch(true, w.Path, w.Kind)
 			}
 		}
 	}
 }
 
-func (p *plain) tell(id zk.SessionID, t zk.EventType, path string, kinds ...zk.WatchKind) {
-	p.told = append(p.told, zk.Fired{Session: id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
+func (m *model) notify(id zk.SessionID, t zk.EventType, path string, kinds ...zk.WatchKind) {
+	m.fired = append(m.fired, zk.Fired{Session: id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
 }
 
-func (p *plain) arm(asked bool, path string, kind zk.WatchKind) {
-	if w := (zk.ArmedAt{Session: p.id, Path: path, Kind: kind}); asked && !slices.Contains(p.watches, w) {
-		p.watches = append(p.watches, w)
+func (m *model) addWatch(asked bool, path string, kind zk.WatchKind) {
+	if w := (zk.ArmedAt{Session: m.id, Path: path, Kind: kind}); asked && !slices.Contains(m.watches, w) {
+		m.watches = append(m.watches, w)
 	}
 }
 
-// put leaves a node as an event makes it. A session hears of it once, and not at all if it may not
-// read the node.
-func (p *plain) put(path string, n plainNode, t zk.EventType, kinds ...zk.WatchKind) {
-	p.nodes[path], p.touched = n, append(p.touched, path)
-	earlier := len(p.told)
+// put stores n and fires its watches. Each session with read permission is notified once.
+func (m *model) put(path string, n modelNode, t zk.EventType, kinds ...zk.WatchKind) {
+	m.nodes[path], m.touched = n, append(m.touched, path)
+	earlier := len(m.fired)
 	for _, kind := range kinds {
-		for _, w := range p.watches {
-			told := p.told[earlier:]
-			i := slices.IndexFunc(told, func(f zk.Fired) bool { return f.Session == w.Session })
+		for _, w := range m.watches {
+			fired := m.fired[earlier:]
+			i := slices.IndexFunc(fired, func(f zk.Fired) bool { return f.Session == w.Session })
 			switch {
-			case w.Path != path || w.Kind != kind || !p.may(w.Session, n, 1):
+			case w.Path != path || w.Kind != kind || !m.allowed(w.Session, n, 1):
 			case i < 0:
-				p.tell(w.Session, t, path, kind)
+				m.notify(w.Session, t, path, kind)
 			default:
-				told[i].Kinds = append(told[i].Kinds, kind)
+				fired[i].Kinds = append(fired[i].Kinds, kind)
 			}
 		}
-		p.watches = slices.DeleteFunc(p.watches, func(w zk.ArmedAt) bool { return w.Path == path && w.Kind == kind })
+		m.watches = slices.DeleteFunc(m.watches, func(w zk.ArmedAt) bool { return w.Path == path && w.Kind == kind })
 	}
 }
 
-// link makes or deletes a node. Its parent and its owner learn of it.
-func (p *plain) link(path string, n plainNode, t zk.EventType) {
-	parent, owned := p.nodes[above(path)], p.owned[n.EphemeralOwner]
+// link creates or deletes a znode, depending on t, and updates its parent and owner.
+func (m *model) link(path string, n modelNode, t zk.EventType) {
+	parent, owned := m.nodes[parentOf(path)], m.owned[n.EphemeralOwner]
 	name := path[strings.LastIndex(path, "/")+1:]
-	parent.Pzxid = p.zxid
+	parent.Pzxid = m.zxid
 	if t == zk.NodeCreated {
 		parent.creates++
 		parent.children, owned = parent.children.with(name), owned.with(path)
-		p.put(path, n, t, zk.DataWatch)
+		m.put(path, n, t, zk.DataWatch)
 	} else {
 		parent.children, owned = parent.children.without(name), owned.without(path)
-		p.put(path, n, t, zk.DataWatch, zk.ChildWatch)
-		delete(p.nodes, path)
+		m.put(path, n, t, zk.DataWatch, zk.ChildWatch)
+		delete(m.nodes, path)
 	}
-	p.owned[n.EphemeralOwner] = owned
-	p.put(above(path), parent, zk.NodeChildrenChanged, zk.ChildWatch)
+	m.owned[n.EphemeralOwner] = owned
+	m.put(parentOf(path), parent, zk.NodeChildrenChanged, zk.ChildWatch)
 }
 
-// request answers a request. Of a write that is refused nothing is left but its zxid.
-func (p *plain) request(op zk.Op) (r zk.Result) {
-	nodes, owned, watches := maps.Clone(p.nodes), maps.Clone(p.owned), slices.Clone(p.watches)
+// request executes op. A failed write is rolled back but still consumes a zxid.
+func (m *model) request(op zk.Op) (r zk.Result) {
+	nodes, owned, watches := maps.Clone(m.nodes), maps.Clone(m.owned), slices.Clone(m.watches)
 	if op.Kind.IsWrite() {
-		p.zxid++
+		m.zxid++
 	}
-	if r = p.do(op); r.Err != zk.OK && op.Kind.IsWrite() {
-		p.nodes, p.owned, p.watches, p.touched, p.told = nodes, owned, watches, nil, nil
+	if r = m.do(op); r.Err != zk.OK && op.Kind.IsWrite() {
+		m.nodes, m.owned, m.watches, m.touched, m.fired = nodes, owned, watches, nil, nil
 	}
 	return r
 }
 
-// do carries out an operation until a need is not met.
-func (p *plain) do(op zk.Op) (r zk.Result) {
+// do executes op and converts a panic from failUnless into the result code.
+func (m *model) do(op zk.Op) (r zk.Result) {
 	defer func() {
 		if code := recover(); code != nil {
 			r = zk.Result{Err: code.(zk.Code)}
@@ -171,24 +171,26 @@ func (p *plain) do(op zk.Op) (r zk.Result) {
 	}()
 	switch op.Kind {
 	case zk.Create:
-		r = p.create(op)
+		r = m.create(op)
 	case zk.Delete:
-		need(!slices.Contains([]string{"", "/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"}, op.Path),
+		failUnless(!slices.Contains([]string{"", "/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"}, op.Path),
 			zk.BadArguments)
-		p.find(above(op.Path), 8)
-		n := p.find(op.Path, 0)
-		need(op.Version == zk.AnyVersion || op.Version == n.Version, zk.BadVersion)
-		need(len(n.children.items) == 0, zk.NotEmpty)
-		p.link(op.Path, n, zk.NodeDeleted)
+		m.find(parentOf(op.Path), 8)
+		n := m.find(op.Path, 0)
+		failUnless(op.Version == zk.AnyVersion || op.Version == n.Version, zk.BadVersion)
+		failUnless(len(n.children.items) == 0, zk.NotEmpty)
+		m.link(op.Path, n, zk.NodeDeleted)
 	case zk.Set, zk.SetACL, zk.Check:
-		r.Stat = p.change(op)
+		r.Stat = m.change(op)
 	case zk.Multi:
-		need(!slices.ContainsFunc(op.Ops, func(o zk.Op) bool { return o.Mode > zk.Container }), zk.MarshallingError)
+		failUnless(!slices.ContainsFunc(op.Ops, func(o zk.Op) bool {
+			return o.Mode > zk.Container
+		}), zk.MarshallingError)
 		r.Results = make([]zk.Result, len(op.Ops))
 		for i, o := range op.Ops {
 			if r.Err != zk.OK {
 				r.Results[i].Err = zk.RuntimeInconsistency
-			} else if r.Results[i] = p.do(o); r.Results[i].Err != zk.OK {
+			} else if r.Results[i] = m.do(o); r.Results[i].Err != zk.OK {
 				r.Err = r.Results[i].Err
 				clear(r.Results[:i])
 			}
@@ -197,26 +199,26 @@ func (p *plain) do(op zk.Op) (r zk.Result) {
 		r.Path = op.Path
 	case zk.AddAuth:
 		user, password, _ := strings.Cut(string(op.Auth.Data), ":")
-		id := zktest.List([]zktest.Entry{{ID: user, Password: password}}, false)[0].ID
-		if !slices.Contains(p.credentials[p.id], id) {
-			p.credentials[p.id] = append(p.credentials[p.id], id)
+		id := zktest.BuildACL([]zktest.ACLEntry{{ID: user, Password: password}}, false)[0].ID
+		if !slices.Contains(m.credentials[m.id], id) {
+			m.credentials[m.id] = append(m.credentials[m.id], id)
 		}
 	case zk.Exists:
-		p.arm(op.Watch, op.Path, zk.DataWatch)
-		r.Stat = p.find(op.Path, 0).shown()
+		m.addWatch(op.Watch, op.Path, zk.DataWatch)
+		r.Stat = m.find(op.Path, 0).stat()
 	case zk.Get:
-		n := p.find(op.Path, 1)
-		p.arm(op.Watch, op.Path, zk.DataWatch)
-		r.Stat, r.Data = n.shown(), n.data
+		n := m.find(op.Path, 1)
+		m.addWatch(op.Watch, op.Path, zk.DataWatch)
+		r.Stat, r.Data = n.stat(), n.data
 	case zk.Children:
-		n := p.find(op.Path, 1)
-		p.arm(op.Watch, op.Path, zk.ChildWatch)
-		r.Stat, r.Children = n.shown(), n.children.inOrder()
+		n := m.find(op.Path, 1)
+		m.addWatch(op.Watch, op.Path, zk.ChildWatch)
+		r.Stat, r.Children = n.stat(), n.children.inOrder()
 	case zk.GetACL:
-		n := p.find(op.Path, 1|16)
-		r.Stat, r.ACL = n.shown(), slices.Clone(n.acl)
+		n := m.find(op.Path, 1|16)
+		r.Stat, r.ACL = n.stat(), slices.Clone(n.acl)
 		for i, a := range n.acl {
-			if user, _, digest := strings.Cut(a.ID, ":"); digest && !p.may(p.id, n, 16) {
+			if user, _, digest := strings.Cut(a.ID, ":"); digest && !m.allowed(m.id, n, 16) {
 				r.ACL[i].ID = user + ":x"
 			}
 		}
@@ -224,84 +226,86 @@ func (p *plain) do(op zk.Op) (r zk.Result) {
 	return r
 }
 
-func need(ok bool, code zk.Code) {
+func failUnless(ok bool, code zk.Code) {
 	if !ok {
 		panic(code)
 	}
 }
 
-// find needs a node and a permission on it.
-func (p *plain) find(path string, perm int32) plainNode {
-	n, found := p.nodes[path]
-	need(found, zk.NoNode)
-	need(perm == 0 || p.may(p.id, n, perm), zk.NoAuth)
+// find returns the znode at path. It fails the operation if the znode is missing or perm is denied.
+func (m *model) find(path string, perm int32) modelNode {
+	n, found := m.nodes[path]
+	failUnless(found, zk.NoNode)
+	failUnless(perm == 0 || m.allowed(m.id, n, perm), zk.NoAuth)
 	return n
 }
 
-func (p *plain) may(id zk.SessionID, n plainNode, perm int32) bool {
+func (m *model) allowed(id zk.SessionID, n modelNode, perm int32) bool {
 	return slices.ContainsFunc(n.acl, func(a zk.ACL) bool {
-		return a.Perms&perm != 0 && (a.Scheme == "world" || slices.Contains(p.credentials[id], a.ID))
+		return a.Perms&perm != 0 && (a.Scheme == "world" || slices.Contains(m.credentials[id], a.ID))
 	})
 }
 
-func (p *plain) fixupACL(list []zk.ACL) (out []zk.ACL) {
+func (m *model) fixupACL(list []zk.ACL) (out []zk.ACL) {
 	if list == nil {
-		return world(31)
+		return worldACL(31)
 	}
 	for i, a := range list {
 		switch {
 		case slices.Contains(list[:i], a):
 		case a.Scheme == "auth":
-			for _, id := range p.credentials[p.id] {
+			for _, id := range m.credentials[m.id] {
 				out = append(out, zk.ACL{Perms: a.Perms, Scheme: "digest", ID: id})
 			}
 		default:
-			need(a == world(a.Perms)[0] || a.Scheme == "digest" && strings.Count(a.ID, ":") == 1, zk.InvalidACL)
+			failUnless(a == worldACL(a.Perms)[0] || a.Scheme == "digest" && strings.Count(a.ID, ":") == 1,
+				zk.InvalidACL)
 			out = append(out, a)
 		}
 	}
-	need(out != nil, zk.InvalidACL)
+	failUnless(out != nil, zk.InvalidACL)
 	return out
 }
 
-// validPlain: no name is empty, "." or "..".
-var validPlain = regexp.MustCompile(`^(/|(/([^/.[:cntrl:]]|\.[^/.[:cntrl:]]|\.\.[^/[:cntrl:]])[^/[:cntrl:]]*)+)$`)
+// validPathPattern matches paths without control characters and without empty, "." or ".."
+// components.
+var validPathPattern = regexp.MustCompile(`^(/|(/([^/.[:cntrl:]]|\.[^/.[:cntrl:]]|\.\.[^/[:cntrl:]])[^/[:cntrl:]]*)+)$`)
 
-func (p *plain) create(op zk.Op) zk.Result {
-	need(op.Mode <= zk.Container, zk.Unimplemented)
-	need(strings.Contains(op.Path, "/"), zk.BadArguments)
-	n := plainNode{data: op.Data, acl: p.fixupACL(op.ACL), children: plainSet{table: 8},
-		Stat: zk.Stat{Czxid: p.zxid, Mzxid: p.zxid, Pzxid: p.zxid, Ctime: p.now, Mtime: p.now}}
-	parent := p.find(above(op.Path), 4)
+func (m *model) create(op zk.Op) zk.Result {
+	failUnless(op.Mode <= zk.Container, zk.Unimplemented)
+	failUnless(strings.Contains(op.Path, "/"), zk.BadArguments)
+	n := modelNode{data: op.Data, acl: m.fixupACL(op.ACL), children: modelSet{table: 8},
+		Stat: zk.Stat{Czxid: m.zxid, Mzxid: m.zxid, Pzxid: m.zxid, Ctime: m.now, Mtime: m.now}}
+	parent := m.find(parentOf(op.Path), 4)
 	if op.Mode == zk.PersistentSequential || op.Mode == zk.EphemeralSequential {
 		op.Path += fmt.Sprintf("%010d", parent.creates)
 	}
-	need(validPlain.MatchString(op.Path), zk.BadArguments)
-	_, taken := p.nodes[op.Path]
-	need(!taken, zk.NodeExists)
-	need(parent.EphemeralOwner == 0, zk.NoChildrenForEphemerals)
+	failUnless(validPathPattern.MatchString(op.Path), zk.BadArguments)
+	_, taken := m.nodes[op.Path]
+	failUnless(!taken, zk.NodeExists)
+	failUnless(parent.EphemeralOwner == 0, zk.NoChildrenForEphemerals)
 	if op.Mode == zk.Ephemeral || op.Mode == zk.EphemeralSequential {
-		n.EphemeralOwner = p.id
+		n.EphemeralOwner = m.id
 	}
-	p.link(op.Path, n, zk.NodeCreated)
-	return zk.Result{Path: op.Path, Stat: n.shown()}
+	m.link(op.Path, n, zk.NodeCreated)
+	return zk.Result{Path: op.Path, Stat: n.stat()}
 }
 
-func (p *plain) change(op zk.Op) zk.Stat {
-	need(validPlain.MatchString(op.Path), zk.BadArguments)
-	acl := p.fixupACL(op.ACL)
-	n := p.find(op.Path, map[zk.Kind]int32{zk.Check: 1, zk.Set: 2, zk.SetACL: 16}[op.Kind])
+func (m *model) change(op zk.Op) zk.Stat {
+	failUnless(validPathPattern.MatchString(op.Path), zk.BadArguments)
+	acl := m.fixupACL(op.ACL)
+	n := m.find(op.Path, map[zk.Kind]int32{zk.Check: 1, zk.Set: 2, zk.SetACL: 16}[op.Kind])
 	version := map[bool]int32{false: n.Version, true: n.Aversion}[op.Kind == zk.SetACL]
-	need(op.Version == zk.AnyVersion || op.Version == version, zk.BadVersion)
+	failUnless(op.Version == zk.AnyVersion || op.Version == version, zk.BadVersion)
 	switch op.Kind {
 	case zk.Check:
 		return zk.Stat{}
 	case zk.Set:
-		n.data, n.Mzxid, n.Mtime, n.Version = op.Data, p.zxid, p.now, version+1
-		p.put(op.Path, n, zk.NodeDataChanged, zk.DataWatch)
+		n.data, n.Mzxid, n.Mtime, n.Version = op.Data, m.zxid, m.now, version+1
+		m.put(op.Path, n, zk.NodeDataChanged, zk.DataWatch)
 	case zk.SetACL:
 		n.acl, n.Aversion = acl, version+1
-		p.put(op.Path, n, 0)
+		m.put(op.Path, n, 0)
 	}
-	return n.shown()
+	return n.stat()
 }

@@ -6,50 +6,38 @@ import (
 	"controllerscope/core/zk"
 )
 
-// node is a znode (DataNode). Its fields are those a server stores; stat derives what a server
-// shows.
+// node is a znode as the server stores it. It mirrors DataNode.
 type node struct {
 	path     string
 	parent   *node // nil for the root
-	sibling  entry // the node's place in its parent's children
 	data     []byte
 	acl      *aclList
 	children *hashSet // nil until the first child
 
-	czxid, mzxid, pzxid        int64
-	ctime, mtime               int64
-	owner                      zk.SessionID // of an ephemeral, else 0
-	ttl                        int64        // of a TTL node in ms, else 0
-	version, aversion, creates int32        // creates counts the children ever created, the number sequence names get
-	container                  bool
-	gone                       bool // deleted; a transaction may still look at it
+	czxid, mzxid, pzxid int64
+	ctime, mtime        int64
+	owner               zk.SessionID // 0 unless ephemeral
+	ttl                 int64        // in milliseconds; 0 unless a TTL znode
+	version, aversion   int32
+	creates             int32 // children ever created; the next sequence number
+	container           bool
 }
 
-// name is the last component of the node's path.
-func (n *node) name() string { return n.path[n.parent.beforeName():] }
+// name returns the last component of the path.
+func (n *node) name() string { return n.path[strings.LastIndexByte(n.path, '/')+1:] }
 
-// beforeName is how long the path of a child is before its name: the node's path and a slash, which
-// the root's path ends in.
-func (n *node) beforeName() int {
-	if n.parent == nil {
-		return len("/")
-	}
-	return len(n.path) + len("/")
-}
-
-// childNames lists the children in the server's order; a leaf has an empty list, not nil. It reads
-// nothing of a child but where its path is: among a hundred thousand each more would have to come
-// from afar.
+// childNames returns the children in the order that a real server lists them. The result is never
+// nil.
 func (n *node) childNames() []string {
-	names, before := make([]string, 0, n.children.len()), n.beforeName()
+	names := make([]string, 0, n.children.len())
 	for c := range n.children.all() {
-		names = append(names, c.path[before:])
+		names = append(names, c.name())
 	}
 	return names
 }
 
-// stat is what a client sees. The server stores only the count of creates and shows 2 × creates −
-// children as Cversion.
+// stat mirrors DataNode.copyStat. Cversion counts child creations plus deletions, but only
+// creations are stored; the number of deletions is creates - children.
 func (n *node) stat() zk.Stat {
 	children := int32(n.children.len())
 	return zk.Stat{
@@ -60,7 +48,7 @@ func (n *node) stat() zk.Stat {
 	}
 }
 
-// lookup finds a node; the server knows the root under "" as well.
+// lookup returns the znode at path, or nil. As in DataTree, "" is an alias for the root.
 func (s *Store) lookup(path string) *node {
 	if path == "" {
 		return s.root
@@ -68,42 +56,40 @@ func (s *Store) lookup(path string) *node {
 	return s.nodes[path]
 }
 
-// parentPath is what stands before the last slash: "" for a child of the root.
+// parentPath returns the part of path before the last slash, which is "" for a top-level znode.
 func parentPath(path string) string { return path[:strings.LastIndexByte(path, '/')] }
 
-// attach puts a finished node under its parent.
+// attach adds n to its parent and to the store's indexes.
 func (s *Store) attach(n *node) {
 	p := n.parent
 	if p.children == nil {
 		p.children = newHashSet(childrenCapacity)
 	}
-	n.sibling = entry{hash: hashOf(n.name()), node: n}
-	p.children.add(&n.sibling)
+	p.children.add(&entry{hash: javaHash(n.name()), node: n})
 	s.nodes[n.path] = n
 	switch {
 	case n.owner != 0:
-		s.sessions[n.owner].ephemerals.add(&entry{hash: hashOf(n.path), node: n})
+		s.sessions[n.owner].ephemerals.add(&entry{hash: javaHash(n.path), node: n})
 	case n.container || n.ttl != 0:
 		s.removable[n.path] = n
 	}
 }
 
-// detach takes a node without children out of the tree.
+// detach undoes attach. The znode must have no children.
 func (s *Store) detach(n *node) {
-	n.parent.children.remove(n.sibling.hash, n)
+	n.parent.children.remove(javaHash(n.name()), n)
 	delete(s.nodes, n.path)
-	n.gone = true
 	switch {
 	case n.owner != 0:
-		s.sessions[n.owner].ephemerals.remove(hashOf(n.path), n)
+		s.sessions[n.owner].ephemerals.remove(javaHash(n.path), n)
 	case n.container || n.ttl != 0:
 		delete(s.removable, n.path)
 	}
 }
 
-// plant makes the tree of a fresh server: zxids and times 0, no create counted, and data that is
-// empty, not null.
-func (s *Store) plant() {
+// createSystemNodes builds the tree of a new server. Its znodes have empty (not null) data, and
+// their zxids, timestamps and create counts are zero.
+func (s *Store) createSystemNodes() {
 	s.root = &node{path: "/", data: []byte{}, acl: openACL}
 	s.nodes["/"] = s.root
 	zookeeper := &node{path: "/zookeeper", parent: s.root, data: []byte{}, acl: openACL}

@@ -2,9 +2,9 @@ package zkmem
 
 import "strings"
 
-// validPath is PathUtils.validatePath, which looks at UTF-16 units: so everything beyond U+FFFF is
-// refused for its surrogates, and bytes that are no UTF-8 for the replacement character they decode
-// to.
+// validPath reports whether ZooKeeper accepts path. It mirrors PathUtils.validatePath, which
+// inspects UTF-16 code units and therefore rejects everything above U+FFFF as surrogates. Invalid
+// UTF-8 is rejected because it decodes to U+FFFD.
 func validPath(path string) bool {
 	if path == "/" {
 		return true
@@ -12,7 +12,7 @@ func validPath(path string) bool {
 	if path == "" || path[0] != '/' || path[len(path)-1] == '/' {
 		return false
 	}
-	begin := 1 // of the name at hand
+	begin := 1 // start of the current component
 	for i, r := range path {
 		switch {
 		case r == '/' && i > 0:
@@ -29,14 +29,14 @@ func validPath(path string) bool {
 
 func validName(name string) bool { return name != "" && name != "." && name != ".." }
 
-// splittable reports what the server asks of a path before it looks for its parent: a slash and no
-// NUL.
+// splittable reports whether path contains a slash and no NUL. The server checks only this much
+// before it looks up the parent.
 func splittable(path string) bool {
 	return strings.IndexByte(path, '/') >= 0 && strings.IndexByte(path, 0) < 0
 }
 
-// systemNode reports the nodes that cannot be deleted.
-func systemNode(path string) bool {
+// isSystemNode reports whether path is a built-in znode, which cannot be deleted.
+func isSystemNode(path string) bool {
 	switch path {
 	case "/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config":
 		return true

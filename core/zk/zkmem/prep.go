@@ -6,9 +6,11 @@ import (
 	"controllerscope/core/zk"
 )
 
-// record is what the checks of a write look at (PrepRequestProcessor's ChangeRecord): a node as it
-// will be once the operations before this one are carried out.
-type record struct {
+// This file validates writes before they are applied, like ZooKeeper's PrepRequestProcessor.
+
+// changeRecord is the state that a znode will have once the earlier operations of the request are
+// applied. It mirrors ZooKeeperServer.ChangeRecord.
+type changeRecord struct {
 	version, aversion int32
 	creates           int32
 	children          int
@@ -16,60 +18,59 @@ type record struct {
 	acl               *aclList
 }
 
-// prep checks the operations of one request.
-type prep struct {
+// preparer validates the operations of one request without modifying the tree.
+type preparer struct {
 	store   *Store
 	session *session
-	// pending holds the records that earlier operations of a multi changed, nil for a deleted node.
-	// A single write has none.
-	pending map[string]*record
+	// pending holds the znodes changed by earlier operations of a multi. A nil value marks a
+	// deletion. The map is nil outside a multi.
+	pending map[string]*changeRecord
 }
 
-// change is one operation that passed its checks.
+// change is a validated operation, ready to be applied.
 type change struct {
 	kind    zk.Kind
-	path    string   // with the sequence number
-	data    []byte   // of a create or set
-	acl     *aclList // of a create or set_acl
-	version int32    // after a set or set_acl; of a create the parent's count of creates
-	mode    zk.Mode  // of a create
-	ttl     int64    // of a create
+	path    string   // includes any sequence number
+	data    []byte   // Create, Set
+	acl     *aclList // Create, SetACL
+	version int32    // Set, SetACL: the new version; Create: the parent's new create count
+	mode    zk.Mode  // Create
+	ttl     int64    // Create
 }
 
-// record finds a node's record; "" is the root, as in lookup.
-func (p *prep) record(path string) (record, bool) {
+// record returns the state of the znode at path, including pending changes.
+func (p *preparer) record(path string) (changeRecord, bool) {
 	if path == "" {
 		path = "/"
 	}
 	if r, found := p.pending[path]; found {
 		if r == nil {
-			return record{}, false
+			return changeRecord{}, false
 		}
 		return *r, true
 	}
 	n := p.store.nodes[path]
 	if n == nil {
-		return record{}, false
+		return changeRecord{}, false
 	}
-	return record{version: n.version, aversion: n.aversion, creates: n.creates, children: n.children.len(),
+	return changeRecord{version: n.version, aversion: n.aversion, creates: n.creates, children: n.children.len(),
 		ephemeral: n.owner != 0, acl: n.acl}, true
 }
 
-// put leaves a record for the operations that follow.
-func (p *prep) put(path string, r record) {
+// put makes r visible to the later operations of a multi.
+func (p *preparer) put(path string, r changeRecord) {
 	if p.pending == nil {
 		return
 	}
 	if path == "" {
 		path = "/"
 	}
-	kept := r // copied here, so that a single write costs nothing
-	p.pending[path] = &kept
+	p.pending[path] = &r
 }
 
-// check tests one operation and gives the change that it makes. The order of the tests decides
-// which error wins.
-func (p *prep) check(op *zk.Op) (change, zk.Code) {
+// check validates op and returns the resulting change. The checks run in the same order as in
+// ZooKeeper, because the order decides which error is reported when several apply.
+func (p *preparer) check(op *zk.Op) (change, zk.Code) {
 	switch op.Kind {
 	case zk.Create:
 		return p.create(op)
@@ -79,12 +80,12 @@ func (p *prep) check(op *zk.Op) (change, zk.Code) {
 		return p.set(op)
 	case zk.SetACL:
 		return p.setACL(op)
-	default: // zk.Check; write lets nothing else in
+	default: // zk.Check
 		return p.checkVersion(op)
 	}
 }
 
-func (p *prep) create(op *zk.Op) (change, zk.Code) {
+func (p *preparer) create(op *zk.Op) (change, zk.Code) {
 	if code := p.store.checkMode(op); code != zk.OK {
 		return change{}, code
 	}
@@ -95,8 +96,8 @@ func (p *prep) create(op *zk.Op) (change, zk.Code) {
 	if code != zk.OK {
 		return change{}, code
 	}
-	above := parentPath(op.Path)
-	parent, found := p.record(above)
+	parentKey := parentPath(op.Path)
+	parent, found := p.record(parentKey)
 	switch {
 	case !found:
 		return change{}, zk.NoNode
@@ -104,7 +105,7 @@ func (p *prep) create(op *zk.Op) (change, zk.Code) {
 		return change{}, zk.NoAuth
 	}
 	path := op.Path
-	if sequential(op.Mode) {
+	if isSequential(op.Mode) {
 		path += fmt.Sprintf("%010d", parent.creates)
 	}
 	if !validPath(path) {
@@ -118,8 +119,8 @@ func (p *prep) create(op *zk.Op) (change, zk.Code) {
 	}
 	parent.creates++
 	parent.children++
-	p.put(above, parent)
-	p.put(path, record{ephemeral: ephemeral(op.Mode), acl: acl})
+	p.put(parentKey, parent)
+	p.put(path, changeRecord{ephemeral: isEphemeral(op.Mode), acl: acl})
 	return change{
 		kind:    op.Kind,
 		path:    path,
@@ -131,12 +132,12 @@ func (p *prep) create(op *zk.Op) (change, zk.Code) {
 	}, zk.OK
 }
 
-func (p *prep) delete(op *zk.Op) (change, zk.Code) {
-	if !splittable(op.Path) || systemNode(op.Path) {
+func (p *preparer) delete(op *zk.Op) (change, zk.Code) {
+	if !splittable(op.Path) || isSystemNode(op.Path) {
 		return change{}, zk.BadArguments
 	}
-	above := parentPath(op.Path)
-	parent, found := p.record(above)
+	parentKey := parentPath(op.Path)
+	parent, found := p.record(parentKey)
 	switch {
 	case !found:
 		return change{}, zk.NoNode
@@ -153,15 +154,15 @@ func (p *prep) delete(op *zk.Op) (change, zk.Code) {
 		return change{}, zk.NotEmpty
 	}
 	parent.children--
-	p.put(above, parent)
+	p.put(parentKey, parent)
 	if p.pending != nil {
 		p.pending[op.Path] = nil
 	}
 	return change{kind: op.Kind, path: op.Path}, zk.OK
 }
 
-func (p *prep) set(op *zk.Op) (change, zk.Code) {
-	node, code := p.own(op, permWrite)
+func (p *preparer) set(op *zk.Op) (change, zk.Code) {
+	node, code := p.authorize(op, permWrite)
 	switch {
 	case code != zk.OK:
 		return change{}, code
@@ -173,7 +174,7 @@ func (p *prep) set(op *zk.Op) (change, zk.Code) {
 	return change{kind: op.Kind, path: op.Path, data: op.Data, version: node.version}, zk.OK
 }
 
-func (p *prep) setACL(op *zk.Op) (change, zk.Code) {
+func (p *preparer) setACL(op *zk.Op) (change, zk.Code) {
 	if !validPath(op.Path) {
 		return change{}, zk.BadArguments
 	}
@@ -181,7 +182,7 @@ func (p *prep) setACL(op *zk.Op) (change, zk.Code) {
 	if code != zk.OK {
 		return change{}, code
 	}
-	node, code := p.own(op, permAdmin)
+	node, code := p.authorize(op, permAdmin)
 	switch {
 	case code != zk.OK:
 		return change{}, code
@@ -191,8 +192,8 @@ func (p *prep) setACL(op *zk.Op) (change, zk.Code) {
 	return change{kind: op.Kind, path: op.Path, acl: acl, version: node.aversion + 1}, zk.OK
 }
 
-func (p *prep) checkVersion(op *zk.Op) (change, zk.Code) {
-	node, code := p.own(op, permRead)
+func (p *preparer) checkVersion(op *zk.Op) (change, zk.Code) {
+	node, code := p.authorize(op, permRead)
 	switch {
 	case code != zk.OK:
 		return change{}, code
@@ -202,28 +203,28 @@ func (p *prep) checkVersion(op *zk.Op) (change, zk.Code) {
 	return change{kind: op.Kind, path: op.Path}, zk.OK
 }
 
-// own finds the node an operation is about and asks for a permission on the node itself.
-func (p *prep) own(op *zk.Op, perm int32) (record, zk.Code) {
+// authorize looks up the target of op and checks that the session has perm on it.
+func (p *preparer) authorize(op *zk.Op, perm int32) (changeRecord, zk.Code) {
 	if !validPath(op.Path) {
-		return record{}, zk.BadArguments
+		return changeRecord{}, zk.BadArguments
 	}
 	node, found := p.record(op.Path)
 	switch {
 	case !found:
-		return record{}, zk.NoNode
+		return changeRecord{}, zk.NoNode
 	case !node.acl.allows(perm, p.session.auth):
-		return record{}, zk.NoAuth
+		return changeRecord{}, zk.NoAuth
 	}
 	return node, zk.OK
 }
 
-// checkMode is PrepRequestProcessor.validateCreateRequest.
+// checkMode mirrors PrepRequestProcessor.validateCreateRequest.
 func (s *Store) checkMode(op *zk.Op) zk.Code {
 	const maxTTL = 1<<40 - 1
 	switch {
 	case op.Mode < zk.Persistent || op.Mode > zk.TTLSequential:
 		return zk.BadArguments
-	case !timed(op.Mode):
+	case !hasTTL(op.Mode):
 		return zk.OK
 	case !s.options.ExtendedTypes:
 		return zk.Unimplemented
@@ -235,8 +236,8 @@ func (s *Store) checkMode(op *zk.Op) zk.Code {
 
 func versionMatches(have, want int32) bool { return want == zk.AnyVersion || want == have }
 
-func sequential(m zk.Mode) bool {
+func isSequential(m zk.Mode) bool {
 	return m == zk.PersistentSequential || m == zk.EphemeralSequential || m == zk.TTLSequential
 }
-func ephemeral(m zk.Mode) bool { return m == zk.Ephemeral || m == zk.EphemeralSequential }
-func timed(m zk.Mode) bool     { return m == zk.TTL || m == zk.TTLSequential }
+func isEphemeral(m zk.Mode) bool { return m == zk.Ephemeral || m == zk.EphemeralSequential }
+func hasTTL(m zk.Mode) bool      { return m == zk.TTL || m == zk.TTLSequential }

@@ -1,14 +1,13 @@
-// Package zkmem is ZooKeeper 3.8 as a pure zk.Store: one server's tree, sessions and watches,
-// without a clock, a network or a disk. It shows what a real server shows through a client, to the
-// last field of a Stat, and is compared with one by package zktest and by the recorded cases.
+// Package zkmem is a deterministic, in-memory emulator of ZooKeeper 3.8. It implements zk.Store
+// without a clock, network or disk. Its client-visible behavior is tested against recordings of a
+// real server (see package zktest).
 //
-// A write goes through the server's two stages. Its checks (prep.go, PrepRequestProcessor) look at
-// the tree and, in a multi, at what the operations before it will have changed; they yield changes.
-// Then the changes are carried out (apply.go, DataTree) and fire watches. A refused write has drawn
-// its zxid all the same.
+// As in ZooKeeper, a write has two stages. The first (prep.go, PrepRequestProcessor) validates it
+// against the tree and the earlier operations of the same multi. The second (transaction.go,
+// DataTree) applies the changes and fires watches. A write consumes a zxid even if validation
+// fails.
 //
-// Data slices are shared between requests, the tree and answers: nobody may change one after
-// handing it over.
+// Data slices are shared among requests, the tree and results, so callers must not modify them.
 package zkmem
 
 import (
@@ -17,13 +16,13 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Options of a server; the zero value is a server's defaults.
+// Options configures a Store. The zero value selects ZooKeeper's defaults.
 type Options struct {
-	TickMS        int32 // tickTime, 2000 if 0: session timeouts are kept within 2 to 20 ticks
+	TickMS        int32 // tickTime; 0 means 2000
 	ExtendedTypes bool  // zookeeper.extendedTypesEnabled: TTL nodes are allowed
 }
 
-// Store is the server. The zero value is not usable; see New.
+// Store is a standalone ZooKeeper server. Create one with New. It is not safe for concurrent use.
 type Store struct {
 	options   Options
 	zxid      int64 // the last transaction
@@ -33,97 +32,100 @@ type Store struct {
 	sessions  map[zk.SessionID]*session
 	nextID    zk.SessionID
 	watches   map[watchKey]*watchList
-	planted   planting
+	snapshot  snapshot
 }
 
-// session is a session that is neither closed nor expired.
+// session is the server-side state of a live session.
 type session struct {
 	id         zk.SessionID
 	timeoutMS  int32
 	connected  bool
 	ephemerals *hashSet
-	watches    map[watchKey]*watcher // of the connection
-	auth       []identity            // of the connection
+	watches    map[watchKey]*watcher // cleared on disconnect
+	auth       []identity            // reset on disconnect
 }
 
 const (
 	defaultTickMS = 2000
-	// firstSession is the id of a server's first session: the upper byte is the server's id. A real
-	// server puts its start time below that.
-	firstSession zk.SessionID = 0x0100000000000000
+	// firstSessionID has the server ID in its top byte. A real server also includes its start time,
+	// which would not be deterministic.
+	firstSessionID zk.SessionID = 0x0100000000000000
 )
 
-// New is a fresh server.
+// New returns a Store that contains only the built-in znodes.
 func New(o Options) *Store {
 	if o.TickMS == 0 {
 		o.TickMS = defaultTickMS
 	}
 	s := &Store{
-		options: o, nextID: firstSession,
+		options: o, nextID: firstSessionID,
 		nodes: map[string]*node{}, removable: map[string]*node{},
 		sessions: map[zk.SessionID]*session{}, watches: map[watchKey]*watchList{},
 	}
-	s.plant()
+	s.createSystemNodes()
 	return s
 }
 
-// Open makes a session. The timeout is kept within 2 to 20 ticks. It takes a zxid.
+// Open creates a session, which consumes a zxid. It clamps the timeout to between 2 and 20 ticks.
 func (s *Store) Open(now int64, timeoutMS int32) (zk.SessionID, int32, zk.Effects, error) {
-	for s.sessions[s.nextID] != nil { // it came with a tree
+	for s.sessions[s.nextID] != nil { // skip sessions restored from a snapshot
 		s.nextID++
 	}
-	s.planted.nodes = nil // needed no more
-	ss := &session{
-		id: s.nextID, timeoutMS: min(max(timeoutMS, 2*s.options.TickMS), 20*s.options.TickMS), connected: true,
-		ephemerals: newHashSet(ephemeralsCapacity), watches: map[watchKey]*watcher{}, auth: newAuth(),
+	s.snapshot.nodes = nil // the store can no longer become an ensemble
+	sess := &session{
+		id:         s.nextID,
+		timeoutMS:  min(max(timeoutMS, 2*s.options.TickMS), 20*s.options.TickMS),
+		connected:  true,
+		ephemerals: newHashSet(ephemeralsCapacity),
+		watches:    map[watchKey]*watcher{},
+		auth:       defaultAuth(),
 	}
 	s.nextID++
-	s.sessions[ss.id] = ss
-	return ss.id, ss.timeoutMS, zk.Effects{Zxid: s.draw()}, nil
+	s.sessions[sess.id] = sess
+	return sess.id, sess.timeoutMS, zk.Effects{Zxid: s.nextZxid()}, nil
 }
 
-// draw takes the next zxid.
-func (s *Store) draw() int64 {
+func (s *Store) nextZxid() int64 {
 	s.zxid++
 	return s.zxid
 }
 
-// Apply executes one request. A session that is closed or expired is answered SessionExpired, one
-// whose connection is cut ConnectionLoss; neither takes a zxid. A request above the size limit
-// breaks the connection: ConnectionLoss, the watches dropped, nothing applied.
+// Apply executes one request. The result is SessionExpired if the session has ended and
+// ConnectionLoss if it is disconnected. An oversized request disconnects the session and also fails
+// with ConnectionLoss. None of these failures consumes a zxid.
 func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (zk.Result, zk.Effects, error) {
-	var fx zk.Effects
-	ss := s.sessions[id]
+	var effects zk.Effects
+	sess := s.sessions[id]
 	switch {
-	case ss == nil:
-		return zk.Result{Err: zk.SessionExpired, Zxid: s.zxid}, fx, nil
-	case !ss.connected:
-		return zk.Result{Err: zk.ConnectionLoss, Zxid: s.zxid}, fx, nil
-	case requestSize(&op) > maxRequest:
-		s.cut(ss, &fx)
-		return zk.Result{Err: zk.ConnectionLoss, Zxid: s.zxid}, fx, nil
+	case sess == nil:
+		return zk.Result{Err: zk.SessionExpired, Zxid: s.zxid}, effects, nil
+	case !sess.connected:
+		return zk.Result{Err: zk.ConnectionLoss, Zxid: s.zxid}, effects, nil
+	case requestSize(&op) > maxRequestBytes:
+		s.disconnect(sess, &effects)
+		return zk.Result{Err: zk.ConnectionLoss, Zxid: s.zxid}, effects, nil
 	}
 	var r zk.Result
 	if op.Kind.IsWrite() || op.Kind == zk.Check {
-		fx.Zxid = s.draw()
-		r = s.write(now, ss, &op, &fx)
+		effects.Zxid = s.nextZxid()
+		r = s.write(now, sess, &op, &effects)
 	} else {
-		r = s.read(ss, &op, &fx)
+		r = s.read(sess, &op, &effects)
 	}
 	r.Zxid = s.zxid
-	return r, fx, nil
+	return r, effects, nil
 }
 
-// read answers a request that changes nothing but the connection. Paths are not checked, so a bad
-// one is simply not there.
-func (s *Store) read(ss *session, op *zk.Op, fx *zk.Effects) zk.Result {
+// read handles requests that do not modify the tree. ZooKeeper does not validate their paths, so a
+// malformed path is simply not found.
+func (s *Store) read(sess *session, op *zk.Op, effects *zk.Effects) zk.Result {
 	switch op.Kind {
 	case zk.Sync:
 		return zk.Result{Path: op.Path}
 	case zk.AddAuth:
-		return zk.Result{Err: ss.addAuth(op.Auth)}
+		return zk.Result{Err: sess.addAuth(op.Auth)}
 	case zk.Exists:
-		return s.exists(ss, op, fx)
+		return s.exists(sess, op, effects)
 	case zk.Get, zk.Children, zk.GetACL:
 	default:
 		return zk.Result{Err: zk.Unimplemented}
@@ -136,7 +138,7 @@ func (s *Store) read(ss *session, op *zk.Op, fx *zk.Effects) zk.Result {
 	if op.Kind == zk.GetACL {
 		need |= permAdmin
 	}
-	if !n.acl.allows(need, ss.auth) {
+	if !n.acl.allows(need, sess.auth) {
 		return zk.Result{Err: zk.NoAuth}
 	}
 	r := zk.Result{Stat: n.stat()}
@@ -144,26 +146,26 @@ func (s *Store) read(ss *session, op *zk.Op, fx *zk.Effects) zk.Result {
 	case zk.Get:
 		r.Data = n.data
 		if op.Watch {
-			s.arm(ss, op.Path, zk.DataWatch, fx)
+			s.addWatch(sess, op.Path, zk.DataWatch, effects)
 		}
 	case zk.Children:
 		r.Children = n.childNames()
 		if op.Watch {
-			s.arm(ss, op.Path, zk.ChildWatch, fx)
+			s.addWatch(sess, op.Path, zk.ChildWatch, effects)
 		}
 	case zk.GetACL:
-		r.ACL = n.acl.shown(ss.auth)
+		r.ACL = n.acl.visibleTo(sess.auth)
 	}
 	return r
 }
 
-// exists needs no permission, and sets its watch on a missing node too.
-func (s *Store) exists(ss *session, op *zk.Op, fx *zk.Effects) zk.Result {
+// exists differs from other reads: it requires no permission and can watch a missing znode.
+func (s *Store) exists(sess *session, op *zk.Op, effects *zk.Effects) zk.Result {
 	if strings.IndexByte(op.Path, 0) >= 0 {
 		return zk.Result{Err: zk.BadArguments}
 	}
 	if op.Watch {
-		s.arm(ss, op.Path, zk.DataWatch, fx)
+		s.addWatch(sess, op.Path, zk.DataWatch, effects)
 	}
 	n := s.lookup(op.Path)
 	if n == nil {
@@ -172,5 +174,5 @@ func (s *Store) exists(ss *session, op *zk.Op, fx *zk.Effects) zk.Result {
 	return zk.Result{Stat: n.stat()}
 }
 
-// Shutdown has nothing to release.
+// Shutdown implements zk.Store. It does nothing.
 func (s *Store) Shutdown() error { return nil }

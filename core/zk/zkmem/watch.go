@@ -2,32 +2,32 @@ package zkmem
 
 import (
 	"cmp"
-	"sort"
+	"slices"
 
 	"controllerscope/core/zk"
 )
 
-// watchKey names one entry of a watch set.
+// This file sets, fires and restores one-time watches, like ZooKeeper's WatchManager.
+
 type watchKey struct {
 	path string
 	kind zk.WatchKind
 }
 
-// watcher is one session's entry in the list of a key. Lists are linked so that a session leaves
-// them at no cost.
+// watcher is a session's entry in a watchList. The list is doubly linked for constant-time removal.
 type watcher struct {
 	session    *session
 	prev, next *watcher
 }
 
-// watchList holds the watchers of one key by age. Between sessions a server promises no order; this
-// one fires by age.
+// watchList holds the watchers of one key, oldest first. ZooKeeper guarantees no notification order
+// across sessions; using this one keeps the emulator deterministic.
 type watchList struct{ first, last *watcher }
 
-// arm sets a watch and notes it in fx unless the session holds it already.
-func (s *Store) arm(ss *session, path string, kind zk.WatchKind, fx *zk.Effects) {
+// addWatch sets a watch and records it in effects, unless the session already holds it.
+func (s *Store) addWatch(sess *session, path string, kind zk.WatchKind, effects *zk.Effects) {
 	key := watchKey{path, kind}
-	if _, held := ss.watches[key]; held {
+	if _, held := sess.watches[key]; held {
 		return
 	}
 	list := s.watches[key]
@@ -35,20 +35,20 @@ func (s *Store) arm(ss *session, path string, kind zk.WatchKind, fx *zk.Effects)
 		list = &watchList{}
 		s.watches[key] = list
 	}
-	w := &watcher{session: ss, prev: list.last}
+	w := &watcher{session: sess, prev: list.last}
 	if list.last == nil {
 		list.first = w
 	} else {
 		list.last.next = w
 	}
 	list.last = w
-	ss.watches[key] = w
-	fx.Armed = append(fx.Armed, zk.ArmedAt{Session: ss.id, Path: path, Kind: kind})
+	sess.watches[key] = w
+	effects.Armed = append(effects.Armed, zk.ArmedAt{Session: sess.id, Path: path, Kind: kind})
 }
 
-// disarm takes a session's watch away; it reports whether there was one.
-func (s *Store) disarm(ss *session, key watchKey) bool {
-	w := ss.watches[key]
+// removeWatch removes a session's watch and reports whether it existed.
+func (s *Store) removeWatch(sess *session, key watchKey) bool {
+	w := sess.watches[key]
 	if w == nil {
 		return false
 	}
@@ -66,105 +66,107 @@ func (s *Store) disarm(ss *session, key watchKey) bool {
 	if list.first == nil {
 		delete(s.watches, key)
 	}
-	delete(ss.watches, key)
+	delete(sess.watches, key)
 	return true
 }
 
-// fire uses up every watch of a key (WatchManager.triggerWatch). With also, a session's watch of
-// that kind on the same path is used up by the same event. A session that may not read the node by
-// acl loses the watch and hears nothing.
-func (s *Store) fire(path string, kind, also zk.WatchKind, t zk.EventType, acl *aclList, fx *zk.Effects) {
-	if len(s.watches) == 0 {
-		return
-	}
+// fire triggers and removes the watches of the given kind on path. It mirrors
+// WatchManager.triggerWatch. If also is nonzero, the same notification consumes each session's
+// watch of that kind too. A session without read permission in acl loses its watch without being
+// notified.
+func (s *Store) fire(path string, kind, also zk.WatchKind, t zk.EventType, acl *aclList, effects *zk.Effects) {
 	key := watchKey{path, kind}
 	list := s.watches[key]
 	if list == nil {
 		return
 	}
 	for w := list.first; w != nil; w = w.next {
-		ss := w.session
-		s.disarm(ss, key)
+		sess := w.session
+		s.removeWatch(sess, key)
 		kinds := []zk.WatchKind{kind}
-		if also != 0 && s.disarm(ss, watchKey{path, also}) {
+		if also != 0 && s.removeWatch(sess, watchKey{path, also}) {
 			kinds = append(kinds, also)
 		}
-		if acl.allows(permRead, ss.auth) {
-			fx.Fired = append(fx.Fired, zk.Fired{Session: ss.id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
+		if acl.allows(permRead, sess.auth) {
+			effects.Fired = append(effects.Fired,
+				zk.Fired{Session: sess.id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
 			continue
 		}
 		for _, k := range kinds {
-			fx.Dropped = append(fx.Dropped, zk.ArmedAt{Session: ss.id, Path: path, Kind: k})
+			effects.Dropped = append(effects.Dropped, zk.ArmedAt{Session: sess.id, Path: path, Kind: k})
 		}
 	}
 }
 
-func (s *Store) fireCreated(n *node, fx *zk.Effects) {
-	s.fire(n.path, zk.DataWatch, 0, zk.NodeCreated, n.acl, fx)
-	s.fire(n.parent.path, zk.ChildWatch, 0, zk.NodeChildrenChanged, n.parent.acl, fx)
+func (s *Store) fireCreated(n *node, effects *zk.Effects) {
+	s.fire(n.path, zk.DataWatch, 0, zk.NodeCreated, n.acl, effects)
+	s.fire(n.parent.path, zk.ChildWatch, 0, zk.NodeChildrenChanged, n.parent.acl, effects)
 }
 
-func (s *Store) fireDeleted(n *node, fx *zk.Effects) {
-	s.fire(n.path, zk.DataWatch, zk.ChildWatch, zk.NodeDeleted, n.acl, fx)
-	s.fire(n.path, zk.ChildWatch, 0, zk.NodeDeleted, n.acl, fx)
-	s.fire(n.parent.path, zk.ChildWatch, 0, zk.NodeChildrenChanged, n.parent.acl, fx)
+func (s *Store) fireDeleted(n *node, effects *zk.Effects) {
+	s.fire(n.path, zk.DataWatch, zk.ChildWatch, zk.NodeDeleted, n.acl, effects)
+	s.fire(n.path, zk.ChildWatch, 0, zk.NodeDeleted, n.acl, effects)
+	s.fire(n.parent.path, zk.ChildWatch, 0, zk.NodeChildrenChanged, n.parent.acl, effects)
 }
 
-// dropWatches forgets all watches of a connection, in order of path and kind.
-func (s *Store) dropWatches(ss *session, fx *zk.Effects) {
-	for _, a := range ss.armed() {
-		s.disarm(ss, watchKey{a.Path, a.Kind})
-		fx.Dropped = append(fx.Dropped, a)
+// dropWatches removes all of a session's watches without firing them.
+func (s *Store) dropWatches(sess *session, effects *zk.Effects) {
+	for _, a := range sess.sortedWatches() {
+		s.removeWatch(sess, watchKey{a.Path, a.Kind})
+		effects.Dropped = append(effects.Dropped, a)
 	}
 }
 
-// armed lists the session's watches by path and kind.
-func (ss *session) armed() []zk.ArmedAt {
-	out := make([]zk.ArmedAt, 0, len(ss.watches))
-	for key := range ss.watches {
-		out = append(out, zk.ArmedAt{Session: ss.id, Path: key.path, Kind: key.kind})
+// sortedWatches returns the session's watches, sorted by path and kind.
+func (sess *session) sortedWatches() []zk.ArmedAt {
+	out := make([]zk.ArmedAt, 0, len(sess.watches))
+	for key := range sess.watches {
+		out = append(out, zk.ArmedAt{Session: sess.id, Path: key.path, Kind: key.kind})
 	}
-	sort.Slice(out, func(i, j int) bool { return compareArmed(out[i], out[j]) < 0 })
+	slices.SortFunc(out, compareWatches)
 	return out
 }
 
-func compareArmed(a, b zk.ArmedAt) int {
+func compareWatches(a, b zk.ArmedAt) int {
 	return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Session, b.Session))
 }
 
-// resetWatches is the server's half of SetWatches: the watches a client held before it was cut,
-// judged by the present tree (DataTree.setWatches: data watches first, then those on missing nodes,
-// then child watches).
-func (s *Store) resetWatches(ss *session, relZxid int64, watches []zk.Watch, fx *zk.Effects) {
+// restoreWatches handles SetWatches after a reconnect. Like DataTree.setWatches, it processes data
+// watches, then existence watches, then child watches.
+//
+// The server keeps no history and can only compare the current tree with relZxid. A znode that was
+// deleted and re-created is therefore reported as changed, and an existence watch misses a znode
+// that was created and deleted again.
+func (s *Store) restoreWatches(sess *session, relZxid int64, watches []zk.Watch, effects *zk.Effects) {
 	for _, w := range watches {
 		if w.Kind == zk.DataWatch && !w.Exists {
 			n := s.lookup(w.Path)
-			s.reset(ss, w, n == nil, n != nil && n.mzxid > relZxid, zk.NodeDataChanged, fx)
+			s.restoreWatch(sess, w, n == nil, n != nil && n.mzxid > relZxid, zk.NodeDataChanged, effects)
 		}
 	}
 	for _, w := range watches {
 		if w.Kind == zk.DataWatch && w.Exists {
-			s.reset(ss, w, false, s.lookup(w.Path) != nil, zk.NodeCreated, fx)
+			s.restoreWatch(sess, w, false, s.lookup(w.Path) != nil, zk.NodeCreated, effects)
 		}
 	}
 	for _, w := range watches {
 		if w.Kind == zk.ChildWatch {
 			n := s.lookup(w.Path)
-			s.reset(ss, w, n == nil, n != nil && n.pzxid > relZxid, zk.NodeChildrenChanged, fx)
+			s.restoreWatch(sess, w, n == nil, n != nil && n.pzxid > relZxid, zk.NodeChildrenChanged, effects)
 		}
 	}
 }
 
-// reset answers one watch of SetWatches: the node is gone, or has changed as t says, or the watch
-// is armed again.
-func (s *Store) reset(ss *session, w zk.Watch, gone, changed bool, t zk.EventType, fx *zk.Effects) {
+// restoreWatch fires NodeDeleted if the znode is gone, fires t if it changed, and otherwise sets
+// the watch again.
+func (s *Store) restoreWatch(sess *session, w zk.Watch, gone, changed bool, t zk.EventType, effects *zk.Effects) {
 	if gone {
 		t = zk.NodeDeleted
 	}
 	if !gone && !changed {
-		s.arm(ss, w.Path, w.Kind, fx)
+		s.addWatch(sess, w.Path, w.Kind, effects)
 		return
 	}
-	fx.Fired = append(fx.Fired,
-		zk.Fired{Session: ss.id, Event: zk.Event{Type: t, Path: w.Path}, Kinds: []zk.WatchKind{w.Kind}})
+	effects.Fired = append(effects.Fired,
+		zk.Fired{Session: sess.id, Event: zk.Event{Type: t, Path: w.Path}, Kinds: []zk.WatchKind{w.Kind}})
 }

@@ -1,17 +1,17 @@
-// Package zktest is one suite for every zk.Store. It reads cases of the format zkcases/1 (recorded
-// from a real ZooKeeper through go-zookeeper/zk v1.0.4), plays them through a thin model of that
-// client, and compares two stores on random histories. A program that plays cases through the real
-// client uses the same reader, names and comparison.
+// Package zktest is a conformance suite for ZooKeeper implementations. It reads cases recorded from
+// a real server through go-zookeeper/zk v1.0.4, replays them on any zk.Store, and generates random
+// histories for differential testing. Package zkplay runs the same cases through the real client
+// library.
 //
-// # The format
+// # Case file format
 //
 //	{"format":"zkcases/1","about":…,"cases":[{"name":…,"about":…,"tags":[…],"steps":[
 //	  {"session":"A","op":"open"},
 //	  {"session":"A","op":"create","args":{"path":"~/a","data":"x"},"expect":{"error":null,"path":"~/a"}}]}]}
 //
-// In a path "~" is the case's base node, made just before its first step; zxids count from its
-// creation. Each field of expect must equal the same field of the step's result. Operations, their
-// arguments and fields stand in the table ops.
+// A leading "~" in a path denotes the case's base znode, which is created before the first step.
+// Zxids are relative to its creation. Each field of "expect" must equal the same field of the
+// step's result. The opSpecs table lists the operations with their arguments and result fields.
 package zktest
 
 import (
@@ -21,23 +21,23 @@ import (
 	"strings"
 )
 
-// Format is the format of case files this package reads and writes.
+// Format identifies the version of the case file format.
 const Format = "zkcases/1"
 
 //go:embed testdata/zookeeper-cases.json
-var recorded []byte
+var recordedJSON []byte
 
-//go:embed testdata/found-cases.json
-var found []byte
+//go:embed testdata/regression-cases.json
+var regressionJSON []byte
 
-// Recorded is the cases recorded from a real 3.8.0 server.
-func Recorded() *File { return embedded("zookeeper-cases.json", recorded) }
+// Recorded returns the cases recorded from ZooKeeper 3.8.0.
+func Recorded() *File { return mustRead("zookeeper-cases.json", recordedJSON) }
 
-// Found is the cases that hold the differences found between a real server and the emulator;
-// testdata/README.md lists them.
-func Found() *File { return embedded("found-cases.json", found) }
+// Regressions returns the cases that reproduce past differences between the emulator and a real
+// server. See testdata/README.md.
+func Regressions() *File { return mustRead("regression-cases.json", regressionJSON) }
 
-func embedded(name string, data []byte) *File {
+func mustRead(name string, data []byte) *File {
 	f, err := Read(name, data)
 	if err != nil {
 		panic(err) // the embedded files are checked by this package's test
@@ -52,7 +52,7 @@ type File struct {
 	Cases  []Case `json:"cases"`
 }
 
-// Case is a history of steps that is independent of every other case.
+// Case is a self-contained sequence of steps.
 type Case struct {
 	Name  string   `json:"name"`
 	About string   `json:"about,omitempty"`
@@ -64,60 +64,60 @@ type Case struct {
 	Err error `json:"-"`
 }
 
-// Step is a call of a session or an action of the harness on it.
+// Step is a client call or a harness action, such as cutting the connection, on one session.
 type Step struct {
 	Session string         `json:"session"`
 	Op      string         `json:"op"`
 	Args    Args           `json:"args,omitzero"`
 	Async   string         `json:"async,omitempty"`
-	Expect  map[string]any `json:"expect,omitempty"` // values as encoding/json gives them
+	Expect  map[string]any `json:"expect,omitempty"` // decoded JSON values
 }
 
-// Args are the arguments of every operation; which of them an operation has is in the table ops.
+// Args is the union of all operations' arguments. See opSpecs for which apply to each.
 type Args struct {
-	Path      string  `json:"path,omitempty"`
-	Data      *Data   `json:"data,omitempty"`    // nil is a nil slice
-	Version   *int32  `json:"version,omitempty"` // nil is -1
-	Flags     int32   `json:"flags,omitempty"`
-	ACL       []Entry `json:"acl,omitempty"` // none: world:anyone with all permissions
-	NoACL     bool    `json:"no_acl,omitempty"`
-	TTLMS     float64 `json:"ttl_ms,omitempty"`
-	Watch     string  `json:"watch,omitempty"`
-	Scheme    string  `json:"scheme,omitempty"`
-	Auth      string  `json:"auth,omitempty"`
-	Count     int     `json:"count,omitempty"`
-	TimeoutMS int32   `json:"timeout_ms,omitempty"` // 0 is 10000
-	NoBarrier bool    `json:"no_barrier,omitempty"`
-	Handle    string  `json:"handle,omitempty"`
-	Ops       []SubOp `json:"ops,omitempty"`
+	Path      string     `json:"path,omitempty"`
+	Data      *Data      `json:"data,omitempty"`    // nil means null
+	Version   *int32     `json:"version,omitempty"` // nil means any version
+	Flags     int32      `json:"flags,omitempty"`
+	ACL       []ACLEntry `json:"acl,omitempty"` // empty means OPEN_ACL_UNSAFE
+	NoACL     bool       `json:"no_acl,omitempty"`
+	TTLMS     float64    `json:"ttl_ms,omitempty"`
+	Watch     string     `json:"watch,omitempty"`
+	Scheme    string     `json:"scheme,omitempty"`
+	Auth      string     `json:"auth,omitempty"`
+	Count     int        `json:"count,omitempty"`
+	TimeoutMS int32      `json:"timeout_ms,omitempty"` // 0 means 10000
+	NoBarrier bool       `json:"no_barrier,omitempty"`
+	Handle    string     `json:"handle,omitempty"`
+	Ops       []SubOp    `json:"ops,omitempty"`
 }
 
 // SubOp is one operation of a multi: create, set, delete or check.
 type SubOp struct {
-	Op      string  `json:"op"`
-	Path    string  `json:"path,omitempty"`
-	Data    *Data   `json:"data,omitempty"`
-	Flags   int32   `json:"flags,omitempty"`
-	Version *int32  `json:"version,omitempty"`
-	ACL     []Entry `json:"acl,omitempty"`
-	NoACL   bool    `json:"no_acl,omitempty"`
+	Op      string     `json:"op"`
+	Path    string     `json:"path,omitempty"`
+	Data    *Data      `json:"data,omitempty"`
+	Flags   int32      `json:"flags,omitempty"`
+	Version *int32     `json:"version,omitempty"`
+	ACL     []ACLEntry `json:"acl,omitempty"`
+	NoACL   bool       `json:"no_acl,omitempty"`
 }
 
-// Entry is one entry of an ACL; a password turns the id into id:base64(sha1(id:password)).
-type Entry struct {
+// ACLEntry is one entry of an ACL. If Password is set, the ID sent is ID:base64(sha1(ID:Password)).
+type ACLEntry struct {
 	Perms    int32  `json:"perms"`
 	Scheme   string `json:"scheme"`
 	ID       string `json:"id"`
 	Password string `json:"password,omitempty"`
 }
 
-// Data is the data of a node: a string, or in JSON also {"repeat":"x","count":n}.
+// Data is znode data. Its JSON form is a string or {"repeat":"x","count":n}.
 type Data string
 
-// maxData keeps a case file from asking for absurd amounts; it is far above what a server takes.
+// maxData limits the size of repeated data, in bytes. It is far above jute.maxbuffer.
 const maxData = 16 << 20
 
-// UnmarshalJSON reads both forms.
+// UnmarshalJSON implements json.Unmarshaler.
 func (d *Data) UnmarshalJSON(raw []byte) error {
 	var text string
 	if json.Unmarshal(raw, &text) == nil {
@@ -131,22 +131,22 @@ func (d *Data) UnmarshalJSON(raw []byte) error {
 	if err := json.Unmarshal(raw, &repeat); err != nil {
 		return fmt.Errorf(`data %s is neither a string nor {"repeat":"x","count":n}`, raw)
 	}
-	if repeat.Count < 0 || repeat.Count*len(repeat.Repeat) > maxData {
-		return fmt.Errorf("data of %d × %q is too large; allowed are %d bytes", repeat.Count, repeat.Repeat, maxData)
+	if repeat.Count < 0 || repeat.Count > maxData/max(1, len(repeat.Repeat)) {
+		return fmt.Errorf("cannot make %d copies of %q (the limit is %d bytes)", repeat.Count, repeat.Repeat, maxData)
 	}
 	*d = Data(strings.Repeat(repeat.Repeat, repeat.Count))
 	return nil
 }
 
-// bytes is the slice a client would send.
-func (d *Data) bytes() []byte {
+// Bytes returns the data, or nil if d is nil.
+func (d *Data) Bytes() []byte {
 	if d == nil {
 		return nil
 	}
 	return []byte(*d)
 }
 
-// version is the version argument with its default.
+// version returns *v, or -1 (any version) if v is nil.
 func version(v *int32) int32 {
 	if v == nil {
 		return -1
@@ -154,14 +154,14 @@ func version(v *int32) int32 {
 	return *v
 }
 
-// opForm says what a step of one operation may carry. Lists are words separated by blanks.
-type opForm struct {
+// opSpec lists an operation's argument names and result fields, separated by spaces.
+type opSpec struct {
 	args, fields string
-	harness      bool // an action on the connection, not a call
+	harness      bool // a harness action rather than a client call
 }
 
-// ops is the whole language of zkcases/1.
-var ops = map[string]opForm{
+// opSpecs defines every operation of zkcases/1.
+var opSpecs = map[string]opSpec{
 	"open":             {"timeout_ms", "events", true},
 	"close":            {"", "events", true},
 	"create":           {"path data flags acl no_acl", "error path", false},
@@ -191,8 +191,8 @@ var ops = map[string]opForm{
 	"await_gone":       {"path", "", true},
 }
 
-// subOps are the operations of a multi and their fields.
-var subOps = map[string]string{
+// subOpFields lists the fields of each operation allowed in a multi.
+var subOpFields = map[string]string{
 	"create": "op path data flags acl no_acl",
 	"set":    "op path data version",
 	"delete": "op path version",

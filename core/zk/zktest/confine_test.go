@@ -34,7 +34,7 @@ func TestConfineRejectsOutsideWrites(t *testing.T) {
 		`"op":"multi","args":{"ops":[{"op":"set","path":"/zookeeper/config"}]}`: false,
 		`"op":"multi","args":{"ops":[{"op":"create","path":"/","flags":3}]}`:    false,
 	} {
-		f, err := Read("f", file(open+`{"session":"A",`+step+`}`))
+		f, err := Read("f", caseFile(openStep+`{"session":"A",`+step+`}`))
 		require.NoError(t, err, step)
 		require.NoError(t, f.Cases[0].Err, step)
 		_, err = f.Cases[0].Confine()
@@ -51,7 +51,7 @@ func TestConfineMakesConfigWritesFail(t *testing.T) {
 }
 
 func TestRecordedAndRandomCasesAreConfined(t *testing.T) {
-	cases := slices.Concat(Recorded().Cases, Found().Cases)
+	cases := slices.Concat(Recorded().Cases, Regressions().Cases)
 	for i := range 300 {
 		cases = append(cases, Random(new(Seed(i)), "random", 100, true))
 	}

@@ -6,67 +6,68 @@ import (
 	"strings"
 )
 
-// Random makes a history of about that many steps. See Begin.
-func Random(d Dice, name string, steps int, clocked bool) Case {
-	h := Begin(d, clocked)
+// Random generates a random sequence of ZooKeeper operations (a history) with roughly the given
+// number of steps. See NewGenerator for realClock.
+func Random(source Source, name string, steps int, realClock bool) Case {
+	g := NewGenerator(source, realClock)
 	for range steps {
-		h.Step(d)
+		g.Step(source)
 	}
-	return h.End(name)
+	return g.Finish(name)
 }
 
-// History is a random history in the making: a few sessions act on about thirty paths, weighted to
-// collide. It has no expectations: it is played on two sides that must agree. A session that is
-// closed opens again, one that is cut heals or expires.
-type History struct {
-	dice       Dice // of the step in the making
-	clocked    bool
-	steps      []Step
-	sessions   []string
-	down, gone map[string]bool     // sessions that are cut, and closed
-	childless  map[string]bool     // paths that are to have no children
-	watches    map[string][]string // the names that sessions gave to watches
+// Generator builds a random history in which a few sessions operate on about 30 paths, so that
+// conflicts are frequent. The history has no expectations; it is meant to run on two
+// implementations whose results are compared.
+type Generator struct {
+	source               Source // for the current step
+	realClock            bool
+	steps                []Step
+	sessions             []string
+	disconnected, closed map[string]bool     // by session name
+	childless            map[string]bool     // paths that must never get children
+	watches              map[string][]string // watch names by session name
 }
 
-// Begin opens the sessions. A server that removes containers when its own clock says so (clocked)
-// would do that to one side alone: then no container ever gets a child, since only one that had a
-// child is removed.
-func Begin(d Dice, clocked bool) *History {
-	h := &History{
-		dice:      d,
-		clocked:   clocked,
-		down:      map[string]bool{},
-		gone:      map[string]bool{},
-		childless: map[string]bool{},
-		watches:   map[string][]string{},
+// NewGenerator starts a history by opening three to six sessions.
+//
+// Set realClock if the history will run on a server that deletes emptied containers on a timer.
+// Containers then never get children, so they are never eligible for deletion.
+func NewGenerator(source Source, realClock bool) *Generator {
+	g := &Generator{
+		source:       source,
+		realClock:    realClock,
+		disconnected: map[string]bool{},
+		closed:       map[string]bool{},
+		childless:    map[string]bool{},
+		watches:      map[string][]string{},
 	}
-	for i := range 3 + d.Roll(4) {
+	for i := range 3 + source.IntN(4) {
 		s := string(rune('A' + i))
-		h.sessions = append(h.sessions, s)
-		h.add(s, "open", Args{TimeoutMS: longTimeout})
+		g.sessions = append(g.sessions, s)
+		g.add(s, "open", Args{TimeoutMS: longTimeoutMS})
 	}
-	return h
+	return g
 }
 
-// End heals what is cut, looks at all events, and gives the history as a case.
-func (h *History) End(name string) Case {
-	for _, s := range h.sessions {
-		if h.down[s] {
-			h.add(s, "heal", Args{})
+// Finish reconnects the disconnected sessions, collects their events and returns the history.
+func (g *Generator) Finish(name string) Case {
+	for _, s := range g.sessions {
+		if g.disconnected[s] {
+			g.add(s, "heal", Args{})
 		}
-		if !h.gone[s] {
-			h.add(s, "events", Args{})
+		if !g.closed[s] {
+			g.add(s, "events", Args{})
 		}
 	}
-	return Case{Name: name, About: "A random history.", Tags: []string{"random"}, Steps: h.steps}
+	return Case{Name: name, About: "A random history.", Tags: []string{"random"}, Steps: g.steps}
 }
 
-// longTimeout keeps sessions from expiring by themselves: the longest that a server grants at its
-// default tick.
-const longTimeout = 40_000
+// longTimeoutMS keeps sessions from expiring during a history. It is the maximum for the default
+// tickTime.
+const longTimeoutMS = 40_000
 
-// ReadBack are steps that read every path a random history may have left: the final tree as a
-// session sees it.
+// ReadBack returns steps that read the generator's fixed set of paths, to compare final trees.
 func ReadBack(session string) []Step {
 	var steps []Step
 	read := func(path string) {
@@ -93,11 +94,11 @@ var (
 	thirdNames  = []string{"f", "g", "0000000000", "0000000001"}
 )
 
-func (h *History) add(session, op string, a Args) {
-	h.steps = append(h.steps, Step{Session: session, Op: op, Args: a})
+func (g *Generator) add(session, op string, a Args) {
+	g.steps = append(g.steps, Step{Session: session, Op: op, Args: a})
 }
 
-// weights are how often each operation comes, out of their sum.
+// weights gives the relative frequency of each operation.
 var weights = []struct {
 	op    string
 	times int
@@ -109,12 +110,12 @@ var weights = []struct {
 	{"create_ttl", 1}, {"events", 6}, {"watch", 2}, {"cut", 3}, {"close", 2}, {"expire", 1},
 }
 
-func (h *History) op() string {
+func (g *Generator) op() string {
 	sum := 0
 	for _, w := range weights {
 		sum += w.times
 	}
-	at := h.dice.Roll(sum)
+	at := g.source.IntN(sum)
 	i := 0
 	for ; at >= weights[i].times; i++ {
 		at -= weights[i].times
@@ -122,142 +123,145 @@ func (h *History) op() string {
 	return weights[i].op
 }
 
-// Step adds the next step or few. A cut session does nothing until it heals; a closed one opens.
-func (h *History) Step(d Dice) {
-	h.dice = d
-	s := h.sessions[h.dice.Roll(len(h.sessions))]
+// Step appends the steps, if any, of one action by a random session. A disconnected session can
+// only reconnect, and a closed one can only reopen.
+func (g *Generator) Step(source Source) {
+	g.source = source
+	s := g.sessions[g.source.IntN(len(g.sessions))]
 	switch {
-	case h.gone[s]:
-		h.gone[s] = false
-		h.add(s, "open", Args{TimeoutMS: longTimeout})
-	case h.down[s]:
-		if h.dice.Roll(2) == 0 {
-			h.down[s] = false
-			h.add(s, "heal", Args{})
+	case g.closed[s]:
+		g.closed[s] = false
+		g.add(s, "open", Args{TimeoutMS: longTimeoutMS})
+	case g.disconnected[s]:
+		if g.source.IntN(2) == 0 {
+			g.disconnected[s] = false
+			g.add(s, "heal", Args{})
 		}
 	default:
-		h.act(s, h.op())
+		g.addOperation(s, g.op())
 	}
 }
 
-// act adds a step of a session that is up.
-func (h *History) act(s, op string) {
+// addOperation appends the steps that perform op on the connected session s.
+func (g *Generator) addOperation(s, op string) {
 	var a Args
 	switch op {
 	case "cut":
-		h.add(s, "events", Args{}) // what is still on its way would be lost or not, as it happens
-		h.down[s] = true
+		g.add(s, "events", Args{}) // drain notifications, which would race with the cut
+		g.disconnected[s] = true
 	case "close":
-		h.gone[s], h.watches[s] = true, nil
+		g.closed[s], g.watches[s] = true, nil
 	case "expire":
-		// The session's own mark tells when it is gone; it is cut from then on.
+		// The deletion of an ephemeral marker shows when the session has expired.
 		mark := "~/mark-" + s
-		h.add(s, "create", Args{Path: mark, Flags: 1})
-		h.add(s, "events", Args{})
-		h.add(s, "cut", Args{})
-		h.down[s] = true
+		g.add(s, "create", Args{Path: mark, Flags: 1})
+		g.add(s, "events", Args{})
+		g.add(s, "cut", Args{})
+		g.disconnected[s] = true
 		op, a.Path = "await_gone", mark
 	case "events":
 	case "watch":
-		if len(h.watches[s]) == 0 {
+		if len(g.watches[s]) == 0 {
 			return
 		}
-		a.Watch = h.watches[s][h.dice.Roll(len(h.watches[s]))]
+		a.Watch = g.watches[s][g.source.IntN(len(g.watches[s]))]
 	case "add_auth":
 		a.Scheme, a.Auth = "digest", "u:p"
 	case "multi":
 		last := ""
-		for range 1 + h.dice.Roll(5) {
-			o := h.subOp(last)
+		for range 1 + g.source.IntN(5) {
+			o := g.subOp(last)
 			a.Ops, last = append(a.Ops, o), o.Path
 		}
 	default:
-		a = h.callArgs(s, op)
+		a = g.callArgs(s, op)
 	}
-	h.add(s, op, a)
+	g.add(s, op, a)
 }
 
-// callArgs makes up the arguments of a call about one path.
-func (h *History) callArgs(s, op string) Args {
-	a := Args{Path: h.path()}
+// callArgs generates the arguments of a single-path operation.
+func (g *Generator) callArgs(s, op string) Args {
+	a := Args{Path: g.path()}
 	switch op {
 	case "create":
-		a.Flags, a.Data, a.ACL = h.flags(a.Path), h.data(), h.acl()
-		if a.Flags >= 2 && h.dice.Roll(3) == 0 && !h.childless[a.Path] {
+		a.Flags, a.Data, a.ACL = g.flags(a.Path), g.data(), g.acl()
+		if a.Flags >= 2 && g.source.IntN(3) == 0 && !g.childless[a.Path] {
 			a.Path += "/"
 		}
 	case "create_container":
 		a.Flags = 4
-		if h.clocked { // on the third level children come from a path that ends in a slash, and from nothing else
-			a.Path = "~/" + h.pick(firstNames) + "/" + h.pick(secondNames) + "/" + h.pick(thirdNames)
-			h.childless[a.Path] = true
+		if g.realClock {
+			// A third-level znode gets children only through the trailing slash added above.
+			a.Path = "~/" + g.pick(firstNames) + "/" + g.pick(secondNames) + "/" + g.pick(thirdNames)
+			g.childless[a.Path] = true
 		}
 	case "create_ttl":
 		a.Flags, a.TTLMS = 5, 1000
 	case "set":
-		a.Data, a.Version = h.data(), h.version()
+		a.Data, a.Version = g.data(), g.version()
 	case "delete":
-		a.Version = h.version()
+		a.Version = g.version()
 	case "set_acl":
-		a.ACL, a.Version = h.acl(), h.version()
-		a.NoACL = a.ACL == nil && h.dice.Roll(6) == 0
+		a.ACL, a.Version = g.acl(), g.version()
+		a.NoACL = a.ACL == nil && g.source.IntN(6) == 0
 	case "get_w", "exists_w", "children_w":
-		a.Watch = fmt.Sprintf("w%d", h.dice.Roll(4))
-		if !slices.Contains(h.watches[s], a.Watch) {
-			h.watches[s] = append(h.watches[s], a.Watch)
+		a.Watch = fmt.Sprintf("w%d", g.source.IntN(4))
+		if !slices.Contains(g.watches[s], a.Watch) {
+			g.watches[s] = append(g.watches[s], a.Watch)
 		}
 	}
 	return a
 }
 
-// subOp is an operation of a multi, often about the path of the one before it or its parent.
-func (h *History) subOp(last string) SubOp {
-	o := SubOp{Op: []string{"create", "create", "delete", "set", "check"}[h.dice.Roll(5)], Path: h.path()}
+// subOp generates an operation of a multi. It often targets last, the path of the previous
+// operation, or its parent.
+func (g *Generator) subOp(last string) SubOp {
+	o := SubOp{Op: []string{"create", "create", "delete", "set", "check"}[g.source.IntN(5)], Path: g.path()}
 	if cut := strings.LastIndexByte(last, '/'); cut > 0 {
-		o.Path = []string{o.Path, o.Path, last, last[:cut]}[h.dice.Roll(4)]
+		o.Path = []string{o.Path, o.Path, last, last[:cut]}[g.source.IntN(4)]
 	}
 	switch o.Op {
 	case "create":
-		o.Flags, o.Data = h.flags(o.Path), h.data()
+		o.Flags, o.Data = g.flags(o.Path), g.data()
 	case "set":
-		o.Data, o.Version = h.data(), h.version()
+		o.Data, o.Version = g.data(), g.version()
 	default:
-		o.Version = h.version()
+		o.Version = g.version()
 	}
 	return o
 }
 
-// path is one of about thirty, in three levels; rarely an odd one.
-func (h *History) path() string {
+// path returns a path up to three levels deep or, occasionally, an edge case.
+func (g *Generator) path() string {
 	odd := []string{"~", "~/", "~/a/", "~/a//b", "~/.", "~/a/..", "~/é", "~/no/x", ""}
-	if h.dice.Roll(25) == 0 {
-		return h.pick(odd)
+	if g.source.IntN(25) == 0 {
+		return g.pick(odd)
 	}
-	p := "~/" + h.pick(firstNames)
-	depth := h.dice.Roll(3)
+	p := "~/" + g.pick(firstNames)
+	depth := g.source.IntN(3)
 	if depth > 0 {
-		p += "/" + h.pick(secondNames)
+		p += "/" + g.pick(secondNames)
 	}
 	if depth > 1 {
-		p += "/" + h.pick(thirdNames)
+		p += "/" + g.pick(thirdNames)
 	}
 	return p
 }
 
-func (h *History) pick(from []string) string { return from[h.dice.Roll(len(from))] }
+func (g *Generator) pick(from []string) string { return from[g.source.IntN(len(from))] }
 
-// flags are those of a create. Nothing is ever made beside the case's base node, where others may
-// be: "~" and "" get no sequence number.
-func (h *History) flags(path string) int32 {
-	flags := []int32{0, 0, 0, 0, 1, 1, 1, 2, 2, 3, 3}[h.dice.Roll(11)]
+// flags returns random create flags. "~" is never sequential, because that would create a sibling
+// of the base znode.
+func (g *Generator) flags(path string) int32 {
+	flags := []int32{0, 0, 0, 0, 1, 1, 1, 2, 2, 3, 3}[g.source.IntN(11)]
 	if path == "~" || path == "" {
 		flags %= 2
 	}
 	return flags
 }
 
-func (h *History) data() *Data {
-	return []*Data{nil, new(Data), data("x"), data("yy")}[h.dice.Roll(4)]
+func (g *Generator) data() *Data {
+	return []*Data{nil, new(Data), data("x"), data("yy")}[g.source.IntN(4)]
 }
 
 func data(text string) *Data {
@@ -265,27 +269,30 @@ func data(text string) *Data {
 	return &d
 }
 
-func (h *History) version() *int32 {
-	v := int32(h.dice.Roll(6) - 2)
-	if v <= 0 && h.dice.Roll(2) == 0 {
+func (g *Generator) version() *int32 {
+	v := int32(g.source.IntN(6) - 2)
+	if v <= 0 && g.source.IntN(2) == 0 {
 		return nil
 	}
 	return &v
 }
 
-// acl is mostly the default.
-func (h *History) acl() []Entry {
-	switch h.dice.Roll(24) {
+// acl returns a random ACL, usually nil (the default).
+func (g *Generator) acl() []ACLEntry {
+	switch g.source.IntN(24) {
 	case 0:
-		return []Entry{{Perms: 1, Scheme: "world", ID: "anyone"}}
+		return []ACLEntry{{Perms: 1, Scheme: "world", ID: "anyone"}}
 	case 1:
-		return []Entry{{Perms: 31, Scheme: "digest", ID: "u", Password: "p"}}
+		return []ACLEntry{{Perms: 31, Scheme: "digest", ID: "u", Password: "p"}}
 	case 2:
-		return []Entry{{Perms: 31, Scheme: "auth"}}
+		return []ACLEntry{{Perms: 31, Scheme: "auth"}}
 	case 3:
-		return []Entry{{Perms: 30, Scheme: "world", ID: "anyone"}, {Perms: 30, Scheme: "world", ID: "anyone"}}
+		return []ACLEntry{{Perms: 30, Scheme: "world", ID: "anyone"}, {Perms: 30, Scheme: "world", ID: "anyone"}}
 	case 4:
-		return []Entry{{Perms: 31, Scheme: "digest", ID: "u", Password: "p"}, {Perms: 1, Scheme: "world", ID: "anyone"}}
+		return []ACLEntry{
+			{Perms: 31, Scheme: "digest", ID: "u", Password: "p"},
+			{Perms: 1, Scheme: "world", ID: "anyone"},
+		}
 	}
 	return nil
 }

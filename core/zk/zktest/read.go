@@ -11,13 +11,13 @@ import (
 	"strings"
 )
 
-// Error says what is wrong with a case file: where, which word, and what is allowed there.
+// Error describes a problem found while parsing a case file.
 type Error struct {
 	File    string
 	Case    string // "" outside a case
-	Step    int    // from 1; 0 outside a step
+	Step    int    // 1-based; 0 outside a step
 	Problem string
-	Allowed string // "" if there is no list
+	Allowed string // the valid alternatives, if any
 }
 
 func (e *Error) Error() string {
@@ -34,14 +34,14 @@ func (e *Error) Error() string {
 	return at + ": " + e.Problem
 }
 
-// reader knows the place it reads, for errors.
+// reader parses a case file and tracks the current location for error messages.
 type reader struct {
-	file, kase string
-	step       int
+	file, caseName string
+	step           int
 }
 
-func (r *reader) fail(allowed, format string, args ...any) error {
-	return &Error{r.file, r.kase, r.step, fmt.Sprintf(format, args...), allowed}
+func (r *reader) errorf(allowed, format string, args ...any) error {
+	return &Error{r.file, r.caseName, r.step, fmt.Sprintf(format, args...), allowed}
 }
 
 // Read parses and validates a case file. A problem inside one case is stored in that case's Err,
@@ -49,7 +49,7 @@ func (r *reader) fail(allowed, format string, args ...any) error {
 // kinds are of type *Error and use file as the location.
 func Read(file string, data []byte) (*File, error) {
 	r := &reader{file: file}
-	if err := r.syntax(data); err != nil {
+	if err := r.checkSyntax(data); err != nil {
 		return nil, err
 	}
 	top, err := r.object(data, "the file", "format about cases")
@@ -61,7 +61,7 @@ func Read(file string, data []byte) (*File, error) {
 		return nil, err
 	}
 	if f.Format != Format {
-		return nil, r.fail(Format, "format %q is not known", f.Format)
+		return nil, r.errorf(Format, "unsupported format %q", f.Format)
 	}
 	if err := r.value(top, "about", &f.About); err != nil {
 		return nil, err
@@ -71,15 +71,15 @@ func Read(file string, data []byte) (*File, error) {
 		return nil, err
 	}
 	if len(cases) == 0 {
-		return nil, r.fail("", `there are no cases: "cases" must be a list with at least one`)
+		return nil, r.errorf("", `"cases" must list at least one case`)
 	}
 	names := map[string]bool{}
 	for i, raw := range cases {
 		c, err := r.readCase(i, raw)
 		if err == nil && names[c.Name] {
-			err = r.fail("", "duplicate case name")
+			err = r.errorf("", "duplicate case name")
 		}
-		c.Name, c.Err = r.kase, err
+		c.Name, c.Err = r.caseName, err
 		names[c.Name] = true
 		f.Cases = append(f.Cases, c)
 		*r = reader{file: file}
@@ -87,42 +87,42 @@ func Read(file string, data []byte) (*File, error) {
 	return f, nil
 }
 
-// syntax checks that data is one JSON value and names the line where it is not.
-func (r *reader) syntax(data []byte) error {
+// checkSyntax checks that data is exactly one JSON value.
+func (r *reader) checkSyntax(data []byte) error {
 	d := json.NewDecoder(bytes.NewReader(data))
 	var raw json.RawMessage
 	err := d.Decode(&raw)
 	var bad *json.SyntaxError
 	switch {
 	case err == io.EOF:
-		return r.fail("", "the file is empty; a JSON object is expected")
+		return r.errorf("", "empty file (want a JSON object)")
 	case errors.As(err, &bad):
-		return r.fail("", "line %d is not JSON: %v", 1+bytes.Count(data[:bad.Offset], []byte("\n")), bad)
+		return r.errorf("", "line %d: invalid JSON: %v", 1+bytes.Count(data[:bad.Offset], []byte("\n")), bad)
 	case err != nil:
-		return r.fail("", "the file is not JSON: it ends in the middle")
+		return r.errorf("", "unexpected end of JSON input")
 	}
 	if rest := bytes.TrimSpace(data[d.InputOffset():]); len(rest) > 0 {
-		return r.fail("", "line %d: more text follows the end of the JSON object",
+		return r.errorf("", "line %d: unexpected text after the JSON object",
 			1+bytes.Count(data[:d.InputOffset()], []byte("\n")))
 	}
 	return nil
 }
 
-// object reads an object that may have only the allowed keys.
-func (r *reader) object(raw []byte, what, allowed string) (map[string]json.RawMessage, error) {
+// object decodes a JSON object and rejects keys that are not in the space-separated list allowed.
+func (r *reader) object(raw []byte, handle, allowed string) (map[string]json.RawMessage, error) {
 	var m map[string]json.RawMessage
 	if json.Unmarshal(raw, &m) != nil || m == nil {
-		return nil, r.fail("", "%s must be a JSON object, but is %s", what, short(raw))
+		return nil, r.errorf("", "%s must be a JSON object, but is %s", handle, abbreviate(raw))
 	}
 	for _, key := range slices.Sorted(maps.Keys(m)) {
 		if !hasWord(allowed, key) {
-			return nil, r.fail(words(allowed), "%s has no field %q", what, key)
+			return nil, r.errorf(formatWords(allowed), "%s has no field %q", handle, key)
 		}
 	}
 	return m, nil
 }
 
-// value reads one field of an object into v; an absent one leaves v alone.
+// value decodes m[key] into v, if the key is present.
 func (r *reader) value(m map[string]json.RawMessage, key string, v any) error {
 	raw, found := m[key]
 	if !found {
@@ -132,15 +132,15 @@ func (r *reader) value(m map[string]json.RawMessage, key string, v any) error {
 	var wrong *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &wrong):
-		return r.fail("", "field %q is %s, where %s belongs", key, short(raw), goName(wrong.Type.String()))
+		return r.errorf("", "field %q is %s (want %s)", key, abbreviate(raw), describeType(wrong.Type.String()))
 	case err != nil:
-		return r.fail("", "field %q: %v", key, err)
+		return r.errorf("", "field %q: %v", key, err)
 	}
 	return nil
 }
 
-// goName says in words what a Go type holds.
-func goName(t string) string {
+// describeType describes the JSON value that corresponds to the Go type t.
+func describeType(t string) string {
 	switch strings.TrimLeft(t, "*") {
 	case "string", "zktest.Data":
 		return "a string"
@@ -155,12 +155,11 @@ func goName(t string) string {
 	return "an object"
 }
 
-// readCase reads the case at index i.
 func (r *reader) readCase(i int, raw []byte) (Case, error) {
-	r.kase = fmt.Sprintf("number %d", i+1)
+	r.caseName = fmt.Sprintf("number %d", i+1)
 	var named struct{ Name string }
 	if json.Unmarshal(raw, &named) == nil && named.Name != "" {
-		r.kase = named.Name
+		r.caseName = named.Name
 	}
 	var c Case
 	m, err := r.object(raw, "a case", "name about tags steps")
@@ -177,10 +176,10 @@ func (r *reader) readCase(i int, raw []byte) (Case, error) {
 		}
 	}
 	if c.Name == "" {
-		return c, r.fail("", `the case has no "name"`)
+		return c, r.errorf("", `the case has no "name"`)
 	}
 	if len(steps) == 0 {
-		return c, r.fail("", `the case has no "steps"`)
+		return c, r.errorf("", `the case has no "steps"`)
 	}
 	known := scope{sessions: map[string]bool{}, watches: map[[2]string]bool{}, handles: map[[2]string]bool{}}
 	for i, raw := range steps {
@@ -198,7 +197,6 @@ func (r *reader) readCase(i int, raw []byte) (Case, error) {
 	return c, nil
 }
 
-// readStep reads a step and its arguments.
 func (r *reader) readStep(raw []byte) (Step, error) {
 	var s Step
 	m, err := r.object(raw, "a step", "session op args async expect")
@@ -210,29 +208,29 @@ func (r *reader) readStep(raw []byte) (Step, error) {
 			return s, err
 		}
 	}
-	form, known := ops[s.Op]
+	spec, known := opSpecs[s.Op]
 	if !known {
-		return s, r.fail(strings.Join(slices.Sorted(maps.Keys(ops)), ", "), "unsupported op %.40q", s.Op)
+		return s, r.errorf(strings.Join(slices.Sorted(maps.Keys(opSpecs)), ", "), "unsupported op %.40q", s.Op)
 	}
 	if raw, found := m["args"]; found {
-		if err := r.readArgs(raw, &s, form); err != nil {
+		if err := r.readArgs(raw, &s, spec); err != nil {
 			return s, err
 		}
 	}
 	if raw, found := m["expect"]; found {
-		what := "expect of " + s.Op
-		if _, err := r.object(raw, what, form.fields); err != nil {
+		handle := "expect of " + s.Op
+		if _, err := r.object(raw, handle, spec.fields); err != nil {
 			return s, err
 		}
 		if err := json.Unmarshal(raw, &s.Expect); err != nil {
-			return s, r.fail("", "%s: %v", what, err)
+			return s, r.errorf("", "%s: %v", handle, err)
 		}
 	}
 	return s, nil
 }
 
-func (r *reader) readArgs(raw []byte, s *Step, form opForm) error {
-	m, err := r.object(raw, "args of "+s.Op, form.args)
+func (r *reader) readArgs(raw []byte, s *Step, spec opSpec) error {
+	m, err := r.object(raw, "args of "+s.Op, spec.args)
 	if err != nil {
 		return err
 	}
@@ -261,19 +259,20 @@ func (r *reader) readArgs(raw []byte, s *Step, form opForm) error {
 
 func (r *reader) readSubOp(i int, raw []byte) (SubOp, error) {
 	var o SubOp
-	what := fmt.Sprintf("operation %d of the multi", i+1)
-	m, err := r.object(raw, what, "op path data flags version acl no_acl")
+	handle := fmt.Sprintf("operation %d of the multi", i+1)
+	m, err := r.object(raw, handle, "op path data flags version acl no_acl")
 	if err != nil {
 		return o, err
 	}
 	if err := r.value(m, "op", &o.Op); err != nil {
 		return o, err
 	}
-	allowed, known := subOps[o.Op]
+	allowed, known := subOpFields[o.Op]
 	if !known {
-		return o, r.fail(strings.Join(slices.Sorted(maps.Keys(subOps)), ", "), "%s: op %q is not known", what, o.Op)
+		return o, r.errorf(strings.Join(slices.Sorted(maps.Keys(subOpFields)), ", "),
+			"%s: unsupported op %q", handle, o.Op)
 	}
-	if _, err := r.object(raw, what+" ("+o.Op+")", allowed); err != nil {
+	if _, err := r.object(raw, handle+" ("+o.Op+")", allowed); err != nil {
 		return o, err
 	}
 	for _, f := range []struct {
@@ -290,19 +289,19 @@ func (r *reader) readSubOp(i int, raw []byte) (SubOp, error) {
 
 func hasWord(list, word string) bool { return slices.Contains(strings.Fields(list), word) }
 
-func words(list string) string {
+func formatWords(list string) string {
 	if list == "" {
 		return "none"
 	}
 	return strings.Join(strings.Fields(list), ", ")
 }
 
-// short is a piece of JSON cut to fit a sentence.
-func short(raw []byte) string {
-	const most = 40
+// abbreviate shortens JSON for use in an error message.
+func abbreviate(raw []byte) string {
+	const limit = 40
 	text := strings.Join(strings.Fields(string(raw)), " ")
-	if runes := []rune(text); len(runes) > most {
-		return string(runes[:most]) + "…"
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit]) + "…"
 	}
 	return text
 }

@@ -8,12 +8,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// file is a case file around steps.
-func file(steps string) []byte {
+// This file tests the parsing and validation of case files.
+
+// caseFile returns a file with one case that consists of steps.
+func caseFile(steps string) []byte {
 	return []byte(`{"format":"zkcases/1","cases":[{"name":"n","steps":[` + steps + `]}]}`)
 }
 
-const open = `{"session":"A","op":"open"},`
+const openStep = `{"session":"A","op":"open"},`
 
 func TestRecordedFileIsRead(t *testing.T) {
 	f := Recorded()
@@ -23,57 +25,84 @@ func TestRecordedFileIsRead(t *testing.T) {
 		steps += len(c.Steps)
 	}
 	assert.Equal(t, 486, steps)
-	assert.Len(t, Found().Cases, 8)
+	assert.Len(t, Regressions().Cases, 8)
 }
 
-// TestBadFiles: file, case, step, word, and what is allowed.
-func TestBadFiles(t *testing.T) {
-	for want, data := range map[string]string{
-		"f: the file is empty; a JSON object is expected":                                         "",
-		"f: line 2 is not JSON: invalid character 'x' looking for beginning of object key string": "{\n x",
-		"f: the file is not JSON: it ends in the middle":                                          `{"format":`,
-		"f: line 1: more text follows the end of the JSON object":                                 `{} {}`,
-		`f: the file must be a JSON object, but is [1]`:                                           `[1]`,
-		`f: the file has no field "casses"; allowed: format, about, cases`:                        `{"casses":[]}`,
-		`f: format "zkcases/2" is not known; allowed: zkcases/1`:                                  `{"format":"zkcases/2"}`,
-		`f: there are no cases: "cases" must be a list with at least one`:                         `{"format":"zkcases/1"}`,
-		`f: field "cases" is "no", where a list belongs`:                                          `{"format":"zkcases/1","cases":"no"}`,
-		`f: case "number 1": the case has no "name"`:                                              `{"format":"zkcases/1","cases":[{}]}`,
-		`f: case "n": the case has no "steps"`: string(
-			file("")),
-		`f: case "n", step 1: session "A" does not exist: its first step must be open; allowed: none yet`: string(
-			file(`{"session":"A","op":"get"}`)),
-		`f: case "n", step 2: session "B" does not exist: its first step must be open; allowed: A`: string(
-			file(open + `{"session":"B","op":"get"}`)),
-		`f: case "n", step 1: the step has no "session"`: string(
-			file(`{"op":"open"}`)),
-		`f: case "n", step 2: a step has no field "arg"; allowed: session, op, args, async, expect`: string(
-			file(open + `{"session":"A","op":"get","arg":{}}`)),
-		`f: case "n", step 2: args of get has no field "version"; allowed: path`: string(
-			file(open + `{"session":"A","op":"get","args":{"version":1}}`)),
-		`f: case "n", step 2: field "version" is "x", where a number belongs`: string(
-			file(open + `{"session":"A","op":"set","args":{"version":"x"}}`)),
-		`f: case "n", step 2: expect of get has no field "children"; allowed: error, data, stat`: string(
-			file(open + `{"session":"A","op":"get","expect":{"children":[]}}`)),
-		`f: case "n", step 2: expected stat has no field "ctime"; allowed: czxid, mzxid, pzxid, version, cversion, aversion, ephemeralOwner, dataLength, numChildren`: string(file(open + `{"session":"A","op":"get","expect":{"stat":{"ctime":1}}}`)),
-		`f: case "n", step 2: watch "w" was not set by session A; allowed: none yet`:                                                                                  string(file(open + `{"session":"A","op":"watch","args":{"watch":"w"}}`)),
-		`f: case "n", step 2: handle "h" was not started by session A; allowed: none yet`:                                                                             string(file(open + `{"session":"A","op":"await","args":{"handle":"h"}}`)),
-		`f: case "n", step 2: async: cut is no call of the client and cannot run in the background`:                                                                   string(file(open + `{"session":"A","op":"cut","async":"h"}`)),
-		`f: case "n", step 2: operation 1 of the multi: op "get" is not known; allowed: check, create, delete, set`:                                                   string(file(open + `{"session":"A","op":"multi","args":{"ops":[{"op":"get"}]}}`)),
-		`f: case "n", step 2: operation 1 of the multi (check) has no field "data"; allowed: op, path, version`:                                                       string(file(open + `{"session":"A","op":"multi","args":{"ops":[{"op":"check","data":"x"}]}}`)),
-		`f: case "n", step 2: field "data": data 7 is neither a string nor {"repeat":"x","count":n}`:                                                                  string(file(open + `{"session":"A","op":"set","args":{"data":7}}`)),
-		`f: case "n", step 2: field "data": data of 99999999 × "x" is too large; allowed are 16777216 bytes`:                                                          string(file(open + `{"session":"A","op":"set","args":{"data":{"repeat":"x","count":99999999}}}`)),
+func TestReadErrors(t *testing.T) {
+	step := func(fields string) string { return string(caseFile(openStep + `{"session":"A",` + fields + `}`)) }
+	const atStep1, atStep2 = `f: case "n", step 1: `, `f: case "n", step 2: `
+	for _, tc := range []struct{ data, want string }{
+		{"", "f: empty file (want a JSON object)"},
+		{"{\n x", "f: line 2: invalid JSON: invalid character 'x' looking for beginning of object key string"},
+		{`{"format":`, "f: unexpected end of JSON input"},
+		{`{} {}`, "f: line 1: unexpected text after the JSON object"},
+		{`[1]`, "f: the file must be a JSON object, but is [1]"},
+		{`{"casses":[]}`, `f: the file has no field "casses"; allowed: format, about, cases`},
+		{`{"format":"zkcases/2"}`, `f: unsupported format "zkcases/2"; allowed: zkcases/1`},
+		{`{"format":"zkcases/1"}`, `f: "cases" must list at least one case`},
+		{`{"format":"zkcases/1","cases":"no"}`, `f: field "cases" is "no" (want a list)`},
+		{`{"format":"zkcases/1","cases":[{}]}`, `f: case "number 1": the case has no "name"`},
+		{string(caseFile("")), `f: case "n": the case has no "steps"`},
+		{string(caseFile(`{"op":"open"}`)), atStep1 + `the step has no "session"`},
+		{
+			string(caseFile(`{"session":"A","op":"get"}`)),
+			atStep1 + `session "A" does not exist: its first step must be open; allowed: none yet`,
+		},
+		{
+			string(caseFile(openStep + `{"session":"B","op":"get"}`)),
+			atStep2 + `session "B" does not exist: its first step must be open; allowed: A`,
+		},
+		{
+			step(`"op":"get","arg":{}`),
+			atStep2 + `a step has no field "arg"; allowed: session, op, args, async, expect`,
+		},
+		{step(`"op":"get","args":{"version":1}`), atStep2 + `args of get has no field "version"; allowed: path`},
+		{step(`"op":"set","args":{"version":"x"}`), atStep2 + `field "version" is "x" (want a number)`},
+		{
+			step(`"op":"get","expect":{"children":[]}`),
+			atStep2 + `expect of get has no field "children"; allowed: error, data, stat`,
+		},
+		{
+			step(`"op":"get","expect":{"stat":{"ctime":1}}`),
+			atStep2 + `expected stat has no field "ctime"; allowed: czxid, mzxid, pzxid, ` +
+				`version, cversion, aversion, ephemeralOwner, dataLength, numChildren`,
+		},
+		{
+			step(`"op":"watch","args":{"watch":"w"}`),
+			atStep2 + `watch "w" was not set by session A; allowed: none yet`,
+		},
+		{
+			step(`"op":"await","args":{"handle":"h"}`),
+			atStep2 + `handle "h" was not started by session A; allowed: none yet`,
+		},
+		{step(`"op":"cut","async":"h"`), atStep2 + "cut is not a client call and cannot be async"},
+		{
+			step(`"op":"multi","args":{"ops":[{"op":"get"}]}`),
+			atStep2 + `operation 1 of the multi: unsupported op "get"; allowed: check, create, delete, set`,
+		},
+		{
+			step(`"op":"multi","args":{"ops":[{"op":"check","data":"x"}]}`),
+			atStep2 + `operation 1 of the multi (check) has no field "data"; allowed: op, path, version`,
+		},
+		{
+			step(`"op":"set","args":{"data":7}`),
+			atStep2 + `field "data": data 7 is neither a string nor {"repeat":"x","count":n}`,
+		},
+		{
+			step(`"op":"set","args":{"data":{"repeat":"x","count":99999999}}`),
+			atStep2 + `field "data": cannot make 99999999 copies of "x" (the limit is 16777216 bytes)`,
+		},
 	} {
-		f, err := Read("f", []byte(data))
-		if strings.HasPrefix(want, "f: case ") {
+		f, err := Read("f", []byte(tc.data))
+		if strings.HasPrefix(tc.want, "f: case ") {
 			require.NoError(t, err, "a bad case must not reject the file")
 			_, err = Replay(&f.Cases[0], nil)
 		}
-		assert.EqualError(t, err, want, "%s", data)
+		assert.EqualError(t, err, tc.want, "%s", tc.data)
 	}
 }
 
-func TestCaseIsWrittenAsItIsRead(t *testing.T) {
+func TestCaseJSONRoundTrip(t *testing.T) {
 	for _, c := range Recorded().Cases {
 		f, err := Read("again", []byte(`{"format":"zkcases/1","cases":[`+c.JSON()+`]}`))
 		require.NoError(t, err, c.Name)
@@ -82,8 +111,8 @@ func TestCaseIsWrittenAsItIsRead(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	f.Add(recorded)
-	f.Add(file(open + `{"session":"A","op":"multi","args":{"ops":[{"op":"check"}]}}`))
+	f.Add(recordedJSON)
+	f.Add(caseFile(openStep + `{"session":"A","op":"multi","args":{"ops":[{"op":"check"}]}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if _, err := Read("f", data); err != nil {
 			require.IsType(t, &Error{}, err)

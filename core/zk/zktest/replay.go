@@ -9,33 +9,36 @@ import (
 	"strings"
 )
 
-// Result is what a step gave, by field; a field that is missing cannot be seen by the player.
+// This file runs conformance cases and compares, or records, the result of each step.
+
+// Result holds the output of a step by field name. A player omits fields it cannot observe.
 type Result map[string]any
 
-// Player carries out the steps of one case.
+// Player executes the steps of one case.
 type Player interface {
-	// Do carries out a step. An error means that the step could not be carried out at all.
+	// Do executes a step. It returns an error only if the step could not run; ZooKeeper errors are
+	// part of the Result.
 	Do(s *Step) (Result, error)
-	// Visible reduces an expected value to what the player can see of it, and counts what it
-	// cannot.
+	// Visible returns the part of an expected value that the player can observe, and the number of
+	// values it left out.
 	Visible(s *Step, field string, want any) (visible any, skipped int)
 }
 
-// Difference is one field that was not as expected.
+// Difference describes a field whose value did not match.
 type Difference struct {
 	Case      string
-	Step      int // from 1
+	Step      int // 1-based
 	Op        string
-	Field     string // with the way into it: stat.mzxid, events[1].type
+	Field     string // for example, "stat.mzxid" or "events[1].type"
 	Want, Got any
 }
 
 func (d Difference) String() string {
 	return fmt.Sprintf("case %s, step %d (%s), %s: want %s, got %s", d.Case, d.Step, d.Op, d.Field,
-		text(d.Want), text(d.Got))
+		toJSON(d.Want), toJSON(d.Got))
 }
 
-func text(v any) string {
+func toJSON(v any) string {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		return fmt.Sprint(v)
@@ -43,13 +46,14 @@ func text(v any) string {
 	return string(raw)
 }
 
-// Outcome is how a case went. Skipped counts expected values that the player cannot see.
+// Outcome summarizes a replay. Skipped counts expected values that the player cannot observe.
 type Outcome struct {
 	Differences      []Difference
 	Checked, Skipped int
 }
 
-// Replay plays a case and compares. An error names the step that could not be carried out.
+// Replay runs c on p and checks its expectations. It returns an error if c is invalid or a step
+// could not run.
 func Replay(c *Case, p Player) (Outcome, error) {
 	var o Outcome
 	if c.Err != nil {
@@ -70,7 +74,7 @@ func Replay(c *Case, p Player) (Outcome, error) {
 				continue
 			}
 			o.Checked++
-			if at, w, g, differ := differs(field, plain(want), plain(value)); differ {
+			if at, w, g, differ := firstDifference(field, normalizeJSON(want), normalizeJSON(value)); differ {
 				o.Differences = append(o.Differences, Difference{c.Name, i + 1, s.Op, at, w, g})
 			}
 		}
@@ -78,7 +82,7 @@ func Replay(c *Case, p Player) (Outcome, error) {
 	return o, nil
 }
 
-// Compare plays a case on two players and returns the first difference of their results.
+// Compare runs c on two players and returns the first difference between their results, or nil.
 func Compare(c *Case, want, got Player) (*Difference, error) {
 	for i := range c.Steps {
 		s := &c.Steps[i]
@@ -95,8 +99,8 @@ func Compare(c *Case, want, got Player) (*Difference, error) {
 			if !seen {
 				continue
 			}
-			visible, _ := want.Visible(s, field, plain(value))
-			if at, a, b, differ := differs(field, plain(w[field]), plain(visible)); differ {
+			visible, _ := want.Visible(s, field, normalizeJSON(value))
+			if at, a, b, differ := firstDifference(field, normalizeJSON(w[field]), normalizeJSON(visible)); differ {
 				return &Difference{c.Name, i + 1, s.Op, at, a, b}, nil
 			}
 		}
@@ -104,8 +108,8 @@ func Compare(c *Case, want, got Player) (*Difference, error) {
 	return nil, nil
 }
 
-// Record plays a case and makes what the player saw the expectations, so that a history becomes a
-// case for a file. It stops at a step that cannot be carried out.
+// Record runs c on p and stores the results as its expectations. It stops at the first step that
+// cannot run.
 func Record(c *Case, p Player) error {
 	for i := range c.Steps {
 		s := &c.Steps[i]
@@ -115,25 +119,26 @@ func Record(c *Case, p Player) error {
 		}
 		s.Expect = nil
 		if len(got) > 0 {
-			s.Expect, _ = plain(got).(map[string]any)
+			s.Expect, _ = normalizeJSON(got).(map[string]any)
 		}
 	}
 	return nil
 }
 
-// plain is v as encoding/json would read it back.
-func plain(v any) any {
+// normalizeJSON round-trips v through JSON, so that values of different Go types can be compared.
+func normalizeJSON(v any) any {
 	raw, err := json.Marshal(v)
 	if err != nil {
 		return fmt.Sprint(v)
 	}
 	var out any
-	_ = json.Unmarshal(raw, &out) // it was written a line above
+	_ = json.Unmarshal(raw, &out) // raw is valid JSON
 	return out
 }
 
-// differs finds the first place where two plain values differ.
-func differs(at string, want, got any) (string, any, any, bool) {
+// firstDifference compares two decoded JSON values located at the path at. It returns the path of
+// the first mismatch, the two values there, and whether there is a mismatch.
+func firstDifference(at string, want, got any) (string, any, any, bool) {
 	if reflect.DeepEqual(want, got) {
 		return "", nil, nil, false
 	}
@@ -147,7 +152,7 @@ func differs(at string, want, got any) (string, any, any, bool) {
 				keys[k] = true
 			}
 			for _, k := range slices.Sorted(maps.Keys(keys)) {
-				if place, a, b, differ := differs(at+"."+k, w[k], g[k]); differ {
+				if place, a, b, differ := firstDifference(at+"."+k, w[k], g[k]); differ {
 					return place, a, b, true
 				}
 			}
@@ -157,7 +162,7 @@ func differs(at string, want, got any) (string, any, any, bool) {
 	g, bothLists := got.([]any)
 	if isList && bothLists && len(w) == len(g) {
 		for i := range w {
-			if place, a, b, differ := differs(fmt.Sprintf("%s[%d]", at, i), w[i], g[i]); differ {
+			if place, a, b, differ := firstDifference(fmt.Sprintf("%s[%d]", at, i), w[i], g[i]); differ {
 				return place, a, b, true
 			}
 		}
@@ -165,12 +170,12 @@ func differs(at string, want, got any) (string, any, any, bool) {
 	return at, want, got, true
 }
 
-// JSON is the case as it stands in a file, one step a line, so that it can be added to one.
+// JSON formats c for a case file, with one step per line.
 func (c *Case) JSON() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "  {\"name\":%s,\n   \"about\":%s,\n", text(c.Name), text(c.About))
+	fmt.Fprintf(&b, "  {\"name\":%s,\n   \"about\":%s,\n", toJSON(c.Name), toJSON(c.About))
 	if len(c.Tags) > 0 {
-		fmt.Fprintf(&b, "   \"tags\":%s,\n", text(c.Tags))
+		fmt.Fprintf(&b, "   \"tags\":%s,\n", toJSON(c.Tags))
 	}
 	b.WriteString("   \"steps\":[\n")
 	for i := range c.Steps {
@@ -178,7 +183,7 @@ func (c *Case) JSON() string {
 		if i == len(c.Steps)-1 {
 			end = "\n"
 		}
-		b.WriteString("    " + text(c.Steps[i]) + end)
+		b.WriteString("    " + toJSON(c.Steps[i]) + end)
 	}
 	b.WriteString("   ]}")
 	return b.String()

@@ -9,10 +9,10 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// TestWrongExpectationIsReported: a recorded case with one number changed fails with that number's
-// place.
+// TestWrongExpectationIsReported checks that replaying a case reports the step and field of each
+// mismatch.
 func TestWrongExpectationIsReported(t *testing.T) {
-	f, err := Read("f", file(open+`
+	f, err := Read("f", caseFile(openStep+`
 		{"session":"A","op":"create","args":{"path":"~/a","data":"x"},"expect":{"error":null,"path":"~/b"}},
 		{"session":"A","op":"exists","args":{"path":"~/a"},"expect":{"stat":{"czxid":2,"mzxid":2,"pzxid":2,"version":1,
 			"cversion":0,"aversion":0,"ephemeralOwner":0,"dataLength":1,"numChildren":0}}},
@@ -22,7 +22,7 @@ func TestWrongExpectationIsReported(t *testing.T) {
 			{"type":"NodeCreated","state":"SyncConnected","path":"~/a"}]}},
 		{"session":"A","op":"state","expect":{"state":"HasSession"}}`))
 	require.NoError(t, err)
-	o, err := PlayOn(zkmem.New(zkmem.Options{}), &f.Cases[0], "/base")
+	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &f.Cases[0], "/base")
 	require.NoError(t, err)
 	var got []string
 	for _, d := range o.Differences {
@@ -33,7 +33,7 @@ func TestWrongExpectationIsReported(t *testing.T) {
 		`case n, step 3 (exists), stat.version: want 1, got 0`,
 		`case n, step 6 (events), events[0].type: want "NodeCreated", got "NodeDeleted"`,
 	}, got)
-	assert.Equal(t, 2, o.Skipped, "HasSession among the events, and the state")
+	assert.Equal(t, 2, o.Skipped, "the HasSession event and the state step are client-only")
 }
 
 func TestClientPathRules(t *testing.T) {
@@ -64,15 +64,15 @@ func TestClientPathRules(t *testing.T) {
 		"/😀":      true,
 		"/\xff":   false,
 	} {
-		assert.Equal(t, want, clientTakes(path, false), "%q", path)
+		assert.Equal(t, want, clientAcceptsPath(path, false), "%q", path)
 	}
-	assert.True(t, clientTakes("/a/", true), "a sequential prefix may end in a slash")
+	assert.True(t, clientAcceptsPath("/a/", true), "a sequential prefix may end in a slash")
 }
 
-// TestStallAndAsync: what a stalled client sends is executed, what it would hear is lost with the
-// connection and comes again after the reconnect.
+// TestStallAndAsync checks that a stalled client's requests are applied, that their responses are
+// lost with the connection, and that missed notifications arrive after it reconnects.
 func TestStallAndAsync(t *testing.T) {
-	f, err := Read("f", file(open+`
+	f, err := Read("f", caseFile(openStep+`
 		{"session":"B","op":"open"},
 		{"session":"B","op":"create","args":{"path":"~/a"}},
 		{"session":"A","op":"get_w","args":{"path":"~/a","watch":"w"}},
@@ -85,18 +85,18 @@ func TestStallAndAsync(t *testing.T) {
 		{"session":"A","op":"watch","args":{"watch":"w","no_barrier":true},"expect":{"event":null,"closed":false}},
 		{"session":"A","op":"get","args":{"path":"~/b"},"expect":{"error":"ErrNoServer"}},
 		{"session":"A","op":"heal"},
-		{"session":"A","op":"events","expect":{"events":[{"type":"NodeDataChanged","state":"SyncConnected","path":"~/a"}]}},
+		{"session":"A","op":"events","expect":{"events":[
+			{"type":"NodeDataChanged","state":"SyncConnected","path":"~/a"}]}},
 		{"session":"A","op":"watch","args":{"watch":"w"},"expect":{"closed":true}}`))
 	require.NoError(t, err)
-	o, err := PlayOn(zkmem.New(zkmem.Options{}), &f.Cases[0], "/base")
+	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &f.Cases[0], "/base")
 	require.NoError(t, err)
 	assert.Empty(t, o.Differences)
 	assert.Equal(t, 7, o.Checked)
 }
 
-// TestRecordedHistoryIsACase: what was recorded passes, is read back from a file, and fails on a
-// store that differs.
-func TestRecordedHistoryIsACase(t *testing.T) {
+// TestRecordRoundTrip checks that a recorded history can be saved, read back and replayed.
+func TestRecordRoundTrip(t *testing.T) {
 	seed := Seed(7)
 	c := Random(&seed, "recorded", 60, true)
 	p, err := NewStorePlayer(zkmem.New(zkmem.Options{}), "/base")
@@ -105,7 +105,7 @@ func TestRecordedHistoryIsACase(t *testing.T) {
 	f, err := Read("f", []byte(`{"format":"zkcases/1","cases":[`+c.JSON()+`]}`))
 	require.NoError(t, err)
 	require.Equal(t, c, f.Cases[0])
-	o, err := PlayOn(zkmem.New(zkmem.Options{}), &c, "/other")
+	o, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &c, "/other")
 	require.NoError(t, err)
 	assert.Empty(t, o.Differences)
 	assert.Greater(t, o.Checked, 60)

@@ -2,9 +2,9 @@ package zktest
 
 import "slices"
 
-// Shrink makes a failing case smaller: it drops runs of steps, long ones first, as long as the case
-// still fails, until no single step can go and no two together. fails may be given a case that
-// cannot be played; that is not failing.
+// Shrink minimizes a failing case. It removes ever shorter runs of steps while fails returns true,
+// until no single step or pair of steps can be removed. The fails function must return false for a
+// case that cannot run.
 func Shrink(c Case, fails func(*Case) bool) Case {
 	for size := max(1, len(c.Steps)/2); size > 0; {
 		dropped := false
@@ -20,7 +20,7 @@ func Shrink(c Case, fails func(*Case) bool) Case {
 		}
 	}
 	for second := 1; second < len(c.Steps); second++ {
-		for first := range second { // a close and the open after it, for example
+		for first := range second { // for example, a close and the following open
 			smaller := c.without(second, second+1)
 			if smaller = smaller.without(first, first+1); len(smaller.Steps) > 0 && fails(&smaller) {
 				return Shrink(smaller, fails)
@@ -30,7 +30,7 @@ func Shrink(c Case, fails func(*Case) bool) Case {
 	return c
 }
 
-// without is the case without some of its steps.
+// without returns a copy of c without Steps[from:to].
 func (c Case) without(from, to int) Case {
 	c.Steps = slices.Delete(slices.Clone(c.Steps), from, to)
 	return c

@@ -9,56 +9,58 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Error says where a text is no tree, and why.
+// Error reports an invalid line in a zktree file.
 type Error struct {
 	File    string
-	Line    int // from 1
+	Line    int // 1-based
 	Problem string
 }
 
 func (e *Error) Error() string { return fmt.Sprintf("%s:%d: %s", e.File, e.Line, e.Problem) }
 
-// reader reads the lines of one text.
+// reader holds the state of the parser.
 type reader struct {
 	file     string
 	line     int
 	tree     Tree
-	index    map[string]int // of a path in tree
-	lines    []int          // of the nodes in tree
-	children []int32        // of the nodes in tree
+	index    map[string]int // position in tree, by path
+	lines    []int          // line number of each znode in tree
+	children []int32        // child count of each znode in tree
 }
 
-func (r *reader) fail(format string, args ...any) error {
+func (r *reader) errorf(format string, args ...any) error {
 	return &Error{r.file, r.line, fmt.Sprintf(format, args...)}
 }
 
-// Read reads a text; file is what errors, which are *Error, call it.
+// Read parses text and returns the sorted tree. Errors have type *Error and use file as the
+// location.
 func Read(file, text string) (Tree, error) {
 	r := &reader{file: file, index: map[string]int{}}
-	began := false
-	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) { // a byte order mark is an editor's
+	sawHeader := false
+	text = strings.TrimPrefix(text, "\ufeff") // some editors add a byte order mark
+	for line := range strings.Lines(text) {
 		r.line++
 		line = strings.TrimRight(line, "\r\n")
 		switch {
 		case line == "" || line[0] == '#':
-		case !began && line != Format:
-			return nil, r.fail("%q is not a tree; the first line must be %s", clip(line), Format)
-		case !began:
-			began = true
+		case !sawHeader && line != Format:
+			return nil, r.errorf("invalid header %q (want %s)", truncate(line), Format)
+		case !sawHeader:
+			sawHeader = true
 		default:
-			if err := r.node(line); err != nil {
+			if err := r.parseNode(line); err != nil {
 				return nil, err
 			}
 		}
 	}
-	if !began {
+	if !sawHeader {
 		r.line++
-		return nil, r.fail("the text is empty; the first line must be %s", Format)
+		return nil, r.errorf("missing header (want %s)", Format)
 	}
 	for i, n := range r.tree {
 		if n.Creates < r.children[i] {
 			r.line = r.lines[i]
-			return nil, r.fail("%s has %d children, so creates=%d cannot be: it counts all that were ever made",
+			return nil, r.errorf("%s: child count %d exceeds creates=%d",
 				n.Path, r.children[i], n.Creates)
 		}
 	}
@@ -66,31 +68,31 @@ func Read(file, text string) (Tree, error) {
 	return r.tree, nil
 }
 
-// node reads one line.
-func (r *reader) node(line string) error {
+// parseNode parses one line and adds its znode to the tree.
+func (r *reader) parseNode(line string) error {
 	n := zk.SnapshotNode{Version: -1, Creates: -1}
-	path, rest, err := word(line)
+	path, rest, err := cutPath(line)
 	if err != nil {
-		return r.fail("%v", err)
+		return r.errorf("%v", err)
 	}
 	n.Path = path
 	for rest != "" {
 		var key string
-		if key, rest, err = r.field(&n, rest); err != nil {
-			return r.fail("%v", err)
+		if key, rest, err = r.parseField(&n, rest); err != nil {
+			return r.errorf("%v", err)
 		}
 		if key == "data" || key == "quoted" {
 			break
 		}
 	}
 	if n.Version < 0 || n.Creates < 0 {
-		return r.fail("version=N and creates=N are both needed, none below 0")
+		return r.errorf("version=N and creates=N are required")
 	}
 	return r.add(n)
 }
 
-// word reads a path, which may stand in quotes.
-func word(line string) (path, rest string, err error) {
+// cutPath splits line after its leading path, which may be quoted.
+func cutPath(line string) (path, rest string, err error) {
 	if !strings.HasPrefix(line, `"`) {
 		path, rest, _ = strings.Cut(line, " ")
 		return path, rest, nil
@@ -100,17 +102,16 @@ func word(line string) (path, rest string, err error) {
 		path, err = strconv.Unquote(quoted)
 	}
 	if err != nil {
-		return "", "", fmt.Errorf("%q begins with a quote that does not end", clip(line))
+		return "", "", fmt.Errorf("invalid quoted path %q", truncate(line))
 	}
 	return path, strings.TrimPrefix(line[len(quoted):], " "), nil
 }
 
-// mostCreates is the largest count that a Stat can show: its Cversion holds twice the count in 32
-// bits.
-const mostCreates = math.MaxInt32 / 2
+// maxCreates is the largest count that fits in Stat.Cversion, which holds twice the count.
+const maxCreates = math.MaxInt32 / 2
 
-// field reads the next KEY=VALUE.
-func (r *reader) field(n *zk.SnapshotNode, text string) (key, rest string, err error) {
+// parseField parses the first KEY=VALUE pair of text into n.
+func (r *reader) parseField(n *zk.SnapshotNode, text string) (key, rest string, err error) {
 	key, value, found := strings.Cut(text, "=")
 	switch {
 	case !found:
@@ -121,7 +122,7 @@ func (r *reader) field(n *zk.SnapshotNode, text string) (key, rest string, err e
 	case key == "quoted":
 		data, err := strconv.Unquote(value)
 		if err != nil {
-			return "", "", fmt.Errorf("%q is not a quoted string to the end of the line", clip(value))
+			return "", "", fmt.Errorf("invalid quoted data %q", truncate(value))
 		}
 		n.Data = []byte(data)
 		return key, "", nil
@@ -129,10 +130,13 @@ func (r *reader) field(n *zk.SnapshotNode, text string) (key, rest string, err e
 	value, rest, _ = strings.Cut(value, " ")
 	switch key {
 	case "version", "creates":
-		most := map[string]int64{"version": math.MaxInt32, "creates": mostCreates}[key]
+		limit := int64(math.MaxInt32)
+		if key == "creates" {
+			limit = maxCreates
+		}
 		number, err := strconv.ParseInt(value, 10, 32)
-		if err != nil || number < 0 || number > most {
-			return "", "", fmt.Errorf("%s=%s is not a number from 0 to %d", key, clip(value), most)
+		if err != nil || number < 0 || number > limit {
+			return "", "", fmt.Errorf("%s=%s is not a number from 0 to %d", key, truncate(value), limit)
 		}
 		if key == "version" {
 			n.Version = int32(number)
@@ -142,73 +146,74 @@ func (r *reader) field(n *zk.SnapshotNode, text string) (key, rest string, err e
 	case "owner":
 		id, err := strconv.ParseUint(value, 0, 64)
 		if err != nil || id == 0 {
-			return "", "", fmt.Errorf("owner=%s is not the id of a session, such as 0x100000000000001", clip(value))
+			return "", "", fmt.Errorf("invalid owner=%s (want a session ID such as 0x1001)", truncate(value))
 		}
 		n.Owner = zk.SessionID(id)
 	default:
-		return "", "",
-			fmt.Errorf("%q is not known here; a node has version=, creates=, owner= and last data= or quoted=",
-				clip(text))
+		return "", "", fmt.Errorf("invalid field %q (want version=, creates=, owner=, data= or quoted=)",
+			truncate(text))
 	}
 	return key, rest, nil
 }
 
-// add puts a node under its parent.
+// add validates n against the preceding znodes and appends it to the tree.
 func (r *reader) add(n zk.SnapshotNode) error {
-	if problem := badPath(n.Path); problem != "" {
-		return r.fail("%s", problem)
+	if problem := pathProblem(n.Path); problem != "" {
+		return r.errorf("%s", problem)
 	}
-	if _, twice := r.index[n.Path]; twice {
-		return r.fail("%s stands twice", n.Path)
+	if _, duplicate := r.index[n.Path]; duplicate {
+		return r.errorf("duplicate znode %s", n.Path)
 	}
 	if n.Path == "/" && (len(r.tree) > 0 || n.Owner != 0) {
-		return r.fail("the root, /, must stand before all others and is nobody's ephemeral")
+		return r.errorf("the root znode must come first and cannot be ephemeral")
 	}
 	if cut := strings.LastIndexByte(n.Path, '/'); cut > 0 {
 		parent, found := r.index[n.Path[:cut]]
 		if !found {
-			return r.fail("%s has no parent here; %s must stand before it", n.Path, n.Path[:cut])
+			return r.errorf("%s: parent %s must be listed first", n.Path, n.Path[:cut])
 		}
 		if r.tree[parent].Owner != 0 {
-			return r.fail("%s cannot be: its parent is ephemeral, and those have no children", n.Path)
+			return r.errorf("%s: ephemeral znodes cannot have children", n.Path)
 		}
 		r.children[parent]++
 	} else if root, found := r.index["/"]; found && n.Path != "/" {
 		r.children[root]++
 	}
 	r.index[n.Path] = len(r.tree)
-	r.tree, r.lines, r.children = append(r.tree, n), append(r.lines, r.line), append(r.children, 0)
+	r.tree = append(r.tree, n)
+	r.lines = append(r.lines, r.line)
+	r.children = append(r.children, 0)
 	return nil
 }
 
-// badPath says why a path cannot be one of a tree, "" if it can.
-func badPath(path string) string {
+// pathProblem describes why path is invalid, or returns "" if it is valid.
+func pathProblem(path string) string {
 	switch {
 	case path == "/":
 		return ""
 	case !strings.HasPrefix(path, "/"):
-		return fmt.Sprintf("%q is not a path; paths begin with a slash", clip(path))
-	case Own(path):
-		return path + " belongs to ZooKeeper itself and cannot be part of a tree"
+		return fmt.Sprintf("invalid path %q: must start with a slash", truncate(path))
+	case isReserved(path):
+		return path + " is reserved by ZooKeeper"
 	}
 	for name := range strings.SplitSeq(path[1:], "/") {
 		if name == "" || name == "." || name == ".." {
-			return fmt.Sprintf("%q is not a path: no name in it may be empty, . or ..", clip(path))
+			return fmt.Sprintf("invalid path %q: empty or relative component", truncate(path))
 		}
 	}
 	for _, c := range path {
 		if c <= 0x1F || c >= 0x7F && c <= 0x9F || c >= 0xD800 && c <= 0xF8FF || c >= 0xFFF0 {
-			return fmt.Sprintf("%q is not a path: ZooKeeper does not allow the character %q", clip(path), c)
+			return fmt.Sprintf("invalid path %q: character %q is not allowed", truncate(path), c)
 		}
 	}
 	return ""
 }
 
-// clip cuts text to fit a sentence.
-func clip(text string) string {
-	const most = 60
-	if runes := []rune(text); len(runes) > most {
-		return string(runes[:most]) + "…"
+// truncate shortens text for use in an error message.
+func truncate(text string) string {
+	const limit = 60
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit]) + "…"
 	}
 	return text
 }

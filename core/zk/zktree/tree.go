@@ -1,5 +1,5 @@
-// Package zktree is a tree of znodes as text that people can read, edit and compare, one line a
-// node:
+// Package zktree reads and writes ZooKeeper snapshots in a text format that is easy to edit and
+// diff. Each line describes one znode:
 //
 //	zktree/1
 //	# a comment
@@ -8,11 +8,11 @@
 //	/brokers/ids/1 version=1 creates=0 owner=0x10000b3c4d50001 data={"version":5,"port":9092}
 //	"/a path" version=0 creates=0 quoted="two\nlines"
 //
-// A node stands after its parent. creates counts the children that it ever had: the next sequence
-// name. owner is the session of an ephemeral. data goes to the end of the line; without it the data
-// is null. Text that a line cannot show, and a path with a space, stand in Go's quotes. A missing
-// parent, a path that is no path, a child of an ephemeral and fewer creates than children are
-// errors. Everything else of a Stat, and the ACL, is not part of the text.
+// Parents precede their children. The creates field counts the children ever created, which is also
+// the next sequence number. The owner field is the session ID of an ephemeral znode. The data field
+// extends to the end of the line; if it is absent, the data is null. Unprintable data and paths
+// containing spaces are written as Go string literals. ACLs and the remaining Stat fields are not
+// stored.
 package zktree
 
 import (
@@ -26,18 +26,20 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Format is the first line of every text.
+// Format is the header line of a zktree file.
 const Format = "zktree/1"
 
-// Tree is a tree in order of its paths: parents first.
+// Tree is a list of znodes in depth-first order.
 type Tree []zk.SnapshotNode
 
-// Sort puts the nodes into the order of a text.
-func (t Tree) Sort() { slices.SortFunc(t, func(a, b zk.SnapshotNode) int { return compare(a.Path, b.Path) }) }
+// Sort sorts the znodes depth first, with siblings in name order.
+func (t Tree) Sort() {
+	slices.SortFunc(t, func(a, b zk.SnapshotNode) int { return comparePaths(a.Path, b.Path) })
+}
 
-// compare orders paths as if the slash came before every other character, so that a node's children
-// follow it at once.
-func compare(a, b string) int {
+// comparePaths sorts the slash before every other character, so that a znode's descendants
+// immediately follow it.
+func comparePaths(a, b string) int {
 	for i := range min(len(a), len(b)) {
 		switch {
 		case a[i] == b[i]:
@@ -52,12 +54,11 @@ func compare(a, b string) int {
 	return cmp.Compare(len(a), len(b))
 }
 
-// Of is the tree of a store that can show it (a walk visits every node, as zkmem's and zkreal's
-// do), without ZooKeeper's own nodes.
-func Of(walk func(visit func(path string, data []byte, stat zk.Stat))) Tree {
+// FromWalk builds a Tree from a store's Walk method, omitting the /zookeeper subtree.
+func FromWalk(walk func(visit func(path string, data []byte, stat zk.Stat))) Tree {
 	var t Tree
 	walk(func(path string, data []byte, stat zk.Stat) {
-		if !Own(path) {
+		if !isReserved(path) {
 			t = append(t, Node(path, data, stat))
 		}
 	})
@@ -65,8 +66,8 @@ func Of(walk func(visit func(path string, data []byte, stat zk.Stat))) Tree {
 	return t
 }
 
-// Node is a node as a tree holds it. The count of creates is hidden in the Cversion, which a server
-// shows as 2 × creates − children.
+// Node converts a znode to its snapshot form. It recovers the create count from Stat.Cversion,
+// which a server reports as 2*creates - children.
 func Node(path string, data []byte, stat zk.Stat) zk.SnapshotNode {
 	return zk.SnapshotNode{
 		Path:    path,
@@ -77,23 +78,23 @@ func Node(path string, data []byte, stat zk.Stat) zk.SnapshotNode {
 	}
 }
 
-// Own reports whether a node is ZooKeeper's own.
-func Own(path string) bool { return path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/") }
+func isReserved(path string) bool {
+	return path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/")
+}
 
-// String is the tree as text.
+// String formats the tree in the zktree format.
 func (t Tree) String() string {
 	var b strings.Builder
 	b.WriteString(Format + "\n")
 	for i := range t {
-		b.WriteString(Line(&t[i]) + "\n")
+		b.WriteString(formatNode(&t[i]) + "\n")
 	}
 	return b.String()
 }
 
-// Line is one node as text.
-func Line(n *zk.SnapshotNode) string {
+func formatNode(n *zk.SnapshotNode) string {
 	path := n.Path
-	if strings.ContainsAny(path, " \"#") || !showable(path) {
+	if strings.ContainsAny(path, " \"#") || !isPlainText(path) {
 		path = strconv.Quote(path)
 	}
 	line := path + " version=" + strconv.Itoa(int(n.Version)) + " creates=" + strconv.Itoa(int(n.Creates))
@@ -103,16 +104,15 @@ func Line(n *zk.SnapshotNode) string {
 	switch text := string(n.Data); {
 	case n.Data == nil:
 		return line
-	case showable(text):
+	case isPlainText(text):
 		return line + " data=" + text
 	default:
 		return line + " quoted=" + strconv.Quote(text)
 	}
 }
 
-// showable reports whether text can stand as it is at the end of a line, and be read again from
-// there.
-func showable(text string) bool {
+// isPlainText reports whether text can be written without quotes and read back unchanged.
+func isPlainText(text string) bool {
 	return utf8.ValidString(text) && strings.TrimSpace(text) == text &&
 		!strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) })
 }

@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-const small = `zktree/1
+// sampleTree uses every kind of field and quoting in the zktree file format.
+const sampleTree = `zktree/1
 / version=0 creates=2 data=
 /a version=0 creates=12
 /a/s-0000000011 version=3 creates=0 data={"version":1,"x":"é # y"}
@@ -21,7 +22,7 @@ const small = `zktree/1
 `
 
 func TestRoundTrip(t *testing.T) {
-	tree, err := Read("small", small)
+	tree, err := Read("small", sampleTree)
 	require.NoError(t, err)
 	assert.Equal(t, Tree{
 		{Path: "/", Data: []byte{}, Creates: 2},
@@ -31,81 +32,88 @@ func TestRoundTrip(t *testing.T) {
 		{Path: "/a-b", Data: []byte{}, Creates: 1},
 		{Path: "/a-b/two words", Data: []byte("line\nand \xff"), Version: 1},
 	}, tree)
-	assert.Equal(t, small, tree.String())
-	marked, err := Read("small", "\ufeff"+strings.ReplaceAll(small, "\n", "\r\n")) // as an editor on Windows saves it
+	assert.Equal(t, sampleTree, tree.String())
+	// Windows editors may add a byte order mark and CRLF line endings.
+	marked, err := Read("small", "\ufeff"+strings.ReplaceAll(sampleTree, "\n", "\r\n"))
 	require.NoError(t, err)
 	assert.Equal(t, tree, marked)
 }
 
-// planted is a fresh emulator that begins with a tree.
-func planted(t *testing.T, tree Tree) *zkmem.Store {
+// loadTree returns a new emulator that contains tree.
+func loadTree(t *testing.T, tree Tree) *zkmem.Store {
 	s := zkmem.New(zkmem.Options{})
 	require.NoError(t, s.LoadSnapshot(1000, tree))
 	return s
 }
 
-// TestPlanted: the emulator shows the tree as it was, and goes on from there: the next sequence
-// name follows, the Cversion is 2 × creates − children, the owner's end deletes its node.
-func TestPlanted(t *testing.T) {
-	tree, err := Read("small", small)
+// TestLoadSnapshot checks that a loaded tree keeps its sequence counters, Cversions and ephemeral
+// owners.
+func TestLoadSnapshot(t *testing.T) {
+	tree, err := Read("small", sampleTree)
 	require.NoError(t, err)
-	s := planted(t, tree)
-	assert.Equal(t, small, Of(s.Walk).String())
+	s := loadTree(t, tree)
+	assert.Equal(t, sampleTree, FromWalk(s.Walk).String())
 	_, stat, _ := s.Node("/a")
 	assert.Equal(t, zk.Stat{Czxid: 1, Mzxid: 1, Pzxid: 3, Ctime: 1000, Mtime: 1000, Cversion: 22, NumChildren: 2}, stat)
 	assert.Equal(t, []zkmem.Session{{ID: 0x0f00000000000001, TimeoutMS: 18000}}, s.Sessions())
-	id, _, fx, err := s.Open(2000, 10_000)
+	id, _, effects, err := s.Open(2000, 10_000)
 	require.NoError(t, err)
-	assert.EqualValues(t, 6, fx.Zxid)
+	assert.EqualValues(t, 6, effects.Zxid)
 	r, _, _ := s.Apply(2000, id, zk.Op{Kind: zk.Create, Path: "/a/s-", Mode: zk.PersistentSequential})
 	assert.Equal(t, "/a/s-0000000012", r.Path)
-	fx, err = s.Expire(3000, 0x0f00000000000001)
+	effects, err = s.Expire(3000, 0x0f00000000000001)
 	require.NoError(t, err)
-	assert.Equal(t, "/a/é", fx.Nodes[0].Path)
-	assert.True(t, fx.Nodes[0].Gone)
-	assert.ErrorIs(t, s.LoadSnapshot(0, tree), zkmem.ErrPlanted)
+	assert.Equal(t, "/a/é", effects.Nodes[0].Path)
+	assert.True(t, effects.Nodes[0].Gone)
+	assert.ErrorIs(t, s.LoadSnapshot(0, tree), zkmem.ErrLoadSnapshot)
 }
 
-func TestPlantRefuses(t *testing.T) {
+func TestLoadSnapshotRejectsInvalidTrees(t *testing.T) {
 	for name, nodes := range map[string]Tree{
 		"no parent": {{Path: "/a/b"}}, "twice": {{Path: "/a"}, {Path: "/a"}}, "no path": {{Path: "a"}},
 		"below an ephemeral": {{Path: "/a", Owner: 1, Creates: 1}, {Path: "/a/b"}},
 		"creates":            {{Path: "/a"}, {Path: "/a/b"}},
 	} {
-		assert.ErrorIs(t, zkmem.New(zkmem.Options{}).LoadSnapshot(0, nodes), zkmem.ErrPlanted, name)
+		assert.ErrorIs(t, zkmem.New(zkmem.Options{}).LoadSnapshot(0, nodes), zkmem.ErrLoadSnapshot, name)
 	}
 }
 
-func TestBadText(t *testing.T) {
-	for text, want := range map[string]string{
-		"":                                    "t:1: the text is empty; the first line must be zktree/1",
-		"# x\n/a\n":                           `t:2: "/a" is not a tree; the first line must be zktree/1`,
-		"zktree/1\na":                         `t:2: version=N and creates=N are both needed, none below 0`,
-		"zktree/1\na version=0 creates=0":     `t:2: "a" is not a path; paths begin with a slash`,
-		"zktree/1\n/a//b version=0 creates=0": `t:2: "/a//b" is not a path: no name in it may be empty, . or ..`,
-		"zktree/1\n\"/a\\u0001\" version=0 creates=0":                          `t:2: "/a\x01" is not a path: ZooKeeper does not allow the character '\x01'`,
-		"zktree/1\n\"/a version=0 creates=0":                                   `t:2: "\"/a version=0 creates=0" begins with a quote that does not end`,
-		"zktree/1\n/a version=x creates=0":                                     `t:2: version=x is not a number from 0 to 2147483647`,
-		"zktree/1\n/a version=0 creates=-1":                                    `t:2: creates=-1 is not a number from 0 to 1073741823`,
-		"zktree/1\n/a version=0 creates=0 owner=me":                            `t:2: owner=me is not the id of a session, such as 0x100000000000001`,
-		"zktree/1\n/a version=0 creates=0 colour=red":                          `t:2: "colour=red" is not known here; a node has version=, creates=, owner= and last data= or quoted=`,
-		"zktree/1\n/a version=0 creates=0 quoted=x":                            `t:2: "x" is not a quoted string to the end of the line`,
-		"zktree/1\n/a version=0 creates=0\n/a version=0 creates=0":             `t:3: /a stands twice`,
-		"zktree/1\n/a version=0 creates=0\n/ version=0 creates=1":              `t:3: the root, /, must stand before all others and is nobody's ephemeral`,
-		"zktree/1\n/a/b version=0 creates=0":                                   `t:2: /a/b has no parent here; /a must stand before it`,
-		"zktree/1\n/a version=0 creates=1 owner=0x1\n/a/b version=0 creates=0": `t:3: /a/b cannot be: its parent is ephemeral, and those have no children`,
-		"zktree/1\n# x\n/a version=0 creates=0\n/a/b version=0 creates=0":      `t:3: /a has 1 children, so creates=0 cannot be: it counts all that were ever made`,
-		"zktree/1\n/zookeeper/quota version=0 creates=0":                       `t:2: /zookeeper/quota belongs to ZooKeeper itself and cannot be part of a tree`,
-		"zktree/1\n/" + strings.Repeat("a", 80) + "/ version=0 creates=0 data=" + "x y": `t:2: "/` +
-			strings.Repeat("a", 59) + `…" is not a path: no name in it may be empty, . or ..`,
+func TestReadErrors(t *testing.T) {
+	const header, fields = "zktree/1\n", " version=0 creates=0"
+	const nodeA = header + "/a" + fields
+	for _, tc := range []struct{ text, want string }{
+		{"", "t:1: missing header (want zktree/1)"},
+		{"# x\n/a\n", `t:2: invalid header "/a" (want zktree/1)`},
+		{header + "a", "t:2: version=N and creates=N are required"},
+		{header + "a" + fields, `t:2: invalid path "a": must start with a slash`},
+		{header + "/a//b" + fields, `t:2: invalid path "/a//b": empty or relative component`},
+		{header + `"/a\u0001"` + fields, `t:2: invalid path "/a\x01": character '\x01' is not allowed`},
+		{header + `"/a` + fields, `t:2: invalid quoted path "\"/a version=0 creates=0"`},
+		{header + "/a version=x creates=0", "t:2: version=x is not a number from 0 to 2147483647"},
+		{header + "/a version=0 creates=-1", "t:2: creates=-1 is not a number from 0 to 1073741823"},
+		{nodeA + " owner=me", "t:2: invalid owner=me (want a session ID such as 0x1001)"},
+		{nodeA + " color=red", `t:2: invalid field "color=red" (want version=, creates=, owner=, data= or quoted=)`},
+		{nodeA + " quoted=x", `t:2: invalid quoted data "x"`},
+		{nodeA + "\n/a" + fields, "t:3: duplicate znode /a"},
+		{nodeA + "\n/ version=0 creates=1", "t:3: the root znode must come first and cannot be ephemeral"},
+		{header + "/a/b" + fields, "t:2: /a/b: parent /a must be listed first"},
+		{
+			header + "/a version=0 creates=1 owner=0x1\n/a/b" + fields,
+			"t:3: /a/b: ephemeral znodes cannot have children",
+		},
+		{header + "# x\n/a" + fields + "\n/a/b" + fields, "t:3: /a: child count 1 exceeds creates=0"},
+		{header + "/zookeeper/quota" + fields, "t:2: /zookeeper/quota is reserved by ZooKeeper"},
+		{
+			header + "/" + strings.Repeat("a", 80) + "/" + fields + " data=x y",
+			`t:2: invalid path "/` + strings.Repeat("a", 59) + `…": empty or relative component`,
+		},
 	} {
-		_, err := Read("t", text)
-		assert.EqualError(t, err, want, text)
+		_, err := Read("t", tc.text)
+		assert.EqualError(t, err, tc.want, tc.text)
 	}
 }
 
-// TestOrder: a node's children follow it at once, whatever else begins with its name.
-func TestOrder(t *testing.T) {
+func TestSortIsDepthFirst(t *testing.T) {
 	tree := Tree{
 		{Path: "/a-b"},
 		{Path: "/a/z"},
@@ -123,10 +131,10 @@ func TestOrder(t *testing.T) {
 	assert.Equal(t, []string{"/", "/a", "/a/b", "/a/b/c", "/a/z", "/a-b", "/a.b"}, paths)
 }
 
-// FuzzRead: any text is refused in a sentence, or is a tree that can be planted and comes back as
-// the same text.
+// FuzzRead checks that any input is either rejected with an *Error or survives a round trip through
+// both the text format and the emulator.
 func FuzzRead(f *testing.F) {
-	f.Add(small)
+	f.Add(sampleTree)
 	f.Add("zktree/1\n\"/\\\"\" version=0 creates=0 quoted=\" \"\n/b version=1 creates=9 owner=1 data= x \n")
 	f.Fuzz(func(t *testing.T, text string) {
 		tree, err := Read("fuzzed", text)
@@ -137,10 +145,10 @@ func FuzzRead(f *testing.F) {
 		again, err := Read("again", tree.String())
 		require.NoError(t, err)
 		require.Equal(t, tree, again)
-		shown := Of(planted(t, tree).Walk)
+		dumped := FromWalk(loadTree(t, tree).Walk)
 		if len(tree) > 0 && tree[0].Path != "/" || len(tree) == 0 {
-			shown = shown[1:]
+			dumped = dumped[1:]
 		}
-		require.Equal(t, tree.String(), shown.String())
+		require.Equal(t, tree.String(), dumped.String())
 	})
 }

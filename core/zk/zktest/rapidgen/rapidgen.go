@@ -1,5 +1,5 @@
-// Package rapidgen has rapid make up random histories, so that it can make a failing one smaller. Only
-// tests import it.
+// Package rapidgen generates random ZooKeeper histories with the rapid property-testing library,
+// which shrinks failures automatically. It is separate from zktest so that only tests link rapid.
 package rapidgen
 
 import (
@@ -11,35 +11,35 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// Defaults says how many histories rapid makes up, and of about how many steps; the command line
-// may say otherwise. A test's TestMain calls it.
-func Defaults(histories, steps int) {
+// SetDefaults sets the number of histories and their average length. Call it from TestMain;
+// command-line flags take precedence.
+func SetDefaults(histories, steps int) {
 	for name, value := range map[string]string{
 		"rapid.checks":     strconv.Itoa(histories),
 		"rapid.steps":      strconv.Itoa(steps),
 		"rapid.nofailfile": "true",
 	} {
 		if err := flag.Set(name, value); err != nil {
-			panic(err) // rapid has these flags
+			panic(err) // rapid registers these flags
 		}
 	}
 }
 
-// dice are thrown by rapid. Roll is as likely to fall on any number.
-type dice struct{ t *rapid.T }
+// source is a zktest.Source that draws from rapid.
+type source struct{ t *rapid.T }
 
-func (d dice) Roll(n int) int {
-	faces := make([]int, n)
-	for i := range faces {
-		faces[i] = i
+func (d source) IntN(n int) int {
+	values := make([]int, n)
+	for i := range values {
+		values[i] = i
 	}
-	return rapid.SampledFrom(faces).Draw(d.t, "roll")
+	return rapid.SampledFrom(values).Draw(d.t, "value")
 }
 
-// History is one random history; clocked as zktest.Begin has it.
-func History(t *rapid.T, clocked bool) zktest.Case {
-	h := zktest.Begin(dice{t}, clocked)
-	step := rapid.Custom(func(t *rapid.T) int { h.Step(dice{t}); return 0 })
+// History draws a random history. See zktest.NewGenerator for realClock.
+func History(t *rapid.T, realClock bool) zktest.Case {
+	generator := zktest.NewGenerator(source{t}, realClock)
+	step := rapid.Custom(func(t *rapid.T) int { generator.Step(source{t}); return 0 })
 	t.Repeat(map[string]func(*rapid.T){"step": func(t *rapid.T) { step.Draw(t, "step") }})
-	return h.End("random")
+	return generator.Finish("random")
 }

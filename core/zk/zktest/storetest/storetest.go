@@ -16,7 +16,7 @@ import (
 func Run(t *testing.T, newStore func() zk.Store) {
 	t.Helper()
 	passed, checked, skipped := 0, 0, 0
-	for i, c := range slices.Concat(zktest.Recorded().Cases, zktest.Found().Cases) {
+	for i, c := range slices.Concat(zktest.Recorded().Cases, zktest.Regressions().Cases) {
 		t.Run(c.Name, func(t *testing.T) {
 			store := newStore()
 			defer func() {
@@ -24,10 +24,11 @@ func Run(t *testing.T, newStore func() zk.Store) {
 					t.Error(err)
 				}
 			}()
-			if _, checks := store.(zk.ContainerChecker); !checks && slices.Contains(c.Tags, zktest.ContainerClock) {
-				t.Skip("skipped 1: the store does not remove containers when it is told the time")
+			_, isChecker := store.(zk.ContainerChecker)
+			if !isChecker && slices.Contains(c.Tags, zktest.TagContainerClock) {
+				t.Skip("the store does not implement zk.ContainerChecker")
 			}
-			o, err := zktest.PlayOn(store, &c, fmt.Sprintf("/zktest-%d", i))
+			o, err := zktest.ReplayOnStore(store, &c, fmt.Sprintf("/zktest-%d", i))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -43,5 +44,5 @@ func Run(t *testing.T, newStore func() zk.Store) {
 			}
 		})
 	}
-	t.Logf("%d cases passed; %d values checked, %d skipped because they belong to a client", passed, checked, skipped)
+	t.Logf("%d cases passed; %d values checked, %d client-only values skipped", passed, checked, skipped)
 }

@@ -12,27 +12,39 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// errorNames are the exported error values of go-zookeeper v1.0.4 that calls can return.
+// This file turns the steps of a case into go-zookeeper calls and formats their results.
+
+// errorNames maps go-zookeeper's errors to their names in case files.
 var errorNames = []struct {
 	err  error
 	name string
 }{
-	{gozk.ErrConnectionClosed, "ErrConnectionClosed"}, {gozk.ErrUnknown, "ErrUnknown"},
+	{gozk.ErrConnectionClosed, "ErrConnectionClosed"},
+	{gozk.ErrUnknown, "ErrUnknown"},
 	{gozk.ErrAPIError, "ErrAPIError"},
-	{gozk.ErrNoNode, "ErrNoNode"}, {gozk.ErrNoAuth, "ErrNoAuth"}, {gozk.ErrBadVersion, "ErrBadVersion"},
-	{gozk.ErrNoChildrenForEphemerals, "ErrNoChildrenForEphemerals"}, {gozk.ErrNodeExists, "ErrNodeExists"},
-	{gozk.ErrNotEmpty, "ErrNotEmpty"}, {gozk.ErrSessionExpired, "ErrSessionExpired"},
+	{gozk.ErrNoNode, "ErrNoNode"},
+	{gozk.ErrNoAuth, "ErrNoAuth"},
+	{gozk.ErrBadVersion, "ErrBadVersion"},
+	{gozk.ErrNoChildrenForEphemerals, "ErrNoChildrenForEphemerals"},
+	{gozk.ErrNodeExists, "ErrNodeExists"},
+	{gozk.ErrNotEmpty, "ErrNotEmpty"},
+	{gozk.ErrSessionExpired, "ErrSessionExpired"},
 	{gozk.ErrInvalidACL, "ErrInvalidACL"},
-	{gozk.ErrInvalidFlags, "ErrInvalidFlags"}, {gozk.ErrAuthFailed, "ErrAuthFailed"}, {gozk.ErrClosing, "ErrClosing"},
-	{gozk.ErrNothing, "ErrNothing"}, {gozk.ErrSessionMoved, "ErrSessionMoved"},
+	{gozk.ErrInvalidFlags, "ErrInvalidFlags"},
+	{gozk.ErrAuthFailed, "ErrAuthFailed"},
+	{gozk.ErrClosing, "ErrClosing"},
+	{gozk.ErrNothing, "ErrNothing"},
+	{gozk.ErrSessionMoved, "ErrSessionMoved"},
 	{gozk.ErrReconfigDisabled, "ErrReconfigDisabled"},
-	{gozk.ErrBadArguments, "ErrBadArguments"}, {gozk.ErrInvalidPath, "ErrInvalidPath"},
+	{gozk.ErrBadArguments, "ErrBadArguments"},
+	{gozk.ErrInvalidPath, "ErrInvalidPath"},
 	{gozk.ErrNoServer, "ErrNoServer"},
-	{gozk.ErrShortBuffer, "ErrShortBuffer"}, {gozk.ErrUnhandledFieldType, "ErrUnhandledFieldType"},
+	{gozk.ErrShortBuffer, "ErrShortBuffer"},
+	{gozk.ErrUnhandledFieldType, "ErrUnhandledFieldType"},
 	{gozk.ErrPtrExpected, "ErrPtrExpected"},
 }
 
-// errorValue is nil, the name of an exported error, or the message.
+// errorValue formats err for a result: by name if it has one, and otherwise by message.
 func errorValue(err error) any {
 	if err == nil {
 		return nil
@@ -45,33 +57,34 @@ func errorValue(err error) any {
 	return err.Error()
 }
 
-// call makes one call of the library and writes down what it returned.
+// call makes the client call named op and returns its result.
 func (p *player) call(s *session, op string, a zktest.Args) zktest.Result {
-	path, c, acl := p.names.Path(a.Path), s.conn, libraryACL(zktest.List(a.ACL, a.NoACL))
+	path, c, acl := p.normalizer.ServerPath(a.Path), s.conn, toClientACL(zktest.BuildACL(a.ACL, a.NoACL))
 	switch op {
 	case "create":
-		made, err := c.Create(path, bytes(a.Data), a.Flags, acl)
-		return p.path(made, err)
+		created, err := c.Create(path, a.Data.Bytes(), a.Flags, acl)
+		return p.pathResult(created, err)
 	case "create_container":
-		made, err := c.CreateContainer(path, bytes(a.Data), a.Flags, acl)
-		return p.path(made, err)
+		created, err := c.CreateContainer(path, a.Data.Bytes(), a.Flags, acl)
+		return p.pathResult(created, err)
 	case "create_ttl":
-		made, err := c.CreateTTL(path, bytes(a.Data), a.Flags, acl, time.Duration(a.TTLMS*float64(time.Millisecond)))
-		return p.path(made, err)
+		created, err := c.CreateTTL(path, a.Data.Bytes(), a.Flags, acl,
+			time.Duration(a.TTLMS*float64(time.Millisecond)))
+		return p.pathResult(created, err)
 	case "sync":
 		same, err := c.Sync(path)
-		return p.path(same, err)
+		return p.pathResult(same, err)
 	case "delete":
 		return zktest.Result{"error": errorValue(c.Delete(path, version(a.Version)))}
 	case "set":
-		stat, err := c.Set(path, bytes(a.Data), version(a.Version))
-		return p.stat(zktest.Result{}, stat, err)
+		stat, err := c.Set(path, a.Data.Bytes(), version(a.Version))
+		return p.withStat(zktest.Result{}, stat, err)
 	case "set_acl":
 		stat, err := c.SetACL(path, acl, version(a.Version))
-		return p.stat(zktest.Result{}, stat, err)
+		return p.withStat(zktest.Result{}, stat, err)
 	case "get_acl":
 		list, stat, err := c.GetACL(path)
-		return p.stat(zktest.Result{"acl": zktest.ShowACL(ourACL(list))}, stat, err)
+		return p.withStat(zktest.Result{"acl": zktest.FormatACL(fromClientACL(list))}, stat, err)
 	case "add_auth":
 		return zktest.Result{"error": errorValue(c.AddAuth(a.Scheme, []byte(a.Auth)))}
 	case "multi":
@@ -82,7 +95,7 @@ func (p *player) call(s *session, op string, a zktest.Args) zktest.Result {
 	return p.read(s, op, path, a.Watch)
 }
 
-// read makes a reading call, whose _w form leaves a channel under the name watch.
+// read performs get, exists or children. The _w variants save their channel under the name watch.
 func (p *player) read(s *session, op, path, watch string) zktest.Result {
 	var stat *gozk.Stat
 	var ch <-chan gozk.Event
@@ -96,7 +109,7 @@ func (p *player) read(s *session, op, path, watch string) zktest.Result {
 		} else {
 			data, stat, ch, err = s.conn.GetW(path)
 		}
-		out["data"] = zktest.ShowData(data)
+		out["data"] = zktest.FormatData(data)
 	case "exists", "exists_w":
 		if op == "exists" {
 			out["exists"], stat, err = s.conn.Exists(path)
@@ -110,67 +123,65 @@ func (p *player) read(s *session, op, path, watch string) zktest.Result {
 		} else {
 			names, stat, ch, err = s.conn.ChildrenW(path)
 		}
-		out.ShowChildren(names)
+		out.SetChildren(names)
 	}
 	if ch != nil {
-		s.keep(ch)
+		s.trackWatch(ch)
 	}
 	if watch != "" {
 		p.mu.Lock()
 		s.watches[watch] = ch
 		p.mu.Unlock()
 	}
-	return p.stat(out, stat, err)
+	return p.withStat(out, stat, err)
 }
 
-// path is the result of a call that returns a path.
-func (p *player) path(path string, err error) zktest.Result {
-	return zktest.Result{"error": errorValue(err), "path": p.names.ShowPath(path)}
+func (p *player) pathResult(path string, err error) zktest.Result {
+	return zktest.Result{"error": errorValue(err), "path": p.normalizer.CasePath(path)}
 }
 
-// stat adds a Stat and an error to a result.
-func (p *player) stat(out zktest.Result, stat *gozk.Stat, err error) zktest.Result {
+// withStat adds stat and err to out and returns it.
+func (p *player) withStat(out zktest.Result, stat *gozk.Stat, err error) zktest.Result {
 	out["error"], out["stat"] = errorValue(err), p.statValue(stat)
 	return out
 }
 
-// statValue is a Stat as results show it; no Stat is nil.
+// statValue formats stat, which may be nil, for a result.
 func (p *player) statValue(stat *gozk.Stat) any {
 	if stat == nil {
 		return nil
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.names.Stat(ourStat(stat))
+	return p.normalizer.Stat(fromClientStat(stat))
 }
 
-// multi makes a multi.
 func (p *player) multi(s *session, ops []zktest.SubOp) zktest.Result {
 	requests := make([]any, len(ops))
 	for i, op := range ops {
-		path := p.names.Path(op.Path)
+		path := p.normalizer.ServerPath(op.Path)
 		switch op.Op {
 		case "create":
 			requests[i] = &gozk.CreateRequest{
 				Path:  path,
-				Data:  bytes(op.Data),
-				Acl:   libraryACL(zktest.List(op.ACL, op.NoACL)),
+				Data:  op.Data.Bytes(),
+				Acl:   toClientACL(zktest.BuildACL(op.ACL, op.NoACL)),
 				Flags: op.Flags,
 			}
 		case "set":
-			requests[i] = &gozk.SetDataRequest{Path: path, Data: bytes(op.Data), Version: version(op.Version)}
+			requests[i] = &gozk.SetDataRequest{Path: path, Data: op.Data.Bytes(), Version: version(op.Version)}
 		case "delete":
 			requests[i] = &gozk.DeleteRequest{Path: path, Version: version(op.Version)}
 		case "check":
 			requests[i] = &gozk.CheckVersionRequest{Path: path, Version: version(op.Version)}
 		}
 	}
-	answers, err := s.conn.Multi(requests...)
-	results := make([]any, len(answers))
-	for i, r := range answers {
+	responses, err := s.conn.Multi(requests...)
+	results := make([]any, len(responses))
+	for i, r := range responses {
 		one := map[string]any{"error": errorValue(r.Error)}
 		if r.String != "" {
-			one["path"] = p.names.ShowPath(r.String)
+			one["path"] = p.normalizer.CasePath(r.String)
 		}
 		if r.Stat != nil {
 			one["stat"] = p.statValue(r.Stat)
@@ -180,7 +191,7 @@ func (p *player) multi(s *session, ops []zktest.SubOp) zktest.Result {
 	return zktest.Result{"error": errorValue(err), "results": results}
 }
 
-// fill creates count children one by one.
+// fill creates count children of path, named c000000, c000001 and so on.
 func fill(c *gozk.Conn, path string, count int) error {
 	for i := range count {
 		if _, err := c.Create(fmt.Sprintf("%s/c%06d", path, i), nil, 0, gozk.WorldACL(gozk.PermAll)); err != nil {
@@ -190,14 +201,14 @@ func fill(c *gozk.Conn, path string, count int) error {
 	return nil
 }
 
-// eventValue writes an event as results show it.
+// eventValue formats an event for a result.
 func (p *player) eventValue(e gozk.Event) any {
 	out := map[string]any{
 		"type":  strings.TrimPrefix(e.Type.String(), "Event"),
 		"state": strings.TrimPrefix(e.State.String(), "State"),
 	}
 	if e.Path != "" {
-		out["path"] = p.names.ShowPath(e.Path)
+		out["path"] = p.normalizer.CasePath(e.Path)
 	}
 	if e.Err != nil {
 		out["err"] = errorValue(e.Err)
@@ -205,7 +216,6 @@ func (p *player) eventValue(e gozk.Event) any {
 	return out
 }
 
-// eventValues writes a list of them.
 func (p *player) eventValues(events []gozk.Event) []any {
 	out := make([]any, len(events))
 	for i, e := range events {
@@ -214,15 +224,7 @@ func (p *player) eventValues(events []gozk.Event) []any {
 	return out
 }
 
-// bytes is the slice that a call sends; no data is a nil slice.
-func bytes(d *zktest.Data) []byte {
-	if d == nil {
-		return nil
-	}
-	return []byte(*d)
-}
-
-// version is a version argument with its default.
+// version returns *v, or zk.AnyVersion if v is nil.
 func version(v *int32) int32 {
 	if v == nil {
 		return zk.AnyVersion
@@ -230,8 +232,8 @@ func version(v *int32) int32 {
 	return *v
 }
 
-// libraryACL is a list in the library's type; nil is world:anyone with all permissions.
-func libraryACL(acl []zk.ACL) []gozk.ACL {
+// toClientACL converts acl to go-zookeeper's type. Nil means OPEN_ACL_UNSAFE.
+func toClientACL(acl []zk.ACL) []gozk.ACL {
 	if acl == nil {
 		return gozk.WorldACL(gozk.PermAll)
 	}
@@ -242,8 +244,7 @@ func libraryACL(acl []zk.ACL) []gozk.ACL {
 	return out
 }
 
-// ourACL is the way back.
-func ourACL(acl []gozk.ACL) []zk.ACL {
+func fromClientACL(acl []gozk.ACL) []zk.ACL {
 	out := make([]zk.ACL, len(acl))
 	for i, a := range acl {
 		out[i] = zk.ACL{Perms: a.Perms, Scheme: a.Scheme, ID: a.ID}
@@ -251,8 +252,7 @@ func ourACL(acl []gozk.ACL) []zk.ACL {
 	return out
 }
 
-// ourStat is the library's Stat in ours.
-func ourStat(s *gozk.Stat) zk.Stat {
+func fromClientStat(s *gozk.Stat) zk.Stat {
 	return zk.Stat{Czxid: s.Czxid, Mzxid: s.Mzxid, Pzxid: s.Pzxid, Ctime: s.Ctime, Mtime: s.Mtime, Version: s.Version,
 		Cversion: s.Cversion, Aversion: s.Aversion, EphemeralOwner: zk.SessionID(s.EphemeralOwner),
 		DataLength: s.DataLength, NumChildren: s.NumChildren}

@@ -8,10 +8,11 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// Compare plays one case on two servers at the same time, each through a real client, and returns
-// the first field in which their results differ; nil if there is none. Expectations of the case
-// play no part. A session that is to expire is ended at once instead of after its timeout. An error
-// means that a server could not be used or a step not be made.
+// Compare runs c on two servers concurrently and returns the first difference between their
+// results, or nil. It ignores the case's expectations, and it forces sessions to expire instead of
+// waiting for their timeouts. An error means that a server was unusable or a step could not run.
+//
+// Unlike Run, Compare trusts c to stay within its base znode, as the histories from Random do.
 func Compare(c *zktest.Case, want, got Target) (*zktest.Difference, error) {
 	one, err := newPlayer(want)
 	if err != nil {
@@ -21,25 +22,25 @@ func Compare(c *zktest.Case, want, got Target) (*zktest.Difference, error) {
 	if err != nil {
 		return nil, errors.Join(err, one.finish())
 	}
-	// The same full paths on both: a server deletes the ephemerals of a session in the order of the
-	// hashes of theirs.
-	err = one.plant()
+	// Both servers must use the same base path, because the order in which a session's ephemeral
+	// znodes are deleted depends on the hashes of their full paths.
+	err = one.createBase()
 	if err == nil {
-		err = other.plantAt(one.names.Base)
+		err = other.createBaseAt(one.normalizer.Base)
 	}
-	var results [2]tape
+	var results [2]playback
 	if err == nil {
-		results, err = both(c, one, other)
+		results, err = recordBoth(c, one, other)
 	}
-	// Sessions that end late would take a zxid of the next history.
+	// A session left open would expire during the next history and shift its zxids.
 	if err := errors.Join(err, one.finish(), other.finish()); err != nil {
 		return nil, err
 	}
 	return zktest.Compare(c, &results[0], &results[1])
 }
 
-// both has two players play at the same time.
-func both(c *zktest.Case, one, other *player) (results [2]tape, err error) {
+// recordBoth runs c on two players concurrently.
+func recordBoth(c *zktest.Case, one, other *player) (results [2]playback, err error) {
 	var errs [2]error
 	var wait sync.WaitGroup
 	for i, p := range []*player{one, other} {
@@ -49,15 +50,15 @@ func both(c *zktest.Case, one, other *player) (results [2]tape, err error) {
 	return results, errors.Join(errs[:]...)
 }
 
-// Record plays a case on a server and makes what its client saw the expectations: a history becomes
-// a case for a file.
+// Record runs c on a server and stores the results as its expectations. Like Compare, it trusts c
+// to stay within its base znode.
 func Record(c *zktest.Case, t Target) error {
 	p, err := newPlayer(t)
 	if err != nil {
 		return err
 	}
-	var results tape
-	if err = p.plant(); err == nil {
+	var results playback
+	if err = p.createBase(); err == nil {
 		results, err = p.record(c)
 	}
 	if err := errors.Join(err, p.finish()); err != nil {
@@ -66,30 +67,30 @@ func Record(c *zktest.Case, t Target) error {
 	return zktest.Record(c, &results)
 }
 
-// tape is a player that gives recorded results, one a step.
-type tape []zktest.Result
+// playback is a zktest.Player that returns previously recorded results.
+type playback []zktest.Result
 
-// Do gives the next result.
-func (t *tape) Do(*zktest.Step) (zktest.Result, error) {
+// Do returns the next result.
+func (t *playback) Do(*zktest.Step) (zktest.Result, error) {
 	r := (*t)[0]
 	*t = (*t)[1:]
 	return r, nil
 }
 
-// Visible reports that everything was recorded.
-func (*tape) Visible(_ *zktest.Step, _ string, want any) (any, int) { return want, 0 }
+// Visible implements zktest.Player. Every field is visible.
+func (*playback) Visible(_ *zktest.Step, _ string, want any) (any, int) { return want, 0 }
 
-// newPlayer is a player that has sessions expire at once; it has no base node yet.
+// newPlayer returns a player with forceExpiry set. The caller must create the base znode.
 func newPlayer(t Target) (*player, error) {
 	admin, err := openSession("", t, 30_000)
-	return &player{target: t, admin: admin, sessions: map[string]*session{}, hasty: true}, err
+	return &player{target: t, admin: admin, sessions: map[string]*session{}, forceExpiry: true}, err
 }
 
-// finish tidies up and waits until every session has ended.
-func (p *player) finish() error { return errors.Join(p.tidy(), p.admin.close()) }
+// finish cleans up after the case and closes the admin session.
+func (p *player) finish() error { return errors.Join(p.cleanUp(), p.admin.close()) }
 
-// record plays a case and keeps what every step gave.
-func (p *player) record(c *zktest.Case) (out tape, err error) {
+// record runs c and returns the result of every step.
+func (p *player) record(c *zktest.Case) (out playback, err error) {
 	for i := range c.Steps {
 		r, err := p.Do(&c.Steps[i])
 		if err != nil {
@@ -100,13 +101,13 @@ func (p *player) record(c *zktest.Case) (out tape, err error) {
 	return out, nil
 }
 
-// Random is the history of a seed, ready to be compared.
+// Random returns the random history for seed, followed by steps that read the final tree.
 func Random(seed uint64, steps int) zktest.Case {
-	dice := zktest.Seed(seed)
-	return readBack(zktest.Random(&dice, fmt.Sprintf("random-%d", seed), steps, true))
+	source := zktest.Seed(seed)
+	return readBack(zktest.Random(&source, fmt.Sprintf("random-%d", seed), steps, true))
 }
 
-// readBack has a fresh session read the whole tree at the end.
+// readBack appends steps that read the final tree on a new session.
 func readBack(c zktest.Case) zktest.Case {
 	c.Steps = append(c.Steps, zktest.Step{Session: "reader", Op: "open"})
 	c.Steps = append(c.Steps, zktest.ReadBack("reader")...)

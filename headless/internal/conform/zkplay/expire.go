@@ -10,46 +10,46 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
-// expire ends the session that owns an ephemeral node, if it is one of the case's whose network is
-// cut: it is resumed on another connection and closed there. For everybody else, and for its client
-// once the network is there again, that is what an expiry is: one closeSession transaction.
+// expire forces the session that owns the ephemeral znode at path to expire, provided that it is a
+// disconnected session of this case. It resumes the session on a second connection and closes it
+// there. Clients cannot distinguish that from a timeout: both are one closeSession transaction.
 func (p *player) expire(path string) error {
-	there, stat, err := p.admin.conn.Exists(path)
-	if err != nil || !there {
+	exists, stat, err := p.admin.conn.Exists(path)
+	if err != nil || !exists {
 		return err
 	}
 	for _, s := range p.sessions {
-		if cut, _ := s.tap.get(); cut && s.conn.SessionID() == stat.EphemeralOwner {
-			return p.end(s.tap.identity())
+		if cut, _ := s.proxy.faults(); cut && s.conn.SessionID() == stat.EphemeralOwner {
+			return p.killSession(s.proxy.credentials())
 		}
 	}
 	return nil
 }
 
-// end resumes a session and closes it.
-func (p *player) end(id zk.SessionID, password []byte) error {
-	c, err := p.target.Dial("tcp", p.target.Servers[0], patience)
+// killSession resumes a session on a new connection and closes it.
+func (p *player) killSession(id zk.SessionID, password []byte) error {
+	c, err := p.target.Dial("tcp", p.target.Servers[0], waitTimeout)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	_ = c.SetDeadline(time.Now().Add(patience)) // a connection that is up takes one
-	const timeoutMS = 10_000                    // it is closed at once
-	hello := jute.ConnectRequest{TimeoutMS: timeoutMS, SessionID: id, Password: password}
-	answer, err := ask(c, hello.Append)
+	_ = c.SetDeadline(time.Now().Add(waitTimeout)) // fails only if c is closed
+	const timeoutMS = 10_000                       // arbitrary
+	request := jute.ConnectRequest{TimeoutMS: timeoutMS, SessionID: id, Password: password}
+	response, err := roundTrip(c, request.Append)
 	if err != nil {
 		return err
 	}
-	if r, err := jute.DecodeConnectResponse(answer); err != nil || r.SessionID != id {
-		return fmt.Errorf("session 0x%x could not be resumed: it is answered 0x%x, %v", int64(id),
+	if r, err := jute.DecodeConnectResponse(response); err != nil || r.SessionID != id {
+		return fmt.Errorf("resume session 0x%x: got session 0x%x (decode error: %v)", int64(id),
 			int64(r.SessionID), err)
 	}
-	_, err = ask(c, jute.Request{Xid: 1, Code: jute.OpClose}.Append)
+	_, err = roundTrip(c, jute.Request{Xid: 1, Code: jute.OpClose}.Append)
 	return err
 }
 
-// ask sends one frame and reads one.
-func ask(c net.Conn, body func([]byte) []byte) ([]byte, error) {
+// roundTrip sends one frame and returns the response frame.
+func roundTrip(c net.Conn, body func([]byte) []byte) ([]byte, error) {
 	if _, err := c.Write(jute.EndFrame(body(jute.BeginFrame(nil)), 0)); err != nil {
 		return nil, err
 	}

@@ -1,6 +1,5 @@
-// Package zkplay replays zkcases/1 files through the real client library, go-zookeeper v1.0.4,
-// against any ZooKeeper server: a real one, an ensemble, or the emulator of
-// headless/internal/zkserver.
+// Package zkplay runs ZooKeeper conformance cases (see package zktest) through the go-zookeeper
+// client library, against a real server, an ensemble or the emulator in package zkserver.
 package zkplay
 
 import (
@@ -16,38 +15,38 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// Target is the server or ensemble to play against. Nothing else may use it meanwhile: cases count
-// zxids.
+// Target is the server or ensemble under test. It must be otherwise idle, because cases expect
+// exact zxids.
 type Target struct {
-	Servers []string // host:port each
-	Chroot  string   // where the cases' base nodes are made; it exists already. "" is the root
-	Dial    Dial     // net.DialTimeout, or a way into a server in this process
+	Servers []string // host:port addresses
+	Chroot  string   // existing parent of the base znodes; "" means the root
+	Dial    Dial     // net.DialTimeout, or a dialer for an in-process server
 
 	// NewServer, if set, makes Run start an empty server for every case and ignore Dial. Only then
 	// may a case write outside its base znode.
 	NewServer func() (dial Dial, stop func() error)
 }
 
-// MicroVersion tags cases whose outcome differs between releases of ZooKeeper 3.8.
+// TagMicroVersion marks cases whose outcome differs among ZooKeeper 3.8.x releases.
 const MicroVersion = "micro-version"
 
-// Report is the outcome of a file. Cases tagged micro-version are counted apart.
+// Report summarizes a run. Cases tagged TagMicroVersion are counted separately.
 type Report struct {
 	Passed, Failed           int
 	MicroPassed, MicroFailed int
-	Checked, Skipped         int // expected values that were compared, and that were not
+	Checked, Skipped         int // numbers of expected values
 	Failures                 []Failure
-	Left                     []string // base nodes that could not be removed, since a case locked something in them
+	Left                     []string // base znodes that could not be deleted, typically due to an ACL
 }
 
-// Failure is one thing that was not as expected; Broken says why a step could not be made, which
-// ends its case.
+// Failure is an unmet expectation or, if AbortReason is set, a case that could not run to
+// completion.
 type Failure struct {
 	zktest.Difference
 	Broken string
 }
 
-// String is the failure in one line.
+// String formats the failure on one line.
 func (f Failure) String() string {
 	if f.Broken != "" {
 		return f.Broken
@@ -55,9 +54,9 @@ func (f Failure) String() string {
 	return f.Difference.String()
 }
 
-// Run plays every case of a file. each, if not nil, hears of every case when it is done. An error
-// means that the server could not be used, not that a case failed.
-func Run(t Target, f *zktest.File, each func(done int, failures []Failure)) (Report, error) {
+// Run runs every case in f, calling progress (if not nil) after each. Failed cases are listed in
+// the Report; an error means that the server was unusable.
+func Run(t Target, f *zktest.File, progress func(done int, failures []Failure)) (Report, error) {
 	var r Report
 	for i := range f.Cases {
 		c := &f.Cases[i]
@@ -65,8 +64,8 @@ func Run(t Target, f *zktest.File, each func(done int, failures []Failure)) (Rep
 		if err != nil {
 			return r, fmt.Errorf("case %s: %w", c.Name, err)
 		}
-		if each != nil {
-			each(i+1, failures)
+		if progress != nil {
+			progress(i+1, failures)
 		}
 	}
 	return r, nil
@@ -94,7 +93,7 @@ func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err erro
 		return nil, err
 	}
 	p := &player{target: t, admin: admin, sessions: map[string]*session{}}
-	if err := p.plant(); err != nil {
+	if err := p.createBase(); err != nil {
 		return nil, errors.Join(err, p.finish())
 	}
 	outcome, err := zktest.Replay(playable, p)
@@ -108,13 +107,13 @@ func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err erro
 	r.Skipped += outcome.Skipped
 	r.count(c, failures)
 	err = p.finish()
-	if p.left && t.NewServer == nil {
-		r.Left = append(r.Left, p.names.Base)
+	if p.baseLeftOver && t.NewServer == nil {
+		r.Left = append(r.Left, p.normalizer.Base)
 	}
 	return failures, err
 }
 
-// count adds one case.
+// count adds the outcome of one case to the report.
 func (r *Report) count(c *zktest.Case, failures []Failure) {
 	r.Failures = append(r.Failures, failures...)
 	passed, failed := &r.Passed, &r.Failed
@@ -128,76 +127,75 @@ func (r *Report) count(c *zktest.Case, failures []Failure) {
 	}
 }
 
-// player plays one case; it is a zktest.Player.
+// player implements zktest.Player with real client connections.
 type player struct {
-	target   Target
-	admin    *session // makes and removes the base node and takes no part
-	sessions map[string]*session
-	left     bool // the base node could not be removed
-	hasty    bool // await_gone ends the session that it waits for
+	target       Target
+	admin        *session // creates and deletes the base znode
+	sessions     map[string]*session
+	baseLeftOver bool // the base znode could not be deleted
+	forceExpiry  bool // await_gone expires a session instead of waiting for its timeout
 
-	mu    sync.Mutex // guards what async calls use too: names.Owners and the sessions' watches
-	names zktest.Names
+	mu         sync.Mutex // guards normalizer.Owners and session.watches, which async calls use
+	normalizer zktest.Normalizer
 }
 
-// tidy closes the case's sessions and removes its base node. An error means that a session may live
-// on until it expires.
-func (p *player) tidy() error {
+// cleanUp closes the case's sessions and deletes its base znode. After an error, a session may
+// remain open until it times out.
+func (p *player) cleanUp() error {
 	var errs []error
 	for _, name := range slices.Sorted(maps.Keys(p.sessions)) {
-		errs = append(errs, p.leave(p.sessions[name]))
+		errs = append(errs, p.closeSession(p.sessions[name]))
 	}
-	if p.names.Base != "" {
-		p.left = remove(p.admin.conn, p.names.Base) != nil
+	if p.normalizer.Base != "" {
+		p.baseLeftOver = deleteRecursive(p.admin.conn, p.normalizer.Base) != nil
 	}
 	return errors.Join(errs...)
 }
 
-// plant makes the base node.
-func (p *player) plant() error {
-	return p.base(p.target.Chroot+"/case-", gozk.FlagSequence)
+// createBase creates a base znode with a unique name.
+func (p *player) createBase() error {
+	return p.initBase(p.target.Chroot+"/case-", gozk.FlagSequence)
 }
 
-// plantAt makes the base node with a given path, and what is missing above it.
-func (p *player) plantAt(path string) error {
+// createBaseAt creates the base znode at path, along with any missing ancestors.
+func (p *player) createBaseAt(path string) error {
 	for i := 1; i < len(path); i++ {
 		if path[i] != '/' {
 			continue
 		}
-		if _, err := p.admin.conn.Create(path[:i], []byte{}, 0, gozk.WorldACL(gozk.PermAll)); err != nil &&
-			err != gozk.ErrNodeExists {
-			return fmt.Errorf("making %s: %w", path[:i], err)
+		_, err := p.admin.conn.Create(path[:i], []byte{}, 0, gozk.WorldACL(gozk.PermAll))
+		if err != nil && err != gozk.ErrNodeExists {
+			return fmt.Errorf("create %s: %w", path[:i], err)
 		}
 	}
-	return p.base(path, 0)
+	return p.initBase(path, 0)
 }
 
-// base makes the base node and reads where its zxids begin.
-func (p *player) base(path string, flags int32) error {
+// initBase creates the base znode and initializes the normalizer from its path and zxid.
+func (p *player) initBase(path string, flags int32) error {
 	base, err := p.admin.conn.Create(path, []byte{}, flags, gozk.WorldACL(gozk.PermAll))
 	if err != nil {
-		return fmt.Errorf("making its base node: %w", err)
+		return fmt.Errorf("create base znode: %w", err)
 	}
 	_, stat, err := p.admin.conn.Exists(base)
 	if err != nil {
-		return fmt.Errorf("reading its base node: %w", err)
+		return fmt.Errorf("stat base znode: %w", err)
 	}
-	p.names = zktest.Names{Base: base, BaseZxid: stat.Czxid, Owners: map[zk.SessionID]string{}}
+	p.normalizer = zktest.Normalizer{Base: base, BaseZxid: stat.Czxid, Owners: map[zk.SessionID]string{}}
 	return nil
 }
 
-// leave closes a session that a case left open, with its network healed so that it does not linger
-// until it expires.
-func (p *player) leave(s *session) error {
+// closeSession closes s, first restoring its network so that the request reaches the server.
+func (p *player) closeSession(s *session) error {
 	var err error
-	if cut, stalled := s.tap.get(); cut || stalled {
-		err = s.heal(p.names.Base)
+	if cut, stalled := s.proxy.faults(); cut || stalled {
+		err = s.heal(p.normalizer.Base)
 	}
 	return errors.Join(err, s.close())
 }
 
-// remove deletes a node with everything below it.
-func remove(c *gozk.Conn, path string) error {
+// deleteRecursive deletes the subtree at path.
+func deleteRecursive(c *gozk.Conn, path string) error {
 	for {
 		names, _, err := c.Children(path)
 		if err == gozk.ErrNoNode {
@@ -207,7 +205,7 @@ func remove(c *gozk.Conn, path string) error {
 			return err
 		}
 		for _, n := range names {
-			if err := remove(c, path+"/"+n); err != nil {
+			if err := deleteRecursive(c, path+"/"+n); err != nil {
 				return err
 			}
 		}

@@ -2,7 +2,9 @@ package zkplay
 
 import (
 	"flag"
+	"maps"
 	"net"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -10,7 +12,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktest"
 	"controllerscope/headless/internal/zkserver"
@@ -20,17 +21,19 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
 
-// TestRecorded plays the recorded cases on every kind of server at the same time, since most of the
-// time goes into waiting for reconnects and expiries. Every case must pass on each.
+// TestRecorded runs the recorded ZooKeeper cases on the emulator and on real servers, and checks
+// the results published on the Fidelity page. The targets run concurrently because most of the time
+// is spent waiting for reconnects and session timeouts.
 func TestRecorded(t *testing.T) {
 	t.Run("emulator", func(t *testing.T) {
 		t.Parallel()
-		overTCP := emulator(t)
+		overTCP := newFastEmulator(t)
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		require.NoError(t, err)
 		served := make(chan error, 1)
 		go func() { served <- overTCP.Serve(l) }()
-		playAll(t, "emulator", map[string]Target{"pipe": pipe(emulator(t)), "TCP": tcp(l.Addr().String())})
+		playAll(t, "emulator", map[string]Target{"pipe": pipeTarget(newFastEmulator(t)),
+			"TCP": tcpTarget(l.Addr().String())})
 		require.NoError(t, overTCP.Close())
 		require.NoError(t, <-served)
 	})
@@ -38,10 +41,10 @@ func TestRecorded(t *testing.T) {
 		t.Parallel()
 		standalone := zkensemble.ForTest(t, zkensemble.Options{TickMS: 500})
 		three := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, TickMS: 500})
-		// A follower has to ask the leader for every write.
+		// A follower forwards every write to the leader.
 		playAll(t, "real", map[string]Target{
-			"standalone":        tcp(standalone.Connect()),
-			"follower of three": tcp(three.Addresses()[three.Follower()]),
+			"standalone":        tcpTarget(standalone.Connect()),
+			"follower of three": tcpTarget(three.Addresses()[three.Follower()]),
 		})
 	})
 }
@@ -49,7 +52,7 @@ func TestRecorded(t *testing.T) {
 // playAll plays the recorded cases on all targets at once.
 func playAll(t *testing.T, kind string, targets map[string]Target) {
 	var wait sync.WaitGroup
-	names := kafka.SortedKeys(targets)
+	names := slices.Sorted(maps.Keys(targets))
 	rows := make([]fidelity.Row, len(names))
 	for i, name := range names {
 		wait.Go(func() {
@@ -69,35 +72,34 @@ func playAll(t *testing.T, kind string, targets map[string]Target) {
 	}
 }
 
-// emulator is a fresh one with ticks of half a second.
-func emulator(t *testing.T) *zkserver.Server {
+// newFastEmulator starts an emulator with a 500 ms tickTime, which allows short session timeouts.
+func newFastEmulator(t *testing.T) *zkserver.Server {
 	s := zkserver.New(zkmem.New(zkmem.Options{TickMS: 500}), zkserver.Options{TickMS: 500})
 	t.Cleanup(func() { assert.NoError(t, s.Close()) })
 	return s
 }
 
-func pipe(s *zkserver.Server) Target {
+func pipeTarget(s *zkserver.Server) Target {
 	return Target{
 		Servers: []string{"127.0.0.1:2181"},
 		Dial:    func(string, string, time.Duration) (net.Conn, error) { return s.Dial() },
 	}
 }
 
-func tcp(addresses ...string) Target { return Target{Servers: addresses, Dial: net.DialTimeout} }
+func tcpTarget(addresses ...string) Target { return Target{Servers: addresses, Dial: net.DialTimeout} }
 
-// play reads steps of one case, after the opening of session A, and plays them on an emulator.
+// play opens session A on a new emulator and runs the given JSON steps.
 func play(t *testing.T, tags, steps string) Report {
 	t.Helper()
 	f, err := zktest.Read("f", []byte(`{"format":"zkcases/1","cases":[{"name":"c","tags":[`+tags+
 		`],"steps":[{"session":"A","op":"open"},`+steps+`]}]}`))
 	require.NoError(t, err)
-	r, err := Run(pipe(emulator(t)), f, nil)
+	r, err := Run(pipeTarget(newFastEmulator(t)), f, nil)
 	require.NoError(t, err)
 	return r
 }
 
-// texts are the failures as they are printed.
-func texts(r Report) []string {
+func failureMessages(r Report) []string {
 	out := []string{}
 	for _, f := range r.Failures {
 		out = append(out, f.String())
@@ -119,21 +121,23 @@ func TestWrongExpectationsFail(t *testing.T) {
 		`case c, step 2 (create), error: want "ErrNoNode", got null`,
 		`case c, step 2 (create), path: want "~/b", got "~/a"`,
 		`case c, step 3 (get_w), data: want "y", got "x"`,
-		`case c, step 4 (set), stat: want "zero", got {"aversion":0,"cversion":0,"czxid":2,"dataLength":0,"ephemeralOwner":0,"mzxid":3,"numChildren":0,"pzxid":2,"version":1}`,
+		`case c, step 4 (set), stat: want "zero", got {"aversion":0,"cversion":0,"czxid":2,` +
+			`"dataLength":0,"ephemeralOwner":0,"mzxid":3,"numChildren":0,"pzxid":2,"version":1}`,
 		`case c, step 5 (watch), closed: want false, got true`,
 		`case c, step 5 (watch), event: want null, got {"path":"~/a","state":"SyncConnected","type":"NodeDataChanged"}`,
-		`case c, step 6 (events), events: want [], got [{"path":"~/a","state":"SyncConnected","type":"NodeDataChanged"}]`,
-	}, texts(r))
+		`case c, step 6 (events), events: want [], ` +
+			`got [{"path":"~/a","state":"SyncConnected","type":"NodeDataChanged"}]`,
+	}, failureMessages(r))
 }
 
-func TestMicroVersionIsCountedApart(t *testing.T) {
+func TestMicroVersionIsCountedSeparately(t *testing.T) {
 	t.Parallel()
 	r := play(t, `"micro-version"`, `{"session":"A","op":"state","expect":{"state":"Expired"}}`)
 	assert.Equal(t, [4]int{0, 0, 0, 1}, [4]int{r.Passed, r.Failed, r.MicroPassed, r.MicroFailed})
 }
 
-// TestStall has a call sent to a server that does not answer: it is applied all the same, and
-// answered when the network is there again (reference, section 0).
+// TestStall checks that a request sent during a stall is applied, and that its response arrives
+// when the stall ends.
 func TestStall(t *testing.T) {
 	t.Parallel()
 	r := play(t, ``, `
@@ -144,11 +148,11 @@ func TestStall(t *testing.T) {
 		{"session":"A","op":"state","expect":{"state":"HasSession"}},
 		{"session":"A","op":"heal"},
 		{"session":"A","op":"await","args":{"handle":"h"},"expect":{"error":null,"path":"~/a"}}`)
-	assert.Empty(t, texts(r))
+	assert.Empty(t, failureMessages(r))
 }
 
-// TestStallForTooLong has the client give the connection up after 2/3 of its timeout of 3 s, and
-// its call with it, though it was applied; the session goes on (reference, 6.3 and 6.4).
+// TestStallForTooLong checks that the client disconnects after two thirds of its session timeout.
+// The call fails although it was applied, and the session survives.
 func TestStallForTooLong(t *testing.T) {
 	t.Parallel()
 	f, err := zktest.Read("f", []byte(`{"format":"zkcases/1","cases":[{"name":"c","steps":[
@@ -159,16 +163,18 @@ func TestStallForTooLong(t *testing.T) {
 		{"session":"A","op":"heal"},
 		{"session":"A","op":"exists","args":{"path":"~/a"},"expect":{"exists":true}},
 		{"session":"A","op":"exists","args":{"path":"~/e"},"expect":{"exists":true}},
-		{"session":"A","op":"events","expect":{"events":[{"type":"Session","state":"Disconnected"},{"type":"Session","state":"Connecting"},{"type":"Session","state":"Connected"},{"type":"Session","state":"HasSession"}]}}]}]}`))
+		{"session":"A","op":"events","expect":{"events":[
+			{"type":"Session","state":"Disconnected"},{"type":"Session","state":"Connecting"},
+			{"type":"Session","state":"Connected"},{"type":"Session","state":"HasSession"}]}}]}]}`))
 	require.NoError(t, err)
 	s := zkserver.New(zkmem.New(zkmem.Options{TickMS: 500}), zkserver.Options{TickMS: 500})
 	defer s.Close()
-	r, err := Run(pipe(s), f, nil)
+	r, err := Run(pipeTarget(s), f, nil)
 	require.NoError(t, err)
-	assert.Empty(t, texts(r))
+	assert.Empty(t, failureMessages(r))
 }
 
-func TestServerAway(t *testing.T) {
+func TestServerVersion(t *testing.T) {
 	t.Parallel()
 	s := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{})
 	l, err := net.Listen("tcp", "127.0.0.1:0")

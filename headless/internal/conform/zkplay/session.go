@@ -2,7 +2,7 @@ package zkplay
 
 import (
 	"fmt"
-	"sort"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -12,106 +12,114 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// patience bounds every wait: more than the longest session timeout that a server grants at default
-// ticks (40 s).
-const patience = 90 * time.Second
+// This file wraps a go-zookeeper connection so that a case can wait for and inspect its events.
 
-// session is one client: a connection of go-zookeeper through a tap, with everything it was told.
+// waitTimeout bounds every wait. It exceeds the default maximum session timeout of 40 seconds.
+const waitTimeout = 90 * time.Second
+
+// session is a go-zookeeper client that connects through a fault-injecting proxy.
 type session struct {
 	name    string
 	conn    *gozk.Conn
-	tap     *tap
-	servers inTurn
-	ended   chan struct{} // the global event channel has been closed
+	proxy   *proxy
+	servers roundRobin
+	ended   chan struct{} // closed when the library closes its event channel
 	watches map[string]<-chan gozk.Event
-	calls   map[string]chan zktest.Result // async ones under their names
+	calls   map[string]chan zktest.Result // results of async calls, by handle
 
-	mu    sync.Mutex
-	told  sync.Cond
-	log   []gozk.Event // not looked at yet
-	state gozk.State   // the last one told
-	// the session state that the last look ended with; stateNone if it ended with another event
-	shown gozk.State
-	armed map[<-chan gozk.Event]struct{} // every watch channel whose event has not been taken
-	// the library held watches when it last got a session, and sets them again on its own
-	owes bool
+	mu      sync.Mutex
+	changed sync.Cond
+	unread  []gozk.Event // events since the last takeEvents
+	state   gozk.State   // from the latest session event
+	// lastReported is the state in the last event taken, or stateNone if that was not a session
+	// event.
+	lastReported  gozk.State
+	activeWatches map[<-chan gozk.Event]struct{} // channels whose event has not been consumed
+	// restoresWatches is set if the client held watches when it last connected, and so sends
+	// SetWatches.
+	restoresWatches bool
 }
 
-// stateNone is no state of the library's.
+// stateNone differs from every state that go-zookeeper defines.
 const stateNone gozk.State = -1000
 
-// quiet drops what the library logs.
-type quiet struct{}
+// discardLogger silences go-zookeeper.
+type discardLogger struct{}
 
-func (quiet) Printf(string, ...any) {}
+func (discardLogger) Printf(string, ...any) {}
 
 // openSession connects and waits for HasSession.
 func openSession(name string, t Target, timeoutMS int32) (*session, error) {
-	s := &session{name: name, tap: newTap(t.Dial), ended: make(chan struct{}), shown: stateNone,
-		armed: map[<-chan gozk.Event]struct{}{}, watches: map[string]<-chan gozk.Event{},
-		calls: map[string]chan zktest.Result{}}
-	s.told.L = &s.mu
+	s := &session{
+		name:          name,
+		proxy:         newProxy(t.Dial),
+		ended:         make(chan struct{}),
+		lastReported:  stateNone,
+		activeWatches: map[<-chan gozk.Event]struct{}{},
+		watches:       map[string]<-chan gozk.Event{},
+		calls:         map[string]chan zktest.Result{},
+	}
+	s.changed.L = &s.mu
 	conn, events, err := gozk.Connect(t.Servers, time.Duration(timeoutMS)*time.Millisecond,
-		gozk.WithDialer(s.tap.open), gozk.WithHostProvider(&s.servers),
-		gozk.WithEventCallback(s.hear), gozk.WithLogger(quiet{}), gozk.WithLogInfo(false))
+		gozk.WithDialer(s.proxy.open), gozk.WithHostProvider(&s.servers),
+		gozk.WithEventCallback(s.handleEvent), gozk.WithLogger(discardLogger{}), gozk.WithLogInfo(false))
 	if err != nil {
 		return nil, err
 	}
 	s.conn = conn
 	go func() {
 		for range events {
-			// The callback has seen it already; only the end of the channel matters.
+			// Drain the channel; handleEvent has already seen each event.
 		}
 		close(s.ended)
 	}()
-	if !s.await(gozk.StateHasSession, patience) {
+	if !s.await(gozk.StateHasSession, waitTimeout) {
 		conn.Close()
-		return nil, fmt.Errorf("no session within %v at %s", patience, strings.Join(t.Servers, ","))
+		return nil, fmt.Errorf("no session within %v at %s", waitTimeout, strings.Join(t.Servers, ","))
 	}
 	return s, nil
 }
 
-// inTurn is the servers of a client, one after the other. The library pauses for a second before
-// the rounds that it is told of: here only when one has failed.
-type inTurn struct {
+// roundRobin is a gozk.HostProvider that requests the library's one-second backoff only after every
+// server has failed. This keeps ordinary reconnects fast.
+type roundRobin struct {
 	servers []string
 	next    int
-	failed  int // since the client was connected
+	failed  int // attempts since the last successful connection
 }
 
-func (h *inTurn) Init(servers []string) error { h.servers = servers; return nil }
-func (h *inTurn) Len() int                    { return len(h.servers) }
-func (h *inTurn) Connected()                  { h.failed = 0 }
-func (h *inTurn) Next() (string, bool) {
+func (h *roundRobin) Init(servers []string) error { h.servers = servers; return nil }
+func (h *roundRobin) Len() int                    { return len(h.servers) }
+func (h *roundRobin) Connected()                  { h.failed = 0 }
+func (h *roundRobin) Next() (string, bool) {
 	server := h.servers[h.next%len(h.servers)]
 	pause := h.failed >= len(h.servers) && h.failed%len(h.servers) == 0
 	h.next, h.failed = h.next+1, h.failed+1
 	return server, pause
 }
 
-// hear is the library's event callback: it sees every event in order and must not block.
-func (s *session) hear(e gozk.Event) {
+// handleEvent is the library's event callback. It receives every event in order and must not block.
+func (s *session) handleEvent(e gozk.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.log = append(s.log, e)
+	s.unread = append(s.unread, e)
 	if e.Type == gozk.EventSession {
 		s.state = e.State
 		switch e.State {
 		case gozk.StateHasSession:
-			s.owes = s.holdsWatch()
+			s.restoresWatches = s.holdsWatch()
 		case gozk.StateExpired:
-			// the server did answer; the library calls this in the goroutine that asks for the next
-			// one
+			// The server responded, so skip the backoff. This does not race with Next, which the
+			// library calls on the same goroutine.
 			s.servers.Connected()
 		}
 	}
-	s.told.Broadcast()
+	s.changed.Broadcast()
 }
 
-// holdsWatch reports whether a watch of the client is armed: its channel is empty. The lock is
-// held.
+// holdsWatch reports whether any watch has yet to fire. The caller must hold s.mu.
 func (s *session) holdsWatch() bool {
-	for ch := range s.armed {
+	for ch := range s.activeWatches {
 		if len(ch) == 0 {
 			return true
 		}
@@ -119,28 +127,28 @@ func (s *session) holdsWatch() bool {
 	return false
 }
 
-// keep notes that a call has left a watch, forget that its event has been taken.
-func (s *session) keep(ch <-chan gozk.Event) {
+// trackWatch records a watch channel returned by the library.
+func (s *session) trackWatch(ch <-chan gozk.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.armed[ch] = struct{}{}
+	s.activeWatches[ch] = struct{}{}
 }
 
-func (s *session) forget(ch <-chan gozk.Event) {
+func (s *session) untrackWatch(ch <-chan gozk.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.armed, ch)
+	delete(s.activeWatches, ch)
 }
 
-// await waits until the last state told is want.
+// await waits up to limit for the session to reach state want, and reports whether it did.
 func (s *session) await(want gozk.State, limit time.Duration) bool {
-	return s.until(limit, func() bool { return s.state == want })
+	return s.waitUntil(limit, func() bool { return s.state == want })
 }
 
-// until waits for a condition on what was told.
-func (s *session) until(limit time.Duration, ready func() bool) bool {
+// waitUntil waits up to limit for ready, which it calls with s.mu held, to return true.
+func (s *session) waitUntil(limit time.Duration, ready func() bool) bool {
 	end := time.Now().Add(limit)
-	wake := time.AfterFunc(limit, s.told.Broadcast)
+	wake := time.AfterFunc(limit, s.changed.Broadcast)
 	defer wake.Stop()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -148,13 +156,13 @@ func (s *session) until(limit time.Duration, ready func() bool) bool {
 		if !time.Now().Before(end) {
 			return false
 		}
-		s.told.Wait()
+		s.changed.Wait()
 	}
 	return true
 }
 
-// flush makes sure that everything the server has queued for this session is in: a sync and a read
-// after it. Without a session there is nothing to wait for.
+// flush waits for pending notifications by issuing a sync and a read, whose responses the server
+// sends after them. It does nothing while disconnected.
 func (s *session) flush(path string) {
 	if s.conn.State() != gozk.StateHasSession {
 		return
@@ -164,70 +172,70 @@ func (s *session) flush(path string) {
 	}
 }
 
-// events takes what was told since the last look: consecutive equal session states once, a run of
-// NotWatching by path.
-func (s *session) events() []gozk.Event {
+// takeEvents returns and clears the unread events. To make the result deterministic, it collapses
+// repeated session states and sorts consecutive NotWatching events by path.
+func (s *session) takeEvents() []gozk.Event {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var out []gozk.Event
-	for _, e := range s.log {
+	for _, e := range s.unread {
 		if e.Type != gozk.EventSession {
-			s.shown = stateNone
-		} else if e.State == s.shown {
+			s.lastReported = stateNone
+		} else if e.State == s.lastReported {
 			continue
 		} else {
-			s.shown = e.State
+			s.lastReported = e.State
 		}
 		out = append(out, e)
 	}
-	s.log = nil
+	s.unread = nil
 	for from := 0; from < len(out); from++ {
 		to := from
 		for to < len(out) && out[to].Type == gozk.EventNotWatching {
 			to++
 		}
 		run := out[from:to]
-		sort.SliceStable(run, func(i, j int) bool { return run[i].Path < run[j].Path })
+		slices.SortStableFunc(run, func(a, b gozk.Event) int { return strings.Compare(a.Path, b.Path) })
 		from = max(from, to-1)
 	}
 	return out
 }
 
-// close ends the session and waits until the library has told everything.
+// close ends the session and waits for the library's final events.
 func (s *session) close() error {
 	s.conn.Close()
 	select {
 	case <-s.ended:
 		return nil
-	case <-time.After(patience):
-		return fmt.Errorf("the client did not close its event channel within %v", patience)
+	case <-time.After(waitTimeout):
+		return fmt.Errorf("the client did not close its event channel within %v", waitTimeout)
 	}
 }
 
-// cut breaks the network and waits until the client has noticed and tries to connect again, as it
-// goes on to do.
+// cut disconnects the client and waits until it starts trying to reconnect.
 func (s *session) cut() error {
-	s.tap.set(true, false)
-	if !s.await(gozk.StateConnecting, patience) {
-		return fmt.Errorf("the client did not notice within %v that its connection is gone", patience)
+	s.proxy.setFaults(true, false)
+	if !s.await(gozk.StateConnecting, waitTimeout) {
+		return fmt.Errorf("the client did not detect the disconnection within %v", waitTimeout)
 	}
 	return nil
 }
 
-// heal undoes cut and stall and waits for HasSession and for the watches. The library sends those
-// in the background after it has told HasSession; a call of another session would overtake them.
-// What the session itself asks after they have been sent is answered after the server has set them.
-// They are one packet: up to 128 KiB of paths.
+// heal restores the network and waits until the client has its session and watches back.
+//
+// The library sends SetWatches in the background after it reports HasSession, so another session's
+// request could overtake it. To prevent that, heal waits for the packet to be sent and then makes a
+// round trip. This assumes that the watches fit in one packet (128 KiB).
 func (s *session) heal(path string) error {
-	s.tap.set(false, false)
-	if !s.await(gozk.StateHasSession, patience) {
-		return fmt.Errorf("no session within %v after the network was there again", patience)
+	s.proxy.setFaults(false, false)
+	if !s.await(gozk.StateHasSession, waitTimeout) {
+		return fmt.Errorf("the client did not reconnect within %v", waitTimeout)
 	}
 	s.mu.Lock()
-	owes := s.owes
+	restoresWatches := s.restoresWatches
 	s.mu.Unlock()
-	if owes && !s.tap.watchesSet(patience) {
-		return fmt.Errorf("the client did not set its watches again within %v", patience)
+	if restoresWatches && !s.proxy.waitWatchesSent(waitTimeout) {
+		return fmt.Errorf("the client did not restore its watches within %v", waitTimeout)
 	}
 	s.flush(path)
 	return nil

@@ -11,19 +11,21 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// Visible reports that the real client sees everything.
+// This file executes the steps of a conformance case on real client connections.
+
+// Visible implements zktest.Player. A real client can observe every field.
 func (p *player) Visible(_ *zktest.Step, _ string, want any) (any, int) { return want, 0 }
 
-// Do makes a step, and gives it up if it never ends. An expected field that the result does not
-// have is null in it.
-func (p *player) Do(st *zktest.Step) (zktest.Result, error) {
+// Do runs a step with a timeout. Expected fields that the step did not produce are set to nil, so
+// that they are compared rather than skipped.
+func (p *player) Do(step *zktest.Step) (zktest.Result, error) {
 	type outcome struct {
 		result zktest.Result
 		err    error
 	}
 	done := make(chan outcome, 1)
 	go func() {
-		result, err := p.step(st)
+		result, err := p.step(step)
 		done <- outcome{result, err}
 	}()
 	select {
@@ -33,94 +35,93 @@ func (p *player) Do(st *zktest.Step) (zktest.Result, error) {
 		}
 		full := zktest.Result{}
 		maps.Copy(full, o.result)
-		for field := range st.Expect {
+		for field := range step.Expect {
 			if _, has := full[field]; !has {
 				full[field] = nil
 			}
 		}
 		return full, nil
-	case <-time.After(2 * patience):
-		return nil, fmt.Errorf("no answer within %v", 2*patience)
+	case <-time.After(2 * waitTimeout):
+		return nil, fmt.Errorf("step timed out after %v", 2*waitTimeout)
 	}
 }
 
-// note remembers whose the present session ids are; those of before an expiry stay known.
-func (p *player) note() {
+// recordSessionIDs maps the current session IDs to their names. Expired IDs stay in the map.
+func (p *player) recordSessionIDs() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range p.sessions {
 		if id := s.conn.SessionID(); id != 0 {
-			p.names.Owners[zk.SessionID(id)] = s.name
+			p.normalizer.Owners[zk.SessionID(id)] = s.name
 		}
 	}
 }
 
-// step makes one step.
-func (p *player) step(st *zktest.Step) (zktest.Result, error) {
-	s, a := p.sessions[st.Session], st.Args
-	p.note()
-	if s == nil && st.Op != "open" {
-		return nil, fmt.Errorf("session %s is not open", st.Session)
+func (p *player) step(step *zktest.Step) (zktest.Result, error) {
+	s, a := p.sessions[step.Session], step.Args
+	p.recordSessionIDs()
+	if s == nil && step.Op != "open" {
+		return nil, fmt.Errorf("session %s is not open", step.Session)
 	}
-	switch st.Op {
+	switch step.Op {
 	case "open":
-		s, err := openSession(st.Session, p.target, cmp.Or(a.TimeoutMS, defaultTimeoutMS))
+		s, err := openSession(step.Session, p.target, cmp.Or(a.TimeoutMS, defaultTimeoutMS))
 		if err != nil {
 			return nil, err
 		}
-		p.sessions[st.Session] = s
-		return zktest.Result{"events": p.eventValues(s.events())}, nil
+		p.sessions[step.Session] = s
+		return zktest.Result{"events": p.eventValues(s.takeEvents())}, nil
 	case "close":
 		err := s.close()
-		return zktest.Result{"events": p.eventValues(s.events())}, err
+		return zktest.Result{"events": p.eventValues(s.takeEvents())}, err
 	case "state":
 		return zktest.Result{"state": strings.TrimPrefix(s.conn.State().String(), "State")}, nil
 	case "events", "watch":
 		if !a.NoBarrier {
-			s.flush(p.names.Base)
+			s.flush(p.normalizer.Base)
 		}
-		if st.Op == "watch" {
-			return p.watch(s, a.Watch), nil
+		if step.Op == "watch" {
+			return p.pollWatch(s, a.Watch), nil
 		}
-		return zktest.Result{"events": p.eventValues(s.events())}, nil
+		return zktest.Result{"events": p.eventValues(s.takeEvents())}, nil
 	case "cut":
 		return nil, s.cut()
 	case "stall":
-		s.tap.set(false, true)
+		s.proxy.setFaults(false, true)
 		return nil, nil
 	case "heal":
-		return nil, s.heal(p.names.Base)
+		return nil, s.heal(p.normalizer.Base)
 	case "await":
 		return <-s.calls[a.Handle], nil
 	case "await_gone":
-		return nil, p.awaitGone(p.names.Path(a.Path))
+		return nil, p.awaitGone(p.normalizer.ServerPath(a.Path))
 	}
-	if st.Async != "" {
-		p.start(s, st)
+	if step.Async != "" {
+		p.startAsync(s, step)
 		return nil, nil
 	}
-	return p.call(s, st.Op, a), nil
+	return p.call(s, step.Op, a), nil
 }
 
-// defaultTimeoutMS is the session timeout asked for when a case names none.
+// defaultTimeoutMS is the session timeout for an open step without timeout_ms.
 const defaultTimeoutMS = 10_000
 
-// queuePause is how long an async call gets to reach the library's queue when nothing shows that it
-// has been sent.
+// queuePause is the time allowed for an async call to reach the library's send queue, which cannot
+// be observed while the client is disconnected.
 const queuePause = 50 * time.Millisecond
 
-// start makes an async call and waits until it is queued: it has been sent, has returned, or had
-// its time.
-func (p *player) start(s *session, st *zktest.Step) {
+// startAsync starts a call in the background. To keep steps in order, it waits until the request is
+// sent, the call returns or queuePause elapses.
+func (p *player) startAsync(s *session, step *zktest.Step) {
 	done, result := make(chan struct{}), make(chan zktest.Result, 1)
-	s.calls[st.Async] = result
-	before := s.tap.writes()
+	s.calls[step.Async] = result
+	before := s.proxy.writes()
 	go func() {
-		result <- p.call(s, st.Op, st.Args)
+		result <- p.call(s, step.Op, step.Args)
 		close(done)
 	}()
 	end := time.After(queuePause)
-	for s.tap.writes() == before {
+	for s.proxy.writes() == before {
 		select {
 		case <-done:
 			return
@@ -131,8 +132,8 @@ func (p *player) start(s *session, st *zktest.Step) {
 	}
 }
 
-// watch looks at a channel without waiting.
-func (p *player) watch(s *session, name string) zktest.Result {
+// pollWatch returns a watch channel's event, if any, and whether it is closed. It does not block.
+func (p *player) pollWatch(s *session, name string) zktest.Result {
 	p.mu.Lock()
 	ch := s.watches[name]
 	p.mu.Unlock()
@@ -140,7 +141,7 @@ func (p *player) watch(s *session, name string) zktest.Result {
 	for range 2 {
 		select {
 		case e, open := <-ch:
-			s.forget(ch)
+			s.untrackWatch(ch)
 			if open {
 				out["event"] = p.eventValue(e)
 				continue
@@ -153,19 +154,19 @@ func (p *player) watch(s *session, name string) zktest.Result {
 	return out
 }
 
-// awaitGone waits until a node is gone, as the admin session sees it.
+// awaitGone polls on the admin session until path no longer exists.
 func (p *player) awaitGone(path string) error {
-	if p.hasty {
+	if p.forceExpiry {
 		if err := p.expire(path); err != nil {
 			return err
 		}
 	}
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		if there, _, err := p.admin.conn.Exists(path); err != nil {
+	for end := time.Now().Add(waitTimeout); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+		if exists, _, err := p.admin.conn.Exists(path); err != nil {
 			return err
-		} else if !there {
+		} else if !exists {
 			return nil
 		}
 	}
-	return fmt.Errorf("%s is still there after %v", p.names.ShowPath(path), patience)
+	return fmt.Errorf("%s still exists after %v", p.normalizer.CasePath(path), waitTimeout)
 }

@@ -8,23 +8,23 @@ import (
 	"time"
 )
 
-// ServerVersion asks a server for its release with the four-letter word srvr, which is allowed by
-// default.
+// ServerVersion returns the ZooKeeper version of the server at address. It uses srvr, the only
+// four-letter command that is enabled by default.
 func ServerVersion(address string) (string, error) {
-	text, err := FourLetterWord(address, "srvr")
+	text, err := fourLetterWord(address, "srvr")
 	if err != nil {
 		return "", err
 	}
 	version, ok := strings.CutPrefix(strings.SplitN(text, "\n", 2)[0], "Zookeeper version: ")
 	if !ok {
-		return "", errors.New("it does not answer srvr")
+		return "", errors.New("unexpected response to the srvr command")
 	}
 	version, _, _ = strings.Cut(version, ",")
 	return version, nil
 }
 
-// FourLetterWord sends one and returns the whole answer.
-func FourLetterWord(address, word string) (string, error) {
+// fourLetterWord sends an admin command and returns the response.
+func fourLetterWord(address, word string) (string, error) {
 	c, err := net.DialTimeout("tcp", address, 5*time.Second)
 	if err != nil {
 		return "", err

@@ -9,11 +9,11 @@ import (
 	"controllerscope/core/zk"
 )
 
-// call makes one call of the client and waits for its answer.
+// call models one synchronous go-zookeeper call, such as Create or GetW, on the store.
 func (p *StorePlayer) call(c *client, s *Step) (Result, error) {
 	switch {
 	case c.closed:
-		return Result{"error": ShowError(zk.Closed)}, nil
+		return Result{"error": FormatError(zk.Closed)}, nil
 	case c.cut:
 		return Result{"error": "ErrNoServer"}, nil // a queued call fails at the next attempt to connect
 	case s.Op == "fill":
@@ -21,9 +21,9 @@ func (p *StorePlayer) call(c *client, s *Step) (Result, error) {
 	case s.Op == "multi":
 		return p.multi(c, s)
 	}
-	op, refused := request(s, p.names.Path(s.Args.Path))
-	if refused != "" {
-		return Result{"error": refused}, nil
+	op, clientError := buildRequest(s, p.normalizer.ServerPath(s.Args.Path))
+	if clientError != "" {
+		return Result{"error": clientError}, nil
 	}
 	if s.Op == "add_auth" {
 		return p.addAuth(c, op)
@@ -33,16 +33,16 @@ func (p *StorePlayer) call(c *client, s *Step) (Result, error) {
 		return nil, err
 	}
 	c.register(s, op.Path, r.Err)
-	return p.show(s, r), nil
+	return p.formatResult(s, r), nil
 }
 
-// apply sends a request; a stalled client gives up its connection instead of hearing the answer.
+// apply sends a request. A stalled client never sees the response; it times out and disconnects.
 func (p *StorePlayer) apply(c *client, op zk.Op) (zk.Result, error) {
-	r, fx, err := p.store.Apply(p.tick(), c.id, op)
+	r, effects, err := p.store.Apply(p.tick(), c.id, op)
 	if err != nil {
 		return r, err
 	}
-	p.deliver(fx)
+	p.deliver(effects)
 	if c.stalled {
 		return zk.Result{Err: zk.ConnectionLoss}, p.cut(c)
 	}
@@ -56,21 +56,24 @@ func (p *StorePlayer) apply(c *client, op zk.Op) (zk.Result, error) {
 	return r, nil
 }
 
-var callKinds = map[string]zk.Kind{"create": zk.Create, "create_container": zk.Create, "create_ttl": zk.Create,
-	"delete": zk.Delete, "set": zk.Set, "get": zk.Get, "get_w": zk.Get, "exists": zk.Exists, "exists_w": zk.Exists,
-	"children": zk.Children, "children_w": zk.Children, "get_acl": zk.GetACL, "set_acl": zk.SetACL,
-	"add_auth": zk.AddAuth,
-	"sync":     zk.Sync, "check": zk.Check}
+var callKinds = map[string]zk.Kind{
+	"create": zk.Create, "create_container": zk.Create, "create_ttl": zk.Create,
+	"delete": zk.Delete, "set": zk.Set, "check": zk.Check, "sync": zk.Sync,
+	"get": zk.Get, "exists": zk.Exists, "children": zk.Children,
+	"get_w": zk.Get, "exists_w": zk.Exists, "children_w": zk.Children,
+	"get_acl": zk.GetACL, "set_acl": zk.SetACL, "add_auth": zk.AddAuth,
+}
 
-// request is what the client sends, or the error with which it refuses.
-func request(s *Step, path string) (op zk.Op, refused string) {
+// buildRequest returns the request for s, or the error that go-zookeeper would return without
+// sending it.
+func buildRequest(s *Step, path string) (op zk.Op, clientError string) {
 	a := &s.Args
 	op = zk.Op{
 		Kind:    callKinds[s.Op],
 		Path:    path,
-		Data:    a.Data.bytes(),
+		Data:    a.Data.Bytes(),
 		Version: version(a.Version),
-		ACL:     List(a.ACL, a.NoACL),
+		ACL:     BuildACL(a.ACL, a.NoACL),
 		Watch:   strings.HasSuffix(s.Op, "_w"),
 		Mode:    zk.Mode(a.Flags),
 		TTL:     int64(a.TTLMS),
@@ -83,23 +86,24 @@ func request(s *Step, path string) (op zk.Op, refused string) {
 		return op, fmt.Sprintf("invalid flag value: [%d]", op.Mode)
 	}
 	sequential := op.Kind == zk.Create && (op.Mode == zk.TTLSequential || op.Mode < zk.Container && op.Mode&2 != 0)
-	if !clientTakes(path, sequential) {
+	if !clientAcceptsPath(path, sequential) {
 		return op, "ErrInvalidPath"
 	}
 	timed := op.Mode == zk.TTL || op.Mode == zk.TTLSequential
 	switch {
-	case s.Op == "create" && timed, s.Op == "create_ttl" && !timed, s.Op == "create_container" &&
-		op.Mode != zk.Container:
+	case s.Op == "create" && timed,
+		s.Op == "create_ttl" && !timed,
+		s.Op == "create_container" && op.Mode != zk.Container:
 		return op, "ErrInvalidFlags"
 	case s.Op == "create" && op.Mode == zk.Container:
-		op.Mode = zk.Persistent // the client sends a plain create, and the server makes a plain node
+		op.Mode = zk.Persistent // the plain create opcode yields a persistent znode
 	}
 	return op, ""
 }
 
-// clientTakes is go-zookeeper's validatePath, with its fault: the width it adds to find what
-// follows a dot is that of the rune before, 0 for the first.
-func clientTakes(path string, sequential bool) bool {
+// clientAcceptsPath mirrors go-zookeeper's validatePath, including a bug: it looks past a dot using
+// the width of the previous rune, which is initially 0. It therefore accepts "/./x".
+func clientAcceptsPath(path string, sequential bool) bool {
 	n := len(path)
 	if n == 0 || path[0] != '/' {
 		return false
@@ -144,25 +148,25 @@ func (c *client) register(s *Step, path string, code zk.Code) {
 	}
 }
 
-// show is the result of a call as the client gives it: on an error nil data, with an all-zero stat
-// or none.
-func (p *StorePlayer) show(s *Step, r zk.Result) Result {
-	out := Result{"error": ShowError(r.Err)}
+// formatResult converts r to the values go-zookeeper returns. After an error, the Stat is nil for
+// watch calls and lost connections, and zero otherwise.
+func (p *StorePlayer) formatResult(s *Step, r zk.Result) Result {
+	out := Result{"error": FormatError(r.Err)}
 	kind := callKinds[s.Op]
 	if kind == zk.Exists && r.Err == zk.NoNode {
 		return Result{"error": nil, "exists": false, "stat": "zero"}
 	}
-	stat := p.names.Stat(r.Stat)
+	stat := p.normalizer.Stat(r.Stat)
 	if r.Err != zk.OK && (strings.HasSuffix(s.Op, "_w") || r.Err == zk.ConnectionLoss) {
 		stat = nil
 	}
 	switch kind {
 	case zk.Create, zk.Sync:
 		if r.Err == zk.OK {
-			out["path"] = p.names.ShowPath(r.Path)
+			out["path"] = p.normalizer.CasePath(r.Path)
 		}
 	case zk.Get:
-		out["data"], out["stat"] = ShowData(r.Data), stat
+		out["data"], out["stat"] = FormatData(r.Data), stat
 	case zk.Exists:
 		out["exists"], out["stat"] = r.Err == zk.OK, stat
 	case zk.Set, zk.SetACL:
@@ -170,55 +174,55 @@ func (p *StorePlayer) show(s *Step, r zk.Result) Result {
 	case zk.Children:
 		out["stat"] = stat
 		if r.Err == zk.OK {
-			out.ShowChildren(r.Children)
+			out.SetChildren(r.Children)
 		}
 	case zk.GetACL:
 		out["stat"] = stat
 		if r.Err == zk.OK {
-			out["acl"] = ShowACL(r.ACL)
+			out["acl"] = FormatACL(r.ACL)
 		}
 	}
 	return out
 }
 
-// fill creates c000000… one by one.
+// fill creates Count children, named c000000, c000001 and so on.
 func (p *StorePlayer) fill(c *client, s *Step) (Result, error) {
 	for i := range s.Args.Count {
-		op := zk.Op{Kind: zk.Create, Path: fmt.Sprintf("%s/c%06d", p.names.Path(s.Args.Path), i)}
+		op := zk.Op{Kind: zk.Create, Path: fmt.Sprintf("%s/c%06d", p.normalizer.ServerPath(s.Args.Path), i)}
 		r, err := p.apply(c, op)
 		if err != nil {
 			return nil, err
 		}
 		if r.Err != zk.OK {
-			return Result{"error": ShowError(r.Err)}, nil
+			return Result{"error": FormatError(r.Err)}, nil
 		}
 	}
 	return Result{"error": nil}, nil
 }
 
-// addAuth remembers a credential for reconnects if the server took it.
+// addAuth sends a credential and, if it is accepted, saves it for reconnects.
 func (p *StorePlayer) addAuth(c *client, op zk.Op) (Result, error) {
 	r, err := p.apply(c, op)
 	if err == nil && r.Err == zk.OK {
 		c.auth = append(c.auth, op.Auth)
 	}
-	return Result{"error": ShowError(r.Err)}, err
+	return Result{"error": FormatError(r.Err)}, err
 }
 
-// multi sends operations that the client does not look at. It cannot decode the answer to a
-// container's creation, and the server cannot read a TTL flag in a plain create: then the whole
-// fails without results.
+// multi models Conn.Multi, which does not validate its operations. The library cannot decode the
+// result of creating a container, so it returns ErrAPIError although the multi succeeded. A TTL
+// flag makes the server reject the whole request without results.
 func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
 	op := zk.Op{Kind: zk.Multi, Ops: make([]zk.Op, len(s.Args.Ops))}
 	decodable := len(op.Ops)
 	for i, o := range s.Args.Ops {
 		op.Ops[i] = zk.Op{
 			Kind:    callKinds[o.Op],
-			Path:    p.names.Path(o.Path),
-			Data:    o.Data.bytes(),
+			Path:    p.normalizer.ServerPath(o.Path),
+			Data:    o.Data.Bytes(),
 			Mode:    zk.Mode(o.Flags),
 			Version: version(o.Version),
-			ACL:     List(o.ACL, o.NoACL),
+			ACL:     BuildACL(o.ACL, o.NoACL),
 		}
 		if o.Op == "create" && op.Ops[i].Mode == zk.Container {
 			decodable = min(decodable, i)
@@ -228,7 +232,7 @@ func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := Result{"error": ShowError(r.Err)}
+	out := Result{"error": FormatError(r.Err)}
 	if r.Results == nil {
 		out["results"] = []any{}
 		return out, nil
@@ -239,15 +243,15 @@ func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
 	}
 	results := make([]any, len(r.Results))
 	for i, one := range r.Results {
-		shown := map[string]any{"error": ShowError(one.Err)}
+		formatted := map[string]any{"error": FormatError(one.Err)}
 		switch kind := op.Ops[i].Kind; {
 		case r.Err != zk.OK:
 		case kind == zk.Create:
-			shown["path"] = p.names.ShowPath(one.Path)
+			formatted["path"] = p.normalizer.CasePath(one.Path)
 		case kind == zk.Set:
-			shown["stat"] = p.names.Stat(one.Stat)
+			formatted["stat"] = p.normalizer.Stat(one.Stat)
 		}
-		results[i] = shown
+		results[i] = formatted
 	}
 	out["results"] = results
 	return out, nil

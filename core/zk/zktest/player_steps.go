@@ -7,9 +7,11 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file implements the StorePlayer steps that manage sessions and inject network faults.
+
 const defaultTimeoutMS = 10_000
 
-// Do carries out a step.
+// Do implements Player.
 func (p *StorePlayer) Do(s *Step) (Result, error) {
 	if s.Op == "open" {
 		return p.open(s)
@@ -24,9 +26,9 @@ func (p *StorePlayer) Do(s *Step) (Result, error) {
 	case "close":
 		return p.close(c)
 	case "events":
-		return c.look(), nil
+		return c.takeEvents(), nil
 	case "watch":
-		return c.channel(s.Args.Watch), nil
+		return c.pollWatch(s.Args.Watch), nil
 	case "cut":
 		return Result{}, p.cut(c)
 	case "stall":
@@ -37,33 +39,37 @@ func (p *StorePlayer) Do(s *Step) (Result, error) {
 	case "await":
 		return p.await(c, s.Args.Handle)
 	case "await_gone":
-		return Result{}, p.awaitGone(p.names.Path(s.Args.Path))
+		return Result{}, p.awaitGone(p.normalizer.ServerPath(s.Args.Path))
 	}
 	if s.Async != "" {
-		return Result{}, p.start(c, s)
+		return Result{}, p.startAsync(c, s)
 	}
 	return p.call(c, s)
 }
 
 func (p *StorePlayer) open(s *Step) (Result, error) {
-	c := &client{name: s.Session, timeoutMS: cmp.Or(s.Args.TimeoutMS, defaultTimeoutMS), named: map[string]*channel{},
-		calls: map[string]*Result{}}
+	c := &client{
+		name:      s.Session,
+		timeoutMS: cmp.Or(s.Args.TimeoutMS, defaultTimeoutMS),
+		named:     map[string]*watchChannel{},
+		calls:     map[string]*Result{},
+	}
 	if old := p.clients[s.Session]; old != nil && !old.closed {
-		return nil, fmt.Errorf("session %s is open already", s.Session)
+		return nil, fmt.Errorf("session %s is already open", s.Session)
 	}
 	p.clients[s.Session] = c
-	c.forget()
+	c.clearWatches()
 	return Result{}, p.connect(c)
 }
 
 // connect opens a ZooKeeper session for a client.
 func (p *StorePlayer) connect(c *client) error {
-	id, _, fx, err := p.store.Open(p.tick(), c.timeoutMS)
+	id, _, effects, err := p.store.Open(p.tick(), c.timeoutMS)
 	if err != nil {
 		return err
 	}
-	c.id, c.zxid = id, fx.Zxid
-	p.names.Owners[id] = c.name
+	c.id, c.zxid = id, effects.Zxid
+	p.normalizer.Owners[id] = c.name
 	for _, a := range c.auth {
 		if _, _, err := p.store.Apply(p.tick(), id, zk.Op{Kind: zk.AddAuth, Auth: a}); err != nil {
 			return err
@@ -74,29 +80,29 @@ func (p *StorePlayer) connect(c *client) error {
 
 func (p *StorePlayer) close(c *client) (Result, error) {
 	if !c.cut {
-		fx, err := p.store.Close(p.tick(), c.id)
+		effects, err := p.store.Close(p.tick(), c.id)
 		if err != nil {
 			return nil, err
 		}
-		p.deliver(fx)
+		p.deliver(effects)
 	}
 	c.closed = true
-	return c.look(), nil
+	return c.takeEvents(), nil
 }
 
-// look takes the events since the last look.
-func (c *client) look() Result {
+// takeEvents returns and clears the events received so far.
+func (c *client) takeEvents() Result {
 	events := c.events
 	c.events = nil
 	return Result{"events": append([]any{}, events...)}
 }
 
-// channel shows a watch channel. One that was closed by the client itself, with its session, cannot
-// be seen here.
-func (c *client) channel(name string) Result {
+// pollWatch returns the state of a named watch channel. The result is empty if the watch was
+// discarded with an expired session, since only a real client reports that.
+func (c *client) pollWatch(name string) Result {
 	ch := c.named[name]
 	if ch == nil {
-		return Result{} // the call that was to set it failed
+		return Result{} // the call that would have set the watch failed
 	}
 	event := ch.event
 	if event != nil {
@@ -114,35 +120,35 @@ func (c *client) channel(name string) Result {
 	return Result{}
 }
 
-// cut breaks the connection; what was on its way to the client is lost.
+// cut breaks the connection and discards undelivered responses and notifications.
 func (p *StorePlayer) cut(c *client) error {
 	c.cut, c.stalled, c.unread = true, false, nil
 	for _, r := range c.calls {
 		if *r == nil {
-			*r = Result{"error": ShowError(zk.ConnectionLoss)}
+			*r = Result{"error": FormatError(zk.ConnectionLoss)}
 		}
 	}
 	return p.store.Cut(c.id)
 }
 
-// heal lets a stalled client read on, and a cut one reconnect: the same session with its
-// credentials and watches set again, or a new one if it expired meanwhile.
+// heal ends a stall or a disconnection. A disconnected client resumes its session and restores its
+// watches, or opens a new session if the old one expired.
 func (p *StorePlayer) heal(c *client) error {
 	c.stalled = false
-	for _, what := range c.unread {
-		what()
+	for _, handle := range c.unread {
+		handle()
 	}
 	c.unread = nil
 	if !c.cut {
 		return nil
 	}
 	c.cut = false
-	ok, fx, err := p.store.Heal(p.tick(), c.id, c.zxid, c.held())
+	ok, effects, err := p.store.Heal(p.tick(), c.id, c.zxid, c.activeWatches())
 	if err != nil {
 		return err
 	}
 	if !ok {
-		c.forget()
+		c.clearWatches()
 		if err := p.connect(c); err != nil {
 			return err
 		}
@@ -152,7 +158,7 @@ func (p *StorePlayer) heal(c *client) error {
 			return err
 		}
 	}
-	p.deliver(fx)
+	p.deliver(effects)
 	unsent := c.unsent
 	c.unsent = nil
 	for _, call := range unsent {
@@ -163,17 +169,17 @@ func (p *StorePlayer) heal(c *client) error {
 	return nil
 }
 
-// start makes a call in the background: at once, or when the client's connection is back. Its
-// result waits under the step's handle, unread while the client is stalled.
-func (p *StorePlayer) start(c *client, s *Step) error {
+// startAsync makes a call now or, if the client is disconnected, after it reconnects. A later await
+// step collects the result.
+func (p *StorePlayer) startAsync(c *client, s *Step) error {
 	r := new(Result)
 	c.calls[s.Async] = r
 	run := func() error {
 		stalled := c.stalled
-		c.stalled = false // nobody waits for the answer
+		c.stalled = false // keep apply from treating the stall as a timeout
 		got, err := p.call(c, s)
 		c.stalled = stalled
-		c.read(func() { *r = got })
+		c.receive(func() { *r = got })
 		return err
 	}
 	if c.cut {
@@ -186,38 +192,34 @@ func (p *StorePlayer) start(c *client, s *Step) error {
 func (p *StorePlayer) await(c *client, handle string) (Result, error) {
 	r := c.calls[handle]
 	if r == nil || *r == nil {
-		return nil, fmt.Errorf("call %s of session %s never gets an answer: nothing healed its connection",
+		return nil, fmt.Errorf("call %s of session %s cannot complete; add a heal step before await",
 			handle, c.name)
 	}
 	return *r, nil
 }
 
-// awaitGone ends what keeps a node: the session that owns it expires, or the server removes a
-// container or TTL node.
+// awaitGone causes the server to delete path. It expires the owner of an ephemeral znode, and
+// advances the clock for a container or TTL znode.
 func (p *StorePlayer) awaitGone(path string) error {
-	r, err := p.help(zk.Op{Kind: zk.Exists, Path: path})
+	r, err := p.applyAsAdmin(zk.Op{Kind: zk.Exists, Path: path})
 	if err != nil || r.Err == zk.NoNode {
 		return err
 	}
 	if owner := r.Stat.EphemeralOwner; owner != 0 {
-		fx, err := p.store.Expire(p.tick(), owner)
-		p.deliver(fx)
+		effects, err := p.store.Expire(p.tick(), owner)
+		p.deliver(effects)
 		return err
 	}
-	checker, can := p.store.(interface{ CheckContainers(now int64) []zk.Effects })
-	const minute, longest = 60_000, 10
-	for range longest {
-		if !can {
-			break
+	checker, ok := p.store.(zk.ContainerChecker)
+	const maxChecks = 10
+	for i := 0; ok && i < maxChecks; i++ {
+		p.now += zk.CheckContainersEveryMS
+		for _, effects := range checker.CheckContainers(p.now) {
+			p.deliver(effects)
 		}
-		p.now += minute
-		for _, fx := range checker.CheckContainers(p.now) {
-			p.deliver(fx)
-		}
-		if r, err := p.help(zk.Op{Kind: zk.Exists, Path: path}); err != nil || r.Err == zk.NoNode {
+		if r, err := p.applyAsAdmin(zk.Op{Kind: zk.Exists, Path: path}); err != nil || r.Err == zk.NoNode {
 			return err
 		}
 	}
-	return fmt.Errorf("nothing will remove %s: it is neither ephemeral nor a container or TTL node due for removal",
-		path)
+	return fmt.Errorf("%s is not an ephemeral znode, an emptied container or an expiring TTL znode", path)
 }

@@ -4,9 +4,11 @@ import (
 	"controllerscope/core/zk"
 )
 
-// ContainerClock tags cases that need a server that soon looks for containers to remove. A Store
-// that leaves that to a real server's clock does not play them here.
-const ContainerClock = "container-clock"
+// This file replays conformance cases directly on a zk.Store, without a client library.
+
+// TagContainerClock marks cases that wait for a container to be deleted. They need a
+// zk.ContainerChecker or a server with a short znode.container.checkIntervalMs.
+const TagContainerClock = "container-clock"
 
 // ClientOnlyValues counts the expected values of a case that a client library generates itself,
 // which a Store cannot report. It looks only at the case, so a player that omits any other field
@@ -14,12 +16,12 @@ const ContainerClock = "container-clock"
 func ClientOnlyValues(c *Case) int {
 	count := 0
 	for _, step := range c.Steps {
-		if step.Op == "state" || ofClient(step.Expect["event"]) {
+		if step.Op == "state" || isClientEvent(step.Expect["event"]) {
 			count += len(step.Expect)
 		}
 		events, _ := step.Expect["events"].([]any)
 		for _, event := range events {
-			if ofClient(event) {
+			if isClientEvent(event) {
 				count++
 			}
 		}
@@ -27,8 +29,8 @@ func ClientOnlyValues(c *Case) int {
 	return count
 }
 
-// PlayOn plays one case on a Store under a base node of its own.
-func PlayOn(store zk.Store, c *Case, base string) (Outcome, error) {
+// ReplayOnStore replays c under a new znode at base and cleans up afterward.
+func ReplayOnStore(store zk.Store, c *Case, base string) (Outcome, error) {
 	p, err := NewStorePlayer(store, base)
 	if err != nil {
 		return Outcome{}, err

@@ -10,38 +10,40 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Names translates between a case and the server it is played on: paths, zxids and owners.
-type Names struct {
-	Base     string // path of the base node
-	BaseZxid int64  // its czxid
+// Normalizer converts between a server's paths, zxids and session IDs and the server-independent
+// forms used in case files.
+type Normalizer struct {
+	Base     string // path of the base znode
+	BaseZxid int64  // Czxid of the base znode
 	Owners   map[zk.SessionID]string
 }
 
-// Path is the real path for one of a case.
-func (n *Names) Path(path string) string {
+// ServerPath expands a leading "~" to the base znode.
+func (n *Normalizer) ServerPath(path string) string {
 	if rest, found := strings.CutPrefix(path, "~"); found {
 		return n.Base + rest
 	}
 	return path
 }
 
-// ShowPath is the path of a case for a real one.
-func (n *Names) ShowPath(path string) string {
+// CasePath is the inverse of ServerPath.
+func (n *Normalizer) CasePath(path string) string {
 	if rest, found := strings.CutPrefix(path, n.Base); found && (rest == "" || rest[0] == '/') {
 		return "~" + rest
 	}
 	return path
 }
 
-func (n *Names) zxid(z int64) any {
+func (n *Normalizer) zxid(z int64) any {
 	if z < n.BaseZxid {
 		return "pre"
 	}
 	return z - n.BaseZxid
 }
 
-// Stat is a stat as a result shows it: all but the times, zxids as offsets, the owner by name.
-func (n *Names) Stat(s zk.Stat) any {
+// Stat formats s for a Result. It omits timestamps, makes zxids relative to BaseZxid and replaces
+// the owner's ID with its session name.
+func (n *Normalizer) Stat(s zk.Stat) any {
 	if s == (zk.Stat{}) {
 		return "zero"
 	}
@@ -59,8 +61,8 @@ func (n *Names) Stat(s zk.Stat) any {
 	}
 }
 
-// ShowData is the data of a node as a result shows it.
-func ShowData(data []byte) any {
+// FormatData formats znode data for a Result. Long data is represented by its length.
+func FormatData(data []byte) any {
 	const long = 200
 	switch {
 	case data == nil:
@@ -71,8 +73,8 @@ func ShowData(data []byte) any {
 	return string(data)
 }
 
-// ShowChildren puts a list of children into r: sorted, or their number if they are many.
-func (r Result) ShowChildren(names []string) {
+// SetChildren stores the sorted names in r, or only their count if there are more than 100.
+func (r Result) SetChildren(names []string) {
 	const many = 100
 	if len(names) > many {
 		r["count"] = len(names)
@@ -81,8 +83,8 @@ func (r Result) ShowChildren(names []string) {
 	r["children"] = append([]string{}, slices.Sorted(slices.Values(names))...)
 }
 
-// ShowACL is a list as a result shows it.
-func ShowACL(list []zk.ACL) any {
+// FormatACL formats an ACL for a Result.
+func FormatACL(list []zk.ACL) any {
 	out := make([]any, len(list))
 	for i, a := range list {
 		out[i] = map[string]any{"perms": a.Perms, "scheme": a.Scheme, "id": a.ID}
@@ -90,8 +92,9 @@ func ShowACL(list []zk.ACL) any {
 	return out
 }
 
-// List is the ACL argument of a call: nil for the default, empty for no_acl.
-func List(entries []Entry, none bool) []zk.ACL {
+// BuildACL converts entries to the ACL of a request. It returns an empty list if none is set, and
+// otherwise nil (the default ACL) if there are no entries.
+func BuildACL(entries []ACLEntry, none bool) []zk.ACL {
 	if none {
 		return []zk.ACL{}
 	}
@@ -114,8 +117,8 @@ var errorNames = map[zk.Code]string{
 	zk.Closed: "ErrConnectionClosed",
 }
 
-// ShowError is the name of the go-zookeeper error for a code, nil for success.
-func ShowError(c zk.Code) any {
+// FormatError returns the name of go-zookeeper's error for c, or nil for zk.OK.
+func FormatError(c zk.Code) any {
 	if c == zk.OK {
 		return nil
 	}
@@ -125,7 +128,7 @@ func ShowError(c zk.Code) any {
 	return "unknown error: " + strconv.Itoa(int(c))
 }
 
-// showEvent is a watch event as a result shows it.
-func (n *Names) showEvent(e zk.Event) any {
-	return map[string]any{"type": e.Type.String(), "state": "SyncConnected", "path": n.ShowPath(e.Path)}
+// formatEvent formats a watch event for a Result.
+func (n *Normalizer) formatEvent(e zk.Event) any {
+	return map[string]any{"type": e.Type.String(), "state": "SyncConnected", "path": n.CasePath(e.Path)}
 }

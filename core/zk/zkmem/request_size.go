@@ -2,17 +2,17 @@ package zkmem
 
 import "controllerscope/core/zk"
 
-// maxRequest is the largest request packet a server takes, without its length prefix
-// (jute.maxbuffer). Above it the server closes the connection.
-const maxRequest = 1<<20 - 1
+// maxRequestBytes is the default jute.maxbuffer: the largest request a server accepts, excluding
+// the length prefix. A larger request makes the server close the connection.
+const maxRequestBytes = 1<<20 - 1
 
-// requestSize is the size of a request on the wire: header (xid and type) and record.
+// requestSize returns the serialized size of op in bytes, including the header (xid and type).
 func requestSize(op *zk.Op) int {
 	const header = 8
 	if op.Kind != zk.Multi {
 		return header + recordSize(op)
 	}
-	const opHeader = 9 // type, done, error; one more closes the list
+	const opHeader = 9 // MultiHeader (type, done, err); an extra one terminates the list
 	size := header + opHeader
 	for i := range op.Ops {
 		size += opHeader + recordSize(&op.Ops[i])
@@ -25,7 +25,7 @@ func recordSize(op *zk.Op) int {
 	switch op.Kind {
 	case zk.Create:
 		size += 4 + len(op.Data) + aclSize(op.ACL) + 4
-		if timed(op.Mode) {
+		if hasTTL(op.Mode) {
 			size += 8
 		}
 	case zk.Set:

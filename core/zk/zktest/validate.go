@@ -6,18 +6,20 @@ import (
 	"strings"
 )
 
-// scope is what the steps so far have introduced.
+// This file validates the references and expected values in the steps of a case file.
+
+// scope holds the names defined by earlier steps.
 type scope struct {
 	sessions map[string]bool
 	watches  map[[2]string]bool // session, name
 	handles  map[[2]string]bool // session, name
 }
 
-// checkStep tests what a step refers to: its session, its watch or handle, and its expected fields.
+// checkStep validates a step's session, watch name, async handle and expectations.
 func (r *reader) checkStep(s *Step, known scope) error {
 	switch {
 	case s.Session == "":
-		return r.fail("", `the step has no "session"`)
+		return r.errorf("", `the step has no "session"`)
 	case s.Op == "open":
 		known.sessions[s.Session] = true
 	case !known.sessions[s.Session]:
@@ -25,7 +27,7 @@ func (r *reader) checkStep(s *Step, known scope) error {
 		if allowed == "" {
 			allowed = "none yet"
 		}
-		return r.fail(allowed, "session %q does not exist: its first step must be open", s.Session)
+		return r.errorf(allowed, "session %q does not exist: its first step must be open", s.Session)
 	}
 	if err := r.checkNames(s, known); err != nil {
 		return err
@@ -33,23 +35,24 @@ func (r *reader) checkStep(s *Step, known scope) error {
 	return r.checkExpect(s.Expect)
 }
 
-// checkNames keeps and looks up the names of watch channels and of calls in the background.
+// checkNames records the watch names and async handles that s defines, and checks those it uses.
 func (r *reader) checkNames(s *Step, known scope) error {
 	name := [2]string{s.Session, s.Args.Watch}
 	switch {
 	case s.Op == "watch" && !known.watches[name]:
-		return r.fail(namesOf(known.watches, s.Session), "watch %q was not set by session %s", s.Args.Watch, s.Session)
+		return r.errorf(namesOf(known.watches, s.Session), "watch %q was not set by session %s",
+			s.Args.Watch, s.Session)
 	case s.Args.Watch != "":
 		known.watches[name] = true
 	}
 	if s.Async != "" {
-		if ops[s.Op].harness {
-			return r.fail("", "async: %s is no call of the client and cannot run in the background", s.Op)
+		if opSpecs[s.Op].harness {
+			return r.errorf("", "%s is not a client call and cannot be async", s.Op)
 		}
 		known.handles[[2]string{s.Session, s.Async}] = true
 	}
 	if handle := [2]string{s.Session, s.Args.Handle}; s.Op == "await" && !known.handles[handle] {
-		return r.fail(namesOf(known.handles, s.Session), "handle %q was not started by session %s",
+		return r.errorf(namesOf(known.handles, s.Session), "handle %q was not started by session %s",
 			s.Args.Handle, s.Session)
 	}
 	return nil
@@ -69,16 +72,16 @@ func namesOf(m map[[2]string]bool, session string) string {
 	return strings.Join(out, ", ")
 }
 
-// statFields are the fields of a stat that is written out.
+// statFields lists the Stat fields that a case can expect.
 const statFields = "czxid mzxid pzxid version cversion aversion ephemeralOwner dataLength numChildren"
 
-// checkExpect tests the form of the expected values that have one.
+// checkExpect rejects unknown fields in structured expectations.
 func (r *reader) checkExpect(expect map[string]any) error {
 	for _, field := range slices.Sorted(maps.Keys(expect)) {
 		switch v := expect[field].(type) {
 		case string:
 			if field == "stat" && v != "zero" {
-				return r.fail(`null, "zero", an object`, "expected stat %q is not known", v)
+				return r.errorf(`null, "zero", an object`, "invalid expected stat %q", v)
 			}
 		case map[string]any:
 			if err := r.checkKeys(field, v); err != nil {
@@ -102,7 +105,7 @@ func (r *reader) checkKeys(field string, m map[string]any) error {
 		"data": "len", "acl": "perms scheme id", "results": "error path stat"}[field]
 	for _, key := range slices.Sorted(maps.Keys(m)) {
 		if !hasWord(allowed, key) {
-			return r.fail(words(allowed), "expected %s has no field %q", field, key)
+			return r.errorf(formatWords(allowed), "expected %s has no field %q", field, key)
 		}
 	}
 	return nil

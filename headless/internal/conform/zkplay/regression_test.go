@@ -15,39 +15,39 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// TestFound plays the cases of the differences found so far, on servers that look for containers to
-// remove every second.
-func TestFound(t *testing.T) {
+// TestRegressions replays the cases that reproduce past differences between the emulator and a real
+// ZooKeeper. Both servers check for empty containers every second.
+func TestRegressions(t *testing.T) {
 	t.Run("emulator", func(t *testing.T) {
 		t.Parallel()
 		s := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{TickMS: 500, CheckContainersMS: 1000})
 		defer s.Close()
-		playFound(t, pipe(s))
+		playRegressions(t, pipeTarget(s))
 	})
 	t.Run("real", func(t *testing.T) {
 		t.Parallel()
 		e := zkensemble.ForTest(t,
 			zkensemble.Options{TickMS: 500, Java: []string{"-Dznode.container.checkIntervalMs=1000"}})
-		playFound(t, tcp(e.Connect()))
+		playRegressions(t, tcpTarget(e.Connect()))
 	})
 }
 
-func playFound(t *testing.T, target Target) {
-	report, err := Run(target, zktest.Found(), nil)
+func playRegressions(t *testing.T, target Target) {
+	report, err := Run(target, zktest.Regressions(), nil)
 	require.NoError(t, err)
-	assert.Empty(t, texts(report))
-	assert.Equal(t, len(zktest.Found().Cases), report.Passed)
+	assert.Empty(t, failureMessages(report))
+	assert.Equal(t, len(zktest.Regressions().Cases), report.Passed)
 	assert.Zero(t, report.Skipped)
 }
 
-// TestSessionsEndAlikeUnderOtherPaths: a server deletes a closing session's ephemerals in the order
-// of the hashes of their full paths. Two servers that have made other base nodes before must all
-// the same agree on a history.
-func TestSessionsEndAlikeUnderOtherPaths(t *testing.T) {
+// TestCompareUsesSameBasePath checks that two servers agree even if they have run different numbers
+// of cases before. Different base paths would change the order in which ephemeral znodes are
+// deleted.
+func TestCompareUsesSameBasePath(t *testing.T) {
 	t.Parallel()
-	targets := map[string]Target{"emulator": pipe(ordinary(t, zkmem.Options{}))}
+	targets := map[string]Target{"emulator": pipeTarget(newEmulator(t, zkmem.Options{}))}
 	if !testing.Short() {
-		targets["real"] = tcp(zkensemble.ForTest(t, zkensemble.Options{}).Connect())
+		targets["real"] = tcpTarget(zkensemble.ForTest(t, zkensemble.Options{}).Connect())
 	}
 	c := zktest.Case{Name: "ends", Steps: []zktest.Step{{Session: "A", Op: "open"}, {Session: "B", Op: "open"}}}
 	for _, name := range []string{"a", "b", "c", "d", "e", "f", "g"} {
@@ -59,20 +59,20 @@ func TestSessionsEndAlikeUnderOtherPaths(t *testing.T) {
 	for name, other := range targets {
 		_, err := Run(other, &zktest.File{Cases: []zktest.Case{{Name: "before", Steps: c.Steps[:1]}}}, nil)
 		require.NoError(t, err)
-		d, err := Compare(&c, other, pipe(ordinary(t, zkmem.Options{})))
+		d, err := Compare(&c, other, pipeTarget(newEmulator(t, zkmem.Options{})))
 		require.NoError(t, err)
 		assert.Nil(t, d, name)
 	}
 }
 
-// TestNoSessionOutlivesItsHistory: a client that is still cut at the end could not close its
-// session, which would end, and take a zxid, in the middle of the next history.
+// TestNoSessionOutlivesItsHistory checks that cleanup also closes disconnected sessions, which
+// would otherwise expire during the next history and shift its zxids.
 func TestNoSessionOutlivesItsHistory(t *testing.T) {
 	t.Parallel()
-	servers := []*zkserver.Server{ordinary(t, zkmem.Options{}), ordinary(t, zkmem.Options{})}
+	servers := []*zkserver.Server{newEmulator(t, zkmem.Options{}), newEmulator(t, zkmem.Options{})}
 	c := zktest.Case{Name: "cut", Steps: []zktest.Step{{Session: "A", Op: "open", Args: zktest.Args{TimeoutMS: 40_000}},
 		{Session: "A", Op: "cut"}}}
-	d, err := Compare(&c, pipe(servers[0]), pipe(servers[1]))
+	d, err := Compare(&c, pipeTarget(servers[0]), pipeTarget(servers[1]))
 	require.NoError(t, err)
 	assert.Nil(t, d)
 	for _, s := range servers {
@@ -86,32 +86,30 @@ func TestNoSessionOutlivesItsHistory(t *testing.T) {
 	}
 }
 
-// TestWatchesAreSetAgainInOneOrder: the library writes SetWatches in the order of a Go map, and a
-// server tells what was missed in the order written. Twenty paths hardly ever come in order by
-// themselves.
-func TestWatchesAreSetAgainInOneOrder(t *testing.T) {
+// TestWatchesAreRestoredInPathOrder covers sortSetWatches. It uses 20 paths, so that map iteration
+// is very unlikely to sort them by chance.
+func TestWatchesAreRestoredInPathOrder(t *testing.T) {
 	t.Parallel()
 	c := zktest.Case{Name: "order", Steps: []zktest.Step{{Session: "A", Op: "open"}, {Session: "B", Op: "open"}}}
-	var made []zktest.Step
+	var created []zktest.Step
 	var want []any
 	for i := range 20 {
 		path := zktest.Args{Path: fmt.Sprintf("~/%02d", i)}
 		c.Steps = append(c.Steps, zktest.Step{Session: "A", Op: "exists_w", Args: path})
-		made = append(made, zktest.Step{Session: "B", Op: "create", Args: path})
+		created = append(created, zktest.Step{Session: "B", Op: "create", Args: path})
 		want = append(want, map[string]any{"type": "NodeCreated", "state": "SyncConnected", "path": path.Path})
 	}
 	states := []any{}
 	for _, state := range []string{"Disconnected", "Connecting", "Connected", "HasSession"} {
 		states = append(states, map[string]any{"type": "Session", "state": state})
 	}
-	c.Steps = slices.Concat(c.Steps, []zktest.Step{{Session: "A", Op: "events"}, {Session: "A", Op: "cut"}},
-		made, []zktest.Step{
-			{Session: "A", Op: "heal"}, {
-				Session: "A",
-				Op:      "events",
-				Expect:  map[string]any{"events": append(states, want...)},
-			}})
-	report, err := Run(pipe(ordinary(t, zkmem.Options{})), &zktest.File{Cases: []zktest.Case{c}}, nil)
+	disconnect := []zktest.Step{{Session: "A", Op: "events"}, {Session: "A", Op: "cut"}}
+	reconnect := []zktest.Step{
+		{Session: "A", Op: "heal"},
+		{Session: "A", Op: "events", Expect: map[string]any{"events": append(states, want...)}},
+	}
+	c.Steps = slices.Concat(c.Steps, disconnect, created, reconnect)
+	report, err := Run(pipeTarget(newEmulator(t, zkmem.Options{})), &zktest.File{Cases: []zktest.Case{c}}, nil)
 	require.NoError(t, err)
-	assert.Empty(t, texts(report))
+	assert.Empty(t, failureMessages(report))
 }

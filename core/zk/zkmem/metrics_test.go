@@ -8,7 +8,7 @@ import (
 	"controllerscope/core/zk"
 )
 
-// TestSizes starts from what a fresh 3.8.0 answers to mntr: 5 nodes, 44 bytes.
+// TestSizes checks the mntr metrics. A new ZooKeeper 3.8.0 reports 5 znodes and 44 bytes.
 func TestSizes(t *testing.T) {
 	s := New(Options{})
 	assert.Equal(t, zk.Sizes{Nodes: 5, DataBytes: 44}, s.Sizes())

@@ -9,47 +9,49 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file tests the emulator's basic semantics: writes, multi, sequence numbers and errors.
+
 var _ zk.Store = (*Store)(nil)
 
-// bench is a store with one session and terse calls; every call happens at time 1000 + zxid before
-// it.
-type bench struct {
+// fixture is a Store with one open session. By default, a request's timestamp is 1000 plus the last
+// zxid.
+type fixture struct {
 	t *testing.T
 	*Store
-	a zk.SessionID
+	session zk.SessionID
 }
 
-func newBench(t *testing.T, o Options) *bench {
-	b := &bench{t: t, Store: New(o)}
-	b.a = b.open()
-	return b
+func newFixture(t *testing.T, o Options) *fixture {
+	f := &fixture{t: t, Store: New(o)}
+	f.session = f.open()
+	return f
 }
 
-func (b *bench) open() zk.SessionID {
-	id, _, _, err := b.Open(0, 10_000)
-	require.NoError(b.t, err)
+func (f *fixture) open() zk.SessionID {
+	id, _, _, err := f.Open(0, 10_000)
+	require.NoError(f.t, err)
 	return id
 }
 
-func (b *bench) as(id zk.SessionID, op zk.Op) (zk.Result, zk.Effects) {
-	r, fx, err := b.Apply(1000+b.Zxid(), id, op)
-	require.NoError(b.t, err)
-	return r, fx
+func (f *fixture) doAs(id zk.SessionID, op zk.Op) (zk.Result, zk.Effects) {
+	r, effects, err := f.Apply(1000+f.Zxid(), id, op)
+	require.NoError(f.t, err)
+	return r, effects
 }
 
-func (b *bench) do(op zk.Op) (zk.Result, zk.Effects) { return b.as(b.a, op) }
+func (f *fixture) do(op zk.Op) (zk.Result, zk.Effects) { return f.doAs(f.session, op) }
 
-func (b *bench) create(path string, m zk.Mode) zk.Effects {
-	r, fx := b.do(zk.Op{Kind: zk.Create, Path: path, Mode: m})
-	require.Equal(b.t, zk.OK, r.Err, path)
-	return fx
+func (f *fixture) create(path string, m zk.Mode) zk.Effects {
+	r, effects := f.do(zk.Op{Kind: zk.Create, Path: path, Mode: m})
+	require.Equal(f.t, zk.OK, r.Err, path)
+	return effects
 }
 
-func (b *bench) watch(id zk.SessionID, kind zk.Kind, path string) {
-	b.as(id, zk.Op{Kind: kind, Path: path, Watch: true})
+func (f *fixture) watch(id zk.SessionID, kind zk.Kind, path string) {
+	f.doAs(id, zk.Op{Kind: kind, Path: path, Watch: true})
 }
 
-// TestFreshTree is section 1.2 of the reference.
+// TestFreshTree checks the built-in znodes of a new server.
 func TestFreshTree(t *testing.T) {
 	s := New(Options{})
 	type shown struct {
@@ -65,8 +67,8 @@ func TestFreshTree(t *testing.T) {
 	})
 	assert.Equal(t, []shown{{"/", 0, -1, 0, 1}, {"/zookeeper", 0, -2, 0, 2}, {"/zookeeper/config", 0, 0, -1, 0},
 		{"/zookeeper/quota", 0, 0, 0, 0}}, got)
-	_, _, fx, _ := s.Open(0, 0)
-	assert.EqualValues(t, 1, fx.Zxid, "the first session takes zxid 1")
+	_, _, effects, _ := s.Open(0, 0)
+	assert.EqualValues(t, 1, effects.Zxid, "the first session takes zxid 1")
 }
 
 func TestTimeoutIsKeptWithinTwoToTwentyTicks(t *testing.T) {
@@ -79,11 +81,11 @@ func TestTimeoutIsKeptWithinTwoToTwentyTicks(t *testing.T) {
 }
 
 func TestEffectsOfACreate(t *testing.T) {
-	b := newBench(t, Options{}) // zxid 1
-	other := b.open()           // zxid 2
-	b.watch(other, zk.Exists, "/a")
-	b.watch(other, zk.Children, "/")
-	r, fx := b.do(zk.Op{Kind: zk.Create, Path: "/a", Data: []byte("x")})
+	f := newFixture(t, Options{}) // zxid 1
+	other := f.open()             // zxid 2
+	f.watch(other, zk.Exists, "/a")
+	f.watch(other, zk.Children, "/")
+	r, effects := f.do(zk.Op{Kind: zk.Create, Path: "/a", Data: []byte("x")})
 	node := zk.Stat{Czxid: 3, Mzxid: 3, Pzxid: 3, Ctime: 1002, Mtime: 1002, DataLength: 1}
 	assert.Equal(t, zk.Result{Path: "/a", Stat: node, Zxid: 3}, r)
 	assert.Equal(t, zk.Effects{
@@ -98,23 +100,23 @@ func TestEffectsOfACreate(t *testing.T) {
 				Kinds:   []zk.WatchKind{zk.ChildWatch},
 			},
 		},
-	}, fx)
-	assert.Empty(t, b.Watches())
+	}, effects)
+	assert.Empty(t, f.Watches())
 }
 
-func TestRefusedWriteTakesAZxidAndChangesNothing(t *testing.T) {
-	b := newBench(t, Options{})
-	r, fx := b.do(zk.Op{Kind: zk.Set, Path: "/no"})
+func TestFailedWriteConsumesZxid(t *testing.T) {
+	f := newFixture(t, Options{})
+	r, effects := f.do(zk.Op{Kind: zk.Set, Path: "/no"})
 	assert.Equal(t, zk.Result{Err: zk.NoNode, Zxid: 2}, r)
-	assert.Equal(t, zk.Effects{Zxid: 2}, fx)
-	r, fx = b.do(zk.Op{Kind: zk.Get, Path: "/no", Watch: true})
+	assert.Equal(t, zk.Effects{Zxid: 2}, effects)
+	r, effects = f.do(zk.Op{Kind: zk.Get, Path: "/no", Watch: true})
 	assert.Equal(t, zk.Result{Err: zk.NoNode, Zxid: 2}, r)
-	assert.Equal(t, zk.Effects{}, fx)
+	assert.Equal(t, zk.Effects{}, effects)
 }
 
 func TestMultiChangesEachNodeOnceInOrderOfFirstTouch(t *testing.T) {
-	b := newBench(t, Options{})
-	r, fx := b.do(zk.Op{Kind: zk.Multi, Ops: []zk.Op{
+	f := newFixture(t, Options{})
+	r, effects := f.do(zk.Op{Kind: zk.Multi, Ops: []zk.Op{
 		{Kind: zk.Create, Path: "/p"},
 		{Kind: zk.Create, Path: "/p/s-", Mode: zk.PersistentSequential},
 		{Kind: zk.Set, Path: "/p", Data: []byte("1"), Version: 0},
@@ -123,45 +125,46 @@ func TestMultiChangesEachNodeOnceInOrderOfFirstTouch(t *testing.T) {
 	}})
 	require.Equal(t, zk.OK, r.Err)
 	var paths []string
-	for _, n := range fx.Nodes {
+	for _, n := range effects.Nodes {
 		paths = append(paths, n.Path)
 	}
 	assert.Equal(t, []string{"/p", "/", "/p/s-0000000000", "/gone"}, paths)
-	assert.True(t, fx.Nodes[3].Gone)
+	assert.True(t, effects.Nodes[3].Gone)
 	// Two creates and one delete under the root: 2×2 creates − 2 children.
-	assert.Equal(t, zk.Stat{Pzxid: 2, Cversion: 2, NumChildren: 2}, fx.Nodes[1].Stat)
+	assert.Equal(t, zk.Stat{Pzxid: 2, Cversion: 2, NumChildren: 2}, effects.Nodes[1].Stat)
 	assert.Equal(t, "/p/s-0000000000", r.Results[1].Path)
 	assert.EqualValues(t, 1, r.Results[2].Stat.Version)
 }
 
-func TestFailedMultiGivesSequenceNumbersBack(t *testing.T) {
-	b := newBench(t, Options{})
-	b.create("/p", zk.Persistent)
+func TestFailedMultiConsumesNoSequenceNumbers(t *testing.T) {
+	f := newFixture(t, Options{})
+	f.create("/p", zk.Persistent)
 	seq := zk.Op{Kind: zk.Create, Path: "/p/s-", Mode: zk.PersistentSequential}
-	r, fx := b.do(zk.Op{Kind: zk.Multi, Ops: []zk.Op{seq, seq, {Kind: zk.Delete, Path: "/no"}, seq}})
+	r, effects := f.do(zk.Op{Kind: zk.Multi, Ops: []zk.Op{seq, seq, {Kind: zk.Delete, Path: "/no"}, seq}})
 	assert.Equal(t, zk.NoNode, r.Err)
 	assert.Equal(t, []zk.Result{{}, {}, {Err: zk.NoNode}, {Err: zk.RuntimeInconsistency}}, r.Results)
-	assert.Equal(t, zk.Effects{Zxid: 3}, fx)
-	r, _ = b.do(seq)
+	assert.Equal(t, zk.Effects{Zxid: 3}, effects)
+	r, _ = f.do(seq)
 	assert.Equal(t, "/p/s-0000000000", r.Path)
 }
 
-// TestCreateCountSticks is the overflow table of section 2.2.
-func TestCreateCountSticks(t *testing.T) {
-	b := newBench(t, Options{})
-	b.create("/p", zk.Persistent)
-	p := b.nodes["/p"]
+// TestSequenceCounterSaturates checks that the stored counter stops at math.MaxInt32, although it
+// wraps around within a multi.
+func TestSequenceCounterSaturates(t *testing.T) {
+	f := newFixture(t, Options{})
+	f.create("/p", zk.Persistent)
+	p := f.nodes["/p"]
 	p.creates = 2147483647
 	seq := zk.Op{Kind: zk.Create, Path: "/p/s-", Mode: zk.PersistentSequential}
-	r, _ := b.do(seq)
+	r, _ := f.do(seq)
 	assert.Equal(t, "/p/s-2147483647", r.Path)
 	assert.EqualValues(t, 2147483647, p.creates)
 	assert.EqualValues(t, 2, p.pzxid, "Pzxid does not move")
 	assert.EqualValues(t, -2-1, p.stat().Cversion, "2 × 2147483647 − 1 in 32 bits")
-	r, _ = b.do(seq)
+	r, _ = f.do(seq)
 	assert.Equal(t, zk.NodeExists, r.Err)
 	other := zk.Op{Kind: zk.Create, Path: "/p/t-", Mode: zk.PersistentSequential}
-	r, _ = b.do(zk.Op{Kind: zk.Multi, Ops: []zk.Op{other, other, other}})
+	r, _ = f.do(zk.Op{Kind: zk.Multi, Ops: []zk.Op{other, other, other}})
 	require.Equal(t, zk.OK, r.Err)
 	assert.Equal(t, "/p/t-2147483647", r.Results[0].Path)
 	assert.Equal(t, "/p/t--2147483648", r.Results[1].Path)
@@ -170,27 +173,27 @@ func TestCreateCountSticks(t *testing.T) {
 }
 
 func TestTakenSequenceNameKeepsTheCounter(t *testing.T) {
-	b := newBench(t, Options{})
-	b.create("/p", zk.Persistent)
-	b.create("/p/s-0000000001", zk.Persistent)
+	f := newFixture(t, Options{})
+	f.create("/p", zk.Persistent)
+	f.create("/p/s-0000000001", zk.Persistent)
 	seq := zk.Op{Kind: zk.Create, Path: "/p/s-", Mode: zk.PersistentSequential}
 	for range 2 {
-		r, _ := b.do(seq)
+		r, _ := f.do(seq)
 		assert.Equal(t, zk.NodeExists, r.Err)
 	}
-	b.create("/p/x", zk.Persistent)
-	r, _ := b.do(seq)
+	f.create("/p/x", zk.Persistent)
+	r, _ := f.do(seq)
 	assert.Equal(t, "/p/s-0000000002", r.Path)
-	r, _ = b.do(zk.Op{Kind: zk.Create, Path: "/p/", Mode: zk.EphemeralSequential})
+	r, _ = f.do(zk.Op{Kind: zk.Create, Path: "/p/", Mode: zk.EphemeralSequential})
 	assert.Equal(t, "/p/0000000003", r.Path)
-	r, _ = b.do(zk.Op{Kind: zk.Create, Path: "/", Mode: zk.PersistentSequential})
+	r, _ = f.do(zk.Op{Kind: zk.Create, Path: "/", Mode: zk.PersistentSequential})
 	assert.Equal(t, "/0000000001", r.Path, "/p is the root's only counted child")
 }
 
-// TestPathRules is section 2.4, the server's side.
+// TestPathRules checks server-side path validation, which differs by operation.
 func TestPathRules(t *testing.T) {
-	b := newBench(t, Options{})
-	b.create("/a", zk.Persistent)
+	f := newFixture(t, Options{})
+	f.create("/a", zk.Persistent)
 	for path, want := range map[string]zk.Code{
 		"": zk.BadArguments, "a": zk.BadArguments, "/a/": zk.BadArguments, "/no/": zk.NoNode, "/a//b": zk.NoNode,
 		"/a/.": zk.BadArguments, "/a/..": zk.BadArguments, "/./x": zk.NoNode, "/a/\x00": zk.BadArguments,
@@ -199,7 +202,7 @@ func TestPathRules(t *testing.T) {
 		"/a/\uffff": zk.BadArguments, "/a/😀": zk.BadArguments, "/a/\xff": zk.BadArguments, "/": zk.NodeExists,
 		"/a/...": zk.OK, "/a/.b": zk.OK, "/a/b.": zk.OK, "/a/b c": zk.OK, "/a/é": zk.OK, "//a": zk.BadArguments,
 	} {
-		r, _ := b.do(zk.Op{Kind: zk.Create, Path: path})
+		r, _ := f.do(zk.Op{Kind: zk.Create, Path: path})
 		assert.Equal(t, want, r.Err, "create %q", path)
 	}
 	for path, want := range map[string]zk.Code{
@@ -211,28 +214,28 @@ func TestPathRules(t *testing.T) {
 		"/zookeeper/quota":  zk.BadArguments,
 		"/zookeeper/config": zk.BadArguments,
 	} {
-		r, _ := b.do(zk.Op{Kind: zk.Delete, Path: path, Version: -1})
+		r, _ := f.do(zk.Op{Kind: zk.Delete, Path: path, Version: -1})
 		assert.Equal(t, want, r.Err, "delete %q", path)
 	}
-	r, _ := b.do(zk.Op{Kind: zk.Set, Path: "/a/", Version: -1})
+	r, _ := f.do(zk.Op{Kind: zk.Set, Path: "/a/", Version: -1})
 	assert.Equal(t, zk.BadArguments, r.Err)
-	r, _ = b.do(zk.Op{Kind: zk.Set, Path: "/", Version: -1})
+	r, _ = f.do(zk.Op{Kind: zk.Set, Path: "/", Version: -1})
 	assert.Equal(t, zk.OK, r.Err, "the root can be set")
-	r, _ = b.do(zk.Op{Kind: zk.Exists, Path: "/a\x00"})
+	r, _ = f.do(zk.Op{Kind: zk.Exists, Path: "/a\x00"})
 	assert.Equal(t, zk.BadArguments, r.Err)
-	r, _ = b.do(zk.Op{Kind: zk.Sync, Path: "no path"})
-	assert.Equal(t, zk.Result{Path: "no path", Zxid: b.Zxid()}, r)
+	r, _ = f.do(zk.Op{Kind: zk.Sync, Path: "no path"})
+	assert.Equal(t, zk.Result{Path: "no path", Zxid: f.Zxid()}, r)
 }
 
-// TestWhichErrorWins is section 3.
-func TestWhichErrorWins(t *testing.T) {
-	b := newBench(t, Options{})
+// TestErrorPrecedence checks which error is reported when several apply.
+func TestErrorPrecedence(t *testing.T) {
+	f := newFixture(t, Options{})
 	locked := []zk.ACL{{Perms: 0, Scheme: "world", ID: "anyone"}}
 	none := []zk.ACL{}
-	b.create("/a", zk.Persistent)
-	b.create("/a/c", zk.Persistent)
-	b.create("/e", zk.Ephemeral)
-	r, _ := b.do(zk.Op{Kind: zk.Create, Path: "/l", ACL: locked})
+	f.create("/a", zk.Persistent)
+	f.create("/a/c", zk.Persistent)
+	f.create("/e", zk.Ephemeral)
+	r, _ := f.do(zk.Op{Kind: zk.Create, Path: "/l", ACL: locked})
 	require.Equal(t, zk.OK, r.Err)
 	for _, c := range []struct {
 		op   zk.Op
@@ -266,15 +269,15 @@ func TestWhichErrorWins(t *testing.T) {
 		{zk.Op{Kind: zk.Exists, Path: "/l"}, zk.OK},
 		{zk.Op{Kind: zk.Delete, Path: "/l", Version: -1}, zk.OK},
 	} {
-		r, _ := b.do(c.op)
+		r, _ := f.do(c.op)
 		assert.Equal(t, c.want, r.Err, "%v %q", c.op.Kind, c.op.Path)
 	}
 }
 
 func TestVersionWraps(t *testing.T) {
-	b := newBench(t, Options{})
-	b.create("/a", zk.Persistent)
-	b.nodes["/a"].version = 2147483647
-	r, _ := b.do(zk.Op{Kind: zk.Set, Path: "/a", Version: 2147483647})
+	f := newFixture(t, Options{})
+	f.create("/a", zk.Persistent)
+	f.nodes["/a"].version = 2147483647
+	r, _ := f.do(zk.Op{Kind: zk.Set, Path: "/a", Version: 2147483647})
 	assert.EqualValues(t, -2147483648, r.Stat.Version)
 }

@@ -1,0 +1,75 @@
+package zkmem
+
+import (
+	"errors"
+	"fmt"
+
+	"controllerscope/core/zk"
+)
+
+// ErrLoadSnapshot is wrapped by every error from loading an initial tree with LoadSnapshot.
+var ErrLoadSnapshot = errors.New("load snapshot")
+
+// snapshotSessionTimeoutMS is the timeout of sessions restored from a snapshot. It is Kafka's
+// default zookeeper.session.timeout.ms.
+const snapshotSessionTimeoutMS = 18_000
+
+// snapshot retains the arguments of LoadSnapshot, so that Ensemble can initialize followers.
+type snapshot struct {
+	now   int64
+	nodes []zk.SnapshotNode
+	zxid  int64 // the last zxid after loading
+}
+
+// LoadSnapshot implements zk.SnapshotLoader. Each znode other than the root consumes a zxid. After
+// an error, the store may be partly loaded and must be discarded.
+func (s *Store) LoadSnapshot(now int64, nodes []zk.SnapshotNode) error {
+	if s.zxid != 0 {
+		return fmt.Errorf("%w: the store has already been used", ErrLoadSnapshot)
+	}
+	for i := range nodes {
+		if err := s.loadNode(now, &nodes[i]); err != nil {
+			return fmt.Errorf("%w: %s: %w", ErrLoadSnapshot, nodes[i].Path, err)
+		}
+	}
+	for path, n := range s.nodes {
+		if children := int32(n.children.len()); n.creates < children && !isSystemNode(path) {
+			return fmt.Errorf("%w: %s: child count %d exceeds creates=%d", ErrLoadSnapshot, path, children, n.creates)
+		}
+	}
+	s.snapshot = snapshot{now, nodes, s.zxid}
+	return nil
+}
+
+func (s *Store) loadNode(now int64, p *zk.SnapshotNode) error {
+	if p.Path == "/" {
+		s.root.data, s.root.version, s.root.creates = p.Data, p.Version, p.Creates
+		return nil
+	}
+	if !validPath(p.Path) {
+		return zk.BadArguments
+	}
+	parent := s.lookup(parentPath(p.Path))
+	switch {
+	case parent == nil:
+		return zk.NoNode
+	case s.nodes[p.Path] != nil:
+		return zk.NodeExists
+	case parent.owner != 0:
+		return zk.NoChildrenForEphemerals
+	}
+	if p.Owner != 0 && s.sessions[p.Owner] == nil {
+		s.sessions[p.Owner] = &session{
+			id:         p.Owner,
+			timeoutMS:  snapshotSessionTimeoutMS,
+			ephemerals: newHashSet(ephemeralsCapacity),
+			watches:    map[watchKey]*watcher{},
+			auth:       defaultAuth(),
+		}
+	}
+	zxid := s.nextZxid()
+	parent.pzxid = zxid
+	s.attach(&node{path: p.Path, parent: parent, data: p.Data, acl: openACL, czxid: zxid, mzxid: zxid, pzxid: zxid,
+		ctime: now, mtime: now, owner: p.Owner, version: p.Version, creates: p.Creates})
+	return nil
+}
