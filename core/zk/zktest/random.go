@@ -7,9 +7,9 @@ import (
 )
 
 // Random generates a random sequence of ZooKeeper operations (a history) with roughly the given
-// number of steps. See NewGenerator for realClock.
-func Random(source Source, name string, steps int, realClock bool) Case {
-	g := NewGenerator(source, realClock)
+// number of steps. See NewGenerator for realServer.
+func Random(source Source, name string, steps int, realServer bool) Case {
+	g := NewGenerator(source, realServer)
 	for range steps {
 		g.Step(source)
 	}
@@ -21,7 +21,7 @@ func Random(source Source, name string, steps int, realClock bool) Case {
 // implementations whose results are compared.
 type Generator struct {
 	source               Source // for the current step
-	realClock            bool
+	realServer           bool
 	steps                []Step
 	sessions             []string
 	disconnected, closed map[string]bool     // by session name
@@ -31,12 +31,15 @@ type Generator struct {
 
 // NewGenerator starts a history by opening three to six sessions.
 //
-// Set realClock if the history will run on a server that deletes emptied containers on a timer.
-// Containers then never get children, so they are never eligible for deletion.
-func NewGenerator(source Source, realClock bool) *Generator {
+// Set realServer if the history will run on a real ZooKeeper. It excludes two behaviors on which
+// correct servers disagree:
+//   - Containers never get children, because an emptied container is deleted on a timer.
+//   - Every znode stays readable, because releases differ on whether exists and notifications
+//     require read permission (they do from 3.8.4).
+func NewGenerator(source Source, realServer bool) *Generator {
 	g := &Generator{
 		source:       source,
-		realClock:    realClock,
+		realServer:   realServer,
 		disconnected: map[string]bool{},
 		closed:       map[string]bool{},
 		childless:    map[string]bool{},
@@ -190,7 +193,7 @@ func (g *Generator) callArgs(s, op string) Args {
 		}
 	case "create_container":
 		a.Flags = 4
-		if g.realClock {
+		if g.realServer {
 			// A third-level znode gets children only through the trailing slash added above.
 			a.Path = "~/" + g.pick(firstNames) + "/" + g.pick(secondNames) + "/" + g.pick(thirdNames)
 			g.childless[a.Path] = true
@@ -279,9 +282,19 @@ func (g *Generator) version() *int32 {
 
 // acl returns a random ACL, usually nil (the default).
 func (g *Generator) acl() []ACLEntry {
+	acl := g.pickACL()
+	if g.realServer && acl != nil && !slices.Contains(acl, worldReadable) {
+		acl = append(acl, worldReadable)
+	}
+	return acl
+}
+
+var worldReadable = ACLEntry{Perms: 1, Scheme: "world", ID: "anyone"}
+
+func (g *Generator) pickACL() []ACLEntry {
 	switch g.source.IntN(24) {
 	case 0:
-		return []ACLEntry{{Perms: 1, Scheme: "world", ID: "anyone"}}
+		return []ACLEntry{worldReadable}
 	case 1:
 		return []ACLEntry{{Perms: 31, Scheme: "digest", ID: "u", Password: "p"}}
 	case 2:

@@ -10,9 +10,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// TestRandomHistoriesAreTimingIndependent checks that the generator avoids sequences whose results
+// TestRandomHistoriesArePortable checks that the generator avoids sequences whose results
 // could differ between two correct servers.
-func TestRandomHistoriesAreTimingIndependent(t *testing.T) {
+func TestRandomHistoriesArePortable(t *testing.T) {
 	for i := range 300 {
 		seed := Seed(i)
 		c := Random(&seed, "random", 100, true)

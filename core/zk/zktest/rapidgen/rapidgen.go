@@ -36,9 +36,9 @@ func (d source) IntN(n int) int {
 	return rapid.SampledFrom(values).Draw(d.t, "value")
 }
 
-// History draws a random history. See zktest.NewGenerator for realClock.
-func History(t *rapid.T, realClock bool) zktest.Case {
-	generator := zktest.NewGenerator(source{t}, realClock)
+// History draws a random history. See zktest.NewGenerator for realServer.
+func History(t *rapid.T, realServer bool) zktest.Case {
+	generator := zktest.NewGenerator(source{t}, realServer)
 	step := rapid.Custom(func(t *rapid.T) int { generator.Step(source{t}); return 0 })
 	t.Repeat(map[string]func(*rapid.T){"step": func(t *rapid.T) { step.Draw(t, "step") }})
 	return generator.Finish("random")
