@@ -74,6 +74,9 @@ func (s *Store) removeWatch(sess *session, key watchKey) bool {
 // WatchManager.triggerWatch. If also is nonzero, the same notification consumes each session's
 // watch of that kind too. A session without read permission in acl loses its watch without being
 // notified.
+//
+// The permission check follows ZooKeeper 3.8.4 and Debian's 3.8.0-11+deb12u2, on which the cases
+// were recorded. Apache's 3.8.0 notifies the session regardless.
 func (s *Store) fire(path string, kind, also zk.WatchKind, t zk.EventType, acl *aclList, effects *zk.Effects) {
 	key := watchKey{path, kind}
 	list := s.watches[key]

@@ -304,7 +304,7 @@ func (g *Generator) pickACL() []ACLEntry {
 	case 4:
 		return []ACLEntry{
 			{Perms: 31, Scheme: "digest", ID: "u", Password: "p"},
-			{Perms: 1, Scheme: "world", ID: "anyone"},
+			worldReadable,
 		}
 	}
 	return nil

@@ -23,6 +23,9 @@ func TestRandomHistoriesArePortable(t *testing.T) {
 				require.Equal(t, []string{s.Session, "events"}, []string{before.Session, before.Op},
 					"seed %d, step %d: events must be drained before a cut", i, at+1)
 			}
+			if s.Args.ACL != nil {
+				require.Contains(t, s.Args.ACL, worldReadable, "seed %d, step %d", i, at+1)
+			}
 			if s.Op == "create_container" {
 				containers[s.Args.Path] = true
 			}
