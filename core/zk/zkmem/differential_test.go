@@ -21,8 +21,8 @@ import (
 // every response, the final tree and the remaining watches.
 func compareWithModel(c *zktest.Case) error {
 	emulator, reference := New(Options{}), newModel()
-	if err := play(c, &zktest.DifferentialStore{Left: sortingStore{emulator},
-		Right: modelStore{reference}}); err != nil {
+	stores := &zktest.DifferentialStore{Left: sortingStore{emulator}, Right: modelStore{reference}}
+	if err := play(c, stores); err != nil {
 		return err
 	}
 	return compareState(emulator, reference)
@@ -30,8 +30,8 @@ func compareWithModel(c *zktest.Case) error {
 
 // play runs c on both stores and returns the first difference. Shrinking can produce cases that
 // cannot run; those count as having no difference.
-func play(c *zktest.Case, twin *zktest.DifferentialStore) error {
-	p, err := zktest.NewStorePlayer(twin, "/base")
+func play(c *zktest.Case, stores *zktest.DifferentialStore) error {
+	p, err := zktest.NewStorePlayer(stores, "/base")
 	if err != nil {
 		return err
 	}
@@ -215,14 +215,14 @@ func TestDifferencesAreFoundAndShrunk(t *testing.T) {
 				r.Stat.DataLength++
 			}
 		}},
-		{"the rest of a refused multi has its code", 2, func(op zk.Op, r *zk.Result, effects *zk.Effects) {
+		{"the rest of a failed multi has its code", 2, func(op zk.Op, r *zk.Result, effects *zk.Effects) {
 			for i := range r.Results {
 				if r.Results[i].Err == zk.RuntimeInconsistency {
 					r.Results[i].Err = r.Err
 				}
 			}
 		}},
-		{"a refused write takes no zxid", 2, func(op zk.Op, r *zk.Result, effects *zk.Effects) {
+		{"a failed write takes no zxid", 2, func(op zk.Op, r *zk.Result, effects *zk.Effects) {
 			if op.Kind.IsWrite() && r.Err != zk.OK {
 				effects.Zxid = 0
 			}
@@ -235,11 +235,11 @@ func TestDifferencesAreFoundAndShrunk(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			differs := func(h *zktest.Case) bool {
-				twin := &zktest.DifferentialStore{
+				stores := &zktest.DifferentialStore{
 					Left:  sortingStore{New(Options{})},
 					Right: faultyStore{modelStore{newModel()}, c.fault},
 				}
-				return errors.As(play(h, twin), new(*zktest.DifferenceError))
+				return errors.As(play(h, stores), new(*zktest.DifferenceError))
 			}
 			seed := zktest.Seed(1)
 			history := zktest.Random(&seed, "faulty", 1000, false)
