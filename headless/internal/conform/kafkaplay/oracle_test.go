@@ -147,14 +147,14 @@ const allOfCache = "an election for * takes the partitions out of an AnyRefMap o
 	"orders are not modelled"
 
 func TestAskedRecordings(t *testing.T) {
-	files, err := filepath.Glob("testdata/oracle/*.json.gz")
+	files, err := filepath.Glob("testdata/extended/*.json.gz")
 	require.NoError(t, err)
 	require.Len(t, files, len(asked))
 	var rows []fidelity.Row
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".json.gz")
 		t.Run(name, func(t *testing.T) {
-			rec := read(t, "oracle/"+name)
+			rec := read(t, "extended/"+name)
 			require.Len(t, rec.Steps, asked[name])
 			report, err := Play(rec, Options{exact: true, order: unordered[name] == ""})
 			require.NoError(t, err)

@@ -40,12 +40,12 @@ func checkPublished(t *testing.T, suite string, rows []fidelity.Row, recordings 
 // TestUnsteadyRecordings pins and publishes the outcome of the recordings that are known not to
 // replay in full. site/text/fidelity.yaml explains each of them.
 func TestUnsteadyRecordings(t *testing.T) {
-	files, err := filepath.Glob("testdata/unsteady/*.json.gz")
+	files, err := filepath.Glob("testdata/divergent/*.json.gz")
 	require.NoError(t, err)
 	var rows []fidelity.Row
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".json.gz")
-		report, err := Play(read(t, "unsteady/"+name), Options{exact: true})
+		report, err := Play(read(t, "divergent/"+name), Options{exact: true})
 		require.NoError(t, err)
 		rows = append(rows, row(name, report))
 	}
@@ -56,7 +56,7 @@ func TestEveryRecordingFolderIsPublished(t *testing.T) {
 	files, err := filepath.Glob("testdata/*/*.json.gz")
 	require.NoError(t, err)
 	for _, file := range files {
-		require.Contains(t, []string{"oracle", "unsteady"}, filepath.Base(filepath.Dir(file)),
+		require.Contains(t, []string{"extended", "divergent"}, filepath.Base(filepath.Dir(file)),
 			"%s would be missing from the Fidelity page", file)
 	}
 }

@@ -86,7 +86,7 @@ func TestAnswersComeLateTogether(t *testing.T) {
 // ends every failover. How many rounds there are is a matter of speed (the recording had nine), so
 // only what each was is held against it.
 func TestElectionStorm(t *testing.T) {
-	rec := read(t, "unsteady/election-storm")
+	rec := read(t, "divergent/election-storm")
 	p, err := newPlayer(rec, Options{})
 	require.NoError(t, err)
 	defer p.world.Close()
@@ -127,7 +127,7 @@ func TestElectionStorm(t *testing.T) {
 // never rests, as the controller tries to reach that broker for ever; so those steps are marked as
 // idle here, which makes the replayer compare them.
 func TestFeaturesByHand(t *testing.T) {
-	rec := read(t, "unsteady/features-by-hand")
+	rec := read(t, "divergent/features-by-hand")
 	for i := range rec.Steps {
 		rec.Steps[i].Quiet = nil
 	}

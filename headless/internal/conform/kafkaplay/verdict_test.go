@@ -32,7 +32,7 @@ func TestInconclusiveStepShowsClosestMismatch(t *testing.T) {
 }
 
 func TestMismatchThatNeedsNoSearchFails(t *testing.T) {
-	rec := read(t, "oracle/registration-unmapped-listener")
+	rec := read(t, "extended/registration-unmapped-listener")
 	rec.Steps[1].ControllerEpoch++
 	report, err := Play(rec, Options{Budget: 1})
 	require.NoError(t, err)
@@ -85,7 +85,7 @@ func TestPortsAreNormalizedLikeTheRecorder(t *testing.T) {
 }
 
 func TestAdminRequestsFollowTheControllerZnode(t *testing.T) {
-	p, err := newPlayer(read(t, "oracle/named-controller-asked"), Options{})
+	p, err := newPlayer(read(t, "extended/named-controller-asked"), Options{})
 	require.NoError(t, err)
 	defer p.world.Close()
 	require.EqualError(t, p.do("topic delete logs"), "no controller")

@@ -1,0 +1,17 @@
+name: g14-logdir-leader-and-delete
+about: >-
+  A log directory of a leader fails while its topic has two replicas; the topic is deleted and created again.
+brokers:
+  - {id: 1}
+  - {id: 2, log_dirs: 2}
+  - {id: 3}
+steps:
+  - 'topic create a [2,3]'
+  - 'topic create b [2,1]'
+  - 'logdir block 2 1 c-0'
+  - 'topic create c [2,3]'
+  - 'topic delete b'
+  - 'broker kill 2'
+  - 'topic delete a'
+  - 'logdir unblock 2 1 c-0'
+  - 'broker start 2'

@@ -1,0 +1,14 @@
+name: g15-racks-change
+about: >-
+  Racks: a broker returns with another rack; a topic is created before and after.
+brokers:
+  - {id: 1, rack: a}
+  - {id: 2, rack: b}
+  - {id: 3, rack: c}
+steps:
+  - 'topic create t [1,2,3]'
+  - 'broker stop 3'
+  - 'broker config 3 broker.rack=a'
+  - 'broker start 3'
+  - 'topic add-partitions t [2,3,1]'
+  - 'broker bounce 2'

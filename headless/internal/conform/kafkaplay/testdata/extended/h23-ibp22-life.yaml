@@ -1,0 +1,17 @@
+name: h23-ibp22-life
+about: >-
+  A life under protocol 2.2: no partition states in StopReplica, broker epochs already.
+brokers:
+  - {id: 1}
+  - {id: 2}
+  - {id: 3}
+config:
+  inter.broker.protocol.version: "2.2"
+steps:
+  - 'topic create t [1,2] [2,3]'
+  - 'broker stop 2'
+  - {do: 'broker start 2', quiet_ms: 8000} # until the leaders have announced what they changed
+  - {do: 'reassign t-0 [2,3]', quiet_ms: 8000}
+  - 'elect preferred *'
+  - 'topic delete t'
+  - {do: 'zk expire 1', winner: 3}

@@ -1,0 +1,18 @@
+name: l20-two-dozen-partitions
+about: >-
+  Twenty-four partitions: controllers die in turn, elections for all and for some, three topics deleted at once.
+brokers:
+  - {id: 1}
+  - {id: 2}
+  - {id: 3}
+steps:
+  - 'topic create t 12x2'
+  - 'topic create u 9x3'
+  - 'topic create v 3x1'
+  - 'broker kill 1'
+  - 'broker start 1'
+  - 'elect preferred *'
+  - 'broker kill 2'
+  - 'broker start 2'
+  - 'elect preferred t-10 t-1 u-0 t-4 t-7 u-3'
+  - 'topic delete t u v'
