@@ -17,7 +17,7 @@ CONCURRENT := $(addprefix ./headless/internal/,kafkawire live zkreal zkserver) .
 
 .NOTPARALLEL:
 .PHONY: help run build site release check fmt test test-short test-race test-all setup \
-	bench fuzz fidelity screenshot
+	bench fuzz fidelity record screenshot
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -91,6 +91,14 @@ fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
 fidelity: setup ## regenerate the conformance results on the Fidelity page
 	$(GO_TEST) -run 'Recordings$$|^TestRecorded$$' \
 		./headless/internal/conform/kafkaplay ./headless/internal/conform/zkplay -update
+
+RECORDINGS := headless/internal/conform/kafkaplay/testdata
+SCENARIOS ?= $(RECORDINGS)/*.yaml $(RECORDINGS)/extended/*.yaml
+
+record: ## record scenarios on real Kafka into out/ and replay them; SCENARIOS=FILES selects some
+	$(GO) run ./headless/tools/recorder -o out/recordings $(SCENARIOS)
+	@$(GO) run ./headless conform kafka \
+		$(patsubst %,out/recordings/%.json.gz,$(basename $(notdir $(wildcard $(SCENARIOS)))))
 
 screenshot: site/node_modules ## regenerate the picture in the README
 	$(GO) run ./site/build -fast

@@ -1,0 +1,48 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"strings"
+)
+
+// A portSlot selects one of ten disjoint sets of TCP ports, so that recorders can run concurrently.
+type portSlot int
+
+// maxBrokerID is the highest broker ID that a slot has ports for.
+const maxBrokerID = 9
+
+func (s portSlot) zookeeper() int        { return 22810 + int(s) }
+func (s portSlot) zkProxy(id int) int    { return 23800 + 20*int(s) + id }
+func (s portSlot) advertised(id int) int { return 23810 + 20*int(s) + id }
+func (s portSlot) listener(id int) int   { return 29090 + 10*int(s) + id }
+func (s portSlot) spare(id int) int      { return 29290 + 10*int(s) + id }
+
+func localAddress(port int) string { return fmt.Sprintf("127.0.0.1:%d", port) }
+
+// abbreviate replaces the brokers' port numbers in text with placeholders such as ":P1".
+func (s portSlot) abbreviate(text string) string {
+	for placeholder, port := range s.placeholders() {
+		text = strings.ReplaceAll(text, fmt.Sprint(":", port), placeholder)
+	}
+	return text
+}
+
+// expand is the inverse of abbreviate.
+func (s portSlot) expand(text string) string {
+	for placeholder, port := range s.placeholders() {
+		text = strings.ReplaceAll(text, placeholder, fmt.Sprint(":", port))
+	}
+	return text
+}
+
+func (s portSlot) placeholders() map[string]int {
+	ports := map[string]int{}
+	for id := 1; id <= maxBrokerID; id++ {
+		ports[fmt.Sprint(":P", id)] = s.advertised(id)
+		ports[fmt.Sprint(":L", id)] = s.listener(id)
+		ports[fmt.Sprint(":X", id)] = s.spare(id)
+	}
+	return ports
+}
