@@ -1,7 +1,6 @@
 package realkafka
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -15,25 +14,23 @@ import (
 	"controllerscope/headless/internal/conform/kafkaplay"
 )
 
-// differences holds a recording made on the emulator against the one made on a real ZooKeeper, by
-// the rules of the recorder's FORMAT.md: everything that two recordings on a real ZooKeeper have in
-// common is compared here, entity by entity. The conversations with ZooKeeper are not: which
-// requests were in flight together is a matter of load. They are held against the deterministic
-// world instead, which explains both recordings (see replayed).
+// differences compares two recordings of one scenario, ignoring the races listed in
+// headless/tools/recorder/FORMAT.md. ZooKeeper traffic is left to replayFailures, because its
+// batching depends on machine load.
 func differences(want, got *kafkaplay.Recording) (out []string) {
 	if len(want.Steps) != len(got.Steps) {
 		return []string{fmt.Sprintf("want %d steps, got %d", len(want.Steps), len(got.Steps))}
 	}
 	for i := range want.Steps {
-		a, b := facts(&want.Steps[i]), facts(&got.Steps[i])
+		a, b := summarize(&want.Steps[i]), summarize(&got.Steps[i])
 		for _, k := range slices.Sorted(maps.Keys(a)) {
-			if _, both := b[k]; !both {
-				b[k] = "nothing"
+			if _, ok := b[k]; !ok {
+				b[k] = "none"
 			}
 		}
 		for _, k := range slices.Sorted(maps.Keys(b)) {
-			if _, both := a[k]; !both {
-				a[k] = "nothing"
+			if _, ok := a[k]; !ok {
+				a[k] = "none"
 			}
 			if a[k] != b[k] {
 				out = append(out, fmt.Sprintf("step %d (%s), %s:\n  want %s\n  got  %s", i+1,
@@ -44,15 +41,15 @@ func differences(want, got *kafkaplay.Recording) (out []string) {
 	return out
 }
 
-// facts is what a step came to, by name, each in a form in which equal facts have equal texts.
-func facts(s *kafkaplay.Step) map[string]string {
+// summarize returns the timing-independent properties of a step by name, in canonical form.
+func summarize(s *kafkaplay.Step) map[string]string {
 	out := map[string]string{
 		"result": s.Result, "controller": fmt.Sprintf("%d in epoch %d", s.Controller, s.ControllerEpoch),
-		"metrics":        text(s.Metrics),
-		"deleted znodes": text(s.Znodes.Deleted),
+		"metrics":        canonical(s.Metrics),
+		"deleted znodes": canonical(s.Znodes.Deleted),
 	}
 	for path, n := range s.Znodes.Set {
-		out["znode "+path] = text(n)
+		out["znode "+path] = canonical(n)
 	}
 	for _, t := range s.Transitions {
 		k := fmt.Sprintf("transitions of %s %s-%d %d at controller %d", t.Kind, t.Topic, t.Partition,
@@ -62,24 +59,24 @@ func facts(s *kafkaplay.Step) map[string]string {
 			out[k] += " failed"
 		}
 	}
-	if !movesISR(s) {
+	if !hasAlterIsr(s) {
 		for _, r := range s.Requests {
-			if !ended(s, fmt.Sprint(r["to"])) {
+			if !mayBeUnreachable(s, fmt.Sprint(r["to"])) {
 				k := fmt.Sprintf("requests from %v to %v", r["from"], r["to"])
 				sent := maps.Clone(r)
-				for _, answer := range []string{"response", "partitionResponses", "from", "to"} {
-					delete(sent, answer)
+				for _, key := range []string{"response", "partitionResponses", "from", "to"} {
+					delete(sent, key)
 				}
-				out[k] += "\n    " + text(sent)
+				out[k] += "\n    " + canonical(sent)
 			}
 		}
 	}
 	return out
 }
 
-// movesISR reports whether ISRs changed by AlterIsr in a step: how they travel in requests is then
-// a race of fetchers (rule 8). What they came to is compared with the znodes.
-func movesISR(s *kafkaplay.Step) bool {
+// hasAlterIsr reports whether a step has an AlterIsr request. The controller's requests then depend
+// on a race between fetcher threads, and only the resulting znodes are comparable.
+func hasAlterIsr(s *kafkaplay.Step) bool {
 	for _, r := range s.ToController {
 		if r["kind"] == "AlterIsr" {
 			return true
@@ -88,22 +85,21 @@ func movesISR(s *kafkaplay.Step) bool {
 	return false
 }
 
-// ended reports whether a broker's registration ended in a step: requests to it are then sent,
-// unanswered or repeated as it happens (rule 10).
-func ended(s *kafkaplay.Step, id string) bool {
+// mayBeUnreachable reports whether a broker lost its registration in a step or was the target of
+// its command. Requests to it may then be dropped or retried.
+func mayBeUnreachable(s *kafkaplay.Step, id string) bool {
 	path := "/brokers/ids/" + id
 	return slices.Contains(s.Znodes.Deleted, path) || s.Znodes.Set[path]["recreated"] == true ||
 		strings.HasSuffix(s.Do, " "+id)
 }
 
-// text is a value as JSON, with the lists in order that have none: members of an ISR, partitions
-// and brokers of a request.
-func text(v any) string {
+// canonical returns v as JSON, sorting the lists whose order is not significant.
+func canonical(v any) string {
 	raw, _ := json.Marshal(v)
 	var plain any
-	_ = json.Unmarshal(raw, &plain) // it was written a line above
+	_ = json.Unmarshal(raw, &plain)
 	raw, _ = json.Marshal(sorted("", plain))
-	return string(bytes.TrimSpace(raw))
+	return string(raw)
 }
 
 func sorted(key string, v any) any {
@@ -123,9 +119,8 @@ func sorted(key string, v any) any {
 	return v
 }
 
-// replayed is what the deterministic world, over the emulator as a Store, does otherwise than the
-// recording.
-func replayed(t *testing.T, r *kafkaplay.Recording) (out []string) {
+// replayFailures replays a recording on the simulation and returns the mismatches.
+func replayFailures(t *testing.T, r *kafkaplay.Recording) (out []string) {
 	report, err := kafkaplay.Play(r, kafkaplay.Options{})
 	require.NoError(t, err)
 	for _, s := range report.Steps {
@@ -136,13 +131,14 @@ func replayed(t *testing.T, r *kafkaplay.Recording) (out []string) {
 	return out
 }
 
-// TestDifferences changes one thing of a recording after the other: each is found, and what is free
-// is not.
+// TestDifferences checks that differences ignores timing-dependent changes and reports all others.
 func TestDifferences(t *testing.T) {
-	const recording = `{"format":"controllerscope-golden/1","name":"r","cluster":{"brokers":[{"id":1},{"id":2}]},"steps":[{"do":"d","result":"ok",
+	const recording = `{"format":"controllerscope-golden/1","name":"r",
+		"cluster":{"brokers":[{"id":1},{"id":2}]},"steps":[{"do":"d","result":"ok",
 		"controller":1,"controllerEpoch":3,"metrics":{"GlobalTopicCount":1},
 		"transitions":[{"kind":"partition","controller":1,"topic":"t","partition":0,"from":"NonExistent","to":"New"}],
-		"requests":[{"from":1,"to":2,"kind":"UpdateMetadata","epoch":3,"liveBrokers":[{"id":1},{"id":2}],"response":"NONE"}],
+		"requests":[{"from":1,"to":2,"kind":"UpdateMetadata","epoch":3,
+			"liveBrokers":[{"id":1},{"id":2}],"response":"NONE"}],
 		"znodes":{"set":{"/s":{"data":{"isr":[1,2],"leader":1},"version":0}},"deleted":["/x"]}}]}`
 	read := func(text string) *kafkaplay.Recording {
 		r, err := kafkaplay.Read("r", []byte(text))

@@ -1,4 +1,5 @@
-// Package realkafka runs a real Kafka 2.8.2 on the emulator of headless/internal/zkserver: it
-// records scenarios again and holds them against the recordings made on a real ZooKeeper, and it
-// produces and consumes while brokers die. It holds tests only.
+// Package realkafka tests the ZooKeeper emulator by running real Kafka 2.8.2 brokers on it.
+//
+// The tests that start brokers need a JDK and Maven, and run only if CONTROLLERSCOPE_TEST_ALL is
+// set. They use headless/tools/recorder to download Kafka and to record scenarios.
 package realkafka

@@ -17,43 +17,35 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/core/zk/zkmem"
-	"controllerscope/headless/internal/zkserver"
 )
 
-// cluster is three real brokers over the emulator in this process, and a client of it that looks
-// on.
+// A cluster is three real Kafka brokers that use the in-process ZooKeeper emulator.
 type cluster struct {
-	t       *testing.T
-	libs    string
-	dir     string
-	zk      string
-	ports   map[int]int
-	running map[int]*exec.Cmd
-	conn    *gozk.Conn
+	t         *testing.T
+	classpath string
+	dir       string
+	zk        string
+	ports     map[int]int
+	running   map[int]*exec.Cmd
+	conn      *gozk.Conn
 }
 
-// patience is how long anything may take on a busy machine.
-const patience = 2 * time.Minute
+// timeout limits each wait. It is generous enough for a busy machine.
+const timeout = 2 * time.Minute
 
-func newCluster(t *testing.T, libs string) *cluster {
-	s := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{})
-	t.Cleanup(func() { assert.NoError(t, s.Close()) })
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	go func() { _ = s.Serve(l) }() // ends with the server
-	conn, _, err := gozk.Connect([]string{l.Addr().String()}, 10*time.Second, gozk.WithLogInfo(false))
+func newCluster(t *testing.T, classpath string) *cluster {
+	address := startEmulator(t)
+	conn, _, err := gozk.Connect([]string{address}, 10*time.Second, gozk.WithLogInfo(false))
 	require.NoError(t, err)
 	t.Cleanup(conn.Close)
 	c := &cluster{
-		t:       t,
-		libs:    libs,
-		dir:     t.TempDir(),
-		zk:      l.Addr().String(),
-		ports:   map[int]int{},
-		running: map[int]*exec.Cmd{},
-		conn:    conn,
+		t:         t,
+		classpath: classpath,
+		dir:       t.TempDir(),
+		zk:        address,
+		ports:     map[int]int{},
+		running:   map[int]*exec.Cmd{},
+		conn:      conn,
 	}
 	for id := 1; id <= 3; id++ {
 		free, err := net.Listen("tcp", "127.0.0.1:0")
@@ -69,10 +61,10 @@ func newCluster(t *testing.T, libs string) *cluster {
 	return c
 }
 
-// java runs a class of Kafka's.
+// java returns a command that runs a JVM with Kafka's class path.
 func (c *cluster) java(ctx context.Context, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, "java",
-		append([]string{"-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", c.libs + "/*"}, args...)...)
+		append([]string{"-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", c.classpath}, args...)...)
 }
 
 // start starts a broker and waits for its registration.
@@ -88,25 +80,25 @@ func (c *cluster) start(id int) {
 	require.NoError(c.t, cmd.Start())
 	c.running[id] = cmd
 	c.await(fmt.Sprintf("broker %d registers", id), func() bool {
-		return c.text(fmt.Sprintf("/brokers/ids/%d", id)) != ""
+		return c.data(fmt.Sprintf("/brokers/ids/%d", id)) != ""
 	})
 }
 
-// kill ends a broker at once; its session lives until it expires.
+// kill sends SIGKILL to a broker and leaves its session to time out.
 func (c *cluster) kill(id int) {
 	cmd := c.running[id]
 	delete(c.running, id)
-	_ = cmd.Process.Kill() // it may be gone
-	_ = cmd.Wait()         // it was killed
+	_ = cmd.Process.Kill() // It may have exited already.
+	_ = cmd.Wait()
 }
 
-// tool runs one of Kafka's command line tools, and gives it lines to read.
+// tool runs one of Kafka's command line tools with lines as its input, and returns its output.
 func (c *cluster) tool(lines []string, class string, args ...string) string {
 	var servers []string
 	for id := range c.running {
 		servers = append(servers, fmt.Sprintf("127.0.0.1:%d", c.ports[id]))
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	cmd := c.java(ctx, append([]string{class, "--bootstrap-server", strings.Join(servers, ",")}, args...)...)
 	cmd.Stdin = strings.NewReader(strings.Join(lines, "\n") + "\n")
@@ -117,8 +109,8 @@ func (c *cluster) tool(lines []string, class string, args ...string) string {
 	return string(out)
 }
 
-// text is a znode's data, "" without one.
-func (c *cluster) text(path string) string {
+// data returns a znode's data, or "" if it cannot be read.
+func (c *cluster) data(path string) string {
 	data, _, err := c.conn.Get("/kafka" + path)
 	if err != nil {
 		return ""
@@ -126,32 +118,22 @@ func (c *cluster) text(path string) string {
 	return string(data)
 }
 
-// field is a field of a znode's JSON.
+// field returns a field of a znode's JSON data, or nil.
 func (c *cluster) field(path, name string) any {
 	var o map[string]any
-	_ = json.Unmarshal([]byte(c.text(path)), &o) // nothing is nil
+	_ = json.Unmarshal([]byte(c.data(path)), &o)
 	return o[name]
 }
 
 func (c *cluster) await(what string, ready func() bool) {
 	c.t.Helper()
-	require.Eventually(c.t, ready, patience, 100*time.Millisecond, what)
+	require.Eventually(c.t, ready, timeout, 100*time.Millisecond, what)
 }
 
-// TestRealClients: three real brokers on the emulator create a topic, take records and give them
-// back while a leader and the controller are killed and restarted, and delete the topic.
-func TestRealClients(t *testing.T) {
-	oracle(t, 1)
-	libs := os.Getenv("ORACLE_LIBS")
-	if libs == "" {
-		cache, err := os.UserCacheDir()
-		require.NoError(t, err)
-		libs = filepath.Join(cache, "kafka-oracle", "libs")
-	}
-	if found, _ := filepath.Glob(filepath.Join(libs, "kafka_2.13-2.8.2.jar")); len(found) == 0 {
-		t.Skipf("skipped 1: there is no Kafka 2.8.2 in %s; the recorder fetches it when it runs first", libs)
-	}
-	c := newCluster(t, libs)
+// TestProduceAndConsumeAcrossFailures checks that no record is lost when first a leader and then
+// the controller is killed, and that the topic can be deleted afterward.
+func TestProduceAndConsumeAcrossFailures(t *testing.T) {
+	c := newCluster(t, run(t, buildRecorder(t), "-classpath"))
 	_, err := c.conn.Create("/kafka", nil, 0, gozk.WorldACL(gozk.PermAll))
 	require.NoError(t, err)
 	for id := range c.ports {
@@ -161,7 +143,7 @@ func TestRealClients(t *testing.T) {
 		"--replication-factor", "3")
 	const state = "/brokers/topics/orders/partitions/0/state"
 	inSync := func() int { isr, _ := c.field(state, "isr").([]any); return len(isr) }
-	c.await("the topic has its ISR", func() bool { return inSync() == 3 })
+	c.await("all replicas are in sync", func() bool { return inSync() == 3 })
 	var sent []string
 	produce := func() {
 		lines := []string{}
@@ -179,13 +161,13 @@ func TestRealClients(t *testing.T) {
 	c.start(leader)
 	c.await("the old leader is back in the ISR", func() bool { return inSync() == 3 })
 
-	controller, epoch := int(c.field("/controller", "brokerid").(float64)), c.text("/controller_epoch")
+	controller, epoch := int(c.field("/controller", "brokerid").(float64)), c.data("/controller_epoch")
 	c.kill(controller)
 	c.await("another controller", func() bool {
 		now := c.field("/controller", "brokerid")
-		return now != nil && now != float64(controller) && c.text("/controller_epoch") != epoch
+		return now != nil && now != float64(controller) && c.data("/controller_epoch") != epoch
 	})
-	c.await("its leaderships have moved", func() bool {
+	c.await("the old controller is neither leader nor in the ISR", func() bool {
 		return inSync() == 2 && c.field(state, "leader") != float64(controller)
 	})
 	produce()
@@ -194,12 +176,12 @@ func TestRealClients(t *testing.T) {
 		"--max-messages", strconv.Itoa(len(sent)), "--timeout-ms", "60000")), "\n")
 	slices.Sort(got)
 	slices.Sort(sent)
-	assert.Equal(t, sent, got, "every record that was acknowledged comes back once")
+	assert.Equal(t, sent, got, "every acknowledged record should be consumed once")
 
 	c.start(controller)
 	c.tool(nil, "kafka.admin.TopicCommand", "--delete", "--topic", "orders")
 	c.await("the topic is deleted", func() bool {
-		marks, _, err := c.conn.Children("/kafka/admin/delete_topics")
-		return err == nil && len(marks) == 0 && c.text("/brokers/topics/orders") == ""
+		markers, _, err := c.conn.Children("/kafka/admin/delete_topics")
+		return err == nil && len(markers) == 0 && c.data("/brokers/topics/orders") == ""
 	})
 }
