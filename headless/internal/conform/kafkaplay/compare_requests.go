@@ -10,28 +10,29 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// requests compares, per sender and recipient, the sequence of control requests with their answers.
-// Requests to a registration that ended in this step may be missing, unanswered or sent twice (rule
-// 10); so may those to a broker that crashed and whose session lives on, as nobody takes its
-// connections. Below protocol 2.2 requests do not name the registration, so all to that broker may.
+// requests compares the control requests and their responses, channel by channel.
+//
+// Requests to an unreachable broker are compared loosely, because timing decides whether they are
+// dropped, sent or retried. Before inter-broker protocol 2.2, requests carry no broker epoch
+// (KIP-380), so this applies to all requests to a broker whose epoch ended in the step.
 func (c *comparison) requests() {
-	want, got := c.sent()
-	ending := func(r *sentRequest) bool {
-		if c.listener.names.neverStarted(r.to) {
+	want, got := c.requestsByChannel()
+	unreachable := func(r *sentRequest) bool {
+		if c.observer.normalizer.neverStarted(r.to) {
 			return true // The recorder only sees traffic to brokers that it started.
 		}
-		return c.gone[r.epoch] || r.epoch == "-1" && c.goneBroker(r.to) || c.crashed[brokerID(r.to)]
+		return c.endedEpochs[r.epoch] || r.epoch == "-1" && c.epochEnded(r.to) || c.crashed[brokerID(r.to)]
 	}
-	for _, lane := range union(want, got) {
-		c.dying(lane, filter(want[lane], ending), filter(got[lane], ending))
-		c.lane(lane, filter(want[lane], not(ending)), filter(got[lane], not(ending)))
+	for _, channel := range sortedKeyUnion(want, got) {
+		c.unreachableChannel(channel, filter(want[channel], unreachable), filter(got[channel], unreachable))
+		c.channel(channel, filter(want[channel], not(unreachable)), filter(got[channel], not(unreachable)))
 	}
 	c.toControllers()
 }
 
-// goneBroker reports whether a registration of the broker ended in this step.
-func (c *comparison) goneBroker(id string) bool {
-	for epoch := range c.gone {
+// epochEnded reports whether any epoch of the broker ended in this step.
+func (c *comparison) epochEnded(id string) bool {
+	for epoch := range c.endedEpochs {
 		if strings.HasPrefix(epoch, "E"+id+".") {
 			return true
 		}
@@ -52,22 +53,22 @@ func filter(list []*sentRequest, pass func(*sentRequest) bool) (out []*sentReque
 	return out
 }
 
-// dying compares what was sent to a registration that ended: without repetitions, what one side has
-// more may be missing on the other.
-func (c *comparison) dying(lane string, want, got []*sentRequest) {
-	w, g := distinct(want), distinct(got)
-	if !within(w, g) && !within(g, w) {
-		c.differ("requests "+lane+" (ended)", strings.Join(w, " "), strings.Join(g, " "))
+// unreachableChannel compares the requests to an unreachable broker. Ignoring retries, one side
+// must be a subsequence of the other.
+func (c *comparison) unreachableChannel(channel string, want, got []*sentRequest) {
+	w, g := withoutRetries(want), withoutRetries(got)
+	if !isSubsequence(w, g) && !isSubsequence(g, w) {
+		c.fail("requests "+channel+" (ended)", strings.Join(w, " "), strings.Join(g, " "))
 		return
 	}
 	c.skip(SkipDyingRequest, max(len(w)-len(g), len(g)-len(w)))
 	c.skip(SkipDyingResponse, len(filter(want, func(r *sentRequest) bool {
-		return r.answer["response"] != unanswered
+		return r.response["response"] != noResponse
 	})))
 }
 
-// distinct are the requests, each retry taken as the one before it.
-func distinct(list []*sentRequest) (out []string) {
+// withoutRetries returns the text of each request, dropping consecutive duplicates.
+func withoutRetries(list []*sentRequest) (out []string) {
 	for _, r := range list {
 		if t := r.text(); len(out) == 0 || out[len(out)-1] != t {
 			out = append(out, t)
@@ -76,8 +77,8 @@ func distinct(list []*sentRequest) (out []string) {
 	return out
 }
 
-// within reports whether the texts of a stand in b in their order.
-func within(a, b []string) bool {
+// isSubsequence reports whether a is a subsequence of b.
+func isSubsequence(a, b []string) bool {
 	for _, t := range b {
 		if len(a) > 0 && a[0] == t {
 			a = a[1:]
@@ -86,128 +87,127 @@ func within(a, b []string) bool {
 	return len(a) == 0
 }
 
-// sent are the requests of controllers, by sender and recipient.
-func (c *comparison) sent() (want, got map[string][]*sentRequest) {
+// requestsByChannel returns the recorded and the simulated control requests.
+func (c *comparison) requestsByChannel() (want, got map[string][]*sentRequest) {
 	want, got = map[string][]*sentRequest{}, map[string][]*sentRequest{}
 	for _, o := range c.step.Requests {
 		r := recordedRequest(o)
-		want[r.lane()] = append(want[r.lane()], r)
+		want[r.channel()] = append(want[r.channel()], r)
 	}
-	for _, r := range c.listener.reqs {
-		got[r.lane()] = append(got[r.lane()], r)
+	for _, r := range c.observer.requests {
+		got[r.channel()] = append(got[r.channel()], r)
 	}
 	return want, got
 }
 
-// toControllers compares the requests of brokers to controllers. NOT_CONTROLLER is answered to a
-// retry after a change of controllers, and left out (rule 8); so is what a broker sent with the
-// epoch of a registration that had ended, if it was sent again and dealt with: how often is a
-// matter of speed.
+// toControllers compares the AlterIsr and ControlledShutdown requests.
 func (c *comparison) toControllers() {
 	var all []*sentRequest
 	for i, o := range c.step.ToController {
 		r := recordedRequest(o)
-		r.operator = c.guide.scripted[i]
+		r.scripted = c.scheduler.scripted[i]
 		all = append(all, r)
 	}
-	want, got := c.settled(all), c.settled(c.listener.toController)
-	for _, lane := range union(want, got) {
-		c.lane(lane, want[lane], got[lane])
+	want, got := c.withoutRejected(all), c.withoutRejected(c.observer.toController)
+	for _, channel := range sortedKeyUnion(want, got) {
+		c.channel(channel, want[channel], got[channel])
 	}
 }
 
-// settled are the requests to controllers that count, by sender and recipient.
-func (c *comparison) settled(all []*sentRequest) map[string][]*sentRequest {
+// withoutRejected groups requests by channel. It drops those rejected with NOT_CONTROLLER, and
+// those rejected with STALE_BROKER_EPOCH and retried successfully, because their number depends on
+// timing.
+func (c *comparison) withoutRejected(all []*sentRequest) map[string][]*sentRequest {
 	out := map[string][]*sentRequest{}
 	for i, r := range all {
-		switch r.answer["response"] {
+		switch r.response["response"] {
 		case kafka.NOT_CONTROLLER.Error():
 			c.skip(SkipRetry, 1)
 			continue
 		case kafka.STALE_BROKER_EPOCH.Error():
-			if !r.operator && slices.ContainsFunc(all[i+1:], r.isPartOf) {
+			if !r.scripted && slices.ContainsFunc(all[i+1:], r.retriedBy) {
 				c.skip(SkipRetry, 1)
 				continue
 			}
 		}
-		lane := "controller " + r.lane()
-		out[lane] = append(out[lane], r)
+		channel := "controller " + r.channel()
+		out[channel] = append(out[channel], r)
 	}
 	return out
 }
 
-// isPartOf reports whether a later AlterIsr of the same broker proposes the same again and was
-// dealt with.
-func (r *sentRequest) isPartOf(later *sentRequest) bool {
-	again := sortedTexts(later.shown["partitions"])
-	return r.from == later.from && r.shown["kind"] == (request.AlterIsr{}).Kind() &&
-		later.answer["response"] == kafka.NONE.Error() &&
-		!slices.ContainsFunc(sortedTexts(r.shown["partitions"]), func(p string) bool {
+// retriedBy reports whether later is a successful AlterIsr from the same broker that includes all
+// of r's changes.
+func (r *sentRequest) retriedBy(later *sentRequest) bool {
+	again := sortedTexts(later.fields["partitions"])
+	return r.from == later.from && r.fields["kind"] == (request.AlterIsr{}).Kind() &&
+		later.response["response"] == kafka.NONE.Error() &&
+		!slices.ContainsFunc(sortedTexts(r.fields["partitions"]), func(p string) bool {
 			return !slices.Contains(again, p)
 		})
 }
 
-func (c *comparison) lane(lane string, want, got []*sentRequest) {
+func (c *comparison) channel(channel string, want, got []*sentRequest) {
 	for i := range max(len(want), len(got)) {
-		path := fmt.Sprintf("requests %s #%d", lane, i+1)
+		path := fmt.Sprintf("requests %s #%d", channel, i+1)
 		switch {
 		case i >= len(got):
-			c.differ(path, want[i].text(), "no request")
+			c.fail(path, want[i].text(), "no request")
 		case i >= len(want):
-			c.differ(path, "no request", got[i].text())
+			c.fail(path, "no request", got[i].text())
 		case want[i].text() != got[i].text():
-			c.differ(path, want[i].text(), got[i].text())
-			return // what follows is shifted
+			c.fail(path, want[i].text(), got[i].text())
+			return // Later requests are probably misaligned.
 		default:
-			c.answer(path, want[i], got[i])
+			c.response(path, want[i], got[i])
 		}
 	}
 }
 
-// answer compares answers that both sides have; a missing one only says that the step ended first.
-func (c *comparison) answer(path string, want, got *sentRequest) {
-	if want.answer["response"] == unanswered {
+// response compares two responses, unless the step ended before one of them arrived.
+func (c *comparison) response(path string, want, got *sentRequest) {
+	if want.response["response"] == noResponse {
 		c.skip(SkipKafkaResponse, 1)
 		return
 	}
-	if got.answer["response"] == unanswered {
+	if got.response["response"] == noResponse {
 		c.skip(SkipModelResponse, 1)
 		return
 	}
-	if w, g := canon(want.answer["response"]), canon(got.answer["response"]); w != g {
-		c.differ(path+" response", w, g)
+	if w, g := canonical(want.response["response"]), canonical(got.response["response"]); w != g {
+		c.fail(path+" response", w, g)
 	}
-	for _, part := range answerParts {
-		if w, g := sortedTexts(want.answer[part]), sortedTexts(got.answer[part]); !slices.Equal(w, g) {
-			c.differ(path+" "+part, canon(w), canon(g))
+	for _, part := range responseLists {
+		if w, g := sortedTexts(want.response[part]), sortedTexts(got.response[part]); !slices.Equal(w, g) {
+			c.fail(path+" "+part, canonical(w), canonical(g))
 		}
 	}
 }
 
-// answerParts are what an answer says beside its error; each is a set.
-var answerParts = []string{"partitionResponses", "remaining"}
+// responseLists are the fields of a response that are compared as sets.
+var responseLists = []string{"partitionResponses", "remaining"}
 
-// sameAnswer reports whether two requests were answered alike.
-func (r *sentRequest) sameAnswer(s *sentRequest) bool {
-	return canon(r.answer["response"]) == canon(s.answer["response"]) &&
-		!slices.ContainsFunc(answerParts, func(part string) bool {
-			return !slices.Equal(sortedTexts(r.answer[part]), sortedTexts(s.answer[part]))
+// sameResponse reports whether two requests got equal responses.
+func (r *sentRequest) sameResponse(s *sentRequest) bool {
+	return canonical(r.response["response"]) == canonical(s.response["response"]) &&
+		!slices.ContainsFunc(responseLists, func(part string) bool {
+			return !slices.Equal(sortedTexts(r.response[part]), sortedTexts(s.response[part]))
 		})
 }
 
-func (r *sentRequest) lane() string { return r.from + "→" + r.to }
+func (r *sentRequest) channel() string { return r.from + "→" + r.to }
 
-// text is everything of a request that is compared. Partitions have an order (FORMAT.md, Orders);
-// live brokers and leaders come out of hash sets of objects, whose order changes from run to run,
-// and are compared as sets; so are the partitions of AlterIsr, which is an input (rule 8).
+// text returns the request in a canonical form for comparison. Live brokers and leaders are sorted,
+// because Kafka's order varies between runs, and so are the partitions of AlterIsr, which is an
+// input. In all other requests the order of partitions is significant.
 func (r *sentRequest) text() string {
 	o := object{}
-	for k, v := range r.shown {
+	for k, v := range r.fields {
 		switch k {
 		case "liveBrokers", "liveLeaders":
 			o[k] = sortedTexts(v)
 		case "partitions":
-			if r.shown["kind"] == "AlterIsr" {
+			if r.fields["kind"] == "AlterIsr" {
 				v = sortedTexts(v)
 			}
 			o[k] = v
@@ -215,56 +215,55 @@ func (r *sentRequest) text() string {
 			o[k] = v
 		}
 	}
-	return canon(o)
+	return canonical(o)
 }
 
 func sortedTexts(v any) []string {
 	list, _ := v.([]any)
 	out := []string{}
 	for _, x := range list {
-		out = append(out, canon(x))
+		out = append(out, canonical(x))
 	}
 	slices.Sort(out)
 	return out
 }
 
-// idsSince are the versions since which a request carries topic ids, and its type. Older ones say
-// nothing of them.
-var idsSince = map[string]int{"LeaderAndIsr": 5, "UpdateMetadata": 7}
+// topicIDsSince is the first version of each request that has topic IDs (KIP-516).
+var topicIDsSince = map[string]int{"LeaderAndIsr": 5, "UpdateMetadata": 7}
 
-// recordedRequest is a request of the recording in the form of ours: a version without topic ids
-// has the zero id.
+// recordedRequest converts a recorded request. Simulated requests always have every field, so the
+// fields that an older version lacks get their defaults.
 func recordedRequest(o object) *sentRequest {
 	r := &sentRequest{
-		from:   by(o["from"]),
-		to:     by(o["to"]),
-		epoch:  by(o["brokerEpoch"]),
-		shown:  object{},
-		answer: object{},
+		from:     stringOf(o["from"]),
+		to:       stringOf(o["to"]),
+		epoch:    stringOf(o["brokerEpoch"]),
+		fields:   object{},
+		response: object{},
 	}
 	for k, v := range o {
 		switch k {
 		case "from", "to", "version":
 		case "response", "partitionResponses", "remaining":
-			r.answer[k] = v
+			r.response[k] = v
 		default:
-			r.shown[k] = v
+			r.fields[k] = v
 		}
 	}
 	if o.number("brokerEpoch") > 0 {
-		r.epoch, r.shown["brokerEpoch"] = unnamedEpoch, unnamedEpoch
+		r.epoch, r.fields["brokerEpoch"] = unnamedEpoch, unnamedEpoch
 	}
-	if v := o.number("version"); v >= 0 && v < idsSince[o.text("kind")] {
-		withoutIDs(r.shown)
+	if v := o.number("version"); v >= 0 && v < topicIDsSince[o.text("kind")] {
+		addZeroTopicIDs(r.fields)
 	}
 	if v := o.number("version"); v >= 0 {
-		olderFields(r.shown, v)
+		addDefaultFields(r.fields, v)
 	}
 	return r
 }
 
-// fieldsSince are what a request says of a partition since a version of it, with what its absence
-// amounts to.
+// fieldsSince lists per-partition fields with the request version that added them and their
+// default.
 var fieldsSince = map[string][]struct {
 	version int
 	field   string
@@ -275,8 +274,8 @@ var fieldsSince = map[string][]struct {
 	"StopReplica":    {{3, "leaderEpoch", int32(kafka.NoEpoch)}},
 }
 
-// olderFields adds what a request of that version does not say.
-func olderFields(shown object, version int) {
+// addDefaultFields fills in the per-partition fields that the given version lacks.
+func addDefaultFields(shown object, version int) {
 	kind, _ := shown["kind"].(string)
 	list, _ := shown["partitions"].([]any)
 	partitions := make([]any, len(list))
@@ -284,7 +283,7 @@ func olderFields(shown object, version int) {
 		p, _ := x.(map[string]any)
 		p = maps.Clone(p)
 		for _, f := range fieldsSince[kind] {
-			if _, there := p[f.field]; version < f.version && !there {
+			if _, ok := p[f.field]; version < f.version && !ok {
 				p[f.field] = f.absent
 			}
 		}
@@ -295,7 +294,7 @@ func olderFields(shown object, version int) {
 	}
 }
 
-func withoutIDs(shown object) {
+func addZeroTopicIDs(shown object) {
 	if shown["kind"] == "LeaderAndIsr" {
 		shown["type"] = 0
 	}

@@ -9,56 +9,57 @@ import (
 	"controllerscope/core/zk"
 )
 
-// fit says how well a choice agrees with the recording.
+// A fit rates how well taking a pending action now would agree with the recording. Lower is better.
 type fit int
 
 const (
-	fits        fit = iota
-	held            // it fits, but waits for everything else that does (search.go)
-	wrongMoment     // a watch event would come at another place of a conversation
-	wrongAnswer     // the answer or the rank of the write would differ
-	unrecorded      // nobody asked this in the recording
-	notByItself     // only a line does it
+	fits          fit = iota
+	deferred          // fits, but waits for other actions that do
+	wrongOrder        // would reorder a notification or a session close
+	wrongResponse     // would get a different response, or reorder writes
+	unrecorded        // is not among the thread's next recorded requests
+	forbidden         // did not happen in this step and is never chosen
 )
 
-// fit judges one choice.
-func (g *guide) fit(c *sim.Action) fit {
-	if f := g.judge(c); f != fits || !g.hints.held[c.ID()] {
+// fit rates an action, taking the hints into account.
+func (s *scheduler) fit(action *sim.Action) fit {
+	if f := s.fitIgnoringHints(action); f != fits || !s.hints.deferred[action.ID()] {
 		return f
 	}
-	return held
+	return deferred
 }
 
-func (g *guide) judge(c *sim.Action) fit {
+func (s *scheduler) fitIgnoringHints(action *sim.Action) fit {
 	switch {
-	case c.Kind == sim.SessionExpiry:
-		return g.ends(c)
-	case c.Reconnects() != "" && c.Reconnects() != "admin" && g.comesBack(c.Reconnects()) == "":
-		return notByItself // its client waits for up to a second before it tries, and the step was over
+	case action.Kind == sim.SessionExpiry:
+		return s.expiryFit(action)
+	case action.Reconnects() != "" && action.Reconnects() != "admin" && s.resumeResult(action.Reconnects()) == "":
+		return forbidden // The step ended during the client's reconnect backoff.
 	}
-	if c.Kind == sim.ControlResponse && g.withheld(c) {
-		return notByItself
+	if action.Kind == sim.ControlResponse && s.responseMissing(action) {
+		return forbidden
 	}
-	if c.Kind == sim.ThreadWake && strings.HasPrefix(c.ID(), c.Process()+".shutdown#") && g.leaves(c.Process()) {
-		if f := g.closes(c.Process()); f != fits {
+	if action.Kind == sim.ThreadWake && strings.HasPrefix(action.ID(), action.Process()+".shutdown#") &&
+		s.sentAllShutdownRequests(action.Process()) {
+		if f := s.closeSessionFit(action.Process()); f != fits {
 			return f
 		}
 	}
-	client, id, op, ok := c.Zk()
+	client, id, op, ok := action.Zk()
 	if !ok || client == "admin" {
 		return fits
 	}
-	k := laneKey{client, g.listener.lane(client, id, op, op.Kind.String())}
-	e := g.find(k, keyOf(g.listener.names.showOp(withoutData(op))), false)
+	k := threadKey{client, s.observer.thread(client, id, op, op.Kind.String())}
+	e := s.find(k, keyOf(s.observer.normalizer.encodeOp(withoutData(op))), false)
 	switch {
 	case e == nil:
 		return unrecorded
-	case !g.answers(e, op):
-		return wrongAnswer
-	case e.w > 0 && g.lowest() < g.batchRank(k, e):
-		return wrongAnswer
-	case g.waits(k, e) || e.w > 0 && g.fires(op):
-		return wrongMoment
+	case !s.responseMatches(e, op):
+		return wrongResponse
+	case e.writeRank > 0 && s.nextWriteRank() < s.batchRank(k, e):
+		return wrongResponse
+	case s.awaitsEvent(k, e) || e.writeRank > 0 && s.firesTooEarly(op):
+		return wrongOrder
 	}
 	return fits
 }
@@ -72,108 +73,108 @@ func withoutData(op zk.Op) zk.Op {
 	return op
 }
 
-// ends judges whether a session expires now. It is ZooKeeper that ends the session of a process
-// that ended or stands still for too long; while others go on trying to reach it there is no quiet
-// that would tell when.
-func (g *guide) ends(c *sim.Action) fit {
-	client := strings.TrimPrefix(c.What, "session of ")
-	since, silent := g.silent[c.ID()]
-	if !silent && !g.world.Running(brokerID(client)) {
-		g.silent[c.ID()] = g.world.Now()
+// expiryFit rates a session expiry, which is allowed only if the recording shows one. It normally
+// waits until the cluster is idle. Retries to a dead broker can prevent that, so it also fits once
+// the session timeout has passed.
+func (s *scheduler) expiryFit(action *sim.Action) fit {
+	client := strings.TrimPrefix(action.What, "session of ")
+	since, silent := s.deadSince[action.ID()]
+	if !silent && !s.simulation.Running(brokerID(client)) {
+		s.deadSince[action.ID()] = s.simulation.Now()
 	}
 	switch {
-	case !g.expires(client):
-		return notByItself
-	case silent && g.world.Now() >= since+sessionMS:
+	case !s.expectsExpiry(client):
+		return forbidden
+	case silent && s.simulation.Now() >= since+sessionTimeoutMS:
 		return fits
 	}
-	return held
+	return deferred
 }
 
-// leaves reports whether a process that shuts down has asked the controller as often as it did in
-// the recording.
-func (g *guide) leaves(client string) bool {
-	asked := 0
-	for _, r := range g.listener.toController {
-		if r.from == client && r.shown["kind"] == (request.ControlledShutdown{}).Kind() {
-			asked++
+// sentAllShutdownRequests reports whether a broker has sent as many ControlledShutdown requests as
+// were recorded.
+func (s *scheduler) sentAllShutdownRequests(client string) bool {
+	sent := 0
+	for _, r := range s.observer.toController {
+		if r.from == client && r.fields["kind"] == (request.ControlledShutdown{}).Kind() {
+			sent++
 		}
 	}
-	return asked >= g.shutdowns[client]
+	return sent >= s.shutdowns[client]
 }
 
-// closes judges whether a process that shuts down goes on to close its session now: not before it
-// has sent what it had to send, and where its process ended by itself, in the step where that was
-// recorded, after what it said before.
-func (g *guide) closes(client string) fit {
-	if g.sends(client) {
-		return wrongMoment
+// closeSessionFit rates letting a broker that is shutting down close its session. It must first
+// send its recorded control requests. If no command stopped it, this step must also contain the
+// closeSession, and all earlier requests must have been matched.
+func (s *scheduler) closeSessionFit(client string) fit {
+	if s.hasUnsentRequests(client) {
+		return wrongOrder
 	}
-	if !g.launched[brokerID(client)] {
+	if !s.launched[brokerID(client)] {
 		return fits
 	}
-	for _, e := range g.want[laneKey{client, mainLane}] {
+	for _, e := range s.want[threadKey{client, mainThread}] {
 		switch {
-		case e.shown.text("op") == "closeSession":
+		case e.fields.text("op") == "closeSession":
 			return fits
 		case !e.matched && !e.event && !e.connect:
-			return wrongMoment
+			return wrongOrder
 		}
 	}
-	return notByItself
+	return forbidden
 }
 
-// withheld reports whether an answer did not come before the end of the recorded step, while the
-// recipient lives.
-func (g *guide) withheld(c *sim.Action) bool {
-	lane, _, _ := strings.Cut(strings.TrimPrefix(c.ID(), "answer."), "#")
-	_, id, _ := strings.Cut(c.What, " ")
-	s := g.listener.sent[lane+"/"+id]
-	if s == nil || !g.world.Running(brokerID(s.to)) {
+// responseMissing reports whether action delivers a running broker's response that did not arrive
+// before the recorded step ended.
+func (s *scheduler) responseMissing(action *sim.Action) bool {
+	channel, _, _ := strings.Cut(strings.TrimPrefix(action.ID(), "answer."), "#")
+	_, id, _ := strings.Cut(action.What, " ")
+	sent := s.observer.inFlight[channel+"/"+id]
+	if sent == nil || !s.simulation.Running(brokerID(sent.to)) {
 		return false
 	}
-	r := g.counterpart(s)
-	return r != nil && r.answer["response"] == unanswered
+	r := s.counterpart(sent)
+	return r != nil && r.response["response"] == noResponse
 }
 
-// unanswered is what a recording has in the place of an answer that came after the step or never.
-const unanswered = "none"
+// noResponse is the recorded response of a request that got none within its step.
+const noResponse = "none"
 
-// sends reports whether a controller that shuts down has control requests to send yet: in a real
-// process they leave while the rest of it is still being closed.
-func (g *guide) sends(client string) bool {
+// hasUnsentRequests reports whether a controller has sent fewer requests than were recorded.
+// Kafka's RequestSendThreads keep running while the rest of the broker shuts down.
+func (s *scheduler) hasUnsentRequests(client string) bool {
 	sent, recorded := 0, 0
-	for _, r := range g.listener.reqs {
+	for _, r := range s.observer.requests {
 		if r.from == client {
 			sent++
 		}
 	}
-	for lane, list := range g.requests {
-		if from, _, _ := strings.Cut(lane, "→"); from == client {
+	for channel, list := range s.requests {
+		if from, _, _ := strings.Cut(channel, "→"); from == client {
 			recorded += len(list)
 		}
 	}
 	return sent < recorded
 }
 
-// answers reports whether the store gives the recorded answer now.
-func (g *guide) answers(e *entry, op zk.Op) bool {
-	want := e.shown.text("err")
+// responseMatches reports whether op would get the response recorded in e if it ran now.
+func (s *scheduler) responseMatches(e *entry, op zk.Op) bool {
+	want := e.fields.text("err")
 	if want == "" {
-		return true // it was never answered
+		return true // No response was recorded.
 	}
-	code := g.tap.wouldAnswer(op)
+	code := s.store.predictCode(op)
 	if want == "failed" {
 		return code != zk.OK
 	}
 	if code.Error() != want {
 		return false
 	}
-	if found, ok := e.shown["found"]; ok {
-		return canon(found) == canon(g.tap.look(op).Stat.Version)
+	if found, ok := e.fields["found"]; ok {
+		return canonical(found) == canonical(s.store.peek(op).Stat.Version)
 	}
-	if children, ok := e.shown["children"].([]any); ok {
-		return sameSet(children, g.tap.look(op).Children)
+	if children, ok := e.fields["children"].([]any); ok {
+		return sameSet(children, s.store.peek(op).Children)
 	}
 	return true
 }
@@ -191,63 +192,65 @@ func sameSet(want []any, got []string) bool {
 	return true
 }
 
-// lowest is the smallest rank among the recorded writes that have not happened yet.
-func (g *guide) lowest() int {
-	low := 1 << 30
-	for _, list := range g.want {
+// nextWriteRank returns the lowest rank of an unmatched write, or lastRank if there is none.
+func (s *scheduler) nextWriteRank() int {
+	low := lastRank
+	for _, list := range s.want {
 		for _, e := range list {
-			if e.w > 0 && !e.matched {
-				low = min(low, e.w)
+			if e.writeRank > 0 && !e.matched {
+				low = min(low, e.writeRank)
 			}
 		}
 	}
 	return low
 }
 
-// batchRank is the smallest rank among the writes in flight together with e: inside a batch they
-// have no order.
-func (g *guide) batchRank(k laneKey, e *entry) int {
-	low := e.w
-	for _, x := range g.want[k] {
-		if x.batch == e.batch && x.w > 0 && !x.matched {
-			low = min(low, x.w)
+// batchRank returns the lowest rank of an unmatched write in e's batch. Writes within a batch may
+// run in any order.
+func (s *scheduler) batchRank(k threadKey, e *entry) int {
+	low := e.writeRank
+	for _, x := range s.want[k] {
+		if x.batch == e.batch && x.writeRank > 0 && !x.matched {
+			low = min(low, x.writeRank)
 		}
 	}
 	return low
 }
 
-// waits reports whether a watch event was recorded before the answer to e that has not been fired
-// yet.
-func (g *guide) waits(k laneKey, e *entry) bool {
-	place := 0
-	for _, x := range g.want[k] {
+// awaitsEvent reports whether a notification that was recorded before the response to e has yet to
+// fire.
+func (s *scheduler) awaitsEvent(k threadKey, e *entry) bool {
+	position := 0
+	for _, x := range s.want[k] {
 		if x == e {
 			break
 		}
 		if !x.event && !x.connect {
-			place++
+			position++
 		}
 	}
-	for _, x := range g.want[k] {
-		if x.event && !x.matched && x.slot <= place && !firedBy(x, e) {
+	for _, x := range s.want[k] {
+		if x.event && !x.matched && x.position <= position && !firedBy(x, e) {
 			return true
 		}
 	}
 	return false
 }
 
-// firedBy reports whether the write e causes the event x itself.
-func firedBy(x, e *entry) bool { return e.w > 0 && strings.Contains(e.key, x.shown.text("path")) }
+// firedBy reports whether the write e may itself trigger the notification x.
+func firedBy(x, e *entry) bool {
+	return e.writeRank > 0 && strings.Contains(e.key, x.fields.text("path"))
+}
 
-// fires reports whether a write would now send a watch event to a conversation that is not there
-// yet.
-func (g *guide) fires(op zk.Op) bool {
-	for k, list := range g.want {
+// firesTooEarly reports whether op would notify a thread that has not reached the position at which
+// the notification was recorded.
+func (s *scheduler) firesTooEarly(op zk.Op) bool {
+	for k, list := range s.want {
 		for _, x := range list {
 			if !x.event || x.matched {
 				continue
 			}
-			if causes(op, x) && x.slot > g.listener.said.requests(k) {
+			if causes(op, x) && x.position > s.observer.traffic.requestCount(k) {
 				return true
 			}
 			break
@@ -256,13 +259,13 @@ func (g *guide) fires(op zk.Op) bool {
 	return false
 }
 
-// causes reports whether a write makes the event x happen, if somebody watches.
+// causes reports whether op would trigger the notification x, given a watch.
 func causes(op zk.Op, x *entry) bool {
 	if op.Kind == zk.Multi {
 		return slices.ContainsFunc(op.Ops, func(o zk.Op) bool { return causes(o, x) })
 	}
-	path := x.shown.text("path")
-	switch x.shown.text("event") {
+	path := x.fields.text("path")
+	switch x.fields.text("event") {
 	case zk.NodeChildrenChanged.String():
 		return (op.Kind == zk.Create || op.Kind == zk.Delete) && parent(op.Path) == path
 	case zk.NodeDataChanged.String():

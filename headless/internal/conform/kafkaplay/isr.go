@@ -12,86 +12,91 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// isrInput is what a leader of the recording decided on (FORMAT.md, rule 8): new ISRs, proposed in
-// one AlterIsr or, below protocol 2.7-IV2, written by the leader itself; or, without items, the
-// announcement of what it wrote.
-type isrInput struct {
-	from  kafka.BrokerID
-	epoch string // its broker epoch
-	items []request.AlterIsrPartition
-	rank  int    // of its first write among those of the step, 0 when nothing was written for it
-	early int    // it comes so many writes sooner
-	wrote *entry // the recorded write of a leader that wrote itself, nil for others
-	tried *entry // without a write: the recorded attempt at one that failed, nil when there was none either
-	old   bool   // refused with FENCED_LEADER_EPOCH: the controller knew a later leader epoch of all items
+// This file injects the recorded ISR changes into the simulation. When a follower catches up
+// depends on the timing of fetcher threads, so leaders' decisions are inputs of a replay. The
+// controller's reaction to them is what is compared.
+
+// An isrChange is an AlterIsr request (KIP-497) or, before inter-broker protocol 2.7-IV2, a
+// leader's own write to a partition state znode. Without partitions, it is the creation of the
+// /isr_change_notification znode that follows such writes.
+type isrChange struct {
+	from        kafka.BrokerID
+	epoch       string // the sender's broker epoch
+	partitions  []request.AlterIsrPartition
+	rank        int    // rank of the first resulting write, or 0
+	advance     int    // inject it this many writes early
+	leaderWrite *entry // set if the leader wrote to ZooKeeper itself
+	failedWrite *entry // set if the controller's write failed
+	fenced      bool   // every partition was rejected with FENCED_LEADER_EPOCH
 }
 
-// isrInputs are those of a step, in the order of their writes.
-func isrInputs(s *Step, want conversations, scripted map[int]bool) []isrInput {
+// recordedISRChanges returns the ISR changes of a step in write order.
+func recordedISRChanges(s *Step, want traffic, scripted map[int]bool) []isrChange {
 	out := leaderWrites(want)
 	for i, o := range s.ToController {
 		var r alterIsr
-		if json.Unmarshal([]byte(canon(o)), &r) != nil || r.Kind != "AlterIsr" ||
+		if json.Unmarshal([]byte(canonical(o)), &r) != nil || r.Kind != "AlterIsr" ||
 			r.Response != kafka.NONE.Error() || scripted[i] {
 			continue
 		}
-		in := isrInput{from: r.From, epoch: by(r.BrokerEpoch), rank: rankOf(want, r)}
-		if in.rank == 0 {
-			in.tried = triedOf(want, r)
+		change := isrChange{from: r.From, epoch: stringOf(r.BrokerEpoch), rank: firstWriteRank(want, r)}
+		if change.rank == 0 {
+			change.failedWrite = findFailedWrite(want, r)
 		}
-		in.old = len(r.Refused) > 0
-		for _, p := range r.Refused {
-			in.old = in.old && p.Error == kafka.FENCED_LEADER_EPOCH.Error()
+		change.fenced = len(r.PartitionResponses) > 0
+		for _, p := range r.PartitionResponses {
+			change.fenced = change.fenced && p.Error == kafka.FENCED_LEADER_EPOCH.Error()
 		}
 		for _, p := range r.Partitions {
-			in.items = append(in.items, request.AlterIsrPartition{
+			change.partitions = append(change.partitions, request.AlterIsrPartition{
 				TopicPartition: kafka.TopicPartition{Topic: p.Topic, Partition: p.Partition},
 				LeaderEpoch:    p.LeaderEpoch,
 				ISR:            p.NewIsr,
 				ZkVersion:      p.ZkVersion,
 			})
 		}
-		out = append(out, in)
+		out = append(out, change)
 	}
-	slices.SortStableFunc(out, func(a, b isrInput) int { return a.place() - b.place() })
+	slices.SortStableFunc(out, func(a, b isrChange) int { return a.sortKey() - b.sortKey() })
 	return out
 }
 
-// place orders inputs by their writes; what wrote nothing comes last.
-func (in isrInput) place() int {
-	if in.silent() {
-		return 1 << 30
+// sortKey orders changes by write rank, with unanchored ones last.
+func (change isrChange) sortKey() int {
+	if change.unanchored() {
+		return lastRank
 	}
-	return in.rank
+	return change.rank
 }
 
-// silent reports whether nothing in the conversations with ZooKeeper says when a proposal was made.
-func (in isrInput) silent() bool { return in.rank == 0 && in.tried == nil }
+// unanchored reports whether the change caused no ZooKeeper request that would reveal its timing.
+func (change isrChange) unanchored() bool { return change.rank == 0 && change.failedWrite == nil }
 
-// sooner has inputs come earlier, as the search found out, by number: one that wrote something so
-// many writes, a silent one so many places. It also says by how much each could be.
-func sooner(list []isrInput, by map[int]int) (moved []isrInput, most []int) {
+// applyISRAdvances applies hints.isrAdvance, which counts writes for an anchored change and list
+// positions for an unanchored one. It also returns the largest advance worth trying for each
+// change.
+func applyISRAdvances(list []isrChange, advances map[int]int) (moved []isrChange, limits []int) {
 	moved = list
-	first := slices.IndexFunc(list, isrInput.silent)
+	first := slices.IndexFunc(list, isrChange.unanchored)
 	for n := range list {
-		in := &list[n]
-		if !in.silent() {
-			in.early = by[n]
-			most = append(most, earliest)
+		change := &list[n]
+		if !change.unanchored() {
+			change.advance = advances[n]
+			limits = append(limits, maxWritesAhead)
 			continue
 		}
-		most = append(most, first)
-		if k := min(by[n], n); k > 0 {
-			moved = slices.Insert(slices.Delete(slices.Clone(moved), n, n+1), n-k, *in)
+		limits = append(limits, first)
+		if k := min(advances[n], n); k > 0 {
+			moved = slices.Insert(slices.Delete(slices.Clone(moved), n, n+1), n-k, *change)
 		}
 	}
-	return moved, most
+	return moved, limits
 }
 
-// earliest is how many writes ahead of its own place a proposal is tried.
-const earliest = 4
+// maxWritesAhead limits the advance of an anchored change.
+const maxWritesAhead = 4
 
-// sentBy reports whether r is the request that an "alterisr" script line sends. The syntax is
+// sentBy reports whether r is the request that an "alterisr" command sends. The syntax is
 // alterisr TO FROM T-P LEADER-EPOCH ZK-VERSION [isr] [E3.1].
 func (r alterIsr) sentBy(line string) bool {
 	words := strings.Fields(line)
@@ -103,20 +108,21 @@ func (r alterIsr) sentBy(line string) bool {
 	if name, named := r.BrokerEpoch.(string); named && strings.HasPrefix(epoch, "E") && epoch != name {
 		return false
 	}
-	return isr+"]" == canon(p.NewIsr) && slices.Equal(words[1:6], []string{
-		r.To.String(), r.From.String(), p.Topic + "-" + canon(p.Partition), canon(p.LeaderEpoch), canon(p.ZkVersion),
+	return isr+"]" == canonical(p.NewIsr) && slices.Equal(words[1:6], []string{
+		r.To.String(), r.From.String(), p.Topic + "-" + canonical(p.Partition), canonical(p.LeaderEpoch),
+		canonical(p.ZkVersion),
 	})
 }
 
 // scriptedRequests returns the indexes into ToController of the requests that the script sent, as
 // opposed to a leader. group is a settled step preceded by its unsettled steps, whose traffic it
-// holds. Each line accounts for one request, because a leader may send an identical one.
+// holds. Each command accounts for one request, because a leader may send an identical one.
 func scriptedRequests(group []Step) map[int]bool {
 	scripted := map[int]bool{}
 	for _, step := range group {
 		for i, o := range group[len(group)-1].ToController {
 			var r alterIsr
-			if !scripted[i] && json.Unmarshal([]byte(canon(o)), &r) == nil && r.sentBy(step.Do) {
+			if !scripted[i] && json.Unmarshal([]byte(canonical(o)), &r) == nil && r.sentBy(step.Do) {
 				scripted[i] = true
 				break
 			}
@@ -125,24 +131,24 @@ func scriptedRequests(group []Step) map[int]bool {
 	return scripted
 }
 
-// rankOf is the place of a proposal among the writes of the step.
-func rankOf(want conversations, r alterIsr) int {
+// firstWriteRank returns the rank of the first write that r caused, or 0.
+func firstWriteRank(want traffic, r alterIsr) int {
 	best := 0
 	for _, list := range want {
 		for _, e := range list {
-			if e.w > 0 && (best == 0 || e.w < best) && writesISR(e, r) {
-				best = e.w
+			if e.writeRank > 0 && (best == 0 || e.writeRank < best) && writesISR(e, r) {
+				best = e.writeRank
 			}
 		}
 	}
 	return best
 }
 
-// triedOf is the recorded write for a proposal that failed, nil when none was tried.
-func triedOf(want conversations, r alterIsr) *entry {
+// findFailedWrite returns a failed write that r caused, or nil.
+func findFailedWrite(want traffic, r alterIsr) *entry {
 	for _, list := range want {
 		for _, e := range list {
-			if e.shown.text("err") == "failed" && writesISR(e, r) {
+			if e.fields.text("err") == "failed" && writesISR(e, r) {
 				return e
 			}
 		}
@@ -152,14 +158,14 @@ func triedOf(want conversations, r alterIsr) *entry {
 
 // writesISR reports whether a recorded write stores one of the ISRs that r proposes.
 func writesISR(e *entry, r alterIsr) bool {
-	ops, _ := e.shown["ops"].([]any)
+	ops, _ := e.fields["ops"].([]any)
 	for _, x := range ops {
 		o, _ := x.(map[string]any)
 		data, _ := o["data"].(map[string]any)
 		for _, p := range r.Partitions {
-			path := "/brokers/topics/" + p.Topic + "/partitions/" + canon(p.Partition) + "/state"
-			if o["op"] == "set" && o["path"] == path && canon(o["version"]) == canon(p.ZkVersion) &&
-				canon(data["isr"]) == canon(p.NewIsr) {
+			path := "/brokers/topics/" + p.Topic + "/partitions/" + canonical(p.Partition) + "/state"
+			if o["op"] == "set" && o["path"] == path && canonical(o["version"]) == canonical(p.ZkVersion) &&
+				canonical(data["isr"]) == canonical(p.NewIsr) {
 				return true
 			}
 		}
@@ -167,33 +173,33 @@ func writesISR(e *entry, r alterIsr) bool {
 	return false
 }
 
-// leaderWrites are the ISRs that leaders wrote themselves, each a plain set of a state znode, and
-// their announcements.
-func leaderWrites(want conversations) (out []isrInput) {
+// leaderWrites returns the changes that leaders wrote to ZooKeeper themselves. A leader uses a
+// plain setData, whereas the controller wraps its writes in a multi.
+func leaderWrites(want traffic) (out []isrChange) {
 	for k, list := range want {
 		for _, e := range list {
-			topic, number, isState := zkdata.StatePathParts(e.shown.text("path"))
-			switch op := e.shown.text("op"); {
-			case k.by == "operator" || e.w == 0:
-			case op == "create" && e.shown.text("path") == "/isr_change_notification/isr_change_":
-				out = append(out, isrInput{from: brokerID(k.by), rank: e.w, wrote: e})
+			topic, number, isState := zkdata.StatePathParts(e.fields.text("path"))
+			switch op := e.fields.text("op"); {
+			case k.client == "operator" || e.writeRank == 0:
+			case op == "create" && e.fields.text("path") == "/isr_change_notification/isr_change_":
+				out = append(out, isrChange{from: brokerID(k.client), rank: e.writeRank, leaderWrite: e})
 			case op == "set" && isState:
 				var state struct {
 					LeaderEpoch int32            `json:"leader_epoch"`
 					ISR         []kafka.BrokerID `json:"isr"`
 				}
 				partition, _ := strconv.ParseInt(number, 10, 32)
-				if json.Unmarshal([]byte(canon(e.shown["data"])), &state) != nil {
+				if json.Unmarshal([]byte(canonical(e.fields["data"])), &state) != nil {
 					continue
 				}
-				out = append(out, isrInput{
-					from:  brokerID(k.by),
-					rank:  e.w,
-					wrote: e,
-					items: []request.AlterIsrPartition{{
+				out = append(out, isrChange{
+					from:        brokerID(k.client),
+					rank:        e.writeRank,
+					leaderWrite: e,
+					partitions: []request.AlterIsrPartition{{
 						TopicPartition: kafka.TopicPartition{Topic: topic, Partition: int32(partition)},
 						LeaderEpoch:    state.LeaderEpoch, ISR: state.ISR,
-						ZkVersion: int32(e.shown.number("version"))}},
+						ZkVersion: int32(e.fields.number("version"))}},
 				})
 			}
 		}
@@ -201,58 +207,60 @@ func leaderWrites(want conversations) (out []isrInput) {
 	return out
 }
 
-// dueISR is the place of the input that comes next in the recording, -1 when it is not time for
-// any. A silent one that was moved ahead of others comes when those before it have been made, its
-// sender has the epoch that was recorded, and it would be refused as it was. pressing asks for
-// those only that come before anything else: what a leader writes itself is sent before its process
-// says more, as it may be controller too.
-func (g *guide) dueISR(pressing bool) int {
-	low := g.lowest()
-	for i, in := range g.isrs {
+// dueISRChange returns the index of the change to inject now, or -1. An anchored change is due when
+// its write is next. An unanchored one that a hint moved forward is due when it is first in the
+// list and would be rejected as it was in the recording.
+//
+// If urgent is true, only changes that must precede all other actions count: those advanced by a
+// hint, and a leader's own writes, which share a session with the controller if the leader is also
+// the controller.
+func (s *scheduler) dueISRChange(urgent bool) int {
+	low := s.nextWriteRank()
+	for i, change := range s.isrChanges {
 		switch {
-		case in.silent():
-			last := !slices.ContainsFunc(g.isrs[i:], func(x isrInput) bool { return !x.silent() })
-			if i == 0 && !last && !pressing && g.listener.names.current[in.from] == in.epoch &&
-				(!in.old || g.isOld(in)) {
+		case change.unanchored():
+			last := !slices.ContainsFunc(s.isrChanges[i:], func(x isrChange) bool { return !x.unanchored() })
+			if i == 0 && !last && !urgent && s.observer.normalizer.currentEpoch[change.from] == change.epoch &&
+				(!change.fenced || s.wouldBeFenced(change)) {
 				return i
 			}
 			return -1
-		case pressing && in.wrote != nil:
-			if in.rank-in.early <= low && g.isNext(in.wrote) && g.leads(in) {
+		case urgent && change.leaderWrite != nil:
+			if change.rank-change.advance <= low && s.isNext(change.leaderWrite) && s.leads(change) {
 				return i
 			}
-		case pressing && in.early == 0:
-		case in.rank > 0 && in.rank-in.early <= low, in.tried != nil && g.isNext(in.tried):
+		case urgent && change.advance == 0:
+		case change.rank > 0 && change.rank-change.advance <= low, change.failedWrite != nil &&
+			s.isNext(change.failedWrite):
 			return i
 		}
 	}
 	return -1
 }
 
-// leads reports whether the broker has been told that it leads the partitions, in the leader epochs
-// of what it wrote.
-func (g *guide) leads(in isrInput) bool {
-	return !slices.ContainsFunc(in.items, func(p request.AlterIsrPartition) bool {
-		at := []string{"broker", in.from.String(), "replica", p.TopicPartition.String()}
-		return g.doc.Get(append(at, "role")...) != "leader" ||
-			g.doc.Get(append(at, "leaderEpoch")...) != int64(p.LeaderEpoch)
+// leads reports whether the sender knows that it leads all the partitions in the change's leader
+// epochs.
+func (s *scheduler) leads(change isrChange) bool {
+	return !slices.ContainsFunc(change.partitions, func(p request.AlterIsrPartition) bool {
+		at := []string{"broker", change.from.String(), "replica", p.TopicPartition.String()}
+		return s.document.Get(append(at, "role")...) != "leader" ||
+			s.document.Get(append(at, "leaderEpoch")...) != int64(p.LeaderEpoch)
 	})
 }
 
-// isOld reports whether the controller in office knows later leader epochs than those of the
-// proposal.
-func (g *guide) isOld(in isrInput) bool {
-	office := g.world.ActiveController().String()
-	return !slices.ContainsFunc(in.items, func(p request.AlterIsrPartition) bool {
-		info, _ := g.doc.Get("ctx", office, "partitionLeadershipInfo", p.TopicPartition.String()).(env.Record)
+// wouldBeFenced reports whether the active controller has a newer leader epoch for every partition.
+func (s *scheduler) wouldBeFenced(change isrChange) bool {
+	controller := s.simulation.ActiveController().String()
+	return !slices.ContainsFunc(change.partitions, func(p request.AlterIsrPartition) bool {
+		info, _ := s.document.Get("ctx", controller, "partitionLeadershipInfo", p.TopicPartition.String()).(env.Record)
 		epoch, known := info.Get("leaderEpoch").(int64)
 		return !known || epoch <= int64(p.LeaderEpoch)
 	})
 }
 
-// isNext reports whether everything that its conversation has before e has happened.
-func (g *guide) isNext(e *entry) bool {
-	for _, list := range g.want {
+// isNext reports whether all entries before e in its thread have been matched.
+func (s *scheduler) isNext(e *entry) bool {
+	for _, list := range s.want {
 		if i := slices.Index(list, e); i >= 0 {
 			return !slices.ContainsFunc(list[:i], func(x *entry) bool { return !x.matched && !x.connect })
 		}
@@ -260,18 +268,18 @@ func (g *guide) isNext(e *entry) bool {
 	return false
 }
 
-// propose has a leader do what it did in the recording.
-func (g *guide) propose(i int) {
-	in := g.isrs[i]
-	g.isrs = slices.Delete(g.isrs, i, i+1)
-	g.trail.proposes()
+// propose injects the change at index i and removes it from the list.
+func (s *scheduler) propose(i int) {
+	change := s.isrChanges[i]
+	s.isrChanges = slices.Delete(s.isrChanges, i, i+1)
+	s.progress.countISRChange()
 	var err error
-	if in.items == nil {
-		err = g.world.AnnounceISRs(in.from)
+	if change.partitions == nil {
+		err = s.simulation.AnnounceISRs(change.from)
 	} else {
-		err = g.world.ProposeISR(in.from, in.items)
+		err = s.simulation.ProposeISR(change.from, change.partitions)
 	}
 	if err == nil {
-		g.moved = g.world.Now()
+		s.lastActivity = s.simulation.Now()
 	}
 }

@@ -1,10 +1,3 @@
-// Package kafkaplay replays recordings of a real Kafka 2.8.2 cluster (format
-// controllerscope-golden/1) in the deterministic world and compares what ours did with what the
-// real one did, step by step.
-//
-// Read recording.go (the format), play.go (the steps), lines.go and processes.go (what a line of a
-// recording does), guide.go, fit.go and search.go (which of the pending choices happens next),
-// tap.go (what is seen of our world), compare*.go.
 package kafkaplay
 
 import (
@@ -20,10 +13,12 @@ import (
 	"controllerscope/headless/internal/input"
 )
 
-// Format is the format of the recordings that can be read.
+// This file defines the recording format, which headless/tools/recorder/FORMAT.md specifies.
+
+// Format identifies the supported version of the recording format.
 const Format = "controllerscope-golden/1"
 
-// Recording is one scenario on a fresh cluster of real brokers.
+// A Recording describes what a real Kafka cluster did during one scenario.
 type Recording struct {
 	Format  string `json:"format"`
 	Name    string `json:"name"`
@@ -36,7 +31,7 @@ type Recording struct {
 	Steps steps `json:"steps"`
 }
 
-// Broker is one broker of the cluster.
+// Broker is the initial configuration of a recorded broker.
 type Broker struct {
 	ID      kafka.BrokerID    `json:"id"`
 	Rack    string            `json:"rack"`
@@ -45,8 +40,9 @@ type Broker struct {
 	LogDirs int               `json:"logDirs"`
 }
 
-// Step is one line of the scenario and what the cluster did until it was quiet again. A step with
-// Settle false has only its line and result: what happened stands in the next one.
+// A Step is one scenario command and everything the cluster did until it became idle. If Settle is
+// false, the recorder did not wait: only Do and Result are set, and the effects are part of the
+// next settled step. If Quiet is false, the cluster never became idle.
 type Step struct {
 	Do              string           `json:"do"`
 	Result          string           `json:"result"`
@@ -65,7 +61,7 @@ type Step struct {
 	} `json:"znodes"`
 }
 
-// Transition is one move of a partition or of a replica (which has a Broker).
+// A Transition is a state change of a partition or a replica. Broker is set only for a replica.
 type Transition struct {
 	Kind       string         `json:"kind"`
 	Controller kafka.BrokerID `json:"controller"`
@@ -77,14 +73,14 @@ type Transition struct {
 	Failed     bool           `json:"failed"`
 }
 
-// alterIsr is an AlterIsr of a recording, to be sent by our leader.
+// alterIsr is the typed form of an AlterIsr request in Step.ToController.
 type alterIsr struct {
-	From        kafka.BrokerID `json:"from"`
-	To          kafka.BrokerID `json:"to"`
-	Kind        string         `json:"kind"`
-	Response    string         `json:"response"`
-	BrokerEpoch any            `json:"brokerEpoch"`
-	Refused     []struct {
+	From               kafka.BrokerID `json:"from"`
+	To                 kafka.BrokerID `json:"to"`
+	Kind               string         `json:"kind"`
+	Response           string         `json:"response"`
+	BrokerEpoch        any            `json:"brokerEpoch"`
+	PartitionResponses []struct {
 		Error string `json:"error"`
 	} `json:"partitionResponses"`
 	Partitions []struct {
@@ -96,12 +92,12 @@ type alterIsr struct {
 	} `json:"partitions"`
 }
 
-// object is a JSON object whose fields are compared one by one.
+// An object is a decoded JSON object.
 type object map[string]any
 
 func (o object) text(key string) string { s, _ := o[key].(string); return s }
 
-// number is a whole number, -1 where there is none.
+// number returns an integer field, or -1 if it is missing.
 func (o object) number(key string) int {
 	switch n := o[key].(type) {
 	case json.Number:
@@ -113,10 +109,10 @@ func (o object) number(key string) int {
 	return -1
 }
 
-// settled reports whether the step waited until the cluster was quiet.
+// settled reports whether the recorder waited for the cluster to become idle after the command.
 func (s *Step) settled() bool { return s.Settle == nil || *s.Settle }
 
-// Read reads a recording, plain or compressed with gzip. name is what the error calls it.
+// Read decodes and validates a recording, which may be gzip-compressed. name is used in errors.
 func Read(name string, data []byte) (*Recording, error) {
 	data, err := input.Plain(data)
 	if err != nil {
@@ -127,23 +123,22 @@ func Read(name string, data []byte) (*Recording, error) {
 	var syntax *json.SyntaxError
 	switch {
 	case errors.As(err, &syntax):
-		return nil, fmt.Errorf("%s is not a recording: it is not JSON (%w); give a file of the format %s",
-			name, err, Format)
+		return nil, fmt.Errorf("%s is not a recording: invalid JSON: %w", name, err)
 	case r.Format != Format:
-		return nil, fmt.Errorf("%s is not a recording: its format is %q; only %s can be read", name, r.Format, Format)
+		return nil, fmt.Errorf("%s is not a recording: format is %q, want %q", name, r.Format, Format)
 	case err != nil:
-		return nil, fmt.Errorf("%s is a damaged recording: %w", name, trace.JSONError(err))
+		return nil, fmt.Errorf("%s: invalid recording: %w", name, trace.JSONError(err))
 	}
-	return &r, r.check(name)
+	return &r, r.validate(name)
 }
 
-// steps are read one by one, so that errors say in which they are.
+// steps decodes its elements individually, so that errors include the step number.
 type steps []Step
 
 func (s *steps) UnmarshalJSON(data []byte) error {
 	var list []json.RawMessage
 	if err := json.Unmarshal(data, &list); err != nil {
-		return errors.New("field steps: a list is wanted")
+		return errors.New("field steps: want array")
 	}
 	*s = make(steps, len(list))
 	for i, one := range list {
@@ -156,7 +151,7 @@ func (s *steps) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// skew is how far the broker's clock is ahead.
+// skew returns how far ahead the broker's clock is.
 func (b Broker) skew() (time.Duration, error) {
 	if b.Clock == "" {
 		return 0, nil
@@ -164,51 +159,50 @@ func (b Broker) skew() (time.Duration, error) {
 	return time.ParseDuration(strings.TrimPrefix(b.Clock, "+"))
 }
 
-// mostLogDirs is how many log directories a broker may have here; the recorder gives two.
-const mostLogDirs = 100
+// maxLogDirs keeps a corrupt recording from exhausting memory.
+const maxLogDirs = 100
 
-// check refuses what cannot be played at all. Steps that are not understood fail by themselves, one
-// by one.
-func (r *Recording) check(name string) error {
+// validate rejects a recording that cannot be replayed at all. An unknown command is not an error
+// here; it fails only its own step.
+func (r *Recording) validate(name string) error {
 	known := map[kafka.BrokerID]bool{}
 	for _, b := range r.Cluster.Brokers {
 		if b.ID < 0 || known[b.ID] {
-			return fmt.Errorf("%s: cluster.brokers lists the id %d twice, or a negative one; each "+
-				"broker needs an id of its own", name, b.ID)
+			return fmt.Errorf("%s: cluster.brokers: duplicate or negative broker ID %d", name, b.ID)
 		}
 		known[b.ID] = true
 		if _, err := b.skew(); err != nil {
 			return fmt.Errorf("%s: broker %d: clock %q is not a duration like +20m", name, b.ID, b.Clock)
 		}
-		if b.LogDirs < 0 || b.LogDirs > mostLogDirs {
-			return fmt.Errorf("%s: broker %d: logDirs is %d; a broker has 1 to %d, 0 stands for one",
-				name, b.ID, b.LogDirs, mostLogDirs)
+		if b.LogDirs < 0 || b.LogDirs > maxLogDirs {
+			return fmt.Errorf("%s: broker %d: invalid logDirs %d (want 1 to %d)",
+				name, b.ID, b.LogDirs, maxLogDirs)
 		}
 	}
 	for _, id := range r.Cluster.Start {
 		if !known[id] {
-			return fmt.Errorf("%s: cluster.start names %d, which is not among cluster.brokers", name, id)
+			return fmt.Errorf("%s: cluster.start: unknown broker %d", name, id)
 		}
 	}
 	if len(known) == 0 {
 		return fmt.Errorf("%s: cluster.brokers is empty; a recording needs at least one broker", name)
 	}
 	if len(r.Steps) == 0 {
-		return fmt.Errorf("%s: steps is empty; a recording without steps proves nothing", name)
+		return fmt.Errorf("%s: steps is empty; a recording needs at least one step", name)
 	}
 	for i, s := range r.Steps {
 		if strings.TrimSpace(s.Do) == "" {
-			return fmt.Errorf("%s: step %d has no line (do)", name, i+1)
+			return fmt.Errorf(`%s: step %d: missing command (field "do")`, name, i+1)
 		}
 		if strings.ContainsAny(s.Do, "\r\n") {
-			return fmt.Errorf("%s: step %d has several lines (do): %q; a step is one", name, i+1, s.Do)
+			return fmt.Errorf("%s: step %d: command %q must be a single line", name, i+1, s.Do)
 		}
 	}
 	return nil
 }
 
-// canon prints a value so that equal values have equal texts.
-func canon(v any) string {
+// canonical returns v as JSON with sorted keys, so that values can be compared as strings.
+func canonical(v any) string {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
 	e.SetEscapeHTML(false)

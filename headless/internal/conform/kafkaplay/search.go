@@ -7,187 +7,195 @@ import (
 	"strings"
 )
 
-// Where several pending choices fit, the guide takes the earliest, and it carries out lines that
-// were not waited for at once. When a step then does not come out as recorded, the search plays the
-// recording again from its start with a hint more for the step: a line comes later, after some of
-// what fits (the first one too: the recorder's step begins before it), or choices are held back
-// until nothing else fits, first those shortly before the first thing that did not fit. The hint
-// that leads farthest is kept, until the step passes, or none leads any farther: then the
-// difference is a real one, and it is told as the first play had it.
+// This file implements the schedule search: hill climbing over scheduler hints. The package comment
+// gives an overview.
 
-// attempts bounds the plays that one step may take.
-const attempts = 200
+// maxAttempts limits the number of replays in one climb.
+const maxAttempts = 200
 
 // DefaultBudget limits the work that one recording may spend on searches that find no match. A unit
 // of work is one trace event or one pending action considered, so the verdict is the same on every
 // machine. A successful search is refunded, so that a long recording with many races still passes.
 const DefaultBudget = 1_500_000
 
-// nearby is how many choices before the first misfit are tried, each alone; nearbyAnswers is how
-// far answers are looked for that a controller's requests of one batch got, one from each broker:
-// real brokers take their time, so these come late together.
+// These limit how many actions before the divergence are candidates for being deferred, either
+// individually or as part of a group of responses.
 const (
-	nearby        = 40
-	nearbyAnswers = 120
+	actionLookback   = 40
+	responseLookback = 120
 )
 
-// everything that fits comes before a line.
-const everything = -1
+// allActions is a command delay that lets every fitting action run before the command.
+const allActions = -1
 
-// hints are what a step is played with.
+// hints override the scheduler's default decisions for one group of steps.
 type hints struct {
-	held map[string]bool // ids of choices that wait until nothing else fits
-	// how many choices come before a line, after the one that was not waited for or the step's
-	// beginning, by line; 0 when none
-	ahead  map[int]int
-	sooner map[int]int // by how much an AlterIsr that a leader sends comes earlier (isr.go), by its number
-	late   bool        // threads go on by choices of their own, so that one may overtake another of its process
+	// deferred holds the IDs of actions that wait until nothing else fits.
+	deferred map[string]bool
+	// commandDelay is the number of actions to run before a command, by step index.
+	commandDelay map[int]int
+	// isrAdvance is how much earlier to inject an ISR change, by index; see applyISRAdvances.
+	isrAdvance map[int]int
+	// interleaveThreads makes waking up after a ZooKeeper response a separate action, so that
+	// threads of one broker can overtake each other.
+	interleaveThreads bool
 }
 
-// change adds one hint.
-type change func(*hints)
+// A mutation adds to a set of hints.
+type mutation func(*hints)
 
-func holding(ids ...string) change {
+func deferActions(ids ...string) mutation {
 	return func(h *hints) {
 		for _, id := range ids {
-			h.held[id] = true
+			h.deferred[id] = true
 		}
 	}
 }
-func coming(line, ahead int) change { return func(h *hints) { h.ahead[line] = ahead } }
-func moving(input, places int) change {
-	return func(h *hints) { h.sooner[input] = places }
+
+func delayCommand(step, actions int) mutation {
+	return func(h *hints) { h.commandDelay[step] = actions }
 }
 
-// allLater has all lines come later that single changes name: each of them alone may lead no
-// farther.
-func allLater(lines []change) change {
+func advanceISRChange(input, places int) mutation {
+	return func(h *hints) { h.isrAdvance[input] = places }
+}
+
+// combine applies several mutations at once, for races in which none of them helps alone.
+func combine(mutations []mutation) mutation {
 	return func(h *hints) {
-		for _, later := range lines {
-			later(h)
+		for _, mutate := range mutations {
+			mutate(h)
 		}
 	}
 }
 
-func (h hints) with(c change) hints {
-	out := hints{held: map[string]bool{}, ahead: map[int]int{}, sooner: map[int]int{}, late: h.late}
-	maps.Copy(out.held, h.held)
-	maps.Copy(out.ahead, h.ahead)
-	maps.Copy(out.sooner, h.sooner)
+// with returns a mutated copy of h.
+func (h hints) with(c mutation) hints {
+	out := hints{
+		deferred:          map[string]bool{},
+		commandDelay:      map[int]int{},
+		isrAdvance:        map[int]int{},
+		interleaveThreads: h.interleaveThreads,
+	}
+	maps.Copy(out.deferred, h.deferred)
+	maps.Copy(out.commandDelay, h.commandDelay)
+	maps.Copy(out.isrAdvance, h.isrAdvance)
 	c(&out)
 	return out
 }
 
-// trail is what was taken in a step up to the first thing that did not fit, and how far the
-// recording was followed.
-type trail struct {
-	taken   []string
-	agreed  int // recorded requests and events that had happened
-	strayed bool
-	lines   []int       // of the step
-	between map[int]int // how many choices came before a line, by line
-	sooner  []int       // by how much each AlterIsr that a leader sends may come earlier
-	made    int         // how many of them had been sent
+// progress records how far a replay followed the recording in one group of steps.
+type progress struct {
+	taken         []string    // IDs of the actions taken before the divergence
+	matched       int         // ZooKeeper entries matched before the divergence
+	diverged      bool        // an action or a response contradicted the recording
+	commands      []int       // step indexes of the group
+	actionsBefore map[int]int // number of actions run before each command, by step index
+	maxISRAdvance []int       // upper limit of each hints.isrAdvance
+	isrChanges    int         // ISR changes injected before the divergence
 }
 
-func (t *trail) add(id string, misfit bool) {
-	t.strayed = t.strayed || misfit
-	if !t.strayed {
-		t.taken = append(t.taken, id)
+func (p *progress) addAction(id string, mismatch bool) {
+	p.diverged = p.diverged || mismatch
+	if !p.diverged {
+		p.taken = append(p.taken, id)
 	}
 }
 
-func (t *trail) agrees() {
-	if !t.strayed {
-		t.agreed++
+func (p *progress) countMatch() {
+	if !p.diverged {
+		p.matched++
 	}
 }
 
-func (t *trail) proposes() {
-	if !t.strayed {
-		t.made++
+func (p *progress) countISRChange() {
+	if !p.diverged {
+		p.isrChanges++
 	}
 }
 
-// came says that so many choices were taken before a line.
-func (t *trail) came(line, n int) {
-	if t.between == nil {
-		t.between = map[int]int{}
+// addCommand notes that n actions ran before the command of the given step.
+func (p *progress) addCommand(step, n int) {
+	if p.actionsBefore == nil {
+		p.actionsBefore = map[int]int{}
 	}
-	t.lines = append(t.lines, line)
-	t.between[line] = n
+	p.commands = append(p.commands, step)
+	p.actionsBefore[step] = n
 }
 
-// outcome is how a play of a step went.
+// An outcome is the result of replaying a step with a set of hints.
 type outcome struct {
 	hints
-	trail
+	progress
 	failures int
 }
 
-// better reports whether a play followed the recording farther than another, or as far with fewer
-// differences.
+// better reports whether o diverged later than another outcome, or at the same point with fewer
+// mismatches.
 func (o outcome) better(than outcome) bool {
-	return cmp.Or(cmp.Compare(o.agreed, than.agreed), cmp.Compare(than.failures, o.failures)) > 0
+	return cmp.Or(cmp.Compare(o.matched, than.matched), cmp.Compare(than.failures, o.failures)) > 0
 }
 
-// changes are the hints that may help, the likeliest first: lines later, choices before the first
-// misfit, latest first, the answers to a batch together, lines a little earlier again.
-func (o outcome) changes() (out []change) {
-	first := min(1, len(o.lines))
-	out = o.later(o.lines[first:])
+// mutations returns the changes to o's hints that are worth trying, most promising first.
+func (o outcome) mutations() (out []mutation) {
+	// The cluster kept running between unsettled commands.
+	first := min(1, len(o.commands))
+	out = o.commandDelays(o.commands[first:])
 	if len(out) > 1 {
-		out = append(out, allLater(out))
+		out = append(out, combine(out))
 	}
-	// what a leader decided just before the step's first line
-	out = append(out, o.later(o.lines[:first])...)
-	// those whose place nothing tells stand last
-	for n := min(len(o.trail.sooner), o.made+3) - 1; n >= max(0, o.made-3); n-- {
-		for places := 1; o.hints.sooner[n] == 0 && places <= o.trail.sooner[n]; places++ {
-			out = append(out, moving(n, places))
+	// A leader may also have acted just before the first command.
+	out = append(out, o.commandDelays(o.commands[:first])...)
+	// An ISR change near the divergence may have been proposed well before it was written.
+	for n := min(len(o.progress.maxISRAdvance), o.isrChanges+3) - 1; n >= max(0, o.isrChanges-3); n-- {
+		for places := 1; o.hints.isrAdvance[n] == 0 && places <= o.progress.maxISRAdvance[n]; places++ {
+			out = append(out, advanceISRChange(n, places))
 		}
 	}
-	near := slices.Clone(o.taken[max(0, len(o.taken)-nearby):])
+	// A recent action, or a round of responses, may have been slower in the real cluster.
+	near := slices.Clone(o.taken[max(0, len(o.taken)-actionLookback):])
 	slices.Reverse(near)
 	for _, id := range near {
-		if !o.held[id] {
-			out = append(out, holding(id))
+		if !o.deferred[id] {
+			out = append(out, deferActions(id))
 		}
 	}
-	for _, batch := range o.answers() {
-		out = append(out, holding(batch...))
+	for _, batch := range o.responseGroups() {
+		out = append(out, deferActions(batch...))
 	}
-	for _, line := range o.lines {
-		for n := o.between[line] - 1; n > 0 && o.ahead[line] == everything; n-- {
-			out = append(out, coming(line, n))
-		}
-	}
-	return out
-}
-
-// later has those lines come later, one by one, that do not yet.
-func (o outcome) later(lines []int) (out []change) {
-	for _, line := range lines {
-		if o.ahead[line] == 0 {
-			out = append(out, coming(line, everything))
+	// A fully delayed command may have been delayed too much.
+	for _, step := range o.commands {
+		for n := o.actionsBefore[step] - 1; n > 0 && o.commandDelay[step] == allActions; n-- {
+			out = append(out, delayCommand(step, n))
 		}
 	}
 	return out
 }
 
-// answers are those that were taken before the first misfit, latest first, in groups: one sender's
-// that came one after the other, at most one from each broker.
-func (o outcome) answers() (groups [][]string) {
+// commandDelays returns a mutation for each command that is not delayed yet.
+func (o outcome) commandDelays(commands []int) (out []mutation) {
+	for _, step := range commands {
+		if o.commandDelay[step] == 0 {
+			out = append(out, delayCommand(step, allActions))
+		}
+	}
+	return out
+}
+
+// responseGroups returns the responses delivered before the divergence, latest first. Each group
+// has consecutive responses to one sender, at most one per broker. Real brokers need about the same
+// time for a request batch, so their responses tend to be late together.
+func (o outcome) responseGroups() (groups [][]string) {
 	var group []string
-	near := o.taken[max(0, len(o.taken)-nearbyAnswers):]
+	near := o.taken[max(0, len(o.taken)-responseLookback):]
 	for i := len(near) - 1; i >= 0; i-- {
-		lane, _, _ := strings.Cut(near[i], "#")
-		sender, _, ok := strings.Cut(lane, ">")
-		if !ok || !strings.HasPrefix(lane, "answer.") || o.held[near[i]] {
+		channel, _, _ := strings.Cut(near[i], "#")
+		sender, _, ok := strings.Cut(channel, ">")
+		if !ok || !strings.HasPrefix(channel, "answer.") || o.deferred[near[i]] {
 			continue
 		}
 		if slices.ContainsFunc(group, func(id string) bool {
-			return !strings.HasPrefix(id, sender+">") || strings.HasPrefix(id, lane+"#")
+			return !strings.HasPrefix(id, sender+">") || strings.HasPrefix(id, channel+"#")
 		}) {
 			groups, group = append(groups, group), nil
 		}
@@ -199,39 +207,40 @@ func (o outcome) answers() (groups [][]string) {
 	return slices.DeleteFunc(groups, func(g []string) bool { return len(g) < 2 })
 }
 
-// search looks for the order of a whole recording.
+// A search looks for hints under which a whole recording matches.
 type search struct {
-	rec      *Recording
-	opts     Options
-	hints    map[int]hints // by settled step
-	searched map[int]bool  // steps that the search is done with
-	budget   int           // work left; see DefaultBudget
-	cutShort bool          // a limit stopped the latest repair while it still had schedules to try
+	recording *Recording
+	options   Options
+	hints     map[int]hints // by index of the settled step
+	searched  map[int]bool  // steps that have already been handled
+	budget    int           // work left; see DefaultBudget
+	cutShort  bool          // a limit stopped the latest repair while it still had schedules to try
 }
 
 // play repairs the mismatching steps in order, until none is left or the search hits a limit.
 func (s *search) play() (Report, error) {
-	last := len(s.rec.Steps) - 1
-	report, trails, err := playTo(s.rec, s.opts, s.hints, last)
+	last := len(s.recording.Steps) - 1
+	report, progressByStep, err := playTo(s.recording, s.options, s.hints, last)
 	for err == nil {
-		step := s.failed(report)
+		step := s.nextMismatch(report)
 		if step < 0 {
 			break
 		}
 		s.searched[step] = true
-		if !mayBeOrder(report.Steps[step].Failures, trails[step]) {
+		if !mayDependOnSchedule(report.Steps[step].Failures, progressByStep[step]) {
 			continue
 		}
 		before := s.budget
 		var best outcome
-		if best, err = s.repair(step, outcome{trail: trails[step], failures: s.mismatches(report, step)}); err != nil {
+		if best, err = s.repair(step,
+			outcome{progress: progressByStep[step], failures: s.mismatches(report, step)}); err != nil {
 			break
 		}
 		if best.failures > 0 && !s.cutShort {
 			continue
 		}
 		s.hints[step] = best.hints
-		report, trails, err = playTo(s.rec, s.opts, s.hints, last)
+		report, progressByStep, err = playTo(s.recording, s.options, s.hints, last)
 		if best.failures > 0 {
 			// Later steps start from a state that may be wrong, so their mismatches prove nothing.
 			for i := s.groupStart(step); i < len(report.Steps); i++ {
@@ -246,7 +255,7 @@ func (s *search) play() (Report, error) {
 
 // groupStart returns the first of the unsettled steps directly before step, or step itself.
 func (s *search) groupStart(step int) int {
-	for step > 0 && !s.rec.Steps[step-1].settled() {
+	for step > 0 && !s.recording.Steps[step-1].settled() {
 		step--
 	}
 	return step
@@ -260,14 +269,14 @@ func (s *search) mismatches(report Report, step int) (n int) {
 	return n
 }
 
-// failed is the settled end of the first step that failed and was not searched yet, -1 when there
-// is none.
-func (s *search) failed(report Report) int {
+// nextMismatch returns the index of the settled step of the first mismatching group that has not
+// been searched, or -1.
+func (s *search) nextMismatch(report Report) int {
 	for i, x := range report.Steps {
 		if len(x.Failures) == 0 {
 			continue
 		}
-		for i < len(s.rec.Steps)-1 && !s.rec.Steps[i].settled() {
+		for i < len(s.recording.Steps)-1 && !s.recording.Steps[i].settled() {
 			i++
 		}
 		if !s.searched[i] {
@@ -277,43 +286,44 @@ func (s *search) failed(report Report) int {
 	return -1
 }
 
-// mayBeOrder reports whether another order may help: not where the conversations went as recorded
-// and only what they came to differs.
-func mayBeOrder(failures []Failure, t trail) bool {
-	return t.strayed || len(t.lines) > 1 || slices.ContainsFunc(failures, func(f Failure) bool {
+// mayDependOnSchedule reports whether another schedule could fix the failures. It cannot if the
+// traffic was as recorded and only the resulting state differs.
+func mayDependOnSchedule(failures []Failure, t progress) bool {
+	return t.diverged || len(t.commands) > 1 || slices.ContainsFunc(failures, func(f Failure) bool {
 		return strings.HasPrefix(f.Path, "zk ") || strings.HasPrefix(f.Path, "requests ") ||
 			strings.HasPrefix(f.Path, "transitions ") ||
 			strings.HasPrefix(f.Path, "metrics.")
 	})
 }
 
-// repair looks for hints that make a step pass, at last with threads that may overtake each other.
-// If none does, it returns the closest outcome.
+// repair looks for hints that make a step pass, and otherwise returns the closest outcome. Thread
+// interleaving adds many actions to choose from, so it is enabled only in a second climb.
 func (s *search) repair(step int, from outcome) (outcome, error) {
 	s.cutShort = false
 	best, err := s.climb(step, from)
-	if err != nil || best.failures == 0 || !from.strayed {
+	if err != nil || best.failures == 0 || !from.diverged {
 		return best, err
 	}
 	if s.budget <= 0 {
 		s.cutShort = true
 		return best, nil
 	}
-	late, err := s.try(step, from.with(func(h *hints) { h.late = true }))
+	interleaved, err := s.try(step, from.with(func(h *hints) { h.interleaveThreads = true }))
 	if err == nil {
-		late, err = s.climb(step, late)
+		interleaved, err = s.climb(step, interleaved)
 	}
-	if late.failures == 0 || late.better(best) {
-		best = late
+	if interleaved.failures == 0 || interleaved.better(best) {
+		best = interleaved
 	}
 	return best, err
 }
 
-// climb adds the best hint again and again, until the step passes or none leads any farther.
+// climb repeatedly applies the best mutation, until the step passes, no mutation is an improvement,
+// or a limit is reached.
 func (s *search) climb(step int, from outcome) (outcome, error) {
-	for left := attempts; from.failures > 0; {
+	for left := maxAttempts; from.failures > 0; {
 		best := from
-		for _, c := range from.changes() {
+		for _, c := range from.mutations() {
 			if left == 0 || s.budget <= 0 {
 				s.cutShort = true
 				return best, nil
@@ -326,8 +336,8 @@ func (s *search) climb(step int, from outcome) (outcome, error) {
 			if got.better(best) {
 				best = got
 			}
-			if from.strayed && !got.strayed {
-				break // everything was said as recorded; what still differs needs other hints
+			if from.diverged && !got.diverged {
+				break // The divergence is fixed. Any remaining mismatch needs different hints.
 			}
 		}
 		if !best.better(from) {
@@ -338,16 +348,16 @@ func (s *search) climb(step int, from outcome) (outcome, error) {
 	return from, nil
 }
 
-// try plays up to the step with the hints.
+// try replays the recording through step with the hints h, and charges the work to the budget.
 func (s *search) try(step int, h hints) (outcome, error) {
 	all := maps.Clone(s.hints)
 	all[step] = h
-	opts := s.opts
+	opts := s.options
 	opts.Sides, opts.compareFrom = false, step
-	report, trails, err := playTo(s.rec, opts, all, step)
+	report, progressByStep, err := playTo(s.recording, opts, all, step)
 	if err != nil {
 		return outcome{}, err
 	}
 	s.budget -= report.work
-	return outcome{hints: h, trail: trails[step], failures: s.mismatches(report, step)}, nil
+	return outcome{hints: h, progress: progressByStep[step], failures: s.mismatches(report, step)}, nil
 }

@@ -7,17 +7,20 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests check when a step counts as failed, inconclusive or skipped, and that the replayer
+// interprets commands and ports like the recorder.
+
 func TestExhaustedSearchIsInconclusive(t *testing.T) {
-	report, err := Play(read(t, "37-config-coalesce"), Options{Budget: 1})
+	report, err := Play(readRecording(t, "37-config-coalesce"), Options{Budget: 1})
 	require.NoError(t, err)
-	require.Equal(t, []int{7}, failing(report))
+	require.Equal(t, []int{7}, failedSteps(report))
 	require.Equal(t, []int{7, 0, 1}, []int{report.Passed(), report.Failed(), report.Inconclusive()})
 }
 
 // Step 7 needs a search, and its epoch is wrong under every schedule. Some budget must be enough to
 // find the schedule but not to finish the search, and then only the epoch is reported.
 func TestInconclusiveStepShowsClosestMismatch(t *testing.T) {
-	rec := read(t, "37-config-coalesce")
+	rec := readRecording(t, "37-config-coalesce")
 	rec.Steps[6].ControllerEpoch++
 	for budget := 1000; ; budget *= 2 {
 		report, err := Play(rec, Options{Budget: budget})
@@ -32,7 +35,7 @@ func TestInconclusiveStepShowsClosestMismatch(t *testing.T) {
 }
 
 func TestMismatchThatNeedsNoSearchFails(t *testing.T) {
-	rec := read(t, "extended/registration-unmapped-listener")
+	rec := readRecording(t, "extended/registration-unmapped-listener")
 	rec.Steps[1].ControllerEpoch++
 	report, err := Play(rec, Options{Budget: 1})
 	require.NoError(t, err)
@@ -41,24 +44,24 @@ func TestMismatchThatNeedsNoSearchFails(t *testing.T) {
 
 func TestSkippedComparisonsAreCounted(t *testing.T) {
 	request := func(kind, response string) *sentRequest {
-		return &sentRequest{shown: object{"kind": kind}, answer: object{"response": response}}
+		return &sentRequest{fields: object{"kind": kind}, response: object{"response": response}}
 	}
-	answered, pending := request("UpdateMetadata", "NONE"), request("LeaderAndIsr", unanswered)
-	c := comparison{player: &player{guide: &guide{}}, step: &Step{Quiet: new(bool)}, skipped: map[Skip]int{}}
+	answered, pending := request("UpdateMetadata", "NONE"), request("LeaderAndIsr", noResponse)
+	c := comparison{player: &player{scheduler: &scheduler{}}, step: &Step{Quiet: new(bool)}, skipped: map[Skip]int{}}
 	c.all(nil)
-	c.answer("", answered, answered)
-	c.answer("", answered, pending)
-	c.answer("", pending, answered)
-	c.answer("", pending, pending)
-	c.dying("", []*sentRequest{answered, pending}, nil)
-	c.settled([]*sentRequest{answered, request("AlterIsr", "NOT_CONTROLLER")})
+	c.response("", answered, answered)
+	c.response("", answered, pending)
+	c.response("", pending, answered)
+	c.response("", pending, pending)
+	c.unreachableChannel("", []*sentRequest{answered, pending}, nil)
+	c.withoutRejected([]*sentRequest{answered, request("AlterIsr", "NOT_CONTROLLER")})
 	require.Equal(t, map[Skip]int{
 		SkipBusyStep: 1, SkipModelResponse: 1, SkipKafkaResponse: 2, SkipDyingRequest: 2,
 		SkipDyingResponse: 1, SkipRetry: 1,
 	}, c.skipped)
 }
 
-func TestEachScriptLineAccountsForOneAlterIsr(t *testing.T) {
+func TestEachCommandAccountsForOneAlterIsr(t *testing.T) {
 	var sent object
 	require.NoError(t, json.Unmarshal([]byte(`{"kind":"AlterIsr","from":2,"to":1,"brokerEpoch":"E2.2",
 		"partitions":[{"topic":"t","partition":0,"leaderEpoch":3,"zkVersion":4,"newIsr":[2]}]}`), &sent))
@@ -80,21 +83,21 @@ func TestPortsAreNormalizedLikeTheRecorder(t *testing.T) {
 		`{"host":"broker5","port":9092}`:        `{"host":"127.0.0.1","port":"P5"}`,
 		`{"host":"broker5","port":9292}`:        `{"host":"127.0.0.1","port":"X5"}`,
 	} {
-		require.Equal(t, want, canon(newNames().data("/brokers/ids/5", []byte(data))))
+		require.Equal(t, want, canonical(newNormalizer().data("/brokers/ids/5", []byte(data))))
 	}
 }
 
 func TestAdminRequestsFollowTheControllerZnode(t *testing.T) {
-	p, err := newPlayer(read(t, "extended/named-controller-asked"), Options{})
+	p, err := newPlayer(readRecording(t, "extended/named-controller-asked"), Options{})
 	require.NoError(t, err)
-	defer p.world.Close()
-	require.EqualError(t, p.do("topic delete logs"), "no controller")
+	defer p.simulation.Close()
+	require.EqualError(t, p.runCommand("topic delete logs"), "no controller")
 	for step := range 3 {
-		_, err := p.steps(step, step)
+		_, err := p.playGroup(step, step)
 		require.NoError(t, err)
 	}
-	require.NoError(t, p.do(`zk set /controller {"version":1,"brokerid":9,"timestamp":"7"}`))
+	require.NoError(t, p.runCommand(`zk set /controller {"version":1,"brokerid":9,"timestamp":"7"}`))
 	for _, line := range []string{"topic create a [5]", "topic delete logs", "request shutdown 6"} {
-		require.EqualError(t, p.do(line), "client: dial tcp 127.0.0.1", line)
+		require.EqualError(t, p.runCommand(line), "client: dial tcp 127.0.0.1", line)
 	}
 }

@@ -1,6 +1,6 @@
 name: g02-reassign-old-leader-dies
 about: >-
-  The leader, which a pending reassignment would remove, dies; the target answers later.
+  The leader, which a pending reassignment would remove, dies; the target responds later.
 brokers:
   - {id: 1}
   - {id: 2}

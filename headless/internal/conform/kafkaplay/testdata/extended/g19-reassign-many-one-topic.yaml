@@ -1,6 +1,6 @@
 name: g19-reassign-many-one-topic
 about: >-
-  Several partitions of one topic are moved at once, one of them without a live target; it is cancelled.
+  Several partitions of one topic are moved at once, one of them without a live target; it is canceled.
 brokers:
   - {id: 1}
   - {id: 2}

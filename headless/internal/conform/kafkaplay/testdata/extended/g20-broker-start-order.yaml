@@ -1,6 +1,6 @@
 name: g20-broker-start-order
 about: >-
-  Brokers come up while nobody is controller: the operator deletes /controller again and again.
+  Brokers come up while there is no controller: the operator deletes /controller again and again.
 brokers:
   - {id: 1}
   - {id: 2}

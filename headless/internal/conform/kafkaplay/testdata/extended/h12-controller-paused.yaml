@@ -1,6 +1,6 @@
 name: h12-controller-paused
 about: >-
-  Deletion, reassignment and election znodes are written while the controller stands still, then its session ends.
+  Deletion, reassignment and election znodes are written while the controller is paused, then its session ends.
 brokers:
   - {id: 1}
   - {id: 2}

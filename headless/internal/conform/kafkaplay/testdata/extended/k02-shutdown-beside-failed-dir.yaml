@@ -1,6 +1,6 @@
 name: k02-shutdown-beside-failed-dir
 about: >-
-  Controlled shutdown where one replica of a partition stands on a failed log dir and another on a dead broker.
+  Controlled shutdown where one replica of a partition is on a failed log dir and another on a dead broker.
 brokers:
   - {id: 1}
   - {id: 2, log_dirs: 2}

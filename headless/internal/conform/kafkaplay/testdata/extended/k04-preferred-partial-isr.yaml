@@ -1,6 +1,6 @@
 name: k04-preferred-partial-isr
 about: >-
-  Preferred election where some preferred leaders are dead, some alive but not in the ISR, some in office already.
+  Preferred election where some preferred leaders are dead, some alive but not in the ISR, some already leading.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: k06-ibp26-notices-controller-moves
 about: >-
-  Protocol 2.6: ISRs change while the controller moves; the new one finds the notices.
+  Protocol 2.6: ISRs change while the controller moves; the new one finds the notifications.
 brokers:
   - {id: 1}
   - {id: 2}

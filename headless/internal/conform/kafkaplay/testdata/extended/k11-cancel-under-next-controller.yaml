@@ -1,6 +1,6 @@
 name: k11-cancel-under-next-controller
 about: >-
-  A reassignment that waits for dead targets is cancelled under the next controller, while the old replicas die.
+  A reassignment that waits for dead targets is canceled under the next controller, while the old replicas die.
 brokers:
   - {id: 1}
   - {id: 2}

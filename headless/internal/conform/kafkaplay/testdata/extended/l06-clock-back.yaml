@@ -1,6 +1,6 @@
 name: l06-clock-back
 about: >-
-  The clock of broker 2 is 20 minutes behind; notices of all kinds come and are purged.
+  The clock of broker 2 is 20 minutes behind; notifications of all kinds come and are purged.
 brokers:
   - {id: 1}
   - {id: 2, clock: "-20m"}

@@ -1,6 +1,6 @@
 name: l11-pause-controller
 about: >-
-  The controller stands still while a broker dies, and again while its own session ends.
+  The controller is paused while a broker dies, and again while its own session ends.
 brokers:
   - {id: 1}
   - {id: 2}

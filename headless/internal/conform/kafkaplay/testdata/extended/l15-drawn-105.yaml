@@ -1,6 +1,6 @@
 name: l15-drawn-105
 about: >-
-  Drawn at random: four brokers at protocol 2.6 come and go.
+  Randomly generated: four brokers at protocol 2.6 come and go.
 brokers:
   - {id: 1}
   - {id: 2}

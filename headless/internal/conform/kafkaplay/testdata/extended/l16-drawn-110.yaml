@@ -1,6 +1,6 @@
 name: l16-drawn-110
 about: >-
-  Drawn at random: a lost reply whose connection comes back in the next step, deletion with dead replicas.
+  Randomly generated: a lost reply whose connection comes back in the next step, deletion with dead replicas.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: l17-drawn-119
 about: >-
-  Drawn at random: partitions added to a topic that is gone, and what follows.
+  Randomly generated: partitions added to a topic that is gone, and what follows.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: l18-drawn-111
 about: >-
-  Drawn at random: five brokers, the controller moves three times.
+  Randomly generated: five brokers, the controller moves three times.
 brokers:
   - {id: 1}
   - {id: 2}

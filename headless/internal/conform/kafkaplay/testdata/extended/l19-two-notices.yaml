@@ -1,6 +1,6 @@
 name: l19-two-notices
 about: >-
-  Two ISR notices name the same partition while the controller stands still.
+  Two ISR notifications name the same partition while the controller is paused.
 brokers:
   - {id: 1}
   - {id: 2}

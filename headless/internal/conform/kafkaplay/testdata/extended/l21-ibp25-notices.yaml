@@ -1,6 +1,6 @@
 name: l21-ibp25-notices
 about: >-
-  Protocol 2.5: leaders announce ISRs while the controller stands still.
+  Protocol 2.5: leaders announce ISRs while the controller is paused.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: l24-drawn-153
 about: >-
-  Drawn at random: a reassignment of three partitions of which two are refused for different reasons.
+  Randomly generated: a reassignment of three partitions of which two are refused for different reasons.
 brokers:
   - {id: 1, rack: r1}
   - {id: 2, rack: r0}

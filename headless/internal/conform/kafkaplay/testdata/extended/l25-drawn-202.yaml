@@ -1,6 +1,6 @@
 name: l25-drawn-202
 about: >-
-  Drawn at random: an election that is never answered, among sixteen steps of a small cluster.
+  Randomly generated: an election that gets no response, among sixteen steps of a small cluster.
 brokers:
   - {id: 1}
   - {id: 2}

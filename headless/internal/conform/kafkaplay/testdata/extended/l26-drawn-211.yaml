@@ -1,6 +1,6 @@
 name: l26-drawn-211
 about: >-
-  Drawn at random, protocol 2.6: a leader writes the ISR itself in the step in which it is told that it leads.
+  Randomly generated, protocol 2.6: a leader writes the ISR itself in the step in which it is told that it leads.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -7,19 +7,19 @@ import (
 	"controllerscope/core/zk"
 )
 
-// form is how brokers write the data of one kind of znode: no white space, keys in this order
-// (FORMAT.md, Raw bytes).
-type form struct{ path, data *regexp.Regexp }
+// A znodeFormat describes the exact bytes that Kafka writes to one kind of znode. Recordings store
+// parsed JSON, so key order and whitespace are checked against these patterns instead.
+type znodeFormat struct{ path, data *regexp.Regexp }
 
-// forms are those of the table. In a pattern, ~S stands for a JSON string, ~B for a list of broker
-// ids, ~M for an object of strings, ~R for one of lists of broker ids.
-var forms = func() []form {
+// znodeFormats covers the znodes that brokers write. In a pattern, ~S is a JSON string, ~B a list
+// of broker IDs, ~M a map of strings, and ~R a map from partition to replicas.
+var znodeFormats = func() []znodeFormat {
 	// A reassignment plan can put any JSON value into a replica list. Values are compared
 	// elsewhere.
 	const replicas = `\[(?:[^\s"]|"(?:[^"\\]|\\.)*")*\]`
 	words := strings.NewReplacer("~S", `"(?:[^"\\]|\\.)*"`, "~B", `\[(?:\d+(?:,\d+)*)?\]`,
 		"~M", `\{(?:"[^"]*":"[^"]*"(?:,"[^"]*":"[^"]*")*)?\}`, "~R", `\{(?:"\d+":`+replicas+`,?)*\}`)
-	out := []form{}
+	out := []znodeFormat{}
 	for _, f := range [][2]string{
 		{`/admin/reassign_partitions`, `\{"version":1,"partitions":\[` +
 			`(?:\{"topic":(?:~S|null),"partition":-?\d+,"replicas":(?:null|` + replicas + `)\},?)*\]\}`},
@@ -42,28 +42,28 @@ var forms = func() []form {
 		{`/log_dir_event_notification/log_dir_event_\d+`, `\{"version":1,"broker":\d+,"event":1\}`},
 	} {
 		out = append(out,
-			form{regexp.MustCompile(`^` + f[0] + `$`), regexp.MustCompile(`^` + words.Replace(f[1]) + `$`)})
+			znodeFormat{regexp.MustCompile(`^` + f[0] + `$`), regexp.MustCompile(`^` + words.Replace(f[1]) + `$`)})
 	}
 	return out
 }()
 
-// raw compares the bytes of a znode that a broker wrote with the form of its kind.
-func (c *comparison) raw(path string, data []byte) {
-	if len(data) == 0 || c.listener.writers[path] == "operator" {
+// znodeBytes checks the format of a znode's data, unless the operator wrote it.
+func (c *comparison) znodeBytes(path string, data []byte) {
+	if len(data) == 0 || c.observer.lastWriter[path] == "operator" {
 		return
 	}
-	for _, f := range forms {
+	for _, f := range znodeFormats {
 		if f.path.MatchString(path) && !f.data.Match(data) {
-			c.differ("znodes.raw "+path, f.data.String(), string(data))
+			c.fail("znodes.raw "+path, f.data.String(), string(data))
 		}
 	}
 }
 
-// wrote remembers who wrote the znodes of a successful request last.
-func (l *listener) wrote(who string, op zk.Op, r zk.Result) {
+// trackWriter notes the client as the last writer of the znodes in a successful request.
+func (o *observer) trackWriter(actor string, op zk.Op, r zk.Result) {
 	if op.Kind == zk.Multi {
 		for i, sub := range op.Ops {
-			l.wrote(who, sub, r.Results[i])
+			o.trackWriter(actor, sub, r.Results[i])
 		}
 		return
 	}
@@ -72,6 +72,6 @@ func (l *listener) wrote(who string, op zk.Op, r zk.Result) {
 		path = r.Path
 	}
 	if op.Kind.IsWrite() {
-		l.writers[path] = who
+		o.lastWriter[path] = actor
 	}
 }

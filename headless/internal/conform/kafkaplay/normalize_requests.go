@@ -7,16 +7,17 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// showRequest is a control request in the words of a recording.
-func (n *names) showRequest(r request.ControlRequest) object {
+// This file converts simulated Kafka requests and responses to their recorded form.
+
+func (n *normalizer) encodeRequest(r request.ControlRequest) object {
 	o := object{"kind": r.Kind(), "epoch": r.Header().ControllerEpoch, "brokerEpoch": n.epoch(r.Header().BrokerEpoch)}
 	partitions := []any{}
 	switch r := r.(type) {
 	case request.LeaderAndIsr:
 		for _, p := range r.Partitions {
-			x := n.leadership(p.TopicPartition, p.TopicID, p.ControllerEpoch, p.LeaderAndIsr)
-			x["replicas"], x["adding"], x["removing"] = ids(p.Assignment.Replicas),
-				ids(p.Assignment.Adding), ids(p.Assignment.Removing)
+			x := n.encodePartitionState(p.TopicPartition, p.TopicID, p.ControllerEpoch, p.LeaderAndIsr)
+			x["replicas"], x["adding"], x["removing"] = encodeIDs(p.Assignment.Replicas),
+				encodeIDs(p.Assignment.Adding), encodeIDs(p.Assignment.Removing)
 			x["isNew"] = p.IsNew
 			partitions = append(partitions, x)
 		}
@@ -24,11 +25,11 @@ func (n *names) showRequest(r request.ControlRequest) object {
 		o["type"] = 0
 	case request.UpdateMetadata:
 		for _, p := range r.Partitions {
-			x := n.leadership(p.TopicPartition, p.TopicID, p.ControllerEpoch, p.LeaderAndIsr)
-			x["replicas"], x["offline"] = ids(p.Replicas), ids(p.Offline)
+			x := n.encodePartitionState(p.TopicPartition, p.TopicID, p.ControllerEpoch, p.LeaderAndIsr)
+			x["replicas"], x["offline"] = encodeIDs(p.Replicas), encodeIDs(p.Offline)
 			partitions = append(partitions, x)
 		}
-		o["liveBrokers"] = liveBrokers(r.LiveBrokers)
+		o["liveBrokers"] = encodeLiveBrokers(r.LiveBrokers)
 	case request.StopReplica:
 		for _, p := range r.Partitions {
 			partitions = append(partitions, object{
@@ -43,9 +44,10 @@ func (n *names) showRequest(r request.ControlRequest) object {
 	return o
 }
 
-// leadership is what two kinds of request say of a partition. Metadata of recordings has no topic
-// id below its version 7, and shows no zero id for a partition that is gone.
-func (n *names) leadership(tp kafka.TopicPartition, id kafka.UUID, epoch int32, l kafka.LeaderAndIsr) object {
+// encodePartitionState returns the partition fields that LeaderAndIsr and UpdateMetadata share.
+func (n *normalizer) encodePartitionState(
+	tp kafka.TopicPartition, id kafka.UUID, epoch int32, l kafka.LeaderAndIsr,
+) object {
 	return object{
 		"topic":           tp.Topic,
 		"partition":       tp.Partition,
@@ -53,32 +55,31 @@ func (n *names) leadership(tp kafka.TopicPartition, id kafka.UUID, epoch int32, 
 		"controllerEpoch": epoch,
 		"leader":          l.Leader,
 		"leaderEpoch":     l.LeaderEpoch,
-		"isr":             ids(l.ISR),
+		"isr":             encodeIDs(l.ISR),
 		"zkVersion":       l.ZkVersion,
 	}
 }
 
-// showAlterIsr is a leader's proposal.
-func (n *names) showAlterIsr(r request.AlterIsr) object {
+func (n *normalizer) encodeAlterIsr(r request.AlterIsr) object {
 	partitions := []any{}
 	for _, p := range r.Partitions {
 		partitions = append(partitions, object{"topic": p.Topic, "partition": p.Partition, "leaderEpoch": p.LeaderEpoch,
-			"newIsr": ids(p.ISR), "zkVersion": p.ZkVersion})
+			"newIsr": encodeIDs(p.ISR), "zkVersion": p.ZkVersion})
 	}
 	return object{"kind": r.Kind(), "brokerEpoch": n.epoch(r.BrokerEpoch), "partitions": partitions}
 }
 
-// showAnswer is an answer: its top-level error, of the partitions those with an error, accepted
-// ISRs, remaining leaderships.
-func (n *names) showAnswer(r request.Request, answer request.Response) object {
-	o := object{"response": answer.TopError().Error()}
+// encodeResponse returns the top-level error and, depending on the kind, the partition errors, the
+// accepted ISRs, or the partitions that the broker still leads.
+func (n *normalizer) encodeResponse(r request.Request, response request.Response) object {
+	o := object{"response": response.TopError().Error()}
 	partitions := []any{}
-	switch a := answer.(type) {
+	switch a := response.(type) {
 	case request.ControlResponse:
 		for _, p := range a.Errors {
 			if p.Error != kafka.NONE {
 				partitions = append(partitions, object{
-					"topic":     n.answered(r, p.Topic),
+					"topic":     n.responseTopic(r, p.Topic),
 					"partition": p.Partition,
 					"error":     p.Error.Error(),
 				})
@@ -91,7 +92,7 @@ func (n *names) showAnswer(r request.Request, answer request.Response) object {
 				x["error"] = p.Error.Error()
 			} else {
 				x["leader"], x["leaderEpoch"], x["isr"], x["zkVersion"] = p.Leader, p.LeaderEpoch,
-					ids(p.ISR), p.ZkVersion
+					encodeIDs(p.ISR), p.ZkVersion
 			}
 			partitions = append(partitions, x)
 		}
@@ -108,13 +109,13 @@ func (n *names) showAnswer(r request.Request, answer request.Response) object {
 	return o
 }
 
-// answered is the topic in an answer to LeaderAndIsr: it carries the topic's id, which recordings
-// show without "id:". The recorder decodes answers as they come and names topic ids when the step
-// has ended, so it shows nothing for an id that is new in the step.
-func (n *names) answered(r request.Request, topic string) string {
+// responseTopic returns the topic name that the recorder stores for a partition error. A
+// LeaderAndIsr v5 response has only the topic ID, which the recorder resolves with the IDs from
+// earlier steps, so a new topic gets an empty name.
+func (n *normalizer) responseTopic(r request.Request, topic string) string {
 	if r, ok := r.(request.LeaderAndIsr); ok {
 		for _, p := range r.Partitions {
-			if p.Topic == topic && n.fresh[p.TopicID.String()] {
+			if p.Topic == topic && n.newTopicIDs[p.TopicID.String()] {
 				return ""
 			}
 			if p.Topic == topic && !p.TopicID.IsZero() {
@@ -125,7 +126,7 @@ func (n *names) answered(r request.Request, topic string) string {
 	return topic
 }
 
-func ids(list []kafka.BrokerID) []any {
+func encodeIDs(list []kafka.BrokerID) []any {
 	out := make([]any, len(list))
 	for i, b := range list {
 		out[i] = b
@@ -141,18 +142,20 @@ func brokerIDs(list []kafka.Broker) []any {
 	return out
 }
 
-// liveBrokers shows id and rack, and the endpoints unless there is just the usual one.
-func liveBrokers(list []kafka.Broker) []any {
+// encodeLiveBrokers returns each broker's ID and rack, and its endpoints unless they are the
+// default.
+func encodeLiveBrokers(list []kafka.Broker) []any {
 	out := make([]any, len(list))
 	for i, b := range list {
 		o := object{"id": b.ID}
 		if b.Rack != "" {
 			o["rack"] = b.Rack
 		}
-		if len(b.Endpoints) != 1 || addresses(b.Endpoints[0].String()) != "PLAINTEXT://127.0.0.1:P"+b.ID.String() {
+		if len(b.Endpoints) != 1 ||
+			toRecordedAddresses(b.Endpoints[0].String()) != "PLAINTEXT://127.0.0.1:P"+b.ID.String() {
 			var endpoints []any
 			for _, e := range b.Endpoints {
-				endpoints = append(endpoints, addresses(e.String()))
+				endpoints = append(endpoints, toRecordedAddresses(e.String()))
 			}
 			o["endpoints"] = endpoints
 		}

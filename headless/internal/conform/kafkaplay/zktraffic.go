@@ -2,6 +2,7 @@ package kafkaplay
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,31 +10,44 @@ import (
 	"controllerscope/core/zk"
 )
 
-// laneKey is one conversation: what one thread of one process says to ZooKeeper.
-type laneKey struct{ by, lane string }
+// This file represents recorded and simulated ZooKeeper traffic in one form, grouped by thread.
 
-// entry is one request with its answer, or one watch event, in the words of a recording.
+// A threadKey identifies one thread of one ZooKeeper client. Recordings call a thread a "lane".
+type threadKey struct{ client, thread string }
+
+// An entry is a ZooKeeper request with its response, or a watch notification.
 type entry struct {
-	key     string // what is asked: operation, paths, watch flag; of an event its type and path
-	shown   object // everything that is compared
-	event   bool
-	connect bool
-	slot    int // of an event: how many requests of its lane were answered before it
-	batch   int // of a recorded request
-	w       int // of a recorded write: its rank, 0 for none
-	matched bool
+	key       string // see keyOf
+	fields    object // everything that is compared
+	event     bool
+	connect   bool
+	position  int  // for a notification, the number of responses that the thread got before it
+	batch     int  // shared by recorded requests that were in flight together
+	writeRank int  // 1-based position among the step's recorded writes in zxid order, or 0
+	matched   bool // the simulation has reproduced this recorded entry
 }
 
-// conversations are the entries of one step, by lane, each in order.
-type conversations map[laneKey][]*entry
+// lastRank is greater than any entry.writeRank.
+const lastRank = 1 << 30
 
-// add appends an entry and returns how many requests the lane has before it.
-func (c conversations) add(k laneKey, e *entry) { c[k] = append(c[k], e) }
+// batchLength returns how many entries at the start of a nonempty list belong to one batch.
+func batchLength(list []*entry) int {
+	n := 1
+	for list[0].batch > 0 && n < len(list) && list[n].batch == list[0].batch {
+		n++
+	}
+	return n
+}
 
-// requests counts the requests of a lane; connects are none.
-func (c conversations) requests(k laneKey) int {
+// traffic holds the entries of one step, in order for each thread.
+type traffic map[threadKey][]*entry
+
+func (t traffic) add(k threadKey, e *entry) { t[k] = append(t[k], e) }
+
+// requestCount returns the number of a thread's requests, not counting connects.
+func (t traffic) requestCount(k threadKey) int {
 	n := 0
-	for _, e := range c[k] {
+	for _, e := range t[k] {
 		if !e.event && !e.connect {
 			n++
 		}
@@ -41,39 +55,55 @@ func (c conversations) requests(k laneKey) int {
 	return n
 }
 
-const mainLane = "main"
+// sortedThreads returns the threads that appear in a or b.
+func sortedThreads(a, b traffic) []threadKey {
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
+	slices.SortFunc(keys, func(a, b threadKey) int {
+		return cmp.Or(cmp.Compare(a.client, b.client), cmp.Compare(a.thread, b.thread))
+	})
+	return slices.Compact(keys)
+}
 
-// recorded takes the conversations of steps of a recording apart.
-func recorded(zks []object) conversations {
-	out := conversations{}
-	for _, o := range zks {
-		k := laneKey{by(o["by"]), cmp.Or(o.text("lane"), mainLane)}
-		e := &entry{batch: max(0, o.number("batch")), w: max(0, o.number("w")), event: o.text("event") != "",
-			connect: o.text("op") == "connect", shown: object{}}
+// mainThread is the controller event thread.
+const mainThread = "main"
+
+// recordedTraffic groups the elements of Step.Zk by thread.
+func recordedTraffic(objects []object) traffic {
+	out := traffic{}
+	for _, o := range objects {
+		k := threadKey{stringOf(o["by"]), cmp.Or(o.text("lane"), mainThread)}
+		e := &entry{
+			fields:    object{},
+			event:     o.text("event") != "",
+			connect:   o.text("op") == "connect",
+			batch:     max(0, o.number("batch")),
+			writeRank: max(0, o.number("w")),
+		}
 		for name, v := range o {
 			switch name {
 			case "by", "lane", "batch", "w", "pending", "reply":
 			default:
-				e.shown[name] = v
+				e.fields[name] = v
 			}
 		}
-		e.key = keyOf(sortWatches(e.shown))
+		e.key = keyOf(sortWatches(e.fields))
 		if e.event {
-			e.slot = out.requests(k) - max(0, o.number("pending"))
+			e.position = out.requestCount(k) - max(0, o.number("pending"))
 		}
 		out.add(k, e)
 	}
 	return out
 }
 
-func by(v any) string {
+func stringOf(v any) string {
 	if s, ok := v.(string); ok {
 		return s
 	}
-	return canon(v)
+	return canonical(v)
 }
 
-// keyOf is what a request asks, without data and versions.
+// keyOf identifies a request by its operations, paths and watch flag, and a notification by its
+// type and path.
 func keyOf(o object) string {
 	if t := o.text("event"); t != "" {
 		return t + " " + o.text("path")
@@ -101,15 +131,15 @@ var (
 	deleteTopic = regexp.MustCompile(`^/admin/delete_topics/[^/]+$`)
 )
 
-// laneOf is the recorder's guess which thread of a broker sent a request (laneOf in its
-// recorder.go): path, operation and watch flag tell the threads apart. early: the session has not
-// registered the broker yet.
-func laneOf(op, path string, watch, early bool) string {
+// threadOf guesses which thread sent a request. The simulation knows the real thread, but must
+// classify requests exactly like threadOf in headless/tools/recorder, mistakes included. starting
+// is true until the process tries to register.
+func threadOf(op, path string, watch, starting bool) string {
 	writes := op == "create" || op == "set" || op == "exists"
 	switch {
 	case strings.HasPrefix(path, "/feature"):
 		return "feature"
-	case early:
+	case starting:
 		return "startup"
 	case path == "/latest_producer_id_block", path == "/brokers/topics/__consumer_offsets",
 		path == "/brokers/topics/__transaction_state",
@@ -127,11 +157,11 @@ func laneOf(op, path string, watch, early bool) string {
 		op == "children" && path == "/brokers/ids" && !watch:
 		return "api"
 	}
-	return mainLane
+	return mainThread
 }
 
-// showWatches is a setWatches request; each kind of watch is a set.
-func showWatches(watches []zk.Watch) object {
+// encodeWatches returns a setWatches request in its recorded form.
+func encodeWatches(watches []zk.Watch) object {
 	o := object{
 		"op":             "setWatches",
 		"err":            "OK",
@@ -152,11 +182,11 @@ func showWatches(watches []zk.Watch) object {
 	return sortWatches(o)
 }
 
-// sortWatches puts the lists of a setWatches request into one order: they come out of hash maps.
+// sortWatches sorts the paths of a setWatches request, which the real client sends in hash order.
 func sortWatches(o object) object {
 	for _, kind := range []string{"data_watches", "exists_watches", "child_watches"} {
 		if list, ok := o[kind].([]any); ok {
-			slices.SortFunc(list, func(a, b any) int { return strings.Compare(canon(a), canon(b)) })
+			slices.SortFunc(list, func(a, b any) int { return strings.Compare(canonical(a), canonical(b)) })
 		}
 	}
 	return o
@@ -165,14 +195,14 @@ func sortWatches(o object) object {
 var modes = map[zk.Mode]string{zk.Ephemeral: "ephemeral", zk.PersistentSequential: "persistent_sequential",
 	zk.EphemeralSequential: "ephemeral_sequential", zk.Container: "container", zk.TTL: "ttl"}
 
-// showOp is a request in the words of a recording.
-func (n *names) showOp(op zk.Op) object {
+// encodeOp returns a request in its recorded form.
+func (n *normalizer) encodeOp(op zk.Op) object {
 	o := object{"op": op.Kind.String()}
 	switch op.Kind {
 	case zk.Multi:
 		ops := make([]any, len(op.Ops))
 		for i, sub := range op.Ops {
-			ops[i] = n.showOp(sub)
+			ops[i] = n.encodeOp(sub)
 		}
 		o["ops"] = ops
 		return o
@@ -194,8 +224,8 @@ func (n *names) showOp(op zk.Op) object {
 	return o
 }
 
-// showResult adds the answer to a request.
-func (n *names) showResult(o object, op zk.Op, r zk.Result) {
+// encodeResult adds the response to o, which encodeOp returned for op.
+func (n *normalizer) encodeResult(o object, op zk.Op, r zk.Result) {
 	o["err"] = r.Err.Error()
 	if op.Kind == zk.Multi {
 		if r.Err != zk.OK {
@@ -203,7 +233,7 @@ func (n *names) showResult(o object, op zk.Op, r zk.Result) {
 		}
 		ops := o["ops"].([]any)
 		for i := range r.Results {
-			n.showResult(ops[i].(object), op.Ops[i], r.Results[i])
+			n.encodeResult(ops[i].(object), op.Ops[i], r.Results[i])
 		}
 		return
 	}
