@@ -30,9 +30,9 @@ func (c *cluster) createTopic(args []string) error {
 	if err != nil {
 		return err
 	}
-	for p, l := range assignment {
+	for p, replicas := range assignment {
 		t.ReplicaAssignment = append(t.ReplicaAssignment,
-			kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(p), Replicas: l})
+			kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(p), Replicas: replicas})
 	}
 	for i++; i < len(args); i++ {
 		k, v, _ := strings.Cut(args[i], "=")
@@ -40,8 +40,7 @@ func (c *cluster) createTopic(args []string) error {
 	}
 	req.Topics = append(req.Topics, t)
 	return c.sendToController(req, 4, func(r kmsg.Response) int16 {
-		x := r.(*kmsg.CreateTopicsResponse).Topics[0]
-		return x.ErrorCode
+		return r.(*kmsg.CreateTopicsResponse).Topics[0].ErrorCode
 	})
 }
 
@@ -76,13 +75,12 @@ func (c *cluster) addPartitions(args []string) error {
 	req.TimeoutMillis = requestTimeoutMS
 	t := kmsg.NewCreatePartitionsRequestTopic()
 	t.Topic, t.Count = args[0], int32(len(existing.Partitions)+len(assignment))
-	for _, l := range assignment {
-		t.Assignment = append(t.Assignment, kmsg.CreatePartitionsRequestTopicAssignment{Replicas: l})
+	for _, replicas := range assignment {
+		t.Assignment = append(t.Assignment, kmsg.CreatePartitionsRequestTopicAssignment{Replicas: replicas})
 	}
 	req.Topics = append(req.Topics, t)
 	return c.sendToController(req, 1, func(r kmsg.Response) int16 {
-		x := r.(*kmsg.CreatePartitionsResponse).Topics[0]
-		return x.ErrorCode
+		return r.(*kmsg.CreatePartitionsResponse).Topics[0].ErrorCode
 	})
 }
 
@@ -98,11 +96,11 @@ func (c *cluster) reassign(cancel bool, args []string) error {
 			if i >= len(args) {
 				return errors.New("reassign: want T-P [ids]")
 			}
-			l, err := parseReplicas(args[i])
+			replicas, err := parseReplicas(args[i])
 			if err != nil {
 				return err
 			}
-			p.Replicas = l
+			p.Replicas = replicas
 		}
 		n := len(req.Topics)
 		if n == 0 || req.Topics[n-1].Topic != topic {
@@ -136,8 +134,8 @@ func (c *cluster) electLeaders(unclean bool, args []string) error {
 	if len(args) == 1 && args[0] == "*" {
 		req.Topics = nil
 	} else {
-		for _, a := range args {
-			topic, partition := splitPartition(a)
+		for _, arg := range args {
+			topic, partition := splitPartition(arg)
 			t := kmsg.NewElectLeadersRequestTopic()
 			t.Topic = topic
 			t.Partitions = []int32{int32(partition)}
@@ -254,8 +252,8 @@ func (c *cluster) alterConfig(remove bool, args []string) error {
 				to, _ = strconv.Atoi(name)
 			}
 		}
-		for _, a := range args[1:] {
-			k, v, _ := strings.Cut(a, "=")
+		for _, arg := range args[1:] {
+			k, v, _ := strings.Cut(arg, "=")
 			x := kmsg.NewIncrementalAlterConfigsRequestResourceConfig()
 			x.Name = k
 			if remove {
@@ -268,8 +266,7 @@ func (c *cluster) alterConfig(remove bool, args []string) error {
 		}
 		req.Resources = append(req.Resources, r)
 		code := func(r kmsg.Response) int16 {
-			x := r.(*kmsg.IncrementalAlterConfigsResponse).Resources[0]
-			return x.ErrorCode
+			return r.(*kmsg.IncrementalAlterConfigsResponse).Resources[0].ErrorCode
 		}
 		if to > 0 {
 			return send(c.ports.listener(to), req, 0, code)
@@ -289,8 +286,8 @@ func (c *cluster) alterConfig(remove bool, args []string) error {
 			}
 			e.Entity = append(e.Entity, n)
 		}
-		for _, a := range args[1:] {
-			k, v, _ := strings.Cut(a, "=")
+		for _, arg := range args[1:] {
+			k, v, _ := strings.Cut(arg, "=")
 			o := kmsg.NewAlterClientQuotasRequestEntryOp()
 			o.Key, o.Remove = k, remove
 			o.Value, _ = strconv.ParseFloat(v, 64)
@@ -298,8 +295,7 @@ func (c *cluster) alterConfig(remove bool, args []string) error {
 		}
 		req.Entries = append(req.Entries, e)
 		return c.sendToController(req, 0, func(r kmsg.Response) int16 {
-			x := r.(*kmsg.AlterClientQuotasResponse).Entries[0]
-			return x.ErrorCode
+			return r.(*kmsg.AlterClientQuotasResponse).Entries[0].ErrorCode
 		})
 	}
 	return fmt.Errorf("config: unknown entity type %q", entityType)

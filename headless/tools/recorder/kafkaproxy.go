@@ -282,8 +282,10 @@ func (p *kafkaProxy) addResponse(call kafkaCall, body []byte) {
 				if x.ErrorCode != 0 {
 					o["error"] = kafkaErrorName(x.ErrorCode)
 				} else {
-					o["leader"], o["leaderEpoch"], o["isr"], o["zkVersion"] = x.LeaderID,
-						x.LeaderEpoch, x.ISR, x.PartitionEpoch
+					o["leader"] = x.LeaderID
+					o["leaderEpoch"] = x.LeaderEpoch
+					o["isr"] = x.ISR
+					o["zkVersion"] = x.PartitionEpoch
 				}
 				partitions = append(partitions, o)
 			}

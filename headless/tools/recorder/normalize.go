@@ -47,7 +47,7 @@ func (c *capture) topicID(topic, id string) string {
 	if n, ok := c.topicIDs[id]; ok {
 		return n
 	}
-	if id == "AAAAAAAAAAAAAAAAAAAAAA" {
+	if id == "AAAAAAAAAAAAAAAAAAAAAA" { // Uuid.ZERO_UUID
 		return "id:none"
 	}
 	if topic == "" {

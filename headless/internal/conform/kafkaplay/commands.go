@@ -189,7 +189,7 @@ const (
 // window, and then widens it to ms.
 func (p *player) runUntil(ms int64, done func() bool) bool {
 	// Retries can keep the cluster busy forever. The deadline is generous because virtual time also
-	// passes while the guide holds actions back.
+	// passes while the scheduler defers actions.
 	deadline := p.simulation.Now() + ms + stepTimeoutMS
 	for _, p.scheduler.window = range []int64{quietMS, ms} {
 		p.scheduler.run(func() bool { return done() || p.simulation.Now() >= deadline })

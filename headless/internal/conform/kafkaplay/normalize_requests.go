@@ -16,8 +16,9 @@ func (n *normalizer) encodeRequest(r request.ControlRequest) object {
 	case request.LeaderAndIsr:
 		for _, p := range r.Partitions {
 			x := n.encodePartitionState(p.TopicPartition, p.TopicID, p.ControllerEpoch, p.LeaderAndIsr)
-			x["replicas"], x["adding"], x["removing"] = encodeIDs(p.Assignment.Replicas),
-				encodeIDs(p.Assignment.Adding), encodeIDs(p.Assignment.Removing)
+			x["replicas"] = encodeIDs(p.Assignment.Replicas)
+			x["adding"] = encodeIDs(p.Assignment.Adding)
+			x["removing"] = encodeIDs(p.Assignment.Removing)
 			x["isNew"] = p.IsNew
 			partitions = append(partitions, x)
 		}
@@ -91,8 +92,10 @@ func (n *normalizer) encodeResponse(r request.Request, response request.Response
 			if p.Error != kafka.NONE {
 				x["error"] = p.Error.Error()
 			} else {
-				x["leader"], x["leaderEpoch"], x["isr"], x["zkVersion"] = p.Leader, p.LeaderEpoch,
-					encodeIDs(p.ISR), p.ZkVersion
+				x["leader"] = p.Leader
+				x["leaderEpoch"] = p.LeaderEpoch
+				x["isr"] = encodeIDs(p.ISR)
+				x["zkVersion"] = p.ZkVersion
 			}
 			partitions = append(partitions, x)
 		}

@@ -101,12 +101,12 @@ func (o *observer) entry(client string, s *exchange) (threadKey, *entry) {
 		return k, &entry{key: keyOf(fields), fields: fields, event: true, position: o.traffic.requestCount(k)}
 	case s.setWatches:
 		fields := encodeWatches(s.watches)
-		return threadKey{actor, o.thread(client, s.session, zk.Op{}, "setWatches")},
-			&entry{key: keyOf(fields), fields: fields}
+		k := threadKey{actor, o.thread(client, s.session, zk.Op{}, "setWatches")}
+		return k, &entry{key: keyOf(fields), fields: fields}
 	case s.close:
 		fields := object{"op": "closeSession", "err": "OK"}
-		return threadKey{actor, o.thread(client, s.session, zk.Op{}, "closeSession")},
-			&entry{key: keyOf(fields), fields: fields}
+		k := threadKey{actor, o.thread(client, s.session, zk.Op{}, "closeSession")}
+		return k, &entry{key: keyOf(fields), fields: fields}
 	}
 	k := threadKey{actor, o.thread(client, s.session, s.op, s.op.Kind.String())}
 	o.trackRegistration(s)
@@ -188,8 +188,8 @@ func (o *observer) addRequest(id string, m sim.Message) {
 		s.from, s.fields = r.BrokerID.String(), o.normalizer.encodeAlterIsr(r)
 		o.toController = append(o.toController, s)
 	case request.ControlledShutdown:
-		s.from, s.fields = r.BrokerID.String(),
-			object{"kind": r.Kind(), "brokerEpoch": o.normalizer.epoch(r.BrokerEpoch)}
+		s.from = r.BrokerID.String()
+		s.fields = object{"kind": r.Kind(), "brokerEpoch": o.normalizer.epoch(r.BrokerEpoch)}
 		o.toController = append(o.toController, s)
 	default:
 		return

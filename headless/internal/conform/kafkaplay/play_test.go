@@ -147,7 +147,7 @@ func TestReadErrors(t *testing.T) {
 			"f.json: invalid recording: field name: got array, want string"},
 		"no brokers": {header + `}`, "needs at least one broker"},
 		"no steps":   {oneBroker + `,"steps":[]}`, "needs at least one step"},
-		"gzip":       {"\x1f\x8bxx", "it is compressed with gzip and damaged: "},
+		"gzip":       {"\x1f\x8bxx", "corrupt gzip data: "},
 		"clock": {header + `,"cluster":{"brokers":[{"id":1,"clock":"soon"}]}}`,
 			`f.json: broker 1: clock "soon" is not a duration like +20m`},
 		"logDirs": {header + `,"cluster":{"brokers":[{"id":1,"logDirs":2000000000}]}}`,

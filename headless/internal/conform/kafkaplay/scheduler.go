@@ -70,8 +70,8 @@ func (s *scheduler) expect(group []Step) {
 			s.shutdowns[stringOf(r["from"])]++
 		}
 	}
-	s.isrChanges, s.progress.maxISRAdvance = applyISRAdvances(recordedISRChanges(step, s.want, s.scripted),
-		s.hints.isrAdvance)
+	changes := recordedISRChanges(step, s.want, s.scripted)
+	s.isrChanges, s.progress.maxISRAdvance = applyISRAdvances(changes, s.hints.isrAdvance)
 }
 
 // settle runs until the simulation is idle or the step times out.
@@ -102,11 +102,10 @@ func (s *scheduler) runStrict(ms int64, stop func() bool) {
 
 // runBeforeCommand applies the step's command delay hint, if there is one.
 func (s *scheduler) runBeforeCommand(step int) {
-	taken := 0
-	enough := func() bool { return s.hints.commandDelay[step] != allActions && taken == s.hints.commandDelay[step] }
+	taken, delay := 0, s.hints.commandDelay[step]
 	s.strict = true
 	s.run(func() bool {
-		if enough() {
+		if delay != allActions && taken == delay {
 			return true
 		}
 		taken++
@@ -194,7 +193,8 @@ func (s *scheduler) resumeResult(client string) string {
 
 // owner returns the client that owns an ephemeral znode, or "".
 func (s *scheduler) owner(path string) string {
-	if r := s.store.peek(zk.Op{Kind: zk.Exists, Path: path}); r.Err == zk.OK && r.Stat.EphemeralOwner != 0 {
+	r := s.store.peek(zk.Op{Kind: zk.Exists, Path: path})
+	if r.Err == zk.OK && r.Stat.EphemeralOwner != 0 {
 		return s.simulation.Client(r.Stat.EphemeralOwner)
 	}
 	return ""
@@ -264,14 +264,15 @@ func (s *scheduler) match(k threadKey, e *entry) {
 // checkResponse marks the replay as diverged if a request matches the recording but its response
 // does not, which suggests that the recipient saw earlier events in a different order.
 func (s *scheduler) checkResponse(sent *sentRequest) {
-	if r := s.counterpart(sent); r != nil && r.text() == sent.text() && r.response["response"] != noResponse &&
+	r := s.counterpart(sent)
+	if r != nil && r.text() == sent.text() && r.response["response"] != noResponse &&
 		!r.sameResponse(sent) {
 		s.progress.diverged = true
 	}
 }
 
 // counterpart returns the recorded request at the same position in the same channel as sent. It
-// returns nil if there is none or sent was sent in an earlier step.
+// returns nil if there is none or the request is from an earlier step.
 func (s *scheduler) counterpart(sent *sentRequest) *sentRequest {
 	list, position := s.requests[sent.channel()], 0
 	for _, r := range s.observer.requests {

@@ -56,8 +56,8 @@ func delayCommand(step, actions int) mutation {
 	return func(h *hints) { h.commandDelay[step] = actions }
 }
 
-func advanceISRChange(input, places int) mutation {
-	return func(h *hints) { h.isrAdvance[input] = places }
+func advanceISRChange(index, advance int) mutation {
+	return func(h *hints) { h.isrAdvance[index] = advance }
 }
 
 // combine applies several mutations at once, for races in which none of them helps alone.
@@ -70,7 +70,7 @@ func combine(mutations []mutation) mutation {
 }
 
 // with returns a mutated copy of h.
-func (h hints) with(c mutation) hints {
+func (h hints) with(mutate mutation) hints {
 	out := hints{
 		deferred:          map[string]bool{},
 		commandDelay:      map[int]int{},
@@ -80,7 +80,7 @@ func (h hints) with(c mutation) hints {
 	maps.Copy(out.deferred, h.deferred)
 	maps.Copy(out.commandDelay, h.commandDelay)
 	maps.Copy(out.isrAdvance, h.isrAdvance)
-	c(&out)
+	mutate(&out)
 	return out
 }
 
@@ -148,8 +148,8 @@ func (o outcome) mutations() (out []mutation) {
 	out = append(out, o.commandDelays(o.commands[:first])...)
 	// An ISR change near the divergence may have been proposed well before it was written.
 	for n := min(len(o.progress.maxISRAdvance), o.isrChanges+3) - 1; n >= max(0, o.isrChanges-3); n-- {
-		for places := 1; o.hints.isrAdvance[n] == 0 && places <= o.progress.maxISRAdvance[n]; places++ {
-			out = append(out, advanceISRChange(n, places))
+		for advance := 1; o.hints.isrAdvance[n] == 0 && advance <= o.progress.maxISRAdvance[n]; advance++ {
+			out = append(out, advanceISRChange(n, advance))
 		}
 	}
 	// A recent action, or a round of responses, may have been slower in the real cluster.
@@ -323,13 +323,13 @@ func (s *search) repair(step int, from outcome) (outcome, error) {
 func (s *search) climb(step int, from outcome) (outcome, error) {
 	for left := maxAttempts; from.failures > 0; {
 		best := from
-		for _, c := range from.mutations() {
+		for _, mutate := range from.mutations() {
 			if left == 0 || s.budget <= 0 {
 				s.cutShort = true
 				return best, nil
 			}
 			left--
-			got, err := s.try(step, from.with(c))
+			got, err := s.try(step, from.with(mutate))
 			if err != nil || got.failures == 0 {
 				return got, err
 			}

@@ -46,15 +46,15 @@ func TestSkippedComparisonsAreCounted(t *testing.T) {
 	request := func(kind, response string) *sentRequest {
 		return &sentRequest{fields: object{"kind": kind}, response: object{"response": response}}
 	}
-	answered, pending := request("UpdateMetadata", "NONE"), request("LeaderAndIsr", noResponse)
+	completed, pending := request("UpdateMetadata", "NONE"), request("LeaderAndIsr", noResponse)
 	c := comparison{player: &player{scheduler: &scheduler{}}, step: &Step{Quiet: new(bool)}, skipped: map[Skip]int{}}
 	c.all(nil)
-	c.response("", answered, answered)
-	c.response("", answered, pending)
-	c.response("", pending, answered)
+	c.response("", completed, completed)
+	c.response("", completed, pending)
+	c.response("", pending, completed)
 	c.response("", pending, pending)
-	c.unreachableChannel("", []*sentRequest{answered, pending}, nil)
-	c.withoutRejected([]*sentRequest{answered, request("AlterIsr", "NOT_CONTROLLER")})
+	c.unreachableChannel("", []*sentRequest{completed, pending}, nil)
+	c.withoutRejected([]*sentRequest{completed, request("AlterIsr", "NOT_CONTROLLER")})
 	require.Equal(t, map[Skip]int{
 		SkipBusyStep: 1, SkipModelResponse: 1, SkipKafkaResponse: 2, SkipDyingRequest: 2,
 		SkipDyingResponse: 1, SkipRetry: 1,
