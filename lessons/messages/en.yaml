@@ -1,268 +1,268 @@
-# One sentence per message key. {name} stands for an argument of the key, {entity} for what the step is about.
-# At most 110 characters. The first three are not messages: they stand for an absent value, for yes and for no.
-value.none: none
-value.yes: 'yes'
-value.no: 'no'
+# The sentence shown for each trace event, by message ID. {name} is replaced by an argument of the
+# event and {entity} by its subject. The value.* entries are the words for empty and Boolean values.
+value.none: "none"
+value.yes: "yes"
+value.no: "no"
 
 # ZooKeeper
-zk.create: 'Client {client} creates {path}: {code}'
-zk.delete: 'Client {client} deletes {path}: {code}'
-zk.exists: 'Client {client} asks whether {path} exists: {code}'
-zk.get: 'Client {client} reads {path}: {code}'
-zk.set: 'Client {client} writes {path}: {code}'
-zk.children: 'Client {client} lists the children of {path} ({code}): {children}'
-zk.multi: 'Client {client} asks for all or nothing ({code}): {ops}'
-zk.check: 'Client {client} checks the version of {path}: {code}'
-zk.sync: 'Client {client} has its server catch up with the ZooKeeper leader on {path}: {code}'
-zk.watch.arm: 'ZooKeeper arms a {kind} watch on {path} for client {client}; it will fire once'
-zk.watch.fire: 'The watch of client {client} on {path} fires and is used up: {event}'
-zk.watch.lost: '{path} changes unseen: client {client} has a handler, but no {kind} watch is armed'
-zk.session.open: 'ZooKeeper opens a session for client {client}; it expires after {timeout} ms of silence'
-zk.session.close: 'Client {client} closes its session; its ephemeral nodes go in the same transaction'
-zk.session.expire: 'ZooKeeper expires the session of client {client}; its ephemeral nodes go in the same transaction'
-zk.session.learn: 'Client {client} is told that its session has expired'
-zk.session.cut: 'Client {client} loses its connection; the session lives on until its timeout'
-zk.session.heal: 'Client {client} is connected again, with the same session'
-zk.session.silent: 'ZooKeeper hears nothing from client {client} any more; the session timeout runs'
-zk.container.removed: 'ZooKeeper removes the container {path}: it had children and has none'
-zk.session.kept: 'No quorum: nobody expires the session of client {client} now'
-zk.session.heard: 'ZooKeeper hears from client {client} again before the session timeout'
+zk.create: "Client {client} creates {path}: {code}"
+zk.delete: "Client {client} deletes {path}: {code}"
+zk.exists: "Client {client} checks whether {path} exists: {code}"
+zk.get: "Client {client} reads {path}: {code}"
+zk.set: "Client {client} writes {path}: {code}"
+zk.children: "Client {client} lists the children of {path} ({code}): {children}"
+zk.multi: "Client {client} runs multi({ops}): {code}"
+zk.check: "Client {client} checks the version of {path}: {code}"
+zk.sync: "Client {client} syncs {path} with the ZooKeeper leader: {code}"
+zk.watch.arm: "Client {client} sets a one-time {kind} watch on {path}"
+zk.watch.fire: "Client {client}'s watch on {path} fires and is removed: {event}"
+zk.watch.lost: "Client {client} is not notified that {path} changed: it has a handler but no {kind} watch"
+zk.session.open: "ZooKeeper opens a session for client {client} with a timeout of {timeout} ms"
+zk.session.close: "Client {client} closes its session, which deletes its ephemeral znodes"
+zk.session.expire: "ZooKeeper expires client {client}'s session and deletes its ephemeral znodes"
+zk.session.learn: "Client {client} learns that its session has expired"
+zk.session.cut: "Client {client} loses its connection; the session remains valid until it times out"
+zk.session.heal: "Client {client} reconnects with the same session"
+zk.session.silent: "Client {client} stops sending heartbeats, so its session starts to time out"
+zk.container.removed: "ZooKeeper deletes the container znode {path} because its last child is gone"
+zk.session.kept: "Client {client}'s session cannot expire while ZooKeeper has no quorum"
+zk.session.heard: "Client {client} resumes its heartbeats before the session times out"
 
 # The network between processes
-net.send: '{kind} leaves for broker {to}'
-net.send.control: '{kind} leaves for broker {to}: controller epoch {controllerEpoch}, broker epoch {brokerEpoch}'
-net.deliver: '{kind} reaches broker {to}'
-net.deliver.control: '{kind} reaches broker {to}: controller epoch {controllerEpoch}, broker epoch {brokerEpoch}'
-net.refused: 'No process listens at broker {to}: {kind} is refused'
-net.drop: '{kind} to broker {to} is lost, and its connection with it'
-net.response: '{kind} to broker {from} ended: {error}'
+net.send: "{kind} is sent to broker {to}"
+net.send.control: "{kind} is sent to broker {to}: controller epoch {controllerEpoch}, broker epoch {brokerEpoch}"
+net.deliver: "{kind} reaches broker {to}"
+net.deliver.control: "{kind} reaches broker {to}: controller epoch {controllerEpoch}, broker epoch {brokerEpoch}"
+net.refused: "{kind} to broker {to} fails: connection refused"
+net.drop: "{kind} to broker {to} is lost and the connection closes"
+net.response: "{kind} to broker {from} completes (error: {error})"
 
 # Processes and timers
-world.process-ended: 'The process of broker {broker} is gone'
-world.reply-lost: 'Client {client} wrote {path}, but the connection breaks before the answer arrives'
-world.timer.set: 'Process {process} sets timer {name} to {at} ms'
-world.timer.fire: 'Timer {name} of process {process} fires'
-world.timer.cancel: 'Process {process} cancels timer {name}'
+world.process-ended: "Broker {broker}'s process exits"
+world.reply-lost: "Client {client} wrote {path}, but loses its connection before the response arrives"
+world.timer.set: "Process {process} schedules {name} for time {at} ms"
+world.timer.fire: "Process {process} runs the scheduled task {name}"
+world.timer.cancel: "Process {process} cancels the scheduled task {name}"
 
-# Operations from outside
-admin.broker.start: 'Operation: start broker {broker}'
-admin.broker.stop: 'Operation: stop broker {broker} in good order'
-admin.broker.kill: 'Fault: the process of broker {broker} is killed, and its session ends with it'
-admin.broker.crash: 'Fault: the process of broker {broker} crashes; its session lives on until it expires'
-admin.broker.pause: 'Fault: the process of broker {broker} stands still, and its session falls silent'
-admin.broker.resume: 'Operation: the process of broker {broker} goes on'
-admin.broker.config: 'Operation: change server.properties of broker {broker}; its next start reads them'
-admin.alterisr: 'Operation: broker {broker} proposes an ISR'
-admin.announce-isrs: 'Operation: broker {broker} announces the ISRs that it wrote'
-admin.session.expire: 'Fault: ZooKeeper gives up the session of broker {broker}, whose process runs on'
-admin.session.cut: 'Fault: the network between broker {broker} and ZooKeeper breaks'
-admin.session.heal: 'Operation: broker {broker} can reach ZooKeeper again'
-admin.zk.lag: 'Fault: ZooKeeper server {server} lags; its clients read old data'
-admin.zk.catch-up: 'Operation: ZooKeeper server {server} catches up with the leader'
-admin.zk.move: 'Fault: client {client} loses ZooKeeper server {from} and goes to server {server}'
-admin.quorum.lost: 'Fault: ZooKeeper loses its quorum; it answers nobody'
-admin.quorum.back: 'Operation: ZooKeeper has its quorum again; every session gets its whole timeout'
-admin.lose-reply: 'Fault to come: the next write of {path} by broker {broker} is applied, its answer lost'
-admin.hold: 'Operation: hold {what}'
-admin.release: 'Operation: release {what}'
-admin.drop: 'Fault: {what} is lost under way'
-admin.delay: 'Fault: {what} is delayed by {ms} ms'
-admin.duplicate: 'Fault: {what} will arrive twice'
-admin.fix: 'Operation: fix {name} is on: {on}'
-admin.guard: 'Operation: guard {name} is on: {on}'
-admin.client: 'Operation: client {client}: {op}'
-admin.clock: 'Operation: let {ms} ms pass'
-clock.passed: '{ms} ms have passed'
-admin.skew: 'Fault: the clock of broker {broker} is {ms} ms off'
-admin.produce: 'Operation: a producer sends {records} records to {entity}'
-admin.lag: 'Fault: broker {broker} falls behind the leader of {partition}'
-admin.catch-up: 'Operation: broker {broker} may catch up with the leader of {partition}'
-admin.logdir.block: 'Fault: log directory {dir} of broker {broker} cannot hold the log {name}'
-admin.logdir.unblock: 'Operation: log directory {dir} of broker {broker} can hold the log {name} again'
-admin.logdir.fail: 'Fault: log directory {dir} of broker {broker} fails'
-admin.zk: 'Operation: {op} {path} in ZooKeeper'
-admin.ask: 'Operation: an admin client sends {kind} for {entity}'
-admin.answer: 'The admin client has its answer for {entity}: {result}'
-admin.tool: 'Operation: {tool} {arguments}'
-admin.tool.line: '{tool} prints: {line}'
-admin.tool.end: '{tool} ends; success: {ok}'
-admin.refused: '{entity} is refused: {why}'
-client.told: 'Client {client} is told: {event} {path}; what has changed there it must read'
-client.learns: 'Client {client} now knows of {path}: {value}'
-client.exists: 'Client {client} now knows that {path} exists'
-client.absent: 'Client {client} now knows that {path} does not exist'
-client.failed: 'Client {client} gets no answer about {path}: it has no session'
-client.ended: 'Client {client} ends'
+# Script commands
+admin.broker.start: "Operation: start broker {broker}"
+admin.broker.stop: "Operation: shut down broker {broker} gracefully"
+admin.broker.kill: "Fault: broker {broker} is killed and its session ends immediately"
+admin.broker.crash: "Fault: broker {broker} crashes; its session remains until it times out"
+admin.broker.pause: "Fault: broker {broker} is paused and stops sending heartbeats"
+admin.broker.resume: "Operation: resume broker {broker}"
+admin.broker.config: "Operation: edit broker {broker}'s server.properties, effective at its next start"
+admin.alterisr: "Operation: broker {broker} proposes an ISR"
+admin.announce-isrs: "Operation: broker {broker} propagates its ISR changes"
+admin.session.expire: "Fault: broker {broker}'s ZooKeeper session is forced to expire"
+admin.session.cut: "Fault: a network partition separates broker {broker} from ZooKeeper"
+admin.session.heal: "Operation: broker {broker} can reach ZooKeeper again"
+admin.zk.lag: "Fault: ZooKeeper server {server} lags, so its clients read stale data"
+admin.zk.catch-up: "Operation: ZooKeeper server {server} catches up with the leader"
+admin.zk.move: "Fault: client {client} disconnects from ZooKeeper server {from} and connects to server {server}"
+admin.quorum.lost: "Fault: ZooKeeper loses its quorum and stops serving requests"
+admin.quorum.back: "Operation: ZooKeeper regains its quorum and restarts all session timeouts"
+admin.lose-reply: "Fault: broker {broker}'s next write to {path} will be applied, but the response will be lost"
+admin.hold: "Operation: hold {what}"
+admin.release: "Operation: release {what}"
+admin.drop: "Fault: {what} is lost in transit"
+admin.delay: "Fault: {what} is delayed by {ms} ms"
+admin.duplicate: "Fault: {what} will arrive twice"
+admin.fix: "Operation: switch fix {name} (enabled: {on})"
+admin.guard: "Operation: switch guard {name} (enabled: {on})"
+admin.client: "Operation: client {client}: {op}"
+admin.clock: "Operation: advance the clock by {ms} ms"
+clock.passed: "{ms} ms have passed"
+admin.skew: "Fault: broker {broker}'s clock is skewed by {ms} ms"
+admin.produce: "Operation: a producer sends {records} records to {entity}"
+admin.lag: "Fault: broker {broker} falls behind the leader of {partition}"
+admin.catch-up: "Operation: broker {broker} resumes fetching {partition}"
+admin.logdir.block: "Fault: broker {broker} cannot create the log {name} in log directory {dir}"
+admin.logdir.unblock: "Operation: broker {broker} can create the log {name} in log directory {dir} again"
+admin.logdir.fail: "Fault: log directory {dir} of broker {broker} fails"
+admin.zk: "Operation: {op} {path} in ZooKeeper"
+admin.ask: "Operation: an admin client sends {kind} for {entity}"
+admin.answer: "The admin client receives the response for {entity} (error: {result})"
+admin.tool: "Operation: {tool} {arguments}"
+admin.tool.line: "{tool} prints: {line}"
+admin.tool.end: "{tool} exits (success: {ok})"
+admin.refused: "The request for {entity} is rejected: {why}"
+client.told: "Client {client} receives {event} for {path}; the notification carries no data"
+client.learns: "Client {client} receives the result for {path}: {value}"
+client.exists: "Client {client} learns that {path} exists"
+client.absent: "Client {client} learns that {path} does not exist"
+client.failed: "Client {client}'s request for {path} fails because it has no session"
+client.ended: "Client {client} exits"
 
 # Kafka's ZooKeeper client
-zkclient.handler.register: 'A handler for {path} is registered; the next read will arm its {watch} watch'
-zkclient.handler.unregister: 'The handler for {path} is unregistered; no read arms its {watch} watch any more'
-zkclient.handler.clear: 'All handlers of this client are forgotten'
-zkclient.session.connected: 'Client {client} is connected to ZooKeeper'
-zkclient.session.disconnected: 'Client {client} is disconnected; requests wait, the session may still be alive'
-zkclient.session.expired: 'Client {client} has lost its session; a thread will open a new one'
-zkclient.session.reinitialize: 'Client {client} opens a new session, now that the work of the old one has ended'
-zkclient.session.waiting: 'Client {client} waits for its connection'
-zkclient.reassignment.malformed: '{entity} cannot be read and counts as no reassignment: {error}'
+zkclient.handler.register: "A handler for {path} is registered; the next read will set a {watch} watch"
+zkclient.handler.unregister: "The handler for {path} is unregistered; reads no longer set a {watch} watch"
+zkclient.handler.clear: "The client unregisters all of its handlers"
+zkclient.session.connected: "Client {client} is connected to ZooKeeper"
+zkclient.session.disconnected: "Client {client} is disconnected; requests wait because the session may still be valid"
+zkclient.session.expired: "Client {client}'s session has expired; it schedules a reconnect"
+zkclient.session.reinitialize: "Client {client} has cleaned up after the expired session and opens a new one"
+zkclient.session.waiting: "Client {client} waits for its connection"
+zkclient.reassignment.malformed: "{entity} is ignored because it cannot be parsed: {error}"
 
-# The controller: queue and office
-event.put: '{event} is put into the event queue as {id}'
-event.take: 'The controller thread takes {event} ({id}) from the queue'
-event.done: '{event} ({id}) is processed'
-event.preempt: '{event} ({id}) is taken out of the queue unprocessed: a new session goes first'
-controller.moved: '{event} ({id}) ends, another broker is controller: {error}'
-controller.failed: '{event} ({id}) fails and is not tried again; the thread goes on: {error}'
-controller.known: 'activeControllerId of this broker is now: {controller}'
-controller.illegalState: 'The request batch contradicts itself, so this controller gives up its office: {error}'
-elect.taken: 'No election: broker {controller} is controller already'
-elect.won: 'Broker {controller} is elected controller with epoch {epoch}'
-elect.lost: 'The election is lost: broker {controller} is controller ({error})'
-elect.lostToNobody: 'The election is lost, but the winner has gone again; another one will follow ({error})'
-elect.failed: 'This broker cannot take the office and gives it up, so that others can run: {error}'
-move.notController: 'There is no office to give up; controller is: {controller}'
-move.tooLate: '/controller is left alone, it is of a newer epoch: {error}'
-failover.brokers: 'The context holds the live brokers: {brokers}'
-failover.topics: 'The context holds the topics: {topics}'
-failover.assignments: 'The context holds the assigned replicas of all partitions'
-failover.context: 'The context is read and channels are open; brokers: {brokers}; number of topics: {topics}'
-failover.ready: 'Both state machines have started: the controller of epoch {epoch} is ready'
-context.leadership: 'The context takes leaders and ISRs from ZooKeeper: {partitions}'
-resign.begin: 'onControllerResignation begins; context epoch: {epoch}'
-resign.metrics: 'The controller metrics of this broker go back to 0'
-resign.done: 'Handlers are unregistered, channels closed, the context is empty'
+# The controller: event queue, election and failover
+event.put: "{event} ({id}) is added to the event queue"
+event.take: "The controller thread takes {event} ({id}) from the queue"
+event.done: "The controller finishes processing {event} ({id})"
+event.preempt: "{event} ({id}) is preempted: the queue is cleared before it is processed"
+controller.moved: "{event} ({id}) is aborted because this broker is no longer the controller: {error}"
+controller.failed: "{event} ({id}) fails and is not retried: {error}"
+controller.known: "This broker sets activeControllerId to {controller}"
+controller.illegalState: "The controller resigns because its request batch is in an illegal state: {error}"
+elect.taken: "Broker {controller} is already the controller, so no election is needed"
+elect.won: "Broker {controller} is elected controller with epoch {epoch}"
+elect.lost: "This broker loses the election to broker {controller} ({error})"
+elect.lostToNobody: "This broker loses the election, but the winner has already resigned; a new election follows ({error})"
+elect.failed: "This broker fails to become the controller and triggers a new election: {error}"
+move.notController: "This broker cannot resign because it is not the active controller (controller: {controller})"
+move.tooLate: "/controller is not deleted because a newer controller has been elected: {error}"
+failover.brokers: "The controller caches the live brokers: {brokers}"
+failover.topics: "The controller caches the topics: {topics}"
+failover.assignments: "The controller caches the replica assignments of all partitions"
+failover.context: "The controller has loaded its cache and opened its channels (brokers: {brokers}; topics: {topics})"
+failover.ready: "Both state machines have started; the controller is ready with epoch {epoch}"
+context.leadership: "The controller loads leaders and ISRs from ZooKeeper for: {partitions}"
+resign.begin: "The broker starts to resign as controller (epoch {epoch})"
+resign.metrics: "The broker resets its controller metrics to 0"
+resign.done: "Resignation is complete: handlers are unregistered, channels closed and the cache cleared"
 
 # The controller: brokers and topics
-brokers.changed: 'New: {new}; dead: {dead}; bounced: {bounced}. Epochs cached: {cached}; read: {read}'
-brokers.addLive: 'The context adds to the live brokers, with their epochs: {brokers}'
-brokers.removeLive: 'The context removes from the live brokers: {brokers}'
-brokers.shutDown: 'The context removes from the brokers that are shutting down: {brokers}'
-brokers.forgetOfflineDirs: 'The context forgets the failed log directories of: {brokers}'
-brokers.modified: 'Broker {broker} has other endpoints; the context takes them over'
-replicas.offline: 'Offline from now on: replicas {replicas}; partitions without a live leader: {leaderless}'
-topics.changed: 'New topics: {new}; deleted topics: {deleted}'
-topics.removed: 'The context forgets the topics: {topics}'
-topics.assigned: 'The context holds the assigned replicas of: {partitions}'
-topics.ids: 'The context holds the topic ids'
-topics.modified: 'Partitions added to {topic}: {added}; topic queued for deletion: {queuedForDeletion}'
+brokers.changed: "New brokers: {new}; dead: {dead}; bounced: {bounced}. Cached epochs: {cached}; in ZooKeeper: {read}"
+brokers.addLive: "The controller marks brokers as live and caches their epochs: {brokers}"
+brokers.removeLive: "The controller removes brokers from its live set: {brokers}"
+brokers.shutDown: "These brokers have finished shutting down: {brokers}"
+brokers.forgetOfflineDirs: "The controller clears the log directory failures of brokers: {brokers}"
+brokers.modified: "The controller caches broker {broker}'s changed registration"
+replicas.offline: "Replicas going offline: {replicas}; partitions without a live leader: {leaderless}"
+topics.changed: "New topics: {new}; deleted topics: {deleted}"
+topics.removed: "The controller removes topics from its cache: {topics}"
+topics.assigned: "The controller caches the replica assignments of: {partitions}"
+topics.ids: "The controller caches the topic IDs"
+topics.modified: "Partitions added to {topic}: {added}; topic queued for deletion: {queuedForDeletion}"
 
 # The controller: partition state machine
-psm.startup: 'Each partition gets its first state: Online if its leader lives, Offline if not, New without a leader'
-psm.known: 'Partitions without a state are NonExistentPartition from now on'
-psm.move: 'Partition {entity}: {from} → {to}'
-psm.first: '{entity} gets its first leader: {leader}, leader epoch {leaderEpoch}, ISR [{isr}]'
-psm.noLiveReplica: '{entity} stays {from}: no live broker among its replicas [{replicas}]'
-psm.stored: 'Leaders and ISRs are in ZooKeeper; context and batch ({machine}) take them over'
-psm.again: '{entity} is tried again: its state node has another version than the one that was read'
-psm.invalid: '{entity} stays {from}: a move to {to} is not legal'
-psm.failed: '{entity} stays {from} instead of {to}: {error}'
-psm.moved: 'No move to {target}, another broker is controller: {error}'
-psm.error: 'No move to {target} of {partitions}: {error}'
-election.chosen: '{entity}: leader {leaderBefore} → {leader}, ISR [{isrBefore}] → [{isr}], leader epoch {leaderEpoch}'
-election.unclean: '{entity}: unclean leader {leader}, not in ISR [{isrBefore}]; records may be lost ({permittedBy})'
+psm.startup: "Partitions start as Online if their leader is live, Offline if it is not, and New if they never had one"
+psm.known: "Partitions without a state start as NonExistentPartition"
+psm.move: "Partition {entity}: {from} → {to}"
+psm.first: "{entity} gets its first leader: {leader}, leader epoch {leaderEpoch}, ISR [{isr}]"
+psm.noLiveReplica: "{entity} stays {from}: none of its replicas [{replicas}] is on a live broker"
+psm.stored: "The controller caches the leaders and ISRs it wrote and adds them to the request batch"
+psm.again: "The election for {entity} is retried because its state znode changed after it was read"
+psm.invalid: "{entity} stays {from}: the transition to {to} is illegal"
+psm.failed: "{entity} fails to change from {from} to {to}: {error}"
+psm.moved: "The transition to {target} is aborted: {error}"
+psm.error: "The transition of {partitions} to {target} fails: {error}"
+election.chosen: "{entity}: leader {leaderBefore} → {leader}, ISR [{isrBefore}] → [{isr}], leader epoch {leaderEpoch}"
+election.unclean: "{entity}: unclean leader {leader}, not in ISR [{isrBefore}]; records may be lost ({permittedBy})"
 
 # The controller: replica state machine
-rsm.startup: 'Each replica gets its first state: Online on a live broker, ReplicaDeletionIneligible on a dead one'
-rsm.known: 'Replicas without a state are NonExistentReplica from now on'
-rsm.move: 'Replica {entity}: {from} → {to}'
-rsm.invalid: 'Replica {entity} stays {from}: a move to {to} is not legal'
-rsm.leaderCannotBeNew: 'Replica {entity} stays {from}: the leader of a partition cannot be a NewReplica'
-rsm.notAssigned: 'Replica {entity} is not in the assignment; it is added to it'
-rsm.shrinkIsr: '{entity} without broker {broker}: ISR [{isrBefore}] → [{isr}], leader {leader}, leader epoch {leaderEpoch}'
-rsm.notInIsr: 'Where broker {broker} is not in the ISR nothing is written; the context takes the state that was read'
-rsm.stored: 'The ISRs without broker {broker} are in ZooKeeper; the context takes them over'
-rsm.failed: 'Replica {entity} stays {from} instead of {to}: {error}'
-rsm.moved: 'No move to {target}, another broker is controller: {error}'
-rsm.error: 'No move of replicas to {target}: {error}'
+rsm.startup: "Replicas start as OnlineReplica on live brokers and as ReplicaDeletionIneligible on dead ones"
+rsm.known: "Replicas without a state start as NonExistentReplica"
+rsm.move: "Replica {entity}: {from} → {to}"
+rsm.invalid: "Replica {entity} stays {from}: the transition to {to} is illegal"
+rsm.leaderCannotBeNew: "Replica {entity} stays {from}: the leader of a partition cannot be a NewReplica"
+rsm.notAssigned: "Replica {entity} is added to the partition's assignment"
+rsm.shrinkIsr: "{entity} loses its replica on broker {broker}: ISR [{isrBefore}] → [{isr}], leader {leader}, leader epoch {leaderEpoch}"
+rsm.notInIsr: "ISRs that already exclude broker {broker} need no write; the controller caches them as read"
+rsm.stored: "The controller caches the ISRs it wrote for broker {broker}'s offline replicas"
+rsm.failed: "Replica {entity} fails to change from {from} to {to}: {error}"
+rsm.moved: "The transition to {target} is aborted: {error}"
+rsm.error: "The transition of replicas to {target} fails: {error}"
 
-# The controller: requests and answers
-batch.add: 'The batch ({machine}) collects what the brokers must be told'
-batch.send: '{request} {id} of the batch ({machine}) joins the queue to broker {broker}'
-batch.notLive: 'No {request} for broker {broker}: it is not live ({machine})'
-batch.noChannel: 'No {request} for broker {broker}: there is no channel to it ({machine})'
-channel.open: 'A channel to broker {broker} opens: a queue of its own and a thread that sends'
-channel.close: 'The channel to broker {broker} closes; requests dropped with it: {dropped}'
-channel.retry: '{request} {id} failed on the way to broker {broker}; it is sent again after {backoffMs} ms'
-response.error: 'Broker {broker} answered {request} with {error}'
-response.offlineDirs: 'The context holds which replicas of broker {broker} are on failed log directories'
+# The controller: requests and responses
+batch.add: "The controller adds updates for the brokers to the request batch"
+batch.send: "{request} {id} is queued for broker {broker}"
+batch.notLive: "{request} is not sent to broker {broker}, which is not live"
+batch.noChannel: "{request} is not sent because there is no channel to broker {broker}"
+channel.open: "The controller opens a channel to broker {broker}, with its own queue and send thread"
+channel.close: "The controller closes the channel to broker {broker} (dropped requests: {dropped})"
+channel.retry: "{request} {id} to broker {broker} failed and will be retried in {backoffMs} ms"
+response.error: "Broker {broker} responded to {request} with {error}"
+response.offlineDirs: "The controller records which of broker {broker}'s replicas are in failed log directories"
 
 # The controller: ISR changes, elections, controlled shutdown
-alterIsr.decide: '{entity}: broker {broker} proposes ISR [{isr}] at leader epoch {leaderEpoch}; verdict: {verdict}'
-alterIsr.failed: 'AlterIsr of broker {broker} fails: {error}'
-alterIsr.reply: 'AlterIsr of broker {broker} is answered: {error}; by partition: {partitions}'
-isrChange.take: 'ISR change notifications name: {partitions}'
-preferred.pending: 'Preferred election is asked for: {listed}; not yet led by the preferred replica: {pending}'
-preferred.elect: '{election} election ({trigger}) of: {partitions}'
-preferred.done: '{entity} is led by its preferred replica {leader}'
-preferred.failed: '{entity} is led by {leader}, not by its preferred replica'
-rebalance.check: 'Broker {broker} lacks {misplaced} of the {of} partitions that prefer it; over {percentage} %: {due}'
-shutdown.begin: 'Broker {broker} wants to stop. To move, it leads: {led}; to stop, it follows: {followed}'
-shutdown.reply: 'ControlledShutdown of broker {broker}: {error}; reason: {reason}; still led by it: {remaining}'
+alterIsr.decide: "{entity}: broker {broker} proposes ISR [{isr}] at leader epoch {leaderEpoch}; decision: {verdict}"
+alterIsr.failed: "AlterIsr from broker {broker} fails: {error}"
+alterIsr.reply: "The controller responds to AlterIsr from broker {broker} (error: {error}; per partition: {partitions})"
+isrChange.take: "The controller reads ISR change notifications for: {partitions}"
+preferred.pending: "Preferred leader elections requested: {listed}; still pending: {pending}"
+preferred.elect: "{election} leader election ({trigger}) for: {partitions}"
+preferred.done: "{entity} is led by its preferred replica {leader}"
+preferred.failed: "{entity} is led by {leader}, not by its preferred replica"
+rebalance.check: "Broker {broker} does not lead {misplaced} of its {of} preferred partitions (above {percentage}%: {due})"
+shutdown.begin: "Broker {broker} requests a controlled shutdown. Leaders to move: {led}; followers to stop: {followed}"
+shutdown.reply: "ControlledShutdown response to broker {broker} (error: {error}; reason: {reason}; still leads: {remaining})"
 
 # The controller: deletion and reassignment
-deletion.init: 'Deletions left by the last controller: {topics}; held back for now: {ineligible}'
-deletion.asked: 'Marked for deletion: {topics}; unknown here, so their markers go: {unknown}'
-deletion.queue: 'Queued for deletion: {topics}'
-deletion.hold: 'Deletion is held back: {topics} ({reason})'
-deletion.resume: 'Deletion is no longer held back: {topics}'
-deletion.start: 'Deletion starts: {topics}'
-deletion.done: 'Topic {topic} is deleted; the context forgets it'
-reassign.accept: '{entity} is to be on [{replicas}]; adding: {adding}; removing: {removing}'
-reassign.begin: '{entity} counts as being reassigned'
-reassign.check: '{entity}: all target replicas in the ISR: {complete}; adding: {adding}; removing: {removing}'
-reassign.leaderEpoch: '{entity}: leader epoch {leaderEpoch}, so that brokers take the new assignment'
-reassign.target: '{entity}: the context holds the target assignment [{replicas}]'
-reassign.done: 'The reassignment of {entity} is complete: [{replicas}]'
-reassign.failed: 'The reassignment of {entity} fails: {error}'
-logDir.failed: 'Log directories failed on: {brokers}; LeaderAndIsr will find out which replicas are affected'
+deletion.init: "Topics awaiting deletion: {topics}; currently ineligible: {ineligible}"
+deletion.asked: "Topics marked for deletion: {topics}; markers removed for unknown topics: {unknown}"
+deletion.queue: "Queued for deletion: {topics}"
+deletion.hold: "Topics ineligible for deletion: {topics} ({reason})"
+deletion.resume: "Deletion resumes for: {topics}"
+deletion.start: "Deletion starts for: {topics}"
+deletion.done: "Topic {topic} is deleted and removed from the controller cache"
+reassign.accept: "{entity} is assigned to [{replicas}]; adding: {adding}; removing: {removing}"
+reassign.begin: "{entity} is marked as being reassigned"
+reassign.check: "{entity}: all target replicas in the ISR: {complete}; adding: {adding}; removing: {removing}"
+reassign.leaderEpoch: "{entity}: the leader epoch is raised to {leaderEpoch} so that brokers accept the new assignment"
+reassign.target: "{entity}: the controller caches the target assignment [{replicas}]"
+reassign.done: "The reassignment of {entity} is complete: [{replicas}]"
+reassign.failed: "The reassignment of {entity} fails: {error}"
+logDir.failed: "Log directories failed on brokers {brokers}; their LeaderAndIsr responses will identify the replicas"
 
 # Brokers
-broker.fenced.brokerEpoch: 'Fenced: {kind} is for broker epoch {epoch}; this process registered as {own}'
-broker.fenced.controllerEpoch: 'Fenced: {kind} of controller {controller} has epoch {epoch}; {own} has been seen'
-broker.controllerEpoch: 'Highest controller epoch seen: {epoch}, of controller {controller}'
-broker.metadata: 'Metadata cache: controller {controller}, live brokers {brokers}; partitions in the request: {partitions}'
-broker.leader: 'Leader of {entity}: leader epoch {leaderEpoch}, ISR [{isr}], zkVersion {zkVersion}'
-broker.follower: 'Follower of {leader} for {entity}: leader epoch {leaderEpoch}, zkVersion {zkVersion}'
-broker.leaderNotAlive: '{entity} is not followed: its leader {leader} is not alive in the metadata cache'
-broker.refuse: '{entity} keeps its role: {error}; leader epoch in the request {leaderEpoch}, here {own}'
-broker.offline: '{entity} is offline here: its log directory has failed'
-broker.log.marked: 'The log of {entity} is being created and has read the old config: it is marked'
-broker.log.reread: 'The log of {entity} is there, and marked: its config is read once more'
-broker.stopped: '{entity} is no longer fetched; its log stays (leader epoch {leaderEpoch})'
-broker.stopRefused: '{entity} is not stopped: {error}; leader epoch in the request {leaderEpoch}, here {own}'
-broker.deleted: '{entity} is forgotten and its log deleted (leader epoch {leaderEpoch})'
-broker.isr.expand: '{entity}: a follower has caught up; proposed ISR: [{isr}] → [{proposed}]'
-broker.isr.shrink: '{entity}: a follower lags; proposed ISR: [{isr}] → [{proposed}]'
-broker.isr.updated: '{entity}: the leader holds the ISR [{isr}], as it is in ZooKeeper with version {zkVersion}'
-broker.isr.giveUp: '{entity}: the proposed ISR is refused and not proposed again: {error}'
-broker.isr.ignored: '{entity}: the answer belongs to an older state (zkVersion {zkVersion}) and is ignored'
-broker.isr.announced: 'An ISR change notification in ZooKeeper tells the controller of: {partitions}'
-broker.logDir.failed: 'Log directory {dir} of {entity} is offline; the controller will be told'
-broker.append: '{entity}: {records} records appended; log end offset {leo}'
-broker.hw: '{entity}: broker {follower} has fetched, so the high watermark rises to {hw}'
-broker.fetched: '{entity} is fetched: log end offset {from} → {leo}, high watermark {hw}'
-broker.truncated: '{entity} is truncated where it parts from the leader: log end offset {from} → {leo}'
-broker.lagging: '{entity}: fetching is held back: {on}'
+broker.fenced.brokerEpoch: "The broker rejects {kind}: broker epoch {epoch} is stale (current: {own})"
+broker.fenced.controllerEpoch: "The broker rejects {kind} from controller {controller}: controller epoch {epoch} is stale (latest: {own})"
+broker.controllerEpoch: "The broker records controller epoch {epoch} from controller {controller}"
+broker.metadata: "The broker updates its metadata cache (controller: {controller}; live brokers: {brokers}; partitions: {partitions})"
+broker.leader: "The broker leads {entity}: leader epoch {leaderEpoch}, ISR [{isr}], zkVersion {zkVersion}"
+broker.follower: "The broker follows broker {leader} for {entity}: leader epoch {leaderEpoch}, zkVersion {zkVersion}"
+broker.leaderNotAlive: "The broker cannot follow {entity} because the leader is unavailable (leader: {leader})"
+broker.refuse: "The broker ignores LeaderAndIsr for {entity}: {error} (leader epoch {leaderEpoch}, current: {own})"
+broker.offline: "The broker marks {entity} offline after a storage error"
+broker.log.marked: "The topic config changed while the log of {entity} was being created, so it must be reloaded"
+broker.log.reread: "The broker has created the log of {entity} and reloads its config"
+broker.stopped: "The broker stops replica {entity} and keeps its log (leader epoch {leaderEpoch})"
+broker.stopRefused: "The broker ignores StopReplica for {entity}: {error} (leader epoch {leaderEpoch}, current: {own})"
+broker.deleted: "The broker stops replica {entity} and deletes its log (leader epoch {leaderEpoch})"
+broker.isr.expand: "{entity}: a follower has caught up; proposed ISR: [{isr}] → [{proposed}]"
+broker.isr.shrink: "{entity}: a follower lags; proposed ISR: [{isr}] → [{proposed}]"
+broker.isr.updated: "{entity}: the leader updates its ISR to [{isr}] (zkVersion {zkVersion})"
+broker.isr.giveUp: "{entity}: the ISR change is rejected and will not be retried: {error}"
+broker.isr.ignored: "{entity}: the leader ignores a stale AlterIsr response (zkVersion {zkVersion})"
+broker.isr.announced: "The broker writes an ISR change notification for: {partitions}"
+broker.logDir.failed: "Log directory {dir} of {entity} is offline; the controller will be notified"
+broker.append: "{entity}: {records} records appended; log end offset {leo}"
+broker.hw: "{entity}: broker {follower} has fetched, so the high watermark rises to {hw}"
+broker.fetched: "The follower fetches {entity}: log end offset {from} → {leo}, high watermark {hw}"
+broker.truncated: "{entity} is truncated where it diverges from the leader: log end offset {from} → {leo}"
+broker.lagging: "{entity}: fetching is paused: {on}"
 
 # Dynamic configuration
-dynconfig.apply: 'The configuration of {type}/{entity} is applied; keys set: {keys}'
-dynconfig.noLog: 'This broker has no replica of {topic}, so there is no log to reconfigure'
-dynconfig.listen: 'The listener of {entity} starts: nothing carried out yet'
-dynconfig.closed: 'The listener of {entity} stops'
-dynconfig.ask: 'A pass over {entity} is asked for: one work item'
-dynconfig.asked: 'A pass over {entity} is asked for already: no second work item'
-dynconfig.take: 'The thread takes the work item of {entity}; from here on a change asks for a new one'
-dynconfig.pass: 'Pass over {listed} notifications by this clock; carried out before: {seen}'
-dynconfig.pass.done: 'The pass is over: {purged} purged, {kept} kept'
-dynconfig.notice.done: '{entity} is done: lastExecutedChange is {last}'
-dynconfig.notice.absent: '{entity} is gone or has no data: skipped'
-dynconfig.notice.failed: '{entity} cannot be carried out and is never tried again: {error}'
-dynconfig.notice.purge: '{entity} is {age} ms old, more than 15 minutes: it is purged'
-dynconfig.pass.failed: 'This pass over the notifications ends early; the next goes on: {error}'
+dynconfig.apply: "The broker applies the config of {type}/{entity} (keys: {keys})"
+dynconfig.noLog: "This broker has no replica of {topic}, so there is no log to reconfigure"
+dynconfig.listen: "The notification listener for {entity} starts"
+dynconfig.closed: "The notification listener for {entity} stops"
+dynconfig.ask: "The listener queues a scan of {entity}"
+dynconfig.asked: "A scan of {entity} is already queued"
+dynconfig.take: "The listener starts to scan {entity}; a further change will queue another scan"
+dynconfig.pass: "Notifications found: {listed}; already processed: {seen}"
+dynconfig.pass.done: "The scan is complete: {purged} purged, {kept} kept"
+dynconfig.notice.done: "{entity} is processed; lastExecutedChange is now {last}"
+dynconfig.notice.absent: "{entity} is skipped because it was deleted or has no data"
+dynconfig.notice.failed: "{entity} cannot be processed and will not be retried: {error}"
+dynconfig.notice.purge: "{entity} is purged because it is more than 15 minutes old ({age} ms)"
+dynconfig.pass.failed: "The scan fails; the next one will process the remaining notifications: {error}"
 
 # The server
-server.state: 'State of {entity}: {state} ({value})'
-server.registered: 'Registered in ZooKeeper: {entity}, with broker epoch {epoch}'
-server.config.layers: 'Levels of dynamic configuration laid over server.properties; keys set: {keys}'
-server.config.dropped: 'Left out of the configuration of brokers/{entity}, for they cannot be used: {keys}'
-server.exit: 'End of {entity}; error: {why}'
-server.shutdown.controlled: 'Controlled shutdown, attempt {attempt}, asked of controller {controller}: {outcome}'
+server.state: "The state of {entity} is now {state} ({value})"
+server.registered: "ZooKeeper registers {entity} with broker epoch {epoch}"
+server.config.layers: "Dynamic configs that override server.properties: {keys}"
+server.config.dropped: "Invalid configs of brokers/{entity} are ignored: {keys}"
+server.exit: "Shutdown of {entity} is complete (error: {why})"
+server.shutdown.controlled: "Controlled shutdown attempt {attempt} with controller {controller}: {outcome}"

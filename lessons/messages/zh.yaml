@@ -1,268 +1,268 @@
-# 每个消息键一句话。{name} 代表该键的一个参数，{entity} 代表这一步所涉及的对象。
-# 最多 50 个字符，参数名算一个。前三个不是消息：它们代表缺失的值、是、否。
-value.none: 无
-value.yes: 是
-value.no: 否
+# 每种 trace 事件对应的描述，按消息 ID 排列。{name} 会替换为事件的参数，{entity} 会替换为事件涉及的对象。
+# value.* 是空值和布尔值的显示文字。
+value.none: "无"
+value.yes: "是"
+value.no: "否"
 
 # ZooKeeper
-zk.create: 客户端 {client} 创建 {path}：{code}
-zk.delete: 客户端 {client} 删除 {path}：{code}
-zk.exists: 客户端 {client} 询问 {path} 是否存在：{code}
-zk.get: 客户端 {client} 读取 {path}：{code}
-zk.set: 客户端 {client} 写入 {path}：{code}
-zk.children: 客户端 {client} 列出 {path} 的子节点（{code}）：{children}
-zk.multi: 客户端 {client} 请求 multi，全做或全不做（{code}）：{ops}
-zk.check: 客户端 {client} 检查 {path} 的版本：{code}
-zk.sync: 客户端 {client} 让服务器追上 ZooKeeper Leader：{path}，{code}
-zk.watch.arm: ZooKeeper 为客户端 {client} 在 {path} 上设置 {kind} 监听，只触发一次
-zk.watch.fire: 客户端 {client} 在 {path} 上的监听触发并用完：{event}
-zk.watch.lost: '{path} 的变更无人看见：客户端 {client} 有处理器，但没有 {kind} 监听'
-zk.session.open: ZooKeeper 为客户端 {client} 打开会话，静默 {timeout} ms 后过期
-zk.session.close: 客户端 {client} 关闭会话，其临时节点在同一事务中删除
-zk.session.expire: ZooKeeper 使客户端 {client} 的会话过期，其临时节点同时删除
-zk.session.learn: 客户端 {client} 得知自己的会话已过期
-zk.session.cut: 客户端 {client} 失去连接，会话在超时之前仍然存在
-zk.session.heal: 客户端 {client} 重新连上，会话不变
-zk.session.silent: ZooKeeper 不再听到客户端 {client}，会话开始超时计时
-zk.container.removed: ZooKeeper 删除容器节点 {path}：它曾有子节点，现已没有
-zk.session.kept: 没有法定多数：客户端 {client} 的会话暂不会过期
-zk.session.heard: ZooKeeper 在会话超时之前又听到客户端 {client}
+zk.create: "客户端 {client} 创建 {path}：{code}"
+zk.delete: "客户端 {client} 删除 {path}：{code}"
+zk.exists: "客户端 {client} 检查 {path} 是否存在：{code}"
+zk.get: "客户端 {client} 读取 {path}：{code}"
+zk.set: "客户端 {client} 写入 {path}：{code}"
+zk.children: "客户端 {client} 列出 {path} 的子节点（{code}）：{children}"
+zk.multi: "客户端 {client} 执行 multi({ops})：{code}"
+zk.check: "客户端 {client} 检查 {path} 的版本：{code}"
+zk.sync: "客户端 {client} 对 {path} 执行 sync：{code}"
+zk.watch.arm: "客户端 {client} 在 {path} 上注册一次性的 {kind} Watch"
+zk.watch.fire: "客户端 {client} 在 {path} 上的 Watch 被触发，随即失效：{event}"
+zk.watch.lost: "{path} 发生变更，但客户端 {client} 只有处理器而没有 {kind} Watch，因此收不到通知"
+zk.session.open: "ZooKeeper 为客户端 {client} 创建会话，超时时间为 {timeout} ms"
+zk.session.close: "客户端 {client} 关闭会话，其临时节点在同一事务中删除"
+zk.session.expire: "客户端 {client} 的会话过期，ZooKeeper 删除其临时节点"
+zk.session.learn: "客户端 {client} 得知自己的会话已过期"
+zk.session.cut: "客户端 {client} 连接断开，会话在超时前仍然有效"
+zk.session.heal: "客户端 {client} 重连成功，沿用原会话"
+zk.session.silent: "客户端 {client} 停止发送心跳，会话开始超时计时"
+zk.container.removed: "容器节点 {path} 已无子节点，被 ZooKeeper 删除"
+zk.session.kept: "ZooKeeper 存活节点未过半，客户端 {client} 的会话暂时不会过期"
+zk.session.heard: "客户端 {client} 在会话超时前恢复心跳"
 
 # 进程之间的网络
-net.send: '{kind} 发往 Broker {to}'
-net.send.control: '{kind} 发往 Broker {to}：控制器纪元 {controllerEpoch}，Broker 纪元 {brokerEpoch}'
-net.deliver: '{kind} 到达 Broker {to}'
-net.deliver.control: '{kind} 到达 Broker {to}：控制器纪元 {controllerEpoch}，Broker 纪元 {brokerEpoch}'
-net.refused: Broker {to} 处没有进程监听：{kind} 被拒绝
-net.drop: 发往 Broker {to} 的 {kind} 丢失，连接随之断开
-net.response: 发往 Broker {from} 的 {kind} 结束：{error}
+net.send: "{kind} 发往 Broker {to}"
+net.send.control: "{kind} 发往 Broker {to}：Controller epoch {controllerEpoch}，Broker epoch {brokerEpoch}"
+net.deliver: "{kind} 到达 Broker {to}"
+net.deliver.control: "{kind} 到达 Broker {to}：Controller epoch {controllerEpoch}，Broker epoch {brokerEpoch}"
+net.refused: "向 Broker {to} 发送 {kind} 失败：连接被拒绝"
+net.drop: "发往 Broker {to} 的 {kind} 丢失，连接随之断开"
+net.response: "发往 Broker {from} 的 {kind} 已结束（错误码：{error}）"
 
 # 进程与定时器
-world.process-ended: Broker {broker} 的进程已不存在
-world.reply-lost: 客户端 {client} 已写入 {path}，但应答到达之前连接断开
-world.timer.set: 进程 {process} 把定时器 {name} 设为 {at} ms
-world.timer.fire: 进程 {process} 的定时器 {name} 触发
-world.timer.cancel: 进程 {process} 取消定时器 {name}
+world.process-ended: "Broker {broker} 的进程已退出"
+world.reply-lost: "客户端 {client} 已写入 {path}，但响应到达之前连接断开"
+world.timer.set: "进程 {process} 安排定时任务 {name} 在 {at} ms 时执行"
+world.timer.fire: "进程 {process} 执行定时任务 {name}"
+world.timer.cancel: "进程 {process} 取消定时任务 {name}"
 
-# 来自外部的操作
-admin.broker.start: 操作：启动 Broker {broker}
-admin.broker.stop: 操作：正常停止 Broker {broker}
-admin.broker.kill: 故障：杀死 Broker {broker} 的进程，会话同时结束
-admin.broker.crash: 故障：Broker {broker} 的进程崩溃，会话存活到过期为止
-admin.broker.pause: 故障：Broker {broker} 的进程停住，会话静默
-admin.broker.resume: 操作：Broker {broker} 的进程继续运行
-admin.broker.config: 操作：修改 Broker {broker} 的 server.properties，下次启动时读取
-admin.alterisr: 操作：Broker {broker} 提议一个 ISR
-admin.announce-isrs: 操作：Broker {broker} 通告它写入的 ISR
-admin.session.expire: 故障：ZooKeeper 放弃 Broker {broker} 的会话，进程仍在运行
-admin.session.cut: 故障：Broker {broker} 与 ZooKeeper 之间的网络中断
-admin.session.heal: 操作：Broker {broker} 又能连到 ZooKeeper
-admin.zk.lag: 故障：ZooKeeper 服务器 {server} 落后，其客户端会读到旧数据
-admin.zk.catch-up: 操作：ZooKeeper 服务器 {server} 追上 leader
-admin.zk.move: 故障：客户端 {client} 从 ZooKeeper 服务器 {from} 转到 {server}
-admin.quorum.lost: 故障：ZooKeeper 失去法定多数，不再应答任何请求
-admin.quorum.back: 操作：ZooKeeper 恢复法定多数，每个会话的超时重新计时
-admin.lose-reply: 将发生的故障：Broker {broker} 下次写入 {path} 会生效，但应答丢失
-admin.hold: 操作：扣住 {what}
-admin.release: 操作：放行 {what}
-admin.drop: 故障：{what} 在途中丢失
-admin.delay: 故障：{what} 推迟 {ms} ms
-admin.duplicate: 故障：{what} 将到达两次
-admin.fix: 操作：修复 {name} 是否打开：{on}
-admin.guard: 操作：保护 {name} 是否打开：{on}
-admin.client: '操作：客户端 {client}：{op}'
-admin.clock: 操作：让时间过去 {ms} ms
-clock.passed: '{ms} ms 过去了'
-admin.skew: 故障：Broker {broker} 的时钟偏差为 {ms} ms
-admin.produce: 操作：生产者向 {entity} 发送 {records} 条记录
-admin.lag: 故障：Broker {broker} 落后于 {partition} 的 Leader
-admin.catch-up: 操作：Broker {broker} 可以追上 {partition} 的 Leader
-admin.logdir.block: 故障：Broker {broker} 的日志目录 {dir} 容不下日志 {name}
-admin.logdir.unblock: 操作：Broker {broker} 的日志目录 {dir} 又能容纳日志 {name}
-admin.logdir.fail: 故障：Broker {broker} 的日志目录 {dir} 损坏
-admin.zk: 操作：在 ZooKeeper 中 {op} {path}
-admin.ask: 操作：管理客户端为 {entity} 发送 {kind}
-admin.answer: 管理客户端得到 {entity} 的应答：{result}
-admin.tool: 操作：{tool} {arguments}
-admin.tool.line: '{tool} 输出：{line}'
-admin.tool.end: '{tool} 结束；成功：{ok}'
-admin.refused: '{entity} 被拒绝：{why}'
-client.told: '客户端 {client} 收到通知：{event} {path}；变成了什么，要自己去读'
-client.learns: '客户端 {client} 现在知道 {path}：{value}'
-client.exists: '客户端 {client} 现在知道 {path} 存在'
-client.absent: '客户端 {client} 现在知道 {path} 不存在'
-client.failed: '客户端 {client} 没有得到关于 {path} 的回答：它没有会话'
-client.ended: '客户端 {client} 结束'
+# 脚本命令
+admin.broker.start: "操作：启动 Broker {broker}"
+admin.broker.stop: "操作：正常停止 Broker {broker}"
+admin.broker.kill: "故障：Broker {broker} 被强制终止，会话立即结束"
+admin.broker.crash: "故障：Broker {broker} 的进程崩溃，会话保留到超时为止"
+admin.broker.pause: "故障：Broker {broker} 的进程暂停，不再发送心跳"
+admin.broker.resume: "操作：Broker {broker} 的进程继续运行"
+admin.broker.config: "操作：修改 Broker {broker} 的 server.properties，下次启动时生效"
+admin.alterisr: "操作：Broker {broker} 提议一个 ISR"
+admin.announce-isrs: "操作：Broker {broker} 发出 ISR 变更通知"
+admin.session.expire: "故障：Broker {broker} 的 ZooKeeper 会话被强制过期"
+admin.session.cut: "故障：Broker {broker} 与 ZooKeeper 之间的网络中断"
+admin.session.heal: "操作：恢复 Broker {broker} 与 ZooKeeper 之间的网络"
+admin.zk.lag: "故障：ZooKeeper 服务器 {server} 落后，其客户端会读到旧数据"
+admin.zk.catch-up: "操作：ZooKeeper 服务器 {server} 追上 leader"
+admin.zk.move: "故障：客户端 {client} 从 ZooKeeper 服务器 {from} 转到 {server}"
+admin.quorum.lost: "故障：ZooKeeper 存活节点未过半，停止处理请求"
+admin.quorum.back: "操作：ZooKeeper 恢复服务，所有会话重新计算超时"
+admin.lose-reply: "故障：Broker {broker} 下次写入 {path} 会生效，但响应将丢失"
+admin.hold: "操作：挂起 {what}"
+admin.release: "操作：恢复 {what}"
+admin.drop: "故障：{what} 在传输中丢失"
+admin.delay: "故障：{what} 推迟 {ms} ms"
+admin.duplicate: "故障：{what} 将到达两次"
+admin.fix: "操作：切换修复 {name}（启用：{on}）"
+admin.guard: "操作：切换保护机制 {name}（启用：{on}）"
+admin.client: "操作：客户端 {client}：{op}"
+admin.clock: "操作：时钟快进 {ms} ms"
+clock.passed: "时间已过去 {ms} ms"
+admin.skew: "故障：Broker {broker} 的时钟偏差为 {ms} ms"
+admin.produce: "操作：生产者向 {entity} 发送 {records} 条消息"
+admin.lag: "故障：Broker {broker} 落后于 {partition} 的 Leader"
+admin.catch-up: "操作：Broker {broker} 恢复拉取 {partition}"
+admin.logdir.block: "故障：Broker {broker} 无法在日志目录 {dir} 中创建日志 {name}"
+admin.logdir.unblock: "操作：重新允许 Broker {broker} 在日志目录 {dir} 中创建日志 {name}"
+admin.logdir.fail: "故障：Broker {broker} 的日志目录 {dir} 损坏"
+admin.zk: "操作：在 ZooKeeper 中 {op} {path}"
+admin.ask: "操作：管理客户端为 {entity} 发送 {kind}"
+admin.answer: "管理客户端收到 {entity} 的响应（错误码：{result}）"
+admin.tool: "操作：{tool} {arguments}"
+admin.tool.line: "{tool} 输出：{line}"
+admin.tool.end: "{tool} 退出（成功：{ok}）"
+admin.refused: "针对 {entity} 的请求被拒绝：{why}"
+client.told: "客户端 {client} 收到 {path} 的 {event} 通知，通知本身不含数据"
+client.learns: "客户端 {client} 收到 {path} 的读取结果：{value}"
+client.exists: "客户端 {client} 得知 {path} 存在"
+client.absent: "客户端 {client} 得知 {path} 不存在"
+client.failed: "客户端 {client} 没有有效会话，对 {path} 的请求失败"
+client.ended: "客户端 {client} 退出"
 
 # Kafka 的 ZooKeeper 客户端
-zkclient.handler.register: 已注册 {path} 的处理器，下一次读取将设置 {watch} 监听
-zkclient.handler.unregister: 已注销 {path} 的处理器，读取不再设置 {watch} 监听
-zkclient.handler.clear: 此客户端的处理器全部清除
-zkclient.session.connected: 客户端 {client} 已连接 ZooKeeper
-zkclient.session.disconnected: 客户端 {client} 连接断开，请求等待，会话可能还在
-zkclient.session.expired: 客户端 {client} 的会话过期，将由一个线程新建会话
-zkclient.session.reinitialize: 旧会话的工作已结束，客户端 {client} 打开新会话
-zkclient.session.waiting: 客户端 {client} 等待连接
-zkclient.reassignment.malformed: '{entity} 无法解析，视为没有分区重分配：{error}'
+zkclient.handler.register: "已注册 {path} 的处理器，下次读取时会注册 {watch} Watch"
+zkclient.handler.unregister: "已注销 {path} 的处理器，读取时不再注册 {watch} Watch"
+zkclient.handler.clear: "客户端注销全部处理器"
+zkclient.session.connected: "客户端 {client} 已连接 ZooKeeper"
+zkclient.session.disconnected: "客户端 {client} 连接断开；会话可能仍然有效，请求等待重连"
+zkclient.session.expired: "客户端 {client} 的会话已过期，准备重建会话"
+zkclient.session.reinitialize: "客户端 {client} 完成旧会话的清理，开始创建新会话"
+zkclient.session.waiting: "客户端 {client} 等待连接"
+zkclient.reassignment.malformed: "{entity} 无法解析，视为没有分区重分配：{error}"
 
-# 控制器：事件队列与职位
-event.put: '{event} 放入事件队列，编号 {id}'
-event.take: 控制器线程从队列取出 {event}（{id}）
-event.done: '{event}（{id}）处理完毕'
-event.preempt: '{event}（{id}）未处理就移出队列：新会话优先'
-controller.moved: '{event}（{id}）中止，控制器已是其他 Broker：{error}'
-controller.failed: '{event}（{id}）失败，不再重试，线程继续：{error}'
-controller.known: 此 Broker 的 activeControllerId 现在是：{controller}
-controller.illegalState: 请求批次自相矛盾，控制器放弃职位：{error}
-elect.taken: 不选举：Broker {controller} 已是控制器
-elect.won: Broker {controller} 当选控制器，纪元 {epoch}
-elect.lost: 落选：控制器是 Broker {controller}（{error}）
-elect.lostToNobody: 落选，但赢家又已离开，将再次选举（{error}）
-elect.failed: 此 Broker 无法就任，放弃职位让其他 Broker 竞选：{error}
-move.notController: 没有职位可放弃，控制器是：{controller}
-move.tooLate: 不删除 /controller，它属于更新的纪元：{error}
-failover.brokers: 上下文记下存活 Broker：{brokers}
-failover.topics: 上下文记下主题：{topics}
-failover.assignments: 上下文记下所有分区的 AR
-failover.context: 上下文读取完毕，通道已打开；Broker：{brokers}；主题数：{topics}
-failover.ready: 两个状态机已启动：纪元 {epoch} 的控制器就绪
-context.leadership: 上下文从 ZooKeeper 取得 Leader 与 ISR：{partitions}
-resign.begin: onControllerResignation 开始，上下文纪元：{epoch}
-resign.metrics: 此 Broker 的控制器指标归零
-resign.done: 处理器已注销，通道已关闭，上下文已清空
+# Controller：事件队列、选举与故障转移
+event.put: "{event} 放入事件队列，编号 {id}"
+event.take: "Controller 线程从队列取出 {event}（{id}）"
+event.done: "{event}（{id}）处理完毕"
+event.preempt: "事件队列被清空，{event}（{id}）未经处理即被丢弃"
+controller.moved: "该 Broker 已不是 Controller，{event}（{id}）中止：{error}"
+controller.failed: "{event}（{id}）处理失败，不会重试：{error}"
+controller.known: "该 Broker 将 activeControllerId 更新为 {controller}"
+controller.illegalState: "请求批次状态非法，Controller 主动卸任：{error}"
+elect.taken: "Broker {controller} 已是 Controller，无需选举"
+elect.won: "Broker {controller} 当选 Controller，epoch {epoch}"
+elect.lost: "竞选失败，Broker {controller} 已当选（{error}）"
+elect.lostToNobody: "竞选失败，但当选者已经卸任，将重新选举（{error}）"
+elect.failed: "该 Broker 未能完成 Controller 初始化，触发重新选举：{error}"
+move.notController: "该 Broker 不是 Controller，无需卸任（当前 Controller：{controller}）"
+move.tooLate: "已选出新的 Controller，因此不删除 /controller：{error}"
+failover.brokers: "Controller 缓存存活的 Broker：{brokers}"
+failover.topics: "Controller 缓存主题列表：{topics}"
+failover.assignments: "Controller 缓存所有分区的副本分配方案"
+failover.context: "Controller 已加载缓存并建立通道（Broker：{brokers}；主题数：{topics}）"
+failover.ready: "两个状态机均已启动，Controller 就绪（epoch {epoch}）"
+context.leadership: "Controller 从 ZooKeeper 加载以下分区的 Leader 和 ISR：{partitions}"
+resign.begin: "该 Broker 开始执行 Controller 卸任逻辑（epoch {epoch}）"
+resign.metrics: "此 Broker 的 Controller 指标归零"
+resign.done: "卸任完成：处理器已注销，通道已关闭，缓存已清空"
 
-# 控制器：Broker 与主题
-brokers.changed: 新增：{new}；下线：{dead}；已重启：{bounced}。缓存纪元：{cached}；读到：{read}
-brokers.addLive: 上下文加入存活 Broker 及其纪元：{brokers}
-brokers.removeLive: 上下文移除存活 Broker：{brokers}
-brokers.shutDown: 上下文移除正在关闭的 Broker：{brokers}
-brokers.forgetOfflineDirs: 上下文忘记这些 Broker 的故障日志目录：{brokers}
-brokers.modified: Broker {broker} 的地址已变，上下文采用新地址
-replicas.offline: 从此离线的副本：{replicas}；Leader 不存活的分区：{leaderless}
-topics.changed: 新增主题：{new}；已删除主题：{deleted}
-topics.removed: 上下文忘记主题：{topics}
-topics.assigned: 上下文记下 AR：{partitions}
-topics.ids: 上下文记下主题 ID
-topics.modified: '{topic} 新增分区：{added}；已排队删除：{queuedForDeletion}'
+# Controller：Broker 与主题
+brokers.changed: "新增 Broker：{new}；下线：{dead}；重启：{bounced}。缓存的 epoch：{cached}；ZooKeeper 中：{read}"
+brokers.addLive: "Controller 将以下 Broker 标记为存活并缓存其 epoch：{brokers}"
+brokers.removeLive: "Controller 从存活列表中移除 Broker：{brokers}"
+brokers.shutDown: "以下 Broker 已完成关闭：{brokers}"
+brokers.forgetOfflineDirs: "Controller 清除以下 Broker 的日志目录故障记录：{brokers}"
+brokers.modified: "Broker {broker} 的注册信息已变更，Controller 更新缓存"
+replicas.offline: "下线的副本：{replicas}；失去 Leader 的分区：{leaderless}"
+topics.changed: "新增主题：{new}；已删除主题：{deleted}"
+topics.removed: "Controller 从缓存中移除主题：{topics}"
+topics.assigned: "Controller 缓存以下分区的副本分配方案：{partitions}"
+topics.ids: "Controller 缓存主题 ID"
+topics.modified: "{topic} 新增分区：{added}；已排队删除：{queuedForDeletion}"
 
-# 控制器：分区状态机
-psm.startup: 分区的初始状态：Leader 存活为 Online，否则 Offline，没有则 New
-psm.known: 没有状态的分区从此为 NonExistentPartition
-psm.move: 分区 {entity}：{from} → {to}
-psm.first: '{entity} 首个 Leader：{leader}，纪元 {leaderEpoch}，ISR [{isr}]'
-psm.noLiveReplica: '{entity} 保持 {from}：副本 [{replicas}] 都不存活'
-psm.stored: Leader 与 ISR 已写入 ZooKeeper，上下文和批次（{machine}）采用
-psm.again: '{entity} 再试一次：状态节点的版本已不是读到的那个'
-psm.invalid: '{entity} 保持 {from}：不能转为 {to}'
-psm.failed: '{entity} 保持 {from}，未转为 {to}：{error}'
-psm.moved: 未转为 {target}，控制器已是其他 Broker：{error}
-psm.error: '{partitions} 未转为 {target}：{error}'
-election.chosen: '{entity}：Leader {leaderBefore} → {leader}，ISR [{isrBefore}] → [{isr}]，纪元 {leaderEpoch}'
-election.unclean: '{entity}：Unclean Leader {leader} 不在 ISR [{isrBefore}]，可能丢数据（{permittedBy}）'
+# Controller：分区状态机
+psm.startup: "初始化分区状态：Leader 存活为 Online，否则为 Offline，从未有过 Leader 则为 New"
+psm.known: "尚无状态的分区初始化为 NonExistentPartition"
+psm.move: "分区 {entity}：{from} → {to}"
+psm.first: "{entity} 首个 Leader：{leader}，epoch {leaderEpoch}，ISR [{isr}]"
+psm.noLiveReplica: "{entity} 保持 {from}：副本 [{replicas}] 均不在线"
+psm.stored: "Controller 缓存已写入的 Leader 和 ISR，并加入请求批次"
+psm.again: "{entity} 的状态节点版本冲突，重新选举"
+psm.invalid: "{entity} 保持 {from}：不能转为 {to}"
+psm.failed: "{entity} 从 {from} 转换到 {to} 失败：{error}"
+psm.moved: "向 {target} 的状态转换中止：{error}"
+psm.error: "{partitions} 转换到 {target} 失败：{error}"
+election.chosen: "{entity}：Leader {leaderBefore} → {leader}，ISR [{isrBefore}] → [{isr}]，epoch {leaderEpoch}"
+election.unclean: "{entity}：Unclean Leader {leader} 不在 ISR [{isrBefore}]，可能丢数据（{permittedBy}）"
 
-# 控制器：副本状态机
-rsm.startup: 每个副本的初始状态：存活为 Online，否则为 ReplicaDeletionIneligible
-rsm.known: 没有状态的副本从此为 NonExistentReplica
-rsm.move: 副本 {entity}：{from} → {to}
-rsm.invalid: 副本 {entity} 保持 {from}：不能转为 {to}
-rsm.leaderCannotBeNew: 副本 {entity} 保持 {from}：Leader 不能成为 NewReplica
-rsm.notAssigned: 副本 {entity} 不在 AR 中，现加入
-rsm.shrinkIsr: '{entity} 去掉 Broker {broker}：ISR [{isrBefore}] → [{isr}]，Leader {leader}，纪元 {leaderEpoch}'
-rsm.notInIsr: ISR 不含 Broker {broker} 的分区无需写入，上下文采用读到的状态
-rsm.stored: 不含 Broker {broker} 的 ISR 已写入 ZooKeeper，上下文采用
-rsm.failed: 副本 {entity} 保持 {from}，未转为 {to}：{error}
-rsm.moved: 未转为 {target}，控制器已是其他 Broker：{error}
-rsm.error: 副本未转为 {target}：{error}
+# Controller：副本状态机
+rsm.startup: "初始化副本状态：Broker 存活为 OnlineReplica，否则为 ReplicaDeletionIneligible"
+rsm.known: "尚无状态的副本初始化为 NonExistentReplica"
+rsm.move: "副本 {entity}：{from} → {to}"
+rsm.invalid: "副本 {entity} 保持 {from}：不能转为 {to}"
+rsm.leaderCannotBeNew: "副本 {entity} 保持 {from}：Leader 不能成为 NewReplica"
+rsm.notAssigned: "将副本 {entity} 加入分区的副本分配方案"
+rsm.shrinkIsr: "{entity} 在 Broker {broker} 上的副本下线：ISR [{isrBefore}] → [{isr}]，Leader {leader}，epoch {leaderEpoch}"
+rsm.notInIsr: "ISR 中已不含 Broker {broker} 的分区无需写入，Controller 直接缓存读到的状态"
+rsm.stored: "Controller 缓存 Broker {broker} 的副本下线后写入的 ISR"
+rsm.failed: "副本 {entity} 从 {from} 转换到 {to} 失败：{error}"
+rsm.moved: "向 {target} 的状态转换中止：{error}"
+rsm.error: "副本转换到 {target} 失败：{error}"
 
-# 控制器：请求与应答
-batch.add: 批次（{machine}）收集要告诉各 Broker 的内容
-batch.send: 批次（{machine}）的 {request} {id} 进入通往 Broker {broker} 的队列
-batch.notLive: 不向 Broker {broker} 发 {request}：它不存活（{machine}）
-batch.noChannel: 不向 Broker {broker} 发 {request}：没有通道（{machine}）
-channel.open: 打开通往 Broker {broker} 的通道：独立的队列和发送线程
-channel.close: 关闭通往 Broker {broker} 的通道，随之丢弃的请求：{dropped}
-channel.retry: 发往 Broker {broker} 的 {request} {id} 失败，{backoffMs} ms 后重发
-response.error: Broker {broker} 对 {request} 的应答：{error}
-response.offlineDirs: 上下文记下 Broker {broker} 在故障日志目录上的副本
+# Controller：请求与响应
+batch.add: "Controller 将待发给各 Broker 的更新加入请求批次"
+batch.send: "{request} {id} 进入 Broker {broker} 的发送队列"
+batch.notLive: "Broker {broker} 不在线，不向其发送 {request}"
+batch.noChannel: "没有到 Broker {broker} 的通道，不向其发送 {request}"
+channel.open: "Controller 建立到 Broker {broker} 的通道（独立的队列和发送线程）"
+channel.close: "Controller 关闭到 Broker {broker} 的通道（丢弃的请求：{dropped}）"
+channel.retry: "发往 Broker {broker} 的 {request} {id} 失败，{backoffMs} ms 后重发"
+response.error: "Broker {broker} 对 {request} 的响应：{error}"
+response.offlineDirs: "Controller 记录 Broker {broker} 上位于故障日志目录的副本"
 
-# 控制器：ISR 变更、选举、受控关闭
-alterIsr.decide: '{entity}：Broker {broker} 提议 ISR [{isr}]，Leader 纪元 {leaderEpoch}，裁定：{verdict}'
-alterIsr.failed: Broker {broker} 的 AlterIsr 失败：{error}
-alterIsr.reply: Broker {broker} 的 AlterIsr 得到应答：{error}；各分区：{partitions}
-isrChange.take: ISR 变更通知涉及：{partitions}
-preferred.pending: 请求优先副本选举：{listed}；尚未由优先副本领导：{pending}
-preferred.elect: '{election} 选举（{trigger}）：{partitions}'
-preferred.done: '{entity} 由优先副本 {leader} 领导'
-preferred.failed: '{entity} 由 {leader} 领导，不是优先副本'
-rebalance.check: 优先 Broker {broker} 的 {of} 个分区中 {misplaced} 个不由它领导，超过 {percentage} %：{due}
-shutdown.begin: Broker {broker} 要关闭。须转移它领导的：{led}；须停止它跟随的：{followed}
-shutdown.reply: Broker {broker} 受控关闭：{error}；原因：{reason}；它仍领导：{remaining}
+# Controller：ISR 变更、选举、受控关闭
+alterIsr.decide: "{entity}：Broker {broker} 请求将 ISR 改为 [{isr}]（Leader epoch {leaderEpoch}），处理结果：{verdict}"
+alterIsr.failed: "Broker {broker} 的 AlterIsr 失败：{error}"
+alterIsr.reply: "Controller 响应 Broker {broker} 的 AlterIsr（错误码：{error}；各分区：{partitions}）"
+isrChange.take: "ISR 变更通知涉及：{partitions}"
+preferred.pending: "请求优先副本选举的分区：{listed}；尚未完成：{pending}"
+preferred.elect: "{election} 选举（{trigger}）：{partitions}"
+preferred.done: "{entity} 的 Leader 已是优先副本 {leader}"
+preferred.failed: "{entity} 的 Leader 是 {leader}，不是优先副本"
+rebalance.check: "以 Broker {broker} 为优先副本的 {of} 个分区中，有 {misplaced} 个的 Leader 不是它（超过 {percentage}%：{due}）"
+shutdown.begin: "Broker {broker} 请求受控关闭。待迁移 Leader 的分区：{led}；待停止的 Follower：{followed}"
+shutdown.reply: "响应 Broker {broker} 的受控关闭请求（错误码：{error}；原因：{reason}；未迁移的分区：{remaining}）"
 
-# 控制器：主题删除与分区重分配
-deletion.init: 上任控制器留下的删除：{topics}；暂缓：{ineligible}
-deletion.asked: 标记删除：{topics}；不认识，故清除标记：{unknown}
-deletion.queue: 排队删除：{topics}
-deletion.hold: 暂缓删除：{topics}（{reason}）
-deletion.resume: 不再暂缓删除：{topics}
-deletion.start: 开始删除：{topics}
-deletion.done: 主题 {topic} 已删除，上下文忘记它
-reassign.accept: '{entity} 将分配到 [{replicas}]；新增：{adding}；移除：{removing}'
-reassign.begin: '{entity} 从此视为正在重分配'
-reassign.check: '{entity}：目标副本都在 ISR 中：{complete}；新增：{adding}；移除：{removing}'
-reassign.leaderEpoch: '{entity}：Leader 纪元 {leaderEpoch}，使 Broker 接受新的 AR'
-reassign.target: '{entity}：上下文采用目标 AR [{replicas}]'
-reassign.done: '{entity} 的重分配完成：[{replicas}]'
-reassign.failed: '{entity} 的重分配失败：{error}'
-logDir.failed: 日志目录故障：Broker {brokers}；由 LeaderAndIsr 查明受影响的副本
+# Controller：主题删除与分区重分配
+deletion.init: "待删除的主题：{topics}；暂时无法删除：{ineligible}"
+deletion.asked: "标记为删除的主题：{topics}；因主题不存在而清除的标记：{unknown}"
+deletion.queue: "加入删除队列的主题：{topics}"
+deletion.hold: "暂时无法删除的主题：{topics}（{reason}）"
+deletion.resume: "恢复删除主题：{topics}"
+deletion.start: "开始删除：{topics}"
+deletion.done: "主题 {topic} 已删除，并从 Controller 缓存中移除"
+reassign.accept: "{entity} 将分配到 [{replicas}]；新增：{adding}；移除：{removing}"
+reassign.begin: "{entity} 被标记为正在重分配"
+reassign.check: "{entity}：目标副本都在 ISR 中：{complete}；新增：{adding}；移除：{removing}"
+reassign.leaderEpoch: "{entity}：Leader epoch 递增为 {leaderEpoch}，使 Broker 接受新的分配方案"
+reassign.target: "{entity}：Controller 缓存目标分配方案 [{replicas}]"
+reassign.done: "{entity} 的重分配完成：[{replicas}]"
+reassign.failed: "{entity} 的重分配失败：{error}"
+logDir.failed: "Broker {brokers} 的日志目录故障，将通过 LeaderAndIsr 响应确定受影响的副本"
 
 # Broker
-broker.fenced.brokerEpoch: 隔离：{kind} 针对 Broker 纪元 {epoch}，此进程的注册是 {own}
-broker.fenced.controllerEpoch: 隔离：控制器 {controller} 的 {kind} 纪元为 {epoch}，已见过 {own}
-broker.controllerEpoch: 见过的最高控制器纪元：{epoch}，控制器 {controller}
-broker.metadata: 元数据缓存：控制器 {controller}，存活 Broker {brokers}；请求含分区数 {partitions}
-broker.leader: '{entity} 的 Leader：纪元 {leaderEpoch}，ISR [{isr}]，zkVersion {zkVersion}'
-broker.follower: '{entity} 跟随 {leader}：Leader 纪元 {leaderEpoch}，zkVersion {zkVersion}'
-broker.leaderNotAlive: 不跟随 {entity}：元数据缓存中 Leader {leader} 不存活
-broker.refuse: '{entity} 角色不变：{error}；请求的 Leader 纪元 {leaderEpoch}，本地 {own}'
-broker.offline: '{entity} 在此离线：日志目录故障'
-broker.log.marked: '{entity} 的日志正在创建，读的是旧配置：作标记'
-broker.log.reread: '{entity} 的日志已建成且有标记：再读一次配置'
-broker.stopped: 停止拉取 {entity}，日志保留（Leader 纪元 {leaderEpoch}）
-broker.stopRefused: 不停止 {entity}：{error}；请求的 Leader 纪元 {leaderEpoch}，本地 {own}
-broker.deleted: 忘记 {entity} 并删除日志（Leader 纪元 {leaderEpoch}）
-broker.isr.expand: '{entity}：有 Follower 追上；提议 ISR：[{isr}] → [{proposed}]'
-broker.isr.shrink: '{entity}：有 Follower 落后；提议 ISR：[{isr}] → [{proposed}]'
-broker.isr.updated: '{entity}：Leader 采用 ZooKeeper 中的 ISR [{isr}]，版本 {zkVersion}'
-broker.isr.giveUp: '{entity}：提议的 ISR 被拒绝，不再提议：{error}'
-broker.isr.ignored: '{entity}：应答属于旧状态（zkVersion {zkVersion}），忽略'
-broker.isr.announced: ZooKeeper 中的 ISR 变更通知告诉控制器：{partitions}
-broker.logDir.failed: '{entity} 的日志目录 {dir} 离线，将通知控制器'
-broker.append: '{entity}：追加 {records} 条记录，日志末端偏移 {leo}'
-broker.hw: '{entity}：Broker {follower} 已拉取，高水位升到 {hw}'
-broker.fetched: '{entity} 已拉取：日志末端偏移 {from} → {leo}，高水位 {hw}'
-broker.truncated: '{entity} 在与 Leader 分歧处截断：日志末端偏移 {from} → {leo}'
-broker.lagging: '{entity}：拉取被扣住：{on}'
+broker.fenced.brokerEpoch: "Broker 拒绝 {kind}：Broker epoch {epoch} 已过期（当前为 {own}）"
+broker.fenced.controllerEpoch: "Broker 拒绝 Controller {controller} 的 {kind}：epoch {epoch} 已过期（最新为 {own}）"
+broker.controllerEpoch: "Broker 记录 Controller {controller} 的 epoch：{epoch}"
+broker.metadata: "Broker 更新元数据缓存（Controller：{controller}；存活 Broker：{brokers}；分区数：{partitions}）"
+broker.leader: "Broker 成为 {entity} 的 Leader：epoch {leaderEpoch}，ISR [{isr}]，zkVersion {zkVersion}"
+broker.follower: "Broker 成为 {entity} 的 Follower：Leader {leader}，epoch {leaderEpoch}，zkVersion {zkVersion}"
+broker.leaderNotAlive: "Leader 不可用，Broker 无法成为 {entity} 的 Follower（Leader：{leader}）"
+broker.refuse: "Broker 忽略 {entity} 的 LeaderAndIsr：{error}（请求的 Leader epoch 为 {leaderEpoch}，当前为 {own}）"
+broker.offline: "发生存储错误，Broker 将 {entity} 标记为离线"
+broker.log.marked: "创建 {entity} 的日志期间主题配置发生变更，需要重新加载"
+broker.log.reread: "{entity} 的日志创建完成，Broker 重新加载其配置"
+broker.stopped: "停止拉取 {entity}，日志保留（Leader epoch {leaderEpoch}）"
+broker.stopRefused: "Broker 忽略 {entity} 的 StopReplica：{error}（请求的 Leader epoch 为 {leaderEpoch}，当前为 {own}）"
+broker.deleted: "Broker 停止副本 {entity} 并删除其日志（Leader epoch {leaderEpoch}）"
+broker.isr.expand: "{entity}：有 Follower 追上；提议 ISR：[{isr}] → [{proposed}]"
+broker.isr.shrink: "{entity}：有 Follower 落后；提议 ISR：[{isr}] → [{proposed}]"
+broker.isr.updated: "{entity}：Leader 将 ISR 更新为 [{isr}]（zkVersion {zkVersion}）"
+broker.isr.giveUp: "{entity}：ISR 变更被拒绝，不再重试：{error}"
+broker.isr.ignored: "{entity}：Leader 忽略过期的 AlterIsr 响应（zkVersion {zkVersion}）"
+broker.isr.announced: "Broker 为以下分区写入 ISR 变更通知：{partitions}"
+broker.logDir.failed: "{entity} 的日志目录 {dir} 离线，将通知 Controller"
+broker.append: "{entity}：追加 {records} 条消息，LEO {leo}"
+broker.hw: "{entity}：Broker {follower} 已拉取，高水位升到 {hw}"
+broker.fetched: "{entity} 已拉取：LEO {from} → {leo}，高水位 {hw}"
+broker.truncated: "{entity} 在与 Leader 分歧处截断：LEO {from} → {leo}"
+broker.lagging: "{entity}：是否暂停拉取：{on}"
 
 # 动态配置
-dynconfig.apply: '{type}/{entity} 的配置已生效，键数：{keys}'
-dynconfig.noLog: '该 Broker 上没有 {topic} 的副本，无需更新日志配置'
-dynconfig.listen: '{entity} 的监听器启动：尚未执行任何通知'
-dynconfig.closed: '{entity} 的监听器停止'
-dynconfig.ask: '请求处理 {entity} 一轮：放入一个工作项'
-dynconfig.asked: '{entity} 的处理已被请求：不放第二个工作项'
-dynconfig.take: '线程取走 {entity} 的工作项；此后的变更会放入新的'
-dynconfig.pass: '按本地时钟处理一轮：列出 {listed} 个，已执行 {seen} 个'
-dynconfig.pass.done: '这一轮结束：清除 {purged}，保留 {kept}'
-dynconfig.notice.done: '{entity} 已处理：lastExecutedChange 为 {last}'
-dynconfig.notice.absent: '{entity} 已不存在或没有数据：跳过'
-dynconfig.notice.failed: '{entity} 无法执行，不再重试：{error}'
-dynconfig.notice.purge: '{entity} 已有 {age} ms，超过 15 分钟：清除'
-dynconfig.pass.failed: 这一轮变更通知处理提前结束，下一轮继续：{error}
+dynconfig.apply: "{type}/{entity} 的配置已生效（配置项：{keys}）"
+dynconfig.noLog: "该 Broker 上没有 {topic} 的副本，无需更新日志配置"
+dynconfig.listen: "{entity} 的通知监听器启动"
+dynconfig.closed: "{entity} 的通知监听器停止"
+dynconfig.ask: "监听器将扫描 {entity} 的任务加入队列"
+dynconfig.asked: "队列中已有扫描 {entity} 的任务"
+dynconfig.take: "监听器开始扫描 {entity}，此后的变更会触发新一轮扫描"
+dynconfig.pass: "发现 {listed} 条通知，其中 {seen} 条此前已处理"
+dynconfig.pass.done: "扫描结束：清理 {purged} 条，保留 {kept} 条"
+dynconfig.notice.done: "{entity} 已处理：lastExecutedChange 为 {last}"
+dynconfig.notice.absent: "{entity} 已不存在或没有数据：跳过"
+dynconfig.notice.failed: "{entity} 处理失败，不再重试：{error}"
+dynconfig.notice.purge: "{entity} 已存在超过 15 分钟（{age} ms），被清理"
+dynconfig.pass.failed: "本轮扫描失败，剩余通知留待下一轮处理：{error}"
 
 # 服务器
-server.state: '{entity} 的状态：{state}（{value}）'
-server.registered: '{entity} 已在 ZooKeeper 注册，Broker 纪元 {epoch}'
-server.config.layers: '动态配置各层叠加在 server.properties 之上，键：{keys}'
-server.config.dropped: brokers/{entity} 的配置中不可用而略去的键：{keys}
-server.exit: '{entity} 结束；错误：{why}'
-server.shutdown.controlled: 受控关闭，第 {attempt} 次，请求控制器 {controller}：{outcome}
+server.state: "{entity} 的状态：{state}（{value}）"
+server.registered: "{entity} 已在 ZooKeeper 注册，Broker epoch {epoch}"
+server.config.layers: "覆盖 server.properties 的动态配置：{keys}"
+server.config.dropped: "忽略 brokers/{entity} 中的无效配置：{keys}"
+server.exit: "{entity} 已退出（错误：{why}）"
+server.shutdown.controlled: "第 {attempt} 次向 Controller {controller} 请求受控关闭：{outcome}"

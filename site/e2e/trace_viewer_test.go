@@ -76,7 +76,7 @@ func TestTraceViewerFiltersAndLinks(t *testing.T) {
 // events.
 func TestTraceViewerSections(t *testing.T) {
 	for lang, first := range map[string]string{
-		"":    "The process of broker 2 crashes",
+		"":    "Broker 2 crashes",
 		"zh/": "Broker 2 的进程崩溃",
 	} {
 		p := newPage(t, pageOptions{})
