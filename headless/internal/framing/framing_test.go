@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests read length-prefixed frames from fragmented, truncated and malformed streams.
+
 func TestFramesArriveIntact(t *testing.T) {
 	var stream []byte
 	for _, size := range []int{0, 1, initialSize - headerSize, initialSize, initialSize + 1, 100_000, 3} {

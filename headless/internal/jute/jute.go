@@ -1,10 +1,10 @@
-// Package jute is ZooKeeper's wire format: the primitive types, the records of a connection, and
-// the translation of requests and replies to and from the words of core/zk. It has no network and
-// no state; a frame's four bytes of length belong to whoever reads and writes connections
-// (BeginFrame, EndFrame, package framing).
+// Package jute encodes and decodes the ZooKeeper client protocol, converting between packets and
+// the types of package zk. Jute is ZooKeeper's serialization format; the records are defined in
+// zookeeper.jute in its source tree.
 //
-// All numbers are big-endian. A buffer, string or vector is preceded by its length, and -1 stands
-// for null.
+// Integers are big-endian. Buffers, strings and vectors have a 32-bit length prefix, where -1 means
+// null. Each packet travels in a length-prefixed frame, which the encoders and decoders here
+// exclude: write it with BeginFrame and EndFrame, and read it with package framing.
 package jute
 
 import (
@@ -12,14 +12,14 @@ import (
 	"fmt"
 )
 
-// MaxFrame is the largest packet that a ZooKeeper server takes from a client, in bytes without the
-// four of its length (jute.maxbuffer, 0xfffff).
+// MaxFrame is the size in bytes of the largest packet that a server accepts, excluding the length
+// prefix. It is the default of jute.maxbuffer.
 const MaxFrame = 0xfffff
 
-// BeginFrame appends room for a frame's length; EndFrame fills it in.
+// BeginFrame appends a placeholder for a frame's length, which EndFrame fills in.
 func BeginFrame(b []byte) []byte { return append(b, 0, 0, 0, 0) }
 
-// EndFrame writes the length of the frame whose BeginFrame was called when b had start bytes.
+// EndFrame completes the frame that begins at b[start] and extends to the end of b.
 func EndFrame(b []byte, start int) []byte {
 	binary.BigEndian.PutUint32(b[start:], uint32(len(b)-start-4))
 	return b
@@ -39,7 +39,7 @@ func AppendBool(b []byte, v bool) []byte {
 	return append(b, 0)
 }
 
-// AppendBuffer appends length and bytes; nil is null, which differs from empty.
+// AppendBuffer appends a byte buffer. A nil slice is encoded as null, which differs from empty.
 func AppendBuffer(b, v []byte) []byte {
 	if v == nil {
 		return AppendInt(b, -1)
@@ -59,22 +59,22 @@ func AppendStrings(b []byte, v []string) []byte {
 	return b
 }
 
-// Decoder reads primitives one after the other. After the first failure every read gives a zero
-// value and Err says where the bytes ended; so a record is read whole and checked once.
+// Decoder reads consecutive values from a packet. After an error, every read returns a zero value,
+// so callers can decode a whole record and check Err once.
 type Decoder struct {
-	b   []byte
-	off int
-	err error
+	data   []byte
+	offset int
+	err    error
 }
 
-// NewDecoder reads from b, which it never keeps: strings and buffers are copies.
-func NewDecoder(b []byte) *Decoder { return &Decoder{b: b} }
+// NewDecoder returns a Decoder for b. Decoded values never alias b.
+func NewDecoder(b []byte) *Decoder { return &Decoder{data: b} }
 
-// Err is the first failure, nil if there was none.
+// Err returns the first decoding error, if any.
 func (d *Decoder) Err() error { return d.err }
 
-// Rest is the number of bytes not read yet.
-func (d *Decoder) Rest() int { return len(d.b) - d.off }
+// Remaining returns the number of unread bytes.
+func (d *Decoder) Remaining() int { return len(d.data) - d.offset }
 
 // fail records the first failure.
 func (d *Decoder) fail(format string, args ...any) {
@@ -83,17 +83,17 @@ func (d *Decoder) fail(format string, args ...any) {
 	}
 }
 
-// take returns the next n bytes, nil after a failure.
-func (d *Decoder) take(n int, what string) []byte {
+// take consumes n bytes, or returns nil on error. kind names the value in the error message.
+func (d *Decoder) take(n int, kind string) []byte {
 	if d.err != nil {
 		return nil
 	}
-	if n > d.Rest() {
-		d.fail("byte %d: %s of %d bytes does not fit into the %d that are left", d.off, what, n, d.Rest())
+	if n > d.Remaining() {
+		d.fail("byte %d: %s needs %d bytes, have %d", d.offset, kind, n, d.Remaining())
 		return nil
 	}
-	d.off += n
-	return d.b[d.off-n : d.off]
+	d.offset += n
+	return d.data[d.offset-n : d.offset]
 }
 
 // Int reads a 32-bit integer.
@@ -112,17 +112,17 @@ func (d *Decoder) Long() int64 {
 	return 0
 }
 
-// Bool reads one byte; anything but 0 is true.
+// Bool reads one byte and reports whether it is nonzero.
 func (d *Decoder) Bool() bool {
 	p := d.take(1, "a boolean")
 	return p != nil && p[0] != 0
 }
 
-// length reads the length of a buffer, string or vector; null reports -1, also if it is a failure.
-func (d *Decoder) length(what string) int {
+// length reads a length prefix. It returns -1 for null and on error.
+func (d *Decoder) length(kind string) int {
 	n := d.Int()
 	if n < -1 {
-		d.fail("byte %d: %s has length %d", d.off-4, what, n)
+		d.fail("byte %d: %s has invalid length %d", d.offset-4, kind, n)
 	}
 	if d.err != nil || n < 0 {
 		return -1
@@ -130,7 +130,7 @@ func (d *Decoder) length(what string) int {
 	return int(n)
 }
 
-// Buffer reads bytes; nil is null.
+// Buffer reads a byte buffer. It returns nil for null.
 func (d *Decoder) Buffer() []byte {
 	n := d.length("a buffer")
 	if n < 0 {
@@ -143,7 +143,7 @@ func (d *Decoder) Buffer() []byte {
 	return append(make([]byte, 0, n), p...)
 }
 
-// String reads a string; null reads as the empty one.
+// String reads a string. It returns "" for null.
 func (d *Decoder) String() string {
 	n := d.length("a string")
 	if n <= 0 {
@@ -152,19 +152,19 @@ func (d *Decoder) String() string {
 	return string(d.take(n, "a string"))
 }
 
-// vector reads the length of a vector whose members take at least size bytes each, so that a false
-// length never makes the reader allocate more than the frame could hold. ok is false for null and
-// after a failure.
-func (d *Decoder) vector(size int, what string) (n int, ok bool) {
-	n = d.length(what)
-	if n > 0 && n > d.Rest()/size {
-		d.fail("byte %d: %s of %d members does not fit into the %d bytes that are left", d.off, what, n, d.Rest())
+// vector reads the length of a vector whose elements occupy at least size bytes each. It rejects a
+// length that the packet cannot hold, so that a peer cannot force a large allocation. ok is false
+// for null and on error.
+func (d *Decoder) vector(size int, kind string) (n int, ok bool) {
+	n = d.length(kind)
+	if n > 0 && n > d.Remaining()/size {
+		d.fail("byte %d: %s has %d elements, but only %d bytes remain", d.offset, kind, n, d.Remaining())
 		return 0, false
 	}
 	return n, n >= 0
 }
 
-// Strings reads a vector of strings; nil is null.
+// Strings reads a vector of strings. It returns nil for null.
 func (d *Decoder) Strings() []string {
 	n, ok := d.vector(4, "a vector of strings")
 	if !ok {

@@ -11,16 +11,18 @@ import (
 	"controllerscope/core/zk"
 )
 
-// raw is bytes written as hex, blanks ignored.
-func raw(t testing.TB, text string) []byte {
+// These tests check the ZooKeeper protocol codec against packets written out in hexadecimal.
+
+// fromHex decodes hexadecimal text, ignoring spaces.
+func fromHex(t testing.TB, text string) []byte {
 	t.Helper()
 	b, err := hex.DecodeString(strings.ReplaceAll(text, " ", ""))
 	require.NoError(t, err)
 	return b
 }
 
-func TestConnect(t *testing.T) {
-	wire := raw(t, "00000000 0000000000000007 00002710 0100000000000002 00000010 000102030405060708090a0b0c0d0e0f")
+func TestHandshakeEncoding(t *testing.T) {
+	wire := fromHex(t, "00000000 0000000000000007 00002710 0100000000000002 00000010 000102030405060708090a0b0c0d0e0f")
 	password := []byte{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15}
 	want := ConnectRequest{LastZxidSeen: 7, TimeoutMS: 10000, SessionID: 0x0100000000000002, Password: password}
 	got, err := DecodeConnectRequest(wire)
@@ -32,15 +34,15 @@ func TestConnect(t *testing.T) {
 	require.NoError(t, err)
 	assert.True(t, got.HasReadOnly && got.ReadOnly)
 
-	answer := ConnectResponse{TimeoutMS: 4000, SessionID: 5, Password: password, HasReadOnly: true}
-	wire = raw(t, "00000000 00000fa0 0000000000000005 00000010 000102030405060708090a0b0c0d0e0f 00")
-	assert.Equal(t, wire, answer.Append(nil))
+	response := ConnectResponse{TimeoutMS: 4000, SessionID: 5, Password: password, HasReadOnly: true}
+	wire = fromHex(t, "00000000 00000fa0 0000000000000005 00000010 000102030405060708090a0b0c0d0e0f 00")
+	assert.Equal(t, wire, response.Append(nil))
 	back, err := DecodeConnectResponse(wire)
 	require.NoError(t, err)
-	assert.Equal(t, answer, back)
+	assert.Equal(t, response, back)
 }
 
-// requests are one of each kind with its bytes.
+// requests pairs sample requests with their encodings.
 var requests = []struct {
 	name, wire string
 	want       Request
@@ -50,7 +52,7 @@ var requests = []struct {
 		Request{
 			Xid:  1,
 			Code: OpCreate,
-			Op:   zk.Op{Kind: zk.Create, Path: "/a", ACL: worldAll, Mode: zk.EphemeralSequential},
+			Op:   zk.Op{Kind: zk.Create, Path: "/a", ACL: openACL, Mode: zk.EphemeralSequential},
 		}},
 	{"createTTL", "00000001 00000015 00000002 2f61 00000000 00000000 00000005 00000000000003e8",
 		Request{
@@ -103,12 +105,12 @@ var requests = []struct {
 	{"unknown", "0000000c 0000006b", Request{Xid: 12, Code: 107}},
 }
 
-func TestRequests(t *testing.T) {
+func TestRequestEncoding(t *testing.T) {
 	for _, c := range requests {
-		got, err := DecodeRequest(raw(t, c.wire))
+		got, err := DecodeRequest(fromHex(t, c.wire))
 		require.NoError(t, err, c.name)
 		assert.Equal(t, c.want, got, c.name)
-		assert.Equal(t, raw(t, c.wire), c.want.Append(nil), c.name)
+		assert.Equal(t, fromHex(t, c.wire), c.want.Append(nil), c.name)
 	}
 }
 
@@ -118,14 +120,14 @@ func TestWatches(t *testing.T) {
 		{Path: "/c", Kind: zk.ChildWatch}}, w.Watches())
 }
 
-// stat has a different value in every field, so that two exchanged ones are seen.
+// stat has a distinct value in every field, to detect swapped fields.
 var stat = zk.Stat{Czxid: 1, Mzxid: 2, Ctime: 3, Mtime: 4, Version: 5, Cversion: 6, Aversion: 7, EphemeralOwner: 8,
 	DataLength: 9, NumChildren: 10, Pzxid: 11}
 
 const statWire = " 0000000000000001 0000000000000002 0000000000000003 0000000000000004 00000005 00000006 00000007" +
 	" 0000000000000008 00000009 0000000a 000000000000000b"
 
-func TestReplies(t *testing.T) {
+func TestReplyEncoding(t *testing.T) {
 	const header = "00000005 0000000000000063 00000000"
 	multi := Request{
 		Xid:   5,
@@ -163,8 +165,7 @@ func TestReplies(t *testing.T) {
 					{Zxid: 99},
 				},
 			}},
-		// A failed multi answers 0 for what stood before the failure and -2 for what stood after it
-		// (reference, 5.2).
+		// Operations before the failure report OK, and later ones RuntimeInconsistency.
 		{"failed multi", header + " ffffffff 00 00000000 00000000" + " ffffffff 00 ffffff92 ffffff92" +
 			" ffffffff 00 fffffffe fffffffe" + " ffffffff 01 ffffffff",
 			multi, zk.Result{
@@ -181,15 +182,15 @@ func TestReplies(t *testing.T) {
 		{"multi refused whole", "00000005 0000000000000063 fffffffb", multi,
 			zk.Result{Err: zk.MarshallingError, Zxid: 99}},
 	} {
-		assert.Equal(t, raw(t, c.wire), AppendReply(nil, c.request, 99, c.result), c.name)
-		_, got, err := DecodeReply(c.request, raw(t, c.wire))
+		assert.Equal(t, fromHex(t, c.wire), AppendReply(nil, c.request, 99, c.result), c.name)
+		_, got, err := DecodeReply(c.request, fromHex(t, c.wire))
 		require.NoError(t, err, c.name)
 		assert.Equal(t, c.result, got, c.name)
 	}
 }
 
-func TestEvent(t *testing.T) {
-	wire := raw(t, "ffffffff ffffffffffffffff 00000000 00000003 00000003 00000002 2f61")
+func TestNotificationEncoding(t *testing.T) {
+	wire := fromHex(t, "ffffffff ffffffffffffffff 00000000 00000003 00000003 00000002 2f61")
 	assert.Equal(t, wire, AppendEvent(nil, zk.Event{Type: zk.NodeDataChanged, Path: "/a"}))
 	d := NewDecoder(wire)
 	assert.Equal(t, ReplyHeader{Xid: XidNotification, Zxid: -1}, d.ReplyHeader())
@@ -199,28 +200,46 @@ func TestEvent(t *testing.T) {
 
 func TestFrames(t *testing.T) {
 	b := EndFrame(append(BeginFrame([]byte("before")), 1, 2, 3), 6)
-	assert.Equal(t, raw(t, "6265666f7265 00000003 010203"), b)
+	assert.Equal(t, fromHex(t, "6265666f7265 00000003 010203"), b)
 }
 
-func TestDamage(t *testing.T) {
-	for wire, want := range map[string]string{
-		"000000":                     "jute: byte 0: an int of 4 bytes does not fit into the 3 that are left",
-		"00000001 00000004 00000009": "jute: byte 12: a string of 9 bytes does not fit into the 0 that are left",
-		"00000001 00000004 fffffff0": "jute: byte 8: a string has length -16",
-		"00000001 00000001 00000000 00000000 7fffffff": "jute: byte 20: a vector of " +
-			"ACL entries of 2147483647 members does not fit into the 0 bytes that are left",
-		"00000001 0000000e 00000004 00 ffffffff":                      "jute: byte 17: an int of 4 bytes does not fit into the 0 that are left",
-		"00000001 0000000e 00000004 00 ffffffff 00000000 00 00000000": "jute: byte 22: a multi holds create, delete, set and check, not operation 4",
+func TestMalformedRequests(t *testing.T) {
+	for _, test := range []struct{ wire, want string }{
+		{
+			"000000",
+			"jute: byte 0: an int needs 4 bytes, have 3",
+		},
+		{
+			"00000001 00000004 00000009",
+			"jute: byte 12: a string needs 9 bytes, have 0",
+		},
+		{
+			"00000001 00000004 fffffff0",
+			"jute: byte 8: a string has invalid length -16",
+		},
+		{
+			"00000001 00000001 00000000 00000000 7fffffff",
+			"jute: byte 20: a vector of " +
+				"ACL entries has 2147483647 elements, but only 0 bytes remain",
+		},
+		{
+			"00000001 0000000e 00000004 00 ffffffff",
+			"jute: byte 17: an int needs 4 bytes, have 0",
+		},
+		{
+			"00000001 0000000e 00000004 00 ffffffff 00000000 00 00000000",
+			"jute: byte 22: invalid multi opcode 4",
+		},
 	} {
-		_, err := DecodeRequest(raw(t, wire))
-		assert.EqualError(t, err, want, wire)
+		_, err := DecodeRequest(fromHex(t, test.wire))
+		assert.EqualError(t, err, test.want, test.wire)
 	}
 }
 
-// FuzzRequest looks for packets that make the decoder panic, or that change on the way through it.
+// FuzzRequest checks that decoding never panics and that decoded requests survive a round trip.
 func FuzzRequest(f *testing.F) {
 	for _, c := range requests {
-		f.Add(raw(f, c.wire))
+		f.Add(fromHex(f, c.wire))
 	}
 	f.Fuzz(func(t *testing.T, wire []byte) {
 		r, err := DecodeRequest(wire)
@@ -229,13 +248,12 @@ func FuzzRequest(f *testing.F) {
 		}
 		again, err := DecodeRequest(r.Append(nil))
 		require.NoError(t, err)
-		assert.Equal(t, normal(r), normal(again))
+		assert.Equal(t, normalize(r), normalize(again))
 	})
 }
 
-// normal drops the difference between a vector that is null and one that is empty, which the
-// encoder does not keep.
-func normal(r Request) Request {
+// normalize replaces empty watch lists with nil, since the encoder does not distinguish them.
+func normalize(r Request) Request {
 	for _, list := range []*[]string{&r.Watches.Data, &r.Watches.Exist, &r.Watches.Child,
 		&r.Watches.Persistent, &r.Watches.Recursive} {
 		if len(*list) == 0 {
@@ -245,11 +263,11 @@ func normal(r Request) Request {
 	return r
 }
 
-// FuzzReply looks for answers that make the client's side panic.
+// FuzzReply checks that the remaining decoders never panic.
 func FuzzReply(f *testing.F) {
-	f.Add(int32(OpGetData), raw(f, "00000005 0000000000000063 00000000 ffffffff"+statWire))
+	f.Add(int32(OpGetData), fromHex(f, "00000005 0000000000000063 00000000 ffffffff"+statWire))
 	f.Add(int32(OpMulti),
-		raw(f, "00000005 0000000000000063 00000000 00000001 00 00000000 00000002 2f61 ffffffff 01 ffffffff"))
+		fromHex(f, "00000005 0000000000000063 00000000 00000001 00 00000000 00000002 2f61 ffffffff 01 ffffffff"))
 	f.Fuzz(func(_ *testing.T, code int32, wire []byte) {
 		_, _, _ = DecodeReply(Request{Code: OpCode(code)}, wire)
 		_, _ = DecodeConnectRequest(wire)

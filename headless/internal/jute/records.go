@@ -2,31 +2,32 @@ package jute
 
 import "controllerscope/core/zk"
 
-// The xids that are not a request's number.
+// This file encodes the protocol records for handshakes, headers, watches, Stats and ACLs.
+
+// Reserved xids. Ordinary requests use the xid as a sequence number.
 const (
 	XidNotification int32 = -1 // a watch event
 	XidPing         int32 = -2
-	XidAuth         int32 = -4 // the Java client's; others number it like a request
+	XidAuth         int32 = -4 // used by the Java client; go-zookeeper uses an ordinary xid
 	XidSetWatches   int32 = -8
 )
 
 // PasswordLength is the length of a session's password in bytes.
 const PasswordLength = 16
 
-// ConnectRequest is the first packet of a connection: a new session (SessionID 0) or the resumption
-// of one.
+// ConnectRequest is a client's first packet. It resumes a session, or opens one if SessionID is 0.
 type ConnectRequest struct {
 	ProtocolVersion int32
 	LastZxidSeen    int64
 	TimeoutMS       int32
 	SessionID       zk.SessionID
 	Password        []byte
-	// HasReadOnly tells whether the client wrote the read-only byte (not before ZooKeeper 3.4, and
-	// go-zookeeper does not); the answer to one that did not has none either.
+	// HasReadOnly reports whether the optional ReadOnly byte is present. go-zookeeper and clients
+	// older than ZooKeeper 3.4 omit it, and then so does the response.
 	HasReadOnly, ReadOnly bool
 }
 
-// Append appends the record.
+// Append appends the encoding of r to b.
 func (r ConnectRequest) Append(b []byte) []byte {
 	b = AppendInt(b, r.ProtocolVersion)
 	b = AppendLong(b, r.LastZxidSeen)
@@ -44,14 +45,14 @@ func DecodeConnectRequest(b []byte) (ConnectRequest, error) {
 	d := NewDecoder(b)
 	r := ConnectRequest{ProtocolVersion: d.Int(), LastZxidSeen: d.Long(), TimeoutMS: d.Int(),
 		SessionID: zk.SessionID(d.Long()), Password: d.Buffer()}
-	if d.Err() == nil && d.Rest() > 0 {
+	if d.Err() == nil && d.Remaining() > 0 {
 		r.HasReadOnly, r.ReadOnly = true, d.Bool()
 	}
 	return r, d.Err()
 }
 
-// ConnectResponse answers it; SessionID 0 and TimeoutMS 0 mean that the session is gone or the
-// password wrong.
+// ConnectResponse is a server's first packet. SessionID and TimeoutMS are 0 if the session has
+// expired or the password was wrong.
 type ConnectResponse struct {
 	ProtocolVersion       int32
 	TimeoutMS             int32
@@ -60,7 +61,7 @@ type ConnectResponse struct {
 	HasReadOnly, ReadOnly bool
 }
 
-// Append appends the record.
+// Append appends the encoding of r to b.
 func (r ConnectResponse) Append(b []byte) []byte {
 	b = AppendInt(b, r.ProtocolVersion)
 	b = AppendInt(b, r.TimeoutMS)
@@ -77,25 +78,25 @@ func DecodeConnectResponse(b []byte) (ConnectResponse, error) {
 	d := NewDecoder(b)
 	r := ConnectResponse{ProtocolVersion: d.Int(), TimeoutMS: d.Int(), SessionID: zk.SessionID(d.Long()),
 		Password: d.Buffer()}
-	if d.Err() == nil && d.Rest() > 0 {
+	if d.Err() == nil && d.Remaining() > 0 {
 		r.HasReadOnly, r.ReadOnly = true, d.Bool()
 	}
 	return r, d.Err()
 }
 
-// ReplyHeader precedes every packet of a server but the connect response.
+// ReplyHeader starts every server packet after the ConnectResponse.
 type ReplyHeader struct {
 	Xid  int32
 	Zxid int64
 	Err  zk.Code
 }
 
-// Append appends the record.
+// Append appends the encoding of h to b.
 func (h ReplyHeader) Append(b []byte) []byte {
 	return AppendInt(AppendLong(AppendInt(b, h.Xid), h.Zxid), int32(h.Err))
 }
 
-// ReplyHeader reads one.
+// ReplyHeader reads a reply header.
 func (d *Decoder) ReplyHeader() ReplyHeader {
 	return ReplyHeader{Xid: d.Int(), Zxid: d.Long(), Err: zk.Code(d.Int())}
 }
@@ -103,7 +104,7 @@ func (d *Decoder) ReplyHeader() ReplyHeader {
 // stateSyncConnected is the KeeperState that a server writes into every watch event.
 const stateSyncConnected = 3
 
-// AppendEvent appends a watch event with its header (xid -1, zxid -1), without a frame.
+// AppendEvent appends a watch notification, including its reply header.
 func AppendEvent(b []byte, e zk.Event) []byte {
 	b = ReplyHeader{Xid: XidNotification, Zxid: -1}.Append(b)
 	b = AppendInt(b, int32(e.Type))
@@ -111,18 +112,18 @@ func AppendEvent(b []byte, e zk.Event) []byte {
 	return AppendString(b, e.Path)
 }
 
-// Event reads the watch event behind a header with XidNotification.
+// Event reads the WatcherEvent that follows a header with XidNotification.
 func (d *Decoder) Event() zk.Event {
 	t := d.Int()
 	d.Int()
 	e := zk.Event{Type: zk.EventType(t), Path: d.String()}
 	if d.err == nil && (t < int32(zk.NodeCreated) || t > int32(zk.NodeChildrenChanged)) {
-		d.fail("a watch event of type %d; 1 to 4 are known", t)
+		d.fail("invalid watch event type %d (want 1 to 4)", t)
 	}
 	return e
 }
 
-// AppendStat appends a Stat, 68 bytes.
+// AppendStat appends the 68-byte encoding of s.
 func AppendStat(b []byte, s zk.Stat) []byte {
 	b = AppendLong(AppendLong(AppendLong(AppendLong(b, s.Czxid), s.Mzxid), s.Ctime), s.Mtime)
 	b = AppendInt(AppendInt(AppendInt(b, s.Version), s.Cversion), s.Aversion)
@@ -130,20 +131,20 @@ func AppendStat(b []byte, s zk.Stat) []byte {
 	return AppendLong(AppendInt(AppendInt(b, s.DataLength), s.NumChildren), s.Pzxid)
 }
 
-// Stat reads one.
+// Stat reads a znode's metadata.
 func (d *Decoder) Stat() zk.Stat {
 	return zk.Stat{Czxid: d.Long(), Mzxid: d.Long(), Ctime: d.Long(), Mtime: d.Long(),
 		Version: d.Int(), Cversion: d.Int(), Aversion: d.Int(), EphemeralOwner: zk.SessionID(d.Long()),
 		DataLength: d.Int(), NumChildren: d.Int(), Pzxid: d.Long()}
 }
 
-// worldAll is what a nil list in a zk.Op stands for.
-var worldAll = []zk.ACL{{Perms: 31, Scheme: "world", ID: "anyone"}}
+// openACL grants all permissions to everyone (ZooDefs.Ids.OPEN_ACL_UNSAFE).
+var openACL = []zk.ACL{{Perms: 31, Scheme: "world", ID: "anyone"}}
 
-// AppendACL appends a list; nil is world:anyone with all permissions.
+// AppendACL appends an access control list. A nil list grants all permissions to world:anyone.
 func AppendACL(b []byte, acl []zk.ACL) []byte {
 	if acl == nil {
-		acl = worldAll
+		acl = openACL
 	}
 	b = AppendInt(b, int32(len(acl)))
 	for _, a := range acl {
@@ -152,8 +153,8 @@ func AppendACL(b []byte, acl []zk.ACL) []byte {
 	return b
 }
 
-// ACL reads a list; null reads as the empty one, which a server refuses alike, so the result is
-// never nil.
+// ACL reads an access control list. Null becomes an empty list, which a server also rejects; a nil
+// result would be mistaken for the open ACL.
 func (d *Decoder) ACL() []zk.ACL {
 	n, _ := d.vector(12, "a vector of ACL entries")
 	acl := []zk.ACL{}
@@ -163,16 +164,16 @@ func (d *Decoder) ACL() []zk.ACL {
 	return acl
 }
 
-// SetWatches is what a client sends after a reconnect: its watches, and the zxid of the last answer
-// it read.
+// SetWatches restores a client's watches after a reconnect. The server immediately triggers those
+// whose znodes changed after RelativeZxid.
 type SetWatches struct {
 	RelativeZxid       int64
 	Data, Exist, Child []string
-	// Persistent and Recursive are the two lists that SetWatches2 has more.
+	// Persistent and Recursive are present only in OpSetWatches2.
 	Persistent, Recursive []string
 }
 
-// Watches lists them as a Store takes them.
+// Watches returns the data, exist and child watches in the form that zk.Store.Heal takes.
 func (w SetWatches) Watches() []zk.Watch {
 	out := make([]zk.Watch, 0, len(w.Data)+len(w.Exist)+len(w.Child))
 	for _, p := range w.Data {

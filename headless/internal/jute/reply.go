@@ -2,11 +2,11 @@ package jute
 
 import "controllerscope/core/zk"
 
-// AppendReply appends the answer to a request: header and, if it succeeded or is a multi with
-// results, its body. Without a frame. zxid is the server's last transaction as the answer shows it.
+// AppendReply appends a ZooKeeper server's response to r. zxid is the server's latest transaction.
+// A failed request has no body, unless it is a multi with per-operation results.
 func AppendReply(b []byte, r Request, zxid int64, res zk.Result) []byte {
 	if r.Code == OpMulti && res.Results != nil {
-		// The header of a multi never says that one of its operations failed: the results do.
+		// The header reports success even if an operation failed; errors are in the results.
 		b = ReplyHeader{Xid: r.Xid, Zxid: zxid}.Append(b)
 		return appendMultiResults(b, r, res)
 	}
@@ -35,8 +35,8 @@ func AppendReply(b []byte, r Request, zxid int64, res zk.Result) []byte {
 	return b
 }
 
-// resultCode is the code under which a multi's result is written: every create that is not a plain
-// one answers as create2, as the server does (OpResult.CreateResult with a Stat).
+// resultCode returns the opcode that labels a result in a multi. Every create variant that returns
+// a Stat is labeled create2, as in OpResult.CreateResult.
 func resultCode(code OpCode, op zk.Op) OpCode {
 	switch code {
 	case OpCreate, OpCreate2, OpCreateContainer, OpCreateTTL:
@@ -47,29 +47,29 @@ func resultCode(code OpCode, op zk.Op) OpCode {
 	return code
 }
 
-// appendMultiResults appends every operation's result; in a failed multi all of them are errors,
-// code 0 those before the first failure.
+// appendMultiResults appends the result of each operation. If the multi failed, all are encoded as
+// error results, with code OK for those before the failing operation.
 func appendMultiResults(b []byte, r Request, res zk.Result) []byte {
-	for i, one := range res.Results {
+	for i, item := range res.Results {
 		if res.Err != zk.OK {
-			b = AppendInt(appendMultiHeader(b, OpError, false, int32(one.Err)), int32(one.Err))
+			b = AppendInt(appendMultiHeader(b, OpError, false, int32(item.Err)), int32(item.Err))
 			continue
 		}
 		code := resultCode(r.Codes[i], r.Op.Ops[i])
 		b = appendMultiHeader(b, code, false, 0)
 		switch code {
 		case OpCreate:
-			b = AppendString(b, one.Path)
+			b = AppendString(b, item.Path)
 		case OpCreate2:
-			b = AppendStat(AppendString(b, one.Path), one.Stat)
+			b = AppendStat(AppendString(b, item.Path), item.Stat)
 		case OpSetData:
-			b = AppendStat(b, one.Stat)
+			b = AppendStat(b, item.Stat)
 		}
 	}
 	return appendMultiHeader(b, -1, true, -1)
 }
 
-// DecodeReply reads the answer to r, a packet whose xid is neither a notification's nor a ping's.
+// DecodeReply decodes the response to r. The caller must have matched the two by xid.
 func DecodeReply(r Request, b []byte) (ReplyHeader, zk.Result, error) {
 	d := NewDecoder(b)
 	h := d.ReplyHeader()
@@ -98,7 +98,7 @@ func DecodeReply(r Request, b []byte) (ReplyHeader, zk.Result, error) {
 	return h, res, d.Err()
 }
 
-// multiResults reads the results of a multi; the first failure becomes the error of the whole.
+// multiResults reads the results of a multi and sets res.Err to the first error among them.
 func (d *Decoder) multiResults(res *zk.Result) {
 	res.Results = []zk.Result{}
 	for {
@@ -106,24 +106,24 @@ func (d *Decoder) multiResults(res *zk.Result) {
 		if done || d.err != nil {
 			return
 		}
-		one := zk.Result{Zxid: res.Zxid}
+		item := zk.Result{Zxid: res.Zxid}
 		switch code {
 		case OpError:
-			one.Err = zk.Code(d.Int())
+			item.Err = zk.Code(d.Int())
 		case OpCreate:
-			one.Path = d.String()
+			item.Path = d.String()
 		case OpCreate2:
-			one.Path, one.Stat = d.String(), d.Stat()
+			item.Path, item.Stat = d.String(), d.Stat()
 		case OpSetData:
-			one.Stat = d.Stat()
+			item.Stat = d.Stat()
 		case OpDelete, OpCheck:
 		default:
-			d.fail("byte %d: a result of operation %d (error %d) in the answer to a multi", d.off, code, err)
+			d.fail("byte %d: invalid opcode %d (error %d) in multi response", d.offset, code, err)
 			return
 		}
 		if res.Err == zk.OK {
-			res.Err = one.Err
+			res.Err = item.Err
 		}
-		res.Results = append(res.Results, one)
+		res.Results = append(res.Results, item)
 	}
 }

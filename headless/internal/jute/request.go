@@ -2,11 +2,12 @@ package jute
 
 import "controllerscope/core/zk"
 
-// OpCode is the code of a request on the wire (ZooDefs.OpCode).
+// OpCode identifies the type of a ZooKeeper request. It mirrors ZooDefs.OpCode.
 type OpCode int32
 
+// The supported opcodes.
 const (
-	OpError           OpCode = -1 // in the results of a multi only
+	OpError           OpCode = -1 // only in the results of a multi
 	OpCreate          OpCode = 1
 	OpDelete          OpCode = 2
 	OpExists          OpCode = 3
@@ -14,13 +15,13 @@ const (
 	OpSetData         OpCode = 5
 	OpGetACL          OpCode = 6
 	OpSetACL          OpCode = 7
-	OpGetChildren     OpCode = 8 // the answer has no Stat
+	OpGetChildren     OpCode = 8 // the response has no Stat
 	OpSync            OpCode = 9
 	OpPing            OpCode = 11
 	OpGetChildren2    OpCode = 12
-	OpCheck           OpCode = 13 // inside a multi only
+	OpCheck           OpCode = 13 // only inside a multi
 	OpMulti           OpCode = 14
-	OpCreate2         OpCode = 15 // the answer has a Stat
+	OpCreate2         OpCode = 15 // the response includes a Stat
 	OpCreateContainer OpCode = 19
 	OpCreateTTL       OpCode = 21
 	OpAuth            OpCode = 100
@@ -29,23 +30,23 @@ const (
 	OpClose           OpCode = -11
 )
 
-// Request is one packet of a client after the connect request.
+// Request is any client packet after the ConnectRequest.
 type Request struct {
 	Xid  int32
 	Code OpCode
-	// Op is what the store is asked; its Kind is 0 for ping, close, setWatches and codes that are
-	// not known.
+	// Op is the operation for the store. Its Kind is 0 for ping, close, setWatches and unknown
+	// opcodes.
 	Op zk.Op
-	// Codes are the codes of Op.Ops in a multi: the answer repeats them.
+	// Codes holds the opcode of each element of Op.Ops, which determines the format of its result.
 	Codes []OpCode
-	// Watches of setWatches and setWatches2.
+	// Watches is the body of OpSetWatches and OpSetWatches2.
 	Watches SetWatches
-	// AuthType is a number that clients write before a credential and servers ignore.
+	// AuthType is the type field of an AuthPacket. Servers ignore it.
 	AuthType int32
 }
 
-// DecodeRequest reads a packet. A code that is not known is no error: the server answers it with
-// UNIMPLEMENTED.
+// DecodeRequest decodes a client packet. An unknown opcode is not an error, so that the server can
+// respond with zk.Unimplemented.
 func DecodeRequest(b []byte) (Request, error) {
 	d := NewDecoder(b)
 	r := Request{Xid: d.Int(), Code: OpCode(d.Int())}
@@ -60,14 +61,14 @@ func DecodeRequest(b []byte) (Request, error) {
 		if r.Code == OpSetWatches2 {
 			r.Watches.Persistent, r.Watches.Recursive = d.Strings(), d.Strings()
 		}
-	case OpCheck: // known inside a multi only
+	case OpCheck: // treated as unknown outside a multi
 	default:
 		r.Op, _ = d.op(r.Code)
 	}
 	return r, d.Err()
 }
 
-// op reads the body of a request for a single node; ok is false if the code is none of those.
+// op reads the body of a single-znode request. ok is false for other opcodes.
 func (d *Decoder) op(code OpCode) (op zk.Op, ok bool) {
 	switch code {
 	case OpCreate, OpCreate2, OpCreateContainer, OpCreateTTL:
@@ -99,7 +100,7 @@ func (d *Decoder) op(code OpCode) (op zk.Op, ok bool) {
 	return op, true
 }
 
-// multi reads the operations of a multi up to the header that says done.
+// multi reads the operations of a multi, up to the terminating header.
 func (d *Decoder) multi() (zk.Op, []OpCode) {
 	op := zk.Op{Kind: zk.Multi, Ops: []zk.Op{}}
 	codes := []OpCode{}
@@ -109,16 +110,16 @@ func (d *Decoder) multi() (zk.Op, []OpCode) {
 		if done || d.err != nil {
 			return op, codes
 		}
-		one, ok := d.op(code)
-		if !ok || !(one.Kind.IsWrite() || one.Kind == zk.Check) || one.Kind == zk.SetACL {
-			d.fail("byte %d: a multi holds create, delete, set and check, not operation %d", d.off, code)
+		item, ok := d.op(code)
+		if !ok || !(item.Kind.IsWrite() || item.Kind == zk.Check) || item.Kind == zk.SetACL {
+			d.fail("byte %d: invalid multi opcode %d", d.offset, code)
 			return op, codes
 		}
-		op.Ops, codes = append(op.Ops, one), append(codes, code)
+		op.Ops, codes = append(op.Ops, item), append(codes, code)
 	}
 }
 
-// Append appends the packet, without a frame.
+// Append appends the encoding of r to b.
 func (r Request) Append(b []byte) []byte {
 	b = AppendInt(AppendInt(b, r.Xid), int32(r.Code))
 	switch r.Code {
@@ -142,7 +143,7 @@ func (r Request) Append(b []byte) []byte {
 	return appendOp(b, r.Code, r.Op)
 }
 
-// appendOp appends the body of a request for a single node, nothing for other codes.
+// appendOp appends the body of a single-znode request. It ignores other opcodes.
 func appendOp(b []byte, code OpCode, op zk.Op) []byte {
 	switch code {
 	case OpCreate, OpCreate2, OpCreateContainer, OpCreateTTL:
@@ -164,7 +165,8 @@ func appendOp(b []byte, code OpCode, op zk.Op) []byte {
 	return b
 }
 
-// appendMultiHeader precedes each operation and each result of a multi, and ends both lists.
+// appendMultiHeader appends a MultiHeader. One precedes each operation or result, and one with done
+// set terminates the list.
 func appendMultiHeader(b []byte, code OpCode, done bool, err int32) []byte {
 	return AppendInt(AppendBool(AppendInt(b, int32(code)), done), err)
 }
