@@ -15,9 +15,8 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// BenchmarkPipelined makes the same calls through one go-zookeeper client, from 64 goroutines, to a
-// real standalone server and to the emulator over TCP and over a pipe: compare the three lines of
-// each call.
+// BenchmarkPipelined compares the throughput of a real ZooKeeper server with that of the emulator
+// over TCP and over a pipe. In each case, 64 goroutines share one client.
 func BenchmarkPipelined(b *testing.B) {
 	real := zkensemble.ForTest(b, zkensemble.Options{}).Connect()
 	s := New(zkmem.New(zkmem.Options{}), Options{})
@@ -38,7 +37,7 @@ func BenchmarkPipelined(b *testing.B) {
 	}
 }
 
-// pipelined makes b.N calls on a node of its own.
+// pipelined makes b.N calls on a new znode.
 func pipelined(b *testing.B, call, address string, dial gozk.Dialer) {
 	c, _, err := gozk.Connect([]string{address}, 10*time.Second, gozk.WithDialer(dial), gozk.WithLogInfo(false))
 	require.NoError(b, err)
@@ -47,10 +46,10 @@ func pipelined(b *testing.B, call, address string, dial gozk.Dialer) {
 	base, err := c.Create("/bench-", data, gozk.FlagSequence, open)
 	require.NoError(b, err)
 	var next atomic.Int64
-	var wait sync.WaitGroup
+	var wg sync.WaitGroup
 	b.ResetTimer()
 	for range 64 {
-		wait.Go(func() {
+		wg.Go(func() {
 			for i := next.Add(1); i <= int64(b.N); i = next.Add(1) {
 				var err error
 				switch call {
@@ -68,6 +67,6 @@ func pipelined(b *testing.B, call, address string, dial gozk.Dialer) {
 			}
 		})
 	}
-	wait.Wait()
+	wg.Wait()
 	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "calls/s")
 }

@@ -12,12 +12,13 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
+// This file implements the read and write loops of a client connection.
+
 const (
-	// handshakeTimeout is how long a connection may stay without a session (NIOServerCnxnFactory's
-	// default).
+	// handshakeTimeout limits how long a connection may go without a session. It is the default of
+	// zookeeper.nio.sessionlessCnxnTimeout.
 	handshakeTimeout = 10 * time.Second
-	// maxQueued is how many bytes of answers may wait for a client before its further requests wait
-	// too.
+	// maxQueued is the number of unsent bytes above which the server stops reading from a client.
 	maxQueued = 4 << 20
 )
 
@@ -29,10 +30,10 @@ type conn struct {
 	stats   counters
 
 	mu       sync.Mutex
-	wake     sync.Cond // the queue, finishing or aborted changed
-	queue    []byte    // frames that wait to be written
-	finished bool      // nothing more will be queued: write the rest, then close
-	aborted  bool      // closed
+	wake     sync.Cond // signals a change to queue, finished or aborted
+	queue    []byte    // frames waiting to be written
+	finished bool      // close once the queue is flushed
+	aborted  bool      // already closed
 }
 
 func newConn(s *Server, nc net.Conn) *conn {
@@ -41,7 +42,7 @@ func newConn(s *Server, nc net.Conn) *conn {
 	return c
 }
 
-// send queues one frame; body appends what it holds.
+// send queues a frame whose contents are appended by body. It never waits for the network.
 func (c *conn) send(body func([]byte) []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -55,13 +56,13 @@ func (c *conn) send(body func([]byte) []byte) {
 	c.wake.Broadcast()
 }
 
-// received counts a packet of the client.
-func (c *conn) received() {
+// countReceived counts a packet from the client.
+func (c *conn) countReceived() {
 	c.stats.received.Add(1)
 	c.server.stats.received.Add(1)
 }
 
-// sendRaw queues bytes that are no frame.
+// sendRaw queues text without a length prefix.
 func (c *conn) sendRaw(text string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -69,8 +70,8 @@ func (c *conn) sendRaw(text string) {
 	c.wake.Broadcast()
 }
 
-// finish closes the connection after what is queued has been written, which a client that does not
-// read cannot delay for ever.
+// finish closes the connection once the queue is flushed. The write deadline keeps a client that
+// has stopped reading from holding it open.
 func (c *conn) finish() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -79,7 +80,7 @@ func (c *conn) finish() {
 	c.wake.Broadcast()
 }
 
-// abort closes the connection at once.
+// abort closes the connection immediately, discarding queued output.
 func (c *conn) abort() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -88,10 +89,10 @@ func (c *conn) abort() {
 	c.wake.Broadcast()
 }
 
-// write is the goroutine that empties the queue.
-func (c *conn) write() {
+// writeLoop flushes the queue until the connection closes.
+func (c *conn) writeLoop() {
 	defer c.server.running.Done()
-	defer c.server.ended(c)
+	defer c.server.writerExited(c)
 	var out []byte
 	for {
 		c.mu.Lock()
@@ -114,8 +115,9 @@ func (c *conn) write() {
 	}
 }
 
-// room waits while the client leaves too much unread; false means that the connection is over.
-func (c *conn) room() bool {
+// awaitQueueSpace blocks while the queue is over maxQueued. It returns false if the connection is
+// closing.
+func (c *conn) awaitQueueSpace() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for len(c.queue) > maxQueued && !c.finished && !c.aborted {
@@ -124,11 +126,10 @@ func (c *conn) room() bool {
 	return !c.finished && !c.aborted
 }
 
-// read is the goroutine that takes packets. Whatever is wrong with them ends this connection and
-// nothing else.
-func (c *conn) read() {
+// readLoop decodes and executes requests. A malformed packet closes only this connection.
+func (c *conn) readLoop() {
 	defer c.server.running.Done()
-	defer c.server.dropped(c)
+	defer c.server.readerExited(c)
 	in := bufio.NewReader(c.net)
 	_ = c.net.SetReadDeadline(time.Now().Add(handshakeTimeout))
 	if c.handshake(in) != nil {
@@ -136,7 +137,7 @@ func (c *conn) read() {
 	}
 	_ = c.net.SetReadDeadline(time.Time{})
 	var frame []byte
-	for c.room() {
+	for c.awaitQueueSpace() {
 		var err error
 		if frame, err = framing.Append(frame[:0], in, jute.MaxFrame); err != nil {
 			if oversized, ok := errors.AsType[*framing.SizeError](err); ok {
@@ -145,23 +146,24 @@ func (c *conn) read() {
 			return
 		}
 		r, err := jute.DecodeRequest(frame)
-		if err != nil || !c.server.request(c, r) {
+		if err != nil || !c.server.handleRequest(c, r) {
 			return
 		}
 	}
 }
 
-// errFourLetterWord ends a connection that sent one.
-var errFourLetterWord = errors.New("zkserver: a four-letter word was answered")
+// errFourLetterWord stops readLoop after a four-letter command, which is the only exchange on its
+// connection.
+var errFourLetterWord = errors.New("zkserver: four-letter command completed")
 
-// handshake takes the connect request, or a four-letter word in its place.
+// handshake handles the first message: a connect request or a four-letter command.
 func (c *conn) handshake(in *bufio.Reader) error {
 	head, err := in.Peek(4)
 	if err != nil {
 		return err
 	}
 	if text, ok := c.server.fourLetterWord(string(head)); ok {
-		c.received()
+		c.countReceived()
 		c.sendRaw(text)
 		c.finish()
 		return errFourLetterWord

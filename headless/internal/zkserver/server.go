@@ -1,17 +1,16 @@
-// Package zkserver puts ZooKeeper's wire protocol in front of a zk.Store: over TCP for any client,
-// over net.Pipe for one in the same process. Sessions live by the wall clock here, with ZooKeeper's
-// ticks.
+// Package zkserver serves a zk.Store over the ZooKeeper wire protocol, so that real clients such as
+// zkCli and Kafka can use the emulator. Clients connect over TCP or, in the same process, over a
+// pipe. Sessions expire in real time, on tick boundaries as in ZooKeeper.
 //
-// One lock orders everything, as a standalone server's request pipeline does: a request is applied
-// and its watch events and its answer are queued at their connections under it, so each client sees
-// events before the answers that show the change. Every connection has a goroutine that reads and
-// one that writes; neither ever holds the lock while it waits for the network.
+// A single mutex takes the place of a standalone server's request pipeline. While holding it, the
+// server applies a request, queues the notifications and then queues the response. This provides
+// ZooKeeper's guarantee that a client is notified of a change before it can read the new state.
+// Each connection has a reader and a writer goroutine, and neither holds the mutex while waiting
+// for the network, so a slow client cannot block the others.
 package zkserver
 
 import (
 	"crypto/rand"
-	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -19,24 +18,23 @@ import (
 	"sync"
 	"time"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/jute"
 )
 
-// Options of a server; zero values have defaults.
+// Options configures a Server. Zero values select ZooKeeper's defaults.
 type Options struct {
-	TickMS            int32 // tickTime, 2000; sessions expire at the end of one
-	MinSessionMS      int32 // minSessionTimeout, 2 ticks
-	MaxSessionMS      int32 // maxSessionTimeout, 20 ticks
-	CheckContainersMS int64 // znode.container.checkIntervalMs, zk.CheckContainersEveryMS; at the end of a tick
+	TickMS            int32 // tickTime; default 2000
+	MinSessionMS      int32 // minSessionTimeout; default 2 ticks
+	MaxSessionMS      int32 // maxSessionTimeout; default 20 ticks
+	CheckContainersMS int64 // znode.container.checkIntervalMs; default one minute
 }
 
-// Server serves one Store. Make it with New; after Close it is finished.
+// Server is a standalone ZooKeeper server backed by a zk.Store. It is safe for concurrent use.
 type Server struct {
-	opts    Options
+	options Options
 	started time.Time
-	secret  [16]byte // makes passwords; new in every server, since sessions do not outlive it
+	secret  [16]byte // random key for deriving session passwords
 	stop    chan struct{}
 	running sync.WaitGroup
 
@@ -47,20 +45,12 @@ type Server struct {
 	listeners map[net.Listener]struct{}
 	lastZxid  int64
 	closed    bool
-	fault     error // what the Store failed with, if it did
-	waits     latency
-	stats     counters // needs no lock
+	storeErr  error // first error from the store
+	latency   latency
+	stats     counters // atomic; not guarded by mu
 }
 
-// session is a ZooKeeper session; conn is nil while its client is away.
-type session struct {
-	id        zk.SessionID
-	timeoutMS int32
-	expires   int64 // wall clock ms, a multiple of the tick
-	conn      *conn
-}
-
-// New starts a server over a store that nobody else uses from now on.
+// New starts a server, which takes ownership of store. The caller must call Close.
 func New(store zk.Store, o Options) *Server {
 	if o.TickMS <= 0 {
 		o.TickMS = 2000
@@ -74,7 +64,7 @@ func New(store zk.Store, o Options) *Server {
 	if o.CheckContainersMS <= 0 {
 		o.CheckContainersMS = zk.CheckContainersEveryMS
 	}
-	s := &Server{opts: o, started: time.Now(), stop: make(chan struct{}), store: store,
+	s := &Server{options: o, started: time.Now(), stop: make(chan struct{}), store: store,
 		sessions: map[zk.SessionID]*session{}, conns: map[*conn]struct{}{}, listeners: map[net.Listener]struct{}{}}
 	_, _ = rand.Read(s.secret[:]) // never fails (crypto/rand)
 	s.running.Add(1)
@@ -82,10 +72,10 @@ func New(store zk.Store, o Options) *Server {
 	return s
 }
 
-// now is the server's wall clock in ms.
+// now returns the current Unix time in milliseconds.
 func now() int64 { return time.Now().UnixMilli() }
 
-// Serve takes connections until the listener or the server is closed; then it reports nil.
+// Serve accepts connections on l. It returns nil when the listener or the server is closed.
 func (s *Server) Serve(l net.Listener) error {
 	s.mu.Lock()
 	closed := s.closed
@@ -108,8 +98,8 @@ func (s *Server) Serve(l net.Listener) error {
 	}
 }
 
-// Dial gives the client's end of a new connection in this process. net.Pipe has no buffer: a client
-// must read and write in different goroutines, as every ZooKeeper client does.
+// Dial opens an in-process connection. It is unbuffered, so a client that pipelines requests should
+// read and write in separate goroutines.
 func (s *Server) Dial() (net.Conn, error) {
 	client, server := net.Pipe()
 	if !s.ServeConn(server) {
@@ -132,8 +122,8 @@ func (c pipeConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// ServeConn serves one connection in the background and closes it at the end; false means that the
-// server is closed.
+// ServeConn takes ownership of nc and serves it in the background. It returns false if the server
+// is closed.
 func (s *Server) ServeConn(nc net.Conn) bool {
 	c := newConn(s, nc)
 	s.mu.Lock()
@@ -144,13 +134,12 @@ func (s *Server) ServeConn(nc net.Conn) bool {
 	}
 	s.conns[c] = struct{}{}
 	s.running.Add(2)
-	go c.read()
-	go c.write()
+	go c.readLoop()
+	go c.writeLoop()
 	return true
 }
 
-// Close ends every connection and releases the store. Sessions are not expired: the server just
-// stops.
+// Close closes all listeners and connections and shuts down the store. It does not expire sessions.
 func (s *Server) Close() error {
 	s.mu.Lock()
 	if s.closed {
@@ -167,22 +156,21 @@ func (s *Server) Close() error {
 	}
 	s.mu.Unlock()
 	s.running.Wait()
-	return errors.Join(s.fault, s.store.Shutdown())
+	return errors.Join(s.storeErr, s.store.Shutdown())
 }
 
-// Err is what the Store failed with; after that the server has closed every connection and takes no
-// new one.
+// Err returns the store's first error, if any. After one, the server refuses all sessions.
 func (s *Server) Err() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.fault
+	return s.storeErr
 }
 
-// failed stops everything after the Store itself failed: no answer would be true any more. The lock
-// is held.
-func (s *Server) failed(err error) {
-	if s.fault == nil {
-		s.fault = err
+// fail records a store error and disconnects all clients, because the store's state can no longer
+// be trusted. s.mu must be held.
+func (s *Server) fail(err error) {
+	if s.storeErr == nil {
+		s.storeErr = err
 	}
 	for c := range s.conns {
 		c.abort()
@@ -192,8 +180,8 @@ func (s *Server) failed(err error) {
 // tick expires sessions at the end of each tick and removes empty containers.
 func (s *Server) tick() {
 	defer s.running.Done()
-	tick := int64(s.opts.TickMS)
-	nextCheck := now() + s.opts.CheckContainersMS
+	tick := int64(s.options.TickMS)
+	nextCheck := now() + s.options.CheckContainersMS
 	for {
 		t := now()
 		select {
@@ -204,85 +192,37 @@ func (s *Server) tick() {
 		s.mu.Lock()
 		s.expire(now())
 		if t := now(); t >= nextCheck {
-			nextCheck = t + s.opts.CheckContainersMS
+			nextCheck = t + s.options.CheckContainersMS
 			s.checkContainers(t)
 		}
 		s.mu.Unlock()
 	}
 }
 
-// expire ends the sessions whose time has come, lowest id first. The lock is held.
-func (s *Server) expire(at int64) {
-	for _, id := range kafka.SortedKeys(s.sessions) {
-		ses := s.sessions[id]
-		if ses.expires > at || s.fault != nil {
-			continue
-		}
-		fx, err := s.store.Expire(at, id)
-		if err != nil {
-			s.failed(err)
-			return
-		}
-		s.deliver(fx)
-		s.forget(ses)
-	}
-}
-
-// forget drops an ended session and, after what is queued, its connection. The lock is held.
-func (s *Server) forget(ses *session) {
-	delete(s.sessions, ses.id)
-	if ses.conn != nil {
-		ses.conn.session = nil
-		ses.conn.finish()
-		ses.conn = nil
-	}
-}
-
-// checkContainers has the store remove what it removes by itself. The lock is held.
-func (s *Server) checkContainers(at int64) {
+// checkContainers deletes empty containers, like ZooKeeper's ContainerManager. s.mu must be held.
+func (s *Server) checkContainers(nowMS int64) {
 	checker, ok := s.store.(zk.ContainerChecker)
-	if !ok || s.fault != nil {
+	if !ok || s.storeErr != nil {
 		return
 	}
-	for _, fx := range checker.CheckContainers(at) {
-		s.deliver(fx)
+	for _, effects := range checker.CheckContainers(nowMS) {
+		s.deliver(effects)
 	}
 }
 
-// deliver queues the watch events of one transaction, in the server's order. The lock is held.
-func (s *Server) deliver(fx zk.Effects) {
-	s.saw(fx.Zxid)
-	for _, f := range fx.Fired {
-		if ses := s.sessions[f.Session]; ses != nil && ses.conn != nil {
-			ses.conn.send(func(b []byte) []byte { return jute.AppendEvent(b, f.Event) })
+// deliver queues the notifications of one transaction in order. s.mu must be held.
+func (s *Server) deliver(effects zk.Effects) {
+	s.recordZxid(effects.Zxid)
+	for _, f := range effects.Fired {
+		if sess := s.sessions[f.Session]; sess != nil && sess.conn != nil {
+			sess.conn.send(func(b []byte) []byte { return jute.AppendEvent(b, f.Event) })
 		}
 	}
 }
 
-// saw keeps the highest transaction. The lock is held.
-func (s *Server) saw(zxid int64) {
+// recordZxid advances lastZxid. s.mu must be held.
+func (s *Server) recordZxid(zxid int64) {
 	if zxid > s.lastZxid {
 		s.lastZxid = zxid
 	}
-}
-
-// touch moves a session's end to the first tick boundary after its timeout (ExpiryQueue.update).
-// The lock is held.
-func (s *Server) touch(ses *session, at int64) {
-	tick := int64(s.opts.TickMS)
-	ses.expires = ((at+int64(ses.timeoutMS))/tick + 1) * tick
-}
-
-// negotiate keeps an asked timeout within the server's bounds.
-func (s *Server) negotiate(askedMS int32) int32 {
-	return min(max(askedMS, s.opts.MinSessionMS), s.opts.MaxSessionMS)
-}
-
-// password is a function of the session's id.
-func (s *Server) password(id zk.SessionID) []byte {
-	var b [24]byte
-	copy(b[:], s.secret[:])
-	binary.BigEndian.PutUint64(b[16:], uint64(id))
-	sum := sha256.Sum256(b[:])
-	return sum[:jute.PasswordLength]
 }

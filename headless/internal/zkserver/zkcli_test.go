@@ -15,7 +15,8 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// cliScript is the input for zkCli, ZooKeeper's own shell, which tests the server with the Java client.
+// cliScript is the input for zkCli, ZooKeeper's own shell, which tests the server with the Java
+// client.
 const cliScript = `create /a hello
 create -s /a/s- x
 create -e /e y

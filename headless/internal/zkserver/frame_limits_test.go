@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/jute"
 	"controllerscope/headless/internal/memtest"
 )
 
+// A client cannot make the server allocate a large buffer just by announcing a large frame.
 func TestFrameMemoryFollowsBytesReceived(t *testing.T) {
 	s := newServer(t)
 	const connections = 20
@@ -34,8 +34,7 @@ func TestFrameMemoryFollowsBytesReceived(t *testing.T) {
 
 // A client reports ErrConnectionClosed only if its write succeeds and its next read fails.
 func TestOversizedRequestOverTCP(t *testing.T) {
-	s := New(zkmem.New(zkmem.Options{}), Options{})
-	defer s.Close()
+	s := newServer(t)
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	go func() { _ = s.Serve(listener) }()
@@ -44,9 +43,9 @@ func TestOversizedRequestOverTCP(t *testing.T) {
 	defer socket.Close()
 	require.NoError(t, socket.(*net.TCPConn).SetWriteBuffer(128<<10))
 
-	c := &raw{t, socket}
+	c := &rawClient{t, socket}
 	c.connect(jute.ConnectRequest{TimeoutMS: 40_000})
-	c.put(make([]byte, jute.MaxFrame+1))
-	_, err = c.get()
+	c.writeFrame(make([]byte, jute.MaxFrame+1))
+	_, err = c.readFrame()
 	require.ErrorIs(t, err, io.EOF)
 }

@@ -2,7 +2,7 @@ package zkserver
 
 import (
 	"fmt"
-	"sort"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -11,17 +11,17 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Version is what the server calls itself: the release it imitates.
+// This file implements ZooKeeper's admin commands ("four-letter words"), such as ruok and mntr.
+
+// Version is the version string that the server reports. It names the emulated ZooKeeper release.
 const Version = "3.8.0-controllerscope, built on 2022-02-25 08:49 UTC"
 
-// counters are packets of a connection, or of all since the server started. Watch events and
-// answers both count as sent.
+// counters holds packet counts for a connection or the whole server. sent includes notifications.
 type counters struct {
 	received, sent atomic.Int64
 }
 
-// latency is how long requests waited for their answer to be queued, in microseconds, since the
-// server started.
+// latency accumulates request processing times in microseconds.
 type latency struct {
 	count, total, min, max int64
 }
@@ -35,7 +35,7 @@ func (l *latency) add(d time.Duration) {
 	l.count, l.total = l.count+1, l.total+us
 }
 
-// avgMS is the mean in ms as the server writes it: at most four places, at least one.
+// avgMS formats the mean in milliseconds as ZooKeeper does, with one to four decimal places.
 func (l *latency) avgMS() string {
 	if l.count == 0 {
 		return "0.0"
@@ -47,14 +47,14 @@ func (l *latency) avgMS() string {
 	return text
 }
 
-// fourLetterWord answers an operator's word; ok is false if it is none.
+// fourLetterWord returns the output of command w. ok is false if w is not a known command.
 func (s *Server) fourLetterWord(w string) (text string, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch w {
 	case "ruok":
-		if s.fault != nil {
-			return "", true // a server that is not well does not answer
+		if s.storeErr != nil {
+			return "", true // an unhealthy server sends nothing
 		}
 		return "imok", true
 	case "isro":
@@ -66,38 +66,38 @@ func (s *Server) fourLetterWord(w string) (text string, ok bool) {
 	case "mntr":
 		return s.monitor(), true
 	case "conf":
-		return fmt.Sprintf("tickTime=%d\nminSessionTimeout=%d\nmaxSessionTimeout=%d\n", s.opts.TickMS,
-			s.opts.MinSessionMS, s.opts.MaxSessionMS), true
+		return fmt.Sprintf("tickTime=%d\nminSessionTimeout=%d\nmaxSessionTimeout=%d\n", s.options.TickMS,
+			s.options.MinSessionMS, s.options.MaxSessionMS), true
 	case "cons", "crst", "dirs", "dump", "envi", "gtmk", "hash", "lead", "srst", "stmk", "wchc", "wchp", "wchs":
 		return w + " is not executed because it is not in the whitelist.\n", true
 	}
 	return "", false
 }
 
-// header is the first line of srvr and stat.
+// header returns the first line of srvr and stat.
 func (s *Server) header() string { return "Zookeeper version: " + Version + "\n" }
 
-// clients lists the connections, as stat does, in order of their addresses.
+// clients returns the connection list of stat, sorted by address.
 func (s *Server) clients() string {
 	lines := make([]string, 0, len(s.conns))
 	for c := range s.conns {
 		lines = append(lines, fmt.Sprintf(" /%s[%d](queued=0,recved=%d,sent=%d)\n", c.net.RemoteAddr(),
-			connected(c), c.stats.received.Load(), c.stats.sent.Load()))
+			interestOps(c), c.stats.received.Load(), c.stats.sent.Load()))
 	}
-	sort.Strings(lines)
+	slices.Sort(lines)
 	return strings.Join(lines, "")
 }
 
-// connected is 1 for a connection with a session, as the server's interest in reading from it is
-// shown.
-func connected(c *conn) int {
+// interestOps approximates the NIO interest set that stat prints: OP_READ (1) for a connection with
+// a session, and 0 otherwise.
+func interestOps(c *conn) int {
 	if c.session != nil {
 		return 1
 	}
 	return 0
 }
 
-// sizes are the store's, zero if it does not count.
+// sizes returns the store's statistics, or zeros if it keeps none.
 func (s *Server) sizes() zk.Sizes {
 	if z, ok := s.store.(zk.Sizer); ok {
 		return z.Sizes()
@@ -105,15 +105,15 @@ func (s *Server) sizes() zk.Sizes {
 	return zk.Sizes{}
 }
 
-// summary is the body of srvr and stat.
+// summary returns the body of srvr and stat.
 func (s *Server) summary() string {
 	return fmt.Sprintf("Latency min/avg/max: %d/%s/%d\nReceived: %d\nSent: %d\nConnections: %d\nOutstanding: 0\n"+
 		"Zxid: 0x%x\nMode: standalone\nNode count: %d\n",
-		s.waits.min/1000, s.waits.avgMS(), s.waits.max/1000, s.stats.received.Load(),
+		s.latency.min/1000, s.latency.avgMS(), s.latency.max/1000, s.stats.received.Load(),
 		s.stats.sent.Load(), len(s.conns), s.lastZxid, s.sizes().Nodes)
 }
 
-// monitor is mntr: one name and value a line, separated by a tab.
+// monitor returns the output of mntr: one tab-separated name and value per line.
 func (s *Server) monitor() string {
 	z := s.sizes()
 	var b strings.Builder
@@ -122,7 +122,7 @@ func (s *Server) monitor() string {
 	line("server_state", "standalone")
 	line("ephemerals_count", z.Ephemerals)
 	line("num_alive_connections", len(s.conns))
-	line("avg_latency", s.waits.avgMS())
+	line("avg_latency", s.latency.avgMS())
 	line("outstanding_requests", 0)
 	line("znode_count", z.Nodes)
 	line("global_sessions", len(s.sessions))
@@ -130,8 +130,8 @@ func (s *Server) monitor() string {
 	line("packets_received", s.stats.received.Load())
 	line("watch_count", z.Watches)
 	line("uptime", time.Since(s.started).Milliseconds())
-	line("min_latency", s.waits.min/1000)
-	line("max_latency", s.waits.max/1000)
+	line("min_latency", s.latency.min/1000)
+	line("max_latency", s.latency.max/1000)
 	line("approximate_data_size", z.DataBytes)
 	return b.String()
 }
