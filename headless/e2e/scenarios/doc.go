@@ -1,3 +1,3 @@
-// Package scenarios tests that a world on a real ZooKeeper is the world on the emulator. It holds
-// tests only.
+// Package scenarios tests that lessons and fuzzed scripts produce the same trace on real ZooKeeper
+// servers as on the emulator.
 package scenarios

@@ -1,3 +1,3 @@
-// Package zookeeper tests headless/internal/zkreal on servers that the tests start. It holds tests
-// only.
+// Package zookeeper tests package zkreal, and the emulator's assumptions about ensembles, against
+// real ZooKeeper servers. The tests start the servers, which requires Java.
 package zookeeper

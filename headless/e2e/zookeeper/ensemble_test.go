@@ -2,6 +2,7 @@ package zookeeper
 
 import (
 	"fmt"
+	"sync"
 	"testing"
 	"time"
 
@@ -12,61 +13,64 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// What the emulator's ensemble (zkmem.Ensemble, sim's LoseQuorum) claims of a real one, where it
-// can be provoked.
+// These tests confirm that a real ensemble shows the behavior that the simulation models: stale
+// reads, session migration and quorum loss.
 
-// quiet keeps the library's reconnections out of the output.
-type quiet struct{}
+// discardLogger silences go-zookeeper's reconnection messages.
+type discardLogger struct{}
 
-func (quiet) Printf(string, ...any) {}
+func (discardLogger) Printf(string, ...any) {}
 
-// connectTo is a client of one server.
+// connectTo opens a go-zookeeper session and waits until it is established.
 func connectTo(t *testing.T, timeout time.Duration, servers ...string) *gozk.Conn {
 	t.Helper()
-	c, _, err := gozk.Connect(servers, timeout, gozk.WithLogInfo(false), gozk.WithLogger(quiet{}))
+	c, _, err := gozk.Connect(servers, timeout, gozk.WithLogInfo(false), gozk.WithLogger(discardLogger{}))
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
-	require.Eventually(t, func() bool { return c.State() == gozk.StateHasSession }, 20*time.Second, 10*time.Millisecond)
+	require.Eventually(t, func() bool { return c.State() == gozk.StateHasSession }, hangTimeout, 10*time.Millisecond)
 	return c
 }
 
-// TestStaleRead: a client of a follower reads what was true a moment ago while a client of another
-// server has written, and never after a sync.
+// A follower can return stale data right after a write through the leader, but not after a sync.
 func TestStaleRead(t *testing.T) {
 	e := ensemble(t)
-	leader := connectTo(t, 10*time.Second, e.Addresses()[e.Leader()])
-	reader := connectTo(t, 10*time.Second, e.Addresses()[e.Follower()])
+	leader := connectTo(t, hangTimeout, e.Addresses()[e.Leader()])
+	reader := connectTo(t, hangTimeout, e.Addresses()[e.Follower()])
 	path, err := leader.Create("/stale-", []byte("-1"), gozk.FlagSequence, gozk.WorldACL(gozk.PermAll))
 	require.NoError(t, err)
-	stale := map[bool]int{}
-	const times = 1500
-	for i := range times {
-		cure := i%2 == 1
+	_, err = reader.Sync(path) // the follower may not have the znode yet
+	require.NoError(t, err)
+	stale := map[bool]int{} // keyed by whether a sync preceded the read
+	// A stale read has to win a race with replication, so keep going until one does.
+	const minReads = 1500
+	deadline := time.Now().Add(hangTimeout)
+	for i := 0; i < minReads || stale[false] == 0 && time.Now().Before(deadline); i++ {
+		synced := i%2 == 1
 		want := fmt.Sprint(i)
 		_, err := leader.Set(path, []byte(want), -1)
 		require.NoError(t, err)
-		if cure {
+		if synced {
 			_, err = reader.Sync(path)
 			require.NoError(t, err)
 		}
 		data, _, err := reader.Get(path)
 		require.NoError(t, err)
 		if string(data) != want {
-			stale[cure]++
+			stale[synced]++
 		}
 	}
-	t.Logf("%d of %d reads from the follower were stale, %d of %d after a sync", stale[false],
-		times/2, stale[true], times/2)
-	assert.Positive(t, stale[false], "a follower lags")
-	assert.Zero(t, stale[true], "a sync is the cure")
+	t.Logf("stale reads: %d without sync, %d with sync", stale[false], stale[true])
+	assert.Positive(t, stale[false], "stale reads without sync")
+	assert.Zero(t, stale[true], "stale reads after sync")
 }
 
-// TestMoveAndLostQuorum: a client whose server dies goes on elsewhere with its session; one whose
-// ensemble has no quorum is not answered, for longer than its timeout, and keeps its session and
-// its ephemeral all the same.
-func TestMoveAndLostQuorum(t *testing.T) {
-	e := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, TickMS: 500})
-	const timeout = 4 * time.Second
+// A session moves to another server when its server dies. It also survives a quorum loss longer
+// than its timeout, because only a leader expires sessions and a new leader restarts their timers.
+func TestSessionSurvivesServerAndQuorumLoss(t *testing.T) {
+	e := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, Config: longSessions})
+	// The test has to wait out this timeout, so it cannot use hangTimeout.
+	const timeout = 20 * time.Second
+	const outage = timeout + 5*time.Second // expiration is rounded up to a tick
 	c := connectTo(t, timeout, e.Addresses()...)
 	id := c.SessionID()
 	_, err := c.Create("/e", nil, gozk.FlagEphemeral, gozk.WorldACL(gozk.PermAll))
@@ -75,10 +79,10 @@ func TestMoveAndLostQuorum(t *testing.T) {
 		if address == c.Server() {
 			require.NoError(t, e.Kill(i))
 			require.Eventually(t, func() bool {
-				there, _, err := c.Exists("/e")
-				return err == nil && there
-			}, 30*time.Second, 50*time.Millisecond)
-			assert.Equal(t, id, c.SessionID(), "the same session at another server")
+				exists, _, err := c.Exists("/e")
+				return err == nil && exists
+			}, hangTimeout, 50*time.Millisecond)
+			assert.Equal(t, id, c.SessionID(), "the session should move to another server")
 			assert.NotEqual(t, address, c.Server())
 			require.NoError(t, e.Restart(i))
 			break
@@ -88,16 +92,18 @@ func TestMoveAndLostQuorum(t *testing.T) {
 	for _, i := range killed {
 		require.NoError(t, e.Kill(i))
 	}
-	require.Eventually(t, func() bool { return c.State() != gozk.StateHasSession }, 30*time.Second, 10*time.Millisecond)
-	for end := time.Now().Add(2 * timeout); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
-		require.NotEqual(t, gozk.StateHasSession, c.State(), "nobody answers without a quorum")
+	require.Eventually(t, func() bool { return c.State() != gozk.StateHasSession }, hangTimeout, 10*time.Millisecond)
+	for end := time.Now().Add(outage); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
+		require.NotEqual(t, gozk.StateHasSession, c.State(), "connected without a quorum")
 	}
+	var restarts sync.WaitGroup
+	defer restarts.Wait()
 	for _, i := range killed {
-		go func() { _ = e.Restart(i) }() // the client says whether it serves
+		restarts.Go(func() { _ = e.Restart(i) }) // one success restores the quorum
 	}
 	require.Eventually(t, func() bool {
-		there, _, err := c.Exists("/e")
-		return err == nil && there
-	}, 60*time.Second, 50*time.Millisecond)
-	assert.Equal(t, id, c.SessionID(), "no session expired meanwhile")
+		exists, _, err := c.Exists("/e")
+		return err == nil && exists
+	}, hangTimeout, 50*time.Millisecond)
+	assert.Equal(t, id, c.SessionID(), "the session should survive the outage")
 }

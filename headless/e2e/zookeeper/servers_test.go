@@ -4,6 +4,7 @@ import (
 	"os"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -11,40 +12,47 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// shared are servers that several tests use; each test has a chroot or a run of its own.
-type shared struct {
-	once sync.Once
-	e    *zkensemble.Ensemble
-	err  error
+// sharedEnsemble is a ZooKeeper deployment that starts on first use. Tests share it by using
+// separate chroots.
+type sharedEnsemble struct {
+	once     sync.Once
+	ensemble *zkensemble.Ensemble
+	err      error
 }
 
-func (s *shared) get(t *testing.T, o zkensemble.Options) *zkensemble.Ensemble {
+func (s *sharedEnsemble) get(t *testing.T, o zkensemble.Options) *zkensemble.Ensemble {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("skipped 1: -short leaves out what needs real ZooKeeper servers")
+		t.Skip("needs real ZooKeeper servers; skipped with -short")
 	}
-	s.once.Do(func() { s.e, s.err = zkensemble.Start(o) })
+	s.once.Do(func() { s.ensemble, s.err = zkensemble.Start(o) })
 	require.NoError(t, s.err)
-	return s.e
+	return s.ensemble
 }
 
-var single, three shared
+var sharedStandalone, sharedQuorum sharedEnsemble
 
-// quick is a tick that lets sessions be as short as 200 ms.
-const quick = 100
+// standaloneTickMS is short so that a test can expire a session quickly.
+const standaloneTickMS = 100
+
+// hangTimeout is the timeout for waits and sessions. Only a bug should exhaust it.
+const hangTimeout = 3 * time.Minute
+
+// longSessions lifts the default cap of 20 ticks on session timeouts.
+var longSessions = map[string]string{"maxSessionTimeout": "600000"}
 
 func standalone(t *testing.T) *zkensemble.Ensemble {
-	return single.get(t, zkensemble.Options{TickMS: quick, Config: map[string]string{"maxSessionTimeout": "30000"}})
+	return sharedStandalone.get(t, zkensemble.Options{TickMS: standaloneTickMS, Config: longSessions})
 }
 
 func ensemble(t *testing.T) *zkensemble.Ensemble {
-	return three.get(t, zkensemble.Options{Servers: 3})
+	return sharedQuorum.get(t, zkensemble.Options{Servers: 3, Config: longSessions})
 }
 
 func TestMain(m *testing.M) {
 	code := m.Run()
-	for _, s := range []*shared{&single, &three} {
-		if s.e != nil && s.e.Stop() != nil {
+	for _, s := range []*sharedEnsemble{&sharedStandalone, &sharedQuorum} {
+		if s.ensemble != nil && s.ensemble.Stop() != nil {
 			code = 1
 		}
 	}
@@ -58,7 +66,7 @@ func address(t *testing.T, s string) zkreal.Address {
 	return a
 }
 
-// newStore opens a store that is shut down at the end of the test, which must succeed.
+// newStore opens a store and checks at the end of the test that it shuts down cleanly.
 func newStore(t *testing.T, connect string) *zkreal.Store {
 	t.Helper()
 	s, err := zkreal.NewStore(address(t, connect), nil)

@@ -1,23 +1,24 @@
 package zkreal
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"strconv"
 	"strings"
 )
 
-// DefaultChroot is where everything goes if a connection string names no chroot.
+// DefaultChroot is the chroot of a ZooKeeper connection string that does not specify one.
 const DefaultChroot = "/controllerscope"
 
 // Address is a parsed connection string.
 type Address struct {
-	Servers []string // host:port each, at least one
-	Chroot  string   // begins with a slash, does not end with one; "" is the server's root
+	Servers []string // at least one host:port
+	Chroot  string   // absolute path without a trailing slash; "" for the server's root
 }
 
-// ParseAddress reads host1:port,host2:port,host3:port/chroot, ZooKeeper's form. A missing port is
-// 2181, a missing chroot DefaultChroot; "/" alone is the server's root.
+// ParseAddress parses a connection string such as "host1:2181,host2:2181/chroot". The port defaults
+// to 2181 and the chroot to DefaultChroot. The chroot "/" selects the server's root.
 func ParseAddress(s string) (Address, error) {
 	hosts, chroot := s, DefaultChroot
 	if i := strings.IndexByte(s, '/'); i >= 0 {
@@ -39,7 +40,7 @@ func ParseAddress(s string) (Address, error) {
 	return a, nil
 }
 
-// String is the connection string again.
+// String formats a as a connection string.
 func (a Address) String() string {
 	chroot := a.Chroot
 	if chroot == "" {
@@ -48,33 +49,33 @@ func (a Address) String() string {
 	return strings.Join(a.Servers, ",") + chroot
 }
 
-// serverAddress completes host or host:port.
+// serverAddress validates host[:port] and adds the default port if there is none.
 func serverAddress(h string) (string, error) {
 	if h == "" {
-		return "", fmt.Errorf("a host is missing; write host:port,host:port/chroot")
+		return "", errors.New("missing host (want host:port,host:port/chroot)")
 	}
 	if !strings.Contains(h, ":") || strings.HasSuffix(h, "]") {
 		h += ":2181"
 	}
 	host, port, err := net.SplitHostPort(h)
 	if err != nil || host == "" {
-		return "", fmt.Errorf("%q is not host:port", h)
+		return "", fmt.Errorf("invalid server %q (want host:port)", h)
 	}
 	if n, err := strconv.Atoi(port); err != nil || n < 1 || n > 65535 {
-		return "", fmt.Errorf("%q is not a port; 1 to 65535 are", port)
+		return "", fmt.Errorf("invalid port %q (want 1 to 65535)", port)
 	}
 	return h, nil
 }
 
-// checkChroot accepts what the library accepts as a path, without the server's own folder.
+// checkChroot rejects malformed paths and ZooKeeper's reserved subtree.
 func checkChroot(path string) error {
 	for _, part := range strings.Split(path[1:], "/") {
 		if part == "" || part == "." || part == ".." {
-			return fmt.Errorf("the chroot %s is not a path; write /name or /name/name", path)
+			return fmt.Errorf("invalid chroot %s (want /name or /name/name)", path)
 		}
 	}
 	if path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/") {
-		return fmt.Errorf("the chroot %s belongs to ZooKeeper itself; choose another", path)
+		return fmt.Errorf("chroot %s is reserved by ZooKeeper", path)
 	}
 	return nil
 }

@@ -7,58 +7,60 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Clean removes a marked chroot with everything in it, and the nodes above it that were made for
-// it, and returns the number of nodes removed. A chroot without mark is ErrNotOurs and stays
-// untouched, as does one that live sessions use; one that does not exist is 0.
+// Clean removes a chroot that controllerscope claimed, along with any empty ancestors it created,
+// and returns the number of znodes removed. A chroot that existed before it was claimed is emptied
+// but kept. A missing chroot is not an error.
+//
+// Clean removes nothing if the chroot has no marker (ErrForeignChroot) or holds ephemeral znodes.
 func Clean(a Address, dial Dialer) (int, error) {
-	g, err := enter(orDial(dial), a)
+	cs, err := openChrootSession(dialerOrDefault(dial), a)
 	if err != nil {
 		return 0, err
 	}
-	defer g.leave()
-	root := inside(a.Chroot, "/")
-	mark, err := g.ask(zk.Op{Kind: zk.Get, Path: g.markPath()}, zk.NoNode)
+	defer cs.close()
+	root := addRoot(a.Chroot, "/")
+	marker, err := cs.execute(zk.Op{Kind: zk.Get, Path: cs.markerPath()}, zk.NoNode)
 	if err != nil {
 		return 0, err
 	}
-	if mark.Err == zk.NoNode || !isMark(mark.Data) {
-		there, err := g.ask(zk.Op{Kind: zk.Exists, Path: root}, zk.NoNode)
-		if err != nil || there.Err == zk.NoNode {
+	if marker.Err == zk.NoNode || !isMarker(marker.Data) {
+		existing, err := cs.execute(zk.Op{Kind: zk.Exists, Path: root}, zk.NoNode)
+		if err != nil || existing.Err == zk.NoNode {
 			return 0, err
 		}
-		return 0, fmt.Errorf("%w: %s carries no mark of controllerscope; nothing was removed", ErrNotOurs, root)
+		return 0, fmt.Errorf("%w: %s has no marker znode; nothing was removed", ErrNotOurs, root)
 	}
 	// A chroot that we created inside Kafka's tree can be removed, which repairs the cluster. An
 	// adopted one is Kafka's own znode, and its children may be topics or credentials.
-	if string(mark.Data) == string(adopted) {
-		if err := g.checkOutsideKafka(); err != nil {
-			return 0, fmt.Errorf("nothing was removed (delete %s by hand): %w", g.markPath(), err)
+	if string(marker.Data) == string(adoptedMarker) {
+		if err := cs.checkOutsideKafka(); err != nil {
+			return 0, fmt.Errorf("nothing was removed (delete %s by hand): %w", cs.markerPath(), err)
 		}
 	}
-	path, owner, err := g.used(root)
+	path, owner, err := cs.findEphemeral(root)
 	if err == nil && owner != 0 {
-		err = fmt.Errorf("%s is in use: %s belongs to session 0x%x; stop what runs there, or wait "+
-			"until the session has expired; nothing was removed",
+		err = fmt.Errorf("%s is in use: %s belongs to session 0x%x; stop that client or wait "+
+			"for its session to expire; nothing was removed",
 			root, path, owner)
 	}
 	if err != nil {
 		return 0, err
 	}
-	return g.clean(root, string(mark.Data) == string(adopted))
+	return cs.clean(root, string(marker.Data) == string(adoptedMarker))
 }
 
-// used looks below a node for one that lives as long as a session, which has no children.
-func (g *guest) used(path string) (ephemeral string, owner zk.SessionID, err error) {
-	names, err := g.ask(zk.Op{Kind: zk.Children, Path: path}, zk.NoNode)
+// findEphemeral searches the subtree at path for an ephemeral znode. owner is 0 if there is none.
+func (cs *chrootSession) findEphemeral(path string) (ephemeral string, owner zk.SessionID, err error) {
+	names, err := cs.execute(zk.Op{Kind: zk.Children, Path: path}, zk.NoNode)
 	if err != nil {
 		return "", 0, err
 	}
 	if len(names.Children) == 0 {
-		res, err := g.ask(zk.Op{Kind: zk.Exists, Path: path}, zk.NoNode)
+		res, err := cs.execute(zk.Op{Kind: zk.Exists, Path: path}, zk.NoNode)
 		return path, res.Stat.EphemeralOwner, err
 	}
 	for _, name := range names.Children {
-		below, owner, err := g.used(strings.TrimSuffix(path, "/") + "/" + name)
+		below, owner, err := cs.findEphemeral(strings.TrimSuffix(path, "/") + "/" + name)
 		if owner != 0 || err != nil {
 			return below, owner, err
 		}
@@ -66,10 +68,10 @@ func (g *guest) used(path string) (ephemeral string, owner zk.SessionID, err err
 	return "", 0, nil
 }
 
-// clean removes the mark last, so that a chroot which could not be removed whole can be cleaned
-// again.
-func (g *guest) clean(root string, keepRoot bool) (int, error) {
-	names, err := g.ask(zk.Op{Kind: zk.Children, Path: root})
+// clean deletes the chroot's contents. The marker goes last, so that a failed attempt can be
+// retried.
+func (cs *chrootSession) clean(root string, keepRoot bool) (int, error) {
+	names, err := cs.execute(zk.Op{Kind: zk.Children, Path: root})
 	if err != nil {
 		return 0, err
 	}
@@ -78,34 +80,34 @@ func (g *guest) clean(root string, keepRoot bool) (int, error) {
 		if name == MarkNode || root == "/" && name == "zookeeper" {
 			continue
 		}
-		n, err := g.remove(g.address.Chroot + "/" + name)
+		n, err := cs.remove(cs.address.Chroot + "/" + name)
 		if removed += n; err != nil {
 			return removed, err
 		}
 	}
-	last := []zk.Op{{Kind: zk.Delete, Path: g.markPath(), Version: zk.AnyVersion}}
+	last := []zk.Op{{Kind: zk.Delete, Path: cs.markerPath(), Version: zk.AnyVersion}}
 	if !keepRoot && root != "/" {
 		last = append(last, zk.Op{Kind: zk.Delete, Path: root, Version: zk.AnyVersion})
 	}
-	res, err := g.ask(zk.Op{Kind: zk.Multi, Ops: last}, zk.NotEmpty)
+	res, err := cs.execute(zk.Op{Kind: zk.Multi, Ops: last}, zk.NotEmpty)
 	if err == nil {
-		err = written(root, res)
+		err = checkConcurrentWrite(root, res)
 	}
 	if err != nil {
 		return removed, err
 	}
-	return removed + len(last) + g.cleanAbove(root), nil
+	return removed + len(last) + cs.cleanAncestors(root), nil
 }
 
-// cleanAbove removes the empty nodes above a chroot that were made for it.
-func (g *guest) cleanAbove(root string) int {
+// cleanAncestors removes the empty ancestors that createChroot created and returns their number.
+func (cs *chrootSession) cleanAncestors(root string) int {
 	removed := 0
 	for i := strings.LastIndexByte(root, '/'); i > 0; i = strings.LastIndexByte(root[:i], '/') {
-		res, err := g.ask(zk.Op{Kind: zk.Get, Path: root[:i]}, zk.NoNode)
-		if err != nil || string(res.Data) != string(markData) || res.Stat.NumChildren > 0 {
+		res, err := cs.execute(zk.Op{Kind: zk.Get, Path: root[:i]}, zk.NoNode)
+		if err != nil || string(res.Data) != string(createdMarker) || res.Stat.NumChildren > 0 {
 			break
 		}
-		if _, err := g.ask(zk.Op{Kind: zk.Delete, Path: root[:i], Version: res.Stat.Version}); err != nil {
+		if _, err := cs.execute(zk.Op{Kind: zk.Delete, Path: root[:i], Version: res.Stat.Version}); err != nil {
 			break
 		}
 		removed++

@@ -10,93 +10,96 @@ import (
 	"controllerscope/core/zk"
 )
 
-// agree compares an answer of the server with the mirror's and returns it in the world's terms:
-// zxids and session ids of the server, times of the mirror, children in the server's order.
-func (s *Store) agree(request string, op zk.Op, real, mine zk.Result) (zk.Result, error) {
-	out, err := s.result(mine)
+// This file compares a real server's behavior with that of the emulator (the mirror).
+
+// reconcile compares the server's response with the mirror's and merges them. The result has the
+// server's zxids, session IDs and child order, and the mirror's timestamps.
+func (s *Store) reconcile(request string, op zk.Op, actual, mirrored zk.Result) (zk.Result, error) {
+	out, err := s.serverResult(mirrored)
 	if err != nil {
 		return out, err
 	}
-	if err := s.same(request, op, real, out); err != nil {
+	if err := s.compareResults(request, op, actual, out); err != nil {
 		return out, err
 	}
-	out.Children = real.Children
-	if op.Path == "/" && real.Children != nil {
-		out.Children = append(real.Children, "zookeeper")
+	out.Children = actual.Children
+	if op.Path == "/" && actual.Children != nil {
+		out.Children = append(actual.Children, "zookeeper")
 	}
 	return out, nil
 }
 
-// same compares an answer with the mirror's, which is in the server's terms. The library does not
-// show the Stat of a create.
-func (s *Store) same(request string, op zk.Op, real, mine zk.Result) error {
-	names, others := sorted(real.Children), sorted(mine.Children)
+// compareResults returns a *Difference for the first mismatch. mirrored must already be translated.
+// The Stat of a create is skipped because the library does not return it.
+func (s *Store) compareResults(request string, op zk.Op, actual, mirrored zk.Result) error {
+	names, others := sorted(actual.Children), sorted(mirrored.Children)
 	if op.Path == "/" {
 		others = slices.DeleteFunc(others, func(n string) bool { return n == "zookeeper" })
 	}
 	switch {
-	case real.Err != mine.Err:
-		return &Difference{request, "error", real.Err.Error(), mine.Err.Error()}
-	case real.Path != mine.Path:
-		return &Difference{request, "path", real.Path, mine.Path}
-	case !bytes.Equal(real.Data, mine.Data) || (real.Data == nil) != (mine.Data == nil):
-		return &Difference{request, "data", show(real.Data), show(mine.Data)}
-	case !slices.Equal(real.ACL, mine.ACL):
-		return &Difference{request, "acl", fmt.Sprint(real.ACL), fmt.Sprint(mine.ACL)}
+	case actual.Err != mirrored.Err:
+		return &Difference{request, "error", actual.Err.Error(), mirrored.Err.Error()}
+	case actual.Path != mirrored.Path:
+		return &Difference{request, "path", actual.Path, mirrored.Path}
+	case !bytes.Equal(actual.Data, mirrored.Data) || (actual.Data == nil) != (mirrored.Data == nil):
+		return &Difference{request, "data", formatData(actual.Data), formatData(mirrored.Data)}
+	case !slices.Equal(actual.ACL, mirrored.ACL):
+		return &Difference{request, "acl", fmt.Sprint(actual.ACL), fmt.Sprint(mirrored.ACL)}
 	case !slices.Equal(names, others):
-		return &Difference{request, "children", words(names), words(others)}
-	case len(real.Results) != len(mine.Results):
-		return &Difference{request, "number of results", strconv.Itoa(len(real.Results)),
-			strconv.Itoa(len(mine.Results))}
+		return &Difference{request, "children", formatList(names), formatList(others)}
+	case len(actual.Results) != len(mirrored.Results):
+		return &Difference{request, "number of results", strconv.Itoa(len(actual.Results)),
+			strconv.Itoa(len(mirrored.Results))}
 	}
-	for i, one := range mine.Results {
+	for i, one := range mirrored.Results {
 		where := fmt.Sprintf("%s, operation %d (%s %s)", request, i+1, op.Ops[i].Kind, op.Ops[i].Path)
-		if err := s.same(where, op.Ops[i], real.Results[i], one); err != nil {
+		if err := s.compareResults(where, op.Ops[i], actual.Results[i], one); err != nil {
 			return err
 		}
 	}
-	if op.Kind == zk.Create || real.Stat == (zk.Stat{}) && mine.Stat == (zk.Stat{}) {
+	if op.Kind == zk.Create || actual.Stat == (zk.Stat{}) && mirrored.Stat == (zk.Stat{}) {
 		return nil
 	}
-	return s.sameStat(request, op.Path, real.Stat, mine.Stat)
+	return s.compareStats(request, op.Path, actual.Stat, mirrored.Stat)
 }
 
-// sameStat compares all fields but the times. mine is in the server's terms.
-func (s *Store) sameStat(request, path string, real, mine zk.Stat) error {
-	s.asRoot(path, &real)
+// compareStats compares every field except the timestamps.
+func (s *Store) compareStats(request, path string, actual, mirrored zk.Stat) error {
+	s.normalizeRootStat(path, &actual)
 	for _, f := range []struct {
-		name       string
-		real, mine int64
-		hex        bool
+		name             string
+		actual, mirrored int64
+		hex              bool
 	}{
-		{"czxid", real.Czxid, mine.Czxid, true}, {"mzxid", real.Mzxid, mine.Mzxid, true},
-		{"pzxid", real.Pzxid, mine.Pzxid, true}, {"version", int64(real.Version), int64(mine.Version), false},
-		{"cversion", int64(real.Cversion), int64(mine.Cversion), false},
-		{"aversion", int64(real.Aversion), int64(mine.Aversion), false},
-		{"ephemeralOwner", int64(real.EphemeralOwner), int64(mine.EphemeralOwner), true},
-		{"dataLength", int64(real.DataLength), int64(mine.DataLength), false},
-		{"numChildren", int64(real.NumChildren), int64(mine.NumChildren), false},
+		{"czxid", actual.Czxid, mirrored.Czxid, true}, {"mzxid", actual.Mzxid, mirrored.Mzxid, true},
+		{"pzxid", actual.Pzxid, mirrored.Pzxid, true},
+		{"version", int64(actual.Version), int64(mirrored.Version), false},
+		{"cversion", int64(actual.Cversion), int64(mirrored.Cversion), false},
+		{"aversion", int64(actual.Aversion), int64(mirrored.Aversion), false},
+		{"ephemeralOwner", int64(actual.EphemeralOwner), int64(mirrored.EphemeralOwner), true},
+		{"dataLength", int64(actual.DataLength), int64(mirrored.DataLength), false},
+		{"numChildren", int64(actual.NumChildren), int64(mirrored.NumChildren), false},
 	} {
-		if f.real == f.mine {
+		if f.actual == f.mirrored {
 			continue
 		}
-		d := &Difference{request, "stat." + f.name, strconv.FormatInt(f.real, 10), strconv.FormatInt(f.mine, 10)}
+		d := &Difference{request, "stat." + f.name, strconv.FormatInt(f.actual, 10), strconv.FormatInt(f.mirrored, 10)}
 		if f.hex {
-			d.Server, d.Mirror = hex(f.real), hex(f.mine)
+			d.Server, d.Mirror = hex(f.actual), hex(f.mirrored)
 		}
 		return d
 	}
 	return nil
 }
 
-// asRoot shows the run's folder as a fresh server shows its root: what was before the run has zxid
-// 0, and /zookeeper is a child that was planted, not created.
-func (s *Store) asRoot(path string, st *zk.Stat) {
+// normalizeRootStat makes the run root look like the root of a new server, which has zxid 0 and the
+// built-in child /zookeeper. It ignores other paths.
+func (s *Store) normalizeRootStat(path string, st *zk.Stat) {
 	if path != "/" {
 		return
 	}
 	for _, z := range []*int64{&st.Czxid, &st.Mzxid, &st.Pzxid} {
-		if *z <= s.before {
+		if *z <= s.startZxid {
 			*z = 0
 		}
 	}
@@ -104,26 +107,26 @@ func (s *Store) asRoot(path string, st *zk.Stat) {
 	st.NumChildren++
 }
 
-// sameEvents compares what a session heard with what the mirror fired for it.
-func sameEvents(request string, ss *session, got []zk.Event, fired []zk.Fired, ordered bool) error {
+// compareEvents compares the notifications a session received with those the mirror sent it.
+func compareEvents(request string, sess *session, got []zk.Event, fired []zk.Fired, ordered bool) error {
 	var want []zk.Event
 	for _, f := range fired {
-		if f.Session == ss.mirror && !serversOwn(f.Event.Path) {
+		if f.Session == sess.mirror && !isSystemPath(f.Event.Path) {
 			want = append(want, f.Event)
 		}
 	}
-	a, b := eventWords(got), eventWords(want)
+	a, b := formatEvents(got), formatEvents(want)
 	if !ordered {
 		slices.Sort(a)
 		slices.Sort(b)
 	}
 	if !slices.Equal(a, b) {
-		return &Difference{request, fmt.Sprintf("events of session 0x%x", ss.id), words(a), words(b)}
+		return &Difference{request, fmt.Sprintf("events of session 0x%x", sess.id), formatList(a), formatList(b)}
 	}
 	return nil
 }
 
-func eventWords(events []zk.Event) []string {
+func formatEvents(events []zk.Event) []string {
 	out := make([]string, len(events))
 	for i, e := range events {
 		out[i] = e.Type.String() + " " + e.Path
@@ -131,7 +134,7 @@ func eventWords(events []zk.Event) []string {
 	return out
 }
 
-func words(list []string) string {
+func formatList(list []string) string {
 	if len(list) == 0 {
 		return "none"
 	}
@@ -144,13 +147,13 @@ func sorted(names []string) []string {
 	return out
 }
 
-// show abbreviates data for a message.
-func show(data []byte) string {
+// formatData quotes and truncates znode data for an error message.
+func formatData(data []byte) string {
 	if data == nil {
 		return "null"
 	}
 	if len(data) > 200 {
-		return fmt.Sprintf("%q and %d bytes more", data[:200], len(data)-200)
+		return fmt.Sprintf("%q and %d more bytes", data[:200], len(data)-200)
 	}
 	return strconv.Quote(string(data))
 }

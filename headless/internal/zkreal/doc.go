@@ -1,40 +1,51 @@
-// Package zkreal puts a real ZooKeeper behind both ports of package zk, through
-// github.com/go-zookeeper/zk. It is the only package that imports that library, and the only one
-// under core that uses goroutines and real time.
+// Package zkreal implements the interfaces of package zk on a real ZooKeeper server or ensemble.
+// [Store] backs a simulation, one request at a time. [Connector] opens sessions for brokers that
+// run in real time. [Snapshot] and [Clean] implement the dump and clean commands.
 //
-// # Stepped
+// # Simulating on a real server
 //
-// Store (NewStore) is for the deterministic world: virtual clocks, brokers and schedule stay as
-// they are, only ZooKeeper is real. One library connection stands for each simulated session, and
-// one request is under way at a time.
+// A Store opens one real session for each simulated one and applies every request twice: to the
+// server and to a private emulator, the mirror. The mirror supplies what a client cannot observe,
+// such as which znodes a transaction changed and the order of notifications across sessions.
+// Responses and notifications are compared, so every run is also a differential test, which ends
+// with a [Difference] at the first mismatch. Callers see the server's zxids and session IDs, but
+// simulated timestamps.
 //
-//   - Every connection goes through a wire, a tap that sees the session's password and each answer's zxid, puts frames of
-//     its own between the library's, and can be broken. Cut breaks it and keeps the session alive on a second, raw
-//     connection. Heal resumes the session on a new one and sets the given watches again. Expire resumes the session
-//     elsewhere and closes it there, which is what an expiry is to everybody else. A library that would go on in a new
-//     session of its own after an expiry never can: a connection is dialed once and no second time.
-//   - After each write a barrier collects what it caused: on every session with a watch a cheap read (on an ensemble
-//     behind a sync) until an answer shows the write's zxid. ZooKeeper delivers a watch event before the answer to any
-//     later read of that session, so then all events are in.
-//   - A mirror (zkmem) receives every request too. It says what changed and in which order events are told, and every
-//     answer, Stat and event of the server is compared with its own: the first difference is an error that names request,
-//     field and both sides. Each run is thus a differential test.
-//   - zxids and session ids in results and effects are the server's. Times are the virtual instants at which the world
-//     delivered the transactions; the server's clock is not compared.
+// The simulation must know all effects of a write before it continues, yet notifications arrive
+// asynchronously. ZooKeeper guarantees that a client receives a notification before any response
+// that reflects the change. After each write, the Store therefore reads on every session that has
+// watches until a response carries at least the write's zxid. This is the barrier.
 //
-// The mirror starts from an empty tree, so each Store works in a fresh folder
-// <chroot>/run-NNNNNNNNNN, created by NewStore and removed by Shutdown. The nodes that a server has
-// by itself (/zookeeper and below) are not in there: requests about them are the mirror's alone.
+// The mirror starts empty, so each Store works under a new znode, the run root
+// <chroot>/run-NNNNNNNNNN. Requests for /zookeeper and its descendants go only to the mirror.
 //
-// # Live
+// # How and why go-zookeeper is tapped
 //
-// Connector (NewConnector) makes the sessions of a process in real time. Its tree is the chroot
-// itself.
+// Ordinary requests use github.com/go-zookeeper/zk ("the library"). Its API hides things that fault
+// injection needs, so the library is given a tap, a net.Conn wrapper that does three things:
 //
-// # A guest on the ensemble
+//   - It observes responses, to learn the session password and the zxid in each header.
+//   - It rewrites the handshake, because the library cannot resume an existing session on demand.
+//   - It injects requests: barrier reads, setWatches, closeSession, and operations that the library
+//     rejects locally or cannot decode. An invalid write has to reach the server, because it
+//     consumes a zxid there just as it does in the mirror.
 //
-// Both write only under the chroot of the connection string (DefaultChroot if it has none), which
-// they mark with a node MarkNode. A chroot that holds anything and no mark is refused. Clean
-// removes what carries the mark. A chroot inside a Kafka cluster's znodes is refused too, before
-// the first write.
+// Two faults bypass the library altogether. [Store.Cut] moves the session to a raw connection that
+// only pings, which drops its watches but keeps it alive. [Store.Expire] moves it to a raw
+// connection and closes it there, which other clients cannot distinguish from expiration.
+//
+// The library also opens a new session silently when one expires, whereas Kafka expects expiration
+// to be final, as in the Java client. The dialers in this package refuse that reconnection.
+//
+// All this depends on undocumented behavior. When upgrading the library, run headless/e2e/zookeeper
+// and check that the library still writes each frame with a single Write, handles each frame before
+// reading the next, ignores responses with unknown negative xids, and formats unrecognized error
+// codes as "unknown error: N".
+//
+// # Sharing an ensemble safely
+//
+// Apart from creating missing ancestors, this package writes only under the chroot of the
+// connection string, which it claims by creating [MarkerNode]. Before the first write it refuses a
+// chroot that has content but no marker, or that is inside a Kafka cluster's znodes. Clean removes
+// only chroots that have the marker.
 package zkreal

@@ -5,21 +5,20 @@ import (
 	"fmt"
 )
 
-// ErrServer is wrapped by every error that means that the server could not be reached, went away or
-// did not answer: the surroundings failed, not what was asked.
+// ErrUnavailable is wrapped by errors caused by an unreachable or unresponsive ZooKeeper server.
 var ErrServer = errors.New("ZooKeeper is not available")
 
-// ErrNotOurs is wrapped by the refusal to write into a chroot that holds somebody else's data.
-var ErrNotOurs = errors.New("not a chroot of controllerscope")
+// ErrForeignChroot is wrapped by refusals to modify a chroot that belongs to another application.
+var ErrNotOurs = errors.New("chroot is not owned by controllerscope")
 
-// Difference is the error of a run in which the server and the mirror did not agree.
+// Difference is the error returned when the real server and the emulator disagree.
 type Difference struct {
-	Request string // what was asked, of which session
-	Field   string // where the two differ: "stat.version", "events of session 0x..."
+	Request string // the request and its session
+	Field   string // the mismatched field, such as "stat.version"
 	Server  string
 	Mirror  string
 }
 
 func (d *Difference) Error() string {
-	return fmt.Sprintf("%s: %s: the server has %s, the emulator %s", d.Request, d.Field, d.Server, d.Mirror)
+	return fmt.Sprintf("%s: %s: the server has %s, but the emulator has %s", d.Request, d.Field, d.Server, d.Mirror)
 }

@@ -3,137 +3,127 @@ package zkreal
 import (
 	"errors"
 	"fmt"
-	"net"
 	"time"
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
 
-// Store is a real server or ensemble, one request at a time, compared with a mirror. See the
-// package's documentation. After an error it is broken and every call returns that error; Shutdown
-// still cleans up.
+// Store implements zk.Store on a real server and checks every response against an emulator. It is
+// not safe for concurrent use. After a request returns an error, later requests return the same
+// error, but Shutdown still cleans up.
 type Store struct {
 	dial    Dialer
 	servers []string
-	guest   *guest
-	root    string // the run's folder; every path of the world is under it
+	admin   *chrootSession
+	root    string // the run root, which the simulation sees as "/"
 
-	mirror   *zkmem.Store
-	zxids    zxids
-	before   int64 // newest transaction before the run
-	settled  int64 // newest transaction whose events are all in
-	sessions map[zk.SessionID]*session
-	byMirror map[zk.SessionID]*session
-	order    []*session // by opening
-	applied  []int64    // newest transaction each server is known to have carried out
+	mirror       *zkmem.Store
+	zxids        zxidMap
+	startZxid    int64 // last zxid before the run
+	verifiedZxid int64 // last zxid whose notifications have all arrived
+	sessions     map[zk.SessionID]*session
+	byMirror     map[zk.SessionID]*session
+	order        []*session // in the order opened
+	applied      []int64    // highest zxid seen from each server
 
-	broken error
+	err    error
 	counts Counts
 }
 
-// Counts says what a run cost.
+// Counts measures the work that a Store has done.
 type Counts struct {
-	Requests int // requests of the world, opening and closing of sessions included
-	Barriers int // reads that waited for the events of a write, on all sessions
+	Requests int // simulated requests, including session operations
+	Barriers int // waits for notifications, summed over sessions
 }
 
 var _ zk.Store = (*Store)(nil)
 
-// NewStore claims the address's chroot and makes a fresh folder in it for one run. dial nil is
-// net.DialTimeout. The errors are those of Prepare.
+// NewStore claims the chroot of a, as Prepare does, and creates a run root in it.
 func NewStore(a Address, dial Dialer) (*Store, error) {
-	dial = orDial(dial)
-	g, err := enter(dial, a)
+	dial = dialerOrDefault(dial)
+	cs, err := openChrootSession(dial, a)
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{dial: dial, servers: a.Servers, guest: g, mirror: zkmem.New(zkmem.Options{}),
+	s := &Store{dial: dial, servers: a.Servers, admin: cs, mirror: zkmem.New(zkmem.Options{}),
 		sessions: map[zk.SessionID]*session{}, byMirror: map[zk.SessionID]*session{},
 		applied: make([]int64, len(a.Servers))}
 	if err := s.begin(); err != nil {
-		g.leave()
+		cs.close()
 		return nil, err
 	}
 	return s, nil
 }
 
 func (s *Store) begin() error {
-	if err := s.guest.claim(); err != nil {
+	if err := s.admin.claim(); err != nil {
 		return err
 	}
-	root, err := s.guest.newRun()
+	root, err := s.admin.createRunRoot()
 	if err != nil {
 		return err
 	}
 	s.root = root
-	res, err := s.guest.ask(zk.Op{Kind: zk.Exists, Path: root})
-	s.before = res.Zxid
+	res, err := s.admin.execute(zk.Op{Kind: zk.Exists, Path: root})
+	s.startZxid = res.Zxid
 	return err
 }
 
-func orDial(d Dialer) Dialer {
-	if d == nil {
-		return net.DialTimeout
-	}
-	return d
-}
-
-// Root is the run's folder on the server.
+// Root returns the server path of the run root.
 func (s *Store) Root() string { return s.root }
 
-// Counts says what the run has cost until now.
+// Counts returns the totals so far.
 func (s *Store) Counts() Counts { return s.counts }
 
-// Shutdown compares the whole tree (Verify) unless the run has failed, closes all sessions, removes
-// the run's folder and leaves. After a failure of the server it does what it can; Clean removes
-// what is left.
+// Shutdown calls Verify unless the run has failed, closes all sessions and removes the run root. If
+// the server is unavailable, Clean can remove the run root later.
 func (s *Store) Shutdown() error {
-	if s.guest.wire.gone() {
-		s.guest.finish()
-		g, err := enter(s.dial, s.guest.address)
+	if s.admin.tap.isClosed() {
+		s.admin.disconnect()
+		cs, err := openChrootSession(s.dial, s.admin.address)
 		if err != nil {
 			s.releaseAll()
-			return fmt.Errorf("%s was not removed (clean removes it later): %w", s.root, err)
+			return fmt.Errorf("remove %s (run \"controllerscope clean\" later): %w", s.root, err)
 		}
-		s.guest = g
+		s.admin = cs
 	}
-	defer s.guest.leave()
-	var different error
-	if s.broken == nil {
-		different = s.Verify()
+	defer s.admin.close()
+	var verifyErr error
+	if s.err == nil {
+		verifyErr = s.Verify()
 	}
 	s.releaseAll()
-	_, err := s.guest.remove(s.root)
-	return errors.Join(different, err)
+	_, err := s.admin.remove(s.root)
+	return errors.Join(verifyErr, err)
 }
 
-// releaseAll closes the sessions that are still there.
+// releaseAll closes the remaining sessions, ignoring errors.
 func (s *Store) releaseAll() {
-	for _, ss := range s.order {
-		w := ss.keeper
-		if ss.link != nil {
-			w = ss.link.wire
+	for _, sess := range s.order {
+		w := sess.parked
+		if sess.client != nil {
+			w = sess.client.tap
 		}
-		if w != nil && !w.gone() {
+		if w != nil && !w.isClosed() {
 			w.closeSession(time.Second)
 		}
-		ss.release()
+		sess.release()
 	}
 }
 
-// guard runs one call of the port unless an earlier one failed.
+// guard runs call unless an earlier call failed, and returns the first error.
 func (s *Store) guard(call func() error) error {
-	if s.broken == nil {
+	if s.err == nil {
 		s.counts.Requests++
-		s.broken = call()
+		s.err = call()
 	}
-	return s.broken
+	return s.err
 }
 
 func (s *Store) find(id zk.SessionID) (*session, error) {
-	if ss := s.sessions[id]; ss != nil {
-		return ss, nil
+	if sess := s.sessions[id]; sess != nil {
+		return sess, nil
 	}
-	return nil, fmt.Errorf("session 0x%x was never opened in this run", id)
+	return nil, fmt.Errorf("unknown session 0x%x", id)
 }

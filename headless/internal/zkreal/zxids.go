@@ -2,18 +2,16 @@ package zkreal
 
 import (
 	"slices"
-	"sort"
 )
 
-// zxids pairs the mirror's transactions with the server's. Both only rise; the server's may jump,
-// for other clients' work and by an epoch in the upper half when an ensemble changes its leader.
-type zxids struct {
+// zxidMap pairs the emulator's zxids with the real server's. Both increase, but the server's have
+// gaps where other clients wrote or a new leader started an epoch.
+type zxidMap struct {
 	mirror, server []int64
 }
 
-// add pairs the newest transaction of both. It reports false when the server's is not newer than
-// the last.
-func (z *zxids) add(mirror, server int64) bool {
+// add records a pair. It returns false if the server's zxid did not increase.
+func (z *zxidMap) add(mirror, server int64) bool {
 	if server <= z.last() {
 		return false
 	}
@@ -21,17 +19,16 @@ func (z *zxids) add(mirror, server int64) bool {
 	return true
 }
 
-// last is the server's newest transaction of this run, 0 before the first.
-func (z *zxids) last() int64 {
+// last returns the latest server zxid, or 0 if there is none.
+func (z *zxidMap) last() int64 {
 	if len(z.server) == 0 {
 		return 0
 	}
 	return z.server[len(z.server)-1]
 }
 
-// toServer translates a transaction of the mirror; ok is false for one it never told. What was
-// there before the run has zxid 0 on both sides.
-func (z *zxids) toServer(mirror int64) (zxid int64, ok bool) {
+// toServer returns the server zxid paired with mirror. Zero and negative values map to themselves.
+func (z *zxidMap) toServer(mirror int64) (zxid int64, ok bool) {
 	if mirror <= 0 {
 		return mirror, true
 	}
@@ -42,10 +39,12 @@ func (z *zxids) toServer(mirror int64) (zxid int64, ok bool) {
 	return z.server[i], true
 }
 
-// toMirror translates "the last transaction seen": the newest of the mirror's whose counterpart is
-// not after server.
-func (z *zxids) toMirror(server int64) int64 {
-	i := sort.Search(len(z.server), func(i int) bool { return z.server[i] > server })
+// toMirror returns the mirror zxid of the last transaction at or before server, or 0.
+func (z *zxidMap) toMirror(server int64) int64 {
+	i, found := slices.BinarySearch(z.server, server)
+	if found {
+		return z.mirror[i]
+	}
 	if i == 0 {
 		return 0
 	}

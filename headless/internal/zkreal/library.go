@@ -11,21 +11,22 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
-// outcome says what became of a call to the library.
+// This file adapts zk.Op and zk.Result to the go-zookeeper API.
+
+// outcome describes how far a call to go-zookeeper got.
 type outcome uint8
 
 const (
-	answered outcome = iota // by the server; the result is its answer
-	refused                 // by the library, nothing was sent
-	lost                    // with the connection: nobody knows
+	responded outcome = iota // the server responded, possibly with an error code
+	rejected                 // the library rejected the request without sending it
+	lost                     // the connection failed; the request may have been applied
 )
 
-// worldAll is what a nil list in a zk.Op stands for.
-var worldAll = gozk.WorldACL(gozk.PermAll)
+// openACL is the ACL of a zk.Op that has none (ZooDefs.Ids.OPEN_ACL_UNSAFE).
+var openACL = gozk.WorldACL(gozk.PermAll)
 
-// do executes one request with the library and blocks until it is answered. Paths are taken as they
-// stand.
-func do(c *gozk.Conn, op zk.Op) (zk.Result, outcome) {
+// callLibrary executes op and blocks until it completes. It does not translate paths.
+func callLibrary(c *gozk.Conn, op zk.Op) (zk.Result, outcome) {
 	var res zk.Result
 	var err error
 	switch op.Kind {
@@ -64,18 +65,17 @@ func do(c *gozk.Conn, op zk.Op) (zk.Result, outcome) {
 	case zk.AddAuth:
 		err = c.AddAuth(op.Auth.Scheme, op.Auth.Data)
 	default:
-		return zk.Result{Err: zk.Unimplemented}, refused
+		return zk.Result{Err: zk.Unimplemented}, rejected
 	}
-	code, what := codeOf(err)
+	code, status := codeOf(err)
 	if code != zk.OK {
 		res = zk.Result{Results: res.Results}
 	}
 	res.Err = code
-	return res, what
+	return res, status
 }
 
-// create chooses the call that the mode needs. Create with a container or TTL flag makes no such
-// node or is refused.
+// create dispatches on the mode, because container and TTL znodes have their own opcodes.
 func create(c *gozk.Conn, op zk.Op) (string, error) {
 	flags, acl := int32(op.Mode), toACL(op.ACL)
 	switch op.Mode {
@@ -87,7 +87,8 @@ func create(c *gozk.Conn, op zk.Op) (string, error) {
 	return c.Create(op.Path, op.Data, flags, acl)
 }
 
-// The channels that the watching calls return are not used: events come through the callback.
+// The next three functions discard the watch channel. Notifications are taken from the library's
+// event callback instead, which preserves their order.
 
 func exists(c *gozk.Conn, op zk.Op) (bool, *gozk.Stat, error) {
 	if !op.Watch {
@@ -131,17 +132,17 @@ func multi(c *gozk.Conn, ops []zk.Op) ([]zk.Result, error) {
 			return nil, gozk.ErrInvalidFlags
 		}
 	}
-	answers, err := c.Multi(requests...)
-	results := make([]zk.Result, len(answers))
-	for i, a := range answers {
+	responses, err := c.Multi(requests...)
+	results := make([]zk.Result, len(responses))
+	for i, a := range responses {
 		code, _ := codeOf(a.Error)
 		results[i] = zk.Result{Err: code, Path: a.String, Stat: stat(a.Stat)}
 	}
 	return results, err
 }
 
-// codes are the exported error values behind which the library hides ZooKeeper's codes.
-var codes = []struct {
+// errorCodes maps the library's errors back to ZooKeeper's error codes.
+var errorCodes = []struct {
 	err  error
 	code zk.Code
 }{
@@ -153,24 +154,24 @@ var codes = []struct {
 	{gozk.ErrAPIError, -100}, {gozk.ErrClosing, -116}, {gozk.ErrNothing, -117}, {gozk.ErrReconfigDisabled, -123},
 }
 
-// codeOf translates an error of the library.
+// codeOf converts a library error to an error code and an outcome.
 func codeOf(err error) (zk.Code, outcome) {
 	if err == nil {
-		return zk.OK, answered
+		return zk.OK, responded
 	}
 	if errors.Is(err, gozk.ErrConnectionClosed) || errors.Is(err, gozk.ErrNoServer) || errors.Is(err, gozk.ErrClosing) {
 		return zk.ConnectionLoss, lost
 	}
-	for _, c := range codes {
+	for _, c := range errorCodes {
 		if errors.Is(err, c.err) {
-			return c.code, answered
+			return c.code, responded
 		}
 	}
 	var n int32
 	if _, scan := fmt.Sscanf(err.Error(), "unknown error: %d", &n); scan == nil {
-		return zk.Code(n), answered
+		return zk.Code(n), responded
 	}
-	return zk.BadArguments, refused // ErrInvalidPath, ErrInvalidFlags, ErrShortBuffer and the like
+	return zk.BadArguments, rejected // ErrInvalidPath, ErrInvalidFlags, ErrShortBuffer and the like
 }
 
 func stat(s *gozk.Stat) zk.Stat {
@@ -184,7 +185,7 @@ func stat(s *gozk.Stat) zk.Stat {
 
 func toACL(list []zk.ACL) []gozk.ACL {
 	if list == nil {
-		return worldAll
+		return openACL
 	}
 	out := make([]gozk.ACL, len(list))
 	for i, a := range list {
@@ -201,18 +202,18 @@ func fromACL(list []gozk.ACL) []zk.ACL {
 	return out
 }
 
-// silent is the library's logger: what it would log reaches the user as a state or an error.
-type silent struct{}
+// discardLogger silences the library. Failures surface as session states or errors.
+type discardLogger struct{}
 
-func (silent) Printf(string, ...any) {}
+func (discardLogger) Printf(string, ...any) {}
 
-// wireRequest is the packet that asks for op.
+// wireRequest converts op to a protocol request, for sending without the library.
 func wireRequest(op zk.Op) jute.Request {
 	r := jute.Request{Code: opCode(op), Op: op}
 	for _, o := range op.Ops {
 		code := opCode(o)
 		if code == jute.OpCreateContainer || code == jute.OpCreateTTL && o.TTL == 0 {
-			code = jute.OpCreate // the flag alone makes a container; a TTL flag alone is what no server can read
+			code = jute.OpCreate // the mode is still sent in the flags
 		}
 		r.Codes = append(r.Codes, code)
 	}

@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file detects real Kafka clusters on the ensemble, so that their znodes are never modified.
+
 // ancestors returns the proper ancestors of path, outermost first. The root is "", as in
 // Address.Chroot.
 func ancestors(path string) []string {
@@ -22,17 +24,17 @@ func ancestors(path string) []string {
 
 // enclosingClusters returns the ancestors of the chroot that are chroots of Kafka clusters. It
 // probes known paths instead of listing children, which an ancestor's ACL could forbid.
-func (g *guest) enclosingClusters() ([]string, error) {
+func (cs *chrootSession) enclosingClusters() ([]string, error) {
 	var roots []string
-	for _, root := range ancestors(g.address.Chroot) {
+	for _, root := range ancestors(cs.address.Chroot) {
 		var err error
 		found := zkdata.IsChroot(func(path string) ([]byte, bool) {
 			if err != nil {
 				return nil, false
 			}
 			var res zk.Result
-			res, err = g.ask(zk.Op{Kind: zk.Get, Path: root + path}, zk.NoNode, zk.NoAuth)
-			return res.Data, res.Err != zk.NoNode && !isMark(res.Data)
+			res, err = cs.execute(zk.Op{Kind: zk.Get, Path: root + path}, zk.NoNode, zk.NoAuth)
+			return res.Data, res.Err != zk.NoNode && !isMarker(res.Data)
 		})
 		if err != nil {
 			return nil, err
@@ -44,33 +46,33 @@ func (g *guest) enclosingClusters() ([]string, error) {
 	return roots, nil
 }
 
-// checkOutsideKafka returns ErrNotOurs if the chroot is inside a path that a Kafka cluster owns.
-// One stray child of /brokers/ids is enough to make a controller miss every broker failure.
+// checkOutsideKafka returns ErrForeignChroot if the chroot is inside a path that a Kafka cluster
+// owns. One stray child of /brokers/ids is enough to make a controller miss every broker failure.
 //
 // A cluster owns its whole chroot, with two exceptions where it owns only the paths that Kafka
 // reserves: the server's root, which all applications share, and a chroot that we marked.
-func (g *guest) checkOutsideKafka() error {
-	roots, err := g.enclosingClusters()
+func (cs *chrootSession) checkOutsideKafka() error {
+	roots, err := cs.enclosingClusters()
 	if err != nil {
 		return err
 	}
 	for _, root := range roots {
-		mark, err := g.ask(zk.Op{Kind: zk.Get, Path: root + "/" + MarkNode}, zk.NoNode, zk.NoAuth)
+		marker, err := cs.execute(zk.Op{Kind: zk.Get, Path: root + "/" + MarkNode}, zk.NoNode, zk.NoAuth)
 		if err != nil {
 			return err
 		}
-		shared := root == "" || isMark(mark.Data)
-		if !shared || zkdata.IsReserved(strings.TrimPrefix(g.address.Chroot, root)) {
+		shared := root == "" || isMarker(marker.Data)
+		if !shared || zkdata.IsReserved(strings.TrimPrefix(cs.address.Chroot, root)) {
 			return fmt.Errorf("%w: %s belongs to the Kafka cluster at %s; choose a chroot outside Kafka's znodes",
-				ErrNotOurs, g.address, inside(root, "/"))
+				ErrNotOurs, cs.address, addRoot(root, "/"))
 		}
 	}
 	return nil
 }
 
 // flagForeign sets Foreign on the nodes of a snapshot of the chroot.
-func (g *guest) flagForeign(nodes []Znode) error {
-	enclosing, err := g.enclosingClusters()
+func (cs *chrootSession) flagForeign(nodes []Znode) error {
+	enclosing, err := cs.enclosingClusters()
 	if err != nil {
 		return err
 	}
@@ -84,7 +86,7 @@ func (g *guest) flagForeign(nodes []Znode) error {
 	}
 	for i := range nodes { // parents come first, so a node's ancestors are already classified
 		node := &nodes[i]
-		node.Foreign = !isMark(node.Data)
+		node.Foreign = !isMarker(node.Data)
 		for _, root := range ancestors(node.ServerPath) {
 			if isCluster[root] && zkdata.HoldsData(node.ServerPath[len(root):]) {
 				node.Foreign = false

@@ -10,19 +10,21 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
-// client is what a simulated client knows of its session.
+// This file fuzzes zkreal.Store. It needs few assertions, because the store itself compares every
+// response and notification from the real server with the emulator's.
+
+// client is a simulated client's view of its session.
 type client struct {
-	id      zk.SessionID
-	cut     bool
-	seen    int64
-	watches map[zk.Watch]bool
+	id       zk.SessionID
+	cut      bool
+	lastZxid int64
+	watches  map[zk.Watch]bool
 }
 
-// history plays random requests and faults on a store. The store itself compares every answer and
-// event with its mirror.
+// history generates random requests and faults and applies them to a store.
 type history struct {
 	t       *testing.T
-	rnd     *rand.Rand
+	rng     *rand.Rand
 	store   *zkreal.Store
 	now     int64
 	clients []*client
@@ -30,18 +32,18 @@ type history struct {
 
 var paths = []string{"/a", "/b", "/c", "/a/x", "/a/y", "/b/x", "/a/x/1", "/a/x/2", "/", "/d", "/d/é", "/zookeeper"}
 
-func (h *history) path() string { return paths[h.rnd.IntN(len(paths))] }
+func (h *history) path() string { return paths[h.rng.IntN(len(paths))] }
 
-func (h *history) version() int32 { return []int32{-1, -1, -1, 0, 1, 2}[h.rnd.IntN(6)] }
+func (h *history) version() int32 { return []int32{-1, -1, -1, 0, 1, 2}[h.rng.IntN(6)] }
 
 func (h *history) data() []byte {
-	return [][]byte{nil, {}, []byte("x"), []byte("something longer")}[h.rnd.IntN(4)]
+	return [][]byte{nil, {}, []byte("x"), []byte("something longer")}[h.rng.IntN(4)]
 }
 
 func (h *history) write() zk.Op {
-	switch h.rnd.IntN(7) {
+	switch h.rng.IntN(7) {
 	case 0, 1, 2:
-		return zk.Op{Kind: zk.Create, Path: h.path(), Data: h.data(), Mode: zk.Mode(h.rnd.IntN(4))}
+		return zk.Op{Kind: zk.Create, Path: h.path(), Data: h.data(), Mode: zk.Mode(h.rng.IntN(4))}
 	case 3, 4:
 		return zk.Op{Kind: zk.Delete, Path: h.path(), Version: h.version()}
 	case 5:
@@ -51,7 +53,7 @@ func (h *history) write() zk.Op {
 }
 
 func (h *history) op() zk.Op {
-	switch n := h.rnd.IntN(20); {
+	switch n := h.rng.IntN(20); {
 	case n < 8:
 		for {
 			if op := h.write(); op.Kind != zk.Check {
@@ -60,8 +62,8 @@ func (h *history) op() zk.Op {
 		}
 	case n < 10:
 		op := zk.Op{Kind: zk.Multi}
-		for range h.rnd.IntN(4) {
-			if o := h.write(); o.Path != "/zookeeper" { // that cannot be part of a multi
+		for range h.rng.IntN(4) {
+			if o := h.write(); o.Path != "/zookeeper" { // not supported in a multi
 				op.Ops = append(op.Ops, o)
 			}
 		}
@@ -69,21 +71,21 @@ func (h *history) op() zk.Op {
 	case n < 11:
 		return zk.Op{Kind: zk.Sync, Path: h.path()}
 	}
-	kind := []zk.Kind{zk.Exists, zk.Get, zk.Children}[h.rnd.IntN(3)]
-	return zk.Op{Kind: kind, Path: h.path(), Watch: h.rnd.IntN(2) == 0}
+	kind := []zk.Kind{zk.Exists, zk.Get, zk.Children}[h.rng.IntN(3)]
+	return zk.Op{Kind: kind, Path: h.path(), Watch: h.rng.IntN(2) == 0}
 }
 
 func (h *history) open() {
-	id, negotiated, fx, err := h.store.Open(h.now, 10_000)
+	id, negotiated, effects, err := h.store.Open(h.now, 10_000)
 	require.NoError(h.t, err)
 	require.EqualValues(h.t, 10_000, negotiated)
-	require.NotZero(h.t, fx.Zxid)
+	require.NotZero(h.t, effects.Zxid)
 	h.clients = append(h.clients, &client{id: id, watches: map[zk.Watch]bool{}})
 }
 
-// hear takes the watches that an effect used up from the clients.
-func (h *history) hear(fx zk.Effects) {
-	for _, f := range fx.Fired {
+// removeFiredWatches removes the watches that a transaction triggered from their clients.
+func (h *history) removeFiredWatches(effects zk.Effects) {
+	for _, f := range effects.Fired {
 		for _, c := range h.clients {
 			if c.id == f.Session {
 				for _, k := range f.Kinds {
@@ -96,50 +98,50 @@ func (h *history) hear(fx zk.Effects) {
 }
 
 func (h *history) step() {
-	h.now += h.rnd.Int64N(100)
-	i := h.rnd.IntN(len(h.clients))
+	h.now += h.rng.Int64N(100)
+	i := h.rng.IntN(len(h.clients))
 	c := h.clients[i]
-	n := h.rnd.IntN(60)
+	n := h.rng.IntN(60)
 	switch {
 	case c.cut && n < 30:
 		var list []zk.Watch
 		for w := range c.watches {
 			list = append(list, w)
 		}
-		ok, fx, err := h.store.Heal(h.now, c.id, c.seen, list)
+		ok, effects, err := h.store.Heal(h.now, c.id, c.lastZxid, list)
 		require.NoError(h.t, err)
 		require.True(h.t, ok)
 		c.cut = false
-		h.hear(fx)
+		h.removeFiredWatches(effects)
 	case n == 57 || c.cut && n == 58:
 		end := h.store.Expire
-		if h.rnd.IntN(2) == 0 && !c.cut {
+		if h.rng.IntN(2) == 0 && !c.cut {
 			end = h.store.Close
 		}
-		fx, err := end(h.now, c.id)
+		effects, err := end(h.now, c.id)
 		require.NoError(h.t, err)
 		h.clients[i] = h.clients[len(h.clients)-1]
 		h.clients = h.clients[:len(h.clients)-1]
-		h.hear(fx)
+		h.removeFiredWatches(effects)
 		h.open()
 	case n == 59 && !c.cut:
 		require.NoError(h.t, h.store.Cut(c.id))
 		c.cut = true
 	case !c.cut:
 		op := h.op()
-		res, fx, err := h.store.Apply(h.now, c.id, op)
+		res, effects, err := h.store.Apply(h.now, c.id, op)
 		require.NoError(h.t, err)
-		h.hear(fx)
-		c.seen = max(c.seen, res.Zxid)
-		for _, a := range fx.Armed {
+		h.removeFiredWatches(effects)
+		c.lastZxid = max(c.lastZxid, res.Zxid)
+		for _, a := range effects.Armed {
 			c.watches[zk.Watch{Path: a.Path, Kind: a.Kind, Exists: op.Kind == zk.Exists && res.Err == zk.NoNode}] = true
 		}
 	}
 }
 
-func play(t *testing.T, address string, seed uint64, steps int) {
+func runHistory(t *testing.T, address string, seed uint64, steps int) {
 	store := newStore(t, address+"/random")
-	h := &history{t: t, rnd: rand.New(rand.NewPCG(seed, 1)), store: store, now: 1_600_000_000_000}
+	h := &history{t: t, rng: rand.New(rand.NewPCG(seed, 1)), store: store, now: 1_600_000_000_000}
 	for range 4 {
 		h.open()
 	}
@@ -149,17 +151,15 @@ func play(t *testing.T, address string, seed uint64, steps int) {
 	t.Logf("seed %d: %+v", seed, store.Counts())
 }
 
-// TestRandomHistories plays random histories. Every answer and event is compared by the store
-// itself.
 func TestRandomHistories(t *testing.T) {
 	t.Run("standalone", func(t *testing.T) {
 		for seed := range uint64(4) {
-			play(t, standalone(t).Connect(), seed, 400)
+			runHistory(t, standalone(t).Connect(), seed, 400)
 		}
 	})
 	t.Run("ensemble", func(t *testing.T) {
 		for seed := range uint64(4) {
-			play(t, ensemble(t).Connect(), seed, 200)
+			runHistory(t, ensemble(t).Connect(), seed, 200)
 		}
 	})
 }

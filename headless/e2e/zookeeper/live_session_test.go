@@ -1,7 +1,6 @@
 package zookeeper
 
 import (
-	"errors"
 	"fmt"
 	"net"
 	"sync"
@@ -17,26 +16,28 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
-// live is a process with one session: its lock, and what its owner heard.
-type live struct {
+// These tests cover the real-time ZooKeeper sessions opened by zkreal.Connector.
+
+// liveClient owns one real-time session and records its notifications and state changes.
+type liveClient struct {
 	t *testing.T
 	sync.Mutex
 	session zk.Session
-	heard   []string
+	events  []string
 }
 
-func (l *live) WatchEvent(e zk.Event)                { l.heard = append(l.heard, e.Type.String()+" "+e.Path) }
-func (l *live) StateChanged(s zk.State)              { l.heard = append(l.heard, s.String()) }
-func (l *live) Interested(string, zk.WatchKind) bool { return true }
+func (l *liveClient) WatchEvent(e zk.Event)                { l.events = append(l.events, e.Type.String()+" "+e.Path) }
+func (l *liveClient) StateChanged(s zk.State)              { l.events = append(l.events, s.String()) }
+func (l *liveClient) Interested(string, zk.WatchKind) bool { return true }
 
-// newLive opens a session and waits for it.
-func newLive(t *testing.T, connect string, timeoutMS int32, dial zkreal.Dialer) *live {
+// newLiveClient opens a session and waits until it is connected.
+func newLiveClient(t *testing.T, connect string, dial zkreal.Dialer) *liveClient {
 	t.Helper()
-	l := &live{t: t}
+	l := &liveClient{t: t}
 	c := zkreal.NewConnector(zkreal.LiveOptions{Address: address(t, connect), Lock: l.Lock,
 		Unlock: l.Unlock, Dial: dial})
 	l.Lock()
-	l.session = c.Open(l, zk.Options{TimeoutMS: timeoutMS, MaxInFlight: 10})
+	l.session = c.Open(l, zk.Options{TimeoutMS: int32(hangTimeout.Milliseconds()), MaxInFlight: 10})
 	assert.Zero(t, l.session.ID())
 	l.Unlock()
 	l.await("Connected")
@@ -44,73 +45,43 @@ func newLive(t *testing.T, connect string, timeoutMS int32, dial zkreal.Dialer) 
 	return l
 }
 
-// await waits until the owner has heard the words as its last.
-func (l *live) await(last string) {
+// await waits until the most recent event is last.
+func (l *liveClient) await(last string) {
 	l.t.Helper()
 	require.Eventually(l.t, func() bool {
 		l.Lock()
 		defer l.Unlock()
-		return len(l.heard) > 0 && l.heard[len(l.heard)-1] == last
-	}, 20*time.Second, 5*time.Millisecond, last)
+		return len(l.events) > 0 && l.events[len(l.events)-1] == last
+	}, hangTimeout, 5*time.Millisecond, last)
 }
 
-func (l *live) do(ops ...zk.Op) []zk.Result {
+func (l *liveClient) do(ops ...zk.Op) []zk.Result {
 	l.Lock()
 	defer l.Unlock()
 	return l.session.Do(ops...)
 }
 
-func (l *live) take() []string {
+func (l *liveClient) take() []string {
 	l.Lock()
 	defer l.Unlock()
-	out := l.heard
-	l.heard = nil
+	out := l.events
+	l.events = nil
 	return out
 }
 
-// network is a dialer that can be broken.
-type network struct {
-	mu    sync.Mutex
-	down  bool
-	conns []net.Conn
-}
-
-func (n *network) dial(network, address string, timeout time.Duration) (net.Conn, error) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.down {
-		return nil, errors.New("the network is down")
-	}
-	c, err := net.DialTimeout(network, address, timeout)
-	if err == nil {
-		n.conns = append(n.conns, c)
-	}
-	return c, err
-}
-
-func (n *network) set(down bool) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.down = down
-	for _, c := range n.conns {
-		c.Close()
-	}
-	n.conns = nil
-}
-
-// prepared is a connection string whose chroot is ours.
+// prepared claims the chroot of a connection string and returns the string.
 func prepared(t *testing.T, connect string) string {
 	t.Helper()
 	require.NoError(t, zkreal.Prepare(address(t, connect), nil))
 	return connect
 }
 
-// TestBatchIsInOrder: many requests at once are executed in their order, more of them than fit in
-// flight.
+// A batch executes in order, even when it is larger than MaxInFlight.
 func TestBatchIsInOrder(t *testing.T) {
-	for name, at := range map[string]string{"standalone": standalone(t).Connect(), "ensemble": ensemble(t).Connect()} {
+	for name, addr := range map[string]string{"standalone": standalone(t).Connect(),
+		"ensemble": ensemble(t).Connect()} {
 		t.Run(name, func(t *testing.T) {
-			l := newLive(t, prepared(t, at+"/batch"), 10_000, nil)
+			l := newLiveClient(t, prepared(t, addr+"/batch"), nil)
 			ops := []zk.Op{{Kind: zk.Create, Path: "/seq"}}
 			for range 300 {
 				ops = append(ops, zk.Op{Kind: zk.Create, Path: "/seq/n", Mode: zk.EphemeralSequential},
@@ -119,24 +90,24 @@ func TestBatchIsInOrder(t *testing.T) {
 			ops = append(ops, zk.Op{Kind: zk.Set, Path: "/seq", Version: 7}, zk.Op{Kind: zk.Get, Path: "a//b"})
 			got := l.do(ops...)
 			for i := range 300 {
-				made, seen := got[1+2*i], got[2+2*i]
-				require.Equal(t, fmt.Sprintf("/seq/n%010d", i), made.Path)
+				created, seen := got[1+2*i], got[2+2*i]
+				require.Equal(t, fmt.Sprintf("/seq/n%010d", i), created.Path)
 				require.EqualValues(t, i+1, seen.Stat.NumChildren)
-				require.Equal(t, made.Zxid, seen.Stat.Pzxid)
-				require.GreaterOrEqual(t, seen.Zxid, made.Zxid)
+				require.Equal(t, created.Zxid, seen.Stat.Pzxid)
+				require.GreaterOrEqual(t, seen.Zxid, created.Zxid)
 			}
 			assert.Equal(t, zk.BadVersion, got[601].Err)
-			assert.Greater(t, got[601].Zxid, got[599].Zxid, "a refused write takes a zxid")
+			assert.Greater(t, got[601].Zxid, got[599].Zxid, "a failed write consumes a zxid")
 			assert.Equal(t, zk.BadArguments, got[602].Err)
 			root := l.do(zk.Op{Kind: zk.Children, Path: "/"})[0]
-			assert.Equal(t, []string{"seq"}, root.Children, "the mark is not seen")
+			assert.Equal(t, []string{"seq"}, root.Children, "the marker should be hidden")
 		})
 	}
 }
 
-// TestMultiLive: all or nothing, each operation with its own code.
+// A multi reports a result for each operation, whether it succeeds or fails.
 func TestMultiLive(t *testing.T) {
-	l := newLive(t, prepared(t, standalone(t).Connect()+"/multi"), 10_000, nil)
+	l := newLiveClient(t, prepared(t, standalone(t).Connect()+"/multi"), nil)
 	got := l.do(zk.Op{
 		Kind: zk.Multi,
 		Ops:  []zk.Op{{Kind: zk.Create, Path: "/a"}, {Kind: zk.Set, Path: "/a", Version: 0}},
@@ -150,11 +121,10 @@ func TestMultiLive(t *testing.T) {
 		[]zk.Code{got[1].Results[0].Err, got[1].Results[1].Err, got[1].Results[2].Err})
 }
 
-// TestWatchEventBeforeAnswer: the owner has the event of a change before it gets an answer that
-// shows the change.
-func TestWatchEventBeforeAnswer(t *testing.T) {
-	at := prepared(t, standalone(t).Connect()+"/watch")
-	a, b := newLive(t, at, 10_000, nil), newLive(t, at, 10_000, nil)
+// The owner is notified of a change before it receives a response that reflects the change.
+func TestNotificationPrecedesResponse(t *testing.T) {
+	addr := prepared(t, standalone(t).Connect()+"/watch")
+	a, b := newLiveClient(t, addr, nil), newLiveClient(t, addr, nil)
 	a.do(zk.Op{Kind: zk.Create, Path: "/n"})
 	for i := range int32(50) {
 		b.do(zk.Op{Kind: zk.Get, Path: "/n", Watch: true})
@@ -165,20 +135,20 @@ func TestWatchEventBeforeAnswer(t *testing.T) {
 	}
 }
 
-// TestLostConnection: the session, its ephemeral and its watches outlive a connection; a request
-// without one is lost.
+// A session keeps its ephemeral znodes and watches across a reconnect. Requests made in the
+// meantime fail with ConnectionLoss.
 func TestLostConnection(t *testing.T) {
-	at := prepared(t, standalone(t).Connect()+"/lost")
+	addr := prepared(t, standalone(t).Connect()+"/lost")
 	n := &network{}
-	l, other := newLive(t, at, 20_000, n.dial), newLive(t, at, 10_000, nil)
+	l, other := newLiveClient(t, addr, n.dial), newLiveClient(t, addr, nil)
 	id := l.session.ID()
 	assert.NotZero(t, id)
 	l.do(zk.Op{Kind: zk.Create, Path: "/n", Mode: zk.Ephemeral}, zk.Op{Kind: zk.Get, Path: "/n", Watch: true})
-	n.set(true)
+	n.setDown(true)
 	l.await("Disconnected")
 	assert.Equal(t, zk.ConnectionLoss, l.do(zk.Op{Kind: zk.Get, Path: "/n"})[0].Err)
 	other.do(zk.Op{Kind: zk.Set, Path: "/n", Version: 0})
-	n.set(false)
+	n.setDown(false)
 	l.await("NodeDataChanged /n")
 	assert.Equal(t, []string{"Connected", "Disconnected", "Connected", "NodeDataChanged /n"}, l.take())
 	got := l.do(zk.Op{Kind: zk.Get, Path: "/n"})[0]
@@ -186,17 +156,17 @@ func TestLostConnection(t *testing.T) {
 	assert.Equal(t, id, l.session.ID())
 }
 
-// TestExpiredIsFinal: after an expiry the session stays expired, though the library would go on in
-// a new one.
+// An expired session stays expired, although go-zookeeper would normally open a new one.
 func TestExpiredIsFinal(t *testing.T) {
-	at := prepared(t, standalone(t).Connect()+"/expired")
+	addr := prepared(t, standalone(t).Connect()+"/expired")
 	n := &network{}
-	l, other := newLive(t, at, 20*quick, n.dial), newLive(t, at, 20_000, nil)
+	l, other := newLiveClient(t, addr, n.dial), newLiveClient(t, addr, nil)
 	l.do(zk.Op{Kind: zk.Create, Path: "/n", Mode: zk.Ephemeral})
 	other.do(zk.Op{Kind: zk.Get, Path: "/n", Watch: true})
-	n.set(true)
+	n.setDown(true)
+	n.expireSession(t)
 	other.await("NodeDeleted /n")
-	n.set(false)
+	n.setDown(false)
 	l.await("Expired")
 	assert.Equal(t, []string{"Connected", "Disconnected", "Expired"}, l.take())
 	assert.Equal(t, zk.Expired, l.session.State())
@@ -204,10 +174,10 @@ func TestExpiredIsFinal(t *testing.T) {
 	assert.Equal(t, zk.NoNode, other.do(zk.Op{Kind: zk.Exists, Path: "/n"})[0].Err)
 }
 
-// TestClose: the ephemerals of a closed session are gone when Close returns.
+// Closing a session deletes its ephemeral znodes.
 func TestClose(t *testing.T) {
-	at := prepared(t, standalone(t).Connect()+"/close")
-	l, other := newLive(t, at, 10_000, nil), newLive(t, at, 10_000, nil)
+	addr := prepared(t, standalone(t).Connect()+"/close")
+	l, other := newLiveClient(t, addr, nil), newLiveClient(t, addr, nil)
 	l.do(zk.Op{Kind: zk.Create, Path: "/n", Mode: zk.Ephemeral})
 	l.Lock()
 	l.session.Close()
@@ -217,14 +187,14 @@ func TestClose(t *testing.T) {
 	assert.Equal(t, zk.ClosedState, l.session.State())
 }
 
-// TestLiveOnTheEmulator: the same sessions over a pipe to the emulator.
+// Sessions also work over an in-process connection to the emulator.
 func TestLiveOnTheEmulator(t *testing.T) {
 	server := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{})
 	t.Cleanup(func() { require.NoError(t, server.Close()) })
 	dial := func(string, string, time.Duration) (net.Conn, error) { return server.Dial() }
-	at := "127.0.0.1:2181/emulator"
-	require.NoError(t, zkreal.Prepare(address(t, at), dial))
-	a, b := newLive(t, at, 10_000, dial), newLive(t, at, 10_000, dial)
+	addr := "127.0.0.1:2181/emulator"
+	require.NoError(t, zkreal.Prepare(address(t, addr), dial))
+	a, b := newLiveClient(t, addr, dial), newLiveClient(t, addr, dial)
 	got := a.do(zk.Op{Kind: zk.Create, Path: "/n", Mode: zk.Ephemeral}, zk.Op{Kind: zk.Get, Path: "/n"})
 	assert.Equal(t, a.session.ID(), got[1].Stat.EphemeralOwner)
 	assert.Equal(t, got[0].Zxid, got[1].Stat.Czxid)

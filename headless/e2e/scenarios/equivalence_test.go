@@ -1,0 +1,109 @@
+package scenarios
+
+import (
+	"fmt"
+	"os"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk"
+	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/tools/zkensemble"
+	"controllerscope/lessons"
+)
+
+// These tests run each scenario on the emulator and on real ZooKeeper and compare the traces.
+
+// deployment is a real ZooKeeper server or ensemble, started on first use and shared by the tests.
+type deployment struct {
+	name     string
+	options  zkensemble.Options
+	once     sync.Once
+	ensemble *zkensemble.Ensemble
+	err      error
+}
+
+var deployments = []*deployment{{name: "standalone"}, {name: "three servers", options: zkensemble.Options{Servers: 3}}}
+
+func (target *deployment) connect(t *testing.T) string {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("needs real ZooKeeper servers; skipped with -short")
+	}
+	target.once.Do(func() { target.ensemble, target.err = zkensemble.Start(target.options) })
+	require.NoError(t, target.err)
+	return target.ensemble.Connect()
+}
+
+func TestMain(m *testing.M) {
+	code := m.Run()
+	for _, target := range deployments {
+		if target.ensemble != nil && target.ensemble.Stop() != nil {
+			code = 1
+		}
+	}
+	os.Exit(code)
+}
+
+// runScenario runs a scenario to completion on store and returns its trace.
+func runScenario(t *testing.T, in scenario.Inputs, store zk.Store) *trace.Trace {
+	t.Helper()
+	r, err := scenario.Start(in, scenario.Options{Store: store, Record: true})
+	require.NoError(t, err)
+	err = r.Finish()
+	require.NoError(t, r.Close())
+	require.NoError(t, err)
+	return r.Trace()
+}
+
+// requireSameTrace checks that every deployment produces the emulator's trace, apart from the
+// values of zxids and session IDs.
+func requireSameTrace(t *testing.T, chroot string, in scenario.Inputs) {
+	for _, target := range deployments {
+		t.Run(target.name, func(t *testing.T) {
+			address, err := zkreal.ParseAddress(target.connect(t) + "/" + chroot)
+			require.NoError(t, err)
+			store, err := zkreal.NewStore(address, nil)
+			require.NoError(t, err)
+			actual := runScenario(t, in, store)
+			emulated := runScenario(t, in, zkmem.New(zkmem.Options{}))
+			require.NotEmpty(t, actual.Events)
+			if d := trace.Compare(emulated, actual, trace.Whole); d != nil {
+				require.Fail(t, "emulator (a) and real server (b) traces differ", "%s\n%s", d, in.Script)
+			}
+			require.Equal(t, trace.Normalize(emulated).Events[len(emulated.Events)-1].Hash,
+				trace.Normalize(actual).Events[len(actual.Events)-1].Hash)
+		})
+	}
+}
+
+func TestLessonsMatchEmulator(t *testing.T) {
+	for _, name := range lessons.Names() {
+		l, err := lessons.Embedded(name)
+		require.NoError(t, err)
+		for _, r := range l.Runs {
+			t.Run(name+"/"+r.ID, func(t *testing.T) { requireSameTrace(t, "lessons", l.Inputs(r)) })
+		}
+	}
+}
+
+func TestFuzzedScriptsMatchEmulator(t *testing.T) {
+	seeds := uint64(3)
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		seeds = 20
+	}
+	for seed := range seeds {
+		text, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
+		require.NoError(t, err)
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			requireSameTrace(t, "random", scenario.Inputs{Name: fmt.Sprintf("random %d", seed),
+				Script: text, Seed: seed})
+		})
+	}
+}
