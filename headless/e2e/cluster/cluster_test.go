@@ -166,7 +166,7 @@ func TestForeignChrootIsRefused(t *testing.T) {
 	o.Unlock()
 	code, stderr := startProcess(t, "cluster", "--brokers", "1", "--zk", e.Connect()+"/shared/theirs").wait()
 	require.Equal(t, 2, code, stderr)
-	requireOneLine(t, stderr, "not a chroot of controllerscope", "/shared/theirs")
+	requireOneLine(t, stderr, "chroot is not owned by controllerscope", "/shared/theirs")
 }
 
 // A broker keeps retrying when ZooKeeper is down. If it is interrupted then, its shutdown fails.
@@ -250,7 +250,7 @@ func TestStartupErrors(t *testing.T) {
 			"invalid value 0 for configuration num.partitions: value must be at least 1",
 		},
 		"bad language": {[]string{"--brokers", "1", "--lang", "fr"}, 2, `invalid --lang "fr"`},
-		"bad address":  {[]string{"--brokers", "1", "--zk", "h:99999/x"}, 2, `"99999" is not a port`},
+		"bad address":  {[]string{"--brokers", "1", "--zk", "h:99999/x"}, 2, `invalid port "99999"`},
 		"bad base":     {[]string{"--brokers", "1", "--listen-base", "65000"}, 2, "65000 (want 0 to 64535)"},
 		"bad file": {
 			[]string{"--brokers", "1", "--record", filepath.Join(t.TempDir(), "no", "file")},

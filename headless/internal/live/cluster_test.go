@@ -303,7 +303,7 @@ func TestStartRefuses(t *testing.T) {
 	})
 	require.EqualError(t, err, "invalid value many for configuration num.partitions: not a number of this type")
 	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ZK: "127.0.0.1:" + strconv.Itoa(port-1) + "/x/"})
-	require.ErrorContains(t, err, "the chroot /x/ is not a path")
+	require.ErrorContains(t, err, "invalid chroot /x/")
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	require.NoError(t, free.Close())

@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file collects watch notifications from a real server and checks them against the emulator
+// (the mirror).
+
 // verifyEffects waits for the notifications of a transaction, compares them with the mirror's, and
 // returns the effects with the server's zxids and session IDs. zxid is the server's ID for the
 // transaction, if there was one.
