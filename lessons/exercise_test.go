@@ -1,3 +1,5 @@
+// These tests grade the sample solutions of every embedded exercise.
+
 package lessons
 
 import (
@@ -12,10 +14,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-func memory() zk.Store { return zkmem.New(zkmem.Options{}) }
+func newStore() zk.Store { return zkmem.New(zkmem.Options{}) }
 
-// exercises are those of all lessons.
-func exercises(t *testing.T) []*exercise.Exercise {
+func allExercises(t *testing.T) []*exercise.Exercise {
 	t.Helper()
 	var out []*exercise.Exercise
 	for _, name := range Names() {
@@ -28,24 +29,31 @@ func exercises(t *testing.T) []*exercise.Exercise {
 	return out
 }
 
-// handIn is a solution as its author would hand it in.
-func handIn(e *exercise.Exercise, who string, s exercise.Solution) *exercise.Submission {
-	seed := exercise.Seed("", who, e.ID)
+// newSubmission turns a sample solution into a submission for the student's variant.
+func newSubmission(e *exercise.Exercise, student string, s exercise.Solution) *exercise.Submission {
+	seed := exercise.Seed("", student, e.ID)
 	v := e.Variant(seed)
-	h := &exercise.Submission{Schema: 1, Exercise: e.ID, Version: e.Version, Who: who, Variant: exercise.SeedText(seed),
-		Ops: map[string]string{}, Answers: s.Answers}
-	for part, ops := range s.Ops {
-		h.Ops[part] = v.Fill(ops)
+	submission := &exercise.Submission{
+		Schema:   1,
+		Exercise: e.ID,
+		Version:  e.Version,
+		Who:      student,
+		Variant:  exercise.SeedText(seed),
+		Ops:      map[string]string{},
+		Answers:  s.Answers,
 	}
-	return h
+	for part, ops := range s.Ops {
+		submission.Ops[part] = v.Fill(ops)
+	}
+	return submission
 }
 
-// Every solution that an exercise lists gets the points that it lists; an empty hand-in gets none.
-func TestSolutionsGetTheirPoints(t *testing.T) {
-	for _, e := range exercises(t) {
+// Each sample solution earns its declared score, and an empty submission earns zero.
+func TestSolutionScores(t *testing.T) {
+	for _, e := range allExercises(t) {
 		for _, s := range append([]exercise.Solution{{Name: "empty", Who: "ada"}}, e.Solutions...) {
 			t.Run(e.ID+" "+s.Name, func(t *testing.T) {
-				r, err := e.Grade(handIn(e, s.Who, s), "", memory)
+				r, err := e.Grade(newSubmission(e, s.Who, s), "", newStore)
 				require.NoError(t, err)
 				assert.Equal(t, s.Points, r.Points, "%+v", r)
 			})
@@ -53,29 +61,28 @@ func TestSolutionsGetTheirPoints(t *testing.T) {
 	}
 }
 
-// The first solution is the model. In every variant its operations get all points that operations
-// can get, the answers that the core asks for get the others, each question has exactly one answer,
-// and nothing gets no points.
-func TestEveryVariantIsFair(t *testing.T) {
-	for _, e := range exercises(t) {
+// In each sampled variant, the model solution's commands plus the grader's expected answers earn a
+// full score, and an empty submission earns zero.
+func TestVariantsAreSolvable(t *testing.T) {
+	for _, e := range allExercises(t) {
 		for i := range 20 {
-			who := fmt.Sprintf("student %d", i)
-			t.Run(e.ID+" "+who, func(t *testing.T) {
-				h := handIn(e, who, e.Solutions[0])
-				h.Answers = nil
-				first, err := e.Grade(h, "", memory)
+			student := fmt.Sprintf("student %d", i)
+			t.Run(e.ID+" "+student, func(t *testing.T) {
+				submission := newSubmission(e, student, e.Solutions[0])
+				submission.Answers = nil
+				first, err := e.Grade(submission, "", newStore)
 				require.NoError(t, err)
-				h.Answers = map[string]string{}
+				submission.Answers = map[string]string{}
 				for _, r := range first.Results {
 					if r.Want != "" {
-						h.Answers[r.Part+"."+r.Criterion] = r.Want
+						submission.Answers[r.Part+"."+r.Criterion] = r.Want
 					}
 				}
-				full, err := e.Grade(h, "", memory)
+				full, err := e.Grade(submission, "", newStore)
 				require.NoError(t, err)
 				assert.Equal(t, e.Points(), full.Points, "%+v", full)
 				assert.Empty(t, full.Notes)
-				none, err := e.Grade(handIn(e, who, exercise.Solution{}), "", memory)
+				none, err := e.Grade(newSubmission(e, student, exercise.Solution{}), "", newStore)
 				require.NoError(t, err)
 				assert.Zero(t, none.Points, "%+v", none)
 			})

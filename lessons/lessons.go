@@ -1,6 +1,8 @@
-// Package lessons embeds the lessons and the sentences of all messages, and reads them. A lesson is
-// a folder NN-name with lesson.yaml (what machines need) and one Markdown file a language (the
-// prose); README.md here says how to write one.
+// Package lessons embeds and loads the course content: the lessons and the message templates that
+// describe trace events.
+//
+// A lesson is a folder NN-name containing lesson.yaml and one Markdown file per language. README.md
+// in this directory is the author's guide.
 package lessons
 
 import (
@@ -22,7 +24,7 @@ import (
 //go:embed */lesson.yaml */*.md messages/*.yaml
 var files embed.FS
 
-// Names lists the embedded lessons in order.
+// Names returns the IDs of the embedded lessons in course order.
 func Names() []string {
 	found, _ := fs.Glob(files, "*/lesson.yaml")
 	var names []string
@@ -33,25 +35,25 @@ func Names() []string {
 	return names
 }
 
-// Embedded reads an embedded lesson by its folder name.
-func Embedded(name string) (*lesson.Lesson, error) { return read(files, name) }
+// Embedded loads and validates the embedded lesson with the given ID.
+func Embedded(name string) (*lesson.Lesson, error) { return load(files, name) }
 
-// Open reads a lesson from a folder.
+// Open loads and validates the lesson in a folder on disk.
 func Open(folder string) (*lesson.Lesson, error) {
-	return read(os.DirFS(filepath.Dir(folder)), filepath.Base(folder))
+	return load(os.DirFS(filepath.Dir(folder)), filepath.Base(folder))
 }
 
-func read(from fs.FS, name string) (*lesson.Lesson, error) {
+func load(fsys fs.FS, name string) (*lesson.Lesson, error) {
 	file := name + "/lesson.yaml"
-	data, err := fs.ReadFile(from, file)
+	data, err := fs.ReadFile(fsys, file)
 	if err != nil {
-		return nil, fmt.Errorf("%s: no such lesson; there are %v", name, Names())
+		return nil, fmt.Errorf("open lesson %q: %w", name, err)
 	}
-	if data, err = utf8Text(file, data); err != nil {
+	if data, err = checkEncoding(file, data); err != nil {
 		return nil, err
 	}
 	l := &lesson.Lesson{Texts: map[string]*lesson.Text{}}
-	if l.Places, err = readShaped(file, data, l); err != nil {
+	if l.Positions, err = decodeYAML(file, data, l); err != nil {
 		return nil, err
 	}
 	switch l.ID {
@@ -59,15 +61,15 @@ func read(from fs.FS, name string) (*lesson.Lesson, error) {
 	case "":
 		return nil, fmt.Errorf("%s: field id is missing; write id: %s, the name of the folder", file, name)
 	default:
-		return nil, fmt.Errorf("%s:%d: id is %q, but the folder is %s", file, l.Places["id"].Line, l.ID, name)
+		return nil, fmt.Errorf("%s:%d: id is %q, but the folder is %s", file, l.Positions["id"].Line, l.ID, name)
 	}
 	for _, lang := range lesson.Languages() {
 		prose := name + "/" + lang + ".md"
-		data, err := fs.ReadFile(from, prose)
+		data, err := fs.ReadFile(fsys, prose)
 		if err != nil {
 			return nil, fmt.Errorf("%s is missing", prose)
 		}
-		if data, err = utf8Text(prose, data); err != nil {
+		if data, err = checkEncoding(prose, data); err != nil {
 			return nil, err
 		}
 		if l.Texts[lang], err = lesson.ParseText(prose, string(data)); err != nil {
@@ -77,42 +79,42 @@ func read(from fs.FS, name string) (*lesson.Lesson, error) {
 	if err := l.Validate(); err != nil {
 		return nil, err
 	}
-	return l, known(l, from)
+	return l, checkPrerequisites(l, fsys)
 }
 
-// known checks that the lessons to know before are there: beside this one, or among the embedded
-// ones.
-func known(l *lesson.Lesson, from fs.FS) error {
-	beside, _ := fs.Glob(from, "*/lesson.yaml")
+// checkPrerequisites checks that each prerequisite is embedded or in a sibling folder.
+func checkPrerequisites(l *lesson.Lesson, fsys fs.FS) error {
+	siblings, _ := fs.Glob(fsys, "*/lesson.yaml")
 	all := Names()
-	for _, f := range beside {
+	for _, f := range siblings {
 		all = append(all, filepath.Dir(f))
 	}
 	slices.Sort(all)
 	all = slices.Compact(all)
 	for i, need := range l.Needs {
 		if !slices.Contains(all, need) {
-			return l.Wrong(fmt.Sprintf("needs[%d]", i),
-				fmt.Errorf("needs[%d]: there is no lesson %q; there are %s", i, need, strings.Join(all, ", ")))
+			return l.ErrorAt(fmt.Sprintf("needs[%d]", i),
+				fmt.Errorf("needs[%d]: unknown lesson %q; want one of %s", i, need, strings.Join(all, ", ")))
 		}
 	}
 	return nil
 }
 
-// utf8Text is a file's text without the byte order mark that some editors put before it.
-func utf8Text(file string, data []byte) ([]byte, error) {
+// checkEncoding checks that data is UTF-8 and returns it without the byte order mark some editors
+// add.
+func checkEncoding(file string, data []byte) ([]byte, error) {
 	if !utf8.Valid(data) {
-		return nil, fmt.Errorf("%s is not text in UTF-8; save it with that encoding", file)
+		return nil, fmt.Errorf("%s is not valid UTF-8; save it with that encoding", file)
 	}
 	return bytes.TrimPrefix(data, []byte("\ufeff")), nil
 }
 
-// Sentences reads the sentence templates of one language by message key: "{name}" stands for an
-// argument.
+// MessageTemplates returns a language's trace event templates by message ID. In a template, {name}
+// is a placeholder for the event's argument of that name.
 func Sentences(lang string) (map[string]string, error) {
 	data, err := files.ReadFile("messages/" + lang + ".yaml")
 	if err != nil {
-		return nil, fmt.Errorf("no messages in language %q; there are %v", lang, lesson.Languages())
+		return nil, fmt.Errorf("no messages in language %q; want one of %v", lang, lesson.Languages())
 	}
 	out := map[string]string{}
 	if err := yaml.Unmarshal(data, &out); err != nil {

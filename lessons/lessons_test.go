@@ -1,3 +1,5 @@
+// These tests load every embedded lesson and check it against the simulation.
+
 package lessons
 
 import (
@@ -14,8 +16,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
-// play carries out one run of a lesson on the emulator.
-func play(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
+// recordRun executes a lesson's run on the ZooKeeper emulator and returns its trace.
+func recordRun(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
 	t.Helper()
 	started, err := scenario.Start(l.Inputs(r), scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 	require.NoError(t, err)
@@ -24,35 +26,37 @@ func play(t *testing.T, l *lesson.Lesson, r lesson.Run) *trace.Trace {
 	return started.Trace()
 }
 
-// eachRun plays every run of every lesson.
-func eachRun(t *testing.T, f func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace)) {
+// forEachRun calls f in a subtest with the trace of each run of each lesson.
+func forEachRun(t *testing.T, f func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace)) {
 	for _, name := range Names() {
 		l, err := Embedded(name)
 		require.NoError(t, err)
 		for _, r := range l.Runs {
-			t.Run(name+"/"+r.ID, func(t *testing.T) { f(t, l, r, play(t, l, r)) })
+			t.Run(name+"/"+r.ID, func(t *testing.T) { f(t, l, r, recordRun(t, l, r)) })
 		}
 	}
 }
 
-func TestEveryStopOfEveryRunIsFound(t *testing.T) {
-	eachRun(t, func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace) {
-		stops, err := l.Resolve(r, tr)
+func TestEveryStepResolves(t *testing.T) {
+	forEachRun(t, func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace) {
+		indexes, err := l.Resolve(r, tr)
 		require.NoError(t, err)
-		assert.Len(t, stops, len(r.Stops))
+		assert.Len(t, indexes, len(r.Stops))
 	})
 }
 
-func TestTheLessonsThatThereAre(t *testing.T) {
-	assert.Equal(t, []string{"01-znodes", "03-election", "04-epochs", "07-topic", "08-broker-dies",
-		"09-broker-joins", "10-bounce", "13-deletion", "15-config", "16-purge"}, Names())
-	_, err := Embedded("99-nowhere")
-	assert.EqualError(t, err,
-		"99-nowhere: no such lesson; there are [01-znodes 03-election 04-epochs 07-topic "+
-			"08-broker-dies 09-broker-joins 10-bounce 13-deletion 15-config 16-purge]")
+func TestEveryLessonFolderIsEmbedded(t *testing.T) {
+	folders, err := filepath.Glob("[0-9]*-*")
+	require.NoError(t, err)
+	require.NotEmpty(t, folders)
+	assert.Equal(t, folders, Names())
+
+	_, err = Embedded("99-nowhere")
+	assert.ErrorIs(t, err, os.ErrNotExist)
+	assert.ErrorContains(t, err, `open lesson "99-nowhere"`)
 }
 
-func TestALessonOpensFromAFolder(t *testing.T) {
+func TestOpenMatchesEmbedded(t *testing.T) {
 	opened, err := Open("10-bounce")
 	require.NoError(t, err)
 	embedded, err := Embedded("10-bounce")
@@ -60,9 +64,8 @@ func TestALessonOpensFromAFolder(t *testing.T) {
 	assert.Equal(t, embedded, opened)
 }
 
-// What an editor puts before a text is taken off, and one that saves in another encoding is told
-// so.
-func TestALessonInTheEncodingOfAnEditor(t *testing.T) {
+// A UTF-8 byte order mark is ignored, and other encodings are rejected.
+func TestFileEncodings(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "10-bounce")
 	require.NoError(t, os.CopyFS(folder, os.DirFS("10-bounce")))
 	file := filepath.Join(folder, "lesson.yaml")
@@ -71,9 +74,9 @@ func TestALessonInTheEncodingOfAnEditor(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(file, change(data), 0o600))
 	}
-	mark := func(data []byte) []byte { return append([]byte("\ufeff"), data...) }
+	addBOM := func(data []byte) []byte { return append([]byte("\ufeff"), data...) }
 	for _, name := range []string{"lesson.yaml", "en.md", "zh.md"} {
-		rewrite(filepath.Join(folder, name), mark)
+		rewrite(filepath.Join(folder, name), addBOM)
 	}
 	opened, err := Open(folder)
 	require.NoError(t, err)
@@ -83,20 +86,21 @@ func TestALessonInTheEncodingOfAnEditor(t *testing.T) {
 
 	rewrite(file, func([]byte) []byte { return []byte("\xff\xfei\x00d\x00") })
 	_, err = Open(folder)
-	assert.EqualError(t, err, "10-bounce/lesson.yaml is not text in UTF-8; save it with that encoding")
+	assert.EqualError(t, err, "10-bounce/lesson.yaml is not valid UTF-8; save it with that encoding")
 }
 
-// What the epoch check protects from: with it off, a world at rest has a leader that hosts nothing.
-func TestTheMuseumRunEndsWithALeaderThatHostsNothing(t *testing.T) {
+// With the broker epoch check disabled, the run ends with a leader that does not host its
+// partition.
+func TestBounceWithoutEpochCheckViolatesInvariant(t *testing.T) {
 	l, err := Embedded("10-bounce")
 	require.NoError(t, err)
 	for _, r := range l.Runs {
-		tr := play(t, l, r)
-		broken := tr.Events[len(tr.Events)-1].Invariants
+		tr := recordRun(t, l, r)
+		violations := tr.Events[len(tr.Events)-1].Invariants
 		if r.ID == "museum" {
-			assert.Contains(t, broken, "leader-hosts orders-1")
+			assert.Contains(t, violations, "leader-hosts orders-1")
 		} else {
-			assert.Empty(t, broken, r.ID)
+			assert.Empty(t, violations, r.ID)
 		}
 	}
 }

@@ -1,101 +1,89 @@
 package exercise
 
 import (
-	"errors"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
-	"controllerscope/core/kafka/jsonvalue"
 	"controllerscope/core/scenario/script"
 )
 
-// test follows one criterion through the run.
-type test struct {
-	c     *Criterion
-	exprs []*script.Expr // Ever, or the keys of the choices, or the only one
-	// per expression: the first step after which it holds (Ever: after the one before), -1 for none
-	met   []int
-	count int
-	marks map[int]bool
+// evaluator evaluates one grading criterion incrementally, as a run emits trace events.
+type evaluator struct {
+	criterion   *Criterion
+	expressions []*script.Expr // in the order of Criterion.expressions
+	// firstMatch holds, for each expression, the index of the first event that satisfied it, or -1.
+	// An Ever expression can only match after its predecessor has.
+	firstMatch []int
+	matches    map[int]bool // indexes of the events that satisfied a Count or Mark expression
 }
 
-// see takes one step into account.
-func (t *test) see(m *script.Moment, i int) {
-	switch {
-	case len(t.c.Ever) > 0:
-		if next := slices.Index(t.met, -1); next >= 0 && t.exprs[next].True(m) {
-			t.met[next] = i
+// observe evaluates the criterion at the trace event with the given index.
+func (e *evaluator) observe(scope *script.Moment, index int) {
+	switch c := e.criterion; {
+	case len(c.Ever) > 0:
+		if next := slices.Index(e.firstMatch, -1); next >= 0 && e.expressions[next].True(scope) {
+			e.firstMatch[next] = index
 		}
-	case t.c.Count != "":
-		if t.exprs[0].True(m) {
-			t.count++
+	case c.Count != "" || c.Mark != "":
+		if e.expressions[0].True(scope) {
+			e.matches[index] = true
 		}
-	case t.c.Mark != "":
-		if t.exprs[0].True(m) {
-			t.marks[i] = true
-		}
-	case t.c.Never != "" || len(t.c.Choices) > 0:
-		for k, e := range t.exprs {
-			if t.met[k] < 0 && e.True(m) {
-				t.met[k] = i
+	case c.Never != "" || len(c.Choices) > 0:
+		for i, expr := range e.expressions {
+			if e.firstMatch[i] < 0 && expr.True(scope) {
+				e.firstMatch[i] = index
 			}
 		}
 	}
 }
 
-// answer compares an answer with what the core says.
-func (t *test) answer(res *Result, got string, end *script.Moment) bool {
-	res.Got = got
-	switch {
-	case t.c.Value != "":
-		res.Want = text(t.exprs[0].Eval(end))
-	case t.c.Count != "":
-		res.Want = strconv.Itoa(t.count)
-	case t.c.Mark != "":
-		for i := range t.marks {
-			if res.Want == "" || i < atoi(res.Want) {
-				res.Want = strconv.Itoa(i)
-			}
+// checkAnswer reports whether got is correct for a run whose final state is end. It records the
+// submitted and the expected answer in result.
+func (e *evaluator) checkAnswer(result *Result, got string, end *script.Moment) bool {
+	result.Got = got
+	got = normalizeAnswer(got)
+	switch c := e.criterion; {
+	case c.Value != "":
+		result.Want = formatValue(e.expressions[0].Eval(end))
+	case c.Count != "":
+		result.Want = strconv.Itoa(len(e.matches))
+	case c.Mark != "":
+		// Any matching event is accepted; the report shows the first.
+		if len(e.matches) > 0 {
+			result.Step = slices.Min(slices.Collect(maps.Keys(e.matches)))
+			result.Want = strconv.Itoa(result.Step)
 		}
-		i, err := strconv.Atoi(plain(got))
-		if res.Want != "" {
-			res.Step = atoi(res.Want)
-		}
-		return err == nil && t.marks[i]
+		index, err := strconv.Atoi(got)
+		return err == nil && e.matches[index]
 	default:
-		for k, c := range t.c.Choices {
-			if t.met[k] >= 0 {
-				res.Want, res.Step = c.ID, t.met[k]
+		for i, option := range c.Choices {
+			if e.firstMatch[i] >= 0 {
+				result.Want, result.Step = option.ID, e.firstMatch[i]
 				break
 			}
 		}
 	}
-	return plain(got) != "" && plain(got) == plain(res.Want)
+	return got != "" && got == normalizeAnswer(result.Want)
 }
 
-func atoi(s string) int {
-	n, err := strconv.Atoi(s)
-	if err != nil {
-		panic(errors.New("a number that this package wrote cannot be read: " + s))
-	}
-	return n
-}
-
-// text writes a value as a student would: a list as [0,1], nothing as none.
-func text(v any) string {
+// formatValue formats an expression's value as a student would type it, such as [0,1] or none.
+func formatValue(v any) string {
 	switch v := v.(type) {
 	case nil:
 		return "none"
 	case string:
 		return v
+	case script.Subtree:
+		return "null"
 	}
-	return string(jsonvalue.Append(nil, v))
+	return string(encodeJSON(v))
 }
 
-// plain takes away what does not matter in an answer: blanks, brackets round a list, the case of
-// letters, and whether it says yes or true.
-func plain(s string) string {
+// normalizeAnswer removes differences that do not affect grading: whitespace, letter case, the
+// brackets around a list, and yes/no versus true/false.
+func normalizeAnswer(s string) string {
 	s = strings.ToLower(strings.Join(strings.Fields(s), ""))
 	if strings.HasPrefix(s, "[") && strings.HasSuffix(s, "]") {
 		s = s[1 : len(s)-1]

@@ -1,11 +1,10 @@
-// Package exercise is graded work: its parsed form, what differs from student to student, the
-// hand-in, and the grader.
+// Package exercise defines graded exercises, generates a variant for each student and grades
+// submissions.
 //
-// An exercise has parts, and a part is a run of its own. In a part of kind drive the student adds
-// operations to it and its criteria are asked of the steps that follow; in a part of kind value or
-// detect the run is given and the criteria ask for answers. The right answer is nowhere written
-// down: it is what the core says of the run (an expression), so that the key moves with the
-// variant. Nothing that a hand-in says of its own result is believed: Grade executes it again.
+// An exercise consists of parts, each with its own simulation run. In a drive part the student
+// appends script commands to reach a goal. In a value or detect part the run is fixed and the
+// student answers questions about it. Expected answers are expressions evaluated on the run, so
+// they follow the variant. A submission carries no score: [Exercise.Grade] replays it.
 package exercise
 
 import (
@@ -17,78 +16,89 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// Kinds of parts.
+// Values of Part.Kind.
 const (
-	Drive  = "drive"  // bring the world there with few operations
-	Value  = "value"  // say what comes out
-	Detect = "detect" // name what happened, point at the step
+	Drive  = "drive"  // reach a goal with a limited number of script commands
+	Value  = "value"  // predict the outcome of a run
+	Detect = "detect" // identify what happened in a run, and at which trace event
 )
 
-// Exercise is one exercise. The yaml names are those of lesson.yaml.
+// Exercise is the graded work at the end of a lesson, as defined in lesson.yaml.
 type Exercise struct {
-	ID        string     `yaml:"id" json:"id"`           // E10
-	Version   int        `yaml:"version" json:"version"` // raised when hand-ins of before would be graded otherwise
-	Vary      []Vary     `yaml:"vary" json:"vary,omitempty"`
-	Parts     []Part     `yaml:"parts" json:"parts"`
-	Solutions []Solution `yaml:"solutions" json:"-"` // what tests hand in, and the points that it must get
+	ID string `yaml:"id" json:"id"`
+	// Version must be incremented by any change that could alter an existing submission's score.
+	Version int    `yaml:"version" json:"version"`
+	Vary    []Vary `yaml:"vary" json:"vary,omitempty"`
+	Parts   []Part `yaml:"parts" json:"parts"`
+	// Solutions are used by tests and never sent to the browser. The first is the model solution.
+	Solutions []Solution `yaml:"solutions" json:"-"`
 }
 
-// Vary deals values to names: as many of Of as there are names, none twice, by the variant's seed.
-// {name} stands for the value in every text of the exercise that a machine reads.
+// VariableGroup declares variables whose values are drawn from one pool without replacement.
+// Scripts, expressions and prose refer to a variable as {name}.
 type Vary struct {
 	Names []string `yaml:"names" json:"names"`
 	Of    []string `yaml:"of" json:"of"`
 }
 
-// Part is one run with what is asked about it.
+// Part is one simulation run and the criteria it is graded on.
 type Part struct {
-	ID     string `yaml:"id" json:"id"`
-	Kind   string `yaml:"kind" json:"kind"`
-	Seed   uint64 `yaml:"seed" json:"seed"`
-	Setup  string `yaml:"setup" json:"setup"`
-	Script string `yaml:"script" json:"script,omitempty"` // recorded before the student's operations
-	// drive: how many may be used; letting time pass is free
-	Operations int         `yaml:"operations" json:"operations,omitempty"`
-	Verbs      []string    `yaml:"verbs" json:"verbs,omitempty"` // drive: what may be used; all when empty
-	Criteria   []Criterion `yaml:"criteria" json:"criteria"`
+	ID   string `yaml:"id" json:"id"`
+	Kind string `yaml:"kind" json:"kind"`
+	Seed uint64 `yaml:"seed" json:"seed"`
+	// Setup runs before tracing starts.
+	Setup string `yaml:"setup" json:"setup"`
+	// Script is traced, and runs before the student's commands.
+	Script string `yaml:"script" json:"script,omitempty"`
+	// MaxCommands limits the student's commands in a drive part, not counting "until" and "run".
+	Operations int `yaml:"operations" json:"operations,omitempty"`
+	// AllowedCommands lists the command prefixes a drive part accepts. If it is empty, every
+	// command except "cluster" is allowed.
+	Verbs    []string    `yaml:"verbs" json:"verbs,omitempty"`
+	Criteria []Criterion `yaml:"criteria" json:"criteria"`
 }
 
-// Criterion is what points are given for. Exactly one of Ever, End, Never, Value, Count, Mark and
-// Choices says how it is met.
+// Criterion awards all of its points or none. It has exactly one condition: Ever, End or Never in a
+// drive part, and Value, Count, Mark or Choices in any other part.
 type Criterion struct {
 	ID     string `yaml:"id" json:"id"`
 	Points int    `yaml:"points" json:"points"`
 
-	// drive: each holds after some step, in this order, at later steps each
+	// Ever lists expressions that must be true in order, each at a later trace event than the last.
 	Ever []string `yaml:"ever" json:"ever,omitempty"`
-	// drive: holds once the world has come to rest after the last operation
+	// End must be true once the simulation is idle after the last command.
 	End string `yaml:"end" json:"end,omitempty"`
-	// drive: holds after no step; counts only if all others are met
+	// Never must be false at every event. It scores only if the part's Ever and End criteria are
+	// met.
 	Never string `yaml:"never" json:"never,omitempty"`
 
-	Value   string   `yaml:"value" json:"value,omitempty"`     // the answer is its value at the end
-	Count   string   `yaml:"count" json:"count,omitempty"`     // the answer is at how many steps it holds
-	Mark    string   `yaml:"mark" json:"mark,omitempty"`       // the answer is the number of a step at which it holds
-	Choices []Choice `yaml:"choices" json:"choices,omitempty"` // the answer is the one whose key holds after some step
+	// Value asks for the value of this expression at the end of the run.
+	Value string `yaml:"value" json:"value,omitempty"`
+	// Count asks for the number of trace events at which this expression is true.
+	Count string `yaml:"count" json:"count,omitempty"`
+	// Mark asks for the index of any trace event at which this expression is true.
+	Mark string `yaml:"mark" json:"mark,omitempty"`
+	// Choices asks for the first listed option whose key is true at some trace event.
+	Choices []Choice `yaml:"choices" json:"choices,omitempty"`
 }
 
-// Choice is one possible answer.
+// Choice is an option of a multiple-choice criterion. Key is an expression.
 type Choice struct {
 	ID  string `yaml:"id" json:"id"`
 	Key string `yaml:"key" json:"key"`
 }
 
-// Solution is a hand-in with known points: the model solution, an empty one, and mistakes that
-// students make.
+// Solution is a sample submission with a known score, such as the model solution or a common
+// mistake.
 type Solution struct {
 	Name    string            `yaml:"name"`
-	Who     string            `yaml:"who"` // whose variant it is; the class is empty
+	Who     string            `yaml:"who"` // selects the variant, with an empty class name
 	Ops     map[string]string `yaml:"ops"`
 	Answers map[string]string `yaml:"answers"`
 	Points  int               `yaml:"points"`
 }
 
-// Points is the most that can be reached.
+// Points returns the maximum score.
 func (e *Exercise) Points() int {
 	sum := 0
 	for _, p := range e.Parts {
@@ -99,13 +109,13 @@ func (e *Exercise) Points() int {
 	return sum
 }
 
-// Answered reports whether the criterion asks for an answer, and not for operations.
-func (c *Criterion) Answered() bool { return len(c.Ever) == 0 && c.End == "" && c.Never == "" }
+// needsAnswer reports whether the criterion grades an answer rather than script commands.
+func (c *Criterion) needsAnswer() bool { return len(c.Ever) == 0 && c.End == "" && c.Never == "" }
 
-// key names a criterion in hand-ins and reports: PART.CRITERION.
-func key(p *Part, c *Criterion) string { return p.ID + "." + c.ID }
+// answerKey returns the criterion's key in Submission.Answers.
+func answerKey(p *Part, c *Criterion) string { return p.ID + "." + c.ID }
 
-// Validate checks what can be checked without running. Its errors name part and criterion.
+// Validate checks the definition without running it. A nil exercise is valid.
 func (e *Exercise) Validate() error {
 	if e == nil {
 		return nil
@@ -115,7 +125,7 @@ func (e *Exercise) Validate() error {
 	}
 	for _, v := range e.Vary {
 		if len(v.Names) == 0 || len(v.Of) < len(v.Names) {
-			return fmt.Errorf("exercise %s: vary %v has %d values for %d names; there must be one for each",
+			return fmt.Errorf("exercise %s: vary %v has %d values for %d names; add more values",
 				e.ID, v.Names, len(v.Of), len(v.Names))
 		}
 	}
@@ -123,7 +133,7 @@ func (e *Exercise) Validate() error {
 	for i := range e.Parts {
 		p := &e.Parts[i]
 		if p.ID == "" || slices.Contains(parts, p.ID) {
-			return fmt.Errorf("exercise %s: part %q: an id is needed that no other part has", e.ID, p.ID)
+			return fmt.Errorf("exercise %s: part %q: missing or duplicate id", e.ID, p.ID)
 		}
 		parts = append(parts, p.ID)
 		if err := e.Variant(0).part(p).validate(); err != nil {
@@ -136,20 +146,21 @@ func (e *Exercise) Validate() error {
 func (p *Part) validate() error {
 	switch {
 	case !slices.Contains([]string{Drive, Value, Detect}, p.Kind):
-		return fmt.Errorf("it is of kind %q; the kinds are drive, value, detect", p.Kind)
+		return fmt.Errorf("unknown kind %q (want drive, value or detect)", p.Kind)
 	case (p.Kind == Drive) != (p.Operations > 0):
-		return fmt.Errorf("operations: N belongs to parts of kind drive, and to all of them")
+		return fmt.Errorf("operations must be set in drive parts and only there")
 	}
-	for name, text := range map[string]string{"setup": p.Setup, "script": p.Script} {
-		if _, err := scenario.Parse(name, text); err != nil {
-			return err
-		}
+	if _, err := scenario.Parse("setup", p.Setup); err != nil {
+		return err
+	}
+	if _, err := scenario.Parse("script", p.Script); err != nil {
+		return err
 	}
 	var seen []string
 	for i := range p.Criteria {
 		c := &p.Criteria[i]
 		if c.ID == "" || slices.Contains(seen, c.ID) {
-			return fmt.Errorf("criterion %q: an id is needed that no other criterion of the part has", c.ID)
+			return fmt.Errorf("criterion %q: missing or duplicate id", c.ID)
 		}
 		seen = append(seen, c.ID)
 		if err := c.validate(p.Kind); err != nil {
@@ -159,23 +170,23 @@ func (p *Part) validate() error {
 	return nil
 }
 
-// validate checks that a criterion is met in exactly one way, fit for the kind, and that its
-// expressions can be read.
+// validate checks that the criterion has one well-formed condition that suits the part's kind.
 func (c *Criterion) validate(kind string) error {
-	ways := 0
-	for _, has := range []bool{len(c.Ever) > 0, c.End != "", c.Never != "", c.Value != "",
+	conditions := 0
+	for _, isSet := range []bool{len(c.Ever) > 0, c.End != "", c.Never != "", c.Value != "",
 		c.Count != "", c.Mark != "", len(c.Choices) > 0} {
-		if has {
-			ways++
+		if isSet {
+			conditions++
 		}
 	}
 	switch {
-	case ways != 1:
-		return fmt.Errorf("it is met in %d ways; give one of ever, end, never, value, count, mark, choices", ways)
+	case conditions != 1:
+		return fmt.Errorf("found %d conditions; set exactly one of ever, end, never, value, count, mark, choices",
+			conditions)
 	case c.Points < 1:
-		return fmt.Errorf("it gives %d points; give at least 1", c.Points)
-	case c.Answered() == (kind == Drive):
-		return fmt.Errorf("ever, end and never belong to parts of kind drive, the other ways to value and detect")
+		return fmt.Errorf("worth %d points (want at least 1)", c.Points)
+	case c.needsAnswer() == (kind == Drive):
+		return fmt.Errorf("drive parts must use ever, end or never, and other parts must not")
 	}
 	for _, text := range c.expressions() {
 		if _, err := script.ParseExpr(text); err != nil {

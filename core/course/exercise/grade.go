@@ -3,6 +3,7 @@ package exercise
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,12 +13,11 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Limits of one hand-in, so that a hostile one ends soon: steps of a part and choices of one
-// operation.
+// Grading replays untrusted submissions. These limits bound the work that one can cause.
 const (
-	maxSteps   = 5_000
-	maxChoices = 2_000
-	maxLines   = 400
+	maxEvents  = 5_000 // trace events per part
+	maxActions = 2_000 // scheduler actions per command
+	maxLines   = 400   // submitted script lines per part
 )
 
 // Grade returns these errors for a submission that answers different questions than the ones it
@@ -27,7 +27,7 @@ var (
 	ErrWrongVersion = errors.New("submission was made for a different version of the exercise")
 )
 
-// Report is the grading of one hand-in.
+// Report is the outcome of grading a submission.
 type Report struct {
 	Points  int      `json:"points"`
 	Of      int      `json:"of"`
@@ -35,135 +35,136 @@ type Report struct {
 	Notes   []Note   `json:"notes,omitempty"`
 }
 
-// Result is what a criterion gave.
+// Result is the score for one criterion.
 type Result struct {
 	Part      string `json:"part"`
 	Criterion string `json:"criterion"`
 	Points    int    `json:"points"`
 	Of        int    `json:"of"`
-	// where it was met or broken, or where the run ended; -1 when the run has no step
+	// EventIndex is the trace event that decided the criterion, or else the last event of the run.
+	// It is -1 if the trace is empty.
 	Step  int    `json:"step"`
-	Got   string `json:"got,omitempty"`   // the answer that was given
-	Want  string `json:"want,omitempty"`  // the right one
-	Where Place  `json:"where,omitempty"` // the script that leads to the step
+	Got   string `json:"got,omitempty"`  // submitted answer
+	Want  string `json:"want,omitempty"` // expected answer
+	Where Replay `json:"where"`
 }
 
-// Place is a moment of a run that anybody can go to.
-type Place struct {
+// Replay holds the inputs that reproduce a run up to a result's trace event.
+type Replay struct {
 	Setup  string `json:"setup,omitempty"`
 	Script string `json:"script,omitempty"`
 	Seed   uint64 `json:"seed,omitempty"`
 }
 
-// Met reports whether the criterion gave its points.
+// Met reports whether the criterion was satisfied.
 func (r Result) Met() bool { return r.Points == r.Of }
 
-// Note is something about the hand-in itself. Key is one of hash, operations, verb, refused,
-// unknown.
+// Note describes a problem with a submission. Key identifies the problem and the meaning of Text:
+//
+//	hash        the replay has a different trace hash; Text is the submitted hash
+//	operations  too many commands; Text is the first one over the limit
+//	verb        a command is not allowed; Text is the command
+//	refused     a command failed to parse or run; Text is the error
+//	unknown     no such part or criterion; Text is the submitted ID
 type Note struct {
 	Part string `json:"part,omitempty"`
 	Key  string `json:"key"`
-	Text string `json:"text"` // what it is about: an operation, an answer's name, the core's sentence
+	Text string `json:"text"`
 }
 
-// Grade executes the hand-in again, on the variant that belongs to its author, and gives the
-// points. store makes an empty store for each part. With only, no other part is graded. Any error
+// Grade replays a submission on the student's variant and scores it. It calls store for an empty
+// ZooKeeper store for each part. If only lists part IDs, the other parts are skipped. Any error
 // other than ErrWrongVariant and ErrWrongVersion is a bug in the exercise.
-func (e *Exercise) Grade(h *Submission, class string, store func() zk.Store, only ...string) (*Report, error) {
-	seed := Seed(class, h.Who, e.ID)
-	out := &Report{Of: e.Points()}
-	if h.Version != e.Version {
+func (e *Exercise) Grade(submission *Submission, class string, store func() zk.Store, only ...string) (*Report, error) {
+	seed := Seed(class, submission.Who, e.ID)
+	report := &Report{Of: e.Points()}
+	if submission.Version != e.Version {
 		return nil, ErrWrongVersion
 	}
-	if h.Variant != SeedText(seed) {
+	if submission.Variant != SeedText(seed) {
 		return nil, ErrWrongVariant
 	}
 	parts := e.Instantiate(e.Variant(seed))
-	out.unknown(h, parts)
+	report.noteUnknownIDs(submission, parts)
 	for i := range parts {
 		if len(only) > 0 && !slices.Contains(only, parts[i].ID) {
 			continue
 		}
-		claimed := h.Hashes[parts[i].ID]
-		g := grading{part: &parts[i], ops: h.Ops[parts[i].ID], answers: h.Answers, report: out, hashed: claimed != ""}
+		claimed := submission.Hashes[parts[i].ID]
+		g := partGrader{
+			part:      &parts[i],
+			commands:  submission.Ops[parts[i].ID],
+			answers:   submission.Answers,
+			report:    report,
+			needsHash: claimed != "",
+		}
 		if err := g.execute(store()); err != nil {
 			return nil, fmt.Errorf("exercise %s: part %s: %w", e.ID, parts[i].ID, err)
 		}
 		if claimed != g.hash {
-			out.note(parts[i].ID, "hash", claimed)
+			report.addNote(parts[i].ID, "hash", claimed)
 		}
 	}
-	for _, r := range out.Results {
-		out.Points += r.Points
+	for _, r := range report.Results {
+		report.Points += r.Points
 	}
-	return out, nil
+	return report, nil
 }
 
-func (r *Report) note(part, key, text string) {
-	r.Notes = append(r.Notes, Note{part, key, text})
+func (r *Report) addNote(part, problem, text string) {
+	r.Notes = append(r.Notes, Note{Part: part, Key: problem, Text: text})
 }
 
-// unknown notes what the hand-in has for parts and criteria that are not there.
-func (r *Report) unknown(h *Submission, parts []Part) {
-	var ops, answers []string
-	for i := range parts {
-		ops = append(ops, parts[i].ID)
-		for j := range parts[i].Criteria {
-			answers = append(answers, key(&parts[i], &parts[i].Criteria[j]))
+// noteUnknownIDs adds a note for each submitted part or criterion that the exercise lacks.
+func (r *Report) noteUnknownIDs(submission *Submission, parts []Part) {
+	commands, answers := maps.Clone(submission.Ops), maps.Clone(submission.Answers)
+	for _, part := range parts {
+		delete(commands, part.ID)
+		for _, criterion := range part.Criteria {
+			delete(answers, answerKey(&part, &criterion))
 		}
 	}
-	for _, given := range []struct {
-		names map[string]string
-		known []string
-	}{{h.Ops, ops}, {h.Answers, answers}} {
-		var strange []string
-		for name := range given.names {
-			if !slices.Contains(given.known, name) {
-				strange = append(strange, name)
-			}
-		}
-		slices.Sort(strange)
-		for _, name := range strange {
-			r.note("", "unknown", name)
+	for _, unmatched := range []map[string]string{commands, answers} {
+		for _, id := range slices.Sorted(maps.Keys(unmatched)) {
+			r.addNote("", "unknown", id)
 		}
 	}
 }
 
-// grading is the grading of one part.
-type grading struct {
-	part    *Part
-	ops     string
-	answers map[string]string
-	report  *Report
-	tests   []test
-	hashed  bool // whether the hash of the trace is asked for; it covers what pages show, which takes longer
-	hash    string
+// partGrader replays and scores one part of a submission.
+type partGrader struct {
+	part       *Part
+	commands   string
+	answers    map[string]string
+	report     *Report
+	evaluators []evaluator
+	needsHash  bool // hashing needs the full trace, which is slower to record
+	hash       string
 }
 
-// execute runs the part with the hand-in's operations and asks its criteria.
-func (g *grading) execute(store zk.Store) error {
+// execute runs the part with the submitted commands and appends its results to the report.
+func (g *partGrader) execute(store zk.Store) error {
 	for i := range g.part.Criteria {
 		c := &g.part.Criteria[i]
-		t := test{c: c, marks: map[int]bool{}}
+		eval := evaluator{criterion: c, matches: map[int]bool{}}
 		for _, text := range c.expressions() {
 			e, err := script.ParseExpr(text)
 			if err != nil {
 				return err
 			}
-			t.exprs, t.met = append(t.exprs, e), append(t.met, -1)
+			eval.expressions, eval.firstMatch = append(eval.expressions, e), append(eval.firstMatch, -1)
 		}
-		g.tests = append(g.tests, t)
+		g.evaluators = append(g.evaluators, eval)
 	}
-	r, err := scenario.Start(scenario.Inputs{Name: g.part.ID, Setup: g.part.Setup,
-		Script: g.part.Script, Seed: g.part.Seed},
-		scenario.Options{
-			Store:      store,
-			Record:     true,
-			Bare:       !g.hashed,
-			MaxSteps:   maxSteps,
-			MaxChoices: maxChoices,
-			OnStep:     g.onStep,
-		})
+	inputs := scenario.Inputs{Name: g.part.ID, Setup: g.part.Setup, Script: g.part.Script, Seed: g.part.Seed}
+	r, err := scenario.Start(inputs, scenario.Options{
+		Store:      store,
+		Record:     true,
+		Bare:       !g.needsHash,
+		MaxSteps:   maxEvents,
+		MaxChoices: maxActions,
+		OnStep:     g.onEvent,
+	})
 	if err != nil {
 		return err
 	}
@@ -172,58 +173,58 @@ func (g *grading) execute(store zk.Store) error {
 		return err
 	}
 	if g.part.Kind == Drive {
-		g.drive(r)
+		g.runCommands(r)
 	}
-	if g.hashed {
+	if g.needsHash {
 		g.hash = r.Trace().Hash().String()
 	}
-	g.judge(r)
+	g.score(r)
 	return nil
 }
 
-// drive carries out the student's operations, as many as are allowed, and lets the world come to
-// rest.
-func (g *grading) drive(r *scenario.Run) {
+// runCommands runs the student's commands up to the part's limit and then runs the simulation until
+// it is idle. An invalid or forbidden command ends the run immediately.
+func (g *partGrader) runCommands(r *scenario.Run) {
 	used := 0
-	for n, text := range strings.Split(g.ops, "\n") {
+	for n, text := range strings.Split(g.commands, "\n") {
 		line, err := scenario.ParseLine(g.part.ID, n+1, text)
 		switch {
 		case err != nil:
-			g.report.note(g.part.ID, "refused", err.Error())
+			g.report.addNote(g.part.ID, "refused", err.Error())
 			return
 		case line.Verb == "":
 			continue
 		case n >= maxLines:
-			g.report.note(g.part.ID, "operations", line.String())
+			g.report.addNote(g.part.ID, "operations", line.String())
 			return
 		case line.Verb == "cluster" || len(g.part.Verbs) > 0 && !g.part.allows(line):
-			g.report.note(g.part.ID, "verb", line.String())
+			g.report.addNote(g.part.ID, "verb", line.String())
 			return
 		}
-		if !passes(line) {
+		if !onlyAdvances(line) {
 			used++
 		}
 		if used > g.part.Operations {
-			g.report.note(g.part.ID, "operations", line.String())
+			g.report.addNote(g.part.ID, "operations", line.String())
 			break
 		}
 		if err := r.Append(line.String()); err != nil {
-			g.report.note(g.part.ID, "refused", err.Error())
+			g.report.addNote(g.part.ID, "refused", err.Error())
 			return
 		}
 	}
 	if used == 0 {
-		return // nothing was done: the world stays as it was given
+		return // Do not advance the simulation on behalf of an empty submission.
 	}
 	if err := r.Append("until idle"); err != nil {
-		g.report.note(g.part.ID, "refused", err.Error())
+		g.report.addNote(g.part.ID, "refused", err.Error())
 	}
 }
 
-// allows reports whether the part lets this operation be used. A verb of the list allows what
-// begins with its words.
+// allows reports whether the command starts with an allowed prefix. The prefix must end at a space
+// or a dot, so "hold 1" allows "hold 1.controller" but not "hold 10".
 func (p *Part) allows(l *script.Line) bool {
-	if passes(l) {
+	if onlyAdvances(l) {
 		return true
 	}
 	return slices.ContainsFunc(p.Verbs, func(v string) bool {
@@ -232,58 +233,57 @@ func (p *Part) allows(l *script.Line) bool {
 	})
 }
 
-// passes reports whether the line only lets the world go on.
-func passes(l *script.Line) bool {
+// onlyAdvances reports whether the command merely lets the simulation proceed.
+func onlyAdvances(l *script.Line) bool {
 	return slices.Contains([]string{"until", "until idle", "run"}, l.Verb)
 }
 
-// onStep sees every recorded step.
-func (g *grading) onStep(s *trace.Event, doc *trace.Document) {
+func (g *partGrader) onEvent(s *trace.Event, doc *trace.Document) {
 	m := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: s}, Step: s}
-	for i := range g.tests {
-		g.tests[i].see(m, s.I)
+	for i := range g.evaluators {
+		g.evaluators[i].observe(m, s.I)
 	}
 }
 
-// judge gives the points of all criteria. What must never happen counts only when everything else
-// is met: doing nothing breaks nothing.
-func (g *grading) judge(r *scenario.Run) {
+// score appends a result for each criterion. Never criteria score only if the part's goals are met,
+// because an empty submission would satisfy them trivially.
+func (g *partGrader) score(r *scenario.Run) {
 	end := r.Moment()
 	last := r.EventCount() - 1
-	first, all := len(g.report.Results), true
-	for i := range g.tests {
-		t := &g.tests[i]
-		res := Result{Part: g.part.ID, Criterion: t.c.ID, Of: t.c.Points, Step: last}
+	first, goalsMet := len(g.report.Results), true
+	for i := range g.evaluators {
+		eval := &g.evaluators[i]
+		result := Result{Part: g.part.ID, Criterion: eval.criterion.ID, Of: eval.criterion.Points, Step: last}
 		met := false
 		switch {
-		case t.c.Never != "":
-			met = t.met[0] < 0
+		case eval.criterion.Never != "":
+			met = eval.firstMatch[0] < 0
 			if !met {
-				res.Step = t.met[0]
+				result.Step = eval.firstMatch[0]
 			}
-		case len(t.c.Ever) > 0:
-			met = !slices.Contains(t.met, -1)
+		case len(eval.criterion.Ever) > 0:
+			met = !slices.Contains(eval.firstMatch, -1)
 			if met {
-				res.Step = t.met[len(t.met)-1]
+				result.Step = eval.firstMatch[len(eval.firstMatch)-1]
 			}
-			all = all && met
-		case t.c.End != "":
-			met = last >= 0 && t.exprs[0].True(end)
-			all = all && met
+			goalsMet = goalsMet && met
+		case eval.criterion.End != "":
+			met = last >= 0 && eval.expressions[0].True(end)
+			goalsMet = goalsMet && met
 		default:
-			met = t.answer(&res, g.answers[key(g.part, t.c)], end)
+			met = eval.checkAnswer(&result, g.answers[answerKey(g.part, eval.criterion)], end)
 		}
 		if met {
-			res.Points = res.Of
+			result.Points = result.Of
 		}
-		at, err := r.At(res.Step)
+		at, err := r.At(result.Step)
 		if err == nil {
-			res.Where = Place{at.Setup, at.Script, at.Seed}
+			result.Where = Replay{at.Setup, at.Script, at.Seed}
 		}
-		g.report.Results = append(g.report.Results, res)
+		g.report.Results = append(g.report.Results, result)
 	}
-	for i := range g.tests {
-		if g.tests[i].c.Never != "" && !all {
+	for i := range g.evaluators {
+		if g.evaluators[i].criterion.Never != "" && !goalsMet {
 			g.report.Results[first+i].Points = 0
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// Options are shuffled uniformly for display, while the grader keeps seeing the author's order.
 func TestOptionOrderVariesByStudentButGradingOrderDoesNot(t *testing.T) {
 	choices := func() []Choice { return []Choice{{ID: "a"}, {ID: "b"}, {ID: "c"}} }
 	e := &Exercise{ID: "E", Parts: []Part{{ID: "p", Criteria: []Criterion{{ID: "q", Choices: choices()}}}}}

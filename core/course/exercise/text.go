@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// Text is what one language says of an exercise.
+// Text is the prose of an exercise in one language, parsed from the end of a lesson's Markdown
+// file.
 type Text struct {
-	Title string              `json:"title"`
-	Goal  string              `json:"goal"`
-	Parts map[string]PartText `json:"parts"`
-	part  string
+	Title       string              `json:"title"`
+	Goal        string              `json:"goal"`
+	Parts       map[string]PartText `json:"parts"`
+	currentPart string
 }
 
-// PartText is what is said of a part: what is to be done, hints from vague to plain, and a sentence
-// per criterion.
+// PartText is the prose of one part. Hints are ordered from least to most revealing.
 type PartText struct {
 	Title    string                   `json:"title"`
 	Task     string                   `json:"task"`
@@ -24,45 +24,51 @@ type PartText struct {
 	Choices  map[string]string        `json:"choices,omitempty"` // by CRITERION.CHOICE
 }
 
-// CriterionText is what is asked, and what is said to those who missed it.
+// CriterionText holds a criterion's prompt and the feedback shown when it is not met.
 type CriterionText struct {
 	Ask    string `json:"ask"`
 	Missed string `json:"missed"`
 }
 
-// NewText begins the text under "## exercise ID · TITLE".
+// NewText returns an empty Text to be filled by ParseLine.
 func NewText(title string) *Text { return &Text{Title: title, Parts: map[string]PartText{}} }
 
-// Add takes one line below the heading: the goal; per part "### ID · TITLE", the task, hints as ">
-// HINT", and items "- **CRITERION** ASK — SAID WHEN MISSED" and "- **CRITERION.CHOICE** TEXT". join
-// puts lines of one paragraph together.
-func (t *Text) Add(line string, join func(a, b string) string) error {
+// ParseLine consumes the next nonblank line after the "## exercise" heading, calling join to
+// concatenate the lines of a paragraph. The format is:
+//
+//	GOAL
+//	### PART · TITLE
+//	TASK
+//	> HINT
+//	- **CRITERION** PROMPT — FEEDBACK
+//	- **CRITERION.CHOICE** TEXT
+func (t *Text) ParseLine(line string, join func(a, b string) string) error {
 	if strings.HasPrefix(line, "## ") {
-		return errors.New("the exercise is the last section of a lesson's text; put this before it")
+		return errors.New("the exercise must come last; move this heading above it")
 	}
 	if heading, ok := strings.CutPrefix(line, "### "); ok {
 		id, title, ok := strings.Cut(heading, " · ")
 		if !ok {
 			return errors.New("expected ### PART · TITLE")
 		}
-		if _, twice := t.Parts[id]; twice {
-			return fmt.Errorf("part %s stands there twice", id)
+		if _, duplicate := t.Parts[id]; duplicate {
+			return fmt.Errorf("duplicate part %s", id)
 		}
-		t.part = id
+		t.currentPart = id
 		t.Parts[id] = PartText{Title: title, Criteria: map[string]CriterionText{}, Choices: map[string]string{}}
 		return nil
 	}
-	if t.part == "" {
+	if t.currentPart == "" {
 		t.Goal = join(t.Goal, line)
 		return nil
 	}
-	p := t.Parts[t.part]
-	err := p.add(line, join)
-	t.Parts[t.part] = p
+	p := t.Parts[t.currentPart]
+	err := p.parseLine(line, join)
+	t.Parts[t.currentPart] = p
 	return err
 }
 
-func (p *PartText) add(line string, join func(a, b string) string) error {
+func (p *PartText) parseLine(line string, join func(a, b string) string) error {
 	if hint, ok := strings.CutPrefix(line, "> "); ok {
 		p.Hints = append(p.Hints, hint)
 		return nil
@@ -74,7 +80,7 @@ func (p *PartText) add(line string, join func(a, b string) string) error {
 	}
 	id, rest, ok := strings.Cut(item, "** ")
 	if !ok {
-		return errors.New("expected - **CRITERION** ASK — SAID WHEN MISSED")
+		return errors.New("expected - **CRITERION** PROMPT — FEEDBACK")
 	}
 	if strings.Contains(id, ".") {
 		p.Choices[id] = rest
@@ -82,43 +88,44 @@ func (p *PartText) add(line string, join func(a, b string) string) error {
 	}
 	ask, missed, ok := strings.Cut(rest, " — ")
 	if !ok {
-		return fmt.Errorf("criterion %s needs a sentence for those who miss it, after a —", id)
+		return fmt.Errorf("criterion %s has no feedback; write PROMPT — FEEDBACK", id)
 	}
 	p.Criteria[id] = CriterionText{ask, missed}
 	return nil
 }
 
-// Complete checks that a language says all that the exercise has, and nothing else.
-func (t *Text) Complete(e *Exercise) error {
+// Validate checks that the text covers exactly the parts, criteria and options of e. Both are nil
+// for a lesson without an exercise.
+func (t *Text) Validate(e *Exercise) error {
 	switch {
 	case e == nil && t == nil:
 		return nil
 	case e == nil:
-		return errors.New("there is an exercise that lesson.yaml does not have")
+		return errors.New("exercise is not defined in lesson.yaml")
 	case t == nil:
 		return fmt.Errorf("exercise %s has no text; add a heading: ## exercise %s · TITLE", e.ID, e.ID)
 	case t.Goal == "":
-		return fmt.Errorf("exercise %s: say under its heading what it is about", e.ID)
+		return fmt.Errorf("exercise %s: missing goal; add a paragraph under the heading", e.ID)
 	case len(t.Parts) != len(e.Parts):
-		return fmt.Errorf("exercise %s: %d parts are written, lesson.yaml has %d", e.ID, len(t.Parts), len(e.Parts))
+		return fmt.Errorf("exercise %s: found %d parts, but lesson.yaml has %d", e.ID, len(t.Parts), len(e.Parts))
 	}
 	for i := range e.Parts {
 		p := &e.Parts[i]
-		if err := t.Parts[p.ID].complete(p); err != nil {
+		if err := t.Parts[p.ID].validate(p); err != nil {
 			return fmt.Errorf("exercise %s: part %s: %w", e.ID, p.ID, err)
 		}
 	}
 	return nil
 }
 
-func (t PartText) complete(p *Part) error {
+func (t PartText) validate(p *Part) error {
 	if t.Task == "" {
-		return fmt.Errorf("no text; add a heading ### %s · TITLE and what is to be done", p.ID)
+		return fmt.Errorf("no text; add a heading ### %s · TITLE followed by the task", p.ID)
 	}
 	choices := 0
 	for _, c := range p.Criteria {
 		if text := t.Criteria[c.ID]; text.Ask == "" || text.Missed == "" {
-			return fmt.Errorf("criterion %s needs a list item: - **%s** ASK — SAID WHEN MISSED", c.ID, c.ID)
+			return fmt.Errorf("criterion %s needs a list item: - **%s** PROMPT — FEEDBACK", c.ID, c.ID)
 		}
 		for _, choice := range c.Choices {
 			if choices++; t.Choices[c.ID+"."+choice.ID] == "" {
@@ -127,7 +134,7 @@ func (t PartText) complete(p *Part) error {
 		}
 	}
 	if len(t.Criteria) != len(p.Criteria) || len(t.Choices) != choices {
-		return fmt.Errorf("%d criteria and %d choices are written, lesson.yaml has %d and %d",
+		return fmt.Errorf("found %d criteria and %d choices, but lesson.yaml has %d and %d",
 			len(t.Criteria), len(t.Choices), len(p.Criteria), choices)
 	}
 	return nil

@@ -1,61 +1,55 @@
 package exercise
 
 import (
+	"fmt"
+	"hash/fnv"
 	"slices"
-	"strconv"
 	"strings"
 )
 
-// Variant is what one student's exercise differs by: a value for each name.
+// Variant is one student's version of an exercise: an assignment of values to its variables.
 type Variant struct {
 	Seed   uint64
 	values *strings.Replacer
 }
 
-// Seed is the seed of a student's variant: a hash (FNV-1a, 64 bits, mixed) of class, student and
-// exercise. It keeps neighbours from copying; it is no secret.
-func Seed(class, who, exercise string) uint64 {
-	h := uint64(14695981039346656037)
-	for _, s := range []string{class, who, exercise} {
-		for _, b := range []byte(s + "\n") {
-			h = (h ^ uint64(b)) * 1099511628211
-		}
-	}
-	return mix(h)
+// Seed derives a variant's seed from the class, student and exercise ID. Variants discourage
+// copying, but the seed is not a secret. Changing the hash would invalidate existing submissions.
+func Seed(class, student, exercise string) uint64 {
+	hash := fnv.New64a()
+	hash.Write([]byte(class + "\n" + student + "\n" + exercise + "\n"))
+	return mix(hash.Sum64())
 }
 
-// SeedText writes a seed as hand-ins carry it: 16 hex digits, so that JavaScript never rounds it.
-func SeedText(seed uint64) string {
-	s := strconv.FormatUint(seed, 16)
-	return strings.Repeat("0", 16-len(s)) + s
-}
+// FormatSeed formats a seed as 16 hex digits, because a JavaScript number cannot hold 64 bits.
+func SeedText(seed uint64) string { return fmt.Sprintf("%016x", seed) }
 
-// mix is the finalizer of splitmix64: every bit of the seed reaches every bit of the result.
+// mix is the splitmix64 finalizer, which makes every output bit depend on every input bit.
 func mix(x uint64) uint64 {
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
 	x = (x ^ x>>27) * 0x94d049bb133111eb
 	return x ^ x>>31
 }
 
-// Variant deals the values: for each vary a shuffle of what there is (Fisher–Yates), the first ones
-// to the names.
+// Variant generates the variant for a seed by shuffling each group's values and assigning them to
+// its names in order.
 func (e *Exercise) Variant(seed uint64) Variant {
 	var pairs []string
 	state := seed
 	for _, v := range e.Vary {
-		deck := shuffle(v.Of, &state)
+		values := shuffle(v.Of, &state)
 		for i, name := range v.Names {
-			pairs = append(pairs, "{"+name+"}", deck[i])
+			pairs = append(pairs, "{"+name+"}", values[i])
 		}
 	}
 	return Variant{seed, strings.NewReplacer(pairs...)}
 }
 
-// Fill puts the variant's values into a text. A value may name others: a script that is dealt
-// speaks of a broker that is dealt.
+// Fill replaces each {name} in text with its value. It makes two passes, because a value may itself
+// contain placeholders, such as a script fragment that mentions a variable broker.
 func (v Variant) Fill(text string) string { return v.values.Replace(v.values.Replace(text)) }
 
-// Instantiate gives the parts of the exercise as this variant has them.
+// Instantiate returns copies of the exercise's parts with the variant's values filled in.
 func (e *Exercise) Instantiate(v Variant) []Part {
 	out := make([]Part, len(e.Parts))
 	for i := range e.Parts {

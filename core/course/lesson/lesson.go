@@ -1,6 +1,12 @@
-// Package lesson is the parsed form of a lesson: runs (a script each), stops anchored in their
-// traces by expressions, and the text of each stop per language. The files stand in
-// lessons/NN-name; package lessons reads them.
+// Package lesson defines lessons and checks them against the simulation.
+//
+// A lesson has one or more runs, each a script that produces a trace. Its steps narrate selected
+// trace events and may ask a question first. A step identifies its event with an expression, its
+// anchor, so that lessons survive changes that add or renumber events.
+//
+// [Lesson.Validate] checks the definition and its prose. [Lesson.Resolve] locates the steps in a
+// trace and verifies the answers. See lessons/README.md for the file format, which calls sections
+// "acts" and steps "stops".
 package lesson
 
 import (
@@ -14,33 +20,35 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
-// Lesson is one lesson. The yaml names are those of lesson.yaml.
+// Lesson holds the contents of a lesson.yaml file and the accompanying prose.
 type Lesson struct {
-	ID      string    `yaml:"id" json:"id"`           // folder name: "10-bounce"
-	Needs   []string  `yaml:"needs" json:"needs"`     // lessons to know before
-	Sources []string  `yaml:"sources" json:"sources"` // source articles: "S0" .. "S4"
-	Kafka   []string  `yaml:"kafka" json:"kafka"`     // Kafka's own tests and methods it follows
-	Minutes int       `yaml:"minutes" json:"minutes"` // to work through, with the predictions
+	ID      string    `yaml:"id" json:"id"`           // folder name, such as "10-bounce"
+	Needs   []string  `yaml:"needs" json:"needs"`     // lesson IDs
+	Sources []string  `yaml:"sources" json:"sources"` // IDs from site/text/articles.yaml
+	Kafka   []string  `yaml:"kafka" json:"kafka"`     // related Kafka methods, tests and KIPs
+	Minutes int       `yaml:"minutes" json:"minutes"` // estimated time, including questions
 	Acts    []Section `yaml:"acts" json:"acts"`
 	Runs    []Run     `yaml:"runs" json:"runs"`
 
-	// graded work at the end; nil when there is none
+	// Exercise is nil if the lesson has no graded work.
 	Exercise *exercise.Exercise `yaml:"exercise" json:"exercise,omitempty"`
 
-	Texts map[string]*Text `yaml:"-" json:"-"` // by language: "en", "zh"
-	// Places says where the fields of lesson.yaml stand, by their paths: runs[0].stops[2].at. nil
-	// when no file was read.
-	Places map[string]Place `yaml:"-" json:"-"`
+	// Texts holds the prose by language code.
+	Texts map[string]*Text `yaml:"-" json:"-"`
+	// Positions maps field paths such as "runs[0].stops[2].at" to their location in lesson.yaml. It
+	// is nil for a lesson constructed in code.
+	Positions map[string]Position `yaml:"-" json:"-"`
 }
 
-// Section groups stops; Charts says how the state charts stand during it: closed, open or first;
-// age puts the ages of change notifications in place of the columns.
+// Section is a titled group of steps.
 type Section struct {
-	ID     string `yaml:"id" json:"id"`
+	ID string `yaml:"id" json:"id"`
+	// Charts sets how the state machine diagrams appear: "closed", "open" or "first". The value
+	// "age" shows the ages of config change notifications instead.
 	Charts string `yaml:"charts" json:"charts,omitempty"`
 }
 
-// Run is one script with the stops in its trace. The setup's steps are not shown.
+// Run is a script and the steps that narrate its trace. Setup runs before tracing starts.
 type Run struct {
 	ID     string `yaml:"id" json:"id"`
 	Seed   uint64 `yaml:"seed" json:"seed"`
@@ -49,22 +57,22 @@ type Run struct {
 	Stops  []Step `yaml:"stops" json:"stops"`
 }
 
-// Step is a step the lesson halts at: the first one after the stop before it for which At holds.
+// Step narrates one trace event: the first after the previous step that satisfies the anchor.
 type Step struct {
 	ID     string `yaml:"id" json:"id"`
 	Act    string `yaml:"act" json:"act"`
 	At     string `yaml:"at" json:"at"`
-	Method string `yaml:"method" json:"method,omitempty"` // Kafka method or kind shown beside the headline
-	// zones: zookeeper controller requests brokers; futures shows the end of this run beside that
-	// of the first
+	Method string `yaml:"method" json:"method,omitempty"` // Kafka name shown beside the headline
+	// Focus lists the areas of the page to highlight. The value "futures" compares the end of this
+	// run with the end of the first run.
 	Focus []string  `yaml:"focus" json:"focus,omitempty"`
 	Ask   *Question `yaml:"ask" json:"ask,omitempty"`
 }
 
-// Languages are those that every lesson has.
+// Languages returns the codes of the languages that every lesson must provide.
 func Languages() []string { return []string{"en", "zh"} }
 
-// Steps lists all stops of all runs, in order.
+// Steps returns the steps of all runs, in order.
 func (l *Lesson) Steps() []Step {
 	var out []Step
 	for _, r := range l.Runs {
@@ -73,48 +81,49 @@ func (l *Lesson) Steps() []Step {
 	return out
 }
 
-// sources, charts and zones are the values that fields of these names may have.
+// Allowed values of Lesson.Sources, Section.Charts and Step.Focus.
 var (
-	sources = []string{"S0", "S1", "S2", "S3", "S4"}
-	charts  = []string{"closed", "open", "first", "age"}
-	zones   = []string{"zookeeper", "controller", "requests", "brokers", "futures"}
+	sourceIDs  = []string{"S0", "S1", "S2", "S3", "S4"}
+	chartModes = []string{"closed", "open", "first", "age"}
+	focusAreas = []string{"zookeeper", "controller", "requests", "brokers", "futures"}
 )
 
-// oneOf checks a value against those that there are.
-func oneOf(field, value string, all []string) error {
-	if slices.Contains(all, value) {
+// oneOf returns an error for field unless value is allowed.
+func oneOf(field, value string, allowed []string) error {
+	if slices.Contains(allowed, value) {
 		return nil
 	}
-	return in(field, fmt.Errorf("%s: there is no %q; there are %s", field, value, strings.Join(all, ", ")))
+	return inField(field, fmt.Errorf("%s: unknown value %q; want one of %s", field, value, strings.Join(allowed, ", ")))
 }
 
-// Validate checks what can be checked without running: ids once each, acts and words known, scripts
-// and expressions readable, text complete in every language.
+// Validate checks the lesson without running it: IDs are unique, scripts and expressions parse,
+// and the prose is complete in every language.
 func (l *Lesson) Validate() error {
-	if err := l.validateHead(); err != nil {
+	if err := l.validateMetadata(); err != nil {
 		return err
 	}
 	seen := map[string]bool{}
 	for i, r := range l.Runs {
 		field := fmt.Sprintf("runs[%d]", i)
 		if r.ID == "" || slices.ContainsFunc(l.Runs[:i], func(other Run) bool { return other.ID == r.ID }) {
-			return l.Wrong(field, fmt.Errorf("run %q: an id is needed that no other run has", r.ID))
+			return l.ErrorAt(field, fmt.Errorf("run %q: missing or duplicate id", r.ID))
 		}
-		if err := cmp.Or(l.scriptAt(field+".setup", r.Setup), l.scriptAt(field+".script", r.Script)); err != nil {
+		if err := cmp.Or(l.checkScript(field+".setup", r.Setup), l.checkScript(field+".script", r.Script)); err != nil {
 			return err
 		}
 		for j, s := range r.Stops {
 			err := s.validate(l)
 			if seen[s.ID] {
-				err = fmt.Errorf("it stands there twice")
+				err = fmt.Errorf("duplicate id")
 			}
-			if seen[s.ID] = true; err != nil {
-				return l.Wrong(fmt.Sprintf("%s.stops[%d]", field, j), fmt.Errorf("stop %s: %w", s.ID, err))
+			seen[s.ID] = true
+			if err != nil {
+				return l.ErrorAt(fmt.Sprintf("%s.stops[%d]", field, j), fmt.Errorf("step %s: %w", s.ID, err))
 			}
 		}
 	}
 	if err := l.Exercise.Validate(); err != nil {
-		return l.Wrong("exercise."+wrongPiece(l.Exercise), err)
+		return l.ErrorAt("exercise."+invalidExerciseField(l.Exercise), err)
 	}
 	for _, lang := range Languages() {
 		if err := l.validateText(lang); err != nil {
@@ -124,47 +133,47 @@ func (l *Lesson) Validate() error {
 	return nil
 }
 
-// validateHead checks what stands before the runs, and that there are some.
-func (l *Lesson) validateHead() error {
+// validateMetadata checks the top-level fields and the sections.
+func (l *Lesson) validateMetadata() error {
 	for i, s := range l.Sources {
-		if err := oneOf(fmt.Sprintf("sources[%d]", i), s, sources); err != nil {
-			return l.Wrong("", err)
+		if err := oneOf(fmt.Sprintf("sources[%d]", i), s, sourceIDs); err != nil {
+			return l.ErrorAt("", err)
 		}
 	}
-	for i, a := range l.Acts {
-		err := error(nil)
-		if a.Charts != "" {
-			err = oneOf("charts", a.Charts, charts)
+	for i, section := range l.Acts {
+		var err error
+		if section.Charts != "" {
+			err = oneOf("charts", section.Charts, chartModes)
 		}
-		if slices.ContainsFunc(l.Acts[:i], func(other Section) bool { return other.ID == a.ID }) {
-			err = fmt.Errorf("it stands there twice")
+		if slices.ContainsFunc(l.Acts[:i], func(other Section) bool { return other.ID == section.ID }) {
+			err = fmt.Errorf("duplicate id")
 		}
 		if err != nil {
-			return l.Wrong(fmt.Sprintf("acts[%d]", i), fmt.Errorf("act %s: %w", a.ID, err))
+			return l.ErrorAt(fmt.Sprintf("acts[%d]", i), fmt.Errorf("section %s: %w", section.ID, err))
 		}
 	}
 	switch {
 	case l.Minutes < 0:
-		return l.Wrong("minutes", fmt.Errorf("minutes: %d; say how long it takes to work through", l.Minutes))
+		return l.ErrorAt("minutes", fmt.Errorf("minutes: %d is negative", l.Minutes))
 	case len(l.Runs) == 0:
-		return l.Wrong("", fmt.Errorf("field runs is missing: a lesson has one script at least"))
+		return l.ErrorAt("", fmt.Errorf("missing runs; a lesson needs at least one"))
 	}
 	return nil
 }
 
-// validate checks one stop. Its errors do not name it.
+// validate checks a step. The caller adds the step's ID to the error.
 func (s *Step) validate(l *Lesson) error {
-	if !slices.ContainsFunc(l.Acts, func(a Section) bool { return a.ID == s.Act }) {
-		return in("act", fmt.Errorf("it is in act %q, which is not listed under acts", s.Act))
+	if !slices.ContainsFunc(l.Acts, func(section Section) bool { return section.ID == s.Act }) {
+		return inField("act", fmt.Errorf("section %q is not listed under acts", s.Act))
 	}
 	if strings.TrimSpace(s.At) == "" {
-		return fmt.Errorf("it has no anchor; say when it is with at: EXPRESSION")
+		return fmt.Errorf("missing anchor; add at: EXPRESSION")
 	}
 	if _, err := script.ParseExpr(s.At); err != nil {
-		return in("at", fmt.Errorf("at: %w", err))
+		return inField("at", fmt.Errorf("at: %w", err))
 	}
-	for i, zone := range s.Focus {
-		if err := oneOf(fmt.Sprintf("focus[%d]", i), zone, zones); err != nil {
+	for i, area := range s.Focus {
+		if err := oneOf(fmt.Sprintf("focus[%d]", i), area, focusAreas); err != nil {
 			return err
 		}
 	}
@@ -172,47 +181,48 @@ func (s *Step) validate(l *Lesson) error {
 		return nil
 	}
 	if err := s.Ask.validate(); err != nil {
-		return in("ask", err)
+		return inField("ask", err)
 	}
-	return in("ask", s.Ask.validateAgain(l.ID+"/"+s.ID))
+	return inField("ask", s.Ask.validatePractice(l.ID+"/"+s.ID))
 }
 
-// validateText checks that one language says everything that lesson.yaml names, and nothing else.
+// validateText checks that the prose in one language matches lesson.yaml exactly.
 func (l *Lesson) validateText(lang string) error {
 	file := l.ID + "/" + lang + ".md"
 	t := l.Texts[lang]
 	if t == nil {
 		return fmt.Errorf("%s is missing", file)
 	}
-	for _, a := range l.Acts {
-		if t.Acts[a.ID] == "" {
-			return fmt.Errorf("%s: act %s has no title; add a heading: ## act %s · TITLE", file, a.ID, a.ID)
+	for _, section := range l.Acts {
+		if t.Acts[section.ID] == "" {
+			return fmt.Errorf("%s: section %s has no title; add a heading: ## act %s · TITLE", file,
+				section.ID, section.ID)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(t.Acts)) {
-		if !slices.ContainsFunc(l.Acts, func(a Section) bool { return a.ID == id }) {
-			return fmt.Errorf("%s: there is a title for an act %s that lesson.yaml does not have", file, id)
+		if !slices.ContainsFunc(l.Acts, func(section Section) bool { return section.ID == id }) {
+			return fmt.Errorf("%s: section %s is not defined in lesson.yaml", file, id)
 		}
 	}
-	stops := l.Steps()
-	for _, s := range stops {
+	steps := l.Steps()
+	for _, s := range steps {
 		text, ok := t.Stops[s.ID]
 		if !ok {
-			return fmt.Errorf("%s: stop %s has no text; add a heading: ## %s · TITLE", file, s.ID, s.ID)
+			return fmt.Errorf("%s: step %s has no text; add a heading: ## %s · TITLE", file, s.ID, s.ID)
 		}
-		if err := text.complete(s, lang); err != nil {
-			return fmt.Errorf("%s: stop %s: %w", file, s.ID, err)
+		if err := text.validate(s); err != nil {
+			return fmt.Errorf("%s: step %s: %w", file, s.ID, err)
 		}
 	}
-	if err := t.Exercise.Complete(l.Exercise); err != nil {
+	if err := t.Exercise.Validate(l.Exercise); err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}
-	if err := t.Recap.complete(lang); err != nil {
+	if err := t.Recap.validate(); err != nil {
 		return fmt.Errorf("%s: %w", file, err)
 	}
 	for _, id := range t.order {
-		if !slices.ContainsFunc(stops, func(s Step) bool { return s.ID == id }) {
-			return fmt.Errorf("%s: there is text for a stop %s that lesson.yaml does not have", file, id)
+		if !slices.ContainsFunc(steps, func(s Step) bool { return s.ID == id }) {
+			return fmt.Errorf("%s: step %s is not defined in lesson.yaml", file, id)
 		}
 	}
 	return nil

@@ -8,8 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// small is a lesson of one run and two stops, complete in both languages.
-func small(t *testing.T) *Lesson {
+// sampleLesson returns a valid two-step lesson, which the validation tests then break in various
+// ways.
+func sampleLesson(t *testing.T) *Lesson {
 	t.Helper()
 	l := &Lesson{ID: "x", Acts: []Section{{ID: "one"}}, Texts: map[string]*Text{},
 		Runs: []Run{{ID: "main", Stops: []Step{
@@ -21,13 +22,13 @@ func small(t *testing.T) *Lesson {
 					Kind:    "choice",
 					Right:   []string{"a"},
 					Choices: []Choice{{ID: "a"}, {ID: "b"}},
-					Fixed:   "so it is",
+					Fixed:   "the answer never varies",
 				},
 			},
 			{ID: "end", Act: "one", At: "step.i = 1"},
 		}}}}
 	for _, lang := range Languages() {
-		text, err := ParseText("x/"+lang+".md", prose)
+		text, err := ParseText("x/"+lang+".md", sampleMarkdown)
 		require.NoError(t, err)
 		l.Texts[lang] = text
 	}
@@ -35,115 +36,99 @@ func small(t *testing.T) *Lesson {
 	return l
 }
 
-func edit(l *Lesson, lang, stop string, f func(*StopText)) {
-	text := l.Texts[lang].Stops[stop]
+func editText(l *Lesson, lang, step string, f func(*StepText)) {
+	text := l.Texts[lang].Stops[step]
 	f(&text)
-	l.Texts[lang].Stops[stop] = text
+	l.Texts[lang].Stops[step] = text
 }
 
 func TestValidate(t *testing.T) {
 	for _, c := range []struct {
 		name   string
-		damage func(l *Lesson)
+		mutate func(l *Lesson)
 		want   string
 	}{
-		{"act twice", func(l *Lesson) {
+		{"duplicate section", func(l *Lesson) {
 			l.Acts = append(l.Acts, Section{ID: "one"})
-		}, "x/lesson.yaml: act one: it stands there twice"},
-		{"stop twice", func(l *Lesson) {
+		}, "x/lesson.yaml: section one: duplicate id"},
+		{"duplicate step", func(l *Lesson) {
 			l.Runs[0].Stops[1].ID = "start"
-		}, "x/lesson.yaml: stop start: it stands there twice"},
-		{"unknown act", func(l *Lesson) { l.Runs[0].Stops[1].Act = "two" },
-			`x/lesson.yaml: stop end: it is in act "two", which is not listed under acts`},
+		}, "x/lesson.yaml: step start: duplicate id"},
+		{"unknown section", func(l *Lesson) { l.Runs[0].Stops[1].Act = "two" },
+			`x/lesson.yaml: step end: section "two" is not listed under acts`},
 		{"no anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = " " },
-			"x/lesson.yaml: stop end: it has no anchor; say when it is with at: EXPRESSION"},
-		{"unknown zone", func(l *Lesson) { l.Runs[0].Stops[1].Focus = []string{"brokers", "broker"} },
-			`x/lesson.yaml: stop end: focus[1]: there is no "broker"; there are zookeeper, controller, requests, brokers, futures`},
+			"x/lesson.yaml: step end: missing anchor; add at: EXPRESSION"},
+		{"unknown focus area", func(l *Lesson) { l.Runs[0].Stops[1].Focus = []string{"brokers", "broker"} },
+			`x/lesson.yaml: step end: focus[1]: unknown value "broker"; ` +
+				"want one of zookeeper, controller, requests, brokers, futures"},
 		{"unknown charts", func(l *Lesson) { l.Acts[0].Charts = "closd" },
-			`x/lesson.yaml: act one: charts: there is no "closd"; there are closed, open, first, age`},
+			`x/lesson.yaml: section one: charts: unknown value "closd"; want one of closed, open, first, age`},
 		{"unknown source", func(l *Lesson) { l.Sources = []string{"S5"} },
-			`x/lesson.yaml: sources[0]: there is no "S5"; there are S0, S1, S2, S3, S4`},
+			`x/lesson.yaml: sources[0]: unknown value "S5"; want one of S0, S1, S2, S3, S4`},
 		{"time", func(l *Lesson) { l.Minutes = -3 },
-			"x/lesson.yaml: minutes: -3; say how long it takes to work through"},
+			"x/lesson.yaml: minutes: -3 is negative"},
 		{"no run", func(l *Lesson) { l.Runs = nil },
-			"x/lesson.yaml: field runs is missing: a lesson has one script at least"},
-		{"run twice", func(l *Lesson) { l.Runs = append(l.Runs, Run{ID: "main"}) },
-			`x/lesson.yaml: run "main": an id is needed that no other run has`},
-		{"unreadable script", func(l *Lesson) { l.Runs[0].Script = "until idle\nbroker begin 1\n" },
+			"x/lesson.yaml: missing runs; a lesson needs at least one"},
+		{"duplicate run", func(l *Lesson) { l.Runs = append(l.Runs, Run{ID: "main"}) },
+			`x/lesson.yaml: run "main": missing or duplicate id`},
+		{"malformed script", func(l *Lesson) { l.Runs[0].Script = "until idle\nbroker begin 1\n" },
 			"x/lesson.yaml:2:8: expected start, stop, kill, crash, bounce, pause, resume, config or " +
 				"set-listener after broker\n    broker begin 1\n           ^^^^^"},
-		{"unreadable anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = "= 3" },
-			"x/lesson.yaml: stop end: at: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
-		{"unreadable key", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].Key = "= 3" },
-			"x/lesson.yaml: stop start: choice b: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
-		{"right is no choice", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Right = []string{"c"} },
-			"x/lesson.yaml: stop start: right names c, which is no choice; the choices are [a b]"},
+		{"malformed anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = "= 3" },
+			"x/lesson.yaml: step end: at: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
+		{"malformed key", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].Key = "= 3" },
+			"x/lesson.yaml: step start: choice b: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
+		{"unknown correct choice", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Right = []string{"c"} },
+			"x/lesson.yaml: step start: right lists c, which is not a choice; the choices are [a b]"},
 		{"nothing right", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Right = nil },
-			"x/lesson.yaml: stop start: 0 of 2 choices are right; at least one must be, and one must not"},
-		{"choice twice", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].ID = "a" },
-			"x/lesson.yaml: stop start: choice a stands there twice"},
+			"x/lesson.yaml: step start: 0 of 2 choices are correct; want at least one correct and one wrong"},
+		{"duplicate choice", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].ID = "a" },
+			"x/lesson.yaml: step start: choice a is defined twice"},
 		{"kind of question", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Kind = "number" },
-			`x/lesson.yaml: stop start: it asks for a "number"; the kinds are: choice, stop, multi, order, value, hotspot, move`},
+			`x/lesson.yaml: step start: unknown question kind "number"; ` +
+				"want one of choice, stop, multi, order, value, hotspot, move"},
 		{"language missing", func(l *Lesson) { delete(l.Texts, "zh") }, "x/zh.md is missing"},
-		{"stop missing in one language", func(l *Lesson) { delete(l.Texts["zh"].Stops, "end") },
-			"x/zh.md: stop end has no text; add a heading: ## end · TITLE"},
-		{"act missing in one language", func(l *Lesson) { delete(l.Texts["zh"].Acts, "one") },
-			"x/zh.md: act one has no title; add a heading: ## act one · TITLE"},
-		{"text without a stop", func(l *Lesson) { l.Runs[0].Stops = l.Runs[0].Stops[:1] },
-			"x/en.md: there is text for a stop end that lesson.yaml does not have"},
-		{"title without an act", func(l *Lesson) { l.Texts["en"].Acts["two"] = "Second" },
-			"x/en.md: there is a title for an act two that lesson.yaml does not have"},
+		{"step missing in one language", func(l *Lesson) { delete(l.Texts["zh"].Stops, "end") },
+			"x/zh.md: step end has no text; add a heading: ## end · TITLE"},
+		{"section missing in one language", func(l *Lesson) { delete(l.Texts["zh"].Acts, "one") },
+			"x/zh.md: section one has no title; add a heading: ## act one · TITLE"},
+		{"text without a step", func(l *Lesson) { l.Runs[0].Stops = l.Runs[0].Stops[:1] },
+			"x/en.md: step end is not defined in lesson.yaml"},
+		{"title without a section", func(l *Lesson) { l.Texts["en"].Acts["two"] = "Second" },
+			"x/en.md: section two is not defined in lesson.yaml"},
 		{"no recap", func(l *Lesson) { l.Texts["zh"].Recap = nil },
-			"x/zh.md: no recap, or only a part; add ## recap with three items and the lines **3.9** and **KRaft**"},
-		{"no headline", func(l *Lesson) { edit(l, "en", "end", func(s *StopText) { s.Headline = "" }) },
-			"x/en.md: stop end: no headline; write one line in **bold** under the heading"},
-		{"no sentence", func(l *Lesson) { edit(l, "zh", "end", func(s *StopText) { s.Sentence = "" }) },
-			"x/zh.md: stop end: no sentence under the headline"},
-		{"long headline", func(l *Lesson) {
-			edit(l, "en", "end", func(s *StopText) { s.Headline = strings.Repeat("x", 53) })
-		},
-			"x/en.md: stop end: the headline has 53 characters; at most 52 fit"},
-		{"long sentence", func(l *Lesson) {
-			edit(l, "en", "end", func(s *StopText) { s.Sentence = strings.Repeat("x", 161) })
-		},
-			"x/en.md: stop end: the sentence has 161 characters; at most 160 fit"},
-		{"long headline, zh", func(l *Lesson) {
-			edit(l, "zh", "end", func(s *StopText) { s.Headline = strings.Repeat("长", 23) })
-		},
-			"x/zh.md: stop end: the headline has 23 characters; at most 22 fit"},
-		{"long sentence, zh", func(l *Lesson) {
-			edit(l, "zh", "end", func(s *StopText) { s.Sentence = strings.Repeat("长", 61) })
-		},
-			"x/zh.md: stop end: the sentence has 61 characters; at most 60 fit"},
+			"x/zh.md: incomplete recap; add ## recap with three items, then **3.9** and **KRaft**"},
+		{"no headline", func(l *Lesson) { editText(l, "en", "end", func(s *StepText) { s.Headline = "" }) },
+			"x/en.md: step end: missing headline; write one line in **bold** under the heading"},
+		{"no sentence", func(l *Lesson) { editText(l, "zh", "end", func(s *StepText) { s.Sentence = "" }) },
+			"x/zh.md: step end: missing explanation under the headline"},
 		{"question not asked", func(l *Lesson) { l.Runs[0].Stops[0].Ask = nil },
-			"x/en.md: stop start: a question is asked that lesson.yaml does not have"},
-		{"question not written", func(l *Lesson) { edit(l, "en", "start", func(s *StopText) { s.Question = "" }) },
-			"x/en.md: stop start: lesson.yaml asks something here; add ### ask, the question, and " +
+			"x/en.md: step start: question is not defined in lesson.yaml"},
+		{"question not written", func(l *Lesson) { editText(l, "en", "start", func(s *StepText) { s.Question = "" }) },
+			"x/en.md: step start: missing question; add ### ask, the question, and " +
 				"one list item per choice"},
 		{"choice not written", func(l *Lesson) {
-			edit(l, "en", "start", func(s *StopText) { s.Choices = s.Choices[:1] })
+			editText(l, "en", "start", func(s *StepText) { s.Choices = s.Choices[:1] })
 		},
-			"x/en.md: stop start: choice b needs a list item: - **b** ANSWER — WHY"},
-		{"choice too many", func(l *Lesson) {
-			edit(l, "en", "start", func(s *StopText) { s.Choices = append(s.Choices, ChoiceText{"c", "C", "no"}) })
-		}, "x/en.md: stop start: 3 choices are written, lesson.yaml has 2"},
+			"x/en.md: step start: choice b needs a list item: - **b** ANSWER — FEEDBACK"},
+		{"extra choice", func(l *Lesson) {
+			editText(l, "en", "start", func(s *StepText) { s.Choices = append(s.Choices, ChoiceText{"c", "C", "no"}) })
+		}, "x/en.md: step start: 3 choices found, but lesson.yaml has 2"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			l := small(t)
-			c.damage(l)
+			l := sampleLesson(t)
+			c.mutate(l)
 			assert.EqualError(t, l.Validate(), c.want)
 		})
 	}
 }
 
-// The limits are those that still fit.
-func TestTextAtItsLimit(t *testing.T) {
-	l := small(t)
-	edit(l, "en", "end", func(s *StopText) {
-		s.Headline, s.Sentence = strings.Repeat("x", 52), strings.Repeat("x", 160)
-	})
-	edit(l, "zh", "end", func(s *StopText) {
-		s.Headline, s.Sentence = strings.Repeat("长", 22), strings.Repeat("长", 60)
-	})
+func TestTextLengthIsUnlimited(t *testing.T) {
+	l := sampleLesson(t)
+	long := strings.Repeat("长", 1000)
+	for _, lang := range Languages() {
+		editText(l, lang, "end", func(s *StepText) { s.Headline, s.Sentence = long, long })
+		l.Texts[lang].Recap.KRaft = long
+	}
 	assert.NoError(t, l.Validate())
 }

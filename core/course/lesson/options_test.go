@@ -7,10 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// Every display order of a question's options is equally likely, and all languages share it.
 func TestOptionOrdersAreUniform(t *testing.T) {
 	a, b, c := ChoiceText{ID: "a", Text: "A"}, ChoiceText{ID: "b", Text: "B"}, ChoiceText{ID: "c", Text: "C"}
 	texts := func(choices ...ChoiceText) *Text {
-		return &Text{Stops: map[string]StopText{"step": {Choices: choices, Again: AgainText{Choices: choices}}}}
+		return &Text{Stops: map[string]StepText{"step": {Choices: choices, Again: PracticeText{Choices: choices}}}}
 	}
 	for name, test := range map[string]struct {
 		kind    string

@@ -9,79 +9,88 @@ import (
 	"controllerscope/core/course/exercise"
 )
 
-// Text is what one language says of a lesson.
+// Text is the prose of a lesson in one language, parsed from Markdown by [ParseText].
 type Text struct {
 	Title, Intro string
-	Acts         map[string]string
-	Stops        map[string]StopText
+	Acts         map[string]string   // titles by section ID
+	Stops        map[string]StepText // by step ID
 	Recap        *Recap
-	Exercise     *exercise.Text // nil when the lesson has none
-	order        []string
+	Exercise     *exercise.Text // nil if the lesson has no exercise
+	order        []string       // step IDs in file order
 }
 
-// StopText is what one language says of a stop.
-type StopText struct {
-	Title    string       `json:"title"`    // in the list of stops
-	Headline string       `json:"headline"` // states what just happened
-	Sentence string       `json:"sentence"` // why
+// StepText is the prose of one step.
+type StepText struct {
+	Title    string       `json:"title"`    // shown in the outline
+	Headline string       `json:"headline"` // what just happened
+	Sentence string       `json:"sentence"` // the explanation, one paragraph
 	Question string       `json:"question,omitempty"`
 	Choices  []ChoiceText `json:"choices,omitempty"`
-	Again    AgainText    `json:"-"`
+	Again    PracticeText `json:"-"`
 }
 
-// ChoiceText is an answer and, once it was given, what is so or in which world it would be.
+// ChoiceText is an option's label and the feedback shown after answering.
 type ChoiceText struct {
 	ID   string `json:"id"`
 	Text string `json:"text"`
 	Why  string `json:"why"`
 }
 
-// limits of a headline and a sentence, in characters.
-var limits = map[string][2]int{"en": {52, 160}, "zh": {22, 60}}
-
-// complete checks that everything is said, and not at too great length.
-func (t StopText) complete(s Step, lang string) error {
-	limit := limits[lang]
+// validate checks that the text covers the step and its questions.
+func (t StepText) validate(s Step) error {
 	switch {
 	case t.Headline == "":
-		return fmt.Errorf("no headline; write one line in **bold** under the heading")
+		return fmt.Errorf("missing headline; write one line in **bold** under the heading")
 	case t.Sentence == "":
-		return fmt.Errorf("no sentence under the headline")
-	case utf8.RuneCountInString(t.Headline) > limit[0]:
-		return fmt.Errorf("the headline has %d characters; at most %d fit",
-			utf8.RuneCountInString(t.Headline), limit[0])
-	case utf8.RuneCountInString(t.Sentence) > limit[1]:
-		return fmt.Errorf("the sentence has %d characters; at most %d fit",
-			utf8.RuneCountInString(t.Sentence), limit[1])
+		return fmt.Errorf("missing explanation under the headline")
 	}
 	if s.Ask == nil {
 		if t.Question != "" {
-			return fmt.Errorf("a question is asked that lesson.yaml does not have")
+			return fmt.Errorf("question is not defined in lesson.yaml")
 		}
 		return nil
 	}
 	if t.Question == "" {
-		return fmt.Errorf("lesson.yaml asks something here; add ### ask, the question, and one list item per choice")
+		return fmt.Errorf("missing question; add ### ask, the question, and one list item per choice")
 	}
-	for _, c := range s.Ask.Choices {
-		i := slices.IndexFunc(t.Choices, func(x ChoiceText) bool { return x.ID == c.ID })
-		if i < 0 || t.Choices[i].Text == "" || t.Choices[i].Why == "" {
-			return fmt.Errorf("choice %s needs a list item: - **%s** ANSWER — WHY", c.ID, c.ID)
-		}
+	if err := validateChoiceTexts(t.Choices, s.Ask.Choices); err != nil {
+		return err
 	}
-	if len(t.Choices) != len(s.Ask.Choices) {
-		return fmt.Errorf("%d choices are written, lesson.yaml has %d", len(t.Choices), len(s.Ask.Choices))
-	}
-	return t.completeAgain(s.Ask)
+	return t.validatePractice(s.Ask)
 }
 
-// ParseText reads a language's Markdown: "# TITLE", the introduction, then per act "## act ID ·
-// TITLE" and per stop "## ID · TITLE", a **headline**, the sentence, and "### ask" with the
-// question and "- **choice** text — why" items ("### again" likewise, for another one like it); at
-// the end "## recap" with its items, and "## exercise ID · TITLE" with what package exercise reads.
+// validateChoiceTexts checks that there is exactly one complete text for each choice.
+func validateChoiceTexts(texts []ChoiceText, choices []Choice) error {
+	for _, c := range choices {
+		i := slices.IndexFunc(texts, func(text ChoiceText) bool { return text.ID == c.ID })
+		if i < 0 || texts[i].Text == "" || texts[i].Why == "" {
+			return fmt.Errorf("choice %s needs a list item: - **%s** ANSWER — FEEDBACK", c.ID, c.ID)
+		}
+	}
+	if len(texts) != len(choices) {
+		return fmt.Errorf("%d choices found, but lesson.yaml has %d", len(texts), len(choices))
+	}
+	return nil
+}
+
+// ParseText parses a lesson's Markdown file, whose name is used only in errors. The format is:
+//
+//	# TITLE
+//	INTRODUCTION
+//	## act ID · SECTION TITLE
+//	## ID · STEP TITLE
+//	**HEADLINE**
+//	EXPLANATION
+//	### ask (or ### again, for the practice question)
+//	QUESTION
+//	- **CHOICE** ANSWER — FEEDBACK
+//	## recap
+//	## exercise ID · TITLE
+//
+// See lessons/README.md for details.
 func ParseText(file, markdown string) (*Text, error) {
-	t := &Text{Acts: map[string]string{}, Stops: map[string]StopText{}}
-	var stop, part string
+	t := &Text{Acts: map[string]string{}, Stops: map[string]StepText{}}
+	var step, subheading string
 	for n, line := range strings.Split(markdown, "\n") {
 		line = strings.TrimSpace(line)
 		switch {
@@ -89,93 +98,96 @@ func ParseText(file, markdown string) (*Text, error) {
 		case strings.HasPrefix(line, "# "):
 			t.Title = line[2:]
 		case t.Exercise != nil:
-			if err := t.Exercise.Add(line, join); err != nil {
+			if err := t.Exercise.ParseLine(line, joinLines); err != nil {
 				return nil, fmt.Errorf("%s:%d: %w", file, n+1, err)
 			}
 		case line == "## recap":
-			t.Recap, stop, part = &Recap{}, "", ""
+			t.Recap, step, subheading = &Recap{}, "", ""
 		case strings.HasPrefix(line, "## "):
 			id, title, ok := strings.Cut(line[3:], " · ")
 			if !ok {
 				return nil, fmt.Errorf("%s:%d: expected ## ID · TITLE", file, n+1)
 			}
-			stop, part = "", ""
-			if act, isAct := strings.CutPrefix(id, "act "); isAct {
-				t.Acts[act] = title
+			step, subheading = "", ""
+			if section, isSection := strings.CutPrefix(id, "act "); isSection {
+				t.Acts[section] = title
 				continue
 			}
 			if strings.HasPrefix(id, "exercise ") {
 				t.Exercise = exercise.NewText(title)
 				continue
 			}
-			if _, twice := t.Stops[id]; twice {
-				return nil, fmt.Errorf("%s:%d: stop %s stands there twice", file, n+1, id)
+			if _, duplicate := t.Stops[id]; duplicate {
+				return nil, fmt.Errorf("%s:%d: step %s is defined twice", file, n+1, id)
 			}
-			stop = id
+			step = id
 			t.order = append(t.order, id)
-			t.Stops[id] = StopText{Title: title}
-		case stop == "" && t.Recap != nil:
-			if err := t.Recap.add(line); err != nil {
+			t.Stops[id] = StepText{Title: title}
+		case step == "" && t.Recap != nil:
+			if err := t.Recap.parseLine(line); err != nil {
 				return nil, fmt.Errorf("%s:%d: %w", file, n+1, err)
 			}
-		case stop == "" && len(t.Acts)+len(t.order) > 0:
+		case step == "" && len(t.Acts)+len(t.order) > 0:
 			return nil,
-				fmt.Errorf("%s:%d: an act has a title only; text belongs under a stop: ## ID · TITLE", file, n+1)
-		case stop == "":
-			t.Intro = join(t.Intro, line)
+				fmt.Errorf("%s:%d: text under a section heading; move it to a step: ## ID · TITLE", file, n+1)
+		case step == "":
+			t.Intro = joinLines(t.Intro, line)
 		case line == "### ask" || line == "### again":
-			part = line[4:]
+			subheading = line[4:]
 		default:
-			text, err := t.Stops[stop].add(line, part)
-			if err != nil {
+			text := t.Stops[step]
+			if err := text.parseLine(line, subheading); err != nil {
 				return nil, fmt.Errorf("%s:%d: %w", file, n+1, err)
 			}
-			t.Stops[stop] = text
+			t.Stops[step] = text
 		}
 	}
 	if t.Title == "" {
-		return nil, fmt.Errorf("%s: no title; the first line is # TITLE", file)
+		return nil, fmt.Errorf("%s: missing title; start the file with # TITLE", file)
 	}
 	return t, nil
 }
 
-// add takes one line of a stop's text; part is "", ask or again.
-func (t StopText) add(line, part string) (StopText, error) {
+// parseLine consumes a line of a step's text. The subheading is "", "ask" or "again".
+func (t *StepText) parseLine(line, subheading string) error {
 	switch {
-	case part == "ask":
-		return t, ask(line, &t.Question, &t.Choices)
-	case part == "again":
-		return t, ask(line, &t.Again.Question, &t.Again.Choices)
+	case subheading == "ask":
+		return parseQuestionLine(line, &t.Question, &t.Choices)
+	case subheading == "again":
+		return parseQuestionLine(line, &t.Again.Question, &t.Again.Choices)
 	case strings.HasPrefix(line, "**") && strings.HasSuffix(line, "**"):
 		t.Headline = strings.Trim(line, "*")
 	default:
-		t.Sentence = join(t.Sentence, line)
+		t.Sentence = joinLines(t.Sentence, line)
 	}
-	return t, nil
-}
-
-// ask takes one line of a question.
-func ask(line string, question *string, choices *[]ChoiceText) error {
-	if !strings.HasPrefix(line, "- **") {
-		*question = join(*question, line)
-		return nil
-	}
-	id, rest, ok := strings.Cut(line[4:], "** ")
-	text, why, ok2 := strings.Cut(rest, " — ")
-	if !ok || !ok2 {
-		return fmt.Errorf("expected - **CHOICE** ANSWER — WHY")
-	}
-	*choices = append(*choices, ChoiceText{id, text, why})
 	return nil
 }
 
-// join puts lines of one paragraph together; Chinese lines join without a blank.
-func join(a, b string) string {
+// parseQuestionLine appends a list item to choices, or any other line to question.
+func parseQuestionLine(line string, question *string, choices *[]ChoiceText) error {
+	if !strings.HasPrefix(line, "- **") {
+		*question = joinLines(*question, line)
+		return nil
+	}
+	id, rest, ok := strings.Cut(line[4:], "** ")
+	text, feedback, hasFeedback := strings.Cut(rest, " — ")
+	if !ok || !hasFeedback {
+		return fmt.Errorf("expected - **CHOICE** ANSWER — FEEDBACK")
+	}
+	*choices = append(*choices, ChoiceText{id, text, feedback})
+	return nil
+}
+
+// cjkStart is the start of the CJK blocks in Unicode.
+const cjkStart = 0x2e80
+
+// joinLines joins two lines of a paragraph with a space, unless the first ends in a CJK character.
+func joinLines(a, b string) string {
 	if a == "" {
 		return b
 	}
 	last, _ := utf8.DecodeLastRuneInString(a)
-	if last > 0x2e80 {
+	if last > cjkStart {
 		return a + b
 	}
 	return a + " " + b

@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const prose = `# The title
+// sampleMarkdown is the prose of a minimal lesson, used to test the Markdown parser.
+const sampleMarkdown = `# The title
 
 The introduction,
 on two lines.
@@ -38,11 +39,11 @@ Nothing follows.
 `
 
 func TestParseText(t *testing.T) {
-	text, err := ParseText("x/en.md", prose)
+	text, err := ParseText("x/en.md", sampleMarkdown)
 	require.NoError(t, err)
 	assert.Equal(t, &Text{Title: "The title", Intro: "The introduction, on two lines.",
 		Acts: map[string]string{"one": "First act"},
-		Stops: map[string]StopText{
+		Stops: map[string]StepText{
 			"start": {
 				Title:    "In the list",
 				Headline: "What happened",
@@ -55,11 +56,16 @@ func TestParseText(t *testing.T) {
 			},
 			"end": {Title: "The end", Headline: "It is over", Sentence: "Nothing follows."},
 		},
-		Recap: &Recap{Points: [3]string{"One.", "Two.", "Three."}, Last: "The same.", KRaft: "Another way.", points: 3},
+		Recap: &Recap{
+			Points:     [3]string{"One.", "Two.", "Three."},
+			Last:       "The same.",
+			KRaft:      "Another way.",
+			pointCount: 3,
+		},
 		order: []string{"start", "end"}}, text)
 }
 
-func TestChineseLinesJoinWithoutABlank(t *testing.T) {
+func TestChineseLinesJoinWithoutSpace(t *testing.T) {
 	text, err := ParseText("x/zh.md", "# 标题\n第一行，\n第二行。\nLeader\n与 ISR。\n")
 	require.NoError(t, err)
 	assert.Equal(t, "第一行，第二行。Leader 与 ISR。", text.Intro)
@@ -68,22 +74,22 @@ func TestChineseLinesJoinWithoutABlank(t *testing.T) {
 func TestParseTextNamesFileAndLine(t *testing.T) {
 	for _, c := range []struct{ name, from, to, want string }{
 		{"heading", "## end · The end", "## end The end", "x/en.md:18: expected ## ID · TITLE"},
-		{"twice", "## end · ", "## start · ", "x/en.md:18: stop start stands there twice"},
+		{"twice", "## end · ", "## start · ", "x/en.md:18: step start is defined twice"},
 		{"choice", "- **a** Nothing — Right: nothing waits.", "- **a** Nothing",
-			"x/en.md:15: expected - **CHOICE** ANSWER — WHY"},
-		{"text of an act", "First act\n", "First act\nText.\n",
-			"x/en.md:7: an act has a title only; text belongs under a stop: ## ID · TITLE"},
+			"x/en.md:15: expected - **CHOICE** ANSWER — FEEDBACK"},
+		{"text of a section", "First act\n", "First act\nText.\n",
+			"x/en.md:7: text under a section heading; move it to a step: ## ID · TITLE"},
 		{"too many points", "- Three.\n", "- Three.\n- Four.\n",
 			"x/en.md:26: expected three items - SENTENCE, then - **3.9** SENTENCE and - **KRaft** SENTENCE"},
 		{"KRaft too early", "- **3.9** The same.\n", "",
 			"x/en.md:26: expected three items - SENTENCE, then - **3.9** SENTENCE and - **KRaft** SENTENCE"},
 		{"no item", "- One.", "One.",
 			"x/en.md:23: expected three items - SENTENCE, then - **3.9** SENTENCE and - **KRaft** SENTENCE"},
-		{"title", "# The title", "The title", "x/en.md: no title; the first line is # TITLE"},
+		{"title", "# The title", "The title", "x/en.md: missing title; start the file with # TITLE"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			require.Equal(t, 1, strings.Count(prose, c.from))
-			_, err := ParseText("x/en.md", strings.Replace(prose, c.from, c.to, 1))
+			require.Equal(t, 1, strings.Count(sampleMarkdown, c.from))
+			_, err := ParseText("x/en.md", strings.Replace(sampleMarkdown, c.from, c.to, 1))
 			assert.EqualError(t, err, c.want)
 		})
 	}

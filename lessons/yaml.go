@@ -1,0 +1,135 @@
+package lessons
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/goccy/go-yaml"
+	"github.com/goccy/go-yaml/ast"
+	"github.com/goccy/go-yaml/parser"
+
+	"controllerscope/core/course/lesson"
+)
+
+// decodeYAML strictly decodes a lesson.yaml file into l, reporting errors by file, line and field.
+// It returns the position of every field so that later validation can do the same.
+func decodeYAML(file string, data []byte, l *lesson.Lesson) (map[string]lesson.Position, error) {
+	parsed, err := parser.ParseBytes(data, 0)
+	if err != nil {
+		return nil, yamlError(file, err)
+	}
+	docs := slices.DeleteFunc(parsed.Docs, func(d *ast.DocumentNode) bool {
+		return d.Body == nil || d.Body.Type() == ast.CommentType
+	})
+	switch {
+	case len(docs) == 0:
+		return nil, fmt.Errorf("%s is empty; see lessons/README.md for the format", file)
+	case len(docs) > 1:
+		line := docs[1].Body.GetToken().Position.Line
+		return nil, fmt.Errorf("%s:%d: unexpected second YAML document", file, line)
+	}
+
+	fields := listFields("", docs[0].Body)
+	lines := strings.Split(string(data), "\n")
+	positions := map[string]lesson.Position{}
+	for _, f := range fields {
+		positions[f.path] = f.position(lines)
+		if integerFields.MatchString(f.path) && !f.isInteger() {
+			return nil, f.error(file, "expected an integer from 0 to 2^63-1")
+		}
+	}
+	if err := yaml.NodeToValue(docs[0].Body, l, yaml.Strict()); err != nil {
+		return nil, decodeError(file, fields, err)
+	}
+	return positions, nil
+}
+
+// integerFields matches the paths of numeric fields. They need their own check because even strict
+// decoding truncates 1.5 to 1, and because traces store seeds as signed integers.
+var integerFields = regexp.MustCompile(`^(minutes|exercise\.version|.*\]\.(seed|operations|points))$`)
+
+// field is a YAML value and its path, such as "runs[0].seed". The root's path is empty.
+type field struct {
+	path string
+	node ast.Node
+}
+
+// listFields returns node and its descendants in document order, skipping nulls and aliases.
+func listFields(path string, node ast.Node) []field {
+	fields := []field{{path, node}}
+	switch node := node.(type) {
+	case *ast.NullNode, *ast.AliasNode:
+		return nil
+	case *ast.AnchorNode:
+		return listFields(path, node.Value)
+	case *ast.TagNode:
+		return listFields(path, node.Value)
+	case *ast.SequenceNode:
+		for i, item := range node.Values {
+			fields = append(fields, listFields(fmt.Sprintf("%s[%d]", path, i), item)...)
+		}
+	case *ast.MappingNode:
+		for _, entry := range node.Values {
+			child := strings.TrimPrefix(path+"."+entry.Key.GetToken().Value, ".")
+			fields = append(fields, listFields(child, entry.Value)...)
+		}
+	}
+	return fields
+}
+
+// isInteger reports whether the value is an unquoted, nonnegative integer that fits in an int64.
+func (f field) isInteger() bool {
+	_, err := strconv.ParseUint(f.node.GetToken().Value, 0, 63)
+	return err == nil && f.node.Type() == ast.IntegerType
+}
+
+// position returns where the value starts in the file with the given lines.
+func (f field) position(lines []string) lesson.Position {
+	start := f.node.GetToken()
+	line := start.Position.Line
+	if f.node.Type() == ast.LiteralType && strings.HasPrefix(start.Value, "|") {
+		for _, text := range lines[min(line, len(lines)):] {
+			if strings.TrimSpace(text) != "" {
+				indent := len(text) - len(strings.TrimLeft(text, " "))
+				return lesson.Position{Line: line + 1, Indent: indent}
+			}
+		}
+	}
+	return lesson.Position{Line: line}
+}
+
+func (f field) error(file, message string) error {
+	if f.path != "" {
+		message = f.path + ": " + message
+	}
+	return fmt.Errorf("%s:%d: %s", file, f.node.GetToken().Position.Line, message)
+}
+
+// decodeError adds the path of the offending value to an error from the decoder.
+func decodeError(file string, fields []field, err error) error {
+	cause, ok := errors.AsType[yaml.Error](err)
+	for _, f := range fields {
+		if !ok || f.node.GetToken() != cause.GetToken() {
+			continue
+		}
+		// The decoder describes this case with Go names, which mean nothing to an author.
+		if mismatch, ok := cause.(*yaml.TypeError); ok && mismatch.DstType.Kind() == reflect.String {
+			return f.error(file, "expected a string")
+		}
+		return f.error(file, cause.GetMessage())
+	}
+	return yamlError(file, err)
+}
+
+// yamlError prefixes err with the file name and, if known, the line.
+func yamlError(file string, err error) error {
+	if at, ok := errors.AsType[yaml.Error](err); ok && at.GetToken() != nil {
+		return fmt.Errorf("%s:%d: %s", file, at.GetToken().Position.Line, at.GetMessage())
+	}
+	return fmt.Errorf("%s: %w", file, err)
+}
