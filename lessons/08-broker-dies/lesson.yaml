@@ -331,13 +331,15 @@ exercise:
           count: step.kind = zk.multi and step.entity contains /brokers/topics/orders/partitions and step.args.code = OK
   solutions:
     - name: model
-      who: ada # AR [2,3,0] [3,1,2] [1,0,3] [0,2,1]; 2 has left the ISR of orders-1, 0 that of orders-0; 1 dies
+      # assignments: [2,3,0] [3,1,2] [1,0,3] [0,2,1]; out of sync: 2 (orders-1), 0 (orders-0); broker 1 fails
+      who: ada
       answers:
         {death.leader-0: '2', death.isr-0: '[2,3]', death.leader-1: '3', death.isr-1: '[3]', death.leader-2: '0', death.isr-2: '[0,3]',
          death.leader-3: '0', death.isr-3: '[0,2]', death.epoch: '1', death.writes: '3'}
       points: 10
     - name: the model, written otherwise
-      who: grace # AR [3,1,0] [1,2,3] [2,0,1] [0,3,2]; 1 has left the ISRs of orders-2 and orders-0; 3 dies
+      # assignments: [3,1,0] [1,2,3] [2,0,1] [0,3,2]; out of sync: 1 (orders-0, orders-2); broker 3 fails
+      who: grace
       answers:
         {death.leader-0: ' 0', death.isr-0: '0', death.leader-1: '1', death.isr-1: '1, 2', death.leader-2: '2', death.isr-2: '[2, 0]',
          death.leader-3: '0', death.isr-3: '0,2', death.epoch: '1', death.writes: '3'}

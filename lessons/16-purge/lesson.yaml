@@ -408,13 +408,15 @@ exercise:
           value: config[1].topics.orders[retention.ms]
   solutions:
     - name: model
-      who: ada # written at 0, 7:00, 17:00, 17:40, 33:40; clocks together
+      # notifications at 0, 7:00, 17:00, 17:40, 33:40; no clock skew
+      who: ada
       answers:
         {survivors.first: 'no', survivors.second: 'no', survivors.third: 'no', survivors.fourth: 'no', survivors.fifth: 'yes',
          survivors.deleted: '3', survivors.last: '4', survivors.applied: '5000'}
       points: 8
     - name: a clock that is slow changes nothing
-      who: barbara # written at 0, 4:00, 11:00, 27:00, 37:00; the fourth write has purged three already
+      # notifications at 0, 4:00, 11:00, 27:00, 37:00; the fourth already purged three
+      who: barbara
       answers:
         {survivors.first: '否', survivors.second: '否', survivors.third: '否', survivors.fourth: '是', survivors.fifth: '是',
          survivors.deleted: '0', survivors.last: '4', survivors.applied: '5000'}
@@ -426,7 +428,8 @@ exercise:
          survivors.deleted: '1', survivors.last: '4', survivors.applied: '5000'}
       points: 8
     - name: forgets the fast clock
-      who: dorothy # written at 0, 7:00, 17:00, 17:40, 21:40
+      # notifications at 0, 7:00, 17:00, 17:40, 21:40
+      who: dorothy
       answers:
         {survivors.first: 'no', survivors.second: 'yes', survivors.third: 'yes', survivors.fourth: 'yes', survivors.fifth: 'yes',
          survivors.deleted: '0', survivors.last: '3', survivors.applied: '4000'}

@@ -1,0 +1,29 @@
+package lessons
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+)
+
+// The minimal lesson in the author's guide must load, run and have correct answers.
+func TestReadmeExample(t *testing.T) {
+	readme, err := os.ReadFile("README.md")
+	require.NoError(t, err)
+	firstBlock := func(language string) *fstest.MapFile {
+		_, rest, _ := strings.Cut(string(readme), "```"+language+"\n")
+		block, _, _ := strings.Cut(rest, "```")
+		return &fstest.MapFile{Data: []byte(block)}
+	}
+	l, err := load(fstest.MapFS{
+		"02-example/lesson.yaml": firstBlock("yaml"),
+		"02-example/en.md":       firstBlock("markdown"),
+		"02-example/zh.md":       firstBlock("markdown"),
+	}, "02-example")
+	require.NoError(t, err)
+	_, err = l.Resolve(l.Runs[0], recordRun(t, l, l.Runs[0]))
+	require.NoError(t, err)
+}
