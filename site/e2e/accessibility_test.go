@@ -105,6 +105,7 @@ func TestQuestionsAndInspectorAreAccessible(t *testing.T) {
 			p.skipQuestions("10-bounce")
 			p.visitStep("10-bounce", "bounced")
 			if size.width < 1180 {
+				p.press("f") // Opens the inspector sheet.
 				p.press("w")
 			}
 			tabs := sample([]string{"mismatch", "metrics", "invariants"}, 3, i)

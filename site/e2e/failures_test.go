@@ -71,7 +71,9 @@ func TestCompleteLessonWithoutEngine(t *testing.T) {
 
 // TestEngineLoadingIndicator uses a worker that never responds.
 func TestEngineLoadingIndicator(t *testing.T) {
-	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
+	// e2e.rendered would wait forever for the engine.
+	const script = "e2e.rendered = e2e.nextFrame"
+	p := newPage(t, pageOptions{script: script, intercept: func(w http.ResponseWriter, r *http.Request) bool {
 		if !strings.Contains(r.URL.Path, "worker-") {
 			return false
 		}

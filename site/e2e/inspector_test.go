@@ -107,7 +107,7 @@ func TestMismatchMetricsAndInvariantTabs(t *testing.T) {
 	p.waitForCount("#pane .invariants li", 8)
 	require.Equal(t, 6, p.count("#pane .invariants .good"),
 		"two invariants are checked only when the simulation is idle")
-	require.Contains(t, p.text("#pane"), "A partition's leader is in its ISR, or there is none.")
+	require.Contains(t, p.text("#pane"), "If a partition has a leader, the leader is in the ISR.")
 	p.requireNoErrors()
 }
 

@@ -26,7 +26,7 @@ Object.assign(e2e, {
     }
   },
 
-  /** Waits until the page has rendered, including any modules that it loads on demand. */
+  /** Waits until the page has rendered and its pending loads, such as the engine, are done. */
   async rendered() {
     const loading = () => globalThis.controllerscopePage?.onTheWay?.() > 0;
     await e2e.nextFrame();
