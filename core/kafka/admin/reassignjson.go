@@ -1,13 +1,13 @@
 package admin
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/jsonvalue"
 )
 
 // Target is one entry of a reassignment file: what a partition shall have. LogDirs has one entry
@@ -24,59 +24,44 @@ const AnyLogDir = "any"
 // node is one value of a JSON text. Its methods refuse what has another shape in the words of
 // Kafka's decoder.
 // Kafka: kafka.utils.json.JsonValue.
-type node string
+type node json.RawMessage
 
+// String returns the value without white space, as Kafka prints it in errors.
 func (n node) String() string {
-	if short, ok := jsonvalue.AppendCompact(nil, string(n)); ok {
-		return string(short)
+	var compact bytes.Buffer
+	if err := json.Compact(&compact, n); err != nil {
+		return string(n)
 	}
-	return string(n)
+	return compact.String()
 }
 
-func (n node) object() (map[string]string, error) {
-	fields, ok := jsonvalue.Fields(string(n))
-	if !ok {
-		return nil, fmt.Errorf("Expected JSON object, received %s", n) //nolint:staticcheck // Kafka's words
+// decodeAs decodes n as a T, which the error calls want. Unlike json.Unmarshal, it rejects null.
+func decodeAs[T any](n node, want string) (T, error) {
+	var value *T
+	if err := json.Unmarshal(n, &value); err != nil || value == nil {
+		var zero T
+		return zero, fmt.Errorf("Expected %s, received %s", want, n)
 	}
-	return fields, nil
+	return *value, nil
 }
 
-func (n node) array() ([]string, error) {
-	items, ok := jsonvalue.Items(string(n))
-	if !ok {
-		return nil, fmt.Errorf("Expected JSON array, received %s", n)
-	}
-	return items, nil
-}
+type jsonObject map[string]json.RawMessage
 
-func (n node) int() (int32, error) {
-	out, err := strconv.ParseInt(string(n), 10, 32)
-	if err != nil {
-		return 0, fmt.Errorf("Expected `Int` value, received %s", n)
-	}
-	return int32(out), nil
-}
-
-func (n node) text() (string, error) {
-	v, _ := jsonvalue.Parse(string(n)) // it was read before
-	out, is := v.(string)
-	if !is {
-		return "", fmt.Errorf("Expected `String` value, received %s", n)
-	}
-	return out, nil
-}
+func (n node) object() (jsonObject, error) { return decodeAs[jsonObject](n, "JSON object") }
+func (n node) int() (int32, error)         { return decodeAs[int32](n, "`Int` value") }
+func (n node) text() (string, error)       { return decodeAs[string](n, "`String` value") }
 
 // field is a field that must be there.
-func field(of map[string]string, name string) (node, error) {
+func field(of jsonObject, name string) (node, error) {
 	if raw, found := of[name]; found {
 		return node(raw), nil
 	}
-	return "", fmt.Errorf("No such field exists: `%s`", name)
+	return nil, fmt.Errorf("No such field exists: `%s`", name)
 }
 
 // each calls f with every element of an array.
 func (n node) each(f func(element node) error) error {
-	list, err := n.array()
+	list, err := decodeAs[[]json.RawMessage](n, "JSON array")
 	for i := 0; err == nil && i < len(list); i++ {
 		err = f(node(list[i]))
 	}
@@ -84,22 +69,22 @@ func (n node) each(f func(element node) error) error {
 }
 
 // versionOne refuses a file of a version that is not known; the first is meant where none is named.
-func versionOne(of map[string]string) error {
+func versionOne(of jsonObject) error {
 	raw, found := of["version"]
 	if !found {
 		return nil
 	}
-	if version, err := node(raw).int(); err != nil || version == 1 {
-		return err
-	} else {
+	version, err := node(raw).int()
+	if err == nil && version != 1 {
 		return fmt.Errorf("Not supported version field value %d", version)
 	}
+	return err
 }
 
 // parseTopics reads the file of --generate: {"topics":[{"topic":"foo"}],"version":1}.
 // Kafka: ReassignPartitionsCommand.parseTopicsData.
 func parseTopics(text string) (topics []string, err error) {
-	if _, err := jsonvalue.Parse(text); err != nil {
+	if !json.Valid([]byte(text)) {
 		return nil, fmt.Errorf("The input string is not a valid JSON")
 	}
 	file, err := node(text).object()
@@ -135,11 +120,11 @@ func parseTargets(text string) (targets []Target, err error) {
 	if text == "" {
 		return nil, fmt.Errorf("The input string shouldn't be empty")
 	}
-	_, rest, err := jsonvalue.First(text)
-	if err != nil {
-		return nil, fmt.Errorf("the reassignment is no JSON: %w", err)
+	var first json.RawMessage // Like Jackson, ignore anything after the first value.
+	if err := json.NewDecoder(strings.NewReader(text)).Decode(&first); err != nil {
+		return nil, fmt.Errorf("invalid reassignment JSON: %w", err)
 	}
-	file, err := node(text[:len(text)-len(rest)]).object()
+	file, err := node(first).object()
 	if err == nil {
 		err = versionOne(file)
 	}
@@ -183,7 +168,7 @@ func parseTarget(n node) (t Target, err error) {
 }
 
 // readLogDirs reads log_dirs, one for each replica.
-func (t *Target) readLogDirs(fields map[string]string) error {
+func (t *Target) readLogDirs(fields jsonObject) error {
 	dirs, found := fields["log_dirs"]
 	if !found {
 		t.LogDirs = slices.Repeat([]string{AnyLogDir}, len(t.Replicas))
@@ -209,9 +194,9 @@ func formatReassignment(assignment map[kafka.TopicPartition][]kafka.BrokerID) st
 	for _, tp := range kafka.SortedFunc(assignment, kafka.ComparePartitions) {
 		replicas := assignment[tp]
 		dirs := slices.Repeat([]string{`"` + AnyLogDir + `"`}, len(replicas))
+		topic, _ := json.Marshal(tp.Topic) // Marshaling a string cannot fail.
 		list = append(list, fmt.Sprintf(`{"topic":%s,"partition":%d,"replicas":[%s],"log_dirs":[%s]}`,
-			jsonvalue.AppendString(nil, tp.Topic), tp.Partition, strings.Join(idWords(replicas), ","),
-			strings.Join(dirs, ",")))
+			topic, tp.Partition, join(replicas), strings.Join(dirs, ",")))
 	}
 	return `{"version":1,"partitions":[` + strings.Join(list, ",") + `]}`
 }

@@ -15,6 +15,7 @@ func TestExecuteFileRefusals(t *testing.T) {
 	for text, want := range map[string]string{
 		``:                               "The input string shouldn't be empty",
 		`[]`:                             "Expected JSON object, received []",
+		`{"partitions":null}`:            "Expected JSON array, received null",
 		`5`:                              "Expected JSON object, received 5",
 		`{}`:                             "Partition reassignment list cannot be empty",
 		`{"version":2}`:                  "Not supported version field value 2",
@@ -43,7 +44,7 @@ func TestExecuteFileRefusals(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, []Target{{kafka.TopicPartition{Topic: "a"}, []kafka.BrokerID{1}, []string{"any"}}}, targets)
 	_, err = executable("{")
-	assert.ErrorContains(t, err, "the reassignment is no JSON: the JSON text ends too early")
+	assert.ErrorContains(t, err, "invalid reassignment JSON: unexpected EOF")
 }
 
 // As Kafka's parseGenerateAssignmentArgs.
