@@ -2,6 +2,7 @@ package live
 
 import (
 	"bytes"
+	"maps"
 	"net"
 	"strconv"
 	"sync"
@@ -23,7 +24,7 @@ import (
 )
 
 // patience bounds every wait for a condition.
-const patience = 30 * time.Second
+const patience = 2 * time.Minute
 
 func eventually(t *testing.T, what string, holds func() bool) {
 	t.Helper()
@@ -42,32 +43,39 @@ func (f *file) Write(p []byte) (int, error) {
 	return f.b.Write(p)
 }
 
-// start runs a cluster on the emulator and records it.
+// start runs a recorded cluster on the built-in ZooKeeper emulator.
 func start(t *testing.T, ids ...kafka.BrokerID) (*Cluster, *file) {
 	t.Helper()
 	f := &file{}
-	c, err := Start(Config{
-		Brokers: ids,
-		Record:  func() (*Recorder, error) { return NewRecorder(f, "test") },
-		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "10",
-			"replica.fetch.backoff.ms": "20", "zookeeper.session.timeout.ms": "4000"},
-	})
-	require.NoError(t, err)
-	t.Cleanup(func() { _ = c.Stop() })
-	eventually(t, "all run", func() bool {
-		for _, b := range c.Brokers {
-			if !running(b) {
-				return false
-			}
-		}
-		return c.Controller() != nil
-	})
-	return c, f
+	return startCluster(t, Config{Brokers: ids, Record: f.newRecorder}), f
 }
 
-func running(b *Broker) (yes bool) {
-	b.See(func(s *server.Server) { yes = s.State() == server.Running })
-	return yes
+func (f *file) newRecorder() (*Recorder, error) { return NewRecorder(f, "test") }
+
+// startCluster starts a cluster and waits until every broker knows about all the others. It uses
+// the longest session timeout that the emulator grants, so that a slow machine loses no sessions.
+func startCluster(t *testing.T, config Config) *Cluster {
+	t.Helper()
+	props := map[string]string{
+		"controlled.shutdown.retry.backoff.ms": "10",
+		"replica.fetch.backoff.ms":             "20",
+		"zookeeper.session.timeout.ms":         "40000",
+	}
+	maps.Copy(props, config.Props)
+	config.Props = props
+	c, err := Start(config)
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = c.Stop() })
+	for _, b := range c.Brokers {
+		eventually(t, "broker "+b.name+" is ready", func() (ready bool) {
+			b.See(func(s *server.Server) {
+				ready = s.State() == server.Running && len(s.Broker().AliveBrokers()) == len(c.Brokers)
+			})
+			return ready && b.wire.Addr() != nil
+		})
+	}
+	eventually(t, "a controller is elected", func() bool { return c.Controller() != nil })
+	return c
 }
 
 // actives counts the brokers that take themselves for the controller.
@@ -241,11 +249,18 @@ func withoutTopicID(data string) string {
 // A controller that dies without a word is followed by another when its session expires; what it
 // led moves.
 func TestControllerDies(t *testing.T) {
-	c, f := start(t, 1, 2, 3)
+	zookeeper, f := startZooKeeper(t), &file{}
+	c := startCluster(t, Config{
+		Brokers: []kafka.BrokerID{1, 2, 3},
+		ZK:      zookeeper.connectString(),
+		Record:  f.newRecorder,
+	})
 	createTopic(t, c)
 	dead := c.Controller()
+	session := currentSession(dead)
 	dead.Kill()
 	<-dead.Ended()
+	zookeeper.endSession(t, session)
 	eventually(t, "another is in office", func() bool { return c.Controller() != nil })
 	next := c.Controller()
 	require.NotEqual(t, dead.name, next.name)

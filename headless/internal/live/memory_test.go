@@ -17,6 +17,9 @@ import (
 )
 
 func TestTopicChurnDoesNotLeak(t *testing.T) {
+	if testing.Short() {
+		t.Skip("creates and deletes hundreds of topics")
+	}
 	for _, record := range []bool{false, true} {
 		for _, distinct := range []bool{false, true} {
 			t.Run(fmt.Sprintf("record=%t,distinct=%t", record, distinct), func(t *testing.T) {
@@ -37,17 +40,11 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 			}
 		},
 	}
-	limit := 1500 // bytes per cycle; keeping only the ten partition states costs 2,600
+	const limit = 1500 // bytes per cycle; keeping only the ten partition states costs 2,600
 	if record {
 		config.Record = func() (*Recorder, error) { return NewRecorder(io.Discard, "test") }
-		limit = 15_000 // the recorder allocates in chunks, which adds noise
 	}
-	c, err := Start(config)
-	require.NoError(t, err)
-	defer c.Stop()
-	eventually(t, "the cluster is up", func() bool {
-		return running(c.Brokers[0]) && running(c.Brokers[1]) && c.Controller() != nil
-	})
+	c := startCluster(t, config)
 
 	// The heap is sampled over several cycles at each end, and the minimum counts, because requests
 	// may still be in flight during any one sample.

@@ -17,14 +17,11 @@ import (
 func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 	const key = "listener.name.plaintext.ssl.key.password"
 	recording := &file{}
-	c, err := Start(Config{
+	c := startCluster(t, Config{
 		Brokers: []kafka.BrokerID{1},
 		Props:   map[string]string{"password.encoder.secret": "CANARY"},
 		Record:  func() (*Recorder, error) { return NewRecorder(recording, nil) },
 	})
-	require.NoError(t, err)
-	t.Cleanup(func() { _ = c.Stop() })
-	eventually(t, "a controller is elected", func() bool { return c.Controller() != nil })
 
 	ask(t, c.Brokers[0], request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
 		Type: "brokers", Name: "1",

@@ -24,13 +24,13 @@ type connector struct {
 	sessions []*session
 
 	mu    sync.Mutex
-	conns []net.Conn
+	conns map[net.Conn]struct{} // open connections
 	dead  bool
 }
 
 // newConnector makes no connection yet; dial nil is TCP.
 func newConnector(p *Process, a zkreal.Address, dial zkreal.Dialer) *connector {
-	c := &connector{p: p}
+	c := &connector{p: p, conns: map[net.Conn]struct{}{}}
 	if dial == nil {
 		dial = net.DialTimeout
 	}
@@ -52,8 +52,21 @@ func (c *connector) dial(dial zkreal.Dialer, network, address string, timeout ti
 		conn.Close()
 		return nil, net.ErrClosed
 	}
-	c.conns = append(c.conns, conn)
-	return conn, nil
+	c.conns[conn] = struct{}{}
+	return trackedConn{Conn: conn, connector: c}, nil
+}
+
+// trackedConn removes itself from its connector when it is closed.
+type trackedConn struct {
+	net.Conn
+	connector *connector
+}
+
+func (t trackedConn) Close() error {
+	t.connector.mu.Lock()
+	delete(t.connector.conns, t.Conn)
+	t.connector.mu.Unlock()
+	return t.Conn.Close()
 }
 
 // Open implements zk.Connector.
@@ -66,6 +79,10 @@ func (c *connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 		armed:   map[watchKey]bool{},
 		fired:   map[watchKey]bool{},
 	}
+	c.sessions = slices.DeleteFunc(c.sessions, func(old *session) bool {
+		state := old.State()
+		return state == zk.Expired || state == zk.ClosedState
+	})
 	c.sessions = append(c.sessions, s)
 	s.real = c.real.Open(s, o)
 	return s
@@ -84,7 +101,7 @@ func (c *connector) connected() bool {
 func (c *connector) sever() {
 	c.mu.Lock()
 	c.dead = true
-	for _, conn := range c.conns {
+	for conn := range c.conns {
 		conn.Close()
 	}
 	c.mu.Unlock()
