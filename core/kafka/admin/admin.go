@@ -1,5 +1,14 @@
-// Package admin carries out what administrators ask of a cluster: the API requests that a broker
-// answers over its own ZooKeeper session, with Kafka's validation and error names.
+// Package admin implements both sides of Kafka's administrative operations.
+//
+// [Manager] is the broker side. It validates requests to create, expand or delete topics and to
+// alter configs or quotas, and writes the result to ZooKeeper. It never tells the controller to
+// act: the controller learns of topic changes through its watches, and the manager waits for the
+// outcome to reach the broker's metadata cache.
+//
+// [ReassignPartitions] is the kafka-reassign-partitions tool, and [Client] is the subset of the
+// admin client that it needs.
+//
+// Error messages and tool output copy those of Kafka 2.8.2, including capitalization.
 package admin
 
 import (
@@ -14,60 +23,59 @@ import (
 	"controllerscope/core/kafka/zkclient"
 )
 
-// Config is what the process says about itself, and server.properties about topics that are
-// created.
+// Config holds the broker settings and callbacks that a Manager needs.
 type Config struct {
 	BrokerID          kafka.BrokerID
 	NumPartitions     int32 // num.partitions
 	ReplicationFactor int16 // default.replication.factor
 	DeleteTopic       bool  // delete.topic.enable
-	TimeoutMS         int64 // how long an answer waits for what was asked to show in the metadata cache
-	TopicIDs          bool  // new topics get an id: inter.broker.protocol.version 2.8-IV0 or later
-	// QueuedForDeletion asks the controller of this process. Kafka:
+	TimeoutMS         int64 // default wait for a change to reach the metadata cache
+	TopicIDs          bool  // assign topic IDs (inter.broker.protocol.version >= 2.8-IV0)
+	// QueuedForDeletion reports whether this broker's controller is deleting the topic. It mirrors
 	// TopicDeletionManager.isTopicQueuedUpForDeletion.
 	QueuedForDeletion func(topic string) bool
-	// ValidateBroker says what is wrong with a dynamic config for this process. Kafka:
-	// DynamicBrokerConfig.validate.
+	// ValidateBroker checks a dynamic broker config. It mirrors DynamicBrokerConfig.validate.
 	ValidateBroker func(config map[string]string, perBroker bool) error
 	Passwords      *dynconfig.PasswordEncoder // nil without password.encoder.secret
 }
 
-// Cache is the metadata cache of the process. Kafka: MetadataCache.
-type Cache interface {
+// MetadataCache is the subset of Kafka's MetadataCache that a Manager reads.
+type MetadataCache interface {
 	AliveBrokers() []kafka.Broker
 	HasTopic(topic string) bool
 	CachedPartition(tp kafka.TopicPartition) (request.UpdateMetadataPartition, bool)
 }
 
-// Manager answers administrative requests. Its methods block, so they run on a thread. Kafka:
-// ZkAdminManager, AdminZkClient.
+// Manager handles administrative requests. Its methods block, so they must be called from a thread
+// started with env.Env.Go. It mirrors ZkAdminManager and AdminZkClient.
 type Manager struct {
-	cfg   Config
-	e     env.Env
-	zk    *zkclient.Client
-	cache Cache
+	config Config
+	env    env.Env
+	zk     *zkclient.Client
+	cache  MetadataCache
 }
 
-// New makes a manager.
-func New(cfg Config, e env.Env, zk *zkclient.Client, cache Cache) *Manager {
-	return &Manager{cfg: cfg, e: e, zk: zk, cache: cache}
+// New returns a Manager that uses the broker's ZooKeeper client and metadata cache.
+func New(cfg Config, e env.Env, zk *zkclient.Client, cache MetadataCache) *Manager {
+	return &Manager{config: cfg, env: e, zk: zk, cache: cache}
 }
 
-// Failure is a refusal with Kafka's error and sentence. Kafka: ApiError.
-type Failure struct {
+// APIError is a Kafka error code with a message for the client. It mirrors ApiError.
+type APIError struct {
 	Code    kafka.Error
 	Message string
 }
 
-func (f *Failure) Error() string { return f.Code.Error() + ": " + f.Message }
+func (f *APIError) Error() string { return f.Code.Error() + ": " + f.Message }
 
-func fail(code kafka.Error, format string, args ...any) *Failure {
-	return &Failure{code, fmt.Sprintf(format, args...)}
+func apiErrorf(code kafka.Error, format string, args ...any) *APIError {
+	return &APIError{code, fmt.Sprintf(format, args...)}
 }
 
-// result is the outcome for one topic; an error that is no Failure is the server's own.
-func result(topic string, err error) request.TopicResult {
-	var f *Failure
+// topicResult converts err to a response entry. Errors other than APIError become
+// UNKNOWN_SERVER_ERROR.
+func topicResult(topic string, err error) request.TopicResult {
+	var f *APIError
 	switch {
 	case err == nil:
 		return request.TopicResult{Name: topic}
@@ -77,16 +85,16 @@ func result(topic string, err error) request.TopicResult {
 	return request.TopicResult{Name: topic, Error: kafka.UNKNOWN_SERVER_ERROR, Message: err.Error()}
 }
 
-// refuseAll gives every topic the same error.
-func refuseAll(of string, topics []string, code kafka.Error, message string) request.TopicResponse {
-	answer := request.TopicResponse{Of: of}
+// rejectAll returns a response of the given kind in which every topic has the same error.
+func rejectAll(kind string, topics []string, code kafka.Error, message string) request.TopicResponse {
+	response := request.TopicResponse{Of: kind}
 	for _, topic := range topics {
-		answer.Topics = append(answer.Topics, request.TopicResult{Name: topic, Error: code, Message: message})
+		response.Topics = append(response.Topics, request.TopicResult{Name: topic, Error: code, Message: message})
 	}
-	return answer
+	return response
 }
 
-// duplicated reports whether another entry has the name of entry i.
-func duplicated(names []string, i int) bool {
+// isDuplicate reports whether names[i] occurs more than once.
+func isDuplicate(names []string, i int) bool {
 	return slices.Index(names, names[i]) != i || slices.Contains(names[i+1:], names[i])
 }

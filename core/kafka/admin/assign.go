@@ -1,14 +1,15 @@
 package admin
 
 import (
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
 )
 
-// Placement is where an assignment begins: the index of the first leader and the first shift of the
-// followers. Kafka draws both at random for a new topic. The same placement always gives the same
-// assignment.
+// Placement seeds replica assignment. Start is the index of the broker that leads partition 0, and
+// Shift is the initial offset of the followers from the leader. Kafka picks both at random for a
+// new topic so that small topics do not all land on the same brokers.
 type Placement struct{ Start, Shift int }
 
 // maxPartitions is more partitions than a topic can have: each takes at least 8 bytes (`"0":[1],`)
@@ -16,12 +17,14 @@ type Placement struct{ Start, Shift int }
 // without it, a request of a few bytes could allocate gigabytes.
 const maxPartitions = 1 << 20 / 8
 
-// AssignReplicas places replicas on brokers for the partitions first, first+1, ...
-// first+partitions-1. With a rack on every broker replicas are spread over racks; racks on some
-// brokers only are an error. brokers must be sorted by id.
-// Kafka: AdminUtils.assignReplicasToBrokers.
+// AssignReplicas returns the replica lists of consecutive partitions numbered from first. brokers
+// must be sorted by ID, and either all or none of them must have a rack.
+//
+// Leaders are assigned round-robin. The follower shift grows after each full round, so that the
+// partitions led by one broker fail over to different brokers. It mirrors
+// AdminUtils.assignReplicasToBrokers.
 func AssignReplicas(
-	brokers []kafka.Broker, partitions, replication, first int, at Placement,
+	brokers []kafka.Broker, partitions, replication, first int, placement Placement,
 ) ([][]kafka.BrokerID, error) {
 	racked := 0
 	for _, b := range brokers {
@@ -31,38 +34,39 @@ func AssignReplicas(
 	}
 	switch {
 	case partitions <= 0:
-		return nil, fail(kafka.INVALID_PARTITIONS, "Number of partitions must be larger than 0.")
+		return nil, apiErrorf(kafka.INVALID_PARTITIONS, "Number of partitions must be larger than 0.")
 	case replication <= 0:
-		return nil, fail(kafka.INVALID_REPLICATION_FACTOR, "Replication factor must be larger than 0.")
+		return nil, apiErrorf(kafka.INVALID_REPLICATION_FACTOR, "Replication factor must be larger than 0.")
 	case replication > len(brokers):
-		return nil, fail(kafka.INVALID_REPLICATION_FACTOR,
+		return nil, apiErrorf(kafka.INVALID_REPLICATION_FACTOR,
 			"Replication factor: %d larger than available brokers: %d.", replication, len(brokers))
 	case racked > 0 && racked < len(brokers):
 		return nil,
-			fail(kafka.INVALID_REQUEST, "Not all brokers have rack information for replica rack aware assignment.")
+			apiErrorf(kafka.INVALID_REQUEST, "Not all brokers have rack information for replica rack aware assignment.")
 	case partitions > maxPartitions-first:
-		return nil, fail(kafka.INVALID_PARTITIONS, "Number of partitions must not be larger than %d.", maxPartitions)
+		return nil, apiErrorf(kafka.INVALID_PARTITIONS, "Number of partitions must not be larger than %d.",
+			maxPartitions)
 	}
-	place := unaware(brokers)
+	place := rackUnawarePlacer(brokers)
 	if racked > 0 {
-		place = aware(brokers)
+		place = rackAwarePlacer(brokers)
 	}
 	out := make([][]kafka.BrokerID, partitions)
-	shift := at.Shift
+	shift := placement.Shift
 	for i := range out {
 		p := first + i
 		if p > 0 && p%len(brokers) == 0 {
 			shift++
 		}
-		out[i] = place((p+at.Start)%len(brokers), shift, replication)
+		out[i] = place((p+placement.Start)%len(brokers), shift, replication)
 	}
 	return out, nil
 }
 
-// placer gives the replicas of one partition from the index of its leader and the shift.
+// placer returns one partition's replicas, given the leader's index and the follower shift.
 type placer func(leader, shift, replication int) []kafka.BrokerID
 
-func unaware(brokers []kafka.Broker) placer {
+func rackUnawarePlacer(brokers []kafka.Broker) placer {
 	n := len(brokers)
 	return func(leader, shift, replication int) []kafka.BrokerID {
 		replicas := []kafka.BrokerID{brokers[leader].ID}
@@ -73,8 +77,9 @@ func unaware(brokers []kafka.Broker) placer {
 	}
 }
 
-func aware(brokers []kafka.Broker) placer {
-	list, racks := alternate(brokers)
+// rackAwarePlacer reuses a rack only after every rack has a replica of the partition.
+func rackAwarePlacer(brokers []kafka.Broker) placer {
+	list, racks := alternateRacks(brokers)
 	n := len(list)
 	return func(leader, shift, replication int) []kafka.BrokerID {
 		replicas := []kafka.BrokerID{list[leader].ID}
@@ -91,15 +96,14 @@ func aware(brokers []kafka.Broker) placer {
 	}
 }
 
-// alternate goes round the racks by name and takes the next broker of each; it also counts the
-// racks.
-// Kafka: AdminUtils.getRackAlternatedBrokerList.
-func alternate(brokers []kafka.Broker) ([]kafka.Broker, int) {
+// alternateRacks orders brokers by taking one from each rack in turn. It also returns the number of
+// racks. It mirrors AdminUtils.getRackAlternatedBrokerList.
+func alternateRacks(brokers []kafka.Broker) ([]kafka.Broker, int) {
 	byRack := map[string][]kafka.Broker{}
 	for _, b := range brokers {
 		byRack[b.Rack] = append(byRack[b.Rack], b)
 	}
-	racks := kafka.SortedKeys(byRack)
+	racks := slices.Sorted(maps.Keys(byRack))
 	var out []kafka.Broker
 	for round := 0; len(out) < len(brokers); round++ {
 		for _, rack := range racks {

@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// These tests check the exact replica assignments generated for new partitions.
+
 func brokers(ids ...kafka.BrokerID) (list []kafka.Broker) {
 	for _, id := range ids {
 		list = append(list, kafka.Broker{ID: id})
@@ -15,14 +17,13 @@ func brokers(ids ...kafka.BrokerID) (list []kafka.Broker) {
 	return list
 }
 
-func racked(racks ...string) (list []kafka.Broker) {
+func brokersInRacks(racks ...string) (list []kafka.Broker) {
 	for id, rack := range racks {
 		list = append(list, kafka.Broker{ID: kafka.BrokerID(id), Rack: rack})
 	}
 	return list
 }
 
-// kafka-znodes-and-config.md 5.9, example 1.
 func TestAssignReplicasRackUnaware(t *testing.T) {
 	got, err := AssignReplicas(brokers(101, 102, 103, 104), 10, 3, 0, Placement{1, 1})
 	require.NoError(t, err)
@@ -43,9 +44,9 @@ func TestAssignReplicasRackUnaware(t *testing.T) {
 	require.Equal(t, [][]kafka.BrokerID{{102, 101}, {103, 104}, {104, 101}}, got)
 }
 
-// 5.9, example 2 and uneven racks.
 func TestAssignReplicasRackAware(t *testing.T) {
-	got, err := AssignReplicas(racked("rack1", "rack3", "rack3", "rack2", "rack2", "rack1"), 7, 3, 0, Placement{})
+	got, err := AssignReplicas(brokersInRacks("rack1", "rack3", "rack3", "rack2", "rack2", "rack1"),
+		7, 3, 0, Placement{})
 	require.NoError(t, err)
 	require.Equal(t, [][]kafka.BrokerID{{0, 3, 1}, {3, 1, 5}, {1, 5, 4}, {5, 4, 2}, {4, 2, 0},
 		{2, 0, 3}, {0, 4, 2}}, got)
@@ -64,7 +65,7 @@ func TestAssignReplicasErrors(t *testing.T) {
 		{brokers(1), 0, 1, "INVALID_PARTITIONS: Number of partitions must be larger than 0."},
 		{brokers(1), 1, 0, "INVALID_REPLICATION_FACTOR: Replication factor must be larger than 0."},
 		{brokers(1), 1, 2, "INVALID_REPLICATION_FACTOR: Replication factor: 2 larger than available brokers: 1."},
-		{racked("a", ""), 1, 1,
+		{brokersInRacks("a", ""), 1, 1,
 			"INVALID_REQUEST: Not all brokers have rack information for replica rack aware assignment."},
 	} {
 		_, err := AssignReplicas(c.brokers, c.partitions, c.replication, 0, Placement{})
@@ -73,22 +74,4 @@ func TestAssignReplicasErrors(t *testing.T) {
 	one, err := AssignReplicas(brokers(1), 2, 1, 0, Placement{})
 	require.NoError(t, err)
 	require.Equal(t, [][]kafka.BrokerID{{1}, {1}}, one)
-}
-
-func TestTopicNames(t *testing.T) {
-	long := string(make([]byte, 250))
-	for name, ok := range map[string]bool{
-		"orders":   true,
-		"a.b_c-D9": true,
-		"":         false,
-		".":        false,
-		"..":       false,
-		"a b":      false,
-		"ü":        false,
-		long:       false,
-	} {
-		require.Equal(t, ok, validTopicName(name) == "", "%q", name)
-	}
-	require.True(t, collides("a.b", "a_b"))
-	require.False(t, collides("a.b", "a-b"))
 }

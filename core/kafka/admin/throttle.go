@@ -2,6 +2,7 @@ package admin
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,25 +13,29 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// Throttles of one broker; those of a topic are dynconfig.LeaderThrottledReplicas and
-// FollowerThrottledReplicas.
-var brokerThrottles = []string{"leader.replication.throttled.rate", "follower.replication.throttled.rate",
-	"replica.alter.log.dirs.io.max.bytes.per.second"}
+// Reassignment traffic is throttled (KIP-73) by broker configs, which set the rates, and topic
+// configs, which list the replicas that the rates apply to.
+var (
+	interBrokerThrottles = []string{
+		"leader.replication.throttled.rate",
+		"follower.replication.throttled.rate",
+	}
+	logDirThrottles = []string{"replica.alter.log.dirs.io.max.bytes.per.second"}
+	brokerThrottles = slices.Concat(interBrokerThrottles, logDirThrottles)
+	topicThrottles  = []string{dynconfig.LeaderThrottledReplicas, dynconfig.FollowerThrottledReplicas}
+)
 
-var topicThrottles = []string{dynconfig.LeaderThrottledReplicas, dynconfig.FollowerThrottledReplicas}
-
-// move is what a reassignment does with one partition: the brokers that it comes from and those
-// that it goes to.
-// Kafka: ReassignPartitionsCommand.PartitionMove.
+// move lists the brokers that a partition is copied from and to. It mirrors
+// ReassignPartitionsCommand.PartitionMove.
 type move struct{ sources, destinations []kafka.BrokerID }
 
-// proposedMoves joins what is under way with what is proposed; a partition that is under way keeps
-// its sources.
-// Kafka: ReassignPartitionsCommand.calculateProposedMoveMap.
-func proposedMoves(underWay map[kafka.TopicPartition]kafka.ReplicaAssignment, targets []Target,
+// proposedMoves merges the ongoing reassignments with the proposed ones. A partition that is
+// already moving keeps its original sources. It mirrors
+// ReassignPartitionsCommand.calculateProposedMoveMap.
+func proposedMoves(ongoing map[kafka.TopicPartition]kafka.ReplicaAssignment, targets []Target,
 	current map[kafka.TopicPartition][]kafka.BrokerID) (map[kafka.TopicPartition]move, error) {
 	moves := map[kafka.TopicPartition]move{}
-	for tp, a := range underWay {
+	for tp, a := range ongoing {
 		moves[tp] = move{without(a.Replicas, a.Adding), a.Adding}
 	}
 	for _, t := range targets {
@@ -46,23 +51,23 @@ func proposedMoves(underWay map[kafka.TopicPartition]kafka.ReplicaAssignment, ta
 	return moves, nil
 }
 
-func without(ids, those []kafka.BrokerID) (out []kafka.BrokerID) {
+func without(ids, excluded []kafka.BrokerID) (out []kafka.BrokerID) {
 	for _, id := range ids {
-		if !slices.Contains(those, id) {
+		if !slices.Contains(excluded, id) {
 			out = append(out, id)
 		}
 	}
 	return out
 }
 
-// throttledReplicas lists per topic the replicas PARTITION:BROKER that are throttled, in the order
-// of their text, topics without any included. Kafka:
-// ReassignPartitionsCommand.calculateLeaderThrottles, calculateFollowerThrottles.
-func throttledReplicas(moves map[kafka.TopicPartition]move, of func(move) []kafka.BrokerID) map[string]string {
+// throttledReplicas returns each topic's throttled replicas as comma-separated PARTITION:BROKER
+// pairs in lexical order. The list may be empty. It mirrors
+// ReassignPartitionsCommand.calculateLeaderThrottles and calculateFollowerThrottles.
+func throttledReplicas(moves map[kafka.TopicPartition]move, side func(move) []kafka.BrokerID) map[string]string {
 	words := map[string][]string{}
 	for tp, m := range moves {
 		list := words[tp.Topic]
-		for _, id := range of(m) {
+		for _, id := range side(m) {
 			list = append(list, fmt.Sprintf("%d:%d", tp.Partition, id))
 		}
 		words[tp.Topic] = list
@@ -78,7 +83,7 @@ func throttledReplicas(moves map[kafka.TopicPartition]move, of func(move) []kafk
 func leaders(m move) []kafka.BrokerID   { return m.sources }
 func followers(m move) []kafka.BrokerID { return without(m.destinations, m.sources) }
 
-// movingBrokers are all brokers that moves are from or to. Kafka:
+// movingBrokers returns all source and destination brokers, sorted. It mirrors
 // ReassignPartitionsCommand.calculateReassigningBrokers.
 func movingBrokers(moves map[kafka.TopicPartition]move) []kafka.BrokerID {
 	seen := map[kafka.BrokerID]bool{}
@@ -87,25 +92,26 @@ func movingBrokers(moves map[kafka.TopicPartition]move) []kafka.BrokerID {
 			seen[id] = true
 		}
 	}
-	return kafka.SortedKeys(seen)
+	return slices.Sorted(maps.Keys(seen))
 }
 
-// throttle is a change of the throttles of topics and brokers, one resource an entity, in the order
-// in which it is made.
+// throttle returns the config changes that limit moves to rate bytes per second.
 func throttle(moves map[kafka.TopicPartition]move, rate int64) (topics, brokers []request.AlterConfigs) {
-	of, to := throttledReplicas(moves, leaders), throttledReplicas(moves, followers)
-	for _, topic := range kafka.SortedKeys(of) {
+	leaderReplicas, followerReplicas := throttledReplicas(moves, leaders), throttledReplicas(moves, followers)
+	for _, topic := range slices.Sorted(maps.Keys(leaderReplicas)) {
 		topics = append(topics, request.AlterConfigs{
 			Type: zkdata.ConfigTypeTopics,
 			Name: topic,
 			Ops: []request.ConfigOp{
-				{Key: topicThrottles[0], Value: of[topic]}, {Key: topicThrottles[1], Value: to[topic]}},
+				{Key: dynconfig.LeaderThrottledReplicas, Value: leaderReplicas[topic]},
+				{Key: dynconfig.FollowerThrottledReplicas, Value: followerReplicas[topic]},
+			},
 		})
 	}
-	return topics, setThrottles(movingBrokers(moves), brokerThrottles[:2], rate)
+	return topics, setThrottles(movingBrokers(moves), interBrokerThrottles, rate)
 }
 
-// setThrottles sets throttles of brokers to one rate, in bytes per second.
+// setThrottles returns the config changes that set keys to rate on each broker.
 func setThrottles(ids []kafka.BrokerID, keys []string, rate int64) (out []request.AlterConfigs) {
 	for _, id := range ids {
 		x := request.AlterConfigs{Type: zkdata.ConfigTypeBrokers, Name: id.String()}
@@ -117,7 +123,7 @@ func setThrottles(ids []kafka.BrokerID, keys []string, rate int64) (out []reques
 	return out
 }
 
-// unthrottle takes all throttles of entities away.
+// unthrottle returns the config changes that delete keys from each named entity.
 func unthrottle(entityType string, names, keys []string) (out []request.AlterConfigs) {
 	for _, name := range names {
 		x := request.AlterConfigs{Type: entityType, Name: name}
@@ -129,24 +135,26 @@ func unthrottle(entityType string, names, keys []string) (out []request.AlterCon
 	return out
 }
 
-// alterInZooKeeper changes configs as a --zookeeper tool does: over its own session, whoever the
-// broker is. An entity that has none of the keys that are to go is left alone. Kafka:
-// AdminZkClient.changeTopicConfig, changeBrokerConfig.
+// alterInZooKeeper writes config changes directly to ZooKeeper, bypassing the brokers. It skips an
+// entity if the change only deletes keys that are absent. It mirrors
+// AdminZkClient.changeTopicConfig and changeBrokerConfig.
 func (m *Manager) alterInZooKeeper(resources []request.AlterConfigs) error {
-	for _, x := range resources {
-		config, err := m.zk.GetEntityConfigs(x.Type, x.Name)
+	for _, resource := range resources {
+		config, err := m.zk.GetEntityConfigs(resource.Type, resource.Name)
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(x.Ops, func(op request.ConfigOp) bool { return !op.Delete || hasKey(config, op.Key) }) {
+		if !slices.ContainsFunc(resource.Ops, func(op request.ConfigOp) bool {
+			return !op.Delete || hasKey(config, op.Key)
+		}) {
 			continue
 		}
-		config = change(config, x.Ops)
-		if x.Type == zkdata.ConfigTypeTopics {
-			err = m.validateTopicConfig(x.Name, config)
+		config = applyOps(config, resource.Ops)
+		if resource.Type == zkdata.ConfigTypeTopics {
+			err = m.validateTopicConfig(resource.Name, config)
 		}
 		if err == nil {
-			err = m.store(x.Type, x.Name, config)
+			err = m.writeConfig(resource.Type, resource.Name, config)
 		}
 		if err != nil {
 			return err
@@ -159,3 +167,5 @@ func hasKey(config map[string]string, key string) bool {
 	_, found := config[key]
 	return found
 }
+
+//lint:file-ignore ST1005 The capitalized errors are Kafka's messages.

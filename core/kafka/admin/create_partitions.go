@@ -9,46 +9,47 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// CreatePartitions gives topics more partitions and answers as CreateTopics does. The new
-// assignment is written unfenced and at any version. A topic that is queued for deletion is
-// refused. Kafka: KafkaApis.handleCreatePartitionsRequest, ZkAdminManager.createPartitions.
+// CreatePartitions adds partitions to topics and waits until they have leaders. active must report
+// whether this broker is the active controller. As in Kafka, the write checks neither the
+// controller epoch nor the znode version. It mirrors KafkaApis.handleCreatePartitionsRequest and
+// ZkAdminManager.createPartitions.
 func (m *Manager) CreatePartitions(active bool, r request.CreatePartitions) request.TopicResponse {
 	names := make([]string, len(r.Topics))
 	for i, t := range r.Topics {
 		names[i] = t.Name
 	}
 	if !active {
-		return refuseAll(r.Kind(), names, kafka.NOT_CONTROLLER, "")
+		return rejectAll(r.Kind(), names, kafka.NOT_CONTROLLER, "")
 	}
 	infos, err := m.zk.GetAllBrokersInCluster()
 	if err != nil {
-		return refuseAll(r.Kind(), names, kafka.UNKNOWN_SERVER_ERROR, err.Error())
+		return rejectAll(r.Kind(), names, kafka.UNKNOWN_SERVER_ERROR, err.Error())
 	}
 	brokers := make([]kafka.Broker, len(infos))
 	for i, b := range infos {
 		brokers[i] = b.Broker
 	}
-	answer := request.TopicResponse{Of: r.Kind()}
+	response := request.TopicResponse{Of: r.Kind()}
 	grown := map[string]int{}
 	for i, t := range r.Topics {
-		if duplicated(names, i) {
-			answer.Topics = append(answer.Topics,
-				result(t.Name, fail(kafka.INVALID_REQUEST, "Duplicate topic in request.")))
+		if isDuplicate(names, i) {
+			response.Topics = append(response.Topics,
+				topicResult(t.Name, apiErrorf(kafka.INVALID_REQUEST, "Duplicate topic in request.")))
 			continue
 		}
-		if m.cfg.QueuedForDeletion != nil && m.cfg.QueuedForDeletion(t.Name) {
-			answer.Topics = append(answer.Topics,
-				result(t.Name, fail(kafka.INVALID_TOPIC_EXCEPTION, "The topic is queued for deletion.")))
+		if m.config.QueuedForDeletion != nil && m.config.QueuedForDeletion(t.Name) {
+			response.Topics = append(response.Topics,
+				topicResult(t.Name, apiErrorf(kafka.INVALID_TOPIC_EXCEPTION, "The topic is queued for deletion.")))
 			continue
 		}
 		err := m.createPartitions(t, brokers)
 		if err == nil {
 			grown[t.Name] = int(t.Count)
 		}
-		answer.Topics = append(answer.Topics, result(t.Name, err))
+		response.Topics = append(response.Topics, topicResult(t.Name, err))
 	}
-	m.awaitLeaders(&answer, grown)
-	return answer
+	m.awaitLeaders(&response, grown)
+	return response
 }
 
 func (m *Manager) createPartitions(t request.NewPartitions, brokers []kafka.Broker) error {
@@ -72,27 +73,27 @@ func (m *Manager) createPartitions(t request.NewPartitions, brokers []kafka.Brok
 	return m.zk.SetTopicAssignment(t.Name, ids[t.Name], existing, kafka.MatchAnyVersion)
 }
 
-// newAssignment is the given one for the new partitions, or one that goes on where the old
-// partitions end: it begins at the first broker at or after partition 0's first replica. Kafka:
-// AdminZkClient.createNewPartitionsAssignment.
+// newAssignment returns the replica lists of the added partitions. Unless the request specifies
+// them, it continues the topic's round-robin, whose start it infers from the first replica of
+// partition 0. It mirrors AdminZkClient.createNewPartitionsAssignment.
 func newAssignment(
 	t request.NewPartitions, existing map[int32]kafka.ReplicaAssignment, brokers []kafka.Broker,
 ) ([][]kafka.BrokerID, error) {
 	for _, a := range existing {
 		if a.IsReassigning() {
-			return nil, fail(kafka.REASSIGNMENT_IN_PROGRESS,
+			return nil, apiErrorf(kafka.REASSIGNMENT_IN_PROGRESS,
 				"A partition reassignment is in progress for the topic '%s'.", t.Name)
 		}
 	}
 	increment := int(t.Count) - len(existing)
 	switch {
 	case len(existing) == 0:
-		return nil, fail(kafka.UNKNOWN_TOPIC_OR_PARTITION, "The topic '%s' does not exist.", t.Name)
+		return nil, apiErrorf(kafka.UNKNOWN_TOPIC_OR_PARTITION, "The topic '%s' does not exist.", t.Name)
 	case increment < 0:
-		return nil, fail(kafka.INVALID_PARTITIONS,
+		return nil, apiErrorf(kafka.INVALID_PARTITIONS,
 			"Topic currently has %d partitions, which is higher than the requested %d.", len(existing), t.Count)
 	case increment == 0:
-		return nil, fail(kafka.INVALID_PARTITIONS, "Topic already has %d partitions.", len(existing))
+		return nil, apiErrorf(kafka.INVALID_PARTITIONS, "Topic already has %d partitions.", len(existing))
 	}
 	first, found := existing[0]
 	if !found || len(first.Replicas) == 0 {
@@ -106,8 +107,8 @@ func newAssignment(
 	return AssignReplicas(brokers, increment, len(first.Replicas), len(existing), Placement{start, start})
 }
 
-// checkNewAssignment refuses unknown brokers, a wrong number of lists, and lists that do not fit
-// partition 0's.
+// checkNewAssignment checks that a manual assignment has one list per new partition, uses only
+// registered brokers, and matches the replication factor of partition 0.
 func checkNewAssignment(t request.NewPartitions, increment, first, replication int, brokers []kafka.Broker) error {
 	var unknown []string
 	for _, replicas := range t.Assignment {
@@ -119,29 +120,29 @@ func checkNewAssignment(t request.NewPartitions, increment, first, replication i
 		}
 	}
 	if len(unknown) > 0 {
-		return fail(kafka.INVALID_REPLICA_ASSIGNMENT, "Unknown broker(s) in replica assignment: %s.",
+		return apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT, "Unknown broker(s) in replica assignment: %s.",
 			strings.Join(unknown, ", "))
 	}
 	if len(t.Assignment) != increment {
-		return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+		return apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT,
 			"Increasing the number of partitions by %d but %d assignments provided.", increment, len(t.Assignment))
 	}
 	var bad, factors []string
 	for i, replicas := range t.Assignment {
 		switch {
 		case len(replicas) == 0:
-			return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+			return apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT,
 				"Cannot have replication factor of 0 for partition id %d.", first+i)
 		case hasDuplicates(replicas):
-			return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+			return apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT,
 				"Duplicate brokers not allowed in replica assignment: %s for partition id %d.",
-				commas(replicas), first+i)
+				formatReplicas(replicas), first+i)
 		case len(replicas) != replication:
 			bad, factors = append(bad, fmt.Sprint(first+i)), append(factors, fmt.Sprint(len(replicas)))
 		}
 	}
 	if len(bad) > 0 {
-		return fail(kafka.INVALID_REPLICA_ASSIGNMENT,
+		return apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT,
 			"Inconsistent replication factor between partitions, partition 0 has %d while partitions "+
 				"[%s] have replication factors [%s], respectively.",
 			replication, strings.Join(bad, ", "), strings.Join(factors, ", "))
@@ -153,10 +154,6 @@ func hasDuplicates(replicas []kafka.BrokerID) bool {
 	return len(slices.Compact(slices.Sorted(slices.Values(replicas)))) != len(replicas)
 }
 
-func commas(replicas []kafka.BrokerID) string {
-	words := make([]string, len(replicas))
-	for i, r := range replicas {
-		words[i] = r.String()
-	}
-	return strings.Join(words, ", ")
+func formatReplicas(replicas []kafka.BrokerID) string {
+	return strings.Join(toStrings(replicas), ", ")
 }

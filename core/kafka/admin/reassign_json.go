@@ -3,27 +3,28 @@ package admin
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"controllerscope/core/kafka"
 )
 
-// Target is one entry of a reassignment file: what a partition shall have. LogDirs has one entry
-// per replica, AnyLogDir where the broker chooses.
+// Target is an entry in a reassignment JSON file: the desired replicas of one partition. LogDirs
+// has one element per replica.
 type Target struct {
 	kafka.TopicPartition
 	Replicas []kafka.BrokerID
 	LogDirs  []string
 }
 
-// AnyLogDir stands for a log directory of the broker's own choice.
+// AnyLogDir lets the broker choose the log directory.
 const AnyLogDir = "any"
 
-// node is one value of a JSON text. Its methods refuse what has another shape in the words of
-// Kafka's decoder.
-// Kafka: kafka.utils.json.JsonValue.
+// node is an undecoded JSON value whose accessors fail with Kafka's error messages. It mirrors
+// kafka.utils.json.JsonValue.
 type node json.RawMessage
 
 // String returns the value without white space, as Kafka prints it in errors.
@@ -51,15 +52,15 @@ func (n node) object() (jsonObject, error) { return decodeAs[jsonObject](n, "JSO
 func (n node) int() (int32, error)         { return decodeAs[int32](n, "`Int` value") }
 func (n node) text() (string, error)       { return decodeAs[string](n, "`String` value") }
 
-// field is a field that must be there.
-func field(of jsonObject, name string) (node, error) {
-	if raw, found := of[name]; found {
+// requiredField returns the named field, or an error if it is missing.
+func requiredField(fields jsonObject, name string) (node, error) {
+	if raw, found := fields[name]; found {
 		return node(raw), nil
 	}
 	return nil, fmt.Errorf("No such field exists: `%s`", name)
 }
 
-// each calls f with every element of an array.
+// each calls f for each element of an array and stops at the first error.
 func (n node) each(f func(element node) error) error {
 	list, err := decodeAs[[]json.RawMessage](n, "JSON array")
 	for i := 0; err == nil && i < len(list); i++ {
@@ -68,9 +69,9 @@ func (n node) each(f func(element node) error) error {
 	return err
 }
 
-// versionOne refuses a file of a version that is not known; the first is meant where none is named.
-func versionOne(of jsonObject) error {
-	raw, found := of["version"]
+// checkVersion accepts only file format version 1, which is also the default.
+func checkVersion(fields jsonObject) error {
+	raw, found := fields["version"]
 	if !found {
 		return nil
 	}
@@ -81,15 +82,15 @@ func versionOne(of jsonObject) error {
 	return err
 }
 
-// parseTopics reads the file of --generate: {"topics":[{"topic":"foo"}],"version":1}.
-// Kafka: ReassignPartitionsCommand.parseTopicsData.
+// parseTopics parses a --topics-to-move-json-file, such as {"topics":[{"topic":"foo"}]}. It mirrors
+// ReassignPartitionsCommand.parseTopicsData.
 func parseTopics(text string) (topics []string, err error) {
 	if !json.Valid([]byte(text)) {
-		return nil, fmt.Errorf("The input string is not a valid JSON")
+		return nil, errors.New("The input string is not a valid JSON")
 	}
 	file, err := node(text).object()
 	if err == nil {
-		err = versionOne(file)
+		err = checkVersion(file)
 	}
 	if list, found := file["topics"]; err == nil && found {
 		err = node(list).each(func(n node) error {
@@ -106,19 +107,18 @@ func topicOf(n node) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	topic, err := field(fields, "topic")
+	topic, err := requiredField(fields, "topic")
 	if err != nil {
 		return "", err
 	}
 	return topic.text()
 }
 
-// parseTargets reads a reassignment file and keeps what it says twice. A text that is no JSON is
-// refused in our words, not in those of Kafka's parser. Kafka:
-// ReassignPartitionsCommand.parsePartitionReassignmentData.
+// parseTargets parses a --reassignment-json-file, keeping duplicates. Syntax errors are worded
+// differently from Jackson's. It mirrors ReassignPartitionsCommand.parsePartitionReassignmentData.
 func parseTargets(text string) (targets []Target, err error) {
 	if text == "" {
-		return nil, fmt.Errorf("The input string shouldn't be empty")
+		return nil, errors.New("The input string shouldn't be empty")
 	}
 	var first json.RawMessage // Like Jackson, ignore anything after the first value.
 	if err := json.NewDecoder(strings.NewReader(text)).Decode(&first); err != nil {
@@ -126,7 +126,7 @@ func parseTargets(text string) (targets []Target, err error) {
 	}
 	file, err := node(first).object()
 	if err == nil {
-		err = versionOne(file)
+		err = checkVersion(file)
 	}
 	if list, found := file["partitions"]; err == nil && found {
 		err = node(list).each(func(n node) error {
@@ -146,14 +146,14 @@ func parseTarget(n node) (t Target, err error) {
 	if t.Topic, err = topicOf(n); err != nil {
 		return t, err
 	}
-	partition, err := field(fields, "partition")
+	partition, err := requiredField(fields, "partition")
 	if err == nil {
 		t.Partition, err = partition.int()
 	}
 	if err != nil {
 		return t, err
 	}
-	replicas, err := field(fields, "replicas")
+	replicas, err := requiredField(fields, "replicas")
 	if err == nil {
 		err = replicas.each(func(n node) error {
 			id, err := n.int()
@@ -167,7 +167,7 @@ func parseTarget(n node) (t Target, err error) {
 	return t, t.readLogDirs(fields)
 }
 
-// readLogDirs reads log_dirs, one for each replica.
+// readLogDirs parses the optional log_dirs field. t.Replicas must already be set.
 func (t *Target) readLogDirs(fields jsonObject) error {
 	dirs, found := fields["log_dirs"]
 	if !found {
@@ -182,16 +182,16 @@ func (t *Target) readLogDirs(fields jsonObject) error {
 	if err == nil && len(t.LogDirs) != len(t.Replicas) {
 		return fmt.Errorf("Size of replicas list List(%s) is different from size of log dirs list "+
 			"List(%s) for partition %s",
-			strings.Join(idWords(t.Replicas), ", "), strings.Join(t.LogDirs, ", "), t.TopicPartition)
+			strings.Join(toStrings(t.Replicas), ", "), strings.Join(t.LogDirs, ", "), t.TopicPartition)
 	}
 	return err
 }
 
-// formatReassignment writes an assignment as a reassignment file. Kafka:
+// formatReassignment renders an assignment as a reassignment JSON file. It mirrors
 // ReassignPartitionsCommand.formatAsReassignmentJson.
 func formatReassignment(assignment map[kafka.TopicPartition][]kafka.BrokerID) string {
 	var list []string
-	for _, tp := range kafka.SortedFunc(assignment, kafka.ComparePartitions) {
+	for _, tp := range slices.SortedFunc(maps.Keys(assignment), kafka.ComparePartitions) {
 		replicas := assignment[tp]
 		dirs := slices.Repeat([]string{`"` + AnyLogDir + `"`}, len(replicas))
 		topic, _ := json.Marshal(tp.Topic) // Marshaling a string cannot fail.
@@ -201,10 +201,12 @@ func formatReassignment(assignment map[kafka.TopicPartition][]kafka.BrokerID) st
 	return `{"version":1,"partitions":[` + strings.Join(list, ",") + `]}`
 }
 
-func idWords(ids []kafka.BrokerID) []string {
-	out := make([]string, len(ids))
-	for i, id := range ids {
-		out[i] = id.String()
+func toStrings[T fmt.Stringer](items []T) []string {
+	out := make([]string, len(items))
+	for i, item := range items {
+		out[i] = item.String()
 	}
 	return out
 }
+
+//lint:file-ignore ST1005 The capitalized errors are Kafka's messages.

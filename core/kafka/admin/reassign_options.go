@@ -7,23 +7,23 @@ import (
 	"strings"
 )
 
-// usage is what is wrong with a command line. Kafka: CommandLineUtils.printUsageAndDie.
-type usage string
+// usageError reports an invalid kafka-reassign-partitions command line. It mirrors
+// CommandLineUtils.printUsageAndDie.
+type usageError string
 
-func (u usage) Error() string { return string(u) }
+func (u usageError) Error() string { return string(u) }
 
-// reassignOptions is a command line of kafka-reassign-partitions that was read. Kafka:
-// ReassignPartitionsCommandOptions.
+// reassignOptions is a parsed command line. It mirrors ReassignPartitionsCommandOptions.
 type reassignOptions struct {
 	action  string
-	given   []string // in order
+	given   []string // option names in command-line order
 	values  map[string]string
 	numbers map[string]int64
 }
 
 func (o reassignOptions) has(name string) bool { return slices.Contains(o.given, name) }
 
-// actions, exactly one of which is given, with what each requires and permits.
+// reassignActions lists the mutually exclusive actions and the options that each accepts.
 var reassignActions = []struct {
 	name                string
 	required, permitted []string
@@ -40,18 +40,17 @@ var reassignActions = []struct {
 	{"list", nil, []string{"bootstrap-server", "command-config"}},
 }
 
-// withArgument are the options that take one; those in numeric take a number, the value here if
-// they are not given.
+// These are the recognized options and the defaults of the numeric ones.
 var (
 	withArgument = []string{"bootstrap-server", "command-config", "zookeeper", "reassignment-json-file",
 		"topics-to-move-json-file", "broker-list",
 		"throttle", "replica-alter-log-dirs-throttle", "timeout"}
 	withoutArgument = []string{"verify", "generate", "execute", "cancel", "list", "disable-rack-aware",
 		"additional", "preserve-throttles"}
-	numeric = map[string]int64{"throttle": -1, "replica-alter-log-dirs-throttle": -1, "timeout": 10000}
+	numericDefaults = map[string]int64{"throttle": -1, "replica-alter-log-dirs-throttle": -1, "timeout": 10000}
 )
 
-// parseReassignOptions reads and checks a command line. Kafka:
+// parseReassignOptions parses and validates a command line. It mirrors
 // ReassignPartitionsCommand.validateAndParseArgs.
 func parseReassignOptions(args []string) (o reassignOptions, err error) {
 	o = reassignOptions{values: map[string]string{}, numbers: map[string]int64{}}
@@ -62,26 +61,26 @@ func parseReassignOptions(args []string) (o reassignOptions, err error) {
 		return o, err
 	}
 	for _, name := range []string{"throttle", "replica-alter-log-dirs-throttle", "timeout"} {
-		o.numbers[name] = numeric[name]
+		o.numbers[name] = numericDefaults[name]
 		if o.has(name) {
 			if o.numbers[name], err = strconv.ParseInt(o.values[name], 10, 64); err != nil {
-				return o, usage(fmt.Sprintf("Cannot parse argument '%s' of option %s", o.values[name], name))
+				return o, usageError(fmt.Sprintf("Cannot parse argument '%s' of option %s", o.values[name], name))
 			}
 		}
 	}
 	return o, o.check()
 }
 
-// read takes one option off the command line.
+// read consumes one option and returns the remaining arguments.
 func (o *reassignOptions) read(args []string) ([]string, error) {
 	name, value, assigned := strings.Cut(strings.TrimPrefix(args[0], "--"), "=")
 	args = args[1:]
 	switch {
 	case slices.Contains(withoutArgument, name):
 	case !slices.Contains(withArgument, name):
-		return nil, usage(name + " is not a recognized option")
+		return nil, usageError(name + " is not a recognized option")
 	case !assigned && len(args) == 0:
-		return nil, usage("Option " + name + " requires an argument")
+		return nil, usageError("Option " + name + " requires an argument")
 	case !assigned:
 		value, args = args[0], args[1:]
 	}
@@ -100,27 +99,27 @@ func (o *reassignOptions) check() error {
 		}
 	}
 	if found != 1 {
-		return usage("Command must include exactly one action: " + strings.Join(names, ", "))
+		return usageError("Command must include exactly one action: " + strings.Join(names, ", "))
 	}
 	action := reassignActions[at]
 	o.action = action.name
 	if !o.has("zookeeper") && !o.has("bootstrap-server") {
-		return usage("Please specify --bootstrap-server")
+		return usageError("Please specify --bootstrap-server")
 	}
 	for _, name := range action.required {
 		if !o.has(name) {
-			return usage(fmt.Sprintf("Missing required argument \"[%s]\"", name))
+			return usageError(fmt.Sprintf("Missing required argument \"[%s]\"", name))
 		}
 	}
 	for _, name := range o.given {
 		if name != action.name && !slices.Contains(action.required, name) && !slices.Contains(action.permitted, name) {
-			return usage(fmt.Sprintf("Option \"[%s]\" can't be used with action \"[%s]\"", name, action.name))
+			return usageError(fmt.Sprintf("Option \"[%s]\" can't be used with action \"[%s]\"", name, action.name))
 		}
 	}
 	for _, name := range []string{"additional", "cancel", "command-config",
 		"replica-alter-log-dirs-throttle", "list", "timeout"} {
 		if !o.has("bootstrap-server") && o.has(name) {
-			return usage(fmt.Sprintf("You must specify --bootstrap-server when using \"[%s]\"", name))
+			return usageError(fmt.Sprintf("You must specify --bootstrap-server when using \"[%s]\"", name))
 		}
 	}
 	return nil

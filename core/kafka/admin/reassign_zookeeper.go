@@ -1,29 +1,31 @@
 package admin
 
 import (
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 )
 
-// The tool with --zookeeper, which is deprecated: it writes /admin/reassign_partitions and knows of
-// no other reassignment.
+// This file implements the deprecated kafka-reassign-partitions --zookeeper mode. It uses
+// /admin/reassign_partitions, so it cannot see reassignments started through the API.
 
-func (t *ReassignPartitions) withZooKeeper() error {
+func (t *ReassignPartitions) runWithZooKeeper() error {
 	switch t.options.action {
 	case "verify":
 		return t.verifyZooKeeper()
 	case "generate":
-		return t.generate(t.stored, t.registered)
+		return t.generate(t.readReplicas, t.readBrokers)
 	}
 	return t.executeZooKeeper()
 }
 
-// stored are the replicas of all partitions of topics; a topic that is not there has none.
-// Kafka: KafkaZkClient.getReplicaAssignmentForTopics.
-func (t *ReassignPartitions) stored(topics []string) (map[kafka.TopicPartition][]kafka.BrokerID, error) {
+// readReplicas reads the replicas of every partition of topics, skipping unknown topics. It mirrors
+// KafkaZkClient.getReplicaAssignmentForTopics.
+func (t *ReassignPartitions) readReplicas(topics []string) (map[kafka.TopicPartition][]kafka.BrokerID, error) {
 	full, err := t.manager.zk.GetFullReplicaAssignment(topics)
 	out := make(map[kafka.TopicPartition][]kafka.BrokerID, len(full))
 	for tp, a := range full {
@@ -32,8 +34,8 @@ func (t *ReassignPartitions) stored(topics []string) (map[kafka.TopicPartition][
 	return out, err
 }
 
-// registered are the brokers that have a znode.
-func (t *ReassignPartitions) registered() (out []kafka.Broker, err error) {
+// readBrokers returns the brokers registered under /brokers/ids.
+func (t *ReassignPartitions) readBrokers() (out []kafka.Broker, err error) {
 	infos, err := t.manager.zk.GetAllBrokersInCluster()
 	for _, info := range infos {
 		out = append(out, info.Broker)
@@ -41,33 +43,32 @@ func (t *ReassignPartitions) registered() (out []kafka.Broker, err error) {
 	return out, err
 }
 
-// executeZooKeeper checks partitions and brokers, limits the traffic if that is asked for, and
-// creates the znode.
-// Kafka: ReassignPartitionsCommand.executeAssignment.
+// executeZooKeeper validates the reassignment, applies any requested throttle, and creates
+// /admin/reassign_partitions. It mirrors ReassignPartitionsCommand.executeAssignment.
 func (t *ReassignPartitions) executeZooKeeper() error {
-	targets, err := executable(t.options.values["reassignment-json-file"])
+	targets, err := parseExecuteArgs(t.options.values["reassignment-json-file"])
 	if err != nil {
 		return err
 	}
 	if len(logDirs(targets)) > 0 {
-		return fmt.Errorf("%s", needsBootstrap)
+		return errors.New(needsBootstrapMessage)
 	}
-	current, err := t.stored(topicsOf(targets))
+	current, err := t.readReplicas(topicsOf(targets))
 	if err != nil {
 		return err
 	}
-	if err := t.knownInZooKeeper(targets, current); err != nil {
+	if err := t.validateInZooKeeper(targets, current); err != nil {
 		return err
 	}
 	switch busy, err := t.manager.zk.ReassignPartitionsInProgress(); {
 	case err != nil:
 		return err
 	case busy:
-		return cannotExecute
+		return errReassignmentExists
 	}
-	t.sayCurrent(targets, current)
+	t.printRollback(targets, current)
 	if rate := t.options.numbers["throttle"]; rate >= 0 {
-		t.say("%s", runVerify)
+		t.printf("%s", runVerifyWarning)
 		moves, err := proposedMoves(nil, targets, current)
 		if err != nil {
 			return err
@@ -76,7 +77,7 @@ func (t *ReassignPartitions) executeZooKeeper() error {
 		if err := t.manager.alterInZooKeeper(slices.Concat(topics, brokers)); err != nil {
 			return err
 		}
-		t.say("The inter-broker throttle limit was set to %d B/s", rate)
+		t.printf("The inter-broker throttle limit was set to %d B/s", rate)
 	}
 	var entries []zkdata.PartitionReplicas
 	for _, x := range targets {
@@ -85,13 +86,14 @@ func (t *ReassignPartitions) executeZooKeeper() error {
 	if err := t.manager.zk.CreatePartitionReassignment(entries); err != nil {
 		return err
 	}
-	t.started(targets)
+	t.printStarted(targets)
 	return nil
 }
 
-// knownInZooKeeper refuses partitions and brokers that are not there: the controller will not ask.
-// Kafka: ReassignPartitionsCommand.verifyReplicasAndBrokersInAssignment.
-func (t *ReassignPartitions) knownInZooKeeper(
+// validateInZooKeeper rejects unknown partitions and brokers. The tool has to check them because
+// the controller cannot return an error through the znode. It mirrors
+// ReassignPartitionsCommand.verifyReplicasAndBrokersInAssignment.
+func (t *ReassignPartitions) validateInZooKeeper(
 	targets []Target, current map[kafka.TopicPartition][]kafka.BrokerID,
 ) error {
 	var missing []kafka.TopicPartition
@@ -101,13 +103,7 @@ func (t *ReassignPartitions) knownInZooKeeper(
 		}
 	}
 	if len(missing) > 0 {
-		words := ""
-		for i, tp := range missing {
-			if i > 0 {
-				words += ", "
-			}
-			words += tp.String()
-		}
+		words := strings.Join(toStrings(missing), ", ")
 		return fmt.Errorf("The proposed assignment contains non-existent partitions: List(%s)", words)
 	}
 	live, err := t.manager.zk.GetSortedBrokerList()
@@ -120,40 +116,42 @@ func (t *ReassignPartitions) knownInZooKeeper(
 	return nil
 }
 
-// verifyZooKeeper says how far the targets are by the znode alone. Kafka:
-// ReassignPartitionsCommand.verifyAssignment.
+// verifyZooKeeper implements --verify. A partition is in progress while it is listed in
+// /admin/reassign_partitions. It mirrors ReassignPartitionsCommand.verifyAssignment.
 func (t *ReassignPartitions) verifyZooKeeper() error {
 	targets, err := parseTargets(t.options.values["reassignment-json-file"])
 	if err != nil {
 		return err
 	}
 	if len(logDirs(targets)) > 0 {
-		return fmt.Errorf("%s", needsBootstrap)
+		return errors.New(needsBootstrapMessage)
 	}
-	t.say("Warning: because you are using the deprecated --zookeeper option, the results may be " +
+	t.printf("Warning: because you are using the deprecated --zookeeper option, the results may be " +
 		"incomplete.  Use --bootstrap-server instead for more accurate results.")
 	entries, err := t.manager.zk.GetPartitionReassignment()
 	if err != nil {
 		return err
 	}
-	current, err := t.stored(topicsOf(targets))
+	current, err := t.readReplicas(topicsOf(targets))
 	if err != nil {
 		return err
 	}
-	states := map[kafka.TopicPartition]status{}
+	states := map[kafka.TopicPartition]progress{}
 	for _, x := range targets {
 		moving := slices.ContainsFunc(entries, func(e zkdata.PartitionReplicas) bool {
 			return e.TopicPartition == x.TopicPartition
 		})
-		states[x.TopicPartition] = status{current[x.TopicPartition], x.Replicas, !moving}
+		states[x.TopicPartition] = progress{current[x.TopicPartition], x.Replicas, !moving}
 	}
-	t.sayStatus(states)
+	t.printProgress(states)
 	if len(entries) > 0 || t.options.has("preserve-throttles") {
 		return nil
 	}
-	live, err := t.registered()
+	live, err := t.readBrokers()
 	if err != nil {
 		return err
 	}
-	return t.clear(targets, live, t.manager.alterInZooKeeper)
+	return t.clearThrottlesWith(targets, live, t.manager.alterInZooKeeper)
 }
+
+//lint:file-ignore ST1005 The capitalized errors are Kafka's messages.

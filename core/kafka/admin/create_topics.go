@@ -1,0 +1,175 @@
+package admin
+
+import (
+	"encoding/binary"
+	"errors"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+)
+
+// CreateTopics creates topics and waits until every partition has a leader or the request times
+// out. Unless this broker is the active controller, every topic fails with NOT_CONTROLLER. It
+// mirrors KafkaApis.handleCreateTopicsRequest and ZkAdminManager.createTopics.
+func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.TopicResponse {
+	response := request.TopicResponse{Of: r.Kind()}
+	names := make([]string, len(r.Topics))
+	for i, t := range r.Topics {
+		names[i] = t.Name
+	}
+	if !active {
+		return rejectAll(r.Kind(), names, kafka.NOT_CONTROLLER, "")
+	}
+	created := map[string]int{} // topic -> number of partitions
+	for i, t := range r.Topics {
+		if isDuplicate(names, i) {
+			response.Topics = append(response.Topics,
+				topicResult(t.Name, apiErrorf(kafka.INVALID_REQUEST, "Found multiple entries for this topic.")))
+			continue
+		}
+		partitions, err := m.createTopic(t)
+		if err == nil {
+			created[t.Name] = partitions
+		}
+		response.Topics = append(response.Topics, topicResult(t.Name, err))
+	}
+	m.awaitLeaders(&response, created)
+	return response
+}
+
+// createTopic validates a topic and writes its config, even if empty, and then its assignment. The
+// writes are not atomic. The assignment goes last because it triggers the controller's watch.
+func (m *Manager) createTopic(t request.NewTopic) (partitions int, err error) {
+	if m.cache.HasTopic(t.Name) {
+		return 0, topicExistsError(t.Name)
+	}
+	replicas, err := m.assignment(t)
+	if err != nil {
+		return 0, err
+	}
+	config := map[string]string{}
+	for _, entry := range t.Config {
+		config[entry.Key] = entry.Value
+	}
+	if err := m.validateNewTopic(t.Name, replicas, config); err != nil {
+		return 0, err
+	}
+	if err := m.zk.SetOrCreateEntityConfigs(zkdata.ConfigTypeTopics, t.Name, config); err != nil {
+		return 0, err
+	}
+	assignment := make(map[int32]kafka.ReplicaAssignment, len(replicas))
+	for p, list := range replicas {
+		assignment[int32(p)] = kafka.ReplicaAssignment{Replicas: list}
+	}
+	var id kafka.UUID
+	if m.config.TopicIDs {
+		id = m.env.NewUUID()
+	}
+	err = m.zk.CreateTopicAssignment(t.Name, id, assignment)
+	if errors.Is(err, zk.NodeExists) {
+		return 0, topicExistsError(t.Name)
+	}
+	if err != nil {
+		return 0, err
+	}
+	_, err = m.zk.GetTopicIDs([]string{t.Name}) // Kafka reads the ID back for its response.
+	return len(replicas), err
+}
+
+func topicExistsError(topic string) error {
+	return apiErrorf(kafka.TOPIC_ALREADY_EXISTS, "Topic '%s' already exists.", topic)
+}
+
+// assignment returns the requested assignment or generates one over the live brokers. Like Kafka,
+// it does not check that the brokers in a manual assignment exist.
+func (m *Manager) assignment(t request.NewTopic) ([][]kafka.BrokerID, error) {
+	if len(t.Assignment) > 0 {
+		if t.NumPartitions > 0 || t.ReplicationFactor > 0 {
+			return nil, apiErrorf(kafka.INVALID_REQUEST,
+				"Both numPartitions or replicationFactor and replicasAssignments were set. "+
+					"Both cannot be used at the same time.")
+		}
+		return t.Assignment, nil
+	}
+	partitions, replication := t.NumPartitions, t.ReplicationFactor
+	if partitions == useDefault {
+		partitions = m.config.NumPartitions
+	}
+	if replication == useDefault {
+		replication = m.config.ReplicationFactor
+	}
+	brokers := m.cache.AliveBrokers()
+	return AssignReplicas(brokers, int(partitions), int(replication), 0, randomPlacement(m.env, len(brokers)))
+}
+
+// useDefault selects the broker's default partition count or replication factor. It mirrors
+// CreateTopicsRequest.NO_NUM_PARTITIONS.
+const useDefault = -1
+
+// randomPlacement picks a placement. It splits a UUID because that is the environment's only source
+// of randomness.
+func randomPlacement(e env.Env, brokers int) Placement {
+	if brokers == 0 {
+		return Placement{}
+	}
+	random, n := e.NewUUID(), uint64(brokers)
+	return Placement{
+		Start: int(binary.BigEndian.Uint64(random[:8]) % n),
+		Shift: int(binary.BigEndian.Uint64(random[8:]) % n),
+	}
+}
+
+// validateNewTopic checks a topic's name, assignment and config. It mirrors
+// AdminZkClient.validateTopicCreate.
+func (m *Manager) validateNewTopic(topic string, replicas [][]kafka.BrokerID, config map[string]string) error {
+	if err := validateTopicName(topic); err != nil {
+		return err
+	}
+	switch found, err := m.zk.TopicExists(topic); {
+	case err != nil:
+		return err
+	case found:
+		return topicExistsError(topic)
+	}
+	if hasCollisionChars(topic) {
+		if err := m.checkCollisions(topic); err != nil {
+			return err
+		}
+	}
+	for _, list := range replicas {
+		if len(list) != len(replicas[0]) {
+			return apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT, "All partitions should have the same number of replicas")
+		}
+		if hasDuplicates(list) {
+			return apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT, "Duplicate replica assignment found: %s",
+				formatReplicas(list))
+		}
+	}
+	if err := dynconfig.CheckTopic(config); err != nil {
+		return apiErrorf(kafka.INVALID_CONFIG, "%s", err)
+	}
+	return nil
+}
+
+// checkCollisions rejects a topic whose metric names would clash with those of an existing topic.
+func (m *Manager) checkCollisions(topic string) error {
+	all, err := m.zk.GetAllTopicsInCluster(false)
+	if err != nil {
+		return err
+	}
+	if slices.Contains(all, topic) {
+		return topicExistsError(topic)
+	}
+	all = slices.DeleteFunc(slices.Clone(all), func(other string) bool { return !collides(topic, other) })
+	if len(all) > 0 {
+		return apiErrorf(kafka.INVALID_TOPIC_EXCEPTION, "Topic '%s' collides with existing topics: %s",
+			topic, strings.Join(all, ", "))
+	}
+	return nil
+}
