@@ -4,36 +4,36 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 )
 
-// Options of a Client.
+// Options configures a Kafka protocol client.
 type Options struct {
 	ClientID string
-	// AskVersions has the client ask for ApiVersions before anything else, as Kafka's AlterIsr
-	// channel and admin clients do and a controller's channels do not.
+	// CheckVersions makes the client send ApiVersions first. Kafka's admin client and AlterIsr
+	// channel do so; the controller's channels do not.
 	AskVersions bool
-	// DialTimeout bounds the making of the connection; 0 is 10 s. Kafka:
-	// socket.connection.setup.timeout.ms.
+	// DialTimeout corresponds to socket.connection.setup.timeout.ms. Zero means 10 seconds.
 	DialTimeout time.Duration
 }
 
-// ErrDropped is what calls get that were under way when their client was closed.
-var ErrDropped = errors.New("the connection was closed by its owner")
+// ErrClientClosed is reported for requests that are pending at Close or sent after it.
+var ErrClientClosed = errors.New("client is closed")
 
-// Client is one connection to a broker. It connects in the background; once it has failed it stays
-// failed.
+// Client is a single connection to a broker. It is safe for concurrent use. It never reconnects:
+// after an error, all requests fail.
 type Client struct {
-	o    Options
-	addr string
-	out  *outbox
+	options Options
+	addr    string
+	queue   *writeQueue
 
 	mu      sync.Mutex
 	pending map[int32]call
@@ -42,31 +42,31 @@ type Client struct {
 	conn    net.Conn
 }
 
-// call is a request without its answer.
+// call is a request that is waiting for its response.
 type call struct {
-	request request.Request
-	answer  kmsg.Response // to be read into
-	done    func(request.Response, error)
+	request  request.Request
+	response kmsg.Response // decoding target
+	done     func(request.Response, error)
 }
 
-// askVersionsCorrelation is that of ApiVersions; those of requests are the caller's, from 1 on.
-const askVersionsCorrelation int32 = 0
+// handshakeCorrelationID is reserved for the initial ApiVersions request.
+const handshakeCorrelationID int32 = 0
 
-// Dial begins a connection to host:port and returns at once.
+// Dial returns a client immediately and connects to addr (host:port) in the background.
 func Dial(addr string, o Options) *Client {
 	if o.DialTimeout == 0 {
 		o.DialTimeout = 10 * time.Second
 	}
-	c := &Client{o: o, addr: addr, out: newOutbox(), pending: map[int32]call{}}
+	c := &Client{options: o, addr: addr, queue: newWriteQueue(), pending: map[int32]call{}}
 	go c.run()
 	return c
 }
 
-// Send sends a request under a correlation id that is not in use (1 or higher) and returns at once.
-// done is called exactly once, from a goroutine of the client: with the answer, or with an error
-// when the connection could not be made or broke; then the request may have been processed.
+// Send queues a request without blocking. The correlation ID must be positive and not in use. done
+// is called exactly once, on another goroutine. After a connection error, the broker may or may not
+// have processed the request.
 func (c *Client) Send(correlation int32, r request.Request, done func(request.Response, error)) {
-	k, err := EncodeRequest(r)
+	msg, err := EncodeRequest(r)
 	if err != nil {
 		go done(nil, err)
 		return
@@ -76,32 +76,32 @@ func (c *Client) Send(correlation int32, r request.Request, done func(request.Re
 	if c.failed != nil || c.closed {
 		err := c.failed
 		if err == nil {
-			err = ErrDropped
+			err = ErrClientClosed
 		}
 		go done(nil, err)
 		return
 	}
-	answer := k.ResponseKind()
-	answer.SetVersion(k.GetVersion())
-	c.pending[correlation] = call{r, answer, done}
-	c.out.put(c.frame(k, correlation))
+	response := msg.ResponseKind()
+	response.SetVersion(msg.GetVersion())
+	c.pending[correlation] = call{r, response, done}
+	c.queue.put(c.frame(msg, correlation))
 }
 
-func (c *Client) frame(k kmsg.Request, correlation int32) []byte {
-	return kmsg.NewRequestFormatter(kmsg.FormatterClientID(c.o.ClientID)).AppendRequest(nil, k, correlation)
+func (c *Client) frame(msg kmsg.Request, correlation int32) []byte {
+	return kmsg.NewRequestFormatter(kmsg.FormatterClientID(c.options.ClientID)).AppendRequest(nil, msg, correlation)
 }
 
-// Close lets what was sent go out and hears no answers any more: calls under way get ErrDropped.
+// Close fails all pending calls with ErrClientClosed. Queued requests are still sent.
 func (c *Client) Close() {
 	c.mu.Lock()
 	c.closed = true
 	lost := c.takePending()
 	c.mu.Unlock()
-	c.out.finish()
-	go lose(lost, ErrDropped)
+	c.queue.finish()
+	go failCalls(lost, ErrClientClosed)
 }
 
-// Abort closes the connection at once, as the end of a process does.
+// Abort is like Close but closes an established connection without flushing it, as a crash would.
 func (c *Client) Abort() {
 	c.Close()
 	c.mu.Lock()
@@ -111,91 +111,92 @@ func (c *Client) Abort() {
 	}
 }
 
-// takePending empties the list of calls under way. The caller holds mu.
+// takePending removes the pending calls and returns them in correlation ID order. The caller must
+// hold c.mu.
 func (c *Client) takePending() []call {
 	var out []call
-	for _, correlation := range kafka.SortedKeys(c.pending) {
+	for _, correlation := range slices.Sorted(maps.Keys(c.pending)) {
 		out = append(out, c.pending[correlation])
 	}
 	clear(c.pending)
 	return out
 }
 
-func lose(calls []call, err error) {
+func failCalls(calls []call, err error) {
 	for _, x := range calls {
 		x.done(nil, err)
 	}
 }
 
-// run connects and reads answers until the connection ends.
+// run connects and reads responses until the connection ends.
 func (c *Client) run() {
-	conn, err := net.DialTimeout("tcp", c.addr, c.o.DialTimeout)
+	conn, err := net.DialTimeout("tcp", c.addr, c.options.DialTimeout)
 	if err == nil {
 		c.mu.Lock()
 		c.conn = conn
 		c.mu.Unlock()
 		defer conn.Close()
-		if c.o.AskVersions {
-			err = c.askVersions(conn)
+		if c.options.AskVersions {
+			err = c.checkVersions(conn)
 		}
 	}
 	if err == nil {
 		go func() {
-			if c.out.write(conn) == nil {
+			if c.queue.writeTo(conn) == nil {
 				closeWrite(conn)
 			}
 		}()
 		for err == nil {
-			err = c.next(conn)
+			err = c.readResponse(conn)
 		}
 	}
 	c.mu.Lock()
 	c.failed = fmt.Errorf("connection to %s: %w", c.addr, err)
 	lost := c.takePending()
 	c.mu.Unlock()
-	c.out.finish()
-	lose(lost, c.failed)
+	c.queue.finish()
+	failCalls(lost, c.failed)
 }
 
-// askVersions makes sure that the broker speaks the versions that we send.
-func (c *Client) askVersions(conn net.Conn) error {
-	k := &kmsg.ApiVersionsRequest{
-		Version:               maxApiVersions,
+// checkVersions fails if the broker supports one of our APIs but not in the version that we send.
+func (c *Client) checkVersions(conn net.Conn) error {
+	msg := &kmsg.ApiVersionsRequest{
+		Version:               apiVersionsMaxVersion,
 		ClientSoftwareName:    "controllerscope",
 		ClientSoftwareVersion: "1",
 	}
-	if _, err := conn.Write(c.frame(k, askVersionsCorrelation)); err != nil {
+	if _, err := conn.Write(c.frame(msg, handshakeCorrelationID)); err != nil {
 		return err
 	}
 	frame, err := readFrame(conn)
 	if err != nil {
 		return err
 	}
-	answer := kmsg.NewPtrApiVersionsResponse()
-	answer.Version = maxApiVersions
+	response := kmsg.NewPtrApiVersionsResponse()
+	response.Version = apiVersionsMaxVersion
 	if len(frame) < 4 {
-		return errShort
+		return errTruncatedHeader
 	}
-	if err := parseResponse(frame[4:], answer); err != nil {
+	if err := parseResponse(frame[4:], response); err != nil {
 		return err
 	}
-	for _, a := range answer.ApiKeys {
+	for _, a := range response.ApiKeys {
 		if v, ours := versions[a.ApiKey]; ours && (v < a.MinVersion || v > a.MaxVersion) {
-			return fmt.Errorf("the broker speaks %s v%d to v%d, not v%d", kmsg.NameForKey(a.ApiKey),
+			return fmt.Errorf("broker supports %s v%d to v%d, not v%d", kmsg.NameForKey(a.ApiKey),
 				a.MinVersion, a.MaxVersion, v)
 		}
 	}
 	return nil
 }
 
-// next reads one answer and hands it to its caller.
-func (c *Client) next(conn net.Conn) error {
+// readResponse reads one response and completes its call.
+func (c *Client) readResponse(conn net.Conn) error {
 	frame, err := readFrame(conn)
 	if err != nil {
 		return err
 	}
 	if len(frame) < 4 {
-		return errShort
+		return errTruncatedHeader
 	}
 	correlation := int32(binary.BigEndian.Uint32(frame))
 	c.mu.Lock()
@@ -205,19 +206,19 @@ func (c *Client) next(conn net.Conn) error {
 	c.mu.Unlock()
 	if !known {
 		if closed {
-			return nil // of a call that was dropped
+			return nil // Close has already failed the call.
 		}
-		return fmt.Errorf("an answer came to correlation id %d, which no request has", correlation)
+		return fmt.Errorf("response has unknown correlation ID %d", correlation)
 	}
-	if err = parseResponse(frame[4:], x.answer); err != nil {
+	if err = parseResponse(frame[4:], x.response); err != nil {
 		go x.done(nil, err)
 		return err
 	}
-	answer, err := DecodeResponse(x.request, x.answer)
+	response, err := DecodeResponse(x.request, x.response)
 	if err != nil {
 		go x.done(nil, err)
 		return err
 	}
-	x.done(answer, nil)
+	x.done(response, nil)
 	return nil
 }

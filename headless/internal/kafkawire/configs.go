@@ -1,6 +1,7 @@
 package kafkawire
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -11,44 +12,49 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// resourceTypes are the config resources that are spoken of. Kafka: ConfigResource.Type.
+// This file encodes and decodes IncrementalAlterConfigs and AlterClientQuotas.
+
+// resourceTypes maps the supported config entity types to Kafka's ConfigResource.Type.
 var resourceTypes = map[string]kmsg.ConfigResourceType{zkdata.ConfigTypeTopics: kmsg.ConfigResourceTypeTopic,
 	zkdata.ConfigTypeBrokers: kmsg.ConfigResourceTypeBroker}
 
 func encodeAlterConfigs(r request.IncrementalAlterConfigs) (*kmsg.IncrementalAlterConfigsRequest, error) {
-	k := &kmsg.IncrementalAlterConfigsRequest{}
+	msg := &kmsg.IncrementalAlterConfigsRequest{}
 	for _, x := range r.Resources {
 		kind, known := resourceTypes[x.Type]
 		if !known {
-			return nil, fmt.Errorf("IncrementalAlterConfigs of %s has no form on the wire", x.Type)
+			return nil, fmt.Errorf("unsupported config resource type %q", x.Type)
 		}
 		resource := kmsg.IncrementalAlterConfigsRequestResource{ResourceType: kind, ResourceName: x.Name}
 		for _, op := range x.Ops {
-			c := kmsg.IncrementalAlterConfigsRequestResourceConfig{Name: op.Key,
-				Op: kmsg.IncrementalAlterConfigOpSet, Value: &op.Value}
+			c := kmsg.IncrementalAlterConfigsRequestResourceConfig{
+				Name:  op.Key,
+				Op:    kmsg.IncrementalAlterConfigOpSet,
+				Value: &op.Value,
+			}
 			if op.Delete {
 				c.Op, c.Value = kmsg.IncrementalAlterConfigOpDelete, nil
 			}
 			resource.Configs = append(resource.Configs, c)
 		}
-		k.Resources = append(k.Resources, resource)
+		msg.Resources = append(msg.Resources, resource)
 	}
-	return k, nil
+	return msg, nil
 }
 
-func decodeAlterConfigs(k *kmsg.IncrementalAlterConfigsRequest) (request.IncrementalAlterConfigs, error) {
+func decodeAlterConfigs(msg *kmsg.IncrementalAlterConfigsRequest) (request.IncrementalAlterConfigs, error) {
 	var r request.IncrementalAlterConfigs
-	if k.ValidateOnly {
-		return r, fmt.Errorf("IncrementalAlterConfigs with validateOnly is not supported")
+	if msg.ValidateOnly {
+		return r, errors.New("IncrementalAlterConfigs with validateOnly is not supported")
 	}
-	for _, x := range k.Resources {
+	for _, x := range msg.Resources {
 		resource := request.AlterConfigs{Type: resourceName(x.ResourceType), Name: x.ResourceName}
 		for _, c := range x.Configs {
 			op := request.ConfigOp{Key: c.Name, Delete: c.Op == kmsg.IncrementalAlterConfigOpDelete}
 			switch {
 			case op.Delete:
 			case c.Op != kmsg.IncrementalAlterConfigOpSet:
-				return r, fmt.Errorf("IncrementalAlterConfigs with the operation %d on %s is not "+
+				return r, fmt.Errorf("IncrementalAlterConfigs operation %d on %s is not "+
 					"supported: only SET and DELETE are", c.Op, c.Name)
 			case c.Value == nil:
 				return r, fmt.Errorf("IncrementalAlterConfigs sets %s to null", c.Name)
@@ -63,49 +69,49 @@ func decodeAlterConfigs(k *kmsg.IncrementalAlterConfigsRequest) (request.Increme
 }
 
 func resourceName(kind kmsg.ConfigResourceType) string {
-	for name, k := range resourceTypes {
-		if k == kind {
+	for name, candidate := range resourceTypes {
+		if candidate == kind {
 			return name
 		}
 	}
 	return kind.String()
 }
 
-// entityResults are the results, or, when the whole request failed, its error for each of n
-// entities.
-func entityResults(answer request.EntityResponse, n int) []request.EntityResult {
-	if answer.Error == kafka.NONE {
-		return answer.Entities
+// entityResults returns the per-entity results. The wire format has no top-level error, so such an
+// error is repeated for each of the n entities.
+func entityResults(response request.EntityResponse, n int) []request.EntityResult {
+	if response.Error == kafka.NONE {
+		return response.Entities
 	}
 	out := make([]request.EntityResult, n)
 	for i := range out {
-		out[i].Error = answer.Error
+		out[i].Error = response.Error
 	}
 	return out
 }
 
 func encodeAlterConfigsResponse(
-	r request.IncrementalAlterConfigs, answer request.EntityResponse,
+	r request.IncrementalAlterConfigs, response request.EntityResponse,
 ) *kmsg.IncrementalAlterConfigsResponse {
-	k := &kmsg.IncrementalAlterConfigsResponse{}
-	for i, x := range entityResults(answer, len(r.Resources)) {
-		k.Resources = append(k.Resources, kmsg.IncrementalAlterConfigsResponseResource{
+	msg := &kmsg.IncrementalAlterConfigsResponse{}
+	for i, x := range entityResults(response, len(r.Resources)) {
+		msg.Resources = append(msg.Resources, kmsg.IncrementalAlterConfigsResponseResource{
 			ErrorCode:    int16(x.Error),
-			ErrorMessage: message(x.Message),
+			ErrorMessage: nullableString(x.Message),
 			ResourceType: resourceTypes[r.Resources[i].Type],
 			ResourceName: r.Resources[i].Name,
 		})
 	}
-	return k
+	return msg
 }
 
-func decodeAlterConfigsResponse(k *kmsg.IncrementalAlterConfigsResponse) request.EntityResponse {
-	answer := request.EntityResponse{Of: request.IncrementalAlterConfigs{}.Kind()}
-	for _, x := range k.Resources {
-		answer.Entities = append(answer.Entities,
+func decodeAlterConfigsResponse(msg *kmsg.IncrementalAlterConfigsResponse) request.EntityResponse {
+	response := request.EntityResponse{Of: request.IncrementalAlterConfigs{}.Kind()}
+	for _, x := range msg.Resources {
+		response.Entities = append(response.Entities,
 			entityResult(resourceName(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage))
 	}
-	return answer
+	return response
 }
 
 func entityResult(entityType, name string, code int16, text *string) request.EntityResult {
@@ -117,7 +123,7 @@ func entityResult(entityType, name string, code int16, text *string) request.Ent
 }
 
 func encodeQuotas(r request.AlterClientQuotas) *kmsg.AlterClientQuotasRequest {
-	k := &kmsg.AlterClientQuotasRequest{}
+	msg := &kmsg.AlterClientQuotasRequest{}
 	for _, x := range r.Entries {
 		var entry kmsg.AlterClientQuotasRequestEntry
 		for _, e := range x.Entity {
@@ -125,15 +131,18 @@ func encodeQuotas(r request.AlterClientQuotas) *kmsg.AlterClientQuotasRequest {
 				kmsg.AlterClientQuotasRequestEntryEntity{Type: e.Type, Name: quotaName(e)})
 		}
 		for _, op := range x.Ops {
-			entry.Ops = append(entry.Ops, kmsg.AlterClientQuotasRequestEntryOp{Key: op.Key,
-				Value: op.Value, Remove: op.Remove})
+			entry.Ops = append(entry.Ops, kmsg.AlterClientQuotasRequestEntryOp{
+				Key:    op.Key,
+				Value:  op.Value,
+				Remove: op.Remove,
+			})
 		}
-		k.Entries = append(k.Entries, entry)
+		msg.Entries = append(msg.Entries, entry)
 	}
-	return k
+	return msg
 }
 
-// quotaName is the name of an entity, null for the default one.
+// quotaName returns the entity's name, or nil for the default entity.
 func quotaName(e request.QuotaEntity) *string {
 	if e.Default {
 		return nil
@@ -141,12 +150,12 @@ func quotaName(e request.QuotaEntity) *string {
 	return &e.Name
 }
 
-func decodeQuotas(k *kmsg.AlterClientQuotasRequest) (request.AlterClientQuotas, error) {
+func decodeQuotas(msg *kmsg.AlterClientQuotasRequest) (request.AlterClientQuotas, error) {
 	var r request.AlterClientQuotas
-	if k.ValidateOnly {
-		return r, fmt.Errorf("AlterClientQuotas with validateOnly is not supported")
+	if msg.ValidateOnly {
+		return r, errors.New("AlterClientQuotas with validateOnly is not supported")
 	}
-	for _, x := range k.Entries {
+	for _, x := range msg.Entries {
 		var entry request.AlterQuotas
 		for _, e := range x.Entity {
 			part := request.QuotaEntity{Type: e.Type, Default: e.Name == nil}
@@ -163,24 +172,25 @@ func decodeQuotas(k *kmsg.AlterClientQuotasRequest) (request.AlterClientQuotas, 
 	return r, nil
 }
 
-func encodeQuotasResponse(r request.AlterClientQuotas, answer request.EntityResponse) *kmsg.AlterClientQuotasResponse {
-	k := &kmsg.AlterClientQuotasResponse{}
-	for i, x := range entityResults(answer, len(r.Entries)) {
-		entry := kmsg.AlterClientQuotasResponseEntry{ErrorCode: int16(x.Error), ErrorMessage: message(x.Message)}
+func encodeQuotasResponse(
+	r request.AlterClientQuotas, response request.EntityResponse,
+) *kmsg.AlterClientQuotasResponse {
+	msg := &kmsg.AlterClientQuotasResponse{}
+	for i, x := range entityResults(response, len(r.Entries)) {
+		entry := kmsg.AlterClientQuotasResponseEntry{ErrorCode: int16(x.Error), ErrorMessage: nullableString(x.Message)}
 		for _, e := range r.Entries[i].Entity {
 			entry.Entity = append(entry.Entity,
 				kmsg.AlterClientQuotasResponseEntryEntity{Type: e.Type, Name: quotaName(e)})
 		}
-		k.Entries = append(k.Entries, entry)
+		msg.Entries = append(msg.Entries, entry)
 	}
-	return k
+	return msg
 }
 
-// decodeQuotasResponse names each entity by its parts, as the wire does: user=alice
-// client-id=<default>.
-func decodeQuotasResponse(k *kmsg.AlterClientQuotasResponse) request.EntityResponse {
-	answer := request.EntityResponse{Of: request.AlterClientQuotas{}.Kind()}
-	for _, x := range k.Entries {
+// decodeQuotasResponse names each entity by its components, as in "user=alice client-id=<default>".
+func decodeQuotasResponse(msg *kmsg.AlterClientQuotasResponse) request.EntityResponse {
+	response := request.EntityResponse{Of: request.AlterClientQuotas{}.Kind()}
+	for _, x := range msg.Entries {
 		var parts []string
 		for _, e := range x.Entity {
 			name := zkdata.DefaultEntity
@@ -189,8 +199,8 @@ func decodeQuotasResponse(k *kmsg.AlterClientQuotasResponse) request.EntityRespo
 			}
 			parts = append(parts, e.Type+"="+name)
 		}
-		answer.Entities = append(answer.Entities, entityResult("quotas", strings.Join(parts, " "),
+		response.Entities = append(response.Entities, entityResult("quotas", strings.Join(parts, " "),
 			x.ErrorCode, x.ErrorMessage))
 	}
-	return answer
+	return response
 }

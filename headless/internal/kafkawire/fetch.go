@@ -10,38 +10,40 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// logTag is the tagged field of Fetch v12 that is ours alone (see the package's documentation).
+// logTag identifies the private tagged field that replaces record batches in a Fetch response.
 const logTag = 1000
 
-// fetchWaitMS is how long a leader may keep a fetch; ours keeps it until there is news. Kafka:
-// replica.fetch.wait.max.ms.
+// fetchWaitMS is the default of replica.fetch.wait.max.ms. Our leaders ignore it and hold a fetch
+// until something changes.
 const fetchWaitMS = 500
 
 func encodeFetch(r request.Fetch) *kmsg.FetchRequest {
-	k := kmsg.NewPtrFetchRequest()
-	k.ReplicaID, k.MaxWaitMillis, k.MinBytes = int32(r.ReplicaID), fetchWaitMS, 1
-	k.SessionEpoch = 0
+	msg := kmsg.NewPtrFetchRequest()
+	msg.ReplicaID, msg.MaxWaitMillis, msg.MinBytes = int32(r.ReplicaID), fetchWaitMS, 1
+	msg.SessionEpoch = 0
 	if !r.Full {
-		k.SessionID, k.SessionEpoch = 1, 1
+		msg.SessionID, msg.SessionEpoch = 1, 1
 	}
-	topics := byTopic{}
+	topics := topicIndex{}
 	for _, p := range r.Partitions {
-		at, fresh := topics.at(p.Topic)
-		if fresh {
-			k.Topics = append(k.Topics, kmsg.FetchRequestTopic{Topic: p.Topic})
+		i, isNew := topics.add(p.Topic)
+		if isNew {
+			msg.Topics = append(msg.Topics, kmsg.FetchRequestTopic{Topic: p.Topic})
 		}
 		f := kmsg.NewFetchRequestTopicPartition()
-		f.Partition, f.CurrentLeaderEpoch, f.FetchOffset, f.LastFetchedEpoch = p.Partition,
-			p.LeaderEpoch, p.Offset, p.LastEpoch
+		f.Partition = p.Partition
+		f.CurrentLeaderEpoch = p.LeaderEpoch
+		f.FetchOffset = p.Offset
+		f.LastFetchedEpoch = p.LastEpoch
 		f.HighWatermark = p.HighWatermark
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions, f)
+		msg.Topics[i].Partitions = append(msg.Topics[i].Partitions, f)
 	}
-	return k
+	return msg
 }
 
-func decodeFetch(k *kmsg.FetchRequest) request.Fetch {
-	r := request.Fetch{ReplicaID: kafka.BrokerID(k.ReplicaID), Full: k.SessionEpoch <= 0}
-	for _, t := range k.Topics {
+func decodeFetch(msg *kmsg.FetchRequest) request.Fetch {
+	r := request.Fetch{ReplicaID: kafka.BrokerID(msg.ReplicaID), Full: msg.SessionEpoch <= 0}
+	for _, t := range msg.Topics {
 		for _, p := range t.Partitions {
 			r.Partitions = append(r.Partitions, request.FetchPartition{
 				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
@@ -55,14 +57,14 @@ func decodeFetch(k *kmsg.FetchRequest) request.Fetch {
 	return r
 }
 
-func encodeFetchResponse(answer request.FetchResponse) *kmsg.FetchResponse {
-	k := kmsg.NewPtrFetchResponse()
-	k.ErrorCode, k.SessionID = int16(answer.Error), 1
-	topics := byTopic{}
-	for _, p := range answer.Partitions {
-		at, fresh := topics.at(p.Topic)
-		if fresh {
-			k.Topics = append(k.Topics, kmsg.FetchResponseTopic{Topic: p.Topic})
+func encodeFetchResponse(response request.FetchResponse) *kmsg.FetchResponse {
+	msg := kmsg.NewPtrFetchResponse()
+	msg.ErrorCode, msg.SessionID = int16(response.Error), 1
+	topics := topicIndex{}
+	for _, p := range response.Partitions {
+		i, isNew := topics.add(p.Topic)
+		if isNew {
+			msg.Topics = append(msg.Topics, kmsg.FetchResponseTopic{Topic: p.Topic})
 		}
 		f := kmsg.NewFetchResponseTopicPartition()
 		f.Partition, f.ErrorCode, f.HighWatermark = p.Partition, int16(p.Error), p.HighWatermark
@@ -70,12 +72,14 @@ func encodeFetchResponse(answer request.FetchResponse) *kmsg.FetchResponse {
 			f.DivergingEpoch.Epoch, f.DivergingEpoch.EndOffset = p.DivergingEpoch, p.DivergingEnd
 		}
 		f.UnknownTags.Set(logTag, appendLog(nil, p))
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions, f)
+		msg.Topics[i].Partitions = append(msg.Topics[i].Partitions, f)
 	}
-	return k
+	return msg
 }
 
-// appendLog writes what the tagged field logTag holds.
+// appendLog encodes the logTag field in big-endian order: the requested leader epoch (int32), the
+// log end offset (int64), a count (int32), and that many pairs of epoch (int32) and start offset
+// (int64).
 func appendLog(out []byte, p request.FetchResult) []byte {
 	out = binary.BigEndian.AppendUint32(out, uint32(p.LeaderEpoch))
 	out = binary.BigEndian.AppendUint64(out, uint64(p.EndOffset))
@@ -87,20 +91,21 @@ func appendLog(out []byte, p request.FetchResult) []byte {
 	return out
 }
 
-// Sizes within the tagged field logTag.
+// These are the sizes, in bytes, of the parts of the logTag field.
 const (
-	logHead  = 4 + 8 + 4
-	logEpoch = 4 + 8
+	logHeaderSize = 4 + 8 + 4
+	logEpochSize  = 4 + 8
 )
 
+// readLog decodes the output of appendLog into p.
 func readLog(b []byte, p *request.FetchResult) error {
-	if len(b) < logHead || (len(b)-logHead)%logEpoch != 0 ||
-		uint64(binary.BigEndian.Uint32(b[12:])) != uint64(len(b)-logHead)/logEpoch {
-		return fmt.Errorf("the answer to Fetch says nothing of the log of %s that can be read", p.TopicPartition)
+	if len(b) < logHeaderSize || (len(b)-logHeaderSize)%logEpochSize != 0 ||
+		uint64(binary.BigEndian.Uint32(b[12:])) != uint64(len(b)-logHeaderSize)/logEpochSize {
+		return fmt.Errorf("fetch response has no valid log summary for %s", p.TopicPartition)
 	}
 	p.LeaderEpoch = int32(binary.BigEndian.Uint32(b))
 	p.EndOffset = int64(binary.BigEndian.Uint64(b[4:]))
-	for b = b[logHead:]; len(b) > 0; b = b[logEpoch:] {
+	for b = b[logHeaderSize:]; len(b) > 0; b = b[logEpochSize:] {
 		p.Epochs = append(p.Epochs, request.EpochStart{
 			Epoch:  int32(binary.BigEndian.Uint32(b)),
 			Offset: int64(binary.BigEndian.Uint64(b[4:])),
@@ -109,12 +114,15 @@ func readLog(b []byte, p *request.FetchResult) error {
 	return nil
 }
 
-func decodeFetchResponse(k *kmsg.FetchResponse) (request.FetchResponse, error) {
-	answer := request.FetchResponse{Error: kafka.Error(k.ErrorCode)}
-	for _, t := range k.Topics {
+func decodeFetchResponse(msg *kmsg.FetchResponse) (request.FetchResponse, error) {
+	response := request.FetchResponse{Error: kafka.Error(msg.ErrorCode)}
+	for _, t := range msg.Topics {
 		for _, f := range t.Partitions {
-			p := request.FetchResult{TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: f.Partition},
-				Error: kafka.Error(f.ErrorCode), HighWatermark: f.HighWatermark}
+			p := request.FetchResult{
+				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: f.Partition},
+				Error:          kafka.Error(f.ErrorCode),
+				HighWatermark:  f.HighWatermark,
+			}
 			if d := f.DivergingEpoch; d.EndOffset >= 0 {
 				p.Diverging, p.DivergingEpoch, p.DivergingEnd = true, d.Epoch, d.EndOffset
 			}
@@ -125,10 +133,10 @@ func decodeFetchResponse(k *kmsg.FetchResponse) (request.FetchResponse, error) {
 				}
 			})
 			if err := readLog(log, &p); err != nil {
-				return answer, err
+				return response, err
 			}
-			answer.Partitions = append(answer.Partitions, p)
+			response.Partitions = append(response.Partitions, p)
 		}
 	}
-	return answer, nil
+	return response, nil
 }

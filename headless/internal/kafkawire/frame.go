@@ -11,35 +11,36 @@ import (
 	"controllerscope/headless/internal/framing"
 )
 
-// maxFrame bounds what a peer may send at once. Kafka: socket.request.max.bytes.
-const maxFrame = 100 << 20
+// maxFrameSize limits a length-prefixed Kafka protocol frame. It is the default of
+// socket.request.max.bytes.
+const maxFrameSize = 100 << 20
 
-// apiVersions is the one request that a client may send in a version that the server does not know.
+// ApiVersions is special because a client sends it before it knows the broker's versions. The
+// broker responds to any version, and the response header never has tagged fields (KIP-511).
 const (
-	apiVersions    int16 = 18
-	maxApiVersions int16 = 3
+	apiVersionsKey        int16 = 18
+	apiVersionsMaxVersion int16 = 3
 )
 
-// errShort says that a frame ends before its header does.
-var errShort = errors.New("the frame ends within its header")
+var errTruncatedHeader = errors.New("truncated header")
 
-// header begins every request.
+// header is Kafka's RequestHeader.
 type header struct {
 	key, version int16
 	correlation  int32
 	client       string
 }
 
-// readFrame reads one frame without its size.
+// readFrame reads one frame and strips its length prefix.
 func readFrame(r io.Reader) ([]byte, error) {
-	return framing.Append(nil, r, maxFrame)
+	return framing.Append(nil, r, maxFrameSize)
 }
 
-// parseHeader reads a request's header and returns what follows its client id: for flexible
-// versions the header's tagged fields, then the body.
+// parseHeader parses a request header through the client ID. In flexible versions (KIP-482), rest
+// begins with the header's tagged fields.
 func parseHeader(frame []byte) (h header, rest []byte, err error) {
 	if len(frame) < 10 {
-		return h, nil, errShort
+		return h, nil, errTruncatedHeader
 	}
 	h.key, h.version = int16(binary.BigEndian.Uint16(frame)), int16(binary.BigEndian.Uint16(frame[2:]))
 	h.correlation = int32(binary.BigEndian.Uint32(frame[4:]))
@@ -47,14 +48,14 @@ func parseHeader(frame []byte) (h header, rest []byte, err error) {
 	rest = frame[10:]
 	if n > 0 {
 		if len(rest) < int(n) {
-			return h, nil, errShort
+			return h, nil, errTruncatedHeader
 		}
 		h.client, rest = string(rest[:n]), rest[n:]
 	}
 	return h, rest, nil
 }
 
-// skipTags skips tagged fields.
+// skipTags returns the bytes that follow the tagged fields at the start of b.
 func skipTags(b []byte) ([]byte, error) {
 	number := func() uint64 {
 		n, size := binary.Uvarint(b)
@@ -66,59 +67,59 @@ func skipTags(b []byte) ([]byte, error) {
 		return n
 	}
 	if len(b) == 0 {
-		return nil, errShort
+		return nil, errTruncatedHeader
 	}
 	for left := number(); left > 0; left-- {
 		number()
 		size := number()
 		if size > uint64(len(b)) || b == nil {
-			return nil, errShort
+			return nil, errTruncatedHeader
 		}
 		b = b[size:]
 	}
 	return b, nil
 }
 
-// parseBody reads the message of a request whose version is one of ours.
+// parseBody parses the remainder of a request. The caller must have checked that its API is
+// supported.
 func parseBody(h header, rest []byte) (kmsg.Request, error) {
-	k := kmsg.RequestForKey(h.key)
-	k.SetVersion(h.version)
+	msg := kmsg.RequestForKey(h.key)
+	msg.SetVersion(h.version)
 	var err error
-	if k.IsFlexible() {
+	if msg.IsFlexible() {
 		if rest, err = skipTags(rest); err != nil {
 			return nil, err
 		}
 	}
-	if err = k.ReadFrom(rest); err != nil {
-		return nil, fmt.Errorf("%s v%d cannot be read: %w", kmsg.NameForKey(h.key), h.version, err)
+	if err = msg.ReadFrom(rest); err != nil {
+		return nil, fmt.Errorf("parse %s v%d request: %w", kmsg.NameForKey(h.key), h.version, err)
 	}
-	return k, nil
+	return msg, nil
 }
 
-// appendResponse writes the frame of an answer.
-func appendResponse(out []byte, correlation int32, k kmsg.Response) []byte {
+// appendResponse appends a response frame, including its length prefix, to out.
+func appendResponse(out []byte, correlation int32, msg kmsg.Response) []byte {
 	start := len(out)
 	out = append(out, 0, 0, 0, 0)
 	out = binary.BigEndian.AppendUint32(out, uint32(correlation))
-	if k.IsFlexible() && k.Key() != apiVersions {
+	if msg.IsFlexible() && msg.Key() != apiVersionsKey {
 		out = append(out, 0)
 	}
-	out = k.AppendTo(out)
+	out = msg.AppendTo(out)
 	binary.BigEndian.PutUint32(out[start:], uint32(len(out)-start-4))
 	return out
 }
 
-// parseResponse reads an answer into k, which knows its version. The frame begins behind the
-// correlation id.
-func parseResponse(rest []byte, k kmsg.Response) error {
+// parseResponse parses the bytes after the correlation ID into msg, whose version must be set.
+func parseResponse(rest []byte, msg kmsg.Response) error {
 	var err error
-	if k.IsFlexible() && k.Key() != apiVersions {
+	if msg.IsFlexible() && msg.Key() != apiVersionsKey {
 		if rest, err = skipTags(rest); err != nil {
 			return err
 		}
 	}
-	if err = k.ReadFrom(rest); err != nil {
-		return fmt.Errorf("the answer to %s v%d cannot be read: %w", kmsg.NameForKey(k.Key()), k.GetVersion(), err)
+	if err = msg.ReadFrom(rest); err != nil {
+		return fmt.Errorf("parse %s v%d response: %w", kmsg.NameForKey(msg.Key()), msg.GetVersion(), err)
 	}
 	return nil
 }

@@ -12,9 +12,10 @@ import (
 	"controllerscope/headless/internal/memtest"
 )
 
+// A peer must not be able to force a large allocation just by declaring a large frame.
 func TestFrameMemoryFollowsBytesReceived(t *testing.T) {
 	for _, sent := range []int{0, 1, 5000, 1 << 20} {
-		input := append(binary.BigEndian.AppendUint32(nil, maxFrame), make([]byte, sent)...)
+		input := append(binary.BigEndian.AppendUint32(nil, maxFrameSize), make([]byte, sent)...)
 		allocated := memtest.Allocated(func() {
 			_, err := readFrame(bytes.NewReader(input))
 			require.ErrorIs(t, err, io.ErrUnexpectedEOF)
@@ -33,14 +34,14 @@ func TestInflatedCountsAllocateLittle(t *testing.T) {
 		}
 	}
 	for name, x := range exchanges {
-		req, err := EncodeRequest(x.r)
+		req, err := EncodeRequest(x.request)
 		require.NoError(t, err)
 		check(name, req.AppendTo([]byte{0}), func(body []byte) {
 			if parsed, err := parseBody(header{key: req.Key(), version: req.GetVersion()}, body); err == nil {
 				_, _ = DecodeRequest(parsed)
 			}
 		})
-		resp, err := EncodeResponse(x.r, x.answer)
+		resp, err := EncodeResponse(x.request, x.response)
 		require.NoError(t, err)
 		check(name+" response", resp.AppendTo([]byte{0}), func(body []byte) {
 			_ = parseResponse(body, req.ResponseKind())

@@ -7,117 +7,127 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file encodes and decodes AlterPartitionReassignments and ListPartitionReassignments
+// (KIP-455).
+
 func encodeReassign(r request.AlterPartitionReassignments) *kmsg.AlterPartitionAssignmentsRequest {
-	k := &kmsg.AlterPartitionAssignmentsRequest{TimeoutMillis: topicTimeoutMS}
-	topics := byTopic{}
+	msg := &kmsg.AlterPartitionAssignmentsRequest{TimeoutMillis: adminTimeoutMS}
+	topics := topicIndex{}
 	for _, p := range r.Partitions {
-		at, fresh := topics.at(p.Topic)
-		if fresh {
-			k.Topics = append(k.Topics, kmsg.AlterPartitionAssignmentsRequestTopic{Topic: p.Topic})
+		i, isNew := topics.add(p.Topic)
+		if isNew {
+			msg.Topics = append(msg.Topics, kmsg.AlterPartitionAssignmentsRequestTopic{Topic: p.Topic})
 		}
-		to := numbers(p.Replicas)
-		if to == nil && p.Replicas != nil {
-			to = []int32{} // an empty list is refused, null cancels
+		replicas := encodeIDs(p.Replicas)
+		if replicas == nil && p.Replicas != nil {
+			replicas = []int32{} // Keep empty, which is invalid, distinct from null, which cancels.
 		}
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions,
-			kmsg.AlterPartitionAssignmentsRequestTopicPartition{Partition: p.Partition, Replicas: to})
+		msg.Topics[i].Partitions = append(msg.Topics[i].Partitions,
+			kmsg.AlterPartitionAssignmentsRequestTopicPartition{Partition: p.Partition, Replicas: replicas})
 	}
-	return k
+	return msg
 }
 
-func decodeReassign(k *kmsg.AlterPartitionAssignmentsRequest) request.AlterPartitionReassignments {
+func decodeReassign(msg *kmsg.AlterPartitionAssignmentsRequest) request.AlterPartitionReassignments {
 	var r request.AlterPartitionReassignments
-	for _, t := range k.Topics {
+	for _, t := range msg.Topics {
 		for _, p := range t.Partitions {
-			to := brokers(p.Replicas)
-			if to == nil && p.Replicas != nil {
-				to = []kafka.BrokerID{}
+			replicas := decodeIDs(p.Replicas)
+			if replicas == nil && p.Replicas != nil {
+				replicas = []kafka.BrokerID{}
 			}
 			r.Partitions = append(r.Partitions, request.PartitionReassignment{
 				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
-				Replicas:       to,
+				Replicas:       replicas,
 			})
 		}
 	}
 	return r
 }
 
-func encodeReassignResponse(answer request.PartitionResponse) *kmsg.AlterPartitionAssignmentsResponse {
-	k := &kmsg.AlterPartitionAssignmentsResponse{ErrorCode: int16(answer.Error)}
-	topics := byTopic{}
-	for _, p := range answer.Partitions {
-		at, fresh := topics.at(p.Topic)
-		if fresh {
-			k.Topics = append(k.Topics, kmsg.AlterPartitionAssignmentsResponseTopic{Topic: p.Topic})
+func encodeReassignResponse(response request.PartitionResponse) *kmsg.AlterPartitionAssignmentsResponse {
+	msg := &kmsg.AlterPartitionAssignmentsResponse{ErrorCode: int16(response.Error)}
+	topics := topicIndex{}
+	for _, p := range response.Partitions {
+		i, isNew := topics.add(p.Topic)
+		if isNew {
+			msg.Topics = append(msg.Topics, kmsg.AlterPartitionAssignmentsResponseTopic{Topic: p.Topic})
 		}
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions, kmsg.AlterPartitionAssignmentsResponseTopicPartition{
-			Partition: p.Partition, ErrorCode: int16(p.Error), ErrorMessage: message(p.Message)})
+		msg.Topics[i].Partitions = append(msg.Topics[i].Partitions,
+			kmsg.AlterPartitionAssignmentsResponseTopicPartition{
+				Partition:    p.Partition,
+				ErrorCode:    int16(p.Error),
+				ErrorMessage: nullableString(p.Message),
+			})
 	}
-	return k
+	return msg
 }
 
-func decodeReassignResponse(k *kmsg.AlterPartitionAssignmentsResponse) request.PartitionResponse {
-	answer := request.PartitionResponse{
+func decodeReassignResponse(msg *kmsg.AlterPartitionAssignmentsResponse) request.PartitionResponse {
+	response := request.PartitionResponse{
 		Of:    request.AlterPartitionReassignments{}.Kind(),
-		Error: kafka.Error(k.ErrorCode),
+		Error: kafka.Error(msg.ErrorCode),
 	}
-	for _, t := range k.Topics {
+	for _, t := range msg.Topics {
 		for _, p := range t.Partitions {
-			answer.Partitions = append(answer.Partitions,
+			response.Partitions = append(response.Partitions,
 				partitionResult(t.Topic, p.Partition, p.ErrorCode, p.ErrorMessage))
 		}
 	}
-	return answer
+	return response
 }
 
 func encodeListReassignments(r request.ListPartitionReassignments) *kmsg.ListPartitionReassignmentsRequest {
-	return &kmsg.ListPartitionReassignmentsRequest{TimeoutMillis: topicTimeoutMS,
-		Topics: topicsOf(r.Partitions,
+	return &kmsg.ListPartitionReassignmentsRequest{
+		TimeoutMillis: adminTimeoutMS,
+		Topics: groupByTopic(r.Partitions,
 			func(topic string, partitions []int32) kmsg.ListPartitionReassignmentsRequestTopic {
 				return kmsg.ListPartitionReassignmentsRequestTopic{Topic: topic, Partitions: partitions}
-			})}
+			}),
+	}
 }
 
-func decodeListReassignments(k *kmsg.ListPartitionReassignmentsRequest) request.ListPartitionReassignments {
-	return request.ListPartitionReassignments{Partitions: partitionsOf(k.Topics,
+func decodeListReassignments(msg *kmsg.ListPartitionReassignmentsRequest) request.ListPartitionReassignments {
+	return request.ListPartitionReassignments{Partitions: flattenTopics(msg.Topics,
 		func(t kmsg.ListPartitionReassignmentsRequestTopic) (string, []int32) { return t.Topic, t.Partitions })}
 }
 
 func encodeListReassignmentsResponse(
-	answer request.ListPartitionReassignmentsResponse,
+	response request.ListPartitionReassignmentsResponse,
 ) *kmsg.ListPartitionReassignmentsResponse {
-	k := &kmsg.ListPartitionReassignmentsResponse{ErrorCode: int16(answer.Error)}
-	topics := byTopic{}
-	for _, p := range answer.Partitions {
-		at, fresh := topics.at(p.Topic)
-		if fresh {
-			k.Topics = append(k.Topics, kmsg.ListPartitionReassignmentsResponseTopic{Topic: p.Topic})
+	msg := &kmsg.ListPartitionReassignmentsResponse{ErrorCode: int16(response.Error)}
+	topics := topicIndex{}
+	for _, p := range response.Partitions {
+		i, isNew := topics.add(p.Topic)
+		if isNew {
+			msg.Topics = append(msg.Topics, kmsg.ListPartitionReassignmentsResponseTopic{Topic: p.Topic})
 		}
-		k.Topics[at].Partitions = append(k.Topics[at].Partitions, kmsg.ListPartitionReassignmentsResponseTopicPartition{
-			Partition:        p.Partition,
-			Replicas:         numbers(p.Replicas),
-			AddingReplicas:   numbers(p.Adding),
-			RemovingReplicas: numbers(p.Removing),
-		})
+		msg.Topics[i].Partitions = append(msg.Topics[i].Partitions,
+			kmsg.ListPartitionReassignmentsResponseTopicPartition{
+				Partition:        p.Partition,
+				Replicas:         encodeIDs(p.Replicas),
+				AddingReplicas:   encodeIDs(p.Adding),
+				RemovingReplicas: encodeIDs(p.Removing),
+			})
 	}
-	return k
+	return msg
 }
 
 func decodeListReassignmentsResponse(
-	k *kmsg.ListPartitionReassignmentsResponse,
+	msg *kmsg.ListPartitionReassignmentsResponse,
 ) request.ListPartitionReassignmentsResponse {
-	answer := request.ListPartitionReassignmentsResponse{Error: kafka.Error(k.ErrorCode)}
-	for _, t := range k.Topics {
+	response := request.ListPartitionReassignmentsResponse{Error: kafka.Error(msg.ErrorCode)}
+	for _, t := range msg.Topics {
 		for _, p := range t.Partitions {
-			answer.Partitions = append(answer.Partitions, request.OngoingReassignment{
+			response.Partitions = append(response.Partitions, request.OngoingReassignment{
 				TopicPartition: kafka.TopicPartition{Topic: t.Topic, Partition: p.Partition},
 				ReplicaAssignment: kafka.ReplicaAssignment{
-					Replicas: brokers(p.Replicas),
-					Adding:   brokers(p.AddingReplicas),
-					Removing: brokers(p.RemovingReplicas),
+					Replicas: decodeIDs(p.Replicas),
+					Adding:   decodeIDs(p.AddingReplicas),
+					Removing: decodeIDs(p.RemovingReplicas),
 				},
 			})
 		}
 	}
-	return answer
+	return response
 }

@@ -3,44 +3,46 @@ package kafkawire
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"net"
+	"slices"
 	"sync"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 )
 
-// Received is one request that came in.
-type Received struct {
-	From        string // the client id that its sender gave
-	Correlation int32
-	Request     request.Request
-	// Reply sends the answer. It may be called at any time, by anybody, once; it does not block. An
-	// answer to a connection that is gone is dropped.
+// IncomingRequest is a decoded Kafka request that a Server passes to its handler.
+type IncomingRequest struct {
+	ClientID      string
+	CorrelationID int32
+	Request       request.Request
+	// Reply queues the response without blocking. Call it at most once, from any goroutine. The
+	// response is dropped if the connection has closed.
 	Reply func(request.Response)
 }
 
-// Server takes connections on one listener and hands on what comes over them.
+// Server serves the Kafka protocol on one listener.
 type Server struct {
-	handle func(Received)
+	handle func(IncomingRequest)
 
-	mu     sync.Mutex
-	l      net.Listener
-	conns  map[net.Conn]struct{}
-	closed bool
+	mu       sync.Mutex
+	listener net.Listener
+	conns    map[net.Conn]struct{}
+	closed   bool
 }
 
-// NewServer makes a server. handle gets the requests of each connection one after the other.
-func NewServer(handle func(Received)) *Server {
+// NewServer returns a server that calls handle for each request. Calls are sequential within a
+// connection and concurrent across connections.
+func NewServer(handle func(IncomingRequest)) *Server {
 	return &Server{handle: handle, conns: map[net.Conn]struct{}{}}
 }
 
-// Serve takes connections until Close; then it reports nil.
+// Serve accepts connections on l. It returns nil after Close.
 func (s *Server) Serve(l net.Listener) error {
 	s.mu.Lock()
-	s.l = l
+	s.listener = l
 	closed := s.closed
 	s.mu.Unlock()
 	if closed {
@@ -52,7 +54,7 @@ func (s *Server) Serve(l net.Listener) error {
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("cannot take connections on %s: %w", l.Addr(), err)
+			return fmt.Errorf("accept on %s: %w", l.Addr(), err)
 		}
 		s.mu.Lock()
 		closed := s.closed
@@ -68,38 +70,37 @@ func (s *Server) Serve(l net.Listener) error {
 	}
 }
 
-// Addr is where the server listens, nil before Serve.
+// Addr returns the listener's address, or nil before Serve is called.
 func (s *Server) Addr() net.Addr {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.l == nil {
+	if s.listener == nil {
 		return nil
 	}
-	return s.l.Addr()
+	return s.listener.Addr()
 }
 
-// Close ends the listener and all connections.
+// Close closes the listener and all connections.
 func (s *Server) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.closed = true
-	if s.l != nil {
-		s.l.Close()
+	if s.listener != nil {
+		s.listener.Close()
 	}
 	for c := range s.conns {
 		c.Close()
 	}
 }
 
-// serve reads one connection to its end. What cannot be read or is not spoken closes it, as Kafka
-// does.
+// serve handles one connection. Like Kafka, it disconnects on a malformed or unsupported request.
 func (s *Server) serve(c net.Conn) {
-	out := newOutbox()
+	out := newWriteQueue()
 	go func() {
-		_ = out.write(c) // a broken connection is noticed by the reader
+		_ = out.writeTo(c) // The reader detects a broken connection.
 		c.Close()
 	}()
-	for s.next(c, out) == nil {
+	for s.readRequest(c, out) == nil {
 	}
 	out.finish()
 	s.mu.Lock()
@@ -107,8 +108,8 @@ func (s *Server) serve(c net.Conn) {
 	s.mu.Unlock()
 }
 
-// next reads and hands on one request.
-func (s *Server) next(c net.Conn, out *outbox) error {
+// readRequest reads and dispatches one request.
+func (s *Server) readRequest(c net.Conn, out *writeQueue) error {
 	frame, err := readFrame(c)
 	if err != nil {
 		return err
@@ -117,46 +118,52 @@ func (s *Server) next(c net.Conn, out *outbox) error {
 	if err != nil {
 		return err
 	}
-	if h.key == apiVersions {
-		out.put(appendResponse(nil, h.correlation, supported(h.version)))
+	if h.key == apiVersionsKey {
+		out.put(appendResponse(nil, h.correlation, apiVersionsResponse(h.version)))
 		return nil
 	}
-	if v, spoken := versions[h.key]; !spoken || v != h.version {
-		return fmt.Errorf("%s v%d is not spoken here", kmsg.NameForKey(h.key), h.version)
+	if v, supported := versions[h.key]; !supported || v != h.version {
+		return fmt.Errorf("%s v%d is not supported", kmsg.NameForKey(h.key), h.version)
 	}
-	k, err := parseBody(h, rest)
+	msg, err := parseBody(h, rest)
 	if err != nil {
 		return err
 	}
-	r, err := DecodeRequest(k)
+	r, err := DecodeRequest(msg)
 	if err != nil {
 		return err
 	}
-	s.handle(Received{From: h.client, Correlation: h.correlation, Request: r, Reply: func(answer request.Response) {
-		k, err := EncodeResponse(r, answer)
-		if err != nil {
-			out.finish() // our own mistake; the sender sees a broken connection instead of waiting for ever
-			return
-		}
-		out.put(appendResponse(nil, h.correlation, k))
-	}})
+	s.handle(IncomingRequest{
+		ClientID:      h.client,
+		CorrelationID: h.correlation,
+		Request:       r,
+		Reply: func(response request.Response) {
+			msg, err := EncodeResponse(r, response)
+			if err != nil {
+				out.finish() // The handler has a bug. Disconnect so that the client does not hang.
+				return
+			}
+			out.put(appendResponse(nil, h.correlation, msg))
+		},
+	})
 	return nil
 }
 
-// unsupportedVersion is Kafka's error code for a version that a broker does not know.
+// unsupportedVersion is Kafka's UNSUPPORTED_VERSION error code.
 const unsupportedVersion int16 = 35
 
-// supported is the answer to ApiVersions: of an unknown version, version 0 with an error. Kafka:
-// ApiVersionsResponse.
-func supported(version int16) *kmsg.ApiVersionsResponse {
-	k := kmsg.NewPtrApiVersionsResponse()
-	if k.Version = version; version < 0 || version > maxApiVersions {
-		k.Version, k.ErrorCode = 0, unsupportedVersion
+// apiVersionsResponse lists the supported APIs. If the request's version is unknown, it reports an
+// error in version 0, which every client can parse.
+func apiVersionsResponse(version int16) *kmsg.ApiVersionsResponse {
+	msg := kmsg.NewPtrApiVersionsResponse()
+	if msg.Version = version; version < 0 || version > apiVersionsMaxVersion {
+		msg.Version, msg.ErrorCode = 0, unsupportedVersion
 	}
-	for _, key := range kafka.SortedKeys(versions) {
-		k.ApiKeys = append(k.ApiKeys,
+	for _, key := range slices.Sorted(maps.Keys(versions)) {
+		msg.ApiKeys = append(msg.ApiKeys,
 			kmsg.ApiVersionsResponseApiKey{ApiKey: key, MinVersion: versions[key], MaxVersion: versions[key]})
 	}
-	k.ApiKeys = append(k.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: apiVersions, MaxVersion: maxApiVersions})
-	return k
+	msg.ApiKeys = append(msg.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: apiVersionsKey,
+		MaxVersion: apiVersionsMaxVersion})
+	return msg
 }

@@ -1,6 +1,7 @@
 package kafkawire
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -9,12 +10,13 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// topicTimeoutMS is how long a request about topics may wait for its outcome. Kafka: AdminClient's
-// default.api.timeout.ms.
-const topicTimeoutMS = 60_000
+// This file encodes and decodes CreateTopics, DeleteTopics and CreatePartitions.
+
+// adminTimeoutMS is the timeout sent in admin requests, the default of default.api.timeout.ms.
+const adminTimeoutMS = 60_000
 
 func encodeCreateTopics(r request.CreateTopics) *kmsg.CreateTopicsRequest {
-	k := &kmsg.CreateTopicsRequest{TimeoutMillis: topicTimeoutMS}
+	msg := &kmsg.CreateTopicsRequest{TimeoutMillis: adminTimeoutMS}
 	for _, t := range r.Topics {
 		topic := kmsg.CreateTopicsRequestTopic{
 			Topic:             t.Name,
@@ -23,32 +25,32 @@ func encodeCreateTopics(r request.CreateTopics) *kmsg.CreateTopicsRequest {
 		}
 		for i, replicas := range t.Assignment {
 			topic.ReplicaAssignment = append(topic.ReplicaAssignment,
-				kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(i), Replicas: numbers(replicas)})
+				kmsg.CreateTopicsRequestTopicReplicaAssignment{Partition: int32(i), Replicas: encodeIDs(replicas)})
 		}
 		for _, e := range t.Config {
 			topic.Configs = append(topic.Configs, kmsg.CreateTopicsRequestTopicConfig{Name: e.Key, Value: &e.Value})
 		}
-		k.Topics = append(k.Topics, topic)
+		msg.Topics = append(msg.Topics, topic)
 	}
-	return k
+	return msg
 }
 
-func decodeCreateTopics(k *kmsg.CreateTopicsRequest) (request.CreateTopics, error) {
+func decodeCreateTopics(msg *kmsg.CreateTopicsRequest) (request.CreateTopics, error) {
 	var r request.CreateTopics
-	if k.ValidateOnly {
-		return r, fmt.Errorf("CreateTopics with validateOnly is not supported")
+	if msg.ValidateOnly {
+		return r, errors.New("CreateTopics with validateOnly is not supported")
 	}
-	for _, t := range k.Topics {
+	for _, t := range msg.Topics {
 		topic := request.NewTopic{Name: t.Topic, NumPartitions: t.NumPartitions, ReplicationFactor: t.ReplicationFactor}
 		if n := len(t.ReplicaAssignment); n > 0 {
 			topic.Assignment = make([][]kafka.BrokerID, n)
 		}
 		for _, a := range t.ReplicaAssignment {
 			if a.Partition < 0 || int(a.Partition) >= len(topic.Assignment) || topic.Assignment[a.Partition] != nil {
-				return r, fmt.Errorf("CreateTopics assigns partition %d of topic %s, but its "+
-					"partitions are not 0 to %d, each once", a.Partition, t.Topic, len(topic.Assignment)-1)
+				return r, fmt.Errorf("CreateTopics: invalid or duplicate partition %d of topic %s "+
+					"(want 0 to %d)", a.Partition, t.Topic, len(topic.Assignment)-1)
 			}
-			topic.Assignment[a.Partition] = append([]kafka.BrokerID{}, brokers(a.Replicas)...)
+			topic.Assignment[a.Partition] = append([]kafka.BrokerID{}, decodeIDs(a.Replicas)...)
 		}
 		for _, e := range t.Configs {
 			entry := request.ConfigEntry{Key: e.Name}
@@ -63,59 +65,59 @@ func decodeCreateTopics(k *kmsg.CreateTopicsRequest) (request.CreateTopics, erro
 }
 
 func encodeDeleteTopics(r request.DeleteTopics) *kmsg.DeleteTopicsRequest {
-	return &kmsg.DeleteTopicsRequest{TopicNames: r.Topics, TimeoutMillis: topicTimeoutMS}
+	return &kmsg.DeleteTopicsRequest{TopicNames: r.Topics, TimeoutMillis: adminTimeoutMS}
 }
 
 func encodeCreatePartitions(r request.CreatePartitions) *kmsg.CreatePartitionsRequest {
-	k := &kmsg.CreatePartitionsRequest{TimeoutMillis: topicTimeoutMS}
+	msg := &kmsg.CreatePartitionsRequest{TimeoutMillis: adminTimeoutMS}
 	for _, t := range r.Topics {
 		topic := kmsg.CreatePartitionsRequestTopic{Topic: t.Name, Count: t.Count}
 		for _, replicas := range t.Assignment {
 			topic.Assignment = append(topic.Assignment,
-				kmsg.CreatePartitionsRequestTopicAssignment{Replicas: numbers(replicas)})
+				kmsg.CreatePartitionsRequestTopicAssignment{Replicas: encodeIDs(replicas)})
 		}
-		k.Topics = append(k.Topics, topic)
+		msg.Topics = append(msg.Topics, topic)
 	}
-	return k
+	return msg
 }
 
-func decodeCreatePartitions(k *kmsg.CreatePartitionsRequest) (request.CreatePartitions, error) {
+func decodeCreatePartitions(msg *kmsg.CreatePartitionsRequest) (request.CreatePartitions, error) {
 	var r request.CreatePartitions
-	if k.ValidateOnly {
-		return r, fmt.Errorf("CreatePartitions with validateOnly is not supported")
+	if msg.ValidateOnly {
+		return r, errors.New("CreatePartitions with validateOnly is not supported")
 	}
-	for _, t := range k.Topics {
+	for _, t := range msg.Topics {
 		topic := request.NewPartitions{Name: t.Topic, Count: t.Count}
 		for _, a := range t.Assignment {
-			topic.Assignment = append(topic.Assignment, brokers(a.Replicas))
+			topic.Assignment = append(topic.Assignment, decodeIDs(a.Replicas))
 		}
 		r.Topics = append(r.Topics, topic)
 	}
 	return r, nil
 }
 
-// topicResults are the results with the error of the whole answer given to each topic of the
-// request.
-func topicResults(names []string, answer request.TopicResponse) []request.TopicResult {
-	if answer.Error == kafka.NONE {
-		return answer.Topics
+// topicResults returns the per-topic results. The wire format has no top-level error, so such an
+// error is repeated for each topic.
+func topicResults(names []string, response request.TopicResponse) []request.TopicResult {
+	if response.Error == kafka.NONE {
+		return response.Topics
 	}
 	var out []request.TopicResult
 	for _, name := range names {
-		out = append(out, request.TopicResult{Name: name, Error: answer.Error})
+		out = append(out, request.TopicResult{Name: name, Error: response.Error})
 	}
 	return out
 }
 
-// message is Kafka's sentence, null for none.
-func message(text string) *string {
+// nullableString encodes the empty string as null.
+func nullableString(text string) *string {
 	if text == "" {
 		return nil
 	}
 	return &text
 }
 
-func result(name *string, code int16, text *string) request.TopicResult {
+func topicResult(name *string, code int16, text *string) request.TopicResult {
 	r := request.TopicResult{Error: kafka.Error(code)}
 	if name != nil {
 		r.Name = *name
@@ -126,64 +128,70 @@ func result(name *string, code int16, text *string) request.TopicResult {
 	return r
 }
 
-func encodeCreateTopicsResponse(r request.CreateTopics, answer request.TopicResponse) *kmsg.CreateTopicsResponse {
-	k := &kmsg.CreateTopicsResponse{}
+func encodeCreateTopicsResponse(r request.CreateTopics, response request.TopicResponse) *kmsg.CreateTopicsResponse {
+	msg := &kmsg.CreateTopicsResponse{}
 	var names []string
 	for _, t := range r.Topics {
 		names = append(names, t.Name)
 	}
-	for _, t := range topicResults(names, answer) {
+	for _, t := range topicResults(names, response) {
 		topic := kmsg.NewCreateTopicsResponseTopic()
-		topic.Topic, topic.ErrorCode, topic.ErrorMessage = t.Name, int16(t.Error), message(t.Message)
-		k.Topics = append(k.Topics, topic)
+		topic.Topic, topic.ErrorCode, topic.ErrorMessage = t.Name, int16(t.Error), nullableString(t.Message)
+		msg.Topics = append(msg.Topics, topic)
 	}
-	return k
+	return msg
 }
 
-func decodeCreateTopicsResponse(k *kmsg.CreateTopicsResponse) request.TopicResponse {
-	answer := request.TopicResponse{Of: request.CreateTopics{}.Kind()}
-	for _, t := range k.Topics {
-		answer.Topics = append(answer.Topics, result(&t.Topic, t.ErrorCode, t.ErrorMessage))
+func decodeCreateTopicsResponse(msg *kmsg.CreateTopicsResponse) request.TopicResponse {
+	response := request.TopicResponse{Of: request.CreateTopics{}.Kind()}
+	for _, t := range msg.Topics {
+		response.Topics = append(response.Topics, topicResult(&t.Topic, t.ErrorCode, t.ErrorMessage))
 	}
-	return answer
+	return response
 }
 
-func encodeDeleteTopicsResponse(r request.DeleteTopics, answer request.TopicResponse) *kmsg.DeleteTopicsResponse {
-	k := &kmsg.DeleteTopicsResponse{}
-	for _, t := range topicResults(r.Topics, answer) {
-		k.Topics = append(k.Topics, kmsg.DeleteTopicsResponseTopic{Topic: &t.Name,
-			ErrorCode: int16(t.Error), ErrorMessage: message(t.Message)})
+func encodeDeleteTopicsResponse(r request.DeleteTopics, response request.TopicResponse) *kmsg.DeleteTopicsResponse {
+	msg := &kmsg.DeleteTopicsResponse{}
+	for _, t := range topicResults(r.Topics, response) {
+		msg.Topics = append(msg.Topics, kmsg.DeleteTopicsResponseTopic{
+			Topic:        &t.Name,
+			ErrorCode:    int16(t.Error),
+			ErrorMessage: nullableString(t.Message),
+		})
 	}
-	return k
+	return msg
 }
 
-func decodeDeleteTopicsResponse(k *kmsg.DeleteTopicsResponse) request.TopicResponse {
-	answer := request.TopicResponse{Of: request.DeleteTopics{}.Kind()}
-	for _, t := range k.Topics {
-		answer.Topics = append(answer.Topics, result(t.Topic, t.ErrorCode, t.ErrorMessage))
+func decodeDeleteTopicsResponse(msg *kmsg.DeleteTopicsResponse) request.TopicResponse {
+	response := request.TopicResponse{Of: request.DeleteTopics{}.Kind()}
+	for _, t := range msg.Topics {
+		response.Topics = append(response.Topics, topicResult(t.Topic, t.ErrorCode, t.ErrorMessage))
 	}
-	return answer
+	return response
 }
 
 func encodeCreatePartitionsResponse(
-	r request.CreatePartitions, answer request.TopicResponse,
+	r request.CreatePartitions, response request.TopicResponse,
 ) *kmsg.CreatePartitionsResponse {
-	k := &kmsg.CreatePartitionsResponse{}
+	msg := &kmsg.CreatePartitionsResponse{}
 	var names []string
 	for _, t := range r.Topics {
 		names = append(names, t.Name)
 	}
-	for _, t := range topicResults(names, answer) {
-		k.Topics = append(k.Topics, kmsg.CreatePartitionsResponseTopic{Topic: t.Name,
-			ErrorCode: int16(t.Error), ErrorMessage: message(t.Message)})
+	for _, t := range topicResults(names, response) {
+		msg.Topics = append(msg.Topics, kmsg.CreatePartitionsResponseTopic{
+			Topic:        t.Name,
+			ErrorCode:    int16(t.Error),
+			ErrorMessage: nullableString(t.Message),
+		})
 	}
-	return k
+	return msg
 }
 
-func decodeCreatePartitionsResponse(k *kmsg.CreatePartitionsResponse) request.TopicResponse {
-	answer := request.TopicResponse{Of: request.CreatePartitions{}.Kind()}
-	for _, t := range k.Topics {
-		answer.Topics = append(answer.Topics, result(&t.Topic, t.ErrorCode, t.ErrorMessage))
+func decodeCreatePartitionsResponse(msg *kmsg.CreatePartitionsResponse) request.TopicResponse {
+	response := request.TopicResponse{Of: request.CreatePartitions{}.Kind()}
+	for _, t := range msg.Topics {
+		response.Topics = append(response.Topics, topicResult(&t.Topic, t.ErrorCode, t.ErrorMessage))
 	}
-	return answer
+	return response
 }

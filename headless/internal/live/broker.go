@@ -3,54 +3,62 @@ package live
 import (
 	"fmt"
 	"net"
-	"time"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/server"
-	"controllerscope/core/zk"
 	"controllerscope/headless/internal/kafkawire"
 	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/zkreal"
 )
 
-// BrokerConfig is what one broker process is started with.
+// BrokerConfig configures a broker that runs in real time.
 type BrokerConfig struct {
 	ID       kafka.BrokerID
-	Listener net.Listener      // on loopback; its address is advertised
-	Props    map[string]string // server.properties, under Kafka's names
+	Listener net.Listener      // a TCP listener, whose address is advertised
+	Props    map[string]string // server.properties
 	Address  zkreal.Address
-	Dial     zkreal.Dialer // to ZooKeeper; nil is TCP
-	Recorder *Recorder     // nil records nothing
-	Hear     Hear
-	// Batch, if set, sees every batch of requests to ZooKeeper once it is answered, with the lane
-	// of the thread that sent it and when it did. It runs under the process's lock.
-	Batch func(lane string, ops []zk.Op, began time.Time)
+	Dial     zkreal.Dialer // connects to ZooKeeper; nil means TCP
+	Recorder *Recorder     // optional
+	Observe  Observer
 }
 
 // Broker is a running broker process.
 type Broker struct {
 	*Process
-	server *server.Server
-	zk     *connector
-	net    *network
-	wire   *kafkawire.Server
-	ended  chan struct{} // closed when the process is no more
-	why    string
+	server     *server.Server
+	zk         *connector
+	net        *network
+	wire       *kafkawire.Server
+	done       chan struct{} // closed when the broker has exited
+	exitReason string
 }
 
-// StartBroker starts a process: its server, the ZooKeeper client and what it listens on.
+// StartBroker starts a broker and returns without waiting for it to register in ZooKeeper.
 func StartBroker(c BrokerConfig) *Broker {
-	p := newProcess(c.ID.String(), c.Recorder, c.Hear)
-	b := &Broker{Process: p, zk: newConnector(p, c.Address, c.Dial), net: newNetwork(p), ended: make(chan struct{})}
-	b.zk.batch = c.Batch
-	at := c.Listener.Addr().(*net.TCPAddr)
-	b.server = server.New(server.Config{ID: c.ID, Props: c.Props, Disk: broker.NewDisk(1), Endpoints: []kafka.Endpoint{{
-		Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: at.IP.String(), Port: int32(at.Port)}},
-		PruneDeletedPartitions: true}, p, b.zk, b.net)
-	b.wire = kafkawire.NewServer(func(x kafkawire.Received) { p.receive(b.server, c.ID, x) })
-	p.settled = b.settle
+	p := newProcess(c.ID.String(), c.Recorder, c.Observe)
+	b := &Broker{
+		Process: p,
+		zk:      newConnector(p, c.Address, c.Dial),
+		net:     newNetwork(p),
+		done:    make(chan struct{}),
+	}
+	addr := c.Listener.Addr().(*net.TCPAddr)
+	b.server = server.New(server.Config{
+		ID:    c.ID,
+		Props: c.Props,
+		Disk:  broker.NewDisk(1),
+		Endpoints: []kafka.Endpoint{{
+			Listener: "PLAINTEXT",
+			Protocol: "PLAINTEXT",
+			Host:     addr.IP.String(),
+			Port:     int32(addr.Port),
+		}},
+		PruneDeletedPartitions: true,
+	}, p, b.zk, b.net)
+	b.wire = kafkawire.NewServer(func(x kafkawire.IncomingRequest) { p.receive(b.server, c.ID, x) })
+	p.beforeUnlock = b.checkExited
 	go func() {
 		if err := b.wire.Serve(c.Listener); err != nil {
 			b.fail(err)
@@ -58,39 +66,44 @@ func StartBroker(c BrokerConfig) *Broker {
 	}()
 	p.lock()
 	defer p.unlock()
-	p.on(&cursor{lane: p.name}, b.server.Start)
+	p.withCursor(&cursor{thread: p.name}, b.server.Start)
 	return b
 }
 
-// settle takes the process away once its server has ended. The lock is held.
-func (b *Broker) settle() {
+// checkExited terminates the process if its server has exited. The caller must hold the lock.
+func (b *Broker) checkExited() {
 	if done, why := b.server.Exited(); done {
-		b.why = redact.Text(why)
-		b.takeAway()
+		b.exitReason = redact.Text(why)
+		b.terminate()
 	}
 }
 
-// takeAway ends everything that runs in the process. Its session, if it is still open, is left to
-// expire. The lock is held.
-func (b *Broker) takeAway() {
-	if b.dead {
+// terminate stops all threads, timers and connections. An open ZooKeeper session is left to expire.
+// The caller must hold the lock.
+func (b *Broker) terminate() {
+	if b.exited {
 		return
 	}
 	if b.Tracing() {
-		b.on(&cursor{lane: b.name, prev: b.last}, func() {
-			b.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + b.name, Msg: "world.process-ended",
-				Args: []env.Field{env.Arg("broker", b.name)}, Changes: b.gone()})
+		b.withCursor(&cursor{thread: b.name, causes: b.last}, func() {
+			b.Trace(env.TraceEvent{
+				Kind:    env.BrokerState,
+				Entity:  "broker " + b.name,
+				Msg:     "world.process-ended",
+				Args:    []env.Field{env.Arg("broker", b.name)},
+				Changes: b.exitChanges(),
+			})
 		})
 	}
-	b.end()
+	b.exit()
 	b.net.abort()
 	b.wire.Close()
-	b.zk.sever()
-	close(b.ended)
+	b.zk.abort()
+	close(b.done)
 }
 
-// gone removes from the document what a process showed of itself.
-func (b *Broker) gone() []env.Change {
+// exitChanges returns the changes that clear the broker's in-memory state from the state document.
+func (b *Broker) exitChanges() []env.Change {
 	var out []env.Change
 	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
 		"config", "notices", "layers", "timer"} {
@@ -102,43 +115,42 @@ func (b *Broker) gone() []env.Change {
 	return append(out, env.Set(int64(0), "broker", b.name, "state"), env.Set(false, "broker", b.name, "up"))
 }
 
-// fail ends the process because something that it cannot do without is gone.
+// fail terminates the broker after a fatal error.
 func (b *Broker) fail(err error) {
 	b.lock()
 	defer b.unlock()
-	if !b.dead {
-		b.why = fmt.Sprint(err)
-		b.takeAway()
+	if !b.exited {
+		b.exitReason = fmt.Sprint(err)
+		b.terminate()
 	}
 }
 
-// Stop begins the shutdown, as the signal SIGTERM does. Ended says when it is done.
+// Stop begins a graceful shutdown, like SIGTERM. Use Done to wait for it.
 func (b *Broker) Stop() {
-	b.enter(cursor{lane: b.name}, b.server.Stop)
+	b.runCallback(cursor{thread: b.name}, b.server.Stop)
 }
 
-// Kill ends the process at once: nothing is closed, its session is left to expire.
+// Kill terminates the broker immediately, like SIGKILL. Its ZooKeeper session is left to expire.
 func (b *Broker) Kill() {
 	b.lock()
 	defer b.unlock()
-	b.why = "killed"
-	b.takeAway()
+	b.exitReason = "killed"
+	b.terminate()
 }
 
-// Ended is closed when the process is no more; Why then says why it ended by itself, "" after a
-// normal stop.
-func (b *Broker) Ended() <-chan struct{} { return b.ended }
+// Done returns a channel that is closed when the broker has exited.
+func (b *Broker) Ended() <-chan struct{} { return b.done }
 
-// Why says why the process ended.
+// ExitReason returns the reason for an abnormal exit, or "" if there was none.
 func (b *Broker) Why() string {
 	b.lock()
 	defer b.unlock()
-	return b.why
+	return b.exitReason
 }
 
-// See looks at the server under the process's lock. look must not block or keep what it sees.
-func (b *Broker) See(look func(*server.Server)) {
+// Inspect calls f with the process lock held. f must not block or retain the server.
+func (b *Broker) Inspect(f func(*server.Server)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	look(b.server)
+	f(b.server)
 }

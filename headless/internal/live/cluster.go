@@ -16,39 +16,38 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
-// ErrPort is wrapped by the error for a port that cannot be listened on.
+// ErrListen indicates that a broker in the cluster could not bind its port.
 var ErrPort = errors.New("cannot listen")
 
-// Config is what a cluster is started with.
+// Config configures a cluster.
 type Config struct {
 	Brokers    []kafka.BrokerID
-	ZK         string            // connection string; "" is the emulator in this process
-	ListenBase int               // broker N listens on 127.0.0.1:ListenBase+N; 0 takes free ports
-	Props      map[string]string // server.properties of all brokers
-	// Record makes the recorder. It is called once the configuration, ZooKeeper and the ports are
-	// in order, so that a start that fails writes nothing; nil records nothing.
+	ZK         string            // ZooKeeper connect string; "" starts an in-process emulator
+	ListenBase int               // broker N listens on 127.0.0.1:ListenBase+N; 0 picks free ports
+	Props      map[string]string // server.properties, shared by all brokers
+	// Record, if set, creates the recorder. It is called after all other startup checks, so that a
+	// failed start does not write a trace file.
 	Record func() (*Recorder, error)
-	// Hear hears the notes of all brokers, each broker's under its own lock, so several at a time;
-	// nil for nobody.
-	Hear func(broker kafka.BrokerID, lane string, n env.TraceEvent)
+	// Observe, if set, receives every broker's trace events as described for [Observer]. Different
+	// brokers call it concurrently.
+	Hear func(broker kafka.BrokerID, thread string, event env.TraceEvent)
 }
 
-// Cluster is the brokers of one operating-system process. Stop must be called.
+// Cluster is a set of brokers in one OS process. Call Stop to release its resources.
 type Cluster struct {
 	Brokers  []*Broker
-	Recorder *Recorder // nil without a recording
+	Recorder *Recorder // nil unless Config.Record is set
 	emulator *zkserver.Server
 }
 
-// Start checks ZooKeeper, takes the ports and starts the brokers. Errors wrap zkreal.ErrServer or
-// ErrPort when something outside is missing; any other is a fault of the configuration, also
-// zkreal.ErrNotOurs.
+// Start prepares ZooKeeper, binds the ports and starts the brokers. The error wraps
+// zkreal.ErrServer if ZooKeeper is unavailable, or ErrListen if a port is.
 func Start(c Config) (*Cluster, error) {
 	if err := server.CheckProps(c.Props); err != nil {
 		return nil, err
 	}
 	cluster := &Cluster{}
-	address, dial, err := cluster.zookeeper(c.ZK)
+	address, dial, err := cluster.prepareZooKeeper(c.ZK)
 	if err != nil {
 		return nil, err
 	}
@@ -62,9 +61,9 @@ func Start(c Config) (*Cluster, error) {
 		return nil, errors.Join(err, cluster.closeEmulator())
 	}
 	for i, id := range c.Brokers {
-		var hear Hear
+		var observe Observer
 		if c.Hear != nil {
-			hear = func(lane string, n env.TraceEvent) { c.Hear(id, lane, n) }
+			observe = func(thread string, event env.TraceEvent) { c.Hear(id, thread, event) }
 		}
 		cluster.Brokers = append(cluster.Brokers, StartBroker(BrokerConfig{
 			ID:       id,
@@ -73,14 +72,15 @@ func Start(c Config) (*Cluster, error) {
 			Address:  address,
 			Dial:     dial,
 			Recorder: cluster.Recorder,
-			Hear:     hear,
+			Observe:  observe,
 		}))
 	}
 	return cluster, nil
 }
 
-// zookeeper is a real ensemble with our mark in its chroot, or the emulator over a pipe.
-func (c *Cluster) zookeeper(connect string) (zkreal.Address, zkreal.Dialer, error) {
+// prepareZooKeeper claims the chroot on a real ensemble, or starts the emulator if connect is
+// empty. The emulator is reached through a pipe, so its address is only a placeholder.
+func (c *Cluster) prepareZooKeeper(connect string) (zkreal.Address, zkreal.Dialer, error) {
 	if connect != "" {
 		a, err := zkreal.ParseAddress(connect)
 		if err == nil {
@@ -100,7 +100,7 @@ func (c *Cluster) closeEmulator() error {
 	return c.emulator.Close()
 }
 
-// listen takes one port a broker, all of them or none.
+// listen binds one port per broker. On error it releases those already bound.
 func listen(c Config) ([]net.Listener, error) {
 	var out []net.Listener
 	for _, id := range c.Brokers {
@@ -124,67 +124,66 @@ func closeAll(listeners []net.Listener) {
 	}
 }
 
-// Controller is the broker of this cluster that takes itself for the controller, nil when none
-// does.
+// Controller returns a running broker that considers itself the active controller, or nil.
 func (c *Cluster) Controller() *Broker {
 	for _, b := range c.Brokers {
 		active := false
-		b.See(func(s *server.Server) { active = s.Controller().IsActive() && s.State() == server.Running })
-		if active && !b.over() {
+		b.Inspect(func(s *server.Server) { active = s.Controller().IsActive() && s.State() == server.Running })
+		if active && !b.hasExited() {
 			return b
 		}
 	}
 	return nil
 }
 
-// over reports whether the process is no more.
-func (b *Broker) over() bool {
+func (b *Broker) hasExited() bool {
 	select {
-	case <-b.ended:
+	case <-b.done:
 		return true
 	default:
 		return false
 	}
 }
 
-// How long a broker may take to stop: with a connection to ZooKeeper, and without one.
+// A stopping broker is killed after shutdownTimeout, or earlier if a periodic check finds it
+// disconnected from ZooKeeper.
 const (
-	stopLimit = 2 * time.Minute
-	cutLimit  = 5 * time.Second
+	shutdownTimeout         = 2 * time.Minute
+	connectionCheckInterval = 5 * time.Second
 )
 
-// Stop shuts the brokers down as SIGTERM does, the controller last, so that it can relieve the
-// others of their leaderships, and returns when all have ended. A broker that cannot end because
-// ZooKeeper is gone is killed; the error names it and wraps zkreal.ErrServer.
+// Stop shuts down all brokers gracefully and waits for them. The controller goes last so that it
+// can serve the others' controlled shutdown requests. A broker that cannot finish is killed, and
+// the error then wraps zkreal.ErrServer.
 func (c *Cluster) Stop() error {
 	last := c.Controller()
 	var all sync.WaitGroup
 	errs := make([]error, len(c.Brokers)+1)
 	for i, b := range c.Brokers {
 		if b != last {
-			all.Go(func() { errs[i] = b.stop() })
+			all.Go(func() { errs[i] = b.stopAndWait() })
 		}
 	}
 	all.Wait()
 	if last != nil {
-		errs[len(c.Brokers)] = last.stop()
+		errs[len(c.Brokers)] = last.stopAndWait()
 	}
 	return errors.Join(errors.Join(errs...), c.closeEmulator())
 }
 
-func (b *Broker) stop() error {
+func (b *Broker) stopAndWait() error {
 	b.Stop()
-	begun := time.NewTimer(cutLimit)
-	limit := time.NewTimer(stopLimit)
-	defer begun.Stop()
+	check := time.NewTimer(connectionCheckInterval)
+	limit := time.NewTimer(shutdownTimeout)
+	defer check.Stop()
 	defer limit.Stop()
 	for {
 		select {
-		case <-b.ended:
+		case <-b.done:
 			return nil
-		case <-begun.C:
+		case <-check.C:
 			if b.zk.connected() {
-				begun.Reset(cutLimit)
+				check.Reset(connectionCheckInterval)
 				continue
 			}
 		case <-limit.C:

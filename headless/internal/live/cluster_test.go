@@ -23,34 +23,34 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
-// patience bounds every wait for a condition.
-const patience = 2 * time.Minute
+// waitTimeout bounds every wait in the real-time cluster tests. Only a failing test reaches it.
+const waitTimeout = 2 * time.Minute
 
-func eventually(t *testing.T, what string, holds func() bool) {
+func eventually(t *testing.T, what string, condition func() bool) {
 	t.Helper()
-	require.Eventually(t, holds, patience, 5*time.Millisecond, what)
+	require.Eventually(t, condition, waitTimeout, 5*time.Millisecond, what)
 }
 
-// file is what a recording is written to.
-type file struct {
-	mu sync.Mutex
-	b  bytes.Buffer
+// traceBuffer is an in-memory trace file that is safe for concurrent writes.
+type traceBuffer struct {
+	mu     sync.Mutex
+	buffer bytes.Buffer
 }
 
-func (f *file) Write(p []byte) (int, error) {
+func (f *traceBuffer) Write(p []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.b.Write(p)
+	return f.buffer.Write(p)
 }
 
 // start runs a recorded cluster on the built-in ZooKeeper emulator.
-func start(t *testing.T, ids ...kafka.BrokerID) (*Cluster, *file) {
+func start(t *testing.T, ids ...kafka.BrokerID) (*Cluster, *traceBuffer) {
 	t.Helper()
-	f := &file{}
+	f := &traceBuffer{}
 	return startCluster(t, Config{Brokers: ids, Record: f.newRecorder}), f
 }
 
-func (f *file) newRecorder() (*Recorder, error) { return NewRecorder(f, "test") }
+func (f *traceBuffer) newRecorder() (*Recorder, error) { return NewRecorder(f, "test") }
 
 // startCluster starts a cluster and waits until every broker knows about all the others. It uses
 // the longest session timeout that the emulator grants, so that a slow machine loses no sessions.
@@ -68,7 +68,7 @@ func startCluster(t *testing.T, config Config) *Cluster {
 	t.Cleanup(func() { _ = c.Stop() })
 	for _, b := range c.Brokers {
 		eventually(t, "broker "+b.name+" is ready", func() (ready bool) {
-			b.See(func(s *server.Server) {
+			b.Inspect(func(s *server.Server) {
 				ready = s.State() == server.Running && len(s.Broker().AliveBrokers()) == len(c.Brokers)
 			})
 			return ready && b.wire.Addr() != nil
@@ -78,11 +78,11 @@ func startCluster(t *testing.T, config Config) *Cluster {
 	return c
 }
 
-// actives counts the brokers that take themselves for the controller.
-func actives(c *Cluster) (n int) {
+// countControllers counts the brokers that consider themselves the active controller.
+func countControllers(c *Cluster) (n int) {
 	for _, b := range c.Brokers {
-		b.See(func(s *server.Server) {
-			if !b.over() && s.Controller().IsActive() {
+		b.Inspect(func(s *server.Server) {
+			if !b.hasExited() && s.Controller().IsActive() {
 				n++
 			}
 		})
@@ -90,51 +90,51 @@ func actives(c *Cluster) (n int) {
 	return n
 }
 
-// ask sends a request to a broker over the wire, as an admin client does.
-func ask(t *testing.T, b *Broker, r request.Request) request.Response {
+// roundTrip sends a request to a broker over TCP and returns the response.
+func roundTrip(t *testing.T, b *Broker, r request.Request) request.Response {
 	t.Helper()
 	at := b.wire.Addr().(*net.TCPAddr)
 	c := kafkawire.Dial(net.JoinHostPort("127.0.0.1", strconv.Itoa(at.Port)),
 		kafkawire.Options{ClientID: "admin", AskVersions: true})
 	defer c.Close()
-	answers := make(chan request.Response, 1)
-	c.Send(1, r, func(answer request.Response, err error) {
+	responses := make(chan request.Response, 1)
+	c.Send(1, r, func(response request.Response, err error) {
 		assert.NoError(t, err)
-		answers <- answer
+		responses <- response
 	})
 	select {
-	case answer := <-answers:
-		return answer
-	case <-time.After(patience):
-		require.Fail(t, "no answer to "+r.Kind())
+	case response := <-responses:
+		return response
+	case <-time.After(waitTimeout):
+		require.Fail(t, "no response to "+r.Kind())
 		return nil
 	}
 }
 
-// hosts reports whether a broker has a replica in a role.
-func hosts(b *Broker, tp kafka.TopicPartition, role string, leader kafka.BrokerID) (yes bool) {
-	b.See(func(s *server.Server) {
+// hosts reports whether b has a replica of tp with the given role and leader.
+func hosts(b *Broker, tp kafka.TopicPartition, role string, leader kafka.BrokerID) (ok bool) {
+	b.Inspect(func(s *server.Server) {
 		state, hosted := s.Broker().Hosted(tp)
-		yes = hosted && state.Role == role && state.Leader == leader
+		ok = hosted && state.Role == role && state.Leader == leader
 	})
-	return yes
+	return ok
 }
 
-var t0, t1 = kafka.TopicPartition{Topic: "t"}, kafka.TopicPartition{Topic: "t", Partition: 1}
+var partition0, partition1 = kafka.TopicPartition{Topic: "t"}, kafka.TopicPartition{Topic: "t", Partition: 1}
 
 func createTopic(t *testing.T, c *Cluster) {
 	t.Helper()
-	answer := ask(t, c.Controller(), request.CreateTopics{Topics: []request.NewTopic{{
+	response := roundTrip(t, c.Controller(), request.CreateTopics{Topics: []request.NewTopic{{
 		Name:              "t",
 		NumPartitions:     -1,
 		ReplicationFactor: -1,
 		Assignment:        [][]kafka.BrokerID{{1, 2, 3}, {2, 3, 1}},
 	}}})
-	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: "t"}}}, answer)
+	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: "t"}}}, response)
 	eventually(t, "every replica is hosted", func() bool {
 		for i, b := range c.Brokers {
 			id := kafka.BrokerID(i + 1)
-			for tp, leader := range map[kafka.TopicPartition]kafka.BrokerID{t0: 1, t1: 2} {
+			for tp, leader := range map[kafka.TopicPartition]kafka.BrokerID{partition0: 1, partition1: 2} {
 				role := broker.RoleFollower
 				if id == leader {
 					role = broker.RoleLeader
@@ -148,8 +148,8 @@ func createTopic(t *testing.T, c *Cluster) {
 	})
 }
 
-// read stops the cluster and returns its recording.
-func read(t *testing.T, c *Cluster, f *file) *trace.Trace {
+// stopAndReadTrace checks that the cluster stops cleanly and returns its trace.
+func stopAndReadTrace(t *testing.T, c *Cluster, f *traceBuffer) *trace.Trace {
 	t.Helper()
 	require.NoError(t, c.Stop())
 	for _, b := range c.Brokers {
@@ -157,31 +157,29 @@ func read(t *testing.T, c *Cluster, f *file) *trace.Trace {
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	tr, err := trace.Read("recording", f.b.Bytes())
+	tr, err := trace.Read("recording", f.buffer.Bytes())
 	require.NoError(t, err)
 	assert.False(t, tr.Torn)
 	return tr
 }
 
-// Three brokers elect exactly one controller; a topic is created over the wire; all its replicas
-// are online, in the brokers, in the controller's context and in the recording. Every step but the
-// first of a process, what an outside client asks for and what other clients wrote has a cause
-// before it.
-func TestThreeBrokers(t *testing.T) {
+// Three brokers elect one controller and bring a new topic online. The trace must show the same
+// state, with every cause preceding its effect.
+func TestClusterCreatesAndTracesTopic(t *testing.T) {
 	c, f := start(t, 1, 2, 3)
-	require.Equal(t, 1, actives(c))
+	require.Equal(t, 1, countControllers(c))
 	createTopic(t, c)
 	controller := c.Controller().name
 	other := c.Brokers[0]
 	if other == c.Controller() {
 		other = c.Brokers[1]
 	}
-	refused := ask(t, other,
+	refused := roundTrip(t, other,
 		request.CreateTopics{Topics: []request.NewTopic{{Name: "u", NumPartitions: 1, ReplicationFactor: 1}}})
 	require.Equal(t, kafka.NOT_CONTROLLER, refused.(request.TopicResponse).Topics[0].Error)
 
-	tr := read(t, c, f)
-	require.Equal(t, 1, count(tr, "elect.won"), "one election")
+	tr := stopAndReadTrace(t, c, f)
+	require.Equal(t, 1, countEvents(tr, "elect.won"), "one election")
 	at := trace.NewCursor(tr)
 	online := -1
 	for i, s := range tr.Events {
@@ -209,10 +207,10 @@ func TestThreeBrokers(t *testing.T) {
 		fromScratch.Change(change, nil)
 	}
 	diff, differs := at.Doc().FirstDifference(fromScratch)
-	require.False(t, differs, "the recorded views are those of the document: %v", diff)
+	require.False(t, differs, "recorded views differ from recomputed views: %v", diff)
 }
 
-func count(tr *trace.Trace, msg string) (n int) {
+func countEvents(tr *trace.Trace, msg string) (n int) {
 	for _, s := range tr.Events {
 		if s.Msg == msg {
 			n++
@@ -230,7 +228,7 @@ func allOnline(d *trace.Document, controller string) bool {
 	return true
 }
 
-// sessionOf is the session of a client in the document.
+// sessionOf returns a client's session ID from the state document.
 func sessionOf(d *trace.Document, client string) string {
 	for _, id := range d.Names("session") {
 		if d.Get("session", id, "client") == client {
@@ -240,16 +238,15 @@ func sessionOf(d *trace.Document, client string) string {
 	return ""
 }
 
-// withoutTopicID takes the random topic id out of a topic znode.
+// withoutTopicID removes the random topic ID from a topic znode's data.
 func withoutTopicID(data string) string {
 	i := bytes.Index([]byte(data), []byte(`"topic_id":"`))
 	return data[:i] + data[i+len(`"topic_id":"`)+22+len(`",`):]
 }
 
-// A controller that dies without a word is followed by another when its session expires; what it
-// led moves.
-func TestControllerDies(t *testing.T) {
-	zookeeper, f := startZooKeeper(t), &file{}
+// When a killed controller's session ends, another broker takes over and elects new leaders.
+func TestControllerFailover(t *testing.T) {
+	zookeeper, f := startZooKeeper(t), &traceBuffer{}
 	c := startCluster(t, Config{
 		Brokers: []kafka.BrokerID{1, 2, 3},
 		ZK:      zookeeper.connectString(),
@@ -261,15 +258,15 @@ func TestControllerDies(t *testing.T) {
 	dead.Kill()
 	<-dead.Ended()
 	zookeeper.endSession(t, session)
-	eventually(t, "another is in office", func() bool { return c.Controller() != nil })
+	eventually(t, "another broker is the controller", func() bool { return c.Controller() != nil })
 	next := c.Controller()
 	require.NotEqual(t, dead.name, next.name)
 	var epoch int32
-	next.See(func(s *server.Server) { epoch = s.Controller().Epoch() })
+	next.Inspect(func(s *server.Server) { epoch = s.Controller().Epoch() })
 	require.Equal(t, int32(2), epoch)
-	eventually(t, "no partition is led by the dead", func() bool {
+	eventually(t, "no partition is led by the killed broker", func() bool {
 		for _, b := range c.Brokers {
-			for _, tp := range []kafka.TopicPartition{t0, t1} {
+			for _, tp := range []kafka.TopicPartition{partition0, partition1} {
 				if id, _ := strconv.Atoi(dead.name); b != dead &&
 					(hosts(b, tp, broker.RoleFollower, kafka.BrokerID(id))) {
 					return false
@@ -282,13 +279,12 @@ func TestControllerDies(t *testing.T) {
 	require.NoError(t, c.Stop())
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	tr, err := trace.Read("recording", f.b.Bytes())
+	tr, err := trace.Read("recording", f.buffer.Bytes())
 	require.NoError(t, err)
-	require.Equal(t, 2, count(tr, "elect.won"))
+	require.Equal(t, 2, countEvents(tr, "elect.won"))
 }
 
-// A killed process leaves nothing running: its threads and timers end, its port is free.
-func TestKillLeavesNothing(t *testing.T) {
+func TestKillReleasesResources(t *testing.T) {
 	c, _ := start(t, 1)
 	b := c.Brokers[0]
 	addr := b.wire.Addr().String()
@@ -302,12 +298,12 @@ func TestKillLeavesNothing(t *testing.T) {
 	eventually(t, "all threads are gone", func() bool { b.mu.Lock(); defer b.mu.Unlock(); return b.threads == 0 })
 }
 
-func TestStartRefuses(t *testing.T) {
+func TestStartErrors(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer l.Close()
 	port := l.Addr().(*net.TCPAddr).Port
-	untouched := func() (*Recorder, error) { require.Fail(t, "nothing is recorded"); return nil, nil }
+	untouched := func() (*Recorder, error) { require.Fail(t, "a failed start must not record"); return nil, nil }
 	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ListenBase: port - 1, Record: untouched})
 	require.ErrorIs(t, err, ErrPort)
 	require.ErrorContains(t, err, "broker 1: cannot listen: ")

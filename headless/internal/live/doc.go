@@ -1,23 +1,22 @@
-// Package live runs Kafka processes in real time: what core/sim is to the deterministic world this
-// package is to the real one. It implements env.Env, request.Net and the recording; ZooKeeper is a
-// real client's (headless/internal/zkreal), between processes Kafka's protocol is spoken
-// (headless/internal/kafkawire). Nothing about Kafka is decided here.
+// Package live runs brokers in real time. It is the counterpart of core/sim: it supplies the same
+// Kafka code with a clock and threads (env.Env), a network (request.Net, over package kafkawire)
+// and ZooKeeper sessions (over package zkreal). It contains no Kafka logic.
 //
-// # Threads
+// # Concurrency
 //
-// Every Process has one lock. Its threads are goroutines that hold it while they run and give it up
-// only inside Do, Wait and Sleep; callbacks (watch events, answers, timers, requests) take it for
-// their whole length. Wait is a condition variable that every release of the lock signals. A
-// process that has ended never lets a thread of it come back: the goroutine ends where it waits.
+// The Kafka code assumes cooperative scheduling, so each [Process] has a single lock. A thread is a
+// goroutine that holds the lock while it runs and releases it only to block in Wait, Sleep or a
+// ZooKeeper call. Callbacks for watches, requests, responses and timers hold the lock throughout.
+// Once a process has exited, its blocked threads terminate instead of resuming.
 //
-// # What a recording holds
+// # Traces
 //
-// A Recorder takes the steps of all processes of one operating-system process. vtime_ms counts real
-// ms from its start. A process knows of ZooKeeper only what it asked: zk/PATH holds a node as it
-// was last read or written here (a later transaction is never overwritten by an earlier one), so
-// nodes that nobody here asked for are absent and changes by others appear when they are read. The
-// times of a node that was created here and not read since are absent. watch/PATH stands from the
-// read that armed it until its event. A request from another operating-system process is in the
-// document from its arrival to its answer, under the correlation id that it came with. Invariants
-// are not checked: what is seen here need not be what holds.
+// A [Recorder] merges the trace events of all brokers in one OS process. Its vtime_ms field is the
+// elapsed real time. Secrets are redacted before an event is written or observed.
+//
+// Unlike a simulation, the recorder sees ZooKeeper only through the brokers' requests. The state
+// document holds the newest version of each znode that they have read or written, so other clients'
+// changes appear only once they are read. A watch is present from the read that sets it until it
+// fires, and a request from another OS process from its arrival until its response. Because this
+// view is partial, invariants are not checked.
 package live

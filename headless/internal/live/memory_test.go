@@ -16,6 +16,7 @@ import (
 	"controllerscope/headless/internal/memtest"
 )
 
+// Creating and deleting topics must not grow the heap, whether or not names are reused.
 func TestTopicChurnDoesNotLeak(t *testing.T) {
 	if testing.Short() {
 		t.Skip("creates and deletes hundreds of topics")
@@ -34,8 +35,8 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 	config := Config{
 		Brokers: []kafka.BrokerID{1, 2},
 		Props:   map[string]string{"controlled.shutdown.enable": "false"},
-		Hear: func(_ kafka.BrokerID, _ string, note env.TraceEvent) {
-			if note.Msg == "deletion.done" {
+		Hear: func(_ kafka.BrokerID, _ string, event env.TraceEvent) {
+			if event.Msg == "deletion.done" {
 				deleted <- struct{}{}
 			}
 		},
@@ -60,7 +61,7 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 			request.CreateTopics{Topics: []request.NewTopic{topic}},
 			request.DeleteTopics{Topics: []string{topic.Name}},
 		} {
-			require.Equal(t, kafka.NONE, ask(t, c.Controller(), r).(request.TopicResponse).Topics[0].Error)
+			require.Equal(t, kafka.NONE, roundTrip(t, c.Controller(), r).(request.TopicResponse).Topics[0].Error)
 		}
 		<-deleted
 		if i >= cycles {
@@ -73,7 +74,7 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 	require.Less(t, (after-before)/cycles, limit)
 }
 
-// retainedHeap returns the live heap without what the recorder is going to release anyway.
+// retainedHeap returns the size of the live heap after compacting the recorder's document.
 func retainedHeap(r *Recorder) int {
 	if r != nil {
 		r.mu.Lock()
@@ -86,7 +87,7 @@ func retainedHeap(r *Recorder) int {
 func TestRecorderForgetsOldDeletions(t *testing.T) {
 	r, err := NewRecorder(io.Discard, "test")
 	require.NoError(t, err)
-	at := &cursor{lane: "1"}
+	at := &cursor{thread: "1"}
 	r.record(at, env.TraceEvent{Changes: []env.Change{env.Set(true, "x", "kept"), env.Set(true, "x", "gone")}})
 	r.record(at, env.TraceEvent{Changes: []env.Change{env.Unset("x", "gone")}})
 	hash := r.trace.Doc().Hash()
@@ -112,7 +113,7 @@ func TestHugePartitionCountIsRejected(t *testing.T) {
 			ReplicationFactor: 1}}},
 		request.CreatePartitions{Topics: []request.NewPartitions{{Name: "t", Count: math.MaxInt32}}},
 	} {
-		response := ask(t, c.Controller(), r).(request.TopicResponse)
+		response := roundTrip(t, c.Controller(), r).(request.TopicResponse)
 		require.Equal(t, kafka.INVALID_PARTITIONS, response.Topics[0].Error, r.Kind())
 	}
 }
@@ -120,13 +121,13 @@ func TestHugePartitionCountIsRejected(t *testing.T) {
 func TestRecorderPrunesDeletedZnodes(t *testing.T) {
 	r, err := NewRecorder(io.Discard, "test")
 	require.NoError(t, err)
-	at := &cursor{lane: "1"}
+	at := &cursor{thread: "1"}
 	respond := func(kind zk.Kind, path string, zxid int64) {
 		for range compactInterval {
 			r.record(at, env.TraceEvent{})
 		}
 		r.beginBatch()
-		r.learn(at, env.TraceEvent{}, zk.Op{Kind: kind, Path: path}, zk.Result{Path: path, Zxid: zxid}, "")
+		r.recordResult(at, env.TraceEvent{}, zk.Op{Kind: kind, Path: path}, zk.Result{Path: path, Zxid: zxid}, "")
 		r.endBatch()
 	}
 	respond(zk.Create, "/gone", 1)
@@ -139,5 +140,5 @@ func TestRecorderPrunesDeletedZnodes(t *testing.T) {
 	require.Equal(t, []string{"/kept"}, r.trace.Doc().Names("zk"))
 
 	respond(zk.Set, "/kept", 5)
-	require.Equal(t, map[string]int64{"": 5, "/kept": 5}, r.seen)
+	require.Equal(t, map[string]int64{"": 5, "/kept": 5}, r.zxids)
 }

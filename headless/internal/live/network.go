@@ -11,28 +11,28 @@ import (
 	"controllerscope/headless/internal/kafkawire"
 )
 
-// network is a process's request.Net: one connection per request.Conn, requests named on the wire
-// by one counter.
+// network implements request.Net with one TCP connection per request.Conn. It is guarded by the
+// process lock.
 type network struct {
-	p     *Process
-	conns map[request.Conn]*kafkawire.Client
-	last  int32 // correlation id
+	process       *Process
+	conns         map[request.Conn]*kafkawire.Client
+	correlationID int32 // shared by all connections
 }
 
 func newNetwork(p *Process) *network {
-	return &network{p: p, conns: map[request.Conn]*kafkawire.Client{}}
+	return &network{process: p, conns: map[request.Conn]*kafkawire.Client{}}
 }
 
-// clientID is what the process calls itself. Kafka: the client ids of ControllerChannelManager,
+// clientID returns the client ID for a connection, following Kafka's ControllerChannelManager,
 // AlterIsrManager, ReplicaFetcherBlockingSend and KafkaServer.controlledShutdown.
 func (n *network) clientID(c request.Conn) string {
 	switch c.Purpose {
 	case "alterisr":
-		return "broker-" + n.p.name + "-to-controller"
+		return "broker-" + n.process.name + "-to-controller"
 	case "fetch":
-		return "broker-" + n.p.name + "-fetcher-0"
+		return "broker-" + n.process.name + "-fetcher-0"
 	}
-	return n.p.name
+	return n.process.name
 }
 
 // Send implements request.Net.
@@ -43,35 +43,34 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 			kafkawire.Options{ClientID: n.clientID(c), AskVersions: c.Purpose == "alterisr" || c.Purpose == "api"})
 		n.conns[c] = client
 	}
-	n.last++
+	n.correlationID++
 	x := &outgoing{
-		n:      n,
-		conn:   c,
-		client: client,
-		id:     id,
-		kind:   r.Kind(),
-		key:    n.clientID(c) + "/" + strconv.Itoa(int(n.last)),
-		done:   done,
+		network: n,
+		conn:    c,
+		client:  client,
+		id:      id,
+		kind:    r.Kind(),
+		key:     requestKey(n.clientID(c), n.correlationID),
+		done:    done,
 	}
-	x.at = n.p.at.fork(x.lane())
-	if n.p.Tracing() {
-		n.p.on(&x.at, func() {
-			n.p.Trace(env.TraceEvent{
+	x.cursor = n.process.cursor.fork(x.channel())
+	if n.process.Tracing() {
+		n.process.withCursor(&x.cursor, func() {
+			n.process.Trace(env.TraceEvent{
 				Kind:    env.RequestSend,
 				Entity:  r.Kind() + " " + id,
 				Msg:     "net.send",
-				IDs:     correlation(n.last),
-				Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(c.To))}, epochs(r)...),
-				Changes: request.Leaves(r, "flight", x.lane(), id),
+				IDs:     correlation(n.correlationID),
+				Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(c.To))}, epochArgs(r)...),
+				Changes: request.Leaves(r, "flight", x.channel(), id),
 			})
 		})
-		n.p.recorder.left(x.key, x.lane(), id, x.at.prev)
+		n.process.recorder.addRequest(x.key, x.channel(), id, x.cursor.causes)
 	}
-	client.Send(n.last, r, x.answered)
+	client.Send(n.correlationID, r, x.complete)
 }
 
-// Drop implements request.Net: the connection goes once everything has been sent; answers are not
-// heard any more.
+// Drop implements request.Net. Queued requests are still sent, but their responses are discarded.
 func (n *network) Drop(c request.Conn) {
 	if client := n.conns[c]; client != nil {
 		delete(n.conns, c)
@@ -79,7 +78,7 @@ func (n *network) Drop(c request.Conn) {
 	}
 }
 
-// abort ends all connections at once.
+// abort closes all connections without flushing them.
 func (n *network) abort() {
 	for _, client := range n.conns {
 		client.Abort()
@@ -87,10 +86,15 @@ func (n *network) abort() {
 	clear(n.conns)
 }
 
+// requestKey identifies a request by the header fields that both its sender and receiver know.
+func requestKey(clientID string, correlationID int32) string {
+	return clientID + "/" + strconv.Itoa(int(correlationID))
+}
+
 func correlation(n int32) env.IDs { return env.IDs{Correlation: env.Correlation(int64(n))} }
 
-// epochs are the two numbers that a control request is fenced by.
-func epochs(r request.Request) []env.Field {
+// epochArgs returns the epochs that fence a control request, or nil for other requests.
+func epochArgs(r request.Request) []env.Field {
 	if c, ok := r.(request.ControlRequest); ok {
 		h := c.Header()
 		return []env.Field{env.Arg("controllerEpoch", env.Int(h.ControllerEpoch)),
@@ -99,49 +103,53 @@ func epochs(r request.Request) []env.Field {
 	return nil
 }
 
-// outgoing is a request that left.
+// outgoing is a sent request that is waiting for its response.
 type outgoing struct {
-	n      *network
-	conn   request.Conn
-	client *kafkawire.Client
-	id     string // the sender's
-	kind   string
-	key    string // names it in the recorder
-	at     cursor
-	done   func(request.Response, error)
+	network *network
+	conn    request.Conn
+	client  *kafkawire.Client
+	id      string // request ID in the state document
+	kind    string
+	key     string // see requestKey
+	cursor  cursor
+	done    func(request.Response, error)
 }
 
-func (x *outgoing) lane() string { return x.n.p.name + ">" + x.conn.To.String() }
+func (x *outgoing) channel() string { return x.network.process.name + ">" + x.conn.To.String() }
 
-// answered hears the answer, or that the connection is lost, from a goroutine of the client.
-func (x *outgoing) answered(answer request.Response, err error) {
-	p := x.n.p
-	p.enter(x.at, func() {
-		alive := x.n.conns[x.conn] == x.client
+// complete handles the response or connection error. It runs on one of the client's goroutines.
+func (x *outgoing) complete(response request.Response, err error) {
+	p := x.network.process
+	p.runCallback(x.cursor, func() {
+		alive := x.network.conns[x.conn] == x.client
 		if err != nil && alive {
-			delete(x.n.conns, x.conn) // the next request makes a new one
+			delete(x.network.conns, x.conn) // The next request reconnects.
 		}
 		if p.Tracing() {
-			p.at.after(p.recorder.back(x.key))
+			p.cursor.addCauses(p.recorder.finishRequest(x.key))
 			outcome := ""
 			if err != nil {
 				outcome = err.Error()
 			} else {
-				outcome = answer.TopError().Error()
+				outcome = response.TopError().Error()
 			}
-			p.Trace(env.TraceEvent{Kind: env.Response, Entity: x.kind + " " + x.id, Msg: "net.response",
+			p.Trace(env.TraceEvent{
+				Kind:   env.Response,
+				Entity: x.kind + " " + x.id,
+				Msg:    "net.response",
 				Args: []env.Field{env.Arg("kind", x.kind), env.Arg("from", env.Int(x.conn.To)),
 					env.Arg("error", outcome)},
-				Changes: []env.Change{env.Unset("lane", x.lane(), x.id)}})
+				Changes: []env.Change{env.Unset("lane", x.channel(), x.id)},
+			})
 		}
 		if alive {
-			at := p.at.fork(p.name)
-			p.on(&at, func() { x.done(answer, err) })
+			at := p.cursor.fork(p.name)
+			p.withCursor(&at, func() { x.done(response, err) })
 		}
 	})
 }
 
-// senderOf is the broker that a client id belongs to, or the client id itself.
+// senderOf extracts the broker ID from a client ID. Other client IDs are returned unchanged.
 func senderOf(clientID string) string {
 	if rest, ok := strings.CutPrefix(clientID, "broker-"); ok {
 		id, _, _ := strings.Cut(rest, "-")
@@ -150,63 +158,66 @@ func senderOf(clientID string) string {
 	return clientID
 }
 
-// incoming is a request that came in. One that left from a process of the same recorder keeps its
-// place in the document; one of another is there from its arrival to its answer.
+// incoming is a received request. If the sender shares our recorder, the request already has an
+// entry in the state document. Otherwise the receiver adds and removes one.
 type incoming struct {
-	p     *Process
-	to    kafka.BrokerID
-	wire  kafkawire.Received
-	place sent
-	own   bool // it left from a process of this recorder
+	process *Process
+	to      kafka.BrokerID
+	wire    kafkawire.IncomingRequest
+	entry   inFlightRequest
+	local   bool // the sender shares our recorder
 }
 
-// receive delivers a request from the wire to the process's handler.
-func (p *Process) receive(h request.Handler, to kafka.BrokerID, wire kafkawire.Received) {
-	p.enter(cursor{lane: p.name}, func() {
-		x := &incoming{p: p, to: to, wire: wire}
-		x.place, x.own = p.recorder.arrived(wire.From + "/" + strconv.Itoa(int(wire.Correlation)))
-		if !x.own {
-			x.place = sent{lane: senderOf(wire.From) + ">" + to.String(), id: "c" + strconv.Itoa(int(wire.Correlation))}
+// receive passes a request to h under the process lock.
+func (p *Process) receive(h request.Handler, to kafka.BrokerID, wire kafkawire.IncomingRequest) {
+	p.runCallback(cursor{thread: p.name}, func() {
+		x := &incoming{process: p, to: to, wire: wire}
+		x.entry, x.local = p.recorder.findRequest(requestKey(wire.ClientID, wire.CorrelationID))
+		if !x.local {
+			x.entry = inFlightRequest{
+				channel: senderOf(wire.ClientID) + ">" + to.String(),
+				id:      "c" + strconv.Itoa(int(wire.CorrelationID)),
+			}
 		}
 		if p.Tracing() {
-			x.note()
+			x.traceDelivery()
 		}
-		h.Receive(wire.From, wire.Request, x.reply)
+		h.Receive(wire.ClientID, wire.Request, x.reply)
 	})
 }
 
-func (x *incoming) note() {
+func (x *incoming) traceDelivery() {
 	r := x.wire.Request
-	if x.own {
-		x.p.at.after([]int{x.place.step})
+	if x.local {
+		x.process.cursor.addCauses([]int{x.entry.sendEvent})
 	}
-	x.p.Trace(env.TraceEvent{
+	x.process.Trace(env.TraceEvent{
 		Kind:    env.RequestDeliver,
-		Thread:  x.place.lane,
-		Entity:  r.Kind() + " " + x.place.id,
+		Thread:  x.entry.channel,
+		Entity:  r.Kind() + " " + x.entry.id,
 		Msg:     "net.deliver",
-		IDs:     correlation(x.wire.Correlation),
-		Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(x.to))}, epochs(r)...),
-		Changes: request.Leaves(r, "waiting", x.place.lane, x.place.id),
+		IDs:     correlation(x.wire.CorrelationID),
+		Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(x.to))}, epochArgs(r)...),
+		Changes: request.Leaves(r, "waiting", x.entry.channel, x.entry.id),
 	})
 }
 
-// reply sends the answer. The lock is held.
-func (x *incoming) reply(answer request.Response) {
+// reply sends the response. The caller must hold the process lock.
+func (x *incoming) reply(response request.Response) {
 	switch {
-	case x.own:
-		x.p.recorder.answered(x.wire.From+"/"+strconv.Itoa(int(x.wire.Correlation)), x.p.at.prev)
-	case x.p.Tracing():
-		x.p.Trace(env.TraceEvent{
+	case x.local:
+		x.process.recorder.setResponseCauses(requestKey(x.wire.ClientID, x.wire.CorrelationID), x.process.cursor.causes)
+	case x.process.Tracing():
+		x.process.Trace(env.TraceEvent{
 			Kind:   env.Response,
-			Thread: x.place.lane,
-			Entity: x.wire.Request.Kind() + " " + x.place.id,
+			Thread: x.entry.channel,
+			Entity: x.wire.Request.Kind() + " " + x.entry.id,
 			Msg:    "net.response",
-			IDs:    correlation(x.wire.Correlation),
+			IDs:    correlation(x.wire.CorrelationID),
 			Args: []env.Field{env.Arg("kind", x.wire.Request.Kind()), env.Arg("from", env.Int(x.to)),
-				env.Arg("error", answer.TopError().Error())},
-			Changes: []env.Change{env.Unset("lane", x.place.lane, x.place.id)},
+				env.Arg("error", response.TopError().Error())},
+			Changes: []env.Change{env.Unset("lane", x.entry.channel, x.entry.id)},
 		})
 	}
-	x.wire.Reply(answer)
+	x.wire.Reply(response)
 }

@@ -12,204 +12,218 @@ import (
 	"controllerscope/headless/internal/redact"
 )
 
-// Hear hears every note of a process with the lane that it comes from, under the process's lock; it
-// must not block. nil is nobody. The note is redacted and has no Changes.
-type Hear func(lane string, n env.TraceEvent)
+// Observer receives each trace event of a broker process with the name of its thread. The event is
+// redacted and has no Changes. An Observer runs under the process lock and must not block.
+type Observer func(thread string, event env.TraceEvent)
 
-// Process is one running process. It implements env.Env.
+// Process implements env.Env with goroutines and the wall clock. It models one broker's JVM. Its
+// env.Env methods must be called with the lock held, that is, from a thread or callback.
 type Process struct {
-	name     string
-	recorder *Recorder
-	hear     Hear
-	settled  func() // runs before each release of the lock, nil for nothing
+	name         string
+	recorder     *Recorder
+	observe      Observer
+	beforeUnlock func() // optional
 
-	mu      sync.Mutex
-	wake    *sync.Cond
-	at      *cursor // of what runs now
-	last    []int   // the newest step of the process: why a thread that waited goes on
-	dead    bool
-	timers  map[*timer]struct{}
-	fired   int
-	threads int
+	mu            sync.Mutex
+	wake          *sync.Cond
+	cursor        *cursor // of the running thread or callback
+	last          []int   // the latest trace event, recorded as the cause when a thread wakes
+	exited        bool
+	timers        map[*timer]struct{}
+	timerSequence int
+	threads       int
 }
 
 var _ env.Env = (*Process)(nil)
 
-// newProcess makes a process in which nothing runs yet.
-func newProcess(name string, r *Recorder, hear Hear) *Process {
-	p := &Process{name: name, recorder: r, hear: hear, timers: map[*timer]struct{}{}, at: &cursor{lane: name}}
+// newProcess returns an idle process. The recorder and observer may be nil.
+func newProcess(name string, r *Recorder, observe Observer) *Process {
+	p := &Process{
+		name:     name,
+		recorder: r,
+		observe:  observe,
+		timers:   map[*timer]struct{}{},
+		cursor:   &cursor{thread: name},
+	}
 	p.wake = sync.NewCond(&p.mu)
 	return p
 }
 
-// lock and unlock are the process's one lock; every unlock lets those who Wait look again.
 func (p *Process) lock() { p.mu.Lock() }
 
+// unlock releases the process lock and lets blocked threads recheck their conditions.
 func (p *Process) unlock() {
-	if p.settled != nil && !p.dead {
-		p.settled()
+	if p.beforeUnlock != nil && !p.exited {
+		p.beforeUnlock()
 	}
 	p.wake.Broadcast()
 	p.mu.Unlock()
 }
 
-// enter runs a callback under the lock, unless the process has ended.
-func (p *Process) enter(at cursor, f func()) {
+// runCallback runs f under the lock unless the process has exited.
+func (p *Process) runCallback(at cursor, f func()) {
 	p.lock()
 	defer p.unlock()
-	if !p.dead {
-		p.on(&at, f)
+	if !p.exited {
+		p.withCursor(&at, f)
 	}
 }
 
-// on runs f with its notes in another lane. The lock is held.
-func (p *Process) on(at *cursor, f func()) {
-	before := p.at
-	p.at = at
+// withCursor runs f and attributes its trace events to at. The caller must hold the lock.
+func (p *Process) withCursor(at *cursor, f func()) {
+	before := p.cursor
+	p.cursor = at
 	f()
-	p.at = before
+	p.cursor = before
 }
 
-// leave gives the lock up while f runs, in a thread. A process that has ended meanwhile keeps the
-// thread.
-func (p *Process) leave(f func()) {
-	own := p.at
+// block runs f, which may temporarily release the lock, and then restores the calling thread's
+// cursor. If the process exited in the meantime, the thread terminates instead of returning.
+func (p *Process) block(f func()) {
+	own := p.cursor
 	f()
-	if p.dead {
+	if p.exited {
 		runtime.Goexit()
 	}
-	p.at = own
+	p.cursor = own
 }
 
-// Now is the wall clock.
+// Now returns the Unix time in milliseconds.
 func (p *Process) Now() int64 { return time.Now().UnixMilli() }
 
-// NewUUID draws a random id.
+// NewUUID returns a random UUID.
 func (p *Process) NewUUID() (id kafka.UUID) {
 	_, _ = rand.Read(id[:]) // never fails (crypto/rand)
 	return id
 }
 
-// Go starts a thread. The caller holds the lock.
+// Go starts a thread, which runs once the caller has released the lock.
 func (p *Process) Go(name string, body func()) {
-	at := p.at.fork(p.name + "." + name)
+	at := p.cursor.fork(p.name + "." + name)
 	p.threads++
 	go func() {
 		p.lock()
 		defer p.unlock()
 		defer func() { p.threads-- }()
-		if p.dead {
+		if p.exited {
 			return
 		}
-		p.at = &at
+		p.cursor = &at
 		body()
 	}()
 }
 
-// Wait parks the calling thread until ready. Its cause is what the process did last.
+// Wait blocks the calling thread until ready returns true.
 func (p *Process) Wait(_ string, ready func() bool) {
 	if ready() {
 		return
 	}
-	p.wake.Broadcast() // what this thread did may be what another waits for
-	p.leave(func() {
-		if p.settled != nil {
-			p.settled()
+	p.wake.Broadcast() // Cond.Wait bypasses p.unlock, so wake the other threads here.
+	p.block(func() {
+		if p.beforeUnlock != nil {
+			p.beforeUnlock()
 		}
-		for !p.dead && !ready() {
+		for !p.exited && !ready() {
 			p.wake.Wait()
 		}
 	})
-	p.at.after(p.last)
+	p.cursor.addCauses(p.last)
 }
 
-// Sleep parks the calling thread for ms.
+// Sleep blocks the calling thread for ms milliseconds.
 func (p *Process) Sleep(why string, ms int64) {
-	over := false
-	p.After(env.Timer{Name: why, MS: ms}, func() { over = true })
-	p.Wait(why, func() bool { return over })
+	elapsed := false
+	p.After(env.Timer{Name: why, MS: ms}, func() { elapsed = true })
+	p.Wait(why, func() bool { return elapsed })
 }
 
-// timer is one that runs.
+// timer is a pending call scheduled by After.
 type timer struct {
-	t     *time.Timer
-	name  string // its word in the document
-	due   int64
-	quiet bool
+	pending *time.Timer
+	name    string // key in the state document
+	due     int64
+	quiet   bool
 }
 
-// After runs f in ms, unless it is cancelled or the process ends first.
+// After calls f in t.MS milliseconds unless the timer is canceled or the process exits first.
 func (p *Process) After(t env.Timer, f func()) (cancel func()) {
-	p.fired++
-	x := &timer{name: t.Name + "#" + strconv.Itoa(p.fired), quiet: t.Quiet}
+	p.timerSequence++
+	x := &timer{name: t.Name + "#" + strconv.Itoa(p.timerSequence), quiet: t.Quiet}
 	if p.recorder != nil {
-		x.due = p.recorder.since(time.Now()) + t.MS
+		x.due = p.recorder.elapsedMS(time.Now()) + t.MS
 	}
 	p.timers[x] = struct{}{}
-	p.noteTimer(env.TimerSet, "world.timer.set", t.Name, x, env.Set(x.due, "timer", p.name, x.name))
-	at := p.at.fork(p.name)
-	x.t = time.AfterFunc(time.Duration(t.MS)*time.Millisecond, func() {
-		p.enter(at, func() {
-			if _, runs := p.timers[x]; !runs {
+	p.traceTimer(env.TimerSet, "world.timer.set", t.Name, x, env.Set(x.due, "timer", p.name, x.name))
+	at := p.cursor.fork(p.name)
+	x.pending = time.AfterFunc(time.Duration(t.MS)*time.Millisecond, func() {
+		p.runCallback(at, func() {
+			if _, pending := p.timers[x]; !pending {
 				return
 			}
 			delete(p.timers, x)
-			p.noteTimer(env.TimerFire, "world.timer.fire", t.Name, x, env.Unset("timer", p.name, x.name))
+			p.traceTimer(env.TimerFire, "world.timer.fire", t.Name, x, env.Unset("timer", p.name, x.name))
 			f()
 		})
 	})
 	return func() {
-		if _, runs := p.timers[x]; !runs {
+		if _, pending := p.timers[x]; !pending {
 			return
 		}
 		delete(p.timers, x)
-		x.t.Stop()
-		p.noteTimer(env.TimerSet, "world.timer.cancel", t.Name, x, env.Unset("timer", p.name, x.name))
+		x.pending.Stop()
+		p.traceTimer(env.TimerSet, "world.timer.cancel", t.Name, x, env.Unset("timer", p.name, x.name))
 	}
 }
 
-func (p *Process) noteTimer(kind env.Kind, msg, name string, x *timer, change env.Change) {
+func (p *Process) traceTimer(kind env.Kind, msg, name string, x *timer, change env.Change) {
 	if p.recorder != nil && !x.quiet {
-		p.Trace(env.TraceEvent{Kind: kind, Entity: name, Msg: msg, Changes: []env.Change{change},
-			Args: []env.Field{env.Arg("process", p.name), env.Arg("name", name), env.Arg("at", x.due)}})
+		p.Trace(env.TraceEvent{
+			Kind:    kind,
+			Entity:  name,
+			Msg:     msg,
+			Changes: []env.Change{change},
+			Args:    []env.Field{env.Arg("process", p.name), env.Arg("name", name), env.Arg("at", x.due)},
+		})
 	}
 }
 
-// Tracing is true when somebody hears notes.
-func (p *Process) Tracing() bool { return p.recorder != nil || p.hear != nil }
+// Tracing reports whether the process has a recorder or an observer.
+func (p *Process) Tracing() bool { return p.recorder != nil || p.observe != nil }
 
-// Trace records a note and tells it to who listens.
-func (p *Process) Trace(n env.TraceEvent) {
-	p.recorder.record(p.at, n)
-	p.noted(n)
+// Trace records an event and passes it to the observer.
+func (p *Process) Trace(event env.TraceEvent) {
+	p.recorder.record(p.cursor, event)
+	p.publish(event)
 }
 
-// noted does what follows every note that was recorded.
-func (p *Process) noted(n env.TraceEvent) {
-	p.last = p.at.prev
-	if p.hear == nil {
+// publish makes a recorded event the latest of the process and passes it to the observer.
+func (p *Process) publish(event env.TraceEvent) {
+	p.last = p.cursor.causes
+	if p.observe == nil {
 		return
 	}
-	lane := n.Thread
-	if lane == "" {
-		lane = p.at.lane
+	thread := event.Thread
+	if thread == "" {
+		thread = p.cursor.thread
 	}
-	n.Changes = nil // logs do not use them, and they are costly to redact
-	p.hear(lane, redact.Note(n))
+	event.Changes = nil // logs do not use them, and they are costly to redact
+	p.observe(thread, redact.Note(event))
 }
 
-// Guard and Fix are Kafka 2.8.2 as it is.
+// Guard returns true: live brokers keep all of Kafka's safety checks.
 func (p *Process) Guard(string) bool { return true }
-func (p *Process) Fix(string) bool   { return false }
 
-// end stops everything in the process where it is. The lock is held.
-func (p *Process) end() {
-	if p.dead {
+// Fix returns false: live brokers apply no fixes from after Kafka 2.8.2.
+func (p *Process) Fix(string) bool { return false }
+
+// exit cancels all timers and terminates all blocked threads. The caller must hold the lock.
+func (p *Process) exit() {
+	if p.exited {
 		return
 	}
-	p.dead = true
+	p.exited = true
 	for x := range p.timers {
-		x.t.Stop()
+		x.pending.Stop()
 	}
 	clear(p.timers)
 	p.wake.Broadcast()

@@ -8,8 +8,7 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// A thread sees what other threads of its process did before it waited, and nobody runs while it
-// runs.
+// The threads of a process run one at a time and see each other's writes.
 func TestThreadsTakeTurns(t *testing.T) {
 	p := newProcess("1", nil, nil)
 	done := make(chan []int)
@@ -36,8 +35,7 @@ func TestThreadsTakeTurns(t *testing.T) {
 	}
 }
 
-// Timers fire once, in a callback; a cancelled one never does, nor does any in a process that has
-// ended.
+// A timer fires once, unless it is canceled or its process exits.
 func TestTimers(t *testing.T) {
 	p := newProcess("1", nil, nil)
 	fired := make(chan string, 10)
@@ -52,7 +50,7 @@ func TestTimers(t *testing.T) {
 	late()
 	late()
 	p.After(env.Timer{Name: "ended"}, func() { fired <- "ended" })
-	p.end()
+	p.exit()
 	p.Go("after the end", func() { fired <- "after the end" })
 	p.unlock()
 	waiting := make(chan struct{})
@@ -67,8 +65,7 @@ func TestTimers(t *testing.T) {
 	require.Empty(t, fired)
 }
 
-// A thread that waits when its process ends never comes back.
-func TestEndKeepsThreads(t *testing.T) {
+func TestExitTerminatesBlockedThreads(t *testing.T) {
 	p := newProcess("1", nil, nil)
 	gone := make(chan bool, 2)
 	ready, waits := false, false
@@ -80,9 +77,9 @@ func TestEndKeepsThreads(t *testing.T) {
 		gone <- false
 	})
 	p.unlock()
-	eventually(t, "it waits", func() bool { p.lock(); defer p.unlock(); return waits })
+	eventually(t, "the thread is waiting", func() bool { p.lock(); defer p.unlock(); return waits })
 	p.lock()
-	p.end()
+	p.exit()
 	ready = true
 	p.unlock()
 	require.True(t, <-gone)

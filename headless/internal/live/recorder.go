@@ -13,39 +13,40 @@ import (
 	"controllerscope/headless/internal/redact"
 )
 
-// Recorder makes one trace of the notes of several processes and writes it as it comes, as JSON
-// lines. A nil Recorder records nothing.
+// Recorder merges the trace events of several brokers and streams them as JSON lines. It is safe
+// for concurrent use. A nil Recorder discards events.
 type Recorder struct {
 	started time.Time
 
-	mu    sync.Mutex
-	trace *trace.Recorder
-	seen  map[string]int64 // path -> the transaction up to which the document knows it
-	sent  map[string]sent  // requests that left from here and have no answer yet, by sender and correlation id
-	out   io.Writer
-	err   error
+	mu       sync.Mutex
+	trace    *trace.Recorder
+	zxids    map[string]int64           // zxid at which each znode was last seen; "" is the latest write
+	inFlight map[string]inFlightRequest // by requestKey
+	out      io.Writer
+	err      error
 
-	compactedAt int   // step of the last compaction
+	compactedAt int   // event index of the last compaction
 	batches     int   // ZooKeeper batches whose responses are not recorded yet
-	pruneDue    bool  // seen should be pruned once batches is zero
-	prunedZxid  int64 // latest zxid when seen was last pruned
+	pruneDue    bool  // prune zxids once batches is zero
+	prunedZxid  int64 // latest zxid at the last pruning
 }
 
-// sent is where a request stands in the document, and the step that sent it.
-type sent struct {
-	lane, id string
-	step     int
-	answered []int // the step that its recipient answered from, once it has
+// inFlightRequest links the sender's and the receiver's trace events for one request.
+type inFlightRequest struct {
+	channel, id    string
+	sendEvent      int
+	responseCauses []int // the receiver's events that led to the response
 }
 
-// NewRecorder writes the header of a trace; setup says how the cluster was started.
+// NewRecorder writes a trace header to out. setup describes the cluster and is stored as JSON
+// without redaction, so it must not contain secrets.
 func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	r := &Recorder{
-		started: time.Now(),
-		trace:   trace.NewRecorder(),
-		seen:    map[string]int64{},
-		sent:    map[string]sent{},
-		out:     out,
+		started:  time.Now(),
+		trace:    trace.NewRecorder(),
+		zxids:    map[string]int64{},
+		inFlight: map[string]inFlightRequest{},
+		out:      out,
 	}
 	r.trace.Project = view.New().Project
 	r.trace.Forget = true
@@ -59,14 +60,14 @@ func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	return r, err
 }
 
-// write appends one step. After the first error nothing more is written. The lock is held.
+// write appends an event unless an earlier write failed. The caller must hold r.mu.
 func (r *Recorder) write(s *trace.Event) {
 	if r.err == nil {
 		_, r.err = r.out.Write(append(s.AppendJSON(nil), '\n'))
 	}
 }
 
-// Err is what the file failed with, if it did.
+// Err returns the first write error, if any.
 func (r *Recorder) Err() error {
 	if r == nil {
 		return nil
@@ -76,32 +77,32 @@ func (r *Recorder) Err() error {
 	return r.err
 }
 
-// since is the time of a moment in the trace.
-func (r *Recorder) since(t time.Time) int64 { return t.Sub(r.started).Milliseconds() }
+// elapsedMS converts t to milliseconds since the start of the trace.
+func (r *Recorder) elapsedMS(t time.Time) int64 { return t.Sub(r.started).Milliseconds() }
 
-// record makes a step of a note.
-func (r *Recorder) record(at *cursor, n env.TraceEvent) {
+// record redacts an event, appends it to the trace and advances the cursor.
+func (r *Recorder) record(at *cursor, event env.TraceEvent) {
 	if r == nil {
 		return
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.step(at, n)
+	r.recordLocked(at, event)
 }
 
-// step is record with the lock held.
-func (r *Recorder) step(at *cursor, n env.TraceEvent) {
-	step := r.trace.Record(r.since(time.Now()), at.lane, at.prev, redact.Note(n))
-	at.prev = append(at.prev[:0:0], step)
-	if doc := r.trace.Doc(); step-r.compactedAt >= max(compactInterval, doc.Leaves()) {
+// recordLocked is like record, but the caller must hold r.mu.
+func (r *Recorder) recordLocked(at *cursor, event env.TraceEvent) {
+	index := r.trace.Record(r.elapsedMS(time.Now()), at.thread, at.causes, redact.Note(event))
+	at.causes = append(at.causes[:0:0], index)
+	if doc := r.trace.Doc(); index-r.compactedAt >= max(compactInterval, doc.Leaves()) {
 		doc.Compact(r.compactedAt)
-		r.compactedAt, r.pruneDue = step, true
+		r.compactedAt, r.pruneDue = index, true
 	}
 }
 
-// compactInterval is the minimum number of steps for which a deletion is remembered, so that a step
-// that reads the deleted path can name it as a cause. A larger document is compacted less often,
-// which keeps the cost per step constant.
+// compactInterval is the minimum number of events for which a deletion is remembered, so that an
+// event that reads the deleted path can name it as a cause. A larger document is compacted less
+// often, which keeps the cost per event constant.
 const compactInterval = 10_000
 
 // beginBatch and endBatch bracket a batch of ZooKeeper requests and the recording of its responses.
@@ -111,7 +112,7 @@ func (r *Recorder) beginBatch() {
 	r.batches++
 }
 
-// endBatch also drops long-deleted znodes from seen. Their entries keep an outdated response from
+// endBatch also drops long-deleted znodes from zxids. Their entries keep an outdated response from
 // bringing the znode back, so they must stay while any batch is outstanding.
 func (r *Recorder) endBatch() {
 	r.mu.Lock()
@@ -119,73 +120,72 @@ func (r *Recorder) endBatch() {
 	if r.batches--; r.batches > 0 || !r.pruneDue {
 		return
 	}
-	latest := r.seen[""]
-	for path, zxid := range r.seen {
+	latest := r.zxids[""]
+	for path, zxid := range r.zxids {
 		latest = max(latest, zxid)
 		if path != "" && zxid < r.prunedZxid && !r.trace.Doc().Has("zk", path) {
-			delete(r.seen, path)
+			delete(r.zxids, path)
 		}
 	}
 	r.prunedZxid, r.pruneDue = latest, false
 }
 
-// cursor is where notes come from: a lane, and the steps that are the causes of its next one.
+// cursor is a thread's position in the trace: its name and the causes of its next event.
 type cursor struct {
-	lane string
-	prev []int
+	thread string
+	causes []int
 }
 
-// fork is a cursor in another lane that goes on from here.
-func (c *cursor) fork(lane string) cursor { return cursor{lane, append([]int(nil), c.prev...)} }
+// fork returns a cursor for another thread with the same causes.
+func (c *cursor) fork(thread string) cursor { return cursor{thread, append([]int(nil), c.causes...)} }
 
-// after adds a cause.
-func (c *cursor) after(steps []int) {
-	for _, s := range steps {
-		if len(c.prev) == 0 || c.prev[len(c.prev)-1] != s {
-			c.prev = append(c.prev, s)
+func (c *cursor) addCauses(events []int) {
+	for _, s := range events {
+		if len(c.causes) == 0 || c.causes[len(c.causes)-1] != s {
+			c.causes = append(c.causes, s)
 		}
 	}
 }
 
-// left remembers a request that leaves, arrived finds it when it comes to another process of this
-// recorder, answered keeps the step that its answer comes from, and back forgets it and returns
-// that step.
-
-func (r *Recorder) left(key, lane, id string, steps []int) {
-	if r == nil || len(steps) == 0 {
+// addRequest registers a request that was sent by events[0].
+func (r *Recorder) addRequest(key, channel, id string, events []int) {
+	if r == nil || len(events) == 0 {
 		return
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.sent[key] = sent{lane: lane, id: id, step: steps[0]}
+	r.inFlight[key] = inFlightRequest{channel: channel, id: id, sendEvent: events[0]}
 }
 
-func (r *Recorder) arrived(key string) (s sent, here bool) {
+// findRequest looks up a request. It finds only those whose sender uses this recorder.
+func (r *Recorder) findRequest(key string) (s inFlightRequest, found bool) {
 	if r == nil {
-		return sent{}, false
+		return inFlightRequest{}, false
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s, here = r.sent[key]
-	return s, here
+	s, found = r.inFlight[key]
+	return s, found
 }
 
-func (r *Recorder) answered(key string, steps []int) {
+// setResponseCauses saves the events that led to a request's response.
+func (r *Recorder) setResponseCauses(key string, events []int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if s, waiting := r.sent[key]; waiting {
-		s.answered = steps
-		r.sent[key] = s
+	if s, waiting := r.inFlight[key]; waiting {
+		s.responseCauses = events
+		r.inFlight[key] = s
 	}
 }
 
-func (r *Recorder) back(key string) []int {
+// finishRequest forgets a request and returns the causes of its response.
+func (r *Recorder) finishRequest(key string) []int {
 	if r == nil {
 		return nil
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s := r.sent[key]
-	delete(r.sent, key)
-	return s.answered
+	s := r.inFlight[key]
+	delete(r.inFlight, key)
+	return s.responseCauses
 }

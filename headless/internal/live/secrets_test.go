@@ -14,27 +14,28 @@ import (
 	"controllerscope/core/kafka/server"
 )
 
+// A password set through IncrementalAlterConfigs must take effect but be redacted from the trace.
 func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 	const key = "listener.name.plaintext.ssl.key.password"
-	recording := &file{}
+	recording := &traceBuffer{}
 	c := startCluster(t, Config{
 		Brokers: []kafka.BrokerID{1},
 		Props:   map[string]string{"password.encoder.secret": "CANARY"},
 		Record:  func() (*Recorder, error) { return NewRecorder(recording, nil) },
 	})
 
-	ask(t, c.Brokers[0], request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
+	roundTrip(t, c.Brokers[0], request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
 		Type: "brokers", Name: "1",
 		Ops: []request.ConfigOp{{Key: key, Value: "CANARY"}, {Key: "my.plugin", Value: "CANARY"}},
 	}}})
 	eventually(t, "the broker has the real password", func() (applied bool) {
-		c.Brokers[0].See(func(s *server.Server) { applied = s.Levels().Own[key] == "CANARY" })
+		c.Brokers[0].Inspect(func(s *server.Server) { applied = s.Levels().Own[key] == "CANARY" })
 		return applied
 	})
 	require.NoError(t, c.Stop())
 
-	assert.Contains(t, recording.b.String(), key)
-	for line := range strings.Lines(recording.b.String()) {
+	assert.Contains(t, recording.buffer.String(), key)
+	for line := range strings.Lines(recording.buffer.String()) {
 		assert.NotRegexp(t, "CANARY|encryptedPassword", line)
 	}
 }
@@ -42,7 +43,7 @@ func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 func TestLoggedErrorsAreRedacted(t *testing.T) {
 	var logged string
 	p := newProcess("1", nil, func(_ string, n env.TraceEvent) { logged = fmt.Sprint(n) })
-	p.enter(cursor{lane: "1"}, func() {
+	p.runCallback(cursor{thread: "1"}, func() {
 		p.Trace(env.TraceEvent{Args: []env.Field{env.Arg("error", "cannot parse stored_key=CANARY")}})
 	})
 	assert.Contains(t, logged, "cannot parse")

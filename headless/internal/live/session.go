@@ -2,39 +2,39 @@ package live
 
 import (
 	"cmp"
+	"maps"
 	"net"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
-	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/zkreal"
 )
 
-// connector makes a process's sessions. It keeps their network connections, so that they can break
-// with the process.
+// connector opens a broker's ZooKeeper sessions. It tracks their connections so that killing the
+// broker can break them without closing the session.
 type connector struct {
-	p     *Process
-	real  *zkreal.Connector
-	batch func(lane string, ops []zk.Op, began time.Time) // nil for nobody
+	process *Process
+	inner   *zkreal.Connector
 
+	// sessions is guarded by the process lock. Open drops the sessions that have ended.
 	sessions []*session
 
-	mu    sync.Mutex
-	conns map[net.Conn]struct{} // open connections
-	dead  bool
+	mu      sync.Mutex
+	conns   map[net.Conn]struct{} // open connections
+	aborted bool
 }
 
-// newConnector makes no connection yet; dial nil is TCP.
+// newConnector returns a connector that connects with dial, or over TCP if dial is nil.
 func newConnector(p *Process, a zkreal.Address, dial zkreal.Dialer) *connector {
-	c := &connector{p: p, conns: map[net.Conn]struct{}{}}
+	c := &connector{process: p, conns: map[net.Conn]struct{}{}}
 	if dial == nil {
 		dial = net.DialTimeout
 	}
-	c.real = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: p.lock, Unlock: p.unlock,
+	c.inner = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: p.lock, Unlock: p.unlock,
 		Dial: func(network, address string, timeout time.Duration) (net.Conn, error) {
 			return c.dial(dial, network, address, timeout)
 		}})
@@ -48,7 +48,7 @@ func (c *connector) dial(dial zkreal.Dialer, network, address string, timeout ti
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.dead {
+	if c.aborted {
 		conn.Close()
 		return nil, net.ErrClosed
 	}
@@ -72,92 +72,85 @@ func (t trackedConn) Close() error {
 // Open implements zk.Connector.
 func (c *connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 	s := &session{
-		p:       c.p,
-		batch:   c.batch,
-		owner:   owner,
-		timeout: o.TimeoutMS,
-		armed:   map[watchKey]bool{},
-		fired:   map[watchKey]bool{},
+		process:   c.process,
+		owner:     owner,
+		timeoutMS: o.TimeoutMS,
+		watches:   map[watchKey]bool{},
+		fired:     map[watchKey]bool{},
 	}
 	c.sessions = slices.DeleteFunc(c.sessions, func(old *session) bool {
 		state := old.State()
 		return state == zk.Expired || state == zk.ClosedState
 	})
 	c.sessions = append(c.sessions, s)
-	s.real = c.real.Open(s, o)
+	s.inner = c.inner.Open(s, o)
 	return s
 }
 
-// connected reports whether the newest session has its connection.
+// connected reports whether the latest session is connected.
 func (c *connector) connected() bool {
-	c.p.mu.Lock()
-	defer c.p.mu.Unlock()
+	c.process.mu.Lock()
+	defer c.process.mu.Unlock()
 	n := len(c.sessions)
-	return n > 0 && c.sessions[n-1].real.State() == zk.Connected
+	return n > 0 && c.sessions[n-1].inner.State() == zk.Connected
 }
 
-// sever breaks all connections without a word to the server, so that a session that is still open
-// is left to expire.
-func (c *connector) sever() {
+// abort breaks all connections, as a crash would, and leaves any open session to expire. The caller
+// must hold the process lock.
+func (c *connector) abort() {
 	c.mu.Lock()
-	c.dead = true
+	c.aborted = true
 	for conn := range c.conns {
 		conn.Close()
 	}
 	c.mu.Unlock()
 	for _, s := range c.sessions {
 		go func() {
-			c.p.mu.Lock()
-			defer c.p.mu.Unlock()
-			s.real.Close() // ends the client; no connection is left over which the server could hear of it
+			c.process.mu.Lock()
+			defer c.process.mu.Unlock()
+			s.inner.Close() // Stops the client's goroutines. The request cannot reach the server.
 		}()
 	}
 }
 
-// watchKey is one entry of a session's watches.
 type watchKey struct {
 	path string
 	kind zk.WatchKind
 }
 
-// session records what a session of the real client does. It stands between the client and the
-// session's owner.
+// session adds tracing to a ZooKeeper session. It implements zk.Session for the owner and zk.Owner
+// for the underlying client, so it sees both requests and notifications.
 type session struct {
-	p       *Process
-	batch   func(lane string, ops []zk.Op, began time.Time)
-	real    zk.Session
-	owner   zk.Owner
-	timeout int32
-	opened  bool              // its opening has been noted
-	armed   map[watchKey]bool // watches that the server holds, as far as is known here
-	fired   map[watchKey]bool // events that came while a request was under way
-	busy    int               // batches under way
+	process   *Process
+	inner     zk.Session
+	owner     zk.Owner
+	timeoutMS int32
+	opened    bool              // has connected at least once
+	watches   map[watchKey]bool // watches known to be set on the server
+	fired     map[watchKey]bool // watches that fired while a batch was in flight
+	inFlight  int               // number of batches in flight
 }
 
-func (s *session) ID() zk.SessionID { return s.real.ID() }
-func (s *session) State() zk.State  { return s.real.State() }
+func (s *session) ID() zk.SessionID { return s.inner.ID() }
+func (s *session) State() zk.State  { return s.inner.State() }
 
 // Do implements zk.Session.
 func (s *session) Do(ops ...zk.Op) []zk.Result {
-	if r := s.p.recorder; r != nil {
+	if r := s.process.recorder; r != nil {
 		r.beginBatch()
 		defer r.endBatch()
 	}
 	var results []zk.Result
-	if s.busy++; s.busy == 1 {
+	if s.inFlight++; s.inFlight == 1 {
 		clear(s.fired)
 	}
-	began := time.Now()
-	s.p.leave(func() {
-		results = s.real.Do(ops...)
-		s.busy--
+	s.process.block(func() {
+		results = s.inner.Do(ops...)
+		s.inFlight--
 	})
-	if s.batch != nil {
-		s.batch(s.p.at.lane, ops, began)
-	}
-	if s.p.Tracing() {
+	if s.process.Tracing() {
 		for i, op := range ops {
-			s.noteOp(op, results[i])
+			s.traceOp(op, results[i])
 		}
 	}
 	return results
@@ -165,42 +158,48 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 
 // Close implements zk.Session.
 func (s *session) Close() {
-	open := s.real.State() == zk.Connected
-	s.p.leave(s.real.Close)
+	open := s.inner.State() == zk.Connected
+	s.process.block(s.inner.Close)
 	if open {
-		s.note(env.SessionClose, "zk.session.close", append(s.doc("closed"), s.disarm()...))
+		s.traceState(env.SessionClose, "zk.session.close", append(s.stateChanges("closed"), s.clearWatches()...))
 	}
 }
 
 // WatchEvent implements zk.Owner.
 func (s *session) WatchEvent(e zk.Event) {
-	at := cursor{lane: s.p.name}
-	s.p.on(&at, func() {
-		if s.p.dead {
+	at := cursor{thread: s.process.name}
+	s.process.withCursor(&at, func() {
+		if s.process.exited {
 			return
 		}
-		if s.p.Tracing() {
-			n := env.TraceEvent{Kind: env.WatchFire, Thread: "zk", Entity: e.Path, Msg: "zk.watch.fire", IDs: s.ids(),
-				Args: []env.Field{env.Arg("client", s.p.name), env.Arg("event", e.Type.String()),
+		if s.process.Tracing() {
+			event := env.TraceEvent{
+				Kind:   env.WatchFire,
+				Thread: "zk",
+				Entity: e.Path,
+				Msg:    "zk.watch.fire",
+				IDs:    s.ids(),
+				Args: []env.Field{env.Arg("client", s.process.name), env.Arg("event", e.Type.String()),
 					env.Arg("path", e.Path)},
-				Reads: []env.Path{env.NewPath("zk", e.Path)}}
-			for _, kind := range used(e.Type) {
+				Reads: []env.Path{env.NewPath("zk", e.Path)},
+			}
+			for _, kind := range triggeredWatches(e.Type) {
 				key := watchKey{e.Path, kind}
 				s.fired[key] = true
-				if s.armed[key] {
-					delete(s.armed, key)
-					n.Reads = append(n.Reads, s.watchPath(key))
-					n.Changes = append(n.Changes, env.Unset(s.watchPath(key)...))
+				if s.watches[key] {
+					delete(s.watches, key)
+					event.Reads = append(event.Reads, s.watchPath(key))
+					event.Changes = append(event.Changes, env.Unset(s.watchPath(key)...))
 				}
 			}
-			s.p.Trace(n)
+			s.process.Trace(event)
 		}
 		s.owner.WatchEvent(e)
 	})
 }
 
-// used are the watches that an event uses up.
-func used(t zk.EventType) []zk.WatchKind {
+// triggeredWatches returns the kinds of watch that an event consumes.
+func triggeredWatches(t zk.EventType) []zk.WatchKind {
 	switch t {
 	case zk.NodeChildrenChanged:
 		return []zk.WatchKind{zk.ChildWatch}
@@ -212,21 +211,22 @@ func used(t zk.EventType) []zk.WatchKind {
 
 // StateChanged implements zk.Owner.
 func (s *session) StateChanged(state zk.State) {
-	at := cursor{lane: s.p.name}
-	s.p.on(&at, func() {
-		if s.p.dead {
+	at := cursor{thread: s.process.name}
+	s.process.withCursor(&at, func() {
+		if s.process.exited {
 			return
 		}
 		switch {
 		case state == zk.Connected && !s.opened:
 			s.opened = true
-			s.note(env.SessionOpen, "zk.session.open", s.doc("connected"), env.Arg("timeout", env.Int(s.timeout)))
+			s.traceState(env.SessionOpen, "zk.session.open", s.stateChanges("connected"),
+				env.Arg("timeout", env.Int(s.timeoutMS)))
 		case state == zk.Connected:
-			s.note(env.SessionHeal, "zk.session.heal", s.doc("connected"))
+			s.traceState(env.SessionHeal, "zk.session.heal", s.stateChanges("connected"))
 		case state == zk.Disconnected && s.opened:
-			s.note(env.SessionCut, "zk.session.cut", s.doc("cut"))
+			s.traceState(env.SessionCut, "zk.session.cut", s.stateChanges("cut"))
 		case state == zk.Expired:
-			s.note(env.SessionLearn, "zk.session.learn", append(s.doc("expired"), s.disarm()...))
+			s.traceState(env.SessionLearn, "zk.session.learn", append(s.stateChanges("expired"), s.clearWatches()...))
 		}
 		s.owner.StateChanged(state)
 	})
@@ -237,41 +237,43 @@ func (s *session) Interested(path string, kind zk.WatchKind) bool {
 	return s.owner.Interested(path, kind)
 }
 
-func (s *session) note(kind env.Kind, msg string, changes []env.Change, args ...env.Field) {
-	if s.p.Tracing() {
-		s.p.Trace(env.TraceEvent{
+func (s *session) traceState(kind env.Kind, msg string, changes []env.Change, args ...env.Field) {
+	if s.process.Tracing() {
+		s.process.Trace(env.TraceEvent{
 			Kind:    kind,
 			Thread:  "zk",
-			Entity:  "session " + s.p.name,
+			Entity:  "session " + s.process.name,
 			Msg:     msg,
 			Changes: changes,
 			IDs:     s.ids(),
-			Args:    append([]env.Field{env.Arg("client", s.p.name)}, args...),
+			Args:    append([]env.Field{env.Arg("client", s.process.name)}, args...),
 		})
 	}
 }
 
-func (s *session) ids() env.IDs { return env.IDs{Session: env.Session(int64(s.real.ID()))} }
+func (s *session) ids() env.IDs { return env.IDs{Session: env.Session(int64(s.inner.ID()))} }
 
-// doc is the session's part of the document; timeout is what was asked for.
-func (s *session) doc(state string) []env.Change {
-	id := env.Session(int64(s.real.ID()))
-	return []env.Change{env.Set(s.p.name, "session", id, "client"), env.Set(state, "session", id, "state"),
-		env.Set(env.Int(s.timeout), "session", id, "timeout")}
+// stateChanges updates the session in the state document. The timeout is the requested one, which
+// may differ from the negotiated one.
+func (s *session) stateChanges(state string) []env.Change {
+	id := env.Session(int64(s.inner.ID()))
+	return []env.Change{env.Set(s.process.name, "session", id, "client"), env.Set(state, "session", id, "state"),
+		env.Set(env.Int(s.timeoutMS), "session", id, "timeout")}
 }
 
 func (s *session) watchPath(k watchKey) env.Path {
-	return env.NewPath("watch", k.path, k.kind.String(), env.Session(int64(s.real.ID())))
+	return env.NewPath("watch", k.path, k.kind.String(), env.Session(int64(s.inner.ID())))
 }
 
-// disarm forgets all watches.
-func (s *session) disarm() []env.Change {
+// clearWatches forgets all watches and returns the changes that remove them from the state
+// document.
+func (s *session) clearWatches() []env.Change {
 	var out []env.Change
-	for _, k := range kafka.SortedFunc(s.armed, func(a, b watchKey) int {
+	for _, k := range slices.SortedFunc(maps.Keys(s.watches), func(a, b watchKey) int {
 		return cmp.Or(strings.Compare(a.path, b.path), cmp.Compare(a.kind, b.kind))
 	}) {
 		out = append(out, env.Unset(s.watchPath(k)...))
 	}
-	clear(s.armed)
-	return slices.Clip(out)
+	clear(s.watches)
+	return out
 }

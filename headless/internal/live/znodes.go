@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file traces ZooKeeper operations and reconstructs the znode tree in the state document from
+// their results.
+
 var opKinds = map[zk.Kind]env.Kind{
 	zk.Create:   env.ZkCreate,
 	zk.Delete:   env.ZkDelete,
@@ -19,39 +22,45 @@ var opKinds = map[zk.Kind]env.Kind{
 	zk.Check:    env.ZkCheck,
 }
 
-// noteOp records an answered request and what it tells of ZooKeeper.
-func (s *session) noteOp(op zk.Op, r zk.Result) {
+// traceOp records a completed ZooKeeper operation.
+func (s *session) traceOp(op zk.Op, r zk.Result) {
 	kind, path := opKinds[op.Kind], op.Subject()
 	if r.Err != zk.OK && !(r.Err == zk.NoNode && kind == env.ZkRead) {
 		kind = env.ZkError
 	}
-	n := env.TraceEvent{Kind: kind, Thread: "zk", Entity: path, Msg: "zk." + op.Kind.String(), IDs: s.ids(),
-		Args: []env.Field{env.Arg("client", s.p.name), env.Arg("path", path), env.Arg("code", r.Err.Error())}}
+	event := env.TraceEvent{
+		Kind:   kind,
+		Thread: "zk",
+		Entity: path,
+		Msg:    "zk." + op.Kind.String(),
+		IDs:    s.ids(),
+		Args:   []env.Field{env.Arg("client", s.process.name), env.Arg("path", path), env.Arg("code", r.Err.Error())},
+	}
 	switch op.Kind {
 	case zk.Multi:
-		n.Args = append(n.Args, env.Arg("ops", op.Outcomes(r)))
+		event.Args = append(event.Args, env.Arg("ops", op.Outcomes(r)))
 		for _, o := range op.Ops {
-			n.Reads = append(n.Reads, env.NewPath("zk", o.Path))
+			event.Reads = append(event.Reads, env.NewPath("zk", o.Path))
 		}
 	case zk.Children:
-		n.Args = append(n.Args, env.Arg("children", env.Strings(r.Children)))
-		n.Reads = []env.Path{env.NewPath("zk", path)}
+		event.Args = append(event.Args, env.Arg("children", env.Strings(r.Children)))
+		event.Reads = []env.Path{env.NewPath("zk", path)}
 	default:
-		n.Reads = []env.Path{env.NewPath("zk", path)}
+		event.Reads = []env.Path{env.NewPath("zk", path)}
 	}
 	if r.Path != "" {
-		n.Args = append(n.Args, env.Arg("created", r.Path))
+		event.Args = append(event.Args, env.Arg("created", r.Path))
 	}
 	if op.Kind.IsWrite() && r.Zxid != 0 {
-		n.IDs.Zxid = env.Zxid(r.Zxid)
+		event.IDs.Zxid = env.Zxid(r.Zxid)
 	}
-	s.p.recorder.learn(s.p.at, n, op, r, s.ids().Session)
-	s.p.noted(n)
-	s.noteArmed(op, r)
+	s.process.recorder.recordResult(s.process.cursor, event, op, r, s.ids().Session)
+	s.process.publish(event)
+	s.traceWatch(op, r)
 }
 
-// noteArmed records the watch that a read armed, unless its event came before the answer.
-func (s *session) noteArmed(op zk.Op, r zk.Result) {
+// traceWatch records the watch set by a read, unless it fired before the reading thread resumed.
+func (s *session) traceWatch(op zk.Op, r zk.Result) {
 	if !op.Watch || r.Err != zk.OK && !(op.Kind == zk.Exists && r.Err == zk.NoNode) {
 		return
 	}
@@ -59,18 +68,24 @@ func (s *session) noteArmed(op zk.Op, r zk.Result) {
 	if op.Kind == zk.Children {
 		key.kind = zk.ChildWatch
 	}
-	if s.armed[key] || s.fired[key] {
+	if s.watches[key] || s.fired[key] {
 		return
 	}
-	s.armed[key] = true
-	s.p.Trace(env.TraceEvent{Kind: env.WatchSet, Thread: "zk", Entity: op.Path, Msg: "zk.watch.arm", IDs: s.ids(),
-		Args:    []env.Field{env.Arg("client", s.p.name), env.Arg("path", op.Path), env.Arg("kind", key.kind.String())},
-		Changes: []env.Change{env.Set(true, s.watchPath(key)...)}})
+	s.watches[key] = true
+	s.process.Trace(env.TraceEvent{
+		Kind:   env.WatchSet,
+		Thread: "zk",
+		Entity: op.Path,
+		Msg:    "zk.watch.arm",
+		IDs:    s.ids(),
+		Args: []env.Field{env.Arg("client", s.process.name), env.Arg("path", op.Path),
+			env.Arg("kind", key.kind.String())},
+		Changes: []env.Change{env.Set(true, s.watchPath(key)...)},
+	})
 }
 
-// learn records a note with what its answer tells of nodes, where the document does not know
-// better.
-func (r *Recorder) learn(at *cursor, n env.TraceEvent, op zk.Op, res zk.Result, session string) {
+// recordResult records an event together with the znode state that the operation's result reveals.
+func (r *Recorder) recordResult(at *cursor, event env.TraceEvent, op zk.Op, res zk.Result, session string) {
 	if r == nil {
 		return
 	}
@@ -79,58 +94,60 @@ func (r *Recorder) learn(at *cursor, n env.TraceEvent, op zk.Op, res zk.Result, 
 	if op.Kind == zk.Multi && res.Err == zk.OK {
 		for i, o := range op.Ops {
 			if i < len(res.Results) {
-				n.Changes = append(n.Changes, r.node(o, res.Results[i], session)...)
+				event.Changes = append(event.Changes, r.znodeChanges(o, res.Results[i], session)...)
 			}
 		}
 	} else if op.Kind != zk.Multi {
-		n.Changes = r.node(op, res, session)
+		event.Changes = r.znodeChanges(op, res, session)
 	}
-	if op.Kind.IsWrite() && res.Err == zk.OK && res.Zxid > r.seen[""] {
-		r.seen[""] = res.Zxid
-		n.Changes = append(n.Changes, env.Set(env.Zxid(res.Zxid), "zxid"))
+	if op.Kind.IsWrite() && res.Err == zk.OK && res.Zxid > r.zxids[""] {
+		r.zxids[""] = res.Zxid
+		event.Changes = append(event.Changes, env.Set(env.Zxid(res.Zxid), "zxid"))
 	}
-	r.step(at, n)
+	r.recordLocked(at, event)
 }
 
-// newer reports whether an answer knows a node's later state, and remembers that it does.
-func (r *Recorder) newer(path string, zxid int64) bool {
+// advance notes that path was seen at zxid and reports whether to update the document. Responses to
+// different brokers can be recorded out of order, so older ones are ignored, as are ZooKeeper's
+// built-in znodes.
+func (r *Recorder) advance(path string, zxid int64) bool {
 	if path == "/" || path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/") ||
-		zxid < r.seen[path] || zxid == 0 {
+		zxid < r.zxids[path] || zxid == 0 {
 		return false
 	}
-	r.seen[path] = zxid
+	r.zxids[path] = zxid
 	return true
 }
 
-// node is what the answer to one operation changes in the document.
-func (r *Recorder) node(op zk.Op, res zk.Result, session string) []env.Change {
+// znodeChanges returns the document changes implied by the result of one operation.
+func (r *Recorder) znodeChanges(op zk.Op, res zk.Result, session string) []env.Change {
 	gone := res.Err == zk.NoNode && (op.Kind == zk.Get || op.Kind == zk.Exists || op.Kind == zk.Children)
 	switch {
 	case gone || op.Kind == zk.Delete && res.Err == zk.OK:
-		if r.newer(op.Path, res.Zxid) {
+		if r.advance(op.Path, res.Zxid) {
 			return []env.Change{env.Unset("zk", op.Path)}
 		}
 	case res.Err != zk.OK:
 	case op.Kind == zk.Create:
-		if r.newer(res.Path, res.Zxid) {
-			return created(op, res, session)
+		if r.advance(res.Path, res.Zxid) {
+			return createChanges(op, res, session)
 		}
 	case op.Kind == zk.Get:
-		if r.newer(op.Path, res.Zxid) {
-			return append(leaves(op.Path, res.Stat), data(op.Path, res.Data))
+		if r.advance(op.Path, res.Zxid) {
+			return append(statChanges(op.Path, res.Stat), dataChange(op.Path, res.Data))
 		}
 	case op.Kind == zk.Set:
-		if r.newer(op.Path, res.Zxid) {
-			return append(leaves(op.Path, res.Stat), data(op.Path, op.Data))
+		if r.advance(op.Path, res.Zxid) {
+			return append(statChanges(op.Path, res.Stat), dataChange(op.Path, op.Data))
 		}
 	case op.Kind == zk.Children:
-		return r.vanished(op.Path, res)
+		return r.removeMissingChildren(op.Path, res)
 	}
 	return nil
 }
 
-// vanished are the known children of a node that a list of its children does not have any more.
-func (r *Recorder) vanished(path string, res zk.Result) []env.Change {
+// removeMissingChildren returns changes that delete the subtrees absent from a getChildren result.
+func (r *Recorder) removeMissingChildren(path string, res zk.Result) []env.Change {
 	listed := map[string]bool{}
 	for _, name := range res.Children {
 		listed[name] = true
@@ -145,33 +162,33 @@ func (r *Recorder) vanished(path string, res zk.Result) []env.Change {
 		}
 	}
 	for _, known := range missing {
-		if r.newer(known, res.Zxid) {
+		if r.advance(known, res.Zxid) {
 			out = append(out, env.Unset("zk", known))
 		}
 	}
 	return out
 }
 
-func data(path string, value []byte) env.Change {
+func dataChange(path string, value []byte) env.Change {
 	if value == nil {
 		return env.Unset("zk", path, "data")
 	}
 	return env.Set(string(value), "zk", path, "data")
 }
 
-// created is a new node: version 0, its transaction, its owner; when it was made only the server
-// knows.
-func created(op zk.Op, res zk.Result, session string) []env.Change {
+// createChanges describes a new znode. A create response has no Stat, so the timestamps are
+// unknown.
+func createChanges(op zk.Op, res zk.Result, session string) []env.Change {
 	stat := zk.Stat{Czxid: res.Zxid, Mzxid: res.Zxid, Pzxid: res.Zxid}
-	changes := append([]env.Change{env.Unset("zk", res.Path)}, leaves(res.Path, stat)...)
+	changes := append([]env.Change{env.Unset("zk", res.Path)}, statChanges(res.Path, stat)...)
 	if op.Mode == zk.Ephemeral || op.Mode == zk.EphemeralSequential {
 		changes = append(changes, env.Set(session, "zk", res.Path, "owner"))
 	}
-	return append(changes, data(res.Path, op.Data))
+	return append(changes, dataChange(res.Path, op.Data))
 }
 
-// leaves spells out a Stat, times where it has them.
-func leaves(path string, s zk.Stat) []env.Change {
+// statChanges returns one change per Stat field in the document, omitting unknown timestamps.
+func statChanges(path string, s zk.Stat) []env.Change {
 	leaf := func(name string, v any) env.Change { return env.Change{Path: env.NewPath("zk", path, name), After: v} }
 	out := []env.Change{leaf("version", env.Int(s.Version)), leaf("cversion", env.Int(s.Cversion)),
 		leaf("aversion", env.Int(s.Aversion)),

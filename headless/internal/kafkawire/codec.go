@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// versions are the requests that are spoken, by API key; ApiVersions itself has several.
+// versions maps each Kafka API key that this package encodes and decodes to its only supported
+// version. ApiVersions is handled separately.
 var versions = map[int16]int16{
 	1:  12, // Fetch
 	4:  5,  // LeaderAndIsr
@@ -27,50 +28,50 @@ var versions = map[int16]int16{
 	56: 0,  // AlterIsr
 }
 
-// EncodeRequest is the message of a request, in the version that this package speaks.
-func EncodeRequest(r request.Request) (k kmsg.Request, err error) {
+// EncodeRequest converts r to a wire message and sets its version.
+func EncodeRequest(r request.Request) (msg kmsg.Request, err error) {
 	switch r := r.(type) {
 	case request.LeaderAndIsr:
-		k = encodeLeaderAndIsr(r)
+		msg = encodeLeaderAndIsr(r)
 	case request.UpdateMetadata:
-		k, err = encodeUpdateMetadata(r)
+		msg, err = encodeUpdateMetadata(r)
 	case request.StopReplica:
-		k = encodeStopReplica(r)
+		msg = encodeStopReplica(r)
 	case request.AlterIsr:
-		k = encodeAlterIsr(r)
+		msg = encodeAlterIsr(r)
 	case request.ControlledShutdown:
-		k = &kmsg.ControlledShutdownRequest{BrokerID: int32(r.BrokerID), BrokerEpoch: r.BrokerEpoch}
+		msg = &kmsg.ControlledShutdownRequest{BrokerID: int32(r.BrokerID), BrokerEpoch: r.BrokerEpoch}
 	case request.Fetch:
-		k = encodeFetch(r)
+		msg = encodeFetch(r)
 	case request.CreateTopics:
-		k = encodeCreateTopics(r)
+		msg = encodeCreateTopics(r)
 	case request.DeleteTopics:
-		k = encodeDeleteTopics(r)
+		msg = encodeDeleteTopics(r)
 	case request.CreatePartitions:
-		k = encodeCreatePartitions(r)
+		msg = encodeCreatePartitions(r)
 	case request.ElectLeaders:
-		k = encodeElectLeaders(r)
+		msg = encodeElectLeaders(r)
 	case request.AlterPartitionReassignments:
-		k = encodeReassign(r)
+		msg = encodeReassign(r)
 	case request.ListPartitionReassignments:
-		k = encodeListReassignments(r)
+		msg = encodeListReassignments(r)
 	case request.IncrementalAlterConfigs:
-		k, err = encodeAlterConfigs(r)
+		msg, err = encodeAlterConfigs(r)
 	case request.AlterClientQuotas:
-		k = encodeQuotas(r)
+		msg = encodeQuotas(r)
 	default:
-		return nil, fmt.Errorf("%s has no form on the wire", r.Kind())
+		return nil, fmt.Errorf("cannot encode request type %s", r.Kind())
 	}
 	if err != nil {
 		return nil, err
 	}
-	k.SetVersion(versions[k.Key()])
-	return k, nil
+	msg.SetVersion(versions[msg.Key()])
+	return msg, nil
 }
 
-// DecodeRequest is the request that a message stands for.
-func DecodeRequest(k kmsg.Request) (request.Request, error) {
-	switch k := k.(type) {
+// DecodeRequest converts a wire message to a request. It fails for unsupported APIs and features.
+func DecodeRequest(msg kmsg.Request) (request.Request, error) {
+	switch k := msg.(type) {
 	case *kmsg.LeaderAndISRRequest:
 		return decodeLeaderAndIsr(k), nil
 	case *kmsg.UpdateMetadataRequest:
@@ -100,92 +101,92 @@ func DecodeRequest(k kmsg.Request) (request.Request, error) {
 	case *kmsg.AlterClientQuotasRequest:
 		return decodeQuotas(k)
 	}
-	return nil, fmt.Errorf("%s is not spoken here", kmsg.NameForKey(k.Key()))
+	return nil, fmt.Errorf("%s is not supported", kmsg.NameForKey(msg.Key()))
 }
 
-// EncodeResponse is the message of the answer to r.
-func EncodeResponse(r request.Request, answer request.Response) (k kmsg.Response, err error) {
-	if answer.Kind() != r.Kind() {
-		return nil, fmt.Errorf("an answer to %s does not answer %s", answer.Kind(), r.Kind())
+// EncodeResponse converts the response to r to a wire message and sets its version.
+func EncodeResponse(r request.Request, response request.Response) (msg kmsg.Response, err error) {
+	if response.Kind() != r.Kind() {
+		return nil, fmt.Errorf("response type %s does not match request type %s", response.Kind(), r.Kind())
 	}
-	switch a := answer.(type) {
+	switch a := response.(type) {
 	case request.ControlResponse:
-		k, err = encodeControlResponse(r, a)
+		msg, err = encodeControlResponse(r, a)
 	case request.AlterIsrResponse:
-		k = encodeAlterIsrResponse(a)
+		msg = encodeAlterIsrResponse(a)
 	case request.ControlledShutdownResponse:
-		k = encodeControlledShutdownResponse(a)
+		msg = encodeControlledShutdownResponse(a)
 	case request.FetchResponse:
-		k = encodeFetchResponse(a)
+		msg = encodeFetchResponse(a)
 	case request.TopicResponse:
-		k = encodeTopicResponse(r, a)
+		msg = encodeTopicResponse(r, a)
 	case request.ListPartitionReassignmentsResponse:
-		k = encodeListReassignmentsResponse(a)
+		msg = encodeListReassignmentsResponse(a)
 	case request.PartitionResponse:
-		k = encodePartitionResponse(r, a)
+		msg = encodePartitionResponse(r, a)
 	case request.EntityResponse:
-		k = encodeEntityResponse(r, a)
+		msg = encodeEntityResponse(r, a)
 	}
-	if err == nil && k == nil {
-		err = fmt.Errorf("the answer to %s has no form on the wire", r.Kind())
+	if err == nil && msg == nil {
+		err = fmt.Errorf("cannot encode %s response", r.Kind())
 	}
 	if err != nil {
 		return nil, err
 	}
-	k.SetVersion(versions[k.Key()])
-	return k, nil
+	msg.SetVersion(versions[msg.Key()])
+	return msg, nil
 }
 
-func encodeControlResponse(r request.Request, answer request.ControlResponse) (kmsg.Response, error) {
+func encodeControlResponse(r request.Request, response request.ControlResponse) (kmsg.Response, error) {
 	switch r := r.(type) {
 	case request.LeaderAndIsr:
-		return encodeLeaderAndIsrResponse(r, answer)
+		return encodeLeaderAndIsrResponse(r, response)
 	case request.UpdateMetadata:
-		return &kmsg.UpdateMetadataResponse{ErrorCode: int16(answer.Error)}, nil
+		return &kmsg.UpdateMetadataResponse{ErrorCode: int16(response.Error)}, nil
 	case request.StopReplica:
-		return encodeStopReplicaResponse(answer), nil
+		return encodeStopReplicaResponse(response), nil
 	}
 	return nil, nil
 }
 
-func encodeTopicResponse(r request.Request, answer request.TopicResponse) kmsg.Response {
+func encodeTopicResponse(r request.Request, response request.TopicResponse) kmsg.Response {
 	switch r := r.(type) {
 	case request.CreateTopics:
-		return encodeCreateTopicsResponse(r, answer)
+		return encodeCreateTopicsResponse(r, response)
 	case request.DeleteTopics:
-		return encodeDeleteTopicsResponse(r, answer)
+		return encodeDeleteTopicsResponse(r, response)
 	case request.CreatePartitions:
-		return encodeCreatePartitionsResponse(r, answer)
+		return encodeCreatePartitionsResponse(r, response)
 	}
 	return nil
 }
 
-func encodePartitionResponse(r request.Request, answer request.PartitionResponse) kmsg.Response {
+func encodePartitionResponse(r request.Request, response request.PartitionResponse) kmsg.Response {
 	switch r.(type) {
 	case request.ElectLeaders:
-		return encodeElectLeadersResponse(answer)
+		return encodeElectLeadersResponse(response)
 	case request.AlterPartitionReassignments:
-		return encodeReassignResponse(answer)
+		return encodeReassignResponse(response)
 	}
 	return nil
 }
 
-func encodeEntityResponse(r request.Request, answer request.EntityResponse) kmsg.Response {
+func encodeEntityResponse(r request.Request, response request.EntityResponse) kmsg.Response {
 	switch r := r.(type) {
 	case request.IncrementalAlterConfigs:
-		return encodeAlterConfigsResponse(r, answer)
+		return encodeAlterConfigsResponse(r, response)
 	case request.AlterClientQuotas:
-		return encodeQuotasResponse(r, answer)
+		return encodeQuotasResponse(r, response)
 	}
 	return nil
 }
 
-// DecodeResponse is the answer to r that a message stands for.
-func DecodeResponse(r request.Request, k kmsg.Response) (request.Response, error) {
-	switch k := k.(type) {
+// DecodeResponse converts a wire message to the response to r.
+func DecodeResponse(r request.Request, msg kmsg.Response) (request.Response, error) {
+	switch k := msg.(type) {
 	case *kmsg.LeaderAndISRResponse:
-		if asked, ok := r.(request.LeaderAndIsr); ok {
-			return decodeLeaderAndIsrResponse(asked, k)
+		if requested, ok := r.(request.LeaderAndIsr); ok {
+			return decodeLeaderAndIsrResponse(requested, k)
 		}
 	case *kmsg.UpdateMetadataResponse:
 		return request.ControlResponse{Of: request.UpdateMetadata{}.Kind(), Error: kafka.Error(k.ErrorCode)}, nil
@@ -214,15 +215,15 @@ func DecodeResponse(r request.Request, k kmsg.Response) (request.Response, error
 	case *kmsg.AlterClientQuotasResponse:
 		return decodeQuotasResponse(k), nil
 	}
-	return nil, fmt.Errorf("%s does not answer %s", kmsg.NameForKey(k.Key()), r.Kind())
+	return nil, fmt.Errorf("response type %s does not match request type %s", kmsg.NameForKey(msg.Key()), r.Kind())
 }
 
-// byTopic gathers consecutive or scattered partitions under their topics, which keep the order of
-// their first partition.
-type byTopic map[string]int
+// topicIndex numbers topics in order of first appearance. Encoders use it to group a flat partition
+// list by topic.
+type topicIndex map[string]int
 
-// at is the index of a topic; fresh means that it has just been given one.
-func (t byTopic) at(topic string) (index int, fresh bool) {
+// add returns the index of topic and whether it is new.
+func (t topicIndex) add(topic string) (index int, isNew bool) {
 	index, known := t[topic]
 	if !known {
 		index = len(t)
@@ -231,15 +232,15 @@ func (t byTopic) at(topic string) (index int, fresh bool) {
 	return index, !known
 }
 
-func control(id, controllerEpoch int32, brokerEpoch int64) request.Control {
+func controlHeader(id, controllerEpoch int32, brokerEpoch int64) request.Control {
 	return request.Control{ControllerID: kafka.BrokerID(id), ControllerEpoch: controllerEpoch, BrokerEpoch: brokerEpoch}
 }
 
-func leadership(leader, epoch int32, isr []int32, zkVersion int32) kafka.LeaderAndIsr {
+func leaderAndIsr(leader, epoch int32, isr []int32, zkVersion int32) kafka.LeaderAndIsr {
 	return kafka.LeaderAndIsr{
 		Leader:      kafka.BrokerID(leader),
 		LeaderEpoch: epoch,
-		ISR:         brokers(isr),
+		ISR:         decodeIDs(isr),
 		ZkVersion:   zkVersion,
 	}
 }
@@ -251,9 +252,8 @@ func partitionError(topic string, partition int32, code int16) request.Partition
 	}
 }
 
-// numbers and brokers turn lists of broker ids into each other; an empty list is nil.
-
-func numbers(ids []kafka.BrokerID) []int32 {
+// encodeIDs converts broker IDs to their wire type. It returns nil for an empty list.
+func encodeIDs(ids []kafka.BrokerID) []int32 {
 	var out []int32
 	for _, id := range ids {
 		out = append(out, int32(id))
@@ -261,7 +261,8 @@ func numbers(ids []kafka.BrokerID) []int32 {
 	return out
 }
 
-func brokers(ids []int32) []kafka.BrokerID {
+// decodeIDs is the inverse of encodeIDs.
+func decodeIDs(ids []int32) []kafka.BrokerID {
 	var out []kafka.BrokerID
 	for _, id := range ids {
 		out = append(out, kafka.BrokerID(id))
@@ -269,7 +270,7 @@ func brokers(ids []int32) []kafka.BrokerID {
 	return out
 }
 
-// Security protocols have these numbers. Kafka: SecurityProtocol.
+// These tables mirror Kafka's SecurityProtocol enum.
 var (
 	protocolIDs   = map[string]int16{"PLAINTEXT": 0, "SSL": 1, "SASL_PLAINTEXT": 2, "SASL_SSL": 3}
 	protocolNames = map[int16]string{0: "PLAINTEXT", 1: "SSL", 2: "SASL_PLAINTEXT", 3: "SASL_SSL"}

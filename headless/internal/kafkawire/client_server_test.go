@@ -15,27 +15,28 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// serve starts a server; what comes in goes to the channel.
-func serve(t *testing.T) (addr string, in chan Received, s *Server) {
+// startServer starts a Kafka protocol server on a loopback port and sends its requests to a
+// channel.
+func startServer(t *testing.T) (addr string, in chan IncomingRequest, s *Server) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	in = make(chan Received, 100)
-	s = NewServer(func(x Received) { in <- x })
+	in = make(chan IncomingRequest, 100)
+	s = NewServer(func(x IncomingRequest) { in <- x })
 	done := make(chan error, 1)
 	go func() { done <- s.Serve(l) }()
 	t.Cleanup(func() { s.Close(); require.NoError(t, <-done) })
 	return l.Addr().String(), in, s
 }
 
-// outcome is what a call ended with.
+// outcome holds the arguments of a Send callback.
 type outcome struct {
-	answer request.Response
-	err    error
+	response request.Response
+	err      error
 }
 
 func send(c *Client, correlation int32, r request.Request) chan outcome {
 	out := make(chan outcome, 2)
-	c.Send(correlation, r, func(answer request.Response, err error) { out <- outcome{answer, err} })
+	c.Send(correlation, r, func(response request.Response, err error) { out <- outcome{response, err} })
 	return out
 }
 
@@ -43,26 +44,25 @@ func shutdown(id kafka.BrokerID) request.ControlledShutdown {
 	return request.ControlledShutdown{BrokerID: id}
 }
 
-// Requests arrive in order; each answer finds its request, whatever the order.
-func TestOrder(t *testing.T) {
-	addr, in, _ := serve(t)
+// Requests arrive in order, and responses are matched to them in any order.
+func TestOutOfOrderResponses(t *testing.T) {
+	addr, in, _ := startServer(t)
 	c := Dial(addr, Options{ClientID: "broker-1-to-controller", AskVersions: true})
 	defer c.Close()
 	first, second := send(c, 1, shutdown(10)), send(c, 2, shutdown(20))
 	x, y := <-in, <-in
 	assert.Equal(t, shutdown(10), x.Request)
 	assert.Equal(t, shutdown(20), y.Request)
-	assert.Equal(t, "broker-1-to-controller", x.From)
-	assert.Equal(t, int32(2), y.Correlation)
+	assert.Equal(t, "broker-1-to-controller", x.ClientID)
+	assert.Equal(t, int32(2), y.CorrelationID)
 	y.Reply(request.ControlledShutdownResponse{Error: kafka.STALE_BROKER_EPOCH})
 	assert.Equal(t, outcome{request.ControlledShutdownResponse{Error: kafka.STALE_BROKER_EPOCH}, nil}, <-second)
 	x.Reply(request.ControlledShutdownResponse{})
 	assert.Equal(t, outcome{request.ControlledShutdownResponse{}, nil}, <-first)
 }
 
-// A connection that breaks, cannot be made or is closed ends every call once.
-func TestLost(t *testing.T) {
-	addr, in, s := serve(t)
+func TestConnectionErrorFailsCallsOnce(t *testing.T) {
+	addr, in, s := startServer(t)
 	c := Dial(addr, Options{})
 	call := send(c, 1, shutdown(1))
 	<-in
@@ -71,42 +71,41 @@ func TestLost(t *testing.T) {
 	assert.EqualError(t, (<-send(c, 2, shutdown(1))).err, "connection to "+addr+": EOF")
 	refused := Dial(addr, Options{})
 	assert.ErrorContains(t, (<-send(refused, 1, shutdown(1))).err, "connection refused")
-	assert.EqualError(t, (<-send(refused, 2, foreignRequest{})).err, "ForeignRequest has no form on the wire")
+	assert.EqualError(t, (<-send(refused, 2, unknownRequest{})).err, "cannot encode request type UnknownRequest")
 	assert.Empty(t, call)
 }
 
-type foreignRequest struct{}
+type unknownRequest struct{}
 
-func (foreignRequest) Kind() string { return "ForeignRequest" }
+func (unknownRequest) Kind() string { return "UnknownRequest" }
 
-// What was sent before Close still arrives.
-func TestCloseSends(t *testing.T) {
-	addr, in, _ := serve(t)
+func TestCloseFlushesRequests(t *testing.T) {
+	addr, in, _ := startServer(t)
 	c := Dial(addr, Options{})
 	call := send(c, 1, shutdown(1))
 	c.Close()
-	assert.ErrorIs(t, (<-call).err, ErrDropped)
+	assert.ErrorIs(t, (<-call).err, ErrClientClosed)
 	assert.Equal(t, shutdown(1), (<-in).Request)
-	assert.ErrorIs(t, (<-send(c, 2, shutdown(1))).err, ErrDropped)
+	assert.ErrorIs(t, (<-send(c, 2, shutdown(1))).err, ErrClientClosed)
 }
 
-// A server closes the connection on what it cannot read or does not speak, as Kafka does.
+// Like Kafka, the server disconnects on a malformed or unsupported request.
 func TestBadFrames(t *testing.T) {
-	addr, _, _ := serve(t)
+	addr, _, _ := startServer(t)
 	metadata := kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.MetadataRequest{Version: 9}, 1)
 	old := kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.ControlledShutdownRequest{Version: 2}, 1)
 	for name, frame := range map[string][]byte{
-		"too large":     {0x7f, 0xff, 0xff, 0xff},
-		"negative":      {0xff, 0xff, 0xff, 0xff},
-		"short header":  {0, 0, 0, 3, 0, 7, 0},
-		"short client":  {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0, 9},
-		"no tags":       {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff},
-		"endless tags":  {0, 0, 0, 13, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 1, 1, 99},
-		"torn body":     {0, 0, 0, 12, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 0, 1},
-		"not spoken":    metadata,
-		"other version": old,
-		"no such key":   {0, 0, 0, 10, 0x7f, 0xff, 0, 0, 0, 0, 0, 1, 0xff, 0xff},
-		"validated only": kmsg.NewRequestFormatter().AppendRequest(nil,
+		"too large":       {0x7f, 0xff, 0xff, 0xff},
+		"negative":        {0xff, 0xff, 0xff, 0xff},
+		"short header":    {0, 0, 0, 3, 0, 7, 0},
+		"short client":    {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0, 9},
+		"no tags":         {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff},
+		"truncated tags":  {0, 0, 0, 13, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 1, 1, 99},
+		"truncated body":  {0, 0, 0, 12, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 0, 1},
+		"unsupported API": metadata,
+		"other version":   old,
+		"no such key":     {0, 0, 0, 10, 0x7f, 0xff, 0, 0, 0, 0, 0, 1, 0xff, 0xff},
+		"validateOnly": kmsg.NewRequestFormatter().AppendRequest(nil,
 			&kmsg.CreateTopicsRequest{Version: 7, ValidateOnly: true}, 1),
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -115,16 +114,15 @@ func TestBadFrames(t *testing.T) {
 			defer c.Close()
 			_, err = c.Write(frame)
 			require.NoError(t, err)
-			n, _ := io.ReadAll(c) // the end, or a reset when bytes were left unread
+			n, _ := io.ReadAll(c) // EOF, or a reset if the server left bytes unread
 			assert.Empty(t, n)
 		})
 	}
 }
 
-// ApiVersions is answered in every version that 2.8.2 knows; a later one gets version 0 with error
-// 35.
+// Versions 0 to 3 succeed. A later one gets UNSUPPORTED_VERSION in a version 0 response.
 func TestApiVersions(t *testing.T) {
-	addr, _, _ := serve(t)
+	addr, _, _ := startServer(t)
 	c, err := net.Dial("tcp", addr)
 	require.NoError(t, err)
 	defer c.Close()
@@ -135,13 +133,13 @@ func TestApiVersions(t *testing.T) {
 		frame, err := readFrame(c)
 		require.NoError(t, err)
 		assert.Equal(t, uint32(version), binary.BigEndian.Uint32(frame))
-		k := kmsg.NewPtrApiVersionsResponse()
-		k.Version = want
-		require.NoError(t, parseResponse(frame[4:], k))
-		assert.Equal(t, version == 4, k.ErrorCode == 35)
-		spoken := map[int16][2]int16{}
-		for _, a := range k.ApiKeys {
-			spoken[a.ApiKey] = [2]int16{a.MinVersion, a.MaxVersion}
+		msg := kmsg.NewPtrApiVersionsResponse()
+		msg.Version = want
+		require.NoError(t, parseResponse(frame[4:], msg))
+		assert.Equal(t, version == 4, msg.ErrorCode == 35)
+		supported := map[int16][2]int16{}
+		for _, a := range msg.ApiKeys {
+			supported[a.ApiKey] = [2]int16{a.MinVersion, a.MaxVersion}
 		}
 		assert.Equal(t, map[int16][2]int16{
 			1:  {12, 12},
@@ -159,12 +157,11 @@ func TestApiVersions(t *testing.T) {
 			46: {0, 0},
 			49: {1, 1},
 			56: {0, 0},
-		}, spoken)
+		}, supported)
 	}
 }
 
-// A client does not send to a broker that does not speak its versions.
-func TestOlderBroker(t *testing.T) {
+func TestClientRejectsOlderBroker(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer l.Close()
@@ -174,14 +171,14 @@ func TestOlderBroker(t *testing.T) {
 			return
 		}
 		_, _ = readFrame(c)
-		k := kmsg.NewPtrApiVersionsResponse()
-		k.Version = 3
-		k.ApiKeys = []kmsg.ApiVersionsResponseApiKey{{ApiKey: 7, MaxVersion: 2}}
-		_, _ = c.Write(appendResponse(nil, 0, k))
+		msg := kmsg.NewPtrApiVersionsResponse()
+		msg.Version = 3
+		msg.ApiKeys = []kmsg.ApiVersionsResponseApiKey{{ApiKey: 7, MaxVersion: 2}}
+		_, _ = c.Write(appendResponse(nil, 0, msg))
 	}()
 	c := Dial(l.Addr().String(), Options{AskVersions: true})
 	assert.EqualError(t, (<-send(c, 1, shutdown(1))).err,
-		"connection to "+l.Addr().String()+": the broker speaks ControlledShutdown v0 to v2, not v3")
+		"connection to "+l.Addr().String()+": broker supports ControlledShutdown v0 to v2, not v3")
 }
 
 func TestReadFrame(t *testing.T) {

@@ -16,23 +16,22 @@ var (
 	topicA, topicB = kafka.UUID{0: 0xa, 15: 1}, kafka.UUID{0: 0xb, 15: 2}
 	a0, a1, b0     = kafka.TopicPartition{Topic: "a"}, kafka.TopicPartition{Topic: "a", Partition: 1},
 		kafka.TopicPartition{Topic: "b"}
-	header7 = request.Control{ControllerID: 1, ControllerEpoch: 7, BrokerEpoch: 0x7fffffff00000001}
+	sampleHeader = request.Control{ControllerID: 1, ControllerEpoch: 7, BrokerEpoch: 0x7fffffff00000001}
 )
 
 func state(leader kafka.BrokerID, epoch, version int32, isr ...kafka.BrokerID) kafka.LeaderAndIsr {
 	return kafka.LeaderAndIsr{Leader: leader, LeaderEpoch: epoch, ISR: isr, ZkVersion: version}
 }
 
-// exchange is a request with an answer to it; each field that can differ from its zero value does
-// somewhere.
+// exchange is a sample request and response for the encoding and decoding tests.
 type exchange struct {
-	key    int16
-	r      request.Request
-	answer request.Response
+	key      int16
+	request  request.Request
+	response request.Response
 }
 
 var exchanges = map[string]exchange{
-	"LeaderAndIsr": {4, request.LeaderAndIsr{Control: header7,
+	"LeaderAndIsr": {4, request.LeaderAndIsr{Control: sampleHeader,
 		LiveLeaders: []kafka.Broker{{ID: 2, Endpoints: []kafka.Endpoint{{Host: "127.0.0.1", Port: 19092}}}},
 		Partitions: []request.LeaderAndIsrPartition{
 			{TopicPartition: a0, TopicID: topicA, ControllerEpoch: 6, LeaderAndIsr: state(2, 3, 4, 2, 1), IsNew: true,
@@ -48,7 +47,7 @@ var exchanges = map[string]exchange{
 		request.ControlResponse{Of: "LeaderAndIsr", Error: kafka.NONE, Errors: []request.PartitionError{
 			{TopicPartition: a0, Error: kafka.NONE}, {TopicPartition: a1, Error: kafka.STALE_CONTROLLER_EPOCH},
 			{TopicPartition: b0, Error: kafka.INCONSISTENT_TOPIC_ID}}}},
-	"UpdateMetadata": {6, request.UpdateMetadata{Control: header7,
+	"UpdateMetadata": {6, request.UpdateMetadata{Control: sampleHeader,
 		LiveBrokers: []kafka.Broker{{ID: 1, Rack: "r1", Endpoints: []kafka.Endpoint{
 			{Listener: "PLAINTEXT", Protocol: "PLAINTEXT", Host: "127.0.0.1", Port: 9092},
 			{Listener: "OUT", Protocol: "SASL_SSL", Host: "h", Port: 9093}}}, {ID: 2}},
@@ -69,7 +68,7 @@ var exchanges = map[string]exchange{
 				Replicas:        []kafka.BrokerID{2},
 			}}},
 		request.ControlResponse{Of: "UpdateMetadata", Error: kafka.STALE_BROKER_EPOCH}},
-	"StopReplica": {5, request.StopReplica{Control: header7, Partitions: []request.StopReplicaPartition{
+	"StopReplica": {5, request.StopReplica{Control: sampleHeader, Partitions: []request.StopReplicaPartition{
 		{TopicPartition: a0, LeaderEpoch: kafka.EpochDuringDelete, Delete: true},
 		{TopicPartition: a1, LeaderEpoch: 5}, {TopicPartition: b0, LeaderEpoch: kafka.NoEpoch}}},
 		request.ControlResponse{Of: "StopReplica", Error: kafka.NONE, Errors: []request.PartitionError{
@@ -185,14 +184,13 @@ var exchanges = map[string]exchange{
 		}},
 }
 
-// Every field survives the way through the bytes of both directions, under Kafka's API key and
-// version.
+// Every sample survives encoding and decoding and uses Kafka's API key.
 func TestRoundTrip(t *testing.T) {
 	for name, x := range exchanges {
 		t.Run(name, func(t *testing.T) {
-			k, err := EncodeRequest(x.r)
+			msg, err := EncodeRequest(x.request)
 			require.NoError(t, err)
-			bytesOut := kmsg.NewRequestFormatter(kmsg.FormatterClientID("1")).AppendRequest(nil, k, 42)
+			bytesOut := kmsg.NewRequestFormatter(kmsg.FormatterClientID("1")).AppendRequest(nil, msg, 42)
 			frame, err := readFrame(bytes.NewReader(bytesOut))
 			require.NoError(t, err)
 			h, rest, err := parseHeader(frame)
@@ -202,9 +200,9 @@ func TestRoundTrip(t *testing.T) {
 			require.NoError(t, err)
 			r, err := DecodeRequest(read)
 			require.NoError(t, err)
-			assert.Equal(t, x.r, r)
+			assert.Equal(t, x.request, r)
 
-			out, err := EncodeResponse(x.r, x.answer)
+			out, err := EncodeResponse(x.request, x.response)
 			require.NoError(t, err)
 			frame, err = readFrame(bytes.NewReader(appendResponse(nil, 42, out)))
 			require.NoError(t, err)
@@ -212,116 +210,117 @@ func TestRoundTrip(t *testing.T) {
 			in := read.ResponseKind()
 			in.SetVersion(versions[x.key])
 			require.NoError(t, parseResponse(frame[4:], in))
-			answer, err := DecodeResponse(x.r, in)
+			response, err := DecodeResponse(x.request, in)
 			require.NoError(t, err)
-			assert.Equal(t, x.answer, answer)
+			assert.Equal(t, x.response, response)
 		})
 	}
 }
 
-// The bytes of ControlledShutdown v3 as Kafka's ControlledShutdownRequest.json lays them out:
-// header v2, then the fields.
-func TestBytes(t *testing.T) {
-	k, err := EncodeRequest(request.ControlledShutdown{BrokerID: 3, BrokerEpoch: 0x45})
+// The expected bytes follow version 3 of Kafka's ControlledShutdownRequest.json and
+// ControlledShutdownResponse.json.
+func TestControlledShutdownWireFormat(t *testing.T) {
+	msg, err := EncodeRequest(request.ControlledShutdown{BrokerID: 3, BrokerEpoch: 0x45})
 	require.NoError(t, err)
 	assert.Equal(t, []byte{0, 0, 0, 25, // size
-		0, 7, 0, 3, 0, 0, 0, 9, 0, 1, '3', 0, // key, version, correlation id, client id, no tagged fields
+		0, 7, 0, 3, 0, 0, 0, 9, 0, 1, '3', 0, // key, version, correlation ID, client ID, no tagged fields
 		0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 0x45, 0}, // broker, broker epoch, no tagged fields
-		kmsg.NewRequestFormatter(kmsg.FormatterClientID("3")).AppendRequest(nil, k, 9))
+		kmsg.NewRequestFormatter(kmsg.FormatterClientID("3")).AppendRequest(nil, msg, 9))
 	out, err := EncodeResponse(request.ControlledShutdown{},
 		request.ControlledShutdownResponse{Error: kafka.STALE_BROKER_EPOCH, Remaining: []kafka.TopicPartition{a1}})
 	require.NoError(t, err)
-	assert.Equal(t, []byte{0, 0, 0, 16, 0, 0, 0, 9, 0, // size, correlation id, no tagged fields
+	assert.Equal(t, []byte{0, 0, 0, 16, 0, 0, 0, 9, 0, // size, correlation ID, no tagged fields
 		0, 77, 2, 2, 'a', 0, 0, 0, 1, 0, 0}, // error, one partition, its topic and number
 		appendResponse(nil, 9, out))
 }
 
-// Topics whose partitions stand apart are gathered; a refusal of the whole is one of each topic.
-func TestGathered(t *testing.T) {
+func TestPartitionsAreGroupedByTopic(t *testing.T) {
 	r := request.StopReplica{Partitions: []request.StopReplicaPartition{{TopicPartition: a1},
 		{TopicPartition: b0}, {TopicPartition: a0}}}
-	k, err := EncodeRequest(r)
+	msg, err := EncodeRequest(r)
 	require.NoError(t, err)
-	got, err := DecodeRequest(k)
+	got, err := DecodeRequest(msg)
 	require.NoError(t, err)
 	assert.Equal(t, []request.StopReplicaPartition{{TopicPartition: a1}, {TopicPartition: a0},
 		{TopicPartition: b0}}, got.(request.StopReplica).Partitions)
-
-	asked := request.DeleteTopics{Topics: []string{"a", "b"}}
-	out, err := EncodeResponse(asked, request.TopicResponse{Of: "DeleteTopics", Error: kafka.NOT_CONTROLLER})
-	require.NoError(t, err)
-	answer, err := DecodeResponse(asked, out)
-	require.NoError(t, err)
-	assert.Equal(t, request.TopicResponse{Of: "DeleteTopics", Topics: []request.TopicResult{
-		{Name: "a", Error: kafka.NOT_CONTROLLER}, {Name: "b", Error: kafka.NOT_CONTROLLER}}}, answer)
 }
 
-// Two topics without an id are told apart by their order.
+func TestTopLevelErrorIsRepeatedPerTopic(t *testing.T) {
+	requested := request.DeleteTopics{Topics: []string{"a", "b"}}
+	out, err := EncodeResponse(requested, request.TopicResponse{Of: "DeleteTopics", Error: kafka.NOT_CONTROLLER})
+	require.NoError(t, err)
+	response, err := DecodeResponse(requested, out)
+	require.NoError(t, err)
+	assert.Equal(t, request.TopicResponse{Of: "DeleteTopics", Topics: []request.TopicResult{
+		{Name: "a", Error: kafka.NOT_CONTROLLER}, {Name: "b", Error: kafka.NOT_CONTROLLER}}}, response)
+}
+
+// Topics without IDs are matched by their order in the request.
 func TestTopicsWithoutIDs(t *testing.T) {
 	r := request.LeaderAndIsr{Partitions: []request.LeaderAndIsrPartition{{TopicPartition: a0}, {TopicPartition: b0}}}
 	want := request.ControlResponse{
 		Of:     "LeaderAndIsr",
 		Errors: []request.PartitionError{{TopicPartition: a0}, {TopicPartition: b0, Error: kafka.KAFKA_STORAGE_ERROR}},
 	}
-	k, err := EncodeResponse(r, want)
+	msg, err := EncodeResponse(r, want)
 	require.NoError(t, err)
-	got, err := DecodeResponse(r, k)
+	got, err := DecodeResponse(r, msg)
 	require.NoError(t, err)
 	assert.Equal(t, want, got)
 }
 
-type foreign struct{ request.CreateTopics }
+type unknownTopicRequest struct{ request.CreateTopics }
 
-func (foreign) Kind() string { return "Foreign" }
+func (unknownTopicRequest) Kind() string { return "Unknown" }
 
-func TestRefusals(t *testing.T) {
-	say := func(_ any, err error) string { require.Error(t, err); return err.Error() }
-	assert.Equal(t, "Foreign has no form on the wire", say(EncodeRequest(foreign{})))
-	assert.Equal(t, `broker 1 has the security protocol "TLS", which has no number`,
-		say(EncodeRequest(request.UpdateMetadata{
+func TestCodecErrors(t *testing.T) {
+	errorText := func(_ any, err error) string { require.Error(t, err); return err.Error() }
+	assert.Equal(t, "cannot encode request type Unknown", errorText(EncodeRequest(unknownTopicRequest{})))
+	assert.Equal(t, `broker 1 has unknown security protocol "TLS"`,
+		errorText(EncodeRequest(request.UpdateMetadata{
 			LiveBrokers: []kafka.Broker{{ID: 1, Endpoints: []kafka.Endpoint{{Protocol: "TLS"}}}}})))
-	assert.Equal(t, "UpdateMetadata gives broker 1 the security protocol 9, which does not exist",
-		say(DecodeRequest(&kmsg.UpdateMetadataRequest{
+	assert.Equal(t, "UpdateMetadata: broker 1 has unknown security protocol 9",
+		errorText(DecodeRequest(&kmsg.UpdateMetadataRequest{
 			LiveBrokers: []kmsg.UpdateMetadataRequestLiveBroker{{
 				ID:        1,
 				Endpoints: []kmsg.UpdateMetadataRequestLiveBrokerEndpoint{{SecurityProtocol: 9}},
 			}}})))
-	assert.Equal(t, "Metadata is not spoken here", say(DecodeRequest(&kmsg.MetadataRequest{})))
-	assert.Equal(t, "CreateTopics assigns partition 1 of topic a, but its partitions are not 0 to 0, each once",
-		say(DecodeRequest(&kmsg.CreateTopicsRequest{
+	assert.Equal(t, "Metadata is not supported", errorText(DecodeRequest(&kmsg.MetadataRequest{})))
+	assert.Equal(t, "CreateTopics: invalid or duplicate partition 1 of topic a (want 0 to 0)",
+		errorText(DecodeRequest(&kmsg.CreateTopicsRequest{
 			Topics: []kmsg.CreateTopicsRequestTopic{{
 				Topic:             "a",
 				ReplicaAssignment: []kmsg.CreateTopicsRequestTopicReplicaAssignment{{Partition: 1}},
 			}}})))
-	assert.Equal(t, "an answer to Fetch does not answer StopReplica",
-		say(EncodeResponse(request.StopReplica{}, request.FetchResponse{})))
-	assert.Equal(t, "the answer to LeaderAndIsr names a-0, which the request does not",
-		say(EncodeResponse(request.LeaderAndIsr{},
+	assert.Equal(t, "response type Fetch does not match request type StopReplica",
+		errorText(EncodeResponse(request.StopReplica{}, request.FetchResponse{})))
+	assert.Equal(t, "LeaderAndIsr response has unexpected partition a-0",
+		errorText(EncodeResponse(request.LeaderAndIsr{},
 			request.ControlResponse{Of: "LeaderAndIsr", Errors: []request.PartitionError{{TopicPartition: a0}}})))
-	assert.Equal(t, "the answer to LeaderAndIsr names topic id CgAAAAAAAAAAAAAAAAAAAQ, which the request does not",
-		say(DecodeResponse(request.LeaderAndIsr{},
+	assert.Equal(t, "LeaderAndIsr response has unexpected topic ID CgAAAAAAAAAAAAAAAAAAAQ",
+		errorText(DecodeResponse(request.LeaderAndIsr{},
 			&kmsg.LeaderAndISRResponse{Topics: []kmsg.LeaderAndISRResponseTopic{{TopicID: topicA}}})))
-	real := kmsg.NewFetchResponseTopicPartition()
-	assert.Equal(t, "the answer to Fetch says nothing of the log of a-0 that can be read",
-		say(DecodeResponse(request.Fetch{},
+	untagged := kmsg.NewFetchResponseTopicPartition()
+	assert.Equal(t, "fetch response has no valid log summary for a-0",
+		errorText(DecodeResponse(request.Fetch{},
 			&kmsg.FetchResponse{Topics: []kmsg.FetchResponseTopic{{Topic: "a",
-				Partitions: []kmsg.FetchResponseTopicPartition{real}}}})))
+				Partitions: []kmsg.FetchResponseTopicPartition{untagged}}}})))
 }
 
-// Whatever bytes come, reading them ends in a request or an error.
+// Arbitrary input must not cause a panic, and any request that decodes must encode again.
 func FuzzRequest(f *testing.F) {
 	for _, x := range exchanges {
-		k, err := EncodeRequest(x.r)
+		msg, err := EncodeRequest(x.request)
 		require.NoError(f, err)
-		f.Add(kmsg.NewRequestFormatter().AppendRequest(nil, k, 1)[4:])
+		f.Add(kmsg.NewRequestFormatter().AppendRequest(nil, msg, 1)[4:])
 	}
 	f.Fuzz(func(t *testing.T, frame []byte) {
 		h, rest, err := parseHeader(frame)
-		if v, spoken := versions[h.key]; err != nil || !spoken || v != h.version {
+		if v, supported := versions[h.key]; err != nil || !supported || v != h.version {
 			return
 		}
-		if k, err := parseBody(h, rest); err == nil {
-			if r, err := DecodeRequest(k); err == nil {
+		if msg, err := parseBody(h, rest); err == nil {
+			if r, err := DecodeRequest(msg); err == nil {
 				_, err = EncodeRequest(r)
 				require.NoError(t, err)
 			}
