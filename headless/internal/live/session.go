@@ -82,9 +82,22 @@ func (c *connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 		state := old.State()
 		return state == zk.Expired || state == zk.ClosedState
 	})
+	if len(c.sessions) == 0 {
+		// go-zookeeper never closes the connection on which it learns that its session expired.
+		c.closeConns()
+	}
 	c.sessions = append(c.sessions, s)
 	s.inner = c.inner.Open(s, o)
 	return s
+}
+
+func (c *connector) closeConns() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for conn := range c.conns {
+		conn.Close()
+	}
+	clear(c.conns)
 }
 
 // connected reports whether the latest session is connected.
@@ -100,10 +113,8 @@ func (c *connector) connected() bool {
 func (c *connector) abort() {
 	c.mu.Lock()
 	c.aborted = true
-	for conn := range c.conns {
-		conn.Close()
-	}
 	c.mu.Unlock()
+	c.closeConns()
 	for _, s := range c.sessions {
 		go func() {
 			c.process.mu.Lock()
