@@ -1,5 +1,7 @@
 package main
 
+// This file bundles the TypeScript and CSS in site/src with esbuild.
+
 import (
 	"encoding/json"
 	"fmt"
@@ -7,93 +9,134 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// assets are the names of what pages refer to, relative to the site's root.
+// These are the entry points other than the page scripts, src/pages/*.ts.
+const (
+	workerEntry        = "src/engine/worker.ts"
+	serviceWorkerEntry = "src/features/offline/service-worker.ts"
+	appStyleEntry      = "src/app/index.css"
+	staticStyleEntry   = "src/pages/static.css"
+)
+
+// assets lists the content-hashed files that pages refer to, relative to the site root.
 type assets struct {
-	App, Style, Worker, Wasm string
-	Later                    string   // the style sheet of what comes behind the first picture
-	Pages                    string   // the style sheet of the pages beside the stage
-	Parts                    []string // what App imports at once
-	offline                  []byte   // the service worker, without its list of files
-	scripts                  map[string]pageScript
-	words, messages          map[string]string // by language
-	first, later             map[string]string // words, by language: those of a lesson's first picture, and the others
-	cards                    map[string]string // by language
+	Worker, Wasm                 string
+	appStyle, staticStyle        string
+	scripts                      map[string]pageScript // by page name
+	catalogs, messages, tooltips map[string]string     // by language
+
+	// serviceWorker holds code, not a name. It is written last, with the site's version.
+	serviceWorker []byte
 }
 
-// pageScript is the script of a page, by the name of its source in src/pages.
+// pageScript is the bundled form of src/pages/NAME.ts.
 type pageScript struct {
-	File  string
-	Style string   // its own style sheet, "" when it imports none
-	Parts []string // what it imports at once
+	File    string
+	Style   string   // the CSS that it imports, if any
+	Imports []string // shared chunks, which the page preloads
 }
 
-// bundle makes the scripts and the style sheet.
-func bundle(site string, s *siteFolder) (*assets, error) {
-	out, err := exec.Command("go", "env", "GOROOT").Output()
-	if err != nil {
-		return nil, fmt.Errorf("go env GOROOT: %w", err)
+// metafile is the part of esbuild's report that maps sources to outputs.
+type metafile struct {
+	Outputs map[string]struct {
+		EntryPoint, CSSBundle string
+		Imports               []struct{ Path string }
 	}
-	root, err := filepath.Abs(site)
-	if err != nil {
-		return nil, err
-	}
-	own, err := filepath.Glob(filepath.Join(root, "src", "pages", "*.ts"))
-	if err != nil {
-		return nil, err
-	}
-	plain := []string{"src/worker.ts", "src/offline.ts", "css/site.css", "css/later.css", "css/pages.css"}
-	staged := []string{"src/app.ts"}
-	for _, file := range own {
-		if hasStage(strings.TrimSuffix(filepath.Base(file), ".ts")) {
-			staged = append(staged, file)
-		} else {
-			plain = append(plain, file)
+}
+
+// appendImports adds an output's direct and indirect imports to list.
+func (m metafile) appendImports(list []string, output string) []string {
+	for _, imported := range m.Outputs[output].Imports {
+		if !slices.Contains(list, imported.Path) {
+			list = m.appendImports(append(list, imported.Path), imported.Path)
 		}
 	}
-	options := bundling(root, filepath.Join(strings.TrimSpace(string(out)), "lib", "wasm", "wasm_exec.js"))
+	return list
+}
+
+// bundle writes the scripts and style sheets to s. With testHooks, the entry points in
+// src/testing/pages replace those of the same name in src/pages.
+func bundle(site string, s *siteFolder, testHooks bool) (*assets, error) {
+	options, err := esbuildOptions(site, testHooks)
+	if err != nil {
+		return nil, err
+	}
+	result := api.Build(options)
+	if len(result.Errors) > 0 {
+		text := api.FormatMessages(result.Errors, api.FormatMessagesOptions{Kind: api.ErrorMessage})
+		return nil, fmt.Errorf("esbuild: %s", strings.Join(text, ""))
+	}
+	var meta metafile
+	if err := json.Unmarshal([]byte(result.Metafile), &meta); err != nil {
+		return nil, fmt.Errorf("parse esbuild metafile: %w", err)
+	}
 	a := &assets{
 		scripts:  map[string]pageScript{},
-		words:    map[string]string{},
+		catalogs: map[string]string{},
 		messages: map[string]string{},
-		first:    map[string]string{},
-		later:    map[string]string{},
-		cards:    map[string]string{},
+		tooltips: map[string]string{},
 	}
-	options.EntryPoints = plain
-	if err := a.add(s, options); err != nil {
-		return nil, err
-	}
-	// What every stage needs is one file: packed, many small ones are a tenth larger. Pages and
-	// later parts all import src/eager.ts, so that no two of them have different parts of it.
-	options.EntryPoints, options.Inject = staged, []string{"src/eager.ts"}
-	if err := a.add(s, options); err != nil {
-		return nil, err
+	for _, file := range result.OutputFiles {
+		name := path.Join(options.Outdir, filepath.Base(file.Path))
+		switch output := meta.Outputs[name]; output.EntryPoint {
+		case "": // a shared chunk or a page's CSS
+		case serviceWorkerEntry:
+			a.serviceWorker = file.Contents
+			continue
+		case workerEntry:
+			a.Worker = name
+		case appStyleEntry:
+			a.appStyle = name
+		case staticStyleEntry:
+			a.staticStyle = name
+		default:
+			a.scripts[strings.TrimSuffix(path.Base(output.EntryPoint), ".ts")] = pageScript{
+				File:    name,
+				Style:   output.CSSBundle,
+				Imports: meta.appendImports(nil, name),
+			}
+		}
+		s.write(name, file.Contents)
 	}
 	return a, s.err
 }
 
-// hasStage tells whether a page is drawn by its script.
-func hasStage(name string) bool {
-	return slices.ContainsFunc(sitePages, func(p sitePage) bool { return p.Name == name && p.App })
-}
-
-// bundling is what all scripts and style sheets are made with.
-func bundling(root, wasmExec string) api.BuildOptions {
+func esbuildOptions(site string, testHooks bool) (api.BuildOptions, error) {
+	goroot, err := exec.Command("go", "env", "GOROOT").Output()
+	if err != nil {
+		return api.BuildOptions{}, fmt.Errorf("go env GOROOT: %w", err)
+	}
+	root, err := filepath.Abs(site)
+	if err != nil {
+		return api.BuildOptions{}, err
+	}
+	pages, err := filepath.Glob(filepath.Join(root, "src", "pages", "*.ts"))
+	if err != nil {
+		return api.BuildOptions{}, err
+	}
+	entries := []string{workerEntry, serviceWorkerEntry, appStyleEntry, staticStyleEntry}
+	for _, entry := range pages {
+		withHooks := filepath.Join(root, "src", "testing", "pages", filepath.Base(entry))
+		if _, err := os.Stat(withHooks); testHooks && err == nil {
+			entry = withHooks
+		}
+		entries = append(entries, entry)
+	}
+	wasmExec := filepath.Join(strings.TrimSpace(string(goroot)), "lib", "wasm", "wasm_exec.js")
 	return api.BuildOptions{
 		AbsWorkingDir:     root,
-		Outdir:            filepath.Join(root, "dist", "a"),
+		EntryPoints:       entries,
+		Outdir:            "a", // only names the outputs; esbuild returns them in memory
 		EntryNames:        "[name]-[hash]",
-		ChunkNames:        "part-[hash]",
+		ChunkNames:        "chunk-[hash]",
+		Bundle:            true,
 		Splitting:         true,
 		Metafile:          true,
-		Bundle:            true,
 		Format:            api.FormatESModule,
 		Target:            api.ES2022,
 		Conditions:        []string{"production"},
@@ -101,111 +144,7 @@ func bundling(root, wasmExec string) api.BuildOptions {
 		MinifyIdentifiers: true,
 		MinifySyntax:      true,
 		Charset:           api.CharsetUTF8,
-		LegalComments:     api.LegalCommentsNone,
+		LegalComments:     api.LegalCommentsEndOfFile,
 		Alias:             map[string]string{"wasm_exec": wasmExec},
-		Plugins:           []api.Plugin{{Name: "flush", Setup: flush}},
-	}
-}
-
-var indented = regexp.MustCompile(`\n[ \t]+`)
-
-// flush takes the indentation off every line of our scripts. In templates of markup, the only texts
-// of several lines that they have, esbuild keeps it, and it means as little there as elsewhere.
-func flush(b api.PluginBuild) {
-	b.OnLoad(api.OnLoadOptions{Filter: `\.ts$`}, func(a api.OnLoadArgs) (api.OnLoadResult, error) {
-		text, err := os.ReadFile(a.Path)
-		script := indented.ReplaceAllString(string(text), "\n")
-		return api.OnLoadResult{Contents: &script, Loader: api.LoaderTS}, err
-	})
-}
-
-// add bundles some entry points and writes what comes of them.
-func (a *assets) add(s *siteFolder, o api.BuildOptions) error {
-	result := api.Build(o)
-	if len(result.Errors) > 0 {
-		text := api.FormatMessages(result.Errors, api.FormatMessagesOptions{Kind: api.ErrorMessage})
-		return fmt.Errorf("esbuild: %s", strings.Join(text, ""))
-	}
-	for _, f := range result.OutputFiles {
-		name := "a/" + filepath.Base(f.Path)
-		if strings.HasPrefix(filepath.Base(f.Path), "offline-") {
-			a.offline = f.Contents
-			continue
-		}
-		s.write(name, f.Contents)
-		switch base := filepath.Base(f.Path); {
-		case strings.HasPrefix(base, "app-"):
-			a.App = name
-		case strings.HasPrefix(base, "later-"):
-			a.Later = name
-		case strings.HasPrefix(base, "worker-"):
-			a.Worker = name
-		case strings.HasPrefix(base, "site-"):
-			a.Style = name
-		case strings.HasPrefix(base, "pages-"):
-			a.Pages = name
-		}
-	}
-	var err error
-	if a.Parts, err = parts(result.Metafile, a.App); err != nil {
-		return err
-	}
-	return a.pageScripts(result.Metafile)
-}
-
-// pageScripts finds what became of src/pages/NAME.ts.
-func (a *assets) pageScripts(metafile string) error {
-	var meta struct {
-		Outputs map[string]struct{ EntryPoint, CSSBundle string }
-	}
-	if err := json.Unmarshal([]byte(metafile), &meta); err != nil {
-		return fmt.Errorf("esbuild's metafile: %w", err)
-	}
-	for output, o := range meta.Outputs {
-		if path.Base(path.Dir(o.EntryPoint)) != "pages" || path.Ext(output) != ".js" {
-			continue
-		}
-		style := ""
-		if o.CSSBundle != "" {
-			style = "a/" + path.Base(o.CSSBundle)
-		}
-		imports, err := parts(metafile, output)
-		if err != nil {
-			return err
-		}
-		a.scripts[strings.TrimSuffix(path.Base(o.EntryPoint), ".ts")] = pageScript{"a/" + path.Base(output),
-			style, imports}
-	}
-	return nil
-}
-
-// parts lists what the page's script imports as it starts, so that the page can ask for all of it
-// at once.
-func parts(metafile, app string) ([]string, error) {
-	var meta struct {
-		Outputs map[string]struct {
-			Imports []struct{ Path, Kind string }
-		}
-	}
-	if err := json.Unmarshal([]byte(metafile), &meta); err != nil {
-		return nil, fmt.Errorf("esbuild's metafile: %w", err)
-	}
-	seen := map[string]bool{}
-	var list []string
-	var follow func(name string)
-	follow = func(name string) {
-		for _, i := range meta.Outputs[name].Imports {
-			if i.Kind == "import-statement" && !seen[i.Path] {
-				seen[i.Path] = true
-				list = append(list, "a/"+path.Base(i.Path))
-				follow(i.Path)
-			}
-		}
-	}
-	for name := range meta.Outputs {
-		if path.Base(name) == path.Base(app) {
-			follow(name)
-		}
-	}
-	return list, nil
+	}, nil
 }

@@ -2,12 +2,9 @@ package main
 
 import "controllerscope/core/course/exercise"
 
-// exercisesData is the JSON embedded in the Exercises page: every lesson's exercise and the UI
-// strings, including those of the sandbox controls that the page reuses.
+// exercisesData is the JSON embedded in the Exercises page: every lesson's exercise.
 type exercisesData struct {
-	Words   map[string]string `json:"words"`
-	Sandbox map[string]string `json:"sandbox"`
-	Entries []exerciseEntry   `json:"entries"`
+	Entries []exerciseEntry `json:"entries"`
 }
 
 type exerciseEntry struct {
@@ -19,15 +16,7 @@ type exerciseEntry struct {
 }
 
 func (b *builder) exercises(lang string) (exercisesData, error) {
-	words, err := readWords(b.site, "exercises.")
-	if err != nil {
-		return exercisesData{}, err
-	}
-	sandboxWords, err := readWords(b.site, "sandbox.")
-	if err != nil {
-		return exercisesData{}, err
-	}
-	data := exercisesData{Words: words[lang], Sandbox: sandboxWords[lang]}
+	var data exercisesData
 	for _, l := range b.lessons {
 		if l.Exercise == nil {
 			continue

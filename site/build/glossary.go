@@ -128,9 +128,9 @@ func (b *builder) figure(spec figureSpec, lang string) ([]figurePanel, error) {
 func (b *builder) figureValue(value any, lang string) string {
 	switch value {
 	case true:
-		return b.words[lang]["yes"]
+		return b.catalogs[lang]["pages.yes"]
 	case false:
-		return b.words[lang]["no"]
+		return b.catalogs[lang]["pages.no"]
 	}
 	return formatValue(value)
 }

@@ -27,7 +27,7 @@ func TestGlossaryTermsAndFigures(t *testing.T) {
 
 		watchSet, watchFired := terms[7].Figure[0].Rows, terms[7].Figure[1].Rows
 		require.Equal(t, []figureRow{
-			{Label: watchSet[0].Label, Value: b.words[lang]["yes"]},
+			{Label: watchSet[0].Label, Value: b.catalogs[lang]["pages.yes"]},
 			{Label: watchSet[1].Label, Value: "0"},
 		}, watchSet, "the watch is set and the queue is empty")
 		require.True(t, watchFired[0].Changed, "firing removes the watch")

@@ -69,7 +69,7 @@ func (b *builder) writeHandout(l *tracedLesson, lang string, doc lessonJSON) err
 	}
 	p := b.newPage(l.path()+"text/", lang)
 	p.Name = "textpage"
-	p.Title = doc.Title + " · " + p.Words["asText"] + " · " + p.Words["app"]
+	p.Title = doc.Title + " · " + p.Words["asText"] + " · " + p.Words["appName"]
 	p.Description = data.Intro
 	p.Data = data
 	return b.render("handout", p)

@@ -23,7 +23,7 @@ func testBuilder(t *testing.T) *builder {
 	t.Helper()
 	all, err := sharedLessons()
 	require.NoError(t, err)
-	words, err := readWords("..", "pages.")
+	catalogs, err := readCatalogs("..")
 	require.NoError(t, err)
-	return &builder{site: "..", lessons: all, words: words}
+	return &builder{site: "..", lessons: all, catalogs: catalogs}
 }

@@ -14,10 +14,10 @@ type lessonJSON struct {
 	ID            string        `json:"id"`
 	Number        int           `json:"number"`
 	Title         string        `json:"title"`
-	Sections      []sectionJSON `json:"acts"`
+	Sections      []sectionJSON `json:"sections"`
 	Runs          []runJSON     `json:"runs"`
-	Steps         []stepJSON    `json:"stops"`
-	InspectorFile string        `json:"side"`
+	Steps         []stepJSON    `json:"steps"`
+	InspectorFile string        `json:"supplement"`
 	Recap         *lesson.Recap `json:"recap"`
 	// Messages has only the sentences that this lesson's traces need. The full catalog loads later.
 	Messages map[string]string `json:"messages"`
@@ -35,21 +35,21 @@ type runJSON struct {
 
 type stepJSON struct {
 	ID       string        `json:"id"`
-	Run      int           `json:"run"` // index into Runs
-	Section  int           `json:"act"` // index into Sections
-	Event    int           `json:"at"`  // index into the run's trace
+	Run      int           `json:"run"`     // index into Runs
+	Section  int           `json:"section"` // index into Sections
+	Event    int           `json:"at"`      // index into the run's trace
 	Title    string        `json:"title"`
 	Headline string        `json:"headline"`
 	Sentence string        `json:"sentence"`
 	Method   string        `json:"method,omitempty"`
 	Focus    []string      `json:"focus,omitempty"`
-	Question *questionJSON `json:"ask,omitempty"`
+	Question *questionJSON `json:"question,omitempty"`
 }
 
 type questionJSON struct {
 	Kind    string       `json:"kind"`
-	Text    string       `json:"question"`
-	Options []optionJSON `json:"choices"`
+	Text    string       `json:"prompt"`
+	Options []optionJSON `json:"options"`
 	Order   []string     `json:"order,omitempty"`  // kind "order": option IDs in the correct order
 	States  []string     `json:"states,omitempty"` // kind "move": the states to choose from
 	Listed  bool         `json:"-"`                // the options are shown with the question
@@ -80,10 +80,10 @@ func (b *builder) writeLesson(l *tracedLesson, lang string, sentences map[string
 
 	p := b.newPage(l.path(), lang)
 	p.Name = "lesson"
-	p.Title = doc.Title + " · " + p.Words["app"]
+	p.Title = doc.Title + " · " + p.Words["appName"]
 	p.Description = l.Texts[lang].Intro
-	p.Stylesheet = b.assets.Style
-	p.WordsFile, p.LaterWords = b.assets.first[lang], b.assets.later[lang]
+	p.Stylesheet = b.assets.appStyle
+	p.Script = b.assets.scripts["lesson"]
 	p.Data = lessonData{
 		Lesson:     doc,
 		Intro:      l.Texts[lang].Intro,

@@ -27,13 +27,16 @@ func main() {
 	typesOnly := flag.Bool("types", false, "only write "+typesDir)
 	fast := flag.Bool("fast", false, "skip gzip and Brotli compression")
 	base := flag.String("base", "/", "URL `path` of the site root (used only by the 404 page)")
+	testHooks := flag.Bool("test-hooks", false, "expose page state to the browser tests")
 	flag.Parse()
 	if *out == "" {
 		*out = filepath.Join(*site, "dist")
 	}
 	err := writeTypes(*site)
 	if err == nil && !*typesOnly {
-		err = buildAll(options{site: *site, out: *out, wasm: *wasm, base: *base, compress: !*fast})
+		err = buildAll(options{
+			site: *site, out: *out, wasm: *wasm, base: *base, compress: !*fast, testHooks: *testHooks,
+		})
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "site/build:", err)
@@ -46,6 +49,7 @@ type options struct {
 	site, out, wasm string
 	base            string // URL path of the site root, with leading and trailing slashes
 	compress        bool
+	testHooks       bool
 }
 
 // buildAll compiles the WASM engine, unless one was supplied, and builds the site.
@@ -84,7 +88,7 @@ func build(o options) error {
 }
 
 func writeSite(s *siteFolder, o options) error {
-	assets, err := bundle(o.site, s)
+	assets, err := bundle(o.site, s, o.testHooks)
 	if err != nil {
 		return err
 	}
@@ -106,7 +110,7 @@ func writeSite(s *siteFolder, o options) error {
 	if err := writePages(s, assets, o); err != nil {
 		return err
 	}
-	s.writeServiceWorker(assets.offline)
+	s.writeServiceWorker(assets.serviceWorker)
 	if o.compress {
 		s.compress()
 	}

@@ -1,8 +1,8 @@
 package main
 
 // This file lists the site's pages and renders them. Every page exists in English at PATH and in
-// Chinese at zh/PATH. To add one, add an entry to sitePages, the UI strings title.NAME, about.NAME
-// (the description) and nav.NAME, and any of these files:
+// Chinese at zh/PATH. To add one, add an entry to sitePages, the UI strings pages.title.NAME,
+// pages.about.NAME (the description) and pages.nav.NAME, and any of these files:
 //
 //	templates/NAME.html      the template; without one, the page shows only its prose
 //	text/pages/NAME.LANG.md  the prose
@@ -15,7 +15,6 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -73,8 +72,7 @@ type page struct {
 
 	// These paths are relative to Root.
 	Stylesheet   string
-	WordsFile    string
-	LaterWords   string // a lesson's UI strings that the first render does not need
+	CatalogFile  string
 	MessagesFile string
 	TooltipsFile string
 	Script       pageScript
@@ -93,12 +91,12 @@ type navItem struct {
 // builder holds the inputs that all pages share, and the output directory.
 type builder struct {
 	*siteFolder
-	assets  *assets
-	site    string // source directory
-	lessons []*tracedLesson
-	words   map[string]map[string]string // UI strings by language and key
-	terms   map[string]*termMatcher      // by language
-	sources *sources
+	assets   *assets
+	site     string // source directory
+	lessons  []*tracedLesson
+	catalogs map[string]catalog      // by language
+	terms    map[string]*termMatcher // by language
+	sources  *sources
 }
 
 // writePages writes every page and its data files in every language.
@@ -117,7 +115,7 @@ func writePages(s *siteFolder, a *assets, o options) error {
 	if b.lessons, err = traceLessons(s); err != nil {
 		return err
 	}
-	if err := b.writeUIStrings(); err != nil {
+	if b.catalogs, err = readCatalogs(b.site); err != nil {
 		return err
 	}
 	for _, lang := range lesson.Languages() {
@@ -126,26 +124,6 @@ func writePages(s *siteFolder, a *assets, o options) error {
 		}
 	}
 	return b.writeNotFoundPage(o.base)
-}
-
-// writeUIStrings writes the catalogs that scripts fetch and loads the one that templates use.
-func (b *builder) writeUIStrings() error {
-	first, err := readWords(b.site, "")
-	if err != nil {
-		return err
-	}
-	later, err := readWords(b.site, "later.")
-	if err != nil {
-		return err
-	}
-	for _, lang := range lesson.Languages() {
-		b.assets.first[lang] = b.hashed("words-first-"+lang+".json", toJSON(first[lang]))
-		b.assets.later[lang] = b.hashed("words-later-"+lang+".json", toJSON(later[lang]))
-		maps.Copy(later[lang], first[lang])
-		b.assets.words[lang] = b.hashed("words-"+lang+".json", toJSON(later[lang]))
-	}
-	b.words, err = readWords(b.site, "pages.")
-	return err
 }
 
 func (b *builder) writeLanguage(lang string) error {
@@ -158,7 +136,8 @@ func (b *builder) writeLanguage(lang string) error {
 		return err
 	}
 	b.terms[lang] = newTermMatcher(tips.Terms)
-	b.assets.cards[lang] = b.hashed("cards-"+lang+".json", toJSON(tips))
+	b.assets.catalogs[lang] = b.hashed("strings-"+lang+".json", toJSON(b.catalogs[lang]))
+	b.assets.tooltips[lang] = b.hashed("cards-"+lang+".json", toJSON(tips))
 	b.assets.messages[lang] = b.hashed("messages-"+lang+".json", toJSON(sentences))
 	for _, spec := range sitePages {
 		if err := b.writeSitePage(spec, lang); err != nil {
@@ -179,9 +158,9 @@ func (b *builder) writeNotFoundPage(base string) error {
 	p := b.newPage("", "en")
 	p.file = "404.html"
 	p.Name = "missing"
-	p.Title = p.Words["missing"] + " · " + p.Words["app"]
+	p.Title = p.Words["missing"] + " · " + p.Words["appName"]
 	p.Root, p.Home, p.OtherPage = base, base, base+"zh/"
-	p.Data = b.words
+	p.Data = map[string]catalog{"en": p.Words, "zh": b.catalogs["zh"].pageStrings()}
 	return b.render("notfound", p)
 }
 
@@ -201,12 +180,12 @@ func (b *builder) newPage(path, lang string) page {
 		Home:         home,
 		OtherPage:    root + otherPrefix + path,
 		Policy:       serve.Policy,
-		Stylesheet:   b.assets.Pages,
-		WordsFile:    b.assets.words[lang],
+		Stylesheet:   b.assets.staticStyle,
+		CatalogFile:  b.assets.catalogs[lang],
 		MessagesFile: b.assets.messages[lang],
-		TooltipsFile: b.assets.cards[lang],
+		TooltipsFile: b.assets.tooltips[lang],
 		Script:       b.assets.scripts["page"],
-		Words:        b.words[lang],
+		Words:        b.catalogs[lang].pageStrings(),
 		Terms:        b.terms[lang].newLinker(home),
 	}
 	for _, s := range sitePages {
@@ -221,9 +200,9 @@ func (b *builder) writeSitePage(spec sitePage, lang string) error {
 	p := b.newPage(spec.Path, lang)
 	p.Name = spec.Name
 	p.Description = p.Words["about."+spec.Name]
-	p.Title = p.Words["title."+spec.Name] + " · " + p.Words["app"]
+	p.Title = p.Words["title."+spec.Name] + " · " + p.Words["appName"]
 	if spec.Path == "" {
-		p.Title = p.Words["app"] + " · " + p.Words["title.home"]
+		p.Title = p.Words["appName"] + " · " + p.Words["title.home"]
 	}
 	if script, ok := b.assets.scripts[spec.Name]; ok {
 		p.Script = script
@@ -242,7 +221,7 @@ func (b *builder) writeSitePage(spec sitePage, lang string) error {
 	}
 	switch {
 	case spec.App:
-		p.Stylesheet = b.assets.Style
+		p.Stylesheet = b.assets.appStyle
 		return b.render("app", p)
 	case templates.Lookup(spec.Name) == nil:
 		return b.render("prose", p)

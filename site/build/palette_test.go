@@ -21,7 +21,7 @@ type rgb [3]float64
 // readThemes returns the CSS color tokens by theme and name.
 func readThemes(t *testing.T) map[string]map[string]rgb {
 	t.Helper()
-	css, err := os.ReadFile(filepath.Join("..", "css", "tokens.css"))
+	css, err := os.ReadFile(filepath.Join("..", "src", "ui", "tokens.css"))
 	require.NoError(t, err)
 	out := map[string]map[string]rgb{"light": {}, "dark": {}}
 	themed := regexp.MustCompile(`--(\w+): light-dark\((#[0-9a-f]{6}), (#[0-9a-f]{6})\)`)

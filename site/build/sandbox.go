@@ -5,7 +5,6 @@ import "controllerscope/core/sim"
 // sandboxData is the JSON embedded in the Sandbox page, where users run their own commands against
 // a simulated cluster.
 type sandboxData struct {
-	Words      map[string]string  `json:"words"`
 	Invariants []sandboxInvariant `json:"invariants"`
 	Presets    []preset           `json:"presets"`
 }
@@ -33,18 +32,14 @@ type repeatedCommand struct {
 }
 
 func (b *builder) sandbox(lang string) (sandboxData, error) {
-	words, err := readWords(b.site, "sandbox.")
-	if err != nil {
-		return sandboxData{}, err
-	}
-	data := sandboxData{Words: words[lang]}
+	var data sandboxData
 	if err := readYAML(b.site, "presets.yaml", &data.Presets); err != nil {
 		return sandboxData{}, err
 	}
 	for i := range data.Presets {
 		p := &data.Presets[i]
-		p.Title = words[lang]["preset."+p.ID]
-		p.About = words[lang]["preset."+p.ID+".about"]
+		p.Title = b.catalogs[lang]["sandbox.preset."+p.ID]
+		p.About = b.catalogs[lang]["sandbox.preset."+p.ID+".about"]
 	}
 	for _, invariant := range sim.Invariants() {
 		data.Invariants = append(data.Invariants, sandboxInvariant{invariant.Name, invariant.Sentence})

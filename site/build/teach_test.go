@@ -68,7 +68,7 @@ func TestClassPlanQuotesLessonQuestions(t *testing.T) {
 }
 
 func TestDocumentedShortcutsExist(t *testing.T) {
-	shell, err := os.ReadFile(filepath.Join("..", "src", "parts", "shell.ts"))
+	help, err := os.ReadFile(filepath.Join("..", "src", "features", "keyboard", "help.ts"))
 	require.NoError(t, err)
 	for _, lang := range []string{"en", "zh"} {
 		text, err := os.ReadFile(filepath.Join("..", "text", "pages", "teach."+lang+".md"))
@@ -76,7 +76,7 @@ func TestDocumentedShortcutsExist(t *testing.T) {
 		keys := regexp.MustCompile(`(?m)^\| ([A-Z?]) \|`).FindAllStringSubmatch(string(text), -1)
 		require.GreaterOrEqual(t, len(keys), 8)
 		for _, k := range keys {
-			require.True(t, strings.Contains(string(shell), "['"+k[1]+"', 'k"),
+			require.True(t, strings.Contains(string(help), "['"+k[1]+"', 'shortcut."),
 				"%s: the front end has no shortcut %s", lang, k[1])
 		}
 	}

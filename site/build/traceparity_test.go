@@ -21,12 +21,12 @@ import (
 // decodeScript prints each input trace as the front end decodes it, or the error message.
 const decodeScript = `
 import { readFileSync } from 'node:fs';
-import { readRecording } from './src/record.ts';
-import { useWords } from './src/i18n.ts';
-useWords('en', { badTrace: '{why}', damaged: 'step {n}' }, {});
+import { parseRecording } from './src/engine/recording.ts';
+import { setUIStrings } from './src/lib/i18n.ts';
+setUIStrings({ 'error.badTrace': '{why}', 'error.corruptEvent': 'step {n}' });
 for (const line of readFileSync(0, 'utf8').split('\n')) {
   try {
-    console.log(JSON.stringify(readRecording(line).trace));
+    console.log(JSON.stringify(parseRecording(line).trace));
   } catch (e) {
     console.log(e.message);
   }
@@ -35,12 +35,12 @@ for (const line of readFileSync(0, 'utf8').split('\n')) {
 // causesScript prints, for each [path, event index] query, the events that caused the value.
 const causesScript = `
 import { readFileSync } from 'node:fs';
-import { readRecording } from './src/record.ts';
-import { whyOf, writerOf } from './src/why.ts';
+import { parseRecording } from './src/engine/recording.ts';
+import { explain, lastWriteTo } from './src/engine/causes.ts';
 for (const line of readFileSync(0, 'utf8').split('\n')) {
   const { trace, queries } = JSON.parse(line);
-  const r = readRecording(JSON.stringify(trace));
-  const causes = ([path, at]) => whyOf(r, writerOf(r, path, at), path).map((event) => event.i);
+  const r = parseRecording(JSON.stringify(trace));
+  const causes = ([path, at]) => explain(r, lastWriteTo(r, path, at), path).map((event) => event.i);
   console.log(JSON.stringify(queries.map(causes)));
 }`
 

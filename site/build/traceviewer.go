@@ -1,10 +1,9 @@
 package main
 
-// traceViewerData is the JSON embedded in the trace viewer page: its UI strings and the lesson
+// traceViewerData is the JSON embedded in the trace viewer page: the lesson
 // traces that it offers as examples.
 type traceViewerData struct {
-	Words    map[string]string `json:"words"`
-	Examples []exampleTrace    `json:"ready"`
+	Examples []exampleTrace `json:"ready"`
 }
 
 type exampleTrace struct {
@@ -14,11 +13,7 @@ type exampleTrace struct {
 }
 
 func (b *builder) traceViewer(lang string) (traceViewerData, error) {
-	words, err := readWords(b.site, "trace.")
-	if err != nil {
-		return traceViewerData{}, err
-	}
-	data := traceViewerData{Words: words[lang]}
+	var data traceViewerData
 	for _, l := range b.lessons {
 		for i, run := range l.Runs {
 			data.Examples = append(data.Examples,

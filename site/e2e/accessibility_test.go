@@ -94,8 +94,8 @@ func TestQuestionsAndInspectorAreAccessible(t *testing.T) {
 				p.screenshot(filepath.Join(screenshotDir(t),
 					fmt.Sprintf("question-%s-%d.png", q.step, size.width)))
 				if q.step == "znodes" && size.width > 700 {
-					p.click("form.predict button.primary")
-					p.waitForCount(".told .choice.bad", 3)
+					p.click("form.question-card button.primary")
+					p.waitForCount(".feedback .choice.bad", 3)
 					p.requireAccessible(fmt.Sprint(size, "answered"))
 					p.screenshot(filepath.Join(screenshotDir(t),
 						fmt.Sprintf("feedback-%s-%d.png", q.step, size.width)))
@@ -111,7 +111,7 @@ func TestQuestionsAndInspectorAreAccessible(t *testing.T) {
 			tabs := sample([]string{"mismatch", "metrics", "invariants"}, 3, i)
 			for _, tab := range append(tabs, "code") {
 				p.click("#tab-" + tab)
-				p.waitUntil(`e2e.all('#pane :is(.facts, .invariants li, .lines)').length > 0 ||
+				p.waitUntil(`e2e.all('#pane :is(.data-table, .invariants li, .lines)').length > 0 ||
 					document.querySelector('#pane').textContent.includes('agrees')`)
 				p.requireAccessible(fmt.Sprint(size, tab))
 				p.screenshot(filepath.Join(screenshotDir(t),
@@ -135,7 +135,7 @@ func TestCompleteLessonByKeyboard(t *testing.T) {
 			p.typeKeys(kb.ArrowRight)
 		}
 		if step.Ask != nil {
-			p.waitFor("form.predict")
+			p.waitFor("form.question-card")
 			p.answerByKeyboard(step.Ask.Right[0])
 		}
 		p.waitForHeadline("10-bounce", step.ID, "en")
@@ -143,9 +143,9 @@ func TestCompleteLessonByKeyboard(t *testing.T) {
 			eval[string](p, "document.querySelector('.caption p').innerText.replace(/\\s+/g, ' ')"),
 			renderedText(text.Stops[step.ID].Sentence), step.ID)
 		// The side-by-side branch view has no room for feedback.
-		if step.Ask != nil && p.count(".future") == 0 {
-			require.Equal(t, 1, p.count(".predict.told .choice.good"), step.ID)
-			require.Zero(t, p.count(".predict.told .choice.bad"), step.ID)
+		if step.Ask != nil && p.count(".comparison-side") == 0 {
+			require.Equal(t, 1, p.count(".question-card.feedback .choice.good"), step.ID)
+			require.Zero(t, p.count(".question-card.feedback .choice.bad"), step.ID)
 		}
 	}
 	p.typeKeys(kb.Home)
@@ -156,15 +156,15 @@ func TestCompleteLessonByKeyboard(t *testing.T) {
 // answerByKeyboard tabs to the question, selects an option and submits it.
 func (p *page) answerByKeyboard(optionID string) {
 	p.t.Helper()
-	for i := 0; !p.exists("form.predict input[type=radio]:focus"); i++ {
+	for i := 0; !p.exists("form.question-card input[type=radio]:focus"); i++ {
 		require.Less(p.t, i, 120, "Tab does not reach the question")
 		p.typeKeys(kb.Tab)
 	}
 	p.typeKeys(" ")
-	for i := 0; !p.exists("form.predict input:checked[value=" + quote(optionID) + "]"); i++ {
+	for i := 0; !p.exists("form.question-card input:checked[value=" + quote(optionID) + "]"); i++ {
 		require.Less(p.t, i, 8, "the arrow keys do not reach %s", optionID)
 		p.typeKeys(kb.ArrowDown)
 	}
 	p.typeKeys(kb.Enter)
-	p.waitForCount("form.predict", 0)
+	p.waitForCount("form.question-card", 0)
 }

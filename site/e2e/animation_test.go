@@ -82,7 +82,7 @@ func TestAnimationDurations(t *testing.T) {
 
 	p.press("Home")
 	for range 2 { // 1×, 2×, 4×
-		p.click(".transport .speed")
+		p.click(".toolbar .speed")
 	}
 	fast := p.advanceEvents(164)
 	for _, m := range fast {
@@ -160,7 +160,7 @@ func TestReducedMotionNumbersEndpoints(t *testing.T) {
 // znode.
 func TestWatchLines(t *testing.T) {
 	p, tr := openScript(t, zombieScript, pageOptions{})
-	p.waitFor(".watchlines")
+	p.waitFor(".watch-lines")
 	armed := -1
 	for i, s := range tr.Events {
 		if s.Kind == "watch.arm" && s.Entity == "/brokers/ids" {
@@ -169,13 +169,13 @@ func TestWatchLines(t *testing.T) {
 	}
 	require.NotEqual(t, -1, armed)
 	p.goToEvent(armed)
-	require.Equal(t, 1, p.count(".watchlines .armed"))
+	require.Equal(t, 1, p.count(".watch-lines .armed"))
 	p.goToEvent(armed + 1)
 	if tr.Events[armed+1].Kind != "watch.arm" {
-		require.Zero(t, p.count(".watchlines path"))
+		require.Zero(t, p.count(".watch-lines path"))
 	}
 	p.goToEvent(len(tr.Events) - 1)
-	require.Zero(t, p.count(".watchlines path"))
+	require.Zero(t, p.count(".watch-lines path"))
 	c := trace.NewCursor(tr)
 	c.Seek(len(tr.Events) - 1)
 	clients := map[string]bool{}
@@ -185,7 +185,7 @@ func TestWatchLines(t *testing.T) {
 		}
 	}
 	require.NotEmpty(t, clients)
-	p.execute("document.querySelector('.row[data-path=\"/controller\"] .val').focus()")
-	require.Equal(t, len(clients), p.count(".watchlines .armed"))
+	p.execute("document.querySelector('.row[data-path=\"/controller\"] .cell-value').focus()")
+	require.Equal(t, len(clients), p.count(".watch-lines .armed"))
 	p.requireNoErrors()
 }

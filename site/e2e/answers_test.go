@@ -22,18 +22,18 @@ func openQuestion(t *testing.T, lessonID, stepID string, options pageOptions) *p
 	p := newPage(t, options)
 	p.visitStep(lessonID, stepID)
 	if options.viewport.width > 700 && options.viewport.width <= 1180 {
-		p.click(".handle .primary")
+		p.click(".sidebar-handle .primary")
 	}
 	question := strings.ReplaceAll(l.Texts["en"].Stops[stepID].Question, "`", "")
-	p.waitForText("form.predict legend", question)
-	p.waitFor("form.predict [name=choice]")
+	p.waitForText("form.question-card legend", question)
+	p.waitFor("form.question-card [name=choice]")
 	return p
 }
 
 // requireFeedback checks the saved answer, its mark in the outline and the explanations.
 func (p *page) requireFeedback(lessonID, stepID, saved string, correct bool) {
 	p.t.Helper()
-	p.waitFor(".predict.told .choice")
+	p.waitFor(".question-card.feedback .choice")
 	var answers map[string]string
 	require.NoError(p.t, json.Unmarshal([]byte(p.savedAnswers(lessonID)), &answers))
 	require.Equal(p.t, saved, answers[stepID])
@@ -41,9 +41,9 @@ func (p *page) requireFeedback(lessonID, stepID, saved string, correct bool) {
 	if correct {
 		mark = "good"
 	}
-	require.Equal(p.t, 1, p.count(".rail .here .ask."+mark+""))
+	require.Equal(p.t, 1, p.count(".outline .current .question-marker."+mark+""))
 	pageText := eval[string](p,
-		"document.querySelector('.predict.told').textContent.replace(/\\s+/g, ' ')")
+		"document.querySelector('.question-card.feedback').textContent.replace(/\\s+/g, ' ')")
 	for _, option := range loadLesson(p.t, lessonID).Texts["en"].Stops[stepID].Choices {
 		require.Contains(p.t, pageText, strings.ReplaceAll(option.Why, "`", ""), "every option must be explained")
 	}
@@ -76,12 +76,12 @@ func TestAnswerEveryQuestionKindByKeyboard(t *testing.T) {
 	} {
 		t.Run(test.kind+" "+test.saved, func(t *testing.T) {
 			p := openQuestion(t, test.lesson, test.step, pageOptions{})
-			p.focus("form.predict " + test.focus)
+			p.focus("form.question-card " + test.focus)
 			p.typeKeys(test.keys)
 			if test.kind == "order" {
 				require.Equal(t, "topic 1", eval[string](p, "document.activeElement.dataset.move"),
 					"the top item can only move down")
-				p.focus("form.predict button.primary")
+				p.focus("form.question-card button.primary")
 				p.typeKeys("\r")
 			}
 			p.requireFeedback(test.lesson, test.step, test.saved, test.correct)
@@ -93,20 +93,21 @@ func TestAnswerEveryQuestionKindByKeyboard(t *testing.T) {
 func TestAnswerZnodeQuestionFromTableOrMenu(t *testing.T) {
 	state := "/brokers/topics/orders/partitions/1/state"
 	p := openQuestion(t, "08-broker-dies", "written", pageOptions{})
-	row := ".ledger [data-path='" + state + "']"
-	p.focus(row + " button.val")
+	row := ".znode-table [data-path='" + state + "']"
+	p.focus(row + " button.cell-value")
 	p.typeKeys("\r")
-	require.Equal(t, state, eval[string](p, "document.querySelector('form.predict select').value"))
-	require.True(t, eval[bool](p, query(row)+".classList.contains('spot')"))
-	p.click("form.predict button.primary")
+	require.Equal(t, state, eval[string](p, "document.querySelector('form.question-card select').value"))
+	require.True(t, eval[bool](p, query(row)+".classList.contains('picked')"))
+	p.click("form.question-card button.primary")
 	p.requireFeedback("08-broker-dies", "written", state, true)
 	p.requireNoErrors()
 
 	p = openQuestion(t, "08-broker-dies", "written", pageOptions{})
 	n := eval[int](p,
-		"[...document.querySelector('form.predict select').options].findIndex(o => o.value === '/controller_epoch')")
+		"[...document.querySelector('form.question-card select').options].findIndex(o => o.value "+
+			"=== '/controller_epoch')")
 	require.Greater(t, n, 0)
-	p.focus("form.predict select")
+	p.focus("form.question-card select")
 	p.typeKeys(strings.Repeat(kb.ArrowDown, n) + "\t\r")
 	p.requireFeedback("08-broker-dies", "written", "/controller_epoch", false)
 	p.requireNoErrors()
@@ -114,19 +115,19 @@ func TestAnswerZnodeQuestionFromTableOrMenu(t *testing.T) {
 
 func TestEmptyAnswerIsRejectedAndConfidenceIsTallied(t *testing.T) {
 	p := openQuestion(t, "16-purge", "skip", pageOptions{})
-	p.click("form.predict button.primary")
-	require.True(t, p.exists("form.predict"), "the question must stay open")
+	p.click("form.question-card button.primary")
+	require.True(t, p.exists("form.question-card"), "the question must stay open")
 	require.Equal(t, "Choose at least one.",
-		eval[string](p, "document.querySelector('form.predict input').validationMessage"))
-	p.click("form.predict input[value='2']")
-	p.click("form.predict input[value='3']")
-	p.click("form.predict input[name=sure]")
-	p.click("form.predict button.primary")
+		eval[string](p, "document.querySelector('form.question-card input').validationMessage"))
+	p.click("form.question-card input[value='2']")
+	p.click("form.question-card input[value='3']")
+	p.click("form.question-card input[name=sure]")
+	p.click("form.question-card button.primary")
 	p.requireFeedback("16-purge", "skip", "2,3", true)
 	require.Equal(t, "Predictions: 1 of 1 right. Of those you were sure of: 1 of 1.",
-		p.text(".tally"))
+		p.text(".score-summary"))
 	p.visit("lessons/16-purge/")
-	p.waitForText(".tally", "sure of: 1 of 1")
+	p.waitForText(".score-summary", "sure of: 1 of 1")
 	p.requireNoErrors()
 }
 
@@ -134,7 +135,7 @@ func TestSavedMultipleChoiceAnswerIsCorrectInAnyOrder(t *testing.T) {
 	p := openQuestion(t, "16-purge", "skip", pageOptions{})
 	for answer, correct := range map[string]bool{"2,3": true, "3,2": true, "3": false, "3,2,1": false} {
 		p.execute(fmt.Sprintf("controllerscopePage.answer({skip: %q})", answer))
-		require.Equal(t, correct, p.exists(".rail .ask.good"), answer)
+		require.Equal(t, correct, p.exists(".outline .question-marker.good"), answer)
 	}
 }
 

@@ -19,26 +19,26 @@ import (
 )
 
 func TestClientOnlyLessonHidesKafkaColumns(t *testing.T) {
-	const titles = "e2e.all('.field > h2').map(e2e.ownText)"
-	const kafkaViews = `document.querySelectorAll('.t-sp, .thread, .lane, .charts').length`
+	const titles = "e2e.all('.cluster-grid > h2').map(e2e.ownText)"
+	const kafkaViews = `document.querySelectorAll('.heading-mismatches, .thread, .channel, .charts').length`
 	p := newPage(t, pageOptions{})
 	p.visit("lessons/01-znodes/#s=4")
 	p.waitForCount(".client", 3)
 	require.Equal(t, []string{"ZooKeeper", "Clients"}, eval[[]string](p, titles))
 	require.Zero(t, eval[int](p, kafkaViews))
-	require.Equal(t, []string{"ZooKeeper", "", "", "Clients"}, p.texts(".score .names span"))
-	require.InDelta(t, 0.47, p.bounds(".client").Width/p.bounds(".field").Width, 0.03,
+	require.Equal(t, []string{"ZooKeeper", "", "", "Clients"}, p.texts(".timeline .names span"))
+	require.InDelta(t, 0.47, p.bounds(".client").Width/p.bounds(".cluster-grid").Width, 0.03,
 		"a card is as wide as its column")
-	require.InDelta(t, 0.47, p.bounds(".ledger").Width/p.bounds(".field").Width, 0.03)
+	require.InDelta(t, 0.47, p.bounds(".znode-table").Width/p.bounds(".cluster-grid").Width, 0.03)
 	p.requireAccessible("clients alone")
 
 	p.resize(phone)
-	p.waitFor(".ptabs")
-	require.Equal(t, []string{"ZooKeeper", "Clients", "Time"}, p.texts(".ptabs button"))
+	p.waitFor(".phone-tabs")
+	require.Equal(t, []string{"ZooKeeper", "Clients", "Time"}, p.texts(".phone-tabs button"))
 
 	p.resize(desktop)
 	p.visit("lessons/10-bounce/")
-	p.waitFor(".t-br")
+	p.waitFor(".heading-brokers")
 	require.Equal(t, []string{"ZooKeeper", "Controller", "Requests", "Brokers"},
 		eval[[]string](p, titles))
 	require.NotZero(t, eval[int](p, kafkaViews))
@@ -80,9 +80,9 @@ func TestTwoControllersAreShownSideBySide(t *testing.T) {
 	require.NotEqual(t, -1, at, "no event has both an active and a stale controller")
 	c.Seek(at)
 	p.goToEvent(at)
-	require.Contains(t, p.visibleText(".t-ctl"), "Two controllers")
-	require.Equal(t, "broker 1", p.visibleText(".who b"))
-	require.Contains(t, p.visibleText(".tcard.stale"), "thinks it is controller")
+	require.Contains(t, p.visibleText(".heading-controller"), "Two controllers")
+	require.Equal(t, "broker 1", p.visibleText(".controller-label b"))
+	require.Contains(t, p.visibleText(".thread-card.stale"), "thinks it is controller")
 	rows := eval[[]znodeRow](p, "e2e.znodeRows()")
 	compared := 0
 	for _, row := range rows {
@@ -108,7 +108,7 @@ func TestTwoControllersAreShownSideBySide(t *testing.T) {
 	}
 	require.NotEqual(t, -1, rejected, "no multi request failed")
 	p.goToEvent(rejected)
-	require.Contains(t, p.visibleText(".refusal"), "no znode changed")
+	require.Contains(t, p.visibleText(".failed-multi"), "no znode changed")
 	p.requireAccessible("two controllers")
 	p.requireNoErrors()
 }
@@ -121,7 +121,7 @@ func TestStateChartShowsEveryReplica(t *testing.T) {
 	require.True(t, p.exists(".stage.first .charts.first"))
 	tokens := eval[[]string](p, "e2e.all('.chart.replica .token').map(g => g.textContent.trim())")
 	require.ElementsMatch(t, []string{"✓ tmp-0·1", "✓ tmp-0·0", "▲ tmp-0·2"}, tokens)
-	require.Contains(t, p.text(".charts .hidden"), "tmp-0·2: Ineligible; may go to: Online, Offline")
+	require.Contains(t, p.text(".charts .sr-only"), "tmp-0·2: Ineligible; may go to: Online, Offline")
 
 	// No two edges leave or arrive at the same point.
 	ends := eval[[]string](p, "e2e.replicaChartEndpoints()")
@@ -171,11 +171,11 @@ func TestLargeClusterShowsReplicaCounts(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.load("sandbox/")
 	p.waitFor(".presets .card:not([disabled])")
-	p.execute(fmt.Sprintf(`const field = e2e.all('.begin textarea').at(-1);
+	p.execute(fmt.Sprintf(`const field = e2e.all('.start-screen textarea').at(-1);
 		field.value = %q;
 		field.form.requestSubmit()`, largeCluster()+"broker kill 9\nuntil idle\n"))
 	p.waitUntil("controllerscopePage.length() > 1000", "controllerscopePage.ready()",
-		"document.querySelector('.card .st') !== null")
+		"document.querySelector('.card .state-badge') !== null")
 	for _, size := range []viewport{desktop, tablet} {
 		p.resize(size)
 		p.waitForCount(".card", 5)
@@ -191,9 +191,9 @@ func TestLargeClusterShowsReplicaCounts(t *testing.T) {
 		require.Less(t, p.count("*"), 1500)
 	}
 	p.resize(phone)
-	p.waitFor(".ptabs")
-	p.click(".ptabs button:nth-child(3)")
-	p.waitUntil("document.querySelectorAll('.card .st').length >= 5")
+	p.waitFor(".phone-tabs")
+	p.click(".phone-tabs button:nth-child(3)")
+	p.waitUntil("document.querySelectorAll('.card .state-badge').length >= 5")
 	require.Equal(t, int64(390), p.scrollWidth())
 	require.Less(t, p.count("*"), 1500)
 	p.requireNoErrors()
@@ -239,7 +239,7 @@ func TestCrowdedClusterFitsViewport(t *testing.T) {
 func TestLessonFitsLongerTranslations(t *testing.T) {
 	setUp(t)
 	stretched := func(w http.ResponseWriter, r *http.Request) bool {
-		if !strings.HasPrefix(r.URL.Path, "/a/words-") || !strings.Contains(r.URL.Path, "-en-") {
+		if !strings.HasPrefix(r.URL.Path, "/a/strings-") || !strings.Contains(r.URL.Path, "-en-") {
 			return false
 		}
 		data, err := os.ReadFile(filepath.Join(shared.dir, filepath.FromSlash(r.URL.Path)))
@@ -262,7 +262,7 @@ func TestLessonFitsLongerTranslations(t *testing.T) {
 			p.visit("lessons/10-bounce/" + hash)
 			require.Equal(t, size.width, p.scrollWidth())
 			overflowing := eval[[]string](p,
-				"e2e.overflowing('.top *, .transport *, .stage, .rail, .inspector, .handle *')")
+				"e2e.overflowing('.top *, .toolbar *, .stage, .outline, .inspector, .sidebar-handle *')")
 			require.Empty(t, overflowing, "%d %s", size.width, hash)
 		}
 		p.requireNoErrors()

@@ -41,9 +41,9 @@ func TestEmbeddedLesson(t *testing.T) {
 		return true
 	}})
 	p.load("host")
-	p.waitUntil("inner()?.document.querySelector('.embedbar') != null")
+	p.waitUntil("inner()?.document.querySelector('.embed-bar') != null")
 	require.Zero(t,
-		eval[int](p, "inner().e2e.all('.top, .rail, .inspector, .score, .transport').length"))
+		eval[int](p, "inner().e2e.all('.top, .outline, .inspector, .timeline, .toolbar').length"))
 	p.waitUntil("heights.at(-1) === 560") // The height for a width of 900 px.
 	p.waitUntil("inner().innerHeight === 560")
 	require.LessOrEqual(t,
@@ -55,16 +55,16 @@ func TestEmbeddedLesson(t *testing.T) {
 	last, runs := len(loadLesson(t, "10-bounce").Steps()), len(loadLesson(t, "10-bounce").Runs)
 	p.waitUntil(fmt.Sprintf("inner().controllerscopePage.runs() === %d", runs))
 	press("End")
-	p.waitUntil(fmt.Sprintf("inner().document.querySelector('.embedbar .count').innerText === '%d / %d'",
+	p.waitUntil(fmt.Sprintf("inner().document.querySelector('.embed-bar .count').innerText === '%d / %d'",
 		last, last))
 	require.True(t,
 		eval[bool](p, "inner().localStorage.getItem('controllerscope.answers.10-bounce') === null"),
 		"an embedded lesson must not save answers")
 	press("Home")
 	press(" ")
-	p.waitUntil("inner().document.querySelector('.embedbar [aria-label=Pause]') !== null")
+	p.waitUntil("inner().document.querySelector('.embed-bar [aria-label=Pause]') !== null")
 	p.execute("scrollTo(0, 5000)")
-	p.waitUntil("inner().document.querySelector('.embedbar [aria-label=Play]') !== null")
+	p.waitUntil("inner().document.querySelector('.embed-bar [aria-label=Play]') !== null")
 	p.requireNoErrors()
 }
 

@@ -51,8 +51,8 @@ func (m *exerciseModel) navigate(tab *exerciseTab) string {
 	case tab.id() == "":
 		tab.name, tab.class = m.pick("alice", "alice", "alice", "bob"), m.pick("fall",
 			"fall", "fall", "")
-		tab.typeInto(".who input", 0, tab.name)
-		tab.typeInto(".who input", 1, tab.class+m.pick("", " "))
+		tab.typeInto(".student-form input", 0, tab.name)
+		tab.typeInto(".student-form input", 1, tab.class+m.pick("", " "))
 		tab.history, tab.part = append(tab.history,
 			m.pick("E10", "E10", "E10", "E1", "E3", "E8", "E16")), 0
 		tab.click(".card[data-id=" + tab.id() + "]:enabled")
@@ -140,11 +140,11 @@ func (m *exerciseModel) verify(tab *exerciseTab, submit bool) {
 	if part.Kind == exercise.Drive {
 		ops := m.saved[tab.prefix()+"ops."+part.ID]
 		tab.waitForScript(part.Script + ops)
-		tab.waitUntil(fmt.Sprint("parseInt(document.querySelector('.used').textContent) === ",
+		tab.waitUntil(fmt.Sprint("parseInt(document.querySelector('.command-budget').textContent) === ",
 			strings.Count(ops, "\n")/2))
 	}
 	for i, criterion := range part.Criteria {
-		input := fmt.Sprintf(".criteria > li:nth-child(%d) :is(:checked, .field input)", i+1)
+		input := fmt.Sprintf(".criteria > li:nth-child(%d) :is(:checked, .form-field input)", i+1)
 		want := m.saved[tab.prefix()+"answers."+part.ID+"."+criterion.ID]
 		tab.waitUntil(fmt.Sprintf("(document.querySelector(%q)?.value ?? '') === %q", input, want))
 	}
@@ -156,7 +156,7 @@ func (m *exerciseModel) verify(tab *exerciseTab, submit bool) {
 		tab.submission()
 	}
 	// A submission left on the screen from an earlier step must be up to date too.
-	line := eval[string](tab.page, "document.querySelector('.written textarea')?.value ?? ''")
+	line := eval[string](tab.page, "document.querySelector('.submission textarea')?.value ?? ''")
 	if line == "" {
 		return
 	}
@@ -179,7 +179,7 @@ func (m *exerciseModel) verify(tab *exerciseTab, submit bool) {
 		func() zk.Store { return zkmem.New(zkmem.Options{}) })
 	require.NoError(t, err)
 	require.Empty(t, report.Notes)
-	require.Equal(t, fmt.Sprintf("%d of %d points", report.Points, report.Of), tab.text(".written h3"))
+	require.Equal(t, fmt.Sprintf("%d of %d points", report.Points, report.Of), tab.text(".submission h3"))
 }
 
 // TestExerciseInterleaving mixes working, switching, reloading and Back in two tabs.

@@ -14,9 +14,9 @@ import (
 )
 
 const (
-	undoButton   = ".transport .space + .box"
-	listButton   = ".transport > .box:last-of-type"
-	submitButton = ".goal .row2:has(.primary) .box:last-of-type"
+	undoButton   = ".toolbar .space + .box"
+	listButton   = ".toolbar > .box:last-of-type"
+	submitButton = ".goal .button-row:has(.primary) .box:last-of-type"
 )
 
 // waitForExercise waits until the page is idle and shows an exercise, or the list if id is empty.
@@ -53,9 +53,9 @@ func (p *page) waitForScript(script string) {
 func (p *page) submission() *exercise.Submission {
 	p.t.Helper()
 	p.click(submitButton + ":enabled")
-	p.waitUntil("controllerscopePage.ready() && document.querySelector('.written') !== null")
+	p.waitUntil("controllerscopePage.ready() && document.querySelector('.submission') !== null")
 	s, err := exercise.Read([]byte(eval[string](p,
-		"document.querySelector('.written textarea').value")))
+		"document.querySelector('.submission textarea').value")))
 	require.NoError(p.t, err)
 	return s
 }

@@ -20,9 +20,9 @@ import (
 func (p *page) openExercise(path, student, class, id string) {
 	p.t.Helper()
 	p.load(path)
-	p.waitUntil("document.querySelector('.who input') !== null", "controllerscopePage.ready()")
-	p.typeInto(".who input", 0, student)
-	p.typeInto(".who input", 1, class)
+	p.waitUntil("document.querySelector('.student-form input') !== null", "controllerscopePage.ready()")
+	p.typeInto(".student-form input", 0, student)
+	p.typeInto(".student-form input", 1, class)
 	p.click(".card[data-id=" + id + "]:not([disabled])")
 	p.waitUntil("document.querySelector('.stage') !== null && controllerscopePage.ready()")
 	p.waitForRender()
@@ -45,12 +45,12 @@ func TestExerciseOnPhone(t *testing.T) {
 		p := newPage(t, pageOptions{viewport: phone})
 		p.openExercise(lang+"exercises/", "ada", "class", "E10")
 		require.Equal(t, 0,
-			eval[int](p, "(e => e.scrollWidth - e.clientWidth)(document.querySelector('.transport'))"),
+			eval[int](p, "(e => e.scrollWidth - e.clientWidth)(document.querySelector('.toolbar'))"),
 			lang)
-		p.clickButton(".transport .box", labels[0])
+		p.clickButton(".toolbar .box", labels[0])
 		p.waitUntil("document.querySelector('.sheet .back .box')?.innerText === " + quote(labels[1]))
 		p.click(".sheet .back .box")
-		p.waitFor(".who input")
+		p.waitFor(".student-form input")
 		p.requireNoErrors()
 	}
 }
@@ -73,7 +73,7 @@ func TestSolveAndSubmitExercise(t *testing.T) {
 		p.runExerciseCommand(line)
 	}
 	p.waitForCount(".criteria .good", 3)
-	require.Equal(t, "4 of 5 operations used", p.text(".used"))
+	require.Equal(t, "4 of 5 operations used", p.text(".command-budget"))
 	parts := e.Instantiate(v)
 	for i, part := range parts[1:] {
 		p.click(fmt.Sprintf(".goal .tabs button:nth-child(%d)", i+2))
@@ -89,7 +89,7 @@ func TestSolveAndSubmitExercise(t *testing.T) {
 		p.click(".criteria input[value=" + want + "]")
 	}
 	p.click(".goal .tabs button:nth-child(2)")
-	p.waitUntil("document.querySelector('.criteria .field .box') !== null",
+	p.waitUntil("document.querySelector('.criteria .form-field .box') !== null",
 		"controllerscopePage.ready()")
 	for eval[string](p, "document.querySelector('.caption code')?.textContent ?? ''") != "ctx.set" ||
 		!strings.Contains(p.text(".caption"), "bounced") {
@@ -97,17 +97,17 @@ func TestSolveAndSubmitExercise(t *testing.T) {
 		p.press("ArrowRight")
 		require.Greater(t, p.eventIndex(), at, "the comparison was not found")
 	}
-	p.click(".criteria .field .box")
-	p.click(".goal .row2 .box:last-of-type")
-	p.waitFor(".written textarea")
+	p.click(".criteria .form-field .box")
+	p.click(".goal .button-row .box:last-of-type")
+	p.waitFor(".submission textarea")
 	h, err := exercise.Read([]byte(eval[string](p,
-		"document.querySelector('.written textarea').value")))
+		"document.querySelector('.submission textarea').value")))
 	require.NoError(t, err)
 	r, err := e.Grade(h, "class", func() zk.Store { return zkmem.New(zkmem.Options{}) })
 	require.NoError(t, err)
 	assert.Equal(t, 10, r.Points, "%+v", r)
 	assert.Empty(t, r.Notes)
-	require.Contains(t, p.text(".written h3"), "10 of 10")
+	require.Contains(t, p.text(".submission h3"), "10 of 10")
 	p.requireNoErrors()
 }
 
@@ -132,7 +132,7 @@ func TestExerciseLayouts(t *testing.T) {
 		checkLayouts(t, "exercise "+id, func(p *page, lang string, width int64) {
 			p.openExercise(lang+"exercises/", "grace", "", id)
 			if width <= 1180 {
-				p.click(".transport [aria-expanded]")
+				p.click(".toolbar [aria-expanded]")
 			}
 		})
 	}

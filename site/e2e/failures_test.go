@@ -38,12 +38,12 @@ func TestBlockedEngineIsReported(t *testing.T) {
 			p := newPage(t, pageOptions{intercept: withPolicy(t, policy)})
 			p.visit("lessons/10-bounce/")
 			p.press("f")
-			p.waitFor(".inspector .err")
+			p.waitFor(".inspector .error")
 			require.Regexp(t,
 				`^The simulator could not start \(.+\)\. Lessons still play from recordings\.$`,
-				p.visibleText(".inspector .err"))
+				p.visibleText(".inspector .error"))
 			require.Equal(t, []string{"Try again", "Copy report"},
-				eval[[]string](p, "e2e.all('.inspector .err + .row2 button').map(b => b.innerText)"))
+				eval[[]string](p, "e2e.all('.inspector .error + .button-row button').map(b => b.innerText)"))
 			at := p.eventIndex()
 			p.press("ArrowRight")
 			require.Greater(t, p.eventIndex(), at)
@@ -61,9 +61,9 @@ func TestCompleteLessonWithoutEngine(t *testing.T) {
 			p.press("ArrowRight")
 		}
 		if step.Ask != nil {
-			p.waitFor("form.predict")
-			p.click("form.predict input[value=" + step.Ask.Right[0] + "]")
-			p.click("form.predict .primary")
+			p.waitFor("form.question-card")
+			p.click("form.question-card input[value=" + step.Ask.Right[0] + "]")
+			p.click("form.question-card .primary")
 		}
 		p.waitForHeadline("10-bounce", step.ID, "en")
 	}
@@ -81,7 +81,7 @@ func TestEngineLoadingIndicator(t *testing.T) {
 		fmt.Fprint(w, "onmessage = () => {};")
 		return true
 	}})
-	progressLabel := "(document.querySelector('progress.coming')?.getAttribute('aria-label') ?? '')"
+	progressLabel := "(document.querySelector('progress.loading-bar')?.getAttribute('aria-label') ?? '')"
 	for path, want := range map[string]string{
 		"lessons/10-bounce/":    "The core is loading, a little over a megabyte.",
 		"zh/lessons/10-bounce/": "核心正在加载，大小一兆多一点。",
@@ -95,7 +95,7 @@ func TestEngineLoadingIndicator(t *testing.T) {
 		}
 		p.waitUntil(progressLabel + " === " + quote(want))
 		// The progress bar's style sheet loads after the first render.
-		p.waitUntil("document.querySelector('progress.coming').offsetHeight === 2")
+		p.waitUntil("document.querySelector('progress.loading-bar').offsetHeight === 2")
 	}
 	p.visit("lessons/10-bounce/")
 	p.press("f")
@@ -116,7 +116,7 @@ func TestMissingWASMFileIsReported(t *testing.T) {
 	}})
 	p.visit("lessons/10-bounce/")
 	p.press("f")
-	p.waitForText(".inspector .err", "HTTP 404")
+	p.waitForText(".inspector .error", "HTTP 404")
 }
 
 func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
@@ -136,7 +136,7 @@ func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 		return true
 	}})
 	p.visit("lessons/10-bounce/")
-	before := p.visibleText(".ledger")
+	before := p.visibleText(".znode-table")
 	p.press("f")
 	p.waitFor(".panic")
 	card := p.visibleText(".panic")
@@ -151,7 +151,7 @@ func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 	} {
 		require.Contains(t, card, part)
 	}
-	require.Equal(t, before, p.visibleText(".ledger"))
+	require.Equal(t, before, p.visibleText(".znode-table"))
 	p.requireNoErrors()
 }
 
@@ -183,9 +183,9 @@ func TestCorruptLessonTraceIsReported(t *testing.T) {
 func TestLessonWarnsWhenStorageIsDenied(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.denyStorage()"})
 	p.visitStep("10-bounce", "second")
-	p.waitFor("form.predict")
-	p.click("form.predict input")
-	p.click("form.predict .primary")
+	p.waitFor("form.question-card")
+	p.click("form.question-card input")
+	p.click("form.question-card .primary")
 	p.waitForText(".notice", "keeps no answers")
 	p.requireNoErrors()
 }

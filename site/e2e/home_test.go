@@ -55,7 +55,7 @@ func TestHomeAnimationRespectsReducedMotion(t *testing.T) {
 	shown := map[string]bool{}
 	for range 20 {
 		p.execute("e2e.now += 100")
-		shown[p.visibleText(".clock")] = true
+		shown[p.visibleText(".figure-time")] = true
 	}
 	require.LessOrEqual(t, len(shown), 2, "two seconds span at most two frames: %v", shown)
 }

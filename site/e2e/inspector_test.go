@@ -22,7 +22,7 @@ func openInspector(p *page, name, step, tab string) {
 	p.waitForRender()
 }
 
-const highlightedLinesJS = "e2e.all('.lines .lit code').map(e => e.textContent.trim())"
+const highlightedLinesJS = "e2e.all('.lines .highlighted code').map(e => e.textContent.trim())"
 
 // TestCodeTabFollowsCurrentStep checks the highlighting in both directions between code lines and
 // outline steps, and the links to the sources.
@@ -30,20 +30,20 @@ func TestCodeTabFollowsCurrentStep(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.skipQuestions("10-bounce")
 	openInspector(p, "10-bounce", "bounced", "code")
-	p.waitFor(".lines .here")
+	p.waitFor(".lines .current")
 	require.Equal(t, "KafkaController.processBrokerChange", p.text("#form h3"))
-	require.Len(t, p.texts(".lines .here"), 3, "one event computes the new, dead and bounced brokers")
-	require.Zero(t, p.count(".rail li.lit"))
+	require.Len(t, p.texts(".lines .current"), 3, "one event computes the new, dead and bounced brokers")
+	require.Zero(t, p.count(".outline li.highlighted"))
 
 	bounced := 1 + eval[int](p,
 		"e2e.all('.lines li').findIndex(e => e.textContent.includes('bounced = in both'))")
 	p.focus(fmt.Sprintf(".lines li:nth-child(%d)", bounced))
-	p.waitFor(".rail li.lit")
-	require.Contains(t, p.text(".rail li.lit"), "Epochs differ: bounced")
+	p.waitFor(".outline li.highlighted")
+	require.Contains(t, p.text(".outline li.highlighted"), "Epochs differ: bounced")
 	p.focus("#tab-code")
-	p.waitForCount(".rail li.lit", 0)
+	p.waitForCount(".outline li.highlighted", 0)
 
-	p.execute(`const step = e2e.all('.rail li').find(e => e.textContent.includes('Lane 2 replaced'));
+	p.execute(`const step = e2e.all('.outline li').find(e => e.textContent.includes('Lane 2 replaced'));
 		step.querySelector('button').focus()`)
 	p.waitUntil(highlightedLinesJS + ".join().includes('close and open')")
 
@@ -74,7 +74,7 @@ func TestCodeTabDoesNotRevealStepsAfterQuestion(t *testing.T) {
 		line := query(fmt.Sprintf(".lines li:nth-child(%d)", i))
 		p.execute(line + ".dispatchEvent(new MouseEvent('mouseenter'))")
 		highlighted := eval[[]int](p,
-			"e2e.all('.rail li').flatMap((e, i) => e.matches('.lit') ? [i] : [])")
+			"e2e.all('.outline li').flatMap((e, i) => e.matches('.highlighted') ? [i] : [])")
 		for _, step := range highlighted {
 			require.Less(t, step, question)
 		}
@@ -87,8 +87,8 @@ func TestMismatchMetricsAndInvariantTabs(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.skipQuestions("10-bounce")
 	openInspector(p, "10-bounce", "anything", "mismatch")
-	p.waitFor("#pane .facts")
-	marks := p.count(".ledger .ne")
+	p.waitFor("#pane .data-table")
+	marks := p.count(".znode-table .not-equal")
 	require.Positive(t, marks)
 	require.Equal(t, marks, p.count("#pane tbody tr"))
 	require.Equal(t, "/brokers/ids/2", p.text("#pane tbody th"))
@@ -97,7 +97,7 @@ func TestMismatchMetricsAndInvariantTabs(t *testing.T) {
 		eval[string](p, "document.activeElement.closest('[data-path]')?.dataset.path ?? ''"))
 
 	p.click("#tab-metrics")
-	p.waitFor("#pane .facts")
+	p.waitFor("#pane .data-table")
 	p.waitFor("#pane th code")
 	metrics := strings.ReplaceAll(p.text("#pane"), "\u200b", "") // Remove line-break hints.
 	require.Contains(t, metrics, "kafka.controller:type=KafkaController,name=OfflinePartitionsCount")

@@ -138,7 +138,7 @@ func openSyntheticLesson(t *testing.T, script string, options pageOptions, withS
 	type step struct {
 		ID       string `json:"id"`
 		Run      int    `json:"run"`
-		Section  int    `json:"act"`
+		Section  int    `json:"section"`
 		Event    int    `json:"at"`
 		Title    string `json:"title"`
 		Headline string `json:"headline"`
@@ -162,8 +162,8 @@ func openSyntheticLesson(t *testing.T, script string, options pageOptions, withS
 		"number":   99,
 		"title":    "A script",
 		"messages": sentences,
-		"stops":    steps,
-		"acts":     []map[string]string{{"title": "All"}},
+		"steps":    steps,
+		"sections": []map[string]string{{"title": "All"}},
 		"runs":     []map[string]any{{"trace": "script.json", "from": 0}},
 	})
 	require.NoError(t, err)

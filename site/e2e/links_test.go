@@ -129,12 +129,13 @@ func TestPresenterShortLinkOpensSameStep(t *testing.T) {
 		p.press("p")
 		p.press("ArrowRight")
 		p.press("ArrowRight")
-		p.waitUntil("document.querySelector('.hall .where code')?.textContent.endsWith('/" + lang + "l/10/3') === true")
+		p.waitUntil("document.querySelector('.presenter-bar .where code')?.textContent.endsWith('/" +
+			lang + "l/10/3') === true")
 		require.Equal(t, eval[string](p, "location.host"),
-			eval[string](p, "document.querySelector('.hall .where code').lastChild.data.split('/')[0]"))
+			eval[string](p, "document.querySelector('.presenter-bar .where code').lastChild.data.split('/')[0]"))
 		shown := eval[string](p,
-			"document.querySelector('.hall .where code').lastChild.data.replace(location.host + '/', '')")
-		require.True(t, eval[bool](p, `e2e.all('.hall')
+			"document.querySelector('.presenter-bar .where code').lastChild.data.replace(location.host + '/', '')")
+		require.True(t, eval[bool](p, `e2e.all('.presenter-bar')
 			.some(e => e.scrollWidth <= e.clientWidth && e.scrollHeight <= e.clientHeight)`))
 		p.requireNoErrors()
 

@@ -11,8 +11,8 @@ import (
 	"controllerscope/site/serve"
 )
 
-// TestFirstRenderShowsClusterView checks that the cluster view renders before the side panels,
-// using only the assets it needs, and that the panels do not shift the layout.
+// TestFirstRenderShowsClusterView checks that the first render is complete, needs neither WASM nor
+// the later traces, and is not followed by a layout shift.
 func TestFirstRenderShowsClusterView(t *testing.T) {
 	for width, cards := range map[int64]int{1440: 3, 1024: 3, 390: 0} {
 		p := newPage(t, pageOptions{script: "e2e.captureFirstRender()", viewport: viewport{width, 900}})
@@ -20,18 +20,16 @@ func TestFirstRenderShowsClusterView(t *testing.T) {
 		require.GreaterOrEqual(t, eval[int](p, "e2e.firstRender.rows"), 8)
 		require.Equal(t, cards, eval[int](p, "e2e.firstRender.cards"),
 			"phones show the cards in a separate tab")
-		require.Empty(t, eval[[]string](p, "e2e.firstRender.sidePanels"))
 		require.ElementsMatch(t, []string{
-			"site",
-			"app",
-			"part",
+			"index",
+			"lesson",
 			"10-bounce-main",
 			"10-bounce-en",
-			"words-first-en",
-		}, eval[[]string](p, "e2e.firstRender.assets"))
+			"strings-en",
+		}, eval[[]string](p, "e2e.firstRender.assets.filter(name => name !== 'chunk')"))
 		require.Equal(t, eval[[]string](p, "e2e.panelBounds()"),
 			eval[[]string](p, "e2e.firstRender.bounds"))
-		require.Equal(t, width > 1180, p.exists(".rail .here"))
+		require.Equal(t, width > 1180, p.exists(".outline .current"))
 		p.requireNoErrors()
 	}
 }
@@ -41,9 +39,9 @@ func TestSiteWorksUnderAnyBasePath(t *testing.T) {
 		p := newPage(t, pageOptions{prefix: prefix})
 		p.visit("")
 		p.visit("lessons/10-bounce/")
-		require.Contains(t, p.visibleText(".ledger"), "/brokers/ids")
+		require.Contains(t, p.visibleText(".znode-table"), "/brokers/ids")
 		p.press("f")
-		p.waitFor(".inspector .choices, .inspector .do") // The engine has loaded.
+		p.waitFor(".inspector .choices, .inspector .command-group") // The engine has loaded.
 		p.visit("zh/lessons/10-bounce/")
 		require.Equal(t, "zh", eval[string](p, "document.documentElement.lang"))
 		p.requireNoErrors()

@@ -59,7 +59,7 @@ func buildSite() error {
 	}
 	shared.cleanups = append(shared.cleanups, func() { os.RemoveAll(dir) })
 	shared.dir = filepath.Join(dir, "dist")
-	cmd := exec.Command("go", "run", "./site/build", "-fast", "-out", shared.dir)
+	cmd := exec.Command("go", "run", "./site/build", "-fast", "-test-hooks", "-out", shared.dir)
 	cmd.Dir = filepath.Join(siteDir, "..")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%w: %s", err, out)

@@ -27,7 +27,7 @@ func TestAgesFollowEachBrokersClock(t *testing.T) {
 
 	p.visitStep("16-purge", "early")
 	p.waitForHeadline("16-purge", "early", "en")
-	p.waitForCount(".notice-of", 2)
+	p.waitForCount(".notification", 2)
 	require.Equal(t, [][]string{{"00", "*20:00", "0:00", "0:00"}, {"01", "*20:00", "0:00", "0:00"}},
 		eval[[][]string](p, "e2e.notificationAges()"))
 	require.Equal(t, [][]string{
@@ -38,7 +38,7 @@ func TestAgesFollowEachBrokersClock(t *testing.T) {
 	p.requireAccessible("ages")
 
 	p.click(".ages .toggle") // Switch to the znode table and back.
-	require.True(t, p.exists(".ledger"))
+	require.True(t, p.exists(".znode-table"))
 	require.False(t, p.exists(".ages"))
 	p.click(".charts .toggle")
 	require.True(t, p.exists(".ages"))
@@ -78,7 +78,7 @@ func TestAdvanceClockByFifteenMinutes(t *testing.T) {
 		p.skipQuestions("16-purge")
 		p.visitStep("16-purge", "line")
 		p.waitFor(".motion")
-		p.waitFor(".turn button:not([disabled])")
+		p.waitFor(".clock-controls button:not([disabled])")
 		require.Equal(t, agesWithoutSkew("*16:00", "14:50", "2:00"),
 			eval[[][]string](p, "e2e.notificationAges()"))
 		waitForAges := func(want [][]string) {
@@ -96,7 +96,7 @@ func TestAdvanceClockByFifteenMinutes(t *testing.T) {
 		require.Equal(t, "09:48:00", eval[[][]string](p, "e2e.brokerClocks()")[2][0])
 		p.requireAccessible("fifteen minutes later")
 
-		p.click(".turn button:last-child")
+		p.click(".clock-controls button:last-child")
 		waitForAges(agesWithoutSkew("*46:00", "*44:50", "*32:00"))
 		require.Equal(t,
 			"clock +11s until step.i >= 0\nclock +15m\nuntil idle\nclock +15m\nuntil idle\n",
@@ -146,7 +146,7 @@ func TestClockSkewSlider(t *testing.T) {
 	p.waitUntil("controllerscopePage.inputs().includes('9000')")
 	p.requireMatchesNativeRun()
 	p.press("End")
-	p.waitForCount(".notice-of.gone", 4)
+	p.waitForCount(".notification.gone", 4)
 	require.Equal(t, []string{"*46:00", "*44:50", "*32:00", "*30:00"},
 		eval[[]string](p, "e2e.notificationAges().map(n => n[2])"),
 		"broker 1 considers even the new notification expired")

@@ -39,7 +39,7 @@ func TestSiteWorksOfflineAfterOneVisit(t *testing.T) {
 		require.Equal(t, "The Kafka controller, one step at a time", p.visibleText("h1"))
 		p.visit("lessons/10-bounce/")
 		p.press("f")
-		p.waitFor(".inspector .choices, .inspector .do") // The engine has loaded.
+		p.waitFor(".inspector .choices, .inspector .command-group") // The engine has loaded.
 		p.load("zh/glossary/")
 		require.Equal(t, "术语", p.visibleText("h1"))
 		p.load("lessons/10-bounce/text/index.html")

@@ -18,8 +18,8 @@ func TestPresenterShortcuts(t *testing.T) {
 	p.visitStep("10-bounce", "bounced")
 	p.waitForHeadline("10-bounce", "bounced", "en")
 	p.press("p")
-	p.waitFor(".hall")
-	require.False(t, p.exists(".rail, .inspector, .score, .top"))
+	p.waitFor(".presenter-bar")
+	require.False(t, p.exists(".outline, .inspector, .timeline, .top"))
 	require.Equal(t, "light", eval[string](p, "document.documentElement.dataset.theme"))
 	smallest := eval[float64](p, "e2e.smallestProjectedFont(e2e.visibleTextElements())")
 	require.GreaterOrEqual(t, smallest, 20.0, "the smallest text in px")
@@ -38,21 +38,21 @@ func TestPresenterShortcuts(t *testing.T) {
 	require.Equal(t, at, p.eventIndex())
 	require.False(t, p.exists(".blank"))
 	p.press("p")
-	require.True(t, p.exists(".rail"))
+	require.True(t, p.exists(".outline"))
 	require.True(t, eval[bool](p, "!document.documentElement.dataset.theme"))
 
 	for _, key := range []string{"g", "1", "2", "Enter"} { // Go to step 12.
 		p.press(key)
 	}
-	require.Equal(t, "12", p.visibleText(".transport .count b"))
+	require.Equal(t, "12", p.visibleText(".toolbar .count b"))
 	p.press("2")
-	require.Equal(t, stepNumber(t, "10-bounce", "read"), p.visibleText(".transport .count b"))
+	require.Equal(t, stepNumber(t, "10-bounce", "read"), p.visibleText(".toolbar .count b"))
 	for i, want := range []string{"2×", "4×", "4×"} {
 		p.press(".")
-		require.Equal(t, want, p.visibleText(".transport .speed"), strconv.Itoa(i))
+		require.Equal(t, want, p.visibleText(".toolbar .speed"), strconv.Itoa(i))
 	}
 	p.press(",")
-	require.Equal(t, "2×", p.visibleText(".transport .speed"))
+	require.Equal(t, "2×", p.visibleText(".toolbar .speed"))
 	p.requireNoErrors()
 }
 
@@ -62,7 +62,7 @@ func TestPresenterHighlightsPointer(t *testing.T) {
 	require.Zero(t, p.count(".halo"))
 	p.press("p")
 	p.waitFor(".halo")
-	p.waitFor(".hall")
+	p.waitFor(".presenter-bar")
 	require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(400, 300)))
 	p.waitFor(".halo.shown.pressed")
 	p.poll("the highlight to reach the pointer", func() bool {
@@ -86,15 +86,16 @@ func TestSpeakerNotes(t *testing.T) {
 		eval[string](p, "new URL(window.opened[0], location.href).href"))
 	notes := newTab(t, p.base, pageOptions{viewport: viewport{560, 820}, script: "e2e.freezeClock()"})
 	notes.load("teach/notes/")
-	notes.waitUntil("document.querySelector('.where').textContent.trim() === '10 · The bounce · stop 1 of 20'")
+	notes.waitUntil("document.querySelector('.lesson-position').textContent.trim() === '10 · The " +
+		"bounce · stop 1 of 20'")
 	require.Equal(t, "The controller's thread is busy", notes.text(".speaker h1"))
 	require.Equal(t, "2 · Broker 2 goes down", notes.text(".ahead li"))
 	require.Equal(t, 3, notes.count(".ahead li"))
-	require.Contains(t, notes.text("section.do"), "The main piece.")
+	require.Contains(t, notes.text("section.talking-points"), "The main piece.")
 	require.Contains(t, notes.text(".tries li"), "At stop 1, F: guard.broker-epoch off · broker stop 2")
 
 	notes.click("[data-key=ArrowRight]")
-	notes.waitUntil("document.querySelector('.where').textContent.endsWith('stop 2 of 20')")
+	notes.waitUntil("document.querySelector('.lesson-position').textContent.trim().endsWith('stop 2 of 20')")
 	p.waitUntil("document.querySelector('.count b').textContent.trim() === '2'")
 	for range 4 {
 		notes.press("ArrowRight")
@@ -111,7 +112,7 @@ func TestSpeakerNotes(t *testing.T) {
 	notes.waitUntil("document.querySelector('[role=timer]').textContent.trim() === '0:01'")
 
 	p.visit("lessons/08-broker-dies/")
-	notes.waitUntil("document.querySelector('.where').textContent.trim().startsWith('8 · ')")
+	notes.waitUntil("document.querySelector('.lesson-position').textContent.trim().startsWith('8 · ')")
 	notes.requireNoErrors()
 	p.requireNoErrors()
 }

@@ -17,13 +17,13 @@ import (
 const (
 	shownStep     = "Number(document.querySelector('.count b')?.textContent)"
 	questionShown = "(document.querySelector('#headline')?.textContent.trim() === 'Predict first')"
-	shownOptions  = "e2e.all('form.predict [name=choice]').map(e => e.value)"
+	shownOptions  = "e2e.all('form.question-card [name=choice]').map(e => e.value)"
 )
 
 // clickOutline clicks a step, numbered from 1, in the outline.
 func (p *page) clickOutline(step int) {
 	p.t.Helper()
-	button := fmt.Sprintf("document.querySelectorAll('.rail li button')[%d]", step-1)
+	button := fmt.Sprintf("document.querySelectorAll('.outline li button')[%d]", step-1)
 	if eval[bool](p, button+" === undefined") {
 		p.press("l") // In this layout, the outline is in the menu.
 	}
@@ -58,10 +58,10 @@ func TestQuestionsDoNotBlockNavigation(t *testing.T) {
 	for i, step := range steps {
 		if step.Ask != nil {
 			p.waitForStep(i+1, true)
-			p.click(".transport [aria-label=Next]")
+			p.click(".toolbar [aria-label=Next]")
 		}
 		p.waitForStep(i+1, false)
-		p.click(".transport [aria-label=Next]")
+		p.click(".toolbar [aria-label=Next]")
 	}
 	const scrubToEnd = `(r => (r.value = r.max, r.dispatchEvent(new Event('input'))))(
 		document.querySelector('.track input'))`
@@ -71,7 +71,7 @@ func TestQuestionsDoNotBlockNavigation(t *testing.T) {
 	}{
 		{func() { p.press("ArrowRight") }, 6},
 		{func() { p.press("ArrowLeft") }, 5},
-		{func() { p.focus("form.predict [name=sure]"); p.typeKeys(kb.PageDown) }, 6},
+		{func() { p.focus("form.question-card [name=sure]"); p.typeKeys(kb.PageDown) }, 6},
 		{func() { p.press("End") }, len(steps)},
 		{func() { p.clickOutline(9) }, 9},
 		{func() { eval[bool](p, scrubToEnd) }, len(steps)},
@@ -91,7 +91,7 @@ func TestPlayContinuesPastQuestionsUnlessTheReaderStartsAnswering(t *testing.T) 
 	p.execute("e2e.useFakeTimers()")
 	p.press(" ")
 	p.waitForStep(6, true)
-	eval[bool](p, "document.querySelector('form.predict').dispatchEvent(new Event('pointerdown'))")
+	eval[bool](p, "document.querySelector('form.question-card').dispatchEvent(new Event('pointerdown'))")
 	p.execute("e2e.fireTimers(100)")
 	p.waitForStep(6, true)
 	p.press(" ")
@@ -113,9 +113,9 @@ func TestPageAndHandoutShowOptionsInTheSameOrder(t *testing.T) {
 			}
 			p.clickOutline(i + 1)
 			require.Equal(t, optionIDs(t, l.ID, step.ID), eval[[]string](p, shownOptions))
-			require.Zero(t, p.count("form.predict :checked"),
+			require.Zero(t, p.count("form.question-card :checked"),
 				"the previous question's selection carried over")
-			p.click("form.predict input")
+			p.click("form.question-card input")
 			for _, option := range l.Options(step, lang) {
 				texts = append(texts, option.Text)
 			}
@@ -130,10 +130,10 @@ func TestHeadlineAppearsAfterAnswering(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.visitStep("10-bounce", "second")
 	headline := loadLesson(t, "10-bounce").Texts["en"].Stops["second"].Headline
-	p.waitFor("form.predict")
+	p.waitFor("form.question-card")
 	require.NotContains(t, eval[string](p, "document.body.innerText"), headline)
-	p.click("form.predict input")
-	p.click("form.predict .primary")
+	p.click("form.question-card input")
+	p.click("form.question-card .primary")
 	p.waitUntil("document.querySelector('#headline').innerText.includes(" + quote(headline) + ")")
 	p.requireNoErrors()
 }
@@ -154,9 +154,9 @@ func TestOpenQuestionsHaveNoSpoilers(t *testing.T) {
 					continue
 				}
 				p.clickOutline(n + 1)
-				p.waitFor("form.predict")
+				p.waitFor("form.question-card")
 				where := fmt.Sprintf("%s, before step %d (%s)", name, n+1, step.ID)
-				require.Contains(t, p.text("form.predict legend"), text.Stops[step.ID].Question, where)
+				require.Contains(t, p.text("form.question-card legend"), text.Stops[step.ID].Question, where)
 
 				// The question's own text is not a spoiler.
 				pageText := strings.ReplaceAll(eval[string](p, "e2e.accessibleText()"),
@@ -173,32 +173,32 @@ func TestOpenQuestionsHaveNoSpoilers(t *testing.T) {
 				for _, spoiler := range spoilers {
 					require.NotContains(t, pageText, renderedText(spoiler), where)
 				}
-				titles := p.texts(".rail li .title")
+				titles := p.texts(".outline li .title")
 				require.Len(t, titles, len(steps))
 				for i := n; i < len(steps); i++ {
 					require.Equal(t, steps[i].Act == step.Act, titles[i] == "···", where)
 				}
 				for _, hidden := range []string{
-					".ne",
+					".not-equal",
 					".wrong",
 					".row.now",
-					".rep.now",
-					".tok.now",
-					".notice-of.now",
+					".replica-row.now",
+					".replica-badge.now",
+					".notification.now",
 					".clock.now",
 					".edge.now",
 					".token.now",
 					".card.changed",
-					".refusal",
-					".unseen",
+					".failed-multi",
+					".missed-change",
 				} {
 					require.Zero(t, p.count(hidden), "%s: %s", where, hidden)
 				}
 				require.Equal(t, "Predict first", strings.TrimSpace(p.visibleText("#pane")), where)
-				p.click("form.predict .row2 button[type=button]")
+				p.click("form.question-card .button-row button[type=button]")
 			}
 			p.press("End")
-			require.False(t, p.exists("form.predict"))
+			require.False(t, p.exists("form.question-card"))
 			p.requireNoErrors()
 		})
 	}

@@ -54,7 +54,7 @@ func TestRegressionScriptQuotesMalformedJSON(t *testing.T) {
 func TestRegressionScriptDetectsChangedBehavior(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
 	p.load("trace/")
-	p.click(".door li a[href*='10-bounce-main']")
+	p.click(".trace-chooser li a[href*='10-bounce-main']")
 	p.waitUntil("controllerscopePage.length() > 0")
 	p.markEvent("/brokers/topics/orders/partitions/1/state", "zk.multi", 0)
 	p.markEvent("LeaderAndIsr", "req.send", 0)

@@ -19,10 +19,10 @@ func createTwoBranches(p *page) {
 	p.t.Helper()
 	p.openSandbox("sandbox/", "orders", 1)
 	p.runCommand("broker kill 2")
-	p.execute(`const name = document.querySelector('.history .with input');
+	p.execute(`const name = document.querySelector('.history .history-field input');
 		name.value = ' without 2 ';
 		name.dispatchEvent(new Event('change'))`)
-	p.waitUntil("document.querySelector('.history .here button').textContent.trim() === 'without 2'")
+	p.waitUntil("document.querySelector('.history .current button').textContent.trim() === 'without 2'")
 	p.press("u")
 	p.runCommand("broker kill 1")
 }
@@ -38,7 +38,7 @@ func (p *page) compareWithLastBranch() {
 func TestNamedBranchAppearsInComparisonMenu(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	createTwoBranches(p)
-	require.Empty(t, eval[string](p, "document.querySelector('.history .with input').value"))
+	require.Empty(t, eval[string](p, "document.querySelector('.history .history-field input').value"))
 	require.Contains(t, p.text(".history select"), ": without 2")
 	p.requireNoErrors()
 }
@@ -61,7 +61,7 @@ func TestLinkRestoresHistory(t *testing.T) {
 	require.Equal(t, inputs, p.requireMatchesNativeRun())
 	require.Equal(t, link, eval[string](p, "controllerscopePage.link()"), "the link must round-trip")
 	p.compareWithLastBranch()
-	p.waitFor(".main.two .future")
+	p.waitFor(".main.with-comparison .comparison-side")
 	p.press("Escape")
 	p.press("u")
 	p.runCommand("broker kill 0") // A restored history can be extended.
@@ -127,9 +127,9 @@ func TestHistoryOnPhone(t *testing.T) {
 			p.load(lang + "sandbox/" + link)
 			p.waitForHistory(4)
 			require.Zero(t, p.count(".history"))
-			p.clickButton(".transport .box", labels[0])
+			p.clickButton(".toolbar .box", labels[0])
 			p.waitForCount(".sheet .history li", 4)
-			require.Equal(t, labels[1], p.text(".history .offshoot small"))
+			require.Equal(t, labels[1], p.text(".history .branch-start small"))
 			const smallControls = `e2e.all('.history :is(button, input, select)')
 				.filter(e => e.offsetHeight < 44).map(e => e.textContent.trim())`
 			require.Empty(t, eval[[]string](p, smallControls))

@@ -47,7 +47,7 @@ func TestSandboxComparesBounceWithAndWithoutEpochCheck(t *testing.T) {
 	inputs := p.requireMatchesNativeRun()
 	require.True(t, strings.HasSuffix(inputs.Script, "broker start 2\nuntil idle\nrelease 0\nuntil idle\n"),
 		inputs.Script)
-	require.Equal(t, 2, p.count(".cluster .broker:nth-of-type(3) .star, .cluster .i.star"))
+	require.Equal(t, 2, p.count(".cluster .broker:nth-of-type(3) .star, .cluster .icon.star"))
 	p.press("u") // Undo the release.
 	p.runCommand("guard.broker-epoch off")
 	p.runCommand("release 0")
@@ -56,10 +56,10 @@ func TestSandboxComparesBounceWithAndWithoutEpochCheck(t *testing.T) {
 	require.NotContains(t, off.Script, "release 0\nuntil idle\nguard")
 	require.Equal(t, 7, p.count(".history li"))
 	p.compareWithLastBranch()
-	p.waitFor(".main.two .verdict.bad")
-	p.waitFor(".main.two .verdict.good")
+	p.waitFor(".main.with-comparison .verdict.bad")
+	p.waitFor(".main.with-comparison .verdict.good")
 	p.press("Escape")
-	p.waitFor(".bench")
+	p.waitFor(".workspace")
 	p.requireNoErrors()
 }
 
@@ -93,16 +93,17 @@ func TestSandboxCommandEntry(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/", "orders", 1)
 	require.Equal(t, "broker 0 is already running; stop or kill it first",
-		eval[string](p, "e2e.all('.palette .box.no').find(b => b.textContent.trim().startsWith('start')).title"))
+		eval[string](p,
+			"e2e.all('.palette .box.unavailable').find(b => b.textContent.trim().startsWith('start')).title"))
 	p.typeInto(".command input", 0, "broker kil")
 	p.waitUntil("e2e.all('#offers .box').map(b => b.textContent.trim()).join() === 'kill'")
 	p.submitText(".command input", "broker kil 1")
 	p.waitForText(".notice", "kil")
 	p.click("[aria-expanded][title^='topic delete ']")
-	p.typeInto(".verb input", 0, "orders")
-	p.waitUntil("document.querySelector('.verb .echo').textContent.trim() === 'topic delete orders'")
-	p.click(".next .seg button:first-child") // Switch to manual scheduling.
-	p.click(".verb .primary")
+	p.typeInto(".command-form input", 0, "orders")
+	p.waitUntil("document.querySelector('.command-form .echo').textContent.trim() === 'topic delete orders'")
+	p.click(".next .segmented button:first-child") // Switch to manual scheduling.
+	p.click(".command-form .primary")
 	p.waitUntil("controllerscopePage.ops() === 3", "controllerscopePage.ready()",
 		"document.querySelector('.next li .box') !== null")
 	require.NotContains(t, p.requireMatchesNativeRun().Script, "topic delete orders\nuntil idle")
@@ -124,9 +125,9 @@ func TestSandboxImportsZnodeTree(t *testing.T) {
 			zk.Stat{}),
 	}.String()
 	paste := func(text string) {
-		p.waitFor(".begin textarea")
+		p.waitFor(".start-screen textarea")
 		p.waitFor(".presets .card:not([disabled])")
-		p.submitText(".begin textarea", text)
+		p.submitText(".start-screen textarea", text)
 	}
 	paste("no tree at all")
 	p.waitUntil("document.querySelector('.notice')?.textContent.trim().startsWith('tree:1: ') === true")
@@ -134,7 +135,7 @@ func TestSandboxImportsZnodeTree(t *testing.T) {
 	p.waitForHistory(1)
 	inputs := p.requireMatchesNativeRun()
 	require.Equal(t, tree, inputs.Tree)
-	require.Contains(t, p.text(".ledger"), "orders")
+	require.Contains(t, p.text(".znode-table"), "orders")
 	p.requireNoErrors()
 }
 

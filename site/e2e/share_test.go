@@ -46,7 +46,7 @@ func TestShareLinkOpensSameEvent(t *testing.T) {
 		p.press("Shift+ArrowRight")
 	}
 	at, shown := p.eventIndex(),
-		p.visibleText(".ledger")
+		p.visibleText(".znode-table")
 	p.openShareDialog()
 	require.Equal(t, "Copy link", eval[string](p, "document.activeElement.textContent.trim()"),
 		"focus goes into the dialog")
@@ -61,7 +61,7 @@ func TestShareLinkOpensSameEvent(t *testing.T) {
 	path := strings.TrimPrefix(url, p.base)
 	p.visit(path)
 	p.waitUntil(fmt.Sprintf("controllerscopePage.at() === %d", at))
-	require.Equal(t, shown, p.visibleText(".ledger"))
+	require.Equal(t, shown, p.visibleText(".znode-table"))
 	require.Empty(t, eval[string](p, "document.querySelector('.notice')?.innerText.trim() ?? ''"))
 	p.visit(path[:len(path)-8] + "01234567")
 	p.waitForText(".notice", "another recording")
@@ -91,8 +91,8 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	require.Contains(t, eval[string](p, "location.hash"), "&h=1",
 		"answers must stay hidden after a reload")
 	p.clickOutline(6)
-	p.waitFor("form.predict")
-	p.click("form.predict .row2 button[type=button]")
+	p.waitFor("form.question-card")
+	p.click("form.question-card .button-row button[type=button]")
 	require.Equal(t, before, p.savedAnswers("10-bounce"))
 	p.requireNoErrors()
 }
@@ -109,7 +109,6 @@ func TestExportImageTraceAndMarkdown(t *testing.T) {
 		p := newPage(t, pageOptions{script: "e2e.captureExports()"})
 		p.skipQuestions("10-bounce")
 		p.visitStep("10-bounce", "read")
-		p.waitUntil("document.querySelector('link[href*=\"later-\"]')?.sheet != null")
 		p.setTheme(theme)
 		p.openShareDialog()
 		p.clickShareButton("Picture (PNG)")
@@ -144,7 +143,7 @@ func TestShareWhatIfAsSandboxLink(t *testing.T) {
 	p.visit("lessons/10-bounce/#s=3")
 	p.press("f")
 	p.branchWith("broker kill 2")
-	p.waitFor(".transport .leave")
+	p.waitFor(".toolbar .leave")
 	hash := eval[string](p, "controllerscopePage.hash()")
 	p.openShareDialog()
 	p.clickShareButton("Copy link to the sandbox")

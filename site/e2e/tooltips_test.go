@@ -21,10 +21,10 @@ func (p *page) showTooltip(selector string) string {
 		require.NoError(p.t, chromedp.Do(p.ctx, chromedp.MouseEvent(chromedp.MouseMoved, 1, 1)))
 		p.hover(selector)
 		p.execute("e2e.fireTimers()")
-		return p.exists(".tip")
+		return p.exists(".tooltip")
 	})
 	p.execute("e2e.useRealTimers()")
-	return strings.ReplaceAll(p.visibleText(".tip"), "\n\n", "\n")
+	return strings.ReplaceAll(p.visibleText(".tooltip"), "\n\n", "\n")
 }
 
 // TestZnodeTooltip checks WCAG 1.4.13: a tooltip appears on hover or focus, can itself be hovered,
@@ -32,32 +32,33 @@ func (p *page) showTooltip(selector string) string {
 func TestZnodeTooltip(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.visit("lessons/10-bounce/")
-	p.waitFor(".t-zk[tabindex]")
-	const znode = ".row[data-path='/brokers/ids/2'] .val"
+	p.waitFor(".heading-zookeeper[tabindex]")
+	const znode = ".row[data-path='/brokers/ids/2'] .cell-value"
 	tooltip := p.showTooltip(znode)
 	require.True(t, strings.HasPrefix(tooltip, "/brokers/ids/2\nThe registration of a broker"), tooltip)
 	require.Contains(t, tooltip, "ephemeral node\n")
 	require.Equal(t, "card",
 		eval[string](p, query(znode)+".getAttribute('aria-describedby')"))
 	p.execute("e2e.useFakeTimers()")
-	p.hover(".tip p")
+	p.hover(".tooltip p")
 	p.execute("e2e.fireTimers(); e2e.useRealTimers()")
-	require.True(t, p.exists(".tip"), "the tooltip must stay open while hovered")
+	require.True(t, p.exists(".tooltip"), "the tooltip must stay open while hovered")
 	p.typeKeys(kb.Escape)
-	require.False(t, p.exists(".tip"))
+	require.False(t, p.exists(".tooltip"))
 	p.hover(".caption")
 
-	p.focus(".t-zk")
+	p.focus(".heading-zookeeper")
 	p.typeKeys(kb.Tab)
-	p.waitUntil("document.activeElement?.matches('.t-ctl, .office button, .ledger, .sessions .meta') === true")
-	p.focus(".ledger")
+	p.waitUntil("document.activeElement?.matches('.heading-controller, .controller-status button, " +
+		".znode-table, .sessions .meta') === true")
+	p.focus(".znode-table")
 	p.typeKeys(kb.ArrowDown)
 	p.typeKeys(kb.ArrowDown)
-	p.waitUntil("document.querySelector('.tip')?.textContent.trim().startsWith('/controller') === true")
+	p.waitUntil("document.querySelector('.tooltip')?.textContent.trim().startsWith('/controller') === true")
 	p.press("?")
 	p.waitFor(".sheet.help")
 	p.typeKeys(kb.Escape)
-	require.False(t, p.exists(".tip"))
+	require.False(t, p.exists(".tooltip"))
 	require.True(t, p.exists(".sheet.help"), "Escape must close only the tooltip")
 	p.typeKeys(kb.Escape)
 	require.False(t, p.exists(".sheet.help"))
@@ -80,14 +81,14 @@ func TestGlossaryLinksInCaptions(t *testing.T) {
 			p.requireAccessible(lang + "a term " + theme)
 		}
 		p.typeKeys(kb.Escape)
-		p.hover(".stage .field")
+		p.hover(".stage .cluster-grid")
 		p.focus(".caption a.term")
 		p.typeKeys(kb.Tab)
 		p.waitUntil("document.activeElement.hash === '#handler'",
 			"document.activeElement.getAttribute('aria-describedby') === 'card'",
-			"document.querySelector('.tip') !== null")
+			"document.querySelector('.tooltip') !== null")
 		p.press("ArrowRight")
-		p.waitForCount(".tip", 0)
+		p.waitForCount(".tooltip", 0)
 		p.press("ArrowRight")
 		require.Empty(t, eval[string](p, "e2e.captionTerms()"),
 			"a question must have no glossary links")
@@ -102,7 +103,7 @@ func TestGlossaryLinksInCaptions(t *testing.T) {
 	}
 	p := newPage(t, pageOptions{})
 	p.load("lessons/10-bounce/?embed=1#s=4")
-	p.waitUntil("document.querySelector('.embedded .t-zk[tabindex]') !== null",
+	p.waitUntil("document.querySelector('.embedded .heading-zookeeper[tabindex]') !== null",
 		"document.querySelector('.caption p').textContent.includes('handler')")
 	p.waitUntil("performance.getEntriesByType('resource').some(r => r.name.includes('/cards-en'))")
 	require.Empty(t, eval[string](p, "e2e.captionTerms()"))
@@ -131,7 +132,7 @@ func TestGlossaryLinksInStaticPages(t *testing.T) {
 				eval[int64](p, "Math.max(document.documentElement.scrollWidth, innerWidth)"))
 			p.requireAccessible(test.path)
 			p.typeKeys(kb.Escape)
-			require.False(t, p.exists(".tip"))
+			require.False(t, p.exists(".tooltip"))
 			p.requireNoErrors()
 		}
 	}

@@ -20,7 +20,7 @@ func bounceTrace(t *testing.T) (traceJSON string, events int, hash string) {
 	return string(tr.JSON()), len(tr.Events), tr.Hash().String()
 }
 
-const traceFileInput = ".door input[type=file]"
+const traceFileInput = ".trace-chooser input[type=file]"
 
 func TestTraceViewerOpensFilesAndExamples(t *testing.T) {
 	traceJSON, events, hash := bounceTrace(t)
@@ -35,9 +35,9 @@ func TestTraceViewerOpensFilesAndExamples(t *testing.T) {
 		p.waitUntil("document.querySelector('section.file h2')?.textContent.trim() === " + quote(name))
 		require.Equal(t, events, eval[int](p, "controllerscopePage.length()"))
 		p.click("section.file > button:last-child")
-		p.waitFor(".door")
+		p.waitFor(".trace-chooser")
 	}
-	p.click(".door li a[href*='10-bounce-main']")
+	p.click(".trace-chooser li a[href*='10-bounce-main']")
 	p.waitUntil("controllerscopePage.hash() === " + quote(hash))
 	p.clickButton("section.file .box", "Replay it")
 	p.waitFor("section.file .ok")
@@ -47,7 +47,7 @@ func TestTraceViewerOpensFilesAndExamples(t *testing.T) {
 func TestTraceViewerFiltersAndLinks(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.load("trace/")
-	p.click(".door li a[href*='10-bounce-main']")
+	p.click(".trace-chooser li a[href*='10-bounce-main']")
 	p.waitUntil("controllerscopePage.length() > 0")
 	all := eval[int](p, "controllerscopePage.shown()")
 	p.click(".filters .pill:first-child") // Deselect all event kinds.
@@ -57,7 +57,7 @@ func TestTraceViewerFiltersAndLinks(t *testing.T) {
 	require.Greater(t, moves, 0)
 	require.Less(t, moves, all)
 	p.press("ArrowRight")
-	require.Equal(t, "sm.move", p.text(".rows .here code"))
+	require.Equal(t, "sm.move", p.text(".rows .current code"))
 	p.click(".detail tbody button")
 	p.waitUntil("document.querySelectorAll('.chain li').length > 1")
 	at := p.eventIndex()
@@ -81,10 +81,10 @@ func TestTraceViewerSections(t *testing.T) {
 	} {
 		p := newPage(t, pageOptions{})
 		p.load(lang + "trace/")
-		p.click(".door li a[href*='08-broker-dies']")
-		p.waitUntil("controllerscopePage.length() > 0", "document.querySelector('.acts span') !== null")
+		p.click(".trace-chooser li a[href*='08-broker-dies']")
+		p.waitUntil("controllerscopePage.length() > 0", "document.querySelector('.overview-sections span') !== null")
 		require.Equal(t, []string{first, "AutoPreferredReplicaLeaderElection", "BrokerChange"},
-			p.texts(".acts span"))
+			p.texts(".overview-sections span"))
 		p.requireNoErrors()
 	}
 }
@@ -121,7 +121,7 @@ func TestTraceViewerReportsInvalidFiles(t *testing.T) {
 	} {
 		p.upload(traceFileInput, name, c[0])
 		p.waitForText(".notice", c[1])
-		require.True(t, p.exists(".door"))
+		require.True(t, p.exists(".trace-chooser"))
 	}
 	p.requireNoErrors()
 }
@@ -151,8 +151,8 @@ func TestTraceViewerTruncatesLargeEvent(t *testing.T) {
 	p.load("trace/")
 	p.upload(traceFileInput, "large.json", string(tr.JSON()))
 	p.waitUntil(fmt.Sprintf("controllerscopePage.length() === %d", len(tr.Events)))
-	p.waitFor(".film input")
-	p.typeInto(".film input", 0, strconv.Itoa(at))
+	p.waitFor(".overview input")
+	p.typeInto(".overview input", 0, strconv.Itoa(at))
 	require.Equal(t, at, p.eventIndex())
 	const rows, more = "document.querySelectorAll('.detail tbody tr').length", ".detail table + p button"
 	visible, remaining := eval[int](p, rows), 0
@@ -172,12 +172,12 @@ func TestTraceViewerTruncatesLargeEvent(t *testing.T) {
 func TestTraceViewerLayouts(t *testing.T) {
 	openViewer := func(p *page, lang string, _ int64) {
 		p.load(lang + "trace/")
-		p.waitFor(".door li a")
+		p.waitFor(".trace-chooser li a")
 	}
 	checkLayouts(t, "trace start", openViewer)
 	checkLayouts(t, "trace", func(p *page, lang string, width int64) {
 		openViewer(p, lang, width)
-		p.click(".door li a[href*='10-bounce-main']")
+		p.click(".trace-chooser li a[href*='10-bounce-main']")
 		p.waitUntil("controllerscopePage.length() > 0")
 		p.click(".rows li:nth-child(12) button")
 	})

@@ -11,7 +11,7 @@ import (
 )
 
 // voteCountsJS evaluates to the vote counts, separated by spaces.
-const voteCountsJS = "e2e.all('.hands output').map(e => e.textContent.trim()).join(' ')"
+const voteCountsJS = "e2e.all('.poll output').map(e => e.textContent.trim()).join(' ')"
 
 // TestVotingByKeyboard checks that during a question, letters add votes instead of acting as
 // shortcuts, + and - adjust the last count, and R reveals the answer.
@@ -20,11 +20,11 @@ func TestVotingByKeyboard(t *testing.T) {
 		p := newPage(t, pageOptions{})
 		p.visit(lang + "lessons/10-bounce/")
 		p.press("p")
-		p.waitFor(".hall")
+		p.waitFor(".presenter-bar")
 		for range 5 {
 			p.press("ArrowRight")
 		}
-		p.waitForCount(".hands li", 2)
+		p.waitForCount(".poll li", 2)
 		at := p.eventIndex()
 		for _, key := range []string{"a", "a", "b", "B", "b", "-", "+", "-"} {
 			p.press(key)
@@ -35,14 +35,14 @@ func TestVotingByKeyboard(t *testing.T) {
 		require.Equal(t, "2 2", eval[string](p, voteCountsJS))
 		require.False(t, p.exists(".charts.open, .blank"))
 		require.True(t, eval[bool](p, "document.documentElement.dataset.theme === 'light'"))
-		p.click(".hands li:first-child .sq:last-child")
-		p.click(".hands li:last-child .sq")
+		p.click(".poll li:first-child .icon-button:last-child")
+		p.click(".poll li:last-child .icon-button")
 		require.Equal(t, "3 1", eval[string](p, voteCountsJS))
-		const barLengths = "e2e.all('.hands i').map(e => +getComputedStyle(e).getPropertyValue('--n'))"
+		const barLengths = "e2e.all('.poll i').map(e => +getComputedStyle(e).getPropertyValue('--n'))"
 		require.InDeltaSlice(t, []float64{1, 0.33}, eval[[]float64](p, barLengths), 0.005)
-		require.Equal(t, 2, p.count(".hands i"))
-		require.Zero(t, p.count(".hands :is(.good, .bad, small)"), "the answer must still be hidden")
-		const smallestFont = "e2e.smallestProjectedFont(e2e.all('.hands :is(p, output, button)'))"
+		require.Equal(t, 2, p.count(".poll i"))
+		require.Zero(t, p.count(".poll :is(.good, .bad, small)"), "the answer must still be hidden")
+		const smallestFont = "e2e.smallestProjectedFont(e2e.all('.poll :is(p, output, button)'))"
 		require.GreaterOrEqual(t, eval[float64](p, smallestFont), 20.0)
 		for _, theme := range sample(themes, 2, languageIndex(lang)) {
 			p.setTheme(theme)
@@ -50,30 +50,30 @@ func TestVotingByKeyboard(t *testing.T) {
 		}
 
 		p.press("r")
-		p.waitFor(".hands .good")
+		p.waitFor(".poll .good")
 		require.Equal(t, at+1, p.eventIndex())
 		require.Equal(t, "3 1", eval[string](p, voteCountsJS))
 		var marks []string
 		for _, id := range optionIDs(t, "10-bounce", "second") {
 			marks = append(marks, map[string]string{"no": "good", "yes": "bad"}[id])
 		}
-		require.Equal(t, marks, eval[[]string](p, "e2e.all('.hands li').map(e => e.className)"))
-		require.Len(t, p.texts(".hands small"), 2)
+		require.Equal(t, marks, eval[[]string](p, "e2e.all('.poll li').map(e => e.className)"))
+		require.Len(t, p.texts(".poll small"), 2)
 		require.Equal(t, []string{""},
 			eval[[]string](p,
 				"Object.values(JSON.parse(localStorage['controllerscope.answers.10-bounce']))"),
 			"votes must not be saved as the presenter's answer")
-		require.Equal(t, next, strings.TrimSpace(p.visibleText(".hall .primary")))
+		require.Equal(t, next, strings.TrimSpace(p.visibleText(".presenter-bar .primary")))
 		p.requireAccessible(lang + "voting result")
 		p.press("b")
 		require.True(t, p.exists(".blank"), "B blanks the screen again after the vote")
 		p.press("b")
 		p.press("ArrowRight")
-		require.Zero(t, p.count(".hands"))
+		require.Zero(t, p.count(".poll"))
 		p.press("ArrowLeft")
 		require.Equal(t, "3 1", eval[string](p, voteCountsJS), "the votes must survive navigation")
 		p.press("h")
-		require.Zero(t, p.count(".hands"), "hiding answers also hides the votes")
+		require.Zero(t, p.count(".poll"), "hiding answers also hides the votes")
 		p.requireNoErrors()
 	}
 }
@@ -86,14 +86,14 @@ func TestVotingFitsViewport(t *testing.T) {
 		for range 5 {
 			p.press("ArrowRight")
 		}
-		p.waitForCount(".hands li", 2)
+		p.waitForCount(".poll li", 2)
 		where := fmt.Sprint(size)
 		require.Equal(t, size.width, p.scrollWidth(), where)
-		votes := p.bounds(".hands")
+		votes := p.bounds(".poll")
 		require.LessOrEqual(t, votes.Bottom, float64(size.height+1), where)
 		require.Greater(t, votes.Top, float64(size.height/2), where)
-		const uncoveredRows = `e2e.all('.ledger .row')
-			.filter(row => row.getBoundingClientRect().bottom <= e2e.bounds('.hands').top + 1).length`
+		const uncoveredRows = `e2e.all('.znode-table .row')
+			.filter(row => row.getBoundingClientRect().bottom <= e2e.bounds('.poll').top + 1).length`
 		require.Greater(t, eval[int](p, uncoveredRows), 5, where)
 		p.requireNoErrors()
 	}
@@ -107,18 +107,18 @@ func TestFreeTextQuestionHasNoVoting(t *testing.T) {
 	p.press("p")
 	for range l.Steps() {
 		p.press("ArrowRight")
-		if !p.exists(".hall .primary kbd") {
+		if !p.exists(".presenter-bar .primary kbd") {
 			continue
 		}
-		if !p.exists(".hands") {
+		if !p.exists(".poll") {
 			break
 		}
 		p.press("r")
 	}
-	require.False(t, p.exists(".hands"))
-	require.True(t, p.exists(".hall .primary kbd"))
+	require.False(t, p.exists(".poll"))
+	require.True(t, p.exists(".presenter-bar .primary kbd"))
 	p.press("r")
-	p.waitForCount(".hands .good small", 1)
+	p.waitForCount(".poll .good small", 1)
 	require.Empty(t, eval[string](p, voteCountsJS))
 	p.requireNoErrors()
 }

@@ -43,7 +43,7 @@ func TestNestedWhatIfBranches(t *testing.T) {
 	third := p.requireMatchesNativeRun()
 	require.Contains(t, third.Script, "broker kill 1\n")
 	require.Contains(t, third.Script, "zk delete /controller\n")
-	p.click(".transport .leave")
+	p.click(".toolbar .leave")
 	p.waitUntil("controllerscopePage.inputs() !== " + quote(mustJSON(t, third)))
 	require.Equal(t, loadLesson(t, "10-bounce").Runs[0].Script, p.requireMatchesNativeRun().Script)
 	p.requireNoErrors()
@@ -73,8 +73,8 @@ func TestCompareBranches(t *testing.T) {
 		p.branchWith("guard.broker-epoch off")
 		p.requireMatchesNativeRun()
 		p.click(".inspector .compare")
-		p.waitForCount(".future", 2)
-		text := strings.Join(strings.Fields(p.visibleText(".futures")), " ")
+		p.waitForCount(".comparison-side", 2)
+		text := strings.Join(strings.Fields(p.visibleText(".comparison")), " ")
 		for _, part := range []string{
 			"Broker-epoch check on Kafka 2.2 and later ZooKeeper says leader 0",
 			"broker 0 really leads orders-1",

@@ -1,2 +1,3 @@
-// Style sheets that only one page has; the build links them from it.
+// Lets page entry points import style sheets, which esbuild bundles.
+
 declare module '*.css';

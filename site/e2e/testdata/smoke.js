@@ -31,16 +31,16 @@ addEventListener('securitypolicyviolation', (event) =>
 );
 
 const headline = () => document.querySelector('#headline')?.innerText ?? '';
-const question = () => document.querySelector('form.predict');
+const question = () => document.querySelector('form.question-card');
 
 async function skipQuestion() {
   // WebKitGTK's window is always 1024 px wide, where the question is behind a button.
-  const openButton = document.querySelector('.handle .primary');
+  const openButton = document.querySelector('.sidebar-handle .primary');
   if (openButton && !question()) {
     openButton.click();
     await e2e.waitFor(question);
   }
-  question()?.querySelector('.row2 button[type=button]').click();
+  question()?.querySelector('.button-row button[type=button]').click();
   await e2e.waitFor(() => !question() && headline());
 }
 
@@ -57,7 +57,7 @@ try {
   }
   await e2e.press('Home');
   await e2e.press('f');
-  await e2e.waitFor(() => document.querySelector('.inspector .do button.box'));
+  await e2e.waitFor(() => document.querySelector('.inspector .command-group button.box'));
   report.engineStarted = true;
 } catch (error) {
   report.errors.push(String(error));

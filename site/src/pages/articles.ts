@@ -1,29 +1,36 @@
-// The articles page: its find box shows the rows of the table that hold every word typed.
-import { setUp } from '../common.ts';
-import { fill, part } from '../page.ts';
+// Entry point of the articles page: filters the index by the words in the search box.
 
-setUp();
+import { interpolate } from '../lib/i18n.ts';
+import { initStaticPage, slot } from '../ui/static-page.ts';
+
+initStaticPage();
 const root = document.querySelector<HTMLElement>('.find')!;
-const all = part<HTMLDetailsElement>(root, 'all');
+const index = slot<HTMLDetailsElement>(root, 'all');
+
 const rows = [...root.querySelectorAll<HTMLTableRowElement>('[data-find]')].map((row) => ({
   row,
-  text: row.dataset.find!.toLowerCase() + ' ' + row.cells[0]!.textContent!.toLowerCase(),
+  text: `${row.dataset.find!.toLowerCase()} ${row.cells[0]!.textContent!.toLowerCase()}`,
 }));
 
-function find(what: string): void {
-  const words = what.toLowerCase().split(/\s+/).filter(Boolean);
-  let n = 0;
+function filterRows(query: string): void {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  let matches = 0;
   for (const { row, text } of rows) {
-    row.hidden = !words.every((w) => text.includes(w));
-    if (!row.hidden) n++;
+    row.hidden = !words.every((word) => text.includes(word));
+    if (!row.hidden) matches++;
   }
-  all.open = words.length > 0;
-  part(root, 'said').textContent =
-    words.length === 0 ? '' : n === 0 ? root.dataset.none! : fill(root.dataset.found!, { n });
+  index.open = words.length > 0;
+  slot(root, 'said').textContent = resultSummary(words, matches);
 }
 
-const box = part(root, 'box');
-box.hidden = false;
-const input = box.querySelector('input')!;
-input.addEventListener('input', () => find(input.value));
-if (input.value) find(input.value);
+function resultSummary(words: string[], matches: number): string {
+  if (words.length === 0) return '';
+  if (matches === 0) return root.dataset.none!;
+  return interpolate(root.dataset.found!, { n: matches });
+}
+
+const searchBox = slot(root, 'box');
+searchBox.hidden = false;
+const input = searchBox.querySelector('input')!;
+input.addEventListener('input', () => filterRows(input.value));
+if (input.value) filterRows(input.value);

@@ -1,45 +1,48 @@
-// The glossary: Play shows the stops of a figure one after the other, from a press and until the last one.
-import { setUp } from '../common.ts';
+// Entry point of the glossary: plays each figure's frames in sequence.
 
-const dwell = 1600;
+import { initStaticPage } from '../ui/static-page.ts';
 
-function figure(root: HTMLElement): void {
+const frameMs = 1600;
+
+function initFigure(root: HTMLElement): void {
   const panels = [...root.querySelectorAll<HTMLElement>('li')];
   const button = root.querySelector<HTMLButtonElement>('[data-do="play"]')!;
   const name = button.getAttribute('aria-label')!.slice(root.dataset.play!.length);
   let timer = 0;
-  let at = -1;
+  let current = -1;
   const show = (i: number): void => {
-    at = i;
-    panels.forEach((p, k) => p.classList.toggle('ahead', at >= 0 && k > at));
-    panels.forEach((p, k) => p.classList.toggle('here', k === at));
+    current = i;
+    for (const [k, panel] of panels.entries()) {
+      panel.classList.toggle('ahead', current >= 0 && k > current);
+    }
+    for (const [k, panel] of panels.entries()) panel.classList.toggle('current', k === current);
   };
-  const stop = (): void => {
+  const pause = (): void => {
     clearInterval(timer);
     timer = 0;
     button.classList.remove('playing');
     button.setAttribute('aria-label', root.dataset.play + name);
   };
   const next = (): void => {
-    if (at + 1 < panels.length) {
-      show(at + 1);
+    if (current + 1 < panels.length) {
+      show(current + 1);
       return;
     }
-    stop();
+    pause();
     show(-1);
   };
   button.hidden = false;
   button.addEventListener('click', () => {
     if (timer) {
-      stop();
+      pause();
       return;
     }
     button.classList.add('playing');
     button.setAttribute('aria-label', root.dataset.pause + name);
-    timer = window.setInterval(next, dwell);
+    timer = window.setInterval(next, frameMs);
     next();
   });
 }
 
-setUp();
-for (const f of document.querySelectorAll<HTMLElement>('figure')) figure(f);
+initStaticPage();
+for (const f of document.querySelectorAll<HTMLElement>('figure')) initFigure(f);

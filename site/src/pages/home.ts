@@ -1,61 +1,68 @@
-// The home page: the figure that plays two futures, and the card that leads back to the lesson one left.
-import { setUp } from '../common.ts';
-import { fill, part, still } from '../page.ts';
-import { places } from '../progress.ts';
+// Entry point of the home page: the animated comparison and the "continue" link.
 
-interface Side {
+import { interpolate } from '../lib/i18n.ts';
+import { savedPositions } from '../state/progress.ts';
+import { prefersReducedMotion } from '../ui/reduced-motion.ts';
+import { initStaticPage, slot } from '../ui/static-page.ts';
+
+interface LeaderState {
   zk: string;
   ctl: string;
   broker: string;
   does: string;
 }
+
 interface Frame {
   ms: number;
-  with: Side;
-  without: Side;
+  with: LeaderState;
+  without: LeaderState;
 }
 
-const seconds = 12;
+const loopSeconds = 12;
 
-function show(root: HTMLElement, s: Side, words: Record<string, string>): void {
-  part(root, 'zk').textContent = s.zk;
-  part(root, 'ctl').textContent = s.ctl;
-  part(root, 'broker').textContent = s.broker;
-  part(root, 'does').textContent = words[s.does] ?? s.does;
-  part(root, 'box').className = 'hbox does ' + s.does;
-  part(root, 'same').className = s.zk === s.ctl ? 'eq' : 'ne';
-  part(root, 'true').className = s.does === 'leader' ? 'eq good' : 'ne';
+function showLeaderState(
+  root: HTMLElement,
+  state: LeaderState,
+  labels: Record<string, string>,
+): void {
+  slot(root, 'zk').textContent = state.zk;
+  slot(root, 'ctl').textContent = state.ctl;
+  slot(root, 'broker').textContent = state.broker;
+  slot(root, 'does').textContent = labels[state.does] ?? state.does;
+  slot(root, 'box').className = `hbox does ${state.does}`;
+  slot(root, 'same').className = state.zk === state.ctl ? 'equal' : 'not-equal';
+  slot(root, 'true').className = state.does === 'leader' ? 'equal good' : 'not-equal';
 }
 
-/** Plays the figure round and round from a press on Play; it begins at its end, which is what the page shows. */
-function figure(root: HTMLElement): void {
+/** Loops the comparison while it is playing. The static HTML shows the last frame. */
+function initFigure(root: HTMLElement): void {
   const frames = JSON.parse(root.dataset.frames!) as Frame[];
-  const words = Object.fromEntries(
-    root.dataset.words!.split('|').map((w) => w.split('=') as [string, string]),
+  const labels = Object.fromEntries(
+    root.dataset.words!.split('|').map((pair) => pair.split('=') as [string, string]),
   );
   const button = root.querySelector<HTMLButtonElement>('[data-do="play"]')!;
-  const bar = root.querySelector<HTMLElement>('.track span')!;
+  const bar = root.querySelector<HTMLElement>('.figure-progress span')!;
   const sides = {
     with: root.querySelector<HTMLElement>('[data-side="with"]')!,
     without: root.querySelector<HTMLElement>('[data-side="without"]')!,
   };
-  let at = seconds;
+  let at = loopSeconds;
   let shown = -1;
   let last = 0;
   let playing = false;
   const draw = (): void => {
-    const i = Math.min(frames.length - 1, Math.floor((at / seconds) * frames.length));
-    const to = still() ? ((i + 1) / frames.length) * seconds : at;
-    part(root, 'at').textContent = to.toFixed(1);
-    bar.style.setProperty('--at', String(to / seconds));
+    const i = Math.min(frames.length - 1, Math.floor((at / loopSeconds) * frames.length));
+    const to = prefersReducedMotion() ? ((i + 1) / frames.length) * loopSeconds : at;
+    slot(root, 'at').textContent = to.toFixed(1);
+    bar.style.setProperty('--at', String(to / loopSeconds));
     if (i === shown) return;
     shown = i;
-    show(sides.with, frames[i]!.with, words);
-    show(sides.without, frames[i]!.without, words);
+    showLeaderState(sides.with, frames[i]!.with, labels);
+    showLeaderState(sides.without, frames[i]!.without, labels);
   };
   const tick = (now: number): void => {
     if (!playing) return;
-    at = (at + Math.min(100, now - last) / 1000) % seconds;
+    at = (at + Math.min(100, now - last) / 1000) % loopSeconds;
     last = now;
     draw();
     requestAnimationFrame(tick);
@@ -66,35 +73,35 @@ function figure(root: HTMLElement): void {
     button.classList.toggle('playing', playing);
     button.setAttribute('aria-label', (playing ? button.dataset.pause : button.dataset.play)!);
     if (!playing) return;
-    if (at >= seconds) at = 0;
+    if (at >= loopSeconds) at = 0;
     last = performance.now();
     requestAnimationFrame(tick);
   });
 }
 
-function resume(card: HTMLAnchorElement): void {
+function initContinueLink(card: HTMLAnchorElement): void {
   const titles = JSON.parse(card.dataset.titles!) as Record<
     string,
     { title: string; stops: number }
   >;
-  const { last, at } = places();
+  const { last, at } = savedPositions();
   const lesson = titles[last];
-  const place = at[last];
-  if (!lesson || !place) return;
+  const position = at[last];
+  if (!lesson || !position) return;
   card.hidden = false;
-  card.href = `lessons/${last}/#s=${Math.max(1, Math.min(place.n, lesson.stops))}`;
-  part(card, 'title').textContent = lesson.title;
-  part(card, 'text').textContent = fill(card.dataset.text!, {
-    n: place.n,
+  card.href = `lessons/${last}/#s=${Math.max(1, Math.min(position.n, lesson.stops))}`;
+  slot(card, 'title').textContent = lesson.title;
+  slot(card, 'text').textContent = interpolate(card.dataset.text!, {
+    n: position.n,
     of: lesson.stops,
-    right: place.right,
-    wrong: place.wrong,
+    right: position.right,
+    wrong: position.wrong,
   });
   card
     .querySelector<SVGElement>('.done')!
-    .style.setProperty('--at', String(place.n / lesson.stops));
+    .style.setProperty('--at', String(position.n / lesson.stops));
 }
 
-setUp();
-figure(document.querySelector('.figure')!);
-resume(document.querySelector('.continue')!);
+initStaticPage();
+initFigure(document.querySelector('.figure')!);
+initContinueLink(document.querySelector('.continue')!);

@@ -1,85 +1,100 @@
-// The map of lessons: what was seen, predicted and passed, from this browser's memory.
-import { setUp } from '../common.ts';
-import { fill, part } from '../page.ts';
-import { answered, exportProgress, importProgress, passed, places } from '../progress.ts';
+// Entry point of the lesson index: shows, exports and imports the reader's progress.
+
+import { interpolate } from '../lib/i18n.ts';
+import {
+  answeredCount,
+  exportProgress,
+  hasPassed,
+  importProgress,
+  type LessonPosition,
+  savedPositions,
+} from '../state/progress.ts';
+import { initStaticPage, slot } from '../ui/static-page.ts';
 
 const map = document.querySelector<HTMLElement>('.map')!;
 const home = document.body.dataset.home!;
 const cards = [...map.querySelectorAll<HTMLElement>('[data-lesson]')];
 
-function show(): void {
-  const { last, at } = places();
+function showProgress(): void {
+  const { last, at } = savedPositions();
   for (const card of cards) {
     const id = card.dataset.lesson!;
-    const place = at[id];
-    const state = passed(id)
-      ? 'passed'
-      : card.dataset.asks !== '0' && answered(id) >= Number(card.dataset.asks)
-        ? 'predicted'
-        : place
-          ? 'seen'
-          : 'open';
-    part(card, 'status').hidden = false;
-    for (const name of ['open', 'seen', 'predicted', 'passed'])
-      part(card, name).hidden = name !== state;
+    const position = at[id];
+    const state = lessonStatus(card, id, position);
+    slot(card, 'status').hidden = false;
+    for (const name of ['open', 'seen', 'predicted', 'passed']) {
+      slot(card, name).hidden = name !== state;
+    }
     card.classList.toggle('last', id === last);
-    if (place && place.n > 0 && place.n < place.of)
-      part(card, 'place').textContent = fill(map.dataset.stop!, {
-        n: place.n,
+    if (position && position.n > 0 && position.n < position.of) {
+      slot(card, 'place').textContent = interpolate(map.dataset.stop!, {
+        n: position.n,
         of: card.dataset.stops!,
       });
+    }
   }
-  resume(cards.find((c) => c.dataset.lesson === last));
-  part(document, 'legend').hidden = false;
+  showResumeLink(cards.find((card) => card.dataset.lesson === last));
+  slot(document, 'legend').hidden = false;
 }
 
-/** The line at the foot that leads back to the lesson one left. */
-function resume(card: HTMLElement | undefined): void {
-  const bar = part(document, 'resume');
-  const place = card && places().at[card.dataset.lesson!];
-  bar.hidden = !place;
-  if (!card || !place) return;
-  part(bar, 'title').textContent =
+function lessonStatus(
+  card: HTMLElement,
+  id: string,
+  position: LessonPosition | undefined,
+): 'predicted' | 'seen' | 'passed' | 'open' {
+  if (hasPassed(id)) return 'passed';
+  if (card.dataset.asks !== '0' && answeredCount(id) >= Number(card.dataset.asks)) {
+    return 'predicted';
+  }
+  if (position) return 'seen';
+  return 'open';
+}
+
+function showResumeLink(card: HTMLElement | undefined): void {
+  const bar = slot(document, 'resume');
+  const position = card && savedPositions().at[card.dataset.lesson!];
+  bar.hidden = !position;
+  if (!card || !position) return;
+  slot(bar, 'title').textContent =
     `${card.querySelector('.num')!.textContent} · ${card.querySelector('b')!.textContent}`;
-  part(bar, 'text').textContent = fill(bar.dataset.text!, {
-    n: place.n,
+  slot(bar, 'text').textContent = interpolate(bar.dataset.text!, {
+    n: position.n,
     of: card.dataset.stops!,
-    right: place.right,
-    wrong: place.wrong,
+    right: position.right,
+    wrong: position.wrong,
   });
-  bar.querySelector('a')!.href = `${home}lessons/${card.dataset.lesson}/#s=${Math.max(1, place.n)}`;
+  bar.querySelector('a')!.href =
+    `${home}lessons/${card.dataset.lesson}/#s=${Math.max(1, position.n)}`;
 }
 
-/** Export to a file and import from one. */
-function keep(): void {
-  const box = part(document, 'keep');
+function initImportExport(): void {
+  const box = slot(document, 'keep');
   const file = box.querySelector('input')!;
   box.hidden = false;
   box.querySelector('[data-do="export"]')!.addEventListener('click', () => {
-    const a = document.createElement('a');
-    a.href = URL.createObjectURL(new Blob([exportProgress()], { type: 'application/json' }));
-    a.download = 'controllerscope-progress.json';
-    a.click();
-    URL.revokeObjectURL(a.href);
+    const link = document.createElement('a');
+    link.href = URL.createObjectURL(new Blob([exportProgress()], { type: 'application/json' }));
+    link.download = 'controllerscope-progress.json';
+    link.click();
+    URL.revokeObjectURL(link.href);
   });
   box.querySelector('[data-do="import"]')!.addEventListener('click', () => file.click());
   file.addEventListener('change', () => {
     file.files?.[0]?.text().then(
       (text) => {
-        part(document, 'said').textContent = importProgress(text)
+        slot(document, 'said').textContent = importProgress(text)
           ? map.dataset.imported!
           : map.dataset.notours!;
-        show();
+        showProgress();
       },
       () => {
-        part(document, 'said').textContent = map.dataset.notours!;
+        slot(document, 'said').textContent = map.dataset.notours!;
       },
     );
   });
 }
 
-/** Whether this browser remembers anything for this site. */
-function remembers(): boolean {
+function hasStorage(): boolean {
   try {
     return typeof localStorage.length === 'number';
   } catch {
@@ -87,8 +102,9 @@ function remembers(): boolean {
   }
 }
 
-setUp();
-if (remembers()) {
-  show();
-  keep();
+initStaticPage();
+
+if (hasStorage()) {
+  showProgress();
+  initImportExport();
 }

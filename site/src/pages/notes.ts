@@ -1,7 +1,8 @@
-// The notes of who speaks, in a window of their own: the lesson's page tells where it stands and takes keys from here.
-import { setUp } from '../common.ts';
-import { fill } from '../i18n.ts';
-import type { Asked, Told } from '../parts/notes.ts';
+// Entry point of the speaker notes window. It follows the lesson window and forwards keys to it.
+
+import type { NotesRequest, PresenterStatus } from '../features/presenter/notes.ts';
+import { interpolate } from '../lib/i18n.ts';
+import { initStaticPage } from '../ui/static-page.ts';
 
 interface Notes {
   do: string[];
@@ -9,13 +10,13 @@ interface Notes {
 }
 
 const root = document.querySelector<HTMLElement>('.speaker')!;
-const words = root.dataset as Record<string, string>;
-const notes = JSON.parse(words.notes!) as Record<string, Notes>;
-const part = (selector: string): HTMLElement => root.querySelector<HTMLElement>(selector)!;
+const labels = root.dataset as Record<string, string>;
+const notes = JSON.parse(labels.notes!) as Record<string, Notes>;
+const element = (selector: string): HTMLElement => root.querySelector<HTMLElement>(selector)!;
 const channel = new BroadcastChannel('controllerscope.notes');
-const say = (asked: Asked): void => channel.postMessage(asked);
+const send = (request: NotesRequest): void => channel.postMessage(request);
 
-function list(into: HTMLElement, items: string[]): void {
+function fillList(into: HTMLElement, items: string[]): void {
   into.replaceChildren(
     ...items.map((text) => {
       const li = document.createElement('li');
@@ -25,8 +26,8 @@ function list(into: HTMLElement, items: string[]): void {
   );
 }
 
-/** Keys that the lesson understands, so that a clicker works whichever window has the focus. */
-const keys = new Set([
+/** Forwarded so that a presentation remote works whichever window has the focus. */
+const forwardedKeys = new Set([
   'ArrowLeft',
   'ArrowRight',
   'PageUp',
@@ -39,76 +40,90 @@ const keys = new Set([
   't',
 ]);
 
-channel.onmessage = (e: MessageEvent<Told | undefined>): void => {
-  const told = e.data;
-  if (!told) return;
-  part('.where').textContent = fill(words.where!, { lesson: told.title, n: told.n, of: told.of });
-  part('h1').textContent = told.headline;
-  part('.sentence').textContent = told.sentence;
-  part('.solution').hidden = !told.ask;
-  part('.solution .question').textContent = told.ask?.question ?? '';
-  list(part('.solution ul'), told.ask?.right ?? []);
-  part('.solution').classList.toggle('open', told.ask?.open === true);
-  part('.ahead').hidden = told.ahead.length === 0;
-  list(
-    part('.ahead ol'),
-    told.ahead.map((s) => `${s.n} · ${s.title}`),
+channel.onmessage = (e: MessageEvent<PresenterStatus | undefined>): void => {
+  const status = e.data;
+  if (!status) return;
+  element('.lesson-position').textContent = interpolate(labels.where!, {
+    lesson: status.title,
+    n: status.n,
+    of: status.of,
+  });
+  element('h1').textContent = status.headline;
+  element('.sentence').textContent = status.sentence;
+  element('.solution').hidden = !status.question;
+  element('.solution .question').textContent = status.question?.question ?? '';
+  fillList(element('.solution ul'), status.question?.right ?? []);
+  element('.solution').classList.toggle('open', status.question?.open === true);
+  element('.ahead').hidden = status.ahead.length === 0;
+  fillList(
+    element('.ahead ol'),
+    status.ahead.map((s) => `${s.n} · ${s.title}`),
   );
-  speaker(notes[told.lesson]);
+  showLessonNotes(notes[status.lesson]);
 };
 
 let shown: Notes | undefined;
 
-/** What is said of the lesson as a whole. */
-function speaker(n: Notes | undefined): void {
-  if (!n || n === shown) return;
-  shown = n;
-  const section = part('section.do');
+function showLessonNotes(lessonNotes: Notes | undefined): void {
+  if (!lessonNotes || lessonNotes === shown) return;
+  shown = lessonNotes;
+  const section = element('section.talking-points');
   section.hidden = false;
-  section.querySelectorAll('p').forEach((p) => p.remove());
+  for (const p of section.querySelectorAll('p')) p.remove();
   section.append(
-    ...n.do.map((text) => {
+    ...lessonNotes.do.map((text) => {
       const p = document.createElement('p');
       p.textContent = text;
       return p;
     }),
   );
-  part('.tries').hidden = !n.try?.length;
-  list(
-    part('.tries ul'),
-    (n.try ?? []).map((t) => `${fill(words.try!, { n: t.n })} ${t.lines.join(' · ')} — ${t.see}`),
+  element('.tries').hidden = !lessonNotes.try?.length;
+  fillList(
+    element('.tries ul'),
+    (lessonNotes.try ?? []).map((suggestion) => {
+      const prefix = interpolate(labels.try!, { n: suggestion.n });
+      return `${prefix} ${suggestion.lines.join(' · ')} — ${suggestion.see}`;
+    }),
   );
 }
 
-/** The clock: seconds that were counted before, and since when it runs now. */
-let counted = 0;
-let since = 0;
+let elapsedMs = 0;
+let runningSince = 0;
 
 function showTime(): void {
-  const s = Math.floor((counted + (since ? performance.now() - since : 0)) / 1000);
-  part('[role=timer]').textContent = `${Math.floor(s / 60)}:${String(s % 60).padStart(2, '0')}`;
+  const seconds = Math.floor(
+    (elapsedMs + (runningSince ? performance.now() - runningSince : 0)) / 1000,
+  );
+  element('[role=timer]').textContent =
+    `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
 function toggleTimer(): void {
-  counted += since ? performance.now() - since : 0;
-  since = since ? 0 : performance.now();
-  part('[data-do=timer]').textContent = since ? words.stop! : words.start!;
+  elapsedMs += runningSince ? performance.now() - runningSince : 0;
+  runningSince = runningSince ? 0 : performance.now();
+  element('[data-do=timer]').textContent = runningSince ? labels.stop! : labels.start!;
   showTime();
 }
 
-setUp();
-part('[data-do=timer]').addEventListener('click', toggleTimer);
-part('[data-do=reset]').addEventListener('click', () => {
-  counted = 0;
-  since = since ? performance.now() : 0;
+initStaticPage();
+element('[data-do=timer]').addEventListener('click', toggleTimer);
+
+element('[data-do=reset]').addEventListener('click', () => {
+  elapsedMs = 0;
+  runningSince = runningSince ? performance.now() : 0;
   showTime();
 });
+
 setInterval(showTime, 1000);
-for (const b of root.querySelectorAll<HTMLButtonElement>('[data-key]'))
-  b.addEventListener('click', () => say({ key: b.dataset.key! }));
+
+for (const b of root.querySelectorAll<HTMLButtonElement>('[data-key]')) {
+  b.addEventListener('click', () => send({ key: b.dataset.key! }));
+}
+
 addEventListener('keydown', (e) => {
-  if (e.ctrlKey || e.altKey || e.metaKey || !keys.has(e.key)) return;
-  say({ key: e.key });
+  if (e.ctrlKey || e.altKey || e.metaKey || !forwardedKeys.has(e.key)) return;
+  send({ key: e.key });
   e.preventDefault();
 });
-say({ hello: true });
+
+send({ hello: true });

@@ -1,4 +1,5 @@
-// The script of pages that have none of their own.
-import { setUp } from '../common.ts';
+// Entry point of the static pages that need no script of their own.
 
-setUp();
+import { initStaticPage } from '../ui/static-page.ts';
+
+initStaticPage();

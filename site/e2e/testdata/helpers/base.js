@@ -28,7 +28,7 @@ Object.assign(e2e, {
 
   /** Waits until the page has rendered and its pending loads, such as the engine, are done. */
   async rendered() {
-    const loading = () => globalThis.controllerscopePage?.onTheWay?.() > 0;
+    const loading = () => globalThis.controllerscopePage?.pendingLoads?.() > 0;
     await e2e.nextFrame();
     while (loading()) {
       await e2e.waitFor(() => !loading());
@@ -46,7 +46,7 @@ Object.assign(e2e, {
     const attributes = ['title', 'aria-label', 'aria-valuetext'].flatMap((name) =>
       e2e.all(`[${name}]`).map((element) => element.getAttribute(name)),
     );
-    const offscreen = e2e.all('#live, #app .hidden').map((element) => element.textContent);
+    const offscreen = e2e.all('#live, #app .sr-only').map((element) => element.textContent);
     return e2e.collapseSpaces(
       [document.title, document.body.innerText, ...attributes, ...offscreen].join('\n'),
     );

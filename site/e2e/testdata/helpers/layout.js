@@ -24,7 +24,7 @@ Object.assign(e2e, {
 
   /** Finds visible overflow, ignoring content that scrolls or is truncated with an ellipsis. */
   unclippedOverflow() {
-    const visible = e2e.all('body *').filter((element) => !element.closest('.hidden, .skip, svg'));
+    const visible = e2e.all('body *').filter((element) => !element.closest('.sr-only, .skip, svg'));
     return describe(
       visible.filter((element) => outsideViewport(element) && !insideClippingBox(element)),
     );
@@ -59,7 +59,7 @@ Object.assign(e2e, {
     e2e
       .all('#app *')
       .filter((element) => element.getClientRects().length > 0 && e2e.ownText(element))
-      .filter((element) => !element.closest('.hidden, svg')),
+      .filter((element) => !element.closest('.sr-only, svg')),
 
   /** Returns the smallest font size in px, after presenter mode scales 864 px to the viewport. */
   smallestProjectedFont(elements) {
@@ -70,15 +70,15 @@ Object.assign(e2e, {
   panelBounds() {
     const panels = [
       '.top',
-      '.rail',
+      '.outline',
       '.stage',
       '.caption',
-      '.field',
+      '.cluster-grid',
       '.cluster',
       '.inspector',
-      '.handle',
-      '.score',
-      '.transport',
+      '.sidebar-handle',
+      '.timeline',
+      '.toolbar',
     ];
     return panels
       .filter((selector) => document.querySelector(selector))

@@ -58,7 +58,7 @@ Object.assign(e2e, {
       stateHash: await e2e.sha256(controllerscopePage.dump()),
       rows: e2e.znodeRows(),
       cards: e2e.all('.card').map((card) => e2e.collapseSpaces(card.innerText)),
-      branchViews: e2e.all('.future').length,
+      branchViews: e2e.all('.comparison-side').length,
       ageViews: e2e.all('.ages').length,
     }));
     for (const snapshot of snapshots.toReversed()) {

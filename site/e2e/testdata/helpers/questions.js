@@ -1,12 +1,12 @@
 // Answers lesson questions of every kind through their forms.
 
-const fields = () => e2e.all('form.predict [name=choice]');
+const fields = () => e2e.all('form.question-card [name=choice]');
 
 async function arrange(ids) {
   for (const [target, id] of ids.entries()) {
     const current = fields().findIndex((field) => field.value === id);
     for (let i = current; i > target; i--) {
-      document.querySelector(`form.predict [data-move="${id} -1"]`).click();
+      document.querySelector(`form.question-card [data-move="${id} -1"]`).click();
       await e2e.rendered();
     }
   }
@@ -38,16 +38,16 @@ e2e.submitAnswer = async (kind, step, answer, savedAnswers) => {
   for (const key of ['g', ...String(step), 'Enter']) await e2e.press(key);
   await e2e.waitFor(() => fields().length > 0);
   await fillIn(kind, answer);
-  document.querySelector('form.predict').requestSubmit();
+  document.querySelector('form.question-card').requestSubmit();
   await e2e.rendered();
   await e2e.waitFor(async () => {
     // The side-by-side branch view has no room for feedback, which appears at the next step.
-    if (document.querySelector('.future')) await e2e.press('ArrowRight');
-    return document.querySelector('.predict.told');
+    if (document.querySelector('.comparison-side')) await e2e.press('ArrowRight');
+    return document.querySelector('.question-card.feedback');
   });
   const feedback = (mark) =>
     e2e
-      .all(`.predict.told .choice.${mark}`)
+      .all(`.question-card.feedback .choice.${mark}`)
       .map((option) => option.innerText)
       .join(' ');
   return { correct: feedback('good'), incorrect: feedback('bad') };

@@ -74,7 +74,6 @@ Object.assign(e2e, {
 
   /** Stores in e2e.firstRender what the page shows and has fetched when its headline appears. */
   captureFirstRender() {
-    const hasContent = (selector) => document.querySelector(selector)?.childElementCount > 0;
     const withoutPathAndHash = (url) => url.replace(/.*\/|-[^-]*$/g, '');
     new MutationObserver((_records, observer) => {
       if (!document.querySelector('#headline')) return;
@@ -82,9 +81,8 @@ Object.assign(e2e, {
       const urls = performance.getEntriesByType('resource').map((entry) => entry.name);
       e2e.firstRender = {
         bounds: e2e.panelBounds(),
-        rows: e2e.all('.ledger .row').length,
+        rows: e2e.all('.znode-table .row').length,
         cards: e2e.all('.card').length,
-        sidePanels: ['.rail', '.inspector', '.handle', '.score', '.transport'].filter(hasContent),
         assets: urls.filter((url) => url.includes('/a/')).map(withoutPathAndHash),
       };
     }).observe(document, { childList: true, subtree: true });

@@ -6,13 +6,13 @@ const texts = (parent, selector) =>
 
 Object.assign(e2e, {
   znodeRows: () =>
-    e2e.all('.ledger .row[data-path]').map((row) => ({
+    e2e.all('.znode-table .row[data-path]').map((row) => ({
       path: row.dataset.path,
-      stored: text(row, '.zk .val'),
-      mark: text(row, '.sp'),
-      cached: text(row, '.bl .val'),
-      field: text(row, '.bl .field'),
-      otherCached: e2e.collapseSpaces(text(row, '.other .val')).trim(),
+      stored: text(row, '.zk .cell-value'),
+      mark: text(row, '.match-cell'),
+      cached: text(row, '.cache-cell .cell-value'),
+      field: text(row, '.cache-cell .cache-field'),
+      otherCached: e2e.collapseSpaces(text(row, '.other .cell-value')).trim(),
     })),
 
   brokerSummaries: () =>
@@ -20,7 +20,7 @@ Object.assign(e2e, {
 
   /** Returns each notification's number and its age on every broker. "*" marks an expired age. */
   notificationAges: () =>
-    e2e.all('.notice-of').map((row) => {
+    e2e.all('.notification').map((row) => {
       const age = (bar) => (bar.className.includes('old') ? '*' : '') + text(bar, 'b');
       return [text(row, '.name').slice(-2), ...[...row.querySelectorAll('ul li')].map(age)];
     }),
@@ -42,14 +42,14 @@ Object.assign(e2e, {
 
   homeAnimationFrame: () =>
     e2e
-      .all('.figure .boxes')
+      .all('.figure .figure-boxes')
       .map((run) => texts(run, 'b').join(' '))
       .join(' | '),
 
   /** Returns the entries of the sandbox history. "*" marks the current one. */
   sandboxHistory() {
     const label = (entry) =>
-      (entry.matches('.here') ? '*' : '') + e2e.collapseSpaces(entry.textContent.trim());
+      (entry.matches('.current') ? '*' : '') + e2e.collapseSpaces(entry.textContent.trim());
     return e2e.all('.history li').map(label).join(' | ');
   },
 

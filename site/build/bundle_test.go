@@ -1,0 +1,38 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// bundleContains bundles the front end and reports whether any output file contains text.
+func bundleContains(t *testing.T, testHooks bool, text string) bool {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("requires the npm packages")
+	}
+	out := &siteFolder{dir: t.TempDir()}
+	_, err := bundle("..", out, testHooks)
+	require.NoError(t, err)
+	for _, name := range out.files {
+		data, err := os.ReadFile(filepath.Join(out.dir, name))
+		require.NoError(t, err)
+		if strings.Contains(string(data), text) {
+			return true
+		}
+	}
+	return false
+}
+
+func TestProductionBundleHasNoTestHooks(t *testing.T) {
+	require.False(t, bundleContains(t, false, "controllerscopePage"))
+	require.True(t, bundleContains(t, true, "controllerscopePage"))
+}
+
+func TestBundleKeepsLicenseComments(t *testing.T) {
+	require.True(t, bundleContains(t, false, "SPDX-License-Identifier: BSD-3-Clause"))
+}

@@ -1,0 +1,278 @@
+// The client for the WebAssembly simulator, which runs in a web worker (worker.ts). The request and
+// response types mirror the Go package wasm/api.
+
+import { signal } from '@preact/signals-core';
+import type { Trace } from '../gen/trace.ts';
+import { scriptURLPolicy } from '../lib/trusted-types.ts';
+
+/** Everything needed to reproduce a run. `tree` is a ZooKeeper dump to start from. */
+export interface Inputs {
+  setup: string;
+  seed: number;
+  script: string;
+  tree?: string;
+}
+
+/** The result of running commands. `from` is the index of the first new event. */
+export interface RunResult {
+  trace: Trace;
+  inputs: Inputs;
+  from: number;
+  failure?: string;
+}
+
+/** An action that the scheduler has yet to run. The command in `line` runs it immediately. */
+export interface PendingAction {
+  id: string;
+  kind: string;
+  what: string;
+  process?: string;
+  /** The virtual time in milliseconds at which the action is scheduled. */
+  due: number;
+  droppable: boolean;
+  line: string;
+  /** The commands that deliver, hold, delay, drop or duplicate the action. */
+  ways: CommandOption[];
+}
+
+/** A suggested script command. `reason` explains why it is not legal. */
+export interface CommandOption {
+  line: string;
+  legal: boolean;
+  reason?: string;
+}
+
+/** The syntax of a script command, with suggested values for each argument. */
+export interface CommandSyntax {
+  words: string;
+  usage: string;
+  about: string;
+  /** Whether the first argument is attached with a dot, as in "guard.broker-epoch". */
+  dotted: boolean;
+  slots: { name: string; lead: string; optional: boolean; many: boolean; values: string[] }[];
+}
+
+/**
+ * The actions and commands available at one point of a run. Optional fields are sent on request.
+ */
+export interface AvailableActions {
+  choices: PendingAction[];
+  /** Suggested script commands. */
+  verbs: CommandOption[];
+  /** The ID of the active controller, or an empty string. */
+  office: string;
+  /** A randomly chosen fault, as a script command. */
+  gust?: string;
+  complete?: string[];
+  forms?: CommandSyntax[];
+}
+
+/** A Go panic, with the inputs that reproduce it. */
+export interface Panic {
+  message: string;
+  setup: string;
+  seed: number;
+  script: string;
+  step: number;
+}
+
+export type Status =
+  | { phase: 'off' | 'loading' | 'ready' }
+  | { phase: 'failed'; reason: string }
+  | { phase: 'panic'; panic: Panic };
+
+export const status = signal<Status>({ phase: 'off' });
+export const busy = signal(false);
+
+interface WorkerResponse {
+  id: number;
+  json?: string;
+  error?: string;
+}
+
+let worker: Worker | undefined;
+const trustWorkerURL = scriptURLPolicy('wk');
+let lastRequestID = 0;
+const pendingRequests = new Map<
+  number,
+  { resolve: (json: string) => void; reject: (e: Error) => void }
+>();
+let urls = { worker: '', wasm: '' };
+
+/**
+ * Starts the worker and loads the simulator in the background. Progress is reported by `status`.
+ */
+export function start(workerURL: string, wasmURL: string): void {
+  urls = { worker: workerURL, wasm: wasmURL };
+  status.value = { phase: 'loading' };
+  try {
+    worker = new Worker(trustWorkerURL(workerURL), { type: 'module' });
+  } catch (e) {
+    status.value = { phase: 'failed', reason: (e as Error).message };
+    return;
+  }
+  worker.onerror = (e) => fail(e.message || 'worker');
+  worker.onmessage = (e: MessageEvent<WorkerResponse>) => {
+    const call = pendingRequests.get(e.data.id);
+    pendingRequests.delete(e.data.id);
+    busy.value = pendingRequests.size > 0;
+    if (e.data.error !== undefined) call?.reject(new Error(e.data.error));
+    else call?.resolve(e.data.json ?? '{}');
+  };
+  send('init', { wasm: wasmURL }).then(
+    () => {
+      if (status.value.phase === 'loading') status.value = { phase: 'ready' };
+    },
+    (e: Error) => fail(e.message),
+  );
+}
+
+export function restart(): void {
+  worker?.terminate();
+  pendingRequests.clear();
+  loaded = undefined;
+  lastTask = Promise.resolve();
+  start(urls.worker, urls.wasm);
+}
+
+function fail(reason: string): void {
+  for (const call of pendingRequests.values()) call.reject(new Error(reason));
+  pendingRequests.clear();
+  busy.value = false;
+  status.value = { phase: 'failed', reason };
+}
+
+function send(op: string, args: unknown): Promise<string> {
+  const target = worker;
+  if (!target) return Promise.reject(new Error('the simulator has not been started'));
+  const id = ++lastRequestID;
+  busy.value = true;
+  return new Promise((resolve, reject) => {
+    pendingRequests.set(id, { resolve, reject });
+    target.postMessage({ id, op, args: JSON.stringify(args) });
+  });
+}
+
+/** Calls the simulator. Errors and panics in the response are thrown. */
+async function call<T>(op: 'load' | 'act' | 'choices' | 'eval', args: unknown): Promise<T> {
+  const result = JSON.parse(await send(op, args)) as T & { error?: string; panic?: Panic };
+  if (result.panic) {
+    status.value = { phase: 'panic', panic: result.panic };
+    throw new Error(result.panic.message);
+  }
+  if (result.error !== undefined) throw new Error(result.error);
+  return result;
+}
+
+let loaded: Inputs | undefined;
+let lastTask: Promise<unknown> = Promise.resolve();
+
+/** Runs tasks one at a time, so that no caller replaces the loaded run while another uses it. */
+function exclusive<T>(task: () => Promise<T>): Promise<T> {
+  const result = lastTask.then(task);
+  lastTask = result.catch(() => undefined);
+  return result;
+}
+
+/** Executes a run and makes it the current one. */
+export function openRun(run: Inputs): Promise<Omit<RunResult, 'from'>> {
+  return exclusive(async () => {
+    loaded = undefined;
+    const result = await call<Omit<RunResult, 'from'>>('load', run);
+    loaded = result.inputs;
+    return result;
+  });
+}
+
+/** Identifies a student's variant of an exercise. `exercise` is the definition as JSON. */
+export interface VariantRequest {
+  exercise: string;
+  who: string;
+  class: string;
+  part?: string;
+}
+
+/** The generated values of an exercise part, with its command budget and allowed commands. */
+export interface Variant {
+  variant: string;
+  values: Record<string, string>;
+  operations: number;
+  verbs: string[];
+  /** Option IDs in display order, by PART.CRITERION. */
+  options: Record<string, string[]>;
+}
+
+export interface OpenedPart extends Omit<RunResult, 'from'> {
+  dealt: Variant;
+}
+
+export interface GradeResult {
+  report: {
+    points: number;
+    of: number;
+    results: { part: string; criterion: string; points: number; of: number; step: number }[];
+    notes: { part: string; key: string; text: string }[];
+  };
+  file: string;
+  line: string;
+}
+
+/** Generates a part of an exercise and makes it the current run. */
+export function openPart(student: VariantRequest): Promise<OpenedPart> {
+  return exclusive(async () => {
+    loaded = undefined;
+    const result = await call<OpenedPart>('load', student);
+    loaded = result.inputs;
+    return result;
+  });
+}
+
+/** Grades a submission by replaying it. */
+export async function grade(student: VariantRequest, submission: unknown): Promise<GradeResult> {
+  return call<GradeResult>('eval', { ...student, handin: JSON.stringify(submission) });
+}
+
+/** Makes `run` the current run, without transferring its trace. */
+async function ensureLoaded(run: Inputs): Promise<void> {
+  if (
+    loaded?.script === run.script &&
+    loaded.seed === run.seed &&
+    loaded.setup === run.setup &&
+    loaded.tree === run.tree
+  ) {
+    return;
+  }
+  loaded = undefined;
+  loaded = (await call<Omit<RunResult, 'from'>>('load', { ...run, tail: true })).inputs;
+}
+
+/**
+ * Runs a command after event `base`. The result holds only the new events; see Recording.branch.
+ */
+export function execute(run: Inputs, base: number, line: string): Promise<RunResult> {
+  return exclusive(async () => {
+    await ensureLoaded(run);
+    const result = await call<RunResult>('act', { base, line, tail: true });
+    loaded = result.inputs;
+    return result;
+  });
+}
+
+/** Evaluates an expression after event `at` of the current run. */
+export function evaluate(at: number, expr: string): Promise<unknown> {
+  return exclusive(async () => {
+    return (await call<{ value?: unknown }>('eval', { at, expr })).value;
+  });
+}
+
+/** Lists the pending actions and legal commands after the given event. */
+export function availableActions(
+  run: Inputs,
+  eventIndex: number,
+  options: { line?: string; forms?: boolean; weather?: string } = {},
+): Promise<AvailableActions> {
+  return exclusive(async () => {
+    await ensureLoaded(run);
+    return call<AvailableActions>('choices', { at: eventIndex, ...options });
+  });
+}

@@ -1,0 +1,28 @@
+// Tests for seeking in, branching and validating recordings.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { makeRecording, makeTrace, setVersion } from '../testing/fixtures.ts';
+import { statePath } from './event.ts';
+import { decodeTrace, parseRecording } from './recording.ts';
+
+const recording = makeRecording(setVersion('/a', undefined, 0), setVersion('/a', 0, 1));
+
+test('seek moves in both directions and clamps', () => {
+  const versions = [1, -1, 0, 99].map((i) => recording.seek(i).state.zk?.['/a']?.version);
+  assert.deepEqual(versions, [1, undefined, 0, 1]);
+});
+
+test("a branch does not see its parent's later events", () => {
+  const branch = recording.branch(0, makeTrace([{ hash: 'other' }], 1));
+  const path = statePath('zk', '/a', 'version');
+  assert.equal(branch.lastCommonEvent(recording), 0);
+  assert.equal(branch.lastWriter(path, 1), 0);
+  assert.equal(recording.lastWriter(path, 1), 1);
+});
+
+test('invalid traces are rejected', () => {
+  assert.throws(() => makeRecording(setVersion('/a', 5, 6)), /badTrace/);
+  assert.throws(() => decodeTrace({ ...recording.trace, schema: 99 }), /badTrace/);
+  assert.throws(() => parseRecording('{'), /badTrace/);
+});

@@ -1,0 +1,219 @@
+// A validated trace with random access to the state after any event.
+
+import type { State } from '../gen/state.ts';
+import type { Kind, Trace, Value } from '../gen/trace.ts';
+import { t } from '../lib/i18n.ts';
+import { StateDocument } from './document.ts';
+import type { TraceEvent } from './event.ts';
+import { latestPackedVersion, unpack } from './unpack.ts';
+
+const latestSchema = 1;
+
+/** Parses a full or packed trace. Throws an error with a translated message if it is invalid. */
+export function parseRecording(text: string): Recording {
+  let raw: unknown;
+  try {
+    raw = JSON.parse(text);
+  } catch (e) {
+    throw new Error(t('error.badTrace', { why: (e as Error).message }));
+  }
+  return new Recording(decodeTrace(raw), (raw as { packed?: unknown }).packed !== undefined);
+}
+
+/** Checks the version of a parsed trace and unpacks it if necessary. */
+export function decodeTrace(raw: unknown): Trace {
+  const trace = raw as Trace & { packed?: unknown };
+  if (typeof trace !== 'object' || trace === null || typeof trace.schema !== 'number') {
+    throw new Error(t('error.badTrace', { why: 'schema' }));
+  }
+  if (trace.schema > latestSchema) {
+    throw new Error(t('error.badTrace', { why: t('error.newerTrace', { n: trace.schema }) }));
+  }
+  if (!Array.isArray(trace.steps) || trace.steps.length === 0) {
+    throw new Error(t('error.badTrace', { why: t('error.noEvents') }));
+  }
+  if (trace.packed === undefined) return trace;
+  if (typeof trace.packed !== 'number' || trace.packed > latestPackedVersion) {
+    throw new Error(
+      t('error.badTrace', {
+        why: t('error.newerTrace', { n: `${trace.schema}.${String(trace.packed)}` }),
+      }),
+    );
+  }
+  const unpacked = unpack(raw);
+  if (typeof unpacked !== 'number') return unpacked;
+  throw new Error(t('error.badTrace', { why: t('error.corruptEvent', { n: unpacked }) }));
+}
+
+export class Recording {
+  readonly trace: Trace;
+  private readonly doc: StateDocument;
+  private position = -1;
+  private byEntity: Map<string, number[]> | undefined;
+  private writers: Map<string, number[]> | undefined;
+  /** The recording that this one branched from. Its indexes serve the events up to `base`. */
+  private parent: { recording: Recording; base: number } | undefined;
+
+  /** Validates the trace unless `valid` is set. Unpacking a trace already validates it. */
+  constructor(trace: Trace, valid = false, doc = initialDocument(trace)) {
+    this.trace = trace;
+    if (!valid) applyChecked(initialDocument(trace), trace.steps);
+    this.doc = doc;
+  }
+
+  /** Returns a recording of this one's events up to `base`, followed by those of `tail`. */
+  branch(base: number, tail: Trace): Recording {
+    const { initial, steps: events } = this.trace;
+    const doc = this.docAt(base);
+    applyChecked(doc, tail.steps, base + 1);
+    const result = new Recording(
+      { ...tail, initial, steps: [...events.slice(0, base + 1), ...tail.steps] },
+      true,
+      doc,
+    );
+    result.position = result.length - 1;
+    result.parent = { recording: this, base };
+    return result;
+  }
+
+  private ownEvents(): readonly TraceEvent[] {
+    return this.parent ? this.trace.steps.slice(this.parent.base + 1) : this.trace.steps;
+  }
+
+  get length(): number {
+    return this.trace.steps.length;
+  }
+
+  event(i: number): TraceEvent | undefined {
+    return this.trace.steps[i];
+  }
+
+  /** Returns the state after event i (-1 for the initial state). The next seek mutates it. */
+  seek(i: number): StateDocument {
+    const to = Math.max(-1, Math.min(i, this.length - 1));
+    while (this.position < to) this.doc.apply(this.trace.steps[++this.position]!.diff);
+    while (this.position > to) this.doc.revert(this.trace.steps[this.position--]!.diff);
+    return this.doc;
+  }
+
+  /** Returns an independent copy of the state after event i. */
+  docAt(i: number): StateDocument {
+    const previous = this.position;
+    const doc = this.seek(i).copy();
+    this.seek(previous);
+    return doc;
+  }
+
+  /** Returns the index of the last event of the common prefix, or -1. */
+  lastCommonEvent(other: Recording): number {
+    // The hash covers only the state, so it cannot distinguish events that change nothing.
+    const fingerprint = ({ hash, id, vtime_ms, msg }: TraceEvent): string =>
+      JSON.stringify([hash, id, vtime_ms, msg]);
+    let i = 0;
+    while (
+      i < this.length &&
+      i < other.length &&
+      (this.event(i) === other.event(i) ||
+        fingerprint(this.event(i)!) === fingerprint(other.event(i)!))
+    ) {
+      i++;
+    }
+    return i - 1;
+  }
+
+  /** Reports whether the state has this top-level field at any time. */
+  everContains(root: keyof State): boolean {
+    return [this.trace.initial, ...this.trace.steps.map((event) => event.diff)].some((diff) =>
+      diff?.some((change) => change.path[0] === root),
+    );
+  }
+
+  timeAt(i: number): number {
+    return this.trace.steps[Math.max(0, i)]?.vtime_ms ?? 0;
+  }
+
+  /** Returns the index of the last event up to `to` with this kind and entity, or -1. */
+  lastOf(kind: Kind, entity: string, to: number): number {
+    this.byEntity ??= buildIndex(this.ownEvents(), (event) => [
+      `${event.kind} ${event.entity ?? ''}`,
+    ]);
+    const found = lastUpTo(this.byEntity.get(`${kind} ${entity}`), to);
+    return found < 0 && this.parent
+      ? this.parent.recording.lastOf(kind, entity, Math.min(to, this.parent.base))
+      : found;
+  }
+
+  /** Returns the index of the last event up to `to` that wrote this leaf, or -1. */
+  lastWriter(path: readonly string[], to: number): number {
+    this.writers ??= buildIndex(
+      this.ownEvents(),
+      (event) => event.diff?.map((change) => change.path.join('\n')) ?? [],
+    );
+    const found = lastUpTo(this.writers.get(path.join('\n')), to);
+    return found < 0 && this.parent
+      ? this.parent.recording.lastWriter(path, Math.min(to, this.parent.base))
+      : found;
+  }
+
+  /** Searches backward from `to` to `from`, inclusive. */
+  findLast(
+    to: number,
+    from: number,
+    predicate: (event: TraceEvent) => boolean,
+  ): TraceEvent | undefined {
+    for (let i = Math.min(to, this.length - 1); i >= Math.max(0, from); i--) {
+      const event = this.trace.steps[i]!;
+      if (predicate(event)) return event;
+    }
+    return undefined;
+  }
+}
+
+function initialDocument(trace: Trace): StateDocument {
+  const doc = new StateDocument();
+  doc.apply(trace.initial);
+  return doc;
+}
+
+/** Applies events to `doc`. Throws if one is misnumbered or its diff does not match the state. */
+function applyChecked(doc: StateDocument, events: readonly TraceEvent[], from = 0): void {
+  for (const [k, event] of events.entries()) {
+    const i = from + k;
+    const valid =
+      event.i === i &&
+      typeof event.lane === 'string' &&
+      (event.diff ?? []).every(
+        (change) =>
+          Array.isArray(change.path) &&
+          valuesEqual(doc.set(change.path, change.after), change.before),
+      );
+    if (!valid) throw new Error(t('error.badTrace', { why: t('error.corruptEvent', { n: i }) }));
+  }
+}
+
+function buildIndex(
+  events: readonly TraceEvent[],
+  keys: (event: TraceEvent) => readonly string[],
+): Map<string, number[]> {
+  const result = new Map<string, number[]>();
+  for (const event of events) {
+    for (const key of keys(event)) {
+      const list = result.get(key);
+      if (!list) result.set(key, [event.i]);
+      else if (list[list.length - 1] !== event.i) list.push(event.i);
+    }
+  }
+  return result;
+}
+
+function lastUpTo(list: number[] | undefined, to: number): number {
+  for (let k = (list?.length ?? 0) - 1; k >= 0; k--) if (list![k]! <= to) return list![k]!;
+  return -1;
+}
+
+export function valuesEqual(a: Value | undefined, b: Value | undefined): boolean {
+  return (
+    a === b ||
+    (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b))
+  );
+}

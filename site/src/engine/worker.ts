@@ -1,0 +1,57 @@
+// The web worker that hosts the simulator. It answers {id, op, args} with {id, json} or {id,
+// error}. The Go program exports one function per op on the global `controllerscope` object; each
+// takes and returns a JSON string.
+
+import 'wasm_exec';
+
+type Call = (json: string) => string;
+
+interface WorkerScope {
+  Go: new () => { importObject: WebAssembly.Imports; run(i: WebAssembly.Instance): Promise<void> };
+  controllerscope?: Record<string, Call>;
+  onmessage: ((e: MessageEvent<{ id: number; op: string; args: string }>) => void) | null;
+  postMessage(message: unknown): void;
+}
+
+const scope = globalThis as unknown as WorkerScope;
+
+/** Downloads and compiles the module, even if the host serves it with the wrong MIME type. */
+async function instantiate(
+  url: string,
+  imports: WebAssembly.Imports,
+): Promise<WebAssembly.Instance> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`core.wasm: HTTP ${response.status}`);
+  if (response.headers.get('content-type')?.startsWith('application/wasm')) {
+    return (await WebAssembly.instantiateStreaming(response, imports)).instance;
+  }
+  return (await WebAssembly.instantiate(await response.arrayBuffer(), imports)).instance;
+}
+
+async function init(url: string): Promise<void> {
+  const go = new scope.Go();
+  const instance = await instantiate(url, go.importObject);
+  void go.run(instance);
+  if (!scope.controllerscope) {
+    throw new Error('core.wasm: the controllerscope API was not registered');
+  }
+}
+
+scope.onmessage = (e) => {
+  const { id, op, args } = e.data;
+  if (op === 'init') {
+    init((JSON.parse(args) as { wasm: string }).wasm).then(
+      () => scope.postMessage({ id, json: '{}' }),
+      (err: unknown) =>
+        scope.postMessage({ id, error: err instanceof Error ? err.message : String(err) }),
+    );
+    return;
+  }
+  try {
+    const call = scope.controllerscope?.[op];
+    if (!call) throw new Error(`core.wasm: unknown operation ${op}`);
+    scope.postMessage({ id, json: call(args) });
+  } catch (err) {
+    scope.postMessage({ id, error: err instanceof Error ? err.message : String(err) });
+  }
+};

@@ -1,0 +1,270 @@
+// The open exercise. Saved work is the source of truth: the screen and the submission are derived
+// from it, and only a student's edit writes to it. Opening, restoring and leaving never change it.
+// Navigation shares the operation queue, so an operation finishes in the part where it was entered.
+
+import { batch, computed, signal } from '@preact/signals-core';
+import * as engine from '../../engine/client.ts';
+import { t } from '../../lib/i18n.ts';
+import { goToStart } from '../../state/navigation.ts';
+import { notice, showError } from '../../state/notice.ts';
+import { markPassed } from '../../state/progress.ts';
+import {
+  currentEntry,
+  enqueue,
+  type HistoryEntry,
+  historyEntries,
+  replayScript,
+  setHistory,
+  showEntry,
+} from '../sandbox/history.ts';
+import { allowedCommands } from '../sandbox/palette.ts';
+import { type ExerciseEntry, type ExercisePart, exercises } from './catalog.ts';
+import * as storage from './storage.ts';
+
+/** The part on the screen. It is replaced as a whole, together with the simulation. */
+interface View {
+  attempt: storage.Attempt;
+  part: ExercisePart;
+  variant: engine.Variant;
+  /** The saved operations that the simulation was built from. */
+  savedOps: string;
+  /** Why not all of savedOps could be replayed. While set, the operations are read-only. */
+  restoreError: string | undefined;
+}
+
+/** A grading result with its inputs. It is shown only while those are current. */
+interface Grading {
+  view: View;
+  work: storage.Work;
+  result: engine.GradeResult;
+}
+
+/** The name and class word in the form. An open exercise has its own copy. */
+export const studentName = signal('');
+
+export const classWordInput = signal('');
+export const hintsShown = signal(0);
+export const exerciseView = signal<View | undefined>(undefined);
+const work = signal<storage.Work>({ ops: {}, answers: {} });
+const lastCheck = signal<Grading | undefined>(undefined);
+const lastSubmission = signal<Grading | undefined>(undefined);
+export const currentExercise = computed(() => exerciseView.value?.attempt.entry);
+export const currentPart = computed(() => exerciseView.value?.part);
+export const partID = computed(() => currentPart.value?.id ?? '');
+export const variant = computed(() => exerciseView.value?.variant);
+export const exerciseAnswers = computed(() => work.value.answers);
+
+/** The last check of this part, without the results for answers that have changed since. */
+export const checkResult = computed(() => {
+  const last = lastCheck.value;
+  if (!last || last.view !== exerciseView.value) return undefined;
+  const results = last.result.report.results.filter((result) => {
+    const key = `${result.part}.${result.criterion}`;
+    return last.work.answers[key] === exerciseAnswers.value[key];
+  });
+  return { report: { results, notes: last.result.report.notes } };
+});
+
+export const currentSubmission = computed(() => {
+  const last = lastSubmission.value;
+  if (!last || last.view.attempt !== exerciseView.value?.attempt) return undefined;
+  return JSON.stringify(last.work) === JSON.stringify(work.value) ? last.result : undefined;
+});
+
+function variantRequest(attempt: storage.Attempt): engine.VariantRequest {
+  return {
+    exercise: JSON.stringify(attempt.entry.exercise),
+    who: attempt.name,
+    class: attempt.classWord,
+  };
+}
+
+/** Substitutes the variant's values into a text. Values may themselves contain placeholders. */
+export function withVariant(text: string): string {
+  const values = variant.value?.values ?? {};
+  const once = (template: string): string =>
+    template.replace(/\{(\w+)\}/g, (placeholder, name: string) => values[name] ?? placeholder);
+  return once(once(text));
+}
+
+/** Returns the student's operations up to an entry: its script without the part's given script. */
+function studentOps(entry: HistoryEntry): string {
+  return entry.inputs.script.slice(historyEntries.value[0]!.inputs.script.length);
+}
+
+/** The number of commands charged to the budget. `until` and `run` are free. */
+export const commandsUsed = computed(() =>
+  currentEntry.value
+    ? studentOps(currentEntry.value)
+        .split('\n')
+        .filter((line) => line.trim() !== '' && !/^(until|run)\b/.test(line)).length
+    : 0,
+);
+
+/** Opens an exercise for the student in the form, or the list if `entry` is undefined. */
+export function openExercise(entry: ExerciseEntry | undefined): void {
+  // A stray space would select a variant that the grader rejects.
+  const attempt = entry && {
+    entry,
+    name: studentName.value.trim(),
+    classWord: classWordInput.value.trim(),
+  };
+  void enqueue(async () => {
+    exerciseView.value = undefined;
+    if (!attempt?.name) return;
+    storage.saveStudent(attempt);
+    storage.importLegacyWork(attempt);
+    await loadPart(attempt, attempt.entry.exercise.parts[0]!);
+  });
+}
+
+/** Queues a task for the open exercise. It is dropped if the student has left by then. */
+function withView(task: (view: View) => void | Promise<void>): Promise<boolean> {
+  const attempt = exerciseView.value?.attempt;
+  return enqueue(async () => {
+    if (attempt && exerciseView.value?.attempt === attempt) await task(exerciseView.value);
+  });
+}
+
+export function openPart(id: string): Promise<boolean> {
+  return withView((view) =>
+    loadPart(
+      view.attempt,
+      view.attempt.entry.exercise.parts.find((part) => part.id === id)!,
+    ),
+  );
+}
+
+/** Replays a part's saved operations off screen, then shows the result in one update. */
+async function loadPart(attempt: storage.Attempt, target: ExercisePart): Promise<void> {
+  const savedOps = storage.loadWork(attempt).ops[target.id] ?? '';
+  const start = await engine.openPart({ ...variantRequest(attempt), part: target.id });
+  const { history, error } = await replayScript(start, savedOps);
+  batch(() => {
+    if (currentPart.value !== target) hintsShown.value = 0;
+    exerciseView.value = {
+      attempt,
+      part: target,
+      variant: start.dealt,
+      savedOps,
+      restoreError: error,
+    };
+    allowedCommands.value = start.dealt.verbs;
+    setHistory(history, saveOperation);
+    if (target.kind !== 'drive') goToStart();
+    syncWithStorage();
+  });
+  if (savedOps !== '') void checkPart();
+}
+
+/** Reports whether another tab has changed the part's operations since they were loaded. */
+function isStale(view: View): boolean {
+  return (storage.loadWork(view.attempt).ops[view.part.id] ?? '') !== view.savedOps;
+}
+
+/** Brings the screen up to date with the saved work. */
+export function syncWithStorage(): void {
+  if (!exerciseView.value) return;
+  work.value = storage.loadWork(exerciseView.value.attempt);
+  if (isStale(exerciseView.value)) void withView(reloadIfStale);
+}
+
+async function reloadIfStale(view: View): Promise<void> {
+  if (isStale(view)) await loadPart(view.attempt, view.part);
+}
+
+/** Saves the operations up to an entry before it is shown, or throws if the edit is not allowed. */
+async function saveOperation(entry: HistoryEntry): Promise<void> {
+  const view = exerciseView.value;
+  if (!view) return;
+  if (view.restoreError !== undefined) throw new Error(t('exercise.restoreFirst'));
+  // The grader always runs the whole given script before the student's operations.
+  const lastGiven = historyEntries.value[0]!.recording.length - 1;
+  if (entry.parent && entry.base < lastGiven) {
+    throw new Error(t('exercise.givenEvents', { n: lastGiven }));
+  }
+  await replaceOps(view, studentOps(entry));
+}
+
+async function replaceOps(view: View, savedOps: string): Promise<void> {
+  if (isStale(view)) {
+    await loadPart(view.attempt, view.part);
+    throw new Error(t('exercise.changedElsewhere'));
+  }
+  storage.saveField(view.attempt, 'ops', view.part.id, savedOps);
+  exerciseView.value = { ...view, savedOps, restoreError: undefined };
+  syncWithStorage();
+  if (savedOps !== '') void checkPart();
+}
+
+export function undoOperation(): void {
+  const start = historyEntries.value[0];
+  void withView(async () => {
+    const parent = currentEntry.value?.parent;
+    if (!parent || historyEntries.value[0] !== start) return;
+    await saveOperation(parent);
+    showEntry(parent);
+  });
+}
+
+/** Deletes the saved operations that could not be restored, at the student's request. */
+export function discardUnrestored(): void {
+  const shown = exerciseView.value;
+  void withView(async (view) => {
+    if (view !== shown) return;
+    notice.value = '';
+    await replaceOps(view, studentOps(currentEntry.value!));
+  });
+}
+
+/** Records an answer for the attempt that the input was rendered for. */
+export function saveAnswer(attempt: storage.Attempt, key: string, value: string): void {
+  storage.saveField(attempt, 'answers', key, value);
+  syncWithStorage();
+}
+
+/** Grades the part on the screen. */
+export async function checkPart(): Promise<void> {
+  const [view, checked] = [exerciseView.value, work.value];
+  if (!view) return;
+  try {
+    const result = await engine.grade(
+      { ...variantRequest(view.attempt), part: view.part.id },
+      checked,
+    );
+    lastCheck.value = { view, work: checked, result };
+  } catch (e) {
+    if (exerciseView.value === view) showError(e);
+  }
+}
+
+/** Grades all saved work and creates the submission. */
+export function submitExercise(): Promise<boolean> {
+  return withView(async (view) => {
+    syncWithStorage();
+    const submitted = work.value;
+    // The grader runs until idle, so its trace is comparable only if the page did the same.
+    const shown = studentOps(currentEntry.value!);
+    const comparable = shown === submitted.ops[view.part.id] && shown.endsWith('until idle\n');
+    const hashes =
+      comparable && commandsUsed.value > 0
+        ? { [view.part.id]: currentEntry.value!.recording.trace.hash }
+        : {};
+    const result = await engine.grade(variantRequest(view.attempt), { ...submitted, hashes });
+    lastSubmission.value = { view, work: submitted, result };
+    if (result.report.points === result.report.of) markPassed(view.attempt.entry.lesson);
+  });
+}
+
+export function restoreStudent(): void {
+  [studentName.value, classWordInput.value] = storage.loadStudent();
+}
+
+export function findExercise(id: string): ExerciseEntry | undefined {
+  return exercises().find((entry) => entry.exercise.id.toLowerCase() === id.toLowerCase());
+}
+
+/** Reports whether the open part is solved by running commands rather than answering questions. */
+export function acceptsCommands(): boolean {
+  return currentPart.value?.kind === 'drive';
+}

@@ -1,0 +1,79 @@
+// The service worker, which caches the whole site for offline use. Files under a/ have content
+// hashes in their names and are served cache-first; pages are served network-first. Each site
+// version gets its own cache, which reuses unchanged files and replaces the old cache once no page
+// uses it.
+
+/** A hash of the site's contents. site/build prepends its definition. */
+declare const version: string;
+
+interface ExtendableEvent extends Event {
+  waitUntil(work: Promise<unknown>): void;
+}
+
+interface FetchEvent extends ExtendableEvent {
+  readonly request: Request;
+  respondWith(response: Promise<Response>): void;
+}
+
+interface ServiceWorkerScope {
+  clients: { claim(): Promise<void> };
+  addEventListener(kind: 'install' | 'activate', listener: (e: ExtendableEvent) => void): void;
+  addEventListener(kind: 'fetch', listener: (e: FetchEvent) => void): void;
+}
+
+const worker = globalThis as unknown as ServiceWorkerScope;
+const prefix = 'controllerscope ';
+const scope = new URL('./', location.href).href;
+const cacheName = `${prefix + scope} ${version}`;
+const assetPrefix = `${scope}a/`;
+
+async function download(url: string): Promise<Response> {
+  const response = await fetch(url, {
+    cache: url.startsWith(assetPrefix) ? 'default' : 'no-cache',
+  });
+  if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
+  return response;
+}
+
+async function install(): Promise<void> {
+  const cache = await caches.open(cacheName);
+  const files = (await (await download(`${scope}offline.json`)).json()) as string[];
+  for (const file of files) {
+    const url = new URL(file, scope).href;
+    const cached = url.startsWith(assetPrefix) ? await caches.match(url) : undefined;
+    await cache.put(url, cached ?? (await download(url)));
+  }
+}
+
+async function deleteOldCaches(): Promise<void> {
+  const outdated = (await caches.keys()).filter(
+    (name) => name.startsWith(`${prefix + scope} `) && name !== cacheName,
+  );
+  await Promise.all(outdated.map((name) => caches.delete(name)));
+  await worker.clients.claim();
+}
+
+async function respond(request: Request): Promise<Response> {
+  const cache = await caches.open(cacheName);
+  if (request.url.startsWith(assetPrefix)) return (await cache.match(request)) ?? fetch(request);
+  try {
+    return await fetch(request);
+  } catch (e) {
+    const cached = await cache.match(request.url.replace(/index\.html$/, ''), {
+      ignoreSearch: true,
+    });
+    if (cached) return cached;
+    throw e;
+  }
+}
+
+worker.addEventListener('install', (e) => e.waitUntil(install()));
+worker.addEventListener('activate', (e) => e.waitUntil(deleteOldCaches()));
+
+worker.addEventListener('fetch', (e) => {
+  if (e.request.method === 'GET' && e.request.url.startsWith(scope)) {
+    e.respondWith(respond(e.request));
+  }
+});
+
+export {};

@@ -1,0 +1,301 @@
+// The command palette: a button for each script command, with a form if it needs arguments.
+
+import { signal } from '@preact/signals-core';
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type * as engine from '../../engine/client.ts';
+import { sortedKeys } from '../../engine/document.ts';
+import { t } from '../../lib/i18n.ts';
+import { currentScene } from '../../state/cursor.ts';
+import { segments } from '../../ui/controls.ts';
+import { type Content, inputValue } from '../../ui/template.ts';
+import { faultControls } from './fault-injection.ts';
+import { availableActions, commandRunning, runCommand, targetBroker } from './history.ts';
+
+const groups = ['cluster', 'topics', 'config', 'zookeeper', 'time', 'schedule', 'guards'] as const;
+type Group = (typeof groups)[number];
+
+/** The commands that an exercise permits. Undefined permits all. */
+export const allowedCommands = signal<string[] | undefined>(undefined);
+
+function isAllowed(command: string): boolean {
+  return (
+    allowedCommands.value === undefined ||
+    allowedCommands.value.some(
+      (allowed) =>
+        command === allowed ||
+        command.startsWith(`${allowed} `) ||
+        allowed.startsWith(`${command} `) ||
+        allowed.startsWith(`${command}.`),
+    )
+  );
+}
+
+const expandedCommand = signal('');
+
+function groupOf(command: string): Group | undefined {
+  const first = command.split(' ')[0]!;
+  const groupByPrefix: Record<string, Group> = {
+    broker: 'cluster',
+    logdir: 'cluster',
+    topic: 'topics',
+    reassign: 'topics',
+    'kafka-reassign-partitions': 'topics',
+    elect: 'topics',
+    produce: 'topics',
+    lag: 'topics',
+    'catch-up': 'topics',
+    alterisr: 'topics',
+    request: 'topics',
+    config: 'config',
+    notice: 'config',
+    zk: 'zookeeper',
+    client: 'zookeeper',
+    clock: 'time',
+    wait: 'time',
+    skew: 'time',
+    until: 'time',
+    expect: 'time',
+    never: 'time',
+    hold: 'schedule',
+    release: 'schedule',
+    deliver: 'schedule',
+    drop: 'schedule',
+    delay: 'schedule',
+    duplicate: 'schedule',
+    guard: 'guards',
+    fix: 'guards',
+    order: 'guards',
+  };
+  // `start` and `run` are aliases, and `cluster` is only valid during setup.
+  return command === 'start' || command === 'run' || command === 'cluster'
+    ? undefined
+    : (groupByPrefix[first] ?? 'cluster');
+}
+
+function label(command: string): string {
+  return command.replace(/^(broker|topic|config|zk) /, '');
+}
+
+/** Returns the complete command if it takes no arguments other than the selected broker. */
+function immediateCommand(syntax: engine.CommandSyntax): string | undefined {
+  if (syntax.slots.length === 0) return syntax.words;
+  return syntax.slots.length === 1 && syntax.slots[0]!.name === 'N'
+    ? `${syntax.words} ${targetBroker.value}`
+    : undefined;
+}
+
+function commandButton(syntax: engine.CommandSyntax): TemplateResult {
+  const line = immediateCommand(syntax);
+  const option =
+    line === undefined
+      ? undefined
+      : availableActions.value?.verbs.find((option) => option.line === line);
+  const illegal = option?.legal === false;
+  if (line !== undefined) {
+    return html`<button
+      class="box ${illegal ? 'unavailable' : ''}"
+      ?disabled=${commandRunning.value || illegal}
+      title=${illegal ? (option.reason ?? line) : `${line} — ${syntax.about}`}
+      @click=${() => void runCommand(line)}
+    >
+      ${label(syntax.words)}${
+        illegal ? html`<span class="sr-only">: ${option.reason}</span>` : nothing
+      }
+    </button>`;
+  }
+  return html`<button
+    class="box"
+    aria-expanded=${expandedCommand.value === syntax.words}
+    title="${syntax.usage} — ${syntax.about}"
+    @click=${() => {
+      expandedCommand.value = expandedCommand.value === syntax.words ? '' : syntax.words;
+    }}
+  >
+    ${label(syntax.words)}…
+  </button>`;
+}
+
+function buildCommand(syntax: engine.CommandSyntax, given: string[]): string {
+  let line = syntax.words;
+  syntax.slots.forEach((slot, i) => {
+    const value = (given[i] ?? '').trim();
+    if (value === '') return;
+    line += i === 0 && syntax.dotted ? `.${value}` : ` ${slot.lead ? `${slot.lead} ` : ''}${value}`;
+  });
+  return line;
+}
+
+const draftArguments = signal<string[]>([]);
+
+function argumentForm(syntax: engine.CommandSyntax): TemplateResult {
+  const line = buildCommand(syntax, draftArguments.value);
+  const submit = (e: Event): void => {
+    e.preventDefault();
+    void runCommand(line).then((ok) => {
+      if (ok) {
+        expandedCommand.value = '';
+        draftArguments.value = [];
+      }
+    });
+  };
+  return html`<form class="command-form" @submit=${submit} aria-label=${syntax.usage}>
+    <p class="hint">${syntax.about}</p>
+    ${syntax.slots.map((slot, i) => argumentField(slot, i))}
+    <p class="echo"><code>${line}</code></p>
+    <button class="primary" ?disabled=${commandRunning.value}>${t('sandbox.run')}</button>
+  </form>`;
+}
+
+function argumentField(
+  slot: { name: string; lead: string; optional: boolean; many: boolean; values: string[] },
+  i: number,
+): TemplateResult {
+  return html`<label
+      >${slot.lead ? `${slot.lead} ` : ''}${slot.name}${
+        slot.optional ? html` <small>${t('sandbox.optional')}</small>` : nothing
+      }
+      <input
+        list="values-${i}"
+        ?required=${!slot.optional}
+        autocomplete="off"
+        spellcheck="false"
+        .value=${draftArguments.value[i] ?? ''}
+        @input=${(e: Event) => {
+          const values = [...draftArguments.value];
+          values[i] = inputValue(e);
+          draftArguments.value = values;
+        }}
+    /></label>
+    <datalist id="values-${i}">
+      ${[...new Set(slot.values)]
+        .slice(0, 200)
+        .map((value) => html`<option value=${value}></option>`)}
+    </datalist>`;
+}
+
+const advanceMinutes = signal(15);
+const skewMinutes = signal(0);
+
+function timeControls(): TemplateResult {
+  const value = (e: Event): number => Number(inputValue(e));
+  return html`<div class="quick">${['+1s', '+18s', '+15m'].map(advanceButton)}</div>
+    <label class="slide"
+      >${t('sandbox.clock', { m: advanceMinutes.value })}<input
+        type="range"
+        min="1"
+        max="60"
+        .value=${String(advanceMinutes.value)}
+        @input=${(e: Event) => {
+          advanceMinutes.value = value(e);
+        }}
+    /></label>
+    <button
+      class="box"
+      ?disabled=${commandRunning.value}
+      @click=${() => void runCommand(`clock +${advanceMinutes.value}m`)}
+    >
+      clock +${advanceMinutes.value}m
+    </button>
+    <label class="slide"
+      >${t('sandbox.skewOf', { b: targetBroker.value, m: skewMinutes.value })}<input
+        type="range"
+        min="-30"
+        max="30"
+        .value=${String(skewMinutes.value)}
+        @input=${(e: Event) => {
+          skewMinutes.value = value(e);
+        }}
+    /></label>
+    <button
+      class="box"
+      ?disabled=${commandRunning.value}
+      @click=${() =>
+        void runCommand(
+          `skew ${targetBroker.value} ${skewMinutes.value < 0 ? '' : '+'}${skewMinutes.value}m`,
+        )}
+    >
+      skew ${targetBroker.value} ${skewMinutes.value < 0 ? '' : '+'}${skewMinutes.value}m
+    </button>`;
+}
+
+function advanceButton(duration: string): TemplateResult {
+  return html`<button
+    class="box"
+    ?disabled=${commandRunning.value}
+    title="clock ${duration}"
+    @click=${() => void runCommand(`clock ${duration}`)}
+  >
+    ${duration}
+  </button>`;
+}
+
+const pauseSeconds = signal(20);
+
+/** Pauses a broker for a while and resumes it, like a long garbage collection. */
+function pauseControls(): TemplateResult {
+  const broker = targetBroker.value;
+  const illegal =
+    availableActions.value?.verbs.find((option) => option.line === `broker pause ${broker}`)
+      ?.legal === false;
+  const runPause = async (): Promise<void> => {
+    if (
+      (await runCommand(`broker pause ${broker}`, '')) &&
+      (await runCommand(`clock +${pauseSeconds.value}s`))
+    ) {
+      await runCommand(`broker resume ${broker}`);
+    }
+  };
+  return html`<label class="slide"
+      >${t('sandbox.pauseBroker', { b: broker, s: pauseSeconds.value })}<input
+        type="range"
+        min="1"
+        max="60"
+        .value=${String(pauseSeconds.value)}
+        @input=${(e: Event) => {
+          pauseSeconds.value = Number(inputValue(e));
+        }}
+    /></label>
+    <button
+      class="box ${illegal ? 'unavailable' : ''}"
+      ?disabled=${commandRunning.value || illegal}
+      title="broker pause ${broker} · clock +${pauseSeconds.value}s · broker resume ${broker}"
+      @click=${() => void runPause()}
+    >
+      pause ${broker} · ${pauseSeconds.value} s
+    </button>`;
+}
+
+export function commandPalette(): TemplateResult {
+  const forms = availableActions.value?.forms ?? [];
+  const brokers =
+    forms.find((syntax) => syntax.words === 'broker kill')?.slots[0]?.values ??
+    sortedKeys(currentScene.value?.state.broker) ??
+    [];
+  return html`<aside class="palette" aria-label=${t('sandbox.palette')}>
+    <fieldset class="pick">
+      <legend>${t('sandbox.forBroker')}</legend>
+      <div class="segmented">${segments(targetBroker, brokers, (broker) => broker)}</div>
+    </fieldset>
+    ${groups.map((group) => {
+      const members = forms.filter(
+        (syntax) => groupOf(syntax.words) === group && isAllowed(syntax.words),
+      );
+      const shown = members.find((syntax) => syntax.words === expandedCommand.value);
+      if (members.length === 0) return nothing;
+      return html`<section>
+        <h2>${t(`sandbox.group.${group}`)}</h2>
+        <div class="command-buttons">${members.map(commandButton)}</div>
+        ${shown ? argumentForm(shown) : nothing}${extraControls(group)}
+      </section>`;
+    })}${allowedCommands.value === undefined ? faultControls() : nothing}
+  </aside>`;
+}
+
+function extraControls(
+  group: 'time' | 'cluster' | 'topics' | 'config' | 'zookeeper' | 'schedule' | 'guards',
+): Content {
+  if (allowedCommands.value !== undefined) return nothing;
+  if (group === 'time') return timeControls();
+  if (group === 'cluster') return pauseControls();
+  return nothing;
+}

@@ -1,0 +1,20 @@
+// The presets and invariant descriptions that site/build embeds in the sandbox page.
+
+import { pageData } from '../../lib/page-config.ts';
+
+/** A starting point. `often` repeats a command at the end of the setup. */
+export interface Preset {
+  id: string;
+  title: string;
+  about: string;
+  setup: string;
+  often?: { line: string; times: number };
+  script: string;
+}
+
+interface SandboxData {
+  presets: Preset[];
+  invariants: { name: string; sentence: string }[];
+}
+
+export const sandboxData = pageData<SandboxData>();

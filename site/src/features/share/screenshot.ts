@@ -1,0 +1,84 @@
+// Exports the view as an image by copying its DOM and styles into an SVG foreignObject.
+
+import { downloadBlob, downloadText } from '../../lib/download.ts';
+
+const xhtmlNamespace = 'http://www.w3.org/1999/xhtml';
+const svgNamespace = 'http://www.w3.org/2000/svg';
+
+/** Serializes CSS rules, resolving media queries now because the image has a different viewport. */
+function activeRules(list: CSSRuleList): string {
+  let result = '';
+  for (const rule of list) {
+    if (rule instanceof CSSMediaRule) {
+      result += matchMedia(rule.media.mediaText).matches ? activeRules(rule.cssRules) : '';
+    } else if (rule instanceof CSSImportRule) {
+      result += rule.styleSheet ? activeRules(rule.styleSheet.cssRules) : '';
+    } else if (!(rule instanceof CSSKeyframesRule)) {
+      result += `${rule.cssText}\n`;
+    }
+  }
+  return result;
+}
+
+function toSVG(stage: HTMLElement): { text: string; width: number; height: number } {
+  const width = stage.clientWidth;
+  const height = Math.max(stage.clientHeight, stage.scrollHeight);
+  const root = document.createElementNS(svgNamespace, 'svg');
+  root.setAttribute('width', String(width));
+  root.setAttribute('height', String(height));
+  root.setAttribute('viewBox', `0 0 ${width} ${height}`);
+  root.setAttribute('lang', document.documentElement.lang);
+  root.dataset.theme =
+    document.documentElement.dataset.theme ??
+    (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
+  const style = document.createElementNS(svgNamespace, 'style');
+  for (const sheet of document.styleSheets) style.textContent += activeRules(sheet.cssRules);
+  const frame = document.createElementNS(svgNamespace, 'foreignObject');
+  frame.setAttribute('width', '100%');
+  frame.setAttribute('height', '100%');
+  const body = document.createElementNS(xhtmlNamespace, 'body') as HTMLElement;
+  // cssText drops a shorthand that uses var() and is partly overridden, as the body's font is.
+  const { fontFamily, fontSize, lineHeight } = getComputedStyle(document.body);
+  Object.assign(body.style, { fontFamily, fontSize, lineHeight });
+  const app = document.createElementNS(xhtmlNamespace, 'div');
+  app.id = 'app';
+  const copy = stage.cloneNode(true) as HTMLElement;
+  copy.style.width = `${width}px`;
+  copy.style.height = `${height}px`;
+  for (const e of copy.querySelectorAll('.sr-only')) e.remove();
+  app.append(copy);
+  body.append(app);
+  frame.append(body);
+  root.append(style, frame);
+  return { text: new XMLSerializer().serializeToString(root), width, height };
+}
+
+export function saveSVG(stage: HTMLElement, name: string): void {
+  downloadText(`${name}.svg`, toSVG(stage).text);
+}
+
+/**
+ * Saves a PNG at 2× resolution. If the browser cannot rasterize it, saves an SVG and returns
+ * false.
+ */
+export async function savePNG(stage: HTMLElement, name: string): Promise<boolean> {
+  const { text, width, height } = toSVG(stage);
+  try {
+    const image = new Image();
+    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(text)}`;
+    await image.decode();
+    const canvas = document.createElement('canvas');
+    canvas.width = width * 2;
+    canvas.height = height * 2;
+    canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
+    const blob = await new Promise<Blob | null>((resolve) => {
+      canvas.toBlob(resolve, 'image/png');
+    });
+    if (!blob) throw new Error('no picture');
+    downloadBlob(`${name}.png`, blob);
+    return true;
+  } catch {
+    downloadText(`${name}.svg`, text);
+    return false;
+  }
+}

@@ -1,0 +1,47 @@
+// Finds the first difference between two traces.
+
+import { affects } from '../../engine/event.ts';
+import type { Recording } from '../../engine/recording.ts';
+
+/** The index of the differing event in each trace, or -1 if that trace lacks it. */
+export interface Divergence {
+  a: number;
+  b: number;
+}
+
+export function findDivergence(left: Recording, right: Recording): Divergence | undefined {
+  const [leftEvents, rightEvents] = [normalizeEvents(left), normalizeEvents(right)];
+  const indexByID = new Map(right.trace.steps.map((event, i) => [event.id, i]));
+  for (const event of left.trace.steps) {
+    const other = indexByID.get(event.id);
+    if (other === undefined || leftEvents[event.i] !== rightEvents[other]) {
+      return { a: event.i, b: other ?? -1 };
+    }
+  }
+  const leftIDs = new Set(left.trace.steps.map((event) => event.id));
+  return right.length > left.length
+    ? { a: -1, b: right.trace.steps.findIndex((event) => !leftIDs.has(event.id)) }
+    : undefined;
+}
+
+/**
+ * Renumbers zxids, sessions, correlation IDs and times by first occurrence, since they vary by
+ * run.
+ */
+function normalizeEvents(recording: Recording): string[] {
+  const seen = new Map<string, string>();
+  return recording.trace.steps.map((event) =>
+    JSON.stringify([
+      event.kind,
+      event.entity,
+      event.msg,
+      event.diff?.filter((change) => !affects(change, 'view')),
+    ]).replace(
+      /(zxid|session|corr):(0x[0-9a-f]+|\d+)|time:\d+/g,
+      (tag, kind: string | undefined) => {
+        if (!seen.has(tag)) seen.set(tag, `${kind ?? 'time'}#${seen.size}`);
+        return seen.get(tag)!;
+      },
+    ),
+  );
+}

@@ -1,0 +1,163 @@
+// Turns a trace into a regression script by adding `expect` commands for the selected events.
+
+import { signal } from '@preact/signals-core';
+import * as engine from '../../engine/client.ts';
+import { affects, type TraceEvent } from '../../engine/event.ts';
+import type { Recording } from '../../engine/recording.ts';
+import type { Diff, Value } from '../../gen/trace.ts';
+import { formatPath } from '../../lib/format.ts';
+import { t } from '../../lib/i18n.ts';
+import { parseJSONObject } from './json.ts';
+
+export const expectedEvents = signal<readonly number[]>([]);
+
+export function toggleExpected(i: number): void {
+  expectedEvents.value = expectedEvents.value.includes(i)
+    ? expectedEvents.value.filter((x) => x !== i)
+    : [...expectedEvents.value, i].sort((a, b) => a - b);
+}
+
+/** Fields whose values vary between runs. */
+const volatileFields = new Set([
+  'timestamp',
+  'czxid',
+  'mzxid',
+  'pzxid',
+  'ctime',
+  'mtime',
+  'ephemeralOwner',
+  'dataLength',
+  'numChildren',
+]);
+
+const taggedID = /^\w+:0x/;
+const maxExpectations = 6;
+
+function literal(value: Value): string | undefined {
+  if (typeof value === 'number' || typeof value === 'boolean') return String(value);
+  if (typeof value === 'string') {
+    return value.length < 60 && !/['\n]/.test(value) && !taggedID.test(value)
+      ? `'${value}'`
+      : undefined;
+  }
+  return Array.isArray(value) && value.every((value) => typeof value === 'number')
+    ? `[${value.join(',')}]`
+    : undefined;
+}
+
+function candidateExpectations(change: Diff): string[] {
+  const path = formatPath(change.path);
+  const last = change.path.at(-1)!;
+  if (
+    affects(change, 'view') ||
+    affects(change, 'zxid') ||
+    volatileFields.has(last) ||
+    change.path.some((word) => taggedID.test(word))
+  ) {
+    return [];
+  }
+  const node = `${change.path[0]}[${change.path[1]}]`;
+  if (affects(change, 'zk') && change.after === undefined) return [`not exists(${node})`];
+  const data = affects(change, 'zk') && last === 'data' ? parseJSONObject(change.after) : undefined;
+  if (data) {
+    return Object.entries(data).flatMap(([field, value]) => {
+      const text = literal(value);
+      return text === undefined || volatileFields.has(field) ? [] : [`${path}.${field} = ${text}`];
+    });
+  }
+  if (change.after === undefined) return [`not exists(${path})`];
+  const value = literal(change.after);
+  return [value === undefined ? `exists(${path})` : `${path} = ${value}`];
+}
+
+/** Returns the first few expectations for an event that the simulator confirms. */
+async function verifiedExpectations(event: TraceEvent, at: number): Promise<string[]> {
+  const result: string[] = [];
+  for (const claim of new Set((event.diff ?? []).flatMap(candidateExpectations))) {
+    if (result.length === maxExpectations) break;
+    if ((await engine.evaluate(at, `not not (${claim})`).catch(() => false)) === true) {
+      result.push(claim);
+    }
+  }
+  return result;
+}
+
+/**
+ * Returns an `until` condition that matches event i and no earlier event since the last command.
+ */
+function uniqueCondition(recording: Recording, i: number): string | undefined {
+  const event = recording.event(i)!;
+  const always = new Set(['step.msg', 'step.entity']);
+  const attributes: [string, (event: TraceEvent) => Value | undefined][] = [
+    ['step.msg', (event) => event.msg?.key],
+    ['step.kind', (event) => event.kind],
+    ['step.entity', (event) => event.entity],
+    ['step.lane', (event) => event.lane],
+    ...Object.keys(event.msg?.args ?? {}).map(
+      (k): [string, (event: TraceEvent) => Value | undefined] => [
+        `step.args.${k}`,
+        (event) => event.msg?.args?.[k],
+      ],
+    ),
+  ];
+  let ambiguous: TraceEvent[] = [];
+  for (let k = i - 1; k >= 0 && recording.event(k)!.lane !== 'admin'; k--) {
+    ambiguous.push(recording.event(k)!);
+  }
+  const parts: string[] = [];
+  for (const [name, read] of attributes) {
+    const value = read(event);
+    const text = value === undefined ? undefined : literal(value);
+    const rest = ambiguous.filter((event) => JSON.stringify(read(event)) === JSON.stringify(value));
+    if (
+      text === undefined ||
+      (!always.has(name) && rest.length === ambiguous.length && parts.length > 0)
+    ) {
+      continue;
+    }
+    parts.push(`${name} = ${text}`);
+    ambiguous = rest;
+  }
+  return ambiguous.length === 0 ? parts.join(' and ') : undefined;
+}
+
+function linesOf(script: string): string[] {
+  return script
+    .split('\n')
+    .map((text) => text.trim())
+    .filter((text) => text !== '' && !text.startsWith('#'));
+}
+
+/** Builds the script and checks that it passes. Throws if an event cannot be identified. */
+export async function regressionScript(recording: Recording, name: string): Promise<string> {
+  const { setup, script, seed } = recording.trace;
+  const inputs = { setup: String(setup), script, seed };
+  const lines = linesOf(script);
+  const before = new Map<number, string[]>();
+  for (const i of expectedEvents.value) {
+    const cut = await engine.execute(inputs, i, 'expect step.i >= 0');
+    const upTo = linesOf(cut.inputs.script).slice(0, -1);
+    const inside = /^until step\.i >= \d+$/.test(upTo.at(-1) ?? '');
+    const lineIndex = inside ? upTo.length - 1 : upTo.length;
+    const when = uniqueCondition(recording, i);
+    if (inside && (when === undefined || !/^(until|run)\b/.test(lines[lineIndex] ?? ''))) {
+      throw new Error(t('trace.cannotExpect', { n: i, line: lines[lineIndex] ?? '' }));
+    }
+    const claims = await verifiedExpectations(recording.event(i)!, cut.from - 1);
+    before.set(lineIndex, [
+      ...(before.get(lineIndex) ?? []),
+      ...(inside ? [`until ${when!}`] : []),
+      ...claims.map((claim) => `expect ${claim}`),
+    ]);
+  }
+  const head = [`# ${name.replace(/\s+/g, ' ')}`, `# controllerscope run -f FILE --seed ${seed}`];
+  const output = `${[
+    ...head,
+    ...linesOf(String(setup)),
+    ...lines.flatMap((text, lineIndex) => [...(before.get(lineIndex) ?? []), text]),
+    ...(before.get(lines.length) ?? []),
+  ].join('\n')}\n`;
+  const replayed = await engine.openRun({ setup: '', script: output, seed });
+  if (replayed.failure !== undefined) throw new Error(replayed.failure);
+  return output;
+}

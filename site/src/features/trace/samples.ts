@@ -1,0 +1,13 @@
+// The lesson traces that the viewer offers as samples.
+
+import { pageData } from '../../lib/page-config.ts';
+
+export interface SampleTrace {
+  title: string;
+  run: string;
+  file: string;
+}
+
+export function sampleTraces(): SampleTrace[] {
+  return pageData<{ ready: SampleTrace[] }>().ready;
+}

@@ -1,0 +1,38 @@
+// The URLs and data that site/build passes to an interactive page as attributes of #app.
+
+interface NavLink {
+  Name: string;
+  Path: string;
+  Text: string;
+}
+
+export const appRoot = document.getElementById('app')!;
+const attributes = appRoot.dataset;
+
+/** All URLs are relative to the page, so that the site works under any path. */
+export const pageConfig = {
+  /** The page's name in the navigation bar. Lessons have none. */
+  name: attributes.page,
+  siteRoot: attributes.up!,
+  home: attributes.home!,
+  otherLanguage: attributes.other!,
+  navigation: JSON.parse(attributes.nav!) as NavLink[],
+  uiStrings: attributes.words!,
+  traceMessages: attributes.messages!,
+  glossary: attributes.cards!,
+  worker: attributes.worker!,
+  wasm: attributes.wasm!,
+  // Lesson pages only.
+  lesson: attributes.lesson!,
+  firstTrace: attributes.trace!,
+};
+
+/** Parses the data that is specific to this page. */
+export function pageData<T>(): T {
+  return JSON.parse(attributes.fill!);
+}
+
+/** Resolves a file name found in the lesson's JSON. */
+export function lessonAssetURL(file: string): string {
+  return new URL(file, new URL(pageConfig.lesson, location.href)).href;
+}

@@ -1,0 +1,14 @@
+// The Content Security Policy requires worker URLs to pass through a Trusted Types policy.
+
+interface Policy {
+  createScriptURL(url: string): string;
+}
+
+declare const trustedTypes: { createPolicy(name: string, rules: Policy): Policy } | undefined;
+
+/** Returns a function that marks a URL as trusted. The policy in site/serve must list `name`. */
+export function scriptURLPolicy(name: string): (url: string) => string {
+  if (typeof trustedTypes === 'undefined') return (url) => url;
+  const policy = trustedTypes.createPolicy(name, { createScriptURL: (url) => url });
+  return (url) => policy.createScriptURL(url);
+}

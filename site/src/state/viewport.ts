@@ -1,0 +1,15 @@
+// The available space. The breakpoints match the media queries in the style sheets.
+
+import { signal } from '@preact/signals-core';
+
+/** The window's width and the height of the main view below its caption, in pixels. */
+export const viewport = signal({ width: 1440, viewHeight: 636 });
+
+export function isPhone(): boolean {
+  return viewport.value.width <= 700;
+}
+
+/** Reports whether the window is too narrow for side columns, as on tablets and phones. */
+export function isCompact(): boolean {
+  return viewport.value.width <= 1180;
+}

@@ -1,0 +1,24 @@
+// Exposes page state to the browser tests in site/e2e as window.controllerscopePage. Only builds
+// made with -test-hooks include this directory.
+
+import * as engine from '../engine/client.ts';
+import { currentRecording, cursor } from '../state/cursor.ts';
+import { dumpDocument } from './dump.ts';
+
+export function installHooks(pageHooks: Record<string, unknown>): void {
+  const controllerscopePage = {
+    at: () => cursor.value,
+    length: () => currentRecording.value?.length ?? 0,
+    hash: () => currentRecording.value?.trace.hash ?? '',
+    dump: () => {
+      const doc = currentRecording.value?.seek(cursor.value);
+      return doc ? dumpDocument(doc) : '';
+    },
+    ...pageHooks,
+  };
+  Object.assign(globalThis, { controllerscopePage });
+}
+
+export function isEngineIdle(): boolean {
+  return engine.status.value.phase === 'ready' && !engine.busy.value;
+}

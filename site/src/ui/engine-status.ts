@@ -1,0 +1,44 @@
+// Loading, failure and panic messages for the simulator.
+
+import { html, type TemplateResult } from 'lit-html';
+import * as engine from '../engine/client.ts';
+import { t } from '../lib/i18n.ts';
+
+export function loadingStatus(message: string): TemplateResult {
+  return html`<p class="hint">${message}</p>
+    <progress class="loading-bar" aria-label=${message}></progress>`;
+}
+
+/** Renders the error with buttons to retry and to copy a bug report. */
+export function loadFailure(message: string, reason: string): TemplateResult {
+  const report = [
+    `core: ${reason}`,
+    navigator.userAgent,
+    `WebAssembly: ${typeof WebAssembly}`,
+    `Worker: ${typeof Worker}`,
+    location.pathname,
+  ].join('\n');
+  return html`<p class="error" role="alert">${message}</p>
+    <p class="button-row">
+      <button class="box" @click=${engine.restart}>${t('engine.retry')}</button
+      ><button class="box" @click=${() => void navigator.clipboard?.writeText(report)}>
+        ${t('engine.copyReport')}
+      </button>
+    </p>`;
+}
+
+/** Shows a simulator panic with the inputs that reproduce it. */
+export function panicCard(panic: engine.Panic): TemplateResult {
+  const report = JSON.stringify(panic, null, 1);
+  return html`<section class="panic" role="alert">
+    <h3>${t('engine.panic')}</h3>
+    <p>${panic.message}</p>
+    <pre>${[panic.setup, panic.script].join('\n')}</pre>
+    <p>seed ${panic.seed} · ${t('playback.eventNumber', { n: panic.step })}</p>
+    <p class="button-row">
+      <button class="box" @click=${() => void navigator.clipboard?.writeText(report)}>
+        ${t('engine.copyReport')}</button
+      ><button class="box" @click=${engine.restart}>${t('engine.retry')}</button>
+    </p>
+  </section>`;
+}

@@ -1,0 +1,9 @@
+// The reader's preference for reduced motion.
+
+/** Honors both the system setting and the site's own switch (the M key). */
+export function prefersReducedMotion(): boolean {
+  return (
+    matchMedia('(prefers-reduced-motion: reduce)').matches ||
+    document.documentElement.hasAttribute('data-still')
+  );
+}

@@ -1,0 +1,49 @@
+// Behavior shared by the pages that site/build renders as complete HTML.
+
+import { fetchJSON } from '../lib/fetch.ts';
+import { enableOffline } from '../lib/offline.ts';
+import { restoreTheme, toggleTheme } from './theme.ts';
+import { type Glossary, initTooltips, termTooltip } from './tooltip.ts';
+
+/** Enables the top bar, the print button, glossary tooltips and offline support. */
+export function initStaticPage(): void {
+  restoreTheme();
+  for (const button of document.querySelectorAll<HTMLButtonElement>('[data-do="theme"]')) {
+    button.hidden = false;
+    button.addEventListener('click', toggleTheme);
+  }
+  for (const button of document.querySelectorAll<HTMLButtonElement>('[data-do="print"]')) {
+    button.hidden = false;
+    button.addEventListener('click', () => print());
+  }
+  const languageLink = document.querySelector<HTMLAnchorElement>('.top .lang');
+  languageLink?.addEventListener('click', () => {
+    languageLink.hash = location.hash;
+  });
+  addEventListener('keydown', (e) => {
+    const menu = document.querySelector<HTMLDetailsElement>('.menu[open]');
+    if (e.key !== 'Escape' || !menu) return;
+    menu.open = false;
+    menu.querySelector('summary')?.focus();
+  });
+  if (document.querySelector('a.term')) initTermTooltips();
+  enableOffline(document.body.dataset.up ?? '');
+}
+
+/** Returns the descendant of `root` that the HTML template marked with data-is="name". */
+export function slot<E extends Element = HTMLElement>(root: ParentNode, name: string): E {
+  return root.querySelector<E>(`[data-is="${name}"]`)!;
+}
+
+function initTermTooltips(): void {
+  let glossary: Glossary | undefined;
+  fetchJSON<Glossary>(document.body.dataset.cards!).then(
+    (loaded) => {
+      glossary = loaded;
+    },
+    () => {
+      // The terms still link to the glossary page.
+    },
+  );
+  initTooltips('a.term', (link) => (glossary ? termTooltip(link, glossary) : []));
+}

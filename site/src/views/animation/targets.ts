@@ -1,0 +1,85 @@
+// Locates the elements that animations start from and end at.
+
+/** A kind of element followed by its keys, such as ['row', '/controller']. */
+export type Target = readonly [kind: string, ...of: string[]];
+
+export const noTarget: Target = ['nowhere'];
+
+/** A rectangle in viewport coordinates. */
+export interface Box {
+  x: number;
+  y: number;
+  w: number;
+  h: number;
+}
+
+const escapeCSS = (selector: string): string => CSS.escape(selector);
+
+/** Returns the selectors for a target, best match first. */
+function selectors([kind, key = '', subkey = '', suffix = '']: Target): string[] {
+  const row = `.row[data-path="${escapeCSS(key)}"]`;
+  const slot = `.slot[data-b="${escapeCSS(key)}"]`;
+  switch (kind) {
+    case 'row':
+      return [`${row} .zk`, '.znode-table .row.more .zk'];
+    case 'value':
+      return [`${row} .zk .cell-value`];
+    case 'watch':
+      return [`${row} .watch-icon`, `${row} .name`, '.znode-table .row.more .zk'];
+    case 'cache':
+      return [`${row} .cache-cell[data-b="${escapeCSS(subkey)}"]`, `${row} .cache-cell`];
+    case 'controller':
+      return [
+        `.thread-card[data-b="${escapeCSS(key)}"]`,
+        `${slot} .card`,
+        `.session-ring[data-client="${escapeCSS(key)}"] svg`,
+      ];
+    case 'queueTail':
+      return [`.queue[data-b="${escapeCSS(key)}"] li:last-child`];
+    case 'queueHead':
+      return [`.queue[data-b="${escapeCSS(key)}"] li`, `.queue[data-b="${escapeCSS(key)}"]`];
+    case 'batch':
+      return [`${slot} .request-batch`, `${slot} .below .request-badge`, `${slot} .channel-line`];
+    case 'inFlight':
+      return [`${slot} .request-badge.in-flight`, `${slot} .shield`];
+    case 'epochCheck':
+      return [`${slot} .shield`];
+    case 'card':
+      return [`${slot} .card`, `.session-ring[data-client="${escapeCSS(key)}"] svg`];
+    case 'replica':
+      return [`${slot} [data-tp="${escapeCSS(subkey)}"]`];
+    case 'star':
+      return [
+        `.replica-row[data-tp="${escapeCSS(key)}"] .star`,
+        `.replica-badge.lead[data-tp="${escapeCSS(key)}"]`,
+      ];
+    case 'session':
+      return [`.session-ring[data-client="${escapeCSS(key)}"] svg`];
+    case 'edge':
+      return [`.chart.${escapeCSS(key)} path[data-move="${escapeCSS(subkey + suffix)}"]`];
+    case 'notice':
+      return [`.notification[data-path="${escapeCSS(key)}"]`];
+    case 'clock':
+      return [`.clock[data-b="${escapeCSS(key)}"] svg`];
+    case 'time':
+      return ['.timeline .when', '.top .count'];
+    default:
+      return [];
+  }
+}
+
+/** Returns the target's element if it is visible. */
+export function findTarget(target: Target): Element | undefined {
+  const app = document.getElementById('app');
+  for (const selector of selectors(target)) {
+    const el = app?.querySelector(selector);
+    if (el && el.getClientRects().length > 0) return el;
+  }
+  return undefined;
+}
+
+export function boxOf(el: Element | undefined): Box | undefined {
+  if (!el) return undefined;
+  const rect = el.getBoundingClientRect();
+  return { x: rect.x, y: rect.y, w: rect.width, h: rect.height };
+}
