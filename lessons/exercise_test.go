@@ -37,13 +37,13 @@ func newSubmission(e *exercise.Exercise, student string, s exercise.Solution) *e
 		Schema:   1,
 		Exercise: e.ID,
 		Version:  e.Version,
-		Who:      student,
-		Variant:  exercise.SeedText(seed),
-		Ops:      map[string]string{},
+		Student:  student,
+		Variant:  exercise.FormatSeed(seed),
+		Commands: map[string]string{},
 		Answers:  s.Answers,
 	}
-	for part, ops := range s.Ops {
-		submission.Ops[part] = v.Fill(ops)
+	for part, ops := range s.Commands {
+		submission.Commands[part] = v.Fill(ops)
 	}
 	return submission
 }
@@ -51,9 +51,9 @@ func newSubmission(e *exercise.Exercise, student string, s exercise.Solution) *e
 // Each sample solution earns its declared score, and an empty submission earns zero.
 func TestSolutionScores(t *testing.T) {
 	for _, e := range allExercises(t) {
-		for _, s := range append([]exercise.Solution{{Name: "empty", Who: "ada"}}, e.Solutions...) {
+		for _, s := range append([]exercise.Solution{{Name: "empty", Student: "ada"}}, e.Solutions...) {
 			t.Run(e.ID+" "+s.Name, func(t *testing.T) {
-				r, err := e.Grade(newSubmission(e, s.Who, s), "", newStore)
+				r, err := e.Grade(newSubmission(e, s.Student, s), "", newStore)
 				require.NoError(t, err)
 				assert.Equal(t, s.Points, r.Points, "%+v", r)
 			})

@@ -91,7 +91,7 @@ func checkPrerequisites(l *lesson.Lesson, fsys fs.FS) error {
 	}
 	slices.Sort(all)
 	all = slices.Compact(all)
-	for i, need := range l.Needs {
+	for i, need := range l.Prerequisites {
 		if !slices.Contains(all, need) {
 			return l.ErrorAt(fmt.Sprintf("needs[%d]", i),
 				fmt.Errorf("needs[%d]: unknown lesson %q; want one of %s", i, need, strings.Join(all, ", ")))
@@ -111,7 +111,7 @@ func checkEncoding(file string, data []byte) ([]byte, error) {
 
 // MessageTemplates returns a language's trace event templates by message ID. In a template, {name}
 // is a placeholder for the event's argument of that name.
-func Sentences(lang string) (map[string]string, error) {
+func MessageTemplates(lang string) (map[string]string, error) {
 	data, err := files.ReadFile("messages/" + lang + ".yaml")
 	if err != nil {
 		return nil, fmt.Errorf("no messages in language %q; want one of %v", lang, lesson.Languages())

@@ -41,7 +41,7 @@ func TestEveryStepResolves(t *testing.T) {
 	forEachRun(t, func(t *testing.T, l *lesson.Lesson, r lesson.Run, tr *trace.Trace) {
 		indexes, err := l.Resolve(r, tr)
 		require.NoError(t, err)
-		assert.Len(t, indexes, len(r.Stops))
+		assert.Len(t, indexes, len(r.Steps))
 	})
 }
 
@@ -96,7 +96,7 @@ func TestBounceWithoutEpochCheckViolatesInvariant(t *testing.T) {
 	require.NoError(t, err)
 	for _, r := range l.Runs {
 		tr := recordRun(t, l, r)
-		violations := tr.Events[len(tr.Events)-1].Invariants
+		violations := tr.Events[len(tr.Events)-1].Violations
 		if r.ID == "museum" {
 			assert.Contains(t, violations, "leader-hosts orders-1")
 		} else {

@@ -36,7 +36,7 @@ func placeholderNames(template string) []string {
 func TestTemplatesMatchDeclaredMessages(t *testing.T) {
 	messages := scenario.Messages()
 	for _, lang := range lesson.Languages() {
-		templates, err := Sentences(lang)
+		templates, err := MessageTemplates(lang)
 		require.NoError(t, err)
 		for _, key := range append(slices.Sorted(maps.Keys(messages)), valueTemplates...) {
 			if _, ok := templates[key]; !ok {
@@ -49,14 +49,14 @@ func TestTemplatesMatchDeclaredMessages(t *testing.T) {
 			}
 		}
 	}
-	_, err := Sentences("xx")
+	_, err := MessageTemplates("xx")
 	assert.EqualError(t, err, `no messages in language "xx"; want one of [en zh]`)
 }
 
 func TestTemplatesUseDeclaredArguments(t *testing.T) {
 	messages := scenario.Messages()
 	for _, lang := range lesson.Languages() {
-		templates, err := Sentences(lang)
+		templates, err := MessageTemplates(lang)
 		require.NoError(t, err)
 		for key := range templates {
 			template := templates[key]
@@ -71,9 +71,9 @@ func TestTemplatesUseDeclaredArguments(t *testing.T) {
 }
 
 func TestBothLanguagesUseTheSameArguments(t *testing.T) {
-	en, err := Sentences("en")
+	en, err := MessageTemplates("en")
 	require.NoError(t, err)
-	zh, err := Sentences("zh")
+	zh, err := MessageTemplates("zh")
 	require.NoError(t, err)
 	for key := range en {
 		assert.ElementsMatch(t, placeholderNames(en[key]), placeholderNames(zh[key]), key)
@@ -108,7 +108,7 @@ func TestRareEventArguments(t *testing.T) {
 func checkArguments(t *testing.T, tr *trace.Trace) {
 	t.Helper()
 	messages := scenario.Messages()
-	en, err := Sentences("en")
+	en, err := MessageTemplates("en")
 	require.NoError(t, err)
 	for _, event := range tr.Events {
 		declared, known := messages[event.Msg]

@@ -15,14 +15,14 @@ func TestCorrectOptionHasNoFavoritePosition(t *testing.T) {
 		l, err := Embedded(name)
 		require.NoError(t, err)
 		for _, step := range l.Steps() {
-			if step.Ask == nil || step.Ask.Kind != "choice" && step.Ask.Kind != "stop" {
+			if step.Question == nil || step.Question.Kind != "choice" && step.Question.Kind != "stop" {
 				continue
 			}
-			chance := float64(len(step.Ask.Right)) / float64(len(step.Ask.Choices))
+			chance := float64(len(step.Question.Correct)) / float64(len(step.Question.Choices))
 			for i, option := range l.Options(step, "en") {
 				expected[i] += chance
 				variance[i] += chance * (1 - chance)
-				if slices.Contains(step.Ask.Right, option.ID) {
+				if slices.Contains(step.Question.Correct, option.ID) {
 					correct[i]++
 				}
 			}

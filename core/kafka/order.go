@@ -84,11 +84,11 @@ func (o Order) TopicReads(topics []string) []string {
 }
 
 // MutableNameSet returns names in the order of a mutable.Set.
-func (o Order) NameTable(names []string) []string {
+func (o Order) MutableNameSet(names []string) []string {
 	if o == Sorted {
 		return names
 	}
-	return hashOrder(names, hashString, &Table{})
+	return hashOrder(names, hashString, &HashTable{})
 }
 
 // FilteredSet orders the keys of a mutable.Map that was filtered and converted to an immutable Set,
@@ -99,25 +99,25 @@ func (o Order) FilteredSet(sorted []TopicPartition) []TopicPartition {
 
 // AssignedPartitions returns partitions in the order of ControllerContext.partitionAssignments, a
 // mutable.Map from topics to mutable.Maps keyed by partition number.
-func (o Order) Assigned(sorted []TopicPartition) []TopicPartition {
+func (o Order) AssignedPartitions(sorted []TopicPartition) []TopicPartition {
 	if o == Sorted {
 		return sorted
 	}
 	_, groups := byTopic(sorted)
 	hashNumber := func(tp TopicPartition) uint32 { return uint32(tp.Partition) }
 	out := make([]TopicPartition, 0, len(sorted))
-	for _, topic := range StringKeys(groups) {
-		out = append(out, hashOrder(groups[topic], hashNumber, &Table{})...)
+	for _, topic := range HashOrderedKeys(groups) {
+		out = append(out, hashOrder(groups[topic], hashNumber, &HashTable{})...)
 	}
 	return out
 }
 
 // MutableReplicaSet returns replicas in the order of a mutable.Set.
-func (o Order) ReplicaTable(sorted []PartitionReplica) []PartitionReplica {
+func (o Order) MutableReplicaSet(sorted []PartitionReplica) []PartitionReplica {
 	if o == Sorted {
 		return sorted
 	}
-	return hashOrder(sorted, hashReplica, &Table{})
+	return hashOrder(sorted, hashReplica, &HashTable{})
 }
 
 // GroupedByTopic returns partitions in the order of groupBy(_.topic), which always builds a hash
@@ -137,15 +137,15 @@ func (o Order) GroupedByTopic(partitions []TopicPartition) []TopicPartition {
 // IsrChangeSet returns partitions in the order of an ISR change notification.
 // IsrChangeNotificationSequenceZNode.encode maps them to a set of Java maps, so the hashes of those
 // maps determine the order.
-func (o Order) AnnouncedSet(partitions []TopicPartition) []TopicPartition {
+func (o Order) IsrChangeSet(partitions []TopicPartition) []TopicPartition {
 	if o == Sorted {
 		return partitions
 	}
-	return hashOrder(partitions, hashIsrChange, &Table{})
+	return hashOrder(partitions, hashIsrChange, &HashTable{})
 }
 
 // GroupedByBroker returns brokers in the key order of a groupBy, which always builds a hash trie.
-func (o Order) Grouped(brokers []BrokerID) []BrokerID {
+func (o Order) GroupedByBroker(brokers []BrokerID) []BrokerID {
 	if o == Sorted {
 		return brokers
 	}
@@ -155,16 +155,16 @@ func (o Order) Grouped(brokers []BrokerID) []BrokerID {
 // HashTable tracks the capacity of a long-lived mutable.HashMap. Clearing such a map does not
 // shrink it, so its iteration order depends on the largest size it ever had. The zero value
 // represents a new map.
-type Table struct{ buckets int }
+type HashTable struct{ buckets int }
 
 // PartitionKeys returns the keys of m, sorted and then ordered by PartitionOrder.
-func PartitionKeys[V any](o Order, m map[TopicPartition]V, t *Table) []TopicPartition {
+func PartitionKeys[V any](o Order, m map[TopicPartition]V, t *HashTable) []TopicPartition {
 	return PartitionOrder(o, slices.SortedFunc(maps.Keys(m), ComparePartitions), t)
 }
 
 // PartitionOrder returns keys in the order of a mutable.HashMap with capacity t, which it grows as
 // needed. A nil t represents a new map.
-func PartitionOrder(o Order, keys []TopicPartition, t *Table) []TopicPartition {
+func PartitionOrder(o Order, keys []TopicPartition, t *HashTable) []TopicPartition {
 	if o == Scala {
 		keys = t.order(keys)
 	}
@@ -173,23 +173,23 @@ func PartitionOrder(o Order, keys []TopicPartition, t *Table) []TopicPartition {
 
 // Grow enlarges the table to hold n entries. Like mutable.HashMap, it starts with 16 buckets and
 // doubles at a load factor of 0.75.
-func (t *Table) MakeRoom(n int) {
+func (t *HashTable) Grow(n int) {
 	t.buckets = max(16, t.buckets)
 	for n >= t.buckets*3/4 {
 		t.buckets *= 2
 	}
 }
 
-func (t *Table) order(partitions []TopicPartition) []TopicPartition {
+func (t *HashTable) order(partitions []TopicPartition) []TopicPartition {
 	if t == nil {
-		t = &Table{}
+		t = &HashTable{}
 	}
 	return hashOrder(partitions, hashPartition, t)
 }
 
 // RequestPartitions groups partitions by topic as Kafka's request builders do. They fill a
 // java.util.HashMap with computeIfAbsent, which inserts each new key at the front of its bucket.
-func (o Order) ByTopic(partitions []TopicPartition) []TopicPartition {
+func (o Order) RequestPartitions(partitions []TopicPartition) []TopicPartition {
 	if o == Sorted {
 		return partitions
 	}
@@ -222,6 +222,6 @@ func byTopic(partitions []TopicPartition) (topics []string, groups map[string][]
 
 // HashOrderedKeys returns the keys of m in the order of a mutable.HashMap. This is also the order
 // of java.util.Properties, except possibly among keys that share a bucket.
-func StringKeys[V any](m map[string]V) []string {
-	return hashOrder(slices.Sorted(maps.Keys(m)), hashString, &Table{})
+func HashOrderedKeys[V any](m map[string]V) []string {
+	return hashOrder(slices.Sorted(maps.Keys(m)), hashString, &HashTable{})
 }

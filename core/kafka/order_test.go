@@ -40,8 +40,8 @@ func TestScalaSets(t *testing.T) {
 
 // In the last step of the recording 23-reassign-full, replica 5 is removed before replica 4.
 func TestScalaGroups(t *testing.T) {
-	require.Equal(t, []BrokerID{5, 4}, Scala.Grouped([]BrokerID{4, 5}))
-	require.Equal(t, []BrokerID{4, 5}, Sorted.Grouped([]BrokerID{4, 5}))
+	require.Equal(t, []BrokerID{5, 4}, Scala.GroupedByBroker([]BrokerID{4, 5}))
+	require.Equal(t, []BrokerID{4, 5}, Sorted.GroupedByBroker([]BrokerID{4, 5}))
 }
 
 // The hashes of consecutive partitions differ by 31, which is -1 modulo 16 or 32. A small table
@@ -56,7 +56,7 @@ func TestScalaTables(t *testing.T) {
 	for n := int32(4); n < 12; n++ {
 		m[TopicPartition{"t", n}] = true
 	}
-	table := &Table{}
+	table := &HashTable{}
 	PartitionKeys(Scala, m, table)
 	require.Equal(t, 32, table.buckets)
 	clear(m)
@@ -66,18 +66,18 @@ func TestScalaTables(t *testing.T) {
 
 // The orders come from the recordings h05-ibp26-controller-dies and h27-isr-order.
 func TestIsrChangeOrder(t *testing.T) {
-	require.Equal(t, partitions("t", 1, 0), Scala.AnnouncedSet(partitions("t", 0, 1)))
+	require.Equal(t, partitions("t", 1, 0), Scala.IsrChangeSet(partitions("t", 0, 1)))
 	require.Equal(t, partitions("orders", 2, 3, 6, 0, 1, 4, 5),
-		Scala.AnnouncedSet(partitions("orders", 0, 1, 2, 3, 4, 5, 6)))
-	require.Equal(t, partitions("t", 0, 1), Sorted.AnnouncedSet(partitions("t", 0, 1)))
+		Scala.IsrChangeSet(partitions("orders", 0, 1, 2, 3, 4, 5, 6)))
+	require.Equal(t, partitions("t", 0, 1), Sorted.IsrChangeSet(partitions("t", 0, 1)))
 }
 
 // "Aa" and "BB" have the same hash code, so the topic inserted last comes first.
 func TestScalaByTopic(t *testing.T) {
 	a, b, c := TopicPartition{"Aa", 0}, TopicPartition{"BB", 0}, TopicPartition{"Aa", 1}
-	require.Equal(t, []TopicPartition{b, a, c}, Scala.ByTopic([]TopicPartition{a, b, c}))
-	require.Equal(t, []TopicPartition{a, c, b}, Scala.ByTopic([]TopicPartition{b, a, c}))
-	require.Equal(t, []TopicPartition{a, b, c}, Sorted.ByTopic([]TopicPartition{a, b, c}))
+	require.Equal(t, []TopicPartition{b, a, c}, Scala.RequestPartitions([]TopicPartition{a, b, c}))
+	require.Equal(t, []TopicPartition{a, c, b}, Scala.RequestPartitions([]TopicPartition{b, a, c}))
+	require.Equal(t, []TopicPartition{a, b, c}, Sorted.RequestPartitions([]TopicPartition{a, b, c}))
 }
 
 // The twelfth key doubles the table. "0", "10" and "11" hash to 48, 1567 and 1568, which fall into
@@ -88,9 +88,9 @@ func TestKeyOrderChangesWhenTableGrows(t *testing.T) {
 	for _, key := range eleven {
 		m[key] = 1
 	}
-	require.Equal(t, eleven, StringKeys(m))
+	require.Equal(t, eleven, HashOrderedKeys(m))
 	m["11"] = 1
-	require.Equal(t, append([]string{"11"}, eleven...), StringKeys(m))
+	require.Equal(t, append([]string{"11"}, eleven...), HashOrderedKeys(m))
 }
 
 // Java hashes UTF-16 code units, so "😀" counts as the surrogate pair D83D DE00.
@@ -128,14 +128,15 @@ func TestOrderMatchesRecordings(t *testing.T) {
 	require.Equal(t, Scala.PartitionSet(parse("a-0", "a-1", "a-2", "b-0", "b-1")),
 		Scala.FilteredSet(parse("a-0", "a-1", "a-2", "b-0", "b-1")))
 	// allPartitions: 19-zombie-alive, step 9
-	require.Equal(t, parse("t-0", "t-1", "n-0"), Scala.Assigned(parse("n-0", "t-0", "t-1")))
-	require.Equal(t, parse("t-16", "t-1"), Scala.Assigned(parse("t-1", "t-16")), "16 falls into bucket 0")
+	require.Equal(t, parse("t-0", "t-1", "n-0"), Scala.AssignedPartitions(parse("n-0", "t-0", "t-1")))
+	require.Equal(t, parse("t-16", "t-1"), Scala.AssignedPartitions(parse("t-1", "t-16")), "16 falls into bucket 0")
 	// A subset of partitionsOnBroker: 11-controlled-shutdown, step 6.
 	require.Equal(t, parse("t-3", "w-0", "t-0"), Scala.PartitionSubset(5, parse("t-0", "t-3", "w-0")))
 	require.Equal(t, parse("t-0", "t-3", "w-0"), Scala.PartitionSubset(4, parse("t-0", "t-3", "w-0")))
 	// Topic reads during failover: many-topics, step 14. Small sets keep their order.
-	require.Equal(t, []string{"d", "t"}, Scala.TopicReads(Scala.NameTable([]string{"d", "t"})))
-	require.Equal(t, strings.Fields("d c f b a e"), Scala.TopicReads(Scala.NameTable(strings.Fields("a b c d e f"))))
+	require.Equal(t, []string{"d", "t"}, Scala.TopicReads(Scala.MutableNameSet([]string{"d", "t"})))
+	require.Equal(t, strings.Fields("d c f b a e"),
+		Scala.TopicReads(Scala.MutableNameSet(strings.Fields("a b c d e f"))))
 	// Topic config reads at broker startup: many-topics, step 12.
 	require.Equal(t, strings.Fields("e f a b c d"), Scala.NameSet(strings.Fields("a b c d e f")))
 	// Results in an ElectLeaders response: unclean-many, step 14.
@@ -143,8 +144,8 @@ func TestOrderMatchesRecordings(t *testing.T) {
 		Scala.GroupedByTopic(PartitionOrder(Scala, parse("a-0", "b-0", "zz-0"), nil)))
 	all := parse("a-0", "b-0", "b-1", "c-0", "c-1")
 	require.Equal(t, all, Sorted.FilteredSet(all))
-	require.Equal(t, all, Sorted.Assigned(all))
+	require.Equal(t, all, Sorted.AssignedPartitions(all))
 	require.Equal(t, all, Sorted.GroupedByTopic(all))
 	require.Equal(t, []string{"a", "b", "c", "d", "e"},
-		Sorted.TopicReads(Sorted.NameSet(Sorted.NameTable([]string{"a", "b", "c", "d", "e"}))))
+		Sorted.TopicReads(Sorted.NameSet(Sorted.MutableNameSet([]string{"a", "b", "c", "d", "e"}))))
 }

@@ -11,8 +11,8 @@ import (
 
 // hashOrder returns keys in the iteration order of a mutable.HashMap: by bucket, and by signed
 // hash within a bucket. Keys with equal hashes keep their order. It grows t to fit the keys.
-func hashOrder[K any](keys []K, hash func(K) uint32, t *Table) []K {
-	t.MakeRoom(len(keys))
+func hashOrder[K any](keys []K, hash func(K) uint32, t *HashTable) []K {
+	t.Grow(len(keys))
 	mask := uint32(t.buckets - 1)
 	ordered := append([]K{}, keys...)
 	slices.SortStableFunc(ordered, func(a, b K) int {

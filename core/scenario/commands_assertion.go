@@ -30,12 +30,12 @@ func (r *Run) expect(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	if line.Expr.True(r.Moment()) {
+	if line.Expr.True(r.Scope()) {
 		return nil
 	}
-	failure := &Failure{Line: line, Why: "expression is false"}
-	if events := r.recorder.Steps(); len(events) > 0 {
-		failure.Step = events[len(events)-1]
+	failure := &Failure{Line: line, Reason: "expression is false"}
+	if events := r.recorder.Events(); len(events) > 0 {
+		failure.Event = events[len(events)-1]
 	}
 	return failure
 }
@@ -45,8 +45,8 @@ func (r *Run) never(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	if line.Expr.True(r.Moment()) {
-		return &Failure{Line: line, Why: "expression is already true"}
+	if line.Expr.True(r.Scope()) {
+		return &Failure{Line: line, Reason: "expression is already true"}
 	}
 	r.nevers = append(r.nevers, line)
 	return nil
@@ -66,7 +66,7 @@ func (r *Run) CheckLiveness() error {
 		return err
 	}
 	if r.simulation.Settled() {
-		r.recorder.Violated(sim.CheckLive(r.Doc())...)
+		r.recorder.AddViolations(sim.CheckLiveness(r.Doc())...)
 	}
 	return nil
 }

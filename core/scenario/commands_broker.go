@@ -112,7 +112,7 @@ func (r *Run) bounce(line *script.Line) error {
 
 // CanBounce returns the reason why "broker bounce" would be rejected for the broker, or nil.
 func (r *Run) CanBounce(id kafka.BrokerID) error {
-	if err := r.simulation.CanEnd(id); err != nil {
+	if err := r.simulation.CanStop(id); err != nil {
 		return err
 	}
 	controller := r.simulation.ActiveController()
@@ -123,7 +123,7 @@ func (r *Run) CanBounce(id kafka.BrokerID) error {
 }
 
 // setListenerRequest changes advertised.listeners through the broker's dynamic config.
-func setListenerRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+func setListenerRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	id := brokerOf(line)
 	listener := "PLAINTEXT://" + line.Text("HOST:PORT")
 	req := request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{

@@ -78,13 +78,13 @@ var clientCommands = []command{
 		name:   "client silent",
 		params: []script.Param{nameParam},
 		help:   "Stops the client's heartbeats. Its session remains until it times out.",
-		run:    onWord(nameParam, (*sim.Simulation).SilenceClient),
+		run:    onWord(nameParam, (*sim.Simulation).PauseClient),
 	},
 	{
 		name:   "client back",
 		params: []script.Param{nameParam},
 		help:   "Resumes a silent client.",
-		run:    onWord(nameParam, (*sim.Simulation).WakeClient),
+		run:    onWord(nameParam, (*sim.Simulation).ResumeClient),
 	},
 	{
 		name:   "client close",
@@ -106,5 +106,5 @@ func (r *Run) registerHandler(line *script.Line) error {
 	if kind != "children" && kind != "node" {
 		return fmt.Errorf("invalid handler type %q (want children or node)", kind)
 	}
-	return r.simulation.RegisterClient(line.Text("NAME"), line.Text("PATH"), kind == "children")
+	return r.simulation.RegisterClientHandler(line.Text("NAME"), line.Text("PATH"), kind == "children")
 }

@@ -19,7 +19,7 @@ func runClients(t *testing.T, script string) *scenario.Run {
 	t.Helper()
 	var r *scenario.Run
 	r = start(t, scenario.Inputs{Name: "clients", Script: "cluster brokers=none\n" + script},
-		scenario.Options{OnStep: func(s *trace.Event, doc *trace.Document) { requireMatchesDump(t, r, s, doc) }})
+		scenario.Options{OnEvent: func(s *trace.Event, doc *trace.Document) { requireMatchesDump(t, r, s, doc) }})
 	require.NoError(t, r.Finish())
 	return r
 }
@@ -111,7 +111,7 @@ expect client[A].sees[/p].data = new
 	expired := findEvents(r, "zk.session.expire")
 	require.Len(t, expired, 1)
 	silent := findEvents(r, "zk.session.silent")
-	assert.Equal(t, silent[0].VTimeMS+18_000, expired[0].VTimeMS)
+	assert.Equal(t, silent[0].TimeMS+18_000, expired[0].TimeMS)
 }
 
 func TestClientCommandErrors(t *testing.T) {

@@ -39,7 +39,7 @@ var configCommands = []command{
 // alterConfigRequest picks the API as kafka-configs does: IncrementalAlterConfigs for topics and
 // brokers, and AlterClientQuotas for users, clients and IPs. A per-broker config must be sent to
 // the broker it applies to.
-func alterConfigRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+func alterConfigRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	var ops []request.ConfigOp
 	for _, option := range line.Options {
 		ops = append(ops, request.ConfigOp{Key: option.Key, Value: option.Value})
@@ -60,21 +60,21 @@ func alterConfigRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
 		} else if id, err := strconv.ParseInt(name, 10, 32); err == nil {
 			to = kafka.BrokerID(id)
 		} else {
-			return Asking{}, fmt.Errorf("invalid broker ID %q (want a number or <default>)", name)
+			return AdminRequest{}, fmt.Errorf("invalid broker ID %q (want a number or <default>)", name)
 		}
 	}
 	resources := []request.AlterConfigs{{Type: entityType, Name: name, Ops: ops}}
 	return toBroker(to, request.IncrementalAlterConfigs{Resources: resources}, entity)
 }
 
-func alterQuotasRequest(entity string, ops []request.ConfigOp) (Asking, error) {
+func alterQuotasRequest(entity string, ops []request.ConfigOp) (AdminRequest, error) {
 	entry := request.AlterQuotas{Entity: quotaEntity(entity)}
 	for _, op := range ops {
 		quota := request.QuotaOp{Key: op.Key, Remove: op.Delete}
 		if !op.Delete {
 			var err error
 			if quota.Value, err = strconv.ParseFloat(op.Value, 64); err != nil {
-				return Asking{}, fmt.Errorf("quota %s=%s is not a number", op.Key, op.Value)
+				return AdminRequest{}, fmt.Errorf("quota %s=%s is not a number", op.Key, op.Value)
 			}
 		}
 		entry.Ops = append(entry.Ops, quota)
@@ -104,7 +104,7 @@ func quotaEntity(path string) (out []request.QuotaEntity) {
 }
 
 func (r *Run) writeNotification(line *script.Line) error {
-	r.simulation.Zk(zk.Op{
+	r.simulation.SendToZooKeeper(zk.Op{
 		Kind: zk.Create,
 		Path: zkdata.ConfigChangeSequencePath,
 		Mode: zk.PersistentSequential,

@@ -72,7 +72,7 @@ var replicaCommands = []command{
 	},
 }
 
-func produceRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+func produceRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	arg, _ := line.Arg("T-P")
 	tp, records := partitionOf(arg), int64(1)
 	if n, ok := line.Arg("COUNT"); ok {
@@ -81,18 +81,18 @@ func produceRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
 	leader := s.Leader(tp)
 	switch {
 	case records < 1:
-		return Asking{}, fmt.Errorf("invalid record count %d (want at least 1)", records)
+		return AdminRequest{}, fmt.Errorf("invalid record count %d (want at least 1)", records)
 	case leader == kafka.NoBroker:
-		return Asking{}, fmt.Errorf("%s has no leader to produce to", tp)
+		return AdminRequest{}, fmt.Errorf("%s has no leader to produce to", tp)
 	}
 	return toBroker(leader, request.Produce{TopicPartition: tp, Records: records}, tp.String())
 }
 
-func alterIsrRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+func alterIsrRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	from := kafka.BrokerID(line.Int("FROM"))
 	epoch, err := epochOf(s, line, from)
 	if err != nil {
-		return Asking{}, err
+		return AdminRequest{}, err
 	}
 	list, _ := line.Arg("[isr]")
 	arg, _ := line.Arg("T-P")
@@ -109,11 +109,11 @@ func alterIsrRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
 	return toBroker(kafka.BrokerID(line.Int("TO")), req, arg.Text)
 }
 
-func controlledShutdownRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+func controlledShutdownRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	id := brokerOf(line)
 	epoch, err := epochOf(s, line, id)
 	if err != nil {
-		return Asking{}, err
+		return AdminRequest{}, err
 	}
 	return toController(request.ControlledShutdown{BrokerID: id, BrokerEpoch: epoch}, "broker "+id.String())
 }

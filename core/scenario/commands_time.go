@@ -65,7 +65,7 @@ func (r *Run) untilIdle(*script.Line) error {
 		return err
 	}
 	if r.recorder != nil && r.simulation.Settled() {
-		r.recorder.Violated(sim.CheckSettled(r.recorder.Doc())...)
+		r.recorder.AddViolations(sim.CheckSettled(r.recorder.Doc())...)
 	}
 	return nil
 }
@@ -74,14 +74,14 @@ func (r *Run) untilTrue(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	r.until, r.reached = line.Expr, line.Expr.True(r.Moment())
+	r.until, r.reached = line.Expr, line.Expr.True(r.Scope())
 	defer func() { r.until = nil }()
 	if err := r.runToIdle(func() bool { return r.reached }); err != nil {
 		return err
 	}
 	if !r.reached && r.violated == nil {
 		reason := "expression never became true; the simulation is idle at " + r.simulation.Summary()
-		return &Failure{Line: line, Why: reason}
+		return &Failure{Line: line, Reason: reason}
 	}
 	return nil
 }
@@ -94,5 +94,5 @@ func (r *Run) runToIdle(stop func() bool) error {
 
 // aborted reports whether a "never" assertion has failed or the event limit was exceeded.
 func (r *Run) aborted() bool {
-	return r.violated != nil || (r.options.MaxSteps > 0 && r.EventCount() > r.options.MaxSteps)
+	return r.violated != nil || (r.options.MaxEvents > 0 && r.EventCount() > r.options.MaxEvents)
 }

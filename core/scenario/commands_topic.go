@@ -70,11 +70,11 @@ var topicCommands = []command{
 	},
 }
 
-func createTopicRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+func createTopicRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	topic := request.NewTopic{Name: line.Text("T")}
 	for _, arg := range line.All("PxR|[ids]") {
 		if arg.Kind == script.Shape {
-			topic.Assignment = append(topic.Assignment, s.Spread(int(arg.Ints[0]), int(arg.Ints[1]))...)
+			topic.Assignment = append(topic.Assignment, s.RoundRobinAssignment(int(arg.Ints[0]), int(arg.Ints[1]))...)
 		} else {
 			topic.Assignment = append(topic.Assignment, brokersOf(arg))
 		}
@@ -85,7 +85,7 @@ func createTopicRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
 	return toController(request.CreateTopics{Topics: []request.NewTopic{topic}}, topic.Name)
 }
 
-func deleteTopicsRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+func deleteTopicsRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	var r request.DeleteTopics
 	for _, arg := range line.All("T") {
 		r.Topics = append(r.Topics, arg.Text)
@@ -93,7 +93,7 @@ func deleteTopicsRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
 	return toController(r, joinArgs(line.All("T")))
 }
 
-func addPartitionsRequest(s *sim.Simulation, line *script.Line) (Asking, error) {
+func addPartitionsRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	t := request.NewPartitions{Name: line.Text("T"), Count: int32(s.PartitionCount(line.Text("T")))}
 	for _, arg := range line.All("[ids]") {
 		t.Assignment = append(t.Assignment, brokersOf(arg))
@@ -102,7 +102,7 @@ func addPartitionsRequest(s *sim.Simulation, line *script.Line) (Asking, error) 
 	return toController(request.CreatePartitions{Topics: []request.NewPartitions{t}}, t.Name)
 }
 
-func reassignRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+func reassignRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	var r request.AlterPartitionReassignments
 	partitions, lists := line.All("T-P"), line.All("[ids]")
 	for i, arg := range partitions {
@@ -113,7 +113,7 @@ func reassignRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
 }
 
 // cancelReassignmentRequest leaves the target replicas nil, which means "cancel" (KIP-455).
-func cancelReassignmentRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
+func cancelReassignmentRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
 	var r request.AlterPartitionReassignments
 	for _, arg := range line.All("T-P") {
 		r.Partitions = append(r.Partitions, request.PartitionReassignment{TopicPartition: partitionOf(arg)})
@@ -121,12 +121,12 @@ func cancelReassignmentRequest(_ *sim.Simulation, line *script.Line) (Asking, er
 	return toController(r, joinArgs(line.All("T-P")))
 }
 
-func electLeadersRequest(_ *sim.Simulation, line *script.Line) (Asking, error) {
-	r := request.ElectLeaders{Unclean: line.Verb == "elect unclean"}
+func electLeadersRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
+	r := request.ElectLeaders{Unclean: line.Command == "elect unclean"}
 	args := line.All("T-P|*")
 	for _, arg := range args {
 		if arg.Kind == script.All && len(args) > 1 {
-			return Asking{}, errors.New("* cannot be combined with other partitions")
+			return AdminRequest{}, errors.New("* cannot be combined with other partitions")
 		}
 		if arg.Kind != script.All {
 			r.Partitions = append(r.Partitions, partitionOf(arg))

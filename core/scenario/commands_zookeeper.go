@@ -122,7 +122,7 @@ var zookeeperCommands = []command{
 // adminOp returns a handler that sends op on the operator's session.
 func adminOp(op zk.Op) handler {
 	return func(r *Run, line *script.Line) error {
-		r.simulation.Zk(withArgs(op, line))
+		r.simulation.SendToZooKeeper(withArgs(op, line))
 		return nil
 	}
 }
@@ -142,6 +142,6 @@ func (r *Run) createContainer(line *script.Line) error {
 	if _, ok := r.options.Store.(zk.ContainerChecker); !ok {
 		return errors.New("container znodes require the ZooKeeper emulator")
 	}
-	r.simulation.Zk(withArgs(zk.Op{Kind: zk.Create, Mode: zk.Container}, line))
+	r.simulation.SendToZooKeeper(withArgs(zk.Op{Kind: zk.Create, Mode: zk.Container}, line))
 	return nil
 }

@@ -90,40 +90,40 @@ func (r *Run) words() []string {
 
 // CommandForm describes a command so that a user interface can build an input form for it. See
 // script.Command for the fields.
-type VerbForm struct {
-	Words  string     `json:"words"`
-	Usage  string     `json:"usage"`
-	About  string     `json:"about"`
-	Dotted bool       `json:"dotted,omitempty"`
-	Slots  []SlotForm `json:"slots,omitempty"`
+type CommandForm struct {
+	Name   string      `json:"words"`
+	Usage  string      `json:"usage"`
+	Help   string      `json:"about"`
+	Dotted bool        `json:"dotted,omitempty"`
+	Params []ParamForm `json:"slots,omitempty"`
 }
 
 // ParamForm describes one parameter of a CommandForm.
-type SlotForm struct {
+type ParamForm struct {
 	Name     string   `json:"name"`
-	Lead     string   `json:"lead,omitempty"`
+	Keyword  string   `json:"lead,omitempty"`
 	Optional bool     `json:"optional,omitempty"`
-	Many     bool     `json:"many,omitempty"`
+	Variadic bool     `json:"many,omitempty"`
 	Values   []string `json:"values,omitempty"` // suggested arguments
 }
 
 // CommandForms returns a form for every command, with argument values suggested from the current
 // state.
-func (r *Run) Verbs() []VerbForm {
-	var forms []VerbForm
+func (r *Run) CommandForms() []CommandForm {
+	var forms []CommandForm
 	for _, c := range grammar {
-		form := VerbForm{Words: c.Name, Usage: c.Usage(), About: c.Help, Dotted: c.Dotted}
+		form := CommandForm{Name: c.Name, Usage: c.Usage(), Help: c.Help, Dotted: c.Dotted}
 		for _, param := range c.Params {
-			field := SlotForm{
+			field := ParamForm{
 				Name:     param.Name,
-				Lead:     param.Keyword,
+				Keyword:  param.Keyword,
 				Optional: param.Optional,
-				Many:     param.Variadic,
+				Variadic: param.Variadic,
 			}
 			for _, kind := range param.Kinds {
 				field.Values = append(field.Values, r.valuesOf(kind)...)
 			}
-			form.Slots = append(form.Slots, field)
+			form.Params = append(form.Params, field)
 		}
 		forms = append(forms, form)
 	}

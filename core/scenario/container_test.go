@@ -37,7 +37,7 @@ clock +10s
 			removed := findEvents(r, "zk.container.removed")
 			require.Len(t, removed, 1)
 			assert.Equal(t, []any{"/had", int64(120_000), env.ZkDelete},
-				[]any{removed[0].Entity, removed[0].VTimeMS, removed[0].Kind})
+				[]any{removed[0].Entity, removed[0].TimeMS, removed[0].Kind})
 			assert.False(t, r.Doc().Has("zk", "/had"))
 			assert.True(t, r.Doc().Has("zk", "/never"))
 			assert.Equal(t, removed[0].IDs.Zxid, r.Doc().Get("zxid"))

@@ -80,7 +80,7 @@ clock +5s
 	assert.NotNil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
 	caught := findEvents(r, "admin.zk.catch-up")[0]
 	fired := slices.IndexFunc(findEvents(r, "zk.watch.fire"), func(s *trace.Event) bool {
-		return s.I > caught.I && s.Entity == "/brokers/ids"
+		return s.Index > caught.Index && s.Entity == "/brokers/ids"
 	})
 	assert.GreaterOrEqual(t, fired, 0)
 }
@@ -105,7 +105,7 @@ clock +1m
 	assert.Len(t, findEvents(r, "zk.session.heal"), 2)
 	create := findEvents(r, "zk.create")
 	assert.Equal(t, "/x", create[len(create)-1].Entity)
-	assert.GreaterOrEqual(t, create[len(create)-1].VTimeMS, int64(20*60_000))
+	assert.GreaterOrEqual(t, create[len(create)-1].TimeMS, int64(20*60_000))
 	assert.True(t, r.Doc().Has("zk", "/brokers/ids/1"))
 	assert.False(t, r.Doc().Has("hold"))
 	first := findEvents(r, "zk.session.open")
@@ -118,7 +118,7 @@ clock +1m
 		"broker crash 1\nzk lose-quorum\nclock +10m\nzk regain-quorum\nuntil idle\n")
 	back, expired := findEvents(r, "admin.quorum.back"), findEvents(r, "zk.session.expire")
 	require.Len(t, expired, 1)
-	assert.Equal(t, back[0].VTimeMS+18_000, expired[0].VTimeMS)
+	assert.Equal(t, back[0].TimeMS+18_000, expired[0].TimeMS)
 	assert.Len(t, findEvents(r, "zk.session.kept"), 1)
 }
 

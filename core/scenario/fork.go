@@ -55,9 +55,9 @@ func (r *Run) scriptThrough(i int) string {
 
 // truncate returns script lines that perform the command only as far as event i.
 func (e executedLine) truncate(i int) string {
-	switch e.line.Verb {
+	switch e.line.Command {
 	case "clock", "wait":
-		return fmt.Sprintf("%s %s until step.i >= %d\n", e.line.Verb, e.line.Text("TIME"), i)
+		return fmt.Sprintf("%s %s until step.i >= %d\n", e.line.Command, e.line.Text("TIME"), i)
 	case "broker bounce":
 		id := e.line.Int("N")
 		return fmt.Sprintf("broker pause %d\nbroker kill %d\nbroker start %d\nuntil step.i >= %d\n",
@@ -69,7 +69,7 @@ func (e executedLine) truncate(i int) string {
 // interruptible reports whether the command can be stopped after event i, which is the case while
 // it is advancing the simulation.
 func (e executedLine) interruptible(i int) bool {
-	switch e.line.Verb {
+	switch e.line.Command {
 	case "until", "until idle", "run", "clock", "wait":
 		return true
 	case "broker bounce":

@@ -72,7 +72,7 @@ func requirePrefix(t *testing.T, whole, part []*trace.Event, script string) {
 	for n, e := range part {
 		want := *whole[n]
 		if n == len(part)-1 {
-			want.Invariants = e.Invariants
+			want.Violations = e.Violations
 		}
 		require.Equal(t, eventJSON(&want), eventJSON(e), "%s", script)
 	}
@@ -148,11 +148,11 @@ func TestFailedRunCanBeForkedButNotContinued(t *testing.T) {
 	never := "broker start 0\nnever ctl[0].isActive = true\nuntil idle\n"
 	r = start(t, scenario.Inputs{Name: "never", Script: never}, scenario.Options{})
 	require.ErrorAs(t, r.Finish(), &failure)
-	require.Equal(t, r.EventCount()-1, failure.Step.I)
-	before, err := r.At(failure.Step.I - 1)
+	require.Equal(t, r.EventCount()-1, failure.Event.Index)
+	before, err := r.At(failure.Event.Index - 1)
 	require.NoError(t, err)
 	require.Equal(t, "broker start 0\nnever ctl[0].isActive = true\nuntil step.i >= "+
-		strconv.Itoa(failure.Step.I-1)+"\n",
+		strconv.Itoa(failure.Event.Index-1)+"\n",
 		before.Script)
 }
 
@@ -166,9 +166,9 @@ func TestForkDuringClockAdvance(t *testing.T) {
 	events := r.Trace().Events
 	begun, passed := events[before], events[len(events)-1]
 	require.Equal(t, "admin.clock", begun.Msg)
-	require.Equal(t, from, begun.VTimeMS)
+	require.Equal(t, from, begun.TimeMS)
 	require.Equal(t, "clock.passed", passed.Msg)
-	require.Equal(t, from+900_000, passed.VTimeMS)
+	require.Equal(t, from+900_000, passed.TimeMS)
 	require.Equal(t, []int{before}, passed.Causes)
 	require.Equal(t, "admin", passed.Thread)
 	require.Equal(t, int64(900_000), passed.Arg("ms"))

@@ -86,8 +86,8 @@ func runScript(t *testing.T, script string) *scenario.Run {
 	t.Helper()
 	var r *scenario.Run
 	r = start(t, scenario.Inputs{Name: t.Name(), Script: script},
-		scenario.Options{OnStep: func(e *trace.Event, doc *trace.Document) {
-			if e.I%10 == 0 || e.Msg == "admin.answer" {
+		scenario.Options{OnEvent: func(e *trace.Event, doc *trace.Document) {
+			if e.Index%10 == 0 || e.Msg == "admin.answer" {
 				requireMatchesDump(t, r, e, doc)
 			}
 		}})
@@ -145,7 +145,7 @@ func (a *dumpChecker) Set(after any, path ...string) {
 func requireMatchesDump(t *testing.T, r *scenario.Run, e *trace.Event, doc *trace.Document) {
 	full := &dumpChecker{doc: doc}
 	r.Simulation().Dump(full)
-	for _, c := range view.Full(doc) {
+	for _, c := range view.Compute(doc) {
 		full.Set(c.After, c.Path...)
 	}
 	if full.mismatch == "" && full.leaves != doc.Leaves() {
@@ -153,7 +153,7 @@ func requireMatchesDump(t *testing.T, r *scenario.Run, e *trace.Event, doc *trac
 			full.leaves, doc.Leaves())
 	}
 	if full.mismatch != "" {
-		require.Fail(t, "document and dump differ", "after event %d %s %s %s %v:\n%s", e.I, e.ID,
+		require.Fail(t, "document and dump differ", "after event %d %s %s %s %v:\n%s", e.Index, e.ID,
 			e.Kind, e.Msg, e.Args, full.mismatch)
 	}
 }

@@ -72,10 +72,14 @@ func TestPurgeAgeBoundary(t *testing.T) {
 // lists them unordered.
 func TestBacklogIsProcessedInOnePass(t *testing.T) {
 	r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker + "hold client.0\n", Script: ""},
-		scenario.Options{Bare: true})
+		scenario.Options{SkipView: true})
 	for range 1000 {
-		r.Simulation().Zk(zk.Op{Kind: zk.Create, Path: "/config/changes/config_change_", Mode: zk.PersistentSequential,
-			Data: []byte(`{"version":2,"entity_path":"topics/t"}`)})
+		r.Simulation().SendToZooKeeper(zk.Op{
+			Kind: zk.Create,
+			Path: "/config/changes/config_change_",
+			Mode: zk.PersistentSequential,
+			Data: []byte(`{"version":2,"entity_path":"topics/t"}`),
+		})
 	}
 	require.NoError(t, r.Simulation().RunToIdle(0, nil))
 	require.NoError(t, r.Simulation().Release("client.0"))

@@ -156,15 +156,15 @@ until idle
 func TestTwoChangesInAllOrders(t *testing.T) {
 	coalesced, separate := 0, 0
 	for k := 0; ; k++ {
-		r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker}, scenario.Options{Bare: true})
+		r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker}, scenario.Options{SkipView: true})
 		change := func(n int) {
-			r.Simulation().Zk(zk.Op{
+			r.Simulation().SendToZooKeeper(zk.Op{
 				Kind:    zk.Set,
 				Path:    "/config/topics/t",
 				Version: zk.AnyVersion,
 				Data:    fmt.Appendf(nil, `{"version":1,"config":{"retention.ms":"%d"}}`, n),
 			})
-			r.Simulation().Zk(zk.Op{
+			r.Simulation().SendToZooKeeper(zk.Op{
 				Kind: zk.Create,
 				Path: "/config/changes/config_change_",
 				Mode: zk.PersistentSequential,
@@ -184,9 +184,9 @@ func TestTwoChangesInAllOrders(t *testing.T) {
 		for _, e := range r.Trace().Events {
 			switch {
 			case e.Kind == "zk.create" && strings.HasPrefix(e.Entity, "/config/changes/config_change_"):
-				created = e.I // ends up as the second notification
+				created = e.Index // ends up as the second notification
 			case e.Msg == "zk.children" && e.Entity == "/config/changes" && listed < 0:
-				listed = e.I
+				listed = e.Index
 			case e.Msg == "dynconfig.pass":
 				passes++
 			}
@@ -253,7 +253,7 @@ func TestConfigChangeRacesWithLogCreation(t *testing.T) {
 		r := start(t, scenario.Inputs{
 			Name:  t.Name(),
 			Setup: "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n",
-		}, scenario.Options{Bare: true})
+		}, scenario.Options{SkipView: true})
 		require.NoError(t, r.Append("topic create t 1x1"))
 		left := k
 		require.NoError(t, r.Simulation().RunToIdle(0, func() bool { left--; return left < 0 }))
@@ -261,13 +261,13 @@ func TestConfigChangeRacesWithLogCreation(t *testing.T) {
 		if !r.Doc().Has("zk", "/config/topics/t") {
 			continue // nothing to change yet
 		}
-		r.Simulation().Zk(zk.Op{
+		r.Simulation().SendToZooKeeper(zk.Op{
 			Kind:    zk.Set,
 			Path:    "/config/topics/t",
 			Version: zk.AnyVersion,
 			Data:    []byte(`{"version":1,"config":{"retention.ms":"2"}}`),
 		})
-		r.Simulation().Zk(zk.Op{
+		r.Simulation().SendToZooKeeper(zk.Op{
 			Kind: zk.Create,
 			Path: "/config/changes/config_change_",
 			Mode: zk.PersistentSequential,
@@ -283,15 +283,15 @@ func TestConfigChangeRacesWithLogCreation(t *testing.T) {
 		for _, e := range r.Trace().Events {
 			switch {
 			case e.Kind == "zk.set" && e.Entity == "/config/topics/t":
-				written = e.I
+				written = e.Index
 			case e.Msg == "zk.get" && e.Entity == "/config/topics/t":
-				read = e.I
+				read = e.Index
 			case e.Msg == "dynconfig.apply" || e.Msg == "dynconfig.noLog":
-				applied = e.I
+				applied = e.Index
 			}
 			for _, c := range e.Diff {
 				if len(c.Path) == 4 && c.Path[2] == "log" && c.Before == nil {
-					logged = e.I
+					logged = e.Index
 				}
 			}
 		}

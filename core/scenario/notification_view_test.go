@@ -31,7 +31,7 @@ until idle
 clock +6m
 config set topics/u retention.ms=1
 until idle
-`}, scenario.Options{OnStep: func(e *trace.Event, doc *trace.Document) {
+`}, scenario.Options{OnEvent: func(e *trace.Event, doc *trace.Document) {
 		if e.Msg == "dynconfig.pass" && e.Arg("listed") == int64(2) {
 			b := e.Thread[:1]
 			seen[b], _ = doc.Get("view", "notice", path, b).(env.Record)

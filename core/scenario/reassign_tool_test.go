@@ -23,7 +23,7 @@ func runTool(t *testing.T, script string) (lines, after []string, r *scenario.Ru
 	r, err := scenario.Start(scenario.Inputs{Script: script, Seed: 1}, scenario.Options{
 		Store:  zkmem.New(zkmem.Options{}),
 		Record: true,
-		OnStep: func(s *trace.Event, doc *trace.Document) {
+		OnEvent: func(s *trace.Event, doc *trace.Document) {
 			switch s.Msg {
 			case "admin.tool.line":
 				lines = append(lines, s.Arg("line").(string))

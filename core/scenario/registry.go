@@ -36,7 +36,7 @@ type command struct {
 	// Exactly one of run and request is set. Commands that only send a Kafka request set request,
 	// which lets BuildRequest return it to callers that want to inspect the response.
 	run     handler
-	request func(*sim.Simulation, *script.Line) (Asking, error)
+	request func(*sim.Simulation, *script.Line) (AdminRequest, error)
 }
 
 // handler executes one script line. It must validate its arguments before it changes anything,

@@ -37,20 +37,20 @@ type Options struct {
 	// Record enables tracing, which commands that evaluate an expression require.
 	Record bool
 	// SkipView omits the view model, which only the site needs, from the state document.
-	Bare bool
+	SkipView bool
 	// OnEvent, if set, is called with each trace event and the state document after it.
-	OnStep func(*trace.Event, *trace.Document)
+	OnEvent func(*trace.Event, *trace.Document)
 	// MaxEvents limits the length of the trace. Zero means no limit.
-	MaxSteps int
+	MaxEvents int
 	// MaxActions limits the actions that one command may run. Zero means RecordedActionLimit while
 	// recording, and the simulation's default otherwise.
-	MaxChoices int
+	MaxActions int
 }
 
 // RecordedActionLimit is the default number of actions that one command may run while recording,
 // which amounts to about 1 GB of trace events. A limit is needed because corrupt znodes can send
 // controllers into an endless election loop, as they do in real Kafka.
-const RecordedLimit = 400_000
+const RecordedActionLimit = 400_000
 
 // Run is a script execution in progress. It is not safe for concurrent use, and the caller must
 // Close it.
@@ -82,17 +82,17 @@ type executedLine struct {
 // Failure is the error for a failed "expect", "never" or "until". Other errors from a run indicate
 // invalid input, an exceeded limit or a failing store.
 type Failure struct {
-	Line *script.Line
-	Step *trace.Event // the event at which it failed, if any
-	Why  string
+	Line   *script.Line
+	Event  *trace.Event // the event at which it failed, if any
+	Reason string
 }
 
 func (f *Failure) Error() string {
 	at := ""
-	if f.Step != nil {
-		at = fmt.Sprintf(" (event %d, %s, %d ms)", f.Step.I, f.Step.ID, f.Step.VTimeMS)
+	if f.Event != nil {
+		at = fmt.Sprintf(" (event %d, %s, %d ms)", f.Event.Index, f.Event.ID, f.Event.TimeMS)
 	}
-	return fmt.Sprintf("%s:%d: %s: %s%s", f.Line.File, f.Line.Number, f.Line, f.Why, at)
+	return fmt.Sprintf("%s:%d: %s: %s%s", f.Line.File, f.Line.Number, f.Line, f.Reason, at)
 }
 
 // Start parses the inputs, executes the setup and returns a run positioned before the first command
@@ -107,7 +107,7 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 	if err := errors.Join(errSetup, errScript); err != nil {
 		return nil, err
 	}
-	r.remaining = setup.Operations()
+	r.remaining = setup.Commands()
 	err := r.loadTree()
 	if err == nil {
 		err = r.Finish()
@@ -116,7 +116,7 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 		r.Close()
 		return nil, err
 	}
-	r.remaining, r.executed = parsed.Operations(), nil
+	r.remaining, r.executed = parsed.Commands(), nil
 	if options.Record {
 		r.startRecording()
 	}
@@ -130,7 +130,7 @@ func (r *Run) startRecording() {
 		r.simulation.Record(r.recorder)
 		r.addInitialView()
 	}
-	if !r.options.Bare {
+	if !r.options.SkipView {
 		r.recorder.Project = r.projector.Project
 	}
 	r.recorder.Check = sim.NewChecker().Check
@@ -139,7 +139,7 @@ func (r *Run) startRecording() {
 
 // addInitialView adds the view model to the trace's initial state document.
 func (r *Run) addInitialView() {
-	if r.options.Bare {
+	if r.options.SkipView {
 		return
 	}
 	r.recorder.Begin(r.projector.Begin(r.recorder.Doc())...)
@@ -149,18 +149,18 @@ func (r *Run) addInitialView() {
 func (r *Run) onEvent(event *trace.Event) {
 	doc := r.recorder.Doc()
 	if (r.until != nil && !r.reached) || len(r.nevers) > 0 {
-		scope := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: event}, Step: event}
+		scope := &script.Scope{Now: doc, Before: trace.PriorState{Doc: doc, Event: event}, Event: event}
 		if r.until != nil && !r.reached {
 			r.reached = r.until.True(scope)
 		}
 		for _, never := range r.nevers {
 			if r.violated == nil && never.Expr.True(scope) {
-				r.violated = &Failure{Line: never, Step: event, Why: "expression became true"}
+				r.violated = &Failure{Line: never, Event: event, Reason: "expression became true"}
 			}
 		}
 	}
-	if r.options.OnStep != nil {
-		r.options.OnStep(event, doc)
+	if r.options.OnEvent != nil {
+		r.options.OnEvent(event, doc)
 	}
 }
 
@@ -221,12 +221,12 @@ func (r *Run) recoverable(err error) bool {
 }
 
 // Err returns the error that ended the run, or nil.
-func (r *Run) Failed() error { return r.err }
+func (r *Run) Err() error { return r.err }
 
 // parseCommand parses a line to be added to the script. The line must contain a command.
 func (r *Run) parseCommand(text string) (*script.Line, error) {
 	line, err := ParseLine(r.inputs.Name, len(r.executed)+1, text)
-	if err == nil && line.Verb == "" {
+	if err == nil && line.Command == "" {
 		err = errors.New("expected a command, such as broker kill 2")
 	}
 	return line, err
@@ -234,12 +234,12 @@ func (r *Run) parseCommand(text string) (*script.Line, error) {
 
 // execute runs one command, first creating the default cluster if none was defined.
 func (r *Run) execute(line *script.Line) error {
-	if r.simulation == nil && line.Verb != "cluster" {
+	if r.simulation == nil && line.Command != "cluster" {
 		if err := r.createSimulation(sim.Setup{}); err != nil {
 			return withPosition(line, err)
 		}
 	}
-	if err := commandsByName[line.Verb].execute(r, line); err != nil {
+	if err := commandsByName[line.Command].execute(r, line); err != nil {
 		return withPosition(line, err)
 	}
 	if err := r.simulation.Err(); err != nil { // the store can fail without the handler noticing
@@ -248,9 +248,9 @@ func (r *Run) execute(line *script.Line) error {
 	if r.violated != nil {
 		return r.violated
 	}
-	if r.options.MaxSteps > 0 && r.EventCount() > r.options.MaxSteps {
+	if r.options.MaxEvents > 0 && r.EventCount() > r.options.MaxEvents {
 		return withPosition(line,
-			fmt.Errorf("more than %d trace events; use a shorter script or raise the limit", r.options.MaxSteps))
+			fmt.Errorf("more than %d trace events; use a shorter script or raise the limit", r.options.MaxEvents))
 	}
 	return nil
 }
@@ -278,7 +278,7 @@ func (r *Run) EventCount() int {
 	if r.recorder == nil {
 		return 0
 	}
-	return len(r.recorder.Steps())
+	return len(r.recorder.Events())
 }
 
 // Doc returns the current state document, or nil if the run is not recorded.
@@ -296,15 +296,15 @@ func (r *Run) Trace() *trace.Trace {
 		return nil
 	}
 	t := r.recorder.Trace(trace.Trace{
-		Core:   Version,
-		Setup:  jsonString(r.inputs.Setup),
-		Seed:   int64(r.inputs.Seed),
-		Script: r.inputs.Script,
-		Msgs:   map[string]env.Message{},
+		Version:  Version,
+		Setup:    jsonString(r.inputs.Setup),
+		Seed:     int64(r.inputs.Seed),
+		Script:   r.inputs.Script,
+		Messages: map[string]env.Message{},
 	})
 	all := Messages()
 	for _, event := range t.Events {
-		t.Msgs[event.Msg] = all[event.Msg]
+		t.Messages[event.Msg] = all[event.Msg]
 	}
 	return t
 }
@@ -321,10 +321,10 @@ func jsonString(s string) []byte {
 // actionLimit returns the number of actions that one command may run. Zero selects the simulation's
 // default.
 func (r *Run) actionLimit() int {
-	if r.options.MaxChoices == 0 && r.recorder != nil {
-		return RecordedLimit
+	if r.options.MaxActions == 0 && r.recorder != nil {
+		return RecordedActionLimit
 	}
-	return r.options.MaxChoices
+	return r.options.MaxActions
 }
 
 // Close stops the simulation and shuts down the store.
@@ -337,18 +337,18 @@ func (r *Run) Close() error {
 
 // Scope returns the scope for evaluating expressions after the latest trace event. The run must be
 // recorded.
-func (r *Run) Moment() *script.Moment {
+func (r *Run) Scope() *script.Scope {
 	doc := r.recorder.Doc()
-	scope := &script.Moment{Now: doc}
-	if events := r.recorder.Steps(); len(events) > 0 {
+	scope := &script.Scope{Now: doc}
+	if events := r.recorder.Events(); len(events) > 0 {
 		last := events[len(events)-1]
-		scope.Before, scope.Step = trace.Past{Doc: doc, Step: last}, last
+		scope.Before, scope.Event = trace.PriorState{Doc: doc, Event: last}, last
 	}
 	return scope
 }
 
 // ActiveController returns the broker ID of the active controller, or "" if there is none.
-func (r *Run) InOffice() string {
+func (r *Run) ActiveController() string {
 	if r.simulation == nil {
 		return ""
 	}

@@ -50,7 +50,7 @@ func TestTraceIsConsistent(t *testing.T) {
 			t.Parallel()
 			var r *scenario.Run
 			r = start(t, in,
-				scenario.Options{OnStep: func(e *trace.Event, doc *trace.Document) {
+				scenario.Options{OnEvent: func(e *trace.Event, doc *trace.Document) {
 					requireMatchesDump(t, r, e, doc)
 				}})
 			require.NoError(t, r.Finish(), in.Script)
@@ -58,16 +58,16 @@ func TestTraceIsConsistent(t *testing.T) {
 			require.NoError(t, tr.Verify())
 			requireCauses(t, tr)
 			cursor := trace.NewCursor(tr)
-			again := start(t, in, scenario.Options{OnStep: func(e *trace.Event, doc *trace.Document) {
-				cursor.Seek(e.I)
+			again := start(t, in, scenario.Options{OnEvent: func(e *trace.Event, doc *trace.Document) {
+				cursor.Seek(e.Index)
 				d, differs := cursor.Doc().FirstDifference(doc)
-				require.False(t, differs, "seek and execution differ at event %d: %s", e.I, d.Text())
+				require.False(t, differs, "seek and execution differ at event %d: %s", e.Index, d.Text())
 			}})
 			require.NoError(t, again.Finish(), in.Script)
 			require.Equal(t, string(tr.JSON()), string(again.Trace().JSON()), "traces differ")
-			for cursor.At() > 0 {
-				cursor.Seek(cursor.At() - 1)
-				require.Equal(t, cursor.Step().Hash, cursor.Doc().Hash(), "back to event %d", cursor.At())
+			for cursor.Index() > 0 {
+				cursor.Seek(cursor.Index() - 1)
+				require.Equal(t, cursor.Event().Hash, cursor.Doc().Hash(), "back to event %d", cursor.Index())
 			}
 			cursor.Seek(-1)
 			require.True(t, cursor.Doc().Equal(tr.Initial), "back to the start")
@@ -89,7 +89,7 @@ func requireCauses(t *testing.T, tr *trace.Trace) {
 		}
 		switch e.Kind {
 		case "event.put":
-			put[event] = e.I
+			put[event] = e.Index
 		case "event.take", "event.preempt":
 			if at, known := put[event]; known {
 				require.Contains(t, e.Causes, at, eventJSON(e))

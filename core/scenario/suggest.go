@@ -11,41 +11,41 @@ import (
 
 // Suggestion is a script command that an interactive user might run next. If it is not legal in the
 // current state, Reason explains why.
-type Option struct {
+type Suggestion struct {
 	Line   string `json:"line"`
 	Legal  bool   `json:"legal"`
 	Reason string `json:"reason,omitempty"`
 }
 
 // PendingAction describes an action that the simulation has scheduled but not yet run.
-type Pending struct {
-	ID        string         `json:"id"`
-	Kind      sim.ActionKind `json:"kind"`
-	What      string         `json:"what"`
-	Process   string         `json:"process,omitempty"` // process that runs the action
-	Due       int64          `json:"due"`               // virtual time in milliseconds
-	Droppable bool           `json:"droppable"`
-	Line      string         `json:"line"` // command that runs the action now
-	Ways      []Option       `json:"ways"` // deliver, hold, delay, drop and duplicate
+type PendingAction struct {
+	ID          string         `json:"id"`
+	Kind        sim.ActionKind `json:"kind"`
+	Description string         `json:"what"`
+	Process     string         `json:"process,omitempty"` // process that runs the action
+	Due         int64          `json:"due"`               // virtual time in milliseconds
+	Droppable   bool           `json:"droppable"`
+	Line        string         `json:"line"` // command that runs the action now
+	Suggestions []Suggestion   `json:"ways"` // deliver, hold, delay, drop and duplicate
 }
 
 // PendingActions returns the pending actions, earliest first.
-func (r *Run) Choices() []Pending {
-	out := []Pending{}
+func (r *Run) PendingActions() []PendingAction {
+	out := []PendingAction{}
 	if r.simulation == nil {
 		return out
 	}
 	for _, c := range r.simulation.PendingActions() {
-		p := Pending{
-			ID:        c.ID(),
-			Kind:      c.Kind,
-			What:      c.What,
-			Process:   c.Process(),
-			Due:       c.Due,
-			Droppable: c.Droppable(),
+		p := PendingAction{
+			ID:          c.ID(),
+			Kind:        c.Kind,
+			Description: c.Description,
+			Process:     c.Process(),
+			Due:         c.Due,
+			Droppable:   c.Droppable(),
 		}
-		p.Ways = suggestionsFor(p)
-		p.Line = p.Ways[0].Line
+		p.Suggestions = suggestionsFor(p)
+		p.Line = p.Suggestions[0].Line
 		out = append(out, p)
 	}
 	return out
@@ -53,13 +53,13 @@ func (r *Run) Choices() []Pending {
 
 // Suggestions returns the common fault and recovery commands for each broker and for the cluster,
 // including those that are not currently legal.
-func (r *Run) Options() []Option {
-	out := []Option{}
+func (r *Run) Suggestions() []Suggestion {
+	out := []Suggestion{}
 	if r.simulation == nil {
 		return out
 	}
 	add := func(err error, format string, args ...any) {
-		o := Option{Line: fmt.Sprintf(format, args...), Legal: err == nil}
+		o := Suggestion{Line: fmt.Sprintf(format, args...), Legal: err == nil}
 		if err != nil {
 			o.Reason = err.Error()
 		}
@@ -68,7 +68,7 @@ func (r *Run) Options() []Option {
 	for _, id := range r.simulation.Brokers() {
 		add(r.simulation.CanStart(id), "broker start %d", id)
 		for _, name := range []string{"stop", "kill", "crash"} {
-			add(r.simulation.CanEnd(id), "broker %s %d", name, id)
+			add(r.simulation.CanStop(id), "broker %s %d", name, id)
 		}
 		add(r.CanBounce(id), "broker bounce %d", id)
 		add(r.simulation.CanPause(id), "broker pause %d", id)
@@ -81,7 +81,7 @@ func (r *Run) Options() []Option {
 	for _, name := range env.Guards() {
 		for _, word := range []string{"on", "off"} {
 			var err error
-			if r.simulation.GuardOn(name) == (word == "on") {
+			if r.simulation.GuardEnabled(name) == (word == "on") {
 				err = fmt.Errorf("guard %s is already %s", name, word)
 			}
 			add(err, "guard.%s %s", name, word)
@@ -108,18 +108,18 @@ func (r *Run) canDeleteController() error {
 
 // suggestionsFor returns the scheduler commands for a pending action, in the order deliver, hold,
 // delay, drop, duplicate.
-func suggestionsFor(p Pending) []Option {
+func suggestionsFor(p PendingAction) []Suggestion {
 	id := script.QuoteWord(p.ID)
-	out := []Option{
+	out := []Suggestion{
 		{Line: "deliver " + id, Legal: true},
 		{Line: "hold " + id, Legal: true},
 		{Line: "delay " + id + " 1s", Legal: true},
 	}
-	drop := Option{Line: "drop " + id, Legal: p.Droppable}
+	drop := Suggestion{Line: "drop " + id, Legal: p.Droppable}
 	if !drop.Legal {
 		drop.Reason = "only ZooKeeper responses and requests between processes can be dropped"
 	}
-	duplicate := Option{Line: "duplicate " + id, Legal: p.Kind == sim.ControlRequest}
+	duplicate := Suggestion{Line: "duplicate " + id, Legal: p.Kind == sim.ControlRequest}
 	if !duplicate.Legal {
 		duplicate.Reason = "only requests between processes can be duplicated"
 	}

@@ -14,7 +14,7 @@ import (
 // runWithoutView runs a script without computing the view model, which is faster.
 func runWithoutView(t *testing.T, in scenario.Inputs) *scenario.Run {
 	t.Helper()
-	r := start(t, in, scenario.Options{Bare: true})
+	r := start(t, in, scenario.Options{SkipView: true})
 	require.NoError(t, r.Finish())
 	return r
 }
@@ -45,7 +45,7 @@ func checkSuggestions(t *testing.T, in scenario.Inputs) {
 		prefix, err := whole.At(i)
 		require.NoError(t, err)
 		here := runToEnd(t, prefix)
-		options := here.Options()
+		options := here.Suggestions()
 		require.Len(t, options, 9*len(here.Simulation().Brokers())+5)
 		shared := runWithoutView(t, prefix) // reusable, since rejected commands change nothing
 		for n, o := range options {
@@ -61,7 +61,7 @@ func checkSuggestions(t *testing.T, in scenario.Inputs) {
 				require.Empty(t, o.Reason)
 			}
 		}
-		for _, c := range here.Choices() {
+		for _, c := range here.PendingActions() {
 			r := runWithoutView(t, prefix)
 			require.NoError(t, r.Append(c.Line), "%s at %d", in.Name, i)
 			if c.Droppable {
@@ -78,7 +78,7 @@ func TestSuggestionsAndPendingActions(t *testing.T) {
 		Script: "cluster brokers=0,1\nbroker start 0\nuntil idle\nbroker start 1\nhold 1\n",
 	})
 	reasons := map[string]string{}
-	for _, o := range r.Options() {
+	for _, o := range r.Suggestions() {
 		reasons[o.Line] = o.Reason
 	}
 	require.Equal(t, map[string]string{
@@ -106,9 +106,15 @@ func TestSuggestionsAndPendingActions(t *testing.T) {
 		"guard.controller-epoch on":  "guard controller-epoch is already on",
 		"guard.controller-epoch off": "",
 	}, reasons)
-	first := r.Choices()[0]
-	require.Equal(t, scenario.Pending{ID: "1.startup#1", Kind: "wake", What: "start", Process: "1", Due: first.Due,
-		Line: "deliver 1.startup#1", Ways: []scenario.Option{
+	first := r.PendingActions()[0]
+	require.Equal(t, scenario.PendingAction{
+		ID:          "1.startup#1",
+		Kind:        "wake",
+		Description: "start",
+		Process:     "1",
+		Due:         first.Due,
+		Line:        "deliver 1.startup#1",
+		Suggestions: []scenario.Suggestion{
 			{Line: "deliver 1.startup#1", Legal: true}, {Line: "hold 1.startup#1", Legal: true},
 			{Line: "delay 1.startup#1 1s", Legal: true},
 			{
@@ -116,5 +122,6 @@ func TestSuggestionsAndPendingActions(t *testing.T) {
 				Reason: "only ZooKeeper responses and requests between processes can be dropped",
 			},
 			{Line: "duplicate 1.startup#1", Reason: "only requests between processes can be duplicated"},
-		}}, first)
+		},
+	}, first)
 }

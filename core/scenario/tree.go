@@ -31,12 +31,12 @@ func (r *Run) loadTree() error {
 	if err != nil {
 		return err
 	}
-	loader, ok := r.options.Store.(zk.Planter)
+	loader, ok := r.options.Store.(zk.SnapshotLoader)
 	if !ok {
 		return errors.New("loading a tree requires the ZooKeeper emulator")
 	}
 	r.orphans = orphanSessions(tree)
-	return loader.LoadSnapshot(sim.Epoch, tree)
+	return loader.LoadSnapshot(sim.StartTimeMS, tree)
 }
 
 // orphanSessions returns the sessions that own ephemeral znodes in tree, in order of first
@@ -68,7 +68,7 @@ func registeredBroker(path string) (kafka.BrokerID, bool) {
 // RestartScript returns a script that waits for the sessions in tree to expire and then starts, one
 // at a time, every broker that is registered or has replicas assigned. It returns an error if there
 // is no such broker.
-func TakeOver(tree zktree.Tree) (string, error) {
+func RestartScript(tree zktree.Tree) (string, error) {
 	ids := map[kafka.BrokerID]bool{}
 	for _, n := range tree {
 		if id, ok := registeredBroker(n.Path); ok {

@@ -28,14 +28,14 @@ func startFromDump(t *testing.T, script string) *Run {
 	tree, err := zktree.Read("kafka", kafkaTree)
 	require.NoError(t, err)
 	if script == "" {
-		script, err = TakeOver(tree)
+		script, err = RestartScript(tree)
 		require.NoError(t, err)
 	}
 	var r *Run
 	r, err = Start(Inputs{Name: "take over", Tree: kafkaTree, Script: script, Seed: 1}, Options{
-		Store:  zkmem.New(zkmem.Options{}),
-		Record: true,
-		OnStep: func(s *trace.Event, doc *trace.Document) { assert.Empty(t, s.Invariants, "event %d", s.I) },
+		Store:   zkmem.New(zkmem.Options{}),
+		Record:  true,
+		OnEvent: func(s *trace.Event, doc *trace.Document) { assert.Empty(t, s.Violations, "event %d", s.Index) },
 	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, r.Close()) })
@@ -53,7 +53,7 @@ func TestRestartFromDump(t *testing.T) {
 	for i, client := range []string{"1", "2"} {
 		assert.Equal(t, env.SessionExpire, events[i].Kind)
 		assert.Equal(t, "session "+client, events[i].Entity)
-		assert.EqualValues(t, 18_000, events[i].VTimeMS)
+		assert.EqualValues(t, 18_000, events[i].TimeMS)
 	}
 	assert.Equal(t, kafka.BrokerID(1), r.Simulation().ActiveController())
 	doc := r.Doc()
@@ -132,10 +132,10 @@ func TestTreeErrors(t *testing.T) {
 	_, err = Start(Inputs{Name: "x", Tree: kafkaTree}, Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	assert.EqualError(t, err,
 		"loading a tree requires the ZooKeeper emulator")
-	_, err = TakeOver(zktree.Tree{{Path: "/a"}})
+	_, err = RestartScript(zktree.Tree{{Path: "/a"}})
 	assert.EqualError(t, err,
 		"no broker registrations or replica assignments in the tree; is it a Kafka dump?")
-	script, err := TakeOver(zktree.Tree{{
+	script, err := RestartScript(zktree.Tree{{
 		Path: "/brokers/topics/t",
 		Data: []byte(`{"version":2,"partitions":{"0":[7,5]},"adding_replicas":{},"removing_replicas":{}}`),
 	}})

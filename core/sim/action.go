@@ -28,9 +28,9 @@ const (
 
 // Action is something that can happen next in a simulation, such as a message delivery.
 type Action struct {
-	Kind ActionKind
-	Due  int64  // virtual time in ms at which the default schedule runs it
-	What string // short description, such as "get /controller"
+	Kind        ActionKind
+	Due         int64  // virtual time in ms at which the default schedule runs it
+	Description string // short description, such as "get /controller"
 
 	name       string // the connection, thread or timer; see ID
 	number     int

@@ -83,7 +83,7 @@ func (sim *Simulation) findClient(name string) (*client, error) {
 
 // RegisterClientHandler registers a handler for changes to a znode or its children. It sends no
 // request; the client's next read of the path sets the watch.
-func (sim *Simulation) RegisterClient(name, path string, children bool) error {
+func (sim *Simulation) RegisterClientHandler(name, path string, children bool) error {
 	c, err := sim.findClient(name)
 	if err != nil {
 		return err
@@ -193,7 +193,7 @@ func (s cachedNode) changes(client, path string) []env.Change {
 }
 
 // PauseClient freezes a client. It stops sending heartbeats, so its session eventually expires.
-func (sim *Simulation) SilenceClient(name string) error {
+func (sim *Simulation) PauseClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && c.proc.paused {
 		err = fmt.Errorf("client %s is already silent", name)
@@ -211,7 +211,7 @@ func (sim *Simulation) SilenceClient(name string) error {
 }
 
 // ResumeClient resumes a paused client. If its session has expired, it opens a new one.
-func (sim *Simulation) WakeClient(name string) error {
+func (sim *Simulation) ResumeClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && !c.proc.paused {
 		err = fmt.Errorf("client %s is not silent", name)

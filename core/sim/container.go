@@ -16,16 +16,16 @@ func (sim *Simulation) scheduleContainerCheck() {
 	}
 	sim.containerCheckDue = true
 	sim.containerChecks++
-	const minute = zk.CheckContainersEveryMS
+	const minute = zk.ContainerCheckIntervalMS
 	sim.schedule(&Action{
-		Kind:       TimerFire,
-		What:       "containers",
-		Due:        (sim.now/minute + 1) * minute,
-		name:       "zk.containers",
-		number:     sim.containerChecks,
-		background: true,
-		cause:      sim.context.last(),
-		run:        func() { sim.checkContainers(store) },
+		Kind:        TimerFire,
+		Description: "containers",
+		Due:         (sim.now/minute + 1) * minute,
+		name:        "zk.containers",
+		number:      sim.containerChecks,
+		background:  true,
+		cause:       sim.context.last(),
+		run:         func() { sim.checkContainers(store) },
 	})
 }
 
@@ -35,7 +35,7 @@ func (sim *Simulation) checkContainers(store zk.ContainerChecker) {
 	sim.containerCheckDue = false
 	if !sim.noQuorum {
 		sim.context.thread = "zk"
-		for _, effects := range store.CheckContainers(Epoch + sim.now) {
+		for _, effects := range store.CheckContainers(StartTimeMS + sim.now) {
 			sim.recordZxid(effects)
 			if path := effects.Nodes[0].Path; sim.tracing() {
 				ids := env.IDs{Zxid: env.Zxid(effects.Zxid)}

@@ -24,10 +24,10 @@ var corruptPayloads = []string{"", "{", "null", "[]", "7", `"x"`, "{}", `{"versi
 // writeZnode sets a znode's data as the operator, creating the znode if necessary.
 func writeZnode(t *testing.T, s *sim.Simulation, path, data string) {
 	t.Helper()
-	out := s.Zk(zk.Op{Kind: zk.Set, Path: path, Data: []byte(data), Version: zk.AnyVersion})
+	out := s.SendToZooKeeper(zk.Op{Kind: zk.Set, Path: path, Data: []byte(data), Version: zk.AnyVersion})
 	runBounded(t, s)
 	if out.Error == zk.NoNode.Error() {
-		out = s.Zk(zk.Op{Kind: zk.Create, Path: path, Data: []byte(data)})
+		out = s.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: path, Data: []byte(data)})
 		runBounded(t, s)
 	}
 	require.Equal(t, "", out.Error, path)
@@ -94,7 +94,7 @@ func TestCorruptZnodes(t *testing.T) {
 // An unreadable broker registration fails one controller event, and the controller stays active.
 func TestCorruptRegistration(t *testing.T) {
 	s, r := checkedCluster(t, shortSession)
-	before := len(r.Steps())
+	before := len(r.Events())
 	writeZnode(t, s, "/brokers/ids/1", "{")
 	failed := eventsSince(r, before, func(e *trace.Event) bool { return e.Kind == "event.fail" })
 	require.Len(t, failed, 1)
@@ -110,7 +110,7 @@ func TestCorruptControllerZnode(t *testing.T) {
 	writeZnode(t, s, "/controller", "{")
 	require.Equal(t, kafka.NoBroker, s.ActiveController())
 	require.Equal(t, 1, countEvents(r, "resign.begin", "0.controller"))
-	s.Zk(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
+	s.SendToZooKeeper(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
 	requireHealthy(t, s, r, anyController)
 	require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"))
 }

@@ -25,7 +25,7 @@ func (sim *Simulation) Dump(d env.Dump) {
 	sim.dumpStore(d)
 	for _, key := range slices.Sorted(maps.Keys(sim.exchanges)) {
 		x := sim.exchanges[key]
-		for _, c := range request.Leaves(x.request, x.state, x.channel, x.id) {
+		for _, c := range request.DocumentChanges(x.request, x.state, x.channel, x.id) {
 			d.Set(c.After, c.Path...)
 		}
 	}

@@ -46,7 +46,7 @@ func newElectionRace(t *testing.T, r *trace.Recorder) (*sim.Simulation, *zkmem.S
 	startCandidates(t, s)
 	pendingReads := func() (n int) {
 		for _, action := range s.PendingActions() {
-			if _, _, op, ok := action.Zk(); ok && op.Kind == zk.Get && op.Path == "/controller" {
+			if _, _, op, ok := action.ZKRequest(); ok && op.Kind == zk.Get && op.Path == "/controller" {
 				n++
 			}
 		}
@@ -108,7 +108,7 @@ func requireOneWinner(
 	winner = s.ActiveController()
 	won := 0
 	notified := map[string]int{}
-	for _, e := range r.Steps() {
+	for _, e := range r.Events() {
 		switch {
 		case e.Msg == "elect.won":
 			won++
@@ -160,7 +160,7 @@ func TestElectionWithLostResponse(t *testing.T) {
 // entry such as "zk.get /controller" also matches on the path.
 func messagesWithCodes(r *trace.Recorder, msgs ...string) []string {
 	var out []string
-	for _, e := range r.Steps() {
+	for _, e := range r.Events() {
 		if !slices.Contains(msgs, e.Msg) && !slices.Contains(msgs, e.Msg+" "+e.Entity) {
 			continue
 		}
@@ -187,7 +187,7 @@ func TestElectionInRandomOrders(t *testing.T) {
 				break
 			}
 			rng = rng*6364136223846793005 + 1442695040888963407
-			s.Take(actions[int(rng>>33)%min(len(actions), 9)])
+			s.RunAction(actions[int(rng>>33)%min(len(actions), 9)])
 		}
 		require.NoError(t, s.RunToIdle(20_000, nil))
 		require.Len(t, messagesWithCodes(r, "elect.won"), 1)

@@ -195,7 +195,7 @@ func (s *session) scheduleReconnect(retry func()) {
 	if s.proc.dead {
 		return
 	}
-	s.out.push(&Action{Kind: StateToClient, What: "reconnect", Due: reconnectDelayMS, reconnects: s, run: retry})
+	s.out.push(&Action{Kind: StateToClient, Description: "reconnect", Due: reconnectDelayMS, reconnects: s, run: retry})
 	heap.Init(&s.sim.queue)
 }
 

@@ -60,8 +60,8 @@ func (x *explorer) run(s *sim.Simulation, id string, history map[string][]string
 	for _, action := range s.PendingActions() {
 		if action.ID() == id {
 			name, _, _ := strings.Cut(id, "#")
-			history[name] = append(history[name], action.What)
-			s.Take(action)
+			history[name] = append(history[name], action.Description)
+			s.RunAction(action)
 			return
 		}
 	}
@@ -108,7 +108,7 @@ func (x *explorer) visit(s *sim.Simulation, store *zkmem.Store, history map[stri
 		fmt.Fprintln(h, name, history[name])
 	}
 	for _, action := range s.PendingActions() {
-		fmt.Fprintln(h, action.ID(), action.What)
+		fmt.Fprintln(h, action.ID(), action.Description)
 	}
 	store.Walk(func(path string, data []byte, stat zk.Stat) {
 		fmt.Fprintf(h, "%s %s %d %d\n", path, data, stat.Version, stat.EphemeralOwner)

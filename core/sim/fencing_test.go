@@ -23,7 +23,7 @@ func newZombieController(t *testing.T, stallAt func(zk.Op) bool) (*sim.Simulatio
 	require.NoError(t, s.KillBroker(2))
 	found := func() bool {
 		return slices.ContainsFunc(s.PendingActions(), func(action *sim.Action) bool {
-			client, _, op, ok := action.Zk()
+			client, _, op, ok := action.ZKRequest()
 			return ok && client == "0" && stallAt(op)
 		})
 	}
@@ -31,7 +31,7 @@ func newZombieController(t *testing.T, stallAt func(zk.Op) bool) (*sim.Simulatio
 	require.True(t, found())
 	require.NoError(t, s.Hold("0"))
 	require.NoError(t, s.Hold("zk.0"))
-	gone := s.Zk(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
+	gone := s.SendToZooKeeper(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
 	runToIdle(t, s)
 	require.True(t, gone.Done)
 	require.Equal(t, "", gone.Error)
@@ -63,7 +63,7 @@ func TestZombieController(t *testing.T) {
 		"before it reads": stateOf(zk.Get)} {
 		t.Run(name, func(t *testing.T) {
 			s, r := newZombieController(t, stallAt)
-			before := len(r.Steps())
+			before := len(r.Events())
 			require.NoError(t, s.Release("zk.0"))
 			require.NoError(t, s.Release("0"))
 			runToIdle(t, s)
@@ -108,7 +108,7 @@ func TestBounce(t *testing.T) {
 	bounce(t, s)
 	current := r.Doc().Get("zk", "/brokers/ids/2", "czxid")
 	require.NotEqual(t, old, current)
-	before := len(r.Steps())
+	before := len(r.Events())
 	require.NoError(t, s.Release("0"))
 	runToIdle(t, s)
 
@@ -118,7 +118,7 @@ func TestBounce(t *testing.T) {
 	require.Equal(t, []any{}, found[0].Arg("dead"))
 	require.Equal(t, []any{int64(2)}, found[0].Arg("bounced"))
 	var order []string
-	for _, e := range r.Steps()[before:] {
+	for _, e := range r.Events()[before:] {
 		switch {
 		case e.Msg == "brokers.removeLive", e.Msg == "brokers.addLive":
 			order = append(order, e.Msg)
@@ -136,7 +136,7 @@ func TestBounce(t *testing.T) {
 		require.Equal(t, current, e.Arg("brokerEpoch"), e.Entity)
 	}
 
-	before = len(r.Steps())
+	before = len(r.Events())
 	require.NoError(t, s.Release("net.0>2"))
 	runToIdle(t, s)
 	stale := eventsSince(r, before, func(e *trace.Event) bool { return e.Kind == env.RequestFenced })
@@ -156,7 +156,7 @@ func TestBounceWithoutBrokerEpoch(t *testing.T) {
 	s, r := checkedCluster(t, noControlledShutdown)
 	require.NoError(t, s.SetGuard(env.GuardBrokerEpoch, false))
 	bounce(t, s)
-	before := len(r.Steps())
+	before := len(r.Events())
 	require.NoError(t, s.Release("0"))
 	runToIdle(t, s)
 	require.Empty(t, eventsSince(r, before, func(e *trace.Event) bool {

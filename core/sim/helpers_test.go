@@ -58,10 +58,10 @@ func runToIdle(t *testing.T, s *sim.Simulation) {
 func runUntilEvent(t *testing.T, s *sim.Simulation, r *trace.Recorder, match func(*trace.Event) bool) *trace.Event {
 	t.Helper()
 	var found *trace.Event
-	next := len(r.Steps())
+	next := len(r.Events())
 	require.NoError(t, s.RunToIdle(200_000, func() bool {
-		for ; next < len(r.Steps()) && found == nil; next++ {
-			if e := r.Steps()[next]; match(e) {
+		for ; next < len(r.Events()) && found == nil; next++ {
+			if e := r.Events()[next]; match(e) {
 				found = e
 			}
 		}
@@ -74,7 +74,7 @@ func runUntilEvent(t *testing.T, s *sim.Simulation, r *trace.Recorder, match fun
 // eventsSince returns the matching trace events from index i onward.
 func eventsSince(r *trace.Recorder, i int, match func(*trace.Event) bool) []*trace.Event {
 	var out []*trace.Event
-	for _, e := range r.Steps()[i:] {
+	for _, e := range r.Events()[i:] {
 		if match(e) {
 			out = append(out, e)
 		}

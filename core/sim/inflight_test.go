@@ -54,7 +54,8 @@ func TestOneRequestInFlight(t *testing.T) {
 			return false
 		}))
 	}
-	s.SendToController(request.CreateTopics{Topics: []request.NewTopic{{Name: "more", Assignment: s.Spread(6, 3)}}},
+	s.SendToController(request.CreateTopics{Topics: []request.NewTopic{{Name: "more",
+		Assignment: s.RoundRobinAssignment(6, 3)}}},
 		"more")
 	settle()
 	require.NoError(t, s.KillBroker(2))

@@ -12,33 +12,33 @@ import (
 
 // Invariant describes a correctness property of the cluster.
 type Invariant struct {
-	Name     string
-	Sentence string
-	Settled  bool // checked only once the simulation has settled, not after every trace event
+	Name        string
+	Description string
+	Settled     bool // checked only once the simulation has settled, not after every trace event
 }
 
 // Invariants returns the properties verified by Checker and CheckSettled.
 func Invariants() []Invariant {
 	return []Invariant{
-		{Name: "leader-in-isr", Sentence: "If a partition has a leader, the leader is in the ISR."},
-		{Name: "isr-in-assignment", Sentence: "Every ISR member is an assigned replica."},
-		{Name: "isr-not-empty", Sentence: "The ISR is never empty."},
-		{Name: "leader-epoch-rises", Sentence: "A partition's leader epoch never decreases."},
+		{Name: "leader-in-isr", Description: "If a partition has a leader, the leader is in the ISR."},
+		{Name: "isr-in-assignment", Description: "Every ISR member is an assigned replica."},
+		{Name: "isr-not-empty", Description: "The ISR is never empty."},
+		{Name: "leader-epoch-rises", Description: "A partition's leader epoch never decreases."},
 		{
-			Name:     "controller-epoch-rises",
-			Sentence: "The controller epoch never decreases, in /controller_epoch or in any partition state.",
+			Name:        "controller-epoch-rises",
+			Description: "The controller epoch never decreases, in /controller_epoch or in any partition state.",
 		},
-		{Name: "one-controller", Sentence: "Each controller epoch has at most one controller."},
+		{Name: "one-controller", Description: "Each controller epoch has at most one controller."},
 		{
 			Name: "leader-hosts",
-			Sentence: "If ZooKeeper and the controller agree that a live broker leads a partition, " +
+			Description: "If ZooKeeper and the controller agree that a live broker leads a partition, " +
 				"that broker is acting as its leader.",
 			Settled: true,
 		},
 		{
-			Name:     "context-equals-zookeeper",
-			Sentence: "The active controller's cache matches ZooKeeper.",
-			Settled:  true,
+			Name:        "context-equals-zookeeper",
+			Description: "The active controller's cache matches ZooKeeper.",
+			Settled:     true,
 		},
 	}
 }
@@ -175,7 +175,7 @@ func asString(v any) string {
 
 // parseStatePath extracts the partition from the path of a partition state znode.
 func parseStatePath(path string) (kafka.TopicPartition, bool) {
-	topic, number, ok := zkdata.StatePathParts(path)
+	topic, number, ok := zkdata.SplitStatePath(path)
 	if !ok {
 		return kafka.TopicPartition{}, false
 	}

@@ -20,7 +20,7 @@ import (
 //
 // Each violation is a property name followed by the topic or partition. Without a controller no
 // progress is expected, and the result is nil.
-func CheckLive(doc *trace.Document) []string {
+func CheckLiveness(doc *trace.Document) []string {
 	if !doc.Has("zk", zkdata.ControllerPath) {
 		return nil
 	}

@@ -219,7 +219,7 @@ var Messages = []env.Message{
 	{Key: "admin.clock", Src: "sim.(*Simulation).AdvanceClock", Args: []string{"ms"}},
 	{Key: "clock.passed", Src: "sim.(*Simulation).AdvanceClock", Args: []string{"ms"}},
 	{Key: "admin.skew", Src: "sim.(*Simulation).Skew", Args: []string{"broker", "ms"}},
-	{Key: "admin.zk", Src: "sim.(*Simulation).Zk", Args: []string{"op", "path"}},
+	{Key: "admin.zk", Src: "sim.(*Simulation).SendToZooKeeper", Args: []string{"op", "path"}},
 	{Key: "admin.client", Src: "sim.(*Simulation).clientCommand", Args: []string{"client", "op"}},
 	{
 		Key:     "client.told",

@@ -102,7 +102,7 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 		if sim.config.Recorder.Doc().Has("lane", x.channel, id) { // already traced when it was queued
 			sim.tracer.Set(x.state, "lane", x.channel, id, "state")
 		} else {
-			sim.bodies.Leaves(&sim.tracer.Changes, r, x.state, x.channel, id)
+			sim.bodies.AddChanges(&sim.tracer.Changes, r, x.state, x.channel, id)
 		}
 		channel := sim.context.thread
 		sim.context.thread = x.channel
@@ -110,7 +110,7 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 			env.IDs{}, nil, x.traceArgs())
 		sim.context.thread = channel
 	}
-	action := p.push(&Action{Kind: ControlRequest, What: x.label, exchange: x, run: x.deliver})
+	action := p.push(&Action{Kind: ControlRequest, Description: x.label, exchange: x, run: x.deliver})
 	action.onDrop = func() { x.drop("net.drop") }
 }
 
@@ -213,13 +213,13 @@ func (x *exchange) drop(msg string) {
 func (x *exchange) respond(r request.Response, err error) {
 	sim := x.sim
 	action := &Action{
-		Kind:   ControlResponse,
-		What:   x.label,
-		Due:    sim.now + kafkaResponseLatencyMS,
-		name:   "answer." + x.channel,
-		number: int(sim.sequence) + 1,
-		cause:  sim.context.last(),
-		proc:   x.from,
+		Kind:        ControlResponse,
+		Description: x.label,
+		Due:         sim.now + kafkaResponseLatencyMS,
+		name:        "answer." + x.channel,
+		number:      int(sim.sequence) + 1,
+		cause:       sim.context.last(),
+		proc:        x.from,
 	}
 	action.run = func() {
 		x.connection.complete(x)
@@ -252,5 +252,5 @@ func resultText(r request.Response, err error) string {
 	if err != nil {
 		return err.Error()
 	}
-	return r.TopError().Error()
+	return r.TopLevelError().Error()
 }

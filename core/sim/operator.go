@@ -41,10 +41,10 @@ func (*operator) StateChanged(zk.State)                {}
 func (*operator) Interested(string, zk.WatchKind) bool { return false }
 
 // SendToZooKeeper sends one request on the operator's session, like zkCli.
-func (sim *Simulation) Zk(op zk.Op) *Outcome { return sim.ZkAll(op) }
+func (sim *Simulation) SendToZooKeeper(op zk.Op) *Outcome { return sim.SendBatchToZooKeeper(op) }
 
 // SendBatchToZooKeeper pipelines one or more requests and returns the outcome of the first.
-func (sim *Simulation) ZkAll(ops ...zk.Op) *Outcome {
+func (sim *Simulation) SendBatchToZooKeeper(ops ...zk.Op) *Outcome {
 	op := ops[0]
 	out := &Outcome{}
 	o := sim.ensureOperator()
@@ -188,7 +188,7 @@ func notController(r request.Response) bool { return firstError(r) == kafka.NOT_
 
 // firstError returns the name of the first error in a response, or "".
 func firstError(r request.Response) string {
-	if e := r.TopError(); e != kafka.NONE {
+	if e := r.TopLevelError(); e != kafka.NONE {
 		return e.Error()
 	}
 	var codes []kafka.Error

@@ -32,7 +32,7 @@ func (sim *Simulation) adoptOrphan(o Orphan) {
 		server:        disconnected,
 		state:         zk.Disconnected,
 		number:        1,
-		serverWatches: map[zk.ArmedAt]bool{},
+		serverWatches: map[zk.SessionWatch]bool{},
 	}
 	s.out = &pipe{sim: sim, name: "zk." + p.name, latency: zkRequestLatencyMS}
 	s.in = &pipe{sim: sim, name: "client." + p.name, latency: zkResponseLatencyMS}

@@ -20,7 +20,7 @@ func (sim *Simulation) CanStart(id kafka.BrokerID) error {
 }
 
 // CanStop returns the error that StopBroker, KillBroker or CrashBroker would return.
-func (sim *Simulation) CanEnd(id kafka.BrokerID) error {
+func (sim *Simulation) CanStop(id kafka.BrokerID) error {
 	_, err := sim.runningBroker(id)
 	return err
 }

@@ -38,7 +38,7 @@ func (sim *Simulation) newProcess(name string, skew int64) *process {
 }
 
 // Now returns the process's wall clock, including skew, in Unix milliseconds.
-func (p *process) Now() int64 { return Epoch + p.sim.now + p.skew }
+func (p *process) Now() int64 { return StartTimeMS + p.sim.now + p.skew }
 
 // NewUUID returns a UUID from the simulation's seeded generator.
 func (p *process) NewUUID() (id kafka.UUID) {
@@ -65,13 +65,13 @@ func (sim *Simulation) currentThread() *thread {
 func (p *process) After(t env.Timer, f func()) (cancel func()) {
 	p.timerCount++
 	action := &Action{
-		Kind:       TimerFire,
-		What:       t.Name,
-		Due:        p.sim.now + t.MS,
-		name:       "timer." + p.name + "." + t.Name,
-		number:     p.timerCount,
-		proc:       p,
-		background: t.Periodic,
+		Kind:        TimerFire,
+		Description: t.Name,
+		Due:         p.sim.now + t.MS,
+		name:        "timer." + p.name + "." + t.Name,
+		number:      p.timerCount,
+		proc:        p,
+		background:  t.Periodic,
 	}
 	if !t.Quiet {
 		action.duePath = env.NewPath("timer", p.name, timerName(action))
@@ -96,7 +96,7 @@ func (p *process) After(t env.Timer, f func()) (cancel func()) {
 }
 
 // timerName returns a timer's unique key in the state document.
-func timerName(action *Action) string { return action.What + "#" + strconv.Itoa(action.number) }
+func timerName(action *Action) string { return action.Description + "#" + strconv.Itoa(action.number) }
 
 // traceTimer traces a timer unless it is quiet. A nil due means that it fired or was canceled.
 func (p *process) traceTimer(kind env.Kind, action *Action, due any) {
@@ -112,10 +112,11 @@ func (p *process) traceTimer(kind env.Kind, action *Action, due any) {
 	}
 	p.sim.emit(env.TraceEvent{
 		Kind:    kind,
-		Entity:  action.What,
+		Entity:  action.Description,
 		Msg:     msg,
 		Changes: []env.Change{{Path: action.duePath, After: due}},
-		Args:    []env.Field{env.Arg("process", p.name), env.Arg("name", action.What), env.Arg("at", action.Due)},
+		Args: []env.Field{env.Arg("process", p.name), env.Arg("name", action.Description),
+			env.Arg("at", action.Due)},
 	})
 }
 
@@ -128,7 +129,7 @@ func (p *process) Tracing() bool { return p.sim.tracing() }
 func (p *process) Trace(event env.TraceEvent) { p.sim.emit(event) }
 
 // Guard reports whether a safety check is enabled.
-func (p *process) Guard(name string) bool { return p.sim.GuardOn(name) }
+func (p *process) Guard(name string) bool { return p.sim.GuardEnabled(name) }
 
 // Fix reports whether a bug fix is enabled.
 func (p *process) Fix(name string) bool { return p.sim.fixes[name] }

@@ -60,7 +60,7 @@ func (sim *Simulation) ActiveController() kafka.BrokerID {
 
 // RoundRobinAssignment returns an assignment that places replica j of partition p on the (p+j)th
 // broker of the cluster, wrapping around.
-func (sim *Simulation) Spread(partitions, replicas int) [][]kafka.BrokerID {
+func (sim *Simulation) RoundRobinAssignment(partitions, replicas int) [][]kafka.BrokerID {
 	brokers := sim.config.Setup.Brokers
 	out := make([][]kafka.BrokerID, partitions)
 	for p := range out {
@@ -138,7 +138,7 @@ func (sim *Simulation) NthRegistration(id kafka.BrokerID, n int) (int64, error) 
 func (sim *Simulation) Brokers() []kafka.BrokerID { return slices.Sorted(maps.Keys(sim.brokers)) }
 
 // GuardEnabled reports whether a safety check listed in env.Guards is enabled, as is the default.
-func (sim *Simulation) GuardOn(name string) bool {
+func (sim *Simulation) GuardEnabled(name string) bool {
 	on, set := sim.guards[name]
 	return on || !set
 }

@@ -45,7 +45,7 @@ func (sim *Simulation) Reassign(args []string) *ToolRun {
 		o.proc.Go(thread, func() {
 			tool := admin.ReassignPartitions{
 				Env:       o.proc,
-				Client:    admin.Client{Asker: o},
+				Client:    admin.Client{Transport: o},
 				ZooKeeper: o.zooKeeper,
 				Print: func(line string) {
 					if run.Lines = append(run.Lines, line); line == "" {
@@ -80,9 +80,9 @@ func (o *operator) zooKeeper() (*zkclient.Client, error) {
 	return zk, zk.Connect()
 }
 
-// Ask sends a request for an admin tool and blocks until the response arrives. It retries for up to
-// apiTimeoutMS while the broker is unavailable or responds with NOT_CONTROLLER.
-func (o *operator) Ask(to kafka.BrokerID, r request.Request) (response request.Response, err error) {
+// RoundTrip sends a request for an admin tool and blocks until the response arrives. It retries for
+// up to apiTimeoutMS while the broker is unavailable or responds with NOT_CONTROLLER.
+func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (response request.Response, err error) {
 	timedOut := false
 	cancel := o.proc.After(env.Timer{Name: "api-timeout", MS: apiTimeoutMS, Quiet: true}, func() { timedOut = true })
 	defer cancel()

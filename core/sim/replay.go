@@ -17,7 +17,7 @@ type zkRequest struct {
 
 // ZKRequest returns the ZooKeeper request that the action delivers, with the sending process and
 // session. For any other action, including opening or closing a session, ok is false.
-func (a *Action) Zk() (client string, id zk.SessionID, op zk.Op, ok bool) {
+func (a *Action) ZKRequest() (client string, id zk.SessionID, op zk.Op, ok bool) {
 	if a.zkRequest == nil {
 		return "", 0, zk.Op{}, false
 	}
@@ -25,7 +25,7 @@ func (a *Action) Zk() (client string, id zk.SessionID, op zk.Op, ok bool) {
 }
 
 // ReconnectingClient returns the process that the action reconnects to ZooKeeper, or "".
-func (a *Action) Reconnects() string {
+func (a *Action) ReconnectingClient() string {
 	if a.reconnects == nil {
 		return ""
 	}
@@ -34,7 +34,7 @@ func (a *Action) Reconnects() string {
 
 // RunAction runs an action regardless of its position in the queue. It must come from a call to
 // PendingActions made since the previous action ran.
-func (sim *Simulation) Take(action *Action) {
+func (sim *Simulation) RunAction(action *Action) {
 	if sim.err == nil && !action.done {
 		sim.execute(action)
 	}
@@ -102,4 +102,4 @@ func (sim *Simulation) AnnounceISRs(id kafka.BrokerID) error {
 
 // SetDeferredWakeups controls whether a thread resumes in a separate action after its ZooKeeper
 // call completes. That lets another thread run first, as an OS scheduler might.
-func (sim *Simulation) LateThreads(on bool) { sim.deferWakeups = on }
+func (sim *Simulation) SetDeferredWakeups(on bool) { sim.deferWakeups = on }

@@ -18,14 +18,14 @@ func (sim *Simulation) Idle() bool {
 }
 
 // DefaultActionLimit is the number of actions after which a run is assumed to be in a livelock.
-const RunLimit = 20_000_000
+const DefaultActionLimit = 20_000_000
 
 // ActionLimitError reports that a run reached its action limit before it finished.
-type ActionLimitError struct{ Choices int }
+type ActionLimitError struct{ Limit int }
 
 func (e ActionLimitError) Error() string {
 	return fmt.Sprintf("the simulation did not become idle within %d actions: "+
-		"it is in a livelock, or the limit is too low", e.Choices)
+		"it is in a livelock, or the limit is too low", e.Limit)
 }
 
 // RunToIdle runs actions until the simulation is idle or the optional stop function returns true.
@@ -33,7 +33,7 @@ func (e ActionLimitError) Error() string {
 // error if the store fails.
 func (sim *Simulation) RunToIdle(limit int, stop func() bool) error {
 	if limit == 0 {
-		limit = RunLimit
+		limit = DefaultActionLimit
 	}
 	for n := 0; ; n++ {
 		if sim.err != nil {
@@ -55,7 +55,7 @@ func (sim *Simulation) Advance(ms int64) error { return sim.advance(ms, 0, nil) 
 // advance implements Advance, with limit and stop as in RunToIdle.
 func (sim *Simulation) advance(ms int64, limit int, stop func() bool) error {
 	if limit == 0 {
-		limit = RunLimit
+		limit = DefaultActionLimit
 	}
 	until := sim.now + ms
 	for n := 0; ; n++ {

@@ -81,7 +81,7 @@ func (sim *Simulation) DropAction(id string) error {
 		Kind:   env.Fault,
 		Entity: id,
 		Msg:    "admin.drop",
-		Args:   []env.Field{env.Arg("what", action.What)},
+		Args:   []env.Field{env.Arg("what", action.Description)},
 	}, func() {
 		action.done = true
 		if action.pipe != nil {
@@ -112,7 +112,7 @@ func (sim *Simulation) DelayAction(id string, ms int64) error {
 		Kind:    env.Fault,
 		Entity:  id,
 		Msg:     "admin.delay",
-		Args:    []env.Field{env.Arg("what", action.What), env.Arg("ms", ms)},
+		Args:    []env.Field{env.Arg("what", action.Description), env.Arg("ms", ms)},
 		Changes: changes,
 	}, func() {})
 	return nil
@@ -131,7 +131,7 @@ func (sim *Simulation) DuplicateAction(id string) error {
 		Kind:   env.Fault,
 		Entity: id,
 		Msg:    "admin.duplicate",
-		Args:   []env.Field{env.Arg("what", action.What)},
+		Args:   []env.Field{env.Arg("what", action.Description)},
 	}, func() {
 		x, again := action.exchange, action.exchange.id+"'"
 		for sim.exchanges[x.channel+"/"+again] != nil {

@@ -20,7 +20,7 @@ import (
 // or nil.
 func findPending(s *sim.Simulation, prefix, what string) *sim.Action {
 	for _, action := range s.PendingActions() {
-		if strings.HasPrefix(action.ID(), prefix) && strings.Contains(action.What, what) {
+		if strings.HasPrefix(action.ID(), prefix) && strings.Contains(action.Description, what) {
 			return action
 		}
 	}
@@ -74,7 +74,7 @@ func TestConnectionsAreFIFO(t *testing.T) {
 			if name, number, _ := strings.Cut(c.ID(), "#"); heads[name] {
 				last[name], _ = strconv.Atoi(number)
 			}
-			s.Take(c)
+			s.RunAction(c)
 		}
 		require.NoError(t, s.Close())
 		require.Zero(t, s.Threads())
@@ -84,8 +84,8 @@ func TestConnectionsAreFIFO(t *testing.T) {
 func TestHoldAndRelease(t *testing.T) {
 	s, r := checkedCluster(t, shortSession)
 	require.NoError(t, s.Hold("client.0"))
-	s.Zk(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
-	before := len(r.Steps())
+	s.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
+	before := len(r.Events())
 	runToIdle(t, s)
 	require.Nil(t, findPending(s, "client.0", ""), "held actions must not be listed")
 	require.Empty(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Thread == "0.controller" }))
@@ -104,9 +104,9 @@ func TestHoldAndRelease(t *testing.T) {
 func TestDeferredWakeups(t *testing.T) {
 	for _, late := range []bool{true, false} {
 		s, r := checkedCluster(t, shortSession)
-		s.LateThreads(late)
-		s.Zk(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
-		s.Take(runUntilPending(t, s, "client.0", "children /admin/delete_topics OK"))
+		s.SetDeferredWakeups(late)
+		s.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
+		s.RunAction(runUntilPending(t, s, "client.0", "children /admin/delete_topics OK"))
 		require.Equal(t, late, findPending(s, "0.controller", "answer") != nil)
 		requireHealthy(t, s, r, 0)
 	}
@@ -115,9 +115,9 @@ func TestDeferredWakeups(t *testing.T) {
 func TestDeliver(t *testing.T) {
 	s, r := checkedCluster(t, shortSession)
 	require.NoError(t, s.Hold("zk.0"))
-	s.Zk(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
+	s.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
 	runToIdle(t, s)
-	before := len(r.Steps())
+	before := len(r.Events())
 	err := s.Deliver("zk.0#1")
 	require.ErrorContains(t, err, "unknown action zk.0#1; pending actions: ")
 	held := strings.Fields(err.Error()[strings.Index(err.Error(), "zk.0#1")+6:])
@@ -156,10 +156,10 @@ func headOf(t *testing.T, s *sim.Simulation, name string) string {
 // The cluster recovers from a dropped ZooKeeper response and from a dropped control request.
 func TestDrop(t *testing.T) {
 	s, r := checkedCluster(t, shortSession)
-	s.Zk(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
+	s.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
 	response := runUntilPending(t, s, "client.0", "children /admin/delete_topics OK")
 	require.True(t, response.Droppable())
-	before := len(r.Steps())
+	before := len(r.Events())
 	require.NoError(t, s.DropAction(response.ID()))
 	runToIdle(t, s)
 	require.Len(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Msg == "zk.session.cut" }), 1)
@@ -170,7 +170,7 @@ func TestDrop(t *testing.T) {
 	late.Topics[0].Name = "late"
 	s.SendToController(late, "late")
 	action := runUntilPending(t, s, "net.0>2", "LeaderAndIsr")
-	before = len(r.Steps())
+	before = len(r.Events())
 	require.NoError(t, s.DropAction(action.ID()))
 	runToIdle(t, s)
 	require.Len(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Msg == "net.drop" }), 1)
@@ -178,7 +178,7 @@ func TestDrop(t *testing.T) {
 	require.Equal(t, "leader", r.Doc().Get("broker", "2", "replica", "late-1", "role"), "the sender tried again")
 	requireHealthy(t, s, r, 0)
 
-	s.Zk(zk.Op{Kind: zk.Get, Path: "/"})
+	s.SendToZooKeeper(zk.Op{Kind: zk.Get, Path: "/"})
 	wake := runUntilPending(t, s, "admin.zk", "")
 	require.ErrorContains(t, s.DropAction(wake.ID()),
 		"only ZooKeeper responses and Kafka requests can be dropped")
@@ -197,7 +197,7 @@ func TestDelay(t *testing.T) {
 	arrives := runUntilEvent(t, s, r, func(e *trace.Event) bool {
 		return e.Kind == env.RequestDeliver && e.Thread == "0>2" && e.Arg("kind") == "LeaderAndIsr"
 	})
-	require.Equal(t, max(due, 0)+500, arrives.VTimeMS)
+	require.Equal(t, max(due, 0)+500, arrives.TimeMS)
 	runToIdle(t, s)
 
 	require.NoError(t, s.CutSession(2))
@@ -222,7 +222,7 @@ func TestDuplicate(t *testing.T) {
 	late.Topics[0].Name = "late"
 	s.SendToController(late, "late")
 	action := runUntilPending(t, s, "net.0>2", "LeaderAndIsr")
-	before := len(r.Steps())
+	before := len(r.Events())
 	require.NoError(t, s.DuplicateAction(action.ID()))
 	require.NoError(t, s.DuplicateAction(action.ID()))
 	runToIdle(t, s)
@@ -233,7 +233,7 @@ func TestDuplicate(t *testing.T) {
 	for _, id := range r.Doc().Names("lane", "0>2") {
 		require.Equal(t, "f", id[:1], "only the follower's fetch stays")
 	}
-	s.Zk(zk.Op{Kind: zk.Get, Path: "/"})
+	s.SendToZooKeeper(zk.Op{Kind: zk.Get, Path: "/"})
 	require.ErrorContains(t, s.DuplicateAction(runUntilPending(t, s, "admin.zk", "").ID()), "cannot duplicate")
 }
 

@@ -26,7 +26,7 @@ type session struct {
 
 	server            serverState
 	expiry            *Action // set while the server receives no heartbeats
-	serverWatches     map[zk.ArmedAt]bool
+	serverWatches     map[zk.SessionWatch]bool
 	lastZxid          int64 // highest zxid the client has seen
 	clientWatches     []zk.Watch
 	batches           []*batch // outstanding calls to Do
@@ -70,7 +70,7 @@ type connector struct{ proc *process }
 // Open returns a new session immediately and connects it asynchronously.
 func (c connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 	sim := c.proc.sim
-	s := &session{sim: sim, proc: c.proc, owner: owner, options: o, serverWatches: map[zk.ArmedAt]bool{}}
+	s := &session{sim: sim, proc: c.proc, owner: owner, options: o, serverWatches: map[zk.SessionWatch]bool{}}
 	n := len(c.proc.sessions)
 	suffix := c.proc.name
 	if n > 0 {
@@ -79,7 +79,7 @@ func (c connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 	s.out = &pipe{sim: sim, name: "zk." + suffix, latency: zkRequestLatencyMS}
 	s.in = &pipe{sim: sim, name: "client." + suffix, latency: zkResponseLatencyMS}
 	c.proc.sessions = append(c.proc.sessions, s)
-	s.out.push(&Action{Kind: RequestToStore, What: "connect", run: s.connect})
+	s.out.push(&Action{Kind: RequestToStore, Description: "connect", run: s.connect})
 	return s
 }
 
@@ -89,7 +89,7 @@ func (s *session) connect() {
 		return
 	}
 	s.sim.context.thread = "zk"
-	id, timeout, effects, err := s.sim.config.Store.Open(Epoch+s.sim.now, s.options.TimeoutMS)
+	id, timeout, effects, err := s.sim.config.Store.Open(StartTimeMS+s.sim.now, s.options.TimeoutMS)
 	if err != nil {
 		s.sim.fail(err)
 		return
@@ -105,7 +105,12 @@ func (s *session) connect() {
 			Changes: append(s.changes(), env.Set(env.Zxid(effects.Zxid), "zxid")),
 			IDs:     env.IDs{Zxid: env.Zxid(effects.Zxid), Session: s.key()}})
 	}
-	s.in.push(&Action{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.setState(zk.Connected) }})
+	s.in.push(&Action{
+		Kind:        StateToClient,
+		Description: "Connected",
+		proc:        s.proc,
+		run:         func() { s.setState(zk.Connected) },
+	})
 }
 
 // setState updates the client's state and notifies the owner.
@@ -165,7 +170,7 @@ func (s *session) send() {
 		s.unsent = s.unsent[1:]
 		s.inFlight++
 		s.sim.withContext(&c.thread.context, func() {
-			s.out.push(&Action{Kind: RequestToStore, What: c.op().Kind.String() + " " + c.op().Subject(),
+			s.out.push(&Action{Kind: RequestToStore, Description: c.op().Kind.String() + " " + c.op().PrimaryPath(),
 				zkRequest: &zkRequest{s, c.op()}, run: func() { s.apply(c) }})
 		})
 	}
@@ -178,7 +183,7 @@ func (s *session) apply(c call) {
 	}
 	s.sim.context.thread = "zk"
 	op := c.op()
-	result, effects, err := s.sim.config.Store.Apply(Epoch+s.sim.now, s.id, op)
+	result, effects, err := s.sim.config.Store.Apply(StartTimeMS+s.sim.now, s.id, op)
 	if err != nil {
 		s.sim.fail(err)
 		return
@@ -190,13 +195,13 @@ func (s *session) apply(c call) {
 		return
 	}
 	response := s.in.push(&Action{
-		Kind: ResponseToClient,
-		What: op.Kind.String() + " " + op.Subject() + " " + result.Err.Error(),
-		proc: s.proc,
-		run:  func() { s.receive(c, result, event) },
+		Kind:        ResponseToClient,
+		Description: op.Kind.String() + " " + op.PrimaryPath() + " " + result.Err.Error(),
+		proc:        s.proc,
+		run:         func() { s.receive(c, result, event) },
 	})
 	response.cause = event
-	response.onDrop = func() { s.loseConnection(op.Subject()) }
+	response.onDrop = func() { s.loseConnection(op.PrimaryPath()) }
 }
 
 // receive handles a response on the client. The last response of a batch resumes its thread.
@@ -253,7 +258,7 @@ func (s *session) Close() {
 		return
 	}
 	s.closing = t
-	s.out.push(&Action{Kind: RequestToStore, What: "closeSession", run: s.closeAtServer})
+	s.out.push(&Action{Kind: RequestToStore, Description: "closeSession", run: s.closeAtServer})
 	t.park()
 }
 
@@ -262,7 +267,7 @@ func (s *session) closeAtServer() {
 	if s.server == connected {
 		s.end(closed, "zk.session.close", env.SessionClose, s.sim.config.Store.Close)
 	}
-	s.in.push(&Action{Kind: ResponseToClient, What: "closeSession", proc: s.proc, run: func() {
+	s.in.push(&Action{Kind: ResponseToClient, Description: "closeSession", proc: s.proc, run: func() {
 		s.state = zk.ClosedState
 		s.dropConnection()
 	}})
@@ -272,7 +277,7 @@ func (s *session) closeAtServer() {
 // transaction.
 func (s *session) end(to serverState, msg string, kind env.Kind, call func(int64, zk.SessionID) (zk.Effects, error)) {
 	s.sim.context.thread = "zk"
-	effects, err := call(Epoch+s.sim.now, s.id)
+	effects, err := call(StartTimeMS+s.sim.now, s.id)
 	if err != nil {
 		s.sim.fail(err)
 		return

@@ -58,14 +58,14 @@ func (s *session) scheduleExpiry() {
 		return
 	}
 	s.expiry = s.sim.schedule(&Action{
-		Kind:    SessionExpiry,
-		What:    "session of " + s.proc.name,
-		Due:     s.sim.now + int64(s.timeout),
-		name:    "expiry." + s.proc.name,
-		number:  s.number,
-		cause:   s.sim.context.last(),
-		run:     s.expire,
-		duePath: env.NewPath("session", s.key(), "expires"),
+		Kind:        SessionExpiry,
+		Description: "session of " + s.proc.name,
+		Due:         s.sim.now + int64(s.timeout),
+		name:        "expiry." + s.proc.name,
+		number:      s.number,
+		cause:       s.sim.context.last(),
+		run:         s.expire,
+		duePath:     env.NewPath("session", s.key(), "expires"),
 	})
 }
 
@@ -140,7 +140,7 @@ func (s *session) disconnect(msg string) {
 		s.out.clear()
 		s.in.clear()
 		s.disconnectPending = true
-		s.in.push(&Action{Kind: StateToClient, What: "Disconnected", proc: s.proc, run: func() {
+		s.in.push(&Action{Kind: StateToClient, Description: "Disconnected", proc: s.proc, run: func() {
 			s.out.clear()
 			s.onDisconnected()
 		}})
@@ -156,7 +156,7 @@ func (s *session) reconnect() {
 		return
 	}
 	if s.proc.paused || s.disconnectPending { // the client must first notice the disconnection
-		s.in.push(&Action{Kind: StateToClient, What: "reconnect", proc: s.proc, reconnects: s, run: s.reconnect})
+		s.in.push(&Action{Kind: StateToClient, Description: "reconnect", proc: s.proc, reconnects: s, run: s.reconnect})
 		return
 	}
 	if s.deferUntilQuorum(s.reconnect) {
@@ -167,7 +167,7 @@ func (s *session) reconnect() {
 		return
 	}
 	s.sim.context.thread = "zk"
-	ok, effects, err := s.sim.config.Store.Heal(Epoch+s.sim.now, s.id, s.lastZxid, slices.Clone(s.clientWatches))
+	ok, effects, err := s.sim.config.Store.Heal(StartTimeMS+s.sim.now, s.id, s.lastZxid, slices.Clone(s.clientWatches))
 	if err != nil {
 		s.sim.fail(err)
 		return
@@ -182,14 +182,19 @@ func (s *session) reconnect() {
 		s.sim.emit(env.TraceEvent{Kind: env.SessionHeal, Entity: "session " + s.proc.name, Msg: "zk.session.heal",
 			Args: []env.Field{s.proc.clientArg}, Changes: s.changes(), IDs: env.IDs{Session: s.key()}})
 	}
-	s.in.push(&Action{Kind: StateToClient, What: "Connected", proc: s.proc, run: func() { s.setState(zk.Connected) }})
+	s.in.push(&Action{
+		Kind:        StateToClient,
+		Description: "Connected",
+		proc:        s.proc,
+		run:         func() { s.setState(zk.Connected) },
+	})
 	s.sim.recordWatches(effects)
 	s.sim.dispatchWatches(effects)
 }
 
 // notifyExpired schedules delivery of the Expired state to the client.
 func (s *session) notifyExpired() {
-	s.in.push(&Action{Kind: StateToClient, What: "Expired", proc: s.proc, run: func() {
+	s.in.push(&Action{Kind: StateToClient, Description: "Expired", proc: s.proc, run: func() {
 		if s.state == zk.Expired || s.state == zk.ClosedState {
 			return
 		}
@@ -226,7 +231,13 @@ func (s *session) loseConnection(path string) {
 		Args:   []env.Field{s.proc.clientArg, env.Arg("path", path)},
 	})
 	s.disconnect("zk.session.cut")
-	s.out.push(&Action{Kind: StateToClient, What: "reconnect", Due: reconnectDelayMS, reconnects: s, run: s.reconnect})
+	s.out.push(&Action{
+		Kind:        StateToClient,
+		Description: "reconnect",
+		Due:         reconnectDelayMS,
+		reconnects:  s,
+		run:         s.reconnect,
+	})
 }
 
 // writesPath reports whether op modifies path.
@@ -252,10 +263,10 @@ func (sim *Simulation) loseReply(s *session, op zk.Op) bool {
 		return true
 	}
 	s.in.push(&Action{
-		Kind: ResponseToClient,
-		What: "reply lost " + path,
-		proc: s.proc,
-		run:  func() { s.loseConnection(path) },
+		Kind:        ResponseToClient,
+		Description: "reply lost " + path,
+		proc:        s.proc,
+		run:         func() { s.loseConnection(path) },
 	})
 	return true
 }

@@ -93,7 +93,7 @@ func TestPausedBrokerReceivesNoEvents(t *testing.T) {
 	s, r := checkedCluster(t, shortSession)
 	require.NoError(t, s.PauseBroker(2))
 	require.NoError(t, s.Advance(2000))
-	before := len(r.Steps())
+	before := len(r.Events())
 	require.NoError(t, s.CutSession(2))
 	require.NoError(t, s.HealSession(2))
 	require.NoError(t, s.Advance(sessionTimeoutMS-2001))

@@ -25,7 +25,7 @@ const (
 )
 
 // StartTimeMS is the wall clock at virtual time 0, in Unix milliseconds (2022-11-29T09:17:00Z).
-const Epoch int64 = 1669713420000
+const StartTimeMS int64 = 1669713420000
 
 // Config holds the inputs of a simulation.
 type Config struct {
@@ -48,7 +48,7 @@ type Simulation struct {
 	rng            splitMix64
 	err            error // first store failure, which stops the simulation
 	tracer         env.Tracer
-	bodies         request.Bodies
+	bodies         request.BodyCache
 
 	processes         map[string]*process
 	brokers           map[kafka.BrokerID]*machine

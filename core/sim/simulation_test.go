@@ -26,9 +26,9 @@ func TestThreeBrokersAndATopic(t *testing.T) {
 		doc.Get("zk", "/brokers/topics/orders/partitions/0/state", "data"))
 	require.Equal(t, "leader", doc.Get("broker", "2", "replica", "orders-1", "role"))
 	require.Empty(t, sim.CheckSettled(doc))
-	for _, e := range r.Steps() {
+	for _, e := range r.Events() {
 		isCommand := e.Thread == "admin" && strings.HasPrefix(e.Msg, "admin.") && e.Msg != "admin.answer"
-		require.Equal(t, isCommand, len(e.Causes) == 0, "event %d %s %s has causes %v", e.I, e.ID, e.Msg, e.Causes)
+		require.Equal(t, isCommand, len(e.Causes) == 0, "event %d %s %s has causes %v", e.Index, e.ID, e.Msg, e.Causes)
 		require.NotEqual(t, env.Kind(""), e.Kind)
 	}
 }

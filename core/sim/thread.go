@@ -28,13 +28,13 @@ type thread struct {
 
 // ThreadPanic wraps a panic in a simulated thread, which indicates a bug. It preserves the thread's
 // stack, which would otherwise be lost when the panic propagates to the scheduler.
-type Crash struct {
+type ThreadPanic struct {
 	Cause any
 	Stack string
 }
 
 // Error returns the original panic value as text.
-func (c *Crash) Error() string { return fmt.Sprint(c.Cause) }
+func (c *ThreadPanic) Error() string { return fmt.Sprint(c.Cause) }
 
 // unwind is the panic value that unwinds the stack of a terminated thread.
 type unwind struct{}
@@ -47,7 +47,7 @@ func (p *process) spawn(name string, body func()) {
 	t.next, t.stop = iter.Pull(func(yield func(struct{}) bool) {
 		defer func() {
 			if r := recover(); r != nil && r != (unwind{}) {
-				panic(&Crash{r, string(debug.Stack())})
+				panic(&ThreadPanic{r, string(debug.Stack())})
 			}
 		}()
 		t.yield = yield
@@ -128,15 +128,15 @@ func (t *thread) scheduleWakeup() {
 	t.queued = true
 	t.wakes++
 	sim.schedule(&Action{
-		Kind:   ThreadWake,
-		What:   t.waitReason,
-		Due:    sim.now,
-		name:   t.String(),
-		number: t.wakes,
-		cause:  -1,
-		proc:   t.proc,
-		thread: t,
-		run:    t.wakeUp,
+		Kind:        ThreadWake,
+		Description: t.waitReason,
+		Due:         sim.now,
+		name:        t.String(),
+		number:      t.wakes,
+		cause:       -1,
+		proc:        t.proc,
+		thread:      t,
+		run:         t.wakeUp,
 	})
 }
 

@@ -15,7 +15,7 @@ func TestThreadPanicKeepsStack(t *testing.T) {
 	sim := New(Config{Setup: Setup{}, Store: zkmem.New(zkmem.Options{})})
 	sim.newProcess("p", 0).Go("body", panickingBody)
 	defer func() {
-		crash, ok := recover().(*Crash)
+		crash, ok := recover().(*ThreadPanic)
 		require.True(t, ok)
 		require.EqualError(t, crash, "a mistake")
 		require.Contains(t, crash.Stack, "panickingBody")

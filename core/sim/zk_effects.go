@@ -41,7 +41,7 @@ func (sim *Simulation) recordOp(s *session, op zk.Op, r zk.Result, effects zk.Ef
 	if r.Err != zk.OK && !missing {
 		template.kind = env.ZkError
 	}
-	path, ids := op.Subject(), env.IDs{Session: s.key()}
+	path, ids := op.PrimaryPath(), env.IDs{Session: s.key()}
 	args := []env.Field{s.proc.clientArg, env.Arg("path", path), env.Arg("code", r.Err.Error())}
 	switch op.Kind {
 	case zk.Multi:
@@ -78,7 +78,7 @@ func (sim *Simulation) recordZxid(effects zk.Effects) {
 
 // recordWatches tracks and traces newly set watches.
 func (sim *Simulation) recordWatches(effects zk.Effects) {
-	for _, a := range effects.Armed {
+	for _, a := range effects.Added {
 		if s := sim.sessions[a.Session]; s != nil {
 			s.serverWatches[a] = true
 		}
@@ -93,7 +93,7 @@ func (sim *Simulation) recordWatches(effects zk.Effects) {
 	}
 }
 
-func watchPath(a zk.ArmedAt) []string {
+func watchPath(a zk.SessionWatch) []string {
 	return []string{"watch", a.Path, a.Kind.String(), env.Session(int64(a.Session))}
 }
 
@@ -126,9 +126,9 @@ func (sim *Simulation) dispatchWatches(effects zk.Effects) {
 }
 
 // fireWatch removes a triggered watch and sends its event to the client.
-func (sim *Simulation) fireWatch(s *session, f zk.Fired) {
+func (sim *Simulation) fireWatch(s *session, f zk.Notification) {
 	for _, k := range f.Kinds {
-		delete(s.serverWatches, zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: k})
+		delete(s.serverWatches, zk.SessionWatch{Session: f.Session, Path: f.Event.Path, Kind: k})
 	}
 	if sim.tracing() {
 		event := env.TraceEvent{
@@ -138,15 +138,19 @@ func (sim *Simulation) fireWatch(s *session, f zk.Fired) {
 			IDs:    env.IDs{Session: s.key()},
 			Args: []env.Field{s.proc.clientArg, env.Arg("event", f.Event.Type.String()),
 				env.Arg("path", f.Event.Path)},
-			Reads: []env.Path{watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: firstKind(f)})},
+			Reads: []env.Path{watchPath(zk.SessionWatch{Session: f.Session, Path: f.Event.Path, Kind: firstKind(f)})},
 		}
 		for _, k := range f.Kinds {
 			event.Changes = append(event.Changes,
-				env.Unset(watchPath(zk.ArmedAt{Session: f.Session, Path: f.Event.Path, Kind: k})...))
+				env.Unset(watchPath(zk.SessionWatch{Session: f.Session, Path: f.Event.Path, Kind: k})...))
 		}
 		sim.emit(event)
 	}
-	action := s.in.push(&Action{Kind: WatchToClient, What: f.Event.Type.String() + " " + f.Event.Path, proc: s.proc})
+	action := s.in.push(&Action{
+		Kind:        WatchToClient,
+		Description: f.Event.Type.String() + " " + f.Event.Path,
+		proc:        s.proc,
+	})
 	action.run = func() {
 		for _, k := range f.Kinds {
 			s.forgetWatch(f.Event.Path, k)
@@ -155,7 +159,7 @@ func (sim *Simulation) fireWatch(s *session, f zk.Fired) {
 	}
 }
 
-func firstKind(f zk.Fired) zk.WatchKind {
+func firstKind(f zk.Notification) zk.WatchKind {
 	if len(f.Kinds) == 0 {
 		return zk.DataWatch
 	}
@@ -166,7 +170,7 @@ func firstKind(f zk.Fired) zk.WatchKind {
 // only once, so this happens between a watch event and the read that sets the watch again.
 func (sim *Simulation) traceMissedChanges(effects zk.Effects) {
 	notified := func(id zk.SessionID, path string) bool {
-		return slices.ContainsFunc(effects.Fired, func(f zk.Fired) bool {
+		return slices.ContainsFunc(effects.Fired, func(f zk.Notification) bool {
 			return f.Session == id && f.Event.Path == path
 		})
 	}
@@ -177,7 +181,7 @@ func (sim *Simulation) traceMissedChanges(effects zk.Effects) {
 		}
 		for _, n := range effects.Nodes {
 			kind := zk.DataWatch
-			if !n.Gone && n.Stat.Mzxid != effects.Zxid {
+			if !n.Deleted && n.Stat.Mzxid != effects.Zxid {
 				kind = zk.ChildWatch
 			}
 			if s.owner.Interested(n.Path, kind) && !notified(id, n.Path) {
@@ -199,7 +203,7 @@ func (sim *Simulation) stageNodeChanges(effects zk.Effects) {
 		if isSystemNode(n.Path) {
 			continue
 		}
-		if n.Gone {
+		if n.Deleted {
 			sim.tracer.Unset("zk", n.Path)
 			continue
 		}
@@ -267,8 +271,8 @@ func (s *session) clearServerWatches() []env.Change {
 }
 
 // sortedServerWatches returns the session's server-side watches, ordered by path and kind.
-func (s *session) sortedServerWatches() []zk.ArmedAt {
-	return slices.SortedFunc(maps.Keys(s.serverWatches), func(a, b zk.ArmedAt) int {
+func (s *session) sortedServerWatches() []zk.SessionWatch {
+	return slices.SortedFunc(maps.Keys(s.serverWatches), func(a, b zk.SessionWatch) int {
 		return cmp.Or(strings.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind))
 	})
 }

@@ -25,7 +25,7 @@ func Compare(a, b *Trace, order Order) *Divergence {
 	for i, eventA := range a.Events {
 		eventB := unmatched[eventA.ID]
 		delete(unmatched, eventA.ID)
-		if order == Whole && i < len(b.Events) && b.Events[i] != eventB {
+		if order == TotalOrder && i < len(b.Events) && b.Events[i] != eventB {
 			return c.locate(diverge("order", eventA.ID, b.Events[i].ID), eventA, b.Events[i])
 		}
 		if eventB == nil {
@@ -48,14 +48,14 @@ type Order int
 
 const (
 	// TotalOrder requires the same events in the same sequence.
-	Whole Order = iota
+	TotalOrder Order = iota
 	// PerThread requires the same sequence within each thread but allows any interleaving.
-	PerLane
+	PerThread
 )
 
 // Divergence describes the first difference between two traces.
 type Divergence struct {
-	Step             string // ID of the event; empty if the initial states differ
+	EventID          string // ID of the event; empty if the initial states differ
 	Field            string // for example "kind", "diff ctx[0].epoch", "order" or "missing"
 	ValueA, ValueB   string // the field in each trace, formatted
 	A, B             *Event // nil if that trace lacks the event
@@ -70,15 +70,15 @@ func diverge(field, valueA, valueB string) *Divergence {
 
 // String returns a report that shows the differing field, both events and their causes.
 func (d *Divergence) String() string {
-	if d.Step == "" {
+	if d.EventID == "" {
 		return fmt.Sprintf("initial states differ: %s: %s | %s", d.Field, d.ValueA, d.ValueB)
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "traces diverge at %s: %s: %s | %s", d.Step, d.Field, d.ValueA, d.ValueB)
+	fmt.Fprintf(&b, "traces diverge at %s: %s: %s | %s", d.EventID, d.Field, d.ValueA, d.ValueB)
 	fmt.Fprintf(&b, "\na: %s\nb: %s", cmp.Or(d.textA, "no such event"), cmp.Or(d.textB, "no such event"))
 	writeCauses := func(side string, causes []*Event) {
 		for _, e := range causes {
-			fmt.Fprintf(&b, "\ncause in %s: #%d %s %s %s: %s", side, e.I, e.ID, e.Kind, e.Entity, e.Msg)
+			fmt.Fprintf(&b, "\ncause in %s: #%d %s %s %s: %s", side, e.Index, e.ID, e.Kind, e.Entity, e.Msg)
 		}
 	}
 	writeCauses("a", d.CausesA)
@@ -94,7 +94,7 @@ type comparison struct {
 
 // locate completes d with the events at which it occurred. One of them may be nil.
 func (c *comparison) locate(d *Divergence, a, b *Event) *Divergence {
-	d.Step, d.A, d.B = cmp.Or(a, b).ID, a, b
+	d.EventID, d.A, d.B = cmp.Or(a, b).ID, a, b
 	if a != nil {
 		d.textA, d.CausesA = c.a.Text(a), causesOf(c.a, a)
 	}
@@ -138,7 +138,7 @@ func (c *comparison) compareEvents(a, b *Event) *Divergence {
 		{"entity", a.Entity, b.Entity},
 		{"msg", a.Msg, b.Msg},
 		{"args", argValues(a.Args), argValues(b.Args)},
-		{"vtime_ms", a.VTimeMS, b.VTimeMS},
+		{"vtime_ms", a.TimeMS, b.TimeMS},
 		{"causes", causeValues(c.a, a), causeValues(c.b, b)},
 		{"reads", pathValues(a.Reads), pathValues(b.Reads)},
 	} {
@@ -153,7 +153,7 @@ func (c *comparison) compareEvents(a, b *Event) *Divergence {
 	if d := c.compareField("ids", idValues(a.IDs), idValues(b.IDs)); d != nil {
 		return d
 	}
-	return c.compareField("invariants", env.Strings(a.Invariants), env.Strings(b.Invariants))
+	return c.compareField("invariants", env.Strings(a.Violations), env.Strings(b.Violations))
 }
 
 func (c *comparison) compareField(name string, a, b any) *Divergence {

@@ -33,13 +33,13 @@ func (c *Cursor) Seek(index int) {
 }
 
 // Index returns the index of the last applied event, or -1.
-func (c *Cursor) At() int { return c.index }
+func (c *Cursor) Index() int { return c.index }
 
 // Doc returns the document at the cursor. Seek updates it in place.
 func (c *Cursor) Doc() *Document { return c.doc }
 
 // Event returns the last applied event, or nil.
-func (c *Cursor) Step() *Event {
+func (c *Cursor) Event() *Event {
 	if c.index < 0 {
 		return nil
 	}
@@ -48,14 +48,14 @@ func (c *Cursor) Step() *Event {
 
 // PriorState reads the state just before an event, given the document just after it. It backs the
 // "before" prefix of script expressions.
-type Past struct {
-	Doc  *Document
-	Step *Event
+type PriorState struct {
+	Doc   *Document
+	Event *Event
 }
 
 // Get is like Document.Get for the state before the event.
-func (p Past) Get(path ...string) any {
-	for _, diff := range p.Step.Diff {
+func (p PriorState) Get(path ...string) any {
+	for _, diff := range p.Event.Diff {
 		if slices.Equal(diff.Path, path) {
 			return diff.Before
 		}
@@ -64,16 +64,16 @@ func (p Past) Get(path ...string) any {
 }
 
 // Has is like Document.Has for the state before the event. It temporarily modifies the document.
-func (p Past) Has(path ...string) bool {
-	p.Doc.Revert(p.Step)
-	defer p.Doc.Apply(p.Step)
+func (p PriorState) Has(path ...string) bool {
+	p.Doc.Revert(p.Event)
+	defer p.Doc.Apply(p.Event)
 	return p.Doc.Has(path...)
 }
 
 // Count is like Document.Count for the state before the event. It temporarily modifies the
 // document.
-func (p Past) Count(path ...string) int {
-	p.Doc.Revert(p.Step)
-	defer p.Doc.Apply(p.Step)
+func (p PriorState) Count(path ...string) int {
+	p.Doc.Revert(p.Event)
+	defer p.Doc.Apply(p.Event)
 	return p.Doc.Count(path...)
 }

@@ -49,21 +49,21 @@ func TestCursorSeek(t *testing.T) {
 		assert.Equal(t, fresh.Leaves(), c.Doc().Leaves())
 	}
 	c.Seek(1000)
-	assert.Equal(t, 299, c.At())
+	assert.Equal(t, 299, c.Index())
 	assert.True(t, c.Doc().Equal(r.Doc()))
-	assert.Equal(t, tr.Events[299], c.Step())
+	assert.Equal(t, tr.Events[299], c.Event())
 }
 
 func TestPriorState(t *testing.T) {
 	r := sampleRecorder(0x10)
 	c := NewCursor(r.Trace(Trace{}))
 	c.Seek(3)
-	p := Past{c.Doc(), c.Step()}
+	p := PriorState{c.Doc(), c.Event()}
 	assert.Equal(t, `{"host":"b1","port":9092}`, p.Get("zk", "/brokers/ids/1", "data"))
 	assert.Nil(t, c.Doc().Get("zk", "/brokers/ids/1", "data"))
 	assert.Nil(t, p.Get("zxid"))
 	assert.Equal(t, "zxid:0x12", c.Doc().Get("zxid"))
 	assert.True(t, p.Has("zk", "/brokers/ids/1"))
 	assert.Equal(t, 2, p.Count("zk", "/brokers/ids/1"))
-	assert.Equal(t, r.Steps()[3].Hash, c.Doc().Hash(), "the document is restored")
+	assert.Equal(t, r.Events()[3].Hash, c.Doc().Hash(), "the document is restored")
 }

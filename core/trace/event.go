@@ -8,9 +8,9 @@ import (
 
 // Event is one entry in a trace: what happened, how it changed the state document, and its causes.
 type Event struct {
-	I          int    // position in the trace, from 0
+	Index      int    // position in the trace, from 0
 	ID         string // "THREAD#N", where N counts the thread's events from 1
-	VTimeMS    int64  // virtual time since the start of the run; real time in a live cluster
+	TimeMS     int64  // virtual time since the start of the run; real time in a live cluster
 	Thread     string // a thread ("0.controller"), ZooKeeper ("zk") or a channel ("0>1")
 	Kind       env.Kind
 	Entity     string      // the subject, such as "orders-0" or "/controller"
@@ -20,7 +20,7 @@ type Event struct {
 	Causes     []int      // indexes of earlier events; empty for a script command
 	Reads      []env.Path // the state that the event's decision was based on
 	IDs        env.IDs
-	Invariants []string // names of the invariants that are violated after the event
+	Violations []string // names of the invariants that are violated after the event
 	Hash       Hash     // hash of the state document after the event
 }
 
@@ -43,11 +43,11 @@ func (e *Event) Field(path ...string) (value any, rest []string) {
 	rest = path[1:]
 	switch path[0] {
 	case "i":
-		return int64(e.I), rest
+		return int64(e.Index), rest
 	case "id":
 		return e.ID, rest
 	case "vtime_ms":
-		return e.VTimeMS, rest
+		return e.TimeMS, rest
 	case "lane":
 		return e.Thread, rest
 	case "kind":
@@ -59,7 +59,7 @@ func (e *Event) Field(path ...string) (value any, rest []string) {
 	case "causes":
 		return env.Ints(e.Causes), rest
 	case "invariants":
-		return env.Strings(e.Invariants), rest
+		return env.Strings(e.Violations), rest
 	case "args":
 		if len(rest) > 0 {
 			return e.Arg(rest[0]), rest[1:]

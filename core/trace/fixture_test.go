@@ -41,8 +41,8 @@ func sampleRecorder(baseZxid int64) *Recorder {
 
 func sampleTrace(baseZxid int64) *Trace {
 	return sampleRecorder(baseZxid).Trace(Trace{
-		Core: "1.0", Setup: json.RawMessage(`{ "brokers": [1, 2] }`), Seed: 7, Script: "broker kill 1\n",
-		Msgs: map[string]env.Message{
+		Version: "1.0", Setup: json.RawMessage(`{ "brokers": [1, 2] }`), Seed: 7, Script: "broker kill 1\n",
+		Messages: map[string]env.Message{
 			"op.cluster": {}, "op.kill": {}, "session.expired": {}, "event.broker-change": {},
 			"zk.created": {Src: "sim.create", Kafka: "-"},
 			"ctx.dead": {

@@ -117,7 +117,7 @@ func (t *Trace) encode(initial []Diff, events []*Event) outputTrace {
 func (t *Trace) header(initial any) outputTrace {
 	out := outputTrace{
 		Schema:   new(schemaVersion),
-		Version:  t.Core,
+		Version:  t.Version,
 		Seed:     t.Seed,
 		Script:   t.Script,
 		Initial:  initial,
@@ -126,7 +126,7 @@ func (t *Trace) header(initial any) outputTrace {
 	if json.Valid(t.Setup) {
 		out.Setup = t.Setup
 	}
-	for id, message := range t.Msgs {
+	for id, message := range t.Messages {
 		out.Messages[id] = messageJSON{Source: message.Src, Kafka: message.Kafka, Article: message.Article}
 	}
 	return out
@@ -134,9 +134,9 @@ func (t *Trace) header(initial any) outputTrace {
 
 func (e *Event) encode() eventJSON {
 	return eventJSON{
-		Index:       e.I,
+		Index:       e.Index,
 		ID:          e.ID,
-		TimeMS:      &e.VTimeMS,
+		TimeMS:      &e.TimeMS,
 		Thread:      e.Thread,
 		Kind:        e.Kind,
 		Entity:      e.Entity,
@@ -145,7 +145,7 @@ func (e *Event) encode() eventJSON {
 		Causes:      e.Causes,
 		Reads:       e.Reads,
 		IDs:         idsJSON(e.IDs),
-		Violations:  e.Invariants,
+		Violations:  e.Violations,
 		Hash:        e.Hash.String(),
 	}
 }

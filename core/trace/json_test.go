@@ -37,7 +37,7 @@ func TestFormatsMatchGoldenFiles(t *testing.T) {
 			require.NoError(t, err)
 			assert.Equal(t, tr.Events, decoded.Events)
 			assert.Equal(t, string(tr.JSON()), string(decoded.JSON()))
-			assert.False(t, decoded.Torn)
+			assert.False(t, decoded.Truncated)
 		})
 	}
 }
@@ -49,7 +49,7 @@ func TestJSONPreservesValues(t *testing.T) {
 		env.Record{env.Arg("a", []any{false}), env.Arg("z", int64(1))}, "bad \xff"} {
 		r.Record(1, "l", nil, env.TraceEvent{Kind: env.ContextUpdate, Msg: "m", Changes: []env.Change{env.Set(v, "v")}})
 	}
-	tr := r.Trace(Trace{Msgs: map[string]env.Message{"m": {}}})
+	tr := r.Trace(Trace{Messages: map[string]env.Message{"m": {}}})
 	decoded, err := Read("x", tr.JSON())
 	require.NoError(t, err)
 	assert.Equal(t, tr.Events, decoded.Events)

@@ -26,7 +26,7 @@ func (t *Trace) Pack() []byte {
 	var previousMS int64
 	for i, event := range t.Events {
 		events[i] = packEvent(event, previousMS)
-		previousMS = event.VTimeMS
+		previousMS = event.TimeMS
 	}
 	initial := cmp.Or(t.Initial, NewDocument())
 	out := t.header(packTree(&initial.root))
@@ -54,17 +54,17 @@ type packedEventJSON struct {
 func packEvent(event *Event, previousMS int64) packedEventJSON {
 	packed := packedEventJSON{
 		Thread:      event.Thread,
-		ElapsedMS:   event.VTimeMS - previousMS,
+		ElapsedMS:   event.TimeMS - previousMS,
 		Kind:        event.Kind,
 		Entity:      event.Entity,
 		Description: descriptionJSON{Key: event.Msg, Args: event.Args},
 		Reads:       event.Reads,
 		IDs:         idsJSON(event.IDs),
-		Violations:  event.Invariants,
+		Violations:  event.Violations,
 		Hash:        event.Hash.String(),
 	}
 	for _, cause := range event.Causes {
-		packed.CauseOffsets = append(packed.CauseOffsets, event.I-cause)
+		packed.CauseOffsets = append(packed.CauseOffsets, event.Index-cause)
 	}
 	var previous env.Path
 	for _, diff := range event.Diff {
@@ -175,7 +175,7 @@ func (u *unpacker) readEvent(data []byte) (*Event, error) {
 		return nil, err
 	}
 	for _, offset := range packed.CauseOffsets {
-		event.Causes = append(event.Causes, event.I-offset)
+		event.Causes = append(event.Causes, event.Index-offset)
 	}
 	var previous env.Path
 	for i, entry := range packed.Diff {

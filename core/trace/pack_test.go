@@ -25,7 +25,7 @@ func TestPackPreservesValues(t *testing.T) {
 			env.Set("first", "v"), env.Set(v, "v"), env.Set(v, "w", "below"), env.Unset("w"),
 			env.Unset("initial", "leaf#3")}})
 	}
-	tr := r.Trace(Trace{Msgs: map[string]env.Message{"m": {}}})
+	tr := r.Trace(Trace{Messages: map[string]env.Message{"m": {}}})
 	decoded, err := Read("x", tr.Pack())
 	require.NoError(t, err)
 	assert.Equal(t, tr.Events, decoded.Events)

@@ -34,15 +34,15 @@ func read(data []byte) (*Trace, error) {
 		return nil, err
 	}
 	t := &Trace{
-		Core:    in.Version,
-		Setup:   in.Setup,
-		Seed:    in.Seed,
-		Script:  in.Script,
-		Initial: NewDocument(),
-		Msgs:    map[string]env.Message{},
+		Version:  in.Version,
+		Setup:    in.Setup,
+		Seed:     in.Seed,
+		Script:   in.Script,
+		Initial:  NewDocument(),
+		Messages: map[string]env.Message{},
 	}
 	for id, message := range in.Messages {
-		t.Msgs[id] = env.Message{Src: message.Source, Kafka: message.Kafka, Article: message.Article}
+		t.Messages[id] = env.Message{Src: message.Source, Kafka: message.Kafka, Article: message.Article}
 	}
 	if err := t.readInitial(in); err != nil {
 		return nil, fmt.Errorf("initial: %w", err)
@@ -165,7 +165,7 @@ func (t *Trace) readLines(data []byte, firstLine int) error {
 			continue
 		}
 		if i == len(lines)-1 && !json.Valid(line) {
-			t.Torn = true
+			t.Truncated = true
 			break
 		}
 		event, err := readEvent(line)
@@ -203,9 +203,9 @@ func (e *eventJSON) decode() (*Event, error) {
 		return nil, err
 	}
 	event := &Event{
-		I:          e.Index,
+		Index:      e.Index,
 		ID:         e.ID,
-		VTimeMS:    *e.TimeMS,
+		TimeMS:     *e.TimeMS,
 		Thread:     e.Thread,
 		Kind:       e.Kind,
 		Entity:     e.Entity,
@@ -214,7 +214,7 @@ func (e *eventJSON) decode() (*Event, error) {
 		Causes:     e.Causes,
 		Reads:      e.Reads,
 		IDs:        env.IDs(e.IDs),
-		Invariants: e.Violations,
+		Violations: e.Violations,
 		Hash:       hash,
 	}
 	for i, encoded := range e.Diff {
@@ -249,7 +249,7 @@ func (t *Trace) verifyFile(recordedHash *string) error {
 		if event.Msg == "" {
 			return fmt.Errorf("event %d (%s): field msg.key is missing", i, event.ID)
 		}
-		if _, ok := t.Msgs[event.Msg]; !ok {
+		if _, ok := t.Messages[event.Msg]; !ok {
 			return fmt.Errorf("event %d (%s): message %q is not declared in msgs", i, event.ID, event.Msg)
 		}
 	}

@@ -17,7 +17,7 @@ func TestReadToleratesTruncatedLineAndBOM(t *testing.T) {
 	for cut := 2; cut < 100; cut += 7 {
 		truncated, err := Read("t.jsonl", data[:len(data)-cut])
 		require.NoError(t, err)
-		assert.True(t, truncated.Torn)
+		assert.True(t, truncated.Truncated)
 		assert.Equal(t, tr.Events[:5], truncated.Events)
 	}
 	withBOM, err := Read("t.jsonl", append([]byte("\ufeff"), data...)) // byte order mark

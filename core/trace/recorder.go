@@ -19,7 +19,7 @@ type Recorder struct {
 	// Sink receives each completed event.
 	Sink func(event *Event)
 	// DiscardEvents drops events after passing them to Sink, for runs of unbounded length.
-	Forget bool
+	DiscardEvents bool
 
 	initial *Document
 	doc     *Document
@@ -48,7 +48,7 @@ func (r *Recorder) Begin(changes ...env.Change) {
 func (r *Recorder) Doc() *Document { return r.doc }
 
 // Events returns the events recorded so far, or nil if they are being discarded.
-func (r *Recorder) Steps() []*Event { return r.events }
+func (r *Recorder) Events() []*Event { return r.events }
 
 // Trace returns header completed with the initial state and the events recorded so far.
 func (r *Recorder) Trace(header Trace) *Trace {
@@ -72,39 +72,39 @@ func (r *Recorder) LastWriter(path ...string) (index int, ok bool) {
 func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.TraceEvent) int {
 	thread = cmp.Or(report.Thread, thread)
 	event := &Event{
-		I:       r.count,
-		ID:      r.ids.next(thread),
-		VTimeMS: timeMS,
-		Thread:  thread,
-		Kind:    report.Kind,
-		Entity:  report.Entity,
-		Msg:     report.Msg,
-		Args:    append([]env.Field(nil), report.Args...),
-		Causes:  r.allCauses(causes, report.Reads),
-		IDs:     report.IDs,
+		Index:  r.count,
+		ID:     r.ids.next(thread),
+		TimeMS: timeMS,
+		Thread: thread,
+		Kind:   report.Kind,
+		Entity: report.Entity,
+		Msg:    report.Msg,
+		Args:   append([]env.Field(nil), report.Args...),
+		Causes: r.allCauses(causes, report.Reads),
+		IDs:    report.IDs,
 	}
 	for _, path := range report.Reads {
 		event.Reads = append(event.Reads, slices.Clone(path))
 	}
 
-	r.doc.writer = event.I
+	r.doc.writer = event.Index
 	r.apply(event, report.Changes)
 	if r.Project != nil {
 		r.apply(event, r.Project(event, r.doc))
 	}
 	event.Hash = r.doc.Hash()
 	if r.Check != nil {
-		event.Invariants = r.Check(event, r.doc)
+		event.Violations = r.Check(event, r.doc)
 	}
 
 	r.count++
-	if !r.Forget {
+	if !r.DiscardEvents {
 		r.events = append(r.events, event)
 	}
 	if r.Sink != nil {
 		r.Sink(event)
 	}
-	return event.I
+	return event.Index
 }
 
 // allCauses returns the direct causes and then the last writers of reads, without duplicates.
@@ -136,9 +136,9 @@ func (r *Recorder) apply(event *Event, changes []env.Change) {
 
 // AddViolations adds violated invariants to the last event. It serves invariants that can only be
 // checked once the simulation is idle, which is not yet known when that event is recorded.
-func (r *Recorder) Violated(names ...string) {
+func (r *Recorder) AddViolations(names ...string) {
 	if len(r.events) > 0 && len(names) > 0 {
 		last := r.events[len(r.events)-1]
-		last.Invariants = slices.Concat(last.Invariants, names)
+		last.Violations = slices.Concat(last.Violations, names)
 	}
 }

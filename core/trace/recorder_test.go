@@ -33,7 +33,7 @@ func TestRecord(t *testing.T) {
 	})
 	assert.Equal(t, []int{0, 1, 2, 3}, []int{start, create, elect, remove})
 
-	events := r.Steps()
+	events := r.Events()
 	assert.Equal(t, []string{"admin#1", "zk#1", "0.controller#1", "zk#2"},
 		[]string{events[0].ID, events[1].ID, events[2].ID, events[3].ID})
 	assert.Equal(t, []int{0, 1}, events[2].Causes, "causes are deduplicated; /missing has no writer")
@@ -76,11 +76,11 @@ func TestHooksRunInOrder(t *testing.T) {
 		r.Record(0, "zk", nil,
 			env.TraceEvent{Kind: env.ZkCreate, Changes: []env.Change{env.Set("", "zk", name, "data")}})
 	}
-	assert.Equal(t, r.Steps(), received)
+	assert.Equal(t, r.Events(), received)
 	assert.Len(t, received[0].Diff, 2)
 	assert.Empty(t, received[1].Diff)
-	assert.Empty(t, received[1].Invariants)
-	assert.Equal(t, []string{"at-most-one-znode"}, received[2].Invariants)
+	assert.Empty(t, received[1].Violations)
+	assert.Equal(t, []string{"at-most-one-znode"}, received[2].Violations)
 	assert.Equal(t, Diff{env.NewPath("view", "znodes"), int64(1), int64(2)}, received[2].Diff[1])
 }
 

@@ -12,7 +12,7 @@ import (
 //	    ctx[0].epoch: none -> 1
 func (t *Trace) Text(event *Event) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "#%d %d ms %s %s", event.I, event.VTimeMS, event.ID, event.Kind)
+	fmt.Fprintf(&b, "#%d %d ms %s %s", event.Index, event.TimeMS, event.ID, event.Kind)
 	if event.Entity != "" {
 		b.WriteString(" " + event.Entity)
 	}
@@ -25,7 +25,7 @@ func (t *Trace) Text(event *Event) string {
 	if len(event.Causes) > 0 {
 		b.WriteString(" <- " + strings.Join(t.causeIDs(event), ", "))
 	}
-	for _, name := range event.Invariants {
+	for _, name := range event.Violations {
 		b.WriteString(" VIOLATED " + name)
 	}
 	for _, diff := range event.Diff {

@@ -9,14 +9,14 @@ import (
 
 // Trace is a recorded run: the inputs needed to reproduce it and the events that it produced.
 type Trace struct {
-	Core    string          // version of the simulator that recorded the trace
-	Setup   json.RawMessage // the setup script as a JSON string, or a recorder-specific object
-	Seed    int64
-	Script  string
-	Initial *Document              // state before the first event; nil means empty
-	Msgs    map[string]env.Message // source references, by message ID
-	Events  []*Event
-	Torn    bool // whether Read dropped an incomplete last line
+	Version   string          // version of the simulator that recorded the trace
+	Setup     json.RawMessage // the setup script as a JSON string, or a recorder-specific object
+	Seed      int64
+	Script    string
+	Initial   *Document              // state before the first event; nil means empty
+	Messages  map[string]env.Message // source references, by message ID
+	Events    []*Event
+	Truncated bool // whether Read dropped an incomplete last line
 }
 
 // Hash returns a fingerprint of the run, computed from the ID and hash of every event in order.
@@ -33,8 +33,8 @@ func (t *Trace) Hash() Hash {
 func (t *Trace) Verify() error {
 	doc, ids := NewCursor(t).Doc(), idSequence{}
 	for i, event := range t.Events {
-		if event.I != i {
-			return fmt.Errorf("event %d: index is %d (events are missing, duplicated or reordered)", i, event.I)
+		if event.Index != i {
+			return fmt.Errorf("event %d: index is %d (events are missing, duplicated or reordered)", i, event.Index)
 		}
 		if id := ids.next(event.Thread); event.ID != id {
 			return fmt.Errorf("event %d: ID is %s, want %s", i, event.ID, id)
@@ -48,11 +48,11 @@ func (t *Trace) Verify() error {
 
 // verifyEvent checks event while applying it to doc.
 func verifyEvent(event *Event, doc *Document) error {
-	if event.VTimeMS < 0 {
-		return fmt.Errorf("negative vtime_ms %d", event.VTimeMS)
+	if event.TimeMS < 0 {
+		return fmt.Errorf("negative vtime_ms %d", event.TimeMS)
 	}
 	for _, cause := range event.Causes {
-		if cause < 0 || cause >= event.I {
+		if cause < 0 || cause >= event.Index {
 			return fmt.Errorf("cause %d is not an earlier event", cause)
 		}
 	}

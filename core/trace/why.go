@@ -22,13 +22,13 @@ func Why(t *Trace, path env.Path, index int) []Link {
 	links := make([]Link, len(chain))
 	cursor := NewCursor(t)
 	for i, event := range slices.Backward(chain) { // oldest first, so the cursor only moves forward
-		cursor.Seek(event.I - 1)
-		links[i] = Link{Step: event, Facts: readFacts(t, event, cursor.Doc())}
+		cursor.Seek(event.Index - 1)
+		links[i] = Link{Event: event, Facts: readFacts(t, event, cursor.Doc())}
 	}
 	links[0].Path = path
 	for i := 1; i < len(links); i++ {
 		for _, fact := range links[i-1].Facts {
-			if fact.Writer == links[i].Step {
+			if fact.Writer == links[i].Event {
 				links[i].Path = fact.Path
 				break
 			}
@@ -43,28 +43,28 @@ func Why(t *Trace, path env.Path, index int) []Link {
 
 // Link is one event in the causal chain that Why returns.
 type Link struct {
-	Step *Event
+	Event *Event
 	// Path was written by this event and read by the previous link; in the first link it is the
 	// queried path. It is nil if the two are related only by program order or message delivery.
 	Path env.Path
 	// Facts holds up to five of the values that the event read.
 	Facts []Fact
 	// OmittedFacts is the number of further values that the event read.
-	More int
+	OmittedFacts int
 }
 
 // Fact is a value in the state document as an event read it.
 type Fact struct {
-	Path   env.Path
-	Value  any      // nil unless Path was a leaf
-	Below  []string // names of the children, if Path was a subtree
-	Writer *Event   // the event that last changed Path, or nil
+	Path     env.Path
+	Value    any      // nil unless Path was a leaf
+	Children []string // names of the children, if Path was a subtree
+	Writer   *Event   // the event that last changed Path, or nil
 }
 
 // Text formats the fact, as in "ctx[0].epoch = 1" or "ctx[0].liveBrokerEpochs: 0, 1, 2".
 func (f Fact) Text() string {
-	if len(f.Below) > 0 {
-		return PathText(f.Path) + ": " + strings.Join(f.Below, ", ")
+	if len(f.Children) > 0 {
+		return PathText(f.Path) + ": " + strings.Join(f.Children, ", ")
 	}
 	return PathText(f.Path) + " = " + ValueText(f.Value)
 }
@@ -77,20 +77,20 @@ const (
 // causalChain returns a shortest path along causes from start to the most recent script command
 // among its ancestors or, if there is no such command, to the most recent ancestor without causes.
 func causalChain(t *Trace, start *Event) []*Event {
-	effectOf := map[int]int{start.I: noEvent} // the breadth-first search tree
+	effectOf := map[int]int{start.Index: noEvent} // the breadth-first search tree
 	root, command := noEvent, noEvent
-	for queue := []int{start.I}; len(queue) > 0; queue = queue[1:] {
+	for queue := []int{start.Index}; len(queue) > 0; queue = queue[1:] {
 		event := t.Events[queue[0]]
 		if len(event.Causes) == 0 {
-			root = max(root, event.I)
+			root = max(root, event.Index)
 			if event.Thread == commandThread {
-				command = max(command, event.I)
+				command = max(command, event.Index)
 			}
 		}
 		// Among paths of equal length, prefer the one through more recent events.
 		for _, cause := range slices.Backward(slices.Sorted(slices.Values(event.Causes))) {
 			if _, seen := effectOf[cause]; !seen {
-				effectOf[cause] = event.I
+				effectOf[cause] = event.Index
 				queue = append(queue, cause)
 			}
 		}
@@ -110,16 +110,16 @@ func causalChain(t *Trace, start *Event) []*Event {
 // between. It keeps both ends, links at which the chain changes threads, links that wrote something
 // a kept link read, and links that concern the queried path or entity.
 func relevantLinks(links []Link) []Link {
-	queried, entity := links[0].Path, links[0].Step.Entity
+	queried, entity := links[0].Path, links[0].Event.Entity
 	kept := []Link{links[0]}
 	for i := 1; i < len(links); i++ {
-		link, previous := links[i], links[i-1].Step
-		if kept[len(kept)-1].Step != previous {
+		link, previous := links[i], links[i-1].Event
+		if kept[len(kept)-1].Event != previous {
 			link.Path = nil // its reader was dropped
 		}
-		thread := link.Step.Thread
-		atBoundary := i == len(links)-1 || thread != previous.Thread || thread != links[i+1].Step.Thread
-		if atBoundary || link.Path != nil || link.Step.concerns(queried, entity) {
+		thread := link.Event.Thread
+		atBoundary := i == len(links)-1 || thread != previous.Thread || thread != links[i+1].Event.Thread
+		if atBoundary || link.Path != nil || link.Event.concerns(queried, entity) {
 			kept = append(kept, link)
 		}
 	}
@@ -143,7 +143,7 @@ func (l *Link) limitFacts(queried env.Path) {
 	if len(l.Facts) == 0 || len(l.Facts) > maxFacts {
 		l.Facts = all[:maxFacts]
 	}
-	l.More = len(all) - len(l.Facts)
+	l.OmittedFacts = len(all) - len(l.Facts)
 }
 
 // readFacts looks up the paths that event read in the document as it was before the event.
@@ -151,10 +151,10 @@ func readFacts(t *Trace, event *Event, before *Document) []Fact {
 	var facts []Fact
 	for _, path := range event.Reads {
 		facts = append(facts, Fact{
-			Path:   path,
-			Value:  before.Get(path...),
-			Below:  before.Names(path...),
-			Writer: lastWriter(t, path, event.I-1),
+			Path:     path,
+			Value:    before.Get(path...),
+			Children: before.Names(path...),
+			Writer:   lastWriter(t, path, event.Index-1),
 		})
 	}
 	return facts

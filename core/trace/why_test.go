@@ -14,7 +14,7 @@ func TestWhy(t *testing.T) {
 	links := Why(tr, env.NewPath("ctx", "0", "dead"), 5)
 	var ids []string
 	for _, l := range links {
-		ids = append(ids, l.Step.ID+" "+PathText(l.Path))
+		ids = append(ids, l.Event.ID+" "+PathText(l.Path))
 	}
 	assert.Equal(t, []string{"0.controller#2 ctx[0].dead", "zk#2 zk[/brokers/ids/1].data", "op#2 "}, ids,
 		"the chain ends at the most recent root cause")
@@ -30,8 +30,8 @@ func TestWhy(t *testing.T) {
 	assert.Equal(t, `zk[/brokers/ids/1]: czxid, data`, links[1].Facts[0].Text(), "a subtree lists its children")
 
 	links = Why(tr, env.NewPath("zk", "/brokers/ids/1", "data", "host"), 2)
-	assert.Equal(t, "zk#1", links[0].Step.ID, "the path may extend into a leaf")
-	assert.Equal(t, "op#1", links[1].Step.ID)
+	assert.Equal(t, "zk#1", links[0].Event.ID, "the path may extend into a leaf")
+	assert.Equal(t, "op#1", links[1].Event.ID)
 	assert.Empty(t, Why(tr, env.NewPath("ctx", "0", "dead"), 4))
 	assert.Empty(t, Why(tr, env.NewPath("nothing"), 99))
 }
@@ -64,12 +64,12 @@ func TestWhyOmitsUnrelatedEventsAndFacts(t *testing.T) {
 	links := Why(r.Trace(Trace{}), env.NewPath("ctx", "0", "live", "1"), 5)
 	var ids []string
 	for _, l := range links {
-		ids = append(ids, l.Step.ID)
+		ids = append(ids, l.Event.ID)
 	}
 	assert.Equal(t, []string{"0.controller#5", "0.controller#2", "0.controller#1", "admin#1"}, ids)
 	facts := links[1].Facts
 	assert.Equal(t, []env.Path{env.NewPath("zk", "/brokers/ids/1", "czxid"), env.NewPath("ctx", "0", "live", "1")},
 		[]env.Path{facts[0].Path, facts[1].Path})
 	assert.Len(t, facts, 2)
-	assert.Equal(t, 7, links[1].More)
+	assert.Equal(t, 7, links[1].OmittedFacts)
 }

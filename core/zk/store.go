@@ -28,7 +28,7 @@ type Store interface {
 
 // ContainerCheckIntervalMS is the default of znode.container.checkIntervalMs, the interval at which
 // a server deletes emptied containers and expired TTL znodes.
-const CheckContainersEveryMS = 60_000
+const ContainerCheckIntervalMS = 60_000
 
 // ContainerChecker is implemented by stores that have no clock and rely on the caller to trigger
 // ContainerManager.checkContainers.
@@ -60,38 +60,38 @@ type Watch struct {
 
 // Effects describes the changes that one call to a Store caused, in server order.
 type Effects struct {
-	Zxid    int64     // 0 if no transaction was committed
-	Nodes   []Node    // znodes that changed
-	Fired   []Fired   // notifications, in the order they are sent
-	Armed   []ArmedAt // watches set that the session did not already hold
-	Dropped []ArmedAt // watches removed without a notification
+	Zxid    int64          // 0 if no transaction was committed
+	Nodes   []Node         // znodes that changed
+	Fired   []Notification // notifications, in the order they are sent
+	Added   []SessionWatch // watches set that the session did not already hold
+	Dropped []SessionWatch // watches removed without a notification
 }
 
 // Node is the state of a znode after a transaction changed or deleted it.
 type Node struct {
-	Path string
-	Gone bool
-	Data []byte
-	Stat Stat
+	Path    string
+	Deleted bool
+	Data    []byte
+	Stat    Stat
 }
 
 // Notification is a watch event addressed to one session. Kinds lists the watches that it consumed;
 // a deletion can consume both a data watch and a child watch.
-type Fired struct {
+type Notification struct {
 	Session SessionID
 	Event   Event
 	Kinds   []WatchKind
 }
 
 // SessionWatch is a watch as the server tracks it.
-type ArmedAt struct {
+type SessionWatch struct {
 	Session SessionID
 	Path    string
 	Kind    WatchKind
 }
 
 // SnapshotLoader is implemented by stores that can start from an existing tree.
-type Planter interface {
+type SnapshotLoader interface {
 	// LoadSnapshot adds nodes to a store that has no transactions yet. Parents must precede their
 	// children; the root is optional. Each ephemeral owner becomes a disconnected session with its
 	// original ID.

@@ -73,7 +73,7 @@ type Op struct {
 
 // PrimaryPath returns the path that best describes the request. For a multi this is the path of the
 // last operation, because the first is usually the controller epoch check.
-func (op Op) Subject() string {
+func (op Op) PrimaryPath() string {
 	if op.Kind == Multi && len(op.Ops) > 0 {
 		return op.Ops[len(op.Ops)-1].Path
 	}

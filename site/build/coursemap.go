@@ -97,11 +97,11 @@ func (b *builder) summarize(l *tracedLesson, lang string) lessonSummary {
 		Steps:   len(l.steps),
 	}
 	for _, step := range l.steps {
-		if step.Ask != nil {
+		if step.Question != nil {
 			summary.Questions++
 		}
 	}
-	for _, id := range l.Needs {
+	for _, id := range l.Prerequisites {
 		if other, err := b.findLesson(id); err == nil {
 			summary.Prerequisites = append(summary.Prerequisites,
 				prerequisite{Number: other.number, Title: other.Texts[lang].Title})

@@ -53,7 +53,7 @@ type handoutAnswer struct {
 func (b *builder) writeHandout(l *tracedLesson, lang string, doc lessonJSON) error {
 	data := handout{lessonSummary: b.summarize(l, lang), Exercise: newHandoutExercise(l, lang)}
 	if recap := doc.Recap; recap != nil {
-		data.Recap = &handoutRecap{Points: recap.Points[:], Kafka39: recap.Last, KRaft: recap.KRaft}
+		data.Recap = &handoutRecap{Points: recap.Points[:], Kafka39: recap.Kafka39, KRaft: recap.KRaft}
 	}
 	for _, section := range doc.Sections {
 		data.Sections = append(data.Sections, handoutSection{Title: section.Title})
@@ -98,7 +98,7 @@ func newHandoutStep(step tracedStep, text stepJSON) handoutStep {
 		stepJSON:   text,
 		Number:     step.number,
 		Href:       step.href(),
-		TimeMS:     event.VTimeMS,
+		TimeMS:     event.TimeMS,
 		Thread:     event.Thread,
 		Changes:    changeRows(event),
 		GoFunction: message.Src,

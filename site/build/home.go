@@ -134,7 +134,7 @@ func leadershipChanges(t *trace.Trace) (map[int64][]leadership, error) {
 			Role:       brokerRole(cursor, leader),
 		}
 		if current != previous {
-			changes[event.VTimeMS] = append(changes[event.VTimeMS], current)
+			changes[event.TimeMS] = append(changes[event.TimeMS], current)
 			previous = current
 		}
 	}

@@ -111,7 +111,7 @@ func readInvariants(site, lang string) ([]invariantJSON, error) {
 	}
 	var all []invariantJSON
 	for _, invariant := range sim.Invariants() {
-		sentence := invariant.Sentence
+		sentence := invariant.Description
 		if lang != "en" {
 			if sentence = translations[invariant.Name]; sentence == "" {
 				return nil, fmt.Errorf("%s: missing translation of %q", file, invariant.Name)

@@ -115,23 +115,23 @@ func (l *tracedLesson) localize(lang string, sentences map[string]string) lesson
 		}
 	}
 	sectionIndex := map[string]int{}
-	for i, s := range l.Acts {
+	for i, s := range l.Sections {
 		sectionIndex[s.ID] = i
-		doc.Sections = append(doc.Sections, sectionJSON{Title: text.Acts[s.ID], Charts: s.Charts})
+		doc.Sections = append(doc.Sections, sectionJSON{Title: text.Sections[s.ID], Charts: s.Charts})
 	}
 	for _, file := range l.traceFiles {
 		doc.Runs = append(doc.Runs, runJSON{TraceFile: path.Base(file)})
 	}
 	for _, step := range l.steps {
-		stepText := text.Stops[step.ID]
+		stepText := text.Steps[step.ID]
 		doc.Steps = append(doc.Steps, stepJSON{
 			ID:       step.ID,
 			Run:      step.runIndex,
-			Section:  sectionIndex[step.Act],
+			Section:  sectionIndex[step.Section],
 			Event:    step.eventIndex,
 			Title:    stepText.Title,
 			Headline: stepText.Headline,
-			Sentence: stepText.Sentence,
+			Sentence: stepText.Explanation,
 			Method:   step.Method,
 			Focus:    step.Focus,
 			Question: step.question(lang),
@@ -142,24 +142,24 @@ func (l *tracedLesson) localize(lang string, sentences map[string]string) lesson
 
 // question returns the step's question in one language, or nil if it has none.
 func (s tracedStep) question(lang string) *questionJSON {
-	if s.Ask == nil {
+	if s.Question == nil {
 		return nil
 	}
 	q := &questionJSON{
-		Kind:   s.Ask.Kind,
-		Text:   s.lesson.Texts[lang].Stops[s.ID].Question,
-		States: s.Ask.States(),
-		Listed: s.Ask.Listed(),
+		Kind:   s.Question.Kind,
+		Text:   s.lesson.Texts[lang].Steps[s.ID].Question,
+		States: s.Question.States(),
+		Listed: s.Question.Listed(),
 	}
 	if q.Kind == "order" {
-		q.Order = s.Ask.Right
+		q.Order = s.Question.Correct
 	}
 	for _, option := range s.lesson.Options(s.Step, lang) {
 		q.Options = append(q.Options, optionJSON{
 			ID:          option.ID,
 			Text:        option.Text,
-			Explanation: option.Why,
-			Correct:     slices.Contains(s.Ask.Right, option.ID),
+			Explanation: option.Feedback,
+			Correct:     slices.Contains(s.Question.Correct, option.ID),
 		})
 	}
 	return q

@@ -63,7 +63,7 @@ func traceLesson(l *lesson.Lesson, out *siteFolder) (*tracedLesson, error) {
 		if err != nil {
 			return nil, err
 		}
-		for i, step := range run.Stops {
+		for i, step := range run.Steps {
 			traced.steps = append(traced.steps, tracedStep{
 				Step:       step,
 				lesson:     traced,
@@ -74,7 +74,7 @@ func traceLesson(l *lesson.Lesson, out *siteFolder) (*tracedLesson, error) {
 			})
 		}
 		for _, event := range t.Events {
-			traced.messages[event.Msg] = t.Msgs[event.Msg]
+			traced.messages[event.Msg] = t.Messages[event.Msg]
 		}
 		traced.traces[run.ID] = t
 		traced.traceFiles = append(traced.traceFiles, out.hashed(l.ID+"-"+run.ID+".json", t.Pack()))

@@ -64,7 +64,7 @@ func (s *siteFolder) compress() {
 		writer, _ := gzip.NewWriterLevel(&gz, gzip.BestCompression)
 		writer.Write(data)
 		writer.Close()
-		for ext, compressed := range map[string][]byte{".gz": gz.Bytes(), ".br": serve.Pack(data)} {
+		for ext, compressed := range map[string][]byte{".gz": gz.Bytes(), ".br": serve.Brotli(data)} {
 			if len(compressed) < len(data) && s.err == nil {
 				s.err = os.WriteFile(file+ext, compressed, 0o644)
 			}

@@ -127,7 +127,7 @@ func writePages(s *siteFolder, a *assets, o options) error {
 }
 
 func (b *builder) writeLanguage(lang string) error {
-	sentences, err := lessons.Sentences(lang)
+	sentences, err := lessons.MessageTemplates(lang)
 	if err != nil {
 		return err
 	}

@@ -26,20 +26,20 @@ type practiceOption struct {
 func practiceQuestions(l *lesson.Lesson, lang string) map[string]practiceQuestion {
 	questions := map[string]practiceQuestion{}
 	for _, step := range l.Steps() {
-		if step.Ask == nil || step.Ask.Again == nil {
+		if step.Question == nil || step.Question.Practice == nil {
 			continue
 		}
-		variant := step.Ask.Again
+		variant := step.Question.Practice
 		q := practiceQuestion{
 			Exercise: string(toJSON(variant.Exercise(l.ID + "/" + step.ID))),
-			Kind:     variant.KindFor(step.Ask),
-			Question: l.Texts[lang].Stops[step.ID].Again.Question,
+			Kind:     variant.KindFor(step.Question),
+			Question: l.Texts[lang].Steps[step.ID].Practice.Question,
 			Value:    variant.Value,
 			At:       variant.At,
 		}
 		for _, o := range l.PracticeOptions(step, lang) {
 			q.Options = append(q.Options,
-				practiceOption{ID: o.ID, Condition: o.Key, Text: o.Text, Explanation: o.Why})
+				practiceOption{ID: o.ID, Condition: o.Key, Text: o.Text, Explanation: o.Feedback})
 		}
 		questions[step.ID] = q
 	}

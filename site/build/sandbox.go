@@ -42,7 +42,7 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 		p.About = b.catalogs[lang]["sandbox.preset."+p.ID+".about"]
 	}
 	for _, invariant := range sim.Invariants() {
-		data.Invariants = append(data.Invariants, sandboxInvariant{invariant.Name, invariant.Sentence})
+		data.Invariants = append(data.Invariants, sandboxInvariant{invariant.Name, invariant.Description})
 	}
 	return data, nil
 }

@@ -43,7 +43,7 @@ func (b *builder) findStep(ref string) (tracedStep, error) {
 
 func (s tracedStep) event() *trace.Event { return s.trace.Events[s.eventIndex] }
 
-func (s tracedStep) message() env.Message { return s.trace.Msgs[s.event().Msg] }
+func (s tracedStep) message() env.Message { return s.trace.Messages[s.event().Msg] }
 
 // href returns the URL of the step, relative to the language root. It includes the state hash,
 // which lets the page detect a link made for another version of the lesson.
@@ -54,7 +54,7 @@ func (s tracedStep) href() string {
 func (s tracedStep) link(lang string) stepLink {
 	return stepLink{
 		Href:   s.href(),
-		Text:   s.lesson.Texts[lang].Stops[s.ID].Title,
+		Text:   s.lesson.Texts[lang].Steps[s.ID].Title,
 		Lesson: s.lesson.number,
 		Number: s.number,
 	}

@@ -30,7 +30,7 @@ func TestClassPlanExperiments(t *testing.T) {
 				}
 				expr, err := script.ParseExpr(e.Expect)
 				require.NoError(t, err)
-				require.True(t, expr.True(&script.Moment{Now: run.Doc()}), e.Expect)
+				require.True(t, expr.True(&script.Scope{Now: run.Doc()}), e.Expect)
 			})
 		}
 	}

@@ -137,7 +137,7 @@ func TestFrontEndFindsSameCauses(t *testing.T) {
 				}
 				chain := []int{}
 				for _, link := range trace.Why(tr, change.Path, i) {
-					chain = append(chain, link.Step.I)
+					chain = append(chain, link.Event.Index)
 				}
 				queries = append(queries, [2]any{change.Path, i})
 				chains = append(chains, chain)

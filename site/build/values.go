@@ -21,8 +21,8 @@ const absentValue = "∅"
 
 // eval evaluates a script expression at the cursor's position in a trace.
 func eval(expr *script.Expr, c *trace.Cursor) any {
-	before := trace.Past{Doc: c.Doc(), Step: c.Step()}
-	return expr.Eval(&script.Moment{Now: c.Doc(), Before: before, Step: c.Step()})
+	before := trace.PriorState{Doc: c.Doc(), Event: c.Event()}
+	return expr.Eval(&script.Scope{Now: c.Doc(), Before: before, Event: c.Event()})
 }
 
 // formatValue formats a value from the state document, such as "isr [1,0] · leader 1".

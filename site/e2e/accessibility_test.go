@@ -134,16 +134,16 @@ func TestCompleteLessonByKeyboard(t *testing.T) {
 		if n > 0 {
 			p.typeKeys(kb.ArrowRight)
 		}
-		if step.Ask != nil {
+		if step.Question != nil {
 			p.waitFor("form.question-card")
-			p.answerByKeyboard(step.Ask.Right[0])
+			p.answerByKeyboard(step.Question.Correct[0])
 		}
 		p.waitForHeadline("10-bounce", step.ID, "en")
 		require.Contains(t,
 			eval[string](p, "document.querySelector('.caption p').innerText.replace(/\\s+/g, ' ')"),
-			renderedText(text.Stops[step.ID].Sentence), step.ID)
+			renderedText(text.Steps[step.ID].Explanation), step.ID)
 		// The side-by-side branch view has no room for feedback.
-		if step.Ask != nil && p.count(".comparison-side") == 0 {
+		if step.Question != nil && p.count(".comparison-side") == 0 {
 			require.Equal(t, 1, p.count(".question-card.feedback .choice.good"), step.ID)
 			require.Zero(t, p.count(".question-card.feedback .choice.bad"), step.ID)
 		}

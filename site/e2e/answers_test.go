@@ -24,7 +24,7 @@ func openQuestion(t *testing.T, lessonID, stepID string, options pageOptions) *p
 	if options.viewport.width > 700 && options.viewport.width <= 1180 {
 		p.click(".sidebar-handle .primary")
 	}
-	question := strings.ReplaceAll(l.Texts["en"].Stops[stepID].Question, "`", "")
+	question := strings.ReplaceAll(l.Texts["en"].Steps[stepID].Question, "`", "")
 	p.waitForText("form.question-card legend", question)
 	p.waitFor("form.question-card [name=choice]")
 	return p
@@ -44,8 +44,8 @@ func (p *page) requireFeedback(lessonID, stepID, saved string, correct bool) {
 	require.Equal(p.t, 1, p.count(".outline .current .question-marker."+mark+""))
 	pageText := eval[string](p,
 		"document.querySelector('.question-card.feedback').textContent.replace(/\\s+/g, ' ')")
-	for _, option := range loadLesson(p.t, lessonID).Texts["en"].Stops[stepID].Choices {
-		require.Contains(p.t, pageText, strings.ReplaceAll(option.Why, "`", ""), "every option must be explained")
+	for _, option := range loadLesson(p.t, lessonID).Texts["en"].Steps[stepID].Choices {
+		require.Contains(p.t, pageText, strings.ReplaceAll(option.Feedback, "`", ""), "every option must be explained")
 	}
 }
 
@@ -149,24 +149,24 @@ func TestEveryOptionGetsItsFeedback(t *testing.T) {
 			p.waitForTraces(l)
 			skipped := map[string]string{}
 			for i, step := range l.Steps() {
-				if step.Ask == nil {
+				if step.Question == nil {
 					continue
 				}
-				correct := step.Ask.Right[0]
-				if step.Ask.Kind == "multi" || step.Ask.Kind == "order" {
-					correct = strings.Join(step.Ask.Right, ",")
+				correct := step.Question.Correct[0]
+				if step.Question.Kind == "multi" || step.Question.Kind == "order" {
+					correct = strings.Join(step.Question.Correct, ",")
 				}
 				submit := func(answer string) feedback {
-					return eval[feedback](p, fmt.Sprintf("e2e.submitAnswer(%q, %d, %q, %s)", step.Ask.Kind,
+					return eval[feedback](p, fmt.Sprintf("e2e.submitAnswer(%q, %d, %q, %s)", step.Question.Kind,
 						i+1, answer, mustJSON(t, skipped)))
 				}
 				got := submit(correct)
 				require.Empty(t, got.Incorrect, "%s: correct answer %s", step.ID, correct)
 				require.NotEmpty(t, got.Correct, step.ID)
-				for _, option := range l.Texts["en"].Stops[step.ID].Choices {
-					if step.Ask.Kind != "order" && !slices.Contains(step.Ask.Right, option.ID) {
+				for _, option := range l.Texts["en"].Steps[step.ID].Choices {
+					if step.Question.Kind != "order" && !slices.Contains(step.Question.Correct, option.ID) {
 						require.Contains(t, renderedText(submit(option.ID).Incorrect),
-							renderedText(option.Why), "%s: option %s", step.ID, option.ID)
+							renderedText(option.Feedback), "%s: option %s", step.ID, option.ID)
 					}
 				}
 				skipped[step.ID] = ""

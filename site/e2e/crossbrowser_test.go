@@ -97,6 +97,6 @@ func runSmokeTest(t *testing.T, name string, command func(program, url string) *
 	require.Len(t, result.Headlines, len(l.Steps()))
 	for i, step := range l.Steps() {
 		require.Contains(t, result.Headlines[i],
-			renderedText(l.Texts["en"].Stops[step.ID].Headline), step.ID)
+			renderedText(l.Texts["en"].Steps[step.ID].Headline), step.ID)
 	}
 }

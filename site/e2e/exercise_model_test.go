@@ -160,7 +160,7 @@ func (m *exerciseModel) verify(tab *exerciseTab, submit bool) {
 	if line == "" {
 		return
 	}
-	s, err := exercise.Read([]byte(line))
+	s, err := exercise.ParseSubmission([]byte(line))
 	require.NoError(t, err)
 	want, got := map[string]string{}, map[string]string{}
 	for key, value := range m.saved {
@@ -168,18 +168,18 @@ func (m *exerciseModel) verify(tab *exerciseTab, submit bool) {
 			want[field] = value
 		}
 	}
-	for group, fields := range map[string]map[string]string{"ops.": s.Ops, "answers.": s.Answers} {
+	for group, fields := range map[string]map[string]string{"ops.": s.Commands, "answers.": s.Answers} {
 		for field, value := range fields {
 			got[group+field] = value
 		}
 	}
 	require.Equal(t, want, got)
-	require.Equal(t, tab.name, s.Who)
+	require.Equal(t, tab.name, s.Student)
 	report, err := m.exercises[tab.id()].Grade(s, tab.class,
 		func() zk.Store { return zkmem.New(zkmem.Options{}) })
 	require.NoError(t, err)
 	require.Empty(t, report.Notes)
-	require.Equal(t, fmt.Sprintf("%d of %d points", report.Points, report.Of), tab.text(".submission h3"))
+	require.Equal(t, fmt.Sprintf("%d of %d points", report.Points, report.MaxPoints), tab.text(".submission h3"))
 }
 
 // TestExerciseInterleaving mixes working, switching, reloading and Back in two tabs.

@@ -54,7 +54,7 @@ func (p *page) submission() *exercise.Submission {
 	p.t.Helper()
 	p.click(submitButton + ":enabled")
 	p.waitUntil("controllerscopePage.ready() && document.querySelector('.submission') !== null")
-	s, err := exercise.Read([]byte(eval[string](p,
+	s, err := exercise.ParseSubmission([]byte(eval[string](p,
 		"document.querySelector('.submission textarea').value")))
 	require.NoError(p.t, err)
 	return s
@@ -74,11 +74,11 @@ func TestExerciseSwitchKeepsCommands(t *testing.T) {
 		document.querySelector('.command input').dispatchEvent(new ClipboardEvent('paste', {clipboardData}));
 		location.hash = 'E3'`)
 	p.waitForExercise("E3")
-	require.Empty(t, p.submission().Ops)
+	require.Empty(t, p.submission().Commands)
 	p.execute("location.hash = 'E10'")
 	p.waitForExercise("E10")
 	p.waitForCount(".criteria .good", 3)
-	require.Equal(t, 4, strings.Count(p.submission().Ops["drive"], "until idle"))
+	require.Equal(t, 4, strings.Count(p.submission().Commands["drive"], "until idle"))
 	p.requireNoErrors()
 }
 
@@ -106,7 +106,7 @@ func TestExerciseFailedRestoreKeepsSavedWork(t *testing.T) {
 	p.selectPart(1)
 	p.click(".criteria input[value=dead]")
 	p.selectPart(0)
-	require.Equal(t, saved, p.submission().Ops["drive"])
+	require.Equal(t, saved, p.submission().Commands["drive"])
 	require.Equal(t, saved, eval[string](p, item))
 
 	p.click(".restore-error button:last-of-type")
@@ -124,7 +124,7 @@ func TestExerciseStaleTabDoesNotOverwrite(t *testing.T) {
 	p.tryCommand("hold 1")
 	p.waitForScript("hold 0\n")
 	p.waitForText(".notice", "another tab")
-	require.Equal(t, "hold 0\n", p.submission().Ops["drive"])
+	require.Equal(t, "hold 0\n", p.submission().Commands["drive"])
 }
 
 func TestExerciseWithFullStorage(t *testing.T) {
@@ -137,7 +137,7 @@ func TestExerciseWithFullStorage(t *testing.T) {
 		p.waitForExercise(id)
 	}
 	require.Contains(t, p.text(".goal"), "could not save")
-	require.Equal(t, "hold 0\nuntil idle\n", p.submission().Ops["drive"])
+	require.Equal(t, "hold 0\nuntil idle\n", p.submission().Commands["drive"])
 	p.requireNoErrors()
 }
 
@@ -155,6 +155,6 @@ func TestExerciseRejectsCommandInsideGivenScript(t *testing.T) {
 	p.openExercise("exercises/", "alice", "fall", "E3")
 	p.press("ArrowLeft")
 	p.tryCommand("until idle")
-	require.Empty(t, p.submission().Ops)
+	require.Empty(t, p.submission().Commands)
 	p.waitForText(".notice", "Go to step")
 }

@@ -100,7 +100,7 @@ func TestSolveAndSubmitExercise(t *testing.T) {
 	p.click(".criteria .form-field .box")
 	p.click(".goal .button-row .box:last-of-type")
 	p.waitFor(".submission textarea")
-	h, err := exercise.Read([]byte(eval[string](p,
+	h, err := exercise.ParseSubmission([]byte(eval[string](p,
 		"document.querySelector('.submission textarea').value")))
 	require.NoError(t, err)
 	r, err := e.Grade(h, "class", func() zk.Store { return zkmem.New(zkmem.Options{}) })

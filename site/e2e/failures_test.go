@@ -60,9 +60,9 @@ func TestCompleteLessonWithoutEngine(t *testing.T) {
 		if n > 0 {
 			p.press("ArrowRight")
 		}
-		if step.Ask != nil {
+		if step.Question != nil {
 			p.waitFor("form.question-card")
-			p.click("form.question-card input[value=" + step.Ask.Right[0] + "]")
+			p.click("form.question-card input[value=" + step.Question.Correct[0] + "]")
 			p.click("form.question-card .primary")
 		}
 		p.waitForHeadline("10-bounce", step.ID, "en")

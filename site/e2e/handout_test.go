@@ -28,13 +28,13 @@ func TestHandoutIsCompleteAndKeyboardOperable(t *testing.T) {
 			where := fmt.Sprintf("%s, step %d (%s)", lang, n+1, step.ID)
 			pageText := eval[string](p,
 				fmt.Sprintf("document.querySelector('#s%d').textContent.replace(/\\s+/g, ' ')", n+1))
-			stepText := l.Texts[lang].Stops[step.ID]
-			for _, part := range []string{stepText.Headline, stepText.Sentence, stepText.Question} {
+			stepText := l.Texts[lang].Steps[step.ID]
+			for _, part := range []string{stepText.Headline, stepText.Explanation, stepText.Question} {
 				require.Contains(t, pageText, renderedText(part), where)
 			}
 			for _, c := range stepText.Choices {
 				require.Contains(t, pageText, c.Text, where)
-				require.Contains(t, pageText, c.Why, where)
+				require.Contains(t, pageText, c.Feedback, where)
 			}
 			require.Regexp(t, `t = \d+ ms`, pageText, where)
 		}
@@ -61,13 +61,13 @@ func TestLessonRedirectsToHandoutWithoutScripts(t *testing.T) {
 		l := loadLesson(t, "10-bounce")
 		text := eval[string](p, "document.body.textContent")
 		for _, s := range l.Steps() {
-			stepText := l.Texts[lang].Stops[s.ID]
+			stepText := l.Texts[lang].Steps[s.ID]
 			require.Contains(t, text, stripMarkdown(stepText.Headline))
-			require.Contains(t, text, stripMarkdown(stepText.Sentence))
-			if s.Ask != nil {
+			require.Contains(t, text, stripMarkdown(stepText.Explanation))
+			if s.Question != nil {
 				require.Contains(t, text, stripMarkdown(stepText.Question))
 				for _, c := range stepText.Choices {
-					require.Contains(t, text, stripMarkdown(c.Why))
+					require.Contains(t, text, stripMarkdown(c.Feedback))
 				}
 			}
 		}

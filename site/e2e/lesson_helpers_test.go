@@ -50,7 +50,7 @@ func (p *page) skipQuestions(lessonID string) {
 	p.t.Helper()
 	answers := map[string]string{}
 	for _, step := range loadLesson(p.t, lessonID).Steps() {
-		if step.Ask != nil {
+		if step.Question != nil {
 			answers[step.ID] = ""
 		}
 	}
@@ -81,7 +81,7 @@ func (p *page) waitForTraces(l *lesson.Lesson) {
 
 func (p *page) waitForHeadline(lessonID, stepID, lang string) {
 	p.t.Helper()
-	headline := renderedText(loadLesson(p.t, lessonID).Texts[lang].Stops[stepID].Headline)
+	headline := renderedText(loadLesson(p.t, lessonID).Texts[lang].Steps[stepID].Headline)
 	p.waitUntil(query("#headline") + "?.innerText.includes(" + quote(headline) + ") === true")
 	p.waitForRender()
 }
@@ -133,7 +133,7 @@ func openScript(t *testing.T, script string, options pageOptions) (*page, *trace
 func openSyntheticLesson(t *testing.T, script string, options pageOptions, withSteps bool) (*page, *trace.Trace) {
 	t.Helper()
 	tr := runNatively(t, scenario.Inputs{Seed: 1, Script: script})
-	sentences, err := lessons.Sentences("en")
+	sentences, err := lessons.MessageTemplates("en")
 	require.NoError(t, err)
 	type step struct {
 		ID       string `json:"id"`

@@ -101,7 +101,7 @@ func TestLinksOpenTheirStepInAFreshBrowser(t *testing.T) {
 	steps := loadLesson(t, "10-bounce").Steps()
 	for _, n := range []int{6, 9, len(steps)} {
 		p.load(fmt.Sprintf("l/10/%d", n))
-		p.waitForStep(n, steps[n-1].Ask != nil)
+		p.waitForStep(n, steps[n-1].Question != nil)
 		p.load(fmt.Sprintf("lessons/10-bounce/?embed=1#s=%d", n))
 		p.waitForStep(n, false)
 	}

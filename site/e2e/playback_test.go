@@ -74,7 +74,7 @@ func TestRandomScriptPlaybackMatchesEngine(t *testing.T) {
 	}
 	for _, seed := range sample([]uint64{0, 1, 2}, 3, 0) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			script, err := fuzz.Generator{Operations: commands}.Script(seed, zkmem.New(zkmem.Options{}))
+			script, err := fuzz.Generator{Commands: commands}.Script(seed, zkmem.New(zkmem.Options{}))
 			require.NoError(t, err)
 			p, tr := openScript(t, script, pageOptions{})
 			p.press("Home")

@@ -56,7 +56,7 @@ func TestQuestionsDoNotBlockNavigation(t *testing.T) {
 	p.visit("lessons/10-bounce/#s=1")
 	p.waitForTraces(loadLesson(t, "10-bounce"))
 	for i, step := range steps {
-		if step.Ask != nil {
+		if step.Question != nil {
 			p.waitForStep(i+1, true)
 			p.click(".toolbar [aria-label=Next]")
 		}
@@ -108,7 +108,7 @@ func TestPageAndHandoutShowOptionsInTheSameOrder(t *testing.T) {
 		p.waitForTraces(l)
 		var texts []string
 		for i, step := range l.Steps() {
-			if step.Ask == nil || !step.Ask.Listed() {
+			if step.Question == nil || !step.Question.Listed() {
 				continue
 			}
 			p.clickOutline(i + 1)
@@ -129,7 +129,7 @@ func TestPageAndHandoutShowOptionsInTheSameOrder(t *testing.T) {
 func TestHeadlineAppearsAfterAnswering(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.visitStep("10-bounce", "second")
-	headline := loadLesson(t, "10-bounce").Texts["en"].Stops["second"].Headline
+	headline := loadLesson(t, "10-bounce").Texts["en"].Steps["second"].Headline
 	p.waitFor("form.question-card")
 	require.NotContains(t, eval[string](p, "document.body.innerText"), headline)
 	p.click("form.question-card input")
@@ -150,24 +150,24 @@ func TestOpenQuestionsHaveNoSpoilers(t *testing.T) {
 			p.waitForTraces(l)
 			steps := l.Steps()
 			for n, step := range steps {
-				if step.Ask == nil {
+				if step.Question == nil {
 					continue
 				}
 				p.clickOutline(n + 1)
 				p.waitFor("form.question-card")
 				where := fmt.Sprintf("%s, before step %d (%s)", name, n+1, step.ID)
-				require.Contains(t, p.text("form.question-card legend"), text.Stops[step.ID].Question, where)
+				require.Contains(t, p.text("form.question-card legend"), text.Steps[step.ID].Question, where)
 
 				// The question's own text is not a spoiler.
 				pageText := strings.ReplaceAll(eval[string](p, "e2e.accessibleText()"),
-					strings.ReplaceAll(text.Stops[step.ID].Question, "`", ""), "")
-				spoilers := []string{text.Stops[step.ID].Headline, text.Stops[step.ID].Sentence}
-				for _, c := range text.Stops[step.ID].Choices {
-					spoilers = append(spoilers, c.Why)
+					strings.ReplaceAll(text.Steps[step.ID].Question, "`", ""), "")
+				spoilers := []string{text.Steps[step.ID].Headline, text.Steps[step.ID].Explanation}
+				for _, c := range text.Steps[step.ID].Choices {
+					spoilers = append(spoilers, c.Feedback)
 				}
 				for _, later := range steps[n+1:] {
-					if later.Act == step.Act {
-						spoilers = append(spoilers, text.Stops[later.ID].Headline)
+					if later.Section == step.Section {
+						spoilers = append(spoilers, text.Steps[later.ID].Headline)
 					}
 				}
 				for _, spoiler := range spoilers {
@@ -176,7 +176,7 @@ func TestOpenQuestionsHaveNoSpoilers(t *testing.T) {
 				titles := p.texts(".outline li .title")
 				require.Len(t, titles, len(steps))
 				for i := n; i < len(steps); i++ {
-					require.Equal(t, steps[i].Act == step.Act, titles[i] == "···", where)
+					require.Equal(t, steps[i].Section == step.Section, titles[i] == "···", where)
 				}
 				for _, hidden := range []string{
 					".not-equal",

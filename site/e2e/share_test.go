@@ -87,7 +87,7 @@ func TestShareWithAnswersHidden(t *testing.T) {
 	p.waitForTraces(l)
 	p.waitUntil("document.querySelector('#headline').innerText.trim() === '···'")
 	require.NotContains(t, eval[string](p, "e2e.accessibleText()"),
-		l.Texts["en"].Stops[l.Steps()[2].ID].Headline)
+		l.Texts["en"].Steps[l.Steps()[2].ID].Headline)
 	require.Contains(t, eval[string](p, "location.hash"), "&h=1",
 		"answers must stay hidden after a reload")
 	p.clickOutline(6)

@@ -91,7 +91,7 @@ func (a *API) describePanic(cause any) *panicReport {
 		LastEvent: -1,
 		Stack:     string(debug.Stack()),
 	}
-	if crash, ok := cause.(*sim.Crash); ok {
+	if crash, ok := cause.(*sim.ThreadPanic); ok {
 		report.Stack = crash.Stack // the stack of the simulated thread, not of the scheduler
 	}
 	if a.lastRun != nil {

@@ -26,8 +26,8 @@ type anyResponse struct {
 	Inputs  scenario.Inputs
 	From    int
 	Failure string
-	Choices []scenario.Pending
-	Verbs   []scenario.Option
+	Choices []scenario.PendingAction
+	Verbs   []scenario.Suggestion
 	Value   any
 	Below   []string
 	Error   string

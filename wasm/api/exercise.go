@@ -47,10 +47,10 @@ func (a *API) loadExercise(request exerciseRequest) (any, error) {
 	a.setCurrent(run)
 	response := newRunResponse(run, false, 0)
 	response.Variant = &variant{
-		Seed:            exercise.SeedText(v.Seed),
+		Seed:            exercise.FormatSeed(v.Seed),
 		Values:          placeholderValues(ex, v),
-		MaxCommands:     part.Operations,
-		AllowedCommands: orEmpty(part.Verbs),
+		MaxCommands:     part.MaxCommands,
+		AllowedCommands: orEmpty(part.AllowedCommands),
 		OptionOrders:    optionOrders(ex, v),
 	}
 	return response, nil
@@ -58,7 +58,7 @@ func (a *API) loadExercise(request exerciseRequest) (any, error) {
 
 func placeholderValues(ex *exercise.Exercise, v exercise.Variant) map[string]string {
 	values := map[string]string{}
-	for _, group := range ex.Vary {
+	for _, group := range ex.Variables {
 		for _, name := range group.Names {
 			values[name] = v.Fill("{" + name + "}")
 		}
@@ -94,10 +94,10 @@ func (a *API) grade(request exerciseRequest, work string) (any, error) {
 		"exercise": ex.ID,
 		"version":  ex.Version,
 		"who":      request.Student,
-		"variant":  exercise.SeedText(v.Seed),
+		"variant":  exercise.FormatSeed(v.Seed),
 		"core":     scenario.Version,
 	})
-	submission, err := exercise.Read([]byte(encode(fields)))
+	submission, err := exercise.ParseSubmission([]byte(encode(fields)))
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +112,7 @@ func (a *API) grade(request exerciseRequest, work string) (any, error) {
 
 	score := scoreReport{
 		Points:    report.Points,
-		MaxPoints: report.Of,
+		MaxPoints: report.MaxPoints,
 		Results:   []criterionScore{},
 		Notes:     []gradingNote{},
 	}
@@ -121,8 +121,8 @@ func (a *API) grade(request exerciseRequest, work string) (any, error) {
 			Part:      result.Part,
 			Criterion: result.Criterion,
 			Points:    result.Points,
-			MaxPoints: result.Of,
-			Event:     result.Step,
+			MaxPoints: result.MaxPoints,
+			Event:     result.EventIndex,
 		})
 	}
 	for _, note := range report.Notes {

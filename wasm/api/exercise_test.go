@@ -38,7 +38,7 @@ func TestLoadAndGradeExercise(t *testing.T) {
 		} `json:"dealt"`
 	}
 	unmarshal(t, a.Call("load", request(map[string]any{"part": "drive"})), &loaded)
-	require.Equal(t, exercise.SeedText(exercise.Seed("c", "ada", "E10")), loaded.Variant.Seed)
+	require.Equal(t, exercise.FormatSeed(exercise.Seed("c", "ada", "E10")), loaded.Variant.Seed)
 	require.Equal(t, 5, loaded.Variant.Operations)
 	b := loaded.Variant.Values["b"]
 	require.Contains(t, []string{"1", "2"}, b)
@@ -56,9 +56,9 @@ func TestLoadAndGradeExercise(t *testing.T) {
 	unmarshal(t, a.Call("eval", request(map[string]any{"handin": string(work), "part": "drive"})), &graded)
 	require.Equal(t, 6, graded.Report.Points)
 	require.Len(t, graded.Report.Results, 3)
-	submission, err := exercise.Read([]byte(graded.Line))
+	submission, err := exercise.ParseSubmission([]byte(graded.Line))
 	require.NoError(t, err)
-	require.Equal(t, "ada", submission.Who)
+	require.Equal(t, "ada", submission.Student)
 	report, err := lesson.Exercise.Grade(submission, "c", func() zk.Store { return zkmem.New(zkmem.Options{}) })
 	require.NoError(t, err)
 	require.Equal(t, 6, report.Points)

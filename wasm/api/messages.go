@@ -49,12 +49,12 @@ type choicesRequest struct {
 }
 
 type choicesResponse struct {
-	PendingActions   []scenario.Pending `json:"choices"`
-	Commands         []scenario.Option  `json:"verbs"`
-	ActiveController string             `json:"office"`
-	Completions      []string           `json:"complete,omitzero"`
-	Syntax           []commandSyntax    `json:"forms,omitzero"`
-	Fault            *string            `json:"gust,omitempty"` // a script command
+	PendingActions   []scenario.PendingAction `json:"choices"`
+	Commands         []scenario.Suggestion    `json:"verbs"`
+	ActiveController string                   `json:"office"`
+	Completions      []string                 `json:"complete,omitzero"`
+	Syntax           []commandSyntax          `json:"forms,omitzero"`
+	Fault            *string                  `json:"gust,omitempty"` // a script command
 }
 
 // commandSyntax describes a script command for the command palette.

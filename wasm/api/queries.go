@@ -18,9 +18,9 @@ func (a *API) choices(request choicesRequest) (any, error) {
 		return nil, err
 	}
 	response := choicesResponse{
-		PendingActions:   orEmpty(run.Choices()),
-		Commands:         orEmpty(run.Options()),
-		ActiveController: run.InOffice(),
+		PendingActions:   orEmpty(run.PendingActions()),
+		Commands:         orEmpty(run.Suggestions()),
+		ActiveController: run.ActiveController(),
 	}
 	if request.Prefix != nil {
 		response.Completions = orEmpty(run.Complete(*request.Prefix))
@@ -36,21 +36,21 @@ func (a *API) choices(request choicesRequest) (any, error) {
 
 func describeCommands(run *scenario.Run) []commandSyntax {
 	commands := []commandSyntax{}
-	for _, form := range run.Verbs() {
+	for _, form := range run.CommandForms() {
 		parameters := []parameter{}
-		for _, slot := range form.Slots {
+		for _, slot := range form.Params {
 			parameters = append(parameters, parameter{
 				Name:        slot.Name,
-				Prefix:      slot.Lead,
+				Prefix:      slot.Keyword,
 				Optional:    slot.Optional,
-				Repeated:    slot.Many,
+				Repeated:    slot.Variadic,
 				Suggestions: orEmpty(slot.Values),
 			})
 		}
 		commands = append(commands, commandSyntax{
-			Name:       form.Words,
+			Name:       form.Name,
 			Usage:      form.Usage,
-			Summary:    form.About,
+			Summary:    form.Help,
 			Dotted:     form.Dotted,
 			Parameters: parameters,
 		})
@@ -74,9 +74,9 @@ func (a *API) eval(request evalRequest) (any, error) {
 	}
 	cursor := trace.NewCursor(a.current.Trace())
 	cursor.Seek(request.At)
-	scope := &script.Moment{Now: cursor.Doc()}
-	if event := cursor.Step(); event != nil {
-		scope.Before, scope.Step = trace.Past{Doc: cursor.Doc(), Step: event}, event
+	scope := &script.Scope{Now: cursor.Doc()}
+	if event := cursor.Event(); event != nil {
+		scope.Before, scope.Event = trace.PriorState{Doc: cursor.Doc(), Event: event}, event
 	}
 	value := expr.Eval(scope)
 	if subtree, ok := value.(script.Subtree); ok {

@@ -18,8 +18,8 @@ func TestChoicesThenAct(t *testing.T) {
 	c := call(t, a, "choices", choicesRequest{At: at})
 	require.NotEmpty(t, c.Choices)
 	require.Equal(t, "deliver "+c.Choices[0].ID, c.Choices[0].Line)
-	require.Contains(t, c.Verbs, scenario.Option{Line: "broker kill 0", Legal: true})
-	require.Contains(t, c.Verbs, scenario.Option{
+	require.Contains(t, c.Verbs, scenario.Suggestion{Line: "broker kill 0", Legal: true})
+	require.Contains(t, c.Verbs, scenario.Suggestion{
 		Line:   "broker start 0",
 		Reason: "broker 0 is already running; stop or kill it first",
 	})
@@ -49,7 +49,7 @@ func TestChoicesListsActionsCompletionsAndSyntax(t *testing.T) {
 	var r struct {
 		Choices []struct {
 			Kind string
-			Ways []scenario.Option
+			Ways []scenario.Suggestion
 		}
 		Controller string `json:"office"`
 		Complete   []string

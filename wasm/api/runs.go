@@ -40,7 +40,7 @@ func (r loadRequest) inputs() (scenario.Inputs, error) {
 	}
 	inputs.Tree = tree.String()
 	if r.Setup == "" && r.Script == "" {
-		inputs.Script, err = scenario.TakeOver(tree)
+		inputs.Script, err = scenario.RestartScript(tree)
 	}
 	return inputs, err
 }
@@ -70,7 +70,7 @@ func newRunResponse(run *scenario.Run, tail bool, from int) runResponse {
 	} else {
 		response.Trace = run.Trace().JSONValue()
 	}
-	if failure := run.Failed(); failure != nil {
+	if failure := run.Err(); failure != nil {
 		response.Failure = failure.Error()
 	}
 	return response
@@ -81,7 +81,7 @@ func (a *API) runAt(index int) (*scenario.Run, error) {
 	switch {
 	case a.current == nil:
 		return nil, errNoRun
-	case index == a.current.EventCount()-1 && a.current.Failed() == nil:
+	case index == a.current.EventCount()-1 && a.current.Err() == nil:
 		return a.current, nil
 	case a.replay != nil && a.replayIndex == index:
 		return a.replay, nil

@@ -20,7 +20,7 @@ type evaluator struct {
 }
 
 // observe evaluates the criterion at the trace event with the given index.
-func (e *evaluator) observe(scope *script.Moment, index int) {
+func (e *evaluator) observe(scope *script.Scope, index int) {
 	switch c := e.criterion; {
 	case len(c.Ever) > 0:
 		if next := slices.Index(e.firstMatch, -1); next >= 0 && e.expressions[next].True(scope) {
@@ -41,7 +41,7 @@ func (e *evaluator) observe(scope *script.Moment, index int) {
 
 // checkAnswer reports whether got is correct for a run whose final state is end. It records the
 // submitted and the expected answer in result.
-func (e *evaluator) checkAnswer(result *Result, got string, end *script.Moment) bool {
+func (e *evaluator) checkAnswer(result *Result, got string, end *script.Scope) bool {
 	result.Got = got
 	got = normalizeAnswer(got)
 	switch c := e.criterion; {
@@ -52,15 +52,15 @@ func (e *evaluator) checkAnswer(result *Result, got string, end *script.Moment) 
 	case c.Mark != "":
 		// Any matching event is accepted; the report shows the first.
 		if len(e.matches) > 0 {
-			result.Step = slices.Min(slices.Collect(maps.Keys(e.matches)))
-			result.Want = strconv.Itoa(result.Step)
+			result.EventIndex = slices.Min(slices.Collect(maps.Keys(e.matches)))
+			result.Want = strconv.Itoa(result.EventIndex)
 		}
 		index, err := strconv.Atoi(got)
 		return err == nil && e.matches[index]
 	default:
 		for i, option := range c.Choices {
 			if e.firstMatch[i] >= 0 {
-				result.Want, result.Step = option.ID, e.firstMatch[i]
+				result.Want, result.EventIndex = option.ID, e.firstMatch[i]
 				break
 			}
 		}

@@ -27,18 +27,18 @@ const (
 type Exercise struct {
 	ID string `yaml:"id" json:"id"`
 	// Version must be incremented by any change that could alter an existing submission's score.
-	Version int    `yaml:"version" json:"version"`
-	Vary    []Vary `yaml:"vary" json:"vary,omitempty"`
-	Parts   []Part `yaml:"parts" json:"parts"`
+	Version   int             `yaml:"version" json:"version"`
+	Variables []VariableGroup `yaml:"vary" json:"vary,omitempty"`
+	Parts     []Part          `yaml:"parts" json:"parts"`
 	// Solutions are used by tests and never sent to the browser. The first is the model solution.
 	Solutions []Solution `yaml:"solutions" json:"-"`
 }
 
 // VariableGroup declares variables whose values are drawn from one pool without replacement.
 // Scripts, expressions and prose refer to a variable as {name}.
-type Vary struct {
-	Names []string `yaml:"names" json:"names"`
-	Of    []string `yaml:"of" json:"of"`
+type VariableGroup struct {
+	Names  []string `yaml:"names" json:"names"`
+	Values []string `yaml:"of" json:"of"`
 }
 
 // Part is one simulation run and the criteria it is graded on.
@@ -51,11 +51,11 @@ type Part struct {
 	// Script is traced, and runs before the student's commands.
 	Script string `yaml:"script" json:"script,omitempty"`
 	// MaxCommands limits the student's commands in a drive part, not counting "until" and "run".
-	Operations int `yaml:"operations" json:"operations,omitempty"`
+	MaxCommands int `yaml:"operations" json:"operations,omitempty"`
 	// AllowedCommands lists the command prefixes a drive part accepts. If it is empty, every
 	// command except "cluster" is allowed.
-	Verbs    []string    `yaml:"verbs" json:"verbs,omitempty"`
-	Criteria []Criterion `yaml:"criteria" json:"criteria"`
+	AllowedCommands []string    `yaml:"verbs" json:"verbs,omitempty"`
+	Criteria        []Criterion `yaml:"criteria" json:"criteria"`
 }
 
 // Criterion awards all of its points or none. It has exactly one condition: Ever, End or Never in a
@@ -91,11 +91,11 @@ type Choice struct {
 // Solution is a sample submission with a known score, such as the model solution or a common
 // mistake.
 type Solution struct {
-	Name    string            `yaml:"name"`
-	Who     string            `yaml:"who"` // selects the variant, with an empty class name
-	Ops     map[string]string `yaml:"ops"`
-	Answers map[string]string `yaml:"answers"`
-	Points  int               `yaml:"points"`
+	Name     string            `yaml:"name"`
+	Student  string            `yaml:"who"` // selects the variant, with an empty class name
+	Commands map[string]string `yaml:"ops"`
+	Answers  map[string]string `yaml:"answers"`
+	Points   int               `yaml:"points"`
 }
 
 // Points returns the maximum score.
@@ -123,10 +123,10 @@ func (e *Exercise) Validate() error {
 	if e.ID == "" || e.Version < 1 || len(e.Parts) == 0 {
 		return fmt.Errorf("exercise %q needs an id, a version of 1 or more, and parts", e.ID)
 	}
-	for _, v := range e.Vary {
-		if len(v.Names) == 0 || len(v.Of) < len(v.Names) {
+	for _, v := range e.Variables {
+		if len(v.Names) == 0 || len(v.Values) < len(v.Names) {
 			return fmt.Errorf("exercise %s: vary %v has %d values for %d names; add more values",
-				e.ID, v.Names, len(v.Of), len(v.Names))
+				e.ID, v.Names, len(v.Values), len(v.Names))
 		}
 	}
 	var parts []string
@@ -147,7 +147,7 @@ func (p *Part) validate() error {
 	switch {
 	case !slices.Contains([]string{Drive, Value, Detect}, p.Kind):
 		return fmt.Errorf("unknown kind %q (want drive, value or detect)", p.Kind)
-	case (p.Kind == Drive) != (p.Operations > 0):
+	case (p.Kind == Drive) != (p.MaxCommands > 0):
 		return fmt.Errorf("operations must be set in drive parts and only there")
 	}
 	if _, err := scenario.Parse("setup", p.Setup); err != nil {

@@ -20,14 +20,14 @@ func newStore() zk.Store { return zkmem.New(zkmem.Options{}) }
 func sampleExercise() *Exercise {
 	const setup = "cluster brokers={x},{y}\n"
 	return &Exercise{ID: "E0", Version: 2,
-		Vary: []Vary{{Names: []string{"x", "y"}, Of: []string{"1", "2", "3"}}},
+		Variables: []VariableGroup{{Names: []string{"x", "y"}, Values: []string{"1", "2", "3"}}},
 		Parts: []Part{
 			{
-				ID:         "do",
-				Kind:       Drive,
-				Setup:      setup,
-				Operations: 2,
-				Verbs:      []string{"hold", "release {x}"},
+				ID:              "do",
+				Kind:            Drive,
+				Setup:           setup,
+				MaxCommands:     2,
+				AllowedCommands: []string{"hold", "release {x}"},
 				Criteria: []Criterion{
 					{
 						ID:     "both",
@@ -58,8 +58,8 @@ func sampleExercise() *Exercise {
 func newSubmission(ops string, answers map[string]string) *Submission {
 	e := sampleExercise()
 	seed := Seed("c", "ada", e.ID)
-	return &Submission{Schema: 1, Exercise: e.ID, Version: 2, Who: "ada", Variant: SeedText(seed),
-		Ops: map[string]string{"do": e.Variant(seed).Fill(ops)}, Answers: answers}
+	return &Submission{Schema: 1, Exercise: e.ID, Version: 2, Student: "ada", Variant: FormatSeed(seed),
+		Commands: map[string]string{"do": e.Variant(seed).Fill(ops)}, Answers: answers}
 }
 
 var correctAnswers = map[string]string{"say.held": "1", "say.times": " 2 ", "see.what": "HELD", "see.when": "2"}
@@ -106,7 +106,7 @@ func TestGrade(t *testing.T) {
 			require.NoError(t, err)
 			assert.Equal(t, c.want, points(r))
 			assert.Equal(t, c.notes, r.Notes)
-			assert.Equal(t, 10, r.Of)
+			assert.Equal(t, 10, r.MaxPoints)
 		})
 	}
 }
@@ -122,7 +122,7 @@ func TestGradeDoesNotTrustSubmission(t *testing.T) {
 
 	copied := newSubmission("hold {x}\nhold {y}\n", correctAnswers)
 	for _, who := range []string{"bob", "carol", "dave", "erin", "frank"} {
-		copied.Who = who // The variant is still ada's.
+		copied.Student = who // The variant is still ada's.
 		r, err := sampleExercise().Grade(copied, "c", newStore)
 		require.ErrorIs(t, err, ErrWrongVariant)
 		require.Nil(t, r)
@@ -151,9 +151,9 @@ func TestGradeReportsInvalidCommands(t *testing.T) {
 func TestSeedsAndVariants(t *testing.T) {
 	// The expected value was computed independently: FNV-1a of "c\nada\nE0\n", then splitmix64's
 	// finalizer.
-	assert.Equal(t, "d32270228e127526", SeedText(Seed("c", "ada", "E0")))
+	assert.Equal(t, "d32270228e127526", FormatSeed(Seed("c", "ada", "E0")))
 	assert.NotEqual(t, Seed("c", "ada", "E0"), Seed("", "cada", "E0"))
-	assert.Equal(t, "000000000000000a", SeedText(10))
+	assert.Equal(t, "000000000000000a", FormatSeed(10))
 	counts := map[string]int{}
 	for seed := range uint64(600) {
 		counts[sampleExercise().Variant(seed).Fill("{x}{y}")]++
@@ -171,31 +171,31 @@ func TestParseSubmission(t *testing.T) {
 		"line":                   submission.Line(),
 		"line with BOM and CRLF": "\ufeff" + submission.Line() + "\r\n",
 	} {
-		got, err := Read([]byte(data))
+		got, err := ParseSubmission([]byte(data))
 		require.NoError(t, err, name)
 		assert.Equal(t, submission, got, name)
 	}
 	named := func(name string) string { return `{"schema":1,"who":"` + name + `"}` }
 	for data, want := range map[string]string{
-		"":                                  "unexpected end of JSON input",
-		"{":                                 "unexpected end of JSON input",
-		"null":                              "expected a JSON object",
-		"[]":                                "expected a JSON object",
-		"KCL1.{}":                           "corrupt or truncated",
-		`{"schema":2}`:                      "unsupported submission schema 2 (want 1)",
-		`{"points":10}`:                     `unknown field "points"`,
-		`{"Schema":1}`:                      `unknown field "Schema"`,
-		`{"schema":1.0}`:                    `field "schema" has the wrong type`,
-		`{"core":null}`:                     `field "core" has the wrong type`,
-		`{"ops":{"a":null}}`:                `field "ops" has the wrong type`,
-		`{"schema":1}`:                      "missing student name or ID",
-		`{"schema":1} {}`:                   "after top-level value",
-		named(""):                           "missing student name or ID",
-		named(`a\u0007`):                    "contains control characters",
-		named(strings.Repeat("a", 81)):      "longer than 80 characters",
-		named(strings.Repeat("a", MaxFile)): "larger than 65536 bytes",
+		"":                             "unexpected end of JSON input",
+		"{":                            "unexpected end of JSON input",
+		"null":                         "expected a JSON object",
+		"[]":                           "expected a JSON object",
+		"KCL1.{}":                      "corrupt or truncated",
+		`{"schema":2}`:                 "unsupported submission schema 2 (want 1)",
+		`{"points":10}`:                `unknown field "points"`,
+		`{"Schema":1}`:                 `unknown field "Schema"`,
+		`{"schema":1.0}`:               `field "schema" has the wrong type`,
+		`{"core":null}`:                `field "core" has the wrong type`,
+		`{"ops":{"a":null}}`:           `field "ops" has the wrong type`,
+		`{"schema":1}`:                 "missing student name or ID",
+		`{"schema":1} {}`:              "after top-level value",
+		named(""):                      "missing student name or ID",
+		named(`a\u0007`):               "contains control characters",
+		named(strings.Repeat("a", 81)): "longer than 80 characters",
+		named(strings.Repeat("a", MaxSubmissionBytes)): "larger than 65536 bytes",
 	} {
-		_, err := Read([]byte(data))
+		_, err := ParseSubmission([]byte(data))
 		require.ErrorContains(t, err, want, "%.40s", data)
 	}
 }
@@ -207,7 +207,7 @@ func TestValidate(t *testing.T) {
 			e.ID = ""
 		},
 		"exercise E0: vary [x y] has 1 values for 2 names; add more values": func(e *Exercise) {
-			e.Vary[0].Of = []string{"1"}
+			e.Variables[0].Values = []string{"1"}
 		},
 		`exercise E0: part "do": missing or duplicate id`: func(e *Exercise) {
 			e.Parts[1].ID = "do"
@@ -216,7 +216,7 @@ func TestValidate(t *testing.T) {
 			e.Parts[0].Kind = "drove"
 		},
 		"exercise E0: part say: operations must be set in drive parts and only there": func(e *Exercise) {
-			e.Parts[1].Operations = 1
+			e.Parts[1].MaxCommands = 1
 		},
 		"exercise E0: part do: criterion end: found 2 conditions; set exactly one of ever, end, never, " +
 			"value, count, mark, choices": func(e *Exercise) {

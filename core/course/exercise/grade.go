@@ -29,10 +29,10 @@ var (
 
 // Report is the outcome of grading a submission.
 type Report struct {
-	Points  int      `json:"points"`
-	Of      int      `json:"of"`
-	Results []Result `json:"results"`
-	Notes   []Note   `json:"notes,omitempty"`
+	Points    int      `json:"points"`
+	MaxPoints int      `json:"of"`
+	Results   []Result `json:"results"`
+	Notes     []Note   `json:"notes,omitempty"`
 }
 
 // Result is the score for one criterion.
@@ -40,13 +40,13 @@ type Result struct {
 	Part      string `json:"part"`
 	Criterion string `json:"criterion"`
 	Points    int    `json:"points"`
-	Of        int    `json:"of"`
+	MaxPoints int    `json:"of"`
 	// EventIndex is the trace event that decided the criterion, or else the last event of the run.
 	// It is -1 if the trace is empty.
-	Step  int    `json:"step"`
-	Got   string `json:"got,omitempty"`  // submitted answer
-	Want  string `json:"want,omitempty"` // expected answer
-	Where Replay `json:"where"`
+	EventIndex int    `json:"step"`
+	Got        string `json:"got,omitempty"`  // submitted answer
+	Want       string `json:"want,omitempty"` // expected answer
+	Replay     Replay `json:"where"`
 }
 
 // Replay holds the inputs that reproduce a run up to a result's trace event.
@@ -57,7 +57,7 @@ type Replay struct {
 }
 
 // Met reports whether the criterion was satisfied.
-func (r Result) Met() bool { return r.Points == r.Of }
+func (r Result) Met() bool { return r.Points == r.MaxPoints }
 
 // Note describes a problem with a submission. Key identifies the problem and the meaning of Text:
 //
@@ -76,12 +76,12 @@ type Note struct {
 // ZooKeeper store for each part. If only lists part IDs, the other parts are skipped. Any error
 // other than ErrWrongVariant and ErrWrongVersion is a bug in the exercise.
 func (e *Exercise) Grade(submission *Submission, class string, store func() zk.Store, only ...string) (*Report, error) {
-	seed := Seed(class, submission.Who, e.ID)
-	report := &Report{Of: e.Points()}
+	seed := Seed(class, submission.Student, e.ID)
+	report := &Report{MaxPoints: e.Points()}
 	if submission.Version != e.Version {
 		return nil, ErrWrongVersion
 	}
-	if submission.Variant != SeedText(seed) {
+	if submission.Variant != FormatSeed(seed) {
 		return nil, ErrWrongVariant
 	}
 	parts := e.Instantiate(e.Variant(seed))
@@ -93,7 +93,7 @@ func (e *Exercise) Grade(submission *Submission, class string, store func() zk.S
 		claimed := submission.Hashes[parts[i].ID]
 		g := partGrader{
 			part:      &parts[i],
-			commands:  submission.Ops[parts[i].ID],
+			commands:  submission.Commands[parts[i].ID],
 			answers:   submission.Answers,
 			report:    report,
 			needsHash: claimed != "",
@@ -117,7 +117,7 @@ func (r *Report) addNote(part, problem, text string) {
 
 // noteUnknownIDs adds a note for each submitted part or criterion that the exercise lacks.
 func (r *Report) noteUnknownIDs(submission *Submission, parts []Part) {
-	commands, answers := maps.Clone(submission.Ops), maps.Clone(submission.Answers)
+	commands, answers := maps.Clone(submission.Commands), maps.Clone(submission.Answers)
 	for _, part := range parts {
 		delete(commands, part.ID)
 		for _, criterion := range part.Criteria {
@@ -160,10 +160,10 @@ func (g *partGrader) execute(store zk.Store) error {
 	r, err := scenario.Start(inputs, scenario.Options{
 		Store:      store,
 		Record:     true,
-		Bare:       !g.needsHash,
-		MaxSteps:   maxEvents,
-		MaxChoices: maxActions,
-		OnStep:     g.onEvent,
+		SkipView:   !g.needsHash,
+		MaxEvents:  maxEvents,
+		MaxActions: maxActions,
+		OnEvent:    g.onEvent,
 	})
 	if err != nil {
 		return err
@@ -192,19 +192,19 @@ func (g *partGrader) runCommands(r *scenario.Run) {
 		case err != nil:
 			g.report.addNote(g.part.ID, "refused", err.Error())
 			return
-		case line.Verb == "":
+		case line.Command == "":
 			continue
 		case n >= maxLines:
 			g.report.addNote(g.part.ID, "operations", line.String())
 			return
-		case line.Verb == "cluster" || len(g.part.Verbs) > 0 && !g.part.allows(line):
+		case line.Command == "cluster" || len(g.part.AllowedCommands) > 0 && !g.part.allows(line):
 			g.report.addNote(g.part.ID, "verb", line.String())
 			return
 		}
 		if !onlyAdvances(line) {
 			used++
 		}
-		if used > g.part.Operations {
+		if used > g.part.MaxCommands {
 			g.report.addNote(g.part.ID, "operations", line.String())
 			break
 		}
@@ -227,7 +227,7 @@ func (p *Part) allows(l *script.Line) bool {
 	if onlyAdvances(l) {
 		return true
 	}
-	return slices.ContainsFunc(p.Verbs, func(v string) bool {
+	return slices.ContainsFunc(p.AllowedCommands, func(v string) bool {
 		rest, ok := strings.CutPrefix(l.String(), v)
 		return ok && (rest == "" || rest[0] == ' ' || rest[0] == '.')
 	})
@@ -235,36 +235,41 @@ func (p *Part) allows(l *script.Line) bool {
 
 // onlyAdvances reports whether the command merely lets the simulation proceed.
 func onlyAdvances(l *script.Line) bool {
-	return slices.Contains([]string{"until", "until idle", "run"}, l.Verb)
+	return slices.Contains([]string{"until", "until idle", "run"}, l.Command)
 }
 
 func (g *partGrader) onEvent(s *trace.Event, doc *trace.Document) {
-	m := &script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: s}, Step: s}
+	m := &script.Scope{Now: doc, Before: trace.PriorState{Doc: doc, Event: s}, Event: s}
 	for i := range g.evaluators {
-		g.evaluators[i].observe(m, s.I)
+		g.evaluators[i].observe(m, s.Index)
 	}
 }
 
 // score appends a result for each criterion. Never criteria score only if the part's goals are met,
 // because an empty submission would satisfy them trivially.
 func (g *partGrader) score(r *scenario.Run) {
-	end := r.Moment()
+	end := r.Scope()
 	last := r.EventCount() - 1
 	first, goalsMet := len(g.report.Results), true
 	for i := range g.evaluators {
 		eval := &g.evaluators[i]
-		result := Result{Part: g.part.ID, Criterion: eval.criterion.ID, Of: eval.criterion.Points, Step: last}
+		result := Result{
+			Part:       g.part.ID,
+			Criterion:  eval.criterion.ID,
+			MaxPoints:  eval.criterion.Points,
+			EventIndex: last,
+		}
 		met := false
 		switch {
 		case eval.criterion.Never != "":
 			met = eval.firstMatch[0] < 0
 			if !met {
-				result.Step = eval.firstMatch[0]
+				result.EventIndex = eval.firstMatch[0]
 			}
 		case len(eval.criterion.Ever) > 0:
 			met = !slices.Contains(eval.firstMatch, -1)
 			if met {
-				result.Step = eval.firstMatch[len(eval.firstMatch)-1]
+				result.EventIndex = eval.firstMatch[len(eval.firstMatch)-1]
 			}
 			goalsMet = goalsMet && met
 		case eval.criterion.End != "":
@@ -274,11 +279,11 @@ func (g *partGrader) score(r *scenario.Run) {
 			met = eval.checkAnswer(&result, g.answers[answerKey(g.part, eval.criterion)], end)
 		}
 		if met {
-			result.Points = result.Of
+			result.Points = result.MaxPoints
 		}
-		at, err := r.At(result.Step)
+		at, err := r.At(result.EventIndex)
 		if err == nil {
-			result.Where = Replay{at.Setup, at.Script, at.Seed}
+			result.Replay = Replay{at.Setup, at.Script, at.Seed}
 		}
 		g.report.Results = append(g.report.Results, result)
 	}

@@ -25,5 +25,5 @@ func (v Variant) OptionOrder(partID string, c Criterion) []string {
 	for i, choice := range c.Choices {
 		ids[i] = choice.ID
 	}
-	return Shuffle(ids, Seed(SeedText(v.Seed), partID, c.ID))
+	return Shuffle(ids, Seed(FormatSeed(v.Seed), partID, c.ID))
 }

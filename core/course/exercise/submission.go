@@ -16,19 +16,19 @@ import (
 // Submission is a student's work on an exercise. It is exchanged as a JSON file or as a single line
 // of text. The fields are declared in the order of their JSON names to keep the encoding stable.
 type Submission struct {
-	Answers  map[string]string `json:"answers,omitempty"` // keyed by "PART.CRITERION"
-	Core     string            `json:"core"`              // version of the simulator
-	Exercise string            `json:"exercise"`
-	Hashes   map[string]string `json:"hashes,omitempty"` // browser's trace hashes by part; not scored
-	Ops      map[string]string `json:"ops,omitempty"`    // script commands by part, one per line
-	Schema   int               `json:"schema"`           // version of this format
-	Variant  string            `json:"variant"`          // the variant's seed; see FormatSeed
-	Version  int               `json:"version"`          // version of the exercise
-	Who      string            `json:"who"`              // student's name or ID
+	Answers       map[string]string `json:"answers,omitempty"` // keyed by "PART.CRITERION"
+	EngineVersion string            `json:"core"`              // version of the simulator
+	Exercise      string            `json:"exercise"`
+	Hashes        map[string]string `json:"hashes,omitempty"` // browser's trace hashes by part; not scored
+	Commands      map[string]string `json:"ops,omitempty"`    // script commands by part, one per line
+	Schema        int               `json:"schema"`           // version of this format
+	Variant       string            `json:"variant"`          // the variant's seed; see FormatSeed
+	Version       int               `json:"version"`          // version of the exercise
+	Student       string            `json:"who"`              // student's name or ID
 }
 
 // MaxSubmissionBytes is the size limit of an encoded submission.
-const MaxFile = 64 << 10
+const MaxSubmissionBytes = 64 << 10
 
 const (
 	schemaVersion = 1
@@ -59,9 +59,9 @@ func encodeJSON(v any) []byte {
 
 // ParseSubmission decodes and validates the output of [Submission.JSON] or [Submission.Line],
 // ignoring a byte order mark and surrounding whitespace.
-func Read(data []byte) (*Submission, error) {
-	if len(data) > MaxFile {
-		return nil, fmt.Errorf("submission is larger than %d bytes", MaxFile)
+func ParseSubmission(data []byte) (*Submission, error) {
+	if len(data) > MaxSubmissionBytes {
+		return nil, fmt.Errorf("submission is larger than %d bytes", MaxSubmissionBytes)
 	}
 	data = bytes.TrimSpace(bytes.TrimPrefix(data, []byte("\ufeff")))
 	if line, ok := bytes.CutPrefix(data, []byte(linePrefix)); ok {
@@ -90,9 +90,9 @@ func (s *Submission) decode(data []byte) error {
 		return errors.New("expected a JSON object")
 	}
 	targets := map[string]any{
-		"answers": &s.Answers, "core": &s.Core, "exercise": &s.Exercise,
-		"hashes": &s.Hashes, "ops": &s.Ops, "schema": &s.Schema,
-		"variant": &s.Variant, "version": &s.Version, "who": &s.Who,
+		"answers": &s.Answers, "core": &s.EngineVersion, "exercise": &s.Exercise,
+		"hashes": &s.Hashes, "ops": &s.Commands, "schema": &s.Schema,
+		"variant": &s.Variant, "version": &s.Version, "who": &s.Student,
 	}
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		target, ok := targets[name]
@@ -119,9 +119,9 @@ func (s *Submission) validate() error {
 	switch {
 	case s.Schema != schemaVersion:
 		return fmt.Errorf("unsupported submission schema %d (want %d)", s.Schema, schemaVersion)
-	case strings.TrimSpace(s.Who) == "":
+	case strings.TrimSpace(s.Student) == "":
 		return errors.New("missing student name or ID")
-	case utf8.RuneCountInString(s.Who) > maxNameLength || strings.ContainsFunc(s.Who, unicode.IsControl):
+	case utf8.RuneCountInString(s.Student) > maxNameLength || strings.ContainsFunc(s.Student, unicode.IsControl):
 		return fmt.Errorf("student name is longer than %d characters or contains control characters", maxNameLength)
 	}
 	return nil

@@ -26,8 +26,8 @@ type PartText struct {
 
 // CriterionText holds a criterion's prompt and the feedback shown when it is not met.
 type CriterionText struct {
-	Ask    string `json:"ask"`
-	Missed string `json:"missed"`
+	Prompt   string `json:"ask"`
+	Feedback string `json:"missed"`
 }
 
 // NewText returns an empty Text to be filled by ParseLine.
@@ -124,7 +124,7 @@ func (t PartText) validate(p *Part) error {
 	}
 	choices := 0
 	for _, c := range p.Criteria {
-		if text := t.Criteria[c.ID]; text.Ask == "" || text.Missed == "" {
+		if text := t.Criteria[c.ID]; text.Prompt == "" || text.Feedback == "" {
 			return fmt.Errorf("criterion %s needs a list item: - **%s** PROMPT — FEEDBACK", c.ID, c.ID)
 		}
 		for _, choice := range c.Choices {

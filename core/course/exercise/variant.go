@@ -22,7 +22,7 @@ func Seed(class, student, exercise string) uint64 {
 }
 
 // FormatSeed formats a seed as 16 hex digits, because a JavaScript number cannot hold 64 bits.
-func SeedText(seed uint64) string { return fmt.Sprintf("%016x", seed) }
+func FormatSeed(seed uint64) string { return fmt.Sprintf("%016x", seed) }
 
 // mix is the splitmix64 finalizer, which makes every output bit depend on every input bit.
 func mix(x uint64) uint64 {
@@ -36,8 +36,8 @@ func mix(x uint64) uint64 {
 func (e *Exercise) Variant(seed uint64) Variant {
 	var pairs []string
 	state := seed
-	for _, v := range e.Vary {
-		values := shuffle(v.Of, &state)
+	for _, v := range e.Variables {
+		values := shuffle(v.Values, &state)
 		for i, name := range v.Names {
 			pairs = append(pairs, "{"+name+"}", values[i])
 		}
@@ -62,9 +62,9 @@ func (v Variant) part(p *Part) *Part {
 	out := *p
 	fill := v.Fill
 	out.Setup, out.Script = fill(p.Setup), fill(p.Script)
-	out.Verbs = slices.Clone(p.Verbs)
-	for i := range out.Verbs {
-		out.Verbs[i] = fill(out.Verbs[i])
+	out.AllowedCommands = slices.Clone(p.AllowedCommands)
+	for i := range out.AllowedCommands {
+		out.AllowedCommands[i] = fill(out.AllowedCommands[i])
 	}
 	out.Criteria = make([]Criterion, len(p.Criteria))
 	for i, c := range p.Criteria {

@@ -22,13 +22,13 @@ import (
 
 // Lesson holds the contents of a lesson.yaml file and the accompanying prose.
 type Lesson struct {
-	ID      string    `yaml:"id" json:"id"`           // folder name, such as "10-bounce"
-	Needs   []string  `yaml:"needs" json:"needs"`     // lesson IDs
-	Sources []string  `yaml:"sources" json:"sources"` // IDs from site/text/articles.yaml
-	Kafka   []string  `yaml:"kafka" json:"kafka"`     // related Kafka methods, tests and KIPs
-	Minutes int       `yaml:"minutes" json:"minutes"` // estimated time, including questions
-	Acts    []Section `yaml:"acts" json:"acts"`
-	Runs    []Run     `yaml:"runs" json:"runs"`
+	ID            string    `yaml:"id" json:"id"`           // folder name, such as "10-bounce"
+	Prerequisites []string  `yaml:"needs" json:"needs"`     // lesson IDs
+	Sources       []string  `yaml:"sources" json:"sources"` // IDs from site/text/articles.yaml
+	Kafka         []string  `yaml:"kafka" json:"kafka"`     // related Kafka methods, tests and KIPs
+	Minutes       int       `yaml:"minutes" json:"minutes"` // estimated time, including questions
+	Sections      []Section `yaml:"acts" json:"acts"`
+	Runs          []Run     `yaml:"runs" json:"runs"`
 
 	// Exercise is nil if the lesson has no graded work.
 	Exercise *exercise.Exercise `yaml:"exercise" json:"exercise,omitempty"`
@@ -54,19 +54,19 @@ type Run struct {
 	Seed   uint64 `yaml:"seed" json:"seed"`
 	Setup  string `yaml:"setup" json:"setup"`
 	Script string `yaml:"script" json:"script"`
-	Stops  []Step `yaml:"stops" json:"stops"`
+	Steps  []Step `yaml:"stops" json:"stops"`
 }
 
 // Step narrates one trace event: the first after the previous step that satisfies the anchor.
 type Step struct {
-	ID     string `yaml:"id" json:"id"`
-	Act    string `yaml:"act" json:"act"`
-	At     string `yaml:"at" json:"at"`
-	Method string `yaml:"method" json:"method,omitempty"` // Kafka name shown beside the headline
+	ID      string `yaml:"id" json:"id"`
+	Section string `yaml:"act" json:"act"`
+	Anchor  string `yaml:"at" json:"at"`
+	Method  string `yaml:"method" json:"method,omitempty"` // Kafka name shown beside the headline
 	// Focus lists the areas of the page to highlight. The value "futures" compares the end of this
 	// run with the end of the first run.
-	Focus []string  `yaml:"focus" json:"focus,omitempty"`
-	Ask   *Question `yaml:"ask" json:"ask,omitempty"`
+	Focus    []string  `yaml:"focus" json:"focus,omitempty"`
+	Question *Question `yaml:"ask" json:"ask,omitempty"`
 }
 
 // Languages returns the codes of the languages that every lesson must provide.
@@ -76,7 +76,7 @@ func Languages() []string { return []string{"en", "zh"} }
 func (l *Lesson) Steps() []Step {
 	var out []Step
 	for _, r := range l.Runs {
-		out = append(out, r.Stops...)
+		out = append(out, r.Steps...)
 	}
 	return out
 }
@@ -111,7 +111,7 @@ func (l *Lesson) Validate() error {
 		if err := cmp.Or(l.checkScript(field+".setup", r.Setup), l.checkScript(field+".script", r.Script)); err != nil {
 			return err
 		}
-		for j, s := range r.Stops {
+		for j, s := range r.Steps {
 			err := s.validate(l)
 			if seen[s.ID] {
 				err = fmt.Errorf("duplicate id")
@@ -140,12 +140,12 @@ func (l *Lesson) validateMetadata() error {
 			return l.ErrorAt("", err)
 		}
 	}
-	for i, section := range l.Acts {
+	for i, section := range l.Sections {
 		var err error
 		if section.Charts != "" {
 			err = oneOf("charts", section.Charts, chartModes)
 		}
-		if slices.ContainsFunc(l.Acts[:i], func(other Section) bool { return other.ID == section.ID }) {
+		if slices.ContainsFunc(l.Sections[:i], func(other Section) bool { return other.ID == section.ID }) {
 			err = fmt.Errorf("duplicate id")
 		}
 		if err != nil {
@@ -163,13 +163,13 @@ func (l *Lesson) validateMetadata() error {
 
 // validate checks a step. The caller adds the step's ID to the error.
 func (s *Step) validate(l *Lesson) error {
-	if !slices.ContainsFunc(l.Acts, func(section Section) bool { return section.ID == s.Act }) {
-		return inField("act", fmt.Errorf("section %q is not listed under acts", s.Act))
+	if !slices.ContainsFunc(l.Sections, func(section Section) bool { return section.ID == s.Section }) {
+		return inField("act", fmt.Errorf("section %q is not listed under acts", s.Section))
 	}
-	if strings.TrimSpace(s.At) == "" {
+	if strings.TrimSpace(s.Anchor) == "" {
 		return fmt.Errorf("missing anchor; add at: EXPRESSION")
 	}
-	if _, err := script.ParseExpr(s.At); err != nil {
+	if _, err := script.ParseExpr(s.Anchor); err != nil {
 		return inField("at", fmt.Errorf("at: %w", err))
 	}
 	for i, area := range s.Focus {
@@ -177,13 +177,13 @@ func (s *Step) validate(l *Lesson) error {
 			return err
 		}
 	}
-	if s.Ask == nil {
+	if s.Question == nil {
 		return nil
 	}
-	if err := s.Ask.validate(); err != nil {
+	if err := s.Question.validate(); err != nil {
 		return inField("ask", err)
 	}
-	return inField("ask", s.Ask.validatePractice(l.ID+"/"+s.ID))
+	return inField("ask", s.Question.validatePractice(l.ID+"/"+s.ID))
 }
 
 // validateText checks that the prose in one language matches lesson.yaml exactly.
@@ -193,20 +193,20 @@ func (l *Lesson) validateText(lang string) error {
 	if t == nil {
 		return fmt.Errorf("%s is missing", file)
 	}
-	for _, section := range l.Acts {
-		if t.Acts[section.ID] == "" {
+	for _, section := range l.Sections {
+		if t.Sections[section.ID] == "" {
 			return fmt.Errorf("%s: section %s has no title; add a heading: ## act %s · TITLE", file,
 				section.ID, section.ID)
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(t.Acts)) {
-		if !slices.ContainsFunc(l.Acts, func(section Section) bool { return section.ID == id }) {
+	for _, id := range slices.Sorted(maps.Keys(t.Sections)) {
+		if !slices.ContainsFunc(l.Sections, func(section Section) bool { return section.ID == id }) {
 			return fmt.Errorf("%s: section %s is not defined in lesson.yaml", file, id)
 		}
 	}
 	steps := l.Steps()
 	for _, s := range steps {
-		text, ok := t.Stops[s.ID]
+		text, ok := t.Steps[s.ID]
 		if !ok {
 			return fmt.Errorf("%s: step %s has no text; add a heading: ## %s · TITLE", file, s.ID, s.ID)
 		}

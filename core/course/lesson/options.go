@@ -9,8 +9,8 @@ import (
 // Option is an answer option with its text in one language.
 type Option struct {
 	Choice
-	Text string
-	Why  string // feedback shown after answering
+	Text     string
+	Feedback string // feedback shown after answering
 }
 
 // Options returns the options of a step's question in display order, or nil if it has no question.
@@ -19,27 +19,27 @@ type Option struct {
 // here. The shuffle is seeded by the lesson and step IDs: option B is the same on the projector, on
 // the handout and in every language. An ordering question never starts out solved.
 func (l *Lesson) Options(s Step, lang string) []Option {
-	if s.Ask == nil {
+	if s.Question == nil {
 		return nil
 	}
 	isSolution := func(choices []Choice) bool {
-		return s.Ask.Kind == "order" && len(choices) > 1 &&
-			slices.EqualFunc(choices, s.Ask.Right, func(c Choice, id string) bool { return c.ID == id })
+		return s.Question.Kind == "order" && len(choices) > 1 &&
+			slices.EqualFunc(choices, s.Question.Correct, func(c Choice, id string) bool { return c.ID == id })
 	}
 	for seed := exercise.Seed(l.ID, s.ID, "ask"); ; seed++ {
-		if choices := exercise.Shuffle(s.Ask.Choices, seed); !isSolution(choices) {
-			return withText(choices, l.Texts[lang].Stops[s.ID].Choices)
+		if choices := exercise.Shuffle(s.Question.Choices, seed); !isSolution(choices) {
+			return withText(choices, l.Texts[lang].Steps[s.ID].Choices)
 		}
 	}
 }
 
 // PracticeOptions is like Options for the step's "Another one like this" question.
 func (l *Lesson) PracticeOptions(s Step, lang string) []Option {
-	if s.Ask == nil || s.Ask.Again == nil {
+	if s.Question == nil || s.Question.Practice == nil {
 		return nil
 	}
-	choices := exercise.Shuffle(s.Ask.Again.Choices, exercise.Seed(l.ID, s.ID, "again"))
-	return withText(choices, l.Texts[lang].Stops[s.ID].Again.Choices)
+	choices := exercise.Shuffle(s.Question.Practice.Choices, exercise.Seed(l.ID, s.ID, "again"))
+	return withText(choices, l.Texts[lang].Steps[s.ID].Practice.Choices)
 }
 
 // withText pairs each choice with its text, which Validate guarantees to exist.
@@ -47,7 +47,7 @@ func withText(choices []Choice, texts []ChoiceText) []Option {
 	options := make([]Option, len(choices))
 	for i, c := range choices {
 		text := texts[slices.IndexFunc(texts, func(t ChoiceText) bool { return t.ID == c.ID })]
-		options[i] = Option{Choice: c, Text: text.Text, Why: text.Why}
+		options[i] = Option{Choice: c, Text: text.Text, Feedback: text.Feedback}
 	}
 	return options
 }

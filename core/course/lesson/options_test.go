@@ -11,7 +11,7 @@ import (
 func TestOptionOrdersAreUniform(t *testing.T) {
 	a, b, c := ChoiceText{ID: "a", Text: "A"}, ChoiceText{ID: "b", Text: "B"}, ChoiceText{ID: "c", Text: "C"}
 	texts := func(choices ...ChoiceText) *Text {
-		return &Text{Stops: map[string]StepText{"step": {Choices: choices, Again: PracticeText{Choices: choices}}}}
+		return &Text{Steps: map[string]StepText{"step": {Choices: choices, Practice: PracticeText{Choices: choices}}}}
 	}
 	for name, test := range map[string]struct {
 		kind    string
@@ -25,8 +25,8 @@ func TestOptionOrdersAreUniform(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			choices := []Choice{{ID: "a"}, {ID: "b"}, {ID: "c"}}
-			step := Step{ID: "step", Ask: &Question{
-				Kind: test.kind, Right: test.right, Choices: choices, Again: &QuestionVariant{Choices: choices},
+			step := Step{ID: "step", Question: &Question{
+				Kind: test.kind, Correct: test.right, Choices: choices, Practice: &QuestionVariant{Choices: choices},
 			}}
 			l := &Lesson{Texts: map[string]*Text{"en": texts(a, b, c), "zh": texts(c, a, b)}}
 			counts := map[string]int{}

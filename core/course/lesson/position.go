@@ -74,7 +74,7 @@ func (e *relocatedError) Unwrap() error { return e.error }
 
 // LocateError rewrites an error from running r, which starts with a line of its setup or script, to
 // start with the corresponding line of lesson.yaml. Other errors are returned unchanged.
-func (l *Lesson) Located(r Run, err error) error {
+func (l *Lesson) LocateError(r Run, err error) error {
 	name := l.Inputs(r).Name
 	for field, prefix := range map[string]string{"setup": name + " setup:", "script": name + ":"} {
 		text, hasPrefix := strings.CutPrefix(err.Error(), prefix)

@@ -16,16 +16,16 @@ func TestValidateReportsLine(t *testing.T) {
 		mutate func(l *Lesson)
 		want   string
 	}{
-		{"act", func(l *Lesson) { l.Acts[0].Charts = "x" },
+		{"act", func(l *Lesson) { l.Sections[0].Charts = "x" },
 			`x/lesson.yaml:3: section one: charts: unknown value "x"; want one of closed, open, first, age`},
-		{"anchor", func(l *Lesson) { l.Runs[0].Stops[1].At = "= 3" },
+		{"anchor", func(l *Lesson) { l.Runs[0].Steps[1].Anchor = "= 3" },
 			"x/lesson.yaml:11: step end: at: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
 		{"stop", func(l *Lesson) {
-			l.Runs[0].Stops[1].Act = "two"
+			l.Runs[0].Steps[1].Section = "two"
 		}, `x/lesson.yaml:10: step end: section "two" is not listed under acts`},
-		{"key", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Choices[1].Key = "= 3" },
+		{"key", func(l *Lesson) { l.Runs[0].Steps[0].Question.Choices[1].Key = "= 3" },
 			"x/lesson.yaml:9: step start: choice b: 1:1: expected a path, a value, 'not' or '('\n    = 3\n    ^"},
-		{"question", func(l *Lesson) { l.Runs[0].Stops[0].Ask.Kind = "order" },
+		{"question", func(l *Lesson) { l.Runs[0].Steps[0].Question.Kind = "order" },
 			"x/lesson.yaml:7: step start: right puts 1 of 2 choices in order; it must list all of them (at least 2)"},
 		{"script", func(l *Lesson) { l.Runs[0].Script = "until idle\nbroker\n" },
 			"x/lesson.yaml:21:11: expected start, stop, kill, crash, bounce, pause, resume, config " +
@@ -67,19 +67,19 @@ func TestResolveReportsLine(t *testing.T) {
 		ID: "x",
 		Runs: []Run{
 			{ID: "other"},
-			{ID: "main", Stops: []Step{{ID: "s", At: "step.i = 1", Ask: sampleQuestions()["stop"]}}},
+			{ID: "main", Steps: []Step{{ID: "s", Anchor: "step.i = 1", Question: sampleQuestions()["stop"]}}},
 		},
 		Positions: map[string]Position{
 			"runs[1].stops[0].ask.choices[0].key": {Line: 8},
 			"runs[1].stops[0].at":                 {Line: 5},
 		},
 	}
-	l.Runs[1].Stops[0].Ask.Right = []string{"continue"}
+	l.Runs[1].Steps[0].Question.Correct = []string{"continue"}
 	_, err := l.Resolve(l.Runs[1], sampleTrace(t))
 	assert.EqualError(t, err,
 		"x/lesson.yaml:8: step s: choice continue: key is false, but right implies true: not "+
 			"exists(hold[1.controller])")
-	l.Runs[1].Stops[0].At = "step.i = 99"
+	l.Runs[1].Steps[0].Anchor = "step.i = 99"
 	_, err = l.Resolve(l.Runs[1], sampleTrace(t))
 	assert.EqualError(t, err,
 		"x/lesson.yaml:5: step s: anchor matches no event after the start: step.i = 99")
@@ -98,9 +98,9 @@ func TestLocateError(t *testing.T) {
 		"ZooKeeper is not available":         "ZooKeeper is not available",
 	} {
 		err := errors.New(message)
-		got := l.Located(l.Runs[1], err)
+		got := l.LocateError(l.Runs[1], err)
 		assert.EqualError(t, got, want)
 		assert.ErrorIs(t, got, err)
 	}
-	assert.EqualError(t, l.Located(l.Runs[0], errors.New("x/other:3: no place")), "x/other:3: no place")
+	assert.EqualError(t, l.LocateError(l.Runs[0], errors.New("x/other:3: no place")), "x/other:3: no place")
 }

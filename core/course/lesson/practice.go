@@ -11,10 +11,10 @@ import (
 // QuestionVariant is a template for practice questions ("Another one like this"). Each instance
 // assigns new values to the {name} placeholders and runs its own simulation to find the answer.
 type QuestionVariant struct {
-	Vary   []exercise.Vary `yaml:"vary"`
-	Setup  string          `yaml:"setup"`  // runs before tracing starts
-	Script string          `yaml:"script"` // shown before the question
-	Then   string          `yaml:"then"`   // shown after the learner answers
+	Variables []exercise.VariableGroup `yaml:"vary"`
+	Setup     string                   `yaml:"setup"`  // runs before tracing starts
+	Script    string                   `yaml:"script"` // shown before the question
+	Then      string                   `yaml:"then"`   // shown after the learner answers
 	// At selects where the answer is evaluated: the first trace event after the question that
 	// satisfies it. The default is the last event.
 	At string `yaml:"at"`
@@ -50,22 +50,22 @@ func (q *QuestionVariant) Exercise(id string) *exercise.Exercise {
 	seen := exercise.Part{ID: "seen", Kind: exercise.Detect, Seed: 1, Setup: q.Setup, Script: q.Script}
 	run := seen
 	run.ID, run.Script = "run", q.Script+q.Then
-	return &exercise.Exercise{ID: id, Version: 1, Vary: q.Vary, Parts: []exercise.Part{seen, run}}
+	return &exercise.Exercise{ID: id, Version: 1, Variables: q.Variables, Parts: []exercise.Part{seen, run}}
 }
 
 // validatePractice checks that the question has either a valid practice template or a reason for
 // having none.
 func (q *Question) validatePractice(id string) error {
 	switch {
-	case (q.Again != nil) == (q.Fixed != ""):
+	case (q.Practice != nil) == (q.NoPracticeReason != ""):
 		return fmt.Errorf("set exactly one of again (a practice question) and fixed (why there is none)")
-	case q.Again == nil:
+	case q.Practice == nil:
 		return nil
 	}
-	if err := q.Again.validate(q.Again.KindFor(q)); err != nil {
+	if err := q.Practice.validate(q.Practice.KindFor(q)); err != nil {
 		return inField("again", fmt.Errorf("again: %w", err))
 	}
-	return inField("again", q.Again.Exercise(id).Validate())
+	return inField("again", q.Practice.Exercise(id).Validate())
 }
 
 func (q *QuestionVariant) validate(kind string) error {
@@ -73,7 +73,7 @@ func (q *QuestionVariant) validate(kind string) error {
 	switch {
 	case kind == "order" || !slices.Contains(questionKinds, kind):
 		return fmt.Errorf("unsupported kind %q; use any question kind except order", kind)
-	case len(q.Vary) == 0:
+	case len(q.Variables) == 0:
 		return fmt.Errorf("missing vary; declare at least one variable")
 	case strings.TrimSpace(q.Then) == "":
 		return fmt.Errorf("missing then; add the commands that run after the question")
@@ -100,30 +100,30 @@ func (q *QuestionVariant) validate(kind string) error {
 
 // validatePractice checks that the text matches the question's practice template.
 func (t StepText) validatePractice(q *Question) error {
-	if q.Again == nil {
-		if t.Again.Question != "" {
+	if q.Practice == nil {
+		if t.Practice.Question != "" {
 			return fmt.Errorf("practice question is not defined in lesson.yaml")
 		}
 		return nil
 	}
-	if t.Again.Question == "" {
+	if t.Practice.Question == "" {
 		return fmt.Errorf("missing practice question; add ### again, the question, and one list item per choice")
 	}
-	if err := validateChoiceTexts(t.Again.Choices, q.Again.Choices); err != nil {
+	if err := validateChoiceTexts(t.Practice.Choices, q.Practice.Choices); err != nil {
 		return fmt.Errorf("again: %w", err)
 	}
-	return t.Again.checkPlaceholders(q.Again)
+	return t.Practice.checkPlaceholders(q.Practice)
 }
 
 // checkPlaceholders checks that every {name} in the text is {value} or a declared variable.
 func (t PracticeText) checkPlaceholders(q *QuestionVariant) error {
 	known := []string{"value"}
-	for _, v := range q.Vary {
+	for _, v := range q.Variables {
 		known = append(known, v.Names...)
 	}
 	texts := []string{t.Question}
 	for _, c := range t.Choices {
-		texts = append(texts, c.Text, c.Why)
+		texts = append(texts, c.Text, c.Feedback)
 	}
 	for _, text := range texts {
 		for _, piece := range strings.Split(text, "{")[1:] {

@@ -14,17 +14,17 @@ import (
 func practiceLesson(t *testing.T) *Lesson {
 	t.Helper()
 	l := sampleLesson(t)
-	l.Runs[0].Stops[0].Ask.Fixed = ""
-	l.Runs[0].Stops[0].Ask.Again = &QuestionVariant{
-		Vary:    []exercise.Vary{{Names: []string{"b"}, Of: []string{"1", "2"}}},
-		Setup:   "cluster brokers=0,1,2\n",
-		Script:  "broker start {b}\n",
-		Then:    "until idle\n",
-		Choices: []Choice{{"up", "broker[{b}].up"}, {"down", "not broker[{b}].up"}},
+	l.Runs[0].Steps[0].Question.NoPracticeReason = ""
+	l.Runs[0].Steps[0].Question.Practice = &QuestionVariant{
+		Variables: []exercise.VariableGroup{{Names: []string{"b"}, Values: []string{"1", "2"}}},
+		Setup:     "cluster brokers=0,1,2\n",
+		Script:    "broker start {b}\n",
+		Then:      "until idle\n",
+		Choices:   []Choice{{"up", "broker[{b}].up"}, {"down", "not broker[{b}].up"}},
 	}
 	for _, lang := range Languages() {
 		editText(l, lang, "start", func(s *StepText) {
-			s.Again = PracticeText{"Is broker {b} up?", []ChoiceText{{"up", "yes", "it was started"},
+			s.Practice = PracticeText{"Is broker {b} up?", []ChoiceText{{"up", "yes", "it was started"},
 				{"down", "no", "it was not"}}}
 		})
 	}
@@ -38,13 +38,15 @@ func TestValidatePracticeQuestion(t *testing.T) {
 		mutate func(l *Lesson, q *QuestionVariant)
 		want   string
 	}{
-		{"neither", func(l *Lesson, _ *QuestionVariant) { l.Runs[0].Stops[0].Ask.Again = nil },
+		{"neither", func(l *Lesson, _ *QuestionVariant) { l.Runs[0].Steps[0].Question.Practice = nil },
 			"x/lesson.yaml: step start: set exactly one of again (a practice question) and fixed (why there is none)"},
-		{"both", func(l *Lesson, _ *QuestionVariant) { l.Runs[0].Stops[0].Ask.Fixed = "the answer never varies" },
+		{"both", func(l *Lesson, _ *QuestionVariant) {
+			l.Runs[0].Steps[0].Question.NoPracticeReason = "the answer never varies"
+		},
 			"x/lesson.yaml: step start: set exactly one of again (a practice question) and fixed (why there is none)"},
 		{"kind", func(_ *Lesson, q *QuestionVariant) { q.Kind = "order" },
 			`x/lesson.yaml: step start: again: unsupported kind "order"; use any question kind except order`},
-		{"nothing varies", func(_ *Lesson, q *QuestionVariant) { q.Vary = nil },
+		{"nothing varies", func(_ *Lesson, q *QuestionVariant) { q.Variables = nil },
 			"x/lesson.yaml: step start: again: missing vary; declare at least one variable"},
 		{"nothing follows", func(_ *Lesson, q *QuestionVariant) { q.Then = " " },
 			"x/lesson.yaml: step start: again: missing then; add the commands that run " +
@@ -64,28 +66,29 @@ func TestValidatePracticeQuestion(t *testing.T) {
 		{"malformed anchor", func(_ *Lesson, q *QuestionVariant) { q.At = "= 3" },
 			"x/lesson.yaml: step start: again: at: 1:1:"},
 		{"text missing", func(l *Lesson, _ *QuestionVariant) {
-			editText(l, "zh", "start", func(s *StepText) { s.Again = PracticeText{} })
+			editText(l, "zh", "start", func(s *StepText) { s.Practice = PracticeText{} })
 		},
 			"x/zh.md: step start: missing practice question; add ### again, the question, and one " +
 				"list item per choice"},
 		{"choice text missing", func(l *Lesson, _ *QuestionVariant) {
-			editText(l, "en", "start", func(s *StepText) { s.Again.Choices = s.Again.Choices[:1] })
+			editText(l, "en", "start", func(s *StepText) { s.Practice.Choices = s.Practice.Choices[:1] })
 		}, "x/en.md: step start: again: choice down needs a list item: - **down** ANSWER — FEEDBACK"},
 		{"extra choice", func(l *Lesson, _ *QuestionVariant) {
 			editText(l, "en", "start", func(s *StepText) {
-				s.Again.Choices = append(s.Again.Choices, ChoiceText{"c", "C", "no"})
+				s.Practice.Choices = append(s.Practice.Choices, ChoiceText{"c", "C", "no"})
 			})
 		}, "x/en.md: step start: again: 3 choices found, but lesson.yaml has 2"},
 		{"undefined placeholder", func(l *Lesson, _ *QuestionVariant) {
-			editText(l, "en", "start", func(s *StepText) { s.Again.Question = "Is {c} up?" })
+			editText(l, "en", "start", func(s *StepText) { s.Practice.Question = "Is {c} up?" })
 		}, "x/en.md: step start: again: {c} is undefined; want one of [value b]"},
 		{"text without a template", func(l *Lesson, _ *QuestionVariant) {
-			l.Runs[0].Stops[0].Ask.Again, l.Runs[0].Stops[0].Ask.Fixed = nil, "the answer never varies"
+			l.Runs[0].Steps[0].Question.Practice, l.Runs[0].Steps[0].Question.NoPracticeReason = nil,
+				"the answer never varies"
 		}, "x/en.md: step start: practice question is not defined in lesson.yaml"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := practiceLesson(t)
-			c.mutate(l, l.Runs[0].Stops[0].Ask.Again)
+			c.mutate(l, l.Runs[0].Steps[0].Question.Practice)
 			err := l.Validate()
 			require.Error(t, err)
 			assert.True(t, strings.HasPrefix(err.Error(), c.want), "%s", err)
@@ -98,15 +101,15 @@ func TestParsePracticeText(t *testing.T) {
 		sampleMarkdown+"\n## other · Other\n**It is**\nSo.\n### ask\nWhat?\n- **a** A — why a\n### again\n"+
 			"And {b}?\nReally?\n- **right** {value} — because\n")
 	require.NoError(t, err)
-	s := text.Stops["other"]
+	s := text.Steps["other"]
 	assert.Equal(t, "What?", s.Question)
 	assert.Equal(t, []ChoiceText{{"a", "A", "why a"}}, s.Choices)
-	assert.Equal(t, PracticeText{"And {b}? Really?", []ChoiceText{{"right", "{value}", "because"}}}, s.Again)
+	assert.Equal(t, PracticeText{"And {b}? Really?", []ChoiceText{{"right", "{value}", "because"}}}, s.Practice)
 }
 
 // The first part's script is a prefix of the second's, and both have their placeholders filled.
 func TestPracticeQuestionAsExercise(t *testing.T) {
-	q := practiceLesson(t).Runs[0].Stops[0].Ask.Again
+	q := practiceLesson(t).Runs[0].Steps[0].Question.Practice
 	e := q.Exercise("x/start")
 	v := e.Variant(exercise.Seed("", "3", "x/start"))
 	b := v.Fill("{b}")

@@ -22,7 +22,7 @@ type Question struct {
 	//	move     pick a state transition; the IDs have the form FROM>TO
 	Kind string `yaml:"kind" json:"kind"`
 	// Correct lists the IDs of the correct choices.
-	Right []string `yaml:"right" json:"right"`
+	Correct []string `yaml:"right" json:"right"`
 	// Value is the expression that computes the answer to a value or move question.
 	Value string `yaml:"value" json:"value,omitempty"`
 	// When, if set, defers evaluating the keys to the first event at or after the step that
@@ -31,8 +31,8 @@ type Question struct {
 	Choices []Choice `yaml:"choices" json:"choices"`
 
 	// Exactly one of the following is set.
-	Again *QuestionVariant `yaml:"again" json:"-"` // template for similar questions
-	Fixed string           `yaml:"fixed" json:"-"` // why the answer cannot vary
+	Practice         *QuestionVariant `yaml:"again" json:"-"` // template for similar questions
+	NoPracticeReason string           `yaml:"fixed" json:"-"` // why the answer cannot vary
 }
 
 // Choice is the language-independent definition of an [Option]. Key, if set, is an expression that
@@ -60,10 +60,10 @@ var statesByMachine = map[string][]string{
 // States returns the states offered by a move question: those of Kafka's PartitionStateMachine or
 // ReplicaStateMachine, whichever the answer belongs to. It returns nil for other kinds.
 func (q *Question) States() []string {
-	if q.Kind != "move" || len(q.Right) == 0 {
+	if q.Kind != "move" || len(q.Correct) == 0 {
 		return nil
 	}
-	from, _, _ := strings.Cut(q.Right[0], ">")
+	from, _, _ := strings.Cut(q.Correct[0], ">")
 	for _, machine := range []string{"Partition", "Replica"} {
 		if slices.Contains(statesByMachine[machine], from) {
 			return statesByMachine[machine]
@@ -94,11 +94,11 @@ func (q *Question) validate() error {
 			return fmt.Errorf("choice %s is defined twice", id)
 		}
 	}
-	for i, id := range q.Right {
+	for i, id := range q.Correct {
 		if !slices.Contains(ids, id) {
 			return fmt.Errorf("right lists %s, which is not a choice; the choices are %v", id, ids)
 		}
-		if slices.Contains(q.Right[:i], id) {
+		if slices.Contains(q.Correct[:i], id) {
 			return fmt.Errorf("right lists %s twice", id)
 		}
 	}
@@ -111,9 +111,9 @@ func (q *Question) validate() error {
 	if q.Kind == "order" {
 		return q.validateOrder(ids)
 	}
-	if len(q.Right) == 0 || len(q.Right) == len(ids) {
+	if len(q.Correct) == 0 || len(q.Correct) == len(ids) {
 		return fmt.Errorf("%d of %d choices are correct; want at least one correct and one wrong",
-			len(q.Right), len(ids))
+			len(q.Correct), len(ids))
 	}
 	return q.validateIDs(ids)
 }
@@ -144,9 +144,9 @@ func (q *Question) expressions() []expression {
 
 // validateOrder checks that the answer to an order question includes every choice.
 func (q *Question) validateOrder(ids []string) error {
-	if len(q.Right) != len(ids) || len(ids) < 2 {
+	if len(q.Correct) != len(ids) || len(ids) < 2 {
 		return fmt.Errorf("right puts %d of %d choices in order; it must list all of them (at least 2)",
-			len(q.Right), len(ids))
+			len(q.Correct), len(ids))
 	}
 	return q.requireKeys()
 }

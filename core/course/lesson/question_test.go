@@ -12,21 +12,21 @@ import (
 func sampleQuestions() map[string]*Question {
 	held, free := "exists(hold[1.controller])", "not exists(hold[1.controller])"
 	return map[string]*Question{
-		"stop": {Kind: "stop", Right: []string{"stop"}, Choices: []Choice{{"continue", free}, {"stop", held}}},
-		"multi": {Kind: "multi", Right: []string{"0", "1"},
+		"stop": {Kind: "stop", Correct: []string{"stop"}, Choices: []Choice{{"continue", free}, {"stop", held}}},
+		"multi": {Kind: "multi", Correct: []string{"0", "1"},
 			Choices: []Choice{{"0", "exists(hold[0.controller])"}, {"1", held}, {"s", "exists(hold[0.startup])"}}},
-		"later": {Kind: "multi", Right: []string{"s"}, When: "step.i = 3",
+		"later": {Kind: "multi", Correct: []string{"s"}, When: "step.i = 3",
 			Choices: []Choice{{"0", "exists(hold[0.controller])"}, {"s", "exists(hold[0.startup])"}}},
-		"order": {Kind: "order", Right: []string{"0", "1", "s"},
+		"order": {Kind: "order", Correct: []string{"0", "1", "s"},
 			Choices: []Choice{{"1", held}, {"s", "exists(hold[0.startup])"}, {"0", "exists(hold[0.controller])"}}},
 		"value": {
 			Kind:    "value",
-			Right:   []string{"1.Controller"},
+			Correct: []string{"1.Controller"},
 			Value:   "step.args.what",
 			Choices: []Choice{{ID: "1.Controller"}, {ID: "0"}},
 		},
-		"hotspot": {Kind: "hotspot", Right: []string{"/a"}, Choices: []Choice{{"/a", held}, {"/b", free}}},
-		"move": {Kind: "move", Right: []string{"NewReplica>OnlineReplica"}, Value: "step.i",
+		"hotspot": {Kind: "hotspot", Correct: []string{"/a"}, Choices: []Choice{{"/a", held}, {"/b", free}}},
+		"move": {Kind: "move", Correct: []string{"NewReplica>OnlineReplica"}, Value: "step.i",
 			Choices: []Choice{{ID: "NewReplica>OnlineReplica"}, {ID: "NewReplica>OfflineReplica"}}},
 	}
 }
@@ -34,7 +34,7 @@ func sampleQuestions() map[string]*Question {
 func TestAnswersAreVerifiedAgainstTrace(t *testing.T) {
 	tr := sampleTrace(t)
 	resolve := func(q *Question) error {
-		_, err := (&Lesson{ID: "x"}).Resolve(Run{Stops: []Step{{ID: "s", At: "step.i = 1", Ask: q}}}, tr)
+		_, err := (&Lesson{ID: "x"}).Resolve(Run{Steps: []Step{{ID: "s", Anchor: "step.i = 1", Question: q}}}, tr)
 		return err
 	}
 	for _, name := range []string{"stop", "multi", "later", "order", "value", "hotspot"} {
@@ -47,29 +47,29 @@ func TestAnswersAreVerifiedAgainstTrace(t *testing.T) {
 		want   string
 	}{
 		{"stop", func(q *Question) {
-			q.Right = []string{"continue"}
+			q.Correct = []string{"continue"}
 		}, "choice continue: key is false, but right implies true: not exists(hold[1.controller])"},
 		{"multi", func(q *Question) {
-			q.Right = []string{"0"}
+			q.Correct = []string{"0"}
 		}, "choice 1: key is true, but right implies false: exists(hold[1.controller])"},
 		{"later", func(q *Question) { q.When = "" },
 			"choice 0: key is true, but right implies false: exists(hold[0.controller])"},
 		{"later", func(q *Question) { q.When = "step.i = 0" },
 			"when: matches no event at or after the step: step.i = 0"},
 		{"order", func(q *Question) {
-			q.Right = []string{"1", "0", "s"}
+			q.Correct = []string{"1", "0", "s"}
 		}, "choice 0: occurs at event 0 and 1 at event 1, but right puts 1 first"},
 		{"order", func(q *Question) {
 			q.Choices[0].Key = "step.i = 9"
 		}, "choice 1: key matches no event: step.i = 9"},
 		{"value", func(q *Question) {
-			q.Right = []string{"0"}
+			q.Correct = []string{"0"}
 		}, "choice 1.Controller: the value is 1.controller, but right implies false: step.args.what"},
 		{"value", func(q *Question) {
 			q.Value = "step.args.absent"
 		}, "value: expression has no value: step.args.absent"},
 		{"hotspot", func(q *Question) {
-			q.Right = []string{"/b"}
+			q.Correct = []string{"/b"}
 		}, "choice /a: key is true, but right implies false: exists(hold[1.controller])"},
 		{"move", func(*Question) {},
 			"choice NewReplica>OnlineReplica: the value is >1, but right implies true: step.i"},
@@ -81,8 +81,9 @@ func TestAnswersAreVerifiedAgainstTrace(t *testing.T) {
 }
 
 func TestMoveQuestionNeedsValueAfterEvent(t *testing.T) {
-	q := &Question{Kind: "move", Right: []string{">held"}, Value: "hold[1.controller]", Choices: []Choice{{ID: "x"}}}
-	_, err := (&Lesson{ID: "x"}).Resolve(Run{Stops: []Step{{ID: "s", At: "step.i = 4", Ask: q}}}, sampleTrace(t))
+	q := &Question{Kind: "move", Correct: []string{">held"}, Value: "hold[1.controller]", Choices: []Choice{{ID: "x"}}}
+	_, err := (&Lesson{ID: "x"}).Resolve(Run{Steps: []Step{{ID: "s", Anchor: "step.i = 4", Question: q}}},
+		sampleTrace(t))
 	assert.EqualError(t, err, "x/lesson.yaml: step s: value: expression has no value: hold[1.controller]",
 		"after the release")
 }
@@ -95,13 +96,13 @@ func TestValidateQuestion(t *testing.T) {
 	}{
 		{"stop", func(q *Question) { q.Choices[0].ID = "go" },
 			"the choices of kind stop are continue and stop, not [go stop]"},
-		{"multi", func(q *Question) { q.Right = []string{"0", "0"} }, "right lists 0 twice"},
+		{"multi", func(q *Question) { q.Correct = []string{"0", "0"} }, "right lists 0 twice"},
 		{"multi", func(q *Question) {
-			q.Right = []string{"0", "1", "s"}
+			q.Correct = []string{"0", "1", "s"}
 		}, "3 of 3 choices are correct; want at least one correct and one wrong"},
 		{"multi", func(q *Question) { q.Value = "step.i" },
 			"value must be set for kinds value and move, and for no others"},
-		{"order", func(q *Question) { q.Right = q.Right[:2] },
+		{"order", func(q *Question) { q.Correct = q.Correct[:2] },
 			"right puts 2 of 3 choices in order; it must list all of them (at least 2)"},
 		{"order", func(q *Question) { q.Choices[1].Key = "" },
 			"choice s needs a key: kind order requires one for every choice"},

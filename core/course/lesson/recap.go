@@ -8,7 +8,7 @@ import (
 // Recap is the summary at the end of a lesson, in one language.
 type Recap struct {
 	Points     [3]string `json:"points"` // key takeaways
-	Last       string    `json:"last"`   // what differs in Kafka 3.9, the last release with ZooKeeper
+	Kafka39    string    `json:"last"`   // what differs in Kafka 3.9, the last release with ZooKeeper
 	KRaft      string    `json:"kraft"`  // what KRaft does instead
 	pointCount int       // number of Points parsed so far
 }
@@ -19,9 +19,9 @@ func (r *Recap) parseLine(line string) error {
 	last, isLast := strings.CutPrefix(item, "**3.9** ")
 	kraft, isKRaft := strings.CutPrefix(item, "**KRaft** ")
 	switch {
-	case ok && isLast && r.pointCount == len(r.Points) && r.Last == "":
-		r.Last = last
-	case ok && isKRaft && r.Last != "" && r.KRaft == "":
+	case ok && isLast && r.pointCount == len(r.Points) && r.Kafka39 == "":
+		r.Kafka39 = last
+	case ok && isKRaft && r.Kafka39 != "" && r.KRaft == "":
 		r.KRaft = kraft
 	case ok && !isLast && !isKRaft && r.pointCount < len(r.Points):
 		r.Points[r.pointCount] = item

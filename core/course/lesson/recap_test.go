@@ -8,7 +8,7 @@ import (
 
 // A lesson's recap must be present and include its final item.
 func TestValidateRecap(t *testing.T) {
-	recap := Recap{Points: [3]string{"a", "b", "c"}, Last: "d", KRaft: "e"}
+	recap := Recap{Points: [3]string{"a", "b", "c"}, Kafka39: "d", KRaft: "e"}
 	assert.NoError(t, recap.validate())
 
 	const want = "incomplete recap; add ## recap with three items, then **3.9** and **KRaft**"

@@ -42,26 +42,29 @@ func TestResolve(t *testing.T) {
 		err   string
 	}{
 		{"first match after the previous step", []Step{
-			{ID: "a", At: "step.args.what = '0.controller'"},
-			{ID: "b", At: "step.kind = release"},
+			{ID: "a", Anchor: "step.args.what = '0.controller'"},
+			{ID: "b", Anchor: "step.kind = release"},
 		}, []int{0, 3}, ""},
-		{"last anchor may repeat", []Step{{ID: "a", At: "step.kind = hold"}}, []int{0}, ""},
-		{"anchor on prior state", []Step{{ID: "a", At: "hold[0.startup] and not before.hold[0.startup]"}},
+		{"last anchor may repeat", []Step{{ID: "a", Anchor: "step.kind = hold"}}, []int{0}, ""},
+		{"anchor on prior state", []Step{{ID: "a", Anchor: "hold[0.startup] and not before.hold[0.startup]"}},
 			[]int{2}, ""},
 		{"none", nil, []int{}, ""},
-		{"never", []Step{{ID: "a", At: "step.kind = hold and step.i = 2"}, {ID: "b", At: "step.kind = admin"}}, nil,
+		{"never", []Step{
+			{ID: "a", Anchor: "step.kind = hold and step.i = 2"},
+			{ID: "b", Anchor: "step.kind = admin"},
+		}, nil,
 			"x/lesson.yaml: step b: anchor matches no event after step a: step.kind = admin"},
-		{"only before", []Step{{ID: "a", At: "step.i = 3"}, {ID: "b", At: "step.kind = hold"}}, nil,
+		{"only before", []Step{{ID: "a", Anchor: "step.i = 3"}, {ID: "b", Anchor: "step.kind = hold"}}, nil,
 			"x/lesson.yaml: step b: anchor matches no event after step a: step.kind = hold"},
-		{"never, the first", []Step{{ID: "a", At: "step.i = 9"}}, nil,
+		{"never, the first", []Step{{ID: "a", Anchor: "step.i = 9"}}, nil,
 			"x/lesson.yaml: step a: anchor matches no event after the start: step.i = 9"},
-		{"twice", []Step{{ID: "a", At: "step.kind = hold"}, {ID: "b", At: "step.kind = release"}}, nil,
+		{"twice", []Step{{ID: "a", Anchor: "step.kind = hold"}, {ID: "b", Anchor: "step.kind = release"}}, nil,
 			"x/lesson.yaml: step a: anchor matches event 0 and also event 1, before step b; " +
 				"make it more specific: step.kind = hold"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := &Lesson{ID: "x"}
-			found, err := l.Resolve(Run{Stops: c.steps}, tr)
+			found, err := l.Resolve(Run{Steps: c.steps}, tr)
 			if c.err != "" {
 				assert.EqualError(t, err, c.err)
 				return
@@ -73,7 +76,7 @@ func TestResolve(t *testing.T) {
 }
 
 func TestResolveReportsAnchorSyntaxError(t *testing.T) {
-	_, err := (&Lesson{ID: "x"}).Resolve(Run{Stops: []Step{{ID: "a", At: "step.kind = = hold"}}}, sampleTrace(t))
+	_, err := (&Lesson{ID: "x"}).Resolve(Run{Steps: []Step{{ID: "a", Anchor: "step.kind = = hold"}}}, sampleTrace(t))
 	assert.EqualError(t, err, "x/lesson.yaml: step a: at: 1:13: expected a path, a value, 'not' or '('\n"+
 		"    step.kind = = hold\n"+
 		"                ^")
@@ -82,18 +85,18 @@ func TestResolveReportsAnchorSyntaxError(t *testing.T) {
 func TestKeysMustAgreeWithCorrectChoices(t *testing.T) {
 	tr := sampleTrace(t)
 	ask := func(right, a, b string) []Step {
-		return []Step{{ID: "s", At: "step.i = 1", Ask: &Question{Kind: "choice", Right: []string{right},
+		return []Step{{ID: "s", Anchor: "step.i = 1", Question: &Question{Kind: "choice", Correct: []string{right},
 			Choices: []Choice{{ID: "a", Key: a}, {ID: "b", Key: b}, {ID: "c"}}}}}
 	}
 	held, free := "exists(hold[1.controller])", "not exists(hold[1.controller])"
 	l := &Lesson{ID: "x"}
-	_, err := l.Resolve(Run{Stops: ask("a", held, free)}, tr)
+	_, err := l.Resolve(Run{Steps: ask("a", held, free)}, tr)
 	require.NoError(t, err)
-	_, err = l.Resolve(Run{Stops: ask("b", held, held)}, tr)
+	_, err = l.Resolve(Run{Steps: ask("b", held, held)}, tr)
 	assert.EqualError(t, err, "x/lesson.yaml: step s: choice a: key is true, but right implies false: "+held)
-	_, err = l.Resolve(Run{Stops: ask("a", free, free)}, tr)
+	_, err = l.Resolve(Run{Steps: ask("a", free, free)}, tr)
 	assert.EqualError(t, err, "x/lesson.yaml: step s: choice a: key is false, but right implies true: "+free)
-	_, err = l.Resolve(Run{Stops: ask("a", "=", free)}, tr)
+	_, err = l.Resolve(Run{Steps: ask("a", "=", free)}, tr)
 	require.Error(t, err)
 	assert.Contains(t, err.Error(), "x/lesson.yaml: step s: choice a: ")
 }

@@ -12,8 +12,8 @@ import (
 // Text is the prose of a lesson in one language, parsed from Markdown by [ParseText].
 type Text struct {
 	Title, Intro string
-	Acts         map[string]string   // titles by section ID
-	Stops        map[string]StepText // by step ID
+	Sections     map[string]string   // titles by section ID
+	Steps        map[string]StepText // by step ID
 	Recap        *Recap
 	Exercise     *exercise.Text // nil if the lesson has no exercise
 	order        []string       // step IDs in file order
@@ -21,19 +21,19 @@ type Text struct {
 
 // StepText is the prose of one step.
 type StepText struct {
-	Title    string       `json:"title"`    // shown in the outline
-	Headline string       `json:"headline"` // what just happened
-	Sentence string       `json:"sentence"` // the explanation, one paragraph
-	Question string       `json:"question,omitempty"`
-	Choices  []ChoiceText `json:"choices,omitempty"`
-	Again    PracticeText `json:"-"`
+	Title       string       `json:"title"`    // shown in the outline
+	Headline    string       `json:"headline"` // what just happened
+	Explanation string       `json:"sentence"` // the explanation, one paragraph
+	Question    string       `json:"question,omitempty"`
+	Choices     []ChoiceText `json:"choices,omitempty"`
+	Practice    PracticeText `json:"-"`
 }
 
 // ChoiceText is an option's label and the feedback shown after answering.
 type ChoiceText struct {
-	ID   string `json:"id"`
-	Text string `json:"text"`
-	Why  string `json:"why"`
+	ID       string `json:"id"`
+	Text     string `json:"text"`
+	Feedback string `json:"why"`
 }
 
 // validate checks that the text covers the step and its questions.
@@ -41,10 +41,10 @@ func (t StepText) validate(s Step) error {
 	switch {
 	case t.Headline == "":
 		return fmt.Errorf("missing headline; write one line in **bold** under the heading")
-	case t.Sentence == "":
+	case t.Explanation == "":
 		return fmt.Errorf("missing explanation under the headline")
 	}
-	if s.Ask == nil {
+	if s.Question == nil {
 		if t.Question != "" {
 			return fmt.Errorf("question is not defined in lesson.yaml")
 		}
@@ -53,17 +53,17 @@ func (t StepText) validate(s Step) error {
 	if t.Question == "" {
 		return fmt.Errorf("missing question; add ### ask, the question, and one list item per choice")
 	}
-	if err := validateChoiceTexts(t.Choices, s.Ask.Choices); err != nil {
+	if err := validateChoiceTexts(t.Choices, s.Question.Choices); err != nil {
 		return err
 	}
-	return t.validatePractice(s.Ask)
+	return t.validatePractice(s.Question)
 }
 
 // validateChoiceTexts checks that there is exactly one complete text for each choice.
 func validateChoiceTexts(texts []ChoiceText, choices []Choice) error {
 	for _, c := range choices {
 		i := slices.IndexFunc(texts, func(text ChoiceText) bool { return text.ID == c.ID })
-		if i < 0 || texts[i].Text == "" || texts[i].Why == "" {
+		if i < 0 || texts[i].Text == "" || texts[i].Feedback == "" {
 			return fmt.Errorf("choice %s needs a list item: - **%s** ANSWER — FEEDBACK", c.ID, c.ID)
 		}
 	}
@@ -89,7 +89,7 @@ func validateChoiceTexts(texts []ChoiceText, choices []Choice) error {
 //
 // See lessons/README.md for details.
 func ParseText(file, markdown string) (*Text, error) {
-	t := &Text{Acts: map[string]string{}, Stops: map[string]StepText{}}
+	t := &Text{Sections: map[string]string{}, Steps: map[string]StepText{}}
 	var step, subheading string
 	for n, line := range strings.Split(markdown, "\n") {
 		line = strings.TrimSpace(line)
@@ -110,24 +110,24 @@ func ParseText(file, markdown string) (*Text, error) {
 			}
 			step, subheading = "", ""
 			if section, isSection := strings.CutPrefix(id, "act "); isSection {
-				t.Acts[section] = title
+				t.Sections[section] = title
 				continue
 			}
 			if strings.HasPrefix(id, "exercise ") {
 				t.Exercise = exercise.NewText(title)
 				continue
 			}
-			if _, duplicate := t.Stops[id]; duplicate {
+			if _, duplicate := t.Steps[id]; duplicate {
 				return nil, fmt.Errorf("%s:%d: step %s is defined twice", file, n+1, id)
 			}
 			step = id
 			t.order = append(t.order, id)
-			t.Stops[id] = StepText{Title: title}
+			t.Steps[id] = StepText{Title: title}
 		case step == "" && t.Recap != nil:
 			if err := t.Recap.parseLine(line); err != nil {
 				return nil, fmt.Errorf("%s:%d: %w", file, n+1, err)
 			}
-		case step == "" && len(t.Acts)+len(t.order) > 0:
+		case step == "" && len(t.Sections)+len(t.order) > 0:
 			return nil,
 				fmt.Errorf("%s:%d: text under a section heading; move it to a step: ## ID · TITLE", file, n+1)
 		case step == "":
@@ -135,11 +135,11 @@ func ParseText(file, markdown string) (*Text, error) {
 		case line == "### ask" || line == "### again":
 			subheading = line[4:]
 		default:
-			text := t.Stops[step]
+			text := t.Steps[step]
 			if err := text.parseLine(line, subheading); err != nil {
 				return nil, fmt.Errorf("%s:%d: %w", file, n+1, err)
 			}
-			t.Stops[step] = text
+			t.Steps[step] = text
 		}
 	}
 	if t.Title == "" {
@@ -154,11 +154,11 @@ func (t *StepText) parseLine(line, subheading string) error {
 	case subheading == "ask":
 		return parseQuestionLine(line, &t.Question, &t.Choices)
 	case subheading == "again":
-		return parseQuestionLine(line, &t.Again.Question, &t.Again.Choices)
+		return parseQuestionLine(line, &t.Practice.Question, &t.Practice.Choices)
 	case strings.HasPrefix(line, "**") && strings.HasSuffix(line, "**"):
 		t.Headline = strings.Trim(line, "*")
 	default:
-		t.Sentence = joinLines(t.Sentence, line)
+		t.Explanation = joinLines(t.Explanation, line)
 	}
 	return nil
 }

@@ -42,23 +42,23 @@ func TestParseText(t *testing.T) {
 	text, err := ParseText("x/en.md", sampleMarkdown)
 	require.NoError(t, err)
 	assert.Equal(t, &Text{Title: "The title", Intro: "The introduction, on two lines.",
-		Acts: map[string]string{"one": "First act"},
-		Stops: map[string]StepText{
+		Sections: map[string]string{"one": "First act"},
+		Steps: map[string]StepText{
 			"start": {
-				Title:    "In the list",
-				Headline: "What happened",
-				Sentence: "Why it happened.",
-				Question: "What comes next?",
+				Title:       "In the list",
+				Headline:    "What happened",
+				Explanation: "Why it happened.",
+				Question:    "What comes next?",
 				Choices: []ChoiceText{
 					{"a", "Nothing", "Right: nothing waits."},
 					{"b", "Everything", "True if all waited."},
 				},
 			},
-			"end": {Title: "The end", Headline: "It is over", Sentence: "Nothing follows."},
+			"end": {Title: "The end", Headline: "It is over", Explanation: "Nothing follows."},
 		},
 		Recap: &Recap{
 			Points:     [3]string{"One.", "Two.", "Three."},
-			Last:       "The same.",
+			Kafka39:    "The same.",
 			KRaft:      "Another way.",
 			pointCount: 3,
 		},

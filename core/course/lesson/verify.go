@@ -27,7 +27,7 @@ func (q *Question) verifyAnswers(t *trace.Trace, c *trace.Cursor) error {
 		if err != nil {
 			return inField("when", fmt.Errorf("when: %w", err))
 		}
-		from := c.At()
+		from := c.Index()
 		c = trace.NewCursor(t)
 		if seek(c, from, when) < 0 {
 			return inField("when", fmt.Errorf("when: matches no event at or after the step: %s", q.When))
@@ -41,7 +41,7 @@ func (q *Question) verifyAnswers(t *trace.Trace, c *trace.Cursor) error {
 		if err != nil {
 			return keyErrorf(i, "choice %s: %w", choice.ID, err)
 		}
-		if correct := slices.Contains(q.Right, choice.ID); key.True(scopeAt(c)) != correct {
+		if correct := slices.Contains(q.Correct, choice.ID); key.True(scopeAt(c)) != correct {
 			return keyErrorf(i, "choice %s: key is %t, but right implies %t: %s", choice.ID,
 				!correct, correct, choice.Key)
 		}
@@ -64,7 +64,7 @@ func (q *Question) verifyValue(c *trace.Cursor) error {
 		return inField("value", fmt.Errorf("value: %w", err))
 	}
 	for _, id := range q.ids() {
-		if correct := slices.Contains(q.Right, id); correct != (normalizeAnswer(id) == normalizeAnswer(value)) {
+		if correct := slices.Contains(q.Correct, id); correct != (normalizeAnswer(id) == normalizeAnswer(value)) {
 			return fmt.Errorf("choice %s: the value is %s, but right implies %t: %s", id, value, correct, q.Value)
 		}
 	}
@@ -83,8 +83,8 @@ func (q *Question) verifyOrder(t *trace.Trace) error {
 			return keyErrorf(i, "choice %s: key matches no event: %s", choice.ID, choice.Key)
 		}
 	}
-	for i, id := range q.Right[1:] {
-		if previous := q.Right[i]; first[id] <= first[previous] {
+	for i, id := range q.Correct[1:] {
+		if previous := q.Correct[i]; first[id] <= first[previous] {
 			return fmt.Errorf("choice %s: occurs at event %d and %s at event %d, but right puts %s first",
 				id, first[id], previous, first[previous], previous)
 		}
@@ -106,7 +106,7 @@ func (q *Question) valueAt(c *trace.Cursor) (string, error) {
 	if q.Kind == "value" {
 		return now, nil
 	}
-	return formatValue(e.Eval(&script.Moment{Now: trace.Past{Doc: c.Doc(), Step: c.Step()}})) + ">" + now, nil
+	return formatValue(e.Eval(&script.Scope{Now: trace.PriorState{Doc: c.Doc(), Event: c.Event()}})) + ">" + now, nil
 }
 
 // formatValue formats a value as an answer. It returns "" for a missing value or a subtree.

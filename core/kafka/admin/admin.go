@@ -87,7 +87,7 @@ func topicResult(topic string, err error) request.TopicResult {
 
 // rejectAll returns a response of the given kind in which every topic has the same error.
 func rejectAll(kind string, topics []string, code kafka.Error, message string) request.TopicResponse {
-	response := request.TopicResponse{Of: kind}
+	response := request.TopicResponse{RequestKind: kind}
 	for _, topic := range topics {
 		response.Topics = append(response.Topics, request.TopicResult{Name: topic, Error: code, Message: message})
 	}

@@ -15,7 +15,7 @@ import (
 // the whole config znode without a version check, so concurrent updates can overwrite each other.
 // It mirrors ZkAdminManager.incrementalAlterConfigs.
 func (m *Manager) IncrementalAlterConfigs(r request.IncrementalAlterConfigs) request.EntityResponse {
-	response := request.EntityResponse{Of: r.Kind()}
+	response := request.EntityResponse{RequestKind: r.Kind()}
 	for _, x := range r.Resources {
 		response.Entities = append(response.Entities, entityResult(x.Type, x.Name, m.alterConfigs(x)))
 	}
@@ -89,7 +89,8 @@ func (m *Manager) validateTopicConfig(topic string, config map[string]string) er
 	case !found:
 		return apiErrorf(kafka.UNKNOWN_TOPIC_OR_PARTITION, "Topic '%s' does not exist.", topic)
 	}
-	return configError(fmt.Sprintf("ConfigResource(type=TOPIC, name='%s')", topic), dynconfig.CheckTopic(config))
+	return configError(fmt.Sprintf("ConfigResource(type=TOPIC, name='%s')", topic),
+		dynconfig.ValidateTopicConfig(config))
 }
 
 // configError maps Kafka's InvalidConfigurationException to INVALID_CONFIG and any other validation
@@ -98,7 +99,7 @@ func configError(resource string, err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case errors.As(err, new(dynconfig.InvalidConfiguration)):
+	case errors.As(err, new(dynconfig.InvalidConfigurationError)):
 		return apiErrorf(kafka.INVALID_CONFIG, "%s", err)
 	}
 	return apiErrorf(kafka.INVALID_REQUEST, "Invalid config value for resource %s: %s", resource, err)
@@ -123,7 +124,7 @@ func (m *Manager) alterBroker(resource request.AlterConfigs) error {
 	if err != nil {
 		return err
 	}
-	usable, _ := dynconfig.UsableBroker(stored, perBroker, m.config.Passwords)
+	usable, _ := dynconfig.DecodeBrokerConfig(stored, perBroker, m.config.Passwords)
 	config := applyOps(usable, resource.Ops)
 	err = m.config.ValidateBroker(config, perBroker)
 	if err == nil {

@@ -12,7 +12,7 @@ import (
 // AlterClientQuotas updates the quotas of users, client IDs and IP addresses. It mirrors
 // ZkAdminManager.alterClientQuotas.
 func (m *Manager) AlterClientQuotas(r request.AlterClientQuotas) request.EntityResponse {
-	response := request.EntityResponse{Of: r.Kind()}
+	response := request.EntityResponse{RequestKind: r.Kind()}
 	for _, x := range r.Entries {
 		entityType, entity, err := quotaEntity(x.Entity)
 		if err == nil {
@@ -67,7 +67,7 @@ func (m *Manager) alterQuotas(entityType, entity string, ops []request.QuotaOp) 
 		return err
 	}
 	for _, op := range ops {
-		text, known, err := dynconfig.QuotaValue(entityType, op.Key, op.Value)
+		text, known, err := dynconfig.FormatQuota(entityType, op.Key, op.Value)
 		switch {
 		case !known:
 			return apiErrorf(kafka.INVALID_REQUEST, "Invalid configuration key %s", op.Key)
@@ -79,7 +79,7 @@ func (m *Manager) alterQuotas(entityType, entity string, ops []request.QuotaOp) 
 		}
 		config[op.Key] = text
 	}
-	if err := dynconfig.CheckQuotas(entityType, entity, config); err != nil {
+	if err := dynconfig.ValidateQuotas(entityType, entity, config); err != nil {
 		return apiErrorf(kafka.INVALID_REQUEST, "%s", err)
 	}
 	return m.writeConfig(entityType, entity, config)

@@ -19,12 +19,12 @@ const (
 // Transport sends a request and waits up to default.api.timeout.ms for the response. After
 // NOT_CONTROLLER it looks up the controller again and retries. It mirrors
 // KafkaAdminClient.AdminClientRunnable.
-type Asker interface {
-	Ask(to kafka.BrokerID, r request.Request) (request.Response, error)
+type Transport interface {
+	RoundTrip(to kafka.BrokerID, r request.Request) (request.Response, error)
 }
 
 // Client is the subset of KafkaAdminClient that the reassignment tool uses.
-type Client struct{ Asker }
+type Client struct{ Transport }
 
 // DescribeCluster returns the live brokers, sorted by ID.
 func (c Client) DescribeCluster() ([]kafka.Broker, error) {
@@ -47,7 +47,7 @@ func (c Client) DescribeTopics(names []string) (map[string]request.MetadataTopic
 }
 
 func (c Client) metadata(topics []string) (request.MetadataResponse, error) {
-	response, err := c.Ask(AnyBroker, request.Metadata{Topics: topics})
+	response, err := c.RoundTrip(AnyBroker, request.Metadata{Topics: topics})
 	r, _ := response.(request.MetadataResponse)
 	return r, err
 }
@@ -57,7 +57,7 @@ func (c Client) metadata(topics []string) (request.MetadataResponse, error) {
 func (c Client) ListPartitionReassignments(
 	tps []kafka.TopicPartition,
 ) (map[kafka.TopicPartition]kafka.ReplicaAssignment, error) {
-	response, err := c.Ask(Controller, request.ListPartitionReassignments{Partitions: tps})
+	response, err := c.RoundTrip(Controller, request.ListPartitionReassignments{Partitions: tps})
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (c Client) ListPartitionReassignments(
 func (c Client) AlterPartitionReassignments(
 	list []request.PartitionReassignment,
 ) (map[kafka.TopicPartition]string, error) {
-	response, err := c.Ask(Controller, request.AlterPartitionReassignments{Partitions: list})
+	response, err := c.RoundTrip(Controller, request.AlterPartitionReassignments{Partitions: list})
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func (c Client) IncrementalAlterConfigs(resources []request.AlterConfigs) error 
 }
 
 func (c Client) alterConfigs(to kafka.BrokerID, r request.IncrementalAlterConfigs) error {
-	response, err := c.Ask(to, r)
+	response, err := c.RoundTrip(to, r)
 	if err != nil {
 		return err
 	}

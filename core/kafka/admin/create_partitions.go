@@ -29,7 +29,7 @@ func (m *Manager) CreatePartitions(active bool, r request.CreatePartitions) requ
 	for i, b := range infos {
 		brokers[i] = b.Broker
 	}
-	response := request.TopicResponse{Of: r.Kind()}
+	response := request.TopicResponse{RequestKind: r.Kind()}
 	grown := map[string]int{}
 	for i, t := range r.Topics {
 		if isDuplicate(names, i) {

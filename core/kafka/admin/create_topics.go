@@ -18,7 +18,7 @@ import (
 // out. Unless this broker is the active controller, every topic fails with NOT_CONTROLLER. It
 // mirrors KafkaApis.handleCreateTopicsRequest and ZkAdminManager.createTopics.
 func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.TopicResponse {
-	response := request.TopicResponse{Of: r.Kind()}
+	response := request.TopicResponse{RequestKind: r.Kind()}
 	names := make([]string, len(r.Topics))
 	for i, t := range r.Topics {
 		names[i] = t.Name
@@ -151,7 +151,7 @@ func (m *Manager) validateNewTopic(topic string, replicas [][]kafka.BrokerID, co
 				formatReplicas(list))
 		}
 	}
-	if err := dynconfig.CheckTopic(config); err != nil {
+	if err := dynconfig.ValidateTopicConfig(config); err != nil {
 		return apiErrorf(kafka.INVALID_CONFIG, "%s", err)
 	}
 	return nil

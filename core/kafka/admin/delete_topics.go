@@ -18,7 +18,7 @@ func (m *Manager) DeleteTopics(active bool, r request.DeleteTopics) request.Topi
 	case !m.config.DeleteTopic:
 		return rejectAll(r.Kind(), r.Topics, kafka.TOPIC_DELETION_DISABLED, "")
 	}
-	response := request.TopicResponse{Of: r.Kind()}
+	response := request.TopicResponse{RequestKind: r.Kind()}
 	var marked []string
 	for _, topic := range r.Topics {
 		err := m.deleteTopic(topic)

@@ -150,12 +150,12 @@ func (a *alterISRManager) disconnect(b *Broker) {
 // DefaultAlterIsrManager.handleAlterIsrResponse and the NOT_CONTROLLER handling in
 // BrokerToControllerRequestThread.
 func (a *alterISRManager) handleResponse(b *Broker, items []*proposal, response request.Response, err error) {
-	if err != nil || response.TopError() == kafka.NOT_CONTROLLER {
+	if err != nil || response.TopLevelError() == kafka.NOT_CONTROLLER {
 		a.disconnect(b)
 		a.retry(b, controllerPollMS)
 		return
 	}
-	if response.TopError() != kafka.NONE {
+	if response.TopLevelError() != kafka.NONE {
 		a.retry(b, alterISRRetryMS)
 		return
 	}

@@ -57,7 +57,7 @@ type Config struct {
 type Broker struct {
 	traceWriter
 	config Config
-	net    request.Net
+	net    request.Transport
 	disk   *Disk
 
 	controllerEpoch int32 // highest seen in a control request
@@ -78,7 +78,7 @@ type Broker struct {
 
 // New returns a broker that hosts no partitions until it receives a LeaderAndIsr request, even if
 // the disk has logs. It brings all log directories back online.
-func New(cfg Config, e env.Env, net request.Net, disk *Disk) *Broker {
+func New(cfg Config, e env.Env, net request.Transport, disk *Disk) *Broker {
 	if cfg.Listener == "" {
 		cfg.Listener = "PLAINTEXT"
 	}

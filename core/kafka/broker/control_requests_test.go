@@ -33,7 +33,8 @@ func TestBrokerEpochCheck(t *testing.T) {
 		require.Equal(t, c.top == kafka.NONE, len(b.Errors) == 1, "StopReplica has no entries when refused")
 		u := updateMetadata(1, 1, 2)
 		u.BrokerEpoch = c.asked
-		require.Equal(t, request.ControlResponse{Of: "UpdateMetadata", Error: c.top}, n.HandleUpdateMetadata(u))
+		require.Equal(t, request.ControlResponse{RequestKind: "UpdateMetadata", Error: c.top},
+			n.HandleUpdateMetadata(u))
 	}
 }
 

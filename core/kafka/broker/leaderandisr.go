@@ -39,7 +39,10 @@ func (b *Broker) HandleLeaderAndIsr(r request.LeaderAndIsr) request.ControlRespo
 		codes[i] = b.makeFollower(r.Partitions[i])
 	}
 	b.afterLeaderAndIsr(r)
-	response := request.ControlResponse{Of: r.Kind(), Errors: make([]request.PartitionError, len(r.Partitions))}
+	response := request.ControlResponse{
+		RequestKind: r.Kind(),
+		Errors:      make([]request.PartitionError, len(r.Partitions)),
+	}
 	for i, x := range r.Partitions {
 		response.Errors[i] = request.PartitionError{TopicPartition: x.TopicPartition, Error: codes[i]}
 	}
@@ -47,7 +50,7 @@ func (b *Broker) HandleLeaderAndIsr(r request.LeaderAndIsr) request.ControlRespo
 }
 
 func rejectAll(r request.LeaderAndIsr, err kafka.Error) request.ControlResponse {
-	response := request.ControlResponse{Of: r.Kind(), Error: err}
+	response := request.ControlResponse{RequestKind: r.Kind(), Error: err}
 	for _, x := range r.Partitions {
 		response.Errors = append(response.Errors, request.PartitionError{TopicPartition: x.TopicPartition, Error: err})
 	}

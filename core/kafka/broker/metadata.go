@@ -21,7 +21,7 @@ type metadataCache struct {
 // HandleUpdateMetadata replaces the list of live brokers and merges the partition states into the
 // metadata cache. It mirrors KafkaApis.handleUpdateMetadataRequest.
 func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlResponse {
-	response := request.ControlResponse{Of: r.Kind()}
+	response := request.ControlResponse{RequestKind: r.Kind()}
 	switch {
 	case b.isBrokerEpochStale(r):
 		response.Error = kafka.STALE_BROKER_EPOCH

@@ -9,7 +9,7 @@ import (
 // HandleStopReplica stops fetching the requested partitions and deletes those marked for deletion.
 // It mirrors KafkaApis.handleStopReplicaRequest and ReplicaManager.stopReplicas.
 func (b *Broker) HandleStopReplica(r request.StopReplica) request.ControlResponse {
-	response := request.ControlResponse{Of: r.Kind()}
+	response := request.ControlResponse{RequestKind: r.Kind()}
 	if b.isBrokerEpochStale(r) {
 		response.Error = kafka.STALE_BROKER_EPOCH
 		return response

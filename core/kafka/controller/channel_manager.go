@@ -16,7 +16,7 @@ import (
 type channelManager struct {
 	env      env.Env
 	trace    *tracer
-	net      request.Net
+	net      request.Transport
 	listener string // see Config.Listener
 	channels map[kafka.BrokerID]*channel
 
@@ -46,7 +46,7 @@ type queuedRequest struct {
 // retryBackoffMS is the delay before a failed request is resent, as in RequestSendThread.doWork.
 const retryBackoffMS = 100
 
-func newChannelManager(e env.Env, trace *tracer, net request.Net, listener string) *channelManager {
+func newChannelManager(e env.Env, trace *tracer, net request.Transport, listener string) *channelManager {
 	return &channelManager{
 		env:      e,
 		trace:    trace,

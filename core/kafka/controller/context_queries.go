@@ -94,7 +94,7 @@ func (ctx *controllerContext) partitionsNewOrOffline() []kafka.TopicPartition {
 func (ctx *controllerContext) replicasOnBrokers(ids []kafka.BrokerID) []kafka.PartitionReplica {
 	var out []kafka.PartitionReplica
 	for _, b := range ids {
-		for _, tp := range ctx.order.Assigned(partitionsOf(ctx.partitionsByBroker[b])) {
+		for _, tp := range ctx.order.AssignedPartitions(partitionsOf(ctx.partitionsByBroker[b])) {
 			out = append(out, kafka.PartitionReplica{TopicPartition: tp, Replica: b})
 		}
 	}

@@ -74,7 +74,7 @@ type Config struct {
 }
 
 // New returns a controller that is inert until [Controller.Startup] is called.
-func New(config Config, e env.Env, zk *zkclient.Client, net request.Net) *Controller {
+func New(config Config, e env.Env, zk *zkclient.Client, net request.Transport) *Controller {
 	trace := newTracer(e, config.BrokerID.String())
 	c := &Controller{
 		config:             config,

@@ -165,7 +165,7 @@ func (p *testBroker) Drop(request.Conn) {}
 
 // successResponse returns a response with no error for any partition of r.
 func successResponse(r request.Request) request.ControlResponse {
-	resp := request.ControlResponse{Of: r.Kind()}
+	resp := request.ControlResponse{RequestKind: r.Kind()}
 	switch r := r.(type) {
 	case request.LeaderAndIsr:
 		for _, p := range r.Partitions {

@@ -67,7 +67,7 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 			preferring[a.Replicas[0]] = append(preferring[a.Replicas[0]], tp)
 		}
 	}
-	for _, b := range ctx.order.Grouped(sortedKeys(preferring)) {
+	for _, b := range ctx.order.GroupedByBroker(sortedKeys(preferring)) {
 		misplaced := filter(preferring[b], func(tp kafka.TopicPartition) bool {
 			info, ok := ctx.leadership(tp)
 			return ok && info.Leader != b

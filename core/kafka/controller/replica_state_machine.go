@@ -53,10 +53,10 @@ func (m *replicaStateMachine) startup() error {
 		}
 	}
 	m.trace.replicaStatesInitialized()
-	if err := m.handleStateChanges(ctx.order.ReplicaTable(online), kafka.OnlineReplica); err != nil {
+	if err := m.handleStateChanges(ctx.order.MutableReplicaSet(online), kafka.OnlineReplica); err != nil {
 		return err
 	}
-	return m.handleStateChanges(ctx.order.ReplicaTable(offline), kafka.OfflineReplica)
+	return m.handleStateChanges(ctx.order.MutableReplicaSet(offline), kafka.OfflineReplica)
 }
 
 // handleStateChanges moves replicas to the target state and sends the resulting requests. It
@@ -92,7 +92,7 @@ func (m *replicaStateMachine) applyAndSend(
 	for _, r := range replicas {
 		byBroker[r.Replica] = append(byBroker[r.Replica], r)
 	}
-	for _, b := range m.ctx.order.Grouped(sortedKeys(byBroker)) {
+	for _, b := range m.ctx.order.GroupedByBroker(sortedKeys(byBroker)) {
 		if err := m.doHandleStateChanges(b, byBroker[b], target); err != nil {
 			return err
 		}

@@ -26,7 +26,7 @@ type requestBatch struct {
 	// Every recipient of UpdateMetadata gets the same partitions.
 	metadataBrokers set[kafka.BrokerID]
 	metadata        updateMetadataMap
-	metadataTable   kafka.Table // see partitionMap.values
+	metadataTable   kafka.HashTable // see partitionMap.values
 
 	untraced set[pendingRequest] // changed since the batch was last traced
 }

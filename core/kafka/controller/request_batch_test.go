@@ -208,7 +208,7 @@ func TestUpdateMetadataContentsAndResponse(t *testing.T) {
 	f := newBatchFixture(t, kafka.LatestAPIVersion())
 	f.setThreeLeaders(ids(1, 2), ids(2, 3), ids(1, 3))
 	f.reply = func(r request.Request) request.ControlResponse {
-		return request.ControlResponse{Of: r.Kind(), Error: kafka.STALE_BROKER_EPOCH}
+		return request.ControlResponse{RequestKind: r.Kind(), Error: kafka.STALE_BROKER_EPOCH}
 	}
 	f.send(func(b *requestBatch) { b.addUpdateMetadata(ids(2), threePartitions) })
 	require.Equal(t, ids(2), recipientsOf(f.received))

@@ -19,17 +19,17 @@ func hashMapKeys[V any](order kafka.Order, m map[kafka.TopicPartition]V) []kafka
 
 // orderTopicReads orders topics as Kafka reads their znodes during failover.
 func (ctx *controllerContext) orderTopicReads(topics []string) []string {
-	return ctx.order.TopicReads(ctx.order.NameTable(topics))
+	return ctx.order.TopicReads(ctx.order.MutableNameSet(topics))
 }
 
 // orderedTopicsToBeDeleted returns topicsToBeDeleted as an immutable copy of a mutable.Set.
 func (ctx *controllerContext) orderedTopicsToBeDeleted() []string {
-	return ctx.order.NameSet(ctx.order.NameTable(sortedKeys(ctx.topicsToBeDeleted)))
+	return ctx.order.NameSet(ctx.order.MutableNameSet(sortedKeys(ctx.topicsToBeDeleted)))
 }
 
 // orderAssigned orders sorted partitions as a Set built from partitionAssignments.
 func (ctx *controllerContext) orderAssigned(partitions []kafka.TopicPartition) []kafka.TopicPartition {
-	return ctx.order.PartitionSet(ctx.order.Assigned(partitions))
+	return ctx.order.PartitionSet(ctx.order.AssignedPartitions(partitions))
 }
 
 // stateUpdates is a list of writes to partition state znodes.
@@ -93,13 +93,13 @@ func (m *partitionMap[E]) put(tp kafka.TopicPartition, entry E) {
 
 // values returns the entries in the order in which a request lists them. table carries the
 // capacity of a map that Kafka clears and reuses; it is nil for a new map.
-func (m *partitionMap[E]) values(order kafka.Order, table *kafka.Table) []E {
+func (m *partitionMap[E]) values(order kafka.Order, table *kafka.HashTable) []E {
 	if table == nil {
-		table = &kafka.Table{}
+		table = &kafka.HashTable{}
 	}
-	table.MakeRoom(m.reserved)
+	table.Grow(m.reserved)
 	values := make([]E, 0, len(m.entries))
-	for _, tp := range order.ByTopic(kafka.PartitionKeys(order, m.entries, table)) {
+	for _, tp := range order.RequestPartitions(kafka.PartitionKeys(order, m.entries, table)) {
 		values = append(values, m.entries[tp])
 	}
 	return values

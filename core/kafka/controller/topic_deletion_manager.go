@@ -112,14 +112,14 @@ func (m *topicDeletionManager) resumeDeletions() error {
 	for _, t := range retry {
 		failed = append(failed, ctx.replicasInState(t, kafka.ReplicaDeletionIneligible)...)
 	}
-	failed = ctx.order.ReplicaTable(failed)
+	failed = ctx.order.MutableReplicaSet(failed)
 	if err := m.replicaStateMachine.handleStateChanges(failed, kafka.OfflineReplica); err != nil {
 		return err
 	}
 	if len(start) == 0 {
 		return nil
 	}
-	return m.onTopicDeletion(ctx.order.NameTable(start))
+	return m.onTopicDeletion(ctx.order.MutableNameSet(start))
 }
 
 // onTopicDeletion starts or retries the deletion of topics. It mirrors

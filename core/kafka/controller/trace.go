@@ -21,7 +21,7 @@ import (
 type tracer struct {
 	out    env.Tracer
 	id     string // this broker's ID, as used in document paths
-	bodies request.Bodies
+	bodies request.BodyCache
 }
 
 func newTracer(sink env.TraceSink, id string) *tracer {

@@ -114,7 +114,7 @@ func (m *channelManager) dump(d env.Dump) {
 	for to, ch := range m.channels {
 		d.Set(true, "channel", m.trace.id, to.String())
 		for _, q := range ch.waiting() {
-			for _, c := range request.Leaves(q.request, queuedState, m.trace.channelName(to), q.id) {
+			for _, c := range request.DocumentChanges(q.request, queuedState, m.trace.channelName(to), q.id) {
 				d.Set(c.After, c.Path...)
 			}
 		}

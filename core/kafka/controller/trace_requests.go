@@ -54,14 +54,14 @@ func (t *tracer) setQueuedRequest(to kafka.BrokerID, q queuedRequest) {
 	if !t.enabled() {
 		return
 	}
-	t.bodies.Leaves(&t.out.Changes, q.request, queuedState, t.channelName(to), q.id)
+	t.bodies.AddChanges(&t.out.Changes, q.request, queuedState, t.channelName(to), q.id)
 }
 
 func (t *tracer) requestRetried(to kafka.BrokerID, q queuedRequest) {
 	if !t.enabled() {
 		return
 	}
-	t.out.Add(request.Leaves(q.request, queuedState, t.channelName(to), q.id))
+	t.out.Add(request.DocumentChanges(q.request, queuedState, t.channelName(to), q.id))
 	t.emit(env.RequestDrop, brokerEntity(to), "channel.retry",
 		env.Arg("broker", env.Int(to)),
 		env.Arg("id", q.id),

@@ -41,7 +41,7 @@ func rejectionReason(key string, perBroker bool) string {
 
 // ValidateBrokerValue checks the type and range of a broker config. Keys without a typed definition
 // accept any value. It mirrors ConfigDef.parseValue.
-func CheckBrokerValue(key, value string) error {
+func ValidateBrokerValue(key, value string) error {
 	baseKey, _ := cutListenerPrefix(key)
 	for _, defined := range []definitions{throttleRates, clusterConfigs} {
 		if def, found := defined[baseKey]; found {
@@ -53,14 +53,14 @@ func CheckBrokerValue(key, value string) error {
 
 // ValidateBrokerConfig validates a complete per-broker or cluster-wide dynamic config. It mirrors
 // DynamicBrokerConfig.validate.
-func CheckBroker(config map[string]string, perBroker bool) error {
+func ValidateBrokerConfig(config map[string]string, perBroker bool) error {
 	for _, key := range slices.Sorted(maps.Keys(config)) {
 		if reason := rejectionReason(key, perBroker); reason != "" {
 			return fmt.Errorf("%s: Set(%s)", reason, key)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(config)) {
-		if err := CheckBrokerValue(key, config[key]); err != nil {
+		if err := ValidateBrokerValue(key, config[key]); err != nil {
 			return err
 		}
 	}
@@ -70,12 +70,12 @@ func CheckBroker(config map[string]string, perBroker bool) error {
 // DecodeBrokerConfig converts a config stored in ZooKeeper to the one that a broker applies. It
 // decrypts passwords, and it drops invalid or undecryptable entries instead of failing, so that one
 // bad entry does not block the others. It mirrors DynamicBrokerConfig.fromPersistentProps.
-func UsableBroker(
+func DecodeBrokerConfig(
 	config map[string]string, perBroker bool, passwords *PasswordEncoder,
 ) (usable map[string]string, dropped []string) {
 	usable = map[string]string{}
 	for _, key := range slices.Sorted(maps.Keys(config)) {
-		value, err := config[key], CheckBrokerValue(key, config[key])
+		value, err := config[key], ValidateBrokerValue(key, config[key])
 		if IsPassword(key) {
 			value, err = passwords.Decode(value)
 		}
@@ -91,7 +91,7 @@ func UsableBroker(
 // EffectiveBrokerConfig overlays server.properties with the cluster-wide and then the per-broker
 // dynamic config. An override also removes its synonyms. It mirrors
 // DynamicBrokerConfig.updateCurrentConfig.
-func EffectiveBroker(static, clusterWide, brokerSpecific map[string]string) map[string]string {
+func EffectiveBrokerConfig(static, clusterWide, brokerSpecific map[string]string) map[string]string {
 	out := maps.Clone(static)
 	if out == nil {
 		out = map[string]string{}
@@ -113,7 +113,7 @@ func EffectiveBroker(static, clusterWide, brokerSpecific map[string]string) map[
 
 // ValidateThreadCounts rejects an update that resizes a thread pool by more than a factor of two.
 // It mirrors DynamicThreadPool.validateReconfiguration.
-func CheckThreads(current, updated map[string]string) error {
+func ValidateThreadCounts(current, updated map[string]string) error {
 	defaults := map[string]int64{
 		"num.io.threads":                    8,
 		"num.network.threads":               3,

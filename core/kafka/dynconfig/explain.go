@@ -45,7 +45,7 @@ func IsSensitive(key string) bool {
 }
 
 // DisplayValue returns the value, or "[hidden]" if it may be a secret. See IsSensitive.
-func (l Layer) Shown() string {
+func (l Layer) DisplayValue() string {
 	if IsSensitive(l.Key) || strings.HasSuffix(l.Source, "BROKER_CONFIG") && !isBrokerConfig(l.Key) {
 		return hidden
 	}
@@ -67,13 +67,13 @@ func isBrokerConfig(key string) bool {
 }
 
 // String formats the layer as SOURCE:KEY=VALUE, like kafka-configs.sh.
-func (l Layer) String() string { return l.Source + ":" + l.Key + "=" + l.Shown() }
+func (l Layer) String() string { return l.Source + ":" + l.Key + "=" + l.DisplayValue() }
 
 // Levels holds a broker's configs in increasing order of precedence.
 type Levels struct {
-	Static map[string]string // server.properties
-	All    map[string]string // /config/brokers/<default>
-	Own    map[string]string // /config/brokers/ID
+	Static      map[string]string // server.properties
+	ClusterWide map[string]string // /config/brokers/<default>
+	PerBroker   map[string]string // /config/brokers/ID
 }
 
 // brokerDefaults holds the defaults of the dynamic broker configs and their synonyms, from
@@ -173,8 +173,8 @@ func ExplainBroker(key string, levels Levels) (layers []Layer) {
 		source string
 		config map[string]string
 	}{
-		{"DYNAMIC_BROKER_CONFIG", levels.Own},
-		{"DYNAMIC_DEFAULT_BROKER_CONFIG", levels.All},
+		{"DYNAMIC_BROKER_CONFIG", levels.PerBroker},
+		{"DYNAMIC_DEFAULT_BROKER_CONFIG", levels.ClusterWide},
 		{"STATIC_BROKER_CONFIG", levels.Static},
 		{"DEFAULT_CONFIG", brokerDefaults},
 	} {
@@ -230,7 +230,7 @@ func ExplainQuota(key, user, clientID string, config func(entity string) map[str
 // UpdateMode describes how a broker config can be updated, in the terms of Kafka's documentation:
 // cluster-wide, per-broker or read-only. The result is meant for display. It mirrors
 // DynamicBrokerConfig.dynamicConfigUpdateModes.
-func Mode(key string) string {
+func UpdateMode(key string) string {
 	_, rate := throttleRates[key]
 	switch {
 	case rate:
@@ -252,7 +252,7 @@ func Mode(key string) string {
 
 // ValidateKey returns an error if the entity type has no config named key. Any broker config is
 // accepted, because plugins can define their own.
-func CheckExplainable(entityType, key string) error {
+func ValidateKey(entityType, key string) error {
 	known := map[string]definitions{zkdata.ConfigTypeTopics: topicConfigs, zkdata.ConfigTypeUsers: quotaConfigs,
 		zkdata.ConfigTypeClients: quotaConfigs, zkdata.ConfigTypeIPs: ipConfigs}[entityType]
 	if _, found := known[key]; known != nil && !found {

@@ -20,8 +20,12 @@ func formatLayers(layers []Layer) (out []string) {
 func TestExplain(t *testing.T) {
 	levels := Levels{
 		Static: config{"log.retention.hours": "2"},
-		All:    config{"log.retention.ms": "7", "log.cleaner.threads": "2", "leader.replication.throttled.rate": "5"},
-		Own:    config{"log.cleaner.threads": "3"},
+		ClusterWide: config{
+			"log.retention.ms":                  "7",
+			"log.cleaner.threads":               "2",
+			"leader.replication.throttled.rate": "5",
+		},
+		PerBroker: config{"log.cleaner.threads": "3"},
 	}
 	require.Equal(t, []string{
 		"DYNAMIC_BROKER_CONFIG:log.cleaner.threads=3",
@@ -46,7 +50,7 @@ func TestExplain(t *testing.T) {
 		formatLayers(ExplainTopic("retention.ms", config{"retention.ms": "1"}, levels)))
 	require.Empty(t, ExplainTopic(LeaderThrottledReplicas, nil, levels))
 	// The first layer must be the effective value.
-	for key, value := range EffectiveBroker(levels.Static, levels.All, levels.Own) {
+	for key, value := range EffectiveBrokerConfig(levels.Static, levels.ClusterWide, levels.PerBroker) {
 		if key != "leader.replication.throttled.rate" {
 			require.Equal(t, value, ExplainBroker(key, levels)[0].Value, key)
 		}
@@ -64,7 +68,7 @@ func TestExplain(t *testing.T) {
 		formatLayers(ExplainQuota("producer_byte_rate", "alice", "app", func(entity string) map[string]string {
 			return entities[entity]
 		})))
-	require.EqualError(t, CheckExplainable("ips", "x"),
+	require.EqualError(t, ValidateKey("ips", "x"),
 		`unknown ips config "x" (want one of: connection_creation_rate)`)
 }
 
@@ -78,7 +82,7 @@ func TestUpdateMode(t *testing.T) {
 		"ssl.keystore.type":                 "per-broker, with the prefix listener.name.LISTENER.",
 		"plugin.x":                          "not a Kafka config",
 	} {
-		require.Equal(t, want, Mode(key), key)
+		require.Equal(t, want, UpdateMode(key), key)
 	}
 }
 
@@ -101,10 +105,10 @@ func TestSecretsAreHidden(t *testing.T) {
 			"STATIC_BROKER_CONFIG",
 		} {
 			require.Equal(t, map[bool]string{true: "v", false: "[hidden]"}[shown],
-				Layer{source, key, "v"}.Shown(), "%s %s", source, key)
+				Layer{source, key, "v"}.DisplayValue(), "%s %s", source, key)
 		}
 	}
-	require.Equal(t, "v", Layer{"users/alice", "producer_byte_rate", "v"}.Shown(), "quotas are not hidden")
+	require.Equal(t, "v", Layer{"users/alice", "producer_byte_rate", "v"}.DisplayValue(), "quotas are not hidden")
 }
 
 // Kafka 2.8.2 has 233 configs in KafkaConfig.configNames and three in DynamicConfig.Broker. Each
@@ -121,6 +125,6 @@ func TestEveryBrokerConfigIsKnown(t *testing.T) {
 	}
 	require.Equal(t, 236, len(known))
 	require.Equal(t, 236, n)
-	require.EqualError(t, CheckBroker(config{"sasl.server.callback.handler.class": "x"}, true),
+	require.EqualError(t, ValidateBrokerConfig(config{"sasl.server.callback.handler.class": "x"}, true),
 		"Cannot update these configs dynamically: Set(sasl.server.callback.handler.class)")
 }

@@ -106,17 +106,17 @@ func TestPasswordRotation(t *testing.T) {
 	_, err = old.EncodeAll(config{"plugin.sasl.jaas.config": "p"}, false)
 	require.EqualError(t, err, "Password config can be defined only at broker level")
 
-	usable, dropped := UsableBroker(stored, true, old)
+	usable, dropped := DecodeBrokerConfig(stored, true, old)
 	require.Equal(t, config{key: "p", "num.io.threads": "9"}, usable)
 	require.Empty(t, dropped)
-	usable, dropped = UsableBroker(stored, true, next)
+	usable, dropped = DecodeBrokerConfig(stored, true, next)
 	require.Equal(t, config{"num.io.threads": "9"}, usable)
 	require.Equal(t, []string{key}, dropped)
 
 	again, found, err := old.Reencode(stored, next)
 	require.NoError(t, err)
 	require.True(t, found)
-	usable, _ = UsableBroker(again, true, next)
+	usable, _ = DecodeBrokerConfig(again, true, next)
 	require.Equal(t, config{key: "p", "num.io.threads": "9"}, usable)
 	same, found, err := old.Reencode(again, next) // already rotated, so left unchanged
 	require.NoError(t, err)

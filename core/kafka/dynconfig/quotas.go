@@ -38,7 +38,7 @@ var quotaBits = map[string]int{
 // FormatQuota formats a quota for storage in ZooKeeper. known is false if the entity type has no
 // such quota. A fractional value for an integer quota is an error. It mirrors
 // ZkAdminManager.alterClientQuotas.
-func QuotaValue(entityType, key string, value float64) (text string, known bool, err error) {
+func FormatQuota(entityType, key string, value float64) (text string, known bool, err error) {
 	defined := quotaConfigs
 	if entityType == zkdata.ConfigTypeIPs {
 		defined = ipConfigs
@@ -80,7 +80,7 @@ func javaDouble(f float64) string {
 
 // ValidateQuotas validates the complete config of a user, client or IP address, as
 // AdminZkClient.changeConfigs does.
-func CheckQuotas(entityType, entity string, config map[string]string) error {
+func ValidateQuotas(entityType, entity string, config map[string]string) error {
 	defined, scram := quotaConfigs, false
 	switch entityType {
 	case zkdata.ConfigTypeIPs:
@@ -133,7 +133,7 @@ func (m *Manager) ReplicationRate(key string) (rate int64, found bool) {
 
 // ConnectionRateForIP returns the connection rate quota of ip, falling back to the default entity.
 // It mirrors ConnectionQuotas.connectionRateForIp.
-func (m *Manager) ConnectionRateOf(ip string) (rate int64, found bool) {
+func (m *Manager) ConnectionRateForIP(ip string) (rate int64, found bool) {
 	for _, entity := range []string{ip, zkdata.DefaultEntity} {
 		if n, err := strconv.ParseInt(m.applied[zkdata.ConfigTypeIPs][entity][ConnectionRate], 10, 32); err == nil {
 			return n, true

@@ -11,7 +11,7 @@ import (
 
 // SecurityListener consumes ACL or delegation token change notifications. Neither feature is
 // implemented, so it ignores their content, but it reads and purges them as a real broker does.
-type Changes struct{ listener listener }
+type SecurityListener struct{ listener listener }
 
 // securityNotifications lists each kind of notification with the config that enables it. See
 // AclAuthorizer.startZkChangeListeners and DelegationTokenManager.startup.
@@ -23,13 +23,15 @@ var securityNotifications = []struct{ enabledBy, sequence, thread string }{
 
 // NewSecurityListeners returns the listeners that the broker's properties enable. They share the
 // broker's ZooKeeper session, whereas Kafka's authorizer opens its own.
-func InertChanges(e env.Env, zk *zkclient.Client, id kafka.BrokerID, props map[string]string) (out []*Changes) {
+func NewSecurityListeners(
+	e env.Env, zk *zkclient.Client, id kafka.BrokerID, props map[string]string,
+) (out []*SecurityListener) {
 	for _, x := range securityNotifications {
 		if props[x.enabledBy] == "" {
 			continue
 		}
 		i := strings.LastIndexByte(x.sequence, '/')
-		out = append(out, &Changes{listener{
+		out = append(out, &SecurityListener{listener{
 			env:     e,
 			zk:      zk,
 			broker:  id.String(),
@@ -43,7 +45,7 @@ func InertChanges(e env.Env, zk *zkclient.Client, id kafka.BrokerID, props map[s
 }
 
 // Startup creates the parent znode if necessary and starts the listener.
-func (c *Changes) Startup() error {
+func (c *SecurityListener) Startup() error {
 	if err := c.listener.zk.MakeSurePersistentPathExists(c.listener.root); err != nil {
 		return err
 	}
@@ -52,11 +54,11 @@ func (c *Changes) Startup() error {
 }
 
 // Shutdown stops the listener, if it has been started.
-func (c *Changes) Shutdown() {
+func (c *SecurityListener) Shutdown() {
 	if c.listener.open {
 		c.listener.close()
 	}
 }
 
 // Dump writes the listener's state to the state document at notices/BROKER/PATH.
-func (c *Changes) Dump(d env.Dump) { c.listener.dump(d) }
+func (c *SecurityListener) Dump(d env.Dump) { c.listener.dump(d) }

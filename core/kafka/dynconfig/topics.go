@@ -52,17 +52,17 @@ var topicConfigs = definitions{
 
 // InvalidConfigurationError corresponds to Kafka's InvalidConfigurationException. Other topic
 // validation errors correspond to ConfigException.
-type InvalidConfiguration string
+type InvalidConfigurationError string
 
-func (e InvalidConfiguration) Error() string { return string(e) }
+func (e InvalidConfigurationError) Error() string { return string(e) }
 
 // ValidateTopicConfig validates the complete config of a topic. It returns an
 // InvalidConfigurationError for an unknown name or conflicting compaction lags. It mirrors
 // LogConfig.validate.
-func CheckTopic(config map[string]string) error {
+func ValidateTopicConfig(config map[string]string) error {
 	for _, key := range slices.Sorted(maps.Keys(config)) {
 		if _, known := topicConfigs[key]; !known {
-			return InvalidConfiguration("Unknown topic config name: " + key)
+			return InvalidConfigurationError("Unknown topic config name: " + key)
 		}
 	}
 	if err := topicConfigs.validate(config); err != nil {
@@ -71,7 +71,7 @@ func CheckTopic(config map[string]string) error {
 	minimum := intValue(config, "min.compaction.lag.ms", 0)
 	maximum := intValue(config, "max.compaction.lag.ms", math.MaxInt64)
 	if minimum > maximum {
-		return InvalidConfiguration(fmt.Sprintf("conflict topic config setting min.compaction.lag.ms "+
+		return InvalidConfigurationError(fmt.Sprintf("conflict topic config setting min.compaction.lag.ms "+
 			"(%d) > max.compaction.lag.ms (%d)", minimum, maximum))
 	}
 	return nil
@@ -110,7 +110,7 @@ type Throttle struct {
 
 // ParseThrottle returns broker id's part of the throttled replica list in config[key]. marked is
 // false if the list is missing or empty. It mirrors TopicConfigHandler.parseThrottledPartitions.
-func ThrottleOf(config map[string]string, key string, id kafka.BrokerID) (t Throttle, marked bool, err error) {
+func ParseThrottle(config map[string]string, key string, id kafka.BrokerID) (t Throttle, marked bool, err error) {
 	value, found := config[key]
 	switch {
 	case !found || value == "":
@@ -137,9 +137,9 @@ func ThrottleOf(config map[string]string, key string, id kafka.BrokerID) (t Thro
 
 // ValidateThrottles returns the error, if any, that broker id encounters when it parses a topic's
 // leader and follower throttle lists.
-func CheckThrottles(config map[string]string, id kafka.BrokerID) error {
+func ValidateThrottles(config map[string]string, id kafka.BrokerID) error {
 	for _, key := range []string{LeaderThrottledReplicas, FollowerThrottledReplicas} {
-		if _, _, err := ThrottleOf(config, key, id); err != nil {
+		if _, _, err := ParseThrottle(config, key, id); err != nil {
 			return err
 		}
 	}

@@ -68,13 +68,13 @@ func TestValidateTopicConfig(t *testing.T) {
 			true,
 		},
 	} {
-		err := CheckTopic(c.config)
+		err := ValidateTopicConfig(c.config)
 		if c.want == "" {
 			require.NoError(t, err)
 			continue
 		}
 		require.EqualError(t, err, c.want)
-		require.Equal(t, c.invalid, errors.As(err, new(InvalidConfiguration)))
+		require.Equal(t, c.invalid, errors.As(err, new(InvalidConfigurationError)))
 	}
 }
 
@@ -91,10 +91,10 @@ func TestThrottles(t *testing.T) {
 		"a:b":          false,
 		"0:-1":         false,
 	} {
-		require.Equal(t, ok, CheckTopic(config{key: value}) == nil, "%q", value)
+		require.Equal(t, ok, ValidateTopicConfig(config{key: value}) == nil, "%q", value)
 	}
 	parse := func(value string, id kafka.BrokerID) (Throttle, bool) {
-		throttle, marked, err := ThrottleOf(config{key: value}, key, id)
+		throttle, marked, err := ParseThrottle(config{key: value}, key, id)
 		require.NoError(t, err)
 		return throttle, marked
 	}
@@ -108,11 +108,11 @@ func TestThrottles(t *testing.T) {
 	require.Empty(t, throttle.Partitions)
 	_, marked = parse("", 101)
 	require.False(t, marked)
-	require.NoError(t, CheckThrottles(config{key: "0:101, 1:102"}, 101))
-	require.EqualError(t, CheckThrottles(config{key: "0:101, 1:102"}, 102),
+	require.NoError(t, ValidateThrottles(config{key: "0:101, 1:102"}, 101))
+	require.EqualError(t, ValidateThrottles(config{key: "0:101, 1:102"}, 102),
 		`leader.replication.throttled.replicas: " 1" is not a partition number`)
-	require.Error(t, CheckThrottles(config{key: "0:1,,1:2"}, 1))
-	require.Error(t, CheckThrottles(config{key: "0:1,,1:2"}, 2), "on every broker")
+	require.Error(t, ValidateThrottles(config{key: "0:1,,1:2"}, 1))
+	require.Error(t, ValidateThrottles(config{key: "0:1,,1:2"}, 2), "on every broker")
 }
 
 func TestQuotaValues(t *testing.T) {
@@ -125,24 +125,24 @@ func TestQuotaValues(t *testing.T) {
 		-2:         "-2.0",
 		0:          "0.0",
 	} {
-		text, known, err := QuotaValue(zkdata.ConfigTypeClients, "request_percentage", value)
+		text, known, err := FormatQuota(zkdata.ConfigTypeClients, "request_percentage", value)
 		require.NoError(t, err)
 		require.True(t, known)
 		require.Equal(t, want, text)
 	}
-	text, _, err := QuotaValue(zkdata.ConfigTypeUsers, "producer_byte_rate", 8.9999999)
+	text, _, err := FormatQuota(zkdata.ConfigTypeUsers, "producer_byte_rate", 8.9999999)
 	require.NoError(t, err)
 	require.Equal(t, "9", text, "values within 1e-6 of an integer are rounded")
-	_, _, err = QuotaValue(zkdata.ConfigTypeUsers, "producer_byte_rate", 8.5)
+	_, _, err = FormatQuota(zkdata.ConfigTypeUsers, "producer_byte_rate", 8.5)
 	require.EqualError(t, err, "Configuration producer_byte_rate must be a Long value")
-	_, known, _ := QuotaValue(zkdata.ConfigTypeIPs, "producer_byte_rate", 1)
+	_, known, _ := FormatQuota(zkdata.ConfigTypeIPs, "producer_byte_rate", 1)
 	require.False(t, known)
-	require.EqualError(t, CheckQuotas(zkdata.ConfigTypeIPs, "127.0.0.1", config{ConnectionRate: "-1"}),
+	require.EqualError(t, ValidateQuotas(zkdata.ConfigTypeIPs, "127.0.0.1", config{ConnectionRate: "-1"}),
 		"Invalid value -1 for configuration connection_creation_rate: Value must be at least 0")
-	require.NoError(t, CheckQuotas(zkdata.ConfigTypeUsers, "alice", config{"SCRAM-SHA-256": "x"}))
-	require.Error(t, CheckQuotas(zkdata.ConfigTypeUsers, zkdata.DefaultEntity, config{"SCRAM-SHA-256": "x"}))
-	require.Error(t, CheckQuotas(zkdata.ConfigTypeUsers, "alice/clients/a", config{"SCRAM-SHA-256": "x"}))
-	require.Error(t, CheckQuotas(zkdata.ConfigTypeIPs, "no.such.host", config{}))
+	require.NoError(t, ValidateQuotas(zkdata.ConfigTypeUsers, "alice", config{"SCRAM-SHA-256": "x"}))
+	require.Error(t, ValidateQuotas(zkdata.ConfigTypeUsers, zkdata.DefaultEntity, config{"SCRAM-SHA-256": "x"}))
+	require.Error(t, ValidateQuotas(zkdata.ConfigTypeUsers, "alice/clients/a", config{"SCRAM-SHA-256": "x"}))
+	require.Error(t, ValidateQuotas(zkdata.ConfigTypeIPs, "no.such.host", config{}))
 }
 
 // The most specific entity that defines a quota wins.
@@ -193,10 +193,10 @@ func TestReplicationRate(t *testing.T) {
 func TestBrokerLevels(t *testing.T) {
 	static := config{"log.retention.hours": "2", "num.io.threads": "8", "broker.id": "1"}
 	require.Equal(t, config{"log.retention.ms": "5", "num.io.threads": "6", "broker.id": "1"},
-		EffectiveBroker(static, config{"log.retention.ms": "7", "num.io.threads": "6"},
+		EffectiveBrokerConfig(static, config{"log.retention.ms": "7", "num.io.threads": "6"},
 			config{"log.retention.ms": "5"}))
 	require.Equal(t, config{"log.retention.hours": "2", "num.io.threads": "8", "broker.id": "1"}, static)
-	usable, dropped := UsableBroker(config{
+	usable, dropped := DecodeBrokerConfig(config{
 		"listeners":                         "x",
 		"broker.id":                         "2",
 		"message.max.bytes":                 "many",
@@ -207,19 +207,19 @@ func TestBrokerLevels(t *testing.T) {
 	}, false, nil)
 	require.Equal(t, config{"plugin": "1", "num.io.threads": "9", "listener.name.ext.max.connections": "5"}, usable)
 	require.Equal(t, []string{"broker.id", "listeners", "message.max.bytes", "ssl.keystore.type"}, dropped)
-	require.EqualError(t, CheckBroker(config{"broker.id": "2"}, true),
+	require.EqualError(t, ValidateBrokerConfig(config{"broker.id": "2"}, true),
 		"Cannot update these configs dynamically: Set(broker.id)")
-	require.EqualError(t, CheckBroker(config{"ssl.keystore.type": "JKS"}, true),
+	require.EqualError(t, ValidateBrokerConfig(config{"ssl.keystore.type": "JKS"}, true),
 		"These security configs can be dynamically updated only per-listener using the listener "+
 			"prefix: Set(ssl.keystore.type)")
-	require.NoError(t, CheckBroker(config{"listener.name.ext.ssl.keystore.type": "JKS"}, true))
-	require.Error(t, CheckBroker(config{"listener.name.ext.ssl.keystore.type": "JKS"}, false))
-	require.Error(t, CheckBroker(config{"leader.replication.throttled.rate": "-1"}, true))
-	require.EqualError(t, CheckThreads(config{}, config{"num.io.threads": "17"}),
+	require.NoError(t, ValidateBrokerConfig(config{"listener.name.ext.ssl.keystore.type": "JKS"}, true))
+	require.Error(t, ValidateBrokerConfig(config{"listener.name.ext.ssl.keystore.type": "JKS"}, false))
+	require.Error(t, ValidateBrokerConfig(config{"leader.replication.throttled.rate": "-1"}, true))
+	require.EqualError(t, ValidateThreadCounts(config{}, config{"num.io.threads": "17"}),
 		"Dynamic thread count update validation failed for num.io.threads=17, value should not be "+
 			"greater than double the current value 8")
-	require.EqualError(t, CheckThreads(config{}, config{"num.io.threads": "3"}),
+	require.EqualError(t, ValidateThreadCounts(config{}, config{"num.io.threads": "3"}),
 		"Dynamic thread count update validation failed for num.io.threads=3, value should be at "+
 			"least half the current value 8")
-	require.NoError(t, CheckThreads(config{}, config{"num.io.threads": "16"}))
+	require.NoError(t, ValidateThreadCounts(config{}, config{"num.io.threads": "16"}))
 }

@@ -49,9 +49,9 @@ type QuotaOp struct {
 // EntityResponse is the response to IncrementalAlterConfigs and AlterClientQuotas. It has one
 // result per entity, in request order.
 type EntityResponse struct {
-	Of       string
-	Error    kafka.Error
-	Entities []EntityResult
+	RequestKind string
+	Error       kafka.Error
+	Entities    []EntityResult
 }
 
 // EntityResult holds the error code and error message for one entity.
@@ -63,7 +63,7 @@ type EntityResult struct {
 
 // These methods implement Request and Response.
 
-func (IncrementalAlterConfigs) Kind() string   { return "IncrementalAlterConfigs" }
-func (AlterClientQuotas) Kind() string         { return "AlterClientQuotas" }
-func (r EntityResponse) Kind() string          { return r.Of }
-func (r EntityResponse) TopError() kafka.Error { return r.Error }
+func (IncrementalAlterConfigs) Kind() string        { return "IncrementalAlterConfigs" }
+func (AlterClientQuotas) Kind() string              { return "AlterClientQuotas" }
+func (r EntityResponse) Kind() string               { return r.RequestKind }
+func (r EntityResponse) TopLevelError() kafka.Error { return r.Error }

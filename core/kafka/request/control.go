@@ -82,18 +82,18 @@ type PartitionError struct {
 // ControlResponse is the response to a ControlRequest. Errors is in request order, and is empty for
 // UpdateMetadata.
 type ControlResponse struct {
-	Of     string
-	Error  kafka.Error
-	Errors []PartitionError
+	RequestKind string
+	Error       kafka.Error
+	Errors      []PartitionError
 }
 
 // These methods implement Request and Response.
 
-func (LeaderAndIsr) Kind() string               { return "LeaderAndIsr" }
-func (UpdateMetadata) Kind() string             { return "UpdateMetadata" }
-func (StopReplica) Kind() string                { return "StopReplica" }
-func (r ControlResponse) Kind() string          { return r.Of }
-func (r ControlResponse) TopError() kafka.Error { return r.Error }
+func (LeaderAndIsr) Kind() string                    { return "LeaderAndIsr" }
+func (UpdateMetadata) Kind() string                  { return "UpdateMetadata" }
+func (StopReplica) Kind() string                     { return "StopReplica" }
+func (r ControlResponse) Kind() string               { return r.RequestKind }
+func (r ControlResponse) TopLevelError() kafka.Error { return r.Error }
 
 // AlterIsr (v0) is a leader's request that the controller change ISRs (KIP-497).
 type AlterIsr struct {
@@ -125,9 +125,9 @@ type AlterIsrResult struct {
 
 // These methods implement Request and Response.
 
-func (AlterIsr) Kind() string                    { return "AlterIsr" }
-func (AlterIsrResponse) Kind() string            { return "AlterIsr" }
-func (r AlterIsrResponse) TopError() kafka.Error { return r.Error }
+func (AlterIsr) Kind() string                         { return "AlterIsr" }
+func (AlterIsrResponse) Kind() string                 { return "AlterIsr" }
+func (r AlterIsrResponse) TopLevelError() kafka.Error { return r.Error }
 
 // ControlledShutdown (v3) asks the controller to move leaderships away before the broker stops.
 type ControlledShutdown struct {
@@ -143,6 +143,6 @@ type ControlledShutdownResponse struct {
 
 // These methods implement Request and Response.
 
-func (ControlledShutdown) Kind() string                    { return "ControlledShutdown" }
-func (ControlledShutdownResponse) Kind() string            { return "ControlledShutdown" }
-func (r ControlledShutdownResponse) TopError() kafka.Error { return r.Error }
+func (ControlledShutdown) Kind() string                         { return "ControlledShutdown" }
+func (ControlledShutdownResponse) Kind() string                 { return "ControlledShutdown" }
+func (r ControlledShutdownResponse) TopLevelError() kafka.Error { return r.Error }

@@ -79,7 +79,7 @@ func Body(r Request) env.Record {
 
 // DocumentChanges returns the changes that add r to the state document at lane/CHANNEL/ID, where
 // channel has the form "FROM>TO". Later trace events only need to update the request's state.
-func Leaves(r Request, state, channel, id string) []env.Change {
+func DocumentChanges(r Request, state, channel, id string) []env.Change {
 	var out env.Changes
 	addChanges(&out, r, Body(r), state, channel, id)
 	return out.List
@@ -172,7 +172,7 @@ func (a AlterQuotas) record() env.Record {
 // same UpdateMetadata to every broker and the same LeaderAndIsr entry to every replica. Without
 // sharing, a trace would need memory proportional to brokers times partitions. The zero value is
 // ready to use.
-type Bodies struct {
+type BodyCache struct {
 	metadata     UpdateMetadata
 	metadataBody env.Record
 	partitions   map[kafka.TopicPartition]cachedPartition
@@ -184,7 +184,7 @@ type cachedPartition struct {
 	record env.Record
 }
 
-func (b *Bodies) partitionRecord(p LeaderAndIsrPartition) env.Record {
+func (b *BodyCache) partitionRecord(p LeaderAndIsrPartition) env.Record {
 	cached, known := b.partitions[p.TopicPartition]
 	if !known || cached.state.TopicID != p.TopicID || cached.state.ControllerEpoch != p.ControllerEpoch ||
 		cached.state.IsNew != p.IsNew ||
@@ -199,7 +199,7 @@ func (b *Bodies) partitionRecord(p LeaderAndIsrPartition) env.Record {
 }
 
 // AddChanges appends the result of DocumentChanges to out, reusing cached records.
-func (b *Bodies) Leaves(out *env.Changes, r Request, state, channel, id string) {
+func (b *BodyCache) AddChanges(out *env.Changes, r Request, state, channel, id string) {
 	switch r := r.(type) {
 	case LeaderAndIsr:
 		addChanges(out, r, r.body(b.partitionRecord), state, channel, id)

@@ -13,11 +13,11 @@ import (
 // TestBodiesAreShared checks that BodyCache reuses the record of an identical partition entry and
 // builds a new one when a field differs.
 func TestBodiesAreShared(t *testing.T) {
-	var cache request.Bodies
+	var cache request.BodyCache
 	body := func(r request.Request) env.Record {
 		var out env.Changes
-		cache.Leaves(&out, r, "queued", "0>1", "r1")
-		require.Equal(t, request.Leaves(r, "queued", "0>1", "r1"), out.List)
+		cache.AddChanges(&out, r, "queued", "0>1", "r1")
+		require.Equal(t, request.DocumentChanges(r, "queued", "0>1", "r1"), out.List)
 		return out.List[len(out.List)-1].After.(env.Record)
 	}
 	tp := kafka.TopicPartition{Topic: "orders"}

@@ -32,6 +32,6 @@ type FeatureResult struct {
 
 // These methods implement Request and Response.
 
-func (UpdateFeatures) Kind() string                    { return "UpdateFeatures" }
-func (UpdateFeaturesResponse) Kind() string            { return "UpdateFeatures" }
-func (r UpdateFeaturesResponse) TopError() kafka.Error { return r.Error }
+func (UpdateFeatures) Kind() string                         { return "UpdateFeatures" }
+func (UpdateFeaturesResponse) Kind() string                 { return "UpdateFeatures" }
+func (r UpdateFeaturesResponse) TopLevelError() kafka.Error { return r.Error }

@@ -51,6 +51,6 @@ type EpochStart struct {
 
 // These methods implement Request and Response.
 
-func (Fetch) Kind() string                    { return "Fetch" }
-func (FetchResponse) Kind() string            { return "Fetch" }
-func (r FetchResponse) TopError() kafka.Error { return r.Error }
+func (Fetch) Kind() string                         { return "Fetch" }
+func (FetchResponse) Kind() string                 { return "Fetch" }
+func (r FetchResponse) TopLevelError() kafka.Error { return r.Error }

@@ -28,6 +28,6 @@ type MetadataPartition struct {
 
 // These methods implement Request and Response.
 
-func (Metadata) Kind() string                  { return "Metadata" }
-func (MetadataResponse) Kind() string          { return "Metadata" }
-func (MetadataResponse) TopError() kafka.Error { return kafka.NONE }
+func (Metadata) Kind() string                       { return "Metadata" }
+func (MetadataResponse) Kind() string               { return "Metadata" }
+func (MetadataResponse) TopLevelError() kafka.Error { return kafka.NONE }

@@ -26,9 +26,9 @@ type PartitionReassignment struct {
 
 // PartitionResponse is the response to a request that has one result per partition.
 type PartitionResponse struct {
-	Of         string
-	Error      kafka.Error
-	Partitions []PartitionResult
+	RequestKind string
+	Error       kafka.Error
+	Partitions  []PartitionResult
 }
 
 // PartitionResult holds the error code and error message for one partition.
@@ -72,7 +72,7 @@ func (Produce) Kind() string                     { return "Produce" }
 
 // These methods implement Request and Response.
 
-func (r PartitionResponse) Kind() string                           { return r.Of }
-func (r PartitionResponse) TopError() kafka.Error                  { return r.Error }
-func (ListPartitionReassignmentsResponse) Kind() string            { return "ListPartitionReassignments" }
-func (r ListPartitionReassignmentsResponse) TopError() kafka.Error { return r.Error }
+func (r PartitionResponse) Kind() string                                { return r.RequestKind }
+func (r PartitionResponse) TopLevelError() kafka.Error                  { return r.Error }
+func (ListPartitionReassignmentsResponse) Kind() string                 { return "ListPartitionReassignments" }
+func (r ListPartitionReassignmentsResponse) TopLevelError() kafka.Error { return r.Error }

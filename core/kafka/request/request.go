@@ -16,5 +16,5 @@ type Request interface {
 type Response interface {
 	Kind() string
 	// TopLevelError returns the error code that applies to the whole request.
-	TopError() kafka.Error
+	TopLevelError() kafka.Error
 }

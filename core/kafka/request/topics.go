@@ -44,9 +44,9 @@ type NewPartitions struct {
 
 // TopicResponse is the response to CreateTopics, DeleteTopics and CreatePartitions.
 type TopicResponse struct {
-	Of     string
-	Error  kafka.Error
-	Topics []TopicResult
+	RequestKind string
+	Error       kafka.Error
+	Topics      []TopicResult
 }
 
 // TopicResult holds the error code and error message for one topic.
@@ -58,8 +58,8 @@ type TopicResult struct {
 
 // These methods implement Request and Response.
 
-func (CreateTopics) Kind() string             { return "CreateTopics" }
-func (DeleteTopics) Kind() string             { return "DeleteTopics" }
-func (CreatePartitions) Kind() string         { return "CreatePartitions" }
-func (r TopicResponse) Kind() string          { return r.Of }
-func (r TopicResponse) TopError() kafka.Error { return r.Error }
+func (CreateTopics) Kind() string                  { return "CreateTopics" }
+func (DeleteTopics) Kind() string                  { return "DeleteTopics" }
+func (CreatePartitions) Kind() string              { return "CreatePartitions" }
+func (r TopicResponse) Kind() string               { return r.RequestKind }
+func (r TopicResponse) TopLevelError() kafka.Error { return r.Error }

@@ -4,7 +4,7 @@ import "controllerscope/core/kafka"
 
 // Transport sends requests to brokers. The simulation implements it with pending actions, and a
 // live process implements it with Kafka's wire protocol.
-type Net interface {
+type Transport interface {
 	// Send sends r on c without blocking. Requests on one connection are delivered in order.
 	//
 	// Unless c is dropped, done is called exactly once, outside any thread, with the response or a

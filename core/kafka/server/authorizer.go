@@ -63,7 +63,7 @@ func (s *Server) rejectUnauthorized(r request.Request, reply func(request.Respon
 
 // unauthorizedResponse sets the authorization error at the top level and for every partition.
 func unauthorizedResponse(kind string, tps []kafka.TopicPartition) request.PartitionResponse {
-	response := request.PartitionResponse{Of: kind, Error: kafka.CLUSTER_AUTHORIZATION_FAILED}
+	response := request.PartitionResponse{RequestKind: kind, Error: kafka.CLUSTER_AUTHORIZATION_FAILED}
 	for _, tp := range tps {
 		response.Partitions = append(response.Partitions,
 			request.PartitionResult{TopicPartition: tp, Error: kafka.CLUSTER_AUTHORIZATION_FAILED})

@@ -13,7 +13,7 @@ import (
 
 // Levels returns the broker's static, cluster-wide and per-broker configs.
 func (s *Server) Levels() dynconfig.Levels {
-	return dynconfig.Levels{Static: s.config.Props, All: s.dynamic.clusterWide, Own: s.dynamic.perBroker}
+	return dynconfig.Levels{Static: s.config.Props, ClusterWide: s.dynamic.clusterWide, PerBroker: s.dynamic.perBroker}
 }
 
 // layers returns a state document record for each dynamically set key, listing its value in every
@@ -30,7 +30,7 @@ func (s *Server) layers() map[string]env.Record {
 			all = append(all, l.String())
 			if v, set := s.dynamic.current[l.Key]; value == nil && (l.Source == "DEFAULT_CONFIG" ||
 				set && v == l.Value) {
-				value, source = l.Shown(), l.Source
+				value, source = l.DisplayValue(), l.Source
 			}
 		}
 		if len(all) == 0 {

@@ -52,7 +52,7 @@ func ipConfigChanged(ip string, _ map[string]string) error {
 // malformed, the controller is not notified that unclean leader election was enabled.
 func (s *Server) topicConfigChanged(topic string, config map[string]string) error {
 	s.broker.TopicConfigUpdated(topic)
-	if err := dynconfig.CheckThrottles(config, s.config.ID); err != nil {
+	if err := dynconfig.ValidateThrottles(config, s.config.ID); err != nil {
 		return err
 	}
 	if strings.EqualFold(config[dynconfig.UncleanLeaderElection], "true") {
@@ -65,7 +65,7 @@ func (s *Server) topicConfigChanged(topic string, config map[string]string) erro
 // merged config is invalid, the layer is stored but the previous config stays in effect. It mirrors
 // BrokerConfigHandler.processConfigChanges and DynamicBrokerConfig.updateCurrentConfig.
 func (s *Server) brokerConfigChanged(entity string, config map[string]string) error {
-	usable, dropped := dynconfig.UsableBroker(config, entity != zkdata.DefaultEntity, s.passwords)
+	usable, dropped := dynconfig.DecodeBrokerConfig(config, entity != zkdata.DefaultEntity, s.passwords)
 	if len(dropped) > 0 && s.env.Tracing() {
 		s.env.Trace(env.TraceEvent{
 			Kind:   env.NotificationSkip,
@@ -83,7 +83,7 @@ func (s *Server) brokerConfigChanged(entity string, config map[string]string) er
 	before, after := s.dynamic.current, s.effective(s.dynamic)
 	endpoints, err := s.advertisedEndpoints(after)
 	if err == nil {
-		err = dynconfig.CheckThreads(before, after)
+		err = dynconfig.ValidateThreadCounts(before, after)
 	}
 	if err == nil {
 		s.dynamic.current = after
@@ -103,8 +103,8 @@ func (s *Server) brokerConfigChanged(entity string, config map[string]string) er
 
 // initDynamicConfig applies the layers that were read at startup.
 func (s *Server) initDynamicConfig(clusterWide, perBroker map[string]string) error {
-	s.dynamic.clusterWide, _ = dynconfig.UsableBroker(clusterWide, false, s.passwords)
-	s.dynamic.perBroker, _ = dynconfig.UsableBroker(perBroker, true, s.passwords)
+	s.dynamic.clusterWide, _ = dynconfig.DecodeBrokerConfig(clusterWide, false, s.passwords)
+	s.dynamic.perBroker, _ = dynconfig.DecodeBrokerConfig(perBroker, true, s.passwords)
 	s.dynamic.current = s.effective(s.dynamic)
 	s.traceLayers(s.id, nil)
 	s.controller.SetUncleanLeaderElection(strings.EqualFold(s.dynamic.current[dynconfig.UncleanLeaderElection], "true"))
@@ -114,13 +114,13 @@ func (s *Server) initDynamicConfig(clusterWide, perBroker map[string]string) err
 }
 
 func (s *Server) effective(d dynamicConfig) map[string]string {
-	return dynconfig.EffectiveBroker(s.config.Props, d.clusterWide, d.perBroker)
+	return dynconfig.EffectiveBrokerConfig(s.config.Props, d.clusterWide, d.perBroker)
 }
 
 // validateBroker checks whether a proposed dynamic config is valid for this broker. It mirrors
 // DynamicBrokerConfig.validate.
 func (s *Server) validateBroker(config map[string]string, perBroker bool) error {
-	if err := dynconfig.CheckBroker(config, perBroker); err != nil {
+	if err := dynconfig.ValidateBrokerConfig(config, perBroker); err != nil {
 		return err
 	}
 	next := s.dynamic
@@ -133,7 +133,7 @@ func (s *Server) validateBroker(config map[string]string, perBroker bool) error 
 	if _, err := s.advertisedEndpoints(after); err != nil {
 		return err
 	}
-	return dynconfig.CheckThreads(s.dynamic.current, after)
+	return dynconfig.ValidateThreadCounts(s.dynamic.current, after)
 }
 
 // updateRegistration advertises new endpoints unless another broker uses them. The znode is updated

@@ -163,7 +163,7 @@ func TestConfigEntities(t *testing.T) {
 	}
 	_, _, found := c.Quota("alice", "x", "producer_byte_rate")
 	require.False(t, found)
-	rate, found := c.ConnectionRateOf("127.0.0.1")
+	rate, found := c.ConnectionRateForIP("127.0.0.1")
 	require.True(t, found)
 	require.Equal(t, int64(100), rate)
 }

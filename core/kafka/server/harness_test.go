@@ -115,7 +115,8 @@ func createTopics(t *testing.T, cluster *sim.Simulation, topics ...request.NewTo
 
 // writeZnode writes to ZooKeeper as the operator and runs until idle.
 func writeZnode(t *testing.T, cluster *sim.Simulation, kind zk.Kind, mode zk.Mode, path, data string) {
-	out := cluster.Zk(zk.Op{Kind: kind, Path: path, Data: []byte(data), Version: zk.AnyVersion, Mode: mode})
+	out := cluster.SendToZooKeeper(zk.Op{Kind: kind, Path: path, Data: []byte(data),
+		Version: zk.AnyVersion, Mode: mode})
 	require.NoError(t, cluster.RunToIdle(100_000, nil))
 	require.Equal(t, "", out.Error)
 }

@@ -33,5 +33,5 @@ func (s isrStore) UpdateISR(tp kafka.TopicPartition, l kafka.Leadership) (versio
 
 // PropagateIsrChanges creates a znode under /isr_change_notification.
 func (s isrStore) PropagateIsrChanges(tps []kafka.TopicPartition) error {
-	return s.zk.PropagateIsrChanges(s.order.AnnouncedSet(tps))
+	return s.zk.PropagateIsrChanges(s.order.IsrChangeSet(tps))
 }

@@ -93,7 +93,7 @@ func TestStateDocumentAcrossRestarts(t *testing.T) {
 		full := trace.NewDocument()
 		cluster.Dump(full)
 		if d, differs := r.Doc().FirstDifference(full); differs {
-			require.Fail(t, "document and dump differ", "after %d %s\n%s", s.I, s.Msg, d.Text())
+			require.Fail(t, "document and dump differ", "after %d %s\n%s", s.Index, s.Msg, d.Text())
 		}
 	}
 	defer func() { require.NoError(t, cluster.Close()) }()

@@ -41,7 +41,7 @@ func electionResponse(
 	order kafka.Order, r request.ElectLeaders, results map[kafka.TopicPartition]controller.ElectionResult,
 	timedOut []kafka.TopicPartition, all bool,
 ) request.PartitionResponse {
-	response := request.PartitionResponse{Of: r.Kind()}
+	response := request.PartitionResponse{RequestKind: r.Kind()}
 	for _, tp := range order.GroupedByTopic(kafka.PartitionKeys(order, results, nil)) {
 		x := request.PartitionResult{TopicPartition: tp, Error: results[tp].Error}
 		switch {
@@ -59,7 +59,11 @@ func electionResponse(
 // KafkaApis.handleAlterPartitionReassignmentsRequest.
 func (s *Server) alterReassignments(r request.AlterPartitionReassignments, reply func(request.Response)) {
 	s.controller.AlterPartitionReassignments(r.Partitions, func(results []request.PartitionResult, err kafka.Error) {
-		reply(request.PartitionResponse{Of: r.Kind(), Error: err, Partitions: groupByTopic(s.settings.order, results)})
+		reply(request.PartitionResponse{
+			RequestKind: r.Kind(),
+			Error:       err,
+			Partitions:  groupByTopic(s.settings.order, results),
+		})
 	})
 }
 
@@ -106,6 +110,6 @@ func (s *Server) metadata(r request.Metadata) request.MetadataResponse {
 
 // produce appends records and responds without waiting for replication, as with acks=1.
 func (s *Server) produce(r request.Produce, reply func(request.Response)) {
-	reply(request.PartitionResponse{Of: r.Kind(), Partitions: []request.PartitionResult{
+	reply(request.PartitionResponse{RequestKind: r.Kind(), Partitions: []request.PartitionResult{
 		{TopicPartition: r.TopicPartition, Error: s.broker.Append(r.TopicPartition, r.Records)}}})
 }

@@ -71,21 +71,21 @@ func TestPasswords(t *testing.T) {
 	first := storedConfig(t, store)
 	require.Contains(t, first, `"`+keystore+`":"encryptedPassword:`)
 	require.NotContains(t, first, "hush")
-	require.Equal(t, "hush", cluster.Server(1).Levels().Own[keystore])
+	require.Equal(t, "hush", cluster.Server(1).Levels().PerBroker[keystore])
 
 	cluster = restart(t, cluster, store, map[string]string{"password.encoder.secret": "second",
 		"password.encoder.old.secret": "first"})
 	second := storedConfig(t, store)
 	require.NotEqual(t, first, second)
-	require.Equal(t, "hush", cluster.Server(1).Levels().Own[keystore])
+	require.Equal(t, "hush", cluster.Server(1).Levels().PerBroker[keystore])
 	said := strings.Join(store.configRequests(lastSession(store), 0), "\n")
 	require.Contains(t, said,
 		"set /config/brokers/1\ncreate /config/changes NODEEXISTS\ncreate /config/changes/config_change_",
 		"re-encryption should create a change notification")
 
 	cluster = restart(t, cluster, store, map[string]string{"password.encoder.secret": "second"})
-	require.Equal(t, "hush", cluster.Server(1).Levels().Own[keystore])
+	require.Equal(t, "hush", cluster.Server(1).Levels().PerBroker[keystore])
 	cluster = restart(t, cluster, store, map[string]string{"password.encoder.secret": "third"})
-	require.NotContains(t, cluster.Server(1).Levels().Own, keystore)
+	require.NotContains(t, cluster.Server(1).Levels().PerBroker, keystore)
 	require.Equal(t, second, storedConfig(t, store), "the password should remain in ZooKeeper")
 }

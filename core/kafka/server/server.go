@@ -75,13 +75,13 @@ type Server struct {
 	broker          *broker.Broker
 	controller      *controller.Controller
 	configManager   *dynconfig.Manager
-	changeListeners []*dynconfig.Changes // for ACLs and delegation tokens, if enabled
+	changeListeners []*dynconfig.SecurityListener // for ACLs and delegation tokens, if enabled
 	features        *featureListener
 	dynamic         dynamicConfig
 	passwords       *dynconfig.PasswordEncoder
 	clusterID       string
 	admin           *admin.Manager
-	net             request.Net
+	net             request.Transport
 
 	state           State
 	up              bool
@@ -103,7 +103,7 @@ type Server struct {
 
 // New returns a server that has not been started. Invalid properties make its startup fail; use
 // CheckProps to detect them earlier.
-func New(cfg Config, e env.Env, conn zk.Connector, net request.Net) *Server {
+func New(cfg Config, e env.Env, conn zk.Connector, net request.Transport) *Server {
 	parsed, err := parseSettings(cfg.Props)
 	s := &Server{
 		config:      cfg,
@@ -155,7 +155,7 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Net) *Server {
 		FeatureVersion:                      func() int32 { return s.features.version },
 	}, e, s.zk, net)
 	s.passwords = s.passwordEncoder("password.encoder.secret")
-	s.changeListeners = dynconfig.InertChanges(e, s.zk, cfg.ID, cfg.Props)
+	s.changeListeners = dynconfig.NewSecurityListeners(e, s.zk, cfg.ID, cfg.Props)
 	s.admin = admin.New(admin.Config{
 		BrokerID:          cfg.ID,
 		NumPartitions:     parsed.numPartitions,

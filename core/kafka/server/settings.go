@@ -105,7 +105,7 @@ func parseSettings(props map[string]string) (settings, error) {
 			if err := parse(props[key]); err != nil {
 				return s, fmt.Errorf("invalid value %s for configuration %s: %w", props[key], key, err)
 			}
-		} else if err := dynconfig.CheckBrokerValue(key, props[key]); err != nil {
+		} else if err := dynconfig.ValidateBrokerValue(key, props[key]); err != nil {
 			return s, err
 		}
 	}

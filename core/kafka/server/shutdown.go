@@ -100,8 +100,8 @@ func (c *shutdownClient) attempt() string {
 	case err != nil:
 		c.broken = true
 		return err.Error()
-	case response.TopError() != kafka.NONE:
-		return response.TopError().Error()
+	case response.TopLevelError() != kafka.NONE:
+		return response.TopLevelError().Error()
 	case ok && len(r.Remaining) > 0:
 		return "partitions remain"
 	}

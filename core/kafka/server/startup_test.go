@@ -149,12 +149,12 @@ func TestProps(t *testing.T) {
 func TestDuplicateEndpointFailsStartup(t *testing.T) {
 	cluster, _ := newCluster(t, 1)
 	for _, path := range []string{"/brokers", "/brokers/ids"} {
-		cluster.Zk(zk.Op{Kind: zk.Create, Path: path})
+		cluster.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: path})
 	}
 	registration := `{"version":5,"endpoints":["X://other:1","PLAINTEXT://broker1:9092"],` +
 		`"listener_security_protocol_map":{"X":"PLAINTEXT","PLAINTEXT":"PLAINTEXT"},` +
 		`"host":"broker1","port":9092,"jmx_port":-1,"timestamp":"0","features":{}}`
-	cluster.Zk(zk.Op{Kind: zk.Create, Path: "/brokers/ids/9", Data: []byte(registration)})
+	cluster.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: "/brokers/ids/9", Data: []byte(registration)})
 	require.NoError(t, cluster.RunToIdle(100_000, nil))
 	require.NoError(t, cluster.StartBroker(1))
 	s := cluster.Server(1)

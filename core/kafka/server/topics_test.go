@@ -19,7 +19,8 @@ func TestCreateTopic(t *testing.T) {
 	start(t, cluster, 1, 2, 3)
 	before := len(store.requests[store.sessions[0]])
 	response := createTopics(t, cluster, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 3}, {3, 2}}})
-	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: "t"}}}, response)
+	require.Equal(t, request.TopicResponse{RequestKind: "CreateTopics",
+		Topics: []request.TopicResult{{Name: "t"}}}, response)
 	var api []string
 	for _, x := range store.requests[store.sessions[0]][before:] {
 		if !x.watch && !strings.HasPrefix(x.text, "multi ") {

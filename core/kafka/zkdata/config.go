@@ -11,7 +11,7 @@ import (
 // EncodeConfig encodes the config overrides stored in /config/TYPE/NAME, with keys in Java's hash
 // order. It mirrors ConfigEntityZNode.encode.
 func EncodeConfig(config map[string]string) []byte {
-	entries := formatObject(kafka.StringKeys(config), func(key string) string {
+	entries := formatObject(kafka.HashOrderedKeys(config), func(key string) string {
 		return quote(config[key])
 	})
 	return fmt.Appendf(nil, `{"version":1,"config":%s}`, entries)

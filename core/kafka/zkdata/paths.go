@@ -101,7 +101,7 @@ func TopicPartitionStatePath(p kafka.TopicPartition) string {
 
 // SplitStatePath extracts the topic and partition from a partition state path. It does not check
 // that partition is a number.
-func StatePathParts(path string) (topic, partition string, ok bool) {
+func SplitStatePath(path string) (topic, partition string, ok bool) {
 	rest, hasPrefix := strings.CutPrefix(path, TopicsPath+"/")
 	topic, rest, hasPartitions := strings.Cut(rest, "/partitions/")
 	partition, hasSuffix := strings.CutSuffix(rest, "/state")

@@ -28,9 +28,9 @@ func TestPaths(t *testing.T) {
 
 // Splitting a state path checks its shape but does not parse the partition number.
 func TestSplitStatePath(t *testing.T) {
-	topic, partition, ok := StatePathParts(TopicPartitionStatePath(tp("a-b", 12)))
+	topic, partition, ok := SplitStatePath(TopicPartitionStatePath(tp("a-b", 12)))
 	require.Equal(t, []any{"a-b", "12", true}, []any{topic, partition, ok})
-	_, partition, ok = StatePathParts("/brokers/topics/t/partitions/x/state")
+	_, partition, ok = SplitStatePath("/brokers/topics/t/partitions/x/state")
 	require.True(t, ok)
 	require.Equal(t, "x", partition)
 	for _, other := range []string{
@@ -38,7 +38,7 @@ func TestSplitStatePath(t *testing.T) {
 		"/brokers/topics/t/partitions/0/state/x", "/brokers/topics/t/u/partitions/0/state",
 		"/brokers/topics/t/partitions/0/1/state", "/config/topics/t/partitions/0/state",
 	} {
-		_, _, ok := StatePathParts(other)
+		_, _, ok := SplitStatePath(other)
 		require.False(t, ok, other)
 	}
 }

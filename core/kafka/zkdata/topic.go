@@ -42,7 +42,7 @@ func EncodeTopic(id kafka.UUID, partitions map[int32]kafka.ReplicaAssignment) []
 }
 
 func formatReplicaMap(lists map[string]kafka.BoxedReplicas) string {
-	return formatObject(kafka.StringKeys(lists), func(partition string) string {
+	return formatObject(kafka.HashOrderedKeys(lists), func(partition string) string {
 		return formatReplicas(lists[partition])
 	})
 }

@@ -35,7 +35,7 @@ func startScript(t *testing.T, script string) *testCluster {
 	c := &testCluster{T: t, Run: r}
 	t.Cleanup(func() {
 		for _, event := range r.Trace().Events {
-			require.Subset(t, c.allowedViolations, event.Invariants, "event %d %s", event.I, event.Msg)
+			require.Subset(t, c.allowedViolations, event.Violations, "event %d %s", event.Index, event.Msg)
 		}
 		require.NoError(t, r.Close())
 	})
@@ -128,7 +128,11 @@ func (c *testCluster) countEvents(text string) (n int) {
 	line, err := scenario.ParseLine("count", 1, "expect "+text)
 	require.NoError(c, err)
 	for _, event := range c.Trace().Events {
-		if line.Expr.True(&script.Moment{Now: c.Doc(), Before: trace.Past{Doc: c.Doc(), Step: event}, Step: event}) {
+		if line.Expr.True(&script.Scope{
+			Now:    c.Doc(),
+			Before: trace.PriorState{Doc: c.Doc(), Event: event},
+			Event:  event,
+		}) {
 			n++
 		}
 	}

@@ -83,7 +83,7 @@ func TestIPQuotasAreLoadedAtStartup(t *testing.T) {
 		broker start 0
 		until idle`)
 	for ip, want := range map[string]int64{"1.2.3.4": 10, "2.4.6.8": 20} {
-		rate, found := c.Simulation().Server(0).Config().ConnectionRateOf(ip)
+		rate, found := c.Simulation().Server(0).Config().ConnectionRateForIP(ip)
 		require.True(t, found)
 		require.Equal(t, want, rate)
 	}
@@ -92,11 +92,11 @@ func TestIPQuotasAreLoadedAtStartup(t *testing.T) {
 // Restates DynamicConfigChangeTest.shouldParseReplicationQuotaProperties.
 func TestThrottledReplicasAreFilteredByBroker(t *testing.T) {
 	config := map[string]string{dynconfig.LeaderThrottledReplicas: "0:101,0:102,1:101,1:102"}
-	got, marked, err := dynconfig.ThrottleOf(config, dynconfig.LeaderThrottledReplicas, 102)
+	got, marked, err := dynconfig.ParseThrottle(config, dynconfig.LeaderThrottledReplicas, 102)
 	require.NoError(t, err)
 	require.True(t, marked)
 	require.Equal(t, dynconfig.Throttle{Partitions: []int32{0, 1}}, got)
-	got, _, err = dynconfig.ThrottleOf(config, dynconfig.LeaderThrottledReplicas, 103)
+	got, _, err = dynconfig.ParseThrottle(config, dynconfig.LeaderThrottledReplicas, 103)
 	require.NoError(t, err)
 	require.Empty(t, got.Partitions)
 	require.False(t, got.All)
@@ -104,7 +104,7 @@ func TestThrottledReplicasAreFilteredByBroker(t *testing.T) {
 
 // Restates DynamicConfigChangeTest.shouldParseWildcardReplicationQuotaProperties.
 func TestThrottledReplicasWildcard(t *testing.T) {
-	got, _, err := dynconfig.ThrottleOf(map[string]string{dynconfig.LeaderThrottledReplicas: "*"},
+	got, _, err := dynconfig.ParseThrottle(map[string]string{dynconfig.LeaderThrottledReplicas: "*"},
 		dynconfig.LeaderThrottledReplicas, 102)
 	require.NoError(t, err)
 	require.True(t, got.All)

@@ -53,8 +53,8 @@ func TestPreferredElectionViaAnyBroker(t *testing.T) {
 
 // firstError returns the first error in a PartitionResponse, or "".
 func firstError(r request.Response) string {
-	if r.TopError() != kafka.NONE {
-		return r.TopError().Error()
+	if r.TopLevelError() != kafka.NONE {
+		return r.TopLevelError().Error()
 	}
 	for _, p := range r.(request.PartitionResponse).Partitions {
 		if p.Error != kafka.NONE {

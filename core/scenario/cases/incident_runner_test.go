@@ -87,7 +87,7 @@ func (r *incidentRun) runStep(text string) {
 		}
 		parsed, err := scenario.ParseLine(r.Name(), 1, line)
 		require.NoError(r, err)
-		built, ok, err := scenario.Asked(r.Simulation(), parsed)
+		built, ok, err := scenario.BuildRequest(r.Simulation(), parsed)
 		require.NoError(r, err, line)
 		if !ok {
 			r.run(line)

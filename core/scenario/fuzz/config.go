@@ -16,21 +16,21 @@ import (
 // expirations and slow ZooKeeper clients. Brokers purge change notifications after 15 minutes, so
 // Kafka guarantees this only if clock skew and delays stay below that.
 type ConfigFuzzer struct {
-	Operations int  // approximate number of random commands; zero means 24
-	Skewed     bool // allow 20 minutes of clock skew, which does lose updates
-	Store      func() zk.Store
+	Commands int  // approximate number of random commands; zero means 24
+	Skewed   bool // allow 20 minutes of clock skew, which does lose updates
+	NewStore func() zk.Store
 }
 
 // LostUpdate is a generated script after which a broker's config differs from ZooKeeper's.
-type Lost struct {
+type LostUpdate struct {
 	Script string   // as generated
 	Shrunk string   // the minimized script, which the following fields describe
-	Where  []string // broker ID and entity of each stale config, as in "1 topics/t0"
+	Stale  []string // broker ID and entity of each stale config, as in "1 topics/t0"
 }
 
 // Try generates and runs the script for a seed. It returns nil if no update was lost.
-func (f ConfigFuzzer) Try(seed uint64) (*Lost, error) {
-	b, err := newBuilder("configs", seed, f.Store())
+func (f ConfigFuzzer) Try(seed uint64) (*LostUpdate, error) {
+	b, err := newBuilder("configs", seed, f.NewStore())
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +42,7 @@ func (f ConfigFuzzer) Try(seed uint64) (*Lost, error) {
 	for _, line := range []string{"until idle", "topic create t0 1x3", "topic create t1 1x3", "until idle"} {
 		b.emit("%s", line)
 	}
-	for range cmp.Or(f.Operations, defaultCommands) {
+	for range cmp.Or(f.Commands, defaultCommands) {
 		f.randomCommand(b)
 	}
 	for _, held := range b.run.Simulation().Held() {
@@ -67,8 +67,8 @@ func (f ConfigFuzzer) Try(seed uint64) (*Lost, error) {
 	})
 	shrink.removeLines()
 	shrink.removePairs()
-	found := &Lost{Script: b.text.String(), Shrunk: shrink.script()}
-	found.Where, err = f.check(found.Shrunk)
+	found := &LostUpdate{Script: b.text.String(), Shrunk: shrink.script()}
+	found.Stale, err = f.check(found.Shrunk)
 	return found, err
 }
 
@@ -82,7 +82,7 @@ func (f ConfigFuzzer) randomCommand(b *builder) {
 	case 0, 1, 2, 3:
 		b.emit("config set %s=%d", key, 1+b.intN(9))
 	case 4:
-		b.emit("clock +%ds", 1+b.intN(800/(1+max(defaultCommands, f.Operations))))
+		b.emit("clock +%ds", 1+b.intN(800/(1+max(defaultCommands, f.Commands))))
 	case 5:
 		if held := b.run.Simulation().Held(); len(held) > 0 {
 			b.emit("release %s", held[b.intN(len(held))])
@@ -107,7 +107,7 @@ func (f ConfigFuzzer) randomCommand(b *builder) {
 // check runs a script and returns the stale configs at its end, provided the cluster has settled.
 func (f ConfigFuzzer) check(script string) ([]string, error) {
 	r, err := scenario.Start(scenario.Inputs{Name: "configs", Script: script},
-		scenario.Options{Store: f.Store(), Record: true, Bare: true, MaxChoices: livelockLimit})
+		scenario.Options{Store: f.NewStore(), Record: true, SkipView: true, MaxActions: livelockLimit})
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,7 @@ import (
 // Without clock skew, every broker ends up with the dynamic configs that are stored in ZooKeeper.
 func TestConfigsReachEveryBroker(t *testing.T) {
 	for seed := range sample(5, 40) {
-		lost, err := fuzz.ConfigFuzzer{Store: emulator}.Try(seed)
+		lost, err := fuzz.ConfigFuzzer{NewStore: emulator}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 		require.Nil(t, lost, "seed %d", seed)
 	}
@@ -20,14 +20,14 @@ func TestConfigsReachEveryBroker(t *testing.T) {
 // With clock skew, the fuzzer finds a lost update: a broker with a fast clock purges a notification
 // before a slow broker reads it.
 func TestSkewLosesAnUpdate(t *testing.T) {
-	var found *fuzz.Lost
+	var found *fuzz.LostUpdate
 	for seed := uint64(0); found == nil; seed++ {
 		require.Less(t, seed, uint64(60), "no update was lost")
 		var err error
-		found, err = fuzz.ConfigFuzzer{Store: emulator, Skewed: true}.Try(seed)
+		found, err = fuzz.ConfigFuzzer{NewStore: emulator, Skewed: true}.Try(seed)
 		require.NoError(t, err, "seed %d", seed)
 	}
-	require.NotEmpty(t, found.Where)
+	require.NotEmpty(t, found.Stale)
 	require.Contains(t, found.Shrunk, "skew ")
 	require.Contains(t, found.Shrunk, "config set ")
 	require.Contains(t, found.Shrunk, "hold client.")

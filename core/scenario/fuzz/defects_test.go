@@ -13,7 +13,7 @@ import (
 // Some defects are recognized by the text of an error message. If that text changes, the fuzzer
 // would report a known Kafka defect as a new finding.
 func TestDefectSymptomsMatchReproducers(t *testing.T) {
-	fuzzer := Fuzzer{Store: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
+	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
 	for i, defect := range Defects {
 		t.Run(defect.Name, func(t *testing.T) {
 			suspects := fuzzer.check(defect.Script, 1).suspects

@@ -105,7 +105,7 @@ func (b *builder) heal() {
 	b.emit("until idle")
 }
 
-func (b *builder) canEnd(id kafka.BrokerID) bool { return b.run.Simulation().CanEnd(id) == nil }
+func (b *builder) canEnd(id kafka.BrokerID) bool { return b.run.Simulation().CanStop(id) == nil }
 
 func (b *builder) canStart(id kafka.BrokerID) bool { return b.run.Simulation().CanStart(id) == nil }
 

@@ -15,17 +15,17 @@ import (
 // Fuzzer runs random scripts and checks the invariants after every trace event.
 type Fuzzer struct {
 	Generator
-	Store func() zk.Store // returns an empty store for each run
+	NewStore func() zk.Store // returns an empty store for each run
 }
 
 // Finding is a generated script that caused a violation.
 type Finding struct {
-	Seed   uint64
-	Script string   // as generated
-	Shrunk string   // the minimized script, which the following fields describe
-	Broken []string // violations in order: invariant names, Livelock or "panic: ..."
-	At     string   // text of the trace event with the first violation
-	Known  *Defect  // the Kafka defect that explains all violations, if any
+	Seed       uint64
+	Script     string   // as generated
+	Shrunk     string   // the minimized script, which the following fields describe
+	Violations []string // violations in order: invariant names, Livelock or "panic: ..."
+	FirstEvent string   // text of the trace event with the first violation
+	Known      *Defect  // the Kafka defect that explains all violations, if any
 }
 
 // Violations that the fuzzer reports in addition to the invariants.
@@ -59,12 +59,12 @@ func (f Fuzzer) Try(seed uint64) (*Finding, error) {
 	shrunk := shrink.script()
 	last := f.check(shrunk, seed)
 	return &Finding{
-		Seed:   seed,
-		Script: text,
-		Shrunk: shrunk,
-		Broken: last.violations,
-		At:     last.firstEvent,
-		Known:  last.knownDefect(),
+		Seed:       seed,
+		Script:     text,
+		Shrunk:     shrunk,
+		Violations: last.violations,
+		FirstEvent: last.firstEvent,
+		Known:      last.knownDefect(),
 	}, nil
 }
 
@@ -82,7 +82,7 @@ func (f Fuzzer) generate(seed uint64) (text string, err error) {
 			err = fmt.Errorf("seed %d: %s while generating the script: %v", seed, Panicked, r)
 		}
 	}()
-	return f.Script(seed, f.Store())
+	return f.Script(seed, f.NewStore())
 }
 
 // verdict is the result of checking one script.
@@ -102,7 +102,7 @@ func (f Fuzzer) check(text string, seed uint64) (v verdict) {
 		}
 	}()
 	r, err := scenario.Start(scenario.Inputs{Name: "fuzz", Script: text, Seed: seed},
-		scenario.Options{Store: f.Store(), Record: true, MaxChoices: livelockLimit})
+		scenario.Options{Store: f.NewStore(), Record: true, MaxActions: livelockLimit})
 	if err != nil {
 		return verdict{err: err}
 	}
@@ -140,7 +140,7 @@ func (v *verdict) observe(tr *trace.Trace, event *trace.Event) {
 			v.suspects = append(v.suspects, d)
 		}
 	}
-	for _, name := range event.Invariants {
+	for _, name := range event.Violations {
 		if len(v.violations) == 0 {
 			v.firstEvent = tr.Text(event)
 		}

@@ -13,25 +13,26 @@ import (
 // Every invariant violation in a random script must be explained by a known defect of Kafka 2.8.2.
 func TestFuzzerFindsOnlyKnownDefects(t *testing.T) {
 	for seed := range sample(4, 50) {
-		found, err := fuzz.Fuzzer{Store: emulator}.Try(seed)
+		found, err := fuzz.Fuzzer{NewStore: emulator}.Try(seed)
 		require.NoError(t, err)
 		if found != nil {
-			require.NotNil(t, found.Known, "seed %d violates %v:\n%s\n%s", seed, found.Broken, found.Shrunk, found.At)
+			require.NotNil(t, found.Known, "seed %d violates %v:\n%s\n%s", seed, found.Violations,
+				found.Shrunk, found.FirstEvent)
 		}
 	}
 }
 
 // Seed 59 loses the response to a write. Four of its lines are enough to reproduce the violation.
 func TestFuzzerShrinksFindings(t *testing.T) {
-	found, err := fuzz.Fuzzer{Store: emulator}.Try(59)
+	found, err := fuzz.Fuzzer{NewStore: emulator}.Try(59)
 	require.NoError(t, err)
 	require.NotNil(t, found)
 	require.Equal(t,
 		"broker start 1\ntopic create t0 1x2\nzk lose-reply 1 /brokers/topics/t0/partitions/0/state\nuntil idle\n",
 		found.Shrunk)
 	require.Greater(t, strings.Count(found.Script, "\n"), 20)
-	require.Equal(t, []string{"context-equals-zookeeper /brokers/topics/t0/partitions/0/state"}, found.Broken)
-	require.Contains(t, found.At, "VIOLATED")
+	require.Equal(t, []string{"context-equals-zookeeper /brokers/topics/t0/partitions/0/state"}, found.Violations)
+	require.Contains(t, found.FirstEvent, "VIOLATED")
 	require.Equal(t, "lost-reply-of-partition-state", found.Known.Name)
 }
 
@@ -39,14 +40,14 @@ func TestFuzzerShrinksFindings(t *testing.T) {
 func TestDefectReproducers(t *testing.T) {
 	for _, d := range fuzz.Defects {
 		t.Run(d.Name, func(t *testing.T) {
-			violations, err := fuzz.Fuzzer{Store: emulator}.Violations(d.Script, 1)
+			violations, err := fuzz.Fuzzer{NewStore: emulator}.Violations(d.Script, 1)
 			require.NoError(t, err)
 			require.NotEmpty(t, violations)
 			for _, name := range violations {
 				kind, _, _ := strings.Cut(name, " ")
 				require.True(t, slices.Contains(d.Breaks, kind) || slices.Contains(d.Breaks, name), name)
 			}
-			violations, err = fuzz.Fuzzer{Store: emulator}.Violations(withSwitch(d.Script, "fix."+d.Fix+" on"), 1)
+			violations, err = fuzz.Fuzzer{NewStore: emulator}.Violations(withSwitch(d.Script, "fix."+d.Fix+" on"), 1)
 			require.NoError(t, err)
 			require.Empty(t, violations)
 		})
@@ -66,7 +67,7 @@ func withSwitch(script, line string) string {
 func TestFuzzerDetectsDisabledGuards(t *testing.T) {
 	for guard, firstSeed := range map[string]uint64{"broker-epoch": 27, "controller-epoch": 3} {
 		line := "guard." + guard + " off"
-		fuzzer := fuzz.Fuzzer{Generator: fuzz.Generator{Switch: []string{line}}, Store: emulator}
+		fuzzer := fuzz.Fuzzer{Generator: fuzz.Generator{Switches: []string{line}}, NewStore: emulator}
 		seed := sample(firstSeed, 1)
 		for ; seed <= 100; seed++ {
 			found, err := fuzzer.Try(seed)

@@ -14,9 +14,9 @@ import (
 type Generator struct {
 	// Commands is the number of random commands between cluster startup and the final recovery.
 	// Zero means 24.
-	Operations int
+	Commands int
 	// Switches are script lines, such as "guard.broker-epoch off", to run before any broker starts.
-	Switch []string
+	Switches []string
 }
 
 const (
@@ -36,8 +36,8 @@ func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
 		return "", err
 	}
 	defer b.run.Close()
-	b.startCluster(g.Switch)
-	for range cmp.Or(g.Operations, defaultCommands) {
+	b.startCluster(g.Switches)
+	for range cmp.Or(g.Commands, defaultCommands) {
 		b.randomCommand()
 	}
 	b.heal()
@@ -59,7 +59,7 @@ type builder struct {
 
 func newBuilder(name string, seed uint64, store zk.Store) (*builder, error) {
 	inputs := scenario.Inputs{Name: name, Seed: seed}
-	run, err := scenario.Start(inputs, scenario.Options{Store: store, MaxChoices: livelockLimit})
+	run, err := scenario.Start(inputs, scenario.Options{Store: store, MaxActions: livelockLimit})
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func (b *builder) stop() bool {
 		if command == "bounce" {
 			return b.run.CanBounce(id) == nil
 		}
-		return b.run.Simulation().CanEnd(id) == nil
+		return b.run.Simulation().CanStop(id) == nil
 	})
 }
 

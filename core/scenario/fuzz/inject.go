@@ -27,10 +27,10 @@ const maxFaultAttempts = 99
 // if it finds none. The level "breezy" allows only mild faults; any other level adds the severe
 // ones. The choice is seeded by the run's seed and event count.
 func RandomFault(r *scenario.Run, level string) string {
-	candidates := r.Options()
-	for _, action := range r.Choices() {
+	candidates := r.Suggestions()
+	for _, action := range r.PendingActions() {
 		// Skip deliver and hold. No candidate would ever release a held action.
-		candidates = append(candidates, action.Ways[2:]...)
+		candidates = append(candidates, action.Suggestions[2:]...)
 	}
 	commands := mildFaults
 	if level != "breezy" {

@@ -24,25 +24,25 @@ type record interface {
 }
 
 // Event is read access to a trace event. It is implemented by *trace.Event.
-type Step interface {
+type Event interface {
 	// Field returns the field named by the leading path segments, and the remaining segments.
 	Field(segments ...string) (value any, rest []string)
 }
 
 // Scope is the input to an expression: a trace event and the state documents after and before it.
 // Any field may be a nil interface, in which case its paths evaluate to nil.
-type Moment struct {
+type Scope struct {
 	Now    Doc
 	Before Doc
-	Step   Step
+	Event  Event
 }
 
 // True reports whether the expression evaluates to anything other than none, false, 0 or "".
-func (e *Expr) True(scope *Moment) bool { return truthy(e.root.eval(scope)) }
+func (e *Expr) True(scope *Scope) bool { return truthy(e.root.eval(scope)) }
 
 // Eval returns the value of the expression: nil, string, bool, int64, float64, []any,
 // map[string]any, or Subtree.
-func (e *Expr) Eval(scope *Moment) any { return e.root.eval(scope) }
+func (e *Expr) Eval(scope *Scope) any { return e.root.eval(scope) }
 
 // Subtree is the value of a path that names an interior node of the state document.
 type Subtree struct {
@@ -75,7 +75,7 @@ func truthy(v any) bool {
 }
 
 // node is a node of an expression's syntax tree.
-type node interface{ eval(scope *Moment) any }
+type node interface{ eval(scope *Scope) any }
 
 type (
 	orNode      struct{ left, right node }
@@ -95,16 +95,16 @@ type (
 	}
 )
 
-func (n *orNode) eval(scope *Moment) any {
+func (n *orNode) eval(scope *Scope) any {
 	return truthy(n.left.eval(scope)) || truthy(n.right.eval(scope))
 }
-func (n *andNode) eval(scope *Moment) any {
+func (n *andNode) eval(scope *Scope) any {
 	return truthy(n.left.eval(scope)) && truthy(n.right.eval(scope))
 }
-func (n *notNode) eval(scope *Moment) any { return !truthy(n.inner.eval(scope)) }
-func (n *literal) eval(*Moment) any       { return n.value }
+func (n *notNode) eval(scope *Scope) any { return !truthy(n.inner.eval(scope)) }
+func (n *literal) eval(*Scope) any       { return n.value }
 
-func (n *compareNode) eval(scope *Moment) any {
+func (n *compareNode) eval(scope *Scope) any {
 	l, r := n.left.eval(scope), n.right.eval(scope)
 	switch n.op {
 	case "=":
@@ -128,7 +128,7 @@ func (n *compareNode) eval(scope *Moment) any {
 	return ok && c >= 0
 }
 
-func (n *callNode) eval(scope *Moment) any {
+func (n *callNode) eval(scope *Scope) any {
 	v := n.path.eval(scope)
 	if n.name == "exists" {
 		return v != nil
@@ -164,12 +164,12 @@ type pathNode struct {
 	parsed any
 }
 
-func (n *pathNode) eval(scope *Moment) any {
+func (n *pathNode) eval(scope *Scope) any {
 	if n.from == fromStep {
-		if scope.Step == nil {
+		if scope.Event == nil {
 			return nil
 		}
-		v, rest := scope.Step.Field(n.segments...)
+		v, rest := scope.Event.Field(n.segments...)
 		return n.descend(v, rest)
 	}
 	doc := scope.Now

@@ -49,8 +49,8 @@ func (s fakeEvent) Field(words ...string) (any, []string) {
 	return s[words[0]], words[1:]
 }
 
-func testScope() *Moment {
-	return &Moment{
+func testScope() *Scope {
+	return &Scope{
 		Now: doc(
 			at("zk", "/controller", "data"),
 			`{"version":1,"brokerid":2,"timestamp":"1669","ratio":0.5,"list":[{"a":[1,2]}]}`,
@@ -73,7 +73,7 @@ func testScope() *Moment {
 			at("metric", "0", "OfflinePartitionsCount"), int64(0),
 		),
 		Before: doc(at("ctx", "0", "epoch"), int64(1), at("zk", "/old", "data"), "x"),
-		Step: fakeEvent{
+		Event: fakeEvent{
 			"kind":       "zk.create",
 			"msg":        "controller.bounced",
 			"lane":       "0.controller",
@@ -257,7 +257,7 @@ func TestEval(t *testing.T) {
 }
 
 func TestEvalWithoutEventOrPreviousState(t *testing.T) {
-	m := &Moment{Now: doc()}
+	m := &Scope{Now: doc()}
 	for _, text := range []string{"step.kind", "before.ctx[0].epoch", "exists(step.args.x)",
 		"count(before.zk) > 0", "before.zk"} {
 		e, err := ParseExpr(text)
@@ -296,7 +296,7 @@ func TestJSONCacheIsInvalidated(t *testing.T) {
 		{`{"x":2}`, false},
 		{"broken", false}, {nil, false},
 		{`{"x":1}`, true}} {
-		m := &Moment{Now: doc(at("zk", "/a", "data"), c.data)}
+		m := &Scope{Now: doc(at("zk", "/a", "data"), c.data)}
 		assert.Equal(t, c.want, e.True(m), c.data)
 	}
 }

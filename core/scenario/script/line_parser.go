@@ -49,7 +49,7 @@ func (p *lineParser) parse() *Error {
 	if err != nil {
 		return err
 	}
-	p.line.Verb, p.line.command = command.Name, command
+	p.line.Command, p.line.command = command.Name, command
 	for {
 		if err := p.params(command); err != nil {
 			return err

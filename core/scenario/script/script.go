@@ -15,7 +15,7 @@ type Script struct {
 type Line struct {
 	File    string
 	Number  int      // 1-based
-	Verb    string   // command name; empty for a blank or comment-only line
+	Command string   // command name; empty for a blank or comment-only line
 	Args    []Arg    // in the order written
 	Options []Option // k=v, in the order written
 	Expr    *Expr    // the Expression argument, if any
@@ -67,10 +67,10 @@ func (g Grammar) Parse(file, text string) (*Script, error) {
 }
 
 // Commands returns the lines that contain a command.
-func (s *Script) Operations() []*Line {
+func (s *Script) Commands() []*Line {
 	var out []*Line
 	for _, l := range s.Lines {
-		if l.Verb != "" {
+		if l.Command != "" {
 			out = append(out, l)
 		}
 	}
@@ -133,8 +133,8 @@ func (l *Line) Option(key string) (string, bool) {
 // String formats the line in canonical form.
 func (l *Line) String() string {
 	words := []string{}
-	if l.Verb != "" {
-		words = append(words, l.Verb)
+	if l.Command != "" {
+		words = append(words, l.Command)
 	}
 	for i, a := range l.Args {
 		text := formatArg(a, l.Comment != "")

@@ -111,13 +111,13 @@ func TestFormatRoundTrip(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, canonical, s.String())
 	seen := map[string]bool{}
-	for _, l := range s.Operations() {
-		seen[l.Verb] = true
+	for _, l := range s.Commands() {
+		seen[l.Command] = true
 	}
 	for _, v := range scenario.Commands() {
 		assert.True(t, seen[v.Name], "add %s to everyCommand", v.Name)
 	}
-	assert.Len(t, s.Operations(), strings.Count(canonical, "\n")-2, "all lines but the comment and the empty one")
+	assert.Len(t, s.Commands(), strings.Count(canonical, "\n")-2, "all lines but the comment and the empty one")
 }
 
 func TestCanonicalSpacing(t *testing.T) {
@@ -159,7 +159,7 @@ func mustParse(t *testing.T, text string) *script.Line {
 
 func TestArguments(t *testing.T) {
 	l := mustParse(t, "topic create orders [1,2,0] [2,0,1] config retention.ms=1000 a=b=c")
-	assert.Equal(t, "topic create", l.Verb)
+	assert.Equal(t, "topic create", l.Command)
 	assert.Equal(t, "orders", l.Text("T"))
 	assert.Equal(t, []script.Arg{
 		{Name: "PxR|[ids]", Kind: script.List, Text: "[1,2,0]", Ints: []int64{1, 2, 0}},
@@ -186,7 +186,7 @@ func TestArguments(t *testing.T) {
 	e, _ := l.Arg("Ei.n")
 	assert.Equal(t, []int64{2, 1}, e.Ints)
 	l = mustParse(t, "guard.broker-epoch off")
-	assert.Equal(t, "guard", l.Verb)
+	assert.Equal(t, "guard", l.Command)
 	assert.Equal(t, "broker-epoch", l.Text("NAME"))
 	assert.Equal(t, int64(0), l.Int("on|off"))
 	assert.Equal(t, int64(1), mustParse(t, "fix.x on").Int("on|off"))

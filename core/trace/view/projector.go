@@ -65,7 +65,7 @@ func New() *Projector {
 
 // Compute returns the changes that build the view of doc from scratch. Any view that doc already
 // contains is ignored.
-func Full(doc *trace.Document) []env.Change { return New().Begin(doc) }
+func Compute(doc *trace.Document) []env.Change { return New().Begin(doc) }
 
 // Begin initializes a new projector from doc and returns the changes that build its view.
 func (p *Projector) Begin(doc *trace.Document) []env.Change {

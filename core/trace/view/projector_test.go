@@ -25,7 +25,7 @@ func TestIncrementalViewMatchesRecomputed(t *testing.T) {
 			}
 			r.Record(0, "test", nil, env.TraceEvent{Kind: env.Fault, Changes: changes})
 			want, got := trace.NewDocument(), trace.NewDocument()
-			for _, c := range Full(r.Doc()) {
+			for _, c := range Compute(r.Doc()) {
 				want.Change(c, nil)
 			}
 			r.Doc().Walk(func(path env.Path, value any) bool { got.Set(value, path...); return true }, "view")

@@ -204,7 +204,7 @@ func TestRequestSummary(t *testing.T) {
 	stop := request.StopReplica{Control: request.Control{ControllerEpoch: 1, BrokerEpoch: 0x34},
 		Partitions: []request.StopReplicaPartition{{TopicPartition: kafka.TopicPartition{Topic: "orders"},
 			Delete: true}}}
-	queued := request.Leaves(stop, "queued", "0>1", "r1")
+	queued := request.DocumentChanges(stop, "queued", "0>1", "r1")
 	want := env.Record{env.Arg("brokerEpoch", "zxid:0x34"), env.Arg("code", "SR✕"),
 		env.Arg("controllerEpoch", int64(1)),
 		env.Arg("state", "queued")}

@@ -201,7 +201,7 @@ func topicOf(znode string) (topic string, ok bool) {
 
 // partitionOf is the inverse of statePath.
 func partitionOf(znode string) (partition string, ok bool) {
-	topic, number, ok := zkdata.StatePathParts(znode)
+	topic, number, ok := zkdata.SplitStatePath(znode)
 	if !ok {
 		return "", false
 	}

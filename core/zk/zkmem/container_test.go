@@ -40,7 +40,7 @@ func TestEmptiedContainersAreDeleted(t *testing.T) {
 	all := f.CheckContainers(120_000)
 	require.Equal(t, []string{"/k/in"}, deletedPaths(all), "the outer one had a child when the check began")
 	assert.Equal(t, before+1, all[0].Zxid)
-	assert.Equal(t, []zk.Fired{fired(f.session, zk.NodeChildrenChanged, "/k", zk.ChildWatch)}, all[0].Fired)
+	assert.Equal(t, []zk.Notification{fired(f.session, zk.NodeChildrenChanged, "/k", zk.ChildWatch)}, all[0].Fired)
 	assert.Equal(t, []string{"/k"}, deletedPaths(f.CheckContainers(180_000)))
 	before = f.Zxid()
 	assert.Empty(t, f.CheckContainers(240_000))

@@ -101,7 +101,7 @@ func TestLaggingFollower(t *testing.T) {
 	other.do(get)
 	e.Lag(1, true)
 	_, effects := writer.do(zk.Op{Kind: zk.Set, Path: "/a", Data: []byte("new"), Version: -1})
-	assert.Equal(t, []zk.Fired{{
+	assert.Equal(t, []zk.Notification{{
 		Session: other.id,
 		Event:   zk.Event{Type: zk.NodeDataChanged, Path: "/a"},
 		Kinds:   []zk.WatchKind{zk.DataWatch},

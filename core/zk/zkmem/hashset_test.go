@@ -143,7 +143,7 @@ func TestEphemeralDeletionOrder(t *testing.T) {
 	require.NoError(t, err)
 	var gone []string
 	for _, n := range effects.Nodes {
-		if n.Gone {
+		if n.Deleted {
 			gone = append(gone, n.Path)
 		}
 	}

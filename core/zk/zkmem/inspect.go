@@ -33,8 +33,8 @@ func (s *Store) Node(path string) (data []byte, stat zk.Stat, found bool) {
 }
 
 // Watches returns all watches, sorted by path, kind and session.
-func (s *Store) Watches() []zk.ArmedAt {
-	var out []zk.ArmedAt
+func (s *Store) Watches() []zk.SessionWatch {
+	var out []zk.SessionWatch
 	for _, sess := range s.sessions {
 		out = append(out, sess.sortedWatches()...)
 	}
@@ -43,7 +43,7 @@ func (s *Store) Watches() []zk.ArmedAt {
 }
 
 // WatchesOf returns a session's watches, sorted by path and kind.
-func (s *Store) WatchesOf(id zk.SessionID) []zk.ArmedAt {
+func (s *Store) WatchesOf(id zk.SessionID) []zk.SessionWatch {
 	if sess := s.sessions[id]; sess != nil {
 		return sess.sortedWatches()
 	}

@@ -21,23 +21,23 @@ func (s modelStore) effects(now int64, id zk.SessionID, action func()) (effects 
 	for i, path := range s.touched {
 		if !slices.Contains(s.touched[:i], path) {
 			n, exists := s.nodes[path]
-			effects.Nodes = append(effects.Nodes, zk.Node{Path: path, Gone: !exists, Data: n.data, Stat: n.stat()})
+			effects.Nodes = append(effects.Nodes, zk.Node{Path: path, Deleted: !exists, Data: n.data, Stat: n.stat()})
 		}
 	}
-	effects.Armed = without(s.watches, before)
+	effects.Added = without(s.watches, before)
 	effects.Dropped = without(before, s.watches)
 	slices.SortFunc(effects.Dropped, compareWatches)
 	for _, f := range effects.Fired {
 		for _, kind := range f.Kinds {
 			effects.Dropped = without(effects.Dropped,
-				[]zk.ArmedAt{{Session: f.Session, Path: f.Event.Path, Kind: kind}})
+				[]zk.SessionWatch{{Session: f.Session, Path: f.Event.Path, Kind: kind}})
 		}
 	}
 	return effects
 }
 
 // without returns the elements of list that are not in other.
-func without(list, other []zk.ArmedAt) (rest []zk.ArmedAt) {
+func without(list, other []zk.SessionWatch) (rest []zk.SessionWatch) {
 	for _, w := range list {
 		if !slices.Contains(other, w) {
 			rest = append(rest, w)

@@ -18,12 +18,12 @@ type model struct {
 	nodes       map[string]modelNode
 	owned       map[zk.SessionID]modelSet // paths by live session; 0 owns the non-ephemeral znodes
 	credentials map[zk.SessionID][]string
-	watches     []zk.ArmedAt // oldest first
+	watches     []zk.SessionWatch // oldest first
 	zxid, now   int64
 	opened      zk.SessionID // number of sessions opened
 	id          zk.SessionID // session of the current request
 	touched     []string     // paths changed by the current request
-	fired       []zk.Fired
+	fired       []zk.Notification
 }
 
 type modelNode struct {
@@ -76,7 +76,7 @@ func (m *model) close() {
 
 func (m *model) cut() {
 	delete(m.credentials, m.id)
-	m.watches = slices.DeleteFunc(m.watches, func(w zk.ArmedAt) bool { return w.Session == m.id })
+	m.watches = slices.DeleteFunc(m.watches, func(w zk.SessionWatch) bool { return w.Session == m.id })
 }
 
 // heal restores data, existence and child watches, in that order, firing those that missed a
@@ -103,11 +103,11 @@ func (m *model) heal(seen int64, watches []zk.Watch) {
 }
 
 func (m *model) notify(id zk.SessionID, t zk.EventType, path string, kinds ...zk.WatchKind) {
-	m.fired = append(m.fired, zk.Fired{Session: id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
+	m.fired = append(m.fired, zk.Notification{Session: id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
 }
 
 func (m *model) addWatch(asked bool, path string, kind zk.WatchKind) {
-	if w := (zk.ArmedAt{Session: m.id, Path: path, Kind: kind}); asked && !slices.Contains(m.watches, w) {
+	if w := (zk.SessionWatch{Session: m.id, Path: path, Kind: kind}); asked && !slices.Contains(m.watches, w) {
 		m.watches = append(m.watches, w)
 	}
 }
@@ -119,7 +119,7 @@ func (m *model) put(path string, n modelNode, t zk.EventType, kinds ...zk.WatchK
 	for _, kind := range kinds {
 		for _, w := range m.watches {
 			fired := m.fired[earlier:]
-			i := slices.IndexFunc(fired, func(f zk.Fired) bool { return f.Session == w.Session })
+			i := slices.IndexFunc(fired, func(f zk.Notification) bool { return f.Session == w.Session })
 			switch {
 			case w.Path != path || w.Kind != kind || !m.allowed(w.Session, n, 1):
 			case i < 0:
@@ -128,7 +128,9 @@ func (m *model) put(path string, n modelNode, t zk.EventType, kinds ...zk.WatchK
 				fired[i].Kinds = append(fired[i].Kinds, kind)
 			}
 		}
-		m.watches = slices.DeleteFunc(m.watches, func(w zk.ArmedAt) bool { return w.Path == path && w.Kind == kind })
+		m.watches = slices.DeleteFunc(m.watches, func(w zk.SessionWatch) bool {
+			return w.Path == path && w.Kind == kind
+		})
 	}
 }
 

@@ -18,7 +18,8 @@ func TestRequestSizes(t *testing.T) {
 	f.watch(f.session, zk.Exists, path)
 	r, effects := f.do(zk.Op{Kind: zk.Create, Path: path, Data: data(1_048_528 - 4 + 1)})
 	assert.Equal(t, zk.Result{Err: zk.ConnectionLoss, Zxid: before}, r)
-	assert.Equal(t, zk.Effects{Dropped: []zk.ArmedAt{{Session: f.session, Path: path, Kind: zk.DataWatch}}}, effects)
+	assert.Equal(t, zk.Effects{Dropped: []zk.SessionWatch{{Session: f.session, Path: path, Kind: zk.DataWatch}}},
+		effects)
 	r, _ = f.do(zk.Op{Kind: zk.Exists, Path: path})
 	assert.Equal(t, zk.ConnectionLoss, r.Err, "the connection is gone")
 	_, _, err := f.Heal(0, f.session, before, nil)

@@ -92,7 +92,7 @@ func TestEffectsOfACreate(t *testing.T) {
 		Zxid: 3,
 		Nodes: []zk.Node{{Path: "/a", Data: []byte("x"), Stat: node},
 			{Path: "/", Data: []byte{}, Stat: zk.Stat{Pzxid: 3, Cversion: 0, NumChildren: 2}}},
-		Fired: []zk.Fired{
+		Fired: []zk.Notification{
 			{Session: other, Event: zk.Event{Type: zk.NodeCreated, Path: "/a"}, Kinds: []zk.WatchKind{zk.DataWatch}},
 			{
 				Session: other,
@@ -129,7 +129,7 @@ func TestMultiChangesEachNodeOnceInOrderOfFirstTouch(t *testing.T) {
 		paths = append(paths, n.Path)
 	}
 	assert.Equal(t, []string{"/p", "/", "/p/s-0000000000", "/gone"}, paths)
-	assert.True(t, effects.Nodes[3].Gone)
+	assert.True(t, effects.Nodes[3].Deleted)
 	// Two creates and one delete under the root: 2×2 creates − 2 children.
 	assert.Equal(t, zk.Stat{Pzxid: 2, Cversion: 2, NumChildren: 2}, effects.Nodes[1].Stat)
 	assert.Equal(t, "/p/s-0000000000", r.Results[1].Path)

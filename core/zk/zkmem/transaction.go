@@ -150,7 +150,7 @@ func (t *transaction) touch(n *node) {
 // because a multi may delete and re-create one.
 func (t *transaction) finish() {
 	for _, path := range t.touched {
-		changed := zk.Node{Path: path, Gone: true}
+		changed := zk.Node{Path: path, Deleted: true}
 		if n := t.store.nodes[path]; n != nil {
 			changed = zk.Node{Path: path, Data: n.data, Stat: n.stat()}
 		}

@@ -43,7 +43,7 @@ func (s *Store) addWatch(sess *session, path string, kind zk.WatchKind, effects 
 	}
 	list.last = w
 	sess.watches[key] = w
-	effects.Armed = append(effects.Armed, zk.ArmedAt{Session: sess.id, Path: path, Kind: kind})
+	effects.Added = append(effects.Added, zk.SessionWatch{Session: sess.id, Path: path, Kind: kind})
 }
 
 // removeWatch removes a session's watch and reports whether it existed.
@@ -92,11 +92,11 @@ func (s *Store) fire(path string, kind, also zk.WatchKind, t zk.EventType, acl *
 		}
 		if acl.allows(permRead, sess.auth) {
 			effects.Fired = append(effects.Fired,
-				zk.Fired{Session: sess.id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
+				zk.Notification{Session: sess.id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds})
 			continue
 		}
 		for _, k := range kinds {
-			effects.Dropped = append(effects.Dropped, zk.ArmedAt{Session: sess.id, Path: path, Kind: k})
+			effects.Dropped = append(effects.Dropped, zk.SessionWatch{Session: sess.id, Path: path, Kind: k})
 		}
 	}
 }
@@ -121,16 +121,16 @@ func (s *Store) dropWatches(sess *session, effects *zk.Effects) {
 }
 
 // sortedWatches returns the session's watches, sorted by path and kind.
-func (sess *session) sortedWatches() []zk.ArmedAt {
-	out := make([]zk.ArmedAt, 0, len(sess.watches))
+func (sess *session) sortedWatches() []zk.SessionWatch {
+	out := make([]zk.SessionWatch, 0, len(sess.watches))
 	for key := range sess.watches {
-		out = append(out, zk.ArmedAt{Session: sess.id, Path: key.path, Kind: key.kind})
+		out = append(out, zk.SessionWatch{Session: sess.id, Path: key.path, Kind: key.kind})
 	}
 	slices.SortFunc(out, compareWatches)
 	return out
 }
 
-func compareWatches(a, b zk.ArmedAt) int {
+func compareWatches(a, b zk.SessionWatch) int {
 	return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Session, b.Session))
 }
 
@@ -171,5 +171,5 @@ func (s *Store) restoreWatch(sess *session, w zk.Watch, gone, changed bool, t zk
 		return
 	}
 	effects.Fired = append(effects.Fired,
-		zk.Fired{Session: sess.id, Event: zk.Event{Type: t, Path: w.Path}, Kinds: []zk.WatchKind{w.Kind}})
+		zk.Notification{Session: sess.id, Event: zk.Event{Type: t, Path: w.Path}, Kinds: []zk.WatchKind{w.Kind}})
 }

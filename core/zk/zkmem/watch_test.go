@@ -11,8 +11,8 @@ import (
 
 // This file tests when watches are set, fired, dropped and restored.
 
-func fired(id zk.SessionID, t zk.EventType, path string, kinds ...zk.WatchKind) zk.Fired {
-	return zk.Fired{Session: id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds}
+func fired(id zk.SessionID, t zk.EventType, path string, kinds ...zk.WatchKind) zk.Notification {
+	return zk.Notification{Session: id, Event: zk.Event{Type: t, Path: path}, Kinds: kinds}
 }
 
 func TestSettingAWatchIsIdempotent(t *testing.T) {
@@ -20,13 +20,13 @@ func TestSettingAWatchIsIdempotent(t *testing.T) {
 	f.create("/a", zk.Persistent)
 	get := zk.Op{Kind: zk.Get, Path: "/a", Watch: true}
 	_, effects := f.do(get)
-	assert.Equal(t, []zk.ArmedAt{{Session: f.session, Path: "/a", Kind: zk.DataWatch}}, effects.Armed)
+	assert.Equal(t, []zk.SessionWatch{{Session: f.session, Path: "/a", Kind: zk.DataWatch}}, effects.Added)
 	_, effects = f.do(get)
-	assert.Empty(t, effects.Armed)
+	assert.Empty(t, effects.Added)
 	_, effects = f.do(zk.Op{Kind: zk.Exists, Path: "/a", Watch: true})
-	assert.Empty(t, effects.Armed, "exists and get share the data watches")
+	assert.Empty(t, effects.Added, "exists and get share the data watches")
 	_, effects = f.do(zk.Op{Kind: zk.Get, Path: "/no", Watch: true})
-	assert.Empty(t, effects.Armed, "a failed get sets nothing")
+	assert.Empty(t, effects.Added, "a failed get sets nothing")
 }
 
 // TestDeleteNotifiesEachSessionOnce also checks the order: data watchers first, then sessions with
@@ -41,7 +41,7 @@ func TestDeleteNotifiesEachSessionOnce(t *testing.T) {
 	f.watch(f.session, zk.Get, "/p")
 	f.watch(s2, zk.Children, "/")
 	_, effects := f.do(zk.Op{Kind: zk.Delete, Path: "/p", Version: -1})
-	assert.Equal(t, []zk.Fired{
+	assert.Equal(t, []zk.Notification{
 		fired(s2, zk.NodeDeleted, "/p", zk.DataWatch),
 		fired(f.session, zk.NodeDeleted, "/p", zk.DataWatch, zk.ChildWatch),
 		fired(s3, zk.NodeDeleted, "/p", zk.ChildWatch),
@@ -56,7 +56,7 @@ func TestCutDropsWatchesAndCredentialsButNotTheSession(t *testing.T) {
 	f.do(zk.Op{Kind: zk.AddAuth, Auth: zk.Auth{Scheme: "digest", Data: []byte("u:p")}})
 	f.watch(f.session, zk.Get, "/e")
 	f.watch(f.session, zk.Children, "/")
-	assert.Equal(t, []zk.ArmedAt{
+	assert.Equal(t, []zk.SessionWatch{
 		{Session: f.session, Path: "/", Kind: zk.ChildWatch},
 		{Session: f.session, Path: "/e", Kind: zk.DataWatch},
 	},
@@ -103,16 +103,16 @@ func TestHealReportsMissedChanges(t *testing.T) {
 	})
 	require.NoError(t, err)
 	assert.True(t, ok)
-	assert.Equal(t, []zk.Fired{
+	assert.Equal(t, []zk.Notification{
 		fired(s, zk.NodeDataChanged, "/set", zk.DataWatch), fired(s, zk.NodeDeleted, "/gone", zk.DataWatch),
 		fired(s, zk.NodeDataChanged, "/again", zk.DataWatch), fired(s, zk.NodeCreated, "/came", zk.DataWatch),
 		fired(s, zk.NodeChildrenChanged, "/kids", zk.ChildWatch), fired(s, zk.NodeDeleted, "/gone", zk.ChildWatch),
 	}, effects.Fired)
-	assert.Equal(t, []zk.ArmedAt{
+	assert.Equal(t, []zk.SessionWatch{
 		{Session: s, Path: "/same", Kind: zk.DataWatch},
 		{Session: s, Path: "/never", Kind: zk.DataWatch},
 		{Session: s, Path: "/calm", Kind: zk.ChildWatch},
-	}, effects.Armed)
+	}, effects.Added)
 }
 
 func TestSessionExpiration(t *testing.T) {
@@ -128,11 +128,11 @@ func TestSessionExpiration(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, zk.Effects{
 		Zxid: 4,
-		Nodes: []zk.Node{{Path: "/e", Gone: true},
+		Nodes: []zk.Node{{Path: "/e", Deleted: true},
 			{Path: "/", Data: []byte{}, Stat: zk.Stat{Pzxid: 4, Cversion: 1, NumChildren: 1}}},
-		Fired: []zk.Fired{fired(s, zk.NodeDeleted, "/e", zk.DataWatch),
+		Fired: []zk.Notification{fired(s, zk.NodeDeleted, "/e", zk.DataWatch),
 			fired(f.session, zk.NodeDeleted, "/e", zk.DataWatch)},
-		Dropped: []zk.ArmedAt{{Session: f.session, Path: "/zookeeper", Kind: zk.ChildWatch},
+		Dropped: []zk.SessionWatch{{Session: f.session, Path: "/zookeeper", Kind: zk.ChildWatch},
 			{Session: f.session, Path: "/zookeeper/quota", Kind: zk.DataWatch},
 			{Session: f.session, Path: "/zookeeper/quota", Kind: zk.ChildWatch}},
 	}, effects)
@@ -156,7 +156,7 @@ func TestNotificationRequiresReadPermission(t *testing.T) {
 	f.watch(f.session, zk.Exists, "/l")
 	_, effects := f.do(zk.Op{Kind: zk.Create, Path: "/l", ACL: []zk.ACL{{Perms: 30, Scheme: "world", ID: "anyone"}}})
 	assert.Empty(t, effects.Fired)
-	assert.Equal(t, []zk.ArmedAt{
+	assert.Equal(t, []zk.SessionWatch{
 		{Session: s, Path: "/l", Kind: zk.DataWatch},
 		{Session: f.session, Path: "/l", Kind: zk.DataWatch},
 	},

@@ -213,7 +213,7 @@ func (p *StorePlayer) awaitGone(path string) error {
 	checker, ok := p.store.(zk.ContainerChecker)
 	const maxChecks = 10
 	for i := 0; ok && i < maxChecks; i++ {
-		p.now += zk.CheckContainersEveryMS
+		p.now += zk.ContainerCheckIntervalMS
 		for _, effects := range checker.CheckContainers(p.now) {
 			p.deliver(effects)
 		}

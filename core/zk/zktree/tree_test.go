@@ -64,7 +64,7 @@ func TestLoadSnapshot(t *testing.T) {
 	effects, err = s.Expire(3000, 0x0f00000000000001)
 	require.NoError(t, err)
 	assert.Equal(t, "/a/é", effects.Nodes[0].Path)
-	assert.True(t, effects.Nodes[0].Gone)
+	assert.True(t, effects.Nodes[0].Deleted)
 	assert.ErrorIs(t, s.LoadSnapshot(0, tree), zkmem.ErrLoadSnapshot)
 }
 

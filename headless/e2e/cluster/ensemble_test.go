@@ -84,7 +84,7 @@ func TestFaultSequenceOnEnsemble(t *testing.T) {
 // sendToController sends a Kafka request to the active controller and returns the response.
 func sendToController(t *testing.T, o *observer, r request.Request) request.Response {
 	t.Helper()
-	c := kafkawire.Dial(o.address(o.controller()), kafkawire.Options{ClientID: "admin", AskVersions: true})
+	c := kafkawire.Dial(o.address(o.controller()), kafkawire.Options{ClientID: "admin", CheckVersions: true})
 	defer c.Close()
 	type result struct {
 		request.Response
@@ -99,7 +99,7 @@ func sendToController(t *testing.T, o *observer, r request.Request) request.Resp
 
 func createTopic(t *testing.T, o *observer, topic string, replicas ...[]kafka.BrokerID) {
 	t.Helper()
-	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: topic}}},
+	require.Equal(t, request.TopicResponse{RequestKind: "CreateTopics", Topics: []request.TopicResult{{Name: topic}}},
 		sendToController(t, o, request.CreateTopics{
 			Topics: []request.NewTopic{{Name: topic, NumPartitions: -1, ReplicationFactor: -1, Assignment: replicas}}}))
 }

@@ -74,7 +74,7 @@ func requireSameTrace(t *testing.T, chroot string, in scenario.Inputs) {
 			actual := runScenario(t, in, store)
 			emulated := runScenario(t, in, zkmem.New(zkmem.Options{}))
 			require.NotEmpty(t, actual.Events)
-			if d := trace.Compare(emulated, actual, trace.Whole); d != nil {
+			if d := trace.Compare(emulated, actual, trace.TotalOrder); d != nil {
 				require.Fail(t, "emulator (a) and real server (b) traces differ", "%s\n%s", d, in.Script)
 			}
 			require.Equal(t, trace.Normalize(emulated).Events[len(emulated.Events)-1].Hash,

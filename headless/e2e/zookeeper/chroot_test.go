@@ -18,19 +18,19 @@ func TestChrootOwnership(t *testing.T) {
 		zk.Op{Kind: zk.Create, Path: "/empty"})
 
 	_, err := zkreal.NewStore(address(t, addr+"/theirs"), nil)
-	require.ErrorIs(t, err, zkreal.ErrNotOurs)
+	require.ErrorIs(t, err, zkreal.ErrForeignChroot)
 	assert.Contains(t, err.Error(), "/theirs on "+addr+" contains other data (data); choose another chroot")
 	_, err = zkreal.Clean(address(t, addr+"/theirs"), nil)
-	require.ErrorIs(t, err, zkreal.ErrNotOurs)
+	require.ErrorIs(t, err, zkreal.ErrForeignChroot)
 	assert.Equal(t, []string{"data"}, root.do(zk.Op{Kind: zk.Children, Path: "/theirs"})[0].Children)
 
 	root.do(zk.Op{Kind: zk.Create, Path: "/leaf", Data: []byte("theirs")},
 		zk.Op{Kind: zk.Create, Path: "/session", Mode: zk.Ephemeral})
 	for chroot, content := range map[string]string{"/leaf": "6 bytes in the znode itself",
 		"/session": "an ephemeral znode"} {
-		require.ErrorIs(t, zkreal.Check(address(t, addr+chroot), nil), zkreal.ErrNotOurs)
+		require.ErrorIs(t, zkreal.Check(address(t, addr+chroot), nil), zkreal.ErrForeignChroot)
 		err := zkreal.Prepare(address(t, addr+chroot), nil)
-		require.ErrorIs(t, err, zkreal.ErrNotOurs)
+		require.ErrorIs(t, err, zkreal.ErrForeignChroot)
 		assert.Contains(t, err.Error(),
 			chroot+" on "+addr+" contains other data ("+content+"); choose another chroot")
 		assert.Empty(t, root.do(zk.Op{Kind: zk.Children, Path: chroot})[0].Children, "chroot was modified")
@@ -40,7 +40,7 @@ func TestChrootOwnership(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "/new/deep/run-0000000001", s.Root(), "the marker consumes sequence number 0")
 	require.NoError(t, s.Shutdown())
-	assert.Equal(t, []string{zkreal.MarkNode}, root.do(zk.Op{Kind: zk.Children, Path: "/new/deep"})[0].Children)
+	assert.Equal(t, []string{zkreal.MarkerNode}, root.do(zk.Op{Kind: zk.Children, Path: "/new/deep"})[0].Children)
 	for chroot, removed := range map[string]int{"/new/deep": 3, "/never": 0} {
 		n, err := zkreal.Clean(address(t, addr+chroot), nil)
 		require.NoError(t, err)

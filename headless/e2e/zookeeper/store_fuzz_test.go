@@ -133,7 +133,7 @@ func (h *history) step() {
 		require.NoError(h.t, err)
 		h.removeFiredWatches(effects)
 		c.lastZxid = max(c.lastZxid, res.Zxid)
-		for _, a := range effects.Armed {
+		for _, a := range effects.Added {
 			c.watches[zk.Watch{Path: a.Path, Kind: a.Kind, Exists: op.Kind == zk.Exists && res.Err == zk.NoNode}] = true
 		}
 	}

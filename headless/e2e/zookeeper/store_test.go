@@ -77,7 +77,7 @@ func TestCutHealExpire(t *testing.T) {
 		DataLength:     1,
 	}, got.Stat, "want the server's zxids and owner with simulated timestamps")
 	_, effects = store.do(b, zk.Op{Kind: zk.Exists, Path: "/later", Watch: true})
-	assert.Equal(t, []zk.ArmedAt{{Session: b, Path: "/later", Kind: zk.DataWatch}}, effects.Armed)
+	assert.Equal(t, []zk.SessionWatch{{Session: b, Path: "/later", Kind: zk.DataWatch}}, effects.Added)
 
 	require.NoError(t, store.Cut(b))
 	lost, _ := store.do(b, zk.Op{Kind: zk.Get, Path: "/e"})
@@ -174,10 +174,10 @@ func TestServerFailure(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, e.Kill(0))
 	_, _, err = s.Apply(2, id, zk.Op{Kind: zk.Create, Path: "/n"})
-	require.ErrorIs(t, err, zkreal.ErrServer)
-	require.ErrorIs(t, s.Shutdown(), zkreal.ErrServer)
+	require.ErrorIs(t, err, zkreal.ErrUnavailable)
+	require.ErrorIs(t, s.Shutdown(), zkreal.ErrUnavailable)
 	_, err = zkreal.NewStore(address(t, e.Connect()+"/gone"), nil)
-	require.ErrorIs(t, err, zkreal.ErrServer)
+	require.ErrorIs(t, err, zkreal.ErrUnavailable)
 }
 
 // A run survives a leader election, which starts a new zxid epoch.
@@ -206,7 +206,7 @@ func TestOversizedRequest(t *testing.T) {
 	store.do(id, zk.Op{Kind: zk.Exists, Path: "/n", Watch: true})
 	res, effects := store.do(id, zk.Op{Kind: zk.Create, Path: "/n", Data: make([]byte, 1<<20)})
 	assert.Equal(t, zk.ConnectionLoss, res.Err)
-	assert.Equal(t, []zk.ArmedAt{{Session: id, Path: "/n", Kind: zk.DataWatch}}, effects.Dropped)
+	assert.Equal(t, []zk.SessionWatch{{Session: id, Path: "/n", Kind: zk.DataWatch}}, effects.Dropped)
 	ok, _, err := store.Heal(3, id, 0, nil)
 	require.NoError(t, err)
 	assert.True(t, ok)
@@ -226,7 +226,7 @@ func TestHealRestoresManyWatches(t *testing.T) {
 	ok, effects, err := store.Heal(1, a, 0, watches)
 	require.NoError(t, err)
 	assert.True(t, ok)
-	assert.Len(t, effects.Armed, 4000)
+	assert.Len(t, effects.Added, 4000)
 	_, effects = store.do(b, zk.Op{Kind: zk.Create, Path: watches[3999].Path})
 	assert.Equal(t, []zk.Event{{Type: zk.NodeCreated, Path: watches[3999].Path}}, eventsFor(effects, a))
 }

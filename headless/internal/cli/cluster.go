@@ -70,7 +70,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	if err := checkWritable("--record", opts.recordFile); err != nil {
 		return err
 	}
-	templates, err := lessons.Sentences(opts.language)
+	templates, err := lessons.MessageTemplates(opts.language)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	defer stop()
 	log := a.newClusterLog(templates, opts.language)
 	defer log.close()
-	config.Hear = log.observe
+	config.Observe = log.observe
 
 	if opts.recordFile != "" {
 		setup := map[string]any{"brokers": config.Brokers, "zk": config.ZK, "props": redact.Properties(config.Props)}
@@ -94,7 +94,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	}
 	cluster, err := live.Start(config)
 	switch {
-	case errors.Is(err, zkreal.ErrServer), errors.Is(err, live.ErrPort):
+	case errors.Is(err, zkreal.ErrUnavailable), errors.Is(err, live.ErrListen):
 		return withExitCode(exitEnvironment, err)
 	case err != nil:
 		return err
@@ -102,7 +102,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	for _, broker := range cluster.Brokers {
 		select {
 		case <-ctx.Done():
-		case <-broker.Ended():
+		case <-broker.Done():
 		}
 	}
 	return withExitCode(exitEnvironment, stopCluster(cluster, config.Brokers))
@@ -113,7 +113,7 @@ func stopCluster(cluster *live.Cluster, ids []kafka.BrokerID) error {
 	err := cluster.Stop()
 	if err == nil {
 		for i, broker := range cluster.Brokers {
-			if reason := broker.Why(); reason != "" {
+			if reason := broker.ExitReason(); reason != "" {
 				err = errors.Join(err, fmt.Errorf("broker %d exited: %s", ids[i], reason))
 			}
 		}

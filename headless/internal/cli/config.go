@@ -103,7 +103,7 @@ func (o configOptions) explain(kind, name, key string) (configExplanation, error
 	if !slices.Contains(zkdata.ConfigTypes(), entityType) {
 		return e, fmt.Errorf("invalid entity type %q (want broker, topic, user, client or ip)", kind)
 	}
-	if err := dynconfig.CheckExplainable(entityType, key); err != nil {
+	if err := dynconfig.ValidateKey(entityType, key); err != nil {
 		return e, err
 	}
 	if o.broker < -1 || o.broker > math.MaxInt32 {
@@ -115,7 +115,7 @@ func (o configOptions) explain(kind, name, key string) (configExplanation, error
 		if err != nil {
 			return e, fmt.Errorf("invalid broker ID %q", name)
 		}
-		id, e.Mode = kafka.BrokerID(n), dynconfig.Mode(key)
+		id, e.Mode = kafka.BrokerID(n), dynconfig.UpdateMode(key)
 	}
 	values, err := o.loadValues(id)
 	if err != nil {
@@ -130,7 +130,7 @@ func (o configOptions) explain(kind, name, key string) (configExplanation, error
 		e.Stored = stored[0].String()
 	}
 	for i, layer := range e.Layers {
-		e.Layers[i].Value = layer.Shown()
+		e.Layers[i].Value = layer.DisplayValue()
 	}
 	return e, nil
 }

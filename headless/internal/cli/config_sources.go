@@ -68,7 +68,7 @@ func (o configOptions) valuesAfterScript(id kafka.BrokerID) (configValues, error
 		return configValues{}, err
 	}
 	run, err := scenario.Start(scenario.Inputs{Name: scriptName(o.scriptFile), Script: text, Seed: o.seed},
-		scenario.Options{Store: newEmulator(), Record: true, Bare: true})
+		scenario.Options{Store: newEmulator(), Record: true, SkipView: true})
 	if err != nil {
 		return configValues{}, err
 	}
@@ -115,8 +115,8 @@ func storedValues(id kafka.BrokerID, static map[string]string, data func(path st
 	}
 	passwords := dynconfig.NewPasswordEncoder(static, "password.encoder.secret", nil) // only decodes
 	levels := dynconfig.Levels{Static: static}
-	levels.All, _ = dynconfig.UsableBroker(config("brokers/"+zkdata.DefaultEntity), false, passwords)
-	levels.Own, _ = dynconfig.UsableBroker(config("brokers/"+id.String()), true, passwords)
+	levels.ClusterWide, _ = dynconfig.DecodeBrokerConfig(config("brokers/"+zkdata.DefaultEntity), false, passwords)
+	levels.PerBroker, _ = dynconfig.DecodeBrokerConfig(config("brokers/"+id.String()), true, passwords)
 	return configValues{appliedLevels: levels, storedLevels: levels, applied: config, stored: config}
 }
 

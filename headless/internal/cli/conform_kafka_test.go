@@ -57,12 +57,12 @@ func TestConformKafkaWritesSides(t *testing.T) {
 		require.NoError(t, err)
 		return read
 	}
-	d := trace.Compare(read(want), read(got), trace.PerLane)
+	d := trace.Compare(read(want), read(got), trace.PerThread)
 	require.NotNil(t, d)
-	require.Equal(t, "state#1", d.Step)
+	require.Equal(t, "state#1", d.EventID)
 	require.Contains(t, d.ValueA, "1 in epoch 2")
 	require.Contains(t, d.ValueB, "1 in epoch 1")
-	require.Nil(t, trace.Compare(read(want), read(want), trace.PerLane))
+	require.Nil(t, trace.Compare(read(want), read(want), trace.PerThread))
 }
 
 func TestConformKafkaReportsProgressAndInconclusiveSteps(t *testing.T) {

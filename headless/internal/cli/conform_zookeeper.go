@@ -131,7 +131,7 @@ func (c *zookeeperConformance) replay(file string) error {
 	if err != nil {
 		return withExitCode(exitEnvironment, fmt.Errorf("replay cases: %w", err))
 	}
-	for _, path := range report.Left {
+	for _, path := range report.LeftoverPaths {
 		fmt.Fprintf(c.stderr, "warning: cannot remove %s: a case revoked the permission\n", path)
 	}
 	if c.json {
@@ -141,7 +141,7 @@ func (c *zookeeperConformance) replay(file string) error {
 	} else {
 		if report.MicroPassed+report.MicroFailed > 0 {
 			fmt.Fprintf(c.stdout, "%s (releases of 3.8 differ): %d passed, %d failed\n",
-				zkplay.MicroVersion, report.MicroPassed, report.MicroFailed)
+				zkplay.TagMicroVersion, report.MicroPassed, report.MicroFailed)
 		}
 		c.printTotals(report.Passed, report.Failed, 0)
 	}
@@ -163,7 +163,7 @@ func (c *zookeeperConformance) printJSONReport(report zkplay.Report) error {
 	}
 	failures := []failure{}
 	for _, f := range report.Failures {
-		failures = append(failures, failure{f.Case, f.Step, f.Op, f.Field, f.Want, f.Got, f.Broken})
+		failures = append(failures, failure{f.Case, f.Step, f.Op, f.Field, f.Want, f.Got, f.AbortReason})
 	}
 	return c.printJSON(map[string]any{
 		"passed":       report.Passed,

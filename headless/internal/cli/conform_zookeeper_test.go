@@ -60,7 +60,7 @@ func TestConformZooKeeperOnRealServer(t *testing.T) {
 		[]any{code, out, stderr})
 	code, _, refused := conformZooKeeper(file, "--zk", e.Connect()+"/a")
 	assert.Equal(t, exitUsage, code)
-	assert.Contains(t, refused, zkreal.ErrNotOurs.Error())
+	assert.Contains(t, refused, zkreal.ErrForeignChroot.Error())
 	code, out, stderr = conformZooKeeper("--random", "1", "--seed", "7", "--zk", e.Connect())
 	assert.Equal(t, 0, code, stderr)
 	assert.Regexp(t,

@@ -23,9 +23,9 @@ can match one from the emulator. The exit code is 1 if the traces differ.`,
   controllerscope diff emulated.json real.json`,
 		Args: exactArgs("TRACE1", "TRACE2"),
 		RunE: func(_ *cobra.Command, args []string) error {
-			order := trace.Whole
+			order := trace.TotalOrder
 			if perThread {
-				order = trace.PerLane
+				order = trace.PerThread
 			}
 			return a.diff(args[0], args[1], order, asJSON)
 		},
@@ -52,7 +52,7 @@ func (a *app) diff(firstFile, secondFile string, order trace.Order, asJSON bool)
 		fmt.Fprintf(a.stdout, "%s: %d events\n", a.style.Green("the traces agree"), len(first.Events))
 		return nil
 	case asJSON:
-		result := map[string]any{"equal": false, "event": d.Step, "field": d.Field, "a": d.ValueA, "b": d.ValueB}
+		result := map[string]any{"equal": false, "event": d.EventID, "field": d.Field, "a": d.ValueA, "b": d.ValueB}
 		if err := a.printJSON(result); err != nil {
 			return err
 		}

@@ -57,7 +57,7 @@ func exitCode(err error) int {
 func zookeeperError(err error) error {
 	var difference *zkreal.Difference
 	switch {
-	case errors.Is(err, zkreal.ErrNotOurs): // the user named another application's chroot
+	case errors.Is(err, zkreal.ErrForeignChroot): // the user named another application's chroot
 		return withExitCode(exitUsage, err)
 	case errors.As(err, &difference): // the server and the emulator disagree
 		return withExitCode(exitFailed, err)

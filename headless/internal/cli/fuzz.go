@@ -106,8 +106,8 @@ func validateSwitch(line string) error {
 	if err != nil {
 		return err
 	}
-	for _, command := range parsed.Operations() {
-		if command.Verb != "guard" && command.Verb != "fix" && command.Verb != "order" {
+	for _, command := range parsed.Commands() {
+		if command.Command != "guard" && command.Command != "fix" && command.Command != "order" {
 			return errors.New("want guard.NAME on|off, fix.NAME on|off or order sorted|scala")
 		}
 	}
@@ -165,7 +165,7 @@ func (f *fuzzSearch) run() error {
 
 // tryInvariants runs one random script. It returns nil if all invariants hold.
 func (f *fuzzSearch) tryInvariants(seed uint64) (*fuzzFinding, error) {
-	fuzzer := fuzz.Fuzzer{Generator: fuzz.Generator{Operations: f.commands, Switch: f.switches}, Store: newEmulator}
+	fuzzer := fuzz.Fuzzer{Generator: fuzz.Generator{Commands: f.commands, Switches: f.switches}, NewStore: newEmulator}
 	found, err := fuzzer.Try(seed)
 	if err != nil || found == nil {
 		return nil, err
@@ -173,9 +173,9 @@ func (f *fuzzSearch) tryInvariants(seed uint64) (*fuzzFinding, error) {
 	finding := &fuzzFinding{
 		Seed:    seed,
 		RunSeed: found.Seed,
-		Problem: "violates " + strings.Join(found.Broken, ", "),
+		Problem: "violates " + strings.Join(found.Violations, ", "),
 		Script:  found.Shrunk,
-		Event:   strings.TrimSpace(found.At),
+		Event:   strings.TrimSpace(found.FirstEvent),
 	}
 	if found.Known != nil {
 		finding.Known, finding.Reason = found.Known.Name, found.Known.Reason
@@ -186,14 +186,14 @@ func (f *fuzzSearch) tryInvariants(seed uint64) (*fuzzFinding, error) {
 // tryConfigs runs one random script of config changes. It returns nil if every broker ends up with
 // the configs that are in ZooKeeper.
 func (f *fuzzSearch) tryConfigs(seed uint64) (*fuzzFinding, error) {
-	fuzzer := fuzz.ConfigFuzzer{Operations: f.commands, Skewed: f.skew, Store: newEmulator}
+	fuzzer := fuzz.ConfigFuzzer{Commands: f.commands, Skewed: f.skew, NewStore: newEmulator}
 	found, err := fuzzer.Try(seed)
 	if err != nil || found == nil {
 		return nil, err
 	}
 	finding := &fuzzFinding{
 		Seed:    seed,
-		Problem: "loses a config update: broker " + strings.Join(found.Where, ", broker "),
+		Problem: "loses a config update: broker " + strings.Join(found.Stale, ", broker "),
 		Script:  found.Shrunk,
 	}
 	if f.skew {

@@ -175,7 +175,7 @@ func (g *grader) gradeFile(dir, name string) (result gradeResult) {
 		result.Reason = err.Error()
 		return result
 	}
-	result.Student = submission.Who
+	result.Student = submission.Student
 	l := g.lessonByExercise[submission.Exercise]
 	if l == nil {
 		result.Reason = fmt.Sprintf("unknown exercise %.20q", submission.Exercise)
@@ -188,7 +188,7 @@ func (g *grader) gradeFile(dir, name string) (result gradeResult) {
 	case errors.Is(err, exercise.ErrWrongVariant):
 		result.Status = statusWrongVariant
 		result.Reason = fmt.Sprintf(phrases["variant"], result.Student, g.class)
-		if submission.Variant == exercise.SeedText(exercise.Seed("", result.Student, result.Exercise)) {
+		if submission.Variant == exercise.FormatSeed(exercise.Seed("", result.Student, result.Exercise)) {
 			result.Reason = phrases["noClass"]
 		}
 	case errors.Is(err, exercise.ErrWrongVersion):
@@ -210,11 +210,11 @@ func readSubmission(file string) (*exercise.Submission, error) {
 		return nil, err
 	}
 	defer f.Close()
-	data, err := io.ReadAll(io.LimitReader(f, exercise.MaxFile+1))
+	data, err := io.ReadAll(io.LimitReader(f, exercise.MaxSubmissionBytes+1))
 	if err != nil {
 		return nil, err
 	}
-	return exercise.Read(data)
+	return exercise.ParseSubmission(data)
 }
 
 // markDuplicates flags repeated submissions of an exercise by one student. All of them keep their

@@ -42,7 +42,7 @@ func csvRows(results []gradeResult, language string) [][]string {
 		var points, maximum string
 		remarks := []string{r.Reason}
 		if r.Report != nil {
-			points, maximum, remarks = strconv.Itoa(r.Report.Points), strconv.Itoa(r.Report.Of), r.remarks
+			points, maximum, remarks = strconv.Itoa(r.Report.Points), strconv.Itoa(r.Report.MaxPoints), r.remarks
 		}
 		if r.DuplicateOf != "" {
 			remarks = append(remarks, fmt.Sprintf(gradePhrases[language]["duplicate"], r.DuplicateOf))
@@ -127,10 +127,10 @@ func (g *grader) remarks(report *exercise.Report, text *exercise.Text, variant e
 			continue
 		}
 		prefix := fmt.Sprintf("%s.%s: ", result.Part, result.Criterion)
-		if result.Step >= 0 {
-			prefix = fmt.Sprintf(phrases["atEvent"], result.Part, result.Criterion, result.Step)
+		if result.EventIndex >= 0 {
+			prefix = fmt.Sprintf(phrases["atEvent"], result.Part, result.Criterion, result.EventIndex)
 		}
-		remarks = append(remarks, prefix+variant.Fill(text.Parts[result.Part].Criteria[result.Criterion].Missed))
+		remarks = append(remarks, prefix+variant.Fill(text.Parts[result.Part].Criteria[result.Criterion].Feedback))
 	}
 	for _, note := range report.Notes {
 		remark := strings.Replace(phrases[note.Key], "%s", abbreviate(note.Text), 1)

@@ -30,9 +30,9 @@ func bounceSubmission(class, student string) *exercise.Submission {
 		Schema:   1,
 		Exercise: "E10",
 		Version:  1,
-		Who:      student,
-		Variant:  exercise.SeedText(exercise.Seed(class, student, "E10")),
-		Ops: map[string]string{"drive": variant.Fill("hold 0\nbroker kill {b}\nbroker start {b}\n" +
+		Student:  student,
+		Variant:  exercise.FormatSeed(exercise.Seed(class, student, "E10")),
+		Commands: map[string]string{"drive": variant.Fill("hold 0\nbroker kill {b}\nbroker start {b}\n" +
 			"until broker[{b}].state = 3\nrelease 0\n")},
 		Answers: map[string]string{},
 	}
@@ -46,8 +46,8 @@ func TestGradeDirectory(t *testing.T) {
 		Schema:   1,
 		Exercise: "E10",
 		Version:  1,
-		Who:      "=1+1",
-		Variant:  exercise.SeedText(exercise.Seed("", "=1+1", "E10")),
+		Student:  "=1+1",
+		Variant:  exercise.FormatSeed(exercise.Seed("", "=1+1", "E10")),
 	}).JSON())
 	writeFile(t, dir, "broken.json", []byte(`{"schema":1,`))
 	writeFile(t, dir, "other.json", []byte(`{"schema":1,"who":"x","exercise":"E99"}`))
@@ -88,7 +88,7 @@ func TestGradeDoesNotScoreMismatchedSubmissions(t *testing.T) {
 		{"class omitted", "fall", "", nil, "wrong-variant", `--class ""`},
 		{"class mistyped", "fall", "Fall", nil, "wrong-variant", `--class "Fall"`},
 		{"student omitted class", "", "fall", nil, "wrong-variant", "without --class"},
-		{"copied", "fall", "fall", func(s *submission) { s.Who = "bob" }, "wrong-variant", `"bob"`},
+		{"copied", "fall", "fall", func(s *submission) { s.Student = "bob" }, "wrong-variant", `"bob"`},
 		{"variant removed", "", "", func(s *submission) { s.Variant = "" }, "wrong-variant", `"ada"`},
 		{"exercise edited", "", "", func(s *submission) { s.Exercise = "E3" }, "wrong-variant", `"ada"`},
 		{"other version", "", "", func(s *submission) { s.Version = 99 }, "wrong-version", "version 99"},
@@ -160,7 +160,7 @@ func TestGradeIsDeterministic(t *testing.T) {
 			for range rng.IntN(8) {
 				ops = append(ops, commands[rng.IntN(len(commands))])
 			}
-			submission.Ops["drive"] = strings.Join(ops, "\n")
+			submission.Commands["drive"] = strings.Join(ops, "\n")
 		}
 		submission.Answers["first.case"] = []string{"bounced", "dead", "dead-new",
 			strings.Repeat("9", 1000)}[rng.IntN(4)]

@@ -23,11 +23,11 @@ func readTrace(file string) (*trace.Trace, error) {
 	if err != nil {
 		return nil, err
 	}
-	if data, err = input.Plain(data); err != nil {
+	if data, err = input.Decompress(data); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	t, err := trace.Read(file, data)
-	if err != nil || t.Core != scenario.Version {
+	if err != nil || t.Version != scenario.Version {
 		return t, err
 	}
 	var setup string // stays empty for a live cluster, whose setup is an object

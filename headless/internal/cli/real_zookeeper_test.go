@@ -50,7 +50,7 @@ func TestRunAndCleanOnRealServer(t *testing.T) {
 	mustRun(t, "run", "03-election", "--zk", server+"/lab", "--record", "real.json")
 	mustRun(t, "run", "03-election", "--record", "emulated.json")
 	mustRun(t, "diff", "real.json", "emulated.json")
-	require.Equal(t, []string{zkreal.MarkNode}, children(t, server, "/lab"))
+	require.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
 
 	require.Equal(t, "2 znodes removed from "+server+"/lab\n", mustRun(t, "clean", "--zk", server+"/lab"))
 	require.Nil(t, children(t, server, "/lab"))
@@ -87,7 +87,7 @@ func TestUnreachableServer(t *testing.T) {
 		assert.Equal(t, exitEnvironment, code, stderr)
 		assert.Empty(t, out)
 		assertOneError(t, stderr)
-		assert.Contains(t, stderr, zkreal.ErrServer.Error())
+		assert.Contains(t, stderr, zkreal.ErrUnavailable.Error())
 		assert.Contains(t, stderr, "127.0.0.1:1")
 	}
 	assert.NoFileExists(t, record)
@@ -123,7 +123,7 @@ func TestServerCrashDuringRun(t *testing.T) {
 	code, stderr := runDisrupted(t, ensemble.Connect(), func() error { return ensemble.Kill(0) })
 	assert.Equal(t, exitEnvironment, code, stderr)
 	assertOneError(t, stderr)
-	assert.Contains(t, stderr, zkreal.ErrServer.Error())
+	assert.Contains(t, stderr, zkreal.ErrUnavailable.Error())
 }
 
 func TestInterruptedRunCleansUp(t *testing.T) {
@@ -131,5 +131,5 @@ func TestInterruptedRunCleansUp(t *testing.T) {
 	code, stderr := runDisrupted(t, server, func() error { return syscall.Kill(os.Getpid(), syscall.SIGINT) })
 	assert.Equal(t, exitInterrupted, code)
 	assert.Empty(t, stderr)
-	assert.Equal(t, []string{zkreal.MarkNode}, children(t, server, "/lab"))
+	assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
 }

@@ -95,7 +95,7 @@ or the one selected with --only.`,
 	flags.StringVar(&r.upto, "upto", "", "stop at the first event where `EXPR` is true and print the state")
 	flags.StringVar(&r.why, "why", "", "explain the value at `PATH[@EXPR]`, at the end or once EXPR is true")
 	flags.StringVar(&r.only, "only", "", "select the lesson's run with this `ID`")
-	flags.IntVar(&r.limit, "limit", scenario.RecordedLimit, "fail a script command after `N` scheduler actions")
+	flags.IntVar(&r.limit, "limit", scenario.RecordedActionLimit, "fail a script command after `N` scheduler actions")
 	flags.Uint64Var(&r.seed, "seed", 1, "random `SEED` for a script")
 	addLanguageFlag(cmd, &r.language)
 	return cmd
@@ -154,7 +154,7 @@ func (r *runner) prepare() (err error) {
 			return fmt.Errorf("--why: %w", err)
 		}
 	}
-	r.templates, err = lessons.Sentences(r.language)
+	r.templates, err = lessons.MessageTemplates(r.language)
 	return err
 }
 
@@ -175,7 +175,7 @@ func (r *runner) runLesson(ctx context.Context, name string) error {
 		runs = runs[i : i+1]
 	}
 	for i, run := range runs {
-		tr, runErr := r.simulate(ctx, l.Inputs(run), func(err error) error { return l.Located(run, err) })
+		tr, runErr := r.simulate(ctx, l.Inputs(run), func(err error) error { return l.LocateError(run, err) })
 		if tr == nil {
 			return runErr
 		}
@@ -250,7 +250,7 @@ func (r *runner) scriptInputs() (inputs scenario.Inputs, err error) {
 	}
 	if r.scriptFile == "" {
 		inputs.Name = filepath.Base(r.treeFile)
-		inputs.Script, err = scenario.TakeOver(tree)
+		inputs.Script, err = scenario.RestartScript(tree)
 	} else {
 		inputs.Name = scriptName(r.scriptFile)
 		inputs.Script, err = readScript(r.scriptFile)
@@ -267,7 +267,7 @@ func (r *runner) replayTrace() error {
 		return err
 	}
 	r.printEvents(tr)
-	if tr.Torn {
+	if tr.Truncated {
 		fmt.Fprintln(r.stderr, "warning: ignored the incomplete last line of the trace")
 	}
 	return r.finish(tr)
@@ -288,7 +288,7 @@ func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs, locate fu
 	if err != nil {
 		return nil, err
 	}
-	run, err := scenario.Start(inputs, scenario.Options{Store: store, Record: true, MaxChoices: r.limit})
+	run, err := scenario.Start(inputs, scenario.Options{Store: store, Record: true, MaxActions: r.limit})
 	if err != nil {
 		return nil, simulationError(locate(err))
 	}
@@ -318,7 +318,7 @@ func simulationError(err error) error {
 		return &exitError{code: exitInterrupted}
 	case errors.As(err, &failure), errors.As(err, &limit):
 		return withExitCode(exitFailed, err)
-	case errors.Is(err, zkreal.ErrServer), errors.As(err, &difference):
+	case errors.Is(err, zkreal.ErrUnavailable), errors.As(err, &difference):
 		return zookeeperError(err)
 	}
 	return err
@@ -341,8 +341,8 @@ func truncateTrace(tr *trace.Trace, condition *script.Expr) *trace.Trace {
 	cursor := trace.NewCursor(tr)
 	for i := range tr.Events {
 		cursor.Seek(i)
-		doc, event := cursor.Doc(), cursor.Step()
-		if condition.True(&script.Moment{Now: doc, Before: trace.Past{Doc: doc, Step: event}, Step: event}) {
+		doc, event := cursor.Doc(), cursor.Event()
+		if condition.True(&script.Scope{Now: doc, Before: trace.PriorState{Doc: doc, Event: event}, Event: event}) {
 			prefix := *tr
 			prefix.Events = tr.Events[:i+1]
 			return &prefix

@@ -121,7 +121,7 @@ func TestFailoverOnRealTrees(t *testing.T) {
 			reread, err := zktree.Read("tree", tree.String())
 			require.NoError(t, err)
 			require.Equal(t, tree.String(), reread.String())
-			script, err := scenario.TakeOver(tree)
+			script, err := scenario.RestartScript(tree)
 			require.NoError(t, err)
 			r, err := scenario.Start(scenario.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
 				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
@@ -132,7 +132,7 @@ func TestFailoverOnRealTrees(t *testing.T) {
 			require.NotEqual(t, kafka.NoBroker, id)
 			assert.Greater(t, int(r.Simulation().Server(id).Controller().Epoch()), controllerEpoch(tree))
 			assert.Empty(t, sim.CheckSettled(r.Doc()))
-			assert.Empty(t, sim.CheckLive(r.Doc()))
+			assert.Empty(t, sim.CheckLiveness(r.Doc()))
 		})
 	}
 }
@@ -164,7 +164,7 @@ func TestFailoverOnCorruptTrees(t *testing.T) {
 			i := slices.IndexFunc(tree, func(n zk.SnapshotNode) bool { return n.Path == x.path })
 			require.GreaterOrEqual(t, i, 0)
 			tree[i].Data = []byte(x.data)
-			script, err := scenario.TakeOver(tree)
+			script, err := scenario.RestartScript(tree)
 			require.NoError(t, err)
 			r, err := scenario.Start(scenario.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
 				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})

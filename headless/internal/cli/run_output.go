@@ -34,10 +34,10 @@ func (r *runner) printLessonRun(tr *trace.Trace, l *lesson.Lesson, run lesson.Ru
 			fmt.Fprintln(r.stdout, r.formatEvent(event))
 		}
 		for ; next < len(anchors) && anchors[next] == i; next++ {
-			step := run.Stops[next]
-			if step.Act != section {
-				section = step.Act
-				fmt.Fprintf(r.stdout, "\n=== %s ===\n", r.style.Cyan(l.Texts[r.language].Acts[section]))
+			step := run.Steps[next]
+			if step.Section != section {
+				section = step.Section
+				fmt.Fprintf(r.stdout, "\n=== %s ===\n", r.style.Cyan(l.Texts[r.language].Sections[section]))
 			}
 			r.printStep(l, step)
 		}
@@ -46,8 +46,8 @@ func (r *runner) printLessonRun(tr *trace.Trace, l *lesson.Lesson, run lesson.Ru
 
 // printStep prints a step. Its question comes first, because the headline gives the answer away.
 func (r *runner) printStep(l *lesson.Lesson, step lesson.Step) {
-	text, options := l.Texts[r.language].Stops[step.ID], l.Options(step, r.language)
-	if question := step.Ask; question != nil {
+	text, options := l.Texts[r.language].Steps[step.ID], l.Options(step, r.language)
+	if question := step.Question; question != nil {
 		fmt.Fprintf(r.stdout, "\n  ? %s\n", r.style.Yellow(text.Question))
 		if question.Listed() {
 			for _, option := range options {
@@ -56,13 +56,13 @@ func (r *runner) printStep(l *lesson.Lesson, step lesson.Step) {
 		}
 		if question.Kind == "order" { // list the feedback in the order of the solution
 			slices.SortFunc(options, func(a, b lesson.Option) int {
-				return slices.Index(question.Right, a.ID) - slices.Index(question.Right, b.ID)
+				return slices.Index(question.Correct, a.ID) - slices.Index(question.Correct, b.ID)
 			})
 		}
 	}
-	fmt.Fprintf(r.stdout, "\n  * %s\n    %s\n", r.style.Bold(text.Headline), text.Sentence)
+	fmt.Fprintf(r.stdout, "\n  * %s\n    %s\n", r.style.Bold(text.Headline), text.Explanation)
 	for _, option := range options {
-		fmt.Fprintf(r.stdout, "    - %s: %s\n", option.Text, option.Why)
+		fmt.Fprintf(r.stdout, "    - %s: %s\n", option.Text, option.Feedback)
 	}
 	if r.verbose {
 		fmt.Fprintln(r.stdout)
@@ -81,10 +81,10 @@ func (r *runner) printEvents(tr *trace.Trace) {
 
 // formatEvent returns an event's index, virtual time, thread, message and violated invariants.
 func (r *runner) formatEvent(event *trace.Event) string {
-	position := fmt.Sprintf("%5d %8.3f s", event.I, float64(event.VTimeMS)/1000)
+	position := fmt.Sprintf("%5d %8.3f s", event.Index, float64(event.TimeMS)/1000)
 	thread := fmt.Sprintf("%-18s", terminal.Escape(event.Thread))
 	line := r.style.Dim(position) + "  " + r.style.Cyan(thread) + " " + terminal.Escape(r.templates.format(event))
-	for _, invariant := range event.Invariants {
+	for _, invariant := range event.Violations {
 		line += r.style.Red("  !! " + terminal.Escape(invariant))
 	}
 	return line
@@ -120,12 +120,12 @@ func (r *runner) printCauses(tr *trace.Trace) error {
 	}
 	fmt.Fprintln(r.stdout, r.style.Bold("why "+trace.PathText(r.whyPath)))
 	for _, link := range links {
-		fmt.Fprintf(r.stdout, "  %s\n", r.formatEvent(link.Step))
+		fmt.Fprintf(r.stdout, "  %s\n", r.formatEvent(link.Event))
 		for _, fact := range link.Facts {
 			fmt.Fprintf(r.stdout, "        read %s\n", terminal.Escape(fact.Text()))
 		}
-		if link.More > 0 {
-			fmt.Fprintf(r.stdout, "        and %d more\n", link.More)
+		if link.OmittedFacts > 0 {
+			fmt.Fprintf(r.stdout, "        and %d more\n", link.OmittedFacts)
 		}
 	}
 	return nil

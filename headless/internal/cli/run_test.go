@@ -50,10 +50,10 @@ func TestRunShowsOptionsInDisplayOrder(t *testing.T) {
 	for _, lang := range lesson.Languages() {
 		out := mustRun(t, "run", l.ID, "--lang", lang)
 		for _, step := range l.Steps() {
-			if step.Ask == nil || !step.Ask.Listed() {
+			if step.Question == nil || !step.Question.Listed() {
 				continue
 			}
-			want := l.Texts[lang].Stops[step.ID].Question + "\n"
+			want := l.Texts[lang].Steps[step.ID].Question + "\n"
 			for _, option := range l.Options(step, lang) {
 				want += "    - " + option.Text + "\n"
 			}

@@ -224,7 +224,7 @@ func TestPropertiesErrorDoesNotQuoteTheLine(t *testing.T) {
 }
 
 func TestChrootInsideKafkaIsRefused(t *testing.T) {
-	const mark = "/" + zkreal.MarkNode
+	const mark = "/" + zkreal.MarkerNode
 	onSharedZooKeeper(t, func(t *testing.T, s sharedZooKeeper) {
 		for _, chroot := range []string{"", "/prod/kafka", "/secure", "/ours"} {
 			s.plantCluster(chroot)

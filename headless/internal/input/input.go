@@ -12,7 +12,7 @@ var gzipMagic = []byte{0x1f, 0x8b}
 
 // Decompress returns the contents of gzip data, which it recognizes by the magic number. Any other
 // data is returned unchanged.
-func Plain(data []byte) ([]byte, error) {
+func Decompress(data []byte) ([]byte, error) {
 	if !bytes.HasPrefix(data, gzipMagic) {
 		return data, nil
 	}

@@ -20,7 +20,7 @@ type Options struct {
 	ClientID string
 	// CheckVersions makes the client send ApiVersions first. Kafka's admin client and AlterIsr
 	// channel do so; the controller's channels do not.
-	AskVersions bool
+	CheckVersions bool
 	// DialTimeout corresponds to socket.connection.setup.timeout.ms. Zero means 10 seconds.
 	DialTimeout time.Duration
 }
@@ -136,7 +136,7 @@ func (c *Client) run() {
 		c.conn = conn
 		c.mu.Unlock()
 		defer conn.Close()
-		if c.options.AskVersions {
+		if c.options.CheckVersions {
 			err = c.checkVersions(conn)
 		}
 	}

@@ -47,7 +47,7 @@ func shutdown(id kafka.BrokerID) request.ControlledShutdown {
 // Requests arrive in order, and responses are matched to them in any order.
 func TestOutOfOrderResponses(t *testing.T) {
 	addr, in, _ := startServer(t)
-	c := Dial(addr, Options{ClientID: "broker-1-to-controller", AskVersions: true})
+	c := Dial(addr, Options{ClientID: "broker-1-to-controller", CheckVersions: true})
 	defer c.Close()
 	first, second := send(c, 1, shutdown(10)), send(c, 2, shutdown(20))
 	x, y := <-in, <-in
@@ -176,7 +176,7 @@ func TestClientRejectsOlderBroker(t *testing.T) {
 		msg.ApiKeys = []kmsg.ApiVersionsResponseApiKey{{ApiKey: 7, MaxVersion: 2}}
 		_, _ = c.Write(appendResponse(nil, 0, msg))
 	}()
-	c := Dial(l.Addr().String(), Options{AskVersions: true})
+	c := Dial(l.Addr().String(), Options{CheckVersions: true})
 	assert.EqualError(t, (<-send(c, 1, shutdown(1))).err,
 		"connection to "+l.Addr().String()+": broker supports ControlledShutdown v0 to v2, not v3")
 }

@@ -189,7 +189,8 @@ func DecodeResponse(r request.Request, msg kmsg.Response) (request.Response, err
 			return decodeLeaderAndIsrResponse(requested, k)
 		}
 	case *kmsg.UpdateMetadataResponse:
-		return request.ControlResponse{Of: request.UpdateMetadata{}.Kind(), Error: kafka.Error(k.ErrorCode)}, nil
+		return request.ControlResponse{RequestKind: request.UpdateMetadata{}.Kind(),
+			Error: kafka.Error(k.ErrorCode)}, nil
 	case *kmsg.StopReplicaResponse:
 		return decodeStopReplicaResponse(k), nil
 	case *kmsg.AlterPartitionResponse:

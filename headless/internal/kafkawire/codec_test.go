@@ -44,7 +44,7 @@ var exchanges = map[string]exchange{
 				Assignment: kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{1}}},
 			{TopicPartition: b0, TopicID: topicB, ControllerEpoch: 7, LeaderAndIsr: state(2, 0, 0, 2),
 				Assignment: kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{2}}}}},
-		request.ControlResponse{Of: "LeaderAndIsr", Error: kafka.NONE, Errors: []request.PartitionError{
+		request.ControlResponse{RequestKind: "LeaderAndIsr", Error: kafka.NONE, Errors: []request.PartitionError{
 			{TopicPartition: a0, Error: kafka.NONE}, {TopicPartition: a1, Error: kafka.STALE_CONTROLLER_EPOCH},
 			{TopicPartition: b0, Error: kafka.INCONSISTENT_TOPIC_ID}}}},
 	"UpdateMetadata": {6, request.UpdateMetadata{Control: sampleHeader,
@@ -67,11 +67,11 @@ var exchanges = map[string]exchange{
 				LeaderAndIsr:    state(kafka.LeaderDuringDelete, 0, 0),
 				Replicas:        []kafka.BrokerID{2},
 			}}},
-		request.ControlResponse{Of: "UpdateMetadata", Error: kafka.STALE_BROKER_EPOCH}},
+		request.ControlResponse{RequestKind: "UpdateMetadata", Error: kafka.STALE_BROKER_EPOCH}},
 	"StopReplica": {5, request.StopReplica{Control: sampleHeader, Partitions: []request.StopReplicaPartition{
 		{TopicPartition: a0, LeaderEpoch: kafka.EpochDuringDelete, Delete: true},
 		{TopicPartition: a1, LeaderEpoch: 5}, {TopicPartition: b0, LeaderEpoch: kafka.NoEpoch}}},
-		request.ControlResponse{Of: "StopReplica", Error: kafka.NONE, Errors: []request.PartitionError{
+		request.ControlResponse{RequestKind: "StopReplica", Error: kafka.NONE, Errors: []request.PartitionError{
 			{TopicPartition: a0, Error: kafka.FENCED_LEADER_EPOCH},
 			{TopicPartition: a1, Error: kafka.KAFKA_STORAGE_ERROR}}}},
 	"AlterIsr": {56, request.AlterIsr{BrokerID: 2, BrokerEpoch: 0x44, Partitions: []request.AlterIsrPartition{
@@ -111,7 +111,7 @@ var exchanges = map[string]exchange{
 		},
 		{Name: "b", NumPartitions: -1, ReplicationFactor: -1, Assignment: [][]kafka.BrokerID{{1, 2}, {2, 1}}}}},
 		request.TopicResponse{
-			Of: "CreateTopics",
+			RequestKind: "CreateTopics",
 			Topics: []request.TopicResult{
 				{Name: "a"},
 				{Name: "b", Error: kafka.TOPIC_ALREADY_EXISTS, Message: "Topic 'b' already exists."},
@@ -119,7 +119,7 @@ var exchanges = map[string]exchange{
 		}},
 	"DeleteTopics": {20, request.DeleteTopics{Topics: []string{"a", "b"}},
 		request.TopicResponse{
-			Of: "DeleteTopics",
+			RequestKind: "DeleteTopics",
 			Topics: []request.TopicResult{
 				{Name: "a"},
 				{Name: "b", Error: kafka.UNKNOWN_TOPIC_OR_PARTITION, Message: "no"},
@@ -127,18 +127,18 @@ var exchanges = map[string]exchange{
 		}},
 	"ElectLeaders": {43, request.ElectLeaders{Unclean: true, Partitions: []kafka.TopicPartition{a0, a1, b0}},
 		request.PartitionResponse{
-			Of: "ElectLeaders",
+			RequestKind: "ElectLeaders",
 			Partitions: []request.PartitionResult{
 				{TopicPartition: a0},
 				{TopicPartition: b0, Error: kafka.ELECTION_NOT_NEEDED, Message: "no"},
 			},
 		}},
-	"ElectLeaders, all": {43, request.ElectLeaders{}, request.PartitionResponse{Of: "ElectLeaders",
+	"ElectLeaders, all": {43, request.ElectLeaders{}, request.PartitionResponse{RequestKind: "ElectLeaders",
 		Error: kafka.NOT_CONTROLLER}},
 	"AlterPartitionReassignments": {45, request.AlterPartitionReassignments{Partitions: []request.PartitionReassignment{
 		{TopicPartition: a0, Replicas: []kafka.BrokerID{3, 2}}, {TopicPartition: a1},
 		{TopicPartition: b0, Replicas: []kafka.BrokerID{}}}},
-		request.PartitionResponse{Of: "AlterPartitionReassignments", Partitions: []request.PartitionResult{
+		request.PartitionResponse{RequestKind: "AlterPartitionReassignments", Partitions: []request.PartitionResult{
 			{TopicPartition: a0}, {TopicPartition: a1, Error: kafka.NO_REASSIGNMENT_IN_PROGRESS},
 			{TopicPartition: b0, Error: kafka.INVALID_REPLICA_ASSIGNMENT, Message: "empty"}}}},
 	"ListPartitionReassignments": {46, request.ListPartitionReassignments{Partitions: []kafka.TopicPartition{a1, b0}},
@@ -156,7 +156,7 @@ var exchanges = map[string]exchange{
 			Ops:  []request.ConfigOp{{Key: "retention.ms", Value: "1"}, {Key: "e"}, {Key: "x", Delete: true}},
 		}, {Type: "brokers"}}},
 		request.EntityResponse{
-			Of: "IncrementalAlterConfigs",
+			RequestKind: "IncrementalAlterConfigs",
 			Entities: []request.EntityResult{{Type: "topics", Name: "a"},
 				{Type: "brokers", Error: kafka.INVALID_REQUEST, Message: "no"}},
 		}},
@@ -166,7 +166,7 @@ var exchanges = map[string]exchange{
 			Ops:    []request.QuotaOp{{Key: "k", Value: 1.5}, {Key: "r", Remove: true}},
 		}}},
 		request.EntityResponse{
-			Of: "AlterClientQuotas",
+			RequestKind: "AlterClientQuotas",
 			Entities: []request.EntityResult{{
 				Type:    "quotas",
 				Name:    "user=alice client-id=<default>",
@@ -179,8 +179,9 @@ var exchanges = map[string]exchange{
 		{Name: "b", Count: 2, Assignment: [][]kafka.BrokerID{{2, 1}}},
 	}},
 		request.TopicResponse{
-			Of:     "CreatePartitions",
-			Topics: []request.TopicResult{{Name: "a"}, {Name: "b", Error: kafka.INVALID_PARTITIONS, Message: "no"}},
+			RequestKind: "CreatePartitions",
+			Topics: []request.TopicResult{{Name: "a"},
+				{Name: "b", Error: kafka.INVALID_PARTITIONS, Message: "no"}},
 		}},
 }
 
@@ -247,11 +248,12 @@ func TestPartitionsAreGroupedByTopic(t *testing.T) {
 
 func TestTopLevelErrorIsRepeatedPerTopic(t *testing.T) {
 	requested := request.DeleteTopics{Topics: []string{"a", "b"}}
-	out, err := EncodeResponse(requested, request.TopicResponse{Of: "DeleteTopics", Error: kafka.NOT_CONTROLLER})
+	out, err := EncodeResponse(requested, request.TopicResponse{RequestKind: "DeleteTopics",
+		Error: kafka.NOT_CONTROLLER})
 	require.NoError(t, err)
 	response, err := DecodeResponse(requested, out)
 	require.NoError(t, err)
-	assert.Equal(t, request.TopicResponse{Of: "DeleteTopics", Topics: []request.TopicResult{
+	assert.Equal(t, request.TopicResponse{RequestKind: "DeleteTopics", Topics: []request.TopicResult{
 		{Name: "a", Error: kafka.NOT_CONTROLLER}, {Name: "b", Error: kafka.NOT_CONTROLLER}}}, response)
 }
 
@@ -259,8 +261,9 @@ func TestTopLevelErrorIsRepeatedPerTopic(t *testing.T) {
 func TestTopicsWithoutIDs(t *testing.T) {
 	r := request.LeaderAndIsr{Partitions: []request.LeaderAndIsrPartition{{TopicPartition: a0}, {TopicPartition: b0}}}
 	want := request.ControlResponse{
-		Of:     "LeaderAndIsr",
-		Errors: []request.PartitionError{{TopicPartition: a0}, {TopicPartition: b0, Error: kafka.KAFKA_STORAGE_ERROR}},
+		RequestKind: "LeaderAndIsr",
+		Errors: []request.PartitionError{{TopicPartition: a0},
+			{TopicPartition: b0, Error: kafka.KAFKA_STORAGE_ERROR}},
 	}
 	msg, err := EncodeResponse(r, want)
 	require.NoError(t, err)
@@ -296,7 +299,10 @@ func TestCodecErrors(t *testing.T) {
 		errorText(EncodeResponse(request.StopReplica{}, request.FetchResponse{})))
 	assert.Equal(t, "LeaderAndIsr response has unexpected partition a-0",
 		errorText(EncodeResponse(request.LeaderAndIsr{},
-			request.ControlResponse{Of: "LeaderAndIsr", Errors: []request.PartitionError{{TopicPartition: a0}}})))
+			request.ControlResponse{
+				RequestKind: "LeaderAndIsr",
+				Errors:      []request.PartitionError{{TopicPartition: a0}},
+			})))
 	assert.Equal(t, "LeaderAndIsr response has unexpected topic ID CgAAAAAAAAAAAAAAAAAAAQ",
 		errorText(DecodeResponse(request.LeaderAndIsr{},
 			&kmsg.LeaderAndISRResponse{Topics: []kmsg.LeaderAndISRResponseTopic{{TopicID: topicA}}})))

@@ -106,7 +106,7 @@ func encodeAlterConfigsResponse(
 }
 
 func decodeAlterConfigsResponse(msg *kmsg.IncrementalAlterConfigsResponse) request.EntityResponse {
-	response := request.EntityResponse{Of: request.IncrementalAlterConfigs{}.Kind()}
+	response := request.EntityResponse{RequestKind: request.IncrementalAlterConfigs{}.Kind()}
 	for _, x := range msg.Resources {
 		response.Entities = append(response.Entities,
 			entityResult(resourceName(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage))
@@ -189,7 +189,7 @@ func encodeQuotasResponse(
 
 // decodeQuotasResponse names each entity by its components, as in "user=alice client-id=<default>".
 func decodeQuotasResponse(msg *kmsg.AlterClientQuotasResponse) request.EntityResponse {
-	response := request.EntityResponse{Of: request.AlterClientQuotas{}.Kind()}
+	response := request.EntityResponse{RequestKind: request.AlterClientQuotas{}.Kind()}
 	for _, x := range msg.Entries {
 		var parts []string
 		for _, e := range x.Entity {

@@ -108,7 +108,7 @@ func encodeLeaderAndIsrResponse(
 func decodeLeaderAndIsrResponse(
 	r request.LeaderAndIsr, msg *kmsg.LeaderAndISRResponse,
 ) (request.ControlResponse, error) {
-	response := request.ControlResponse{Of: r.Kind(), Error: kafka.Error(msg.ErrorCode)}
+	response := request.ControlResponse{RequestKind: r.Kind(), Error: kafka.Error(msg.ErrorCode)}
 	names, known := map[kafka.UUID][]string{}, map[string]bool{}
 	for _, p := range r.Partitions {
 		if !known[p.Topic] {
@@ -260,7 +260,7 @@ func encodeStopReplicaResponse(response request.ControlResponse) *kmsg.StopRepli
 }
 
 func decodeStopReplicaResponse(msg *kmsg.StopReplicaResponse) request.ControlResponse {
-	response := request.ControlResponse{Of: request.StopReplica{}.Kind(), Error: kafka.Error(msg.ErrorCode)}
+	response := request.ControlResponse{RequestKind: request.StopReplica{}.Kind(), Error: kafka.Error(msg.ErrorCode)}
 	for _, p := range msg.Partitions {
 		response.Errors = append(response.Errors, partitionError(p.Topic, p.Partition, p.ErrorCode))
 	}

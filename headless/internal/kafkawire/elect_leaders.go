@@ -43,7 +43,7 @@ func encodeElectLeadersResponse(response request.PartitionResponse) *kmsg.ElectL
 }
 
 func decodeElectLeadersResponse(msg *kmsg.ElectLeadersResponse) request.PartitionResponse {
-	response := request.PartitionResponse{Of: request.ElectLeaders{}.Kind(), Error: kafka.Error(msg.ErrorCode)}
+	response := request.PartitionResponse{RequestKind: request.ElectLeaders{}.Kind(), Error: kafka.Error(msg.ErrorCode)}
 	for _, t := range msg.Topics {
 		for _, p := range t.Partitions {
 			response.Partitions = append(response.Partitions,

@@ -65,8 +65,8 @@ func encodeReassignResponse(response request.PartitionResponse) *kmsg.AlterParti
 
 func decodeReassignResponse(msg *kmsg.AlterPartitionAssignmentsResponse) request.PartitionResponse {
 	response := request.PartitionResponse{
-		Of:    request.AlterPartitionReassignments{}.Kind(),
-		Error: kafka.Error(msg.ErrorCode),
+		RequestKind: request.AlterPartitionReassignments{}.Kind(),
+		Error:       kafka.Error(msg.ErrorCode),
 	}
 	for _, t := range msg.Topics {
 		for _, p := range t.Partitions {

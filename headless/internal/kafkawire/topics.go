@@ -143,7 +143,7 @@ func encodeCreateTopicsResponse(r request.CreateTopics, response request.TopicRe
 }
 
 func decodeCreateTopicsResponse(msg *kmsg.CreateTopicsResponse) request.TopicResponse {
-	response := request.TopicResponse{Of: request.CreateTopics{}.Kind()}
+	response := request.TopicResponse{RequestKind: request.CreateTopics{}.Kind()}
 	for _, t := range msg.Topics {
 		response.Topics = append(response.Topics, topicResult(&t.Topic, t.ErrorCode, t.ErrorMessage))
 	}
@@ -163,7 +163,7 @@ func encodeDeleteTopicsResponse(r request.DeleteTopics, response request.TopicRe
 }
 
 func decodeDeleteTopicsResponse(msg *kmsg.DeleteTopicsResponse) request.TopicResponse {
-	response := request.TopicResponse{Of: request.DeleteTopics{}.Kind()}
+	response := request.TopicResponse{RequestKind: request.DeleteTopics{}.Kind()}
 	for _, t := range msg.Topics {
 		response.Topics = append(response.Topics, topicResult(t.Topic, t.ErrorCode, t.ErrorMessage))
 	}
@@ -189,7 +189,7 @@ func encodeCreatePartitionsResponse(
 }
 
 func decodeCreatePartitionsResponse(msg *kmsg.CreatePartitionsResponse) request.TopicResponse {
-	response := request.TopicResponse{Of: request.CreatePartitions{}.Kind()}
+	response := request.TopicResponse{RequestKind: request.CreatePartitions{}.Kind()}
 	for _, t := range msg.Topics {
 		response.Topics = append(response.Topics, topicResult(&t.Topic, t.ErrorCode, t.ErrorMessage))
 	}

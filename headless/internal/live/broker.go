@@ -139,10 +139,10 @@ func (b *Broker) Kill() {
 }
 
 // Done returns a channel that is closed when the broker has exited.
-func (b *Broker) Ended() <-chan struct{} { return b.done }
+func (b *Broker) Done() <-chan struct{} { return b.done }
 
 // ExitReason returns the reason for an abnormal exit, or "" if there was none.
-func (b *Broker) Why() string {
+func (b *Broker) ExitReason() string {
 	b.lock()
 	defer b.unlock()
 	return b.exitReason

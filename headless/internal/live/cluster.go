@@ -17,7 +17,7 @@ import (
 )
 
 // ErrListen indicates that a broker in the cluster could not bind its port.
-var ErrPort = errors.New("cannot listen")
+var ErrListen = errors.New("cannot listen")
 
 // Config configures a cluster.
 type Config struct {
@@ -30,7 +30,7 @@ type Config struct {
 	Record func() (*Recorder, error)
 	// Observe, if set, receives every broker's trace events as described for [Observer]. Different
 	// brokers call it concurrently.
-	Hear func(broker kafka.BrokerID, thread string, event env.TraceEvent)
+	Observe func(broker kafka.BrokerID, thread string, event env.TraceEvent)
 }
 
 // Cluster is a set of brokers in one OS process. Call Stop to release its resources.
@@ -62,8 +62,8 @@ func Start(c Config) (*Cluster, error) {
 	}
 	for i, id := range c.Brokers {
 		var observe Observer
-		if c.Hear != nil {
-			observe = func(thread string, event env.TraceEvent) { c.Hear(id, thread, event) }
+		if c.Observe != nil {
+			observe = func(thread string, event env.TraceEvent) { c.Observe(id, thread, event) }
 		}
 		cluster.Brokers = append(cluster.Brokers, StartBroker(BrokerConfig{
 			ID:       id,
@@ -111,7 +111,7 @@ func listen(c Config) ([]net.Listener, error) {
 		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
 		if err != nil {
 			closeAll(out)
-			return nil, fmt.Errorf("broker %d: %w: %v; choose another --listen-base", id, ErrPort, err)
+			return nil, fmt.Errorf("broker %d: %w: %v; choose another --listen-base", id, ErrListen, err)
 		}
 		out = append(out, l)
 	}
@@ -190,6 +190,6 @@ func (b *Broker) stopAndWait() error {
 		}
 		b.Kill()
 		return fmt.Errorf("%w: broker %s could not shut down and was killed; its session is left to expire",
-			zkreal.ErrServer, b.name)
+			zkreal.ErrUnavailable, b.name)
 	}
 }

@@ -95,7 +95,7 @@ func roundTrip(t *testing.T, b *Broker, r request.Request) request.Response {
 	t.Helper()
 	at := b.wire.Addr().(*net.TCPAddr)
 	c := kafkawire.Dial(net.JoinHostPort("127.0.0.1", strconv.Itoa(at.Port)),
-		kafkawire.Options{ClientID: "admin", AskVersions: true})
+		kafkawire.Options{ClientID: "admin", CheckVersions: true})
 	defer c.Close()
 	responses := make(chan request.Response, 1)
 	c.Send(1, r, func(response request.Response, err error) {
@@ -130,7 +130,8 @@ func createTopic(t *testing.T, c *Cluster) {
 		ReplicationFactor: -1,
 		Assignment:        [][]kafka.BrokerID{{1, 2, 3}, {2, 3, 1}},
 	}}})
-	require.Equal(t, request.TopicResponse{Of: "CreateTopics", Topics: []request.TopicResult{{Name: "t"}}}, response)
+	require.Equal(t, request.TopicResponse{RequestKind: "CreateTopics",
+		Topics: []request.TopicResult{{Name: "t"}}}, response)
 	eventually(t, "every replica is hosted", func() bool {
 		for i, b := range c.Brokers {
 			id := kafka.BrokerID(i + 1)
@@ -153,13 +154,13 @@ func stopAndReadTrace(t *testing.T, c *Cluster, f *traceBuffer) *trace.Trace {
 	t.Helper()
 	require.NoError(t, c.Stop())
 	for _, b := range c.Brokers {
-		assert.Empty(t, b.Why())
+		assert.Empty(t, b.ExitReason())
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	tr, err := trace.Read("recording", f.buffer.Bytes())
 	require.NoError(t, err)
-	assert.False(t, tr.Torn)
+	assert.False(t, tr.Truncated)
 	return tr
 }
 
@@ -203,7 +204,7 @@ func TestClusterCreatesAndTracesTopic(t *testing.T) {
 		}
 		return true
 	})
-	for _, change := range view.Full(fromScratch) {
+	for _, change := range view.Compute(fromScratch) {
 		fromScratch.Change(change, nil)
 	}
 	diff, differs := at.Doc().FirstDifference(fromScratch)
@@ -256,7 +257,7 @@ func TestControllerFailover(t *testing.T) {
 	dead := c.Controller()
 	session := currentSession(dead)
 	dead.Kill()
-	<-dead.Ended()
+	<-dead.Done()
 	zookeeper.endSession(t, session)
 	eventually(t, "another broker is the controller", func() bool { return c.Controller() != nil })
 	next := c.Controller()
@@ -275,7 +276,7 @@ func TestControllerFailover(t *testing.T) {
 		}
 		return true
 	})
-	require.Equal(t, "killed", dead.Why())
+	require.Equal(t, "killed", dead.ExitReason())
 	require.NoError(t, c.Stop())
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -305,7 +306,7 @@ func TestStartErrors(t *testing.T) {
 	port := l.Addr().(*net.TCPAddr).Port
 	untouched := func() (*Recorder, error) { require.Fail(t, "a failed start must not record"); return nil, nil }
 	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ListenBase: port - 1, Record: untouched})
-	require.ErrorIs(t, err, ErrPort)
+	require.ErrorIs(t, err, ErrListen)
 	require.ErrorContains(t, err, "broker 1: cannot listen: ")
 	_, err = Start(Config{
 		Brokers: []kafka.BrokerID{1},
@@ -319,5 +320,5 @@ func TestStartErrors(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, free.Close())
 	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ZK: free.Addr().String() + "/x", Record: untouched})
-	require.ErrorIs(t, err, zkreal.ErrServer)
+	require.ErrorIs(t, err, zkreal.ErrUnavailable)
 }

@@ -35,7 +35,7 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 	config := Config{
 		Brokers: []kafka.BrokerID{1, 2},
 		Props:   map[string]string{"controlled.shutdown.enable": "false"},
-		Hear: func(_ kafka.BrokerID, _ string, event env.TraceEvent) {
+		Observe: func(_ kafka.BrokerID, _ string, event env.TraceEvent) {
 			if event.Msg == "deletion.done" {
 				deleted <- struct{}{}
 			}

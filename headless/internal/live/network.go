@@ -40,7 +40,7 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 	client := n.conns[c]
 	if client == nil {
 		client = kafkawire.Dial(net.JoinHostPort(c.Address.Host, strconv.Itoa(int(c.Address.Port))),
-			kafkawire.Options{ClientID: n.clientID(c), AskVersions: c.Purpose == "alterisr" || c.Purpose == "api"})
+			kafkawire.Options{ClientID: n.clientID(c), CheckVersions: c.Purpose == "alterisr" || c.Purpose == "api"})
 		n.conns[c] = client
 	}
 	n.correlationID++
@@ -62,7 +62,7 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 				Msg:     "net.send",
 				IDs:     correlation(n.correlationID),
 				Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(c.To))}, epochArgs(r)...),
-				Changes: request.Leaves(r, "flight", x.channel(), id),
+				Changes: request.DocumentChanges(r, "flight", x.channel(), id),
 			})
 		})
 		n.process.recorder.addRequest(x.key, x.channel(), id, x.cursor.causes)
@@ -131,7 +131,7 @@ func (x *outgoing) complete(response request.Response, err error) {
 			if err != nil {
 				outcome = err.Error()
 			} else {
-				outcome = response.TopError().Error()
+				outcome = response.TopLevelError().Error()
 			}
 			p.Trace(env.TraceEvent{
 				Kind:   env.Response,
@@ -198,7 +198,7 @@ func (x *incoming) traceDelivery() {
 		Msg:     "net.deliver",
 		IDs:     correlation(x.wire.CorrelationID),
 		Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(x.to))}, epochArgs(r)...),
-		Changes: request.Leaves(r, "waiting", x.entry.channel, x.entry.id),
+		Changes: request.DocumentChanges(r, "waiting", x.entry.channel, x.entry.id),
 	})
 }
 
@@ -215,7 +215,7 @@ func (x *incoming) reply(response request.Response) {
 			Msg:    "net.response",
 			IDs:    correlation(x.wire.CorrelationID),
 			Args: []env.Field{env.Arg("kind", x.wire.Request.Kind()), env.Arg("from", env.Int(x.to)),
-				env.Arg("error", response.TopError().Error())},
+				env.Arg("error", response.TopLevelError().Error())},
 			Changes: []env.Change{env.Unset("lane", x.entry.channel, x.entry.id)},
 		})
 	}

@@ -207,7 +207,7 @@ func (p *Process) publish(event env.TraceEvent) {
 		thread = p.cursor.thread
 	}
 	event.Changes = nil // logs do not use them, and they are costly to redact
-	p.observe(thread, redact.Note(event))
+	p.observe(thread, redact.TraceEvent(event))
 }
 
 // Guard returns true: live brokers keep all of Kafka's safety checks.

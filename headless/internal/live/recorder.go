@@ -49,13 +49,13 @@ func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 		out:      out,
 	}
 	r.trace.Project = view.New().Project
-	r.trace.Forget = true
+	r.trace.DiscardEvents = true
 	r.trace.Sink = r.write
 	text, err := json.Marshal(setup)
 	if err != nil {
 		return nil, err
 	}
-	header := r.trace.Trace(trace.Trace{Core: scenario.Version, Setup: text, Msgs: scenario.Messages()})
+	header := r.trace.Trace(trace.Trace{Version: scenario.Version, Setup: text, Messages: scenario.Messages()})
 	_, err = out.Write(header.HeaderLine())
 	return r, err
 }
@@ -92,7 +92,7 @@ func (r *Recorder) record(at *cursor, event env.TraceEvent) {
 
 // recordLocked is like record, but the caller must hold r.mu.
 func (r *Recorder) recordLocked(at *cursor, event env.TraceEvent) {
-	index := r.trace.Record(r.elapsedMS(time.Now()), at.thread, at.causes, redact.Note(event))
+	index := r.trace.Record(r.elapsedMS(time.Now()), at.thread, at.causes, redact.TraceEvent(event))
 	at.causes = append(at.causes[:0:0], index)
 	if doc := r.trace.Doc(); index-r.compactedAt >= max(compactInterval, doc.Leaves()) {
 		doc.Compact(r.compactedAt)

@@ -29,7 +29,7 @@ func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 		Ops: []request.ConfigOp{{Key: key, Value: "CANARY"}, {Key: "my.plugin", Value: "CANARY"}},
 	}}})
 	eventually(t, "the broker has the real password", func() (applied bool) {
-		c.Brokers[0].Inspect(func(s *server.Server) { applied = s.Levels().Own[key] == "CANARY" })
+		c.Brokers[0].Inspect(func(s *server.Server) { applied = s.Levels().PerBroker[key] == "CANARY" })
 		return applied
 	})
 	require.NoError(t, c.Stop())

@@ -24,7 +24,7 @@ var opKinds = map[zk.Kind]env.Kind{
 
 // traceOp records a completed ZooKeeper operation.
 func (s *session) traceOp(op zk.Op, r zk.Result) {
-	kind, path := opKinds[op.Kind], op.Subject()
+	kind, path := opKinds[op.Kind], op.PrimaryPath()
 	if r.Err != zk.OK && !(r.Err == zk.NoNode && kind == env.ZkRead) {
 		kind = env.ZkError
 	}

@@ -70,7 +70,7 @@ func configValue(key, value string) string {
 
 // TraceEvent redacts a trace event. It must run before the event is recorded, so that the hashes in
 // the trace cover the redacted values. Package trace documents the paths.
-func Note(event env.TraceEvent) env.TraceEvent {
+func TraceEvent(event env.TraceEvent) env.TraceEvent {
 	event.Args = record(event.Args)
 	event.Changes = slices.Clone(event.Changes)
 	for i, change := range event.Changes {

@@ -72,6 +72,6 @@ func TestTraceEventDoesNotModifyItsArgument(t *testing.T) {
 		}
 	}
 	original := event("x")
-	assert.Equal(t, event(Placeholder), Note(original))
+	assert.Equal(t, event(Placeholder), TraceEvent(original))
 	assert.Equal(t, event("x"), original)
 }

@@ -11,7 +11,7 @@ import (
 
 // MarkerNode is the name of the child znode that identifies a chroot as owned by controllerscope.
 // It is omitted when brokers list the root.
-const MarkNode = "controllerscope-mark"
+const MarkerNode = "controllerscope-mark"
 
 // createdMarker is the marker's data in a chroot that we created. Ancestors that we created hold
 // the same data.
@@ -43,7 +43,7 @@ func openChrootSession(dial Dialer, a Address) (*chrootSession, error) {
 			return &chrootSession{l, a}, nil
 		}
 	}
-	return nil, fmt.Errorf("%w at %s: %v; check the address and that the server is running", ErrServer,
+	return nil, fmt.Errorf("%w at %s: %v; check the address and that the server is running", ErrUnavailable,
 		strings.Join(a.Servers, ","), err)
 }
 
@@ -60,7 +60,7 @@ func (cs *chrootSession) execute(op zk.Op, expected ...zk.Code) (zk.Result, erro
 	res, status := cs.do(op, requestTimeout)
 	switch {
 	case status == lost:
-		return res, fmt.Errorf("%w: lost connection to %s during %s %s", ErrServer,
+		return res, fmt.Errorf("%w: lost connection to %s during %s %s", ErrUnavailable,
 			strings.Join(cs.address.Servers, ","), op.Kind, op.Path)
 	case res.Err != zk.OK && !slices.Contains(expected, res.Err):
 		return res, fmt.Errorf("ZooKeeper rejected %s %s: %w", op.Kind, op.Path, res.Err)
@@ -105,7 +105,7 @@ func (cs *chrootSession) inspect() (missing, ours bool, err error) {
 		}
 	}
 	if content != "" {
-		err = fmt.Errorf("%w: %s on %s contains other data (%s); choose another chroot", ErrNotOurs, root,
+		err = fmt.Errorf("%w: %s on %s contains other data (%s); choose another chroot", ErrForeignChroot, root,
 			strings.Join(cs.address.Servers, ","), content)
 	}
 	return false, false, err
@@ -141,7 +141,7 @@ func (cs *chrootSession) createChroot(root string) error {
 	return err
 }
 
-func (cs *chrootSession) markerPath() string { return cs.address.Chroot + "/" + MarkNode }
+func (cs *chrootSession) markerPath() string { return cs.address.Chroot + "/" + MarkerNode }
 
 // hasMarker reports whether the chroot has a valid marker.
 func (cs *chrootSession) hasMarker() (bool, error) {

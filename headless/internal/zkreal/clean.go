@@ -28,7 +28,7 @@ func Clean(a Address, dial Dialer) (int, error) {
 		if err != nil || existing.Err == zk.NoNode {
 			return 0, err
 		}
-		return 0, fmt.Errorf("%w: %s has no marker znode; nothing was removed", ErrNotOurs, root)
+		return 0, fmt.Errorf("%w: %s has no marker znode; nothing was removed", ErrForeignChroot, root)
 	}
 	// A chroot that we created inside Kafka's tree can be removed, which repairs the cluster. An
 	// adopted one is Kafka's own znode, and its children may be topics or credentials.
@@ -77,7 +77,7 @@ func (cs *chrootSession) clean(root string, keepRoot bool) (int, error) {
 	}
 	removed := 0
 	for _, name := range names.Children {
-		if name == MarkNode || root == "/" && name == "zookeeper" {
+		if name == MarkerNode || root == "/" && name == "zookeeper" {
 			continue
 		}
 		n, err := cs.remove(cs.address.Chroot + "/" + name)

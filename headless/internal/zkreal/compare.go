@@ -108,7 +108,7 @@ func (s *Store) normalizeRootStat(path string, st *zk.Stat) {
 }
 
 // compareEvents compares the notifications a session received with those the mirror sent it.
-func compareEvents(request string, sess *session, got []zk.Event, fired []zk.Fired, ordered bool) error {
+func compareEvents(request string, sess *session, got []zk.Event, fired []zk.Notification, ordered bool) error {
 	var want []zk.Event
 	for _, f := range fired {
 		if f.Session == sess.mirror && !isSystemPath(f.Event.Path) {

@@ -6,10 +6,10 @@ import (
 )
 
 // ErrUnavailable is wrapped by errors caused by an unreachable or unresponsive ZooKeeper server.
-var ErrServer = errors.New("ZooKeeper is not available")
+var ErrUnavailable = errors.New("ZooKeeper is not available")
 
 // ErrForeignChroot is wrapped by refusals to modify a chroot that belongs to another application.
-var ErrNotOurs = errors.New("chroot is not owned by controllerscope")
+var ErrForeignChroot = errors.New("chroot is not owned by controllerscope")
 
 // Difference is the error returned when the real server and the emulator disagree.
 type Difference struct {

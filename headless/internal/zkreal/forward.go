@@ -29,9 +29,9 @@ func (s *Store) execute(sess *session, op zk.Op, request string) (zk.Result, err
 			return zk.Result{Err: zk.ConnectionLoss}, s.park(sess)
 		case op.Kind.IsWrite():
 			return zk.Result{}, fmt.Errorf("%w: lost connection to %s during %s (outcome unknown); try again",
-				ErrServer, s.servers[sess.member], request)
+				ErrUnavailable, s.servers[sess.member], request)
 		case !canRetry:
-			return zk.Result{}, fmt.Errorf("%w: lost connection to %s twice during %s", ErrServer,
+			return zk.Result{}, fmt.Errorf("%w: lost connection to %s twice during %s", ErrUnavailable,
 				s.servers[sess.member], request)
 		}
 	}

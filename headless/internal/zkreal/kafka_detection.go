@@ -57,14 +57,14 @@ func (cs *chrootSession) checkOutsideKafka() error {
 		return err
 	}
 	for _, root := range roots {
-		marker, err := cs.execute(zk.Op{Kind: zk.Get, Path: root + "/" + MarkNode}, zk.NoNode, zk.NoAuth)
+		marker, err := cs.execute(zk.Op{Kind: zk.Get, Path: root + "/" + MarkerNode}, zk.NoNode, zk.NoAuth)
 		if err != nil {
 			return err
 		}
 		shared := root == "" || isMarker(marker.Data)
 		if !shared || zkdata.IsReserved(strings.TrimPrefix(cs.address.Chroot, root)) {
 			return fmt.Errorf("%w: %s belongs to the Kafka cluster at %s; choose a chroot outside Kafka's znodes",
-				ErrNotOurs, cs.address, addRoot(root, "/"))
+				ErrForeignChroot, cs.address, addRoot(root, "/"))
 		}
 	}
 	return nil

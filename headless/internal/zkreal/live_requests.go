@@ -98,7 +98,7 @@ func (s *liveSession) call(conn *gozk.Conn, op zk.Op, t *pendingRequest) zk.Resu
 		res.Results[i].Zxid = res.Zxid
 	}
 	if op.Path == "/" {
-		res.Children = slices.DeleteFunc(res.Children, func(name string) bool { return name == MarkNode })
+		res.Children = slices.DeleteFunc(res.Children, func(name string) bool { return name == MarkerNode })
 	}
 	return res
 }

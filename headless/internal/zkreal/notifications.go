@@ -98,7 +98,7 @@ func (s *Store) removeWatches(mirrored zk.Effects) {
 }
 
 // isExistWatch reports whether a is listed in watches as a watch on a nonexistent znode.
-func isExistWatch(watches []zk.Watch, a zk.ArmedAt) bool {
+func isExistWatch(watches []zk.Watch, a zk.SessionWatch) bool {
 	for _, w := range watches {
 		if w.Path == a.Path && w.Kind == a.Kind {
 			return w.Exists

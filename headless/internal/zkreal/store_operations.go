@@ -56,7 +56,7 @@ func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (res zk.Result, effe
 		if err != nil {
 			return err
 		}
-		for _, a := range mirrorEffects.Armed {
+		for _, a := range mirrorEffects.Added {
 			sess.watches[watchKey{a.Path, a.Kind}] = op.Kind == zk.Exists && mirrorResult.Err == zk.NoNode
 		}
 		if effects, err = s.verifyEffects(request, mirrorEffects, actual.Zxid, true); err != nil {
@@ -120,7 +120,7 @@ func (s *Store) endSession(now int64, id zk.SessionID, verb string,
 		}
 		zxid, err := conn.closeSession(requestTimeout)
 		if err != nil {
-			return fmt.Errorf("%w: close session 0x%x: %v", ErrServer, id, err)
+			return fmt.Errorf("%w: close session 0x%x: %v", ErrUnavailable, id, err)
 		}
 		received, err := s.takeEvents(sess)
 		if err != nil {
@@ -175,7 +175,7 @@ func (s *Store) Heal(
 			sess.parked.Close()
 			sess.parked = nil
 			if !ok {
-				return fmt.Errorf("%w: session 0x%x expired unexpectedly", ErrServer, id)
+				return fmt.Errorf("%w: session 0x%x expired unexpectedly", ErrUnavailable, id)
 			}
 		} else if err := s.ensureConnected(sess); err != nil {
 			return err
@@ -191,7 +191,7 @@ func (s *Store) Heal(
 		if ok, mirrorEffects, err = s.mirror.Heal(now, sess.mirror, s.zxids.toMirror(relZxid), watches); err != nil {
 			return err
 		}
-		for _, a := range mirrorEffects.Armed {
+		for _, a := range mirrorEffects.Added {
 			sess.watches[watchKey{a.Path, a.Kind}] = isExistWatch(watches, a)
 		}
 		effects, err = s.verifyEffects(fmt.Sprintf("resuming session 0x%x", id), mirrorEffects, 0, false)

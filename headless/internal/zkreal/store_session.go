@@ -49,7 +49,7 @@ func (s *Store) connect(sess *session) (ok bool, err error) {
 		member := (sess.member + i) % len(s.servers)
 		l, r, ok, dialErr := openClient(s.dial, s.servers[member], sess.credentials, requestTimeout)
 		if dialErr != nil {
-			err = fmt.Errorf("%w at %s: %v; try again", ErrServer, s.servers[member], dialErr)
+			err = fmt.Errorf("%w at %s: %v; try again", ErrUnavailable, s.servers[member], dialErr)
 			continue
 		}
 		if !ok {
@@ -95,7 +95,7 @@ func (s *Store) resume(sess *session) error {
 		return err
 	}
 	if !ok {
-		return fmt.Errorf("%w: session 0x%x expired after %d ms without a heartbeat", ErrServer,
+		return fmt.Errorf("%w: session 0x%x expired after %d ms without a heartbeat", ErrUnavailable,
 			sess.id, sess.timeoutMS)
 	}
 	if err := s.flush(sess, s.zxids.last()); err != nil {
@@ -134,7 +134,7 @@ func (s *Store) readUntil(sess *session, zxid int64) (reached int64, err error) 
 			return reached, nil
 		}
 		if time.Now().After(deadline) {
-			return reached, fmt.Errorf("%w: %s has not reached zxid 0x%x after %v", ErrServer,
+			return reached, fmt.Errorf("%w: %s has not reached zxid 0x%x after %v", ErrUnavailable,
 				s.servers[sess.member],
 				zxid, requestTimeout)
 		}
@@ -152,7 +152,7 @@ func lostConnection(err error, server string) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("%w: %s: %v; try again", ErrServer, server, err)
+	return fmt.Errorf("%w: %s: %v; try again", ErrUnavailable, server, err)
 }
 
 // park moves the session to a raw connection that only pings, which drops its watches.
@@ -179,7 +179,7 @@ func (s *Store) takeOver(sess *session) (*tap, error) {
 			return w, nil
 		}
 		if err = lostConnection(dialErr, s.servers[member]); err == nil {
-			return nil, fmt.Errorf("%w: session 0x%x expired unexpectedly on %s", ErrServer, sess.id,
+			return nil, fmt.Errorf("%w: session 0x%x expired unexpectedly on %s", ErrUnavailable, sess.id,
 				s.servers[member])
 		}
 	}

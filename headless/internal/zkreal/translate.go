@@ -40,7 +40,7 @@ func (s *Store) serverStat(st zk.Stat) (zk.Stat, error) {
 // serverEffects returns a translated copy of the mirror's effects.
 func (s *Store) serverEffects(mirrored zk.Effects) (zk.Effects, error) {
 	out := zk.Effects{Nodes: slices.Clone(mirrored.Nodes), Fired: slices.Clone(mirrored.Fired),
-		Armed: slices.Clone(mirrored.Armed), Dropped: slices.Clone(mirrored.Dropped)}
+		Added: slices.Clone(mirrored.Added), Dropped: slices.Clone(mirrored.Dropped)}
 	var err error
 	if out.Zxid, err = s.serverZxid(mirrored.Zxid); err != nil {
 		return out, err
@@ -53,7 +53,7 @@ func (s *Store) serverEffects(mirrored zk.Effects) (zk.Effects, error) {
 	for i := range out.Fired {
 		out.Fired[i].Session = s.serverSessionID(out.Fired[i].Session)
 	}
-	for _, list := range [][]zk.ArmedAt{out.Armed, out.Dropped} {
+	for _, list := range [][]zk.SessionWatch{out.Added, out.Dropped} {
 		for i := range list {
 			list[i].Session = s.serverSessionID(list[i].Session)
 		}

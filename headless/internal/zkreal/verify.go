@@ -53,7 +53,7 @@ func (s *Store) catchUp() error {
 			return err
 		}
 		if time.Now().After(deadline) {
-			return fmt.Errorf("%w: the server has not reached zxid 0x%x after %v", ErrServer,
+			return fmt.Errorf("%w: the server has not reached zxid 0x%x after %v", ErrUnavailable,
 				s.zxids.last(), requestTimeout)
 		}
 	}

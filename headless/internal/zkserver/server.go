@@ -62,7 +62,7 @@ func New(store zk.Store, o Options) *Server {
 		o.MaxSessionMS = 20 * o.TickMS
 	}
 	if o.CheckContainersMS <= 0 {
-		o.CheckContainersMS = zk.CheckContainersEveryMS
+		o.CheckContainersMS = zk.ContainerCheckIntervalMS
 	}
 	s := &Server{options: o, started: time.Now(), stop: make(chan struct{}), store: store,
 		sessions: map[zk.SessionID]*session{}, conns: map[*conn]struct{}{}, listeners: map[net.Listener]struct{}{}}

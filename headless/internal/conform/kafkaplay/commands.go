@@ -27,10 +27,10 @@ func (p *player) runCommand(text string) error {
 	if err != nil {
 		return fmt.Errorf("invalid command: %s", strings.SplitN(err.Error(), "\n", 2)[0])
 	}
-	if f := commands[l.Verb]; f != nil {
+	if f := commands[l.Command]; f != nil {
 		return f(p, l)
 	}
-	return fmt.Errorf("the recorder does not support the command %q", l.Verb)
+	return fmt.Errorf("the recorder does not support the command %q", l.Command)
 }
 
 func brokerOf(l *script.Line) kafka.BrokerID { return kafka.BrokerID(l.Int("N")) }
@@ -72,7 +72,7 @@ var commands = map[string]func(*player, *script.Line) error{
 // sendRequest sends a command's request to the broker that it names, or else to the controller, and
 // waits for the response.
 func (p *player) sendRequest(l *script.Line) error {
-	a, _, err := scenario.Asked(p.simulation, l)
+	a, _, err := scenario.BuildRequest(p.simulation, l)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (p *player) sendRequest(l *script.Line) error {
 }
 
 // send sends a request to one broker and returns the first error in the response.
-func (p *player) send(to kafka.BrokerID, a scenario.Asking) error {
+func (p *player) send(to kafka.BrokerID, a scenario.AdminRequest) error {
 	out := p.simulation.SendToBroker(to, a.Request, a.Entity)
 	if err := p.await(out); err != nil {
 		return err
@@ -139,7 +139,7 @@ func (p *player) addPartitions(l *script.Line) error {
 
 // deleteTopics does not wait for the deletion. Like the recorder, it uses a timeout of 1 ms.
 func (p *player) deleteTopics(l *script.Line) error {
-	a, _, err := scenario.Asked(p.simulation, l)
+	a, _, err := scenario.BuildRequest(p.simulation, l)
 	if err != nil {
 		return err
 	}
@@ -165,8 +165,8 @@ func (p *player) deleteTopics(l *script.Line) error {
 func (p *player) nextTimeoutAction() *sim.Action {
 	for _, c := range p.simulation.PendingActions() {
 		switch {
-		case c.Kind == sim.TimerFire && c.What == "request-timeout",
-			c.Kind == sim.ThreadWake && c.What == "metadata",
+		case c.Kind == sim.TimerFire && c.Description == "request-timeout",
+			c.Kind == sim.ThreadWake && c.Description == "metadata",
 			c.Kind == sim.ControlResponse && strings.HasPrefix(c.Process(), "admin"):
 			return c
 		}
@@ -175,7 +175,7 @@ func (p *player) nextTimeoutAction() *sim.Action {
 }
 
 func (p *player) blockLogDir(l *script.Line) error {
-	return p.simulation.BlockLog(brokerOf(l), int(l.Int("DIR")), l.Text("NAME"), l.Verb == "logdir block")
+	return p.simulation.BlockLog(brokerOf(l), int(l.Int("DIR")), l.Text("NAME"), l.Command == "logdir block")
 }
 
 // How long the recorder waits for a response, a controlled shutdown, and a new registration.
@@ -215,11 +215,11 @@ var recorderErrors = map[string]string{
 	sim.ErrConnection.Error(): "client: dial tcp 127.0.0.1", // connection refused
 }
 
-func (p *player) zk(op zk.Op) error { return p.await(p.simulation.Zk(op)) }
+func (p *player) zk(op zk.Op) error { return p.await(p.simulation.SendToZooKeeper(op)) }
 
 func (p *player) zkCreate(l *script.Line) error {
 	op := zk.Op{Kind: zk.Create, Path: l.Text("PATH"), Data: p.znodeData(l)}
-	if l.Verb == "zk create-seq" {
+	if l.Command == "zk create-seq" {
 		op.Mode = zk.PersistentSequential
 	}
 	return p.zk(op)

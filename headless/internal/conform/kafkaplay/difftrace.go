@@ -48,7 +48,7 @@ func (c *comparison) diffTraces(now map[string]znode) *Sides {
 		got.requests(channel, gotRequests[channel])
 	}
 	c.traceTraffic(want, got)
-	header := trace.Trace{Core: "conform kafka", Script: c.step.Do, Msgs: map[string]env.Message{
+	header := trace.Trace{Version: "conform kafka", Script: c.step.Do, Messages: map[string]env.Message{
 		"conform": {Key: "conform", Src: "kafkaplay.Sides", Args: []string{"text"}}}}
 	return &Sides{want.recorder.Trace(header), got.recorder.Trace(header)}
 }

@@ -33,7 +33,8 @@ func (s *scheduler) fitIgnoringHints(action *sim.Action) fit {
 	switch {
 	case action.Kind == sim.SessionExpiry:
 		return s.expiryFit(action)
-	case action.Reconnects() != "" && action.Reconnects() != "admin" && s.resumeResult(action.Reconnects()) == "":
+	case action.ReconnectingClient() != "" && action.ReconnectingClient() != "admin" &&
+		s.resumeResult(action.ReconnectingClient()) == "":
 		return forbidden // The step ended during the client's reconnect backoff.
 	}
 	if action.Kind == sim.ControlResponse && s.responseMissing(action) {
@@ -45,7 +46,7 @@ func (s *scheduler) fitIgnoringHints(action *sim.Action) fit {
 			return f
 		}
 	}
-	client, id, op, ok := action.Zk()
+	client, id, op, ok := action.ZKRequest()
 	if !ok || client == "admin" {
 		return fits
 	}
@@ -77,7 +78,7 @@ func withoutData(op zk.Op) zk.Op {
 // waits until the cluster is idle. Retries to a dead broker can prevent that, so it also fits once
 // the session timeout has passed.
 func (s *scheduler) expiryFit(action *sim.Action) fit {
-	client := strings.TrimPrefix(action.What, "session of ")
+	client := strings.TrimPrefix(action.Description, "session of ")
 	since, silent := s.deadSince[action.ID()]
 	if !silent && !s.simulation.Running(brokerID(client)) {
 		s.deadSince[action.ID()] = s.simulation.Now()
@@ -128,7 +129,7 @@ func (s *scheduler) closeSessionFit(client string) fit {
 // before the recorded step ended.
 func (s *scheduler) responseMissing(action *sim.Action) bool {
 	channel, _, _ := strings.Cut(strings.TrimPrefix(action.ID(), "answer."), "#")
-	_, id, _ := strings.Cut(action.What, " ")
+	_, id, _ := strings.Cut(action.Description, " ")
 	sent := s.observer.inFlight[channel+"/"+id]
 	if sent == nil || !s.simulation.Running(brokerID(sent.to)) {
 		return false

@@ -178,7 +178,7 @@ func writesISR(e *entry, r alterIsr) bool {
 func leaderWrites(want traffic) (out []isrChange) {
 	for k, list := range want {
 		for _, e := range list {
-			topic, number, isState := zkdata.StatePathParts(e.fields.text("path"))
+			topic, number, isState := zkdata.SplitStatePath(e.fields.text("path"))
 			switch op := e.fields.text("op"); {
 			case k.client == "operator" || e.writeRank == 0:
 			case op == "create" && e.fields.text("path") == "/isr_change_notification/isr_change_":

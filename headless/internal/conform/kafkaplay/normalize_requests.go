@@ -73,7 +73,7 @@ func (n *normalizer) encodeAlterIsr(r request.AlterIsr) object {
 // encodeResponse returns the top-level error and, depending on the kind, the partition errors, the
 // accepted ISRs, or the partitions that the broker still leads.
 func (n *normalizer) encodeResponse(r request.Request, response request.Response) object {
-	o := object{"response": response.TopError().Error()}
+	o := object{"response": response.TopLevelError().Error()}
 	partitions := []any{}
 	switch a := response.(type) {
 	case request.ControlResponse:

@@ -105,7 +105,7 @@ func playTo(rec *Recording, opts Options, h map[int]hints, last int) (Report, []
 			to++
 		}
 		p.scheduler.hints = h[to]
-		p.simulation.LateThreads(h[to].interleaveThreads)
+		p.simulation.SetDeferredWakeups(h[to].interleaveThreads)
 		reports, err := p.playGroup(from, to)
 		if err != nil {
 			return report, nil, err

@@ -114,7 +114,7 @@ func (s *Step) settled() bool { return s.Settle == nil || *s.Settle }
 
 // Read decodes and validates a recording, which may be gzip-compressed. name is used in errors.
 func Read(name string, data []byte) (*Recording, error) {
-	data, err := input.Plain(data)
+	data, err := input.Decompress(data)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}

@@ -229,10 +229,10 @@ func (s *scheduler) best(actions []*sim.Action, eligible func(*sim.Action) bool)
 }
 
 func (s *scheduler) take(action *sim.Action) {
-	_, _, _, isZk := action.Zk()
+	_, _, _, isZk := action.ZKRequest()
 	before := len(s.store.log)
 	s.progress.addAction(action.ID(), s.fit(action) > deferred)
-	s.simulation.Take(action)
+	s.simulation.RunAction(action)
 	if action.Kind == sim.SessionExpiry && s.deadline > 0 {
 		s.deadline = s.simulation.Now() + stepTimeoutMS
 	}

@@ -28,7 +28,7 @@ type Target struct {
 }
 
 // TagMicroVersion marks cases whose outcome differs among ZooKeeper 3.8.x releases.
-const MicroVersion = "micro-version"
+const TagMicroVersion = "micro-version"
 
 // Report summarizes a run. Cases tagged TagMicroVersion are counted separately.
 type Report struct {
@@ -36,20 +36,20 @@ type Report struct {
 	MicroPassed, MicroFailed int
 	Checked, Skipped         int // numbers of expected values
 	Failures                 []Failure
-	Left                     []string // base znodes that could not be deleted, typically due to an ACL
+	LeftoverPaths            []string // base znodes that could not be deleted, typically due to an ACL
 }
 
 // Failure is an unmet expectation or, if AbortReason is set, a case that could not run to
 // completion.
 type Failure struct {
 	zktest.Difference
-	Broken string
+	AbortReason string
 }
 
 // String formats the failure on one line.
 func (f Failure) String() string {
-	if f.Broken != "" {
-		return f.Broken
+	if f.AbortReason != "" {
+		return f.AbortReason
 	}
 	return f.Difference.String()
 }
@@ -78,7 +78,7 @@ func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err erro
 		playable, unsupported = c.Confine()
 	}
 	if unsupported != nil {
-		failures = []Failure{{Difference: zktest.Difference{Case: c.Name}, Broken: unsupported.Error()}}
+		failures = []Failure{{Difference: zktest.Difference{Case: c.Name}, AbortReason: unsupported.Error()}}
 		r.Failures = append(r.Failures, failures...)
 		r.Failed++
 		return failures, nil
@@ -101,14 +101,14 @@ func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err erro
 		failures = append(failures, Failure{Difference: d})
 	}
 	if err != nil {
-		failures = append(failures, Failure{Difference: zktest.Difference{Case: c.Name}, Broken: err.Error()})
+		failures = append(failures, Failure{Difference: zktest.Difference{Case: c.Name}, AbortReason: err.Error()})
 	}
 	r.Checked += outcome.Checked
 	r.Skipped += outcome.Skipped
 	r.count(c, failures)
 	err = p.finish()
 	if p.baseLeftOver && t.NewServer == nil {
-		r.Left = append(r.Left, p.normalizer.Base)
+		r.LeftoverPaths = append(r.LeftoverPaths, p.normalizer.Base)
 	}
 	return failures, err
 }
@@ -117,7 +117,7 @@ func (r *Report) runCase(t Target, c *zktest.Case) (failures []Failure, err erro
 func (r *Report) count(c *zktest.Case, failures []Failure) {
 	r.Failures = append(r.Failures, failures...)
 	passed, failed := &r.Passed, &r.Failed
-	if slices.Contains(c.Tags, MicroVersion) {
+	if slices.Contains(c.Tags, TagMicroVersion) {
 		passed, failed = &r.MicroPassed, &r.MicroFailed
 	}
 	if len(failures) == 0 {
