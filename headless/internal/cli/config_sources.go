@@ -131,7 +131,7 @@ func (o configOptions) valuesInTree(id kafka.BrokerID) (configValues, error) {
 	if o.connect != "" {
 		tree, unreadable, err = fetchTree(o.connect)
 	} else {
-		tree, err = readTree(o.treeFile)
+		tree, unreadable, err = readTree(o.treeFile)
 	}
 	if err != nil {
 		return configValues{}, err

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -72,17 +73,18 @@ func (a *app) dump(opts dumpOptions) error {
 	}
 
 	tree, summary := redactSnapshot(nodes, opts.allData)
-	var problems []string
+	var problems, marks []string // marks use paths relative to the chroot, like the rest of the dump
 	for _, node := range nodes {
 		if node.Unreadable {
-			problems = append(problems, "cannot read "+node.ServerPath+" or list its children: denied by its ACL")
+			problems = append(problems, describeUnreadable(node.ServerPath))
+			marks = append(marks, describeUnreadable(node.Path))
 		}
 	}
 	format := formatDumpText
 	if opts.json {
 		format = formatDumpJSON
 	}
-	if data := format(tree, problems); opts.output == "" {
+	if data := format(tree, marks); opts.output == "" {
 		_, err = a.stdout.Write(data)
 	} else {
 		err = writeOutput("-o", opts.output, data, privateMode)
@@ -98,6 +100,13 @@ func (a *app) dump(opts dumpOptions) error {
 	}
 	return nil
 }
+
+func describeUnreadable(path string) string {
+	return "cannot read " + path + " or list its children: denied by its ACL"
+}
+
+// incompleteMark matches the comment that a dump has for an unreadable subtree and captures its path.
+var incompleteMark = regexp.MustCompile(`(?m)^# incomplete: ` + describeUnreadable(`(.+)`))
 
 func formatDumpText(tree zktree.Tree, problems []string) []byte {
 	text := []byte(tree.String())

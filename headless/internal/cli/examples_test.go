@@ -177,7 +177,7 @@ func newExampleDir(t *testing.T) string {
 // newExampleZooKeeper starts an emulator with a real cluster's znodes in /kafka and returns its
 // address.
 func newExampleZooKeeper(t *testing.T) string {
-	tree, err := readTree(kafkaTreeFile)
+	tree, _, err := readTree(kafkaTreeFile)
 	require.NoError(t, err)
 	for i := range tree {
 		tree[i].Path = strings.TrimSuffix("/kafka"+tree[i].Path, "/")

@@ -56,11 +56,16 @@ func scriptName(file string) string {
 	return filepath.Base(file)
 }
 
-// readTree reads a file in the format that the dump command writes.
-func readTree(file string) (zktree.Tree, error) {
+// readTree reads a file in the format that the dump command writes. It also returns the subtrees
+// that ACLs hid from that command.
+func readTree(file string) (tree zktree.Tree, unreadable []string, err error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return zktree.Read(file, string(text))
+	for _, match := range incompleteMark.FindAllSubmatch(text, -1) {
+		unreadable = append(unreadable, string(match[1]))
+	}
+	tree, err = zktree.Read(file, string(text))
+	return tree, unreadable, err
 }

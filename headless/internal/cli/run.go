@@ -239,8 +239,12 @@ func (r *runner) scriptInputs() (inputs scenario.Inputs, err error) {
 	inputs.Seed = r.seed
 	var tree zktree.Tree
 	if r.treeFile != "" {
-		if tree, err = readTree(r.treeFile); err != nil {
+		var unreadable []string
+		if tree, unreadable, err = readTree(r.treeFile); err != nil {
 			return inputs, fmt.Errorf("--load: %w", err)
+		}
+		for _, path := range unreadable {
+			fmt.Fprintf(r.stderr, "warning: the dump is incomplete: an ACL hid %q, which is loaded as empty\n", path)
 		}
 		// The tree ends up in the trace, and the file may not have come from dump.
 		for i, node := range tree {

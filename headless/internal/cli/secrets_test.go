@@ -153,20 +153,28 @@ func TestDumpNamesUnreadableSubtrees(t *testing.T) {
 		code, out, stderr := runDump("--zk", s.address+"/kafka")
 		assert.Equal(t, exitEnvironment, code)
 		assert.Contains(t, out, canaryCluster["/brokers/topics/t"])
-		for _, output := range []string{out, stderr} {
-			assert.Contains(t, output, "cannot read /kafka/config/users ")
-			assert.Contains(t, output, "cannot read /kafka/delegation_token ")
-			assert.NotContains(t, output, hash)
+		for _, subtree := range []string{"/config/users ", "/delegation_token "} {
+			assert.Contains(t, out, "cannot read "+subtree)
+			assert.Contains(t, stderr, "cannot read /kafka"+subtree)
 		}
+		assert.NotContains(t, out+stderr, hash)
+		dump := tempFile(t, "dump", out)
 		code, _, _ = runDump("--zk", s.address+"/kafka/config/users")
 		assert.Equal(t, exitEnvironment, code)
 
-		code, _, stderr = runCLI("config", "explain", "user", "alice", "producer_byte_rate", "--zk", s.address+"/kafka")
-		assert.Equal(t, exitEnvironment, code)
-		assert.Contains(t, stderr, "cannot read /config/users")
-		code, out, stderr = runCLI("config", "explain", "broker", "1", "my.plugin", "--zk", s.address+"/kafka")
+		for flag, source := range map[string]string{"--zk": s.address + "/kafka", "--load": dump} {
+			code, _, stderr = runCLI("config", "explain", "user", "alice", "producer_byte_rate", flag, source)
+			assert.Equal(t, exitEnvironment, code, flag)
+			assert.Contains(t, stderr, "cannot read /config/users")
+			code, out, stderr = runCLI("config", "explain", "broker", "1", "my.plugin", flag, source)
+			assert.Equal(t, exitOK, code, stderr)
+			assertNoCanary(t, out, stderr)
+		}
+
+		code, _, stderr = runCLI("run", "--load", dump, "-f", tempFile(t, "script", "cluster brokers=7\n"))
 		assert.Equal(t, exitOK, code, stderr)
-		assertNoCanary(t, out, stderr)
+		assert.Contains(t, stderr, `an ACL hid "/config/users"`)
+		assert.Contains(t, stderr, `an ACL hid "/delegation_token"`)
 	})
 }
 
