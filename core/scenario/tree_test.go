@@ -128,7 +128,7 @@ func TestTreeErrors(t *testing.T) {
 	_, err := Start(Inputs{Name: "x", Tree: "zktree/1\n/a version=0 creates=0 data\n"},
 		Options{Store: zkmem.New(zkmem.Options{})})
 	assert.EqualError(t, err,
-		`x tree:2: invalid field "data" (want version=, creates=, owner=, data= or quoted=)`)
+		`x tree:2: invalid field (want version=, creates=, owner=, data= or quoted=)`)
 	_, err = Start(Inputs{Name: "x", Tree: kafkaTree}, Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
 	assert.EqualError(t, err,
 		"loading a tree requires the ZooKeeper emulator")

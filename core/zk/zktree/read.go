@@ -1,6 +1,7 @@
 package zktree
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"strconv"
@@ -9,7 +10,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Error reports an invalid line in a zktree file.
+// Error reports an invalid line in a zktree file. It quotes nothing but znode paths, because any
+// other part of a malformed line may be a secret.
 type Error struct {
 	File    string
 	Line    int // 1-based
@@ -44,7 +46,7 @@ func Read(file, text string) (Tree, error) {
 		switch {
 		case line == "" || line[0] == '#':
 		case !sawHeader && line != Format:
-			return nil, r.errorf("invalid header %q (want %s)", truncate(line), Format)
+			return nil, r.errorf("invalid header (want %s)", Format)
 		case !sawHeader:
 			sawHeader = true
 		default:
@@ -102,7 +104,7 @@ func cutPath(line string) (path, rest string, err error) {
 		path, err = strconv.Unquote(quoted)
 	}
 	if err != nil {
-		return "", "", fmt.Errorf("invalid quoted path %q", truncate(line))
+		return "", "", errors.New("invalid quoted path")
 	}
 	return path, strings.TrimPrefix(line[len(quoted):], " "), nil
 }
@@ -122,7 +124,7 @@ func (r *reader) parseField(n *zk.SnapshotNode, text string) (key, rest string, 
 	case key == "quoted":
 		data, err := strconv.Unquote(value)
 		if err != nil {
-			return "", "", fmt.Errorf("invalid quoted data %q", truncate(value))
+			return "", "", errors.New("invalid quoted data")
 		}
 		n.Data = []byte(data)
 		return key, "", nil
@@ -136,7 +138,7 @@ func (r *reader) parseField(n *zk.SnapshotNode, text string) (key, rest string, 
 		}
 		number, err := strconv.ParseInt(value, 10, 32)
 		if err != nil || number < 0 || number > limit {
-			return "", "", fmt.Errorf("%s=%s is not a number from 0 to %d", key, truncate(value), limit)
+			return "", "", fmt.Errorf("%s is not a number from 0 to %d", key, limit)
 		}
 		if key == "version" {
 			n.Version = int32(number)
@@ -146,12 +148,11 @@ func (r *reader) parseField(n *zk.SnapshotNode, text string) (key, rest string, 
 	case "owner":
 		id, err := strconv.ParseUint(value, 0, 64)
 		if err != nil || id == 0 {
-			return "", "", fmt.Errorf("invalid owner=%s (want a session ID such as 0x1001)", truncate(value))
+			return "", "", errors.New("invalid owner (want a session ID such as 0x1001)")
 		}
 		n.Owner = zk.SessionID(id)
 	default:
-		return "", "", fmt.Errorf("invalid field %q (want version=, creates=, owner=, data= or quoted=)",
-			truncate(text))
+		return "", "", errors.New("invalid field (want version=, creates=, owner=, data= or quoted=)")
 	}
 	return key, rest, nil
 }
@@ -192,7 +193,7 @@ func pathProblem(path string) string {
 	case path == "/":
 		return ""
 	case !strings.HasPrefix(path, "/"):
-		return fmt.Sprintf("invalid path %q: must start with a slash", truncate(path))
+		return "invalid path: must start with a slash"
 	case isReserved(path):
 		return path + " is reserved by ZooKeeper"
 	}

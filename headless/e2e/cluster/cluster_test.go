@@ -242,7 +242,7 @@ func TestStartupErrors(t *testing.T) {
 		"no property": {
 			[]string{"--brokers", "1", "num.partitions"},
 			2,
-			`invalid property "num.partitions" (want KEY=VALUE)`,
+			`of --props is invalid (want KEY=VALUE)`,
 		},
 		"bad property": {
 			[]string{"--brokers", "1", "--props", "num.partitions=0"},

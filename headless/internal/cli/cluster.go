@@ -131,10 +131,12 @@ func (o clusterOptions) liveConfig() (config live.Config, err error) {
 		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
 		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
 	}
-	for _, entry := range o.properties {
+	for i, entry := range o.properties {
 		key, value, ok := strings.Cut(entry, "=")
-		if !ok || key == "" {
-			return config, fmt.Errorf("invalid property %q (want KEY=VALUE)", entry)
+		// The entry may hold a secret, so the error omits it. In "KEY:c2VjcmV0==", the secret would
+		// become part of the key, which is never redacted.
+		if !ok || key == "" || strings.ContainsAny(key, ": \t") {
+			return config, fmt.Errorf("entry %d of --props is invalid (want KEY=VALUE)", i+1)
 		}
 		if key == "broker.id" {
 			return config, errors.New("broker.id cannot be set with --props; use --brokers")

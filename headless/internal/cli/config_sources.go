@@ -1,10 +1,13 @@
 package cli
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"os"
 	"strings"
+
+	"github.com/magiconair/properties"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
@@ -164,26 +167,31 @@ func fetchTree(connect string) (tree zktree.Tree, unreadable []string, err error
 	return tree, unreadable, nil
 }
 
-// readProperties reads a file of KEY=VALUE lines and # comments. An empty name yields an empty map.
+// readProperties reads a Java properties file as Kafka's Utils.loadProps does, and trims the values
+// as ConfigDef does. An empty name yields an empty map.
 func readProperties(file string) (map[string]string, error) {
-	properties := map[string]string{}
 	if file == "" {
-		return properties, nil
+		return map[string]string{}, nil
 	}
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
-	for i, line := range strings.Split(string(text), "\n") {
-		line = strings.TrimSpace(line)
-		if line == "" || strings.HasPrefix(line, "#") {
-			continue
+	// Unlike Java, the library mishandles a backslash before CRLF or at the end of the file.
+	text = append(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), '\n')
+	loader := properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}
+	parsed, err := loader.LoadBytes(text)
+	if err != nil {
+		// The library's message may quote a secret, so only its line number is kept.
+		location, line := file, 0
+		if _, err := fmt.Sscanf(err.Error(), "properties: Line %d:", &line); err == nil {
+			location = fmt.Sprintf("%s:%d", file, line)
 		}
-		key, value, found := strings.Cut(line, "=")
-		if !found {
-			return nil, fmt.Errorf("%s:%d: expected KEY=VALUE", file, i+1) // quoting the line could leak a secret
-		}
-		properties[strings.TrimSpace(key)] = strings.TrimSpace(value)
+		return nil, fmt.Errorf(`%s: missing key or malformed \uXXXX escape`, location)
 	}
-	return properties, nil
+	values := parsed.Map()
+	for key, value := range values {
+		values[key] = strings.TrimSpace(value)
+	}
+	return values, nil
 }

@@ -3,6 +3,8 @@ package cli
 import (
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/assert"
 )
 
 // The config explain command lists sources by precedence, hides sensitive values, and points out a
@@ -30,4 +32,13 @@ until idle
 	}
 	assertNoCanary(t, out)
 	assertGolden(t, "config", out)
+}
+
+func TestReadPropertiesAcceptsJavaSyntax(t *testing.T) {
+	const text = "! comment\na: 1 \nb 2\nc=x \\\n  y\nd=x\\\r\n  y\r\ne=${e}\nf\\:g=\\u0041\nh\ni=1\\"
+	got, err := readProperties(tempFile(t, "server.properties", text))
+	assert.NoError(t, err)
+	assert.Equal(t, map[string]string{
+		"a": "1", "b": "2", "c": "x y", "d": "xy", "e": "${e}", "f:g": "A", "h": "", "i": "1",
+	}, got)
 }

@@ -223,12 +223,29 @@ func TestRunRedactsLoadedTreeButNotScript(t *testing.T) {
 	assert.Contains(t, recording, "password.encoder.secret=mine")
 }
 
-func TestPropertiesErrorDoesNotQuoteTheLine(t *testing.T) {
-	file := filepath.Join(t.TempDir(), "server.properties")
-	require.NoError(t, os.WriteFile(file, []byte("ssl.keystore.key=\\\n  CANARY\n"), 0o600))
-	_, err := readProperties(file)
-	require.ErrorContains(t, err, file+":2")
-	assertNoCanary(t, err.Error())
+func TestParseErrorsDoNotQuoteSecrets(t *testing.T) {
+	rejected := func(location string, args ...string) {
+		t.Helper()
+		code, out, stderr := runCLI(args...)
+		assert.Equal(t, exitUsage, code, stderr)
+		assert.Contains(t, stderr, location)
+		assertNoCanary(t, out, stderr)
+	}
+	for _, entry := range []string{"ssl.key.password:CANARY", "ssl.key.password:CANARY==", "=CANARY"} {
+		rejected("entry 2 of --props", "cluster", "--brokers", "1", "--props", "a=b", entry)
+	}
+	rejected("tree:1", "run", "--load", tempFile(t, "tree", "password=CANARY"))
+	for _, line := range []string{
+		`"SCRAM-SHA-256":"salt=CANARY"`, `"CANARY`, `/a quoted="CANARY`, "/a version=CANARY",
+		"/a owner=CANARY", "CANARY version=0 creates=0",
+	} {
+		rejected("tree:2", "run", "--load", tempFile(t, "tree", "zktree/1\n"+line))
+	}
+	for _, line := range []string{"=CANARY", `password=CANARY\uCANARY`} {
+		file := tempFile(t, "server.properties", "a=b\n"+line)
+		rejected(file+":2", "config", "explain", "broker", "1", "num.io.threads",
+			"--load", kafkaTreeFile, "--properties", file)
+	}
 }
 
 func TestChrootInsideKafkaIsRefused(t *testing.T) {
