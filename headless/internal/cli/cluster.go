@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -82,8 +82,12 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 
 	if opts.recordFile != "" {
 		setup := map[string]any{"brokers": config.Brokers, "zk": config.ZK, "props": redact.Properties(config.Props)}
-		var file *os.File
-		defer func() { file.Close() }() // safe on a nil file
+		var file io.WriteCloser
+		defer func() {
+			if file != nil {
+				file.Close()
+			}
+		}()
 		// The file is created on demand, so a cluster that fails to start leaves none behind.
 		config.Record = func() (recorder *live.Recorder, err error) {
 			if file, err = createPrivate(opts.recordFile); err == nil {

@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -19,6 +20,9 @@ const (
 // reported before the work is done. It leaves the file untouched and accepts an unset flag.
 func checkWritable(flag, file string) error {
 	if file == "" {
+		return nil
+	}
+	if isInherited(file) {
 		return nil
 	}
 	file = resolveSymlinks(file)
@@ -62,8 +66,16 @@ func outputError(flag, file string, err error) error {
 }
 
 // writeAtomically replaces a file, and its mode, by renaming a temporary file over it. It follows
-// symlinks and writes directly to devices and pipes, which a rename would replace.
+// symlinks and writes directly to devices, pipes and inherited descriptors.
 func writeAtomically(file string, data []byte, mode fs.FileMode) error {
+	if isInherited(file) {
+		w, err := openInherited(file)
+		if err != nil {
+			return err
+		}
+		_, err = w.Write(data)
+		return errors.Join(err, w.Close())
+	}
 	file = resolveSymlinks(file)
 	if info, err := os.Stat(file); err == nil && !info.Mode().IsRegular() {
 		return os.WriteFile(file, data, mode)
@@ -86,14 +98,54 @@ func writeAtomically(file string, data []byte, mode fs.FileMode) error {
 }
 
 // createPrivate is os.Create with privateMode, which it also applies to an existing file. Devices
-// and pipes keep their mode.
-func createPrivate(file string) (*os.File, error) {
+// and pipes keep their mode, and inherited descriptors also keep their content.
+func createPrivate(file string) (io.WriteCloser, error) {
+	if isInherited(file) {
+		return openInherited(file)
+	}
 	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() {
 		if err := os.Chmod(file, privateMode); err != nil {
 			return nil, err
 		}
 	}
 	return os.OpenFile(file, os.O_RDWR|os.O_CREATE|os.O_TRUNC, privateMode)
+}
+
+// isInherited reports whether file names an open descriptor, such as /dev/stdout or /dev/fd/3. The
+// shell may have redirected it to a regular file, which must not be replaced or truncated.
+func isInherited(file string) bool {
+	_, err := os.Stat(file)
+	dir := filepath.Dir(file)
+	return err == nil && (dir == "/dev/fd" || dir == "/proc/self/fd" || standardStream(file) != nil)
+}
+
+// openInherited opens a file that satisfies isInherited. A standard stream is not reopened, because
+// writes through two descriptors with separate offsets would overwrite each other.
+func openInherited(file string) (io.WriteCloser, error) {
+	if stream := standardStream(file); stream != nil {
+		return nopCloser{stream}, nil
+	}
+	return os.OpenFile(file, os.O_WRONLY|os.O_APPEND, 0)
+}
+
+type nopCloser struct{ io.Writer }
+
+func (nopCloser) Close() error { return nil }
+
+// standardStream returns os.Stdout or os.Stderr if it writes to file, and nil otherwise.
+func standardStream(file string) *os.File {
+	for _, stream := range []*os.File{os.Stdout, os.Stderr} {
+		if info, err := stream.Stat(); err == nil && isSameFile(file, info) {
+			return stream
+		}
+	}
+	return nil
+}
+
+// isSameFile reports whether file exists and is the one that info describes.
+func isSameFile(file string, info fs.FileInfo) bool {
+	other, err := os.Stat(file)
+	return err == nil && os.SameFile(info, other)
 }
 
 func resolveSymlinks(file string) string {

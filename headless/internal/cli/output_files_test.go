@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -86,4 +87,27 @@ func TestRecordWritesThroughSymlinksAndPipes(t *testing.T) {
 	code, _, stderr = runCLI("run", "--record", pipe, "lessons/03-election")
 	require.Equal(t, exitOK, code, stderr)
 	assert.Equal(t, string(want), string(<-got))
+}
+
+func TestOutputToRedirectedDescriptorAppends(t *testing.T) {
+	file := tempFile(t, "app.log", "earlier\n")
+	log, err := os.OpenFile(file, os.O_WRONLY|os.O_APPEND, 0)
+	require.NoError(t, err)
+	defer log.Close()
+	descriptor := fmt.Sprintf("/dev/fd/%d", log.Fd())
+	server := serveTree(t, "zktree/1\n")
+	_, dump, _ := runDump("--zk", server)
+	runDump("--zk", server, "-o", descriptor)
+
+	// Like /dev/stdout, the link leads to the file behind standard output.
+	link := filepath.Join(t.TempDir(), "stdout")
+	require.NoError(t, os.Symlink(file, link))
+	defer func(original *os.File) { os.Stdout = original }(os.Stdout)
+	os.Stdout = log
+	runDump("--zk", server, "-o", link)
+	w, err := createPrivate(link)
+	require.NoError(t, err)
+	require.NoError(t, w.Close())
+	fmt.Fprintln(log, "later")
+	assert.Equal(t, "earlier\n"+dump+dump+"later\n", string(readFile(t, file)))
 }
