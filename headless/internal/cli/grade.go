@@ -85,7 +85,7 @@ func (g *grader) run(dir string) error {
 	if err := checkWritable("--csv", g.csvFile); err != nil {
 		return err
 	}
-	names, skipped, err := listSubmissions(dir)
+	names, skipped, err := listSubmissions(dir, g.csvFile)
 	if err != nil {
 		return err
 	}
@@ -104,15 +104,16 @@ func (g *grader) run(dir string) error {
 }
 
 // listSubmissions returns the sorted names of the regular files in dir, and of the other entries.
-// It ignores hidden files such as .DS_Store.
-func listSubmissions(dir string) (names, skipped []string, err error) {
+// It ignores hidden files such as .DS_Store, and csvFile, which an earlier run may have written.
+func listSubmissions(dir, csvFile string) (names, skipped []string, err error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, nil, fmt.Errorf("read submissions: %w", err)
 	}
 	for _, entry := range entries {
-		switch {
+		switch info, err := entry.Info(); {
 		case strings.HasPrefix(entry.Name(), "."):
+		case err == nil && isSameFile(csvFile, info):
 		case entry.Type().IsRegular():
 			names = append(names, entry.Name())
 		default:

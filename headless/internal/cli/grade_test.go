@@ -178,3 +178,14 @@ func TestGradeIsDeterministic(t *testing.T) {
 	assert.Equal(t, count, strings.Count(out1, "\n"))
 	assert.NotContains(t, out1, "internal error")
 }
+
+func TestGradeIgnoresItsOwnCSV(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/submissions")))
+	_, want, _ := runGrade(dir)
+	file := dir + "/./scores.csv"
+	for range 2 {
+		runGrade(dir, "--csv", file)
+		assert.Len(t, lines(string(readFile(t, file))), len(lines(want)))
+	}
+}
