@@ -305,3 +305,34 @@ func TestDumpKeepsEverythingInARealKafkaTree(t *testing.T) {
 		}
 	}
 }
+
+func TestCleanRefusesNestedKafka(t *testing.T) {
+	onSharedZooKeeper(t, func(t *testing.T, s sharedZooKeeper) {
+		prepare := func(chroot string) {
+			require.NoError(t, zkreal.Prepare(zkreal.Address{Servers: []string{s.address}, Chroot: chroot}, nil))
+		}
+		for _, chroot := range []string{"/ours", "/ours/a/nested"} {
+			prepare(chroot)
+			s.plantCluster(chroot)
+			s.plantCluster(chroot + "/run-0000000007")
+			s.create(chroot+"/brokers/topics/kafka-acl", "")
+		}
+		code, _, stderr := runCLI("clean", "--zk", s.address+"/ours")
+		assert.Equal(t, exitOK, code, stderr)
+		assert.NotContains(t, children(t, s.address, "/"), "ours")
+
+		for chroot, foreign := range map[string]string{
+			"/a": "/a/kafka", "/b": "/b/nested/prod/kafka", "/c": "/c/run-prod", "/d": "/d/cluster",
+		} {
+			prepare(chroot)
+			prepare(chroot + "/nested")
+			s.plantCluster(foreign)
+			_, before, _ := runDump("--zk", s.address)
+			code, _, stderr := runCLI("clean", "--zk", s.address+chroot)
+			assert.Equal(t, exitUsage, code, stderr)
+			assert.Contains(t, stderr, "the Kafka cluster at "+foreign+"; nothing was removed")
+			_, after, _ := runDump("--zk", s.address)
+			assert.Equal(t, before, after)
+		}
+	})
+}

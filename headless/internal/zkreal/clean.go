@@ -11,7 +11,8 @@ import (
 // and returns the number of znodes removed. A chroot that existed before it was claimed is emptied
 // but kept. A missing chroot is not an error.
 //
-// Clean removes nothing if the chroot has no marker (ErrForeignChroot) or holds ephemeral znodes.
+// Clean removes nothing if the chroot has no marker or contains a Kafka cluster that is not ours
+// (both ErrForeignChroot), or if it holds ephemeral znodes.
 func Clean(a Address, dial Dialer) (int, error) {
 	cs, err := openChrootSession(dialerOrDefault(dial), a)
 	if err != nil {
@@ -36,6 +37,9 @@ func Clean(a Address, dial Dialer) (int, error) {
 		if err := cs.checkOutsideKafka(); err != nil {
 			return 0, fmt.Errorf("nothing was removed (delete %s by hand): %w", cs.markerPath(), err)
 		}
+	}
+	if err := cs.checkNoNestedKafka(a.Chroot, a.Chroot); err != nil {
+		return 0, fmt.Errorf("%w; nothing was removed", err)
 	}
 	path, owner, err := cs.findEphemeral(root)
 	if err == nil && owner != 0 {

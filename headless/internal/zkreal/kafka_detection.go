@@ -2,6 +2,7 @@ package zkreal
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"controllerscope/core/kafka/zkdata"
@@ -27,15 +28,7 @@ func ancestors(path string) []string {
 func (cs *chrootSession) enclosingClusters() ([]string, error) {
 	var roots []string
 	for _, root := range ancestors(cs.address.Chroot) {
-		var err error
-		found := zkdata.IsChroot(func(path string) ([]byte, bool) {
-			if err != nil {
-				return nil, false
-			}
-			var res zk.Result
-			res, err = cs.execute(zk.Op{Kind: zk.Get, Path: root + path}, zk.NoNode, zk.NoAuth)
-			return res.Data, res.Err != zk.NoNode && !isMarker(res.Data)
-		})
+		found, err := cs.isKafkaChroot(root)
 		if err != nil {
 			return nil, err
 		}
@@ -44,6 +37,20 @@ func (cs *chrootSession) enclosingClusters() ([]string, error) {
 		}
 	}
 	return roots, nil
+}
+
+// isKafkaChroot reports whether root is the chroot of a Kafka cluster, running or not.
+func (cs *chrootSession) isKafkaChroot(root string) (bool, error) {
+	var err error
+	found := zkdata.IsChroot(func(path string) ([]byte, bool) {
+		if err != nil {
+			return nil, false
+		}
+		var res zk.Result
+		res, err = cs.execute(zk.Op{Kind: zk.Get, Path: root + path}, zk.NoNode, zk.NoAuth)
+		return res.Data, res.Err != zk.NoNode && !isMarker(res.Data)
+	})
+	return found, err
 }
 
 // checkOutsideKafka returns ErrForeignChroot if the chroot is inside a path that a Kafka cluster
@@ -65,6 +72,41 @@ func (cs *chrootSession) checkOutsideKafka() error {
 		if !shared || zkdata.IsReserved(strings.TrimPrefix(cs.address.Chroot, root)) {
 			return fmt.Errorf("%w: %s belongs to the Kafka cluster at %s; choose a chroot outside Kafka's znodes",
 				ErrForeignChroot, cs.address, addRoot(root, "/"))
+		}
+	}
+	return nil
+}
+
+// ownSubtree matches the paths, relative to a marked chroot, whose content may resemble a Kafka
+// chroot but is ours: run roots, and znodes whose children are named by users (a topic can be
+// called "kafka-acl").
+var ownSubtree = regexp.MustCompile(
+	`^/(run-\d{10}|brokers/topics|admin/delete_topics|config/(topics|users|clients))$`)
+
+// checkNoNestedKafka returns ErrForeignChroot if the subtree at path contains an unmarked Kafka
+// chroot. marked is the nearest marked chroot at or above path. In both, the root is "".
+func (cs *chrootSession) checkNoNestedKafka(path, marked string) error {
+	if ownSubtree.MatchString(path[len(marked):]) {
+		return nil
+	}
+	list, err := cs.execute(zk.Op{Kind: zk.Children, Path: addRoot(path, "/")}, zk.NoNode)
+	if err != nil || len(list.Children) == 0 {
+		return err
+	}
+	marker, err := cs.execute(zk.Op{Kind: zk.Get, Path: path + "/" + MarkerNode}, zk.NoNode)
+	if err != nil {
+		return err
+	}
+	if isMarker(marker.Data) {
+		marked = path
+	} else if found, err := cs.isKafkaChroot(path); err != nil {
+		return err
+	} else if found {
+		return fmt.Errorf("%w: %s contains the Kafka cluster at %s", ErrForeignChroot, cs.address, path)
+	}
+	for _, name := range list.Children {
+		if err := cs.checkNoNestedKafka(path+"/"+name, marked); err != nil {
+			return err
 		}
 	}
 	return nil
