@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -36,6 +37,9 @@ func (r *reader) errorf(format string, args ...any) error {
 
 // Read parses text and returns the sorted tree. Errors have type *Error and use file as the
 // location.
+//
+// The dump of a chroot may have an ordinary znode named /zookeeper. Read omits that subtree: a tree
+// is loaded at the root, where the name is reserved, and Kafka never reads it.
 func Read(file, text string) (Tree, error) {
 	r := &reader{file: file, index: map[string]int{}}
 	sawHeader := false
@@ -66,6 +70,7 @@ func Read(file, text string) (Tree, error) {
 				n.Path, r.children[i], n.Creates)
 		}
 	}
+	r.tree = slices.DeleteFunc(r.tree, func(n zk.SnapshotNode) bool { return isReserved(n.Path) })
 	r.tree.Sort()
 	return r.tree, nil
 }
@@ -194,8 +199,6 @@ func pathProblem(path string) string {
 		return ""
 	case !strings.HasPrefix(path, "/"):
 		return "invalid path: must start with a slash"
-	case isReserved(path):
-		return path + " is reserved by ZooKeeper"
 	}
 	for name := range strings.SplitSeq(path[1:], "/") {
 		if name == "" || name == "." || name == ".." {

@@ -102,7 +102,7 @@ func TestReadErrors(t *testing.T) {
 			"t:3: /a/b: ephemeral znodes cannot have children",
 		},
 		{header + "# x\n/a" + fields + "\n/a/b" + fields, "t:3: /a: child count 1 exceeds creates=0"},
-		{header + "/zookeeper/quota" + fields, "t:2: /zookeeper/quota is reserved by ZooKeeper"},
+		{header + "/zookeeper/quota" + fields, "t:2: /zookeeper/quota: parent /zookeeper must be listed first"},
 		{
 			header + "/" + strings.Repeat("a", 80) + "/" + fields + " data=x y",
 			`t:2: invalid path "/` + strings.Repeat("a", 59) + `…": empty or relative component`,

@@ -109,3 +109,17 @@ func TestDumpJSON(t *testing.T) {
 	out := mustRun(t, "dump", "--json", "--zk", serveTree(t, secretTree)+"/brokers/ids/1")
 	assert.JSONEq(t, `{"path":"/","version":1,"creates":0,"owner":"0x100004609bb0001","data":"{\"port\":9092}"}`, out)
 }
+
+func TestDumpKeepsZnodeNamedZooKeeperInChroot(t *testing.T) {
+	server := serveTree(t, `zktree/1
+/app version=0 creates=1
+/app/zookeeper version=0 creates=1
+/app/zookeeper/x version=0 creates=0
+`)
+	code, out, stderr := runDump("--zk", server+"/app")
+	require.Equal(t, exitOK, code, stderr)
+	assert.Contains(t, out, "\n/zookeeper/x ")
+	tree, err := zktree.Read("dump", out)
+	require.NoError(t, err)
+	assert.NoError(t, zkmem.New(zkmem.Options{}).LoadSnapshot(0, tree))
+}

@@ -31,7 +31,7 @@ func Snapshot(a Address, dial Dialer) (nodes []Znode, err error) {
 	for len(todo) > 0 {
 		path := todo[len(todo)-1]
 		todo = todo[:len(todo)-1]
-		if isSystemPath(path) {
+		if isSystemPath(addRoot(a.Chroot, path)) {
 			continue
 		}
 		node, children, err := cs.readZnode(addRoot(a.Chroot, path))
