@@ -26,8 +26,17 @@ func (m *Manager) CreatePartitions(active bool, r request.CreatePartitions) requ
 		return rejectAll(r.Kind(), names, kafka.UNKNOWN_SERVER_ERROR, err.Error())
 	}
 	brokers := make([]kafka.Broker, len(infos))
+	racked := 0
 	for i, b := range infos {
 		brokers[i] = b.Broker
+		if b.Rack != "" {
+			racked++
+		}
+	}
+	if racked > 0 && racked < len(brokers) {
+		// AdminZkClient.getBrokerMetadatas throws before Kafka looks at any topic, so even a manual
+		// assignment fails.
+		return rejectAll(r.Kind(), names, kafka.UNKNOWN_SERVER_ERROR, "")
 	}
 	response := request.TopicResponse{RequestKind: r.Kind()}
 	grown := map[string]int{}

@@ -77,3 +77,19 @@ func TestAddPartitionsContinuesRoundRobin(t *testing.T) {
 	c.requireState("new-topic2-1", "leader=2 leader_epoch=0 isr=[2, 0] controller_epoch=1 version=0")
 	c.requireState("new-topic2-2", "leader=3 leader_epoch=0 isr=[3, 1] controller_epoch=1 version=0")
 }
+
+// Kafka 2.8.2 requires a rack on all brokers or on none, even for a manual assignment.
+func TestAddPartitionsFailsIfOnlySomeBrokersHaveRacks(t *testing.T) {
+	c := startScript(t, `
+		cluster brokers=0,1,2 racks=a,,b
+		broker start 0
+		broker start 1
+		until idle
+		topic create t [0,1]
+		until idle
+		never zk[/brokers/topics/t].version > 0`)
+	for _, assignment := range [][][]kafka.BrokerID{nil, {{1, 0}}} {
+		topics := []request.NewPartitions{{Name: "t", Count: 2, Assignment: assignment}}
+		require.Equal(t, kafka.UNKNOWN_SERVER_ERROR, topicError(c, request.CreatePartitions{Topics: topics}))
+	}
+}
