@@ -18,7 +18,7 @@ func openInspector(p *page, name, step, tab string) {
 	p.visitStep(name, step)
 	p.waitForHeadline(name, step, "en")
 	p.click("#tab-" + tab)
-	p.waitUntil("document.querySelector('#pane .hint')?.textContent !== 'Loading the recording…'")
+	p.waitUntil("document.querySelector('#pane .hint')?.textContent.trim() !== 'Loading the recording…'")
 	p.waitForRender()
 }
 

@@ -1,6 +1,6 @@
 // Functions that read the site's views into plain values for the Go tests to compare.
 
-const text = (parent, selector) => parent.querySelector(selector)?.textContent ?? '';
+const text = (parent, selector) => parent.querySelector(selector)?.textContent.trim() ?? '';
 const texts = (parent, selector) =>
   [...parent.querySelectorAll(selector)].map((element) => element.textContent.trim());
 
