@@ -5,6 +5,11 @@ divergences:
       Three sessions expire in quick succession, and some requests in flight have no response in the
       recording. No schedule tried so far reproduces it. The cause is unknown and may be a bug in the model.
     zh: 三个会话接连过期，部分在途请求在录制中没有响应。目前尝试过的调度都无法重现这份录制。原因尚未查明，可能是模型的缺陷。
+  config-reads-at-restart:
+    en: >-
+      A restarting broker reads configs on two threads at once: the startup thread and the notification listener.
+      The model interleaves their reads differently. The resulting znodes and requests match.
+    zh: Broker 重启时，启动线程和通知监听线程会同时读取配置。模型中这两个线程的读请求交错顺序与录制不同，最终的节点数据和请求一致。
   election-storm:
     en: >-
       A preferred leader election for a leaderless partition makes every new controller resign. The model
