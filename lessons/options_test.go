@@ -1,3 +1,5 @@
+// This file tests that the display order of answer options does not give away the correct one.
+
 package lessons
 
 import (

@@ -70,10 +70,10 @@ func (sim *Simulation) StopBroker(id kafka.BrokerID) error {
 	}
 	p := m.proc
 	sim.command(brokerEvent(env.Admin, "admin.broker.stop", id), func() {
-		at := sim.context.fork(p.name)
+		context := sim.context.fork(p.name)
 		p.signal = func() {
-			at.addCause(sim.context.last())
-			sim.withContext(at, m.server.Stop)
+			context.addCause(sim.context.last())
+			sim.withContext(context, m.server.Stop)
 		}
 		if !p.paused {
 			p.handleSignal()

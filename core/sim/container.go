@@ -8,7 +8,8 @@ import (
 // Cleanup of container znodes. Once a minute, ZooKeeper deletes the containers whose last child has
 // been removed. Kafka creates no containers, but a script can.
 
-// scheduleContainerCheck schedules a check at the next full minute if any container is removable.
+// scheduleContainerCheck schedules a check at the next full minute if any container or TTL znode
+// exists.
 func (sim *Simulation) scheduleContainerCheck() {
 	store, ok := sim.config.Store.(zk.ContainerChecker)
 	if !ok || sim.containerCheckDue || !store.HasRemovable() {

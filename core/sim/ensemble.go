@@ -174,8 +174,8 @@ func (sim *Simulation) RegainQuorum() error {
 		}
 		due := sim.quorumRetries
 		sim.quorumRetries = nil
-		for _, again := range due {
-			again()
+		for _, retry := range due {
+			retry()
 		}
 	})
 	return nil

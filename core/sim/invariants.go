@@ -1,3 +1,5 @@
+// This file defines the safety invariants of a cluster and checks them on the state document.
+
 package sim
 
 import (
@@ -138,9 +140,9 @@ func CheckSettled(doc *trace.Document) []string {
 			continue
 		}
 		leader := current.Leader.String()
-		named := doc.Get("broker", leader, "up") == true && doc.Has("zk", "/brokers/ids/"+leader) &&
+		shouldLead := doc.Get("broker", leader, "up") == true && doc.Has("zk", "/brokers/ids/"+leader) &&
 			isCachedLeader(doc, tp, current.Leader)
-		if named && doc.Get("broker", leader, "replica", tp.String(), "role") != "leader" {
+		if shouldLead && doc.Get("broker", leader, "replica", tp.String(), "role") != "leader" {
 			violations = append(violations, "leader-hosts "+tp.String())
 		}
 	}

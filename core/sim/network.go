@@ -70,10 +70,10 @@ func (c *connection) complete(x *exchange) {
 	}
 }
 
-// network implements request.Net for one process.
+// network implements request.Transport for one process.
 type network struct{ proc *process }
 
-// Send implements request.Net.
+// Send implements request.Transport.
 func (n network) Send(c request.Conn, id string, r request.Request, done func(request.Response, error)) {
 	sim := n.proc.sim
 	x := &exchange{
@@ -104,11 +104,11 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 		} else {
 			sim.bodies.AddChanges(&sim.tracer.Changes, r, x.state, x.channel, id)
 		}
-		channel := sim.context.thread
+		sender := sim.context.thread
 		sim.context.thread = x.channel
 		sim.tracer.Emit(env.RequestSend, x.label, messageKey(r, "net.send", "net.send.control"),
 			env.IDs{}, nil, x.traceArgs())
-		sim.context.thread = channel
+		sim.context.thread = sender
 	}
 	action := p.push(&Action{Kind: ControlRequest, Description: x.label, exchange: x, run: x.deliver})
 	action.onDrop = func() { x.drop("net.drop") }
@@ -129,8 +129,8 @@ func (sim *Simulation) nextConnectionName(x *exchange) string {
 	return name
 }
 
-// Drop implements request.Net. Responses are discarded, but requests in flight still arrive, which
-// is how a stale control request can reach a restarted broker.
+// Drop implements request.Transport. Responses are discarded, but requests in flight still arrive,
+// which is how a stale control request can reach a restarted broker.
 func (n network) Drop(c request.Conn) {
 	for _, x := range n.proc.sim.exchanges {
 		if x.from == n.proc && x.conn == c {

@@ -114,14 +114,14 @@ func (sim *Simulation) SendToBroker(to kafka.BrokerID, r request.Request, entity
 // ErrNoController indicates that an admin request found no controller.
 var ErrNoController = errors.New("no controller is known")
 
-func (sim *Simulation) sendWithRetries(o *operator, r request.Request, entity string, out *Outcome, tries int) {
+func (sim *Simulation) sendWithRetries(o *operator, r request.Request, entity string, out *Outcome, retries int) {
 	retry := func(reason string) {
-		if tries == 0 {
+		if retries == 0 {
 			sim.completeOutcome(out, entity, nil, reason)
 			return
 		}
 		o.proc.After(env.Timer{Name: "admin-retry", MS: adminBackoffMS, Quiet: true}, func() {
-			sim.sendWithRetries(o, r, entity, out, tries-1)
+			sim.sendWithRetries(o, r, entity, out, retries-1)
 		})
 	}
 	to := sim.controllerByMetadata()
@@ -155,8 +155,8 @@ func (sim *Simulation) completeOutcome(out *Outcome, entity string, response req
 		Msg:    "admin.answer",
 		Args:   []env.Field{env.Arg("entity", entity), env.Arg("result", result)},
 	})
-	refused, _ := response.(request.EntityResponse)
-	for _, x := range refused.Entities {
+	entityResponse, _ := response.(request.EntityResponse)
+	for _, x := range entityResponse.Entities {
 		if x.Message != "" {
 			sim.emit(env.TraceEvent{
 				Kind:   env.Admin,

@@ -4,7 +4,8 @@ import "fmt"
 
 // Run loops that drive a simulation until it is idle or a given time has passed.
 
-// Idle reports whether only periodic timers and blocked actions remain.
+// Idle reports whether only blocked actions and background timers remain. Background timers are
+// periodic tasks and retries that could go on forever.
 func (sim *Simulation) Idle() bool {
 	if sim.peek() == nil {
 		return true

@@ -133,11 +133,11 @@ func (sim *Simulation) DuplicateAction(id string) error {
 		Msg:    "admin.duplicate",
 		Args:   []env.Field{env.Arg("what", action.Description)},
 	}, func() {
-		x, again := action.exchange, action.exchange.id+"'"
-		for sim.exchanges[x.channel+"/"+again] != nil {
-			again += "'"
+		x, copyID := action.exchange, action.exchange.id+"'"
+		for sim.exchanges[x.channel+"/"+copyID] != nil {
+			copyID += "'"
 		}
-		network{x.from}.Send(x.conn, again, x.request, func(request.Response, error) {})
+		network{x.from}.Send(x.conn, copyID, x.request, func(request.Response, error) {})
 	})
 	return nil
 }

@@ -244,9 +244,9 @@ func (sim *Simulation) findAction(id string) (*Action, error) {
 // depend on its exact sequence, which math/rand/v2 does not provide.
 type splitMix64 struct{ state uint64 }
 
-func (d *splitMix64) next() uint64 {
-	d.state += 0x9e3779b97f4a7c15
-	z := d.state
+func (r *splitMix64) next() uint64 {
+	r.state += 0x9e3779b97f4a7c15
+	z := r.state
 	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
 	z = (z ^ z>>27) * 0x94d049bb133111eb
 	return z ^ z>>31

@@ -72,11 +72,11 @@ func (t *thread) park() {
 // resume runs the thread until it parks or returns.
 func (t *thread) resume() {
 	sim := t.proc.sim
-	at, current := sim.context, sim.current
+	caller, current := sim.context, sim.current
 	sim.context, sim.current = &t.context, t
 	_, alive := t.next()
-	sim.context, sim.current = at, current
-	at.addCause(t.context.last()) // the rest of this action depends on the thread's work
+	sim.context, sim.current = caller, current
+	caller.addCause(t.context.last()) // the rest of this action depends on the thread's work
 	if !alive {
 		t.finish()
 	}
@@ -169,7 +169,7 @@ func (t *thread) onCallComplete() {
 
 // sleep parks the thread for ms of virtual time.
 func (t *thread) sleep(reason string, ms int64) {
-	over := false
-	t.proc.After(env.Timer{Name: reason, MS: ms}, func() { over = true })
-	t.wait(reason, func() bool { return over })
+	elapsed := false
+	t.proc.After(env.Timer{Name: reason, MS: ms}, func() { elapsed = true })
+	t.wait(reason, func() bool { return elapsed })
 }

@@ -1,3 +1,5 @@
+// This file defines the client side of ZooKeeper: sessions and their callbacks.
+
 package zk
 
 // Connector opens ZooKeeper sessions, as constructing a ZooKeeper client does in Kafka. An Owner

@@ -1,8 +1,9 @@
 package zk
 
 // Store is the server side of ZooKeeper: a state machine that the simulation drives one request at
-// a time. The now parameters are virtual time in milliseconds. The emulator uses them as znode
-// timestamps; a real server has its own clock, so package zkreal translates its Stats.
+// a time. The now parameters are the simulated wall clock in Unix milliseconds. The emulator uses
+// them as znode timestamps; a real server has its own clock, so package zkreal translates its
+// Stats.
 //
 // ZooKeeper errors are reported in Result.Err. A Go error means that the store itself has failed (a
 // real server became unreachable, for example) and the simulation cannot continue.
@@ -121,7 +122,7 @@ type Ensemble interface {
 	Lag(server int, lagging bool) Effects
 	// Server returns the server that a session is connected to.
 	Server(id SessionID) int
-	// Move selects the server that a disconnected session uses at its next Heal. It returns false
+	// Move selects the server that a session uses at its next Heal. It returns false
 	// if that server is behind lastZxid, the last zxid the client saw, because
 	// ZooKeeperServer.processConnectRequest rejects such a client.
 	Move(id SessionID, server int, lastZxid int64) bool

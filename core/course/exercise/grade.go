@@ -1,3 +1,5 @@
+// This file grades a submission by replaying it and evaluating the criteria of each part.
+
 package exercise
 
 import (
@@ -72,10 +74,12 @@ type Note struct {
 	Text string `json:"text"`
 }
 
-// Grade replays a submission on the student's variant and scores it. It calls store for an empty
-// ZooKeeper store for each part. If only lists part IDs, the other parts are skipped. Any error
+// Grade replays a submission on the student's variant and scores it. It calls newStore to get an
+// empty ZooKeeper store for each part. If partIDs are given, the other parts are skipped. Any error
 // other than ErrWrongVariant and ErrWrongVersion is a bug in the exercise.
-func (e *Exercise) Grade(submission *Submission, class string, store func() zk.Store, only ...string) (*Report, error) {
+func (e *Exercise) Grade(
+	submission *Submission, class string, newStore func() zk.Store, partIDs ...string,
+) (*Report, error) {
 	seed := Seed(class, submission.Student, e.ID)
 	report := &Report{MaxPoints: e.Points()}
 	if submission.Version != e.Version {
@@ -87,7 +91,7 @@ func (e *Exercise) Grade(submission *Submission, class string, store func() zk.S
 	parts := e.Instantiate(e.Variant(seed))
 	report.noteUnknownIDs(submission, parts)
 	for i := range parts {
-		if len(only) > 0 && !slices.Contains(only, parts[i].ID) {
+		if len(partIDs) > 0 && !slices.Contains(partIDs, parts[i].ID) {
 			continue
 		}
 		claimed := submission.Hashes[parts[i].ID]
@@ -98,7 +102,7 @@ func (e *Exercise) Grade(submission *Submission, class string, store func() zk.S
 			report:    report,
 			needsHash: claimed != "",
 		}
-		if err := g.execute(store()); err != nil {
+		if err := g.execute(newStore()); err != nil {
 			return nil, fmt.Errorf("exercise %s: part %s: %w", e.ID, parts[i].ID, err)
 		}
 		if claimed != g.hash {
@@ -238,10 +242,10 @@ func onlyAdvances(l *script.Line) bool {
 	return slices.Contains([]string{"until", "until idle", "run"}, l.Command)
 }
 
-func (g *partGrader) onEvent(s *trace.Event, doc *trace.Document) {
-	m := &script.Scope{Now: doc, Before: trace.PriorState{Doc: doc, Event: s}, Event: s}
+func (g *partGrader) onEvent(event *trace.Event, doc *trace.Document) {
+	scope := &script.Scope{Now: doc, Before: trace.PriorState{Doc: doc, Event: event}, Event: event}
 	for i := range g.evaluators {
-		g.evaluators[i].observe(m, s.Index)
+		g.evaluators[i].observe(scope, event.Index)
 	}
 }
 

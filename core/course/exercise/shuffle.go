@@ -1,3 +1,5 @@
+// This file shuffles variable values and answer options reproducibly.
+
 package exercise
 
 import "slices"

@@ -86,11 +86,11 @@ func (p *PartText) parseLine(line string, join func(a, b string) string) error {
 		p.Choices[id] = rest
 		return nil
 	}
-	ask, missed, ok := strings.Cut(rest, " — ")
+	prompt, feedback, ok := strings.Cut(rest, " — ")
 	if !ok {
 		return fmt.Errorf("criterion %s has no feedback; write PROMPT — FEEDBACK", id)
 	}
-	p.Criteria[id] = CriterionText{ask, missed}
+	p.Criteria[id] = CriterionText{prompt, feedback}
 	return nil
 }
 

@@ -1,3 +1,5 @@
+// This file tests the validation of lesson definitions.
+
 package lesson
 
 import (

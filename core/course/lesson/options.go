@@ -1,3 +1,5 @@
+// This file puts the answer options of a question in display order.
+
 package lesson
 
 import (
@@ -10,7 +12,7 @@ import (
 type Option struct {
 	Choice
 	Text     string
-	Feedback string // feedback shown after answering
+	Feedback string // shown after answering
 }
 
 // Options returns the options of a step's question in display order, or nil if it has no question.

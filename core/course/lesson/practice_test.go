@@ -1,3 +1,5 @@
+// This file tests the parsing and validation of practice questions.
+
 package lesson
 
 import (

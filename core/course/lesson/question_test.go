@@ -1,3 +1,5 @@
+// This file tests that questions are validated and their answers verified against a trace.
+
 package lesson
 
 import (

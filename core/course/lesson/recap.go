@@ -16,14 +16,14 @@ type Recap struct {
 // parseLine consumes the next list item: three takeaways, then Kafka 3.9, then KRaft.
 func (r *Recap) parseLine(line string) error {
 	item, ok := strings.CutPrefix(line, "- ")
-	last, isLast := strings.CutPrefix(item, "**3.9** ")
+	kafka39, isKafka39 := strings.CutPrefix(item, "**3.9** ")
 	kraft, isKRaft := strings.CutPrefix(item, "**KRaft** ")
 	switch {
-	case ok && isLast && r.pointCount == len(r.Points) && r.Kafka39 == "":
-		r.Kafka39 = last
+	case ok && isKafka39 && r.pointCount == len(r.Points) && r.Kafka39 == "":
+		r.Kafka39 = kafka39
 	case ok && isKRaft && r.Kafka39 != "" && r.KRaft == "":
 		r.KRaft = kraft
-	case ok && !isLast && !isKRaft && r.pointCount < len(r.Points):
+	case ok && !isKafka39 && !isKRaft && r.pointCount < len(r.Points):
 		r.Points[r.pointCount] = item
 		r.pointCount++
 	default:

@@ -1,3 +1,5 @@
+// This file tests locating the steps of a lesson in a trace.
+
 package lesson
 
 import (

@@ -23,7 +23,7 @@ type Text struct {
 type StepText struct {
 	Title       string       `json:"title"`    // shown in the outline
 	Headline    string       `json:"headline"` // what just happened
-	Explanation string       `json:"sentence"` // the explanation, one paragraph
+	Explanation string       `json:"sentence"` // one paragraph
 	Question    string       `json:"question,omitempty"`
 	Choices     []ChoiceText `json:"choices,omitempty"`
 	Practice    PracticeText `json:"-"`

@@ -93,7 +93,7 @@ func (f ConfigFuzzer) randomCommand(b *builder) {
 		if b.intN(2) == 0 {
 			b.expire()
 		} else if !b.start() {
-			b.onBroker("broker kill %d", b.canEnd)
+			b.onBroker("broker kill %d", b.canStop)
 		}
 	case 7:
 		if f.Skewed {

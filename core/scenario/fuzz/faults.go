@@ -35,7 +35,7 @@ func (b *builder) hold() bool {
 		b.emit("hold %s", script.QuoteWord(pending[b.intN(len(pending))].ID()))
 		return true
 	}
-	return b.onBroker("hold %d.controller", b.canEnd)
+	return b.onBroker("hold %d.controller", b.canStop)
 }
 
 func (b *builder) release() bool {
@@ -73,7 +73,7 @@ func (b *builder) loseReply() bool {
 	if len(b.topics) > 0 {
 		path = "/brokers/topics/" + b.topics[b.intN(len(b.topics))] + "/partitions/0/state"
 	}
-	return b.onBroker("zk lose-reply %d "+path, b.canEnd)
+	return b.onBroker("zk lose-reply %d "+path, b.canStop)
 }
 
 // heal undoes every fault, restarts stopped brokers and runs until idle, so that the liveness
@@ -105,7 +105,7 @@ func (b *builder) heal() {
 	b.emit("until idle")
 }
 
-func (b *builder) canEnd(id kafka.BrokerID) bool { return b.run.Simulation().CanStop(id) == nil }
+func (b *builder) canStop(id kafka.BrokerID) bool { return b.run.Simulation().CanStop(id) == nil }
 
 func (b *builder) canStart(id kafka.BrokerID) bool { return b.run.Simulation().CanStart(id) == nil }
 

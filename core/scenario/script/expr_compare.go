@@ -43,9 +43,9 @@ func compare(a, b any) (c int, ok bool) {
 	if xok && yok {
 		return compareNumbers(x, y), true
 	}
-	s, sok := a.(string)
-	t, token := b.(string)
-	if sok && token {
+	s, aIsString := a.(string)
+	t, bIsString := b.(string)
+	if aIsString && bIsString {
 		return strings.Compare(s, t), true
 	}
 	return 0, false

@@ -1,3 +1,5 @@
+// This file parses expressions, such as "ctx[0].epoch = 2", into syntax trees.
+
 package script
 
 import (
@@ -185,8 +187,8 @@ func (p *exprParser) comparison() (node, *Error) {
 	if err := p.advance(); err != nil {
 		return nil, err
 	}
-	step, ofStep := left.(*pathNode)
-	right, err := p.operand(ofStep && step.from == fromStep)
+	path, isPath := left.(*pathNode)
+	right, err := p.operand(isPath && path.from == fromStep)
 	if err != nil {
 		return nil, err
 	}

@@ -1,3 +1,5 @@
+// This file implements authentication and access control lists in the ZooKeeper emulator.
+
 package zkmem
 
 import (

@@ -1,3 +1,5 @@
+// This file implements the automatic deletion of container and TTL znodes.
+
 package zkmem
 
 import (

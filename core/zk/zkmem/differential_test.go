@@ -1,3 +1,5 @@
+// This file tests the ZooKeeper emulator against a naive model, using random request sequences.
+
 package zkmem
 
 import (

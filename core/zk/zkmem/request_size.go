@@ -1,3 +1,5 @@
+// This file computes the wire size of requests so that the emulator can reject oversized ones.
+
 package zkmem
 
 import "controllerscope/core/zk"

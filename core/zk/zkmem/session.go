@@ -1,3 +1,5 @@
+// This file closes, expires, disconnects and reconnects sessions in the ZooKeeper emulator.
+
 package zkmem
 
 import "controllerscope/core/zk"

@@ -1,3 +1,5 @@
+// This file initializes the ZooKeeper emulator from a snapshot of an existing tree.
+
 package zkmem
 
 import (

@@ -92,10 +92,10 @@ func FormatACL(list []zk.ACL) any {
 	return out
 }
 
-// BuildACL converts entries to the ACL of a request. It returns an empty list if none is set, and
-// otherwise nil (the default ACL) if there are no entries.
-func BuildACL(entries []ACLEntry, none bool) []zk.ACL {
-	if none {
+// BuildACL converts entries to the ACL of a request. If noACL is true, it returns an empty list,
+// which servers reject. Otherwise, no entries yield nil, the default ACL.
+func BuildACL(entries []ACLEntry, noACL bool) []zk.ACL {
+	if noACL {
 		return []zk.ACL{}
 	}
 	var out []zk.ACL

@@ -1,3 +1,5 @@
+// This file implements the StorePlayer steps that model go-zookeeper client calls.
+
 package zktest
 
 import (

@@ -1,3 +1,5 @@
+// This file parses the JSON files that hold ZooKeeper conformance cases.
+
 package zktest
 
 import (
@@ -109,14 +111,14 @@ func (r *reader) checkSyntax(data []byte) error {
 }
 
 // object decodes a JSON object and rejects keys that are not in the space-separated list allowed.
-func (r *reader) object(raw []byte, handle, allowed string) (map[string]json.RawMessage, error) {
+func (r *reader) object(raw []byte, subject, allowed string) (map[string]json.RawMessage, error) {
 	var m map[string]json.RawMessage
 	if json.Unmarshal(raw, &m) != nil || m == nil {
-		return nil, r.errorf("", "%s must be a JSON object, but is %s", handle, abbreviate(raw))
+		return nil, r.errorf("", "%s must be a JSON object, but is %s", subject, abbreviate(raw))
 	}
 	for _, key := range slices.Sorted(maps.Keys(m)) {
 		if !hasWord(allowed, key) {
-			return nil, r.errorf(formatWords(allowed), "%s has no field %q", handle, key)
+			return nil, r.errorf(formatWords(allowed), "%s has no field %q", subject, key)
 		}
 	}
 	return m, nil
@@ -218,12 +220,12 @@ func (r *reader) readStep(raw []byte) (Step, error) {
 		}
 	}
 	if raw, found := m["expect"]; found {
-		handle := "expect of " + s.Op
-		if _, err := r.object(raw, handle, spec.fields); err != nil {
+		subject := "expect of " + s.Op
+		if _, err := r.object(raw, subject, spec.fields); err != nil {
 			return s, err
 		}
 		if err := json.Unmarshal(raw, &s.Expect); err != nil {
-			return s, r.errorf("", "%s: %v", handle, err)
+			return s, r.errorf("", "%s: %v", subject, err)
 		}
 	}
 	return s, nil
@@ -259,8 +261,8 @@ func (r *reader) readArgs(raw []byte, s *Step, spec opSpec) error {
 
 func (r *reader) readSubOp(i int, raw []byte) (SubOp, error) {
 	var o SubOp
-	handle := fmt.Sprintf("operation %d of the multi", i+1)
-	m, err := r.object(raw, handle, "op path data flags version acl no_acl")
+	subject := fmt.Sprintf("operation %d of the multi", i+1)
+	m, err := r.object(raw, subject, "op path data flags version acl no_acl")
 	if err != nil {
 		return o, err
 	}
@@ -270,9 +272,9 @@ func (r *reader) readSubOp(i int, raw []byte) (SubOp, error) {
 	allowed, known := subOpFields[o.Op]
 	if !known {
 		return o, r.errorf(strings.Join(slices.Sorted(maps.Keys(subOpFields)), ", "),
-			"%s: unsupported op %q", handle, o.Op)
+			"%s: unsupported op %q", subject, o.Op)
 	}
-	if _, err := r.object(raw, handle+" ("+o.Op+")", allowed); err != nil {
+	if _, err := r.object(raw, subject+" ("+o.Op+")", allowed); err != nil {
 		return o, err
 	}
 	for _, f := range []struct {

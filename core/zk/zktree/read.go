@@ -1,3 +1,5 @@
+// This file parses ZooKeeper snapshots in the zktree text format.
+
 package zktree
 
 import (

@@ -1,3 +1,5 @@
+// This file tests reading, writing and loading ZooKeeper snapshots in the zktree format.
+
 package zktree
 
 import (

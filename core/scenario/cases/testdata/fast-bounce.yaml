@@ -1,5 +1,5 @@
 # A Kafka incident with its expected effects, replayed by incident_test.go.
-title: "A broker restarts so fast that the controller sees no missing child"
+title: "A broker restarts so fast that the controller never sees it missing"
 source: "KAFKA-1120, KAFKA-7235"
 theme: "broker epoch, watches"
 initial:

@@ -1,5 +1,5 @@
 # A Kafka incident with its expected effects, replayed by incident_test.go.
-title: "The reply of a committed write is lost and the client repeats the write"
+title: "The response to a committed write is lost and the client repeats the write"
 source: "KAFKA-1382, KAFKA-2729 (class of problem)"
 theme: "connection loss, conditional writes"
 initial:
@@ -23,7 +23,7 @@ setup: |
   until idle
 steps:
   - step: 1
-    do: "session of broker 1 expires; for each state znode the reply of the first controller write is lost after the write was applied (the client sees connection loss and repeats the request)"
+    do: "session of broker 1 expires; for each state znode the response to the first controller write is lost after the write was applied (the client sees connection loss and repeats the request)"
     script: |
       zk lose-reply 4 /brokers/topics/t/partitions/0/state
       zk lose-reply 4 /brokers/topics/t/partitions/1/state
@@ -44,7 +44,7 @@ steps:
         t-1 on 1: OfflineReplica
       note: "t-0 needed an election: the repeated write fails its version check, the controller reads the znode again and elects again, so two leader epochs are used. t-1 only needed an ISR change: on the second read there is nothing left to remove, so one epoch is used"
   - step: 2
-    do: "leader 2 proposes isr [2] for t-0 (AlterIsr, leader_epoch 2, version 2); the reply of the ZooKeeper write is lost in the same way"
+    do: "leader 2 proposes isr [2] for t-0 (AlterIsr, leader_epoch 2, version 2); the response to the ZooKeeper write is lost in the same way"
     script: |
       zk lose-reply 4 /brokers/topics/t/partitions/0/state
       alterisr 4 2 t-0 2 2 [2]

@@ -41,7 +41,7 @@ steps:
       znode_writes: []
       requests: []
       state_changes: {}
-      note: "t-0 is still OnlinePartition and both replicas still OnlineReplica in memory: the moves to NewPartition and NewReplica are illegal; then the move to OnlinePartition is treated as an election, which fails because there is no state znode. The topic has no leader and no partitions znode"
+      note: "t-0 is still OnlinePartition and both replicas still OnlineReplica in memory: the transitions to NewPartition and NewReplica are illegal; then the transition to OnlinePartition is treated as an election, which fails because there is no state znode. The topic has no leader and no partitions znode"
   - step: 3
     do: "session of broker 1 expires and broker 1 registers again (two separate events)"
     script: |

@@ -28,12 +28,12 @@ func SetDefaults(histories, steps int) {
 // source is a zktest.Source that draws from rapid.
 type source struct{ t *rapid.T }
 
-func (d source) IntN(n int) int {
+func (s source) IntN(n int) int {
 	values := make([]int, n)
 	for i := range values {
 		values[i] = i
 	}
-	return rapid.SampledFrom(values).Draw(d.t, "value")
+	return rapid.SampledFrom(values).Draw(s.t, "value")
 }
 
 // History draws a random history. See zktest.NewGenerator for realServer.
