@@ -1,6 +1,7 @@
 name: g05-shutdown-twice
 about: >-
-  Controlled shutdown is asked for in the name of a broker that goes on; twice; with a stale epoch; then it really stops.
+  ControlledShutdown is sent on behalf of a running broker, twice and then with a stale epoch,
+  before the broker really stops.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: g17-delete-two-with-dead
 about: >-
-  Two topics are deleted together with a third that lives on; one of them waits for a dead broker.
+  Two of three topics are deleted together; one deletion waits for a dead broker.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: g22-alterisr-bad
 about: >-
-  AlterIsr in the name of others: not a leader, old epoch, old version, a dead member, an unknown partition.
+  Invalid AlterIsr requests: from a non-leader, to a non-controller, with a wrong epoch or version,
+  and for an unknown partition.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: g23-bounce-reassigning
 about: >-
-  The target of a pending reassignment restarts before the controller looks.
+  A replica dies while a reassignment waits for its paused target; later, the target is bounced.
 brokers:
   - {id: 1}
   - {id: 2}

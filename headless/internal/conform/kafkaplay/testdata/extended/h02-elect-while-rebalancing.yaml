@@ -1,6 +1,6 @@
 name: h02-elect-while-rebalancing
 about: >-
-  Automatic rebalance and asked elections beside a waiting reassignment.
+  A manual leader election, a reassignment and broker restarts, with automatic rebalancing enabled.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: h06-controller-moves-in-deletion
 about: >-
-  The controller znode is deleted while a deletion waits for a paused broker; then that broker goes on.
+  /controller is deleted while a topic deletion waits for a paused broker, which then resumes.
 brokers:
   - {id: 1}
   - {id: 2}

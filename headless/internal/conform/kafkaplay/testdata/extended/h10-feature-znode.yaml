@@ -1,6 +1,6 @@
 name: h10-feature-znode
 about: >-
-  The feature znode is written by hand: other features, a bad body, deleted; brokers start beside it.
+  Brokers start after /feature is edited by hand: unknown features, malformed data, and deletion.
 brokers:
   - {id: 1}
   - {id: 2}

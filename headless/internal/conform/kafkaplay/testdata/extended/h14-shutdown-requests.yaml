@@ -1,6 +1,6 @@
 name: h14-shutdown-requests
 about: >-
-  Controlled shutdown is asked for two brokers that go on, and for one that is dead.
+  ControlledShutdown is sent on behalf of running brokers, including the controller, and a dead one.
 brokers:
   - {id: 1}
   - {id: 2}

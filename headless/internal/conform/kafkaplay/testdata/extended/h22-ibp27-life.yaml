@@ -1,6 +1,6 @@
 name: h22-ibp27-life
 about: >-
-  A life under protocol 2.7: AlterIsr, but no topic ids.
+  Common cluster operations at inter-broker protocol 2.7, which has AlterIsr but no topic IDs.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: h23-ibp22-life
 about: >-
-  A life under protocol 2.2: no partition states in StopReplica, broker epochs already.
+  Common cluster operations at inter-broker protocol 2.2, which has broker epochs but no partition
+  states in StopReplica.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: h24-ibp10-life
 about: >-
-  A life under protocol 1.0.
+  Common cluster operations at inter-broker protocol 1.0.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: k03-unclean-topic-config-failover
 about: >-
-  A topic is allowed an unclean election while it is offline and its controller goes at the same time.
+  Unclean leader election is enabled for an offline topic during a controller failover.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: k05-ids-downgraded-controller
 about: >-
-  Topics with ids under a controller whose protocol knows none: changed, created, deleted, and again under one that does.
+  Topics are changed, created and deleted after a downgrade to a protocol version without topic IDs;
+  then a controller that supports them takes over.
 brokers:
   - {id: 1}
   - {id: 2}

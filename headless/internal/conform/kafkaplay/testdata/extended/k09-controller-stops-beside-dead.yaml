@@ -1,6 +1,6 @@
 name: k09-controller-stops-beside-dead
 about: >-
-  The controller stops in order; it leads partitions whose other replica is dead.
+  The controller shuts down cleanly while it leads partitions whose other replica is dead.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: k12-unclean-default-and-overrides
 about: >-
-  The cluster default for unclean elections meets topics that forbid or allow it, before and after a controller change.
+  Topics override the cluster default for unclean leader election in both directions, before and
+  after a failover.
 brokers:
   - {id: 1}
   - {id: 2}

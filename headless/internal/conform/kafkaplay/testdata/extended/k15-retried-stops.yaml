@@ -1,6 +1,6 @@
 name: k15-retried-stops
 about: >-
-  A broker that leads stops while its controller is frozen, and again when it goes on.
+  A leader shuts down while its follower is paused; later, the follower shuts down too.
 brokers:
   - {id: 1}
   - {id: 2}

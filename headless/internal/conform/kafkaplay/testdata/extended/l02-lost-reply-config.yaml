@@ -1,6 +1,6 @@
 name: l02-lost-reply-config
 about: >-
-  The reply to a config write is lost; then a thread pool is asked to grow too much.
+  The response to a config write is lost; then a config change tries to grow a thread pool too much.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l05-logdir-follower
 about: >-
-  The log directory of a broker fails beside a topic that is deleted while a replica is dead.
+  A log directory fails when a topic is created; the topic is then deleted while its other replica
+  is dead.
 brokers:
   - {id: 1}
   - {id: 2, log_dirs: 2}

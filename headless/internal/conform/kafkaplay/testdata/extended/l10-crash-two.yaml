@@ -1,6 +1,6 @@
 name: l10-crash-two
 about: >-
-  Brokers crash one after the other and their sessions live on; a topic is created on one of them.
+  Brokers crash one after another without losing their sessions; a topic is created on one of them.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l23-configs-for-dead
 about: >-
-  Configs of every kind change while a broker is down; the dead one is asked itself.
+  Topic and broker configs change while a broker is down; defaults and quotas change after it
+  returns.
 brokers:
   - {id: 1}
   - {id: 2}
