@@ -1,5 +1,7 @@
 package main
 
+// These tests check what the production JavaScript bundle includes and omits.
+
 import (
 	"os"
 	"path/filepath"

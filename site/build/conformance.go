@@ -41,7 +41,7 @@ func (b *builder) readConformance(lang string) (conformance, error) {
 		return conformance{}, err
 	}
 	root := filepath.Join(b.site, "..")
-	kafka, err := readSuites(root, "kafka-unsteady", "kafka-basic", "kafka-extended")
+	kafka, err := readSuites(root, "kafka-divergent", "kafka-basic", "kafka-extended")
 	if err != nil {
 		return conformance{}, err
 	}

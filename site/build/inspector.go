@@ -24,7 +24,7 @@ type inspectorData struct {
 type invariantJSON struct {
 	Name     string `json:"name"`
 	Sentence string `json:"sentence"`
-	IdleOnly bool   `json:"settled"` // checked only when the simulation is idle
+	Settled  bool   `json:"settled"` // see sim.Invariant.Settled
 }
 
 // pseudocode summarizes one Kafka method.
@@ -118,7 +118,7 @@ func readInvariants(site, lang string) ([]invariantJSON, error) {
 			}
 		}
 		all = append(all,
-			invariantJSON{Name: invariant.Name, Sentence: sentence, IdleOnly: invariant.Settled})
+			invariantJSON{Name: invariant.Name, Sentence: sentence, Settled: invariant.Settled})
 	}
 	return all, nil
 }

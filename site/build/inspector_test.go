@@ -79,7 +79,7 @@ func TestInvariantsAreTranslated(t *testing.T) {
 		require.Len(t, list, len(sim.Invariants()))
 		for i, x := range list {
 			require.Equal(t, sim.Invariants()[i].Name, x.Name)
-			require.Equal(t, sim.Invariants()[i].Settled, x.IdleOnly)
+			require.Equal(t, sim.Invariants()[i].Settled, x.Settled)
 		}
 	}
 }

@@ -1,5 +1,7 @@
 package main
 
+// This file generates the third-party license notices.
+
 import (
 	"bytes"
 	_ "embed"
@@ -27,8 +29,9 @@ with.
 
 const apacheAttribution = `Controllerscope re-implements parts of Apache Kafka (https://kafka.apache.org/)
 and Apache ZooKeeper (https://zookeeper.apache.org/) in Go, and adapts their
-logic, messages and test cases. Both are copyright The Apache Software
-Foundation and are available under the Apache License, Version 2.0, below.
+logic, messages and test cases. Some of its tests restate Apache Kafka's tests.
+Both projects are copyright The Apache Software Foundation and are available
+under the Apache License, Version 2.0, below.
 
 This product includes software developed at
 The Apache Software Foundation (https://www.apache.org/).

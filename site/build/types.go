@@ -1,5 +1,7 @@
 package main
 
+// This file generates the front end's TypeScript types from the Go declarations.
+
 import (
 	"fmt"
 	"io"

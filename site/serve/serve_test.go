@@ -1,5 +1,7 @@
 package serve
 
+// These tests cover the site's HTTP server: headers, compression, redirects and port selection.
+
 import (
 	"net"
 	"net/http/httptest"

@@ -1,5 +1,8 @@
 package realkafka
 
+// This test runs Kafka's own producer and consumer against real brokers that use the ZooKeeper
+// emulator.
+
 import (
 	"context"
 	"encoding/json"

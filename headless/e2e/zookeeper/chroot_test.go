@@ -28,7 +28,6 @@ func TestChrootOwnership(t *testing.T) {
 		zk.Op{Kind: zk.Create, Path: "/session", Mode: zk.Ephemeral})
 	for chroot, content := range map[string]string{"/leaf": "6 bytes in the znode itself",
 		"/session": "an ephemeral znode"} {
-		require.ErrorIs(t, zkreal.Check(address(t, addr+chroot), nil), zkreal.ErrForeignChroot)
 		err := zkreal.Prepare(address(t, addr+chroot), nil)
 		require.ErrorIs(t, err, zkreal.ErrForeignChroot)
 		assert.Contains(t, err.Error(),

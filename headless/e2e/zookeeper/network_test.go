@@ -1,5 +1,7 @@
 package zookeeper
 
+// This file provides the helpers that disconnect ZooKeeper clients and expire their sessions.
+
 import (
 	"bytes"
 	"errors"

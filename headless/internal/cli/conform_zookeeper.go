@@ -153,13 +153,13 @@ func (c *zookeeperConformance) replay(file string) error {
 
 func (c *zookeeperConformance) printJSONReport(report zkplay.Report) error {
 	type failure struct {
-		Case   string `json:"case"`
-		Step   int    `json:"step"`
-		Op     string `json:"op"`
-		Field  string `json:"field"`
-		Want   any    `json:"want"`
-		Got    any    `json:"got"`
-		Broken string `json:"broken,omitempty"` // why the step could not be executed
+		Case        string `json:"case"`
+		Step        int    `json:"step"`
+		Op          string `json:"op"`
+		Field       string `json:"field"`
+		Want        any    `json:"want"`
+		Got         any    `json:"got"`
+		AbortReason string `json:"broken,omitempty"` // why the step could not be executed
 	}
 	failures := []failure{}
 	for _, f := range report.Failures {

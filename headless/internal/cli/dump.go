@@ -105,7 +105,8 @@ func describeUnreadable(path string) string {
 	return "cannot read " + path + " or list its children: denied by its ACL"
 }
 
-// incompleteMark matches the comment that a dump has for an unreadable subtree and captures its path.
+// incompleteMark matches the comment that a dump has for an unreadable subtree and captures its
+// path.
 var incompleteMark = regexp.MustCompile(`(?m)^# incomplete: ` + describeUnreadable(`(.+)`))
 
 func formatDumpText(tree zktree.Tree, problems []string) []byte {

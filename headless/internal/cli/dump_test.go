@@ -1,5 +1,7 @@
 package cli
 
+// These tests cover the output, redaction and errors of the dump command.
+
 import (
 	"net"
 	"os"
@@ -14,7 +16,7 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
-// secretTree is the input of the dump tests. It holds one secret of each kind; secretDump is the
+// secretTree holds one secret of each kind; secretDump is the
 // expected output.
 const secretTree = `zktree/1
 / version=0 creates=4 data=

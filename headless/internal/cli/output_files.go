@@ -1,5 +1,7 @@
 package cli
 
+// This file writes the files named by flags such as --record, -o and --csv.
+
 import (
 	"errors"
 	"fmt"

@@ -1,5 +1,7 @@
 package cli
 
+// This file finds "did you mean" suggestions for mistyped flags and lesson names.
+
 import (
 	"slices"
 	"strings"

@@ -1,5 +1,7 @@
 package cli
 
+// This file implements the version command.
+
 import (
 	"cmp"
 	"fmt"

@@ -179,7 +179,7 @@ func TestReplyEncoding(t *testing.T) {
 			}},
 		{"empty multi", header + " ffffffff 01 ffffffff", Request{Xid: 5, Code: OpMulti},
 			zk.Result{Results: []zk.Result{}, Zxid: 99}},
-		{"multi refused whole", "00000005 0000000000000063 fffffffb", multi,
+		{"multi with a top-level error", "00000005 0000000000000063 fffffffb", multi,
 			zk.Result{Err: zk.MarshallingError, Zxid: 99}},
 	} {
 		assert.Equal(t, fromHex(t, c.wire), AppendReply(nil, c.request, 99, c.result), c.name)

@@ -1,5 +1,7 @@
 package jute
 
+// This file encodes and decodes a ZooKeeper server's responses.
+
 import "controllerscope/core/zk"
 
 // AppendReply appends a ZooKeeper server's response to r. zxid is the server's latest transaction.

@@ -1,5 +1,7 @@
 package jute
 
+// This file encodes and decodes ZooKeeper client requests.
+
 import "controllerscope/core/zk"
 
 // OpCode identifies the type of a ZooKeeper request. It mirrors ZooDefs.OpCode.

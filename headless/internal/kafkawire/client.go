@@ -1,5 +1,7 @@
 package kafkawire
 
+// This file implements an asynchronous Kafka protocol client.
+
 import (
 	"encoding/binary"
 	"errors"

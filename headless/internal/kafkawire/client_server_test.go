@@ -1,5 +1,7 @@
 package kafkawire
 
+// These tests run the Kafka protocol client and server over loopback connections.
+
 import (
 	"bytes"
 	"encoding/binary"

@@ -1,5 +1,7 @@
 package kafkawire
 
+// This file dispatches each Kafka request and response to its encoder or decoder.
+
 import (
 	"fmt"
 

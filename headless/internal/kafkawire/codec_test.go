@@ -1,5 +1,7 @@
 package kafkawire
 
+// These tests cover the encoding and decoding of Kafka requests and responses.
+
 import (
 	"bytes"
 	"testing"
@@ -23,7 +25,7 @@ func state(leader kafka.BrokerID, epoch, version int32, isr ...kafka.BrokerID) k
 	return kafka.LeaderAndIsr{Leader: leader, LeaderEpoch: epoch, ISR: isr, ZkVersion: version}
 }
 
-// exchange is a sample request and response for the encoding and decoding tests.
+// exchange is a sample request and response.
 type exchange struct {
 	key      int16
 	request  request.Request

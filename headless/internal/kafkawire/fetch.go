@@ -1,5 +1,7 @@
 package kafkawire
 
+// This file encodes and decodes Fetch, which followers send to replicate a leader's log.
+
 import (
 	"encoding/binary"
 	"fmt"

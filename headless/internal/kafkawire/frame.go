@@ -1,5 +1,7 @@
 package kafkawire
 
+// This file handles the framing and headers of Kafka requests and responses.
+
 import (
 	"encoding/binary"
 	"errors"

@@ -1,5 +1,7 @@
 package kafkawire
 
+// This file implements a Kafka protocol server that decodes requests and passes them to a handler.
+
 import (
 	"errors"
 	"fmt"

@@ -1,5 +1,7 @@
 package live
 
+// This file starts, stops and kills a single broker that runs in real time.
+
 import (
 	"fmt"
 	"net"

@@ -1,5 +1,7 @@
 package live
 
+// This file starts and stops a group of real-time brokers that share one ZooKeeper.
+
 import (
 	"errors"
 	"fmt"
@@ -41,7 +43,7 @@ type Cluster struct {
 }
 
 // Start prepares ZooKeeper, binds the ports and starts the brokers. The error wraps
-// zkreal.ErrServer if ZooKeeper is unavailable, or ErrListen if a port is.
+// zkreal.ErrUnavailable if ZooKeeper is unreachable, or ErrListen if a port cannot be bound.
 func Start(c Config) (*Cluster, error) {
 	if err := server.CheckProps(c.Props); err != nil {
 		return nil, err
@@ -154,7 +156,7 @@ const (
 
 // Stop shuts down all brokers gracefully and waits for them. The controller goes last so that it
 // can serve the others' controlled shutdown requests. A broker that cannot finish is killed, and
-// the error then wraps zkreal.ErrServer.
+// the error then wraps zkreal.ErrUnavailable.
 func (c *Cluster) Stop() error {
 	last := c.Controller()
 	var all sync.WaitGroup

@@ -1,5 +1,7 @@
 package live
 
+// These tests run real-time clusters through startup, topic creation, failover and shutdown.
+
 import (
 	"bytes"
 	"maps"
@@ -23,7 +25,7 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
-// waitTimeout bounds every wait in the real-time cluster tests. Only a failing test reaches it.
+// waitTimeout bounds every wait. Only a failing test reaches it.
 const waitTimeout = 2 * time.Minute
 
 func eventually(t *testing.T, what string, condition func() bool) {

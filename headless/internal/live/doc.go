@@ -1,6 +1,6 @@
 // Package live runs brokers in real time. It is the counterpart of core/sim: it supplies the same
-// Kafka code with a clock and threads (env.Env), a network (request.Net, over package kafkawire)
-// and ZooKeeper sessions (over package zkreal). It contains no Kafka logic.
+// Kafka code with a clock and threads (env.Env), a network (request.Transport, over package
+// kafkawire) and ZooKeeper sessions (over package zkreal). It contains no Kafka logic.
 //
 // # Concurrency
 //

@@ -1,5 +1,7 @@
 package live
 
+// This file sends and receives a real-time broker's Kafka requests and traces them.
+
 import (
 	"net"
 	"strconv"
@@ -11,8 +13,8 @@ import (
 	"controllerscope/headless/internal/kafkawire"
 )
 
-// network implements request.Net with one TCP connection per request.Conn. It is guarded by the
-// process lock.
+// network implements request.Transport with one TCP connection per request.Conn. It is guarded by
+// the process lock.
 type network struct {
 	process       *Process
 	conns         map[request.Conn]*kafkawire.Client
@@ -23,8 +25,8 @@ func newNetwork(p *Process) *network {
 	return &network{process: p, conns: map[request.Conn]*kafkawire.Client{}}
 }
 
-// clientID returns the client ID for a connection, following Kafka's ControllerChannelManager,
-// AlterIsrManager, ReplicaFetcherBlockingSend and KafkaServer.controlledShutdown.
+// clientID returns the client ID for a connection. As in Kafka, it contains the sender's broker ID,
+// which senderOf extracts on the receiving side.
 func (n *network) clientID(c request.Conn) string {
 	switch c.Purpose {
 	case "alterisr":
@@ -35,7 +37,7 @@ func (n *network) clientID(c request.Conn) string {
 	return n.process.name
 }
 
-// Send implements request.Net.
+// Send implements request.Transport.
 func (n *network) Send(c request.Conn, id string, r request.Request, done func(request.Response, error)) {
 	client := n.conns[c]
 	if client == nil {
@@ -70,7 +72,8 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 	client.Send(n.correlationID, r, x.complete)
 }
 
-// Drop implements request.Net. Queued requests are still sent, but their responses are discarded.
+// Drop implements request.Transport. Queued requests are still sent, but their responses are
+// discarded.
 func (n *network) Drop(c request.Conn) {
 	if client := n.conns[c]; client != nil {
 		delete(n.conns, c)

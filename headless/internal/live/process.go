@@ -1,5 +1,7 @@
 package live
 
+// This file gives a real-time broker its threads, timers and tracing.
+
 import (
 	"crypto/rand"
 	"runtime"

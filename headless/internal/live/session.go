@@ -1,5 +1,7 @@
 package live
 
+// This file manages and traces a real-time broker's ZooKeeper sessions.
+
 import (
 	"cmp"
 	"maps"

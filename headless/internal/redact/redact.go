@@ -69,7 +69,7 @@ func configValue(key, value string) string {
 }
 
 // TraceEvent redacts a trace event. It must run before the event is recorded, so that the hashes in
-// the trace cover the redacted values. Package trace documents the paths.
+// the trace cover the redacted values. core/trace/view/state.go documents the paths.
 func TraceEvent(event env.TraceEvent) env.TraceEvent {
 	event.Args = record(event.Args)
 	event.Changes = slices.Clone(event.Changes)

@@ -1,5 +1,7 @@
 package zkreal
 
+// This file parses ZooKeeper connection strings.
+
 import (
 	"errors"
 	"fmt"

@@ -1,5 +1,7 @@
 package zkreal
 
+// This file claims a chroot on a real ZooKeeper, after checking that no other application uses it.
+
 import (
 	"fmt"
 	"slices"
@@ -198,17 +200,6 @@ func checkConcurrentWrite(path string, deleted zk.Result) error {
 		return nil
 	}
 	return fmt.Errorf("remove %s: another client is writing there; stop it and run clean again", path)
-}
-
-// Check performs the checks of Prepare without writing anything.
-func Check(a Address, dial Dialer) error {
-	cs, err := openChrootSession(dialerOrDefault(dial), a)
-	if err != nil {
-		return err
-	}
-	defer cs.close()
-	_, _, err = cs.inspect()
-	return err
 }
 
 // Prepare claims the chroot of a, creating it if necessary. The error wraps ErrForeignChroot if the

@@ -68,15 +68,15 @@ func dialOnce(w *tap) gozk.Dialer {
 // singleHost is a gozk.HostProvider for one server. Unlike the default, it does no DNS lookup.
 type singleHost struct {
 	server string
-	asked  bool
+	tried  bool
 }
 
 func (h *singleHost) Init(servers []string) error { h.server = servers[0]; return nil }
 func (h *singleHost) Len() int                    { return 1 }
 func (h *singleHost) Connected()                  {}
 func (h *singleHost) Next() (string, bool) {
-	again := h.asked
-	h.asked = true
+	again := h.tried
+	h.tried = true
 	return h.server, again
 }
 

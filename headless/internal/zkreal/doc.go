@@ -1,6 +1,6 @@
 // Package zkreal implements the interfaces of package zk on a real ZooKeeper server or ensemble.
 // [Store] backs a simulation, one request at a time. [Connector] opens sessions for brokers that
-// run in real time. [Snapshot] and [Clean] implement the dump and clean commands.
+// run in real time. [Snapshot] and [Clean] back the dump and clean commands.
 //
 // # Simulating on a real server
 //

@@ -12,7 +12,8 @@ import (
 // relative to the run root. request describes op in errors.
 //
 // If the connection is lost, a read is retried once. A write is not, because it may have been
-// applied. An oversized request is expected to lose the connection and leaves the session cut.
+// applied. An oversized request is expected to lose the connection and leaves the session
+// disconnected, as after Store.Cut.
 func (s *Store) execute(sess *session, op zk.Op, request string) (zk.Result, error) {
 	actual := s.serverOp(op)
 	for canRetry := true; ; canRetry = false {

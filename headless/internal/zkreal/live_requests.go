@@ -1,5 +1,7 @@
 package zkreal
 
+// This file sends the requests of a real-time ZooKeeper session.
+
 import (
 	"slices"
 	"sync"

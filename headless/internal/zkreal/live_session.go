@@ -1,5 +1,8 @@
 package zkreal
 
+// This file connects real-time ZooKeeper sessions and delivers their notifications and state
+// changes.
+
 import (
 	"net"
 	"sync"

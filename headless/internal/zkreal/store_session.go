@@ -1,5 +1,7 @@
 package zkreal
 
+// This file connects, disconnects and resumes the real ZooKeeper sessions of a simulation.
+
 import (
 	"cmp"
 	"fmt"

@@ -1,5 +1,7 @@
 package zkreal
 
+// This test covers how frames are recognized in the byte stream from a ZooKeeper server.
+
 import (
 	"testing"
 

@@ -1,5 +1,7 @@
 package zkreal
 
+// This file translates the emulator's zxids and session IDs to those of the real server.
+
 import (
 	"fmt"
 	"slices"

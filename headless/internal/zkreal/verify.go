@@ -1,5 +1,8 @@
 package zkreal
 
+// This file checks at the end of a run that the real server and the emulator (the mirror) hold the
+// same znodes.
+
 import (
 	"fmt"
 	"time"

@@ -1,5 +1,7 @@
 package zkserver
 
+// These tests cover ZooKeeper's four-letter admin commands.
+
 import (
 	"io"
 	"net"

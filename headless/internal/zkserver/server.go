@@ -22,7 +22,7 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
-// Options configures a Server. Zero values select ZooKeeper's defaults.
+// Options configures a Server. Zero values select the defaults below.
 type Options struct {
 	TickMS            int32 // tickTime; default 2000
 	MinSessionMS      int32 // minSessionTimeout; default 2 ticks

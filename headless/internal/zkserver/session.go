@@ -1,5 +1,7 @@
 package zkserver
 
+// This file opens, resumes and expires the sessions of the emulator's clients.
+
 import (
 	"bytes"
 	"crypto/sha256"

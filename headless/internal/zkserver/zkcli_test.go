@@ -1,5 +1,7 @@
 package zkserver
 
+// This test runs zkCli, ZooKeeper's Java shell, against the emulator and a real server.
+
 import (
 	"context"
 	"net"
@@ -15,8 +17,7 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// cliScript is the input for zkCli, ZooKeeper's own shell, which tests the server with the Java
-// client.
+// cliScript is the input for zkCli.
 const cliScript = `create /a hello
 create -s /a/s- x
 create -e /e y

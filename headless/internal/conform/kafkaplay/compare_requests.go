@@ -1,5 +1,7 @@
 package kafkaplay
 
+// This file compares the recorded and simulated requests between the controller and the brokers.
+
 import (
 	"fmt"
 	"maps"
@@ -275,9 +277,9 @@ var fieldsSince = map[string][]struct {
 }
 
 // addDefaultFields fills in the per-partition fields that the given version lacks.
-func addDefaultFields(shown object, version int) {
-	kind, _ := shown["kind"].(string)
-	list, _ := shown["partitions"].([]any)
+func addDefaultFields(fields object, version int) {
+	kind, _ := fields["kind"].(string)
+	list, _ := fields["partitions"].([]any)
 	partitions := make([]any, len(list))
 	for i, x := range list {
 		p, _ := x.(map[string]any)
@@ -290,15 +292,15 @@ func addDefaultFields(shown object, version int) {
 		partitions[i] = p
 	}
 	if list != nil {
-		shown["partitions"] = partitions
+		fields["partitions"] = partitions
 	}
 }
 
-func addZeroTopicIDs(shown object) {
-	if shown["kind"] == "LeaderAndIsr" {
-		shown["type"] = 0
+func addZeroTopicIDs(fields object) {
+	if fields["kind"] == "LeaderAndIsr" {
+		fields["type"] = 0
 	}
-	list, _ := shown["partitions"].([]any)
+	list, _ := fields["partitions"].([]any)
 	partitions := make([]any, len(list))
 	for i, x := range list {
 		p, _ := x.(map[string]any)
@@ -306,5 +308,5 @@ func addZeroTopicIDs(shown object) {
 		p["topicId"] = "id:none"
 		partitions[i] = p
 	}
-	shown["partitions"] = partitions
+	fields["partitions"] = partitions
 }

@@ -1,5 +1,7 @@
 package kafkaplay
 
+// This file compares the recorded ZooKeeper traffic of real brokers with the simulation's.
+
 import (
 	"fmt"
 	"slices"

@@ -87,7 +87,7 @@ func TestDivergentRecordings(t *testing.T) {
 		require.NoError(t, err)
 		rows = append(rows, fidelityRow(name, report))
 	}
-	checkPublished(t, "kafka-unsteady", rows, len(files))
+	checkPublished(t, "kafka-divergent", rows, len(files))
 }
 
 func TestEveryRecordingFolderIsPublished(t *testing.T) {

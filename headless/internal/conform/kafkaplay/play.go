@@ -89,8 +89,8 @@ func Play(rec *Recording, opts Options) (Report, error) {
 	return s.play()
 }
 
-// playTo replays the steps up to and including index last on a new simulation. h holds the hints by
-// index of the settled step.
+// playTo replays the steps up to and including index last on a new simulation. h holds the hints of
+// each group (see playGroup), keyed by the index of its last step.
 func playTo(rec *Recording, opts Options, h map[int]hints, last int) (Report, []progress, error) {
 	report := Report{Recording: rec.Name, Steps: []StepReport{}}
 	p, err := newPlayer(rec, opts)
@@ -197,7 +197,8 @@ func (p *player) exitedBrokers() (out []kafka.BrokerID) {
 	return out
 }
 
-// playGroup replays and compares the steps with indexes from through to. Only the last is settled.
+// playGroup replays and compares the steps with indexes from through to. They form a group: the
+// recorder waited for the cluster to become idle only after the last one.
 func (p *player) playGroup(from, to int) ([]StepReport, error) {
 	last := &p.recording.Steps[to]
 	p.endedEpochs = map[string]bool{}

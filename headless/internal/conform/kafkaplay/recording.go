@@ -41,8 +41,8 @@ type Broker struct {
 }
 
 // A Step is one scenario command and everything the cluster did until it became idle. If Settle is
-// false, the recorder did not wait: only Do and Result are set, and the effects are part of the
-// next settled step. If Quiet is false, the cluster never became idle.
+// false, the recorder did not wait: only Do and Result are meaningful, and the effects are part of
+// the next settled step. If Quiet is false, the cluster never became idle.
 type Step struct {
 	Do              string           `json:"do"`
 	Result          string           `json:"result"`

@@ -26,7 +26,7 @@ type StepReport struct {
 	Failures []Failure `json:"failures,omitempty"`
 	Sides    *Sides    `json:"-"` // set for a mismatching settled step if Options.Sides is true
 
-	// Inconclusive means that the search ran out of budget at or before this step, so a matching
+	// Inconclusive means that the search reached a limit at or before this step, so a matching
 	// schedule may still exist. Failures then describes the closest schedule found.
 	Inconclusive bool         `json:"inconclusive,omitempty"`
 	Skipped      map[Skip]int `json:"skipped,omitempty"`
@@ -52,7 +52,7 @@ func (r Report) Failed() (n int) {
 	return n
 }
 
-// Inconclusive counts the steps that still differed when the search ran out of budget.
+// Inconclusive counts the steps that still differed when the search reached a limit.
 func (r Report) Inconclusive() (n int) {
 	for _, s := range r.Steps {
 		if s.Inconclusive {

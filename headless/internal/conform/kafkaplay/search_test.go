@@ -1,5 +1,8 @@
 package kafkaplay
 
+// These tests cover the search for a schedule under which the simulation reproduces a recording of
+// real Kafka.
+
 import (
 	"maps"
 	"slices"

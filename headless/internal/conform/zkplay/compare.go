@@ -101,7 +101,8 @@ func (p *player) record(c *zktest.Case) (out playback, err error) {
 	return out, nil
 }
 
-// Random returns the random history for seed, followed by steps that read the final tree.
+// Random returns the random history (sequence of client operations) for seed, followed by steps
+// that read the final tree.
 func Random(seed uint64, steps int) zktest.Case {
 	source := zktest.Seed(seed)
 	return readBack(zktest.Random(&source, fmt.Sprintf("random-%d", seed), steps, true))
