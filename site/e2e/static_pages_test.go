@@ -16,7 +16,7 @@ func staticPages(t *testing.T) []string {
 	t.Helper()
 	var out []string
 	for path, text := range htmlPages(t) {
-		if strings.Contains(text, `class="plainpage`) && (!strings.HasSuffix(path, "/text/") ||
+		if strings.Contains(text, `class="static-page`) && (!strings.HasSuffix(path, "/text/") ||
 			strings.HasSuffix(path, "10-bounce/text/")) {
 			out = append(out, path)
 		}
