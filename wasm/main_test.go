@@ -49,12 +49,12 @@ func TestWASMMatchesNative(t *testing.T) {
 			{Method: "eval", Request: `{"at":0,"expr":"zk"}`},
 			loadCall(t, runs[0]),
 			{Method: "load", Request: `{"speed":1}`},
-			{Method: "choices", Request: `{"at":30}`},
-			{Method: "choices", Request: `{"at":30,"weather":"storm"}`},
-			{Method: "act", Request: `{"base":30,"line":"broker kill 0"}`},
-			{Method: "act", Request: `{"base":99999,"line":"until idle"}`},
-			{Method: "act", Request: `{"base":30,"line":"broker kil 0"}`},
-			{Method: "act", Request: `{"base":20,"line":"until idle"}`},
+			{Method: "actions", Request: `{"at":30}`},
+			{Method: "actions", Request: `{"at":30,"faultLevel":"heavy"}`},
+			{Method: "act", Request: `{"base":30,"command":"broker kill 0"}`},
+			{Method: "act", Request: `{"base":99999,"command":"until idle"}`},
+			{Method: "act", Request: `{"base":30,"command":"broker kil 0"}`},
+			{Method: "act", Request: `{"base":20,"command":"until idle"}`},
 			{Method: "eval", Request: `{"at":20,"expr":"zk[/controller_epoch].data"}`},
 			{Method: "eval", Request: `{"at":20,"expr":"watch[/controller]"}`},
 			{Method: "load", Request: `not JSON`},
@@ -93,7 +93,7 @@ func randomRuns(t *testing.T) []scenario.Inputs {
 // responses can be megabytes long.
 func compareCalls(t *testing.T, module string, calls []call) {
 	methods, digests := callModule(t, module, calls)
-	require.ElementsMatch(t, []string{"load", "act", "choices", "eval"}, methods)
+	require.ElementsMatch(t, []string{"load", "act", "actions", "eval"}, methods)
 	require.Len(t, digests, len(calls))
 
 	native := api.New()

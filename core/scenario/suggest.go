@@ -21,12 +21,12 @@ type Suggestion struct {
 type PendingAction struct {
 	ID          string         `json:"id"`
 	Kind        sim.ActionKind `json:"kind"`
-	Description string         `json:"what"`
+	Description string         `json:"description"`
 	Process     string         `json:"process,omitempty"` // process that runs the action
 	Due         int64          `json:"due"`               // virtual time in milliseconds
 	Droppable   bool           `json:"droppable"`
 	Line        string         `json:"line"` // command that runs the action now
-	Suggestions []Suggestion   `json:"ways"` // deliver, hold, delay, drop and duplicate
+	Suggestions []Suggestion   `json:"suggestions"` // deliver, hold, delay, drop and duplicate
 }
 
 // PendingActions returns the pending actions, earliest first.

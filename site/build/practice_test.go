@@ -38,12 +38,12 @@ func (engine engineClient) call(name string, request, response any) {
 
 type variantRun struct {
 	Trace   struct{ Steps []json.RawMessage }
-	Variant struct{ Values map[string]string } `json:"dealt"`
+	Variant struct{ Values map[string]string } `json:"variant"`
 }
 
 func (engine engineClient) load(q practiceQuestion, student, part string) (out variantRun) {
 	engine.t.Helper()
-	engine.call("load", map[string]string{"exercise": q.Exercise, "who": student, "class": "", "part": part}, &out)
+	engine.call("load", map[string]string{"exercise": q.Exercise, "student": student, "class": "", "part": part}, &out)
 	return out
 }
 

@@ -11,9 +11,9 @@ import (
 )
 
 const (
-	faultsOff   = ".palette [aria-label=Weather] button:nth-child(1)"
-	faultsLight = ".palette [aria-label=Weather] button:nth-child(2)"
-	faultsHeavy = ".palette [aria-label=Weather] button:nth-child(3)"
+	faultsOff   = ".palette [aria-label='Fault injection'] button:nth-child(1)"
+	faultsLight = ".palette [aria-label='Fault injection'] button:nth-child(2)"
+	faultsHeavy = ".palette [aria-label='Fault injection'] button:nth-child(3)"
 
 	// scheduledFaults counts the injector's timers, which are the only ones with this delay.
 	scheduledFaults = "e2e.pendingTimers(2000)"

@@ -5,7 +5,7 @@
 //
 //   - load runs a script, or a part of an exercise, and makes it the current run.
 //   - act branches from an event of the current run by executing a script command there.
-//   - choices lists the pending actions and the available commands at an event.
+//   - actions lists the pending actions and the available commands at an event.
 //   - eval evaluates an expression at an event, or grades a submission.
 //
 // An event index refers to the state just after that event, and -1 to the initial state. Invalid
@@ -55,7 +55,7 @@ func New() *API {
 var handlers = map[string]func(*API, string) (any, error){
 	"load":    jsonHandler((*API).load),
 	"act":     jsonHandler((*API).act),
-	"choices": jsonHandler((*API).choices),
+	"actions": jsonHandler((*API).actions),
 	"eval":    jsonHandler((*API).eval),
 }
 

@@ -22,16 +22,16 @@ const (
 
 // anyResponse combines the fields of the responses to all methods.
 type anyResponse struct {
-	Trace   json.RawMessage
-	Inputs  scenario.Inputs
-	From    int
-	Failure string
-	Choices []scenario.PendingAction
-	Verbs   []scenario.Suggestion
-	Value   any
-	Below   []string
-	Error   string
-	Panic   *panicReport
+	Trace          json.RawMessage
+	Inputs         scenario.Inputs
+	From           int
+	Failure        string
+	PendingActions []scenario.PendingAction
+	Commands       []scenario.Suggestion
+	Value          any
+	Children       []string
+	Error          string
+	Panic          *panicReport
 }
 
 func scriptRequest(script string) loadRequest {
@@ -76,10 +76,10 @@ func traceOf(t *testing.T, in scenario.Inputs) string {
 func TestInvalidRequests(t *testing.T) {
 	a := New()
 	for _, c := range []struct{ method, request, want string }{
-		{"act", `{"base":0,"line":"until idle"}`, "no run is loaded; load one first"},
-		{"choices", `{"at":0}`, "no run is loaded; load one first"},
+		{"act", `{"base":0,"command":"until idle"}`, "no run is loaded; load one first"},
+		{"actions", `{"at":0}`, "no run is loaded; load one first"},
 		{"eval", `{"at":0,"expr":"zk"}`, "no run is loaded; load one first"},
-		{"save", `{}`, "unknown method \"save\" (want one of [act choices eval load])"},
+		{"save", `{}`, "unknown method \"save\" (want one of [act actions eval load])"},
 		{"load", `{"setup":{},"script":"","seed":1}`, "invalid request: field setup: got object, want string"},
 		{"load", `{"script":"","sead":1}`, `unknown field "sead"`},
 		{"load", `{`, "invalid request: unexpected EOF"},
@@ -97,10 +97,10 @@ func TestInvalidRequests(t *testing.T) {
 	}
 	a, tr := loadScript(t, sampleScript)
 	for _, c := range []struct{ method, request, want string }{
-		{"act", `{"base":100000,"line":"until idle"}`, "no trace event 100000; the run has "},
-		{"act", `{"base":3,"line":"broker kil 1"}`, "kil"},
-		{"act", `{"base":3,"line":"broker kill 7"}`, "no broker 7; the cluster has [0 1 2]"},
-		{"choices", `{"at":-7}`, "no trace event -7; the run has "},
+		{"act", `{"base":100000,"command":"until idle"}`, "no trace event 100000; the run has "},
+		{"act", `{"base":3,"command":"broker kil 1"}`, "kil"},
+		{"act", `{"base":3,"command":"broker kill 7"}`, "no broker 7; the cluster has [0 1 2]"},
+		{"actions", `{"at":-7}`, "no trace event -7; the run has "},
 		{"eval", `{"at":100000,"expr":"zk"}`, "no trace event 100000; the run has "},
 		{"eval", `{"at":0,"expr":"zk["}`, "expected"},
 	} {

@@ -79,7 +79,7 @@ func optionOrders(ex *exercise.Exercise, v exercise.Variant) map[string][]string
 }
 
 // grade adds the identifying fields to a student's work and scores the resulting submission. It
-// goes through exercise.Read so that it applies the same checks as "controllerscope grade".
+// uses exercise.ParseSubmission so that it applies the same checks as "controllerscope grade".
 func (a *API) grade(request exerciseRequest, work string) (any, error) {
 	ex, v, err := request.resolve()
 	if err != nil {

@@ -23,7 +23,7 @@ func TestLoadAndGradeExercise(t *testing.T) {
 	require.NoError(t, err)
 	a := New()
 	request := func(more map[string]any) string {
-		fields := map[string]any{"exercise": string(text), "who": "ada", "class": "c"}
+		fields := map[string]any{"exercise": string(text), "student": "ada", "class": "c"}
 		maps.Copy(fields, more)
 		out, err := json.Marshal(fields)
 		require.NoError(t, err)
@@ -31,15 +31,15 @@ func TestLoadAndGradeExercise(t *testing.T) {
 	}
 	var loaded struct {
 		Variant struct {
-			Seed       string `json:"variant"`
-			Values     map[string]string
-			Operations int
-			Verbs      []string
-		} `json:"dealt"`
+			Seed            string `json:"seed"`
+			Values          map[string]string
+			MaxCommands     int
+			AllowedCommands []string
+		} `json:"variant"`
 	}
 	unmarshal(t, a.Call("load", request(map[string]any{"part": "drive"})), &loaded)
 	require.Equal(t, exercise.FormatSeed(exercise.Seed("c", "ada", "E10")), loaded.Variant.Seed)
-	require.Equal(t, 5, loaded.Variant.Operations)
+	require.Equal(t, 5, loaded.Variant.MaxCommands)
 	b := loaded.Variant.Values["b"]
 	require.Contains(t, []string{"1", "2"}, b)
 	const solution = "hold 0\nbroker kill {b}\nbroker start {b}\nuntil broker[{b}].state = 3\nrelease 0\n"
@@ -48,12 +48,12 @@ func TestLoadAndGradeExercise(t *testing.T) {
 	require.NoError(t, err)
 	var graded struct {
 		Report struct {
-			Points, Of int
-			Results    []struct{ Points int }
+			Points, MaxPoints int
+			Results           []struct{ Points int }
 		}
 		File, Line string
 	}
-	unmarshal(t, a.Call("eval", request(map[string]any{"handin": string(work), "part": "drive"})), &graded)
+	unmarshal(t, a.Call("eval", request(map[string]any{"submission": string(work), "part": "drive"})), &graded)
 	require.Equal(t, 6, graded.Report.Points)
 	require.Len(t, graded.Report.Results, 3)
 	submission, err := exercise.ParseSubmission([]byte(graded.Line))
@@ -64,6 +64,6 @@ func TestLoadAndGradeExercise(t *testing.T) {
 	require.Equal(t, 6, report.Points)
 	require.Empty(t, report.Notes)
 	require.Contains(t, a.Call("load", request(map[string]any{"part": "none"})), `exercise E10 has no part`)
-	require.Contains(t, a.Call("eval", request(map[string]any{"handin": "[]"})),
+	require.Contains(t, a.Call("eval", request(map[string]any{"submission": "[]"})),
 		"invalid submission: got array, want object")
 }

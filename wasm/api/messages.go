@@ -20,7 +20,7 @@ type loadRequest struct {
 // actRequest executes Command after event Base. The resulting branch becomes the current run.
 type actRequest struct {
 	Base    int    `json:"base"`
-	Command string `json:"line"`
+	Command string `json:"command"`
 	// Tail omits the initial state and the events up to and including Base.
 	Tail bool `json:"tail"`
 }
@@ -34,44 +34,44 @@ type runResponse struct {
 	Failure string `json:"failure,omitempty"`
 	// CommandEvent is the index of the first event of the command passed to act.
 	CommandEvent *int     `json:"from,omitempty"`
-	Variant      *variant `json:"dealt,omitempty"`
+	Variant      *variant `json:"variant,omitempty"`
 }
 
-// choicesRequest asks what can be done after event At. The other fields request optional results.
-type choicesRequest struct {
+// actionsRequest asks what can be done after event At. The other fields request optional results.
+type actionsRequest struct {
 	At int `json:"at"`
 	// Prefix is a partial command to complete.
-	Prefix *string `json:"line"`
+	Prefix *string `json:"prefix"`
 	// Syntax requests the syntax of every script command.
-	Syntax bool `json:"forms"`
-	// FaultLevel requests a random fault: "breezy" for light fault injection, "storm" for heavy.
-	FaultLevel string `json:"weather"`
+	Syntax bool `json:"syntax"`
+	// FaultLevel requests a random fault: "light" or "heavy" (see fuzz.RandomFault).
+	FaultLevel string `json:"faultLevel"`
 }
 
-type choicesResponse struct {
-	PendingActions   []scenario.PendingAction `json:"choices"`
-	Commands         []scenario.Suggestion    `json:"verbs"`
-	ActiveController string                   `json:"office"`
-	Completions      []string                 `json:"complete,omitzero"`
-	Syntax           []commandSyntax          `json:"forms,omitzero"`
-	Fault            *string                  `json:"gust,omitempty"` // a script command
+type actionsResponse struct {
+	PendingActions   []scenario.PendingAction `json:"pendingActions"`
+	Commands         []scenario.Suggestion    `json:"commands"`
+	ActiveController string                   `json:"activeController"`
+	Completions      []string                 `json:"completions,omitzero"`
+	Syntax           []commandSyntax          `json:"syntax,omitzero"`
+	Fault            *string                  `json:"fault,omitempty"` // a script command
 }
 
 // commandSyntax describes a script command for the command palette.
 type commandSyntax struct {
-	Name       string      `json:"words"`
+	Name       string      `json:"name"`
 	Usage      string      `json:"usage"`
-	Summary    string      `json:"about"`
+	Summary    string      `json:"summary"`
 	Dotted     bool        `json:"dotted"` // the first argument follows a dot, as in guard.NAME
-	Parameters []parameter `json:"slots"`
+	Parameters []parameter `json:"parameters"`
 }
 
 type parameter struct {
 	Name        string   `json:"name"`
-	Prefix      string   `json:"lead"` // text that precedes the value
+	Keyword     string   `json:"keyword"` // text that precedes the value
 	Optional    bool     `json:"optional"`
-	Repeated    bool     `json:"many"`
-	Suggestions []string `json:"values"`
+	Repeated    bool     `json:"repeated"`
+	Suggestions []string `json:"suggestions"`
 }
 
 // evalRequest evaluates Expression after event At or, if Exercise is set, grades Submission.
@@ -79,7 +79,7 @@ type evalRequest struct {
 	At         int    `json:"at"`
 	Expression string `json:"expr"`
 	// Submission is a JSON object with the fields "ops", "answers" and "hashes".
-	Submission string `json:"handin"`
+	Submission string `json:"submission"`
 	exerciseRequest
 }
 
@@ -89,23 +89,23 @@ type valueResponse struct {
 
 // subtreeResponse is the response to eval when the expression names an inner node of the document.
 type subtreeResponse struct {
-	Children []string `json:"below"`
+	Children []string `json:"children"`
 }
 
 // exerciseRequest identifies a student's variant of an exercise.
 type exerciseRequest struct {
 	Exercise string `json:"exercise"` // JSON encoding of an exercise.Exercise
-	Student  string `json:"who"`
+	Student  string `json:"student"`
 	Class    string `json:"class"`
 	Part     string `json:"part"` // when grading, empty means all parts
 }
 
 // variant describes the student's variant of the part that was loaded.
 type variant struct {
-	Seed            string            `json:"variant"`
+	Seed            string            `json:"seed"`
 	Values          map[string]string `json:"values"` // by placeholder name
-	MaxCommands     int               `json:"operations"`
-	AllowedCommands []string          `json:"verbs"` // empty means all
+	MaxCommands     int               `json:"maxCommands"`
+	AllowedCommands []string          `json:"allowedCommands"` // empty means all
 	// OptionOrders holds the option IDs in display order, by "PART.CRITERION".
 	OptionOrders map[string][]string `json:"options"`
 }
@@ -119,7 +119,7 @@ type gradeResponse struct {
 // scoreReport is an exercise.Report without the correct answers.
 type scoreReport struct {
 	Points    int              `json:"points"`
-	MaxPoints int              `json:"of"`
+	MaxPoints int              `json:"maxPoints"`
 	Results   []criterionScore `json:"results"`
 	Notes     []gradingNote    `json:"notes"`
 }
@@ -128,7 +128,7 @@ type criterionScore struct {
 	Part      string `json:"part"`
 	Criterion string `json:"criterion"`
 	Points    int    `json:"points"`
-	MaxPoints int    `json:"of"`
+	MaxPoints int    `json:"maxPoints"`
 	Event     int    `json:"step"`
 }
 

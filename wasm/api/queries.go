@@ -10,14 +10,14 @@ import (
 )
 
 // This file implements the read-only API methods: listing what the user can do at a trace event
-// ("choices") and evaluating an expression there ("eval").
+// ("actions") and evaluating an expression there ("eval").
 
-func (a *API) choices(request choicesRequest) (any, error) {
+func (a *API) actions(request actionsRequest) (any, error) {
 	run, err := a.runAt(request.At)
 	if err != nil {
 		return nil, err
 	}
-	response := choicesResponse{
+	response := actionsResponse{
 		PendingActions:   orEmpty(run.PendingActions()),
 		Commands:         orEmpty(run.Suggestions()),
 		ActiveController: run.ActiveController(),
@@ -38,13 +38,13 @@ func describeCommands(run *scenario.Run) []commandSyntax {
 	commands := []commandSyntax{}
 	for _, form := range run.CommandForms() {
 		parameters := []parameter{}
-		for _, slot := range form.Params {
+		for _, param := range form.Params {
 			parameters = append(parameters, parameter{
-				Name:        slot.Name,
-				Prefix:      slot.Keyword,
-				Optional:    slot.Optional,
-				Repeated:    slot.Variadic,
-				Suggestions: orEmpty(slot.Values),
+				Name:        param.Name,
+				Keyword:     param.Keyword,
+				Optional:    param.Optional,
+				Repeated:    param.Variadic,
+				Suggestions: orEmpty(param.Values),
 			})
 		}
 		commands = append(commands, commandSyntax{

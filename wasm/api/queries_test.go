@@ -11,74 +11,74 @@ import (
 
 // These tests cover listing pending actions and commands, and evaluating expressions.
 
-// TestChoicesThenAct checks that act can continue the run that choices replayed.
-func TestChoicesThenAct(t *testing.T) {
+// TestActContinuesReplayedRun checks that act can continue the run that "actions" replayed.
+func TestActContinuesReplayedRun(t *testing.T) {
 	a, tr := loadScript(t, sampleScript)
 	at := len(tr.Events) / 3
-	c := call(t, a, "choices", choicesRequest{At: at})
-	require.NotEmpty(t, c.Choices)
-	require.Equal(t, "deliver "+c.Choices[0].ID, c.Choices[0].Line)
-	require.Contains(t, c.Verbs, scenario.Suggestion{Line: "broker kill 0", Legal: true})
-	require.Contains(t, c.Verbs, scenario.Suggestion{
+	c := call(t, a, "actions", actionsRequest{At: at})
+	require.NotEmpty(t, c.PendingActions)
+	require.Equal(t, "deliver "+c.PendingActions[0].ID, c.PendingActions[0].Line)
+	require.Contains(t, c.Commands, scenario.Suggestion{Line: "broker kill 0", Legal: true})
+	require.Contains(t, c.Commands, scenario.Suggestion{
 		Line:   "broker start 0",
 		Reason: "broker 0 is already running; stop or kill it first",
 	})
 	refused := call(t, a, "act", actRequest{Base: at, Command: "broker start 0"})
 	require.Contains(t, refused.Error, "broker 0 is already running")
-	act := call(t, a, "act", actRequest{Base: at, Command: c.Choices[0].Line})
+	act := call(t, a, "act", actRequest{Base: at, Command: c.PendingActions[0].Line})
 	require.Equal(t, traceOf(t, act.Inputs), string(act.Trace))
 }
 
 func TestRandomFaultIsExecutable(t *testing.T) {
 	a, tr := loadScript(t, sampleScript)
 	last := len(tr.Events) - 1
-	for _, level := range []string{"breezy", "storm"} {
+	for _, level := range []string{"light", "heavy"} {
 		var out struct {
-			Fault string `json:"gust"`
+			Fault string `json:"fault"`
 		}
-		unmarshal(t, a.Call("choices", `{"at":`+strconv.Itoa(last)+`,"weather":"`+level+`"}`), &out)
+		unmarshal(t, a.Call("actions", `{"at":`+strconv.Itoa(last)+`,"faultLevel":"`+level+`"}`), &out)
 		require.NotEmpty(t, out.Fault)
 		require.Empty(t, call(t, a, "act", actRequest{Base: last, Command: out.Fault}).Error)
 		call(t, a, "load", scriptRequest(sampleScript))
 	}
-	require.NotContains(t, a.Call("choices", `{"at":3}`), `"gust"`)
+	require.NotContains(t, a.Call("actions", `{"at":3}`), `"fault"`)
 }
 
-func TestChoicesListsActionsCompletionsAndSyntax(t *testing.T) {
+func TestActionsListsPendingActionsCompletionsAndSyntax(t *testing.T) {
 	a, tr := loadScript(t, sampleScript+"broker start 2\n")
 	var r struct {
-		Choices []struct {
-			Kind string
-			Ways []scenario.Suggestion
+		PendingActions []struct {
+			Kind        string
+			Suggestions []scenario.Suggestion
 		}
-		Controller string `json:"office"`
-		Complete   []string
-		Forms      []struct {
-			Words string
-			Slots []struct {
-				Name   string
-				Values []string
+		Controller  string `json:"activeController"`
+		Completions []string
+		Syntax      []struct {
+			Name       string
+			Parameters []struct {
+				Name        string
+				Suggestions []string
 			}
 		}
 	}
 	at := strconv.Itoa(len(tr.Events) - 1)
-	unmarshal(t, a.Call("choices", `{"at":`+at+`,"line":"broker kill ","forms":true}`), &r)
+	unmarshal(t, a.Call("actions", `{"at":`+at+`,"prefix":"broker kill ","syntax":true}`), &r)
 	require.Equal(t, "0", r.Controller)
-	require.Equal(t, []string{"0", "1", "2"}, r.Complete)
-	require.Len(t, r.Forms, len(scenario.Commands()))
-	require.Equal(t, "broker start", r.Forms[1].Words)
-	require.Equal(t, []string{"0", "1", "2"}, r.Forms[1].Slots[0].Values)
-	require.NotEmpty(t, r.Choices)
-	for _, c := range r.Choices {
-		require.Len(t, c.Ways, 5)
-		require.True(t, c.Ways[0].Legal)
-		require.Equal(t, c.Kind == "control", c.Ways[4].Legal)
-		require.Equal(t, c.Ways[4].Legal, c.Ways[4].Reason == "")
+	require.Equal(t, []string{"0", "1", "2"}, r.Completions)
+	require.Len(t, r.Syntax, len(scenario.Commands()))
+	require.Equal(t, "broker start", r.Syntax[1].Name)
+	require.Equal(t, []string{"0", "1", "2"}, r.Syntax[1].Parameters[0].Suggestions)
+	require.NotEmpty(t, r.PendingActions)
+	for _, c := range r.PendingActions {
+		require.Len(t, c.Suggestions, 5)
+		require.True(t, c.Suggestions[0].Legal)
+		require.Equal(t, c.Kind == "control", c.Suggestions[4].Legal)
+		require.Equal(t, c.Suggestions[4].Legal, c.Suggestions[4].Reason == "")
 	}
-	unmarshal(t, a.Call("choices", `{"at":`+at+`,"line":"topic delete "}`), &r)
-	require.Contains(t, r.Complete, "orders")
-	unmarshal(t, a.Call("choices", `{"at":`+at+`,"line":"reassign orders-"}`), &r)
-	require.Equal(t, []string{"orders-0", "orders-1"}, r.Complete)
+	unmarshal(t, a.Call("actions", `{"at":`+at+`,"prefix":"topic delete "}`), &r)
+	require.Contains(t, r.Completions, "orders")
+	unmarshal(t, a.Call("actions", `{"at":`+at+`,"prefix":"reassign orders-"}`), &r)
+	require.Equal(t, []string{"orders-0", "orders-1"}, r.Completions)
 }
 
 func TestEval(t *testing.T) {
@@ -88,7 +88,7 @@ func TestEval(t *testing.T) {
 		return call(t, a, "eval", evalRequest{At: at, Expression: expression})
 	}
 	require.Equal(t, "1", eval(last, "zk[/controller_epoch].data").Value)
-	require.Equal(t, []string{"0", "1"}, eval(last, "ctx[0].liveBrokerEpochs").Below)
+	require.Equal(t, []string{"0", "1"}, eval(last, "ctx[0].liveBrokerEpochs").Children)
 	require.Equal(t, true, eval(last, "broker[2].up = false").Value)
 	require.Equal(t, false, eval(-1, "broker[2].up = false").Value)
 	require.Nil(t, eval(last, "zk[/nothing]").Value)

@@ -39,7 +39,7 @@ func TestBranchesMatchFreshRuns(t *testing.T) {
 func TestTailOmitsKnownEvents(t *testing.T) {
 	a, tr := loadScript(t, sampleScript)
 	base := len(tr.Events) / 2
-	request := map[string]any{"base": base, "line": "broker kill 1", "tail": true}
+	request := map[string]any{"base": base, "command": "broker kill 1", "tail": true}
 	tail := call(t, a, "act", request)
 	head, events, found := strings.Cut(string(tail.Trace), `"steps":[`)
 	require.True(t, found)

@@ -24,8 +24,8 @@ var (
 const maxFaultAttempts = 99
 
 // RandomFault returns a fault or recovery command that is legal in the current state of r, or ""
-// if it finds none. The level "breezy" allows only mild faults; any other level adds the severe
-// ones. The choice is seeded by the run's seed and event count.
+// if it finds none. The level "light" allows only mild faults; any other level ("heavy") adds the
+// severe ones. The choice is seeded by the run's seed and event count.
 func RandomFault(r *scenario.Run, level string) string {
 	candidates := r.Suggestions()
 	for _, action := range r.PendingActions() {
@@ -33,7 +33,7 @@ func RandomFault(r *scenario.Run, level string) string {
 		candidates = append(candidates, action.Suggestions[2:]...)
 	}
 	commands := mildFaults
-	if level != "breezy" {
+	if level != "light" {
 		commands = slices.Concat(mildFaults, severeFaults)
 	}
 

@@ -37,9 +37,9 @@ func TestRandomFaultLevels(t *testing.T) {
 		"zk delete /controller"}
 	seen := map[string]int{}
 	for seed := uint64(1); seed <= sample(4, 20); seed++ {
-		mild, severe := injectFaults(t, "breezy", seed, 24), injectFaults(t, "storm", seed, 24)
+		mild, severe := injectFaults(t, "light", seed, 24), injectFaults(t, "heavy", seed, 24)
 		require.NotEqual(t, mild, severe)
-		require.Equal(t, severe, injectFaults(t, "storm", seed, 24))
+		require.Equal(t, severe, injectFaults(t, "heavy", seed, 24))
 		for _, command := range severeCommands {
 			require.False(t, strings.Contains("\n"+strings.Join(mild, "\n"), "\n"+command), "%v", mild)
 			seen[command] += strings.Count("\n"+strings.Join(severe, "\n"), "\n"+command)
@@ -48,9 +48,9 @@ func TestRandomFaultLevels(t *testing.T) {
 	for _, command := range severeCommands {
 		require.NotZero(t, seen[command], "%s: %v", command, seen)
 	}
-	require.NotEqual(t, injectFaults(t, "storm", 1, 24), injectFaults(t, "storm", 2, 24))
+	require.NotEqual(t, injectFaults(t, "heavy", 1, 24), injectFaults(t, "heavy", 2, 24))
 }
 
 func TestRandomFaultWithoutCluster(t *testing.T) {
-	require.Empty(t, fuzz.RandomFault(start(t, scenario.Inputs{Seed: 1}), "storm"))
+	require.Empty(t, fuzz.RandomFault(start(t, scenario.Inputs{Seed: 1}), "heavy"))
 }

@@ -25,14 +25,14 @@ export interface RunResult {
 export interface PendingAction {
   id: string;
   kind: string;
-  what: string;
+  description: string;
   process?: string;
   /** The virtual time in milliseconds at which the action is scheduled. */
   due: number;
   droppable: boolean;
   line: string;
   /** The commands that deliver, hold, delay, drop or duplicate the action. */
-  ways: CommandOption[];
+  suggestions: CommandOption[];
 }
 
 /** A suggested script command. `reason` explains why it is not legal. */
@@ -44,27 +44,36 @@ export interface CommandOption {
 
 /** The syntax of a script command, with suggested values for each argument. */
 export interface CommandSyntax {
-  words: string;
+  name: string;
   usage: string;
-  about: string;
+  summary: string;
   /** Whether the first argument is attached with a dot, as in "guard.broker-epoch". */
   dotted: boolean;
-  slots: { name: string; lead: string; optional: boolean; many: boolean; values: string[] }[];
+  parameters: CommandParameter[];
+}
+
+export interface CommandParameter {
+  name: string;
+  /** Text that precedes the value, or an empty string. */
+  keyword: string;
+  optional: boolean;
+  repeated: boolean;
+  suggestions: string[];
 }
 
 /**
  * The actions and commands available at one point of a run. Optional fields are sent on request.
  */
 export interface AvailableActions {
-  choices: PendingAction[];
+  pendingActions: PendingAction[];
   /** Suggested script commands. */
-  verbs: CommandOption[];
+  commands: CommandOption[];
   /** The ID of the active controller, or an empty string. */
-  office: string;
+  activeController: string;
   /** A randomly chosen fault, as a script command. */
-  gust?: string;
-  complete?: string[];
-  forms?: CommandSyntax[];
+  fault?: string;
+  completions?: string[];
+  syntax?: CommandSyntax[];
 }
 
 /** A Go panic, with the inputs that reproduce it. */
@@ -154,7 +163,7 @@ function send(op: string, args: unknown): Promise<string> {
 }
 
 /** Calls the simulator. Errors and panics in the response are thrown. */
-async function call<T>(op: 'load' | 'act' | 'choices' | 'eval', args: unknown): Promise<T> {
+async function call<T>(op: 'load' | 'act' | 'actions' | 'eval', args: unknown): Promise<T> {
   const result = JSON.parse(await send(op, args)) as T & { error?: string; panic?: Panic };
   if (result.panic) {
     status.value = { phase: 'panic', panic: result.panic };
@@ -187,30 +196,30 @@ export function openRun(run: Inputs): Promise<Omit<RunResult, 'from'>> {
 /** Identifies a student's variant of an exercise. `exercise` is the definition as JSON. */
 export interface VariantRequest {
   exercise: string;
-  who: string;
+  student: string;
   class: string;
   part?: string;
 }
 
 /** The generated values of an exercise part, with its command budget and allowed commands. */
 export interface Variant {
-  variant: string;
+  seed: string;
   values: Record<string, string>;
-  operations: number;
-  verbs: string[];
+  maxCommands: number;
+  allowedCommands: string[];
   /** Option IDs in display order, by PART.CRITERION. */
   options: Record<string, string[]>;
 }
 
 export interface OpenedPart extends Omit<RunResult, 'from'> {
-  dealt: Variant;
+  variant: Variant;
 }
 
 export interface GradeResult {
   report: {
     points: number;
-    of: number;
-    results: { part: string; criterion: string; points: number; of: number; step: number }[];
+    maxPoints: number;
+    results: { part: string; criterion: string; points: number; maxPoints: number; step: number }[];
     notes: { part: string; key: string; text: string }[];
   };
   file: string;
@@ -218,18 +227,18 @@ export interface GradeResult {
 }
 
 /** Generates a part of an exercise and makes it the current run. */
-export function openPart(student: VariantRequest): Promise<OpenedPart> {
+export function openPart(request: VariantRequest): Promise<OpenedPart> {
   return exclusive(async () => {
     loaded = undefined;
-    const result = await call<OpenedPart>('load', student);
+    const result = await call<OpenedPart>('load', request);
     loaded = result.inputs;
     return result;
   });
 }
 
 /** Grades a submission by replaying it. */
-export async function grade(student: VariantRequest, submission: unknown): Promise<GradeResult> {
-  return call<GradeResult>('eval', { ...student, handin: JSON.stringify(submission) });
+export async function grade(request: VariantRequest, submission: unknown): Promise<GradeResult> {
+  return call<GradeResult>('eval', { ...request, submission: JSON.stringify(submission) });
 }
 
 /** Makes `run` the current run, without transferring its trace. */
@@ -249,10 +258,10 @@ async function ensureLoaded(run: Inputs): Promise<void> {
 /**
  * Runs a command after event `base`. The result holds only the new events; see Recording.branch.
  */
-export function execute(run: Inputs, base: number, line: string): Promise<RunResult> {
+export function execute(run: Inputs, base: number, command: string): Promise<RunResult> {
   return exclusive(async () => {
     await ensureLoaded(run);
-    const result = await call<RunResult>('act', { base, line, tail: true });
+    const result = await call<RunResult>('act', { base, command, tail: true });
     loaded = result.inputs;
     return result;
   });
@@ -269,10 +278,10 @@ export function evaluate(at: number, expr: string): Promise<unknown> {
 export function availableActions(
   run: Inputs,
   eventIndex: number,
-  options: { line?: string; forms?: boolean; weather?: string } = {},
+  options: { prefix?: string; syntax?: boolean; faultLevel?: string } = {},
 ): Promise<AvailableActions> {
   return exclusive(async () => {
     await ensureLoaded(run);
-    return call<AvailableActions>('choices', { at: eventIndex, ...options });
+    return call<AvailableActions>('actions', { at: eventIndex, ...options });
   });
 }

@@ -1,6 +1,6 @@
-// The web worker that hosts the simulator. It answers {id, op, args} with {id, json} or {id,
-// error}. The Go program exports one function per op on the global `controllerscope` object; each
-// takes and returns a JSON string.
+// The web worker that hosts the simulator. A request is {id, op, args}, and its response is
+// {id, json} or {id, error}. The Go program exports one function per op on the global
+// `controllerscope` object; each takes and returns a JSON string.
 
 import 'wasm_exec';
 

@@ -14,8 +14,8 @@ import { isPhone } from '../state/viewport.ts';
 export function shownController(scene: Scene): string | undefined {
   const pick = selectedController.value;
   if (pick !== undefined && scene.state.ctl?.[pick] !== undefined) return pick;
-  const lead = scene.state.view?.lead;
-  if (lead !== undefined) return lead;
+  const primary = scene.state.view?.lead;
+  if (primary !== undefined) return primary;
   const acting = scene.recording.findLast(
     scene.at,
     scene.at - 200,
@@ -34,8 +34,8 @@ export function rivalControllers(scene: Scene): readonly [string, string] | unde
     return undefined;
   }
   const first = shownController(scene);
-  const lead = first !== undefined && controllers.includes(first) ? first : controllers[0]!;
-  return [lead, controllers.find((broker) => broker !== lead)!];
+  const primary = first !== undefined && controllers.includes(first) ? first : controllers[0]!;
+  return [primary, controllers.find((broker) => broker !== primary)!];
 }
 
 /** Returns the process that owns a thread, such as "0" for "0.controller". */

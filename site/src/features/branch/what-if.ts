@@ -28,9 +28,9 @@ async function loadActions(scene: Scene): Promise<void> {
   }
   // Keep the previous buttons, disabled, until the response arrives.
   const before: engine.AvailableActions = actionsAtCursor.value?.next ?? {
-    choices: [],
-    verbs: [],
-    office: '',
+    pendingActions: [],
+    commands: [],
+    activeController: '',
   };
   actionsAtCursor.value = { recording: scene.recording, at: scene.at, next: before };
   try {
@@ -60,7 +60,7 @@ export function whatIfPanel(scene: Scene): TemplateResult {
   if (status.phase === 'panic') return html`${head}${panicCard(status.panic)}`;
   if (status.phase !== 'ready') return html`${head}${loadingStatus(t('engine.loading'))}`;
   queueMicrotask(() => void loadActions(scene));
-  const next = actionsAtCursor.value?.next ?? { choices: [], verbs: [] };
+  const next = actionsAtCursor.value?.next ?? { pendingActions: [], commands: [] };
   return html`${head}
     <p class="hint">${engine.busy.value ? t('branch.working') : t('branch.hint')}</p>
     ${branchSummary()}
@@ -72,14 +72,14 @@ export function whatIfPanel(scene: Scene): TemplateResult {
         )}
       </div>
     </div>
-    ${groupCommands(next.verbs).map(
+    ${groupCommands(next.commands).map(
       ([name, options]) =>
         html`<div class="command-group">
           <span>${name}</span>${options.map((option) => commandButton(scene, option))}
         </div>`,
     )}
     <h3>${t('branch.pending')}</h3>
-    ${pendingList(scene, next.choices)}
+    ${pendingList(scene, next.pendingActions)}
     <form class="command-group" @submit=${(e: Event) => submit(e, scene)}>
       <label
         >${t('branch.command')}
@@ -171,7 +171,7 @@ function pendingList(scene: Scene, actions: engine.PendingAction[]): TemplateRes
 
 function pendingItem(scene: Scene, action: engine.PendingAction): TemplateResult {
   return html`<li>
-    <span>${action.what} <code>${action.id}</code></span
+    <span>${action.description} <code>${action.id}</code></span
     ><button
       class="box"
       ?disabled=${engine.busy.value}

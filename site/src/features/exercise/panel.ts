@@ -41,7 +41,9 @@ function optionsOf(criterion: Criterion, key: string): NonNullable<Criterion['ch
   );
 }
 
-function resultOf(criterion: Criterion): { points: number; of: number; step: number } | undefined {
+function resultOf(
+  criterion: Criterion,
+): { points: number; maxPoints: number; step: number } | undefined {
   return checkResult.value?.report.results.find(
     (result) => result.part === partID.value && result.criterion === criterion.id,
   );
@@ -105,7 +107,7 @@ function useCurrentEventButton(
 
 function criterionItem(criterion: Criterion, text: PartText): TemplateResult {
   const result = resultOf(criterion);
-  const met = result !== undefined && result.points === result.of;
+  const met = result !== undefined && result.points === result.maxPoints;
   const missed = result !== undefined && !met;
   const wording = text.criteria[criterion.id]!;
   const body = acceptsCommands()
@@ -146,7 +148,9 @@ function submissionView(): Content {
   const submission = currentSubmission.value;
   if (!submission) return nothing;
   return html`<section class="submission">
-    <h3>${t('exercise.submitted', { n: submission.report.points, m: submission.report.of })}</h3>
+    <h3>
+      ${t('exercise.submitted', { n: submission.report.points, m: submission.report.maxPoints })}
+    </h3>
     <p class="hint">${t('exercise.submissionContents')}</p>
     <textarea readonly rows="4" aria-label=${t('exercise.submissionText')}>
 ${submission.line}</textarea>
@@ -257,11 +261,11 @@ function commandBudget(part: ExercisePart): Content {
   if (part.kind !== 'drive') return nothing;
   return html`<p
     class="command-budget ${classNames({
-      error: commandsUsed.value > (variant.value?.operations ?? 0),
+      error: commandsUsed.value > (variant.value?.maxCommands ?? 0),
     })}"
     role="status"
   >
-    ${t('exercise.used', { n: commandsUsed.value, m: variant.value?.operations ?? 0 })}
+    ${t('exercise.used', { n: commandsUsed.value, m: variant.value?.maxCommands ?? 0 })}
   </p>`;
 }
 

@@ -1,6 +1,6 @@
 // The open exercise. Saved work is the source of truth: the screen and the submission are derived
 // from it, and only a student's edit writes to it. Opening, restoring and leaving never change it.
-// Navigation shares the operation queue, so an operation finishes in the part where it was entered.
+// Navigation shares the command queue, so a command finishes in the part where it was entered.
 
 import { batch, computed, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
@@ -26,9 +26,9 @@ interface View {
   attempt: storage.Attempt;
   part: ExercisePart;
   variant: engine.Variant;
-  /** The saved operations that the simulation was built from. */
+  /** The saved commands that the simulation was built from. */
   savedOps: string;
-  /** Why not all of savedOps could be replayed. While set, the operations are read-only. */
+  /** Why not all of savedOps could be replayed. While set, the commands are read-only. */
   restoreError: string | undefined;
 }
 
@@ -74,7 +74,7 @@ export const currentSubmission = computed(() => {
 function variantRequest(attempt: storage.Attempt): engine.VariantRequest {
   return {
     exercise: JSON.stringify(attempt.entry.exercise),
-    who: attempt.name,
+    student: attempt.name,
     class: attempt.classWord,
   };
 }
@@ -87,7 +87,7 @@ export function withVariant(text: string): string {
   return once(once(text));
 }
 
-/** Returns the student's operations up to an entry: its script without the part's given script. */
+/** Returns the student's commands up to an entry: its script without the part's given script. */
 function studentOps(entry: HistoryEntry): string {
   return entry.inputs.script.slice(historyEntries.value[0]!.inputs.script.length);
 }
@@ -135,7 +135,7 @@ export function openPart(id: string): Promise<boolean> {
   );
 }
 
-/** Replays a part's saved operations off screen, then shows the result in one update. */
+/** Replays a part's saved commands off screen, then shows the result in one update. */
 async function loadPart(attempt: storage.Attempt, target: ExercisePart): Promise<void> {
   const savedOps = storage.loadWork(attempt).ops[target.id] ?? '';
   const start = await engine.openPart({ ...variantRequest(attempt), part: target.id });
@@ -145,11 +145,11 @@ async function loadPart(attempt: storage.Attempt, target: ExercisePart): Promise
     exerciseView.value = {
       attempt,
       part: target,
-      variant: start.dealt,
+      variant: start.variant,
       savedOps,
       restoreError: error,
     };
-    allowedCommands.value = start.dealt.verbs;
+    allowedCommands.value = start.variant.allowedCommands;
     setHistory(history, saveOperation);
     if (target.kind !== 'drive') goToStart();
     syncWithStorage();
@@ -157,7 +157,7 @@ async function loadPart(attempt: storage.Attempt, target: ExercisePart): Promise
   if (savedOps !== '') void checkPart();
 }
 
-/** Reports whether another tab has changed the part's operations since they were loaded. */
+/** Reports whether another tab has changed the part's commands since they were loaded. */
 function isStale(view: View): boolean {
   return (storage.loadWork(view.attempt).ops[view.part.id] ?? '') !== view.savedOps;
 }
@@ -173,12 +173,12 @@ async function reloadIfStale(view: View): Promise<void> {
   if (isStale(view)) await loadPart(view.attempt, view.part);
 }
 
-/** Saves the operations up to an entry before it is shown, or throws if the edit is not allowed. */
+/** Saves the commands up to an entry before it is shown, or throws if the edit is not allowed. */
 async function saveOperation(entry: HistoryEntry): Promise<void> {
   const view = exerciseView.value;
   if (!view) return;
   if (view.restoreError !== undefined) throw new Error(t('exercise.restoreFirst'));
-  // The grader always runs the whole given script before the student's operations.
+  // The grader always runs the whole given script before the student's commands.
   const lastGiven = historyEntries.value[0]!.recording.length - 1;
   if (entry.parent && entry.base < lastGiven) {
     throw new Error(t('exercise.givenEvents', { n: lastGiven }));
@@ -207,7 +207,7 @@ export function undoOperation(): void {
   });
 }
 
-/** Deletes the saved operations that could not be restored, at the student's request. */
+/** Deletes the saved commands that could not be restored, at the student's request. */
 export function discardUnrestored(): void {
   const shown = exerciseView.value;
   void withView(async (view) => {
@@ -252,7 +252,7 @@ export function submitExercise(): Promise<boolean> {
         : {};
     const result = await engine.grade(variantRequest(view.attempt), { ...submitted, hashes });
     lastSubmission.value = { view, work: submitted, result };
-    if (result.report.points === result.report.of) markPassed(view.attempt.entry.lesson);
+    if (result.report.points === result.report.maxPoints) markPassed(view.attempt.entry.lesson);
   });
 }
 

@@ -1,4 +1,4 @@
-// Saved exercise work. Every answer and every part's operations has its own localStorage key, so a
+// Saved exercise work. Each answer and each part's script has its own localStorage key, so a
 // tab writes only the field that the student changed and cannot undo another tab's other changes.
 
 import { signal } from '@preact/signals-core';
@@ -11,7 +11,7 @@ export interface Attempt {
   classWord: string;
 }
 
-/** Operations by part ID, and answers by "PART.CRITERION". A choice is recorded by its ID. */
+/** Commands by part ID, and answers by "PART.CRITERION". An option is recorded by its ID. */
 export interface Work {
   ops: Record<string, string>;
   answers: Record<string, string>;

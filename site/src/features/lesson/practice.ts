@@ -51,12 +51,12 @@ async function startPractice(step: LessonStep, template: PracticeTemplate): Prom
     let attempt = before.n;
     let setup: engine.OpenedPart;
     do setup = await engine.openPart(variantRequest(template, ++attempt, 'seen'));
-    while (JSON.stringify(setup.dealt.values) === before.values);
-    lastVariants.set(id, { n: attempt, values: JSON.stringify(setup.dealt.values) });
+    while (JSON.stringify(setup.variant.values) === before.values);
+    lastVariants.set(id, { n: attempt, values: JSON.stringify(setup.variant.values) });
     const from = setup.trace.steps.length;
     const run = await engine.openPart(variantRequest(template, attempt, 'run'));
-    const end = await findOutcome(template, run.dealt.values, from, run.trace.steps.length - 1);
-    const question = await buildQuestion(template, run.dealt.values, end, step.question!);
+    const end = await findOutcome(template, run.variant.values, from, run.trace.steps.length - 1);
+    const question = await buildQuestion(template, run.variant.values, end, step.question!);
     const recording = new Recording(run.trace);
     const stepAt = (i: number): LessonStep => ({
       ...stepForEvent(recording.event(i)!, runIndex.value),
@@ -91,7 +91,7 @@ function variantRequest(
   attempt: number,
   part: string,
 ): engine.VariantRequest {
-  return { exercise: template.exercise, who: String(attempt), class: '', part };
+  return { exercise: template.exercise, student: String(attempt), class: '', part };
 }
 
 /** Fills in the template and has the simulator evaluate each option at the given event. */

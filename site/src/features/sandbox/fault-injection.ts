@@ -9,11 +9,10 @@ import { notice } from '../../state/notice.ts';
 import { comparing } from '../../state/panels.ts';
 import { commandRunning, currentEntry, runCommand } from './history.ts';
 
-/** Off, light and heavy, under the names that the simulator's API uses. */
-export type FaultLevel = 'fair' | 'breezy' | 'storm';
+export type FaultLevel = 'off' | 'light' | 'heavy';
 
-const levels: FaultLevel[] = ['fair', 'breezy', 'storm'];
-const faultLevel = signal<FaultLevel>('fair');
+const levels: FaultLevel[] = ['off', 'light', 'heavy'];
+const faultLevel = signal<FaultLevel>('off');
 const faultCount = signal(0);
 const maxFaults = 24;
 const intervalMs = 2000;
@@ -30,7 +29,7 @@ function setFaultLevel(level: FaultLevel): void {
   clearTimeout(timer);
   faultLevel.value = level;
   generation++;
-  if (level === 'fair') return;
+  if (level === 'off') return;
   faultCount.value = 0;
   const startedIn = generation;
   timer = window.setTimeout(() => void injectFault(startedIn), 0);
@@ -48,22 +47,22 @@ async function injectFault(startedIn: number): Promise<void> {
     !document.hidden
   ) {
     const line = await engine
-      .availableActions(entry.inputs, cursor.value, { weather: faultLevel.value })
+      .availableActions(entry.inputs, cursor.value, { faultLevel: faultLevel.value })
       .then(
-        (actions) => actions.gust ?? '',
+        (actions) => actions.fault ?? '',
         () => '',
       );
     if (startedIn === generation && currentEntry.value === entry) {
       if (line !== '') await runCommand(line, followUps[faultCount.value % followUps.length]);
       if (startedIn !== generation) return;
-      const broken =
+      const violated =
         currentEntry.value.recording.event(currentEntry.value.recording.length - 1)?.invariants ??
         [];
-      if (++faultCount.value >= maxFaults || line === '' || broken.length > 0) {
-        setFaultLevel('fair');
-        notice.value = t(broken.length > 0 ? 'sandbox.faultsViolation' : 'sandbox.faultsDone', {
+      if (++faultCount.value >= maxFaults || line === '' || violated.length > 0) {
+        setFaultLevel('off');
+        notice.value = t(violated.length > 0 ? 'sandbox.faultsViolation' : 'sandbox.faultsDone', {
           n: faultCount.value,
-          what: broken.join(', '),
+          what: violated.join(', '),
         });
       }
     }
@@ -81,7 +80,7 @@ export function faultControls(): TemplateResult {
     </div>
     <p class="hint">
       ${
-        faultLevel.value === 'fair'
+        faultLevel.value === 'off'
           ? t('sandbox.faultsHint')
           : t('sandbox.faultsProgress', { n: faultCount.value, of: maxFaults })
       }

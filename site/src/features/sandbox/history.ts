@@ -83,7 +83,7 @@ function rootEntry(result: Omit<engine.RunResult, 'from'>): HistoryEntry {
 let beforeAdd: ((entry: HistoryEntry) => Promise<void>) | undefined;
 
 /**
- * Replaces the history and shows its last operation. onAdd is called before each new operation is
+ * Replaces the history and shows its last command. `onAdd` is called before each new command is
  * added to this history, and rejects it by throwing.
  */
 export function setHistory(history: HistoryEntry[], onAdd?: typeof beforeAdd): void {
@@ -156,7 +156,7 @@ export function runCommand(line: string, followUp?: string): Promise<boolean> {
   return enqueue(() => appendEntry(start, line.trim(), followUp));
 }
 
-/** Adds an operation to the history that begins at start, unless that history was replaced. */
+/** Adds a command to the history that begins at `start`, unless that history was replaced. */
 async function appendEntry(
   start: HistoryEntry | undefined,
   text: string,
@@ -317,10 +317,10 @@ async function refreshActions(): Promise<void> {
   Object.assign(lastQuery, { entry, at: eventIndex });
   try {
     const began = performance.now();
-    const answer = await engine.availableActions(entry.inputs, eventIndex, { forms: true });
+    const actions = await engine.availableActions(entry.inputs, eventIndex, { syntax: true });
     actionQueryIsSlow = performance.now() - began > 100;
     if (currentEntry.value === entry && cursor.value === eventIndex) {
-      availableActions.value = answer;
+      availableActions.value = actions;
     }
   } catch (e) {
     showError(e);
@@ -331,7 +331,8 @@ export async function completeCommand(line: string): Promise<string[]> {
   const entry = currentEntry.value;
   if (!entry) return [];
   try {
-    return (await engine.availableActions(entry.inputs, cursor.value, { line })).complete ?? [];
+    const actions = await engine.availableActions(entry.inputs, cursor.value, { prefix: line });
+    return actions.completions ?? [];
   } catch {
     return [];
   }

@@ -78,9 +78,9 @@ function label(command: string): string {
 
 /** Returns the complete command if it takes no arguments other than the selected broker. */
 function immediateCommand(syntax: engine.CommandSyntax): string | undefined {
-  if (syntax.slots.length === 0) return syntax.words;
-  return syntax.slots.length === 1 && syntax.slots[0]!.name === 'N'
-    ? `${syntax.words} ${targetBroker.value}`
+  if (syntax.parameters.length === 0) return syntax.name;
+  return syntax.parameters.length === 1 && syntax.parameters[0]!.name === 'N'
+    ? `${syntax.name} ${targetBroker.value}`
     : undefined;
 }
 
@@ -89,38 +89,41 @@ function commandButton(syntax: engine.CommandSyntax): TemplateResult {
   const option =
     line === undefined
       ? undefined
-      : availableActions.value?.verbs.find((option) => option.line === line);
+      : availableActions.value?.commands.find((option) => option.line === line);
   const illegal = option?.legal === false;
   if (line !== undefined) {
     return html`<button
       class="box ${illegal ? 'unavailable' : ''}"
       ?disabled=${commandRunning.value || illegal}
-      title=${illegal ? (option.reason ?? line) : `${line} — ${syntax.about}`}
+      title=${illegal ? (option.reason ?? line) : `${line} — ${syntax.summary}`}
       @click=${() => void runCommand(line)}
     >
-      ${label(syntax.words)}${
+      ${label(syntax.name)}${
         illegal ? html`<span class="sr-only">: ${option.reason}</span>` : nothing
       }
     </button>`;
   }
   return html`<button
     class="box"
-    aria-expanded=${expandedCommand.value === syntax.words}
-    title="${syntax.usage} — ${syntax.about}"
+    aria-expanded=${expandedCommand.value === syntax.name}
+    title="${syntax.usage} — ${syntax.summary}"
     @click=${() => {
-      expandedCommand.value = expandedCommand.value === syntax.words ? '' : syntax.words;
+      expandedCommand.value = expandedCommand.value === syntax.name ? '' : syntax.name;
     }}
   >
-    ${label(syntax.words)}…
+    ${label(syntax.name)}…
   </button>`;
 }
 
 function buildCommand(syntax: engine.CommandSyntax, given: string[]): string {
-  let line = syntax.words;
-  syntax.slots.forEach((slot, i) => {
+  let line = syntax.name;
+  syntax.parameters.forEach((parameter, i) => {
     const value = (given[i] ?? '').trim();
     if (value === '') return;
-    line += i === 0 && syntax.dotted ? `.${value}` : ` ${slot.lead ? `${slot.lead} ` : ''}${value}`;
+    line +=
+      i === 0 && syntax.dotted
+        ? `.${value}`
+        : ` ${parameter.keyword ? `${parameter.keyword} ` : ''}${value}`;
   });
   return line;
 }
@@ -139,24 +142,21 @@ function argumentForm(syntax: engine.CommandSyntax): TemplateResult {
     });
   };
   return html`<form class="command-form" @submit=${submit} aria-label=${syntax.usage}>
-    <p class="hint">${syntax.about}</p>
-    ${syntax.slots.map((slot, i) => argumentField(slot, i))}
+    <p class="hint">${syntax.summary}</p>
+    ${syntax.parameters.map((parameter, i) => argumentField(parameter, i))}
     <p class="echo"><code>${line}</code></p>
     <button class="primary" ?disabled=${commandRunning.value}>${t('sandbox.run')}</button>
   </form>`;
 }
 
-function argumentField(
-  slot: { name: string; lead: string; optional: boolean; many: boolean; values: string[] },
-  i: number,
-): TemplateResult {
+function argumentField(parameter: engine.CommandParameter, i: number): TemplateResult {
   return html`<label
-      >${slot.lead ? `${slot.lead} ` : ''}${slot.name}${
-        slot.optional ? html` <small>${t('sandbox.optional')}</small>` : nothing
+      >${parameter.keyword ? `${parameter.keyword} ` : ''}${parameter.name}${
+        parameter.optional ? html` <small>${t('sandbox.optional')}</small>` : nothing
       }
       <input
         list="values-${i}"
-        ?required=${!slot.optional}
+        ?required=${!parameter.optional}
         autocomplete="off"
         spellcheck="false"
         .value=${draftArguments.value[i] ?? ''}
@@ -167,7 +167,7 @@ function argumentField(
         }}
     /></label>
     <datalist id="values-${i}">
-      ${[...new Set(slot.values)]
+      ${[...new Set(parameter.suggestions)]
         .slice(0, 200)
         .map((value) => html`<option value=${value}></option>`)}
     </datalist>`;
@@ -235,7 +235,7 @@ const pauseSeconds = signal(20);
 function pauseControls(): TemplateResult {
   const broker = targetBroker.value;
   const illegal =
-    availableActions.value?.verbs.find((option) => option.line === `broker pause ${broker}`)
+    availableActions.value?.commands.find((option) => option.line === `broker pause ${broker}`)
       ?.legal === false;
   const runPause = async (): Promise<void> => {
     if (
@@ -266,9 +266,9 @@ function pauseControls(): TemplateResult {
 }
 
 export function commandPalette(): TemplateResult {
-  const forms = availableActions.value?.forms ?? [];
+  const syntaxes = availableActions.value?.syntax ?? [];
   const brokers =
-    forms.find((syntax) => syntax.words === 'broker kill')?.slots[0]?.values ??
+    syntaxes.find((syntax) => syntax.name === 'broker kill')?.parameters[0]?.suggestions ??
     sortedKeys(currentScene.value?.state.broker) ??
     [];
   return html`<aside class="palette" aria-label=${t('sandbox.palette')}>
@@ -277,10 +277,10 @@ export function commandPalette(): TemplateResult {
       <div class="segmented">${segments(targetBroker, brokers, (broker) => broker)}</div>
     </fieldset>
     ${groups.map((group) => {
-      const members = forms.filter(
-        (syntax) => groupOf(syntax.words) === group && isAllowed(syntax.words),
+      const members = syntaxes.filter(
+        (syntax) => groupOf(syntax.name) === group && isAllowed(syntax.name),
       );
-      const shown = members.find((syntax) => syntax.words === expandedCommand.value);
+      const shown = members.find((syntax) => syntax.name === expandedCommand.value);
       if (members.length === 0) return nothing;
       return html`<section>
         <h2>${t(`sandbox.group.${group}`)}</h2>

@@ -16,11 +16,11 @@ const maxActions = 12;
 const backgroundKinds = new Set(['timer', 'expiry']);
 
 function actionButtons(action: engine.PendingAction): TemplateResult {
-  const illegal = action.ways.filter((option) => !option.legal);
+  const illegal = action.suggestions.filter((option) => !option.legal);
   return html`<div class="command-buttons">
-      ${action.ways.map((option, i) => actionButton(action, option, i))}
+      ${action.suggestions.map((option, i) => actionButton(action, option, i))}
     </div>
-    ${illegal.length === action.ways.length ? hint(illegal[0]!.reason ?? '') : nothing}`;
+    ${illegal.length === action.suggestions.length ? hint(illegal[0]!.reason ?? '') : nothing}`;
 }
 
 function actionButton(
@@ -52,7 +52,7 @@ function shortcutKey(action: engine.PendingAction): '' | 'N' | 'V' {
 }
 
 export function firstPending(kind: string): engine.PendingAction | undefined {
-  return availableActions.value?.choices.find((action) => action.kind === kind);
+  return availableActions.value?.pendingActions.find((action) => action.kind === kind);
 }
 
 function actionCard(action: engine.PendingAction, now: number): TemplateResult {
@@ -64,7 +64,7 @@ function actionCard(action: engine.PendingAction, now: number): TemplateResult {
       }
     </h3>
     <p>
-      ${action.what}
+      ${action.description}
       <code>${action.id}</code
       >${wait > 0 ? html` · ${t('sandbox.dueIn', { s: formatSeconds(wait) })}` : nothing}
     </p>
@@ -73,7 +73,7 @@ function actionCard(action: engine.PendingAction, now: number): TemplateResult {
 }
 
 export function pendingActions(scene: Scene): TemplateResult {
-  const pending = availableActions.value?.choices ?? [];
+  const pending = availableActions.value?.pendingActions ?? [];
   const now = scene.recording.timeAt(scene.at);
   const actions = pending.filter((action) => !backgroundKinds.has(action.kind));
   const timers = pending.filter((action) => backgroundKinds.has(action.kind)).slice(0, 4);
@@ -118,8 +118,8 @@ function heldCard(name: string): TemplateResult {
 function timerSummary(now: number, timers: engine.PendingAction[]): Content {
   if (timers.length === 0) return nothing;
   const descriptions = timers.map(
-    ({ what, due }) =>
-      `${what} ${t('sandbox.dueIn', { s: formatSeconds(Math.max(0, due - now)) })}`,
+    ({ description, due }) =>
+      `${description} ${t('sandbox.dueIn', { s: formatSeconds(Math.max(0, due - now)) })}`,
   );
   return hint(`${t('sandbox.timers')} ${descriptions.join(' · ')}`);
 }

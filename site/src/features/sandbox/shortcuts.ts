@@ -21,7 +21,7 @@ export function handleSandboxShortcut(e: KeyboardEvent): void {
     handleShortcut(e);
     return;
   }
-  const controller = availableActions.value?.office || targetBroker.value;
+  const controller = availableActions.value?.activeController || targetBroker.value;
   const thread = `${controller}.controller`;
   const commands: Record<string, string | undefined> = {
     a: scene.state.hold?.[thread] !== undefined ? `release ${controller}` : `hold ${controller}`,

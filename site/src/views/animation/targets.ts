@@ -1,7 +1,7 @@
 // Locates the elements that animations start from and end at.
 
 /** A kind of element followed by its keys, such as ['row', '/controller']. */
-export type Target = readonly [kind: string, ...of: string[]];
+export type Target = readonly [kind: string, ...keys: string[]];
 
 export const noTarget: Target = ['nowhere'];
 
@@ -51,7 +51,7 @@ function selectors([kind, key = '', subkey = '', suffix = '']: Target): string[]
     case 'star':
       return [
         `.replica-row[data-tp="${escapeCSS(key)}"] .star`,
-        `.replica-badge.lead[data-tp="${escapeCSS(key)}"]`,
+        `.replica-badge.is-leader[data-tp="${escapeCSS(key)}"]`,
       ];
     case 'session':
       return [`.session-ring[data-client="${escapeCSS(key)}"] svg`];

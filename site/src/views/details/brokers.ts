@@ -129,8 +129,8 @@ function brokerCard(
     up &&
     scene.state.broker?.[broker]?.state === runningState;
   const controllerNote = activeControllerNote(scene, broker);
-  const many = countKeys(scene.state.view?.chip?.[broker]) > maxNamedReplicas;
-  const { shown, more, small, hasFooter } = many
+  const countsOnly = countKeys(scene.state.view?.chip?.[broker]) > maxNamedReplicas;
+  const { shown, more, small, hasFooter } = countsOnly
     ? { shown: [], more: 0, small: true, hasFooter: false }
     : visibleReplicas(
         scene,
@@ -153,12 +153,12 @@ function brokerCard(
         up,
         epoch,
         epochChanged,
-        many,
+        countsOnly,
       )}
     </header>
-    ${statusLine(scene, broker, up, omitState, many)} ${controllerNote}
+    ${statusLine(scene, broker, up, omitState, countsOnly)} ${controllerNote}
     <ul>
-      ${replicaList(scene, broker, up, many, shown, small)}
+      ${replicaList(scene, broker, up, countsOnly, shown, small)}
     </ul>
     ${
       hasFooter
@@ -191,9 +191,9 @@ function epochOrExit(
   up: boolean,
   epoch: string,
   epochChanged: boolean,
-  many: boolean,
+  countsOnly: boolean,
 ): TemplateResult {
-  if (many && !up) {
+  if (countsOnly && !up) {
     return html`<span class="state" title=${scene.state.broker?.[broker]?.exit ?? ''}
       ><b>✕ ${t('cluster.down')}</b></span
     >`;
@@ -206,9 +206,9 @@ function statusLine(
   broker: string,
   up: boolean,
   omitState: boolean,
-  many: boolean,
+  countsOnly: boolean,
 ): Content {
-  if (omitState || (many && !up)) return nothing;
+  if (omitState || (countsOnly && !up)) return nothing;
   return html`<p class="state">
     ${
       up
@@ -222,11 +222,11 @@ function replicaList(
   scene: Scene,
   broker: string,
   up: boolean,
-  many: boolean,
+  countsOnly: boolean,
   shown: string[],
   small: boolean,
 ): TemplateResult | TemplateResult[] {
-  if (many) return replicaCounts(scene, broker, up);
+  if (countsOnly) return replicaCounts(scene, broker, up);
   if (small) return replicaBadges(scene, broker, shown, up);
   return shown.map((partition) => replicaRow(scene, broker, partition, up));
 }

@@ -169,7 +169,7 @@ function replicaBadge(
   const isLeader = replica.role === 'leader';
   const glyph = missing || !state || state.code === 'ON' ? '' : state.glyph;
   const description = describeReplica(replica, partition, missing);
-  const classes = { lead: isLeader, in: replica.isr, now: changed && !scene.concealed };
+  const classes = { 'is-leader': isLeader, in: replica.isr, now: changed && !scene.concealed };
   return html`<button
     tabindex="-1"
     data-tp=${partition}
