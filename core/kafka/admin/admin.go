@@ -14,7 +14,6 @@ package admin
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
@@ -94,7 +93,11 @@ func rejectAll(kind string, topics []string, code kafka.Error, message string) r
 	return response
 }
 
-// isDuplicate reports whether names[i] occurs more than once.
-func isDuplicate(names []string, i int) bool {
-	return slices.Index(names, names[i]) != i || slices.Contains(names[i+1:], names[i])
+// occurrences counts how often each element appears in list.
+func occurrences[T comparable](list []T) map[T]int {
+	counts := make(map[T]int, len(list))
+	for _, x := range list {
+		counts[x]++
+	}
+	return counts
 }

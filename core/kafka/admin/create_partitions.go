@@ -40,8 +40,9 @@ func (m *Manager) CreatePartitions(active bool, r request.CreatePartitions) requ
 	}
 	response := request.TopicResponse{RequestKind: r.Kind()}
 	grown := map[string]int{}
-	for i, t := range r.Topics {
-		if isDuplicate(names, i) {
+	counts := occurrences(names)
+	for _, t := range r.Topics {
+		if counts[t.Name] > 1 {
 			response.Topics = append(response.Topics,
 				topicResult(t.Name, apiErrorf(kafka.INVALID_REQUEST, "Duplicate topic in request.")))
 			continue

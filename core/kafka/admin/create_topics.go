@@ -27,8 +27,9 @@ func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.Topi
 		return rejectAll(r.Kind(), names, kafka.NOT_CONTROLLER, "")
 	}
 	created := map[string]int{} // topic -> number of partitions
-	for i, t := range r.Topics {
-		if isDuplicate(names, i) {
+	counts := occurrences(names)
+	for _, t := range r.Topics {
+		if counts[t.Name] > 1 {
 			response.Topics = append(response.Topics,
 				topicResult(t.Name, apiErrorf(kafka.INVALID_REQUEST, "Found multiple entries for this topic.")))
 			continue

@@ -18,10 +18,7 @@ import (
 // duplicates returns the repeated elements of list in order of first occurrence. It mirrors
 // CoreUtils.duplicates.
 func duplicates[T comparable](list []T) (out []T) {
-	count := map[T]int{}
-	for _, x := range list {
-		count[x]++
-	}
+	count := occurrences(list)
 	for _, x := range list {
 		if count[x] > 1 {
 			out = append(out, x)
