@@ -129,7 +129,7 @@ func (u UUID) String() string {
 func ParseUUID(s string) (UUID, error) {
 	b, err := base64.RawURLEncoding.DecodeString(s)
 	if err != nil || len(b) != 16 {
-		return UUID{}, fmt.Errorf("%q is not a topic id: expected 22 characters of URL-safe base64", s)
+		return UUID{}, fmt.Errorf("invalid topic ID %q (want 22 characters of URL-safe base64)", s)
 	}
 	return UUID(b), nil
 }

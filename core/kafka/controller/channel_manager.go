@@ -94,7 +94,7 @@ func (m *channelManager) addBroker(b kafka.Broker) error {
 func (m *channelManager) removeBroker(id kafka.BrokerID) error {
 	ch := m.channels[id]
 	if ch == nil {
-		return illegalState("there is no channel to broker " + id.String())
+		return illegalState("no channel to broker " + id.String())
 	}
 	delete(m.channels, id)
 	m.net.Drop(ch.conn)

@@ -213,7 +213,7 @@ func (c *Controller) dispatchEvent(ev event) error {
 	case topicUncleanLeaderElectionEnable:
 		return c.processTopicUncleanLeaderElectionEnable(ev.topic)
 	}
-	return illegalState("there is no handler for the event " + ev.name())
+	return illegalState("no handler for event " + ev.name())
 }
 
 func (c *Controller) dispatchSimpleEvent(ev simpleEvent) error {
@@ -245,7 +245,7 @@ func (c *Controller) dispatchSimpleEvent(ev simpleEvent) error {
 	case uncleanLeaderElectionEnableEvent:
 		return c.processUncleanLeaderElectionEnable()
 	}
-	return illegalState("there is no handler for the event " + ev.eventName)
+	return illegalState("no handler for event " + ev.eventName)
 }
 
 // preempt sends an error response for an event that was discarded from the queue. As in Kafka

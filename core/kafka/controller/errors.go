@@ -42,7 +42,7 @@ func noPreferredReplica(tp kafka.TopicPartition) error {
 // missingLeadership corresponds to the NoSuchElementException for a partition that has never had a
 // leader.
 func missingLeadership(tp kafka.TopicPartition) error {
-	return illegalState("there is no leadership of " + tp.String())
+	return illegalState("no cached leader and ISR for " + tp.String())
 }
 
 // errorCode maps err to a protocol error code. It mirrors Errors.forException.

@@ -18,7 +18,7 @@ import (
 // zookeeper.connection.timeout.ms, which defaults to the session timeout.
 const featureTimeoutMS = 18000
 
-var errFeatureTimeout = errors.New("the feature cache did not reach the version of /feature in time")
+var errFeatureTimeout = errors.New("timed out waiting for the feature cache to catch up with /feature")
 
 // maybeSetupFeatureVersioning ensures that /feature exists and is enabled, or disabled before
 // protocol 2.7-IV0. As in Kafka, these writes are not fenced. It mirrors

@@ -60,7 +60,7 @@ func (m *partitionStateMachine) electLeaderForPartitions(
 	partitions []kafka.TopicPartition, s *electionStrategy,
 ) (electionOutcomes, error) {
 	if s == nil {
-		return nil, illegalState("an election needs a strategy")
+		return nil, illegalState("missing leader election strategy")
 	}
 	results := make(electionOutcomes, len(partitions))
 	for len(partitions) > 0 {
@@ -116,7 +116,7 @@ func (m *partitionStateMachine) doElectLeaderForPartitions(
 		chosen, ok := m.chooseLeader(s, c, unclean[c.tp])
 		if !ok {
 			results[c.tp] = electionOutcome{err: stateChangeFailed(
-				"failed to elect a leader for %s under the strategy %s", c.tp, s.kind)}
+				"failed to elect a leader for %s under strategy %s", c.tp, s.kind)}
 			continue
 		}
 		recipients[c.tp] = chosen.Recipients

@@ -17,7 +17,7 @@ func operationsParser(into *[]string) parser {
 	return func(value string) error {
 		for _, op := range strings.Split(value, ",") {
 			if op != "ALTER" && op != "DESCRIBE" {
-				return fmt.Errorf("%q is neither ALTER nor DESCRIBE", op)
+				return fmt.Errorf("invalid operation %q (want ALTER or DESCRIBE)", op)
 			}
 			*into = append(*into, op)
 		}

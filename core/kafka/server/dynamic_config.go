@@ -42,7 +42,7 @@ func (s *Server) configHandlers() map[string]dynconfig.Handler {
 // ipConfigChanged rejects an invalid IP address. It mirrors IpConfigHandler.processConfigChanges.
 func ipConfigChanged(ip string, _ map[string]string) error {
 	if !dynconfig.ValidIP(ip) {
-		return fmt.Errorf("unable to resolve the address %s", ip)
+		return fmt.Errorf("unable to resolve address %s", ip)
 	}
 	return nil
 }

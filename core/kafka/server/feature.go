@@ -15,11 +15,11 @@ import (
 // Fatal errors of the feature listener. Kafka 2.8.2 supports no features, so any finalized feature
 // is incompatible.
 var (
-	errFeatureTimeout     = errors.New("timed out waiting for the first reading of " + zkdata.FeaturePath)
+	errFeatureTimeout     = errors.New("timed out waiting for the initial read of " + zkdata.FeaturePath)
 	errFeatureUnsupported = errors.New("the finalized features in " + zkdata.FeaturePath +
-		" are incompatible with the supported ones, of which there are none")
+		" are not supported by this broker")
 	errFeatureOlder = errors.New("the version of " + zkdata.FeaturePath +
-		" is lower than the one in the feature cache")
+		" is older than the cached version")
 )
 
 // featureListener rereads /feature on its own thread whenever the znode changes. It mirrors

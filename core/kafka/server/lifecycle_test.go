@@ -102,7 +102,7 @@ func TestStateDocumentAcrossRestarts(t *testing.T) {
 	require.NoError(t, cluster.CrashBroker(2))
 	require.NoError(t, cluster.StartBroker(2))
 	require.NoError(t, cluster.RunToIdle(100_000, nil))
-	require.Equal(t, "ZooKeeper answered NODEEXISTS for /brokers/ids/2", r.Doc().Get("broker", "2", "exit"))
+	require.Equal(t, "ZooKeeper returned NODEEXISTS for /brokers/ids/2", r.Doc().Get("broker", "2", "exit"))
 	require.Equal(t, int64(0), r.Doc().Get("broker", "2", "log", "t-0"))
 	start(t, cluster, 2)
 	require.Nil(t, r.Doc().Get("broker", "2", "exit"))

@@ -119,7 +119,7 @@ func intParser[N int | int16 | int32 | int64](into *N, minimum N) parser {
 	return func(value string) error {
 		n, err := strconv.ParseInt(value, 10, 64)
 		if err != nil || int64(N(n)) != n {
-			return fmt.Errorf("not a number of this type")
+			return fmt.Errorf("not an integer, or out of range")
 		}
 		if N(n) < minimum {
 			return fmt.Errorf("value must be at least %d", minimum)

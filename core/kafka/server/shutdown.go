@@ -12,7 +12,7 @@ import (
 
 // The broker shutdown sequence, including controlled shutdown.
 
-var errSocketTimeout = errors.New("controller.socket.timeout.ms passed without an answer")
+var errSocketTimeout = errors.New("no response within controller.socket.timeout.ms")
 
 // shutdown stops the components that have started. It also runs after a failed startup. Closing the
 // ZooKeeper session deletes the broker's registration and, on the active controller, /controller in

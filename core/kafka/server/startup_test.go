@@ -114,7 +114,7 @@ func TestStaleRegistrationFailsStartup(t *testing.T) {
 	require.NoError(t, cluster.RunToIdle(100_000, func() bool { done, _ := second.Exited(); return done }))
 	done, reason := second.Exited()
 	require.True(t, done)
-	require.Equal(t, "ZooKeeper answered NODEEXISTS for /brokers/ids/2", reason)
+	require.Equal(t, "ZooKeeper returned NODEEXISTS for /brokers/ids/2", reason)
 	requests := store.requests[lastSession(store)]
 	require.Equal(t, "multi create /brokers/ids/2 + set /brokers/ids/2 NODEEXISTS", requests[len(requests)-2].text)
 	require.Equal(t, "get /brokers/ids/2", requests[len(requests)-1].text)
@@ -127,7 +127,7 @@ func TestProps(t *testing.T) {
 	require.EqualError(t, server.CheckProps(map[string]string{"num.partitions": "0"}),
 		"invalid value 0 for configuration num.partitions: value must be at least 1")
 	require.EqualError(t, server.CheckProps(map[string]string{"default.replication.factor": "70000"}),
-		"invalid value 70000 for configuration default.replication.factor: not a number of this type")
+		"invalid value 70000 for configuration default.replication.factor: not an integer, or out of range")
 	require.EqualError(t, server.CheckProps(map[string]string{"controlled.shutdown.enable": "yes"}),
 		"invalid value yes for configuration controlled.shutdown.enable: expected value to be either true or false")
 	require.EqualError(t, server.CheckProps(map[string]string{"num.io.threads": "abc"}),
@@ -142,7 +142,7 @@ func TestProps(t *testing.T) {
 	require.NoError(t, cluster.RunToIdle(100_000, nil))
 	done, reason := s.Exited()
 	require.True(t, done)
-	require.Equal(t, "invalid value many for configuration num.partitions: not a number of this type", reason)
+	require.Equal(t, "invalid value many for configuration num.partitions: not an integer, or out of range", reason)
 }
 
 // Startup fails if another registered broker advertises the same address.

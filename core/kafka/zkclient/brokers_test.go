@@ -44,7 +44,7 @@ func TestRegisterBroker(t *testing.T) {
 	h.takeLog()
 	_, err = other.RegisterBroker(broker(1, "b"))
 	require.ErrorIs(t, err, zk.NodeExists)
-	require.EqualError(t, err, "ZooKeeper answered NODEEXISTS for /brokers/ids/1")
+	require.EqualError(t, err, "ZooKeeper returned NODEEXISTS for /brokers/ids/1")
 	info, found, err := other.GetBroker(1)
 	require.NoError(t, err)
 	require.True(t, found)

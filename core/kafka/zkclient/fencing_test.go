@@ -49,7 +49,7 @@ func TestFenceWithoutTheEpochZNode(t *testing.T) {
 	c := h.client("0")
 	_, err := c.RetryFenced([]zk.Op{createOp("/a", nil)}, 0)
 	require.ErrorIs(t, err, zk.NoNode)
-	require.EqualError(t, err, "ZooKeeper answered NONODE for /controller_epoch")
+	require.EqualError(t, err, "ZooKeeper returned NONODE for /controller_epoch")
 	require.NotErrorIs(t, err, ErrControllerMoved)
 }
 

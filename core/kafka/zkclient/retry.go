@@ -20,7 +20,7 @@ type Error struct {
 	Path string
 }
 
-func (e *Error) Error() string { return "ZooKeeper answered " + e.Code.Error() + " for " + e.Path }
+func (e *Error) Error() string { return "ZooKeeper returned " + e.Code.Error() + " for " + e.Path }
 
 // Unwrap returns the ZooKeeper error code.
 func (e *Error) Unwrap() error { return e.Code }

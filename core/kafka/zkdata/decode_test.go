@@ -148,7 +148,7 @@ func TestDecodeTopic(t *testing.T) {
 		`{"partitions":{"0":1}}`:     `partition 0: expected a list of broker IDs`,
 		`{"partitions":{"0":["1"]}}`: `partition 0: broker ID: expected a 32-bit integer`,
 		`{"partitions":{"0":[1]},"adding_replicas":{"0":true}}`: `partition 0: expected a list of broker IDs`,
-		`{"topic_id":"x"}`: `"x" is not a topic id: expected 22 characters of URL-safe base64`,
+		`{"topic_id":"x"}`: `invalid topic ID "x" (want 22 characters of URL-safe base64)`,
 	} {
 		_, err := DecodeTopic("t", []byte(in))
 		require.EqualError(t, err, "/brokers/topics/t: "+want, in)

@@ -194,6 +194,6 @@ func missingLeaderEpoch(msg string) func(*trace.Event) bool {
 	return func(event *trace.Event) bool {
 		message, _ := event.Arg("error").(string)
 		return event.Msg == msg && (strings.Contains(message, "isr path is empty") ||
-			strings.Contains(message, "there is no leadership"))
+			strings.Contains(message, "no cached leader and ISR"))
 	}
 }

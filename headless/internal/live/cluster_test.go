@@ -315,7 +315,7 @@ func TestStartErrors(t *testing.T) {
 		Props:   map[string]string{"num.partitions": "many"},
 		Record:  untouched,
 	})
-	require.EqualError(t, err, "invalid value many for configuration num.partitions: not a number of this type")
+	require.EqualError(t, err, "invalid value many for configuration num.partitions: not an integer, or out of range")
 	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ZK: "127.0.0.1:" + strconv.Itoa(port-1) + "/x/"})
 	require.ErrorContains(t, err, "invalid chroot /x/")
 	free, err := net.Listen("tcp", "127.0.0.1:0")
