@@ -7,6 +7,9 @@ import (
 	"strconv"
 )
 
+// This file reproduces how Kafka treats a hand-written reassignment plan whose replica IDs are not
+// integers.
+
 // BoxedReplica is an element of a replica list as the JVM holds it, written as compact JSON.
 //
 // Kafka binds the replicas in /admin/reassign_partitions to a java.util.List[Int]. The element type

@@ -2,6 +2,8 @@ package kafka
 
 import "slices"
 
+// This file defines the partition and replica states and the valid transitions between them.
+
 // PartitionState is a state of the controller's partition state machine. The numeric values match
 // Kafka's PartitionState.state.
 type PartitionState uint8

@@ -1,9 +1,9 @@
 // Package admin implements both sides of Kafka's administrative operations.
 //
 // [Manager] is the broker side. It validates requests to create, expand or delete topics and to
-// alter configs or quotas, and writes the result to ZooKeeper. It never tells the controller to
-// act: the controller learns of topic changes through its watches, and the manager waits for the
-// outcome to reach the broker's metadata cache.
+// alter configs or quotas, and writes the result to ZooKeeper. It sends nothing to the controller,
+// which learns of topic changes through its watches. The manager then waits for the outcome to
+// reach the broker's metadata cache.
 //
 // [ReassignPartitions] is the kafka-reassign-partitions tool, and [Client] is the subset of the
 // admin client that it needs.

@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file assigns the replicas of new partitions to brokers, with or without rack awareness.
+
 // Placement seeds replica assignment. Start is the index of the broker that leads partition 0, and
 // Shift is the initial offset of the followers from the leader. Kafka picks both at random for a
 // new topic so that small topics do not all land on the same brokers.

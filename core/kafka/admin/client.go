@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file implements the admin client that kafka-reassign-partitions uses to reach the brokers.
+
 // An admin client can address a request to these destinations instead of a specific broker.
 const (
 	Controller kafka.BrokerID = kafka.NoBroker     // the active controller

@@ -12,6 +12,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file parses and formats the JSON files of kafka-reassign-partitions.
+
 // Target is an entry in a reassignment JSON file: the desired replicas of one partition. LogDirs
 // has one element per replica.
 type Target struct {

@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file handles the log_dirs field of a reassignment JSON file.
+
 // replica identifies a replica that a reassignment file places in a specific log directory. It
 // mirrors TopicPartitionReplica.
 type replica struct {

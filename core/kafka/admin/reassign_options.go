@@ -7,6 +7,8 @@ import (
 	"strings"
 )
 
+// This file parses and validates the command line of kafka-reassign-partitions.
+
 // usageError reports an invalid kafka-reassign-partitions command line. It mirrors
 // CommandLineUtils.printUsageAndDie.
 type usageError string

@@ -35,8 +35,7 @@ type alterISRManager struct {
 // to recognize responses to superseded ones.
 type proposal struct{ request.AlterIsrPartition }
 
-// ProposeISR submits the given ISR changes. A replayer uses it to inject the changes in a
-// recording.
+// ProposeISR submits the given ISR changes. It is used to replay a recording of real Kafka.
 func (b *Broker) ProposeISR(items []request.AlterIsrPartition) {
 	for _, x := range items {
 		item := &proposal{x}

@@ -32,8 +32,8 @@ type Config struct {
 	FetchBackoffMS int64
 	// SocketTimeoutMS is controller.socket.timeout.ms, the timeout for AlterIsr requests.
 	SocketTimeoutMS int64
-	// Fetching enables replication and automatic ISR changes. A replayer disables it and calls
-	// ProposeISR instead.
+	// Fetching enables replication and automatic ISR changes. It is off while a recording of real
+	// Kafka is replayed; the recorded changes then arrive through ProposeISR.
 	Fetching bool
 	// ISRs, if set, makes leaders write ISR changes to ZooKeeper instead of sending AlterIsr, as
 	// they do before inter-broker protocol 2.7-IV2.

@@ -35,7 +35,7 @@ type timer struct {
 	env.Timer
 }
 
-// testBroker is a Broker together with its fake env.Env and request.Net.
+// testBroker is a Broker together with its fake env.Env and request.Transport.
 type testBroker struct {
 	harness *harness
 	*Broker

@@ -11,7 +11,7 @@ import (
 )
 
 // metadataCache is the broker's view of the cluster, built from the controller's UpdateMetadata
-// requests. It mirrors kafka.server.MetadataCache.
+// requests. It mirrors kafka.server.ZkMetadataCache.
 type metadataCache struct {
 	controller kafka.BrokerID
 	brokers    []kafka.Broker // live brokers, sorted by ID

@@ -16,7 +16,7 @@ import "controllerscope/core/kafka"
 //   - The transaction that creates /controller also increments /controller_epoch, and the winner
 //     remembers the resulting znode version as epochZkVersion. It wraps its writes in a multi that
 //     first checks this version, so they fail atomically after any later election (KAFKA-6082). The
-//     failure surfaces as zkclient.ErrControllerMoved.
+//     failure surfaces as zkclient.ErrControllerMoved. Writes to /feature are not fenced.
 //   - Every request to a broker carries the controller epoch. A broker rejects epochs lower than
 //     the highest it has seen.
 
@@ -65,8 +65,8 @@ func (c *Controller) elect() error {
 	}
 	c.setActiveControllerID(id)
 
-	// This check only saves a write. Several brokers can pass it at the same time; creating the
-	// znode decides the race.
+	// The election may already be over, and this broker may even be the winner. The check does not
+	// decide the race, since several brokers can pass it at once; creating the znode does.
 	if id != kafka.NoBroker {
 		c.trace.controllerExists(id)
 		return nil

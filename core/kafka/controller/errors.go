@@ -9,7 +9,7 @@ import (
 )
 
 // This file defines the errors that correspond to the exceptions of Kafka's controller. Their text
-// is recorded in traces, so changing it changes trace hashes.
+// is recorded in traces, and scenario/fuzz matches some of it to recognize known bugs.
 
 // isControllerMoved reports whether err corresponds to ControllerMovedException: this broker lost
 // an election, or one of its writes was fenced.

@@ -50,8 +50,9 @@ func (c *Controller) onControllerFailover() error {
 	}
 
 	// The replica state machine removes dead brokers from the ISRs, which leaves the partitions
-	// they led with leader -1. The partition state machine then elects new leaders. Such a
-	// partition is written twice, so its leader epoch grows by two.
+	// they led with leader -1. The partition state machine then elects new leaders. Each write
+	// increments the leader epoch, so a partition that gets a new leader this way advances by at
+	// least two epochs.
 	if err := c.replicaStateMachine.startup(); err != nil {
 		return err
 	}

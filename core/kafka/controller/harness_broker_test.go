@@ -16,7 +16,7 @@ import (
 )
 
 // testBroker is a broker process in a testCluster. It hosts a real controller and implements
-// env.Env, request.Net and zk.Connector for it.
+// env.Env, request.Transport and zk.Connector for it.
 type testBroker struct {
 	cluster        *testCluster
 	id             kafka.BrokerID

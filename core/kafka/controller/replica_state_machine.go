@@ -166,8 +166,8 @@ func (m *replicaStateMachine) toNew(replicas []kafka.PartitionReplica) error {
 	return nil
 }
 
-// toOnline sends each replica the current leader and ISR. Replicas in NewReplica are skipped,
-// because partition creation or reassignment has already done so.
+// toOnline sends each replica the current leader and ISR. Replicas in NewReplica change state
+// without a request, because partition creation or reassignment sends its own.
 func (m *replicaStateMachine) toOnline(replicas []kafka.PartitionReplica) error {
 	ctx := m.ctx
 	for _, r := range replicas {

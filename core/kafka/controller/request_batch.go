@@ -68,9 +68,9 @@ func (b *requestBatch) reset() {
 // newBatch returns an error if the previous batch was not sent. It mirrors
 // AbstractControllerBrokerRequestBatch.newBatch.
 //
-// A fenced write can abort a state change with the batch half full. Kafka 2.8.2 never clears a
-// state machine's batch, not even on resignation, so if the same process is elected again, every
-// transition of that state machine fails here until the broker restarts.
+// A fenced write can abort a state change with the batch half full. Kafka 2.8.2 never discards a
+// state machine's unsent requests, not even on resignation, so if the same process is elected
+// again, every transition of that state machine fails here until the broker restarts.
 func (b *requestBatch) newBatch() error {
 	var unsent string
 	switch {

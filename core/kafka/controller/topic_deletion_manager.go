@@ -9,8 +9,8 @@ import (
 //
 // A topic's znodes are the only record of where its data lives, so they are removed only after
 // every replica has confirmed that it deleted its log. Otherwise a broker that was down could
-// return with old data and serve it as part of a new topic of the same name. The price is that one
-// dead broker blocks the deletion until it comes back.
+// return with an orphaned log that conflicts with a new topic of the same name. The price is that
+// one dead broker blocks the deletion until it comes back.
 //
 // Progress is tracked in three sets in the controllerContext:
 //

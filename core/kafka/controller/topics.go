@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file handles new topics, added partitions and topic deletion requests.
+
 // processTopicChange handles topic creation by comparing the children of /brokers/topics with the
 // cache. It mirrors KafkaController.processTopicChange.
 //

@@ -4,7 +4,7 @@
 // /config/TYPE/NAME and then creates a sequential notification under /config/changes. On every
 // broker, a [Manager] watches that one parent, rereads each entity that a notification names, and
 // applies its config. A broker therefore needs one watch rather than one per entity. At startup it
-// reads all configs, in case notifications were purged while it was down.
+// reads all configs, because it keeps them only in memory and notifications expire.
 package dynconfig
 
 import (
@@ -185,8 +185,8 @@ func (m *Manager) store(entityType, entity string, config map[string]string) env
 	return change
 }
 
-// SetLogConfig replaces a topic's config when a log is created or deleted, which involves no
-// notification. It returns the changes that the caller must add to the trace.
+// SetLogConfig replaces a topic's config when its first log is created or its last is deleted,
+// which involves no notification. It returns the changes that the caller must add to the trace.
 func (m *Manager) SetLogConfig(topic string, config map[string]string) []env.Change {
 	if maps.Equal(config, m.Config(zkdata.ConfigTypeTopics, topic)) {
 		return nil

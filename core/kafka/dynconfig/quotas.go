@@ -12,6 +12,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file defines, validates and looks up the quotas of users, clients and IP addresses.
+
 // quotaConfigs defines the user and client quotas. It mirrors DynamicConfig.Client.
 var quotaConfigs = definitions{
 	"producer_byte_rate":       long(noMinimum),

@@ -32,7 +32,8 @@ type Env interface {
 	// Go starts a thread. The name must be unique among the process's running threads.
 	Go(name string, body func())
 	// Wait blocks the calling thread until ready returns true. ready is polled, so it must be cheap
-	// and free of side effects. reason is a one-word label for traces and scripts, such as "queue".
+	// and free of observable side effects. reason is a one-word label for traces and scripts, such
+	// as "queue".
 	Wait(reason string, ready func() bool)
 	// Sleep blocks the calling thread for ms milliseconds.
 	Sleep(reason string, ms int64)
@@ -77,7 +78,7 @@ func Guards() []string { return []string{GuardBrokerEpoch, GuardControllerEpoch}
 const (
 	// Reassigning a partition that has never had a leader fails before anything is written.
 	FixNeverLed = "never-led"
-	// A retried write that had already been applied is recognized by its data (KAFKA-1382,
+	// A retried write that had already been applied is recognized by its data (compare KAFKA-1382,
 	// KAFKA-2729).
 	FixOwnWrite = "own-write"
 	// A reassignment blocks the leader rebalance only for its own partitions (KAFKA-10149,

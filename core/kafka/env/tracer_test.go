@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file tests that a sink can retain the events that a Tracer emits.
+
 // recordingSink is a TraceSink that retains the events it receives from a Tracer.
 type recordingSink struct{ events []env.TraceEvent }
 

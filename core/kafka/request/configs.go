@@ -2,6 +2,8 @@ package request
 
 import "controllerscope/core/kafka"
 
+// This file defines the requests that change configs and quotas.
+
 // IncrementalAlterConfigs changes individual topic or broker configs. A per-broker change must be
 // sent to that broker; any broker can handle the others. It mirrors IncrementalAlterConfigsRequest.
 type IncrementalAlterConfigs struct {

@@ -12,8 +12,8 @@ type Fetch struct {
 }
 
 // FetchPartition requests the records starting at Offset. LastEpoch is the leader epoch of the
-// preceding record, or kafka.NoEpoch if the log is empty. HighWatermark is the latest value that
-// the follower received.
+// preceding record, or kafka.NoEpoch if the log is empty. HighWatermark is the follower's own;
+// Kafka 2.8.2's request has no such field.
 type FetchPartition struct {
 	kafka.TopicPartition
 	LeaderEpoch   int32

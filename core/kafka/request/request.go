@@ -1,7 +1,7 @@
 // Package request defines the requests and responses exchanged by the controller, brokers and
-// clients, and the [Transport] that carries them. Fields and versions follow Kafka 2.8.2 with
-// inter.broker.protocol.version 2.8-IV1. The types are plain values; this package does not
-// implement the wire encoding.
+// clients, and the [Transport] that carries them. The controller's requests follow Kafka 2.8.2 with
+// inter.broker.protocol.version 2.8-IV1, while Fetch and the client requests are simplified. The
+// types are plain values; this package does not implement the wire encoding.
 package request
 
 import "controllerscope/core/kafka"

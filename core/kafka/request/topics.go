@@ -2,6 +2,8 @@ package request
 
 import "controllerscope/core/kafka"
 
+// This file defines the requests that create, expand and delete topics.
+
 // CreateTopics asks the active controller to create topics. It mirrors CreateTopicsRequest.
 type CreateTopics struct {
 	Topics []NewTopic

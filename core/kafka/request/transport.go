@@ -17,13 +17,13 @@ type Transport interface {
 	Drop(c Conn)
 }
 
-// Conn identifies an outgoing connection. Each controller channel has its own, as do AlterIsr,
-// controlled shutdown and admin clients. Ordinal distinguishes a new connection from the one it
-// replaces.
+// Conn identifies an outgoing connection. Each controller channel has its own, as do fetchers,
+// AlterIsr, controlled shutdown and admin clients. Ordinal distinguishes a new connection from the
+// one it replaces.
 type Conn struct {
 	To      kafka.BrokerID
 	Address kafka.Endpoint
-	Purpose string // "control", "alterisr", "shutdown", "api"
+	Purpose string // "control", "alterisr", "fetch", "shutdown" or "api"
 	Ordinal int64
 }
 

@@ -16,7 +16,7 @@ type queuedRequest struct {
 }
 
 // Receive implements request.Handler. Requests are queued until startup completes and are dropped
-// once the server is in the SHUTTING_DOWN state.
+// once shutdown has stopped request processing. They are still served during controlled shutdown.
 func (s *Server) Receive(_ string, r request.Request, reply func(request.Response)) {
 	switch {
 	case s.processing:

@@ -2,8 +2,8 @@
 // the dynamic config manager and the request handlers. It implements startup, shutdown and request
 // dispatch, like Kafka's KafkaServer and KafkaApis.
 //
-// A Server reaches the outside world only through env.Env, zk.Connector and request.Net, so the
-// same code runs in the simulation and against a real ZooKeeper ensemble.
+// A Server reaches the outside world only through env.Env, zk.Connector and request.Transport, so
+// the same code runs in the simulation and against a real ZooKeeper ensemble.
 //
 // Its main threads are named startup, shutdown, controller, config, feature and zk-reinit. Each
 // request that can block gets a thread named api-N.
@@ -267,7 +267,8 @@ func (s *Server) readTopicConfig(topic string) (map[string]string, error) {
 	}
 }
 
-// markExited records that the process has exited. The caller of Exited releases its resources.
+// markExited records that the process has exited. It releases nothing; whatever runs the server
+// checks Exited and cleans up.
 func (s *Server) markExited(reason string) {
 	if s.exited {
 		return

@@ -203,9 +203,10 @@ func (c *Client) traceSession(key string) {
 
 // reinitialize replaces an expired session, and repeats if the new one expires in the meantime.
 //
-// The BeforeInitializingSession handlers finish before the new session opens. The controller relies
-// on this to resign first, so that work begun under the old session cannot continue under the new
-// one. The handler list is copied because it can change while a handler blocks.
+// The BeforeInitializingSession handlers finish before the new session opens. The controller uses
+// this to discard its queued events and finish the current one, so that work begun under the old
+// session cannot continue under the new one. The handler list is copied because it can change while
+// a handler blocks.
 func (c *Client) reinitialize() {
 	for c.state == zk.Expired {
 		for _, h := range slices.Clone(c.stateHandlers) {

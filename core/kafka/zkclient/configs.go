@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file reads and writes the dynamic configs under /config.
+
 // GetEntityConfigs returns the config overrides in /config/TYPE/NAME, or an empty map if the znode
 // does not exist. The name must be sanitized.
 func (c *Client) GetEntityConfigs(entityType, name string) (map[string]string, error) {

@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file registers watch handlers and dispatches ZooKeeper watch events to them.
+
 // ZNodeChangeHandler receives the watch events of one znode. Nil functions are skipped. The
 // functions run outside any thread and must not block.
 type ZNodeChangeHandler struct {

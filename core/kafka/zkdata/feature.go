@@ -7,6 +7,8 @@ import (
 	"slices"
 )
 
+// This file encodes and decodes /feature, which holds the finalized feature versions.
+
 // FeatureStatus indicates whether feature versioning (KIP-584) is enabled in /feature. It mirrors
 // FeatureZNodeStatus.
 type FeatureStatus int32

@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file encodes and decodes the topic znodes and the partition state znodes.
+
 // TopicAssignment is the content of /brokers/topics/TOPIC. ID is zero if the topic has no ID. It
 // mirrors TopicZNode.TopicIdReplicaAssignment.
 type TopicAssignment struct {

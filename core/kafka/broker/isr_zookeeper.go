@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file implements ISR changes without AlterIsr: the leader writes the partition state znode
+// itself and notifies the controller later.
+
 // ISRStore writes ISR changes directly to ZooKeeper, as leaders do before
 // inter.broker.protocol.version 2.7-IV2.
 type ISRStore interface {
@@ -85,7 +88,8 @@ func (b *Broker) writeISR(item *proposal) {
 }
 
 // scheduleISRPropagation schedules a check at the next multiple of isrCheckMS since startup. It
-// does nothing if fetching is disabled, because a replayer then calls AnnounceISRs.
+// does nothing if fetching is disabled, because the recording being replayed then determines when
+// AnnounceISRs is called.
 func (b *Broker) scheduleISRPropagation() {
 	z := &b.zkISR
 	if z.cancel != nil || len(z.changed) == 0 || b.stopped || !b.config.Fetching {
