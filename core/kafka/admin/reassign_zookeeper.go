@@ -136,12 +136,13 @@ func (t *ReassignPartitions) verifyZooKeeper() error {
 	if err != nil {
 		return err
 	}
+	moving := map[kafka.TopicPartition]bool{}
+	for _, entry := range entries {
+		moving[entry.TopicPartition] = true
+	}
 	states := map[kafka.TopicPartition]progress{}
 	for _, x := range targets {
-		moving := slices.ContainsFunc(entries, func(e zkdata.PartitionReplicas) bool {
-			return e.TopicPartition == x.TopicPartition
-		})
-		states[x.TopicPartition] = progress{current[x.TopicPartition], x.Replicas, !moving}
+		states[x.TopicPartition] = progress{current[x.TopicPartition], x.Replicas, !moving[x.TopicPartition]}
 	}
 	t.printProgress(states)
 	if len(entries) > 0 || t.options.has("preserve-throttles") {

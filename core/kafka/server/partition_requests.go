@@ -1,8 +1,6 @@
 package server
 
 import (
-	"slices"
-
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/controller"
 	"controllerscope/core/kafka/request"
@@ -42,12 +40,16 @@ func electionResponse(
 	timedOut []kafka.TopicPartition, all bool,
 ) request.PartitionResponse {
 	response := request.PartitionResponse{RequestKind: r.Kind()}
+	isTimedOut := map[kafka.TopicPartition]bool{}
+	for _, tp := range timedOut {
+		isTimedOut[tp] = true
+	}
 	for _, tp := range order.GroupedByTopic(kafka.PartitionKeys(order, results, nil)) {
 		x := request.PartitionResult{TopicPartition: tp, Error: results[tp].Error}
 		switch {
 		case all && x.Error == kafka.ELECTION_NOT_NEEDED:
 			continue
-		case slices.Contains(timedOut, tp):
+		case isTimedOut[tp]:
 			x.Error = kafka.REQUEST_TIMED_OUT
 		}
 		response.Partitions = append(response.Partitions, x)
