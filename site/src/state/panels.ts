@@ -17,7 +17,11 @@ export const comparing = signal(false);
 export const inspectorTab = signal<InspectorTab>('why');
 export const phoneTab = signal<PhoneTab>('znodes');
 
-/** Whether the reader opened or closed the state charts. Undefined follows the lesson. */
+/**
+ * The reader's override for the state machine diagrams: true keeps them open, false keeps them
+ * closed, and undefined lets each lesson section decide. Both true and false also hide the chart
+ * of notification ages.
+ */
 export const chartsPinned = signal<boolean | undefined>(undefined);
 
 export const allZnodesShown = signal(false);

@@ -1,4 +1,6 @@
-// The state machine panel: a strip of counts that expands into diagrams.
+// The panel below the cluster view that shows the controller's partition and replica state
+// machines, either as diagrams or as one line with the number of partitions and replicas in each
+// state. This file also computes how much height the panel leaves for the cluster view.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { sortedKeys } from '../../engine/document.ts';
@@ -13,9 +15,29 @@ import { hasOnlyClients, shownController } from '../queries.ts';
 import { stateDiagrams } from './state-diagram.ts';
 import { type Machine, stateStyles } from './states.ts';
 
+/**
+ * The size of the panel. The names are values of a section's `charts` field in lesson.yaml.
+ *
+ * - closed: one line with the count for each state.
+ * - open: the diagrams at their normal size.
+ * - first: the diagrams take priority. They are enlarged, and the controller panel shrinks.
+ */
 type ChartsMode = 'closed' | 'open' | 'first';
 
-/** Returns the mode that the lesson section asks for, unless the reader has overridden it. */
+// Heights in pixels. They must match state-charts.css, view.css, znode-table.css and presenter.css.
+const chartsHeights: Record<ChartsMode, number> = { closed: 40, open: 168, first: 256 };
+const controllerHeights = { normal: 128, presenter: 124, shrunk: 76 };
+const columnHeadingsHeight = 36; // includes the grid's top padding
+const znodeRowHeight = 24;
+
+const minZnodeRows = 4;
+const phoneZnodeRows = 10;
+
+/**
+ * Returns the mode that the lesson section asks for, unless the reader has overridden it.
+ * chartsPinned is true if the reader opened the panel, false if they closed it, and otherwise
+ * undefined.
+ */
 function chartsMode(scene: Scene): ChartsMode {
   const requested = outlineSections.value[scene.step?.section ?? 0]?.charts;
   if (chartsPinned.value === false) return 'closed';
@@ -23,7 +45,7 @@ function chartsMode(scene: Scene): ChartsMode {
   return chartsPinned.value ? 'open' : 'closed';
 }
 
-/** Reports whether the notification ages replace the cluster view. */
+/** Reports whether the chart of config change notification ages replaces the cluster view. */
 export function agesShown(scene: Scene): boolean {
   return (
     outlineSections.value[scene.step?.section ?? 0]?.charts === 'age' &&
@@ -35,27 +57,25 @@ export function chartsOpen(scene: Scene): boolean {
   return chartsMode(scene) !== 'closed';
 }
 
+/** Returns the mode to draw. Tablets and phones have no room for the enlarged diagrams. */
 export function effectiveChartsMode(scene: Scene): ChartsMode {
   return isCompact() && chartsMode(scene) === 'first' ? 'open' : chartsMode(scene);
 }
 
-const heights: Record<ChartsMode, number> = { closed: 40, open: 168, first: 256 };
-
 /** Returns how many znode rows fit, and the height in pixels left for broker cards. */
 export function availableSpace(scene: Scene): { lines: number; cards: number } {
   const mode = effectiveChartsMode(scene);
-  const below =
-    viewport.value.viewHeight -
-    36 -
-    (hasOnlyClients(scene) || (mode === 'closed' && presenterMode.value) ? 0 : heights[mode]);
-  const band = controllerPanelHeight(mode);
-  return { lines: isPhone() ? 10 : Math.max(4, Math.floor((below - band) / 24)), cards: below };
+  const chartsHidden = hasOnlyClients(scene) || (mode === 'closed' && presenterMode.value);
+  const chartsHeight = chartsHidden ? 0 : chartsHeights[mode];
+  const columnHeight = viewport.value.viewHeight - columnHeadingsHeight - chartsHeight;
+  const rows = Math.floor((columnHeight - controllerPanelHeight(mode)) / znodeRowHeight);
+  return { lines: isPhone() ? phoneZnodeRows : Math.max(minZnodeRows, rows), cards: columnHeight };
 }
 
 function controllerPanelHeight(mode: ChartsMode): number {
-  if (mode === 'first') return 76;
-  if (presenterMode.value) return 124;
-  return 128;
+  if (mode === 'first') return controllerHeights.shrunk;
+  if (presenterMode.value) return controllerHeights.presenter;
+  return controllerHeights.normal;
 }
 
 export function stateCharts(scene: Scene): TemplateResult {
@@ -87,6 +107,7 @@ export function stateCharts(scene: Scene): TemplateResult {
   </section>`;
 }
 
+/** Renders a button that clears the reader's override, which brings back the notification ages. */
 function showAgesButton(scene: Scene): Content {
   if (outlineSections.value[scene.step?.section ?? 0]?.charts !== 'age') return nothing;
   return html`<button
