@@ -9,6 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This test covers the Articles page, which maps the articles that the course is based on to
+// lessons and code.
+
 // TestArticlesLinkToStepsAndCode checks that the Articles page links article sections to lesson
 // steps, and Kafka classes to Go types.
 func TestArticlesLinkToStepsAndCode(t *testing.T) {

@@ -9,6 +9,9 @@ import (
 	"controllerscope/site/fidelity"
 )
 
+// This file summarizes the conformance tests, which compare the simulation with recordings of real
+// Kafka, for the site's Fidelity page.
+
 // conformance is the part of the Fidelity page that comes from the published test results.
 type conformance struct {
 	Kafka, ZooKeeper []fidelity.Row

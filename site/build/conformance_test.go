@@ -1,6 +1,6 @@
 package main
 
-// These tests cover the summary of conformance results on the Fidelity page.
+// These tests cover the Fidelity page's summary of how the simulation compares with real Kafka.
 
 import (
 	"testing"

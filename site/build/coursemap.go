@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file builds the course map on the Lessons page: every lesson and its prerequisites, grouped
+// into units.
+
 // courseUnit is a group of consecutive lessons, shown as one column of the course map on the
 // Lessons page.
 type courseUnit struct {

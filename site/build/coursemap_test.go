@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This test covers the course map, the overview of all lessons on the Lessons page.
+
 // TestCourseMapListsEveryLessonOnce checks the grouping of lessons into units, including a newly
 // added lesson that no file in site/text mentions.
 func TestCourseMapListsEveryLessonOnce(t *testing.T) {

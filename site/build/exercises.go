@@ -2,6 +2,8 @@ package main
 
 import "controllerscope/core/course/exercise"
 
+// This file collects the lessons' graded exercises for the Exercises page.
+
 // exercisesData is the JSON embedded in the Exercises page: every lesson's exercise.
 type exercisesData struct {
 	Entries []exerciseEntry `json:"entries"`

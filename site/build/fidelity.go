@@ -11,6 +11,9 @@ import (
 	"controllerscope/core/scenario/fuzz"
 )
 
+// This file builds the Fidelity page, which documents how closely the simulation matches real
+// Kafka, which Kafka bugs it reproduces, and which safety checks and fixes can be switched.
+
 // fidelityData is the generated part of the Fidelity page, which documents how closely the
 // simulation matches Kafka. It comes from the code and from the published test results.
 type fidelityData struct {

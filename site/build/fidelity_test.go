@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This test covers the Fidelity page, which documents how closely the simulation matches real
+// Kafka.
+
 // TestFidelityDescribesSwitchesAndDefects checks that the Fidelity page takes its descriptions of
 // guards from the Go comments and has a translation of every known Kafka defect.
 func TestFidelityDescribesSwitchesAndDefects(t *testing.T) {

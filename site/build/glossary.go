@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
+// This file builds the Glossary page: the definitions in text/glossary.yaml and the figures that
+// illustrate them with values from the lessons.
+
 // glossaryFile is the schema of text/glossary.yaml, the source of the Glossary page.
 type glossaryFile struct {
 	Terms []termSpec

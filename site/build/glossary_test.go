@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover the terms and figures of the Glossary page, and the errors for invalid figures.
+
 // TestGlossaryTermsAndFigures checks that glossary terms are unique and that their figures show
 // values from the lesson traces.
 func TestGlossaryTermsAndFigures(t *testing.T) {

@@ -10,6 +10,8 @@ import (
 	"strings"
 )
 
+// This file parses the project's own Go packages so that pages can quote them.
+
 // inspectPackage calls visit for every syntax node in the non-test files of one of our Go packages.
 // Pages use it to quote comments and file names from the code, so that they cannot go stale. dir
 // and the file passed to visit are relative to the repository root.

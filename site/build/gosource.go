@@ -13,6 +13,9 @@ import (
 	"strings"
 )
 
+// This file extracts the source code of the simulator's Go functions, so that a lesson can show and
+// highlight the code behind each event.
+
 // goFunction is the source code of a Go function, including its doc comment. The site shows it next
 // to the trace events that the function emits.
 type goFunction struct {

@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file generates each lesson's printable handout, with its steps, state changes, exercise and
+// answers.
+
 // handout is the text-only version of a lesson, for printing and for browsers without JavaScript.
 type handout struct {
 	lessonSummary

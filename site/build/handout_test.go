@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This test covers the tables of state changes in a lesson's printable handout.
+
 // TestHandoutMergesZnodeStatFields checks that a lesson handout lists a new znode in two rows, one
 // for its data and one for its whole Stat.
 func TestHandoutMergesZnodeStatFields(t *testing.T) {

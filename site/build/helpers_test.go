@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This file sets up the site builder that the tests in this package use.
+
 // sharedLessons runs every lesson once and shares the traces among all tests.
 var sharedLessons = sync.OnceValues(func() ([]*tracedLesson, error) {
 	folder, err := os.MkdirTemp("", "lessons")

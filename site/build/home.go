@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file prepares the data of the home page, mainly the frames of its animation.
+
 // The home page animates a fast broker restart twice, with and without the broker epoch check
 // (KIP-380). Each frame compares a partition's leader according to ZooKeeper and the controller
 // cache with that broker's actual role. The frames come from two runs of a lesson.

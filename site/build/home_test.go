@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This test covers the home page's animation of a fast broker restart.
+
 // TestHomeAnimationShowsBrokerBounce checks the frames of the home page animation. In both runs,
 // broker 2 restarts and loses its role. Only with the broker epoch check does leadership move to
 // broker 0: first in ZooKeeper, then in the controller cache, then on the broker.

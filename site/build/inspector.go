@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file generates the data for the inspector, the lesson page's panel of details about the
+// current event: pseudocode, Go source, links to Kafka's source, and invariants.
+
 // inspectorData is the JSON that a lesson page loads on demand for its inspector panel: the code
 // behind each trace event, links to Kafka's source and the invariants. The practice questions are
 // in the same file.

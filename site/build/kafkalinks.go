@@ -2,6 +2,8 @@ package main
 
 import "strings"
 
+// This file maps Kafka class names to their source files on GitHub.
+
 // kafkaSource links to the Kafka 2.8.2 source file that declares a class.
 type kafkaSource struct {
 	Path string `json:"path"`

@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/course/lesson"
 )
 
+// This file writes each lesson's interactive page and the JSON with its steps and questions.
+
 // lessonJSON is the document that the interactive lesson page fetches: the lesson's structure
 // merged with its text in one language. File names in it are relative to the document.
 type lessonJSON struct {

@@ -13,6 +13,9 @@ import (
 	"controllerscope/lessons"
 )
 
+// This file runs every lesson's scripts in the simulator and saves the resulting traces (event
+// logs) for the browser to play back.
+
 // tracedLesson is a lesson together with the traces of its scripts. Running the scripts at build
 // time lets the browser play a lesson without waiting for the WASM engine.
 type tracedLesson struct {

@@ -12,6 +12,8 @@ import (
 	"controllerscope/core/course/lesson"
 )
 
+// This file loads the translated user interface strings and checks that no language lacks any.
+
 // catalog holds the UI strings of one language by key, as read from site/locales/LANG.json.
 type catalog map[string]string
 

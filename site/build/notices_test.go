@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover the generated third-party license notices, including the error for a dependency
+// without a license.
+
 // TestNoticesCoverShippedDependencies checks that the third-party license notices include each
 // kind of shipped dependency and leave out development tools.
 func TestNoticesCoverShippedDependencies(t *testing.T) {

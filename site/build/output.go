@@ -12,6 +12,8 @@ import (
 	"controllerscope/site/serve"
 )
 
+// This file writes the built site to disk, with content-hashed asset names and compressed copies.
+
 // siteFolder is the build's output directory. The first write error is kept in err and turns later
 // writes into no-ops, so callers need to check only once.
 type siteFolder struct {

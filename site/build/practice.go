@@ -2,6 +2,9 @@ package main
 
 import "controllerscope/core/course/lesson"
 
+// This file prepares the practice questions, randomized variants of a lesson's questions, for the
+// lesson page.
+
 // practiceQuestion is the template for randomized variants of a lesson question ("Another one like
 // this"). The page passes Exercise to the engine, which picks the values and runs the scenario. It
 // then evaluates Value, or each option's Condition, to find the correct answer.

@@ -2,6 +2,9 @@ package main
 
 import "controllerscope/core/sim"
 
+// This file prepares the preset clusters and invariant descriptions for the Sandbox page, where
+// users run their own commands against a simulated cluster.
+
 // sandboxData is the JSON embedded in the Sandbox page, where users run their own commands against
 // a simulated cluster.
 type sandboxData struct {

@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/scenario"
 )
 
+// This test covers the presets, the ready-made clusters that the Sandbox page offers.
+
 // TestPresetsRun checks that every sandbox preset runs without error and is described in every
 // language.
 func TestPresetsRun(t *testing.T) {

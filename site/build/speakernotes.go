@@ -2,6 +2,8 @@ package main
 
 import "fmt"
 
+// This file collects the speaker notes that an instructor sees while presenting a lesson.
+
 // speakerNotes is the teaching advice for one lesson, shown in the notes window of presenter mode.
 // The window receives the current step and its answer from the lesson page at run time.
 type speakerNotes struct {

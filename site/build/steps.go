@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file resolves references to lesson steps, such as "10-bounce#fired", so that other pages can
+// link to a step and quote the cluster state there.
+
 // tracedStep is a lesson step resolved to the trace event that it explains. Pages use it to link to
 // the step and to quote the cluster state at that point.
 type tracedStep struct {

@@ -5,6 +5,8 @@ import (
 	"strings"
 )
 
+// This file builds the Teach page, a timed class plan for instructors, from text/teach.yaml.
+
 // classPlanFile is the schema of text/teach.yaml, the timed class plan on the Teach page.
 type classPlanFile struct {
 	Minutes int

@@ -14,6 +14,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// These tests check that the advice for instructors is accurate: the suggested experiments, the
+// quoted lesson questions and the keyboard shortcuts.
+
 // TestClassPlanExperiments runs each what-if experiment that the class plan suggests to instructors
 // and checks that it has the advertised outcome.
 func TestClassPlanExperiments(t *testing.T) {

@@ -14,6 +14,8 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
+// This file renders Markdown as HTML with automatic links to the glossary.
+
 // termLinker renders the Markdown of one page and links the first mention of each glossary term to
 // its definition. The front end does the same for text that it renders at run time.
 type termLinker struct {

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/course/lesson"
 )
 
+// These tests cover the automatic links from page text to the glossary, and the alternative names
+// by which terms are recognized.
+
 // TestGlossaryTermsAreLinked checks the rules for automatic glossary links: once per page, longest
 // match first, whole words only, and never inside code, headings or other links.
 func TestGlossaryTermsAreLinked(t *testing.T) {

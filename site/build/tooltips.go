@@ -1,5 +1,7 @@
 package main
 
+// This file loads the tooltip texts for glossary terms and znodes.
+
 // tooltips holds the explanations that appear when a glossary term or a znode is hovered or
 // focused.
 type tooltips struct {

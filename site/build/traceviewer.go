@@ -1,5 +1,8 @@
 package main
 
+// This file lists the examples for the trace viewer, the page for browsing the event log of a
+// simulation run.
+
 // traceViewerData is the JSON embedded in the trace viewer page: the lesson
 // traces that it offers as examples.
 type traceViewerData struct {

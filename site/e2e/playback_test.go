@@ -1,7 +1,7 @@
 package e2e
 
-// These tests play traces forward and backward and compare the page with the engine's state
-// document at every event.
+// These tests play simulation runs forward and backward in the browser and check at every event
+// that the page shows the cluster state that the Go engine computed.
 
 import (
 	"bytes"

@@ -5,6 +5,9 @@ import (
 	"time"
 )
 
+// This file sets how thorough the browser tests are: how many combinations they try and how long
+// they wait before reporting a hang.
+
 // exhaustive is true under "make test-all". Otherwise the tests sample their matrices of lessons,
 // window sizes, languages and themes.
 var exhaustive = os.Getenv("CONTROLLERSCOPE_TEST_ALL") != ""

@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file restricts what the web server can read: no dotfiles, and no symlinks that lead out of
+// the site's directory.
+
 // Dir is a directory on disk that is safe to serve. Unlike os.DirFS, it follows a symlink only if
 // the target is inside the directory and is not hidden. The directory itself may be a symlink, and
 // it is looked up on every Open, so the site can be rebuilt while it is being served.

@@ -1,4 +1,5 @@
-// The render loop. It tracks the signals that a layout reads and renders at most once per frame.
+// The render loop. It redraws the page, at most once per frame, whenever a reactive value (signal)
+// that the page has read changes.
 
 import { effect } from '@preact/signals-core';
 import { render, type TemplateResult } from 'lit-html';

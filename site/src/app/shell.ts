@@ -1,4 +1,5 @@
-// The parts that every interactive page has: top bar, menu, sheets and the notice bar.
+// The parts that every interactive page has: top bar, menu, overlay panels (sheets), message bar
+// and error page.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../engine/client.ts';

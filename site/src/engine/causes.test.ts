@@ -1,4 +1,5 @@
-// Tests for the causal queries. site/build also compares them with the Go implementation.
+// Tests for finding the chain of simulation events that caused an event. site/build also compares
+// the results with the Go implementation.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

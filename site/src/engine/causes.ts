@@ -1,5 +1,5 @@
-// Causal queries over a trace. They mirror those of the Go package core/trace, so that a page can
-// explain a recording without loading the simulator.
+// Finds the chain of simulation events that caused an event or a value. It mirrors the Go package
+// core/trace, so that a page can explain a run without loading the simulator.
 
 import type { TraceEvent } from './event.ts';
 import type { Recording } from './recording.ts';

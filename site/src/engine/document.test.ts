@@ -1,4 +1,5 @@
-// Tests for applying and reverting diffs in the state document.
+// Tests for the tree that holds the simulated cluster's state: applying and undoing changes,
+// copying, and key order.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,5 +1,5 @@
-// The state document: the simulation's state at one point of a trace. Applying and reverting the
-// diffs of trace events moves it forward and backward.
+// Holds the simulated cluster's state at one moment as a JSON-like tree, the state document.
+// Applying or undoing an event's changes moves it forward or backward in time.
 
 import type { State } from '../gen/state.ts';
 import type { Diff, Value } from '../gen/trace.ts';

@@ -1,4 +1,4 @@
-// Tests for matching an event's changes against state paths.
+// Tests for finding which parts of the cluster state a simulation event changed.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// Tests for seeking in, branching and validating recordings.
+// Tests for loading the event log of a simulation run and moving back and forth in it.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

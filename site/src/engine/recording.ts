@@ -1,4 +1,5 @@
-// A validated trace with random access to the state after any event.
+// Parses and validates a trace, the event log of a simulation run. The resulting Recording gives
+// the cluster state after any event.
 
 import type { State } from '../gen/state.ts';
 import type { Kind, Trace, Value } from '../gen/trace.ts';

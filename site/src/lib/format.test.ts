@@ -1,4 +1,4 @@
-// Tests for formatting state values.
+// Tests for formatting and truncating values, paths and durations for display.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

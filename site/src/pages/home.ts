@@ -1,4 +1,5 @@
-// Entry point of the home page: the animated comparison and the "continue" link.
+// Entry point of the home page: the animation of a broker restart and the link that resumes the
+// last lesson.
 
 import { interpolate } from '../lib/i18n.ts';
 import { savedPositions } from '../state/progress.ts';

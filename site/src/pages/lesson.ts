@@ -1,5 +1,5 @@
-// Entry point of a lesson. The first step needs only the lesson's text and first recording. The
-// other recordings and the simulator load after it has been painted.
+// Entry point of a lesson page. The first step needs only the lesson's text and its first
+// prerecorded simulation run. The other runs and the simulator load after it has been painted.
 
 import { batch, effect } from '@preact/signals-core';
 import { render } from 'lit-html';

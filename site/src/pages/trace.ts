@@ -1,4 +1,4 @@
-// Entry point of the trace viewer.
+// Entry point of the trace viewer, the page for browsing the event log of a simulation run.
 
 import { effect } from '@preact/signals-core';
 import { startPage, startWorkers } from '../app/start.ts';

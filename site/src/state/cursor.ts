@@ -1,5 +1,5 @@
-// The cursor (which recording, which event) and the scene derived from it. Views read these
-// signals; navigation.ts changes them.
+// The playback position (the cursor): which simulation run and which of its events are on screen.
+// The current lesson step and cluster state derive from it. Views read it; navigation.ts moves it.
 
 import { computed, signal } from '@preact/signals-core';
 import type { TraceEvent } from '../engine/event.ts';

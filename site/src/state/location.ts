@@ -1,4 +1,4 @@
-// Keeps the cursor and the URL fragment in sync.
+// Keeps the playback position and the URL fragment in sync, so that a link reopens the same event.
 
 import { batch } from '@preact/signals-core';
 import { t } from '../lib/i18n.ts';

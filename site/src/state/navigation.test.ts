@@ -1,4 +1,5 @@
-// Tests for moving the cursor through a lesson with a question.
+// Tests for stepping through a lesson: reaching and skipping a question, and returning from a "what
+// if" branch.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,5 @@
-// Moves the cursor by event, step or section, and into and out of branches.
+// Moves the playback position by event, lesson step or section, past questions, and into and out of
+// "what if" branches (alternative continuations of a lesson).
 
 import { batch } from '@preact/signals-core';
 import type { LessonStep } from '../engine/lesson.ts';

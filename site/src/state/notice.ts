@@ -1,4 +1,4 @@
-// The message in the notice bar.
+// The error or status message that the page currently shows to the reader.
 
 import { signal } from '@preact/signals-core';
 

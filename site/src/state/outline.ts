@@ -1,4 +1,5 @@
-// Builds the outline (sections and steps) of a lesson, or generates one for an unnarrated trace.
+// Builds a lesson's table of contents (sections and steps), or generates one for a simulation run
+// that has no lesson text.
 
 import type { TraceEvent } from '../engine/event.ts';
 import type { Lesson, LessonStep, Section, StepDefinition } from '../engine/lesson.ts';

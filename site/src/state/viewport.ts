@@ -1,4 +1,5 @@
-// The available space. The breakpoints match the media queries in the style sheets.
+// The browser window's size, and whether it calls for the phone or tablet layout. The breakpoints
+// match the media queries in the style sheets.
 
 import { signal } from '@preact/signals-core';
 

@@ -1,4 +1,5 @@
-// A canonical text form of the state document, for comparison with the Go implementation.
+// Prints the simulated cluster's state in a canonical form, so that tests can compare it with the
+// Go implementation's.
 
 import type { StateDocument } from '../engine/document.ts';
 

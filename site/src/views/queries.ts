@@ -1,4 +1,4 @@
-// Queries about the current scene that several views share.
+// Lookups that several views share, such as which brokers exist and which controller to show.
 
 import { sortedKeys } from '../engine/document.ts';
 import type { Recording } from '../engine/recording.ts';

@@ -1,4 +1,5 @@
-// Creates a branch by running a script command at the cursor.
+// Starts a "what if" branch: an alternative continuation of a lesson, made by running the reader's
+// command at the event on screen.
 
 import { signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';

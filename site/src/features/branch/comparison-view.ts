@@ -1,4 +1,4 @@
-// The side-by-side view of two branches.
+// Shows two branches (alternative continuations of a simulation run) side by side.
 
 import { batch } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';

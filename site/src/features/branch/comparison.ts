@@ -1,4 +1,5 @@
-// Compares two branches of a run at the same virtual time.
+// Computes how two branches (alternative continuations of a simulation run) differ at the same
+// simulated time.
 
 import { compareNatural, sortedEntries, sortedKeys } from '../../engine/document.ts';
 import { ANY, changesTo } from '../../engine/event.ts';

@@ -1,4 +1,5 @@
-// The "What if" panel, which offers the commands that can branch a lesson at the cursor.
+// The "What if" panel, where the reader picks a command to see how the lesson would continue
+// differently from the event on screen.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';

@@ -1,4 +1,5 @@
-// The exercise layout: the sandbox's palette and cluster view, with the task in the side panel.
+// The layout of an exercise: the sandbox's command buttons and cluster view, with the task in the
+// side panel.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { menuOrHelp, noticeBar, sheetGrip, skipLink, topBar } from '../../app/shell.ts';

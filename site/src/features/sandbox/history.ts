@@ -1,4 +1,5 @@
-// The sandbox's command history. It is a tree, because a command run in the past starts a branch.
+// Runs the sandbox's commands and keeps their history, with undo, saving and restoring. The history
+// is a tree, because a command run at an earlier point starts a new branch.
 
 import { batch, computed, effect, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';

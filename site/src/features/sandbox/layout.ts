@@ -1,4 +1,5 @@
-// The sandbox layout: command palette, cluster view and pending actions above the history.
+// The layout of the sandbox, where readers run their own commands: command buttons, cluster view
+// and the simulation's possible next actions, above the command history.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';

@@ -1,4 +1,5 @@
-// Lists the pending actions, with buttons to deliver, hold, delay, drop or duplicate each.
+// Lists what the simulation can do next (its pending actions, such as delivering a request), with
+// buttons to deliver, hold, delay, drop or duplicate each.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type * as engine from '../../engine/client.ts';

@@ -1,4 +1,4 @@
-// The presets and invariant descriptions that site/build embeds in the sandbox page.
+// The ready-made clusters and invariant descriptions that site/build embeds in the sandbox page.
 
 import { pageData } from '../../lib/page-config.ts';
 

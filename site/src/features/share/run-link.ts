@@ -1,4 +1,5 @@
-// Encodes a run, and optionally its history tree, in a URL fragment, which no server sees.
+// Encodes and decodes shareable links to a sandbox simulation and, optionally, its command history.
+// The data is in the URL fragment, which no server sees.
 
 import type * as engine from '../../engine/client.ts';
 

@@ -1,4 +1,5 @@
-// The trace overview: sections, sparklines of three gauges, and a scrubber.
+// The trace viewer's summary of a whole run: its sections, a position slider, and small charts of
+// queued controller events, offline partitions and stale controller cache entries.
 
 import { computed } from '@preact/signals-core';
 import { html, svg, type TemplateResult } from 'lit-html';

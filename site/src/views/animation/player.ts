@@ -1,4 +1,4 @@
-// Plays animations when the cursor steps forward. The page renders the final state immediately and
+// Plays animations when playback steps forward. The page renders the final state immediately and
 // the animations run in an overlay, so any input can cancel them safely. Jumps are not animated.
 
 import { effect } from '@preact/signals-core';

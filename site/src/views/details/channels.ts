@@ -1,4 +1,4 @@
-// The request channel from the controller to one broker: batched, queued and in-flight requests.
+// Draws the controller's requests to one broker: those that are batched, queued or in flight.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { sortedEntries } from '../../engine/document.ts';

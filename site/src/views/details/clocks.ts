@@ -1,4 +1,5 @@
-// The brokers' clocks, with controls to advance time or skew one clock. Both create a branch.
+// Shows the brokers' clocks, with controls to advance time or skew one clock. Using either starts a
+// "what if" branch, an alternative continuation of the run.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';

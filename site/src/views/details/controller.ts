@@ -1,4 +1,4 @@
-// The controller's event thread and event queue.
+// Draws the Kafka controller's panel: the event that it is processing and the events in its queue.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { sortedKeys } from '../../engine/document.ts';
