@@ -14,6 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests enforce two rules for the packages under core: imports follow the layering, and
+// nothing uses I/O, the clock or goroutines, which would make simulations unrepeatable.
+
 // layers lists the top-level folders of core. A package may import its own layer and earlier ones.
 var layers = []string{"zk", "kafka", "trace", "sim", "scenario", "course"}
 

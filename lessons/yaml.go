@@ -16,6 +16,8 @@ import (
 	"controllerscope/core/course/lesson"
 )
 
+// This file parses lesson.yaml files and reports mistakes by file, line and field.
+
 // decodeYAML strictly decodes a lesson.yaml file into l, reporting errors by file, line and field.
 // It returns the position of every field so that later validation can do the same.
 func decodeYAML(file string, data []byte, l *lesson.Lesson) (map[string]lesson.Position, error) {

@@ -10,6 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover the loading of lesson.yaml files: error messages, field positions and
+// prerequisites.
+
 // Mistakes in lesson.yaml are reported by file, line and field, without Go type names. Each case
 // makes one edit to a valid lesson.
 func TestYAMLErrors(t *testing.T) {

@@ -1,5 +1,7 @@
 package kafka
 
+// This file maps Kafka's protocol error codes to their Java exception classes and default messages.
+
 // exception is the Java exception class and default message of a protocol error code.
 type exception struct{ class, message string }
 

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file implements the script commands that check a condition on the simulated cluster and fail
+// the run if it is violated.
+
 // assertionCommands are the script commands that check expressions against the state document and
 // end the run with a Failure if the check fails.
 var assertionCommands = []command{

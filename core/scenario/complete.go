@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
+// This file provides tab completion for script commands and describes their parameters for input
+// forms.
+
 // Complete returns the sorted completions for a partial script line. They include command names and
 // the run's current brokers, partitions, znodes and pending actions.
 func (r *Run) Complete(line string) []string {

@@ -13,6 +13,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// These tests cover container znodes, which ZooKeeper deletes after their last child is gone, in
+// scripted simulations.
+
 // ZooKeeper checks container znodes once a minute and deletes those whose last child is gone. A
 // container that never had a child is kept.
 func TestContainers(t *testing.T) {

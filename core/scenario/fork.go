@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// This file branches a simulation run: it builds a script that repeats the run up to a chosen event
+// and then continues with a different command.
+
 // Fork returns the inputs of a branch that replays this run through trace event i and then executes
 // line. An index of -1 branches before the first event.
 //

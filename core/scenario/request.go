@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file turns a script line into a Kafka admin request and chooses where to send it.
+
 // AdminRequest is a Kafka request built from a script line, together with its destination.
 type AdminRequest struct {
 	Request request.Request

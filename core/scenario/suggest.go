@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file lists what an interactive user can do next in a simulation: script commands to try, and
+// scheduled work, such as message deliveries, that has not run yet.
+
 // Suggestion is a script command that an interactive user might run next. If it is not legal in the
 // current state, Reason explains why.
 type Suggestion struct {

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// Pending actions and the queues that order them.
+// This file defines pending actions, the units of work that the simulation schedules (such as
+// delivering a message or firing a timer), and the queues that order them.
 
 // ActionKind classifies a pending action.
 type ActionKind string

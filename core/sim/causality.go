@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file emits the simulation's trace events and links each one to the earlier events that
+// caused it.
+
 // causalContext links trace events to their causes. It holds the thread to which the next event is
 // attributed and the indexes of the events that led to it.
 type causalContext struct {

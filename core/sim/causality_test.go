@@ -7,6 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover the list of earlier events that the simulation keeps as the causes of the next
+// trace event.
+
 // A causal context keeps its causes in insertion order and ignores duplicates and negative indexes.
 func TestCausalContextDeduplicates(t *testing.T) {
 	for name, event := range map[string]func(i int) int{

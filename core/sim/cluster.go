@@ -10,7 +10,7 @@ import (
 	"controllerscope/core/kafka/server"
 )
 
-// Cluster configuration and the life cycle of broker processes.
+// This file defines the configuration of a simulated cluster and the life cycle of its brokers.
 
 // Setup describes the cluster to simulate.
 type Setup struct {

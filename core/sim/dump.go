@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// Full snapshots of the simulation as a state document.
+// This file writes out the complete state of a simulation, including ZooKeeper and every broker, as
+// a tree of paths and values.
 
 // walker is a store that can enumerate its znodes, which tracing requires.
 type walker interface {

@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// Parsing and validation of the targets of the hold and release commands.
+// This file validates the targets of the hold and release script commands, which suspend and resume
+// a simulated thread, connection or scheduled action.
 
 // brokerThreads lists the names of a broker's threads, without numeric suffixes as in "api-0".
 var brokerThreads = []string{

@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests check which targets are accepted by the hold command, which suspends a simulated
+// thread, connection or scheduled action.
+
 // Hold accepts any well-formed thread, connection or action name of a known broker, even if the
 // target does not exist yet.
 func TestHoldTargetValidation(t *testing.T) {

@@ -1,5 +1,3 @@
-// This file defines the safety invariants of a cluster and checks them on the state document.
-
 package sim
 
 import (
@@ -11,6 +9,9 @@ import (
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
+
+// This file defines the safety rules that a Kafka cluster must never break and checks them against
+// the recorded state of a simulation.
 
 // Invariant describes a correctness property of the cluster.
 type Invariant struct {

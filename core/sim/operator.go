@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file simulates the cluster administrator, who sends ZooKeeper and Kafka admin requests on
+// behalf of script commands.
+
 // operator is the "admin" process, which plays the cluster administrator. It sends the ZooKeeper
 // and Kafka admin requests of script commands.
 type operator struct {

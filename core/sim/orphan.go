@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file handles ZooKeeper sessions that have no client because they predate the simulation, for
+// example those in a loaded snapshot.
+
 // Orphan is a session that already exists in the store when the simulation starts, for example
 // after loading a dump. It behaves like the session of a crashed process and eventually expires.
 type Orphan struct {

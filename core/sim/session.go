@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file simulates a ZooKeeper session: connecting, exchanging requests and responses, and
+// closing.
+
 // session models both ends of a ZooKeeper session and implements zk.Session. The ends can disagree:
 // a client may consider itself connected long after the server has expired it.
 //

@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file finds the first difference between two traces, allowing for values that vary between
+// runs, such as ZooKeeper transaction IDs.
+
 // Compare returns the first difference between two traces, or nil if they are equivalent.
 //
 // Events are matched by ID. Tagged strings may differ as long as one bijection maps those of a to

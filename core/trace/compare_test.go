@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests check which differences between two traces are reported and which are tolerated.
+
 // TestCompareAcceptsEquivalentTraces checks that traces may differ in their zxids.
 func TestCompareAcceptsEquivalentTraces(t *testing.T) {
 	assert.Nil(t, Compare(sampleTrace(0x10), sampleTrace(0x10), TotalOrder))

@@ -2,6 +2,9 @@ package trace
 
 import "slices"
 
+// This file reconstructs the cluster's state at any event of a trace by applying or undoing the
+// recorded changes.
+
 // Cursor reconstructs the state document at any point in a trace by applying and reverting diffs.
 type Cursor struct {
 	trace *Trace

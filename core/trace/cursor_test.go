@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests check that moving forward and backward through a trace restores the cluster's state
+// at each event.
+
 // TestCursorSeek seeks back and forth through a random trace. At each position, the hash must match
 // both the recorded hash and that of a freshly built copy of the document.
 func TestCursorSeek(t *testing.T) {

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file implements the state document, a tree that holds all observable state of a cluster
+// (znodes, sessions, caches, requests) as values addressed by path.
+
 // Document is the state document: a tree with string path segments and values at its leaves. Use
 // NewDocument to create one.
 //

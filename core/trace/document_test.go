@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests cover reading, changing and comparing a Document, the tree of values that holds a
+// cluster's state.
+
 // TestDocument checks setting, listing, walking and removing the leaves of a state document.
 func TestDocument(t *testing.T) {
 	d := NewDocument()

@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file defines the entries of a trace. Each records what happened, why, and how the cluster's
+// state changed.
+
 // Event is one entry in a trace: what happened, how it changed the state document, and its causes.
 type Event struct {
 	Index      int    // position in the trace, from 0

@@ -6,6 +6,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file builds the small sample trace that the tests in this package share.
+
 // sampleRecorder records the run that most tests in this package use: broker 1 registers and is
 // killed, its session expires, and the controller drops it from its cache. Different values of
 // baseZxid imitate the same run on different ZooKeeper servers.

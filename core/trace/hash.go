@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file computes the checksums that show whether two traces, or two snapshots of a cluster's
+// state, are the same.
+
 // Hash is a checksum of a state document or a trace. It detects accidental differences and is not
 // cryptographic. Trace files, permalinks and submissions contain hashes, so the algorithm must not
 // change.

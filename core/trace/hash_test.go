@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests check that similar but different snapshots of a cluster's state have different
+// checksums.
+
 // TestHashDistinguishesSimilarDocuments checks that types, nesting and path boundaries all affect a
 // document's hash.
 func TestHashDistinguishesSimilarDocuments(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// This file converts document values to and from JSON.
+// This file converts the values recorded in a trace to and from JSON.
 
 // encodeValue converts a document value to the types that encoding/json expects.
 func encodeValue(value any) any {

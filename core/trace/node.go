@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file implements the tree in which a Document stores a cluster's state and remembers which
+// event last changed each value.
+
 // node is a node of a Document's tree. It has a value or children, never both.
 //
 // A removed node is kept as an empty tombstone because absence has causes too: when the controller

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file renumbers the IDs and timestamps in a trace so that runs on different ZooKeeper servers
+// can be compared.
+
 // Normalize returns a copy of t that does not depend on the zxids, session IDs, times and
 // correlation IDs of a particular server. Each kind of tagged string is renumbered in order of
 // first occurrence ("zxid:#1", "zxid:#2", ...), also inside longer strings, and the hashes are

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests cover the renumbering of values that vary between runs, such as ZooKeeper transaction
+// and session IDs.
+
 // TestNormalize checks that tagged strings are renumbered in every part of a trace.
 func TestNormalize(t *testing.T) {
 	n := Normalize(sampleTrace(0x10))

@@ -11,6 +11,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file writes and reads the compact ("packed") file format for traces.
+
 // Pack encodes the trace in the packed format, a smaller but lossless form of JSON that omits
 // whatever a reader can compute. It differs from the plain format as follows:
 //

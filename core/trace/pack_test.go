@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests check that the compact trace file format loses no data and that invalid files are
+// rejected.
+
 // TestPackPreservesValues round-trips every type of value through the packed trace format, in the
 // initial state and in events that write the same path twice.
 func TestPackPreservesValues(t *testing.T) {

@@ -12,6 +12,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file parses and verifies trace files in the JSON, JSON Lines and compact formats.
+
 // Read decodes and verifies a trace in any of the three file formats. Errors are prefixed with
 // name. If a JSON Lines file ends in an incomplete line, as it may when its writer was killed, Read
 // drops that line and sets Trace.Truncated.

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file builds a trace from the events that a running cluster reports, and tracks the state
+// that results from them.
+
 // Recorder builds a trace from the events that components report, and maintains the state document
 // as it goes. Its hooks are optional and run in the order in which they are declared. A Recorder is
 // not safe for concurrent use.

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests cover the recording of a trace: event IDs, causes, state changes and the order of
+// callbacks.
+
 // TestRecord checks the IDs, causes and diffs that the recorder computes for a controller election
 // followed by the deletion of /controller.
 func TestRecord(t *testing.T) {

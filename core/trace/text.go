@@ -6,6 +6,8 @@ import (
 	"strings"
 )
 
+// This file formats trace events and their state changes for a terminal.
+
 // Text formats one of the trace's events for a terminal, with an indented line per changed leaf:
 //
 //	#3 350 ms 0.controller#2 ctx.set orders-0: election.won brokerId=0 <- zk#4, 0.controller#1

@@ -9,7 +9,7 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// This file compares and validates the values that a state document holds.
+// This file compares and validates the values that a trace records as cluster state.
 
 // equal reports whether two document values are deeply equal.
 func equal(a, b any) bool {

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file explains how a piece of cluster state got its value by following the causes in a trace
+// backward.
+
 // Why explains how path got the value that it has after the event with the given index. It returns
 // a chain of causes, newest first, from the event that wrote the value back to the most recent
 // script command that contributed to it. Unrelated work in between is omitted. The result is nil if

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests cover the explanation of a value in the cluster's state as the chain of events that
+// led to it.
+
 // TestWhy follows a controller cache update back to the command that killed a broker.
 func TestWhy(t *testing.T) {
 	tr := sampleTrace(0x10)

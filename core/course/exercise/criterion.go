@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
+// This file decides whether a student's simulation run or answer meets a grading criterion.
+
 // evaluator evaluates one grading criterion incrementally, as a run emits trace events.
 type evaluator struct {
 	criterion   *Criterion

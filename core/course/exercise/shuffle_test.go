@@ -8,6 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests check that each student sees answer options in a different order, without any effect
+// on grading.
+
 // Options are shuffled uniformly for display, while the grader keeps seeing the author's order.
 func TestOptionOrderVariesByStudentButGradingOrderDoesNot(t *testing.T) {
 	choices := func() []Choice { return []Choice{{ID: "a"}, {ID: "b"}, {ID: "c"}} }

@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 )
 
+// This file encodes, parses and validates the work that a student hands in for an exercise.
+
 // Submission is a student's work on an exercise. It is exchanged as a JSON file or as a single line
 // of text. The fields are declared in the order of their JSON names to keep the encoding stable.
 type Submission struct {

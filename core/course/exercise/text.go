@@ -6,6 +6,8 @@ import (
 	"strings"
 )
 
+// This file parses and validates the prose of an exercise, which is written in Markdown.
+
 // Text is the prose of an exercise in one language, parsed from the end of a lesson's Markdown
 // file.
 type Text struct {

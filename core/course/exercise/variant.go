@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file derives each student's own version of an exercise by choosing values for its
+// placeholders.
+
 // Variant is one student's version of an exercise: an assignment of values to its variables.
 type Variant struct {
 	Seed   uint64

@@ -11,6 +11,8 @@ import (
 	"controllerscope/core/scenario"
 )
 
+// This file adds the file name and line number to errors found in a lesson.yaml file.
+
 // Position locates a value in lesson.yaml for error messages. For a block scalar, Line is the first
 // line of its content and Indent is the content's indentation in spaces.
 type Position struct{ Line, Indent int }

@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/course/exercise"
 )
 
+// These tests check that errors in a lesson point to the right line of its source file.
+
 // Validation errors start with the line of the offending field, or of the nearest enclosing one.
 func TestValidateReportsLine(t *testing.T) {
 	for _, c := range []struct {

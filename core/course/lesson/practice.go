@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/course/exercise"
 )
 
+// This file defines and validates practice questions, which repeat a lesson's question with other
+// values.
+
 // QuestionVariant is a template for practice questions ("Another one like this"). Each instance
 // assigns new values to the {name} placeholders and runs its own simulation to find the answer.
 type QuestionVariant struct {

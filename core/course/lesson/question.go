@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
+// This file defines the kinds of questions that a lesson can ask and checks that they are well
+// formed.
+
 // Question asks the learner to predict a step before it is shown. [Lesson.Resolve] verifies the
 // answers against the trace.
 type Question struct {

@@ -5,6 +5,8 @@ import (
 	"strings"
 )
 
+// This file parses and validates the summary at the end of a lesson.
+
 // Recap is the summary at the end of a lesson, in one language.
 type Recap struct {
 	Points     [3]string `json:"points"` // key takeaways

@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/course/exercise"
 )
 
+// This file parses and validates the Markdown file that holds a lesson's prose in one language.
+
 // Text is the prose of a lesson in one language, parsed from Markdown by [ParseText].
 type Text struct {
 	Title, Intro string

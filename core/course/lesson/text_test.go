@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover the parsing of a lesson's Markdown file.
+
 // sampleMarkdown is the prose of a minimal lesson, used to test the Markdown parser.
 const sampleMarkdown = `# The title
 

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file checks that the answers a lesson's author marked as correct match what happens in the
+// simulation.
+
 // verifyAnswers checks that the trace agrees with the answers the author marked as correct. The
 // cursor must be at the step's trace event. A nil question is valid.
 func (q *Question) verifyAnswers(t *trace.Trace, c *trace.Cursor) error {

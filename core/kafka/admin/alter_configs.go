@@ -11,6 +11,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file handles admin requests that change topic and broker configs.
+
 // IncrementalAlterConfigs updates topic and broker configs. Each update is a read-modify-write of
 // the whole config znode without a version check, so concurrent updates can overwrite each other.
 // It mirrors ZkAdminManager.incrementalAlterConfigs.

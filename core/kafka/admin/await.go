@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file delays the response to an admin request until the change has taken effect or the
+// request times out.
+
 // await delays a response until done holds for every item or the timeout expires, like Kafka's
 // delayed operations. A zero timeout means Config.TimeoutMS.
 //

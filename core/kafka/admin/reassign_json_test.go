@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// These tests check that the JSON input files of kafka-reassign-partitions are parsed and rejected
+// as in Kafka 2.8.2.
+
 // Invalid reassignment files must produce the same messages as Kafka 2.8.2's
 // ReassignPartitionsCommand.parseExecuteAssignmentArgs.
 func TestParseExecuteArgs(t *testing.T) {

@@ -13,6 +13,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file computes, sets and removes the bandwidth limits for a partition reassignment.
+
 // Reassignment traffic is throttled (KIP-73) by broker configs, which set the rates, and topic
 // configs, which list the replicas that the rates apply to.
 var (

@@ -6,6 +6,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file checks that a topic name is legal and does not collide with another.
+
 const maxTopicNameLength = 249
 
 // validateTopicName returns INVALID_TOPIC_EXCEPTION if topic is not a legal name. It mirrors

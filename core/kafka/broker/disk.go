@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file models a broker's log directories and the logs in them, which survive a restart.
+
 // Disk is a broker's persistent state. The caller creates it once and passes it to each successive
 // process with that broker ID.
 type Disk struct {

@@ -13,6 +13,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file provides the test environment for brokers: a manual clock, an in-order network and a
+// fake controller.
+
 // harness is a minimal test environment for brokers, with a manual clock, a FIFO network and a fake
 // controller. After every trace event it checks the traced state against the brokers' dumps.
 type harness struct {

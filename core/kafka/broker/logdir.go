@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file handles the failure of a broker's log directory, and creates and configures partition
+// logs.
+
 // FailLogDir takes a log directory and its replicas offline and notifies the controller. If no
 // directory remains, the broker halts. The work runs on a separate thread, after any request that
 // holds the replica lock. It mirrors handleLogDirFailure in ReplicaManager and LogManager.

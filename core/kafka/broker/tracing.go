@@ -2,6 +2,8 @@ package broker
 
 import "controllerscope/core/kafka/env"
 
+// This file records a broker's actions and state changes as trace events.
+
 // traceWriter emits the broker's trace events. State document changes made with set and unset are
 // attached to the next event.
 type traceWriter struct {

@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file handles the brokers' responses to controller requests and their reports of failed log
+// directories.
+
 // processControlResponse handles a broker's response to a LeaderAndIsr, UpdateMetadata or
 // StopReplica request.
 func (c *Controller) processControlResponse(ev controlResponse) error {

@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file handles brokers that join, leave, restart or change their registration.
+
 // processBrokerChange handles brokers joining, leaving and restarting. The watch on /brokers/ids
 // reports only that the children changed, so it reads all registrations and compares them with the
 // cache. One event can cover any number of changes. It mirrors KafkaController.processBrokerChange.

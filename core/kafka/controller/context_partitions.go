@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file maintains what the controller caches about each partition: its replicas, leader and
+// states, and the counts and indexes derived from them.
+
 // cachedPartition is the controller cache's entry for one partition. It combines four maps of
 // Kafka's ControllerContext: partitionAssignments, partitionLeadershipInfo, partitionStates and
 // replicaStates. A partition can be in any subset of those maps, hence the flags.

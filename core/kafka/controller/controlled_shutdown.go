@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file moves leadership away from a broker that has asked to shut down, and stops its follower
+// replicas.
+
 // ControlledShutdown enqueues a broker's request to hand over its partitions before it stops.
 // Moving leadership while the broker is still running avoids the outage between a broker's exit and
 // the controller's reaction. It mirrors KafkaController.controlledShutdown.

@@ -6,6 +6,8 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file defines the events that the controller queues and processes one at a time.
+
 // event is a unit of work for the controller's event thread. It mirrors ControllerEvent.
 type event interface {
 	// name returns the name of Kafka's event class.

@@ -6,6 +6,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file initializes a newly elected controller from ZooKeeper and cleans up when it resigns.
+
 // onControllerFailover initializes a newly elected controller. It mirrors
 // KafkaController.onControllerFailover.
 //

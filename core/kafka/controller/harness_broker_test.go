@@ -15,6 +15,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file provides the stub broker that hosts a controller in tests and supplies its threads,
+// timers and network.
+
 // testBroker is a broker process in a testCluster. It hosts a real controller and implements
 // env.Env, request.Transport and zk.Connector for it.
 type testBroker struct {

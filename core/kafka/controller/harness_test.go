@@ -17,6 +17,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// This file provides the test cluster, which runs controllers against an in-memory ZooKeeper and
+// stub brokers, and helpers to drive and inspect it.
+
 // testCluster runs controllers against an in-memory ZooKeeper and stub brokers. Threads run one at
 // a time, each until it blocks. After every trace event, the cluster checks that the state document
 // matches a full dump of the controllers.

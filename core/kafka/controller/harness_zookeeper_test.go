@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file connects controllers under test to an in-memory ZooKeeper and logs their requests.
+
 // session is a testBroker's ZooKeeper session. It applies requests to the in-memory store
 // synchronously and logs them.
 type session struct {

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file carries out partition reassignments, which move a partition's replicas to other
+// brokers.
+
 // onPartitionReassignment starts, resumes or completes the move of a partition to new replicas. It
 // mirrors KafkaController.onPartitionReassignment.
 //

@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file defines the tracer, which records the controller's actions and state changes for later
+// display.
+
 // tracer records what the controller does as trace events, and keeps the state document in sync
 // with the controller's memory. Its methods are spread over the trace_*.go files, and are of two
 // kinds:

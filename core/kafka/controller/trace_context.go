@@ -6,7 +6,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// This file copies changes to the controller cache into the state document, under ctx/<broker>.
+// This file records changes to the controller's cache of cluster metadata in the trace, under the
+// path ctx/<broker>.
 
 func (t *tracer) unsetContext() {
 	t.unset("ctx", t.id)

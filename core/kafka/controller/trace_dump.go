@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file writes a full snapshot of the controller's in-memory state, in the form that traces
+// use.
+
 // Dump writes the controller's entire part of the state document to d. Comparing a dump with the
 // document built from trace events reveals any change that was not traced.
 func (c *Controller) Dump(d env.Dump) {

@@ -11,6 +11,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file provides the type and range checks for config values.
+
 // definition validates the type and range of a config value. It mirrors ConfigDef.ConfigKey.
 type definition struct {
 	parse func(key, value string) error

@@ -11,6 +11,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file decodes the znodes under /config/changes, which announce whose config has changed.
+
 // notification is a decoded config change notification. It names the entity whose config changed.
 type notification struct{ entityType, entity string }
 

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests check that a structured value in a trace does not depend on the order in which its
+// fields were given.
+
 // TestRecordFieldsAreSorted checks that a record does not depend on the order in which its fields
 // were given, since records are compared and serialized field by field.
 func TestRecordFieldsAreSorted(t *testing.T) {

@@ -1,5 +1,8 @@
 package env
 
+// This file defines the events with which brokers, controllers and ZooKeeper report what they do,
+// and lists the kinds of events.
+
 // TraceEvent records one action of a component and its effect on the state document. Its values are
 // shared with the receiver and must not be modified afterward.
 type TraceEvent struct {

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// These tests check that identical partition entries share memory when requests are recorded in a
+// trace.
+
 // TestBodiesAreShared checks that BodyCache reuses the record of an identical partition entry and
 // builds a new one when a field differs.
 func TestBodiesAreShared(t *testing.T) {

@@ -2,6 +2,9 @@ package request
 
 import "controllerscope/core/kafka"
 
+// This file defines the interfaces for sending and receiving Kafka requests, over a simulated or a
+// real network.
+
 // Transport sends requests to brokers. The simulation implements it with pending actions, and a
 // live process implements it with Kafka's wire protocol.
 type Transport interface {

@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file applies config changes to a running broker.
+
 // dynamicConfig holds the broker configs that can change at run time. Per-broker values override
 // cluster-wide ones, which override server.properties. It mirrors DynamicBrokerConfig.
 type dynamicConfig struct {

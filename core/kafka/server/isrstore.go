@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file lets a partition leader write changes to its in-sync replica set (ISR) directly to
+// ZooKeeper, as older protocol versions require.
+
 // isrStore implements broker.ISRStore on ZooKeeper, for inter-broker protocols before 2.7-IV2.
 type isrStore struct {
 	zk    *zkclient.Client

@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/kafka/dynconfig"
 )
 
+// This file parses and validates a broker's server.properties.
+
 // settings holds the parsed server.properties. Names and defaults are Kafka's, except for the
 // scope.* properties, which are specific to Controllerscope.
 type settings struct {

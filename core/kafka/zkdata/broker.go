@@ -12,6 +12,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file encodes and decodes the registration that a broker stores in /brokers/ids/ID.
+
 // BrokerInfo is the registration that a broker stores in /brokers/ids/ID. It mirrors
 // kafka.zk.BrokerInfo.
 type BrokerInfo struct {

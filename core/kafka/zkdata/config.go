@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file encodes and decodes the config overrides stored under /config.
+
 // EncodeConfig encodes the config overrides stored in /config/TYPE/NAME, with keys in Java's hash
 // order. It mirrors ConfigEntityZNode.encode.
 func EncodeConfig(config map[string]string) []byte {

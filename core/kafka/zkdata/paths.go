@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file defines, builds and parses the paths of Kafka's znodes.
+
 // Fixed znode paths, relative to Kafka's chroot.
 const (
 	ConsumersPath                = "/consumers"

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/scenario/fuzz"
 )
 
+// These tests run random scripts to check that config changes reach every broker, and that a wrong
+// broker clock can cause one to be missed.
+
 // Without clock skew, every broker ends up with the dynamic configs that are stored in ZooKeeper.
 func TestConfigsReachEveryBroker(t *testing.T) {
 	for seed := range sample(5, 40) {

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file lists the known bugs of Kafka 2.8.2 and how to recognize them, so that the fuzzer does
+// not report them as new.
+
 // Defect is a known bug in Kafka 2.8.2 that the simulation reproduces and that violates an
 // invariant.
 type Defect struct {

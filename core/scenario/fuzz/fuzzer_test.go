@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/scenario/fuzz"
 )
 
+// These tests check that the fuzzer finds only known Kafka bugs, shortens failing scripts, and
+// notices when one of Kafka's safeguards is turned off.
+
 // Every invariant violation in a random script must be explained by a known defect of Kafka 2.8.2.
 func TestFuzzerFindsOnlyKnownDefects(t *testing.T) {
 	for seed := range sample(4, 50) {

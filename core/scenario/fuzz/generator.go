@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file generates random scripts that start a simulated cluster and subject it to admin
+// operations and failures.
+
 // Generator generates random scripts. The zero value is ready to use.
 type Generator struct {
 	// Commands is the number of random commands between cluster startup and the final recovery.

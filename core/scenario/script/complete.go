@@ -5,6 +5,8 @@ import (
 	"strings"
 )
 
+// This file implements tab completion for script commands.
+
 // Complete returns the sorted completions for the last word of line, or for the next word if line
 // ends with a space. If values is not nil, it supplies candidates that depend on the cluster, such
 // as broker IDs.

@@ -1,5 +1,3 @@
-// This file evaluates parsed expressions against a state document and a trace event.
-
 package script
 
 import (
@@ -8,6 +6,9 @@ import (
 	"strconv"
 	"strings"
 )
+
+// This file evaluates script expressions against the state of the simulated cluster and the current
+// trace event.
 
 // Doc is read access to a state document, such as a *trace.Document.
 type Doc interface {

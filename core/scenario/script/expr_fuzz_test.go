@@ -7,6 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This file has a fuzz test for the parser of script expressions and a benchmark for their
+// evaluation.
+
 // FuzzExpr checks that the expression parser never panics, and that formatting an expression
 // preserves its meaning.
 func FuzzExpr(f *testing.F) {

@@ -1,5 +1,3 @@
-// This file tests the parsing and evaluation of expressions against a fake state document.
-
 package script
 
 import (
@@ -9,6 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
+
+// These tests cover the parsing and evaluation of script expressions, using made-up cluster state.
 
 // fakeDoc is a Doc that maps NUL-separated paths to leaf values.
 type fakeDoc map[string]any

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// This file defines and parses the types of arguments that script commands take, such as broker
+// IDs, partitions and durations.
+
 // Kind is the type of a command argument. It determines the syntax and the Arg fields that hold the
 // value.
 type Kind int

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// This file defines a parsed script, with its lines and arguments, and converts it from and to
+// text.
+
 // Script is a parsed script. Blank lines and comments are kept so that it can be formatted again.
 type Script struct {
 	Lines []*Line

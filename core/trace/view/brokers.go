@@ -10,7 +10,7 @@ import (
 	"controllerscope/core/trace"
 )
 
-// This file derives the summaries of brokers, replicas and partitions.
+// This file computes the summaries of brokers, replicas and partitions that the site displays.
 
 // replicaSeparator joins the partition and broker ID in the keys of
 // ControllerContext.ReplicaStates.

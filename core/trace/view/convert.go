@@ -12,7 +12,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// This file converts between Go types and the untyped values of the state document.
+// This file converts between Go types and the untyped values in which a trace records cluster
+// state.
 
 var (
 	encodeRowLayout     = recordEncoder[RowLayout]()

@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// This file formats the short summaries in the znode table. They are stored in the state document,
+// This file formats the short summaries in the site's table of znodes. They are stored in traces,
 // so changing a format changes trace hashes.
 
 const (

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file keeps the data that the site displays up to date. After each trace event, it recomputes
+// only the entries that depend on the changed cluster state.
+
 // Projector keeps the view subtree of a state document up to date.
 //
 // It handles an event in two phases. First the on... methods examine each changed leaf, maintain

@@ -11,6 +11,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// These tests check that updating the site's display data event by event gives the same result as
+// computing it from scratch.
+
 // TestIncrementalViewMatchesRecomputed changes a state document at random. After every event, the
 // projector's view must equal one computed from scratch, which exposes missed invalidations.
 func TestIncrementalViewMatchesRecomputed(t *testing.T) {

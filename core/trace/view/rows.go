@@ -9,7 +9,7 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// This file derives the znode table, View.Rows.
+// This file computes the rows of the site's table of znodes.
 
 // The two parts of a Row are invalidated separately.
 const (

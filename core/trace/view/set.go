@@ -5,6 +5,8 @@ import (
 	"slices"
 )
 
+// This file defines two small collections: a set of strings and a map of such sets.
+
 // set is a set of strings, used for the projector's indexes.
 type set map[string]bool
 

@@ -1,5 +1,8 @@
 package view
 
+// This file declares the structure of the cluster state that a trace records: znodes, sessions,
+// brokers, controllers and requests.
+
 // State is the schema of the state document. The JSON names are the path segments that trace diffs
 // and script expressions use.
 //

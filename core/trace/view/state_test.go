@@ -1,8 +1,5 @@
 package view_test
 
-// These tests check that the State type describes everything that simulations write to the state
-// document. The site's TypeScript types are generated from State, so it must not drift.
-
 import (
 	"fmt"
 	"reflect"
@@ -20,6 +17,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
 )
+
+// These tests check that the State type describes all the cluster state that simulations record.
+// The site's TypeScript types are generated from State, so it must not drift.
 
 func TestStateDescribesLessons(t *testing.T) {
 	for _, name := range lessons.Names() {

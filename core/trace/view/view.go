@@ -1,5 +1,8 @@
 package view
 
+// This file declares the display data, such as table rows and summaries, that is computed from a
+// cluster's state for the site to draw.
+
 // View is the schema of the "view" subtree of the state document: the values that a Projector
 // derives so that the site can draw a trace without reimplementing Kafka's logic.
 type View struct {

@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/trace"
 )
 
-// These tests check the view that is derived from small, hand-written state documents.
+// These tests check the site's display data, as computed from small, hand-written cluster states.
 
 // project records one event per list of changes and returns the document with its view.
 func project(events ...[]env.Change) *trace.Document {

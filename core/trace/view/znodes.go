@@ -10,8 +10,9 @@ import (
 	"controllerscope/core/trace"
 )
 
-// This file maintains the projector's indexes of Kafka's znodes. Scripts can write anything to a
-// znode, so malformed data is expected; it is indexed as if the znode were empty.
+// This file parses and indexes Kafka's znodes as they change, for use in computing the site's
+// display data. Scripts can write anything to a znode, so malformed data is expected; it is indexed
+// as if the znode were empty.
 
 const (
 	controllerPath        = "/controller"

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// These tests cover the validation, matching and reading of access control lists in the ZooKeeper
+// emulator.
+
 // TestFixupACL checks which access control lists the server accepts.
 func TestFixupACL(t *testing.T) {
 	one := func(scheme, id string) []zk.ACL { return []zk.ACL{{Perms: 31, Scheme: scheme, ID: id}} }

@@ -13,6 +13,9 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
+// These tests check that hashSet iterates in the same order as java.util.HashSet, an order that
+// ZooKeeper exposes to its clients.
+
 // modelSet is a naive model of java.util.HashSet, used to check the iteration order of hashSet. It
 // stores the items in insertion order and the table size.
 type modelSet struct {

@@ -2,6 +2,9 @@ package zkmem
 
 import "controllerscope/core/zk"
 
+// This file computes the size statistics, such as the number of znodes, that ZooKeeper's monitoring
+// commands report.
+
 // Sizes returns the metrics that the mntr and srvr commands report. The root counts twice, because
 // DataTree stores it under both "/" and "". Each call scans the whole tree.
 func (s *Store) Sizes() zk.Sizes {

@@ -6,6 +6,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file implements the ZooKeeper emulator's tree of znodes.
+
 // node is a znode as the server stores it. It mirrors DataNode.
 type node struct {
 	path     string

@@ -2,6 +2,8 @@ package zkmem
 
 import "strings"
 
+// This file validates znode paths by ZooKeeper's rules and recognizes its built-in znodes.
+
 // validPath reports whether ZooKeeper accepts path. It mirrors PathUtils.validatePath, which
 // inspects UTF-16 code units and therefore rejects everything above U+FFFF as surrogates. Invalid
 // UTF-8 is rejected because it decodes to U+FFFD.

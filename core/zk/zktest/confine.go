@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file makes a ZooKeeper test case safe to run on a shared server by ensuring that it writes
+// only below its own znode.
+
 // Confine returns a copy of c that is safe to run on a server that holds other data. It returns an
 // error if a step could write outside the case's base znode.
 //

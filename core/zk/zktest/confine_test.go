@@ -8,6 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests check that a ZooKeeper test case cannot modify data outside its own subtree on a
+// shared server.
+
 // TestConfineRejectsOutsideWrites checks which steps may run on a real server, where a case must
 // not modify anything outside its base znode.
 func TestConfineRejectsOutsideWrites(t *testing.T) {

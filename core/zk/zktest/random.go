@@ -6,6 +6,8 @@ import (
 	"strings"
 )
 
+// This file generates random sequences of ZooKeeper operations for comparing two implementations.
+
 // Random generates a random sequence of ZooKeeper operations (a history) with roughly the given
 // number of steps. See NewGenerator for realServer.
 func Random(source Source, name string, steps int, realServer bool) Case {

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// These tests check that random sequences of ZooKeeper operations have only one correct outcome,
+// and how an operation on an unopened session is handled.
+
 // TestRandomHistoriesArePortable checks that the generator avoids sequences whose results
 // could differ between two correct servers.
 func TestRandomHistoriesArePortable(t *testing.T) {

@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// These tests cover recording and replaying ZooKeeper test cases, and the reporting of mismatches.
+
 // TestWrongExpectationIsReported checks that replaying a case reports the step and field of each
 // mismatch.
 func TestWrongExpectationIsReported(t *testing.T) {
