@@ -41,14 +41,16 @@ until idle
 // A notification that is exactly 15 minutes old is kept. One millisecond later, it is purged.
 func TestPurgeAgeBoundary(t *testing.T) {
 	const createdPath = "zk /config/changes/config_change_0000000000 ctime"
-	pass := func(skew int64) (age int64, stays bool) {
+	// runWithSkew writes one notification while the broker's clock is skew milliseconds ahead. It
+	// returns the age that the broker computed for it and whether it survived the purge.
+	runWithSkew := func(skew int64) (age int64, kept bool) {
 		r := runScript(t, fmt.Sprintf("%sskew 0 +%dms\n%s", oneBroker, skew, validNotification))
 		times := map[string]int64{}
 		for _, e := range r.Trace().Events {
 			for _, d := range e.Diff {
 				path := strings.Join(d.Path, " ")
 				if times[path] > times[createdPath] && times[createdPath] != 0 {
-					continue // ignore the later pass that the purge itself triggers
+					continue // ignore the second check that the purge itself triggers
 				}
 				if text, ok := d.After.(string); ok && strings.HasPrefix(text, "time:") {
 					ms, err := strconv.ParseInt(strings.TrimPrefix(text, "time:"), 10, 64)
@@ -60,11 +62,17 @@ func TestPurgeAgeBoundary(t *testing.T) {
 		return times["notices 0 /config/changes now"] - times[createdPath],
 			r.Doc().Has("zk", "/config/changes/config_change_0000000000")
 	}
-	young, _ := pass(1)
+
+	// The age that the broker sees is its clock skew plus the simulated time between the write and
+	// the purge check. Measure that delay first, so that each skew below yields an exact age.
+	const calibrationSkew = 1
+	calibrationAge, _ := runWithSkew(calibrationSkew)
+	delay := calibrationAge - calibrationSkew
+
 	for age, want := range map[int64]bool{899_999: true, 900_000: true, 900_001: false} {
-		got, stays := pass(age - young + 1)
+		got, kept := runWithSkew(age - delay)
 		require.Equal(t, age, got)
-		require.Equal(t, want, stays, "at %d ms", age)
+		require.Equal(t, want, kept, "at %d ms", age)
 	}
 }
 

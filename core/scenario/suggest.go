@@ -28,7 +28,7 @@ type PendingAction struct {
 	Process     string         `json:"process,omitempty"` // process that runs the action
 	Due         int64          `json:"due"`               // virtual time in milliseconds
 	Droppable   bool           `json:"droppable"`
-	Line        string         `json:"line"` // command that runs the action now
+	Line        string         `json:"line"`        // command that runs the action now
 	Suggestions []Suggestion   `json:"suggestions"` // deliver, hold, delay, drop and duplicate
 }
 
