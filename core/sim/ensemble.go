@@ -140,7 +140,7 @@ func (s *session) suspendExpiry() {
 	s.stopExpiry()
 	if s.sim.tracing() {
 		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionCut,
+			Kind:    env.SessionDisconnect,
 			Thread:  "zk",
 			Entity:  "session " + s.proc.name,
 			Msg:     "zk.session.kept",

@@ -75,7 +75,7 @@ func (s *session) stopHeartbeats() {
 	s.scheduleExpiry()
 	if s.sim.tracing() {
 		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionCut,
+			Kind:    env.SessionDisconnect,
 			Thread:  "zk",
 			Entity:  "session " + s.proc.name,
 			Msg:     "zk.session.silent",
@@ -94,7 +94,7 @@ func (s *session) resumeHeartbeats() {
 	s.stopExpiry()
 	if s.sim.tracing() {
 		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionHeal,
+			Kind:    env.SessionReconnect,
 			Thread:  "zk",
 			Entity:  "session " + s.proc.name,
 			Msg:     "zk.session.heard",
@@ -126,7 +126,7 @@ func (s *session) disconnect(msg string) {
 	watchChanges := s.clearServerWatches()
 	if s.sim.tracing() {
 		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionCut,
+			Kind:    env.SessionDisconnect,
 			Entity:  "session " + s.proc.name,
 			Msg:     msg,
 			Args:    []env.Field{s.proc.clientArg},
@@ -179,7 +179,7 @@ func (s *session) reconnect() {
 	s.server = connected
 	s.stopExpiry()
 	if s.sim.tracing() {
-		s.sim.emit(env.TraceEvent{Kind: env.SessionHeal, Entity: "session " + s.proc.name, Msg: "zk.session.heal",
+		s.sim.emit(env.TraceEvent{Kind: env.SessionReconnect, Entity: "session " + s.proc.name, Msg: "zk.session.heal",
 			Args: []env.Field{s.proc.clientArg}, Changes: s.changes(), IDs: env.IDs{Session: s.key()}})
 	}
 	s.in.push(&Action{
@@ -200,8 +200,13 @@ func (s *session) notifyExpired() {
 		}
 		s.dropConnection()
 		if s.sim.tracing() {
-			s.sim.emit(env.TraceEvent{Kind: env.SessionLearn, Entity: "session " + s.proc.name, Msg: "zk.session.learn",
-				Args: []env.Field{s.proc.clientArg}, IDs: env.IDs{Session: s.key()}})
+			s.sim.emit(env.TraceEvent{
+				Kind:   env.SessionExpiryNotified,
+				Entity: "session " + s.proc.name,
+				Msg:    "zk.session.learn",
+				Args:   []env.Field{s.proc.clientArg},
+				IDs:    env.IDs{Session: s.key()},
+			})
 		}
 		s.setState(zk.Expired)
 	}})

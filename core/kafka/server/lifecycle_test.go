@@ -86,7 +86,7 @@ func TestStateDocumentAcrossRestarts(t *testing.T) {
 	cluster := sim.New(sim.Config{Setup: sim.Setup{Brokers: []sim.BrokerSetup{{ID: 1}, {ID: 2}}}, Seed: 1,
 		Store: zkmem.New(zkmem.Options{}), Recorder: r})
 	r.Sink = func(s *trace.Event) {
-		if s.Msg == "world.process-ended" || s.Kind == env.SessionCut || s.Kind == env.WatchLost ||
+		if s.Msg == "world.process-ended" || s.Kind == env.SessionDisconnect || s.Kind == env.WatchLost ||
 			s.Kind == env.RequestDrop {
 			return // the simulation is in the middle of removing a process
 		}

@@ -192,7 +192,7 @@ func (c *Client) traceStateChange(s zk.State) {
 func (c *Client) traceSession(key string) {
 	if c.env.Tracing() {
 		c.env.Trace(env.TraceEvent{
-			Kind:   env.SessionLearn,
+			Kind:   env.SessionExpiryNotified,
 			Entity: "session " + c.options.Client,
 			Msg:    key,
 			Args:   []env.Field{env.Arg("client", c.options.Client)},

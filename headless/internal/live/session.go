@@ -235,11 +235,12 @@ func (s *session) StateChanged(state zk.State) {
 			s.traceState(env.SessionOpen, "zk.session.open", s.stateChanges("connected"),
 				env.Arg("timeout", env.Int(s.timeoutMS)))
 		case state == zk.Connected:
-			s.traceState(env.SessionHeal, "zk.session.heal", s.stateChanges("connected"))
+			s.traceState(env.SessionReconnect, "zk.session.heal", s.stateChanges("connected"))
 		case state == zk.Disconnected && s.opened:
-			s.traceState(env.SessionCut, "zk.session.cut", s.stateChanges("cut"))
+			s.traceState(env.SessionDisconnect, "zk.session.cut", s.stateChanges("cut"))
 		case state == zk.Expired:
-			s.traceState(env.SessionLearn, "zk.session.learn", append(s.stateChanges("expired"), s.clearWatches()...))
+			s.traceState(env.SessionExpiryNotified, "zk.session.learn",
+				append(s.stateChanges("expired"), s.clearWatches()...))
 		}
 		s.owner.StateChanged(state)
 	})
