@@ -1,6 +1,6 @@
 name: g09-lost-reply-reassign
 about: >-
-  The reply to the write of the topic znode that starts a reassignment is lost.
+  ZooKeeper's response to the topic znode write that starts a reassignment is lost.
 brokers:
   - {id: 1}
   - {id: 2}

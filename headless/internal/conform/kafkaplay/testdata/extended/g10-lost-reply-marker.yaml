@@ -1,6 +1,6 @@
 name: g10-lost-reply-marker
 about: >-
-  The reply to the creation of the deletion marker is lost.
+  ZooKeeper's response to the creation of /admin/delete_topics/t is lost.
 brokers:
   - {id: 1}
   - {id: 2}

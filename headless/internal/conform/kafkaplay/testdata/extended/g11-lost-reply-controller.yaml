@@ -1,6 +1,6 @@
 name: g11-lost-reply-controller
 about: >-
-  The reply to the creation of /controller is lost at the broker that wins.
+  The winner of a controller election loses ZooKeeper's response to its creation of /controller.
 brokers:
   - {id: 1}
   - {id: 2}

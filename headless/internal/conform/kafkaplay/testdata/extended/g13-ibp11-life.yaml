@@ -1,6 +1,6 @@
 name: g13-ibp11-life
 about: >-
-  Inter-broker protocol 1.1: the oldest StopReplica and LeaderAndIsr in use here.
+  A broker restart, a preferred election and a topic deletion at inter-broker protocol 1.1.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: g14-logdir-leader-and-delete
 about: >-
-  A log directory of a leader fails while its topic has two replicas; the topic is deleted and created again.
+  A topic is created while one of its leader's log directories is blocked. Two other topics are
+  deleted, one before and one after that broker is killed.
 brokers:
   - {id: 1}
   - {id: 2, log_dirs: 2}

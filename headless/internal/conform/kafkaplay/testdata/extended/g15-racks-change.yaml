@@ -1,6 +1,6 @@
 name: g15-racks-change
 about: >-
-  Racks: a broker returns with another rack; a topic is created before and after.
+  A broker restarts in a different rack; then a partition is added and another broker is bounced.
 brokers:
   - {id: 1, rack: a}
   - {id: 2, rack: b}

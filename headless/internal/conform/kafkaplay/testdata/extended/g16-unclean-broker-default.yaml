@@ -1,6 +1,7 @@
 name: g16-unclean-broker-default
 about: >-
-  Unclean election is switched on for the whole cluster by the brokers' default while a partition is offline, then off for its topic.
+  Unclean leader election is enabled as the cluster default while two topics are offline. One of
+  them overrides it with false.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: g19-reassign-many-one-topic
 about: >-
-  Several partitions of one topic are moved at once, one of them without a live target; it is canceled.
+  Three partitions of one topic are reassigned at once. The move to a paused broker is canceled, and
+  a second cancellation is rejected.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: g20-broker-start-order
 about: >-
-  Brokers come up while there is no controller: the operator deletes /controller again and again.
+  A broker starts right after /controller is deleted. It wins the next election and is then killed.
 brokers:
   - {id: 1}
   - {id: 2}

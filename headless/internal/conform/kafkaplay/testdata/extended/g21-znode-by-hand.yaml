@@ -1,6 +1,7 @@
 name: g21-znode-by-hand
 about: >-
-  The operator writes what only Kafka writes: a state znode, a topic znode with one more partition, a broken topic znode.
+  A partition state znode is overwritten by hand before a broker restart, then deleted before a
+  failover.
 brokers:
   - {id: 1}
   - {id: 2}

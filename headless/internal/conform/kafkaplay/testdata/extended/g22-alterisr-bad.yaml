@@ -1,7 +1,7 @@
 name: g22-alterisr-bad
 about: >-
-  Invalid AlterIsr requests: from a non-leader, to a non-controller, with a wrong epoch or version,
-  and for an unknown partition.
+  Invalid AlterIsr requests: from a non-leader (which Kafka accepts), to a non-controller, with a
+  wrong epoch or version, and for an unknown partition.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: g25-reassign-znode-mixed
 about: >-
-  The legacy znode asks for a topic that is deleted meanwhile, a duplicate, and a move that is already done.
+  /admin/reassign_partitions moves two partitions off a dead broker. One belongs to a topic that is
+  waiting to be deleted.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: g26-isr-shrink-dead
 about: >-
-  A follower is paused and dies while it is out of the ISR, the leader follows; the follower returns alone.
+  A paused follower leaves the ISR and is killed, and then the leader is killed. The follower
+  restarts first.
 brokers:
   - {id: 1}
   - {id: 2}

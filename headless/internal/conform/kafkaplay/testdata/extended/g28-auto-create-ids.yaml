@@ -1,6 +1,7 @@
 name: g28-auto-create-ids
 about: >-
-  A topic without an id (written by an old tool) gets one at the next failover and is deleted.
+  A topic znode is written by hand without a topic ID, and the controller assigns one. After a
+  failover, the topic is expanded, deleted and recreated.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: g29-rebalance-with-dead
 about: >-
-  Automatic rebalance with a preferred leader that dies before the check.
+  With automatic rebalancing enabled, a preferred leader restarts twice. Its session expires right
+  after the second restart.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: h01-delete-dead-then-reassign
 about: >-
-  A deletion waits for a dead replica; other topics, and the topic itself, are reassigned meanwhile; then the broker returns.
+  While a deletion waits for a dead replica, another topic is reassigned. Requests to reassign or
+  expand the deleted topic, or to move a replica to the dead broker, are rejected.
 brokers:
   - {id: 1}
   - {id: 2}

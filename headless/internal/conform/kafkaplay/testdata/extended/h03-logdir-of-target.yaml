@@ -1,6 +1,7 @@
 name: h03-logdir-of-target
 about: >-
-  The log dir of a reassignment target is unusable, then that of a leader with a second dir.
+  A log directory is blocked on a reassignment target that has two, and then on a leader that has
+  only one.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: h04-unclean-by-configs
 about: >-
-  An offline partition, and unclean election switched on and off: for the topic, for all brokers, for one.
+  While two topics are offline, unclean leader election is configured for one broker, for one topic
+  and as the cluster default.
 brokers:
   - {id: 1}
   - {id: 2}

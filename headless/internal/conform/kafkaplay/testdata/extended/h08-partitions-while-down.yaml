@@ -1,6 +1,6 @@
 name: h08-partitions-while-down
 about: >-
-  Partitions are added, and topics created, on brokers that are down.
+  Adding partitions with a replica on a dead broker is rejected, but creating such a topic succeeds.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: h09-stale-both
 about: >-
-  The controller crashes; its next process starts while its old session still lives, and again after that.
+  Two controllers crash in turn. Each fails to restart until its old ZooKeeper session has expired.
 brokers:
   - {id: 1}
   - {id: 2}

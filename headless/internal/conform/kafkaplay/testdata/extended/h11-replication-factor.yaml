@@ -1,6 +1,7 @@
 name: h11-replication-factor
 about: >-
-  Partitions get more and fewer replicas, several at once, one replaced while it waits.
+  Creating a topic with unequal replica counts is rejected, so every later attempt to change its
+  replication factor fails.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: h15-create-on-dead
 about: >-
-  A topic whose replicas are all down is created, seen by a new controller, and deleted.
+  A topic is created while all replicas of one partition are down. It is deleted after a failover.
 brokers:
   - {id: 1}
   - {id: 2}

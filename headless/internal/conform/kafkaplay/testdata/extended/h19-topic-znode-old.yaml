@@ -1,6 +1,7 @@
 name: h19-topic-znode-old
 about: >-
-  Topics of older versions are written by hand: without id, without partitions, damaged; then a new controller.
+  Topic znodes in older formats, one without partitions, are written by hand. After a failover,
+  requests reassign, delete and expand those topics.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: h25-listener-restart
 about: >-
-  A broker restarts with a second listener, then with another rack, while a controller is elected.
+  A broker restarts with a second listener, and then again with a rack.
 brokers:
   - {id: 1}
   - {id: 2}

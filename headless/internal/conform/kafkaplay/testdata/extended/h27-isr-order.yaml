@@ -1,6 +1,7 @@
 name: h27-isr-order
 about: >-
-  Protocol 2.6: a follower of many partitions leaves and comes back; which changes are announced together, and in which order.
+  At protocol 2.6, a follower of seven partitions dies and returns, which shows how ISR change
+  notifications are batched and ordered.
 brokers:
   - {id: 1}
   - {id: 2}

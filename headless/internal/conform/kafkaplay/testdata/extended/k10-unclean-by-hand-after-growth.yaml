@@ -1,6 +1,7 @@
 name: k10-unclean-by-hand-after-growth
 about: >-
-  Partitions are added on dead brokers, elected uncleanly by hand, and their brokers return.
+  Adding partitions on a dead broker is rejected. Unclean elections are then requested for an
+  offline partition and for the partitions that were never added.
 brokers:
   - {id: 1}
   - {id: 2}

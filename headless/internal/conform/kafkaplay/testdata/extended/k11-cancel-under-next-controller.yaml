@@ -1,6 +1,7 @@
 name: k11-cancel-under-next-controller
 about: >-
-  A reassignment that waits for dead targets is canceled under the next controller, while the old replicas die.
+  A reassignment to a paused broker is canceled after a failover and the death of an original
+  replica. A reassignment to a dead broker is rejected.
 brokers:
   - {id: 1}
   - {id: 2}

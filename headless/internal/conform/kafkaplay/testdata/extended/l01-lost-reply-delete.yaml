@@ -1,6 +1,7 @@
 name: l01-lost-reply-delete
 about: >-
-  The replies to the deletion of a topic znode, and to the creation of a deletion marker, are lost.
+  ZooKeeper's responses are lost, first to the deletion of a topic znode and then to the creation of
+  /admin/delete_topics/t.
 brokers:
   - {id: 1}
   - {id: 2}

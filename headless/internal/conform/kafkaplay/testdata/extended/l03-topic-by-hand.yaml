@@ -1,6 +1,7 @@
 name: l03-topic-by-hand
 about: >-
-  A topic znode is written by hand: more partitions, then another assignment and no topic id, under the next controller.
+  A topic znode is overwritten by hand without its topic ID, first with more partitions and then
+  with fewer. The topic is deleted after a failover.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l04-many-topics
 about: >-
-  Six topics with eighteen partitions: brokers come and go, elections for all, a failover, two deleted at once.
+  Six topics with nineteen partitions go through a broker restart, preferred elections and a
+  failover. Two topics are then deleted together.
 brokers:
   - {id: 1}
   - {id: 2}

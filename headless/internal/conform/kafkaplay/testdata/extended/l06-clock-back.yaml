@@ -1,6 +1,7 @@
 name: l06-clock-back
 about: >-
-  The clock of broker 2 is 20 minutes behind; notifications of all kinds come and are purged.
+  Topic configs and a quota change while broker 2's clock is 20 minutes behind. No change
+  notification is purged.
 brokers:
   - {id: 1}
   - {id: 2, clock: "-20m"}

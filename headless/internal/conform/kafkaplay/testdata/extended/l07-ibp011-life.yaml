@@ -1,6 +1,7 @@
 name: l07-ibp011-life
 about: >-
-  Protocol 0.11: requests say neither what is new nor which replicas are offline.
+  Common cluster operations at inter-broker protocol 0.11.0, whose requests lack the isNew and
+  offlineReplicas fields.
 brokers:
   - {id: 1}
   - {id: 2}

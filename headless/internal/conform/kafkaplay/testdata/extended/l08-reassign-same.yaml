@@ -1,6 +1,7 @@
 name: l08-reassign-same
 about: >-
-  Reassignments to the same replicas, in another order, to one, to none, of unknown partitions, without a state znode.
+  Reassignment edge cases: reordered, unchanged, fewer, more and no replicas, unknown partitions,
+  and a missing state znode.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l09-admin-znodes
 about: >-
-  Reassignment, election and deletion by znodes, while a broker is dead, twice, empty, unreadable.
+  A reassignment and an election are requested through /admin znodes while a broker is dead. An
+  empty plan, a malformed plan and deletions of an unknown and an existing topic follow.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l14-partitions-of-deleted
 about: >-
-  Two brokers; partitions are added to a topic that is being deleted.
+  Creating a topic with unequal replica counts is rejected, so it cannot be expanded. Deletion
+  znodes are then written for it and for an existing topic.
 brokers:
   - {id: 1}
   - {id: 2}

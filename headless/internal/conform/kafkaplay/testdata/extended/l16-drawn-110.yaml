@@ -1,6 +1,7 @@
 name: l16-drawn-110
 about: >-
-  Randomly generated: a lost reply whose connection comes back in the next step, deletion with dead replicas.
+  Randomly generated: the response to a partition state write is lost, and later a topic is deleted
+  while two of its replicas are down.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l17-drawn-119
 about: >-
-  Randomly generated: partitions added to a topic that is gone, and what follows.
+  Randomly generated: a topic's creation is rejected, so requests to elect leaders for it, expand
+  it, reassign it and configure it fail.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l18-drawn-111
 about: >-
-  Randomly generated: five brokers, the controller moves three times.
+  Randomly generated: in a five-broker cluster without topics, configs change and broker 1 is
+  reelected twice after /controller is deleted.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l20-two-dozen-partitions
 about: >-
-  Twenty-four partitions: controllers die in turn, elections for all and for some, three topics deleted at once.
+  Twenty-four partitions go through two controller failures, each followed by a preferred election.
+  All three topics are then deleted together.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l21-ibp25-notices
 about: >-
-  Protocol 2.5: leaders announce ISRs while the controller is paused.
+  At protocol 2.5, where leaders write ISR changes to ZooKeeper, two brokers die and return in turn.
+  The second dies while the controller is paused.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,7 +1,6 @@
 name: l23-configs-for-dead
 about: >-
-  Topic and broker configs change while a broker is down; defaults and quotas change after it
-  returns.
+  Topic configs change while a broker is down; broker configs and quotas change after it returns.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: l24-drawn-153
 about: >-
-  Randomly generated: a reassignment of three partitions of which two are refused for different reasons.
+  Randomly generated: two failovers, and rejected reassignments of a topic whose creation failed.
 brokers:
   - {id: 1, rack: r1}
   - {id: 2, rack: r0}

@@ -1,6 +1,7 @@
 name: l25-drawn-202
 about: >-
-  Randomly generated: an election that gets no response, among sixteen steps of a small cluster.
+  Randomly generated, protocol 2.4: a preferred election gets no response for a partition that was
+  created on a dead broker.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: l26-drawn-211
 about: >-
-  Randomly generated, protocol 2.6: a leader writes the ISR itself in the step in which it is told that it leads.
+  Randomly generated, protocol 2.6: a leader's session expires, both replicas are paused in turn,
+  and partitions are added.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: plan-coerced-fields
 about: >-
-  Jackson coerces scalar fields of a plan; the election znode is read without coercion.
+  Kafka's JSON parser coerces mistyped fields in /admin/reassign_partitions, but not in
+  /admin/preferred_replica_election.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: plan-float-replicas
 about: >-
-  Scala treats 2.0 as equal to 2 but cannot unbox it to an Int.
+  A reassignment plan has broker IDs such as 2.0, which Scala treats as equal to 2 but cannot unbox
+  to an Int.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,6 @@
 name: plan-null-replicas
 about: >-
-  One entry without replicas fails the whole plan, which stays in place.
+  One entry with null replicas fails a whole reassignment plan, whose znode stays in place.
 brokers:
   - {id: 1}
 steps:

@@ -1,6 +1,7 @@
 name: plan-quoted-second-replica
 about: >-
-  A quoted ID after a valid one fails later, once the leader epoch has been raised.
+  A reassignment plan with a quoted broker ID after a valid one fails only after the leader epoch
+  has been raised.
 brokers:
   - {id: 1}
   - {id: 2}

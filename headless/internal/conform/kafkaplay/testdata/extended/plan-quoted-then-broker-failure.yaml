@@ -1,6 +1,6 @@
 name: plan-quoted-then-broker-failure
 about: >-
-  A quoted ID stays in the controller cache and breaks later events.
+  Quoted broker IDs from a reassignment plan stay in the controller cache and break later events.
 brokers:
   - {id: 1}
   - {id: 2}

@@ -1,6 +1,7 @@
 name: plan-quoted-then-delete
 about: >-
-  A topic with a quoted ID in its assignment is elected on, listed and deleted.
+  After a reassignment plan with a quoted broker ID, a preferred election and the topic's deletion
+  are requested.
 brokers:
   - {id: 1}
 steps:

@@ -1,6 +1,6 @@
 name: plan-untyped-replicas
 about: >-
-  Replica lists with fractions, large numbers, booleans, lists, objects and null.
+  Reassignment plans list fractions, large numbers, booleans, lists, objects and null as replicas.
 brokers:
   - {id: 1}
 steps:

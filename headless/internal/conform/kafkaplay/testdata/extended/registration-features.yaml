@@ -1,6 +1,7 @@
 name: registration-features
 about: >-
-  A change of supported features is announced; a change of letter case is not.
+  A broker's registration is edited by hand. The controller propagates a change of supported
+  features, but not a change of letter case.
 brokers:
   - {id: 1}
   - {id: 2}
