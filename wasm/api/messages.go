@@ -2,7 +2,7 @@ package api
 
 import "controllerscope/core/scenario"
 
-// This file defines the JSON requests and responses of the API.
+// This file defines the JSON requests and responses between the site and the WebAssembly simulator.
 
 // loadRequest starts a script or, if Exercise is set, a part of an exercise.
 type loadRequest struct {

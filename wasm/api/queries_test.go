@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/scenario"
 )
 
-// These tests cover listing pending actions and commands, and evaluating expressions.
+// These tests cover the API through which the site lists what can happen next in a simulation and
+// evaluates expressions on the cluster's state.
 
 // TestActContinuesReplayedRun checks that act can continue the run that "actions" replayed.
 func TestActContinuesReplayedRun(t *testing.T) {

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// This file implements the API methods that run a script ("load") and branch from it ("act").
+// This file implements the API methods that simulate a script ("load") and continue the simulation
+// differently from one of its events ("act").
 
 var errNoRun = errors.New("no run is loaded; load one first")
 

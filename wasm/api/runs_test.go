@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
-// These tests cover running scripts through the API and branching from them.
+// These tests cover simulating scripts through the site's API, and continuing a simulation
+// differently from an earlier event.
 
 func TestBranchesMatchFreshRuns(t *testing.T) {
 	a, tr := loadScript(t, sampleScript)

@@ -16,6 +16,8 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
+// This test runs broker processes through a sequence of faults on a real ZooKeeper ensemble.
+
 // Three brokers on a three-server ensemble go through reassignments, a controller crash, a topic
 // deletion with a dead replica and a session expiration. The state in ZooKeeper must end up
 // consistent.

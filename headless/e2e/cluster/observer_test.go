@@ -17,6 +17,9 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
+// This file lets the cluster tests read the controller, brokers and partitions from ZooKeeper and
+// check that they are consistent.
+
 // observer is a ZooKeeper client through which the tests inspect a cluster's state.
 type observer struct {
 	t *testing.T

@@ -14,6 +14,9 @@ import (
 	"controllerscope/headless/internal/conform/kafkaplay"
 )
 
+// This file checks a recording of real Kafka running on the ZooKeeper emulator, by comparing it
+// with one made on real ZooKeeper and by replaying it on the simulation.
+
 // differences compares two recordings of one scenario, ignoring the races listed in
 // headless/tools/recorder/FORMAT.md. ZooKeeper traffic is left to replayFailures, because its
 // batching depends on machine load.

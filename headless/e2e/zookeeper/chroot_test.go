@@ -10,6 +10,9 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
+// This test checks that controllerscope never takes over or deletes another application's znodes on
+// a real ZooKeeper.
+
 // Only missing, empty or already claimed chroots can be used, and Clean leaves other data alone.
 func TestChrootOwnership(t *testing.T) {
 	addr := standalone(t).Connect()

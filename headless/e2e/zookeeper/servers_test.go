@@ -12,6 +12,8 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
+// This file starts and stops the real ZooKeeper servers that the package's tests share.
+
 // sharedEnsemble is a ZooKeeper deployment that starts on first use. Tests share it by using
 // separate chroots.
 type sharedEnsemble struct {

@@ -2,6 +2,7 @@ package zookeeper
 
 import (
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -10,15 +11,16 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
-// This file fuzzes zkreal.Store. It needs few assertions, because the store itself compares every
-// response and notification from the real server with the emulator's.
+// This test sends random requests, disconnects and session expirations to a real ZooKeeper through
+// zkreal.Store. It needs few assertions, because the store itself compares every response and
+// notification with the emulator's.
 
 // client is a simulated client's view of its session.
 type client struct {
-	id       zk.SessionID
-	cut      bool
-	lastZxid int64
-	watches  map[zk.Watch]bool
+	id           zk.SessionID
+	disconnected bool
+	lastZxid     int64
+	watches      map[zk.Watch]bool
 }
 
 // history generates random requests and faults and applies them to a store.
@@ -34,12 +36,14 @@ var paths = []string{"/a", "/b", "/c", "/a/x", "/a/y", "/b/x", "/a/x/1", "/a/x/2
 
 func (h *history) path() string { return paths[h.rng.IntN(len(paths))] }
 
+// version returns an expected znode version. Half the time it is -1, which matches any version.
 func (h *history) version() int32 { return []int32{-1, -1, -1, 0, 1, 2}[h.rng.IntN(6)] }
 
 func (h *history) data() []byte {
 	return [][]byte{nil, {}, []byte("x"), []byte("something longer")}[h.rng.IntN(4)]
 }
 
+// write returns a create, delete, version check or set, in the ratio 3:2:1:1.
 func (h *history) write() zk.Op {
 	switch h.rng.IntN(7) {
 	case 0, 1, 2:
@@ -52,6 +56,7 @@ func (h *history) write() zk.Op {
 	return zk.Op{Kind: zk.Set, Path: h.path(), Data: h.data(), Version: h.version()}
 }
 
+// op returns a random request: 40% single writes, 10% multis, 5% syncs and 45% reads.
 func (h *history) op() zk.Op {
 	switch n := h.rng.IntN(20); {
 	case n < 8:
@@ -97,13 +102,40 @@ func (h *history) removeFiredWatches(effects zk.Effects) {
 	}
 }
 
+// An action is one step in the life of a client.
+type action int
+
+const (
+	sendRequest action = iota
+	disconnect
+	reconnect
+	endSession // by expiration or, if connected, by closing; a new client takes its place
+	stayDisconnected
+)
+
+// The fault model: a client picks its next action uniformly from one of these lists, so the repeat
+// counts are weights out of 60. Faults are rare enough for watches and ephemeral znodes to
+// accumulate, and most disconnected clients return with their session intact.
+var (
+	connectedActions = slices.Concat(
+		repeat(sendRequest, 58), repeat(endSession, 1), repeat(disconnect, 1))
+	disconnectedActions = slices.Concat(
+		repeat(reconnect, 30), repeat(stayDisconnected, 28), repeat(endSession, 2))
+)
+
+func repeat(a action, count int) []action { return slices.Repeat([]action{a}, count) }
+
+// step advances the clock and lets a random client take a random action.
 func (h *history) step() {
 	h.now += h.rng.Int64N(100)
 	i := h.rng.IntN(len(h.clients))
 	c := h.clients[i]
-	n := h.rng.IntN(60)
-	switch {
-	case c.cut && n < 30:
+	actions := connectedActions
+	if c.disconnected {
+		actions = disconnectedActions
+	}
+	switch actions[h.rng.IntN(len(actions))] {
+	case reconnect:
 		var list []zk.Watch
 		for w := range c.watches {
 			list = append(list, w)
@@ -111,11 +143,11 @@ func (h *history) step() {
 		ok, effects, err := h.store.Heal(h.now, c.id, c.lastZxid, list)
 		require.NoError(h.t, err)
 		require.True(h.t, ok)
-		c.cut = false
+		c.disconnected = false
 		h.removeFiredWatches(effects)
-	case n == 57 || c.cut && n == 58:
+	case endSession:
 		end := h.store.Expire
-		if h.rng.IntN(2) == 0 && !c.cut {
+		if h.rng.IntN(2) == 0 && !c.disconnected {
 			end = h.store.Close
 		}
 		effects, err := end(h.now, c.id)
@@ -124,10 +156,10 @@ func (h *history) step() {
 		h.clients = h.clients[:len(h.clients)-1]
 		h.removeFiredWatches(effects)
 		h.open()
-	case n == 59 && !c.cut:
+	case disconnect:
 		require.NoError(h.t, h.store.Cut(c.id))
-		c.cut = true
-	case !c.cut:
+		c.disconnected = true
+	case sendRequest:
 		op := h.op()
 		res, effects, err := h.store.Apply(h.now, c.id, op)
 		require.NoError(h.t, err)

@@ -13,6 +13,9 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
+// These tests cover zkreal.Store, which runs a simulation's requests on a real ZooKeeper: normal
+// operation, reconnects, server failures and interference from other clients.
+
 // zkreal.Store passes the zk.Store conformance suite on a standalone server and on an ensemble.
 func TestStoreConformance(t *testing.T) {
 	for name, e := range map[string]func(*testing.T) *zkensemble.Ensemble{"standalone": standalone,

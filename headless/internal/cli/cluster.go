@@ -19,6 +19,8 @@ import (
 	"controllerscope/lessons"
 )
 
+// This file implements the cluster command, which runs brokers in real time over TCP.
+
 // clusterOptions holds the flags of the cluster command, which runs brokers in real time.
 type clusterOptions struct {
 	brokers, connect, recordFile, language string

@@ -15,6 +15,8 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
+// This file implements "config explain", which shows where a Kafka config value comes from.
+
 // configOptions holds the flags of "config explain", which shows where a config value comes from.
 type configOptions struct {
 	scriptFile, treeFile, connect, propertiesFile string

@@ -18,6 +18,9 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
+// This file loads the values for "config explain" from a simulation, a ZooKeeper server or dump,
+// and a properties file.
+
 // configValues is the input of "config explain": the configs that a broker has applied and those
 // stored in ZooKeeper. The two differ if the broker has not processed a change notification, which
 // can be observed only in a simulation.

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
+// These tests cover the output of "config explain" and its parsing of Java properties files.
+
 // The config explain command lists sources by precedence, hides sensitive values, and points out a
 // value that was written to ZooKeeper without a change notification.
 func TestConfigExplain(t *testing.T) {

@@ -18,6 +18,8 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
+// This file implements the dump command, which prints a ZooKeeper tree with secrets removed.
+
 // dumpOptions holds the flags of the dump command, which prints a ZooKeeper tree without secrets.
 type dumpOptions struct {
 	connect, output string

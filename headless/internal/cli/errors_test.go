@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This test checks the error message and exit code for invalid input to each command.
+
 // invalidCommands lists command lines that must be rejected with exit code 2 and no output. Their
 // error messages are in testdata/errors.golden.
 const invalidCommands = `rnu

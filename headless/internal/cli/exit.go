@@ -6,6 +6,8 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
+// This file defines the process exit codes and maps errors to them.
+
 // Exit codes, which mean the same for every command.
 const (
 	exitOK          = 0

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover the fuzz command, which searches random fault scripts for controller bugs.
+
 // The output of the fuzz command is itself a script that reproduces the finding.
 func TestFuzzPrintsReproducer(t *testing.T) {
 	args := []string{"fuzz", "--seed", "27", "--runs", "1", "--switch", "guard.broker-epoch off"}

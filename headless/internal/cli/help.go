@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/scenario"
 )
 
+// This file implements the help command and the errors for missing or unknown subcommands.
+
 // addHelp adds the help command and its topic "script". Unlike Cobra's default, the command fails
 // on an unknown topic.
 func addHelp(root *cobra.Command) {

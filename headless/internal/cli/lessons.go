@@ -13,6 +13,8 @@ import (
 	"controllerscope/lessons"
 )
 
+// This file implements the lessons command and looks up lessons for other commands.
+
 // lessonsCommand returns the command that lists the built-in lessons.
 func (a *app) lessonsCommand() *cobra.Command {
 	var language string

@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file turns trace events into readable sentences in the user's language.
+
 // messageTemplates maps the message IDs of trace events to sentences in one language, as defined in
 // lessons/messages. In a template, {name} is an argument and {entity} is the event's subject.
 type messageTemplates map[string]string

@@ -13,6 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover writing output files to unwritable paths, full disks, symlinks, pipes and
+// redirected file descriptors.
+
 // An output file that cannot be written is reported before any work is done, and the check leaves
 // no temporary file behind.
 func TestUnwritableOutputFailsEarly(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
-// This file formats the output of the run command: lesson narration, trace events, the state
-// document and chains of causes.
+// This file formats the output of the run command: lesson narration, trace events, the simulated
+// cluster's state, and the chain of events that caused a given event.
 
 func (r *runner) printIntroduction(l *lesson.Lesson) {
 	if !r.json {

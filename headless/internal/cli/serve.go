@@ -14,6 +14,8 @@ import (
 	"controllerscope/site/serve"
 )
 
+// This file implements the serve command, which serves the website over HTTP.
+
 // serveOptions holds the flags of the serve command, which serves the website over HTTP.
 type serveOptions struct {
 	dir  string

@@ -12,6 +12,8 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
+// This file implements the zookeeper command, which serves the ZooKeeper emulator over TCP.
+
 // zookeeperOptions holds the flags of the zookeeper command, which serves the emulator over TCP.
 type zookeeperOptions struct {
 	listen               string

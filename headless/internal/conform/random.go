@@ -13,6 +13,9 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
+// This file runs random operations on both the emulator and a real ZooKeeper, reports progress, and
+// reduces any difference to a short reproducer.
+
 // RandomOptions configures a randomized comparison of the emulator with a real ZooKeeper.
 type RandomOptions struct {
 	Operations int       // the minimum number of operations to compare

@@ -11,7 +11,8 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// These tests use fake servers to check how a randomized comparison reports each kind of failure.
+// These tests use fake servers to check how the randomized comparison of the emulator with real
+// ZooKeeper reports each kind of failure.
 
 // fakeCompare stands in for zkplay.Compare. Calls are numbered from 1.
 type fakeCompare func(call int, history *zktest.Case) (*zktest.Difference, error)

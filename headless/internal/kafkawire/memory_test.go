@@ -12,6 +12,9 @@ import (
 	"controllerscope/headless/internal/memtest"
 )
 
+// These tests check that a Kafka peer cannot force a large allocation by overstating the length of
+// a frame or an array.
+
 // A peer must not be able to force a large allocation just by declaring a large frame.
 func TestFrameMemoryFollowsBytesReceived(t *testing.T) {
 	for _, sent := range []int{0, 1, 5000, 1 << 20} {

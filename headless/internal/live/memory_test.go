@@ -16,6 +16,9 @@ import (
 	"controllerscope/headless/internal/memtest"
 )
 
+// These tests check that a real-time cluster and its trace recorder use bounded memory when topics
+// are repeatedly created and deleted, or a request asks for too many partitions.
+
 // Creating and deleting topics must not grow the heap, whether or not names are reused.
 func TestTopicChurnDoesNotLeak(t *testing.T) {
 	if testing.Short() {

@@ -1,7 +1,5 @@
 package live
 
-// This file gives a real-time broker its threads, timers and tracing.
-
 import (
 	"crypto/rand"
 	"runtime"
@@ -13,6 +11,9 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/headless/internal/redact"
 )
+
+// This file gives a real-time broker its threads, timers and tracing. A Process is a group of
+// goroutines that models one broker's JVM, not an operating system process.
 
 // Observer receives each trace event of a broker process with the name of its thread. The event is
 // redacted and has no Changes. An Observer runs under the process lock and must not block.

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests cover the goroutine-based threads and timers of a real-time broker: mutual exclusion,
+// timer callbacks and termination.
+
 // The threads of a process run one at a time and see each other's writes.
 func TestThreadsTakeTurns(t *testing.T) {
 	p := newProcess("1", nil, nil)

@@ -13,6 +13,8 @@ import (
 	"controllerscope/headless/internal/redact"
 )
 
+// This file writes the trace of a real-time cluster and links each event to those that caused it.
+
 // Recorder merges the trace events of several brokers and streams them as JSON lines. It is safe
 // for concurrent use. A nil Recorder discards events.
 type Recorder struct {

@@ -14,6 +14,8 @@ import (
 	"controllerscope/core/kafka/server"
 )
 
+// These tests check that passwords stay out of a real-time cluster's trace and logged errors.
+
 // A password set through IncrementalAlterConfigs must take effect but be redacted from the trace.
 func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 	const key = "listener.name.plaintext.ssl.key.password"

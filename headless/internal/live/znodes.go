@@ -7,8 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file traces ZooKeeper operations and reconstructs the znode tree in the state document from
-// their results.
+// This file traces a real-time broker's ZooKeeper operations. From their results it reconstructs
+// the znode tree, so that the trace can show ZooKeeper's contents at any event.
 
 var opKinds = map[zk.Kind]env.Kind{
 	zk.Create:   env.ZkCreate,

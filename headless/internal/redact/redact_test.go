@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// These tests cover the removal of secrets from znode data and trace events.
+
 // Redaction removes every secret from znode data, under any chroot, and leaves the rest unchanged.
 func TestZnode(t *testing.T) {
 	// In want, # is the placeholder. An empty want means unchanged.

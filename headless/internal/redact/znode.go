@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file removes passwords and other secrets from znode data before it is printed or saved.
+
 // Znode redacts the data of a znode. path may start at Kafka's chroot or anywhere above it. Data
 // without secrets is returned byte for byte.
 func Znode(path string, data []byte) []byte {

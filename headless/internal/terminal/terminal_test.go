@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover terminal output: escaping of untrusted text, progress lines and color.
+
 // Untrusted text must not be able to move the cursor, change colors or reverse the text direction.
 func TestEscape(t *testing.T) {
 	for in, want := range map[string]string{

@@ -11,6 +11,9 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
+// This file wraps go-zookeeper in a client that never reconnects automatically, so that a
+// simulation controls when its sessions on a real ZooKeeper disconnect and resume.
+
 // client is a go-zookeeper client restricted to a single tapped connection. It cannot redial, so
 // the caller decides when a session reconnects.
 type client struct {

@@ -5,6 +5,9 @@ import (
 	"fmt"
 )
 
+// This file defines the errors of running on a real ZooKeeper: an unavailable server, a chroot that
+// belongs to another application, and a response that differs from the emulator's.
+
 // ErrUnavailable is wrapped by errors caused by an unreachable or unresponsive ZooKeeper server.
 var ErrUnavailable = errors.New("ZooKeeper is not available")
 

@@ -8,6 +8,8 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
+// This file forwards a simulated client's requests to a real ZooKeeper server.
+
 // execute sends a simulated client's request to the server and returns the response with paths
 // relative to the run root. request describes op in errors.
 //

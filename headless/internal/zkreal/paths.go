@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file implements chroots, which go-zookeeper lacks, by adding a path prefix to requests and
+// removing it from responses.
+
 // addRoot converts a client path to a server path by prefixing root; the library has no chroot
 // support. A relative path is left unchanged for the server to reject.
 func addRoot(root, path string) string {

@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file reads a whole znode tree from a real ZooKeeper, for commands such as dump.
+
 // Znode is one znode in a snapshot of a real server's tree.
 type Znode struct {
 	Path       string // relative to the chroot

@@ -12,7 +12,7 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
-// This file implements the read and write loops of a client connection.
+// This file implements the read and write loops of a client's connection to the ZooKeeper emulator.
 
 const (
 	// handshakeTimeout limits how long a connection may go without a session. It is the default of

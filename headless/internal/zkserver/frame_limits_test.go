@@ -11,6 +11,9 @@ import (
 	"controllerscope/headless/internal/memtest"
 )
 
+// These tests check how the ZooKeeper emulator's server handles oversized requests and overstated
+// frame lengths.
+
 // A client cannot make the server allocate a large buffer just by announcing a large frame.
 func TestFrameMemoryFollowsBytesReceived(t *testing.T) {
 	s := newServer(t)

@@ -8,7 +8,7 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
-// This file handles decoded client requests and disconnections.
+// This file applies clients' decoded requests and disconnections to the ZooKeeper emulator.
 
 // Reasons for rejecting a connect request.
 var (

@@ -14,7 +14,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// This file implements the scenario commands that send Kafka requests.
+// This file implements the scenario commands, such as "topic create" and "reassign", that send
+// requests to the real Kafka cluster being recorded.
 
 func (c *cluster) createTopic(args []string) error {
 	req := kmsg.NewPtrCreateTopicsRequest()

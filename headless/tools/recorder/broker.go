@@ -14,6 +14,8 @@ import (
 	"time"
 )
 
+// This file configures, starts, stops and pauses the real Kafka brokers being recorded.
+
 // A broker is one Kafka server of the cluster. Its directory and proxies outlive its processes.
 //
 // The errors returned by broker commands are stored in recordings, and kafkaplay reproduces them

@@ -11,6 +11,8 @@ import (
 	"time"
 )
 
+// This file collects and orders the Kafka and ZooKeeper traffic of the real cluster being recorded.
+
 // A capture accumulates the traffic that the proxies of one cluster observe.
 type capture struct {
 	ports portSlot
@@ -121,7 +123,7 @@ func (c *capture) shouldLoseElection(broker int) bool {
 	return false
 }
 
-var threadOrder = map[string]int{"startup": 1, mainThread: 2, "api": 3, "config": 4, "feature": 5}
+var threadOrder = map[string]int{"startup": 1, controllerThread: 2, "api": 3, "config": 4, "feature": 5}
 
 // finishStep returns the normalized and sorted traffic of the current step, and starts a new one.
 func (c *capture) finishStep() (entries, toBrokers, toController []any) {

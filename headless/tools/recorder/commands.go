@@ -16,6 +16,9 @@ import (
 	"github.com/go-zookeeper/zk"
 )
 
+// This file parses scenario commands, such as "broker kill 2", and runs them on a real Kafka
+// cluster.
+
 // A command implements one kind of scenario step. README.md lists the commands and their syntax.
 type command struct {
 	minArgs int

@@ -15,6 +15,9 @@ import (
 	"strings"
 )
 
+// This file writes a recording of real Kafka as compressed JSON, with one request per line so that
+// diffs are readable.
+
 // writeRecording writes a recording to a file as gzip-compressed JSON.
 func writeRecording(file string, recording object) error {
 	var compressed bytes.Buffer

@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 )
 
+// This file downloads Kafka and ZooKeeper into the user's cache and prepares them for the recorder.
+
 // An installation is a directory in the user's cache that holds the Kafka and ZooKeeper jars, the
 // compiled metrics reporter, and the data and logs of the most recent cluster of each port slot.
 type installation string

@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file assigns TCP ports to the servers being recorded, and converts between port numbers and
+// the placeholders that recordings use.
+
 // A portSlot selects one of ten disjoint sets of TCP ports, so that recorders can run concurrently.
 type portSlot int
 

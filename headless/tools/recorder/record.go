@@ -18,6 +18,9 @@ import (
 	"github.com/go-zookeeper/zk"
 )
 
+// This file contains the recorder's main loop: it runs each command on a real Kafka cluster, waits
+// until the cluster is idle, and collects the traffic, metrics and znode changes.
+
 // record runs a scenario on a new cluster and returns the recording.
 func record(ctx context.Context, kafka installation, opts options, s *scenario) (object, error) {
 	c, err := startCluster(ctx, kafka, opts, s)

@@ -16,6 +16,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover the parts of the Kafka recorder that need no cluster: scenario files, command
+// parsing, ZooKeeper request decoding and the replacement of run-specific values.
+
 // TestEveryRecordingHasItsScenario checks that each committed recording can be regenerated: a
 // scenario with the same cluster and commands is next to it, and the output layout is unchanged.
 func TestEveryRecordingHasItsScenario(t *testing.T) {

@@ -14,6 +14,8 @@ import (
 	"github.com/goccy/go-yaml"
 )
 
+// This file loads scenarios: YAML files that describe what to record on a real Kafka cluster.
+
 // A scenario describes a cluster and the commands to run on it. README.md shows the YAML syntax.
 type scenario struct {
 	Name    string            `yaml:"name"`

@@ -90,7 +90,7 @@ func (p *zkProxy) serve(client, server net.Conn) {
 
 func (c *zkConnection) add(thread string, fields object) *zkEntry {
 	fields["by"] = c.broker
-	if thread != mainThread {
+	if thread != controllerThread {
 		fields["lane"] = thread
 	}
 	entry := &zkEntry{threadKey: threadKey{c.broker, thread}, fields: fields}
@@ -106,7 +106,7 @@ func (c *zkConnection) onRequest(body []byte) bool {
 	if c.connect == nil {
 		r.take(4 + 8 + 4) // protocolVersion, lastZxidSeen, timeOut
 		// A process opens its first session during startup. Later ones follow an expiry.
-		thread, kind := mainThread, "new"
+		thread, kind := controllerThread, "new"
 		if r.int64() != 0 {
 			kind = "resume"
 		} else if c.newProcess {
@@ -211,12 +211,12 @@ func isRegistration(m object) bool {
 	return brokerPath.MatchString(p)
 }
 
-const mainThread = "main"
+const controllerThread = "main"
 
 var (
-	configType  = regexp.MustCompile(`^/config/(topics|clients|users|users/[^/]+/clients|ips|brokers)$`)
-	topicZNode  = regexp.MustCompile(`^/brokers/topics/[^/]+$`)
-	deleteTopic = regexp.MustCompile(`^/admin/delete_topics/[^/]+$`)
+	configTypePattern  = regexp.MustCompile(`^/config/(topics|clients|users|users/[^/]+/clients|ips|brokers)$`)
+	topicPathPattern   = regexp.MustCompile(`^/brokers/topics/[^/]+$`)
+	deleteTopicPattern = regexp.MustCompile(`^/admin/delete_topics/[^/]+$`)
 )
 
 // threadOf guesses which of a broker's threads sent a request. They share one session, so it relies
@@ -232,7 +232,7 @@ func threadOf(op string, m object, starting bool) string {
 		return "startup"
 	case path == "/latest_producer_id_block", path == "/brokers/topics/__consumer_offsets",
 		path == "/brokers/topics/__transaction_state",
-		op == "children" && configType.MatchString(path):
+		op == "children" && configTypePattern.MatchString(path):
 		return "startup"
 	case op == "event" && strings.HasPrefix(path, "/config/"),
 		op == "children" && strings.HasPrefix(path, "/config/changes"),
@@ -240,11 +240,11 @@ func threadOf(op string, m object, starting bool) string {
 		op == "delete" && strings.HasPrefix(path, "/config/changes/"):
 		return "config"
 	case (op == "create" || op == "set" || op == "exists") && strings.HasPrefix(path, "/config"),
-		(op == "create" || op == "set" || op == "exists") && topicZNode.MatchString(path),
-		op == "get" && topicZNode.MatchString(path) && !watch,
-		op == "create" && deleteTopic.MatchString(path),
+		(op == "create" || op == "set" || op == "exists") && topicPathPattern.MatchString(path),
+		op == "get" && topicPathPattern.MatchString(path) && !watch,
+		op == "create" && deleteTopicPattern.MatchString(path),
 		op == "children" && path == "/brokers/ids" && !watch:
 		return "api"
 	}
-	return mainThread
+	return controllerThread
 }

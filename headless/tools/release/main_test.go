@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests check that a release needs a built site and packages it reproducibly.
+
 // TestSiteZipIsReproducible checks the contents of the release's zip file and that two builds of it
 // are identical.
 func TestSiteZipIsReproducible(t *testing.T) {

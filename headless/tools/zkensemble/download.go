@@ -14,6 +14,8 @@ import (
 	"time"
 )
 
+// This file downloads, verifies and caches the ZooKeeper jars that the tests run.
+
 // Classpath returns the Java class path of ZooKeeper 3.8.0. It downloads any jar that is missing
 // from the user's cache directory, from Maven Central or the mirror in $MAVEN_REPOSITORY.
 func Classpath() (string, error) {

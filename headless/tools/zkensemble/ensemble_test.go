@@ -8,6 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests check the helper that starts, kills and restarts real ZooKeeper servers, both
+// standalone and as an ensemble.
+
 // TestStandalone starts, kills and restarts a single real ZooKeeper server.
 func TestStandalone(t *testing.T) {
 	e := ForTest(t, Options{})

@@ -13,8 +13,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file runs scenario commands on the simulation, with the same waits, retries and error
-// messages as headless/tools/recorder.
+// This file runs the commands in a recording of real Kafka, such as "topic create", on the
+// simulation, with the same waits, retries and error messages as headless/tools/recorder.
 
 // A resultError is a command's failure, worded exactly as the recorder stores it in Step.Result.
 type resultError struct{ name string }

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file implements the scenario commands that start, stop, pause and resume brokers.
+// This file replays on the simulation the commands that started, stopped, paused and resumed
+// brokers in a recording of real Kafka.
 
 // kill ends a process and its session.
 func (p *player) kill(l *script.Line) error {

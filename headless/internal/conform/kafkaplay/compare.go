@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// This file compares what real Kafka and the simulation did after one command: the result, metrics,
+// znodes, and partition and replica state transitions.
+
 // A comparison collects the differences between a recorded step and its replay. The rules are
 // described under "Comparing recordings" in headless/tools/recorder/FORMAT.md.
 type comparison struct {

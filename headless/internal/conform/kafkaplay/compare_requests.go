@@ -1,7 +1,5 @@
 package kafkaplay
 
-// This file compares the recorded and simulated requests between the controller and the brokers.
-
 import (
 	"fmt"
 	"maps"
@@ -11,6 +9,9 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 )
+
+// This file compares the requests between the controller and the brokers in a recording of real
+// Kafka with those in the simulation.
 
 // requests compares the control requests and their responses, channel by channel.
 //

@@ -28,16 +28,17 @@ func (c *comparison) zkTraffic() {
 // request handler's read looks like the controller's if the controller registered its handler
 // first.
 func (c *comparison) alignAPIReads(a, b traffic, client string) {
-	main, api := threadKey{client, mainThread}, threadKey{client, "api"}
+	controller, api := threadKey{client, controllerThread}, threadKey{client, "api"}
 	for _, e := range slices.Clone(b[api]) {
 		path := e.fields.text("path")
-		if e.fields.text("op") != "get" || !topicZnode.MatchString(path) {
+		if e.fields.text("op") != "get" || !topicPathPattern.MatchString(path) {
 			continue
 		}
 		watched := "get " + path + " watch"
-		if count(a[main], watched) > count(b[main], watched) && count(b[api], e.key) > count(a[api], e.key) {
+		if count(a[controller], watched) > count(b[controller], watched) &&
+			count(b[api], e.key) > count(a[api], e.key) {
 			c.skip(SkipRead, 1)
-			a[main], b[api] = withoutLast(a[main], watched), withoutLast(b[api], e.key)
+			a[controller], b[api] = withoutLast(a[controller], watched), withoutLast(b[api], e.key)
 		}
 	}
 }
@@ -65,12 +66,12 @@ func withoutLast(list []*entry, key string) []*entry {
 // the same batch are compared as a set.
 func (c *comparison) zkThread(k threadKey, want, got []*entry) {
 	name := "zk " + k.client + " " + k.thread
-	loser := k.thread == mainThread && brokerID(k.client) != c.step.Controller
+	loser := k.thread == controllerThread && brokerID(k.client) != c.step.Controller
 	if loser && c.isElectionRace(want, got) {
 		c.skip(SkipRead, len(want)-len(withoutControllerReads(want)))
 		want, got = withoutControllerReads(want), withoutControllerReads(got)
 	}
-	withPosition := k.thread == mainThread && !loser
+	withPosition := k.thread == controllerThread && !loser
 	c.events(name, formatEvents(want, withPosition), formatEvents(got, withPosition))
 	w, g := requestsOf(want), requestsOf(got)
 	for i := 0; i < len(w); {
@@ -80,7 +81,7 @@ func (c *comparison) zkThread(k threadKey, want, got []*entry) {
 				formatEntries(g[min(i, len(g)):], false))
 			return
 		}
-		asSet := !c.options.exactOrder || k.thread != mainThread
+		asSet := !c.options.exactOrder || k.thread != controllerThread
 		if formatEntries(w[i:i+n], asSet) != formatEntries(g[i:i+n], asSet) {
 			c.fail(fmt.Sprintf("%s #%d", name, i+1), formatEntries(w[i:i+n], false), formatEntries(g[i:i+n], false))
 			return

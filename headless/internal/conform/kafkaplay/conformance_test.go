@@ -11,8 +11,8 @@ import (
 	"controllerscope/site/fidelity"
 )
 
-// These tests replay all recordings in testdata and check the results on the Fidelity page. Run
-// "make fidelity" to update the page.
+// These tests replay every recording of real Kafka in testdata on the simulation, and check the
+// results published on the site's Fidelity page. Run "make fidelity" to update the page.
 
 var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
 

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file exports a mismatch between real Kafka and the simulation as two traces that
+// "controllerscope diff" can compare.
+
 // Sides holds the recorded and the simulated side of a mismatching step as traces, for use with
 // "controllerscope diff". There is one trace thread per ZooKeeper client thread, request channel,
 // partition and replica, plus one for the znodes and one for the controller's state.

@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file rates each action that the simulation could take next, such as delivering a message, by
+// whether it keeps to the order of events recorded from real Kafka.
+
 // A fit rates how well taking a pending action now would agree with the recording. Lower is better.
 type fit int
 
@@ -114,7 +117,7 @@ func (s *scheduler) closeSessionFit(client string) fit {
 	if !s.launched[brokerID(client)] {
 		return fits
 	}
-	for _, e := range s.want[threadKey{client, mainThread}] {
+	for _, e := range s.want[threadKey{client, controllerThread}] {
 		switch {
 		case e.fields.text("op") == "closeSession":
 			return fits
@@ -171,8 +174,8 @@ func (s *scheduler) responseMatches(e *entry, op zk.Op) bool {
 	if code.Error() != want {
 		return false
 	}
-	if found, ok := e.fields["found"]; ok {
-		return canonical(found) == canonical(s.store.peek(op).Stat.Version)
+	if version, ok := e.fields[readVersionField]; ok {
+		return canonical(version) == canonical(s.store.peek(op).Stat.Version)
 	}
 	if children, ok := e.fields["children"].([]any); ok {
 		return sameSet(children, s.store.peek(op).Children)

@@ -12,9 +12,9 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// This file injects the recorded ISR changes into the simulation. When a follower catches up
-// depends on the timing of fetcher threads, so leaders' decisions are inputs of a replay. The
-// controller's reaction to them is what is compared.
+// This file injects the ISR changes recorded from real Kafka into the simulation. When a follower
+// catches up depends on the timing of fetcher threads, so leaders' decisions are inputs of a
+// replay. Only the controller's reaction to them is compared.
 
 // An isrChange is an AlterIsr request (KIP-497) or, before inter-broker protocol 2.7-IV2, a
 // leader's own write to a partition state znode. Without partitions, it is the creation of the

@@ -13,6 +13,9 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file replaces run-specific values in the simulation's output with placeholders, so that it
+// can be compared with a recording of real Kafka.
+
 // A normalizer converts simulated values to their recorded form. Like the recorder, it replaces
 // broker epochs, topic IDs, timestamps and addresses with placeholders that are the same in every
 // run.

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// This file converts simulated Kafka requests and responses to their recorded form.
+// This file converts simulated requests and responses to the JSON form used in recordings of real
+// Kafka, so that the two can be compared.
 
 func (n *normalizer) encodeRequest(r request.ControlRequest) object {
 	o := object{"kind": r.Kind(), "epoch": r.Header().ControllerEpoch, "brokerEpoch": n.epoch(r.Header().BrokerEpoch)}

@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file captures what the simulation does, for comparison with a recording of real Kafka.
+
 // An observer collects the simulation's traffic and state transitions in the form that the recorder
 // uses, one step at a time.
 type observer struct {
@@ -88,7 +90,7 @@ func (o *observer) entry(client string, s *exchange) (threadKey, *entry) {
 	}
 	switch {
 	case s.connect != "":
-		thread := mainThread
+		thread := controllerThread
 		if o.newProcess[client] && actor != "operator" {
 			thread, o.starting[s.session] = "startup", true
 			o.newProcess[client] = false
@@ -125,7 +127,7 @@ func (o *observer) entry(client string, s *exchange) (threadKey, *entry) {
 // thread returns the thread to which the recorder would attribute a request.
 func (o *observer) thread(client string, id zk.SessionID, op zk.Op, name string) string {
 	if client == "admin" {
-		return mainThread
+		return controllerThread
 	}
 	return threadOf(name, op.Path, op.Watch, o.starting[id])
 }
@@ -150,7 +152,7 @@ func (o *observer) trackRegistration(s *exchange) {
 // sessionExpired adds the rejected connect request through which a real client learns that its
 // session has expired.
 func (o *observer) sessionExpired(client string) {
-	k := threadKey{client, mainThread}
+	k := threadKey{client, controllerThread}
 	fields := object{"op": "connect", "session": "resume", "err": zk.SessionExpired.Error()}
 	o.catchUp()
 	o.traffic.add(k, &entry{key: keyOf(fields), fields: fields, connect: true})

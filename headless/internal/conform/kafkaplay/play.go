@@ -14,7 +14,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file contains the replay loop, which runs a recording's steps on a new simulation.
+// This file contains the replay loop, which runs the commands in a recording of real Kafka on a new
+// simulation and compares their effects.
 
 // baseSettings are the broker settings that a recording's own config is applied on top of.
 var baseSettings = map[string]string{

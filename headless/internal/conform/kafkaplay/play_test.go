@@ -10,7 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// These tests check that invalid recordings are rejected and that a replay detects mismatches.
+// These tests check that invalid recordings of real Kafka are rejected, and that replaying an
+// altered recording on the simulation detects the mismatch.
 
 func readRecording(t *testing.T, name string) *Recording {
 	t.Helper()

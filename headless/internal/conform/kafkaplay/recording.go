@@ -13,7 +13,8 @@ import (
 	"controllerscope/headless/internal/input"
 )
 
-// This file defines the recording format, which headless/tools/recorder/FORMAT.md specifies.
+// This file reads and validates recordings of real Kafka clusters.
+// headless/tools/recorder/FORMAT.md specifies the format.
 
 // Format identifies the supported version of the recording format.
 const Format = "controllerscope-golden/1"

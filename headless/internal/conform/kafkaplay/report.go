@@ -4,7 +4,8 @@ import (
 	"fmt"
 )
 
-// This file defines the results of a replay.
+// This file defines the report that results from comparing the simulation with a recording of real
+// Kafka.
 
 // A Failure is one difference between the recording (Want) and the simulation (Got).
 type Failure struct {

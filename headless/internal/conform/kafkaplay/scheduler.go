@@ -11,8 +11,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file chooses which pending action runs next, so that the simulation follows the recorded
-// order of events. fit.go rates the individual actions.
+// This file chooses which message, thread or timer the simulation runs next, so that it follows the
+// order of events recorded from real Kafka. fit.go rates the candidates.
 
 // quietMS is the idle time that ends a step. It is the recorder's default, in virtual time.
 const quietMS = 1200
@@ -183,7 +183,7 @@ func (s *scheduler) expectsExpiry(client string) bool {
 // resumeResult returns the recorded result of the client's attempt to resume its session in this
 // step, or "" if it made none.
 func (s *scheduler) resumeResult(client string) string {
-	for _, e := range s.want[threadKey{client, mainThread}] {
+	for _, e := range s.want[threadKey{client, controllerThread}] {
 		if e.connect && e.fields.text("session") == "resume" {
 			return e.fields.text("err")
 		}

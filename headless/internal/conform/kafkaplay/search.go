@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// This file implements the schedule search: hill climbing over scheduler hints. The package comment
-// gives an overview.
+// This file searches, by hill climbing, for an order of concurrent events under which the
+// simulation reproduces a recording of real Kafka. The package comment gives an overview.
 
 // maxAttempts limits the number of replays in one climb.
 const maxAttempts = 200

@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// This file logs the simulation's ZooKeeper traffic for comparison with real Kafka's, and predicts
+// the response to a request without applying it.
+
 // A loggingStore wraps the ZooKeeper emulator and logs all requests and notifications in server
 // order. It is the counterpart of the recorder's ZooKeeper proxy.
 type loggingStore struct {

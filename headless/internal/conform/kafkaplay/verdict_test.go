@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// These tests check when a step counts as failed, inconclusive or skipped, and that the replayer
-// interprets commands and ports like the recorder.
+// These tests check when a comparison with recorded Kafka behavior counts as failed, inconclusive
+// or skipped, and that a replay interprets commands and ports like the recorder.
 
 func TestExhaustedSearchIsInconclusive(t *testing.T) {
 	report, err := Play(readRecording(t, "37-config-coalesce"), Options{Budget: 1})

@@ -10,7 +10,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file represents recorded and simulated ZooKeeper traffic in one form, grouped by thread.
+// This file converts the ZooKeeper traffic of real Kafka brokers (from a recording) and of
+// simulated ones to a common form, grouped by thread, so that the two can be compared.
 
 // A threadKey identifies one thread of one ZooKeeper client. Recordings call a thread a "lane".
 type threadKey struct{ client, thread string }
@@ -64,14 +65,17 @@ func sortedThreads(a, b traffic) []threadKey {
 	return slices.Compact(keys)
 }
 
-// mainThread is the controller event thread.
-const mainThread = "main"
+// controllerThread is the controller event thread.
+const controllerThread = "main"
+
+// readVersionField is the recorded field that holds the znode version returned by exists or get.
+const readVersionField = "found"
 
 // recordedTraffic groups the elements of Step.Zk by thread.
 func recordedTraffic(objects []object) traffic {
 	out := traffic{}
 	for _, o := range objects {
-		k := threadKey{stringOf(o["by"]), cmp.Or(o.text("lane"), mainThread)}
+		k := threadKey{stringOf(o["by"]), cmp.Or(o.text("lane"), controllerThread)}
 		e := &entry{
 			fields:    object{},
 			event:     o.text("event") != "",
@@ -126,16 +130,17 @@ func keyOf(o object) string {
 }
 
 var (
-	configType  = regexp.MustCompile(`^/config/(topics|clients|users|users/[^/]+/clients|ips|brokers)$`)
-	topicZnode  = regexp.MustCompile(`^/brokers/topics/[^/]+$`)
-	deleteTopic = regexp.MustCompile(`^/admin/delete_topics/[^/]+$`)
+	configTypePattern  = regexp.MustCompile(`^/config/(topics|clients|users|users/[^/]+/clients|ips|brokers)$`)
+	topicPathPattern   = regexp.MustCompile(`^/brokers/topics/[^/]+$`)
+	deleteTopicPattern = regexp.MustCompile(`^/admin/delete_topics/[^/]+$`)
 )
 
 // threadOf guesses which thread sent a request. The simulation knows the real thread, but must
 // classify requests exactly like threadOf in headless/tools/recorder, mistakes included. starting
 // is true until the process tries to register.
 func threadOf(op, path string, watch, starting bool) string {
-	writes := op == "create" || op == "set" || op == "exists"
+	// Request handlers use these operations to create or update topics and configs.
+	isAdminOp := op == "create" || op == "set" || op == "exists"
 	switch {
 	case strings.HasPrefix(path, "/feature"):
 		return "feature"
@@ -143,21 +148,21 @@ func threadOf(op, path string, watch, starting bool) string {
 		return "startup"
 	case path == "/latest_producer_id_block", path == "/brokers/topics/__consumer_offsets",
 		path == "/brokers/topics/__transaction_state",
-		op == "children" && configType.MatchString(path):
+		op == "children" && configTypePattern.MatchString(path):
 		return "startup"
 	case op == "event" && strings.HasPrefix(path, "/config/"),
 		op == "children" && strings.HasPrefix(path, "/config/changes"),
 		op == "get" && strings.HasPrefix(path, "/config/"),
 		op == "delete" && strings.HasPrefix(path, "/config/changes/"):
 		return "config"
-	case writes && strings.HasPrefix(path, "/config"),
-		writes && topicZnode.MatchString(path),
-		op == "get" && topicZnode.MatchString(path) && !watch,
-		op == "create" && deleteTopic.MatchString(path),
+	case isAdminOp && strings.HasPrefix(path, "/config"),
+		isAdminOp && topicPathPattern.MatchString(path),
+		op == "get" && topicPathPattern.MatchString(path) && !watch,
+		op == "create" && deleteTopicPattern.MatchString(path),
 		op == "children" && path == "/brokers/ids" && !watch:
 		return "api"
 	}
-	return mainThread
+	return controllerThread
 }
 
 // encodeWatches returns a setWatches request in its recorded form.
@@ -192,8 +197,13 @@ func sortWatches(o object) object {
 	return o
 }
 
-var modes = map[zk.Mode]string{zk.Ephemeral: "ephemeral", zk.PersistentSequential: "persistent_sequential",
-	zk.EphemeralSequential: "ephemeral_sequential", zk.Container: "container", zk.TTL: "ttl"}
+var createModeNames = map[zk.Mode]string{
+	zk.Ephemeral:            "ephemeral",
+	zk.PersistentSequential: "persistent_sequential",
+	zk.EphemeralSequential:  "ephemeral_sequential",
+	zk.Container:            "container",
+	zk.TTL:                  "ttl",
+}
 
 // encodeOp returns a request in its recorded form.
 func (n *normalizer) encodeOp(op zk.Op) object {
@@ -208,7 +218,7 @@ func (n *normalizer) encodeOp(op zk.Op) object {
 		return o
 	case zk.Create:
 		o["data"] = n.data(op.Path, op.Data)
-		if m := modes[op.Mode]; m != "" {
+		if m := createModeNames[op.Mode]; m != "" {
 			o["mode"] = m
 		}
 	case zk.Set:
@@ -246,7 +256,7 @@ func (n *normalizer) encodeResult(o object, op zk.Op, r zk.Result) {
 			o["created"] = r.Path
 		}
 	case zk.Exists, zk.Get:
-		o["found"] = r.Stat.Version
+		o[readVersionField] = r.Stat.Version
 	case zk.Set:
 		o["new_version"] = r.Stat.Version
 	case zk.Children:

@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file checks that the simulation formats znode data exactly as real Kafka does.
+
 // A znodeFormat describes the exact bytes that Kafka writes to one kind of znode. Recordings store
 // parsed JSON, so key order and whitespace are checked against these patterns instead.
 type znodeFormat struct{ path, data *regexp.Regexp }

@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// This test checks the regular expressions that describe Kafka's znode formats against samples from
+// real brokers.
+
 // TestZnodeFormats checks the patterns against znode data written by real brokers.
 func TestZnodeFormats(t *testing.T) {
 	for _, sample := range []struct{ path, data string }{

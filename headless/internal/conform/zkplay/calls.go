@@ -12,7 +12,8 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// This file turns the steps of a case into go-zookeeper calls and formats their results.
+// This file turns the steps of a ZooKeeper conformance test into go-zookeeper calls and formats
+// their results.
 
 // errorNames maps go-zookeeper's errors to their names in case files.
 var errorNames = []struct {

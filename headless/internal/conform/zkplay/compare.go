@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
+// This file generates random sequences of ZooKeeper operations, records a server's responses to
+// them, and compares two servers, typically the emulator and a real one.
+
 // Compare runs c on two servers concurrently and returns the first difference between their
 // results, or nil. It ignores the case's expectations, and it forces sessions to expire instead of
 // waiting for their timeouts. An error means that a server was unusable or a step could not run.

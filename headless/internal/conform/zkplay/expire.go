@@ -10,6 +10,8 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
+// This file forces a ZooKeeper session to expire, so that tests need not wait for its timeout.
+
 // expire forces the session that owns the ephemeral znode at path to expire, provided that it is a
 // disconnected session of this case. It resumes the session on a second connection and closes it
 // there. Clients cannot distinguish that from a timeout: both are one closeSession transaction.

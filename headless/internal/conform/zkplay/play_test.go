@@ -19,6 +19,9 @@ import (
 	"controllerscope/site/fidelity"
 )
 
+// These tests run the ZooKeeper conformance suite on the emulator and on real servers, and check
+// how the runner handles wrong expectations, stalls and server versions.
+
 var update = flag.Bool("update", false, "rewrite the results that the Fidelity page publishes")
 
 // TestRecorded runs the recorded ZooKeeper cases on the emulator and on real servers, and checks

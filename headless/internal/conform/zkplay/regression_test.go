@@ -15,6 +15,9 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
+// These tests guard against past differences between the emulator and real ZooKeeper, including
+// false ones caused by the comparison itself.
+
 // TestRegressions replays the cases that reproduce past differences between the emulator and a real
 // ZooKeeper. Both servers check for empty containers every second.
 func TestRegressions(t *testing.T) {

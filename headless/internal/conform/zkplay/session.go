@@ -12,7 +12,8 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// This file wraps a go-zookeeper connection so that a case can wait for and inspect its events.
+// This file wraps a go-zookeeper connection so that a conformance test can disconnect it, reconnect
+// it and wait for its notifications.
 
 // waitTimeout bounds every wait. It exceeds the default maximum session timeout of 40 seconds.
 const waitTimeout = 90 * time.Second

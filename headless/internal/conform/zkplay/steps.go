@@ -11,7 +11,7 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
-// This file executes the steps of a conformance case on real client connections.
+// This file executes the steps of a ZooKeeper conformance test on real client connections.
 
 // Visible implements zktest.Player. A real client can observe every field.
 func (p *player) Visible(_ *zktest.Step, _ string, want any) (any, int) { return want, 0 }
