@@ -1,8 +1,25 @@
 // Tests for encoding sandbox runs in links.
 
 import assert from 'node:assert/strict';
+import { Duplex } from 'node:stream';
 import { test } from 'node:test';
+import { createDeflateRaw, createInflateRaw } from 'node:zlib';
 import { decodeRunLink, encodeRunLink, type LinkedRun } from './run-link.ts';
+
+/** Adapts a zlib stream to the interface of CompressionStream. */
+function webStream(create: () => Duplex) {
+  return class {
+    constructor() {
+      Object.assign(this, Duplex.toWeb(create()));
+    }
+  };
+}
+
+// Node 18, which Debian 12 ships, lacks the 'deflate-raw' format that browsers have.
+Object.assign(globalThis, {
+  CompressionStream: webStream(createDeflateRaw),
+  DecompressionStream: webStream(createInflateRaw),
+});
 
 const run = { setup: 'cluster brokers=0\n', script: '# 注释\n', seed: 7 };
 
