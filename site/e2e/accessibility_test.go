@@ -105,8 +105,7 @@ func TestQuestionsAndInspectorAreAccessible(t *testing.T) {
 			p.skipQuestions("10-bounce")
 			p.visitStep("10-bounce", "bounced")
 			if size.width < 1180 {
-				p.press("f") // Opens the inspector sheet.
-				p.press("w")
+				p.press("w") // Opens the inspector sheet.
 			}
 			tabs := sample([]string{"mismatch", "metrics", "invariants"}, 3, i)
 			for _, tab := range append(tabs, "code") {

@@ -138,16 +138,21 @@ export function start(workerURL: string, wasmURL: string): void {
 
 export function restart(): void {
   worker?.terminate();
-  pendingRequests.clear();
+  // A request that never settled would block the command queue forever.
+  rejectPendingRequests('the simulator was restarted');
   loaded = undefined;
   lastTask = Promise.resolve();
   start(urls.worker, urls.wasm);
 }
 
-function fail(reason: string): void {
+function rejectPendingRequests(reason: string): void {
   for (const call of pendingRequests.values()) call.reject(new Error(reason));
   pendingRequests.clear();
   busy.value = false;
+}
+
+function fail(reason: string): void {
+  rejectPendingRequests(reason);
   status.value = { phase: 'failed', reason };
 }
 

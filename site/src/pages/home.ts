@@ -30,7 +30,7 @@ function showLeaderState(
   slot(root, 'ctl').textContent = state.ctl;
   slot(root, 'broker').textContent = state.broker;
   slot(root, 'does').textContent = labels[state.does] ?? state.does;
-  slot(root, 'box').className = `hbox does ${state.does}`;
+  slot(root, 'box').className = `figure-box does ${state.does}`;
   slot(root, 'same').className = state.zk === state.ctl ? 'equal' : 'not-equal';
   slot(root, 'true').className = state.does === 'leader' ? 'equal good' : 'not-equal';
 }

@@ -1,9 +1,10 @@
 // The dialog that lists the keyboard shortcuts.
 
-import { html, type TemplateResult } from 'lit-html';
+import { html, nothing, type TemplateResult } from 'lit-html';
 import { type MessageKey, t } from '../../lib/i18n.ts';
 import { closeSheet } from '../../state/panels.ts';
 import { closeButton } from '../../ui/controls.ts';
+import { currentLesson } from '../../state/cursor.ts';
 
 const shortcuts: [string, MessageKey][] = [
   ['← →', 'shortcut.step'],
@@ -41,6 +42,6 @@ export function shortcutHelp(): TemplateResult {
             <dd>${t(description)}</dd>`,
       )}
     </dl>
-    <p><a href="text/">${t('shell.asText')}</a></p>
+    ${currentLesson.value ? html`<p><a href="text/">${t('shell.asText')}</a></p>` : nothing}
   </section>`;
 }

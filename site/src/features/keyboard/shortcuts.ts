@@ -202,5 +202,5 @@ function explainFocusedValue(): void {
     (change) => !affects(change, 'view') && !affects(change, 'zxid'),
   );
   if (change) inspect(change.path, 'why');
-  else inspectorTab.value = 'why';
+  else openInspector('why');
 }

@@ -109,6 +109,7 @@ function commandButton(syntax: engine.CommandSyntax): TemplateResult {
     title="${syntax.usage} — ${syntax.summary}"
     @click=${() => {
       expandedCommand.value = expandedCommand.value === syntax.name ? '' : syntax.name;
+      draftArguments.value = [];
     }}
   >
     ${label(syntax.name)}…

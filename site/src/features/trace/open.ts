@@ -7,6 +7,7 @@ import { cursor, recordings } from '../../state/cursor.ts';
 import { goToEvent } from '../../state/navigation.ts';
 import { notice } from '../../state/notice.ts';
 import { type Divergence, findDivergence } from './divergence.ts';
+import { expectedEvents } from './regression.ts';
 
 /** An open trace. `address` is its path on this site, or empty for a local file. */
 export interface OpenTrace {
@@ -64,6 +65,7 @@ function openText(name: string, text: string, address = '', forComparison = fals
       return true;
     }
     comparedTrace.value = undefined;
+    expectedEvents.value = [];
     openTrace.value = trace;
     recordings.value = [trace.recording];
     goToEvent(0);
