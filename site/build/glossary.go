@@ -18,8 +18,8 @@ type glossaryFile struct {
 type termSpec struct {
 	ID         string
 	Name, Text localized
-	Aliases    map[string][]string `yaml:"said"` // by language
-	Example    string              `yaml:"at"`   // "LESSON#STEP"
+	Aliases    map[string][]string `yaml:"aliases"` // by language
+	Example    string              `yaml:"at"`      // "LESSON#STEP"
 	Figure     *figureSpec
 }
 

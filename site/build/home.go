@@ -36,7 +36,7 @@ type homeData struct {
 // resumeEntry labels the link that resumes the most recently opened lesson.
 type resumeEntry struct {
 	Title string `json:"title"`
-	Steps int    `json:"stops"`
+	Steps int    `json:"steps"`
 }
 
 // animationFrame is the state of both runs at one virtual time.
@@ -51,7 +51,7 @@ type leadership struct {
 	ZooKeeper  string `json:"zk"`
 	Controller string `json:"ctl"`
 	Broker     string `json:"broker"` // the leader according to the controller
-	Role       string `json:"does"`   // Broker's role: "leader", "follower", "nothing" or "down"
+	Role       string `json:"role"`   // Broker's role: "leader", "follower", "nothing" or "down"
 }
 
 func (b *builder) home(lang string) (homeData, error) {

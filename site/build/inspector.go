@@ -20,8 +20,8 @@ type inspectorData struct {
 	Functions  map[string]goFunction `json:"functions"` // by Message.Src
 	// Lines maps a message key to the lines that emit it, as offsets into its function.
 	Lines    map[string][]int            `json:"lines"`
-	Links    map[string]kafkaSource      `json:"links"` // by "Class.method"
-	Practice map[string]practiceQuestion `json:"again"` // by step ID
+	Links    map[string]kafkaSource      `json:"links"`    // by "Class.method"
+	Practice map[string]practiceQuestion `json:"practice"` // by step ID
 }
 
 type invariantJSON struct {

@@ -29,7 +29,7 @@ type sitePage struct {
 	Path string // relative to the language root, with a trailing slash; "" is the home page
 	Name string
 	Nav  bool       // listed in the navigation bar
-	App  bool       // rendered by its script, which receives Data as JSON in data-fill
+	App  bool       // rendered by its script, which receives Data as JSON in data-payload
 	Data dataLoader // optional
 }
 

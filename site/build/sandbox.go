@@ -21,7 +21,7 @@ type sandboxInvariant struct {
 type preset struct {
 	ID     string           `yaml:"id" json:"id"`
 	Setup  string           `yaml:"setup" json:"setup"` // runs before tracing starts
-	Repeat *repeatedCommand `yaml:"often" json:"often,omitempty"`
+	Repeat *repeatedCommand `yaml:"repeat" json:"repeat,omitempty"`
 	Script string           `yaml:"script" json:"script"` // appears in the command history
 	Title  string           `yaml:"-" json:"title"`
 	About  string           `yaml:"-" json:"about"`

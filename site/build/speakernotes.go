@@ -7,15 +7,15 @@ import "fmt"
 // speakerNotes is the teaching advice for one lesson, shown in the notes window of presenter mode.
 // The window receives the current step and its answer from the lesson page at run time.
 type speakerNotes struct {
-	Instructions []string         `json:"do"`
-	Experiments  []experimentNote `json:"try"`
+	Instructions []string         `json:"instructions"`
+	Experiments  []experimentNote `json:"experiments"`
 }
 
 // experimentNote suggests script commands to try at a step.
 type experimentNote struct {
-	Step     int      `json:"n"` // from 1
-	Commands []string `json:"lines"`
-	Outcome  string   `json:"see"`
+	Step     int      `json:"step"` // from 1
+	Commands []string `json:"commands"`
+	Outcome  string   `json:"outcome"`
 }
 
 // speakerNotes returns the notes by lesson ID: the lesson's introduction, followed by any advice

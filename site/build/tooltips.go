@@ -12,7 +12,7 @@ type tooltips struct {
 type termTooltip struct {
 	Name    string   `json:"name"`
 	Text    string   `json:"text"`
-	Aliases []string `json:"said,omitempty"` // phrases in prose that link to the term
+	Aliases []string `json:"aliases,omitempty"` // phrases in prose that link to the term
 }
 
 type znodeTooltip struct {

@@ -6,7 +6,7 @@ package main
 // traceViewerData is the JSON embedded in the trace viewer page: the lesson
 // traces that it offers as examples.
 type traceViewerData struct {
-	Examples []exampleTrace `json:"ready"`
+	Examples []exampleTrace `json:"samples"`
 }
 
 type exampleTrace struct {

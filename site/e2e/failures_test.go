@@ -194,7 +194,7 @@ func TestStaticPagesWorkWhenStorageIsDenied(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.denyStorage()"})
 	for _, path := range []string{"", "lessons/", "glossary/", "articles/"} {
 		p.load(path)
-		p.click("[data-do=theme]")
+		p.click("[data-action=theme]")
 		require.NotEmpty(t, eval[string](p, "document.documentElement.dataset.theme"), path)
 	}
 	p.requireNoErrors()

@@ -16,7 +16,9 @@ func TestHomeAnimationPlaysAndPauses(t *testing.T) {
 	p.execute("e2e.now += 5000")
 	require.Equal(t, end, eval[string](p, "e2e.homeAnimationFrame()"),
 		"the animation must not autoplay")
-	p.click(".figure [data-do=play]")
+	p.click(".figure [data-action=play]")
+	p.waitUntil(`document.querySelector(".figure [data-slot=elapsed]").textContent !== "12.0"`)
+	require.Equal(t, 2, p.count(".figure-box.role"), "redrawn boxes must keep their style")
 	seen := []string{}
 	for range 13 * 10 { // The 12 s animation advances at most 100 ms per render.
 		p.execute("e2e.now += 100")
@@ -39,7 +41,7 @@ func TestHomeAnimationPlaysAndPauses(t *testing.T) {
 	}, seen, "the animation must loop")
 	require.Equal(t, "Pause",
 		eval[string](p, "document.querySelector('.figure button').getAttribute('aria-label')"))
-	p.click(".figure [data-do=play]")
+	p.click(".figure [data-action=play]")
 	p.execute("e2e.now += 5000")
 	require.Equal(t, seen[6], eval[string](p, "e2e.homeAnimationFrame()"), "paused")
 	p.requireNoErrors()
@@ -51,7 +53,7 @@ func TestHomeAnimationRespectsReducedMotion(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.freezeClock()"})
 	p.reduceMotion()
 	p.load("")
-	p.click(".figure [data-do=play]")
+	p.click(".figure [data-action=play]")
 	shown := map[string]bool{}
 	for range 20 {
 		p.execute("e2e.now += 100")

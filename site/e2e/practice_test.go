@@ -22,7 +22,7 @@ func TestPracticeVariants(t *testing.T) {
 	inputs := p.inputs()
 	correctAnswers := map[string]bool{}
 	p.poll("variants with two different answers", func() bool {
-		p.click(".again button:not(:disabled)")
+		p.click(".practice-buttons button:not(:disabled)")
 		p.waitFor("form.question-card")
 		require.NotEqual(t, inputs, p.inputs())
 		require.Contains(t, p.text("form.question-card legend"), "What will it make of broker ")
@@ -54,7 +54,7 @@ func TestQuestionWithoutVariantsOffersNoPractice(t *testing.T) {
 	p.click("form.question-card input[value=no]")
 	p.click("form.question-card .primary")
 	p.waitUntil("document.querySelector('.feedback') !== null", "controllerscopePage.pendingLoads() === 0")
-	require.Zero(t, p.count(".again"))
+	require.Zero(t, p.count(".practice-buttons"))
 	p.requireNoErrors()
 }
 
@@ -62,7 +62,7 @@ func TestFreeTextPracticeOnPhone(t *testing.T) {
 	p := openQuestion(t, "07-topic", "down", pageOptions{viewport: phone})
 	p.click("form.question-card .button-row button[type=button]")
 	p.click(".toolbar.phone button:last-child")
-	p.click(".again button:not(:disabled)")
+	p.click(".practice-buttons button:not(:disabled)")
 	p.waitFor("form.question-card input[name=choice]")
 	require.Contains(t, p.text("form.question-card legend"), "Which ISR is written?")
 	p.typeInto("form.question-card input[name=choice]", 0, "7")
@@ -74,7 +74,7 @@ func TestFreeTextPracticeOnPhone(t *testing.T) {
 func TestNextSkipsAPracticeQuestion(t *testing.T) {
 	p := openQuestion(t, "10-bounce", "anything", pageOptions{})
 	p.click("form.question-card .button-row button[type=button]")
-	p.click(".again button:not(:disabled)")
+	p.click(".practice-buttons button:not(:disabled)")
 	p.waitUntil(questionShown)
 	p.press("ArrowRight")
 	p.waitUntil("!"+questionShown, "document.querySelector('.feedback .choice.good') !== null")

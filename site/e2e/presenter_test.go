@@ -107,7 +107,7 @@ func TestSpeakerNotes(t *testing.T) {
 		"the audience must not see the answer")
 
 	require.Equal(t, "0:00", notes.text("[role=timer]"))
-	notes.click("[data-do=timer]")
+	notes.click("[data-action=timer]")
 	notes.execute("e2e.now += 1000")
 	notes.waitUntil("document.querySelector('[role=timer]').textContent.trim() === '0:01'")
 

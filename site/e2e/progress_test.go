@@ -36,7 +36,7 @@ func TestExportAndImportProgress(t *testing.T) {
 		last: '08-broker-dies',
 		at: {'08-broker-dies': {n: 3, of: 21, right: 0, wrong: 0}},
 	})`)
-	p.click("[data-do=export]")
+	p.click("[data-action=export]")
 	text := string(p.download(".json"))
 	require.Contains(t, text, `"format":"controllerscope/progress/1"`)
 	importFile := func(text string) {
@@ -44,9 +44,9 @@ func TestExportAndImportProgress(t *testing.T) {
 	}
 	p.execute("localStorage.clear()")
 	importFile(text)
-	p.waitForText("[data-is=said]", "taken over")
+	p.waitForText("[data-slot=message]", "taken over")
 	require.Contains(t, p.visibleText("[data-lesson='08-broker-dies']"), "stop 3 of")
 	importFile(`{"format":"something else"}`)
-	p.waitForText("[data-is=said]", "no progress")
+	p.waitForText("[data-slot=message]", "no progress")
 	p.requireNoErrors()
 }

@@ -74,7 +74,7 @@ func TestArticleIndexSearch(t *testing.T) {
 	require.Contains(t, p.visibleText("[data-find=ZookeeperLeaderElector]"), "KafkaController.elect")
 	require.Equal(t, []string{"/controller_epoch"}, find("/controller_e"))
 	require.Empty(t, find("no such name"))
-	require.Equal(t, "Nothing here has this name.", p.visibleText(".find [data-is=said]"))
+	require.Equal(t, "Nothing here has this name.", p.visibleText(".find [data-slot=message]"))
 	require.Greater(t, len(find("")), 200)
 	p.requireNoErrors()
 }

@@ -26,7 +26,7 @@ const Policy = "default-src 'none'; " +
 	"base-uri 'none'; " +
 	"form-action 'none'; " +
 	"require-trusted-types-for 'script'; " +
-	"trusted-types lit-html wk keep"
+	"trusted-types lit-html simulator-worker service-worker"
 
 // contentTypes overrides the system's MIME table, which varies between machines.
 var contentTypes = map[string]string{

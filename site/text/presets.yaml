@@ -1,4 +1,4 @@
-# Starting clusters for the sandbox. `setup` runs before tracing starts, and `often` appends one
+# Starting clusters for the sandbox. `setup` runs before tracing starts, and `repeat` appends one
 # command to it many times. Each command in `script` is traced and appears in the history.
 - id: three
   setup: &three |
@@ -70,6 +70,6 @@
     zk lag 1
 - id: notices
   setup: *orders
-  often: {line: config set topics/orders retention.ms=60000, times: 1000}
+  repeat: {line: config set topics/orders retention.ms=60000, times: 1000}
   script: |
     config set topics/orders retention.ms=90000

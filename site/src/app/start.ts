@@ -16,6 +16,8 @@ import { narration } from '../views/details/caption.ts';
 import { startRendering } from './render.ts';
 import { errorPage } from './shell.ts';
 
+const announceDelayMs = 400;
+
 /** Reads the caption to screen readers once the cursor has stopped moving. */
 function announceCaptions(): void {
   const region = document.getElementById('live')!;
@@ -23,7 +25,7 @@ function announceCaptions(): void {
     const text = narration(currentScene.value);
     const timer = setTimeout(() => {
       region.textContent = text;
-    }, 400);
+    }, announceDelayMs);
     return () => clearTimeout(timer);
   });
 }

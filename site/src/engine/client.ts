@@ -100,7 +100,7 @@ interface WorkerResponse {
 }
 
 let worker: Worker | undefined;
-const trustWorkerURL = scriptURLPolicy('wk');
+const trustWorkerURL = scriptURLPolicy('simulator-worker');
 let lastRequestID = 0;
 const pendingRequests = new Map<
   number,

@@ -4,6 +4,8 @@ import type { TraceEvent } from '../engine/event.ts';
 import type { Value } from '../gen/trace.ts';
 import { traceSentence, traceTerm } from './i18n.ts';
 
+const maxPathLength = 26;
+
 /**
  * Shortens tagged values: "zxid:0x7a" becomes "0x7A", and a session ID keeps its last four
  * digits.
@@ -44,7 +46,9 @@ export function describeEvent(event: TraceEvent): string {
 
 function shortenPath(entity: string): string {
   const parts = entity.split('/');
-  return entity.length > 26 && parts.length > 3 ? `…/${parts.slice(-2).join('/')}` : entity;
+  return entity.length > maxPathLength && parts.length > 3
+    ? `…/${parts.slice(-2).join('/')}`
+    : entity;
 }
 
 /** Truncates text to a width in columns. CJK characters count as two columns. */

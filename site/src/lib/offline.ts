@@ -6,7 +6,7 @@ import { scriptURLPolicy } from './trusted-types.ts';
 export function enableOffline(siteRoot: string): void {
   if (!('serviceWorker' in navigator)) return;
   const scope = new URL(siteRoot || './', location.href).href;
-  const url = scriptURLPolicy('keep')(new URL('offline.js', scope).href);
+  const url = scriptURLPolicy('service-worker')(new URL('offline.js', scope).href);
   const register = (): void => {
     navigator.serviceWorker.register(url, { scope }).catch(() => {
       // The site still works online.

@@ -13,13 +13,13 @@ const attributes = appRoot.dataset;
 export const pageConfig = {
   /** The page's name in the navigation bar. Lessons have none. */
   name: attributes.page,
-  siteRoot: attributes.up!,
+  siteRoot: attributes.root!,
   home: attributes.home!,
   otherLanguage: attributes.other!,
   navigation: JSON.parse(attributes.nav!) as NavLink[],
-  uiStrings: attributes.words!,
+  uiStrings: attributes.strings!,
   traceMessages: attributes.messages!,
-  glossary: attributes.cards!,
+  glossary: attributes.glossary!,
   worker: attributes.worker!,
   wasm: attributes.wasm!,
   // Lesson pages only.
@@ -29,7 +29,7 @@ export const pageConfig = {
 
 /** Parses the data that is specific to this page. */
 export function pageData<T>(): T {
-  return JSON.parse(attributes.fill!);
+  return JSON.parse(attributes.payload!);
 }
 
 /** Resolves a file name found in the lesson's JSON. */

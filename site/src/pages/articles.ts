@@ -20,7 +20,7 @@ function filterRows(query: string): void {
     if (!row.hidden) matches++;
   }
   index.open = words.length > 0;
-  slot(root, 'said').textContent = resultSummary(words, matches);
+  slot(root, 'message').textContent = resultSummary(words, matches);
 }
 
 function resultSummary(words: string[], matches: number): string {

@@ -6,7 +6,7 @@ const frameMs = 1600;
 
 function initFigure(root: HTMLElement): void {
   const panels = [...root.querySelectorAll<HTMLElement>('li')];
-  const button = root.querySelector<HTMLButtonElement>('[data-do="play"]')!;
+  const button = root.querySelector<HTMLButtonElement>('[data-action="play"]')!;
   const name = button.getAttribute('aria-label')!.slice(root.dataset.play!.length);
   let timer = 0;
   let current = -1;

@@ -27,9 +27,9 @@ function showProgress(): void {
     }
     card.classList.toggle('last', id === last);
     if (position && position.n > 0 && position.n < position.of) {
-      slot(card, 'place').textContent = interpolate(map.dataset.stop!, {
+      slot(card, 'position').textContent = interpolate(map.dataset.position!, {
         n: position.n,
-        of: card.dataset.stops!,
+        of: card.dataset.steps!,
       });
     }
   }
@@ -43,7 +43,7 @@ function lessonStatus(
   position: LessonPosition | undefined,
 ): 'predicted' | 'seen' | 'passed' | 'open' {
   if (hasPassed(id)) return 'passed';
-  if (card.dataset.asks !== '0' && answeredCount(id) >= Number(card.dataset.asks)) {
+  if (card.dataset.questions !== '0' && answeredCount(id) >= Number(card.dataset.questions)) {
     return 'predicted';
   }
   if (position) return 'seen';
@@ -59,7 +59,7 @@ function showResumeLink(card: HTMLElement | undefined): void {
     `${card.querySelector('.num')!.textContent} · ${card.querySelector('b')!.textContent}`;
   slot(bar, 'text').textContent = interpolate(bar.dataset.text!, {
     n: position.n,
-    of: card.dataset.stops!,
+    of: card.dataset.steps!,
     right: position.right,
     wrong: position.wrong,
   });
@@ -68,27 +68,27 @@ function showResumeLink(card: HTMLElement | undefined): void {
 }
 
 function initImportExport(): void {
-  const box = slot(document, 'keep');
+  const box = slot(document, 'import-export');
   const file = box.querySelector('input')!;
   box.hidden = false;
-  box.querySelector('[data-do="export"]')!.addEventListener('click', () => {
+  box.querySelector('[data-action="export"]')!.addEventListener('click', () => {
     const link = document.createElement('a');
     link.href = URL.createObjectURL(new Blob([exportProgress()], { type: 'application/json' }));
     link.download = 'controllerscope-progress.json';
     link.click();
     URL.revokeObjectURL(link.href);
   });
-  box.querySelector('[data-do="import"]')!.addEventListener('click', () => file.click());
+  box.querySelector('[data-action="import"]')!.addEventListener('click', () => file.click());
   file.addEventListener('change', () => {
     file.files?.[0]?.text().then(
       (text) => {
-        slot(document, 'said').textContent = importProgress(text)
+        slot(document, 'message').textContent = importProgress(text)
           ? map.dataset.imported!
-          : map.dataset.notours!;
+          : map.dataset.invalidFile!;
         showProgress();
       },
       () => {
-        slot(document, 'said').textContent = map.dataset.notours!;
+        slot(document, 'message').textContent = map.dataset.invalidFile!;
       },
     );
   });

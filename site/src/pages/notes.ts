@@ -5,8 +5,8 @@ import { interpolate } from '../lib/i18n.ts';
 import { initStaticPage } from '../ui/static-page.ts';
 
 interface Notes {
-  do: string[];
-  try: { n: number; lines: string[]; see: string }[] | null;
+  instructions: string[];
+  experiments: { step: number; commands: string[]; outcome: string }[] | null;
 }
 
 const root = document.querySelector<HTMLElement>('.speaker')!;
@@ -71,18 +71,18 @@ function showLessonNotes(lessonNotes: Notes | undefined): void {
   section.hidden = false;
   for (const p of section.querySelectorAll('p')) p.remove();
   section.append(
-    ...lessonNotes.do.map((text) => {
+    ...lessonNotes.instructions.map((text) => {
       const p = document.createElement('p');
       p.textContent = text;
       return p;
     }),
   );
-  element('.tries').hidden = !lessonNotes.try?.length;
+  element('.tries').hidden = !lessonNotes.experiments?.length;
   fillList(
     element('.tries ul'),
-    (lessonNotes.try ?? []).map((suggestion) => {
-      const prefix = interpolate(labels.try!, { n: suggestion.n });
-      return `${prefix} ${suggestion.lines.join(' · ')} — ${suggestion.see}`;
+    (lessonNotes.experiments ?? []).map((experiment) => {
+      const prefix = interpolate(labels.try!, { n: experiment.step });
+      return `${prefix} ${experiment.commands.join(' · ')} — ${experiment.outcome}`;
     }),
   );
 }
@@ -101,14 +101,14 @@ function showTime(): void {
 function toggleTimer(): void {
   elapsedMs += runningSince ? performance.now() - runningSince : 0;
   runningSince = runningSince ? 0 : performance.now();
-  element('[data-do=timer]').textContent = runningSince ? labels.stop! : labels.start!;
+  element('[data-action=timer]').textContent = runningSince ? labels.stop! : labels.start!;
   showTime();
 }
 
 initStaticPage();
-element('[data-do=timer]').addEventListener('click', toggleTimer);
+element('[data-action=timer]').addEventListener('click', toggleTimer);
 
-element('[data-do=reset]').addEventListener('click', () => {
+element('[data-action=reset]').addEventListener('click', () => {
   elapsedMs = 0;
   runningSince = runningSince ? performance.now() : 0;
   showTime();

@@ -15,6 +15,8 @@ import {
 import { goToEvent, goToStep, leaveBranch } from './navigation.ts';
 import { notice } from './notice.ts';
 
+const linkHashLength = 8;
+
 /** Whether the page is embedded in another one (?embed=1). */
 export const isEmbedded = new URLSearchParams(location.search).get('embed') === '1';
 
@@ -30,7 +32,8 @@ export function cursorFragment(): string {
     step && step.at === cursor.value && step.run === runIndex.value
       ? `s=${step.number}`
       : `r=${runIndex.value}&i=${cursor.value}`;
-  return `#${where}${event ? `&c=${event.hash.slice(0, 8)}` : ''}${linkHidesAnswers ? '&h=1' : ''}`;
+  const stateHash = event ? `&c=${event.hash.slice(0, linkHashLength)}` : '';
+  return `#${where}${stateHash}${linkHidesAnswers ? '&h=1' : ''}`;
 }
 
 /** Writes the cursor to the address bar without adding a history entry. */
@@ -64,7 +67,7 @@ export function openFragment(hash: string): void {
       goToEvent(Math.trunc(Number(params.get('i'))) || 0);
     }
   });
-  const have = currentRecording.value?.event(cursor.value)?.hash.slice(0, 8);
+  const have = currentRecording.value?.event(cursor.value)?.hash.slice(0, linkHashLength);
   if (want && have && want !== have && !askedStep.value) {
     notice.value = t('error.hashDiffers', { want, have });
   }

@@ -11,6 +11,12 @@ import {
 import { moveCursor } from './navigation.ts';
 import { animationEnd, granularity, playing, speed } from './settings.ts';
 
+const eventReadingMs = 500;
+const minReadingMs = 1200;
+const msPerChineseCharacter = 110;
+const msPerLatinCharacter = 55;
+const renderDelayMs = 50;
+
 export const speeds = [0.5, 1, 2, 4];
 
 function changeSpeed(direction: 1 | -1): void {
@@ -30,13 +36,17 @@ let timer = 0;
 
 function readingTimeMs(): number {
   const question = askedStep.value?.question;
-  if (granularity.value === 'event' && !question) return 500 / speed.value;
+  if (granularity.value === 'event' && !question) return eventReadingMs / speed.value;
   const step = currentScene.value?.step;
   const characters = question
-    ? question.options.reduce((sum, c) => sum + c.text.length, question.prompt.length)
+    ? question.options.reduce((sum, option) => sum + option.text.length, question.prompt.length)
     : (step?.headline.length ?? 0) + (step?.sentence.length ?? 0);
   return (
-    Math.max(1200, (document.documentElement.lang === 'zh' ? 110 : 55) * characters) / speed.value
+    Math.max(
+      minReadingMs,
+      (document.documentElement.lang === 'zh' ? msPerChineseCharacter : msPerLatinCharacter) *
+        characters,
+    ) / speed.value
   );
 }
 
@@ -65,7 +75,7 @@ function tick(): void {
     pause();
     return;
   }
-  timer = window.setTimeout(scheduleNextTick, 50);
+  timer = window.setTimeout(scheduleNextTick, renderDelayMs);
 }
 
 /** Starts the reading time once the animations have finished. */

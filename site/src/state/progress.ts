@@ -34,13 +34,15 @@ function asCount(value: unknown): number {
 export function savedPositions(): SavedPositions {
   const saved = read('places');
   const at: Record<string, LessonPosition> = {};
-  for (const [id, target] of Object.entries((saved?.at ?? {}) as Record<string, LessonPosition>)) {
-    if (typeof target === 'object' && target !== null) {
+  for (const [id, position] of Object.entries(
+    (saved?.at ?? {}) as Record<string, LessonPosition>,
+  )) {
+    if (typeof position === 'object' && position !== null) {
       at[id] = {
-        n: asCount(target.n),
-        of: asCount(target.of),
-        right: asCount(target.right),
-        wrong: asCount(target.wrong),
+        n: asCount(position.n),
+        of: asCount(position.of),
+        right: asCount(position.right),
+        wrong: asCount(position.wrong),
       };
     }
   }

@@ -34,7 +34,7 @@ export interface Supplement {
   functions: Record<string, GoFunction>;
   /** The 0-based lines of a function that emit each message, by message key. */
   lines: Record<string, number[]>;
-  again: Record<string, PracticeTemplate>;
+  practice: Record<string, PracticeTemplate>;
   links: Record<string, { path: string; url: string }>;
 }
 

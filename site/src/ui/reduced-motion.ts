@@ -4,6 +4,6 @@
 export function prefersReducedMotion(): boolean {
   return (
     matchMedia('(prefers-reduced-motion: reduce)').matches ||
-    document.documentElement.hasAttribute('data-still')
+    document.documentElement.hasAttribute('data-reduced-motion')
   );
 }

@@ -8,11 +8,11 @@ import { type Glossary, initTooltips, termTooltip } from './tooltip.ts';
 /** Enables the top bar, the print button, glossary tooltips and offline support. */
 export function initStaticPage(): void {
   restoreTheme();
-  for (const button of document.querySelectorAll<HTMLButtonElement>('[data-do="theme"]')) {
+  for (const button of document.querySelectorAll<HTMLButtonElement>('[data-action="theme"]')) {
     button.hidden = false;
     button.addEventListener('click', toggleTheme);
   }
-  for (const button of document.querySelectorAll<HTMLButtonElement>('[data-do="print"]')) {
+  for (const button of document.querySelectorAll<HTMLButtonElement>('[data-action="print"]')) {
     button.hidden = false;
     button.addEventListener('click', () => print());
   }
@@ -27,17 +27,17 @@ export function initStaticPage(): void {
     menu.querySelector('summary')?.focus();
   });
   if (document.querySelector('a.term')) initTermTooltips();
-  enableOffline(document.body.dataset.up ?? '');
+  enableOffline(document.body.dataset.root ?? '');
 }
 
-/** Returns the descendant of `root` that the HTML template marked with data-is="name". */
+/** Returns the descendant of `root` that the HTML template marked with data-slot="name". */
 export function slot<E extends Element = HTMLElement>(root: ParentNode, name: string): E {
-  return root.querySelector<E>(`[data-is="${name}"]`)!;
+  return root.querySelector<E>(`[data-slot="${name}"]`)!;
 }
 
 function initTermTooltips(): void {
   let glossary: Glossary | undefined;
-  fetchJSON<Glossary>(document.body.dataset.cards!).then(
+  fetchJSON<Glossary>(document.body.dataset.glossary!).then(
     (loaded) => {
       glossary = loaded;
     },

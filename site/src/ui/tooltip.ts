@@ -1,11 +1,14 @@
 // Tooltips for mouse and keyboard users. As WCAG 1.4.13 requires, a tooltip can be hovered, stays
 // until the pointer or focus leaves, and closes with Escape.
 
+const windowMargin = 8;
+const anchorGap = 4;
+
 /**
- * Tooltip text. `said` lists the phrases that link to a term; "*" in a path matches one segment.
+ * Tooltip text. `aliases` lists the phrases that link to a term; "*" in a path matches one segment.
  */
 export interface Glossary {
-  terms: Record<string, { name: string; text: string; said?: string[] }>;
+  terms: Record<string, { name: string; text: string; aliases?: string[] }>;
   znodes: { path: string; text: string }[];
 }
 
@@ -45,15 +48,11 @@ function show(el: Element): void {
   el.setAttribute('aria-describedby', tooltip.id);
   const [anchor, box] = [el.getBoundingClientRect(), tooltip.getBoundingClientRect()];
   const zoom = box.width / tooltip.offsetWidth; // Presenter mode scales the page.
-  const below = anchor.bottom + box.height + 8 < innerHeight;
-  tooltip.style.setProperty(
-    '--x',
-    `${Math.max(8, Math.min(anchor.left, innerWidth - box.width - 8)) / zoom}px`,
-  );
-  tooltip.style.setProperty(
-    '--y',
-    `${Math.max(8, below ? anchor.bottom + 4 : anchor.top - box.height - 4) / zoom}px`,
-  );
+  const below = anchor.bottom + box.height + windowMargin < innerHeight;
+  const left = Math.min(anchor.left, innerWidth - box.width - windowMargin);
+  const top = below ? anchor.bottom + anchorGap : anchor.top - box.height - anchorGap;
+  tooltip.style.setProperty('--x', `${Math.max(windowMargin, left) / zoom}px`);
+  tooltip.style.setProperty('--y', `${Math.max(windowMargin, top) / zoom}px`);
 }
 
 function hide(): void {

@@ -7,6 +7,8 @@ import type { Scene } from '../state/cursor.ts';
 import { selectedController } from '../state/selection.ts';
 import { isPhone } from '../state/viewport.ts';
 
+const maxLookbackEvents = 200;
+
 /**
  * Returns the broker whose cache is displayed: the reader's choice, the primary controller, or
  * the broker that acted last.
@@ -18,7 +20,7 @@ export function shownController(scene: Scene): string | undefined {
   if (primary !== undefined) return primary;
   const acting = scene.recording.findLast(
     scene.at,
-    scene.at - 200,
+    scene.at - maxLookbackEvents,
     (event) => scene.state.ctl?.[processOf(event.lane)] !== undefined,
   );
   return acting ? processOf(acting.lane) : sortedKeys(scene.state.ctl)[0];

@@ -24,7 +24,7 @@ const clockCommand = /^(clock|wait|skew) /;
 /** Runs a command after the scene's event and shows the resulting branch. */
 export async function branchWith(scene: Scene, line: string): Promise<void> {
   notice.value = '';
-  const before = activeBranch.value;
+  const previousBranch = activeBranch.value;
   const replacesSkew = adjustsLastSkew(scene, line);
   try {
     const base = replacesSkew ? scene.at - 1 : scene.at;
@@ -36,17 +36,20 @@ export async function branchWith(scene: Scene, line: string): Promise<void> {
       recording = recording.branch(end, result.trace);
     }
     const common = scene.recording.lastCommonEvent(recording);
-    const lines = [...(before?.commands.slice(0, replacesSkew ? -1 : undefined) ?? []), line];
-    const range: [number, number?] = clockCommand.test(line)
-      ? [end, replacesSkew ? scene.at - 1 : scene.at]
-      : [common + 1];
+    const commands = [
+      ...(previousBranch?.commands.slice(0, replacesSkew ? -1 : undefined) ?? []),
+      line,
+    ];
+    const range: [number, number?] = clockCommand.test(line) ? [end, base] : [common + 1];
     enterBranch(
       {
         recording,
-        run: before?.run ?? runIndex.value,
-        base: before ? Math.min(before.base, common) : common,
-        commands: lines,
-        ...(before?.practice && { practice: { returnTo: before.practice.returnTo } }),
+        run: previousBranch?.run ?? runIndex.value,
+        base: previousBranch ? Math.min(previousBranch.base, common) : common,
+        commands,
+        ...(previousBranch?.practice && {
+          practice: { returnTo: previousBranch.practice.returnTo },
+        }),
       },
       ...range,
     );

@@ -34,7 +34,7 @@ export function comparisonView(scene: Scene): TemplateResult {
   }
   const partition = mostDivergentPartition(comparison);
   const step = activeBranch.value ? undefined : scene.step;
-  const lost =
+  const unavailable =
     partition !== undefined &&
     (comparison.right.state.view?.partition?.[partition]?.zk ?? -1) >= 0 &&
     comparison.right.state.view?.partition?.[partition]?.really === 'nothing';
@@ -46,10 +46,10 @@ export function comparisonView(scene: Scene): TemplateResult {
     <div class="caption">
       <div class="comparison-actions">${keepButtons()} ${closeComparisonButton()}</div>
       <h1 id="headline">
-        <span>${headline(comparison, partition, step, lost)}</span
+        <span>${headline(comparison, partition, step, unavailable)}</span
         >${step?.method ? html` <code>${step.method}</code>` : nothing}
       </h1>
-      <p>${subtitle(step, lost, since)}</p>
+      <p>${subtitle(step, unavailable, since)}</p>
     </div>
     <div class="branch-point">
       <svg viewBox="0 0 1376 56" preserveAspectRatio="none" aria-hidden="true">
@@ -103,10 +103,10 @@ function headline(
   comparison: Comparison,
   partition: string | undefined,
   step: LessonStep | undefined,
-  lost: boolean,
+  unavailable: boolean,
 ): string | TemplateResult[] {
   if (step) return inlineCode(formatTags(step.headline));
-  if (lost && partition) {
+  if (unavailable && partition) {
     return t('comparison.unavailable', { what: comparison.right.name, tp: partition });
   }
   return t('comparison.headline');
@@ -114,11 +114,11 @@ function headline(
 
 function subtitle(
   step: LessonStep | undefined,
-  lost: boolean,
+  unavailable: boolean,
   since: { n: number; s: string },
 ): string | TemplateResult[] {
   if (step) return inlineCode(formatTags(step.sentence));
-  if (lost) return t('comparison.unavailableSubtitle', since);
+  if (unavailable) return t('comparison.unavailableSubtitle', since);
   return t('comparison.subtitle', since);
 }
 

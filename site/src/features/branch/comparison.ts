@@ -15,6 +15,9 @@ import {
   type Scene,
 } from '../../state/cursor.ts';
 
+const maxListedRequests = 6;
+const maxListedReplicas = 3;
+
 export interface ComparisonSide {
   recording: Recording;
   state: State;
@@ -80,14 +83,14 @@ function nameByGuards(left: ComparisonSide, right: ComparisonSide): void {
     sortedKeys(left.state.guard),
     sortedKeys(right.state.guard),
   ];
-  const only = [...leftDisabled, ...rightDisabled].filter(
+  const differing = [...leftDisabled, ...rightDisabled].filter(
     (guard) => leftDisabled.includes(guard) !== rightDisabled.includes(guard),
   );
-  if (only.length !== 1) return;
-  const key = `guard.${only[0]}`;
+  if (differing.length !== 1) return;
+  const key = `guard.${differing[0]}`;
   for (const [side, off] of [
-    [left, leftDisabled.includes(only[0]!)],
-    [right, rightDisabled.includes(only[0]!)],
+    [left, leftDisabled.includes(differing[0]!)],
+    [right, rightDisabled.includes(differing[0]!)],
   ] as const) {
     side.name = `${guardLabel(key)} ${t(off ? 'command.off' : 'command.on')}`;
     side.note =
@@ -157,16 +160,16 @@ function znodeRows(left: State, right: State): ComparisonRow[] {
     const [leftCached, rightCached] = [left, right].map(
       (state) => state.view?.belief?.[state.view?.lead ?? '']?.[path],
     );
-    const wrong = leftCached?.mark === '≠' || rightCached?.mark === '≠';
+    const hasStaleCache = leftCached?.mark === '≠' || rightCached?.mark === '≠';
     const [leftValue, rightValue] = [znodeValue(left, path), znodeValue(right, path)];
-    if (leftValue !== rightValue || wrong) {
+    if (leftValue !== rightValue || hasStaleCache) {
       result.push({
         name: znodeLabel(left.view?.row?.[path] !== undefined ? left : right, path),
         left: leftValue,
         right: rightValue,
       });
     }
-    if (wrong) {
+    if (hasStaleCache) {
       result.push({
         name: `${t('cluster.cache')}, ${leftCached?.field || rightCached?.field || path}`,
         left: leftCached ? formatTags(leftCached.value) : '∅',
@@ -229,15 +232,16 @@ function requestsSent(side: ComparisonSide, base: number, broker: string): strin
     }
   }
   if (codes.length === 0) return t('comparison.nothingSent');
-  const shown = codes.length > 6 ? [...codes.slice(0, 5), `+${codes.length - 5}`] : codes;
-  return shown.join(' · ');
+  if (codes.length <= maxListedRequests) return codes.join(' · ');
+  const shown = codes.slice(0, maxListedRequests - 1);
+  return [...shown, `+${codes.length - shown.length}`].join(' · ');
 }
 
 function hostedReplicas(state: State, broker: string): string {
   if (!state.broker?.[broker]?.up) return `✕ ${t('cluster.down')}`;
   const hosted = sortedEntries(state.view?.chip?.[broker]).filter(([, { role }]) => role !== '');
   if (hosted.length === 0) return t('comparison.nothing');
-  if (hosted.length > 3) {
+  if (hosted.length > maxListedReplicas) {
     const leaders = hosted.filter(([, { role }]) => role === 'leader');
     return t('replica.summary', { n: hosted.length, l: leaders.length });
   }

@@ -15,8 +15,10 @@ import { loadFailure, loadingStatus, panicCard } from '../../ui/engine-status.ts
 import type { Content } from '../../ui/template.ts';
 import { branchWith, inputsFor, runUntilIdle } from './branch.ts';
 
+const maxPendingActions = 12;
+
 const actionsAtCursor = signal<
-  { recording: Recording; at: number; next: engine.AvailableActions } | undefined
+  { recording: Recording; at: number; actions: engine.AvailableActions } | undefined
 >(undefined);
 
 /** Asks the simulator for the available actions, once per cursor position. */
@@ -28,19 +30,19 @@ async function loadActions(scene: Scene): Promise<void> {
     return;
   }
   // Keep the previous buttons, disabled, until the response arrives.
-  const before: engine.AvailableActions = actionsAtCursor.value?.next ?? {
+  const previous: engine.AvailableActions = actionsAtCursor.value?.actions ?? {
     pendingActions: [],
     commands: [],
     activeController: '',
   };
-  actionsAtCursor.value = { recording: scene.recording, at: scene.at, next: before };
+  actionsAtCursor.value = { recording: scene.recording, at: scene.at, actions: previous };
   try {
-    const next = await engine.availableActions(inputsFor(scene.recording), scene.at);
+    const actions = await engine.availableActions(inputsFor(scene.recording), scene.at);
     if (
       actionsAtCursor.value.recording === scene.recording &&
       actionsAtCursor.value.at === scene.at
     ) {
-      actionsAtCursor.value = { recording: scene.recording, at: scene.at, next };
+      actionsAtCursor.value = { recording: scene.recording, at: scene.at, actions };
     }
   } catch (e) {
     showError(e);
@@ -61,7 +63,7 @@ export function whatIfPanel(scene: Scene): TemplateResult {
   if (status.phase === 'panic') return html`${head}${panicCard(status.panic)}`;
   if (status.phase !== 'ready') return html`${head}${loadingStatus(t('engine.loading'))}`;
   queueMicrotask(() => void loadActions(scene));
-  const next = actionsAtCursor.value?.next ?? { pendingActions: [], commands: [] };
+  const actions = actionsAtCursor.value?.actions ?? { pendingActions: [], commands: [] };
   return html`${head}
     <p class="hint">${engine.busy.value ? t('branch.working') : t('branch.hint')}</p>
     ${branchSummary()}
@@ -73,14 +75,14 @@ export function whatIfPanel(scene: Scene): TemplateResult {
         )}
       </div>
     </div>
-    ${groupCommands(next.commands).map(
+    ${groupCommands(actions.commands).map(
       ([name, options]) =>
         html`<div class="command-group">
           <span>${name}</span>${options.map((option) => commandButton(scene, option))}
         </div>`,
     )}
     <h3>${t('branch.pending')}</h3>
-    ${pendingList(scene, next.pendingActions)}
+    ${pendingList(scene, actions.pendingActions)}
     <form class="command-group" @submit=${(e: Event) => submit(e, scene)}>
       <label
         >${t('branch.command')}
@@ -166,7 +168,7 @@ function pendingList(scene: Scene, actions: engine.PendingAction[]): TemplateRes
     </p>`;
   }
   return html`<ul class="choices">
-    ${actions.slice(0, 12).map((action) => pendingItem(scene, action))}
+    ${actions.slice(0, maxPendingActions).map((action) => pendingItem(scene, action))}
   </ul>`;
 }
 

@@ -22,7 +22,7 @@ import {
 } from '../sandbox/toolbar-controls.ts';
 import { exerciseList } from './list.ts';
 import { exercisePanel } from './panel.ts';
-import { acceptsCommands, currentExercise, undoOperation } from './state.ts';
+import { acceptsCommands, currentExercise, undoCommand } from './state.ts';
 
 function backToListButton(): TemplateResult {
   return html`<button
@@ -50,7 +50,7 @@ function toolbar(scene: Scene): TemplateResult {
     <div class="toolbar" role="toolbar" aria-label=${t('playback.play')}>
       ${eventButton(-1)} ${acceptsCommands() ? runUntilIdleButton() : nothing} ${eventButton(1)}
       <span class="count">${eventPosition(scene)}</span>
-      <span class="space"></span> ${acceptsCommands() ? undoButton(undoOperation) : nothing}
+      <span class="space"></span> ${acceptsCommands() ? undoButton(undoCommand) : nothing}
       ${isCompact() ? taskButton() : nothing} ${isPhone() ? nothing : backToListButton()}
     </div>
   </nav>`;

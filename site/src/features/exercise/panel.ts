@@ -178,7 +178,7 @@ ${submission.line}</textarea>
 function saveStatus(): TemplateResult {
   const {
     attempt: { name, classWord },
-    savedOps,
+    savedScript,
     restoreError,
   } = exerciseView.value!;
   return html`<p class="hint">
@@ -189,14 +189,14 @@ function saveStatus(): TemplateResult {
         ? html`<p class="error" role="alert">${t('exercise.saveFailed')}</p>`
         : nothing
     }
-    ${restoreWarning(savedOps, restoreError)}`;
+    ${restoreWarning(savedScript, restoreError)}`;
 }
 
-function restoreWarning(savedOps: string, restoreError: string | undefined): Content {
+function restoreWarning(savedScript: string, restoreError: string | undefined): Content {
   if (restoreError === undefined) return nothing;
   return html`<div class="restore-error" role="alert">
     <p>${t('exercise.restoreFailed')}</p>
-    <pre>${savedOps}</pre>
+    <pre>${savedScript}</pre>
     <p class="error">${restoreError}</p>
     <p class="button-row">
       <button class="box" @click=${() => void openPart(partID.value)}>
@@ -247,13 +247,13 @@ export function exercisePanel(): TemplateResult {
   </div>`;
 }
 
-function partTab(entry: ExerciseEntry, part: ExercisePart, target: ExercisePart): TemplateResult {
+function partTab(entry: ExerciseEntry, selected: ExercisePart, part: ExercisePart): TemplateResult {
   return html`<button
     role="tab"
-    aria-selected=${target.id === part.id}
-    @click=${() => void openPart(target.id)}
+    aria-selected=${part.id === selected.id}
+    @click=${() => void openPart(part.id)}
   >
-    ${withVariant(entry.text.parts[target.id]!.title)}
+    ${withVariant(entry.text.parts[part.id]!.title)}
   </button>`;
 }
 

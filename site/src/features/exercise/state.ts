@@ -27,8 +27,8 @@ interface View {
   part: ExercisePart;
   variant: engine.Variant;
   /** The saved commands that the simulation was built from. */
-  savedOps: string;
-  /** Why not all of savedOps could be replayed. While set, the commands are read-only. */
+  savedScript: string;
+  /** Why not all of savedScript could be replayed. While set, the commands are read-only. */
   restoreError: string | undefined;
 }
 
@@ -82,20 +82,20 @@ function variantRequest(attempt: storage.Attempt): engine.VariantRequest {
 /** Substitutes the variant's values into a text. Values may themselves contain placeholders. */
 export function withVariant(text: string): string {
   const values = variant.value?.values ?? {};
-  const once = (template: string): string =>
+  const substitute = (template: string): string =>
     template.replace(/\{(\w+)\}/g, (placeholder, name: string) => values[name] ?? placeholder);
-  return once(once(text));
+  return substitute(substitute(text));
 }
 
 /** Returns the student's commands up to an entry: its script without the part's given script. */
-function studentOps(entry: HistoryEntry): string {
+function studentScript(entry: HistoryEntry): string {
   return entry.inputs.script.slice(historyEntries.value[0]!.inputs.script.length);
 }
 
 /** The number of commands charged to the budget. `until` and `run` are free. */
 export const commandsUsed = computed(() =>
   currentEntry.value
-    ? studentOps(currentEntry.value)
+    ? studentScript(currentEntry.value)
         .split('\n')
         .filter((line) => line.trim() !== '' && !/^(until|run)\b/.test(line)).length
     : 0,
@@ -137,29 +137,29 @@ export function openPart(id: string): Promise<boolean> {
 
 /** Replays a part's saved commands off screen, then shows the result in one update. */
 async function loadPart(attempt: storage.Attempt, target: ExercisePart): Promise<void> {
-  const savedOps = storage.loadWork(attempt).ops[target.id] ?? '';
+  const savedScript = storage.loadWork(attempt).ops[target.id] ?? '';
   const start = await engine.openPart({ ...variantRequest(attempt), part: target.id });
-  const { history, error } = await replayScript(start, savedOps);
+  const { history, error } = await replayScript(start, savedScript);
   batch(() => {
     if (currentPart.value !== target) hintsShown.value = 0;
     exerciseView.value = {
       attempt,
       part: target,
       variant: start.variant,
-      savedOps,
+      savedScript,
       restoreError: error,
     };
     allowedCommands.value = start.variant.allowedCommands;
-    setHistory(history, saveOperation);
+    setHistory(history, saveCommands);
     if (target.kind !== 'drive') goToStart();
     syncWithStorage();
   });
-  if (savedOps !== '') void checkPart();
+  if (savedScript !== '') void checkPart();
 }
 
 /** Reports whether another tab has changed the part's commands since they were loaded. */
 function isStale(view: View): boolean {
-  return (storage.loadWork(view.attempt).ops[view.part.id] ?? '') !== view.savedOps;
+  return (storage.loadWork(view.attempt).ops[view.part.id] ?? '') !== view.savedScript;
 }
 
 /** Brings the screen up to date with the saved work. */
@@ -174,7 +174,7 @@ async function reloadIfStale(view: View): Promise<void> {
 }
 
 /** Saves the commands up to an entry before it is shown, or throws if the edit is not allowed. */
-async function saveOperation(entry: HistoryEntry): Promise<void> {
+async function saveCommands(entry: HistoryEntry): Promise<void> {
   const view = exerciseView.value;
   if (!view) return;
   if (view.restoreError !== undefined) throw new Error(t('exercise.restoreFirst'));
@@ -183,26 +183,26 @@ async function saveOperation(entry: HistoryEntry): Promise<void> {
   if (entry.parent && entry.base < lastGiven) {
     throw new Error(t('exercise.givenEvents', { n: lastGiven }));
   }
-  await replaceOps(view, studentOps(entry));
+  await replaceSavedScript(view, studentScript(entry));
 }
 
-async function replaceOps(view: View, savedOps: string): Promise<void> {
+async function replaceSavedScript(view: View, savedScript: string): Promise<void> {
   if (isStale(view)) {
     await loadPart(view.attempt, view.part);
     throw new Error(t('exercise.changedElsewhere'));
   }
-  storage.saveField(view.attempt, 'ops', view.part.id, savedOps);
-  exerciseView.value = { ...view, savedOps, restoreError: undefined };
+  storage.saveField(view.attempt, 'ops', view.part.id, savedScript);
+  exerciseView.value = { ...view, savedScript, restoreError: undefined };
   syncWithStorage();
-  if (savedOps !== '') void checkPart();
+  if (savedScript !== '') void checkPart();
 }
 
-export function undoOperation(): void {
-  const start = historyEntries.value[0];
+export function undoCommand(): void {
+  const root = historyEntries.value[0];
   void withView(async () => {
     const parent = currentEntry.value?.parent;
-    if (!parent || historyEntries.value[0] !== start) return;
-    await saveOperation(parent);
+    if (!parent || historyEntries.value[0] !== root) return;
+    await saveCommands(parent);
     showEntry(parent);
   });
 }
@@ -213,7 +213,7 @@ export function discardUnrestored(): void {
   void withView(async (view) => {
     if (view !== shown) return;
     notice.value = '';
-    await replaceOps(view, studentOps(currentEntry.value!));
+    await replaceSavedScript(view, studentScript(currentEntry.value!));
   });
 }
 
@@ -244,7 +244,7 @@ export function submitExercise(): Promise<boolean> {
     syncWithStorage();
     const submitted = work.value;
     // The grader runs until idle, so its trace is comparable only if the page did the same.
-    const shown = studentOps(currentEntry.value!);
+    const shown = studentScript(currentEntry.value!);
     const comparable = shown === submitted.ops[view.part.id] && shown.endsWith('until idle\n');
     const hashes =
       comparable && commandsUsed.value > 0

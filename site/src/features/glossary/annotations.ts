@@ -83,7 +83,7 @@ const wordCharacter = /\w/;
 function createLinker(glossary: Glossary): (text: string, known: Set<string>) => TemplateResult {
   const ids = new Map(
     Object.entries(glossary.terms).flatMap(([id, entry]) =>
-      (entry.said ?? []).map((word) => [word.toLowerCase(), id] as const),
+      (entry.aliases ?? []).map((word) => [word.toLowerCase(), id] as const),
     ),
   );
   const words = [...ids.keys()]

@@ -2,9 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { type MessageKey, t } from '../../lib/i18n.ts';
+import { currentLesson } from '../../state/cursor.ts';
 import { closeSheet } from '../../state/panels.ts';
 import { closeButton } from '../../ui/controls.ts';
-import { currentLesson } from '../../state/cursor.ts';
 
 const shortcuts: [string, MessageKey][] = [
   ['← →', 'shortcut.step'],

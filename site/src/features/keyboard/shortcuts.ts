@@ -105,7 +105,7 @@ const commonShortcuts: Record<string, () => void> = {
   },
   d: toggleTheme,
   m: () => {
-    document.documentElement.toggleAttribute('data-still');
+    document.documentElement.toggleAttribute('data-reduced-motion');
   },
   l: () => toggleSheet('menu'),
   s: share,

@@ -76,13 +76,13 @@ function moveOption(stepID: string, ids: string[], i: number, direction: -1 | 1)
   const next = [...ids];
   [next[i], next[i + direction]] = [next[i + direction]!, next[i]!];
   draftOrder.value = { stepID, ids: next };
-  const name = (offset: number): string =>
+  const buttonSelector = (offset: number): string =>
     `[data-move="${CSS.escape(ids[i]!)} ${offset}"]:not(:disabled)`;
   requestAnimationFrame(() =>
     requestAnimationFrame(() =>
       (
-        document.querySelector<HTMLElement>(name(direction)) ??
-        document.querySelector<HTMLElement>(name(-direction))
+        document.querySelector<HTMLElement>(buttonSelector(direction)) ??
+        document.querySelector<HTMLElement>(buttonSelector(-direction))
       )?.focus(),
     ),
   );

@@ -24,10 +24,10 @@ function originalStepID(id: string): string {
 }
 
 export function practiceButton(step: LessonStep): Content {
-  const template = lessonSupplement()?.again[originalStepID(step.id)];
+  const template = lessonSupplement()?.practice[originalStepID(step.id)];
   if (!template) return nothing;
   const disabled = engine.status.value.phase !== 'ready' || generating.value;
-  return html`<p class="button-row again">
+  return html`<p class="button-row practice-buttons">
     <button class="box" ?disabled=${disabled} @click=${() => void startPractice(step, template)}>
       ${t('question.practice')}</button
     >${
@@ -47,11 +47,11 @@ async function startPractice(step: LessonStep, template: PracticeTemplate): Prom
   notice.value = '';
   try {
     const id = originalStepID(step.id);
-    const before = lastVariants.get(id) ?? { n: 0, values: '' };
-    let attempt = before.n;
+    const previous = lastVariants.get(id) ?? { n: 0, values: '' };
+    let attempt = previous.n;
     let setup: engine.OpenedPart;
     do setup = await engine.openPart(variantRequest(template, ++attempt, 'seen'));
-    while (JSON.stringify(setup.variant.values) === before.values);
+    while (JSON.stringify(setup.variant.values) === previous.values);
     lastVariants.set(id, { n: attempt, values: JSON.stringify(setup.variant.values) });
     const from = setup.trace.steps.length;
     const run = await engine.openPart(variantRequest(template, attempt, 'run'));
@@ -141,8 +141,8 @@ async function findOutcome(
   return last;
 }
 
-async function holds(i: number, key: string): Promise<boolean> {
-  return (await engine.evaluate(i, `not not (${key})`)) === true;
+async function holds(eventIndex: number, condition: string): Promise<boolean> {
+  return (await engine.evaluate(eventIndex, `not not (${condition})`)) === true;
 }
 
 function formatAnswer(value: unknown): string {

@@ -20,9 +20,9 @@ function embedCode(title: string): string {
 /** Returns a link that opens the active branch in the sandbox. */
 async function sandboxURL(): Promise<string> {
   const { setup, seed, script, steps: events } = activeBranch.value!.recording.trace;
-  const at = `${pageConfig.home}sandbox/`;
+  const sandboxPath = `${pageConfig.home}sandbox/`;
   return (
-    new URL(at, location.href).href +
+    new URL(sandboxPath, location.href).href +
     (await encodeRunLink(
       { run: { setup: String(setup), seed, script } },
       events[events.length - 1]!.hash,

@@ -14,13 +14,15 @@ export function saveLessonPosition(): void {
   if (!lesson || activeBranch.value || stepIndex.value < 0 || linkHidesAnswers || isEmbedded) {
     return;
   }
-  const given = outlineSteps.value.filter((step) => step.question && answers.value[step.id]);
-  const right = given.filter((step) => isCorrect(step.question!, answers.value[step.id]!)).length;
+  const answered = outlineSteps.value.filter((step) => step.question && answers.value[step.id]);
+  const right = answered.filter((step) =>
+    isCorrect(step.question!, answers.value[step.id]!),
+  ).length;
   savePosition(lesson.id, {
     n: stepIndex.value + 1,
     of: outlineSteps.value.length,
     right,
-    wrong: given.length - right,
+    wrong: answered.length - right,
   });
 }
 

@@ -7,6 +7,8 @@ import { screenReaderText } from '../../ui/controls.ts';
 import { inputValue } from '../../ui/template.ts';
 import { commandLog, commandRunning, completeCommand, runCommand, runScript } from './history.ts';
 
+const maxCompletions = 8;
+
 const text = signal('');
 const completions = signal<string[]>([]);
 let historyOffset = 0;
@@ -18,7 +20,7 @@ function setText(line: string): void {
     return;
   }
   void completeCommand(line).then((words) => {
-    if (text.value === line) completions.value = words.slice(0, 8);
+    if (text.value === line) completions.value = words.slice(0, maxCompletions);
   });
 }
 
@@ -55,10 +57,10 @@ function onKeyDown(e: KeyboardEvent): void {
 
 /** Runs a pasted multi-line script line by line. */
 function onPaste(e: ClipboardEvent): void {
-  const given = e.clipboardData?.getData('text') ?? '';
-  if (!given.trim().includes('\n')) return;
+  const pasted = e.clipboardData?.getData('text') ?? '';
+  if (!pasted.trim().includes('\n')) return;
   e.preventDefault();
-  void runScript(given);
+  void runScript(pasted);
 }
 
 export function focusCommandBar(): void {

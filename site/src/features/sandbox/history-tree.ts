@@ -33,8 +33,8 @@ function layOutTree(): TreeNode[] {
   }
   const result: TreeNode[] = [];
   let rows = 0;
-  const place = (entry: HistoryEntry, depth: number, row: number, above: number): void => {
-    result.push({ entry, depth, row, rowsBelowParent: row - above });
+  const place = (entry: HistoryEntry, depth: number, row: number, parentRow: number): void => {
+    result.push({ entry, depth, row, rowsBelowParent: row - parentRow });
     for (const [i, child] of (children.get(entry) ?? []).entries()) {
       place(child, depth + 1, i === 0 ? row : ++rows, row);
     }

@@ -16,6 +16,8 @@ import { notice, showError } from '../../state/notice.ts';
 import { comparing } from '../../state/panels.ts';
 import type { SerializedEntry } from '../share/run-link.ts';
 
+const slowQueryMs = 100;
+
 /** A command and the recording up to its end. The root entry is the setup. */
 export interface HistoryEntry {
   id: number;
@@ -153,18 +155,18 @@ export function enqueue(task: () => Promise<unknown>): Promise<boolean> {
 
 /** Queues a command to run at the cursor. `followUp` overrides the default set by `autoRun`. */
 export function runCommand(line: string, followUp?: string): Promise<boolean> {
-  const start = historyEntries.value[0];
-  return enqueue(() => appendEntry(start, line.trim(), followUp));
+  const root = historyEntries.value[0];
+  return enqueue(() => appendEntry(root, line.trim(), followUp));
 }
 
-/** Adds a command to the history that begins at `start`, unless that history was replaced. */
+/** Adds a command to the history that begins at `root`, unless that history was replaced. */
 async function appendEntry(
-  start: HistoryEntry | undefined,
+  root: HistoryEntry | undefined,
   text: string,
   followUp?: string,
 ): Promise<boolean> {
   const entry = currentEntry.value;
-  if (!entry || text === '' || historyEntries.value[0] !== start) return false;
+  if (!entry || text === '' || historyEntries.value[0] !== root) return false;
   notice.value = '';
   followUp ??= autoRun.value && !advancesOrAsserts(text) ? 'until idle' : '';
   const base = cursor.value;
@@ -174,7 +176,7 @@ async function appendEntry(
     text,
     followUp,
   );
-  if (historyEntries.value[0] !== start) return false;
+  if (historyEntries.value[0] !== root) return false;
   await beforeAdd?.(added);
   commandLog.push(text);
   historyEntries.value = [...historyEntries.value, added];
@@ -256,13 +258,13 @@ function advancesOrAsserts(line: string): boolean {
   return /^(until|run|expect|never|clock|wait)\b/.test(line);
 }
 
-/** Runs a script line by line, up to the first failure. */
+/** Runs a script line by line, up to the first line that the simulator refuses. */
 export async function runScript(text: string): Promise<void> {
-  const start = historyEntries.value[0];
+  const root = historyEntries.value[0];
   await enqueue(async () => {
     for (const line of text.split('\n').map((raw) => raw.trim())) {
       if (line === '' || line.startsWith('#')) continue;
-      if (!(await appendEntry(start, line))) return;
+      if (!(await appendEntry(root, line))) return;
     }
   });
 }
@@ -319,7 +321,7 @@ async function refreshActions(): Promise<void> {
   try {
     const began = performance.now();
     const actions = await engine.availableActions(entry.inputs, eventIndex, { syntax: true });
-    actionQueryIsSlow = performance.now() - began > 100;
+    actionQueryIsSlow = performance.now() - began > slowQueryMs;
     if (currentEntry.value === entry && cursor.value === eventIndex) {
       availableActions.value = actions;
     }

@@ -62,7 +62,7 @@ function invariantStatus(scene: Scene): TemplateResult {
     .join('; ');
   return html`<span
     class="invariant-status ${broken.length ? 'bad' : ''}"
-    title=${names || invariants.map((i) => i.name).join(', ')}
+    title=${names || invariants.map(({ name }) => name).join(', ')}
     >${t('sandbox.invariants')} ${icon(broken.length ? 'cross' : 'check')}
     ${t('sandbox.invariantsHolding', {
       n: invariants.length - broken.length,

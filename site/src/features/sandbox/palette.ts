@@ -11,6 +11,8 @@ import { type Content, inputValue } from '../../ui/template.ts';
 import { faultControls } from './fault-injection.ts';
 import { availableActions, commandRunning, runCommand, targetBroker } from './history.ts';
 
+const maxSuggestions = 200;
+
 const groups = ['cluster', 'topics', 'config', 'zookeeper', 'time', 'schedule', 'guards'] as const;
 type Group = (typeof groups)[number];
 
@@ -169,7 +171,7 @@ function argumentField(parameter: engine.CommandParameter, i: number): TemplateR
     /></label>
     <datalist id="values-${i}">
       ${[...new Set(parameter.suggestions)]
-        .slice(0, 200)
+        .slice(0, maxSuggestions)
         .map((value) => html`<option value=${value}></option>`)}
     </datalist>`;
 }
@@ -270,8 +272,7 @@ export function commandPalette(): TemplateResult {
   const syntaxes = availableActions.value?.syntax ?? [];
   const brokers =
     syntaxes.find((syntax) => syntax.name === 'broker kill')?.parameters[0]?.suggestions ??
-    sortedKeys(currentScene.value?.state.broker) ??
-    [];
+    sortedKeys(currentScene.value?.state.broker);
   return html`<aside class="palette" aria-label=${t('sandbox.palette')}>
     <fieldset class="pick">
       <legend>${t('sandbox.forBroker')}</legend>
@@ -292,9 +293,7 @@ export function commandPalette(): TemplateResult {
   </aside>`;
 }
 
-function extraControls(
-  group: 'time' | 'cluster' | 'topics' | 'config' | 'zookeeper' | 'schedule' | 'guards',
-): Content {
+function extraControls(group: Group): Content {
   if (allowedCommands.value !== undefined) return nothing;
   if (group === 'time') return timeControls();
   if (group === 'cluster') return pauseControls();

@@ -11,6 +11,8 @@ import { hint, segments } from '../../ui/controls.ts';
 import type { Content } from '../../ui/template.ts';
 import { autoRun, availableActions, commandRunning, runCommand } from './history.ts';
 
+const maxTimers = 4;
+
 const maxActions = 12;
 
 /** Actions of these kinds are always pending, so they are only summarized. */
@@ -77,7 +79,7 @@ export function pendingActions(scene: Scene): TemplateResult {
   const pending = availableActions.value?.pendingActions ?? [];
   const now = scene.recording.timeAt(scene.at);
   const actions = pending.filter((action) => !backgroundKinds.has(action.kind));
-  const timers = pending.filter((action) => backgroundKinds.has(action.kind)).slice(0, 4);
+  const timers = pending.filter((action) => backgroundKinds.has(action.kind)).slice(0, maxTimers);
   const held = sortedKeys(scene.state.hold);
   return html`<div class="next">
     <h2>${t('sandbox.next')} <small>${t('sandbox.pending', { n: actions.length })}</small></h2>

@@ -2,13 +2,13 @@
 
 import { pageData } from '../../lib/page-config.ts';
 
-/** A starting point. `often` repeats a command at the end of the setup. */
+/** A starting point. `repeat` runs one command many times at the end of the setup. */
 export interface Preset {
   id: string;
   title: string;
   about: string;
   setup: string;
-  often?: { line: string; times: number };
+  repeat?: { line: string; times: number };
   script: string;
 }
 

@@ -70,10 +70,10 @@ export async function shareSandbox(entry: HistoryEntry): Promise<void> {
     fullURL.length > maxURLLength
       ? page + (await encodeRunLink({ run: entry.inputs }, finalHash(entry)))
       : fullURL;
-  const long = url.length > maxURLLength;
-  if (!long) history.replaceState(null, '', url);
-  openShareDialog('sandbox', long ? [] : [{ label: t('sandbox.copyLink'), text: () => url }], {
-    message: lengthWarning(fullURL, url, long),
+  const tooLong = url.length > maxURLLength;
+  if (!tooLong) history.replaceState(null, '', url);
+  openShareDialog('sandbox', tooLong ? [] : [{ label: t('sandbox.copyLink'), text: () => url }], {
+    message: lengthWarning(fullURL, url, tooLong),
     files: [
       [
         t('sandbox.saveScript'),
@@ -85,8 +85,8 @@ export async function shareSandbox(entry: HistoryEntry): Promise<void> {
   });
 }
 
-function lengthWarning(fullURL: string, url: string, long: boolean): string {
-  if (long) return t('sandbox.tooLong');
+function lengthWarning(fullURL: string, url: string, tooLong: boolean): string {
+  if (tooLong) return t('sandbox.tooLong');
   if (url === fullURL) return '';
   return t('sandbox.branchOnly');
 }

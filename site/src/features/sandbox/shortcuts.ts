@@ -11,13 +11,13 @@ import { availableActions, currentEntry, runCommand, targetBroker, undo } from '
 import { firstPending } from './pending-actions.ts';
 
 export function handleSandboxShortcut(e: KeyboardEvent): void {
-  const el = e.target as HTMLElement;
-  const field =
-    el instanceof HTMLTextAreaElement ||
-    el instanceof HTMLSelectElement ||
-    (el instanceof HTMLInputElement && el.type !== 'radio');
+  const target = e.target as HTMLElement;
+  const isTyping =
+    target instanceof HTMLTextAreaElement ||
+    target instanceof HTMLSelectElement ||
+    (target instanceof HTMLInputElement && target.type !== 'radio');
   const scene = currentScene.value;
-  if (field || e.altKey || e.metaKey || e.ctrlKey || !currentEntry.value || !scene) {
+  if (isTyping || e.altKey || e.metaKey || e.ctrlKey || !currentEntry.value || !scene) {
     handleShortcut(e);
     return;
   }

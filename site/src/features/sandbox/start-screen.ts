@@ -27,8 +27,8 @@ function setupScript(size: typeof clusterSize.value): string {
 }
 
 async function startPreset(preset: Preset): Promise<void> {
-  const repeated = preset.often
-    ? `${`${preset.often.line}\n`.repeat(preset.often.times)}until idle\n`
+  const repeated = preset.repeat
+    ? `${`${preset.repeat.line}\n`.repeat(preset.repeat.times)}until idle\n`
     : '';
   if (await startSimulation({ setup: preset.setup + repeated, script: '', seed: 1 })) {
     await runScript(preset.script);

@@ -64,7 +64,7 @@ function eventsAsMarkdown(): string {
 
 export interface ShareOptions {
   message?: string;
-  files?: [label: string, go: () => void][];
+  files?: [label: string, download: () => void][];
 }
 
 function content(name: string, copies: CopyAction[], options: ShareOptions): TemplateResult {

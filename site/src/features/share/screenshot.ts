@@ -74,7 +74,7 @@ export async function savePNG(stage: HTMLElement, name: string): Promise<boolean
     const blob = await new Promise<Blob | null>((resolve) => {
       canvas.toBlob(resolve, 'image/png');
     });
-    if (!blob) throw new Error('no picture');
+    if (!blob) throw new Error('the canvas could not be encoded as PNG');
     downloadBlob(`${name}.png`, blob);
     return true;
   } catch {

@@ -12,6 +12,9 @@ test('traces that differ only in zxid numbering are equal', () => {
 
 test('changed and extra events are located', () => {
   const left = makeRecording({}, {});
-  assert.deepEqual(findDivergence(left, makeRecording({}, { kind: 'zk.delete' })), { a: 1, b: 1 });
-  assert.deepEqual(findDivergence(left, makeRecording({}, {}, {})), { a: -1, b: 2 });
+  assert.deepEqual(findDivergence(left, makeRecording({}, { kind: 'zk.delete' })), {
+    left: 1,
+    right: 1,
+  });
+  assert.deepEqual(findDivergence(left, makeRecording({}, {}, {})), { left: -1, right: 2 });
 });

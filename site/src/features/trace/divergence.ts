@@ -5,8 +5,8 @@ import type { Recording } from '../../engine/recording.ts';
 
 /** The index of the differing event in each trace, or -1 if that trace lacks it. */
 export interface Divergence {
-  a: number;
-  b: number;
+  left: number;
+  right: number;
 }
 
 export function findDivergence(left: Recording, right: Recording): Divergence | undefined {
@@ -15,12 +15,12 @@ export function findDivergence(left: Recording, right: Recording): Divergence | 
   for (const event of left.trace.steps) {
     const other = indexByID.get(event.id);
     if (other === undefined || leftEvents[event.i] !== rightEvents[other]) {
-      return { a: event.i, b: other ?? -1 };
+      return { left: event.i, right: other ?? -1 };
     }
   }
   const leftIDs = new Set(left.trace.steps.map((event) => event.id));
   return right.length > left.length
-    ? { a: -1, b: right.trace.steps.findIndex((event) => !leftIDs.has(event.id)) }
+    ? { left: -1, right: right.trace.steps.findIndex((event) => !leftIDs.has(event.id)) }
     : undefined;
 }
 

@@ -22,6 +22,9 @@ import { type Content, cssVars } from '../../ui/template.ts';
 import { parseJSONObject } from './json.ts';
 import { expectedEvents, toggleExpected } from './regression.ts';
 
+const maxHistoryMarkers = 40;
+const maxInputs = 24;
+
 type DiffMode = 'before' | 'after' | 'diff';
 const diffMode = signal<DiffMode>('diff');
 const maxRows = 60;
@@ -170,10 +173,11 @@ function nodeHistory(scene: Scene, path: string): TemplateResult {
     if (change.after === undefined) return '✕';
     return `v${String(change.after)}`;
   };
+  const recent = writes.slice(-maxHistoryMarkers);
   return html`<section class="znode-history">
     <h2>${t('trace.history')} · <code>${path}</code></h2>
     <ol>
-      ${writes.slice(-40).map((event) => historyMarker(scene, lastEvent, version, event))}
+      ${recent.map((event) => historyMarker(scene, lastEvent, version, event))}
     </ol>
   </section>`;
 }
@@ -200,7 +204,7 @@ function inputList(scene: Scene): Content {
   return html`<section>
     <h2>${t('trace.inputs')}</h2>
     <ul class="reads">
-      ${paths.slice(0, 24).map((path) => {
+      ${paths.slice(0, maxInputs).map((path) => {
         const writer = scene.recording.lastWriter(path, scene.at);
         return html`<li>
           <button @click=${() => inspect(path, 'why')}>

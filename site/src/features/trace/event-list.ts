@@ -12,6 +12,10 @@ import { hint } from '../../ui/controls.ts';
 import { classNames, cssVars, inputValue } from '../../ui/template.ts';
 import { processOf } from '../../views/queries.ts';
 
+const maxRowColumns = 120;
+const overscanRows = 10;
+const renderedRows = 70;
+
 const families = [
   'zk',
   'watch',
@@ -156,7 +160,7 @@ const textCache = new WeakMap<TraceEvent, string>();
 function rowText(event: TraceEvent): string {
   let text = textCache.get(event);
   if (text === undefined) {
-    text = truncate(describeEvent(event), 120);
+    text = truncate(describeEvent(event), maxRowColumns);
     textCache.set(event, text);
   }
   return text;
@@ -164,8 +168,8 @@ function rowText(event: TraceEvent): string {
 
 export function eventList(scene: Scene): TemplateResult {
   const events = filteredEvents.value;
-  const first = Math.max(0, Math.floor(scrollTop.value / rowHeight) - 10);
-  const visible = events.slice(first, first + 70);
+  const first = Math.max(0, Math.floor(scrollTop.value / rowHeight) - overscanRows);
+  const visible = events.slice(first, first + renderedRows);
   return html`<section class="steps" aria-label=${t('trace.events')}>
     ${filters(scene)}
     <div

@@ -166,10 +166,10 @@ function comparisonResult(): Content {
       ${t('trace.identical', { name: compared.name })}
     </p>`;
   }
-  const other = compared.recording.event(divergence.b);
+  const other = compared.recording.event(divergence.right);
   return html`<p class="compared" role="status">
-    ${t('trace.diverges', { name: compared.name, n: divergence.a })}
-    <button class="link" @click=${() => showEvent(divergence.a)}>
+    ${t('trace.diverges', { name: compared.name, n: divergence.left })}
+    <button class="link" @click=${() => showEvent(divergence.left)}>
       ${t('trace.goToDivergence')}
     </button>
     ${eventSummary(other)}

@@ -9,6 +9,8 @@ import { formatPath } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
 import { parseJSONObject } from './json.ts';
 
+const stringLengthLimit = 60;
+
 export const expectedEvents = signal<readonly number[]>([]);
 
 export function toggleExpected(i: number): void {
@@ -36,7 +38,7 @@ const maxExpectations = 6;
 function literal(value: Value): string | undefined {
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (typeof value === 'string') {
-    return value.length < 60 && !/['\n]/.test(value) && !taggedID.test(value)
+    return value.length < stringLengthLimit && !/['\n]/.test(value) && !taggedID.test(value)
       ? `'${value}'`
       : undefined;
   }
@@ -73,10 +75,10 @@ function candidateExpectations(change: Diff): string[] {
 /** Returns the first few expectations for an event that the simulator confirms. */
 async function verifiedExpectations(event: TraceEvent, at: number): Promise<string[]> {
   const result: string[] = [];
-  for (const claim of new Set((event.diff ?? []).flatMap(candidateExpectations))) {
+  for (const expectation of new Set((event.diff ?? []).flatMap(candidateExpectations))) {
     if (result.length === maxExpectations) break;
-    if ((await engine.evaluate(at, `not not (${claim})`).catch(() => false)) === true) {
-      result.push(claim);
+    if ((await engine.evaluate(at, `not not (${expectation})`).catch(() => false)) === true) {
+      result.push(expectation);
     }
   }
   return result;
@@ -87,7 +89,7 @@ async function verifiedExpectations(event: TraceEvent, at: number): Promise<stri
  */
 function uniqueCondition(recording: Recording, i: number): string | undefined {
   const event = recording.event(i)!;
-  const always = new Set(['step.msg', 'step.entity']);
+  const required = new Set(['step.msg', 'step.entity']);
   const attributes: [string, (event: TraceEvent) => Value | undefined][] = [
     ['step.msg', (event) => event.msg?.key],
     ['step.kind', (event) => event.kind],
@@ -108,15 +110,17 @@ function uniqueCondition(recording: Recording, i: number): string | undefined {
   for (const [name, read] of attributes) {
     const value = read(event);
     const text = value === undefined ? undefined : literal(value);
-    const rest = ambiguous.filter((event) => JSON.stringify(read(event)) === JSON.stringify(value));
+    const stillAmbiguous = ambiguous.filter(
+      (event) => JSON.stringify(read(event)) === JSON.stringify(value),
+    );
     if (
       text === undefined ||
-      (!always.has(name) && rest.length === ambiguous.length && parts.length > 0)
+      (!required.has(name) && stillAmbiguous.length === ambiguous.length && parts.length > 0)
     ) {
       continue;
     }
     parts.push(`${name} = ${text}`);
-    ambiguous = rest;
+    ambiguous = stillAmbiguous;
   }
   return ambiguous.length === 0 ? parts.join(' and ') : undefined;
 }
@@ -133,29 +137,32 @@ export async function regressionScript(recording: Recording, name: string): Prom
   const { setup, script, seed } = recording.trace;
   const inputs = { setup: String(setup), script, seed };
   const lines = linesOf(script);
-  const before = new Map<number, string[]>();
+  const insertions = new Map<number, string[]>();
   for (const i of expectedEvents.value) {
-    const cut = await engine.execute(inputs, i, 'expect step.i >= 0');
-    const upTo = linesOf(cut.inputs.script).slice(0, -1);
-    const inside = /^until step\.i >= \d+$/.test(upTo.at(-1) ?? '');
-    const lineIndex = inside ? upTo.length - 1 : upTo.length;
-    const when = uniqueCondition(recording, i);
-    if (inside && (when === undefined || !/^(until|run)\b/.test(lines[lineIndex] ?? ''))) {
+    const probe = await engine.execute(inputs, i, 'expect step.i >= 0');
+    const precedingLines = linesOf(probe.inputs.script).slice(0, -1);
+    const isMidCommand = /^until step\.i >= \d+$/.test(precedingLines.at(-1) ?? '');
+    const lineIndex = isMidCommand ? precedingLines.length - 1 : precedingLines.length;
+    const condition = uniqueCondition(recording, i);
+    if (
+      isMidCommand &&
+      (condition === undefined || !/^(until|run)\b/.test(lines[lineIndex] ?? ''))
+    ) {
       throw new Error(t('trace.cannotExpect', { n: i, line: lines[lineIndex] ?? '' }));
     }
-    const claims = await verifiedExpectations(recording.event(i)!, cut.from - 1);
-    before.set(lineIndex, [
-      ...(before.get(lineIndex) ?? []),
-      ...(inside ? [`until ${when!}`] : []),
-      ...claims.map((claim) => `expect ${claim}`),
+    const expectations = await verifiedExpectations(recording.event(i)!, probe.from - 1);
+    insertions.set(lineIndex, [
+      ...(insertions.get(lineIndex) ?? []),
+      ...(isMidCommand ? [`until ${condition!}`] : []),
+      ...expectations.map((expectation) => `expect ${expectation}`),
     ]);
   }
   const head = [`# ${name.replace(/\s+/g, ' ')}`, `# controllerscope run -f FILE --seed ${seed}`];
   const output = `${[
     ...head,
     ...linesOf(String(setup)),
-    ...lines.flatMap((text, lineIndex) => [...(before.get(lineIndex) ?? []), text]),
-    ...(before.get(lines.length) ?? []),
+    ...lines.flatMap((text, lineIndex) => [...(insertions.get(lineIndex) ?? []), text]),
+    ...(insertions.get(lines.length) ?? []),
   ].join('\n')}\n`;
   const replayed = await engine.openRun({ setup: '', script: output, seed });
   if (replayed.failure !== undefined) throw new Error(replayed.failure);

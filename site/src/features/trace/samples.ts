@@ -9,5 +9,5 @@ export interface SampleTrace {
 }
 
 export function sampleTraces(): SampleTrace[] {
-  return pageData<{ ready: SampleTrace[] }>().ready;
+  return pageData<{ samples: SampleTrace[] }>().samples;
 }

@@ -2,7 +2,7 @@
 
 interface ClockSnapshot {
   widths: Map<string, number>;
-  turns: Map<string, string>;
+  handTransforms: Map<string, string>;
 }
 
 const bars = (): NodeListOf<HTMLElement> =>
@@ -24,7 +24,9 @@ export function snapshotClocks(): ClockSnapshot {
     widths: new Map(
       [...bars()].map((bar) => [bar.dataset.bar!, bar.getBoundingClientRect().width]),
     ),
-    turns: new Map([...hands()].map(([name, el]) => [name, el.getAttribute('transform') ?? ''])),
+    handTransforms: new Map(
+      [...hands()].map(([name, el]) => [name, el.getAttribute('transform') ?? '']),
+    ),
   };
 }
 
@@ -46,7 +48,7 @@ export function animateClockJump(before: ClockSnapshot, duration: number): Anima
     }
   }
   for (const [name, el] of hands()) {
-    const from = before.turns.get(name);
+    const from = before.handTransforms.get(name);
     if (from === undefined) continue;
     const [start, end] = [angle(from), angle(el.getAttribute('transform') ?? '')];
     const sweep = end - start + (end < start ? 360 : 0);

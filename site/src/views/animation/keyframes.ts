@@ -14,8 +14,8 @@ export interface Overlay {
   highlightMs: number;
 }
 
-function position(el: HTMLElement, box: Box, cls: string, text: string): void {
-  el.className = `m-${cls}`;
+function position(el: HTMLElement, box: Box, style: string, text: string): void {
+  el.className = `m-${style}`;
   el.textContent = text;
   el.style.left = `${box.x}px`;
   el.style.top = `${box.y}px`;
@@ -30,8 +30,8 @@ const center = (box: Box): Box => ({ x: box.x + box.w / 2, y: box.y + box.h / 2,
 const translate = (dx: number, dy: number, scale = 1): string =>
   `translate(-50%, -50%) translate(${dx.toFixed(1)}px, ${dy.toFixed(1)}px) scale(${scale})`;
 
-function animateBetween(overlay: Overlay, from: Box, box: Box): Animation {
-  const [start, end] = [center(from), center(box)];
+function animateBetween(overlay: Overlay, from: Box, to: Box): Animation {
+  const [start, end] = [center(from), center(to)];
   position(overlay.el, start, overlay.spec.style, overlay.spec.text ?? '');
   const [dx, dy] = [end.x - start.x, end.y - start.y];
   const frames: Keyframe[] =

@@ -14,6 +14,10 @@ import { type AnimationSpec, animationsFor, isSignificant } from './specs.ts';
 import { type Box, boxOf, findTarget, noTarget, type Target } from './targets.ts';
 import { initWatchLines } from './watch-lines.ts';
 
+const minDurationMs = 80;
+const maxDurationMs = 900;
+const clockJumpMs = 600;
+
 const maxElements = 24;
 const maxPhases = 4;
 const highlightMs = 1200;
@@ -23,8 +27,8 @@ let elementCount = 0;
 const running = new Map<Animation, () => void>();
 
 function acquireElement(): HTMLElement | undefined {
-  const kept = elementPool.pop();
-  if (kept) return kept;
+  const pooled = elementPool.pop();
+  if (pooled) return pooled;
   if (elementCount === maxElements) return undefined;
   elementCount++;
   const el = document.createElement('div');
@@ -42,7 +46,7 @@ function releaseElement(el: HTMLElement): void {
 
 /** Scales a duration by the playback speed, within limits that keep it easy to follow. */
 function scaleDuration(ms: number): number {
-  return Math.max(80, Math.min(900, ms / speed.value));
+  return Math.max(minDurationMs, Math.min(maxDurationMs, ms / speed.value));
 }
 
 function finishAll(): void {
@@ -129,7 +133,7 @@ function play(planned: PlannedAnimation, reduced: boolean): void {
   const el = acquireElement();
   if (!el) return;
   el.dataset.kind = planned.event.kind;
-  const shown: Overlay = {
+  const overlay: Overlay = {
     el,
     spec: planned.spec,
     from: planned.from,
@@ -138,7 +142,7 @@ function play(planned: PlannedAnimation, reduced: boolean): void {
     delay: planned.delay,
     highlightMs,
   };
-  const animation = reduced ? showWithoutMotion(shown) : animate(shown);
+  const animation = reduced ? showWithoutMotion(overlay) : animate(overlay);
   if (!animation) {
     releaseElement(el);
     return;
@@ -148,7 +152,7 @@ function play(planned: PlannedAnimation, reduced: boolean): void {
   if (hidden) {
     track(
       hidden.animate([{ opacity: 0 }, { opacity: 0 }], {
-        duration: shown.ms + planned.delay,
+        duration: overlay.ms + planned.delay,
         fill: 'backwards',
       }),
       () => undefined,
@@ -227,7 +231,7 @@ export function initAnimations(): void {
     next = () => {
       for (const planned of animations) play(reduced ? { ...planned, delay: 0 } : planned, reduced);
       if (clocksBefore) {
-        for (const animation of animateClockJump(clocksBefore, scaleDuration(600))) {
+        for (const animation of animateClockJump(clocksBefore, scaleDuration(clockJumpMs))) {
           track(animation, () => undefined);
         }
       }

@@ -7,6 +7,9 @@ import { stateStyles } from '../details/states.ts';
 import { processOf } from '../queries.ts';
 import type { Target } from './targets.ts';
 
+const maxDeletedZnodes = 8;
+const maxCacheUpdates = 6;
+
 export type AnimationStyle =
   | 'packet'
   | 'card'
@@ -37,8 +40,8 @@ export interface AnimationSpec {
   to?: Target;
   at?: Target;
   text?: string;
-  /** Makes it a round trip, turns it back early, or stops it at the broker's epoch check. */
-  route?: 'back' | 'refused' | 'stop';
+  /** 'back' makes it a round trip, and 'refused' turns it back early. */
+  route?: 'back' | 'refused';
   /** An element to hide until the animation ends. */
   hide?: Target;
 }
@@ -64,13 +67,13 @@ function deletedZnodes(event: TraceEvent, ms: number): AnimationSpec[] {
     (change) => affects(change, 'view', 'row', ANY, 'value') && change.after === undefined,
   );
   return gone
-    .slice(0, 8)
+    .slice(0, maxDeletedZnodes)
     .map((change) => ({ style: 'ghost', ms, easing: 'ease-in', at: ['row', change.path[2]!] }));
 }
 
 function cacheUpdates(event: TraceEvent): AnimationSpec[] {
   const cells = (event.diff ?? []).filter((change) => affects(change, 'view', 'belief'));
-  return cells.slice(0, 6).map((change) => ({
+  return cells.slice(0, maxCacheUpdates).map((change) => ({
     style: 'flip',
     ms: 240,
     easing: 'ease-out',
@@ -292,7 +295,6 @@ const specsByKind: Record<Kind, (event: TraceEvent) => AnimationSpec[]> = {
         from: ['batch', recipient],
         to: ['epochCheck', recipient],
         text: '✕',
-        route: 'stop',
       },
       {
         style: 'error',

@@ -13,12 +13,10 @@ export interface Box {
   h: number;
 }
 
-const escapeCSS = (selector: string): string => CSS.escape(selector);
-
 /** Returns the selectors for a target, best match first. */
 function selectors([kind, key = '', subkey = '', suffix = '']: Target): string[] {
-  const row = `.row[data-path="${escapeCSS(key)}"]`;
-  const slot = `.slot[data-b="${escapeCSS(key)}"]`;
+  const row = `.row[data-path="${CSS.escape(key)}"]`;
+  const slot = `.slot[data-b="${CSS.escape(key)}"]`;
   switch (kind) {
     case 'row':
       return [`${row} .zk`, '.znode-table .row.more .zk'];
@@ -27,17 +25,17 @@ function selectors([kind, key = '', subkey = '', suffix = '']: Target): string[]
     case 'watch':
       return [`${row} .watch-icon`, `${row} .name`, '.znode-table .row.more .zk'];
     case 'cache':
-      return [`${row} .cache-cell[data-b="${escapeCSS(subkey)}"]`, `${row} .cache-cell`];
+      return [`${row} .cache-cell[data-b="${CSS.escape(subkey)}"]`, `${row} .cache-cell`];
     case 'controller':
       return [
-        `.thread-card[data-b="${escapeCSS(key)}"]`,
+        `.thread-card[data-b="${CSS.escape(key)}"]`,
         `${slot} .card`,
-        `.session-ring[data-client="${escapeCSS(key)}"] svg`,
+        `.session-ring[data-client="${CSS.escape(key)}"] svg`,
       ];
     case 'queueTail':
-      return [`.queue[data-b="${escapeCSS(key)}"] li:last-child`];
+      return [`.queue[data-b="${CSS.escape(key)}"] li:last-child`];
     case 'queueHead':
-      return [`.queue[data-b="${escapeCSS(key)}"] li`, `.queue[data-b="${escapeCSS(key)}"]`];
+      return [`.queue[data-b="${CSS.escape(key)}"] li`, `.queue[data-b="${CSS.escape(key)}"]`];
     case 'batch':
       return [`${slot} .request-batch`, `${slot} .below .request-badge`, `${slot} .channel-line`];
     case 'inFlight':
@@ -45,22 +43,22 @@ function selectors([kind, key = '', subkey = '', suffix = '']: Target): string[]
     case 'epochCheck':
       return [`${slot} .shield`];
     case 'card':
-      return [`${slot} .card`, `.session-ring[data-client="${escapeCSS(key)}"] svg`];
+      return [`${slot} .card`, `.session-ring[data-client="${CSS.escape(key)}"] svg`];
     case 'replica':
-      return [`${slot} [data-tp="${escapeCSS(subkey)}"]`];
+      return [`${slot} [data-tp="${CSS.escape(subkey)}"]`];
     case 'star':
       return [
-        `.replica-row[data-tp="${escapeCSS(key)}"] .star`,
-        `.replica-badge.is-leader[data-tp="${escapeCSS(key)}"]`,
+        `.replica-row[data-tp="${CSS.escape(key)}"] .star`,
+        `.replica-badge.is-leader[data-tp="${CSS.escape(key)}"]`,
       ];
     case 'session':
-      return [`.session-ring[data-client="${escapeCSS(key)}"] svg`];
+      return [`.session-ring[data-client="${CSS.escape(key)}"] svg`];
     case 'edge':
-      return [`.chart.${escapeCSS(key)} path[data-move="${escapeCSS(subkey + suffix)}"]`];
+      return [`.chart.${CSS.escape(key)} path[data-move="${CSS.escape(subkey + suffix)}"]`];
     case 'notice':
-      return [`.notification[data-path="${escapeCSS(key)}"]`];
+      return [`.notification[data-path="${CSS.escape(key)}"]`];
     case 'clock':
-      return [`.clock[data-b="${escapeCSS(key)}"] svg`];
+      return [`.clock[data-b="${CSS.escape(key)}"] svg`];
     case 'time':
       return ['.timeline .when', '.top .count'];
     default:

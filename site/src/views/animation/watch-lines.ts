@@ -67,24 +67,27 @@ export function initWatchLines(layer: HTMLElement): void {
     const scene = currentScene.value;
     const lines = !scene || scene.concealed || isPhone() ? [] : visibleLines(scene);
     canvas.replaceChildren(
-      ...lines.flatMap((row) => {
+      ...lines.flatMap((line) => {
         const [from, to] = [
-          boxOf(findTarget(['watch', row.path])),
-          boxOf(findTarget(['controller', row.client])),
+          boxOf(findTarget(['watch', line.path])),
+          boxOf(findTarget(['controller', line.client])),
         ];
         if (!from || !to) return [];
         const path = document.createElementNS(svgNamespace, 'path');
         path.setAttribute('d', curve(from, to));
-        path.setAttribute('class', row.fired ? 'fired' : 'armed');
+        path.setAttribute('class', line.fired ? 'fired' : 'armed');
         return [path];
       }),
     );
-    if (lines.some((row) => row.fired)) {
+    if (lines.some((line) => line.fired)) {
       timer = window.setTimeout(draw, animationEnd.until - performance.now() + 20);
     }
   };
   afterRender.push(draw);
-  for (const change of ['focusin', 'focusout', 'resize', 'scroll'] as const) {
-    addEventListener(change, () => requestAnimationFrame(draw), { capture: true, passive: true });
+  for (const eventType of ['focusin', 'focusout', 'resize', 'scroll'] as const) {
+    addEventListener(eventType, () => requestAnimationFrame(draw), {
+      capture: true,
+      passive: true,
+    });
   }
 }

@@ -18,6 +18,10 @@ import { controllerEventName } from './controller.ts';
 import { replicaBadges, replicaCounts, replicaRow, visibleReplicas } from './replicas.ts';
 import { availableSpace } from './state-charts.ts';
 
+const maxFullSizeCards = 3;
+const minHeightForStatus = 110;
+const controllerNoteHeight = 18;
+
 /** The value of Kafka's BrokerState.RUNNING. */
 const runningState = 3;
 const maxBrokers = 5;
@@ -27,7 +31,7 @@ export function brokerColumn(scene: Scene): TemplateResult {
   const controller = shownController(scene);
   const hasRivals = rivalControllers(scene) !== undefined;
   const brokers = visibleBrokers(scene, controller);
-  const rest = brokersOf(scene).filter((broker) => !brokers.includes(broker));
+  const omitted = brokersOf(scene).filter((broker) => !brokers.includes(broker));
   const live = brokers.map(
     (broker) =>
       controller !== undefined && scene.state.channel?.[controller]?.[broker] !== undefined,
@@ -36,8 +40,8 @@ export function brokerColumn(scene: Scene): TemplateResult {
   const clients = clientsOf(scene);
   const height =
     availableSpace(scene).cards /
-    Math.max(1, brokers.length + clients.length + (rest.length > 0 ? 1 : 0));
-  return html`<div class="cluster ${brokers.length > 3 ? 'compact' : ''}">
+    Math.max(1, brokers.length + clients.length + (omitted.length > 0 ? 1 : 0));
+  return html`<div class="cluster ${brokers.length > maxFullSizeCards ? 'compact' : ''}">
     ${brokers.map(
       (broker, i) =>
         html`<div class="slot" data-b=${broker}>
@@ -55,12 +59,12 @@ export function brokerColumn(scene: Scene): TemplateResult {
               : nothing
           }${
             isTabVisible('brokers')
-              ? brokerCard(scene, controller, broker, height, brokers.length > 3)
+              ? brokerCard(scene, controller, broker, height, brokers.length > maxFullSizeCards)
               : nothing
           }
         </div>`,
     )}
-    ${clients.map((client) => clientSlot(scene, client))} ${omittedBrokers(scene, rest)}
+    ${clients.map((client) => clientSlot(scene, client))} ${omittedBrokers(scene, omitted)}
   </div>`;
 }
 
@@ -125,7 +129,7 @@ function brokerCard(
   const changed = changedKeys(scene.event, 'view', 'broker').has(broker);
   const controllerStatus = scene.state.view?.controller?.[broker];
   const omitState =
-    (compact || (height < 110 && !isPhone())) &&
+    (compact || (height < minHeightForStatus && !isPhone())) &&
     up &&
     scene.state.broker?.[broker]?.state === runningState;
   const controllerNote = activeControllerNote(scene, broker);
@@ -135,7 +139,9 @@ function brokerCard(
     : visibleReplicas(
         scene,
         broker,
-        height + extraHeight(compact, omitState) - (controllerNote === nothing ? 0 : 18),
+        height +
+          extraHeight(compact, omitState) -
+          (controllerNote === nothing ? 0 : controllerNoteHeight),
       );
   return html`<article
     class="card ${classNames({
@@ -266,8 +272,8 @@ function cardFooter(
       .map((id) => String(scene.state.queue?.[broker]?.[id]?.name ?? id))
       .join(' · ')}`;
   }
-  const seen = scene.state.broker?.[broker]?.controllerEpoch;
-  return seen !== undefined && countKeys(scene.state.view?.controller) > 1
-    ? `${t('cluster.epoch')} ${seen}`
+  const controllerEpoch = scene.state.broker?.[broker]?.controllerEpoch;
+  return controllerEpoch !== undefined && countKeys(scene.state.view?.controller) > 1
+    ? `${t('cluster.epoch')} ${controllerEpoch}`
     : '';
 }

@@ -15,6 +15,8 @@ import { isEmbedded } from '../../state/location.ts';
 import { answersHidden } from '../../state/settings.ts';
 import type { Content } from '../../ui/template.ts';
 
+const longHeadlineLength = 42;
+
 /** Renders text, turning `backticks` into code elements. */
 export function inlineCode(
   text: string,
@@ -34,14 +36,14 @@ export const glossaryLinker = signal<((text: string, known: Set<string>) => unkn
 
 /** Adds links only where leaving the page loses nothing, so not on a branch or in the sandbox. */
 function withGlossaryLinks(sentence: string): TemplateResult[] {
-  const mark =
+  const linkTerms =
     currentLesson.value && !activeBranch.value && !isEmbedded ? glossaryLinker.value : undefined;
   const known = new Set<string>();
-  return inlineCode(sentence, mark && ((text) => mark(text, known)));
+  return inlineCode(sentence, linkTerms && ((text) => linkTerms(text, known)));
 }
 
 function isLongHeadline(headline = ''): boolean {
-  return headline.length > 42;
+  return headline.length > longHeadlineLength;
 }
 
 export function caption(scene: Scene): TemplateResult {

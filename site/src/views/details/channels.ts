@@ -42,7 +42,7 @@ function requestsOn(scene: Scene, channel: string, toController: boolean): Reque
 
 const responseCache = new WeakMap<Recording, Map<string, TraceEvent[]>>();
 
-function lastResponse(scene: Scene, name: string): TraceEvent | undefined {
+function lastResponse(scene: Scene, channel: string): TraceEvent | undefined {
   let byChannel = responseCache.get(scene.recording);
   if (!byChannel) {
     byChannel = new Map();
@@ -56,7 +56,7 @@ function lastResponse(scene: Scene, name: string): TraceEvent | undefined {
     }
     responseCache.set(scene.recording, byChannel);
   }
-  return byChannel.get(name)?.findLast((event) => event.i <= scene.at);
+  return byChannel.get(channel)?.findLast((event) => event.i <= scene.at);
 }
 
 function responseError(response: TraceEvent): string {

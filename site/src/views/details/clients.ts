@@ -11,7 +11,7 @@ export function clientsOf(scene: Scene): string[] {
 }
 
 export function clientCard(scene: Scene, name: string): TemplateResult {
-  const silent = scene.state.hold?.[name] === true;
+  const disconnected = scene.state.hold?.[name] === true;
   const handled = sortedKeys(scene.state.handler?.[name]).map((handler) =>
     handler.slice(handler.indexOf(':') + 1),
   );
@@ -33,7 +33,7 @@ export function clientCard(scene: Scene, name: string): TemplateResult {
   >
     <header>
       <h3>${t('cluster.client', { c: name })}</h3>
-      ${silent ? html`<span class="state">${t('session.disconnected')}</span>` : nothing}
+      ${disconnected ? html`<span class="state">${t('session.disconnected')}</span>` : nothing}
     </header>
     <ul>
       ${paths.map((path) => readItem(scene, name, changed, path))}

@@ -14,6 +14,8 @@ import { icon } from '../../ui/icons.ts';
 import { inputValue } from '../../ui/template.ts';
 import { brokersOf, processOf } from '../queries.ts';
 
+const minuteMs = 60000;
+
 export const maxClocks = 5;
 export const changesPath = '/config/changes';
 const maxSkewMinutes = 30;
@@ -77,8 +79,9 @@ export function brokerClocks(scene: Scene, start: number): TemplateResult {
 
 function clockCard(scene: Scene, broker: string, start: number, disabled: boolean): TemplateResult {
   const up = scene.state.broker?.[broker]?.up === true;
-  const moved = draftSkew.value?.broker === broker ? draftSkew.value.minutes * 60000 : undefined;
-  const skew = moved ?? scene.state.clock?.[broker] ?? 0;
+  const draftSkewMs =
+    draftSkew.value?.broker === broker ? draftSkew.value.minutes * minuteMs : undefined;
+  const skew = draftSkewMs ?? scene.state.clock?.[broker] ?? 0;
   const listenerTime = parseTimeTag(scene.state.notices?.[broker]?.[changesPath]?.now);
   const time = listenerTime ?? start + scene.recording.timeAt(scene.at) + skew;
   const isCurrent =
@@ -86,7 +89,7 @@ function clockCard(scene: Scene, broker: string, start: number, disabled: boolea
   const last = scene.state.notices?.[broker]?.[changesPath]?.last;
   const state = listenerStatus(scene, broker, up, listenerTime);
   const skewed = `${signOf(skew)}${formatMinutes(Math.abs(skew))}`;
-  const minutes = Math.round(skew / 60000);
+  const minutes = Math.round(skew / minuteMs);
   return html`<article class="clock ${isCurrent ? 'now' : ''} ${up ? '' : 'down'}" data-b=${broker}>
     ${clockFace(time)}
     <header>
@@ -143,10 +146,10 @@ function signOf(skew: number): '+' | '−' | '±' {
 
 /** Lists the configs that a broker has applied and marks those that differ from ZooKeeper. */
 function appliedConfigs(scene: Scene, broker: string, up: boolean): TemplateResult[] {
-  const kinds = sortedKeys(scene.state.config?.[broker]).flatMap((type) =>
+  const entities = sortedKeys(scene.state.config?.[broker]).flatMap((type) =>
     sortedKeys(scene.state.config?.[broker]?.[type]).map((name) => [type, name] as const),
   );
-  return kinds.slice(0, 2).map(([type, name]) => {
+  return entities.slice(0, 2).map(([type, name]) => {
     const properties = Object.entries(scene.state.config?.[broker]?.[type]?.[name] ?? {});
     const stored = scene.state.view?.row?.[`/config/${type}/${name}`]?.value ?? '';
     const applied = `{${properties.map(([key, value]) => `${key}=${value}`).join(',')}}`;

@@ -11,6 +11,11 @@ import { icon } from '../../ui/icons.ts';
 import { type Content, classNames } from '../../ui/template.ts';
 import { processOf, rivalControllers, shownController } from '../queries.ts';
 
+const maxLists = 3;
+const maxListItems = 6;
+const maxListCharacters = 34;
+const maxQueuedEvents = 2;
+
 export function controllerPanel(scene: Scene): TemplateResult {
   const rivals = rivalControllers(scene);
   if (rivals) {
@@ -27,7 +32,7 @@ export function controllerPanel(scene: Scene): TemplateResult {
   const broker = shownController(scene);
   if (broker === undefined) {
     return html`<section class="thread">
-      <div class="thread-card"><p class="does">${t('controller.none')}</p></div>
+      <div class="thread-card"><p class="activity">${t('controller.none')}</p></div>
     </section>`;
   }
   return html`<section class="thread" aria-label=${t('controller.threadOf', { b: broker })}>
@@ -46,7 +51,7 @@ function controllerLabel(scene: Scene, broker: string): TemplateResult {
 }
 
 function threadCard(scene: Scene, broker: string): TemplateResult {
-  const heldBy = statePath('hold', `${broker}.controller`);
+  const holdPath = statePath('hold', `${broker}.controller`);
   const eventID = scene.state.ctl?.[broker]?.event ?? '';
   const state = scene.state.ctl?.[broker]?.state;
   const stale = scene.state.view?.controller?.[broker] === 'stale';
@@ -54,7 +59,7 @@ function threadCard(scene: Scene, broker: string): TemplateResult {
     ? html`<p class="stale-note">${t('cluster.staleController')}</p>`
     : nothing;
   if (scene.state.hold?.[`${broker}.controller`]) {
-    const since = scene.recording.lastWriter(heldBy, scene.at);
+    const since = scene.recording.lastWriter(holdPath, scene.at);
     const age = scene.recording.timeAt(scene.at) - scene.recording.timeAt(since);
     return html`<div data-b=${broker} class="thread-card held ${stale ? 'stale' : ''}">
       <div class="head">
@@ -62,7 +67,7 @@ function threadCard(scene: Scene, broker: string): TemplateResult {
         ><span>${since >= 0 ? `${formatSeconds(age, 1)} s` : ''}</span>
       </div>
       ${staleNote}
-      <p class="does">
+      <p class="activity">
         ${
           eventID
             ? controllerEventName(scene, broker, eventID)
@@ -98,7 +103,7 @@ function threadCard(scene: Scene, broker: string): TemplateResult {
       >
     </div>
     ${staleNote}
-    <p class="does">${latest && !scene.concealed ? describeEvent(latest) : ''}</p>
+    <p class="activity">${latest && !scene.concealed ? describeEvent(latest) : ''}</p>
     ${scene.concealed ? nothing : computedValues(scene, since, isOnThread)}
   </div>`;
 }
@@ -118,7 +123,7 @@ function eventStart(scene: Scene, broker: string, eventID: string): number {
 
 /** Returns the Kafka class name of a controller event, such as "BrokerChange". */
 export function controllerEventName(scene: Scene, broker: string, eventID: string): string {
-  const put = scene.recording.findLast(
+  const queueEvent = scene.recording.findLast(
     scene.at,
     0,
     (event) =>
@@ -126,7 +131,7 @@ export function controllerEventName(scene: Scene, broker: string, eventID: strin
       event.ids?.event === eventID &&
       processOf(event.lane) === broker,
   );
-  return put?.entity ?? eventID;
+  return queueEvent?.entity ?? eventID;
 }
 
 /** Shows the lists most recently computed while processing the current controller event. */
@@ -162,17 +167,19 @@ function listValue(isCurrent: boolean, name: string, value: Value): TemplateResu
 function electionResult(event: TraceEvent, isCurrent: boolean): TemplateResult {
   const { replicas, leader } = event.msg?.args ?? {};
   const assigned = Array.isArray(replicas) ? replicas : [];
-  const at = assigned.indexOf(leader as Value);
+  const leaderIndex = assigned.indexOf(leader as Value);
   return html`<div class="computed-values">
     <span class=${isCurrent ? 'now' : ''}
       ><i>AR</i>
       <b
         >${assigned
-          .slice(0, 6)
+          .slice(0, maxListItems)
           .map(
             (value, i) =>
               html`${i ? ' ' : ''}${
-                at < 0 || i < at ? html`<s>${formatValue(value)}</s>` : formatValue(value)
+                leaderIndex < 0 || i < leaderIndex
+                  ? html`<s>${formatValue(value)}</s>`
+                  : formatValue(value)
               }`,
           )}</b
       >
@@ -185,16 +192,16 @@ function listArguments(event: TraceEvent): [string, Value][] {
   return Object.entries(event.msg?.args ?? {}).filter(
     ([, value]) =>
       Array.isArray(value) &&
-      value.length <= 6 &&
+      value.length <= maxListItems &&
       value.every((value) => typeof value !== 'object'),
   ) as [string, Value][];
 }
 
 function listsThatFit(lists: [string, Value][]): [string, Value][] {
   let used = 0;
-  return lists.slice(0, 3).filter(([name, value], i) => {
+  return lists.slice(0, maxLists).filter(([name, value], i) => {
     used += name.length + formatValue(value).length;
-    return used <= 34 || i === 0;
+    return used <= maxListCharacters || i === 0;
   });
 }
 
@@ -212,7 +219,7 @@ function eventQueue(scene: Scene, broker: string): TemplateResult {
 }
 
 function queueOverflow(scene: Scene, ids: string[]): string {
-  if (ids.length > 2) return `+${ids.length - 2}`;
+  if (ids.length > maxQueuedEvents) return `+${ids.length - maxQueuedEvents}`;
   if (ids.length === 1 && !rivalControllers(scene)) return t('controller.oneWaiting');
   return '';
 }
@@ -226,7 +233,7 @@ function queuedEvents(
   if (ids.length === 0) return html`<i class="line"></i><span>${t('controller.queueEmpty')}</span>`;
   return html`<ol>
       ${names
-        .slice(0, 2)
+        .slice(0, maxQueuedEvents)
         .map((name, i) => html`<li class=${changed.has(ids[i]!) ? 'now' : ''}>${name}</li>`)}
     </ol>
     <span>${queueOverflow(scene, ids)}</span>`;

@@ -9,18 +9,25 @@ import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import { asArray } from '../queries.ts';
 
+const maxOperations = 5;
+const emptyCardHeight = 72;
+const operationHeight = 18;
+const znodeRowHeight = 24;
+
 function failedOperations(scene: Scene): string[] {
   return scene.event?.kind === 'zk.error' && !scene.concealed
     ? asArray(scene.event.msg?.args?.ops as Value)
         .map(String)
-        .slice(0, 5)
+        .slice(0, maxOperations)
     : [];
 }
 
 /** Returns the card's height in rows of the znode table. */
 export function failedMultiRows(scene: Scene): number {
   const n = failedOperations(scene).length;
-  return n === 0 || isPhone() ? 0 : Math.ceil((72 + 18 * n) / 24);
+  return n === 0 || isPhone()
+    ? 0
+    : Math.ceil((emptyCardHeight + operationHeight * n) / znodeRowHeight);
 }
 
 export function failedMulti(scene: Scene): Content {
@@ -40,16 +47,16 @@ export function failedMulti(scene: Scene): Content {
 function operationResult(op: string, code: string): TemplateResult {
   const [kind = '', path = '', ...rest] = op.split(' ');
   const result = rest.join(' ');
-  const known = result === code || result === 'OK';
+  const wasRun = result === code || result === 'OK';
   return html`<li class=${result === code ? 'bad' : ''}>
-    ${icon(resultIcon(code, result, known))}<code
+    ${icon(resultIcon(code, result, wasRun))}<code
       >${kind} ${path.replace(/^\/brokers\/topics\/[^/]+\/partitions/, '…')}</code
-    ><b>${known ? result : t('multi.notRun')}</b>
+    ><b>${wasRun ? result : t('multi.notRun')}</b>
   </li>`;
 }
 
-function resultIcon(code: string, result: string, known: boolean): 'check' | 'cross' | 'dash' {
+function resultIcon(code: string, result: string, wasRun: boolean): 'check' | 'cross' | 'dash' {
   if (result === code) return 'cross';
-  if (known) return 'check';
+  if (wasRun) return 'check';
   return 'dash';
 }

@@ -16,6 +16,10 @@ import { type Content, cssVars } from '../../ui/template.ts';
 import { brokersOf } from '../queries.ts';
 import { brokerClocks, changesPath, maxClocks } from './clocks.ts';
 
+const minuteMs = 60000;
+const axisIntervals = 5;
+const axisTicks = Array.from({ length: axisIntervals + 1 }, (_, tick) => tick);
+
 const maxNotifications = 4;
 const startTimes = new WeakMap<Recording, number | undefined>();
 
@@ -54,8 +58,8 @@ interface NotificationRow {
 function notificationRow(
   scene: Scene,
   path: string,
-  wall: number,
-  created: number,
+  nowMs: number,
+  createdMs: number,
   summary: string,
   statusFor: (broker: string) => NotificationStatus | undefined,
   deletedBy: string,
@@ -67,11 +71,11 @@ function notificationRow(
     const expiry = parseTimeTag(status?.over);
     if (!status || expiry === undefined) continue;
     const skew = scene.state.clock?.[broker] ?? 0;
-    limit = expiry - created + skew;
+    limit = expiry - createdMs + skew;
     bars.push({
       broker,
-      age: status.age ?? wall + skew - created,
-      old: status.old === undefined ? wall > expiry : status.old === true,
+      age: status.age ?? nowMs + skew - createdMs,
+      old: status.old === undefined ? nowMs > expiry : status.old === true,
       done: status.done === true,
     });
   }
@@ -106,7 +110,7 @@ function deletedNotifications(scene: Scene, start: number, from: number): Notifi
     const path = String(event.msg?.args?.path ?? event.entity ?? '');
     if (!path.startsWith(`${changesPath}/`)) continue;
 
-    const one = notificationRow(
+    const row = notificationRow(
       scene,
       path,
       start + event.vtime_ms,
@@ -115,7 +119,7 @@ function deletedNotifications(scene: Scene, start: number, from: number): Notifi
       (broker) => changesTo(event, 'view', 'notice', path, broker)[0]?.before,
       String(event.msg?.args?.client ?? ''),
     );
-    if (one) result.unshift(one);
+    if (row) result.unshift(row);
   }
   return result;
 }
@@ -134,8 +138,10 @@ function lastClockJump(scene: Scene): number {
 function axisLength(rows: NotificationRow[]): number {
   const longest = Math.max(0, ...rows.flatMap((row) => row.bars.map((bar) => bar.age)));
   const tickMinutes =
-    [5, 10, 20, 30, 60, 120, 240].find((minutes) => minutes * 5 * 60000 >= longest * 1.02) ?? 480;
-  return tickMinutes * 5 * 60000;
+    [5, 10, 20, 30, 60, 120, 240].find(
+      (minutes) => minutes * axisIntervals * minuteMs >= longest * 1.02,
+    ) ?? 480;
+  return tickMinutes * axisIntervals * minuteMs;
 }
 
 export function notificationAges(scene: Scene): TemplateResult {
@@ -168,7 +174,7 @@ export function notificationAges(scene: Scene): TemplateResult {
       </button>
     </header>
     <div class="axis" aria-hidden="true">
-      ${[0, 1, 2, 3, 4, 5].map((tick) => axisTick(scale, limit, percent, tick))}${
+      ${axisTicks.map((tick) => axisTick(scale, limit, percent, tick))}${
         limit > 0
           ? html`<b ${cssVars({ '--at': percent(limit) })}>${formatMinutes(limit)}</b>`
           : nothing
@@ -198,16 +204,16 @@ function axisTick(
   tick: number,
 ): TemplateResult {
   return html`<span
-    class=${Math.abs((scale * tick) / 5 - limit) < scale / 8 ? 'near' : ''}
-    ${cssVars({ '--at': percent((scale * tick) / 5) })}
-    >${formatMinutes((scale * tick) / 5)}</span
+    class=${Math.abs((scale * tick) / axisIntervals - limit) < scale / 8 ? 'near' : ''}
+    ${cssVars({ '--at': percent((scale * tick) / axisIntervals) })}
+    >${formatMinutes((scale * tick) / axisIntervals)}</span
   >`;
 }
 
 function expiryZone(limit: number): Content {
   if (limit <= 0) return nothing;
   return html`<li class="expiry-zone" aria-hidden="true">
-    <span>${t('ages.threshold', { m: limit / 60000 })}</span>
+    <span>${t('ages.threshold', { m: limit / minuteMs })}</span>
   </li>`;
 }
 

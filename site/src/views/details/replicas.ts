@@ -14,6 +14,10 @@ import { type Content, classNames } from '../../ui/template.ts';
 import { topicOf } from '../queries.ts';
 import { stateCode, stateStyles } from './states.ts';
 
+const replicaRowHeight = 33;
+const badgeRowHeight = 25;
+const footerHeight = 16;
+
 export function replicaCounts(scene: Scene, broker: string, up: boolean): TemplateResult {
   const countByState = new Map<string, number>();
   let [total, leaders, outOfSync, missing] = [0, 0, 0, 0];
@@ -73,16 +77,17 @@ export function visibleReplicas(
 ): { shown: string[]; more: number; small: boolean; hasFooter: boolean } {
   const partitions = sortedKeys(scene.state.view?.chip?.[broker]);
   const free = height - 72; // Less the header, status line and margins.
-  const maxRows = isPhone() ? 99 : Math.max(1, Math.floor((free + 5) / 33));
+  const maxRows = isPhone() ? 99 : Math.max(1, Math.floor((free + 5) / replicaRowHeight));
   if (partitions.length <= maxRows) {
     return {
       shown: partitions,
       more: 0,
       small: false,
-      hasFooter: isPhone() || free - partitions.length * 33 >= 16,
+      hasFooter: isPhone() || free - partitions.length * replicaRowHeight >= footerHeight,
     };
   }
-  const capacity = (partitions.length > 9 ? 4 : 5) * Math.max(1, Math.floor((free - 14) / 25));
+  const capacity =
+    (partitions.length > 9 ? 4 : 5) * Math.max(1, Math.floor((free - 14) / badgeRowHeight));
   const changed = changedKeys(scene.event, 'view', 'chip', broker);
   const rank = (partition: string): number => {
     const replica = scene.state.view?.chip?.[broker]?.[partition];

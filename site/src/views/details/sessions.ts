@@ -8,6 +8,9 @@ import { t } from '../../lib/i18n.ts';
 import type { Scene } from '../../state/cursor.ts';
 import { classNames } from '../../ui/template.ts';
 
+const defaultSessionTimeoutMs = 18000;
+const maxRings = 5;
+
 interface SessionStatus {
   client: string;
   id: string;
@@ -25,11 +28,11 @@ function sessionStatuses(scene: Scene): SessionStatus[] {
     .filter((client) => client !== 'admin')
     .map((client) => {
       const id = scene.state.view?.ring?.[client] ?? '';
-      const timeout = scene.state.session?.[id]?.timeout ?? 18000;
+      const timeout = scene.state.session?.[id]?.timeout ?? defaultSessionTimeoutMs;
       const expires = scene.state.session?.[id]?.expires;
       const remainingMs =
         expires === undefined ? timeout : Math.max(0, expires - scene.recording.timeAt(scene.at));
-      const earlier = sortedKeys(scene.state.session).some(
+      const hasEarlierSession = sortedKeys(scene.state.session).some(
         (otherID) => otherID !== id && (scene.state.session?.[otherID]?.client ?? '') === client,
       );
       return {
@@ -38,7 +41,7 @@ function sessionStatuses(scene: Scene): SessionStatus[] {
         state: scene.state.session?.[id]?.state ?? '',
         remainingMs,
         timeout,
-        reconnected: earlier && (scene.state.session?.[id]?.state ?? '') === 'connected',
+        reconnected: hasEarlierSession && (scene.state.session?.[id]?.state ?? '') === 'connected',
         changed: updated.has(id) || changed.has(client),
       };
     });
@@ -50,7 +53,7 @@ export function sessionList(scene: Scene): TemplateResult {
   const title = html`<div class="meta">
     ${t('session.title')}${timeout ? html` · ${t('session.timeout', { s: timeout / 1000 })}` : ''}
   </div>`;
-  if (sessions.length > 5) {
+  if (sessions.length > maxRings) {
     return html`<section class="sessions" aria-label=${t('session.title')}>
       ${title}
       <p class="many">

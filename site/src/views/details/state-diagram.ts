@@ -122,13 +122,13 @@ function changesOf(
   controller: string | undefined,
   kind: Machine,
 ): StateChange[] {
-  const known = changeCache.get(recording) ?? new Map<string, StateChange[]>();
-  changeCache.set(recording, known);
+  const byMachine = changeCache.get(recording) ?? new Map<string, StateChange[]>();
+  changeCache.set(recording, byMachine);
   const name = `${controller} ${kind}`;
-  let list = known.get(name);
-  if (list) return list;
-  list = [];
-  const first = kind === 'partition' ? 'NonExistentPartition' : 'NonExistentReplica';
+  let changes = byMachine.get(name);
+  if (changes) return changes;
+  changes = [];
+  const initialState = kind === 'partition' ? 'NonExistentPartition' : 'NonExistentReplica';
   for (let i = 0; i < recording.length; i++) {
     for (const change of recording.event(i)?.diff ?? []) {
       if (
@@ -137,16 +137,16 @@ function changesOf(
       ) {
         continue;
       }
-      list.push({
+      changes.push({
         i,
-        key: stateCode(String(change.before ?? first)) + stateCode(String(change.after)),
+        key: stateCode(String(change.before ?? initialState)) + stateCode(String(change.after)),
         name: change.path[3]!,
         to: String(change.after),
       });
     }
   }
-  known.set(name, list);
-  return list;
+  byMachine.set(name, changes);
+  return changes;
 }
 
 /** Returns the edges taken so far, and the edges and members of the current event. */
@@ -254,26 +254,29 @@ function edge(
   if (!source || !target || from === to) return nothing;
   const [x1, y1] = source;
   const [x2, y2] = target;
-  const width = halfNodeWidth[kind];
+  const halfWidth = halfNodeWidth[kind];
   const down = y1 < y2 ? 15 : -15;
   const offsets = edgeOffsets[from + to];
   let d: string;
   if (from === 'OF' && to === 'NX') {
-    d = `M${x1 - width} ${y1 + 4}H${x2}V${y2 + 15}`;
+    d = `M${x1 - halfWidth} ${y1 + 4}H${x2}V${y2 + 15}`;
   } else if (from === 'DX') {
     d = `M${x1} ${y1 + 15}V${bottom}H${x2}V${y2 + 15}`;
   } else if (from === 'DI' && to === 'OF') {
-    d = `M${x1 - width + 12} ${y1 + 15}L${x2 + width} ${y2 - 9}`;
+    d = `M${x1 - halfWidth + 12} ${y1 + 15}L${x2 + halfWidth} ${y2 - 9}`;
   } else if (from === 'OF' && to === 'DI') {
-    d = `M${x1 + width} ${y1 - 1}L${x2 - width + 32} ${y2 + 15}`;
+    d = `M${x1 + halfWidth} ${y1 - 1}L${x2 - halfWidth + 32} ${y2 + 15}`;
   } else if (from === 'OF' && to === 'DS') {
-    d = `M${x1 + width} ${y1 + 8}H${x2 - width}`;
+    d = `M${x1 + halfWidth} ${y1 + 8}H${x2 - halfWidth}`;
   } else if (offsets) {
     d = `M${x1 + offsets[0]} ${y1 + down}L${x2 + offsets[1]} ${y2 - down}`;
   } else if (x1 === x2) {
     d = `M${x1} ${y1 + down}V${y2 - down}`;
   } else {
-    d = x1 < x2 ? `M${x1 + width} ${y1}H${x2 - width}` : `M${x1 - width} ${y1}H${x2 + width}`;
+    d =
+      x1 < x2
+        ? `M${x1 + halfWidth} ${y1}H${x2 - halfWidth}`
+        : `M${x1 - halfWidth} ${y1}H${x2 + halfWidth}`;
   }
   return svg`<path d=${d} data-move=${from + to} class="edge ${edgeClass(from, to, history)}"
     marker-end="url(#tip-${kind})"/>`;
@@ -306,18 +309,19 @@ function node(
 ): TemplateResult {
   const [x, y] = positions[code]!;
   const name = stateName(kind, code);
-  const n =
+  const count =
     controller === undefined ? 0 : (scene.state.view?.chart?.[controller]?.[kind]?.[name] ?? 0);
   const width = halfNodeWidth[kind];
-  const counted = n > 0 && mode === 'open';
+  const counted = count > 0 && mode === 'open';
   const label = t(`state.${code}`);
   const title = [
     svg`<tspan>${stateStyles[name]!.glyph}</tspan>`,
     svg`<tspan dx="4" class="code">${code}</tspan>`,
     svg`<tspan dx="3">${counted && label.length > 8 ? '' : label}</tspan>`,
   ];
-  const total = svg`<text x=${x + width - 8} y=${y + 4} text-anchor="end" class="n">${n}</text>`;
-  return svg`<g class="node ${n > 0 ? code : 'zero'}">
+  const total = svg`<text x=${x + width - 8} y=${y + 4} text-anchor="end"
+    class="n">${count}</text>`;
+  return svg`<g class="node ${count > 0 ? code : 'zero'}">
     <rect x=${x - width} y=${y - 14} width=${2 * width} height="28" rx="6"/>
     <text x=${x - width + 6} y=${y + 4}>${title}</text>
     ${counted ? total : nothing}

@@ -157,9 +157,9 @@ export function multiChecks(scene: Scene): { path: string; text: string }[] {
 export function selectRows(
   rows: ZnodeRow[],
   capacity: number,
-  open: boolean,
+  showAll: boolean,
 ): { shown: ZnodeRow[]; more: number } {
-  if (open) return { shown: rows, more: 0 };
+  if (showAll) return { shown: rows, more: 0 };
   const rank = (row: ZnodeRow): number => {
     if (row.isCurrent) return 0;
     if (row.cached?.mark === '≠' || row.rivalCached?.mark === '≠') return 1;
@@ -172,9 +172,9 @@ export function selectRows(
   if (usable.length <= capacity && usable.length === rows.length) return { shown: rows, more: 0 };
   const kept = new Set<ZnodeRow>();
   for (const row of usable.sort((a, b) => rank(a) - rank(b))) {
-    const needs = [row, ...ancestors(rows, row)].filter((row) => !kept.has(row));
-    if (kept.size + needs.length <= Math.max(1, capacity - 1)) {
-      for (const row of needs) kept.add(row);
+    const missing = [row, ...ancestors(rows, row)].filter((row) => !kept.has(row));
+    if (kept.size + missing.length <= Math.max(1, capacity - 1)) {
+      for (const row of missing) kept.add(row);
     }
   }
   const shown = rows.filter((row) => kept.has(row));

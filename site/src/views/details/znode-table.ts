@@ -115,11 +115,11 @@ function transactionBracket(scene: Scene, shown: VisibleRow[]): Content {
   const paths = new Set(
     asArray(scene.event.msg?.args?.ops as Value).map((value) => String(value).split(' ')[1]),
   );
-  const at = shown.map((row, i) => (paths.has(row.path) ? i : -1)).filter((i) => i >= 0);
-  if (at.length < 2) return nothing;
+  const rowIndexes = shown.map((row, i) => (paths.has(row.path) ? i : -1)).filter((i) => i >= 0);
+  if (rowIndexes.length < 2) return nothing;
   return html`<i
     class="bracket"
-    ${cssVars({ '--top': at[0]!, '--rows': at[at.length - 1]! - at[0]! + 1 })}
+    ${cssVars({ '--top': rowIndexes[0]!, '--rows': rowIndexes.at(-1)! - rowIndexes[0]! + 1 })}
   ></i>`;
 }
 
@@ -240,9 +240,9 @@ function rowLabel(row: ZnodeRow): string {
  * Shrinks an enlarged value to fit beside its label, using estimated character widths in pixels.
  */
 function fitClass(row: VisibleRow): '' | 'tight' | 'tighter' {
-  const rest = 230 - row.depth * 16 - rowLabel(row).length * 8;
-  if (row.value.length * 12 <= rest) return '';
-  if (row.value.length * 9.6 <= rest) return 'tight';
+  const freeWidth = 230 - row.depth * 16 - rowLabel(row).length * 8;
+  if (row.value.length * 12 <= freeWidth) return '';
+  if (row.value.length * 9.6 <= freeWidth) return 'tight';
   return 'tighter';
 }
 

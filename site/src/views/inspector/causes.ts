@@ -12,6 +12,10 @@ import { selectedPath } from '../../state/selection.ts';
 import { hint } from '../../ui/controls.ts';
 import type { Content } from '../../ui/template.ts';
 
+const maxChainLength = 14;
+const eventsWithInputs = 4;
+const maxInputs = 4;
+
 export function causesPanel(scene: Scene): TemplateResult {
   const path = selectedPath.value;
   const writer = path ? lastWriteTo(scene.recording, path, scene.at) : scene.event;
@@ -41,14 +45,16 @@ function chainItem(
       ><small
         >${eventLocation(event)}${
           event.causes?.length ? '' : ` · ${t('inspector.externalCause')}`
-        }${i < 4 ? inputsOf(scene, event) : nothing}</small
+        }${i < eventsWithInputs ? inputsOf(scene, event) : nothing}</small
       >
     </button>
   </li>`;
 }
 
 function elideMiddle(chain: TraceEvent[]): TraceEvent[] {
-  return chain.length > 14 ? [...chain.slice(0, 12), chain[chain.length - 1]!] : chain;
+  return chain.length > maxChainLength
+    ? [...chain.slice(0, maxChainLength - 2), chain[chain.length - 1]!]
+    : chain;
 }
 
 function eventLocation(event: TraceEvent): string {
@@ -63,7 +69,7 @@ function eventLocation(event: TraceEvent): string {
 
 /** Lists the values that an event read, as they were at that time. */
 function inputsOf(scene: Scene, event: TraceEvent): Content {
-  const reads = (event.reads ?? []).slice(0, 4).map((path) => {
+  const reads = (event.reads ?? []).slice(0, maxInputs).map((path) => {
     const writer = scene.recording.event(scene.recording.lastWriter(path, event.i));
     const value =
       writer?.diff?.find((change) => hasPath(change, path))?.after ??

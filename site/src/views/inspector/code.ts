@@ -89,14 +89,14 @@ function listingFor(
   if (key === undefined) return undefined;
   const unique = uniqueListing(supplement, key);
   if (unique) return unique;
-  const current = candidateThreads(event);
+  const threads = candidateThreads(event);
   for (const direction of [1, -1] as const) {
     for (let i = event.i + direction; Math.abs(i - event.i) <= maxSearchDistance; i += direction) {
-      const event = recording.event(i);
-      if (!event) break;
-      if (!current.includes(event.lane) || !event.msg) continue;
-      if (event.kind === 'event.take' || event.kind === 'event.done') break;
-      const listing = uniqueListing(supplement, event.msg.key);
+      const nearby = recording.event(i);
+      if (!nearby) break;
+      if (!threads.includes(nearby.lane) || !nearby.msg) continue;
+      if (nearby.kind === 'event.take' || nearby.kind === 'event.done') break;
+      const listing = uniqueListing(supplement, nearby.msg.key);
       if (listing?.lines.some((line) => line.at?.includes(key))) return listing;
     }
   }
@@ -204,25 +204,25 @@ function goListing(
     return html`<p class="hint">${t('code.noGo')}</p>
       <p><code>${src}</code></p>`;
   }
-  const at = (event: TraceEvent): number[] =>
+  const emittingLines = (event: TraceEvent): number[] =>
     event.msg && recording.trace.msgs[event.msg.key]?.src === src
       ? (supplement.lines[event.msg.key] ?? [])
       : [];
   const shown = hoveredOrCurrent(recording, event);
-  const keys = (lineIndex: number): string[] =>
+  const messageKeysAt = (lineIndex: number): string[] =>
     Object.keys(supplement.lines).filter(
       (key) => recording.trace.msgs[key]?.src === src && supplement.lines[key]!.includes(lineIndex),
     );
   return html`<h3><code>${source.file}</code></h3>
-    <ol class="lines go ${at(event).length ? '' : 'whole'}">
+    <ol class="lines go ${emittingLines(event).length ? '' : 'whole'}">
       ${source.text.split('\n').map((text, i) =>
         codeLine(
           text.replaceAll('\t', '  '),
           String(source.line + i),
-          at(shown).includes(i),
-          at(event).includes(i),
+          emittingLines(shown).includes(i),
+          emittingLines(event).includes(i),
           () => {
-            const lineKeys = keys(i);
+            const lineKeys = messageKeysAt(i);
             return lineKeys.length
               ? (event) => event.msg !== undefined && lineKeys.includes(event.msg.key)
               : undefined;
@@ -233,10 +233,7 @@ function goListing(
     </ol>`;
 }
 
-function sourceLinks(
-  message: { src: string; kafka: string; article?: string },
-  supplement: Supplement,
-): TemplateResult {
+function sourceLinks(message: Message, supplement: Supplement): TemplateResult {
   const file = supplement.links[message.kafka];
   return html`<dl class="pairs">
     <dt>${t('code.goSource')}</dt>
@@ -245,10 +242,7 @@ function sourceLinks(
   </dl>`;
 }
 
-function kafkaLink(
-  message: { src: string; kafka: string; article?: string | undefined },
-  file: { path: string; url: string } | undefined,
-): Content {
+function kafkaLink(message: Message, file: { path: string; url: string } | undefined): Content {
   if (!message.kafka) return nothing;
   return html`<dt>${t('code.kafka')}</dt>
     <dd>
@@ -258,11 +252,7 @@ function kafkaLink(
     </dd>`;
 }
 
-function articleLink(message: {
-  src: string;
-  kafka: string;
-  article?: string | undefined;
-}): Content {
+function articleLink(message: Message): Content {
   if (!message.article) return nothing;
   return html`<dt>${t('code.article')}</dt>
     <dd><a href="${pageConfig.home}articles/#${message.article}">${message.article}</a></dd>`;

@@ -142,12 +142,10 @@ function mismatchRow(
 }
 
 function focusZnodeRow(path: string): void {
-  const line = document.querySelector<HTMLElement>(
-    `.znode-table [data-path="${CSS.escape(path)}"]`,
-  );
-  line?.scrollIntoView({ block: 'nearest' });
-  line?.querySelector<HTMLElement>('button')?.focus();
-  if (!line) inspect(statePath('zk', path), 'node');
+  const row = document.querySelector<HTMLElement>(`.znode-table [data-path="${CSS.escape(path)}"]`);
+  row?.scrollIntoView({ block: 'nearest' });
+  row?.querySelector<HTMLElement>('button')?.focus();
+  if (!row) inspect(statePath('zk', path), 'node');
 }
 
 export function metricsPanel(scene: Scene): TemplateResult {
@@ -207,7 +205,7 @@ export function invariantsPanel(scene: Scene): TemplateResult {
   if (!invariants) return hint(t('shell.loading'));
   return html`<ul class="invariants">
     ${invariants.map(({ name, sentence, settled }) => {
-      const at =
+      const violatedAt =
         scene.recording.findLast(scene.at, 0, (event) => event.invariants?.includes(name) === true)
           ?.i ?? -1;
       if (settled) {
@@ -215,9 +213,9 @@ export function invariantsPanel(scene: Scene): TemplateResult {
           ${icon('dash')}<span>${sentence} <small>${t('inspector.checkedWhenIdle')}</small></span>
         </li>`;
       }
-      return html`<li class=${at < 0 ? 'good' : 'bad'}>
-        ${icon(at < 0 ? 'check' : 'cross')}<span
-          >${sentence}<small>${violationStatus(scene, at)}</small></span
+      return html`<li class=${violatedAt < 0 ? 'good' : 'bad'}>
+        ${icon(violatedAt < 0 ? 'check' : 'cross')}<span
+          >${sentence}<small>${violationStatus(scene, violatedAt)}</small></span
         >
       </li>`;
     })}

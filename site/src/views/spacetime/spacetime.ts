@@ -15,11 +15,22 @@ import { segments } from '../../ui/controls.ts';
 import { afterRender, type Content, classNames, cssVars } from '../../ui/template.ts';
 import { processOf } from '../queries.ts';
 
+const maxCausesSearched = 60;
+const pathPlaybackMs = 700;
+
 const maxRows = 90;
 const rowHeight = 30;
 const longWaitMs = 1000;
 const showAllEvents = signal(false);
-const causalQuery = signal<{ recording: Recording; a?: number; b?: number } | undefined>(undefined);
+
+/** The indexes of the events that the reader selected, in order of selection. */
+interface CausalQuery {
+  recording: Recording;
+  first?: number;
+  second?: number;
+}
+
+const causalQuery = signal<CausalQuery | undefined>(undefined);
 
 interface Column {
   key: string;
@@ -83,11 +94,11 @@ function crossingEvents(recording: Recording): Set<number> {
 
 /** Returns the dots around the cursor, always including the highlighted path. */
 function visibleDots(scene: Scene, highlighted: number[]): Dot[] {
-  const cross = crossingEvents(scene.recording);
+  const crossing = crossingEvents(scene.recording);
   const end = scene.concealed ? scene.at : scene.recording.length - 1;
   const onPath = new Set(highlighted);
   const shown = (i: number): boolean =>
-    showAllEvents.value || cross.has(i) || onPath.has(i) || i === scene.at;
+    showAllEvents.value || crossing.has(i) || onPath.has(i) || i === scene.at;
   const near: number[] = [];
   for (let i = scene.at; i >= 0 && near.length < (maxRows * 2) / 3; i--) {
     if (shown(i)) near.unshift(i);
@@ -97,11 +108,11 @@ function visibleDots(scene: Scene, highlighted: number[]): Dot[] {
   const early = highlighted.filter((i) => i < first);
   const collapsed = new Map<string, number>();
   const result: Dot[] = [];
-  const want = new Set([...early, ...near]);
+  const included = new Set([...early, ...near]);
   for (let i = early[0] ?? first; i <= (near[near.length - 1] ?? scene.at); i++) {
     const event = scene.recording.event(i)!;
     const column = columnOf(event);
-    if (!want.has(i)) {
+    if (!included.has(i)) {
       if (i >= first) collapsed.set(column, (collapsed.get(column) ?? 0) + 1);
       continue;
     }
@@ -115,7 +126,7 @@ function visibleCauses(recording: Recording, event: TraceEvent, drawn: Map<numbe
   const result: Dot[] = [];
   const seen = new Set<number>();
   const queue = [...(event.causes ?? [])];
-  for (let k = 0; k < queue.length && k < 60; k++) {
+  for (let k = 0; k < queue.length && k < maxCausesSearched; k++) {
     const cause = queue[k]!;
     if (seen.has(cause)) continue;
     seen.add(cause);
@@ -129,11 +140,15 @@ function visibleCauses(recording: Recording, event: TraceEvent, drawn: Map<numbe
 export function spacetimeDiagram(scene: Scene): TemplateResult {
   const query = causalQuery.value?.recording === scene.recording ? causalQuery.value : undefined;
   const answer =
-    query?.a !== undefined && query.b !== undefined
-      ? causalPath(scene.recording, Math.min(query.a, query.b), Math.max(query.a, query.b))
+    query?.first !== undefined && query.second !== undefined
+      ? causalPath(
+          scene.recording,
+          Math.min(query.first, query.second),
+          Math.max(query.first, query.second),
+        )
       : undefined;
   const highlighted =
-    answer ?? (query?.b !== undefined ? [] : pathFromRootCause(scene.recording, scene.at));
+    answer ?? (query?.second !== undefined ? [] : pathFromRootCause(scene.recording, scene.at));
   const dots = visibleDots(scene, highlighted);
   const drawn = new Map(dots.map((dot) => [dot.event.i, dot]));
   const columns: Column[] = [...new Set(dots.map((dot) => dot.column))]
@@ -230,10 +245,10 @@ function eventDot(
   dot: Dot,
   left: number,
   highlighted: boolean,
-  query: { a?: number; b?: number } | undefined,
+  query: CausalQuery | undefined,
 ): TemplateResult {
   const i = dot.event.i;
-  const end = query?.a === i || query?.b === i;
+  const end = query?.first === i || query?.second === i;
   const choose = (e: MouseEvent): void => {
     if (e.shiftKey) selectEndpoint(scene.recording, i);
     else goToEvent(i);
@@ -276,25 +291,25 @@ function selectEndpoint(recording: Recording, i: number): void {
   const query = causalQuery.value;
   causalQuery.value =
     query?.recording === recording &&
-    query.a !== undefined &&
-    query.b === undefined &&
-    query.a !== i
-      ? { ...query, b: i }
-      : { recording, a: i };
+    query.first !== undefined &&
+    query.second === undefined &&
+    query.first !== i
+      ? { ...query, second: i }
+      : { recording, first: i };
 }
 
 function queryCard(
   scene: Scene,
-  query: { a?: number; b?: number } | undefined,
+  query: CausalQuery | undefined,
   path: number[] | undefined,
 ): TemplateResult {
-  if (query?.a === undefined) {
+  if (query?.first === undefined) {
     return html`<aside class="causal-query"><p class="hint">${t('spacetime.hint')}</p></aside>`;
   }
   const [earlier, later] =
-    query.b === undefined
-      ? [query.a, undefined]
-      : [Math.min(query.a, query.b), Math.max(query.a, query.b)];
+    query.second === undefined
+      ? [query.first, undefined]
+      : [Math.min(query.first, query.second), Math.max(query.first, query.second)];
   const text = (i: number): string => summarizeEvent(scene.recording.event(i)!);
   if (later === undefined) {
     return html`<aside class="causal-query">
@@ -352,7 +367,7 @@ function playPath(path: number[]): void {
   const [i, ...rest] = path;
   if (i === undefined || !spacetimeOpen.value) return;
   goToEvent(i);
-  timer = window.setTimeout(() => playPath(rest), 700);
+  timer = window.setTimeout(() => playPath(rest), pathPlaybackMs);
 }
 
 /** Keeps the current event's dot scrolled into view. */

@@ -24,23 +24,28 @@ import { highlightedEvents, hoveredEvent } from '../../state/selection.ts';
 import { type Content, classNames, inputValue } from '../../ui/template.ts';
 import { hasOnlyClients } from '../queries.ts';
 
+const zookeeperTrack = 0;
+const controllerTrack = 1;
+const requestTrack = 2;
+const brokerTrack = 3;
+
 const width = 1200;
 const maxDots = 240;
 
 function trackOf(event: TraceEvent, clientsOnly: boolean): number {
   const family = event.kind.split('.')[0];
-  if (family === 'zk' || family === 'watch' || family === 'session') return 0;
-  if (clientsOnly) return 3;
-  if (family === 'req' || family === 'resp') return 2;
+  if (family === 'zk' || family === 'watch' || family === 'session') return zookeeperTrack;
+  if (clientsOnly) return brokerTrack;
+  if (family === 'req' || family === 'resp') return requestTrack;
   if (
     family === 'event' ||
     family === 'ctx' ||
     family === 'sm' ||
     event.lane.endsWith('.controller')
   ) {
-    return 1;
+    return controllerTrack;
   }
-  return 3;
+  return brokerTrack;
 }
 
 interface Point {
@@ -93,21 +98,26 @@ function recordingOf(scene: Scene, step: LessonStep): Recording | undefined {
 function stepAxis(scene: Scene): Axis {
   const steps = outlineSteps.value;
   const eventCount = steps.reduce(
-    (sum, p, i) => sum + (i > 0 && steps[i - 1]!.run === p.run ? p.at - steps[i - 1]!.at : 0),
+    (sum, step, i) =>
+      sum + (i > 0 && steps[i - 1]!.run === step.run ? step.at - steps[i - 1]!.at : 0),
     0,
   );
-  const stride = Math.ceil(Math.max(eventCount, steps.length) / (2 * maxDots));
+  const eventStride = Math.ceil(Math.max(eventCount, steps.length) / (2 * maxDots));
   const points: Point[] = [];
-  const skip = Math.ceil(steps.length / (2 * maxDots));
+  const stepStride = Math.ceil(steps.length / (2 * maxDots));
   steps.forEach((step, i) => {
     const recording = recordingOf(scene, step);
     const next = steps[i + 1];
     const event = recording?.event(step.at);
-    if (i % skip === 0 || i === steps.length - 1) {
-      points.push({ at: i, track: event ? trackOf(event, hasOnlyClients(scene)) : 1, dot: true });
+    if (i % stepStride === 0 || i === steps.length - 1) {
+      points.push({
+        at: i,
+        track: event ? trackOf(event, hasOnlyClients(scene)) : controllerTrack,
+        dot: true,
+      });
     }
     if (!recording || !next || next.run !== step.run) return;
-    for (let k = step.at + stride; k < next.at; k += stride) {
+    for (let k = step.at + eventStride; k < next.at; k += eventStride) {
       points.push({
         at: i + (k - step.at) / (next.at - step.at),
         track: trackOf(recording.event(k)!, hasOnlyClients(scene)),
@@ -132,7 +142,7 @@ function stepAxis(scene: Scene): Axis {
         step,
         startsSection: i > 0 && steps[i - 1]!.section !== step.section,
       }))
-      .filter((mark, i) => mark.step.question || mark.startsSection || i % skip === 0),
+      .filter((mark, i) => mark.step.question || mark.startsSection || i % stepStride === 0),
     seek: goToStep,
     eventIndex: (i) => (steps[i]?.run === runIndex.value ? steps[i]!.at : -1),
   };
@@ -163,7 +173,9 @@ function lineLayer(axis: Axis, clientsOnly: boolean): TemplateResult {
       .map((point) => `${x(point.at).toFixed(1)},${trackY(point.track)}`)
       .join(' ');
   const reached = axis.points.findLast((point) => point.at <= axis.cursor)?.at ?? 0;
-  const tracks = clientsOnly ? [0, 3] : [0, 1, 2, 3];
+  const tracks = clientsOnly
+    ? [zookeeperTrack, brokerTrack]
+    : [zookeeperTrack, controllerTrack, requestTrack, brokerTrack];
   const sections = axis.marks.filter((mark) => mark.startsSection);
   return html`<svg viewBox="0 0 ${width} 64" preserveAspectRatio="none" aria-hidden="true">
     ${tracks.map((track) => svg`<path d="M0 ${trackY(track)}H${width}" class="line"/>`)}
@@ -190,7 +202,7 @@ function stepMark(step: LessonStep, x: string): TemplateResult {
 function cursorMark(scene: Scene, axis: Axis): Content {
   if (axis.cursor < 0) return nothing;
   const x = percentAt(axis, axis.cursor);
-  const track = scene.event ? trackOf(scene.event, hasOnlyClients(scene)) : 1;
+  const track = scene.event ? trackOf(scene.event, hasOnlyClients(scene)) : controllerTrack;
   return svg`<line x1=${x} x2=${x} y1="0" y2="64" class="cursor"/>
     <circle cx=${x} cy=${trackY(track)} r="4.5" class="cursor"/>`;
 }
