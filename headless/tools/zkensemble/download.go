@@ -16,7 +16,7 @@ import (
 
 // This file downloads, verifies and caches the ZooKeeper jars that the tests run.
 
-// Classpath returns the Java class path of ZooKeeper 3.8.0. It downloads any jar that is missing
+// Classpath returns the Java class path of ZooKeeper 3.8.1. It downloads any jar that is missing
 // from the user's cache directory, from Maven Central or the mirror in $MAVEN_REPOSITORY.
 func Classpath() (string, error) {
 	cache, err := os.UserCacheDir()
@@ -36,14 +36,17 @@ func Classpath() (string, error) {
 }
 
 // jars lists ZooKeeper and the libraries that its server and shell load.
+//
+// The conformance cases were recorded on 3.8.0, but an ensemble of that release occasionally stalls
+// a request until the next one arrives, because CommitProcessor can miss a wakeup.
 var jars = []struct{ path, sha256 string }{
 	{
-		"org/apache/zookeeper/zookeeper/3.8.0/zookeeper-3.8.0.jar",
-		"5a6591c242acbd3cb04eb4afc6d218664c9708b5b7174535b1ed68e44346e55c",
+		"org/apache/zookeeper/zookeeper/3.8.1/zookeeper-3.8.1.jar",
+		"ca65b863f2402cba82761204b77f04373f8d0a8adebb286619e1e5b33d0528e9",
 	},
 	{
-		"org/apache/zookeeper/zookeeper-jute/3.8.0/zookeeper-jute-3.8.0.jar",
-		"2e390ceb0f128c519f2e0effa4d109102127517af9f11c5bb3f3f492b1dca9e1",
+		"org/apache/zookeeper/zookeeper-jute/3.8.1/zookeeper-jute-3.8.1.jar",
+		"66084b9930619876ff2daa55670dee744b2d68998e180a5ffa427f82f52bdfa9",
 	},
 	{
 		"org/slf4j/slf4j-api/1.7.30/slf4j-api-1.7.30.jar",

@@ -165,7 +165,8 @@ func (e *Ensemble) launch(i int) error {
 func (e *Ensemble) Await(i int) error {
 	s := e.servers[i]
 	for end := time.Now().Add(startTimeout); time.Now().Before(end); {
-		if e.Mode(i) != "" {
+		// A server that is still starting may accept a connection and never respond, so retry early.
+		if s.mode(2*time.Second) != "" {
 			return nil
 		}
 		select {
@@ -184,8 +185,10 @@ func (s *server) logTail() string {
 }
 
 // Mode returns "standalone", "leader" or "follower", or "" while server i is not serving.
-func (e *Ensemble) Mode(i int) string {
-	for _, line := range strings.Split(fourLetterWord(e.servers[i].address, "srvr"), "\n") {
+func (e *Ensemble) Mode(i int) string { return e.servers[i].mode(time.Minute) }
+
+func (s *server) mode(timeout time.Duration) string {
+	for _, line := range strings.Split(fourLetterWord(s.address, "srvr", timeout), "\n") {
 		if mode, ok := strings.CutPrefix(line, "Mode: "); ok {
 			return mode
 		}
@@ -255,13 +258,13 @@ func (e *Ensemble) Stop() error {
 }
 
 // fourLetterWord sends an admin command such as "srvr". It returns "" if the server is unreachable.
-func fourLetterWord(address, command string) string {
-	conn, err := net.DialTimeout("tcp", address, 10*time.Second)
+func fourLetterWord(address, command string, timeout time.Duration) string {
+	conn, err := net.DialTimeout("tcp", address, timeout)
 	if err != nil {
 		return ""
 	}
 	defer conn.Close()
-	_ = conn.SetDeadline(time.Now().Add(10 * time.Second))
+	_ = conn.SetDeadline(time.Now().Add(timeout))
 	if _, err := io.WriteString(conn, command); err != nil {
 		return ""
 	}

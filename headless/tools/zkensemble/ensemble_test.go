@@ -15,7 +15,7 @@ import (
 func TestStandalone(t *testing.T) {
 	e := ForTest(t, Options{})
 	assert.Equal(t, "standalone", e.Mode(0))
-	assert.Equal(t, "imok", fourLetterWord(e.Addresses()[0], "ruok"))
+	assert.Equal(t, "imok", fourLetterWord(e.Addresses()[0], "ruok", time.Minute))
 	require.NoError(t, e.Kill(0))
 	assert.Equal(t, "", e.Mode(0))
 	require.NoError(t, e.Restart(0))
