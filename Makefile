@@ -66,7 +66,8 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 
 test: setup site/node_modules ## run the tests, sampling the browser matrices and random runs
 	npm test --prefix site
-	$(GO_TEST) ./...
+	@echo "The browser tests take longest, so they start first. Results follow in a few minutes."
+	$(GO_TEST) ./site/e2e ./...
 
 test-short: ## run the tests that need only Go
 	$(GO_TEST) -short ./...
