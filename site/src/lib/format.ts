@@ -1,4 +1,5 @@
-// Formats state values and trace events for display.
+// Formats the simulator's output for display: values, paths, durations and sentences that describe
+// events. It also truncates text and parses the simulator's timestamps.
 
 import type { TraceEvent } from '../engine/event.ts';
 import type { Value } from '../gen/trace.ts';

@@ -1,4 +1,4 @@
-// The URLs and data that site/build passes to an interactive page as attributes of #app.
+// Reads the URLs and data that site/build passes to an interactive page as attributes of #app.
 
 interface NavLink {
   Name: string;

@@ -1,4 +1,5 @@
-// The Content Security Policy requires worker URLs to pass through a Trusted Types policy.
+// Provides scriptURLPolicy, which marks the URL of a worker script as trusted through the browser's
+// Trusted Types API. The site's Content Security Policy blocks workers started from plain strings.
 
 interface Policy {
   createScriptURL(url: string): string;

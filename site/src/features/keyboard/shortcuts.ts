@@ -24,7 +24,7 @@ import {
   screenBlanked,
 } from '../../state/settings.ts';
 import { toggleTheme } from '../../ui/theme.ts';
-import { chartsOpen } from '../../views/details/state-charts.ts';
+import { chartsOpen } from '../../views/details/panel-sizes.ts';
 import { share } from '../share/action.ts';
 
 /** The digits typed since G was pressed, or undefined outside that mode. */

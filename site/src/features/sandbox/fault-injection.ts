@@ -1,4 +1,5 @@
-// Periodic fault injection. The simulator chooses the faults; this module sets the pace.
+// The sandbox's off/light/heavy control for random faults, and the timer that injects them. The
+// simulator chooses each fault.
 
 import { signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';

@@ -1,4 +1,5 @@
-// Draws the command history as a tree with one row per branch.
+// Draws the sandbox's command history as a tree with one row per branch, with controls to name an
+// entry and to compare two branches.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';

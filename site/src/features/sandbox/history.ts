@@ -1,5 +1,6 @@
-// Runs the sandbox's commands and keeps their history, with undo, saving and restoring. The history
-// is a tree, because a command run at an earlier point starts a new branch.
+// The sandbox's state: runs commands, keeps their history (with undo, comparison, saving and
+// restoring) and asks the simulator which commands are possible next. The history is a tree,
+// because a command run at an earlier point starts a new branch.
 
 import { batch, computed, effect, signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';

@@ -1,5 +1,5 @@
 // The layout of the sandbox, where readers run their own commands: command buttons, cluster view
-// and the simulation's possible next actions, above the command history.
+// and possible next actions, above the history and the toolbar. Narrow screens use drawers.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -32,9 +32,9 @@ import {
   undo,
 } from './history.ts';
 import { historyTree } from './history-tree.ts';
+import { sandboxData } from './page-data.ts';
 import { commandPalette } from './palette.ts';
 import { pendingActions } from './pending-actions.ts';
-import { sandboxData } from './presets.ts';
 import { shareSandbox } from './share.ts';
 import { startScreen } from './start-screen.ts';
 import { eventButton, eventPosition, runUntilIdleButton, undoButton } from './toolbar-controls.ts';

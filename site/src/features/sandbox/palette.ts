@@ -1,4 +1,5 @@
-// The command palette: a button for each script command, with a form if it needs arguments.
+// The sandbox's panel of command buttons: one for each script command, with a form if it needs
+// arguments, plus sliders to advance time, skew a clock or pause a broker.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';

@@ -7,7 +7,7 @@ import { t } from '../../lib/i18n.ts';
 import { loadFailure, loadingStatus } from '../../ui/engine-status.ts';
 import { inputValue } from '../../ui/template.ts';
 import { runScript, startSimulation } from './history.ts';
-import { type Preset, sandboxData } from './presets.ts';
+import { type Preset, sandboxData } from './page-data.ts';
 
 const clusterSize = signal({ brokers: 3, topics: 1, partitions: 2, replicas: 3, servers: 1 });
 

@@ -1,4 +1,5 @@
-// The broker column: one card per broker, next to its request channel.
+// The broker column of the cluster view: a card with each broker's status and replicas, next to the
+// controller's requests to it. Standalone ZooKeeper clients are listed below the brokers.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { compareNatural, countKeys, sortedKeys } from '../../engine/document.ts';
@@ -15,8 +16,8 @@ import { brokersOf, hasOnlyClients, rivalControllers, shownController } from '..
 import { channelView } from './channels.ts';
 import { clientCard, clientsOf } from './clients.ts';
 import { controllerEventName } from './controller.ts';
+import { availableSpace } from './panel-sizes.ts';
 import { replicaBadges, replicaCounts, replicaRow, visibleReplicas } from './replicas.ts';
-import { availableSpace } from './state-charts.ts';
 
 const maxFullSizeCards = 3;
 const minHeightForStatus = 110;

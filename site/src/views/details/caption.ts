@@ -1,4 +1,5 @@
-// The headline and explanation of the current step.
+// The caption above the cluster view: the current step's headline and explanation, their plain text
+// for screen readers and, on phones, a line that names the current event and its cause.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';

@@ -1,4 +1,5 @@
-// Draws the controller's requests to one broker: those that are batched, queued or in flight.
+// Draws the requests between the controller and one broker (batched, queued or in flight) and the
+// latest response or rejection.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { sortedEntries } from '../../engine/document.ts';

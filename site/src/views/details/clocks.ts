@@ -1,5 +1,5 @@
-// Shows the brokers' clocks, with controls to advance time or skew one clock. Using either starts a
-// "what if" branch, an alternative continuation of the run.
+// Shows a card with each broker's clock and the config changes it has applied, with controls to
+// advance time or skew one clock. Using either starts an alternative continuation of the run.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, svg, type TemplateResult } from 'lit-html';

@@ -1,4 +1,5 @@
-// The column headings of the cluster view.
+// The column headings of the cluster view. They also count the controller's cached values that
+// differ from ZooKeeper, and let the reader pick a controller if several brokers claim the role.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { sortedKeys } from '../../engine/document.ts';

@@ -1,5 +1,6 @@
-// Shows the age of each config change notification. There is one bar per broker, because each
-// broker decides by its own clock when a notification is old enough to purge.
+// The chart of config change notification ages, and the buttons that switch between it and the
+// cluster view. There is one bar per broker, because each broker decides by its own clock when a
+// notification is old enough to purge.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { sortedKeys } from '../../engine/document.ts';
@@ -8,7 +9,7 @@ import type { Recording } from '../../engine/recording.ts';
 import type { NotificationStatus } from '../../gen/state.ts';
 import { formatMinutes, parseTimeTag } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
-import { activeBranch, recordings, type Scene } from '../../state/cursor.ts';
+import { activeBranch, outlineSections, recordings, type Scene } from '../../state/cursor.ts';
 import { chartsPinned } from '../../state/panels.ts';
 import { inspect } from '../../state/selection.ts';
 import { screenReaderText } from '../../ui/controls.ts';
@@ -259,4 +260,25 @@ function ageBar(
     ><b>${formatMinutes(bar.age)}</b
     >${bar.old ? html`${screenReaderText(t('ages.expired'))}` : nothing}
   </li>`;
+}
+
+/** Reports whether the chart of config change notification ages replaces the cluster view. */
+export function agesShown(scene: Scene): boolean {
+  return (
+    outlineSections.value[scene.step?.section ?? 0]?.charts === 'age' &&
+    chartsPinned.value === undefined
+  );
+}
+
+/** Renders a button that clears the reader's override, which brings back the notification ages. */
+export function showAgesButton(scene: Scene): Content {
+  if (outlineSections.value[scene.step?.section ?? 0]?.charts !== 'age') return nothing;
+  return html`<button
+    class="toggle"
+    @click=${() => {
+      chartsPinned.value = undefined;
+    }}
+  >
+    ${t('ages.show')}
+  </button>`;
 }

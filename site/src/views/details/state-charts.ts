@@ -1,82 +1,18 @@
-// The panel below the cluster view that shows the controller's partition and replica state
-// machines, either as diagrams or as one line with the number of partitions and replicas in each
-// state. This file also computes how much height the panel leaves for the cluster view.
+// The collapsible panel that shows the controller's partition and replica state machines, either as
+// diagrams or as one line with the number of partitions and replicas in each state.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { sortedKeys } from '../../engine/document.ts';
 import { t } from '../../lib/i18n.ts';
-import { outlineSections, type Scene } from '../../state/cursor.ts';
+import type { Scene } from '../../state/cursor.ts';
 import { chartsPinned } from '../../state/panels.ts';
-import { presenterMode } from '../../state/settings.ts';
-import { isCompact, isPhone, viewport } from '../../state/viewport.ts';
+import { isPhone } from '../../state/viewport.ts';
 import { icon } from '../../ui/icons.ts';
-import type { Content } from '../../ui/template.ts';
-import { hasOnlyClients, shownController } from '../queries.ts';
+import { shownController } from '../queries.ts';
+import { showAgesButton } from './notification-ages.ts';
+import { chartsOpen, effectiveChartsMode } from './panel-sizes.ts';
 import { stateDiagrams } from './state-diagram.ts';
 import { type Machine, stateStyles } from './states.ts';
-
-/**
- * The size of the panel. The names are values of a section's `charts` field in lesson.yaml.
- *
- * - closed: one line with the count for each state.
- * - open: the diagrams at their normal size.
- * - first: the diagrams take priority. They are enlarged, and the controller panel shrinks.
- */
-type ChartsMode = 'closed' | 'open' | 'first';
-
-// Heights in pixels. They must match state-charts.css, view.css, znode-table.css and presenter.css.
-const chartsHeights: Record<ChartsMode, number> = { closed: 40, open: 168, first: 256 };
-const controllerHeights = { normal: 128, presenter: 124, shrunk: 76 };
-const columnHeadingsHeight = 36; // includes the grid's top padding
-const znodeRowHeight = 24;
-
-const minZnodeRows = 4;
-const phoneZnodeRows = 10;
-
-/**
- * Returns the mode that the lesson section asks for, unless the reader has overridden it.
- * chartsPinned is true if the reader opened the panel, false if they closed it, and otherwise
- * undefined.
- */
-function chartsMode(scene: Scene): ChartsMode {
-  const requested = outlineSections.value[scene.step?.section ?? 0]?.charts;
-  if (chartsPinned.value === false) return 'closed';
-  if (requested === 'first' || requested === 'open') return requested;
-  return chartsPinned.value ? 'open' : 'closed';
-}
-
-/** Reports whether the chart of config change notification ages replaces the cluster view. */
-export function agesShown(scene: Scene): boolean {
-  return (
-    outlineSections.value[scene.step?.section ?? 0]?.charts === 'age' &&
-    chartsPinned.value === undefined
-  );
-}
-
-export function chartsOpen(scene: Scene): boolean {
-  return chartsMode(scene) !== 'closed';
-}
-
-/** Returns the mode to draw. Tablets and phones have no room for the enlarged diagrams. */
-export function effectiveChartsMode(scene: Scene): ChartsMode {
-  return isCompact() && chartsMode(scene) === 'first' ? 'open' : chartsMode(scene);
-}
-
-/** Returns how many znode rows fit, and the height in pixels left for broker cards. */
-export function availableSpace(scene: Scene): { lines: number; cards: number } {
-  const mode = effectiveChartsMode(scene);
-  const chartsHidden = hasOnlyClients(scene) || (mode === 'closed' && presenterMode.value);
-  const chartsHeight = chartsHidden ? 0 : chartsHeights[mode];
-  const columnHeight = viewport.value.viewHeight - columnHeadingsHeight - chartsHeight;
-  const rows = Math.floor((columnHeight - controllerPanelHeight(mode)) / znodeRowHeight);
-  return { lines: isPhone() ? phoneZnodeRows : Math.max(minZnodeRows, rows), cards: columnHeight };
-}
-
-function controllerPanelHeight(mode: ChartsMode): number {
-  if (mode === 'first') return controllerHeights.shrunk;
-  if (presenterMode.value) return controllerHeights.presenter;
-  return controllerHeights.normal;
-}
 
 export function stateCharts(scene: Scene): TemplateResult {
   const mode = isPhone() ? 'open' : effectiveChartsMode(scene);
@@ -105,19 +41,6 @@ export function stateCharts(scene: Scene): TemplateResult {
   return html`<section class="charts open ${mode}" aria-label=${t('charts.title')}>
     ${stateDiagrams(scene, controller, mode)}${isPhone() ? nothing : toggle}
   </section>`;
-}
-
-/** Renders a button that clears the reader's override, which brings back the notification ages. */
-function showAgesButton(scene: Scene): Content {
-  if (outlineSections.value[scene.step?.section ?? 0]?.charts !== 'age') return nothing;
-  return html`<button
-    class="toggle"
-    @click=${() => {
-      chartsPinned.value = undefined;
-    }}
-  >
-    ${t('ages.show')}
-  </button>`;
 }
 
 function stateCounts(scene: Scene, controller: string | undefined, kind: Machine): TemplateResult {

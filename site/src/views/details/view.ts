@@ -14,9 +14,10 @@ import { caption, causeBreadcrumb } from './caption.ts';
 import { controllerPanel } from './controller.ts';
 import { failedMulti } from './failed-multi.ts';
 import { columnHeadings } from './headings.ts';
-import { notificationAges } from './notification-ages.ts';
+import { agesShown, notificationAges } from './notification-ages.ts';
+import { effectiveChartsMode } from './panel-sizes.ts';
 import { sessionList } from './sessions.ts';
-import { agesShown, effectiveChartsMode, stateCharts } from './state-charts.ts';
+import { stateCharts } from './state-charts.ts';
 import { znodeTable } from './znode-table.ts';
 
 const phoneTabs: [

@@ -1,4 +1,5 @@
-// Computes the rows of the znode table and selects those that fit.
+// Computes the rows of the table that compares each znode with the controller's cached copy,
+// including its watches, and selects the rows that fit on the screen.
 
 import { sortedKeys } from '../../engine/document.ts';
 import { changedKeys, isUnder } from '../../engine/event.ts';

@@ -22,7 +22,7 @@ import {
   shownController,
 } from '../queries.ts';
 import { failedMultiRows } from './failed-multi.ts';
-import { availableSpace } from './state-charts.ts';
+import { availableSpace } from './panel-sizes.ts';
 import {
   type CachedValue,
   multiChecks,

@@ -1,4 +1,5 @@
-// The ready-made clusters and invariant descriptions that site/build embeds in the sandbox page.
+// Declares the types of the JSON that site/build/sandbox.go embeds in the sandbox page, and parses
+// it. The JSON lists the ready-made clusters and the invariants that the simulator checks.
 
 import { pageData } from '../../lib/page-config.ts';
 
