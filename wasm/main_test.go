@@ -23,6 +23,9 @@ import (
 	"controllerscope/wasm/wasmtest"
 )
 
+// This test sends the same API calls, including random runs, to the WebAssembly and native builds
+// of the simulator and compares the responses.
+
 // TestWASMMatchesNative runs the production WebAssembly module under Node.js and checks that its
 // responses, including whole traces, are byte for byte those of the native build.
 func TestWASMMatchesNative(t *testing.T) {

@@ -6,6 +6,8 @@ import (
 	"strings"
 )
 
+// This file lists the values of inter.broker.protocol.version, and parses and formats them.
+
 // APIVersion is a value of inter.broker.protocol.version. Newer versions compare greater than older
 // ones. It mirrors kafka.api.ApiVersion.
 type APIVersion int

@@ -2,6 +2,8 @@ package kafka
 
 import "slices"
 
+// This file defines a partition's replica list and how it changes during a reassignment.
+
 // ReplicaAssignment is the ordered replica list of a partition. The first replica is the preferred
 // leader. During a reassignment, Replicas is the union of the old and new replicas, and Adding and
 // Removing are subsets of it (KIP-455). It mirrors kafka.controller.ReplicaAssignment.

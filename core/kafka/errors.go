@@ -2,6 +2,8 @@ package kafka
 
 import "strconv"
 
+// This file lists the Kafka protocol error codes that the simulation uses, with their names.
+
 // Error is a Kafka protocol error code. NONE means success. It mirrors
 // org.apache.kafka.common.protocol.Errors.
 type Error int16

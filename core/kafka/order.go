@@ -7,6 +7,9 @@ import (
 	"slices"
 )
 
+// This file decides the order in which the controller visits topics, partitions and replicas. It
+// can reproduce the order of the Scala hash collections that real Kafka uses.
+
 // Order selects the iteration order of maps and sets wherever it is observable.
 //
 // Kafka iterates over hash collections, so the order of its ZooKeeper requests and of the

@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file implements the script commands that start, stop and reconfigure simulated brokers.
+
 // brokerCommands are the script commands that control the lifecycle and configuration of broker
 // processes.
 var brokerCommands = []command{

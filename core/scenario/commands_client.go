@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file implements the script commands for ZooKeeper clients that are not brokers.
+
 // clientCommands are the script commands that drive standalone ZooKeeper clients, which demonstrate
 // sessions and watches without any brokers.
 var clientCommands = []command{

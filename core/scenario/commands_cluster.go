@@ -12,6 +12,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file implements the script's cluster definition and creates the simulation from it.
+
 // clusterCommands are the script commands that define the simulated cluster.
 var clusterCommands = []command{
 	{

@@ -13,6 +13,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file implements the script commands for configs, quotas and their change notifications.
+
 // configCommands are the script commands that change dynamic configs and client quotas.
 var configCommands = []command{
 	{

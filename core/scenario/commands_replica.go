@@ -9,6 +9,8 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file implements the script commands that affect replication, and builds their requests.
+
 // replicaCommands are the script commands that affect replication: they produce records, stall
 // followers, impersonate brokers and fail log directories.
 var replicaCommands = []command{

@@ -5,6 +5,8 @@ import (
 	"controllerscope/core/scenario/script"
 )
 
+// This file implements the script commands that select variations of Kafka's behavior.
+
 // switchCommands are the script commands that toggle variations of Kafka's behavior: safeguards,
 // bug fixes and iteration order.
 var switchCommands = []command{

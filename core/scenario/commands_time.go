@@ -5,6 +5,9 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file implements the script commands that skew clocks or run the simulation: for a given
+// time, until it is idle, or until a condition holds.
+
 // timeCommands are the script commands that advance the simulation and control its clocks. Most
 // other commands only schedule work, which does not run until the script advances the simulation.
 var timeCommands = []command{

@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file implements the script commands that administer topics, and builds their requests.
+
 // topicCommands are the script commands that create and delete topics, reassign partitions and
 // trigger leader elections.
 var topicCommands = []command{

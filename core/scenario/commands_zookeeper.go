@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file implements the script commands that access znodes or inject ZooKeeper faults.
+
 // zookeeperCommands are the script commands that access znodes as an operator would with zkCli, and
 // inject session and ensemble faults.
 var zookeeperCommands = []command{

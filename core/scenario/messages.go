@@ -10,6 +10,8 @@ import (
 	"controllerscope/core/sim"
 )
 
+// This file gathers the descriptions of all the events that a simulation can log.
+
 // messages collects the trace message definitions of all packages that emit trace events.
 var messages = [][]env.Message{sim.Messages, zkclient.Messages, controller.Messages, broker.Messages,
 	dynconfig.Messages, server.Messages}

@@ -15,6 +15,8 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// This file is a helper for tests that try every order of a scenario's ZooKeeper messages.
+
 // explorer is a small model checker that enumerates the interleavings of ZooKeeper traffic by
 // depth-first search. A simulation cannot be copied, so each branch is replayed from the start.
 // Schedules that lead to the same message histories, znodes and pending actions are explored only

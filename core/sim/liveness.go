@@ -11,6 +11,8 @@ import (
 	"controllerscope/core/trace"
 )
 
+// This file checks that a simulated cluster has recovered once its faults are over.
+
 // CheckLiveness verifies that the cluster has recovered. Call it when all faults are healed and
 // the simulation is idle. It checks these properties:
 //

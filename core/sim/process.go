@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file gives each simulated program, such as a broker, its clock, timers, threads and event
+// logging, and stops them when the program exits.
+
 // process is a simulated OS process: a broker, a standalone client or the operator. It implements
 // env.Env, providing threads, timers, a clock and tracing.
 type process struct {

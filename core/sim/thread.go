@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file implements simulated threads, of which only one runs at a time: starting, blocking,
+// waking and terminating them, and reporting their panics.
+
 // thread is a simulated thread, implemented as an iter.Pull coroutine. Control passes explicitly
 // between it and the scheduler, so the Go runtime cannot affect the order of events.
 type thread struct {

@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
+// This file defines a trace, the saved event log of a simulation run, and verifies its consistency.
+
 // Trace is a recorded run: the inputs needed to reproduce it and the events that it produced.
 type Trace struct {
 	Version   string          // version of the simulator that recorded the trace

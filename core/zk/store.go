@@ -1,5 +1,8 @@
 package zk
 
+// This file defines the interface between the simulation and a ZooKeeper server, the side effects
+// that a request reports, and optional capabilities such as snapshots and replication.
+
 // Store is the server side of ZooKeeper: a state machine that the simulation drives one request at
 // a time. The now parameters are the simulated wall clock in Unix milliseconds. The emulator uses
 // them as znode timestamps; a real server has its own clock, so package zkreal translates its

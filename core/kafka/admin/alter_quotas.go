@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file handles AlterClientQuotas requests by validating them and updating configs in
+// ZooKeeper.
+
 // AlterClientQuotas updates the quotas of users, client IDs and IP addresses. It mirrors
 // ZkAdminManager.alterClientQuotas.
 func (m *Manager) AlterClientQuotas(r request.AlterClientQuotas) request.EntityResponse {

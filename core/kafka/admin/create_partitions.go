@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file handles CreatePartitions requests, which add partitions to existing topics. It chooses
+// or validates the replicas of the new partitions.
+
 // CreatePartitions adds partitions to topics and waits until they have leaders. active must report
 // whether this broker is the active controller. As in Kafka, the write checks neither the
 // controller epoch nor the znode version. It mirrors KafkaApis.handleCreatePartitionsRequest and

@@ -14,6 +14,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file handles CreateTopics requests: it validates each topic, assigns its replicas and writes
+// it to ZooKeeper.
+
 // CreateTopics creates topics and waits until every partition has a leader or the request times
 // out. Unless this broker is the active controller, every topic fails with NOT_CONTROLLER. It
 // mirrors KafkaApis.handleCreateTopicsRequest and ZkAdminManager.createTopics.

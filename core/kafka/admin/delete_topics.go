@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file handles DeleteTopics requests. It only marks topics; the controller deletes them.
+
 // DeleteTopics marks topics for deletion and waits until they leave the metadata cache or the
 // request times out. active must report whether this broker is the active controller. It mirrors
 // KafkaApis.handleDeleteTopicsRequest and ZkAdminManager.deleteTopics.

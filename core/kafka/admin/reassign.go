@@ -12,6 +12,9 @@ import (
 	"controllerscope/core/kafka/zkclient"
 )
 
+// This file is the entry point of the simulated kafka-reassign-partitions tool. It runs the
+// requested action and has the helpers that format output and errors.
+
 // ReassignPartitions implements the kafka-reassign-partitions tool. Its output matches Kafka's,
 // except that it omits stack traces and usage text and prints sets in sorted rather than hash
 // order. It mirrors ReassignPartitionsCommand.

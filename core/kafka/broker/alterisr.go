@@ -9,7 +9,8 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// Submission of ISR changes to the controller with AlterIsr requests (KIP-497).
+// This file sends a leader's changes to the in-sync replica set (ISR) to the controller in AlterIsr
+// requests (KIP-497), retries them, and applies the results.
 
 // Retry policy for AlterIsr requests.
 const (

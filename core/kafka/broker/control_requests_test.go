@@ -19,7 +19,12 @@ func TestBrokerEpochCheck(t *testing.T) {
 	for _, c := range []struct {
 		asked int64
 		top   kafka.Error
-	}{{kafka.UnknownBrokerEpoch, kafka.NONE}, {49, kafka.STALE_BROKER_EPOCH}, {50, kafka.NONE}, {51, kafka.NONE}} {
+	}{
+		{kafka.UnknownBrokerEpoch, kafka.NONE},
+		{brokerEpoch - 1, kafka.STALE_BROKER_EPOCH},
+		{brokerEpoch, kafka.NONE},
+		{brokerEpoch + 1, kafka.NONE},
+	} {
 		n := newHarness(t).start(2, NewDisk(1))
 		l := leaderAndISR(1, entry(t0, 2, 0, 2))
 		l.BrokerEpoch = c.asked
@@ -52,7 +57,7 @@ func TestBrokerEpochGuardOff(t *testing.T) {
 func TestFencingEventIncludesBothEpochs(t *testing.T) {
 	n := newHarness(t).start(2, NewDisk(1))
 	r := leaderAndISR(1, entry(t0, 2, 0, 2))
-	r.BrokerEpoch = 49
+	r.BrokerEpoch = brokerEpoch - 1
 	n.HandleLeaderAndIsr(r)
 	require.Len(t, n.events, 1)
 	require.Equal(t, env.RequestFenced, n.events[0].Kind)
@@ -130,7 +135,7 @@ func TestWrongLeaderAndIsrMarksOffline(t *testing.T) {
 	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR},
 		errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t0, 2, 1, 2)))))
 	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR},
-		errorCodes(n.HandleStopReplica(stopReplicaRequest(1, true, -2))))
+		errorCodes(n.HandleStopReplica(stopReplicaRequest(1, true, kafka.EpochDuringDelete))))
 	require.Equal(t, "offline", n.harness.doc["broker|2|replica|t-0|role"])
 }
 

@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file is the follower's side of replication. It sends Fetch requests to leaders, appends to
+// or truncates the local log according to the responses, and backs off after errors.
+
 // fetcher replicates partitions from one leader. It mirrors ReplicaFetcherThread with incremental
 // fetch sessions (KIP-227): a request lists only the partitions whose state has changed.
 //

@@ -13,8 +13,16 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// This file provides the test environment for brokers: a manual clock, an in-order network and a
-// fake controller.
+// This file provides the test environment for brokers: a manual clock, an in-order network, a fake
+// controller and helpers that build its requests.
+
+// The settings of every test broker. The durations are Kafka's defaults.
+const (
+	replicaLagTimeMaxMS = 30_000
+	fetchBackoffMS      = 1000
+	socketTimeoutMS     = 30_000
+	brokerEpoch         = 50
+)
 
 // harness is a minimal test environment for brokers, with a manual clock, a FIFO network and a fake
 // controller. After every trace event it checks the traced state against the brokers' dumps.
@@ -61,13 +69,19 @@ func newHarness(t *testing.T) *harness {
 }
 
 func (h *harness) start(id kafka.BrokerID, disk *Disk, change ...func(*Config)) *testBroker {
-	n := &testBroker{harness: h, disk: disk, epoch: 50, dropped: map[request.Conn]bool{}}
-	cfg := Config{ID: id, ReplicaLagTimeMaxMS: 30000, FetchBackoffMS: 1000, SocketTimeoutMS: 30000, Fetching: true,
-		BrokerEpoch: func() int64 { return n.epoch },
+	n := &testBroker{harness: h, disk: disk, epoch: brokerEpoch, dropped: map[request.Conn]bool{}}
+	cfg := Config{
+		ID:                  id,
+		ReplicaLagTimeMaxMS: replicaLagTimeMaxMS,
+		FetchBackoffMS:      fetchBackoffMS,
+		SocketTimeoutMS:     socketTimeoutMS,
+		Fetching:            true,
+		BrokerEpoch:         func() int64 { return n.epoch },
 		TopicConfig: func(topic string) (map[string]string, error) {
 			n.topics = append(n.topics, topic)
 			return nil, n.configErr
-		}}
+		},
+	}
 	for _, f := range change {
 		f(&cfg)
 	}
@@ -201,7 +215,7 @@ var (
 )
 
 func control(epoch int32) request.Control {
-	return request.Control{ControllerID: 1, ControllerEpoch: epoch, BrokerEpoch: 50}
+	return request.Control{ControllerID: 1, ControllerEpoch: epoch, BrokerEpoch: brokerEpoch}
 }
 
 func entry(

@@ -74,26 +74,3 @@ func (b *Broker) advanceHighWatermark(p *partition) bool {
 	p.log.HighWatermark = hw
 	return true
 }
-
-// Append adds n records to a partition that this broker leads. It mirrors
-// Partition.appendRecordsToLeader.
-func (b *Broker) Append(tp kafka.TopicPartition, n int64) kafka.Error {
-	p := b.partitions[tp]
-	switch {
-	case p == nil:
-		return kafka.UNKNOWN_TOPIC_OR_PARTITION
-	case p.role == RoleOffline:
-		return kafka.KAFKA_STORAGE_ERROR
-	case p.role != RoleLeader:
-		return kafka.NOT_LEADER_OR_FOLLOWER
-	}
-	p.log.EndOffset += n
-	b.advanceHighWatermark(p)
-	b.stagePartition(p)
-	if b.tracing() {
-		b.emit(env.BrokerState, tp.String(), "broker.append", env.Arg("records", n), env.Arg("leo", p.log.EndOffset))
-	}
-	b.wakeFollowers(p)
-	b.flushSessions()
-	return kafka.NONE
-}

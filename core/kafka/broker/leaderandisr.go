@@ -8,6 +8,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file handles the controller's LeaderAndIsr request: it validates each partition's entry and
+// makes the broker its leader or a follower.
+
 // HandleLeaderAndIsr makes this broker the leader or a follower of each partition whose leader
 // epoch in the request is newer than the local one. It mirrors KafkaApis.handleLeaderAndIsrRequest
 // and ReplicaManager.becomeLeaderOrFollower.

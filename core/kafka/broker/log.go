@@ -6,6 +6,8 @@ import (
 	"controllerscope/core/kafka"
 )
 
+// This file models a replica's log: appending, truncating and finding where a leader epoch ends.
+
 // Log models a replica's log by its offsets and leader epochs, without any records. It mirrors
 // kafka.log.Log, its LeaderEpochFileCache and the high watermark checkpoint.
 type Log struct {

@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file implements the broker's metadata cache: handling the controller's UpdateMetadata
+// requests, looking up brokers and partitions, and reporting the cache's contents for display.
+
 // metadataCache is the broker's view of the cluster, built from the controller's UpdateMetadata
 // requests. It mirrors kafka.server.ZkMetadataCache.
 type metadataCache struct {

@@ -8,7 +8,8 @@ import (
 	"controllerscope/core/kafka/env"
 )
 
-// The broker's local state for each partition that it hosts.
+// This file holds the broker's state for each partition that it hosts, reports that state for
+// display, and has basic operations on it, such as appending records and going offline.
 
 // Roles of a hosted partition. A partition is idle until a LeaderAndIsr request names a live
 // leader. It is offline if its log could not be created or its directory has failed.
@@ -140,35 +141,6 @@ func (b *Broker) stagePartition(p *partition) {
 	}
 }
 
-// ensureLog opens or creates the partition's log. While a directory is offline, only a new replica
-// may get a new log: an existing replica's data could be in that directory, and an empty log would
-// hide the loss. It mirrors Partition.createLogIfNotExists and LogManager.getOrCreateLog.
-func (b *Broker) ensureLog(p *partition, isNew bool) kafka.Error {
-	if p.log != nil {
-		return kafka.NONE
-	}
-	l := b.disk.onlineLog(p.tp)
-	if l == nil {
-		if b.disk.anyOffline() && !isNew {
-			return kafka.KAFKA_STORAGE_ERROR
-		}
-		b.initializing[p.tp] = false
-		var err error
-		l, err = b.createLog(p.tp)
-		if err := b.finishInitializing(p.tp, l != nil); err != nil {
-			return kafka.UNKNOWN_SERVER_ERROR
-		}
-		switch {
-		case err != nil:
-			return kafka.UNKNOWN_SERVER_ERROR
-		case l == nil:
-			return kafka.KAFKA_STORAGE_ERROR
-		}
-	}
-	p.log = l
-	return kafka.NONE
-}
-
 // checkOrSetTopicID reports whether id is consistent with the log's topic ID, setting that if it is
 // unset. The check precedes log creation, so a log gets its ID only from the second request. It
 // mirrors Partition.checkOrSetTopicId.
@@ -182,38 +154,6 @@ func (p *partition) checkOrSetTopicID(id kafka.UUID) bool {
 	return p.log.TopicID == id
 }
 
-// TopicConfigUpdated flags the topic's logs that are being created, because they may have read the
-// old config. It mirrors LogManager.topicConfigUpdated.
-func (b *Broker) TopicConfigUpdated(topic string) {
-	for _, tp := range slices.SortedFunc(maps.Keys(b.initializing), kafka.ComparePartitions) {
-		if tp.Topic == topic && !b.initializing[tp] {
-			b.initializing[tp] = true
-			if b.tracing() {
-				b.emit(env.BrokerState, tp.String(), "broker.log.marked")
-			}
-		}
-	}
-}
-
-// finishInitializing rereads the config of a new log if it changed during creation (KAFKA-8813). It
-// mirrors LogManager.finishedInitializingLog.
-func (b *Broker) finishInitializing(tp kafka.TopicPartition, created bool) error {
-	changed := b.initializing[tp]
-	delete(b.initializing, tp)
-	if changed && created {
-		b.set(b.disk.Logs[tp].EndOffset, "broker", b.id, "log", tp.String())
-		b.emit(env.BrokerState, tp.String(), "broker.log.reread")
-		config, err := b.config.TopicConfig(tp.Topic)
-		if err != nil {
-			return err
-		}
-		if b.disk.topicLogs[tp.Topic] == 1 {
-			b.setLogConfig(tp.Topic, config)
-		}
-	}
-	return nil
-}
-
 // markOffline makes later requests for the partition fail with KAFKA_STORAGE_ERROR. It mirrors
 // ReplicaManager.markPartitionOffline.
 func (b *Broker) markOffline(p *partition) {
@@ -223,4 +163,27 @@ func (b *Broker) markOffline(p *partition) {
 	if b.tracing() {
 		b.emit(env.BrokerState, p.tp.String(), "broker.offline")
 	}
+}
+
+// Append adds n records to a partition that this broker leads. It mirrors
+// Partition.appendRecordsToLeader.
+func (b *Broker) Append(tp kafka.TopicPartition, n int64) kafka.Error {
+	p := b.partitions[tp]
+	switch {
+	case p == nil:
+		return kafka.UNKNOWN_TOPIC_OR_PARTITION
+	case p.role == RoleOffline:
+		return kafka.KAFKA_STORAGE_ERROR
+	case p.role != RoleLeader:
+		return kafka.NOT_LEADER_OR_FOLLOWER
+	}
+	p.log.EndOffset += n
+	b.advanceHighWatermark(p)
+	b.stagePartition(p)
+	if b.tracing() {
+		b.emit(env.BrokerState, tp.String(), "broker.append", env.Arg("records", n), env.Arg("leo", p.log.EndOffset))
+	}
+	b.wakeFollowers(p)
+	b.flushSessions()
+	return kafka.NONE
 }

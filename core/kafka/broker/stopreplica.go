@@ -6,6 +6,8 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file handles the controller's StopReplica request, which stops or deletes local replicas.
+
 // HandleStopReplica stops fetching the requested partitions and deletes those marked for deletion.
 // It mirrors KafkaApis.handleStopReplicaRequest and ReplicaManager.stopReplicas.
 func (b *Broker) HandleStopReplica(r request.StopReplica) request.ControlResponse {

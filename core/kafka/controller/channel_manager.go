@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file keeps a queue of controller requests for each broker, sends them in order and retries
+// after failures.
+
 // channelManager delivers the controller's requests to brokers. Each broker has its own channel, so
 // a slow or unreachable broker delays neither the event thread nor the other brokers. It mirrors
 // ControllerChannelManager.

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file defines the controller's in-memory view of the cluster, with the methods that track
+// live brokers, topics, and deletions and reassignments in progress.
+
 // controllerContext is the controller cache: a copy of the cluster metadata in ZooKeeper, plus
 // state that exists only in memory, such as partition and replica states. It is rebuilt on failover
 // and cleared on resignation. It mirrors ControllerContext.

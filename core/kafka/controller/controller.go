@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/zkclient"
 )
 
+// This file defines the Kafka controller, its startup and shutdown, and the loop that passes each
+// queued event to its handler.
+
 // Controller is the controller component of one broker. Every broker has one, but only the active
 // controller manages the cluster; the others watch /controller, ready to take over. It mirrors
 // KafkaController.

@@ -2,6 +2,8 @@ package controller
 
 import "strconv"
 
+// This file implements the queue in which events wait for the controller's single thread.
+
 // eventManager is the controller's event queue. It is an unbounded FIFO with no priorities and no
 // deduplication, so one slow event delays everything behind it, even a broker failure. It mirrors
 // ControllerEventManager.

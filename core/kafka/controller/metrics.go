@@ -2,6 +2,8 @@ package controller
 
 import "controllerscope/core/kafka"
 
+// This file computes and publishes the controller's metrics.
+
 // gauges holds the metrics that Kafka exposes under kafka.controller:type=KafkaController. They are
 // refreshed after each event, so they lag while a long event runs.
 type gauges struct {

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file moves partitions between the NonExistent, New, Online and Offline states, and writes
+// the first leader and ISR of a new partition to ZooKeeper.
+
 // partitionStateMachine tracks whether each partition has a working leader, and elects one when it
 // does not. It mirrors ZkPartitionStateMachine.
 //

@@ -7,6 +7,9 @@ import (
 	"controllerscope/core/kafka/zkclient"
 )
 
+// This file implements the controller's state transitions for replicas, from creation to deletion,
+// and the ZooKeeper updates that remove offline replicas from the ISR.
+
 // replicaStateMachine tracks the life cycle of each replica. Its transitions start and stop
 // replicas on brokers and remove failed replicas from the ISR. It mirrors ZkReplicaStateMachine.
 //

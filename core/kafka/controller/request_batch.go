@@ -5,6 +5,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file collects, builds and sends the controller's LeaderAndIsr, UpdateMetadata and
+// StopReplica requests, and passes on their responses.
+
 // requestBatch accumulates partition changes and sends them as one request of each type per broker,
 // so that a failure affecting thousands of partitions costs only a few requests. The controller and
 // each state machine have their own batch. It mirrors AbstractControllerBrokerRequestBatch.

@@ -5,6 +5,9 @@ import (
 	"controllerscope/core/kafka/zkclient"
 )
 
+// This file deletes topics: it has brokers delete the replicas, postpones topics that cannot be
+// deleted yet, and finally removes their znodes.
+
 // topicDeletionManager drives topic deletion. It mirrors TopicDeletionManager.
 //
 // A topic's znodes are the only record of where its data lives, so they are removed only after

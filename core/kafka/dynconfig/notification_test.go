@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover parsing config change notifications and the sequence numbers in their names.
+
 // TestDecodeNotification covers valid and malformed config change notifications.
 func TestDecodeNotification(t *testing.T) {
 	for _, c := range []struct {

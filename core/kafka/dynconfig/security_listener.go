@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
+// This file reproduces the ZooKeeper traffic of a broker's listeners for ACL and delegation token
+// changes.
+
 // SecurityListener consumes ACL or delegation token change notifications. Neither feature is
 // implemented, so it ignores their content, but it reads and purges them as a real broker does.
 type SecurityListener struct{ listener listener }

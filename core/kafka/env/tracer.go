@@ -2,6 +2,9 @@ package env
 
 import "slices"
 
+// This file has the helpers with which Kafka components report their actions and state changes to
+// the simulation's event log (the trace).
+
 // Tracer builds trace events for a component. The component calls Set or Unset whenever it changes
 // its state, and the next Emit attaches those changes to an event. A thread must not yield between
 // a change and its Emit, or other threads would see an outdated state document.

@@ -2,6 +2,8 @@ package request
 
 import "controllerscope/core/kafka"
 
+// This file defines the UpdateFeatures request and its response.
+
 // UpdateFeatures asks the active controller to change finalized feature versions (KIP-584). It
 // mirrors UpdateFeaturesRequest.
 type UpdateFeatures struct {

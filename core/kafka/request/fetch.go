@@ -2,6 +2,8 @@ package request
 
 import "controllerscope/core/kafka"
 
+// This file defines the Fetch request, with which followers replicate, and its response.
+
 // Fetch is a follower's fetch request. Replication is modeled with offsets and epochs only, without
 // record data. As in an incremental fetch session (KIP-227), the request lists only the partitions
 // that changed since the previous fetch.

@@ -2,6 +2,8 @@ package request
 
 import "controllerscope/core/kafka"
 
+// This file defines the Metadata request and its response.
+
 // Metadata asks a broker for the live brokers and the given topics in its metadata cache. It
 // mirrors MetadataRequest.
 type Metadata struct{ Topics []string }

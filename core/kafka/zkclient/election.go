@@ -76,6 +76,9 @@ func (c *Client) maybeCreateControllerEpochZNode() (epoch, zkVersion int32, err 
 	if err != nil {
 		return 0, 0, err
 	}
+	if r.Err == zk.OK {
+		return 0, 0, nil // the new znode holds epoch 0 at version 0
+	}
 	if r.Err != zk.NodeExists {
 		return 0, 0, codeError(zkdata.ControllerEpochPath, r.Err)
 	}

@@ -13,6 +13,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// This file provides the test environment for Kafka's ZooKeeper client: a single-threaded
+// scheduler, sessions with injectable faults on an in-memory ZooKeeper, and sample cluster data.
+
 // harness runs clients against an in-memory ZooKeeper on the test's goroutine. It implements
 // env.Env and zk.Connector. When a client blocks, the harness runs queued events (threads, timers
 // and reconnections) until the client can continue.

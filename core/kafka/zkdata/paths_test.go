@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// These tests cover building Kafka's znode paths and parsing the path of a partition state znode.
+
 // TestPaths checks the znode paths against Kafka's ZooKeeper layout.
 func TestPaths(t *testing.T) {
 	require.Equal(t, []string{

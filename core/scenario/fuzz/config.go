@@ -12,6 +12,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file generates random scripts of config changes and faults, and looks for brokers that end
+// up with an outdated config.
+
 // ConfigFuzzer checks that dynamic config changes reach every broker despite restarts, session
 // expirations and slow ZooKeeper clients. Brokers purge change notifications after 15 minutes, so
 // Kafka guarantees this only if clock skew and delays stay below that.

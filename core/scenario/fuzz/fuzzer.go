@@ -12,6 +12,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file runs random scripts on the simulated cluster, reports invariant violations, and tells
+// known Kafka defects from new findings.
+
 // Fuzzer runs random scripts and checks the invariants after every trace event.
 type Fuzzer struct {
 	Generator

@@ -5,6 +5,8 @@ import (
 	"strings"
 )
 
+// This file reduces a failing random script to the lines needed to reproduce the failure.
+
 // shrinker minimizes a failing script by removing lines for as long as it still fails.
 type shrinker struct {
 	lines []string // each with its trailing newline

@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 )
 
+// This file builds and formats syntax errors, with an excerpt of the offending script line.
+
 // Error is a syntax error in a script line or an expression.
 type Error struct {
 	File      string // may be empty

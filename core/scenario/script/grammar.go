@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// This file defines how script commands and their parameters are declared, and derives usage and
+// help text from the declarations.
+
 // Grammar is the set of commands that a script may use. Parsing, syntax errors, completion and
 // help are all derived from it.
 type Grammar []Command

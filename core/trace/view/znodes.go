@@ -45,6 +45,8 @@ func (l leaderAndISR) equal(other leaderAndISR) bool {
 	return l.leader == other.leader && l.leaderEpoch == other.leaderEpoch && slices.Equal(l.isr, other.isr)
 }
 
+// onZnodeChange handles a change to one field of a znode; diff.Path is ["zk", znode, field]. It
+// updates the indexes and marks the display data that depends on the field for recomputation.
 func (p *Projector) onZnodeChange(diff trace.Diff) {
 	znode, field := diff.Path[1], diff.Path[2]
 	switch field {

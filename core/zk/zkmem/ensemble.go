@@ -2,6 +2,9 @@ package zkmem
 
 import "controllerscope/core/zk"
 
+// This file extends the ZooKeeper emulator to several servers, with leader changes, lagging
+// followers and sessions that move between servers.
+
 // Ensemble emulates a replicated ZooKeeper: the embedded Store is the leader, and followers replay
 // its transactions, possibly with a delay. It models what clients can observe (stale reads, sync
 // and reconnecting to another server), but not the ZAB protocol.

@@ -2,6 +2,8 @@ package zkmem
 
 import "iter"
 
+// This file implements a set of strings that iterates in the same order as Java's HashSet.
+
 // hashSet reproduces the iteration order of java.util.HashSet: by bucket, then by insertion.
 // Clients can observe that order, because ZooKeeper uses it to list children and to delete a
 // session's ephemeral znodes. The table doubles when more than three quarters full and never

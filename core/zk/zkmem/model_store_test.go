@@ -6,6 +6,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file has the two zk.Store adapters that let tests compare the ZooKeeper emulator with the
+// naive implementation in model_test.go. One wraps the model; the other sorts results.
+
 // modelStore adapts the naive ZooKeeper model of model_test.go to zk.Store. It derives the effects
 // of a request by comparing the model's state before and after.
 type modelStore struct{ *model }

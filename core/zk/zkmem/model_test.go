@@ -11,6 +11,8 @@ import (
 	"controllerscope/core/zk/zktest"
 )
 
+// This file is a second, simple ZooKeeper implementation that tests compare the emulator with.
+
 // model is an independent, deliberately naive implementation of ZooKeeper for differential tests of
 // the emulator. It copies its state before each request and restores the copy if a write fails. It
 // supports only world and digest ACLs.

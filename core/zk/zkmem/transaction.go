@@ -2,6 +2,8 @@ package zkmem
 
 import "controllerscope/core/zk"
 
+// This file executes the ZooKeeper emulator's writes, both single operations and atomic multis.
+
 // transaction applies validated changes to the znode tree under a single zxid and timestamp. It
 // mirrors DataTree.processTxn.
 type transaction struct {

@@ -8,6 +8,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file runs two ZooKeeper implementations side by side and reports where they first differ.
+
 // DifferentialStore is a zk.Store that sends every request to two stores and returns a
 // *DifferenceError if their results or effects differ.
 type DifferentialStore struct {

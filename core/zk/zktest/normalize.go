@@ -10,6 +10,9 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file converts between ZooKeeper's values (paths, stats, data, ACLs, errors and events) and
+// the server-independent form in which test case files store them.
+
 // Normalizer converts between a server's paths, zxids and session IDs and the server-independent
 // forms used in case files.
 type Normalizer struct {

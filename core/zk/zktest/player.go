@@ -7,9 +7,12 @@ import (
 	"controllerscope/core/zk"
 )
 
-// StorePlayer runs conformance cases on a zk.Store by modeling the go-zookeeper/zk v1.0.4 client:
-// its argument validation, its watch channels, and how it restores watches and credentials after a
-// reconnect. Session states are not modeled, so expectations about them are skipped.
+// This file defines the test runner that executes ZooKeeper test cases on a zk.Store: its setup and
+// cleanup, the routing of notifications, and which expected values it can check. The steps
+// themselves are in player_steps.go and player_calls.go.
+
+// StorePlayer is a test runner that executes the steps of one case directly on a zk.Store. The
+// cases were recorded through go-zookeeper/zk v1.0.4, so it stands in for that client library.
 type StorePlayer struct {
 	store      zk.Store
 	normalizer Normalizer
@@ -17,36 +20,6 @@ type StorePlayer struct {
 	admin      zk.SessionID
 	now        int64
 }
-
-// client models one named client of a case. It opens a new session if its session expires.
-type client struct {
-	name      string
-	id        zk.SessionID
-	timeoutMS int32
-	zxid      int64 // from the last response
-	auth      []zk.Auth
-	watches   map[watchSet]map[string][]*watchChannel
-	named     map[string]*watchChannel
-	events    []any // since the last takeEvents
-	closed    bool
-	cut       bool
-	stalled   bool
-	unread    []func()       // deliveries deferred by a stall
-	unsent    []func() error // asynchronous calls made while disconnected
-	calls     map[string]*Result
-}
-
-// watchSet identifies one of the client's three watch tables.
-type watchSet uint8
-
-const (
-	dataSet watchSet = iota
-	existSet
-	childSet
-)
-
-// watchChannel models a channel that delivers one event and is then closed.
-type watchChannel struct{ event any }
 
 const startTimeMS = 1_600_000_000_000 // arbitrary
 
@@ -136,59 +109,9 @@ func (p *StorePlayer) deliver(effects zk.Effects) {
 	}
 }
 
-// receive handles a message from the server, or queues it if the client is stalled.
-func (c *client) receive(handle func()) {
-	if c.stalled {
-		c.unread = append(c.unread, handle)
-		return
-	}
-	handle()
-}
-
-// handleEvent records e and triggers the channels that go-zookeeper would for its type.
-func (c *client) handleEvent(e zk.Event, formatted any) {
-	c.events = append(c.events, formatted)
-	sets := map[zk.EventType][]watchSet{
-		zk.NodeCreated:         {existSet},
-		zk.NodeDataChanged:     {existSet, dataSet},
-		zk.NodeDeleted:         {existSet, dataSet, childSet},
-		zk.NodeChildrenChanged: {childSet},
-	}[e.Type]
-	for _, set := range sets {
-		for _, ch := range c.watches[set][e.Path] {
-			ch.event = formatted
-		}
-		delete(c.watches[set], e.Path)
-	}
-}
-
-// watch registers a watch channel. If name is not empty, later steps can poll it.
-func (c *client) watch(set watchSet, path, name string) {
-	ch := &watchChannel{}
-	c.watches[set][path] = append(c.watches[set][path], ch)
-	if name != "" {
-		c.named[name] = ch
-	}
-}
-
-// activeWatches returns the watches to restore after a reconnect, in a deterministic order.
-func (c *client) activeWatches() []zk.Watch {
-	var out []zk.Watch
-	for set, spec := range map[watchSet]zk.Watch{dataSet: {Kind: zk.DataWatch},
-		existSet: {Kind: zk.DataWatch, Exists: true}, childSet: {Kind: zk.ChildWatch}} {
-		for path := range c.watches[set] {
-			out = append(out, zk.Watch{Path: path, Kind: spec.Kind, Exists: spec.Exists})
-		}
-	}
-	slices.SortFunc(out, compareWatches)
-	return out
-}
-
-func (c *client) clearWatches() {
-	c.watches = map[watchSet]map[string][]*watchChannel{dataSet: {}, existSet: {}, childSet: {}}
-}
-
-// Visible implements Player. It omits the events that a client library generates itself.
+// Visible implements Player. It reduces the expected value want to the part that this runner can
+// check, and returns how many events it removed. A recorded case also expects events that the
+// client library makes up itself, such as session state changes, and a Store never sends those.
 func (p *StorePlayer) Visible(s *Step, field string, want any) (any, int) {
 	switch field {
 	case "events":

@@ -1,15 +1,15 @@
-// This file implements the StorePlayer steps that model go-zookeeper client calls.
-
 package zktest
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"unicode/utf8"
 
 	"controllerscope/core/zk"
 )
+
+// This file executes the steps of a ZooKeeper test case that are client calls, such as create or
+// multi. It imitates the argument checks and return values of the go-zookeeper library.
 
 // call models one synchronous go-zookeeper call, such as Create or GetW, on the store.
 func (p *StorePlayer) call(c *client, s *Step) (Result, error) {
@@ -137,19 +137,6 @@ func clientAcceptsPath(path string, sequential bool) bool {
 	return true
 }
 
-// register adds the watch channel of a successful call.
-func (c *client) register(s *Step, path string, code zk.Code) {
-	switch {
-	case s.Op == "exists_w" && code == zk.NoNode:
-		c.watch(existSet, path, s.Args.Watch)
-	case code != zk.OK:
-	case s.Op == "exists_w", s.Op == "get_w":
-		c.watch(dataSet, path, s.Args.Watch)
-	case s.Op == "children_w":
-		c.watch(childSet, path, s.Args.Watch)
-	}
-}
-
 // formatResult converts r to the values go-zookeeper returns. After an error, the Stat is nil for
 // watch calls and lost connections, and zero otherwise.
 func (p *StorePlayer) formatResult(s *Step, r zk.Result) Result {
@@ -257,14 +244,4 @@ func (p *StorePlayer) multi(c *client, s *Step) (Result, error) {
 	}
 	out["results"] = results
 	return out, nil
-}
-
-func compareWatches(a, b zk.Watch) int {
-	exists := func(w zk.Watch) int {
-		if w.Exists {
-			return 1
-		}
-		return 0
-	}
-	return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind), cmp.Compare(exists(a), exists(b)))
 }

@@ -7,7 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file implements the StorePlayer steps that manage sessions and inject network faults.
+// This file dispatches each step of a ZooKeeper test case, and executes those that open and close
+// sessions, inject network faults, or wait for an asynchronous call or a deletion.
 
 const defaultTimeoutMS = 10_000
 
@@ -88,36 +89,6 @@ func (p *StorePlayer) close(c *client) (Result, error) {
 	}
 	c.closed = true
 	return c.takeEvents(), nil
-}
-
-// takeEvents returns and clears the events received so far.
-func (c *client) takeEvents() Result {
-	events := c.events
-	c.events = nil
-	return Result{"events": append([]any{}, events...)}
-}
-
-// pollWatch returns the state of a named watch channel. The result is empty if the watch was
-// discarded with an expired session, since only a real client reports that.
-func (c *client) pollWatch(name string) Result {
-	ch := c.named[name]
-	if ch == nil {
-		return Result{} // the call that would have set the watch failed
-	}
-	event := ch.event
-	if event != nil {
-		return Result{"event": event, "closed": true}
-	}
-	for _, set := range c.watches {
-		for _, list := range set {
-			for _, other := range list {
-				if other == ch {
-					return Result{"event": nil, "closed": false}
-				}
-			}
-		}
-	}
-	return Result{}
 }
 
 // cut breaks the connection and discards undelivered responses and notifications.

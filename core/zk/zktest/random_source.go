@@ -1,5 +1,7 @@
 package zktest
 
+// This file provides the random numbers for generated ZooKeeper tests, from a seed or fuzzer input.
+
 // Source supplies the random numbers from which test histories are generated.
 type Source interface {
 	// IntN returns a number in [0, n).

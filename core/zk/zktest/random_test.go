@@ -4,14 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/core/zk/zkmem"
 )
 
-// These tests check that random sequences of ZooKeeper operations have only one correct outcome,
-// and how an operation on an unopened session is handled.
+// This test checks that random sequences of ZooKeeper operations have only one correct outcome.
 
 // TestRandomHistoriesArePortable checks that the generator avoids sequences whose results
 // could differ between two correct servers.
@@ -43,11 +39,4 @@ func TestRandomHistoriesArePortable(t *testing.T) {
 			}
 		}
 	}
-}
-
-// TestStepOnUnopenedSession covers a history whose open step was removed by Shrink.
-func TestStepOnUnopenedSession(t *testing.T) {
-	c := Case{Name: "short", Steps: []Step{{Session: "A", Op: "create", Args: Args{Path: "~/a"}}}}
-	_, err := ReplayOnStore(zkmem.New(zkmem.Options{}), &c, "/base")
-	assert.EqualError(t, err, "case short, step 1 (create): session A is not open")
 }

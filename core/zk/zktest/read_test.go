@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// This file tests the parsing and validation of case files.
+// These tests cover the parsing and validation of the JSON files that hold ZooKeeper test cases.
 
 // caseFile returns a file with one case that consists of steps.
 func caseFile(steps string) []byte {

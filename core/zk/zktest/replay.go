@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// This file runs conformance cases and compares, or records, the result of each step.
+// This file runs ZooKeeper test cases. It checks each step's result against the expected one or
+// against a second implementation, or records the results and formats the case as JSON.
 
 // Result holds the output of a step by field name. A player omits fields it cannot observe.
 type Result map[string]any

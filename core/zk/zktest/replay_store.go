@@ -4,7 +4,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file replays conformance cases directly on a zk.Store, without a client library.
+// This file runs a ZooKeeper test case directly on a zk.Store, without a client library, and
+// identifies the expected values that cannot be checked that way.
 
 // TagContainerClock marks cases that wait for a container to be deleted. They need a
 // zk.ContainerChecker or a server with a short znode.container.checkIntervalMs.

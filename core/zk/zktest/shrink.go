@@ -2,6 +2,8 @@ package zktest
 
 import "slices"
 
+// This file reduces a failing ZooKeeper test case to the steps needed to reproduce the failure.
+
 // Shrink minimizes a failing case. It removes ever shorter runs of steps while fails returns true,
 // until no single step or pair of steps can be removed. The fails function must return false for a
 // case that cannot run.

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// This file validates the references and expected values in the steps of a case file.
+// This file validates the steps of a ZooKeeper test case: they may refer only to sessions, watches
+// and calls from earlier steps, and expect only known result fields.
 
 // scope holds the names defined by earlier steps.
 type scope struct {

@@ -18,6 +18,9 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
+// This test runs real Kafka brokers against the ZooKeeper emulator. Its helpers build the recording
+// tool, start the emulator and compare the recordings.
+
 // TestScenariosOnEmulator records scenarios with real brokers that use the ZooKeeper emulator. Each
 // recording must agree with the one made on real ZooKeeper, and must replay on the simulation.
 func TestScenariosOnEmulator(t *testing.T) {

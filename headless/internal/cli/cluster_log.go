@@ -14,6 +14,8 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
+// This file turns the events of a running cluster into a readable log for the terminal.
+
 // clusterLog prints the log of a live cluster: one line for each controller event, summarizing its
 // effects, and one for each change to a broker's process or ZooKeeper session.
 //

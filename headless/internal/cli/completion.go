@@ -8,6 +8,8 @@ import (
 	"controllerscope/lessons"
 )
 
+// This file sets up shell completion, including that of lesson names.
+
 // addCompletion adds Cobra's completion command, which generates shell completion scripts.
 func addCompletion(root *cobra.Command) {
 	root.InitDefaultCompletionCmd()

@@ -6,6 +6,9 @@ import (
 	"github.com/spf13/cobra"
 )
 
+// This file defines "controllerscope conform", whose subcommands compare this project with real
+// Kafka and ZooKeeper, and helpers for those subcommands.
+
 // conformCommand returns the parent of the commands that check conformance with real servers.
 func (a *app) conformCommand() *cobra.Command {
 	cmd := &cobra.Command{

@@ -15,6 +15,9 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
+// This file implements "controllerscope conform kafka", which compares the simulation with
+// recordings of real Kafka and reports the differences.
+
 // kafkaConformance implements "conform kafka", which replays recordings of real Kafka clusters.
 type kafkaConformance struct {
 	*app

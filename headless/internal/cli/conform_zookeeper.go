@@ -15,6 +15,9 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
+// This file implements "controllerscope conform zookeeper", which runs recorded or random ZooKeeper
+// operations and reports results that differ.
+
 // zookeeperConformance implements "conform zookeeper", which checks the emulator against recorded
 // cases or against a running ZooKeeper.
 type zookeeperConformance struct {

@@ -9,6 +9,8 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
+// This file implements "controllerscope diff", which compares the event logs of two runs.
+
 // diffCommand returns the command that finds the first difference between two traces.
 func (a *app) diffCommand() *cobra.Command {
 	var perThread, asJSON bool

@@ -14,6 +14,9 @@ import (
 	"controllerscope/headless/internal/terminal"
 )
 
+// This file implements "controllerscope fuzz": its flags, the search through random scripts for
+// invariant violations or lost config updates, and the report.
+
 // fuzzSearch implements the fuzz command, which looks for invariant violations in random scripts.
 type fuzzSearch struct {
 	*app

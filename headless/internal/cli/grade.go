@@ -18,6 +18,9 @@ import (
 	"controllerscope/lessons"
 )
 
+// This file implements "controllerscope grade", which reads students' exercise submissions, scores
+// them and flags duplicates.
+
 // grader implements the grade command, which scores a directory of exercise submissions.
 type grader struct {
 	*app

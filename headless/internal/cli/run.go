@@ -23,6 +23,9 @@ import (
 	"controllerscope/lessons"
 )
 
+// This file implements "controllerscope run": it validates the flags, runs a lesson or script or
+// loads a saved run, and outputs the events.
+
 // runner implements the run command, which simulates a lesson or script, or prints a saved trace.
 type runner struct {
 	*app

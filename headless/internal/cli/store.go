@@ -9,6 +9,9 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
+// This file opens the emulated or real ZooKeeper for a command, and makes a run on a real one
+// interruptible.
+
 // openStore returns the ZooKeeper that a simulation runs on: the emulator if connect is empty, or
 // else a real ensemble, whose requests fail with errInterrupted once ctx is canceled.
 func openStore(ctx context.Context, connect string) (zk.Store, error) {

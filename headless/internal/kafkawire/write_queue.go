@@ -5,6 +5,8 @@ import (
 	"sync"
 )
 
+// This file queues outgoing Kafka protocol messages and writes them to a connection in order.
+
 // writeQueue buffers outgoing frames without limit, so that a sender never blocks on the network
 // while it holds its broker's lock.
 type writeQueue struct {

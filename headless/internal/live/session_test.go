@@ -16,6 +16,9 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
+// This test checks that a broker releases expired ZooKeeper sessions. The rest of the file is a
+// test server that can end a session on demand.
+
 // A broker must not accumulate expired ZooKeeper sessions or their connections.
 func TestExpiredSessionIsReleased(t *testing.T) {
 	zookeeper := startZooKeeper(t)

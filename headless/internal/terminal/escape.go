@@ -8,6 +8,9 @@ import (
 	"unicode/utf8"
 )
 
+// This file escapes characters that could manipulate a terminal, in a string or through an
+// io.Writer.
+
 // Escape makes untrusted text safe to print on a terminal. It replaces control characters, format
 // characters (such as right-to-left overrides) and invalid UTF-8 with escapes like \x1b and \u202e.
 // Newlines and tabs are kept.

@@ -7,6 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
+// This file removes the znodes that controllerscope left on a real ZooKeeper server.
+
 // Clean removes a chroot that controllerscope claimed, along with any empty ancestors it created,
 // and returns the number of znodes removed. A chroot that existed before it was claimed is emptied
 // but kept. A missing chroot is not an error.

@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/zk/zkmem"
 )
 
+// This file defines the zk.Store that runs a simulation on a real ZooKeeper server, with its setup,
+// error handling and shutdown.
+
 // Store implements zk.Store on a real server and checks every response against an emulator. It is
 // not safe for concurrent use. After a request returns an error, later requests return the same
 // error, but Shutdown still cleans up.

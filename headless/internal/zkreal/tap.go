@@ -13,6 +13,9 @@ import (
 	"controllerscope/headless/internal/jute"
 )
 
+// This file intercepts the connection between the go-zookeeper library and a real server. It splits
+// the byte stream into protocol messages, observes them, and sends requests of its own.
+
 // tap wraps the connection between go-zookeeper and a server to observe frames and inject requests.
 // The package comment explains why.
 //

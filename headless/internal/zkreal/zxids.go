@@ -4,6 +4,8 @@ import (
 	"slices"
 )
 
+// This file translates transaction IDs (zxids) between the ZooKeeper emulator and a real server.
+
 // zxidMap pairs the emulator's zxids with the real server's. Both increase, but the server's have
 // gaps where other clients wrote or a new leader started an epoch.
 type zxidMap struct {

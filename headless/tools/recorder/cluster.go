@@ -20,6 +20,9 @@ import (
 	"github.com/go-zookeeper/zk"
 )
 
+// This file sets up and tears down the real cluster that is recorded: it starts ZooKeeper, launches
+// Java processes and looks up the active controller.
+
 // A cluster is a ZooKeeper server and the Kafka brokers of one scenario, run as child processes.
 type cluster struct {
 	options

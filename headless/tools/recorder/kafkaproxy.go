@@ -15,6 +15,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
+// This file implements the proxy that decodes and records the requests between real Kafka brokers
+// and their controller, with the responses.
+
 // A kafkaProxy listens on a broker's advertised port and captures the control plane requests that
 // pass through: LeaderAndIsr, UpdateMetadata, StopReplica, ControlledShutdown and AlterIsr.
 type kafkaProxy struct {

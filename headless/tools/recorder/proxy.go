@@ -11,6 +11,8 @@ import (
 	"sync"
 )
 
+// This file has the TCP forwarding and message framing that the Kafka and ZooKeeper proxies share.
+
 // A tcpProxy accepts connections and pairs each with a connection to a target server. It is the
 // protocol-independent part of zkProxy and kafkaProxy.
 type tcpProxy struct {

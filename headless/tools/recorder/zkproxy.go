@@ -10,6 +10,9 @@ import (
 	"time"
 )
 
+// This file implements the proxy that records a real broker's ZooKeeper traffic. It also tracks
+// sessions, drops responses on demand and guesses which broker thread sent each request.
+
 // A zkProxy captures the traffic between one broker and ZooKeeper. It forwards all bytes unchanged,
 // but delays some of them to make recordings repeatable.
 type zkProxy struct {

@@ -7,8 +7,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-// This file replays on the simulation the commands that started, stopped, paused and resumed
-// brokers in a recording of real Kafka.
+// This file replays on the simulation the commands that started, stopped, paused or reconfigured
+// brokers, or expired their ZooKeeper sessions, in a recording of real Kafka.
 
 // kill ends a process and its session.
 func (p *player) kill(l *script.Line) error {

@@ -215,3 +215,20 @@ func (o *observer) addTransition(thread, entity, from, to string, failed bool) {
 	t.Topic, t.Partition = tp.Topic, tp.Partition
 	o.transitions = append(o.transitions, t)
 }
+
+// trackWriter notes the client as the last writer of the znodes in a successful request.
+func (o *observer) trackWriter(actor string, op zk.Op, r zk.Result) {
+	if op.Kind == zk.Multi {
+		for i, sub := range op.Ops {
+			o.trackWriter(actor, sub, r.Results[i])
+		}
+		return
+	}
+	path := op.Path
+	if op.Kind == zk.Create && r.Path != "" {
+		path = r.Path
+	}
+	if op.Kind.IsWrite() {
+		o.lastWriter[path] = actor
+	}
+}

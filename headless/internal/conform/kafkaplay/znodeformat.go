@@ -3,8 +3,6 @@ package kafkaplay
 import (
 	"regexp"
 	"strings"
-
-	"controllerscope/core/zk"
 )
 
 // This file checks that the simulation formats znode data exactly as real Kafka does.
@@ -58,22 +56,5 @@ func (c *comparison) znodeBytes(path string, data []byte) {
 		if f.path.MatchString(path) && !f.data.Match(data) {
 			c.fail("znodes.raw "+path, f.data.String(), string(data))
 		}
-	}
-}
-
-// trackWriter notes the client as the last writer of the znodes in a successful request.
-func (o *observer) trackWriter(actor string, op zk.Op, r zk.Result) {
-	if op.Kind == zk.Multi {
-		for i, sub := range op.Ops {
-			o.trackWriter(actor, sub, r.Results[i])
-		}
-		return
-	}
-	path := op.Path
-	if op.Kind == zk.Create && r.Path != "" {
-		path = r.Path
-	}
-	if op.Kind.IsWrite() {
-		o.lastWriter[path] = actor
 	}
 }

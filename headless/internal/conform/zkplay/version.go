@@ -8,6 +8,8 @@ import (
 	"time"
 )
 
+// This file asks a running ZooKeeper server for its version.
+
 // ServerVersion returns the ZooKeeper version of the server at address. It uses srvr, the only
 // four-letter command that is enabled by default.
 func ServerVersion(address string) (string, error) {

@@ -9,7 +9,11 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// Tests for replication, ISR changes and the AlterIsr protocol.
+// These tests cover replication between two brokers: fetching, log truncation, changes to the
+// in-sync replica set (ISR), and the AlterIsr requests that report those to the controller.
+
+// hourMS outlasts every timeout. Tests advance the clock by it to show that nothing more happens.
+const hourMS = 60 * 60 * 1000
 
 // acceptAll responds like a controller that accepts every proposal.
 func acceptAll(r request.AlterIsr) request.AlterIsrResponse {
@@ -63,8 +67,9 @@ func (h *harness) proposals() (list []request.AlterIsr) {
 func TestFollowerThatCatchesUpJoins(t *testing.T) {
 	h, leader, follower := leaderAndFollower(t, t0)
 	h.deliverAll()
-	require.Equal(t, []request.AlterIsr{{BrokerID: 2, BrokerEpoch: 50, Partitions: []request.AlterIsrPartition{
-		{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}}}}, h.proposals())
+	require.Equal(t, []request.AlterIsr{{BrokerID: 2, BrokerEpoch: brokerEpoch,
+		Partitions: []request.AlterIsrPartition{
+			{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}}}}, h.proposals())
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, ReplicaState{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
 
@@ -84,7 +89,7 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 	require.Equal(t, kafka.NOT_LEADER_OR_FOLLOWER, follower.Append(t0, 1))
 
 	sent := len(h.sent)
-	h.advance(3_600_000)
+	h.advance(hourMS)
 	require.Len(t, h.sent, sent, "an idle cluster should send no requests")
 	require.Len(t, h.proposals(), 1)
 }
@@ -96,7 +101,10 @@ func TestShrinkAndExpand(t *testing.T) {
 	h.deliverAll()
 	require.True(t, follower.Lag(t0, true))
 	leader.Append(t0, 3)
-	h.advance(44_999)
+	// The leader checks twice per lag limit. At the second check the lag only equals the limit, so
+	// the third one removes the follower.
+	const checkIntervalMS = replicaLagTimeMaxMS / 2
+	h.advance(3*checkIntervalMS - 1)
 	require.Len(t, h.proposals(), 1)
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, int64(0), s.HW)
@@ -127,7 +135,7 @@ func TestSilentFollowerWithoutLagStays(t *testing.T) {
 	h, _, _ := leaderAndFollower(t, t0)
 	h.deliverAll()
 	h.down[2] = true
-	h.advance(600_000)
+	h.advance(hourMS)
 	require.Len(t, h.proposals(), 1)
 }
 
@@ -175,6 +183,7 @@ func TestAlterIsrOneRequestInFlight(t *testing.T) {
 }
 
 func TestAlterIsrTopLevelErrorsAreRetried(t *testing.T) {
+	require.EqualValues(t, 50, alterISRRetryMS, "the backoff should match Kafka's")
 	h, leader, _ := leaderAndFollower(t, t0)
 	refused := 0
 	h.controller = func(r request.AlterIsr) request.AlterIsrResponse {
@@ -185,12 +194,12 @@ func TestAlterIsrTopLevelErrorsAreRetried(t *testing.T) {
 	}
 	h.deliverAll()
 	require.Equal(t, 1, refused)
-	h.advance(49)
+	h.advance(alterISRRetryMS - 1)
 	require.Equal(t, 1, refused)
 	h.advance(1)
 	h.deliverAll()
 	require.Equal(t, 2, refused)
-	h.advance(50)
+	h.advance(alterISRRetryMS)
 	h.deliverAll()
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
@@ -274,7 +283,7 @@ func TestInjectedProposals(t *testing.T) {
 		n.HandleUpdateMetadata(updateMetadata(1, 1, 2, 3))
 	}
 	h.assignLeader(0, leader, follower, t0)
-	h.advance(100_000)
+	h.advance(hourMS)
 	require.Empty(t, h.sent)
 	leader.ProposeISR([]request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}})
 	h.deliverAll()
@@ -292,12 +301,12 @@ func TestFetchBackOff(t *testing.T) {
 	h.deliverAll()
 	h.down[2] = true
 	leader.HandleLeaderAndIsr(leaderAndISR(1, e))
-	h.advance(999)
+	h.advance(fetchBackoffMS - 1)
 	require.Empty(t, h.proposals())
 	h.advance(1) // refused: the leader is down
 	h.deliverAll()
 	h.down[2] = false
-	h.advance(999)
+	h.advance(fetchBackoffMS - 1)
 	require.Empty(t, h.proposals())
 	h.advance(1)
 	h.deliverAll()
@@ -312,16 +321,17 @@ func TestFencedFollowerStopsFetching(t *testing.T) {
 	e := entry(t0, 2, 1, 2, 3)
 	e.ISR = []kafka.BrokerID{2}
 	leader.HandleLeaderAndIsr(leaderAndISR(1, e))
-	h.advance(100_000)
+	h.advance(hourMS)
 	require.Len(t, h.proposals(), 1)
 	require.Empty(t, follower.fetchers)
 }
 
 // An AlterIsr request times out after controller.socket.timeout.ms and is retried 100 ms later.
 func TestAlterIsrTimeout(t *testing.T) {
+	require.EqualValues(t, 100, controllerPollMS, "the backoff should match Kafka's")
 	h, leader, _ := leaderAndFollower(t, t0)
 	h.controllerPaused = true
-	h.advance(30_099)
+	h.advance(socketTimeoutMS + controllerPollMS - 1)
 	require.Len(t, h.proposals(), 1)
 	h.controllerPaused = false
 	h.advance(1)
@@ -329,6 +339,6 @@ func TestAlterIsrTimeout(t *testing.T) {
 	require.Len(t, h.proposals(), 2)
 	s, _ := leader.Hosted(t0)
 	require.Equal(t, []kafka.BrokerID{2, 3}, s.ISR)
-	h.advance(100_000)
+	h.advance(hourMS)
 	require.Len(t, h.proposals(), 2)
 }

@@ -9,6 +9,9 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
+// This file is the leader's side of replication. It handles Fetch requests: it tracks each
+// follower's progress, holds a request until there is something to return, and builds the response.
+
 // fetchSession is the leader's state for the fetches of one follower. It combines Kafka's
 // FetchSession with the delayed fetch purgatory.
 type fetchSession struct {
