@@ -138,3 +138,9 @@ func (p *page) hover(selector string) {
 	x, y := p.bounds(selector).center()
 	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.MouseEvent(chromedp.MouseMoved, x, y)))
 }
+
+// answerConfirm answers later confirmation dialogs and records their text in window.confirmText.
+func (p *page) answerConfirm(accept bool) {
+	p.t.Helper()
+	p.execute(fmt.Sprintf("window.confirm = text => { window.confirmText = text; return %t }", accept))
+}

@@ -158,3 +158,33 @@ func TestExerciseRejectsCommandInsideGivenScript(t *testing.T) {
 	require.Empty(t, p.submission().Commands)
 	p.waitForText(".notice", "Go to step")
 }
+
+func TestExerciseAsksBeforeDroppingLaterCommands(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openExercise("exercises/", "alice", "fall", "E10")
+	p.answerConfirm(false)
+	p.runExerciseCommand("broker kill 1")
+	p.runExerciseCommand("hold 0")
+	saved := p.submission().Commands["drive"]
+	for range 5 {
+		p.click(".toolbar button:first-of-type")
+	}
+	p.tryCommand("hold 2")
+	p.waitForText(".notice", "was not run")
+	require.Contains(t, eval[string](p, "confirmText"), "hold 0")
+	require.Equal(t, saved, p.submission().Commands["drive"])
+
+	p.answerConfirm(true)
+	p.runExerciseCommand("hold 2")
+	script := p.submission().Commands["drive"]
+	require.Contains(t, script, "broker kill 1")
+	require.Contains(t, script, "hold 2")
+	require.NotContains(t, script, "hold 0")
+
+	// The shortened run can be restored from the saved script.
+	inputs := p.inputs()
+	p.selectPart(1)
+	p.selectPart(0)
+	require.Equal(t, inputs, p.inputs())
+	p.requireNoErrors()
+}

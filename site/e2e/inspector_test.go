@@ -130,3 +130,15 @@ func TestCausalChainEndsAtScriptCommand(t *testing.T) {
 	require.Less(t, p.eventIndex(), at)
 	p.requireNoErrors()
 }
+
+func TestCodeAndInvariantTabsOutsideLessons(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openExercise("exercises/", "alice", "fall", "E10")
+	p.selectPart(1)
+	p.click(".toolbar button:nth-of-type(2)")
+	p.click("#tab-code")
+	p.waitForText("#pane", "listings are available only in lessons")
+	p.click("#tab-invariants")
+	p.waitForText("#pane", "invariants is available only in lessons")
+	p.requireNoErrors()
+}

@@ -50,3 +50,31 @@ func TestExportAndImportProgress(t *testing.T) {
 	p.waitForText("[data-slot=message]", "no progress")
 	p.requireNoErrors()
 }
+
+func TestImportAsksBeforeReplacingExerciseWork(t *testing.T) {
+	for lang, canceled := range map[string]string{"": "canceled", "zh/": "已取消"} {
+		p := newPage(t, pageOptions{script: "e2e.captureExports()"})
+		p.load(lang + "lessons/")
+		work := "localStorage[" + quote(workPrefix("E10", "alice", "fall")+"ops.drive") + "]"
+		const student = "localStorage['controllerscope.exercise.who']"
+		const passed = "localStorage['controllerscope.passed']"
+		p.execute(work + "= 'old';" + student + `= '["bob",""]';` + passed + "= '{}'")
+		p.click("[data-action=export]")
+		file := string(p.download(".json"))
+		p.execute(work + "= 'new';" + student + `= '["alice","fall"]'`)
+		p.execute(passed + `= '{"10-bounce":true}'`)
+
+		p.answerConfirm(false)
+		p.upload("input[type=file]", "progress.json", file)
+		p.waitForText("[data-slot=message]", canceled)
+		require.Contains(t, eval[string](p, "confirmText"), "E10")
+		require.Equal(t, "new", eval[string](p, work))
+
+		p.answerConfirm(true)
+		p.upload("input[type=file]", "progress.json", file)
+		p.waitUntil(work + " === 'old'")
+		require.Contains(t, eval[string](p, student), "alice")
+		require.Contains(t, eval[string](p, passed), "10-bounce")
+		p.requireNoErrors()
+	}
+}

@@ -82,15 +82,18 @@ function initImportExport(): void {
   file.addEventListener('change', () => {
     file.files?.[0]?.text().then(
       (text) => {
-        slot(document, 'message').textContent = importProgress(text)
-          ? map.dataset.imported!
-          : map.dataset.invalidFile!;
+        const outcome = importProgress(text, (ids) =>
+          confirm(interpolate(map.dataset.conflict!, { exercises: ids.join(', ') })),
+        );
+        slot(document, 'message').textContent = map.dataset[outcome]!;
         showProgress();
       },
       () => {
         slot(document, 'message').textContent = map.dataset.invalidFile!;
       },
     );
+    // Otherwise, choosing the same file again would not fire a change event.
+    file.value = '';
   });
 }
 

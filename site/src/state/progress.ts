@@ -94,16 +94,38 @@ export function exportProgress(): string {
   return JSON.stringify({ format, kept: saved });
 }
 
-/** Restores exported data. Returns false if the text is not a progress file. */
-export function importProgress(text: string): boolean {
+const studentKey = 'exercise.who';
+
+/** Reports whether saving a value would replace different exercise work. */
+function replacesWork(key: string, value: string): boolean {
+  return key.startsWith('exercise.') && (localStorage.getItem(prefix + key) ?? value) !== value;
+}
+
+/**
+ * Restores exported data. If that would replace exercise work, nothing is imported unless
+ * `confirmReplace` returns true for the IDs of the affected exercises.
+ */
+export function importProgress(
+  text: string,
+  confirmReplace: (exercises: string[]) => boolean,
+): 'imported' | 'canceled' | 'invalidFile' {
   try {
     const file = JSON.parse(text) as { format?: unknown; kept?: Record<string, unknown> };
-    if (file.format !== format || typeof file.kept !== 'object') return false;
-    for (const [key, value] of Object.entries(file.kept)) {
-      if (typeof value === 'string') localStorage.setItem(prefix + key, value);
-    }
-    return true;
+    if (file.format !== format || typeof file.kept !== 'object') return 'invalidFile';
+    // Work is saved by student, so switching to the file's student would hide this browser's work.
+    if (read(studentKey)) delete file.kept[studentKey];
+    const entries = Object.entries(file.kept).filter(
+      (entry): entry is [string, string] => typeof entry[1] === 'string',
+    );
+    const conflicts = entries
+      .filter(([key, value]) => replacesWork(key, value))
+      .map(([key]) => /^exercise\W+([\w-]+)/.exec(key)?.[1] ?? key);
+    if (conflicts.length > 0 && !confirmReplace([...new Set(conflicts)])) return 'canceled';
+    const passed = Object.keys(read('passed') ?? {}).filter(hasPassed);
+    for (const [key, value] of entries) localStorage.setItem(prefix + key, value);
+    for (const lesson of passed) markPassed(lesson);
+    return 'imported';
   } catch {
-    return false;
+    return 'invalidFile';
   }
 }

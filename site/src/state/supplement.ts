@@ -41,6 +41,11 @@ export interface Supplement {
 const loaded = signal<Supplement | undefined>(undefined);
 export let supplementLoading = false;
 
+/** Reports whether the page has a supplement to load. Only lessons do. */
+export function hasSupplement(): boolean {
+  return Boolean(currentLesson.value?.supplement);
+}
+
 /** Returns the supplement, or starts loading it and returns undefined. Failures are retried. */
 export function lessonSupplement(): Supplement | undefined {
   const file = currentLesson.value?.supplement;

@@ -150,7 +150,7 @@ async function loadPart(attempt: storage.Attempt, target: ExercisePart): Promise
       restoreError: error,
     };
     allowedCommands.value = start.variant.allowedCommands;
-    setHistory(history, saveCommands);
+    setHistory(history, (entry) => saveCommands(entry, 'add'));
     if (target.kind !== 'drive') goToStart();
     syncWithStorage();
   });
@@ -174,7 +174,7 @@ async function reloadIfStale(view: View): Promise<void> {
 }
 
 /** Saves the commands up to an entry before it is shown, or throws if the edit is not allowed. */
-async function saveCommands(entry: HistoryEntry): Promise<void> {
+async function saveCommands(entry: HistoryEntry, edit: 'add' | 'undo'): Promise<void> {
   const view = exerciseView.value;
   if (!view) return;
   if (view.restoreError !== undefined) throw new Error(t('exercise.restoreFirst'));
@@ -183,7 +183,20 @@ async function saveCommands(entry: HistoryEntry): Promise<void> {
   if (entry.parent && entry.base < lastGiven) {
     throw new Error(t('exercise.givenEvents', { n: lastGiven }));
   }
-  await replaceSavedScript(view, studentScript(entry));
+  const script = studentScript(entry);
+  if (edit === 'add' && !confirmDroppedCommands(view.savedScript, script)) {
+    throw new Error(t('exercise.commandsKept'));
+  }
+  await replaceSavedScript(view, script);
+}
+
+/** Asks before a command entered at an earlier event deletes the commands after that event. */
+function confirmDroppedCommands(savedScript: string, script: string): boolean {
+  const [before, after] = [savedScript.split('\n'), script.split('\n')];
+  const firstChange = before.findIndex((line, i) => line !== after[i]);
+  if (firstChange < 0) return true;
+  const dropped = before.slice(firstChange).filter((line) => line !== '' && line !== 'until idle');
+  return dropped.length === 0 || confirm(`${t('exercise.confirmDrop')}\n\n${dropped.join('\n')}`);
 }
 
 async function replaceSavedScript(view: View, savedScript: string): Promise<void> {
@@ -202,7 +215,7 @@ export function undoCommand(): void {
   void withView(async () => {
     const parent = currentEntry.value?.parent;
     if (!parent || historyEntries.value[0] !== root) return;
-    await saveCommands(parent);
+    await saveCommands(parent, 'undo');
     showEntry(parent);
   });
 }

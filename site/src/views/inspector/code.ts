@@ -15,7 +15,12 @@ import {
   type Scene,
 } from '../../state/cursor.ts';
 import { highlightedEvents, hoveredEvent } from '../../state/selection.ts';
-import { lessonSupplement, type Pseudocode, type Supplement } from '../../state/supplement.ts';
+import {
+  hasSupplement,
+  lessonSupplement,
+  type Pseudocode,
+  type Supplement,
+} from '../../state/supplement.ts';
 import { hint, tabButtons } from '../../ui/controls.ts';
 import { type Content, classNames } from '../../ui/template.ts';
 
@@ -48,6 +53,10 @@ function tabContent(recording: Recording, event: TraceEvent, message: Message): 
 export function codePanel({ recording, event }: Scene): TemplateResult {
   const message = event?.msg && recording.trace.msgs[event.msg.key];
   if (!event || !message) return hint(t('code.none'));
+  if (!hasSupplement()) {
+    return html`${hint(t('code.lessonsOnly'))}
+      <p><code>${message.src}</code></p>`;
+  }
   return html`<div class="tabs forms" role="tablist" aria-label=${t('inspector.code')}>
       ${tabButtons(activeTab, codeTabs, 'form', 'form')}
     </div>

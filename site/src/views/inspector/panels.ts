@@ -10,7 +10,7 @@ import { t } from '../../lib/i18n.ts';
 import type { Scene } from '../../state/cursor.ts';
 import { goToEvent } from '../../state/navigation.ts';
 import { inspect, selectedPath } from '../../state/selection.ts';
-import { lessonSupplement } from '../../state/supplement.ts';
+import { hasSupplement, lessonSupplement } from '../../state/supplement.ts';
 import { hint } from '../../ui/controls.ts';
 import { icon } from '../../ui/icons.ts';
 
@@ -201,6 +201,7 @@ function metricRow(
 
 /** Shows whether each invariant has been violated so far. Some are only checked when idle. */
 export function invariantsPanel(scene: Scene): TemplateResult {
+  if (!hasSupplement()) return hint(t('inspector.invariantsLessonsOnly'));
   const invariants = lessonSupplement()?.invariants;
   if (!invariants) return hint(t('shell.loading'));
   return html`<ul class="invariants">
