@@ -137,6 +137,8 @@ func TestExerciseWithFullStorage(t *testing.T) {
 		p.waitForExercise(id)
 	}
 	require.Contains(t, p.text(".goal"), "could not save")
+	require.False(t, eval[bool](p, "dispatchEvent(new Event('beforeunload', {cancelable: true}))"),
+		"leaving the page must require confirmation")
 	require.Equal(t, "hold 0\nuntil idle\n", p.submission().Commands["drive"])
 	p.requireNoErrors()
 }

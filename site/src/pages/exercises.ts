@@ -9,6 +9,7 @@ import {
   restoreStudent,
   syncWithStorage,
 } from '../features/exercise/state.ts';
+import { saveFailed } from '../features/exercise/storage.ts';
 import { handleShortcut } from '../features/keyboard/shortcuts.ts';
 import { trackAvailableActions } from '../features/sandbox/history.ts';
 import { showError } from '../state/notice.ts';
@@ -26,6 +27,10 @@ async function main(): Promise<void> {
   addEventListener('storage', syncWithStorage);
   // A page in the back/forward cache misses storage events.
   addEventListener('pageshow', syncWithStorage);
+  // Work that could not be saved exists only in this page.
+  addEventListener('beforeunload', (e) => {
+    if (saveFailed.value) e.preventDefault();
+  });
   trackAvailableActions(acceptsCommands);
   startWorkers();
   await engineReady();
