@@ -2,6 +2,7 @@ package zookeeper
 
 import (
 	"fmt"
+	"os"
 	"sync"
 	"testing"
 	"time"
@@ -31,8 +32,17 @@ func connectTo(t *testing.T, timeout time.Duration, servers ...string) *gozk.Con
 	return c
 }
 
+// skipUnlessExhaustive skips tests that only confirm how ZooKeeper itself behaves. They are slow
+// and depend on real timing, and no change to our code can affect them.
+func skipUnlessExhaustive(t *testing.T) {
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" {
+		t.Skip("runs in make test-all")
+	}
+}
+
 // A follower can return stale data right after a write through the leader, but not after a sync.
 func TestStaleRead(t *testing.T) {
+	skipUnlessExhaustive(t)
 	e := ensemble(t)
 	leader := connectTo(t, hangTimeout, e.Addresses()[e.Leader()])
 	reader := connectTo(t, hangTimeout, e.Addresses()[e.Follower()])
@@ -67,6 +77,7 @@ func TestStaleRead(t *testing.T) {
 // A session moves to another server when its server dies. It also survives a quorum loss longer
 // than its timeout, because only a leader expires sessions and a new leader restarts their timers.
 func TestSessionSurvivesServerAndQuorumLoss(t *testing.T) {
+	skipUnlessExhaustive(t)
 	e := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, Config: longSessions})
 	// The test has to wait out this timeout, so it cannot use hangTimeout.
 	const timeout = 20 * time.Second

@@ -117,6 +117,8 @@ func (e *Ensemble) config(s *server) string {
 	fmt.Fprintf(&b, "tickTime=%d\ninitLimit=20\nsyncLimit=10\ndataDir=%s\nclientPortAddress=127.0.0.1\n"+
 		"clientPort=%s\n", e.options.TickMS, s.dir, port)
 	fmt.Fprintf(&b, "maxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\n")
+	// Tests kill processes, never the machine, so there is no need to wait for the disk.
+	b.WriteString("forceSync=no\n")
 	if len(e.servers) > 1 {
 		for i, peer := range e.servers {
 			fmt.Fprintf(&b, "server.%d=%s\n", i+1, peer.peer)
