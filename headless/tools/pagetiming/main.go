@@ -110,6 +110,10 @@ func (m measurement) take(browser context.Context, site string) (float64, error)
 	if err != nil {
 		return 0, err
 	}
+	// The server sends today's Content Security Policy, which an older build may violate.
+	if _, err := chromedp.Call(tab, page.SetBypassCSP, page.SetBypassCSPParams{Enabled: true}); err != nil {
+		return 0, err
+	}
 	if m.throttled {
 		if err := throttle(tab); err != nil {
 			return 0, err
