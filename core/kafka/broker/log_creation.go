@@ -23,7 +23,7 @@ func (b *Broker) ensureLog(p *partition, isNew bool) kafka.Error {
 		if b.disk.anyOffline() && !isNew {
 			return kafka.KAFKA_STORAGE_ERROR
 		}
-		b.initializing[p.tp] = false
+		b.initializing[p.tp] = false // becomes true if the config changes during creation
 		var err error
 		l, err = b.createLog(p.tp)
 		if err := b.finishInitializing(p.tp, l != nil); err != nil {
@@ -100,7 +100,7 @@ func (b *Broker) finishInitializing(tp kafka.TopicPartition, created bool) error
 		if err != nil {
 			return err
 		}
-		if b.disk.topicLogs[tp.Topic] == 1 {
+		if b.disk.topicLogs[tp.Topic] == 1 { // only the topic's first log publishes; see setLogConfig
 			b.setLogConfig(tp.Topic, config)
 		}
 	}

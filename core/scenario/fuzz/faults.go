@@ -20,11 +20,13 @@ func (b *builder) isCut(id kafka.BrokerID) bool {
 
 func (b *builder) expire() bool { return b.onBroker("zk expire %d", b.hasSession) }
 
-func (b *builder) cut() bool {
+// toggleConnection reconnects a broker that is cut off from ZooKeeper, or else cuts one off.
+func (b *builder) toggleConnection() bool {
 	return b.onBroker("zk heal %d", b.isCut) || b.onBroker("zk cut %d", b.hasSession)
 }
 
-func (b *builder) pause() bool {
+// togglePause resumes a paused broker, or else pauses one.
+func (b *builder) togglePause() bool {
 	return b.onBroker("broker resume %d", b.canResume) ||
 		b.onBroker("broker pause %d", b.canPause)
 }
@@ -76,9 +78,9 @@ func (b *builder) loseReply() bool {
 	return b.onBroker("zk lose-reply %d "+path, b.canStop)
 }
 
-// heal undoes every fault, restarts stopped brokers and runs until idle, so that the liveness
+// undoFaults undoes every fault, restarts stopped brokers and runs until idle, so that the liveness
 // checks apply.
-func (b *builder) heal() {
+func (b *builder) undoFaults() {
 	if b.err != nil {
 		return
 	}

@@ -43,7 +43,7 @@ func (g Generator) Script(seed uint64, store zk.Store) (string, error) {
 	for range cmp.Or(g.Commands, defaultCommands) {
 		b.randomCommand()
 	}
-	b.heal()
+	b.undoFaults()
 	return b.text.String(), b.err
 }
 
@@ -114,8 +114,8 @@ var commandMix = []weightedCommand{
 	{2, (*builder).reassign},
 	{1, (*builder).elect},
 	{1, (*builder).expire},
-	{2, (*builder).cut},
-	{2, (*builder).pause},
+	{2, (*builder).toggleConnection},
+	{2, (*builder).togglePause},
 	{2, (*builder).hold},
 	{2, (*builder).release},
 	{4, (*builder).perturb},

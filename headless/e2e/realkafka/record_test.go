@@ -18,8 +18,8 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
-// This test runs real Kafka brokers against the ZooKeeper emulator. Its helpers build the recording
-// tool, start the emulator and compare the recordings.
+// This test checks that real Kafka brokers behave the same on our ZooKeeper emulator as on a real
+// ZooKeeper, by recording their requests and znodes and comparing them with the stored recordings.
 
 // TestScenariosOnEmulator records scenarios with real brokers that use the ZooKeeper emulator. Each
 // recording must agree with the one made on real ZooKeeper, and must replay on the simulation.

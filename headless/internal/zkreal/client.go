@@ -113,7 +113,7 @@ func (c *client) do(op zk.Op, timeout time.Duration) (zk.Result, outcome) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if status != lost && !c.sent {
-		status = rejected
+		status = rejected // the library returned without sending anything
 	}
 	res.Zxid = c.zxid
 	return res, status
@@ -176,7 +176,8 @@ func inServerOrder(watches []zk.Watch) []zk.Watch {
 	out := make([]zk.Watch, 0, len(watches))
 	for _, want := range []zk.Watch{{Kind: zk.DataWatch}, {Kind: zk.DataWatch, Exists: true}, {Kind: zk.ChildWatch}} {
 		for _, w := range watches {
-			if w.Kind == want.Kind && (w.Exists && w.Kind == zk.DataWatch) == want.Exists {
+			isExistWatch := w.Exists && w.Kind == zk.DataWatch
+			if w.Kind == want.Kind && isExistWatch == want.Exists {
 				out = append(out, w)
 			}
 		}

@@ -1,4 +1,5 @@
-// Helpers for lit-html templates.
+// Types and directives shared by the lit-html templates, and the callbacks that run after each
+// render of the page.
 
 import { noChange, type nothing, type TemplateResult } from 'lit-html';
 import { Directive, directive, type ElementPart } from 'lit-html/directive.js';

@@ -1,5 +1,6 @@
-// Package rapidgen generates random ZooKeeper histories with the rapid property-testing library,
-// which shrinks failures automatically. It is separate from zktest so that only tests link rapid.
+// Package rapidgen generates test cases, each a random sequence of ZooKeeper operations, with the
+// rapid property-testing library, which shrinks failures automatically. It is separate from zktest
+// so that only tests link rapid.
 package rapidgen
 
 import (
