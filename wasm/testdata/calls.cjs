@@ -7,6 +7,7 @@ const { createHash } = require('crypto');
 const { readFileSync } = require('fs');
 
 const [loaderPath, modulePath] = process.argv.slice(2);
+globalThis.crypto ??= require("node:crypto").webcrypto; // not a global before Node 19
 require(loaderPath);
 
 async function main() {
