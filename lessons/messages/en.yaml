@@ -21,7 +21,7 @@ zk.session.open: "ZooKeeper opens a session for client {client} with a timeout o
 zk.session.close: "Client {client} closes its session, which deletes its ephemeral znodes"
 zk.session.expire: "ZooKeeper expires client {client}'s session and deletes its ephemeral znodes"
 zk.session.learn: "Client {client} learns that its session has expired"
-zk.session.cut: "Client {client} loses its connection; the session remains valid until it times out"
+zk.session.cut: "Client {client} loses its connection to ZooKeeper"
 zk.session.heal: "Client {client} reconnects with the same session"
 zk.session.silent: "Client {client} stops sending heartbeats, so its session starts to time out"
 zk.container.removed: "ZooKeeper deletes the container znode {path} because its last child is gone"

@@ -21,7 +21,7 @@ zk.session.open: "ZooKeeper 为客户端 {client} 创建会话，超时时间为
 zk.session.close: "客户端 {client} 关闭会话，其临时节点在同一事务中删除"
 zk.session.expire: "客户端 {client} 的会话过期，ZooKeeper 删除其临时节点"
 zk.session.learn: "客户端 {client} 得知自己的会话已过期"
-zk.session.cut: "客户端 {client} 连接断开，会话在超时前仍然有效"
+zk.session.cut: "客户端 {client} 与 ZooKeeper 的连接断开"
 zk.session.heal: "客户端 {client} 重连成功，沿用原会话"
 zk.session.silent: "客户端 {client} 停止发送心跳，会话开始超时计时"
 zk.container.removed: "容器节点 {path} 已无子节点，被 ZooKeeper 删除"
