@@ -11,7 +11,7 @@ import (
 
 // cleanCommand returns the command that removes our chroot from a real ZooKeeper.
 func (a *app) cleanCommand() *cobra.Command {
-	var connect string
+	var server zkFlags
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "clean --zk ADDRESS",
@@ -21,10 +21,10 @@ func (a *app) cleanCommand() *cobra.Command {
 		Example: "  controllerscope clean --zk localhost:2181/lab",
 		Args:    exactArgs(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if connect == "" {
+			if server.connect == "" {
 				return usageErrorf(cmd, "--zk is required")
 			}
-			address, err := zkreal.ParseAddress(connect)
+			address, err := server.address()
 			if err != nil {
 				return err
 			}
@@ -41,7 +41,7 @@ func (a *app) cleanCommand() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&connect, "zk", "", "ZooKeeper "+zkSyntax)
+	server.register(cmd.Flags(), "clean")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object")
 	return cmd
 }

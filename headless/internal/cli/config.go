@@ -19,10 +19,11 @@ import (
 
 // configOptions holds the flags of "config explain", which shows where a config value comes from.
 type configOptions struct {
-	scriptFile, treeFile, connect, propertiesFile string
-	broker                                        int
-	seed                                          uint64
-	json                                          bool
+	scriptFile, treeFile, propertiesFile string
+	zk                                   zkFlags
+	broker                               int
+	seed                                 uint64
+	json                                 bool
 }
 
 func (a *app) configCommand() *cobra.Command {
@@ -61,7 +62,7 @@ the type user and a NAME such as alice/clients/app-1.`,
 	flags.StringVarP(&opts.scriptFile, "file", "f", "",
 		"use the state after the script in `FILE` (- for standard input)")
 	flags.StringVar(&opts.treeFile, "load", "", "use the dump in `FILE`")
-	flags.StringVar(&opts.connect, "zk", "", "read from the ZooKeeper at "+zkSyntax)
+	opts.zk.register(flags, "read from")
 	flags.StringVar(&opts.propertiesFile, "properties", "", "the broker's server.properties `FILE`, for --load or --zk")
 	flags.IntVar(&opts.broker, "broker", -1, "resolve a topic config on the broker with this `ID`; -1 for any")
 	flags.Uint64Var(&opts.seed, "seed", 1, "random `SEED` for the script")

@@ -58,9 +58,9 @@ func (o configOptions) loadValues(id kafka.BrokerID) (configValues, error) {
 	switch {
 	case o.scriptFile != "" && o.propertiesFile != "":
 		return configValues{}, errors.New("--properties cannot be used with a script, which sets its own")
-	case o.scriptFile != "" && o.treeFile == "" && o.connect == "":
+	case o.scriptFile != "" && o.treeFile == "" && o.zk.connect == "":
 		return o.valuesAfterScript(id)
-	case o.scriptFile == "" && (o.treeFile == "") != (o.connect == ""):
+	case o.scriptFile == "" && (o.treeFile == "") != (o.zk.connect == ""):
 		return o.valuesInTree(id)
 	}
 	return configValues{}, errors.New("specify exactly one of -f, --load and --zk")
@@ -134,8 +134,8 @@ func (o configOptions) valuesInTree(id kafka.BrokerID) (configValues, error) {
 	}
 	var tree zktree.Tree
 	var unreadable []string
-	if o.connect != "" {
-		tree, unreadable, err = fetchTree(o.connect)
+	if o.zk.connect != "" {
+		tree, unreadable, err = fetchTree(o.zk)
 	} else {
 		tree, unreadable, err = readTree(o.treeFile)
 	}
@@ -152,8 +152,8 @@ func (o configOptions) valuesInTree(id kafka.BrokerID) (configValues, error) {
 }
 
 // fetchTree returns the redacted tree of a real ZooKeeper and the paths that ACLs hide.
-func fetchTree(connect string) (tree zktree.Tree, unreadable []string, err error) {
-	address, err := parseReadOnlyAddress(connect)
+func fetchTree(server zkFlags) (tree zktree.Tree, unreadable []string, err error) {
+	address, err := server.readOnlyAddress()
 	if err != nil {
 		return nil, nil, err
 	}

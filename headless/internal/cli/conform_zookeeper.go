@@ -12,7 +12,6 @@ import (
 	"controllerscope/headless/internal/conform"
 	"controllerscope/headless/internal/conform/zkplay"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/headless/internal/zkreal"
 )
 
 // This file implements "controllerscope conform zookeeper", which runs recorded or random ZooKeeper
@@ -24,7 +23,7 @@ type zookeeperConformance struct {
 	*app
 
 	// Flags.
-	connect    string
+	zk         zkFlags
 	operations int
 	seed       uint64
 	json       bool
@@ -55,7 +54,7 @@ responses. A difference that cannot be reproduced also fails the command.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&c.connect, "zk", "", "use the real ZooKeeper at "+zkSyntax)
+	c.zk.register(flags, "use")
 	flags.IntVar(&c.operations, "random", 0, "compare at least `N` random operations")
 	flags.Uint64Var(&c.seed, "seed", 1, "`SEED` of the first random history")
 	flags.BoolVar(&c.json, "json", false, "print the results for FILE as a JSON object")
@@ -72,7 +71,7 @@ func (c *zookeeperConformance) validate(cmd *cobra.Command, args []string) error
 		return errors.New("--random cannot be used with a case file")
 	case c.operations < 1:
 		return fmt.Errorf("invalid --random %d (want 1 or more)", c.operations)
-	case c.connect == "":
+	case c.zk.connect == "":
 		return errors.New("--random requires --zk")
 	case c.json:
 		return errors.New("--random cannot be used with --json")
@@ -82,12 +81,12 @@ func (c *zookeeperConformance) validate(cmd *cobra.Command, args []string) error
 
 // target returns the server that --zk names, or the emulator.
 func (c *zookeeperConformance) target() (zkplay.Target, error) {
-	if c.connect == "" {
+	if c.zk.connect == "" {
 		return conform.EmulatorTarget(), nil
 	}
-	address, err := zkreal.ParseAddress(c.connect)
+	address, err := c.zk.address()
 	if err != nil {
-		return zkplay.Target{}, fmt.Errorf("--zk: %w", err)
+		return zkplay.Target{}, err
 	}
 	target, err := conform.RealTarget(address, c.stderr)
 	return target, zookeeperError(err)

@@ -22,8 +22,9 @@ import (
 
 // dumpOptions holds the flags of the dump command, which prints a ZooKeeper tree without secrets.
 type dumpOptions struct {
-	connect, output string
-	allData, json   bool
+	zk            zkFlags
+	output        string
+	allData, json bool
 }
 
 func (a *app) dumpCommand() *cobra.Command {
@@ -42,14 +43,14 @@ code is 3.`,
   controllerscope run --load tree.txt`,
 		Args: exactArgs(),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if opts.connect == "" {
+			if opts.zk.connect == "" {
 				return usageErrorf(cmd, "--zk is required")
 			}
 			return a.dump(opts)
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&opts.connect, "zk", "", "ZooKeeper "+zkSyntax)
+	opts.zk.register(flags, "read from")
 	flags.StringVarP(&opts.output, "output", "o", "", "write to `FILE` (mode 0600) instead of standard output")
 	flags.BoolVar(&opts.allData, "all-data", false, "include non-Kafka data, which may hold unrecognized secrets")
 	flags.BoolVar(&opts.json, "json", false, "print one JSON object per znode (not readable by --load)")
@@ -57,7 +58,7 @@ code is 3.`,
 }
 
 func (a *app) dump(opts dumpOptions) error {
-	address, err := parseReadOnlyAddress(opts.connect)
+	address, err := opts.zk.readOnlyAddress()
 	if err != nil {
 		return err
 	}
@@ -139,15 +140,6 @@ func formatDumpJSON(tree zktree.Tree, problems []string) []byte {
 		_ = encoder.Encode(map[string]string{"incomplete": problem})
 	}
 	return text.Bytes()
-}
-
-// parseReadOnlyAddress parses --zk for a command that only reads. Without a chroot, such a command
-// sees the whole tree instead of zkreal.DefaultChroot.
-func parseReadOnlyAddress(connect string) (zkreal.Address, error) {
-	if !strings.Contains(connect, "/") {
-		connect += "/"
-	}
-	return zkreal.ParseAddress(connect)
 }
 
 // omittedData replaces the data of a znode that is not Kafka's.

@@ -32,7 +32,8 @@ type runner struct {
 
 	// Flags.
 	scriptFile, traceFile, treeFile, recordFile string
-	connect, language, upto, why, only          string
+	zk                                          zkFlags
+	language, upto, why, only                   string
 	json, verbose, scenes                       bool
 	seed                                        uint64
 	limit                                       int
@@ -91,7 +92,7 @@ or the one selected with --only.`,
 	flags.StringVarP(&r.scriptFile, "file", "f", "", "run the script in `FILE` (- for standard input)")
 	flags.StringVar(&r.traceFile, "trace", "", "print the recorded trace in `FILE`")
 	flags.StringVar(&r.treeFile, "load", "", "start from the dump in `FILE`; without -f, restart its brokers")
-	flags.StringVar(&r.connect, "zk", "", "use the real ZooKeeper at "+zkSyntax)
+	r.zk.register(flags, "use")
 	flags.StringVar(&r.recordFile, "record", "", "write the trace to `FILE` (mode 0600)")
 	flags.BoolVar(&r.json, "json", false, "print one JSON object per trace event")
 	flags.BoolVarP(&r.verbose, "verbose", "v", false, "also print every trace event")
@@ -245,14 +246,14 @@ func (r *runner) replayTrace() error {
 // which shows what led to the failure. For any other error the trace is nil. The function locate
 // adds a source position to errors.
 func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs, locate func(error) error) (*trace.Trace, error) {
-	if r.connect != "" { // the emulator needs no cleanup, so Ctrl+C may simply kill the process
+	if r.zk.connect != "" { // the emulator needs no cleanup, so Ctrl+C may simply kill the process
 		var stop context.CancelFunc
 		ctx, stop = withInterrupt(ctx)
 		defer stop()
 	}
 	terminal.ShowProgress(r.stderr, "Running %s", inputs.Name)
 	defer terminal.ClearProgress(r.stderr)
-	store, err := openStore(ctx, r.connect)
+	store, err := openStore(ctx, r.zk)
 	if err != nil {
 		return nil, err
 	}

@@ -14,11 +14,11 @@ import (
 
 // openStore returns the ZooKeeper that a simulation runs on: the emulator if connect is empty, or
 // else a real ensemble, whose requests fail with errInterrupted once ctx is canceled.
-func openStore(ctx context.Context, connect string) (zk.Store, error) {
-	if connect == "" {
+func openStore(ctx context.Context, server zkFlags) (zk.Store, error) {
+	if server.connect == "" {
 		return newEmulator(), nil
 	}
-	address, err := zkreal.ParseAddress(connect)
+	address, err := server.address()
 	if err != nil {
 		return nil, err
 	}
