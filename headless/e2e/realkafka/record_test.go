@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/conform/kafkaplay"
 	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/tools/kafkatest"
 )
 
 // This test checks that real Kafka brokers behave the same on our ZooKeeper emulator as on a real
@@ -52,9 +53,7 @@ func TestScenariosOnEmulator(t *testing.T) {
 // Kafka are enabled.
 func buildRecorder(t *testing.T) string {
 	t.Helper()
-	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" || testing.Short() {
-		t.Skip("needs real Kafka: set CONTROLLERSCOPE_TEST_ALL and omit -short")
-	}
+	kafkatest.ForTest(t)
 	binary := filepath.Join(t.TempDir(), "recorder")
 	run(t, "go", "build", "-o", binary, "controllerscope/headless/tools/recorder")
 	return binary

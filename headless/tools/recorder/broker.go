@@ -127,7 +127,7 @@ func (c *cluster) start(b *broker) error {
 	b.serverLog.lines() // Skip the previous process's log.
 	c.capture.update(func() { b.zkProxy.newProcess = true })
 	p, err := c.startJava(b.dir+"/out", env, "-Xms64m", "-Xmx300m", "-Dklog="+b.dir+"/log",
-		"-Dlog4j.configuration=file:"+c.kafka.path("java/log4j.properties"), "kafka.Kafka", config)
+		"-Dlog4j.configuration=file:"+c.kafka.Path("java/log4j.properties"), "kafka.Kafka", config)
 	if err != nil {
 		return err
 	}

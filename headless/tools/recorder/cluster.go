@@ -18,6 +18,8 @@ import (
 	"time"
 
 	"github.com/go-zookeeper/zk"
+
+	"controllerscope/headless/tools/kafkatest"
 )
 
 // This file sets up and tears down the real cluster that is recorded: it starts ZooKeeper, launches
@@ -27,7 +29,7 @@ import (
 type cluster struct {
 	options
 	ctx         context.Context // canceling it kills the processes
-	kafka       installation
+	kafka       kafkatest.Installation
 	scenario    *scenario
 	dir         string // configuration, data and logs
 	archiveFlag string // JVM flag that reads or writes the class archive
@@ -39,14 +41,14 @@ type cluster struct {
 }
 
 // startCluster starts ZooKeeper and the proxies, but no brokers.
-func startCluster(ctx context.Context, kafka installation, opts options, s *scenario) (*cluster, error) {
+func startCluster(ctx context.Context, kafka kafkatest.Installation, opts options, s *scenario) (*cluster, error) {
 	c := &cluster{
 		options:     opts,
 		ctx:         ctx,
 		kafka:       kafka,
 		scenario:    s,
-		dir:         kafka.path(fmt.Sprint("slot", opts.ports)),
-		archiveFlag: "-XX:SharedArchiveFile=" + kafka.path(classArchive),
+		dir:         kafka.Path(fmt.Sprint("slot", opts.ports)),
+		archiveFlag: "-XX:SharedArchiveFile=" + kafka.Path(kafkatest.ClassArchive),
 		capture:     newCapture(opts.ports),
 		brokers:     map[int]*broker{},
 	}
@@ -188,7 +190,7 @@ func (c *cluster) startJava(outputFile string, env []string, args ...string) (*p
 		return nil, err
 	}
 	defer output.Close()
-	flags := []string{"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", c.archiveFlag, "-cp", c.kafka.classpath()}
+	flags := []string{"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", c.archiveFlag, "-cp", c.kafka.Classpath()}
 	cmd := exec.CommandContext(c.ctx, "java", append(flags, args...)...)
 	cmd.Env = append(os.Environ(), env...)
 	cmd.Stdout, cmd.Stderr = output, output

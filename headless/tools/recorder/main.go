@@ -21,6 +21,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"controllerscope/headless/tools/kafkatest"
 )
 
 // options are the settings shared by all scenarios of a run.
@@ -63,12 +65,12 @@ func main() {
 		}
 		scenarios = append(scenarios, s)
 	}
-	kafka, err := installKafka()
+	kafka, err := kafkatest.Install()
 	if err != nil {
 		log.Fatalf("install Kafka: %v", err)
 	}
 	if *printClasspath {
-		fmt.Println(kafka.classpath())
+		fmt.Println(kafka.Classpath())
 		return
 	}
 	if err := recordAll(kafka, opts, scenarios); err != nil {
@@ -78,13 +80,13 @@ func main() {
 
 // recordAll records the scenarios in order, continuing after a failure. SIGINT and SIGTERM kill the
 // Java processes and end the run.
-func recordAll(kafka installation, opts options, scenarios []*scenario) error {
+func recordAll(kafka kafkatest.Installation, opts options, scenarios []*scenario) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := os.MkdirAll(opts.outputDir, 0o755); err != nil {
 		return err
 	}
-	if err := kafka.createClassArchive(ctx, opts.ports); err != nil {
+	if err := createClassArchive(ctx, kafka, opts.ports); err != nil {
 		log.Printf("continuing without a class archive: %v", err)
 	}
 	failed := 0

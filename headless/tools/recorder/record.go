@@ -16,13 +16,15 @@ import (
 	"time"
 
 	"github.com/go-zookeeper/zk"
+
+	"controllerscope/headless/tools/kafkatest"
 )
 
 // This file contains the recorder's main loop: it runs each command on a real Kafka cluster, waits
 // until the cluster is idle, and collects the traffic, metrics and znode changes.
 
 // record runs a scenario on a new cluster and returns the recording.
-func record(ctx context.Context, kafka installation, opts options, s *scenario) (object, error) {
+func record(ctx context.Context, kafka kafkatest.Installation, opts options, s *scenario) (object, error) {
 	c, err := startCluster(ctx, kafka, opts, s)
 	if err != nil {
 		return nil, err
@@ -117,7 +119,7 @@ func (c *cluster) collect(fields object) {
 	fields["controller"], fields["controllerEpoch"] = c.controller()
 }
 
-// gauges returns the values that java/ControllerGauges.java last wrote on the active controller,
+// gauges returns the values that ControllerGauges.java last wrote on the active controller,
 // or nil if no controller is running.
 func (c *cluster) gauges() object {
 	id, _ := c.controller()

@@ -1,4 +1,5 @@
-// Command setup checks that the programs the tests need are installed, and downloads ZooKeeper.
+// Command setup checks that the programs the tests need are installed, and downloads ZooKeeper
+// and, with -all, Kafka.
 //
 // It reports everything that is missing at once, with the command that installs it. When it runs
 // as root on a system with apt-get, such as a fresh CI container, it runs that command itself.
@@ -15,6 +16,7 @@ import (
 	"strings"
 
 	"controllerscope/headless/tools/chrome"
+	"controllerscope/headless/tools/kafkatest"
 	"controllerscope/headless/tools/zkensemble"
 )
 
@@ -49,7 +51,11 @@ func main() {
 	if *all {
 		requirements = append(requirements, testAllRequirements...)
 	}
-	if err := setup(requirements); err != nil {
+	err := setup(requirements)
+	if err == nil && *all {
+		_, err = kafkatest.Install()
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "setup:", err)
 		os.Exit(1)
 	}

@@ -151,7 +151,7 @@ func (e *Ensemble) launch(i int) error {
 	s.cmd = exec.Command("java",
 		append(args, "-cp", e.classpath, "org.apache.zookeeper.server.quorum.QuorumPeerMain", config)...)
 	s.cmd.Stdout, s.cmd.Stderr = log, log
-	killWithParent(s.cmd)
+	KillWithParent(s.cmd)
 	if err := s.cmd.Start(); err != nil {
 		return fmt.Errorf("zkensemble: %w", err)
 	}

@@ -5,9 +5,9 @@ import (
 	"syscall"
 )
 
-// killWithParent makes the kernel kill a server if the test process dies without stopping it. The
+// KillWithParent makes the kernel kill a server if the test process dies without stopping it. The
 // signal is tied to the thread that started the server, which Go keeps alive unless a locked
 // goroutine exits on it.
-func killWithParent(cmd *exec.Cmd) {
+func KillWithParent(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 }

@@ -4,6 +4,6 @@ package zkensemble
 
 import "os/exec"
 
-// killWithParent does nothing: only Linux can kill a server automatically when the test process
+// KillWithParent does nothing: only Linux can kill a server automatically when the test process
 // dies.
-func killWithParent(*exec.Cmd) {}
+func KillWithParent(*exec.Cmd) {}

@@ -1,0 +1,85 @@
+// Package kafkatest runs real Kafka 2.8.2 brokers and command line tools for tests. It needs a JDK
+// and Maven, and downloads Kafka on first use.
+package kafkatest
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"controllerscope/headless/tools/zkensemble"
+)
+
+// The main classes behind kafka-topics.sh, kafka-configs.sh and so on.
+const (
+	Topics             = "kafka.admin.TopicCommand"
+	Configs            = "kafka.admin.ConfigCommand"
+	ReassignPartitions = "kafka.admin.ReassignPartitionsCommand"
+	LeaderElection     = "kafka.admin.LeaderElectionCommand"
+	ConsumerGroups     = "kafka.admin.ConsumerGroupCommand"
+	ConsoleProducer    = "kafka.tools.ConsoleProducer"
+	ConsoleConsumer    = "kafka.tools.ConsoleConsumer"
+)
+
+// Timeout limits each wait for a broker or a tool. It is generous enough for a busy machine.
+const Timeout = 3 * time.Minute
+
+// Kafka starts Java processes that end with a test.
+type Kafka struct {
+	t            testing.TB
+	installation Installation
+}
+
+// ForTest installs Kafka if necessary. It skips the test unless CONTROLLERSCOPE_TEST_ALL is set.
+func ForTest(t testing.TB) *Kafka {
+	t.Helper()
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") == "" || testing.Short() {
+		t.Skip("needs real Kafka: set CONTROLLERSCOPE_TEST_ALL and omit -short")
+	}
+	installation, err := Install()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &Kafka{t: t, installation: installation}
+}
+
+// Java returns a command that runs a JVM with Kafka's class path until ctx is done.
+func (k *Kafka) Java(ctx context.Context, args ...string) *exec.Cmd {
+	flags := []string{
+		"-Xmx400m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
+		"-XX:SharedArchiveFile=" + k.installation.Path(ClassArchive),
+		"-cp", k.installation.Classpath(),
+	}
+	cmd := exec.CommandContext(ctx, "java", append(flags, args...)...)
+	zkensemble.KillWithParent(cmd)
+	return cmd
+}
+
+// Run runs a tool and returns its standard output. The test fails if the tool does.
+func (k *Kafka) Run(class string, args ...string) string {
+	k.t.Helper()
+	out, err := k.Try("", class, args...)
+	if err != nil {
+		k.t.Fatal(err)
+	}
+	return out
+}
+
+// Try runs a tool with the given standard input and returns its standard output. An error includes
+// everything that the tool printed.
+func (k *Kafka) Try(input, class string, args ...string) (string, error) {
+	ctx, cancel := context.WithTimeout(k.t.Context(), Timeout)
+	defer cancel()
+	var stderr strings.Builder
+	cmd := k.Java(ctx, append([]string{class}, args...)...)
+	cmd.Stdin, cmd.Stderr = strings.NewReader(input), &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		err = fmt.Errorf("%s %s: %w\n%s%s", class, strings.Join(args, " "), err, out, &stderr)
+	}
+	return string(out), err
+}
