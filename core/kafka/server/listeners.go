@@ -80,7 +80,7 @@ func parseProtocolMap(text string) (map[string]string, error) {
 			return nil, fmt.Errorf("Invalid value %s for configuration %s: expected LISTENER:PROTOCOL",
 				item, dynconfig.ProtocolMap)
 		}
-		protocols[name] = protocol
+		protocols[strings.ToUpper(name)] = protocol
 	}
 	return protocols, nil
 }

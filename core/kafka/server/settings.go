@@ -46,7 +46,6 @@ func (s *settings) parsers() map[string]parser {
 		"zookeeper.session.timeout.ms":            intParser(&s.sessionTimeoutMS, 1),
 		"zookeeper.connection.timeout.ms":         intParser(&s.connectTimeoutMS, 1),
 		"zookeeper.max.in.flight.requests":        intParser(&s.maxInFlight, 1),
-		"inter.broker.listener.name":              func(v string) error { s.listener = v; return nil },
 		"controlled.shutdown.enable":              boolParser(&s.controlledShutdown),
 		"controlled.shutdown.max.retries":         intParser(&s.shutdownRetries, 0),
 		"controlled.shutdown.retry.backoff.ms":    intParser(&s.shutdownBackoffMS, 0),
@@ -74,6 +73,11 @@ func (s *settings) parsers() map[string]parser {
 	}
 }
 
+// PropertyNames is like dynconfig.BrokerPropertyNames, but includes the scope.* properties.
+func PropertyNames(key string) []string {
+	return append(dynconfig.BrokerPropertyNames(key), slices.Sorted(maps.Keys(new(settings).parsers()))...)
+}
+
 // CheckProps returns an error for the first invalid property, in key order.
 func CheckProps(props map[string]string) error {
 	_, err := parseSettings(props)
@@ -84,7 +88,7 @@ func parseSettings(props map[string]string) (settings, error) {
 	s := settings{
 		sessionTimeoutMS:   18000,
 		maxInFlight:        10,
-		listener:           "PLAINTEXT",
+		listener:           InterBrokerListener(props),
 		controlledShutdown: true,
 		shutdownRetries:    3,
 		shutdownBackoffMS:  5000,

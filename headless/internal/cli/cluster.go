@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -24,6 +25,7 @@ import (
 // clusterOptions holds the flags of the cluster command, which runs brokers in real time.
 type clusterOptions struct {
 	brokers, connect, recordFile, language string
+	zkListen                               string
 	listenBase                             int
 	properties                             []string // KEY=VALUE
 }
@@ -54,18 +56,19 @@ Ctrl+C starts a controlled shutdown; a second Ctrl+C exits immediately.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&opts.brokers, "brokers", "", "comma-separated `IDS` of the brokers to run")
+	flags.StringVar(&opts.brokers, "brokers", "", "comma-separated `IDS` of the brokers to run (default 0,1,2)")
 	flags.StringVar(&opts.connect, "zk", "", "use the real ZooKeeper at "+zkSyntax)
 	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N (default: free ports)")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
-	flags.StringArrayVar(&opts.properties, "props", nil, "one or more server.properties entries, each `KEY=VALUE`")
+	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper on `HOST:PORT`")
+	addPropsFlag(cmd, &opts.properties)
 	addLanguageFlag(cmd, &opts.language)
 	return cmd
 }
 
-// runCluster runs the brokers until an interrupt arrives or all of them have exited.
+// runCluster runs the brokers until an interrupt arrives.
 func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
-	config, err := opts.liveConfig()
+	config, err := a.liveConfig(opts)
 	if err != nil {
 		return err
 	}
@@ -83,7 +86,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	config.Observe = log.observe
 
 	if opts.recordFile != "" {
-		setup := map[string]any{"brokers": config.Brokers, "zk": config.ZK, "props": redact.Properties(config.Props)}
+		setup := map[string]any{"brokers": config.Brokers, "zk": opts.connect, "props": redact.Properties(config.Props)}
 		var file io.WriteCloser
 		defer func() {
 			if file != nil {
@@ -98,57 +101,56 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 			return recorder, withExitCode(exitEnvironment, outputError("--record", opts.recordFile, err))
 		}
 	}
-	cluster, err := live.Start(config)
+	cluster, err := live.Open(config)
 	switch {
 	case errors.Is(err, zkreal.ErrUnavailable), errors.Is(err, live.ErrListen):
 		return withExitCode(exitEnvironment, err)
 	case err != nil:
 		return err
 	}
-	for _, broker := range cluster.Brokers {
-		select {
-		case <-ctx.Done():
-		case <-broker.Done():
-		}
-	}
-	return withExitCode(exitEnvironment, stopCluster(cluster, config.Brokers))
+	err = a.operateCluster(ctx, cluster, config, opts)
+	return errors.Join(err, withExitCode(exitEnvironment, stopCluster(cluster)))
 }
 
-// stopCluster shuts a cluster down and reports any broker or recorder that failed.
-func stopCluster(cluster *live.Cluster, ids []kafka.BrokerID) error {
-	err := cluster.Stop()
-	if err == nil {
-		for i, broker := range cluster.Brokers {
-			if reason := broker.ExitReason(); reason != "" {
-				err = errors.Join(err, fmt.Errorf("broker %d exited: %s", ids[i], reason))
-			}
-		}
+// operateCluster starts the brokers and returns when it is time to stop them.
+func (a *app) operateCluster(ctx context.Context, cluster *live.Cluster, config live.Config, opts clusterOptions) error {
+	if err := cluster.StartBrokers(ctx, config.Brokers...); err != nil && ctx.Err() == nil {
+		return withExitCode(exitEnvironment, err)
 	}
+	<-ctx.Done()
+	return nil
+}
+
+// stopCluster shuts a cluster down and reports whether that or the recorder failed.
+func stopCluster(cluster *live.Cluster) error {
+	err := cluster.Stop()
 	if recordErr := cluster.Recorder.Err(); recordErr != nil {
 		err = errors.Join(err, fmt.Errorf("the trace is incomplete: %w", recordErr))
 	}
 	return err
 }
 
-func (o clusterOptions) liveConfig() (config live.Config, err error) {
+func (a *app) liveConfig(o clusterOptions) (config live.Config, err error) {
 	config = live.Config{
-		ZK:         o.connect,
+		ZKListen:   o.zkListen,
+		UsualPorts: o.zkListen == "",
 		ListenBase: o.listenBase,
 		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
 		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
 	}
-	for i, entry := range o.properties {
-		key, value, ok := strings.Cut(entry, "=")
-		// The entry may hold a secret, so the error omits it. In "KEY:c2VjcmV0==", the secret would
-		// become part of the key, which is never redacted.
-		if !ok || key == "" || strings.ContainsAny(key, ": \t") {
-			return config, fmt.Errorf("entry %d of --props is invalid (want KEY=VALUE)", i+1)
+	if o.connect != "" {
+		if config.ZK, err = zkreal.ParseAddress(o.connect); err != nil {
+			return config, err
 		}
-		if key == "broker.id" {
-			return config, errors.New("broker.id cannot be set with --props; use --brokers")
-		}
-		config.Props[key] = value
 	}
+	props, err := a.parseProps(o.properties)
+	if err != nil {
+		return config, err
+	}
+	if _, found := props["broker.id"]; found {
+		return config, errors.New("broker.id cannot be set with --props; use --brokers")
+	}
+	maps.Copy(config.Props, props)
 	if o.listenBase < 0 || o.listenBase > maxListenBase {
 		return config, fmt.Errorf("invalid --listen-base %d (want 0 to %d)", o.listenBase, maxListenBase)
 	}
@@ -158,7 +160,7 @@ func (o clusterOptions) liveConfig() (config live.Config, err error) {
 
 func parseBrokerIDs(list string) ([]kafka.BrokerID, error) {
 	if list == "" {
-		return nil, errors.New("--brokers is required, for example --brokers 1,2,3")
+		return []kafka.BrokerID{0, 1, 2}, nil
 	}
 	var ids []kafka.BrokerID
 	for _, field := range strings.Split(list, ",") {

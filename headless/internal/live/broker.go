@@ -17,23 +17,27 @@ import (
 
 // BrokerConfig configures a broker that runs in real time.
 type BrokerConfig struct {
-	ID       kafka.BrokerID
-	Listener net.Listener      // a TCP listener, whose address is advertised
-	Props    map[string]string // server.properties
-	Address  zkreal.Address
-	Dial     zkreal.Dialer // connects to ZooKeeper; nil means TCP
-	Recorder *Recorder     // optional
-	Observe  Observer
+	ID        kafka.BrokerID
+	Listeners map[string]net.Listener // by listener name; the broker closes them when it exits
+	Endpoints []kafka.Endpoint        // advertised
+	Disk      *broker.Disk
+	Props     map[string]string // server.properties
+	Address   zkreal.Address
+	Dial      zkreal.Dialer // connects to ZooKeeper; nil means TCP
+	Recorder  *Recorder     // optional
+	Observe   Observer
 }
 
 // Broker is a running broker process.
 type Broker struct {
 	*Process
+	ID         kafka.BrokerID
 	server     *server.Server
 	zk         *connector
 	net        *network
-	wire       *kafkawire.Server
-	done       chan struct{} // closed when the broker has exited
+	listeners  map[string]net.Listener
+	wires      []*kafkawire.Server // one per listener
+	done       chan struct{}       // closed when the broker has exited
 	exitReason string
 }
 
@@ -41,35 +45,40 @@ type Broker struct {
 func StartBroker(c BrokerConfig) *Broker {
 	p := newProcess(c.ID.String(), c.Recorder, c.Observe)
 	b := &Broker{
-		Process: p,
-		zk:      newConnector(p, c.Address, c.Dial),
-		net:     newNetwork(p),
-		done:    make(chan struct{}),
+		Process:   p,
+		ID:        c.ID,
+		listeners: c.Listeners,
+		zk:        newConnector(p, c.Address, c.Dial),
+		net:       newNetwork(p),
+		done:      make(chan struct{}),
 	}
-	addr := c.Listener.Addr().(*net.TCPAddr)
 	b.server = server.New(server.Config{
-		ID:    c.ID,
-		Props: c.Props,
-		Disk:  broker.NewDisk(1),
-		Endpoints: []kafka.Endpoint{{
-			Listener: "PLAINTEXT",
-			Protocol: "PLAINTEXT",
-			Host:     addr.IP.String(),
-			Port:     int32(addr.Port),
-		}},
+		ID:                     c.ID,
+		Props:                  c.Props,
+		Rack:                   c.Props["broker.rack"],
+		Disk:                   c.Disk,
+		Endpoints:              c.Endpoints,
 		PruneDeletedPartitions: true,
 	}, p, b.zk, b.net)
-	b.wire = kafkawire.NewServer(func(x kafkawire.IncomingRequest) { p.receive(b.server, c.ID, x) })
 	p.beforeUnlock = b.checkExited
+	p.lock()
+	defer p.unlock()
+	for _, listener := range c.Listeners {
+		b.serve(listener)
+	}
+	p.withCursor(&cursor{thread: p.name}, b.server.Start)
+	return b
+}
+
+// serve handles the requests that arrive on a listener. The caller must hold the lock.
+func (b *Broker) serve(listener net.Listener) {
+	wire := kafkawire.NewServer(func(x kafkawire.IncomingRequest) { b.receive(b.server, b.ID, x) })
+	b.wires = append(b.wires, wire)
 	go func() {
-		if err := b.wire.Serve(c.Listener); err != nil {
+		if err := wire.Serve(listener); err != nil {
 			b.fail(err)
 		}
 	}()
-	p.lock()
-	defer p.unlock()
-	p.withCursor(&cursor{thread: p.name}, b.server.Start)
-	return b
 }
 
 // checkExited terminates the process if its server has exited. The caller must hold the lock.
@@ -99,7 +108,12 @@ func (b *Broker) terminate() {
 	}
 	b.exit()
 	b.net.abort()
-	b.wire.Close()
+	for _, wire := range b.wires {
+		wire.Close()
+	}
+	for _, listener := range b.listeners {
+		listener.Close() // Serve may not have run yet, and a restart needs the port at once.
+	}
 	b.zk.abort()
 	close(b.done)
 }
@@ -108,7 +122,7 @@ func (b *Broker) terminate() {
 func (b *Broker) exitChanges() []env.Change {
 	var out []env.Change
 	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
-		"config", "notices", "layers", "timer"} {
+		"config", "notices", "layers", "timer", "hold"} {
 		out = append(out, env.Unset(root, b.name))
 	}
 	for _, part := range []string{"replica", "meta", "epoch", "controllerEpoch"} {
@@ -134,10 +148,30 @@ func (b *Broker) Stop() {
 
 // Kill terminates the broker immediately, like SIGKILL. Its ZooKeeper session is left to expire.
 func (b *Broker) Kill() {
-	b.lock()
-	defer b.unlock()
-	b.exitReason = "killed"
-	b.terminate()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !b.exited {
+		b.exitReason = Killed
+		b.terminate()
+	}
+}
+
+// Killed is the exit reason after Kill.
+const Killed = "killed"
+
+// setPaused freezes or resumes the broker's threads and ZooKeeper heartbeats, like SIGSTOP and
+// SIGCONT.
+func (b *Broker) setPaused(paused bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.paused = paused && !b.exited
+	b.zk.setFrozen(b.paused)
+	b.wake.Broadcast()
+}
+
+func (b *Broker) state() (state server.State) {
+	b.Inspect(func(s *server.Server) { state = s.State() })
+	return state
 }
 
 // Done returns a channel that is closed when the broker has exited.
@@ -145,8 +179,8 @@ func (b *Broker) Done() <-chan struct{} { return b.done }
 
 // ExitReason returns the reason for an abnormal exit, or "" if there was none.
 func (b *Broker) ExitReason() string {
-	b.lock()
-	defer b.unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	return b.exitReason
 }
 

@@ -3,10 +3,10 @@ package live
 // This file starts and stops a group of real-time brokers that share one ZooKeeper.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
-	"strconv"
 	"sync"
 	"time"
 
@@ -18,15 +18,24 @@ import (
 	"controllerscope/headless/internal/zkserver"
 )
 
-// ErrListen indicates that a broker in the cluster could not bind its port.
-var ErrListen = errors.New("cannot listen")
+// The ports that ZooKeeper and Kafka use by default.
+const (
+	usualZooKeeperPort = 2181
+	usualBrokerPort    = 9092
+)
 
 // Config configures a cluster.
 type Config struct {
 	Brokers    []kafka.BrokerID
-	ZK         string            // ZooKeeper connect string; "" starts an in-process emulator
-	ListenBase int               // broker N listens on 127.0.0.1:ListenBase+N; 0 picks free ports
+	ZK         zkreal.Address    // without servers, the cluster runs an embedded ZooKeeper
+	ZKListen   string            // HOST:PORT of the embedded ZooKeeper; "" picks a loopback port
+	UsualPorts bool              // when picking ports, try 2181 and 9092 onward first
+	ListenBase int               // by default, broker N listens on 127.0.0.1:ListenBase+N; 0 picks ports
 	Props      map[string]string // server.properties, shared by all brokers
+
+	Racks   map[kafka.BrokerID]string // optional
+	LogDirs map[kafka.BrokerID]int    // optional
+
 	// Record, if set, creates the recorder. It is called after all other startup checks, so that a
 	// failed start does not write a trace file.
 	Record func() (*Recorder, error)
@@ -35,64 +44,80 @@ type Config struct {
 	Observe func(broker kafka.BrokerID, thread string, event env.TraceEvent)
 }
 
-// Cluster is a set of brokers in one OS process. Call Stop to release its resources.
+// Cluster is a set of brokers in one OS process. It is safe for concurrent use. Call Stop to release
+// its resources.
 type Cluster struct {
-	Brokers  []*Broker
-	Recorder *Recorder // nil unless Config.Record is set
-	emulator *zkserver.Server
+	ZooKeeper zkreal.Address
+	Recorder  *Recorder // nil unless Config.Record is set
+
+	config     Config
+	emulator   *zkserver.Server
+	usualPorts bool // the emulator has usualZooKeeperPort
+
+	mu       sync.Mutex // acquired before any process lock
+	machines []*machine
+	stopped  bool
 }
 
-// Start prepares ZooKeeper, binds the ports and starts the brokers. The error wraps
+// Open prepares ZooKeeper and binds the ports; StartBrokers comes next. The error wraps
 // zkreal.ErrUnavailable if ZooKeeper is unreachable, or ErrListen if a port cannot be bound.
-func Start(c Config) (*Cluster, error) {
-	if err := server.CheckProps(c.Props); err != nil {
-		return nil, err
+func Open(config Config) (*Cluster, error) {
+	c := &Cluster{ZooKeeper: config.ZK, config: config}
+	for _, id := range config.Brokers {
+		c.machine(id)
 	}
-	cluster := &Cluster{}
-	address, dial, err := cluster.prepareZooKeeper(c.ZK)
-	if err != nil {
-		return nil, err
+	if err := c.open(); err != nil {
+		return nil, errors.Join(err, c.Stop())
 	}
-	listeners, err := listen(c)
-	if err == nil && c.Record != nil {
-		if cluster.Recorder, err = c.Record(); err != nil {
-			closeAll(listeners)
-		}
-	}
-	if err != nil {
-		return nil, errors.Join(err, cluster.closeEmulator())
-	}
-	for i, id := range c.Brokers {
-		var observe Observer
-		if c.Observe != nil {
-			observe = func(thread string, event env.TraceEvent) { c.Observe(id, thread, event) }
-		}
-		cluster.Brokers = append(cluster.Brokers, StartBroker(BrokerConfig{
-			ID:       id,
-			Listener: listeners[i],
-			Props:    c.Props,
-			Address:  address,
-			Dial:     dial,
-			Recorder: cluster.Recorder,
-			Observe:  observe,
-		}))
-	}
-	return cluster, nil
+	return c, nil
 }
 
-// prepareZooKeeper claims the chroot on a real ensemble, or starts the emulator if connect is
-// empty. The emulator is reached through a pipe, so its address is only a placeholder.
-func (c *Cluster) prepareZooKeeper(connect string) (zkreal.Address, zkreal.Dialer, error) {
-	if connect != "" {
-		a, err := zkreal.ParseAddress(connect)
-		if err == nil {
-			err = zkreal.Prepare(a, nil)
-		}
-		return a, nil, err
+func (c *Cluster) open() (err error) {
+	if err := checkListeners(c.machines); err != nil {
+		return err
 	}
+	if len(c.ZooKeeper.Servers) == 0 {
+		if err := c.startEmulator(); err != nil {
+			return fmt.Errorf("embedded ZooKeeper: %w; choose another --zk-listen", err)
+		}
+	}
+	if err := zkreal.Prepare(c.ZooKeeper, nil); err != nil {
+		return err
+	}
+	for _, m := range c.machines {
+		if err := c.bind(m); err != nil {
+			return err
+		}
+	}
+	if c.config.Record != nil {
+		c.Recorder, err = c.config.Record()
+	}
+	return err
+}
+
+// startEmulator serves the embedded ZooKeeper, whose root the cluster uses.
+func (c *Cluster) startEmulator() error {
+	address, err := net.ResolveTCPAddr("tcp", cmp.Or(c.config.ZKListen, hostPort(loopback, 0)))
+	if err != nil {
+		return err
+	}
+	var preferred int32
+	if c.config.UsualPorts {
+		preferred = usualZooKeeperPort
+	}
+	host, _, _ := net.SplitHostPort(address.String())
+	l, err := listen(host, int32(address.Port), preferred)
+	if err != nil {
+		return err
+	}
+	if host == "" || address.IP.IsUnspecified() {
+		host = loopback
+	}
+	c.ZooKeeper = zkreal.Address{Servers: []string{hostPort(host, portOf(l))}}
+	c.usualPorts = portOf(l) == usualZooKeeperPort
 	c.emulator = zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{})
-	return zkreal.Address{Servers: []string{"127.0.0.1:2181"}},
-		func(string, string, time.Duration) (net.Conn, error) { return c.emulator.Dial() }, nil
+	go c.emulator.Serve(l)
+	return nil
 }
 
 func (c *Cluster) closeEmulator() error {
@@ -102,40 +127,44 @@ func (c *Cluster) closeEmulator() error {
 	return c.emulator.Close()
 }
 
-// listen binds one port per broker. On error it releases those already bound.
-func listen(c Config) ([]net.Listener, error) {
-	var out []net.Listener
-	for _, id := range c.Brokers {
-		port := 0
-		if c.ListenBase != 0 {
-			port = c.ListenBase + int(id)
+// Brokers returns the latest process of each broker that has been started, even if it has exited.
+func (c *Cluster) Brokers() []*Broker {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var brokers []*Broker
+	for _, m := range c.machines {
+		if m.process != nil {
+			brokers = append(brokers, m.process)
 		}
-		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
-		if err != nil {
-			closeAll(out)
-			return nil, fmt.Errorf("broker %d: %w: %v; choose another --listen-base", id, ErrListen, err)
-		}
-		out = append(out, l)
 	}
-	return out, nil
+	return brokers
 }
 
-func closeAll(listeners []net.Listener) {
-	for _, l := range listeners {
-		l.Close()
-	}
-}
-
-// Controller returns a running broker that considers itself the active controller, or nil.
-func (c *Cluster) Controller() *Broker {
-	for _, b := range c.Brokers {
-		active := false
-		b.Inspect(func(s *server.Server) { active = s.Controller().IsActive() && s.State() == server.Running })
-		if active && !b.hasExited() {
-			return b
+// BootstrapServers returns the first advertised address of each broker, as HOST:PORT.
+func (c *Cluster) BootstrapServers() []string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var servers []string
+	for _, m := range c.machines {
+		if len(m.advertised) > 0 {
+			servers = append(servers, hostPort(m.advertised[0].Host, m.advertised[0].Port))
 		}
 	}
-	return nil
+	return servers
+}
+
+// Controller returns the running broker that considers itself the active controller, or nil. If
+// several do, it returns the one with the highest epoch.
+func (c *Cluster) Controller() (controller *Broker) {
+	epoch := int32(-1)
+	for _, b := range c.Brokers() {
+		b.Inspect(func(s *server.Server) {
+			if !b.exited && s.State() == server.Running && s.Controller().IsActive() && s.Controller().Epoch() > epoch {
+				controller, epoch = b, s.Controller().Epoch()
+			}
+		})
+	}
+	return controller
 }
 
 func (b *Broker) hasExited() bool {
@@ -158,17 +187,24 @@ const (
 // can serve the others' controlled shutdown requests. A broker that cannot finish is killed, and
 // the error then wraps zkreal.ErrUnavailable.
 func (c *Cluster) Stop() error {
-	last := c.Controller()
+	c.mu.Lock()
+	c.stopped = true
+	for _, m := range c.machines {
+		m.unbind()
+	}
+	c.mu.Unlock()
+
+	brokers, last := c.Brokers(), c.Controller()
 	var all sync.WaitGroup
-	errs := make([]error, len(c.Brokers)+1)
-	for i, b := range c.Brokers {
+	errs := make([]error, len(brokers)+1)
+	for i, b := range brokers {
 		if b != last {
 			all.Go(func() { errs[i] = b.stopAndWait() })
 		}
 	}
 	all.Wait()
 	if last != nil {
-		errs[len(c.Brokers)] = last.stopAndWait()
+		errs[len(brokers)] = last.stopAndWait()
 	}
 	return errors.Join(errors.Join(errs...), c.closeEmulator())
 }

@@ -65,15 +65,16 @@ func startCluster(t *testing.T, config Config) *Cluster {
 	}
 	maps.Copy(props, config.Props)
 	config.Props = props
-	c, err := Start(config)
+	c, err := Open(config)
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = c.Stop() })
-	for _, b := range c.Brokers {
+	require.NoError(t, c.StartBrokers(t.Context(), config.Brokers...))
+	for _, b := range c.Brokers() {
 		eventually(t, "broker "+b.name+" is ready", func() (ready bool) {
 			b.Inspect(func(s *server.Server) {
-				ready = s.State() == server.Running && len(s.Broker().AliveBrokers()) == len(c.Brokers)
+				ready = s.State() == server.Running && len(s.Broker().AliveBrokers()) == len(c.Brokers())
 			})
-			return ready && b.wire.Addr() != nil
+			return ready
 		})
 	}
 	eventually(t, "a controller is elected", func() bool { return c.Controller() != nil })
@@ -82,7 +83,7 @@ func startCluster(t *testing.T, config Config) *Cluster {
 
 // countControllers counts the brokers that consider themselves the active controller.
 func countControllers(c *Cluster) (n int) {
-	for _, b := range c.Brokers {
+	for _, b := range c.Brokers() {
 		b.Inspect(func(s *server.Server) {
 			if !b.hasExited() && s.Controller().IsActive() {
 				n++
@@ -95,7 +96,7 @@ func countControllers(c *Cluster) (n int) {
 // roundTrip sends a request to a broker over TCP and returns the response.
 func roundTrip(t *testing.T, b *Broker, r request.Request) request.Response {
 	t.Helper()
-	at := b.wire.Addr().(*net.TCPAddr)
+	at := b.listeners["PLAINTEXT"].Addr().(*net.TCPAddr)
 	c := kafkawire.Dial(net.JoinHostPort("127.0.0.1", strconv.Itoa(at.Port)),
 		kafkawire.Options{ClientID: "admin", CheckVersions: true})
 	defer c.Close()
@@ -135,7 +136,7 @@ func createTopic(t *testing.T, c *Cluster) {
 	require.Equal(t, request.TopicResponse{RequestKind: "CreateTopics",
 		Topics: []request.TopicResult{{Name: "t"}}}, response)
 	eventually(t, "every replica is hosted", func() bool {
-		for i, b := range c.Brokers {
+		for i, b := range c.Brokers() {
 			id := kafka.BrokerID(i + 1)
 			for tp, leader := range map[kafka.TopicPartition]kafka.BrokerID{partition0: 1, partition1: 2} {
 				role := broker.RoleFollower
@@ -155,7 +156,7 @@ func createTopic(t *testing.T, c *Cluster) {
 func stopAndReadTrace(t *testing.T, c *Cluster, f *traceBuffer) *trace.Trace {
 	t.Helper()
 	require.NoError(t, c.Stop())
-	for _, b := range c.Brokers {
+	for _, b := range c.Brokers() {
 		assert.Empty(t, b.ExitReason())
 	}
 	f.mu.Lock()
@@ -173,9 +174,9 @@ func TestClusterCreatesAndTracesTopic(t *testing.T) {
 	require.Equal(t, 1, countControllers(c))
 	createTopic(t, c)
 	controller := c.Controller().name
-	other := c.Brokers[0]
+	other := c.Brokers()[0]
 	if other == c.Controller() {
-		other = c.Brokers[1]
+		other = c.Brokers()[1]
 	}
 	refused := roundTrip(t, other,
 		request.CreateTopics{Topics: []request.NewTopic{{Name: "u", NumPartitions: 1, ReplicationFactor: 1}}})
@@ -252,7 +253,7 @@ func TestControllerFailover(t *testing.T) {
 	zookeeper, f := startZooKeeper(t), &traceBuffer{}
 	c := startCluster(t, Config{
 		Brokers: []kafka.BrokerID{1, 2, 3},
-		ZK:      zookeeper.connectString(),
+		ZK:      zookeeper.address(),
 		Record:  f.newRecorder,
 	})
 	createTopic(t, c)
@@ -268,7 +269,7 @@ func TestControllerFailover(t *testing.T) {
 	next.Inspect(func(s *server.Server) { epoch = s.Controller().Epoch() })
 	require.Equal(t, int32(2), epoch)
 	eventually(t, "no partition is led by the killed broker", func() bool {
-		for _, b := range c.Brokers {
+		for _, b := range c.Brokers() {
 			for _, tp := range []kafka.TopicPartition{partition0, partition1} {
 				if id, _ := strconv.Atoi(dead.name); b != dead &&
 					(hosts(b, tp, broker.RoleFollower, kafka.BrokerID(id))) {
@@ -289,8 +290,8 @@ func TestControllerFailover(t *testing.T) {
 
 func TestKillReleasesResources(t *testing.T) {
 	c, _ := start(t, 1)
-	b := c.Brokers[0]
-	addr := b.wire.Addr().String()
+	b := c.Brokers()[0]
+	addr := b.listeners["PLAINTEXT"].Addr().String()
 	b.Kill()
 	l, err := net.Listen("tcp", addr)
 	require.NoError(t, err)
@@ -307,20 +308,19 @@ func TestStartErrors(t *testing.T) {
 	defer l.Close()
 	port := l.Addr().(*net.TCPAddr).Port
 	untouched := func() (*Recorder, error) { require.Fail(t, "a failed start must not record"); return nil, nil }
-	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ListenBase: port - 1, Record: untouched})
+	_, err = Open(Config{Brokers: []kafka.BrokerID{1}, ListenBase: port - 1, Record: untouched})
 	require.ErrorIs(t, err, ErrListen)
 	require.ErrorContains(t, err, "broker 1: cannot listen: ")
-	_, err = Start(Config{
+	_, err = Open(Config{
 		Brokers: []kafka.BrokerID{1},
 		Props:   map[string]string{"num.partitions": "many"},
 		Record:  untouched,
 	})
 	require.EqualError(t, err, "invalid value many for configuration num.partitions: not an integer, or out of range")
-	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ZK: "127.0.0.1:" + strconv.Itoa(port-1) + "/x/"})
-	require.ErrorContains(t, err, "invalid chroot /x/")
 	free, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	require.NoError(t, free.Close())
-	_, err = Start(Config{Brokers: []kafka.BrokerID{1}, ZK: free.Addr().String() + "/x", Record: untouched})
+	closed := zkreal.Address{Servers: []string{free.Addr().String()}}
+	_, err = Open(Config{Brokers: []kafka.BrokerID{1}, ZK: closed, Record: untouched})
 	require.ErrorIs(t, err, zkreal.ErrUnavailable)
 }

@@ -32,6 +32,7 @@ type Process struct {
 	cursor        *cursor // of the running thread or callback
 	last          []int   // the latest trace event, recorded as the cause when a thread wakes
 	exited        bool
+	paused        bool
 	timers        map[*timer]struct{}
 	timerSequence int
 	threads       int
@@ -52,7 +53,13 @@ func newProcess(name string, r *Recorder, observe Observer) *Process {
 	return p
 }
 
-func (p *Process) lock() { p.mu.Lock() }
+// lock acquires the process lock in order to run Kafka's code, which has to wait during a pause.
+func (p *Process) lock() {
+	p.mu.Lock()
+	for p.paused {
+		p.wake.Wait()
+	}
+}
 
 // unlock releases the process lock and lets blocked threads recheck their conditions.
 func (p *Process) unlock() {
@@ -126,7 +133,7 @@ func (p *Process) Wait(_ string, ready func() bool) {
 		if p.beforeUnlock != nil {
 			p.beforeUnlock()
 		}
-		for !p.exited && !ready() {
+		for !p.exited && (p.paused || !ready()) {
 			p.wake.Wait()
 		}
 	})
@@ -224,7 +231,7 @@ func (p *Process) exit() {
 	if p.exited {
 		return
 	}
-	p.exited = true
+	p.exited, p.paused = true, false
 	for x := range p.timers {
 		x.pending.Stop()
 	}

@@ -26,12 +26,12 @@ func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 		Record:  func() (*Recorder, error) { return NewRecorder(recording, nil) },
 	})
 
-	roundTrip(t, c.Brokers[0], request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
+	roundTrip(t, c.Brokers()[0], request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{
 		Type: "brokers", Name: "1",
 		Ops: []request.ConfigOp{{Key: key, Value: "CANARY"}, {Key: "my.plugin", Value: "CANARY"}},
 	}}})
 	eventually(t, "the broker has the real password", func() (applied bool) {
-		c.Brokers[0].Inspect(func(s *server.Server) { applied = s.Levels().PerBroker[key] == "CANARY" })
+		c.Brokers()[0].Inspect(func(s *server.Server) { applied = s.Levels().PerBroker[key] == "CANARY" })
 		return applied
 	})
 	require.NoError(t, c.Stop())

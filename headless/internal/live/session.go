@@ -28,11 +28,15 @@ type connector struct {
 	mu      sync.Mutex
 	conns   map[net.Conn]struct{} // open connections
 	aborted bool
+	cut     bool // new connections fail
+	frozen  bool // writes block
+	thawed  sync.Cond
 }
 
 // newConnector returns a connector that connects with dial, or over TCP if dial is nil.
 func newConnector(p *Process, a zkreal.Address, dial zkreal.Dialer) *connector {
 	c := &connector{process: p, conns: map[net.Conn]struct{}{}}
+	c.thawed.L = &c.mu
 	if dial == nil {
 		dial = net.DialTimeout
 	}
@@ -50,7 +54,7 @@ func (c *connector) dial(dial zkreal.Dialer, network, address string, timeout ti
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.aborted {
+	if c.aborted || c.cut {
 		conn.Close()
 		return nil, net.ErrClosed
 	}
@@ -69,6 +73,35 @@ func (t trackedConn) Close() error {
 	delete(t.connector.conns, t.Conn)
 	t.connector.mu.Unlock()
 	return t.Conn.Close()
+}
+
+// Write blocks while the broker is paused, because heartbeats are sent without the process lock.
+func (t trackedConn) Write(data []byte) (int, error) {
+	t.connector.mu.Lock()
+	for t.connector.frozen {
+		t.connector.thawed.Wait()
+	}
+	t.connector.mu.Unlock()
+	return t.Conn.Write(data)
+}
+
+func (c *connector) setFrozen(frozen bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.frozen = frozen
+	c.thawed.Broadcast()
+}
+
+// setCut starts or ends a network partition between the broker and ZooKeeper, and returns the
+// previous setting.
+func (c *connector) setCut(cut bool) (previous bool) {
+	c.mu.Lock()
+	previous, c.cut = c.cut, cut
+	c.mu.Unlock()
+	if cut {
+		c.closeConns()
+	}
+	return previous
 }
 
 // Open implements zk.Connector.
@@ -117,6 +150,7 @@ func (c *connector) abort() {
 	c.aborted = true
 	c.mu.Unlock()
 	c.closeConns()
+	c.setFrozen(false)
 	for _, s := range c.sessions {
 		go func() {
 			c.process.mu.Lock()

@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/internal/zkreal"
 	"controllerscope/headless/internal/zkserver"
 )
 
@@ -24,9 +25,9 @@ func TestExpiredSessionIsReleased(t *testing.T) {
 	zookeeper := startZooKeeper(t)
 	b := startCluster(t, Config{
 		Brokers: []kafka.BrokerID{1},
-		ZK:      zookeeper.connectString(),
+		ZK:      zookeeper.address(),
 		Props:   map[string]string{"controlled.shutdown.enable": "false"},
-	}).Brokers[0]
+	}).Brokers()[0]
 	old := currentSession(b)
 	zookeeper.endSession(t, old)
 	eventually(t, "the broker has a new session", func() bool {
@@ -70,7 +71,9 @@ func startZooKeeper(t *testing.T) *testZooKeeper {
 	return z
 }
 
-func (z *testZooKeeper) connectString() string { return z.Addr().String() + "/test" }
+func (z *testZooKeeper) address() zkreal.Address {
+	return zkreal.Address{Servers: []string{z.Addr().String()}, Chroot: "/test"}
+}
 
 func (z *testZooKeeper) Accept() (net.Conn, error) {
 	conn, err := z.Listener.Accept()

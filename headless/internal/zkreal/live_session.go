@@ -71,6 +71,8 @@ type liveSession struct {
 	id      zk.SessionID
 	writing *pendingRequest           // the request being sent
 	pending map[int32]*pendingRequest // requests awaiting a response, by xid
+
+	established *tap // the latest connection whose handshake succeeded
 }
 
 // pendingRequest associates a library call with the frames that the tap observes.
@@ -187,7 +189,7 @@ func (s *liveSession) setState(state zk.State) {
 	s.state = state
 	switch state {
 	case zk.Connected:
-		s.id = zk.SessionID(s.conn.SessionID())
+		s.id, s.established = zk.SessionID(s.conn.SessionID()), s.tap
 	case zk.Disconnected:
 		clear(s.pending) // their responses will never arrive
 	case zk.Expired:

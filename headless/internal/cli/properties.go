@@ -1,0 +1,67 @@
+package cli
+
+// This file implements the --props flag, which supplies server.properties to several commands.
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"controllerscope/core/kafka/server"
+)
+
+func addPropsFlag(cmd *cobra.Command, entries *[]string) {
+	cmd.Flags().StringArrayVar(entries, "props", nil, "a broker property as `KEY=VALUE`, or a server.properties file")
+}
+
+// parseProps merges the values of --props, of which the last one wins, and warns about unknown
+// properties.
+func (a *app) parseProps(entries []string) (map[string]string, error) {
+	props := map[string]string{}
+	for i, entry := range entries {
+		if info, err := os.Stat(entry); err == nil && !info.IsDir() {
+			fromFile, err := readProperties(entry)
+			if err != nil {
+				return nil, fmt.Errorf("--props: %w", err)
+			}
+			maps.Copy(props, fromFile)
+			continue
+		}
+		key, value, ok := strings.Cut(entry, "=")
+		// The entry may hold a secret, so the error omits it. In "KEY:c2VjcmV0==", the secret would
+		// become part of the key, which is never redacted.
+		if !ok || key == "" || strings.ContainsAny(key, ": \t") {
+			return nil, fmt.Errorf("entry %d of --props is invalid (want KEY=VALUE or an existing file)", i+1)
+		}
+		props[key] = value
+	}
+	a.warnUnknownProps(props)
+	return props, nil
+}
+
+// warnUnknownProps names each property that Kafka does not define, along with the nearest one that
+// it does. Such a property may belong to a plugin, so it is not an error, and its value may be a
+// secret.
+func (a *app) warnUnknownProps(props map[string]string) {
+	for _, key := range slices.Sorted(maps.Keys(props)) {
+		known := server.PropertyNames(key)
+		if slices.Contains(known, key) {
+			continue
+		}
+		if strings.Trim(props[key], "=") == "" && !strings.Contains(key, ".") {
+			// A wrapped line of a private key or password parses as a property without a value.
+			fmt.Fprintln(a.stderr, "warning: ignoring an unknown broker property that has no value")
+			continue
+		}
+		typed := strings.ToLower(key)
+		nearest := slices.MinFunc(known, func(x, y string) int {
+			return cmp.Compare(editDistance(typed, x), editDistance(typed, y))
+		})
+		fmt.Fprintf(a.stderr, "warning: unknown broker property %q; the nearest known name is %s\n", key, nearest)
+	}
+}
