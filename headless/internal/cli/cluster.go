@@ -24,10 +24,11 @@ import (
 
 // clusterOptions holds the flags of the cluster command, which runs brokers in real time.
 type clusterOptions struct {
-	brokers, connect, recordFile, language string
-	zkListen                               string
-	listenBase                             int
-	properties                             []string // KEY=VALUE
+	zk                            zkFlags
+	brokers, recordFile, language string
+	zkListen                      string
+	listenBase                    int
+	properties                    []string // KEY=VALUE
 }
 
 const (
@@ -57,7 +58,7 @@ Ctrl+C starts a controlled shutdown; a second Ctrl+C exits immediately.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&opts.brokers, "brokers", "", "comma-separated `IDS` of the brokers to run (default 0,1,2)")
-	flags.StringVar(&opts.connect, "zk", "", "use the real ZooKeeper at "+zkSyntax)
+	opts.zk.register(flags, "use")
 	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N (default: free ports)")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper on `HOST:PORT`")
@@ -86,7 +87,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	config.Observe = log.observe
 
 	if opts.recordFile != "" {
-		setup := map[string]any{"brokers": config.Brokers, "zk": opts.connect, "props": redact.Properties(config.Props)}
+		setup := map[string]any{"brokers": config.Brokers, "zk": opts.zk.connect, "props": redact.Properties(config.Props)}
 		var file io.WriteCloser
 		defer func() {
 			if file != nil {
@@ -138,8 +139,8 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, err error) {
 		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
 		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
 	}
-	if o.connect != "" {
-		if config.ZK, err = zkreal.ParseAddress(o.connect); err != nil {
+	if o.zk.connect != "" {
+		if config.ZK, err = o.zk.address(); err != nil {
 			return config, err
 		}
 	}
