@@ -1,6 +1,7 @@
 package zkreal
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/binary"
 	"errors"
@@ -56,7 +57,7 @@ var errTimeout = errors.New("timed out waiting for a response")
 
 func newTap(c net.Conn) *tap {
 	return &tap{Conn: c, connected: make(chan struct{}), done: make(chan struct{}), lastXid: injectedXidBase,
-		calls: map[int32]chan []byte{}, reader: framing.NewReader(c)}
+		calls: map[int32]chan []byte{}, reader: framing.NewReader(bufio.NewReader(c))}
 }
 
 // Read implements io.Reader and inspects each frame that the read completes.
