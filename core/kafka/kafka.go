@@ -103,6 +103,15 @@ func (l LeaderAndIsr) Equal(o LeaderAndIsr) bool {
 		slices.Equal(l.ISR, o.ISR)
 }
 
+// The topics in which Kafka keeps the state of consumer groups and transactions.
+const (
+	GroupTopic       = "__consumer_offsets"
+	TransactionTopic = "__transaction_state"
+)
+
+// IsInternalTopic mirrors Topic.isInternal.
+func IsInternalTopic(topic string) bool { return topic == GroupTopic || topic == TransactionTopic }
+
 // Endpoint is one advertised listener of a broker.
 type Endpoint struct {
 	Listener, Protocol, Host string

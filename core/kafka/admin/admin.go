@@ -32,6 +32,7 @@ type Config struct {
 	QueuedForDeletion func(topic string) bool
 	// ValidateBroker checks a dynamic broker config. It mirrors DynamicBrokerConfig.validate.
 	ValidateBroker func(config map[string]string, perBroker bool) error
+	Levels         func() dynconfig.Levels    // returns the broker's current configs
 	Passwords      *dynconfig.PasswordEncoder // nil without password.encoder.secret
 }
 
@@ -39,6 +40,7 @@ type Config struct {
 type MetadataCache interface {
 	AliveBrokers() []kafka.Broker
 	HasTopic(topic string) bool
+	TopicNames() map[kafka.UUID]string
 	CachedPartition(tp kafka.TopicPartition) (request.UpdateMetadataPartition, bool)
 }
 

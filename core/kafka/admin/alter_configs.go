@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
@@ -17,9 +18,23 @@ import (
 // the whole config znode without a version check, so concurrent updates can overwrite each other.
 // It mirrors ZkAdminManager.incrementalAlterConfigs.
 func (m *Manager) IncrementalAlterConfigs(r request.IncrementalAlterConfigs) request.EntityResponse {
-	response := request.EntityResponse{RequestKind: r.Kind()}
-	for _, x := range r.Resources {
-		response.Entities = append(response.Entities, entityResult(x.Type, x.Name, m.alterConfigs(x)))
+	return m.alterResources(r.Kind(), r.Resources, alterMode{validateOnly: r.ValidateOnly})
+}
+
+// ReplaceConfigs overwrites topic and broker configs. It mirrors ZkAdminManager.alterConfigs.
+func (m *Manager) ReplaceConfigs(r request.ReplaceConfigs) request.EntityResponse {
+	return m.alterResources(r.Kind(), r.Resources, alterMode{replace: true, validateOnly: r.ValidateOnly})
+}
+
+type alterMode struct {
+	replace      bool // start from an empty config instead of the stored one
+	validateOnly bool
+}
+
+func (m *Manager) alterResources(kind string, resources []request.AlterConfigs, mode alterMode) request.EntityResponse {
+	response := request.EntityResponse{RequestKind: kind}
+	for _, x := range resources {
+		response.Entities = append(response.Entities, entityResult(x.Type, x.Name, m.alterConfigs(x, mode)))
 	}
 	return response
 }
@@ -29,41 +44,86 @@ func entityResult(entityType, name string, err error) request.EntityResult {
 	return request.EntityResult{Type: entityType, Name: name, Error: x.Error, Message: x.Message}
 }
 
-func (m *Manager) alterConfigs(x request.AlterConfigs) error {
-	seen := map[string]bool{}
-	for _, op := range x.Ops {
-		if seen[op.Key] {
-			return apiErrorf(kafka.INVALID_REQUEST, "Error due to duplicate config keys : %s", op.Key)
-		}
-		seen[op.Key] = true
+func (m *Manager) alterConfigs(x request.AlterConfigs, mode alterMode) error {
+	if err := validateOps(x.Ops); err != nil {
+		return err
 	}
 	switch x.Type {
 	case zkdata.ConfigTypeTopics:
-		return m.alterTopic(x)
+		return m.alterTopic(x, mode)
 	case zkdata.ConfigTypeBrokers:
-		return m.alterBroker(x)
+		return m.alterBroker(x, mode)
 	}
-	return apiErrorf(kafka.INVALID_REQUEST,
-		"AlterConfigs is only supported for topics and brokers, but resource type is %s", x.Type)
+	return resourceTypeError(x.Type)
 }
 
-// ApplyOps modifies stored in place and returns it.
+// resourceTypeError also covers BROKER_LOGGER, which Kafka supports: there is no Log4j here.
+func resourceTypeError(resourceType string) error {
+	return apiErrorf(kafka.INVALID_REQUEST,
+		"Controllerscope only supports configs for topics and brokers, but resource type is %s", resourceType)
+}
+
+func validateOps(ops []request.ConfigOp) error {
+	seen := map[string]bool{}
+	for _, op := range ops {
+		switch _, isList := dynconfig.ListValue(nil, op.Key); {
+		case seen[op.Key]:
+			return apiErrorf(kafka.INVALID_REQUEST, "Error due to duplicate config keys : %s", op.Key)
+		case op.Null && !op.Delete:
+			return apiErrorf(kafka.INVALID_REQUEST, "Null value not supported for : %s", op.Key)
+		case op.Append && !isList:
+			return apiErrorf(kafka.INVALID_REQUEST, "Config value append is not allowed for config key: %s", op.Key)
+		case op.Subtract && !isList:
+			return apiErrorf(kafka.INVALID_REQUEST, "Config value subtract is not allowed for config key: %s", op.Key)
+		}
+		seen[op.Key] = true
+	}
+	return nil
+}
+
+// ApplyOps modifies stored in place and returns it. It mirrors
+// ZkAdminManager.prepareIncrementalConfigs.
 func ApplyOps(stored map[string]string, ops []request.ConfigOp) map[string]string {
 	for _, op := range ops {
-		if op.Delete {
+		switch list, _ := dynconfig.ListValue(stored, op.Key); {
+		case op.Delete:
 			delete(stored, op.Key)
-		} else {
+		case op.Append:
+			stored[op.Key] = strings.TrimPrefix(list+","+op.Value, ",")
+		case op.Subtract:
+			stored[op.Key] = subtract(list, op.Value)
+		default:
 			stored[op.Key] = op.Value
 		}
 	}
 	return stored
 }
 
-func (m *Manager) alterTopic(resource request.AlterConfigs) error {
+// subtract removes one occurrence of each item from list. Both are separated by commas.
+func subtract(list, items string) string {
+	unwanted := occurrences(strings.Split(items, ","))
+	var kept []string
+	for item := range strings.SplitSeq(list, ",") {
+		if unwanted[item]--; unwanted[item] < 0 {
+			kept = append(kept, item)
+		}
+	}
+	return strings.Join(kept, ",")
+}
+
+// baseConfig returns the config that a request's operations apply to.
+func (m *Manager) baseConfig(entityType, entity string, mode alterMode) (map[string]string, error) {
+	if mode.replace {
+		return map[string]string{}, nil
+	}
+	return m.zk.GetEntityConfigs(entityType, entity)
+}
+
+func (m *Manager) alterTopic(resource request.AlterConfigs, mode alterMode) error {
 	if resource.Name == "" {
 		return apiErrorf(kafka.INVALID_REQUEST, "Default topic resources are not allowed.")
 	}
-	config, err := m.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, resource.Name)
+	config, err := m.baseConfig(zkdata.ConfigTypeTopics, resource.Name, mode)
 	if err != nil {
 		return err
 	}
@@ -72,7 +132,7 @@ func (m *Manager) alterTopic(resource request.AlterConfigs) error {
 		return apiErrorf(kafka.UNKNOWN_TOPIC_OR_PARTITION, "The topic '%s' does not exist.", resource.Name)
 	}
 	for range 2 { // Kafka validates twice, and each pass reads from ZooKeeper.
-		if err := m.validateTopicConfig(resource.Name, config); err != nil {
+		if err := m.validateTopicConfig(resource.Name, config); err != nil || mode.validateOnly {
 			return err
 		}
 	}
@@ -109,20 +169,15 @@ func configError(resource string, err error) error {
 
 // alterBroker updates this broker's config, or the cluster default if the resource name is empty.
 // It mirrors ZkAdminManager.alterBrokerConfigs.
-func (m *Manager) alterBroker(resource request.AlterConfigs) error {
+func (m *Manager) alterBroker(resource request.AlterConfigs, mode alterMode) error {
 	entity, perBroker := zkdata.DefaultEntity, resource.Name != ""
 	if perBroker {
-		id, err := strconv.ParseInt(resource.Name, 10, 32)
-		if err != nil {
-			return apiErrorf(kafka.INVALID_REQUEST, "Broker id must be an integer, but it is: %s", resource.Name)
-		}
-		if kafka.BrokerID(id) != m.config.BrokerID {
-			return apiErrorf(kafka.INVALID_REQUEST, "Unexpected broker id, expected %d, but received %s",
-				m.config.BrokerID, resource.Name)
+		if err := m.checkBrokerID(resource.Name); err != nil {
+			return err
 		}
 		entity = m.config.BrokerID.String()
 	}
-	stored, err := m.zk.GetEntityConfigs(zkdata.ConfigTypeBrokers, entity)
+	stored, err := m.baseConfig(zkdata.ConfigTypeBrokers, entity, mode)
 	if err != nil {
 		return err
 	}
@@ -132,10 +187,23 @@ func (m *Manager) alterBroker(resource request.AlterConfigs) error {
 	if err == nil {
 		config, err = m.config.Passwords.EncodeAll(config, perBroker)
 	}
-	if err != nil {
+	if err != nil || mode.validateOnly {
 		return configError(fmt.Sprintf("ConfigResource(type=BROKER, name='%s')", resource.Name), err)
 	}
 	return m.writeConfig(zkdata.ConfigTypeBrokers, entity, config)
+}
+
+// checkBrokerID rejects a resource name other than this broker's ID.
+func (m *Manager) checkBrokerID(name string) error {
+	id, err := strconv.ParseInt(name, 10, 32)
+	if err != nil {
+		return apiErrorf(kafka.INVALID_REQUEST, "Broker id must be an integer, but it is: %s", name)
+	}
+	if kafka.BrokerID(id) != m.config.BrokerID {
+		return apiErrorf(kafka.INVALID_REQUEST, "Unexpected broker id, expected %d, but received %s",
+			m.config.BrokerID, name)
+	}
+	return nil
 }
 
 // ChangeConfig replaces a config on behalf of a tool that connects to ZooKeeper directly. It

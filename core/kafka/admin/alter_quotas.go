@@ -19,7 +19,7 @@ func (m *Manager) AlterClientQuotas(r request.AlterClientQuotas) request.EntityR
 	for _, x := range r.Entries {
 		entityType, entity, err := quotaEntity(x.Entity)
 		if err == nil {
-			err = m.alterQuotas(entityType, entity, x.Ops)
+			err = m.alterQuotas(entityType, entity, x.Ops, r.ValidateOnly)
 		}
 		response.Entities = append(response.Entities, entityResult(entityType, entity, err))
 	}
@@ -61,7 +61,7 @@ func quotaEntity(parts []request.QuotaEntity) (entityType, entity string, err er
 	return zkdata.ConfigTypeClients, client, nil
 }
 
-func (m *Manager) alterQuotas(entityType, entity string, ops []request.QuotaOp) error {
+func (m *Manager) alterQuotas(entityType, entity string, ops []request.QuotaOp, validateOnly bool) error {
 	if entityType == zkdata.ConfigTypeIPs && !dynconfig.ValidIP(entity) {
 		return apiErrorf(kafka.INVALID_REQUEST, "%s is not a valid IP or resolvable host.", entity)
 	}
@@ -84,6 +84,9 @@ func (m *Manager) alterQuotas(entityType, entity string, ops []request.QuotaOp) 
 	}
 	if err := dynconfig.ValidateQuotas(entityType, entity, config); err != nil {
 		return apiErrorf(kafka.INVALID_REQUEST, "%s", err)
+	}
+	if validateOnly {
+		return nil
 	}
 	return m.writeConfig(entityType, entity, config)
 }

@@ -38,7 +38,7 @@ func await[T any](m *Manager, timeoutMS int64, items []T, done func(T) bool) []T
 // awaitLeaders waits until the metadata cache has a leader for every partition of topics, which
 // maps names to partition counts. Topics that miss the deadline get REQUEST_TIMED_OUT. It mirrors
 // DelayedCreatePartitions.
-func (m *Manager) awaitLeaders(response *request.TopicResponse, topics map[string]int) {
+func (m *Manager) awaitLeaders(response *request.TopicResponse, topics map[string]int, timeoutMS int64) {
 	var partitions []kafka.TopicPartition
 	for _, topic := range slices.Sorted(maps.Keys(topics)) {
 		for p := range topics[topic] {
@@ -50,7 +50,7 @@ func (m *Manager) awaitLeaders(response *request.TopicResponse, topics map[strin
 		return known && state.Leader != kafka.NoLeader
 	}
 	timedOut := map[string]bool{}
-	for _, tp := range await(m, 0, partitions, hasLeader) {
+	for _, tp := range await(m, timeoutMS, partitions, hasLeader) {
 		if !hasLeader(tp) {
 			timedOut[tp.Topic] = true
 		}
@@ -71,7 +71,7 @@ func (m *Manager) awaitDeletion(response *request.TopicResponse, topics []string
 func markTimedOut(response *request.TopicResponse, timedOut map[string]bool) {
 	for i, t := range response.Topics {
 		if t.Error == kafka.NONE && timedOut[t.Name] {
-			response.Topics[i] = request.TopicResult{Name: t.Name, Error: kafka.REQUEST_TIMED_OUT}
+			response.Topics[i].Error = kafka.REQUEST_TIMED_OUT
 		}
 	}
 }

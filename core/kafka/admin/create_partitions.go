@@ -55,25 +55,29 @@ func (m *Manager) CreatePartitions(active bool, r request.CreatePartitions) requ
 				topicResult(t.Name, apiErrorf(kafka.INVALID_TOPIC_EXCEPTION, "The topic is queued for deletion.")))
 			continue
 		}
-		err := m.AddPartitions(t, brokers)
-		if err == nil {
+		err := m.addPartitions(t, brokers, r.ValidateOnly)
+		if err == nil && !r.ValidateOnly {
 			grown[t.Name] = int(t.Count)
 		}
 		response.Topics = append(response.Topics, topicResult(t.Name, err))
 	}
-	m.awaitLeaders(&response, grown)
+	m.awaitLeaders(&response, grown, r.TimeoutMS)
 	return response
 }
 
 // AddPartitions writes the expanded assignment of a topic without waiting for the controller.
 func (m *Manager) AddPartitions(t request.NewPartitions, brokers []kafka.Broker) error {
+	return m.addPartitions(t, brokers, false)
+}
+
+func (m *Manager) addPartitions(t request.NewPartitions, brokers []kafka.Broker, validateOnly bool) error {
 	read, err := m.zk.GetReplicaAssignmentAndTopicIDs([]string{t.Name})
 	if err != nil {
 		return err
 	}
 	existing := read[0].Partitions
 	added, err := newAssignment(t, existing, brokers)
-	if err != nil {
+	if err != nil || validateOnly {
 		return err
 	}
 	old := len(existing)
@@ -125,10 +129,12 @@ func newAssignment(
 // registered brokers, and matches the replication factor of partition 0.
 func checkNewAssignment(t request.NewPartitions, increment, first, replication int, brokers []kafka.Broker) error {
 	var unknown []string
+	seen := map[kafka.BrokerID]bool{}
 	for _, replicas := range t.Assignment {
 		for _, id := range replicas {
 			known := slices.ContainsFunc(brokers, func(b kafka.Broker) bool { return b.ID == id })
-			if !known && !slices.Contains(unknown, id.String()) {
+			if !known && !seen[id] {
+				seen[id] = true
 				unknown = append(unknown, id.String())
 			}
 		}

@@ -37,33 +37,54 @@ func (m *Manager) CreateTopics(active bool, r request.CreateTopics) request.Topi
 				topicResult(t.Name, apiErrorf(kafka.INVALID_REQUEST, "Found multiple entries for this topic.")))
 			continue
 		}
-		partitions, err := m.createTopic(t)
-		if err == nil {
-			created[t.Name] = partitions
+		result := m.createTopic(t, r.ValidateOnly)
+		if result.Error == kafka.NONE && !r.ValidateOnly {
+			created[t.Name] = int(result.Created.NumPartitions)
 		}
-		response.Topics = append(response.Topics, topicResult(t.Name, err))
+		response.Topics = append(response.Topics, result)
 	}
-	m.awaitLeaders(&response, created)
+	m.awaitLeaders(&response, created, r.TimeoutMS)
 	return response
 }
 
-func (m *Manager) createTopic(t request.NewTopic) (partitions int, err error) {
+// AutoCreateTopic creates a topic with the broker's defaults and returns its error code for the
+// Metadata response. Any broker can do this, and it does not wait for the controller, so success is
+// LEADER_NOT_AVAILABLE. It mirrors DefaultAutoTopicCreationManager.createTopicsInZk.
+func (m *Manager) AutoCreateTopic(name string) kafka.Error {
+	topic := request.NewTopic{Name: name, NumPartitions: useDefault, ReplicationFactor: useDefault}
+	result := m.createTopic(topic, false)
+	if result.Error == kafka.NONE || result.Error == kafka.TOPIC_ALREADY_EXISTS {
+		return kafka.LEADER_NOT_AVAILABLE
+	}
+	return result.Error
+}
+
+func (m *Manager) createTopic(t request.NewTopic, validateOnly bool) request.TopicResult {
 	if m.cache.HasTopic(t.Name) {
-		return 0, topicExistsError(t.Name)
+		return topicResult(t.Name, topicExistsError(t.Name))
 	}
 	replicas, err := m.assignment(t)
 	if err != nil {
-		return 0, err
+		return topicResult(t.Name, err)
 	}
 	config := map[string]string{}
 	for _, entry := range t.Config {
 		config[entry.Key] = entry.Value
 	}
-	if err := m.WriteTopic(t.Name, replicas, config); err != nil {
-		return 0, err
+	var ids map[string]kafka.UUID
+	if validateOnly {
+		err = m.validateNewTopic(t.Name, replicas, config)
+	} else if err = m.WriteTopic(t.Name, replicas, config); err == nil {
+		ids, err = m.zk.GetTopicIDs([]string{t.Name})
 	}
-	_, err = m.zk.GetTopicIDs([]string{t.Name}) // Kafka reads the ID back for its response.
-	return len(replicas), err
+	if err != nil {
+		return topicResult(t.Name, err)
+	}
+	return request.TopicResult{Name: t.Name, ID: ids[t.Name], Created: &request.CreatedTopic{
+		NumPartitions:     int32(len(replicas)),
+		ReplicationFactor: int16(len(replicas[0])),
+		Configs:           dynconfig.DescribeTopic(config, m.config.Levels()),
+	}}
 }
 
 // WriteTopic validates a topic and writes its config, even if empty, and then its assignment. The
@@ -102,6 +123,10 @@ func (m *Manager) assignment(t request.NewTopic) ([][]kafka.BrokerID, error) {
 			return nil, apiErrorf(kafka.INVALID_REQUEST,
 				"Both numPartitions or replicationFactor and replicasAssignments were set. "+
 					"Both cannot be used at the same time.")
+		}
+		if slices.ContainsFunc(t.Assignment, func(replicas []kafka.BrokerID) bool { return replicas == nil }) {
+			return nil, apiErrorf(kafka.INVALID_REPLICA_ASSIGNMENT,
+				"partitions should be a consecutive 0-based integer sequence")
 		}
 		return t.Assignment, nil
 	}

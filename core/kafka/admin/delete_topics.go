@@ -14,23 +14,41 @@ import (
 // request times out. active must report whether this broker is the active controller. It mirrors
 // KafkaApis.handleDeleteTopicsRequest and ZkAdminManager.deleteTopics.
 func (m *Manager) DeleteTopics(active bool, r request.DeleteTopics) request.TopicResponse {
-	switch {
-	case !active:
-		return rejectAll(r.Kind(), r.Topics, kafka.NOT_CONTROLLER, "")
-	case !m.config.DeleteTopic:
-		return rejectAll(r.Kind(), r.Topics, kafka.TOPIC_DELETION_DISABLED, "")
-	}
-	response := request.TopicResponse{RequestKind: r.Kind()}
+	response := request.TopicResponse{RequestKind: r.Kind(), Topics: m.topicsToDelete(r)}
 	var marked []string
-	for _, topic := range r.Topics {
-		err := m.deleteTopic(topic)
-		if err == nil {
-			marked = append(marked, topic)
+	for i := range response.Topics {
+		topic := &response.Topics[i]
+		switch {
+		case !active:
+			topic.Error = kafka.NOT_CONTROLLER
+		case !m.config.DeleteTopic:
+			topic.Error = kafka.TOPIC_DELETION_DISABLED
+		case topic.Name == "" && !topic.ID.IsZero():
+			topic.Error = kafka.UNKNOWN_TOPIC_ID
+		default:
+			result := topicResult(topic.Name, m.deleteTopic(topic.Name))
+			topic.Error, topic.Message = result.Error, result.Message
 		}
-		response.Topics = append(response.Topics, topicResult(topic, err))
+		if topic.Error == kafka.NONE {
+			marked = append(marked, topic.Name)
+		}
 	}
 	m.awaitDeletion(&response, marked, r.TimeoutMS)
 	return response
+}
+
+// topicsToDelete returns a result for each topic in r. The name is empty for an unknown ID.
+func (m *Manager) topicsToDelete(r request.DeleteTopics) (topics []request.TopicResult) {
+	for _, name := range r.Topics {
+		topics = append(topics, request.TopicResult{Name: name})
+	}
+	if len(r.IDs) > 0 {
+		names := m.cache.TopicNames()
+		for _, id := range r.IDs {
+			topics = append(topics, request.TopicResult{Name: names[id], ID: id})
+		}
+	}
+	return topics
 }
 
 // deleteTopic creates the topic's znode under /admin/delete_topics unless it already exists. It

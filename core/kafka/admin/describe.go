@@ -12,25 +12,57 @@ import (
 
 // This file handles the admin requests that read configs and quotas.
 
-// DescribeConfigs reads topic configs from ZooKeeper and broker configs from levels. It mirrors
+// DescribeConfigs reads topic configs from ZooKeeper and broker configs from memory. It mirrors
 // ConfigHelper.describeConfigs.
-func (m *Manager) DescribeConfigs(r request.DescribeConfigs, levels dynconfig.Levels) request.DescribeConfigsResponse {
-	var response request.DescribeConfigsResponse
-	for _, name := range r.Names {
-		if r.Type == zkdata.ConfigTypeBrokers {
-			response.Configs = append(response.Configs, dynconfig.DescribeBroker(levels, name != ""))
+func (m *Manager) DescribeConfigs(r request.DescribeConfigs) (response request.DescribeConfigsResponse) {
+	seen := map[[2]string]bool{} // Repetition must not turn a small request into a huge response.
+	for _, resource := range r.Resources {
+		entity := [2]string{resource.Type, resource.Name}
+		if seen[entity] {
 			continue
 		}
-		if !m.cache.HasTopic(name) {
-			return request.DescribeConfigsResponse{Error: kafka.UNKNOWN_TOPIC_OR_PARTITION}
+		seen[entity] = true
+		configs, err := m.describeResource(resource)
+		result := request.DescribedResource{EntityResult: entityResult(resource.Type, resource.Name, err)}
+		for _, config := range configs {
+			if !r.IncludeSynonyms {
+				config.Synonyms = nil
+			}
+			if len(resource.Keys) == 0 || slices.Contains(resource.Keys, config.Key) {
+				result.Configs = append(result.Configs, config)
+			}
 		}
-		config, err := m.zk.GetEntityConfigs(r.Type, name)
-		if err != nil {
-			return request.DescribeConfigsResponse{Error: kafka.UNKNOWN_SERVER_ERROR}
-		}
-		response.Configs = append(response.Configs, dynconfig.DescribeTopic(config, levels))
+		response.Resources = append(response.Resources, result)
 	}
 	return response
+}
+
+func (m *Manager) describeResource(resource request.ConfigResource) ([]request.DescribedConfig, error) {
+	switch {
+	case resource.Type == zkdata.ConfigTypeTopics:
+		return m.describeTopic(resource.Name)
+	case resource.Type != zkdata.ConfigTypeBrokers:
+		return nil, resourceTypeError(resource.Type)
+	case resource.Name != "":
+		if err := m.checkBrokerID(resource.Name); err != nil {
+			return nil, err
+		}
+	}
+	return dynconfig.DescribeBroker(m.config.Levels(), resource.Name != ""), nil
+}
+
+func (m *Manager) describeTopic(topic string) ([]request.DescribedConfig, error) {
+	if err := ValidateTopicName(topic); err != nil {
+		return nil, err
+	}
+	if !m.cache.HasTopic(topic) {
+		return nil, &APIError{Code: kafka.UNKNOWN_TOPIC_OR_PARTITION}
+	}
+	config, err := m.zk.GetEntityConfigs(zkdata.ConfigTypeTopics, topic)
+	if err != nil {
+		return nil, err
+	}
+	return dynconfig.DescribeTopic(config, m.config.Levels()), nil
 }
 
 // quotaFolders maps the entity types of the quota API to their znodes under /config.
@@ -40,10 +72,42 @@ var quotaFolders = map[string]string{
 
 // DescribeClientQuotas reads quotas from ZooKeeper. It mirrors ZkAdminManager.describeClientQuotas.
 func (m *Manager) DescribeClientQuotas(r request.DescribeClientQuotas) (response request.DescribeClientQuotasResponse) {
-	filter := slices.Clone(r.Filter)
-	if len(filter) == 2 && filter[1].Type == "user" {
-		slices.Reverse(filter)
+	filters := strictFilters(r)
+	if len(filters) == 0 && len(r.Filter) > 0 {
+		return request.DescribeClientQuotasResponse{Error: kafka.INVALID_REQUEST,
+			Message: "Invalid entity filter component combination: use ip, user, client-id, or user and client-id"}
 	}
+	for _, filter := range filters {
+		entries, err := m.findQuotas(filter)
+		if err != nil {
+			return request.DescribeClientQuotasResponse{Error: kafka.UNKNOWN_SERVER_ERROR}
+		}
+		response.Entries = append(response.Entries, entries...)
+	}
+	return response
+}
+
+// strictFilters returns a filter for each kind of entity that r can match, with all the components
+// of that kind in path order.
+func strictFilters(r request.DescribeClientQuotas) (filters [][]request.QuotaEntity) {
+	for _, types := range [][]string{{"user"}, {"client-id"}, {"user", "client-id"}, {"ip"}} {
+		filter, used := make([]request.QuotaEntity, len(types)), 0
+		for i, entityType := range types {
+			filter[i].Type = entityType
+			j := slices.IndexFunc(r.Filter, func(e request.QuotaEntity) bool { return e.Type == entityType })
+			if j >= 0 {
+				filter[i] = r.Filter[j]
+				used++
+			}
+		}
+		if used == len(r.Filter) && (!r.Strict || used == len(types)) {
+			filters = append(filters, filter)
+		}
+	}
+	return filters
+}
+
+func (m *Manager) findQuotas(filter []request.QuotaEntity) (entries []request.DescribedQuotas, err error) {
 	var pattern EntityPath
 	for _, part := range filter {
 		name := zkdata.Sanitize(part.Name)
@@ -58,14 +122,10 @@ func (m *Manager) DescribeClientQuotas(r request.DescribeClientQuotas) (response
 		var config map[string]string
 		config, err = m.zk.GetEntityConfigs(entities[i].Split())
 		if values := dynconfig.DescribeQuotas(config); len(values) > 0 {
-			entry := request.DescribedQuotas{Entity: namedEntity(filter, entities[i]), Values: values}
-			response.Entries = append(response.Entries, entry)
+			entries = append(entries, request.DescribedQuotas{Entity: namedEntity(filter, entities[i]), Values: values})
 		}
 	}
-	if err != nil {
-		return request.DescribeClientQuotasResponse{Error: kafka.UNKNOWN_SERVER_ERROR}
-	}
-	return response
+	return entries, err
 }
 
 // namedEntity returns filter with the names of an entity that matches it.

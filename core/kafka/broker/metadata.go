@@ -109,6 +109,17 @@ func (b *Broker) HasTopic(topic string) bool { return b.metadata.topics[topic] !
 // CachedTopics returns the sorted names of the topics in the metadata cache.
 func (b *Broker) CachedTopics() []string { return slices.Sorted(maps.Keys(b.metadata.topics)) }
 
+// TopicNames maps the topic IDs in the metadata cache to names.
+func (b *Broker) TopicNames() map[kafka.UUID]string {
+	names := map[kafka.UUID]string{}
+	for _, topic := range b.CachedTopics() {
+		if id := b.metadata.topics[topic][0].TopicID; !id.IsZero() {
+			names[id] = topic
+		}
+	}
+	return names
+}
+
 // CachedPartitions returns all partitions in the metadata cache, sorted.
 func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 	all := []kafka.TopicPartition{}

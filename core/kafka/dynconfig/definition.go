@@ -67,9 +67,9 @@ func double(minimum, maximum float64) definition {
 		case err != nil:
 			return invalid(key, value, "Not a number of type DOUBLE")
 		case f < minimum:
-			return invalid(key, javaDouble(f), fmt.Sprintf("Value must be at least %g", minimum))
+			return invalid(key, JavaDouble(f), fmt.Sprintf("Value must be at least %g", minimum))
 		case f > maximum:
-			return invalid(key, javaDouble(f), fmt.Sprintf("Value must be no more than %g", maximum))
+			return invalid(key, JavaDouble(f), fmt.Sprintf("Value must be no more than %g", maximum))
 		}
 		return nil
 	}}
@@ -115,3 +115,25 @@ var apiVersion = definition{func(key, value string) error {
 	}
 	return nil
 }}
+
+// listDefaults holds the defaults of the dynamic configs of type LIST.
+var listDefaults = map[string]string{
+	"cleanup.policy":                         "delete",
+	LeaderThrottledReplicas:                  "",
+	FollowerThrottledReplicas:                "",
+	"log.cleanup.policy":                     "delete",
+	"metric.reporters":                       "",
+	"ssl.cipher.suites":                      "",
+	"ssl.enabled.protocols":                  "TLSv1.2,TLSv1.3",
+	"sasl.enabled.mechanisms":                "GSSAPI",
+	"sasl.kerberos.principal.to.local.rules": "DEFAULT",
+}
+
+// ListValue returns config[key], or else the key's default, and whether the key is of type LIST.
+func ListValue(config map[string]string, key string) (value string, isList bool) {
+	value, isList = listDefaults[key]
+	if stored, found := config[key]; found {
+		value = stored
+	}
+	return value, isList
+}

@@ -48,35 +48,37 @@ func DescribeBroker(levels Levels, perBroker bool) (entries []request.DescribedC
 		maps.Copy(values, level)
 	}
 	for _, key := range kafka.JavaMapOrder(kafka.HashOrderedKeys(values), brokerConfigBuckets) {
-		entries = append(entries, describe(key, values[key], startingAt(key, ExplainBroker(key, levels))))
+		entry := describe(key, values[key], startingAt(key, ExplainBroker(key, levels)))
+		_, entry.ReadOnly = staticConfigs[key]
+		entries = append(entries, entry)
 	}
 	return entries
 }
 
-// DescribeQuotas returns the quotas in a stored config, formatted as Java doubles.
-func DescribeQuotas(config map[string]string) map[string]string {
-	quotas := map[string]string{}
+// DescribeQuotas returns the quotas in a stored config.
+func DescribeQuotas(config map[string]string) map[string]float64 {
+	quotas := map[string]float64{}
 	for key := range quotaBits {
 		if value, err := strconv.ParseFloat(config[key], 64); err == nil {
-			quotas[key] = javaDouble(value)
+			quotas[key] = value
 		}
 	}
 	return quotas
 }
 
 func describe(key, value string, layers []Layer) request.DescribedConfig {
-	entry := request.DescribedConfig{Key: key, Value: value, Source: "DEFAULT_CONFIG"}
+	entry := request.DescribedConfig{ConfigValue: request.ConfigValue{Source: "DEFAULT_CONFIG", Key: key, Value: value}}
 	if len(layers) > 0 {
 		entry.Source = layers[0].Source
 	}
 	if entry.Sensitive = IsSensitive(key) || len(layers) > 0 && layers[0].DisplayValue() == hidden; entry.Sensitive {
-		entry.Value = "null"
+		entry.Value = ""
 	}
 	for _, layer := range layers {
 		if entry.Sensitive {
-			layer.Value = "null"
+			layer.Value = ""
 		}
-		entry.Synonyms = append(entry.Synonyms, layer.Source+":"+layer.Key+"="+layer.Value)
+		entry.Synonyms = append(entry.Synonyms, request.ConfigValue(layer))
 	}
 	return entry
 }
@@ -103,7 +105,7 @@ func inMilliseconds(layer Layer) string {
 func canonicalValue(key, value string) string {
 	value = strings.ReplaceAll(value, " ", "")
 	if ratio, err := strconv.ParseFloat(value, 64); err == nil && key == "min.cleanable.dirty.ratio" {
-		return javaDouble(ratio)
+		return JavaDouble(ratio)
 	}
 	if lower := strings.ToLower(value); lower == "true" || lower == "false" {
 		return lower

@@ -51,7 +51,7 @@ func FormatQuota(entityType, key string, value float64) (text string, known bool
 	const epsilon = 1e-6
 	bits := quotaBits[key]
 	if bits == 0 {
-		return javaDouble(value), true, nil
+		return JavaDouble(value), true, nil
 	}
 	n := int64(value + epsilon)
 	if d := float64(n) - value; d > epsilon || d < -epsilon {
@@ -62,9 +62,9 @@ func FormatQuota(entityType, key string, value float64) (text string, known bool
 	return strconv.FormatInt(n, 10), true, nil
 }
 
-// javaDouble formats f like Java's Double.toString: always with a fraction, and in scientific
+// JavaDouble formats f like Java's Double.toString: always with a fraction, and in scientific
 // notation if its magnitude is outside [1e-3, 1e7).
-func javaDouble(f float64) string {
+func JavaDouble(f float64) string {
 	if size := math.Abs(f); size != 0 && (size < 1e-3 || size >= 1e7) {
 		mantissa, exponent, _ := strings.Cut(strconv.FormatFloat(f, 'e', -1, 64), "e")
 		if !strings.Contains(mantissa, ".") {

@@ -7,8 +7,13 @@ import "controllerscope/core/kafka"
 // IncrementalAlterConfigs changes individual topic or broker configs. A per-broker change must be
 // sent to that broker; any broker can handle the others. It mirrors IncrementalAlterConfigsRequest.
 type IncrementalAlterConfigs struct {
-	Resources []AlterConfigs
+	Resources    []AlterConfigs
+	ValidateOnly bool
 }
+
+// ReplaceConfigs is like IncrementalAlterConfigs, but deletes the configs that it does not set. It
+// mirrors AlterConfigsRequest, which kafka-configs still uses for brokers.
+type ReplaceConfigs IncrementalAlterConfigs
 
 // AlterConfigs holds the changes to one entity. Type is "topics" or "brokers". An empty broker Name
 // selects the cluster-wide default.
@@ -17,16 +22,19 @@ type AlterConfigs struct {
 	Ops        []ConfigOp
 }
 
-// ConfigOp sets or deletes a config. It mirrors the SET and DELETE types of AlterConfigOp.
+// ConfigOp sets a config, unless Delete, Append or Subtract is true. It mirrors AlterConfigOp.
 type ConfigOp struct {
-	Key, Value string
-	Delete     bool
+	Key, Value       string
+	Delete           bool
+	Append, Subtract bool // add or remove the items of Value in a list config
+	Null             bool // the client sent no value, which only Delete allows
 }
 
 // AlterClientQuotas changes user, client or IP quotas. Any broker can handle it. It mirrors
 // AlterClientQuotasRequest.
 type AlterClientQuotas struct {
-	Entries []AlterQuotas
+	Entries      []AlterQuotas
+	ValidateOnly bool
 }
 
 // AlterQuotas holds the quota changes for one entity.
@@ -48,8 +56,8 @@ type QuotaOp struct {
 	Remove bool
 }
 
-// EntityResponse is the response to IncrementalAlterConfigs and AlterClientQuotas. It has one
-// result per entity, in request order.
+// EntityResponse is the response to a request that changes configs, quotas or credentials. It has
+// one result per entity, in request order.
 type EntityResponse struct {
 	RequestKind string
 	Error       kafka.Error
@@ -66,6 +74,7 @@ type EntityResult struct {
 // These methods implement Request and Response.
 
 func (IncrementalAlterConfigs) Kind() string        { return "IncrementalAlterConfigs" }
+func (ReplaceConfigs) Kind() string                 { return "AlterConfigs" }
 func (AlterClientQuotas) Kind() string              { return "AlterClientQuotas" }
 func (r EntityResponse) Kind() string               { return r.RequestKind }
 func (r EntityResponse) TopLevelError() kafka.Error { return r.Error }

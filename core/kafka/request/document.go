@@ -68,11 +68,15 @@ func Body(r Request) env.Record {
 	case Metadata:
 		return env.NewRecord(env.Arg("topics", env.Strings(r.Topics)))
 	case DescribeConfigs:
-		return env.NewRecord(env.Arg("names", env.Strings(r.Names)), env.Arg("type", r.Type))
+		return env.NewRecord(env.Arg("resources", list(r.Resources, func(x ConfigResource) env.Record {
+			return env.NewRecord(env.Arg("name", x.Name), env.Arg("type", x.Type))
+		})))
 	case Produce:
 		return env.NewRecord(env.Arg("partition", r.String()), env.Arg("records", r.Records))
 	case IncrementalAlterConfigs:
 		return env.NewRecord(env.Arg("resources", list(r.Resources, AlterConfigs.record)))
+	case ReplaceConfigs:
+		return Body(IncrementalAlterConfigs(r))
 	case AlterClientQuotas:
 		return env.NewRecord(env.Arg("entries", list(r.Entries, AlterQuotas.record)))
 	}

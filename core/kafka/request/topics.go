@@ -6,7 +6,9 @@ import "controllerscope/core/kafka"
 
 // CreateTopics asks the active controller to create topics. It mirrors CreateTopicsRequest.
 type CreateTopics struct {
-	Topics []NewTopic
+	Topics       []NewTopic
+	ValidateOnly bool
+	TimeoutMS    int64 // see DeleteTopics
 }
 
 // NewTopic describes a topic to create. Set either Assignment, which is indexed by partition, or
@@ -25,15 +27,18 @@ type ConfigEntry struct{ Key, Value string }
 // DeleteTopics asks the active controller to delete topics. It mirrors DeleteTopicsRequest.
 type DeleteTopics struct {
 	Topics []string
+	IDs    []kafka.UUID // more topics to delete
 	// TimeoutMS is how long the broker waits for the deletion before it responds. Zero selects the
-	// broker's default. The field is not sent over the wire.
+	// broker's default.
 	TimeoutMS int64
 }
 
 // CreatePartitions asks the active controller to add partitions to existing topics. It mirrors
 // CreatePartitionsRequest.
 type CreatePartitions struct {
-	Topics []NewPartitions
+	Topics       []NewPartitions
+	ValidateOnly bool
+	TimeoutMS    int64 // see DeleteTopics
 }
 
 // NewPartitions raises the number of a topic's partitions to Count. Assignment, if given, has one
@@ -56,6 +61,15 @@ type TopicResult struct {
 	Name    string
 	Error   kafka.Error
 	Message string
+	ID      kafka.UUID    // set if the topic was created, or was requested by ID
+	Created *CreatedTopic // set if CreateTopics accepted the topic
+}
+
+// CreatedTopic describes a new topic after the broker has applied its defaults (KIP-525).
+type CreatedTopic struct {
+	NumPartitions     int32
+	ReplicationFactor int16
+	Configs           []DescribedConfig
 }
 
 // These methods implement Request and Response.

@@ -6,7 +6,7 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// Handlers for leader election, reassignment, metadata and produce requests.
+// Handlers for leader election, reassignment and produce requests.
 
 // electLeaders asks the controller to elect leaders and responds once they appear in the metadata
 // cache. It mirrors KafkaApis.handleElectReplicaLeader and ReplicaManager.electLeaders.
@@ -108,35 +108,6 @@ func (s *Server) listReassignments(r request.ListPartitionReassignments, reply f
 	s.controller.ListPartitionReassignments(r.Partitions, func(list []request.OngoingReassignment, err kafka.Error) {
 		reply(request.ListPartitionReassignmentsResponse{Error: err, Partitions: list})
 	})
-}
-
-// metadata serves a request from the metadata cache. It mirrors
-// KafkaApis.handleTopicMetadataRequest.
-func (s *Server) metadata(r request.Metadata) request.MetadataResponse {
-	response := request.MetadataResponse{Brokers: s.broker.AliveBrokers(), Controller: s.broker.ActiveController()}
-	if r.AllTopics {
-		r.Topics = s.broker.CachedTopics()
-	}
-	alive := map[kafka.BrokerID]bool{}
-	for _, b := range response.Brokers {
-		alive[b.ID] = true
-	}
-	for _, topic := range r.Topics {
-		t := request.MetadataTopic{Name: topic}
-		for _, p := range s.broker.CachedTopic(topic) {
-			if !alive[p.Leader] {
-				p.Leader = kafka.NoLeader
-			}
-			t.ID = p.TopicID
-			t.Partitions = append(t.Partitions,
-				request.MetadataPartition{Partition: p.Partition, Leader: p.Leader, Replicas: p.Replicas, ISR: p.ISR})
-		}
-		if t.Partitions == nil {
-			t.Error = kafka.UNKNOWN_TOPIC_OR_PARTITION
-		}
-		response.Topics = append(response.Topics, t)
-	}
-	return response
 }
 
 // produce appends records and responds without waiting for replication, as with acks=1.

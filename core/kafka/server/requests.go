@@ -1,7 +1,9 @@
 package server
 
 import (
+	"cmp"
 	"strconv"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
@@ -69,13 +71,25 @@ func (s *Server) handle(r request.Request, reply func(request.Response)) {
 	case request.UpdateFeatures:
 		s.updateFeatures(r, reply)
 	case request.Metadata:
-		reply(s.metadata(r))
+		s.handleMetadata(r, reply)
+	case request.DescribeCluster:
+		reply(request.DescribeClusterResponse{MetadataResponse: s.metadata(request.Metadata{Listener: r.Listener})})
+	case request.ListOffsets:
+		reply(s.broker.HandleListOffsets(r))
+	case request.DescribeLogDirs:
+		reply(s.config.Disk.Describe(r, s.logDirPath))
+	case request.DescribeCredentials:
+		s.goHandler(func() { reply(s.admin.DescribeCredentials(r)) })
+	case request.AlterCredentials:
+		s.goHandler(func() { reply(s.admin.AlterCredentials(s.controller.IsActive(), r)) })
+	case request.ReplaceConfigs:
+		s.goHandler(func() { reply(s.admin.ReplaceConfigs(r)) })
 	case request.IncrementalAlterConfigs:
 		s.goHandler(func() { reply(s.admin.IncrementalAlterConfigs(r)) })
 	case request.AlterClientQuotas:
 		s.goHandler(func() { reply(s.admin.AlterClientQuotas(r)) })
 	case request.DescribeConfigs:
-		s.goHandler(func() { reply(s.admin.DescribeConfigs(r, s.Levels())) })
+		s.goHandler(func() { reply(s.admin.DescribeConfigs(r)) })
 	case request.DescribeClientQuotas:
 		s.goHandler(func() { reply(s.admin.DescribeClientQuotas(r)) })
 	case request.Produce:
@@ -92,6 +106,16 @@ func (s *Server) alterIsr(r request.AlterIsr, reply func(request.Response)) {
 		return
 	}
 	s.controller.AlterIsr(r, func(response request.AlterIsrResponse) { reply(response) })
+}
+
+// logDirPath returns the configured path of a log directory, or makes one up. Nothing is stored
+// there.
+func (s *Server) logDirPath(index int) string {
+	paths := strings.Split(cmp.Or(s.config.Props["log.dirs"], s.config.Props["log.dir"], "/tmp/kafka-logs"), ",")
+	if index >= len(paths) {
+		return paths[0] + "-" + strconv.Itoa(index)
+	}
+	return strings.TrimSpace(paths[index])
 }
 
 // goHandler runs body on a new thread named api-N, using the lowest free N.

@@ -165,6 +165,7 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Transport) *Serve
 		TopicIDs:          parsed.protocol >= kafka.V2_8_IV0,
 		QueuedForDeletion: s.controller.IsQueuedUpForDeletion,
 		ValidateBroker:    s.validateBroker,
+		Levels:            s.Levels,
 		Passwords:         s.passwords,
 	}, e, s.zk, s.broker)
 	return s

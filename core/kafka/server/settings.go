@@ -30,6 +30,7 @@ type settings struct {
 	requestTimeoutMS   int64 // request.timeout.ms
 	unclean            bool
 	protocol           kafka.APIVersion // inter.broker.protocol.version
+	autoCreateTopics   bool
 	deleteTopic        bool
 	autoRebalance      bool
 	imbalancePercent   int
@@ -56,6 +57,7 @@ func (s *settings) parsers() map[string]parser {
 		"default.replication.factor":              intParser(&s.replicationFactor, 1),
 		"request.timeout.ms":                      intParser(&s.requestTimeoutMS, 1),
 		"unclean.leader.election.enable":          boolParser(&s.unclean),
+		"auto.create.topics.enable":               boolParser(&s.autoCreateTopics),
 		"delete.topic.enable":                     boolParser(&s.deleteTopic),
 		"auto.leader.rebalance.enable":            boolParser(&s.autoRebalance),
 		"leader.imbalance.per.broker.percentage":  intParser(&s.imbalancePercent, 0),
@@ -98,6 +100,7 @@ func parseSettings(props map[string]string) (settings, error) {
 		numPartitions:      1,
 		replicationFactor:  1,
 		requestTimeoutMS:   30000,
+		autoCreateTopics:   true,
 		deleteTopic:        true,
 		autoRebalance:      true,
 		imbalancePercent:   10,

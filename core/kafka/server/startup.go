@@ -190,13 +190,13 @@ func (s *Server) startController() error {
 // startCoordinators sends the ZooKeeper requests that the group and transaction coordinators send
 // at startup. The coordinators are not otherwise modeled.
 func (s *Server) startCoordinators() error {
-	if _, _, err := s.zk.GetTopicPartitionCount(groupTopic); err != nil {
+	if _, _, err := s.zk.GetTopicPartitionCount(kafka.GroupTopic); err != nil {
 		return err
 	}
 	if _, err := s.zk.NewProducerIDBlock(s.config.ID); err != nil {
 		return err
 	}
-	_, _, err := s.zk.GetTopicPartitionCount(transactionTopic)
+	_, _, err := s.zk.GetTopicPartitionCount(kafka.TransactionTopic)
 	return err
 }
 

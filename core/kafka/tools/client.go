@@ -151,16 +151,23 @@ func (c Client) alterTopics(r request.Request) error {
 func (c Client) DescribeConfigs(
 	to kafka.BrokerID, entityType string, names []string,
 ) ([][]request.DescribedConfig, error) {
-	response, err := call[request.DescribeConfigsResponse](c, to,
-		request.DescribeConfigs{Type: entityType, Names: names})
-	// Kafka's message for an unknown topic is empty here.
-	return response.Configs, cmp.Or(exactExecutionError(response.Error, ""), err)
+	r := request.DescribeConfigs{IncludeSynonyms: true}
+	for _, name := range names {
+		r.Resources = append(r.Resources, request.ConfigResource{Type: entityType, Name: name})
+	}
+	response, err := call[request.DescribeConfigsResponse](c, to, r)
+	var configs [][]request.DescribedConfig
+	for _, resource := range response.Resources {
+		configs = append(configs, resource.Configs)
+		err = cmp.Or(err, exactExecutionError(resource.Error, resource.Message))
+	}
+	return configs, err
 }
 
 // DescribeClientQuotas returns the quotas of the matching entities.
 func (c Client) DescribeClientQuotas(match []request.QuotaEntity) ([]request.DescribedQuotas, error) {
 	response, err := call[request.DescribeClientQuotasResponse](c, AnyBroker,
-		request.DescribeClientQuotas{Filter: match})
+		request.DescribeClientQuotas{Filter: match, Strict: true})
 	return response.Entries, err
 }
 

@@ -1,6 +1,7 @@
 package tools
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -114,11 +115,25 @@ func (t clientConfigs) describeResource(name string) error {
 	}
 	entries, err := t.readResource(name, all)
 	for _, entry := range entries {
-		t.printf("  %s=%s sensitive=%t synonyms={%s}",
-			entry.Key, entry.Value, entry.Sensitive, strings.Join(entry.Synonyms, ", "))
+		t.printf("  %s", formatConfig(entry))
 	}
 	if err == nil && all && name != "" && t.types[0] == zkdata.ConfigTypeBrokers {
 		t.printf("Note: The simulation omits the defaults of read-only and listener configs.")
 	}
 	return err
+}
+
+func formatConfig(entry request.DescribedConfig) string {
+	pair := func(config request.ConfigValue) string {
+		if entry.Sensitive {
+			return config.Key + "=null"
+		}
+		return config.Key + "=" + config.Value
+	}
+	var synonyms []string
+	for _, synonym := range entry.Synonyms {
+		synonyms = append(synonyms, synonym.Source+":"+pair(synonym))
+	}
+	return fmt.Sprintf("%s sensitive=%t synonyms={%s}",
+		pair(entry.ConfigValue), entry.Sensitive, strings.Join(synonyms, ", "))
 }

@@ -41,9 +41,18 @@ func (t clientConfigs) describeQuotas() error {
 			}
 		}
 		keys := kafka.JavaMapOrder(kafka.HashOrderedKeys(entry.Values), len(entry.Values))
-		t.printf("Quota configs for %s are %s", strings.Join(labels, ", "), joinEntries(keys, entry.Values, ", "))
+		t.printf("Quota configs for %s are %s", strings.Join(labels, ", "),
+			joinEntries(keys, formatQuotas(entry), ", "))
 	}
 	return err
+}
+
+func formatQuotas(entry request.DescribedQuotas) map[string]string {
+	formatted := map[string]string{}
+	for key, value := range entry.Values {
+		formatted[key] = dynconfig.JavaDouble(value)
+	}
+	return formatted
 }
 
 func (t clientConfigs) alterQuotas(change configChange) error {
@@ -54,7 +63,7 @@ func (t clientConfigs) alterQuotas(change configChange) error {
 	described, err := t.Client.DescribeClientQuotas(entry.Entity)
 	var current map[string]string
 	if len(described) > 0 {
-		current = described[0].Values
+		current = formatQuotas(described[0])
 	}
 	if err := cmp.Or(err, change.checkDeletions(current)); err != nil {
 		return err

@@ -40,7 +40,7 @@ var (
 	partitionFilters = []string{
 		"under-replicated-partitions", "under-min-isr-partitions", "at-min-isr-partitions", "unavailable-partitions",
 	}
-	internalTopics = []string{"__consumer_offsets", "__transaction_state"}
+	internalTopics = []string{kafka.GroupTopic, kafka.TransactionTopic}
 )
 
 func checkTopicOptions(o options) error {
