@@ -11,12 +11,6 @@ import (
 
 // The broker startup sequence, which sends the same ZooKeeper requests as Kafka, in the same order.
 
-// Internal topics whose partition counts the coordinators read at startup.
-const (
-	groupTopic       = "__consumer_offsets"
-	transactionTopic = "__transaction_state"
-)
-
 // startup runs the startup phases in order. If one fails, the server shuts down and exits. It
 // mirrors KafkaServer.startup.
 func (s *Server) startup() {

@@ -19,8 +19,8 @@ func TestCreateTopic(t *testing.T) {
 	start(t, cluster, 1, 2, 3)
 	before := len(store.requests[store.sessions[0]])
 	response := createTopics(t, cluster, request.NewTopic{Name: "t", Assignment: [][]kafka.BrokerID{{2, 3}, {3, 2}}})
-	require.Equal(t, request.TopicResponse{RequestKind: "CreateTopics",
-		Topics: []request.TopicResult{{Name: "t"}}}, response)
+	require.Equal(t, kafka.NONE, response.Topics[0].Error)
+	require.Contains(t, znodeData(t, store, "/brokers/topics/t"), response.Topics[0].ID.String())
 	var api []string
 	for _, x := range store.requests[store.sessions[0]][before:] {
 		if !x.watch && !strings.HasPrefix(x.text, "multi ") {

@@ -38,15 +38,20 @@ func (c Client) DescribeCluster() ([]kafka.Broker, error) {
 // DescribeTopics looks up topics in any broker's metadata cache. Failures for individual topics are
 // reported in MetadataTopic.Error.
 func (c Client) DescribeTopics(names []string) (map[string]request.MetadataTopic, error) {
-	out := map[string]request.MetadataTopic{}
 	if len(names) == 0 {
-		return out, nil
+		return nil, nil
 	}
-	r, err := c.metadata(names)
-	for _, t := range r.Topics {
-		out[t.Name] = t
+	response, err := c.metadata(names)
+	return topicsByName(response), err
+}
+
+// topicsByName indexes a response, in which a real broker lists topics in any order.
+func topicsByName(response request.MetadataResponse) map[string]request.MetadataTopic {
+	topics := map[string]request.MetadataTopic{}
+	for _, topic := range response.Topics {
+		topics[topic.Name] = topic
 	}
-	return out, err
+	return topics
 }
 
 func (c Client) metadata(topics []string) (request.MetadataResponse, error) {

@@ -71,8 +71,9 @@ func (t clientTopics) describe(topics []string) error {
 	if err != nil && !hasCode(err, kafka.CLUSTER_AUTHORIZATION_FAILED) {
 		return err
 	}
-	live := brokersOf(nil, metadata.Brokers)
-	for i, topic := range metadata.Topics {
+	live, described := brokersOf(nil, metadata.Brokers), topicsByName(metadata)
+	for i, name := range topics {
+		topic := described[name]
 		if err := executionError(topic.Error, ""); err != nil {
 			return err
 		}

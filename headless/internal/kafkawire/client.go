@@ -183,7 +183,7 @@ func (c *Client) checkVersions(conn net.Conn) error {
 		return err
 	}
 	for _, a := range response.ApiKeys {
-		if v, ours := versions[a.ApiKey]; ours && (v < a.MinVersion || v > a.MaxVersion) {
+		if v := maxVersion(a.ApiKey); isSupported(a.ApiKey, v) && (v < a.MinVersion || v > a.MaxVersion) {
 			return fmt.Errorf("broker supports %s v%d to v%d, not v%d", kmsg.NameForKey(a.ApiKey),
 				a.MinVersion, a.MaxVersion, v)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kmsg"
+	"github.com/twmb/franz-go/pkg/kversion"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
@@ -46,21 +47,44 @@ func shutdown(id kafka.BrokerID) request.ControlledShutdown {
 	return request.ControlledShutdown{BrokerID: id}
 }
 
-// Requests arrive in order, and responses are matched to them in any order.
-func TestOutOfOrderResponses(t *testing.T) {
+// A follower's fetches arrive in order, and responses are matched to them in any order.
+func TestOutOfOrderFetchResponses(t *testing.T) {
 	addr, in, _ := startServer(t)
-	c := Dial(addr, Options{ClientID: "broker-1-to-controller", CheckVersions: true})
+	c := Dial(addr, Options{ClientID: "broker-1-fetcher-0", CheckVersions: true})
 	defer c.Close()
-	first, second := send(c, 1, shutdown(10)), send(c, 2, shutdown(20))
+	first, second := send(c, 1, request.Fetch{Full: true}), send(c, 2, request.Fetch{})
 	x, y := <-in, <-in
-	assert.Equal(t, shutdown(10), x.Request)
-	assert.Equal(t, shutdown(20), y.Request)
-	assert.Equal(t, "broker-1-to-controller", x.ClientID)
+	assert.Equal(t, request.Fetch{Full: true}, x.Request)
+	assert.Equal(t, request.Fetch{}, y.Request)
+	assert.Equal(t, "broker-1-fetcher-0", x.ClientID)
 	assert.Equal(t, int32(2), y.CorrelationID)
-	y.Reply(request.ControlledShutdownResponse{Error: kafka.STALE_BROKER_EPOCH})
-	assert.Equal(t, outcome{request.ControlledShutdownResponse{Error: kafka.STALE_BROKER_EPOCH}, nil}, <-second)
-	x.Reply(request.ControlledShutdownResponse{})
-	assert.Equal(t, outcome{request.ControlledShutdownResponse{}, nil}, <-first)
+	y.Reply(request.FetchResponse{Error: kafka.UNKNOWN_SERVER_ERROR})
+	assert.Equal(t, outcome{request.FetchResponse{Error: kafka.UNKNOWN_SERVER_ERROR}, nil}, <-second)
+	x.Reply(request.FetchResponse{})
+	assert.Equal(t, outcome{request.FetchResponse{}, nil}, <-first)
+}
+
+// The server can respond to ApiVersions and to a consumer by itself, but they must wait their turn.
+func TestClientResponsesAreInOrder(t *testing.T) {
+	addr, in, _ := startServer(t)
+	c, err := net.Dial("tcp", addr)
+	require.NoError(t, err)
+	defer c.Close()
+	requests := []kmsg.Request{
+		&kmsg.MetadataRequest{}, &kmsg.ApiVersionsRequest{}, &kmsg.FetchRequest{Version: 12, ReplicaID: -1}}
+	var pipeline []byte
+	for i, msg := range requests {
+		pipeline = append(pipeline, kmsg.NewRequestFormatter().AppendRequest(nil, msg, int32(i))...)
+	}
+	_, err = c.Write(pipeline)
+	require.NoError(t, err)
+	(<-in).Reply(request.MetadataResponse{})
+	for i := range requests {
+		frame, err := readFrame(c)
+		require.NoError(t, err)
+		assert.Equal(t, uint32(i), binary.BigEndian.Uint32(frame))
+	}
+	assert.Empty(t, in, "a consumer must not be taken for a follower")
 }
 
 func TestConnectionErrorFailsCallsOnce(t *testing.T) {
@@ -105,7 +129,7 @@ func TestSendAfterCloseIgnoresConnectionError(t *testing.T) {
 // Like Kafka, the server disconnects on a malformed or unsupported request.
 func TestBadFrames(t *testing.T) {
 	addr, _, _ := startServer(t)
-	metadata := kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.MetadataRequest{Version: 9}, 1)
+	joinGroup := kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.JoinGroupRequest{}, 1)
 	old := kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.ControlledShutdownRequest{Version: 2}, 1)
 	for name, frame := range map[string][]byte{
 		"too large":       {0x7f, 0xff, 0xff, 0xff},
@@ -115,11 +139,10 @@ func TestBadFrames(t *testing.T) {
 		"no tags":         {0, 0, 0, 10, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff},
 		"truncated tags":  {0, 0, 0, 13, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 1, 1, 99},
 		"truncated body":  {0, 0, 0, 12, 0, 7, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 0, 1},
-		"unsupported API": metadata,
+		"unsupported API": joinGroup,
 		"other version":   old,
 		"no such key":     {0, 0, 0, 10, 0x7f, 0xff, 0, 0, 0, 0, 0, 1, 0xff, 0xff},
-		"validateOnly": kmsg.NewRequestFormatter().AppendRequest(nil,
-			&kmsg.CreateTopicsRequest{Version: 7, ValidateOnly: true}, 1),
+		"acks=0":          kmsg.NewRequestFormatter().AppendRequest(nil, &kmsg.ProduceRequest{Version: 7}, 1),
 	} {
 		t.Run(name, func(t *testing.T) {
 			c, err := net.Dial("tcp", addr)
@@ -150,27 +173,15 @@ func TestApiVersions(t *testing.T) {
 		msg.Version = want
 		require.NoError(t, parseResponse(frame[4:], msg))
 		assert.Equal(t, version == 4, msg.ErrorCode == 35)
-		supported := map[int16][2]int16{}
-		for _, a := range msg.ApiKeys {
-			supported[a.ApiKey] = [2]int16{a.MinVersion, a.MaxVersion}
+		if version == 4 {
+			assert.Equal(t, []kmsg.ApiVersionsResponseApiKey{{ApiKey: 18, MaxVersion: 3}}, msg.ApiKeys)
+			continue
 		}
-		assert.Equal(t, map[int16][2]int16{
-			1:  {12, 12},
-			4:  {5, 5},
-			5:  {3, 3},
-			6:  {7, 7},
-			7:  {3, 3},
-			18: {0, 3},
-			19: {7, 7},
-			20: {5, 5},
-			37: {3, 3},
-			43: {2, 2},
-			44: {1, 1},
-			45: {0, 0},
-			46: {0, 0},
-			49: {1, 1},
-			56: {0, 0},
-		}, supported)
+		assert.Len(t, msg.ApiKeys, len(apis))
+		for _, a := range msg.ApiKeys {
+			kafkaVersion, _ := kversion.V2_8_0().LookupMaxKeyVersion(a.ApiKey)
+			assert.Equal(t, kafkaVersion, a.MaxVersion, kmsg.NameForKey(a.ApiKey))
+		}
 	}
 }
 

@@ -11,26 +11,8 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// versions maps each Kafka API key that this package encodes and decodes to its only supported
-// version. ApiVersions is handled separately.
-var versions = map[int16]int16{
-	1:  12, // Fetch
-	4:  5,  // LeaderAndIsr
-	5:  3,  // StopReplica
-	6:  7,  // UpdateMetadata
-	7:  3,  // ControlledShutdown
-	19: 7,  // CreateTopics
-	20: 5,  // DeleteTopics
-	37: 3,  // CreatePartitions
-	43: 2,  // ElectLeaders
-	44: 1,  // IncrementalAlterConfigs
-	45: 0,  // AlterPartitionReassignments
-	46: 0,  // ListPartitionReassignments
-	49: 1,  // AlterClientQuotas
-	56: 0,  // AlterIsr
-}
-
-// EncodeRequest converts r to a wire message and sets its version.
+// EncodeRequest converts r to a wire message and sets its version. It supports the requests that our
+// brokers and tools send.
 func EncodeRequest(r request.Request) (msg kmsg.Request, err error) {
 	switch r := r.(type) {
 	case request.LeaderAndIsr:
@@ -58,16 +40,24 @@ func EncodeRequest(r request.Request) (msg kmsg.Request, err error) {
 	case request.ListPartitionReassignments:
 		msg = encodeListReassignments(r)
 	case request.IncrementalAlterConfigs:
-		msg, err = encodeAlterConfigs(r)
+		msg = encodeAlterConfigs(r)
 	case request.AlterClientQuotas:
 		msg = encodeQuotas(r)
+	case request.Metadata:
+		msg = encodeMetadata(r)
+	case request.DescribeConfigs:
+		msg = encodeDescribeConfigs(r)
+	case request.DescribeClientQuotas:
+		msg = encodeDescribeQuotas(r)
+	case request.Produce:
+		msg = encodeProduce(r)
 	default:
 		return nil, fmt.Errorf("cannot encode request type %s", r.Kind())
 	}
 	if err != nil {
 		return nil, err
 	}
-	msg.SetVersion(versions[msg.Key()])
+	msg.SetVersion(maxVersion(msg.Key()))
 	return msg, nil
 }
 
@@ -87,11 +77,11 @@ func DecodeRequest(msg kmsg.Request) (request.Request, error) {
 	case *kmsg.FetchRequest:
 		return decodeFetch(k), nil
 	case *kmsg.CreateTopicsRequest:
-		return decodeCreateTopics(k)
+		return decodeCreateTopics(k), nil
 	case *kmsg.DeleteTopicsRequest:
-		return request.DeleteTopics{Topics: k.TopicNames}, nil
+		return decodeDeleteTopics(k), nil
 	case *kmsg.CreatePartitionsRequest:
-		return decodeCreatePartitions(k)
+		return decodeCreatePartitions(k), nil
 	case *kmsg.ElectLeadersRequest:
 		return decodeElectLeaders(k), nil
 	case *kmsg.AlterPartitionAssignmentsRequest:
@@ -101,7 +91,27 @@ func DecodeRequest(msg kmsg.Request) (request.Request, error) {
 	case *kmsg.IncrementalAlterConfigsRequest:
 		return decodeAlterConfigs(k)
 	case *kmsg.AlterClientQuotasRequest:
-		return decodeQuotas(k)
+		return decodeQuotas(k), nil
+	case *kmsg.MetadataRequest:
+		return decodeMetadata(k), nil
+	case *kmsg.DescribeConfigsRequest:
+		return decodeDescribeConfigs(k), nil
+	case *kmsg.DescribeClientQuotasRequest:
+		return decodeDescribeQuotas(k), nil
+	case *kmsg.ListOffsetsRequest:
+		return decodeListOffsets(k), nil
+	case *kmsg.DescribeLogDirsRequest:
+		return decodeDescribeLogDirs(k), nil
+	case *kmsg.DescribeUserSCRAMCredentialsRequest:
+		return decodeDescribeCredentials(k), nil
+	case *kmsg.AlterUserSCRAMCredentialsRequest:
+		return decodeAlterCredentials(k), nil
+	case *kmsg.AlterConfigsRequest:
+		return decodeReplaceConfigs(k), nil
+	case *kmsg.DescribeClusterRequest:
+		return request.DescribeCluster{}, nil
+	case *kmsg.ProduceRequest:
+		return decodeProduce(k)
 	}
 	return nil, fmt.Errorf("%s is not supported", kmsg.NameForKey(msg.Key()))
 }
@@ -128,6 +138,20 @@ func EncodeResponse(r request.Request, response request.Response) (msg kmsg.Resp
 		msg = encodePartitionResponse(r, a)
 	case request.EntityResponse:
 		msg = encodeEntityResponse(r, a)
+	case request.MetadataResponse:
+		msg = encodeMetadataResponse(a)
+	case request.DescribeConfigsResponse:
+		msg = encodeDescribeConfigsResponse(a)
+	case request.DescribeClientQuotasResponse:
+		msg = encodeDescribeQuotasResponse(a)
+	case request.ListOffsetsResponse:
+		msg = encodeListOffsetsResponse(a)
+	case request.DescribeLogDirsResponse:
+		msg = encodeDescribeLogDirsResponse(a)
+	case request.DescribeCredentialsResponse:
+		msg = encodeDescribeCredentialsResponse(a)
+	case request.DescribeClusterResponse:
+		msg = encodeDescribeClusterResponse(a)
 	}
 	if err == nil && msg == nil {
 		err = fmt.Errorf("cannot encode %s response", r.Kind())
@@ -135,7 +159,7 @@ func EncodeResponse(r request.Request, response request.Response) (msg kmsg.Resp
 	if err != nil {
 		return nil, err
 	}
-	msg.SetVersion(versions[msg.Key()])
+	msg.SetVersion(maxVersion(msg.Key()))
 	return msg, nil
 }
 
@@ -169,6 +193,8 @@ func encodePartitionResponse(r request.Request, response request.PartitionRespon
 		return encodeElectLeadersResponse(response)
 	case request.AlterPartitionReassignments:
 		return encodeReassignResponse(response)
+	case request.Produce:
+		return encodeProduceResponse(response)
 	}
 	return nil
 }
@@ -179,6 +205,10 @@ func encodeEntityResponse(r request.Request, response request.EntityResponse) km
 		return encodeAlterConfigsResponse(r, response)
 	case request.AlterClientQuotas:
 		return encodeQuotasResponse(r, response)
+	case request.ReplaceConfigs:
+		return encodeReplaceConfigsResponse(r, response)
+	case request.AlterCredentials:
+		return encodeAlterCredentialsResponse(response)
 	}
 	return nil
 }
@@ -217,6 +247,14 @@ func DecodeResponse(r request.Request, msg kmsg.Response) (request.Response, err
 		return decodeAlterConfigsResponse(k), nil
 	case *kmsg.AlterClientQuotasResponse:
 		return decodeQuotasResponse(k), nil
+	case *kmsg.MetadataResponse:
+		return decodeMetadataResponse(k), nil
+	case *kmsg.DescribeConfigsResponse:
+		return decodeDescribeConfigsResponse(k), nil
+	case *kmsg.DescribeClientQuotasResponse:
+		return decodeDescribeQuotasResponse(k), nil
+	case *kmsg.ProduceResponse:
+		return decodeProduceResponse(k), nil
 	}
 	return nil, fmt.Errorf("response type %s does not match request type %s", kmsg.NameForKey(msg.Key()), r.Kind())
 }
@@ -278,3 +316,19 @@ var (
 	protocolIDs   = map[string]int16{"PLAINTEXT": 0, "SSL": 1, "SASL_PLAINTEXT": 2, "SASL_SSL": 3}
 	protocolNames = map[int16]string{0: "PLAINTEXT", 1: "SSL", 2: "SASL_PLAINTEXT", 3: "SASL_SSL"}
 )
+
+// nullableString encodes the empty string as null.
+func nullableString(text string) *string {
+	if text == "" {
+		return nil
+	}
+	return &text
+}
+
+// stringValue is the inverse of nullableString.
+func stringValue(text *string) string {
+	if text == nil {
+		return ""
+	}
+	return *text
+}

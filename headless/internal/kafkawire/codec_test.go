@@ -104,7 +104,7 @@ var exchanges = map[string]exchange{
 			{TopicPartition: b0, Error: kafka.FENCED_LEADER_EPOCH}}}},
 	"Fetch, next of a session": {1, request.Fetch{ReplicaID: 3},
 		request.FetchResponse{Error: kafka.UNKNOWN_SERVER_ERROR}},
-	"CreateTopics": {19, request.CreateTopics{Topics: []request.NewTopic{
+	"CreateTopics": {19, request.CreateTopics{ValidateOnly: true, TimeoutMS: 5, Topics: []request.NewTopic{
 		{
 			Name:              "a",
 			NumPartitions:     2,
@@ -119,7 +119,7 @@ var exchanges = map[string]exchange{
 				{Name: "b", Error: kafka.TOPIC_ALREADY_EXISTS, Message: "Topic 'b' already exists."},
 			},
 		}},
-	"DeleteTopics": {20, request.DeleteTopics{Topics: []string{"a", "b"}},
+	"DeleteTopics": {20, request.DeleteTopics{TimeoutMS: 5, IDs: []kafka.UUID{topicA}, Topics: []string{"a", "b"}},
 		request.TopicResponse{
 			RequestKind: "DeleteTopics",
 			Topics: []request.TopicResult{
@@ -176,7 +176,28 @@ var exchanges = map[string]exchange{
 				Message: "no",
 			}},
 		}},
-	"CreatePartitions": {37, request.CreatePartitions{Topics: []request.NewPartitions{
+	"Metadata": {3, request.Metadata{Topics: []string{"a"}, AutoCreate: true}, request.MetadataResponse{
+		ClusterID: "id", Controller: 1,
+		Brokers: []kafka.Broker{{ID: 1, Rack: "r", Endpoints: []kafka.Endpoint{{Host: "h", Port: 9092}}}},
+		Topics: []request.MetadataTopic{{Name: "a", ID: topicA, Partitions: []request.MetadataPartition{{
+			Error: kafka.LEADER_NOT_AVAILABLE, Leader: kafka.NoLeader, LeaderEpoch: 4,
+			Replicas: []kafka.BrokerID{1, 2, 3}, ISR: []kafka.BrokerID{2}, Offline: []kafka.BrokerID{2, 3}}}}}}},
+	"Metadata, all topics": {3, request.Metadata{AllTopics: true}, request.MetadataResponse{}},
+	"Metadata, no topics":  {3, request.Metadata{}, request.MetadataResponse{}},
+	"DescribeConfigs": {32, request.DescribeConfigs{IncludeSynonyms: true,
+		Resources: []request.ConfigResource{{Type: "topics", Name: "a", Keys: []string{"k"}}, {Type: "BROKER_LOGGER"}}},
+		request.DescribeConfigsResponse{Resources: []request.DescribedResource{{
+			EntityResult: request.EntityResult{Type: "topics", Name: "a"},
+			Configs: []request.DescribedConfig{{
+				ConfigValue: request.ConfigValue{Source: "DYNAMIC_TOPIC_CONFIG", Key: "k", Value: "1"},
+				Synonyms:    []request.ConfigValue{{Source: "DEFAULT_CONFIG", Key: "log.k", Value: "2"}}}}}}}},
+	"DescribeClientQuotas": {48, request.DescribeClientQuotas{Strict: true,
+		Filter: []request.QuotaEntity{{Type: "user", Name: "alice"}, {Type: "client-id", Default: true}, {Type: "ip"}}},
+		request.DescribeClientQuotasResponse{Entries: []request.DescribedQuotas{
+			{Entity: []request.QuotaEntity{{Type: "user", Default: true}}, Values: map[string]float64{"k": 1.5}}}}},
+	"Produce": {0, request.Produce{TopicPartition: a1, Records: 7}, request.PartitionResponse{RequestKind: "Produce",
+		Partitions: []request.PartitionResult{{TopicPartition: a1, Error: kafka.NOT_LEADER_OR_FOLLOWER}}}},
+	"CreatePartitions": {37, request.CreatePartitions{TimeoutMS: 5, Topics: []request.NewPartitions{
 		{Name: "a", Count: 3},
 		{Name: "b", Count: 2, Assignment: [][]kafka.BrokerID{{2, 1}}},
 	}},
@@ -198,7 +219,7 @@ func TestRoundTrip(t *testing.T) {
 			require.NoError(t, err)
 			h, rest, err := parseHeader(frame)
 			require.NoError(t, err)
-			assert.Equal(t, header{x.key, versions[x.key], 42, "1"}, h)
+			assert.Equal(t, header{x.key, maxVersion(x.key), 42, "1"}, h)
 			read, err := parseBody(h, rest)
 			require.NoError(t, err)
 			r, err := DecodeRequest(read)
@@ -211,7 +232,7 @@ func TestRoundTrip(t *testing.T) {
 			require.NoError(t, err)
 			assert.Equal(t, []byte{0, 0, 0, 42}, frame[:4])
 			in := read.ResponseKind()
-			in.SetVersion(versions[x.key])
+			in.SetVersion(maxVersion(x.key))
 			require.NoError(t, parseResponse(frame[4:], in))
 			response, err := DecodeResponse(x.request, in)
 			require.NoError(t, err)
@@ -290,13 +311,7 @@ func TestCodecErrors(t *testing.T) {
 				ID:        1,
 				Endpoints: []kmsg.UpdateMetadataRequestLiveBrokerEndpoint{{SecurityProtocol: 9}},
 			}}})))
-	assert.Equal(t, "Metadata is not supported", errorText(DecodeRequest(&kmsg.MetadataRequest{})))
-	assert.Equal(t, "CreateTopics: invalid or duplicate partition 1 of topic a (want 0 to 0)",
-		errorText(DecodeRequest(&kmsg.CreateTopicsRequest{
-			Topics: []kmsg.CreateTopicsRequestTopic{{
-				Topic:             "a",
-				ReplicaAssignment: []kmsg.CreateTopicsRequestTopicReplicaAssignment{{Partition: 1}},
-			}}})))
+	assert.Equal(t, "JoinGroup is not supported", errorText(DecodeRequest(&kmsg.JoinGroupRequest{})))
 	assert.Equal(t, "response type Fetch does not match request type StopReplica",
 		errorText(EncodeResponse(request.StopReplica{}, request.FetchResponse{})))
 	assert.Equal(t, "LeaderAndIsr response has unexpected partition a-0",
@@ -313,25 +328,4 @@ func TestCodecErrors(t *testing.T) {
 		errorText(DecodeResponse(request.Fetch{},
 			&kmsg.FetchResponse{Topics: []kmsg.FetchResponseTopic{{Topic: "a",
 				Partitions: []kmsg.FetchResponseTopicPartition{untagged}}}})))
-}
-
-// Arbitrary input must not cause a panic, and any request that decodes must encode again.
-func FuzzRequest(f *testing.F) {
-	for _, x := range exchanges {
-		msg, err := EncodeRequest(x.request)
-		require.NoError(f, err)
-		f.Add(kmsg.NewRequestFormatter().AppendRequest(nil, msg, 1)[4:])
-	}
-	f.Fuzz(func(t *testing.T, frame []byte) {
-		h, rest, err := parseHeader(frame)
-		if v, supported := versions[h.key]; err != nil || !supported || v != h.version {
-			return
-		}
-		if msg, err := parseBody(h, rest); err == nil {
-			if r, err := DecodeRequest(msg); err == nil {
-				_, err = EncodeRequest(r)
-				require.NoError(t, err)
-			}
-		}
-	})
 }

@@ -54,12 +54,9 @@ func decodeElectLeadersResponse(msg *kmsg.ElectLeadersResponse) request.Partitio
 }
 
 func partitionResult(topic string, partition int32, code int16, text *string) request.PartitionResult {
-	x := request.PartitionResult{
+	return request.PartitionResult{
 		TopicPartition: kafka.TopicPartition{Topic: topic, Partition: partition},
 		Error:          kafka.Error(code),
+		Message:        stringValue(text),
 	}
-	if text != nil {
-		x.Message = *text
-	}
-	return x
 }

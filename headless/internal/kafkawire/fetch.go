@@ -12,8 +12,18 @@ import (
 	"controllerscope/core/kafka/request"
 )
 
-// logTag identifies the private tagged field that replaces record batches in a Fetch response.
+// logTag identifies the private tagged field that replaces record batches.
 const logTag = 1000
+
+// logField returns the value of the logTag field, or nil.
+func logField(tags kmsg.Tags) (field []byte) {
+	tags.Each(func(tag uint32, value []byte) {
+		if tag == logTag {
+			field = value
+		}
+	})
+	return field
+}
 
 // fetchWaitMS is the default of replica.fetch.wait.max.ms. Our leaders ignore it and hold a fetch
 // until something changes.
@@ -128,13 +138,7 @@ func decodeFetchResponse(msg *kmsg.FetchResponse) (request.FetchResponse, error)
 			if d := f.DivergingEpoch; d.EndOffset >= 0 {
 				p.Diverging, p.DivergingEpoch, p.DivergingEnd = true, d.Epoch, d.EndOffset
 			}
-			var log []byte
-			f.UnknownTags.Each(func(tag uint32, value []byte) {
-				if tag == logTag {
-					log = value
-				}
-			})
-			if err := readLog(log, &p); err != nil {
+			if err := readLog(logField(f.UnknownTags), &p); err != nil {
 				return response, err
 			}
 			response.Partitions = append(response.Partitions, p)

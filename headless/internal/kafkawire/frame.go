@@ -85,6 +85,9 @@ func skipTags(b []byte) ([]byte, error) {
 // parseBody parses the remainder of a request. The caller must have checked that its API is
 // supported.
 func parseBody(h header, rest []byte) (kmsg.Request, error) {
+	if limit := apis[kmsg.Key(h.key)].maxSize; len(rest) > limit {
+		return nil, fmt.Errorf("%s request is larger than %d bytes", kmsg.NameForKey(h.key), limit)
+	}
 	msg := kmsg.RequestForKey(h.key)
 	msg.SetVersion(h.version)
 	var err error

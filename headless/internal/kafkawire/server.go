@@ -5,12 +5,8 @@ package kafkawire
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"net"
-	"slices"
 	"sync"
-
-	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"controllerscope/core/kafka/request"
 )
@@ -21,13 +17,23 @@ type IncomingRequest struct {
 	CorrelationID int32
 	Request       request.Request
 	// Reply queues the response without blocking. Call it at most once, from any goroutine. The
-	// response is dropped if the connection has closed.
+	// response is dropped if the connection has closed, and must not be modified afterward.
 	Reply func(request.Response)
 }
 
-// Server serves the Kafka protocol on one listener.
+// Server serves the Kafka protocol on one listener. Its exported fields are optional and must be
+// set before Serve.
 type Server struct {
+	// Listener is the listener's name, which selects the endpoints that clients are given.
+	Listener string
+	// Refused is called for each request that fails because our brokers lack a feature.
+	Refused func(Refusal)
+	// Relay may respond to any request in place of the server, and may block. Frames have no length
+	// prefix. A nil response sends nothing, and an error closes the connection.
+	Relay func(key int16, frame []byte) (response []byte, relayed bool, err error)
+
 	handle func(IncomingRequest)
+	done   chan struct{} // closed by Close
 
 	mu       sync.Mutex
 	listener net.Listener
@@ -38,7 +44,7 @@ type Server struct {
 // NewServer returns a server that calls handle for each request. Calls are sequential within a
 // connection and concurrent across connections.
 func NewServer(handle func(IncomingRequest)) *Server {
-	return &Server{handle: handle, conns: map[net.Conn]struct{}{}}
+	return &Server{handle: handle, done: make(chan struct{}), conns: map[net.Conn]struct{}{}}
 }
 
 // Serve accepts connections on l. It returns nil after Close.
@@ -86,7 +92,11 @@ func (s *Server) Addr() net.Addr {
 func (s *Server) Close() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.closed {
+		return
+	}
 	s.closed = true
+	close(s.done)
 	if s.listener != nil {
 		s.listener.Close()
 	}
@@ -95,77 +105,10 @@ func (s *Server) Close() {
 	}
 }
 
-// serve handles one connection. Like Kafka, it disconnects on a malformed or unsupported request.
+// serve handles one connection until it ends.
 func (s *Server) serve(c net.Conn) {
-	out := newWriteQueue()
-	go func() {
-		_ = out.writeTo(c) // The reader detects a broken connection.
-		c.Close()
-	}()
-	for s.readRequest(c, out) == nil {
-	}
-	out.finish()
+	(&connection{server: s, conn: c, fetches: newWriteQueue()}).serve()
 	s.mu.Lock()
 	delete(s.conns, c)
 	s.mu.Unlock()
-}
-
-// readRequest reads and dispatches one request.
-func (s *Server) readRequest(c net.Conn, out *writeQueue) error {
-	frame, err := readFrame(c)
-	if err != nil {
-		return err
-	}
-	h, rest, err := parseHeader(frame)
-	if err != nil {
-		return err
-	}
-	if h.key == apiVersionsKey {
-		out.put(appendResponse(nil, h.correlation, apiVersionsResponse(h.version)))
-		return nil
-	}
-	if v, supported := versions[h.key]; !supported || v != h.version {
-		return fmt.Errorf("%s v%d is not supported", kmsg.NameForKey(h.key), h.version)
-	}
-	msg, err := parseBody(h, rest)
-	if err != nil {
-		return err
-	}
-	r, err := DecodeRequest(msg)
-	if err != nil {
-		return err
-	}
-	s.handle(IncomingRequest{
-		ClientID:      h.client,
-		CorrelationID: h.correlation,
-		Request:       r,
-		Reply: func(response request.Response) {
-			msg, err := EncodeResponse(r, response)
-			if err != nil {
-				out.finish() // The handler has a bug. Disconnect so that the client does not hang.
-				return
-			}
-			out.put(appendResponse(nil, h.correlation, msg))
-		},
-	})
-	return nil
-}
-
-// unsupportedVersion is Kafka's UNSUPPORTED_VERSION error code.
-const unsupportedVersion int16 = 35
-
-// apiVersionsResponse lists the supported APIs. If the request's version is unknown, it reports an
-// error in version 0, which every client can parse.
-func apiVersionsResponse(version int16) *kmsg.ApiVersionsResponse {
-	msg := kmsg.NewPtrApiVersionsResponse()
-	if msg.Version = version; version < 0 || version > apiVersionsMaxVersion {
-		msg.Version, msg.ErrorCode = 0, unsupportedVersion
-	}
-	for _, key := range slices.Sorted(maps.Keys(versions)) {
-		msg.ApiKeys = append(msg.ApiKeys,
-			kmsg.ApiVersionsResponseApiKey{ApiKey: key, MinVersion: versions[key], MaxVersion: versions[key]})
-	}
-	msg.ApiKeys = append(msg.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: apiVersionsKey,
-		MaxVersion: apiVersionsMaxVersion})
-	return msg
 }

@@ -1,8 +1,7 @@
 package kafkawire
 
 import (
-	"errors"
-	"fmt"
+	"cmp"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -12,11 +11,17 @@ import (
 
 // This file encodes and decodes CreateTopics, DeleteTopics and CreatePartitions.
 
-// adminTimeoutMS is the timeout sent in admin requests, the default of default.api.timeout.ms.
-const adminTimeoutMS = 60_000
+// adminTimeoutMS is the default timeout in admin requests, the default of request.timeout.ms.
+const adminTimeoutMS = 30_000
+
+func encodeTimeout(ms int64) int32 { return int32(cmp.Or(ms, adminTimeoutMS)) }
+
+// decodeTimeout avoids zero, which means "do not wait" on the wire but selects a default in a
+// request.
+func decodeTimeout(ms int32) int64 { return int64(max(1, ms)) }
 
 func encodeCreateTopics(r request.CreateTopics) *kmsg.CreateTopicsRequest {
-	msg := &kmsg.CreateTopicsRequest{TimeoutMillis: adminTimeoutMS}
+	msg := &kmsg.CreateTopicsRequest{TimeoutMillis: encodeTimeout(r.TimeoutMS), ValidateOnly: r.ValidateOnly}
 	for _, t := range r.Topics {
 		topic := kmsg.CreateTopicsRequestTopic{
 			Topic:             t.Name,
@@ -35,41 +40,52 @@ func encodeCreateTopics(r request.CreateTopics) *kmsg.CreateTopicsRequest {
 	return msg
 }
 
-func decodeCreateTopics(msg *kmsg.CreateTopicsRequest) (request.CreateTopics, error) {
-	var r request.CreateTopics
-	if msg.ValidateOnly {
-		return r, errors.New("CreateTopics with validateOnly is not supported")
-	}
+func decodeCreateTopics(msg *kmsg.CreateTopicsRequest) request.CreateTopics {
+	r := request.CreateTopics{ValidateOnly: msg.ValidateOnly, TimeoutMS: decodeTimeout(msg.TimeoutMillis)}
 	for _, t := range msg.Topics {
 		topic := request.NewTopic{Name: t.Topic, NumPartitions: t.NumPartitions, ReplicationFactor: t.ReplicationFactor}
 		if n := len(t.ReplicaAssignment); n > 0 {
 			topic.Assignment = make([][]kafka.BrokerID, n)
 		}
 		for _, a := range t.ReplicaAssignment {
-			if a.Partition < 0 || int(a.Partition) >= len(topic.Assignment) || topic.Assignment[a.Partition] != nil {
-				return r, fmt.Errorf("CreateTopics: invalid or duplicate partition %d of topic %s "+
-					"(want 0 to %d)", a.Partition, t.Topic, len(topic.Assignment)-1)
+			// An invalid or repeated partition leaves a gap, which the broker rejects.
+			if a.Partition >= 0 && int(a.Partition) < len(topic.Assignment) {
+				topic.Assignment[a.Partition] = decodeIDs(a.Replicas)
 			}
-			topic.Assignment[a.Partition] = append([]kafka.BrokerID{}, decodeIDs(a.Replicas)...)
 		}
 		for _, e := range t.Configs {
-			entry := request.ConfigEntry{Key: e.Name}
-			if e.Value != nil {
-				entry.Value = *e.Value
-			}
-			topic.Config = append(topic.Config, entry)
+			topic.Config = append(topic.Config, request.ConfigEntry{Key: e.Name, Value: stringValue(e.Value)})
 		}
 		r.Topics = append(r.Topics, topic)
 	}
-	return r, nil
+	return r
 }
 
 func encodeDeleteTopics(r request.DeleteTopics) *kmsg.DeleteTopicsRequest {
-	return &kmsg.DeleteTopicsRequest{TopicNames: r.Topics, TimeoutMillis: adminTimeoutMS}
+	msg := &kmsg.DeleteTopicsRequest{TimeoutMillis: encodeTimeout(r.TimeoutMS)}
+	for _, name := range r.Topics {
+		msg.Topics = append(msg.Topics, kmsg.DeleteTopicsRequestTopic{Topic: &name})
+	}
+	for _, id := range r.IDs {
+		msg.Topics = append(msg.Topics, kmsg.DeleteTopicsRequestTopic{TopicID: id})
+	}
+	return msg
+}
+
+func decodeDeleteTopics(msg *kmsg.DeleteTopicsRequest) request.DeleteTopics {
+	r := request.DeleteTopics{Topics: msg.TopicNames, TimeoutMS: decodeTimeout(msg.TimeoutMillis)}
+	for _, t := range msg.Topics { // replaces TopicNames in version 6
+		if t.Topic != nil {
+			r.Topics = append(r.Topics, *t.Topic)
+		} else {
+			r.IDs = append(r.IDs, t.TopicID)
+		}
+	}
+	return r
 }
 
 func encodeCreatePartitions(r request.CreatePartitions) *kmsg.CreatePartitionsRequest {
-	msg := &kmsg.CreatePartitionsRequest{TimeoutMillis: adminTimeoutMS}
+	msg := &kmsg.CreatePartitionsRequest{TimeoutMillis: encodeTimeout(r.TimeoutMS), ValidateOnly: r.ValidateOnly}
 	for _, t := range r.Topics {
 		topic := kmsg.CreatePartitionsRequestTopic{Topic: t.Name, Count: t.Count}
 		for _, replicas := range t.Assignment {
@@ -81,11 +97,8 @@ func encodeCreatePartitions(r request.CreatePartitions) *kmsg.CreatePartitionsRe
 	return msg
 }
 
-func decodeCreatePartitions(msg *kmsg.CreatePartitionsRequest) (request.CreatePartitions, error) {
-	var r request.CreatePartitions
-	if msg.ValidateOnly {
-		return r, errors.New("CreatePartitions with validateOnly is not supported")
-	}
+func decodeCreatePartitions(msg *kmsg.CreatePartitionsRequest) request.CreatePartitions {
+	r := request.CreatePartitions{ValidateOnly: msg.ValidateOnly, TimeoutMS: decodeTimeout(msg.TimeoutMillis)}
 	for _, t := range msg.Topics {
 		topic := request.NewPartitions{Name: t.Topic, Count: t.Count}
 		for _, a := range t.Assignment {
@@ -93,7 +106,7 @@ func decodeCreatePartitions(msg *kmsg.CreatePartitionsRequest) (request.CreatePa
 		}
 		r.Topics = append(r.Topics, topic)
 	}
-	return r, nil
+	return r
 }
 
 // topicResults returns the per-topic results. The wire format has no top-level error, so such an
@@ -109,23 +122,8 @@ func topicResults(names []string, response request.TopicResponse) []request.Topi
 	return out
 }
 
-// nullableString encodes the empty string as null.
-func nullableString(text string) *string {
-	if text == "" {
-		return nil
-	}
-	return &text
-}
-
 func topicResult(name *string, code int16, text *string) request.TopicResult {
-	r := request.TopicResult{Error: kafka.Error(code)}
-	if name != nil {
-		r.Name = *name
-	}
-	if text != nil {
-		r.Message = *text
-	}
-	return r
+	return request.TopicResult{Name: stringValue(name), Error: kafka.Error(code), Message: stringValue(text)}
 }
 
 func encodeCreateTopicsResponse(r request.CreateTopics, response request.TopicResponse) *kmsg.CreateTopicsResponse {
@@ -137,11 +135,21 @@ func encodeCreateTopicsResponse(r request.CreateTopics, response request.TopicRe
 	for _, t := range topicResults(names, response) {
 		topic := kmsg.NewCreateTopicsResponseTopic()
 		topic.Topic, topic.ErrorCode, topic.ErrorMessage = t.Name, int16(t.Error), nullableString(t.Message)
+		if t.Created != nil {
+			topic.TopicID = t.ID
+			topic.NumPartitions, topic.ReplicationFactor = t.Created.NumPartitions, t.Created.ReplicationFactor
+			for _, config := range t.Created.Configs {
+				c := encodeConfig(config)
+				topic.Configs = append(topic.Configs, kmsg.CreateTopicsResponseTopicConfig{
+					Name: c.Name, Value: c.Value, Source: int8(c.Source), IsSensitive: c.IsSensitive})
+			}
+		}
 		msg.Topics = append(msg.Topics, topic)
 	}
 	return msg
 }
 
+// decodeCreateTopicsResponse keeps only the outcomes, which is all that our tools report.
 func decodeCreateTopicsResponse(msg *kmsg.CreateTopicsResponse) request.TopicResponse {
 	response := request.TopicResponse{RequestKind: request.CreateTopics{}.Kind()}
 	for _, t := range msg.Topics {
@@ -155,6 +163,7 @@ func encodeDeleteTopicsResponse(r request.DeleteTopics, response request.TopicRe
 	for _, t := range topicResults(r.Topics, response) {
 		msg.Topics = append(msg.Topics, kmsg.DeleteTopicsResponseTopic{
 			Topic:        &t.Name,
+			TopicID:      t.ID,
 			ErrorCode:    int16(t.Error),
 			ErrorMessage: nullableString(t.Message),
 		})
