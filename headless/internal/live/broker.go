@@ -63,16 +63,21 @@ func StartBroker(c BrokerConfig) *Broker {
 	p.beforeUnlock = b.checkExited
 	p.lock()
 	defer p.unlock()
-	for _, listener := range c.Listeners {
-		b.serve(listener)
+	for name, listener := range c.Listeners {
+		b.serve(name, listener)
 	}
 	p.withCursor(&cursor{thread: p.name}, b.server.Start)
 	return b
 }
 
 // serve handles the requests that arrive on a listener. The caller must hold the lock.
-func (b *Broker) serve(listener net.Listener) {
+func (b *Broker) serve(name string, listener net.Listener) {
 	wire := kafkawire.NewServer(func(x kafkawire.IncomingRequest) { b.receive(b.server, b.ID, x) })
+	wire.Listener = name
+	wire.Refused = func(r kafkawire.Refusal) {
+		// The log omits repeated notices, so this one leaves out details that vary with each retry.
+		b.recorder.Notify(Notice{Key: "refused." + string(r.Reason), Args: []any{"api", r.API}, Warning: true})
+	}
 	b.wires = append(b.wires, wire)
 	go func() {
 		if err := wire.Serve(listener); err != nil {
