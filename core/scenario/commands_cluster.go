@@ -32,6 +32,9 @@ const maxLogDirs = 100
 // defineCluster creates the simulation from options such as "brokers=0,1,2 racks=a,b,c
 // logdirs=1,2,1".
 func (r *Run) defineCluster(line *script.Line) error {
+	if r.inputs.Tree != "" {
+		return errors.New("the dump defines the cluster, and its live brokers are already running; remove this line")
+	}
 	if r.simulation != nil {
 		return errors.New("the cluster is already defined; cluster must be the first command")
 	}
@@ -96,7 +99,6 @@ func (r *Run) createSimulation(setup sim.Setup) error {
 		}
 		seen[b.ID] = true
 	}
-	setup.Orphans = r.orphans
 	r.simulation = sim.New(sim.Config{
 		Setup:    setup,
 		Seed:     r.inputs.Seed,

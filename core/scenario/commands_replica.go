@@ -28,8 +28,8 @@ var replicaCommands = []command{
 	},
 	{
 		name:   "catch-up",
-		params: []script.Param{brokerParam, partitionParam},
-		help:   "Lets the follower on broker N catch up with the leader.",
+		params: []script.Param{brokerParam, optional(partitionParam)},
+		help:   "Lets the follower on broker N catch up with the leader, by default for all partitions.",
 		run:    setLagging(false),
 	},
 	{
@@ -131,7 +131,10 @@ func epochOf(s *sim.Simulation, line *script.Line, id kafka.BrokerID) (int64, er
 
 func setLagging(on bool) handler {
 	return func(r *Run, line *script.Line) error {
-		arg, _ := line.Arg("T-P")
+		arg, ok := line.Arg("T-P")
+		if !ok {
+			return r.simulation.CatchUp(brokerOf(line))
+		}
 		return r.simulation.Lag(brokerOf(line), partitionOf(arg), on)
 	}
 }

@@ -28,7 +28,11 @@ type Inputs struct {
 	Setup  string `json:"setup"`          // commands to run before tracing starts
 	Script string `json:"script"`
 	Seed   uint64 `json:"seed"`
-	Tree   string `json:"tree,omitempty"` // initial znodes in zktree format, if any
+	// Tree, if set, holds the znodes of a Kafka cluster in zktree format. The run starts as that
+	// cluster, running; see sim.Load. Like the setup, loading precedes the first trace event.
+	Tree string `json:"tree,omitempty"`
+	// Props holds the server.properties of the brokers in Tree.
+	Props map[string]string `json:"props,omitempty"`
 }
 
 // Options configure how a run is executed and recorded.
@@ -60,8 +64,7 @@ type Run struct {
 	options    Options
 	remaining  []*script.Line // commands not yet executed
 	executed   []executedLine
-	err        error        // the error that ended the run
-	orphans    []sim.Orphan // sessions loaded from Inputs.Tree
+	err        error // the error that ended the run
 	simulation *sim.Simulation
 	recorder   *trace.Recorder
 	projector  *view.Projector

@@ -4,14 +4,17 @@ package scenario
 
 import (
 	_ "embed"
-	"slices"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -19,102 +22,204 @@ import (
 	"controllerscope/core/zk/zktree"
 )
 
+// kafkaTree is a healthy cluster. Broker 1 is the controller and leads t-0, and broker 2 follows.
+//
 //go:embed testdata/kafka-2.8.2-tree.txt
 var kafkaTree string
 
-// startFromDump starts a run on a tree dumped from real Kafka. An empty script restarts its
-// brokers.
-func startFromDump(t *testing.T, script string) *Run {
-	tree, err := zktree.Read("kafka", kafkaTree)
-	require.NoError(t, err)
-	if script == "" {
-		script, err = RestartScript(tree)
-		require.NoError(t, err)
-	}
-	var r *Run
-	r, err = Start(Inputs{Name: "take over", Tree: kafkaTree, Script: script, Seed: 1}, Options{
-		Store:   zkmem.New(zkmem.Options{}),
-		Record:  true,
-		OnEvent: func(s *trace.Event, doc *trace.Document) { assert.Empty(t, s.Violations, "event %d", s.Index) },
-	})
+const stateOfT = "/brokers/topics/t/partitions/0/state"
+
+// loadedRun is a run that started from a tree.
+type loadedRun struct {
+	*Run
+	t     *testing.T
+	store *zkmem.Store
+}
+
+func load(t *testing.T, tree string) loadedRun {
+	store := zkmem.New(zkmem.Options{})
+	r, err := Start(Inputs{Tree: tree}, Options{Store: store, Record: true, MaxActions: 5000})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, r.Close()) })
-	return r
+	return loadedRun{r, t, store}
 }
 
-// After the old sessions expire, broker 1 becomes the controller with the next epoch and keeps the
-// leader of t-0. Removing broker 2 from the ISR bumps the leader epoch; adding it back does not.
-func TestRestartFromDump(t *testing.T) {
-	r := startFromDump(t, "")
-	assert.Equal(t, "cluster brokers=1,2\nuntil idle\nbroker start 1\nuntil idle\nbroker start 2\nuntil idle\n",
-		r.Inputs().Script)
-	require.NoError(t, r.Finish())
-	events := r.Trace().Events
-	for i, client := range []string{"1", "2"} {
-		assert.Equal(t, env.SessionExpire, events[i].Kind)
-		assert.Equal(t, "session "+client, events[i].Entity)
-		assert.EqualValues(t, 18_000, events[i].TimeMS)
-	}
-	assert.Equal(t, kafka.BrokerID(1), r.Simulation().ActiveController())
-	doc := r.Doc()
-	assert.Equal(t, "2", doc.Get("zk", "/controller_epoch", "data"))
-	assert.Equal(t, int64(2), doc.Get("ctx", "1", "epoch"))
-	assert.Equal(t, true, doc.Get("ctx", "1", "allTopics", "t"))
-	assert.Equal(t, `{"controller_epoch":2,"leader":1,"version":1,"leader_epoch":1,"isr":[1,2]}`,
-		doc.Get("zk", "/brokers/topics/t/partitions/0/state", "data"))
-	assert.Equal(t, "leader", doc.Get("broker", "1", "replica", "t-0", "role"))
-	assert.Equal(t, "follower", doc.Get("broker", "2", "replica", "t-0", "role"))
-	assert.Empty(t, sim.CheckSettled(doc))
+func loadFile(t *testing.T, name string) loadedRun {
+	text, err := os.ReadFile("../dump/testdata/" + name)
+	require.NoError(t, err)
+	return load(t, string(text))
 }
 
-func TestTreeAppearsInStateDocument(t *testing.T) {
-	r := startFromDump(t, "cluster brokers=1,2,3\nbroker start 3\nzk expire 1\nuntil idle\n")
-	for {
-		more, err := r.Advance()
-		require.NoError(t, err)
-		if !more {
-			break
-		}
-		if r.Simulation() == nil {
-			continue
-		}
-		var want []env.Change
-		r.Simulation().Dump(dumpFunc(func(v any, path ...string) {
-			want = append(want, env.Change{Path: path, After: v})
-		}))
-		for _, c := range want {
-			require.Equal(t, c.After, r.Doc().Get(c.Path...), "%v", c.Path)
-		}
+// do runs each command until the cluster is idle.
+func (r loadedRun) do(commands ...string) {
+	for _, command := range commands {
+		require.NoError(r.t, r.Append(command))
+		require.NoError(r.t, r.Append("until idle"))
 	}
-	first := trace.NewCursor(r.Trace())
-	assert.Equal(t, `{"version":1,"config":{"producer_byte_rate":"1000"}}`,
-		first.Doc().Get("zk", "/config/users/alice", "data"))
-	assert.Equal(t, "1", first.Doc().Get("session", env.Session(0x100004609bb0001), "client"))
-	assert.Equal(t, kafka.BrokerID(3), r.Simulation().ActiveController(), "once 1's session has ended")
+}
+
+func (r loadedRun) data(path string) string {
+	data, _, _ := r.store.Node(path)
+	return string(data)
+}
+
+// assertUnchanged compares ZooKeeper with the loaded tree, except for session IDs.
+func (r loadedRun) assertUnchanged() {
+	tree, err := zktree.Read("tree", r.Inputs().Tree)
+	require.NoError(r.t, err)
+	assert.Equal(r.t, replace(tree.String(), `owner=\w+`, "owner"),
+		replace(zktree.FromWalk(r.store.Walk).String(), `owner=\w+`, "owner"))
+}
+
+func replace(tree, pattern, replacement string) string {
+	return regexp.MustCompile("(?m)"+pattern).ReplaceAllString(tree, replacement)
+}
+
+func withData(tree, path, data string) string {
+	return replace(tree, "^("+path+" .*?data=).*", "${1}"+data)
+}
+
+func without(tree, path string) string { return replace(tree, "^"+path+"[ /].*\n", "") }
+
+func TestLoadChangesNothingInHealthyCluster(t *testing.T) {
+	r := load(t, kafkaTree)
+	r.do("wait 10m")
+	r.assertUnchanged()
+	assert.Equal(t, "1", r.ActiveController())
+	assert.Equal(t, int64(1), r.Doc().Get("ctx", "1", "epoch"))
+	assert.Equal(t, "follower", r.Doc().Get("broker", "2", "replica", "t-0", "role"))
+	assert.Equal(t, "1000", r.Simulation().Server(2).Config().Config("topics", "t")["retention.ms"])
+
+	r.do("broker stop 1", "broker start 1")
+	assert.Equal(t, `{"controller_epoch":2,"leader":2,"version":1,"leader_epoch":1,"isr":[2,1]}`, r.data(stateOfT))
+	for _, event := range r.Trace().Events {
+		assert.Empty(t, event.Violations, "event %d", event.Index)
+	}
+	r.Simulation().Dump(dumpFunc(func(v any, path ...string) { assert.Equal(t, v, r.Doc().Get(path...), "%v", path) }))
 }
 
 type dumpFunc func(any, ...string)
 
 func (f dumpFunc) Set(v any, path ...string) { f(v, path...) }
 
-// A tree can be loaded into an ensemble. The controller, connected to a lagging follower, sees a
-// new broker once that follower catches up.
-func TestTreeOnAnEnsemble(t *testing.T) {
-	r := startFromDump(t, "cluster brokers=1,2,3 servers=3\nzk expire 1\nzk expire 2\nbroker start 3\n"+
-		"until idle\nzk move 3 1\nuntil idle\nzk lag 1\nbroker start 1\nuntil idle\nzk catch-up 1\nuntil idle\n")
-	require.NoError(t, r.Finish())
-	doc := r.Doc()
-	assert.Equal(t, kafka.BrokerID(3), r.Simulation().ActiveController())
-	assert.Equal(t, true, doc.Get("ctx", "3", "allTopics", "t"))
-	ended := slices.IndexFunc(r.Trace().Events, func(s *trace.Event) bool { return s.Kind == env.SessionExpire })
-	assert.Equal(t, "zxid:0x100000001", r.Trace().Events[ended].IDs.Zxid,
-		"the first transaction of the first epoch ends a session of the tree")
-	assert.NotNil(t, doc.Get("ctx", "3", "liveBrokerEpochs", "1"))
+func TestLoadedIncidentLastsUntilBrokerStarts(t *testing.T) {
+	for _, x := range []struct{ file, controller, request, remedy string }{
+		{"deletion-stuck.tree", "1", "/admin/delete_topics/doomed", "broker start 3"},
+		{"reassignment-stuck.tree", "2", "/admin/reassign_partitions", "broker start 4"},
+	} {
+		r := loadFile(t, x.file)
+		r.do("wait 10m")
+		assert.Equal(t, x.controller, r.ActiveController())
+		assert.True(t, r.Doc().Has("zk", x.request), x.file)
+		r.do(x.remedy)
+		assert.False(t, r.Doc().Has("zk", x.request), x.file)
+		assert.Empty(t, sim.CheckSettled(r.Doc()))
+	}
+}
+
+func TestLoadedBrokersKeepRacksAndEndpoints(t *testing.T) {
+	r := loadFile(t, "load-racks.tree")
+	r.do("broker stop 1002", "broker start 1002")
+	assert.Contains(t, r.data("/brokers/ids/1002"), `["PLAINTEXT://b.example:6667"],"rack":"/r2"`)
+	assert.NotContains(t, r.data("/brokers/topics/a"), "topic_id", "an old cluster is not upgraded")
+
+	tree := replace(kafkaTree, `"PLAINTEXT":"PLAINTEXT"`, `"IN":"SSL","OUT":"SASL_SSL"`)
+	r = load(t, replace(tree, `"PLAINTEXT://[\d.]+:(\d+)"`, `"IN://a:$1","OUT://b:$1"`))
+	r.do("broker stop 1", "broker start 1")
+	assert.Contains(t, r.data("/brokers/ids/1"), `{"IN":"SSL","OUT":"SASL_SSL"},"endpoints":["IN://a:`)
+	assert.Contains(t, r.data(stateOfT), `"isr":[2,1]`)
+}
+
+func TestLoadedFollowerStaysOutOfISR(t *testing.T) {
+	for _, remedy := range [][]string{{"catch-up 2"}, {"catch-up 2 t-0"}, {"broker stop 2", "broker start 2"}} {
+		r := load(t, strings.Replace(kafkaTree, `"isr":[1,2]`, `"isr":[1]`, 1))
+		r.do("wait 10m")
+		r.assertUnchanged()
+		r.do(remedy...)
+		assert.Contains(t, r.data(stateOfT), `"isr":[1,2]`, remedy)
+	}
+}
+
+func TestLoadedControllerRebalancesAfterFullInterval(t *testing.T) {
+	r := load(t, strings.Replace(kafkaTree, `"leader":1`, `"leader":2`, 1))
+	r.do("wait 299s")
+	r.assertUnchanged()
+	r.do("wait 2s")
+	assert.Contains(t, r.data(stateOfT), `"leader":1`)
+}
+
+func TestLoadLeavesElectionPending(t *testing.T) {
+	r := load(t, without(kafkaTree, "/controller"))
+	r.assertUnchanged()
+	assert.Equal(t, "leader", r.Doc().Get("broker", "1", "replica", "t-0", "role"))
+	r.do("until idle")
+	assert.Equal(t, "2", r.data("/controller_epoch"))
+}
+
+func TestLoadedControllerZnodeCanBlockElections(t *testing.T) {
+	for _, fields := range []string{
+		`data={"brokerid":1}`, `data={"brokerid":9}`, `owner=0x9 data={"brokerid":9}`, `owner=0x9 data=?`, `data={}`,
+	} {
+		t.Run(fields, func(t *testing.T) {
+			r := load(t, replace(kafkaTree, "^/controller .*", "/controller version=0 creates=0 "+fields))
+			r.do("wait 10m")
+			r.assertUnchanged()
+			r.do("zk delete /controller")
+			assert.Equal(t, "2", r.data("/controller_epoch"))
+		})
+	}
+}
+
+func TestLoadActsLikeFailoverOnMissedChanges(t *testing.T) {
+	r := load(t, without(kafkaTree, "/brokers/topics/t/partitions"))
+	assert.Contains(t, r.data(stateOfT), `"leader":1`)
+	r = load(t, without(kafkaTree, "/brokers/ids/2"))
+	assert.Contains(t, r.data(stateOfT), `"isr":[1]`)
+}
+
+func TestPersistentRegistrationHasNoBroker(t *testing.T) {
+	r := load(t, replace(kafkaTree, `^(/brokers/ids/2 .*) owner=\w+`, "$1"))
+	r.assertUnchanged()
+	r.do("broker start 2")
+	assert.False(t, r.Simulation().Running(2))
+	r.do("zk delete /brokers/ids/2", "broker start 2")
+	assert.True(t, r.Simulation().Started(2))
+}
+
+func TestLoadedClusterSurvivesAnyMalformedZnode(t *testing.T) {
+	tree, err := zktree.Read("tree", kafkaTree)
+	require.NoError(t, err)
+	for _, node := range tree {
+		if len(node.Data) == 0 || node.Path == "/controller" {
+			continue
+		}
+		for _, data := range []string{"", "(redacted)", "{}", `{"config":{"a":1}}`, `{"config":{"listeners":"?"}}`} {
+			t.Run(node.Path+" "+data, func(t *testing.T) {
+				r := load(t, withData(kafkaTree, node.Path, data))
+				r.do("wait 10m")
+				r.assertUnchanged()
+				assert.Equal(t, "1", r.ActiveController())
+				assert.True(t, r.Simulation().Started(2))
+			})
+		}
+	}
+}
+
+func TestMalformedZnodeFailsLaterFailovers(t *testing.T) {
+	r := load(t, withData(kafkaTree, stateOfT, "{}"))
+	require.NoError(t, r.Append("zk delete /controller"))
+	assert.ErrorAs(t, r.Append("until idle"), new(sim.ActionLimitError))
+}
+
+// A registration without the inter-broker listener makes every failover fail.
+func TestLoadEndsIfFailoverFails(t *testing.T) {
+	load(t, replace(kafkaTree, `^(/brokers/ids/2 .*) owner=.*`,
+		`$1 data={"version":3,"jmx_port":-1,"endpoints":["SSL://a:1"]}`)).assertUnchanged()
 }
 
 func TestForkKeepsTree(t *testing.T) {
-	r := startFromDump(t, "")
-	require.NoError(t, r.Finish())
+	r := load(t, kafkaTree)
+	r.do("broker kill 1")
 	in, err := r.At(50)
 	require.NoError(t, err)
 	again, err := Start(in, Options{Store: zkmem.New(zkmem.Options{}), Record: true})
@@ -122,23 +227,71 @@ func TestForkKeepsTree(t *testing.T) {
 	defer again.Close()
 	require.NoError(t, again.Finish())
 	assert.Equal(t, r.Trace().Events[50].Hash, again.Trace().Events[50].Hash)
+	_, err = trace.Read("trace", r.Trace().JSON())
+	assert.NoError(t, err)
 }
 
 func TestTreeErrors(t *testing.T) {
-	_, err := Start(Inputs{Name: "x", Tree: "zktree/1\n/a version=0 creates=0 data\n"},
-		Options{Store: zkmem.New(zkmem.Options{})})
-	assert.EqualError(t, err,
-		`x tree:2: invalid field (want version=, creates=, owner=, data= or quoted=)`)
-	_, err = Start(Inputs{Name: "x", Tree: kafkaTree}, Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
-	assert.EqualError(t, err,
-		"loading a tree requires the ZooKeeper emulator")
-	_, err = RestartScript(zktree.Tree{{Path: "/a"}})
-	assert.EqualError(t, err,
-		"no broker registrations or replica assignments in the tree; is it a Kafka dump?")
-	script, err := RestartScript(zktree.Tree{{
-		Path: "/brokers/topics/t",
-		Data: []byte(`{"version":2,"partitions":{"0":[7,5]},"adding_replicas":{},"removing_replicas":{}}`),
-	}})
-	require.NoError(t, err)
-	assert.Equal(t, "cluster brokers=5,7\nuntil idle\nbroker start 5\nuntil idle\nbroker start 7\nuntil idle\n", script)
+	for want, inputs := range map[string]Inputs{
+		"script tree:2: invalid field": {Tree: "zktree/1\n/a version=0 creates=0 data\n"},
+		"the dump defines the cluster": {Tree: kafkaTree, Setup: "cluster brokers=1"},
+		"(want one of PLAINTEXT)":      {Tree: kafkaTree, Props: map[string]string{"inter.broker.listener.name": "X"}},
+		"invalid value x":              {Tree: kafkaTree, Props: map[string]string{"delete.topic.enable": "x"}},
+	} {
+		_, err := Start(inputs, Options{Store: zkmem.New(zkmem.Options{})})
+		assert.ErrorContains(t, err, want)
+	}
+	_, err := Start(Inputs{Tree: kafkaTree}, Options{Store: struct{ zk.Store }{zkmem.New(zkmem.Options{})}})
+	assert.EqualError(t, err, "loading a tree requires the ZooKeeper emulator")
+}
+
+// largeTree returns a healthy cluster with three replicas per partition.
+func largeTree(brokers, topics, partitionsPerTopic int32) string {
+	tree := zktree.Tree{
+		{Path: "/brokers", Creates: 2},
+		{Path: "/brokers/ids", Creates: brokers},
+		{Path: "/brokers/topics", Creates: topics},
+		{Path: "/controller", Owner: 1, Data: zkdata.EncodeController(0, 0)},
+		{Path: "/controller_epoch", Data: []byte("1")},
+	}
+	for id := range kafka.BrokerID(brokers) {
+		endpoints := []kafka.Endpoint{{Listener: "SSL", Protocol: "SSL", Host: "host" + id.String(), Port: 9093}}
+		data := zkdata.EncodeBroker(zkdata.DefaultBrokerInfo(kafka.Broker{ID: id, Endpoints: endpoints}), 0)
+		tree = append(tree, zk.SnapshotNode{Path: zkdata.BrokerIDPath(id), Owner: zk.SessionID(id + 1), Data: data})
+	}
+	for i := range topics {
+		topic, assignments := fmt.Sprint("topic", i), map[int32]kafka.ReplicaAssignment{}
+		for p := range partitionsPerTopic {
+			first, n := kafka.BrokerID(i+p), kafka.BrokerID(brokers)
+			replicas := []kafka.BrokerID{first % n, (first + 1) % n, (first + 2) % n}
+			assignments[p] = kafka.ReplicaAssignment{Replicas: replicas}
+			state := kafka.Leadership{LeaderAndIsr: kafka.LeaderAndIsr{Leader: replicas[0], ISR: replicas}}
+			path := zkdata.TopicPartitionPath(kafka.TopicPartition{Topic: topic, Partition: p})
+			tree = append(tree, zk.SnapshotNode{Path: path, Creates: 1},
+				zk.SnapshotNode{Path: path + "/state", Data: zkdata.EncodeTopicPartitionState(state)})
+		}
+		var id kafka.UUID
+		copy(id[:], topic)
+		tree = append(tree, zk.SnapshotNode{Path: zkdata.TopicPartitionsPath(topic), Creates: partitionsPerTopic},
+			zk.SnapshotNode{Path: zkdata.TopicPath(topic), Creates: 1, Data: zkdata.EncodeTopic(id, assignments)})
+	}
+	tree.Sort()
+	return tree.String()
+}
+
+// BenchmarkLoadAndRestartBroker runs on 100,000 partitions, without tracing.
+func BenchmarkLoadAndRestartBroker(b *testing.B) {
+	const script = "broker stop 1\nuntil idle\nbroker start 1\nuntil idle\nwait 6m\n"
+	for _, size := range []struct{ brokers, topics int32 }{{6, 100}, {30, 5000}, {100, 50_000}} {
+		b.Run(fmt.Sprintf("brokers=%d,topics=%d", size.brokers, size.topics), func(b *testing.B) {
+			inputs := Inputs{Tree: largeTree(size.brokers, size.topics, 100_000/size.topics), Script: script}
+			for b.Loop() {
+				r, err := Start(inputs, Options{Store: zkmem.New(zkmem.Options{})})
+				require.NoError(b, err)
+				require.NoError(b, r.Finish())
+				require.EqualValues(b, 1, r.Simulation().Leader(kafka.TopicPartition{Topic: "topic1"}))
+				require.NoError(b, r.Close())
+			}
+		})
+	}
 }

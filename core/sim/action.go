@@ -120,7 +120,7 @@ type pipe struct {
 func (p *pipe) push(action *Action) *Action {
 	p.count++
 	action.name, action.number, action.pipe = p.name, p.count, p
-	action.Due += p.sim.now + p.latency
+	action.Due += p.sim.arrival(p.latency)
 	action.cause = p.sim.context.last()
 	if n := len(p.queue); n > 0 {
 		action.Due = max(action.Due, p.queue[n-1].Due)

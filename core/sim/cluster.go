@@ -16,7 +16,6 @@ import (
 type Setup struct {
 	Brokers []BrokerSetup     `json:"brokers"`
 	Props   map[string]string `json:"props,omitempty"` // server.properties of all brokers
-	Orphans []Orphan          `json:"orphans,omitempty"`
 }
 
 // BrokerSetup describes one broker.
@@ -26,6 +25,8 @@ type BrokerSetup struct {
 	Props   map[string]string `json:"props,omitempty"`   // overrides Setup.Props
 	Skew    int64             `json:"skew,omitempty"`    // clock offset from virtual time, in ms
 	LogDirs int               `json:"logDirs,omitempty"` // defaults to 1
+
+	Endpoints []kafka.Endpoint `json:"-"` // defaults to PLAINTEXT://brokerID:9092
 }
 
 // machine is a broker's host. It holds the state that survives a restart.
@@ -39,6 +40,9 @@ type machine struct {
 }
 
 func newMachine(b BrokerSetup) *machine {
+	if b.Endpoints == nil {
+		b.Endpoints = []kafka.Endpoint{endpoint(b.ID)}
+	}
 	return &machine{BrokerSetup: b, disk: broker.NewDisk(max(1, b.LogDirs))}
 }
 
@@ -64,7 +68,7 @@ func (sim *Simulation) boot(m *machine) {
 	props := sim.props(m)
 	m.server = server.New(server.Config{
 		ID:         m.ID,
-		Endpoints:  []kafka.Endpoint{endpoint(m.ID)},
+		Endpoints:  m.Endpoints,
 		Rack:       cmp.Or(m.Rack, props["broker.rack"]),
 		Props:      props,
 		Disk:       m.disk,

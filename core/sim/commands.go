@@ -175,6 +175,16 @@ func (sim *Simulation) ExpireSession(id kafka.BrokerID) error {
 	return nil
 }
 
+// orphanedSession returns an unexpired session of a dead process of broker id, or nil.
+func (sim *Simulation) orphanedSession(id kafka.BrokerID) *session {
+	for _, s := range sim.allSessions {
+		if s.proc.name == id.String() && s.proc.dead && (s.server == connected || s.server == disconnected) {
+			return s
+		}
+	}
+	return nil
+}
+
 // CutSession disconnects broker id from ZooKeeper until HealSession is called.
 func (sim *Simulation) CutSession(id kafka.BrokerID) error {
 	s, err := sim.brokerSession(id)

@@ -191,6 +191,7 @@ var Messages = []env.Message{
 	{Key: "admin.quorum.back", Src: "sim.(*Simulation).RegainQuorum"},
 	{Key: "admin.lose-reply", Src: "sim.(*Simulation).LoseReply", Args: []string{"broker", "path"}},
 	{Key: "admin.lag", Src: "sim.(*Simulation).Lag", Args: []string{"broker", "partition"}},
+	{Key: "admin.catch-up.all", Src: "sim.(*Simulation).CatchUp", Args: []string{"broker"}},
 	{Key: "admin.catch-up", Src: "sim.(*Simulation).Lag", Args: []string{"broker", "partition"}},
 	{Key: "admin.logdir.block", Src: "sim.(*Simulation).BlockLog", Args: []string{"broker", "dir", "name"}},
 	{

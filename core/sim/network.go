@@ -215,7 +215,7 @@ func (x *exchange) respond(r request.Response, err error) {
 	action := &Action{
 		Kind:        ControlResponse,
 		Description: x.label,
-		Due:         sim.now + kafkaResponseLatencyMS,
+		Due:         sim.arrival(kafkaResponseLatencyMS),
 		name:        "answer." + x.channel,
 		number:      int(sim.sequence) + 1,
 		cause:       sim.context.last(),

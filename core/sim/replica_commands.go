@@ -29,6 +29,17 @@ func (sim *Simulation) Lag(id kafka.BrokerID, tp kafka.TopicPartition, on bool) 
 	return nil
 }
 
+// CatchUp resumes the fetching of all partitions on which a broker lags.
+func (sim *Simulation) CatchUp(id kafka.BrokerID) error {
+	m, err := sim.runningBroker(id)
+	if err != nil {
+		return err
+	}
+	b := m.server.Broker()
+	sim.commandInProcess(m, brokerEvent(env.Fault, "admin.catch-up.all", id), func() { b.SetLagging(b.Lagging(), false) })
+	return nil
+}
+
 // BlockLog adds or removes a regular file where broker id would create the named log in directory
 // dir. An attempt to create the log there makes the directory fail.
 func (sim *Simulation) BlockLog(id kafka.BrokerID, dir int, name string, on bool) error {

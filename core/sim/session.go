@@ -72,17 +72,21 @@ type connector struct{ proc *process }
 
 // Open returns a new session immediately and connects it asynchronously.
 func (c connector) Open(owner zk.Owner, o zk.Options) zk.Session {
-	sim := c.proc.sim
-	s := &session{sim: sim, proc: c.proc, owner: owner, options: o, serverWatches: map[zk.SessionWatch]bool{}}
-	n := len(c.proc.sessions)
-	suffix := c.proc.name
-	if n > 0 {
+	s := c.proc.newSession(owner, o)
+	s.out.push(&Action{Kind: RequestToStore, Description: "connect", run: s.connect})
+	return s
+}
+
+// newSession adds a session that the server does not know yet.
+func (p *process) newSession(owner zk.Owner, o zk.Options) *session {
+	s := &session{sim: p.sim, proc: p, owner: owner, options: o, serverWatches: map[zk.SessionWatch]bool{}}
+	suffix := p.name
+	if n := len(p.sessions); n > 0 {
 		suffix += "'" + strconv.Itoa(n)
 	}
-	s.out = &pipe{sim: sim, name: "zk." + suffix, latency: zkRequestLatencyMS}
-	s.in = &pipe{sim: sim, name: "client." + suffix, latency: zkResponseLatencyMS}
-	c.proc.sessions = append(c.proc.sessions, s)
-	s.out.push(&Action{Kind: RequestToStore, Description: "connect", run: s.connect})
+	s.out = &pipe{sim: p.sim, name: "zk." + suffix, latency: zkRequestLatencyMS}
+	s.in = &pipe{sim: p.sim, name: "client." + suffix, latency: zkResponseLatencyMS}
+	p.sessions = append(p.sessions, s)
 	return s
 }
 
@@ -92,6 +96,17 @@ func (s *session) connect() {
 		return
 	}
 	s.sim.context.thread = "zk"
+	s.openAtServer()
+	s.in.push(&Action{
+		Kind:        StateToClient,
+		Description: "Connected",
+		proc:        s.proc,
+		run:         func() { s.setState(zk.Connected) },
+	})
+}
+
+// openAtServer creates the session in the store.
+func (s *session) openAtServer() {
 	id, timeout, effects, err := s.sim.config.Store.Open(StartTimeMS+s.sim.now, s.options.TimeoutMS)
 	if err != nil {
 		s.sim.fail(err)
@@ -108,12 +123,6 @@ func (s *session) connect() {
 			Changes: append(s.changes(), env.Set(env.Zxid(effects.Zxid), "zxid")),
 			IDs:     env.IDs{Zxid: env.Zxid(effects.Zxid), Session: s.key()}})
 	}
-	s.in.push(&Action{
-		Kind:        StateToClient,
-		Description: "Connected",
-		proc:        s.proc,
-		run:         func() { s.setState(zk.Connected) },
-	})
 }
 
 // setState updates the client's state and notifies the owner.

@@ -71,6 +71,7 @@ type Simulation struct {
 	operator          *operator
 	clients           map[string]*client // open standalone clients
 	lagging           map[int]bool       // lagging ZooKeeper followers
+	loading           bool               // see Load
 	noQuorum          bool
 	deferWakeups      bool // see SetDeferredWakeups
 	containerCheckDue bool
@@ -101,9 +102,6 @@ func New(cfg Config) *Simulation {
 	for _, b := range cfg.Setup.Brokers {
 		sim.brokers[b.ID] = newMachine(b)
 	}
-	for _, o := range cfg.Setup.Orphans {
-		sim.adoptOrphan(o)
-	}
 	if cfg.Recorder != nil {
 		sim.Record(cfg.Recorder)
 	}
@@ -112,6 +110,14 @@ func New(cfg Config) *Simulation {
 
 // Now returns the virtual time in milliseconds since the start of the simulation.
 func (sim *Simulation) Now() int64 { return sim.now }
+
+// arrival returns the time at which a message that is sent now arrives.
+func (sim *Simulation) arrival(latencyMS int64) int64 {
+	if sim.loading {
+		return sim.now
+	}
+	return sim.now + latencyMS
+}
 
 // Err returns the store failure that stopped the simulation, or nil.
 func (sim *Simulation) Err() error { return sim.err }

@@ -94,12 +94,11 @@ type SessionWatch struct {
 	Kind    WatchKind
 }
 
-// SnapshotLoader is implemented by stores that can start from an existing tree.
-type SnapshotLoader interface {
-	// LoadSnapshot adds nodes to a store that has no transactions yet. Parents must precede their
-	// children; the root is optional. Each ephemeral owner becomes a disconnected session with its
-	// original ID.
-	LoadSnapshot(now int64, nodes []SnapshotNode) error
+// Restorer is implemented by stores whose znodes can be replaced while they are in use.
+type Restorer interface {
+	// Restore creates or overwrites nodes without firing watches, and returns the last zxid. Missing
+	// parents are created empty. A znode that exists keeps its owner and zxids.
+	Restore(now int64, nodes []SnapshotNode) (zxid int64, err error)
 }
 
 // SnapshotNode is the part of a znode that is portable between servers. Creates is the number of

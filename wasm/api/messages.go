@@ -12,9 +12,9 @@ type loadRequest struct {
 	Setup  string `json:"setup"`
 	Script string `json:"script"`
 	Seed   uint64 `json:"seed"`
-	// Tree is a ZooKeeper dump (see package zktree) to start from. If Setup and Script are empty,
-	// the brokers that it mentions are started.
-	Tree string `json:"tree"`
+	// Tree is the dump of a cluster to start from, and Props holds its server.properties.
+	Tree  string            `json:"tree"`
+	Props map[string]string `json:"props"`
 	// OmitTrace leaves out the trace, for a client that already has it.
 	OmitTrace bool `json:"omitTrace"`
 }

@@ -3,9 +3,10 @@ package api
 import (
 	"errors"
 	"fmt"
+	"reflect"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/scenario"
-	"controllerscope/core/zk/zktree"
 )
 
 // This file implements the API methods that simulate a script ("load"), continue the simulation
@@ -18,7 +19,7 @@ func (a *API) load(request loadRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if a.current == nil || a.current.Inputs() != inputs {
+	if a.current == nil || !reflect.DeepEqual(a.current.Inputs(), inputs) {
 		run, err := a.execute(inputs)
 		if err != nil {
 			return nil, err
@@ -29,18 +30,12 @@ func (a *API) load(request loadRequest) (any, error) {
 }
 
 func (r loadRequest) inputs() (scenario.Inputs, error) {
-	inputs := scenario.Inputs{Name: "script", Setup: r.Setup, Script: r.Script, Seed: r.Seed}
+	inputs := scenario.Inputs{Name: "script", Setup: r.Setup, Script: r.Script, Seed: r.Seed, Props: r.Props}
 	if r.Tree == "" {
 		return inputs, nil
 	}
-	tree, err := zktree.Read("tree", r.Tree)
-	if err != nil {
-		return inputs, err
-	}
-	inputs.Tree = tree.String()
-	if r.Setup == "" && r.Script == "" {
-		inputs.Script, err = scenario.RestartScript(tree)
-	}
+	cluster, err := dump.Read("tree", r.Tree, "")
+	inputs.Tree = cluster.Tree.String()
 	return inputs, err
 }
 

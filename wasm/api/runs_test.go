@@ -67,23 +67,21 @@ func TestScriptFailureStillReturnsTrace(t *testing.T) {
 	require.Empty(t, branch.Error+branch.Failure)
 }
 
-func TestLoadStartsBrokersFromZooKeeperDump(t *testing.T) {
+func TestLoadStartsFromZooKeeperDump(t *testing.T) {
 	tree := zktree.Tree{zktree.Node("/brokers", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
 		zktree.Node("/brokers/topics", nil, zk.Stat{Cversion: 1, NumChildren: 1}),
 		zktree.Node("/brokers/topics/orders",
 			[]byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`),
 			zk.Stat{})}.String()
-	request, err := json.Marshal(map[string]any{"tree": tree, "seed": 1})
+	request, err := json.Marshal(map[string]any{"tree": tree, "script": "broker start 0\nuntil idle\n", "seed": 1})
 	require.NoError(t, err)
 	a := New()
 	var r anyResponse
 	unmarshal(t, a.Call("load", string(request)), &r)
 	require.Empty(t, r.Error)
-	require.Equal(t, "cluster brokers=0,1\nuntil idle\nbroker start 0\nuntil idle\nbroker start 1\nuntil idle\n",
-		r.Inputs.Script)
 	tr, err := trace.Read("response", r.Trace)
 	require.NoError(t, err)
 	controller := call(t, a, "eval", evalRequest{At: len(tr.Events) - 1, Expression: "ctl[0].active"})
 	require.EqualValues(t, 0, controller.Value)
-	require.Contains(t, a.Call("load", `{"tree":"nonsense","seed":1}`), "tree:1:")
+	require.Contains(t, a.Call("load", `{"tree":"nonsense","seed":1}`), "tree is not a dump")
 }

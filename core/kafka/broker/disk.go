@@ -78,6 +78,13 @@ func (d *Disk) chooseDir(tp kafka.TopicPartition) (dir int, failed []int) {
 	}
 }
 
+// AddLog adds an empty log to the first directory, unless the partition already has a log.
+func (d *Disk) AddLog(tp kafka.TopicPartition) {
+	if d.Logs[tp] == nil {
+		d.create(tp, 0)
+	}
+}
+
 // create adds an empty log to a directory.
 func (d *Disk) create(tp kafka.TopicPartition, dir int) *Log {
 	l := &Log{Dir: dir}

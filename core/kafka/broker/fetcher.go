@@ -223,16 +223,29 @@ func (b *Broker) Lag(tp kafka.TopicPartition, on bool) bool {
 	if p == nil || p.role != RoleFollower {
 		return false
 	}
-	if on {
-		b.lagging[tp] = true
-		b.stopFetching(p)
-	} else {
-		delete(b.lagging, tp)
-		b.startFetching(p)
-	}
-	if b.tracing() {
-		b.emit(env.BrokerState, tp.String(), "broker.lagging", env.Arg("on", on))
+	b.SetLagging([]kafka.TopicPartition{tp}, on)
+	return true
+}
+
+// SetLagging is like Lag for several partitions, which the broker need not follow yet.
+func (b *Broker) SetLagging(partitions []kafka.TopicPartition, on bool) {
+	for _, tp := range partitions {
+		if on {
+			b.lagging[tp] = true
+		} else {
+			delete(b.lagging, tp)
+		}
+		if p := b.partitions[tp]; p != nil && p.role == RoleFollower {
+			b.startFetching(p) // only stops if the partition is lagging
+		}
+		if b.tracing() {
+			b.emit(env.BrokerState, tp.String(), "broker.lagging", env.Arg("on", on))
+		}
 	}
 	b.sendFetches()
-	return true
+}
+
+// Lagging returns the partitions whose fetching is suspended, sorted.
+func (b *Broker) Lagging() []kafka.TopicPartition {
+	return slices.SortedFunc(maps.Keys(b.lagging), kafka.ComparePartitions)
 }

@@ -151,5 +151,5 @@ var Messages = []env.Message{
 		Kafka: "ReplicaFetcherThread.truncate",
 		Args:  []string{"from", "leo", "hw"},
 	},
-	{Key: "broker.lagging", Src: "broker.(*Broker).Lag", Args: []string{"on"}},
+	{Key: "broker.lagging", Src: "broker.(*Broker).SetLagging", Args: []string{"on"}},
 }

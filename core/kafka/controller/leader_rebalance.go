@@ -14,6 +14,14 @@ import (
 // firstRebalanceDelayMS is the time from failover to the first check.
 const firstRebalanceDelayMS = 5000
 
+// RebalanceTimer is the name of the timer for the next check.
+const RebalanceTimer = "auto-leader-rebalance-task"
+
+// RebalanceIntervalMS returns the time between checks.
+func (c *Controller) RebalanceIntervalMS() int64 {
+	return c.config.LeaderImbalanceCheckIntervalSeconds * 1000
+}
+
 func (c *Controller) startScheduler() {
 	c.schedulerRunning = true
 	if c.config.AutoLeaderRebalance {
@@ -32,7 +40,7 @@ func (c *Controller) stopScheduler() {
 // scheduleAutoLeaderRebalanceTask enqueues one check after ms milliseconds. It mirrors
 // KafkaController.scheduleAutoLeaderRebalanceTask.
 func (c *Controller) scheduleAutoLeaderRebalanceTask(ms int64) {
-	c.cancelRebalance = c.env.After(env.Timer{Name: "auto-leader-rebalance-task", MS: ms, Periodic: true}, func() {
+	c.cancelRebalance = c.env.After(env.Timer{Name: RebalanceTimer, MS: ms, Periodic: true}, func() {
 		c.cancelRebalance = nil
 		c.putEvent(autoLeaderRebalanceEvent)
 	})
@@ -47,7 +55,7 @@ func (c *Controller) processAutoPreferredReplicaLeaderElection() error {
 	}
 	err := c.checkAndTriggerAutoLeaderRebalance()
 	if c.schedulerRunning {
-		c.scheduleAutoLeaderRebalanceTask(c.config.LeaderImbalanceCheckIntervalSeconds * 1000)
+		c.scheduleAutoLeaderRebalanceTask(c.RebalanceIntervalMS())
 	}
 	return err
 }

@@ -121,7 +121,7 @@ func (m *Manager) applyAll(entityType string, entities []string) error {
 		configs[i] = config
 	}
 	for i, entity := range entities {
-		if err := m.apply(entityType, entity, configs[i]); err != nil {
+		if err := m.Apply(entityType, entity, configs[i]); err != nil {
 			return err
 		}
 	}
@@ -141,12 +141,12 @@ func (m *Manager) processNotification(data []byte) error {
 	if err != nil {
 		return err
 	}
-	return m.apply(n.entityType, n.entity, config)
+	return m.Apply(n.entityType, n.entity, config)
 }
 
-// apply stores a config and calls its handler, unless the config is for another broker. It mirrors
+// Apply stores a config and calls its handler, unless the config is for another broker. It mirrors
 // ConfigHandler.processConfigChanges.
-func (m *Manager) apply(entityType, entity string, config map[string]string) error {
+func (m *Manager) Apply(entityType, entity string, config map[string]string) error {
 	applies, err := m.appliesHere(entityType, entity)
 	if err != nil || !applies {
 		return err

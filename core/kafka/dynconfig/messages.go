@@ -6,14 +6,14 @@ import "controllerscope/core/kafka/env"
 var Messages = []env.Message{
 	{
 		Key:     "dynconfig.apply",
-		Src:     "dynconfig.(*Manager).apply",
+		Src:     "dynconfig.(*Manager).Apply",
 		Kafka:   "ConfigHandler.processConfigChanges",
 		Article: "S4",
 		Args:    []string{"type", "entity", "keys"},
 	},
 	{
 		Key:     "dynconfig.noLog",
-		Src:     "dynconfig.(*Manager).apply",
+		Src:     "dynconfig.(*Manager).Apply",
 		Kafka:   "TopicConfigHandler.updateLogConfig",
 		Article: "S4",
 		Args:    []string{"topic"},

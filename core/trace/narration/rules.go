@@ -56,6 +56,7 @@ var commandRules = []rule{
 	{on: "admin.produce", key: "produce", show: showOffsets},
 	{on: "admin.lag", key: "lag", about: "partition", show: showOffsets},
 	{on: "admin.catch-up", key: "catchUp", about: "partition", show: showOffsets},
+	{on: "admin.catch-up.all", key: "catchUpAll", about: "broker"},
 	{on: "admin.logdir.block", key: "logDir.block"},
 	{on: "admin.logdir.unblock", key: "logDir.unblock"},
 	{on: "admin.logdir.fail", key: "logDir.fail"},

@@ -23,19 +23,15 @@ type follower struct {
 }
 
 // Ensemble makes s the leader of a new ensemble with the given number of servers and starts epoch
-// 1. A loaded snapshot is copied to the followers. Ensemble returns nil if s has committed any
-// other transaction.
+// 1. It returns nil if s has committed a transaction.
 func (s *Store) Ensemble(servers int) zk.Ensemble {
-	if s.zxid != s.snapshot.zxid {
+	if s.zxid != 0 {
 		return nil
 	}
 	e := &Ensemble{Store: s, serverOf: map[zk.SessionID]int{}}
 	for range servers - 1 {
-		f := &follower{Store: New(s.options)}
-		_ = f.LoadSnapshot(s.snapshot.now, s.snapshot.nodes) // already validated by the leader
-		e.followers = append(e.followers, f)
+		e.followers = append(e.followers, &follower{Store: New(s.options)})
 	}
-	s.snapshot = snapshot{}
 	e.Elect()
 	return e
 }

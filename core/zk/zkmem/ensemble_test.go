@@ -184,39 +184,3 @@ func TestElection(t *testing.T) {
 	r, _ = c.do(zk.Op{Kind: zk.Get, Path: "/a"})
 	assert.EqualValues(t, []int64{0x200000001, 0x100000002, 0x200000001}, []int64{r.Zxid, r.Stat.Mzxid, r.Stat.Pzxid})
 }
-
-// TestEnsembleFromSnapshot checks that a snapshot's znodes and sessions reach every server.
-func TestEnsembleFromSnapshot(t *testing.T) {
-	s := New(Options{})
-	const owner = 0x5000000000000007
-	require.NoError(t, s.LoadSnapshot(7, []zk.SnapshotNode{
-		{Path: "/a", Creates: 3, Version: 2, Data: []byte("x")},
-		{Path: "/a/b", Owner: owner},
-	}))
-	e := s.Ensemble(3)
-	require.NotNil(t, e)
-	id, _, _, err := e.Open(1, 10_000)
-	require.NoError(t, err)
-	c := ensembleClient{t, e, id}
-	require.True(t, e.Move(id, 2, 0))
-	e.Lag(2, true)
-	_, err = e.Expire(8, owner)
-	require.NoError(t, err)
-	r, _ := c.do(zk.Op{Kind: zk.Exists, Path: "/a/b"})
-	assert.EqualValues(t, owner, r.Stat.EphemeralOwner, "the lagging follower still has the znode")
-	c.do(zk.Op{Kind: zk.Sync, Path: "/"})
-	r, _ = c.do(zk.Op{Kind: zk.Get, Path: "/a"})
-	assert.Equal(t, zk.Stat{
-		Czxid:      1,
-		Mzxid:      1,
-		Pzxid:      firstEpoch + 2,
-		Ctime:      7,
-		Mtime:      7,
-		Version:    2,
-		Cversion:   6,
-		DataLength: 1,
-	}, r.Stat)
-	for server := 1; server < 3; server++ {
-		assert.Equal(t, dumpTree(e.(*Ensemble).Store), dumpTree(e.(*Ensemble).server(server)))
-	}
-}

@@ -16,15 +16,9 @@ var ErrLoadSnapshot = errors.New("load snapshot")
 // default zookeeper.session.timeout.ms.
 const snapshotSessionTimeoutMS = 18_000
 
-// snapshot retains the arguments of LoadSnapshot, so that Ensemble can initialize followers.
-type snapshot struct {
-	now   int64
-	nodes []zk.SnapshotNode
-	zxid  int64 // the last zxid after loading
-}
-
-// LoadSnapshot implements zk.SnapshotLoader. Each znode other than the root consumes a zxid. After
-// an error, the store may be partly loaded and must be discarded.
+// LoadSnapshot adds nodes to a store that has no transactions yet. Parents must precede their
+// children; the root is optional, and every other znode consumes a zxid. Each ephemeral owner becomes
+// a disconnected session. After an error, the store may be partly loaded and must be discarded.
 func (s *Store) LoadSnapshot(now int64, nodes []zk.SnapshotNode) error {
 	if s.zxid != 0 {
 		return fmt.Errorf("%w: the store has already been used", ErrLoadSnapshot)
@@ -39,8 +33,36 @@ func (s *Store) LoadSnapshot(now int64, nodes []zk.SnapshotNode) error {
 			return fmt.Errorf("%w: %s: child count %d exceeds creates=%d", ErrLoadSnapshot, path, children, n.creates)
 		}
 	}
-	s.snapshot = snapshot{now, nodes, s.zxid}
 	return nil
+}
+
+// Restore implements zk.Restorer.
+func (s *Store) Restore(now int64, nodes []zk.SnapshotNode) (int64, error) {
+	for i := range nodes {
+		if err := s.restoreNode(now, &nodes[i]); err != nil {
+			return s.zxid, fmt.Errorf("%w: %s: %w", ErrLoadSnapshot, nodes[i].Path, err)
+		}
+	}
+	for path, n := range s.nodes {
+		if n != s.root && !isSystemNode(path) {
+			n.creates = max(n.creates, int32(n.children.len())) // it may have children that nodes lacks
+		}
+	}
+	s.root.creates = max(s.root.creates, int32(s.root.children.len())-1) // /zookeeper does not count
+	return s.zxid, nil
+}
+
+func (s *Store) restoreNode(now int64, p *zk.SnapshotNode) error {
+	if n := s.nodes[p.Path]; n != nil {
+		n.data, n.version, n.creates = p.Data, p.Version, p.Creates
+		return nil
+	}
+	if parent := parentPath(p.Path); s.lookup(parent) == nil {
+		if err := s.restoreNode(now, &zk.SnapshotNode{Path: parent}); err != nil {
+			return err
+		}
+	}
+	return s.loadNode(now, p)
 }
 
 func (s *Store) loadNode(now int64, p *zk.SnapshotNode) error {

@@ -32,7 +32,6 @@ type Store struct {
 	sessions  map[zk.SessionID]*session
 	nextID    zk.SessionID
 	watches   map[watchKey]*watchList
-	snapshot  snapshot
 }
 
 // session is the server-side state of a live session.
@@ -71,7 +70,6 @@ func (s *Store) Open(now int64, timeoutMS int32) (zk.SessionID, int32, zk.Effect
 	for s.sessions[s.nextID] != nil { // skip sessions restored from a snapshot
 		s.nextID++
 	}
-	s.snapshot.nodes = nil // the store can no longer become an ensemble
 	sess := &session{
 		id:         s.nextID,
 		timeoutMS:  min(max(timeoutMS, 2*s.options.TickMS), 20*s.options.TickMS),

@@ -16,12 +16,17 @@ import (
 // Error reports an invalid line in a zktree file. It quotes nothing but znode paths, because any
 // other part of a malformed line may be a secret.
 type Error struct {
-	File    string
-	Line    int // 1-based
-	Problem string
+	File string
+	Line int // 1-based
+	Err  error
 }
 
-func (e *Error) Error() string { return fmt.Sprintf("%s:%d: %s", e.File, e.Line, e.Problem) }
+func (e *Error) Error() string { return fmt.Sprintf("%s:%d: %v", e.File, e.Line, e.Err) }
+
+func (e *Error) Unwrap() error { return e.Err }
+
+// ErrHeader is wrapped by the error for a file that does not start with Format.
+var ErrHeader = errors.New("header (want " + Format + ")")
 
 // reader holds the state of the parser.
 type reader struct {
@@ -34,7 +39,7 @@ type reader struct {
 }
 
 func (r *reader) errorf(format string, args ...any) error {
-	return &Error{r.file, r.line, fmt.Sprintf(format, args...)}
+	return &Error{r.file, r.line, fmt.Errorf(format, args...)}
 }
 
 // Read parses text and returns the sorted tree. Errors have type *Error and use file as the
@@ -52,7 +57,7 @@ func Read(file, text string) (Tree, error) {
 		switch {
 		case line == "" || line[0] == '#':
 		case !sawHeader && line != Format:
-			return nil, r.errorf("invalid header (want %s)", Format)
+			return nil, r.errorf("invalid %w", ErrHeader)
 		case !sawHeader:
 			sawHeader = true
 		default:
@@ -63,7 +68,7 @@ func Read(file, text string) (Tree, error) {
 	}
 	if !sawHeader {
 		r.line++
-		return nil, r.errorf("missing header (want %s)", Format)
+		return nil, r.errorf("missing %w", ErrHeader)
 	}
 	for i, n := range r.tree {
 		if n.Creates < r.children[i] {

@@ -34,12 +34,23 @@ type Tree []zk.SnapshotNode
 
 // Sort sorts the znodes depth first, with siblings in name order.
 func (t Tree) Sort() {
-	slices.SortFunc(t, func(a, b zk.SnapshotNode) int { return comparePaths(a.Path, b.Path) })
+	slices.SortFunc(t, func(a, b zk.SnapshotNode) int { return ComparePaths(a.Path, b.Path) })
 }
 
-// comparePaths sorts the slash before every other character, so that a znode's descendants
+// Find returns the znode at path and whether there is one.
+func (t Tree) Find(path string) (zk.SnapshotNode, bool) {
+	i, found := slices.BinarySearchFunc(t, path, func(n zk.SnapshotNode, path string) int {
+		return ComparePaths(n.Path, path)
+	})
+	if !found {
+		return zk.SnapshotNode{}, false
+	}
+	return t[i], true
+}
+
+// ComparePaths sorts the slash before every other character, so that a znode's descendants
 // immediately follow it.
-func comparePaths(a, b string) int {
+func ComparePaths(a, b string) int {
 	for i := range min(len(a), len(b)) {
 		switch {
 		case a[i] == b[i]:

@@ -9,6 +9,7 @@ import (
 
 	"github.com/magiconair/properties"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/server"
@@ -132,22 +133,24 @@ func (o configOptions) valuesInTree(id kafka.BrokerID) (configValues, error) {
 	if err != nil {
 		return configValues{}, err
 	}
-	var tree zktree.Tree
-	var unreadable []string
+	var source dump.Dump
 	if o.zk.connect != "" {
-		tree, unreadable, err = fetchTree(o.zk)
+		source.Tree, source.Unreadable, err = fetchTree(o.zk)
 	} else {
-		tree, unreadable, err = readTree(o.treeFile)
+		source, err = readDump(o.treeFile)
 	}
 	if err != nil {
 		return configValues{}, err
 	}
+	if cluster, err := source.Cluster(""); err == nil { // otherwise the configs are expected at the root
+		source = cluster
+	}
 	data := map[string][]byte{}
-	for _, node := range tree {
+	for _, node := range source.Tree {
 		data[node.Path] = node.Data
 	}
 	values := storedValues(id, static, func(path string) []byte { return data[path] })
-	values.unreadable = unreadable
+	values.unreadable = source.Unreadable
 	return values, nil
 }
 

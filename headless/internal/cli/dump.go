@@ -5,12 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/redact"
@@ -38,7 +38,7 @@ reads. The command never writes to ZooKeeper.
 Kafka's secrets are redacted and other applications' data is omitted. Znode
 names are kept. If an ACL hides a subtree, the rest is printed and the exit
 code is 3.`,
-		Example: `  # Simulate a new controller taking over a real cluster
+		Example: `  # Simulate a copy of a real cluster
   controllerscope dump --zk localhost:2181/kafka -o tree.txt
   controllerscope run --load tree.txt`,
 		Args: exactArgs(),
@@ -79,8 +79,8 @@ func (a *app) dump(opts dumpOptions) error {
 	var problems, marks []string // marks use paths relative to the chroot, like the rest of the dump
 	for _, node := range nodes {
 		if node.Unreadable {
-			problems = append(problems, describeUnreadable(node.ServerPath))
-			marks = append(marks, describeUnreadable(node.Path))
+			problems = append(problems, dump.DescribeUnreadable(node.ServerPath))
+			marks = append(marks, node.Path)
 		}
 	}
 	format := formatDumpText
@@ -104,23 +104,11 @@ func (a *app) dump(opts dumpOptions) error {
 	return nil
 }
 
-func describeUnreadable(path string) string {
-	return "cannot read " + path + " or list its children: denied by its ACL"
+func formatDumpText(tree zktree.Tree, unreadable []string) []byte {
+	return []byte(dump.Dump{Tree: tree, Unreadable: unreadable}.String())
 }
 
-// incompleteMark matches the comment that a dump has for an unreadable subtree and captures its
-// path.
-var incompleteMark = regexp.MustCompile(`(?m)^# incomplete: ` + describeUnreadable(`(.+)`))
-
-func formatDumpText(tree zktree.Tree, problems []string) []byte {
-	text := []byte(tree.String())
-	for _, problem := range problems {
-		text = fmt.Appendf(text, "# incomplete: %s\n", problem)
-	}
-	return text
-}
-
-func formatDumpJSON(tree zktree.Tree, problems []string) []byte {
+func formatDumpJSON(tree zktree.Tree, unreadable []string) []byte {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text) // cannot fail on strings and integers
 	encoder.SetEscapeHTML(false)
@@ -136,8 +124,8 @@ func formatDumpJSON(tree zktree.Tree, problems []string) []byte {
 		}
 		_ = encoder.Encode(object)
 	}
-	for _, problem := range problems {
-		_ = encoder.Encode(map[string]string{"incomplete": problem})
+	for _, path := range unreadable {
+		_ = encoder.Encode(map[string]string{"incomplete": dump.DescribeUnreadable(path)})
 	}
 	return text.Bytes()
 }

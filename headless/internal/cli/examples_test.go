@@ -175,8 +175,9 @@ func newExampleDir(t *testing.T) string {
 // newExampleZooKeeper starts an emulator with a real cluster's znodes in /kafka and returns its
 // address.
 func newExampleZooKeeper(t *testing.T) string {
-	tree, _, err := readTree(kafkaTreeFile)
+	cluster, err := readDump(kafkaTreeFile)
 	require.NoError(t, err)
+	tree := cluster.Tree
 	for i := range tree {
 		tree[i].Path = strings.TrimSuffix("/kafka"+tree[i].Path, "/")
 	}

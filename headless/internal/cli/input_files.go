@@ -9,11 +9,10 @@ import (
 
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/input"
 )
 
-// This file reads the traces, scripts and ZooKeeper dumps that several commands accept.
+// This file reads the traces and scripts that several commands accept.
 
 // readTrace reads a trace file, which may be compressed with gzip. If the trace was recorded by
 // this version of the simulator, its setup and script must parse too, because it can be rerun from
@@ -54,18 +53,4 @@ func scriptName(file string) string {
 		return "standard input"
 	}
 	return filepath.Base(file)
-}
-
-// readTree reads a file in the format that the dump command writes. It also returns the subtrees
-// that ACLs hid from that command.
-func readTree(file string) (tree zktree.Tree, unreadable []string, err error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, nil, err
-	}
-	for _, match := range incompleteMark.FindAllSubmatch(text, -1) {
-		unreadable = append(unreadable, string(match[1]))
-	}
-	tree, err = zktree.Read(file, string(text))
-	return tree, unreadable, err
 }

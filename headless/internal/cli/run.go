@@ -6,18 +6,16 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/locale"
-	"controllerscope/core/zk/zktree"
-	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zkreal"
 	"controllerscope/lessons"
@@ -33,6 +31,7 @@ type runner struct {
 	// Flags.
 	scriptFile, traceFile, treeFile, recordFile string
 	zk                                          zkFlags
+	load                                        loadFlags
 	language, upto, why, only                   string
 	json, verbose, scenes                       bool
 	seed                                        uint64
@@ -44,6 +43,8 @@ type runner struct {
 	whyExpr   *script.Expr // nil to explain the final value
 	templates messageTemplates
 	catalog   *locale.Catalog
+
+	cluster dump.Dump // read from --load
 }
 
 func (a *app) runCommand() *cobra.Command {
@@ -73,6 +74,9 @@ or the one selected with --only.`,
   controllerscope run -f script.txt --zk localhost:2181/lab --record trace.json`,
 		ValidArgsFunction: completeLesson,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if r.treeFile != "" && len(r.load.props) > 0 { // --props A=1 B=2
+				r.load.props, args = append(r.load.props, args...), nil
+			}
 			if err := r.checkCombination(cmd, args); err != nil {
 				return err
 			}
@@ -91,7 +95,8 @@ or the one selected with --only.`,
 	flags := cmd.Flags()
 	flags.StringVarP(&r.scriptFile, "file", "f", "", "run the script in `FILE` (- for standard input)")
 	flags.StringVar(&r.traceFile, "trace", "", "print the recorded trace in `FILE`")
-	flags.StringVar(&r.treeFile, "load", "", "start from the dump in `FILE`; without -f, restart its brokers")
+	flags.StringVar(&r.treeFile, "load", "", "start from the running cluster that was dumped to `FILE`")
+	r.load.register(cmd)
 	r.zk.register(flags, "use")
 	flags.StringVar(&r.recordFile, "record", "", "write the trace to `FILE` (mode 0600)")
 	flags.BoolVar(&r.json, "json", false, "print one JSON object per trace event")
@@ -119,6 +124,11 @@ func (r *runner) checkCombination(cmd *cobra.Command, args []string) error {
 	}
 	if inputs != 1 {
 		return usageErrorf(cmd, "specify one input: a lesson, a script (-f, --load) or --trace")
+	}
+	if r.treeFile != "" {
+		kind, inapplicable = "--load", append(inapplicable, "zk")
+	} else if r.load.chroot != "" || len(r.load.props) > 0 {
+		return errors.New("--chroot and --props require --load")
 	}
 	for _, name := range inapplicable {
 		if cmd.Flags().Changed(name) {
@@ -187,7 +197,7 @@ func (r *runner) runScript(ctx context.Context) error {
 		return runErr
 	}
 	if runErr == nil {
-		if len(tr.Events) == 0 {
+		if len(tr.Events) == 0 && r.treeFile == "" {
 			fmt.Fprintf(r.stderr, "warning: %s produced no trace events\n", inputs.Name)
 		}
 		if tr, err = r.applyUpto(tr); err != nil {
@@ -195,32 +205,19 @@ func (r *runner) runScript(ctx context.Context) error {
 		}
 	}
 	r.printRun(tr)
+	if r.treeFile != "" && r.narrates() {
+		r.printLoadNotes(tr)
+	}
 	return supersede(runErr, r.finish(tr))
 }
 
-// scriptInputs reads the files named by --load and --file. Without a script, it generates one that
-// restarts the brokers of the loaded tree.
+// scriptInputs reads the files named by --load and --file.
 func (r *runner) scriptInputs() (inputs scenario.Inputs, err error) {
 	inputs.Seed = r.seed
-	var tree zktree.Tree
 	if r.treeFile != "" {
-		var unreadable []string
-		if tree, unreadable, err = readTree(r.treeFile); err != nil {
-			return inputs, fmt.Errorf("--load: %w", err)
-		}
-		for _, path := range unreadable {
-			fmt.Fprintf(r.stderr, "warning: the dump is incomplete: an ACL hid %q, which is loaded as empty\n", path)
-		}
-		// The tree ends up in the trace, and the file may not have come from dump.
-		for i, node := range tree {
-			tree[i].Data = redact.Znode(node.Path, node.Data)
-		}
-		inputs.Tree = tree.String()
+		err = r.loadCluster(&inputs)
 	}
-	if r.scriptFile == "" {
-		inputs.Name = filepath.Base(r.treeFile)
-		inputs.Script, err = scenario.RestartScript(tree)
-	} else {
+	if r.scriptFile != "" && err == nil {
 		inputs.Name = scriptName(r.scriptFile)
 		inputs.Script, err = readScript(r.scriptFile)
 	}

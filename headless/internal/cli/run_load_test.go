@@ -3,22 +3,22 @@ package cli
 import (
 	"compress/gzip"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
+	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktree"
@@ -109,78 +109,65 @@ func expandPlaceholders(data json.RawMessage) []byte {
 	return []byte(regexp.MustCompile(`:P(\d+)"`).ReplaceAllString(out, `:909$1"`))
 }
 
-// When the brokers of a real tree restart, a controller is elected with a higher epoch and the
-// invariants of an idle cluster hold.
-func TestFailoverOnRealTrees(t *testing.T) {
+// Loading the tree of a real cluster keeps its brokers, its controller, and every leader and ISR.
+func TestLoadRecordedTrees(t *testing.T) {
 	files, err := filepath.Glob(recordingsDir + "/*.json.gz")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".json.gz"), func(t *testing.T) {
-			tree := recordedTree(t, file)
-			reread, err := zktree.Read("tree", tree.String())
+			cluster, err := dump.Read("tree", recordedTree(t, file).String(), "")
 			require.NoError(t, err)
-			require.Equal(t, tree.String(), reread.String())
-			script, err := scenario.RestartScript(tree)
-			require.NoError(t, err)
-			r, err := scenario.Start(scenario.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
+			r, err := scenario.Start(scenario.Inputs{Tree: cluster.Tree.String(), Script: "until idle"},
 				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
 			require.NoError(t, err)
 			defer r.Close()
+			assert.Empty(t, changedByLoading(cluster.Tree, r.Doc()))
+			for _, id := range r.Simulation().Brokers() {
+				_, registered := cluster.Tree.Find("/brokers/ids/" + id.String())
+				assert.Equal(t, registered, r.Simulation().Started(id), "broker %d", id)
+			}
 			require.NoError(t, r.Finish())
-			id := r.Simulation().ActiveController()
-			require.NotEqual(t, kafka.NoBroker, id)
-			assert.Greater(t, int(r.Simulation().Server(id).Controller().Epoch()), controllerEpoch(tree))
+			if epoch, _ := cluster.Tree.Find("/controller_epoch"); r.Doc().Has("zk", "/controller") {
+				assert.Equal(t, string(epoch.Data), trace.ValueText(r.Doc().Get("ctx", r.ActiveController(), "epoch")))
+			}
 			assert.Empty(t, sim.CheckSettled(r.Doc()))
-			assert.Empty(t, sim.CheckLiveness(r.Doc()))
 		})
 	}
 }
 
-func controllerEpoch(tree zktree.Tree) int {
-	for _, n := range tree {
-		if n.Path == "/controller_epoch" {
-			epoch, _ := strconv.Atoi(string(n.Data))
-			return epoch
+const stuckDeletionFile = "../../../core/dump/testdata/deletion-stuck.tree"
+
+func TestRunLoadKeepsTheIncident(t *testing.T) {
+	out := mustRun(t, "run", "--load", stuckDeletionFile)
+	assert.Contains(t, out, "Broker 3 is down.")
+	assert.Contains(t, out, "The deletion of topic doomed cannot finish")
+	assert.Contains(t, out, "controllerscope diagnose "+stuckDeletionFile)
+	assert.NotContains(t, out, "Loading rebuilt")
+	assert.Less(t, strings.Count(out, "\n"), 24)
+
+	script := tempFile(t, "script", "broker start 3\nuntil idle\n")
+	assert.Contains(t, mustRun(t, "run", "--load", stuckDeletionFile, "-f", script), "doomed is deleted")
+}
+
+func TestRunLoadAppliesProps(t *testing.T) {
+	out := mustRun(t, "run", "--load", stuckDeletionFile, "--props", "min.insync.replicas=3", "delete.topic.enable=false")
+	assert.Contains(t, out, "`min.insync.replicas`")
+	assert.Contains(t, out, "Loading rebuilt", "a controller that may not delete topics drops the request")
+}
+
+func TestRunLoadSelectsChroot(t *testing.T) {
+	cluster, err := readDump(stuckDeletionFile)
+	require.NoError(t, err)
+	var tree zktree.Tree
+	for _, chroot := range []string{"/east", "/west"} {
+		for _, node := range cluster.Tree {
+			node.Path = strings.TrimSuffix(chroot+node.Path, "/")
+			tree = append(tree, node)
 		}
 	}
-	return 0
-}
-
-// As in Kafka 2.8.2, a corrupt topic, partition state, registration or config does not prevent an
-// election. A controller epoch that is not a number does.
-func TestFailoverOnCorruptTrees(t *testing.T) {
-	for _, x := range []struct {
-		path, data string
-		controller kafka.BrokerID
-	}{
-		{"/brokers/topics/t", "not JSON", 1}, {"/brokers/topics/t", "{}", 1},
-		{"/brokers/topics/t/partitions/0/state", "not JSON", 1},
-		{"/brokers/ids/1", "not JSON", 1}, {"/controller", "not JSON", 1}, {"/config/topics/t", "not JSON", 1},
-		{"/controller_epoch", "many", kafka.NoBroker},
-	} {
-		t.Run(x.path+" "+x.data, func(t *testing.T) {
-			tree := recordedTree(t, recordingsDir+"/25-reassign-cancel.json.gz")
-			i := slices.IndexFunc(tree, func(n zk.SnapshotNode) bool { return n.Path == x.path })
-			require.GreaterOrEqual(t, i, 0)
-			tree[i].Data = []byte(x.data)
-			script, err := scenario.RestartScript(tree)
-			require.NoError(t, err)
-			r, err := scenario.Start(scenario.Inputs{Name: "tree", Tree: tree.String(), Script: script, Seed: 1},
-				scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
-			require.NoError(t, err)
-			defer r.Close()
-			require.NoError(t, r.Finish())
-			assert.Equal(t, x.controller, r.Simulation().ActiveController())
-		})
-	}
-}
-
-func TestRunLoad(t *testing.T) {
-	const elected = `{"key":"elect.won","args":{"controller":%d,"epoch":2}}`
-	out := mustRun(t, "run", "--json", "--load", kafkaTreeFile)
-	assert.Contains(t, out, fmt.Sprintf(elected, 1))
-	script := tempFile(t, "script", "cluster brokers=7\nbroker start 7\nclock +20s\nexpect ctl.7.isActive\n")
-	out = mustRun(t, "run", "--json", "--load", kafkaTreeFile, "-f", script)
-	assert.Contains(t, out, fmt.Sprintf(elected, 7))
+	file := tempFile(t, "tree", tree.String())
+	_, err = new(loadFlags).read(file)
+	assert.EqualError(t, err, "The tree has several Kafka clusters: /east, /west\nChoose one, as in --chroot /east")
+	assert.Contains(t, mustRun(t, "run", "--load", file, "--chroot", "/west"), "The cluster was found at /west.")
 }

@@ -20,7 +20,7 @@ func (r *runner) printRun(tr *trace.Trace) {
 	if r.json {
 		r.printEvents(tr)
 	}
-	if !r.narrates() || len(tr.Events) == 0 {
+	if !r.narrates() || len(tr.Events) == 0 && !trace.NewCursor(tr).Doc().Has("zk", "/brokers") {
 		return
 	}
 	for _, step := range narration.Narrate(tr, -1, r.catalog) {
@@ -30,7 +30,11 @@ func (r *runner) printRun(tr *trace.Trace) {
 			}
 			fmt.Fprintln(r.stdout)
 		}
-		r.printNarratedStep(step, tr.Events[max(step.MainEvent, 0)].TimeMS, toolOutput(tr, step))
+		var timeMS int64
+		if len(tr.Events) > 0 {
+			timeMS = tr.Events[max(step.MainEvent, 0)].TimeMS
+		}
+		r.printNarratedStep(step, timeMS, toolOutput(tr, step))
 	}
 }
 

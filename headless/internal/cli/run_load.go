@@ -1,0 +1,79 @@
+package cli
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"controllerscope/core/dump"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk/zktree"
+	"controllerscope/headless/internal/terminal"
+	"controllerscope/lessons/prose"
+)
+
+// This file implements "run --load", which starts a script from the dump of a real cluster.
+
+// loadCluster adds the dump and --props to the inputs.
+func (r *runner) loadCluster(inputs *scenario.Inputs) (err error) {
+	if inputs.Props, err = r.parseProps(r.load.props); err != nil {
+		return err
+	}
+	if r.cluster, err = r.load.read(r.treeFile); err != nil {
+		return fmt.Errorf("--load: %w", err)
+	}
+	for _, path := range r.cluster.Unreadable {
+		fmt.Fprintf(r.stderr, "warning: the dump is incomplete: an ACL hid %q, which is loaded as empty\n", path)
+	}
+	if warning := r.cluster.VersionWarning(r.language); warning != "" {
+		fmt.Fprintln(r.stderr, "warning:", terminal.Escape(warning))
+	}
+	inputs.Name, inputs.Tree = filepath.Base(r.treeFile), r.cluster.Tree.String()
+	return nil
+}
+
+// printLoadNotes says how the simulation may differ from the real cluster, and what to do next.
+func (r *runner) printLoadNotes(tr *trace.Trace) {
+	var notes []string
+	if r.cluster.Chroot != "/" {
+		notes = append(notes, r.catalog.Format("dump.run.chroot", "chroot", r.cluster.Chroot))
+	}
+	if changed := changedByLoading(r.cluster.Tree, trace.NewCursor(tr).Doc()); len(changed) > 0 {
+		notes = append(notes, r.catalog.Format("dump.run.changed", "count", len(changed), "path", changed[0]))
+	}
+	for _, note := range append(notes, dump.Limits(r.language), r.catalog.Format("dump.run.next")) {
+		fmt.Fprintln(r.stdout, prose.Wrap(terminal.Escape(note), lessonWidth))
+	}
+	command := "  controllerscope diagnose " + r.treeFile
+	if r.load.chroot != "" {
+		command += " --chroot " + r.cluster.Chroot
+	}
+	fmt.Fprintln(r.stdout, terminal.Escape(command))
+}
+
+// changedByLoading returns the admin znodes that loading removed, and the partition states that it
+// gave another leader or ISR.
+func changedByLoading(tree zktree.Tree, loaded *trace.Document) (paths []string) {
+	for _, node := range tree {
+		if strings.HasPrefix(node.Path, zkdata.AdminPath+"/") && !loaded.Has("zk", node.Path) {
+			paths = append(paths, node.Path)
+		}
+	}
+	for _, path := range loaded.Names("zk") {
+		node, _ := tree.Find(path)
+		data, _ := loaded.Get("zk", path, "data").(string)
+		if _, _, isState := zkdata.SplitStatePath(path); !isState || data == string(node.Data) {
+			continue
+		}
+		before, _, _ := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, node.Data, 0)
+		after, _, _ := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(data), 0)
+		if before.Leader != after.Leader || !slices.Equal(before.ISR, after.ISR) {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
