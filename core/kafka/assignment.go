@@ -79,3 +79,14 @@ func Without(list, drop []BrokerID) []BrokerID {
 	}
 	return kept
 }
+
+// RoundRobin places replica j of partition p on the (p+j)th of the brokers, wrapping around.
+func RoundRobin(brokers []BrokerID, partitions, replicas int) [][]BrokerID {
+	out := make([][]BrokerID, partitions)
+	for p := range out {
+		for j := 0; j < replicas && len(brokers) > 0; j++ {
+			out[p] = append(out[p], brokers[(p+j)%len(brokers)])
+		}
+	}
+	return out
+}

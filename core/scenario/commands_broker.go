@@ -125,7 +125,7 @@ func (r *Run) CanBounce(id kafka.BrokerID) error {
 }
 
 // setListenerRequest changes advertised.listeners through the broker's dynamic config.
-func setListenerRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func setListenerRequest(_ ClusterState, line *script.Line) (AdminRequest, error) {
 	id := brokerOf(line)
 	listener := "PLAINTEXT://" + line.Text("HOST:PORT")
 	req := request.IncrementalAlterConfigs{Resources: []request.AlterConfigs{{

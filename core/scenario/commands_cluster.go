@@ -38,6 +38,18 @@ func (r *Run) defineCluster(line *script.Line) error {
 	if r.simulation != nil {
 		return errors.New("the cluster is already defined; cluster must be the first command")
 	}
+	setup, err := ClusterSetup(line)
+	if servers, given := line.Option("servers"); given && err == nil {
+		err = r.useEnsemble(servers)
+	}
+	if err != nil {
+		return err
+	}
+	return r.createSimulation(setup)
+}
+
+// ClusterSetup returns the brokers and properties that a cluster command defines.
+func ClusterSetup(line *script.Line) (sim.Setup, error) {
 	setup := sim.Setup{Props: map[string]string{}}
 	var racks, dirs []string
 	for _, option := range line.Options {
@@ -50,14 +62,11 @@ func (r *Run) defineCluster(line *script.Line) error {
 			for _, word := range strings.Split(option.Value, ",") {
 				id, err := strconv.ParseInt(word, 10, 32)
 				if err != nil || id < 0 {
-					return fmt.Errorf("invalid broker ID %q (want a list such as brokers=0,1,2)", word)
+					return setup, fmt.Errorf("invalid broker ID %q (want a list such as brokers=0,1,2)", word)
 				}
 				setup.Brokers = append(setup.Brokers, sim.BrokerSetup{ID: kafka.BrokerID(id)})
 			}
-		case "servers":
-			if err := r.useEnsemble(option.Value); err != nil {
-				return err
-			}
+		case "servers": // not about the brokers
 		case "racks":
 			racks = strings.Split(option.Value, ",")
 		case "logdirs":
@@ -67,23 +76,23 @@ func (r *Run) defineCluster(line *script.Line) error {
 		}
 	}
 	if len(racks) > 0 && len(racks) != len(setup.Brokers) {
-		return fmt.Errorf("got %d racks for %d brokers (want one per broker)", len(racks), len(setup.Brokers))
+		return setup, fmt.Errorf("got %d racks for %d brokers (want one per broker)", len(racks), len(setup.Brokers))
 	}
 	for i := range racks {
 		setup.Brokers[i].Rack = racks[i]
 	}
 	if len(dirs) > 0 && len(dirs) != len(setup.Brokers) {
-		return fmt.Errorf("got %d logdirs values for %d brokers (want one per broker)",
+		return setup, fmt.Errorf("got %d logdirs values for %d brokers (want one per broker)",
 			len(dirs), len(setup.Brokers))
 	}
 	for i, word := range dirs {
 		n, err := strconv.Atoi(word)
 		if err != nil || n < 1 || n > maxLogDirs {
-			return fmt.Errorf("invalid log directory count %q (want 1 to %d)", word, maxLogDirs)
+			return setup, fmt.Errorf("invalid log directory count %q (want 1 to %d)", word, maxLogDirs)
 		}
 		setup.Brokers[i].LogDirs = n
 	}
-	return r.createSimulation(setup)
+	return setup, nil
 }
 
 // createSimulation creates the simulation. If setup.Brokers is nil, the cluster has brokers 0, 1

@@ -9,7 +9,6 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/sim"
 	"controllerscope/core/zk"
 )
 
@@ -34,14 +33,14 @@ var configCommands = []command{
 		name:   "notice write",
 		params: []script.Param{one("JSON", script.Raw)},
 		help:   "Writes a config change notification to /config/changes without validating it.",
-		run:    (*Run).writeNotification,
+		op:     notificationOp,
 	},
 }
 
 // alterConfigRequest picks the API as kafka-configs does: IncrementalAlterConfigs for topics and
 // brokers, and AlterClientQuotas for users, clients and IPs. A per-broker config must be sent to
 // the broker it applies to.
-func alterConfigRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func alterConfigRequest(_ ClusterState, line *script.Line) (AdminRequest, error) {
 	var ops []request.ConfigOp
 	for _, option := range line.Options {
 		ops = append(ops, request.ConfigOp{Key: option.Key, Value: option.Value})
@@ -105,12 +104,11 @@ func quotaEntity(path string) (out []request.QuotaEntity) {
 	return out
 }
 
-func (r *Run) writeNotification(line *script.Line) error {
-	r.simulation.SendToZooKeeper(zk.Op{
+func notificationOp(line *script.Line) zk.Op {
+	return zk.Op{
 		Kind: zk.Create,
 		Path: zkdata.ConfigChangeSequencePath,
 		Mode: zk.PersistentSequential,
 		Data: []byte(line.Text("JSON")),
-	})
-	return nil
+	}
 }

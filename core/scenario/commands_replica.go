@@ -6,7 +6,6 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/sim"
 )
 
 // This file implements the script commands that affect replication, and builds their requests.
@@ -74,7 +73,7 @@ var replicaCommands = []command{
 	},
 }
 
-func produceRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func produceRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
 	arg, _ := line.Arg("T-P")
 	tp, records := partitionOf(arg), int64(1)
 	if n, ok := line.Arg("COUNT"); ok {
@@ -90,7 +89,7 @@ func produceRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) 
 	return toBroker(leader, request.Produce{TopicPartition: tp, Records: records}, tp.String())
 }
 
-func alterIsrRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func alterIsrRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
 	from := kafka.BrokerID(line.Int("FROM"))
 	epoch, err := epochOf(s, line, from)
 	if err != nil {
@@ -111,7 +110,7 @@ func alterIsrRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error)
 	return toBroker(kafka.BrokerID(line.Int("TO")), req, arg.Text)
 }
 
-func controlledShutdownRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func controlledShutdownRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
 	id := brokerOf(line)
 	epoch, err := epochOf(s, line, id)
 	if err != nil {
@@ -122,7 +121,7 @@ func controlledShutdownRequest(s *sim.Simulation, line *script.Line) (AdminReque
 
 // epochOf returns the broker epoch that the line specifies, as in "E3.1". It defaults to the epoch
 // of the latest registration of broker id.
-func epochOf(s *sim.Simulation, line *script.Line, id kafka.BrokerID) (int64, error) {
+func epochOf(s ClusterState, line *script.Line, id kafka.BrokerID) (int64, error) {
 	if e, ok := line.Arg("Ei.n"); ok {
 		return s.NthRegistration(kafka.BrokerID(e.Ints[0]), int(e.Ints[1]))
 	}

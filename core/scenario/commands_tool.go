@@ -20,9 +20,9 @@ var toolCommands = []command{
 	toolCommand("kafka-configs", "Describes or alters dynamic configs and quotas with Kafka's tool."),
 	toolCommand("kafka-leader-election", "Triggers a preferred or unclean leader election with Kafka's tool."),
 	toolCommand("kafka-reassign-partitions", "Plans, starts, checks or cancels reassignments with Kafka's tool."),
-	shellCommand("cat", "> FILE <<EOF", "Defines a file for Kafka's tools from the lines up to EOF.", (*Run).cat),
-	shellCommand("tee", "FILE <<EOF", "Alias for cat > FILE.", (*Run).tee),
-	shellCommand("echo", "TEXT > FILE", "Defines a file for Kafka's tools that contains TEXT.", (*Run).echo),
+	shellCommand("cat", "> FILE <<EOF", "Defines a file for Kafka's tools from the lines up to EOF.", onFiles(Files.Cat)),
+	shellCommand("tee", "FILE <<EOF", "Alias for cat > FILE.", onFiles(Files.Tee)),
+	shellCommand("echo", "TEXT > FILE", "Defines a file for Kafka's tools that contains TEXT.", onFiles(Files.Echo)),
 }
 
 func toolCommand(name, help string) command {
@@ -39,48 +39,67 @@ const toolStartupMS = 1000
 
 // runTool starts a tool and, unless it runs in the background, waits for it to exit.
 func (r *Run) runTool(line *script.Line) error {
-	if line.Shell.Output != "" {
-		return errors.New("cannot redirect a tool's output; define the file with cat > FILE <<EOF")
+	invocation, err := r.files.ToolCommand(line)
+	if err != nil {
+		return err
 	}
-	files := map[string]string{"/dev/stdin": line.Shell.Input}
-	maps.Copy(files, r.files)
 	delay := int64(toolStartupMS)
 	if r.justAdvanced { // the script chose this moment
 		delay = 0
 	}
-	tool := r.simulation.StartTool(tools.Command{Name: line.Command, Args: line.Shell.Args, Files: files}, delay)
+	tool := r.simulation.StartTool(invocation, delay)
 	if line.Shell.Background {
 		return nil
 	}
 	return r.runToIdle(func() bool { return tool.Done })
 }
 
-func (r *Run) cat(line *script.Line) error {
+func onFiles(method func(Files, *script.Line) error) handler {
+	return func(r *Run, line *script.Line) error { return method(r.files, line) }
+}
+
+// Files holds the files that a script has defined for Kafka's tools, by path.
+type Files map[string]string
+
+// ToolCommand returns the tool invocation on a line, with its own copy of the files.
+func (f Files) ToolCommand(line *script.Line) (tools.Command, error) {
+	if line.Shell.Output != "" {
+		return tools.Command{}, errors.New("cannot redirect a tool's output; define the file with cat > FILE <<EOF")
+	}
+	files := map[string]string{"/dev/stdin": line.Shell.Input}
+	maps.Copy(files, f)
+	return tools.Command{Name: line.Command, Args: line.Shell.Args, Files: files}, nil
+}
+
+// Cat executes a cat command.
+func (f Files) Cat(line *script.Line) error {
 	shell := line.Shell
 	if shell.Output != "" && (len(shell.Args) == 0 || slices.Equal(shell.Args, []string{"-"})) {
-		r.writeFile(shell.Output, shell.Input, shell.Append)
+		f.write(shell.Output, shell.Input, shell.Append)
 		return nil
 	}
 	if shell.Output != "" || len(shell.Args) != 1 {
 		return errors.New("usage: cat > FILE <<EOF")
 	}
-	if _, found := r.files[path.Clean(shell.Args[0])]; !found {
+	if _, found := f[path.Clean(shell.Args[0])]; !found {
 		return fmt.Errorf("no such file; define it with cat > %s <<EOF", shell.Args[0])
 	}
 	return nil
 }
 
-func (r *Run) tee(line *script.Line) error {
+// Tee executes a tee command.
+func (f Files) Tee(line *script.Line) error {
 	args := line.Shell.Args
 	appends := len(args) == 2 && args[0] == "-a"
 	if len(args) != 1 && !appends {
 		return errors.New("usage: tee FILE <<EOF")
 	}
-	r.writeFile(args[len(args)-1], line.Shell.Input, appends)
+	f.write(args[len(args)-1], line.Shell.Input, appends)
 	return nil
 }
 
-func (r *Run) echo(line *script.Line) error {
+// Echo executes an echo command.
+func (f Files) Echo(line *script.Line) error {
 	text := strings.Join(line.Shell.Args, " ") + "\n"
 	if rest, found := strings.CutPrefix(text, "-n "); found {
 		text = strings.TrimSuffix(rest, "\n")
@@ -88,26 +107,15 @@ func (r *Run) echo(line *script.Line) error {
 		text = strings.NewReplacer(`\\`, `\`, `\n`, "\n", `\t`, "\t").Replace(rest)
 	}
 	if line.Shell.Output != "" {
-		r.writeFile(line.Shell.Output, text, line.Shell.Append)
+		f.write(line.Shell.Output, text, line.Shell.Append)
 	}
 	return nil
 }
 
-func (r *Run) writeFile(name, text string, appends bool) {
+func (f Files) write(name, text string, appends bool) {
 	name = path.Clean(name)
 	if appends {
-		text = r.files[name] + text
+		text = f[name] + text
 	}
-	r.files[name] = text
-}
-
-// completeTool returns the completions of a partial tool command line, if line is one.
-func (r *Run) completeTool(line string) (words []string, isTool bool) {
-	cut := strings.LastIndexByte(line, ' ') + 1
-	head, err := ParseLine("", 1, line[:cut])
-	if err != nil || head.Shell == nil {
-		return nil, false
-	}
-	command := tools.Command{Name: head.Command, Args: head.Shell.Args, Files: r.files}
-	return command.Complete(line[cut:], r.children("/brokers/topics/"), r.valuesOf(script.Broker)), true
+	f[name] = text
 }

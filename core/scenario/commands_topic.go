@@ -5,7 +5,6 @@ import (
 
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/sim"
 )
 
 // This file implements the script commands that administer topics, and builds their requests.
@@ -63,7 +62,7 @@ var topicCommands = []command{
 	},
 }
 
-func createTopicRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func createTopicRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
 	topic := request.NewTopic{Name: line.Text("T")}
 	for _, arg := range line.All("PxR|[ids]") {
 		if arg.Kind == script.Shape {
@@ -78,7 +77,7 @@ func createTopicRequest(s *sim.Simulation, line *script.Line) (AdminRequest, err
 	return toController(request.CreateTopics{Topics: []request.NewTopic{topic}}, topic.Name)
 }
 
-func deleteTopicsRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func deleteTopicsRequest(_ ClusterState, line *script.Line) (AdminRequest, error) {
 	var r request.DeleteTopics
 	for _, arg := range line.All("T") {
 		r.Topics = append(r.Topics, arg.Text)
@@ -86,7 +85,7 @@ func deleteTopicsRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, er
 	return toController(r, joinArgs(line.All("T")))
 }
 
-func addPartitionsRequest(s *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func addPartitionsRequest(s ClusterState, line *script.Line) (AdminRequest, error) {
 	t := request.NewPartitions{Name: line.Text("T"), Count: int32(s.PartitionCount(line.Text("T")))}
 	for _, arg := range line.All("[ids]") {
 		t.Assignment = append(t.Assignment, brokersOf(arg))
@@ -95,7 +94,7 @@ func addPartitionsRequest(s *sim.Simulation, line *script.Line) (AdminRequest, e
 	return toController(request.CreatePartitions{Topics: []request.NewPartitions{t}}, t.Name)
 }
 
-func reassignRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func reassignRequest(_ ClusterState, line *script.Line) (AdminRequest, error) {
 	var r request.AlterPartitionReassignments
 	partitions, lists := line.All("T-P"), line.All("[ids]")
 	for i, arg := range partitions {
@@ -106,7 +105,7 @@ func reassignRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error)
 }
 
 // cancelReassignmentRequest leaves the target replicas nil, which means "cancel" (KIP-455).
-func cancelReassignmentRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func cancelReassignmentRequest(_ ClusterState, line *script.Line) (AdminRequest, error) {
 	var r request.AlterPartitionReassignments
 	for _, arg := range line.All("T-P") {
 		r.Partitions = append(r.Partitions, request.PartitionReassignment{TopicPartition: partitionOf(arg)})
@@ -114,7 +113,7 @@ func cancelReassignmentRequest(_ *sim.Simulation, line *script.Line) (AdminReque
 	return toController(r, joinArgs(line.All("T-P")))
 }
 
-func electLeadersRequest(_ *sim.Simulation, line *script.Line) (AdminRequest, error) {
+func electLeadersRequest(_ ClusterState, line *script.Line) (AdminRequest, error) {
 	r := request.ElectLeaders{Unclean: line.Command == "elect unclean"}
 	args := line.All("T-P|*")
 	for _, arg := range args {

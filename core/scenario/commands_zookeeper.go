@@ -17,25 +17,25 @@ var zookeeperCommands = []command{
 		name:   "zk get",
 		params: []script.Param{pathParam},
 		help:   "Reads a znode.",
-		run:    adminOp(zk.Op{Kind: zk.Get}),
+		op:     znodeOp(zk.Op{Kind: zk.Get}),
 	},
 	{
 		name:   "zk set",
 		params: []script.Param{pathParam, dataParam},
 		help:   "Sets the data of a znode.",
-		run:    adminOp(zk.Op{Kind: zk.Set}),
+		op:     znodeOp(zk.Op{Kind: zk.Set}),
 	},
 	{
 		name:   "zk create",
 		params: []script.Param{pathParam, dataParam},
 		help:   "Creates a persistent znode.",
-		run:    adminOp(zk.Op{Kind: zk.Create}),
+		op:     znodeOp(zk.Op{Kind: zk.Create}),
 	},
 	{
 		name:   "zk create-seq",
 		params: []script.Param{pathParam, dataParam},
 		help:   "Creates a persistent sequential znode.",
-		run:    adminOp(zk.Op{Kind: zk.Create, Mode: zk.PersistentSequential}),
+		op:     znodeOp(zk.Op{Kind: zk.Create, Mode: zk.PersistentSequential}),
 	},
 	{
 		name:   "zk create-container",
@@ -48,7 +48,7 @@ var zookeeperCommands = []command{
 		name:   "zk delete",
 		params: []script.Param{pathParam},
 		help:   "Deletes a znode.",
-		run:    adminOp(zk.Op{Kind: zk.Delete}),
+		op:     znodeOp(zk.Op{Kind: zk.Delete}),
 	},
 	{
 		name:   "zk expire",
@@ -72,7 +72,7 @@ var zookeeperCommands = []command{
 		name:   "zk sync",
 		params: []script.Param{pathParam},
 		help:   "Makes the operator's ZooKeeper server catch up with the ensemble leader.",
-		run:    adminOp(zk.Op{Kind: zk.Sync}),
+		op:     znodeOp(zk.Op{Kind: zk.Sync}),
 	},
 	{
 		name:   "zk lag",
@@ -121,12 +121,9 @@ var zookeeperCommands = []command{
 	},
 }
 
-// adminOp returns a handler that sends op on the operator's session.
-func adminOp(op zk.Op) handler {
-	return func(r *Run, line *script.Line) error {
-		r.simulation.SendToZooKeeper(withArgs(op, line))
-		return nil
-	}
+// znodeOp returns a function that completes op with the arguments of a line.
+func znodeOp(op zk.Op) func(*script.Line) zk.Op {
+	return func(line *script.Line) zk.Op { return withArgs(op, line) }
 }
 
 // withArgs fills in op's path and data from line and makes it match any znode version.

@@ -1,9 +1,13 @@
 package scenario
 
 import (
+	"slices"
 	"strings"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/tools"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario/script"
 )
 
@@ -12,86 +16,90 @@ import (
 
 // Complete returns the sorted completions for a partial script line. They include command names and
 // the run's current brokers, partitions, znodes and pending actions.
-func (r *Run) Complete(line string) []string {
-	if words, isTool := r.completeTool(line); isTool {
-		return words
-	}
-	return grammar.Complete(line, r.valuesOf)
+func (r *Run) Complete(line string) []string { return r.vocabulary().Complete(grammar, line) }
+
+// Vocabulary holds the names in a simulated or live cluster that can be arguments of commands.
+type Vocabulary struct {
+	Brokers []kafka.BrokerID
+	Znodes  []string // paths, from which topics and partitions are derived
+	Files   Files
+	Words   []string // free-form arguments other than topics
 }
 
-// valuesOf returns the current candidates for an argument of the given kind.
-func (r *Run) valuesOf(k script.Kind) []string {
-	if r.simulation == nil {
-		return nil
+func (r *Run) vocabulary() Vocabulary {
+	v := Vocabulary{Files: r.files}
+	if r.simulation != nil {
+		v.Brokers, v.Words = r.simulation.Brokers(), r.words()
 	}
-	switch k {
-	case script.Broker:
-		var out []string
-		for _, id := range r.simulation.Brokers() {
-			out = append(out, id.String())
-		}
-		return out
-	case script.Partition:
-		return r.partitions()
-	case script.Path:
-		if r.recorder == nil {
-			return nil
-		}
-		return r.Doc().Names("zk")
-	case script.Entity:
-		out := []string{"brokers/<default>"}
-		for _, id := range r.simulation.Brokers() {
-			out = append(out, "brokers/"+id.String())
-		}
-		for _, topic := range r.children("/brokers/topics/") {
-			out = append(out, "topics/"+topic)
-		}
-		return out
-	case script.Word:
-		return r.words()
+	if r.recorder != nil {
+		v.Znodes = r.Doc().Names("zk")
 	}
-	return nil
+	return v
 }
 
-// partitions returns the names of the partitions that have a znode.
-func (r *Run) partitions() []string {
-	var out []string
-	for _, topic := range r.children("/brokers/topics/") {
-		for _, p := range r.children("/brokers/topics/" + topic + "/partitions/") {
-			out = append(out, topic+"-"+p)
-		}
-	}
-	return out
-}
-
-// children returns the names of a znode's children. The path must end with a slash.
-func (r *Run) children(path string) []string {
-	if r.recorder == nil {
-		return nil
-	}
-	var out []string
-	for _, name := range r.Doc().Names("zk") {
-		child, ok := strings.CutPrefix(name, path)
-		if ok && child != "" && !strings.Contains(child, "/") {
-			out = append(out, child)
-		}
-	}
-	return out
-}
-
-// words returns the candidates for a free-form argument: topics, threads, pending actions, clients,
-// guards and fixes.
-func (r *Run) words() []string {
-	out := r.children("/brokers/topics/")
+// words returns the simulation's threads, pending actions, clients, guards and fixes.
+func (r *Run) words() (out []string) {
 	for _, id := range r.simulation.Brokers() {
 		out = append(out, id.String(), id.String()+".controller", "zk."+id.String())
 	}
 	for _, c := range r.simulation.PendingActions() {
 		out = append(out, c.ID())
 	}
-	out = append(out, r.simulation.Clients()...)
-	out = append(out, env.Guards()...)
-	return append(out, env.Fixes()...)
+	return slices.Concat(out, r.simulation.Clients(), env.Guards(), env.Fixes())
+}
+
+// Complete returns the sorted completions for the last word of a partial line.
+func (v Vocabulary) Complete(commands script.Grammar, line string) []string {
+	cut := strings.LastIndexByte(line, ' ') + 1
+	if head, err := commands.ParseLine("", 1, line[:cut]); err == nil && head.Shell != nil {
+		tool := tools.Command{Name: head.Command, Args: head.Shell.Args, Files: v.Files}
+		return tool.Complete(line[cut:], v.topics(), v.valuesOf(script.Broker))
+	}
+	return commands.Complete(line, v.valuesOf)
+}
+
+// valuesOf returns the candidates for an argument of the given kind.
+func (v Vocabulary) valuesOf(k script.Kind) (out []string) {
+	switch k {
+	case script.Broker:
+		for _, id := range v.Brokers {
+			out = append(out, id.String())
+		}
+	case script.Partition:
+		return v.partitions()
+	case script.Path:
+		return v.Znodes
+	case script.Entity:
+		out = []string{"brokers/<default>"}
+		for _, id := range v.Brokers {
+			out = append(out, "brokers/"+id.String())
+		}
+		for _, topic := range v.topics() {
+			out = append(out, "topics/"+topic)
+		}
+	case script.Word:
+		return append(v.topics(), v.Words...)
+	}
+	return out
+}
+
+func (v Vocabulary) topics() (out []string) {
+	for _, path := range v.Znodes {
+		if topic, ok := strings.CutPrefix(path, "/brokers/topics/"); ok && !strings.Contains(topic, "/") {
+			out = append(out, topic)
+		}
+	}
+	return out
+}
+
+// partitions returns the names of the partitions that have a state znode.
+func (v Vocabulary) partitions() (out []string) {
+	for _, path := range v.Znodes {
+		if topic, partition, ok := zkdata.SplitStatePath(path); ok {
+			out = append(out, topic+"-"+partition)
+		}
+	}
+	return out
 }
 
 // CommandForm describes a command so that a user interface can build an input form for it. See
@@ -117,6 +125,7 @@ type ParamForm struct {
 // state.
 func (r *Run) CommandForms() []CommandForm {
 	var forms []CommandForm
+	vocabulary := r.vocabulary()
 	for _, c := range grammar {
 		form := CommandForm{Name: c.Name, Usage: c.Usage(), Help: c.Help, Dotted: c.Dotted}
 		for _, param := range c.Params {
@@ -127,7 +136,7 @@ func (r *Run) CommandForms() []CommandForm {
 				Variadic: param.Variadic,
 			}
 			for _, kind := range param.Kinds {
-				field.Values = append(field.Values, r.valuesOf(kind)...)
+				field.Values = append(field.Values, vocabulary.valuesOf(kind)...)
 			}
 			form.Params = append(form.Params, field)
 		}

@@ -5,7 +5,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/sim"
+	"controllerscope/core/zk"
 )
 
 // This file lists all script commands, and parses script lines and dispatches them to those
@@ -38,10 +38,11 @@ type command struct {
 	shell  bool
 	help   string
 
-	// Exactly one of run and request is set. Commands that only send a Kafka request set request,
-	// which lets BuildRequest return it to callers that want to inspect the response.
+	// Exactly one of these is set. Commands that only send a Kafka or ZooKeeper request set request
+	// or op, so that other callers, such as a live cluster, can send it themselves.
 	run     handler
-	request func(*sim.Simulation, *script.Line) (AdminRequest, error)
+	request func(ClusterState, *script.Line) (AdminRequest, error)
+	op      func(*script.Line) zk.Op
 }
 
 // handler executes one script line. It must validate its arguments before it changes anything,
@@ -85,6 +86,10 @@ func ParseLine(file string, number int, text string) (*script.Line, error) {
 func (c command) execute(r *Run, line *script.Line) error {
 	if c.run != nil {
 		return c.run(r, line)
+	}
+	if c.op != nil {
+		r.simulation.SendToZooKeeper(c.op(line))
+		return nil
 	}
 	call, err := c.request(r.simulation, line)
 	if err != nil {

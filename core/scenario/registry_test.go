@@ -10,6 +10,7 @@ import (
 func TestRegistryIsWellFormed(t *testing.T) {
 	assert.Equal(t, len(registry), len(commandsByName), "duplicate command name")
 	for _, c := range registry {
-		assert.NotEqual(t, c.run == nil, c.request == nil, "%s: set either run or request", c.name)
+		assert.ElementsMatch(t, []bool{true, false, false}, []bool{c.run != nil, c.request != nil, c.op != nil},
+			"%s: set one of run, request and op", c.name)
 	}
 }

@@ -4,10 +4,10 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/sim"
+	"controllerscope/core/zk"
 )
 
-// This file turns a script line into a Kafka admin request and chooses where to send it.
+// This file turns a script line into a Kafka admin request or a ZooKeeper request.
 
 // AdminRequest is a Kafka request built from a script line, together with its destination.
 type AdminRequest struct {
@@ -16,10 +16,29 @@ type AdminRequest struct {
 	Entity  string         // subject of the request in the trace, such as a topic name
 }
 
+// ClusterState is the information about a simulated or live cluster that goes into requests. The
+// methods are described at sim.Simulation.
+type ClusterState interface {
+	RoundRobinAssignment(partitions, replicas int) [][]kafka.BrokerID
+	PartitionCount(topic string) int
+	Leader(kafka.TopicPartition) kafka.BrokerID
+	RegistrationEpoch(kafka.BrokerID) (int64, error)
+	NthRegistration(id kafka.BrokerID, n int) (int64, error)
+}
+
+// SendsRequest reports whether the named command is a single Kafka request. See BuildRequest.
+func SendsRequest(command string) bool { return commandsByName[command].request != nil }
+
+// SendsOp reports whether the named command is a single ZooKeeper request. See BuildOp.
+func SendsOp(command string) bool { return commandsByName[command].op != nil }
+
+// BuildOp returns the ZooKeeper request of a line whose command satisfies SendsOp.
+func BuildOp(line *script.Line) zk.Op { return commandsByName[line.Command].op(line) }
+
 // BuildRequest returns the request that line would send, without sending it. Leaders, broker
 // epochs and partition counts are taken from the current state of s. If the command is not a
 // single Kafka request, ok is false.
-func BuildRequest(s *sim.Simulation, line *script.Line) (call AdminRequest, ok bool, err error) {
+func BuildRequest(s ClusterState, line *script.Line) (call AdminRequest, ok bool, err error) {
 	build := commandsByName[line.Command].request
 	if build == nil {
 		return AdminRequest{}, false, nil

@@ -69,8 +69,8 @@ type Run struct {
 	recorder   *trace.Recorder
 	projector  *view.Projector
 
-	files        map[string]string // files defined for Kafka's tools, by path
-	justAdvanced bool              // whether the latest command that affects the cluster was "until" or "clock"
+	files        Files
+	justAdvanced bool // whether the latest command that affects the cluster was "until" or "clock"
 
 	until    *script.Expr   // condition that the current command is waiting for
 	reached  bool           // whether until has become true

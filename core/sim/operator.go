@@ -191,32 +191,8 @@ func notController(r request.Response) bool { return firstError(r) == kafka.NOT_
 
 // firstError returns the name of the first error in a response, or "".
 func firstError(r request.Response) string {
-	if e := r.TopLevelError(); e != kafka.NONE {
-		return e.Error()
-	}
-	var codes []kafka.Error
-	switch r := r.(type) {
-	case request.TopicResponse:
-		for _, x := range r.Topics {
-			codes = append(codes, x.Error)
-		}
-	case request.PartitionResponse:
-		for _, x := range r.Partitions {
-			codes = append(codes, x.Error)
-		}
-	case request.EntityResponse:
-		for _, x := range r.Entities {
-			codes = append(codes, x.Error)
-		}
-	case request.UpdateFeaturesResponse:
-		for _, x := range r.Results {
-			codes = append(codes, x.Error)
-		}
-	}
-	for _, e := range codes {
-		if e != kafka.NONE {
-			return e.Error()
-		}
+	if failures := request.Failures(r); len(failures) > 0 {
+		return failures[0].Code.Error()
 	}
 	return ""
 }

@@ -61,14 +61,11 @@ func (sim *Simulation) ActiveController() kafka.BrokerID {
 // RoundRobinAssignment returns an assignment that places replica j of partition p on the (p+j)th
 // broker of the cluster, wrapping around.
 func (sim *Simulation) RoundRobinAssignment(partitions, replicas int) [][]kafka.BrokerID {
-	brokers := sim.config.Setup.Brokers
-	out := make([][]kafka.BrokerID, partitions)
-	for p := range out {
-		for j := range replicas {
-			out[p] = append(out[p], brokers[(p+j)%len(brokers)].ID)
-		}
+	var brokers []kafka.BrokerID
+	for _, b := range sim.config.Setup.Brokers {
+		brokers = append(brokers, b.ID)
 	}
-	return out
+	return kafka.RoundRobin(brokers, partitions, replicas)
 }
 
 // RegistrationEpoch returns the broker epoch of the latest registration of broker id, even if that

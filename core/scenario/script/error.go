@@ -18,6 +18,8 @@ type Error struct {
 	Message   string
 	// UnknownCommand is the first word of the line, if no command starts with it.
 	UnknownCommand string
+
+	closer string // the quote or heredoc delimiter that a later line could still supply
 }
 
 // A long line is cut to excerptWidth runes, starting at most excerptLead runes before the error.

@@ -73,6 +73,20 @@ func (g Grammar) parseShell(source string, program token, line *Line) (int, *Err
 	return p.pos, err
 }
 
+// Continues reports whether the command in text, which has no final line break, goes on in the next
+// line. If so, it cannot end before a line that contains closer, which may be empty.
+func (g Grammar) Continues(text string) (closer string, continues bool) {
+	program, found := g.findProgram(text)
+	if !found {
+		return "", false
+	}
+	end, err := g.parseShell(text+"\n", program, &Line{})
+	if err != nil {
+		closer = err.closer
+	}
+	return closer, end > len(text)
+}
+
 // shellParser parses what follows the name of a shell command.
 type shellParser struct {
 	shellLexer
@@ -90,6 +104,7 @@ func (p *shellParser) parse() (first *Error) {
 	}
 	if p.delimiter != "" && !p.heredoc() && first == nil {
 		first = p.errorAt(p.heredocAt, "unterminated heredoc; expected a line with only %s", p.delimiter)
+		first.closer = p.delimiter
 	}
 	if shell := p.line.Shell; p.line.Command == "cat" && len(shell.Args) == 1 && shell.Output == "" {
 		p.listing()

@@ -93,7 +93,9 @@ func (l *shellLexer) quoted(text *strings.Builder) *Error {
 			text.WriteByte(rest[0])
 		}
 	}
-	return l.errorAt(start, "unterminated string; expected a closing %c", quote)
+	err := l.errorAt(start, "unterminated string; expected a closing %c", quote)
+	err.closer = string(quote)
+	return err
 }
 
 // errorAt returns an error at a byte offset. Its excerpt masks anything that may be a password.

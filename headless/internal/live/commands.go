@@ -1,14 +1,225 @@
 package live
 
-// This file runs script commands on a real-time cluster.
+// This file parses script commands and dispatches those that work in real time. Their syntax, and
+// the requests that they send, come from core/scenario.
 
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/trace"
+	"controllerscope/headless/internal/redact"
 )
 
-// Execute runs script text and writes the commands' output to out. It is safe for concurrent use.
+var (
+	// ErrQuit is the result of the quit command. It is up to the caller to stop the cluster.
+	ErrQuit = errors.New("the cluster can be stopped only from its terminal")
+	// ErrRequestFailed indicates that a valid command's request to Kafka or ZooKeeper failed. As in
+	// a simulation, that need not end a script.
+	ErrRequestFailed = errors.New("failed")
+)
+
+// extraCommands exist only in real time.
+var extraCommands = script.Grammar{
+	{
+		Name:   "broker restart",
+		Params: []script.Param{{Name: "N", Kinds: []script.Kind{script.Broker}}},
+		Help:   "Stops broker N gracefully, if it is running, and starts it again.",
+	},
+	{Name: "status", Help: "Lists the brokers, their addresses and the controller."},
+	{
+		Name:   "help",
+		Params: []script.Param{{Name: "COMMAND", Kinds: []script.Kind{script.Raw}, Optional: true}},
+		Help:   "Lists the commands, or describes those that start with COMMAND.",
+	},
+	{Name: "quit", Help: "Shuts the cluster down."},
+	{Name: "exit", Help: "Alias for quit."},
+}
+
+// grammar includes the simulator's own commands, which deserve a better error than a syntax error.
+var grammar = slices.Concat(scenario.Commands(), extraCommands)
+
+type handler func(*invocation) error
+
+// handlers implements the commands that do more than send one request.
+var handlers map[string]handler
+
+func init() { // help refers to handlers, which rules out an initializer
+	handlers = map[string]handler{
+		"start":          (*invocation).start,
+		"broker start":   (*invocation).start,
+		"broker restart": (*invocation).restart,
+		"broker config":  (*invocation).configure,
+		"broker stop":    onRunning((*invocation).stop),
+		"broker kill":    onRunning((*invocation).kill),
+		"broker crash":   onRunning((*invocation).crash),
+		"broker bounce":  onRunning((*invocation).bounce),
+		"broker pause":   onRunning((*invocation).pause),
+		"broker resume":  onRunning((*invocation).resume),
+		"zk expire":      (*invocation).expire,
+		"zk cut":         onRunning((*invocation).cut),
+		"zk heal":        onRunning((*invocation).heal),
+		"lag":            onRunning((*invocation).setLagging),
+		"catch-up":       onRunning((*invocation).setLagging),
+		"logdir fail":    onRunning((*invocation).failLogDir),
+		"cat":            onFiles(scenario.Files.Cat),
+		"tee":            onFiles(scenario.Files.Tee),
+		"echo":           (*invocation).echo,
+		"clock":          (*invocation).sleep,
+		"wait":           (*invocation).sleep,
+		"until idle":     (*invocation).untilIdle,
+		"run":            (*invocation).untilIdle,
+		"until":          (*invocation).untilTrue,
+		"expect":         (*invocation).expect,
+		"status":         (*invocation).status,
+		"help":           (*invocation).help,
+		"quit":           (*invocation).quit,
+		"exit":           (*invocation).quit,
+	}
+}
+
+// handlerFor returns the implementation of a command, or nil if it needs the simulator.
+func handlerFor(command string) handler {
+	switch {
+	case scenario.SendsRequest(command):
+		return (*invocation).sendRequest
+	case scenario.SendsOp(command):
+		return (*invocation).sendOp
+	case strings.HasPrefix(command, "kafka-"):
+		return (*invocation).runTool
+	}
+	return handlers[command]
+}
+
+// Supports reports whether a command, such as "broker kill", works in real time.
+func Supports(command string) bool { return handlerFor(command) != nil }
+
+func supportedCommands() script.Grammar {
+	return slices.DeleteFunc(slices.Clone(grammar), func(c script.Command) bool { return !Supports(c.Name) })
+}
+
+// maxErrors limits the errors that Parse reports for a file that is not a script.
+const maxErrors = 20
+
+// Parse returns the commands in text, which starts at the given line of a file, and checks that they
+// work in real time. It accepts a leading cluster command, which the caller must turn into a Config.
+func Parse(file string, firstLine int, text string) (lines []*script.Line, err error) {
+	var errs []error
+	for line, err := range grammar.Lines(file, text) {
+		if syntax, ok := errors.AsType[*script.Error](err); ok {
+			errs = append(errs, syntaxError(*syntax, firstLine))
+		} else if line.Command != "" {
+			line.Number += firstLine - 1
+			if err := check(line); err != nil && (line.Command != "cluster" || len(lines) > 0) {
+				errs = append(errs, withPosition(line, err))
+			}
+			lines = append(lines, line)
+		}
+		if len(errs) == maxErrors {
+			break
+		}
+	}
+	return lines, errors.Join(errs...)
+}
+
+// syntaxError positions an error in its file and removes any secret that it quotes.
+func syntaxError(err script.Error, firstLine int) error {
+	err.Line += firstLine - 1
+	if redacted := redact.Text(err.Source); redacted != err.Source {
+		err.Source, err.Message = redacted, "invalid syntax; quote a value that contains spaces"
+	} else if err.UnknownCommand != "" && !strings.Contains(err.Message, "did you mean") {
+		err.Message = fmt.Sprintf(`unknown command %q (see "help")`, err.UnknownCommand)
+	}
+	return &err
+}
+
+var errSimulatorOnly = errors.New(`works only in the simulator ("controllerscope run -f"), not in real time`)
+
+// check returns the reason why a line cannot run in real time, or nil.
+func check(line *script.Line) error {
+	switch {
+	case line.Command == "cluster":
+		return errors.New("must be the first command of a script given with -f")
+	case !Supports(line.Command):
+		return errSimulatorOnly
+	case line.Int("TIME") < 0:
+		return errors.New("cannot move time backward")
+	case line.Expr != nil && eventOperand.MatchString(line.Expr.String()):
+		return fmt.Errorf("an expression about a single trace event %w", errSimulatorOnly)
+	}
+	return nil
+}
+
+// withPosition prefixes err with a line's position and command. The arguments may hold passwords.
+func withPosition(line *script.Line, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case line.File == "":
+		return fmt.Errorf("%s: %w", line.Command, err)
+	}
+	return fmt.Errorf("%s:%d: %s: %w", line.File, line.Number, line.Command, err)
+}
+
+// Execute runs script text up to the first error and writes the commands' output to out. It never
+// reads the disk.
 func (c *Cluster) Execute(ctx context.Context, text string, out io.Writer) error {
-	return errors.ErrUnsupported
+	lines, err := Parse("", 1, text)
+	for i := 0; i < len(lines) && err == nil; i++ {
+		err = c.Run(ctx, lines[i], CommandIO{Out: out})
+	}
+	return err
+}
+
+// CommandIO connects a command to its user.
+type CommandIO struct {
+	Out io.Writer
+	// ReadFile, if set, supplies a file that a tool needs and that no command has defined.
+	ReadFile func(name string) ([]byte, error)
+}
+
+// Run executes one command and records it in the trace. It returns early if ctx ends.
+func (c *Cluster) Run(ctx context.Context, line *script.Line, streams CommandIO) error {
+	if err := errors.Join(check(line), ctx.Err()); err != nil {
+		return withPosition(line, err)
+	}
+	return withPosition(line, handlerFor(line.Command)(&invocation{streams, ctx, c, line}))
+}
+
+// invocation is a command in progress.
+type invocation struct {
+	CommandIO
+	ctx     context.Context
+	cluster *Cluster
+	line    *script.Line
+}
+
+func (in *invocation) printf(format string, args ...any) { fmt.Fprintf(in.Out, format+"\n", args...) }
+
+// record traces a command as the simulator does, without causes, and returns the causes of its
+// effects.
+func (in *invocation) record(event env.TraceEvent) []int {
+	at := cursor{thread: operatorName}
+	in.cluster.Recorder.record(&at, event)
+	return at.causes
+}
+
+func (*invocation) quit() error { return ErrQuit }
+
+// Complete returns the sorted completions for the last word of a partial command.
+func (c *Cluster) Complete(line string) []string {
+	c.mu.Lock()
+	vocabulary := scenario.Vocabulary{Files: maps.Clone(c.files)}
+	c.mu.Unlock()
+	vocabulary.Brokers = c.brokerIDs()
+	c.Recorder.inspect(func(doc *trace.Document) { vocabulary.Znodes = doc.Names("zk") })
+	return vocabulary.Complete(supportedCommands(), strings.TrimPrefix(line, "help "))
 }

@@ -1,0 +1,41 @@
+package request
+
+// This file extracts the errors from the response to an admin request.
+
+import "controllerscope/core/kafka"
+
+// Failure is an error in a response.
+type Failure struct {
+	Subject string // such as a topic or partition; "" for the whole request
+	Code    kafka.Error
+	Message string // may be empty
+}
+
+// Failures returns the errors in a response, starting with the top-level one.
+func Failures(r Response) (failures []Failure) {
+	add := func(subject string, code kafka.Error, message string) {
+		if code != kafka.NONE {
+			failures = append(failures, Failure{subject, code, message})
+		}
+	}
+	add("", r.TopLevelError(), "")
+	switch r := r.(type) {
+	case TopicResponse:
+		for _, x := range r.Topics {
+			add(x.Name, x.Error, x.Message)
+		}
+	case PartitionResponse:
+		for _, x := range r.Partitions {
+			add(x.TopicPartition.String(), x.Error, x.Message)
+		}
+	case EntityResponse:
+		for _, x := range r.Entities {
+			add(x.Name, x.Error, x.Message)
+		}
+	case UpdateFeaturesResponse:
+		for _, x := range r.Results {
+			add(x.Feature, x.Error, x.Message)
+		}
+	}
+	return failures
+}

@@ -1,0 +1,142 @@
+package live
+
+// This file implements the commands that send admin requests, access znodes and run Kafka's tools.
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/tools"
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/zk"
+	"controllerscope/headless/internal/redact"
+)
+
+func adminEvent(msg, entity string, args ...env.Field) env.TraceEvent {
+	return env.TraceEvent{Kind: env.Admin, Thread: operatorName, Entity: entity, Msg: msg, Args: args}
+}
+
+func (in *invocation) sendRequest() error {
+	return in.operate(func(o *operator) error {
+		call, _, err := scenario.BuildRequest(o, in.line)
+		if err != nil {
+			return err
+		}
+		entity := env.Arg("entity", call.Entity)
+		o.cursor.causes = in.record(adminEvent("admin.ask", call.Entity, env.Arg("kind", call.Request.Kind()), entity))
+		traceResult := func(result error) {
+			o.Trace(adminEvent("admin.answer", call.Entity, entity, env.Arg("result", result.Error())))
+		}
+		response, err := o.RoundTrip(call.To, call.Request)
+		if err != nil {
+			traceResult(err)
+			return fmt.Errorf("%w: %v", ErrRequestFailed, err)
+		}
+		failures := request.Failures(response)
+		if len(failures) == 0 {
+			traceResult(kafka.NONE)
+			return nil
+		}
+		traceResult(failures[0].Code)
+		return fmt.Errorf("%w: %s", ErrRequestFailed, describeFailures(failures))
+	})
+}
+
+func describeFailures(failures []request.Failure) string {
+	var lines []string
+	for _, f := range failures {
+		parts := []string{f.Subject, f.Code.Error(), redact.Text(f.Message)}
+		lines = append(lines, strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ": "))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (in *invocation) sendOp() error {
+	op := scenario.BuildOp(in.line)
+	return in.operate(func(o *operator) error {
+		event := adminEvent("admin.zk", op.Path, env.Arg("op", op.Kind.String()), env.Arg("path", op.Path))
+		o.cursor.causes = in.record(event)
+		client, err := o.tracedClient()
+		if err != nil {
+			return err
+		}
+		results, err := client.RetryRequestsUntilConnected([]zk.Op{op})
+		client.Close()
+		switch {
+		case err != nil:
+			return fmt.Errorf("%w: %v", ErrRequestFailed, err)
+		case results[0].Err != zk.OK:
+			return fmt.Errorf("%w: %s: %v", ErrRequestFailed, op.Path, results[0].Err)
+		case op.Kind == zk.Get:
+			o.print(string(redact.Znode(op.Path, results[0].Data)))
+		case op.Kind == zk.Create:
+			o.print("Created " + results[0].Path)
+		}
+		return nil
+	})
+}
+
+// runTool runs a tool to completion against this cluster, whatever address its options name.
+func (in *invocation) runTool() error {
+	in.cluster.mu.Lock()
+	command, err := in.cluster.files.ToolCommand(in.line)
+	in.cluster.mu.Unlock()
+	if err == nil && in.ReadFile != nil {
+		err = in.loadFiles(command)
+	}
+	if err != nil {
+		return err
+	}
+	in.awaitIdle(settleTimeout)
+	event := func(msg string, arg env.Field) env.TraceEvent {
+		return adminEvent(msg, command.Name, env.Arg("tool", command.Name), arg)
+	}
+	return in.operate(func(o *operator) error {
+		o.cursor.causes = in.record(event("admin.tool", env.Arg("arguments", command.RedactedArgs())))
+		ok := command.Run(tools.Host{
+			Env:       o,
+			Client:    tools.Client{Transport: o},
+			ZooKeeper: o.tracedClient,
+			Print:     func(line string) { o.print(redact.Text(line)) },
+		})
+		o.Trace(event("admin.tool.end", env.Arg("ok", ok)))
+		if !ok {
+			return ErrRequestFailed
+		}
+		return nil
+	})
+}
+
+// loadFiles reads the files that a tool needs and that no command has defined.
+func (in *invocation) loadFiles(command tools.Command) error {
+	for _, name := range command.MissingFiles() {
+		data, err := in.ReadFile(name)
+		if err != nil {
+			return fmt.Errorf("%w: %s", ErrRequestFailed, redact.Text(err.Error()))
+		}
+		command.Files[path.Clean(name)] = string(data)
+	}
+	return nil
+}
+
+// onFiles returns a handler for a command that defines a file, which exists only in memory.
+func onFiles(method func(scenario.Files, *script.Line) error) handler {
+	return func(in *invocation) error {
+		in.cluster.mu.Lock()
+		defer in.cluster.mu.Unlock()
+		return method(in.cluster.files, in.line)
+	}
+}
+
+func (in *invocation) echo() error {
+	if in.line.Shell.Output == "" {
+		in.printf("%s", strings.Join(in.line.Shell.Args, " "))
+	}
+	return onFiles(scenario.Files.Echo)(in)
+}

@@ -1,0 +1,258 @@
+package live
+
+// This file implements the commands that start and stop brokers and inject faults into them.
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/headless/internal/zkreal"
+)
+
+// stopWait is how long "broker stop" waits. A shutdown that takes longer may need the next command,
+// for example to resume the controller.
+const stopWait = 5 * time.Second
+
+func (in *invocation) brokerID() kafka.BrokerID { return kafka.BrokerID(in.line.Int("N")) }
+
+// broker returns the latest process of the command's broker, or nil if there has been none.
+func (in *invocation) broker() *Broker { return in.cluster.broker(in.brokerID()) }
+
+// onRunning returns a handler for a command that needs a running broker.
+func onRunning(method func(*invocation, *Broker) error) handler {
+	return func(in *invocation) error {
+		if b := in.broker(); b != nil && !b.hasExited() {
+			return method(in, b)
+		}
+		return in.notRunning()
+	}
+}
+
+func (in *invocation) notRunning() error {
+	return fmt.Errorf(`broker %d is not running in this process (see "status")`, in.brokerID())
+}
+
+func brokerEvent(kind env.Kind, msg string, id kafka.BrokerID, args ...env.Field) env.TraceEvent {
+	args = append([]env.Field{env.Arg("broker", env.Int(id))}, args...)
+	return env.TraceEvent{Kind: kind, Entity: "broker " + id.String(), Msg: msg, Args: args}
+}
+
+// start accepts a running broker, because scripts for the simulator begin by starting all of them.
+func (in *invocation) start() error {
+	id := in.brokerID()
+	if old := in.broker(); old != nil {
+		switch status := old.status(); {
+		case status.Paused:
+			return errPaused(id)
+		case status.Running && !old.stopping.Load():
+			in.printf("Broker %d is already running.", id)
+			return nil
+		}
+		if err := in.awaitDeparture(old); err != nil {
+			return err
+		}
+	}
+	in.record(brokerEvent(env.Admin, "admin.broker.start", id))
+	return in.cluster.StartBrokers(in.ctx, id)
+}
+
+func errPaused(id kafka.BrokerID) error {
+	return fmt.Errorf(`broker %d is paused; run "broker resume %[1]d" first`, id)
+}
+
+// awaitDeparture waits until a broker's process has exited and its registration is gone. A service
+// manager has the same effect by restarting Kafka until it stays up.
+func (in *invocation) awaitDeparture(old *Broker) error {
+	if err := poll(in.ctx, old.hasExited); err != nil {
+		return err
+	}
+	session, path := old.zk.latest(), zkdata.BrokerIDPath(old.ID)
+	if session == nil {
+		return nil
+	}
+	return in.operate(func(o *operator) error {
+		for explained := false; ; explained = true {
+			_, stat, found, err := o.directory.GetDataAndStat(path)
+			if err != nil || !found || stat.EphemeralOwner != session.ID() {
+				return err
+			}
+			if !explained {
+				o.print(fmt.Sprintf("The old session of broker %d still owns %s, so Kafka would exit with NodeExists.\n"+
+					"Waiting for that session to expire (timeout: %d ms).", old.ID, path, session.timeoutMS))
+			}
+			o.backOff()
+		}
+	})
+}
+
+func (in *invocation) stop(b *Broker) error {
+	causes := in.record(brokerEvent(env.Admin, "admin.broker.stop", b.ID))
+	b.stopping.Store(true)
+	go b.runCallback(cursor{thread: b.name, causes: causes}, b.server.Stop)
+	if b.status().Paused {
+		in.printf("Broker %d will shut down when it is resumed.", b.ID)
+	} else if !in.pollFor(stopWait, b.hasExited) {
+		in.printf("Broker %d is still shutting down.", b.ID)
+	}
+	return in.ctx.Err()
+}
+
+func (in *invocation) restart() error {
+	switch b := in.broker(); {
+	case b == nil:
+		return in.notRunning()
+	case b.status().Paused:
+		return errPaused(b.ID)
+	case !b.hasExited():
+		if err := in.stop(b); err != nil {
+			return err
+		}
+	}
+	return in.start()
+}
+
+func (in *invocation) kill(b *Broker) error {
+	b.kill(in.record(brokerEvent(env.Fault, "admin.broker.kill", b.ID)))
+	return in.endSession(b)
+}
+
+func (in *invocation) crash(b *Broker) error {
+	b.kill(in.record(brokerEvent(env.Fault, "admin.broker.crash", b.ID)))
+	return nil
+}
+
+func (in *invocation) bounce(b *Broker) (err error) {
+	controller := in.cluster.Controller()
+	if controller == nil || controller == b {
+		return errors.New(`a bounce requires another broker in this process to be the controller; try "broker restart"`)
+	}
+	if err := in.pause(controller); err != nil {
+		return err
+	}
+	if err = in.kill(b); err == nil {
+		err = in.start()
+	}
+	return errors.Join(err, in.resume(controller))
+}
+
+func (in *invocation) pause(b *Broker) error {
+	if b.status().Paused {
+		return fmt.Errorf("broker %d is already paused", b.ID)
+	}
+	b.setPaused(true)
+	event := brokerEvent(env.Fault, "admin.broker.pause", b.ID)
+	event.Changes = []env.Change{env.Set(true, "hold", b.name)}
+	in.record(event)
+	return nil
+}
+
+func (in *invocation) resume(b *Broker) error {
+	if !b.status().Paused {
+		return fmt.Errorf("broker %d is not paused", b.ID)
+	}
+	event := brokerEvent(env.Release, "admin.broker.resume", b.ID)
+	event.Changes = []env.Change{env.Unset("hold", b.name)}
+	in.record(event)
+	b.setPaused(false)
+	return nil
+}
+
+// configure validates the properties at once, instead of letting the next start fail.
+func (in *invocation) configure() error {
+	in.cluster.mu.Lock()
+	defer in.cluster.mu.Unlock()
+	m := in.cluster.machine(in.brokerID())
+	previous := maps.Clone(m.props)
+	for _, option := range in.line.Options {
+		m.props[option.Key] = option.Value
+	}
+	if _, _, err := endpointsOf(m.properties()); err != nil {
+		m.props = previous
+		return err
+	}
+	m.unbind()
+	in.record(brokerEvent(env.Admin, "admin.broker.config", m.id))
+	return nil
+}
+
+// expire also accepts a crashed broker, whose session outlives it.
+func (in *invocation) expire() error {
+	b := in.broker()
+	if b == nil {
+		return in.notRunning()
+	}
+	in.record(brokerEvent(env.Fault, "admin.session.expire", b.ID))
+	return in.endSession(b)
+}
+
+// endSession ends a broker's ZooKeeper session without waiting for the timeout.
+func (in *invocation) endSession(b *Broker) error {
+	session := b.zk.latest()
+	if session == nil {
+		return nil
+	}
+	wasCut := b.zk.setCut(true) // or the broker could take its session back
+	defer b.zk.setCut(wasCut)
+	return zkreal.Expire(in.cluster.ZooKeeper, session.inner)
+}
+
+func (in *invocation) cut(b *Broker) error {
+	in.record(brokerEvent(env.Fault, "admin.session.cut", b.ID))
+	b.zk.setCut(true)
+	return nil
+}
+
+func (in *invocation) heal(b *Broker) error {
+	in.record(brokerEvent(env.Fault, "admin.session.heal", b.ID))
+	b.zk.setCut(false)
+	return nil
+}
+
+// setLagging implements lag and catch-up. Without a partition, it applies to all of them.
+func (in *invocation) setLagging(b *Broker) error {
+	return b.inject(func(s *server.Server) error {
+		partitions := s.Broker().HostedPartitions()
+		arg, named := in.line.Arg("T-P")
+		if named {
+			partitions = []kafka.TopicPartition{{Topic: arg.Topic, Partition: int32(arg.Int)}}
+		}
+		for _, tp := range partitions {
+			if replica, _ := s.Broker().Hosted(tp); replica.Role == broker.RoleFollower {
+				event := brokerEvent(env.Fault, "admin."+in.line.Command, b.ID, env.Arg("partition", tp.String()))
+				b.cursor.causes = in.record(event)
+				s.Broker().Lag(tp, in.line.Command == "lag")
+			} else if named {
+				return fmt.Errorf("broker %d does not follow %s; only a follower can lag", b.ID, tp)
+			}
+		}
+		return nil
+	})
+}
+
+func (in *invocation) failLogDir(b *Broker) error {
+	return b.inject(func(s *server.Server) error {
+		dir := int(in.line.Int("DIR"))
+		if dir < 0 || dir >= len(b.disk.Dirs) || b.disk.Dirs[dir].Offline {
+			return fmt.Errorf("broker %d has no online log directory %d", b.ID, dir)
+		}
+		b.cursor.causes = in.record(brokerEvent(env.Fault, "admin.logdir.fail", b.ID, env.Arg("dir", env.Int(dir))))
+		s.Broker().FailLogDir(dir)
+		return nil
+	})
+}
+
+// inject runs a fault as a callback of the broker's process.
+func (b *Broker) inject(fault func(*server.Server) error) (err error) {
+	if b.status().Paused {
+		return errPaused(b.ID)
+	}
+	b.runCallback(cursor{thread: b.name}, func() { err = fault(b.server) })
+	return err
+}

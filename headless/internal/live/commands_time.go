@@ -1,0 +1,113 @@
+package live
+
+// This file implements the commands that wait, or check a condition, in real time.
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"time"
+
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk"
+)
+
+const (
+	untilTimeout = 2 * time.Minute
+	// quietPolls is the number of consecutive polls in which the brokers must do nothing to count as
+	// idle. It allows for messages in transit. Unlike a duration, it stretches on a busy machine.
+	quietPolls = 12
+	// settleTimeout is about the startup time of a JVM. Tutorials rely on that delay: by the time a
+	// tool connects, the cluster has reacted to the previous command.
+	settleTimeout = time.Second
+)
+
+// ErrConditionFalse is the error of a failed expect or until command.
+var ErrConditionFalse = errors.New("the condition is false")
+
+// eventOperand matches the operands that describe a trace event. Polling sees only the state.
+var eventOperand = regexp.MustCompile(`(^|[ (])(step|before)\.`)
+
+// pollFor reports whether done returns true before the timeout and before the command is canceled.
+func (in *invocation) pollFor(timeout time.Duration, done func() bool) bool {
+	ctx, cancel := context.WithTimeout(in.ctx, timeout)
+	defer cancel()
+	return poll(ctx, done) == nil
+}
+
+func (in *invocation) sleep() (err error) {
+	in.pollFor(time.Duration(in.line.Int("TIME"))*time.Millisecond, func() (holds bool) {
+		if in.line.Expr != nil {
+			holds, err = in.evaluate()
+		}
+		return holds || err != nil
+	})
+	return cmp.Or(err, in.ctx.Err())
+}
+
+func (in *invocation) untilTrue() error { return in.awaitCondition(untilTimeout) }
+
+// expect allows a moment for the condition to become true, because real time has no exact "now".
+func (in *invocation) expect() error { return in.awaitCondition(settleTimeout) }
+
+func (in *invocation) awaitCondition(timeout time.Duration) (err error) {
+	if in.pollFor(timeout, func() (holds bool) {
+		holds, err = in.evaluate()
+		return holds || err != nil
+	}) {
+		return err
+	}
+	return cmp.Or(in.ctx.Err(), fmt.Errorf("%w after %v", ErrConditionFalse, timeout))
+}
+
+func (in *invocation) evaluate() (holds bool, err error) {
+	if !in.cluster.Recorder.inspect(func(doc *trace.Document) { holds = in.line.Expr.True(&script.Scope{Now: doc}) }) {
+		err = errors.New("expressions need the trace, which is off for this cluster")
+	}
+	return holds, err
+}
+
+func (in *invocation) untilIdle() error {
+	if in.awaitIdle(untilTimeout) {
+		return nil
+	}
+	return cmp.Or(in.ctx.Err(), fmt.Errorf("%w after %v", ErrConditionFalse, untilTimeout))
+}
+
+// awaitIdle reports whether the brokers of this process become idle within the timeout.
+func (in *invocation) awaitIdle(timeout time.Duration) bool {
+	var quiet, previous int
+	return in.pollFor(timeout, func() bool {
+		progress, busy := 0, false
+		for _, b := range in.cluster.Brokers() {
+			b.Inspect(func(*server.Server) { progress, busy = progress+b.progress, busy || b.busy() })
+		}
+		if quiet++; busy || progress != previous {
+			quiet, previous = 0, progress
+		}
+		return quiet >= quietPolls
+	})
+}
+
+// busy reports whether the broker waits for something that will happen without another command. The
+// caller must hold the lock.
+func (b *Broker) busy() bool {
+	if b.exited || b.paused || b.zk.isCut() {
+		return false
+	}
+	for t := range b.timers {
+		if !t.periodic {
+			return true
+		}
+	}
+	for _, s := range b.zk.sessions {
+		if s.inFlight > 0 || s.State() != zk.Connected {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,69 @@
+package live
+
+// This file implements the help command.
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"controllerscope/core/scenario/script"
+)
+
+// realTimeHelp replaces the simulator's description of the commands that differ in real time.
+var realTimeHelp = map[string]string{
+	"broker start": "Starts broker N, or adds it if N is new. After a crash, it first waits for the old " +
+		"ZooKeeper session to expire.",
+	"clock":      "Waits for TIME, stopping early if EXPR becomes true.",
+	"until idle": "Waits until the brokers in this process have nothing to do.",
+	"until":      "Waits until EXPR is true, and fails after two minutes.",
+	"expect":     "Fails unless EXPR is true within a second.",
+}
+
+func (in *invocation) help() error {
+	prefix := strings.TrimSuffix(in.line.Text("COMMAND"), ".sh")
+	if prefix == "" {
+		in.printf("%s\nFor details, name a command, as in \"help broker\" or \"help topic create\".", overview())
+		return nil
+	}
+	matches := func(c script.Command) bool { return strings.HasPrefix(c.Name, prefix) }
+	var found script.Grammar
+	for _, command := range supportedCommands() {
+		if matches(command) {
+			command.Help = cmp.Or(realTimeHelp[command.Name], command.Help)
+			found = append(found, command)
+		}
+	}
+	switch {
+	case len(found) > 0:
+		fmt.Fprint(in.Out, found.Help())
+		return nil
+	case slices.ContainsFunc(grammar, matches):
+		return fmt.Errorf("%s %w", prefix, errSimulatorOnly)
+	}
+	return fmt.Errorf("unknown command %q", prefix)
+}
+
+// overview lists the commands on one screen, with a line for each first word.
+func overview() string {
+	var words []string
+	variants, usage := map[string][]string{}, map[string]string{}
+	for _, command := range supportedCommands() {
+		if strings.HasPrefix(command.Help, "Alias") {
+			continue
+		}
+		word, rest, _ := strings.Cut(command.Usage(), " ")
+		variant, _, _ := strings.Cut(rest, " ")
+		if variants[word] = append(variants[word], variant); len(variants[word]) == 1 {
+			words, usage[word] = append(words, word), command.Usage()
+		} else {
+			usage[word] = word + " " + strings.Join(variants[word], "|") + " ..."
+		}
+	}
+	var text strings.Builder
+	for _, word := range words {
+		fmt.Fprintf(&text, "  %s\n", usage[word])
+	}
+	return text.String()
+}

@@ -1,0 +1,212 @@
+package live
+
+// This file implements the client through which commands reach ZooKeeper and the brokers, including
+// brokers in other processes.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/tools"
+	"controllerscope/core/kafka/zkclient"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+	"controllerscope/headless/internal/zkreal"
+)
+
+const (
+	operatorName = "admin"
+
+	apiTimeoutMS     = 60_000 // default.api.timeout.ms
+	retryBackoffMS   = 250
+	connectTimeoutMS = 10_000
+	// commandTimeout ends a command that loses ZooKeeper, for which Kafka's client waits forever.
+	commandTimeout = 5 * time.Minute
+)
+
+// operator is the process of one command. Like one of Kafka's tools, it has its own connections, so
+// commands can run concurrently and be interrupted. It implements tools.Transport and
+// scenario.ClusterState.
+type operator struct {
+	*Process
+	command   *invocation
+	zk        *connector
+	net       *network
+	directory *zkclient.Client // for lookups, which are left out of the trace
+}
+
+// operate runs body as the thread of a new operator, which is killed if the command is canceled.
+func (in *invocation) operate(body func(*operator) error) error {
+	if err := in.ctx.Err(); err != nil {
+		return err
+	}
+	p := newProcess(operatorName, in.cluster.Recorder, nil)
+	o := &operator{Process: p, command: in, zk: newConnector(p, in.cluster.ZooKeeper, nil), net: newNetwork(p)}
+	o.directory = o.newClient(o.zk.inner)
+	defer o.terminate()
+
+	result := make(chan error, 1)
+	p.runCallback(cursor{thread: operatorName}, func() {
+		p.Go("command", func() {
+			if err := o.directory.Connect(); err != nil {
+				result <- fmt.Errorf("%w: %v", zkreal.ErrUnavailable, err)
+				return
+			}
+			err := body(o)
+			o.directory.Close()
+			result <- err
+		})
+	})
+	ctx, cancel := context.WithTimeoutCause(in.ctx, commandTimeout, errors.New("timed out"))
+	defer cancel()
+	select {
+	case err := <-result:
+		return err
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+func (o *operator) terminate() {
+	o.lock()
+	defer o.unlock()
+	o.exit()
+	o.net.abort()
+	o.directory.Close()
+	o.zk.abort()
+}
+
+func (o *operator) newClient(connector zk.Connector) *zkclient.Client {
+	options := zkclient.Options{Client: operatorName, TimeoutMS: 30_000, ConnectionTimeoutMS: connectTimeoutMS}
+	return zkclient.New(o, connector, options)
+}
+
+// tracedClient opens a ZooKeeper session whose requests appear in the trace.
+func (o *operator) tracedClient() (*zkclient.Client, error) {
+	client := o.newClient(o.zk)
+	return client, client.Connect()
+}
+
+// print writes a line of output, unless the command has already returned.
+func (o *operator) print(line string) {
+	if !o.exited {
+		o.command.printf("%s", line)
+	}
+}
+
+func (o *operator) backOff() {
+	due := false
+	o.After(env.Timer{Name: "admin-retry", MS: retryBackoffMS, Quiet: true}, func() { due = true })
+	o.Wait("admin-retry", func() bool { return due })
+}
+
+// RoundTrip implements tools.Transport.
+func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (request.Response, error) {
+	timedOut := false
+	cancel := o.After(env.Timer{Name: "api-timeout", MS: apiTimeoutMS, Quiet: true}, func() { timedOut = true })
+	defer cancel()
+	for attempt := 0; !timedOut; attempt++ {
+		candidates, err := o.destinations(to)
+		if err != nil {
+			return nil, err
+		}
+		if len(candidates) > 0 {
+			response := o.send(candidates[attempt%len(candidates)], r, &timedOut)
+			if response != nil && (to != tools.Controller || !notController(response)) {
+				return response, nil
+			}
+		}
+		if attempt == 1000/retryBackoffMS {
+			o.print("No broker can handle " + r.Kind() + " yet; retrying for up to a minute.")
+		}
+		o.backOff()
+	}
+	return nil, tools.TimeoutError(r, o.Now())
+}
+
+func notController(response request.Response) bool {
+	failures := request.Failures(response)
+	return len(failures) > 0 && failures[0].Code == kafka.NOT_CONTROLLER
+}
+
+// destinations returns the registered brokers that match a broker ID, tools.Controller or
+// tools.AnyBroker and may respond. It fails if there is no point in waiting for one.
+func (o *operator) destinations(to kafka.BrokerID) ([]zkdata.BrokerInfo, error) {
+	brokers, err := o.directory.GetAllBrokersInCluster()
+	switch {
+	case err != nil:
+		return nil, err
+	case len(brokers) == 0:
+		return nil, errors.New(`no broker is registered (see "status")`)
+	case to == tools.Controller:
+		to, err = o.directory.GetControllerID()
+	case to != tools.AnyBroker && !slices.ContainsFunc(brokers, func(b zkdata.BrokerInfo) bool { return b.ID == to }):
+		return nil, fmt.Errorf(`broker %d is not registered (see "status")`, to)
+	}
+	return slices.DeleteFunc(brokers, func(b zkdata.BrokerInfo) bool {
+		local := o.command.cluster.broker(b.ID)
+		return to != tools.AnyBroker && b.ID != to || local != nil && local.status().Paused
+	}), err
+}
+
+// send returns a broker's response, or nil if the connection fails or the time runs out.
+func (o *operator) send(to zkdata.BrokerInfo, r request.Request, timedOut *bool) (response request.Response) {
+	cluster := o.command.cluster
+	conn := request.Conn{To: to.ID, Purpose: "api"}
+	for i, endpoint := range to.Endpoints {
+		if i == 0 || endpoint.Listener == server.InterBrokerListener(cluster.config.Props) {
+			conn.Address = endpoint
+		}
+	}
+	// All operators share a client ID, so the trace tells their requests apart by number.
+	o.net.correlationID = cluster.adminRequests.Add(1)
+	done := false
+	o.net.Send(conn, fmt.Sprint("a", o.net.correlationID), r, func(received request.Response, err error) {
+		if done = true; err == nil {
+			response = received
+		}
+	})
+	o.Wait("response", func() bool { return done || *timedOut })
+	return response
+}
+
+// The following methods implement scenario.ClusterState. They ignore a failed lookup if they cannot
+// report it, because sending the request then fails in the same way.
+
+func (o *operator) RoundRobinAssignment(partitions, replicas int) [][]kafka.BrokerID {
+	brokers, _ := o.directory.GetSortedBrokerList()
+	brokers = append(brokers, o.command.cluster.config.Brokers...) // even if stopped, as in a simulation
+	slices.Sort(brokers)
+	return kafka.RoundRobin(slices.Compact(brokers), partitions, replicas)
+}
+
+func (o *operator) PartitionCount(topic string) int {
+	count, _, _ := o.directory.GetTopicPartitionCount(topic)
+	return count
+}
+
+func (o *operator) Leader(tp kafka.TopicPartition) kafka.BrokerID {
+	if state, found, _ := o.directory.GetTopicPartitionState(tp); found && state.Leader >= 0 {
+		return state.Leader
+	}
+	return kafka.NoBroker
+}
+
+func (o *operator) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
+	_, stat, found, err := o.directory.GetDataAndStat(zkdata.BrokerIDPath(id))
+	if err == nil && !found {
+		err = fmt.Errorf("broker %d is not registered", id)
+	}
+	return stat.Czxid, err
+}
+
+func (o *operator) NthRegistration(kafka.BrokerID, int) (int64, error) {
+	return 0, fmt.Errorf("naming an earlier broker epoch %w", errSimulatorOnly)
+}

@@ -1,0 +1,127 @@
+package live
+
+// This file reports the state of the brokers and implements the status command.
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/server"
+)
+
+// BrokerStatus describes a broker of this process.
+type BrokerStatus struct {
+	ID         kafka.BrokerID
+	Running    bool // it has a process, which may be starting, stopping or paused
+	Paused     bool
+	Cut        bool // from ZooKeeper, by "zk cut"
+	Controller bool // in its own opinion
+	State      server.State
+	ExitReason string
+}
+
+// Status returns the status of each broker of this process.
+func (c *Cluster) Status() (all []BrokerStatus) {
+	for _, id := range c.brokerIDs() {
+		status := BrokerStatus{ID: id}
+		if b := c.broker(id); b != nil {
+			status = b.status()
+		}
+		all = append(all, status)
+	}
+	return all
+}
+
+func (b *Broker) status() BrokerStatus {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.exited {
+		return BrokerStatus{ID: b.ID, ExitReason: b.exitReason}
+	}
+	return BrokerStatus{
+		ID:         b.ID,
+		Running:    true,
+		Paused:     b.paused,
+		Cut:        b.zk.isCut(),
+		Controller: b.server.Controller().IsActive(),
+		State:      b.server.State(),
+	}
+}
+
+// String describes the broker's process in a few words.
+func (s BrokerStatus) String() string {
+	switch {
+	case s.ExitReason == killed:
+		return killed
+	case s.ExitReason != "":
+		return "failed"
+	case !s.Running:
+		return "stopped"
+	case s.Paused:
+		return "paused"
+	case s.Cut:
+		return "cut off from ZooKeeper"
+	}
+	return strings.ToLower(strings.ReplaceAll(s.State.String(), "_", " "))
+}
+
+// status shows the processes beside their registrations, because the two disagree after a crash.
+func (in *invocation) status() error {
+	in.awaitIdle(settleTimeout)
+	in.printf("ZooKeeper:  %s", in.cluster.ZooKeeper)
+	found := make(chan map[kafka.BrokerID]string, 1)
+	err := in.operate(func(o *operator) error {
+		brokers, err := o.directory.GetAllBrokersInCluster()
+		addresses := map[kafka.BrokerID]string{}
+		for _, b := range brokers {
+			addresses[b.ID] = formatEndpoints(b.Endpoints)
+		}
+		found <- addresses
+		return errors.Join(err, o.printController())
+	})
+	if err != nil {
+		in.printBrokers(nil, "unknown")
+		return err
+	}
+	in.printBrokers(<-found, "none")
+	return nil
+}
+
+func (o *operator) printController() error {
+	id, idErr := o.directory.GetControllerID()
+	epoch, _, _, epochErr := o.directory.GetControllerEpoch()
+	if err := errors.Join(idErr, epochErr); err != nil {
+		return err
+	}
+	if id == kafka.NoBroker {
+		o.print("Controller: none")
+	} else {
+		o.print(fmt.Sprintf("Controller: broker %d, epoch %d", id, epoch))
+	}
+	return nil
+}
+
+// printBrokers prints a table of the local and the registered brokers.
+func (in *invocation) printBrokers(registrations map[kafka.BrokerID]string, unregistered string) {
+	processes := map[kafka.BrokerID]string{}
+	for id := range registrations {
+		processes[id] = "in another process"
+	}
+	for _, status := range in.cluster.Status() {
+		processes[status.ID] = status.String()
+	}
+	var text strings.Builder // written at once, so that no log line lands in the middle
+	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	fmt.Fprint(table, "BROKER\tSTATE\tREGISTRATION")
+	for _, id := range slices.Sorted(maps.Keys(processes)) {
+		fmt.Fprintf(table, "\n%d\t%s\t%s", id, processes[id], cmp.Or(registrations[id], unregistered))
+	}
+	table.Flush()
+	in.printf("%s", &text)
+}
