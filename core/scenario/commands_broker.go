@@ -64,7 +64,7 @@ var brokerCommands = []command{
 		params: []script.Param{brokerParam, optionsParam},
 		help:   "Sets server.properties entries for the next start of broker N.",
 		run: func(r *Run, line *script.Line) error {
-			return r.simulation.SetBrokerProps(brokerOf(line), optionsOf(line))
+			return r.simulation.SetBrokerProps(brokerOf(line), OptionsOf(line))
 		},
 	},
 	{

@@ -80,7 +80,8 @@ func brokersOf(arg script.Arg) []kafka.BrokerID {
 	return out
 }
 
-func optionsOf(line *script.Line) map[string]string {
+// OptionsOf returns the K=V arguments of a line.
+func OptionsOf(line *script.Line) map[string]string {
 	out := map[string]string{}
 	for _, option := range line.Options {
 		out[option.Key] = option.Value

@@ -29,6 +29,7 @@ type Host struct {
 	Client    Client
 	ZooKeeper func() (*zkclient.Client, error) // opens a session, which the tool closes
 	Print     func(line string)
+	ReadFile  func(name string) ([]byte, error) // optional: for files not in Command.Files
 }
 
 // definition describes one tool.
@@ -135,6 +136,13 @@ func (p *process) readFile(option string) (string, error) {
 	}
 	if text, found := p.files[path.Clean(name)]; found {
 		return text, nil
+	}
+	if p.ReadFile != nil {
+		data, err := p.ReadFile(name)
+		if err != nil {
+			return "", terseError("Error: Unable to read file: " + redact(err.Error(), false))
+		}
+		return string(data), nil
 	}
 	return "", terseError(fmt.Sprintf("Error: Unable to read file %s\n"+
 		"Scripts cannot read your disk. Define the file first: "+

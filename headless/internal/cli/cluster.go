@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
 	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/zkreal"
@@ -26,7 +27,7 @@ import (
 type clusterOptions struct {
 	zk                            zkFlags
 	brokers, recordFile, language string
-	zkListen                      string
+	zkListen, scriptFile          string
 	listenBase                    int
 	properties                    []string // KEY=VALUE
 }
@@ -39,14 +40,16 @@ const (
 func (a *app) clusterCommand() *cobra.Command {
 	var opts clusterOptions
 	cmd := &cobra.Command{
-		Use:   "cluster --brokers IDS [--props KEY=VALUE...]",
-		Short: "Run live brokers until interrupted",
-		Long: `Run brokers in real time, over real connections, and log one line for each
-controller event. Without --zk they use an in-process ZooKeeper emulator.
+		Use:   "cluster [--brokers IDS] [--zk ADDRESS] [-f SCRIPT]",
+		Short: "Run live brokers and control them from a prompt",
+		Long: `Run brokers in real time, over real connections, and narrate what they do.
+Without --zk they use an embedded ZooKeeper, which real clients can connect to.
 Processes that share a --zk address form one cluster.
 
-Ctrl+C starts a controlled shutdown; a second Ctrl+C exits immediately.`,
-		Example: `  controllerscope cluster --brokers 1,2,3
+Script commands are read from -f and then from standard input; type "help" for
+a list. The end of the input does not stop the cluster. "quit" or Ctrl+C starts
+a controlled shutdown; a second Ctrl+C exits immediately.`,
+		Example: `  controllerscope cluster
 
   # Start one process per broker, then kill the controller to watch a failover
   controllerscope cluster --brokers 1 --zk localhost:2181/lab \
@@ -62,14 +65,16 @@ Ctrl+C starts a controlled shutdown; a second Ctrl+C exits immediately.`,
 	flags.IntVar(&opts.listenBase, "listen-base", 0, "broker N listens on 127.0.0.1:`PORT`+N (default: free ports)")
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper on `HOST:PORT`")
+	flags.StringVarP(&opts.scriptFile, "file", "f", "", "run the commands in `SCRIPT` first")
 	addPropsFlag(cmd, &opts.properties)
 	addLanguageFlag(cmd, &opts.language)
 	return cmd
 }
 
-// runCluster runs the brokers until an interrupt arrives.
+// runCluster runs the brokers until the user stops them.
 func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
-	config, err := a.liveConfig(opts)
+	console := a.useConsole()
+	config, commands, err := a.liveConfig(opts)
 	if err != nil {
 		return err
 	}
@@ -109,17 +114,9 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	case err != nil:
 		return err
 	}
-	err = a.operateCluster(ctx, cluster, config, opts)
+	err = (&prompt{app: a, cluster: cluster, console: console}).operate(ctx, config, commands)
+	stop() // from here on, Ctrl+C exits immediately
 	return errors.Join(err, withExitCode(exitEnvironment, stopCluster(cluster)))
-}
-
-// operateCluster starts the brokers and returns when it is time to stop them.
-func (a *app) operateCluster(ctx context.Context, cluster *live.Cluster, config live.Config, opts clusterOptions) error {
-	if err := cluster.StartBrokers(ctx, config.Brokers...); err != nil && ctx.Err() == nil {
-		return withExitCode(exitEnvironment, err)
-	}
-	<-ctx.Done()
-	return nil
 }
 
 // stopCluster shuts a cluster down and reports whether that or the recorder failed.
@@ -131,46 +128,69 @@ func stopCluster(cluster *live.Cluster) error {
 	return err
 }
 
-func (a *app) liveConfig(o clusterOptions) (config live.Config, err error) {
+// liveConfig returns the cluster's configuration and its script. Flags override the script's cluster
+// command.
+func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*script.Line, err error) {
 	config = live.Config{
+		Brokers:    []kafka.BrokerID{0, 1, 2},
 		ZKListen:   o.zkListen,
 		UsualPorts: o.zkListen == "",
 		ListenBase: o.listenBase,
 		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
 		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
 	}
-	if o.zk.connect != "" {
-		if config.ZK, err = o.zk.address(); err != nil {
-			return config, err
-		}
+	switch {
+	case o.listenBase < 0 || o.listenBase > maxListenBase:
+		err = fmt.Errorf("invalid --listen-base %d (want 0 to %d)", o.listenBase, maxListenBase)
+	case o.zk.connect != "" && o.zkListen != "":
+		err = errors.New("--zk-listen is for the embedded ZooKeeper and cannot be combined with --zk")
+	case o.zk.connect != "":
+		config.ZK, err = o.zk.address()
 	}
+	if err == nil {
+		commands, err = a.loadClusterScript(o.scriptFile, &config)
+	}
+	if err == nil {
+		err = a.applyBrokerFlags(o, &config)
+	}
+	return config, commands, err
+}
+
+// applyBrokerFlags applies --props and --brokers.
+func (a *app) applyBrokerFlags(o clusterOptions, config *live.Config) error {
 	props, err := a.parseProps(o.properties)
 	if err != nil {
-		return config, err
+		return err
 	}
-	if _, found := props["broker.id"]; found {
-		return config, errors.New("broker.id cannot be set with --props; use --brokers")
+	if props["zookeeper.connect"] != "" && o.zk.connect == "" {
+		fmt.Fprintln(a.stderr, "warning: zookeeper.connect is ignored; pass --zk to use a real ZooKeeper")
 	}
 	maps.Copy(config.Props, props)
-	if o.listenBase < 0 || o.listenBase > maxListenBase {
-		return config, fmt.Errorf("invalid --listen-base %d (want 0 to %d)", o.listenBase, maxListenBase)
+	source, list := "--brokers", o.brokers
+	if id, found := config.Props["broker.id"]; found {
+		if list != "" && list != id {
+			return errors.New("broker.id conflicts with --brokers; remove one of them")
+		}
+		source, list = "broker.id", id
+		delete(config.Props, "broker.id")
 	}
-	config.Brokers, err = parseBrokerIDs(o.brokers)
-	return config, err
+	if list != "" {
+		if config.Brokers, err = parseBrokerIDs(list); err != nil {
+			return fmt.Errorf("%s %s: %w", source, list, err)
+		}
+	}
+	return nil
 }
 
 func parseBrokerIDs(list string) ([]kafka.BrokerID, error) {
-	if list == "" {
-		return []kafka.BrokerID{0, 1, 2}, nil
-	}
 	var ids []kafka.BrokerID
 	for _, field := range strings.Split(list, ",") {
 		n, err := strconv.Atoi(strings.TrimSpace(field))
 		if err != nil || n < 0 || n > maxBrokerID {
-			return nil, fmt.Errorf("--brokers %s: invalid broker ID %q (want 0 to %d)", list, field, maxBrokerID)
+			return nil, fmt.Errorf("invalid broker ID %q (want 0 to %d)", field, maxBrokerID)
 		}
 		if slices.Contains(ids, kafka.BrokerID(n)) {
-			return nil, fmt.Errorf("--brokers %s: duplicate broker ID %d", list, n)
+			return nil, fmt.Errorf("duplicate broker ID %d", n)
 		}
 		ids = append(ids, kafka.BrokerID(n))
 	}

@@ -5,6 +5,7 @@ package live
 import (
 	"fmt"
 	"net"
+	"sync/atomic"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
@@ -39,6 +40,8 @@ type Broker struct {
 	wires      []*kafkawire.Server // one per listener
 	done       chan struct{}       // closed when the broker has exited
 	exitReason string
+	disk       *broker.Disk
+	stopping   atomic.Bool // "broker stop" has been run
 }
 
 // StartBroker starts a broker and returns without waiting for it to register in ZooKeeper.
@@ -47,6 +50,7 @@ func StartBroker(c BrokerConfig) *Broker {
 	b := &Broker{
 		Process:   p,
 		ID:        c.ID,
+		disk:      c.Disk,
 		listeners: c.Listeners,
 		zk:        newConnector(p, c.Address, c.Dial),
 		net:       newNetwork(p),
@@ -152,17 +156,19 @@ func (b *Broker) Stop() {
 }
 
 // Kill terminates the broker immediately, like SIGKILL. Its ZooKeeper session is left to expire.
-func (b *Broker) Kill() {
+func (b *Broker) Kill() { b.kill(nil) }
+
+func (b *Broker) kill(causes []int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.exited {
-		b.exitReason = Killed
+		b.exitReason, b.last = killed, causes
 		b.terminate()
 	}
 }
 
-// Killed is the exit reason after Kill.
-const Killed = "killed"
+// killed is the exit reason after Kill.
+const killed = "killed"
 
 // setPaused freezes or resumes the broker's threads and ZooKeeper heartbeats, like SIGSTOP and
 // SIGCONT.
@@ -172,11 +178,6 @@ func (b *Broker) setPaused(paused bool) {
 	b.paused = paused && !b.exited
 	b.zk.setFrozen(b.paused)
 	b.wake.Broadcast()
-}
-
-func (b *Broker) state() (state server.State) {
-	b.Inspect(func(s *server.Server) { state = s.State() })
-	return state
 }
 
 // Done returns a channel that is closed when the broker has exited.

@@ -7,12 +7,15 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/zkreal"
 	"controllerscope/headless/internal/zkserver"
@@ -54,15 +57,18 @@ type Cluster struct {
 	emulator   *zkserver.Server
 	usualPorts bool // the emulator has usualZooKeeperPort
 
-	mu       sync.Mutex // acquired before any process lock
+	adminRequests atomic.Int32 // sent by commands
+
+	mu       sync.Mutex // acquired before the lock of any broker
 	machines []*machine
+	files    scenario.Files
 	stopped  bool
 }
 
 // Open prepares ZooKeeper and binds the ports; StartBrokers comes next. The error wraps
 // zkreal.ErrUnavailable if ZooKeeper is unreachable, or ErrListen if a port cannot be bound.
 func Open(config Config) (*Cluster, error) {
-	c := &Cluster{ZooKeeper: config.ZK, config: config}
+	c := &Cluster{ZooKeeper: config.ZK, config: config, files: scenario.Files{}}
 	for _, id := range config.Brokers {
 		c.machine(id)
 	}
@@ -140,6 +146,11 @@ func (c *Cluster) Brokers() []*Broker {
 	return brokers
 }
 
+// ConnectString returns the cluster's zookeeper.connect, which zkCli also accepts.
+func (c *Cluster) ConnectString() string {
+	return strings.Join(c.ZooKeeper.Servers, ",") + c.ZooKeeper.Chroot
+}
+
 // BootstrapServers returns the first advertised address of each broker, as HOST:PORT.
 func (c *Cluster) BootstrapServers() []string {
 	c.mu.Lock()
@@ -189,12 +200,14 @@ const (
 func (c *Cluster) Stop() error {
 	c.mu.Lock()
 	c.stopped = true
-	for _, m := range c.machines {
-		m.unbind()
-	}
 	c.mu.Unlock()
+	c.releasePorts()
 
 	brokers, last := c.Brokers(), c.Controller()
+	for _, b := range brokers {
+		b.zk.setCut(false)
+		b.setPaused(false)
+	}
 	var all sync.WaitGroup
 	errs := make([]error, len(brokers)+1)
 	for i, b := range brokers {

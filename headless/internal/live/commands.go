@@ -135,7 +135,7 @@ func syntaxError(err script.Error, firstLine int) error {
 	err.Line += firstLine - 1
 	if redacted := redact.Text(err.Source); redacted != err.Source {
 		err.Source, err.Message = redacted, "invalid syntax; quote a value that contains spaces"
-	} else if err.UnknownCommand != "" && !strings.Contains(err.Message, "did you mean") {
+	} else if err.UnknownCommand != "" {
 		err.Message = fmt.Sprintf(`unknown command %q (see "help")`, err.UnknownCommand)
 	}
 	return &err

@@ -4,7 +4,6 @@ package live
 
 import (
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -87,9 +86,6 @@ func (in *invocation) runTool() error {
 	in.cluster.mu.Lock()
 	command, err := in.cluster.files.ToolCommand(in.line)
 	in.cluster.mu.Unlock()
-	if err == nil && in.ReadFile != nil {
-		err = in.loadFiles(command)
-	}
 	if err != nil {
 		return err
 	}
@@ -103,6 +99,7 @@ func (in *invocation) runTool() error {
 			Env:       o,
 			Client:    tools.Client{Transport: o},
 			ZooKeeper: o.tracedClient,
+			ReadFile:  in.ReadFile,
 			Print:     func(line string) { o.print(redact.Text(line)) },
 		})
 		o.Trace(event("admin.tool.end", env.Arg("ok", ok)))
@@ -111,18 +108,6 @@ func (in *invocation) runTool() error {
 		}
 		return nil
 	})
-}
-
-// loadFiles reads the files that a tool needs and that no command has defined.
-func (in *invocation) loadFiles(command tools.Command) error {
-	for _, name := range command.MissingFiles() {
-		data, err := in.ReadFile(name)
-		if err != nil {
-			return fmt.Errorf("%w: %s", ErrRequestFailed, redact.Text(err.Error()))
-		}
-		command.Files[path.Clean(name)] = string(data)
-	}
-	return nil
 }
 
 // onFiles returns a handler for a command that defines a file, which exists only in memory.

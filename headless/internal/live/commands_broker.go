@@ -73,22 +73,30 @@ func (in *invocation) awaitDeparture(old *Broker) error {
 	if err := poll(in.ctx, old.hasExited); err != nil {
 		return err
 	}
-	session, path := old.zk.latest(), zkdata.BrokerIDPath(old.ID)
-	if session == nil {
+	return in.awaitExpiration(old, fmt.Sprintf("The old session still owns %s, so Kafka would exit with NodeExists.\n",
+		zkdata.BrokerIDPath(old.ID)))
+}
+
+// awaitExpiration waits while a silent broker is still registered. If it has to wait, it says so
+// after the given preface.
+func (in *invocation) awaitExpiration(b *Broker, preface string) error {
+	session := b.zk.latest()
+	if session == nil || !b.status().silent() {
 		return nil
 	}
 	return in.operate(func(o *operator) error {
-		for explained := false; ; explained = true {
-			_, stat, found, err := o.directory.GetDataAndStat(path)
+		for first := true; b.status().silent(); first = false {
+			_, stat, found, err := o.directory.GetDataAndStat(zkdata.BrokerIDPath(b.ID))
 			if err != nil || !found || stat.EphemeralOwner != session.ID() {
 				return err
 			}
-			if !explained {
-				o.print(fmt.Sprintf("The old session of broker %d still owns %s, so Kafka would exit with NodeExists.\n"+
-					"Waiting for that session to expire (timeout: %d ms).", old.ID, path, session.timeoutMS))
+			if first {
+				o.print(fmt.Sprintf("%sWaiting about %v for the ZooKeeper session of broker %d to expire.",
+					preface, time.Duration(session.timeoutMS)*time.Millisecond, b.ID))
 			}
 			o.backOff()
 		}
+		return nil
 	})
 }
 

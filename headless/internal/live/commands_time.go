@@ -71,7 +71,13 @@ func (in *invocation) evaluate() (holds bool, err error) {
 	return holds, err
 }
 
+// untilIdle also waits for pending session timeouts, as it does in a simulation.
 func (in *invocation) untilIdle() error {
+	for _, b := range in.cluster.Brokers() {
+		if err := in.awaitExpiration(b, ""); err != nil {
+			return err
+		}
+	}
 	if in.awaitIdle(untilTimeout) {
 		return nil
 	}
@@ -110,4 +116,15 @@ func (b *Broker) busy() bool {
 		}
 	}
 	return false
+}
+
+// inspect calls f with the current state document, and reports whether there is one.
+func (r *Recorder) inspect(f func(*trace.Document)) bool {
+	if r == nil {
+		return false
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	f(r.trace.Doc())
+	return true
 }

@@ -57,9 +57,29 @@ func (c *Cluster) machine(id kafka.BrokerID) *machine {
 	return m
 }
 
+// broker returns the latest process of a broker, or nil if there has been none.
+func (c *Cluster) broker(id kafka.BrokerID) *Broker {
+	for _, b := range c.Brokers() {
+		if b.ID == id {
+			return b
+		}
+	}
+	return nil
+}
+
+func (c *Cluster) brokerIDs() (ids []kafka.BrokerID) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, m := range c.machines {
+		ids = append(ids, m.id)
+	}
+	return ids
+}
+
 // StartBrokers starts brokers and waits until they are running. The first one gets a head start, so
 // that it becomes the controller of a new cluster. An ID that is not in Config.Brokers adds a broker.
 func (c *Cluster) StartBrokers(ctx context.Context, ids ...kafka.BrokerID) error {
+	defer c.releasePorts()
 	var started []*Broker
 	for i, id := range ids {
 		b, err := c.launch(id)
@@ -77,6 +97,16 @@ func (c *Cluster) StartBrokers(ctx context.Context, ids ...kafka.BrokerID) error
 		}
 	}
 	return nil
+}
+
+// releasePorts closes the listeners of the brokers that were not started, on which a client would
+// hang.
+func (c *Cluster) releasePorts() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, m := range c.machines {
+		m.unbind()
+	}
 }
 
 var errStopped = errors.New("the cluster is shutting down")
@@ -127,7 +157,7 @@ func (c *Cluster) bind(m *machine) error {
 
 // awaitStartup waits until the broker is running, and fails if it exits instead.
 func (b *Broker) awaitStartup(ctx context.Context) error {
-	err := poll(ctx, func() bool { return b.hasExited() || b.state() == server.Running })
+	err := poll(ctx, func() bool { return b.hasExited() || b.status().State == server.Running })
 	if reason := b.ExitReason(); reason != "" {
 		return fmt.Errorf("broker %d exited: %s", b.ID, reason)
 	}

@@ -125,6 +125,9 @@ func (x *outgoing) complete(response request.Response, err error) {
 	p := x.network.process
 	p.runCallback(x.cursor, func() {
 		alive := x.network.conns[x.conn] == x.client
+		if err == nil && x.conn.Purpose != "fetch" {
+			p.progress++
+		}
 		if err != nil && alive {
 			delete(x.network.conns, x.conn) // The next request reconnects.
 		}

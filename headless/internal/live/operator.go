@@ -49,7 +49,8 @@ func (in *invocation) operate(body func(*operator) error) error {
 	}
 	p := newProcess(operatorName, in.cluster.Recorder, nil)
 	o := &operator{Process: p, command: in, zk: newConnector(p, in.cluster.ZooKeeper, nil), net: newNetwork(p)}
-	o.directory = o.newClient(o.zk.inner)
+	untraced := zkreal.LiveOptions{Address: in.cluster.ZooKeeper, Lock: p.lock, Unlock: p.unlock}
+	o.directory = o.newClient(zkreal.NewConnector(untraced))
 	defer o.terminate()
 
 	result := make(chan error, 1)

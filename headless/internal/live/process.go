@@ -36,6 +36,7 @@ type Process struct {
 	timers        map[*timer]struct{}
 	timerSequence int
 	threads       int
+	progress      int // ZooKeeper batches and responses other than fetches so far
 }
 
 var _ env.Env = (*Process)(nil)
@@ -149,16 +150,17 @@ func (p *Process) Sleep(why string, ms int64) {
 
 // timer is a pending call scheduled by After.
 type timer struct {
-	pending *time.Timer
-	name    string // key in the state document
-	due     int64
-	quiet   bool
+	pending  *time.Timer
+	name     string // key in the state document
+	due      int64
+	quiet    bool
+	periodic bool
 }
 
 // After calls f in t.MS milliseconds unless the timer is canceled or the process exits first.
 func (p *Process) After(t env.Timer, f func()) (cancel func()) {
 	p.timerSequence++
-	x := &timer{name: t.Name + "#" + strconv.Itoa(p.timerSequence), quiet: t.Quiet}
+	x := &timer{name: t.Name + "#" + strconv.Itoa(p.timerSequence), quiet: t.Quiet, periodic: t.Periodic}
 	if p.recorder != nil {
 		x.due = p.recorder.elapsedMS(time.Now()) + t.MS
 	}

@@ -92,6 +92,12 @@ func (c *connector) setFrozen(frozen bool) {
 	c.thawed.Broadcast()
 }
 
+func (c *connector) isCut() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.cut
+}
+
 // setCut starts or ends a network partition between the broker and ZooKeeper, and returns the
 // previous setting.
 func (c *connector) setCut(cut bool) (previous bool) {
@@ -135,12 +141,20 @@ func (c *connector) closeConns() {
 	clear(c.conns)
 }
 
-// connected reports whether the latest session is connected.
-func (c *connector) connected() bool {
+// latest returns the most recently opened session, or nil.
+func (c *connector) latest() *session {
 	c.process.mu.Lock()
 	defer c.process.mu.Unlock()
-	n := len(c.sessions)
-	return n > 0 && c.sessions[n-1].inner.State() == zk.Connected
+	if len(c.sessions) == 0 {
+		return nil
+	}
+	return c.sessions[len(c.sessions)-1]
+}
+
+// connected reports whether the latest session is connected.
+func (c *connector) connected() bool {
+	s := c.latest()
+	return s != nil && s.State() == zk.Connected
 }
 
 // abort breaks all connections, as a crash would, and leaves any open session to expire. The caller
@@ -194,6 +208,7 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 	s.process.block(func() {
 		results = s.inner.Do(ops...)
 		s.inFlight--
+		s.process.progress++
 	})
 	if s.process.Tracing() {
 		for i, op := range ops {

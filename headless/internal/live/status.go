@@ -54,6 +54,9 @@ func (b *Broker) status() BrokerStatus {
 	}
 }
 
+// silent reports whether the broker sends no heartbeats to ZooKeeper.
+func (s BrokerStatus) silent() bool { return !s.Running || s.Paused || s.Cut }
+
 // String describes the broker's process in a few words.
 func (s BrokerStatus) String() string {
 	switch {
@@ -74,7 +77,7 @@ func (s BrokerStatus) String() string {
 // status shows the processes beside their registrations, because the two disagree after a crash.
 func (in *invocation) status() error {
 	in.awaitIdle(settleTimeout)
-	in.printf("ZooKeeper:  %s", in.cluster.ZooKeeper)
+	in.printf("ZooKeeper:  %s", in.cluster.ConnectString())
 	found := make(chan map[kafka.BrokerID]string, 1)
 	err := in.operate(func(o *operator) error {
 		brokers, err := o.directory.GetAllBrokersInCluster()

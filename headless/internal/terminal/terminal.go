@@ -1,5 +1,5 @@
-// Package terminal provides color, progress lines and escaping of untrusted text for terminal
-// output. Color and progress are suppressed when the output is a file or a pipe.
+// Package terminal provides color, progress lines, a line editor and escaping of untrusted text.
+// Color and progress are suppressed when the output is a file or a pipe.
 package terminal
 
 import (

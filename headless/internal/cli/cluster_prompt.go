@@ -1,0 +1,153 @@
+package cli
+
+// This file feeds a live cluster with commands: first from -f, then from a prompt or a pipe.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
+	"controllerscope/headless/internal/live"
+	"controllerscope/headless/internal/terminal"
+	"controllerscope/headless/internal/zkreal"
+)
+
+// useConsole routes all output through a console, which makes it safe for concurrent use and keeps
+// it from garbling the prompt.
+func (a *app) useConsole() *terminal.Console {
+	console := &terminal.Console{}
+	a.stdout = console.Wrap(a.stdout, os.Stdout)
+	a.stderr = terminal.NewEscaper(console.Wrap(a.stderr, os.Stderr))
+	return console
+}
+
+// prompt runs commands on a cluster.
+type prompt struct {
+	*app
+	cluster   *live.Cluster
+	console   *terminal.Console
+	linesRead int
+}
+
+// operate starts the brokers, runs the script and then the user's commands, and returns when it is
+// time to stop the cluster.
+func (p *prompt) operate(ctx context.Context, config live.Config, commands []*script.Line) error {
+	err := p.cluster.StartBrokers(ctx, initialBrokers(config.Brokers, commands)...)
+	if err = withExitCode(exitEnvironment, err); err == nil {
+		p.printBanner(p.cluster, config)
+		err = p.run(ctx, commands)
+	}
+	if err == nil {
+		err = p.serve(ctx)
+	}
+	switch {
+	case errors.Is(err, live.ErrQuit), ctx.Err() != nil:
+		return nil
+	case errors.Is(err, live.ErrConditionFalse):
+		return withExitCode(exitFailed, err)
+	case errors.Is(err, zkreal.ErrUnavailable), errors.Is(err, live.ErrListen):
+		return withExitCode(exitEnvironment, err)
+	case err == nil:
+		<-ctx.Done()
+	}
+	return err
+}
+
+// run executes commands up to the first error. As in a simulation, a failed request is only
+// reported, because a script may be demonstrating it.
+func (p *prompt) run(ctx context.Context, lines []*script.Line) error {
+	streams := live.CommandIO{Out: terminal.NewEscaper(p.stdout), ReadFile: os.ReadFile}
+	for _, line := range lines {
+		if line.Command == "broker config" {
+			p.warnUnknownProps(scenario.OptionsOf(line))
+		}
+		if err := p.cluster.Run(ctx, line, streams); errors.Is(err, live.ErrRequestFailed) {
+			p.report(err)
+		} else if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *prompt) report(err error) {
+	syntax, isSyntax := errors.AsType[*script.Error](err)
+	switch {
+	case errors.Is(err, context.Canceled):
+		fmt.Fprintln(p.stderr, "Interrupted.")
+	case isSyntax && syntax.File == "": // the line is just above
+		fmt.Fprintln(p.stderr, "error:", syntax.Message)
+	default:
+		fmt.Fprintln(p.stderr, "error:", err)
+	}
+}
+
+// serve runs the commands on standard input until it ends. Errors are only reported, so that a typo
+// does not take the cluster down.
+func (p *prompt) serve(ctx context.Context) error {
+	if err := p.console.Open(ctx, p.cluster.Complete); err != nil {
+		return err
+	}
+	defer p.console.Close()
+	for {
+		switch err := p.next(ctx); {
+		case ctx.Err() != nil, err == errEndOfInput:
+			return nil
+		case errors.Is(err, live.ErrQuit), err == terminal.ErrCtrlC:
+			return live.ErrQuit
+		case err == terminal.ErrCtrlD:
+			fmt.Fprintln(p.stdout, `The cluster keeps running. To stop it, type "quit" or press Ctrl+C.`)
+		case err != nil:
+			p.report(err)
+		}
+	}
+}
+
+var errEndOfInput = errors.New("end of input")
+
+// next reads and runs one command.
+func (p *prompt) next(ctx context.Context) error {
+	file, number := scriptName("-"), p.linesRead+1
+	if p.console.Interactive() {
+		file = ""
+	}
+	text, err := p.readCommand()
+	if err != nil {
+		return err
+	}
+	lines, err := live.Parse(file, number, text)
+	if err != nil {
+		return err
+	}
+	return p.console.Interruptible(ctx, func(ctx context.Context) error { return p.run(ctx, lines) })
+}
+
+// readCommand reads a command with its continuation lines and heredoc.
+func (p *prompt) readCommand() (string, error) {
+	var text strings.Builder
+	for label, closer, more := "cluster> ", "", true; more; label = "> " {
+		line, err := p.console.ReadLine(label)
+		switch {
+		case err == nil:
+		case text.Len() > 0 && err == terminal.ErrCtrlC:
+			return "", nil
+		case text.Len() > 0:
+			return text.String(), nil // the parser reports what is missing
+		case err == terminal.ErrCtrlC, err == terminal.ErrCtrlD:
+			return "", err
+		default:
+			return "", errEndOfInput
+		}
+		p.linesRead++
+		text.WriteString(line)
+		if strings.Contains(line, closer) {
+			closer, more = scenario.Commands().Continues(text.String())
+		}
+		text.WriteByte('\n')
+	}
+	return text.String(), nil
+}

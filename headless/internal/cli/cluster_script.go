@@ -1,0 +1,72 @@
+package cli
+
+// This file prepares the script that the cluster command runs with -f.
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
+	"controllerscope/headless/internal/live"
+)
+
+// loadClusterScript validates a script and returns its commands, except for a leading cluster
+// command, which it applies to config.
+func (a *app) loadClusterScript(file string, config *live.Config) ([]*script.Line, error) {
+	if file == "" {
+		return nil, nil
+	}
+	text, err := readScript(file)
+	if err != nil {
+		return nil, err
+	}
+	lines, err := live.Parse(scriptName(file), 1, text)
+	if err != nil || len(lines) == 0 || lines[0].Command != "cluster" {
+		return lines, err
+	}
+	if err := a.applyClusterCommand(lines[0], config); err != nil {
+		return nil, fmt.Errorf("%s:%d: cluster: %w", lines[0].File, lines[0].Number, err)
+	}
+	return lines[1:], nil
+}
+
+func (a *app) applyClusterCommand(line *script.Line, config *live.Config) error {
+	if servers, given := line.Option("servers"); given && servers != "1" && len(config.ZK.Servers) == 0 {
+		return errors.New(`the embedded ZooKeeper has one server; run "make ensemble" and pass --zk`)
+	}
+	setup, err := scenario.ClusterSetup(line)
+	if err != nil {
+		return err
+	}
+	a.warnUnknownProps(setup.Props)
+	maps.Copy(config.Props, setup.Props)
+	config.Racks, config.LogDirs = map[kafka.BrokerID]string{}, map[kafka.BrokerID]int{}
+	for _, b := range setup.Brokers {
+		config.Racks[b.ID], config.LogDirs[b.ID] = b.Rack, b.LogDirs
+	}
+	if list, given := line.Option("brokers"); given {
+		config.Brokers, err = parseBrokerIDs(list)
+	}
+	return err
+}
+
+// initialBrokers returns the brokers to start before a script runs. A script that begins a broker's
+// life with "broker start" was written for the simulator, where none runs until it is started.
+func initialBrokers(brokers []kafka.BrokerID, lines []*script.Line) []kafka.BrokerID {
+	mentioned := map[kafka.BrokerID]bool{}
+	for _, line := range lines {
+		if arg, found := line.Arg("N"); found && line.Command != "broker config" {
+			id := kafka.BrokerID(arg.Int)
+			if (line.Command == "broker start" || line.Command == "start") &&
+				!mentioned[id] && slices.Contains(brokers, id) {
+				return nil
+			}
+			mentioned[id] = true
+		}
+	}
+	return brokers
+}
