@@ -93,3 +93,9 @@ func (n notification) checkPath() error {
 	}
 	return nil
 }
+
+// ValidNotification reports whether brokers act on a config change notification with this data.
+func ValidNotification(data []byte) bool {
+	n, ok, err := decodeNotification(data)
+	return err == nil && ok && n.checkPath() == nil
+}

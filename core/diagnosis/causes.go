@@ -1,0 +1,93 @@
+package diagnosis
+
+// This file lists the kinds of symptom and their possible root causes. Each name is also a key in
+// the diagnosis catalogs of package locale.
+
+// kind classifies a symptom. A lower kind is worse.
+type kind int
+
+const (
+	noController kind = iota
+	offline
+	belowMinISR
+	underReplicated
+	stuckDeletion
+	stuckReassignment
+	unusableZnode
+	unreadableZnode
+	reassigning
+	notPreferred
+	unusualZnode
+)
+
+func (k kind) String() string {
+	return [...]string{
+		"noController", "offline", "belowMinISR", "underReplicated", "stuckDeletion", "stuckReassignment",
+		"unusableZnode", "unreadableZnode", "reassigning", "notPreferred", "unusualZnode",
+	}[k]
+}
+
+func (k kind) severity() Severity {
+	switch {
+	case k <= belowMinISR:
+		return Critical
+	case k <= unusableZnode:
+		return Warning
+	}
+	return Info
+}
+
+// cause is a kind of root cause.
+type cause struct {
+	name   string
+	lesson string
+	kind   kind // of the symptom that a flagged znode gets
+}
+
+// Causes that show in the state of partitions.
+var (
+	brokerDown        = &cause{name: "brokerDown", lesson: "08-broker-dies"}
+	noBrokers         = &cause{name: "noBrokers", lesson: "02-startup"}
+	controllerStalled = &cause{name: "controllerStalled", lesson: "05-failover"}
+	notElected        = &cause{name: "notElected", lesson: "11-leader-election"}
+	noEligibleLeader  = &cause{name: "noEligibleLeader", lesson: "11-leader-election"}
+	assignmentEdited  = &cause{name: "assignmentEdited", lesson: "14-reassignment"}
+	followerLags      = &cause{name: "followerLags", lesson: "09-broker-joins"}
+	minISRTooHigh     = &cause{name: "minISRTooHigh", lesson: "15-config"}
+	deletionDisabled  = &cause{name: "deletionDisabled", lesson: "13-deletion"}
+	deletionBlocked   = &cause{name: "deletionBlocked", lesson: "13-deletion"}
+	deletionPending   = &cause{name: "deletionPending", lesson: "13-deletion"}
+	planPending       = &cause{name: "planPending", lesson: "14-reassignment"}
+	reassignment      = &cause{name: "reassignment", lesson: "14-reassignment"}
+	leaderImbalance   = &cause{name: "leaderImbalance", lesson: "11-leader-election"}
+)
+
+// Causes that show in a single znode.
+var (
+	controllerMissing      = &cause{"controllerMissing", "03-election", noController}
+	controllerMalformed    = &cause{"controllerMalformed", "03-election", noController}
+	controllerPersistent   = &cause{"controllerPersistent", "03-election", noController}
+	controllerUnregistered = &cause{"controllerUnregistered", "03-election", noController}
+	badEpoch               = &cause{"badEpoch", "04-epochs", unusableZnode}
+	staleEpoch             = &cause{"staleEpoch", "04-epochs", unusableZnode}
+	badBrokerName          = &cause{"badBrokerName", "02-startup", unusableZnode}
+	badBroker              = &cause{"badBroker", "02-startup", unusableZnode}
+	persistentBroker       = &cause{"persistentBroker", "01-znodes", unusableZnode}
+	badStartupZnode        = &cause{"badStartupZnode", "02-startup", unusableZnode}
+	badTopic               = &cause{"badTopic", "07-topic", unusableZnode}
+	duplicateTopicID       = &cause{"duplicateTopicID", "07-topic", unusableZnode}
+	badState               = &cause{"badState", "07-topic", unusableZnode}
+	badConfig              = &cause{"badConfig", "15-config", unusableZnode}
+	badConfigName          = &cause{"badConfigName", "15-config", unusableZnode}
+	badConfigValue         = &cause{"badConfigValue", "15-config", unusableZnode}
+	badNotification        = &cause{"badNotification", "16-purge", unusableZnode}
+	badPlan                = &cause{"badPlan", "14-reassignment", unusableZnode}
+	staleDeletion          = &cause{"staleDeletion", "13-deletion", unusableZnode}
+	staleElection          = &cause{"staleElection", "11-leader-election", unusableZnode}
+	hiddenZnode            = &cause{"hiddenZnode", "01-znodes", unreadableZnode}
+	missingConfig          = &cause{"missingConfig", "15-config", unusualZnode}
+	missingTopicID         = &cause{"missingTopicID", "07-topic", unusualZnode}
+)
+
+// failoverBlockers are the causes that a running controller survives, but a new one may not.
+var failoverBlockers = []*cause{badEpoch, badBrokerName, badBroker, badTopic, duplicateTopicID, badState, badPlan}

@@ -1,0 +1,304 @@
+package diagnosis
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/admin"
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+	"controllerscope/core/zk/zktree"
+)
+
+// This file decodes a tree into brokers, partitions and configs.
+
+const minISRKey = "min.insync.replicas"
+
+// cluster is what a tree says about a Kafka cluster.
+type cluster struct {
+	tree       zktree.Tree
+	nodes      map[string]*zk.SnapshotNode
+	unreadable map[string]bool // roots of the subtrees that ACLs hid
+	props      map[string]string
+
+	brokers      map[kafka.BrokerID]kafka.Broker // the registered ones
+	controller   kafka.BrokerID
+	migrating    bool  // a KRaft controller holds /controller (KIP-866)
+	highestEpoch int32 // of the controllers that wrote the state znodes
+	topics       int
+	partitions   []*partition                              // sorted
+	plan         map[kafka.TopicPartition][]kafka.BrokerID // from /admin/reassign_partitions
+	configs      map[string]map[string]string              // by znode path
+	symptoms     []symptom
+}
+
+// partition combines a partition's entry in the topic znode with its state znode.
+type partition struct {
+	id kafka.TopicPartition
+	kafka.ReplicaAssignment
+	kafka.Leadership
+	hasState bool // the state znode exists
+	unknown  bool // the state znode is malformed or hidden
+	deleting bool // the topic is marked for deletion
+}
+
+// readCluster decodes a tree and lists its symptoms.
+func readCluster(tree zktree.Tree, unreadable []string, props map[string]string) *cluster {
+	c := &cluster{
+		tree: tree, props: props, controller: kafka.NoBroker,
+		nodes:      make(map[string]*zk.SnapshotNode, len(tree)),
+		unreadable: map[string]bool{},
+		brokers:    map[kafka.BrokerID]kafka.Broker{},
+		plan:       map[kafka.TopicPartition][]kafka.BrokerID{},
+		configs:    map[string]map[string]string{},
+	}
+	for i := range tree {
+		c.nodes[tree[i].Path] = &tree[i]
+	}
+	c.markHidden(unreadable)
+	c.readBrokers()
+	c.readTopics()
+	c.readController()
+	c.readConfigs()
+	c.readPlan()
+	c.checkEpoch()
+	c.checkRequests()
+	c.checkNotifications()
+	c.checkPartitions()
+	return c
+}
+
+// children returns the child znodes of parent. It scans the whole tree.
+func (c *cluster) children(parent string) (nodes []zk.SnapshotNode) {
+	prefix := parent + "/"
+	for _, node := range c.tree {
+		if name, ok := strings.CutPrefix(node.Path, prefix); ok && !strings.Contains(name, "/") {
+			nodes = append(nodes, node)
+		}
+	}
+	return nodes
+}
+
+func (c *cluster) readBrokers() {
+	for _, node := range c.children(zkdata.BrokerIDsPath) {
+		number, err := strconv.ParseInt(path.Base(node.Path), 10, 32)
+		if err != nil {
+			c.flag(badBrokerName, node.Path)
+			continue
+		}
+		id := kafka.BrokerID(number)
+		info, err := zkdata.DecodeBroker(id, node.Data)
+		if node.Owner == 0 && err == nil {
+			c.flag(persistentBroker, node.Path)
+		} else if err != nil || len(info.Endpoints) == 0 {
+			c.flag(badBroker, node.Path)
+		}
+		if node.Owner != 0 || c.hidden(node.Path) {
+			c.brokers[id] = info.Broker
+		}
+	}
+	c.checkListeners()
+}
+
+func (c *cluster) readTopics() {
+	owners := map[kafka.UUID]string{}
+	var withoutID []string
+	for _, node := range c.children(zkdata.TopicsPath) {
+		c.topics++
+		name := path.Base(node.Path)
+		topic, err := zkdata.DecodeTopic(name, node.Data)
+		if err != nil || !isUsable(topic) {
+			c.flag(badTopic, node.Path)
+			continue
+		}
+		if other, taken := owners[topic.ID]; taken {
+			c.flag(duplicateTopicID, other)
+			c.flag(duplicateTopicID, node.Path)
+		} else if topic.ID.IsZero() {
+			withoutID = append(withoutID, node.Path)
+		} else {
+			owners[topic.ID] = node.Path
+		}
+		config := zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, name)
+		if c.nodes[config] == nil && c.nodes[path.Dir(config)] != nil {
+			c.flag(missingConfig, config)
+		}
+		for _, number := range sortedKeys(topic.Partitions) {
+			c.readPartition(kafka.TopicPartition{Topic: name, Partition: number}, topic.Partitions[number])
+		}
+	}
+	if len(owners) > 0 { // before protocol 2.8, no topic has an ID
+		for _, znode := range withoutID {
+			c.flag(missingTopicID, znode)
+		}
+	}
+}
+
+// isUsable reports whether Kafka could have created the topic. Its name then needs no escaping.
+func isUsable(topic zkdata.TopicAssignment) bool {
+	for number, assignment := range topic.Partitions {
+		if number < 0 || !validReplicas(assignment.Replicas) || len(assignment.Origin()) == 0 {
+			return false
+		}
+	}
+	return len(topic.Partitions) > 0 && admin.ValidateTopicName(topic.Topic) == nil
+}
+
+func validReplicas(ids []kafka.BrokerID) bool {
+	return len(ids) > 0 && slices.Min(ids) >= 0 && len(distinct(ids)) == len(ids)
+}
+
+func (c *cluster) readPartition(id kafka.TopicPartition, assignment kafka.ReplicaAssignment) {
+	znode := zkdata.TopicPartitionStatePath(id)
+	p := &partition{id: id, ReplicaAssignment: assignment, unknown: c.hidden(znode)}
+	p.Leader, p.deleting = kafka.NoLeader, c.nodes[zkdata.DeleteTopicPath(id.Topic)] != nil
+	c.partitions = append(c.partitions, p)
+	node := c.nodes[znode]
+	if node == nil {
+		return
+	}
+	p.hasState = true
+	state, ok, err := zkdata.DecodeTopicPartitionState(id, node.Data, node.Version)
+	if err != nil || !ok {
+		p.unknown = true
+		c.flag(badState, znode)
+		return
+	}
+	p.Leadership = state
+	c.highestEpoch = max(c.highestEpoch, state.ControllerEpoch)
+}
+
+func (c *cluster) readController() {
+	node := c.nodes[zkdata.ControllerPath]
+	if node == nil {
+		c.flag(controllerMissing, zkdata.ControllerPath)
+		return
+	}
+	var migration struct{ KRaftControllerEpoch int }
+	c.migrating = json.Unmarshal(node.Data, &migration) == nil && migration.KRaftControllerEpoch > 0
+	id, ok, err := zkdata.DecodeController(node.Data)
+	switch registration := zkdata.BrokerIDPath(id); {
+	case err != nil || !ok:
+		c.flag(controllerMalformed, node.Path)
+	case c.migrating || c.hidden(registration):
+		c.controller = id
+	case node.Owner == 0:
+		c.flag(controllerPersistent, node.Path)
+	case c.nodes[registration] == nil || c.nodes[registration].Owner != node.Owner:
+		c.flag(controllerUnregistered, node.Path)
+	default:
+		c.controller = id
+	}
+}
+
+func (c *cluster) readPlan() {
+	node := c.nodes[zkdata.ReassignPartitionsPath]
+	if node == nil {
+		return
+	}
+	entries, err := zkdata.DecodePartitionReassignment(node.Data)
+	usable := err == nil && len(entries) > 0
+	for _, entry := range entries {
+		if !validReplicas(entry.Replicas) || entry.Boxed().Check() != nil {
+			usable = false
+		} else if c.partition(entry.TopicPartition) != nil {
+			c.plan[entry.TopicPartition] = entry.Replicas
+		} else if !c.hidden(zkdata.TopicPath(entry.Topic)) {
+			usable = false
+		}
+	}
+	if !usable {
+		c.flag(badPlan, node.Path)
+	}
+}
+
+// partition returns the partition with the given ID, or nil.
+func (c *cluster) partition(id kafka.TopicPartition) *partition {
+	i, found := slices.BinarySearchFunc(c.partitions, id, func(p *partition, id kafka.TopicPartition) int {
+		return kafka.ComparePartitions(p.id, id)
+	})
+	if !found {
+		return nil
+	}
+	return c.partitions[i]
+}
+
+func (c *cluster) isLive(id kafka.BrokerID) bool {
+	_, registered := c.brokers[id]
+	return registered
+}
+
+func (c *cluster) live(ids []kafka.BrokerID) []kafka.BrokerID { return filter(ids, c.isLive) }
+
+func (c *cluster) dead(ids []kafka.BrokerID) []kafka.BrokerID {
+	return slices.DeleteFunc(slices.Clone(ids), c.isLive)
+}
+
+// inSync returns the replicas that could lead the partition without losing data.
+func (c *cluster) inSync(p *partition) []kafka.BrokerID {
+	return filter(p.Replicas, func(id kafka.BrokerID) bool { return c.isLive(id) && slices.Contains(p.ISR, id) })
+}
+
+// minISR returns the min.insync.replicas that the partition's leader enforces, and the znode that
+// sets it, if any.
+func (c *cluster) minISR(p *partition) (value int, znode string) {
+	for _, znode := range []string{
+		zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, p.id.Topic),
+		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, p.Leader.String()),
+		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, zkdata.DefaultEntity),
+	} {
+		if value := minISROf(c.configs[znode]); value > 0 {
+			return value, znode
+		}
+	}
+	return max(minISROf(c.props), 1), ""
+}
+
+// minISROf returns the min.insync.replicas in a config, or 0 if it is missing or not a number.
+func minISROf(config map[string]string) int {
+	value, _ := strconv.Atoi(cmp.Or(strings.TrimSpace(config[minISRKey]), "0"))
+	return value
+}
+
+func (c *cluster) deletionEnabled() bool {
+	return !strings.EqualFold(strings.TrimSpace(c.props["delete.topic.enable"]), "false")
+}
+
+func validateProps(props map[string]string) error {
+	for _, key := range sortedKeys(props) {
+		if dynconfig.ValidateBrokerValue(key, props[key]) != nil {
+			return fmt.Errorf("invalid value for the broker config %s", key) // the value may be a secret
+		}
+	}
+	return nil
+}
+
+func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }
+
+func filter[T any](items []T, keep func(T) bool) (kept []T) {
+	for _, item := range items {
+		if keep(item) {
+			kept = append(kept, item)
+		}
+	}
+	return kept
+}
+
+// distinct returns the first occurrence of each item. The result is never nil.
+func distinct[T comparable](items []T) []T {
+	seen, result := map[T]bool{}, []T{}
+	for _, item := range items {
+		if !seen[item] {
+			seen[item], result = true, append(result, item)
+		}
+	}
+	return result
+}

@@ -1,0 +1,183 @@
+package diagnosis
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/scenario/script"
+)
+
+// This file writes the steps of remedies, both as shell commands and as script lines. For Kafka's
+// tools the two are the same text, so the simulation tests what the operator will paste.
+
+// Placeholders for what a dump does not contain. A note explains each one that a report uses.
+const (
+	zooKeeperVariable = `"$ZK"`
+	bootstrapVariable = `"$BOOTSTRAP"`
+	clientConfigFile  = "client.properties"
+)
+
+// step is one part of a remedy.
+type step struct {
+	command string // empty if the operator must do it by hand
+	script  string // empty if it cannot be simulated
+}
+
+// shellQuote returns a word that a POSIX shell reads as text.
+func shellQuote(text string) string {
+	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.,:/="
+	if text != "" && strings.Trim(text, plain) == "" {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+}
+
+// bootstrapEndpoint picks an endpoint for Kafka's tools, preferring one that needs no credentials.
+func (c *cluster) bootstrapEndpoint() (best kafka.Endpoint) {
+	for _, id := range sortedKeys(c.brokers) {
+		for _, endpoint := range c.brokers[id].Endpoints {
+			switch {
+			case endpoint.Host == "" || shellQuote(endpoint.Host) != endpoint.Host:
+			case endpoint.Protocol == "PLAINTEXT":
+				return endpoint
+			case best.Host == "":
+				best = endpoint
+			}
+		}
+	}
+	return best
+}
+
+// tool runs one of Kafka's tools against the cluster. The arguments must already be quoted.
+func (d *diagnoser) tool(name, arguments string) []step {
+	endpoint, server := d.cluster.bootstrapEndpoint(), bootstrapVariable
+	if strings.Contains(endpoint.Host, ":") {
+		endpoint.Host = "[" + endpoint.Host + "]"
+	}
+	if endpoint.Host != "" {
+		server = shellQuote(fmt.Sprintf("%s:%d", endpoint.Host, endpoint.Port))
+	}
+	switch {
+	case endpoint.Host == "" || endpoint.Protocol == "PLAINTEXT":
+	case name == "kafka-leader-election":
+		server += " --admin.config " + clientConfigFile
+	default:
+		server += " --command-config " + clientConfigFile
+	}
+	command := name + ".sh --bootstrap-server " + server + " " + arguments
+	return []step{{command, command + "\nuntil idle"}}
+}
+
+// inspect runs a tool that only prints something for the operator.
+func (d *diagnoser) inspect(name, arguments string) []step {
+	return []step{{command: d.tool(name, arguments)[0].command}}
+}
+
+func (d *diagnoser) alterTopic(topic, change string) []step {
+	return d.tool("kafka-configs", "--alter --topic "+shellQuote(topic)+" "+change)
+}
+
+// writePartitions creates the JSON file that a tool reads. replicas may be nil.
+func writePartitions(file string, partitions []*partition, replicas func(*partition) []kafka.BrokerID) []step {
+	entries := make([]string, len(partitions))
+	for i, p := range partitions {
+		entries[i] = fmt.Sprintf(`"topic":%q,"partition":%d`, p.id.Topic, p.id.Partition)
+		if replicas != nil {
+			entries[i] += `,"replicas":[` + joinIDs(replicas(p)) + "]"
+		}
+	}
+	command := "echo " + shellQuote(`{"partitions":[{`+strings.Join(entries, "},{")+"}]}") + " > " + file
+	return []step{{command, command}}
+}
+
+func (d *diagnoser) elect(electionType string, partitions []*partition) []step {
+	arguments := "--election-type " + electionType
+	switch len(partitions) {
+	case 0:
+		return nil
+	case 1:
+		id := partitions[0].id
+		return d.tool("kafka-leader-election", fmt.Sprint(arguments, " --topic ", id.Topic, " --partition ", id.Partition))
+	}
+	return append(writePartitions("elect.json", partitions, nil),
+		d.tool("kafka-leader-election", arguments+" --path-to-json-file elect.json")...)
+}
+
+func (d *diagnoser) reassign(action string, partitions []*partition, target func(*partition) []kafka.BrokerID) []step {
+	if len(partitions) == 0 {
+		return nil
+	}
+	return append(writePartitions("move.json", partitions, target),
+		d.tool("kafka-reassign-partitions", action+" --reassignment-json-file move.json")...)
+}
+
+// cancel cancels the ongoing reassignments of the partitions. It preserves throttles, because
+// clearing those of a dead broker times out.
+func (d *diagnoser) cancel(partitions []*partition) []step {
+	return d.reassign("--cancel --preserve-throttles", filter(partitions, (*partition).IsReassigning), (*partition).Target)
+}
+
+func (d *diagnoser) zooKeeperShell(verb, znode string) string {
+	server := zooKeeperVariable
+	if d.options.ZooKeeper != "" {
+		server = shellQuote(d.options.ZooKeeper)
+	}
+	return "zookeeper-shell.sh " + server + " " + verb + " " + shellQuote(d.fullPath(znode))
+}
+
+// writeZnodes sets the data of znodes, creating those that are missing.
+func (d *diagnoser) writeZnodes(data string, znodes ...string) (steps []step) {
+	for _, znode := range znodes {
+		verb := "set"
+		if d.cluster.nodes[znode] == nil {
+			verb = "create"
+		}
+		steps = append(steps, step{d.zooKeeperShell(verb, znode) + " " + shellQuote(data),
+			"zk " + verb + " " + script.QuoteWord(znode) + " " + data + "\nuntil idle"})
+	}
+	return steps
+}
+
+// deleteZnodes deletes znodes and their descendants, children first.
+func (d *diagnoser) deleteZnodes(znodes ...string) (steps []step) {
+	doomed, root := map[string]bool{}, ""
+	for _, znode := range znodes {
+		doomed[znode] = true
+	}
+	for _, node := range d.cluster.tree {
+		if root == "" || !within(node.Path, root) {
+			if !doomed[node.Path] {
+				continue
+			}
+			root = node.Path
+		}
+		steps = append(steps, step{d.zooKeeperShell("delete", node.Path), "zk delete " + script.QuoteWord(node.Path)})
+	}
+	slices.Reverse(steps)
+	return append(steps, step{script: "until idle"})
+}
+
+// failover forces a controller election.
+func (d *diagnoser) failover() []step {
+	switch {
+	case d.cluster.migrating:
+		return nil // deleting /controller would take it from the KRaft controller
+	case d.cluster.nodes[zkdata.ControllerPath] == nil:
+		return []step{{script: "until idle"}}
+	}
+	return d.deleteZnodes(zkdata.ControllerPath)
+}
+
+// onBrokers is a manual action, which a script plays as "broker VERB ID" for each verb.
+func onBrokers(ids []kafka.BrokerID, verbs ...string) []step {
+	steps := []step{{}}
+	for _, id := range ids {
+		for _, verb := range verbs {
+			steps = append(steps, step{script: fmt.Sprintf("broker %s %d\nuntil idle", verb, id)})
+		}
+	}
+	return steps
+}

@@ -1,0 +1,265 @@
+package diagnosis
+
+// These tests check the causes, remedies and verdicts that Diagnose reports.
+
+import (
+	"fmt"
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/dump"
+)
+
+// base returns brokers 1 to 3 with a topic that no report may mention.
+func base() *fixture { return brokers(1, 2, 3).add("healthy", ids{1, 2, 3}, 1, 1, 2, 3) }
+
+// withTopic adds a healthy partition t-0 to base.
+func withTopic() *fixture { return base().add("t", ids{1, 2}, 1, 1, 2) }
+
+const (
+	marker = "/admin/delete_topics/t"
+	state  = "/brokers/topics/t/partitions/0/state"
+)
+
+func (f *fixture) plan(replicas string) *fixture {
+	return f.set("/admin/reassign_partitions", `{"partitions":[{"topic":"t","partition":0,"replicas":`+replicas+`}]}`)
+}
+
+type diagnosisCase struct {
+	name    string
+	cluster *fixture
+	want    string // see outline
+}
+
+func checkCases(t *testing.T, cases []diagnosisCase) {
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) {
+			report := c.cluster.diagnose(t)
+			assert.Equal(t, c.want, outline(report))
+			assert.NotRegexp(t, `healthy|hunter2|could not load|diagnosis\.\w|\{[a-z]+\}`, fmt.Sprint(report))
+			for _, finding := range report.Findings {
+				assert.NotEmpty(t, finding.Evidence)
+				assert.DirExists(t, "../../lessons/"+finding.Lesson)
+				for i, remedy := range finding.Remedies[1:] {
+					assert.True(t, remedy.LosesData || !finding.Remedies[i].LosesData, "data loss comes last")
+				}
+			}
+		})
+	}
+}
+
+func TestRealIncidents(t *testing.T) {
+	for name, want := range map[string]string{
+		"deletion-stuck":     "brokerDown[3] stuckDeletion[doomed-0 doomed-1]: start=worked",
+		"reassignment-stuck": "brokerDown[4] stuckReassignment[orders-0]: start=worked cancel=worked",
+	} {
+		text, err := os.ReadFile("testdata/" + name + ".tree")
+		require.NoError(t, err)
+		source, err := dump.Read(name, string(text), "")
+		require.NoError(t, err)
+		report, err := Diagnose(source, Options{Language: "en"})
+		require.NoError(t, err)
+		assert.Equal(t, want, outline(report), name)
+	}
+}
+
+func TestDeadBrokers(t *testing.T) {
+	checkCases(t, []diagnosisCase{
+		{"none", base(), ""},
+		{"follower", base().add("t", ids{4, 1}, 1, 1), "brokerDown[4] underReplicated[t-0]: start=worked move=worked"},
+		{"no spare broker", brokers(1).add("t", ids{1, 2}, 1, 1), "brokerDown[2] underReplicated[t-0]: start=worked"},
+		{"only replica", base().add("t", ids{4}, -1, 4), "brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
+		{"last in sync", base().add("t", ids{1, 4, 5}, -1, 5),
+			"brokerDown[4 5] offline[t-0]: startWithData=worked electUnclean=partial"},
+		{"unrelated", base().add("a", ids{1, 4}, 1, 1).add("b", ids{5}, -1, 5),
+			"brokerDown[5] offline[b-0]: startWithData=worked replaceEmpty; " +
+				"brokerDown[4] underReplicated[a-0]: start=worked move=worked"},
+		{"and a slow one", base().add("t", ids{1, 2, 4}, 1, 1),
+			"brokerDown[4] underReplicated[t-0]: start=worked move=worked; " +
+				"followerLags[2] underReplicated[t-0]: restart failover"},
+		{"never led", base().add("t", ids{4}, -1).remove("/brokers/topics/t/partitions"),
+			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
+		{"all", brokers().add("t", ids{1, 2}, 2, 2), "noBrokers[1 2] noController offline[t-0]: startAll=worked"},
+		{"cannot start", base().add("t", ids{1, 4}, 1, 1).set("/config/brokers/x", ""),
+			"brokerDown[4] underReplicated[t-0]: start=failed move=worked; badConfigName: deleteZnode=worked"},
+	})
+}
+
+func TestReplication(t *testing.T) {
+	degraded := func() *fixture { return base().add("t", ids{1, 4}, 1, 1) }
+	const below = "brokerDown[4] belowMinISR[t-0]: start=worked move=worked lowerMinISR=partial"
+	const above = "brokerDown[4] underReplicated[t-0]: start=worked move=worked"
+	checkCases(t, []diagnosisCase{
+		{"topic min ISR", degraded().config("topics/t", minISRKey, "2"), below},
+		{"leader's min ISR", degraded().config("brokers/1", minISRKey, "2"), below},
+		{"other broker's min ISR", degraded().config("brokers/2", minISRKey, "2"), above},
+		{"default min ISR", degraded().config("brokers/<default>", minISRKey, "2"), below},
+		{"static min ISR", degraded().prop(minISRKey, "2"), below},
+		{"overridden min ISR", degraded().prop(minISRKey, "2").config("topics/t", minISRKey, "1"), above},
+		{"min ISR above RF", withTopic().config("topics/t", minISRKey, "3"),
+			"minISRTooHigh belowMinISR[t-0]: matchMinISR=worked"},
+		{"throttled", base().add("t", ids{1, 2}, 1, 1).config("topics/t", throttleKeys[1], "*"),
+			"followerLags[2] underReplicated[t-0]: unthrottle restart failover"},
+		{"imbalance", base().add("t", ids{1, 2}, 2, 1, 2), "leaderImbalance[1] notPreferred[t-0] (waiting): electPreferred"},
+		{"lasting imbalance", base().add("t", ids{1, 2}, 2, 1, 2).prop("auto.leader.rebalance.enable", "false"),
+			"leaderImbalance[1] notPreferred[t-0]: electPreferred=worked"},
+		{"empty ISR", base().add("t", ids{1, 2}, -1), "noEligibleLeader offline[t-0]: restoreReplicas electUnclean=worked"},
+		{"edited assignment", base().add("t", ids{2}, 1, 1), "assignmentEdited stuckReassignment[t-0]: restoreReplicas"},
+	})
+}
+
+func TestController(t *testing.T) {
+	const deadFollower = "; brokerDown[4] underReplicated[t-0]: start="
+	checkCases(t, []diagnosisCase{
+		{"missing", base().remove("/controller"), "controllerMissing (waiting): awaitElection"},
+		{"persistent", withTopic().set("/controller", `{"brokerid":1}`).set(marker, ""),
+			"controllerPersistent stuckDeletion[t-0]: failover=worked"},
+		{"malformed", base().own(1, "/controller", "hunter2"), "controllerMalformed: failover=worked"},
+		{"unregistered", base().own(9, "/controller", `{"brokerid":9}`), "controllerUnregistered: failover=worked"},
+		{"KRaft migration", base().set("/controller", `{"brokerid":3000,"kraftControllerEpoch":2}`), ""},
+		{"election loop", base().remove("/controller").set("/brokers/ids/lab", ""),
+			"badBrokerName noController: deleteZnode=worked"},
+		{"dead leader", base().add("t", ids{4, 1}, 4, 4, 1),
+			"controllerStalled offline[t-0] (loading): failover" + deadFollower + "worked"},
+		{"blind to brokers", base().add("t", ids{4, 1}, 4, 4, 1).set("/brokers/ids/lab/x", ""),
+			"badBrokerName offline[t-0]: deleteZnode=worked" + deadFollower + "failed"},
+		{"live ISR", base().add("t", ids{2}, -1, 2), "notElected[2] offline[t-0] (loading): failover restart"},
+		{"no state", withTopic().remove("/brokers/topics/t/partitions"), "controllerStalled offline[t-0] (loading): failover"},
+		{"bad epoch", base().set("/controller_epoch", "x"), "badEpoch: raiseEpoch=worked"},
+		{"no epoch", base().remove("/controller_epoch"), "badEpoch: raiseEpoch=worked"},
+		{"stale epoch", withTopic().set(state, `{"controller_epoch":7,"leader":1,"leader_epoch":0,"isr":[1,2]}`),
+			"staleEpoch: raiseEpoch=worked"},
+	})
+}
+
+func TestAdminOperations(t *testing.T) {
+	checkCases(t, []diagnosisCase{
+		{"deletion on two dead brokers", base().add("t", ids{1, 4}, -1, 1).add("t", ids{5}, -1, 5).set(marker, ""),
+			"brokerDown[4 5] stuckDeletion[t-0 t-1]: start=worked"},
+		{"deletion pending", withTopic().set(marker, ""), "deletionPending stuckDeletion[t-0] (loading): failover"},
+		{"deletion disabled", withTopic().set(marker, "").prop("delete.topic.enable", "false"),
+			"deletionDisabled stuckDeletion[t-0] (loading): keepTopic enableDeletion"},
+		{"deletion blocked", withTopic().move("t", 1, 3).set(marker, ""),
+			"deletionBlocked stuckDeletion[t-0]: unblockDeletion=worked"},
+		{"deletion of a move to nowhere", withTopic().move("t", 1, 9).set(marker, ""),
+			"brokerDown[9] stuckDeletion[t-0]: start=worked"},
+		{"marker without topic", base().set(marker, ""), "staleDeletion (loading): deleteZnode"},
+		{"moving", withTopic().move("t", 1, 3), "reassignment reassigning[t-0]: watch cancel=worked"},
+		{"moving to nowhere", withTopic().move("t", 1, 9999).plan("[1,9999]"),
+			"brokerDown[9999] stuckReassignment[t-0]: start=worked cancel=worked"},
+		{"moving from nowhere", base().add("t", ids{4}, -1, 4).move("t", 1),
+			"brokerDown[4] offline[t-0] stuckReassignment[t-0]: startWithData=worked electUnclean=worked"},
+		{"ignored plan", withTopic().plan("[1,3]"), "planPending reassigning[t-0] (loading): failover dropPlan"},
+		{"malformed plan", withTopic().plan("["), "badPlan: dropPlan=worked"},
+		{"election", base().set("/admin/preferred_replica_election", `{"partitions":[]}`),
+			"staleElection (loading): deleteZnode"},
+	})
+}
+
+func TestUnusableZnodes(t *testing.T) {
+	registration := string(brokers(4).nodes["/brokers/ids/4"].Data)
+	checkCases(t, []diagnosisCase{
+		{"stray topic", base().set("/brokers/topics/t", `{"partitions":"hunter2"}`), "badTopic: deleteZnode=worked"},
+		{"real topic", withTopic().set("/brokers/topics/t", "hunter2"), "badTopic: rewrite"},
+		{"no topic ID", withTopic().set("/brokers/topics/t", `{"partitions":{"0":[1,2]}}`), "missingTopicID: rewrite"},
+		{"same topic ID", base().add("sixteen-letters-a", ids{1}, 1, 1).add("sixteen-letters-b", ids{1}, 1, 1),
+			"duplicateTopicID: rewrite"},
+		{"state", withTopic().set(state, `{"leader":"hunter2"}`), "badState: rewrite"},
+		{"failover would fail", withTopic().set(state, "{}").add("u", ids{1, 2}, 1, 1),
+			"followerLags[2] underReplicated[u-0]: restart repairFirst; badState: rewrite"},
+		{"registration", base().set("/brokers/ids/7", "hunter2"), "badBroker: deregister=worked"},
+		{"listener", base().register(4, "SSL", "kafka4", ""), "badBroker: deregister"},
+		{"ghost", base().set("/brokers/ids/4", registration), "persistentBroker: deregister=worked"},
+		{"ghost with replicas", base().set("/brokers/ids/4", registration).add("t", ids{4, 1}, 4, 4, 1),
+			"persistentBroker[4] offline[t-0]: deregister=worked"},
+		{"config", withTopic().set("/config/topics/t", redacted), "badConfig: restore resetConfig=worked"},
+		{"config value", withTopic().config("topics/t", "retention.ms", "hunter2"),
+			"badConfigValue: restore removeConfig=worked"},
+		{"no config", withTopic().remove("/config/topics/t"), "missingConfig: createConfig=worked"},
+		{"notification", base().set("/config/changes/x", "hunter2"), "badNotification: deleteZnode=worked"},
+		{"cluster ID", base().set("/cluster/id", "hunter2"), "badStartupZnode: restore"},
+	})
+}
+
+func TestHiddenZnodes(t *testing.T) {
+	const incomplete = "hiddenZnode: dumpAgain"
+	checkCases(t, []diagnosisCase{
+		{"brokers", base().hide("/brokers/ids"), incomplete},
+		{"one broker", base().hide("/brokers/ids/1"), incomplete},
+		{"controller", base().hide("/controller"), incomplete},
+		{"partitions", withTopic().hide("/brokers/topics/t/partitions"), incomplete},
+		{"configs", base().hide("/config"), incomplete},
+		{"redacted state", withTopic().set(state, redacted), incomplete},
+		{"redacted min ISR", withTopic().config("topics/t", minISRKey, redacted), incomplete},
+		{"credentials", base().hide("/config/users"), ""},
+		{"plugin config", withTopic().config("topics/t", "plugin.key", redacted), ""},
+	})
+}
+
+func TestLastInSyncBrokerStartsFirst(t *testing.T) {
+	finding := base().add("t", ids{4, 5}, -1, 5).diagnose(t).Findings[0]
+	assert.Contains(t, finding.Explanation, "last in-sync replica, on broker 5.")
+	assert.Equal(t, "broker start 5\nuntil idle\nbroker start 4\nuntil idle\n", finding.Remedies[0].Script)
+}
+
+func TestRemedyThatCausesProblemsSaysSo(t *testing.T) {
+	// Canceling drops replica 3, without which the ISR is too small.
+	f := base().add("t", ids{1, 2}, 1, 1, 3).move("t", 1, 3, 9).config("topics/t", minISRKey, "2")
+	cancel := f.diagnose(t).Findings[0].Remedies[1]
+	assert.NotEqual(t, Worked, cancel.Verdict)
+	assert.Contains(t, cancel.VerdictText, "it also caused partitions below min ISR")
+}
+
+func TestMoveUsesFreeRackAndSecuredListener(t *testing.T) {
+	f := brokers(1).register(1, "SSL", "one", "a").register(2, "SSL", "two", "a").register(3, "SSL", "three", "b")
+	move := f.add("t", ids{4, 1}, 1, 1).diagnose(t).Findings[0].Remedies[1]
+	assert.Equal(t, []string{
+		`echo '{"partitions":[{"topic":"t","partition":0,"replicas":[1,3]}]}' > move.json`,
+		"kafka-reassign-partitions.sh --bootstrap-server one:9092 --command-config client.properties " +
+			"--execute --additional --reassignment-json-file move.json",
+	}, move.Commands)
+	assert.Equal(t, Worked, move.Verdict)
+}
+
+func TestCommandsQuoteNamesAndIncludeChroot(t *testing.T) {
+	source := base().set("/brokers/ids/a'; $(reboot) #", "").dump()
+	source.Chroot = "/kafka"
+	report, err := Diagnose(source, Options{Language: "zh", ZooKeeper: "zk:2181"})
+	require.NoError(t, err)
+	remedy := report.Findings[0].Remedies[0]
+	assert.Equal(t, []string{`zookeeper-shell.sh zk:2181 delete '/kafka/brokers/ids/a'\''; $(reboot) #'`}, remedy.Commands)
+	assert.Equal(t, "模拟中有效", remedy.VerdictText)
+}
+
+func TestSampleKeepsRareSituations(t *testing.T) {
+	verdicts := func(report *Report) (verdicts []string) {
+		for _, remedy := range report.Findings[0].Remedies {
+			verdicts = append(verdicts, remedy.Kind+": "+remedy.VerdictText)
+		}
+		return verdicts
+	}
+	diagnose := func(partitions int) *Report {
+		return large(partitions, 3).add("topic1", ids{3, 1}, -1, 3).move("topic0", 1, 3, 9).
+			add("t", ids{1, 3}, -1, 1).set(marker, "").diagnose(t)
+	}
+	whole, sampled := diagnose(100), diagnose(2*maxUnsampled)
+	assert.Equal(t, verdicts(whole), verdicts(sampled))
+	assert.Equal(t, Worked, sampled.Findings[0].Remedies[0].Verdict)
+	assert.Contains(t, sampled.Notes[0], "simulated on 7 of 2002 partitions")
+}
+
+func BenchmarkDiagnose100000(b *testing.B) {
+	for _, dead := range []ids{{}, {3}} {
+		b.Run(fmt.Sprint("dead=", len(dead)), func(b *testing.B) {
+			source := large(100_000, dead...).dump()
+			for b.Loop() {
+				report, err := Diagnose(source, Options{Language: "en"})
+				require.NoError(b, err)
+				require.Equal(b, len(dead), report.Problems())
+			}
+		})
+	}
+}

@@ -1,0 +1,179 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/zkdata"
+)
+
+// This file holds the rules that find what is wrong with each partition and name the root cause.
+
+// symptom is one thing that is wrong, for one reason. A partition that lacks two replicas has two.
+type symptom struct {
+	subject
+	kind     kind
+	cause    *cause
+	broker   kafka.BrokerID // the broker at fault, or NoBroker
+	indirect bool           // the subject is a victim of the cause, not its location
+}
+
+// subject is either a partition or a znode.
+type subject struct {
+	partition kafka.TopicPartition
+	znode     string
+}
+
+// blame records a symptom of a partition for each of the brokers.
+func (c *cluster) blame(p *partition, kind kind, cause *cause, brokers ...kafka.BrokerID) {
+	for _, id := range brokers {
+		c.symptoms = append(c.symptoms, symptom{subject: subject{partition: p.id}, kind: kind, cause: cause, broker: id})
+	}
+}
+
+// firstOf returns the first of the causes that has a symptom, or nil.
+func (c *cluster) firstOf(causes ...*cause) *cause {
+	for _, cause := range causes {
+		if slices.ContainsFunc(c.symptoms, func(s symptom) bool { return s.cause == cause }) {
+			return cause
+		}
+	}
+	return nil
+}
+
+func (c *cluster) checkPartitions() {
+	if c.hidden(zkdata.BrokerIDsPath) {
+		return // every broker would look dead
+	}
+	for _, topic := range byTopic(c.partitions) {
+		if topic[0].deleting {
+			c.checkDeletion(topic)
+			if c.deletionEnabled() {
+				continue // the deletion itself removes leaders and shrinks ISRs
+			}
+		}
+		for _, p := range topic {
+			if !p.unknown {
+				c.checkLeader(p)
+				c.checkFollowers(p)
+				c.checkReassignment(p)
+			}
+		}
+	}
+	c.traceToRoots()
+}
+
+// checkDeletion finds out why a topic that is marked for deletion still exists.
+func (c *cluster) checkDeletion(topic []*partition) {
+	hasDeadReplica := slices.ContainsFunc(topic, func(p *partition) bool { return len(c.dead(p.Replicas)) > 0 })
+	isMoving := slices.ContainsFunc(topic, (*partition).IsReassigning)
+	for _, p := range topic {
+		switch {
+		case !c.deletionEnabled():
+			c.blame(p, stuckDeletion, deletionDisabled, kafka.NoBroker)
+		case hasDeadReplica:
+			c.blame(p, stuckDeletion, brokerDown, c.dead(p.Replicas)...)
+		case isMoving:
+			c.blame(p, stuckDeletion, deletionBlocked, kafka.NoBroker)
+		default:
+			c.blame(p, stuckDeletion, deletionPending, kafka.NoBroker)
+		}
+	}
+}
+
+func (c *cluster) checkLeader(p *partition) {
+	inSync, preferred := c.inSync(p), p.Replicas[0]
+	switch {
+	case c.isLive(p.Leader) && !slices.Contains(p.Replicas, p.Leader):
+		c.blame(p, stuckReassignment, assignmentEdited, kafka.NoBroker)
+	case c.isLive(p.Leader):
+		if p.Leader != preferred && slices.Contains(inSync, preferred) && !p.IsReassigning() {
+			c.blame(p, notPreferred, leaderImbalance, preferred)
+		}
+	case !p.hasState && len(c.live(p.Replicas)) > 0, len(inSync) > 0 && p.Leader != kafka.NoLeader:
+		c.blame(p, offline, controllerStalled, kafka.NoBroker)
+	case len(inSync) > 0:
+		c.blame(p, offline, notElected, inSync...)
+	case p.hasState && len(kafka.Without(p.ISR, p.Replicas)) == len(p.ISR):
+		c.blame(p, offline, noEligibleLeader, kafka.NoBroker)
+	default:
+		c.blame(p, offline, brokerDown, c.dead(p.Origin())...)
+		c.blame(p, offline, brokerDown, kafka.Without(c.dead(p.ISR), p.Origin())...)
+	}
+}
+
+// checkFollowers looks for missing replicas. As in Partition.isUnderReplicated, those that a
+// reassignment is adding are not expected in the ISR.
+func (c *cluster) checkFollowers(p *partition) {
+	inSync, expected := c.inSync(p), p.Origin()
+	if !c.isLive(p.Leader) || !slices.Contains(p.Replicas, p.Leader) {
+		// Live followers have nobody to fetch from, so only the dead ones are at fault.
+		c.blame(p, underReplicated, brokerDown, c.dead(expected)...)
+		return
+	}
+	kind := underReplicated
+	if minISR, _ := c.minISR(p); len(inSync) < minISR && len(expected) < minISR {
+		c.blame(p, belowMinISR, minISRTooHigh, kafka.NoBroker)
+	} else if len(inSync) < minISR {
+		kind = belowMinISR
+	}
+	if len(inSync) < len(expected) {
+		c.blame(p, kind, brokerDown, c.dead(expected)...)
+		c.blame(p, kind, followerLags, kafka.Without(c.live(expected), inSync)...)
+	}
+}
+
+func (c *cluster) checkReassignment(p *partition) {
+	if planned := c.plan[p.id]; planned != nil && !(p.IsReassigning() && slices.Equal(planned, p.Target())) {
+		if dead := c.dead(planned); len(dead) > 0 {
+			c.blame(p, stuckReassignment, brokerDown, dead...)
+		} else {
+			c.blame(p, reassigning, planPending, kafka.NoBroker)
+		}
+	}
+	switch {
+	case !p.IsReassigning():
+	case len(c.dead(p.Target())) > 0:
+		c.blame(p, stuckReassignment, brokerDown, c.dead(p.Target())...)
+	case c.isLive(p.Leader):
+		c.blame(p, reassigning, reassignment, kafka.NoBroker)
+	case len(c.inSync(p)) == 0: // there is nothing to copy from
+		c.blame(p, stuckReassignment, brokerDown, c.dead(p.ISR)...)
+	}
+}
+
+// traceToRoots replaces the causes that are themselves explained by another one.
+func (c *cluster) traceToRoots() {
+	roots := map[*cause]*cause{}
+	if len(c.brokers) == 0 {
+		roots[brokerDown], roots[controllerMissing] = noBrokers, noBrokers
+	} else {
+		roots[controllerMissing] = c.firstOf(failoverBlockers...)
+	}
+	roots[controllerStalled] = c.firstOf(badBrokerName, badBroker, persistentBroker, badEpoch, staleEpoch)
+	absent := c.firstOf(controllerMissing, controllerMalformed, controllerPersistent, controllerUnregistered)
+	if absent != nil {
+		for _, undone := range []*cause{
+			controllerStalled, notElected, deletionPending, planPending, staleDeletion, staleElection,
+		} {
+			roots[undone] = cmp.Or(roots[absent], absent)
+		}
+	}
+	for i, s := range c.symptoms {
+		if root := roots[s.cause]; root != nil {
+			c.symptoms[i].cause, c.symptoms[i].indirect = root, true
+		}
+	}
+}
+
+// byTopic splits sorted partitions into one slice for each topic.
+func byTopic(partitions []*partition) (topics [][]*partition) {
+	start := 0
+	for i, p := range partitions {
+		if i+1 == len(partitions) || partitions[i+1].id.Topic != p.id.Topic {
+			topics, start = append(topics, partitions[start:i+1]), i+1
+		}
+	}
+	return topics
+}

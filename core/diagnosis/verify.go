@@ -1,0 +1,170 @@
+package diagnosis
+
+import (
+	"errors"
+	"slices"
+
+	"controllerscope/core/scenario"
+	"controllerscope/core/sim"
+	"controllerscope/core/zk/zkmem"
+	"controllerscope/core/zk/zktree"
+)
+
+// This file tries remedies on simulated copies of the cluster and compares them with doing nothing.
+
+// maxTrials bounds the number of remedies that one diagnosis simulates.
+const maxTrials = 16
+
+// waitScript outlasts a session timeout, an ISR shrink and a leader rebalance at their defaults.
+const waitScript = "until idle\nwait 6m\nuntil idle\n"
+
+// simulation is a running copy of a cluster. The caller must close it.
+type simulation struct {
+	*scenario.Run
+	store *zkmem.Store
+	props map[string]string
+	limit int // actions per command
+}
+
+// simulate loads a copy of the cluster. Finish then runs the script.
+func (c *cluster) simulate(script string) (*simulation, error) {
+	store := zkmem.New(zkmem.Options{})
+	// A malformed znode can send the brokers into an endless election loop, as it does in Kafka.
+	limit := 50_000 + 5_000*len(c.brokers) + 200*len(c.partitions)
+	run, err := scenario.Start(scenario.Inputs{Name: whatIfName, Tree: c.tree.String(), Props: c.props, Script: script},
+		scenario.Options{Store: store, MaxActions: limit})
+	return &simulation{run, store, c.props, limit}, err
+}
+
+// observe examines the copy's znodes by the same rules as the dump's.
+func (s *simulation) observe() *cluster {
+	return readCluster(zktree.FromWalk(s.store.Walk), nil, s.props)
+}
+
+// baseline holds the symptoms of a cluster when no remedy is applied.
+type baseline struct{ dumped, loaded, waited []symptom }
+
+func (c *cluster) baseline() (baseline, error) {
+	s, err := c.simulate(waitScript)
+	if err != nil {
+		return baseline{}, err
+	}
+	defer s.Close()
+	b := baseline{dumped: c.symptoms, loaded: s.observe().symptoms, waited: c.symptoms}
+	if s.Finish() == nil { // a cluster that never settles has not recovered
+		b.waited = s.observe().symptoms
+	}
+	return b, nil
+}
+
+// verify fills in the outlooks and verdicts of a report, which has one finding for each incident.
+func (d *diagnoser) verify(incidents []*incident, report *Report) {
+	if len(incidents) == 0 || report.Incomplete || d.cluster.migrating {
+		return
+	}
+	sample := d.cluster.sample(incidents)
+	base, err := sample.baseline()
+	if err != nil { // its message may quote znode data
+		report.Notes = append(report.Notes, d.text("note.notLoaded"))
+		return
+	}
+	if kept, all := len(sample.partitions), len(d.cluster.partitions); kept < all {
+		report.Notes = append(report.Notes, d.text("note.sample", "kept", kept, "all", all))
+	}
+	v := verifier{diagnoser: d, sample: sample, baseline: base}
+	for i, in := range incidents {
+		if v.trials < maxTrials {
+			v.verifyFinding(in.within(sample), &report.Findings[i])
+		}
+	}
+}
+
+// verifier runs the trials of one diagnosis.
+type verifier struct {
+	*diagnoser
+	baseline
+	sample *cluster
+	trials int
+}
+
+func (v *verifier) verifyFinding(in *incident, finding *Finding) {
+	switch {
+	case len(in.symptoms) == 0, in.cause == leaderImbalance && v.sample != v.cluster:
+		// The sample cannot stand in for the cluster.
+	case len(v.remaining(in, v.loaded)) == 0: // loading runs the controller's failover procedure
+		finding.Outlook = v.text("outlook.failover")
+	case len(v.remaining(in, v.waited)) == 0:
+		finding.Outlook = v.text("outlook.waiting")
+	default:
+		for _, sampled := range v.remedies(in) {
+			i := slices.IndexFunc(finding.Remedies, func(r Remedy) bool { return r.Kind == sampled.Kind })
+			if i >= 0 && sampled.Script != "" && isTestable(in.cause, sampled.Kind) && v.trials < maxTrials {
+				v.try(in, sampled.Script, &finding.Remedies[i])
+			}
+		}
+	}
+}
+
+// isTestable reports whether a trial would prove anything. A dump does not say why a follower lags,
+// so whether it catches up in the simulation is an assumption.
+func isTestable(cause *cause, remedy string) bool {
+	return remedy != "unthrottle" && (cause != followerLags || remedy == "lowerMinISR")
+}
+
+// try plays a script on a fresh copy and records the verdict in remedy.
+func (v *verifier) try(in *incident, script string, remedy *Remedy) {
+	v.trials++
+	s, err := v.sample.simulate(script + waitScript)
+	if err != nil {
+		return
+	}
+	defer s.Close()
+	if err := s.Finish(); err == nil {
+		v.judge(in, s.observe().symptoms, remedy)
+	} else if errors.As(err, &sim.ActionLimitError{}) {
+		remedy.Verdict, remedy.VerdictText = Failed, v.text("verdict.unsettled")
+	}
+}
+
+func (v *verifier) judge(in *incident, after []symptom, remedy *Remedy) {
+	left := v.remaining(in, after)
+	switch {
+	case len(left) == 0:
+		remedy.Verdict = Worked
+	case slices.ContainsFunc(v.remaining(in, v.waited), conditionsOf(left).lacks):
+		remedy.Verdict = Partial
+	default:
+		remedy.Verdict = Failed
+	}
+	remedy.VerdictText = v.text("verdict."+string(remedy.Verdict), "left", v.listKinds(left))
+
+	known := conditionsOf(slices.Concat(v.dumped, v.waited))
+	if caused := filter(filter(after, isProblem), known.lacks); len(caused) > 0 {
+		remedy.NewProblems = toStrings(kindsOf(caused))
+		remedy.VerdictText = v.text("verdict.newProblems", "verdict", remedy.VerdictText, "caused", v.listKinds(caused))
+	}
+}
+
+func (v *verifier) listKinds(symptoms []symptom) string {
+	var names []string
+	for _, kind := range kindsOf(symptoms) {
+		names = append(names, v.text("kind."+kind.String()))
+	}
+	return v.list(names, len(names))
+}
+
+// remaining returns what is left of an incident in a later list of symptoms. Any problem with its
+// partitions and znodes counts, even in a new form, unless another finding already reports it.
+func (b baseline) remaining(in *incident, later []symptom) []symptom {
+	fault := func(s symptom) symptom { return symptom{subject: s.subject, cause: s.cause, broker: s.broker} }
+	subjects, foreign := map[subject]bool{}, map[symptom]bool{}
+	for _, s := range b.dumped {
+		foreign[fault(s)] = true
+	}
+	for _, s := range in.symptoms {
+		subjects[s.subject], foreign[fault(s)] = true, false
+	}
+	return filter(later, func(s symptom) bool {
+		return subjects[s.subject] && !foreign[fault(s)] && (isProblem(s) || s.cause == in.cause)
+	})
+}

@@ -1,0 +1,142 @@
+package diagnosis
+
+import (
+	"errors"
+	"slices"
+
+	"controllerscope/core/dump"
+	"controllerscope/core/kafka"
+	"controllerscope/core/scenario"
+)
+
+// This file predicts what script commands would do to a cluster.
+
+// whatIfName locates errors in the script.
+const whatIfName = "what-if"
+
+// Prediction is the difference that some commands make.
+type Prediction struct {
+	Headline   string         `json:"headline"`
+	Cluster    Summary        `json:"cluster"`    // as dumped
+	Problems   []Effect       `json:"problems"`   // new or worse
+	Resolved   []Effect       `json:"resolved"`   // gone or milder
+	Moves      []LeaderMove   `json:"moves"`      // excludes partitions that go offline
+	Controller kafka.BrokerID `json:"controller"` // afterwards; -1 if there is none
+	Changes    []string       `json:"changes"`    // sentences about the leaders, controller and topics
+	// Disruptive is set if there is a new problem other than under-replication, which stopping any
+	// broker causes.
+	Disruptive bool     `json:"disruptive"`
+	Notes      []string `json:"notes"`
+}
+
+// LeaderMove is a change of leader from one broker to another.
+type LeaderMove struct {
+	Partition string         `json:"partition"`
+	From      kafka.BrokerID `json:"from"`
+	To        kafka.BrokerID `json:"to"`
+}
+
+// WhatIf runs a script on a copy of the whole cluster, which settles after each command. Followers
+// that are out of the ISR in the dump stay out unless the script makes them catch up.
+func WhatIf(source dump.Dump, script string, options Options) (*Prediction, error) {
+	d, err := newDiagnoser(source, options)
+	if err != nil {
+		return nil, err
+	}
+	if d.cluster.incomplete() {
+		return nil, errors.New(d.text("whatIf.incomplete"))
+	}
+	if parsed, err := scenario.Parse(whatIfName, script); err != nil {
+		return nil, err
+	} else if len(parsed.Commands()) == 0 {
+		return nil, errors.New(d.text("whatIf.empty"))
+	}
+	s, err := d.cluster.simulate(script)
+	if err != nil {
+		return nil, err
+	}
+	defer s.Close()
+	if err := s.settle(); err != nil {
+		return nil, err
+	}
+	before := s.observe()
+	if err := s.playSlowly(); err != nil {
+		return nil, err
+	}
+	return d.compare(before, s.observe()), nil
+}
+
+func (s *simulation) settle() error { return s.Simulation().RunToIdle(s.limit, nil) }
+
+// playSlowly runs the script, letting the cluster react to each command before the next. The final
+// minute lets leaders shrink their ISRs, but is too short for an unrelated leader rebalance.
+func (s *simulation) playSlowly() error {
+	for {
+		more, err := s.Advance()
+		if err != nil {
+			return err
+		}
+		if !more {
+			return s.Append("wait 1m")
+		}
+		if err := s.settle(); err != nil {
+			return err
+		}
+	}
+}
+
+func (d *diagnoser) compare(before, after *cluster) *Prediction {
+	caused := newProblems(before, after)
+	p := &Prediction{
+		Cluster:    d.summarize(),
+		Problems:   d.effects("effect", caused),
+		Resolved:   d.effects("whatIf.resolved", newProblems(after, before)),
+		Moves:      leaderMoves(before, after),
+		Controller: after.controller,
+		Disruptive: slices.ContainsFunc(caused, func(s symptom) bool { return s.kind != underReplicated }),
+		Headline:   d.text("whatIf.safe"),
+	}
+	unclean := toStrings(filter(after.partitions, func(p *partition) bool { return isUnclean(before.partition(p.id), p) }))
+	if len(unclean) > 0 {
+		loss := Effect{"uncleanElection", d.text("whatIf.unclean", "names", d.list(unclean, MaxNames)), unclean}
+		p.Problems, p.Disruptive = slices.Insert(p.Problems, 0, loss), true
+	}
+	if p.Disruptive {
+		p.Headline = d.text("whatIf.disruptive")
+	}
+	p.Changes = []string{d.text("whatIf.moves", "count", len(p.Moves))}
+	if after.controller != before.controller && after.controller != kafka.NoBroker {
+		p.Changes = append(p.Changes, d.text("whatIf.controller"))
+	}
+	if was, now := len(before.partitions), len(after.partitions); was != now {
+		p.Changes = append(p.Changes, d.text("whatIf.partitions", "before", was, "after", now))
+	}
+	if len(newProblems(before, d.cluster)) > 0 {
+		p.Notes = append(p.Notes, d.text("whatIf.afterFailover"))
+	} else if slices.ContainsFunc(d.cluster.symptoms, isProblem) {
+		p.Notes = append(p.Notes, d.text("whatIf.existing"))
+	}
+	p.Notes = append(p.Notes, d.notes(nil)...)
+	return p
+}
+
+// newProblems returns the problems that after has and before does not.
+func newProblems(before, after *cluster) []symptom {
+	return filter(filter(after.symptoms, isProblem), conditionsOf(before.symptoms).lacks)
+}
+
+// isUnclean reports whether a partition ends up with only replicas that were out of sync before.
+func isUnclean(before, after *partition) bool {
+	return before != nil && before.hasState && slices.Contains(before.Replicas, after.Leader) &&
+		len(kafka.Without(after.ISR, before.ISR)) == len(after.ISR)
+}
+
+func leaderMoves(before, after *cluster) []LeaderMove {
+	moves := []LeaderMove{}
+	for _, p := range after.partitions {
+		if old := before.partition(p.id); old != nil && old.Leader != p.Leader && old.Leader >= 0 && after.isLive(p.Leader) {
+			moves = append(moves, LeaderMove{p.String(), old.Leader, p.Leader})
+		}
+	}
+	return moves
+}

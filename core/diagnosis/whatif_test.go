@@ -1,0 +1,64 @@
+package diagnosis
+
+// These tests check the predictions of WhatIf.
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func fragile() *fixture {
+	return brokers(1, 2, 3).add("single", ids{3}, 3, 3).add("lagging", ids{3, 2}, 3, 3).add("lost", ids{4}, -1, 4).
+		add("strict", ids{3, 2}, 3, 3, 2).config("topics/strict", minISRKey, "2").add("skewed", ids{2, 1}, 1, 1, 2)
+}
+
+func TestWhatIf(t *testing.T) {
+	const without3 = " offline[lagging-0 single-0] belowMinISR[strict-0]; [{strict-0 3 2}];"
+	for _, c := range []struct {
+		script, want string // new problems; leader moves; resolved problems
+		disruptive   bool
+	}{
+		{"broker stop 3", without3, true},
+		{"broker crash 3", without3, true},
+		{"broker stop 1", " underReplicated[skewed-0]; [{skewed-0 1 2}];", false},
+		{"broker start 4", "; []; offline[lost-0]", false},
+		{"lag 2 strict-0\nproduce strict-0", " belowMinISR[strict-0]; [];", true},
+		{"catch-up 2\nbroker kill 3", " offline[single-0] belowMinISR[strict-0]; [{lagging-0 3 2} {strict-0 3 2}];", true},
+		{"broker kill 3\nelect unclean lagging-0",
+			" uncleanElection[lagging-0] offline[single-0] belowMinISR[strict-0]; [{lagging-0 3 2} {strict-0 3 2}];", true},
+	} {
+		p, err := WhatIf(fragile().dump(), c.script, Options{Language: "en"})
+		require.NoError(t, err, c.script)
+		got := fmt.Sprint(outlineEffects(p.Problems), "; ", p.Moves, ";", outlineEffects(p.Resolved))
+		assert.Equal(t, c.want, got, c.script)
+		assert.Equal(t, c.disruptive, p.Disruptive, c.script)
+	}
+}
+
+func TestWhatIfErrors(t *testing.T) {
+	for script, want := range map[string]string{
+		"broker stop 4":         "what-if:1: broker stop 4: broker 4 is not running",
+		"broker stop 9":         "broker 9",
+		"broker stpo 3":         "what-if:1",
+		"# nothing":             "expected a script command",
+		"reassign single-0 [4]": "INVALID_REPLICA_ASSIGNMENT",
+		"kafka-topics --bootstrap-server k:9092 --delete --topic typo": "does not exist",
+	} {
+		_, err := WhatIf(fragile().dump(), script, Options{Language: "en"})
+		assert.ErrorContains(t, err, want, script)
+	}
+	_, err := WhatIf(fragile().hide("/config").dump(), "broker stop 3", Options{Language: "en"})
+	assert.ErrorContains(t, err, "incomplete dump")
+}
+
+func BenchmarkWhatIf100000(b *testing.B) {
+	source := large(100_000).dump()
+	for b.Loop() {
+		p, err := WhatIf(source, "broker stop 3", Options{Language: "en"})
+		require.NoError(b, err)
+		require.Len(b, p.Moves, 3334)
+	}
+}
