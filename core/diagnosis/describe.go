@@ -73,7 +73,8 @@ func (d *diagnoser) headline(report *Report) string {
 	return d.text("headline.healthy")
 }
 
-func (d *diagnoser) notes(findings []Finding) (notes []string) {
+// notes lists the assumptions behind the symptoms of c and the commands of the findings.
+func (d *diagnoser) notes(c *cluster, findings []Finding) (notes []string) {
 	var commands []string
 	for _, finding := range findings {
 		for _, remedy := range finding.Remedies {
@@ -85,13 +86,26 @@ func (d *diagnoser) notes(findings []Finding) (notes []string) {
 			notes = append(notes, d.text("note."+strings.Trim(placeholder, `"$`)))
 		}
 	}
-	if d.cluster.migrating {
+	if slices.ContainsFunc(c.symptoms, c.assumesMinISR) {
+		notes = append(notes, d.text("note.minISR"))
+	}
+	if c.migrating {
 		notes = append(notes, d.text("note.migrating"))
 	}
 	if warning := d.source.VersionWarning(d.options.Language); warning != "" {
 		notes = append(notes, warning)
 	}
 	return append(notes, dump.Limits(d.options.Language))
+}
+
+// assumesMinISR reports whether an unknown static config could make a symptom critical.
+func (c *cluster) assumesMinISR(s symptom) bool {
+	if s.kind != underReplicated || len(c.props) > 0 {
+		return false
+	}
+	p := c.partition(s.partition)
+	_, znode := c.minISR(p)
+	return znode == "" && c.isLive(p.Leader)
 }
 
 func (d *diagnoser) describe(in *incident) Finding {

@@ -38,7 +38,7 @@ func Diagnose(source dump.Dump, options Options) (*Report, error) {
 	}
 	d.verify(incidents, report)
 	report.Headline = d.headline(report)
-	report.Notes = append(report.Notes, d.notes(report.Findings)...)
+	report.Notes = append(report.Notes, d.notes(d.cluster, report.Findings)...)
 	return report, nil
 }
 

@@ -78,7 +78,7 @@ func TestDeadBrokers(t *testing.T) {
 			"brokerDown[5] offline[b-0]: startWithData=worked replaceEmpty; " +
 				"brokerDown[4] underReplicated[a-0]: start=worked move=worked"},
 		{"and a slow one", base().add("t", ids{1, 2, 4}, 1, 1),
-			"brokerDown[4] underReplicated[t-0]: start=worked move=worked; " +
+			"brokerDown[4] underReplicated[t-0]: start=worked move=failed; " + // the move waits for broker 2
 				"followerLags[2] underReplicated[t-0]: restart failover"},
 		{"never led", base().add("t", ids{4}, -1).remove("/brokers/topics/t/partitions"),
 			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
@@ -127,9 +127,11 @@ func TestController(t *testing.T) {
 		{"blind to brokers", base().add("t", ids{4, 1}, 4, 4, 1).set("/brokers/ids/lab/x", ""),
 			"badBrokerName offline[t-0]: deleteZnode=worked" + deadFollower + "failed"},
 		{"live ISR", base().add("t", ids{2}, -1, 2), "notElected[2] offline[t-0] (loading): failover restart"},
+		{"live ISR and follower", base().add("t", ids{2, 3}, -1, 2),
+			"notElected[2] offline[t-0] (loading): failover restart"},
 		{"no state", withTopic().remove("/brokers/topics/t/partitions"), "controllerStalled offline[t-0] (loading): failover"},
 		{"bad epoch", base().set("/controller_epoch", "x"), "badEpoch: raiseEpoch=worked"},
-		{"no epoch", base().remove("/controller_epoch"), "badEpoch: raiseEpoch=worked"},
+		{"no epoch", base().remove("/controller_epoch"), "badEpoch: raiseEpoch"},
 		{"stale epoch", withTopic().set(state, `{"controller_epoch":7,"leader":1,"leader_epoch":0,"isr":[1,2]}`),
 			"staleEpoch: raiseEpoch=worked"},
 	})
@@ -171,7 +173,7 @@ func TestUnusableZnodes(t *testing.T) {
 		{"failover would fail", withTopic().set(state, "{}").add("u", ids{1, 2}, 1, 1),
 			"followerLags[2] underReplicated[u-0]: restart repairFirst; badState: rewrite"},
 		{"registration", base().set("/brokers/ids/7", "hunter2"), "badBroker: deregister=worked"},
-		{"listener", base().register(4, "SSL", "kafka4", ""), "badBroker: deregister"},
+		{"listener", base().register(4, "SSL", "kafka4", ""), "badBroker: deregister=worked"},
 		{"ghost", base().set("/brokers/ids/4", registration), "persistentBroker: deregister=worked"},
 		{"ghost with replicas", base().set("/brokers/ids/4", registration).add("t", ids{4, 1}, 4, 4, 1),
 			"persistentBroker[4] offline[t-0]: deregister=worked"},

@@ -103,7 +103,7 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 	case badEpoch, staleEpoch:
 		return []proposal{{"raiseEpoch", append(d.writeZnodes(fmt.Sprint(d.cluster.safeEpoch()), znodes...), d.failover()...)}}
 	case badBroker, persistentBroker:
-		return []proposal{{"deregister", d.deregister(znodes)}}
+		return []proposal{{"deregister", d.deregister(in)}}
 	case badBrokerName, badConfigName, badNotification, staleDeletion, staleElection:
 		return []proposal{{"deleteZnode", d.deleteZnodes(znodes...)}}
 	case badPlan:
@@ -222,11 +222,13 @@ func (d *diagnoser) proposeForTopicZnodes(znodes []string) (proposals []proposal
 }
 
 // deregister deletes registrations. A running broker registers again only when it restarts.
-func (d *diagnoser) deregister(znodes []string) []step {
+func (d *diagnoser) deregister(in *incident) []step {
+	znodes := in.znodes()
 	running := filter(sortedKeys(d.cluster.brokers), func(id kafka.BrokerID) bool {
 		return slices.Contains(znodes, zkdata.BrokerIDPath(id))
 	})
-	return append(d.deleteZnodes(znodes...), onBrokers(running, "stop", "start")...)
+	return slices.Concat(d.deleteZnodes(znodes...),
+		onBrokers(running, "stop", "start"), onBrokers(d.cluster.dead(in.brokers()), "start"))
 }
 
 // safeEpoch returns the highest controller epoch that brokers are likely to have seen. Every

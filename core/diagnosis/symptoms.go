@@ -160,8 +160,16 @@ func (c *cluster) traceToRoots() {
 			roots[undone] = cmp.Or(roots[absent], absent)
 		}
 	}
+	ghosts := map[string]*cause{} // znodes that keep a broker from registering; they are listed first
 	for i, s := range c.symptoms {
-		if root := roots[s.cause]; root != nil {
+		if s.cause == persistentBroker || s.cause == badBroker {
+			ghosts[s.znode] = s.cause
+		}
+		root := roots[s.cause]
+		if s.cause == brokerDown && ghosts[zkdata.BrokerIDPath(s.broker)] != nil {
+			root = ghosts[zkdata.BrokerIDPath(s.broker)]
+		}
+		if root != nil {
 			c.symptoms[i].cause, c.symptoms[i].indirect = root, true
 		}
 	}

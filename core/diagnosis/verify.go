@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 	"controllerscope/core/zk/zkmem"
@@ -91,8 +92,13 @@ func (v *verifier) verifyFinding(in *incident, finding *Finding) {
 	switch {
 	case len(in.symptoms) == 0, in.cause == leaderImbalance && v.sample != v.cluster:
 		// The sample cannot stand in for the cluster.
+	case in.cause == missingTopicID, in.cause == badEpoch && v.cluster.nodes[zkdata.ControllerEpochPath] == nil:
+		// Loading makes up the missing value. So would a failover, but real brokers remember the old one.
 	case len(v.remaining(in, v.loaded)) == 0: // loading runs the controller's failover procedure
 		finding.Outlook = v.text("outlook.failover")
+		if blocker := v.cluster.firstOf(failoverBlockers...); blocker != nil && blocker != in.cause {
+			finding.Outlook = v.text("outlook.failoverLater")
+		}
 	case len(v.remaining(in, v.waited)) == 0:
 		finding.Outlook = v.text("outlook.waiting")
 	default:
@@ -164,7 +170,11 @@ func (b baseline) remaining(in *incident, later []symptom) []symptom {
 	for _, s := range in.symptoms {
 		subjects[s.subject], foreign[fault(s)] = true, false
 	}
+	dumped := conditionsOf(in.symptoms)
 	return filter(later, func(s symptom) bool {
+		if s.cause == followerLags && dumped[condition{s.subject, offline}] {
+			return false // it has a leader again; the simulator only assumes that the follower stays behind
+		}
 		return subjects[s.subject] && !foreign[fault(s)] && (isProblem(s) || s.cause == in.cause)
 	})
 }

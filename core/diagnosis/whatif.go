@@ -46,9 +46,11 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 	if d.cluster.incomplete() {
 		return nil, errors.New(d.text("whatIf.incomplete"))
 	}
-	if parsed, err := scenario.Parse(whatIfName, script); err != nil {
+	parsed, err := scenario.Parse(whatIfName, script)
+	if err != nil {
 		return nil, err
-	} else if len(parsed.Commands()) == 0 {
+	}
+	if len(parsed.Commands()) == 0 {
 		return nil, errors.New(d.text("whatIf.empty"))
 	}
 	s, err := d.cluster.simulate(script)
@@ -60,32 +62,40 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 		return nil, err
 	}
 	before := s.observe()
-	if err := s.playSlowly(); err != nil {
-		return nil, err
+	after, unclean := before, []string{}
+	for left := len(parsed.Commands()); left > 0; left-- {
+		if err := s.playNext(left == 1); err != nil {
+			return nil, err
+		}
+		previous := after
+		after = s.observe()
+		unclean = append(unclean, uncleanElections(previous, after)...)
 	}
-	return d.compare(before, s.observe()), nil
+	return d.compare(before, after, distinct(unclean)), nil
 }
 
 func (s *simulation) settle() error { return s.Simulation().RunToIdle(s.limit, nil) }
 
-// playSlowly runs the script, letting the cluster react to each command before the next. The final
-// minute lets leaders shrink their ISRs, but is too short for an unrelated leader rebalance.
-func (s *simulation) playSlowly() error {
-	for {
-		more, err := s.Advance()
-		if err != nil {
-			return err
-		}
-		if !more {
-			return s.Append("wait 1m")
-		}
-		if err := s.settle(); err != nil {
-			return err
-		}
+// playNext runs one command and lets the cluster react. After the last one it waits a minute, which
+// lets leaders shrink their ISRs but is too short for an unrelated leader rebalance.
+func (s *simulation) playNext(last bool) error {
+	if _, err := s.Advance(); err != nil {
+		return err
 	}
+	if err := s.settle(); err != nil {
+		return err
+	}
+	// A rejected command changes nothing, which must not be mistaken for being harmless.
+	if refusal := s.Simulation().Refusal(); refusal != "" && refusal != kafka.ELECTION_NOT_NEEDED.Error() {
+		return errors.New(whatIfName + ": the cluster would reject a command: " + refusal)
+	}
+	if last {
+		return s.Append("wait 1m")
+	}
+	return nil
 }
 
-func (d *diagnoser) compare(before, after *cluster) *Prediction {
+func (d *diagnoser) compare(before, after *cluster, unclean []string) *Prediction {
 	caused := newProblems(before, after)
 	p := &Prediction{
 		Cluster:    d.summarize(),
@@ -96,7 +106,6 @@ func (d *diagnoser) compare(before, after *cluster) *Prediction {
 		Disruptive: slices.ContainsFunc(caused, func(s symptom) bool { return s.kind != underReplicated }),
 		Headline:   d.text("whatIf.safe"),
 	}
-	unclean := toStrings(filter(after.partitions, func(p *partition) bool { return isUnclean(before.partition(p.id), p) }))
 	if len(unclean) > 0 {
 		loss := Effect{"uncleanElection", d.text("whatIf.unclean", "names", d.list(unclean, MaxNames)), unclean}
 		p.Problems, p.Disruptive = slices.Insert(p.Problems, 0, loss), true
@@ -116,7 +125,7 @@ func (d *diagnoser) compare(before, after *cluster) *Prediction {
 	} else if slices.ContainsFunc(d.cluster.symptoms, isProblem) {
 		p.Notes = append(p.Notes, d.text("whatIf.existing"))
 	}
-	p.Notes = append(p.Notes, d.notes(nil)...)
+	p.Notes = append(p.Notes, d.notes(after, nil)...)
 	return p
 }
 
@@ -125,10 +134,14 @@ func newProblems(before, after *cluster) []symptom {
 	return filter(filter(after.symptoms, isProblem), conditionsOf(before.symptoms).lacks)
 }
 
-// isUnclean reports whether a partition ends up with only replicas that were out of sync before.
-func isUnclean(before, after *partition) bool {
-	return before != nil && before.hasState && slices.Contains(before.Replicas, after.Leader) &&
-		len(kafka.Without(after.ISR, before.ISR)) == len(after.ISR)
+// uncleanElections returns the partitions that are left with only replicas that were out of sync.
+func uncleanElections(before, after *cluster) []string {
+	return toStrings(filter(after.partitions, func(p *partition) bool {
+		old := before.partition(p.id)
+		return old != nil && old.hasState && p.Leader != kafka.NoLeader &&
+			!slices.ContainsFunc(p.ISR, func(id kafka.BrokerID) bool { return slices.Contains(old.ISR, id) }) &&
+			len(kafka.Without(old.Replicas, p.Replicas)) == 0 // otherwise a reassignment replaced the ISR
+	}))
 }
 
 func leaderMoves(before, after *cluster) []LeaderMove {

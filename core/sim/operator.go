@@ -150,6 +150,8 @@ func (sim *Simulation) completeOutcome(out *Outcome, entity string, response req
 	result := failure
 	if result == "" {
 		result = "NONE"
+	} else {
+		sim.refusal = failure
 	}
 	sim.emit(env.TraceEvent{
 		Kind:   env.Admin,
@@ -171,6 +173,10 @@ func (sim *Simulation) completeOutcome(out *Outcome, entity string, response req
 		}
 	}
 }
+
+// Refusal returns the error of the latest admin request or tool that failed, or "". Such a failure
+// does not stop a script, and is otherwise visible only in the trace.
+func (sim *Simulation) Refusal() string { return sim.refusal }
 
 // controllerByMetadata returns the first running controller found in the metadata caches of the
 // responsive brokers, in ID order, or NoBroker.

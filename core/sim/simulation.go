@@ -69,6 +69,7 @@ type Simulation struct {
 	fixes             map[string]bool     // disabled if absent
 	repliesToLose     map[string][]string // paths passed to LoseReply, by process
 	operator          *operator
+	refusal           string             // see Refusal
 	clients           map[string]*client // open standalone clients
 	lagging           map[int]bool       // lagging ZooKeeper followers
 	loading           bool               // see Load

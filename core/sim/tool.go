@@ -2,6 +2,7 @@ package sim
 
 import (
 	"strconv"
+	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
@@ -43,6 +44,9 @@ func (sim *Simulation) StartTool(command tools.Command, delayMS int64) *ToolRun 
 			}
 			run.OK = command.Run(host)
 			run.Done = true
+			if !run.OK {
+				sim.refusal = command.Name + ": " + strings.Join(run.Lines[max(len(run.Lines)-2, 0):], " ")
+			}
 			o.proc.Trace(event("admin.tool.end", env.Arg("ok", run.OK)))
 		})
 	})

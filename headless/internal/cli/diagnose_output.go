@@ -17,7 +17,7 @@ const (
 	screenRows      = 40
 	screenColumns   = 100
 	maxFindings     = 10
-	maxEvidence     = 3
+	maxEvidence     = 4
 	maxCommandBytes = 500 // per remedy
 )
 

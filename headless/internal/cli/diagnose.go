@@ -1,0 +1,146 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"controllerscope/core/diagnosis"
+	"controllerscope/core/dump"
+	"controllerscope/core/trace/locale"
+	"controllerscope/headless/internal/redact"
+	"controllerscope/headless/internal/terminal"
+)
+
+// This file implements the diagnose command, which explains what is wrong with a real cluster.
+
+// diagnoseOptions holds the flags of the diagnose command.
+type diagnoseOptions struct {
+	zk               zkFlags
+	load             loadFlags
+	whatIf           []string
+	language, remedy string
+	all, json        bool
+}
+
+func (a *app) diagnoseCommand() *cobra.Command {
+	var opts diagnoseOptions
+	cmd := &cobra.Command{
+		Use:   "diagnose {DUMP | --zk ADDRESS}",
+		Short: "Explain what is stuck in a real cluster and what would fix it",
+		Long: `List a Kafka cluster's problems by root cause, worst first, with remedies that
+are tried on a simulated copy. The command never writes to ZooKeeper and never
+contacts a broker.
+
+The exit code is 1 if there are problems, or if --what-if would cause any other
+than under-replication.`,
+		Example: `  controllerscope diagnose --zk localhost:2181
+
+  # Is it safe to stop broker 1?
+  controllerscope dump --zk localhost:2181/kafka -o tree.txt
+  controllerscope diagnose tree.txt --what-if 'broker stop 1'`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("zk") {
+				return exactArgs()(cmd, args)
+			}
+			return exactArgs("DUMP or --zk")(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if opts.remedy != "" && (opts.json || len(opts.whatIf) > 0) {
+				return usageErrorf(cmd, "--remedy cannot be combined with --json or --what-if")
+			}
+			return a.diagnose(opts, args)
+		},
+	}
+	flags := cmd.Flags()
+	opts.zk.register(flags, "read from")
+	opts.load.register(cmd)
+	flags.StringArrayVar(&opts.whatIf, "what-if", nil, "predict the effect of a script `COMMAND` (repeatable)")
+	flags.StringVar(&opts.remedy, "remedy", "", "print only the commands of remedy `N.M`, as a shell script")
+	flags.BoolVar(&opts.all, "all", false, "print everything instead of one screen")
+	flags.BoolVar(&opts.json, "json", false, "print everything as JSON")
+	addLanguageFlag(cmd, &opts.language)
+	return cmd
+}
+
+func (a *app) diagnose(opts diagnoseOptions, args []string) error {
+	props, err := a.parseProps(opts.load.props)
+	if err != nil {
+		return err
+	}
+	catalog, err := locale.Load(opts.language)
+	if err != nil {
+		return err
+	}
+	layout := reportLayout{catalog, a.style, opts.all}
+	options := diagnosis.Options{Language: opts.language, Props: props}
+
+	terminal.ShowProgress(a.stderr, "Examining the cluster")
+	defer terminal.ClearProgress(a.stderr)
+	var source dump.Dump
+	if len(args) > 0 {
+		source, err = opts.load.read(args[0])
+	} else {
+		source, options.ZooKeeper, err = opts.fetchCluster()
+	}
+	if err != nil {
+		return err
+	}
+	if len(opts.whatIf) > 0 {
+		prediction, err := diagnosis.WhatIf(source, strings.Join(opts.whatIf, "\n"), options)
+		if err != nil {
+			return errors.New(redact.Text(err.Error())) // it quotes the command
+		}
+		return a.printDiagnosis(opts, prediction, layout.prediction(prediction), prediction.Disruptive)
+	}
+	report, err := diagnosis.Diagnose(source, options)
+	if err != nil {
+		return err
+	}
+	return a.printDiagnosisReport(opts, layout, report)
+}
+
+// fetchCluster reads the cluster at --zk. It moves the chroot from the address to the dump, so that
+// reports show the paths as they are on the servers.
+func (opts diagnoseOptions) fetchCluster() (cluster dump.Dump, servers string, err error) {
+	tree, unreadable, err := fetchTree(opts.zk)
+	if err != nil {
+		return cluster, "", err
+	}
+	cluster, err = opts.load.selectCluster(dump.Dump{Tree: tree, Unreadable: unreadable})
+	servers, chroot, _ := strings.Cut(opts.zk.connect, "/")
+	cluster.Chroot = path.Join("/", chroot, cluster.Chroot)
+	return cluster, servers, err
+}
+
+func (a *app) printDiagnosisReport(opts diagnoseOptions, layout reportLayout, report *diagnosis.Report) error {
+	if opts.remedy != "" {
+		lines, err := layout.remedyScript(report, opts.remedy)
+		if err != nil {
+			return err
+		}
+		return a.printDiagnosis(opts, nil, lines, false)
+	}
+	err := a.printDiagnosis(opts, report, layout.report(report), report.Problems() > 0)
+	if err == nil && report.Incomplete {
+		return &exitError{code: exitEnvironment}
+	}
+	return err
+}
+
+// printDiagnosis prints a result as JSON or as the given lines, and then fails if it has problems.
+func (a *app) printDiagnosis(opts diagnoseOptions, result any, lines []string, hasProblems bool) error {
+	terminal.ClearProgress(a.stderr)
+	if !opts.json {
+		fmt.Fprintln(a.stdout, strings.Join(lines, "\n"))
+	} else if err := a.printJSON(result); err != nil {
+		return err
+	}
+	if hasProblems {
+		return errCheckFailed
+	}
+	return nil
+}
