@@ -34,17 +34,16 @@ const minIterations, maxIterations = 4096, 16384
 // ZkAdminManager.describeUserScramCredentials.
 func (m *Manager) DescribeCredentials(r request.DescribeCredentials) (response request.DescribeCredentialsResponse) {
 	users, all := r.Users, len(r.Users) == 0
+	entity := zkdata.Sanitize
 	if all {
-		entities, err := m.zk.GetAllEntitiesWithConfig(zkdata.ConfigTypeUsers)
-		if err != nil {
+		var err error
+		if users, err = m.zk.GetAllEntitiesWithConfig(zkdata.ConfigTypeUsers); err != nil {
 			return request.DescribeCredentialsResponse{Error: kafka.UNKNOWN_SERVER_ERROR}
 		}
-		for _, entity := range entities {
-			users = append(users, zkdata.Desanitize(entity))
-		}
+		entity = func(user string) string { return user } // Kafka reports these names without decoding them.
 	}
 	for _, user := range slices.Compact(slices.Sorted(slices.Values(users))) {
-		credentials, err := m.credentials(user)
+		credentials, err := m.credentials(entity(user))
 		result := entityResult(zkdata.ConfigTypeUsers, user, err)
 		if !all || result.Error != kafka.RESOURCE_NOT_FOUND {
 			response.Users = append(response.Users,
@@ -54,11 +53,12 @@ func (m *Manager) DescribeCredentials(r request.DescribeCredentials) (response r
 	return response
 }
 
+// credentials takes a sanitized user name.
 func (m *Manager) credentials(user string) (found []request.CredentialInfo, err error) {
 	if user == "" {
 		return nil, apiErrorf(kafka.RESOURCE_NOT_FOUND, "Username must not be empty")
 	}
-	config, err := m.zk.GetEntityConfigs(zkdata.ConfigTypeUsers, zkdata.Sanitize(user))
+	config, err := m.zk.GetEntityConfigs(zkdata.ConfigTypeUsers, user)
 	for _, mechanism := range slices.Sorted(maps.Keys(scramMechanisms)) {
 		_, text, _ := strings.Cut(config[scramMechanisms[mechanism].configKey], ",iterations=")
 		if iterations, err := strconv.ParseInt(text, 10, 32); err == nil {

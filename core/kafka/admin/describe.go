@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -48,7 +49,11 @@ func (m *Manager) describeResource(resource request.ConfigResource) ([]request.D
 			return nil, err
 		}
 	}
-	return dynconfig.DescribeBroker(m.config.Levels(), resource.Name != ""), nil
+	levels := m.config.Levels()
+	static := map[string]string{"broker.id": m.config.BrokerID.String()}
+	maps.Copy(static, levels.Static)
+	levels.Static = static
+	return dynconfig.DescribeBroker(levels, resource.Name != ""), nil
 }
 
 func (m *Manager) describeTopic(topic string) ([]request.DescribedConfig, error) {

@@ -76,8 +76,8 @@ type Levels struct {
 	PerBroker   map[string]string // /config/brokers/ID
 }
 
-// brokerDefaults holds the defaults of the dynamic broker configs and their synonyms, from
-// kafka.server.Defaults.
+// brokerDefaults holds the defaults of the dynamic broker configs and their synonyms, and of the
+// read-only configs that our brokers use, from kafka.server.Defaults.
 var brokerDefaults = map[string]string{
 	"log.cleaner.threads":                     "1",
 	"log.cleaner.dedupe.buffer.size":          "134217728",
@@ -119,6 +119,24 @@ var brokerDefaults = map[string]string{
 	"max.connections.per.ip.overrides":        "",
 	"max.connections":                         "2147483647",
 	"max.connection.creation.rate":            "2147483647",
+
+	"auto.create.topics.enable":               "true",
+	"auto.leader.rebalance.enable":            "true",
+	"controlled.shutdown.enable":              "true",
+	"controlled.shutdown.max.retries":         "3",
+	"controlled.shutdown.retry.backoff.ms":    "5000",
+	"controller.socket.timeout.ms":            "30000",
+	"default.replication.factor":              "1",
+	"delete.topic.enable":                     "true",
+	"inter.broker.protocol.version":           "2.8-IV1",
+	"leader.imbalance.check.interval.seconds": "300",
+	"leader.imbalance.per.broker.percentage":  "10",
+	"num.partitions":                          "1",
+	"replica.fetch.backoff.ms":                "1000",
+	"replica.lag.time.max.ms":                 "30000",
+	"request.timeout.ms":                      "30000",
+	"zookeeper.max.in.flight.requests":        "10",
+	"zookeeper.session.timeout.ms":            "18000",
 }
 
 // topicSynonyms maps each topic config to the broker config that supplies its default. It mirrors

@@ -118,7 +118,7 @@ func (t clientConfigs) describeResource(name string) error {
 		t.printf("  %s", formatConfig(entry))
 	}
 	if err == nil && all && name != "" && t.types[0] == zkdata.ConfigTypeBrokers {
-		t.printf("Note: The simulation omits the defaults of read-only and listener configs.")
+		t.printf("Note: The simulation omits the defaults of most read-only and listener configs.")
 	}
 	return err
 }

@@ -18,11 +18,11 @@ type api struct {
 }
 
 // Size limits are lower than Kafka's, because a parsed request can be a hundred times larger than
-// its frame. Each has ample room for a cluster of 100,000 partitions.
+// its frame. Each has room for a cluster of 100,000 partitions.
 const (
 	small  = 64 << 10
-	medium = 8 << 20  // may list every topic or partition
-	large  = 64 << 20 // may hold records, or the state of every partition
+	medium = 4 << 20  // may list every topic or partition
+	large  = 32 << 20 // may hold records, or the state of every partition
 )
 
 // apis has Kafka 2.8.2's version ranges for the APIs that clients use. Brokers do not negotiate the

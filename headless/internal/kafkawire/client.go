@@ -86,11 +86,12 @@ func (c *Client) Send(correlation int32, r request.Request, done func(request.Re
 	response := msg.ResponseKind()
 	response.SetVersion(msg.GetVersion())
 	c.pending[correlation] = call{r, response, done}
-	c.queue.put(c.frame(msg, correlation))
+	c.queue.put(c.frame(msg, correlation, sizeHint(r)))
 }
 
-func (c *Client) frame(msg kmsg.Request, correlation int32) []byte {
-	return kmsg.NewRequestFormatter(kmsg.FormatterClientID(c.options.ClientID)).AppendRequest(nil, msg, correlation)
+func (c *Client) frame(msg kmsg.Request, correlation int32, sizeHint int) []byte {
+	formatter := kmsg.NewRequestFormatter(kmsg.FormatterClientID(c.options.ClientID))
+	return formatter.AppendRequest(make([]byte, 0, sizeHint), msg, correlation)
 }
 
 // Close fails all pending calls with ErrClientClosed. Queued requests are still sent.
@@ -167,7 +168,7 @@ func (c *Client) checkVersions(conn net.Conn) error {
 		ClientSoftwareName:    "controllerscope",
 		ClientSoftwareVersion: "1",
 	}
-	if _, err := conn.Write(c.frame(msg, handshakeCorrelationID)); err != nil {
+	if _, err := conn.Write(c.frame(msg, handshakeCorrelationID, 0)); err != nil {
 		return err
 	}
 	frame, err := readFrame(conn)

@@ -293,20 +293,17 @@ func partitionError(topic string, partition int32, code int16) request.Partition
 	}
 }
 
-// encodeIDs converts broker IDs to their wire type. It returns nil for an empty list.
-func encodeIDs(ids []kafka.BrokerID) []int32 {
-	var out []int32
-	for _, id := range ids {
-		out = append(out, int32(id))
-	}
-	return out
-}
+func encodeIDs(ids []kafka.BrokerID) []int32 { return convertIDs[int32](ids) }
+func decodeIDs(ids []int32) []kafka.BrokerID { return convertIDs[kafka.BrokerID](ids) }
 
-// decodeIDs is the inverse of encodeIDs.
-func decodeIDs(ids []int32) []kafka.BrokerID {
-	var out []kafka.BrokerID
-	for _, id := range ids {
-		out = append(out, kafka.BrokerID(id))
+// convertIDs returns nil for an empty list.
+func convertIDs[To, From ~int32](ids []From) []To {
+	if len(ids) == 0 {
+		return nil
+	}
+	out := make([]To, len(ids))
+	for i, id := range ids {
+		out[i] = To(id)
 	}
 	return out
 }

@@ -2,6 +2,7 @@ package kafkawire
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -11,6 +12,19 @@ import (
 
 // This file encodes and decodes the requests that the controller sends to brokers: LeaderAndIsr,
 // UpdateMetadata and StopReplica.
+
+// sizeHint estimates the encoded size of the requests that can reach megabytes, where growing a
+// buffer would take longer than filling it.
+func sizeHint(r request.Request) int {
+	const partitionSize = 56 // with three replicas
+	switch r := r.(type) {
+	case request.LeaderAndIsr:
+		return partitionSize * len(r.Partitions)
+	case request.UpdateMetadata:
+		return partitionSize * len(r.Partitions)
+	}
+	return 0
+}
 
 func encodeLeaderAndIsr(r request.LeaderAndIsr) *kmsg.LeaderAndISRRequest {
 	msg := &kmsg.LeaderAndISRRequest{
@@ -25,13 +39,17 @@ func encodeLeaderAndIsr(r request.LeaderAndIsr) *kmsg.LeaderAndISRRequest {
 		}
 		msg.LiveLeaders = append(msg.LiveLeaders, leader)
 	}
-	topics := topicIndex{}
+	topics, sizes := topicIndex{}, map[string]int{}
+	for _, p := range r.Partitions {
+		sizes[p.Topic]++
+	}
 	for _, p := range r.Partitions {
 		i, isNew := topics.add(p.Topic)
 		if isNew {
 			msg.TopicStates = append(msg.TopicStates, kmsg.LeaderAndISRRequestTopicState{
-				Topic:   p.Topic,
-				TopicID: p.TopicID,
+				Topic:           p.Topic,
+				TopicID:         p.TopicID,
+				PartitionStates: make([]kmsg.LeaderAndISRRequestTopicPartition, 0, sizes[p.Topic]),
 			})
 		}
 		msg.TopicStates[i].PartitionStates = append(msg.TopicStates[i].PartitionStates,
@@ -59,6 +77,11 @@ func decodeLeaderAndIsr(msg *kmsg.LeaderAndISRRequest) request.LeaderAndIsr {
 			Endpoints: []kafka.Endpoint{{Host: b.Host, Port: b.Port}},
 		})
 	}
+	count := 0
+	for _, t := range msg.TopicStates {
+		count += len(t.PartitionStates)
+	}
+	r.Partitions = slices.Grow(r.Partitions, count)
 	for _, t := range msg.TopicStates {
 		for _, p := range t.PartitionStates {
 			r.Partitions = append(r.Partitions, request.LeaderAndIsrPartition{
@@ -109,6 +132,7 @@ func decodeLeaderAndIsrResponse(
 	r request.LeaderAndIsr, msg *kmsg.LeaderAndISRResponse,
 ) (request.ControlResponse, error) {
 	response := request.ControlResponse{RequestKind: r.Kind(), Error: kafka.Error(msg.ErrorCode)}
+	response.Errors = slices.Grow(response.Errors, len(r.Partitions))
 	names, known := map[kafka.UUID][]string{}, map[string]bool{}
 	for _, p := range r.Partitions {
 		if !known[p.Topic] {
@@ -155,12 +179,18 @@ func encodeUpdateMetadata(r request.UpdateMetadata) (*kmsg.UpdateMetadataRequest
 		}
 		msg.LiveBrokers = append(msg.LiveBrokers, live)
 	}
-	topics := topicIndex{}
+	topics, sizes := topicIndex{}, map[string]int{}
+	for _, p := range r.Partitions {
+		sizes[p.Topic]++
+	}
 	for _, p := range r.Partitions {
 		i, isNew := topics.add(p.Topic)
 		if isNew {
-			msg.TopicStates = append(msg.TopicStates,
-				kmsg.UpdateMetadataRequestTopicState{Topic: p.Topic, TopicID: p.TopicID})
+			msg.TopicStates = append(msg.TopicStates, kmsg.UpdateMetadataRequestTopicState{
+				Topic:           p.Topic,
+				TopicID:         p.TopicID,
+				PartitionStates: make([]kmsg.UpdateMetadataRequestTopicPartition, 0, sizes[p.Topic]),
+			})
 		}
 		msg.TopicStates[i].PartitionStates = append(msg.TopicStates[i].PartitionStates,
 			kmsg.UpdateMetadataRequestTopicPartition{
@@ -196,6 +226,11 @@ func decodeUpdateMetadata(msg *kmsg.UpdateMetadataRequest) (request.UpdateMetada
 		}
 		r.LiveBrokers = append(r.LiveBrokers, b)
 	}
+	count := 0
+	for _, t := range msg.TopicStates {
+		count += len(t.PartitionStates)
+	}
+	r.Partitions = slices.Grow(r.Partitions, count)
 	for _, t := range msg.TopicStates {
 		for _, p := range t.PartitionStates {
 			r.Partitions = append(r.Partitions, request.UpdateMetadataPartition{

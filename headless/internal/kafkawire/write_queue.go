@@ -12,7 +12,7 @@ import (
 type writeQueue struct {
 	mu       sync.Mutex
 	wake     *sync.Cond
-	frames   []byte
+	frames   net.Buffers
 	finished bool // set by finish
 }
 
@@ -22,12 +22,12 @@ func newWriteQueue() *writeQueue {
 	return q
 }
 
-// put queues a frame. It does nothing after finish.
+// put takes ownership of a frame. It does nothing after finish.
 func (q *writeQueue) put(frame []byte) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if !q.finished {
-		q.frames = append(q.frames, frame...)
+		q.frames = append(q.frames, frame)
 		q.wake.Signal()
 	}
 }
@@ -53,7 +53,7 @@ func (q *writeQueue) writeTo(c net.Conn) error {
 		if len(frames) == 0 {
 			return nil
 		}
-		if _, err := c.Write(frames); err != nil {
+		if _, err := frames.WriteTo(c); err != nil {
 			return err
 		}
 	}

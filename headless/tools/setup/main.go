@@ -32,6 +32,7 @@ type requirement struct {
 var testRequirements = []requirement{
 	{"Node.js", onPath("node", "npm"), "nodejs npm", "node"},
 	{"Java", onPath("java"), "default-jre-headless", "temurin"},
+	{"kcat", onPath("kcat"), "kcat", "kcat"},
 	{"Chrome or Chromium", hasChrome, "chromium fonts-wqy-microhei", "google-chrome"},
 }
 

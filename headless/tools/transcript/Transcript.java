@@ -1,6 +1,9 @@
 // Records the output of Kafka 2.8.2's command-line tools, which the simulated tools are tested
 // against. It starts ZooKeeper and three brokers in this JVM, runs each "$ " line of a transcript,
 // and replaces the lines in between with the real output. See core/scenario/README.md for usage.
+//
+// Given the addresses of a broker and of ZooKeeper instead of a transcript, it runs each line of
+// standard input against that cluster and prints the output, followed by a NUL byte.
 
 import java.io.*;
 import java.lang.reflect.InvocationTargetException;
@@ -15,21 +18,25 @@ public class Transcript {
     static final Map<String, String> TOOLS = Map.of(
         "kafka-topics", "TopicCommand",
         "kafka-configs", "ConfigCommand",
+        "kafka-consumer-groups", "ConsumerGroupCommand",
         "kafka-leader-election", "LeaderElectionCommand",
         "kafka-reassign-partitions", "ReassignPartitionsCommand");
     static final int ZOOKEEPER_PORT = 22181, FIRST_BROKER_PORT = 29492;
 
     static final ByteArrayOutputStream output = new ByteArrayOutputStream();
     static final Map<Integer, KafkaServer> brokers = new HashMap<>();
+    static String broker = "127.0.0.1:" + FIRST_BROKER_PORT, zookeeper = "127.0.0.1:" + ZOOKEEPER_PORT;
     static Path directory;
     static String result; // the current tool's output at its first attempt to exit
 
     public static void main(String[] args) throws Exception {
-        PrintStream console = System.err;
+        PrintStream console = System.err, stdout = System.out;
         directory = Files.createTempDirectory("transcript");
         int status = 0;
         try {
-            record(Path.of(args[0]));
+            captureTools();
+            if (args.length == 1) record(Path.of(args[0]));
+            else serve(args[0], args[1], stdout);
         } catch (Throwable e) {
             e.printStackTrace(console);
             status = 1;
@@ -38,7 +45,7 @@ public class Transcript {
         Runtime.getRuntime().halt(status);
     }
 
-    static void record(Path file) throws Exception {
+    static void captureTools() {
         org.apache.log4j.Logger.getRootLogger().setLevel(org.apache.log4j.Level.OFF);
         System.setOut(new PrintStream(output, true));
         System.setErr(System.out);
@@ -46,6 +53,17 @@ public class Transcript {
             exit(status);
             throw new IllegalStateException("exit");
         });
+    }
+
+    static void serve(String brokerAddress, String zookeeperAddress, PrintStream stdout) throws Exception {
+        broker = brokerAddress;
+        zookeeper = zookeeperAddress;
+        for (Scanner input = new Scanner(System.in); input.hasNextLine(); stdout.flush()) {
+            stdout.print(run(input.nextLine()) + "\0");
+        }
+    }
+
+    static void record(Path file) throws Exception {
         System.setProperty("zookeeper.forceSync", "no");
         File data = directory.resolve("zookeeper").toFile();
         ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", ZOOKEEPER_PORT), 0)
@@ -83,7 +101,6 @@ public class Transcript {
     }
 
     static String runTool(String command) throws Exception {
-        String broker = "127.0.0.1:" + FIRST_BROKER_PORT, zookeeper = "127.0.0.1:" + ZOOKEEPER_PORT;
         String[] words = shell("printf '%s\\0' " + command)
             .replace("kafka:9092", broker)
             .replace("zk:2181", zookeeper)
