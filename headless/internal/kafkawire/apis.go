@@ -17,7 +17,7 @@ type api struct {
 	maxSize                int // in bytes
 }
 
-// Size limits are lower than Kafka's, because a parsed request can be a hundred times larger than
+// Size limits are lower than Kafka's, because a parsed request can be dozens of times larger than
 // its frame. Each has room for a cluster of 100,000 partitions.
 const (
 	small  = 64 << 10
