@@ -28,7 +28,7 @@ const (
 	titleOnly detail = iota
 	firstRemedy
 	allRemedies // but only the first with its commands
-	allCommands
+	remedyCommands
 	everything // with complete lists
 )
 
@@ -52,7 +52,7 @@ func (l reportLayout) report(report *diagnosis.Report) []string {
 	details := make([]detail, min(len(report.Findings), maxFindings))
 	problems := min(report.Problems(), len(details))
 	for _, group := range [][]detail{details[:problems], details[problems:]} {
-		for level := firstRemedy; level <= allCommands; level++ {
+		for level := firstRemedy; level <= remedyCommands; level++ {
 			for i, previous := range group {
 				if group[i] = level; countRows(plain.reportWith(report, details)) > screenRows {
 					group[i] = previous
@@ -82,7 +82,7 @@ func (l reportLayout) reportWith(report *diagnosis.Report, details []detail) []s
 	if hidden := len(report.Findings) - len(details); hidden > 0 {
 		lines = append(lines, l.label("moreFindings", "count", hidden))
 	}
-	shortened := slices.ContainsFunc(details, func(level detail) bool { return level < allCommands }) ||
+	shortened := slices.ContainsFunc(details, func(level detail) bool { return level < remedyCommands }) ||
 		slices.ContainsFunc(report.Findings, func(f diagnosis.Finding) bool { return len(f.Evidence) > maxEvidence })
 	return append(lines, l.footer(report.Notes, shortened)...)
 }
@@ -119,7 +119,7 @@ func (l reportLayout) finding(number int, f diagnosis.Finding, level detail) []s
 		if i > 0 && level == firstRemedy {
 			return append(lines, "   "+l.label("moreRemedies", "count", len(f.Remedies)-1))
 		}
-		lines = append(lines, l.remedy(remedyNumber(number, i+1), remedy, i == 0 || level >= allCommands)...)
+		lines = append(lines, l.remedy(remedyNumber(number, i+1), remedy, i == 0 || level >= remedyCommands)...)
 	}
 	return lines
 }
