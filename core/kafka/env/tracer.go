@@ -41,7 +41,11 @@ func (t *Tracer) Unset(path ...string) {
 func (t *Tracer) Pending() bool { return len(t.List) > 0 }
 
 // Read records that the next event depends on the value at path.
-func (t *Tracer) Read(path ...string) { t.reads = append(t.reads, slices.Clone(path)) }
+func (t *Tracer) Read(path ...string) {
+	if t.Enabled() {
+		t.reads = append(t.reads, slices.Clone(path))
+	}
+}
 
 // Emit sends an event with the buffered changes and reads, plus the given reads. The event has its
 // own slices, so the sink may retain it. Emit does nothing if tracing is off.

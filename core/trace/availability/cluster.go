@@ -10,10 +10,15 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
 )
 
-const minISRKey = "min.insync.replicas"
+const (
+	minISRKey          = "min.insync.replicas"
+	registrationPrefix = zkdata.BrokerIDsPath + "/"
+)
 
 // cluster keeps the parts of the state document that availability depends on up to date.
 type cluster struct {
@@ -67,8 +72,11 @@ func (c *cluster) set(path env.Path, value any) {
 	case matches(path, "broker", "*", "replica", "*", "*") && path[4] != "leo" && path[4] != "hw":
 		c.affected = append(c.affected, path[3])
 	case matches(path, "broker", "*", "up"), matches(path, "broker", "*", "minIsr"),
-		matches(path, "hold", "*"), matches(path, "layers", "*", minISRKey):
+		matches(path, "hold", "*"), matches(path, "remote", "*"), matches(path, "layers", "*", minISRKey):
 		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["broker/"+path[1]]))
+	case matches(path, "zk", "*", "*") && strings.HasPrefix(path[1], registrationPrefix):
+		broker := strings.TrimPrefix(path[1], registrationPrefix)
+		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["broker/"+broker]))
 	case matches(path, "config", "*", "topics", "*"):
 		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["topic/"+path[3]]))
 	default:
@@ -91,6 +99,9 @@ func (c *cluster) status(partition string) Status {
 	if !exists {
 		return Status{Broker: -1}
 	}
+	if c.isRemote(recorded) {
+		return c.remoteStatus(recorded, partition)
+	}
 	leader, acting := c.actingLeader(partition)
 	if !acting {
 		return Status{Exists: true, Broker: int(max(recorded, -1)), Reason: c.whyNotLeading(recorded, partition)}
@@ -98,7 +109,7 @@ func (c *cluster) status(partition string) Status {
 	isr, _ := c.replica(leader, partition, "isr").([]any)
 	waiting := slices.ContainsFunc(isr, func(member any) bool {
 		follower, _ := member.(int64)
-		return !c.running(follower) || c.replica(follower, partition, "leader") != leader
+		return !c.isRemote(follower) && (!c.running(follower) || c.replica(follower, partition, "leader") != leader)
 	})
 	status := Status{Exists: true, Broker: int(leader)}
 	switch {
@@ -109,6 +120,22 @@ func (c *cluster) status(partition string) Status {
 		status.Reason = MinISR
 	default:
 		status.Writable, status.Delayed = true, waiting
+	}
+	return status
+}
+
+// isRemote reports whether a broker belongs to another process, even if it has never been seen.
+func (c *cluster) isRemote(broker int64) bool {
+	return remote.IsLive(c.doc) && broker >= 0 &&
+		(remote.IsBroker(c.doc, name(broker)) || !c.doc.Has("broker", name(broker)))
+}
+
+// remoteStatus goes by ZooKeeper, because the trace does not show what the leader is doing.
+func (c *cluster) remoteStatus(leader int64, partition string) Status {
+	c.dependents.add("broker/"+name(leader), partition)
+	status := Status{Exists: true, Remote: true, Broker: int(leader), Writable: remote.IsRegistered(c.doc, name(leader))}
+	if !status.Writable {
+		status.Reason = LeaderUnregistered
 	}
 	return status
 }

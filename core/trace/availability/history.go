@@ -20,6 +20,8 @@ const (
 	StaleLeader   = "stale-leader" // a deposed leader accepts records but cannot commit them
 	LogDirOffline = "log-dir-offline"
 	MinISR        = "min-isr" // the ISR is smaller than min.insync.replicas
+
+	LeaderUnregistered = "leader-unregistered" // only for a leader in another process
 )
 
 // Status is the availability of a partition at one moment.
@@ -30,6 +32,9 @@ type Status struct {
 	// Delayed reports that the partition is writable, but that acknowledgments wait for a follower
 	// that is not fetching to return or to leave the ISR.
 	Delayed bool
+	// Remote reports that the leader is in another process. Writable then means only that the leader
+	// is registered.
+	Remote bool
 	// Broker is the broker that a producer would send to, or -1.
 	Broker int
 	// Reason says why an existing partition is not writable.
@@ -72,6 +77,16 @@ func (h *History) Extend(t *trace.Trace) {
 		}
 		h.record(i)
 	}
+}
+
+// Slide continues in a trace.Window that has dropped its events, all of which have been measured.
+// Outages that are in progress keep their length.
+func (h *History) Slide(t *trace.Trace) {
+	next := Measure(t)
+	for partition, changes := range next.changes { // order is irrelevant
+		changes[0].Status = h.At(partition, len(h.events)-1)
+	}
+	*h = *next
 }
 
 // record stores the new status of the partitions that an event affected.

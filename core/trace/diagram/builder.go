@@ -33,6 +33,16 @@ func (b *Builder) Extend(t *trace.Trace) {
 	b.availability.Extend(t)
 }
 
+// Slide continues in a trace.Window that has dropped its events, all of which have been added.
+func (b *Builder) Slide(t *trace.Trace) {
+	x := newIndexer(t)
+	for node, history := range b.lifecycle { // order is irrelevant
+		x.lifecycle[node] = eventLog{{Index: -1, Msg: history[len(history)-1].Msg}}
+	}
+	b.index, b.indexer = x.index, x
+	b.availability.Slide(t)
+}
+
 // Scene animates the events after index from, up to and including index to. The index -1 is the
 // initial state. If from equals to, the scene has no stages.
 func (b *Builder) Scene(from, to int, show Show) Scene {

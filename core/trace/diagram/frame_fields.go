@@ -30,7 +30,7 @@ func (s *scope) nodeFields(node string) []Item {
 
 func (s *scope) roleCount(broker, role string) Item {
 	count := len(keep(s.partitions, func(partition string) bool {
-		return s.doc.Get("broker", broker, "replica", partition, "role") == role
+		return s.role(broker, partition) == role
 	}))
 	item := Item{ID: "field:" + broker + ":" + role + "s", Label: s.format("field." + role + "s")}
 	return s.withValue(item, []valuePart{{"plain", plain(count)}})

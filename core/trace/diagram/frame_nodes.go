@@ -5,9 +5,14 @@ package diagram
 import (
 	"slices"
 	"strings"
+
+	"controllerscope/core/trace/remote"
 )
 
 func (s *scope) node(name string, nowMS int64) Node {
+	if s.isRemote(name) {
+		return s.remoteNode(name)
+	}
 	node := Node{ID: processID(name), Title: s.title(processID(name)), State: "up"}
 	session := s.currentSession(name)
 	var status string
@@ -50,7 +55,8 @@ func (s *scope) downStatus(name string) string {
 		return "crashed"
 	case plain(s.doc.Get("broker", name, "exit")) != "":
 		return "failed"
-	case last != "" && last != "admin.broker.start", s.doc.Has("broker", name, "log"):
+	case last != "" && last != "admin.broker.start", s.doc.Has("broker", name, "log"),
+		remote.IsLive(s.doc) && s.doc.Has("broker", name):
 		return "stopped"
 	}
 	return "notStarted"

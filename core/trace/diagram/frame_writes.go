@@ -2,9 +2,16 @@ package diagram
 
 // This file shows whether producers can write to the partitions of a scene.
 
-import "strconv"
+import (
+	"strconv"
+
+	"controllerscope/core/trace/remote"
+)
 
 func (s *scope) writesAt(event int, nowMS int64) []Writes {
+	if remote.IsOutdated(s.doc) {
+		return nil
+	}
 	var all []Writes
 	individual := s.writes
 	if len(s.writes) > maxWrites {
@@ -21,8 +28,8 @@ func (s *scope) writesAt(event int, nowMS int64) []Writes {
 
 func (s *scope) partitionWrites(partition string, event int, nowMS int64) Writes {
 	status := s.availability.At(partition, event)
-	writes := Writes{ID: "writes:" + partition, Label: s.format("writes.label", "name", partition), OK: status.Writable}
-	if broker := strconv.Itoa(status.Broker); status.Exists && s.doc.Has("broker", broker, "up") {
+	writes := Writes{ID: "writes:" + partition, Label: s.writesText("label", "name", partition), OK: status.Writable}
+	if broker := strconv.Itoa(status.Broker); status.Exists && s.nodeSet[broker] {
 		writes.Node = processID(broker)
 	}
 	reason := s.format("reason.other")
@@ -33,17 +40,17 @@ func (s *scope) partitionWrites(partition string, event int, nowMS int64) Writes
 	recovered := before.Exists && status.DownMS > 0 && (!before.Writable || before.DownMS != status.DownMS)
 	switch downMS := status.DownMS + nowMS - s.timeAt(event); {
 	case !status.Exists:
-		writes.Text = s.format("writes.missing")
+		writes.Text = s.writesText("missing")
 	case status.Writable && status.Delayed:
-		writes.Text, writes.Delayed = s.format("writes.delayed"), true
-	case status.Writable && recovered:
-		writes.Text = s.format("writes.recovered", "time", s.text.Duration(status.DownMS))
+		writes.Text, writes.Delayed = s.writesText("delayed"), true
+	case status.Writable && recovered && !s.doc.Has("remote"):
+		writes.Text = s.writesText("recovered", "time", s.text.Duration(status.DownMS))
 	case status.Writable:
-		writes.Text = s.format("writes.ok")
+		writes.Text = s.writesText("ok")
 	case downMS < pauseMS:
-		writes.Text = s.format("writes.failing", "reason", reason)
+		writes.Text = s.writesText("failing", "reason", reason)
 	default:
-		writes.Text = s.format("writes.failingFor", "time", s.text.Duration(downMS), "reason", reason)
+		writes.Text = s.writesText("failingFor", "time", s.text.Duration(downMS), "reason", reason)
 	}
 	return writes
 }
@@ -52,12 +59,21 @@ func (s *scope) writesSummary(event int) Writes {
 	failing := len(keep(s.writes, func(partition string) bool { return !s.availability.At(partition, event).Writable }))
 	writes := Writes{
 		ID:    "writes:*",
-		Label: s.format("writes.label", "name", s.format("partitions", "count", len(s.writes))),
-		Text:  s.format("writes.ok"),
+		Label: s.writesText("label", "name", s.format("partitions", "count", len(s.writes))),
+		Text:  s.writesText("ok"),
 		OK:    failing == 0,
 	}
 	if failing > 0 {
-		writes.Text = s.format("writes.someFailing", "count", failing)
+		writes.Text = s.writesText("someFailing", "count", failing)
 	}
 	return writes
+}
+
+// writesText words a partition's status. Real-time brokers store no records, and those in other
+// processes are out of sight, so there the text is about the leader rather than about writes.
+func (s *scope) writesText(key string, args ...any) string {
+	if remote.IsLive(s.doc) && s.has("leadership."+key) {
+		return s.format("leadership."+key, args...)
+	}
+	return s.format("writes."+key, args...)
 }

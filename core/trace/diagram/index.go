@@ -37,6 +37,7 @@ type transfer struct {
 type exchange struct {
 	verb    string // "read", "write", "watch" or a Kafka API name
 	failure string // the error code, if the request was rejected
+	outside bool   // whether the client is an unknown one in another process
 	zooKeeperCall
 	kafkaCall
 }
@@ -78,6 +79,7 @@ type index struct {
 	transfers     []*transfer
 	nodes         []string
 	nodeSet       map[string]bool
+	remoteSet     map[string]bool // the nodes that are ever in another process
 	allPartitions []string
 	allZnodes     []string
 	children      map[string][]string // paths, by the parent's path
@@ -114,6 +116,7 @@ func newIndexer(t *trace.Trace) *indexer {
 		index: &index{
 			trace: t, cursor: cursor, doc: cursor.Doc(),
 			nodeSet:     map[string]bool{},
+			remoteSet:   map[string]bool{},
 			sessions:    map[string][]string{},
 			lifecycle:   map[string]eventLog{},
 			taken:       map[string]eventLog{},
@@ -195,6 +198,9 @@ func (x *indexer) addEvent(event *trace.Event) {
 }
 
 func (x *indexer) addDiff(event *trace.Event, diff trace.Diff) {
+	if len(diff.Path) == 2 && diff.Path[0] == "remote" {
+		x.nodeSet[diff.Path[1]], x.remoteSet[diff.Path[1]] = true, true
+	}
 	if len(diff.Path) < 3 {
 		return
 	}

@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
 )
 
 // kafkaCall describes a Kafka request.
@@ -49,12 +50,13 @@ func (x *indexer) trackRequest(event *trace.Event, key requestKey, added bool) {
 	}
 	field := func(name string) any { return x.doc.Get("lane", key.channel, key.id, name) }
 	from, to, _ := strings.Cut(key.channel, ">")
+	outside := from == remote.Client
 	if !isBrokerID(from) {
 		from = operatorProcess
 	}
 	request := &transfer{
 		kind: "request", from: from, to: to, queued: event.Index, sent: event.Index, arrives: never,
-		exchange: &exchange{verb: plain(field("kind")), kafkaCall: kafkaCall{
+		exchange: &exchange{verb: plain(field("kind")), outside: outside, kafkaCall: kafkaCall{
 			body:            as[env.Record](field("body")),
 			controllerEpoch: plain(field("controllerEpoch")),
 			brokerEpoch:     plain(field("brokerEpoch")),
@@ -163,7 +165,7 @@ func (x *indexer) addResponse(event *trace.Event, request *transfer) {
 		kind: "response", from: request.to, to: request.from,
 		queued: sent, sent: sent, arrives: event.Index, exchange: request.exchange,
 	}
-	response.lost = response.to != operatorProcess && !x.isUp(response.to)
+	response.lost = response.to != operatorProcess && !x.isUp(response.to) && !remote.IsBroker(x.doc, response.to)
 	x.answered = response
 	x.transfers = append(x.transfers, response)
 }

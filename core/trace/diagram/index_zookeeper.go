@@ -36,6 +36,10 @@ func (x *indexer) addZooKeeperEvent(event *trace.Event) {
 		x.addCall(event, client, "read")
 	case "zk.create", "zk.set", "zk.delete", "zk.multi":
 		x.addCall(event, client, "write")
+	case "outside.create", "outside.set", "outside.delete":
+		x.addOutsideWrite(event, operatorProcess, strings.TrimPrefix(event.Msg, "outside."))
+	case "outside.claim":
+		x.addOutsideWrite(event, plain(event.Arg("broker")), "create")
 	case "zk.watch.fire":
 		znode := plain(event.Arg("path"))
 		call := zooKeeperCall{operation: plain(event.Arg("event")), znode: znode, paths: []string{znode}}
@@ -101,6 +105,17 @@ func (x *indexer) addCall(event *trace.Event, client, verb string) {
 	for _, znode := range call.paths {
 		x.lastResponses[clientZnode{client, znode}] = x.fromZooKeeper[event.Index]
 	}
+}
+
+// addOutsideWrite adds a request that a real-time trace knows only by its effect.
+func (x *indexer) addOutsideWrite(event *trace.Event, client, operation string) {
+	znode := plain(event.Arg("path"))
+	call := zooKeeperCall{operation: operation, znode: znode, paths: []string{znode}, result: x.readZnode(znode)}
+	x.transfers = append(x.transfers, &transfer{
+		kind: "request", from: client, to: zooKeeperProcess,
+		queued: event.Index, sent: event.Index, arrives: event.Index,
+		exchange: &exchange{verb: "write", outside: client == operatorProcess, zooKeeperCall: call},
+	})
 }
 
 // nameMulti names a multi after its first write, given outcomes such as "create /controller OK".

@@ -86,10 +86,12 @@ func processID(process string) string {
 // produces records is called the producer.
 func (s *scope) addOperator(scene *Scene) {
 	title := "title.producer"
-	if slices.ContainsFunc(s.selected(), func(t *transfer) bool {
-		return t.client() == operatorProcess && t.verb != "Produce"
-	}) {
-		title = "title.operator"
+	for _, t := range s.selected() {
+		if t.outside {
+			title = "title.outside"
+		} else if t.client() == operatorProcess && t.verb != "Produce" {
+			title = "title.operator"
+		}
 	}
 	for _, stage := range scene.Stages {
 		for _, message := range stage.Messages {

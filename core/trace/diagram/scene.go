@@ -84,8 +84,8 @@ type Item struct {
 type Node struct {
 	ID     string `json:"id"` // "broker:0" or "client:A"
 	Title  string `json:"title"`
-	State  string `json:"state" enum:"up,down,paused"`
-	Status string `json:"status,omitempty"` // such as "crashed", "restarted" or "shutting down"
+	State  string `json:"state" enum:"up,down,paused,remote"` // "remote" is in another process
+	Status string `json:"status,omitempty"`                   // such as "crashed", "restarted" or "shutting down"
 	// Session is absent if the node has no ZooKeeper session.
 	Session *Session `json:"session,omitempty"`
 	// Replicas holds the replicas of the partitions that the step shows.

@@ -11,6 +11,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
 )
 
 const (
@@ -49,7 +50,7 @@ func (s *scope) stages(start Frame) []Stage {
 		}
 		end := min(max(current.last, next-1), s.to)
 		nowMS, nextMS := s.timeAt(min(current.last, s.to)), s.timeAt(min(next, s.to))
-		if nextMS-nowMS < pauseMS {
+		if nextMS-nowMS < pauseMS || i == 0 && remote.IsLive(s.doc) && !start.hasCountdown() {
 			add(end, s.timeAt(end), current.arrows)
 			continue
 		}
@@ -60,6 +61,12 @@ func (s *scope) stages(start Frame) []Stage {
 	}
 	s.addMessages(start, stages, arrows)
 	return stages
+}
+
+// hasCountdown reports whether a session is timing out. Otherwise, the time that a real-time cluster
+// has spent idle before a step is not part of the story.
+func (f Frame) hasCountdown() bool {
+	return slices.ContainsFunc(f.Nodes, func(node Node) bool { return node.Session != nil && node.Session.Seconds > 0 })
 }
 
 // settle returns the last event up to limit that follows the given one without a noticeable delay.

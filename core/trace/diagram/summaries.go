@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace/remote"
 )
 
 const (
@@ -54,6 +55,8 @@ func (s *scope) znodeSummary(znode string, value znodeValue) []valuePart {
 
 func (b *Builder) dataSummary(znode string, value znodeValue) []valuePart {
 	switch {
+	case value.czxid == remote.UnknownZxid && value.data == "" && path.Dir(znode) != zkdata.DeleteTopicsPath:
+		return literal(b.format("response.exists"))
 	case path.Dir(znode) == zkdata.BrokerIDsPath:
 		return []valuePart{{"brokerEpoch", value.czxid}}
 	case path.Dir(znode) == zkdata.DeleteTopicsPath:

@@ -9,14 +9,17 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/trace/remote"
 )
 
 // problems describes what is wrong with the cluster now.
 func (n *Narrator) problems() []string {
-	if missing := n.cluster.unrecorded(); len(missing) > 0 {
-		return n.mention("health.unknown", missing)
+	if remote.IsOutdated(n.cluster.Document) {
+		return append(n.brokerProblems(), n.text.format("health.unknown"))
 	}
-	return slices.Concat(n.zooKeeperProblems(), n.brokerProblems(), n.outages(), n.controllerBacklog())
+	gone := n.cluster.names(func(id string) bool { return !n.cluster.isRegistered(id) }, "remote")
+	return slices.Concat(n.zooKeeperProblems(), n.brokerProblems(), n.mention("health.unregistered", gone),
+		n.outages(), n.controllerBacklog())
 }
 
 // The state records a lost ZooKeeper quorum and lagging servers as holds with these names.
@@ -53,7 +56,7 @@ func (n *Narrator) zooKeeperProblems() []string {
 func (n *Narrator) brokerProblems() []string {
 	c, active := n.cluster, n.cluster.controller().broker
 	var text []string
-	if active == "" && c.Has("broker") {
+	if active == "" && c.Has("broker") && !remote.IsOutdated(c.Document) {
 		text = append(text, n.text.format("health.noController"))
 	}
 	for _, check := range []struct {
@@ -61,10 +64,11 @@ func (n *Narrator) brokerProblems() []string {
 		applies func(broker string) bool
 	}{
 		{"health.zombie", func(id string) bool { return c.isActive(id) && id != active }},
-		{"health.down", func(id string) bool { return !c.isUp(id) }},
+		{"health.down", func(id string) bool { return !c.isUp(id) && !c.isRemote(id) }},
+		{"health.disconnected", c.isDisconnected},
 		{"health.paused", c.isPaused},
 		{"health.unregistered", func(id string) bool {
-			return c.isUp(id) && !c.isPaused(id) && !c.Has("zk", "/brokers/ids/"+id)
+			return c.isUp(id) && !c.isPaused(id) && !c.isRegistered(id)
 		}},
 	} {
 		text = append(text, n.mention(check.key, c.names(check.applies, "broker"))...)
@@ -107,6 +111,9 @@ func (n *Narrator) neverLed() []string {
 // underReplicated returns the writable partitions whose ISR lacks an assigned replica.
 func (n *Narrator) underReplicated() []string {
 	c, active := n.cluster, n.cluster.controller().broker
+	if c.isRemote(active) {
+		return n.announcedUnderReplicated()
+	}
 	return c.names(func(name string) bool {
 		isr := field(c.Get("ctx", active, "partitionLeadershipInfo", name), "isr")
 		assignment := c.Get("ctx", active, "partitionAssignments", name)
@@ -128,12 +135,20 @@ func (n *Narrator) controllerBacklog() []string {
 // not record the scheduler's queue, so this goes by the work that is visible in it.
 func (n *Narrator) busy() bool {
 	switch last := n.events[n.position]; last.Msg {
-	case "zk.watch.fire", "admin.zk", "admin.ask", "admin.logdir.fail", "admin.session.heal":
+	case "zk.watch.fire":
+		if !n.cluster.isLive() { // a real-time trace records the arrival instead
+			return true
+		}
+	case "admin.zk", "admin.ask", "admin.logdir.fail", "admin.session.heal":
 		return true
 	case "admin.client":
 		return !strings.HasPrefix(word(last.Arg("op")), "register")
 	}
-	return n.cluster.toolRunning || len(n.expiringSessions()) > 0 || n.hasRequestsInFlight() ||
+	waiting := len(n.expiringSessions()) > 0
+	if n.cluster.isLive() {
+		waiting = n.awaitsOutsideWorld()
+	}
+	return waiting || n.cluster.toolRunning || n.hasRequestsInFlight() ||
 		slices.ContainsFunc(n.running(), n.isWorking)
 }
 

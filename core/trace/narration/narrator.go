@@ -4,7 +4,8 @@
 // events worth mentioning (rules.go), and events that tell the same story, such as the leader
 // elections of many partitions, form a group (group.go). Each group becomes a step, which also
 // absorbs the routine events around it. Once the cluster has settled, an outcome says what changed
-// and what is still wrong (outcome.go, health.go). The wording is in package locale.
+// and what is still wrong (outcome.go, health.go). The wording is in package locale. Real-time
+// clusters need a few more rules (live.go).
 //
 // An episode is narrated without looking past its end, so later commands never change its steps.
 package narration
@@ -34,6 +35,7 @@ type Narrator struct {
 	events     []*trace.Event
 	history    *availability.History
 	position   int      // index of the last event narrated
+	covered    int      // index of the last event in a step; an idle real-time cluster has no steps
 	cluster    state    // the state at position
 	partitions []string // those that exist at position
 	reported   report
@@ -48,6 +50,7 @@ func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
 		events:   t.Events,
 		history:  availability.Measure(t),
 		position: cursor.Index(),
+		covered:  cursor.Index(),
 		cluster:  state{Document: cursor.Doc()},
 	}
 	n.partitions = n.findPartitions()
@@ -63,31 +66,36 @@ func (n *Narrator) Advance(t *trace.Trace) []Step {
 	var steps []Step
 	for n.position < len(n.events)-1 {
 		end := n.position + 1
-		for end+1 < len(n.events) && !isCommand(n.events[end+1]) {
+		for end+1 < len(n.events) && !n.startsEpisode(end+1) {
 			end++
 		}
 		steps = append(steps, n.episode(end)...)
 		if !n.busy() && n.hasNews() {
 			steps = append(steps, n.outcome())
+			n.covered = n.position
 			n.startReport()
 		}
 	}
 	return steps
 }
 
+// startsEpisode reports whether an event is a command or, in real time, the end of a silence.
+func (n *Narrator) startsEpisode(i int) bool {
+	return isCommand(n.events[i]) || n.events[i].TimeMS-n.events[i-1].TimeMS >= pauseMS && n.cluster.isLive()
+}
+
 // episode narrates the events up to index end.
 func (n *Narrator) episode(end int) []Step {
-	from := n.position
 	groups := n.collect(end)
 	base := overview(n.cluster)
 	var steps []Step
 	for i, g := range groups {
-		step := Step{From: from, To: end, MainEvent: g.facts[0].Index, Kind: "event"}
+		step := Step{From: n.covered, To: end, MainEvent: g.facts[0].Index, Kind: "event"}
 		if i+1 < len(groups) {
 			step.To = g.end(n.events, groups[i+1])
 		}
-		step.Show = g.show(n.events[from+1:step.To+1], base)
-		if isCommand(g.facts[0]) {
+		step.Show = g.show(n.events[step.From+1:step.To+1], base)
+		if isCommand(g.facts[0]) || g.rule.isOutsideAction() {
 			step.Kind = "command"
 		}
 		var recap string
@@ -95,12 +103,13 @@ func (n *Narrator) episode(end int) []Step {
 		if recap != "" {
 			n.reported.recaps = append(n.reported.recaps, recap)
 		}
-		steps, from = append(steps, step), step.To
+		steps, n.covered = append(steps, step), step.To
 	}
 	return steps
 }
 
-// collect advances to index end and returns at least one group for the events on the way.
+// collect advances to index end and returns the groups for the events on the way. A simulation has
+// at least one.
 func (n *Narrator) collect(end int) []*group {
 	groups := newGrouper(n.text)
 	for n.position < end {
@@ -119,5 +128,8 @@ func (n *Narrator) collect(end int) []*group {
 		}
 	}
 	n.partitions = n.findPartitions()
+	if groups.latest == nil && n.cluster.isLive() {
+		return nil
+	}
 	return groups.finish(n.events[end])
 }

@@ -141,16 +141,6 @@ func TestScenesShowWhatTheStepsSay(t *testing.T) {
 	assert.Contains(t, scenes["The replicas take up their roles"], "LeaderAndIsr: orders-1 leader is 2")
 }
 
-func TestUnrecordedBrokerIsNotReportedAsDown(t *testing.T) {
-	run := simulate(t, withOrders, "")
-	run.Initial.Set(nil, "broker", "0")
-	run.Initial.Set(nil, "ctl", "0")
-	assert.Equal(t, []string{
-		"Brokers 1 and 2 are running.",
-		"The trace does not record broker 0, so the health of the whole cluster is unknown.",
-	}, Narrate(run, -1, load(t, "en"))[0].Text)
-}
-
 func TestEmptyTraceHasOnlyItsState(t *testing.T) {
 	for _, run := range []*trace.Trace{{}, simulate(t, withOrders, "")} {
 		steps := Narrate(run, -1, load(t, "en"))

@@ -7,6 +7,8 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+
+	"controllerscope/core/trace/remote"
 )
 
 // maxRecaps limits how many steps an outcome recalls.
@@ -17,6 +19,8 @@ type report struct {
 	event      int
 	controller controller
 	running    []string
+	elsewhere  []string // the registered brokers in other processes
+	uninformed bool     // whether a real-time cluster had no way to know the partitions
 	problems   []string
 	outOfSync  bool // whether any partition was under-replicated
 
@@ -29,6 +33,8 @@ func (n *Narrator) startReport() {
 		event:      n.position,
 		controller: n.cluster.controller(),
 		running:    n.running(),
+		elsewhere:  n.cluster.registeredElsewhere(),
+		uninformed: remote.IsOutdated(n.cluster.Document) || n.cluster.isLive() && !n.cluster.Has("broker"),
 		problems:   n.problems(),
 		outOfSync:  len(n.underReplicated()) > 0,
 		violations: map[string]bool{},
@@ -39,7 +45,7 @@ func (n *Narrator) running() []string { return n.cluster.names(n.cluster.isUp, "
 
 // findPartitions returns the partitions that exist now, or none if their state is not known.
 func (n *Narrator) findPartitions() []string {
-	if len(n.cluster.unrecorded()) > 0 {
+	if remote.IsOutdated(n.cluster.Document) {
 		return nil
 	}
 	return sortNames(slices.DeleteFunc(n.history.Partitions(), func(name string) bool {
@@ -51,9 +57,16 @@ func (n *Narrator) findPartitions() []string {
 func (n *Narrator) State() Step {
 	text := n.mention("state.running", n.running())
 	if c := n.cluster.controller(); c.broker != "" {
-		text = append(text, n.text.format("state.controller", "broker", c.broker, "epoch", c.epoch))
+		text = append(text, n.describeController("state.controller", c))
 	}
 	return n.summary("state", "state.title", text, nil)
+}
+
+func (n *Narrator) describeController(key string, c controller) string {
+	if n.cluster.isRemote(c.broker) {
+		key = "remote.controller"
+	}
+	return n.text.format(key, "broker", c.broker, "epoch", c.epoch)
 }
 
 func (n *Narrator) hasNews() bool {
@@ -75,18 +88,18 @@ func (n *Narrator) summary(kind, title string, opening, closing []string) Step {
 	})
 	text := slices.Concat(opening, n.problems())
 	if !impaired && len(n.neverLed()) == 0 {
-		text = append(text, n.mention("health.writable", n.partitions)...)
+		text = append(text, n.mention(n.wording("health.writable"), n.partitions)...)
 	}
 	text = slices.Concat(text, n.mention("health.held", n.held()), closing)
 	switch {
 	case len(text) > 0:
 	case len(n.running()) == 0:
-		text = list{n.text.format("state.empty")}
+		text = list{n.text.format(n.wording("state.empty"))}
 	default:
 		text = list{n.text.format("outcome.unchanged")}
 	}
 	return Step{
-		From: n.position, To: n.position, MainEvent: n.position,
+		From: n.covered, To: n.position, MainEvent: n.position,
 		Kind: kind, Title: n.text.format(title), Text: text, Show: overview(n.cluster),
 	}
 }
@@ -97,8 +110,11 @@ func (n *Narrator) news() []string {
 		return slices.Contains(n.reported.running, broker)
 	})
 	text := n.mention("outcome.started", started)
+	if elsewhere := n.cluster.registeredElsewhere(); !slices.Equal(elsewhere, n.reported.elsewhere) {
+		text = append(text, n.mention("remote.brokers", elsewhere)...)
+	}
 	if c := n.cluster.controller(); c.broker != "" && c != n.reported.controller {
-		text = append(text, n.text.format("outcome.controller", "broker", c.broker, "epoch", c.epoch))
+		text = append(text, n.describeController("outcome.controller", c))
 	}
 	recaps := n.reported.recaps
 	recaps = slices.Compact(slices.Clone(recaps[max(0, len(recaps)-maxRecaps):]))
@@ -111,6 +127,9 @@ func (n *Narrator) news() []string {
 
 // partitionNews describes the partitions that are new, have changed leaders or were interrupted.
 func (n *Narrator) partitionNews() []string {
+	if n.reported.uninformed {
+		return n.mention("outcome.found", n.partitions)
+	}
 	var text, created, others, incomplete []string
 	var longestMS int64
 	for _, name := range n.partitions {
@@ -129,16 +148,20 @@ func (n *Narrator) partitionNews() []string {
 			downMS += before.DownMS
 		}
 		moved := before.Broker >= 0 && before.Broker != now.Broker
+		key := recoveryKey(moved, downMS)
+		if before.Remote || now.Remote { // the trace does not show when such a leader stops or starts
+			key, downMS = "remote.leader", 0
+		}
 		switch {
 		case !now.Writable, before.Writable && !moved && downMS == 0:
 			continue
 		case len(text) == maxExamples:
 			others, longestMS = append(others, name), max(longestMS, downMS)
 		default:
-			text = append(text, n.text.format(recoveryKey(moved, downMS), "partition", name,
+			text = append(text, n.text.format(key, "partition", name,
 				"from", before.Broker, "to", now.Broker, "duration", n.text.catalog.Duration(downMS)))
 		}
-		if n.lacksRecords(now.Broker, name) {
+		if !now.Remote && n.lacksRecords(now.Broker, name) {
 			incomplete = append(incomplete, name)
 		}
 	}

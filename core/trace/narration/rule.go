@@ -34,7 +34,7 @@ type rule struct {
 	show diagram.Show
 }
 
-var rulesByMessage = indexRules(commandRules, sessionRules, controllerRules, partitionRules, adminRules)
+var rulesByMessage = indexRules(commandRules, sessionRules, controllerRules, partitionRules, adminRules, liveRules)
 
 func indexRules(tables ...[]rule) map[string][]*rule {
 	index := map[string][]*rule{}

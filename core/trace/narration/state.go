@@ -12,6 +12,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
 )
 
 // state is the cluster at one event.
@@ -45,33 +46,23 @@ func (s state) isPaused(broker string) bool { return s.Has("hold", broker) }
 // isActive reports whether a broker considers itself the controller.
 func (s state) isActive(broker string) bool { return s.Get("ctl", broker, "isActive") == true }
 
-// unrecorded returns the live brokers that the trace knows only by name, because they ran in another
-// process of a real-time cluster.
-func (s state) unrecorded() []string {
-	var missing []string
-	for _, broker := range s.Names("broker") {
-		peers, _ := s.Get("broker", broker, "meta", "brokers").(env.Record)
-		for _, peer := range peers {
-			if !s.Has("broker", peer.Name) {
-				missing = append(missing, peer.Name)
-			}
-		}
-	}
-	return sortNames(missing)
-}
-
 // controller identifies a term of a controller. The zero value means that there is none.
 type controller struct {
 	broker string
 	epoch  int64
+	czxid  string // of /controller, instead of the epoch, for a broker in another process
 }
 
-// controller returns the broker that /controller names, provided that it acts as the controller.
+// controller returns the broker that /controller names, provided that it acts as the controller
+// or is in another process.
 func (s state) controller() controller {
+	if broker := remote.Controller(s.Document); broker != "" && len(remote.Witnesses(s.Document)) > 0 {
+		return controller{broker: broker, czxid: word(s.Get("zk", "/controller", "czxid"))}
+	}
 	var znode struct{ BrokerID json.Number }
 	err := json.Unmarshal([]byte(word(s.Get("zk", "/controller", "data"))), &znode)
 	if broker := znode.BrokerID.String(); err == nil && s.isActive(broker) {
-		return controller{broker, number(s.Get("ctx", broker, "epoch"))}
+		return controller{broker: broker, epoch: number(s.Get("ctx", broker, "epoch"))}
 	}
 	return controller{}
 }

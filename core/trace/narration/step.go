@@ -14,7 +14,8 @@ type Step struct {
 	// routine events and idle time.
 	MainEvent int `json:"mainEvent" ts:"-"`
 	// Kind is "state" for a description of the cluster before anything happens, "command" for a
-	// script command, "event" for the cluster's reaction and "outcome" for a summary.
+	// script command or an outside client's action, "event" for the cluster's reaction and
+	// "outcome" for a summary.
 	Kind  string `json:"kind" enum:"state,command,event,outcome"`
 	Title string `json:"title"`
 	// Text holds paragraphs of plain text, with `code` in backticks.

@@ -8,6 +8,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
 )
 
 // This file computes the summaries of brokers, replicas and partitions that the site displays.
@@ -107,6 +108,8 @@ func (p *Projector) probeLeader(leader kafka.BrokerID, partition string) (role, 
 	switch {
 	case leader < 0:
 		return "nothing", "LEADER_NOT_AVAILABLE"
+	case remote.IsBroker(p.doc, broker), remote.IsLive(p.doc) && !p.doc.Has("broker", broker):
+		return "unknown", ""
 	case p.doc.Get("broker", broker, "up") != true:
 		return "down", "NETWORK_EXCEPTION"
 	case role == "leader":

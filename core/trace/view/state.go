@@ -61,6 +61,11 @@ type State struct {
 	// Fixes is the set of fixes for Kafka 2.8.2 bugs that the script has enabled.
 	Fixes map[string]bool `json:"fix,omitempty"`
 
+	// Live is set in the trace of a real-time cluster, which has only the znodes that it has seen.
+	Live bool `json:"live,omitempty"`
+	// Remote is the set of brokers that a real-time cluster has seen in other processes.
+	Remote map[string]bool `json:"remote,omitempty"`
+
 	// View is derived from the other fields for display.
 	View View `json:"view,omitempty"`
 }

@@ -118,9 +118,9 @@ type PartitionSummary struct {
 	Leader int64 `json:"zk"`
 	// CachedLeader is the leader in the primary controller's cache, or -1.
 	CachedLeader int64 `json:"ctl"`
-	// ActualRole is the role that Leader really has.
-	ActualRole string `json:"really" enum:"leader,follower,nothing,down"`
-	// ProduceError is the Kafka error that producing to Leader would return, or "NONE".
+	// ActualRole is the role that Leader really has. It is unknown in another process.
+	ActualRole string `json:"really" enum:"leader,follower,nothing,down,unknown"`
+	// ProduceError is the Kafka error that producing to Leader would return, "NONE", or "" if unknown.
 	ProduceError string `json:"produce"`
 }
 

@@ -1,0 +1,57 @@
+package diagram
+
+// This file draws a broker in another process. Its memory and its session are hidden from the
+// trace, so the diagram shows only what ZooKeeper says about it.
+
+import (
+	"slices"
+
+	"controllerscope/core/trace/remote"
+)
+
+// isRemote reports whether a node is in another process, or is about to be discovered there.
+func (s *scope) isRemote(node string) bool {
+	return remote.IsBroker(s.doc, node) || s.remoteSet[node] && !s.doc.Has("broker", node)
+}
+
+func (s *scope) remoteNode(name string) Node {
+	id := processID(name)
+	node := Node{ID: id, Title: s.title(id), State: "remote", Status: s.format("status.remote")}
+	if remote.Controller(s.doc) == name && len(remote.Witnesses(s.doc)) > 0 {
+		node.Controller = &Controller{ID: "controller:" + name, Title: s.format("controller")}
+	}
+	switch {
+	case remote.IsOutdated(s.doc), !remote.IsBroker(s.doc, name):
+		return node
+	case !remote.IsRegistered(s.doc, name):
+		node.Status = s.format("status.unregistered")
+		return node
+	}
+	node.Session = &Session{State: "connected"}
+	for _, partition := range s.drawn {
+		if role := s.role(name, partition); role != "" {
+			node.Replicas = append(node.Replicas, s.withValue(Item{
+				ID: "replica:" + name + ":" + partition, Label: partition, Style: role,
+				Path: []string{"zk", stateZnode(partition)},
+			}, literal(s.format("role."+role))))
+		}
+	}
+	if len(s.drawn) < len(s.partitions) {
+		node.Fields = []Item{s.roleCount(name, "leader"), s.roleCount(name, "follower")}
+	}
+	return node
+}
+
+// role returns the role of a replica. In another process, only the ISR's members have a known role.
+func (s *scope) role(broker, partition string) string {
+	if !s.isRemote(broker) {
+		return plain(s.doc.Get("broker", broker, "replica", partition, "role"))
+	}
+	switch state, ok := decodeState([]byte(s.readZnode(stateZnode(partition)).data)); {
+	case ok && plain(state.Leader) == broker:
+		return "leader"
+	case ok && state.Leader >= 0 && slices.Contains(plainAll(state.ISR), broker):
+		return "follower"
+	}
+	return ""
+}

@@ -1,0 +1,182 @@
+// Package livetrace assembles a trace from what real-time brokers observe.
+//
+// A simulation records what happens inside ZooKeeper. Real-time brokers see only responses and
+// watch notifications, and often see an effect before its cause: a notification can overtake the
+// response to the write that fired it, and another client's write shows only in the read that
+// follows the notification. An Assembler therefore takes a whole burst of observations at once. By
+// looking ahead, it puts the writes in order (burst.go), rebuilds the znode tree (znodes.go), and
+// adds the events that nobody witnessed: other clients' writes (outside.go), session expirations
+// (sessions.go) and the decisions of a controller in another process (remote.go).
+package livetrace
+
+import (
+	"time"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
+	"controllerscope/core/zk"
+	"controllerscope/headless/internal/redact"
+)
+
+// Observation is an event as a broker saw it. Once it has been passed to an Assembler, it may be
+// used only as a cause of later observations.
+type Observation struct {
+	env.TraceEvent
+	TimeMS int64
+	Causes []*Observation
+
+	// At most one of these is set.
+	Call         *Call
+	Notification *Notification
+	Request      request.ControlRequest // received from another process
+
+	position int // in its burst
+	recorded bool
+	index    int // in the trace
+}
+
+// Call is a completed ZooKeeper request.
+type Call struct {
+	Op     zk.Op
+	Result zk.Result
+	Sent   time.Time
+}
+
+// Notification is a watch event.
+type Notification struct {
+	zk.Event
+	Received  time.Time
+	WatchZxid int64 // ZooKeeper's last zxid when the watch was set, or 0 if unknown
+}
+
+func (o *Observation) arg(name string) any { return (&trace.Event{Args: o.Args}).Arg(name) }
+
+// Assembler turns observations into redacted trace events. It keeps only the current state, and is
+// not safe for concurrent use.
+type Assembler struct {
+	recorder *trace.Recorder
+	doc      *trace.Document
+	tree     *tree
+
+	burst   *burst
+	current *Observation
+	events  []*trace.Event // of the current burst
+
+	remoteEpoch int32 // the highest controller epoch in a request from another process
+	compactedAt int   // event index
+}
+
+// New returns an assembler for a cluster that has not started yet.
+func New() *Assembler {
+	recorder, projector := trace.NewRecorder(), view.New()
+	recorder.Begin(env.Set(true, "live"))
+	a := &Assembler{recorder: recorder, doc: recorder.Doc(), tree: newTree(recorder.Doc())}
+	recorder.DiscardEvents = true
+	recorder.Project = func(event *trace.Event, doc *trace.Document) []env.Change {
+		a.tree.index(event)
+		return append(projector.Project(event, doc), a.locateBrokers(event)...)
+	}
+	recorder.Sink = func(event *trace.Event) { a.events = append(a.events, event) }
+	return a
+}
+
+// Header completes a trace header with the initial state.
+func (a *Assembler) Header(header trace.Trace) *trace.Trace { return a.recorder.Trace(header) }
+
+// Assemble returns the trace events for the next observations. unanswered lists the brokers'
+// ZooKeeper requests that are still waiting for a response.
+func (a *Assembler) Assemble(observations []*Observation, unanswered []zk.Op) []*trace.Event {
+	a.burst = newBurst(observations, unanswered)
+	for _, a.current = range observations {
+		a.add(a.current)
+	}
+	for _, o := range observations {
+		*o = Observation{recorded: true, index: o.index} // or the chain of causes would never be freed
+	}
+	events := a.events
+	a.burst, a.current, a.events = nil, nil, nil
+	if len(events) > 0 {
+		a.compact(events[len(events)-1].Index, len(unanswered) == 0)
+	}
+	return events
+}
+
+// add records an observation, after whatever must have happened before it.
+func (a *Assembler) add(o *Observation) {
+	switch {
+	case o.Call != nil:
+		a.recordWrites(o.Call.Result.Zxid)
+		a.explainRead(o.Call)
+		a.recordCall(o)
+	case o.Notification != nil:
+		a.recordWrites(a.burst.overtakenWrite(o))
+		a.explainNotification(o)
+		a.record(o)
+	case o.Request != nil:
+		a.record(o)
+		a.learnFromController(o)
+	default:
+		a.followSessions(o)
+		a.record(o)
+	}
+}
+
+// recordWrites records the brokers' writes up to a zxid, even if their responses came later.
+func (a *Assembler) recordWrites(zxid int64) {
+	for b := a.burst; len(b.writes) > 0 && b.writes[0].Call.Result.Zxid <= zxid; b.writes = b.writes[1:] {
+		a.recordCall(b.writes[0])
+	}
+}
+
+func (a *Assembler) recordCall(o *Observation) {
+	if !o.recorded {
+		a.explainRegistration(o)
+		o.Changes = a.tree.callChanges(o.Call, o.IDs.Session)
+		a.record(o)
+	}
+}
+
+func (a *Assembler) record(o *Observation) {
+	var causes []int
+	for _, cause := range o.Causes {
+		if cause.recorded {
+			causes = append(causes, cause.index)
+		}
+	}
+	o.index = a.recorder.Record(a.current.TimeMS, o.Thread, causes, redact.TraceEvent(o.TraceEvent))
+	o.recorded = true
+}
+
+// deduce records an event in ZooKeeper that the current observation implies.
+func (a *Assembler) deduce(event env.TraceEvent) {
+	event.Thread = "zk"
+	deduced := &Observation{TraceEvent: event}
+	a.record(deduced)
+	if a.current.Notification != nil {
+		a.current.Causes = append(a.current.Causes, deduced)
+	}
+}
+
+// compactInterval is the minimum number of events for which a deletion is remembered, so that an
+// event that reads the deleted path can name it as a cause. A larger document is compacted less
+// often, which keeps the cost per event constant.
+const compactInterval = 2000
+
+func (a *Assembler) compact(index int, allAnswered bool) {
+	if index-a.compactedAt < max(compactInterval, a.doc.Leaves()) {
+		return
+	}
+	a.doc.Compact(a.compactedAt)
+	a.compactedAt = index
+	if allAnswered {
+		a.tree.forgetDeleted()
+	}
+}
+
+// text returns the string at a path of the state document, or "".
+func (a *Assembler) text(path ...string) string {
+	text, _ := a.doc.Get(path...).(string)
+	return text
+}

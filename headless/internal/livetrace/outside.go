@@ -1,0 +1,132 @@
+package livetrace
+
+// This file deduces what other ZooKeeper clients did from the notifications that the brokers get.
+// A notification does not say what changed, but Kafka always reads the znode again, and that read
+// is usually in the same burst. If it is not, the change is recorded later, without an explanation.
+
+import (
+	"path"
+	"strconv"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+)
+
+// explainNotification records the change that fired a watch, unless the trace already has it.
+func (a *Assembler) explainNotification(o *Observation) {
+	switch n := o.Notification; n.Type {
+	case zk.NodeDeleted:
+		// A znode that is younger than the watch has replaced the deleted one.
+		if a.tree.has(n.Path) && a.zxid(n.Path, "czxid") <= n.WatchZxid {
+			a.explainRemoval(n.Path, a.tree.seen[n.Path]+1)
+		}
+	case zk.NodeChildrenChanged:
+		if read := nextCall(a.burst.reads[childrenOf(n.Path)], o); read != nil {
+			a.explainChildren(n.Path, read.Result)
+		}
+	default:
+		if read := nextCall(a.burst.reads[dataOf(n.Path)], o); read != nil {
+			a.explainContent(n.Path, read.Result)
+		}
+	}
+}
+
+// zxid returns the czxid or mzxid of a znode, or 0 if it is unknown.
+func (a *Assembler) zxid(znode, field string) int64 {
+	zxid, _ := strconv.ParseInt(env.DecimalZxid(a.text("zk", znode, field)), 10, 64)
+	return zxid
+}
+
+// isNews reports whether the state of a znode at a zxid is recent and not the brokers' own doing.
+func (a *Assembler) isNews(znode string, zxid int64) bool {
+	return !a.burst.mayHaveWritten(znode, zxid) && a.tree.advance(znode, zxid)
+}
+
+func (a *Assembler) explainChildren(parent string, list zk.Result) {
+	added, missing := a.tree.compare(parent, list.Children)
+	for _, znode := range missing {
+		a.explainRemoval(znode, list.Zxid)
+	}
+	for _, znode := range added {
+		if read := nextCall(a.burst.reads[dataOf(znode)], a.current); read != nil {
+			a.explainContent(znode, read.Result)
+		} else if !a.tree.isOwnRegistration(znode) && a.isNews(znode, list.Zxid) {
+			a.recordOutside(env.ZkCreate, "outside.create", znode, "", unreadChanges(znode))
+		}
+	}
+}
+
+func (a *Assembler) explainContent(znode string, read zk.Result) {
+	if read.Stat.Mzxid <= a.zxid(znode, "mzxid") || hasEnded(a.doc, ownerOf(read.Stat)) || !a.isNews(znode, read.Zxid) {
+		return
+	}
+	changes := contentChanges(znode, read.Stat, read.Data)
+	switch broker := brokerNamedBy(znode, read.Data); {
+	case a.tree.has(znode) && read.Stat.Version > 0:
+		a.recordOutside(env.ZkSet, "outside.set", znode, "", changes)
+	case broker != "" && read.Stat.EphemeralOwner != 0 && a.doc.Get("broker", broker, "up") != true:
+		a.recordOutside(env.ZkCreate, "outside.claim", znode, broker, changes)
+	default:
+		a.recordOutside(env.ZkCreate, "outside.create", znode, "", changes)
+	}
+}
+
+func (a *Assembler) explainRemoval(znode string, zxid int64) {
+	if a.isNews(znode, zxid) {
+		a.recordRemoval(znode)
+	}
+}
+
+// recordRemoval records why a znode is gone. An ephemeral znode was deleted by a client only if its
+// session is still alive, which is known only for the sessions of this process.
+func (a *Assembler) recordRemoval(znode string) {
+	owner, broker := a.text("zk", znode, "owner"), brokerNamedBy(znode, []byte(a.text("zk", znode, "data")))
+	switch own := a.doc.Has("session", owner); {
+	case own && a.hasExpired(owner, znode):
+		a.recordExpiration(owner)
+	case !own && (owner != "" || broker != "" && a.zxid(znode, "czxid") == 0):
+		a.recordOutside(env.ZkDelete, "outside.gone", znode, broker, a.tree.removal(znode))
+	default:
+		a.recordOutside(env.ZkDelete, "outside.delete", znode, "", a.tree.removal(znode))
+	}
+}
+
+// explainRead records the changes to the controller and the brokers that a read discovers although
+// no watch has fired, as when a broker has just started or lost an election.
+func (a *Assembler) explainRead(call *Call) {
+	switch op, result := call.Op, call.Result; {
+	case op.Path == zkdata.ControllerPath && op.Kind == zk.Get && result.Err == zk.OK:
+		// The first read finds how things are, rather than a change.
+		if _, seenBefore := a.tree.seen[op.Path]; seenBefore {
+			a.explainContent(op.Path, result)
+		}
+	case op.Path == zkdata.BrokerIDsPath && op.Kind == zk.Children && result.Err == zk.OK:
+		_, missing := a.tree.compare(op.Path, result.Children)
+		for _, znode := range missing {
+			a.explainRemoval(znode, result.Zxid)
+		}
+	case findsNothing(op, result) && a.doc.Has("zk", op.Path, "owner"):
+		a.explainRemoval(op.Path, result.Zxid)
+	}
+}
+
+func (a *Assembler) recordOutside(kind env.Kind, message, znode, broker string, changes []env.Change) {
+	a.deduce(env.TraceEvent{
+		Kind: kind, Entity: znode, Msg: message, Changes: changes,
+		Args: []env.Field{env.Arg("path", znode), env.Arg("broker", broker)},
+	})
+}
+
+// brokerNamedBy returns the broker that /controller or a registration stands for, or "".
+func brokerNamedBy(znode string, data []byte) string {
+	if znode == zkdata.ControllerPath {
+		if id, ok, _ := zkdata.DecodeController(data); ok && id >= 0 {
+			return id.String()
+		}
+	}
+	if _, err := strconv.ParseUint(path.Base(znode), 10, 31); err == nil && path.Dir(znode) == zkdata.BrokerIDsPath {
+		return path.Base(znode)
+	}
+	return ""
+}
