@@ -132,6 +132,22 @@ func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 	return all
 }
 
+// CountCachedPartitions counts the partitions in the metadata cache, those without a leader, and
+// those that have one but lack an in-sync replica.
+func (b *Broker) CountCachedPartitions() (total, offline, underReplicated int) {
+	for _, partitions := range b.metadata.topics {
+		total += len(partitions)
+		for _, p := range partitions {
+			if p.Leader < 0 {
+				offline++
+			} else if len(p.ISR) < len(p.Replicas) {
+				underReplicated++
+			}
+		}
+	}
+	return total, offline, underReplicated
+}
+
 // CachedTopic returns the cached states of a topic's partitions, sorted by partition number.
 func (b *Broker) CachedTopic(topic string) []request.UpdateMetadataPartition {
 	var out []request.UpdateMetadataPartition

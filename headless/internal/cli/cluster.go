@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"math"
 	"slices"
@@ -16,9 +15,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
-	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/zkreal"
-	"controllerscope/lessons"
 )
 
 // This file implements the cluster command, which runs brokers in real time over TCP.
@@ -81,32 +78,14 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	if err := checkWritable("--record", opts.recordFile); err != nil {
 		return err
 	}
-	templates, err := lessons.MessageTemplates(opts.language)
+	log, err := a.newClusterLog(opts, false)
 	if err != nil {
 		return err
 	}
+	defer log.close()
+	config.Record = func() (*live.Recorder, error) { return log.newRecorder(config) }
 	ctx, stop := withInterrupt(ctx)
 	defer stop()
-	log := a.newClusterLog(templates, opts.language)
-	defer log.close()
-	config.Observe = log.observe
-
-	if opts.recordFile != "" {
-		setup := map[string]any{"brokers": config.Brokers, "zk": opts.zk.connect, "props": redact.Properties(config.Props)}
-		var file io.WriteCloser
-		defer func() {
-			if file != nil {
-				file.Close()
-			}
-		}()
-		// The file is created on demand, so a cluster that fails to start leaves none behind.
-		config.Record = func() (recorder *live.Recorder, err error) {
-			if file, err = createPrivate(opts.recordFile); err == nil {
-				recorder, err = live.NewRecorder(file, map[string]any{"cluster": setup})
-			}
-			return recorder, withExitCode(exitEnvironment, outputError("--record", opts.recordFile, err))
-		}
-	}
 	cluster, err := live.Open(config)
 	switch {
 	case errors.Is(err, zkreal.ErrUnavailable), errors.Is(err, live.ErrListen):
@@ -116,6 +95,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	}
 	err = (&prompt{app: a, cluster: cluster, console: console}).operate(ctx, config, commands)
 	stop() // from here on, Ctrl+C exits immediately
+	log.beginShutdown()
 	return errors.Join(err, withExitCode(exitEnvironment, stopCluster(cluster)))
 }
 

@@ -1,184 +1,120 @@
 package cli
 
+// This file prints the narration of a running cluster and saves its trace.
+
 import (
+	"context"
 	"fmt"
-	"slices"
+	"io"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"time"
 
-	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
-	"controllerscope/core/kafka/server"
-	"controllerscope/core/trace"
+	"controllerscope/core/trace/locale"
+	"controllerscope/headless/internal/feed"
+	"controllerscope/headless/internal/live"
+	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/terminal"
+	"controllerscope/lessons/prose"
 )
 
-// This file turns the events of a running cluster into a readable log for the terminal.
+const (
+	logTimeFormat = "15:04:05.000"
+	// logDrainTimeout is how long an exit waits for standard output, which may be blocked for good.
+	logDrainTimeout = 5 * time.Second
+)
 
-// clusterLog prints the log of a live cluster: one line for each controller event, summarizing its
-// effects, and one for each change to a broker's process or ZooKeeper session.
-//
-// Brokers report trace events while holding their locks, so lines are queued and written by a
-// separate goroutine. A slow terminal then does not stall the cluster.
+// clusterLog reads a cluster's feed on a goroutine of its own, so a slow terminal stalls nothing else.
 type clusterLog struct {
-	templates messageTemplates
-	phrases   map[string]string
-	style     terminal.Style
-	lines     chan string
-	flushed   chan struct{}
-
-	mu      sync.Mutex
-	current map[kafka.BrokerID]*eventSummary // the controller event that each broker is processing
+	feed  *feed.Feed
+	opts  clusterOptions
+	text  *locale.Catalog
+	out   io.Writer
+	style terminal.Style
+	file  io.WriteCloser // for --record
+	done  chan struct{}
+	// stopping is when the whole cluster began to shut down, which is not worth narrating.
+	stopping atomic.Pointer[time.Time]
 }
 
-// eventSummary accumulates the effects of one controller event.
-type eventSummary struct {
-	outcomes    []string
-	transitions []transition // in order of first occurrence
-	counts      map[transition]int
-	requests    int
-}
-
-// transition is a target state of the partition or replica state machine.
-type transition struct {
-	machine string // "partitions" or "replicas"
-	state   string
-}
-
-// logPhrases holds the fixed text of the log, by language.
-var logPhrases = map[string]map[string]string{
-	"en": {
-		"partitions":          "%d partitions to %s",
-		"replicas":            "%d replicas to %s",
-		"requests":            "%d requests batched",
-		"unchanged":           "nothing changed",
-		"state":               "state %s",
-		"zk.session.cut":      "connection to ZooKeeper lost; retrying",
-		"zk.session.heal":     "reconnected to ZooKeeper",
-		"zk.session.learn":    "ZooKeeper session expired",
-		"world.process-ended": "process ended",
-	},
-	"zh": {
-		"partitions":          "%d 个分区转为 %s",
-		"replicas":            "%d 个副本转为 %s",
-		"requests":            "%d 个请求加入批次",
-		"unchanged":           "没有变化",
-		"state":               "状态 %s",
-		"zk.session.cut":      "与 ZooKeeper 的连接断开，正在重试",
-		"zk.session.heal":     "与 ZooKeeper 的连接已恢复",
-		"zk.session.learn":    "ZooKeeper 会话已过期",
-		"world.process-ended": "进程已结束",
-	},
-}
-
-// outcomeMessages lists the trace messages that are important enough to appear in a summary.
-var outcomeMessages = []string{
-	"elect.won", "elect.taken", "elect.lost", "elect.failed",
-	"failover.ready", "resign.begin", "resign.done", "move.notController", "move.tooLate",
-	"controller.known", "controller.illegalState", "response.error",
-	"brokers.changed", "brokers.modified", "shutdown.begin", "shutdown.reply", "logDir.failed",
-	"topics.changed", "topics.modified", "topics.removed",
-	"alterIsr.decide", "alterIsr.failed", "isrChange.take", "preferred.elect", "rebalance.check",
-	"deletion.queue", "deletion.hold", "deletion.done", "reassign.done", "reassign.failed",
-}
-
-func (a *app) newClusterLog(templates messageTemplates, language string) *clusterLog {
-	l := &clusterLog{
-		templates: templates,
-		phrases:   logPhrases[language],
-		style:     a.style,
-		lines:     make(chan string, 1<<16),
-		flushed:   make(chan struct{}),
-		current:   map[kafka.BrokerID]*eventSummary{},
+// newClusterLog starts the log. If withUI is set, its feed also has what the browser needs.
+func (a *app) newClusterLog(opts clusterOptions, withUI bool) (l *clusterLog, err error) {
+	l = &clusterLog{opts: opts, out: a.stdout, style: a.style, done: make(chan struct{})}
+	if l.text, err = locale.Load(opts.language); err != nil {
+		return nil, err
 	}
-	go func() {
-		defer close(l.flushed)
-		for line := range l.lines {
-			fmt.Fprintln(a.stdout, line)
-		}
-	}()
-	return l
+	options := feed.Options{Languages: []string{opts.language}}
+	if withUI {
+		options = feed.Options{Languages: []string{"en", "zh"}, Scenes: true}
+	}
+	if l.feed, err = feed.New(options); err != nil {
+		return nil, err
+	}
+	go l.follow()
+	return l, nil
 }
 
-// close flushes the log. The cluster must have stopped.
+// newRecorder returns the recorder that supplies the log and writes the --record file, if any.
+func (l *clusterLog) newRecorder(config live.Config) (recorder *live.Recorder, err error) {
+	if l.opts.recordFile != "" {
+		l.file, err = createPrivate(l.opts.recordFile)
+	}
+	if err == nil {
+		setup := map[string]any{"brokers": config.Brokers, "zk": l.opts.zk.connect, "props": redact.Properties(config.Props)}
+		recorder, err = live.NewRecorder(l.file, map[string]any{"cluster": setup})
+	}
+	if err != nil {
+		return nil, withExitCode(exitEnvironment, outputError("--record", l.opts.recordFile, err))
+	}
+	recorder.SetFollower(l.feed)
+	return recorder, nil
+}
+
+// beginShutdown leaves what follows out of the log, except for warnings.
+func (l *clusterLog) beginShutdown() { l.stopping.Store(new(time.Now().Add(-time.Millisecond))) }
+
+// close prints the remaining entries. The cluster must have stopped.
 func (l *clusterLog) close() {
-	close(l.lines)
-	<-l.flushed
-}
-
-func (l *clusterLog) print(id kafka.BrokerID, subject string, details ...string) {
-	timestamp := l.style.Dim(time.Now().Format("15:04:05.000"))
-	text := strings.TrimRight(fmt.Sprintf("%-30s %s", subject, strings.Join(details, "; ")), " ")
-	l.lines <- timestamp + "  " + l.style.Cyan("broker "+id.String()) + "  " + terminal.Escape(text)
-}
-
-// observe receives every trace event of the cluster. It is safe for concurrent use.
-func (l *clusterLog) observe(id kafka.BrokerID, thread string, event env.TraceEvent) {
-	switch event.Msg {
-	case "server.state":
-		if state := stringArg(event, "state"); state == server.Running.String() {
-			l.print(id, fmt.Sprintf(l.phrases["state"], state))
-		}
-	case "zk.session.cut", "zk.session.heal", "zk.session.learn", "world.process-ended":
-		l.print(id, l.phrases[event.Msg])
-	default:
-		if thread == id.String()+".controller" {
-			l.observeController(id, event)
-		}
+	if l.file != nil {
+		l.file.Close()
+	}
+	l.feed.Close()
+	select {
+	case <-l.done:
+	case <-time.After(logDrainTimeout):
 	}
 }
 
-// observeController adds a trace event to the summary of the controller event being processed, and
-// prints the summary when processing ends.
-func (l *clusterLog) observeController(id kafka.BrokerID, event env.TraceEvent) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	switch summary := l.current[id]; {
-	case event.Kind == env.EventTake:
-		l.current[id] = &eventSummary{counts: map[transition]int{}}
-	case summary == nil: // between controller events
-	case event.Kind == env.EventDone:
-		delete(l.current, id)
-		l.print(id, event.Entity, summary.details(l.phrases)...)
-	case event.Kind == env.StateChange:
-		t := transition{machine: "replicas", state: stringArg(event, "to")}
-		if event.Msg == "psm.move" {
-			t.machine = "partitions"
+func (l *clusterLog) follow() {
+	defer close(l.done)
+	for last, starting := 0, true; ; {
+		entries, err := l.feed.Read(context.Background(), l.opts.language, last)
+		if err != nil {
+			return
 		}
-		if summary.counts[t] == 0 {
-			summary.transitions = append(summary.transitions, t)
+		if skipped := entries[0].Sequence - last - 1; skipped > 0 {
+			title := l.text.Format("notice.skipped.title", "count", skipped)
+			l.print(feed.Entry{Time: entries[0].Time, Kind: "warning", Title: title})
 		}
-		summary.counts[t]++
-	case event.Kind == env.RequestBatch:
-		summary.requests++
-	case event.Kind == env.EventFail, event.Kind == env.StateChangeFailed, slices.Contains(outcomeMessages, event.Msg):
-		outcome := l.templates.format(&trace.Event{Msg: event.Msg, Args: event.Args, Entity: event.Entity})
-		summary.outcomes = append(summary.outcomes, outcome)
+		for _, entry := range entries {
+			last, starting = entry.Sequence, starting && entry.Kind != "outcome" && entry.Kind != "command"
+			if starting && entry.Kind == "event" {
+				entry.Text = nil // keep the banner in sight
+			}
+			if stopping := l.stopping.Load(); stopping == nil || entry.Time.Before(*stopping) || entry.Kind == "warning" {
+				l.print(entry)
+			}
+		}
 	}
 }
 
-func (s *eventSummary) details(phrases map[string]string) []string {
-	details := s.outcomes
-	for _, t := range s.transitions {
-		details = append(details, fmt.Sprintf(phrases[t.machine], s.counts[t], t.state))
+// print writes an entry in one piece, so that other output cannot split it.
+func (l *clusterLog) print(entry feed.Entry) {
+	var text strings.Builder
+	fmt.Fprintln(&text, l.style.Dim(entry.Time.Format(logTimeFormat)), stepHeading(l.style, entry.Kind, entry.Title))
+	indent := strings.Repeat(" ", len(logTimeFormat+" * "))
+	for _, paragraph := range entry.Text {
+		fmt.Fprintln(&text, prose.Indent(indent, prose.Wrap(terminal.Escape(paragraph), lessonWidth-len(indent))))
 	}
-	if s.requests > 0 {
-		details = append(details, fmt.Sprintf(phrases["requests"], s.requests))
-	}
-	if len(details) == 0 {
-		return []string{phrases["unchanged"]}
-	}
-	return details
-}
-
-// stringArg returns the named argument of an event, or "" if it is missing or not a string.
-func stringArg(event env.TraceEvent, name string) string {
-	for _, arg := range event.Args {
-		if arg.Name == name {
-			text, _ := arg.Value.(string)
-			return text
-		}
-	}
-	return ""
+	io.WriteString(l.out, text.String())
 }

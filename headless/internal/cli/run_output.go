@@ -55,15 +55,7 @@ func (r *runner) printNarratedStep(step narration.Step, timeMS int64, output []s
 	if step.Title == r.catalog.Format("narration.tool.output.title") {
 		step.Text = nil // an excerpt of the output, which follows in full
 	}
-	title := terminal.Escape(step.Title)
-	switch step.Kind {
-	case "command":
-		title = r.style.Cyan("> " + title)
-	case "event":
-		title = r.style.Bold("* " + title)
-	default:
-		title = r.style.Yellow("= " + title)
-	}
+	title := stepHeading(r.style, step.Kind, step.Title)
 	fmt.Fprintf(r.stdout, "%s %s\n", title, r.style.Dim(fmt.Sprintf("(%.3f s)", float64(timeMS)/1000)))
 	for _, paragraph := range step.Text {
 		fmt.Fprintln(r.stdout, prose.Indent("  ", prose.Wrap(terminal.Escape(paragraph), lessonWidth-2)))
@@ -72,6 +64,22 @@ func (r *runner) printNarratedStep(step narration.Step, timeMS int64, output []s
 		fmt.Fprintln(r.stdout, terminal.Escape(line))
 	}
 	fmt.Fprintln(r.stdout)
+}
+
+// stepHeading marks a title with the kind of its step or log entry.
+func stepHeading(style terminal.Style, kind, title string) string {
+	title = terminal.Escape(title)
+	switch kind {
+	case "command":
+		return style.Cyan("> " + title)
+	case "event":
+		return style.Bold("* " + title)
+	case "notice":
+		return "- " + title
+	case "warning":
+		return style.Red("! " + title)
+	}
+	return style.Yellow("= " + title)
 }
 
 func (r *runner) printEvents(tr *trace.Trace) {

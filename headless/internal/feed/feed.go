@@ -1,9 +1,25 @@
 // Package feed narrates a running cluster for the terminal log and the browser.
+//
+// A Feed follows a live.Recorder. It turns each burst of trace events into entries at once, diagrams
+// included, so that readers only copy them and the events can be dropped. Readers pull entries by
+// sequence number and cannot hold anything up.
 package feed
 
 import (
 	"context"
 	"fmt"
+	"time"
+
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/locale"
+	"controllerscope/headless/internal/live"
+)
+
+// The events that have been narrated are dropped when the cluster settles and there are at least
+// minWindow of them. Doing so earlier costs the next outcome some details, so that takes maxWindow.
+const (
+	minWindow = 2000
+	maxWindow = 100_000
 )
 
 // Options selects what a feed produces.
@@ -12,16 +28,25 @@ type Options struct {
 	Scenes    bool     // whether entries have diagrams
 }
 
-// Feed is the narration of one cluster. It is safe for concurrent use.
+// Feed is the narration of one cluster. Read may be called at any time, by any number of goroutines.
 type Feed struct {
-	histories map[string]*history
+	scenes   bool
+	editions map[string]*edition // by language
+	started  time.Time
+	window   trace.Window
 }
 
-// New starts a feed. Call Close to stop it.
+var _ live.Follower = (*Feed)(nil)
+
+// New returns a feed that has yet to be passed to live.Recorder.SetFollower.
 func New(options Options) (*Feed, error) {
-	f := &Feed{histories: map[string]*history{}}
+	f := &Feed{scenes: options.Scenes, editions: map[string]*edition{}}
 	for _, language := range options.Languages {
-		f.histories[language] = newHistory()
+		text, err := locale.Load(language)
+		if err != nil {
+			return nil, err
+		}
+		f.editions[language] = &edition{text: text, history: newHistory()}
 	}
 	return f, nil
 }
@@ -30,16 +55,59 @@ func New(options Options) (*Feed, error) {
 // If the reader has fallen behind, they start with the oldest that is still kept. Once the feed is
 // closed and has no more entries, Read returns io.EOF.
 func (f *Feed) Read(ctx context.Context, language string, after int) ([]Entry, error) {
-	h := f.histories[language]
-	if h == nil {
+	e := f.editions[language]
+	if e == nil {
 		return nil, fmt.Errorf("no narration in language %q", language)
 	}
-	return h.read(ctx, after)
+	return e.history.read(ctx, after)
 }
 
-// Close narrates the remaining events and ends the feed.
+// Close ends the feed. Anything that is recorded afterward is ignored.
 func (f *Feed) Close() {
-	for _, h := range f.histories {
-		h.close()
+	for _, e := range f.editions {
+		e.history.close()
+	}
+}
+
+// Begin implements live.Follower.
+func (f *Feed) Begin(header *trace.Trace, started time.Time) {
+	f.window, f.started = trace.Window{Trace: header}, started
+	for _, e := range f.editions {
+		e.begin(header, f.scenes)
+	}
+}
+
+// Append implements live.Follower.
+func (f *Feed) Append(events []*trace.Event) {
+	f.window.Append(events)
+	full := len(f.window.Events) >= minWindow
+	for _, e := range f.editions {
+		e.narrate(f.window.Trace, f.started)
+		full = full && e.narrator.Settled()
+	}
+	if full || len(f.window.Events) >= maxWindow {
+		f.slide()
+	}
+}
+
+func (f *Feed) slide() {
+	f.window.Slide()
+	for _, e := range f.editions {
+		e.slide(f.window.Trace)
+	}
+}
+
+// End implements live.Follower.
+func (f *Feed) End() {
+	f.window = trace.Window{}
+	for _, e := range f.editions {
+		e.narrator, e.scenes = nil, nil
+	}
+}
+
+// Notify implements live.Follower.
+func (f *Feed) Notify(notice live.Notice) {
+	for _, e := range f.editions {
+		e.notify(notice)
 	}
 }

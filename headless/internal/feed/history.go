@@ -43,6 +43,13 @@ func newHistory() *history { return &history{changed: make(chan struct{})} }
 func (h *history) add(entry Entry) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	if h.changed == nil {
+		return
+	}
+	// Steps overlap and are told in the order in which they end, but a log's clock must not go back.
+	if n := len(h.entries); n > 0 && entry.Time.Before(h.entries[n-1].Time) {
+		entry.Time = h.entries[n-1].Time
+	}
 	if len(h.entries) == HistoryLimit {
 		h.entries = slices.Delete(h.entries, 0, 1)
 		h.dropped++

@@ -26,7 +26,6 @@ type BrokerConfig struct {
 	Address   zkreal.Address
 	Dial      zkreal.Dialer // connects to ZooKeeper; nil means TCP
 	Recorder  *Recorder     // optional
-	Observe   Observer
 }
 
 // Broker is a running broker process.
@@ -40,13 +39,14 @@ type Broker struct {
 	wires      []*kafkawire.Server // one per listener
 	done       chan struct{}       // closed when the broker has exited
 	exitReason string
+	summary    pendingSummary
 	disk       *broker.Disk
 	stopping   atomic.Bool // "broker stop" has been run
 }
 
 // StartBroker starts a broker and returns without waiting for it to register in ZooKeeper.
 func StartBroker(c BrokerConfig) *Broker {
-	p := newProcess(c.ID.String(), c.Recorder, c.Observe)
+	p := newProcess(c.ID.String(), c.Recorder)
 	b := &Broker{
 		Process:   p,
 		ID:        c.ID,
@@ -76,7 +76,7 @@ func StartBroker(c BrokerConfig) *Broker {
 
 // serve handles the requests that arrive on a listener. The caller must hold the lock.
 func (b *Broker) serve(name string, listener net.Listener) {
-	wire := kafkawire.NewServer(func(x kafkawire.IncomingRequest) { b.receive(b.server, b.ID, x) })
+	wire := kafkawire.NewServer(func(x kafkawire.IncomingRequest) { b.receive(b.server, x) })
 	wire.Listener = name
 	wire.Refused = func(r kafkawire.Refusal) {
 		// The log omits repeated notices, so this one leaves out details that vary with each retry.
@@ -115,6 +115,7 @@ func (b *Broker) terminate() {
 			})
 		})
 	}
+	b.recorder.abandonRequests(b.name)
 	b.exit()
 	b.net.abort()
 	for _, wire := range b.wires {
@@ -158,7 +159,7 @@ func (b *Broker) Stop() {
 // Kill terminates the broker immediately, like SIGKILL. Its ZooKeeper session is left to expire.
 func (b *Broker) Kill() { b.kill(nil) }
 
-func (b *Broker) kill(causes []int) {
+func (b *Broker) kill(causes causeList) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.exited {

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
@@ -42,9 +41,6 @@ type Config struct {
 	// Record, if set, creates the recorder. It is called after all other startup checks, so that a
 	// failed start does not write a trace file.
 	Record func() (*Recorder, error)
-	// Observe, if set, receives every broker's trace events as described for [Observer]. Different
-	// brokers call it concurrently.
-	Observe func(broker kafka.BrokerID, thread string, event env.TraceEvent)
 }
 
 // Cluster is a set of brokers in one OS process. It is safe for concurrent use. Call Stop to release
@@ -219,6 +215,7 @@ func (c *Cluster) Stop() error {
 	if last != nil {
 		errs[len(brokers)] = last.stopAndWait()
 	}
+	c.Recorder.Flush()
 	return errors.Join(errors.Join(errs...), c.closeEmulator())
 }
 

@@ -206,7 +206,7 @@ func (in *invocation) printf(format string, args ...any) { fmt.Fprintf(in.Out, f
 
 // record traces a command as the simulator does, without causes, and returns the causes of its
 // effects.
-func (in *invocation) record(event env.TraceEvent) []int {
+func (in *invocation) record(event env.TraceEvent) causeList {
 	at := cursor{thread: operatorName}
 	in.cluster.Recorder.record(&at, event)
 	return at.causes

@@ -117,14 +117,3 @@ func (b *Broker) busy() bool {
 	}
 	return false
 }
-
-// inspect calls f with the current state document, and reports whether there is one.
-func (r *Recorder) inspect(f func(*trace.Document)) bool {
-	if r == nil {
-		return false
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	f(r.trace.Doc())
-	return true
-}

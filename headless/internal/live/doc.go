@@ -12,12 +12,6 @@
 // # Traces
 //
 // A [Recorder] merges the trace events of all brokers in one OS process. Timestamps are elapsed
-// real time rather than simulated time. Secrets are redacted before an event is written or
-// observed.
-//
-// Unlike a simulation, the recorder sees ZooKeeper only through the brokers' requests. The recorded
-// cluster state holds the newest version of each znode that they have read or written, so other
-// clients' changes appear only once they are read. A watch is present from the read that sets it
-// until it fires, and a request from another OS process from its arrival until its response.
-// Because this view is partial, invariants are not checked.
+// real time rather than simulated time. Package livetrace redacts secrets and deduces what happened
+// outside the process. Because its view is partial, invariants are not checked.
 package live

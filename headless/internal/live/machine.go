@@ -14,7 +14,6 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/dynconfig"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/server"
 )
 
@@ -125,10 +124,6 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 	if err := c.bind(m); err != nil {
 		return nil, err
 	}
-	var observe Observer
-	if c.config.Observe != nil {
-		observe = func(thread string, event env.TraceEvent) { c.config.Observe(id, thread, event) }
-	}
 	props := m.properties()
 	props[dynconfig.AdvertisedListeners] = formatEndpoints(m.advertised)
 	m.disk.Restart()
@@ -140,7 +135,6 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 		Disk:      m.disk,
 		Address:   c.ZooKeeper,
 		Recorder:  c.Recorder,
-		Observe:   observe,
 	})
 	m.listeners = nil
 	return m.process, nil

@@ -10,7 +10,9 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/trace/remote"
 	"controllerscope/headless/internal/kafkawire"
+	"controllerscope/headless/internal/livetrace"
 )
 
 // network implements request.Transport with one TCP connection per request.Conn. It is guarded by
@@ -155,13 +157,26 @@ func (x *outgoing) complete(response request.Response, err error) {
 	})
 }
 
-// senderOf extracts the broker ID from a client ID. Other client IDs are returned unchanged.
+// senderOf extracts the broker ID from a client ID. Any other client is remote.Client.
 func senderOf(clientID string) string {
 	if rest, ok := strings.CutPrefix(clientID, "broker-"); ok {
-		id, _, _ := strings.Cut(rest, "-")
-		return id
+		clientID, _, _ = strings.Cut(rest, "-")
+	}
+	if !isBrokerName(clientID) {
+		return remote.Client
 	}
 	return clientID
+}
+
+func isBrokerName(name string) bool {
+	_, err := strconv.ParseUint(name, 10, 31)
+	return err == nil
+}
+
+// isQuery reports whether a request only reads. Other processes send such requests all the time.
+func isQuery(r request.Request) bool {
+	kind := r.Kind()
+	return kind == "Metadata" || kind == "Fetch" || strings.HasPrefix(kind, "Describe") || strings.HasPrefix(kind, "List")
 }
 
 // incoming is a received request. If the sender shares our recorder, the request already has an
@@ -175,7 +190,8 @@ type incoming struct {
 }
 
 // receive passes a request to h under the process lock.
-func (p *Process) receive(h request.Handler, to kafka.BrokerID, wire kafkawire.IncomingRequest) {
+func (b *Broker) receive(h request.Handler, wire kafkawire.IncomingRequest) {
+	p, to := b.Process, b.ID
 	p.runCallback(cursor{thread: p.name}, func() {
 		x := &incoming{process: p, to: to, wire: wire}
 		x.entry, x.local = p.recorder.findRequest(requestKey(wire.ClientID, wire.CorrelationID))
@@ -185,19 +201,25 @@ func (p *Process) receive(h request.Handler, to kafka.BrokerID, wire kafkawire.I
 				id:      "c" + strconv.Itoa(int(wire.CorrelationID)),
 			}
 		}
-		if p.Tracing() {
+		p.recorder.measure(func(size *clusterSize) { size.addRequest(wire.Request) })
+		if x.isTraced() {
 			x.traceDelivery()
 		}
+		b.summarizeAfter(wire.Request)
 		h.Receive(wire.ClientID, wire.Request, x.reply)
 	})
+}
+
+func (x *incoming) isTraced() bool {
+	return x.process.Tracing() && (x.local || !isQuery(x.wire.Request))
 }
 
 func (x *incoming) traceDelivery() {
 	r := x.wire.Request
 	if x.local {
-		x.process.cursor.addCauses([]int{x.entry.sendEvent})
+		x.process.cursor.addCauses(causeList{x.entry.sendEvent})
 	}
-	x.process.Trace(env.TraceEvent{
+	delivery := &livetrace.Observation{TraceEvent: env.TraceEvent{
 		Kind:    env.RequestDeliver,
 		Thread:  x.entry.channel,
 		Entity:  r.Kind() + " " + x.entry.id,
@@ -205,7 +227,11 @@ func (x *incoming) traceDelivery() {
 		IDs:     correlation(x.wire.CorrelationID),
 		Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(x.to))}, epochArgs(r)...),
 		Changes: request.DocumentChanges(r, "waiting", x.entry.channel, x.entry.id),
-	})
+	}}
+	if !x.local {
+		delivery.Request, _ = r.(request.ControlRequest)
+	}
+	x.process.observe(delivery)
 }
 
 // reply sends the response. The caller must hold the process lock.
@@ -213,7 +239,7 @@ func (x *incoming) reply(response request.Response) {
 	switch {
 	case x.local:
 		x.process.recorder.setResponseCauses(requestKey(x.wire.ClientID, x.wire.CorrelationID), x.process.cursor.causes)
-	case x.process.Tracing():
+	case x.isTraced():
 		x.process.Trace(env.TraceEvent{
 			Kind:   env.Response,
 			Thread: x.entry.channel,

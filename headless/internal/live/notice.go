@@ -2,6 +2,12 @@ package live
 
 // This file reports news that belongs in the log whether or not the cluster is being traced.
 
+import (
+	"fmt"
+	"maps"
+	"time"
+)
+
 // Notice is a message for the people who watch a cluster.
 type Notice struct {
 	// Key selects the templates notice.KEY.title and, if it exists, notice.KEY.text in package locale.
@@ -10,5 +16,36 @@ type Notice struct {
 	Warning bool
 }
 
-// Notify reports a notice. It does not block, so the caller may hold a process lock.
-func (r *Recorder) Notify(notice Notice) {}
+// repeatInterval is how long a notice is suppressed after it has been shown.
+const repeatInterval = 30 * time.Second
+
+// Notify reports a notice, unless it repeats a recent one. It does not block, so the caller may hold
+// a process lock.
+func (r *Recorder) Notify(notice Notice) {
+	if r == nil {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	maps.DeleteFunc(r.notified, func(_ string, at time.Time) bool { return time.Since(at) >= repeatInterval })
+	if key := fmt.Sprint(notice); r.notified[key].IsZero() {
+		r.notified[key] = time.Now()
+		r.queueNotice(notice)
+	}
+}
+
+// announce reports a change of state, which is news however often it happens.
+func (r *Recorder) announce(notice Notice) {
+	if r == nil {
+		return
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.queueNotice(notice)
+}
+
+// queueNotice adds a notice to the pending burst. The caller must hold r.mu.
+func (r *Recorder) queueNotice(notice Notice) {
+	b := r.extendBurst()
+	b.notices = append(b.notices, notice)
+}

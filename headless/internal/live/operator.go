@@ -47,7 +47,7 @@ func (in *invocation) operate(body func(*operator) error) error {
 	if err := in.ctx.Err(); err != nil {
 		return err
 	}
-	p := newProcess(operatorName, in.cluster.Recorder, nil)
+	p := newProcess(operatorName, in.cluster.Recorder)
 	o := &operator{Process: p, command: in, zk: newConnector(p, in.cluster.ZooKeeper, nil), net: newNetwork(p)}
 	untraced := zkreal.LiveOptions{Address: in.cluster.ZooKeeper, Lock: p.lock, Unlock: p.unlock}
 	o.directory = o.newClient(zkreal.NewConnector(untraced))

@@ -9,28 +9,23 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
-	"controllerscope/headless/internal/redact"
+	"controllerscope/headless/internal/livetrace"
 )
 
 // This file gives a real-time broker its threads, timers and tracing. A Process is a group of
 // goroutines that models one broker's JVM, not an operating system process.
-
-// Observer receives each trace event of a broker process with the name of its thread. The event is
-// redacted and has no Changes. An Observer runs under the process lock and must not block.
-type Observer func(thread string, event env.TraceEvent)
 
 // Process implements env.Env with goroutines and the wall clock. It models one broker's JVM. Its
 // env.Env methods must be called with the lock held, that is, from a thread or callback.
 type Process struct {
 	name         string
 	recorder     *Recorder
-	observe      Observer
 	beforeUnlock func() // optional
 
 	mu            sync.Mutex
 	wake          *sync.Cond
-	cursor        *cursor // of the running thread or callback
-	last          []int   // the latest trace event, recorded as the cause when a thread wakes
+	cursor        *cursor   // of the running thread or callback
+	last          causeList // the latest trace event, recorded as the cause when a thread wakes
 	exited        bool
 	paused        bool
 	timers        map[*timer]struct{}
@@ -41,12 +36,11 @@ type Process struct {
 
 var _ env.Env = (*Process)(nil)
 
-// newProcess returns an idle process. The recorder and observer may be nil.
-func newProcess(name string, r *Recorder, observe Observer) *Process {
+// newProcess returns an idle process. The recorder may be nil.
+func newProcess(name string, r *Recorder) *Process {
 	p := &Process{
 		name:     name,
 		recorder: r,
-		observe:  observe,
 		timers:   map[*timer]struct{}{},
 		cursor:   &cursor{thread: name},
 	}
@@ -138,7 +132,9 @@ func (p *Process) Wait(_ string, ready func() bool) {
 			p.wake.Wait()
 		}
 	})
-	p.cursor.addCauses(p.last)
+	if p.Tracing() {
+		p.cursor.addCauses(p.last)
+	}
 }
 
 // Sleep blocks the calling thread for ms milliseconds.
@@ -188,7 +184,7 @@ func (p *Process) After(t env.Timer, f func()) (cancel func()) {
 }
 
 func (p *Process) traceTimer(kind env.Kind, msg, name string, x *timer, change env.Change) {
-	if p.recorder != nil && !x.quiet {
+	if p.Tracing() && !x.quiet {
 		p.Trace(env.TraceEvent{
 			Kind:    kind,
 			Entity:  name,
@@ -199,27 +195,15 @@ func (p *Process) traceTimer(kind env.Kind, msg, name string, x *timer, change e
 	}
 }
 
-// Tracing reports whether the process has a recorder or an observer.
-func (p *Process) Tracing() bool { return p.recorder != nil || p.observe != nil }
+// Tracing reports whether events are recorded. It turns false when the cluster grows too large.
+func (p *Process) Tracing() bool { return p.recorder.tracing() }
 
-// Trace records an event and passes it to the observer.
-func (p *Process) Trace(event env.TraceEvent) {
-	p.recorder.record(p.cursor, event)
-	p.publish(event)
-}
+// Trace records an event.
+func (p *Process) Trace(event env.TraceEvent) { p.observe(&livetrace.Observation{TraceEvent: event}) }
 
-// publish makes a recorded event the latest of the process and passes it to the observer.
-func (p *Process) publish(event env.TraceEvent) {
+func (p *Process) observe(o *livetrace.Observation) {
+	p.recorder.observe(p.cursor, o)
 	p.last = p.cursor.causes
-	if p.observe == nil {
-		return
-	}
-	thread := event.Thread
-	if thread == "" {
-		thread = p.cursor.thread
-	}
-	event.Changes = nil // logs do not use them, and they are costly to redact
-	p.observe(thread, redact.TraceEvent(event))
 }
 
 // Guard returns true: live brokers keep all of Kafka's safety checks.

@@ -13,7 +13,7 @@ import (
 
 // The threads of a process run one at a time and see each other's writes.
 func TestThreadsTakeTurns(t *testing.T) {
-	p := newProcess("1", nil, nil)
+	p := newProcess("1", nil)
 	done := make(chan []int)
 	var order []int
 	turn := 0
@@ -40,7 +40,7 @@ func TestThreadsTakeTurns(t *testing.T) {
 
 // A timer fires once, unless it is canceled or its process exits.
 func TestTimers(t *testing.T) {
-	p := newProcess("1", nil, nil)
+	p := newProcess("1", nil)
 	fired := make(chan string, 10)
 	p.lock()
 	p.After(env.Timer{Name: "never"}, func() { fired <- "never" })()
@@ -57,7 +57,7 @@ func TestTimers(t *testing.T) {
 	p.Go("after the end", func() { fired <- "after the end" })
 	p.unlock()
 	waiting := make(chan struct{})
-	q := newProcess("2", nil, nil)
+	q := newProcess("2", nil)
 	q.lock()
 	q.Go("sleeper", func() {
 		q.Sleep("nap", 1)
@@ -69,7 +69,7 @@ func TestTimers(t *testing.T) {
 }
 
 func TestExitTerminatesBlockedThreads(t *testing.T) {
-	p := newProcess("1", nil, nil)
+	p := newProcess("1", nil)
 	gone := make(chan bool, 2)
 	ready, waits := false, false
 	p.lock()

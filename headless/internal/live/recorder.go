@@ -1,193 +1,255 @@
 package live
 
+// This file collects the trace events of real-time brokers. A broker only queues them; they are
+// assembled, written and narrated on another goroutine, a burst at a time.
+
 import (
+	"bufio"
+	"cmp"
 	"encoding/json"
 	"io"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/view"
-	"controllerscope/headless/internal/redact"
+	"controllerscope/core/zk"
+	"controllerscope/headless/internal/livetrace"
 )
 
-// This file writes the trace of a real-time cluster and links each event to those that caused it.
+const (
+	// A burst ends after quietPeriod without events, or after maxDelay if there is no such pause.
+	quietPeriod = 150 * time.Millisecond
+	maxDelay    = 1500 * time.Millisecond
+	// maxBacklog limits the queued events. A failover of maxTracedPartitions takes a fraction of it.
+	maxBacklog = 200_000
+)
 
-// Recorder merges the trace events of several brokers and streams them as JSON lines. It is safe
-// for concurrent use. A nil Recorder discards events.
+// Follower receives what a Recorder records. Calls come one at a time, never on a broker's thread.
+type Follower interface {
+	// Begin passes the trace without its events, and the moment from which their times count.
+	Begin(header *trace.Trace, started time.Time)
+	// Append passes the next events.
+	Append(events []*trace.Event)
+	// End says that tracing has been turned off. Only notices follow.
+	End()
+	Notify(notice Notice)
+}
+
+// Recorder merges the trace events of several brokers. It is safe for concurrent use. A nil Recorder
+// discards events.
 type Recorder struct {
 	started time.Time
+	off     atomic.Bool // see stopTracing
 
-	mu       sync.Mutex
-	trace    *trace.Recorder
-	zxids    map[string]int64           // zxid at which each znode was last seen; "" is the latest write
-	inFlight map[string]inFlightRequest // by requestKey
-	out      io.Writer
-	err      error
+	mu          sync.Mutex
+	pending     *burst                     // nil while the cluster is idle
+	unanswered  map[*[]zk.Op]bool          // batches of ZooKeeper requests
+	inFlight    map[string]inFlightRequest // by requestKey
+	size        clusterSize
+	notified    map[string]time.Time // recent notices
+	lastSummary string
 
-	compactedAt int   // event index of the last compaction
-	batches     int   // ZooKeeper batches whose responses are not recorded yet
-	pruneDue    bool  // prune zxids once batches is zero
-	prunedZxid  int64 // latest zxid at the last pruning
+	flushing  sync.Mutex           // acquired before mu
+	assembler *livetrace.Assembler // nil once tracing is off
+	follower  Follower
+	out       *bufio.Writer // nil unless the trace is saved
 }
 
-// inFlightRequest links the sender's and the receiver's trace events for one request.
-type inFlightRequest struct {
-	channel, id    string
-	sendEvent      int
-	responseCauses []int // the receiver's events that led to the response
+// burst is what has been reported since the last flush.
+type burst struct {
+	observations []*livetrace.Observation
+	notices      []Notice
+	first, last  time.Time
+	flushed      chan struct{}
 }
 
-// NewRecorder writes a trace header to out. setup describes the cluster and is stored as JSON
-// without redaction, so it must not contain secrets.
+// NewRecorder returns a recorder that streams the trace to out as JSON lines. setup describes the
+// cluster and is stored as JSON without redaction, so it must not contain secrets.
+//
+// If out is nil, the recorder gives up tracing rather than slow down a large cluster.
 func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	r := &Recorder{
-		started:  time.Now(),
-		trace:    trace.NewRecorder(),
-		zxids:    map[string]int64{},
-		inFlight: map[string]inFlightRequest{},
-		out:      out,
+		started:    time.Now(),
+		unanswered: map[*[]zk.Op]bool{},
+		inFlight:   map[string]inFlightRequest{},
+		size:       clusterSize{topics: map[string]int{}},
+		notified:   map[string]time.Time{},
+		assembler:  livetrace.New(),
+		follower:   noFollower{},
 	}
-	r.trace.Project = view.New().Project
-	r.trace.DiscardEvents = true
-	r.trace.Sink = r.write
+	if out == nil {
+		return r, nil
+	}
 	text, err := json.Marshal(setup)
 	if err != nil {
 		return nil, err
 	}
-	header := r.trace.Trace(trace.Trace{Version: scenario.Version, Setup: text, Messages: scenario.Messages()})
+	header := r.assembler.Header(trace.Trace{Version: scenario.Version, Setup: text, Messages: scenario.Messages()})
+	r.out = bufio.NewWriter(out)
 	_, err = out.Write(header.HeaderLine())
 	return r, err
 }
 
-// write appends an event unless an earlier write failed. The caller must hold r.mu.
-func (r *Recorder) write(s *trace.Event) {
-	if r.err == nil {
-		_, r.err = r.out.Write(append(s.AppendJSON(nil), '\n'))
-	}
+// SetFollower must be called before the first broker starts.
+func (r *Recorder) SetFollower(follower Follower) {
+	r.follower = follower
+	follower.Begin(r.assembler.Header(trace.Trace{}), r.started)
 }
 
-// Err returns the first write error, if any.
-func (r *Recorder) Err() error {
-	if r == nil {
-		return nil
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.err
-}
+func (r *Recorder) tracing() bool { return r != nil && !r.off.Load() }
 
 // elapsedMS converts t to milliseconds since the start of the trace.
 func (r *Recorder) elapsedMS(t time.Time) int64 { return t.Sub(r.started).Milliseconds() }
 
-// record redacts an event, appends it to the trace and advances the cursor.
+// record queues an event and advances the cursor.
 func (r *Recorder) record(at *cursor, event env.TraceEvent) {
-	if r == nil {
+	r.observe(at, &livetrace.Observation{TraceEvent: event})
+}
+
+// observe is like record for an event that has more to tell than its changes.
+func (r *Recorder) observe(at *cursor, o *livetrace.Observation) {
+	if !r.tracing() {
+		at.causes = nil
 		return
 	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.recordLocked(at, event)
-}
+	o.Args, o.Changes, o.Reads = slices.Clone(o.Args), slices.Clone(o.Changes), slices.Clone(o.Reads)
+	o.Thread, o.Causes, at.causes = cmp.Or(o.Thread, at.thread), slices.Clone(at.causes), causeList{o}
 
-// recordLocked is like record, but the caller must hold r.mu.
-func (r *Recorder) recordLocked(at *cursor, event env.TraceEvent) {
-	index := r.trace.Record(r.elapsedMS(time.Now()), at.thread, at.causes, redact.TraceEvent(event))
-	at.causes = append(at.causes[:0:0], index)
-	if doc := r.trace.Doc(); index-r.compactedAt >= max(compactInterval, doc.Leaves()) {
-		doc.Compact(r.compactedAt)
-		r.compactedAt, r.pruneDue = index, true
+	r.mu.Lock()
+	b := r.extendBurst()
+	o.TimeMS, b.observations = r.elapsedMS(b.last), append(b.observations, o)
+	backlog := len(b.observations)
+	r.mu.Unlock()
+
+	switch {
+	case backlog < maxBacklog:
+	case r.out != nil:
+		<-b.flushed // a saved trace has to be complete
+	default:
+		r.stopTracing(Notice{Key: "tooBusy"})
 	}
 }
 
-// compactInterval is the minimum number of events for which a deletion is remembered, so that an
-// event that reads the deleted path can name it as a cause. A larger document is compacted less
-// often, which keeps the cost per event constant.
-const compactInterval = 10_000
-
-// beginBatch and endBatch bracket a batch of ZooKeeper requests and the recording of its responses.
-func (r *Recorder) beginBatch() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.batches++
+// extendBurst returns the pending burst, starting one if necessary. The caller must hold r.mu.
+func (r *Recorder) extendBurst() *burst {
+	now := time.Now()
+	if r.pending == nil {
+		r.pending = &burst{first: now, flushed: make(chan struct{})}
+		go r.flushWhenQuiet(r.pending)
+	}
+	r.pending.last = now
+	return r.pending
 }
 
-// endBatch also drops long-deleted znodes from zxids. Their entries keep an outdated response from
-// bringing the znode back, so they must stay while any batch is outstanding.
-func (r *Recorder) endBatch() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.batches--; r.batches > 0 || !r.pruneDue {
-		return
-	}
-	latest := r.zxids[""]
-	for path, zxid := range r.zxids {
-		latest = max(latest, zxid)
-		if path != "" && zxid < r.prunedZxid && !r.trace.Doc().Has("zk", path) {
-			delete(r.zxids, path)
+func (r *Recorder) flushWhenQuiet(b *burst) {
+	for over := false; !over; {
+		select {
+		case <-b.flushed:
+			return
+		case <-time.After(quietPeriod / 3):
 		}
+		r.mu.Lock()
+		over = time.Since(b.last) >= quietPeriod && len(r.unanswered) == 0 || time.Since(b.first) >= maxDelay
+		r.mu.Unlock()
 	}
-	r.prunedZxid, r.pruneDue = latest, false
+	r.Flush()
 }
 
-// cursor is a thread's position in the trace: its name and the causes of its next event.
-type cursor struct {
-	thread string
-	causes []int
-}
-
-// fork returns a cursor for another thread with the same causes.
-func (c *cursor) fork(thread string) cursor { return cursor{thread, append([]int(nil), c.causes...)} }
-
-func (c *cursor) addCauses(events []int) {
-	for _, s := range events {
-		if len(c.causes) == 0 || c.causes[len(c.causes)-1] != s {
-			c.causes = append(c.causes, s)
-		}
-	}
-}
-
-// addRequest registers a request that was sent by events[0].
-func (r *Recorder) addRequest(key, channel, id string, events []int) {
-	if r == nil || len(events) == 0 {
+// Flush passes on everything that has been reported so far.
+func (r *Recorder) Flush() {
+	if r == nil {
 		return
 	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.inFlight[key] = inFlightRequest{channel: channel, id: id, sendEvent: events[0]}
-}
-
-// findRequest looks up a request. It finds only those whose sender uses this recorder.
-func (r *Recorder) findRequest(key string) (s inFlightRequest, found bool) {
-	if r == nil {
-		return inFlightRequest{}, false
+	r.flushing.Lock()
+	defer r.flushing.Unlock()
+	b, unanswered := r.takeBurst()
+	if b == nil {
+		return
 	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	s, found = r.inFlight[key]
-	return s, found
-}
-
-// setResponseCauses saves the events that led to a request's response.
-func (r *Recorder) setResponseCauses(key string, events []int) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if s, waiting := r.inFlight[key]; waiting {
-		s.responseCauses = events
-		r.inFlight[key] = s
+	defer close(b.flushed)
+	if r.tracing() {
+		events := r.assembler.Assemble(b.observations, unanswered)
+		r.write(events)
+		r.follower.Append(events)
+	} else if r.assembler != nil {
+		r.assembler = nil
+		r.follower.End()
+	}
+	for _, notice := range b.notices {
+		r.follower.Notify(notice)
 	}
 }
 
-// finishRequest forgets a request and returns the causes of its response.
-func (r *Recorder) finishRequest(key string) []int {
-	if r == nil {
+func (r *Recorder) takeBurst() (b *burst, unanswered []zk.Op) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for batch := range r.unanswered {
+		unanswered = append(unanswered, *batch...)
+	}
+	b, r.pending = r.pending, nil
+	return b, unanswered
+}
+
+// write saves events. The buffer remembers the first error for Err.
+func (r *Recorder) write(events []*trace.Event) {
+	if r.out == nil {
+		return
+	}
+	for _, event := range events {
+		r.out.Write(append(event.AppendJSON(r.out.AvailableBuffer()), '\n'))
+	}
+	r.out.Flush()
+}
+
+// Err returns the first write error, if any.
+func (r *Recorder) Err() error {
+	if r == nil || r.out == nil {
 		return nil
 	}
+	r.flushing.Lock()
+	defer r.flushing.Unlock()
+	return r.out.Flush()
+}
+
+// inspect waits for the current burst to end and calls f with the state document. It reports
+// whether there is one.
+func (r *Recorder) inspect(f func(*trace.Document)) bool {
+	if !r.tracing() {
+		return false
+	}
+	r.mu.Lock()
+	b := r.pending
+	r.mu.Unlock()
+	if b != nil {
+		<-b.flushed
+	}
+	r.flushing.Lock()
+	defer r.flushing.Unlock()
+	if r.assembler != nil {
+		f(r.assembler.Doc())
+	}
+	return r.assembler != nil
+}
+
+// beginBatch notes that ZooKeeper requests are outstanding, until the returned function is called.
+func (r *Recorder) beginBatch(ops []zk.Op) (end func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s := r.inFlight[key]
-	delete(r.inFlight, key)
-	return s.responseCauses
+	r.unanswered[&ops] = true
+	return func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		delete(r.unanswered, &ops)
+	}
 }
+
+type noFollower struct{}
+
+func (noFollower) Begin(*trace.Trace, time.Time) {}
+func (noFollower) Append([]*trace.Event)         {}
+func (noFollower) End()                          {}
+func (noFollower) Notify(Notice)                 {}

@@ -3,16 +3,14 @@ package live
 // This file manages and traces a real-time broker's ZooKeeper sessions.
 
 import (
-	"cmp"
-	"maps"
 	"net"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
+	"controllerscope/headless/internal/livetrace"
 	"controllerscope/headless/internal/zkreal"
 )
 
@@ -116,8 +114,8 @@ func (c *connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 		process:   c.process,
 		owner:     owner,
 		timeoutMS: o.TimeoutMS,
-		watches:   map[watchKey]bool{},
-		fired:     map[watchKey]bool{},
+		watches:   map[watchKey]int64{},
+		fired:     map[watchKey]time.Time{},
 	}
 	c.sessions = slices.DeleteFunc(c.sessions, func(old *session) bool {
 		state := old.State()
@@ -186,10 +184,10 @@ type session struct {
 	inner     zk.Session
 	owner     zk.Owner
 	timeoutMS int32
-	opened    bool              // has connected at least once
-	watches   map[watchKey]bool // watches known to be set on the server
-	fired     map[watchKey]bool // watches that fired while a batch was in flight
-	inFlight  int               // number of batches in flight
+	opened    bool                   // has connected at least once
+	watches   map[watchKey]int64     // watches known to be set on the server, and at which zxid
+	fired     map[watchKey]time.Time // watches that fired while a batch was in flight
+	inFlight  int                    // number of batches in flight
 }
 
 func (s *session) ID() zk.SessionID { return s.inner.ID() }
@@ -197,10 +195,10 @@ func (s *session) State() zk.State  { return s.inner.State() }
 
 // Do implements zk.Session.
 func (s *session) Do(ops ...zk.Op) []zk.Result {
-	if r := s.process.recorder; r != nil {
-		r.beginBatch()
-		defer r.endBatch()
+	if s.process.Tracing() {
+		defer s.process.recorder.beginBatch(ops)()
 	}
+	sent := time.Now()
 	var results []zk.Result
 	if s.inFlight++; s.inFlight == 1 {
 		clear(s.fired)
@@ -210,9 +208,10 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 		s.inFlight--
 		s.process.progress++
 	})
+	s.process.recorder.measure(func(size *clusterSize) { size.addCalls(ops, results) })
 	if s.process.Tracing() {
 		for i, op := range ops {
-			s.traceOp(op, results[i])
+			s.traceOp(op, results[i], sent)
 		}
 	}
 	return results
@@ -220,11 +219,11 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 
 // Close implements zk.Session.
 func (s *session) Close() {
-	open := s.inner.State() == zk.Connected
-	s.process.block(s.inner.Close)
-	if open {
-		s.traceState(env.SessionClose, "zk.session.close", append(s.stateChanges("closed"), s.clearWatches()...))
+	// Traced first, because other brokers see the effects before the response arrives.
+	if s.inner.State() == zk.Connected {
+		s.traceState(env.SessionClose, "zk.session.close", s.stateChanges("closed"))
 	}
+	s.process.block(s.inner.Close)
 }
 
 // WatchEvent implements zk.Owner.
@@ -245,16 +244,18 @@ func (s *session) WatchEvent(e zk.Event) {
 					env.Arg("path", e.Path)},
 				Reads: []env.Path{env.NewPath("zk", e.Path)},
 			}
+			notification := &livetrace.Notification{Event: e, Received: time.Now()}
 			for _, kind := range triggeredWatches(e.Type) {
 				key := watchKey{e.Path, kind}
-				s.fired[key] = true
-				if s.watches[key] {
+				s.fired[key] = notification.Received
+				if zxid, set := s.watches[key]; set {
+					notification.WatchZxid = zxid
 					delete(s.watches, key)
 					event.Reads = append(event.Reads, s.watchPath(key))
 					event.Changes = append(event.Changes, env.Unset(s.watchPath(key)...))
 				}
 			}
-			s.process.Trace(event)
+			s.process.observe(&livetrace.Observation{TraceEvent: event, Notification: notification})
 		}
 		s.owner.WatchEvent(e)
 	})
@@ -288,8 +289,7 @@ func (s *session) StateChanged(state zk.State) {
 		case state == zk.Disconnected && s.opened:
 			s.traceState(env.SessionDisconnect, "zk.session.cut", s.stateChanges("cut"))
 		case state == zk.Expired:
-			s.traceState(env.SessionExpiryNotified, "zk.session.learn",
-				append(s.stateChanges("expired"), s.clearWatches()...))
+			s.traceState(env.SessionExpiryNotified, "zk.session.learn", s.stateChanges("expired"))
 		}
 		s.owner.StateChanged(state)
 	})
@@ -311,6 +311,8 @@ func (s *session) traceState(kind env.Kind, msg string, changes []env.Change, ar
 			IDs:     s.ids(),
 			Args:    append([]env.Field{env.Arg("client", s.process.name)}, args...),
 		})
+	} else if isBrokerName(s.process.name) {
+		s.process.recorder.announce(Notice{Key: msg, Args: []any{"broker", s.process.name}})
 	}
 }
 
@@ -326,17 +328,4 @@ func (s *session) stateChanges(state string) []env.Change {
 
 func (s *session) watchPath(k watchKey) env.Path {
 	return env.NewPath("watch", k.path, k.kind.String(), env.Session(int64(s.inner.ID())))
-}
-
-// clearWatches forgets all watches and returns the changes that remove them from the state
-// document.
-func (s *session) clearWatches() []env.Change {
-	var out []env.Change
-	for _, k := range slices.SortedFunc(maps.Keys(s.watches), func(a, b watchKey) int {
-		return cmp.Or(strings.Compare(a.path, b.path), cmp.Compare(a.kind, b.kind))
-	}) {
-		out = append(out, env.Unset(s.watchPath(k)...))
-	}
-	clear(s.watches)
-	return out
 }

@@ -85,6 +85,9 @@ func New() *Assembler {
 // Header completes a trace header with the initial state.
 func (a *Assembler) Header(header trace.Trace) *trace.Trace { return a.recorder.Trace(header) }
 
+// Doc returns the current state document, which the caller must not modify.
+func (a *Assembler) Doc() *trace.Document { return a.doc }
+
 // Assemble returns the trace events for the next observations. unanswered lists the brokers'
 // ZooKeeper requests that are still waiting for a response.
 func (a *Assembler) Assemble(observations []*Observation, unanswered []zk.Op) []*trace.Event {

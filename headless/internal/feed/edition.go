@@ -1,0 +1,64 @@
+package feed
+
+// This file writes the entries of one language.
+
+import (
+	"time"
+
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/diagram"
+	"controllerscope/core/trace/locale"
+	"controllerscope/core/trace/narration"
+	"controllerscope/headless/internal/live"
+)
+
+type edition struct {
+	text     *locale.Catalog
+	history  *history
+	narrator *narration.Narrator
+	scenes   *diagram.Builder // nil if entries have no diagrams
+}
+
+func (e *edition) begin(t *trace.Trace, scenes bool) {
+	e.narrator = narration.New(t, -1, e.text)
+	if scenes {
+		e.scenes = diagram.NewBuilder(t, e.text)
+	}
+}
+
+func (e *edition) narrate(t *trace.Trace, started time.Time) {
+	if e.scenes != nil {
+		e.scenes.Extend(t)
+	}
+	for _, step := range e.narrator.Advance(t) {
+		at := started.Add(time.Duration(t.Events[step.MainEvent].TimeMS) * time.Millisecond)
+		entry := Entry{Time: at, Kind: step.Kind, Title: step.Title, Text: step.Text}
+		if e.scenes != nil {
+			entry.Scene = new(e.scenes.Scene(step.From, step.To, step.Show))
+		}
+		e.history.add(entry)
+	}
+}
+
+func (e *edition) slide(t *trace.Trace) {
+	e.narrator.Slide(t)
+	if e.scenes != nil {
+		e.scenes.Slide(t)
+	}
+}
+
+func (e *edition) notify(notice live.Notice) {
+	key := "notice." + notice.Key
+	entry := Entry{Time: time.Now(), Kind: "notice", Title: e.text.Format(key+".title", notice.Args...), Text: []string{}}
+	if notice.Warning {
+		entry.Kind = "warning"
+	}
+	if e.text.Has(key + ".text") {
+		entry.Text = append(entry.Text, e.text.Format(key+".text", notice.Args...))
+	}
+	if e.scenes != nil {
+		now := e.narrator.State()
+		entry.Scene = new(e.scenes.Scene(now.To, now.To, now.Show))
+	}
+	e.history.add(entry)
+}

@@ -1,0 +1,137 @@
+package live
+
+// This file turns tracing off in a cluster that is too large to narrate, and summarizes it instead.
+// The size is taken from responses and requests before Kafka's code sees them, so that not even the
+// first failover pays for tracing. Tracing stays off, because the state document cannot be rebuilt
+// without reading every znode again.
+
+import (
+	"bytes"
+	"fmt"
+	"path"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+)
+
+const (
+	maxTracedPartitions = 1000
+	summaryDelayMS      = 1000
+)
+
+// clusterSize counts the partitions that the brokers have come across.
+type clusterSize struct {
+	topics map[string]int
+	total  int
+}
+
+func (s *clusterSize) set(topic string, partitions int) {
+	s.total += partitions - s.topics[topic]
+	if s.topics[topic] = partitions; partitions == 0 {
+		delete(s.topics, topic)
+	}
+}
+
+func (s *clusterSize) addCalls(ops []zk.Op, results []zk.Result) {
+	for i, result := range results[:min(len(ops), len(results))] {
+		switch op := ops[i]; {
+		case result.Err != zk.OK:
+		case op.Kind == zk.Multi:
+			s.addCalls(op.Ops, result.Results)
+		case op.Path == zkdata.TopicsPath:
+			for _, topic := range result.Children {
+				s.set(topic, max(1, s.topics[topic]))
+			}
+		case path.Dir(op.Path) != zkdata.TopicsPath:
+		case op.Kind == zk.Get:
+			s.set(path.Base(op.Path), bytes.Count(result.Data, []byte("["))) // a list of replicas for each
+		case op.Kind == zk.Delete:
+			s.set(path.Base(op.Path), 0)
+		}
+	}
+}
+
+func (s *clusterSize) addRequest(r request.Request) {
+	add := func(p kafka.TopicPartition) { s.set(p.Topic, max(s.topics[p.Topic], int(p.Partition)+1)) }
+	switch r := r.(type) {
+	case request.LeaderAndIsr:
+		for _, p := range r.Partitions {
+			add(p.TopicPartition)
+		}
+	case request.UpdateMetadata:
+		for _, p := range r.Partitions {
+			if p.Leader == kafka.LeaderDuringDelete {
+				s.set(p.Topic, 0)
+			} else {
+				add(p.TopicPartition)
+			}
+		}
+	}
+}
+
+// measure updates the size of the cluster, unless tracing is off or has to stay on.
+func (r *Recorder) measure(update func(*clusterSize)) {
+	if !r.tracing() || r.out != nil {
+		return
+	}
+	r.mu.Lock()
+	update(&r.size)
+	partitions := r.size.total
+	r.mu.Unlock()
+	if partitions > maxTracedPartitions {
+		r.stopTracing(Notice{Key: "tooLarge", Args: []any{"limit", maxTracedPartitions}})
+	}
+}
+
+func (r *Recorder) stopTracing(reason Notice) {
+	if !r.off.Swap(true) {
+		r.announce(reason)
+	}
+}
+
+// summarizeAfter schedules a summary if a request is about to change an untraced broker's metadata.
+// The caller must hold the lock.
+func (b *Broker) summarizeAfter(r request.Request) {
+	update, ok := r.(request.UpdateMetadata)
+	if !ok || b.recorder == nil || b.Tracing() {
+		return
+	}
+	if b.summary.epoch = max(b.summary.epoch, update.ControllerEpoch); !b.summary.due {
+		b.summary.due = true
+		b.After(env.Timer{Name: "summary", MS: summaryDelayMS, Quiet: true}, b.summarize)
+	}
+}
+
+// pendingSummary is what a broker remembers between summaries.
+type pendingSummary struct {
+	due   bool
+	epoch int32 // the highest controller epoch so far
+}
+
+func (b *Broker) summarize() {
+	b.summary.due = false
+	metadata := b.server.Broker()
+	var alive []string
+	for _, broker := range metadata.AliveBrokers() {
+		alive = append(alive, broker.ID.String())
+	}
+	total, offline, underReplicated := metadata.CountCachedPartitions()
+	b.recorder.announceSummary(Notice{Key: "summary", Args: []any{
+		"controller", metadata.ActiveController(), "epoch", b.summary.epoch, "brokers", strings.Join(alive, ", "),
+		"partitions", total, "offline", offline, "underReplicated", underReplicated,
+	}})
+}
+
+// announceSummary skips a summary that another broker has just given.
+func (r *Recorder) announceSummary(summary Notice) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if text := fmt.Sprint(summary); text != r.lastSummary {
+		r.lastSummary = text
+		r.queueNotice(summary)
+	}
+}
