@@ -165,7 +165,8 @@ func (n *Narrator) hasRequestsInFlight() bool {
 	c := n.cluster
 	return slices.ContainsFunc(c.Names("lane"), func(channel string) bool {
 		from, to, _ := strings.Cut(channel, ">")
-		blocked := !c.isUp(to) || c.isPaused(from) || c.isPaused(to) || c.Has("hold", "net."+channel)
+		blocked := !c.isUp(to) || c.isPaused(from) || c.isPaused(to) || c.Has("hold", "net."+channel) ||
+			c.isLive() && !c.isUp(from) // a real client may have given up
 		return !blocked && slices.ContainsFunc(c.Names("lane", channel), func(id string) bool {
 			return c.Get("lane", channel, id, "kind") != "Fetch"
 		})

@@ -35,10 +35,13 @@ var liveRules = []rule{
 	{on: "outside.state", when: is("leader", "-1"), key: "remote.offline", show: showAnnouncement},
 	{on: "outside.state", key: "remote.state", show: showAnnouncement},
 	{on: "outside.dropped", key: "remote.dropped", show: showMessages("UpdateMetadata request")},
-	{on: "net.send", when: all(is("kind", "LeaderAndIsr"), toRemoteBroker), key: "remote.roles", about: "to",
+	{on: "net.send", when: all(is("kind", "LeaderAndIsr"), namesRemote("to")), key: "remote.roles", about: "to",
 		through: answersLeaderAndISR, show: showMessages("LeaderAndIsr request")},
-	{on: "alterIsr.decide", when: ledRemotely, key: "remote.isr", awaits: "alterIsr.reply", show: showISRUpdate},
+	{on: "alterIsr.decide", when: namesRemote("broker"), key: "remote.isr", awaits: "alterIsr.reply", show: showISRUpdate},
 
+	// The controller often reacts to a registration before its broker has seen the response.
+	{on: "zk.multi", when: all(isLive, writesChildOf("/brokers/ids")), key: "joined", about: "process",
+		show: showRegistration},
 	{on: "zk.session.cut", when: all(isLive, byBroker, isUnexpected), key: "connection.lost", about: "process",
 		show: showSession},
 	{on: "zk.session.heal", when: all(isLive, byBroker), key: "connection.back", about: "process", show: showSession},
@@ -73,16 +76,13 @@ func changesClusterForClient(event *trace.Event, cluster state) bool {
 	return cluster.isLive() && strings.HasPrefix(event.Thread, remote.Client+">")
 }
 
-func toRemoteBroker(event *trace.Event, cluster state) bool {
-	return cluster.isRemote(word(event.Arg("to")))
+// namesRemote holds if an argument is a broker in another process.
+func namesRemote(name string) condition {
+	return func(event *trace.Event, cluster state) bool { return cluster.isRemote(word(event.Arg(name))) }
 }
 
 func answersLeaderAndISR(event *trace.Event) bool {
 	return event.Msg == "net.response" && event.Arg("kind") == "LeaderAndIsr"
-}
-
-func ledRemotely(event *trace.Event, cluster state) bool {
-	return cluster.isRemote(word(field(cluster.Get("view", "partition", event.Entity), "zk")))
 }
 
 func (s state) isLive() bool { return remote.IsLive(s.Document) }
@@ -108,8 +108,8 @@ func (s state) isDisconnected(broker string) bool {
 // rounds the timeout up to its tick, and restarts it when the ensemble elects a new leader.
 const expiryGraceMS = 30_000
 
-// awaitsOutsideWorld reports whether a real-time cluster expects a session to expire, or a new
-// controller in another process to get in touch.
+// awaitsOutsideWorld reports whether a real-time cluster expects a session to expire, a broker to
+// reconnect, or a new controller in another process to get in touch.
 func (n *Narrator) awaitsOutsideWorld() bool {
 	c := n.cluster
 	witnesses, controller := remote.Witnesses(c.Document), remote.Controller(c.Document)
@@ -117,7 +117,8 @@ func (n *Narrator) awaitsOutsideWorld() bool {
 	uninformed := func(broker string) bool {
 		return c.isRegistered(broker) && word(c.Get("broker", broker, "meta", "controller")) != controller
 	}
-	return len(witnesses) > 0 && slices.ContainsFunc(c.Names("session"), expiring) ||
+	return c.isDisconnected(c.reconnecting) ||
+		len(witnesses) > 0 && slices.ContainsFunc(c.Names("session"), expiring) ||
 		controller != "" && slices.ContainsFunc(witnesses, uninformed)
 }
 

@@ -75,7 +75,7 @@ var commandRules = []rule{
 
 // sessionRules covers the life cycle of brokers and standalone clients.
 var sessionRules = []rule{
-	{on: "server.registered", key: "registered", about: "process", show: showRegistration},
+	{on: "server.registered", when: not(isLive), key: "registered", about: "process", show: showRegistration},
 	{on: "server.exit", when: has("why"), key: "exit", about: "process", through: processStops, show: showSession},
 	{on: "shutdown.begin", key: "shutdown.begin", show: showShutdown},
 	{on: "server.shutdown.controlled", key: "shutdown.result", variant: "outcome", show: showShutdown},

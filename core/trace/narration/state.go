@@ -18,13 +18,20 @@ import (
 // state is the cluster at one event.
 type state struct {
 	*trace.Document
-	toolRunning bool // whether a Kafka command-line tool has started and not exited
+	toolRunning  bool   // whether a Kafka command-line tool has started and not exited
+	reconnecting string // the broker that the last command lets reconnect to ZooKeeper
 }
 
 func (s *state) apply(event *trace.Event) {
 	s.Apply(event)
-	if event.Msg == "admin.tool" || event.Msg == "admin.tool.end" {
+	if isCommand(event) && s.isLive() {
+		s.toolRunning, s.reconnecting = false, "" // a canceled command never reports its end
+	}
+	switch event.Msg {
+	case "admin.tool", "admin.tool.end":
 		s.toolRunning = event.Msg == "admin.tool"
+	case "admin.broker.resume", "admin.session.heal", "admin.session.expire":
+		s.reconnecting = word(event.Arg("broker"))
 	}
 }
 

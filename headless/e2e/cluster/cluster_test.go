@@ -55,7 +55,7 @@ func TestFailoverAfterKill(t *testing.T) {
 	require.Equal(t, int32(1), o.epoch())
 	eventually(t, "all brokers are running", func() bool {
 		for _, p := range processes {
-			if !strings.Contains(p.stdout(), "state RUNNING") {
+			if !strings.Contains(p.stdout(), "now running") {
 				return false
 			}
 		}
@@ -78,7 +78,7 @@ func TestFailoverAfterKill(t *testing.T) {
 		return s.Leader != first && s.Leader > 0 && s.ControllerEpoch == 2 && !slices.Contains(s.ISR, first)
 	})
 	eventually(t, "the change is logged", func() bool {
-		return strings.Contains(processes[second].stdout(), "elected controller with epoch 2")
+		return strings.Contains(processes[second].stdout(), "is now the controller (epoch 2)")
 	})
 	stopAll(t, processes, first, second)
 	checkTraces(t, processes, first, second)
@@ -100,7 +100,7 @@ func TestFrozenController(t *testing.T) {
 	first := o.controller()
 	before, _ := o.get(zkdata.BrokerIDPath(first))
 	frozen := processes[first]
-	eventually(t, "the broker is running", func() bool { return strings.Contains(frozen.stdout(), "state RUNNING") })
+	eventually(t, "the broker is running", func() bool { return strings.Contains(frozen.stdout(), "now running") })
 	frozen.signal(syscall.SIGSTOP)
 	eventually(t, "a new controller is elected", func() bool {
 		return o.controller() == 3-first && o.brokerCount() == 1
@@ -112,8 +112,8 @@ func TestFrozenController(t *testing.T) {
 	require.Equal(t, 3-first, o.controller())
 	require.Equal(t, int32(2), o.epoch())
 	eventually(t, "the change is logged", func() bool {
-		return strings.Contains(frozen.stdout(), "ZooKeeper session expired") &&
-			strings.Contains(frozen.stdout(), "RegisterBrokerAndReelect")
+		return strings.Contains(frozen.stdout(), "learns that its session expired") &&
+			strings.Contains(frozen.stdout(), "resigns")
 	})
 	for _, id := range []kafka.BrokerID{first, 3 - first} {
 		processes[id].signal(syscall.SIGINT)
@@ -173,10 +173,10 @@ func TestForeignChrootIsRefused(t *testing.T) {
 func TestZooKeeperOutage(t *testing.T) {
 	e := zkensemble.ForTest(t, zkensemble.Options{TickMS: tickMS})
 	p := startBroker(t, e.Connect()+"/away", 1, sessionTimeoutMS)
-	eventually(t, "the broker is running", func() bool { return strings.Contains(p.stdout(), "state RUNNING") })
+	eventually(t, "the broker is running", func() bool { return strings.Contains(p.stdout(), "now running") })
 	require.NoError(t, e.Kill(0))
 	eventually(t, "the connection loss is logged", func() bool {
-		return strings.Contains(p.stdout(), "connection to ZooKeeper lost")
+		return strings.Contains(p.stdout(), "loses the connection to ZooKeeper")
 	})
 	p.signal(syscall.SIGINT)
 	code, stderr := p.wait()
@@ -189,7 +189,7 @@ func TestDuplicateBrokerID(t *testing.T) {
 	e := zkensemble.ForTest(t, zkensemble.Options{TickMS: tickMS})
 	address := e.Connect() + "/twice"
 	p := startBroker(t, address, 1, sessionTimeoutMS)
-	eventually(t, "the broker is running", func() bool { return strings.Contains(p.stdout(), "state RUNNING") })
+	eventually(t, "the broker is running", func() bool { return strings.Contains(p.stdout(), "now running") })
 	code, stderr := startBroker(t, address, 1, sessionTimeoutMS).wait()
 	require.Equal(t, 3, code)
 	requireOneLine(t, stderr, "broker 1 exited: ", "NODEEXISTS", "/brokers/ids/1")

@@ -30,7 +30,7 @@ func TestFaultSequenceOnEnsemble(t *testing.T) {
 		p := startBroker(t, address, id, sessionTimeoutMS)
 		processes[id] = p
 		eventually(t, fmt.Sprintf("broker %d runs", id), func() bool {
-			return strings.Contains(p.stdout(), "state RUNNING")
+			return strings.Contains(p.stdout(), "now running")
 		})
 	}
 	for _, id := range []kafka.BrokerID{1, 2, 3} {

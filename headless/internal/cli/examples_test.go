@@ -48,7 +48,7 @@ var (
 var servers = map[string]struct{ freePortFlag, readyOutput string }{
 	"serve":     {"--port 0", "http://"},
 	"zookeeper": {"--listen 127.0.0.1:0", "ZooKeeper"},
-	"cluster":   {"--listen-base 0", "RUNNING"},
+	"cluster":   {"--listen-base 0", "now running"},
 }
 
 func TestHelpExamples(t *testing.T) {

@@ -182,7 +182,7 @@ func TestDumpNamesUnreadableSubtrees(t *testing.T) {
 func startAndStopCluster(args ...string) (code int, out, stderr string) {
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
-	stdout := &outputWatcher{text: "RUNNING", count: 1, onMatch: stop}
+	stdout := &outputWatcher{text: "now running", count: 1, onMatch: stop}
 	var errOutput bytes.Buffer
 	code = execute(ctx, append([]string{"cluster", "--brokers", "1"}, args...), stdout, &errOutput)
 	return code, stdout.output.String(), errOutput.String()

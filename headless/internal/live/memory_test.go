@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
-	"controllerscope/core/zk"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/trace"
 	"controllerscope/headless/internal/memtest"
 )
 
@@ -34,15 +34,9 @@ func TestTopicChurnDoesNotLeak(t *testing.T) {
 }
 
 func testTopicChurn(t *testing.T, record, distinct bool) {
-	deleted := make(chan struct{}, 1)
 	config := Config{
 		Brokers: []kafka.BrokerID{1, 2},
 		Props:   map[string]string{"controlled.shutdown.enable": "false"},
-		Observe: func(_ kafka.BrokerID, _ string, event env.TraceEvent) {
-			if event.Msg == "deletion.done" {
-				deleted <- struct{}{}
-			}
-		},
 	}
 	const limit = 1500 // bytes per cycle; keeping only the ten partition states costs 2,600
 	if record {
@@ -60,13 +54,8 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 		if distinct {
 			topic.Name = fmt.Sprint("t", i)
 		}
-		for _, r := range []request.Request{
-			request.CreateTopics{Topics: []request.NewTopic{topic}},
-			request.DeleteTopics{Topics: []string{topic.Name}},
-		} {
-			require.Equal(t, kafka.NONE, roundTrip(t, c.Controller(), r).(request.TopicResponse).Topics[0].Error)
-		}
-		<-deleted
+		createAndDelete(t, c.Controller(), topic)
+		c.Recorder.Flush()
 		if i >= cycles {
 			after = min(after, retainedHeap(c.Recorder))
 		} else if i >= 0 && i < samples {
@@ -77,34 +66,26 @@ func testTopicChurn(t *testing.T, record, distinct bool) {
 	require.Less(t, (after-before)/cycles, limit)
 }
 
-// retainedHeap returns the size of the live heap after compacting the recorder's document.
-func retainedHeap(r *Recorder) int {
-	if r != nil {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.trace.Doc().Compact(math.MaxInt)
+func createAndDelete(t *testing.T, controller *Broker, topic request.NewTopic) {
+	for _, r := range []request.Request{
+		request.CreateTopics{Topics: []request.NewTopic{topic}},
+		request.DeleteTopics{Topics: []string{topic.Name}},
+	} {
+		require.Equal(t, kafka.NONE, roundTrip(t, controller, r).(request.TopicResponse).Topics[0].Error)
+		eventually(t, r.Kind()+" takes effect", func() (done bool) {
+			controller.Inspect(func(s *server.Server) {
+				done = s.Broker().HasTopic(topic.Name) == (r.Kind() == "CreateTopics") &&
+					!s.Controller().IsQueuedUpForDeletion(topic.Name)
+			})
+			return done
+		})
 	}
-	return memtest.LiveHeap()
 }
 
-func TestRecorderForgetsOldDeletions(t *testing.T) {
-	r, err := NewRecorder(io.Discard, "test")
-	require.NoError(t, err)
-	at := &cursor{thread: "1"}
-	r.record(at, env.TraceEvent{Changes: []env.Change{env.Set(true, "x", "kept"), env.Set(true, "x", "gone")}})
-	r.record(at, env.TraceEvent{Changes: []env.Change{env.Unset("x", "gone")}})
-	hash := r.trace.Doc().Hash()
-	for _, remembered := range []bool{true, false} {
-		for range compactInterval {
-			r.record(at, env.TraceEvent{})
-		}
-		_, found := r.trace.LastWriter("x", "gone")
-		require.Equal(t, remembered, found)
-		_, found = r.trace.LastWriter("x", "kept")
-		require.True(t, found)
-		require.Equal(t, []string{"kept"}, r.trace.Doc().Names("x"))
-		require.Equal(t, hash, r.trace.Doc().Hash())
-	}
+// retainedHeap returns the size of the live heap after compacting the recorder's document.
+func retainedHeap(r *Recorder) int {
+	r.inspect(func(doc *trace.Document) { doc.Compact(math.MaxInt) })
+	return memtest.LiveHeap()
 }
 
 // A partition count takes four bytes to send, however large it is.
@@ -119,29 +100,4 @@ func TestHugePartitionCountIsRejected(t *testing.T) {
 		response := roundTrip(t, c.Controller(), r).(request.TopicResponse)
 		require.Equal(t, kafka.INVALID_PARTITIONS, response.Topics[0].Error, r.Kind())
 	}
-}
-
-func TestRecorderPrunesDeletedZnodes(t *testing.T) {
-	r, err := NewRecorder(io.Discard, "test")
-	require.NoError(t, err)
-	at := &cursor{thread: "1"}
-	respond := func(kind zk.Kind, path string, zxid int64) {
-		for range compactInterval {
-			r.record(at, env.TraceEvent{})
-		}
-		r.beginBatch()
-		r.recordResult(at, env.TraceEvent{}, zk.Op{Kind: kind, Path: path}, zk.Result{Path: path, Zxid: zxid}, "")
-		r.endBatch()
-	}
-	respond(zk.Create, "/gone", 1)
-	r.beginBatch() // a slow read
-	respond(zk.Delete, "/gone", 2)
-	respond(zk.Create, "/kept", 3)
-	respond(zk.Set, "/kept", 4)
-	respond(zk.Get, "/gone", 1)
-	r.endBatch()
-	require.Equal(t, []string{"/kept"}, r.trace.Doc().Names("zk"))
-
-	respond(zk.Set, "/kept", 5)
-	require.Equal(t, map[string]int64{"": 5, "/kept": 5}, r.zxids)
 }

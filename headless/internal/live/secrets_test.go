@@ -1,7 +1,6 @@
 package live
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -43,11 +42,15 @@ func TestAlteredSecretsReachTheBrokerButNotTheTrace(t *testing.T) {
 }
 
 func TestLoggedErrorsAreRedacted(t *testing.T) {
-	var logged string
-	p := newProcess("1", nil, func(_ string, n env.TraceEvent) { logged = fmt.Sprint(n) })
+	recording := &traceBuffer{}
+	recorder, err := recording.newRecorder()
+	require.NoError(t, err)
+	p := newProcess("1", recorder)
 	p.runCallback(cursor{thread: "1"}, func() {
 		p.Trace(env.TraceEvent{Args: []env.Field{env.Arg("error", "cannot parse stored_key=CANARY")}})
 	})
+	recorder.Flush()
+	logged := recording.buffer.String()
 	assert.Contains(t, logged, "cannot parse")
 	assert.NotContains(t, logged, "CANARY")
 }

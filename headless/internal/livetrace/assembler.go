@@ -120,6 +120,9 @@ func (a *Assembler) add(o *Observation) {
 	case o.Request != nil:
 		a.record(o)
 		a.learnFromController(o)
+	case o.Kind == env.RequestDeliver && a.isAbandoned(o):
+		o.Changes = nil
+		a.record(o)
 	default:
 		a.followSessions(o)
 		a.record(o)

@@ -150,3 +150,9 @@ func (a *Assembler) abandonRequests(broker string) []env.Change {
 	}
 	return changes
 }
+
+// isAbandoned reports whether the sender of a request exited just as the request was delivered.
+func (a *Assembler) isAbandoned(delivery *Observation) bool {
+	_, id, _ := strings.Cut(delivery.Entity, " ")
+	return len(delivery.Causes) > 0 && !a.doc.Has("lane", delivery.Thread, id)
+}
