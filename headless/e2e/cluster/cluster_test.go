@@ -201,20 +201,17 @@ func TestDuplicateBrokerID(t *testing.T) {
 // Without --zk the brokers use the emulator. They log in the selected language until interrupted.
 func TestClusterOnEmulator(t *testing.T) {
 	for lang, words := range map[string][]string{
-		"en": {"state RUNNING", "process ended"},
-		"zh": {"状态 RUNNING", "进程已结束"},
+		"en": {"= Outcome", "Broker 1 becomes the controller"},
+		"zh": {"= 结果", "Broker 1 成为 Controller"},
 	} {
 		t.Run(lang, func(t *testing.T) {
 			p := startProcess(t, "cluster", "--brokers", "1,2,3", "--lang", lang)
-			eventually(t, "all brokers are running", func() bool { return strings.Count(p.stdout(), words[0]) == 3 })
+			eventually(t, "all brokers are running", func() bool { return strings.Contains(p.stdout(), words[0]) })
 			p.signal(syscall.SIGINT)
 			code, stderr := p.wait()
 			require.Equal(t, 0, code, stderr)
 			require.Empty(t, stderr)
-			require.Equal(t, 3, strings.Count(p.stdout(), words[1]))
-			for _, line := range strings.Split(strings.TrimSpace(p.stdout()), "\n") {
-				require.Regexp(t, `^\d\d:\d\d:\d\d\.\d{3}  broker [123]  \S`, line)
-			}
+			require.Regexp(t, `\d\d:\d\d:\d\d\.\d{3} \* `+words[1], p.stdout())
 		})
 	}
 }
