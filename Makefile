@@ -17,7 +17,7 @@ CONCURRENT := $(addprefix ./headless/internal/,grading kafkawire live zkreal zks
 
 .NOTPARALLEL:
 .PHONY: help run build site release check fmt test test-short test-race test-all setup \
-	bench fuzz fidelity record screenshot
+	bench fuzz fidelity record screenshot ensemble zkcli
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
@@ -36,6 +36,13 @@ run: site/node_modules ## build the site and serve it at http://127.0.0.1:8080/
 
 build: ## build the command line tool, out/controllerscope
 	$(GO) build -o out/controllerscope ./headless
+
+ensemble: ## run a real three-server ZooKeeper ensemble until Ctrl+C (needs Java)
+	@$(GO) build -o out/ensemble ./headless/tools/ensemble
+	@exec out/ensemble
+
+zkcli: ## open ZooKeeper's own shell; ZK=ADDRESS defaults to 127.0.0.1:2181/lab
+	@$(GO) run ./headless/tools/ensemble zkcli $(or $(ZK),127.0.0.1:2181/lab)
 
 site: site/node_modules ## build site/dist, precompressed, for any static host
 	$(GO) run ./site/build $(if $(BASE),-base $(BASE))

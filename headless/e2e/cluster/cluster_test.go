@@ -232,14 +232,13 @@ func TestStartupErrors(t *testing.T) {
 		code int
 		want string
 	}{
-		"no brokers":  {nil, 2, "--brokers is required, for example --brokers 1,2,3"},
 		"no id":       {[]string{"--brokers", "1,x"}, 2, `--brokers 1,x: invalid broker ID "x" (want 0 to 1000)`},
 		"id too high": {[]string{"--brokers", "1001"}, 2, `invalid broker ID "1001"`},
 		"twice":       {[]string{"--brokers", "1,2,1"}, 2, "--brokers 1,2,1: duplicate broker ID 1"},
 		"no property": {
 			[]string{"--brokers", "1", "num.partitions"},
 			2,
-			`of --props is invalid (want KEY=VALUE)`,
+			`of --props is invalid (want KEY=VALUE or an existing file)`,
 		},
 		"bad property": {
 			[]string{"--brokers", "1", "--props", "num.partitions=0"},

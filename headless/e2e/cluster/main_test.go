@@ -84,7 +84,13 @@ func (p *process) stdout() string {
 // startProcess starts controllerscope and kills it, if necessary, when the test ends.
 func startProcess(t *testing.T, args ...string) *process {
 	t.Helper()
+	return startWithInput(t, "", args...)
+}
+
+func startWithInput(t *testing.T, input string, args ...string) *process {
+	t.Helper()
 	p := &process{t: t, cmd: exec.Command(binary, args...), exited: make(chan struct{})}
+	p.cmd.Stdin = strings.NewReader(input)
 	p.cmd.Stdout, p.cmd.Stderr = lockedWriter{&p.mu, &p.out}, lockedWriter{&p.mu, &p.err}
 	require.NoError(t, p.cmd.Start())
 	go func() {

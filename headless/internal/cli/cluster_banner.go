@@ -22,6 +22,7 @@ Try these commands here ("help" lists them all; "quit" or Ctrl+C stops the clust
 Or these in another terminal:
   kcat -L -b %[2]s
   zkCli.sh -server %[1]s delete /controller
+(Without zkCli.sh, run "make zkcli ZK=%[1]s" in the source tree.)
 
 `
 

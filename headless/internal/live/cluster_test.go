@@ -250,18 +250,10 @@ func withoutTopicID(data string) string {
 
 // When a killed controller's session ends, another broker takes over and elects new leaders.
 func TestControllerFailover(t *testing.T) {
-	zookeeper, f := startZooKeeper(t), &traceBuffer{}
-	c := startCluster(t, Config{
-		Brokers: []kafka.BrokerID{1, 2, 3},
-		ZK:      zookeeper.address(),
-		Record:  f.newRecorder,
-	})
+	c, f := start(t, 1, 2, 3)
 	createTopic(t, c)
 	dead := c.Controller()
-	session := currentSession(dead)
-	dead.Kill()
-	<-dead.Done()
-	zookeeper.endSession(t, session)
+	runScript(t, c, "broker kill "+dead.name)
 	eventually(t, "another broker is the controller", func() bool { return c.Controller() != nil })
 	next := c.Controller()
 	require.NotEqual(t, dead.name, next.name)

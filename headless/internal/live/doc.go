@@ -2,6 +2,9 @@
 // Kafka code with a clock and threads (env.Env), a network (request.Transport, over package
 // kafkawire) and ZooKeeper sessions (over package zkreal). It contains no Kafka logic.
 //
+// A [Cluster] keeps each broker's disk and ports across restarts, and [Cluster.Execute] runs script
+// commands on it.
+//
 // # Concurrency
 //
 // The Kafka code assumes cooperative scheduling, so each [Process] has a single lock. A thread is a

@@ -9,12 +9,14 @@ import (
 	"maps"
 	"net"
 	"slices"
+	"strings"
 	"time"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/zk"
 )
 
 // machine is a broker's host. It is guarded by Cluster.mu.
@@ -153,6 +155,9 @@ func (c *Cluster) bind(m *machine) error {
 func (b *Broker) awaitStartup(ctx context.Context) error {
 	err := poll(ctx, func() bool { return b.hasExited() || b.status().State == server.Running })
 	if reason := b.ExitReason(); reason != "" {
+		if strings.Contains(reason, zk.NodeExists.Error()) {
+			reason += "; another process has this broker ID, or a killed one's session has not expired yet"
+		}
 		return fmt.Errorf("broker %d exited: %s", b.ID, reason)
 	}
 	return err

@@ -21,6 +21,9 @@ type Options struct {
 	TickMS  int               // tickTime, 2000 if 0
 	Config  map[string]string // additional zoo.cfg settings
 	Java    []string          // additional JVM arguments, such as -Dzookeeper.extendedTypesEnabled=true
+
+	// PreferredPort, if set, is the first of consecutive client ports to use if all are free.
+	PreferredPort int
 }
 
 // Ensemble is a set of running servers.
@@ -76,7 +79,11 @@ func start(o Options, classpath string) (*Ensemble, error) {
 	if err != nil {
 		return nil, errors.Join(err, e.Stop())
 	}
+	preferred := o.PreferredPort != 0 && unused(o.PreferredPort, o.Servers)
 	for i := range o.Servers {
+		if preferred {
+			ports[3*i] = o.PreferredPort + i
+		}
 		e.servers = append(e.servers, &server{
 			dir:     filepath.Join(dir, fmt.Sprint(i+1)),
 			address: fmt.Sprintf("127.0.0.1:%d", ports[3*i]),
@@ -94,6 +101,17 @@ func start(o Options, classpath string) (*Ensemble, error) {
 		}
 	}
 	return e, nil
+}
+
+// unused reports whether nothing listens on count consecutive ports.
+func unused(first, count int) bool {
+	for port := first; port < first+count; port++ {
+		if conn, err := net.Dial("tcp", fmt.Sprintf("127.0.0.1:%d", port)); err == nil {
+			conn.Close()
+			return false
+		}
+	}
+	return true
 }
 
 // freePorts finds ports that are free at this moment.

@@ -1,0 +1,32 @@
+package cli
+
+// This test checks how --props merges its values and warns about unknown names.
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestParseProps(t *testing.T) {
+	var stderr strings.Builder
+	file := tempFile(t, "server.properties", `
+num.partitions = 3
+log.dirs=/data
+super.users=User:admin
+config.providers.file.class=Provider
+listener.name.in.scram-sha-256.sasl.jaas.config=CANARY
+listener.name.in.ssl.key.pasword=CANARY
+CANARY==
+`)
+	props, err := (&app{stderr: &stderr}).parseProps([]string{file, "num.partitions=4", "LISTENER=CANARY"})
+	require.NoError(t, err)
+	assert.Equal(t, "4", props["num.partitions"])
+	assert.Equal(t, "/data", props["log.dirs"])
+	assert.Equal(t, `warning: ignoring an unknown broker property that has no value
+warning: unknown broker property "LISTENER"; the nearest known name is listeners
+warning: unknown broker property "listener.name.in.ssl.key.pasword"; `+
+		"the nearest known name is listener.name.in.ssl.key.password\n", stderr.String())
+}

@@ -1,0 +1,181 @@
+package live
+
+// These tests run script commands on real-time clusters.
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+)
+
+// runScript executes commands and returns their output. STATE stands for the state of partition t-0.
+func runScript(t *testing.T, c *Cluster, lines ...string) string {
+	t.Helper()
+	var out strings.Builder
+	for _, line := range lines {
+		line = strings.ReplaceAll(line, "STATE", "zk[/brokers/topics/t/partitions/0/state].data")
+		require.NoError(t, c.Execute(t.Context(), line, &out), "%s\n%s", line, &out)
+	}
+	return out.String()
+}
+
+func TestFaultsMoveLeadershipAndBrokersRecover(t *testing.T) {
+	for fault, recovery := range map[string]string{
+		"broker kill 1":               "broker start 1",
+		"broker stop 1":               "broker start 1",
+		"broker restart 1":            "",
+		"broker crash 1\nzk expire 1": "broker start 1",
+		"broker pause 1\nzk expire 1": "broker resume 1",
+		"zk cut 1\nzk expire 1":       "zk heal 1",
+		"zk expire 1":                 "",
+	} {
+		t.Run(fault, func(t *testing.T) {
+			t.Parallel()
+			c, _ := start(t, 1, 2)
+			runScript(t, c, "topic create t [1,2]", "until idle", fault,
+				"until STATE.leader = 2", "until ctl[2].isActive", recovery, "until count(STATE.isr) = 2", "until idle")
+			assert.Contains(t, runScript(t, c, "status"), "Controller: broker 2, epoch 2\n")
+			assert.NoError(t, c.Stop())
+		})
+	}
+}
+
+func TestSilentBrokerLosesItsSession(t *testing.T) {
+	for commands, want := range map[string]string{
+		"broker crash 2\nbroker start 2": `(?s)Kafka would exit with NodeExists.*\n2 +running +PLAINTEXT`,
+		"broker pause 2\nuntil idle":     `\n2 +paused +none`,
+	} {
+		t.Run(commands, func(t *testing.T) {
+			t.Parallel()
+			c, _ := start(t, 1)
+			runScript(t, c, "broker config 2 zookeeper.session.timeout.ms=4000", "broker start 2")
+			assert.Regexp(t, want, runScript(t, c, commands, "status"))
+			assert.NoError(t, c.Stop())
+		})
+	}
+}
+
+func TestClusterOutlivesItsBrokers(t *testing.T) {
+	c, _ := start(t, 1)
+	runScript(t, c, "topic create t 1x1", "until idle", "produce t-0 5", "broker kill 1")
+	assert.Contains(t, runScript(t, c, "status"), "Controller: none\n")
+	assert.ErrorContains(t, c.Execute(t.Context(), "topic delete t", io.Discard), "no broker is registered")
+	runScript(t, c, "broker start 1", "until idle", "produce t-0 2", "until broker[1].log[t-0] = 7")
+}
+
+func TestReplicaFaults(t *testing.T) {
+	c := startCluster(t, Config{
+		Brokers: []kafka.BrokerID{1, 2},
+		Props:   map[string]string{"replica.lag.time.max.ms": "300"},
+		LogDirs: map[kafka.BrokerID]int{2: 2},
+		Record:  new(traceBuffer).newRecorder,
+	})
+	const shrunk, full = "until count(STATE.isr) = 1", "until count(STATE.isr) = 2"
+	runScript(t, c, "topic create t [1,2]", "until idle",
+		"lag 2 t-0", "produce t-0", shrunk, "catch-up 2", full,
+		"logdir fail 2", shrunk, "broker bounce 2", full)
+}
+
+func TestKafkaTools(t *testing.T) {
+	c, _ := start(t, 1, 2)
+	out := runScript(t, c,
+		"kafka-topics.sh --bootstrap-server x --create \\\n --topic t --replica-assignment 1",
+		"cat > plan <<EOF\n"+`{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[2,1]}]}`+"\nEOF",
+		"kafka-reassign-partitions --bootstrap-server x --execute --reassignment-json-file plan",
+		"until count(STATE.isr) = 2",
+		"kafka-leader-election --bootstrap-server x --election-type preferred --all-topic-partitions",
+		"kafka-configs --bootstrap-server x --alter --topic t --add-config retention.ms=5",
+		"kafka-topics --zookeeper x --describe")
+	assert.Contains(t, out, "Configs: retention.ms=5\n\tTopic: t\tPartition: 0\tLeader: 2\tReplicas: 2,1\t")
+	assert.Equal(t, []string{"t-0"}, c.Complete("elect preferred t"))
+	assert.Equal(t, []string{"help"}, c.Complete("h"), "hold needs the simulator")
+}
+
+func TestOnlyRunCanReadTheDisk(t *testing.T) {
+	c, _ := start(t, 1)
+	file := filepath.Join(t.TempDir(), "config")
+	require.NoError(t, os.WriteFile(file, []byte("log.cleaner.threads=2"), 0o600))
+	command := "kafka-configs --bootstrap-server x --alter --broker 1 --add-config-file " + file
+	assert.ErrorIs(t, c.Execute(t.Context(), command, io.Discard), ErrRequestFailed)
+	lines, err := Parse("", 1, command)
+	require.NoError(t, err)
+	assert.NoError(t, c.Run(t.Context(), lines[0], CommandIO{Out: io.Discard, ReadFile: os.ReadFile}))
+}
+
+func TestCommandErrors(t *testing.T) {
+	c, _ := start(t, 1)
+	for text, want := range map[string]string{
+		"broker kill 1\nhold 1": "hold: works only in the simulator",
+		"until step.kind = x":   "single trace event works only in the simulator",
+		"cluster brokers=1":     "must be the first command of a script given with -f",
+		"broker kill 7":         "broker 7 is not running in this process",
+		"broker resume 1":       "broker 1 is not paused",
+		"topic delete u":        "u: UNKNOWN_TOPIC_OR_PARTITION",
+		"zk get /missing":       "/missing: NONODE",
+		"expect false":          "the condition is false",
+		"help skew":             "skew works only in the simulator",
+	} {
+		assert.ErrorContains(t, c.Execute(t.Context(), text, io.Discard), want)
+	}
+	assert.True(t, c.Status()[0].Running, "an invalid script must not run at all")
+}
+
+func TestCommandsDoNotEchoSecrets(t *testing.T) {
+	c, recording := start(t, 1)
+	var out strings.Builder
+	for _, text := range []string{
+		"config set brokers/1 ssl.key.password=CANARY",
+		"config set brokers/1 ssl.key.password=my CANARY",
+		"broker config 1 ssl.key.password=CANARY num.partitions=0",
+		`zk create /config/users/a {"version":1,"config":{"SCRAM-SHA-256":"salt=CANARY"}}`,
+		"zk get /config/users/a",
+		"kafka-configs --zookeeper x --describe --entity-type users",
+	} {
+		fmt.Fprintln(&out, c.Execute(t.Context(), text, &out))
+	}
+	stopAndReadTrace(t, c, recording)
+	assert.NotContains(t, out.String(), "CANARY")
+	assert.False(t, strings.Contains(recording.buffer.String(), "CANARY"), "the trace has the secret")
+}
+
+// cancelOnOutput cancels a command as soon as it prints something.
+type cancelOnOutput context.CancelFunc
+
+func (cancel cancelOnOutput) Write(p []byte) (int, error) {
+	cancel()
+	return len(p), nil
+}
+
+func TestCommandsAreConcurrentAndCancelable(t *testing.T) {
+	c, _ := start(t, 1)
+	runScript(t, c, "broker pause 1")
+	var commands sync.WaitGroup
+	for _, topic := range []string{"a", "b", "c"} {
+		commands.Go(func() { assert.NoError(t, c.Execute(t.Context(), "topic create "+topic+" 1x1", io.Discard)) })
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	assert.ErrorIs(t, c.Execute(ctx, "topic create d 1x1", cancelOnOutput(cancel)), context.Canceled)
+	runScript(t, c, "broker resume 1")
+	commands.Wait()
+	assert.Equal(t, "a\nb\nc\n", runScript(t, c, "kafka-topics --zookeeper x --list"))
+}
+
+func TestEveryHandlerHasACommand(t *testing.T) {
+	var names []string
+	for _, command := range grammar {
+		names = append(names, command.Name)
+	}
+	for name := range handlers {
+		assert.Contains(t, names, name)
+	}
+}
