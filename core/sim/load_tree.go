@@ -51,6 +51,9 @@ func decodeCluster(tree zktree.Tree) *dumpedCluster {
 		live:       map[kafka.BrokerID]registration{},
 		controller: kafka.NoBroker,
 		topics:     map[string]zkdata.TopicAssignment{},
+
+		partitions:     make([]request.LeaderAndIsrPartition, 0, len(tree)/2), // each has two znodes
+		beforeFailover: make(zktree.Tree, 0, len(tree)),
 	}
 	if node, found := tree.Find(zkdata.ControllerPath); found {
 		c.controller, _, _ = zkdata.DecodeController(node.Data)
@@ -70,6 +73,9 @@ func decodeCluster(tree zktree.Tree) *dumpedCluster {
 			c.afterFailover = append(c.afterFailover, node)
 		}
 	}
+	slices.SortFunc(c.partitions, func(a, b request.LeaderAndIsrPartition) int {
+		return kafka.ComparePartitions(a.TopicPartition, b.TopicPartition)
+	})
 	return c
 }
 

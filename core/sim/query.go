@@ -84,15 +84,10 @@ func (sim *Simulation) RegistrationEpoch(id kafka.BrokerID) (int64, error) {
 // PartitionCount returns a topic's partition count according to the metadata cache of the first
 // responsive broker, or 0 if it is unknown.
 func (sim *Simulation) PartitionCount(topic string) int {
-	n := 0
 	if b := sim.firstResponsiveBroker(); b != nil {
-		for _, tp := range b.CachedPartitions() {
-			if tp.Topic == topic {
-				n++
-			}
-		}
+		return len(b.CachedTopic(topic))
 	}
-	return n
+	return 0
 }
 
 // Leader returns a partition's leader according to the metadata cache of the first responsive

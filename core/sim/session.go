@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -30,8 +31,9 @@ type session struct {
 	server            serverState
 	expiry            *Action // set while the server receives no heartbeats
 	serverWatches     map[zk.SessionWatch]bool
-	lastZxid          int64 // highest zxid the client has seen
-	clientWatches     []zk.Watch
+	lastZxid          int64            // highest zxid the client has seen
+	clientWatches     map[zk.Watch]int // with the value of watchCount when each was set
+	watchCount        int
 	batches           []*batch // outstanding calls to Do
 	unsent            []call   // requests held back by MaxInFlight
 	inFlight          int
@@ -79,7 +81,10 @@ func (c connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 
 // newSession adds a session that the server does not know yet.
 func (p *process) newSession(owner zk.Owner, o zk.Options) *session {
-	s := &session{sim: p.sim, proc: p, owner: owner, options: o, serverWatches: map[zk.SessionWatch]bool{}}
+	s := &session{
+		sim: p.sim, proc: p, owner: owner, options: o,
+		serverWatches: map[zk.SessionWatch]bool{}, clientWatches: map[zk.Watch]int{},
+	}
 	suffix := p.name
 	if n := len(p.sessions); n > 0 {
 		suffix += "'" + strconv.Itoa(n)
@@ -179,7 +184,7 @@ func (s *session) stateError() zk.Code {
 func (s *session) send() {
 	for len(s.unsent) > 0 && (s.options.MaxInFlight == 0 || s.inFlight < s.options.MaxInFlight) {
 		c := s.unsent[0]
-		s.unsent = s.unsent[1:]
+		s.unsent[0], s.unsent = call{}, s.unsent[1:] // lets a finished batch be collected
 		s.inFlight++
 		s.sim.withContext(&c.thread.context, func() {
 			s.out.push(&Action{Kind: RequestToStore, Description: c.op().Kind.String() + " " + c.op().PrimaryPath(),
@@ -249,12 +254,19 @@ func (s *session) rememberWatch(op zk.Op, r zk.Result) {
 		return
 	}
 	s.forgetWatch(held.Path, held.Kind)
-	s.clientWatches = append(s.clientWatches, held)
+	s.watchCount++
+	s.clientWatches[held] = s.watchCount
 }
 
 func (s *session) forgetWatch(path string, kind zk.WatchKind) {
-	s.clientWatches = slices.DeleteFunc(s.clientWatches, func(x zk.Watch) bool {
-		return x.Path == path && x.Kind == kind
+	delete(s.clientWatches, zk.Watch{Path: path, Kind: kind})
+	delete(s.clientWatches, zk.Watch{Path: path, Kind: kind, Exists: true})
+}
+
+// heldWatches returns the client's watches in the order in which they were set.
+func (s *session) heldWatches() []zk.Watch {
+	return slices.SortedFunc(maps.Keys(s.clientWatches), func(a, b zk.Watch) int {
+		return s.clientWatches[a] - s.clientWatches[b]
 	})
 }
 

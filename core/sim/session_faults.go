@@ -167,7 +167,7 @@ func (s *session) reconnect() {
 		return
 	}
 	s.sim.context.thread = "zk"
-	ok, effects, err := s.sim.config.Store.Heal(StartTimeMS+s.sim.now, s.id, s.lastZxid, slices.Clone(s.clientWatches))
+	ok, effects, err := s.sim.config.Store.Heal(StartTimeMS+s.sim.now, s.id, s.lastZxid, s.heldWatches())
 	if err != nil {
 		s.sim.fail(err)
 		return

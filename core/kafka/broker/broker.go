@@ -64,6 +64,7 @@ type Broker struct {
 	locked          bool  // replicaStateChangeLock
 	shuttingDown    bool  // ReplicaManager.isShuttingDown
 	stopped         bool  // Shutdown has been called
+	fullyReplicated bool  // no ISR member is behind, so there is no need to look for lagging ones
 	partitions      map[kafka.TopicPartition]*partition
 	metadata        metadataCache
 	proposals       alterISRManager
@@ -102,10 +103,7 @@ func New(cfg Config, e env.Env, net request.Transport, disk *Disk) *Broker {
 		lastChangeMS: e.Now(),
 		lastSentMS:   e.Now(),
 	}
-	b.metadata = metadataCache{
-		controller: kafka.NoBroker,
-		topics:     map[string]map[int32]request.UpdateMetadataPartition{},
-	}
+	b.metadata.controller = kafka.NoBroker
 	b.proposals.unsent = map[kafka.TopicPartition]*proposal{}
 	return b
 }

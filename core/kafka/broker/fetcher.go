@@ -85,12 +85,13 @@ func (b *Broker) sendFetches() {
 
 func (b *Broker) sendFetch(leader kafka.BrokerID, f *fetcher) {
 	r := request.Fetch{ReplicaID: b.config.ID, Full: !f.started}
+	r.Partitions = slices.Grow(r.Partitions, len(f.dirty))
 	for _, tp := range slices.SortedFunc(maps.Keys(f.dirty), kafka.ComparePartitions) {
 		p := f.assigned[tp]
 		r.Partitions = append(r.Partitions, request.FetchPartition{TopicPartition: tp, LeaderEpoch: p.leaderEpoch,
 			Offset: p.log.EndOffset, LastEpoch: p.log.lastEpoch(), HighWatermark: p.log.HighWatermark})
 	}
-	clear(f.dirty)
+	f.dirty = map[kafka.TopicPartition]bool{} // unlike clear, this frees the memory of a full fetch
 	f.started = true
 	f.outstanding++
 	b.net.Send(f.conn, b.nextRequestID("f"), r, func(response request.Response, err error) {

@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -22,18 +23,34 @@ func (b *Broker) maybeExpandISR(p *partition, follower kafka.BrokerID) {
 }
 
 // maybeShrinkISR proposes removing lagging followers. A follower that has the entire log is never
-// lagging, even if it has stopped fetching. It mirrors Partition.maybeShrinkIsr.
-func (b *Broker) maybeShrinkISR(p *partition, now int64) {
-	if p.role != RoleLeader || p.proposal != nil {
+// lagging, even if it has stopped fetching. It mirrors Partition.maybeShrinkIsr for all partitions.
+func (b *Broker) maybeShrinkISR() {
+	if b.fullyReplicated {
 		return
 	}
-	kept := slices.DeleteFunc(slices.Clone(p.isr), func(r kafka.BrokerID) bool {
-		f := p.followers[r]
-		return f != nil && f.endOffset != p.log.EndOffset && now-f.lastCaughtUpMS > b.config.ReplicaLagTimeMaxMS
-	})
-	if len(kept) < len(p.isr) {
-		b.propose(p, kept, "broker.isr.shrink")
+	b.fullyReplicated = true
+	now, shrunk := b.env.Now(), map[kafka.TopicPartition][]kafka.BrokerID{}
+	for tp, p := range b.partitions {
+		if p.role != RoleLeader || !slices.ContainsFunc(p.isr, p.isBehind) {
+			continue
+		}
+		b.fullyReplicated = false
+		lags := func(r kafka.BrokerID) bool {
+			return p.isBehind(r) && now-p.followers[r].lastCaughtUpMS > b.config.ReplicaLagTimeMaxMS
+		}
+		if p.proposal == nil && slices.ContainsFunc(p.isr, lags) {
+			shrunk[tp] = slices.DeleteFunc(slices.Clone(p.isr), lags)
+		}
 	}
+	for _, tp := range slices.SortedFunc(maps.Keys(shrunk), kafka.ComparePartitions) {
+		b.propose(b.partitions[tp], shrunk[tp], "broker.isr.shrink")
+	}
+}
+
+// isBehind reports whether a replica is a follower that has not fetched the leader's entire log.
+func (p *partition) isBehind(replica kafka.BrokerID) bool {
+	f := p.followers[replica]
+	return f != nil && f.endOffset != p.log.EndOffset
 }
 
 // scheduleISRExpiration checks for lagging followers twice per replica.lag.time.max.ms, like
@@ -48,10 +65,7 @@ func (b *Broker) scheduleISRExpiration() {
 		if b.stopped {
 			return
 		}
-		now := b.env.Now()
-		for _, tp := range b.HostedPartitions() {
-			b.maybeShrinkISR(b.partitions[tp], now)
-		}
+		b.maybeShrinkISR()
 		b.proposals.send(b)
 		b.scheduleISRExpiration()
 	})
@@ -62,6 +76,7 @@ func (b *Broker) scheduleISRExpiration() {
 // they might never reach the high watermark and rejoin. It mirrors
 // Partition.maybeIncrementLeaderHW.
 func (b *Broker) advanceHighWatermark(p *partition) bool {
+	b.fullyReplicated = false // every change to a leader's offsets or ISR leads here
 	hw, isr, now := p.log.EndOffset, p.maximalISR(), b.env.Now()
 	for r, f := range p.followers {
 		if f.endOffset < hw && (slices.Contains(isr, r) || now-f.lastCaughtUpMS <= b.config.ReplicaLagTimeMaxMS) {

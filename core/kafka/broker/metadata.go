@@ -2,7 +2,6 @@ package broker
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -18,7 +17,7 @@ import (
 type metadataCache struct {
 	controller kafka.BrokerID
 	brokers    []kafka.Broker // live brokers, sorted by ID
-	topics     map[string]map[int32]request.UpdateMetadataPartition
+	partitions partitionStates
 }
 
 // HandleUpdateMetadata replaces the list of live brokers and merges the partition states into the
@@ -48,9 +47,12 @@ func (b *Broker) updateCache(r request.UpdateMetadata) {
 	if b.tracing() && (before == nil || !slices.EqualFunc(before, m.brokers, sameEndpoints)) {
 		b.set(brokersValue(m.brokers), "broker", b.id, "meta", "brokers")
 	}
-	for _, p := range r.Partitions {
-		b.mergePartition(p)
+	if b.tracing() {
+		for i := range r.Partitions {
+			b.stageCachedPartition(&r.Partitions[i])
+		}
 	}
+	m.partitions = m.partitions.merge(r.Partitions)
 	if b.tracing() {
 		ids := make([]kafka.BrokerID, len(m.brokers))
 		for i, x := range m.brokers {
@@ -62,26 +64,14 @@ func (b *Broker) updateCache(r request.UpdateMetadata) {
 	b.proposals.metadataChanged(b)
 }
 
-func (b *Broker) mergePartition(p request.UpdateMetadataPartition) {
-	topic := b.metadata.topics[p.Topic]
-	if p.Leader == kafka.LeaderDuringDelete {
-		if _, known := topic[p.Partition]; known {
-			delete(topic, p.Partition)
-			b.unset("broker", b.id, "meta", "partition", p.TopicPartition.String())
-		}
-		if len(topic) == 0 {
-			delete(b.metadata.topics, p.Topic)
-		}
-		return
-	}
-	if topic == nil {
-		topic = map[int32]request.UpdateMetadataPartition{}
-		b.metadata.topics[p.Topic] = topic
-	}
-	previous, known := topic[p.Partition]
-	topic[p.Partition] = p
-	if b.tracing() && !(known && samePartitionValue(previous, p)) {
-		b.set(partitionValue(p), "broker", b.id, "meta", "partition", p.TopicPartition.String())
+// stageCachedPartition adds the effect of an update that is not merged yet to the next trace event.
+func (b *Broker) stageCachedPartition(p *partitionState) {
+	previous, known := b.CachedPartition(p.TopicPartition)
+	switch {
+	case isDeleted(p) && known:
+		b.unset("broker", b.id, "meta", "partition", p.TopicPartition.String())
+	case !isDeleted(p) && !(known && samePartitionValue(previous, *p)):
+		b.set(partitionValue(*p), "broker", b.id, "meta", "partition", p.TopicPartition.String())
 	}
 }
 
@@ -104,16 +94,24 @@ func (b *Broker) ActiveController() kafka.BrokerID { return b.metadata.controlle
 func (b *Broker) AliveBrokers() []kafka.Broker { return b.metadata.brokers }
 
 // HasTopic reports whether the topic is in the metadata cache.
-func (b *Broker) HasTopic(topic string) bool { return b.metadata.topics[topic] != nil }
+func (b *Broker) HasTopic(topic string) bool { return len(b.metadata.partitions.topic(topic)) > 0 }
 
 // CachedTopics returns the sorted names of the topics in the metadata cache.
-func (b *Broker) CachedTopics() []string { return slices.Sorted(maps.Keys(b.metadata.topics)) }
+func (b *Broker) CachedTopics() []string {
+	var topics []string
+	for _, p := range b.metadata.partitions {
+		if len(topics) == 0 || topics[len(topics)-1] != p.Topic {
+			topics = append(topics, p.Topic)
+		}
+	}
+	return topics
+}
 
 // TopicNames maps the topic IDs in the metadata cache to names.
 func (b *Broker) TopicNames() map[kafka.UUID]string {
 	names := map[kafka.UUID]string{}
 	for _, topic := range b.CachedTopics() {
-		if id := b.metadata.topics[topic][0].TopicID; !id.IsZero() {
+		if id := b.metadata.partitions.topic(topic)[0].TopicID; !id.IsZero() {
 			names[id] = topic
 		}
 	}
@@ -122,13 +120,10 @@ func (b *Broker) TopicNames() map[kafka.UUID]string {
 
 // CachedPartitions returns all partitions in the metadata cache, sorted.
 func (b *Broker) CachedPartitions() []kafka.TopicPartition {
-	all := []kafka.TopicPartition{}
-	for topic, partitions := range b.metadata.topics {
-		for p := range partitions {
-			all = append(all, kafka.TopicPartition{Topic: topic, Partition: p})
-		}
+	all := make([]kafka.TopicPartition, len(b.metadata.partitions))
+	for i, p := range b.metadata.partitions {
+		all[i] = p.TopicPartition
 	}
-	slices.SortStableFunc(all, kafka.ComparePartitions)
 	return all
 }
 
@@ -151,16 +146,18 @@ func (b *Broker) CountCachedPartitions() (total, offline, underReplicated int) {
 // CachedTopic returns the cached states of a topic's partitions, sorted by partition number.
 func (b *Broker) CachedTopic(topic string) []request.UpdateMetadataPartition {
 	var out []request.UpdateMetadataPartition
-	for _, p := range slices.Sorted(maps.Keys(b.metadata.topics[topic])) {
-		out = append(out, b.metadata.topics[topic][p])
+	for _, p := range b.metadata.partitions.topic(topic) {
+		out = append(out, *p)
 	}
 	return out
 }
 
 // CachedPartition returns the cached state of a partition.
 func (b *Broker) CachedPartition(tp kafka.TopicPartition) (request.UpdateMetadataPartition, bool) {
-	p, ok := b.metadata.topics[tp.Topic][tp.Partition]
-	return p, ok
+	if i, found := b.metadata.partitions.search(tp); found {
+		return *b.metadata.partitions[i], true
+	}
+	return partitionState{}, false
 }
 
 func (m *metadataCache) dump(id string, d env.Dump) {
@@ -169,10 +166,8 @@ func (m *metadataCache) dump(id string, d env.Dump) {
 	}
 	d.Set(env.Int(m.controller), "broker", id, "meta", "controller")
 	d.Set(brokersValue(m.brokers), "broker", id, "meta", "brokers")
-	for _, topic := range m.topics {
-		for _, p := range topic {
-			d.Set(partitionValue(p), "broker", id, "meta", "partition", p.TopicPartition.String())
-		}
+	for _, p := range m.partitions {
+		d.Set(partitionValue(*p), "broker", id, "meta", "partition", p.TopicPartition.String())
 	}
 }
 

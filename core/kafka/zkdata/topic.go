@@ -1,6 +1,7 @@
 package zkdata
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"maps"
@@ -124,6 +125,10 @@ func EncodeTopicPartitionState(l kafka.Leadership) []byte {
 func DecodeTopicPartitionState(
 	p kafka.TopicPartition, data []byte, zkVersion int32,
 ) (l kafka.Leadership, ok bool, err error) {
+	if l, ok = decodeCanonicalState(data); ok {
+		l.ZkVersion = zkVersion
+		return l, true, nil
+	}
 	fail := func(err error) (kafka.Leadership, bool, error) {
 		return kafka.Leadership{}, false, withPath(TopicPartitionStatePath(p), err)
 	}
@@ -146,4 +151,23 @@ func DecodeTopicPartitionState(
 	}
 	l.Leader, l.ZkVersion = kafka.BrokerID(leader), zkVersion
 	return l, true, nil
+}
+
+// decodeCanonicalState decodes a state that is formatted exactly as Kafka writes it, several times
+// faster than the JSON parser. It picks out the numbers and checks that they encode to the same data.
+func decodeCanonicalState(data []byte) (l kafka.Leadership, ok bool) {
+	numbers := make([]int32, 0, 16)
+	for field := range bytes.FieldsFuncSeq(data, func(r rune) bool { return r != '-' && (r < '0' || r > '9') }) {
+		n, _ := strconv.Atoi(string(field)) // an invalid number fails the comparison
+		numbers = append(numbers, int32(n))
+	}
+	if len(numbers) < 5 {
+		return l, false
+	}
+	l.ControllerEpoch, l.Leader, l.LeaderEpoch = numbers[0], kafka.BrokerID(numbers[1]), numbers[3]
+	l.ISR = make([]kafka.BrokerID, len(numbers[4:]))
+	for i, id := range numbers[4:] {
+		l.ISR[i] = kafka.BrokerID(id)
+	}
+	return l, bytes.Equal(data, EncodeTopicPartitionState(l))
 }

@@ -48,7 +48,8 @@ func (r *reader) errorf(format string, args ...any) error {
 // The dump of a chroot may have an ordinary znode named /zookeeper. Read omits that subtree: a tree
 // is loaded at the root, where the name is reserved, and Kafka never reads it.
 func Read(file, text string) (Tree, error) {
-	r := &reader{file: file, index: map[string]int{}}
+	size := strings.Count(text, " creates=")
+	r := &reader{file: file, tree: slices.Grow(Tree(nil), size), index: make(map[string]int, size)}
 	sawHeader := false
 	text = strings.TrimPrefix(text, "\ufeff") // some editors add a byte order mark
 	for line := range strings.Lines(text) {

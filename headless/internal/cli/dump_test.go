@@ -35,6 +35,7 @@ const secretTree = `zktree/1
 `
 
 const secretDump = `zktree/1
+# This dump is complete only if it has an "end of dump" line.
 / version=0 creates=4 data=
 /brokers version=0 creates=1
 /brokers/ids version=0 creates=2
@@ -48,6 +49,7 @@ const secretDump = `zktree/1
 /delegation_token/tokens version=0 creates=1
 /delegation_token/tokens/x version=0 creates=0 data=(redacted)
 "/two lines" version=0 creates=0 quoted="a\nb"
+# end of dump
 `
 
 // serveTree starts an emulator that holds the given dump and returns its address.
@@ -77,8 +79,8 @@ func TestDump(t *testing.T) {
 	assert.Equal(t, server+"/: 13 znodes, 1 ephemeral, 3 redacted\n", stderr)
 	code, out, _ = runDump("--zk", server+"/brokers")
 	assert.Equal(t, 0, code)
-	assert.Equal(t, "zktree/1\n/ version=0 creates=1\n/ids version=0 creates=2\n"+
-		"/ids/1 version=1 creates=0 owner=0x100004609bb0001 data={\"port\":9092}\n", out)
+	assert.Contains(t, out, "line.\n/ version=0 creates=1\n/ids version=0 creates=2\n"+
+		"/ids/1 version=1 creates=0 owner=0x100004609bb0001 data={\"port\":9092}\n# end")
 	file := filepath.Join(t.TempDir(), "tree.txt")
 	code, out, _ = runDump("--zk", server, "--all-data", "-o", file)
 	assert.Equal(t, []any{0, ""}, []any{code, out})

@@ -147,7 +147,7 @@ func TestRunLoadKeepsTheIncident(t *testing.T) {
 	assert.Less(t, strings.Count(out, "\n"), 24)
 
 	script := tempFile(t, "script", "broker start 3\nuntil idle\n")
-	assert.Contains(t, mustRun(t, "run", "--load", stuckDeletionFile, "-f", script), "doomed is deleted")
+	assert.Contains(t, mustRun(t, "run", "--load", stuckDeletionFile, "-f", script), "doomed was deleted")
 }
 
 func TestRunLoadAppliesProps(t *testing.T) {

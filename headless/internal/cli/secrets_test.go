@@ -131,7 +131,7 @@ func TestDumpRedactsFromEveryRoot(t *testing.T) {
 		for _, znode := range foreign {
 			s.create(znode, "FOREIGN password="+canary)
 			_, out, _ := runDump("--zk", s.address+znode)
-			assert.Equal(t, "zktree/1\n/ version=0 creates=0 data=(omitted)\n", out)
+			assert.Contains(t, out, "line.\n/ version=0 creates=0 data=(omitted)\n# end")
 		}
 		_, out, stderr := runDump("--zk", s.address)
 		assert.NotContains(t, out, "FOREIGN")
@@ -240,7 +240,7 @@ func TestParseErrorsDoNotQuoteSecrets(t *testing.T) {
 		`"SCRAM-SHA-256":"salt=CANARY"`, `"CANARY`, `/a quoted="CANARY`, "/a version=CANARY",
 		"/a owner=CANARY", "CANARY version=0 creates=0",
 	} {
-		rejected("tree:2", "run", "--load", tempFile(t, "tree", "zktree/1\n"+line))
+		rejected("tree:2", "run", "--load", tempFile(t, "tree", "zktree/1\n"+line+"\n"))
 	}
 	for _, line := range []string{"=CANARY", `password=CANARY\uCANARY`} {
 		file := tempFile(t, "server.properties", "a=b\n"+line)
