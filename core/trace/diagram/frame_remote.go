@@ -6,6 +6,7 @@ package diagram
 import (
 	"slices"
 
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
 )
 
@@ -54,4 +55,12 @@ func (s *scope) role(broker, partition string) string {
 		return "follower"
 	}
 	return ""
+}
+
+// isUnread reports whether a znode that a real-time trace lacks may exist nevertheless.
+func (s *scope) isUnread(znode string) bool {
+	if !remote.IsLive(s.doc) || s.doc.Has("watch", znode) || len(s.znodeWrites[znode].upTo(s.cursor.Index())) > 0 {
+		return false
+	}
+	return remote.Informant(s.doc) == "" || znode == zkdata.ControllerEpochPath || childNouns[znode] != ""
 }

@@ -51,6 +51,9 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 		if s.znodeWrites[znode].latest(s.cursor.Index()).Index > s.from {
 			return s.withValue(item, literal(s.format("deleted")))
 		}
+		if s.isUnread(znode) {
+			return s.withValue(item, literal(s.format("znode.unread")))
+		}
 		return s.withValue(item, literal(s.format("znode.missing")))
 	case value.data == "" && (len(s.children[znode]) > 0 || childNouns[znode] != ""):
 		for _, child := range s.children[znode] {

@@ -11,6 +11,7 @@ import (
 
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
 )
 
 // epochCheckFailed is the failure of a multi whose check of /controller_epoch was rejected.
@@ -54,7 +55,9 @@ func (x *indexer) addZooKeeperEvent(event *trace.Event) {
 		}
 	case "zk.session.cut", "zk.session.expire":
 		for _, reply := range x.undelivered[client] {
-			reply.arrives, reply.lost = event.Index, true
+			if reply.arrives == never || !remote.IsLive(x.doc) {
+				reply.arrives, reply.lost = event.Index, true
+			}
 		}
 		delete(x.undelivered, client)
 	default:
@@ -97,13 +100,26 @@ func (x *indexer) addCall(event *trace.Event, client, verb string) {
 		previous.arrives = min(previous.arrives, event.Index-1)
 		sent = previous.arrives
 	}
-	x.transfers = append(x.transfers, &transfer{
+	request := &transfer{
 		kind: "request", from: client, to: zooKeeperProcess,
 		queued: sent, sent: sent, arrives: event.Index, exchange: call,
-	})
+	}
+	x.transfers = append(x.transfers, request)
 	x.addReply(event, "response", client, call)
+	if remote.IsLive(x.doc) {
+		x.retimeLiveCall(request, x.fromZooKeeper[event.Index])
+	}
 	for _, znode := range call.paths {
 		x.lastResponses[clientZnode{client, znode}] = x.fromZooKeeper[event.Index]
+	}
+}
+
+// retimeLiveCall allows for a real-time trace, which records a call when its response arrives. A
+// write that lost a race reached ZooKeeper along with the winner.
+func (x *indexer) retimeLiveCall(request, response *transfer) {
+	response.arrives, response.handled = response.sent, true
+	if winner := x.znodeWrites[request.znode].latest(response.sent).Index; request.failure != "" && winner > request.sent {
+		request.arrives = winner
 	}
 }
 

@@ -28,13 +28,13 @@ var liveRules = []rule{
 
 	{on: "outside.claim", when: at("/controller"), key: "remote.elected", show: showMessages("write /controller")},
 	{on: "outside.claim", key: "remote.registered", about: "broker", show: showRegistration},
-	{on: "outside.listed", key: "remote.listed", about: "broker", through: messages("broker.metadata"),
+	{on: "outside.listed", key: "remote.listed", about: "broker", through: delivery,
 		show: showMessages("UpdateMetadata request")},
 	{on: "outside.gone", when: at("/controller"), key: "remote.controllerGone", show: showQuiet},
 	{on: "outside.gone", when: has("broker"), key: "remote.gone", about: "broker", show: showSession},
-	{on: "outside.state", when: is("leader", "-1"), key: "remote.offline", show: showAnnouncement},
-	{on: "outside.state", key: "remote.state", show: showAnnouncement},
-	{on: "outside.dropped", key: "remote.dropped", show: showMessages("UpdateMetadata request")},
+	{on: "outside.state", when: is("leader", "-1"), key: "remote.offline", through: delivery, show: showAnnouncement},
+	{on: "outside.state", key: "remote.state", through: delivery, show: showAnnouncement},
+	{on: "outside.dropped", key: "remote.dropped", through: delivery, show: showMessages("UpdateMetadata request")},
 	{on: "net.send", when: all(is("kind", "LeaderAndIsr"), namesRemote("to")), key: "remote.roles", about: "to",
 		through: answersLeaderAndISR, show: showMessages("LeaderAndIsr request")},
 	{on: "alterIsr.decide", when: namesRemote("broker"), key: "remote.isr", awaits: "alterIsr.reply", show: showISRUpdate},
@@ -48,6 +48,8 @@ var liveRules = []rule{
 }
 
 var (
+	delivery = messages("net.deliver")
+
 	showSubjectWrites = diagram.Show{Znodes: list{eachSubject}, Messages: list{"write " + eachSubject + " request"}}
 	showAnnouncement  = showPartition("LeaderAndIsr request", "UpdateMetadata request")
 )

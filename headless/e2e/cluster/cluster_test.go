@@ -202,7 +202,7 @@ func TestDuplicateBrokerID(t *testing.T) {
 func TestClusterOnEmulator(t *testing.T) {
 	for lang, words := range map[string][]string{
 		"en": {"= Outcome", "Broker 1 becomes the controller"},
-		"zh": {"= 结果", "Broker 1 成为 Controller"},
+		"zh": {"= 结果", "Broker 1 当选 Controller"},
 	} {
 		t.Run(lang, func(t *testing.T) {
 			p := startProcess(t, "cluster", "--brokers", "1,2,3", "--lang", lang)

@@ -42,9 +42,11 @@ func (s *clusterSize) addCalls(ops []zk.Op, results []zk.Result) {
 		case result.Err != zk.OK:
 		case op.Kind == zk.Multi:
 			s.addCalls(op.Ops, result.Results)
-		case op.Path == zkdata.TopicsPath:
+		case op.Kind == zk.Children && op.Path == zkdata.TopicsPath:
+			known := s.topics
+			*s = clusterSize{topics: map[string]int{}}
 			for _, topic := range result.Children {
-				s.set(topic, max(1, s.topics[topic]))
+				s.set(topic, max(1, known[topic]))
 			}
 		case path.Dir(op.Path) != zkdata.TopicsPath:
 		case op.Kind == zk.Get:

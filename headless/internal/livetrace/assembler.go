@@ -10,6 +10,7 @@
 package livetrace
 
 import (
+	"slices"
 	"time"
 
 	"controllerscope/core/kafka/env"
@@ -118,8 +119,9 @@ func (a *Assembler) add(o *Observation) {
 		a.explainNotification(o)
 		a.record(o)
 	case o.Request != nil:
-		a.record(o)
+		a.recordWrites(o.Request.Header().BrokerEpoch) // the zxid of the latest registration
 		a.learnFromController(o)
+		a.record(o)
 	case o.Kind == env.RequestDeliver && a.isAbandoned(o):
 		o.Changes = nil
 		a.record(o)
@@ -133,6 +135,17 @@ func (a *Assembler) add(o *Observation) {
 func (a *Assembler) recordWrites(zxid int64) {
 	for b := a.burst; len(b.writes) > 0 && b.writes[0].Call.Result.Zxid <= zxid; b.writes = b.writes[1:] {
 		a.recordCall(b.writes[0])
+		a.recordRivals(b.writes[0])
+	}
+}
+
+// recordRivals keeps a race together: it records the creates that were on their way when a write
+// got there first, however late their brokers get to see the responses.
+func (a *Assembler) recordRivals(winner *Observation) {
+	for _, rival := range a.burst.losers[winner.Call.created()] {
+		if !slices.ContainsFunc(rival.Causes, func(cause *Observation) bool { return !cause.recorded }) {
+			a.recordCall(rival)
+		}
 	}
 }
 

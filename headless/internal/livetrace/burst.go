@@ -21,6 +21,7 @@ type burst struct {
 	writes       []*Observation            // successful and not recorded yet, by zxid
 	triggers     map[target][]*Observation // successful writes, by the watch that they fire
 	reads        map[target][]*Observation // successful reads
+	losers       map[string][]*Observation // creates that found the znode there, by path
 	uncertain    map[string]bool           // the paths of writes whose outcome is unknown
 	interrupted  map[string]bool           // the sessions that lose their connection
 	expired      map[string]bool           // those of them that turn out to have expired
@@ -40,6 +41,7 @@ func newBurst(observations []*Observation, unanswered []zk.Op) *burst {
 		observations: observations,
 		triggers:     map[target][]*Observation{},
 		reads:        map[target][]*Observation{},
+		losers:       map[string][]*Observation{},
 		uncertain:    map[string]bool{},
 		interrupted:  map[string]bool{},
 		expired:      map[string]bool{},
@@ -65,6 +67,8 @@ func (b *burst) addCall(o *Observation) {
 	switch op := o.Call.Op; {
 	case o.Call.Result.Err == zk.ConnectionLoss:
 		b.addUncertain(op)
+	case o.Call.Result.Err == zk.NodeExists:
+		b.losers[o.Call.created()] = append(b.losers[o.Call.created()], o)
 	case o.Call.Result.Err != zk.OK:
 	case op.Kind == zk.Get:
 		add(b.reads, dataOf(op.Path))
@@ -90,6 +94,16 @@ func (b *burst) addUncertain(ops ...zk.Op) {
 			b.uncertain[op.Path] = true
 		}
 	}
+}
+
+// created returns the first path that the call tries to create, or "".
+func (c *Call) created() string {
+	for _, op := range append([]zk.Op{c.Op}, c.Op.Ops...) {
+		if op.Kind == zk.Create {
+			return op.Path
+		}
+	}
+	return ""
 }
 
 // operations yields the call itself, or the parts of a successful multi.

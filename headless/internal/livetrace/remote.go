@@ -56,11 +56,29 @@ func (a *Assembler) learnFromController(o *Observation) {
 		if informant != "" && informant != fmt.Sprint(o.arg("to")) {
 			return
 		}
+		if informant == "" {
+			o.Changes = append(o.Changes, a.forgetOtherTopics(r)...)
+		}
 		a.learnBrokers(brokerNames(r.LiveBrokers))
 		for _, p := range r.Partitions {
 			a.learnPartition(p.TopicPartition, p.LeaderAndIsr, p.ControllerEpoch)
 		}
 	}
+}
+
+// forgetOtherTopics removes the topics that were deleted while no broker here was listening. A broker
+// that registers is sent all the partitions that exist.
+func (a *Assembler) forgetOtherTopics(update request.UpdateMetadata) []env.Change {
+	var topics []string
+	for _, p := range update.Partitions {
+		topics = append(topics, p.Topic)
+	}
+	var changes []env.Change
+	_, missing := a.tree.compare(zkdata.TopicsPath, topics)
+	for _, znode := range missing {
+		changes = append(changes, a.tree.removal(znode)...)
+	}
+	return changes
 }
 
 func (a *Assembler) learnBrokers(live []string) {

@@ -1,0 +1,104 @@
+package feed
+
+// This file runs real-time clusters whose feeds the tests read.
+
+import (
+	"context"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	gozk "github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka"
+	"controllerscope/headless/internal/live"
+)
+
+// lab stands for one process with its brokers and a reader of its feed.
+type lab struct {
+	*live.Cluster
+	t    *testing.T
+	feed *Feed
+	last int // the sequence number of the last entry read
+}
+
+func startLab(t *testing.T, config live.Config, file io.Writer) *lab {
+	t.Helper()
+	feed, err := New(Options{Languages: []string{"en", "zh"}, Scenes: true})
+	require.NoError(t, err)
+	recorder, err := live.NewRecorder(file, "test")
+	require.NoError(t, err)
+	recorder.SetFollower(feed)
+	config.Record = func() (*live.Recorder, error) { return recorder, nil }
+	config.Props = map[string]string{
+		"controlled.shutdown.enable":   "false",
+		"auto.leader.rebalance.enable": "false",
+		"replica.fetch.backoff.ms":     "20",
+		"zookeeper.session.timeout.ms": "40000",
+	}
+	cluster, err := live.Open(config)
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = cluster.Stop() })
+	require.NoError(t, cluster.StartBrokers(t.Context(), config.Brokers...))
+	return &lab{Cluster: cluster, t: t, feed: feed}
+}
+
+// startWithOrders starts brokers 0 (the controller), 1 and 2. Broker 1 leads orders-0.
+func startWithOrders(t *testing.T, file io.Writer) *lab {
+	l := startLab(t, live.Config{Brokers: []kafka.BrokerID{0, 1, 2}}, file)
+	l.readUntil("Outcome")
+	l.run("until idle\ntopic create orders [1,2,0]")
+	l.readUntil("Partition orders-0 was created.")
+	return l
+}
+
+// join starts a broker that shares nothing but ZooKeeper with l.
+func (l *lab) join(id kafka.BrokerID) *lab {
+	return startLab(l.t, live.Config{Brokers: []kafka.BrokerID{id}, ZK: l.ZooKeeper}, nil)
+}
+
+func (l *lab) run(script string) {
+	l.t.Helper()
+	require.NoError(l.t, l.Execute(l.t.Context(), script, io.Discard))
+}
+
+type silentLogger struct{}
+
+func (silentLogger) Printf(string, ...any) {}
+
+func (l *lab) outsideClient() *gozk.Conn {
+	conn, _, err := gozk.Connect(l.ZooKeeper.Servers, time.Minute, gozk.WithLogger(silentLogger{}))
+	require.NoError(l.t, err)
+	l.t.Cleanup(conn.Close)
+	return conn
+}
+
+type story []Entry
+
+// readUntil returns the unread entries up to the first that contains a phrase.
+func (l *lab) readUntil(phrase string) (read story) {
+	l.t.Helper()
+	ctx, cancel := context.WithTimeout(l.t.Context(), 30*time.Second)
+	defer cancel()
+	for {
+		entries, err := l.feed.Read(ctx, "en", l.last)
+		require.NoError(l.t, err, "waiting for %q after:\n%s", phrase, read)
+		l.last, read = entries[0].Sequence, append(read, entries[0])
+		if strings.Contains(story(entries[:1]).String(), phrase) {
+			return read
+		}
+	}
+}
+
+func (s story) String() string {
+	var lines []string
+	for _, entry := range s {
+		lines = slices.Concat(lines, []string{entry.Title}, entry.Text)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (s story) end() Entry { return s[len(s)-1] }

@@ -1,0 +1,120 @@
+package livetrace
+
+// These tests replay the orders in which real brokers can observe the same changes.
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
+)
+
+type observed = []*Observation
+
+var ownSession = env.IDs{Session: env.Session(1)}
+
+func call(kind zk.Kind, path string, result zk.Result) *Observation {
+	op := zk.Op{Kind: kind, Path: path}
+	if kind == zk.Create {
+		op.Mode, result.Path = zk.Ephemeral, path
+	}
+	return &Observation{
+		TraceEvent: env.TraceEvent{Msg: "zk." + kind.String(), IDs: ownSession},
+		Call:       &Call{Op: op, Result: result},
+	}
+}
+
+func fire(kind zk.EventType, path string) *Observation {
+	return &Observation{
+		TraceEvent:   env.TraceEvent{Msg: "fire"},
+		Notification: &Notification{Event: zk.Event{Type: kind, Path: path}, Received: time.Unix(1, 0), WatchZxid: 5},
+	}
+}
+
+// withController returns an assembler whose only session has created /controller at zxid 1.
+func withController() *Assembler {
+	a := New()
+	a.Assemble(observed{{TraceEvent: env.TraceEvent{Changes: []env.Change{
+		env.Set("0", "session", ownSession.Session, "client"),
+		env.Set("connected", "session", ownSession.Session, "state"),
+	}}}, call(zk.Create, "/controller", zk.Result{Zxid: 1})}, nil)
+	return a
+}
+
+func TestExplanations(t *testing.T) {
+	deleted := func() *Observation { return fire(zk.NodeDeleted, "/controller") }
+	for name, c := range map[string]struct {
+		burst      observed
+		unanswered []zk.Op
+		want       []string
+	}{
+		"a late notification does not delete the successor": {
+			burst: observed{deleted(), deleted(), sentLater(call(zk.Create, "/controller", zk.Result{Zxid: 7})), deleted()},
+			want:  []string{"outside.delete", "fire", "fire", "zk.create", "fire"},
+		},
+		"a notification overtakes the response": {
+			burst: observed{deleted(), call(zk.Delete, "/controller", zk.Result{Zxid: 6})},
+			want:  []string{"zk.delete", "fire"},
+		},
+		"the response is outstanding": {
+			burst: observed{deleted()}, unanswered: []zk.Op{{Kind: zk.Delete, Path: "/controller"}},
+			want: []string{"fire"},
+		},
+		"the response is lost": {
+			burst: observed{deleted(), call(zk.Delete, "/controller", zk.Result{Err: zk.ConnectionLoss})},
+			want:  []string{"fire", "zk.delete"},
+		},
+		"the owner is disconnected afterward": {
+			burst: observed{deleted(), {TraceEvent: env.TraceEvent{Kind: env.SessionDisconnect, Msg: "cut", IDs: ownSession}}},
+			want:  []string{"zk.session.expire", "fire", "cut"},
+		},
+		"a broker in another process wins": {
+			burst: observed{deleted(), call(zk.Get, "/controller", zk.Result{
+				Zxid: 7, Data: zkdata.EncodeController(9, 0), Stat: zk.Stat{Czxid: 7, Mzxid: 7, EphemeralOwner: 2},
+			})},
+			want: []string{"outside.delete", "fire", "outside.claim", "zk.get"},
+		},
+		"a new child is handled and deleted at once": {
+			burst: observed{
+				fire(zk.NodeChildrenChanged, "/a"),
+				call(zk.Children, "/a", zk.Result{Zxid: 6, Children: []string{"b"}}),
+				sentLater(call(zk.Delete, "/a/b", zk.Result{Zxid: 7})),
+			},
+			want: []string{"outside.create", "fire", "zk.children", "zk.delete"},
+		},
+	} {
+		var got []string
+		for _, event := range withController().Assemble(c.burst, c.unanswered) {
+			got = append(got, event.Msg)
+		}
+		assert.Equal(t, c.want, got, name)
+	}
+}
+
+func sentLater(o *Observation) *Observation {
+	o.Call.Sent = time.Unix(2, 0)
+	return o
+}
+
+func TestDeletedZnodeIsForgottenOnceNoReadCanReviveIt(t *testing.T) {
+	a := withController()
+	idle := func(unanswered ...zk.Op) {
+		for range 2 * compactInterval {
+			a.Assemble(observed{{}}, unanswered)
+		}
+	}
+	a.Assemble(observed{call(zk.Delete, "/controller", zk.Result{Zxid: 2})}, nil)
+	idle(zk.Op{Kind: zk.Get, Path: "/controller"})
+	a.Assemble(observed{call(zk.Get, "/controller", zk.Result{Zxid: 1})}, nil)
+	assert.False(t, a.doc.Has("zk"))
+
+	idle()
+	assert.Empty(t, a.tree.seen)
+	assert.Empty(t, a.tree.children)
+	_, remembered := a.recorder.LastWriter("zk", "/controller")
+	assert.False(t, remembered)
+}
