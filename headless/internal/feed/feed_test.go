@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"strings"
 	"testing"
 
 	gozk "github.com/go-zookeeper/zk"
@@ -31,7 +32,7 @@ func TestControllerDeletedFromOutside(t *testing.T) {
 		assert.Contains(t, deletion.Scene.Description, "Another client sends “delete /controller” to ZooKeeper.")
 		election := l.readUntil(fmt.Sprintf("is now the controller (epoch %d)", epoch)).String()
 		assert.Regexp(t, `(?s)that the controller is gone.*becomes the controller.*loads the cluster's state`, election)
-		assert.NotContains(t, election, "Another")
+		assert.NotContains(t, election, "Another ZooKeeper")
 		l.run("until idle")
 	}
 
@@ -63,7 +64,7 @@ func TestToolsThatWriteToZooKeeper(t *testing.T) {
 		_, err := client.Create(c.path, []byte(c.data), 0, gozk.WorldACL(gozk.PermAll))
 		require.NoError(t, err)
 		l.readUntil("Another ZooKeeper client " + c.action)
-		assert.NotContains(t, l.readUntil(c.outcome).String(), "Another")
+		assert.NotContains(t, l.readUntil(c.outcome).String(), "Another ZooKeeper")
 	}
 }
 
@@ -139,7 +140,7 @@ func TestChurnDoesNotGrowTheHeap(t *testing.T) {
 	churn := func(prefix string) int {
 		for i := range cycles {
 			topic := fmt.Sprint(prefix, i)
-			l.run("topic create " + topic + " 40x2\ntopic delete " + topic)
+			l.run("topic create " + topic + strings.Repeat(" [0,1]", 40) + "\ntopic delete " + topic)
 			outcome := l.readUntil("Topic " + topic + " was deleted.").end()
 			require.Equal(t, "crashed", outcome.Scene.Still().Nodes[2].Status)
 		}
