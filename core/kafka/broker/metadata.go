@@ -130,17 +130,14 @@ func (b *Broker) CachedPartitions() []kafka.TopicPartition {
 // CountCachedPartitions counts the partitions in the metadata cache, those without a leader, and
 // those that have one but lack an in-sync replica.
 func (b *Broker) CountCachedPartitions() (total, offline, underReplicated int) {
-	for _, partitions := range b.metadata.topics {
-		total += len(partitions)
-		for _, p := range partitions {
-			if p.Leader < 0 {
-				offline++
-			} else if len(p.ISR) < len(p.Replicas) {
-				underReplicated++
-			}
+	for _, p := range b.metadata.partitions {
+		if p.Leader < 0 {
+			offline++
+		} else if len(p.ISR) < len(p.Replicas) {
+			underReplicated++
 		}
 	}
-	return total, offline, underReplicated
+	return len(b.metadata.partitions), offline, underReplicated
 }
 
 // CachedTopic returns the cached states of a topic's partitions, sorted by partition number.
