@@ -31,7 +31,11 @@ func Diagnose(source dump.Dump, options Options) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	incidents := groupByCause(d.cluster.symptoms)
+	return d.report(groupByCause(d.cluster.symptoms)), nil
+}
+
+// report returns one finding for each incident.
+func (d *diagnoser) report(incidents []*incident) *Report {
 	report := &Report{Cluster: d.summarize(), Findings: []Finding{}, Incomplete: d.cluster.incomplete()}
 	for _, incident := range incidents {
 		report.Findings = append(report.Findings, d.describe(incident))
@@ -39,7 +43,7 @@ func Diagnose(source dump.Dump, options Options) (*Report, error) {
 	d.verify(incidents, report)
 	report.Headline = d.headline(report)
 	report.Notes = append(report.Notes, d.notes(d.cluster, report.Findings)...)
-	return report, nil
+	return report
 }
 
 // diagnoser holds the inputs that all steps share.

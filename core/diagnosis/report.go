@@ -28,8 +28,8 @@ func (r *Report) Problems() (count int) {
 type Summary struct {
 	Text       string           `json:"text"`
 	Chroot     string           `json:"chroot"`
-	Controller kafka.BrokerID   `json:"controller"` // -1 if there is none
-	Brokers    []kafka.BrokerID `json:"brokers"`    // the registered ones
+	Controller kafka.BrokerID   `json:"controller" ts:"number"` // -1 if there is none
+	Brokers    []kafka.BrokerID `json:"brokers" ts:"number[]"`  // the registered ones
 	Topics     int              `json:"topics"`
 	Partitions int              `json:"partitions"`
 }
@@ -50,11 +50,11 @@ type Finding struct {
 	Severity    Severity         `json:"severity"`
 	Title       string           `json:"title"`
 	Explanation string           `json:"explanation"`
-	Brokers     []kafka.BrokerID `json:"brokers"`    // the brokers at fault
-	Partitions  []string         `json:"partitions"` // the affected partitions, such as "orders-0"
-	Effects     []Effect         `json:"effects"`    // worst first
-	Evidence    []string         `json:"evidence"`   // znode paths, including the chroot
-	Lesson      string           `json:"lesson"`     // ID of a built-in lesson
+	Brokers     []kafka.BrokerID `json:"brokers" ts:"number[]"` // the brokers at fault
+	Partitions  []string         `json:"partitions"`            // the affected partitions, such as "orders-0"
+	Effects     []Effect         `json:"effects"`               // worst first
+	Evidence    []string         `json:"evidence"`              // znode paths, including the chroot
+	Lesson      string           `json:"lesson"`                // ID of a built-in lesson
 	// Outlook is set if the finding cleared in the simulation without any remedy.
 	Outlook  string   `json:"outlook,omitempty"`
 	Remedies []Remedy `json:"remedies"` // alternatives; those that lose data come last

@@ -58,20 +58,31 @@ func generateTypes(site string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	diagnosisSource, err := translateFiles(generatedHeader+"import type { Show } from './diagram.ts';\n",
+		filepath.Join(site, "..", "core", "diagnosis"), "report.go", "playback.go")
+	if err != nil {
+		return nil, err
+	}
 	return map[string]string{
-		"exercise.ts": generatedHeader + "import type { Show } from './diagram.ts';\n" + exerciseSource,
-		"state.ts":    stateSource,
-		"trace.ts":    traceSource,
-		"diagram.ts":  diagramSource,
-		"lesson.ts":   generatedHeader + "import type { Scene } from './diagram.ts';\n" + lessonSource,
+		"diagnosis.ts": diagnosisSource,
+		"exercise.ts":  generatedHeader + "import type { Show } from './diagram.ts';\n" + exerciseSource,
+		"state.ts":     stateSource,
+		"trace.ts":     traceSource,
+		"diagram.ts":   diagramSource,
+		"lesson.ts":    generatedHeader + "import type { Scene } from './diagram.ts';\n" + lessonSource,
 	}, nil
 }
 
 // diagramTypes translates the scenes of the cluster diagram and the narrated steps.
 func diagramTypes(traceDir string) (string, error) {
-	source := strings.TrimSuffix(generatedHeader, "\n")
-	for _, name := range []string{"diagram/scene.go", "diagram/panel.go", "diagram/show.go", "narration/step.go"} {
-		declarations, err := tsgen.Translate(filepath.Join(traceDir, name), nil)
+	return translateFiles(strings.TrimSuffix(generatedHeader, "\n"),
+		traceDir, "diagram/scene.go", "diagram/panel.go", "diagram/show.go", "narration/step.go")
+}
+
+// translateFiles appends the types of the named Go files in dir to source.
+func translateFiles(source, dir string, names ...string) (string, error) {
+	for _, name := range names {
+		declarations, err := tsgen.Translate(filepath.Join(dir, name), nil)
 		if err != nil {
 			return "", err
 		}

@@ -8,9 +8,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"controllerscope/core/zk"
-	"controllerscope/core/zk/zktree"
 )
 
 func TestSandboxCommandLine(t *testing.T) {
@@ -86,22 +83,6 @@ func TestSandboxStartsFromASizeOrAZnodeTree(t *testing.T) {
 	p.openTool("cluster")
 	p.changeRun(func() { p.submitText("input[name=brokers]", "2") })
 	require.Contains(t, p.requireMatchesNativeRun().Setup, "topic create orders 3x2\n")
-
-	parent := zk.Stat{Cversion: 1, NumChildren: 1}
-	tree := zktree.Tree{
-		zktree.Node("/brokers", nil, parent),
-		zktree.Node("/brokers/topics", nil, parent),
-		zktree.Node("/brokers/topics/imported",
-			[]byte(`{"version":2,"partitions":{"0":[1,0]},"adding_replicas":{},"removing_replicas":{}}`),
-			zk.Stat{}),
-	}.String()
-	const field = ".modal[open] [data-source=dump] textarea"
-	p.openTool("cluster")
-	p.submitText(field, "no tree at all")
-	p.waitForText(".modal[open] .error", "tree:1: ")
-	p.changeRun(func() { p.submitText(field, tree) })
-	require.Equal(t, tree, p.requireMatchesNativeRun().Tree)
-	p.waitForText("#stage", "imported-0")
 	p.requireNoErrors()
 }
 

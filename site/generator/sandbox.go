@@ -6,6 +6,7 @@ import (
 	"controllerscope/core/trace/locale"
 	"controllerscope/core/trace/narration"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/site"
 )
 
 // This file prepares the Sandbox page: its preset clusters, and what it shows before the simulator
@@ -15,6 +16,9 @@ import (
 type sandboxData struct {
 	Presets []preset       `json:"presets"`
 	Opening sandboxOpening `json:"opening"`
+	// ExampleDump is a real incident to diagnose. Findings link to the lessons in LessonTitles, by ID.
+	ExampleDump  string            `json:"exampleDump"`
+	LessonTitles map[string]string `json:"lessonTitles"`
 }
 
 // sandboxOpening describes the first preset after its last trace event, whose index is At.
@@ -65,8 +69,16 @@ func (b *builder) sandbox(lang string) (sandboxData, error) {
 			p.Try.Label = p.Try.LabelByLanguage[lang]
 		}
 	}
+	example, err := site.Content.ReadFile("text/example.tree")
+	if err != nil {
+		return sandboxData{}, err
+	}
+	titles := map[string]string{}
+	for _, l := range b.lessons {
+		titles[l.ID] = l.Texts[lang].Title
+	}
 	opening, err := presets[0].opening(lang)
-	return sandboxData{Presets: presets, Opening: opening}, err
+	return sandboxData{Presets: presets, Opening: opening, ExampleDump: string(example), LessonTitles: titles}, err
 }
 
 func (p preset) opening(lang string) (sandboxOpening, error) {

@@ -12,6 +12,7 @@
 //   - open reads a trace file.
 //   - narrate explains the current run or the open file as a list of steps.
 //   - scene builds the animated diagram of one step.
+//   - diagnose explains the dump of a real cluster.
 //   - exercise presents and checks a part of an exercise.
 //   - submit encodes a submission file.
 //
@@ -71,6 +72,7 @@ var handlers = map[string]func(*API, string) (any, error){
 	"eval":      jsonHandler((*API).eval),
 	"open":      jsonHandler((*API).open),
 	"narrate":   jsonHandler((*API).narrate),
+	"diagnose":  jsonHandler((*API).diagnose),
 	"exercise":  jsonHandler((*API).exercise),
 	"submit":    jsonHandler((*API).submit),
 	"scene":     jsonHandler((*API).scene),

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"controllerscope/core/diagnosis"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace/diagram"
 )
@@ -124,6 +125,20 @@ type sceneRequest struct {
 	To   int          `json:"to"`
 	Show diagram.Show `json:"show"`
 	sourceRequest
+}
+
+// diagnoseRequest holds a dump file. Chroot may be empty if it has only one Kafka cluster.
+type diagnoseRequest struct {
+	Name     string `json:"name"`
+	Text     string `json:"text"`
+	Chroot   string `json:"chroot"`
+	Language string `json:"language"`
+}
+
+// diagnoseResponse has either the diagnosis or the chroots to choose from.
+type diagnoseResponse struct {
+	Playback *diagnosis.Playback `json:"playback,omitempty"`
+	Chroots  []string            `json:"chroots,omitempty"`
 }
 
 // errorResponse replaces the response of a call that failed. Exactly one field is set.

@@ -10,10 +10,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/trace/locale"
 	"controllerscope/headless/internal/feed"
 	"controllerscope/headless/internal/live"
-	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/prose"
 )

@@ -10,8 +10,8 @@ import (
 
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/dump"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/trace/locale"
-	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/terminal"
 )
 

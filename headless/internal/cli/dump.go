@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
-	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zkreal"
 )

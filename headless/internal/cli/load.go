@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/headless/internal/input"
-	"controllerscope/headless/internal/redact"
 )
 
 // This file reads the dump of a cluster for the commands that simulate it.

@@ -10,9 +10,9 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/server"
 	"controllerscope/headless/internal/kafkawire"
-	"controllerscope/headless/internal/redact"
 	"controllerscope/headless/internal/zkreal"
 )
 

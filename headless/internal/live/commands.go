@@ -13,10 +13,10 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
-	"controllerscope/headless/internal/redact"
 )
 
 var (

@@ -9,12 +9,12 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/tools"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/redact"
 )
 
 func adminEvent(msg, entity string, args ...env.Field) env.TraceEvent {

@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/redact"
 )
 
 // Observation is an event as a broker saw it. Once it has been passed to an Assembler, it may be

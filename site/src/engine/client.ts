@@ -2,6 +2,7 @@
 // response types mirror the Go package wasm/api.
 
 import { effect, signal } from '@preact/signals-core';
+import type { Playback } from '../gen/diagnosis.ts';
 import type { Message, Scene, Show, Step } from '../gen/diagram.ts';
 import type { Screen } from '../gen/exercise.ts';
 import type { Trace } from '../gen/trace.ts';
@@ -210,6 +211,7 @@ type Method =
   | 'open'
   | 'narrate'
   | 'scene'
+  | 'diagnose'
   | 'exercise'
   | 'submit';
 
@@ -258,6 +260,15 @@ export interface Identity {
 
 function pageLanguage(): string {
   return document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
+}
+
+/** Explains a dump or, if it holds several clusters and `chroot` is empty, lists their chroots. */
+export function diagnose(
+  name: string,
+  text: string,
+  chroot: string,
+): Promise<{ playback?: Playback; chroots?: string[] }> {
+  return call('diagnose', { name, text, chroot, language: pageLanguage() });
 }
 
 /** Replays and grades a part of an exercise, without changing the current run. */

@@ -97,7 +97,8 @@ export interface Node {
   /** "broker:0" or "client:A" */
   id: string;
   title: string;
-  state: 'up' | 'down' | 'paused';
+  /** "remote" is in another process */
+  state: 'up' | 'down' | 'paused' | 'remote';
   /** such as "crashed", "restarted" or "shutting down" */
   status?: string;
   /** `session` is absent if the node has no ZooKeeper session. */
@@ -345,7 +346,8 @@ export interface Step {
   to: number;
   /**
    * `kind` is "state" for a description of the cluster before anything happens, "command" for a
-   * script command, "event" for the cluster's reaction and "outcome" for a summary.
+   * script command or an outside client's action, "event" for the cluster's reaction and
+   * "outcome" for a summary.
    */
   kind: 'state' | 'command' | 'event' | 'outcome';
   title: string;

@@ -62,6 +62,10 @@ export interface State {
   guard?: Record<string, boolean>;
   /** `fix` is the set of fixes for Kafka 2.8.2 bugs that the script has enabled. */
   fix?: Record<string, boolean>;
+  /** `live` is set in the trace of a real-time cluster, which has only the znodes that it has seen. */
+  live?: boolean;
+  /** `remote` is the set of brokers that a real-time cluster has seen in other processes. */
+  remote?: Record<string, boolean>;
   /** `view` is derived from the other fields for display. */
   view?: View;
 }
@@ -399,9 +403,9 @@ export interface PartitionSummary {
   zk: number;
   /** `ctl` is the leader in the primary controller's cache, or -1. */
   ctl: number;
-  /** `really` is the role that Leader really has. */
-  really: 'leader' | 'follower' | 'nothing' | 'down';
-  /** `produce` is the Kafka error that producing to Leader would return, or "NONE". */
+  /** `really` is the role that Leader really has. It is unknown in another process. */
+  really: 'leader' | 'follower' | 'nothing' | 'down' | 'unknown';
+  /** `produce` is the Kafka error that producing to Leader would return, "NONE", or "" if unknown. */
   produce: string;
 }
 

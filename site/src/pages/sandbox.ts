@@ -1,7 +1,14 @@
 // Entry point of the sandbox, where readers experiment on a simulated cluster.
 
-import type { TemplateResult } from 'lit-html';
+import { html, type TemplateResult } from 'lit-html';
 import { startPage, startWorkers } from '../app/start.ts';
+import {
+  exampleFragment,
+  openDump,
+  openExampleDump,
+  showDumpDialog,
+} from '../features/diagnosis/dialog.ts';
+import { diagnosisSlots } from '../features/diagnosis/findings.ts';
 import { playerLayout } from '../features/player/layout.ts';
 import { showClusterDialog } from '../features/sandbox/cluster-dialog.ts';
 import { menuItem } from '../features/sandbox/menus.ts';
@@ -12,19 +19,28 @@ import { addToolShortcuts } from '../features/sandbox/tools.ts';
 import { setShareHandler } from '../features/share/action.ts';
 import { t } from '../lib/i18n.ts';
 import { showError } from '../state/notice.ts';
+import { onFileDrop } from '../ui/file-input.ts';
 
 function layout(): TemplateResult {
-  const slots = sandboxSlots(menuItem('cluster', showClusterDialog));
-  return playerLayout({ title: t('sandbox.title'), ...slots });
+  const slots = sandboxSlots(
+    html`${menuItem('cluster', showClusterDialog)} ${menuItem('diagnose', showDumpDialog)}`,
+  );
+  return playerLayout({ title: t('sandbox.title'), ...slots, ...diagnosisSlots() });
+}
+
+async function openFragment(): Promise<void> {
+  await openLink();
+  if (location.hash === exampleFragment) openExampleDump();
 }
 
 async function main(): Promise<void> {
   await startPage(layout);
   addToolShortcuts();
   setShareHandler(shareSession);
-  addEventListener('hashchange', openLink);
+  addEventListener('hashchange', openFragment);
+  onFileDrop(openDump);
   startWorkers();
-  await openLink();
+  await openFragment();
   rememberRun();
 }
 

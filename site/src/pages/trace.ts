@@ -6,6 +6,7 @@ import { expectCheckbox, traceLayout } from '../features/trace/layout.ts';
 import { followLink, updateLink } from '../features/trace/link.ts';
 import { openFile } from '../features/trace/open.ts';
 import { showError } from '../state/notice.ts';
+import { onFileDrop } from '../ui/file-input.ts';
 import { eventActions } from '../views/details/selection.ts';
 
 import '../features/trace/layout.css';
@@ -14,11 +15,7 @@ async function main(): Promise<void> {
   await startPage(traceLayout);
   startWorkers();
   eventActions.value = expectCheckbox;
-  addEventListener('dragover', (e) => e.preventDefault());
-  addEventListener('drop', (e) => {
-    e.preventDefault();
-    void openFile(e.dataTransfer?.files[0]);
-  });
+  onFileDrop(openFile);
   addEventListener('hashchange', followLink);
   effect(updateLink);
   await followLink();

@@ -1,4 +1,4 @@
-// The dialog for starting over with a preset, a cluster of any size, a script or a ZooKeeper dump.
+// The dialog for starting over with a preset, a cluster of any size or a script.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
@@ -31,10 +31,6 @@ function openSized(form: FormData): Promise<boolean> {
   return openCluster({ setup, script: '', seed: 1 });
 }
 
-function openDump(form: FormData): Promise<boolean> {
-  return openCluster({ setup: '', script: '', seed: 1, tree: String(form.get('text')) });
-}
-
 async function closeOnSuccess(opened: Promise<boolean>): Promise<void> {
   if (await opened) closeDialog();
 }
@@ -61,15 +57,16 @@ async function readFile(e: Event): Promise<void> {
   if (files?.[0]) form!.querySelector('textarea')!.value = await files[0].text();
 }
 
-function textFields(label: string): TemplateResult {
+function scriptFields(): TemplateResult {
   return html`<label class="form-field">
-      ${label} <textarea name="text" rows="5" spellcheck="false" required></textarea>
+      ${t('sandbox.scriptHint')}
+      <textarea name="text" rows="5" spellcheck="false" required></textarea>
     </label>
     <label>${t('sandbox.fromFile')} <input type="file" @change=${readFile} /></label>`;
 }
 
 function section(
-  name: 'size' | 'script' | 'dump',
+  name: 'size' | 'script',
   fields: TemplateResult,
   open: (form: FormData) => Promise<boolean>,
 ): TemplateResult {
@@ -88,8 +85,7 @@ function section(
 function content(): TemplateResult {
   return html`<p role="status">${t(working.value ? 'shell.loading' : 'sandbox.replacesHistory')}</p>
     ${section('size', html`<div class="field-grid">${sizes.map(sizeField)}</div>`, openSized)}
-    ${section('script', textFields(t('sandbox.scriptHint')), (form) => openScript(String(form.get('text'))))}
-    ${section('dump', textFields(t('sandbox.dumpHint')), openDump)}
+    ${section('script', scriptFields(), (form) => openScript(String(form.get('text'))))}
     ${notice.value ? html`<p class="error" role="alert">${notice.value}</p>` : nothing}
     <div class="preset-list">${presets.map(presetButton)}</div>`;
 }

@@ -27,6 +27,10 @@ export async function historyFragment(entry: HistoryEntry): Promise<string> {
 
 /** A link that would be too long drops the other branches, or else is not offered. */
 async function shareEntry(entry: HistoryEntry): Promise<void> {
+  if (entry.inputs.tree) {
+    openShareDialog('sandbox', [], { message: t('diagnosis.noLink') });
+    return;
+  }
   const page = new URL(`${pageConfig.home}sandbox/`, location.href).href;
   const fullURL = page + (await historyFragment(entry));
   const branchURL = page + (await encodeRunLink({ run: entry.inputs }, await finalHash(entry)));

@@ -37,10 +37,10 @@ export async function encodeRunLink(
   { run, history, current }: LinkedRun,
   hash: string,
 ): Promise<string> {
-  const { setup, script, tree, seed } = run;
+  const { setup, script, seed } = run;
   const payload: unknown[] = [setup, script];
-  if (history) payload.push(tree ?? null, history, current);
-  else if (tree !== undefined) payload.push(tree);
+  // The third item is a dump. Only older links have one, because dumps may be confidential.
+  if (history) payload.push(null, history, current);
   const packed = await transform(
     new TextEncoder().encode(JSON.stringify(payload)),
     new CompressionStream('deflate-raw'),

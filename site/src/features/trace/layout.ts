@@ -10,6 +10,7 @@ import { t } from '../../lib/i18n.ts';
 import { notice, showError } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { loadingStatus } from '../../ui/engine-status.ts';
+import { filePicker } from '../../ui/file-input.ts';
 import type { Content } from '../../ui/template.ts';
 import { activeTab, inspectEvent } from '../../views/details/selection.ts';
 import { playerLayout } from '../player/layout.ts';
@@ -28,22 +29,13 @@ export function traceLayout(): TemplateResult {
   });
 }
 
-function filePicker(label: string): TemplateResult {
-  const onChange = (e: Event): void => {
-    const input = e.target as HTMLInputElement;
-    void openFile(input.files?.[0]);
-    input.value = ''; // Otherwise, choosing the same file again would do nothing.
-  };
-  return html`<label class="box file-picker">
-    ${label}<input type="file" class="sr-only" accept=".json,.jsonl,.txt" @change=${onChange} />
-  </label>`;
-}
-
 function chooser(): TemplateResult {
   return html`<main class="trace-chooser" id="stage" tabindex="-1">
     <h1 id="headline">${t('trace.open')}</h1>
     <p>${t('trace.lead')}</p>
-    <div class="drop-zone">${filePicker(t('trace.choose'))}<span>${t('trace.drop')}</span></div>
+    <div class="drop-zone">
+      ${filePicker(t('trace.choose'), openFile)}<span>${t('trace.drop')}</span>
+    </div>
     <h2>${t('trace.samples')}</h2>
     <ul>
       ${sampleTraces().map(({ file }) => html`<li><a href="#t=${file}">${sampleName(file)}</a></li>`)}
@@ -64,7 +56,8 @@ function fileTools(trace: OpenTrace): TemplateResult {
     <p>${t('trace.summary', { n: events.length, core, hash })}</p>
     ${comparison(trace)}
     <div class="button-row">
-      ${filePicker(t('trace.compare'))} ${rerunButton(t('trace.verify'), () => verify(trace))}
+      ${filePicker(t('trace.compare'), openFile)}
+      ${rerunButton(t('trace.verify'), () => verify(trace))}
       ${marked ? rerunButton(t('trace.regression', { n: marked }), () => saveRegressionScript(trace)) : nothing}
       <button class="box" @click=${saveMarkdown}>${t('trace.markdown')}</button>
       <button class="box" @click=${close}>${t('trace.close')}</button>

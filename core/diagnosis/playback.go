@@ -1,0 +1,88 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"controllerscope/core/dump"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace/diagram"
+)
+
+// This file prepares a diagnosis for the sandbox, which draws each finding and animates its remedies.
+
+// Playback is a report with the simulation that illustrates it.
+type Playback struct {
+	Report Report `json:"report"` // its remedy scripts apply to Tree
+	// Tree is the dump to load. For a large cluster it is the reduced copy; see sample.go.
+	Tree    string `json:"tree"`
+	Reduced bool   `json:"reduced"`
+	// Shows selects what the diagram shows for each finding.
+	Shows []diagram.Show `json:"shows" ts:"Show[]"`
+}
+
+// NewPlayback diagnoses a cluster as [Diagnose] does.
+func NewPlayback(source dump.Dump, options Options) (*Playback, error) {
+	d, err := newDiagnoser(source, options)
+	if err != nil {
+		return nil, err
+	}
+	incidents := groupByCause(d.cluster.symptoms)
+	sample := d.cluster.sample(incidents)
+	playback := &Playback{
+		Report:  *d.report(incidents),
+		Tree:    sample.tree.String(),
+		Reduced: len(sample.partitions) < len(d.cluster.partitions),
+		Shows:   make([]diagram.Show, len(incidents)),
+	}
+	for i, in := range incidents {
+		finding := &playback.Report.Findings[i]
+		if playback.Reduced {
+			in = in.within(sample)
+			d.replaceScripts(finding, in)
+		}
+		playback.Shows[i] = showIncident(in, finding)
+	}
+	return playback, nil
+}
+
+// replaceScripts limits the scripts of a finding to the part of its incident that a sample contains.
+func (d *diagnoser) replaceScripts(finding *Finding, sampled *incident) {
+	scripts := map[string]string{}
+	if len(sampled.symptoms) > 0 {
+		for _, remedy := range d.remedies(sampled) {
+			scripts[remedy.Kind] = remedy.Script
+		}
+	}
+	for i, remedy := range finding.Remedies {
+		finding.Remedies[i].Script = scripts[remedy.Kind]
+	}
+}
+
+// showIncident selects the first few partitions and znodes of an incident, and emphasizes its brokers.
+func showIncident(in *incident, finding *Finding) diagram.Show {
+	const limit = 4
+	add := func(list *[]string, item string) {
+		if len(*list) < limit && !slices.Contains(*list, item) {
+			*list = append(*list, item)
+		}
+	}
+	show := diagram.Show{Znodes: []string{zkdata.ControllerPath, zkdata.BrokerIDsPath + "/*"}}
+	for _, s := range in.symptoms {
+		if s.znode != "" {
+			add(&show.Znodes, s.znode)
+		} else {
+			add(&show.Partitions, s.partition.String())
+		}
+		switch s.kind {
+		case stuckDeletion:
+			add(&show.Controller, "deletions")
+		case stuckReassignment:
+			add(&show.Controller, "reassignments")
+		}
+	}
+	show.Writes = show.Partitions
+	for _, id := range finding.Brokers {
+		show.Subjects = append(show.Subjects, "broker:"+id.String())
+	}
+	return show
+}

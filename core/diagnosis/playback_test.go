@@ -1,0 +1,38 @@
+package diagnosis
+
+// These tests cover the simulation that the sandbox gets with a report.
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/dump"
+)
+
+func TestPlaybackShowsOnlyAffectedPartitions(t *testing.T) {
+	cluster := base().add("t", ids{4}, -1, 4)
+	playback, err := NewPlayback(cluster.dump(), Options{Language: "en"})
+	require.NoError(t, err)
+	require.Equal(t, *cluster.diagnose(t), playback.Report)
+	require.False(t, playback.Reduced)
+	require.Equal(t, []string{"t-0"}, playback.Shows[0].Partitions)
+	require.Equal(t, []string{"broker:4"}, playback.Shows[0].Subjects)
+}
+
+func TestPlaybackScriptsFitTheReducedCopy(t *testing.T) {
+	playback, err := NewPlayback(large(3000, 7).dump(), Options{Language: "en"})
+	require.NoError(t, err)
+	require.True(t, playback.Reduced)
+	finding := playback.Report.Findings[0]
+	require.Len(t, finding.Partitions, 300)
+	require.Greater(t, len(finding.Remedies), 1)
+
+	reduced, err := dump.Read("copy", playback.Tree, "")
+	require.NoError(t, err)
+	for _, remedy := range finding.Remedies {
+		prediction, err := WhatIf(reduced, remedy.Script, Options{Language: "en"})
+		require.NoError(t, err, remedy.Kind)
+		require.NotEmpty(t, prediction.Resolved, remedy.Kind)
+	}
+}

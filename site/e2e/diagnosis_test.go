@@ -1,0 +1,99 @@
+package e2e
+
+// These tests diagnose the dumps of real clusters in the sandbox.
+
+import (
+	"net/http"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func readIncident(t *testing.T, name string) string {
+	data, err := os.ReadFile("../../core/dump/testdata/" + name + ".tree")
+	require.NoError(t, err)
+	return string(data)
+}
+
+func (p *page) dropFile(name, text string) {
+	p.execute(`const dataTransfer = new DataTransfer();
+		dataTransfer.items.add(new File([` + quote(text) + `], ` + quote(name) + `));
+		document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));`)
+}
+
+// playRemedy plays a remedy to its end, returns the outcome, and goes back to the findings.
+func (p *page) playRemedy(kind string) string {
+	p.changeRun(func() { p.click(".remedy[data-kind=" + kind + "] .suggestion") })
+	p.requireMatchesNativeRun()
+	outcome := p.text(".step-text")
+	p.click("[data-action=findings]")
+	p.waitFor(".finding")
+	return outcome
+}
+
+func TestDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
+	p := newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {
+		assert.Equal(t, http.MethodGet, r.Method)
+		assert.Empty(t, r.URL.RawQuery)
+		return false
+	}})
+	p.openSandbox("sandbox/")
+	const secret = `/config/users/alice version=0 creates=0 data={"version":1,"config":{"SCRAM-SHA-256":"canary"}}`
+	dump := strings.Replace(readIncident(t, "reassignment-stuck"),
+		"/config/users version=0 creates=0", "/config/users version=0 creates=1\n"+secret, 1)
+	p.dropFile("prod.tree", dump)
+	p.waitForText(".finding", "Broker 4 is down")
+	require.Equal(t, 1, p.count(".finding"))
+	require.Contains(t, p.inputs(), "alice")
+	require.NotContains(t, p.inputs(), "canary")
+
+	// Each remedy starts from the dump, not from the result of the previous one.
+	require.Regexp(t, `\[2, ?4\]`, p.playRemedy("start"))
+	require.Regexp(t, `\[2, ?3\]`, p.playRemedy("cancel"))
+
+	p.openShareDialog()
+	require.Contains(t, p.text(".modal[open]"), "no link for a dump")
+	require.Equal(t, `["",null]`, eval[string](p, "JSON.stringify([location.hash, history.state])"))
+	p.press("Escape")
+	p.openPreset("zombie")
+	require.False(t, p.exists(".findings"))
+	p.requireNoErrors()
+}
+
+func TestDumpDialogExplainsWrongFilesAndAsksForTheChroot(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	before := p.inputs()
+	p.openTool("diagnose")
+	p.upload(".modal[open] input", "controller.log",
+		"[2024-01-01 10:00:00,000] INFO [Controller id=1] Ready (kafka.controller.KafkaController)\n")
+	p.waitForText(".modal[open] .error", "controllerscope dump")
+	p.requireAccessible("dump dialog")
+	require.Equal(t, before, p.inputs())
+
+	both := "zktree/1\n"
+	for _, name := range []string{"deletion-stuck", "reassignment-stuck"} {
+		for _, line := range regexp.MustCompile(`(?m)^/.*\n`).FindAllString(readIncident(t, name), -1) {
+			both += "/" + name + strings.Replace(line, "/ ", " ", 1)
+		}
+	}
+	p.dropFile("both.tree", both)
+	p.waitForCount(".modal[open] .suggestion", 2)
+	p.clickButton(".modal[open] .suggestion", "/deletion-stuck")
+	p.waitForText(".finding", "Broker 3 is down")
+	require.NotContains(t, p.text("main"), "healthy")
+	require.Regexp(t, "doomed.* deleted", p.playRemedy("start"))
+	p.requireNoErrors()
+}
+
+func TestDiagnosisLayouts(t *testing.T) {
+	checkLayouts(t, "diagnosis", func(p *page, lang string, _ int64) {
+		p.load("about/")
+		p.openSandbox(lang + "sandbox/#example-dump")
+		p.waitFor(".finding")
+	})
+}

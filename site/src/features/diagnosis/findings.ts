@@ -1,0 +1,111 @@
+// Lists the findings of a diagnosis beside the cluster diagram, with a button to play each remedy.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type { Finding, Remedy } from '../../gen/diagnosis.ts';
+import { t, tDynamic } from '../../lib/i18n.ts';
+import { pageConfig, pageData } from '../../lib/page-config.ts';
+import { player } from '../../state/player.ts';
+import type { Content } from '../../ui/template.ts';
+import type { PlayerSlots } from '../player/layout.ts';
+import { withCode } from '../player/narrated.ts';
+import { working } from '../sandbox/session.ts';
+import { type Diagnosis, diagnosis, playRemedy, selectFinding } from './session.ts';
+
+const maxEvidence = 20;
+const { lessonTitles } = pageData<{ lessonTitles: Record<string, string> }>();
+
+/** Moves the focus off a button that the change removes. */
+async function thenFocusHeadline(change: Promise<unknown>): Promise<void> {
+  await change;
+  requestAnimationFrame(() => document.getElementById('headline')?.focus());
+}
+
+function disclosure(label: string, lines: string[]): Content {
+  if (lines.length === 0) return nothing;
+  return html`<details>
+    <summary>${label}</summary>
+    <pre>${lines.join('\n')}</pre>
+  </details>`;
+}
+
+function playButton(shown: Diagnosis, remedy: Remedy): TemplateResult {
+  return html`<button
+    class="suggestion"
+    aria-label="${t('diagnosis.play')}: ${remedy.action}"
+    @click=${() => working.value || thenFocusHeadline(playRemedy(shown, remedy))}
+  >
+    ${t('diagnosis.play')}
+  </button>`;
+}
+
+function remedyItem(remedy: Remedy, shown: Diagnosis | undefined): TemplateResult {
+  return html`<li class="remedy" data-kind=${remedy.kind}>
+    <b>${withCode(remedy.action)}</b>
+    <p class=${remedy.losesData ? 'data-loss' : ''}>
+      ${t('diagnosis.risk', { risk: remedy.risk })}
+    </p>
+    <p class="verdict" data-verdict=${remedy.verdict}>${remedy.verdictText}</p>
+    ${disclosure(t('diagnosis.commands'), remedy.commands)}
+    ${shown && remedy.script ? playButton(shown, remedy) : nothing}
+  </li>`;
+}
+
+/** The lesson opens in another tab, because this one does not keep the dump. */
+function lessonLink(id: string): Content {
+  const title = lessonTitles[id];
+  if (!title) return nothing; // an instructor's course may leave it out
+  return html`<a href="${pageConfig.home}lessons/${id}/" target="_blank">
+    ${t('diagnosis.lesson', { title })}
+  </a>`;
+}
+
+/** Without `shown`, the remedies cannot be played. */
+export function findingBody(finding: Finding, shown?: Diagnosis): TemplateResult {
+  const count = finding.evidence.length - maxEvidence;
+  const evidence = finding.evidence.slice(0, maxEvidence);
+  if (count > 0) evidence.push(t('diagnosis.more', { count }));
+  return html`<div class="finding-body">
+    <ul class="effects">
+      ${finding.effects.map(({ text }) => html`<li>${withCode(text)}</li>`)}
+    </ul>
+    <p>${withCode(finding.explanation)} ${finding.outlook}</p>
+    <ol>
+      ${finding.remedies.map((remedy) => remedyItem(remedy, shown))}
+    </ol>
+    ${disclosure(t('diagnosis.evidence'), evidence)} ${lessonLink(finding.lesson)}
+  </div>`;
+}
+
+function findingSection(shown: Diagnosis, finding: Finding, index: number): TemplateResult {
+  const selected = index === shown.selected;
+  return html`<section class="finding" data-severity=${finding.severity}>
+    <h2>
+      <button aria-expanded=${selected} @click=${() => selectFinding(index)}>
+        <span class="severity">${tDynamic(`diagnosis.severity.${finding.severity}`)}</span>
+        ${finding.title}
+      </button>
+    </h2>
+    ${selected ? findingBody(finding, shown) : nothing}
+  </section>`;
+}
+
+/** The first step lists the findings, and the later ones lead back to it. */
+export function diagnosisSlots(): Partial<PlayerSlots> {
+  const shown = diagnosis.value;
+  if (!shown) return {};
+  if (player.index.value > 0) {
+    const back = (): Promise<void> => thenFocusHeadline(selectFinding(shown.selected));
+    return {
+      above: html`<button class="text-button" data-action="findings" @click=${back}>
+        ${t('diagnosis.back')}
+      </button>`,
+    };
+  }
+  return {
+    below: html`<div class="findings">
+      ${shown.report.findings.map((finding, i) => findingSection(shown, finding, i))}
+      <p>${t('diagnosis.invitation')}</p>
+      ${shown.report.notes.map((note) => html`<p class="assumption">${withCode(note)}</p>`)}
+    </div>`,
+  };
+}

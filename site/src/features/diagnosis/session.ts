@@ -1,0 +1,60 @@
+// Runs the sandbox on the dump of a real cluster, showing one finding of its diagnosis at a time.
+
+import { batch, computed, signal } from '@preact/signals-core';
+import * as engine from '../../engine/client.ts';
+import type { Playback, Remedy } from '../../gen/diagnosis.ts';
+import { t } from '../../lib/i18n.ts';
+import { openScript } from '../sandbox/clusters.ts';
+import { type HistoryEntry, lastEvent, rootEntry } from '../sandbox/history.ts';
+import { untilIdle } from '../sandbox/script.ts';
+import { enqueue, historyEntries, openSession, runCommands } from '../sandbox/session.ts';
+import { stepsOf } from '../sandbox/steps.ts';
+
+export interface Diagnosis extends Playback {
+  fileName: string;
+  root: HistoryEntry;
+  /** The index of the finding that the diagram shows. */
+  selected: number;
+}
+
+const latest = signal<Diagnosis | undefined>(undefined);
+
+/** The diagnosis of the sandbox's cluster, until the reader starts another cluster. */
+export const diagnosis = computed(() =>
+  latest.value?.root.inputs === historyEntries.value[0]?.inputs ? latest.value : undefined,
+);
+
+async function show(shown: Diagnosis, entries: HistoryEntry[]): Promise<void> {
+  const { report, root } = shown;
+  const opening = {
+    at: lastEvent(root),
+    label: shown.fileName,
+    title: report.headline,
+    text: [report.cluster.text, ...(shown.reduced ? [t('diagnosis.reduced')] : [])],
+    show: shown.shows[shown.selected],
+  };
+  const steps = await stepsOf(root, { opening }, '');
+  batch(() => {
+    latest.value = shown;
+    openSession({ opening, openScript }, entries, root, steps);
+  });
+}
+
+/** Replaces the simulation. It must run in the sandbox's queue. */
+export async function openDiagnosis(fileName: string, playback: Playback): Promise<void> {
+  const inputs = { setup: '', script: '', seed: 1, tree: playback.tree };
+  const root = rootEntry(await engine.openRun(inputs));
+  await show({ ...playback, fileName, root, selected: 0 }, [root]);
+}
+
+/** Returns to the cluster as it was dumped. What the reader has tried remains under Branches. */
+export function selectFinding(selected: number): Promise<boolean> {
+  return enqueue(async () => {
+    if (diagnosis.value) await show({ ...diagnosis.value, selected }, historyEntries.value);
+  });
+}
+
+/** Plays a remedy from the dumped state, whatever the reader has tried before. */
+export function playRemedy({ root }: Diagnosis, { script }: Remedy): Promise<boolean> {
+  return runCommands([{ script: script.trim(), followUp: untilIdle }], lastEvent(root));
+}
