@@ -149,6 +149,7 @@ const (
 	InvalidACL              Code = -114
 	AuthFailed              Code = -115
 	SessionMoved            Code = -118
+	AuthRequired            Code = -124
 	// Closed means that the client has closed the session. Servers never send it.
 	Closed Code = -1000
 )
@@ -170,6 +171,7 @@ var codeNames = map[Code]string{
 	InvalidACL:              "INVALIDACL",
 	AuthFailed:              "AUTHFAILED",
 	SessionMoved:            "SESSIONMOVED",
+	AuthRequired:            "SESSIONCLOSEDREQUIRESASLAUTH",
 	Closed:                  "CLOSED",
 }
 

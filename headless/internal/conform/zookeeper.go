@@ -46,11 +46,11 @@ func RealTarget(address zkreal.Address, warnings io.Writer) (zkplay.Target, erro
 		return zkplay.Target{}, err
 	}
 	for _, server := range address.Servers {
-		if version, err := zkplay.ServerVersion(server); err != nil {
+		if version, err := address.Security.ServerVersion(server); err != nil {
 			fmt.Fprintf(warnings, "warning: cannot get the version of %s (%v); the cases describe 3.8\n", server, err)
 		} else if !strings.HasPrefix(version, "3.8.") {
 			fmt.Fprintf(warnings, "warning: %s is ZooKeeper %s; the cases describe 3.8\n", server, version)
 		}
 	}
-	return zkplay.Target{Servers: address.Servers, Chroot: address.Chroot, Dial: net.DialTimeout}, nil
+	return zkplay.Target{Servers: address.Servers, Chroot: address.Chroot, Dial: address.Security.Dialer(nil)}, nil
 }

@@ -28,6 +28,7 @@ const (
 	OpCreateTTL       OpCode = 21
 	OpAuth            OpCode = 100
 	OpSetWatches      OpCode = 101
+	OpSASL            OpCode = 102 // the caller appends the token
 	OpSetWatches2     OpCode = 105
 	OpClose           OpCode = -11
 )

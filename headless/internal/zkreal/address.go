@@ -8,15 +8,22 @@ import (
 	"net"
 	"strconv"
 	"strings"
+
+	"controllerscope/headless/internal/zkconn"
 )
 
 // DefaultChroot is the chroot of a ZooKeeper connection string that does not specify one.
 const DefaultChroot = "/controllerscope"
 
-// Address is a parsed connection string.
+// Address is a parsed connection string, with the settings needed to connect.
 type Address struct {
 	Servers []string // at least one host:port
 	Chroot  string   // absolute path without a trailing slash; "" for the server's root
+
+	Security zkconn.Security
+	// SecureACLs is Kafka's zookeeper.set.acl: only the identities in Security may modify the znodes
+	// that Prepare and a Connector create.
+	SecureACLs bool
 }
 
 // ParseAddress parses a connection string such as "host1:2181,host2:2181/chroot". The port defaults

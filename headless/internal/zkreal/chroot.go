@@ -4,9 +4,9 @@ package zkreal
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
-	"time"
 
 	"controllerscope/core/zk"
 )
@@ -22,95 +22,53 @@ var createdMarker = []byte(`{"controllerscope":1}`)
 // adoptedMarker is the marker's data in a chroot that already existed and was empty.
 var adoptedMarker = []byte(`{"controllerscope":1,"adopted":true}`)
 
-// chrootSession is an administrative session that claims, inspects and cleans a chroot.
-type chrootSession struct {
-	*client
-	address Address
-}
-
-// longTimeoutMS is the timeout requested for sessions that should never expire. The server caps it
-// at maxSessionTimeout, 20 ticks by default.
-const longTimeoutMS = 3600_000
-
-// requestTimeout limits the wait for a response.
-const requestTimeout = 20 * time.Second
-
-// openChrootSession opens a session on the first server that accepts one.
-func openChrootSession(dial Dialer, a Address) (*chrootSession, error) {
-	var err error
-	for _, server := range a.Servers {
-		var l *client
-		var ok bool
-		if l, _, ok, err = openClient(dial, server, credentials{timeoutMS: longTimeoutMS}, requestTimeout); ok {
-			return &chrootSession{l, a}, nil
-		}
-	}
-	return nil, fmt.Errorf("%w at %s: %v; check the address and that the server is running", ErrUnavailable,
-		strings.Join(a.Servers, ","), err)
-}
-
-// close ends the session and its connection.
-func (cs *chrootSession) close() {
-	if !cs.tap.isClosed() {
-		cs.tap.closeSession(time.Second)
-	}
-	cs.disconnect()
-}
-
-// execute runs op. Any code other than OK and the expected ones is returned as an error.
-func (cs *chrootSession) execute(op zk.Op, expected ...zk.Code) (zk.Result, error) {
-	res, status := cs.do(op, requestTimeout)
-	switch {
-	case status == lost:
-		return res, fmt.Errorf("%w: lost connection to %s during %s %s", ErrUnavailable,
-			strings.Join(cs.address.Servers, ","), op.Kind, op.Path)
-	case res.Err != zk.OK && !slices.Contains(expected, res.Err):
-		return res, fmt.Errorf("ZooKeeper rejected %s %s: %w", op.Kind, op.Path, res.Err)
-	}
-	return res, nil
-}
-
-// claim creates the chroot or adopts an empty one, unless it already has the marker.
+// claim creates the chroot or adopts an empty one. It tries to create the marker even if it exists:
+// a server checks the ACL first, so this reveals at once whether we may write in the chroot.
 func (cs *chrootSession) claim() error {
-	missing, ours, err := cs.inspect()
+	missing, err := cs.inspect()
 	switch {
-	case err != nil || ours:
+	case err != nil:
 		return err
 	case missing:
 		return cs.createChroot(addRoot(cs.address.Chroot, "/"))
 	}
-	_, err = cs.execute(zk.Op{Kind: zk.Create, Path: cs.markerPath(), Data: adoptedMarker}, zk.NodeExists)
+	_, err = cs.execute(cs.createOp("/"+MarkerNode, adoptedMarker), zk.NodeExists)
 	return err
+}
+
+// createOp returns the request that creates path, which is relative to the chroot.
+func (cs *chrootSession) createOp(path string, data []byte) zk.Op {
+	return zk.Op{Kind: zk.Create, Path: addRoot(cs.address.Chroot, path), Data: data, ACL: cs.address.defaultACL(path)}
 }
 
 // inspect determines who owns the chroot. It returns ErrForeignChroot if the chroot has children or
 // data but no marker. The children are listed before the marker is read. In the opposite order, a
 // marker created concurrently by another run would look like foreign data.
-func (cs *chrootSession) inspect() (missing, ours bool, err error) {
+func (cs *chrootSession) inspect() (missing bool, err error) {
 	if err := cs.checkOutsideKafka(); err != nil {
-		return false, false, err
+		return false, err
 	}
 	root := addRoot(cs.address.Chroot, "/")
 	names, err := cs.execute(zk.Op{Kind: zk.Children, Path: root}, zk.NoNode)
 	if err != nil || names.Err == zk.NoNode {
-		return true, false, err
+		return true, err
 	}
-	if ours, err = cs.hasMarker(); ours || err != nil {
-		return false, ours, err
+	if ours, err := cs.hasMarker(); ours || err != nil {
+		return false, err
 	}
 	others := slices.DeleteFunc(names.Children, func(n string) bool { return root == "/" && n == "zookeeper" })
 	slices.Sort(others)
 	content := summarize(others)
 	if len(others) == 0 {
 		if content, err = cs.describeForeignLeaf(root); err != nil {
-			return false, false, err
+			return false, err
 		}
 	}
 	if content != "" {
 		err = fmt.Errorf("%w: %s on %s contains other data (%s); choose another chroot", ErrForeignChroot, root,
 			strings.Join(cs.address.Servers, ","), content)
 	}
-	return false, false, err
+	return false, err
 }
 
 // describeForeignLeaf describes why a childless znode cannot be adopted, or returns "" if it can.
@@ -130,16 +88,18 @@ func (cs *chrootSession) describeForeignLeaf(path string) (string, error) {
 // createChroot creates any missing ancestors and then, atomically, the chroot and its marker. It
 // tolerates another process doing the same.
 func (cs *chrootSession) createChroot(root string) error {
-	for i := 1; i < len(root); i++ {
-		if root[i] == '/' {
-			if _, err := cs.execute(zk.Op{Kind: zk.Create, Path: root[:i], Data: createdMarker},
-				zk.NodeExists); err != nil {
-				return err
-			}
+	for _, path := range ancestors(root)[1:] {
+		// Creating an ancestor that exists would fail if its parent is protected.
+		res, err := cs.execute(zk.Op{Kind: zk.Exists, Path: path}, zk.NoNode, zk.NoAuth)
+		if res.Err == zk.NoNode {
+			_, err = cs.execute(zk.Op{Kind: zk.Create, Path: path, Data: createdMarker}, zk.NodeExists)
+		}
+		if err != nil {
+			return err
 		}
 	}
-	_, err := cs.execute(zk.Op{Kind: zk.Multi, Ops: []zk.Op{{Kind: zk.Create, Path: root, Data: []byte{}},
-		{Kind: zk.Create, Path: cs.markerPath(), Data: createdMarker}}}, zk.NodeExists)
+	creates := []zk.Op{cs.createOp("/", []byte{}), cs.createOp("/"+MarkerNode, createdMarker)}
+	_, err := cs.execute(zk.Op{Kind: zk.Multi, Ops: creates}, zk.NodeExists)
 	return err
 }
 
@@ -163,35 +123,35 @@ func summarize(names []string) string {
 	return strings.Join(names, ", ")
 }
 
-// createRunRoot creates the parent znode for one simulation and returns its path.
+// createRunRoot creates the parent znode for one simulation and returns its path. The name is
+// random, because a sequential znode would be orphaned if the response were lost.
 func (cs *chrootSession) createRunRoot() (string, error) {
-	res, err := cs.execute(zk.Op{
-		Kind: zk.Create,
-		Path: cs.address.Chroot + "/run-",
-		Data: []byte{},
-		Mode: zk.PersistentSequential,
-	})
-	return res.Path, err
+	path := fmt.Sprintf("%s/run-%010d", cs.address.Chroot, rand.Int64N(1e10))
+	_, err := cs.execute(zk.Op{Kind: zk.Create, Path: path, Data: []byte{}}, zk.NodeExists)
+	return path, err
 }
 
-// remove deletes the subtree at path and returns the number of znodes deleted.
-func (cs *chrootSession) remove(path string) (int, error) {
-	names, err := cs.execute(zk.Op{Kind: zk.Children, Path: path}, zk.NoNode)
-	if err != nil || names.Err == zk.NoNode {
-		return 0, err
-	}
-	removed := 0
-	for _, name := range names.Children {
-		n, err := cs.remove(path + "/" + name)
-		if removed += n; err != nil {
+// remove deletes znodes that are listed with parents first, and returns the number deleted.
+func (cs *chrootSession) remove(nodes []Znode) (removed int, err error) {
+	nodes = slices.Clone(nodes)
+	slices.Reverse(nodes)
+	for batch := range slices.Chunk(nodes, batchSize) {
+		deletes := make([]zk.Op, len(batch))
+		for i, node := range batch {
+			deletes[i] = zk.Op{Kind: zk.Delete, Path: node.ServerPath, Version: zk.AnyVersion}
+		}
+		results, err := cs.executeBatch(deletes, zk.NoNode, zk.NotEmpty)
+		if err != nil {
 			return removed, err
 		}
+		for i, result := range results {
+			if err := checkConcurrentWrite(deletes[i].Path, result); err != nil {
+				return removed, err
+			}
+			removed++
+		}
 	}
-	res, err := cs.execute(zk.Op{Kind: zk.Delete, Path: path, Version: zk.AnyVersion}, zk.NoNode, zk.NotEmpty)
-	if err != nil {
-		return removed, err
-	}
-	return removed + 1, checkConcurrentWrite(path, res)
+	return removed, nil
 }
 
 // checkConcurrentWrite returns an error if a delete failed because a new child had appeared.
@@ -205,7 +165,7 @@ func checkConcurrentWrite(path string, deleted zk.Result) error {
 // Prepare claims the chroot of a, creating it if necessary. The error wraps ErrForeignChroot if the
 // chroot belongs to another application and ErrUnavailable if no server responds.
 func Prepare(a Address, dial Dialer) error {
-	cs, err := openChrootSession(dialerOrDefault(dial), a)
+	cs, err := openChrootSession(dial, a)
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package zkreal
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"controllerscope/core/zk"
@@ -16,7 +17,7 @@ import (
 // Clean removes nothing if the chroot has no marker or contains a Kafka cluster that is not ours
 // (both ErrForeignChroot), or if it holds ephemeral znodes.
 func Clean(a Address, dial Dialer) (int, error) {
-	cs, err := openChrootSession(dialerOrDefault(dial), a)
+	cs, err := openChrootSession(dial, a)
 	if err != nil {
 		return 0, err
 	}
@@ -43,59 +44,43 @@ func Clean(a Address, dial Dialer) (int, error) {
 	if err := cs.checkNoNestedKafka(a.Chroot, a.Chroot); err != nil {
 		return 0, fmt.Errorf("%w; nothing was removed", err)
 	}
-	path, owner, err := cs.findEphemeral(root)
-	if err == nil && owner != 0 {
-		err = fmt.Errorf("%s is in use: %s belongs to session 0x%x; stop that client or wait "+
-			"for its session to expire; nothing was removed",
-			root, path, owner)
-	}
-	if err != nil {
-		return 0, err
-	}
 	return cs.clean(root, string(marker.Data) == string(adoptedMarker))
 }
 
-// findEphemeral searches the subtree at path for an ephemeral znode. owner is 0 if there is none.
-func (cs *chrootSession) findEphemeral(path string) (ephemeral string, owner zk.SessionID, err error) {
-	names, err := cs.execute(zk.Op{Kind: zk.Children, Path: path}, zk.NoNode)
-	if err != nil {
-		return "", 0, err
-	}
-	if len(names.Children) == 0 {
-		res, err := cs.execute(zk.Op{Kind: zk.Exists, Path: path}, zk.NoNode)
-		return path, res.Stat.EphemeralOwner, err
-	}
-	for _, name := range names.Children {
-		below, owner, err := cs.findEphemeral(strings.TrimSuffix(path, "/") + "/" + name)
-		if owner != 0 || err != nil {
-			return below, owner, err
+// removableContents returns the znodes under root, except for the marker. It fails if one of them
+// is ephemeral or unreadable.
+func (cs *chrootSession) removableContents(root string) ([]Znode, error) {
+	nodes, err := cs.readTree(root)
+	for _, node := range nodes {
+		if node.Unreadable {
+			return nil, cs.requestError(zk.Op{Kind: zk.Get, Path: node.ServerPath}, zk.Result{Err: zk.NoAuth})
+		}
+		if owner := node.Stat.EphemeralOwner; owner != 0 {
+			return nil, fmt.Errorf("%s is in use: %s belongs to session 0x%x; stop that client or wait "+
+				"for its session to expire", root, node.ServerPath, owner)
 		}
 	}
-	return "", 0, nil
+	return slices.DeleteFunc(nodes, func(node Znode) bool {
+		return node.ServerPath == root || node.ServerPath == cs.markerPath()
+	}), err
 }
 
 // clean deletes the chroot's contents. The marker goes last, so that a failed attempt can be
 // retried.
 func (cs *chrootSession) clean(root string, keepRoot bool) (int, error) {
-	names, err := cs.execute(zk.Op{Kind: zk.Children, Path: root})
+	nodes, err := cs.removableContents(root)
 	if err != nil {
-		return 0, err
+		return 0, fmt.Errorf("%w; nothing was removed", err)
 	}
-	removed := 0
-	for _, name := range names.Children {
-		if name == MarkerNode || root == "/" && name == "zookeeper" {
-			continue
-		}
-		n, err := cs.remove(cs.address.Chroot + "/" + name)
-		if removed += n; err != nil {
-			return removed, err
-		}
+	removed, err := cs.remove(nodes)
+	if err != nil {
+		return removed, err
 	}
 	last := []zk.Op{{Kind: zk.Delete, Path: cs.markerPath(), Version: zk.AnyVersion}}
 	if !keepRoot && root != "/" {
 		last = append(last, zk.Op{Kind: zk.Delete, Path: root, Version: zk.AnyVersion})
 	}
-	res, err := cs.execute(zk.Op{Kind: zk.Multi, Ops: last}, zk.NotEmpty)
+	res, err := cs.execute(zk.Op{Kind: zk.Multi, Ops: last}, zk.NotEmpty, zk.NoNode)
 	if err == nil {
 		err = checkConcurrentWrite(root, res)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/internal/zkconn"
 )
 
 // This file wraps go-zookeeper in a client that never reconnects automatically, so that a
@@ -42,7 +43,7 @@ func openClient(
 	c.tap.onSent = func(int32) { c.mu.Lock(); c.sent = true; c.mu.Unlock() }
 	c.tap.onResponse = func(h jute.ReplyHeader) { c.mu.Lock(); c.zxid = h.Zxid; c.mu.Unlock() }
 	sessionTimeout := time.Duration(creds.timeoutMS) * time.Millisecond
-	c.conn, _, err = gozk.Connect([]string{server}, sessionTimeout, gozk.WithHostProvider(&singleHost{}),
+	c.conn, _, err = gozk.Connect([]string{server}, sessionTimeout, gozk.WithHostProvider(&zkconn.RoundRobin{}),
 		gozk.WithDialer(dialOnce(c.tap)), gozk.WithEventCallback(c.handleEvent), gozk.WithLogger(discardLogger{}),
 		gozk.WithLogInfo(false))
 	if err != nil {
@@ -66,21 +67,6 @@ func dialOnce(w *tap) gozk.Dialer {
 		used = true
 		return w, nil
 	}
-}
-
-// singleHost is a gozk.HostProvider for one server. Unlike the default, it does no DNS lookup.
-type singleHost struct {
-	server string
-	tried  bool
-}
-
-func (h *singleHost) Init(servers []string) error { h.server = servers[0]; return nil }
-func (h *singleHost) Len() int                    { return 1 }
-func (h *singleHost) Connected()                  {}
-func (h *singleHost) Next() (string, bool) {
-	again := h.tried
-	h.tried = true
-	return h.server, again
 }
 
 // handleEvent queues notifications. It ignores session events, since the tap tracks the connection.
@@ -186,13 +172,6 @@ func inServerOrder(watches []zk.Watch) []zk.Watch {
 }
 
 // Dialer opens a connection to a ZooKeeper server. A nil Dialer means net.DialTimeout.
-type Dialer func(network, address string, timeout time.Duration) (net.Conn, error)
+type Dialer = zkconn.Dialer
 
 const dialTimeout = 2 * time.Second
-
-func dialerOrDefault(d Dialer) Dialer {
-	if d == nil {
-		return net.DialTimeout
-	}
-	return d
-}

@@ -1,6 +1,7 @@
 // Package zkreal implements the interfaces of package zk on a real ZooKeeper server or ensemble.
 // [Store] backs a simulation, one request at a time. [Connector] opens sessions for brokers that
-// run in real time. [Snapshot] and [Clean] back the dump and clean commands.
+// run in real time. [Snapshot] and [Clean] back the dump and clean commands. All connections
+// go through package zkconn, which adds TLS and authentication.
 //
 // # Simulating on a real server
 //
@@ -17,7 +18,8 @@
 // watches until a response carries at least the write's zxid. This is the barrier.
 //
 // The mirror starts empty, so each Store works under a new znode, the run root
-// <chroot>/run-NNNNNNNNNN. Requests for /zookeeper and its descendants go only to the mirror.
+// <chroot>/run-NNNNNNNNNN. Requests for /zookeeper and its descendants go only to the mirror. A
+// Store fails when it loses a connection, and [WithStore] then restarts the run.
 //
 // # How and why go-zookeeper is tapped
 //

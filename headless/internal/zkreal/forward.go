@@ -13,43 +13,25 @@ import (
 // execute sends a simulated client's request to the server and returns the response with paths
 // relative to the run root. request describes op in errors.
 //
-// If the connection is lost, a read is retried once. A write is not, because it may have been
-// applied. An oversized request is expected to lose the connection and leaves the session
-// disconnected, as after Store.Cut.
+// An oversized request is expected to lose the connection and leaves the session disconnected, as
+// after Store.Cut.
 func (s *Store) execute(sess *session, op zk.Op, request string) (zk.Result, error) {
-	actual := s.serverOp(op)
-	for canRetry := true; ; canRetry = false {
-		if err := s.prepareSession(sess, op); err != nil {
+	// A read waits for the session's server to catch up. Writes are ordered by the leader.
+	if !op.Kind.IsWrite() && s.applied[sess.member] < s.zxids.last() {
+		if err := s.flush(sess, s.zxids.last()); err != nil {
 			return zk.Result{}, err
 		}
-		res, status := s.send(sess, actual)
-		if status != lost {
-			s.recordZxid(sess, res.Zxid)
-			return s.clientResult(op, res)
-		}
-		switch {
-		case len(wireRequest(actual).Append(nil)) > jute.MaxFrame:
-			return zk.Result{Err: zk.ConnectionLoss}, s.park(sess)
-		case op.Kind.IsWrite():
-			return zk.Result{}, fmt.Errorf("%w: lost connection to %s during %s (outcome unknown); try again",
-				ErrUnavailable, s.servers[sess.member], request)
-		case !canRetry:
-			return zk.Result{}, fmt.Errorf("%w: lost connection to %s twice during %s", ErrUnavailable,
-				s.servers[sess.member], request)
-		}
 	}
-}
-
-// prepareSession reconnects if necessary and, before a read, waits for the session's server to
-// catch up. Writes need not wait, because the leader orders them.
-func (s *Store) prepareSession(sess *session, op zk.Op) error {
-	if err := s.ensureConnected(sess); err != nil {
-		return err
+	actual := s.serverOp(op)
+	res, status := s.send(sess, actual)
+	switch {
+	case status == lost && len(wireRequest(actual).Append(nil)) > jute.MaxFrame:
+		return zk.Result{Err: zk.ConnectionLoss}, s.park(sess)
+	case status == lost, res.Err == zk.SessionExpired, res.Err == zk.SessionMoved:
+		return zk.Result{}, lostConnection(fmt.Errorf("%v during %s", res.Err, request), s.servers[sess.member])
 	}
-	if op.Kind.IsWrite() || s.applied[sess.member] >= s.zxids.last() {
-		return nil
-	}
-	return s.flush(sess, s.zxids.last())
+	s.recordZxid(sess, res.Zxid)
+	return s.clientResult(op, res)
 }
 
 // send uses the library when possible and otherwise injects the request. The library cannot decode

@@ -87,7 +87,7 @@ func (s *liveSession) startRequest(conn *gozk.Conn, op zk.Op, res *zk.Result, wg
 // call executes op, translating its paths to and from the chroot.
 func (s *liveSession) call(conn *gozk.Conn, op zk.Op, t *pendingRequest) zk.Result {
 	chroot := s.options.Address.Chroot
-	res, status := callLibrary(conn, addRootToOp(chroot, op))
+	res, status := callLibrary(conn, addRootToOp(chroot, s.options.Address.withDefaultACLs(op)))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	res.Zxid = t.zxid
@@ -140,7 +140,6 @@ func (s *liveSession) Close() {
 		return
 	}
 	s.state = zk.ClosedState
-	close(s.quit)
 	conn := s.conn
 	s.mu.Unlock()
 	if conn == nil {

@@ -12,6 +12,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/internal/zkconn"
 )
 
 // LiveOptions configures a Connector, which opens ZooKeeper sessions for a real-time broker.
@@ -21,7 +22,7 @@ type LiveOptions struct {
 	// Session.Close must be called with it held and release it while they wait. zk.Owner callbacks
 	// run with it held.
 	Lock, Unlock func()
-	// Dial defaults to net.DialTimeout. The library resolves host names first, so an in-process
+	// Dial defaults to net.DialTimeout. Host names are resolved first, so an in-process
 	// server needs a numeric placeholder address such as 127.0.0.1:2181.
 	Dial Dialer
 }
@@ -33,7 +34,7 @@ var _ zk.Connector = (*Connector)(nil)
 
 // NewConnector returns a Connector without connecting. The chroot must exist; see Prepare.
 func NewConnector(o LiveOptions) *Connector {
-	o.Dial = dialerOrDefault(o.Dial)
+	o.Dial = o.Address.Security.Dialer(o.Dial)
 	return &Connector{o}
 }
 
@@ -43,13 +44,11 @@ func (c *Connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 		options: c.options,
 		owner:   owner,
 		pending: map[int32]*pendingRequest{},
-		quit:    make(chan struct{}),
-		created: make(chan struct{}),
 	}
 	if o.MaxInFlight > 0 {
 		s.inFlight = make(chan struct{}, o.MaxInFlight)
 	}
-	go s.connect(time.Duration(o.TimeoutMS) * time.Millisecond)
+	s.connect(time.Duration(o.TimeoutMS) * time.Millisecond)
 	return s
 }
 
@@ -59,8 +58,6 @@ type liveSession struct {
 	options  LiveOptions
 	owner    zk.Owner
 	inFlight chan struct{} // semaphore for MaxInFlight; nil if unlimited
-	quit     chan struct{} // closed when the session expires or is closed
-	created  chan struct{} // closed once conn is set
 
 	sending sync.Mutex // serializes the sending of batches
 
@@ -81,28 +78,14 @@ type pendingRequest struct {
 	zxid    int64         // from the response header
 }
 
-// connect creates the library client, retrying while a host name cannot be resolved.
+// connect creates the library client, which connects in the background.
 func (s *liveSession) connect(timeout time.Duration) {
-	for {
-		conn, _, err := gozk.Connect(s.options.Address.Servers, timeout, gozk.WithDialer(s.dial),
-			gozk.WithEventCallback(s.handleEvent), gozk.WithLogger(discardLogger{}), gozk.WithLogInfo(false))
-		if err == nil {
-			s.mu.Lock()
-			s.conn = conn
-			ended := s.endedLocked()
-			s.mu.Unlock()
-			close(s.created)
-			if ended {
-				conn.Close()
-			}
-			return
-		}
-		select {
-		case <-s.quit:
-			return
-		case <-time.After(time.Second):
-		}
-	}
+	s.mu.Lock() // keeps the library's callbacks waiting until conn is set
+	defer s.mu.Unlock()
+	// Connect fails only without servers, and requests then fail with ConnectionLoss.
+	s.conn, _, _ = gozk.Connect(s.options.Address.Servers, timeout, gozk.WithDialer(s.dial),
+		gozk.WithHostProvider(&zkconn.RoundRobin{}), gozk.WithEventCallback(s.handleEvent),
+		gozk.WithLogger(discardLogger{}), gozk.WithLogInfo(false))
 }
 
 // endedLocked reports whether the session has expired or been closed. s.mu must be held.
@@ -178,7 +161,6 @@ func (s *liveSession) ended() bool {
 
 // setState reports a state change to the owner, unless the session has already ended.
 func (s *liveSession) setState(state zk.State) {
-	<-s.created
 	s.options.Lock()
 	defer s.options.Unlock()
 	s.mu.Lock()
@@ -193,7 +175,6 @@ func (s *liveSession) setState(state zk.State) {
 	case zk.Disconnected:
 		clear(s.pending) // their responses will never arrive
 	case zk.Expired:
-		close(s.quit)
 		go s.conn.Close()
 	}
 	s.mu.Unlock()

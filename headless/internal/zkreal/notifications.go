@@ -38,7 +38,6 @@ func (s *Store) verifyEffects(request string, mirrored zk.Effects, zxid int64, o
 		}
 	}
 	s.removeWatches(mirrored)
-	s.verifiedZxid = s.zxids.last()
 	return s.serverEffects(mirrored)
 }
 
@@ -48,9 +47,6 @@ func (s *Store) barrier(zxid int64) error {
 	for _, sess := range s.order {
 		if sess.client == nil || len(sess.watches) == 0 || sess.lastZxid >= zxid {
 			continue
-		}
-		if err := s.ensureConnected(sess); err != nil {
-			return err
 		}
 		waiting = append(waiting, sess)
 	}
@@ -95,14 +91,4 @@ func (s *Store) removeWatches(mirrored zk.Effects) {
 	for _, d := range mirrored.Dropped {
 		delete(s.byMirror[d.Session].watches, watchKey{d.Path, d.Kind})
 	}
-}
-
-// isExistWatch reports whether a is listed in watches as a watch on a nonexistent znode.
-func isExistWatch(watches []zk.Watch, a zk.SessionWatch) bool {
-	for _, w := range watches {
-		if w.Path == a.Path && w.Kind == a.Kind {
-			return w.Exists
-		}
-	}
-	return false
 }

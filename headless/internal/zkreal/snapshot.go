@@ -1,6 +1,7 @@
 package zkreal
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,65 +25,93 @@ type Znode struct {
 // and is not atomic. ZooKeeper's own znodes, and those deleted during the walk, are skipped. The
 // error wraps zk.NoNode if the chroot does not exist and ErrUnavailable if no server responds.
 func Snapshot(a Address, dial Dialer) (nodes []Znode, err error) {
-	cs, err := openChrootSession(dialerOrDefault(dial), a)
+	cs, err := openChrootSession(dial, a)
 	if err != nil {
 		return nil, err
 	}
 	defer cs.close()
-	todo := []string{"/"}
-	for len(todo) > 0 {
-		path := todo[len(todo)-1]
-		todo = todo[:len(todo)-1]
-		if isSystemPath(addRoot(a.Chroot, path)) {
-			continue
-		}
-		node, children, err := cs.readZnode(addRoot(a.Chroot, path))
-		switch {
-		case err != nil:
-			return nil, err
-		case node.Err == zk.NoNode && path == "/":
-			return nil, fmt.Errorf("chroot %s does not exist: %w", addRoot(a.Chroot, "/"), zk.NoNode)
-		case node.Err == zk.NoNode:
-			continue
-		}
-		nodes = append(nodes, Znode{Path: path, ServerPath: addRoot(a.Chroot, path), Data: node.Data,
-			Stat: node.Stat, Unreadable: node.Err == zk.NoAuth})
-		slices.Sort(children)
-		for _, name := range slices.Backward(children) {
-			todo = append(todo, strings.TrimSuffix(path, "/")+"/"+name)
-		}
+	root := addRoot(a.Chroot, "/")
+	if nodes, err = cs.readTree(root); err != nil {
+		return nil, err
+	}
+	if len(nodes) == 0 {
+		return nil, fmt.Errorf("chroot %s does not exist: %w", root, zk.NoNode)
 	}
 	return nodes, cs.flagForeign(nodes)
 }
 
-// readZnode returns a znode's data and children. If it has children, the Stat comes from the
-// getChildren response, so that the two are consistent.
-func (cs *chrootSession) readZnode(path string) (zk.Result, []string, error) {
-	node, err := cs.execute(zk.Op{Kind: zk.Get, Path: path}, zk.NoNode, zk.NoAuth)
-	if err != nil || node.Err == zk.NoNode {
-		return node, nil, err
-	}
-	if node.Err == zk.NoAuth {
-		// Newer servers check the ACL on exists too (ZOOKEEPER-2590).
-		existing, err := cs.execute(zk.Op{Kind: zk.Exists, Path: path}, zk.NoNode, zk.NoAuth)
-		if err != nil || existing.Err == zk.NoNode {
-			return existing, nil, err
+// readTree reads the subtree at root in the order of Snapshot. It goes breadth first, which keeps
+// the batches full.
+func (cs *chrootSession) readTree(root string) ([]Znode, error) {
+	var nodes []Znode
+	for queue := []string{root}; len(queue) > 0; {
+		paths := queue[:min(batchSize, len(queue))]
+		queue = queue[len(paths):]
+		results, err := cs.readZnodes(paths)
+		if err != nil {
+			return nil, err
 		}
-		node.Stat = existing.Stat
+		for i, result := range results {
+			if result.Err == zk.NoNode || isSystemPath(paths[i]) {
+				continue
+			}
+			relative, _ := stripRoot(cs.address.Chroot, paths[i])
+			nodes = append(nodes, Znode{Path: relative, ServerPath: paths[i], Data: result.Data, Stat: result.Stat,
+				Unreadable: result.Err == zk.NoAuth})
+			for _, name := range result.Children {
+				queue = append(queue, strings.TrimSuffix(paths[i], "/")+"/"+name)
+			}
+		}
 	}
-	if node.Stat.NumChildren == 0 {
-		return node, nil, nil
+	slices.SortFunc(nodes, func(a, b Znode) int { return comparePaths(a.Path, b.Path) })
+	return nodes, nil
+}
+
+// readZnodes returns the data, children and Stat of each znode. If a znode has children, the Stat
+// comes from the getChildren response, so that the two are consistent.
+func (cs *chrootSession) readZnodes(paths []string) ([]zk.Result, error) {
+	gets := make([]zk.Op, len(paths))
+	for i, path := range paths {
+		gets[i] = zk.Op{Kind: zk.Get, Path: path}
 	}
-	list, err := cs.execute(zk.Op{Kind: zk.Children, Path: path}, zk.NoNode, zk.NoAuth)
-	switch {
-	case err != nil:
-		return node, nil, err
-	case list.Err == zk.NoNode:
-		return list, nil, nil
-	case list.Err == zk.NoAuth:
-		node.Err = zk.NoAuth
-	case list.Err == zk.OK:
-		node.Stat = list.Stat
+	results, err := cs.executeBatch(gets, zk.NoNode, zk.NoAuth)
+	if err != nil {
+		return nil, err
 	}
-	return node, list.Children, nil
+	var followUps []zk.Op
+	var incomplete []*zk.Result
+	for i, result := range results {
+		op := zk.Op{Kind: zk.Children, Path: paths[i]}
+		if result.Err == zk.NoAuth {
+			op.Kind = zk.Exists // yields the Stat, except on servers with ZOOKEEPER-2590
+		} else if result.Stat.NumChildren == 0 {
+			continue
+		}
+		followUps, incomplete = append(followUps, op), append(incomplete, &results[i])
+	}
+	details, err := cs.executeBatch(followUps, zk.NoNode, zk.NoAuth)
+	for i, detail := range details {
+		if detail.Err == zk.OK {
+			incomplete[i].Stat, incomplete[i].Children = detail.Stat, detail.Children
+		} else {
+			incomplete[i].Err = detail.Err
+		}
+	}
+	return results, err
+}
+
+// comparePaths orders paths depth first, so that /a/b comes between /a and /a-b.
+func comparePaths(a, b string) int {
+	for i := range min(len(a), len(b)) {
+		switch {
+		case a[i] == b[i]:
+		case a[i] == '/':
+			return -1
+		case b[i] == '/':
+			return 1
+		default:
+			return cmp.Compare(a[i], b[i])
+		}
+	}
+	return cmp.Compare(len(a), len(b))
 }

@@ -3,7 +3,7 @@ package zkreal
 import (
 	"errors"
 	"fmt"
-	"time"
+	"sync"
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
@@ -21,17 +21,18 @@ type Store struct {
 	admin   *chrootSession
 	root    string // the run root, which the simulation sees as "/"
 
-	mirror       *zkmem.Store
-	zxids        zxidMap
-	startZxid    int64 // last zxid before the run
-	verifiedZxid int64 // last zxid whose notifications have all arrived
-	sessions     map[zk.SessionID]*session
-	byMirror     map[zk.SessionID]*session
-	order        []*session // in the order opened
-	applied      []int64    // highest zxid seen from each server
+	mirror      *zkmem.Store
+	zxids       zxidMap
+	startZxid   int64 // last zxid before the run
+	sessions    map[zk.SessionID]*session
+	byMirror    map[zk.SessionID]*session
+	order       []*session // in the order opened
+	applied     []int64    // highest zxid seen from each server
+	unreachable []bool     // whether a connection to each server has failed
 
-	err    error
-	counts Counts
+	err     error
+	counts  Counts
+	cleanUp func() error // calls removeRun once
 }
 
 // Counts measures the work that a Store has done.
@@ -44,14 +45,14 @@ var _ zk.Store = (*Store)(nil)
 
 // NewStore claims the chroot of a, as Prepare does, and creates a run root in it.
 func NewStore(a Address, dial Dialer) (*Store, error) {
-	dial = dialerOrDefault(dial)
 	cs, err := openChrootSession(dial, a)
 	if err != nil {
 		return nil, err
 	}
-	s := &Store{dial: dial, servers: a.Servers, admin: cs, mirror: zkmem.New(zkmem.Options{}),
+	s := &Store{dial: a.Security.Dialer(dial), servers: a.Servers, admin: cs, mirror: zkmem.New(zkmem.Options{}),
 		sessions: map[zk.SessionID]*session{}, byMirror: map[zk.SessionID]*session{},
-		applied: make([]int64, len(a.Servers))}
+		applied: make([]int64, len(a.Servers)), unreachable: make([]bool, len(a.Servers))}
+	s.cleanUp = sync.OnceValue(s.removeRun)
 	if err := s.begin(); err != nil {
 		cs.close()
 		return nil, err
@@ -80,43 +81,51 @@ func (s *Store) Root() string { return s.root }
 func (s *Store) Counts() Counts { return s.counts }
 
 // Shutdown calls Verify unless the run has failed, closes all sessions and removes the run root. If
-// the server is unavailable, Clean can remove the run root later.
+// the ensemble is unavailable, Clean can remove the run root later.
 func (s *Store) Shutdown() error {
-	if s.admin.tap.isClosed() {
-		s.admin.disconnect()
-		cs, err := openChrootSession(s.dial, s.admin.address)
-		if err != nil {
-			s.releaseAll()
-			return fmt.Errorf("remove %s (run \"controllerscope clean\" later): %w", s.root, err)
-		}
-		s.admin = cs
-	}
-	defer s.admin.close()
 	var verifyErr error
 	if s.err == nil {
-		verifyErr = s.Verify()
+		verifyErr = s.guard(s.Verify)
 	}
-	s.releaseAll()
-	_, err := s.admin.remove(s.root)
-	return errors.Join(verifyErr, err)
+	return errors.Join(verifyErr, s.cleanUp())
 }
 
-// releaseAll closes the remaining sessions, ignoring errors.
-func (s *Store) releaseAll() {
+// removeRun closes all sessions and removes the run root.
+func (s *Store) removeRun() error {
+	defer s.admin.close()
+	_, err := s.admin.execute(zk.Op{Kind: zk.Sync, Path: s.root}) // waits for an election to end
 	for _, sess := range s.order {
-		w := sess.parked
-		if sess.client != nil {
-			w = sess.client.tap
-		}
-		if w != nil && !w.isClosed() {
-			w.closeSession(time.Second)
+		if err == nil && !sess.ended {
+			s.abandon(sess)
 		}
 		sess.release()
 	}
+	if err == nil {
+		err = s.removeRoot()
+	}
+	if err != nil {
+		return fmt.Errorf("remove %s (run \"controllerscope clean\" later): %w", s.root, err)
+	}
+	return nil
+}
+
+func (s *Store) removeRoot() error {
+	// A write whose response was lost may have been committed just before its session was closed.
+	if _, err := s.admin.execute(zk.Op{Kind: zk.Sync, Path: s.root}); err != nil {
+		return err
+	}
+	nodes, err := s.admin.readTree(s.root)
+	if err == nil {
+		_, err = s.admin.remove(nodes)
+	}
+	return err
 }
 
 // guard runs call unless an earlier call failed, and returns the first error.
 func (s *Store) guard(call func() error) error {
+	if s.err == nil {
+		s.err = s.checkConnections()
+	}
 	if s.err == nil {
 		s.counts.Requests++
 		s.err = call()

@@ -1,6 +1,7 @@
 package zkreal
 
 import (
+	"cmp"
 	"fmt"
 
 	"controllerscope/core/zk"
@@ -15,8 +16,8 @@ func (s *Store) Open(now int64, timeoutMS int32) (id zk.SessionID, negotiatedMS 
 	err = s.guard(func() error {
 		sess := &session{credentials: credentials{timeoutMS: longTimeoutMS}, member: len(s.order) % len(s.servers),
 			watches: map[watchKey]bool{}}
-		if _, err := s.connect(sess); err != nil {
-			return err
+		if ok, err := s.connect(sess); !ok {
+			return cmp.Or(err, lostConnection(errConnClosed, s.servers[sess.member]))
 		}
 		request := fmt.Sprintf("opening session 0x%x", sess.id)
 		s.sessions[sess.id], s.order = sess, append(s.order, sess)
@@ -57,7 +58,7 @@ func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (res zk.Result, effe
 			return err
 		}
 		for _, a := range mirrorEffects.Added {
-			sess.watches[watchKey{a.Path, a.Kind}] = op.Kind == zk.Exists && mirrorResult.Err == zk.NoNode
+			sess.watches[watchKey{a.Path, a.Kind}] = true
 		}
 		if effects, err = s.verifyEffects(request, mirrorEffects, actual.Zxid, true); err != nil {
 			return err
@@ -93,8 +94,7 @@ func (s *Store) forward(sess *session, op zk.Op, request string) (actual zk.Resu
 // its own ephemeral znodes.
 func (s *Store) Close(now int64, id zk.SessionID) (zk.Effects, error) {
 	return s.endSession(now, id, "closing", s.mirror.Close, func(sess *session) (*tap, error) {
-		err := s.ensureConnected(sess)
-		return sess.client.tap, err
+		return sess.client.tap, nil
 	})
 }
 
@@ -118,6 +118,7 @@ func (s *Store) endSession(now int64, id zk.SessionID, verb string,
 				return err
 			}
 		}
+		defer conn.Close()
 		zxid, err := conn.closeSession(requestTimeout)
 		if err != nil {
 			return fmt.Errorf("%w: close session 0x%x: %v", ErrUnavailable, id, err)
@@ -132,7 +133,6 @@ func (s *Store) endSession(now int64, id zk.SessionID, verb string,
 		}
 		sess.ended, sess.watches = true, nil
 		sess.release()
-		conn.Close()
 		request := fmt.Sprintf("%s session 0x%x", verb, id)
 		if verb == "closing" {
 			if err := compareEvents(request, sess, received, mirrorEffects.Fired, false); err != nil {
@@ -177,8 +177,6 @@ func (s *Store) Heal(
 			if !ok {
 				return fmt.Errorf("%w: session 0x%x expired unexpectedly", ErrUnavailable, id)
 			}
-		} else if err := s.ensureConnected(sess); err != nil {
-			return err
 		}
 		if err := s.flush(sess, s.zxids.last()); err != nil {
 			return err
@@ -192,7 +190,7 @@ func (s *Store) Heal(
 			return err
 		}
 		for _, a := range mirrorEffects.Added {
-			sess.watches[watchKey{a.Path, a.Kind}] = isExistWatch(watches, a)
+			sess.watches[watchKey{a.Path, a.Kind}] = true
 		}
 		effects, err = s.verifyEffects(fmt.Sprintf("resuming session 0x%x", id), mirrorEffects, 0, false)
 		return err

@@ -3,10 +3,7 @@ package zkreal
 // This file connects, disconnects and resumes the real ZooKeeper sessions of a simulation.
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"controllerscope/core/zk"
@@ -23,7 +20,7 @@ type session struct {
 	parked *tap    // set while cut, to keep the session alive
 	ended  bool    // closed or expired
 
-	watches  map[watchKey]bool // watches on this connection; true for exist watches
+	watches  map[watchKey]bool // watches on this connection
 	lastZxid int64             // highest zxid in a response on this connection
 }
 
@@ -32,26 +29,35 @@ type watchKey struct {
 	kind zk.WatchKind
 }
 
-// sortedWatches returns the session's watches ordered by path and kind.
-func (sess *session) sortedWatches() []zk.Watch {
-	out := make([]zk.Watch, 0, len(sess.watches))
-	for k, missing := range sess.watches {
-		out = append(out, zk.Watch{Path: k.path, Kind: k.kind, Exists: missing})
+// connection returns the session's current connection, or nil.
+func (sess *session) connection() *tap {
+	if sess.client != nil {
+		return sess.client.tap
 	}
-	slices.SortFunc(out, func(a, b zk.Watch) int {
-		return cmp.Or(strings.Compare(a.Path, b.Path), cmp.Compare(a.Kind, b.Kind))
-	})
-	return out
+	return sess.parked
+}
+
+// candidates returns the indexes of the servers, starting at the session's own. Those that have
+// failed come last, because each attempt on a frozen server costs a timeout.
+func (s *Store) candidates(sess *session) []int {
+	var healthy, failed []int
+	for i := range s.servers {
+		if member := (sess.member + i) % len(s.servers); s.unreachable[member] {
+			failed = append(failed, member)
+		} else {
+			healthy = append(healthy, member)
+		}
+	}
+	return append(healthy, failed...)
 }
 
 // connect opens or resumes the session, trying each server in turn from the one it last used. If
 // the session has expired, ok is false and err is nil.
 func (s *Store) connect(sess *session) (ok bool, err error) {
-	for i := range s.servers {
-		member := (sess.member + i) % len(s.servers)
+	for _, member := range s.candidates(sess) {
 		l, r, ok, dialErr := openClient(s.dial, s.servers[member], sess.credentials, requestTimeout)
 		if dialErr != nil {
-			err = fmt.Errorf("%w at %s: %v; try again", ErrUnavailable, s.servers[member], dialErr)
+			s.unreachable[member], err = true, lostConnection(dialErr, s.servers[member])
 			continue
 		}
 		if !ok {
@@ -64,47 +70,30 @@ func (s *Store) connect(sess *session) (ok bool, err error) {
 	return false, err
 }
 
-// These limit how long to retry a lost connection. An ensemble needs time to elect a leader.
-const (
-	reconnectEnsemble = 10 * time.Second
-	reconnectSingle   = time.Second
-)
-
-// ensureConnected restores a connection that was lost between requests, as in a leader election. No
-// notification is missed, because watches are restored relative to the last verified zxid.
-func (s *Store) ensureConnected(sess *session) error {
-	if !sess.client.tap.isClosed() {
-		return nil
-	}
-	sess.client.disconnect()
-	deadline := time.Now().Add(reconnectSingle)
-	if len(s.servers) > 1 {
-		deadline = time.Now().Add(reconnectEnsemble)
-	}
-	for {
-		err := s.resume(sess)
-		if err == nil || time.Now().After(deadline) {
-			return err
+// checkConnections fails if a session has lost its connection. Even an idle one matters: it would
+// expire, which would look like a difference from the mirror.
+func (s *Store) checkConnections() error {
+	for _, sess := range s.order {
+		if conn := sess.connection(); conn != nil && conn.isClosed() {
+			return lostConnection(errConnClosed, s.servers[sess.member])
 		}
-		time.Sleep(100 * time.Millisecond)
 	}
+	return nil
 }
 
-// resume makes one attempt to reconnect and restore the session's watches.
-func (s *Store) resume(sess *session) error {
-	ok, err := s.connect(sess)
-	if err != nil {
-		return err
+// abandon closes a session, through another server if its own has failed. It ignores errors,
+// because the session would eventually expire.
+func (s *Store) abandon(sess *session) {
+	if conn := sess.connection(); conn != nil {
+		if _, err := conn.closeSession(time.Second); err == nil {
+			return
+		}
+		s.unreachable[sess.member] = true
 	}
-	if !ok {
-		return fmt.Errorf("%w: session 0x%x expired after %d ms without a heartbeat", ErrUnavailable,
-			sess.id, sess.timeoutMS)
+	if conn, err := s.takeOver(sess); err == nil {
+		conn.closeSession(time.Second)
+		conn.Close()
 	}
-	if err := s.flush(sess, s.zxids.last()); err != nil {
-		return err
-	}
-	_, err = sess.client.setWatches(s.verifiedZxid, withoutSystemWatches(sess.sortedWatches()), s.root, requestTimeout)
-	return lostConnection(err, s.servers[sess.member])
 }
 
 // flush waits until the session's server has applied zxid and delivered its notifications.
@@ -154,7 +143,7 @@ func lostConnection(err error, server string) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("%w: %s: %v; try again", ErrUnavailable, server, err)
+	return fmt.Errorf("%w at %s: %v", ErrUnavailable, server, err)
 }
 
 // park moves the session to a raw connection that only pings, which drops its watches.
@@ -174,10 +163,10 @@ func (s *Store) park(sess *session) error {
 // takeOver resumes the session on a raw connection to any server.
 func (s *Store) takeOver(sess *session) (*tap, error) {
 	var err error
-	for i := range s.servers {
-		member := (sess.member + i) % len(s.servers)
+	for _, member := range s.candidates(sess) {
 		w, ok, dialErr := resumeRaw(s.dial, s.servers[member], sess.credentials, requestTimeout)
 		if ok {
+			sess.member = member
 			return w, nil
 		}
 		if err = lostConnection(dialErr, s.servers[member]); err == nil {

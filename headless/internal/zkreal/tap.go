@@ -45,7 +45,7 @@ type tap struct {
 	calls     map[int32]chan []byte
 	lastXid   int32
 	done      chan struct{} // closed when the connection fails or is closed
-	closed    bool
+	cause     error         // why done was closed
 }
 
 // injectedXidBase is the value from which the xids of injected requests count down. The library
@@ -65,7 +65,7 @@ func (t *tap) Read(p []byte) (int, error) {
 	n, err := t.reader.Read(p)
 	t.scanner.feed(p[:n], t.received)
 	if err != nil {
-		t.markClosed()
+		t.markClosed(err)
 	}
 	return n, err
 }
@@ -130,23 +130,24 @@ func (t *tap) writeHandshake(p []byte) (int, error) {
 func (t *tap) write(p []byte) (int, error) {
 	n, err := t.Conn.Write(p)
 	if err != nil {
-		t.markClosed()
+		t.markClosed(err)
+		return n, errConnClosed // the library hands this error to the caller; see codeOf
 	}
-	return n, err
+	return n, nil
 }
 
 // Close closes the connection and fails pending injected requests.
 func (t *tap) Close() error {
 	err := t.Conn.Close()
-	t.markClosed()
+	t.markClosed(errConnClosed)
 	return err
 }
 
-func (t *tap) markClosed() {
+func (t *tap) markClosed(cause error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if !t.closed {
-		t.closed = true
+	if t.cause == nil {
+		t.cause = cause
 		close(t.done)
 	}
 }
@@ -155,7 +156,7 @@ func (t *tap) markClosed() {
 func (t *tap) isClosed() bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.closed
+	return t.cause != nil
 }
 
 // awaitHandshake waits for the connect response.
@@ -168,7 +169,7 @@ func (t *tap) awaitHandshake(timeout time.Duration) (jute.ConnectResponse, error
 		select {
 		case <-t.connected: // the response arrived before the connection closed
 		default:
-			return jute.ConnectResponse{}, errConnClosed
+			return jute.ConnectResponse{}, t.cause
 		}
 	case <-timer.C:
 		t.Close()
@@ -177,7 +178,7 @@ func (t *tap) awaitHandshake(timeout time.Duration) (jute.ConnectResponse, error
 	return *t.response, nil
 }
 
-// call injects the requests in a single write and waits for their responses.
+// call injects the requests in a single write and waits up to timeout for each response.
 func (t *tap) call(timeout time.Duration, requests ...jute.Request) ([]zk.Result, error) {
 	responses := make([]chan []byte, len(requests))
 	var b []byte
@@ -201,6 +202,7 @@ func (t *tap) call(timeout time.Duration, requests ...jute.Request) ([]zk.Result
 	defer timer.Stop()
 	out := make([]zk.Result, len(requests))
 	for i, r := range requests {
+		timer.Reset(timeout)
 		frame, err := t.await(responses[i], timer.C)
 		if err != nil {
 			return nil, err

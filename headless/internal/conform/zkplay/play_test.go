@@ -176,17 +176,3 @@ func TestStallForTooLong(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, failureMessages(r))
 }
-
-func TestServerVersion(t *testing.T) {
-	t.Parallel()
-	s := zkserver.New(zkmem.New(zkmem.Options{}), zkserver.Options{})
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	go func() { _ = s.Serve(l) }()
-	version, err := ServerVersion(l.Addr().String())
-	require.NoError(t, err)
-	assert.Equal(t, "3.8.0-controllerscope", version)
-	require.NoError(t, s.Close())
-	_, err = ServerVersion(l.Addr().String())
-	assert.Error(t, err)
-}

@@ -10,6 +10,7 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"controllerscope/core/zk/zktest"
+	"controllerscope/headless/internal/zkconn"
 )
 
 // This file wraps a go-zookeeper connection so that a conformance test can disconnect it, reconnect
@@ -23,7 +24,7 @@ type session struct {
 	name    string
 	conn    *gozk.Conn
 	proxy   *proxy
-	servers roundRobin
+	servers zkconn.RoundRobin
 	ended   chan struct{} // closed when the library closes its event channel
 	watches map[string]<-chan gozk.Event
 	calls   map[string]chan zktest.Result // results of async calls, by handle
@@ -79,24 +80,6 @@ func openSession(name string, t Target, timeoutMS int32) (*session, error) {
 		return nil, fmt.Errorf("no session within %v at %s", waitTimeout, strings.Join(t.Servers, ","))
 	}
 	return s, nil
-}
-
-// roundRobin is a gozk.HostProvider that requests the library's one-second backoff only after every
-// server has failed. This keeps ordinary reconnects fast.
-type roundRobin struct {
-	servers []string
-	next    int
-	failed  int // attempts since the last successful connection
-}
-
-func (h *roundRobin) Init(servers []string) error { h.servers = servers; return nil }
-func (h *roundRobin) Len() int                    { return len(h.servers) }
-func (h *roundRobin) Connected()                  { h.failed = 0 }
-func (h *roundRobin) Next() (string, bool) {
-	server := h.servers[h.next%len(h.servers)]
-	pause := h.failed >= len(h.servers) && h.failed%len(h.servers) == 0
-	h.next, h.failed = h.next+1, h.failed+1
-	return server, pause
 }
 
 // handleEvent is the library's event callback. It receives every event in order and must not block.
