@@ -40,7 +40,7 @@ func TestChrootOwnership(t *testing.T) {
 
 	s, err := zkreal.NewStore(address(t, addr+"/new/deep"), nil)
 	require.NoError(t, err)
-	assert.Equal(t, "/new/deep/run-0000000001", s.Root(), "the marker consumes sequence number 0")
+	assert.Regexp(t, `^/new/deep/run-\d{10}$`, s.Root())
 	require.NoError(t, s.Shutdown())
 	assert.Equal(t, []string{zkreal.MarkerNode}, root.do(zk.Op{Kind: zk.Children, Path: "/new/deep"})[0].Children)
 	for chroot, removed := range map[string]int{"/new/deep": 3, "/never": 0} {

@@ -33,9 +33,13 @@ func (l *liveClient) Interested(string, zk.WatchKind) bool { return true }
 // newLiveClient opens a session and waits until it is connected.
 func newLiveClient(t *testing.T, connect string, dial zkreal.Dialer) *liveClient {
 	t.Helper()
+	return openLiveClient(t, address(t, connect), dial)
+}
+
+func openLiveClient(t *testing.T, a zkreal.Address, dial zkreal.Dialer) *liveClient {
+	t.Helper()
 	l := &liveClient{t: t}
-	c := zkreal.NewConnector(zkreal.LiveOptions{Address: address(t, connect), Lock: l.Lock,
-		Unlock: l.Unlock, Dial: dial})
+	c := zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: l.Lock, Unlock: l.Unlock, Dial: dial})
 	l.Lock()
 	l.session = c.Open(l, zk.Options{TimeoutMS: int32(hangTimeout.Milliseconds()), MaxInFlight: 10})
 	assert.Zero(t, l.session.ID())

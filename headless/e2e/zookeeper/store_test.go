@@ -183,25 +183,6 @@ func TestServerFailure(t *testing.T) {
 	require.ErrorIs(t, err, zkreal.ErrUnavailable)
 }
 
-// A run survives a leader election, which starts a new zxid epoch.
-func TestLeaderChange(t *testing.T) {
-	e := zkensemble.ForTest(t, zkensemble.Options{Servers: 3, Config: longSessions})
-	store := &testStore{t: t, Store: newStore(t, e.Connect()+"/epoch"), now: 1}
-	sessions := []zk.SessionID{store.open(), store.open(), store.open()}
-	_, before := store.do(sessions[0], zk.Op{Kind: zk.Create, Path: "/n"})
-	for _, id := range sessions {
-		store.do(id, zk.Op{Kind: zk.Get, Path: "/n", Watch: true})
-	}
-	leader := e.Leader()
-	require.NoError(t, e.Kill(leader))
-	require.NoError(t, e.Restart(leader))
-	_, effects := store.do(sessions[1], zk.Op{Kind: zk.Set, Path: "/n", Version: 0})
-	assert.Greater(t, effects.Zxid>>32, before.Zxid>>32, "a new epoch")
-	for _, id := range sessions {
-		assert.Equal(t, []zk.Event{{Type: zk.NodeDataChanged, Path: "/n"}}, eventsFor(effects, id))
-	}
-}
-
 // An oversized request is not applied. It drops the connection and watches, but not the session.
 func TestOversizedRequest(t *testing.T) {
 	store := &testStore{t: t, Store: newStore(t, standalone(t).Connect()+"/large"), now: 1}

@@ -15,6 +15,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
+	"controllerscope/headless/internal/zkconn"
 	"controllerscope/headless/internal/zkreal"
 )
 
@@ -88,7 +89,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	defer stop()
 	cluster, err := live.Open(config)
 	switch {
-	case errors.Is(err, zkreal.ErrUnavailable), errors.Is(err, live.ErrListen):
+	case errors.Is(err, zkreal.ErrUnavailable), zkconn.IsRejection(err), errors.Is(err, live.ErrListen):
 		return withExitCode(exitEnvironment, err)
 	case err != nil:
 		return err
@@ -132,6 +133,9 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*scri
 	}
 	if err == nil {
 		err = a.applyBrokerFlags(o, &config)
+	}
+	if err == nil {
+		err = a.secureCluster(&config)
 	}
 	return config, commands, err
 }

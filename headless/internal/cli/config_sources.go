@@ -47,7 +47,8 @@ func (v configValues) checkReadable(entityType, name, key string, id kafka.Broke
 	for _, path := range v.unreadable {
 		for _, entity := range entities {
 			if path == "/" || strings.HasPrefix(zkdata.ConfigPath+"/"+entity+"/", path+"/") {
-				return fmt.Errorf("cannot read %s, which may set %s: denied by its ACL", path, key)
+				return fmt.Errorf("cannot read %s, which may set %s: denied by its ACL; "+
+					"check --zk-sasl-file, --zk-digest-file or --zk-cert", path, key)
 			}
 		}
 	}

@@ -120,6 +120,9 @@ func (c *zookeeperConformance) replay(file string) error {
 	if err != nil {
 		return err
 	}
+	if target.Authenticated {
+		conform.SkipAnonymousCases(suite, c.stderr)
+	}
 	report, err := zkplay.Run(target, suite, func(done int, failures []zkplay.Failure) {
 		terminal.ClearProgress(c.stderr)
 		if !c.json {

@@ -98,8 +98,7 @@ func (a *app) dump(opts dumpOptions) error {
 	fmt.Fprintf(a.stderr, "%s: %s\n", address, summary)
 	if len(problems) > 0 {
 		fmt.Fprintln(a.stderr, strings.Join(problems, "\n"))
-		return withExitCode(exitEnvironment, errors.New(
-			"dump is incomplete: grant this host read access to the znodes above, or dump a path without them"))
+		return withExitCode(exitEnvironment, errors.New("dump is incomplete: "+address.Security.Advice(zk.NoAuth)))
 	}
 	return nil
 }

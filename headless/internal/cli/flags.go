@@ -15,9 +15,6 @@ import (
 
 // This file contains the flag and argument handling that all commands share.
 
-// zkSyntax describes the value of --zk.
-const zkSyntax = "`ADDRESS` (HOST:PORT[,HOST:PORT...][/CHROOT])"
-
 // normalizeFlags rewrites flags to their long form, so that one dash and two are interchangeable
 // (-zk, --f) as in Go's flag package. Flag values and everything after "--" are left alone.
 func normalizeFlags(cmd *cobra.Command, args []string) []string {
@@ -85,12 +82,17 @@ func explainFlagError(cmd *cobra.Command, err error) error {
 	return usageErrorf(cmd, "%v", err)
 }
 
+// checkFlags applies the checks that all commands share.
+func checkFlags(cmd *cobra.Command, _ []string) error {
+	return cmp.Or(rejectEmptyFlags(cmd), rejectSecurityWithoutZK(cmd))
+}
+
 // allowEmpty is the key of a command annotation that exempts one flag from rejectEmptyFlags.
 const allowEmpty = "allowEmpty"
 
 // rejectEmptyFlags rejects flags that were set to "", typically by an unset shell variable.
 // Otherwise --zk "$ZK" would silently use the emulator, and --listen "$ADDR" every interface.
-func rejectEmptyFlags(cmd *cobra.Command, _ []string) (err error) {
+func rejectEmptyFlags(cmd *cobra.Command) (err error) {
 	cmd.Flags().Visit(func(flag *pflag.Flag) {
 		if flag.Value.String() == "" && flag.Name != cmd.Annotations[allowEmpty] {
 			err = fmt.Errorf("--%s must not be empty", flag.Name)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -93,22 +94,37 @@ func TestUnreachableServer(t *testing.T) {
 	assert.NoFileExists(t, record)
 }
 
-// runDisrupted runs a long script in the chroot /lab and calls disrupt once it has elected a
-// controller. It checks that the run prints no events and writes no file.
-func runDisrupted(t *testing.T, server string, disrupt func() error) (code int, stderr string) {
-	script := tempFile(t, "long.txt", startScript+strings.Repeat("zk set /controller_epoch 1\nuntil idle\n", 20_000))
+// longScript returns a script that elects a controller and then writes the given number of times.
+func longScript(t *testing.T, writes int) string {
+	return tempFile(t, "long.txt", startScript+"broker start 1\nuntil idle\n"+
+		strings.Repeat("zk set /controller_epoch 1\nuntil idle\n", writes))
+}
+
+// whenRunCreates calls disrupt in the background once a run in the chroot /lab has created path.
+func whenRunCreates(t *testing.T, server, path string, disrupt func() error) (wait func()) {
 	conn := connect(t, server)
-	elected := func() bool {
-		exists, _, err := conn.Exists("/lab/run-0000000001/controller")
-		return err == nil && exists
+	created := func() bool {
+		runs, _, _ := conn.Children("/lab")
+		return slices.ContainsFunc(runs, func(run string) bool {
+			exists, _, err := conn.Exists("/lab/" + run + path)
+			return err == nil && exists
+		})
 	}
+	created() // waits for the session
 	var background sync.WaitGroup
-	defer background.Wait()
 	background.Go(func() {
-		if assert.Eventually(t, elected, waitTimeout, 5*time.Millisecond) {
+		if assert.Eventually(t, created, waitTimeout, 5*time.Millisecond) {
 			assert.NoError(t, disrupt())
 		}
 	})
+	return background.Wait
+}
+
+// runDisrupted runs a long script in the chroot /lab and calls disrupt once it has elected a
+// controller. It checks that the run prints no events and writes no file.
+func runDisrupted(t *testing.T, server string, disrupt func() error) (code int, stderr string) {
+	script := longScript(t, 20_000)
+	defer whenRunCreates(t, server, "/controller", disrupt)()
 	dir := t.TempDir()
 	code, out, stderr := runCLI("run", "-f", script, "--zk", server+"/lab", "--record", filepath.Join(dir, "trace"))
 	assert.Empty(t, out)
@@ -132,4 +148,37 @@ func TestInterruptedRunCleansUp(t *testing.T) {
 	assert.Equal(t, exitInterrupted, code)
 	assert.Empty(t, stderr)
 	assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
+}
+
+func TestFailedRunCleansUp(t *testing.T) {
+	server := serveTree(t, "zktree/1\n")
+	for line, want := range map[string]int{"no such command": exitUsage, "expect ctl[1].isActive": exitFailed} {
+		code, _, stderr := runCLI("run", "-f", tempFile(t, "script.txt", startScript+line), "--zk", server+"/lab")
+		assert.Equal(t, want, code, stderr)
+		assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
+	}
+}
+
+func TestRunSurvivesLossOfOneServer(t *testing.T) {
+	ensemble := zkensemble.ForTest(t, zkensemble.Options{Servers: 3})
+	t.Chdir(t.TempDir())
+	script := longScript(t, 300)
+	want := mustRun(t, "run", "-f", script, "--record", "emulated.json")
+	moments := []string{"/controller"}
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		moments = append(moments, "/brokers", "/brokers/ids/1")
+	}
+	for _, moment := range moments {
+		for _, role := range []func() int{ensemble.Leader, ensemble.Follower} {
+			victim := role()
+			server := ensemble.Addresses()[victim]
+			wait := whenRunCreates(t, server, moment, func() error { return ensemble.Kill(victim) })
+			got := mustRun(t, "run", "-f", script, "--zk", ensemble.Connect()+"/lab", "--record", "real.json")
+			wait()
+			assert.Equal(t, strings.Count(want, "> "), strings.Count(got, "> "), "each command is printed once")
+			mustRun(t, "diff", "real.json", "emulated.json")
+			require.NoError(t, ensemble.Restart(victim))
+			assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))
+		}
+	}
 }

@@ -69,7 +69,7 @@ Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
 		Version:           readBuildInfo().String(),
 		Args:              cobra.ArbitraryArgs,
 		RunE:              requireSubcommand,
-		PersistentPreRunE: rejectEmptyFlags,
+		PersistentPreRunE: checkFlags,
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 	}

@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/locale"
+	"controllerscope/core/zk"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zkreal"
 	"controllerscope/lessons"
@@ -38,7 +39,8 @@ type runner struct {
 	limit                                       int
 
 	// Derived from the flags by prepare.
-	uptoExpr  *script.Expr // nil without --upto
+	address   *zkreal.Address // nil without --zk
+	uptoExpr  *script.Expr    // nil without --upto
 	whyPath   []string
 	whyExpr   *script.Expr // nil to explain the final value
 	templates messageTemplates
@@ -155,6 +157,13 @@ func (r *runner) prepare() (err error) {
 	if err = checkWritable("--record", r.recordFile); err != nil {
 		return err
 	}
+	if r.zk.connect != "" {
+		address, err := r.zk.address()
+		if err != nil {
+			return err
+		}
+		r.address = &address
+	}
 	if r.upto != "" {
 		if r.uptoExpr, err = script.ParseExpr(r.upto); err != nil {
 			return fmt.Errorf("--upto: %w", err)
@@ -243,17 +252,21 @@ func (r *runner) replayTrace() error {
 // which shows what led to the failure. For any other error the trace is nil. The function locate
 // adds a source position to errors.
 func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs, locate func(error) error) (*trace.Trace, error) {
-	if r.zk.connect != "" { // the emulator needs no cleanup, so Ctrl+C may simply kill the process
-		var stop context.CancelFunc
-		ctx, stop = withInterrupt(ctx)
-		defer stop()
-	}
-	terminal.ShowProgress(r.stderr, "Running %s", inputs.Name)
-	defer terminal.ClearProgress(r.stderr)
-	store, err := openStore(ctx, r.zk)
-	if err != nil {
+	var tr *trace.Trace
+	err := r.withStore(ctx, r.address, func(store zk.Store) (err error) {
+		tr, err = r.simulateOn(store, inputs, locate)
+		return err
+	})
+	if err != nil && exitCode(err) != exitFailed {
 		return nil, err
 	}
+	return tr, err
+}
+
+// simulateOn makes one attempt at a run.
+func (r *runner) simulateOn(store zk.Store, inputs scenario.Inputs, locate func(error) error) (*trace.Trace, error) {
+	terminal.ShowProgress(r.stderr, "Running %s", inputs.Name)
+	defer terminal.ClearProgress(r.stderr)
 	run, err := scenario.Start(inputs, scenario.Options{Store: store, Record: true, MaxActions: r.limit})
 	if err != nil {
 		return nil, simulationError(locate(err))
@@ -261,13 +274,9 @@ func (r *runner) simulate(ctx context.Context, inputs scenario.Inputs, locate fu
 	if err = run.Finish(); err != nil {
 		err = simulationError(locate(err))
 	}
-	// On a real ZooKeeper, Close compares the final tree with the emulator's and deletes it. If the
-	// server is already known to be unavailable, a second error adds nothing.
-	if closeErr := run.Close(); closeErr != nil && exitCode(err) != exitEnvironment {
+	// On a real ZooKeeper, Close compares the final tree with the emulator's and deletes it.
+	if closeErr := run.Close(); closeErr != nil {
 		err = supersede(err, simulationError(locate(closeErr)))
-	}
-	if err != nil && exitCode(err) != exitFailed {
-		return nil, err
 	}
 	return run.Trace(), err
 }
@@ -280,11 +289,9 @@ func simulationError(err error) error {
 		difference *zkreal.Difference
 	)
 	switch {
-	case errors.Is(err, errInterrupted):
-		return &exitError{code: exitInterrupted}
 	case errors.As(err, &failure), errors.As(err, &limit):
 		return withExitCode(exitFailed, err)
-	case errors.Is(err, zkreal.ErrUnavailable), errors.As(err, &difference):
+	case errors.As(err, &difference):
 		return zookeeperError(err)
 	}
 	return err

@@ -3,30 +3,40 @@ package cli
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
+	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zkreal"
 )
 
 // This file opens the emulated or real ZooKeeper for a command, and makes a run on a real one
 // interruptible.
 
-// openStore returns the ZooKeeper that a simulation runs on: the emulator if connect is empty, or
-// else a real ensemble, whose requests fail with errInterrupted once ctx is canceled.
-func openStore(ctx context.Context, server zkFlags) (zk.Store, error) {
-	if server.connect == "" {
-		return newEmulator(), nil
+// withStore calls run with the ZooKeeper for a simulation: the emulator if address is nil, or else
+// a real ensemble, on which run starts over if a server fails.
+func (a *app) withStore(ctx context.Context, address *zkreal.Address, run func(zk.Store) error) error {
+	if address == nil {
+		return run(newEmulator()) // needs no cleanup, so Ctrl+C may simply kill the process
 	}
-	address, err := server.address()
-	if err != nil {
-		return nil, err
+	ctx, stop := withInterrupt(ctx)
+	defer stop()
+	warn := func(cause error) {
+		terminal.ClearProgress(a.stderr)
+		fmt.Fprintf(a.stderr, "warning: %v; restarting the run\n", cause)
 	}
-	store, err := zkreal.NewStore(address, nil)
-	if err != nil {
-		return nil, zookeeperError(err)
+	var runErr error
+	err := zkreal.WithStore(*address, nil, warn, func(store *zkreal.Store) {
+		runErr = run(interruptibleStore{Store: store, ctx: ctx})
+	})
+	switch {
+	case err != nil:
+		return zookeeperError(err)
+	case ctx.Err() != nil:
+		return &exitError{code: exitInterrupted}
 	}
-	return interruptibleStore{Store: store, ctx: ctx}, nil
+	return runErr
 }
 
 func newEmulator() zk.Store { return zkmem.New(zkmem.Options{}) }

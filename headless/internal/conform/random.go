@@ -44,6 +44,9 @@ func CompareRandom(ctx context.Context, target zkplay.Target, options RandomOpti
 	c := &comparison{
 		RandomOptions: options,
 		compare: func(history *zktest.Case) (*zktest.Difference, error) {
+			if target.Authenticated {
+				avoidAuthScheme(history)
+			}
 			return zkplay.Compare(history, target, emulator)
 		},
 		record: func(history *zktest.Case) error { return zkplay.Record(history, target) },

@@ -52,5 +52,6 @@ func RealTarget(address zkreal.Address, warnings io.Writer) (zkplay.Target, erro
 			fmt.Fprintf(warnings, "warning: %s is ZooKeeper %s; the cases describe 3.8\n", server, version)
 		}
 	}
-	return zkplay.Target{Servers: address.Servers, Chroot: address.Chroot, Dial: address.Security.Dialer(nil)}, nil
+	return zkplay.Target{Servers: address.Servers, Chroot: address.Chroot, Dial: address.Security.Dialer(nil),
+		Authenticated: address.Security.Authenticates()}, nil
 }

@@ -121,10 +121,6 @@ func (c *connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 		state := old.State()
 		return state == zk.Expired || state == zk.ClosedState
 	})
-	if len(c.sessions) == 0 {
-		// go-zookeeper never closes the connection on which it learns that its session expired.
-		c.closeConns()
-	}
 	c.sessions = append(c.sessions, s)
 	s.inner = c.inner.Open(s, o)
 	return s

@@ -24,6 +24,9 @@ type Address struct {
 	// SecureACLs is Kafka's zookeeper.set.acl: only the identities in Security may modify the znodes
 	// that Prepare and a Connector create.
 	SecureACLs bool
+	// OnRejection, if set, is called when a server rejects the Security of a Connector's session,
+	// which keeps trying.
+	OnRejection func(error)
 }
 
 // ParseAddress parses a connection string such as "host1:2181,host2:2181/chroot". The port defaults

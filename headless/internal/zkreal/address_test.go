@@ -10,12 +10,12 @@ import (
 // Connection strings get default ports and chroots, and malformed ones are rejected.
 func TestParseAddress(t *testing.T) {
 	for text, want := range map[string]Address{
-		"h":                      {[]string{"h:2181"}, "/controllerscope"},
-		"h1:1,h2:65535, h3/a/b":  {[]string{"h1:1", "h2:65535", "h3:2181"}, "/a/b"},
-		"127.0.0.1:2181/":        {[]string{"127.0.0.1:2181"}, ""},
-		"[::1]/x,y":              {[]string{"[::1]:2181"}, "/x,y"},
-		"[::1]:7":                {[]string{"[::1]:7"}, "/controllerscope"},
-		"h:2181/zookeeper-tests": {[]string{"h:2181"}, "/zookeeper-tests"},
+		"h":                      {Servers: []string{"h:2181"}, Chroot: "/controllerscope"},
+		"h1:1,h2:65535, h3/a/b":  {Servers: []string{"h1:1", "h2:65535", "h3:2181"}, Chroot: "/a/b"},
+		"127.0.0.1:2181/":        {Servers: []string{"127.0.0.1:2181"}, Chroot: ""},
+		"[::1]/x,y":              {Servers: []string{"[::1]:2181"}, Chroot: "/x,y"},
+		"[::1]:7":                {Servers: []string{"[::1]:7"}, Chroot: "/controllerscope"},
+		"h:2181/zookeeper-tests": {Servers: []string{"h:2181"}, Chroot: "/zookeeper-tests"},
 	} {
 		got, err := ParseAddress(text)
 		require.NoError(t, err, text)

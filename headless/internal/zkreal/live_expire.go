@@ -20,7 +20,7 @@ func Expire(a Address, session zk.Session) (err error) {
 		return nil
 	}
 	for _, server := range a.Servers {
-		if err = closeSessionOf(established, dialerOrDefault(nil), server); err == nil {
+		if err = closeSessionOf(established, a.Security.Dialer(nil), server); err == nil {
 			return nil
 		}
 	}

@@ -94,13 +94,17 @@ func (s *liveSession) endedLocked() bool { return s.state == zk.Expired || s.sta
 // dial opens a tapped connection unless the session has ended.
 func (s *liveSession) dial(network, address string, timeout time.Duration) (net.Conn, error) {
 	s.mu.Lock()
-	ended := s.endedLocked()
+	ended, previous := s.endedLocked(), s.tap
 	s.mu.Unlock()
 	if ended {
 		return nil, errConnClosed
 	}
+	if previous != nil {
+		s.reportRejection(previous.closeCause())
+	}
 	c, err := s.options.Dial(network, address, timeout)
 	if err != nil {
+		s.reportRejection(err)
 		return nil, err
 	}
 	w := newTap(c)
@@ -129,6 +133,13 @@ func (s *liveSession) responded(h jute.ReplyHeader) {
 	if t := s.pending[h.Xid]; t != nil {
 		t.zxid = h.Zxid
 		delete(s.pending, h.Xid)
+	}
+}
+
+// reportRejection passes on a security error, which the library would only log.
+func (s *liveSession) reportRejection(err error) {
+	if report := s.options.Address.OnRejection; report != nil && zkconn.IsRejection(err) {
+		report(err)
 	}
 }
 

@@ -153,10 +153,13 @@ func (t *tap) markClosed(cause error) {
 }
 
 // isClosed reports whether the connection has failed or been closed.
-func (t *tap) isClosed() bool {
+func (t *tap) isClosed() bool { return t.closeCause() != nil }
+
+// closeCause returns the error that ended the connection, or nil.
+func (t *tap) closeCause() error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.cause != nil
+	return t.cause
 }
 
 // awaitHandshake waits for the connect response.

@@ -72,6 +72,43 @@ var jars = []struct{ path, sha256 string }{
 		"commons-cli/commons-cli/1.4/commons-cli-1.4.jar",
 		"fd3c7c9545a9cdb2051d1f9155c4f76b1e4ac5a57304404a6eedb578ffba7328",
 	},
+	// TLS needs Netty.
+	{
+		"io/netty/netty-handler/4.1.86.Final/netty-handler-4.1.86.Final.jar",
+		"e69b42292929b278dc522e25177ddf7c54025484b55879f8227349adfbe1c04d",
+	},
+	{
+		"io/netty/netty-common/4.1.86.Final/netty-common-4.1.86.Final.jar",
+		"a35a3f16e7cd45c5d8529aa3e7702d4ef3b36213ea332db59744ea348fc2ae99",
+	},
+	{
+		"io/netty/netty-buffer/4.1.86.Final/netty-buffer-4.1.86.Final.jar",
+		"e42e15f47c865266b1faa6e038ebfd7ddadcf9f4ae9e6617edd4881dbd4abe88",
+	},
+	{
+		"io/netty/netty-transport/4.1.86.Final/netty-transport-4.1.86.Final.jar",
+		"f6726dcd54e4922b46b3b4f4467b443a70a30eb08a62620c8fe502d8cb802c9f",
+	},
+	{
+		"io/netty/netty-resolver/4.1.86.Final/netty-resolver-4.1.86.Final.jar",
+		"7628a1309d7f2443dc41d8923a7f269e2981b9616f80a999eb7264ae6bcbfdba",
+	},
+	{
+		"io/netty/netty-codec/4.1.86.Final/netty-codec-4.1.86.Final.jar",
+		"0456840b5c851dad6cab881cd1a9ad5d916db65d81048145df1d9a6d03325bea",
+	},
+	{
+		"io/netty/netty-transport-native-unix-common/4.1.86.Final/netty-transport-native-unix-common-4.1.86.Final.jar",
+		"ec26d03a06565791d57e997f793677ee4d3fc47b290b7951898c2ecd0232f115",
+	},
+	{
+		"io/netty/netty-transport-native-epoll/4.1.86.Final/netty-transport-native-epoll-4.1.86.Final.jar",
+		"bbbd9d367cb7371a34b39f75f4422d0a09667c72007dfb861e6cdd4b5b4a35cf",
+	},
+	{
+		"io/netty/netty-transport-classes-epoll/4.1.86.Final/netty-transport-classes-epoll-4.1.86.Final.jar",
+		"3cc7eb87d85d6b4bf3d596a172a92df09f8d746c2b283c85543c95795b51edda",
+	},
 }
 
 // fetch downloads url to file, unless the file already has the wanted SHA-256 checksum.

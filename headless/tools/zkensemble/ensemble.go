@@ -24,6 +24,8 @@ type Options struct {
 
 	// PreferredPort, if set, is the first of consecutive client ports to use if all are free.
 	PreferredPort int
+
+	tls bool // set by SecureForTest
 }
 
 // Ensemble is a set of running servers.
@@ -39,6 +41,7 @@ type server struct {
 	dir     string
 	address string // host:port for clients
 	peer    string // quorum and election ports, as zoo.cfg writes them
+	tlsPort int
 	cmd     *exec.Cmd
 	done    chan struct{} // closed when the process exits
 }
@@ -75,7 +78,7 @@ func start(o Options, classpath string) (*Ensemble, error) {
 		return nil, fmt.Errorf("zkensemble: %w", err)
 	}
 	e := &Ensemble{dir: dir, options: o, classpath: classpath}
-	ports, err := freePorts(3 * o.Servers)
+	ports, err := freePorts(4 * o.Servers)
 	if err != nil {
 		return nil, errors.Join(err, e.Stop())
 	}
@@ -88,6 +91,7 @@ func start(o Options, classpath string) (*Ensemble, error) {
 			dir:     filepath.Join(dir, fmt.Sprint(i+1)),
 			address: fmt.Sprintf("127.0.0.1:%d", ports[3*i]),
 			peer:    fmt.Sprintf("127.0.0.1:%d:%d", ports[3*i+1], ports[3*i+2]),
+			tlsPort: ports[3*o.Servers+i],
 		})
 	}
 	for i := range e.servers {
@@ -137,6 +141,9 @@ func (e *Ensemble) config(s *server) string {
 	fmt.Fprintf(&b, "maxClientCnxns=0\nadmin.enableServer=false\n4lw.commands.whitelist=*\n")
 	// Tests kill processes, never the machine, so there is no need to wait for the disk.
 	b.WriteString("forceSync=no\n")
+	if e.options.tls {
+		fmt.Fprintf(&b, "secureClientPortAddress=127.0.0.1\nsecureClientPort=%d\n", s.tlsPort)
+	}
 	if len(e.servers) > 1 {
 		for i, peer := range e.servers {
 			fmt.Fprintf(&b, "server.%d=%s\n", i+1, peer.peer)

@@ -21,6 +21,8 @@ type Target struct {
 	Servers []string // host:port addresses
 	Chroot  string   // existing parent of the base znodes; "" means the root
 	Dial    Dial     // net.DialTimeout, or a dialer for an in-process server
+	// Authenticated is set if Dial gives every session an identity.
+	Authenticated bool
 
 	// NewServer, if set, makes Run start an empty server for every case and ignore Dial. Only then
 	// may a case write outside its base znode.

@@ -1,0 +1,42 @@
+package zkconn
+
+import (
+	"io"
+	"net"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// These tests cover the interpretation of responses to the srvr command.
+
+func serveStatus(t *testing.T, response string) string {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	t.Cleanup(func() { listener.Close() })
+	go func() {
+		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
+			conn.Read(make([]byte, 4<<10))
+			io.WriteString(conn, response)
+			conn.Close()
+		}
+	}()
+	return listener.Addr().String()
+}
+
+func TestServerVersion(t *testing.T) {
+	version, err := Security{}.ServerVersion(serveStatus(t, "Zookeeper version: 3.8.1-74db, built on 2023\nMode: x\n"))
+	require.NoError(t, err)
+	assert.Equal(t, "3.8.1-74db", version)
+}
+
+func TestExplainClosedConnection(t *testing.T) {
+	for response, want := range map[string]string{
+		"This ZooKeeper instance is not currently serving requests\n": "lost its quorum",
+		"srvr is not executed because it is not in the whitelist.\n":  "lost its quorum",
+		"HTTP/1.1 400 Bad Request\r\n":                                "closed the connection",
+	} {
+		assert.ErrorContains(t, Security{}.Explain(nil, serveStatus(t, response), io.EOF), want)
+	}
+}
