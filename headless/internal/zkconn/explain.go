@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"strings"
+	"syscall"
 	"time"
 
 	"controllerscope/core/zk"
@@ -29,12 +30,15 @@ func IsRejection(err error) bool {
 // ErrNotServing means that a server is running but accepts no sessions, as during an election.
 var ErrNotServing = errors.New("the server is running but accepts no sessions (has the ensemble lost its quorum?)")
 
-// Explain returns the cause of err, a failure to open a session: a Rejection, ErrNotServing or err
-// itself. ZooKeeper reacts to most problems by closing the connection, so Explain probes the server
-// with and without TLS. The probes send no password, and no session is ever opened on them.
+// Explain returns the cause of err, a failure to open a session: a Rejection, ErrNotServing or a
+// network error. ZooKeeper reacts to most problems by closing the connection, so Explain probes the
+// server with and without TLS. The probes send no password and open no session.
 func (s Security) Explain(dial Dialer, server string, err error) error {
-	if IsRejection(err) || isTimeout(err) {
+	if IsRejection(err) {
 		return err
+	}
+	if isTimeout(err) {
+		return errors.New("timed out")
 	}
 	_, wantsCertificate, probeErr := status(dial, server, s.TLS)
 	switch {
@@ -53,7 +57,9 @@ func (s Security) Explain(dial Dialer, server string, err error) error {
 			"--zk-ca and --zk-cert")
 	case s.TLS == nil && speaksTLS(dial, server):
 		return rejection("the port requires TLS; pass --zk-tls, or --zk-ca for a private CA")
-	case errors.Is(err, io.EOF):
+	case s.TLS != nil && isClosedByPeer(probeErr): // some releases drop TLS handshakes during an election
+		return fmt.Errorf("%w, or it cannot load its key store", ErrNotServing)
+	case isClosedByPeer(err):
 		return errors.New("the server closed the connection")
 	}
 	return err
@@ -67,6 +73,10 @@ func speaksPlaintext(dial Dialer, server string) bool {
 func speaksTLS(dial Dialer, server string) bool {
 	_, wantsCertificate, err := status(dial, server, &TLS{})
 	return err == nil || wantsCertificate || IsRejection(err) || isAlert(err)
+}
+
+func isClosedByPeer(err error) bool {
+	return errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET)
 }
 
 // isAlert reports whether err is a TLS alert from the peer, for which crypto/tls exports no type.
