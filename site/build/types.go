@@ -63,7 +63,13 @@ func generateTypes(site string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	liveSource, err := translateFiles(generatedHeader+"import type { Scene } from './diagram.ts';\n",
+		filepath.Join(site, "..", "headless", "internal", "liveui"), "protocol.go")
+	if err != nil {
+		return nil, err
+	}
 	return map[string]string{
+		"live.ts":      liveSource,
 		"diagnosis.ts": diagnosisSource,
 		"exercise.ts":  generatedHeader + "import type { Show } from './diagram.ts';\n" + exerciseSource,
 		"state.ts":     stateSource,

@@ -52,6 +52,7 @@ var sitePages = []sitePage{
 	{Path: "exercises/", Name: "exercises", Nav: true, App: true, Data: loader((*builder).exercises)},
 	{Path: "teach/", Name: "teach", Nav: true, Data: loader((*builder).classPlan)},
 	{Path: "teach/notes/", Name: "notes", Data: loader((*builder).speakerNotes)},
+	{Path: "lab/", Name: "lab"},
 	{Path: "reference/", Name: "reference", Nav: true},
 	{Path: "glossary/", Name: "glossary", Reference: true, Data: loader((*builder).glossary)},
 	{Path: "state-machines/", Name: "state-machines", Reference: true, Standalone: true,
@@ -61,6 +62,7 @@ var sitePages = []sitePage{
 	{Path: "articles/", Name: "articles", Reference: true, Data: loader((*builder).articles)},
 	{Path: "fidelity/", Name: "fidelity", Reference: true, Data: loader((*builder).readConformance)},
 	{Path: "trace/", Name: "trace", Reference: true, App: true, Data: loader((*builder).traceViewer)},
+	{Path: "live/", Name: "live", Reference: true, App: true},
 	{Path: "about/", Name: "about", Reference: true},
 }
 

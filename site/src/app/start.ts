@@ -43,7 +43,7 @@ export async function mount(layout: () => TemplateResult): Promise<void> {
   appRoot.dataset.drawn = '';
 }
 
-/** Starts a page that has no lesson: the sandbox, the exercises or the trace viewer. */
+/** Starts a page that has no lesson, such as the sandbox. */
 export async function startPage(layout: () => TemplateResult): Promise<void> {
   restoreTheme();
   await Promise.all([loadUIStrings(), loadTraceMessages()]);

@@ -69,18 +69,33 @@ export class Player {
 
   display: Display | undefined;
   onError: ((error: unknown) => void) | undefined;
+  /** Whether more steps may arrive. Automatic playback then waits at the end instead of stopping. */
+  openEnded = false;
+  /** Returns how long automatic playback stays on a step's still frame, at normal speed. */
+  holdMs = (step: PlayerStep): number => readingTimeMs(step.text);
 
   private readonly fetchedScenes = new WeakMap<PlayerStep, Scene>();
   private lastFetch: Promise<unknown> = Promise.resolve();
   /** Counts the calls of draw, so that an earlier call can tell that it has been superseded. */
   private generation = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
+  /** Whether automatic playback would have advanced by now if there were another step. */
+  private overdue = false;
 
   /** Replaces the steps and shows the still frame of one of them. */
   load(steps: readonly PlayerStep[], index = 0): void {
     batch(() => {
       this.steps.value = steps;
       this.goTo(index);
+    });
+  }
+
+  /** Replaces the steps around the current one, which must be among them, without disturbing it. */
+  update(steps: readonly PlayerStep[]): void {
+    batch(() => {
+      this.index.value = steps.indexOf(this.step.value!);
+      this.steps.value = steps;
+      if (this.playing.value && this.overdue) this.advance();
     });
   }
 
@@ -103,7 +118,8 @@ export class Player {
 
   /** Animates the next step, even if the current one has not finished. */
   advance(): void {
-    if (!this.atEnd.value) this.enter(this.index.value + 1, true);
+    if (this.atEnd.value) this.overdue = true;
+    else this.enter(this.index.value + 1, true);
   }
 
   replay(): void {
@@ -112,11 +128,12 @@ export class Player {
     this.enter(this.index.value, true);
   }
 
-  /** Starts automatic playback. At the end, it starts over. */
+  /** Starts automatic playback. At the end, it starts over, unless more steps may arrive. */
   play(): void {
     this.playing.value = true;
     if (this.display?.playing) this.display.speed = this.speed.value;
-    else this.enter(this.atEnd.value ? 0 : this.index.value + 1, true);
+    else if (this.atEnd.value && !this.openEnded) this.enter(0, true);
+    else this.advance();
   }
 
   /** Stops advancing. A running animation still plays to its end. */
@@ -170,6 +187,7 @@ export class Player {
 
   private enter(index: number, animate: boolean): void {
     clearTimeout(this.timer);
+    this.overdue = false;
     batch(() => {
       this.index.value = Math.max(0, Math.min(index, this.steps.peek().length - 1));
       this.selectedEvent.value = undefined;
@@ -229,11 +247,11 @@ export class Player {
     clearTimeout(this.timer);
     if (!this.playing.peek()) return;
     const step = this.step.value;
-    if (!step || this.atEnd.value || step.waitsForReader?.()) {
+    if (!step || (this.atEnd.value && !this.openEnded) || step.waitsForReader?.()) {
       this.pause();
       return;
     }
-    const delay = readingTimeMs(step.text) / this.speed.value;
+    const delay = this.holdMs(step) / this.speed.value;
     this.timer = setTimeout(() => this.advance(), delay);
   }
 }

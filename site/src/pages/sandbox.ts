@@ -11,7 +11,7 @@ import {
 import { diagnosisSlots } from '../features/diagnosis/findings.ts';
 import { playerLayout } from '../features/player/layout.ts';
 import { showClusterDialog } from '../features/sandbox/cluster-dialog.ts';
-import { menuItem } from '../features/sandbox/menus.ts';
+import { menuItem } from '../features/sandbox/menu-item.ts';
 import { openLink, rememberRun } from '../features/sandbox/open-link.ts';
 import { shareSession } from '../features/sandbox/share.ts';
 import { sandboxSlots } from '../features/sandbox/slots.ts';

@@ -5,7 +5,8 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
 import { addShortcuts } from '../keyboard/shortcuts.ts';
-import { commandLine, focusCommandLine, printedLines } from '../sandbox/command-line.ts';
+import { commandLine, printedLines } from '../sandbox/command-line.ts';
+import { focusCommandLine } from '../sandbox/prompt.ts';
 import { showOperationForm } from '../sandbox/operation-form.ts';
 import { scheduler } from '../sandbox/scheduler.ts';
 import { untilIdle } from '../sandbox/script.ts';
@@ -41,7 +42,7 @@ export function terminal(): TemplateResult {
 ${lastOutput.value}</pre>`;
   return html`${lastOutput.value ? output : nothing}
     <div class="exercise-terminal">
-      ${commandLine()}
+      ${commandLine.render()}
       <button class="box" data-action="operations" @click=${() => showOperationForm()}>
         ${t('exercise.actions')}
       </button>

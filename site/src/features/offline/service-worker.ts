@@ -26,6 +26,8 @@ const prefix = 'controllerscope ';
 const scope = new URL('./', location.href).href;
 const cacheName = `${prefix + scope} ${version}`;
 const assetPrefix = `${scope}a/`;
+/** A live cluster's stream must bypass the worker, which the browser may stop at any time. */
+const livePrefix = `${scope}live/api/`;
 
 async function download(url: string): Promise<Response> {
   const response = await fetch(url, {
@@ -71,7 +73,8 @@ worker.addEventListener('install', (e) => e.waitUntil(install()));
 worker.addEventListener('activate', (e) => e.waitUntil(deleteOldCaches()));
 
 worker.addEventListener('fetch', (e) => {
-  if (e.request.method === 'GET' && e.request.url.startsWith(scope)) {
+  const { method, url } = e.request;
+  if (method === 'GET' && url.startsWith(scope) && !url.startsWith(livePrefix)) {
     e.respondWith(respond(e.request));
   }
 });

@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';
 import { t } from '../../lib/i18n.ts';
 import { lastEvent } from './history.ts';
-import { menuItem } from './menus.ts';
+import { menuItem } from './menu-item.ts';
 import { type Command, untilIdle } from './script.ts';
 import { currentEntry, insertionPoint, runCommands } from './session.ts';
 

@@ -5,7 +5,7 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';
 import type { Item, Message, Node } from '../../gen/diagram.ts';
-import { t, tDynamic } from '../../lib/i18n.ts';
+import { t } from '../../lib/i18n.ts';
 import { currentSnapshot, cursor, player } from '../../state/player.ts';
 import { closePopover, openPopover } from '../../ui/popover.ts';
 import type { Content } from '../../ui/template.ts';
@@ -14,21 +14,11 @@ import { inspect } from '../../views/details/selection.ts';
 import { withCode } from '../player/narrated.ts';
 import { brokerMenu } from './available.ts';
 import { loadRecording } from './history.ts';
+import { brokerOf, menuItem } from './menu-item.ts';
 import { showOperationForm } from './operation-form.ts';
 import { currentEntry, enqueue, isAllowed, runOperation, session } from './session.ts';
 import { fullValue } from './value.ts';
 import { reasons } from './why.ts';
-
-export function menuItem(name: string, run: () => void): TemplateResult {
-  const choose = (): void => {
-    closePopover();
-    run();
-  };
-  return html`<button class="menu-item" data-item=${name} @click=${choose}>
-    <b>${tDynamic(`sandbox.menu.${name}`)}</b>
-    <span>${tDynamic(`sandbox.menu.${name}.about`)}</span>
-  </button>`;
-}
 
 function loading(): TemplateResult {
   const failed = engine.status.value.phase === 'failed';
@@ -113,7 +103,7 @@ function valueSection(path: string[], open: boolean): Content {
 /** Replicas cover most of a broker, so a click on one may well have been meant for the broker. */
 function itemMenu({ id, value, note, path }: Item): () => Content {
   const readOnly = session.value?.allowed?.length === 0;
-  const broker = readOnly ? undefined : /^(?:replica|field)(?::broker)?:(\d+):/.exec(id)?.[1];
+  const broker = readOnly ? undefined : brokerOf(id);
   const why = path && whySection(path);
   return () =>
     html`<p>${[value, note].filter(Boolean).join(' · ')}</p>

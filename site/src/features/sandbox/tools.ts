@@ -8,10 +8,11 @@ import { openPopover } from '../../ui/popover.ts';
 import type { Content } from '../../ui/template.ts';
 import { addShortcuts } from '../keyboard/shortcuts.ts';
 import { showBranches } from './branches.ts';
-import { commandLine, commandOutput, focusCommandLine } from './command-line.ts';
+import { commandLine, commandOutput } from './command-line.ts';
 import { faultMenu } from './fault-injection.ts';
-import { menuItem } from './menus.ts';
+import { menuItem } from './menu-item.ts';
 import { showOperationForm } from './operation-form.ts';
+import { focusCommandLine } from './prompt.ts';
 import { scheduler } from './scheduler.ts';
 import { autoRun, currentEntry, redo, reset, session, undo, undoneEntries } from './session.ts';
 
@@ -65,7 +66,7 @@ export function toolPanel(): Content {
   };
   return html`${commandOutput()}
     <section class="tool-panel" aria-label=${t(`sandbox.menu.${panel}`)}>
-      <div>${panel === 'commandLine' ? commandLine() : scheduler()}</div>
+      <div>${panel === 'commandLine' ? commandLine.render() : scheduler()}</div>
       ${closeButton(close)}
     </section>`;
 }

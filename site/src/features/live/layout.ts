@@ -1,0 +1,78 @@
+// The live cluster page: the player with a status bar or, without a cluster, how to start one.
+
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { pageFrame } from '../../app/frame.ts';
+import { t } from '../../lib/i18n.ts';
+import { pageConfig } from '../../lib/page-config.ts';
+import { player } from '../../state/player.ts';
+import { presenterMode } from '../../state/presenter.ts';
+import type { Content } from '../../ui/template.ts';
+import { playerLayout } from '../player/layout.ts';
+import { inControl } from './api.ts';
+import { commandLineButton, commandLinePanel, openMenu, runningCommand } from './commands.ts';
+import { connection, server, timeline } from './stream.ts';
+
+function instructions(): TemplateResult {
+  return html`<main class="live-instructions" id="stage" tabindex="-1">
+    <h1>${t('live.absent.title')}</h1>
+    <p>${t('live.absent.lead')}</p>
+    <pre>controllerscope cluster --ui</pre>
+    <p>${t('live.absent.checkout')}</p>
+    <pre>make lab</pre>
+    <p><a href="${pageConfig.home}lab/">${t('live.absent.lab')}</a></p>
+    <p><a href="${pageConfig.home}sandbox/">${t('live.absent.sandbox')}</a></p>
+  </main>`;
+}
+
+function playbackStatus(): 'connecting' | 'following' | 'replaying' | 'paused' {
+  if (!player.step.value) return 'connecting';
+  if (timeline.following.value) return 'following';
+  return player.playing.value ? 'replaying' : 'paused';
+}
+
+function returnButton(): Content {
+  if (connection.value !== 'open' || !player.step.value) return nothing;
+  const [following, n] = [timeline.following.value, timeline.unseen.value];
+  if (following && n === 0) {
+    return html`<span>${t(inControl.value ? 'live.clickBroker' : 'live.readOnly')}</span>`;
+  }
+  const action = t(following ? 'live.skip' : 'live.return');
+  const goLive = (): void => {
+    timeline.returnToLive();
+    document.getElementById('headline')?.focus({ preventScroll: true });
+  };
+  return html`<button class=${following ? 'box' : 'primary'} data-action="live" @click=${goLive}>
+    ${n > 0 ? t('live.newSteps', { action, n }) : action}
+  </button>`;
+}
+
+function historyNote(): string | undefined {
+  const [gap, skip] = [timeline.gap(), timeline.lastSkip.value];
+  if (gap) return t(gap === 'before' ? 'live.gapBefore' : 'live.gapAfter');
+  return skip && skip.to === player.step.value ? t('live.skipped', { n: skip.count }) : undefined;
+}
+
+/** Tells the class where to follow along on their own devices. */
+function classroomAddress(): Content {
+  const address = presenterMode.value && server.value?.classroom;
+  return address ? html`<span class="short-url">${address}</span>` : nothing;
+}
+
+export function liveLayout(): TemplateResult {
+  const [title, state] = [t('live.title'), connection.value];
+  if (state === 'absent') return pageFrame({ title }, instructions());
+  const status = state === 'open' ? playbackStatus() : state;
+  const note = historyNote();
+  const controls = inControl.value && state !== 'stopped';
+  return playerLayout({
+    title,
+    headerNote: classroomAddress(),
+    above: note ? html`<p class="live-note">${note}</p>` : nothing,
+    pinned: html`${runningCommand()}
+      <div class="live-bar">
+        <b role="status" data-status=${status}>${t(`live.status.${status}`)}</b>
+        ${returnButton()}
+      </div>`,
+    ...(controls && { belowStage: commandLinePanel(), actions: commandLineButton(), onSelect: openMenu }),
+  });
+}

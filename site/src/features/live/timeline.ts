@@ -1,0 +1,91 @@
+// Feeds a live cluster's steps to the player. It bounds the history, and keeps a viewer who is
+// following close to the present: an election takes milliseconds, but half a minute to watch.
+
+import { batch, computed, effect, signal } from '@preact/signals-core';
+import { type Player, type PlayerStep, readingTimeMs } from '../../engine/player.ts';
+
+export interface NumberedStep extends PlayerStep {
+  /** Counts the steps since the cluster started, from 1. */
+  sequence: number;
+}
+
+export const maxHistory = 500;
+/** With more steps than this waiting, playback hurries. */
+const hurryBacklog = 6;
+/** With more steps than this waiting, playback skips to the latest. */
+export const skipBacklog = 20;
+const followingHoldMs = 3000;
+const hurriedHoldMs = 1000;
+
+export class Timeline {
+  /** Whether playback is keeping up with the cluster, as opposed to paused or replaying the past. */
+  readonly following = signal(false);
+  /** The number of steps after the furthest one that the viewer has reached. */
+  readonly unseen = computed(() => this.newest - this.furthest.value);
+  /** The step that playback last skipped to, and how many it passed over. */
+  readonly lastSkip = signal<{ to: PlayerStep; count: number } | undefined>(undefined);
+
+  private readonly player: Player;
+  private readonly furthest = signal(0);
+
+  constructor(player: Player) {
+    this.player = player;
+    player.openEnded = true;
+    player.holdMs = (step) => {
+      if (!this.following.peek()) return readingTimeMs(step.text);
+      return this.unseen.peek() > hurryBacklog ? hurriedHoldMs : followingHoldMs;
+    };
+    effect(() => {
+      this.following.value = player.playing.value && (player.atEnd.value || this.following.peek());
+      this.furthest.value = Math.max(this.furthest.peek(), this.sequenceAt(0) ?? 0);
+    });
+  }
+
+  /** Adds the steps that are new. After the first ones, the viewer starts at the latest. */
+  add(received: readonly NumberedStep[]): void {
+    const added = received.filter(({ sequence }) => sequence > this.newest);
+    if (added.length === 0) return;
+    const steps = [...this.steps, ...added].slice(-maxHistory);
+    const current = this.steps[this.player.index.value];
+    const backlog = added.at(-1)!.sequence - (current?.sequence ?? 0);
+    if (current && !(this.following.value && backlog > skipBacklog)) {
+      // The step on the screen stays, however old it is.
+      this.player.update(steps.includes(current) ? steps : [current, ...steps]);
+      return;
+    }
+    this.lastSkip.value = current && { to: added.at(-1)!, count: backlog - 1 };
+    this.player.load(steps, Infinity);
+    this.player.play();
+  }
+
+  clear(): void {
+    batch(() => {
+      this.player.load([]);
+      this.furthest.value = 0;
+    });
+  }
+
+  returnToLive(): void {
+    this.player.goTo(Infinity);
+    this.player.play();
+  }
+
+  /** Reports on which side of the current step the history has lost steps, if any. */
+  gap(): 'before' | 'after' | undefined {
+    const current = this.sequenceAt(0) ?? 0;
+    if ((this.sequenceAt(1) ?? current) > current + 1) return 'after';
+    return (this.sequenceAt(-1) ?? 0) < current - 1 ? 'before' : undefined;
+  }
+
+  private get steps(): readonly NumberedStep[] {
+    return this.player.steps.value as readonly NumberedStep[];
+  }
+
+  private get newest(): number {
+    return this.steps.at(-1)?.sequence ?? 0;
+  }
+
+  private sequenceAt(offset: number): number | undefined {
+    return this.steps[this.player.index.value + offset]?.sequence;
+  }
+}

@@ -1,0 +1,21 @@
+// What the menus of the sandbox and of a live cluster have in common.
+
+import { html, type TemplateResult } from 'lit-html';
+import { tDynamic } from '../../lib/i18n.ts';
+import { closePopover } from '../../ui/popover.ts';
+
+export function menuItem(name: string, run: () => void): TemplateResult {
+  const choose = (): void => {
+    closePopover();
+    run();
+  };
+  return html`<button class="menu-item" data-item=${name} @click=${choose}>
+    <b>${tDynamic(`sandbox.menu.${name}`)}</b>
+    <span>${tDynamic(`sandbox.menu.${name}.about`)}</span>
+  </button>`;
+}
+
+/** Returns the broker that a node, a replica or a field of the diagram belongs to, if any. */
+export function brokerOf(id: string): string | undefined {
+  return /^(?:broker|replica|field)(?::broker)?:(\d+)(?::|$)/.exec(id)?.[1];
+}

@@ -1,0 +1,7 @@
+// The live cluster page with hooks for browser tests.
+
+import { installHooks } from '../hooks.ts';
+
+import '../../pages/live.ts';
+
+installHooks({});
