@@ -2,10 +2,10 @@
 
 import { startPage } from '../app/start.ts';
 import { addShortcuts } from '../features/keyboard/shortcuts.ts';
+import { checkToken, inControl, takeToken } from '../features/live/api.ts';
 import { showCommandLine } from '../features/live/commands.ts';
 import { liveLayout } from '../features/live/layout.ts';
 import { timeline, watchCluster } from '../features/live/stream.ts';
-import { checkToken, inControl, takeToken } from '../features/live/api.ts';
 import { showError } from '../state/notice.ts';
 
 import '../features/live/layout.css';
@@ -19,7 +19,12 @@ async function main(): Promise<void> {
   await startPage(liveLayout);
   addShortcuts(
     { keys: ['l'], description: 'live.return', run: () => timeline.returnToLive() },
-    { keys: ['/'], description: 'sandbox.menu.commandLine', run: showCommandLine, when: () => inControl.value },
+    {
+      keys: ['/'],
+      description: 'sandbox.menu.commandLine',
+      run: showCommandLine,
+      when: () => inControl.value,
+    },
   );
   watchCluster();
 }

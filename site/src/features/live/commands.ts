@@ -25,7 +25,10 @@ async function run(script: string): Promise<boolean> {
   lastCommand.value = command;
   notice.value = '';
   timeline.returnToLive();
-  const result = await post<Result>('execute', script).catch((error) => ({ output: '', error: errorMessage(error) }));
+  const result = await post<Result>('execute', script).catch((error) => ({
+    output: '',
+    error: errorMessage(error),
+  }));
   if (lastCommand.value === command) lastCommand.value = { script, result };
   if (result.error) showError(result.error);
   return !result.error;
@@ -40,7 +43,7 @@ function brokerMenu(operations: Operation[]): TemplateResult {
 }
 
 function openBrokerMenu(broker: string, anchor: Element): void {
-  const content = signal(html`<p>${t('shell.loading')}</p>`);
+  const content = signal<Content>(html`<p>${t('shell.loading')}</p>`);
   openPopover(anchor, t('sandbox.broker', { broker }), () => content.value);
   post<Operation[]>('menu').then(
     (operations) => {
@@ -59,7 +62,13 @@ export function openMenu(selection: Selection, anchor: SVGElement): void {
     return;
   }
   const title = selection.kind === 'item' ? selection.item.label : t('live.title');
-  openPopover(anchor, title, () => html`<p>${t('live.clickBroker')}</p>${menuItem('commandLine', showCommandLine)}`);
+  openPopover(
+    anchor,
+    title,
+    () =>
+      html`<p>${t('live.clickBroker')}</p>
+        ${menuItem('commandLine', showCommandLine)}`,
+  );
 }
 
 /** Shows the script of a command that is still running. */

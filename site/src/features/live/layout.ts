@@ -73,6 +73,10 @@ export function liveLayout(): TemplateResult {
         <b role="status" data-status=${status}>${t(`live.status.${status}`)}</b>
         ${returnButton()}
       </div>`,
-    ...(controls && { belowStage: commandLinePanel(), actions: commandLineButton(), onSelect: openMenu }),
+    ...(controls && {
+      belowStage: commandLinePanel(),
+      actions: commandLineButton(),
+      onSelect: openMenu,
+    }),
   });
 }

@@ -16,10 +16,13 @@ const language = document.documentElement.lang;
 const timeFormat = new Intl.DateTimeFormat(language, { timeStyle: 'medium', hourCycle: 'h23' });
 
 /** "absent" means that no cluster has ever responded, as on a static host. */
-export const connection = signal<'connecting' | 'open' | 'lost' | 'stopped' | 'full' | 'absent'>('connecting');
+export const connection = signal<'connecting' | 'open' | 'lost' | 'stopped' | 'full' | 'absent'>(
+  'connecting',
+);
 export const server = signal<Hello | undefined>(undefined);
 export const timeline = new Timeline(player);
 
+let lastEventID = '';
 let source: EventSource | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** The steps since the last "sync" event. Adding them one by one would animate the whole history. */
@@ -38,6 +41,7 @@ function greet(hello: Hello): void {
 
 function toPlayerStep({ sequence, time, title, text, scene }: Step): NumberedStep {
   const label = t('live.position', { n: sequence, time: timeFormat.format(time) });
+  scene ??= { start: { caption: t('live.tooLarge') } };
   return { ...narratedText(title, text ?? []), sequence, label, scene, from: -1, to: -1 };
 }
 
@@ -62,7 +66,8 @@ function reconnectAfter(delayMs: number): void {
 function handleError(): void {
   if (connection.value === 'connecting') connection.value = 'absent';
   if (connection.value === 'open') connection.value = 'lost';
-  if (connection.value !== 'absent' && source?.readyState === EventSource.CLOSED) reconnectAfter(retryMs);
+  if (connection.value !== 'absent' && source?.readyState === EventSource.CLOSED)
+    reconnectAfter(retryMs);
 }
 
 function disconnect(): void {
@@ -72,12 +77,12 @@ function disconnect(): void {
 
 function connect(): void {
   disconnect();
-  received = [];
-  source = new EventSource(`${apiRoot}events?lang=${language}`);
+  source = new EventSource(`${apiRoot}events?lang=${language}&after=${lastEventID}`);
   source.addEventListener('error', handleError);
   for (const [name, handle] of Object.entries(handlers)) {
     source.addEventListener(name, (e) => {
       reconnectAfter(maxSilenceMs);
+      lastEventID = e.lastEventId || lastEventID;
       handle(e.data);
     });
   }

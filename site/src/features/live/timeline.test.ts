@@ -7,7 +7,11 @@ import { maxHistory, type NumberedStep, skipBacklog, Timeline } from './timeline
 
 function steps(first: number, last: number): NumberedStep[] {
   const common = { text: '', body: () => '', scene: { start: {} }, from: 0, to: 0 };
-  return Array.from({ length: last - first + 1 }, (_, i) => ({ ...common, sequence: first + i, title: String(first + i) }));
+  return Array.from({ length: last - first + 1 }, (_, i) => ({
+    ...common,
+    sequence: first + i,
+    title: String(first + i),
+  }));
 }
 
 /** Joins a cluster that has had three steps. `elapse` ends the wait on the current step. */
@@ -22,7 +26,12 @@ function join(t: TestContext) {
   const player = new Player();
   const timeline = new Timeline(player);
   timeline.add(steps(1, 3));
-  return { player, timeline, shown: () => Number(player.step.value?.title), elapse: () => pending?.() };
+  return {
+    player,
+    timeline,
+    shown: () => Number(player.step.value?.title),
+    elapse: () => pending?.(),
+  };
 }
 
 test('a late viewer starts at the latest step and then sees each new one in turn', (t) => {

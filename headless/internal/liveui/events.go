@@ -1,0 +1,114 @@
+package liveui
+
+// This file streams the feed as server-sent events. Each viewer pulls from the feed at its own pace,
+// so nothing is queued for one that stalls. The events are:
+//
+//	hello  a Hello
+//	step   a Step
+//	sync   the viewer is up to date; this is also the heartbeat
+//	end    why the stream ends: "stopped" or "full"
+//
+// A stream resumes after the step whose ID is in the Last-Event-ID header or the "after" parameter.
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"controllerscope/core/course/lesson"
+)
+
+const heartbeatInterval = 10 * time.Second
+
+func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
+	language := cmp.Or(r.URL.Query().Get("lang"), "en")
+	if !slices.Contains(lesson.Languages(), language) {
+		http.Error(w, "invalid lang (want en or zh)", http.StatusBadRequest)
+		return
+	}
+	setContentType(w, "text/event-stream")
+	if r.Method == http.MethodHead {
+		return
+	}
+	stream := &eventStream{response: w}
+	viewers := s.remoteViewers
+	if isLoopback(hostOf(r.RemoteAddr)) {
+		viewers = s.localViewers
+	}
+	select {
+	case viewers <- struct{}{}:
+		defer func() { <-viewers }()
+		stream.send("hello", "", s.hello)
+		s.follow(r.Context(), stream, language, s.lastReceived(r))
+	default:
+		// An HTTP error would not do: a page can read neither its status nor its text.
+		stream.send("end", "", "full")
+	}
+}
+
+// lastReceived returns the sequence number of the last step of this run that a viewer has, or 0.
+func (s *Server) lastReceived(r *http.Request) int {
+	run, number, _ := strings.Cut(cmp.Or(r.Header.Get("Last-Event-ID"), r.URL.Query().Get("after")), "-")
+	sequence, err := strconv.Atoi(number)
+	if err != nil || run != s.hello.Run {
+		return 0
+	}
+	return sequence
+}
+
+// follow sends steps until the feed ends or the viewer is gone.
+func (s *Server) follow(ctx context.Context, stream *eventStream, language string, after int) {
+	for stream.flush() == nil {
+		untilHeartbeat, cancel := context.WithTimeout(ctx, heartbeatInterval)
+		entries, err := s.config.Feed.Read(untilHeartbeat, language, after)
+		cancel()
+		if errors.Is(err, io.EOF) {
+			stream.send("end", "", "stopped")
+		}
+		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
+			return
+		}
+		for _, e := range entries {
+			step := Step{Sequence: e.Sequence, Time: e.Time.UnixMilli(), Title: e.Title, Text: e.Text, Scene: e.Scene}
+			stream.send("step", fmt.Sprintf("%s-%d", s.hello.Run, e.Sequence), step)
+			after = e.Sequence
+		}
+		stream.send("sync", "", nil)
+	}
+}
+
+// eventStream writes events until the first error, which flush returns.
+type eventStream struct {
+	response http.ResponseWriter
+	err      error
+}
+
+func (e *eventStream) send(name, id string, value any) {
+	if e.err != nil {
+		return
+	}
+	var data []byte
+	if data, e.err = json.Marshal(value); e.err != nil {
+		return
+	}
+	if id != "" {
+		id = "id: " + id + "\n"
+	}
+	http.NewResponseController(e.response).SetWriteDeadline(time.Now().Add(writeTimeout))
+	_, e.err = fmt.Fprintf(e.response, "event: %s\n%sdata: %s\n\n", name, id, data)
+}
+
+func (e *eventStream) flush() error {
+	if e.err != nil {
+		return e.err
+	}
+	return http.NewResponseController(e.response).Flush()
+}
