@@ -46,7 +46,7 @@ func (r *Run) Menu() Menu {
 		return menu
 	}
 	for _, id := range r.simulation.Brokers() {
-		menu.Operations = append(menu.Operations, brokerOperations(r.simulation, id)...)
+		menu.Operations = append(menu.Operations, BrokerOperations(id, conditionOf(r.simulation, id))...)
 	}
 	menu.Operations = append(menu.Operations, releaseOthers(r.simulation)...)
 	menu.Suggested = suggestOperations(menu.Operations, r.ActiveController())
@@ -54,29 +54,49 @@ func (r *Run) Menu() Menu {
 	return menu
 }
 
-func brokerOperations(s *sim.Simulation, id kafka.BrokerID) []Operation {
-	running, paused := s.Running(id), s.CanResume(id) == nil
-	responsive := running && !paused
+// BrokerCondition is the part of a broker's state that decides which operations apply to it.
+type BrokerCondition struct {
+	Running, Paused bool
+	Started         bool // its startup is complete
+	HasSession      bool
+	Disconnected    bool // from ZooKeeper
+	Held            bool // its controller thread
+}
+
+func conditionOf(s *sim.Simulation, id kafka.BrokerID) BrokerCondition {
 	hasSession, _ := s.HasSession(id)
-	connected := responsive && hasSession && !s.Disconnected(id)
-	held := s.CanRelease(id.String()+".controller") == nil
+	running := s.Running(id)
+	return BrokerCondition{
+		Running:      running,
+		Paused:       s.CanResume(id) == nil,
+		Started:      running && s.Started(id),
+		HasSession:   hasSession,
+		Disconnected: running && s.Disconnected(id),
+		Held:         s.CanRelease(id.String()+".controller") == nil,
+	}
+}
+
+// BrokerOperations returns the operations that apply to a simulated or live broker.
+func BrokerOperations(id kafka.BrokerID, b BrokerCondition) []Operation {
+	responsive := b.Running && !b.Paused
+	connected := responsive && b.HasSession && !b.Disconnected
 
 	var operations []Operation
 	for _, o := range []struct {
 		name, script      string
 		applies, advanced bool
 	}{
-		{"start", "broker start N", !running, false},
-		{"resume", "broker resume N", paused, false},
-		{"reconnect", "zk heal N", responsive && s.Disconnected(id), false},
-		{"release", "release N", held, false},
-		{"crash", "broker crash N", running, false},
-		{"stop", "broker stop N", connected && s.Started(id), false},
-		{"restart", "broker stop N\nuntil idle\nbroker start N", connected && s.Started(id) && !held, false},
+		{"start", "broker start N", !b.Running, false},
+		{"resume", "broker resume N", b.Paused, false},
+		{"reconnect", "zk heal N", responsive && b.Disconnected, false},
+		{"release", "release N", b.Held, false},
+		{"crash", "broker crash N", b.Running, false},
+		{"stop", "broker stop N", connected && b.Started, false},
+		{"restart", "broker stop N\nuntil idle\nbroker start N", connected && b.Started && !b.Held, false},
 		{"pause", "broker pause N", responsive, false},
 		{"disconnect", "zk cut N", connected, false},
-		{"kill", "broker kill N", running, true},
-		{"hold", "hold N", responsive && !held, true},
+		{"kill", "broker kill N", b.Running, true},
+		{"hold", "hold N", responsive && !b.Held, true},
 	} {
 		if o.applies {
 			lines := strings.ReplaceAll(o.script, "N", id.String())

@@ -23,7 +23,7 @@ const hostileMarkup = "<img/src=x>"
 
 func TestCourseWithReleaseBinary(t *testing.T) {
 	setUp(t)
-	i := instructor{t: t, binary: buildReleaseBinary(t), dir: t.TempDir()}
+	i := instructor{t: t, binary: releaseBinary(t), dir: t.TempDir()}
 	i.run("course", "new", "course")
 	i.previewEdits()
 	i.edit("course/course.yaml", "Homework 1", "Homework "+hostileMarkup)
@@ -85,13 +85,22 @@ func solveStarterHomework(p *page, link string) string {
 	return string(file)
 }
 
+// releaseBinary returns the path of the binary, which is built on first use.
+func releaseBinary(t *testing.T) string {
+	shared.binaryOnce.Do(func() { shared.binary = buildReleaseBinary(t) })
+	require.NotEmpty(t, shared.binary, "the build failed in an earlier test")
+	return shared.binary
+}
+
 // buildReleaseBinary embeds the site as "make release" does. An overlay keeps the checkout clean.
 func buildReleaseBinary(t *testing.T) string {
 	var archive bytes.Buffer
 	writer := zip.NewWriter(&archive)
 	require.NoError(t, writer.AddFS(os.DirFS(shared.dir)))
 	require.NoError(t, writer.Close())
-	dir := t.TempDir()
+	dir, err := os.MkdirTemp("", "release")
+	require.NoError(t, err)
+	shared.cleanups = append(shared.cleanups, func() { os.RemoveAll(dir) })
 	site, overlay := filepath.Join(dir, "site.zip"), filepath.Join(dir, "overlay.json")
 	require.NoError(t, os.WriteFile(site, archive.Bytes(), 0o600))
 	replacements := `{"Replace": {"../embedded/site.zip": ` + mustJSON(t, site) + `}}`

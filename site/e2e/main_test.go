@@ -29,6 +29,9 @@ var shared struct {
 	browser  context.Context
 	cleanups []func()
 	err      error
+
+	binaryOnce sync.Once
+	binary     string
 }
 
 func TestMain(m *testing.M) {

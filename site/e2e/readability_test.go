@@ -87,6 +87,22 @@ func (p *page) assertSuggestionIsReadable(preset string, n int) {
 	}
 }
 
+func TestLiveClusterIsReadable(t *testing.T) {
+	cluster := startCluster(t, embeddedZooKeeper...)
+	control := cluster.open(cluster.controlPath, pageOptions{})
+	control.runLive("topic create orders 3x3\nuntil idle\nzk delete /controller\nuntil idle\nbroker kill 1\nuntil idle")
+	control.waitForLive("[data-id='broker:1'].is-down", "")
+	for _, size := range []viewport{laptop, phone} {
+		for _, prefix := range []string{"", "zh/"} {
+			p := cluster.open(prefix+cluster.controlPath, pageOptions{viewport: size})
+			for i := range p.stepCount() {
+				p.goTo(i)
+				assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s%v, step %d", prefix, size, i+1)
+			}
+		}
+	}
+}
+
 func TestPollsFitWithoutScrolling(t *testing.T) {
 	for _, id := range lessons.Names() {
 		t.Run(id, func(t *testing.T) {
