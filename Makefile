@@ -13,16 +13,28 @@ ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 # Every wait in a test has its own deadline, so the limit per package can be generous enough for
 # any machine.
 GO_TEST := $(GO) test -timeout 6h
-CONCURRENT := $(addprefix ./headless/internal/,grading kafkawire live zkreal zkserver) ./site/serve
+CONCURRENT := $(addprefix ./headless/internal/,grading kafkawire live liveui zkreal zkserver) ./site/serve
 
 .NOTPARALLEL:
-.PHONY: help run build site release check fmt test test-short test-race test-all setup \
+.PHONY: help run lab quick-site build site release check fmt test test-short test-race test-all setup \
 	bench fuzz fidelity record screenshot ensemble zkcli
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t 14
 
-run: site/node_modules ## build the site and serve it at http://127.0.0.1:8080/
+run: quick-site ## build the site and serve it at http://127.0.0.1:8080/
+	@echo "Starting the server..."
+	@$(GO) build -o out/controllerscope ./headless
+	@out/controllerscope serve $(if $(PORT),--port $(PORT))
+
+lab: quick-site ## run a live cluster and watch it in a browser; takes ZK=ADDRESS and LAN=1
+	@echo "Starting the cluster..."
+	@$(GO) build -o out/controllerscope ./headless
+	@exec out/controllerscope cluster --ui $(LAB_FLAGS)
+
+LAB_FLAGS = $(if $(ZK),--zk $(ZK)) $(if $(PORT),--port $(PORT)) $(if $(filter 1,$(LAN)),--lan)
+
+quick-site: site/node_modules
 	@if [ -f site/dist/index.html ] && \
 		[ -z "$$($(FIND_SOURCES) ! -path site -newer site/dist/index.html -print)" ]; then \
 		echo "The site is up to date."; \
@@ -30,9 +42,6 @@ run: site/node_modules ## build the site and serve it at http://127.0.0.1:8080/
 		echo "Compiling the controller to WASM and building the site (slow the first time)..."; \
 		$(GO) run ./site/build -fast; \
 	fi
-	@echo "Starting the server..."
-	@$(GO) build -o out/controllerscope ./headless
-	@out/controllerscope serve $(if $(PORT),--port $(PORT))
 
 build: ## build the command line tool, out/controllerscope
 	$(GO) build -o out/controllerscope ./headless

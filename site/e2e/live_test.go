@@ -30,6 +30,9 @@ func TestLiveControlAndPlayback(t *testing.T) {
 	p.waitForText(".completions", "crash")
 	p.submitText(".command-line textarea", "broker start 1")
 	p.waitForText(".notice", "already running")
+	p.submitText(".command-line textarea",
+		"kafka-reassign-partitions --bootstrap-server x:1 --execute --reassignment-json-file /etc/passwd")
+	p.waitForText(".command-output", "/etc/passwd") // It is missing: commands cannot read the server's files.
 	for _, operation := range []string{"pause", "resume", "disconnect", "reconnect", "restart", "stop"} {
 		p.clickInDiagram("broker:1")
 		p.click(":popover-open [data-item=" + operation + "]")
@@ -102,6 +105,7 @@ func TestLivePageOnStaticHost(t *testing.T) {
 	p := newPage(t, pageOptions{prefix: "/course/"})
 	p.load("live/")
 	p.waitForText("main", "controllerscope cluster --ui")
+	p.requireAccessible("instructions")
 	p.click("main a")
 	p.waitForText("h1", "Live lab")
 	p.requireNoErrors()

@@ -99,6 +99,7 @@ func TestLiveClusterIsReadable(t *testing.T) {
 				p.goTo(i)
 				assert.Empty(t, eval[[]string](p, "e2e.stepProblems()"), "%s%v, step %d", prefix, size, i+1)
 			}
+			p.requireAccessible(prefix + "live/")
 		}
 	}
 }

@@ -24,6 +24,7 @@ import (
 // clusterOptions holds the flags of the cluster command, which runs brokers in real time.
 type clusterOptions struct {
 	zk                            zkFlags
+	ui                            uiFlags
 	brokers, recordFile, language string
 	zkListen, scriptFile          string
 	listenBase                    int
@@ -49,6 +50,9 @@ a list. The end of the input does not stop the cluster. "quit" or Ctrl+C starts
 a controlled shutdown; a second Ctrl+C exits immediately.`,
 		Example: `  controllerscope cluster
 
+  # Watch and control the cluster in a browser
+  controllerscope cluster --ui
+
   # Start one process per broker, then kill the controller to watch a failover
   controllerscope cluster --brokers 1 --zk localhost:2181/lab \
     --props zookeeper.session.timeout.ms=6000`,
@@ -64,6 +68,7 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 	flags.StringVar(&opts.recordFile, "record", "", "stream the trace to `FILE` (mode 0600)")
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper on `HOST:PORT`")
 	flags.StringVarP(&opts.scriptFile, "file", "f", "", "run the commands in `SCRIPT` first")
+	opts.ui.register(flags)
 	addPropsFlag(cmd, &opts.properties)
 	addLanguageFlag(cmd, &opts.language)
 	return cmd
@@ -79,7 +84,12 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	if err := checkWritable("--record", opts.recordFile); err != nil {
 		return err
 	}
-	log, err := a.newClusterLog(opts, false)
+	ui, err := a.openUI(opts.ui, opts.language)
+	if err != nil {
+		return err
+	}
+	defer ui.close() // after the log, whose end tells viewers that the cluster has stopped
+	log, err := a.newClusterLog(opts, opts.ui.enabled)
 	if err != nil {
 		return err
 	}
@@ -94,7 +104,8 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	case err != nil:
 		return err
 	}
-	err = (&prompt{app: a, cluster: cluster, console: console}).operate(ctx, config, commands)
+	ui.start(log.feed, cluster)
+	err = (&prompt{app: a, cluster: cluster, console: console, ui: ui}).operate(ctx, config, commands)
 	stop() // from here on, Ctrl+C exits immediately
 	log.beginShutdown()
 	return errors.Join(err, withExitCode(exitEnvironment, stopCluster(cluster)))

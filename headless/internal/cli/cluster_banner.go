@@ -12,7 +12,7 @@ import (
 const clusterBanner = `
 ZooKeeper:          %[1]s
 Bootstrap servers:  %[2]s
-
+%[5]s
 Try these commands here ("help" lists them all; "quit" or Ctrl+C stops the cluster):
   topic create orders 3x%[3]d
   broker kill %[4]d
@@ -26,7 +26,7 @@ Or these in another terminal:
 
 `
 
-func (a *app) printBanner(cluster *live.Cluster, config live.Config) {
+func (a *app) printBanner(cluster *live.Cluster, config live.Config, ui *clusterUI) {
 	fmt.Fprintf(a.stdout, clusterBanner, cluster.ConnectString(), strings.Join(cluster.BootstrapServers(), ","),
-		min(3, len(config.Brokers)), config.Brokers[0])
+		min(3, len(config.Brokers)), config.Brokers[0], ui.banner())
 }

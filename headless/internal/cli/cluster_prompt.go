@@ -30,6 +30,7 @@ type prompt struct {
 	*app
 	cluster   *live.Cluster
 	console   *terminal.Console
+	ui        *clusterUI
 	linesRead int
 }
 
@@ -38,7 +39,7 @@ type prompt struct {
 func (p *prompt) operate(ctx context.Context, config live.Config, commands []*script.Line) error {
 	err := p.cluster.StartBrokers(ctx, initialBrokers(config.Brokers, commands)...)
 	if err = withExitCode(exitEnvironment, err); err == nil {
-		p.printBanner(p.cluster, config)
+		p.printBanner(p.cluster, config, p.ui)
 		err = p.run(ctx, commands)
 	}
 	if err == nil {

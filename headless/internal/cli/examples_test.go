@@ -162,10 +162,11 @@ func newExampleDir(t *testing.T) string {
 	for _, name := range []string{"core", "headless", "lessons"} {
 		require.NoError(t, os.Symlink(filepath.Join(packageDir, repositoryRoot, name), filepath.Join(dir, name)))
 	}
-	for _, name := range []string{"site/dist", "submissions", "out"} {
+	for _, name := range []string{"site/dist/live", "submissions", "out"} {
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, name), 0o700))
 	}
 	writeFile(t, dir, "site/dist/index.html", nil)
+	writeFile(t, dir, "site/dist/live/index.html", nil)
 	writeFile(t, dir, "site/dist/assets.json", []byte("{}"))
 	writeFile(t, dir, "script.txt", []byte(startScript+"broker start 1\nuntil idle\n"))
 	writeFile(t, dir, "cases.json", readFile(t, casesFile(t, passingCase)))

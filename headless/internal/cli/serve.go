@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"math"
+	"net"
 	"net/http"
 
 	"github.com/spf13/cobra"
@@ -15,6 +16,8 @@ import (
 )
 
 // This file implements the serve command, which serves the website over HTTP.
+
+const defaultSitePort = 8080
 
 // serveOptions holds the flags of the serve command, which serves the website over HTTP.
 type serveOptions struct {
@@ -43,14 +46,14 @@ With --course, serve your own course. Pages reload whenever you save a file.`,
 	flags := cmd.Flags()
 	flags.StringVar(&opts.dir, "dir", "", "serve the built site in `DIR`")
 	flags.StringVar(&opts.course, "course", "", "preview the course in `DIR`")
-	flags.IntVar(&opts.port, "port", 8080, "listen on `PORT`, or on a free one if it is taken or 0")
+	flags.IntVar(&opts.port, "port", defaultSitePort, "listen on `PORT`, or on a free one if it is taken or 0")
 	flags.BoolVar(&opts.lan, "lan", false, "accept connections from other machines")
 	return cmd
 }
 
 func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
-	if opts.port < 0 || opts.port > math.MaxUint16 {
-		return fmt.Errorf("invalid --port %d (want 0 to %d)", opts.port, math.MaxUint16)
+	if err := checkPort(opts.port); err != nil {
+		return err
 	}
 	ctx, stop := withInterrupt(ctx)
 	defer stop()
@@ -58,12 +61,9 @@ func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
 	if err != nil {
 		return err
 	}
-	listener, warning, err := serve.Listen(opts.port, opts.lan)
+	listener, err := a.listenForBrowsers(opts.port, opts.lan)
 	if err != nil {
-		return withExitCode(exitEnvironment, err)
-	}
-	if warning != "" {
-		fmt.Fprintln(a.stderr, warning)
+		return err
 	}
 	for _, address := range serve.Addresses(listener, opts.lan) {
 		fmt.Fprintln(a.stdout, a.style.Cyan(address))
@@ -76,6 +76,21 @@ func (a *app) serveSite(ctx context.Context, opts serveOptions) error {
 		return withExitCode(exitEnvironment, err)
 	}
 	return nil
+}
+
+func checkPort(port int) error {
+	if port < 0 || port > math.MaxUint16 {
+		return fmt.Errorf("invalid --port %d (want 0 to %d)", port, math.MaxUint16)
+	}
+	return nil
+}
+
+func (a *app) listenForBrowsers(port int, lan bool) (net.Listener, error) {
+	listener, warning, err := serve.Listen(port, lan)
+	if warning != "" {
+		fmt.Fprintln(a.stderr, warning)
+	}
+	return listener, withExitCode(exitEnvironment, err)
 }
 
 // siteHandler returns the handler for a built site, or for a course that is watched until ctx is done.
