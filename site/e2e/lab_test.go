@@ -32,10 +32,11 @@ func TestLabOnRealEnsemble(t *testing.T) {
 	// Force an election. The student does nothing but watch.
 	student.execute("controllerscopePage.player.setSpeed(4)")
 	guide.runZkCli()
-	student.waitForText("#stage [data-id^='controller:']", "epoch 2")
+	student.waitForText(".step-text", "is now the controller (epoch 2)")
 	winner := regexp.MustCompile(`(?s)"brokerid":(\d).*\b2\n`).FindStringSubmatch(guide.runZkCli())
 	require.NotNil(t, winner)
-	student.waitForLive("[data-id='controller:"+winner[1]+"']", "epoch 2")
+	student.waitFor("#stage [data-id='controller:" + winner[1] + "']")
+	student.waitForText("#stage [data-id='znode:/controller']", "broker "+winner[1])
 	require.Equal(t, 1, student.count("#stage [data-id^='controller:']"))
 
 	// Crash a broker.

@@ -65,7 +65,7 @@ func (p *page) runLive(script string) {
 	p.click("[data-action=command-line]")
 	p.submitText(".command-line textarea", script)
 	p.waitForCount(".last-command", 0)
-	require.Empty(p.t, p.text(".notice"), script)
+	require.Empty(p.t, p.texts(".live-error"), script)
 }
 
 // waitForLive skips the animations until a part of the latest diagram contains text.

@@ -29,15 +29,15 @@ func TestLiveControlAndPlayback(t *testing.T) {
 	p.typeInto(".command-line textarea", 0, "broker cr")
 	p.waitForText(".completions", "crash")
 	p.submitText(".command-line textarea", "broker start 1")
-	p.waitForText(".notice", "already running")
+	p.waitForText(".live-error", "already running")
 	p.submitText(".command-line textarea",
 		"kafka-reassign-partitions --bootstrap-server x:1 --execute --reassignment-json-file /etc/passwd")
-	p.waitForText(".command-output", "/etc/passwd") // It is missing: commands cannot read the server's files.
+	p.waitForText(".command-output", "Scripts cannot read your disk")
 	for _, operation := range []string{"pause", "resume", "disconnect", "reconnect", "restart", "stop"} {
 		p.clickInDiagram("broker:1")
 		p.click(":popover-open [data-item=" + operation + "]")
 		p.waitForCount(".last-command", 0)
-		require.Empty(t, p.text(".notice"), operation)
+		require.Empty(t, p.texts(".live-error"), operation)
 	}
 	p.clickInDiagram("broker:1")
 	p.waitFor(":popover-open [data-item=start]")

@@ -78,7 +78,7 @@ func (ui *clusterUI) banner() string {
 	}
 	text := "Control (private):  " + ui.server.ControlURL() + "\n"
 	for _, url := range ui.server.ViewerURLs() {
-		text += "Watch (read-only):  " + url + "\n"
+		text += "View (read-only):   " + url + "\n"
 	}
 	return text
 }

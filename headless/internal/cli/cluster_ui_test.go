@@ -32,6 +32,6 @@ func TestOpenUI(t *testing.T) {
 		t.Cleanup(ui.close)
 		require.Equal(t, !lan, ui.listener.Addr().(*net.TCPAddr).IP.IsLoopback())
 		ui.start(nil, nil)
-		require.Regexp(t, `^Control .*/zh/live/#token=\w{26}\n(Watch .*/zh/live/\n)+$`, ui.banner())
+		require.Regexp(t, `^Control .*/zh/live/#token=\w{26}\n(View .*/zh/live/\n)+$`, ui.banner())
 	}
 }

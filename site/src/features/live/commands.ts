@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { Operation } from '../../engine/client.ts';
 import type { Result } from '../../gen/live.ts';
 import { t } from '../../lib/i18n.ts';
-import { errorMessage, notice, showError } from '../../state/notice.ts';
+import { errorMessage } from '../../state/notice.ts';
 import { player } from '../../state/player.ts';
 import { closeButton } from '../../ui/controls.ts';
 import { openPopover } from '../../ui/popover.ts';
@@ -23,14 +23,13 @@ const lastCommand = signal<{ script: string; result?: Result } | undefined>(unde
 async function run(script: string): Promise<boolean> {
   const command = { script };
   lastCommand.value = command;
-  notice.value = '';
   timeline.returnToLive();
   const result = await post<Result>('execute', script).catch((error) => ({
     output: '',
     error: errorMessage(error),
   }));
   if (lastCommand.value === command) lastCommand.value = { script, result };
-  if (result.error) showError(result.error);
+  if (result.error) commandLineOpen.value = true;
   return !result.error;
 }
 
@@ -98,7 +97,9 @@ export function commandLinePanel(): Content {
     commandLineOpen.value = false;
     document.querySelector<HTMLElement>('[data-action=command-line]')?.focus();
   };
-  return html`${promptOutput(lastCommand.value?.result?.output ?? '')}
+  const { output = '', error } = lastCommand.value?.result ?? {};
+  return html`${promptOutput(output)}
+    ${error ? html`<pre class="command-output live-error" role="alert" tabindex="0">${error}</pre>` : nothing}
     <section class="tool-panel" aria-label=${t('sandbox.menu.commandLine')}>
       ${prompt.render()} ${closeButton(close)}
     </section>`;

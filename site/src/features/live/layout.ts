@@ -6,6 +6,7 @@ import { t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
 import { player } from '../../state/player.ts';
 import { presenterMode } from '../../state/presenter.ts';
+import { isStacked } from '../../state/viewport.ts';
 import type { Content } from '../../ui/template.ts';
 import { playerLayout } from '../player/layout.ts';
 import { inControl } from './api.ts';
@@ -62,17 +63,19 @@ export function liveLayout(): TemplateResult {
   const [title, state] = [t('live.title'), connection.value];
   if (state === 'absent') return pageFrame({ title }, instructions());
   const status = state === 'open' ? playbackStatus() : state;
+  const bar = html`<div class="live-bar">
+    <b role="status" data-status=${status}>${t(`live.status.${status}`)}</b>
+    ${returnButton()}
+  </div>`;
   const note = historyNote();
   const controls = inControl.value && state !== 'stopped';
   return playerLayout({
     title,
-    headerNote: classroomAddress(),
+    // On a narrow screen, a pinned bar would cover the narration.
+    headerNote: isStacked() ? bar : classroomAddress(),
     above: note ? html`<p class="live-note">${note}</p>` : nothing,
-    pinned: html`${runningCommand()}
-      <div class="live-bar">
-        <b role="status" data-status=${status}>${t(`live.status.${status}`)}</b>
-        ${returnButton()}
-      </div>`,
+    below: runningCommand(),
+    pinned: isStacked() ? nothing : bar,
     ...(controls && {
       belowStage: commandLinePanel(),
       actions: commandLineButton(),
