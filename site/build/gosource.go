@@ -58,7 +58,7 @@ func (f goFunction) linesMatching(pattern string) []int {
 	return lines
 }
 
-// sources looks up functions in the packages under core. It parses each package once.
+// sources looks up functions in the packages that emit trace events. It parses each package once.
 type sources struct {
 	root     string // repository root
 	packages map[string]map[string]goFunction
@@ -85,11 +85,14 @@ func (s *sources) function(src string) (goFunction, error) {
 	return f, nil
 }
 
-// readPackage returns the non-test functions of core/PKG or core/kafka/PKG, keyed by nameOf.
+// readPackage returns the non-test functions of the package named pkg, keyed by nameOf.
 func readPackage(root, pkg string) (map[string]goFunction, error) {
-	dir := "core/" + pkg
-	if _, err := os.Stat(filepath.Join(root, dir)); err != nil {
-		dir = "core/kafka/" + pkg
+	var dir string
+	for _, parent := range []string{"core/", "core/kafka/", "headless/internal/"} {
+		dir = parent + pkg
+		if _, err := os.Stat(filepath.Join(root, dir)); err == nil {
+			break
+		}
 	}
 	files, err := filepath.Glob(filepath.Join(root, dir, "*.go"))
 	if err != nil {
