@@ -41,6 +41,7 @@ type MetadataCache interface {
 	AliveBrokers() []kafka.Broker
 	HasTopic(topic string) bool
 	TopicNames() map[kafka.UUID]string
+	CachedPartitions() []kafka.TopicPartition
 	CachedPartition(tp kafka.TopicPartition) (request.UpdateMetadataPartition, bool)
 }
 

@@ -13,7 +13,7 @@ import (
 func (s *Server) electLeaders(r request.ElectLeaders, reply func(request.Response)) {
 	tps, all := r.Partitions, r.Partitions == nil
 	if all {
-		tps = s.broker.CachedPartitions()
+		tps = s.metadataCache().CachedPartitions()
 	}
 	s.controller.ElectLeaders(tps, r.Unclean, func(results map[kafka.TopicPartition]controller.ElectionResult) {
 		elected := map[kafka.TopicPartition]kafka.BrokerID{}

@@ -35,6 +35,10 @@ type Config struct {
 	Registered func(epoch int64)
 	// PruneDeletedPartitions is passed on to controller.Config.
 	PruneDeletedPartitions bool
+	// ControllerOnly runs a controller that is not also a broker, which Kafka cannot do. The server
+	// does not register, skips controlled shutdown, and serves admin requests from the controller
+	// cache. Making it reachable is up to the caller.
+	ControllerOnly bool
 }
 
 // State is a broker's life cycle state. It mirrors org.apache.kafka.metadata.BrokerState.
@@ -167,8 +171,16 @@ func New(cfg Config, e env.Env, conn zk.Connector, net request.Transport) *Serve
 		ValidateBroker:    s.validateBroker,
 		Levels:            s.Levels,
 		Passwords:         s.passwords,
-	}, e, s.zk, s.broker)
+	}, e, s.zk, s.metadataCache())
 	return s
+}
+
+// metadataCache returns the view of the cluster on which admin requests are based.
+func (s *Server) metadataCache() admin.MetadataCache {
+	if s.config.ControllerOnly {
+		return s.controller.Metadata()
+	}
+	return s.broker
 }
 
 // Start begins startup on a new thread and returns immediately.
@@ -219,6 +231,9 @@ func (s *Server) State() State { return s.state }
 // Epoch returns the broker epoch, or 0 if the broker has not registered.
 func (s *Server) Epoch() int64 { return s.epoch }
 
+// Registration returns the broker's current endpoints, rack and features.
+func (s *Server) Registration() zkdata.BrokerInfo { return s.info }
+
 // ControllerID returns the controller according to the metadata cache, as reported to clients.
 func (s *Server) ControllerID() kafka.BrokerID { return s.broker.ActiveController() }
 
@@ -243,6 +258,9 @@ func (s *Server) setState(state State, changes ...env.Change) {
 // register creates /brokers/ids/ID and stores its czxid as the broker epoch. It runs at startup and
 // again after a session expires (KafkaController.processRegisterBrokerAndReelect).
 func (s *Server) register() (int64, error) {
+	if s.config.ControllerOnly {
+		return 0, nil
+	}
 	epoch, err := s.zk.RegisterBroker(s.info)
 	if err != nil {
 		return 0, err

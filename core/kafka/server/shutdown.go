@@ -19,7 +19,7 @@ var errSocketTimeout = errors.New("no response within controller.socket.timeout.
 // one transaction. It mirrors KafkaServer.shutdown.
 func (s *Server) shutdown() {
 	s.stopping = true
-	if s.startupComplete && s.settings.controlledShutdown {
+	if s.startupComplete && s.settings.controlledShutdown && !s.config.ControllerOnly {
 		s.broker.BeginShutdown()
 		s.controlledShutdown()
 	}

@@ -139,11 +139,24 @@ func (s *Server) startBroker() error {
 	if err := s.checkEndpoints(s.info.Endpoints); err != nil {
 		return err
 	}
+	if s.config.ControllerOnly {
+		return s.checkIDUnused()
+	}
 	if _, err := s.register(); err != nil {
 		return err
 	}
 	s.config.Disk.ClusterID = s.clusterID // checkpointBrokerMetadata
 	return nil
+}
+
+// checkIDUnused detects the duplicate ID that registering would have detected.
+func (s *Server) checkIDUnused() error {
+	found, err := s.zk.PathExists(zkdata.BrokerIDPath(s.config.ID))
+	if found {
+		return fmt.Errorf("broker %d is already registered; choose another ID or, after a crash, "+
+			"wait for the old ZooKeeper session to expire", s.config.ID)
+	}
+	return err
 }
 
 // checkEndpoints fails if another registered broker advertises one of the addresses. It mirrors

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -56,6 +57,7 @@ func eventually(t *testing.T, description string, condition func() bool) {
 type process struct {
 	t      *testing.T
 	cmd    *exec.Cmd
+	stdin  io.WriteCloser
 	trace  string
 	exited chan struct{}
 
@@ -84,13 +86,10 @@ func (p *process) stdout() string {
 // startProcess starts controllerscope and kills it, if necessary, when the test ends.
 func startProcess(t *testing.T, args ...string) *process {
 	t.Helper()
-	return startWithInput(t, "", args...)
-}
-
-func startWithInput(t *testing.T, input string, args ...string) *process {
-	t.Helper()
 	p := &process{t: t, cmd: exec.Command(binary, args...), exited: make(chan struct{})}
-	p.cmd.Stdin = strings.NewReader(input)
+	var err error
+	p.stdin, err = p.cmd.StdinPipe()
+	require.NoError(t, err)
 	p.cmd.Stdout, p.cmd.Stderr = lockedWriter{&p.mu, &p.out}, lockedWriter{&p.mu, &p.err}
 	require.NoError(t, p.cmd.Start())
 	go func() {
@@ -99,6 +98,21 @@ func startWithInput(t *testing.T, input string, args ...string) *process {
 	}()
 	t.Cleanup(func() { p.signal(syscall.SIGKILL) })
 	return p
+}
+
+// startWithInput is like startProcess, but the process reads input and then the end of the file.
+func startWithInput(t *testing.T, input string, args ...string) *process {
+	t.Helper()
+	p := startProcess(t, args...)
+	_, _ = io.WriteString(p.stdin, input) // The process may have exited already.
+	p.stdin.Close()
+	return p
+}
+
+// enter types a line at the process's prompt.
+func (p *process) enter(line string) {
+	_, err := fmt.Fprintln(p.stdin, line)
+	require.NoError(p.t, err)
 }
 
 // startBroker starts one broker in its own process and records its trace.

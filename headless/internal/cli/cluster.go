@@ -29,6 +29,7 @@ type clusterOptions struct {
 	zkListen, scriptFile          string
 	listenBase                    int
 	properties                    []string // KEY=VALUE
+	controllerOnly                bool
 }
 
 const (
@@ -55,7 +56,10 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 
   # Start one process per broker, then kill the controller to watch a failover
   controllerscope cluster --brokers 1 --zk localhost:2181/lab \
-    --props zookeeper.session.timeout.ms=6000`,
+    --props zookeeper.session.timeout.ms=6000
+
+  # Be the controller of real Kafka brokers (for labs, not production)
+  controllerscope cluster --controller-only --zk localhost:2181/mixed`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			opts.properties = append(opts.properties, args...) // --props A=1 B=2
 			return a.runCluster(cmd.Context(), opts)
@@ -69,6 +73,8 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 	flags.StringVar(&opts.zkListen, "zk-listen", "", "serve the embedded ZooKeeper on `HOST:PORT`")
 	flags.StringVarP(&opts.scriptFile, "file", "f", "", "run the commands in `SCRIPT` first")
 	opts.ui.register(flags)
+	flags.BoolVar(&opts.controllerOnly, "controller-only", false,
+		"control real Kafka brokers and host no replicas (default ID 1000)")
 	addPropsFlag(cmd, &opts.properties)
 	addLanguageFlag(cmd, &opts.language)
 	return cmd
@@ -131,6 +137,10 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*scri
 		// With Kafka's default of 5 s, stopping a whole cluster is spent waiting for a controller.
 		Props: map[string]string{"controlled.shutdown.retry.backoff.ms": "500"},
 	}
+	if o.controllerOnly {
+		// Configured IDs are usually small, and generated ones start above this one.
+		config.ControllerOnly, config.Brokers = true, []kafka.BrokerID{maxBrokerID}
+	}
 	switch {
 	case o.listenBase < 0 || o.listenBase > maxListenBase:
 		err = fmt.Errorf("invalid --listen-base %d (want 0 to %d)", o.listenBase, maxListenBase)
@@ -147,6 +157,9 @@ func (a *app) liveConfig(o clusterOptions) (config live.Config, commands []*scri
 	}
 	if err == nil {
 		err = a.secureCluster(&config)
+	}
+	if err == nil && o.controllerOnly && len(config.Brokers) > 1 {
+		err = errors.New("--controller-only runs one node; pass --brokers one ID that no real broker uses, or omit it")
 	}
 	return config, commands, err
 }

@@ -26,7 +26,32 @@ Or these in another terminal:
 
 `
 
+const controllerOnlyBanner = `
+ZooKeeper:          %[1]s
+Bootstrap servers:  %[2]s
+%[5]s
+Node %[3]d is controller-only: it hosts no replicas. This is for labs, not production.
+Start real Kafka 2.8 brokers, each with its own ID, port and new log directory:
+  kafka-server-start.sh config/server.properties \
+    --override zookeeper.connect=%[1]s \
+    --override broker.id=%[4]d --override log.dirs=/tmp/kafka-lab-%[4]d \
+    --override listeners=PLAINTEXT://127.0.0.1:9092
+
+Try these commands here ("help" lists them all; "quit" or Ctrl+C stops this node):
+  status              show the brokers and the current controller
+  controller yield    hand the controller role to a Kafka broker
+  controller take     take it back
+
+`
+
 func (a *app) printBanner(cluster *live.Cluster, config live.Config, ui *clusterUI) {
+	if config.ControllerOnly {
+		id := config.Brokers[0]
+		otherID := id%maxBrokerID + 1
+		fmt.Fprintf(a.stdout, controllerOnlyBanner, cluster.ConnectString(), cluster.BootstrapServers()[0],
+			id, otherID, ui.banner())
+		return
+	}
 	fmt.Fprintf(a.stdout, clusterBanner, cluster.ConnectString(), strings.Join(cluster.BootstrapServers(), ","),
 		min(3, len(config.Brokers)), config.Brokers[0], ui.banner())
 }

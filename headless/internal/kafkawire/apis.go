@@ -57,6 +57,15 @@ var apis = map[kmsg.Key]api{
 	kmsg.DescribeUserSCRAMCredentials: {0, 0, medium},
 	kmsg.AlterUserSCRAMCredentials:    {0, 0, medium},
 	kmsg.DescribeCluster:              {0, 0, small},
+
+	kmsg.DescribeACLs: {0, 2, small},
+	kmsg.CreateACLs:   {0, 2, medium},
+	kmsg.DeleteACLs:   {0, 2, medium},
+}
+
+// lacks reports whether an entry of apis needs a Relay that the server doesn't have.
+func (s *Server) lacks(key kmsg.Key) bool {
+	return s.Relay == nil && (key == kmsg.DescribeACLs || key == kmsg.CreateACLs || key == kmsg.DeleteACLs)
 }
 
 func maxVersion(key int16) int16 { return apis[kmsg.Key(key)].maxVersion }
@@ -68,9 +77,9 @@ func isSupported(key, version int16) bool {
 
 // apiVersionsResponse lists the supported APIs. If the request's version is too new, it reports an
 // error in version 0, which every client can parse, along with the versions to try instead.
-func apiVersionsResponse(version int16) *kmsg.ApiVersionsResponse {
+func (s *Server) apiVersionsResponse(version int16) *kmsg.ApiVersionsResponse {
 	msg := kmsg.NewPtrApiVersionsResponse()
-	keys := slices.Sorted(maps.Keys(apis))
+	keys := slices.DeleteFunc(slices.Sorted(maps.Keys(apis)), s.lacks)
 	if msg.Version = version; !isSupported(apiVersionsKey, version) {
 		msg.Version, msg.ErrorCode, keys = 0, int16(kafka.UNSUPPORTED_VERSION), []kmsg.Key{kmsg.ApiVersions}
 	}

@@ -177,7 +177,7 @@ func TestApiVersions(t *testing.T) {
 			assert.Equal(t, []kmsg.ApiVersionsResponseApiKey{{ApiKey: 18, MaxVersion: 3}}, msg.ApiKeys)
 			continue
 		}
-		assert.Len(t, msg.ApiKeys, len(apis))
+		assert.Len(t, msg.ApiKeys, len(apis)-3, "all but the ACL APIs, which need a relay")
 		for _, a := range msg.ApiKeys {
 			kafkaVersion, _ := kversion.V2_8_0().LookupMaxKeyVersion(a.ApiKey)
 			assert.Equal(t, kafkaVersion, a.MaxVersion, kmsg.NameForKey(a.ApiKey))

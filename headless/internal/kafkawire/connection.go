@@ -3,7 +3,6 @@ package kafkawire
 // This file reads the requests on one of a server's connections and writes their responses.
 
 import (
-	"encoding/binary"
 	"fmt"
 	"net"
 
@@ -49,18 +48,10 @@ func (c *connection) respond(frame []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if c.server.Relay != nil {
-		switch response, relayed, err := c.server.Relay(h.key, frame); {
-		case err != nil, relayed && response == nil:
-			return nil, err
-		case relayed:
-			return append(binary.BigEndian.AppendUint32(nil, uint32(len(response))), response...), nil
-		}
-	}
 	if h.key == apiVersionsKey {
-		return appendResponse(nil, h.correlation, apiVersionsResponse(h.version)), nil
+		return appendResponse(nil, h.correlation, c.server.apiVersionsResponse(h.version)), nil
 	}
-	if !isSupported(h.key, h.version) {
+	if !isSupported(h.key, h.version) || c.server.lacks(kmsg.Key(h.key)) {
 		c.server.refuse(RefusedAPI, h.key)
 		return nil, fmt.Errorf("%s v%d is not supported", kmsg.NameForKey(h.key), h.version)
 	}
@@ -68,7 +59,13 @@ func (c *connection) respond(frame []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	response, err := c.server.dataPlaneResponse(msg)
+	var response kmsg.Response
+	if c.server.Relay != nil {
+		response, err = c.server.Relay(h.client, msg)
+	}
+	if response == nil && err == nil {
+		response, err = c.server.dataPlaneResponse(msg)
+	}
 	if response == nil && err == nil {
 		response, err = c.callHandler(h, msg)
 	}

@@ -8,6 +8,8 @@ import (
 	"net"
 	"sync"
 
+	"github.com/twmb/franz-go/pkg/kmsg"
+
 	"controllerscope/core/kafka/request"
 )
 
@@ -28,9 +30,9 @@ type Server struct {
 	Listener string
 	// Refused is called for each request that fails because our brokers lack a feature.
 	Refused func(Refusal)
-	// Relay may respond to any request in place of the server, and may block. Frames have no length
-	// prefix. A nil response sends nothing, and an error closes the connection.
-	Relay func(key int16, frame []byte) (response []byte, relayed bool, err error)
+	// Relay may respond to a request in place of the server, and may block. A nil response leaves
+	// the request to the server, and an error closes the connection. It must handle the ACL APIs.
+	Relay func(clientID string, msg kmsg.Request) (kmsg.Response, error)
 
 	handle func(IncomingRequest)
 	done   chan struct{} // closed by Close

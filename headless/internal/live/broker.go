@@ -11,7 +11,9 @@ import (
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/redact"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
+	"controllerscope/headless/internal/controlleronly"
 	"controllerscope/headless/internal/kafkawire"
 	"controllerscope/headless/internal/zkreal"
 )
@@ -26,6 +28,10 @@ type BrokerConfig struct {
 	Address   zkreal.Address
 	Dial      zkreal.Dialer // connects to ZooKeeper; nil means TCP
 	Recorder  *Recorder     // optional
+
+	ControllerOnly bool // see package controlleronly
+	// Peers, if set, receives the live brokers of each UpdateMetadata request. It must not block.
+	Peers func([]kafka.Broker)
 }
 
 // Broker is a running broker process.
@@ -33,6 +39,8 @@ type Broker struct {
 	*Process
 	ID         kafka.BrokerID
 	server     *server.Server
+	handler    request.Handler      // the server, possibly wrapped
+	node       *controlleronly.Node // nil unless the broker is controller-only
 	zk         *connector
 	net        *network
 	listeners  map[string]net.Listener
@@ -56,14 +64,23 @@ func StartBroker(c BrokerConfig) *Broker {
 		net:       newNetwork(p),
 		done:      make(chan struct{}),
 	}
-	b.server = server.New(server.Config{
+	config := server.Config{
 		ID:                     c.ID,
 		Props:                  c.Props,
 		Rack:                   c.Props["broker.rack"],
 		Disk:                   c.Disk,
 		Endpoints:              c.Endpoints,
 		PruneDeletedPartitions: true,
-	}, p, b.zk, b.net)
+		ControllerOnly:         c.ControllerOnly,
+	}
+	if c.ControllerOnly {
+		b.node = b.newNode()
+		b.server = server.New(config, p, b.node, b.node)
+		b.handler = b.node.Handler(b.server)
+	} else {
+		b.server = server.New(config, p, b.zk, b.net)
+		b.handler = peerReporter{b.server, c.Peers}
+	}
 	p.beforeUnlock = b.checkExited
 	p.lock()
 	defer p.unlock()
@@ -76,8 +93,11 @@ func StartBroker(c BrokerConfig) *Broker {
 
 // serve handles the requests that arrive on a listener. The caller must hold the lock.
 func (b *Broker) serve(name string, listener net.Listener) {
-	wire := kafkawire.NewServer(func(x kafkawire.IncomingRequest) { b.receive(b.server, x) })
+	wire := kafkawire.NewServer(func(x kafkawire.IncomingRequest) { b.receive(b.handler, x) })
 	wire.Listener = name
+	if b.node != nil {
+		wire.Relay = b.newRelay(name).Respond
+	}
 	wire.Refused = func(r kafkawire.Refusal) {
 		// The log omits repeated notices, so this one leaves out details that vary with each retry.
 		b.recorder.Notify(Notice{Key: "refused." + string(r.Reason), Args: []any{"api", r.API}, Warning: true})

@@ -35,6 +35,9 @@ type Config struct {
 	ListenBase int               // by default, broker N listens on 127.0.0.1:ListenBase+N; 0 picks ports
 	Props      map[string]string // server.properties, shared by all brokers
 
+	// ControllerOnly runs the only entry of Brokers as a controller for real Kafka brokers.
+	ControllerOnly bool
+
 	Racks   map[kafka.BrokerID]string // optional
 	LogDirs map[kafka.BrokerID]int    // optional
 
@@ -53,7 +56,8 @@ type Cluster struct {
 	emulator   *zkserver.Server
 	usualPorts bool // the emulator has usualZooKeeperPort
 
-	adminRequests atomic.Int32 // sent by commands
+	adminRequests atomic.Int32                    // sent by commands
+	peers         atomic.Pointer[map[string]bool] // see checkPeers
 
 	mu       sync.Mutex // acquired before the lock of any broker
 	machines []*machine

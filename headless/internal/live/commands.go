@@ -17,6 +17,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
+	"controllerscope/headless/internal/controlleronly"
 )
 
 var (
@@ -34,6 +35,8 @@ var extraCommands = script.Grammar{
 		Params: []script.Param{{Name: "N", Kinds: []script.Kind{script.Broker}}},
 		Help:   "Stops broker N gracefully, if it is running, and starts it again.",
 	},
+	{Name: "controller take", Help: "With --controller-only, takes the controller role from Kafka."},
+	{Name: "controller yield", Help: "With --controller-only, hands the controller role to a Kafka broker."},
 	{Name: "status", Help: "Lists the brokers, their addresses and the controller."},
 	{
 		Name:   "help",
@@ -83,6 +86,9 @@ func init() { // help refers to handlers, which rules out an initializer
 		"help":           (*invocation).help,
 		"quit":           (*invocation).quit,
 		"exit":           (*invocation).quit,
+
+		"controller take":  handOver((*controlleronly.Node).Take),
+		"controller yield": handOver((*controlleronly.Node).Yield),
 	}
 }
 

@@ -119,6 +119,9 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 	if c.stopped {
 		return nil, errStopped
 	}
+	if c.config.ControllerOnly && id != c.config.Brokers[0] {
+		return nil, fmt.Errorf("--controller-only runs no brokers; start broker %d with Kafka's own scripts", id)
+	}
 	m := c.machine(id)
 	if m.process != nil && !m.process.hasExited() {
 		return nil, fmt.Errorf("broker %d is already running", id)
@@ -137,6 +140,9 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 		Disk:      m.disk,
 		Address:   c.ZooKeeper,
 		Recorder:  c.Recorder,
+
+		ControllerOnly: c.config.ControllerOnly,
+		Peers:          c.checkPeers,
 	})
 	m.listeners = nil
 	return m.process, nil
@@ -144,8 +150,9 @@ func (c *Cluster) launch(id kafka.BrokerID) (*Broker, error) {
 
 // bind opens a machine's listeners. Only the cluster that has ZooKeeper's usual port tries Kafka's.
 // Otherwise a second cluster could take the port of a stopped broker and receive its requests.
+// A controller-only node leaves them to the real brokers.
 func (c *Cluster) bind(m *machine) error {
-	if c.usualPorts && len(m.ports) == 0 {
+	if c.usualPorts && !c.config.ControllerOnly && len(m.ports) == 0 {
 		m.ports["PLAINTEXT"] = usualBrokerPort + int32(slices.Index(c.machines, m))
 	}
 	return m.bind()

@@ -34,6 +34,10 @@ func (r *Recorder) Notify(notice Notice) {
 	}
 }
 
+func (r *Recorder) warn(key string, args ...any) {
+	r.Notify(Notice{Key: key, Args: args, Warning: true})
+}
+
 // announce reports a change of state, which is news however often it happens.
 func (r *Recorder) announce(notice Notice) {
 	if r == nil {

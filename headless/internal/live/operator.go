@@ -184,6 +184,9 @@ func (o *operator) send(to zkdata.BrokerInfo, r request.Request, timedOut *bool)
 func (o *operator) RoundRobinAssignment(partitions, replicas int) [][]kafka.BrokerID {
 	brokers, _ := o.directory.GetSortedBrokerList()
 	brokers = append(brokers, o.command.cluster.config.Brokers...) // even if stopped, as in a simulation
+	if config := o.command.cluster.config; config.ControllerOnly {
+		brokers = kafka.Without(brokers, config.Brokers)
+	}
 	slices.Sort(brokers)
 	return kafka.RoundRobin(slices.Compact(brokers), partitions, replicas)
 }
