@@ -66,7 +66,10 @@ func showIncident(in *incident, finding *Finding) diagram.Show {
 			*list = append(*list, item)
 		}
 	}
-	show := diagram.Show{Znodes: []string{zkdata.ControllerPath, zkdata.BrokerIDsPath + "/*"}}
+	show := diagram.Show{
+		Znodes:  []string{zkdata.ControllerPath, zkdata.BrokerIDsPath + "/*"},
+		Details: []string{"addresses"}, // a dump has no broker epochs
+	}
 	for _, s := range in.symptoms {
 		if s.znode != "" {
 			add(&show.Znodes, s.znode)

@@ -41,6 +41,8 @@ var examples = []struct{ name, setup, script string }{
 	{"stuck deletion", withLogs + "; broker kill 2; run", "topic delete logs; run; start 2; run"},
 	{"reassignment", withLogs, "reassign logs-0 [2,0]; run;" +
 		"kafka-reassign-partitions --bootstrap-server x --list; run"},
+	{"canceled reassignment", withLogs + "; hold net.0>1; reassign logs-0 [2,0]; run",
+		"reassign logs-0 [1,2]; run; release net.0>1; run"},
 	{"configs", withLogs, "config set topics/logs retention.ms=1; run; clock 16m; notice write {}; run"},
 	{"rejections", withLogs, "topic create logs 1x1; run; config set topics/logs a=1; run; zk delete /a; run"},
 	{"log directories", withLogs, "logdir fail 1; run; logdir fail 2; clock 1s"},

@@ -221,3 +221,9 @@ func adminRequestArrives(event *trace.Event) bool {
 func scriptRequestServed(event *trace.Event) bool {
 	return messages("zk.create", "zk.set", "zk.delete")(event) && strings.IndexAny(process(event), "0123456789") != 0
 }
+
+// cancelsReassignment reports whether a new assignment leaves a moving partition nothing to move.
+// Kafka implements cancellation as a reassignment back to the original replicas.
+func cancelsReassignment(event *trace.Event, cluster state) bool {
+	return beingReassigned(event, cluster) && len(words(event.Arg("adding")))+len(words(event.Arg("removing"))) == 0
+}

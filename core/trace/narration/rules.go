@@ -192,6 +192,8 @@ var adminRules = []rule{
 		show: showDeletion},
 	{on: "deletion.done", key: "deletion.done", about: "topic", show: showDeletion},
 
+	{on: "reassign.accept", when: cancelsReassignment, key: "reassign.cancel", through: messages("reassign.begin"),
+		show: showReassignment},
 	{on: "reassign.accept", key: "reassign.begin", through: messages("reassign.begin"), show: showReassignment},
 	{on: "reassign.done", key: "reassign.done", show: showReassignment},
 	{on: "reassign.failed", key: "reassign.failed", show: showReassignment},

@@ -56,7 +56,7 @@ func TestToolsThatWriteToZooKeeper(t *testing.T) {
 	for _, c := range []struct{ path, data, action, outcome string }{
 		{"/brokers/topics/x", `{"partitions":{"0":[1]}}`, "creates /brokers/topics/x", "Partition x-0 was created."},
 		{"/admin/reassign_partitions", `{"version":1,"partitions":[{"topic":"x","partition":0,"replicas":[2]}]}`,
-			"requests a reassignment", "The reassignment of x-0 is complete."},
+			"requests a reassignment", "The reassignment of x-0 has ended"},
 		{"/config/changes/config_change_0000000007", `{"version":2,"entity_path":"topics/x"}`,
 			"announces a config change", "reloaded the config of `topics/x`."},
 		{"/admin/delete_topics/x", "", "asks to delete a topic", "Topic x was deleted."},
