@@ -96,7 +96,7 @@ func (n *Narrator) summary(kind, title string, opening, closing []string) Step {
 	case len(n.running()) == 0:
 		text = list{n.text.format(n.wording("state.empty"))}
 	default:
-		text = list{n.text.format("outcome.unchanged")}
+		text = list{n.text.format(n.wording("outcome.unchanged"))}
 	}
 	return Step{
 		From: n.covered, To: n.position, MainEvent: n.position,
