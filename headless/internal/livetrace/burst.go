@@ -4,6 +4,7 @@ package livetrace
 
 import (
 	"cmp"
+	"fmt"
 	"iter"
 	"path"
 	"slices"
@@ -157,12 +158,20 @@ func (b *burst) staysRegistered(broker string, o *Observation) bool {
 	if read := nextCall(b.reads[childrenOf(zkdata.BrokerIDsPath)], o); read != nil {
 		return slices.Contains(read.Result.Children, broker)
 	}
+	update, _ := b.nextUpdate("", o)
+	return slices.Contains(brokerNames(update.LiveBrokers), broker)
+}
+
+// nextUpdate returns the first UpdateMetadata after o from another process to a broker, or to any if
+// the broker is "".
+func (b *burst) nextUpdate(broker string, o *Observation) (request.UpdateMetadata, bool) {
 	for _, later := range b.observations[o.position+1:] {
-		if update, ok := later.Request.(request.UpdateMetadata); ok {
-			return slices.Contains(brokerNames(update.LiveBrokers), broker)
+		update, ok := later.Request.(request.UpdateMetadata)
+		if ok && (broker == "" || broker == fmt.Sprint(later.arg("to"))) {
+			return update, true
 		}
 	}
-	return false
+	return request.UpdateMetadata{}, false
 }
 
 func brokerNames(brokers []kafka.Broker) []string {

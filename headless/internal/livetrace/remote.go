@@ -45,14 +45,18 @@ func (a *Assembler) learnFromController(o *Observation) {
 		return
 	}
 	a.remoteEpoch = header.ControllerEpoch
+	informant := remote.Informant(a.doc)
 	switch r := o.Request.(type) {
 	case request.LeaderAndIsr:
+		// A change of brokers is the cause, but the request that reveals it comes second.
+		if update, ok := a.burst.nextUpdate(informant, o); ok && update.ControllerEpoch == header.ControllerEpoch {
+			a.learnBrokers(brokerNames(update.LiveBrokers))
+		}
 		for _, p := range r.Partitions {
 			a.learnPartition(p.TopicPartition, p.LeaderAndIsr, p.ControllerEpoch)
 		}
 	case request.UpdateMetadata:
 		// Each broker gets the same updates at its own pace, so following several would go back and forth.
-		informant := remote.Informant(a.doc)
 		if informant != "" && informant != fmt.Sprint(o.arg("to")) {
 			return
 		}
