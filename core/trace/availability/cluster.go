@@ -133,8 +133,8 @@ func (c *cluster) isRemote(broker int64) bool {
 // remoteStatus goes by ZooKeeper, because the trace does not show what the leader is doing.
 func (c *cluster) remoteStatus(leader int64, partition string) Status {
 	c.dependents.add("broker/"+name(leader), partition)
-	status := Status{Exists: true, Remote: true, Broker: int(leader), Writable: remote.IsRegistered(c.doc, name(leader))}
-	if !status.Writable {
+	status := Status{Exists: true, Remote: true, Broker: int(leader)}
+	if status.Writable = remote.IsRegistered(c.doc, name(leader)); !status.Writable {
 		status.Reason = LeaderUnregistered
 	}
 	return status

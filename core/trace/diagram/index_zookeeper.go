@@ -118,7 +118,8 @@ func (x *indexer) addCall(event *trace.Event, client, verb string) {
 // write that lost a race reached ZooKeeper along with the winner.
 func (x *indexer) retimeLiveCall(request, response *transfer) {
 	response.arrives, response.handled = response.sent, true
-	if winner := x.znodeWrites[request.znode].latest(response.sent).Index; request.failure != "" && winner > request.sent {
+	winner := x.znodeWrites[request.znode].latest(response.sent).Index
+	if request.failure != "" && winner > request.sent {
 		request.arrives = winner
 	}
 }

@@ -24,7 +24,8 @@ var liveRules = []rule{
 	{on: "outside.create", when: at("/config/changes/*"), key: "outside.config", show: showSubjectWrites},
 	{on: "outside.create", when: not(at("/*_notification/*", "/feature")), key: "outside.create", show: showWrite},
 	{on: "outside.set", key: "outside.set", show: showWrite},
-	{on: "net.deliver", when: changesClusterForClient, key: "outside.request", show: showMessages(eventAPI + " request")},
+	{on: "net.deliver", when: changesClusterForClient, key: "outside.request",
+		show: showMessages(eventAPI + " request")},
 
 	{on: "outside.claim", when: at("/controller"), key: "remote.elected", show: showMessages("write /controller")},
 	{on: "outside.claim", key: "remote.registered", about: "broker", show: showRegistration},
@@ -37,7 +38,8 @@ var liveRules = []rule{
 	{on: "outside.dropped", key: "remote.dropped", through: delivery, show: showMessages("UpdateMetadata request")},
 	{on: "net.send", when: all(is("kind", "LeaderAndIsr"), namesRemote("to")), key: "remote.roles", about: "to",
 		through: answersLeaderAndISR, show: showMessages("LeaderAndIsr request")},
-	{on: "alterIsr.decide", when: namesRemote("broker"), key: "remote.isr", awaits: "alterIsr.reply", show: showISRUpdate},
+	{on: "alterIsr.decide", when: namesRemote("broker"), key: "remote.isr", awaits: "alterIsr.reply",
+		show: showISRUpdate},
 
 	// The controller often reacts to a registration before its broker has seen the response.
 	{on: "zk.multi", when: all(isLive, writesChildOf("/brokers/ids")), key: "joined", about: "process",

@@ -60,7 +60,9 @@ func (l *clusterLog) newRecorder(config live.Config) (recorder *live.Recorder, e
 		l.file, err = createPrivate(l.opts.recordFile)
 	}
 	if err == nil {
-		setup := map[string]any{"brokers": config.Brokers, "zk": l.opts.zk.connect, "props": redact.Properties(config.Props)}
+		setup := map[string]any{
+			"brokers": config.Brokers, "zk": l.opts.zk.connect, "props": redact.Properties(config.Props),
+		}
 		recorder, err = live.NewRecorder(l.file, map[string]any{"cluster": setup})
 	}
 	if err != nil {
@@ -101,7 +103,8 @@ func (l *clusterLog) follow() {
 			if starting && entry.Kind == "event" {
 				entry.Text = nil // keep the banner in sight
 			}
-			if stopping := l.stopping.Load(); stopping == nil || entry.Time.Before(*stopping) || entry.Kind == "warning" {
+			stopping := l.stopping.Load()
+			if stopping == nil || entry.Time.Before(*stopping) || entry.Kind == "warning" {
 				l.print(entry)
 			}
 		}

@@ -49,7 +49,8 @@ func (e *edition) slide(t *trace.Trace) {
 
 func (e *edition) notify(notice live.Notice) {
 	key := "notice." + notice.Key
-	entry := Entry{Time: time.Now(), Kind: "notice", Title: e.text.Format(key+".title", notice.Args...), Text: []string{}}
+	entry := Entry{Time: time.Now(), Kind: "notice", Text: []string{}}
+	entry.Title = e.text.Format(key+".title", notice.Args...)
 	if notice.Warning {
 		entry.Kind = "warning"
 	}

@@ -156,7 +156,7 @@ func TestChurnDoesNotGrowTheHeap(t *testing.T) {
 	before := churn("a")
 	growth := (churn("b") - before) / cycles
 	t.Logf("heap growth: %d bytes per cycle", growth)
-	assert.Less(t, growth, 200_000) // keeping a cycle's events costs several megabytes
+	assert.Less(t, growth, 200_000) // allows for deletions that have yet to be compacted
 }
 
 func TestReaderThatFallsBehindSkipsAhead(t *testing.T) {

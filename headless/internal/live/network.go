@@ -176,7 +176,8 @@ func isBrokerName(name string) bool {
 // isQuery reports whether a request only reads. Other processes send such requests all the time.
 func isQuery(r request.Request) bool {
 	kind := r.Kind()
-	return kind == "Metadata" || kind == "Fetch" || strings.HasPrefix(kind, "Describe") || strings.HasPrefix(kind, "List")
+	return kind == "Metadata" || kind == "Fetch" ||
+		strings.HasPrefix(kind, "Describe") || strings.HasPrefix(kind, "List")
 }
 
 // incoming is a received request. If the sender shares our recorder, the request already has an

@@ -53,8 +53,10 @@ func TestExplanations(t *testing.T) {
 		want       []string
 	}{
 		"a late notification does not delete the successor": {
-			burst: observed{deleted(), deleted(), sentLater(call(zk.Create, "/controller", zk.Result{Zxid: 7})), deleted()},
-			want:  []string{"outside.delete", "fire", "fire", "zk.create", "fire"},
+			burst: observed{
+				deleted(), deleted(), sentLater(call(zk.Create, "/controller", zk.Result{Zxid: 7})), deleted(),
+			},
+			want: []string{"outside.delete", "fire", "fire", "zk.create", "fire"},
 		},
 		"a notification overtakes the response": {
 			burst: observed{deleted(), call(zk.Delete, "/controller", zk.Result{Zxid: 6})},
@@ -69,8 +71,10 @@ func TestExplanations(t *testing.T) {
 			want:  []string{"fire", "zk.delete"},
 		},
 		"the owner is disconnected afterward": {
-			burst: observed{deleted(), {TraceEvent: env.TraceEvent{Kind: env.SessionDisconnect, Msg: "cut", IDs: ownSession}}},
-			want:  []string{"zk.session.expire", "fire", "cut"},
+			burst: observed{
+				deleted(), {TraceEvent: env.TraceEvent{Kind: env.SessionDisconnect, Msg: "cut", IDs: ownSession}},
+			},
+			want: []string{"zk.session.expire", "fire", "cut"},
 		},
 		"a broker in another process wins": {
 			burst: observed{deleted(), call(zk.Get, "/controller", zk.Result{

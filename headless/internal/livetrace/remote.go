@@ -110,7 +110,8 @@ func (a *Assembler) learnPartition(partition kafka.TopicPartition, state kafka.L
 				a.tree.removal(zkdata.ConfigPath+"/topics/"+partition.Topic)),
 		})
 	case !deleted && (!known || int64(state.ZkVersion) > version):
-		data := zkdata.EncodeTopicPartitionState(kafka.Leadership{LeaderAndIsr: state, ControllerEpoch: controllerEpoch})
+		leadership := kafka.Leadership{LeaderAndIsr: state, ControllerEpoch: controllerEpoch}
+		data := zkdata.EncodeTopicPartitionState(leadership)
 		a.deduce(env.TraceEvent{
 			Kind: env.ZkSet, Entity: partition.String(), Msg: "outside.state",
 			Args: []env.Field{env.Arg("leader", env.Int(state.Leader)), env.Arg("isr", env.Ints(state.ISR))},
