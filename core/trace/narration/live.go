@@ -41,6 +41,10 @@ var liveRules = []rule{
 	{on: "alterIsr.decide", when: namesRemote("broker"), key: "remote.isr", awaits: "alterIsr.reply",
 		show: showISRUpdate},
 
+	{on: "zk.multi", when: all(isLive, performs("delete /controller"), performs("create /controller")),
+		key: "handOver.take", show: showControllerElection},
+	{on: "zk.multi", when: all(isLive, performs("delete /controller")), key: "handOver.yield",
+		show: showMessages("write /controller request")},
 	// The controller often reacts to a registration before its broker has seen the response.
 	{on: "zk.multi", when: all(isLive, writesChildOf("/brokers/ids")), key: "joined", about: "process",
 		show: showRegistration},
@@ -70,6 +74,18 @@ func at(patterns ...string) condition {
 }
 
 func isLive(_ *trace.Event, cluster state) bool { return cluster.isLive() }
+
+// performs holds for a successful multi that includes an operation.
+func performs(operation string) condition {
+	return all(succeeded, func(event *trace.Event, _ state) bool {
+		return slices.Contains(words(event.Arg("ops")), operation+" OK")
+	})
+}
+
+// byStandby holds for a controller-only node, which can win even though /controller exists.
+func byStandby(event *trace.Event, cluster state) bool {
+	return cluster.isLive() && !cluster.isRegistered(process(event))
+}
 
 // isUnexpected holds for a lost connection that no earlier step accounts for.
 func isUnexpected(event *trace.Event, cluster state) bool {

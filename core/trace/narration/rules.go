@@ -107,8 +107,8 @@ var sessionRules = []rule{
 var controllerRules = []rule{
 	{on: "event.take", when: all(is("event", "Reelect"), not(controllerExists)), key: "vacancy", about: "process",
 		show: showVacancy},
-	{on: "event.take", when: all(is("event", "Reelect"), not(byController)), key: "vacancy.filled", about: "process",
-		show: showVacancy},
+	{on: "event.take", when: all(is("event", "Reelect"), not(byController), not(byStandby)), key: "vacancy.filled",
+		about: "process", show: showVacancy},
 	{on: "elect.won", key: "elected", through: messages("elect.lost"), show: showControllerElection},
 	{on: "elect.failed", key: "failover.failed", show: showControllerEpoch},
 	{on: "failover.context", key: "failover", about: "brokers", show: showFailover},

@@ -116,7 +116,7 @@ func TestLargeClusterIsSummarized(t *testing.T) {
 	for _, l := range []*lab{first, first.join(3)} {
 		assert.Nil(t, l.readUntil("The cluster is too large to narrate").end().Scene)
 		assert.False(t, l.Brokers()[0].Tracing())
-		l.readUntil("Controller 0 (epoch 1); live brokers 0, 1, 2, 3; partitions: 1001 (0 offline, 0 under-replicated)")
+		l.readUntil("Controller 0 (epoch 1); live brokers [0 1 2 3]; partitions: 1001 (0 offline, 0 under-replicated)")
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 )
 
 func (b *Broker) newNode() *controlleronly.Node {
+	b.net.onSend = b.summarizeAfter // the node sends itself no metadata
 	return controlleronly.New(controlleronly.Config{
 		Env:          b.Process,
 		ZooKeeper:    b.zk,

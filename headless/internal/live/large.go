@@ -9,7 +9,7 @@ import (
 	"bytes"
 	"fmt"
 	"path"
-	"strings"
+	"slices"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
@@ -95,35 +95,40 @@ func (r *Recorder) stopTracing(reason Notice) {
 	}
 }
 
-// summarizeAfter schedules a summary if a request is about to change an untraced broker's metadata.
-// The caller must hold the lock.
+// summarizeAfter schedules a summary if an untraced broker sends or receives new metadata. The caller
+// must hold the lock.
 func (b *Broker) summarizeAfter(r request.Request) {
 	update, ok := r.(request.UpdateMetadata)
-	if !ok || b.recorder == nil || b.Tracing() {
+	if !ok || b.recorder == nil || b.Tracing() || update.ControllerEpoch < b.summary.ControllerEpoch {
 		return
 	}
-	if b.summary.epoch = max(b.summary.epoch, update.ControllerEpoch); !b.summary.due {
-		b.summary.due = true
-		b.After(env.Timer{Name: "summary", MS: summaryDelayMS, Quiet: true}, b.summarize)
+	if !b.summary.due {
+		b.After(env.Timer{Name: "summary", MS: summaryDelayMS, Quiet: true, Periodic: true}, b.summarize)
 	}
+	b.summary = pendingSummary{Control: update.Control, brokers: update.LiveBrokers, due: true}
 }
 
-// pendingSummary is what a broker remembers between summaries.
+// pendingSummary is what a broker remembers of the latest UpdateMetadata request.
 type pendingSummary struct {
-	due   bool
-	epoch int32 // the highest controller epoch so far
+	request.Control
+	brokers []kafka.Broker
+	due     bool
 }
 
 func (b *Broker) summarize() {
 	b.summary.due = false
-	metadata := b.server.Broker()
-	var alive []string
-	for _, broker := range metadata.AliveBrokers() {
-		alive = append(alive, broker.ID.String())
+	var alive []kafka.BrokerID
+	for _, broker := range b.summary.brokers {
+		alive = append(alive, broker.ID)
 	}
-	total, offline, underReplicated := metadata.CountCachedPartitions()
-	b.recorder.announceSummary(Notice{Key: "summary", Args: []any{
-		"controller", metadata.ActiveController(), "epoch", b.summary.epoch, "brokers", strings.Join(alive, ", "),
+	slices.Sort(alive)
+	key := "summary"
+	total, offline, underReplicated := b.server.Broker().CountCachedPartitions()
+	if total == 0 { // they have yet to arrive, or this is a controller-only node
+		key = "summary.brokers"
+	}
+	b.recorder.announceSummary(Notice{Key: key, Args: []any{
+		"controller", b.summary.ControllerID, "epoch", b.summary.ControllerEpoch, "brokers", alive,
 		"partitions", total, "offline", offline, "underReplicated", underReplicated,
 	}})
 }

@@ -20,7 +20,8 @@ import (
 type network struct {
 	process       *Process
 	conns         map[request.Conn]*kafkawire.Client
-	correlationID int32 // shared by all connections
+	correlationID int32                 // shared by all connections
+	onSend        func(request.Request) // optional
 }
 
 func newNetwork(p *Process) *network {
@@ -41,6 +42,9 @@ func (n *network) clientID(c request.Conn) string {
 
 // Send implements request.Transport.
 func (n *network) Send(c request.Conn, id string, r request.Request, done func(request.Response, error)) {
+	if n.onSend != nil {
+		n.onSend(r)
+	}
 	client := n.conns[c]
 	if client == nil {
 		client = kafkawire.Dial(net.JoinHostPort(c.Address.Host, strconv.Itoa(int(c.Address.Port))),
