@@ -165,3 +165,18 @@ func TestSchedulerNamesArePutIntoWords(t *testing.T) {
 		assert.Equal(t, want, text.target(name))
 	}
 }
+
+func TestLoadedClusterIsDescribedAsItIs(t *testing.T) {
+	tree, err := os.ReadFile("../../dump/testdata/deletion-stuck.tree")
+	require.NoError(t, err)
+	run := record(t, scenario.Inputs{Tree: string(tree)})
+	steps := Narrate(run, -1, load(t, "en"))
+	require.Len(t, steps, 1)
+	assert.Contains(t, steps[0].Text, "Broker 3 is down.")
+	scene := diagram.NewBuilder(run, load(t, "en")).Scene(-1, -1, steps[0].Show)
+	assert.Contains(t, scene.Text(), "healthy-0")
+
+	persistent := strings.Replace(string(tree), `owner=0x100002ccaa20000 data={"version"`, `data={"version"`, 1)
+	steps = Narrate(record(t, scenario.Inputs{Tree: persistent}), -1, load(t, "en"))
+	assert.Contains(t, steps[0].Text[1], "names broker 1, but it never won an election")
+}

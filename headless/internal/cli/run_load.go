@@ -18,6 +18,9 @@ import (
 
 // This file implements "run --load", which starts a script from the dump of a real cluster.
 
+// maxTracedPartitions keeps a run from exhausting memory. Tracing takes about 80 KB per partition.
+const maxTracedPartitions = 25_000
+
 // loadCluster adds the dump and --props to the inputs.
 func (r *runner) loadCluster(inputs *scenario.Inputs) (err error) {
 	if inputs.Props, err = r.parseProps(r.load.props); err != nil {
@@ -25,6 +28,10 @@ func (r *runner) loadCluster(inputs *scenario.Inputs) (err error) {
 	}
 	if r.cluster, err = r.load.read(r.treeFile); err != nil {
 		return fmt.Errorf("--load: %w", err)
+	}
+	if count := countPartitions(r.cluster.Tree); count > maxTracedPartitions {
+		return fmt.Errorf("--load: %d partitions are too many to trace (the limit is %d)\n"+
+			"Use this instead, with --what-if to try commands: %s", count, maxTracedPartitions, r.diagnoseHint())
 	}
 	for _, path := range r.cluster.Unreadable {
 		fmt.Fprintf(r.stderr, "warning: the dump is incomplete: an ACL hid %q, which is loaded as empty\n", path)
@@ -34,6 +41,15 @@ func (r *runner) loadCluster(inputs *scenario.Inputs) (err error) {
 	}
 	inputs.Name, inputs.Tree = filepath.Base(r.treeFile), r.cluster.Tree.String()
 	return nil
+}
+
+func countPartitions(tree zktree.Tree) (count int) {
+	for _, node := range tree {
+		if _, _, isState := zkdata.SplitStatePath(node.Path); isState {
+			count++
+		}
+	}
+	return count
 }
 
 // printLoadNotes says how the simulation may differ from the real cluster, and what to do next.
@@ -48,11 +64,16 @@ func (r *runner) printLoadNotes(tr *trace.Trace) {
 	for _, note := range append(notes, dump.Limits(r.language), r.catalog.Format("dump.run.next")) {
 		fmt.Fprintln(r.stdout, prose.Wrap(terminal.Escape(note), lessonWidth))
 	}
-	command := "  controllerscope diagnose " + r.treeFile
+	fmt.Fprintln(r.stdout, " ", terminal.Escape(r.diagnoseHint()))
+}
+
+// diagnoseHint returns the command that diagnoses the loaded cluster.
+func (r *runner) diagnoseHint() string {
+	command := "controllerscope diagnose " + r.treeFile
 	if r.load.chroot != "" {
 		command += " --chroot " + r.cluster.Chroot
 	}
-	fmt.Fprintln(r.stdout, terminal.Escape(command))
+	return command
 }
 
 // changedByLoading returns the admin znodes that loading removed, and the partition states that it
