@@ -64,7 +64,7 @@ func (n *Narrator) brokerProblems() []string {
 		applies func(broker string) bool
 	}{
 		{"health.zombie", func(id string) bool { return c.isActive(id) && id != active }},
-		{"health.unelected", func(id string) bool { return id == active && c.controller().epoch == 0 }},
+		{"health.unelected", func(id string) bool { return id == active && c.isUnelected(id) }},
 		{"health.down", func(id string) bool { return !c.isUp(id) && !c.isRemote(id) }},
 		{"health.disconnected", c.isDisconnected},
 		{"health.paused", c.isPaused},

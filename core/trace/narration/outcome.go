@@ -56,7 +56,7 @@ func (n *Narrator) findPartitions() []string {
 // State returns a step that describes the cluster after the last narrated event.
 func (n *Narrator) State() Step {
 	text := n.mention("state.running", n.running())
-	if c := n.cluster.controller(); c.broker != "" {
+	if c := n.cluster.controller(); c.broker != "" && !n.cluster.isUnelected(c.broker) {
 		text = append(text, n.describeController("state.controller", c))
 	}
 	return n.summary("state", "state.title", text, nil)

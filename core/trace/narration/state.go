@@ -53,6 +53,12 @@ func (s state) isPaused(broker string) bool { return s.Has("hold", broker) }
 // isActive reports whether a broker considers itself the controller.
 func (s state) isActive(broker string) bool { return s.Get("ctl", broker, "isActive") == true }
 
+// isUnelected reports whether a broker considers itself the controller only because someone else
+// wrote its ID to /controller.
+func (s state) isUnelected(broker string) bool {
+	return s.isActive(broker) && number(s.Get("ctx", broker, "epoch")) == 0
+}
+
 // controller identifies a term of a controller. The zero value means that there is none.
 type controller struct {
 	broker string
