@@ -99,6 +99,7 @@ func (p *prompt) serve(ctx context.Context) error {
 		case ctx.Err() != nil, err == errEndOfInput:
 			return nil
 		case errors.Is(err, live.ErrQuit), err == terminal.ErrCtrlC:
+			fmt.Fprintln(p.stdout, "Shutting down. Press Ctrl+C to exit immediately.")
 			return live.ErrQuit
 		case err == terminal.ErrCtrlD:
 			fmt.Fprintln(p.stdout, `The cluster keeps running. To stop it, type "quit" or press Ctrl+C.`)
