@@ -20,7 +20,8 @@ var toolCommands = []command{
 	toolCommand("kafka-configs", "Describes or alters dynamic configs and quotas with Kafka's tool."),
 	toolCommand("kafka-leader-election", "Triggers a preferred or unclean leader election with Kafka's tool."),
 	toolCommand("kafka-reassign-partitions", "Plans, starts, checks or cancels reassignments with Kafka's tool."),
-	shellCommand("cat", "> FILE <<EOF", "Defines a file for Kafka's tools from the lines up to EOF.", onFiles(Files.Cat)),
+	shellCommand("cat", "> FILE <<EOF", "Defines a file for Kafka's tools from the lines up to EOF.",
+		onFiles(Files.Cat)),
 	shellCommand("tee", "FILE <<EOF", "Alias for cat > FILE.", onFiles(Files.Tee)),
 	shellCommand("echo", "TEXT > FILE", "Defines a file for Kafka's tools that contains TEXT.", onFiles(Files.Echo)),
 }

@@ -36,7 +36,8 @@ func TestBannerSuggestionsWork(t *testing.T) {
 
 func TestPipeSurvivesErrorsAndEndOfInput(t *testing.T) {
 	p := onFreePorts(t, "cat > config <<EOF\r\nretention.ms=5\r\n\r\nEOF\r\nhold 1\ntopic create t 1x3\n"+
-		"kafka-configs.sh --bootstrap-server x --alter \\\n --topic t --add-config-file config\nzk get /config/topics/t")
+		"kafka-configs.sh --bootstrap-server x --alter \\\n --topic t --add-config-file config\n"+
+		"zk get /config/topics/t")
 	p.awaitMatch(`"retention.ms":"5"`)
 	zookeeper := p.awaitMatch(`(?m)^ZooKeeper: +(\S+)\n`)
 	other := startWithInput(t, "status\nquit", "cluster", "--brokers", "9", "--zk", zookeeper+"/")

@@ -26,8 +26,7 @@ type BrokerConfig struct {
 	Disk      *broker.Disk
 	Props     map[string]string // server.properties
 	Address   zkreal.Address
-	Dial      zkreal.Dialer // connects to ZooKeeper; nil means TCP
-	Recorder  *Recorder     // optional
+	Recorder  *Recorder // optional
 
 	ControllerOnly bool // see package controlleronly
 	// Peers, if set, receives the live brokers of each UpdateMetadata request. It must not block.
@@ -60,7 +59,7 @@ func StartBroker(c BrokerConfig) *Broker {
 		ID:        c.ID,
 		disk:      c.Disk,
 		listeners: c.Listeners,
-		zk:        newConnector(p, c.Address, c.Dial),
+		zk:        newConnector(p, c.Address),
 		net:       newNetwork(p),
 		done:      make(chan struct{}),
 	}

@@ -31,22 +31,15 @@ type connector struct {
 	thawed  sync.Cond
 }
 
-// newConnector returns a connector that connects with dial, or over TCP if dial is nil.
-func newConnector(p *Process, a zkreal.Address, dial zkreal.Dialer) *connector {
+func newConnector(p *Process, a zkreal.Address) *connector {
 	c := &connector{process: p, conns: map[net.Conn]struct{}{}}
 	c.thawed.L = &c.mu
-	if dial == nil {
-		dial = net.DialTimeout
-	}
-	c.inner = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: p.lock, Unlock: p.unlock,
-		Dial: func(network, address string, timeout time.Duration) (net.Conn, error) {
-			return c.dial(dial, network, address, timeout)
-		}})
+	c.inner = zkreal.NewConnector(zkreal.LiveOptions{Address: a, Lock: p.lock, Unlock: p.unlock, Dial: c.dial})
 	return c
 }
 
-func (c *connector) dial(dial zkreal.Dialer, network, address string, timeout time.Duration) (net.Conn, error) {
-	conn, err := dial(network, address, timeout)
+func (c *connector) dial(network, address string, timeout time.Duration) (net.Conn, error) {
+	conn, err := net.DialTimeout(network, address, timeout)
 	if err != nil {
 		return nil, err
 	}
