@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -58,13 +57,9 @@ func TestJavaToolsMatchRealKafka(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			k := kafkatest.ForTest(t)
 			run := startCluster(t).toolShell(k)
-			for _, entry := range strings.Split(string(must(os.ReadFile(file))), "\n$ ")[1:] {
-				command, want, _ := strings.Cut(strings.TrimSuffix(entry, "\n")+"\n", "\n")
-				started := time.Now()
+			for _, entry := range regexp.MustCompile(`(?m)^\$ `).Split(string(must(os.ReadFile(file))), -1)[1:] {
+				command, want, _ := strings.Cut(entry, "\n")
 				assert.Equal(t, normalize(want), normalize(run(command)), command)
-				if took := time.Since(started); took > 5*time.Second {
-					t.Logf("%s took %s", command, took)
-				}
 			}
 		})
 	}
@@ -88,10 +83,12 @@ func TestJavaToolsReportLimitations(t *testing.T) {
 func TestJavaCannotProduceOrConsume(t *testing.T) {
 	k := kafkatest.ForTest(t)
 	c := startCluster(t)
-	_, err := k.Try("record\n", kafkatest.ConsoleProducer, "--bootstrap-server", c.bootstrap(), "--topic", "new", "--sync")
+	_, err := k.Try("record\n", kafkatest.ConsoleProducer,
+		"--bootstrap-server", c.bootstrap(), "--topic", "new", "--sync")
 	assert.ErrorContains(t, err, "store no records")
 	for _, option := range []string{"--group=group", "--partition=0"} {
-		_, err = k.Try("", kafkatest.ConsoleConsumer, "--bootstrap-server", c.bootstrap(), "--topic", "new", option)
-		assert.ErrorContains(t, err, "Processed a total of 0 messages")
+		// The consumer polls until it gets a fatal error, and then exits with code 0.
+		records := k.Run(kafkatest.ConsoleConsumer, "--bootstrap-server", c.bootstrap(), "--topic", "new", option)
+		assert.Empty(t, records)
 	}
 }
