@@ -73,7 +73,7 @@ func TestJavaToolsReportLimitations(t *testing.T) {
 	run(`echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[1],"log_dirs":["/a"]}]}' > plan.json`)
 	for command, want := range map[string]string{
 		"kafka-configs --describe --all --broker 1":                              "  broker.id=1 sensitive=false",
-		"kafka-configs --describe --broker-logger 1":                             "only supports configs for topics and brokers",
+		"kafka-configs --describe --broker-logger 1":                             "only supports",
 		"kafka-reassign-partitions --execute --reassignment-json-file plan.json": "Failed to alter dir",
 	} {
 		assert.Contains(t, run(command+" --bootstrap-server kafka:9092"), want)

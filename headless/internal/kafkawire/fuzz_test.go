@@ -4,6 +4,7 @@ package kafkawire
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -48,9 +49,24 @@ func sampleRequests(text string, number int64) (samples []kmsg.Request) {
 	return samples
 }
 
+// isSlow reports whether r may be valid but take so long that the fuzzer would report a hang.
+func isSlow(r request.Request) bool {
+	many := func(partitions int32) bool { return partitions > 100 && partitions < 1<<20 }
+	switch r := r.(type) {
+	case request.CreateTopics:
+		return slices.ContainsFunc(r.Topics, func(t request.NewTopic) bool { return many(t.NumPartitions) })
+	case request.CreatePartitions:
+		return slices.ContainsFunc(r.Topics, func(t request.NewPartitions) bool { return many(t.Count) })
+	}
+	return false
+}
+
 // simulatedHandler passes each request to a new cluster with broker 0 and topic "a".
 func simulatedHandler(t *testing.T) func(IncomingRequest) {
 	return func(x IncomingRequest) {
+		if isSlow(x.Request) {
+			t.Skip("creates many partitions")
+		}
 		setup := sim.Setup{Brokers: []sim.BrokerSetup{{ID: 0}}}
 		cluster := sim.New(sim.Config{Setup: setup, Store: zkmem.New(zkmem.Options{})})
 		defer cluster.Close()
