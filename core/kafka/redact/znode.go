@@ -3,6 +3,7 @@ package redact
 import (
 	"bytes"
 	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,10 +13,15 @@ import (
 
 // This file removes passwords and other secrets from znode data before it is printed or saved.
 
+// plainState matches a partition state as Kafka writes it. Most znodes of a large cluster are such
+// states, and searching them all for secrets would take seconds.
+var plainState = regexp.MustCompile(
+	`^\{"controller_epoch":\d+,"leader":-?\d+,"version":1,"leader_epoch":\d+,"isr":\[[\d,]*\]\}$`)
+
 // Znode redacts the data of a znode. path may start at Kafka's chroot or anywhere above it. Data
 // without secrets is returned byte for byte.
 func Znode(path string, data []byte) []byte {
-	if len(data) == 0 {
+	if len(data) == 0 || plainState.Match(data) {
 		return data
 	}
 	if strings.Contains(path, "/delegation_token/tokens/") {

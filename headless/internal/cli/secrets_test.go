@@ -171,7 +171,7 @@ func TestDumpNamesUnreadableSubtrees(t *testing.T) {
 			assertNoCanary(t, out, stderr)
 		}
 
-		code, _, stderr = runCLI("run", "--load", dump, "-f", tempFile(t, "script", "cluster brokers=7\n"))
+		code, _, stderr = runCLI("run", "--load", dump)
 		assert.Equal(t, exitOK, code, stderr)
 		assert.Contains(t, stderr, `an ACL hid "/config/users"`)
 		assert.Contains(t, stderr, `an ACL hid "/delegation_token"`)
@@ -215,9 +215,10 @@ func TestRunRedactsLoadedTreeButNotScript(t *testing.T) {
 	tree, script, file := filepath.Join(dir, "tree"), filepath.Join(dir, "script"), worldReadableFile(t)
 	require.NoError(t, os.WriteFile(tree, []byte(strings.ReplaceAll(secretTree, "hunter2", canary)), 0o600))
 	require.NoError(t, os.WriteFile(script,
-		[]byte("cluster brokers=7 password.encoder.secret=mine\nbroker start 7\nuntil idle\n"), 0o600))
+		[]byte("broker kill 1\nbroker config 1 password.encoder.secret=mine\nbroker start 1\nuntil idle\n"), 0o600))
 	assertNoCanary(t, mustRun(t, "run", "--load", tree, "-f", script))
-	code, out, stderr := runCLI("run", "--load", tree, "-f", script, "--json", "--record", file)
+	code, out, stderr := runCLI("run", "--load", tree, "-f", script, "--json", "--record", file,
+		"--props", "ssl.key.password="+canary, "my.plugin="+canary)
 	require.Equal(t, exitOK, code, stderr)
 	recording := readPrivateFile(t, file)
 	assertNoCanary(t, out, stderr, recording)
@@ -235,7 +236,7 @@ func TestParseErrorsDoNotQuoteSecrets(t *testing.T) {
 	for _, entry := range []string{"ssl.key.password:CANARY", "ssl.key.password:CANARY==", "=CANARY"} {
 		rejected("entry 2 of --props", "cluster", "--brokers", "1", "--props", "a=b", entry)
 	}
-	rejected("tree:1", "run", "--load", tempFile(t, "tree", "password=CANARY"))
+	rejected("tree is not a dump", "run", "--load", tempFile(t, "tree", "password=CANARY"))
 	for _, line := range []string{
 		`"SCRAM-SHA-256":"salt=CANARY"`, `"CANARY`, `/a quoted="CANARY`, "/a version=CANARY",
 		"/a owner=CANARY", "CANARY version=0 creates=0",
