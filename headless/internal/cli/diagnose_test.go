@@ -1,0 +1,166 @@
+package cli
+
+import (
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"os/exec"
+	"strings"
+	"sync"
+	"testing"
+
+	gozk "github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/diagnosis"
+	"controllerscope/headless/internal/framing"
+	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/tools/zkensemble"
+)
+
+// These tests cover the output and exit codes of diagnose, and prove that it only reads.
+
+const (
+	incidentsDir  = repositoryRoot + "/core/diagnosis/testdata/"
+	stuckDeletion = incidentsDir + "deletion-stuck.tree"
+	stuckMove     = incidentsDir + "reassignment-stuck.tree"
+)
+
+func TestDiagnoseOutput(t *testing.T) {
+	var transcript strings.Builder
+	for _, args := range [][]string{
+		{stuckDeletion},
+		{stuckMove},
+		{stuckMove, "--lang", "zh"},
+		{stuckMove, "--remedy", "1.2"},
+		{stuckDeletion, "--what-if", "broker stop 1", "--all"},
+		{stuckMove, "--what-if", "broker stop 3", "--props", "min.insync.replicas=2"},
+		{},
+		{stuckMove, "--remedy", "7"},
+		{stuckMove, "--what-if", "broker stop 4"},
+		{stuckMove, "--what-if", "broker stop 9"},
+		{stuckMove, "--props", "min.insync.replicas=two"},
+	} {
+		code, stdout, stderr := runCLI(append([]string{"diagnose"}, args...)...)
+		fmt.Fprintf(&transcript, "$ diagnose %q\n%s%sexit code %d\n\n", args, stdout, stderr, code)
+	}
+	assertGolden(t, "diagnose", strings.ReplaceAll(transcript.String(), incidentsDir, ""))
+}
+
+func TestDiagnoseNeverCallsIncompleteDumpHealthy(t *testing.T) {
+	const mark = "# incomplete: cannot read /admin or list its children: denied by its ACL\n"
+	code, stdout, _ := runCLI("diagnose", tempFile(t, "tree", string(readFile(t, kafkaTreeFile))+mark))
+	assert.Equal(t, exitEnvironment, code)
+	assert.Contains(t, stdout, "The dump is incomplete.")
+}
+
+// stuckMoveWith returns a dump file that has additional lines.
+func stuckMoveWith(t *testing.T, znodes string) string {
+	return tempFile(t, "tree", strings.ReplaceAll(string(readFile(t, stuckMove)), "creates=", "creates=999")+znodes)
+}
+
+func TestDiagnoseFitsOneScreen(t *testing.T) {
+	var znodes strings.Builder
+	for i := range 1200 {
+		fmt.Fprintf(&znodes, `/brokers/topics/t%[1]d version=0 creates=1 data={"partitions":{"0":[2,%[2]d]}}
+/brokers/topics/t%[1]d/partitions version=0 creates=1
+/brokers/topics/t%[1]d/partitions/0 version=0 creates=1
+/brokers/topics/t%[1]d/partitions/0/state version=0 creates=0 data=%[3]s
+`, i, 10+i%20, `{"controller_epoch":1,"leader":2,"leader_epoch":1,"isr":[2]}`)
+	}
+	file := stuckMoveWith(t, znodes.String())
+	for _, language := range []string{"en", "zh"} {
+		_, stdout, stderr := runCLI("diagnose", file, "--lang", language)
+		assert.LessOrEqual(t, countRows(lines(stdout)), screenRows)
+		assert.Contains(t, stdout, "1.1 ", stderr)
+		t.Log(stdout)
+	}
+	_, stdout, _ := runCLI("diagnose", file, "--all")
+	assert.Equal(t, 1200, strings.Count(stdout, `"replicas":[2,3]`))
+	assert.Len(t, diagnoseJSON(t, file).Findings[19].Partitions, 60)
+}
+
+func diagnoseJSON(t require.TestingT, args ...string) (report diagnosis.Report) {
+	_, stdout, stderr := runCLI(append([]string{"diagnose", "--json"}, args...)...)
+	require.NoError(t, json.Unmarshal([]byte(stdout), &report), stderr)
+	return report
+}
+
+func TestDiagnoseHostileDump(t *testing.T) {
+	const znode = "/brokers/ids/'\"; $(echo a) `echo b` \\"
+	file := stuckMoveWith(t, fmt.Sprintf("%q version=0 creates=0\n%q version=0 creates=0 quoted=%q\n",
+		znode, "/brokers/topics/\u202e", "\x1b[2Jhunter2"))
+	_, stdout, _ := runCLI("diagnose", file, "--all")
+	assert.NotRegexp(t, "\x1b|\u202e|hunter2", stdout)
+
+	script := `zookeeper-shell.sh() { printf '%s\n' "$@"; }; ZK=zk` + "\n" + mustRun(t, "diagnose", file, "--remedy", "2.1")
+	output, err := exec.Command("bash", "-c", script).Output()
+	require.NoError(t, err)
+	assert.Equal(t, []string{"zk", "delete", znode}, lines(string(output)))
+}
+
+func TestDiagnoseSendsNoWrite(t *testing.T) {
+	server := zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	incident, err := readDump(stuckMove)
+	require.NoError(t, err)
+	conn := connect(t, server)
+	for _, node := range incident.Tree {
+		var flags int32
+		if node.Owner != 0 {
+			flags = gozk.FlagEphemeral
+		}
+		_, err := conn.Create(strings.TrimSuffix("/kafka"+node.Path, "/"), node.Data, flags, gozk.WorldACL(gozk.PermAll))
+		require.NoError(t, err)
+	}
+
+	proxy, stop := recordOpcodes(t, server)
+	for _, address := range []string{proxy, proxy + "/kafka"} {
+		assert.Equal(t, "/kafka/brokers/ids/4", diagnoseJSON(t, "--zk", address).Findings[0].Evidence[0])
+	}
+	mustRun(t, "diagnose", "--zk", proxy, "--what-if", "zk delete /admin/reassign_partitions")
+	code, _, _ := runCLI("diagnose", "--zk", proxy+"/missing")
+	assert.Equal(t, exitUsage, code)
+
+	sent := stop()
+	assert.Contains(t, sent, jute.OpGetData)
+	assert.Subset(t, []jute.OpCode{jute.OpGetData, jute.OpGetChildren2, jute.OpExists, jute.OpPing, jute.OpClose}, sent)
+}
+
+// recordOpcodes starts a ZooKeeper proxy. stop returns the opcode of every request that it received.
+func recordOpcodes(t *testing.T, server string) (address string, stop func() []jute.OpCode) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	var opcodes []jute.OpCode
+	var running sync.WaitGroup
+	forward := func(client net.Conn) {
+		defer client.Close()
+		upstream, err := net.Dial("tcp", server)
+		if !assert.NoError(t, err) {
+			return
+		}
+		defer upstream.Close()
+		running.Go(func() { _, _ = io.Copy(client, upstream) })
+		for handshake := true; ; handshake = false {
+			frame, err := framing.Append(nil, io.TeeReader(client, upstream), 1<<20)
+			if err != nil {
+				return
+			}
+			if !handshake { // a request starts with its xid and opcode
+				opcodes = append(opcodes, jute.OpCode(binary.BigEndian.Uint32(frame[4:])))
+			}
+		}
+	}
+	running.Go(func() {
+		for client, err := listener.Accept(); err == nil; client, err = listener.Accept() {
+			forward(client)
+		}
+	})
+	return listener.Addr().String(), func() []jute.OpCode {
+		listener.Close()
+		running.Wait()
+		return opcodes
+	}
+}
