@@ -2,7 +2,6 @@ package diagnosis
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"path"
@@ -10,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/admin"
 	"controllerscope/core/kafka/dynconfig"
@@ -122,10 +122,10 @@ func (c *cluster) readTopics() {
 		if other, taken := owners[topic.ID]; taken {
 			c.flag(duplicateTopicID, other)
 			c.flag(duplicateTopicID, node.Path)
-		} else if topic.ID.IsZero() {
-			withoutID = append(withoutID, node.Path)
-		} else {
+		} else if !topic.ID.IsZero() {
 			owners[topic.ID] = node.Path
+		} else if c.nodes[zkdata.TopicPartitionsPath(name)] != nil { // a new topic gets its ID with its partitions
+			withoutID = append(withoutID, node.Path)
 		}
 		config := zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, name)
 		if c.nodes[config] == nil && c.nodes[path.Dir(config)] != nil {
@@ -182,8 +182,8 @@ func (c *cluster) readController() {
 		c.flag(controllerMissing, zkdata.ControllerPath)
 		return
 	}
-	var migration struct{ KRaftControllerEpoch int }
-	c.migrating = json.Unmarshal(node.Data, &migration) == nil && migration.KRaftControllerEpoch > 0
+	version, _ := dump.Dump{Tree: zktree.Tree{*node}}.Version()
+	c.migrating = version == dump.KRaft
 	id, ok, err := zkdata.DecodeController(node.Data)
 	switch registration := zkdata.BrokerIDPath(id); {
 	case err != nil || !ok:

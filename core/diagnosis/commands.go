@@ -100,7 +100,8 @@ func (d *diagnoser) elect(electionType string, partitions []*partition) []step {
 		return nil
 	case 1:
 		id := partitions[0].id
-		return d.tool("kafka-leader-election", fmt.Sprint(arguments, " --topic ", id.Topic, " --partition ", id.Partition))
+		return d.tool("kafka-leader-election",
+			fmt.Sprint(arguments, " --topic ", id.Topic, " --partition ", id.Partition))
 	}
 	return append(writePartitions("elect.json", partitions, nil),
 		d.tool("kafka-leader-election", arguments+" --path-to-json-file elect.json")...)
@@ -117,7 +118,8 @@ func (d *diagnoser) reassign(action string, partitions []*partition, target func
 // cancel cancels the ongoing reassignments of the partitions. It preserves throttles, because
 // clearing those of a dead broker times out.
 func (d *diagnoser) cancel(partitions []*partition) []step {
-	return d.reassign("--cancel --preserve-throttles", filter(partitions, (*partition).IsReassigning), (*partition).Target)
+	moving := filter(partitions, (*partition).IsReassigning)
+	return d.reassign("--cancel --preserve-throttles", moving, (*partition).Target)
 }
 
 func (d *diagnoser) zooKeeperShell(verb, znode string) string {

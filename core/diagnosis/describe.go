@@ -89,9 +89,6 @@ func (d *diagnoser) notes(c *cluster, findings []Finding) (notes []string) {
 	if slices.ContainsFunc(c.symptoms, c.assumesMinISR) {
 		notes = append(notes, d.text("note.minISR"))
 	}
-	if c.migrating {
-		notes = append(notes, d.text("note.migrating"))
-	}
 	if warning := d.source.VersionWarning(d.options.Language); warning != "" {
 		notes = append(notes, warning)
 	}
@@ -139,6 +136,12 @@ func (d *diagnoser) explain(in *incident) string {
 	case followerLags, reassignment:
 		if len(c.throttledTopics(in)) > 0 {
 			return d.text("throttled", "why", d.text(key))
+		}
+		// If several brokers cannot keep up with one leader, the leader is the likelier culprit.
+		partitions := c.affected(in)
+		hasOtherLeader := func(p *partition) bool { return p.Leader != partitions[0].Leader }
+		if len(in.brokers()) > 1 && !slices.ContainsFunc(partitions, hasOtherLeader) {
+			return d.text("sameLeader", "why", d.text(key), "broker", partitions[0].Leader)
 		}
 	}
 	return d.text(key, "epoch", c.highestEpoch)
@@ -194,16 +197,18 @@ func joinIDs(ids []kafka.BrokerID) string { return strings.Join(toStrings(ids), 
 // evidence returns the znodes that show an incident, the most telling first.
 func (d *diagnoser) evidence(in *incident) []string {
 	paths := in.znodes()
-	if in.cause == brokerDown {
+	switch in.cause {
+	case brokerDown:
 		for _, id := range in.brokers() {
 			paths = append(paths, zkdata.BrokerIDPath(id))
 		}
-	} else if in.cause == noBrokers {
+	case noBrokers:
 		paths = append(paths, zkdata.BrokerIDsPath)
-	}
-	for _, p := range d.cluster.partitions {
-		if in.cause == staleEpoch && p.ControllerEpoch == d.cluster.highestEpoch {
-			paths = append(paths, zkdata.TopicPartitionStatePath(p.id))
+	case staleEpoch:
+		for _, p := range d.cluster.partitions {
+			if p.ControllerEpoch == d.cluster.highestEpoch {
+				paths = append(paths, zkdata.TopicPartitionStatePath(p.id))
+			}
 		}
 	}
 	for _, s := range in.symptoms {

@@ -4,7 +4,10 @@ package diagnosis
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -53,10 +56,17 @@ func checkCases(t *testing.T, cases []diagnosisCase) {
 
 func TestRealIncidents(t *testing.T) {
 	for name, want := range map[string]string{
-		"deletion-stuck":     "brokerDown[3] stuckDeletion[doomed-0 doomed-1]: start=worked",
-		"reassignment-stuck": "brokerDown[4] stuckReassignment[orders-0]: start=worked cancel=worked",
+		"../dump/testdata/deletion-stuck":     "brokerDown[3] stuckDeletion[doomed-0 doomed-1]: start=worked",
+		"../dump/testdata/reassignment-stuck": "brokerDown[4] stuckReassignment[orders-0]: start=worked cancel=worked",
+		// TestDiagnoseRemediesOnRealKafka, in package cli, recorded the rest.
+		"testdata/last-in-sync-dead": "brokerDown[3] offline[orders-0 orders-1]: " +
+			"startWithData=worked electUnclean=partial",
+		"testdata/below-min-isr": "brokerDown[3] belowMinISR[orders-0 orders-1]: " +
+			"start=worked move=worked lowerMinISR=partial",
+		"testdata/mistyped-broker":       "brokerDown[11] stuckReassignment[orders-0]: start=worked cancel=worked",
+		"testdata/persistent-controller": "controllerPersistent offline[payments-0]: failover=worked",
 	} {
-		text, err := os.ReadFile("testdata/" + name + ".tree")
+		text, err := os.ReadFile(name + ".tree")
 		require.NoError(t, err)
 		source, err := dump.Read(name, string(text), "")
 		require.NoError(t, err)
@@ -71,7 +81,8 @@ func TestDeadBrokers(t *testing.T) {
 		{"none", base(), ""},
 		{"follower", base().add("t", ids{4, 1}, 1, 1), "brokerDown[4] underReplicated[t-0]: start=worked move=worked"},
 		{"no spare broker", brokers(1).add("t", ids{1, 2}, 1, 1), "brokerDown[2] underReplicated[t-0]: start=worked"},
-		{"only replica", base().add("t", ids{4}, -1, 4), "brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
+		{"only replica", base().add("t", ids{4}, -1, 4),
+			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
 		{"last in sync", base().add("t", ids{1, 4, 5}, -1, 5),
 			"brokerDown[4 5] offline[t-0]: startWithData=worked electUnclean=partial"},
 		{"unrelated", base().add("a", ids{1, 4}, 1, 1).add("b", ids{5}, -1, 5),
@@ -101,13 +112,19 @@ func TestReplication(t *testing.T) {
 		{"overridden min ISR", degraded().prop(minISRKey, "2").config("topics/t", minISRKey, "1"), above},
 		{"min ISR above RF", withTopic().config("topics/t", minISRKey, "3"),
 			"minISRTooHigh belowMinISR[t-0]: matchMinISR=worked"},
+		{"min ISR above RF while offline", base().add("t", ids{4}, -1, 4).prop(minISRKey, "2"),
+			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty; " +
+				"minISRTooHigh belowMinISR[t-0]: matchMinISR=worked"},
 		{"throttled", base().add("t", ids{1, 2}, 1, 1).config("topics/t", throttleKeys[1], "*"),
 			"followerLags[2] underReplicated[t-0]: unthrottle restart failover"},
-		{"imbalance", base().add("t", ids{1, 2}, 2, 1, 2), "leaderImbalance[1] notPreferred[t-0] (waiting): electPreferred"},
+		{"imbalance", base().add("t", ids{1, 2}, 2, 1, 2),
+			"leaderImbalance[1] notPreferred[t-0] (waiting): electPreferred"},
 		{"lasting imbalance", base().add("t", ids{1, 2}, 2, 1, 2).prop("auto.leader.rebalance.enable", "false"),
 			"leaderImbalance[1] notPreferred[t-0]: electPreferred=worked"},
-		{"empty ISR", base().add("t", ids{1, 2}, -1), "noEligibleLeader offline[t-0]: restoreReplicas electUnclean=worked"},
-		{"edited assignment", base().add("t", ids{2}, 1, 1), "assignmentEdited stuckReassignment[t-0]: restoreReplicas"},
+		{"empty ISR", base().add("t", ids{1, 2}, -1),
+			"noEligibleLeader offline[t-0]: restoreReplicas electUnclean=worked"},
+		{"edited assignment", base().add("t", ids{2}, 1, 1),
+			"assignmentEdited stuckReassignment[t-0]: restoreReplicas"},
 	})
 }
 
@@ -129,7 +146,8 @@ func TestController(t *testing.T) {
 		{"live ISR", base().add("t", ids{2}, -1, 2), "notElected[2] offline[t-0] (loading): failover restart"},
 		{"live ISR and follower", base().add("t", ids{2, 3}, -1, 2),
 			"notElected[2] offline[t-0] (loading): failover restart"},
-		{"no state", withTopic().remove("/brokers/topics/t/partitions"), "controllerStalled offline[t-0] (loading): failover"},
+		{"no state", withTopic().remove("/brokers/topics/t/partitions"),
+			"controllerStalled offline[t-0] (loading): failover"},
 		{"bad epoch", base().set("/controller_epoch", "x"), "badEpoch: raiseEpoch=worked"},
 		{"no epoch", base().remove("/controller_epoch"), "badEpoch: raiseEpoch"},
 		{"stale epoch", withTopic().set(state, `{"controller_epoch":7,"leader":1,"leader_epoch":0,"isr":[1,2]}`),
@@ -207,6 +225,12 @@ func TestLastInSyncBrokerStartsFirst(t *testing.T) {
 	assert.Equal(t, "broker start 5\nuntil idle\nbroker start 4\nuntil idle\n", finding.Remedies[0].Script)
 }
 
+func TestCommonLeaderOfLaggingFollowersIsSuspected(t *testing.T) {
+	f := base().add("t", ids{1, 2, 3}, 1, 1)
+	assert.Contains(t, f.diagnose(t).Findings[0].Explanation, "Broker 1 leads all")
+	assert.NotContains(t, f.add("u", ids{2, 3}, 2, 2).diagnose(t).Findings[0].Explanation, "leads all")
+}
+
 func TestRemedyThatCausesProblemsSaysSo(t *testing.T) {
 	// Canceling drops replica 3, without which the ISR is too small.
 	f := base().add("t", ids{1, 2}, 1, 1, 3).move("t", 1, 3, 9).config("topics/t", minISRKey, "2")
@@ -232,7 +256,8 @@ func TestCommandsQuoteNamesAndIncludeChroot(t *testing.T) {
 	report, err := Diagnose(source, Options{Language: "zh", ZooKeeper: "zk:2181"})
 	require.NoError(t, err)
 	remedy := report.Findings[0].Remedies[0]
-	assert.Equal(t, []string{`zookeeper-shell.sh zk:2181 delete '/kafka/brokers/ids/a'\''; $(reboot) #'`}, remedy.Commands)
+	assert.Equal(t, []string{`zookeeper-shell.sh zk:2181 delete '/kafka/brokers/ids/a'\''; $(reboot) #'`},
+		remedy.Commands)
 	assert.Equal(t, "模拟中有效", remedy.VerdictText)
 }
 
@@ -251,6 +276,35 @@ func TestSampleKeepsRareSituations(t *testing.T) {
 	assert.Equal(t, verdicts(whole), verdicts(sampled))
 	assert.Equal(t, Worked, sampled.Findings[0].Remedies[0].Verdict)
 	assert.Contains(t, sampled.Notes[0], "simulated on 7 of 2002 partitions")
+}
+
+// Damaged trees must not crash the rules or the simulator, and every finding must be usable.
+func TestRandomDamage(t *testing.T) {
+	rounds := 30
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		rounds = 600
+	}
+	token := regexp.MustCompile(`-?\d+|\[[^\[\]]*\]`)
+	junk := strings.Fields(`-2 -1 0 1 4 2147483647 [] [9] [1,1] [-1] [3,2] ["1"] null {`)
+	for seed := range uint64(rounds) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		source := withTopic().move("t", 1, 4).plan("[1,4]").add("u", ids{4, 2}, -1, 4).
+			add("v", ids{3, 5}, -1, 3).set("/admin/delete_topics/v", "").dump()
+		for i, node := range source.Tree {
+			source.Tree[i].Data = token.ReplaceAllFunc(node.Data, func(old []byte) []byte {
+				if random.IntN(30) > 0 {
+					return old
+				}
+				return []byte(junk[random.IntN(len(junk))])
+			})
+		}
+		report, err := Diagnose(source, Options{Language: "en"})
+		require.NoError(t, err)
+		assert.NotRegexp(t, `diagnosis\.\w|\{[a-z]+\}`, fmt.Sprint(report), "seed %d", seed)
+		for _, finding := range report.Findings {
+			assert.NotEmpty(t, finding.Remedies, "seed %d: %s", seed, finding.Cause)
+		}
+	}
 }
 
 func BenchmarkDiagnose100000(b *testing.B) {

@@ -37,7 +37,9 @@ func groupByCause(symptoms []symptom) (incidents []*incident) {
 }
 
 func worstFirst(symptoms []symptom) []symptom {
-	return slices.SortedStableFunc(slices.Values(symptoms), func(a, b symptom) int { return cmp.Compare(a.kind, b.kind) })
+	return slices.SortedStableFunc(slices.Values(symptoms), func(a, b symptom) int {
+		return cmp.Compare(a.kind, b.kind)
+	})
 }
 
 // findOutages joins dead brokers that hold up the same partition or deletion, because neither can

@@ -101,7 +101,8 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 	case controllerMalformed, controllerPersistent, controllerUnregistered:
 		return []proposal{{"failover", d.failover()}}
 	case badEpoch, staleEpoch:
-		return []proposal{{"raiseEpoch", append(d.writeZnodes(fmt.Sprint(d.cluster.safeEpoch()), znodes...), d.failover()...)}}
+		raise := d.writeZnodes(fmt.Sprint(d.cluster.safeEpoch()), znodes...)
+		return []proposal{{"raiseEpoch", append(raise, d.failover()...)}}
 	case badBroker, persistentBroker:
 		return []proposal{{"deregister", d.deregister(in)}}
 	case badBrokerName, badConfigName, badNotification, staleDeletion, staleElection:
@@ -247,7 +248,8 @@ func (d *diagnoser) lowerMinISR(in *incident, available func(*partition) []kafka
 		for _, p := range topic {
 			fewest = min(fewest, len(available(p)))
 		}
-		steps = append(steps, d.alterTopic(topic[0].id.Topic, fmt.Sprint("--add-config ", minISRKey, "=", max(fewest, 1)))...)
+		change := fmt.Sprint("--add-config ", minISRKey, "=", max(fewest, 1))
+		steps = append(steps, d.alterTopic(topic[0].id.Topic, change)...)
 	}
 	return steps
 }

@@ -28,7 +28,9 @@ type subject struct {
 // blame records a symptom of a partition for each of the brokers.
 func (c *cluster) blame(p *partition, kind kind, cause *cause, brokers ...kafka.BrokerID) {
 	for _, id := range brokers {
-		c.symptoms = append(c.symptoms, symptom{subject: subject{partition: p.id}, kind: kind, cause: cause, broker: id})
+		c.symptoms = append(c.symptoms, symptom{
+			subject: subject{partition: p.id}, kind: kind, cause: cause, broker: id,
+		})
 	}
 }
 
@@ -107,16 +109,16 @@ func (c *cluster) checkLeader(p *partition) {
 // reassignment is adding are not expected in the ISR.
 func (c *cluster) checkFollowers(p *partition) {
 	inSync, expected := c.inSync(p), p.Origin()
-	if !c.isLive(p.Leader) || !slices.Contains(p.Replicas, p.Leader) {
-		// Live followers have nobody to fetch from, so only the dead ones are at fault.
-		c.blame(p, underReplicated, brokerDown, c.dead(expected)...)
-		return
-	}
 	kind := underReplicated
 	if minISR, _ := c.minISR(p); len(inSync) < minISR && len(expected) < minISR {
 		c.blame(p, belowMinISR, minISRTooHigh, kafka.NoBroker)
 	} else if len(inSync) < minISR {
 		kind = belowMinISR
+	}
+	if !c.isLive(p.Leader) || !slices.Contains(p.Replicas, p.Leader) {
+		// Live followers have nobody to fetch from, so only the dead ones are at fault.
+		c.blame(p, underReplicated, brokerDown, c.dead(expected)...)
+		return
 	}
 	if len(inSync) < len(expected) {
 		c.blame(p, kind, brokerDown, c.dead(expected)...)

@@ -22,7 +22,7 @@ type Prediction struct {
 	Resolved   []Effect       `json:"resolved"`   // gone or milder
 	Moves      []LeaderMove   `json:"moves"`      // excludes partitions that go offline
 	Controller kafka.BrokerID `json:"controller"` // afterwards; -1 if there is none
-	Changes    []string       `json:"changes"`    // sentences about the leaders, controller and topics
+	Changes    []string       `json:"changes"`    // sentences about the controller, topics and, last, Moves
 	// Disruptive is set if there is a new problem other than under-replication, which stopping any
 	// broker causes.
 	Disruptive bool     `json:"disruptive"`
@@ -113,13 +113,13 @@ func (d *diagnoser) compare(before, after *cluster, unclean []string) *Predictio
 	if p.Disruptive {
 		p.Headline = d.text("whatIf.disruptive")
 	}
-	p.Changes = []string{d.text("whatIf.moves", "count", len(p.Moves))}
 	if after.controller != before.controller && after.controller != kafka.NoBroker {
 		p.Changes = append(p.Changes, d.text("whatIf.controller"))
 	}
 	if was, now := len(before.partitions), len(after.partitions); was != now {
 		p.Changes = append(p.Changes, d.text("whatIf.partitions", "before", was, "after", now))
 	}
+	p.Changes = append(p.Changes, d.text("whatIf.moves", "count", len(p.Moves)))
 	if len(newProblems(before, d.cluster)) > 0 {
 		p.Notes = append(p.Notes, d.text("whatIf.afterFailover"))
 	} else if slices.ContainsFunc(d.cluster.symptoms, isProblem) {
@@ -147,7 +147,8 @@ func uncleanElections(before, after *cluster) []string {
 func leaderMoves(before, after *cluster) []LeaderMove {
 	moves := []LeaderMove{}
 	for _, p := range after.partitions {
-		if old := before.partition(p.id); old != nil && old.Leader != p.Leader && old.Leader >= 0 && after.isLive(p.Leader) {
+		old := before.partition(p.id)
+		if old != nil && old.Leader != p.Leader && old.Leader >= 0 && after.isLive(p.Leader) {
 			moves = append(moves, LeaderMove{p.String(), old.Leader, p.Leader})
 		}
 	}

@@ -26,9 +26,11 @@ func TestWhatIf(t *testing.T) {
 		{"broker stop 1", " underReplicated[skewed-0]; [{skewed-0 1 2}];", false},
 		{"broker start 4", "; []; offline[lost-0]", false},
 		{"lag 2 strict-0\nproduce strict-0", " belowMinISR[strict-0]; [];", true},
-		{"catch-up 2\nbroker kill 3", " offline[single-0] belowMinISR[strict-0]; [{lagging-0 3 2} {strict-0 3 2}];", true},
+		{"catch-up 2\nbroker kill 3",
+			" offline[single-0] belowMinISR[strict-0]; [{lagging-0 3 2} {strict-0 3 2}];", true},
 		{"broker kill 3\nelect unclean lagging-0",
-			" uncleanElection[lagging-0] offline[single-0] belowMinISR[strict-0]; [{lagging-0 3 2} {strict-0 3 2}];", true},
+			" uncleanElection[lagging-0] offline[single-0] belowMinISR[strict-0]; " +
+				"[{lagging-0 3 2} {strict-0 3 2}];", true},
 	} {
 		p, err := WhatIf(fragile().dump(), c.script, Options{Language: "en"})
 		require.NoError(t, err, c.script)

@@ -3,7 +3,9 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path"
+	"runtime/debug"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -12,6 +14,7 @@ import (
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/trace/locale"
+	"controllerscope/core/zk"
 	"controllerscope/headless/internal/terminal"
 )
 
@@ -66,6 +69,10 @@ than under-replication.`,
 	return cmd
 }
 
+// whatIfGCPercent trades some speed for memory. A simulated copy of a large cluster takes hundreds
+// of megabytes, and by default the garbage collector lets the heap grow to twice that.
+const whatIfGCPercent = 35
+
 func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 	props, err := a.parseProps(opts.load.props)
 	if err != nil {
@@ -90,6 +97,9 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 		return err
 	}
 	if len(opts.whatIf) > 0 {
+		if os.Getenv("GOGC") == "" {
+			defer debug.SetGCPercent(debug.SetGCPercent(whatIfGCPercent))
+		}
 		prediction, err := diagnosis.WhatIf(source, strings.Join(opts.whatIf, "\n"), options)
 		if err != nil {
 			return errors.New(redact.Text(err.Error())) // it quotes the command
@@ -107,6 +117,9 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 // reports show the paths as they are on the servers.
 func (opts diagnoseOptions) fetchCluster() (cluster dump.Dump, servers string, err error) {
 	tree, unreadable, err := fetchTree(opts.zk)
+	if errors.Is(err, zk.NoNode) {
+		err = withExitCode(exitUsage, err) // a mistyped chroot
+	}
 	if err != nil {
 		return cluster, "", err
 	}

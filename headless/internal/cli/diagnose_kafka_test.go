@@ -62,9 +62,10 @@ func (c stagedCluster) reassignToUnknownBroker() {
 }
 
 func (c stagedCluster) blockElections() {
+	data := []byte(`{"brokerid":3}`)
 	_, err := connect(c.t, c.zookeeper).Multi(
 		&gozk.DeleteRequest{Path: "/kafka/controller", Version: -1},
-		&gozk.CreateRequest{Path: "/kafka/controller", Data: []byte(`{"brokerid":3}`), Acl: gozk.WorldACL(gozk.PermAll)})
+		&gozk.CreateRequest{Path: "/kafka/controller", Data: data, Acl: gozk.WorldACL(gozk.PermAll)})
 	require.NoError(c.t, err)
 	c.kafka.Run(kafkatest.Topics, "--zookeeper", c.zookeeper+"/kafka",
 		"--create", "--topic", "payments", "--replica-assignment", "1:2")
@@ -104,7 +105,7 @@ func (c stagedCluster) await(want string) (report diagnosis.Report) {
 func (c stagedCluster) remedy(incident, want, kind string, verdict diagnosis.Verdict) {
 	remedies := c.await(want).Findings[0].Remedies
 	if *update {
-		mustRun(c.t, "dump", "--zk", c.zookeeper, "-o", incidentsDir+incident+".tree")
+		mustRun(c.t, "dump", "--zk", c.zookeeper, "-o", repositoryRoot+"/core/diagnosis/testdata/"+incident+".tree")
 	}
 	i := slices.IndexFunc(remedies, func(remedy diagnosis.Remedy) bool { return remedy.Kind == kind })
 	require.NotEqual(c.t, -1, i, remedies)

@@ -27,7 +27,8 @@ type detail int
 const (
 	titleOnly detail = iota
 	firstRemedy
-	allRemedies // but only the first with its commands
+	remedyActions // the others without commands, and with their risk only if it is data loss
+	remedyRisks
 	remedyCommands
 	everything // with complete lists
 )
@@ -51,16 +52,19 @@ func (l reportLayout) report(report *diagnosis.Report) []string {
 	plain := reportLayout{catalog: l.catalog}
 	details := make([]detail, min(len(report.Findings), maxFindings))
 	problems := min(report.Problems(), len(details))
-	for _, group := range [][]detail{details[:problems], details[problems:]} {
-		for level := firstRemedy; level <= remedyCommands; level++ {
+	expand := func(group []detail, limit detail) {
+		for level := firstRemedy; level <= limit; level++ {
 			for i, previous := range group {
-				if group[i] = level; countRows(plain.reportWith(report, details)) > screenRows {
+				if group[i] = max(level, previous); countRows(plain.reportWith(report, details)) > screenRows {
 					group[i] = previous
 					break
 				}
 			}
 		}
 	}
+	expand(details[:min(problems, 1)], remedyActions) // all options for the worst problem
+	expand(details[:problems], remedyCommands)
+	expand(details[problems:], remedyCommands)
 	return l.reportWith(report, details)
 }
 
@@ -112,14 +116,19 @@ func (l reportLayout) finding(number int, f diagnosis.Finding, level detail) []s
 		return lines
 	}
 	lines = append(lines, l.effects(f.Effects)...)
-	for _, text := range []string{f.Explanation, f.Outlook, l.evidence(f.Evidence), l.label("lesson", "lesson", f.Lesson)} {
+	lesson := l.label("lesson", "lesson", f.Lesson)
+	for _, text := range []string{f.Explanation, f.Outlook, l.evidence(f.Evidence), lesson} {
 		lines = append(lines, paragraph("   ", text)...)
 	}
 	for i, remedy := range f.Remedies {
 		if i > 0 && level == firstRemedy {
 			return append(lines, "   "+l.label("moreRemedies", "count", len(f.Remedies)-1))
 		}
-		lines = append(lines, l.remedy(remedyNumber(number, i+1), remedy, i == 0 || level >= remedyCommands)...)
+		shown := level
+		if i == 0 {
+			shown = remedyCommands
+		}
+		lines = append(lines, l.remedy(remedyNumber(number, i+1), remedy, shown)...)
 	}
 	return lines
 }
@@ -146,15 +155,21 @@ func (l reportLayout) evidence(paths []string) string {
 		"first", strings.Join(paths[:maxEvidence], ", "), "rest", len(paths)-maxEvidence))
 }
 
-func (l reportLayout) remedy(number string, remedy diagnosis.Remedy, withCommands bool) []string {
+func (l reportLayout) remedy(number string, remedy diagnosis.Remedy, level detail) []string {
 	const indent = "       "
 	lines := painted(l.style.Bold, paragraph("   "+number+" ", remedy.Action+" ["+remedy.VerdictText+"]"))
 	risk := paragraph(indent, l.label("risk", "risk", remedy.Risk))
 	if remedy.LosesData {
 		risk = painted(l.style.Red, risk)
 	}
-	lines = append(lines, risk...)
-	if size := len(strings.Join(remedy.Commands, "")); size > 0 && !withCommands || size > maxCommandBytes && !l.all {
+	if level > remedyActions || remedy.LosesData {
+		lines = append(lines, risk...)
+	}
+	if level == remedyActions {
+		return lines
+	}
+	size := len(strings.Join(remedy.Commands, ""))
+	if size > 0 && level == remedyRisks || size > maxCommandBytes && !l.all {
 		return append(lines, indent+l.label("commands", "number", number))
 	}
 	for _, command := range remedy.Commands {

@@ -24,7 +24,7 @@ import (
 // These tests cover the output and exit codes of diagnose, and prove that it only reads.
 
 const (
-	incidentsDir  = repositoryRoot + "/core/diagnosis/testdata/"
+	incidentsDir  = repositoryRoot + "/core/dump/testdata/"
 	stuckDeletion = incidentsDir + "deletion-stuck.tree"
 	stuckMove     = incidentsDir + "reassignment-stuck.tree"
 )
@@ -76,7 +76,6 @@ func TestDiagnoseFitsOneScreen(t *testing.T) {
 		_, stdout, stderr := runCLI("diagnose", file, "--lang", language)
 		assert.LessOrEqual(t, countRows(lines(stdout)), screenRows)
 		assert.Contains(t, stdout, "1.1 ", stderr)
-		t.Log(stdout)
 	}
 	_, stdout, _ := runCLI("diagnose", file, "--all")
 	assert.Equal(t, 1200, strings.Count(stdout, `"replicas":[2,3]`))
@@ -96,7 +95,8 @@ func TestDiagnoseHostileDump(t *testing.T) {
 	_, stdout, _ := runCLI("diagnose", file, "--all")
 	assert.NotRegexp(t, "\x1b|\u202e|hunter2", stdout)
 
-	script := `zookeeper-shell.sh() { printf '%s\n' "$@"; }; ZK=zk` + "\n" + mustRun(t, "diagnose", file, "--remedy", "2.1")
+	script := `zookeeper-shell.sh() { printf '%s\n' "$@"; }; ZK=zk` + "\n" +
+		mustRun(t, "diagnose", file, "--remedy", "2.1")
 	output, err := exec.Command("bash", "-c", script).Output()
 	require.NoError(t, err)
 	assert.Equal(t, []string{"zk", "delete", znode}, lines(string(output)))
@@ -112,7 +112,8 @@ func TestDiagnoseSendsNoWrite(t *testing.T) {
 		if node.Owner != 0 {
 			flags = gozk.FlagEphemeral
 		}
-		_, err := conn.Create(strings.TrimSuffix("/kafka"+node.Path, "/"), node.Data, flags, gozk.WorldACL(gozk.PermAll))
+		path := strings.TrimSuffix("/kafka"+node.Path, "/")
+		_, err := conn.Create(path, node.Data, flags, gozk.WorldACL(gozk.PermAll))
 		require.NoError(t, err)
 	}
 
