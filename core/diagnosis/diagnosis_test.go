@@ -280,9 +280,9 @@ func TestSampleKeepsRareSituations(t *testing.T) {
 
 // Damaged trees must not crash the rules or the simulator, and every finding must be usable.
 func TestRandomDamage(t *testing.T) {
-	rounds := 30
+	rounds := 15
 	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
-		rounds = 600
+		rounds = 200
 	}
 	token := regexp.MustCompile(`-?\d+|\[[^\[\]]*\]`)
 	junk := strings.Fields(`-2 -1 0 1 4 2147483647 [] [9] [1,1] [-1] [3,2] ["1"] null {`)

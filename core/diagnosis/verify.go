@@ -156,7 +156,7 @@ func (v *verifier) listKinds(symptoms []symptom) string {
 	for _, kind := range kindsOf(symptoms) {
 		names = append(names, v.text("kind."+kind.String()))
 	}
-	return v.list(names, len(names))
+	return v.list(names, 2)
 }
 
 // remaining returns what is left of an incident in a later list of symptoms. Any problem with its
