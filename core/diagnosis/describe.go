@@ -49,15 +49,18 @@ func (p *partition) String() string { return p.id.String() }
 
 func (d *diagnoser) summarize() Summary {
 	c := d.cluster
-	controller := d.catalog.Format("narration.list.none")
+	controller := d.text("summary.noController")
 	if c.controller != kafka.NoBroker {
-		controller = c.controller.String()
+		controller = d.text("summary.controller", "broker", c.controller)
 	} else if c.hidden(zkdata.ControllerPath) {
-		controller = "?"
+		controller = d.text("summary.hiddenController")
 	}
 	return Summary{
 		Text: d.text("summary",
-			"brokers", len(c.brokers), "controller", controller, "topics", c.topics, "partitions", len(c.partitions)),
+			"brokers", d.text("summary.brokers", "count", len(c.brokers)),
+			"topics", d.text("summary.topics", "count", c.topics),
+			"partitions", d.text("summary.partitions", "count", len(c.partitions)),
+			"controller", controller),
 		Chroot: d.fullPath("/"), Controller: c.controller, Brokers: distinct(sortedKeys(c.brokers)),
 		Topics: c.topics, Partitions: len(c.partitions),
 	}

@@ -10,6 +10,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -18,7 +19,7 @@ import (
 
 // The placeholders that the dump command writes in place of data.
 const (
-	redacted = "(redacted)"
+	redacted = redact.Placeholder
 	omitted  = "(omitted)"
 )
 

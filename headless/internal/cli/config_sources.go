@@ -161,6 +161,10 @@ func fetchTree(server zkFlags) (tree zktree.Tree, unreadable []string, err error
 	if err != nil {
 		return nil, nil, err
 	}
+	return fetchTreeAt(address)
+}
+
+func fetchTreeAt(address zkreal.Address) (tree zktree.Tree, unreadable []string, err error) {
 	nodes, err := zkreal.Snapshot(address, nil)
 	if err != nil {
 		return nil, nil, withExitCode(exitEnvironment, err)

@@ -91,7 +91,7 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 	if len(args) > 0 {
 		source, err = opts.load.read(args[0])
 	} else {
-		source, options.ZooKeeper, err = opts.fetchCluster()
+		source, options.ZooKeeper, err = a.fetchCluster(opts)
 	}
 	if err != nil {
 		return err
@@ -115,8 +115,12 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 
 // fetchCluster reads the cluster at --zk. It moves the chroot from the address to the dump, so that
 // reports show the paths as they are on the servers.
-func (opts diagnoseOptions) fetchCluster() (cluster dump.Dump, servers string, err error) {
-	tree, unreadable, err := fetchTree(opts.zk)
+func (a *app) fetchCluster(opts diagnoseOptions) (cluster dump.Dump, servers string, err error) {
+	address, err := opts.zk.readOnlyAddress()
+	if err != nil {
+		return cluster, "", err
+	}
+	tree, unreadable, err := fetchTreeAt(address)
 	if errors.Is(err, zk.NoNode) {
 		err = withExitCode(exitUsage, err) // a mistyped chroot
 	}
@@ -124,6 +128,14 @@ func (opts diagnoseOptions) fetchCluster() (cluster dump.Dump, servers string, e
 		return cluster, "", err
 	}
 	cluster, err = opts.load.selectCluster(dump.Dump{Tree: tree, Unreadable: unreadable})
+	if len(unreadable) > 0 {
+		terminal.ClearProgress(a.stderr)
+		fmt.Fprintf(a.stderr, "ACLs hide part of the tree, such as %s: %s\n",
+			unreadable[0], address.Security.Advice(zk.NoAuth))
+		if choice, ok := errors.AsType[*dump.ChrootError](err); ok && len(choice.Found) == 0 {
+			err = withExitCode(exitEnvironment, err) // Kafka may be in the hidden part
+		}
+	}
 	servers, chroot, _ := strings.Cut(opts.zk.connect, "/")
 	cluster.Chroot = path.Join("/", chroot, cluster.Chroot)
 	return cluster, servers, err

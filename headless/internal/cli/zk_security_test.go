@@ -28,6 +28,7 @@ func zkCommands(t *testing.T) map[string][]string {
 		"run":               {"run", "03-election"},
 		"cluster":           {"cluster", "--brokers", "1"},
 		"dump":              {"dump"},
+		"diagnose":          {"diagnose"},
 		"clean":             {"clean"},
 		"config explain":    {"config", "explain", "broker", "1", "log.cleaner.threads"},
 		"conform zookeeper": {"conform", "zookeeper", casesFile(t, passingCase)},
