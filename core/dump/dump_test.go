@@ -109,7 +109,8 @@ func TestWrongFiles(t *testing.T) {
 func TestChroots(t *testing.T) {
 	want := read(t, realDump).Tree
 	shared := "zktree/1\n/apps version=0 creates=2" + under("/apps/kafka") + "/hbase version=0 creates=0" +
-		unreadableMarker + DescribeUnreadable("/hbase") + unreadableMarker + DescribeUnreadable("/apps/kafka/config/users")
+		unreadableMarker + DescribeUnreadable("/hbase") +
+		unreadableMarker + DescribeUnreadable("/apps/kafka/config/users")
 	assert.Equal(t, Dump{"/apps/kafka", want, []string{"/config/users"}}, read(t, shared))
 
 	several := realDump + under("/kafka") + under("/kafka2")

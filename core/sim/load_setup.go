@@ -48,7 +48,9 @@ func (c *dumpedCluster) brokerSetups(listener kafka.Endpoint) (brokers []BrokerS
 	taken := map[kafka.Endpoint]bool{}
 	for _, id := range slices.Sorted(maps.Keys(c.brokers)) {
 		b := BrokerSetup{ID: id, Rack: c.live[id].Rack, Endpoints: c.live[id].Endpoints}
-		usable := slices.ContainsFunc(b.Endpoints, func(e kafka.Endpoint) bool { return e.Listener == listener.Listener })
+		usable := slices.ContainsFunc(b.Endpoints, func(e kafka.Endpoint) bool {
+			return e.Listener == listener.Listener
+		})
 		for _, e := range b.Endpoints {
 			usable = usable && e.Host != "" && !taken[kafka.Endpoint{Host: e.Host, Port: e.Port}]
 		}

@@ -36,7 +36,9 @@ func (sim *Simulation) CatchUp(id kafka.BrokerID) error {
 		return err
 	}
 	b := m.server.Broker()
-	sim.commandInProcess(m, brokerEvent(env.Fault, "admin.catch-up.all", id), func() { b.SetLagging(b.Lagging(), false) })
+	sim.commandInProcess(m, brokerEvent(env.Fault, "admin.catch-up.all", id), func() {
+		b.SetLagging(b.Lagging(), false)
+	})
 	return nil
 }
 

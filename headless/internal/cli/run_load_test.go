@@ -151,7 +151,8 @@ func TestRunLoadKeepsTheIncident(t *testing.T) {
 }
 
 func TestRunLoadAppliesProps(t *testing.T) {
-	out := mustRun(t, "run", "--load", stuckDeletionFile, "--props", "min.insync.replicas=3", "delete.topic.enable=false")
+	out := mustRun(t, "run", "--load", stuckDeletionFile,
+		"--props", "min.insync.replicas=3", "delete.topic.enable=false")
 	assert.Contains(t, out, "`min.insync.replicas`")
 	assert.Contains(t, out, "Loading rebuilt", "a controller that may not delete topics drops the request")
 }
