@@ -155,6 +155,14 @@ func testSecureACLs(t *testing.T, server, right, wrong string) {
 	_, err := conn.Create("/private/open", nil, 0, gozk.WorldACL(gozk.PermAll))
 	require.NoError(t, err)
 	mustRun(t, "run", "03-election", "--zk", address+"/open/lab")
+
+	for _, path := range []string{"/private/brokers/topics", "/private"} {
+		_, err = conn.SetACL(path, gozk.DigestACL(gozk.PermAll, "kafka", canary), -1)
+		require.NoError(t, err)
+		code, stdout, stderr := runCLI("diagnose", "--zk", address)
+		assert.Equal(t, exitEnvironment, code, stderr)
+		assert.Regexp(t, "(?s)"+path+".*--zk-digest-file", stdout+stderr)
+	}
 }
 
 func assertClientCertificateErrors(t *testing.T, address string, ca *zkensemble.Certificate) {

@@ -11,11 +11,11 @@ import (
 // This file forwards a simulated client's requests to a real ZooKeeper server.
 
 // execute sends a simulated client's request to the server and returns the response with paths
-// relative to the run root. request describes op in errors.
+// relative to the run root.
 //
 // An oversized request is expected to lose the connection and leaves the session disconnected, as
 // after Store.Cut.
-func (s *Store) execute(sess *session, op zk.Op, request string) (zk.Result, error) {
+func (s *Store) execute(sess *session, op zk.Op) (zk.Result, error) {
 	// A read waits for the session's server to catch up. Writes are ordered by the leader.
 	if !op.Kind.IsWrite() && s.applied[sess.member] < s.zxids.last() {
 		if err := s.flush(sess, s.zxids.last()); err != nil {
@@ -28,7 +28,7 @@ func (s *Store) execute(sess *session, op zk.Op, request string) (zk.Result, err
 	case status == lost && len(wireRequest(actual).Append(nil)) > jute.MaxFrame:
 		return zk.Result{Err: zk.ConnectionLoss}, s.park(sess)
 	case status == lost, res.Err == zk.SessionExpired, res.Err == zk.SessionMoved:
-		return zk.Result{}, lostConnection(fmt.Errorf("%v during %s", res.Err, request), s.servers[sess.member])
+		return zk.Result{}, lostConnection(errConnClosed, s.servers[sess.member])
 	}
 	s.recordZxid(sess, res.Zxid)
 	return s.clientResult(op, res)

@@ -49,7 +49,7 @@ func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (res zk.Result, effe
 		if err := checkSupported(op); err != nil {
 			return fmt.Errorf("%s: %w", request, err)
 		}
-		actual, forwarded, err := s.forward(sess, op, request)
+		actual, forwarded, err := s.forward(sess, op)
 		if err != nil {
 			return err
 		}
@@ -76,17 +76,17 @@ func (s *Store) Apply(now int64, id zk.SessionID, op zk.Op) (res zk.Result, effe
 // forward sends op to the server and reports whether there is a response to compare. There is none
 // for disconnected sessions and system paths. A write to a system path is replaced by a delete of
 // "/", which always fails but consumes the zxid that the mirror's transaction needs.
-func (s *Store) forward(sess *session, op zk.Op, request string) (actual zk.Result, forwarded bool, err error) {
+func (s *Store) forward(sess *session, op zk.Op) (actual zk.Result, forwarded bool, err error) {
 	if sess.ended || sess.client == nil {
 		return zk.Result{}, false, nil
 	}
 	if isSystemOp(op) {
 		if op.Kind.IsWrite() {
-			actual, err = s.execute(sess, zk.Op{Kind: zk.Delete, Path: "/"}, request)
+			actual, err = s.execute(sess, zk.Op{Kind: zk.Delete, Path: "/"})
 		}
 		return actual, false, err
 	}
-	actual, err = s.execute(sess, op, request)
+	actual, err = s.execute(sess, op)
 	return actual, true, err
 }
 
