@@ -131,7 +131,7 @@ func (a *app) fetchCluster(opts diagnoseOptions) (cluster dump.Dump, servers str
 	if len(unreadable) > 0 {
 		terminal.ClearProgress(a.stderr)
 		fmt.Fprintf(a.stderr, "ACLs hide part of the tree, such as %s: %s\n",
-			unreadable[0], address.Security.Advice(zk.NoAuth))
+			path.Join(address.Chroot, unreadable[0]), address.Security.Advice(zk.NoAuth))
 		if choice, ok := errors.AsType[*dump.ChrootError](err); ok && len(choice.Found) == 0 {
 			err = withExitCode(exitEnvironment, err) // Kafka may be in the hidden part
 		}

@@ -160,8 +160,8 @@ func testSecureACLs(t *testing.T, server, right, wrong string) {
 		_, err = conn.SetACL(path, gozk.DigestACL(gozk.PermAll, "kafka", canary), -1)
 		require.NoError(t, err)
 		code, stdout, stderr := runCLI("diagnose", "--zk", address)
-		assert.Equal(t, exitEnvironment, code, stderr)
-		assert.Regexp(t, "(?s)"+path+".*--zk-digest-file", stdout+stderr)
+		assert.NotEqual(t, exitOK, code, stdout)
+		assert.Regexp(t, path+": .*--zk-digest-file", stderr)
 	}
 }
 

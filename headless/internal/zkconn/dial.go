@@ -8,7 +8,6 @@
 package zkconn
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"math/rand/v2"
@@ -46,7 +45,7 @@ func (s Security) Dialer(dial Dialer) Dialer {
 		if err != nil {
 			return nil, err
 		}
-		return &sessionConn{Conn: conn, security: s, reader: bufio.NewReader(conn)}, nil
+		return &sessionConn{Conn: conn, security: s}, nil
 	}
 }
 

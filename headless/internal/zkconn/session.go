@@ -3,7 +3,6 @@ package zkconn
 // This file authenticates a connection between the connect response and the client's first request.
 
 import (
-	"bufio"
 	"crypto/rand"
 	"fmt"
 	"net"
@@ -18,7 +17,6 @@ import (
 type sessionConn struct {
 	net.Conn
 	security Security
-	reader   *bufio.Reader
 
 	started  bool
 	withheld []byte // the unread part of the connect response
@@ -35,7 +33,7 @@ func (c *sessionConn) Read(p []byte) (int, error) {
 		return 0, c.err
 	}
 	if len(c.withheld) == 0 {
-		return c.reader.Read(p)
+		return c.Conn.Read(p)
 	}
 	n := copy(p, c.withheld)
 	c.withheld = c.withheld[n:]
@@ -46,7 +44,7 @@ func (c *sessionConn) Read(p []byte) (int, error) {
 func (c *sessionConn) handshake() ([]byte, error) {
 	_ = c.SetDeadline(time.Now().Add(handshakeTimeout)) // fails only if c is closed
 	defer c.SetDeadline(time.Time{})
-	body, err := framing.Append(nil, c.reader, jute.MaxFrame)
+	body, err := framing.Append(nil, c.Conn, jute.MaxFrame)
 	if err != nil {
 		return nil, err
 	}
@@ -138,7 +136,7 @@ func (c *sessionConn) roundTrip(request []byte) (*jute.Decoder, error) {
 	if _, err := c.Write(jute.AppendBuffer(nil, request)); err != nil {
 		return nil, fmt.Errorf("authenticate: %w", err)
 	}
-	body, err := framing.Append(nil, c.reader, jute.MaxFrame)
+	body, err := framing.Append(nil, c.Conn, jute.MaxFrame)
 	if err != nil {
 		return nil, fmt.Errorf("authenticate: %w", err)
 	}

@@ -134,6 +134,9 @@ func (cs *chrootSession) flagForeign(nodes []Znode) error {
 				node.Foreign = false
 			}
 		}
+		if node.Stat.NumChildren == 0 {
+			continue
+		}
 		root := strings.TrimSuffix(node.ServerPath, "/")
 		isCluster[root] = zkdata.IsChroot(func(path string) ([]byte, bool) {
 			value, exists := data[root+path]
