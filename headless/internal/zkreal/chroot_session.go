@@ -130,7 +130,8 @@ func (cs *chrootSession) executeBatch(ops []zk.Op, expected ...zk.Code) ([]zk.Re
 
 // send sends the requests, and again to the next server if the connection is lost.
 func (cs *chrootSession) send(requests []jute.Request) ([]zk.Result, error) {
-	results, err := cs.client.tap.call(requestTimeout, requests...)
+	timeout := requestTimeout + time.Duration(len(requests))*time.Second // each response may be 1 MB
+	results, err := cs.client.tap.call(timeout, requests...)
 	for attempt := 1; err != nil && attempt < maxAttempts; attempt++ {
 		cs.client.disconnect()
 		cs.member = (cs.member + 1) % len(cs.address.Servers)
@@ -139,7 +140,7 @@ func (cs *chrootSession) send(requests []jute.Request) ([]zk.Result, error) {
 		}
 		// The new server may be behind the old one.
 		if _, err = cs.client.tap.call(requestTimeout, wireRequest(zk.Op{Kind: zk.Sync, Path: "/"})); err == nil {
-			results, err = cs.client.tap.call(requestTimeout, requests...)
+			results, err = cs.client.tap.call(timeout, requests...)
 		}
 	}
 	return results, lostConnection(err, cs.address.Servers[cs.member])

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -181,7 +182,7 @@ func (t *tap) awaitHandshake(timeout time.Duration) (jute.ConnectResponse, error
 	return *t.response, nil
 }
 
-// call injects the requests in a single write and waits up to timeout for each response.
+// call injects the requests in a single write and waits for their responses.
 func (t *tap) call(timeout time.Duration, requests ...jute.Request) ([]zk.Result, error) {
 	responses := make([]chan []byte, len(requests))
 	var b []byte
@@ -204,8 +205,8 @@ func (t *tap) call(timeout time.Duration, requests ...jute.Request) ([]zk.Result
 	timer := time.NewTimer(timeout)
 	defer timer.Stop()
 	out := make([]zk.Result, len(requests))
-	for i, r := range requests {
-		timer.Reset(timeout)
+	// Responses arrive in order, so waiting for the last one first takes a single wakeup.
+	for i, r := range slices.Backward(requests) {
 		frame, err := t.await(responses[i], timer.C)
 		if err != nil {
 			return nil, err
