@@ -127,7 +127,8 @@ func (o *observer) write(op zk.Op) {
 // the controller and the brokers.
 func (c *mixedCluster) awaitAgreement() {
 	c.t.Helper()
-	eventually(c.t, "all brokers register", func() bool { return c.registered(1) && c.registered(2) && c.registered(3) })
+	eventually(c.t, "all brokers register",
+		func() bool { return c.registered(1) && c.registered(2) && c.registered(3) })
 	for _, address := range []string{c.address(1), c.address(2), c.address(3), c.nodeAddress} {
 		endpoint, err := zkdata.ParseEndpoint("PLAINTEXT://" + address)
 		require.NoError(c.t, err)
@@ -249,10 +250,20 @@ func TestControllerOnlyIsNeverElected(t *testing.T) {
 	assert.NotContains(t, brokers.stdout(), "--controller-only", "the node is not a real broker")
 }
 
+func TestControllerOnlyLog(t *testing.T) {
+	c, _ := startWithStandIns(t)
+	c.yield()
+	c.node.awaitMatch(`(?s)gives up.*in another process, is the controller`)
+	c.take()
+	log := c.node.awaitMatch(`(?s).*(takes over.*now the controller \(epoch 3\))`)
+	assert.NotContains(t, log, "too late")
+}
+
 func TestControllerOnlyErrors(t *testing.T) {
 	c := startMixedCluster(t, serveEmulator(t))
 	for brokers, want := range map[string]string{"1,2": "runs one node", "1000": "already registered"} {
-		code, stderr := startProcess(t, "cluster", "--controller-only", "--zk", c.zookeeper, "--brokers", brokers).wait()
+		code, stderr := startProcess(t, "cluster", "--controller-only", "--zk", c.zookeeper,
+			"--brokers", brokers).wait()
 		assert.NotZero(t, code)
 		assert.Contains(t, stderr, want)
 	}
@@ -282,7 +293,9 @@ func imitateKafka(t *testing.T) kafka.Endpoint {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	t.Cleanup(func() { listener.Close() })
-	response := kmsg.ApiVersionsResponse{ApiKeys: []kmsg.ApiVersionsResponseApiKey{{ApiKey: int16(kmsg.WriteTxnMarkers)}}}
+	response := kmsg.ApiVersionsResponse{
+		ApiKeys: []kmsg.ApiVersionsResponseApiKey{{ApiKey: int16(kmsg.WriteTxnMarkers)}},
+	}
 	frame := response.AppendTo(make([]byte, 8)) // after the length and a correlation ID of 0
 	frame[3] = byte(len(frame) - 4)
 	go func() {

@@ -128,7 +128,8 @@ func (c *realCluster) rotateLeader() {
 	next := kafka.BrokerID(c.leader().ID%3 + 1)
 	replicas := append([]kafka.BrokerID{next}, kafka.Without([]kafka.BrokerID{1, 2, 3}, []kafka.BrokerID{next})...)
 	reassign(c.t, c.observer, workloadTopic, 0, replicas...)
-	c.execute("kafka-leader-election --bootstrap-server b --election-type preferred --partition 0 --topic " + workloadTopic)
+	c.execute("kafka-leader-election --bootstrap-server b --election-type preferred --partition 0 --topic " +
+		workloadTopic)
 	require.EqualValues(c.t, next, c.leader().ID)
 }
 

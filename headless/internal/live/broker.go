@@ -74,7 +74,7 @@ func StartBroker(c BrokerConfig) *Broker {
 	}
 	if c.ControllerOnly {
 		b.node = b.newNode()
-		b.server = server.New(config, p, b.node, b.node)
+		b.server = server.New(config, b.node.Env(), b.node, b.node)
 		b.handler = b.node.Handler(b.server)
 	} else {
 		b.server = server.New(config, p, b.zk, b.net)
