@@ -159,8 +159,8 @@ func codeOf(err error) (zk.Code, outcome) {
 	if err == nil {
 		return zk.OK, responded
 	}
-	if errors.Is(err, gozk.ErrConnectionClosed) || errors.Is(err, gozk.ErrNoServer) || errors.Is(err, gozk.ErrClosing) ||
-		errors.Is(err, errConnClosed) {
+	if errors.Is(err, gozk.ErrConnectionClosed) || errors.Is(err, gozk.ErrNoServer) ||
+		errors.Is(err, gozk.ErrClosing) || errors.Is(err, errConnClosed) {
 		return zk.ConnectionLoss, lost
 	}
 	for _, c := range errorCodes {
