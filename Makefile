@@ -118,6 +118,6 @@ record: ## record scenarios on real Kafka into out/ and replay them; SCENARIOS=F
 	@$(GO) run ./headless conform kafka \
 		$(patsubst %,out/recordings/%.json.gz,$(basename $(notdir $(wildcard $(SCENARIOS)))))
 
-screenshot: site/node_modules ## record the animation in the README
+screenshot: site/node_modules ## regenerate the pictures in the README
 	$(GO) run ./site/build -fast
 	$(GO) run ./headless/tools/screenshot

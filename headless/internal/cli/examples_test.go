@@ -20,7 +20,7 @@ import (
 )
 
 // These tests run the documented examples: those in the command help, and those in the "sh" code
-// blocks of every README.md and CONTRIBUTING.md in the repository and of the instructors' page.
+// blocks of the repository's guides and of the instructors' page.
 //
 //   - A command is run if it invokes controllerscope, out/controllerscope or "go run ./headless", or
 //     if it creates a file with cat > NAME <<'EOF'. Other commands, such as make, are skipped.
@@ -67,7 +67,7 @@ func TestReadmeExamples(t *testing.T) {
 			if entry.IsDir() {
 				return fs.SkipDir
 			}
-		case "README.md", "CONTRIBUTING.md", "teach.en.md", "teach.zh.md":
+		case "README.md", "CONTRIBUTING.md", "LIVE.md", "DIAGNOSE.md", "teach.en.md", "teach.zh.md":
 			var commands []string
 			for _, block := range shellBlock.FindAllSubmatch(readFile(t, filepath.Join(repositoryRoot, file)), -1) {
 				commands = append(commands, parseExamples(string(block[1]))...)
@@ -159,7 +159,8 @@ func newExampleDir(t *testing.T) string {
 	binary, err := os.Executable()
 	require.NoError(t, err)
 	require.NoError(t, os.Symlink(binary, filepath.Join(dir, "controllerscope")))
-	for _, name := range []string{"core", "headless", "lessons"} {
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "site"), 0o700))
+	for _, name := range []string{"core", "headless", "lessons", "site/text"} {
 		require.NoError(t, os.Symlink(filepath.Join(packageDir, repositoryRoot, name), filepath.Join(dir, name)))
 	}
 	for _, name := range []string{"site/dist/live", "submissions", "out"} {

@@ -1,4 +1,4 @@
-// Command screenshot records the home page's animation as the GIF at the top of the README. Run it
+// Command screenshot makes the README's pictures: the home page's animation and a diagnosis. Run it
 // through "make screenshot".
 package main
 
@@ -14,6 +14,7 @@ import (
 	"log"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/chromedp/cdproto/page"
@@ -36,7 +37,7 @@ var recorderScript string
 func main() {
 	log.SetFlags(0)
 	site := flag.String("site", "site/dist", "`directory` of the built site")
-	output := flag.String("out", ".github/images/failover.gif", "`file` to write")
+	output := flag.String("out", ".github/images", "`directory` to write to")
 	flag.Parse()
 	if err := run(*site, *output); err != nil {
 		log.Fatal("screenshot: ", err)
@@ -54,7 +55,30 @@ func run(site, output string) error {
 		return err
 	}
 	defer stop()
-	if err := open(tab, server.URL); err != nil {
+	if err := saveDiagnosis(tab, server.URL, filepath.Join(output, "diagnosis.png")); err != nil {
+		return err
+	}
+	return saveAnimation(tab, server.URL, filepath.Join(output, "failover.gif"))
+}
+
+// saveDiagnosis captures the sandbox with the findings for the example dump.
+func saveDiagnosis(tab context.Context, url, output string) error {
+	err := chromedp.Do(tab,
+		chromedp.EmulateViewport(1200, 720, chromedp.EmulateScale(pixelRatio)),
+		chromedp.Navigate(url+"/sandbox/#example-dump"),
+		chromedp.WaitVisible("main:has(.finding) #stage[aria-busy=false]"))
+	if err != nil {
+		return err
+	}
+	data, err := chromedp.Run(tab, chromedp.CaptureScreenshot())
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(output, data, 0o644)
+}
+
+func saveAnimation(tab context.Context, url, output string) error {
+	if err := open(tab, url); err != nil {
 		return err
 	}
 	recorded, err := record(tab)
