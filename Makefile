@@ -13,7 +13,8 @@ ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 # Every wait in a test has its own deadline, so the limit per package can be generous enough for
 # any machine.
 GO_TEST := $(GO) test -timeout 6h
-CONCURRENT := $(addprefix ./headless/internal/,grading kafkawire live liveui zkreal zkserver) ./site/serve
+CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
+	controlleronly feed grading kafkawire live liveui zkconn zkreal zkserver)
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site build site release check fmt test test-short test-race test-all setup \
@@ -100,7 +101,7 @@ setup: ## check the requirements of the tests and download ZooKeeper
 
 bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
 	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons ./wasm \
-		./headless/internal/zkserver ./headless/internal/grading
+		$(addprefix ./headless/internal/,grading kafkawire zkserver)
 	$(GO) run ./headless/tools/pagetiming site/dist $(OLD)
 
 fuzz: ## check the invariants on random scripts; set SEED and RUNS for others
