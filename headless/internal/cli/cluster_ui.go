@@ -36,7 +36,7 @@ func (a *app) openUI(flags uiFlags, language string) (ui *clusterUI, err error) 
 	ui = &clusterUI{config: liveui.Config{Page: "live/", LAN: flags.lan}}
 	if !flags.enabled {
 		if flags.lan || flags.port != defaultSitePort {
-			return nil, errors.New("--port and --lan need --ui; for the brokers' addresses, use --props listeners=...")
+			return nil, errors.New("--port and --lan need --ui; for the brokers' addresses, set listeners in --props")
 		}
 		return ui, nil
 	}
