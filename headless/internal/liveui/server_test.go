@@ -48,7 +48,8 @@ func TestActionsNeedTokenAndOwnOrigin(t *testing.T) {
 			{"sandboxed frame", f.token, "null", http.StatusForbidden},
 		} {
 			for _, action := range []string{"menu", "complete", "execute"} {
-				response := f.request("POST", api+action, c.name, "Authorization", "Bearer "+c.token, "Origin", c.origin)
+				response := f.request("POST", api+action, c.name,
+					"Authorization", "Bearer "+c.token, "Origin", c.origin)
 				assert.Equal(t, c.want, response.StatusCode, "%s: %s", c.name, action)
 			}
 		}
