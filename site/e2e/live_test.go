@@ -28,8 +28,8 @@ func TestLiveControlAndPlayback(t *testing.T) {
 	require.Contains(t, p.text(".command-output"), "orders")
 	p.typeInto(".command-line textarea", 0, "broker cr")
 	p.waitForText(".completions", "crash")
-	p.submitText(".command-line textarea", "broker start 1")
-	p.waitForText(".live-error", "already running")
+	p.submitText(".command-line textarea", "broker explode 1")
+	p.waitForText(".live-error", "explode")
 	p.submitText(".command-line textarea",
 		"kafka-reassign-partitions --bootstrap-server x:1 --execute --reassignment-json-file /etc/passwd")
 	p.waitForText(".command-output", "Scripts cannot read your disk")
