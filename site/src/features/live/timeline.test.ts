@@ -51,6 +51,7 @@ test('a late viewer starts at the latest step and then sees each new one in turn
 test('a viewer who is following skips a long backlog', (t) => {
   const { timeline, shown } = join(t);
   timeline.add(steps(4, 4 + skipBacklog));
+  timeline.add(steps(4, 5 + skipBacklog));
   assert.equal(shown(), 4 + skipBacklog);
   assert.equal(timeline.lastSkip.value?.count, skipBacklog);
   assert.ok(timeline.following.value);

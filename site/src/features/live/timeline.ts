@@ -54,7 +54,8 @@ export class Timeline {
       return;
     }
     this.lastSkip.value = current && { to: added.at(-1)!, count: backlog - 1 };
-    this.player.load(steps, Infinity);
+    // A skip plays into the latest step, so that it stays long enough to be noticed.
+    this.player.load(steps, steps.length - (current ? 2 : 1));
     this.player.play();
   }
 
