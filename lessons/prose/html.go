@@ -41,6 +41,19 @@ func (d document) html(resolve Resolver) (string, error) {
 	return strings.TrimSpace(out.String()), err
 }
 
+// ResolveLinks resolves the term:, lesson: and page: links of Markdown that was parsed elsewhere. It
+// leaves other links as they are.
+func ResolveLinks(root ast.Node, resolve Resolver) error {
+	for _, node := range descendants(root) {
+		if link, ok := node.(*ast.Link); ok && linkTarget.Match(link.Destination) {
+			if err := resolveLink(link, resolve); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 func resolveLink(link *ast.Link, resolve Resolver) error {
 	scheme, target, _ := strings.Cut(string(link.Destination), ":")
 	switch scheme {

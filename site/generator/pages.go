@@ -171,7 +171,7 @@ func (b *builder) newPage(path, lang string) page {
 		TooltipsFile: b.shared[lang].tooltipsFile,
 		Script:       b.assets.Scripts["page"],
 		Words:        b.shared[lang].words,
-		Terms:        b.shared[lang].terms.newLinker(home),
+		Terms:        b.shared[lang].terms.newLinker(home, b.resolver(home)),
 	}
 	for _, other := range b.course.Languages {
 		if other != lang {

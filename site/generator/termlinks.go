@@ -12,6 +12,8 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
+
+	"controllerscope/lessons/prose"
 )
 
 // This file renders Markdown as HTML with automatic links to the glossary.
@@ -20,6 +22,7 @@ import (
 // its definition. The front end does the same for text that it renders at run time.
 type termLinker struct {
 	matcher *termMatcher
+	resolve prose.Resolver
 	home    string          // URL of the language root
 	linked  map[string]bool // IDs of the terms already linked on this page
 }
@@ -47,8 +50,8 @@ func newTermMatcher(terms map[string]termTooltip) *termMatcher {
 	return &termMatcher{pattern: pattern, termIDs: termIDs}
 }
 
-func (m *termMatcher) newLinker(home string) *termLinker {
-	return &termLinker{matcher: m, home: home, linked: map[string]bool{}}
+func (m *termMatcher) newLinker(home string, resolve prose.Resolver) *termLinker {
+	return &termLinker{matcher: m, resolve: resolve, home: home, linked: map[string]bool{}}
 }
 
 // Markdown renders content as HTML, linking the terms that the page has not mentioned yet.
@@ -57,6 +60,9 @@ func (l *termLinker) Markdown(content string) (template.HTML, error) {
 	doc := pageMarkdown.Parser().Parse(text.NewReader(source))
 	for _, node := range linkableText(doc) {
 		l.insertLinks(node, source)
+	}
+	if err := prose.ResolveLinks(doc, l.resolve); err != nil {
+		return "", err
 	}
 	var out bytes.Buffer
 	err := pageMarkdown.Renderer().Render(&out, source, doc)

@@ -37,7 +37,7 @@ func TestGlossaryTermsAreLinked(t *testing.T) {
 		},
 		{"控制器的监听，ISR里", "控制器的" + link("watch", "监听") + "，" + isr + "里"},
 	} {
-		linker := matcher.newLinker("../")
+		linker := matcher.newLinker("../", nil)
 		got, err := linker.Markdown(test.source)
 		require.NoError(t, err)
 		assert.Equal(t, "<p>"+test.want+"</p>", strings.TrimSpace(string(got)))
@@ -45,7 +45,7 @@ func TestGlossaryTermsAreLinked(t *testing.T) {
 		require.NoError(t, err)
 		assert.NotContains(t, string(again), "term", "a term is linked only once per page")
 	}
-	linker := matcher.newLinker("../")
+	linker := matcher.newLinker("../", nil)
 	got, err := linker.Markdown("# A session\n\n| ISR |\n|---|\n| a session |\n")
 	require.NoError(t, err)
 	assert.Contains(t, string(got), `<h1 id="a-session">A session</h1>`)
