@@ -76,7 +76,7 @@ func (d *diagnoser) propose(in *incident) []proposal {
 	case deletionDisabled:
 		return []proposal{{"keepTopic", d.deleteZnodes(deletionMarkers(partitions)...)}, {"enableDeletion", manual}}
 	case deletionBlocked:
-		return []proposal{{"unblockDeletion", d.unblockDeletion(partitions)}}
+		return []proposal{d.ifFailoverIsSafe(proposal{"unblockDeletion", d.unblockDeletion(partitions)})}
 	case planPending:
 		return []proposal{d.proposeFailover(), {"dropPlan", d.deleteZnodes(zkdata.ReassignPartitionsPath)}}
 	case reassignment:
@@ -102,7 +102,7 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 		return []proposal{{"failover", d.failover()}}
 	case badEpoch, staleEpoch:
 		raise := d.writeZnodes(fmt.Sprint(d.cluster.safeEpoch()), znodes...)
-		return []proposal{{"raiseEpoch", append(raise, d.failover()...)}}
+		return []proposal{d.ifFailoverIsSafe(proposal{"raiseEpoch", append(raise, d.failover()...)}, badEpoch)}
 	case badBroker, persistentBroker:
 		return []proposal{{"deregister", d.deregister(in)}}
 	case badBrokerName, badConfigName, badNotification, staleDeletion, staleElection:
@@ -190,12 +190,18 @@ func (c *cluster) replacer() func(*partition) []kafka.BrokerID {
 	}
 }
 
-// proposeFailover does not suggest giving up a controller that may have no successor.
 func (d *diagnoser) proposeFailover() proposal {
-	if d.cluster.firstOf(failoverBlockers...) != nil {
+	return d.ifFailoverIsSafe(proposal{"failover", d.failover()})
+}
+
+// ifFailoverIsSafe withholds a proposal that gives up the controller if there may be no successor.
+// repaired lists the causes that the proposal removes before its failover.
+func (d *diagnoser) ifFailoverIsSafe(p proposal, repaired ...*cause) proposal {
+	blockers := filter(failoverBlockers, func(c *cause) bool { return !slices.Contains(repaired, c) })
+	if d.cluster.firstOf(blockers...) != nil {
 		return proposal{"repairFirst", manual}
 	}
-	return proposal{"failover", d.failover()}
+	return p
 }
 
 func (d *diagnoser) proposeRestart(in *incident) proposal {
