@@ -174,6 +174,7 @@ func TestReaderThatFallsBehindSkipsAhead(t *testing.T) {
 	_, err = h.read(canceled, HistoryLimit+10)
 	assert.ErrorIs(t, err, context.Canceled)
 	h.close()
+	assert.NotPanics(t, h.close)
 	_, err = h.read(t.Context(), HistoryLimit+10)
 	assert.ErrorIs(t, err, io.EOF)
 }

@@ -63,8 +63,10 @@ func (h *history) add(entry Entry) {
 func (h *history) close() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	close(h.changed)
-	h.changed = nil
+	if h.changed != nil {
+		close(h.changed)
+		h.changed = nil
+	}
 }
 
 func (h *history) read(ctx context.Context, after int) ([]Entry, error) {
