@@ -176,13 +176,14 @@ func (in *invocation) resume(b *Broker) error {
 func (in *invocation) configure() error {
 	in.cluster.mu.Lock()
 	defer in.cluster.mu.Unlock()
+	machines := in.cluster.machines // without this one, if its ID is new
 	m := in.cluster.machine(in.brokerID())
 	previous := maps.Clone(m.props)
 	for _, option := range in.line.Options {
 		m.props[option.Key] = option.Value
 	}
 	if _, _, err := endpointsOf(m.properties()); err != nil {
-		m.props = previous
+		m.props, in.cluster.machines = previous, machines
 		return err
 	}
 	m.unbind()

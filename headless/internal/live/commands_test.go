@@ -130,6 +130,12 @@ func TestCommandErrors(t *testing.T) {
 	assert.True(t, c.Status()[0].Running, "an invalid script must not run at all")
 }
 
+func TestRejectedConfigAddsNoBroker(t *testing.T) {
+	c, _ := start(t, 1)
+	assert.ErrorContains(t, c.Execute(t.Context(), "broker config 7 listeners=x", io.Discard), "listeners")
+	assert.Len(t, c.Status(), 1)
+}
+
 func TestCommandsDoNotEchoSecrets(t *testing.T) {
 	c, recording := start(t, 1)
 	var out strings.Builder
