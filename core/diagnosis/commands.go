@@ -54,11 +54,8 @@ func (c *cluster) bootstrapEndpoint() (best kafka.Endpoint) {
 // tool runs one of Kafka's tools against the cluster. The arguments must already be quoted.
 func (d *diagnoser) tool(name, arguments string) []step {
 	endpoint, server := d.cluster.bootstrapEndpoint(), bootstrapVariable
-	if strings.Contains(endpoint.Host, ":") {
-		endpoint.Host = "[" + endpoint.Host + "]"
-	}
 	if endpoint.Host != "" {
-		server = shellQuote(fmt.Sprintf("%s:%d", endpoint.Host, endpoint.Port))
+		server = shellQuote(endpoint.HostPort())
 	}
 	switch {
 	case endpoint.Host == "" || endpoint.Protocol == "PLAINTEXT":

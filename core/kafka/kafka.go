@@ -122,6 +122,15 @@ func (e Endpoint) String() string {
 	return e.Listener + "://" + e.Host + ":" + strconv.Itoa(int(e.Port))
 }
 
+// HostPort returns HOST:PORT, with brackets around an IPv6 address.
+func (e Endpoint) HostPort() string {
+	host := e.Host
+	if strings.Contains(host, ":") {
+		host = "[" + host + "]"
+	}
+	return host + ":" + strconv.Itoa(int(e.Port))
+}
+
 // Broker describes a registered broker. Rack is empty if broker.rack is not set. It mirrors
 // kafka.cluster.Broker.
 type Broker struct {

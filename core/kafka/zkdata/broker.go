@@ -62,13 +62,7 @@ func EncodeBroker(info BrokerInfo, timestampMS int64) []byte {
 
 // connectionString formats an endpoint, with brackets around an IPv6 address. It mirrors
 // EndPoint.connectionString.
-func connectionString(e kafka.Endpoint) string {
-	host := e.Host
-	if strings.Contains(host, ":") {
-		host = "[" + host + "]"
-	}
-	return e.Listener + "://" + host + ":" + strconv.Itoa(int(e.Port))
-}
+func connectionString(e kafka.Endpoint) string { return e.Listener + "://" + e.HostPort() }
 
 // DecodeBroker decodes a broker registration of version 1 or later. Invalid JSON, a malformed
 // endpoint and a duplicate listener name are errors. It mirrors BrokerIdZNode.decode.

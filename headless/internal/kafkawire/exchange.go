@@ -4,7 +4,6 @@ package kafkawire
 
 import (
 	"net"
-	"strconv"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -16,7 +15,7 @@ import (
 // the response.
 func Exchange(to kafka.Endpoint, clientID string, msg kmsg.Request, timeout time.Duration) (kmsg.Response, error) {
 	deadline := time.Now().Add(timeout)
-	conn, err := net.DialTimeout("tcp", net.JoinHostPort(to.Host, strconv.Itoa(int(to.Port))), timeout)
+	conn, err := net.DialTimeout("tcp", to.HostPort(), timeout)
 	if err != nil {
 		return nil, err
 	}

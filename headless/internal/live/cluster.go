@@ -158,7 +158,7 @@ func (c *Cluster) BootstrapServers() []string {
 	var servers []string
 	for _, m := range c.machines {
 		if len(m.advertised) > 0 {
-			servers = append(servers, hostPort(m.advertised[0].Host, m.advertised[0].Port))
+			servers = append(servers, m.advertised[0].HostPort())
 		}
 	}
 	return servers

@@ -93,7 +93,7 @@ func checkListeners(machines []*machine) error {
 			return err
 		}
 		for _, e := range slices.Concat(bound, advertised) {
-			address := hostPort(e.Host, e.Port)
+			address := e.HostPort()
 			if owner, taken := owners[address]; taken && owner != m.id && e.Port != 0 {
 				return fmt.Errorf("brokers %d and %d cannot share the address %s; run one broker per process "+
 					"(--brokers %[1]d), or use port 0 in listeners and advertised.listeners", owner, m.id, address)
@@ -154,7 +154,7 @@ func hostName() string {
 func formatEndpoints(endpoints []kafka.Endpoint) string {
 	var items []string
 	for _, e := range endpoints {
-		items = append(items, e.Listener+"://"+hostPort(e.Host, e.Port))
+		items = append(items, e.Listener+"://"+e.HostPort())
 	}
 	return strings.Join(items, ",")
 }

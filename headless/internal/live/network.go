@@ -3,7 +3,6 @@ package live
 // This file sends and receives a real-time broker's Kafka requests and traces them.
 
 import (
-	"net"
 	"strconv"
 	"strings"
 
@@ -47,7 +46,7 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 	}
 	client := n.conns[c]
 	if client == nil {
-		client = kafkawire.Dial(net.JoinHostPort(c.Address.Host, strconv.Itoa(int(c.Address.Port))),
+		client = kafkawire.Dial(c.Address.HostPort(),
 			kafkawire.Options{ClientID: n.clientID(c), CheckVersions: c.Purpose == "alterisr" || c.Purpose == "api"})
 		n.conns[c] = client
 	}
