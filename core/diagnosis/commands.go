@@ -26,14 +26,7 @@ type step struct {
 	script  string // empty if it cannot be simulated
 }
 
-// shellQuote returns a word that a POSIX shell reads as text.
-func shellQuote(text string) string {
-	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.,:/="
-	if text != "" && strings.Trim(text, plain) == "" {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
-}
+var shellQuote = script.ShellQuote
 
 // bootstrapEndpoint picks an endpoint for Kafka's tools, preferring one that needs no credentials.
 func (c *cluster) bootstrapEndpoint() (best kafka.Endpoint) {

@@ -203,12 +203,12 @@ func (p *shellParser) listing() {
 func (s *Shell) format(name, comment string) string {
 	words, heredoc := []string{name}, ""
 	for _, arg := range s.Args {
-		words = append(words, shellQuote(arg))
+		words = append(words, ShellQuote(arg))
 	}
 	if s.Append {
-		words = append(words, ">>", shellQuote(s.Output))
+		words = append(words, ">>", ShellQuote(s.Output))
 	} else if s.Output != "" {
-		words = append(words, ">", shellQuote(s.Output))
+		words = append(words, ">", ShellQuote(s.Output))
 	}
 	if s.Input != "" {
 		delimiter := "EOF"

@@ -110,8 +110,8 @@ func (l *shellLexer) errorAt(offset int, format string, args ...any) *Error {
 	return err
 }
 
-// shellQuote quotes word if a shell would otherwise change or split it.
-func shellQuote(word string) string {
+// ShellQuote quotes word if a shell would otherwise change or split it.
+func ShellQuote(word string) string {
 	if plainWord.MatchString(word) {
 		return word
 	}

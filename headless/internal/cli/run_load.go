@@ -10,6 +10,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/terminal"
@@ -69,9 +70,9 @@ func (r *runner) printLoadNotes(tr *trace.Trace) {
 
 // diagnoseHint returns the command that diagnoses the loaded cluster.
 func (r *runner) diagnoseHint() string {
-	command := "controllerscope diagnose " + r.treeFile
+	command := "controllerscope diagnose " + script.ShellQuote(r.treeFile)
 	if r.load.chroot != "" {
-		command += " --chroot " + r.cluster.Chroot
+		command += " --chroot " + script.ShellQuote(r.cluster.Chroot)
 	}
 	return command
 }
