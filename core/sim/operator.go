@@ -136,7 +136,7 @@ func (sim *Simulation) sendWithRetries(o *operator, r request.Request, entity st
 		switch {
 		case err != nil:
 			retry(err.Error())
-		case notController(response):
+		case request.IsNotController(response):
 			retry(kafka.NOT_CONTROLLER.Error())
 		default:
 			sim.completeOutcome(out, entity, response, firstError(response))
@@ -192,8 +192,6 @@ func (sim *Simulation) controllerByMetadata() kafka.BrokerID {
 	}
 	return kafka.NoBroker
 }
-
-func notController(r request.Response) bool { return firstError(r) == kafka.NOT_CONTROLLER.Error() }
 
 // firstError returns the name of the first error in a response, or "".
 func firstError(r request.Response) string {

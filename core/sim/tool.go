@@ -70,7 +70,7 @@ func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (response req
 			responded := false
 			o.send(id, r, func(a request.Response, e error) { response, err, responded = a, e, true })
 			o.proc.Wait("answer", func() bool { return responded || timedOut })
-			if responded && err == nil && !notController(response) {
+			if responded && err == nil && !request.IsNotController(response) {
 				return response, nil
 			}
 		}

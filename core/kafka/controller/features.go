@@ -78,13 +78,8 @@ func (c *Controller) waitForFeatures(version int32) error {
 	if c.config.FeatureVersion == nil {
 		return nil
 	}
-	timedOut := false
-	cancel := c.env.After(env.Timer{Name: "features", MS: featureTimeoutMS, Quiet: true}, func() {
-		timedOut = true
-	})
-	c.env.Wait("features", func() bool { return timedOut || c.config.FeatureVersion() >= version })
-	cancel()
-	if c.config.FeatureVersion() < version {
+	caughtUp := func() bool { return c.config.FeatureVersion() >= version }
+	if !env.WaitUpTo(c.env, featureTimeoutMS, "features", caughtUp) {
 		return errFeatureTimeout
 	}
 	return nil

@@ -101,3 +101,12 @@ func Fixes() []string {
 	return []string{FixBatchAfterMove, FixDeletionWaits, FixLogConfig, FixMetadataNewOffline,
 		FixNeverLed, FixOwnWrite, FixRebalanceForeign}
 }
+
+// WaitUpTo is like Env.Wait, but gives up after ms milliseconds. It reports whether ready is true.
+func WaitUpTo(e Env, ms int64, reason string, ready func() bool) bool {
+	timedOut := false
+	cancel := e.After(Timer{Name: reason, MS: ms, Quiet: true}, func() { timedOut = true })
+	e.Wait(reason, func() bool { return timedOut || ready() })
+	cancel()
+	return ready()
+}

@@ -39,3 +39,9 @@ func Failures(r Response) (failures []Failure) {
 	}
 	return failures
 }
+
+// IsNotController reports whether a response tells an admin client to find the controller again.
+func IsNotController(r Response) bool {
+	failures := Failures(r)
+	return len(failures) > 0 && failures[0].Code == kafka.NOT_CONTROLLER
+}

@@ -49,10 +49,7 @@ func (l *featureListener) start(ms int64) error {
 		return err
 	}
 	update()
-	timedOut := false
-	cancel := l.env.After(env.Timer{Name: "feature", MS: ms, Quiet: true}, func() { timedOut = true })
-	l.env.Wait("feature", func() bool { return l.initialized || l.terminated || timedOut })
-	cancel()
+	env.WaitUpTo(l.env, ms, "feature", func() bool { return l.initialized || l.terminated })
 	if !l.initialized {
 		return errFeatureTimeout
 	}

@@ -95,11 +95,7 @@ func New(e env.Env, connector zk.Connector, options Options) *Client {
 // failure it closes the client and returns ErrClientTimeout or ErrClientExpired.
 func (c *Client) Connect() error {
 	c.open()
-	timedOut := false
-	timer := env.Timer{Name: "zk-connect", MS: c.options.ConnectionTimeoutMS, Quiet: true}
-	cancel := c.env.After(timer, func() { timedOut = true })
-	c.env.Wait("zk-connect", func() bool { return timedOut || !c.connecting() })
-	cancel()
+	env.WaitUpTo(c.env, c.options.ConnectionTimeoutMS, "zk-connect", func() bool { return !c.connecting() })
 	switch c.state {
 	case zk.Connected:
 		return nil

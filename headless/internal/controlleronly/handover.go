@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -41,7 +42,7 @@ func (n *Node) Take() (kafka.BrokerID, error) {
 			return kafka.NoBroker, fmt.Errorf("another process is registered as broker %d", s.self)
 		case s.taking:
 			s.Owner.WatchEvent(zk.Event{Type: zk.NodeDeleted, Path: zkdata.ControllerPath})
-			waitUpTo(s.Env, handOverTimeoutMS, "election", func() bool { return !s.taking || s != n.session })
+			env.WaitUpTo(s.Env, handOverTimeoutMS, "election", func() bool { return !s.taking || s != n.session })
 			s.taking = false
 		default:
 			s.Env.Sleep("take-backoff", takeBackoffMS)
@@ -52,7 +53,7 @@ func (n *Node) Take() (kafka.BrokerID, error) {
 
 // awaitSession waits for a connected session, which the node lacks just after a pause.
 func (n *Node) awaitSession() (*session, error) {
-	if !waitUpTo(n.config.Env, handOverTimeoutMS, "zk-connected", n.connected) {
+	if !env.WaitUpTo(n.config.Env, handOverTimeoutMS, "zk-connected", n.connected) {
 		return nil, errors.New("not connected to ZooKeeper")
 	}
 	return n.session, nil
@@ -90,7 +91,7 @@ func (s *session) stepDown() (kafka.BrokerID, error) {
 			}
 		case !now.vacant:
 			return now.controller, nil
-		case !waitUpTo(s.Env, handOverTimeoutMS, "election", func() bool { return s.changes != seen }):
+		case !env.WaitUpTo(s.Env, handOverTimeoutMS, "election", func() bool { return s.changes != seen }):
 			return kafka.NoBroker, errors.New("no other broker took over; check that they are running")
 		}
 	}

@@ -71,12 +71,3 @@ func (n *Node) Brokers(refresh bool) []kafka.Broker {
 }
 
 func (n *Node) connected() bool { return n.session != nil && n.session.State() == zk.Connected }
-
-// waitUpTo is like env.Env.Wait with a timeout. It reports whether the condition holds.
-func waitUpTo(e env.Env, ms int64, reason string, ready func() bool) bool {
-	timedOut := false
-	cancel := e.After(env.Timer{Name: reason, MS: ms, Quiet: true}, func() { timedOut = true })
-	e.Wait(reason, func() bool { return timedOut || ready() })
-	cancel()
-	return ready()
-}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
 )
 
@@ -80,7 +81,7 @@ func (h *handler) afterPropagation(f func()) {
 	e := h.node.config.Env
 	h.replies++
 	e.Go(fmt.Sprint("reply-", h.replies), func() {
-		waitUpTo(e, propagationTimeoutMS, "propagation", func() bool { return len(h.node.inFlight) == 0 })
+		env.WaitUpTo(e, propagationTimeoutMS, "propagation", func() bool { return len(h.node.inFlight) == 0 })
 		f()
 	})
 }

@@ -120,7 +120,7 @@ func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (request.Resp
 		}
 		if len(candidates) > 0 {
 			response := o.send(candidates[attempt%len(candidates)], r, &timedOut)
-			if response != nil && (to != tools.Controller || !notController(response)) {
+			if response != nil && (to != tools.Controller || !request.IsNotController(response)) {
 				return response, nil
 			}
 		}
@@ -130,11 +130,6 @@ func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (request.Resp
 		o.backOff()
 	}
 	return nil, tools.TimeoutError(r, o.Now())
-}
-
-func notController(response request.Response) bool {
-	failures := request.Failures(response)
-	return len(failures) > 0 && failures[0].Code == kafka.NOT_CONTROLLER
 }
 
 // destinations returns the registered brokers that match a broker ID, tools.Controller or
