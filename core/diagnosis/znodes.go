@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/redact"
@@ -20,7 +21,7 @@ import (
 // The placeholders that the dump command writes in place of data.
 const (
 	redacted = redact.Placeholder
-	omitted  = "(omitted)"
+	omitted  = dump.Omitted
 )
 
 // essentialPaths are the subtrees without which a cluster cannot be called healthy. Others, such as

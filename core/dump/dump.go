@@ -18,6 +18,9 @@ type Dump struct {
 	Unreadable []string // the paths in Tree whose data and children an ACL hid
 }
 
+// Omitted replaces the data of a znode that is not Kafka's.
+const Omitted = "(omitted)"
+
 // Read parses a dump file and selects a Kafka cluster in it. See Parse and Dump.Cluster.
 func Read(file, text, chroot string) (Dump, error) {
 	d, err := Parse(file, text)
@@ -25,11 +28,6 @@ func Read(file, text, chroot string) (Dump, error) {
 		return Dump{}, err
 	}
 	return d.Cluster(chroot)
-}
-
-// New selects a Kafka cluster in a tree that was read from a server. See Dump.Cluster.
-func New(tree zktree.Tree, chroot string, unreadable ...string) (Dump, error) {
-	return Dump{Tree: tree, Unreadable: unreadable}.Cluster(chroot)
 }
 
 // Parse parses a whole dump file. The error is a *FileError if the file is truncated or is not a

@@ -129,16 +129,13 @@ func formatDumpJSON(tree zktree.Tree, unreadable []string) []byte {
 	return text.Bytes()
 }
 
-// omittedData replaces the data of a znode that is not Kafka's.
-const omittedData = "(omitted)"
-
 // redactSnapshot removes secrets and, unless allData is set, other applications' data.
 func redactSnapshot(nodes []zkreal.Znode, allData bool) (tree zktree.Tree, summary string) {
 	var ephemeral, redacted, omitted int
 	for _, node := range nodes {
 		var data []byte
 		if node.Foreign && !allData && len(node.Data) > 0 {
-			data = []byte(omittedData)
+			data = []byte(dump.Omitted)
 			omitted++
 		} else if data = redact.Znode(node.ServerPath, node.Data); !bytes.Equal(data, node.Data) {
 			redacted++
