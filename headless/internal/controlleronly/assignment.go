@@ -41,8 +41,8 @@ func (s *session) withoutOwnReplicas(read zk.Op, result zk.Result) zk.Result {
 // rewriteTopic removes as many of the node's replicas as it can from a version of a topic znode.
 // Like the controller's own writes, it has no effect unless the node is the controller.
 func (s *session) rewriteTopic(topic zkdata.TopicAssignment, version int32) zk.Code {
-	now, code := s.readStatus()
-	if code != zk.OK || !now.elected {
+	current, code := s.readStatus()
+	if code != zk.OK || !current.elected {
 		return code
 	}
 	brokers, brokersCode := s.readBrokers()
@@ -60,7 +60,7 @@ func (s *session) rewriteTopic(topic zkdata.TopicAssignment, version int32) zk.C
 			Data:    zkdata.EncodeTopic(topic.ID, topic.Partitions),
 			Version: version,
 		}
-		if code := s.send(multi(now.fence, write)).Err; code != zk.OK {
+		if code := s.send(multi(current.fence, write)).Err; code != zk.OK {
 			return code
 		}
 	}

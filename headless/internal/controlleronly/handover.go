@@ -21,24 +21,26 @@ const (
 
 // Take makes the node the controller, unless it already is, and returns its ID. It blocks.
 //
-// The controller is told that /controller is gone, so it runs an ordinary election. That election's
-// transaction then deletes the znode before creating it, which leaves no gap for another candidate.
+// It sets session.taking, which hides /controller from the node's own controller, and fakes a
+// notification that the znode was deleted. The controller runs an ordinary election, to whose
+// transaction electAndRegister adds the real deletion, so there is no gap for another candidate.
+// The next pass of the loop checks the result.
 func (n *Node) Take() (kafka.BrokerID, error) {
 	for range takeAttempts {
 		s, err := n.awaitSession()
 		if err != nil {
 			return kafka.NoBroker, err
 		}
-		var now status
+		var current status
 		s.exclusively(func() {
 			var code zk.Code
-			now, code = s.readStatus()
-			s.taking = code == zk.OK && !now.elected && !now.idTaken
+			current, code = s.readStatus()
+			s.taking = code == zk.OK && !current.elected && !current.idTaken
 		})
 		switch {
-		case now.elected:
+		case current.elected:
 			return s.self, nil
-		case now.idTaken:
+		case current.idTaken:
 			return kafka.NoBroker, fmt.Errorf("another process is registered as broker %d", s.self)
 		case s.taking:
 			s.Owner.WatchEvent(zk.Event{Type: zk.NodeDeleted, Path: zkdata.ControllerPath})
@@ -74,23 +76,25 @@ func (n *Node) Yield() (successor kafka.BrokerID, err error) {
 	return successor, err
 }
 
+// stepDown deletes /controller and the registration if the node owns them, then waits until another
+// broker has been elected and returns its ID.
 func (s *session) stepDown() (kafka.BrokerID, error) {
 	for {
 		seen := s.changes
-		now, code := s.readStatus()
+		current, code := s.readStatus()
 		switch {
 		case code != zk.OK:
 			return kafka.NoBroker, fmt.Errorf("read /controller: %w", code)
-		case now.elected:
-			ops := []zk.Op{now.fence}
-			if now.registered {
+		case current.elected:
+			ops := []zk.Op{current.fence}
+			if current.registered {
 				ops = append(ops, remove(zkdata.BrokerIDPath(s.self)))
 			}
 			if code := s.send(multi(append(ops, remove(zkdata.ControllerPath))...)).Err; code != zk.OK {
 				return kafka.NoBroker, fmt.Errorf("delete /controller: %w", code)
 			}
-		case !now.vacant:
-			return now.controller, nil
+		case !current.vacant:
+			return current.controller, nil
 		case !env.WaitUpTo(s.Env, handOverTimeoutMS, "election", func() bool { return s.changes != seen }):
 			return kafka.NoBroker, errors.New("no other broker took over; check that they are running")
 		}

@@ -12,7 +12,7 @@
 //
 // Looking like a broker has two side effects. Tools and real brokers assign replicas to the node,
 // which assignment.go moves elsewhere. Clients send it requests that any broker should be able to
-// serve, which relay.go passes on to a real one.
+// serve, which relay.go passes on to a real one. handover.go moves the controller role on request.
 //
 // Unless noted otherwise, the code runs under the cooperative scheduling described in package env.
 package controlleronly

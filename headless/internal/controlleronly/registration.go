@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/zk"
 )
 
-// A status is the node's standing according to ZooKeeper. It is read afresh for each decision,
+// A status is the node's role according to ZooKeeper. It is read afresh for each decision,
 // because a write that failed with a connection loss may have been applied.
 type status struct {
 	controller kafka.BrokerID // kafka.NoBroker if /controller is missing or malformed
@@ -26,7 +26,7 @@ type status struct {
 	fence      zk.Op          // fails a transaction if there has been an election since
 }
 
-// readStatus also sets a watch on /controller, which the controller itself does without during
+// readStatus also sets a watch on /controller, because the controller itself has none during
 // part of a failover.
 func (s *session) readStatus() (status, zk.Code) {
 	results := s.Session.Do(
@@ -63,15 +63,15 @@ func isElection(op zk.Op) bool {
 // electAndRegister adds the registration to the controller's election transaction. It returns the
 // results of the original operations.
 func (s *session) electAndRegister(election zk.Op) zk.Result {
-	now, code := s.readStatus()
+	current, code := s.readStatus()
 	if code != zk.OK {
 		return zk.Result{Err: code}
 	}
 	var extra []zk.Op
-	if s.taking && !now.vacant {
+	if s.taking && !current.vacant {
 		extra = append(extra, remove(zkdata.ControllerPath))
 	}
-	if !now.registered {
+	if !current.registered {
 		extra = append(extra, zk.Op{
 			Kind: zk.Create,
 			Mode: zk.Ephemeral,
@@ -104,7 +104,7 @@ func (s *session) watchController() {
 
 // unregisterIfDeposed need not retry after a connection loss: reconnecting counts as a change.
 func (s *session) unregisterIfDeposed() {
-	if now, code := s.readStatus(); code == zk.OK && now.registered && !now.elected {
+	if current, code := s.readStatus(); code == zk.OK && current.registered && !current.elected {
 		s.send(remove(zkdata.BrokerIDPath(s.self)))
 	}
 }

@@ -1,6 +1,6 @@
 package feed
 
-// This file writes the entries of one language.
+// This file turns trace events and notices into feed entries.
 
 import (
 	"time"
@@ -12,6 +12,7 @@ import (
 	"controllerscope/headless/internal/live"
 )
 
+// edition is the part of a feed that exists once for each language.
 type edition struct {
 	text     *locale.Catalog
 	history  *history
@@ -40,6 +41,7 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 	}
 }
 
+// slide switches to a trace from which the narrated events have been dropped; see trace.Window.
 func (e *edition) slide(t *trace.Trace) {
 	e.narrator.Slide(t)
 	if e.scenes != nil {

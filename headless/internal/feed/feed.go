@@ -15,8 +15,8 @@ import (
 	"controllerscope/headless/internal/live"
 )
 
-// The events that have been narrated are dropped when the cluster settles and there are at least
-// minWindow of them. Doing so earlier costs the next outcome some details, so that takes maxWindow.
+// Narrated events are dropped once there are minWindow of them and the cluster has settled, because
+// the step that sums up an incident looks back at its events. At maxWindow they are dropped anyway.
 const (
 	minWindow = 2000
 	maxWindow = 100_000

@@ -77,8 +77,8 @@ func (in *invocation) awaitDeparture(old *Broker) error {
 		zkdata.BrokerIDPath(old.ID)))
 }
 
-// awaitExpiration waits while a silent broker is still registered. If it has to wait, it says so
-// after the given preface.
+// awaitExpiration waits while a broker that sends no heartbeats is still registered. If it has to
+// wait, it says so after the given preface.
 func (in *invocation) awaitExpiration(b *Broker, preface string) error {
 	session := b.zk.latest()
 	if session == nil || !b.status().silent() {
@@ -126,16 +126,20 @@ func (in *invocation) restart() error {
 	return in.start()
 }
 
+// kill terminates a broker and ends its session, so that the controller notices at once.
 func (in *invocation) kill(b *Broker) error {
 	b.kill(in.record(brokerEvent(env.Fault, "admin.broker.kill", b.ID)))
 	return in.endSession(b)
 }
 
+// crash terminates a broker but leaves it registered until its session times out.
 func (in *invocation) crash(b *Broker) error {
 	b.kill(in.record(brokerEvent(env.Fault, "admin.broker.crash", b.ID)))
 	return nil
 }
 
+// bounce restarts a broker while the controller is paused. The controller then finds the same broker
+// IDs as before, and can detect the restart only by the new broker epoch (KIP-380).
 func (in *invocation) bounce(b *Broker) (err error) {
 	controller := in.cluster.Controller()
 	if controller == nil || controller == b {
@@ -212,6 +216,7 @@ func (in *invocation) endSession(b *Broker) error {
 	return zkreal.Expire(in.cluster.ZooKeeper, session.inner)
 }
 
+// cut starts a network partition between a broker and ZooKeeper, which lasts until heal.
 func (in *invocation) cut(b *Broker) error {
 	in.record(brokerEvent(env.Fault, "admin.session.cut", b.ID))
 	b.zk.setCut(true)

@@ -1,6 +1,6 @@
 package live
 
-// This file reports news that belongs in the log whether or not the cluster is being traced.
+// This file reports messages that belong in the log whether or not the cluster is being traced.
 
 import (
 	"fmt"
@@ -38,7 +38,7 @@ func (r *Recorder) warn(key string, args ...any) {
 	r.Notify(Notice{Key: key, Args: args, Warning: true})
 }
 
-// announce reports a change of state, which is news however often it happens.
+// announce is like Notify, but does not suppress repeats. It is for changes of state.
 func (r *Recorder) announce(notice Notice) {
 	if r == nil {
 		return

@@ -124,7 +124,7 @@ func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (request.Resp
 				return response, nil
 			}
 		}
-		if attempt == 1000/retryBackoffMS {
+		if attempt == 1000/retryBackoffMS { // after about a second
 			o.print("No broker can handle " + r.Kind() + " yet; retrying for up to a minute.")
 		}
 		o.backOff()

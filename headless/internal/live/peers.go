@@ -3,7 +3,7 @@ package live
 // This file warns when a real Kafka broker shares a cluster with ours, which store no records.
 //
 // Every broker learns of the others from UpdateMetadata, whoever the controller is, so this takes no
-// ZooKeeper requests. Our registrations look exactly like Kafka's, so each new peer is asked.
+// ZooKeeper requests. Our registrations look exactly like Kafka's, so each new peer is probed.
 
 import (
 	"fmt"

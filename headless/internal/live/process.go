@@ -31,7 +31,7 @@ type Process struct {
 	timers        map[*timer]struct{}
 	timerSequence int
 	threads       int
-	progress      int // ZooKeeper batches and responses other than fetches so far
+	progress      int // counts ZooKeeper batches and non-fetch responses; see awaitIdle
 }
 
 var _ env.Env = (*Process)(nil)

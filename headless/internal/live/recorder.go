@@ -110,7 +110,7 @@ func (r *Recorder) record(at *cursor, event env.TraceEvent) {
 	r.observe(at, &livetrace.Observation{TraceEvent: event})
 }
 
-// observe is like record for an event that has more to tell than its changes.
+// observe is like record for an event that carries a ZooKeeper call, notification or request.
 func (r *Recorder) observe(at *cursor, o *livetrace.Observation) {
 	if !r.tracing() {
 		at.causes = nil

@@ -7,6 +7,10 @@
 // looking ahead, it puts the writes in order (burst.go), rebuilds the znode tree (znodes.go), and
 // adds the events that nobody witnessed: other clients' writes (outside.go), session expirations
 // (sessions.go) and the decisions of a controller in another process (remote.go).
+//
+// A burst is everything observed between two quiet moments; live.Recorder decides where it ends.
+// The methods named explainX record the unobserved event that X implies, just before X itself.
+// Paths such as ("zk", znode, "owner") address the state document, whose schema is [view.State].
 package livetrace
 
 import (
@@ -62,7 +66,7 @@ type Assembler struct {
 	tree     *tree
 
 	burst   *burst
-	current *Observation
+	current *Observation   // being added; events that are moved up or deduced take its time
 	events  []*trace.Event // of the current burst
 
 	remoteEpoch int32 // the highest controller epoch in a request from another process
@@ -123,7 +127,7 @@ func (a *Assembler) add(o *Observation) {
 		a.learnFromController(o)
 		a.record(o)
 	case o.Kind == env.RequestDeliver && a.isAbandoned(o):
-		o.Changes = nil
+		o.Changes = nil // no response would ever remove the request from the state document
 		a.record(o)
 	default:
 		a.followSessions(o)
@@ -135,16 +139,16 @@ func (a *Assembler) add(o *Observation) {
 func (a *Assembler) recordWrites(zxid int64) {
 	for b := a.burst; len(b.writes) > 0 && b.writes[0].Call.Result.Zxid <= zxid; b.writes = b.writes[1:] {
 		a.recordCall(b.writes[0])
-		a.recordRivals(b.writes[0])
+		a.recordLosers(b.writes[0])
 	}
 }
 
-// recordRivals keeps a race together: it records the creates that were on their way when a write
-// got there first, however late their brokers get to see the responses.
-func (a *Assembler) recordRivals(winner *Observation) {
-	for _, rival := range a.burst.losers[winner.Call.created()] {
-		if !slices.ContainsFunc(rival.Causes, func(cause *Observation) bool { return !cause.recorded }) {
-			a.recordCall(rival)
+// recordLosers records the creates that failed with NodeExists because winner came first, as in a
+// controller election. They then follow it in the trace, however late their responses arrived.
+func (a *Assembler) recordLosers(winner *Observation) {
+	for _, loser := range a.burst.losers[winner.Call.created()] {
+		if !slices.ContainsFunc(loser.Causes, func(cause *Observation) bool { return !cause.recorded }) {
+			a.recordCall(loser)
 		}
 	}
 }

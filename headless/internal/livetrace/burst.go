@@ -17,6 +17,7 @@ import (
 	"controllerscope/core/zk"
 )
 
+// burst holds the observations of one call to Assemble.
 type burst struct {
 	observations []*Observation
 	writes       []*Observation            // successful and not recorded yet, by zxid
@@ -25,7 +26,7 @@ type burst struct {
 	losers       map[string][]*Observation // creates that found the znode there, by path
 	uncertain    map[string]bool           // the paths of writes whose outcome is unknown
 	interrupted  map[string]bool           // the sessions that lose their connection
-	expired      map[string]bool           // those of them that turn out to have expired
+	expired      map[string]bool           // the interrupted sessions that turn out to have expired
 }
 
 // target is the data of a znode or its list of children.

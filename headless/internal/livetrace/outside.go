@@ -38,8 +38,9 @@ func (a *Assembler) zxid(znode, field string) int64 {
 	return zxid
 }
 
-// isNews reports whether the state of a znode at a zxid is recent and not the brokers' own doing.
-func (a *Assembler) isNews(znode string, zxid int64) bool {
+// acceptOutsideChange reports whether the state of a znode at a zxid is the latest seen and cannot
+// come from a write by this process. If so, it notes the zxid, so that older states are ignored.
+func (a *Assembler) acceptOutsideChange(znode string, zxid int64) bool {
 	return !a.burst.mayHaveWritten(znode, zxid) && a.tree.advance(znode, zxid)
 }
 
@@ -51,14 +52,15 @@ func (a *Assembler) explainChildren(parent string, list zk.Result) {
 	for _, znode := range added {
 		if read := nextCall(a.burst.reads[dataOf(znode)], a.current); read != nil {
 			a.explainContent(znode, read.Result)
-		} else if !a.tree.isOwnRegistration(znode) && a.isNews(znode, list.Zxid) {
+		} else if !a.tree.isOwnRegistration(znode) && a.acceptOutsideChange(znode, list.Zxid) {
 			a.recordOutside(env.ZkCreate, "outside.create", znode, "", unreadChanges(znode))
 		}
 	}
 }
 
 func (a *Assembler) explainContent(znode string, read zk.Result) {
-	if read.Stat.Mzxid <= a.zxid(znode, "mzxid") || hasEnded(a.doc, ownerOf(read.Stat)) || !a.isNews(znode, read.Zxid) {
+	if read.Stat.Mzxid <= a.zxid(znode, "mzxid") || hasEnded(a.doc, ownerOf(read.Stat)) ||
+		!a.acceptOutsideChange(znode, read.Zxid) {
 		return
 	}
 	changes := contentChanges(znode, read.Stat, read.Data)
@@ -73,7 +75,7 @@ func (a *Assembler) explainContent(znode string, read zk.Result) {
 }
 
 func (a *Assembler) explainRemoval(znode string, zxid int64) {
-	if a.isNews(znode, zxid) {
+	if a.acceptOutsideChange(znode, zxid) {
 		a.recordRemoval(znode)
 	}
 }

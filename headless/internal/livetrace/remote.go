@@ -36,7 +36,7 @@ func (a *Assembler) locateBrokers(event *trace.Event) []env.Change {
 	return changes
 }
 
-// learnFromController records the news in a request, unless its sender has been replaced.
+// learnFromController records the changes that a request reveals, unless its sender has been replaced.
 func (a *Assembler) learnFromController(o *Observation) {
 	header := o.Request.Header()
 	stored, _ := zkdata.DecodeControllerEpoch([]byte(a.text("zk", zkdata.ControllerEpochPath, "data")))

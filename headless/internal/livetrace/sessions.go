@@ -36,7 +36,7 @@ func (a *Assembler) followSessions(o *Observation) {
 		changes = a.endSession(o.IDs.Session)
 	case "zk.session.cut":
 		if hasEnded(a.doc, o.IDs.Session) {
-			o.Changes = nil // the client is the last to know
+			o.Changes = nil // the session ended before its client noticed the disconnection
 		}
 	case "zk.session.learn":
 		if !hasEnded(a.doc, o.IDs.Session) {

@@ -76,7 +76,7 @@ func (t *tree) forgetDeleted() {
 	maps.DeleteFunc(t.seen, func(znode string, _ int64) bool { return !t.has(znode) })
 }
 
-// advance notes that a znode was seen at a zxid and reports whether that is the latest news of it.
+// advance notes that a znode was seen at a zxid and reports whether nothing newer is known.
 func (t *tree) advance(znode string, zxid int64) bool {
 	if builtIn := znode == "/" || strings.HasPrefix(znode+"/", "/zookeeper/"); builtIn || zxid < max(1, t.seen[znode]) {
 		return false
