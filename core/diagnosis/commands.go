@@ -135,13 +135,13 @@ func (d *diagnoser) writeZnodes(data string, znodes ...string) (steps []step) {
 
 // deleteZnodes deletes znodes and their descendants, children first.
 func (d *diagnoser) deleteZnodes(znodes ...string) (steps []step) {
-	doomed, root := map[string]bool{}, ""
+	requested, root := map[string]bool{}, ""
 	for _, znode := range znodes {
-		doomed[znode] = true
+		requested[znode] = true
 	}
 	for _, node := range d.cluster.tree {
 		if root == "" || !within(node.Path, root) {
-			if !doomed[node.Path] {
+			if !requested[node.Path] {
 				continue
 			}
 			root = node.Path

@@ -162,14 +162,14 @@ func (c *cluster) traceToRoots() {
 			roots[undone] = cmp.Or(roots[absent], absent)
 		}
 	}
-	ghosts := map[string]*cause{} // znodes that keep a broker from registering; they are listed first
+	staleRegistrations := map[string]*cause{} // by path; their symptoms come before those of partitions
 	for i, s := range c.symptoms {
 		if s.cause == persistentBroker || s.cause == badBroker {
-			ghosts[s.znode] = s.cause
+			staleRegistrations[s.znode] = s.cause
 		}
 		root := roots[s.cause]
-		if s.cause == brokerDown && ghosts[zkdata.BrokerIDPath(s.broker)] != nil {
-			root = ghosts[zkdata.BrokerIDPath(s.broker)]
+		if s.cause == brokerDown && staleRegistrations[zkdata.BrokerIDPath(s.broker)] != nil {
+			root = staleRegistrations[zkdata.BrokerIDPath(s.broker)]
 		}
 		if root != nil {
 			c.symptoms[i].cause, c.symptoms[i].indirect = root, true

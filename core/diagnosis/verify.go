@@ -43,7 +43,11 @@ func (s *simulation) observe() *cluster {
 }
 
 // baseline holds the symptoms of a cluster when no remedy is applied.
-type baseline struct{ dumped, loaded, waited []symptom }
+type baseline struct {
+	dumped []symptom // in the dump
+	loaded []symptom // right after loading, which includes a controller failover
+	waited []symptom // after waitScript
+}
 
 func (c *cluster) baseline() (baseline, error) {
 	s, err := c.simulate(waitScript)
@@ -132,6 +136,7 @@ func (v *verifier) try(in *incident, script string, remedy *Remedy) {
 	}
 }
 
+// judge sets a remedy's verdict by comparing the symptoms after it with those after merely waiting.
 func (v *verifier) judge(in *incident, after []symptom, remedy *Remedy) {
 	left := v.remaining(in, after)
 	switch {

@@ -167,9 +167,9 @@ func (c *cluster) readConfigs() {
 func (c *cluster) readConfig(entityType, name string, node zk.SnapshotNode) {
 	config, err := zkdata.DecodeConfig(node.Path, node.Data)
 	c.configs[node.Path] = config
-	_, notNumber := strconv.Atoi(name)
+	_, nameErr := strconv.Atoi(name)
 	switch {
-	case entityType == zkdata.ConfigTypeBrokers && name != zkdata.DefaultEntity && notNumber != nil:
+	case entityType == zkdata.ConfigTypeBrokers && name != zkdata.DefaultEntity && nameErr != nil:
 		c.flag(badConfigName, node.Path)
 	case err != nil, len(config) == 0 && len(bytes.TrimSpace(node.Data)) > 0 && !json.Valid(node.Data):
 		c.flag(badConfig, node.Path)

@@ -41,6 +41,7 @@ func Load(cfg Config, tree zktree.Tree) (*Simulation, error) {
 	sim := New(Config{Setup: setup, Seed: cfg.Seed, Store: cfg.Store})
 	l := loader{sim, store, cluster, map[zk.SessionID]*session{}}
 
+	// decodeCluster (load_tree.go) has split the znodes by the step before which they must exist.
 	sim.loading = true
 	l.restore(cluster.beforeStartup)
 	l.startBrokers()
@@ -49,7 +50,7 @@ func Load(cfg Config, tree zktree.Tree) (*Simulation, error) {
 	l.startControllers()
 	l.restore(cluster.afterFailover)
 	sim.loading = false
-	clear(sim.held)
+	clear(sim.held) // releases the controller threads that startBrokers suspended
 	sim.unblock()
 	if sim.err != nil {
 		return nil, errors.Join(sim.err, sim.Close())
@@ -62,7 +63,7 @@ type loader struct {
 	sim      *Simulation
 	store    zk.Restorer
 	cluster  *dumpedCluster
-	sessions map[zk.SessionID]*session // by their IDs in the tree
+	sessions map[zk.SessionID]*session // the simulated session for each ephemeral owner in the tree
 }
 
 // settle runs everything that does not have to wait for a timer.
@@ -176,6 +177,7 @@ func (l loader) reelect(m *machine) bool {
 	delete(l.sim.held, controllerThread(m.ID))
 	l.sim.unblock()
 	c := m.server.Controller()
+	// Run until the broker wins, and then through its failover, stopping early if it resigns.
 	l.sim.fail(l.sim.advance(0, 0, c.IsActive))
 	l.sim.fail(l.sim.advance(0, 0, func() bool { return !c.IsActive() }))
 

@@ -28,7 +28,7 @@ type clusterOptions struct {
 	brokers, recordFile, language string
 	zkListen, scriptFile          string
 	listenBase                    int
-	properties                    []string // KEY=VALUE
+	properties                    []string // see parseProps
 	controllerOnly                bool
 }
 

@@ -9,6 +9,8 @@ import (
 	"controllerscope/headless/internal/live"
 )
 
+// clusterBanner takes the connect string, the bootstrap servers, a replication factor, a broker ID
+// and the lines for --ui.
 const clusterBanner = `
 ZooKeeper:          %[1]s
 Bootstrap servers:  %[2]s
@@ -26,6 +28,8 @@ Or these in another terminal:
 
 `
 
+// controllerOnlyBanner takes the connect string, the node's address and ID, an ID for a real broker
+// and the lines for --ui.
 const controllerOnlyBanner = `
 ZooKeeper:          %[1]s
 Bootstrap servers:  %[2]s

@@ -131,6 +131,7 @@ func (p *prompt) next(ctx context.Context) error {
 // readCommand reads a command with its continuation lines and heredoc.
 func (p *prompt) readCommand() (string, error) {
 	var text strings.Builder
+	// closer is the text that could end the command. Parsing only then keeps a long heredoc linear.
 	for label, closer, more := "cluster> ", "", true; more; label = "> " {
 		line, err := p.console.ReadLine(label)
 		switch {
