@@ -13,24 +13,19 @@ package liveui
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
-
-	"controllerscope/core/course/lesson"
 )
 
 const heartbeatInterval = 10 * time.Second
 
 func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
 	language := cmp.Or(r.URL.Query().Get("lang"), "en")
-	if !slices.Contains(lesson.Languages(), language) {
+	if s.encoders[language] == nil {
 		http.Error(w, "invalid lang (want en or zh)", http.StatusBadRequest)
 		return
 	}
@@ -46,11 +41,11 @@ func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
 	select {
 	case viewers <- struct{}{}:
 		defer func() { <-viewers }()
-		stream.send("hello", "", s.hello)
+		stream.send(encodeEvent("hello", s.hello))
 		s.follow(r.Context(), stream, language, s.lastReceived(r))
 	default:
 		// An HTTP error would not do: a page can read neither its status nor its text.
-		stream.send("end", "", "full")
+		stream.send(encodeEvent("end", "full"))
 	}
 }
 
@@ -71,17 +66,16 @@ func (s *Server) follow(ctx context.Context, stream *eventStream, language strin
 		entries, err := s.config.Feed.Read(untilHeartbeat, language, after)
 		cancel()
 		if errors.Is(err, io.EOF) {
-			stream.send("end", "", "stopped")
+			stream.send(encodeEvent("end", "stopped"))
 		}
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			return
 		}
 		for _, e := range entries {
-			step := Step{Sequence: e.Sequence, Time: e.Time.UnixMilli(), Title: e.Title, Text: e.Text, Scene: e.Scene}
-			stream.send("step", fmt.Sprintf("%s-%d", s.hello.Run, e.Sequence), step)
+			stream.send(s.encoders[language].encode(e))
 			after = e.Sequence
 		}
-		stream.send("sync", "", nil)
+		stream.send(encodeEvent("sync", nil))
 	}
 }
 
@@ -91,19 +85,11 @@ type eventStream struct {
 	err      error
 }
 
-func (e *eventStream) send(name, id string, value any) {
-	if e.err != nil {
-		return
+func (e *eventStream) send(event []byte) {
+	if e.err == nil {
+		http.NewResponseController(e.response).SetWriteDeadline(time.Now().Add(writeTimeout))
+		_, e.err = e.response.Write(event)
 	}
-	var data []byte
-	if data, e.err = json.Marshal(value); e.err != nil {
-		return
-	}
-	if id != "" {
-		id = "id: " + id + "\n"
-	}
-	http.NewResponseController(e.response).SetWriteDeadline(time.Now().Add(writeTimeout))
-	_, e.err = fmt.Fprintf(e.response, "event: %s\n%sdata: %s\n\n", name, id, data)
 }
 
 func (e *eventStream) flush() error {

@@ -56,11 +56,12 @@ const (
 
 // Server is a running web server.
 type Server struct {
-	config Config
-	http   *http.Server
-	urls   []string
-	token  string
-	hello  Hello
+	config   Config
+	http     *http.Server
+	urls     []string
+	token    string
+	hello    Hello
+	encoders map[string]*stepEncoder // by language
 	// Each viewer holds a slot in one of these. They are separate so that the classroom cannot lock
 	// the instructor out.
 	localViewers, remoteViewers chan struct{}
@@ -75,6 +76,7 @@ func Start(listener net.Listener, config Config) *Server {
 		localViewers:  make(chan struct{}, maxViewers),
 		remoteViewers: make(chan struct{}, maxViewers),
 	}
+	s.encoders = map[string]*stepEncoder{"en": {run: s.hello.Run}, "zh": {run: s.hello.Run}}
 	for _, address := range serve.Addresses(listener, config.LAN) {
 		s.urls = append(s.urls, address+config.Page)
 	}

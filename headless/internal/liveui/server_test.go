@@ -78,8 +78,8 @@ func TestStreamResumesAndEnds(t *testing.T) {
 		assert.Equal(t, `event: hello
 data: {"run":"RUN"}
 
-event: step
 id: RUN-3
+event: step
 data: {"sequence":3,"time":946684803000,"title":"zh"}
 
 event: end
