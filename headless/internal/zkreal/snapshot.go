@@ -1,12 +1,12 @@
 package zkreal
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"controllerscope/core/zk"
+	"controllerscope/core/zk/zktree"
 )
 
 // This file reads a whole znode tree from a real ZooKeeper, for commands such as dump.
@@ -63,7 +63,7 @@ func (cs *chrootSession) readTree(root string) ([]Znode, error) {
 			}
 		}
 	}
-	slices.SortFunc(nodes, func(a, b Znode) int { return comparePaths(a.Path, b.Path) })
+	slices.SortFunc(nodes, func(a, b Znode) int { return zktree.ComparePaths(a.Path, b.Path) })
 	return nodes, nil
 }
 
@@ -98,20 +98,4 @@ func (cs *chrootSession) readZnodes(paths []string) ([]zk.Result, error) {
 		}
 	}
 	return results, err
-}
-
-// comparePaths orders paths depth first, so that /a/b comes between /a and /a-b.
-func comparePaths(a, b string) int {
-	for i := range min(len(a), len(b)) {
-		switch {
-		case a[i] == b[i]:
-		case a[i] == '/':
-			return -1
-		case b[i] == '/':
-			return 1
-		default:
-			return cmp.Compare(a[i], b[i])
-		}
-	}
-	return cmp.Compare(len(a), len(b))
 }
