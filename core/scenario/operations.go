@@ -60,7 +60,7 @@ type BrokerCondition struct {
 	Started         bool // its startup is complete
 	HasSession      bool
 	Disconnected    bool // from ZooKeeper
-	Held            bool // its controller thread
+	Held            bool // its controller thread is suspended by "hold"
 }
 
 func conditionOf(s *sim.Simulation, id kafka.BrokerID) BrokerCondition {

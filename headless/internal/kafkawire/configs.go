@@ -12,9 +12,9 @@ import (
 	"controllerscope/core/kafka/zkdata"
 )
 
-// resourceName converts Kafka's ConfigResource.Type to a config entity type. Other types keep their
+// entityTypeOf converts Kafka's ConfigResource.Type to a config entity type. Other types keep their
 // name, such as BROKER_LOGGER, so that the broker can reject them.
-func resourceName(kind kmsg.ConfigResourceType) string {
+func entityTypeOf(kind kmsg.ConfigResourceType) string {
 	switch kind {
 	case kmsg.ConfigResourceTypeTopic:
 		return zkdata.ConfigTypeTopics
@@ -24,7 +24,7 @@ func resourceName(kind kmsg.ConfigResourceType) string {
 	return kind.String()
 }
 
-// resourceType is the inverse of resourceName.
+// resourceType is the inverse of entityTypeOf.
 func resourceType(name string) kmsg.ConfigResourceType {
 	switch name {
 	case zkdata.ConfigTypeTopics:
@@ -61,7 +61,7 @@ func encodeAlterConfigs(r request.IncrementalAlterConfigs) *kmsg.IncrementalAlte
 func decodeAlterConfigs(msg *kmsg.IncrementalAlterConfigsRequest) (request.IncrementalAlterConfigs, error) {
 	r := request.IncrementalAlterConfigs{ValidateOnly: msg.ValidateOnly}
 	for _, x := range msg.Resources {
-		resource := request.AlterConfigs{Type: resourceName(x.ResourceType), Name: x.ResourceName}
+		resource := request.AlterConfigs{Type: entityTypeOf(x.ResourceType), Name: x.ResourceName}
 		for _, c := range x.Configs {
 			op := request.ConfigOp{Key: c.Name, Value: stringValue(c.Value), Null: c.Value == nil}
 			switch c.Op {
@@ -85,7 +85,7 @@ func decodeAlterConfigs(msg *kmsg.IncrementalAlterConfigsRequest) (request.Incre
 func decodeReplaceConfigs(msg *kmsg.AlterConfigsRequest) request.ReplaceConfigs {
 	r := request.ReplaceConfigs{ValidateOnly: msg.ValidateOnly}
 	for _, x := range msg.Resources {
-		resource := request.AlterConfigs{Type: resourceName(x.ResourceType), Name: x.ResourceName}
+		resource := request.AlterConfigs{Type: entityTypeOf(x.ResourceType), Name: x.ResourceName}
 		for _, c := range x.Configs {
 			resource.Ops = append(resource.Ops,
 				request.ConfigOp{Key: c.Name, Value: stringValue(c.Value), Null: c.Value == nil})
@@ -135,7 +135,7 @@ func decodeAlterConfigsResponse(msg *kmsg.IncrementalAlterConfigsResponse) reque
 	response := request.EntityResponse{RequestKind: request.IncrementalAlterConfigs{}.Kind()}
 	for _, x := range msg.Resources {
 		response.Entities = append(response.Entities,
-			entityResult(resourceName(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage))
+			entityResult(entityTypeOf(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage))
 	}
 	return response
 }

@@ -21,7 +21,7 @@ func decodeDescribeConfigs(msg *kmsg.DescribeConfigsRequest) request.DescribeCon
 	r := request.DescribeConfigs{IncludeSynonyms: msg.IncludeSynonyms}
 	for _, x := range msg.Resources {
 		r.Resources = append(r.Resources,
-			request.ConfigResource{Type: resourceName(x.ResourceType), Name: x.ResourceName, Keys: x.ConfigNames})
+			request.ConfigResource{Type: entityTypeOf(x.ResourceType), Name: x.ResourceName, Keys: x.ConfigNames})
 	}
 	return r
 }
@@ -66,7 +66,7 @@ func encodeConfig(config request.DescribedConfig) kmsg.DescribeConfigsResponseRe
 func decodeDescribeConfigsResponse(msg *kmsg.DescribeConfigsResponse) (response request.DescribeConfigsResponse) {
 	for _, x := range msg.Resources {
 		resource := request.DescribedResource{
-			EntityResult: entityResult(resourceName(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage)}
+			EntityResult: entityResult(entityTypeOf(x.ResourceType), x.ResourceName, x.ErrorCode, x.ErrorMessage)}
 		for _, c := range x.Configs {
 			config := request.DescribedConfig{
 				ConfigValue: configValue(c.Source, c.Name, c.Value), Sensitive: c.IsSensitive, ReadOnly: c.ReadOnly}

@@ -11,7 +11,7 @@ import (
 
 // This file encodes and decodes CreateTopics, DeleteTopics and CreatePartitions.
 
-// adminTimeoutMS is the default timeout in admin requests, the default of request.timeout.ms.
+// adminTimeoutMS is the timeout of an admin request that sets none (request.timeout.ms).
 const adminTimeoutMS = 30_000
 
 func encodeTimeout(ms int64) int32 { return int32(cmp.Or(ms, adminTimeoutMS)) }
