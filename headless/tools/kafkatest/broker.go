@@ -105,12 +105,6 @@ func (b *Broker) Stop() {
 	}
 }
 
-// Pause freezes the process, like a long garbage collection.
-func (b *Broker) Pause() { b.signal("STOP") }
-
-// Resume undoes Pause.
-func (b *Broker) Resume() { b.signal("CONT") }
-
 // Log returns the broker's server.log, which covers all of its runs.
 func (b *Broker) Log() string {
 	data, _ := os.ReadFile(b.path("server.log")) // It doesn't exist at first.
