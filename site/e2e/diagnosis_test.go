@@ -3,6 +3,7 @@ package e2e
 // These tests diagnose the dumps of real clusters in the sandbox.
 
 import (
+	"fmt"
 	"net/http"
 	"os"
 	"regexp"
@@ -88,6 +89,21 @@ func TestDumpDialogExplainsWrongFilesAndAsksForTheChroot(t *testing.T) {
 	require.NotContains(t, p.text("main"), "healthy")
 	require.Regexp(t, "doomed.* deleted", p.playRemedy("start"))
 	p.requireNoErrors()
+}
+
+func TestWideClusterScrollsToTheBrokerAtFault(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	dump := strings.NewReplacer("creates=4", "creates=99", "[2,4", "[2,99", "[4]", "[99]").
+		Replace(readIncident(t, "reassignment-stuck"))
+	registration := regexp.MustCompile(`/brokers/ids/3 .*\n`).FindString(dump)
+	for id := 10; id < 30; id++ {
+		dump += strings.NewReplacer("ids/3", fmt.Sprint("ids/", id), "60002", fmt.Sprint(600, id)).Replace(registration)
+	}
+	p.dropFile("wide.tree", dump)
+	p.waitForText(".finding", "Broker 99 is down")
+	p.waitFor(".is-subject")
+	require.True(t, eval[bool](p, "document.querySelector('.is-subject').getBoundingClientRect().left < innerWidth"))
 }
 
 func TestDiagnosisLayouts(t *testing.T) {

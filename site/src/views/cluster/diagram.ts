@@ -128,6 +128,15 @@ export class Diagram {
     this.#layout = layoutScene(this.#scene, { width: width / scale, height: height / scale });
     this.#timings = scheduleStages(this.#scene, this.#layout);
     this.#draw();
+    this.#revealSubject();
+  }
+
+  /** Scrolls a cluster that is wider than the element to the first emphasized part. */
+  #revealSubject(): void {
+    const subject = this.element.querySelector('.is-subject')?.getBoundingClientRect();
+    const view = this.element.getBoundingClientRect();
+    if (!subject || (subject.left >= view.left && subject.right <= view.right)) return;
+    this.element.scrollLeft += (subject.left + subject.right - view.left - view.right) / 2;
   }
 
   #draw(): void {
