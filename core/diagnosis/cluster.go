@@ -33,6 +33,7 @@ type cluster struct {
 	controller   kafka.BrokerID
 	migrating    bool  // a KRaft controller holds /controller (KIP-866)
 	highestEpoch int32 // of the controllers that wrote the state znodes
+	unknownISRs  bool  // znodes that may hold one are malformed or hidden
 	topics       int
 	partitions   []*partition                              // sorted
 	plan         map[kafka.TopicPartition][]kafka.BrokerID // from /admin/reassign_partitions
@@ -72,6 +73,7 @@ func readCluster(tree zktree.Tree, unreadable []string, props map[string]string)
 	c.checkEpoch()
 	c.checkRequests()
 	c.checkNotifications()
+	c.unknownISRs = c.firstOf(badTopic, badState, hiddenZnode) != nil
 	c.checkPartitions()
 	return c
 }
@@ -115,7 +117,7 @@ func (c *cluster) readTopics() {
 		c.topics++
 		name := path.Base(node.Path)
 		topic, err := zkdata.DecodeTopic(name, node.Data)
-		if err != nil || !isUsable(topic) {
+		if err != nil || !isUsable(topic) || c.skipsPartition(topic) {
 			c.flag(badTopic, node.Path)
 			continue
 		}
@@ -150,6 +152,17 @@ func isUsable(topic zkdata.TopicAssignment) bool {
 		}
 	}
 	return len(topic.Partitions) > 0 && admin.ValidateTopicName(topic.Topic) == nil
+}
+
+// skipsPartition reports whether an edit has dropped a partition from the middle of an assignment.
+func (c *cluster) skipsPartition(topic zkdata.TopicAssignment) bool {
+	for number := range int32(len(topic.Partitions)) {
+		id := kafka.TopicPartition{Topic: topic.Topic, Partition: number}
+		if _, assigned := topic.Partitions[number]; !assigned && c.nodes[zkdata.TopicPartitionStatePath(id)] != nil {
+			return true
+		}
+	}
+	return false
 }
 
 func validReplicas(ids []kafka.BrokerID) bool {

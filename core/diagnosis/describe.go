@@ -15,9 +15,19 @@ import (
 
 // Limits on the names that a sentence lists.
 const (
-	MaxNames   = 3
-	maxBrokers = 8
+	MaxNames     = 3
+	maxBrokers   = 8
+	maxListBytes = 200
 )
+
+// CountFitting returns how many of the names to list: at most limit, and fewer if they are long.
+func CountFitting(names []string, limit int) int {
+	count := min(len(names), limit)
+	for count > 1 && len(strings.Join(names[:count], "")) > maxListBytes {
+		count--
+	}
+	return count
+}
 
 func (d *diagnoser) text(key string, args ...any) string {
 	return d.catalog.Format("diagnosis."+key, args...)
@@ -100,10 +110,10 @@ func (d *diagnoser) notes(c *cluster, findings []Finding) (notes []string) {
 
 // assumesMinISR reports whether an unknown static config could make a symptom critical.
 func (c *cluster) assumesMinISR(s symptom) bool {
-	if s.kind != underReplicated || len(c.props) > 0 {
+	p := c.partition(s.partition)
+	if p == nil || s.kind != underReplicated || minISROf(c.props) > 0 {
 		return false
 	}
-	p := c.partition(s.partition)
 	_, znode := c.minISR(p)
 	return znode == "" && c.isLive(p.Leader)
 }
@@ -135,7 +145,10 @@ func (d *diagnoser) explain(in *incident) string {
 	c, key := d.cluster, "cause."+in.cause.name+".why"
 	switch in.cause {
 	case brokerDown:
-		return d.textAbout(key+"."+in.symptoms[0].kind.String(), c.lastInSync(in))
+		return d.text("maybeFrozen", "why", d.textAbout(key+"."+in.symptoms[0].kind.String(), c.lastInSync(in)))
+	case badBrokerName, badBroker, badTopic, duplicateTopicID, badState:
+		// During an election loop, /controller exists most of the time.
+		return d.text("maybeLooping", "why", d.text(key))
 	case followerLags, reassignment:
 		if len(c.throttledTopics(in)) > 0 {
 			return d.text("throttled", "why", d.text(key))
@@ -168,18 +181,35 @@ func (d *diagnoser) effects(key string, symptoms []symptom) []Effect {
 	symptoms = worstForms(symptoms)
 	for _, kind := range kindsOf(symptoms) {
 		var partitions, names []string
-		for _, s := range filter(symptoms, func(s symptom) bool { return s.kind == kind }) {
+		ofKind := filter(symptoms, func(s symptom) bool { return s.kind == kind })
+		for _, s := range examplesFirst(ofKind) {
 			names = append(names, d.nameOf(s))
+		}
+		for _, s := range ofKind {
 			if s.znode == "" {
 				partitions = append(partitions, s.partition.String())
 			}
 		}
 		names = distinct(names)
 		counted := d.text("count."+kind.String(), "count", len(names))
-		text := d.text(key, "what", counted, "names", d.list(names, MaxNames))
+		text := d.text(key, "what", counted, "names", d.list(names, CountFitting(names, MaxNames)))
 		effects = append(effects, Effect{kind.String(), text, distinct(partitions)})
 	}
 	return effects
+}
+
+// examplesFirst moves one symptom of each topic to the front of its kind. Otherwise every short list
+// would name only __consumer_offsets, which sorts first and has 50 partitions.
+func examplesFirst(symptoms []symptom) []symptom {
+	var examples, rest []symptom
+	for i, s := range symptoms {
+		if i == 0 || s.partition.Topic != symptoms[i-1].partition.Topic {
+			examples = append(examples, s)
+		} else {
+			rest = append(rest, s)
+		}
+	}
+	return worstFirst(append(examples, rest...))
 }
 
 // nameOf names the subject of a symptom.

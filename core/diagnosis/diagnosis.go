@@ -42,6 +42,9 @@ func (d *diagnoser) report(incidents []*incident) *Report {
 	}
 	d.verify(incidents, report)
 	report.Headline = d.headline(report)
+	if report.Problems() == 0 {
+		report.Notes = append(report.Notes, d.text("note.healthy"))
+	}
 	report.Notes = append(report.Notes, d.notes(d.cluster, report.Findings)...)
 	return report
 }

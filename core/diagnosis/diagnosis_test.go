@@ -85,6 +85,10 @@ func TestDeadBrokers(t *testing.T) {
 			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
 		{"last in sync", base().add("t", ids{1, 4, 5}, -1, 5),
 			"brokerDown[4 5] offline[t-0]: startWithData=worked electUnclean=partial"},
+		{"no safe order", base().add("t", ids{4, 5}, -1, 4).add("t", ids{4, 5}, -1, 5),
+			"brokerDown[4 5] offline[t-0 t-1]: startCleanly=worked replaceEmpty"},
+		{"may hold the only copy", base().add("t", ids{4}, -1, 4).set(state, "x").add("u", ids{1, 4}, 1, 1),
+			"brokerDown[4] underReplicated[u-0]: startWithData=worked move=worked; badState: rewrite"},
 		{"unrelated", base().add("a", ids{1, 4}, 1, 1).add("b", ids{5}, -1, 5),
 			"brokerDown[5] offline[b-0]: startWithData=worked replaceEmpty; " +
 				"brokerDown[4] underReplicated[a-0]: start=worked move=worked"},
@@ -129,7 +133,7 @@ func TestReplication(t *testing.T) {
 }
 
 func TestController(t *testing.T) {
-	const deadFollower = "; brokerDown[4] underReplicated[t-0]: start="
+	const deadFollower = "; brokerDown[4] underReplicated[t-0]: startWithData="
 	checkCases(t, []diagnosisCase{
 		{"missing", base().remove("/controller"), "controllerMissing (waiting): awaitElection"},
 		{"persistent", withTopic().set("/controller", `{"brokerid":1}`).set(marker, ""),
@@ -168,6 +172,8 @@ func TestAdminOperations(t *testing.T) {
 			"brokerDown[9] stuckDeletion[t-0]: start=worked"},
 		{"marker without topic", base().set(marker, ""), "staleDeletion (loading): deleteZnode"},
 		{"moving", withTopic().move("t", 1, 3), "reassignment reassigning[t-0]: watch cancel=worked"},
+		{"only a new replica in sync", base().add("t", ids{1}, 2, 2).move("t", 2, 3),
+			"reassignment reassigning[t-0]: watch"},
 		{"moving to nowhere", withTopic().move("t", 1, 9999).plan("[1,9999]"),
 			"brokerDown[9999] stuckReassignment[t-0]: start=worked cancel=worked"},
 		{"moving from nowhere", base().add("t", ids{4}, -1, 4).move("t", 1),
@@ -184,6 +190,7 @@ func TestUnusableZnodes(t *testing.T) {
 	checkCases(t, []diagnosisCase{
 		{"stray topic", base().set("/brokers/topics/t", `{"partitions":"hunter2"}`), "badTopic: deleteZnode=worked"},
 		{"real topic", withTopic().set("/brokers/topics/t", "hunter2"), "badTopic: rewrite"},
+		{"skipped partition", withTopic().set("/brokers/topics/t", `{"partitions":{"1":[1]}}`), "badTopic: rewrite"},
 		{"no topic ID", withTopic().set("/brokers/topics/t", `{"partitions":{"0":[1,2]}}`), "missingTopicID: rewrite"},
 		{"same topic ID", base().add("sixteen-letters-a", ids{1}, 1, 1).add("sixteen-letters-b", ids{1}, 1, 1),
 			"duplicateTopicID: rewrite"},
@@ -280,6 +287,41 @@ func TestSampleKeepsRareSituations(t *testing.T) {
 	assert.Equal(t, verdicts(whole), verdicts(sampled))
 	assert.Equal(t, Worked, sampled.Findings[0].Remedies[0].Verdict)
 	assert.Contains(t, sampled.Notes[0], "simulated on 7 of 2002 partitions")
+}
+
+func TestSampleOfManyDeletionsIsSmall(t *testing.T) {
+	f := base()
+	for i := range maxUnsampled {
+		f.add(fmt.Sprint("t", i), ids{1, 4}, -1, 1).set(fmt.Sprint(marker, i), "")
+	}
+	report := f.diagnose(t)
+	assert.Equal(t, Worked, report.Findings[0].Remedies[0].Verdict)
+	assert.Contains(t, report.Notes[0], "simulated on 2 of 1001 partitions")
+}
+
+func TestExamplesCoverTopicsAndStayShort(t *testing.T) {
+	effect := func(topics ...string) string {
+		f := base()
+		for _, topic := range topics {
+			f.add(topic, ids{4}, -1, 4)
+		}
+		return f.diagnose(t).Findings[0].Effects[0].Text
+	}
+	assert.Equal(t, "5 partitions offline: a-0, b-0, c-0 and 2 more", effect("a", "a", "a", "b", "c"))
+	long := strings.Repeat("x", 249)
+	assert.Equal(t, "2 partitions offline: "+long+"-0 and 1 more", effect(long, long))
+}
+
+func TestRemedyThatStartsAnElectionLoopCannotBePlayed(t *testing.T) {
+	f := brokers().add("t", ids{1}, 1, 1).add("u", ids{1}, 1, 1).set(state, "{}")
+	start := f.diagnose(t).Findings[0].Remedies[0]
+	assert.Contains(t, start.VerdictText, "never settled; repair the malformed znodes first")
+	assert.Empty(t, start.Script)
+}
+
+func TestUnrelatedPropsKeepTheMinISRNote(t *testing.T) {
+	report := base().add("t", ids{1, 4}, 1, 1).prop("delete.topic.enable", "true").diagnose(t)
+	assert.Contains(t, report.Notes[0], "min.insync.replicas is taken as 1")
 }
 
 // Damaged trees must not crash the rules or the simulator, and every finding must be usable.

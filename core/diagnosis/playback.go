@@ -50,11 +50,13 @@ func (d *diagnoser) replaceScripts(finding *Finding, sampled *incident) {
 	scripts := map[string]string{}
 	if len(sampled.symptoms) > 0 {
 		for _, remedy := range d.remedies(sampled) {
-			scripts[remedy.Kind] = remedy.Script
+			scripts[family(remedy.Kind)] = remedy.Script
 		}
 	}
 	for i, remedy := range finding.Remedies {
-		finding.Remedies[i].Script = scripts[remedy.Kind]
+		if remedy.Script != "" {
+			finding.Remedies[i].Script = scripts[family(remedy.Kind)]
+		}
 	}
 }
 
@@ -70,7 +72,7 @@ func showIncident(in *incident, finding *Finding) diagram.Show {
 		Znodes:  []string{zkdata.ControllerPath, zkdata.BrokerIDsPath + "/*"},
 		Details: []string{"addresses"}, // a dump has no broker epochs
 	}
-	for _, s := range in.symptoms {
+	for _, s := range examplesFirst(in.symptoms) {
 		if s.znode != "" {
 			add(&show.Znodes, s.znode)
 		} else {

@@ -82,7 +82,7 @@ func (d *diagnoser) propose(in *incident) []proposal {
 	case reassignment:
 		return []proposal{
 			{"watch", d.inspect("kafka-reassign-partitions", "--list")}, {"unthrottle", d.unthrottle(in)},
-			{"cancel", d.cancel(partitions)},
+			{"cancel", d.cancel(filter(partitions, c.canCancel))},
 		}
 	case leaderImbalance:
 		return []proposal{{"electPreferred", d.elect("preferred", partitions)}}
@@ -131,18 +131,13 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 func (d *diagnoser) proposeForOutage(in *incident) []proposal {
 	c := d.cluster
 	leaderless, stuck := c.affected(in, offline), c.affected(in, stuckReassignment)
-	start := proposal{"start", onBrokers(c.startOrder(in), "start")}
-	if len(leaderless) > 0 {
-		start.kind = "startWithData"
-	}
-	// Canceling would delete the new replicas, so it is unsafe if only they are in sync.
-	cancelable := filter(stuck, func(p *partition) bool { return len(kafka.Without(c.inSync(p), p.Adding)) > 0 })
+	start := proposal{c.startKind(in), onBrokers(c.startOrder(in), "start")}
 	movable := filter(c.affected(in, belowMinISR, underReplicated), func(p *partition) bool {
 		return c.isLive(p.Leader) && len(c.dead(p.Target())) > 0 && len(p.Target()) <= len(c.brokers)
 	})
 	electable := filter(leaderless, func(p *partition) bool { return len(c.live(p.Replicas)) > 0 })
 
-	proposals := []proposal{start, {"cancel", d.cancel(cancelable)}}
+	proposals := []proposal{start, {"cancel", d.cancel(filter(stuck, c.canCancel))}}
 	if slices.ContainsFunc(stuck, func(p *partition) bool { return !p.IsReassigning() }) {
 		proposals = append(proposals, proposal{"dropPlan", d.deleteZnodes(zkdata.ReassignPartitionsPath)})
 	}
@@ -154,6 +149,36 @@ func (d *diagnoser) proposeForOutage(in *incident) []proposal {
 		proposals = append(proposals, proposal{"replaceEmpty", manual})
 	}
 	return proposals
+}
+
+// canCancel reports whether an original replica is in sync. Canceling deletes the new ones.
+func (c *cluster) canCancel(p *partition) bool { return len(kafka.Without(c.inSync(p), p.Adding)) > 0 }
+
+// startKind chooses the precautions for starting dead brokers. The simulation cannot, because its
+// logs are empty and so it never loses data.
+func (c *cluster) startKind(in *incident) string {
+	order, leaderless := c.startOrder(in), c.affected(in, offline)
+	for _, p := range leaderless {
+		first := slices.IndexFunc(order, func(id kafka.BrokerID) bool { return slices.Contains(p.Replicas, id) })
+		if p.hasState && first >= 0 && !slices.Contains(p.ISR, order[first]) {
+			return "startCleanly"
+		}
+	}
+	// An empty broker could become the leader wherever it is, or may be, still in the ISR.
+	stillInISR := func(p *partition) bool { return !p.deleting && len(c.dead(p.ISR)) > 0 }
+	if len(leaderless) > 0 || c.unknownISRs || slices.ContainsFunc(c.affected(in), stillInISR) {
+		return "startWithData"
+	}
+	return "start"
+}
+
+// family maps the results of startKind to one kind, because a sample may need other precautions
+// than the whole cluster.
+func family(kind string) string {
+	if strings.HasPrefix(kind, "start") {
+		return "start"
+	}
+	return kind
 }
 
 // startOrder returns the brokers at fault, starting with those that offline partitions wait for.

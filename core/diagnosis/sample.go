@@ -75,20 +75,32 @@ func (c *cluster) representatives(incidents []*incident) map[string]map[string]*
 		name := topic[0].id.Topic
 		kept[name] = map[string]*partition{}
 		for _, p := range topic {
-			situation := fmt.Sprint(faults[p.id], topicFaults[name], c.situation(p))
-			// The partitions of a topic are deleted together, so they depend on each other.
-			if p.deleting {
-				situation += name
-			}
+			keys := []string{fmt.Sprint(faults[p.id], topicFaults[name], c.situation(p))}
 			// Remedies start dead brokers by ID, so each of them must appear in the copy.
-			for _, key := range append(toStrings(c.dead(p.Replicas)), "") {
-				if !seen[situation+key] {
-					seen[situation+key], kept[name][fmt.Sprint(p.id.Partition)] = true, p
+			for _, id := range c.dead(p.Replicas) {
+				keys = append(keys, faults[p.id]+id.String())
+			}
+			for _, key := range keys {
+				if !seen[key] {
+					seen[key], kept[name][fmt.Sprint(p.id.Partition)] = true, p
 				}
 			}
 		}
+		if topic[0].deleting && len(kept[name]) > 0 {
+			c.keepDeletionBlockers(topic, kept[name])
+		}
 	}
 	return kept
+}
+
+// keepDeletionBlockers adds a partition for each reason that the deletion of a whole topic waits.
+func (c *cluster) keepDeletionBlockers(topic []*partition, kept map[string]*partition) {
+	hasDeadReplica := func(p *partition) bool { return len(c.dead(p.Replicas)) > 0 }
+	for _, blocks := range []func(*partition) bool{hasDeadReplica, (*partition).IsReassigning} {
+		if i := slices.IndexFunc(topic, blocks); i >= 0 {
+			kept[fmt.Sprint(topic[i].id.Partition)] = topic[i]
+		}
+	}
 }
 
 // situation describes everything about a partition that the controller acts on, except broker IDs.
@@ -105,7 +117,7 @@ func (c *cluster) situation(p *partition) string {
 	minISR, _ := c.minISR(p)
 	config := c.configs[zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, p.id.Topic)]
 	return fmt.Sprintln(string(roles), len(p.ISR), p.hasState, p.unknown, p.ControllerEpoch == c.highestEpoch,
-		len(c.plan[p.id]), minISR, config[dynconfig.UncleanLeaderElection])
+		p.deleting, len(c.plan[p.id]), minISR, config[dynconfig.UncleanLeaderElection])
 }
 
 // splitTopicPath returns the topic and the partition that a znode belongs to. Either may be empty.

@@ -107,7 +107,7 @@ func (v *verifier) verifyFinding(in *incident, finding *Finding) {
 		finding.Outlook = v.text("outlook.waiting")
 	default:
 		for _, sampled := range v.remedies(in) {
-			i := slices.IndexFunc(finding.Remedies, func(r Remedy) bool { return r.Kind == sampled.Kind })
+			i := slices.IndexFunc(finding.Remedies, func(r Remedy) bool { return family(r.Kind) == family(sampled.Kind) })
 			if i >= 0 && sampled.Script != "" && isTestable(in.cause, sampled.Kind) && v.trials < maxTrials {
 				v.try(in, sampled.Script, &finding.Remedies[i])
 			}
@@ -133,6 +133,11 @@ func (v *verifier) try(in *incident, script string, remedy *Remedy) {
 		v.judge(in, s.observe().symptoms, remedy)
 	} else if errors.As(err, &sim.ActionLimitError{}) {
 		remedy.Verdict, remedy.VerdictText = Failed, v.text("verdict.unsettled")
+		remedy.Script = "" // playing it would not end either
+	}
+	blocker := v.cluster.firstOf(failoverBlockers...)
+	if remedy.Verdict == Failed && blocker != nil && blocker != in.cause {
+		remedy.VerdictText = v.text("verdict.blocked", "verdict", remedy.VerdictText)
 	}
 }
 

@@ -18,7 +18,7 @@ const whatIfName = "what-if"
 type Prediction struct {
 	Headline   string         `json:"headline"`
 	Cluster    Summary        `json:"cluster"`    // as dumped
-	Problems   []Effect       `json:"problems"`   // new or worse
+	Problems   []Effect       `json:"problems"`   // new or worse, after any of the commands
 	Resolved   []Effect       `json:"resolved"`   // gone or milder
 	Moves      []LeaderMove   `json:"moves"`      // excludes partitions that go offline
 	Controller kafka.BrokerID `json:"controller"` // afterwards; -1 if there is none
@@ -53,6 +53,11 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 	if len(parsed.Commands()) == 0 {
 		return nil, errors.New(d.text("whatIf.empty"))
 	}
+	for _, line := range parsed.Commands() {
+		if line.Command == "broker bounce" { // its outage is over before the cluster is examined
+			return nil, errors.New(d.text("whatIf.bounce"))
+		}
+	}
 	s, err := d.cluster.simulate(script)
 	if err != nil {
 		return nil, err
@@ -62,7 +67,7 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 		return nil, err
 	}
 	before := s.observe()
-	after, unclean := before, []string{}
+	after, unclean, interim := before, []string{}, []symptom{}
 	for left := len(parsed.Commands()); left > 0; left-- {
 		if err := s.playNext(left == 1); err != nil {
 			return nil, err
@@ -70,8 +75,11 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 		previous := after
 		after = s.observe()
 		unclean = append(unclean, uncleanElections(previous, after)...)
+		if left > 1 {
+			interim = distinct(append(interim, newProblems(before, after)...))
+		}
 	}
-	return d.compare(before, after, distinct(unclean)), nil
+	return d.compare(before, after, interim, distinct(unclean)), nil
 }
 
 func (s *simulation) settle() error { return s.Simulation().RunToIdle(s.limit, nil) }
@@ -95,11 +103,15 @@ func (s *simulation) playNext(last bool) error {
 	return nil
 }
 
-func (d *diagnoser) compare(before, after *cluster, unclean []string) *Prediction {
-	caused := newProblems(before, after)
+// compare describes the outcome. interim holds the problems between commands: a restart that ends
+// well can still be an outage.
+func (d *diagnoser) compare(before, after *cluster, interim []symptom, unclean []string) *Prediction {
+	lasting := newProblems(before, after)
+	temporary := filter(interim, conditionsOf(lasting).lacks)
+	caused := slices.Concat(lasting, temporary)
 	p := &Prediction{
 		Cluster:    d.summarize(),
-		Problems:   d.effects("effect", caused),
+		Problems:   append(d.effects("effect", lasting), d.effects("whatIf.temporary", temporary)...),
 		Resolved:   d.effects("whatIf.resolved", newProblems(after, before)),
 		Moves:      leaderMoves(before, after),
 		Controller: after.controller,
@@ -125,6 +137,7 @@ func (d *diagnoser) compare(before, after *cluster, unclean []string) *Predictio
 	} else if slices.ContainsFunc(d.cluster.symptoms, isProblem) {
 		p.Notes = append(p.Notes, d.text("whatIf.existing"))
 	}
+	after.symptoms = append(after.symptoms, temporary...) // they rest on the same assumptions
 	p.Notes = append(p.Notes, d.notes(after, nil)...)
 	return p
 }

@@ -22,6 +22,7 @@ func TestWhatIf(t *testing.T) {
 		disruptive   bool
 	}{
 		{"broker stop 3", without3, true},
+		{"broker stop 3\nbroker start 3", without3, true},
 		{"broker crash 3", without3, true},
 		{"broker stop 1", " underReplicated[skewed-0]; [{skewed-0 1 2}];", false},
 		{"broker start 4", "; []; offline[lost-0]", false},
@@ -29,7 +30,7 @@ func TestWhatIf(t *testing.T) {
 		{"catch-up 2\nbroker kill 3",
 			" offline[single-0] belowMinISR[strict-0]; [{lagging-0 3 2} {strict-0 3 2}];", true},
 		{"broker kill 3\nelect unclean lagging-0",
-			" uncleanElection[lagging-0] offline[single-0] belowMinISR[strict-0]; " +
+			" uncleanElection[lagging-0] offline[single-0] belowMinISR[strict-0] offline[lagging-0]; " +
 				"[{lagging-0 3 2} {strict-0 3 2}];", true},
 	} {
 		p, err := WhatIf(fragile().dump(), c.script, Options{Language: "en"})
@@ -45,6 +46,7 @@ func TestWhatIfErrors(t *testing.T) {
 		"broker stop 4":         "what-if:1: broker stop 4: broker 4 is not running",
 		"broker stop 9":         "broker 9",
 		"broker stpo 3":         "what-if:1",
+		"broker bounce 3":       "to predict a restart",
 		"# nothing":             "expected a script command",
 		"reassign single-0 [4]": "INVALID_REPLICA_ASSIGNMENT",
 		"kafka-topics --bootstrap-server k:9092 --delete --topic typo": "does not exist",

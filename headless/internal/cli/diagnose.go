@@ -93,6 +93,9 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 	} else {
 		source, options.ZooKeeper, err = a.fetchCluster(opts)
 	}
+	if wrongFile, ok := errors.AsType[*dump.FileError](err); ok {
+		return errors.New(wrongFile.Text(opts.language))
+	}
 	if err != nil {
 		return err
 	}

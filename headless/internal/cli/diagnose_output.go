@@ -145,14 +145,17 @@ func (l reportLayout) effects(effects []diagnosis.Effect) (lines []string) {
 	return lines
 }
 
-func isAbbreviated(effect diagnosis.Effect) bool { return len(effect.Partitions) > diagnosis.MaxNames }
+func isAbbreviated(effect diagnosis.Effect) bool {
+	return diagnosis.CountFitting(effect.Partitions, diagnosis.MaxNames) < len(effect.Partitions)
+}
 
 func (l reportLayout) evidence(paths []string) string {
-	if l.all || len(paths) <= maxEvidence {
+	shown := diagnosis.CountFitting(paths, maxEvidence)
+	if l.all || shown == len(paths) {
 		return l.label("evidence", "paths", strings.Join(paths, ", "))
 	}
 	return l.label("evidence", "paths", l.catalog.Format("narration.list.more",
-		"first", strings.Join(paths[:maxEvidence], ", "), "rest", len(paths)-maxEvidence))
+		"first", strings.Join(paths[:shown], ", "), "rest", len(paths)-shown))
 }
 
 func (l reportLayout) remedy(number string, remedy diagnosis.Remedy, level detail) []string {

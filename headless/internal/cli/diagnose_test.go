@@ -165,3 +165,9 @@ func recordOpcodes(t *testing.T, server string) (address string, stop func() []j
 		return opcodes
 	}
 }
+
+func TestDiagnoseExplainsWrongFileInChinese(t *testing.T) {
+	code, _, stderr := runCLI("diagnose", tempFile(t, "snapshot.0", "ZKSN"), "--lang", "zh")
+	assert.Equal(t, exitUsage, code)
+	assert.Contains(t, stderr, "快照")
+}
