@@ -107,7 +107,8 @@ func (v *verifier) verifyFinding(in *incident, finding *Finding) {
 		finding.Outlook = v.text("outlook.waiting")
 	default:
 		for _, sampled := range v.remedies(in) {
-			i := slices.IndexFunc(finding.Remedies, func(r Remedy) bool { return family(r.Kind) == family(sampled.Kind) })
+			matches := func(r Remedy) bool { return family(r.Kind) == family(sampled.Kind) }
+			i := slices.IndexFunc(finding.Remedies, matches)
 			if i >= 0 && sampled.Script != "" && isTestable(in.cause, sampled.Kind) && v.trials < maxTrials {
 				v.try(in, sampled.Script, &finding.Remedies[i])
 			}

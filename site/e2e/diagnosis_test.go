@@ -98,7 +98,8 @@ func TestWideClusterScrollsToTheBrokerAtFault(t *testing.T) {
 		Replace(readIncident(t, "reassignment-stuck"))
 	registration := regexp.MustCompile(`/brokers/ids/3 .*\n`).FindString(dump)
 	for id := 10; id < 30; id++ {
-		dump += strings.NewReplacer("ids/3", fmt.Sprint("ids/", id), "60002", fmt.Sprint(600, id)).Replace(registration)
+		dump += strings.NewReplacer("ids/3", fmt.Sprint("ids/", id), "60002", fmt.Sprint(60000+id)).
+			Replace(registration)
 	}
 	p.dropFile("wide.tree", dump)
 	p.waitForText(".finding", "Broker 99 is down")
