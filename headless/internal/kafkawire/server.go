@@ -11,6 +11,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"controllerscope/core/kafka/request"
+	"controllerscope/headless/internal/framing"
 )
 
 // IncomingRequest is a decoded Kafka request that a Server passes to its handler.
@@ -59,7 +60,7 @@ func (s *Server) Serve(l net.Listener) error {
 		return l.Close()
 	}
 	for {
-		c, err := l.Accept()
+		c, err := framing.Accept(l)
 		if errors.Is(err, net.ErrClosed) {
 			return nil
 		}

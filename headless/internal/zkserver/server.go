@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"controllerscope/core/zk"
+	"controllerscope/headless/internal/framing"
 	"controllerscope/headless/internal/jute"
 )
 
@@ -87,7 +88,7 @@ func (s *Server) Serve(l net.Listener) error {
 		return l.Close()
 	}
 	for {
-		c, err := l.Accept()
+		c, err := framing.Accept(l)
 		if errors.Is(err, net.ErrClosed) {
 			return nil
 		}
