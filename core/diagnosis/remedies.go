@@ -315,6 +315,9 @@ func deletionMarkers(partitions []*partition) (znodes []string) {
 // unblockDeletion cancels the reassignments of topics that are being deleted. The controller refuses
 // that while a deletion is queued, and only a failover makes it forget one.
 func (d *diagnoser) unblockDeletion(partitions []*partition) []step {
+	if d.cluster.migrating {
+		return nil // see failover
+	}
 	markers := deletionMarkers(partitions)
 	steps := slices.Concat(d.deleteZnodes(markers...), d.failover(), d.cancel(partitions))
 	for _, marker := range markers {
