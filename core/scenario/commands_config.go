@@ -75,7 +75,8 @@ func alterQuotasRequest(entity string, ops []request.ConfigOp) (AdminRequest, er
 		if !op.Delete {
 			var err error
 			if quota.Value, err = strconv.ParseFloat(op.Value, 64); err != nil {
-				return AdminRequest{}, fmt.Errorf("quota %s=%s is not a number", op.Key, op.Value)
+				// The value may be a SCRAM credential, so the error does not quote it.
+				return AdminRequest{}, fmt.Errorf("the value of quota %s is not a number", op.Key)
 			}
 		}
 		entry.Ops = append(entry.Ops, quota)

@@ -102,7 +102,7 @@ func TestCommandErrors(t *testing.T) {
 	for line, want := range map[string]string{
 		"elect preferred t-0 *":       "* cannot be combined with other partitions",
 		"produce x-0":                 "x-0 has no leader to produce to",
-		"config set users/a x=y":      "quota x=y is not a number",
+		"config set users/a x=y":      "the value of quota x is not a number",
 		"config set brokers/one a=b":  `invalid broker ID "one" (want a number or <default>)`,
 		"request shutdown 3 E3.2":     "broker 3 has registered 1 times; there is no registration 2",
 		"lag 3 x-0":                   "broker 3 does not follow x-0; only a follower can lag",
