@@ -82,7 +82,9 @@ a controlled shutdown; a second Ctrl+C exits immediately.`,
 
 // runCluster runs the brokers until the user stops them.
 func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
-	console := a.useConsole()
+	ctx, shutDown := context.WithCancel(ctx)
+	defer shutDown()
+	console := a.useConsole(ctx, shutDown)
 	config, commands, err := a.liveConfig(opts)
 	if err != nil {
 		return err
@@ -103,6 +105,7 @@ func (a *app) runCluster(ctx context.Context, opts clusterOptions) error {
 	config.Record = func() (*live.Recorder, error) { return log.newRecorder(config) }
 	ctx, stop := withInterrupt(ctx)
 	defer stop()
+	context.AfterFunc(ctx, shutDown)
 	cluster, err := live.Open(config)
 	switch {
 	case errors.Is(err, zkreal.ErrUnavailable), zkconn.IsRejection(err), errors.Is(err, live.ErrListen):

@@ -16,15 +16,6 @@ import (
 	"controllerscope/headless/internal/zkreal"
 )
 
-// useConsole routes all output through a console, which makes it safe for concurrent use and keeps
-// it from garbling the prompt.
-func (a *app) useConsole() *terminal.Console {
-	console := &terminal.Console{}
-	a.stdout = console.Wrap(a.stdout, os.Stdout)
-	a.stderr = terminal.NewEscaper(console.Wrap(a.stderr, os.Stderr))
-	return console
-}
-
 // prompt runs commands on a cluster.
 type prompt struct {
 	*app
