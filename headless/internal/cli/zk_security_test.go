@@ -92,6 +92,8 @@ func assertAllCommandsWork(t *testing.T, address string, flags ...string) {
 	succeeds("conform", "zookeeper", "--random", "200") // needs an idle server
 	succeeds("run", "-f", tempFile(t, "reconnect.txt", startScript+
 		"zk cut 0\nzk heal 0\nuntil idle\nzk expire 0\nuntil idle\n"))
+	succeeds("cluster", "--brokers", "1,2", "-f", tempFile(t, "kill.txt",
+		"until idle\nbroker kill 1\nclock +8s until ctl[2].isActive\nexpect ctl[2].isActive\nquit\n"))
 	succeeds("clean")
 }
 

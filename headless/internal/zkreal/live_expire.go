@@ -14,12 +14,13 @@ import (
 func Expire(a Address, session zk.Session) (err error) {
 	s := session.(*liveSession)
 	s.mu.Lock()
-	established := s.established
+	established, last := s.established, s.server
 	s.mu.Unlock()
 	if established == nil {
 		return nil
 	}
-	for _, server := range a.Servers {
+	// The session's own server goes first, because another may be frozen and take long to fail.
+	for _, server := range append([]string{last}, a.Servers...) {
 		if err = closeSessionOf(established, a.Security.Dialer(nil), server); err == nil {
 			return nil
 		}

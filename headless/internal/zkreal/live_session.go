@@ -59,6 +59,10 @@ type liveSession struct {
 	owner    zk.Owner
 	inFlight chan struct{} // semaphore for MaxInFlight; nil if unlimited
 
+	// connectTimeout is one server's share of the session timeout, as in the Java client. It leaves
+	// time to try the others if one accepts connections but is frozen.
+	connectTimeout time.Duration
+
 	sending sync.Mutex // serializes the sending of batches
 
 	mu      sync.Mutex
@@ -69,7 +73,9 @@ type liveSession struct {
 	writing *pendingRequest           // the request being sent
 	pending map[int32]*pendingRequest // requests awaiting a response, by xid
 
-	established *tap // the latest connection whose handshake succeeded
+	established *tap   // the latest connection whose handshake succeeded
+	server      string // the address of established
+	dialed      string // the address of tap
 }
 
 // pendingRequest associates a library call with the frames that the tap observes.
@@ -82,6 +88,7 @@ type pendingRequest struct {
 func (s *liveSession) connect(timeout time.Duration) {
 	s.mu.Lock() // keeps the library's callbacks waiting until conn is set
 	defer s.mu.Unlock()
+	s.connectTimeout = max(time.Second, timeout/time.Duration(max(1, len(s.options.Address.Servers))))
 	// Connect fails only without servers, and requests then fail with ConnectionLoss.
 	s.conn, _, _ = gozk.Connect(s.options.Address.Servers, timeout, gozk.WithDialer(s.dial),
 		gozk.WithHostProvider(&zkconn.RoundRobin{}), gozk.WithEventCallback(s.handleEvent),
@@ -110,8 +117,9 @@ func (s *liveSession) dial(network, address string, timeout time.Duration) (net.
 	w := newTap(c)
 	w.onSent, w.onResponse = s.sent, s.responded
 	s.mu.Lock()
-	s.tap = w
+	s.tap, s.dialed = w, address
 	s.mu.Unlock()
+	go w.awaitHandshake(s.connectTimeout) // closes w if the time runs out
 	return w, nil
 }
 
@@ -182,7 +190,7 @@ func (s *liveSession) setState(state zk.State) {
 	s.state = state
 	switch state {
 	case zk.Connected:
-		s.id, s.established = zk.SessionID(s.conn.SessionID()), s.tap
+		s.id, s.established, s.server = zk.SessionID(s.conn.SessionID()), s.tap, s.dialed
 	case zk.Disconnected:
 		clear(s.pending) // their responses will never arrive
 	case zk.Expired:
