@@ -28,3 +28,10 @@ func TestLogExplainsRejectedProducerOnce(t *testing.T) {
 	p.wait()
 	require.Equal(t, 1, strings.Count(p.stdout(), "Rejected a producer: these brokers store no records"), p.stdout())
 }
+
+func TestLogExplainsProducerWithoutTopic(t *testing.T) {
+	p := onFreePorts(t, "", "--props", "auto.create.topics.enable=false")
+	producer := newClient(t, p.awaitMatch(`Bootstrap servers: +(\S+?),`), kgo.AllowAutoTopicCreation())
+	producer.Produce(t.Context(), &kgo.Record{Topic: "orders"}, nil)
+	p.awaitMatch(`(A client asks for a topic that does not exist)`)
+}

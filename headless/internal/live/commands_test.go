@@ -6,11 +6,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -184,4 +186,42 @@ func TestEveryHandlerHasACommand(t *testing.T) {
 	for name := range handlers {
 		assert.Contains(t, names, name)
 	}
+}
+
+func TestCommandsSurviveInvalidRegistrations(t *testing.T) {
+	c, _ := start(t, 1)
+	runScript(t, c, "zk create /brokers/ids/abc", "zk create /brokers/ids/9 {}",
+		"topic create t 2x1", "until STATE.leader = 1")
+	var out strings.Builder
+	err := c.Execute(t.Context(), "status", &out)
+	assert.ErrorContains(t, err, "/brokers/ids/abc")
+	assert.ErrorContains(t, err, "/brokers/ids/9")
+	assert.Regexp(t, `\n1 +running +PLAINTEXT`, out.String())
+}
+
+func TestOversizedTopicIsNotRetried(t *testing.T) {
+	c, _ := start(t, 1)
+	err := c.Execute(t.Context(), "topic create huge 100000x1", io.Discard)
+	assert.ErrorContains(t, err, "MARSHALLINGERROR")
+	runScript(t, c, "topic create t 1x1", "until STATE.leader = 1", "until idle")
+}
+
+func TestCommandsAvoidFrozenZooKeeperServer(t *testing.T) {
+	t.Parallel()
+	frozen, err := net.Listen("tcp", "127.0.0.1:0") // connections succeed, but nothing responds
+	require.NoError(t, err)
+	defer frozen.Close()
+	c, _ := start(t, 1, 2)
+	c.ZooKeeper.Servers = append([]string{frozen.Addr().String()}, c.ZooKeeper.Servers...)
+
+	runScript(t, c, "broker kill 2")
+	require.NoError(t, frozen.(*net.TCPListener).SetDeadline(time.Now().Add(pollInterval)))
+	_, err = frozen.Accept()
+	assert.ErrorIs(t, err, os.ErrDeadlineExceeded, "the kill should go to the session's own server")
+
+	var commands sync.WaitGroup
+	for range 8 { // each picks a server at random
+		commands.Go(func() { assert.NoError(t, c.Execute(t.Context(), "status", io.Discard)) })
+	}
+	commands.Wait()
 }

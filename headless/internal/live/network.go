@@ -3,6 +3,7 @@ package live
 // This file sends and receives a real-time broker's Kafka requests and traces them.
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -255,5 +256,18 @@ func (x *incoming) reply(response request.Response) {
 			Changes: []env.Change{env.Unset("lane", x.entry.channel, x.entry.id)},
 		})
 	}
+	if deniesAutoCreation(x.wire.Request, response) {
+		x.process.recorder.warn("missingTopic")
+	}
 	x.wire.Reply(response)
+}
+
+// deniesAutoCreation reports whether a client wanted a missing topic created, and the broker did not
+// try. A producer then stalls without sending the Produce request that the log would explain.
+func deniesAutoCreation(r request.Request, response request.Response) bool {
+	query, _ := r.(request.Metadata)
+	metadata, _ := response.(request.MetadataResponse)
+	return query.AutoCreate && slices.ContainsFunc(metadata.Topics, func(topic request.MetadataTopic) bool {
+		return topic.Error == kafka.UNKNOWN_TOPIC_OR_PARTITION && !kafka.IsInternalTopic(topic.Name)
+	})
 }

@@ -4,10 +4,12 @@ package live
 // brokers in other processes.
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"controllerscope/core/kafka"
@@ -27,6 +29,8 @@ const (
 	apiTimeoutMS     = 60_000 // default.api.timeout.ms
 	retryBackoffMS   = 250
 	connectTimeoutMS = 10_000
+	// sessionTimeoutMS is divided among the servers, so all are tried within connectTimeoutMS.
+	sessionTimeoutMS = connectTimeoutMS
 	// commandTimeout ends a command that loses ZooKeeper, for which Kafka's client waits forever.
 	commandTimeout = 5 * time.Minute
 )
@@ -85,7 +89,7 @@ func (o *operator) terminate() {
 }
 
 func (o *operator) newClient(connector zk.Connector) *zkclient.Client {
-	options := zkclient.Options{Client: operatorName, TimeoutMS: 30_000, ConnectionTimeoutMS: connectTimeoutMS}
+	options := zkclient.Options{Client: operatorName, TimeoutMS: sessionTimeoutMS, ConnectionTimeoutMS: connectTimeoutMS}
 	return zkclient.New(o, connector, options)
 }
 
@@ -132,10 +136,27 @@ func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (request.Resp
 	return nil, tools.TimeoutError(r, o.Now())
 }
 
+// registrations returns the registered brokers by ID, and an error for each znode among them that is
+// not a registration. Kafka's admin client does not read ZooKeeper, so those must not fail a command.
+func (o *operator) registrations() (brokers []zkdata.BrokerInfo, invalid []error, err error) {
+	names, err := o.directory.GetChildren(zkdata.BrokerIDsPath)
+	for _, name := range names {
+		if id, err := strconv.ParseInt(name, 10, 32); err != nil {
+			invalid = append(invalid, fmt.Errorf("%s/%s: invalid broker ID", zkdata.BrokerIDsPath, name))
+		} else if b, found, err := o.directory.GetBroker(kafka.BrokerID(id)); err != nil {
+			invalid = append(invalid, err)
+		} else if found {
+			brokers = append(brokers, b)
+		}
+	}
+	slices.SortFunc(brokers, func(a, b zkdata.BrokerInfo) int { return cmp.Compare(a.ID, b.ID) })
+	return brokers, invalid, err
+}
+
 // destinations returns the registered brokers that match a broker ID, tools.Controller or
 // tools.AnyBroker and may respond. It fails if there is no point in waiting for one.
 func (o *operator) destinations(to kafka.BrokerID) ([]zkdata.BrokerInfo, error) {
-	brokers, err := o.directory.GetAllBrokersInCluster()
+	brokers, _, err := o.registrations()
 	switch {
 	case err != nil:
 		return nil, err
@@ -177,7 +198,11 @@ func (o *operator) send(to zkdata.BrokerInfo, r request.Request, timedOut *bool)
 // report it, because sending the request then fails in the same way.
 
 func (o *operator) RoundRobinAssignment(partitions, replicas int) [][]kafka.BrokerID {
-	brokers, _ := o.directory.GetSortedBrokerList()
+	registered, _, _ := o.registrations()
+	var brokers []kafka.BrokerID
+	for _, b := range registered {
+		brokers = append(brokers, b.ID)
+	}
 	brokers = append(brokers, o.command.cluster.config.Brokers...) // even if stopped, as in a simulation
 	if config := o.command.cluster.config; config.ControllerOnly {
 		brokers = kafka.Without(brokers, config.Brokers)

@@ -177,6 +177,7 @@ type session struct {
 	watches   map[watchKey]int64     // watches known to be set on the server, and at which zxid
 	fired     map[watchKey]time.Time // watches that fired while a batch was in flight
 	inFlight  int                    // number of batches in flight
+	gaveUp    time.Time              // when it last deleted /controller
 }
 
 func (s *session) ID() zk.SessionID { return s.inner.ID() }
@@ -185,6 +186,7 @@ func (s *session) State() zk.State  { return s.inner.State() }
 // Do implements zk.Session.
 func (s *session) Do(ops ...zk.Op) []zk.Result {
 	if s.process.Tracing() {
+		s.paceElections(ops)
 		defer s.process.recorder.beginBatch(ops)()
 	}
 	sent := time.Now()
@@ -197,6 +199,7 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 		s.inFlight--
 		s.process.progress++
 	})
+	s.failOversized(ops, results)
 	s.process.recorder.measure(func(size *clusterSize) { size.addCalls(ops, results) })
 	if s.process.Tracing() {
 		for i, op := range ops {

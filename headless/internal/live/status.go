@@ -80,20 +80,24 @@ func (in *invocation) status() error {
 	in.printf("ZooKeeper:  %s", in.cluster.ConnectString())
 	found := make(chan map[kafka.BrokerID]string, 1)
 	err := in.operate(func(o *operator) error {
-		brokers, err := o.directory.GetAllBrokersInCluster()
+		brokers, invalid, err := o.registrations()
+		if err != nil {
+			return err
+		}
 		addresses := map[kafka.BrokerID]string{}
 		for _, b := range brokers {
 			addresses[b.ID] = formatEndpoints(b.Endpoints)
 		}
 		found <- addresses
-		return errors.Join(err, o.printController())
+		return errors.Join(append(invalid, o.printController())...)
 	})
-	if err != nil {
+	select {
+	case addresses := <-found:
+		in.printBrokers(addresses, "none")
+	default:
 		in.printBrokers(nil, "unknown")
-		return err
 	}
-	in.printBrokers(<-found, "none")
-	return nil
+	return err
 }
 
 func (o *operator) printController() error {
