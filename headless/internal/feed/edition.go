@@ -3,6 +3,7 @@ package feed
 // This file turns trace events and notices into feed entries.
 
 import (
+	"slices"
 	"time"
 
 	"controllerscope/core/trace"
@@ -10,6 +11,14 @@ import (
 	"controllerscope/core/trace/locale"
 	"controllerscope/core/trace/narration"
 	"controllerscope/headless/internal/live"
+)
+
+// Drawing a step takes longer than the cluster needs to make one, so in a storm, such as a tool that
+// creates topics in a loop, the feed would fall ever further behind. Of a burst with more than
+// maxDrawnSteps, it therefore tells only keptSteps at each end.
+const (
+	maxDrawnSteps = 100
+	keptSteps     = 10
 )
 
 // edition is the part of a feed that exists once for each language.
@@ -31,7 +40,11 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 	if e.scenes != nil {
 		e.scenes.Extend(t)
 	}
-	for _, step := range e.narrator.Advance(t) {
+	steps := e.narrator.Advance(t)
+	if e.scenes != nil && len(steps) > maxDrawnSteps {
+		steps = e.abridge(steps)
+	}
+	for _, step := range steps {
 		at := started.Add(time.Duration(t.Events[step.MainEvent].TimeMS) * time.Millisecond)
 		entry := Entry{Time: at, Kind: step.Kind, Title: step.Title, Text: step.Text}
 		if e.scenes != nil {
@@ -39,6 +52,15 @@ func (e *edition) narrate(t *trace.Trace, started time.Time) {
 		}
 		e.history.add(entry)
 	}
+}
+
+// abridge replaces the middle steps with a notice that shows the state after them.
+func (e *edition) abridge(steps []narration.Step) []narration.Step {
+	resume := len(steps) - keptSteps
+	gap := steps[resume-1]
+	gap.From, gap.Kind, gap.Text = gap.To, "notice", []string{}
+	gap.Title = e.text.Format("notice.skipped.title", "count", resume-keptSteps)
+	return slices.Concat(steps[:keptSteps], []narration.Step{gap}, steps[resume:])
 }
 
 // slide switches to a trace from which the narrated events have been dropped; see trace.Window.

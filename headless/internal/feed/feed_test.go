@@ -120,6 +120,37 @@ func TestLargeClusterIsSummarized(t *testing.T) {
 	}
 }
 
+// As in Kafka, every new controller fails on the invalid broker ID and starts another election.
+func TestFailingElectionsStayReadable(t *testing.T) {
+	l := startWithOrders(t, nil)
+	l.run("zk create /brokers/ids/abc\nzk delete /controller")
+	l.readUntil(`invalid broker ID "abc"`)
+	l.run("clock +1s")
+	_, epoch, err := l.outsideClient().Get("/controller_epoch")
+	require.NoError(t, err)
+	assert.Less(t, epoch.Version, int32(15))
+	l.run("zk delete /brokers/ids/abc\nuntil idle\nbroker kill 1")
+	assert.NotNil(t, l.readUntil("Broker 2 leads orders-0").end().Scene)
+}
+
+func TestLongBurstIsAbridged(t *testing.T) {
+	var file bytes.Buffer
+	l := startWithOrders(t, &file)
+	l.run(strings.Repeat("zk get /controller\n", maxDrawnSteps))
+	require.NoError(t, l.Stop())
+	saved, err := trace.Read("file", file.Bytes())
+	require.NoError(t, err)
+
+	e := &edition{text: l.feed.editions["en"].text, history: newHistory()}
+	e.begin(saved, true)
+	e.narrate(saved, l.feed.started)
+	entries := story(e.history.entries)
+	require.Len(t, entries, 2*keptSteps+1)
+	assert.Contains(t, entries[keptSteps].Title, "entries skipped")
+	assert.NotNil(t, entries[keptSteps].Scene)
+	assert.Equal(t, "outcome", entries.end().Kind)
+}
+
 func TestRepeatedNoticeIsShownOnce(t *testing.T) {
 	l := startWithOrders(t, nil)
 	for _, count := range []int{1, 1, 2} {
