@@ -20,9 +20,10 @@ const (
 // Placeholders in the znodes and messages of a rule's show.
 const (
 	eachSubject = "{subject}"
-	stateZnode  = "{state}" // the state znode of each subject, which is a partition
-	eventZnode  = "{znode}" // the znode that the event names
-	eventAPI    = "{kind}"  // the Kafka request that the event names
+	stateZnode  = "{state}"   // the state znode of each subject, which is a partition
+	eventZnode  = "{znode}"   // the znode that the event names
+	eventAPI    = "{kind}"    // the Kafka request that the event names
+	eventBroker = "{process}" // the broker on which the event happened
 )
 
 type list = []string
@@ -74,6 +75,7 @@ func expand(patterns, subjects []string, event *trace.Event) []string {
 				eachSubject, subject,
 				stateZnode, "/brokers/topics/"+topic+"/partitions/"+index+"/state",
 				eventZnode, znodeOf(event),
+				eventBroker, process(event),
 				eventAPI, word(event.Arg("kind")),
 			).Replace(pattern)
 			if entry != "" {
@@ -177,10 +179,11 @@ func showPartition(messages ...string) diagram.Show {
 }
 
 // showWatch shows the controller being notified of a znode and reading it into a cached field.
+// A former controller's leftover watch fires too, but it has no effect and is not drawn.
 func showWatch(path, cached string) diagram.Show {
 	return diagram.Show{
 		Znodes:     list{path},
 		Controller: list{"event", cached},
-		Messages:   list{"watch " + path, "read " + path + " response"},
+		Messages:   list{"watch " + path + " @" + eventBroker, "read " + path + " response"},
 	}
 }

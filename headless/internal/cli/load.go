@@ -21,7 +21,7 @@ type loadFlags struct {
 }
 
 func (f *loadFlags) register(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.chroot, "chroot", "", "select the Kafka cluster at `PATH` if the tree has several")
+	cmd.Flags().StringVar(&f.chroot, "chroot", "", "select the Kafka cluster at `PATH` if there are several")
 	addPropsFlag(cmd, &f.props)
 }
 

@@ -169,6 +169,6 @@ func TestRunLoadSelectsChroot(t *testing.T) {
 	}
 	file := tempFile(t, "tree", tree.String())
 	_, err = new(loadFlags).read(file)
-	assert.EqualError(t, err, "The tree has several Kafka clusters: /east, /west\nChoose one, as in --chroot /east")
+	assert.EqualError(t, err, "The dump has several Kafka clusters: /east, /west\nChoose one, as in --chroot /east")
 	assert.Contains(t, mustRun(t, "run", "--load", file, "--chroot", "/west"), "The cluster was found at /west.")
 }

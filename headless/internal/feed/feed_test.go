@@ -31,7 +31,7 @@ func TestControllerDeletedFromOutside(t *testing.T) {
 		assert.Equal(t, "command", deletion.Kind)
 		assert.Contains(t, deletion.Scene.Description, "Another client sends “delete /controller” to ZooKeeper.")
 		election := l.readUntil(fmt.Sprintf("is now the controller (epoch %d)", epoch)).String()
-		assert.Regexp(t, `(?s)that the controller is gone.*becomes the controller.*loads the cluster's state`, election)
+		assert.Regexp(t, `(?s)that /controller is gone.*becomes the controller.*loads the cluster's state`, election)
 		assert.NotContains(t, election, "Another ZooKeeper")
 		l.run("until idle")
 	}

@@ -19,7 +19,7 @@ import (
 const instructions = `ZooKeeper: %[1]s
 
 In two other terminals, start a cluster and then ZooKeeper's shell:
-  go run ./headless cluster --zk %[1]s/lab
+  make lab ZK=%[1]s/lab
   make zkcli ZK=%[1]s/lab
 
 Ctrl+C stops the ensemble and deletes its data.

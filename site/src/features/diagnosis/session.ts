@@ -29,7 +29,7 @@ async function show(shown: Diagnosis, entries: HistoryEntry[]): Promise<void> {
   const opening = {
     at: lastEvent(root),
     label: shown.fileName,
-    title: report.headline,
+    title: report.headline.replace(/[.。]$/, ''), // step titles have no final period
     text: [report.cluster.text, ...(shown.reduced ? [t('diagnosis.reduced')] : [])],
     show: shown.shows[shown.selected],
   };
