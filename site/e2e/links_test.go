@@ -48,7 +48,8 @@ func TestNoBrokenLinks(t *testing.T) {
 			_, err := os.Stat(filepath.Join(shared.dir, target))
 			require.True(t, isPage || err == nil && !strings.HasSuffix(target, "/"),
 				"%s: link %s points to missing %s", path, m[1], target)
-			if fragment != "" && !strings.HasPrefix(fragment, "s=") {
+			readByScript := strings.HasPrefix(fragment, "s=") || fragment == "example-dump"
+			if fragment != "" && !readByScript {
 				require.Contains(t, ids[target], fragment, "%s: %s", path, m[1])
 			}
 		}
