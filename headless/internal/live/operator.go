@@ -89,7 +89,11 @@ func (o *operator) terminate() {
 }
 
 func (o *operator) newClient(connector zk.Connector) *zkclient.Client {
-	options := zkclient.Options{Client: operatorName, TimeoutMS: sessionTimeoutMS, ConnectionTimeoutMS: connectTimeoutMS}
+	options := zkclient.Options{
+		Client:              operatorName,
+		TimeoutMS:           sessionTimeoutMS,
+		ConnectionTimeoutMS: connectTimeoutMS,
+	}
 	return zkclient.New(o, connector, options)
 }
 
