@@ -99,15 +99,8 @@ func translateFiles(source, dir string, names ...string) (string, error) {
 
 // stateTypes translates the schema of the state document.
 func stateTypes(traceDir string) (string, error) {
-	source := generatedHeader + "import type { Value } from './trace.ts';\n"
-	for _, name := range []string{"state.go", "view.go"} {
-		declarations, err := tsgen.Translate(filepath.Join(traceDir, "view", name), nil)
-		if err != nil {
-			return "", err
-		}
-		source += declarations
-	}
-	return source, nil
+	return translateFiles(generatedHeader+"import type { Value } from './trace.ts';\n",
+		traceDir, "view/state.go", "view/view.go")
 }
 
 // traceTypes translates the trace file format, and adds the event kinds.
