@@ -18,7 +18,7 @@ runs:
       until idle
       topic create orders [1,2,0] [2,0,1]
       until idle
-    # The first hold stands in for a slow event. The second keeps the two halves of the recovery apart.
+    # The first hold simulates a slow event. The second keeps the two halves of the recovery apart.
     script: |
       hold 0
       broker stop 2

@@ -22,7 +22,7 @@ runs:
       until idle
       clock +10s
       hold net.3>1.fetch
-    # Holding broker 3's fetches stands in for a long copy. The other holds separate the phases.
+    # Holding broker 3's fetches simulates a long copy. The other holds separate the phases.
     script: |
       reassign orders-0 [3,2]
       clock +1s

@@ -12,7 +12,7 @@ import (
 // themselves are in player_steps.go and player_calls.go.
 
 // StorePlayer is a test runner that executes the steps of one case directly on a zk.Store. The
-// cases were recorded through go-zookeeper/zk v1.0.4, so it stands in for that client library.
+// cases were recorded through go-zookeeper/zk v1.0.4, so it emulates that client library.
 type StorePlayer struct {
 	store      zk.Store
 	normalizer Normalizer

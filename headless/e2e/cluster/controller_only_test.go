@@ -1,7 +1,7 @@
 package cluster
 
 // These tests run --controller-only without Java: a second process with three of our own brokers
-// stands in for Kafka. real_brokers_test.go uses the real thing.
+// acts as Kafka. real_brokers_test.go uses the real thing.
 
 import (
 	"fmt"

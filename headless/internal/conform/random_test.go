@@ -14,7 +14,7 @@ import (
 // These tests use fake servers to check how the randomized comparison of the emulator with real
 // ZooKeeper reports each kind of failure.
 
-// fakeCompare stands in for zkplay.Compare. Calls are numbered from 1.
+// fakeCompare replaces zkplay.Compare. Calls are numbered from 1.
 type fakeCompare func(call int, history *zktest.Case) (*zktest.Difference, error)
 
 // runFailing runs a comparison from seed 5, checks that it does not pass, and returns its output.

@@ -35,7 +35,7 @@ async function outcome(attempt: Attempt): Promise<string> {
   return progress(attempt) + (n > 0 ? ` · ${t('exercise.unanswered', { n })}` : '');
 }
 
-function handIn(id: string, attempts: Attempt[]): TemplateResult {
+function submitForm(id: string, attempts: Attempt[]): TemplateResult {
   const { identity } = attempts[0]!;
   const file = `${identity.student.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')}-${id}.json`;
   const download = async (): Promise<void> => {
@@ -85,7 +85,7 @@ function showSubmission(): void {
         <ul>
           ${attempts.map(row)}
         </ul>
-        ${assignment ? handIn(assignment.id, attempts) : practiceAgain(attempts[0]!.entry)}
+        ${assignment ? submitForm(assignment.id, attempts) : practiceAgain(attempts[0]!.entry)}
       </div>`,
   );
 }
