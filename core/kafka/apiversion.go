@@ -2,7 +2,9 @@ package kafka
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -67,3 +69,21 @@ func mustAPIVersion(text string) APIVersion {
 }
 
 func (v APIVersion) String() string { return apiVersions[v] }
+
+// Release identifies a feature release of Kafka as 100×major + minor, such as 307 for 3.7.1. Unlike
+// APIVersion, it covers the releases after 2.8.
+type Release int
+
+var releasePattern = regexp.MustCompile(`^([0-3])\.(\d\d?)(\.\d+){0,2}(-IV\d)?$`)
+
+// ParseRelease parses the version of a broker or of its protocol, such as "3.9.1" or "3.7-IV4". It
+// rejects 4.0 and later, which cannot use ZooKeeper.
+func ParseRelease(text string) (Release, error) {
+	match := releasePattern.FindStringSubmatch(text)
+	if match == nil {
+		return 0, fmt.Errorf("invalid Kafka version %q (want an Apache Kafka version before 4.0, such as 3.9.1)", text)
+	}
+	major, _ := strconv.Atoi(match[1])
+	minor, _ := strconv.Atoi(match[2])
+	return Release(100*major + minor), nil
+}

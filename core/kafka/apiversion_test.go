@@ -30,3 +30,15 @@ func TestParseAPIVersion(t *testing.T) {
 	require.Less(t, V2_6_IV0, V2_7_IV2)
 	require.Equal(t, LatestAPIVersion(), V2_8_IV1)
 }
+
+func TestParseRelease(t *testing.T) {
+	for text, want := range map[string]Release{"3.9.1": 309, "3.7-IV4": 307, "2.8": 208, "0.10.2.1": 10} {
+		release, err := ParseRelease(text)
+		require.NoError(t, err)
+		require.Equal(t, want, release)
+	}
+	for _, text := range []string{"", "3", "4.0.0", "7.6.0", "3.x"} {
+		_, err := ParseRelease(text)
+		require.Error(t, err, text)
+	}
+}

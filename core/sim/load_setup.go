@@ -32,6 +32,11 @@ func (c *dumpedCluster) setup(given map[string]string) (Setup, error) {
 		props["inter.broker.protocol.version"] = protocolVersions[version]
 	}
 	maps.Copy(props, given)
+	for _, key := range []string{"inter.broker.protocol.version", "log.message.format.version"} {
+		if release, _ := kafka.ParseRelease(props[key]); release >= 300 {
+			props[key] = kafka.LatestAPIVersion().String() // the nearest that we simulate
+		}
+	}
 	props[interBrokerListener] = listener.Listener
 	for _, key := range []string{"broker.id", "broker.rack", dynconfig.Listeners, dynconfig.AdvertisedListeners} {
 		delete(props, key)

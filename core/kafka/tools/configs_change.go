@@ -48,7 +48,7 @@ func parseConfigChange(p *process) (change configChange, err error) {
 	} else if p.options.has("add-config-file") {
 		var text string
 		text, err = p.readFile("add-config-file")
-		change.set = parseProperties(text)
+		change.set = ParseProperties(text)
 	}
 	return change, err
 }
@@ -83,10 +83,12 @@ var (
 	propertyLine         = regexp.MustCompile(`(?m)^[ \t]*([^\s#!=:][^\s=:]*)[ \t]*[=:]?[ \t]*(.*)`)
 )
 
-// parseProperties parses a Java properties file. It does not decode escape sequences.
-func parseProperties(text string) map[string]string {
+// ParseProperties parses a Java properties file. It does not decode escape sequences. The command
+// line tool uses a library that does, but which would add an HTTP client to the WASM build.
+func ParseProperties(text string) map[string]string {
 	config := map[string]string{}
-	for _, match := range propertyLine.FindAllStringSubmatch(propertyContinuation.ReplaceAllString(text, ""), -1) {
+	text = propertyContinuation.ReplaceAllString(strings.ReplaceAll(text, "\r\n", "\n"), "")
+	for _, match := range propertyLine.FindAllStringSubmatch(text, -1) {
 		config[match[1]] = match[2]
 	}
 	return config
