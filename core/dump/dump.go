@@ -1,5 +1,6 @@
 // Package dump reads and writes the files of "controllerscope dump". It finds the Kafka cluster in a
 // ZooKeeper tree, recognizes other Kafka versions, and explains files that are not complete dumps.
+// It also reads the output of kafka-topics --describe, which can accompany a dump.
 package dump
 
 import (
@@ -7,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/trace/locale"
 	"controllerscope/core/zk/zktree"
 )
@@ -71,6 +73,14 @@ func (d Dump) String() string {
 		parts = append(parts, unreadableMarker, DescribeUnreadable(path))
 	}
 	return strings.Join(append(parts, endMarker, "\n"), "")
+}
+
+// Redact removes secrets from the tree, in place. A file may not have come from the dump command,
+// which has already done so.
+func (d Dump) Redact() {
+	for i, node := range d.Tree {
+		d.Tree[i].Data = redact.Znode(node.Path, node.Data)
+	}
 }
 
 // Limits says what a ZooKeeper tree cannot tell about a cluster.

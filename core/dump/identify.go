@@ -23,6 +23,12 @@ func (e *FileError) Text(language string) string {
 	return translate(language, "file."+e.Kind, "file", e.File) + "\n" + translate(language, "howTo")
 }
 
+// Kinds of file that can accompany a dump.
+const (
+	DescribeOutput   = "describe"
+	ServerProperties = "properties"
+)
+
 const truncated = "truncated"
 
 // magicNumbers identify binary files by their first bytes.
@@ -43,13 +49,13 @@ var patterns = []struct{ kind, expression string }{
 	{"headless", `(?m)^/\S* version=\d+ creates=\d+`},
 	{"json", `\A\{"(base64|creates)":`},
 	{"trace", `(?s)\A\s*\{.*"(seed|causes|steps)":`},
-	{"describe", `(?m)^\s*Topic: ?\S+\s.*Partition(Count)?: ?\d`},
+	{DescribeOutput, `(?m)^\s*Topic: ?\S+\s.*Partition(Count)?: ?\d|` + toolError},
 	{"zkCli", `(?m)^(\[zk: |WATCHER::|Welcome to ZooKeeper|\s*cZxid = |/\S*brokers/ids\r?$)`},
 	{"serverLog", `\(kafka\.(server|log|cluster|coordinator|utils)\.`},
 	{"controllerLog", `\(kafka\.controller\.`},
 	{"stateChangeLog", `\(state\.change\.logger\)`},
 	{"log", `\d\d:\d\d:\d\d.*\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b`},
-	{"properties", `(?m)^(broker\.id|zookeeper\.connect|log\.dirs)\s*=`},
+	{ServerProperties, `(?m)^(broker\.id|node\.id|zookeeper\.connect|log\.dirs|min\.insync\.replicas)\s*=`},
 }
 
 // sampleBytes is how much of a file identify looks at.

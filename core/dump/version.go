@@ -70,7 +70,7 @@ func versionOf(node zk.SnapshotNode) Version {
 	switch {
 	case node.Path == zkdata.ControllerPath && fields.KRaftControllerEpoch > 0:
 		return KRaft
-	case node.Path == "/migration":
+	case node.Path == MigrationPath:
 		return Migration
 	case (node.Path == zkdata.ControllerPath || node.Path == zkdata.FeaturePath) && fields.Version > 1:
 		return After28
