@@ -14,16 +14,20 @@ const (
 	stuckDeletion
 	stuckReassignment
 	unusableZnode
-	unreadableZnode
+	maybeBelowMinISR
+	disputed
+	undecidedZnode
 	reassigning
 	notPreferred
+	copyDiffers
 	unusualZnode
 )
 
 func (k kind) String() string {
 	return [...]string{
 		"noController", "offline", "belowMinISR", "underReplicated", "stuckDeletion", "stuckReassignment",
-		"unusableZnode", "unreadableZnode", "reassigning", "notPreferred", "unusualZnode",
+		"unusableZnode", "maybeBelowMinISR", "disputed", "undecidedZnode", "reassigning", "notPreferred",
+		"copyDiffers", "unusualZnode",
 	}[k]
 }
 
@@ -33,6 +37,8 @@ func (k kind) severity() Severity {
 		return Critical
 	case k <= unusableZnode:
 		return Warning
+	case k <= undecidedZnode:
+		return Undecided
 	}
 	return Info
 }
@@ -40,8 +46,8 @@ func (k kind) severity() Severity {
 // cause is a kind of root cause.
 type cause struct {
 	name   string
-	lesson string
-	kind   kind // of the symptom that a flagged znode gets
+	lesson string // empty if no lesson covers it
+	kind   kind   // of the symptom that a flagged znode gets
 }
 
 // Causes that show in the state of partitions.
@@ -54,6 +60,7 @@ var (
 	assignmentEdited  = &cause{name: "assignmentEdited", lesson: "14-reassignment"}
 	followerLags      = &cause{name: "followerLags", lesson: "09-broker-joins"}
 	minISRTooHigh     = &cause{name: "minISRTooHigh", lesson: "15-config"}
+	minISRMayBeCapped = &cause{name: "minISRMayBeCapped", lesson: "15-config"}
 	deletionDisabled  = &cause{name: "deletionDisabled", lesson: "13-deletion"}
 	deletionBlocked   = &cause{name: "deletionBlocked", lesson: "13-deletion"}
 	deletionPending   = &cause{name: "deletionPending", lesson: "13-deletion"}
@@ -84,10 +91,37 @@ var (
 	badPlan                = &cause{"badPlan", "14-reassignment", unusableZnode}
 	staleDeletion          = &cause{"staleDeletion", "13-deletion", unusableZnode}
 	staleElection          = &cause{"staleElection", "11-leader-election", unusableZnode}
-	hiddenZnode            = &cause{"hiddenZnode", "01-znodes", unreadableZnode}
+	hiddenZnode            = &cause{"hiddenZnode", "01-znodes", undecidedZnode}
 	missingConfig          = &cause{"missingConfig", "15-config", unusualZnode}
-	missingTopicID         = &cause{"missingTopicID", "07-topic", unusualZnode}
+	missingTopicID         = &cause{"missingTopicID", "07-topic", unusableZnode}
+	staleMigration         = &cause{"staleMigration", "", unusableZnode}
 )
 
-// failoverBlockers are the causes that a running controller survives, but a new one may not.
+// Causes that show in a comparison with the brokers' view; see brokerview.go.
+var (
+	topicRemoved   = &cause{"topicRemoved", "13-deletion", unusableZnode}
+	describeFailed = &cause{"describeFailed", "", undecidedZnode}
+	viewsDiffer    = &cause{"viewsDiffer", "", disputed}
+	topicIDDiffers = &cause{"topicIDDiffers", "", undecidedZnode}
+	minISRDiffers  = &cause{"minISRDiffers", "15-config", undecidedZnode}
+	notDumped      = &cause{"notDumped", "", undecidedZnode}
+	notDescribed   = &cause{"notDescribed", "", unusualZnode}
+)
+
+// Causes under a KRaft controller; see kraft.go.
+var (
+	reportedByBrokers    = &cause{name: "reportedByBrokers"}
+	kraftUnobserved      = &cause{"kraftUnobserved", "", undecidedZnode}
+	kraftUnreachable     = &cause{"kraftUnreachable", "", undecidedZnode}
+	kraftPartlyDescribed = &cause{"kraftPartlyDescribed", "", undecidedZnode}
+	copyLooksWorse       = &cause{"copyLooksWorse", "", disputed}
+	copyIsBehind         = &cause{"copyIsBehind", "", copyDiffers}
+)
+
+// failoverBlockers are the causes that a running controller survives, but a new one may not. A
+// missing topic ID also rules out a failover, but there the harm is that it succeeds; see withhold.
 var failoverBlockers = []*cause{badEpoch, badBrokerName, badBroker, badTopic, duplicateTopicID, badState, badPlan}
+
+// unsimulated are the causes that involve something that a simulated copy lacks: a failed disk, the
+// topic IDs on the brokers' disks, their metadata caches, or a KRaft controller.
+var unsimulated = []*cause{notElected, missingTopicID, topicRemoved, notDescribed, staleMigration}

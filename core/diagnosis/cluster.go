@@ -2,7 +2,6 @@ package diagnosis
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/admin"
-	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
@@ -20,25 +18,31 @@ import (
 
 // This file decodes a tree into brokers, partitions and configs.
 
-const minISRKey = "min.insync.replicas"
-
 // cluster is what a tree says about a Kafka cluster.
 type cluster struct {
+	settings
 	tree       zktree.Tree
 	nodes      map[string]*zk.SnapshotNode
 	unreadable map[string]bool // roots of the subtrees that ACLs hid
-	props      map[string]string
 
 	brokers      map[kafka.BrokerID]kafka.Broker // the registered ones
 	controller   kafka.BrokerID
-	migrating    bool  // a KRaft controller holds /controller (KIP-866)
+	migration    dump.MigrationPhase
+	epoch        int32 // in /controller_epoch
 	highestEpoch int32 // of the controllers that wrote the state znodes
 	unknownISRs  bool  // znodes that may hold one are malformed or hidden
-	topics       int
+	topicCount   int
+	topics       map[string]zkdata.TopicAssignment         // those that could be decoded
+	lostIDs      map[string]bool                           // the topics that have lost their ID
+	suspectIDs   map[string]bool                           // the topics that may have been given a new one
 	partitions   []*partition                              // sorted
 	plan         map[kafka.TopicPartition][]kafka.BrokerID // from /admin/reassign_partitions
 	configs      map[string]map[string]string              // by znode path
 	symptoms     []symptom
+
+	keptByBroker  map[kafka.BrokerID][]*partition  // the index of keptInISR, built on first use
+	disputes      map[kafka.TopicPartition]dispute // see brokerview.go
+	zooKeeperCopy *cluster                         // set only under KRaft; see kraft.go
 }
 
 // partition combines a partition's entry in the topic znode with its state znode.
@@ -51,18 +55,40 @@ type partition struct {
 	deleting bool // the topic is marked for deletion
 }
 
-// readCluster decodes a tree and lists its symptoms.
-func readCluster(tree zktree.Tree, unreadable []string, props map[string]string) *cluster {
+func newCluster(tree zktree.Tree) *cluster {
 	c := &cluster{
-		tree: tree, props: props, controller: kafka.NoBroker,
+		tree: tree, controller: kafka.NoBroker,
 		nodes:      make(map[string]*zk.SnapshotNode, len(tree)),
 		unreadable: map[string]bool{},
 		brokers:    map[kafka.BrokerID]kafka.Broker{},
+		topics:     map[string]zkdata.TopicAssignment{},
+		lostIDs:    map[string]bool{},
+		suspectIDs: map[string]bool{},
 		plan:       map[kafka.TopicPartition][]kafka.BrokerID{},
 		configs:    map[string]map[string]string{},
+		disputes:   map[kafka.TopicPartition]dispute{},
 	}
 	for i := range tree {
 		c.nodes[tree[i].Path] = &tree[i]
+	}
+	return c
+}
+
+// readCopy decodes a sample or a simulated copy of a cluster, and lists its symptoms.
+func readCopy(tree zktree.Tree, original settings) *cluster {
+	c := decodeCluster(tree, nil)
+	c.settings = original
+	c.checkPartitions()
+	return c
+}
+
+// decodeCluster decodes a tree and lists the symptoms of its znodes. Those of its partitions depend
+// on the settings; see checkPartitions.
+func decodeCluster(tree zktree.Tree, unreadable []string) *cluster {
+	c := newCluster(tree)
+	c.migration = dump.Dump{Tree: tree}.MigrationPhase()
+	if c.migration == dump.RolledBack {
+		c.flag(staleMigration, dump.MigrationPath)
 	}
 	c.markHidden(unreadable)
 	c.readBrokers()
@@ -74,7 +100,6 @@ func readCluster(tree zktree.Tree, unreadable []string, props map[string]string)
 	c.checkRequests()
 	c.checkNotifications()
 	c.unknownISRs = c.firstOf(badTopic, badState, hiddenZnode) != nil
-	c.checkPartitions()
 	return c
 }
 
@@ -114,22 +139,23 @@ func (c *cluster) readTopics() {
 	owners := map[kafka.UUID]string{}
 	var withoutID []string
 	for _, node := range c.children(zkdata.TopicsPath) {
-		c.topics++
+		c.topicCount++
 		name := path.Base(node.Path)
 		topic, err := zkdata.DecodeTopic(name, node.Data)
 		if err != nil || !isUsable(topic) || c.skipsPartition(topic) {
 			c.flag(badTopic, node.Path)
 			continue
 		}
+		c.topics[name] = topic
 		if other, taken := owners[topic.ID]; taken {
 			c.flag(duplicateTopicID, other)
 			c.flag(duplicateTopicID, node.Path)
 		} else if !topic.ID.IsZero() {
 			owners[topic.ID] = node.Path
 		} else if c.nodes[zkdata.TopicPartitionsPath(name)] != nil { // a new topic gets its ID with its partitions
-			withoutID = append(withoutID, node.Path)
+			withoutID = append(withoutID, name)
 		}
-		config := zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, name)
+		config := topicConfigPath(name)
 		if c.nodes[config] == nil && c.nodes[path.Dir(config)] != nil {
 			c.flag(missingConfig, config)
 		}
@@ -137,10 +163,18 @@ func (c *cluster) readTopics() {
 			c.readPartition(kafka.TopicPartition{Topic: name, Partition: number}, topic.Partitions[number])
 		}
 	}
-	if len(owners) > 0 { // before protocol 2.8, no topic has an ID
-		for _, znode := range withoutID {
-			c.flag(missingTopicID, znode)
+	// Before protocol 2.8, no topic has an ID. The format of /feature changed with protocol 3.3.
+	if len(owners) > 0 || c.hasFormatOf3x(zkdata.FeaturePath) {
+		for _, name := range withoutID {
+			c.flagLostID(name)
 		}
+	}
+}
+
+func (c *cluster) flagLostID(topic string) {
+	if !c.lostIDs[topic] {
+		c.lostIDs[topic] = true
+		c.flag(missingTopicID, zkdata.TopicPath(topic))
 	}
 }
 
@@ -195,13 +229,11 @@ func (c *cluster) readController() {
 		c.flag(controllerMissing, zkdata.ControllerPath)
 		return
 	}
-	version, _ := dump.Dump{Tree: zktree.Tree{*node}}.Version()
-	c.migrating = version == dump.KRaft
 	id, ok, err := zkdata.DecodeController(node.Data)
 	switch registration := zkdata.BrokerIDPath(id); {
 	case err != nil || !ok:
 		c.flag(controllerMalformed, node.Path)
-	case c.migrating || c.hidden(registration):
+	case c.migration.KRaftInControl() || c.hidden(registration):
 		c.controller = id
 	case node.Owner == 0:
 		c.flag(controllerPersistent, node.Path)
@@ -260,38 +292,26 @@ func (c *cluster) inSync(p *partition) []kafka.BrokerID {
 	return filter(p.Replicas, func(id kafka.BrokerID) bool { return c.isLive(id) && slices.Contains(p.ISR, id) })
 }
 
-// minISR returns the min.insync.replicas that the partition's leader enforces, and the znode that
-// sets it, if any.
-func (c *cluster) minISR(p *partition) (value int, znode string) {
-	for _, znode := range []string{
-		zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, p.id.Topic),
-		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, p.Leader.String()),
-		zkdata.ConfigEntityPath(zkdata.ConfigTypeBrokers, zkdata.DefaultEntity),
-	} {
-		if value := minISROf(c.configs[znode]); value > 0 {
-			return value, znode
-		}
+// topicsOf returns the topics of the partitions, sorted.
+func topicsOf(partitions []*partition) (topics []string) {
+	for _, p := range partitions {
+		topics = append(topics, p.id.Topic)
 	}
-	return max(minISROf(c.props), 1), ""
+	slices.Sort(topics)
+	return slices.Compact(topics)
 }
 
-// minISROf returns the min.insync.replicas in a config, or 0 if it is missing or not a number.
-func minISROf(config map[string]string) int {
-	value, _ := strconv.Atoi(cmp.Or(strings.TrimSpace(config[minISRKey]), "0"))
-	return value
-}
-
-func (c *cluster) deletionEnabled() bool {
-	return !strings.EqualFold(strings.TrimSpace(c.props["delete.topic.enable"]), "false")
-}
-
-func validateProps(props map[string]string) error {
-	for _, key := range sortedKeys(props) {
-		if dynconfig.ValidateBrokerValue(key, props[key]) != nil {
-			return fmt.Errorf("invalid value for the broker config %s", key) // the value may be a secret
-		}
+// replicasOf returns the brokers that host any of the partitions, sorted.
+func replicasOf(partitions []*partition) (ids []kafka.BrokerID) {
+	for _, p := range partitions {
+		ids = append(ids, p.Replicas...)
 	}
-	return nil
+	return slices.Sorted(slices.Values(distinct(ids)))
+}
+
+func hasKey[K comparable, V any](m map[K]V, key K) bool {
+	_, found := m[key]
+	return found
 }
 
 func sortedKeys[K cmp.Ordered, V any](m map[K]V) []K { return slices.Sorted(maps.Keys(m)) }

@@ -24,6 +24,9 @@ const (
 type step struct {
 	command string // empty if the operator must do it by hand
 	script  string // empty if it cannot be simulated
+	// What the step does besides its purpose. See precautions.go.
+	starts   []kafka.BrokerID // starts or restarts these brokers
+	failover bool             // makes the brokers elect a controller
 }
 
 var shellQuote = script.ShellQuote
@@ -58,12 +61,12 @@ func (d *diagnoser) tool(name, arguments string) []step {
 		server += " --command-config " + clientConfigFile
 	}
 	command := name + ".sh --bootstrap-server " + server + " " + arguments
-	return []step{{command, command + "\nuntil idle"}}
+	return []step{{command: command, script: command + "\nuntil idle"}}
 }
 
 // inspect runs a tool that only prints something for the operator.
 func (d *diagnoser) inspect(name, arguments string) []step {
-	return []step{{command: d.tool(name, arguments)[0].command}}
+	return withoutScript(d.tool(name, arguments))
 }
 
 func (d *diagnoser) alterTopic(topic, change string) []step {
@@ -80,7 +83,7 @@ func writePartitions(file string, partitions []*partition, replicas func(*partit
 		}
 	}
 	command := "echo " + shellQuote(`{"partitions":[{`+strings.Join(entries, "},{")+"}]}") + " > " + file
-	return []step{{command, command}}
+	return []step{{command: command, script: command}}
 }
 
 func (d *diagnoser) elect(electionType string, partitions []*partition) []step {
@@ -127,8 +130,10 @@ func (d *diagnoser) writeZnodes(data string, znodes ...string) (steps []step) {
 		if d.cluster.nodes[znode] == nil {
 			verb = "create"
 		}
-		steps = append(steps, step{d.zooKeeperShell(verb, znode) + " " + shellQuote(data),
-			"zk " + verb + " " + script.QuoteWord(znode) + " " + data + "\nuntil idle"})
+		steps = append(steps, step{
+			command: d.zooKeeperShell(verb, znode) + " " + shellQuote(data),
+			script:  "zk " + verb + " " + script.QuoteWord(znode) + " " + data + "\nuntil idle",
+		})
 	}
 	return steps
 }
@@ -146,30 +151,37 @@ func (d *diagnoser) deleteZnodes(znodes ...string) (steps []step) {
 			}
 			root = node.Path
 		}
-		steps = append(steps, step{d.zooKeeperShell("delete", node.Path), "zk delete " + script.QuoteWord(node.Path)})
+		steps = append(steps, step{
+			command: d.zooKeeperShell("delete", node.Path), script: "zk delete " + script.QuoteWord(node.Path),
+		})
 	}
 	slices.Reverse(steps)
 	return append(steps, step{script: "until idle"})
 }
 
-// failover forces a controller election.
+// failover forces a controller election, or waits for one if there is no /controller.
 func (d *diagnoser) failover() []step {
-	switch {
-	case d.cluster.migrating:
-		return nil // deleting /controller would take it from the KRaft controller
-	case d.cluster.nodes[zkdata.ControllerPath] == nil:
-		return []step{{script: "until idle"}}
-	}
-	return d.deleteZnodes(zkdata.ControllerPath)
+	return append(d.deleteZnodes(zkdata.ControllerPath), step{failover: true})
 }
 
-// onBrokers is a manual action, which a script plays as "broker VERB ID" for each verb.
+// start and restart are manual actions, which a script plays one broker at a time.
+func start(ids []kafka.BrokerID) []step   { return onBrokers(ids, "start") }
+func restart(ids []kafka.BrokerID) []step { return onBrokers(ids, "stop", "start") }
+
 func onBrokers(ids []kafka.BrokerID, verbs ...string) []step {
-	steps := []step{{}}
+	steps := []step{{starts: ids}}
 	for _, id := range ids {
 		for _, verb := range verbs {
 			steps = append(steps, step{script: fmt.Sprintf("broker %s %d\nuntil idle", verb, id)})
 		}
+	}
+	return steps
+}
+
+// withoutScript keeps steps from being simulated, because the copy lacks what they act on.
+func withoutScript(steps []step) []step {
+	for i := range steps {
+		steps[i].script = ""
 	}
 	return steps
 }

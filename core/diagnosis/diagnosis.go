@@ -1,14 +1,20 @@
 // Package diagnosis explains what is wrong with a real Kafka cluster, given a dump of its znodes.
 //
-// [Diagnose] works in four steps:
+// [Diagnose] works in five steps:
 //
-//  1. Decode the znodes (cluster.go), noting those that Kafka cannot use (znodes.go).
-//  2. List the symptoms, each with its root cause (symptoms.go), and group them (incident.go).
-//  3. Propose remedies for each group (remedies.go).
+//  1. Decode the znodes (cluster.go), noting those that Kafka cannot use (znodes.go), and work out
+//     what is known about the brokers' static configs (settings.go).
+//  2. List the symptoms, each with its root cause (symptoms.go), and group them (incident.go). The
+//     output of kafka-topics --describe adds more (brokerview.go), and once a KRaft controller has
+//     taken over, it is the only source (kraft.go).
+//  3. Propose remedies for each group (remedies.go), and check them against the rest of the
+//     cluster (precautions.go).
 //  4. Try each remedy on a simulated copy, and look for the symptoms again (verify.go).
+//  5. List the risks, which are not problems yet (risks.go).
 //
-// Findings come from the dump alone, so a simulation can neither hide nor invent one. Reports name
-// znodes but do not quote their data, which may hold secrets.
+// Findings come from the input alone, so a simulation can neither hide nor invent one. A question
+// that the input leaves open is a finding too, with the severity [Undecided]. Reports name znodes
+// but do not quote their data, which may hold secrets.
 package diagnosis
 
 import (
@@ -16,10 +22,12 @@ import (
 	"controllerscope/core/trace/locale"
 )
 
-// Options supply what a dump does not contain.
+// Options supply what a dump does not contain. Only Language is required.
 type Options struct {
-	Language string            // "en" or "zh"
-	Props    map[string]string // the brokers' server.properties
+	Language     string            // "en" or "zh"
+	Props        map[string]string // the brokers' server.properties, or some entries of it
+	Description  *dump.Description // the output of kafka-topics --describe
+	KafkaVersion string            // of the brokers, such as "3.9.1"
 	// ZooKeeper is the connect string that the dump was taken from. If it is empty, commands use
 	// the shell variable $ZK.
 	ZooKeeper string
@@ -36,16 +44,14 @@ func Diagnose(source dump.Dump, options Options) (*Report, error) {
 
 // report returns one finding for each incident.
 func (d *diagnoser) report(incidents []*incident) *Report {
-	report := &Report{Cluster: d.summarize(), Findings: []Finding{}, Incomplete: d.cluster.incomplete()}
+	report := &Report{Cluster: d.summarize(), Findings: []Finding{}, Risks: d.risks(), Notes: []string{}}
 	for _, incident := range incidents {
-		report.Findings = append(report.Findings, d.describe(incident))
+		report.Findings = append(report.Findings, d.finding(incident))
 	}
 	d.verify(incidents, report)
+	report.Status = statusOf(report.Problems() > 0, report.Count(Undecided) > 0)
 	report.Headline = d.headline(report)
-	if report.Problems() == 0 {
-		report.Notes = append(report.Notes, d.text("note.healthy"))
-	}
-	report.Notes = append(report.Notes, d.notes(d.cluster, report.Findings)...)
+	report.Notes = append(report.Notes, d.reportNotes(report)...)
 	return report
 }
 
@@ -62,8 +68,15 @@ func newDiagnoser(source dump.Dump, options Options) (*diagnoser, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := validateProps(options.Props); err != nil {
+	c := decodeCluster(source.Tree, source.Unreadable)
+	if c.settings, err = c.inferSettings(options); err != nil {
 		return nil, err
 	}
-	return &diagnoser{source, options, readCluster(source.Tree, source.Unreadable, options.Props), catalog}, nil
+	if c.migration.KRaftInControl() {
+		c = describedCluster(c, options.Description)
+	} else {
+		c.checkPartitions()
+		c.compareWith(options.Description)
+	}
+	return &diagnoser{source, options, c, catalog}, nil
 }

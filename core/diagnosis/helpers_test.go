@@ -5,9 +5,11 @@ package diagnosis
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/dump"
@@ -24,6 +26,7 @@ type fixture struct {
 	topics     map[string]map[int32]kafka.ReplicaAssignment
 	props      map[string]string
 	unreadable []string
+	described  []string // the lines of a description, if not nil
 }
 
 // brokers returns a cluster without topics whose controller is the first broker.
@@ -120,10 +123,69 @@ func (f *fixture) dump() dump.Dump {
 	return d
 }
 
-func (f *fixture) diagnose(t *testing.T) *Report {
-	report, err := Diagnose(f.dump(), Options{Language: "en", Props: f.props})
+func (f *fixture) describe(lines ...string) *fixture {
+	f.described = append(lines, "")
+	return f
+}
+
+func (f *fixture) options(t *testing.T) Options {
+	options := Options{Language: "en", Props: f.props}
+	if f.described != nil {
+		options.Description = parseDescription(t, strings.Join(f.described, "\n"))
+	}
+	return options
+}
+
+func parseDescription(t *testing.T, text string) *dump.Description {
+	description, err := dump.ParseDescription("describe.txt", text)
 	require.NoError(t, err)
+	return description
+}
+
+func (f *fixture) diagnose(t *testing.T) *Report {
+	report, err := Diagnose(f.dump(), f.options(t))
+	require.NoError(t, err)
+	assertUsable(t, report)
 	return report
+}
+
+func (f *fixture) predict(t *testing.T, script string) *Prediction {
+	prediction, err := WhatIf(f.dump(), script, f.options(t))
+	require.NoError(t, err, script)
+	assert.NotRegexp(t, unformatted, fmt.Sprint(prediction))
+	return prediction
+}
+
+// unformatted matches a missing template or a placeholder that was not filled in.
+const unformatted = `diagnosis\.\w|\{[a-z]+\}`
+
+// harmless are the remedies that change nothing, and so need no precondition.
+var harmless = []string{"watch", "checkDisks", "checkBrokers", "findID", "repairFirst", "restoreIDFirst"}
+
+// assertUsable checks what every report promises.
+func assertUsable(t *testing.T, report *Report) {
+	assert.NotRegexp(t, unformatted, fmt.Sprint(report))
+	for _, finding := range report.Findings {
+		assert.DirExists(t, "../../lessons/"+finding.Lesson)
+		assert.Equal(t, finding.Severity == Undecided, finding.Check != "", finding.Cause)
+		if finding.Severity == Critical || finding.Severity == Warning {
+			assert.NotEmpty(t, finding.Remedies, finding.Cause)
+		}
+		for _, remedy := range finding.Remedies {
+			assert.Equal(t, slices.Contains(harmless, remedy.Kind), remedy.Precondition == "", remedy.Kind)
+			assert.Equal(t, strings.Contains(remedy.Risk, "DATA LOSS"), remedy.LosesData, remedy.Kind)
+		}
+	}
+}
+
+func remedyOf(t *testing.T, report *Report, kind string) Remedy {
+	for _, finding := range report.Findings {
+		if i := slices.IndexFunc(finding.Remedies, func(r Remedy) bool { return r.Kind == kind }); i >= 0 {
+			return finding.Remedies[i]
+		}
+	}
+	require.FailNow(t, "no remedy "+kind, outline(report))
+	return Remedy{}
 }
 
 // large returns a cluster of 30 brokers, some of them dead, with 50 partitions in each topic.
@@ -169,4 +231,27 @@ func outlineEffects(effects []Effect) (text string) {
 		text += fmt.Sprint(" ", effect.Kind, effect.Partitions)
 	}
 	return text
+}
+
+// outlineRisks abbreviates each risk as "kind[topics][brokers]".
+func outlineRisks(report *Report) string {
+	var risks []string
+	for _, risk := range report.Risks {
+		risks = append(risks, strings.ReplaceAll(fmt.Sprintf("%s%v%v", risk.Kind, risk.Topics, risk.Brokers), "[]", ""))
+	}
+	return strings.Join(risks, " ")
+}
+
+// outlinePrediction lists the status, and the kinds of the problems and doubts that decide it.
+func outlinePrediction(p *Prediction) string {
+	words := []string{string(p.Status)}
+	for _, problem := range p.Problems {
+		if problem.Kind != underReplicated.String() {
+			words = append(words, problem.Kind)
+		}
+	}
+	for _, doubt := range p.Doubts {
+		words = append(words, doubt.Kind)
+	}
+	return strings.Join(words, " ")
 }

@@ -2,6 +2,7 @@ package diagnosis
 
 import (
 	"cmp"
+	"path"
 	"slices"
 
 	"controllerscope/core/kafka"
@@ -81,22 +82,38 @@ func (in *incident) brokers() []kafka.BrokerID {
 // znodes returns the paths of the znodes at fault.
 func (in *incident) znodes() (paths []string) {
 	for _, s := range in.symptoms {
-		if s.znode != "" && !s.indirect {
+		if s.znode != "" && s.znode != wholeCluster && !s.indirect {
 			paths = append(paths, s.znode)
 		}
 	}
 	return distinct(paths)
 }
 
-// affected returns the partitions that have a symptom of one of the kinds, or of any kind if none
-// is given.
-func (c *cluster) affected(in *incident, kinds ...kind) (partitions []*partition) {
+// topics returns the topics whose znodes are at fault.
+func (in *incident) topics() (names []string) {
+	for _, znode := range in.znodes() {
+		names = append(names, path.Base(znode))
+	}
+	return names
+}
+
+// partitionIDs returns the partitions that have a symptom of one of the kinds, or of any kind if
+// none is given.
+func (in *incident) partitionIDs(kinds ...kind) (ids []kafka.TopicPartition) {
 	for _, s := range in.symptoms {
 		if s.znode == "" && (len(kinds) == 0 || slices.Contains(kinds, s.kind)) {
-			partitions = append(partitions, c.partition(s.partition))
+			ids = append(ids, s.partition)
 		}
 	}
-	return distinct(partitions)
+	return distinct(ids)
+}
+
+// affected looks up the result of partitionIDs.
+func (c *cluster) affected(in *incident, kinds ...kind) (partitions []*partition) {
+	for _, id := range in.partitionIDs(kinds...) {
+		partitions = append(partitions, c.partition(id))
+	}
+	return partitions
 }
 
 // condition is a symptom without its cause.
@@ -141,4 +158,6 @@ func kindsOf(symptoms []symptom) (kinds []kind) {
 	return slices.Compact(kinds)
 }
 
-func isProblem(s symptom) bool { return s.kind.severity() != Info }
+func isProblem(s symptom) bool { return s.kind <= unusableZnode }
+
+func isUndecided(s symptom) bool { return s.kind.severity() == Undecided }

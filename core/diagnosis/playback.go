@@ -13,9 +13,11 @@ import (
 // Playback is a report with the simulation that illustrates it.
 type Playback struct {
 	Report Report `json:"report"` // its remedy scripts apply to Tree
-	// Tree is the dump to load. For a large cluster it is the reduced copy; see sample.go.
-	Tree    string `json:"tree"`
-	Reduced bool   `json:"reduced"`
+	// Tree is the dump to load. For a large cluster it is the reduced copy; see sample.go. It is
+	// empty if a KRaft controller has taken over, which we do not simulate.
+	Tree    string            `json:"tree"`
+	Props   map[string]string `json:"props"` // the static configs to load it with
+	Reduced bool              `json:"reduced"`
 	// Shows selects what the diagram shows for each finding.
 	Shows []diagram.Show `json:"shows" ts:"Show[]"`
 }
@@ -27,10 +29,14 @@ func NewPlayback(source dump.Dump, options Options) (*Playback, error) {
 		return nil, err
 	}
 	incidents := groupByCause(d.cluster.symptoms)
+	if d.cluster.migration.KRaftInControl() {
+		return &Playback{Report: *d.report(incidents)}, nil
+	}
 	sample := d.cluster.sample(incidents)
 	playback := &Playback{
 		Report:  *d.report(incidents),
 		Tree:    sample.tree.String(),
+		Props:   sample.props,
 		Reduced: len(sample.partitions) < len(d.cluster.partitions),
 		Shows:   make([]diagram.Show, len(incidents)),
 	}
@@ -73,6 +79,9 @@ func showIncident(in *incident, finding *Finding) diagram.Show {
 		Details: []string{"addresses"}, // a dump has no broker epochs
 	}
 	for _, s := range examplesFirst(in.symptoms) {
+		if s.znode == wholeCluster {
+			continue
+		}
 		if s.znode != "" {
 			add(&show.Znodes, s.znode)
 		} else {

@@ -12,10 +12,10 @@ import (
 
 // This file chooses the remedies for each root cause.
 
-// lossyRemedies are the kinds of remedy that can lose messages.
-var lossyRemedies = []string{"electUnclean", "replaceEmpty", "resetConfig", "removeConfig"}
-
-var throttleKeys = []string{"leader.replication.throttled.replicas", "follower.replication.throttled.replicas"}
+// lossyRemedies are the kinds of remedy that can lose records in any cluster. See also addPrecautions.
+var lossyRemedies = []string{
+	"electUnclean", "startThenElect", "replaceEmpty", "resetConfig", "removeConfig", "rewrite", "finishRemoval",
+}
 
 // proposal is a remedy before it is put into words. Without steps, it does not apply.
 type proposal struct {
@@ -26,72 +26,106 @@ type proposal struct {
 func (d *diagnoser) remedies(in *incident) []Remedy {
 	remedies := []Remedy{}
 	for _, p := range filter(d.propose(in), func(p proposal) bool { return len(p.steps) > 0 }) {
-		remedy := Remedy{
-			Kind:      p.kind,
-			Action:    d.textAbout("remedy."+p.kind, d.cluster.startOrder(in)),
-			Commands:  []string{},
-			Risk:      d.text("remedy." + p.kind + ".risk"),
-			LosesData: slices.Contains(lossyRemedies, p.kind),
-			Verdict:   Untested, VerdictText: d.text("verdict.untested"),
+		p = d.cluster.withhold(in, p)
+		if !slices.ContainsFunc(remedies, func(r Remedy) bool { return r.Kind == p.kind }) {
+			remedies = append(remedies, d.remedy(in, p))
 		}
-		var script strings.Builder
-		for _, step := range p.steps {
-			if step.command != "" {
-				remedy.Commands = append(remedy.Commands, step.command)
-			}
-			if step.script != "" {
-				script.WriteString(step.script + "\n")
-			}
-		}
-		remedy.Script = script.String()
-		remedies = append(remedies, remedy)
 	}
 	return remedies
 }
 
-// propose lists the remedies of an incident, the safest first.
+func (d *diagnoser) remedy(in *incident, p proposal) Remedy {
+	key, brokers := "remedy."+p.kind, p.starts()
+	if len(brokers) == 0 {
+		brokers = d.cluster.suspectBrokers(in)
+	}
+	remedy := Remedy{
+		Kind:      p.kind,
+		Action:    d.textAbout(key, brokers),
+		Commands:  []string{},
+		Risk:      d.text(key + ".risk"),
+		LosesData: slices.Contains(lossyRemedies, p.kind),
+		Verdict:   Untested, VerdictText: d.text("verdict.untested"),
+	}
+	if d.catalog.Has("diagnosis." + key + ".if") {
+		remedy.Precondition = d.textAbout(key+".if", brokers)
+	}
+	d.addPrecautions(&remedy, p)
+	var script strings.Builder
+	for _, step := range p.steps {
+		if step.command != "" {
+			remedy.Commands = append(remedy.Commands, step.command)
+		}
+		if step.script != "" {
+			script.WriteString(step.script + "\n")
+		}
+	}
+	remedy.Script = script.String()
+	return remedy
+}
+
+// propose lists the remedies of an incident, in the order in which to consider them.
 func (d *diagnoser) propose(in *incident) []proposal {
+	if isUndecided(in.symptoms[0]) || in.cause == notDescribed || in.cause == copyIsBehind {
+		return nil
+	}
 	c := d.cluster
-	partitions := c.affected(in)
+	partitions, failover := c.affected(in), proposal{"failover", d.failover()}
 	switch in.cause {
 	case brokerDown:
 		return d.proposeForOutage(in)
 	case noBrokers:
-		return []proposal{{"startAll", onBrokers(c.startOrder(in), "start")}}
-	case controllerStalled, deletionPending:
-		return []proposal{d.proposeFailover()}
+		return append([]proposal{{"startAll", start(c.startOrder(in))}}, d.proposeForLostDisks(in)...)
+	case controllerStalled:
+		return []proposal{failover}
 	case notElected:
-		return []proposal{d.proposeFailover(), d.proposeRestart(in)}
+		return append([]proposal{
+			{"checkDisks", d.inspectDisks(in.brokers())}, failover, {"restartIntact", withoutScript(restart(in.brokers()))},
+		}, d.proposeForLostDisks(in)...)
 	case followerLags:
 		return []proposal{
-			{"unthrottle", d.unthrottle(in)}, d.proposeRestart(in), d.proposeFailover(),
+			{"compareTopicIDs", d.readTopicZnodes(c.mayHaveNewID(partitions))}, {"unthrottle", d.unthrottle(in)},
+			{"restart", append(d.inspectDisks(in.brokers()), restart(in.brokers())...)}, failover,
 			{"lowerMinISR", d.lowerMinISR(in, c.inSync)},
 		}
+	case reportedByBrokers:
+		return []proposal{{"checkBrokers", manual}}
 	case noEligibleLeader:
-		return []proposal{{"restoreReplicas", manual}, {"electUnclean", d.elect("unclean", partitions)}}
+		return []proposal{{"restoreReplicas", manualFailover}, {"electUnclean", d.elect("unclean", partitions)}}
 	case assignmentEdited:
-		return []proposal{{"restoreReplicas", manual}}
+		return []proposal{{"restoreReplicas", manualFailover}}
 	case minISRTooHigh:
 		return []proposal{{"matchMinISR", d.lowerMinISR(in, (*partition).Origin)}}
 	case deletionDisabled:
-		return []proposal{{"keepTopic", d.deleteZnodes(deletionMarkers(partitions)...)}, {"enableDeletion", manual}}
+		return []proposal{
+			{"keepTopic", d.deleteZnodes(deletionMarkers(partitions)...)},
+			{"enableDeletion", withoutScript(restart(sortedKeys(c.brokers)))},
+		}
+	case deletionPending:
+		// A broker that holds a replica offline rejects StopReplica until it restarts.
+		return []proposal{failover, {"restartReplica", withoutScript(restart(replicasOf(partitions)))}}
 	case deletionBlocked:
-		return []proposal{d.ifFailoverIsSafe(proposal{"unblockDeletion", d.unblockDeletion(partitions)})}
+		return []proposal{{"unblockDeletion", d.unblockDeletion(partitions)}}
 	case planPending:
-		return []proposal{d.proposeFailover(), {"dropPlan", d.deleteZnodes(zkdata.ReassignPartitionsPath)}}
+		return []proposal{failover, {"dropPlan", d.deleteZnodes(zkdata.ReassignPartitionsPath)}}
 	case reassignment:
 		return []proposal{
 			{"watch", d.inspect("kafka-reassign-partitions", "--list")}, {"unthrottle", d.unthrottle(in)},
 			{"cancel", d.cancel(filter(partitions, c.canCancel))},
 		}
 	case leaderImbalance:
-		return []proposal{{"electPreferred", d.elect("preferred", partitions)}}
+		// The replicas of a topic with a new ID would reject the change.
+		movable := filter(partitions, func(p *partition) bool { return !c.suspectIDs[p.id.Topic] })
+		return []proposal{{"electPreferred", d.elect("preferred", movable)}}
 	}
 	return d.proposeForZnodes(in)
 }
 
-// manual is an action that has neither a command nor a script.
-var manual = []step{{}}
+// Actions that have neither a command nor a script.
+var (
+	manual         = []step{{}}
+	manualFailover = []step{{failover: true}}
+)
 
 func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 	znodes, emptyConfig := in.znodes(), string(zkdata.EncodeConfig(nil))
@@ -102,15 +136,21 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 		return []proposal{{"failover", d.failover()}}
 	case badEpoch, staleEpoch:
 		raise := d.writeZnodes(fmt.Sprint(d.cluster.safeEpoch()), znodes...)
-		return []proposal{d.ifFailoverIsSafe(proposal{"raiseEpoch", append(raise, d.failover()...)}, badEpoch)}
+		return []proposal{{"raiseEpoch", append(raise, d.failover()...)}}
 	case badBroker, persistentBroker:
 		return []proposal{{"deregister", d.deregister(in)}}
 	case badBrokerName, badConfigName, badNotification, staleDeletion, staleElection:
 		return []proposal{{"deleteZnode", d.deleteZnodes(znodes...)}}
 	case badPlan:
 		return []proposal{{"dropPlan", d.deleteZnodes(znodes...)}}
-	case badTopic, duplicateTopicID, missingTopicID, badState:
+	case badTopic, duplicateTopicID, badState:
 		return d.proposeForTopicZnodes(znodes)
+	case missingTopicID:
+		return d.proposeForLostIDs()
+	case topicRemoved:
+		return []proposal{{"finishRemoval", manual}}
+	case staleMigration:
+		return []proposal{{"finishRollback", withoutScript(d.deleteZnodes(znodes...))}}
 	case badConfig:
 		return []proposal{{"restore", manual}, {"resetConfig", d.writeZnodes(emptyConfig, znodes...)}}
 	case badConfigValue:
@@ -122,30 +162,45 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 		return []proposal{{"restore", manual}, {"removeConfig", steps}}
 	case missingConfig:
 		return []proposal{{"createConfig", d.writeZnodes(emptyConfig, znodes...)}}
-	case hiddenZnode:
-		return []proposal{{"dumpAgain", manual}}
 	}
 	return []proposal{{"restore", manual}}
 }
 
 func (d *diagnoser) proposeForOutage(in *incident) []proposal {
 	c := d.cluster
-	leaderless, stuck := c.affected(in, offline), c.affected(in, stuckReassignment)
-	start := proposal{c.startKind(in), onBrokers(c.startOrder(in), "start")}
+	stuck := c.affected(in, stuckReassignment)
 	movable := filter(c.affected(in, belowMinISR, underReplicated), func(p *partition) bool {
 		return c.isLive(p.Leader) && len(c.dead(p.Target())) > 0 && len(p.Target()) <= len(c.brokers)
 	})
-	electable := filter(leaderless, func(p *partition) bool { return len(c.live(p.Replicas)) > 0 })
-
-	proposals := []proposal{start, {"cancel", d.cancel(filter(stuck, c.canCancel))}}
+	proposals := []proposal{
+		{c.startKind(in), start(c.startOrder(in))}, {"cancel", d.cancel(filter(stuck, c.canCancel))},
+	}
 	if slices.ContainsFunc(stuck, func(p *partition) bool { return !p.IsReassigning() }) {
 		proposals = append(proposals, proposal{"dropPlan", d.deleteZnodes(zkdata.ReassignPartitionsPath)})
 	}
 	proposals = append(proposals,
 		proposal{"move", d.reassign("--execute --additional", movable, c.replacer())},
-		proposal{"lowerMinISR", d.lowerMinISR(in, c.inSync)},
-		proposal{"electUnclean", d.elect("unclean", electable)})
-	if len(electable) < len(leaderless) {
+		proposal{"lowerMinISR", d.lowerMinISR(in, c.inSync)})
+	return append(proposals, d.proposeForLostDisks(in)...)
+}
+
+// proposeForLostDisks covers the offline partitions whose last in-sync replica may have lost its
+// data. Kafka elects that replica when it returns, however empty, and the others then truncate their
+// logs to match. So another replica must lead first, and only an unclean election can choose it.
+func (d *diagnoser) proposeForLostDisks(in *incident) (proposals []proposal) {
+	c := d.cluster
+	leaderless := c.affected(in, offline)
+	recoverable := filter(leaderless, (*partition).hasOtherCopy)
+	lacksLiveCopy := func(p *partition) bool { return len(kafka.Without(c.live(p.Replicas), p.ISR)) == 0 }
+	switch election := d.elect("unclean", recoverable); {
+	case slices.ContainsFunc(recoverable, lacksLiveCopy):
+		proposals = append(proposals, proposal{"startThenElect", withoutScript(election)})
+	case in.cause == notElected: // in the simulation, the disk is fine and its replica leads
+		proposals = append(proposals, proposal{"electUnclean", withoutScript(election)})
+	default:
+		proposals = append(proposals, proposal{"electUnclean", election})
+	}
+	if len(recoverable) < len(leaderless) {
 		proposals = append(proposals, proposal{"replaceEmpty", manual})
 	}
 	return proposals
@@ -154,8 +209,8 @@ func (d *diagnoser) proposeForOutage(in *incident) []proposal {
 // canCancel reports whether an original replica is in sync. Canceling deletes the new ones.
 func (c *cluster) canCancel(p *partition) bool { return len(kafka.Without(c.inSync(p), p.Adding)) > 0 }
 
-// startKind chooses the precautions for starting dead brokers. The simulation cannot, because its
-// logs are empty and so it never loses data.
+// startKind chooses how to start dead brokers. The simulation cannot, because its logs are empty
+// and so it never loses data.
 func (c *cluster) startKind(in *incident) string {
 	order, leaderless := c.startOrder(in), c.affected(in, offline)
 	for _, p := range leaderless {
@@ -164,9 +219,7 @@ func (c *cluster) startKind(in *incident) string {
 			return "startCleanly"
 		}
 	}
-	// An empty broker could become the leader wherever it is, or may be, still in the ISR.
-	stillInISR := func(p *partition) bool { return !p.deleting && len(c.dead(p.ISR)) > 0 }
-	if len(leaderless) > 0 || c.unknownISRs || slices.ContainsFunc(c.affected(in), stillInISR) {
+	if len(c.couldLeadEmpty(order)) > 0 {
 		return "startWithData"
 	}
 	return "start"
@@ -175,7 +228,7 @@ func (c *cluster) startKind(in *incident) string {
 // family maps the results of startKind to one kind, because a sample may need other precautions
 // than the whole cluster.
 func family(kind string) string {
-	if strings.HasPrefix(kind, "start") {
+	if kind == "startCleanly" || kind == "startWithData" {
 		return "start"
 	}
 	return kind
@@ -183,10 +236,15 @@ func family(kind string) string {
 
 // startOrder returns the brokers at fault, starting with those that offline partitions wait for.
 func (c *cluster) startOrder(in *incident) []kafka.BrokerID {
-	if in.cause != brokerDown && in.cause != noBrokers {
-		return in.brokers()
-	}
 	return distinct(append(c.lastInSync(in), in.brokers()...))
+}
+
+// suspectBrokers returns the brokers that a remedy is about, unless it starts any.
+func (c *cluster) suspectBrokers(in *incident) []kafka.BrokerID {
+	if last := c.lastInSync(in); in.cause == brokerDown && len(last) > 0 {
+		return last
+	}
+	return in.brokers()
 }
 
 // replacer returns a function that replaces a partition's dead replicas with live brokers, in
@@ -215,23 +273,8 @@ func (c *cluster) replacer() func(*partition) []kafka.BrokerID {
 	}
 }
 
-func (d *diagnoser) proposeFailover() proposal {
-	return d.ifFailoverIsSafe(proposal{"failover", d.failover()})
-}
-
-// ifFailoverIsSafe withholds a proposal that gives up the controller if there may be no successor.
-// repaired lists the causes that the proposal removes before its failover.
-func (d *diagnoser) ifFailoverIsSafe(p proposal, repaired ...*cause) proposal {
-	blockers := filter(failoverBlockers, func(c *cause) bool { return !slices.Contains(repaired, c) })
-	if d.cluster.firstOf(blockers...) != nil {
-		return proposal{"repairFirst", manual}
-	}
-	return p
-}
-
-func (d *diagnoser) proposeRestart(in *incident) proposal {
-	check := d.inspect("kafka-log-dirs", "--describe --broker-list "+joinIDs(in.brokers()))
-	return proposal{"restart", append(check, onBrokers(in.brokers(), "stop", "start")...)}
+func (d *diagnoser) inspectDisks(brokers []kafka.BrokerID) []step {
+	return d.inspect("kafka-log-dirs", "--describe --broker-list "+joinIDs(brokers))
 }
 
 // proposeForTopicZnodes deletes a topic znode only if the topic never had a partition. Otherwise
@@ -244,14 +287,23 @@ func (d *diagnoser) proposeForTopicZnodes(znodes []string) (proposals []proposal
 		if d.cluster.nodes[zkdata.TopicPartitionsPath(topic)] == nil {
 			unused = append(unused, znode)
 		} else {
-			describe = append(describe, d.inspect("kafka-topics", "--describe --topic "+shellQuote(topic))...)
+			describe = append(describe, d.describeTopic(topic)...)
 		}
 	}
 	if len(unused) > 0 {
 		proposals = append(proposals, proposal{"deleteZnode", d.deleteZnodes(unused...)})
 	}
-	return append(proposals, proposal{"rewrite", distinct(describe)})
+	sameCommand := func(a, b step) bool { return a.command == b.command }
+	return append(proposals, proposal{"rewrite", slices.CompactFunc(describe, sameCommand)})
 }
+
+func (d *diagnoser) describeTopic(topic string) []step {
+	return d.inspect("kafka-topics", "--describe --topic "+topicPattern(topic))
+}
+
+// topicPattern returns the argument of kafka-topics --topic, which is a regular expression. The dot
+// is the only special character that a topic name can contain.
+func topicPattern(topic string) string { return shellQuote(strings.ReplaceAll(topic, ".", `\.`)) }
 
 // deregister deletes registrations. A running broker registers again only when it restarts.
 func (d *diagnoser) deregister(in *incident) []step {
@@ -259,8 +311,7 @@ func (d *diagnoser) deregister(in *incident) []step {
 	running := filter(sortedKeys(d.cluster.brokers), func(id kafka.BrokerID) bool {
 		return slices.Contains(znodes, zkdata.BrokerIDPath(id))
 	})
-	return slices.Concat(d.deleteZnodes(znodes...),
-		onBrokers(running, "stop", "start"), onBrokers(d.cluster.dead(in.brokers()), "start"))
+	return slices.Concat(d.deleteZnodes(znodes...), restart(running), start(d.cluster.dead(in.brokers())))
 }
 
 // safeEpoch returns the highest controller epoch that brokers are likely to have seen. Every
@@ -285,26 +336,6 @@ func (d *diagnoser) lowerMinISR(in *incident, available func(*partition) []kafka
 	return steps
 }
 
-// throttledTopics returns the throttle configs that are set on each of the incident's topics.
-func (c *cluster) throttledTopics(in *incident) map[string][]string {
-	topics := map[string][]string{}
-	for _, p := range c.affected(in) {
-		config := c.configs[zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, p.id.Topic)]
-		if keys := filter(throttleKeys, func(key string) bool { return config[key] != "" }); len(keys) > 0 {
-			topics[p.id.Topic] = keys
-		}
-	}
-	return topics
-}
-
-func (d *diagnoser) unthrottle(in *incident) (steps []step) {
-	topics := d.cluster.throttledTopics(in)
-	for _, topic := range sortedKeys(topics) {
-		steps = append(steps, d.alterTopic(topic, "--delete-config "+strings.Join(topics[topic], ","))...)
-	}
-	return steps
-}
-
 func deletionMarkers(partitions []*partition) (znodes []string) {
 	for _, topic := range byTopic(partitions) {
 		znodes = append(znodes, zkdata.DeleteTopicPath(topic[0].id.Topic))
@@ -315,14 +346,10 @@ func deletionMarkers(partitions []*partition) (znodes []string) {
 // unblockDeletion cancels the reassignments of topics that are being deleted. The controller refuses
 // that while a deletion is queued, and only a failover makes it forget one.
 func (d *diagnoser) unblockDeletion(partitions []*partition) []step {
-	if d.cluster.migrating {
-		return nil // see failover
-	}
 	markers := deletionMarkers(partitions)
 	steps := slices.Concat(d.deleteZnodes(markers...), d.failover(), d.cancel(partitions))
 	for _, marker := range markers {
-		pattern := strings.ReplaceAll(path.Base(marker), ".", `\.`) // --topic is a regular expression
-		steps = append(steps, d.tool("kafka-topics", "--delete --topic "+shellQuote(pattern))...)
+		steps = append(steps, d.tool("kafka-topics", "--delete --topic "+topicPattern(path.Base(marker)))...)
 	}
 	return steps
 }

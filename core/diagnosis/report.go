@@ -1,37 +1,63 @@
 package diagnosis
 
-import "controllerscope/core/kafka"
+import (
+	"controllerscope/core/dump"
+	"controllerscope/core/kafka"
+)
 
 // This file defines the result of a diagnosis. Text is translated and abbreviates long lists. The
 // lists themselves are complete, and identifiers are the same in every language.
 
 // Report is the diagnosis of a cluster.
 type Report struct {
-	Headline   string    `json:"headline"` // such as "2 problems found."
-	Cluster    Summary   `json:"cluster"`
-	Findings   []Finding `json:"findings"`   // worst first
-	Incomplete bool      `json:"incomplete"` // znodes that matter are hidden, so there may be more
-	Notes      []string  `json:"notes"`      // assumptions and limits
+	Status   Status    `json:"status"`
+	Headline string    `json:"headline"` // such as "2 problems found. 1 risk."
+	Cluster  Summary   `json:"cluster"`
+	Findings []Finding `json:"findings"` // worst first
+	Risks    []Risk    `json:"risks"`    // they do not affect Status
+	Notes    []string  `json:"notes"`    // assumptions and limits
 }
 
-// Problems counts the findings that are more than informational.
-func (r *Report) Problems() (count int) {
-	for _, finding := range r.Findings {
-		if finding.Severity != Info {
-			count++
-		}
+// Status is the overall answer of a Report or a Prediction.
+type Status string
+
+// The statuses. A known problem takes precedence over an open question.
+const (
+	OK          Status = "ok"
+	HasProblems Status = "problems"
+	CannotTell  Status = "cannotTell"
+)
+
+func statusOf(hasProblems, hasQuestions bool) Status {
+	switch {
+	case hasProblems:
+		return HasProblems
+	case hasQuestions:
+		return CannotTell
 	}
-	return count
+	return OK
 }
+
+// Count returns the number of findings with the given severity.
+func (r *Report) Count(severity Severity) int {
+	return len(filter(r.Findings, func(f Finding) bool { return f.Severity == severity }))
+}
+
+// Problems counts the critical findings and the warnings.
+func (r *Report) Problems() int { return r.Count(Critical) + r.Count(Warning) }
 
 // Summary describes the cluster in a dump.
 type Summary struct {
-	Text       string           `json:"text"`
-	Chroot     string           `json:"chroot"`
-	Controller kafka.BrokerID   `json:"controller" ts:"number"` // -1 if there is none
-	Brokers    []kafka.BrokerID `json:"brokers" ts:"number[]"`  // the registered ones
-	Topics     int              `json:"topics"`
-	Partitions int              `json:"partitions"`
+	Text       string         `json:"text"`
+	Chroot     string         `json:"chroot"`
+	Controller kafka.BrokerID `json:"controller" ts:"number"` // -1 if there is none
+	// ElectedMS is when a broker became the controller, in Unix milliseconds, or 0 if unknown.
+	ElectedMS int64 `json:"electedMs,omitempty"`
+	// Brokers lists the registered brokers or, under KRaft, those described as in sync.
+	Brokers    []kafka.BrokerID    `json:"brokers" ts:"number[]"`
+	Topics     int                 `json:"topics"`
+	Partitions int                 `json:"partitions"`
+	Migration  dump.MigrationPhase `json:"migration,omitempty" ts:"string"`
 }
 
 // Severity says how urgent a finding is.
@@ -39,9 +65,10 @@ type Severity string
 
 // The severities.
 const (
-	Critical Severity = "critical" // there is no controller, or clients are failing
-	Warning  Severity = "warning"
-	Info     Severity = "info" // not a problem
+	Critical  Severity = "critical" // there is no controller, or clients are failing
+	Warning   Severity = "warning"
+	Undecided Severity = "undecided" // it may be a problem, but the input cannot tell
+	Info      Severity = "info"      // not a problem
 )
 
 // Finding is one root cause with everything that follows from it.
@@ -54,10 +81,25 @@ type Finding struct {
 	Partitions  []string         `json:"partitions"`            // the affected partitions, such as "orders-0"
 	Effects     []Effect         `json:"effects"`               // worst first
 	Evidence    []string         `json:"evidence"`              // znode paths, including the chroot
-	Lesson      string           `json:"lesson"`                // ID of a built-in lesson
+	Lesson      string           `json:"lesson,omitempty"`      // ID of a built-in lesson
+	// Warnings name the obvious actions that would destroy data or cause an outage.
+	Warnings []string `json:"warnings"`
+	// Check says how to decide an Undecided finding.
+	Check string `json:"check,omitempty"`
 	// Outlook is set if the finding cleared in the simulation without any remedy.
 	Outlook  string   `json:"outlook,omitempty"`
-	Remedies []Remedy `json:"remedies"` // alternatives; those that lose data come last
+	Remedies []Remedy `json:"remedies"` // alternatives, in the order in which to consider them
+}
+
+// Risk is a weakness that is not a problem yet.
+type Risk struct {
+	Kind   string `json:"kind"` // an identifier, such as "singleRack"
+	Text   string `json:"text"`
+	Advice string `json:"advice"`
+	// What it concerns. Any of the lists may be empty.
+	Topics     []string         `json:"topics"`
+	Partitions []string         `json:"partitions"`
+	Brokers    []kafka.BrokerID `json:"brokers" ts:"number[]"`
 }
 
 // Effect lists the partitions that are affected in one way. A partition is listed under only the
@@ -70,11 +112,15 @@ type Effect struct {
 
 // Remedy is something that an operator can do about a finding.
 type Remedy struct {
-	Kind      string   `json:"kind"` // an identifier, such as "start"
-	Action    string   `json:"action"`
-	Commands  []string `json:"commands"` // for a POSIX shell; none if the action is manual
-	Risk      string   `json:"risk"`
-	LosesData bool     `json:"losesData"`
+	Kind     string   `json:"kind"` // an identifier, such as "start"
+	Action   string   `json:"action"`
+	Commands []string `json:"commands"` // for a POSIX shell; none if the action is manual
+	// Precondition is what the operator must confirm first, because a dump cannot. It is empty if
+	// the remedy changes nothing.
+	Precondition string `json:"precondition"`
+	Risk         string `json:"risk"`
+	// LosesData is set if the remedy can lose records, even if only when its precondition is false.
+	LosesData bool `json:"losesData"`
 	// Script plays the remedy on a run loaded from the dump. It is empty if that is not possible.
 	Script      string   `json:"script"`
 	Verdict     Verdict  `json:"verdict"`

@@ -52,7 +52,7 @@ func (c *cluster) sample(incidents []*incident) *cluster {
 		}
 		tree = append(tree, node)
 	}
-	return readCluster(tree, nil, c.props)
+	return readCopy(tree, c.settings)
 }
 
 // representatives picks the partitions to keep, by topic and number. Every decoded topic has an entry.
@@ -114,8 +114,8 @@ func (c *cluster) situation(p *partition) string {
 			roles = strconv.AppendBool(roles, has)
 		}
 	}
-	minISR, _ := c.minISR(p)
-	config := c.configs[zkdata.ConfigEntityPath(zkdata.ConfigTypeTopics, p.id.Topic)]
+	minISR, _ := c.configuredMinISR(p)
+	config := c.configs[topicConfigPath(p.id.Topic)]
 	return fmt.Sprintln(string(roles), len(p.ISR), p.hasState, p.unknown, p.ControllerEpoch == c.highestEpoch,
 		p.deleting, len(c.plan[p.id]), minISR, config[dynconfig.UncleanLeaderElection])
 }

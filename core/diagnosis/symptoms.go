@@ -51,19 +51,21 @@ func (c *cluster) checkPartitions() {
 	for _, topic := range byTopic(c.partitions) {
 		if topic[0].deleting {
 			c.checkDeletion(topic)
-			if c.deletionEnabled() {
+			if c.isBeingDeleted(topic[0]) {
 				continue // the deletion itself removes leaders and shrinks ISRs
 			}
 		}
 		for _, p := range topic {
 			if !p.unknown {
 				c.checkLeader(p)
+				c.checkMinISR(p)
 				c.checkFollowers(p)
 				c.checkReassignment(p)
 			}
 		}
 	}
 	c.traceToRoots()
+	c.findSuspectIDs()
 }
 
 // checkDeletion finds out why a topic that is marked for deletion still exists.
@@ -72,7 +74,7 @@ func (c *cluster) checkDeletion(topic []*partition) {
 	isMoving := slices.ContainsFunc(topic, (*partition).IsReassigning)
 	for _, p := range topic {
 		switch {
-		case !c.deletionEnabled():
+		case !c.isBeingDeleted(p):
 			c.blame(p, stuckDeletion, deletionDisabled, kafka.NoBroker)
 		case hasDeadReplica:
 			c.blame(p, stuckDeletion, brokerDown, c.dead(p.Replicas)...)
@@ -105,14 +107,23 @@ func (c *cluster) checkLeader(p *partition) {
 	}
 }
 
+// checkMinISR looks for a min ISR that the partition's own replicas cannot satisfy.
+func (c *cluster) checkMinISR(p *partition) {
+	configured, _ := c.configuredMinISR(p)
+	switch {
+	case len(c.inSync(p)) < c.minISR(p) && len(p.Origin()) < c.minISR(p):
+		c.blame(p, belowMinISR, minISRTooHigh, kafka.NoBroker)
+	case len(p.Replicas) < configured && c.capsMinISR == cannotTell:
+		c.blame(p, maybeBelowMinISR, minISRMayBeCapped, kafka.NoBroker)
+	}
+}
+
 // checkFollowers looks for missing replicas. As in Partition.isUnderReplicated, those that a
 // reassignment is adding are not expected in the ISR.
 func (c *cluster) checkFollowers(p *partition) {
 	inSync, expected := c.inSync(p), p.Origin()
 	kind := underReplicated
-	if minISR, _ := c.minISR(p); len(inSync) < minISR && len(expected) < minISR {
-		c.blame(p, belowMinISR, minISRTooHigh, kafka.NoBroker)
-	} else if len(inSync) < minISR {
+	if minISR := c.minISR(p); len(inSync) < minISR && len(expected) >= minISR {
 		kind = belowMinISR
 	}
 	if !c.isLive(p.Leader) || !slices.Contains(p.Replicas, p.Leader) {

@@ -22,9 +22,9 @@ const waitScript = "until idle\nwait 6m\nuntil idle\n"
 // simulation is a running copy of a cluster. The caller must close it.
 type simulation struct {
 	*scenario.Run
-	store *zkmem.Store
-	props map[string]string
-	limit int // actions per command
+	store    *zkmem.Store
+	settings settings
+	limit    int // actions per command
 }
 
 // simulate loads a copy of the cluster. Finish then runs the script.
@@ -34,12 +34,12 @@ func (c *cluster) simulate(script string) (*simulation, error) {
 	limit := 50_000 + 5_000*len(c.brokers) + 200*len(c.partitions)
 	run, err := scenario.Start(scenario.Inputs{Name: whatIfName, Tree: c.tree.String(), Props: c.props, Script: script},
 		scenario.Options{Store: store, MaxActions: limit})
-	return &simulation{run, store, c.props, limit}, err
+	return &simulation{run, store, c.settings, limit}, err
 }
 
 // observe examines the copy's znodes by the same rules as the dump's.
 func (s *simulation) observe() *cluster {
-	return readCluster(zktree.FromWalk(s.store.Walk), nil, s.props)
+	return readCopy(zktree.FromWalk(s.store.Walk), s.settings)
 }
 
 // baseline holds the symptoms of a cluster when no remedy is applied.
@@ -64,7 +64,7 @@ func (c *cluster) baseline() (baseline, error) {
 
 // verify fills in the outlooks and verdicts of a report, which has one finding for each incident.
 func (d *diagnoser) verify(incidents []*incident, report *Report) {
-	if len(incidents) == 0 || report.Incomplete || d.cluster.migrating {
+	if !slices.ContainsFunc(incidents, (*incident).isSimulated) || !d.cluster.canBeSimulated() {
 		return
 	}
 	sample := d.cluster.sample(incidents)
@@ -78,10 +78,16 @@ func (d *diagnoser) verify(incidents []*incident, report *Report) {
 	}
 	v := verifier{diagnoser: d, sample: sample, baseline: base}
 	for i, in := range incidents {
-		if v.trials < maxTrials {
+		if in.isSimulated() && v.trials < maxTrials {
 			v.verifyFinding(in.within(sample), &report.Findings[i])
 		}
 	}
+}
+
+func (c *cluster) canBeSimulated() bool { return !c.incomplete() && !c.migration.KRaftInControl() }
+
+func (in *incident) isSimulated() bool {
+	return !isUndecided(in.symptoms[0]) && !slices.Contains(unsimulated, in.cause)
 }
 
 // verifier runs the trials of one diagnosis.
@@ -96,11 +102,11 @@ func (v *verifier) verifyFinding(in *incident, finding *Finding) {
 	switch {
 	case len(in.symptoms) == 0, in.cause == leaderImbalance && v.sample != v.cluster:
 		// The sample cannot stand in for the cluster.
-	case in.cause == missingTopicID, in.cause == badEpoch && v.cluster.nodes[zkdata.ControllerEpochPath] == nil:
+	case in.cause == badEpoch && v.cluster.nodes[zkdata.ControllerEpochPath] == nil:
 		// Loading makes up the missing value. So would a failover, but real brokers remember the old one.
 	case len(v.remaining(in, v.loaded)) == 0: // loading runs the controller's failover procedure
 		finding.Outlook = v.text("outlook.failover")
-		if blocker := v.cluster.firstOf(failoverBlockers...); blocker != nil && blocker != in.cause {
+		if len(v.cluster.lostIDs) > 0 || v.cluster.isFailoverBlocked(in) {
 			finding.Outlook = v.text("outlook.failoverLater")
 		}
 	case len(v.remaining(in, v.waited)) == 0:
@@ -136,8 +142,7 @@ func (v *verifier) try(in *incident, script string, remedy *Remedy) {
 		remedy.Verdict, remedy.VerdictText = Failed, v.text("verdict.unsettled")
 		remedy.Script = "" // playing it would not end either
 	}
-	blocker := v.cluster.firstOf(failoverBlockers...)
-	if remedy.Verdict == Failed && blocker != nil && blocker != in.cause {
+	if remedy.Verdict == Failed && v.cluster.isFailoverBlocked(in) {
 		remedy.VerdictText = v.text("verdict.blocked", "verdict", remedy.VerdictText)
 	}
 }

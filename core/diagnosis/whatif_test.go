@@ -33,11 +33,10 @@ func TestWhatIf(t *testing.T) {
 			" uncleanElection[lagging-0] offline[single-0] belowMinISR[strict-0] offline[lagging-0]; " +
 				"[{lagging-0 3 2} {strict-0 3 2}];", true},
 	} {
-		p, err := WhatIf(fragile().dump(), c.script, Options{Language: "en"})
-		require.NoError(t, err, c.script)
+		p := fragile().prop(minISRKey, "1").predict(t, c.script)
 		got := fmt.Sprint(outlineEffects(p.Problems), "; ", p.Moves, ";", outlineEffects(p.Resolved))
 		assert.Equal(t, c.want, got, c.script)
-		assert.Equal(t, c.disruptive, p.Disruptive, c.script)
+		assert.Equal(t, statusOf(c.disruptive, false), p.Status, c.script)
 	}
 }
 
@@ -54,8 +53,13 @@ func TestWhatIfErrors(t *testing.T) {
 		_, err := WhatIf(fragile().dump(), script, Options{Language: "en"})
 		assert.ErrorContains(t, err, want, script)
 	}
-	_, err := WhatIf(fragile().hide("/config").dump(), "broker stop 3", Options{Language: "en"})
-	assert.ErrorContains(t, err, "incomplete dump")
+}
+
+func TestWhatIfCannotTell(t *testing.T) {
+	assert.Equal(t, "cannotTell incomplete", outlinePrediction(fragile().hide("/config").predict(t, "broker stop 3")))
+	assert.Equal(t, "cannotTell assumedMinISR", outlinePrediction(fragile().predict(t, "broker stop 1\nbroker start 1")))
+	assert.Equal(t, "problems offline belowMinISR assumedMinISR",
+		outlinePrediction(fragile().predict(t, "broker stop 1\nbroker stop 3")), "a known problem comes first")
 }
 
 func BenchmarkWhatIf100000(b *testing.B) {

@@ -29,6 +29,7 @@ const (
 var essentialPaths = []string{
 	zkdata.ControllerPath, zkdata.ControllerEpochPath, zkdata.BrokerIDsPath, zkdata.TopicsPath, zkdata.AdminPath,
 	zkdata.ConfigEntityTypePath(zkdata.ConfigTypeTopics), zkdata.ConfigEntityTypePath(zkdata.ConfigTypeBrokers),
+	dump.MigrationPath,
 }
 
 // within reports whether znode is root or one of its descendants.
@@ -65,6 +66,9 @@ func (c *cluster) hidden(znode string) bool {
 
 func (c *cluster) incomplete() bool { return c.firstOf(hiddenZnode) != nil }
 
+// wholeCluster is the subject of a symptom that no znode shows.
+const wholeCluster = "/"
+
 // flag records a symptom of a znode, unless the znode only looks wrong because it is hidden.
 func (c *cluster) flag(cause *cause, znode string) {
 	if !c.hidden(znode) {
@@ -100,9 +104,10 @@ func (c *cluster) checkEpoch() {
 		}
 		return
 	}
-	if epoch, err := zkdata.DecodeControllerEpoch(node.Data); err != nil {
+	var err error
+	if c.epoch, err = zkdata.DecodeControllerEpoch(node.Data); err != nil {
 		c.flag(badEpoch, node.Path)
-	} else if epoch < c.highestEpoch {
+	} else if c.epoch < c.highestEpoch {
 		c.flag(staleEpoch, node.Path)
 	}
 }

@@ -114,3 +114,46 @@ func TestDiagnosisLayouts(t *testing.T) {
 		p.waitFor(".finding")
 	})
 }
+
+func readKafka39(t *testing.T, name string) string {
+	data, err := os.ReadFile("../../core/diagnosis/testdata/kafka-3.9/" + name)
+	require.NoError(t, err)
+	return string(data)
+}
+
+func TestMoreFilesSettleADiagnosis(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.dropFile("prod.tree", readKafka39(t, "static-min-isr/cluster.tree"))
+	p.waitForText(".finding[data-severity=warning]", "Only if:")
+	p.dropFile("server.properties", readKafka39(t, "healthy/server.properties"))
+	p.waitForText(".finding[data-severity=critical]", "below min ISR")
+	require.Contains(t, p.text(".risks"), "cannot be stopped")
+	require.NotContains(t, p.inputs(), "placeholder", "a secret in server.properties")
+	p.playRemedy("start")
+
+	// A new dump may be of another cluster, so it replaces the other files too.
+	p.dropFile("migrating.tree", readKafka39(t, "kraft-migration/cluster.tree"))
+	p.waitForText(".modal[open] .finding[data-severity=undecided]", "To find out:")
+	require.Contains(t, p.text(".modal[open] .drop-zone"), "Based on migrating.tree.")
+	p.requireAccessible("report without a diagram")
+	p.upload(".modal[open] input", "failed.txt", readKafka39(t, "kraft-rollback/cluster.describe.txt"))
+	p.waitForText(".modal[open] .finding", "timed out")
+	p.upload(".modal[open] input", "describe.txt", readKafka39(t, "kraft-migration/cluster.describe.txt"))
+	p.waitForText(".modal[open] [role=status]", "No problems found.")
+	p.requireNoErrors()
+}
+
+func TestKafkaVersionSettlesADiagnosis(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.dropFile("server.properties", "min.insync.replicas=2\r\n")
+	p.waitForText(".modal[open] [role=status]", "add the dump")
+	p.dropFile("prod.tree", readKafka39(t, "offsets-rf1/before.tree"))
+	p.waitForText("main .finding", "depends on the Kafka version")
+	p.click("[data-action=add-files]")
+	p.submitText(".modal[open] [name=version]", "3.9.1")
+	p.waitForText("main .risks", "Fewer replicas than min.insync.replicas")
+	require.Zero(t, p.count(".finding"))
+	p.requireNoErrors()
+}

@@ -5,26 +5,55 @@ import (
 
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/dump"
-	"controllerscope/core/kafka/redact"
+	"controllerscope/core/kafka/tools"
 )
 
 // This file implements the API method that explains the dump of a real cluster ("diagnose").
 
 func (a *API) diagnose(request diagnoseRequest) (any, error) {
-	cluster, err := dump.Read(request.Name, request.Text, request.Chroot)
-	if choice, ok := errors.AsType[*dump.ChrootError](err); ok && len(choice.Found) > 0 {
-		return diagnoseResponse{Chroots: choice.Found}, nil
-	}
+	response, err := diagnoseFiles(request)
 	if translatable, ok := err.(interface{ Text(language string) string }); ok {
-		return nil, errors.New(translatable.Text(request.Language))
+		err = errors.New(translatable.Text(request.Language))
+	}
+	return response, err
+}
+
+// diagnoseFiles recognizes each file by its content. Of several of one kind, the last one counts.
+func diagnoseFiles(request diagnoseRequest) (response diagnoseResponse, err error) {
+	var whole dump.Dump
+	options := diagnosis.Options{Language: request.Language, KafkaVersion: request.KafkaVersion}
+	response.Used = map[string]int{}
+	for i, f := range request.Files {
+		parsed, err := dump.Parse(f.Name, f.Text)
+		kind := "dump"
+		if other, ok := errors.AsType[*dump.FileError](err); ok {
+			kind = other.Kind
+		}
+		switch kind {
+		case dump.DescribeOutput:
+			options.Description, err = dump.ParseDescription(f.Name, f.Text)
+		case dump.ServerProperties:
+			options.Props, err = tools.ParseProperties(f.Text), nil
+		default:
+			whole = parsed
+		}
+		if err != nil {
+			return response, err
+		}
+		response.Used[kind] = i
+	}
+	if _, hasDump := response.Used["dump"]; !hasDump {
+		return response, nil
+	}
+	cluster, err := whole.Cluster(request.Chroot)
+	if choice, ok := errors.AsType[*dump.ChrootError](err); ok && len(choice.Found) > 0 {
+		response.Chroots = choice.Found
+		return response, nil
 	}
 	if err != nil {
-		return nil, err
+		return response, err
 	}
-	// The page can display and export any znode, and the file may not have come from the dump command.
-	for i, node := range cluster.Tree {
-		cluster.Tree[i].Data = redact.Znode(node.Path, node.Data)
-	}
-	playback, err := diagnosis.NewPlayback(cluster, diagnosis.Options{Language: request.Language})
-	return diagnoseResponse{Playback: playback}, err
+	cluster.Redact() // the page can display and export any znode
+	response.Playback, err = diagnosis.NewPlayback(cluster, options)
+	return response, err
 }

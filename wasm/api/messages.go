@@ -127,16 +127,24 @@ type sceneRequest struct {
 	sourceRequest
 }
 
-// diagnoseRequest holds a dump file. Chroot may be empty if it has only one Kafka cluster.
+// diagnoseRequest holds a dump and, optionally, describe output and a server.properties file. Chroot
+// may be empty if the dump has only one Kafka cluster.
 type diagnoseRequest struct {
-	Name     string `json:"name"`
-	Text     string `json:"text"`
-	Chroot   string `json:"chroot"`
-	Language string `json:"language"`
+	Files        []file `json:"files"`
+	Chroot       string `json:"chroot"`
+	KafkaVersion string `json:"kafkaVersion"`
+	Language     string `json:"language"`
 }
 
-// diagnoseResponse has either the diagnosis or the chroots to choose from.
+type file struct {
+	Name string `json:"name"`
+	Text string `json:"text"`
+}
+
+// diagnoseResponse has the diagnosis, the chroots to choose from, or neither if there is no dump yet.
 type diagnoseResponse struct {
+	// Used has the indexes of the files that count, by kind: "dump", "describe" or "properties".
+	Used     map[string]int      `json:"used"`
 	Playback *diagnosis.Playback `json:"playback,omitempty"`
 	Chroots  []string            `json:"chroots,omitempty"`
 }

@@ -22,11 +22,12 @@ import (
 
 // diagnoseOptions holds the flags of the diagnose command.
 type diagnoseOptions struct {
-	zk               zkFlags
-	load             loadFlags
-	whatIf           []string
-	language, remedy string
-	all, json        bool
+	zk                     zkFlags
+	load                   loadFlags
+	whatIf                 []string
+	describe, kafkaVersion string
+	language, remedy       string
+	all, json              bool
 }
 
 func (a *app) diagnoseCommand() *cobra.Command {
@@ -39,12 +40,13 @@ are tried on a simulated copy. The command never writes to ZooKeeper and never
 contacts a broker.
 
 The exit code is 1 if there are problems, or if --what-if would cause any other
-than under-replication.`,
+than under-replication. It is 3 if the input cannot tell, and the output then
+says what would settle the question. Risks do not change the exit code.`,
 		Example: `  controllerscope diagnose --zk localhost:2181
 
   # Is it safe to stop broker 1?
   controllerscope dump --zk localhost:2181/kafka -o tree.txt
-  controllerscope diagnose tree.txt --what-if 'broker stop 1'`,
+  controllerscope diagnose tree.txt --props min.insync.replicas=1 --what-if 'broker stop 1'`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed("zk") {
 				return exactArgs()(cmd, args)
@@ -55,12 +57,19 @@ than under-replication.`,
 			if opts.remedy != "" && (opts.json || len(opts.whatIf) > 0) {
 				return usageErrorf(cmd, "--remedy cannot be combined with --json or --what-if")
 			}
+			for _, name := range []string{"describe", "kafka-version"} {
+				if flag := cmd.Flags().Lookup(name); flag.Changed && flag.Value.String() == "" {
+					return usageErrorf(cmd, "--%s needs a value", name)
+				}
+			}
 			return a.diagnose(opts, args)
 		},
 	}
 	flags := cmd.Flags()
 	opts.zk.register(flags, "read from")
 	opts.load.register(cmd)
+	flags.StringVar(&opts.describe, "describe", "", "add the output of kafka-topics --describe in `FILE`")
+	flags.StringVar(&opts.kafkaVersion, "kafka-version", "", "the `VERSION` of the brokers, such as 3.9.1")
 	flags.StringArrayVar(&opts.whatIf, "what-if", nil, "predict the effect of a script `COMMAND` (repeatable)")
 	flags.StringVar(&opts.remedy, "remedy", "", "print only the commands of remedy `N.M`, as a shell script")
 	flags.BoolVar(&opts.all, "all", false, "print everything instead of one screen")
@@ -74,7 +83,7 @@ than under-replication.`,
 const whatIfGCPercent = 35
 
 func (a *app) diagnose(opts diagnoseOptions, args []string) error {
-	props, err := a.parseProps(opts.load.props)
+	props, err := a.parseLoadProps(opts.load.props)
 	if err != nil {
 		return err
 	}
@@ -83,7 +92,10 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 		return err
 	}
 	layout := reportLayout{catalog, a.style, opts.all}
-	options := diagnosis.Options{Language: opts.language, Props: props}
+	options := diagnosis.Options{Language: opts.language, Props: props, KafkaVersion: opts.kafkaVersion}
+	if options.Description, err = readDescription(opts.describe, opts.language); err != nil {
+		return err
+	}
 
 	terminal.ShowProgress(a.stderr, "Examining the cluster")
 	defer terminal.ClearProgress(a.stderr)
@@ -107,13 +119,29 @@ func (a *app) diagnose(opts diagnoseOptions, args []string) error {
 		if err != nil {
 			return errors.New(redact.Text(err.Error())) // it quotes the command
 		}
-		return a.printDiagnosis(opts, prediction, layout.prediction(prediction), prediction.Disruptive)
+		return a.printDiagnosis(opts, prediction, layout.prediction(prediction), prediction.Status)
 	}
 	report, err := diagnosis.Diagnose(source, options)
 	if err != nil {
 		return err
 	}
 	return a.printDiagnosisReport(opts, layout, report)
+}
+
+// readDescription reads the file of --describe. An empty name yields nil.
+func readDescription(file, language string) (*dump.Description, error) {
+	if file == "" {
+		return nil, nil
+	}
+	text, err := readText(file)
+	if err != nil {
+		return nil, fmt.Errorf("--describe: %w", err)
+	}
+	description, err := dump.ParseDescription(file, text)
+	if invalid, ok := errors.AsType[*dump.DescriptionError](err); ok {
+		err = errors.New(invalid.Text(language))
+	}
+	return description, err
 }
 
 // fetchCluster reads the cluster at --zk. It moves the chroot from the address to the dump, so that
@@ -150,25 +178,24 @@ func (a *app) printDiagnosisReport(opts diagnoseOptions, layout reportLayout, re
 		if err != nil {
 			return err
 		}
-		return a.printDiagnosis(opts, nil, lines, false)
+		return a.printDiagnosis(opts, nil, lines, diagnosis.OK)
 	}
-	err := a.printDiagnosis(opts, report, layout.report(report), report.Problems() > 0)
-	if err == nil && report.Incomplete {
-		return &exitError{code: exitEnvironment}
-	}
-	return err
+	return a.printDiagnosis(opts, report, layout.report(report), report.Status)
 }
 
-// printDiagnosis prints a result as JSON or as the given lines, and then fails if it has problems.
-func (a *app) printDiagnosis(opts diagnoseOptions, result any, lines []string, hasProblems bool) error {
+// printDiagnosis prints a result as JSON or as the given lines, and turns its status into an exit code.
+func (a *app) printDiagnosis(opts diagnoseOptions, result any, lines []string, status diagnosis.Status) error {
 	terminal.ClearProgress(a.stderr)
 	if !opts.json {
 		fmt.Fprintln(a.stdout, strings.Join(lines, "\n"))
 	} else if err := a.printJSON(result); err != nil {
 		return err
 	}
-	if hasProblems {
+	switch status {
+	case diagnosis.HasProblems:
 		return errCheckFailed
+	case diagnosis.CannotTell:
+		return &exitError{code: exitEnvironment}
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/trace/locale"
@@ -24,6 +25,7 @@ const (
 // detail is how much of a finding is shown.
 type detail int
 
+// A remedy never appears without its precondition, or without a risk of data loss.
 const (
 	titleOnly detail = iota
 	firstRemedy
@@ -44,28 +46,42 @@ func (l reportLayout) label(key string, args ...any) string {
 	return l.catalog.Format("diagnosis.label."+key, args...)
 }
 
-// report starts from the titles and adds detail for as long as there is room, problems first.
+// labelIfSet labels a text, unless it is empty.
+func (l reportLayout) labelIfSet(key, text string) string {
+	if text == "" {
+		return ""
+	}
+	return l.label(key, "text", text)
+}
+
+// report starts from the titles and adds detail for as long as there is room: first to the problems
+// and open questions, then to the risks, and last to the informational findings.
 func (l reportLayout) report(report *diagnosis.Report) []string {
 	if l.all {
-		return l.reportWith(report, slices.Repeat([]detail{everything}, len(report.Findings)))
+		return l.reportWith(report, slices.Repeat([]detail{everything}, len(report.Findings)), true)
 	}
-	plain := reportLayout{catalog: l.catalog}
+	plain, advice := reportLayout{catalog: l.catalog}, false
 	details := make([]detail, min(len(report.Findings), maxFindings))
-	problems := min(report.Problems(), len(details))
+	fits := func() bool { return countRows(plain.reportWith(report, details, advice)) <= screenRows }
 	expand := func(group []detail, limit detail) {
 		for level := firstRemedy; level <= limit; level++ {
 			for i, previous := range group {
-				if group[i] = max(level, previous); countRows(plain.reportWith(report, details)) > screenRows {
+				if group[i] = max(level, previous); !fits() {
 					group[i] = previous
 					break
 				}
 			}
 		}
 	}
-	expand(details[:min(problems, 1)], remedyActions) // all options for the worst problem
-	expand(details[:problems], remedyCommands)
-	expand(details[problems:], remedyCommands)
-	return l.reportWith(report, details)
+	urgent := min(len(report.Findings)-report.Count(diagnosis.Info), len(details))
+	if urgent > 0 {
+		details[0] = remedyActions // all options for the worst finding, even if that takes more than a screen
+	}
+	expand(details[:urgent], remedyCommands)
+	advice = true
+	advice = fits()
+	expand(details[urgent:], remedyCommands)
+	return l.reportWith(report, details, advice)
 }
 
 func countRows(lines []string) (rows int) {
@@ -75,7 +91,7 @@ func countRows(lines []string) (rows int) {
 	return rows
 }
 
-func (l reportLayout) reportWith(report *diagnosis.Report, details []detail) []string {
+func (l reportLayout) reportWith(report *diagnosis.Report, details []detail, advice bool) []string {
 	lines := l.heading(report.Cluster, report.Headline)
 	for i, level := range details {
 		if i == 0 || level > titleOnly || details[i-1] > titleOnly {
@@ -86,13 +102,37 @@ func (l reportLayout) reportWith(report *diagnosis.Report, details []detail) []s
 	if hidden := len(report.Findings) - len(details); hidden > 0 {
 		lines = append(lines, l.label("moreFindings", "count", hidden))
 	}
+	lines = append(lines, l.risks(report.Risks, advice)...)
 	shortened := slices.ContainsFunc(details, func(level detail) bool { return level < remedyCommands }) ||
-		slices.ContainsFunc(report.Findings, func(f diagnosis.Finding) bool { return len(f.Evidence) > maxEvidence })
+		slices.ContainsFunc(report.Findings, func(f diagnosis.Finding) bool { return len(f.Evidence) > maxEvidence }) ||
+		slices.ContainsFunc(report.Risks, func(r diagnosis.Risk) bool { return !advice || isAbbreviated(r.Topics) })
 	return append(lines, l.footer(report.Notes, shortened)...)
 }
 
 func (l reportLayout) heading(cluster diagnosis.Summary, headline string) []string {
-	return append(paragraph("", cluster.Text), l.style.Bold(headline))
+	text := cluster.Text
+	if cluster.ElectedMS > 0 { // a recent election is the only trace of a controller that keeps failing
+		elected := time.UnixMilli(cluster.ElectedMS).UTC().Format("2006-01-02 15:04")
+		text = l.label("elected", "summary", text, "time", elected)
+	}
+	return append(paragraph("", text), l.style.Bold(headline))
+}
+
+func (l reportLayout) risks(risks []diagnosis.Risk, advice bool) []string {
+	if len(risks) == 0 {
+		return nil
+	}
+	lines := []string{"", l.style.Yellow(l.label("risks"))}
+	for _, risk := range risks {
+		lines = append(lines, l.item(risk.Text, risk.Topics)...)
+		if l.all {
+			lines = append(lines, paragraph("       ", strings.Join(risk.Partitions, " "))...)
+		}
+		if advice {
+			lines = append(lines, paragraph("     ", risk.Advice)...)
+		}
+	}
+	return lines
 }
 
 func (l reportLayout) footer(notes []string, shortened bool) []string {
@@ -103,12 +143,16 @@ func (l reportLayout) footer(notes []string, shortened bool) []string {
 	if shortened && !l.all {
 		lines = append(lines, l.label("shortened"))
 	}
+	if len(lines) == 1 {
+		return nil
+	}
 	return lines
 }
 
 func (l reportLayout) finding(number int, f diagnosis.Finding, level detail) []string {
 	color := map[diagnosis.Severity]func(string) string{
-		diagnosis.Critical: l.style.Red, diagnosis.Warning: l.style.Yellow, diagnosis.Info: l.style.Cyan,
+		diagnosis.Critical: l.style.Red, diagnosis.Warning: l.style.Yellow,
+		diagnosis.Undecided: l.style.Yellow, diagnosis.Info: l.style.Cyan,
 	}[f.Severity]
 	severity := l.catalog.Format("diagnosis.severity." + string(f.Severity))
 	lines := painted(color, paragraph(fmt.Sprintf("%d. %s  ", number, severity), f.Title))
@@ -116,10 +160,13 @@ func (l reportLayout) finding(number int, f diagnosis.Finding, level detail) []s
 		return lines
 	}
 	lines = append(lines, l.effects(f.Effects)...)
-	lesson := l.label("lesson", "lesson", f.Lesson)
-	for _, text := range []string{f.Explanation, f.Outlook, l.evidence(f.Evidence), lesson} {
+	for _, text := range []string{
+		f.Explanation, f.Outlook, l.evidence(f.Evidence), l.labelIfSet("lesson", f.Lesson),
+	} {
 		lines = append(lines, paragraph("   ", text)...)
 	}
+	lines = append(lines, l.warnings(f.Warnings)...)
+	lines = append(lines, painted(l.style.Bold, paragraph("   ", l.labelIfSet("check", f.Check)))...)
 	for i, remedy := range f.Remedies {
 		if i > 0 && level == firstRemedy {
 			return append(lines, "   "+l.label("moreRemedies", "count", len(f.Remedies)-1))
@@ -137,31 +184,45 @@ func remedyNumber(finding, remedy int) string { return fmt.Sprintf("%d.%d", find
 
 func (l reportLayout) effects(effects []diagnosis.Effect) (lines []string) {
 	for _, effect := range effects {
-		lines = append(lines, paragraph("   - ", effect.Text)...)
-		if l.all && isAbbreviated(effect) {
-			lines = append(lines, paragraph("       ", strings.Join(effect.Partitions, " "))...)
-		}
+		lines = append(lines, l.item(effect.Text, effect.Partitions)...)
 	}
 	return lines
 }
 
-func isAbbreviated(effect diagnosis.Effect) bool {
-	return diagnosis.CountFitting(effect.Partitions, diagnosis.MaxNames) < len(effect.Partitions)
+// item is a list item whose text mentions the first few of the names.
+func (l reportLayout) item(text string, names []string) []string {
+	lines := paragraph("   - ", text)
+	if l.all && isAbbreviated(names) {
+		lines = append(lines, paragraph("       ", strings.Join(names, " "))...)
+	}
+	return lines
+}
+
+func isAbbreviated(names []string) bool {
+	return diagnosis.CountFitting(names, diagnosis.MaxNames) < len(names)
+}
+
+func (l reportLayout) warnings(warnings []string) (lines []string) {
+	for _, warning := range warnings {
+		lines = append(lines, painted(l.style.Red, paragraph("   ", l.labelIfSet("warning", warning)))...)
+	}
+	return lines
 }
 
 func (l reportLayout) evidence(paths []string) string {
 	shown := diagnosis.CountFitting(paths, maxEvidence)
 	if l.all || shown == len(paths) {
-		return l.label("evidence", "paths", strings.Join(paths, ", "))
+		return l.labelIfSet("evidence", strings.Join(paths, ", "))
 	}
-	return l.label("evidence", "paths", l.catalog.Format("narration.list.more",
+	return l.labelIfSet("evidence", l.catalog.Format("narration.list.more",
 		"first", strings.Join(paths[:shown], ", "), "rest", len(paths)-shown))
 }
 
 func (l reportLayout) remedy(number string, remedy diagnosis.Remedy, level detail) []string {
 	const indent = "       "
 	lines := painted(l.style.Bold, paragraph("   "+number+" ", remedy.Action+" ["+remedy.VerdictText+"]"))
-	risk := paragraph(indent, l.label("risk", "risk", remedy.Risk))
+	lines = append(lines, paragraph(indent, l.labelIfSet("precondition", remedy.Precondition))...)
+	risk := paragraph(indent, l.labelIfSet("risk", remedy.Risk))
 	if remedy.LosesData {
 		risk = painted(l.style.Red, risk)
 	}
@@ -201,19 +262,36 @@ func (l reportLayout) remedyScript(report *diagnosis.Report, number string) (lin
 	for i, finding := range report.Findings {
 		for j, remedy := range finding.Remedies {
 			if remedyNumber(i+1, j+1) == number {
-				comments := []string{
-					"# " + finding.Title, "# " + remedy.Action + " [" + remedy.VerdictText + "]",
-					"# " + l.label("risk", "risk", remedy.Risk),
-				}
-				return painted(terminal.Escape, append(comments, remedy.Commands...)), nil
+				return painted(terminal.Escape, append(l.scriptComments(finding, remedy), remedy.Commands...)), nil
 			}
 		}
 	}
 	return nil, fmt.Errorf("invalid --remedy %q (want the number of a remedy in the report, such as 1.2)", number)
 }
 
+// scriptComments repeats the report's cautions, because a script may be run by someone who never saw it.
+func (l reportLayout) scriptComments(finding diagnosis.Finding, remedy diagnosis.Remedy) (comments []string) {
+	texts := []string{finding.Title}
+	for _, warning := range finding.Warnings {
+		texts = append(texts, l.labelIfSet("warning", warning))
+	}
+	texts = append(texts, remedy.Action+" ["+remedy.VerdictText+"]",
+		l.labelIfSet("precondition", remedy.Precondition), l.labelIfSet("risk", remedy.Risk))
+	for _, text := range texts {
+		if text != "" {
+			comments = append(comments, "# "+text)
+		}
+	}
+	return comments
+}
+
 func (l reportLayout) prediction(p *diagnosis.Prediction) []string {
-	lines := slices.Concat(l.heading(p.Cluster, p.Headline), l.effects(p.Problems), l.effects(p.Resolved))
+	lines := append(l.heading(p.Cluster, p.Headline), l.effects(p.Problems)...)
+	for _, doubt := range p.Doubts {
+		lines = append(lines, painted(l.style.Yellow, l.item(l.labelIfSet("doubt", doubt.Text), doubt.Partitions))...)
+		lines = append(lines, paragraph("     ", l.labelIfSet("check", doubt.Check))...)
+	}
+	lines = append(lines, l.effects(p.Resolved)...)
 	for _, change := range p.Changes {
 		lines = append(lines, paragraph("   - ", change)...)
 	}
@@ -222,7 +300,9 @@ func (l reportLayout) prediction(p *diagnosis.Prediction) []string {
 			lines = append(lines, fmt.Sprintf("       %s: %d -> %d", move.Partition, move.From, move.To))
 		}
 	}
-	return append(lines, l.footer(p.Notes, len(p.Moves) > 0 || slices.ContainsFunc(p.Problems, isAbbreviated))...)
+	shortened := len(p.Moves) > 0 ||
+		slices.ContainsFunc(p.Problems, func(e diagnosis.Effect) bool { return isAbbreviated(e.Partitions) })
+	return slices.Concat(lines, l.warnings(p.Warnings), l.footer(p.Notes, shortened))
 }
 
 // paragraph escapes text and wraps it, with a hanging indent as wide as the prefix.

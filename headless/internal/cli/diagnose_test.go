@@ -7,6 +7,8 @@ import (
 	"io"
 	"net"
 	"os/exec"
+	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -27,6 +29,8 @@ const (
 	incidentsDir  = repositoryRoot + "/core/dump/testdata/"
 	stuckDeletion = incidentsDir + "deletion-stuck.tree"
 	stuckMove     = incidentsDir + "reassignment-stuck.tree"
+	kafka39Dir    = repositoryRoot + "/core/diagnosis/testdata/kafka-3.9/"
+	failedDisk    = kafka39Dir + "failed-log-dir-last-isr/cluster.tree"
 )
 
 func TestDiagnoseOutput(t *testing.T) {
@@ -38,6 +42,8 @@ func TestDiagnoseOutput(t *testing.T) {
 		{stuckMove, "--remedy", "1.2"},
 		{stuckDeletion, "--what-if", "broker stop 1", "--all"},
 		{stuckMove, "--what-if", "broker stop 3", "--props", "min.insync.replicas=2"},
+		{failedDisk},
+		{kafka39Dir + "kraft-migration/cluster.tree"},
 		{},
 		{stuckMove, "--remedy", "7"},
 		{stuckMove, "--what-if", "broker stop 4"},
@@ -47,14 +53,89 @@ func TestDiagnoseOutput(t *testing.T) {
 		code, stdout, stderr := runCLI(append([]string{"diagnose"}, args...)...)
 		fmt.Fprintf(&transcript, "$ diagnose %q\n%s%sexit code %d\n\n", args, stdout, stderr, code)
 	}
-	assertGolden(t, "diagnose", strings.ReplaceAll(transcript.String(), incidentsDir, ""))
+	assertGolden(t, "diagnose", strings.NewReplacer(incidentsDir, "", kafka39Dir, "").Replace(transcript.String()))
+}
+
+func TestDiagnoseExitCodes(t *testing.T) {
+	t.Chdir(kafka39Dir)
+	for command, want := range map[string]int{
+		"healthy/cluster.tree --props healthy/server.properties --what-if stop": exitOK,
+		"topic-rmr/cluster.tree":                                                       exitOK, // only risks
+		"topic-id-lost/cluster.tree":                                                   exitFailed,
+		"min-isr-above-rf/cluster.tree":                                                exitFailed, // and a question
+		"offsets-rf1/before.tree --props min.insync.replicas=2":                        exitEnvironment,
+		"offsets-rf1/before.tree --props min.insync.replicas=2 --kafka-version 3.9.1":  exitOK,
+		"offsets-rf1/before.tree --props min.insync.replicas=2 --kafka-version 3.6":    exitFailed,
+		"static-min-isr/before.tree --what-if stop":                                    exitEnvironment,
+		"static-min-isr/before.tree --what-if stop --json":                             exitEnvironment,
+		"static-min-isr/before.tree --what-if stop --props healthy/server.properties":  exitFailed,
+		"kraft-migration/cluster.tree --what-if stop":                                  exitEnvironment,
+		"kraft-migration/cluster.tree --describe kraft-migration/cluster.describe.txt": exitOK,
+		"kraft-rollback/cluster.tree --describe kraft-rollback/cluster.describe.txt":   exitEnvironment,
+		"healthy/cluster.tree --describe healthy/server.properties":                    exitUsage,
+		"healthy/cluster.tree --describe missing":                                      exitUsage,
+		"healthy/cluster.tree --describe=":                                             exitUsage,
+		"healthy/cluster.tree --kafka-version 7.6.0":                                   exitUsage,
+	} {
+		args := strings.Fields("diagnose " + command)
+		if i := slices.Index(args, "stop"); i >= 0 {
+			args[i] = "broker stop 3"
+		}
+		code, stdout, stderr := runCLI(args...)
+		assert.Equal(t, want, code, command)
+		assert.Equal(t, want == exitUsage, stderr != "", "%s: %s", command, stderr)
+		assert.Equal(t, want == exitUsage, stdout == "", command)
+	}
+}
+
+func TestServerPropertiesOfKafka3(t *testing.T) {
+	props := tempFile(t, "server.properties", string(readFile(t, kafka39Dir+"healthy/server.properties"))+`
+log.message.format.version=3.0-IV1
+zookeeper.metadata.migration.enable=true
+remote.log.storage.system.enable=false
+min.insync.replica=3
+`)
+	const typo = `warning: unknown broker property "min.insync.replica"; the nearest known name is min.insync.replicas`
+	code, _, stderr := runCLI("diagnose", kafka39Dir+"healthy/cluster.tree", "--props", props, "--what-if", "broker stop 1")
+	assert.Equal(t, exitOK, code)
+	assert.Equal(t, []string{typo}, lines(stderr))
+	code, _, stderr = runCLI("run", "--load", kafka39Dir+"healthy/cluster.tree", "--props", props)
+	assert.Equal(t, exitOK, code, stderr)
+}
+
+func TestRemedyCautionsAreInEveryOutput(t *testing.T) {
+	unwrap := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	_, short, _ := runCLI("diagnose", failedDisk)
+	_, all, _ := runCLI("diagnose", failedDisk, "--all")
+	for i, finding := range diagnoseJSON(t, failedDisk).Findings {
+		for j, remedy := range finding.Remedies {
+			script := mustRun(t, "diagnose", failedDisk, "--remedy", remedyNumber(i+1, j+1))
+			for _, caution := range append(finding.Warnings, remedy.Precondition, remedy.Risk) {
+				assert.Contains(t, script, caution)
+				assert.Contains(t, unwrap(all), caution)
+				if i == 0 && (caution != remedy.Risk || remedy.LosesData) {
+					assert.Contains(t, unwrap(short), caution)
+				}
+			}
+		}
+	}
+}
+
+func TestRealIncidentsFitOneScreen(t *testing.T) {
+	files, err := filepath.Glob(kafka39Dir + "*/*.tree")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		_, stdout, _ := runCLI("diagnose", file)
+		assert.LessOrEqual(t, countRows(lines(stdout)), screenRows, file)
+	}
 }
 
 func TestDiagnoseNeverCallsIncompleteDumpHealthy(t *testing.T) {
 	const mark = "# incomplete: cannot read /admin or list its children: denied by its ACL\n"
 	code, stdout, _ := runCLI("diagnose", tempFile(t, "tree", string(readFile(t, kafkaTreeFile))+mark))
 	assert.Equal(t, exitEnvironment, code)
-	assert.Contains(t, stdout, "The dump is incomplete.")
+	assert.Contains(t, stdout, "Cannot tell whether the cluster is healthy.")
 }
 
 // stuckMoveWith returns a dump file that has additional lines.

@@ -13,7 +13,7 @@ const (
 	exitOK          = 0
 	exitFailed      = 1   // a check ran and failed
 	exitUsage       = 2   // invalid flags, files or scripts
-	exitEnvironment = 3   // a server, port or disk is unavailable
+	exitEnvironment = 3   // a server, port or disk is unavailable, or a diagnosis cannot tell
 	exitInterrupted = 130 // 128 + SIGINT, as in shells
 )
 

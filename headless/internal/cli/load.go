@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/dump"
-	"controllerscope/core/kafka/redact"
 	"controllerscope/headless/internal/input"
 )
 
@@ -17,7 +16,7 @@ import (
 // loadFlags select a cluster in a dump and supply what the dump lacks.
 type loadFlags struct {
 	chroot string
-	props  []string // see parseProps
+	props  []string // see parseLoadProps
 }
 
 func (f *loadFlags) register(cmd *cobra.Command) {
@@ -25,17 +24,14 @@ func (f *loadFlags) register(cmd *cobra.Command) {
 	addPropsFlag(cmd, &f.props)
 }
 
-// read returns the selected cluster of a dump file. It redacts secrets, because the file may not have
-// come from the dump command.
+// read returns the selected cluster of a dump file, without secrets.
 func (f *loadFlags) read(file string) (dump.Dump, error) {
 	whole, err := readDump(file)
 	if err != nil {
 		return dump.Dump{}, err
 	}
 	cluster, err := f.selectCluster(whole)
-	for i, node := range cluster.Tree {
-		cluster.Tree[i].Data = redact.Znode(node.Path, node.Data)
-	}
+	cluster.Redact()
 	return cluster, err
 }
 
@@ -49,14 +45,20 @@ func (f *loadFlags) selectCluster(whole dump.Dump) (dump.Dump, error) {
 	return cluster, err
 }
 
-// readDump reads a file that the dump command wrote, which may be compressed with gzip.
+// readDump reads a file that the dump command wrote.
 func readDump(file string) (dump.Dump, error) {
-	data, err := os.ReadFile(file)
+	text, err := readText(file)
 	if err != nil {
 		return dump.Dump{}, err
 	}
-	if plain, err := input.Decompress(data); err == nil { // otherwise Parse says what the file is
+	return dump.Parse(file, text)
+}
+
+// readText reads a file that may be compressed with gzip.
+func readText(file string) (string, error) {
+	data, err := os.ReadFile(file)
+	if plain, err := input.Decompress(data); err == nil { // otherwise the parser says what the file is
 		data = plain
 	}
-	return dump.Parse(file, string(data))
+	return string(data), err
 }

@@ -22,6 +22,25 @@ func addPropsFlag(cmd *cobra.Command, entries *[]string) {
 // parseProps merges the values of --props, of which the last one wins, and warns about unknown
 // properties.
 func (a *app) parseProps(entries []string) (map[string]string, error) {
+	props, err := mergeProps(entries)
+	a.warnUnknownProps(props)
+	return props, err
+}
+
+// parseLoadProps is like parseProps for a real cluster, whose server.properties is full of names
+// from later versions and from plugins. Of those in a file, it warns only about likely typos.
+func (a *app) parseLoadProps(entries []string) (map[string]string, error) {
+	const maxTypoDistance = 2
+	props, err := mergeProps(entries)
+	suspects := maps.Clone(props)
+	maps.DeleteFunc(suspects, func(key, value string) bool {
+		return !slices.Contains(entries, key+"="+value) && editDistance(key, nearestProperty(key)) > maxTypoDistance
+	})
+	a.warnUnknownProps(suspects)
+	return props, err
+}
+
+func mergeProps(entries []string) (map[string]string, error) {
 	props := map[string]string{}
 	for i, entry := range entries {
 		if info, err := os.Stat(entry); err == nil && !info.IsDir() {
@@ -40,7 +59,6 @@ func (a *app) parseProps(entries []string) (map[string]string, error) {
 		}
 		props[key] = value
 	}
-	a.warnUnknownProps(props)
 	return props, nil
 }
 
@@ -49,8 +67,7 @@ func (a *app) parseProps(entries []string) (map[string]string, error) {
 // secret.
 func (a *app) warnUnknownProps(props map[string]string) {
 	for _, key := range slices.Sorted(maps.Keys(props)) {
-		known := server.PropertyNames(key)
-		if slices.Contains(known, key) {
+		if slices.Contains(server.PropertyNames(key), key) {
 			continue
 		}
 		if strings.Trim(props[key], "=") == "" && !strings.Contains(key, ".") {
@@ -58,10 +75,14 @@ func (a *app) warnUnknownProps(props map[string]string) {
 			fmt.Fprintln(a.stderr, "warning: ignoring an unknown broker property that has no value")
 			continue
 		}
-		typed := strings.ToLower(key)
-		nearest := slices.MinFunc(known, func(x, y string) int {
-			return cmp.Compare(editDistance(typed, x), editDistance(typed, y))
-		})
-		fmt.Fprintf(a.stderr, "warning: unknown broker property %q; the nearest known name is %s\n", key, nearest)
+		fmt.Fprintf(a.stderr, "warning: unknown broker property %q; the nearest known name is %s\n",
+			key, nearestProperty(key))
 	}
+}
+
+func nearestProperty(key string) string {
+	typed := strings.ToLower(key)
+	return slices.MinFunc(server.PropertyNames(key), func(x, y string) int {
+		return cmp.Compare(editDistance(typed, x), editDistance(typed, y))
+	})
 }

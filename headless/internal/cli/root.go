@@ -62,7 +62,8 @@ func (a *app) rootCommand() *cobra.Command {
 		Long: `Controllerscope shows how the ZooKeeper-based Apache Kafka controller (2.8.2) works.
 
 Exit codes: 0 success, 1 a check failed, 2 invalid usage or input,
-3 a server, port or disk is unavailable, 130 interrupted.`,
+3 a server, port or disk is unavailable, or a diagnosis cannot tell,
+130 interrupted.`,
 		Example: `  controllerscope lessons
   controllerscope run 03-election
   controllerscope serve`,

@@ -24,7 +24,7 @@ const maxTracedPartitions = 25_000
 
 // loadCluster adds the dump and --props to the inputs.
 func (r *runner) loadCluster(inputs *scenario.Inputs) (err error) {
-	if inputs.Props, err = r.parseProps(r.load.props); err != nil {
+	if inputs.Props, err = r.parseLoadProps(r.load.props); err != nil {
 		return err
 	}
 	if r.cluster, err = r.load.read(r.treeFile); err != nil {

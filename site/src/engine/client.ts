@@ -14,6 +14,8 @@ export interface Inputs {
   seed: number;
   script: string;
   tree?: string;
+  /** The static configs of the brokers in `tree`. */
+  props?: Record<string, string>;
 }
 
 /** The result of running commands. `from` is the index of the first new event. */
@@ -262,13 +264,30 @@ function pageLanguage(): string {
   return document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
 }
 
-/** Explains a dump or, if it holds several clusters and `chroot` is empty, lists their chroots. */
+export interface TextFile {
+  name: string;
+  text: string;
+}
+
+export type FileKind = 'dump' | 'describe' | 'properties';
+
+export interface Diagnosed {
+  /** The index of the file of each kind that counts. */
+  used: Partial<Record<FileKind, number>>;
+  playback?: Playback;
+  chroots?: string[];
+}
+
+/**
+ * Explains a dump or, if it holds several clusters and `chroot` is empty, lists their chroots. The
+ * files may also include describe output and server.properties.
+ */
 export function diagnose(
-  name: string,
-  text: string,
+  files: TextFile[],
   chroot: string,
-): Promise<{ playback?: Playback; chroots?: string[] }> {
-  return call('diagnose', { name, text, chroot, language: pageLanguage() });
+  kafkaVersion: string,
+): Promise<Diagnosed> {
+  return call('diagnose', { files, chroot, kafkaVersion, language: pageLanguage() });
 }
 
 /** Replays and grades a part of an exercise, without changing the current run. */
@@ -296,7 +315,8 @@ async function ensureLoaded(run: Inputs): Promise<void> {
     loaded?.script === run.script &&
     loaded.seed === run.seed &&
     loaded.setup === run.setup &&
-    loaded.tree === run.tree
+    loaded.tree === run.tree &&
+    JSON.stringify(loaded.props) === JSON.stringify(run.props)
   ) {
     return;
   }

@@ -4,16 +4,20 @@ import type { Show } from './diagram.ts';
 
 /** Report is the diagnosis of a cluster. */
 export interface Report {
-  /** such as "2 problems found." */
+  status: Status;
+  /** such as "2 problems found. 1 risk." */
   headline: string;
   cluster: Summary;
   /** worst first */
   findings: Finding[];
-  /** znodes that matter are hidden, so there may be more */
-  incomplete: boolean;
+  /** they do not affect Status */
+  risks: Risk[];
   /** assumptions and limits */
   notes: string[];
 }
+
+/** Status is the overall answer of a Report or a Prediction. */
+export type Status = string;
 
 /** Summary describes the cluster in a dump. */
 export interface Summary {
@@ -21,10 +25,13 @@ export interface Summary {
   chroot: string;
   /** -1 if there is none */
   controller: number;
-  /** the registered ones */
+  /** `electedMs` is when a broker became the controller, in Unix milliseconds, or 0 if unknown. */
+  electedMs?: number;
+  /** `brokers` lists the registered brokers or, under KRaft, those described as in sync. */
   brokers: number[];
   topics: number;
   partitions: number;
+  migration?: string;
 }
 
 /** Severity says how urgent a finding is. */
@@ -46,11 +53,27 @@ export interface Finding {
   /** znode paths, including the chroot */
   evidence: string[];
   /** ID of a built-in lesson */
-  lesson: string;
+  lesson?: string;
+  /** `warnings` name the obvious actions that would destroy data or cause an outage. */
+  warnings: string[];
+  /** `check` says how to decide an Undecided finding. */
+  check?: string;
   /** `outlook` is set if the finding cleared in the simulation without any remedy. */
   outlook?: string;
-  /** alternatives; those that lose data come last */
+  /** alternatives, in the order in which to consider them */
   remedies: Remedy[];
+}
+
+/** Risk is a weakness that is not a problem yet. */
+export interface Risk {
+  /** an identifier, such as "singleRack" */
+  kind: string;
+  text: string;
+  advice: string;
+  /** What it concerns. Any of the lists may be empty. */
+  topics: string[];
+  partitions: string[];
+  brokers: number[];
 }
 
 /**
@@ -70,7 +93,13 @@ export interface Remedy {
   action: string;
   /** for a POSIX shell; none if the action is manual */
   commands: string[];
+  /**
+   * `precondition` is what the operator must confirm first, because a dump cannot. It is empty if
+   * the remedy changes nothing.
+   */
+  precondition: string;
   risk: string;
+  /** `losesData` is set if the remedy can lose records, even if only when its precondition is false. */
   losesData: boolean;
   /** `script` plays the remedy on a run loaded from the dump. It is empty if that is not possible. */
   script: string;
@@ -88,8 +117,13 @@ export type Verdict = string;
 export interface Playback {
   /** its remedy scripts apply to Tree */
   report: Report;
-  /** `tree` is the dump to load. For a large cluster it is the reduced copy; see sample.go. */
+  /**
+   * `tree` is the dump to load. For a large cluster it is the reduced copy; see sample.go. It is
+   * empty if a KRaft controller has taken over, which we do not simulate.
+   */
   tree: string;
+  /** the static configs to load it with */
+  props: Record<string, string>;
   reduced: boolean;
   /** `shows` selects what the diagram shows for each finding. */
   shows: Show[];

@@ -4,8 +4,8 @@ import { html, type TemplateResult } from 'lit-html';
 import { startPage, startWorkers } from '../app/start.ts';
 import {
   exampleFragment,
-  openDump,
   openExampleDump,
+  openFiles,
   showDumpDialog,
 } from '../features/diagnosis/dialog.ts';
 import { diagnosisSlots } from '../features/diagnosis/findings.ts';
@@ -25,7 +25,7 @@ function layout(): TemplateResult {
   const slots = sandboxSlots(
     html`${menuItem('cluster', showClusterDialog)} ${menuItem('diagnose', showDumpDialog)}`,
   );
-  return playerLayout({ title: t('sandbox.title'), ...slots, ...diagnosisSlots() });
+  return playerLayout({ title: t('sandbox.title'), ...slots, ...diagnosisSlots(showDumpDialog) });
 }
 
 async function openFragment(): Promise<void> {
@@ -38,7 +38,7 @@ async function main(): Promise<void> {
   addToolShortcuts();
   setShareHandler(shareSession);
   addEventListener('hashchange', openFragment);
-  onFileDrop(openDump);
+  onFileDrop(openFiles);
   startWorkers();
   await openFragment();
   rememberRun();

@@ -2,25 +2,33 @@
 
 import { html, type TemplateResult } from 'lit-html';
 
-export function filePicker(label: string, open: (file: File) => unknown): TemplateResult {
+/** Receives at least one file. */
+type Opener = (first: File, ...rest: File[]) => unknown;
+
+function openAll(files: FileList | null | undefined, open: Opener): void {
+  const [first, ...rest] = files ?? [];
+  if (first) open(first, ...rest);
+}
+
+export function filePicker(label: string, open: Opener, multiple = false): TemplateResult {
   const onChange = (e: Event): void => {
     const input = e.target as HTMLInputElement;
-    if (input.files?.[0]) open(input.files[0]);
+    openAll(input.files, open);
     input.value = ''; // Otherwise, choosing the same file again would do nothing.
   };
   return html`<label class="box file-picker">
-    ${label}<input type="file" class="sr-only" @change=${onChange} />
+    ${label}<input type="file" class="sr-only" ?multiple=${multiple} @change=${onChange} />
   </label>`;
 }
 
 /** Dragged text, and files that are dropped on a form field, keep their usual behavior. */
-export function onFileDrop(open: (file: File) => unknown): void {
+export function onFileDrop(open: Opener): void {
   const accepts = (e: DragEvent): boolean | undefined =>
     e.dataTransfer?.types.includes('Files') && !(e.target instanceof HTMLInputElement);
   addEventListener('dragover', (e) => accepts(e) && e.preventDefault());
   addEventListener('drop', (e) => {
     if (!accepts(e)) return;
     e.preventDefault();
-    if (e.dataTransfer?.files[0]) open(e.dataTransfer.files[0]);
+    openAll(e.dataTransfer?.files, open);
   });
 }

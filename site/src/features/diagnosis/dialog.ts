@@ -1,10 +1,9 @@
 // Opens the ZooKeeper dump of a real cluster, which the reader drops on the sandbox or chooses in a
-// dialog. The dump is neither uploaded nor stored.
+// dialog, along with any describe output and server.properties. No file is uploaded or stored.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import * as engine from '../../engine/client.ts';
-import type { Report } from '../../gen/diagnosis.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageData } from '../../lib/page-config.ts';
@@ -14,7 +13,7 @@ import { filePicker } from '../../ui/file-input.ts';
 import type { Content } from '../../ui/template.ts';
 import { enqueue } from '../sandbox/session.ts';
 import { engineStatus } from '../sandbox/slots.ts';
-import { findingBody } from './findings.ts';
+import { plainReport } from './findings.ts';
 import { openDiagnosis } from './session.ts';
 
 /** The URL fragment that opens the example dump. */
@@ -25,64 +24,122 @@ const example = new File([pageData<{ exampleDump: string }>().exampleDump], 'exa
 /** About 400,000 partitions. A larger file would exhaust the tab's memory. */
 const maxFileBytes = 100 << 20;
 
-/** The progress of the latest file, or the reason that it is not in the sandbox. */
+/** The files of the latest diagnosis, to which the reader can add. */
+const files = signal<Partial<Record<engine.FileKind, engine.TextFile>>>({});
+let chroot = '';
+let kafkaVersion = '';
+
+/** The progress of the latest files, or the reason that they are not in the sandbox. */
 const status = signal<Content>(nothing);
 
-function chrootChoice(file: File, chroots: string[]): TemplateResult {
-  const button = (chroot: string): TemplateResult =>
-    html`<button class="suggestion" @click=${() => openDump(file, chroot)}>${chroot}</button>`;
+function sources(): string[] {
+  const { dump, describe, properties } = files.value;
+  const names = [dump?.name, describe?.name, properties?.name];
+  return [...names, kafkaVersion && `Kafka ${kafkaVersion}`].filter((name) => !!name) as string[];
+}
+
+function chrootChoice(chroots: string[]): TemplateResult {
+  const choose = (path: string): void => {
+    chroot = path;
+    openFiles();
+  };
+  const button = (path: string): TemplateResult =>
+    html`<button class="suggestion" @click=${() => choose(path)}>${path}</button>`;
   return html`<p>${t('diagnosis.chooseChroot')}</p>
     ${chroots.map(button)}`;
 }
 
-function reportWithoutDiagram({ headline, findings }: Report): TemplateResult {
-  return html`<p><b>${headline}</b> ${t('diagnosis.cannotDraw')}</p>
-    ${findings.map((finding) => [html`<h3>${finding.title}</h3>`, findingBody(finding)])}`;
+async function read(file: File): Promise<engine.TextFile> {
+  if (file.size > maxFileBytes) throw new Error(t('diagnosis.tooLarge', { name: file.name }));
+  return { name: file.name, text: await file.text() };
 }
 
-async function diagnose(file: File, chroot: string): Promise<void> {
-  if (file.size > maxFileBytes) throw new Error(t('diagnosis.tooLarge', { name: file.name }));
-  const { playback, chroots = [] } = await engine.diagnose(file.name, await file.text(), chroot);
+/** Adds files to the earlier ones, unless they include a new dump, which may be of another cluster. */
+async function diagnoseWith(added: engine.TextFile[]): Promise<engine.Diagnosed> {
+  let all = added;
+  let result = files.value.dump && (await engine.diagnose(all, '', kafkaVersion));
+  if (result?.used.dump === undefined) {
+    all = [...Object.values(files.value), ...added];
+    result = await engine.diagnose(all, chroot, kafkaVersion);
+  } else {
+    chroot = '';
+  }
+  files.value = Object.fromEntries(Object.entries(result.used).map(([kind, i]) => [kind, all[i]]));
+  return result;
+}
+
+async function diagnose(added: File[]): Promise<void> {
+  const { playback, chroots } = await diagnoseWith(await Promise.all(added.map(read)));
   if (!playback) {
-    status.value = chrootChoice(file, chroots);
+    status.value = chroots ? chrootChoice(chroots) : html`<p>${t('diagnosis.needsDump')}</p>`;
+    return;
+  }
+  if (!playback.tree) {
+    status.value = plainReport(playback.report, t('diagnosis.kraft'));
     return;
   }
   try {
-    await openDiagnosis(file.name, playback);
+    await openDiagnosis(sources(), playback);
   } catch {
-    status.value = reportWithoutDiagram(playback.report);
+    status.value = plainReport(playback.report, t('diagnosis.cannotDraw'));
     return;
   }
-  replaceFragment(file === example ? exampleFragment : '#');
+  replaceFragment(added[0] === example ? exampleFragment : '#');
   closeDialog();
 }
 
-/** Diagnoses a file. If that fails, the dialog says why and the sandbox keeps its cluster. */
-export function openDump(file: File, chroot = ''): void {
+/** Diagnoses with more files. If that fails, the dialog says why and the sandbox keeps its cluster. */
+export function openFiles(...added: File[]): void {
   showDumpDialog();
-  status.value = html`<p>${t('diagnosis.working', { name: file.name })}</p>`;
+  status.value = html`<p>${t('diagnosis.working')}</p>`;
   void enqueue(() =>
-    diagnose(file, chroot).catch((error) => {
-      status.value = html`<p class="error">${errorMessage(error)}</p>`;
-    }),
+    diagnose(added)
+      .catch((error) => {
+        status.value = html`<p class="error">${errorMessage(error)}</p>`;
+      })
+      .then(() => document.querySelector('.modal[open] .finding-body')?.scrollIntoView()),
   );
 }
 
 export function openExampleDump(): void {
-  openDump(example);
+  files.value = {};
+  chroot = kafkaVersion = '';
+  openFiles(example);
+}
+
+function versionForm(): TemplateResult {
+  const onInput = (e: Event): void => {
+    kafkaVersion = (e.target as HTMLInputElement).value.trim();
+  };
+  const onSubmit = (e: Event): void => {
+    e.preventDefault();
+    openFiles();
+  };
+  return html`<form class="kafka-version" @submit=${onSubmit}>
+    <label class="form-field">
+      ${t('diagnosis.version')}
+      <input name="version" size="8" .value=${kafkaVersion} @input=${onInput} />
+    </label>
+    ${files.value.dump ? html`<button class="box">${t('diagnosis.again')}</button>` : nothing}
+  </form>`;
 }
 
 function content(): TemplateResult {
+  const names = Object.values(files.value).map(({ name }) => name);
   return html`<div class="findings">
     <p>${t('diagnosis.instructions')}</p>
     <pre>controllerscope dump --zk HOST:2181 -o cluster.tree</pre>
+    <p>${t('diagnosis.optional')}</p>
+    <pre>kafka-topics.sh --bootstrap-server HOST:9092 --describe > describe.txt</pre>
     <p>${t('diagnosis.private')} ${t('sandbox.replacesHistory')}</p>
     <div class="drop-zone">
-      ${filePicker(t('diagnosis.choose'), openDump)}
+      ${filePicker(t('diagnosis.choose'), openFiles, true)}
       <button class="box" data-action="example" @click=${openExampleDump}>
         ${t('diagnosis.example')}
       </button>
+      ${names.length > 0 ? t('diagnosis.sources', { names: names.join(', ') }) : nothing}
     </div>
+    ${versionForm()}
     <div class="finding-body" role="status">${engineStatus(false)} ${status.value}</div>
   </div>`;
 }

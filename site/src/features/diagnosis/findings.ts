@@ -1,7 +1,7 @@
 // Lists the findings of a diagnosis beside the cluster diagram, with a button to play each remedy.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Finding, Remedy } from '../../gen/diagnosis.ts';
+import type { Finding, Remedy, Report } from '../../gen/diagnosis.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { pageConfig, pageData } from '../../lib/page-config.ts';
 import { player } from '../../state/player.ts';
@@ -28,6 +28,10 @@ function disclosure(label: string, lines: string[]): Content {
   </details>`;
 }
 
+function labeled(key: 'diagnosis.precondition' | 'diagnosis.check', text?: string): Content {
+  return text ? html`<p><b>${t(key)}</b> ${withCode(text)}</p>` : nothing;
+}
+
 function playButton(shown: Diagnosis, remedy: Remedy): TemplateResult {
   return html`<button
     class="suggestion"
@@ -41,6 +45,7 @@ function playButton(shown: Diagnosis, remedy: Remedy): TemplateResult {
 function remedyItem(remedy: Remedy, shown: Diagnosis | undefined): TemplateResult {
   return html`<li class="remedy" data-kind=${remedy.kind}>
     <b>${withCode(remedy.action)}</b>
+    ${labeled('diagnosis.precondition', remedy.precondition)}
     <p class=${remedy.losesData ? 'data-loss' : ''}>
       ${t('diagnosis.risk', { risk: remedy.risk })}
     </p>
@@ -51,7 +56,7 @@ function remedyItem(remedy: Remedy, shown: Diagnosis | undefined): TemplateResul
 }
 
 /** The lesson opens in another tab, because this one does not keep the dump. */
-function lessonLink(id: string): Content {
+function lessonLink(id = ''): Content {
   const title = lessonTitles[id];
   if (!title) return nothing; // an instructor's course may leave it out
   return html`<a href="${pageConfig.home}lessons/${id}/" target="_blank">
@@ -60,7 +65,7 @@ function lessonLink(id: string): Content {
 }
 
 /** Without `shown`, the remedies cannot be played. */
-export function findingBody(finding: Finding, shown?: Diagnosis): TemplateResult {
+function findingBody(finding: Finding, shown?: Diagnosis): TemplateResult {
   const count = finding.evidence.length - maxEvidence;
   const evidence = finding.evidence.slice(0, maxEvidence);
   if (count > 0) evidence.push(t('diagnosis.more', { count }));
@@ -69,6 +74,8 @@ export function findingBody(finding: Finding, shown?: Diagnosis): TemplateResult
       ${finding.effects.map(({ text }) => html`<li>${withCode(text)}</li>`)}
     </ul>
     <p>${withCode(finding.explanation)} ${finding.outlook}</p>
+    ${finding.warnings.map((text) => html`<p class="data-loss">${withCode(text)}</p>`)}
+    ${labeled('diagnosis.check', finding.check)}
     <ol>
       ${finding.remedies.map((remedy) => remedyItem(remedy, shown))}
     </ol>
@@ -76,13 +83,39 @@ export function findingBody(finding: Finding, shown?: Diagnosis): TemplateResult
   </div>`;
 }
 
+function title(finding: Finding): TemplateResult {
+  return html`<span class="severity">${tDynamic(`diagnosis.severity.${finding.severity}`)}</span>
+    ${finding.title}`;
+}
+
+function risksAndNotes({ risks, notes }: Report): TemplateResult {
+  const section = html`<section class="risks">
+    <h2>${t('diagnosis.risks')}</h2>
+    <ul class="effects">
+      ${risks.map(({ text, advice }) => html`<li><b>${text}</b><br />${withCode(advice)}</li>`)}
+    </ul>
+  </section>`;
+  return html`${risks.length > 0 ? section : nothing}
+  ${notes.map((note) => html`<p class="assumption">${withCode(note)}</p>`)}`;
+}
+
+/** The whole report of a cluster that has no diagram, for the given reason. */
+export function plainReport(report: Report, reason: string): TemplateResult {
+  const section = (finding: Finding): TemplateResult =>
+    html`<section class="finding" data-severity=${finding.severity}>
+      <h3>${title(finding)}</h3>
+      ${findingBody(finding)}
+    </section>`;
+  return html`<p><b>${report.headline}</b> ${report.cluster.text} ${reason}</p>
+    ${report.findings.map(section)} ${risksAndNotes(report)}`;
+}
+
 function findingSection(shown: Diagnosis, finding: Finding, index: number): TemplateResult {
   const selected = index === shown.selected;
   return html`<section class="finding" data-severity=${finding.severity}>
     <h2>
       <button aria-expanded=${selected} @click=${() => selectFinding(index)}>
-        <span class="severity">${tDynamic(`diagnosis.severity.${finding.severity}`)}</span>
-        ${finding.title}
+        ${title(finding)}
       </button>
     </h2>
     ${selected ? findingBody(finding, shown) : nothing}
@@ -90,7 +123,7 @@ function findingSection(shown: Diagnosis, finding: Finding, index: number): Temp
 }
 
 /** The first step lists the findings, and the later ones lead back to it. */
-export function diagnosisSlots(): Partial<PlayerSlots> {
+export function diagnosisSlots(addFiles: () => void): Partial<PlayerSlots> {
   const shown = diagnosis.value;
   if (!shown) return {};
   if (player.index.value > 0) {
@@ -104,8 +137,14 @@ export function diagnosisSlots(): Partial<PlayerSlots> {
   return {
     below: html`<div class="findings">
       ${shown.report.findings.map((finding, i) => findingSection(shown, finding, i))}
+      ${risksAndNotes(shown.report)}
       <p>${t('diagnosis.invitation')}</p>
-      ${shown.report.notes.map((note) => html`<p class="assumption">${withCode(note)}</p>`)}
+      <p>
+        ${t('diagnosis.sources', { names: shown.sources.join(', ') })}
+        <button class="text-button" data-action="add-files" @click=${addFiles}>
+          ${t('diagnosis.addFiles')}
+        </button>
+      </p>
     </div>`,
   };
 }

@@ -11,7 +11,8 @@ import { enqueue, historyEntries, openSession, runCommands } from '../sandbox/se
 import { stepsOf } from '../sandbox/steps.ts';
 
 export interface Diagnosis extends Playback {
-  fileName: string;
+  /** The names of the inputs, starting with the dump. */
+  sources: string[];
   root: HistoryEntry;
   /** The index of the finding that the diagram shows. */
   selected: number;
@@ -28,7 +29,7 @@ async function show(shown: Diagnosis, entries: HistoryEntry[]): Promise<void> {
   const { report, root } = shown;
   const opening = {
     at: lastEvent(root),
-    label: shown.fileName,
+    label: shown.sources[0]!,
     title: report.headline.replace(/[.。]$/, ''), // step titles have no final period
     text: [report.cluster.text, ...(shown.reduced ? [t('diagnosis.reduced')] : [])],
     show: shown.shows[shown.selected],
@@ -41,10 +42,10 @@ async function show(shown: Diagnosis, entries: HistoryEntry[]): Promise<void> {
 }
 
 /** Replaces the simulation. It must run in the sandbox's queue. */
-export async function openDiagnosis(fileName: string, playback: Playback): Promise<void> {
-  const inputs = { setup: '', script: '', seed: 1, tree: playback.tree };
+export async function openDiagnosis(sources: string[], playback: Playback): Promise<void> {
+  const inputs = { setup: '', script: '', seed: 1, tree: playback.tree, props: playback.props };
   const root = rootEntry(await engine.openRun(inputs));
-  await show({ ...playback, fileName, root, selected: 0 }, [root]);
+  await show({ ...playback, sources, root, selected: 0 }, [root]);
 }
 
 /** Returns to the cluster as it was dumped. What the reader has tried remains under Branches. */

@@ -1,6 +1,7 @@
 package diagnosis
 
 import (
+	"encoding/json"
 	"fmt"
 	"path"
 	"slices"
@@ -57,39 +58,73 @@ func toStrings[T fmt.Stringer](items []T) []string {
 
 func (p *partition) String() string { return p.id.String() }
 
+// sentences joins the sentences that are not empty.
+func (d *diagnoser) sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), d.text("sentenceSeparator"))
+}
+
+// abbreviate lists the first few names.
+func (d *diagnoser) abbreviate(names []string) string {
+	return d.list(names, CountFitting(names, MaxNames))
+}
+
 func (d *diagnoser) summarize() Summary {
 	c := d.cluster
-	controller := d.text("summary.noController")
-	if c.controller != kafka.NoBroker {
-		controller = d.text("summary.controller", "broker", c.controller)
-	} else if c.hidden(zkdata.ControllerPath) {
-		controller = d.text("summary.hiddenController")
-	}
-	return Summary{
-		Text: d.text("summary",
-			"brokers", d.text("summary.brokers", "count", len(c.brokers)),
-			"topics", d.text("summary.topics", "count", c.topics),
-			"partitions", d.text("summary.partitions", "count", len(c.partitions)),
-			"controller", controller),
+	summary := Summary{
 		Chroot: d.fullPath("/"), Controller: c.controller, Brokers: distinct(sortedKeys(c.brokers)),
-		Topics: c.topics, Partitions: len(c.partitions),
+		Topics: c.topicCount, Partitions: len(c.partitions), Migration: c.migration,
 	}
+	if c.migration.KRaftInControl() && len(c.partitions) == 0 {
+		summary.Topics, summary.Partitions = c.zooKeeperCopy.topicCount, len(c.zooKeeperCopy.partitions)
+	}
+	counts := []any{
+		"brokers", d.text("summary.brokers", "count", len(c.brokers)),
+		"topics", d.text("summary.topics", "count", summary.Topics),
+		"partitions", d.text("summary.partitions", "count", summary.Partitions),
+	}
+	switch {
+	case c.migration.KRaftInControl():
+		summary.Text = d.text("summary.kraft", counts...)
+	case c.controller != kafka.NoBroker:
+		summary.ElectedMS = c.electedMS()
+		summary.Text = d.sentences(d.text("summary", counts...),
+			d.text("summary.controller", "broker", c.controller))
+	case c.hidden(zkdata.ControllerPath):
+		summary.Text = d.sentences(d.text("summary", counts...), d.text("summary.hiddenController"))
+	default:
+		summary.Text = d.sentences(d.text("summary", counts...), d.text("summary.noController"))
+	}
+	if c.migration != dump.NotMigrating {
+		summary.Text = d.sentences(d.text("migration."+string(c.migration)), summary.Text)
+	}
+	return summary
+}
+
+// electedMS returns the timestamp in /controller, or 0.
+func (c *cluster) electedMS() int64 {
+	var fields struct {
+		Timestamp int64 `json:"timestamp,string"`
+	}
+	_ = json.Unmarshal(c.nodes[zkdata.ControllerPath].Data, &fields) // Kafka itself never reads it
+	return fields.Timestamp
 }
 
 func (d *diagnoser) headline(report *Report) string {
-	switch {
-	case report.Incomplete:
-		return d.text("headline.incomplete", "count", report.Problems())
-	case report.Problems() > 0:
-		return d.text("headline.problems", "count", report.Problems())
+	headline := d.text("headline."+string(report.Status), "count", report.Problems())
+	if report.Status == HasProblems && report.Count(Undecided) > 0 {
+		headline = d.sentences(headline, d.text("headline.maybeMore"))
 	}
-	return d.text("headline.healthy")
+	if len(report.Risks) > 0 {
+		headline = d.sentences(headline, d.text("headline.risks", "count", len(report.Risks)))
+	}
+	return headline
 }
 
-// notes lists the assumptions behind the symptoms of c and the commands of the findings.
-func (d *diagnoser) notes(c *cluster, findings []Finding) (notes []string) {
+// reportNotes explains the placeholders in a report, and the assumptions that its findings rest on.
+func (d *diagnoser) reportNotes(report *Report) (notes []string) {
+	c := d.cluster
 	var commands []string
-	for _, finding := range findings {
+	for _, finding := range report.Findings {
 		for _, remedy := range finding.Remedies {
 			commands = append(commands, remedy.Commands...)
 		}
@@ -99,31 +134,47 @@ func (d *diagnoser) notes(c *cluster, findings []Finding) (notes []string) {
 			notes = append(notes, d.text("note."+strings.Trim(placeholder, `"$`)))
 		}
 	}
-	if slices.ContainsFunc(c.symptoms, c.assumesMinISR) {
+	if slices.ContainsFunc(c.symptoms, c.mayBeCritical) {
 		notes = append(notes, d.text("note.minISR"))
 	}
+	switch {
+	case c.migration.KRaftInControl():
+		if len(c.partitions) > 0 {
+			notes = append(notes, d.text("note.described"))
+		}
+	case report.Status == OK:
+		notes = append(notes, d.text("note.healthy"))
+	case slices.ContainsFunc(report.Findings[:report.Problems()], wasSimulated):
+		notes = append(notes, d.simulationNotes()...)
+	}
+	return notes
+}
+
+func wasSimulated(f Finding) bool {
+	return f.Outlook != "" || slices.ContainsFunc(f.Remedies, func(r Remedy) bool { return r.Verdict != Untested })
+}
+
+// simulationNotes says how a simulated copy differs from the real cluster.
+func (d *diagnoser) simulationNotes() []string {
+	limits := dump.Limits(d.options.Language)
 	if warning := d.source.VersionWarning(d.options.Language); warning != "" {
-		notes = append(notes, warning)
+		return []string{warning, limits}
 	}
-	return append(notes, dump.Limits(d.options.Language))
+	return []string{limits}
 }
 
-// assumesMinISR reports whether an unknown static config could make a symptom critical.
-func (c *cluster) assumesMinISR(s symptom) bool {
+// mayBeCritical reports whether an unknown static min ISR could make a symptom critical.
+func (c *cluster) mayBeCritical(s symptom) bool {
 	p := c.partition(s.partition)
-	if p == nil || s.kind != underReplicated || minISROf(c.props) > 0 {
-		return false
-	}
-	_, znode := c.minISR(p)
-	return znode == "" && c.isLive(p.Leader)
+	return p != nil && s.kind == underReplicated && c.isLive(p.Leader) && c.assumesMinISR(p)
 }
 
-func (d *diagnoser) describe(in *incident) Finding {
+func (d *diagnoser) finding(in *incident) Finding {
 	finding := Finding{
 		Cause:       in.cause.name,
 		Severity:    in.symptoms[0].kind.severity(),
 		Title:       d.textAbout("cause."+in.cause.name, in.brokers()),
-		Explanation: d.explain(in),
+		Explanation: d.sentences(append(d.explain(in), d.explainInternalTopics(in)...)...),
 		Brokers:     in.brokers(),
 		Partitions:  toStrings(d.cluster.affected(in)),
 		Effects: d.effects("effect", filter(in.symptoms, func(s symptom) bool {
@@ -131,7 +182,11 @@ func (d *diagnoser) describe(in *incident) Finding {
 		})),
 		Evidence: d.evidence(in),
 		Lesson:   in.cause.lesson,
+		Warnings: d.warnings(in),
 		Remedies: d.remedies(in),
+	}
+	if finding.Severity == Undecided {
+		finding.Check = d.text("cause." + in.cause.name + ".check")
 	}
 	if worst := in.symptoms[0].kind; in.cause == brokerDown && worst == stuckDeletion {
 		finding.Lesson = deletionPending.lesson
@@ -141,26 +196,58 @@ func (d *diagnoser) describe(in *incident) Finding {
 	return finding
 }
 
-func (d *diagnoser) explain(in *incident) string {
+// explain returns the sentences that say why an incident happens.
+func (d *diagnoser) explain(in *incident) []string {
 	c, key := d.cluster, "cause."+in.cause.name+".why"
+	why := d.text(key, "epoch", c.highestEpoch)
 	switch in.cause {
 	case brokerDown:
-		return d.text("maybeFrozen", "why", d.textAbout(key+"."+in.symptoms[0].kind.String(), c.lastInSync(in)))
+		return []string{d.textAbout(key+"."+in.symptoms[0].kind.String(), c.lastInSync(in)), d.text("maybeFrozen")}
 	case badBrokerName, badBroker, badTopic, duplicateTopicID, badState:
 		// During an election loop, /controller exists most of the time.
-		return d.text("maybeLooping", "why", d.text(key))
+		return []string{why, d.text("maybeLooping")}
 	case followerLags, reassignment:
-		if len(c.throttledTopics(in)) > 0 {
-			return d.text("throttled", "why", d.text(key))
+		partitions := c.affected(in)
+		if len(c.throttledTopics(partitions)) > 0 {
+			return []string{why, d.text("throttled")}
 		}
 		// If several brokers cannot keep up with one leader, the leader is the likelier culprit.
-		partitions := c.affected(in)
 		hasOtherLeader := func(p *partition) bool { return p.Leader != partitions[0].Leader }
-		if len(in.brokers()) > 1 && !slices.ContainsFunc(partitions, hasOtherLeader) {
-			return d.text("sameLeader", "why", d.text(key), "broker", partitions[0].Leader)
+		if len(in.brokers()) > 1 && !slices.ContainsFunc(partitions, hasOtherLeader) &&
+			len(c.mayHaveNewID(partitions)) == 0 {
+			return []string{why, d.text("sameLeader", "broker", partitions[0].Leader)}
+		}
+	case leaderImbalance:
+		return []string{why, d.text("maybeFlapping", "epoch", c.epoch)}
+	case describeFailed, kraftUnreachable:
+		return []string{d.text(failureKey(d.options.Description)), why}
+	case kraftUnobserved:
+		lacksReplica := func(p *partition) bool { return p.Leader == kafka.NoLeader || len(p.ISR) < len(p.Origin()) }
+		if degraded := filter(c.zooKeeperCopy.partitions, lacksReplica); len(degraded) > 0 {
+			return []string{why, d.text("copyIsDegraded", "count", len(degraded))}
 		}
 	}
-	return d.text(key, "epoch", c.highestEpoch)
+	return []string{why}
+}
+
+func failureKey(description *dump.Description) string {
+	switch {
+	case description.TimedOut:
+		return "describe.timedOut"
+	case description.Failed:
+		return "describe.failed"
+	}
+	return "describe.empty"
+}
+
+// explainInternalTopics says what clients lose when a coordinator cannot write to its topic.
+func (d *diagnoser) explainInternalTopics(in *incident) (sentences []string) {
+	for _, topic := range topicsOf(d.cluster.affected(in, offline, belowMinISR)) {
+		if slices.Contains(internalTopics, topic) {
+			sentences = append(sentences, d.text("internal."+topic))
+		}
+	}
+	return sentences
 }
 
 // lastInSync returns the brokers that hold the latest data of the incident's offline partitions.
@@ -192,7 +279,7 @@ func (d *diagnoser) effects(key string, symptoms []symptom) []Effect {
 		}
 		names = distinct(names)
 		counted := d.text("count."+kind.String(), "count", len(names))
-		text := d.text(key, "what", counted, "names", d.list(names, CountFitting(names, MaxNames)))
+		text := d.text(key, "what", counted, "names", d.abbreviate(names))
 		effects = append(effects, Effect{kind.String(), text, distinct(partitions)})
 	}
 	return effects
@@ -219,10 +306,22 @@ func (d *diagnoser) nameOf(s symptom) string {
 		return d.fullPath(s.znode)
 	case s.kind == stuckDeletion:
 		return s.partition.Topic
+	case s.kind == disputed:
+		views := d.cluster.disputes[s.partition]
+		return d.text("dispute", "partition", p, "dumped", formatView(views.dumped), "described", formatView(views.described))
 	case (s.kind == stuckReassignment || s.cause == reassignment) && p != nil && p.IsReassigning():
 		return d.text("move", "partition", p, "origin", joinIDs(p.Origin()), "target", joinIDs(p.Target()))
 	}
 	return s.partition.String()
+}
+
+// formatView formats a partition as kafka-topics --describe does.
+func formatView(p *partition) string {
+	leader := "none"
+	if p.Leader != kafka.NoLeader {
+		leader = p.Leader.String()
+	}
+	return fmt.Sprintf("Leader %s Replicas %s Isr %s", leader, joinIDs(p.Replicas), joinIDs(p.ISR))
 }
 
 func joinIDs(ids []kafka.BrokerID) string { return strings.Join(toStrings(ids), ",") }
@@ -257,6 +356,8 @@ func (d *diagnoser) evidence(in *incident) []string {
 func (c *cluster) evidenceOf(s symptom) []string {
 	topic, state := zkdata.TopicPath(s.partition.Topic), zkdata.TopicPartitionStatePath(s.partition)
 	switch {
+	case s.znode == wholeCluster, s.znode == "" && c.migration.KRaftInControl():
+		return nil // the description is the evidence
 	case s.znode != "":
 		return []string{s.znode}
 	case s.kind == stuckDeletion:
@@ -266,8 +367,8 @@ func (c *cluster) evidenceOf(s symptom) []string {
 			return []string{zkdata.ReassignPartitionsPath, topic, state}
 		}
 		return []string{topic, state}
-	case s.kind == belowMinISR:
-		if _, config := c.minISR(c.partition(s.partition)); config != "" {
+	case s.kind == belowMinISR || s.kind == maybeBelowMinISR:
+		if _, config := c.configuredMinISR(c.partition(s.partition)); config != "" {
 			return []string{state, config}
 		}
 	}

@@ -1,0 +1,94 @@
+package diagnosis
+
+// These tests check what the output of kafka-topics --describe adds to a dump.
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+const (
+	topicT     = "Topic: t PartitionCount: 1 ReplicationFactor: 2 Configs: "
+	partitionT = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 2,1"
+	shrunk     = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1"
+	toolFailed = "Error while executing topic command : hunter2"
+)
+
+func onlyT() *fixture { return brokers(1, 2).add("t", ids{1, 2}, 1, 1, 2) }
+
+func TestComparison(t *testing.T) {
+	checkCases(t, []diagnosisCase{
+		{"same", onlyT().describe(topicT, partitionT), ""},
+		{"ISR", onlyT().describe(topicT, shrunk), "viewsDiffer disputed[t-0]:"},
+		{"leader", onlyT().describe("Topic: t Partition: 0 Leader: 2 Replicas: 1,2 Isr: 1,2"), "viewsDiffer disputed[t-0]:"},
+		{"dead leader", brokers(1).add("t", ids{4}, 4, 4).describe("Topic: t Partition: 0 Leader: none Replicas: 4 Isr: 4"),
+			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
+		{"extra topic", onlyT().describe(partitionT, "Topic: u Partition: 0 Leader: 1 Replicas: 1 Isr: 1"), "notDumped:"},
+		{"extra partition", onlyT().describe("Topic: t PartitionCount: 2 ReplicationFactor: 2 Configs:", partitionT),
+			"notDumped:"},
+		{"missing topic", onlyT().add("u", ids{1}, 1, 1).describe(topicT, partitionT), "notDescribed:"},
+		{"error", onlyT().describe(toolFailed), "describeFailed:"},
+		{"error at the end", onlyT().describe(topicT, partitionT, toolFailed), "describeFailed:"},
+		{"empty", onlyT().describe(), "describeFailed:"},
+		{"no topics", brokers(1).describe(), ""},
+	})
+}
+
+func TestWhereMinISRComesFrom(t *testing.T) {
+	const assumed, blocked = "cannotTell assumedMinISR", "problems belowMinISR"
+	for _, c := range []struct {
+		name    string
+		cluster *fixture
+		want    string
+	}{
+		{"nowhere", onlyT(), assumed},
+		{"one unrelated property", onlyT().prop("delete.topic.enable", "true"), assumed},
+		{"property", onlyT().prop(minISRKey, "1"), "ok"},
+		{"default in a whole file", onlyT().prop("zookeeper.connect", "zk:2181"), "ok"},
+		{"topic", onlyT().config("topics/t", minISRKey, "1"), "ok"},
+		{"cluster", onlyT().config("brokers/<default>", minISRKey, "1"), "ok"},
+		{"described", onlyT().describe(topicT+"min.insync.replicas=2", partitionT), blocked},
+		{"described, unlike the property", onlyT().prop(minISRKey, "1").describe(topicT+"min.insync.replicas=2", partitionT),
+			blocked},
+		{"default beside an inherited config", onlyT().describe(topicT+"segment.bytes=1073741824", partitionT), "ok"},
+		{"default from a 3.x tool", onlyT().describe(topicT, partitionT+" Elr: N/A LastKnownElr: N/A"), "ok"},
+		{"possibly from --zookeeper", onlyT().describe(topicT, partitionT), assumed},
+		{"wrapped", onlyT().describe(topicT+"segment.bytes=1,", "min.insync.replicas=2", partitionT), assumed},
+	} {
+		assert.Equal(t, c.want, outlinePrediction(c.cluster.predict(t, "broker stop 2")), c.name)
+	}
+}
+
+func TestDescriptionRevealsUncleanElections(t *testing.T) {
+	f := brokers(1).add("t", ids{4, 5}, -1, 4).describe(topicT+"unclean.leader.election.enable=true",
+		"Topic: t Partition: 0 Leader: none Replicas: 4,5 Isr: 4")
+	assert.Equal(t, "problems uncleanElection", outlinePrediction(f.predict(t, "broker start 5")))
+}
+
+func TestKRaft(t *testing.T) {
+	// No broker is registered, as when all of them run in KRaft mode.
+	withISR := func(isr ids) *fixture {
+		return brokers().add("t", ids{1, 2}, 1, isr...).set("/migration", `{"kraft_metadata_offset":5}`).
+			set("/controller", `{"brokerid":3000,"kraftControllerEpoch":2}`)
+	}
+	migrated := func() *fixture { return withISR(ids{1, 2}) }
+	degraded := func() *fixture { return withISR(ids{1}) }
+	checkCases(t, []diagnosisCase{
+		{"dump alone", migrated(), "kraftUnobserved:"},
+		{"initial load", migrated().remove("/migration"), "kraftUnobserved:"},
+		{"/controller deleted", migrated().remove("/controller"), "kraftUnobserved:"},
+		{"described", migrated().describe(topicT, partitionT), ""},
+		{"error", migrated().describe(toolFailed), "kraftUnreachable:"},
+		{"empty", migrated().describe(), "kraftUnreachable:"},
+		{"filtered", migrated().add("u", ids{1}, 1, 1).describe(topicT, partitionT), "kraftPartlyDescribed:"},
+		{"cut off", migrated().describe("Topic: t PartitionCount: 2 ReplicationFactor: 2 Configs:", partitionT),
+			"kraftPartlyDescribed:"},
+		{"under-replicated", degraded().describe(topicT, shrunk), "reportedByBrokers[2] underReplicated[t-0]: checkBrokers"},
+		{"below min ISR", degraded().describe(topicT+"min.insync.replicas=2", shrunk),
+			"reportedByBrokers[2] belowMinISR[t-0]: checkBrokers"},
+		{"offline", degraded().describe(topicT, "Topic: t Partition: 0 Leader: none Replicas: 1,2 Isr: 1"),
+			"reportedByBrokers[1] offline[t-0]: checkBrokers; copyIsBehind copyDiffers[t-0]:"},
+		{"described before a failure", degraded().describe(topicT, partitionT), "copyLooksWorse disputed[t-0]:"},
+	})
+}

@@ -1,0 +1,142 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka"
+)
+
+// This file keeps a remedy for one finding from doing harm elsewhere in the cluster. A simulation
+// cannot see this harm, because its disks never fail and its logs are empty. So the rules here look
+// at what each step does (see step), and always at every partition, not only those of the finding.
+
+// starts returns the brokers that a proposal starts or restarts.
+func (p proposal) starts() (ids []kafka.BrokerID) {
+	for _, step := range p.steps {
+		ids = append(ids, step.starts...)
+	}
+	return ids
+}
+
+// electsController reports whether a proposal leads to a controller election.
+func (c *cluster) electsController(p proposal) bool {
+	starts := p.starts()
+	return slices.ContainsFunc(p.steps, func(s step) bool { return s.failover }) ||
+		slices.Contains(starts, c.controller) || len(starts) > 0 && len(c.brokers) == 0
+}
+
+// disturbsRoles reports whether a proposal elects a controller or restarts any running broker, which
+// may have become the controller since the dump.
+func (c *cluster) disturbsRoles(p proposal) bool {
+	return c.electsController(p) || len(c.live(p.starts())) > 0
+}
+
+// withhold replaces a proposal that must wait for the repair of another finding.
+func (c *cluster) withhold(in *incident, p proposal) proposal {
+	switch {
+	case len(c.lostIDs) > 0 && c.disturbsRoles(p):
+		return proposal{"restoreIDFirst", manual}
+	case c.controller != kafka.NoBroker && c.electsController(p) && c.isFailoverBlocked(in):
+		return proposal{"repairFirst", manual} // the controller might have no successor
+	}
+	return p
+}
+
+// isFailoverBlocked reports whether a new controller could fail even after an incident is repaired.
+func (c *cluster) isFailoverBlocked(repaired *incident) bool {
+	return c.firstOf(filter(failoverBlockers, func(other *cause) bool { return other != repaired.cause })...) != nil
+}
+
+// addPrecautions extends the precondition and the risk of a remedy with those of its side effects.
+func (d *diagnoser) addPrecautions(remedy *Remedy, p proposal) {
+	c := d.cluster
+	if brokers := c.couldLeadEmpty(p.starts()); len(brokers) > 0 {
+		remedy.Precondition = d.sentences(d.textAbout("emptyDisk.if", brokers), remedy.Precondition)
+		remedy.Risk = d.sentences(d.text("emptyDisk.risk"), remedy.Risk)
+		remedy.LosesData = true
+	}
+	if len(c.suspectIDs) > 0 && c.disturbsRoles(p) {
+		topics := d.abbreviate(sortedKeys(c.suspectIDs))
+		remedy.Precondition = d.sentences(d.text("newID.if", "topics", topics), remedy.Precondition)
+	}
+}
+
+// couldLeadEmpty returns those of the brokers that could be elected leader after starting with an
+// empty disk. Kafka never removes the last member of an ISR, and does not check its log.
+func (c *cluster) couldLeadEmpty(brokers []kafka.BrokerID) []kafka.BrokerID {
+	return filter(brokers, func(id kafka.BrokerID) bool { return c.unknownISRs || len(c.keptInISR(id)) > 0 })
+}
+
+// keptInISR returns the partitions in whose ISR a broker is, or would remain, while it is down.
+func (c *cluster) keptInISR(broker kafka.BrokerID) []*partition {
+	if c.keptByBroker == nil {
+		c.keptByBroker = map[kafka.BrokerID][]*partition{}
+		for _, p := range c.partitions {
+			isr := p.ISR
+			if !p.hasState {
+				isr = p.Replicas // any of them can become the first ISR
+			}
+			for _, id := range isr {
+				if !c.isBeingDeleted(p) && (!c.isLive(id) || len(c.inSync(p)) == 1) {
+					c.keptByBroker[id] = append(c.keptByBroker[id], p)
+				}
+			}
+		}
+	}
+	return c.keptByBroker[broker]
+}
+
+// warnings names the obvious reactions to an incident that would make it worse.
+func (d *diagnoser) warnings(in *incident) []string {
+	c, warnings := d.cluster, []string{}
+	if in.cause == missingTopicID {
+		return append(warnings, d.text("warning.lostID"))
+	}
+	if in.cause == topicIDDiffers {
+		return append(warnings, d.text("warning.newID", "topics", d.abbreviate(in.topics())))
+	}
+	if !isProblem(in.symptoms[0]) && in.cause != reassignment {
+		return warnings
+	}
+	partitions := c.affected(in)
+	if warning := d.emptyDiskWarning(in.brokers()); warning != "" {
+		warnings = append(warnings, warning)
+	}
+	if only := filter(partitions, c.onlyAddedInSync); len(only) > 0 {
+		warnings = append(warnings, d.text("warning.cancel", "names", d.abbreviate(toStrings(only))))
+	}
+	if topics := c.mayHaveNewID(partitions); len(topics) > 0 && in.cause == followerLags {
+		warnings = append(warnings, d.text("warning.newID", "topics", d.abbreviate(topics)))
+	}
+	return warnings
+}
+
+// emptyDiskWarning returns a warning if any of the brokers is the last in-sync replica of an offline
+// partition that has another copy, and otherwise "". See proposeForLostDisks.
+func (d *diagnoser) emptyDiskWarning(brokers []kafka.BrokerID) string {
+	c := d.cluster
+	var last []kafka.BrokerID
+	var names []string
+	for _, id := range distinct(brokers) {
+		waiting := filter(c.keptInISR(id), func(p *partition) bool {
+			return !c.isLive(p.Leader) && p.hasOtherCopy() && len(kafka.Without(c.inSync(p), []kafka.BrokerID{id})) == 0
+		})
+		if len(waiting) > 0 {
+			last, names = append(last, id), append(names, toStrings(waiting)...)
+		}
+	}
+	if len(last) == 0 {
+		return ""
+	}
+	return d.text("warning.emptyDisk", "count", len(last), "brokers", d.list(toStrings(last), maxBrokers),
+		"names", d.abbreviate(distinct(names)))
+}
+
+// hasOtherCopy reports whether records may survive the loss of one replica's disk.
+func (p *partition) hasOtherCopy() bool { return p.hasState && len(p.Replicas) > 1 }
+
+// onlyAddedInSync reports whether canceling the partition's reassignment would delete every replica
+// in its ISR. Kafka does not check that (KafkaController.onPartitionReassignment).
+func (c *cluster) onlyAddedInSync(p *partition) bool {
+	return !c.isBeingDeleted(p) && len(p.ISR) > 0 && len(kafka.Without(p.ISR, p.Adding)) == 0
+}

@@ -1,0 +1,155 @@
+package diagnosis
+
+// These tests check that remedies warn about, or avoid, the loss of records and topic IDs.
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/dump"
+	"controllerscope/core/scenario"
+	"controllerscope/core/zk/zkmem"
+	"controllerscope/core/zk/zktree"
+)
+
+func TestRemediesThatCanLoseDataSaySo(t *testing.T) {
+	ghost := string(brokers(4).nodes["/brokers/ids/4"].Data)
+	for _, c := range []struct {
+		name    string
+		cluster *fixture
+		want    string // the remedies of all findings; those that can lose data are marked
+	}{
+		{"dead follower", base().add("t", ids{1, 4}, 1, 1), "start move"},
+		{"dead last ISR member", base().add("t", ids{4, 1}, -1, 4), "startWithData! electUnclean!"},
+		{"other copy is down too", base().add("t", ids{4, 5}, -1, 4), "startWithData! startThenElect!"},
+		{"only copy", base().add("t", ids{4}, -1, 4), "startWithData! replaceEmpty!"},
+		{"all down", brokers().add("t", ids{1, 2}, 2, 2), "startAll! startThenElect!"},
+		{"failed disk", base().add("t", ids{2, 3}, -1, 2), "checkDisks failover restartIntact! electUnclean!"},
+		{"failed disk and dead follower", base().add("t", ids{2, 4}, -1, 2),
+			"checkDisks failover restartIntact! startThenElect! start"},
+		{"lagging follower", base().add("t", ids{1, 2}, 1, 1), "restart failover"},
+		{"lagging follower that leads alone elsewhere", base().add("t", ids{1, 2}, 1, 1).add("u", ids{2}, 2, 2),
+			"restart! failover"},
+		{"stale registration", base().set("/brokers/ids/4", ghost).add("t", ids{4, 1}, 4, 4, 1), "deregister!"},
+		{"empty ISR", base().add("t", ids{1, 2}, -1), "restoreReplicas electUnclean!"},
+		{"config", withTopic().set("/config/topics/t", redacted), "restore resetConfig!"},
+		{"config value", withTopic().config("topics/t", "retention.ms", "x"), "restore removeConfig!"},
+	} {
+		var got []string
+		for _, finding := range c.cluster.diagnose(t).Findings {
+			for _, remedy := range finding.Remedies {
+				got = append(got, remedy.Kind+map[bool]string{true: "!"}[remedy.LosesData])
+			}
+		}
+		assert.Equal(t, c.want, strings.Join(got, " "), c.name)
+	}
+}
+
+func TestEmptyDiskWarningNeedsAnotherCopy(t *testing.T) {
+	warnings := func(f *fixture) string { return strings.Join(f.diagnose(t).Findings[0].Warnings, "") }
+	const want = "If broker 4 has lost its disk, an unclean election must come before its restart."
+	assert.Contains(t, warnings(base().add("t", ids{4, 1}, -1, 4)), want)
+	assert.Contains(t, warnings(base().add("t", ids{4, 5}, -1, 4)), want)
+	assert.Contains(t, warnings(brokers().add("t", ids{4, 5}, 4, 4)), want)
+	assert.Empty(t, warnings(base().add("t", ids{4}, -1, 4)))
+	assert.Empty(t, warnings(base().add("t", ids{4, 1}, 1, 1)))
+}
+
+func TestLostTopicIDRulesOutFailoversAndRestarts(t *testing.T) {
+	withoutID := func(f *fixture) *fixture {
+		return f.add("old", ids{1}, 1, 1).set("/brokers/topics/old", `{"partitions":{"0":[1]}}`)
+	}
+	const lost = "missingTopicID: findID"
+	checkCases(t, []diagnosisCase{
+		{"lagging follower", withoutID(base().add("t", ids{1, 2}, 1, 1)),
+			"followerLags[2] underReplicated[t-0]: restoreIDFirst; " + lost},
+		{"deletion", withoutID(withTopic().set(marker, "")),
+			"deletionPending stuckDeletion[t-0] (loading): restoreIDFirst; " + lost},
+		{"no controller", withoutID(base().set("/controller", `{"brokerid":1}`)),
+			"controllerPersistent: restoreIDFirst; " + lost},
+		{"epoch", withoutID(base().set("/controller_epoch", "x")), lost + "; badEpoch: restoreIDFirst"},
+		{"edited assignment", withoutID(base().add("t", ids{2}, 1, 1)),
+			"assignmentEdited stuckReassignment[t-0]: restoreIDFirst; " + lost},
+		{"dead broker", withoutID(base().add("t", ids{1, 4}, 1, 1)),
+			"brokerDown[4] underReplicated[t-0]: start=worked move=worked; " + lost},
+		{"only topic, protocol 2.7", withoutID(brokers(1)), ""},
+		{"only topic, protocol 3.3", withoutID(brokers(1)).set("/feature", `{"version":2}`), lost},
+		{"only topic, described with an ID", withoutID(brokers(1)).describe(
+			"Topic: old TopicId: XNU-HORwSamZnGMpJfB3hA PartitionCount: 1 ReplicationFactor: 1 Configs: ",
+			"Topic: old Partition: 0 Leader: 1 Replicas: 1 Isr: 1"), "missingTopicID: restoreID"},
+	})
+}
+
+func TestCancelWithOnlyAddedReplicasInSync(t *testing.T) {
+	// Broker 1, the original replica, died after broker 2 had caught up. Broker 9 never started.
+	moving := func() *fixture {
+		return brokers(2, 3).add("t", ids{1}, 2, 2).move("t", 2, 9).add("u", ids{3}, 3, 3).move("u", 9)
+	}
+	report := moving().diagnose(t)
+	assert.Contains(t, report.Findings[0].Warnings[0], "Do not cancel the reassignment of t-0.")
+	assert.NotContains(t, remedyOf(t, report, "cancel").Commands[0], `"t"`)
+
+	for script, want := range map[string]string{
+		"reassign cancel t-0": "problems discardedReplicas offline",
+		"reassign cancel u-0": "ok",
+	} {
+		assert.Equal(t, want, outlinePrediction(moving().predict(t, script)), script)
+	}
+}
+
+func TestDeletionMatchesOnlyItsOwnTopic(t *testing.T) {
+	f := base().add("a.b", ids{1, 2}, 1, 1, 2).move("a.b", 1, 3).set("/admin/delete_topics/a.b", "").
+		add("a-b", ids{1}, 1, 1)
+	remedy := remedyOf(t, f.diagnose(t), "unblockDeletion")
+	assert.Contains(t, remedy.Commands[len(remedy.Commands)-1], `--delete --topic 'a\.b'`)
+	s, err := decodeCluster(f.dump().Tree, nil).simulate(remedy.Script)
+	require.NoError(t, err)
+	defer s.Close()
+	require.NoError(t, s.Finish())
+	assert.Equal(t, []string{"a-b", "healthy"}, sortedKeys(s.observe().topics))
+}
+
+func TestRaisedEpochCoversElectionsThatChangedNoPartition(t *testing.T) {
+	// Eight elections left epoch 8 at version 8, and the edit that broke the znode made that 9.
+	f := base().set("/controller_epoch", "x")
+	node := f.nodes["/controller_epoch"]
+	node.Version = 9
+	f.nodes[node.Path] = node
+	assert.Equal(t, `zookeeper-shell.sh "$ZK" set /controller_epoch 10`, remedyOf(t, f.diagnose(t), "raiseEpoch").Commands[0])
+}
+
+// A broker whose session expires while it creates a log marks the partition offline, and rejects
+// StopReplica until it restarts.
+func TestStuckDeletionAmongLiveBrokersNeedsARestart(t *testing.T) {
+	const stuck = `broker start 0
+until idle
+broker start 1
+broker start 2
+until idle
+broker pause 1
+topic create t 1x3
+clock +1s
+zk expire 1
+broker resume 1
+clock +10s
+topic delete t
+until idle
+`
+	diagnoseAfter := func(script string) *Report {
+		store := zkmem.New(zkmem.Options{})
+		run, err := scenario.Start(scenario.Inputs{Script: script}, scenario.Options{Store: store})
+		require.NoError(t, err)
+		defer run.Close()
+		require.NoError(t, run.Finish())
+		report, err := Diagnose(dump.Dump{Tree: zktree.FromWalk(store.Walk)}, Options{Language: "en"})
+		require.NoError(t, err)
+		return report
+	}
+	const want = "deletionPending stuckDeletion[t-0] (loading): failover restartReplica"
+	assert.Equal(t, want, outline(diagnoseAfter(stuck)))
+	assert.Equal(t, want, outline(diagnoseAfter(stuck+"zk delete /controller\nuntil idle\n")))
+	assert.Empty(t, outline(diagnoseAfter(stuck+"broker stop 1\nuntil idle\nbroker start 1\nuntil idle\n")))
+}

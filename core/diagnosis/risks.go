@@ -1,0 +1,141 @@
+package diagnosis
+
+import (
+	"path"
+	"slices"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/zkdata"
+)
+
+// This file finds the weaknesses that an ordinary restart or failure would turn into an outage. Each
+// rule is one pass over the metadata, without a simulation.
+
+// internalTopics hold the state of the group and transaction coordinators.
+var internalTopics = []string{"__consumer_offsets", "__transaction_state"}
+
+// exposure is what a risk concerns. If it is empty, the cluster does not have the risk.
+type exposure struct {
+	partitions []*partition
+	topics     []string // if the risk is not about particular partitions
+	brokers    []kafka.BrokerID
+}
+
+var riskRules = []struct {
+	kind string
+	find func(c *cluster, partitions []*partition) exposure
+}{
+	{"internalSingleReplica", (*cluster).findUnreplicatedInternalTopics},
+	{"cannotStop", (*cluster).findUnstoppableBrokers},
+	{"singleRack", (*cluster).findSingleRack},
+	{"minISRCapped", (*cluster).findCappedMinISR},
+	{"leftoverThrottle", (*cluster).findLeftoverThrottles},
+	{"leftoverRate", (*cluster).findLeftoverRates},
+	{"orphanConfig", (*cluster).findOrphanConfigs},
+}
+
+func (d *diagnoser) risks() []Risk {
+	c, risks := d.cluster, []Risk{}
+	partitions := filter(c.partitions, func(p *partition) bool { return !c.isBeingDeleted(p) })
+	for _, rule := range riskRules {
+		found := rule.find(c, partitions)
+		topics := append(topicsOf(found.partitions), found.topics...)
+		if len(topics)+len(found.brokers) == 0 {
+			continue
+		}
+		key := "risk." + rule.kind
+		risks = append(risks, Risk{
+			Kind: rule.kind,
+			Text: d.text(key, "count", len(found.brokers), "brokers", d.list(toStrings(found.brokers), maxBrokers),
+				"partitions", d.text("summary.partitions", "count", len(found.partitions)), "topics", d.abbreviate(topics)),
+			Advice: d.text(key + ".advice"),
+			Topics: distinct(topics), Partitions: toStrings(found.partitions), Brokers: distinct(found.brokers),
+		})
+	}
+	return risks
+}
+
+// hasOneBroker reports whether the cluster has no redundancy by design, as on a developer's machine.
+func (c *cluster) hasOneBroker() bool {
+	return len(c.brokers) <= 1 && len(replicasOf(c.partitions)) <= 1
+}
+
+func (c *cluster) findUnreplicatedInternalTopics(partitions []*partition) exposure {
+	if c.hasOneBroker() {
+		return exposure{}
+	}
+	return exposure{partitions: filter(partitions, func(p *partition) bool {
+		return slices.Contains(internalTopics, p.id.Topic) && len(p.Target()) == 1
+	})}
+}
+
+// findUnstoppableBrokers finds the partitions that accept acks=all writes now, but have no in-sync
+// replica to spare.
+func (c *cluster) findUnstoppableBrokers(partitions []*partition) (found exposure) {
+	if c.hasOneBroker() {
+		return found
+	}
+	for _, p := range partitions {
+		if inSync := c.inSync(p); c.isLive(p.Leader) && len(inSync) == c.minISR(p) {
+			found.partitions, found.brokers = append(found.partitions, p), append(found.brokers, inSync...)
+		}
+	}
+	found.brokers = slices.Sorted(slices.Values(distinct(found.brokers)))
+	return found
+}
+
+// findSingleRack skips partitions with a dead replica, whose rack is unknown.
+func (c *cluster) findSingleRack(partitions []*partition) exposure {
+	racks := map[string]bool{}
+	for _, broker := range c.brokers {
+		racks[broker.Rack] = true
+	}
+	if delete(racks, ""); len(racks) < 2 {
+		return exposure{}
+	}
+	return exposure{partitions: filter(partitions, func(p *partition) bool {
+		replicas := p.Target()
+		if len(replicas) < 2 {
+			return false
+		}
+		rack := c.brokers[replicas[0]].Rack
+		return rack != "" && !slices.ContainsFunc(replicas, func(id kafka.BrokerID) bool {
+			return c.brokers[id].Rack != rack
+		})
+	})}
+}
+
+func (c *cluster) findCappedMinISR(partitions []*partition) exposure {
+	return exposure{partitions: filter(partitions, func(p *partition) bool {
+		configured, _ := c.configuredMinISR(p)
+		return c.capsMinISR == yes && configured > len(p.Replicas)
+	})}
+}
+
+func (c *cluster) findLeftoverThrottles(partitions []*partition) exposure {
+	moving := topicsOf(c.moving())
+	return exposure{topics: filter(c.throttledTopics(partitions), func(topic string) bool {
+		_, isMoving := slices.BinarySearch(moving, topic)
+		return !isMoving
+	})}
+}
+
+func (c *cluster) findLeftoverRates([]*partition) exposure {
+	if len(c.moving()) > 0 {
+		return exposure{}
+	}
+	return exposure{brokers: c.throttledBrokers()}
+}
+
+// findOrphanConfigs skips the configs that a description has already confirmed as a problem.
+func (c *cluster) findOrphanConfigs([]*partition) (found exposure) {
+	confirmed := conditionsOf(filter(c.symptoms, func(s symptom) bool { return s.cause == topicRemoved }))
+	for _, node := range c.children(zkdata.ConfigEntityTypePath(zkdata.ConfigTypeTopics)) {
+		name := path.Base(node.Path)
+		isConfirmed := confirmed[condition{subject{znode: node.Path}, topicRemoved.kind}]
+		if topic := zkdata.TopicPath(name); c.nodes[topic] == nil && !c.hidden(topic) && !isConfirmed {
+			found.topics = append(found.topics, name)
+		}
+	}
+	return found
+}
