@@ -72,9 +72,10 @@ groups:
         aliases: {en: [in-sync replicas, ISR, ISRs], zh: [同步副本, ISR]}
         text:
           en: >-
-            The leader and the followers that are keeping up with it. They have every committed
-            record, so any of them can safely become the leader.
-          zh: Leader 以及与它保持同步的 Follower。它们拥有全部已提交的消息，因此其中任何一个都可以安全地成为 Leader。
+            The leader and the followers that are keeping up with it. Each has received every
+            committed record, so any of them can take over without loss, as long as its log is
+            intact.
+          zh: Leader 以及与它保持同步的 Follower。它们都收到了全部已提交的消息，只要日志完好，由谁接任 Leader 都不会丢失这些消息。
       - id: high-watermark
         name: {en: high watermark, zh: 高水位}
         aliases: {en: [high watermark], zh: [高水位]}
