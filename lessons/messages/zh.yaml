@@ -141,7 +141,7 @@ resign.metrics: "此 Broker 的 Controller 指标归零"
 resign.done: "卸任完成：监听器已注销，通道已关闭，缓存已清空"
 
 # Controller：Broker 与 Topic
-brokers.changed: "新增 Broker：{new}；下线：{dead}；重启：{bounced}。缓存的 epoch：{cached}；ZooKeeper 中：{read}"
+brokers.changed: "新增 Broker：{new}；下线：{dead}；重新注册：{bounced}。缓存的 epoch：{cached}；ZooKeeper 中：{read}"
 brokers.addLive: "Controller 将以下 Broker 标记为存活并缓存其 epoch：{brokers}"
 brokers.removeLive: "Controller 从存活列表中移除 Broker：{brokers}"
 brokers.shutDown: "以下 Broker 已完成关闭：{brokers}"

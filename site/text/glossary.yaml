@@ -346,18 +346,19 @@ groups:
         aliases: {en: [broker epoch, broker epochs], zh: [Broker epoch]}
         text:
           en: >-
-            A number that increases each time a broker registers. It lets the controller detect a
-            restart, and lets the broker reject requests meant for its previous process.
-          zh: Broker 每次注册都会变大的编号。Controller 靠它发现 Broker 重启过，Broker 靠它拒绝发给重启前进程的请求。
+            A number that increases each time a broker registers, after a restart or an expired
+            session. It lets the controller detect the new registration, and lets the broker reject
+            requests meant for the old one.
+          zh: Broker 每次注册（重启或会话过期之后）都会变大的编号。Controller 靠它发现 Broker 重新注册过，Broker 靠它拒绝针对上一次注册的请求。
       - id: bounce
         name: {en: broker bounce, zh: Broker 快速重启（bounce）}
         aliases: {en: [bounced broker, bounce], zh: [快速重启]}
         text:
           en: >-
-            A broker restart. The controller reports a broker as bounced if it left and returned
-            between two reads of the broker list, and handles that as a failure followed by a
-            startup.
-          zh: Broker 在 Controller 两次读取 Broker 列表之间下线又上线。Controller 会先按下线处理，再按上线处理。
+            A broker that registers again between two of the controller's reads of the broker list,
+            after a restart or an expired session. The controller handles this as a failure followed
+            by a startup.
+          zh: 在 Controller 两次读取 Broker 列表之间，Broker 因重启或会话过期而重新注册。Controller 会先按下线处理，再按上线处理。
       - id: controlled-shutdown
         name: {en: controlled shutdown, zh: 受控关闭}
         aliases: {en: [controlled shutdown], zh: [受控关闭]}
