@@ -224,6 +224,8 @@ runs:
         show:
           messages: [write /brokers/topics/audit/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:2:audit-0']
+        happens:
+          - step.msg = rsm.move and step.args.from = OnlineReplica and step.args.to = OnlineReplica
         claims:
           - zk[/brokers/topics/audit/partitions/0/state].data.leader_epoch = 0
       - id: add-partition

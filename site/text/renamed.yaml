@@ -1,5 +1,5 @@
 # Names in the source articles that Kafka 2.8 no longer has, each with its replacement and the
-# release that made the change. The name index on the Source articles page lists them.
+# release that dropped the name. The name index on the Source articles page lists them.
 - name: BrokerChangeListener
   replacement: BrokerChangeHandler
   since: "1.1.0"
@@ -8,13 +8,13 @@
   since: "1.1.0"
 - name: DeleteTopicsListener
   replacement: TopicDeletionHandler
-  since: "1.1.0"
+  since: "0.11.0"
 - name: PartitionModificationsListener
   replacement: PartitionModificationsHandler
   since: "1.1.0"
 - name: PartitionsReassignedListener
   replacement: PartitionReassignmentHandler
-  since: "1.1.0"
+  since: "0.11.0"
 - name: IsrChangeNotificationListener
   replacement: IsrChangeNotificationHandler
   since: "1.1.0"

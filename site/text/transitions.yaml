@@ -296,8 +296,9 @@ transitions:
     triggers:
       en: >-
         A new controller takes over, or a broker reports a log directory failure and the controller
-        checks which of its replicas still work.
-      zh: 新 Controller 接管；或 Broker 报告日志目录故障，Controller 需要确认它的哪些副本仍然可用。
+        checks which of its replicas still work. Also when a broker starts that was down when the
+        partition was created, because its replica was marked online anyway.
+      zh: 新 Controller 接管；或 Broker 报告日志目录故障，Controller 需要确认它的哪些副本仍然可用；或创建分区时不在线的 Broker 启动（它的副本当时照样被标记为在线）。
     requests: *role
     setup: |
       topic create orders [1,2]
