@@ -1,4 +1,4 @@
-# 每种 trace 事件对应的描述，按消息 ID 排列。{name} 会替换为事件的参数，{entity} 会替换为事件涉及的对象。
+# 每种 trace 事件对应的描述，按事件的 ID 排列。{name} 会替换为事件的参数，{entity} 会替换为事件涉及的对象。
 # value.* 是空值和布尔值的显示文字。
 value.none: "无"
 value.yes: "是"

@@ -144,7 +144,7 @@ groups:
         name: {en: heartbeat, zh: 心跳}
         text:
           en: A small message that a process sends regularly to show that it is still running.
-          zh: 进程定期发送的简短消息，表示自己仍在运行。
+          zh: 进程定期发送的简短信号，表示自己仍在运行。
       - id: session-expiry
         name: {en: session expiry, zh: 会话过期}
         aliases:
@@ -155,7 +155,7 @@ groups:
             ZooKeeper ends a session when it has not heard from the client for the session timeout,
             18 seconds by default in Kafka 2.8. It cannot distinguish a crash from a long pause or a
             network failure.
-          zh: 如果在超时时间内（Kafka 2.8 默认 18 秒）没有收到客户端的消息，ZooKeeper 就会结束会话。它无法区分宕机、长时间停顿和网络故障。
+          zh: 如果在超时时间内（Kafka 2.8 默认 18 秒）没有收到客户端的心跳或请求，ZooKeeper 就会结束会话。它无法区分宕机、长时间停顿和网络故障。
       - id: ephemeral-znode
         name: {en: ephemeral znode, zh: 临时节点}
         aliases: {en: [ephemeral znode, ephemeral znodes, ephemeral], zh: [临时节点]}
