@@ -265,8 +265,9 @@ groups:
         text:
           en: >-
             A broker that still acts as the controller after it has been replaced, for example
-            because a long garbage collection pause let its session expire.
-          zh: 已被取代却仍以 Controller 身份工作的 Broker，常见原因是长时间 GC 停顿导致会话过期。
+            because a long garbage collection pause let its session expire. Having two controllers
+            at once is known as split brain.
+          zh: 已被取代却仍以 Controller 身份工作的 Broker，常见原因是长时间 GC 停顿导致会话过期。两个 Controller 并存的局面称为脑裂（split brain）。
       - id: fencing
         name: {en: fencing, zh: 隔离（fencing）}
         aliases: {en: [fencing], zh: [fencing]}
