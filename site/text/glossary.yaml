@@ -92,13 +92,13 @@ groups:
             The default is 1.
           zh: 生产者使用 acks=all 时，Leader 接受写入所要求的最小 ISR 大小，默认为 1。
       - id: assignment
-        name: {en: replica assignment, zh: 副本分配（AR）}
-        aliases: {en: [replica assignment, assigned replicas], zh: [副本分配, AR]}
+        name: {en: replica assignment, zh: 副本列表（AR）}
+        aliases: {en: [replica assignment, assigned replicas], zh: [副本列表, 副本分配, AR]}
         text:
           en: >-
             The ordered list of brokers that host a partition, also called the assigned replicas
             (AR). Leader elections consider candidates in this order.
-          zh: 存放某个分区的 Broker 的有序列表，也叫 AR（Assigned Replicas）。选举 Leader 时按这个顺序考察候选副本。
+          zh: 存放某个分区的 Broker 的有序列表，也叫 AR（Assigned Replicas）或副本分配。选举 Leader 时按这个顺序考察候选副本。
       - id: metadata
         name: {en: metadata, zh: 元数据}
         text:
@@ -376,7 +376,7 @@ groups:
           en: >-
             The controller's choice of a leader for a partition. After a failure, it picks the first
             replica in the assignment that is alive and in the ISR.
-          zh: Controller 为分区指定 Leader 的过程。发生故障时，它选择副本分配中第一个存活且在 ISR 中的副本。
+          zh: Controller 为分区指定 Leader 的过程。发生故障时，它选择副本列表中第一个存活且在 ISR 中的副本。
       - id: leader-epoch
         name: {en: leader epoch, zh: Leader epoch}
         aliases: {en: [leader epoch, leader epochs], zh: [Leader epoch]}
@@ -395,7 +395,7 @@ groups:
           en: >-
             The first replica in a partition's assignment. Kafka spreads these evenly across
             brokers, so moving leadership back to them rebalances the load.
-          zh: 副本分配中的第一个副本。Kafka 会把优先副本均匀分布到各个 Broker，因此让它们重新成为 Leader 就能恢复负载均衡。
+          zh: 副本列表中的第一个副本。Kafka 会把优先副本均匀分布到各个 Broker，因此让它们重新成为 Leader 就能恢复负载均衡。
       - id: unclean-election
         name: {en: unclean leader election, zh: Unclean Leader 选举}
         aliases:

@@ -1,6 +1,6 @@
 # Chinese descriptions of sim.Invariants, keyed by invariant name.
 leader-in-isr: 如果分区有 Leader，该 Leader 一定在 ISR 中。
-isr-in-assignment: ISR 中的副本都在该分区的副本分配（AR）中。
+isr-in-assignment: ISR 中的副本都在该分区的副本列表（AR）中。
 isr-not-empty: ISR 始终不为空。
 leader-epoch-rises: 分区的 Leader epoch 只增不减。
 controller-epoch-rises: /controller_epoch 和各分区状态中记录的 Controller epoch 都只增不减。

@@ -30,7 +30,7 @@ transitions:
       en: >-
         The controller reads the assignment and starts tracking the partition. There is no leader
         yet, so it has nothing to tell the brokers.
-      zh: Controller 读取副本分配，开始跟踪这个分区。此时还没有 Leader，因此无需通知 Broker。
+      zh: Controller 读取副本列表，开始跟踪这个分区。此时还没有 Leader，因此无需通知 Broker。
 
   - from: NewPartition
     to: OnlinePartition
