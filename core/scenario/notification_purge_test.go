@@ -38,6 +38,18 @@ until idle
 	}
 }
 
+// A notification's age counts from its creation, so editing it does not postpone the purge.
+func TestPurgeIgnoresModificationTime(t *testing.T) {
+	const (
+		path = "/config/changes/config_change_0000000000"
+		data = `'{"version":2,"entity_path":"topics/t"}'`
+	)
+	edited := oneBroker + "notice write " + data + "\nclock +14m\nzk set " + path + " " + data + "\nclock +2m\n"
+	require.True(t, runScript(t, edited).Doc().Has("zk", path))
+	require.False(t, runScript(t, edited+"notice write "+data+"\nuntil idle\n").Doc().Has("zk", path),
+		"created 16 minutes ago and edited 2 minutes ago")
+}
+
 // A notification that is exactly 15 minutes old is kept. One millisecond later, it is purged.
 func TestPurgeAgeBoundary(t *testing.T) {
 	const createdPath = "zk /config/changes/config_change_0000000000 ctime"
