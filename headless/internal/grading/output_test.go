@@ -48,6 +48,15 @@ func TestOutput(t *testing.T) {
 	assert.Equal(t, string(want), got.String(), "if the change is intended, run the test with -update")
 }
 
+func TestFeedbackOmitsOtherStudentsIDs(t *testing.T) {
+	output := format(t, grade(t, testOptions(t, "Name,ID\nAda,s1001\nAda,s1002\n"), submit(t, "Ada")))
+	require.Contains(t, string(output[problemsFile]), "Ada (s1001); Ada (s1002)", "the instructor sees both")
+	for _, name := range []string{"feedback/ada.txt", "gradescope/ada/results.json"} {
+		require.Contains(t, output, name)
+		assert.NotRegexp(t, "s1001|s1002", string(output[name]), name)
+	}
+}
+
 func mixedClass(t *testing.T) []lms.File {
 	return []lms.File{
 		submit(t, "Ada"),
