@@ -5,9 +5,12 @@ package cli
 import (
 	"cmp"
 	"encoding/json"
+	"net/url"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -98,5 +101,67 @@ func TestGradeAsAutograder(t *testing.T) {
 		require.NoError(t, json.Unmarshal(readFile(t, "results.json"), &results))
 		assert.Equal(t, test.score, results.Score)
 		assert.Contains(t, results.Output, wantOutput)
+	}
+}
+
+// documented returns the first group of a pattern's first match in one of the repository's guides.
+func documented(t *testing.T, file, pattern string) string {
+	match := regexp.MustCompile(pattern).FindSubmatch(readFile(t, filepath.Join(packageDir, repositoryRoot, file)))
+	require.NotNil(t, match, "%s has no match for %s", file, pattern)
+	return string(match[1])
+}
+
+// TestDocumentedAutograder runs the README's run_autograder on work from the recommended link.
+func TestDocumentedAutograder(t *testing.T) {
+	recipe := documented(t, "headless/README.md", "(?s)`run_autograder`:\\s+```bash\n(.*?)```")
+	link, err := url.ParseQuery(documented(t, "README.md", "`exercises/\\?(.*?)`"))
+	require.NoError(t, err)
+	c, err := lessons.BuiltInCourse()
+	require.NoError(t, err)
+	s, fullScore := exercise.NewSubmission("Ada", link.Get("class"), link.Get("assignment")), 0
+	for _, id := range c.Assignment(s.Assignment).Exercises {
+		s.Work[id], err = c.Exercise(id).Variant(s.Class, s.Student).Solve()
+		require.NoError(t, err)
+		fullScore += c.Exercise(id).Points()
+	}
+
+	// run returns what Gradescope shows the instructor, and the path of results.json.
+	run := func(script string) (log, resultsFile string, err error) {
+		dir := t.TempDir()
+		for _, name := range []string{"source", "submission", "results"} {
+			require.NoError(t, os.Mkdir(filepath.Join(dir, name), 0o700))
+		}
+		binary, err := os.Executable()
+		require.NoError(t, err)
+		require.NoError(t, os.Symlink(binary, filepath.Join(dir, "source/controllerscope")))
+		writeFile(t, dir, "submission/ada.json", s.JSON())
+		writeFile(t, dir, "submission_metadata.json", []byte(`{"users": [{"name": "Ada"}]}`))
+		shell := exec.CommandContext(t.Context(), "sh", "-c", strings.ReplaceAll(script, "/autograder", "."))
+		shell.Dir = dir
+		output, err := shell.CombinedOutput()
+		return string(output), filepath.Join(dir, "results/results.json"), err
+	}
+	var results struct {
+		Score  int
+		Output string
+	}
+
+	log, resultsFile, err := run(recipe)
+	require.NoError(t, err, log)
+	require.NoError(t, json.Unmarshal(readFile(t, resultsFile), &results))
+	assert.Equal(t, fullScore, results.Score, results.Output)
+
+	classFlag := "--class " + s.Class
+	log, resultsFile, err = run(strings.Replace(recipe, classFlag, "", 1))
+	assert.Error(t, err)
+	assert.Contains(t, log, "requires --class")
+	assert.NoFileExists(t, resultsFile, "a forgotten flag must not become a score")
+
+	log, resultsFile, err = run(strings.Replace(recipe, classFlag, "--class typo", 1))
+	require.NoError(t, err, log)
+	require.NoError(t, json.Unmarshal(readFile(t, resultsFile), &results))
+	assert.Zero(t, results.Score)
+	for _, text := range []string{log, results.Output} {
+		assert.Regexp(t, "“"+s.Class+"”.*“typo”.*correct --class", text)
 	}
 }

@@ -30,7 +30,10 @@ func (r *Results) selectAssignment(uploads []*upload) error {
 	switch {
 	case r.options.Class != nil:
 		r.Class = *r.options.Class
-	case r.Class == "" && !r.options.Autograder:
+	case r.Class == "" && r.options.Autograder:
+		// A lone submission would pick its own variant, and assuming no code could fail the whole class.
+		return errors.New(`--gradescope requires --class (the code in the students' link, or "" if it has none)`)
+	case r.Class == "":
 		r.Class, err = majority(submissions, "class", func(s *exercise.Submission) string {
 			return exercise.NormalizeName(s.Class)
 		})

@@ -26,8 +26,8 @@ type Options struct {
 	Assignment string  // by default, the one that most submissions name
 	Class      *string // by default the assignment's, or else the one that most submissions name
 	Roster     *lms.Roster
-	// Autograder is set when one student is graded without an instructor to review problems. A
-	// submission then cannot choose its class code, and must be in its uploader's name.
+	// Autograder is set when one student is graded without an instructor to review problems. The
+	// class code must then come from Class or the course, and the submission be in its uploader's name.
 	Autograder bool
 	Jobs       int                   // how many submissions to replay at once
 	Progress   func(done, total int) // never called concurrently

@@ -103,6 +103,9 @@ func TestAssignmentAndClassSelection(t *testing.T) {
 	assert.Equal(t, 2, grade(t, options, practice).MaxPoints)
 
 	options.Autograder = true
+	_, err = Grade([]lms.File{eve}, options)
+	assert.ErrorContains(t, err, "requires --class")
+	options.Class = new("")
 	assert.Equal(t, map[string]string{"Eve": "- wrong-variant"}, outcomes(grade(t, options, eve)))
 	options.Class = new("e")
 	assert.Equal(t, map[string]string{"Eve": "1"}, outcomes(grade(t, options, eve)))

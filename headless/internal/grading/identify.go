@@ -137,12 +137,21 @@ func (g *registry) validUploads(index int) []*upload {
 		case u.submission.Assignment != g.Assignment:
 			s.report(WrongAssignment, u.Path, g.text("wrongAssignment", "got", u.submission.Assignment))
 		case exercise.NormalizeName(u.submission.Class) != exercise.NormalizeName(g.Class):
-			s.report(WrongVariant, u.Path, g.text("wrongClass", "got", u.submission.Class, "want", g.Class))
+			s.report(WrongVariant, u.Path, g.wrongClassMessage(u.submission.Class))
 		case u.Owner == nil || g.checkName(index, u):
 			valid = append(valid, u)
 		}
 	}
 	return valid
+}
+
+// wrongClassMessage explains a class code that differs from the expected one. An autograder sees only
+// one file, so it cannot tell whether the student or the instructor has the wrong code.
+func (r *Results) wrongClassMessage(got string) string {
+	if r.options.Autograder {
+		return r.text("autograderClass", "got", got, "want", r.Class)
+	}
+	return r.text("wrongClass", "got", got, "want", r.Class)
 }
 
 // checkName reports whether a file may count for its owner, given the name that selected its variant.
