@@ -52,11 +52,14 @@ func TestImportAsksBeforeReplacingExerciseWork(t *testing.T) {
 		p.load(lang + "lessons/")
 		work := savedCommands
 		const student = "localStorage['controllerscope.exercise.who']"
+		const class = `localStorage['controllerscope.exercise.class:["week-2",""]']`
 		const passed = "localStorage['controllerscope.passed']"
+		p.execute(class + `= '["spring"]'`)
 		p.execute(work + "= 'old';" + student + `= '["bob",""]';` + passed + "= '{}'")
 		p.click("[data-action=export]")
 		file := string(p.download(".json"))
 		p.execute(work + "= 'new';" + student + `= '["alice","fall"]'`)
+		p.execute(class + `= '["fall"]'`)
 		p.execute(passed + `= '{"10-bounce":true}'`)
 
 		p.answerConfirm(false)
@@ -69,6 +72,7 @@ func TestImportAsksBeforeReplacingExerciseWork(t *testing.T) {
 		p.upload("input[type=file]", "progress.json", file)
 		p.waitUntil(work + " === 'old'")
 		require.Contains(t, eval[string](p, student), "alice")
+		require.Contains(t, eval[string](p, class), "fall")
 		require.Contains(t, eval[string](p, passed), "10-bounce")
 		p.requireNoErrors()
 	}

@@ -30,7 +30,6 @@ type assignmentEntry struct {
 	ID        string   `json:"id"`
 	Title     string   `json:"title"`
 	Class     string   `json:"class"`
-	Href      string   `json:"href"`
 	Exercises []string `json:"exercises"`
 	Checking  bool     `json:"checking"`
 }
@@ -53,7 +52,7 @@ func (b *builder) exercises(lang string) (exercisesData, error) {
 	}
 	for _, a := range b.course.Assignments {
 		data.Assignments = append(data.Assignments,
-			assignmentEntry{a.ID, a.Title.In(lang), a.Class, home + a.Link(), a.Exercises, a.Checking})
+			assignmentEntry{a.ID, a.Title.In(lang), a.Class, a.Exercises, a.Checking})
 	}
 	return data, nil
 }

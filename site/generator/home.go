@@ -84,6 +84,8 @@ func (b *builder) courseCards(lang string) []homeCard {
 		for _, id := range assignment.Exercises {
 			titles = append(titles, b.course.Exercise(id).Text(lang).Title)
 		}
+		// The course's class code would override the one in the link that the student was given.
+		assignment.Class = ""
 		cards = append(cards, homeCard{assignment.Title.In(lang), strings.Join(titles, " · "), assignment.Link()})
 	}
 	return cards

@@ -96,6 +96,6 @@ func (b *builder) addCourseLinks(doc *lessonjson.Lesson, r *lessonRenderer) {
 		}
 	}
 	if e := b.course.Exercise(r.lesson.ID); e != nil && b.course.AllowsPractice(e.ID) {
-		doc.Exercise = &lessonjson.Link{Title: e.Text(r.lang).Title, Href: r.home + "exercises/#" + e.ID}
+		doc.Exercise = &lessonjson.Link{Title: e.Text(r.lang).Title, Href: r.home + "exercises/?resume#" + e.ID}
 	}
 }

@@ -1,6 +1,7 @@
 // Entry point of the exercises page. The URL fragment is EXERCISE or EXERCISE/PART.
 
 import { startPage, startWorkers } from '../app/start.ts';
+import { keepAssignment } from '../features/exercise/assignment.ts';
 import { addCommandShortcuts } from '../features/exercise/commands.ts';
 import { exerciseLayout } from '../features/exercise/layout.ts';
 import { openLocation, syncWithStorage } from '../features/exercise/state.ts';
@@ -10,6 +11,9 @@ import { showError } from '../state/notice.ts';
 import '../features/exercise/exercise.css';
 
 async function main(): Promise<void> {
+  keepAssignment();
+  // The Back button can restore this page after a link with another class code was opened.
+  addEventListener('pageshow', keepAssignment);
   await startPage(exerciseLayout);
   addEventListener('storage', syncWithStorage);
   // A page in the back/forward cache misses storage events.

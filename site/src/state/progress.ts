@@ -98,7 +98,8 @@ export function exportProgress(): string {
   return JSON.stringify({ format, kept: saved });
 }
 
-const studentKey = 'exercise.who';
+/** Matches the keys of the student's name and class codes, which select the work that is shown. */
+const identityKey = /^exercise\.(who$|class:)/;
 
 /** Reports whether saving a value would replace different exercise work. */
 function replacesWork(key: string, value: string): boolean {
@@ -116,8 +117,10 @@ export function importProgress(
   try {
     const file = JSON.parse(text) as { format?: unknown; kept?: Record<string, unknown> };
     if (file.format !== format || typeof file.kept !== 'object') return 'invalidFile';
-    // Work is saved by student, so switching to the file's student would hide this browser's work.
-    if (read(studentKey)) delete file.kept[studentKey];
+    // Switching to the file's student or class would hide this browser's work.
+    for (const key of Object.keys(file.kept)) {
+      if (identityKey.test(key) && read(key)) delete file.kept[key];
+    }
     const entries = Object.entries(file.kept).filter(
       (entry): entry is [string, string] => typeof entry[1] === 'string',
     );

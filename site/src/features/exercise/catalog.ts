@@ -1,4 +1,4 @@
-// The exercises and assignments that are embedded in the page, and the assignment that the URL names.
+// The exercises and assignments that are embedded in the page.
 
 import type { Screen } from '../../gen/exercise.ts';
 import { pageData } from '../../lib/page-config.ts';
@@ -18,24 +18,15 @@ export interface Assignment {
   id: string;
   title: string;
   class: string;
-  href: string;
   exercises: string[];
   checking: boolean;
 }
 
 const data = pageData<{ entries: Entry[]; assignments: Assignment[] }>();
-const query = new URLSearchParams(location.search);
 
 export const { assignments } = data;
-export const requestedAssignment = query.get('assignment');
+export const practiceEntries = data.entries.filter(({ practice }) => practice);
 
-/** Undefined in practice. */
-export const assignment = assignments.find(({ id }) => id === requestedAssignment);
-export const classCode = query.get('class') ?? assignment?.class ?? '';
-
-/** Whether the student may see results. */
-export const checking = assignment?.checking ?? true;
-
-export const entries =
-  assignment?.exercises.map((id) => data.entries.find(({ exercise }) => exercise.id === id)!) ??
-  data.entries.filter(({ practice }) => practice);
+export function entriesOf({ exercises }: Assignment): Entry[] {
+  return exercises.map((id) => data.entries.find(({ exercise }) => exercise.id === id)!);
+}

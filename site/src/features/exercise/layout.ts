@@ -1,13 +1,12 @@
 // Fills the player's slots for an exercise, or shows the list of exercises.
 
-import { html, nothing, type TemplateResult } from 'lit-html';
+import { nothing, type TemplateResult } from 'lit-html';
 import { pageFrame } from '../../app/frame.ts';
 import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
 import type { Selection } from '../../views/cluster/diagram.ts';
 import { playerLayout } from '../player/layout.ts';
 import { openMenu } from '../sandbox/menus.ts';
-import { assignment } from './catalog.ts';
 import { terminal } from './commands.ts';
 import { operatorConsole } from './console.ts';
 import { exerciseList } from './list.ts';
@@ -30,9 +29,6 @@ export function exerciseLayout(): TemplateResult {
   const { attempt, screen, revealed } = current;
   return playerLayout({
     title: attempt.entry.title,
-    headerNote: assignment
-      ? html`<span class="exercise-student">${attempt.identity.student}</span>`
-      : nothing,
     aside: exercisePanel(current),
     stage: screen.console && !revealed ? operatorConsole(screen.console) : nothing,
     belowStage: screen.commands && !revealed ? terminal() : nothing,

@@ -6,15 +6,17 @@ import { type Content, inputValue } from '../../ui/template.ts';
 import { engineStatus } from '../sandbox/slots.ts';
 import {
   assignment,
-  assignments,
+  assignmentLink,
   checking,
   classCode,
-  type Entry,
   entries,
   requestedAssignment,
-} from './catalog.ts';
+  startedAssignments,
+} from './assignment.ts';
+import { type Assignment, assignments, type Entry } from './catalog.ts';
+import { classLabel, otherCodeLinks } from './class-code.ts';
 import { attemptAt, navigate, studentName } from './state.ts';
-import { normalizeName, studentsWithWork } from './storage.ts';
+import { normalizeName, savedIdentities } from './storage.ts';
 import { progress, requireName, submitButton } from './submit.ts';
 
 function exerciseCard(entry: Entry): TemplateResult {
@@ -35,7 +37,9 @@ function exerciseCard(entry: Entry): TemplateResult {
 /** Without this, a student who spells their name differently would think that their work is lost. */
 function otherNames(): Content {
   const current = normalizeName(studentName.value);
-  const names = studentsWithWork(entries, classCode).filter((name) => name !== current);
+  const names = savedIdentities(entries)
+    .filter((saved) => saved.class === normalizeName(classCode) && saved.student !== current)
+    .map(({ student }) => student);
   if (names.length === 0) return nothing;
   return html`<p class="other-names">${t('exercise.otherNames', { names: names.join(' / ') })}</p>`;
 }
@@ -44,7 +48,10 @@ function assignmentIntroduction(): TemplateResult {
   const edit = (e: Event): void => {
     studentName.value = inputValue(e);
   };
-  return html`${classCode ? html`<p class="hint">${t('exercise.class', { code: classCode })}</p>` : nothing}
+  return html`<p class="class-code">
+      <b>${classLabel(classCode)}</b>
+      ${classCode ? nothing : html`<span class="hint">${t('exercise.noClassHint')}</span>`}
+    </p>
     <p>${t('exercise.assignmentLead')} ${checking ? nothing : t('exercise.checkingOff')}</p>
     <div class="student-form">
       <label class="form-field">
@@ -62,11 +69,25 @@ function assignmentIntroduction(): TemplateResult {
       ${submitButton()}
     </div>
     <p class="hint">${t('exercise.nameHint')}</p>
-    ${otherNames()}`;
+    ${otherNames()} ${otherCodeLinks(studentName.value)}`;
+}
+
+function linkTo(target: Assignment): TemplateResult {
+  return html`<a href=${assignmentLink(target)}>${target.title}</a>`;
+}
+
+/** The practice cards say "Not started" even for exercises that were done in an assignment. */
+function startedAssignmentLinks(): Content {
+  const started = startedAssignments();
+  if (started.length === 0) return nothing;
+  return html`<p class="other-work">${t('exercise.continueAssignment')} ${started.map(linkTo)}</p>`;
 }
 
 function practiceIntroduction(): TemplateResult {
-  if (!requestedAssignment) return html`<p>${t('exercise.lead')}</p>`;
+  if (!requestedAssignment) {
+    return html`<p>${t('exercise.lead')}</p>
+      ${startedAssignmentLinks()}`;
+  }
   return html`<p class="error" role="alert">
     ${t('exercise.unknownAssignment', { id: requestedAssignment })}
   </p>`;
@@ -76,7 +97,7 @@ function assignmentLinks(): Content {
   if (assignment || assignments.length === 0) return nothing;
   return html`<h2>${t('exercise.assignments')}</h2>
     <ul>
-      ${assignments.map(({ href, title }) => html`<li><a href=${href}>${title}</a></li>`)}
+      ${assignments.map((target) => html`<li>${linkTo(target)}</li>`)}
     </ul>`;
 }
 

@@ -4,13 +4,23 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { unsafeHTML } from 'lit-html/directives/unsafe-html.js';
+import type { Identity } from '../../engine/client.ts';
 import type { Item, Screen } from '../../gen/exercise.ts';
 import { t } from '../../lib/i18n.ts';
 import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import type { Content } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
-import { assignment, checking, entries } from './catalog.ts';
+import {
+  assignment,
+  assignmentLink,
+  checking,
+  classCode,
+  entries,
+  startedAssignmentWith,
+} from './assignment.ts';
+import type { Entry } from './catalog.ts';
+import { classLabel, otherCodes } from './class-code.ts';
 import { commandHistory } from './commands.ts';
 import { explanation, question } from './questions.ts';
 import {
@@ -37,11 +47,30 @@ function partLinks({ attempt, part }: View): Content {
   return html`<span class="part-links">${t('exercise.part')} ${links}</span>`;
 }
 
+function assignmentContext({ student }: Identity): TemplateResult {
+  const link = html`· <a href="#">${t('exercise.otherCodesLink')}</a>`;
+  return html`${student} · ${classLabel(classCode)}
+  ${otherCodes(student).length > 0 ? link : nothing}`;
+}
+
+/** Practice otherwise looks just like an assignment. */
+function practiceContext({ exercise: { id } }: Entry): TemplateResult {
+  const started = startedAssignmentWith(id);
+  const link = started
+    ? html`<a href="${assignmentLink(started)}#${id}">${t('exercise.openInAssignment')}</a>`
+    : nothing;
+  return html`${t('exercise.practice')} ${link}`;
+}
+
 function task(current: View): TemplateResult {
+  const { entry, identity } = current.attempt;
   return html`<nav class="exercise-navigation" aria-label=${t('exercise.parts')}>
       <a href="#">← ${t(assignment ? 'exercise.toAssignment' : 'exercise.toList')}</a>
       ${partLinks(current)}
     </nav>
+    <p class="exercise-context hint">
+      ${assignment ? assignmentContext(identity) : practiceContext(entry)}
+    </p>
     <section class="exercise-task" tabindex="0" aria-labelledby="task-title">
       <h2 id="task-title">${current.screen.title}</h2>
       ${authoredText(current.screen.task)}

@@ -9,7 +9,7 @@ import { player } from '../../state/player.ts';
 import { icon } from '../../ui/icons.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import { authoredText } from '../player/authored.ts';
-import { assignment } from './catalog.ts';
+import { assignment } from './assignment.ts';
 import { answers, isChecked, showMoment, type View } from './state.ts';
 import { saveAnswer } from './storage.ts';
 

@@ -20,7 +20,8 @@ import {
   session,
   showSteps,
 } from '../sandbox/session.ts';
-import { assignment, checking, classCode, type Entry, entries } from './catalog.ts';
+import { assignment, checking, classCode, entries, practiceClass } from './assignment.ts';
+import type { Entry } from './catalog.ts';
 import { adaptNarration } from './narration.ts';
 import * as storage from './storage.ts';
 
@@ -78,7 +79,7 @@ export const solved = computed(
 export function attemptAt(entry: Entry): storage.Attempt {
   const identity = assignment
     ? { student: studentName.value.trim(), class: classCode }
-    : { student: String(storage.practiceVariant(entry)), class: 'practice' };
+    : { student: String(storage.practiceVariant(entry)), class: practiceClass };
   return { entry, identity };
 }
 

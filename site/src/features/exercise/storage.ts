@@ -3,7 +3,7 @@
 
 import { signal } from '@preact/signals-core';
 import type { Identity, PartWork } from '../../engine/client.ts';
-import type { Entry } from './catalog.ts';
+import type { Assignment, Entry } from './catalog.ts';
 
 /** One student's variant of one exercise. */
 export interface Attempt {
@@ -63,15 +63,19 @@ function partKey({ entry, identity }: Attempt, part: string): string {
   return `${prefix}${JSON.stringify([entry.exercise.id, ...names])}.${part}`;
 }
 
-/** Returns the names, in lowercase, under which a class's work on any of the exercises is saved. */
-export function studentsWithWork(entries: Entry[], classCode: string): string[] {
+/** Returns the identities, in lowercase, under which work on any of the exercises is saved. */
+export function savedIdentities(entries: Entry[]): Identity[] {
   void revision.value;
-  const names = savedKeys().flatMap((key) => {
-    const student = /^[^,]*,"(.*?)","/.exec(key)?.[1]?.replace(/\\(.)/g, '$1') ?? '';
-    const identity = { student, class: classCode };
-    return entries.some((entry) => key.startsWith(partKey({ entry, identity }, ''))) ? student : [];
-  });
-  return [...new Set(names)].sort();
+  const identities = new Map<string, Identity>();
+  for (const key of savedKeys().sort()) {
+    // The array of three JSON strings that partKey wrote. They may contain quotes and brackets.
+    const fields = /^controllerscope\.exercise\.(\[(?:"(?:[^"\\]|\\.)*",?){3}\])/.exec(key)?.[1];
+    const [id, student = '', code = ''] = decodeList(fields ?? '');
+    if (entries.some(({ exercise }) => exercise.id === id)) {
+      identities.set(JSON.stringify([student, code]), { student, class: code });
+    }
+  }
+  return [...identities.values()];
 }
 
 export function saveCommands(attempt: Attempt, part: string, commands: string[]): void {
@@ -82,11 +86,11 @@ export function saveAnswer(attempt: Attempt, part: string, id: string, answer: s
   write(`${partKey(attempt, part)}.answers.${id}`, answer);
 }
 
-function decodeCommands(text: string): string[] {
+function decodeList(text: string): string[] {
   try {
     return (JSON.parse(text || '[]') as unknown[]).map(String);
   } catch {
-    return [text]; // The student gets to see it, as a command that cannot be restored.
+    return [text]; // A damaged script then shows up as a command that cannot be restored.
   }
 }
 
@@ -94,7 +98,7 @@ export function loadWork(attempt: Attempt, part: string): PartWork {
   const start = `${partKey(attempt, part)}.answers.`;
   const keys = savedKeys().filter((key) => key.startsWith(start) && read(key) !== '');
   return {
-    commands: decodeCommands(read(`${partKey(attempt, part)}.commands`)),
+    commands: decodeList(read(`${partKey(attempt, part)}.commands`)),
     answers: Object.fromEntries(keys.map((key) => [key.slice(start.length), read(key)])),
   };
 }
@@ -108,22 +112,43 @@ export function advancePracticeVariant(entry: Entry): void {
   write(`${prefix}${entry.exercise.id}.variant`, String(practiceVariant(entry) + 1));
 }
 
-/** Remembers the student for reloads of this tab, and as the default for new tabs. */
-export function saveStudent(name: string): void {
+/** Remembers a value for this tab, and as the default for new tabs. */
+function remember(key: string, value: string): void {
   try {
     for (const storage of [sessionStorage, localStorage]) {
-      storage.setItem(`${prefix}who`, JSON.stringify([name]));
+      storage.setItem(prefix + key, JSON.stringify([value]));
     }
   } catch {
-    /* The student will have to type the name again. */
+    /* The student will have to type the name, or open the instructor's link, again. */
   }
 }
 
-export function loadStudent(): string {
+function recall(key: string): string | undefined {
   try {
-    const saved = sessionStorage.getItem(`${prefix}who`) ?? read(`${prefix}who`);
-    return String((JSON.parse(saved) as unknown[])[0] ?? '');
+    const saved = sessionStorage.getItem(prefix + key) ?? read(prefix + key);
+    return (JSON.parse(saved) as unknown[])[0]?.toString();
   } catch {
-    return '';
+    return undefined;
   }
+}
+
+export function saveStudent(name: string): void {
+  remember('who', name);
+}
+
+export function loadStudent(): string {
+  return recall('who') ?? '';
+}
+
+/** Includes the course's own code, so that a new term's code supersedes the remembered one. */
+function classKey(assignment: Assignment): string {
+  return `class:${JSON.stringify([assignment.id, assignment.class])}`;
+}
+
+export function saveClassCode(assignment: Assignment, code: string): void {
+  remember(classKey(assignment), code);
+}
+
+export function loadClassCode(assignment: Assignment): string | undefined {
+  return recall(classKey(assignment));
 }

@@ -1,4 +1,4 @@
-// The Submit dialog, which sums up the student's work and downloads an assignment as one file.
+// The dialog that sums up the student's work and, outside of practice, downloads it as one file.
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -7,7 +7,9 @@ import { downloadText } from '../../lib/download.ts';
 import { t } from '../../lib/i18n.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { enqueue } from '../sandbox/session.ts';
-import { assignment, checking, type Entry, entries } from './catalog.ts';
+import { assignment, checking, classCode, entries } from './assignment.ts';
+import type { Entry } from './catalog.ts';
+import { classLabel, otherCodeLinks } from './class-code.ts';
 import { attemptAt, gradeAttempt, isGoal, navigate, view } from './state.ts';
 import { type Attempt, advancePracticeVariant, loadWork } from './storage.ts';
 
@@ -46,7 +48,9 @@ function submitForm(id: string, attempts: Attempt[]): TemplateResult {
     }));
     downloadText(file, await engine.submissionFile(identity, id, work));
   };
-  return html`<p>${t('exercise.submissionContents')}</p>
+  return html`<p>${identity.student} · ${classLabel(classCode)}</p>
+    ${otherCodeLinks(identity.student)}
+    <p>${t('exercise.submissionContents')}</p>
     <button class="primary" data-action="download" @click=${() => enqueue(download)}>
       ${t('exercise.download', { file })}
     </button>`;
@@ -79,7 +83,7 @@ function showSubmission(): void {
   const row = ({ entry }: Attempt, i: number): TemplateResult =>
     html`<li><span>${entry.title}</span> <b>${outcomes.value[i] ?? nothing}</b></li>`;
   openDialog(
-    assignment?.title ?? t('exercise.submit'),
+    assignment?.title ?? t('exercise.practiceScore'),
     () =>
       html`<div class="submission">
         <ul>
@@ -97,6 +101,6 @@ export function submitButton(): TemplateResult {
     aria-haspopup="dialog"
     @click=${showSubmission}
   >
-    ${t('exercise.submit')}
+    ${t(assignment ? 'exercise.submit' : 'exercise.showScore')}
   </button>`;
 }

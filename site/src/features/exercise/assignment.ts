@@ -1,0 +1,73 @@
+// The open assignment and its class code, which selects the student's variants and saved work.
+// Only an instructor's link has a code, so the site's own links continue with the one last used.
+
+import { type Assignment, assignments, entriesOf, practiceEntries } from './catalog.ts';
+import {
+  loadClassCode,
+  loadStudent,
+  normalizeName,
+  saveClassCode,
+  savedIdentities,
+} from './storage.ts';
+
+/** Takes the place of a class code in practice. */
+export const practiceClass = 'practice';
+
+/** Returns the class codes, in lowercase, under which a student has saved work on an assignment. */
+export function codesWithWork(target: Assignment, student: string): string[] {
+  return savedIdentities(entriesOf(target))
+    .filter((saved) => saved.student === normalizeName(student) && saved.class !== practiceClass)
+    .map((saved) => saved.class);
+}
+
+/** Returns the code for a link that has none. Saved work can predate the remembered code. */
+function defaultClassCode(target: Assignment): string {
+  const codeOfWork = codesWithWork(target, loadStudent()).find((code) => code !== '');
+  return loadClassCode(target) ?? (target.class || codeOfWork) ?? '';
+}
+
+/** Returns the assignments that the student has joined with a class code or has worked on. */
+export function startedAssignments(): Assignment[] {
+  const joined = assignments.filter((other) => loadClassCode(other) !== undefined);
+  const workedOn = assignments.filter((other) => codesWithWork(other, loadStudent()).length > 0);
+  return [...new Set([...joined, ...workedOn])];
+}
+
+export function startedAssignmentWith(exercise: string): Assignment | undefined {
+  return startedAssignments().find(({ exercises }) => exercises.includes(exercise));
+}
+
+export function assignmentLink({ id }: Assignment, code?: string): string {
+  const query = new URLSearchParams({ assignment: id });
+  if (code !== undefined) query.set('class', code);
+  return `?${query}`;
+}
+
+const query = new URLSearchParams(location.search);
+
+/** A lesson cannot know whether its exercise is homework, so it links to ?resume#EXERCISE. */
+export const requestedAssignment = query.has('resume')
+  ? startedAssignmentWith(location.hash.slice(1))?.id
+  : query.get('assignment');
+
+/** Undefined in practice. */
+export const assignment = assignments.find(({ id }) => id === requestedAssignment);
+export const classCode = assignment ? (query.get('class') ?? defaultClassCode(assignment)) : '';
+
+/** Whether the student may see results. */
+export const checking = assignment?.checking ?? true;
+
+export const entries = assignment ? entriesOf(assignment) : practiceEntries;
+
+/** Remembers the class code, and puts it in the URL so that a bookmark leads to the same work. */
+export function keepAssignment(): void {
+  const url = new URL(location.href);
+  url.searchParams.delete('resume');
+  if (assignment) url.searchParams.set('assignment', assignment.id);
+  // Having no code is remembered only if the link asked for it, with an empty "class".
+  if (assignment && (classCode || query.has('class'))) {
+    url.searchParams.set('class', classCode);
+    saveClassCode(assignment, classCode);
+  }
+  history.replaceState(null, '', url);
+}

@@ -1,0 +1,26 @@
+// Shows which class code is in effect, and where the student has work under another.
+
+import { html, nothing } from 'lit-html';
+import { t } from '../../lib/i18n.ts';
+import type { Content } from '../../ui/template.ts';
+import { assignment, assignmentLink, classCode, codesWithWork } from './assignment.ts';
+import { normalizeName } from './storage.ts';
+
+export function classLabel(code: string): string {
+  return code ? t('exercise.class', { code }) : t('exercise.noClass');
+}
+
+/** Returns the other codes under which a student has work on the open assignment. */
+export function otherCodes(student: string): string[] {
+  const codes = assignment ? codesWithWork(assignment, student) : [];
+  return codes.filter((code) => code !== normalizeName(classCode));
+}
+
+/** Without this, a student who opens a link with another code would think their work is lost. */
+export function otherCodeLinks(student: string): Content {
+  const links = otherCodes(student).map(
+    (code) => html`<a href=${assignmentLink(assignment!, code)}>${classLabel(code)}</a>`,
+  );
+  if (links.length === 0) return nothing;
+  return html`<p class="other-work">${t('exercise.otherCodes')} ${links}</p>`;
+}
