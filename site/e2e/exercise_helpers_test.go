@@ -28,7 +28,7 @@ const (
 )
 
 // exerciseCourse is the built-in course plus the sample exercise. The assignment "only-ID" has one
-// exercise, "pair" has two, and "unchecked" has checking off.
+// exercise, "pair" has two, "unchecked" has checking off, and "with-class" has a class code.
 var exerciseCourse = sync.OnceValues(func() (*course.Course, error) {
 	c, courseErr := lessons.BuiltInCourse()
 	sample, err := lessons.LoadExercise(os.DirFS("../../lessons/testdata/"+sampleExercise), sampleExercise)
@@ -46,6 +46,8 @@ var exerciseCourse = sync.OnceValues(func() (*course.Course, error) {
 	}
 	assign("pair", sampleExercise, c.Exercises[0].ID)
 	assign("unchecked", sampleExercise)
+	assign("with-class", sampleExercise)
+	c.Assignment("with-class").Class = "fall"
 	return c, nil
 })
 
