@@ -2,7 +2,9 @@ package cli
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -17,13 +19,11 @@ import (
 	"controllerscope/headless/tools/zkensemble"
 )
 
-// This test stages incidents on real Kafka and runs the printed remedies in a shell, with Kafka's
-// own tools. With -update, it saves a dump of each incident for the tests of package diagnosis.
+// These tests stage incidents on real Kafka and run the printed remedies in a shell, with Kafka's
+// own tools. With -update, the first saves a dump of each incident for the tests of package diagnosis.
 
 func TestDiagnoseRemediesOnRealKafka(t *testing.T) {
-	c := stagedCluster{t: t, kafka: kafkatest.ForTest(t)}
-	c.zookeeper = zkensemble.ForTest(t, zkensemble.Options{}).Connect()
-	c.brokers = c.kafka.StartBrokers(c.zookeeper+"/kafka", []int{1, 2, 3}, "controlled.shutdown.enable=false")
+	c := stageCluster(t, "controlled.shutdown.enable=false")
 	c.topics("--create", "--topic", "healthy", "--replica-assignment", "1")
 	c.topics("--create", "--topic", "orders", "--replica-assignment", "3:2,2:3", "--config", "min.insync.replicas=2")
 	c.await("")
@@ -43,9 +43,7 @@ func (c stagedCluster) loseLastInSyncReplica() {
 	c.remedy("below-min-isr", "brokerDown[3] belowMinISR", "move", diagnosis.Worked)
 	c.await("")
 	assert.Empty(c.t, c.topics("--describe", "--under-replicated-partitions"))
-	_, err := c.kafka.Try("hello\n", kafkatest.ConsoleProducer,
-		"--bootstrap-server", c.brokers.Bootstrap(), "--topic", "orders", "--sync", "--request-required-acks", "all")
-	assert.NoError(c.t, err)
+	c.produce("orders", "hello\n")
 }
 
 func (c stagedCluster) reassignToUnknownBroker() {
@@ -74,11 +72,85 @@ func (c stagedCluster) blockElections() {
 	assert.Contains(c.t, c.topics("--describe", "--topic", "payments"), "Leader: 1")
 }
 
+// The last in-sync replica of two partitions loses its disk. The advice is followed for one of them.
+func TestDiagnoseFailedDiskOnRealKafka(t *testing.T) {
+	// A broker exits when its only log directory fails, so it needs two.
+	c := stageCluster(t, "log.dirs=disk0,disk1", "log.flush.offset.checkpoint.interval.ms=1000")
+	c.topics("--create", "--topic", "wallet", "--replica-assignment", "2:3")
+	c.topics("--create", "--topic", "spacer", "--replica-assignment", "2") // takes the other directory
+	c.topics("--create", "--topic", "control", "--replica-assignment", "2:3")
+	records := strings.Repeat("record\n", 100)
+	c.produce("wallet", records)
+	c.produce("control", records)
+
+	c.brokers[3].Stop()
+	c.await("brokerDown[3] underReplicated")
+	logs, err := filepath.Glob(c.brokers[2].Dir + "/disk?/wallet-0")
+	require.NoError(t, err)
+	disk := filepath.Dir(logs[0])
+	require.DirExists(t, disk+"/control-0")
+	require.NoError(t, os.Rename(disk, disk+".failed"))
+	c.await("notElected[2] offline brokerDown[3] underReplicated")
+	c.brokers[3].Start()
+
+	finding := c.await("notElected[2] offline").Findings[0]
+	require.Contains(t, finding.Warnings[0], "an unclean election must come before its restart")
+	c.shell(strings.Replace(c.remedyScript(finding, "electUnclean"), `{"topic":"control","partition":0},`, "", 1))
+	c.brokers[2].Stop()
+	c.brokers[2].Start() // with a new, empty directory
+	c.await("leaderImbalance[2] notPreferred")
+
+	assert.Equal(t, records, c.consume("wallet"))
+	assert.Empty(t, c.consume("control"), "restarting first loses every record, as the warning says")
+}
+
+func TestDiagnoseLostTopicIDOnRealKafka(t *testing.T) {
+	c := stageCluster(t)
+	c.topics("--create", "--topic", "other", "--replica-assignment", "1")
+	c.topics("--create", "--topic", "events", "--replica-assignment", "1:2:3")
+	c.produce("events", "before\n")
+	_, err := connect(t, c.zookeeper).Set("/kafka/brokers/topics/events", []byte(`{"partitions":{"0":[1,2,3]}}`), -1)
+	require.NoError(t, err)
+
+	described := tempFile(t, "describe.txt", c.shell(c.remedyScript(c.await("missingTopicID[]").Findings[0], "findID")))
+	c.shell(mustRun(t, "diagnose", "--zk", c.zookeeper, "--describe", described, "--remedy", "1.1"))
+	require.NoError(t, connect(t, c.zookeeper).Delete("/kafka/controller", -1))
+	c.await("")
+	c.brokers[3].Stop()
+	c.brokers[3].Start()
+	c.await("") // with a new ID, broker 3 would stay out of the ISR
+	c.produce("events", "after\n")
+	assert.Equal(t, "before\nafter\n", c.consume("events"))
+}
+
 type stagedCluster struct {
 	t         *testing.T
 	kafka     *kafkatest.Kafka
 	zookeeper string
 	brokers   kafkatest.Brokers
+}
+
+func stageCluster(t *testing.T, properties ...string) stagedCluster {
+	c := stagedCluster{t: t, kafka: kafkatest.ForTest(t)}
+	c.zookeeper = zkensemble.ForTest(t, zkensemble.Options{}).Connect()
+	c.brokers = c.kafka.StartBrokers(c.zookeeper+"/kafka", []int{1, 2, 3},
+		append(properties, "auto.leader.rebalance.enable=false")...)
+	return c
+}
+
+func (c stagedCluster) produce(topic, records string) {
+	_, err := c.kafka.Try(records, kafkatest.ConsoleProducer,
+		"--bootstrap-server", c.brokers.Bootstrap(), "--topic", topic,
+		"--sync", "--timeout", "0", "--request-required-acks", "all")
+	require.NoError(c.t, err)
+}
+
+// consume returns all records of a topic's first partition. Unlike Kafka's console consumer, kcat
+// stops at the end of the log.
+func (c stagedCluster) consume(topic string) string {
+	output, err := exec.Command("kcat", "-C", "-e", "-q", "-b", c.brokers.Bootstrap(), "-t", topic, "-p", "0").Output()
+	require.NoError(c.t, err)
+	return string(output)
 }
 
 func (c stagedCluster) topics(args ...string) string {
@@ -103,22 +175,37 @@ func (c stagedCluster) await(want string) (report diagnosis.Report) {
 
 // remedy waits for a diagnosis and runs the commands that are printed for one of its remedies.
 func (c stagedCluster) remedy(incident, want, kind string, verdict diagnosis.Verdict) {
-	remedies := c.await(want).Findings[0].Remedies
+	finding := c.await(want).Findings[0]
 	if *update {
 		mustRun(c.t, "dump", "--zk", c.zookeeper, "-o", repositoryRoot+"/core/diagnosis/testdata/"+incident+".tree")
 	}
-	i := slices.IndexFunc(remedies, func(remedy diagnosis.Remedy) bool { return remedy.Kind == kind })
-	require.NotEqual(c.t, -1, i, remedies)
-	assert.Equal(c.t, verdict, remedies[i].Verdict)
+	assert.Equal(c.t, verdict, finding.Remedies[c.indexOf(finding, kind)].Verdict)
+	c.shell(c.remedyScript(finding, kind))
+}
 
+func (c stagedCluster) indexOf(finding diagnosis.Finding, kind string) int {
+	i := slices.IndexFunc(finding.Remedies, func(remedy diagnosis.Remedy) bool { return remedy.Kind == kind })
+	require.NotEqual(c.t, -1, i, finding.Remedies)
+	return i
+}
+
+// remedyScript returns what diagnose prints for a remedy of its first finding.
+func (c stagedCluster) remedyScript(first diagnosis.Finding, kind string) string {
+	return mustRun(c.t, "diagnose", "--zk", c.zookeeper, "--remedy", remedyNumber(1, c.indexOf(first, kind)+1))
+}
+
+// shell runs a script that uses Kafka's tools, and returns its output.
+func (c stagedCluster) shell(script string) string {
 	// Kafka's scripts only start these classes, and are not part of its jars.
-	script := `java=("$@")
+	script = `java=("$@")
+kafka-topics.sh() { "${java[@]}" ` + kafkatest.Topics + ` "$@"; }
 kafka-leader-election.sh() { "${java[@]}" ` + kafkatest.LeaderElection + ` "$@"; }
 kafka-reassign-partitions.sh() { "${java[@]}" ` + kafkatest.ReassignPartitions + ` "$@"; }
 zookeeper-shell.sh() { "${java[@]}" org.apache.zookeeper.ZooKeeperMainWithTlsSupportForKafka -server "$@"; }
-` + mustRun(c.t, "diagnose", "--zk", c.zookeeper, "--remedy", remedyNumber(1, i+1))
+` + script
 	shell := exec.Command("bash", append([]string{"-ec", script, "remedy"}, c.kafka.Java(c.t.Context()).Args...)...)
 	shell.Dir = c.t.TempDir()
 	output, err := shell.CombinedOutput()
 	require.NoError(c.t, err, "%s\n%s", script, output)
+	return string(output)
 }

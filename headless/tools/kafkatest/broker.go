@@ -118,6 +118,7 @@ func (b *Broker) launch() {
 	cmd := k.Java(k.t.Context(), "-Dklog="+b.Dir,
 		"-Dlog4j.configuration=file:"+k.installation.Path("java/log4j.properties"),
 		"kafka.Kafka", b.path("server.properties"))
+	cmd.Dir = b.Dir // for a relative log.dirs
 	require.NoError(k.t, cmd.Start())
 	exited := make(chan struct{})
 	go func() {
