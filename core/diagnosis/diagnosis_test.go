@@ -93,7 +93,8 @@ func TestDeadBrokers(t *testing.T) {
 				"followerLags[2] underReplicated[t-0]: restart failover"},
 		{"never led", base().add("t", ids{4}, -1).remove("/brokers/topics/t/partitions"),
 			"brokerDown[4] offline[t-0]: startWithData=worked replaceEmpty"},
-		{"all", brokers().add("t", ids{1, 2}, 2, 2), "noBrokers[1 2] noController offline[t-0]: startAll=worked startThenElect"},
+		{"all", brokers().add("t", ids{1, 2}, 2, 2),
+			"noBrokers[1 2] noController offline[t-0]: startAll=worked startThenElect"},
 		{"cannot start", base().add("t", ids{1, 4}, 1, 1).set("/config/brokers/x", ""),
 			"brokerDown[4] underReplicated[t-0]: start=failed move=worked; badConfigName: deleteZnode=worked"},
 	})
@@ -142,7 +143,8 @@ func TestController(t *testing.T) {
 			"controllerStalled offline[t-0] (loading): failover" + deadFollower + "worked"},
 		{"blind to brokers", base().add("t", ids{4, 1}, 4, 4, 1).set("/brokers/ids/lab/x", ""),
 			"badBrokerName offline[t-0]: deleteZnode=worked" + deadFollower + "failed"},
-		{"live ISR", base().add("t", ids{2}, -1, 2), "notElected[2] offline[t-0]: checkDisks failover restartIntact replaceEmpty"},
+		{"live ISR", base().add("t", ids{2}, -1, 2),
+			"notElected[2] offline[t-0]: checkDisks failover restartIntact replaceEmpty"},
 		{"live ISR and follower", base().add("t", ids{2, 3}, -1, 2),
 			"notElected[2] offline[t-0]: checkDisks failover restartIntact electUnclean"},
 		{"no state", withTopic().remove("/brokers/topics/t/partitions"),
@@ -349,11 +351,14 @@ func TestRandomDamage(t *testing.T) {
 func BenchmarkDiagnose100000(b *testing.B) {
 	for _, dead := range []ids{{}, {3}} {
 		b.Run(fmt.Sprint("dead=", len(dead)), func(b *testing.B) {
-			source := large(100_000, dead...).dump()
+			// With this min ISR, every partition counts toward a risk or a problem.
+			f := large(100_000, dead...).prop(minISRKey, "3")
+			source := f.dump()
 			for b.Loop() {
-				report, err := Diagnose(source, Options{Language: "en"})
+				report, err := Diagnose(source, Options{Language: "en", Props: f.props})
 				require.NoError(b, err)
 				require.Equal(b, len(dead), report.Problems())
+				require.Len(b, report.Risks, 1)
 			}
 		})
 	}

@@ -308,7 +308,8 @@ func (d *diagnoser) nameOf(s symptom) string {
 		return s.partition.Topic
 	case s.kind == disputed:
 		views := d.cluster.disputes[s.partition]
-		return d.text("dispute", "partition", p, "dumped", formatView(views.dumped), "described", formatView(views.described))
+		return d.text("dispute", "partition", p,
+			"dumped", formatView(views.dumped), "described", formatView(views.described))
 	case (s.kind == stuckReassignment || s.cause == reassignment) && p != nil && p.IsReassigning():
 		return d.text("move", "partition", p, "origin", joinIDs(p.Origin()), "target", joinIDs(p.Target()))
 	}

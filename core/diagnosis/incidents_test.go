@@ -154,7 +154,8 @@ func TestStagedPredictions(t *testing.T) {
 		{"topic-id-lost/cluster", "props", "broker stop 2", "ok"}, // broker 1 is the controller
 		{"topic-id-lost/after", "props", roll, "cannotTell laggingFollower suspectID"},
 		{"leftover-throttle/lagging", "props", "broker stop 3\nbroker start 3", "ok"},
-		{"leftover-throttle/lagging", "props", "broker stop 3\nbroker start 3\nbroker stop 1", "cannotTell laggingFollower"},
+		{"leftover-throttle/lagging", "props", "broker stop 3\nbroker start 3\nbroker stop 1",
+			"cannotTell laggingFollower"},
 		{"failed-log-dir-last-isr/cluster", "props", "elect preferred orders-2", "cannotTell outage"},
 	} {
 		source, options := staged(t, c.name, c.with)

@@ -13,8 +13,9 @@ import (
 // Playback is a report with the simulation that illustrates it.
 type Playback struct {
 	Report Report `json:"report"` // its remedy scripts apply to Tree
-	// Tree is the dump to load. For a large cluster it is the reduced copy; see sample.go. It is
-	// empty if a KRaft controller has taken over, which we do not simulate.
+	// NotSimulated says why a simulation would mislead. If it is set, the fields below are not.
+	NotSimulated string `json:"notSimulated,omitempty"`
+	// Tree is the dump to load. For a large cluster it is the reduced copy; see sample.go.
 	Tree    string            `json:"tree"`
 	Props   map[string]string `json:"props"` // the static configs to load it with
 	Reduced bool              `json:"reduced"`
@@ -29,8 +30,8 @@ func NewPlayback(source dump.Dump, options Options) (*Playback, error) {
 		return nil, err
 	}
 	incidents := groupByCause(d.cluster.symptoms)
-	if d.cluster.migration.KRaftInControl() {
-		return &Playback{Report: *d.report(incidents)}, nil
+	if reason := d.cluster.whyNotPlayable(); reason != "" {
+		return &Playback{Report: *d.report(incidents), NotSimulated: d.text("notSimulated." + reason)}, nil
 	}
 	sample := d.cluster.sample(incidents)
 	playback := &Playback{
@@ -49,6 +50,20 @@ func NewPlayback(source dump.Dump, options Options) (*Playback, error) {
 		playback.Shows[i] = showIncident(in, finding)
 	}
 	return playback, nil
+}
+
+// whyNotPlayable returns a catalog key if the diagram would show writes succeeding that really fail,
+// or a restart going well that really would not. Otherwise it returns "".
+func (c *cluster) whyNotPlayable() string {
+	switch {
+	case c.migration.KRaftInControl():
+		return "kraft"
+	case c.firstOf(notElected) != nil:
+		return "disk"
+	case len(c.lostIDs)+len(c.suspectIDs) > 0:
+		return "topicID"
+	}
+	return ""
 }
 
 // replaceScripts limits the scripts of a finding to the part of its incident that a sample contains.

@@ -36,3 +36,18 @@ func TestPlaybackScriptsFitTheReducedCopy(t *testing.T) {
 		require.NotEmpty(t, prediction.Resolved, remedy.Kind)
 	}
 }
+
+func TestNoPlaybackThatWouldMislead(t *testing.T) {
+	for name, reason := range map[string]string{
+		"failed-log-dir-last-isr/cluster": "failed disk",
+		"topic-id-lost/cluster":           "topic IDs",
+		"topic-id-lost/after":             "topic IDs",
+		"kraft-migration/cluster":         "KRaft",
+	} {
+		playback, err := NewPlayback(staged(t, name, ""))
+		require.NoError(t, err)
+		require.Contains(t, playback.NotSimulated, reason)
+		require.Empty(t, playback.Tree)
+		require.NotEmpty(t, playback.Report.Findings)
+	}
+}

@@ -118,7 +118,8 @@ func TestRaisedEpochCoversElectionsThatChangedNoPartition(t *testing.T) {
 	node := f.nodes["/controller_epoch"]
 	node.Version = 9
 	f.nodes[node.Path] = node
-	assert.Equal(t, `zookeeper-shell.sh "$ZK" set /controller_epoch 10`, remedyOf(t, f.diagnose(t), "raiseEpoch").Commands[0])
+	assert.Equal(t, `zookeeper-shell.sh "$ZK" set /controller_epoch 10`,
+		remedyOf(t, f.diagnose(t), "raiseEpoch").Commands[0])
 }
 
 // A broker whose session expires while it creates a log marks the partition offline, and rejects

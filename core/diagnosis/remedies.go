@@ -80,7 +80,8 @@ func (d *diagnoser) propose(in *incident) []proposal {
 		return []proposal{failover}
 	case notElected:
 		return append([]proposal{
-			{"checkDisks", d.inspectDisks(in.brokers())}, failover, {"restartIntact", withoutScript(restart(in.brokers()))},
+			{"checkDisks", d.inspectDisks(in.brokers())}, failover,
+			{"restartIntact", withoutScript(restart(in.brokers()))},
 		}, d.proposeForLostDisks(in)...)
 	case followerLags:
 		return []proposal{

@@ -47,7 +47,8 @@ func (d *diagnoser) risks() []Risk {
 		risks = append(risks, Risk{
 			Kind: rule.kind,
 			Text: d.text(key, "count", len(found.brokers), "brokers", d.list(toStrings(found.brokers), maxBrokers),
-				"partitions", d.text("summary.partitions", "count", len(found.partitions)), "topics", d.abbreviate(topics)),
+				"partitions", d.text("summary.partitions", "count", len(found.partitions)),
+				"topics", d.abbreviate(topics)),
 			Advice: d.text(key + ".advice"),
 			Topics: distinct(topics), Partitions: toStrings(found.partitions), Brokers: distinct(found.brokers),
 		})

@@ -179,7 +179,8 @@ func (d *diagnoser) predict(h *history) *Prediction {
 func (d *diagnoser) damage(h *history) (effects []Effect) {
 	add := func(kind string, partitions []string) {
 		if partitions = distinct(partitions); len(partitions) > 0 {
-			effects = append(effects, Effect{kind, d.text("whatIf."+kind, "names", d.abbreviate(partitions)), partitions})
+			text := d.text("whatIf."+kind, "names", d.abbreviate(partitions))
+			effects = append(effects, Effect{kind, text, partitions})
 		}
 	}
 	add("uncleanElection", h.unclean)

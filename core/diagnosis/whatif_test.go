@@ -57,7 +57,8 @@ func TestWhatIfErrors(t *testing.T) {
 
 func TestWhatIfCannotTell(t *testing.T) {
 	assert.Equal(t, "cannotTell incomplete", outlinePrediction(fragile().hide("/config").predict(t, "broker stop 3")))
-	assert.Equal(t, "cannotTell assumedMinISR", outlinePrediction(fragile().predict(t, "broker stop 1\nbroker start 1")))
+	assert.Equal(t, "cannotTell assumedMinISR",
+		outlinePrediction(fragile().predict(t, "broker stop 1\nbroker start 1")))
 	assert.Equal(t, "problems offline belowMinISR assumedMinISR",
 		outlinePrediction(fragile().predict(t, "broker stop 1\nbroker stop 3")), "a known problem comes first")
 }

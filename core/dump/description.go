@@ -58,7 +58,7 @@ func (e *DescriptionError) Text(language string) string {
 }
 
 // toolError matches how TopicCommand.main and the JVM report a failure.
-const toolError = `Error while executing topic command|Exception in thread "main"|admin\.TopicCommand|tools\.TopicCommand`
+const toolError = `Error while executing topic command|Exception in thread "main"|\.TopicCommand\b`
 
 // The patterns accept spaces for tabs and text before "Topic:", because output is often pasted from
 // a terminal or a container's log.

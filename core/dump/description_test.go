@@ -30,10 +30,11 @@ func TestParseDescription(t *testing.T) {
 			1: {kafka.ReplicaAssignment{Replicas: ids{2, 1}}, kafka.NoLeader, nil},
 		},
 	}}
+	withELR := strings.NewReplacer("s: 2\n", "s: 2\tElr: N/A\n", "Isr: \n", "Isr: \tElr: \n")
 	const warning = "[2026-01-01 00:00:00,000] WARN [AdminClient clientId=a] Connection to node -1 failed\n"
 	for name, text := range map[string]string{
 		"2.8":         described28,
-		"3.9":         strings.NewReplacer("s: 2\n", "s: 2\tElr: N/A\n", "Isr: \n", "Isr: \tElr: \n").Replace(described28),
+		"3.9":         withELR.Replace(described28),
 		"spaces":      strings.ReplaceAll(described28, "\t", "    "),
 		"CRLF":        strings.ReplaceAll(described28, "\n", "\r\n"),
 		"log prefix":  "kafka-0 | " + strings.ReplaceAll(strings.TrimSpace(described28), "\n", "\nkafka-0 | "),
@@ -48,9 +49,9 @@ func TestParseDescription(t *testing.T) {
 func TestDescriptionOfAFailure(t *testing.T) {
 	for text, want := range map[string]Description{
 		" \n": {},
-		"Error while executing topic command : Timed out\nERROR TimeoutException: Timed out\n": {Failed: true, TimedOut: true},
-		`Exception in thread "main" joptsimple.UnrecognizedOptionException: zookeeper`:         {Failed: true},
-		"[2026-01-01] WARN [AdminClient clientId=a] Connection to node -1 failed\n":            {Failed: true},
+		"Error while executing topic command : x\nERROR TimeoutException: x\n":         {Failed: true, TimedOut: true},
+		`Exception in thread "main" joptsimple.UnrecognizedOptionException: zookeeper`: {Failed: true},
+		"[2026-01-01] WARN [AdminClient clientId=a] Connection to node -1 failed\n":    {Failed: true},
 	} {
 		d, err := ParseDescription("file", text)
 		require.NoError(t, err, text)

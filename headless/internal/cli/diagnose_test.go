@@ -96,7 +96,8 @@ remote.log.storage.system.enable=false
 min.insync.replica=3
 `)
 	const typo = `warning: unknown broker property "min.insync.replica"; the nearest known name is min.insync.replicas`
-	code, _, stderr := runCLI("diagnose", kafka39Dir+"healthy/cluster.tree", "--props", props, "--what-if", "broker stop 1")
+	code, _, stderr := runCLI("diagnose", kafka39Dir+"healthy/cluster.tree", "--props", props,
+		"--what-if", "broker stop 1")
 	assert.Equal(t, exitOK, code)
 	assert.Equal(t, []string{typo}, lines(stderr))
 	code, _, stderr = runCLI("run", "--load", kafka39Dir+"healthy/cluster.tree", "--props", props)

@@ -117,10 +117,9 @@ export type Verdict = string;
 export interface Playback {
   /** its remedy scripts apply to Tree */
   report: Report;
-  /**
-   * `tree` is the dump to load. For a large cluster it is the reduced copy; see sample.go. It is
-   * empty if a KRaft controller has taken over, which we do not simulate.
-   */
+  /** `notSimulated` says why a simulation would mislead. If it is set, the fields below are not. */
+  notSimulated?: string;
+  /** `tree` is the dump to load. For a large cluster it is the reduced copy; see sample.go. */
   tree: string;
   /** the static configs to load it with */
   props: Record<string, string>;

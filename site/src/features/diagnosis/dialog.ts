@@ -74,8 +74,8 @@ async function diagnose(added: File[]): Promise<void> {
     status.value = chroots ? chrootChoice(chroots) : html`<p>${t('diagnosis.needsDump')}</p>`;
     return;
   }
-  if (!playback.tree) {
-    status.value = plainReport(playback.report, t('diagnosis.kraft'));
+  if (playback.notSimulated) {
+    status.value = plainReport(playback.report, playback.notSimulated);
     return;
   }
   try {

@@ -30,7 +30,7 @@ async function show(shown: Diagnosis, entries: HistoryEntry[]): Promise<void> {
   const opening = {
     at: lastEvent(root),
     label: shown.sources[0]!,
-    title: report.headline.replace(/[.。]$/, ''), // step titles have no final period
+    title: report.headline.replace(/^([^.。]*)[.。]$/, '$1'), // a one-sentence title has no period
     text: [report.cluster.text, ...(shown.reduced ? [t('diagnosis.reduced')] : [])],
     show: shown.shows[shown.selected],
   };
