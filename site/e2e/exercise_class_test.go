@@ -54,6 +54,8 @@ func TestAssignmentKeepsClassCode(t *testing.T) {
 	p.waitForAssignment("fall", "1 of")
 	p.click("a[hreflang=zh]")
 	p.waitForAssignment("班级代码：fall", "已开始")
+	p.load("exercises/?assignment=week-3")
+	p.waitForText(".class-code", "fall")
 
 	// A link with another code wins, but points to the earlier work and leaves other tabs alone.
 	other := newTab(t, p.base, pageOptions{})

@@ -148,6 +148,9 @@ func (g *registry) validUploads(index int) []*upload {
 // wrongClassMessage explains a class code that differs from the expected one. An autograder sees only
 // one file, so it cannot tell whether the student or the instructor has the wrong code.
 func (r *Results) wrongClassMessage(got string) string {
+	if r.options.Autograder && r.Class == "" {
+		return r.text("autograderNoClass", "got", got)
+	}
 	if r.options.Autograder {
 		return r.text("autograderClass", "got", got, "want", r.Class)
 	}

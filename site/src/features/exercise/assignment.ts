@@ -20,10 +20,18 @@ export function codesWithWork(target: Assignment, student: string): string[] {
     .map((saved) => saved.class);
 }
 
-/** Returns the code for a link that has none. Saved work can predate the remembered code. */
+/**
+ * Returns the code for a link that has none. Saved work can predate the remembered code. Without
+ * either, a student who goes on to the next assignment is most likely still in the same class.
+ */
 function defaultClassCode(target: Assignment): string {
-  const codeOfWork = codesWithWork(target, loadStudent()).find((code) => code !== '');
-  return loadClassCode(target) ?? (target.class || codeOfWork) ?? '';
+  const codes = codesWithWork(target, loadStudent());
+  const codeOfWork = codes.find((code) => code !== '') ?? codes[0];
+  const codeOfOthers = assignments
+    .filter((other) => !other.class)
+    .map(loadClassCode)
+    .findLast(Boolean);
+  return loadClassCode(target) ?? (target.class || codeOfWork) ?? codeOfOthers ?? '';
 }
 
 /** Returns the assignments that the student has joined with a class code or has worked on. */
