@@ -70,8 +70,7 @@ func (c *cluster) compareTopic(name string, described *dump.DescribedTopic, comp
 	znode, config := zkdata.TopicPath(name), topicConfigPath(name)
 	topic, decoded := c.topics[name]
 	switch {
-	case c.nodes[znode] == nil && c.nodes[config] != nil && !c.hidden(znode):
-		// A deletion removes the topic from the brokers first, and then both znodes together.
+	case c.isRemovedByHand(name):
 		c.flag(topicRemoved, config)
 	case c.nodes[znode] == nil, decoded && described.PartitionCount > len(topic.Partitions):
 		c.flag(notDumped, znode)
@@ -98,4 +97,21 @@ func (c *cluster) undescribedTopics(description *dump.Description) (topics []str
 		}
 	}
 	return slices.Compact(topics)
+}
+
+// removedPartitions returns the partitions that the brokers serve although their topic znode is gone.
+func (d *diagnoser) removedPartitions() []*partition {
+	if d.cluster.firstOf(topicRemoved) == nil {
+		return nil
+	}
+	return filter(describedPartitions(d.options.Description), func(p *partition) bool {
+		return d.cluster.isRemovedByHand(p.id.Topic)
+	})
+}
+
+// isRemovedByHand reports whether a topic has a config znode but no topic znode. The controller
+// deletes the two together.
+func (c *cluster) isRemovedByHand(topic string) bool {
+	znode := zkdata.TopicPath(topic)
+	return c.nodes[znode] == nil && !c.hidden(znode) && c.nodes[topicConfigPath(topic)] != nil
 }

@@ -54,6 +54,8 @@ func TestWhereMinISRComesFrom(t *testing.T) {
 		{"described", onlyT().describe(topicT+"min.insync.replicas=2", partitionT), blocked},
 		{"described, unlike the property", onlyT().prop(minISRKey, "1").
 			describe(topicT+"min.insync.replicas=2", partitionT), blocked},
+		{"property, unlike the description", onlyT().prop(minISRKey, "2").
+			describe(topicT+"segment.bytes=1", partitionT), blocked + " minISRDiffers"},
 		{"default beside an inherited config", onlyT().describe(topicT+"segment.bytes=1073741824", partitionT), "ok"},
 		{"default from a 3.x tool", onlyT().describe(topicT, partitionT+" Elr: N/A LastKnownElr: N/A"), "ok"},
 		{"possibly from --zookeeper", onlyT().describe(topicT, partitionT), assumed},

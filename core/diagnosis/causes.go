@@ -52,21 +52,22 @@ type cause struct {
 
 // Causes that show in the state of partitions.
 var (
-	brokerDown        = &cause{name: "brokerDown", lesson: "08-broker-dies"}
-	noBrokers         = &cause{name: "noBrokers", lesson: "02-startup"}
-	controllerStalled = &cause{name: "controllerStalled", lesson: "05-failover"}
-	notElected        = &cause{name: "notElected", lesson: "11-leader-election"}
-	noEligibleLeader  = &cause{name: "noEligibleLeader", lesson: "11-leader-election"}
-	assignmentEdited  = &cause{name: "assignmentEdited", lesson: "14-reassignment"}
-	followerLags      = &cause{name: "followerLags", lesson: "09-broker-joins"}
-	minISRTooHigh     = &cause{name: "minISRTooHigh", lesson: "15-config"}
-	minISRMayBeCapped = &cause{name: "minISRMayBeCapped", lesson: "15-config"}
-	deletionDisabled  = &cause{name: "deletionDisabled", lesson: "13-deletion"}
-	deletionBlocked   = &cause{name: "deletionBlocked", lesson: "13-deletion"}
-	deletionPending   = &cause{name: "deletionPending", lesson: "13-deletion"}
-	planPending       = &cause{name: "planPending", lesson: "14-reassignment"}
-	reassignment      = &cause{name: "reassignment", lesson: "14-reassignment"}
-	leaderImbalance   = &cause{name: "leaderImbalance", lesson: "11-leader-election"}
+	brokerDown            = &cause{name: "brokerDown", lesson: "08-broker-dies"}
+	noBrokers             = &cause{name: "noBrokers", lesson: "02-startup"}
+	controllerStalled     = &cause{name: "controllerStalled", lesson: "05-failover"}
+	notElected            = &cause{name: "notElected", lesson: "11-leader-election"}
+	noEligibleLeader      = &cause{name: "noEligibleLeader", lesson: "11-leader-election"}
+	assignmentEdited      = &cause{name: "assignmentEdited", lesson: "14-reassignment"}
+	followerLags          = &cause{name: "followerLags", lesson: "09-broker-joins"}
+	minISRTooHigh         = &cause{name: "minISRTooHigh", lesson: "15-config"}
+	minISRMayBeCapped     = &cause{name: "minISRMayBeCapped", lesson: "15-config"}
+	awaitingAddedReplicas = &cause{name: "awaitingAddedReplicas", lesson: "14-reassignment"}
+	deletionDisabled      = &cause{name: "deletionDisabled", lesson: "13-deletion"}
+	deletionBlocked       = &cause{name: "deletionBlocked", lesson: "13-deletion"}
+	deletionPending       = &cause{name: "deletionPending", lesson: "13-deletion"}
+	planPending           = &cause{name: "planPending", lesson: "14-reassignment"}
+	reassignment          = &cause{name: "reassignment", lesson: "14-reassignment"}
+	leaderImbalance       = &cause{name: "leaderImbalance", lesson: "11-leader-election"}
 )
 
 // Causes that show in a single znode.

@@ -6,7 +6,7 @@ import (
 	"controllerscope/core/kafka"
 )
 
-// This file finds the assumptions on which a prediction must not approve a change.
+// This file checks whether a prediction depends on a guess. If so, it does not approve the change.
 
 // Doubt is a question that a prediction cannot answer.
 type Doubt struct {
@@ -37,15 +37,16 @@ func (d *diagnoser) refuse() *Prediction {
 // simulation.
 func (h *history) checkAssumptions(previous *cluster, old, p *partition) {
 	now := h.latest
-	if h.dumped.suspectIDs[p.id.Topic] && p.LeaderEpoch != old.LeaderEpoch {
-		h.suspect = append(h.suspect, p.String())
+	if h.dumped.suspectIDs[p.id.Topic] &&
+		(p.LeaderEpoch != old.LeaderEpoch || !sameBrokers(previous.live(old.Replicas), now.live(p.Replicas))) {
+		h.hasSuspectID = append(h.hasSuspectID, p.String())
 	}
 	inSync := now.inSync(p)
 	if !now.isLive(p.Leader) || len(inSync) >= len(previous.inSync(old)) {
 		return
 	}
 	if len(inSync) == 1 && now.assumesMinISR(p) {
-		h.shrunk = append(h.shrunk, p.String())
+		h.shrunkToOne = append(h.shrunkToOne, p.String())
 	}
 	// A follower that was live but behind catches up when the simulation restarts it. The real one
 	// is behind for a reason that we do not know.
@@ -53,15 +54,15 @@ func (h *history) checkAssumptions(previous *cluster, old, p *partition) {
 	if dumped == nil || !h.dumped.isLive(dumped.Leader) {
 		return
 	}
-	certain := filter(inSync, func(id kafka.BrokerID) bool {
-		return !slices.Contains(h.started, id) || !h.dumped.isLive(id) || slices.Contains(dumped.ISR, id)
-	})
-	needed := now.minISR(p)
-	if now.assumesMinISR(p) {
-		needed = 2
+	curedByRestart := func(id kafka.BrokerID) bool {
+		return slices.Contains(h.started, id) && h.dumped.isLive(id) && !slices.Contains(dumped.ISR, id)
 	}
-	if len(certain) < min(len(inSync), needed) {
-		h.reliant = append(h.reliant, p.String())
+	doubtful, needed := len(filter(inSync, curedByRestart)), now.minISR(p)
+	if now.assumesMinISR(p) {
+		needed = 2 // as above, an ISR of one is not approved on an assumption
+	}
+	if doubtful > 0 && len(inSync)-doubtful < needed {
+		h.needsLagging = append(h.needsLagging, p.String())
 	}
 }
 
@@ -71,9 +72,10 @@ func (d *diagnoser) doubts(h *history) (doubts []Doubt) {
 			doubts = append(doubts, d.doubt(kind, partitions))
 		}
 	}
-	add("assumedMinISR", h.shrunk)
-	add("laggingFollower", h.reliant)
-	add("suspectID", h.suspect)
+	add("assumedMinISR", h.shrunkToOne)
+	add("cappedMinISR", h.grownFromOne)
+	add("laggingFollower", h.needsLagging)
+	add("suspectID", h.hasSuspectID)
 
 	// Loading the copy includes a failover, which can end an outage that the real cluster still has.
 	isCritical := func(s symptom) bool { return s.kind.severity() == Critical }
@@ -85,8 +87,8 @@ func (d *diagnoser) doubts(h *history) (doubts []Doubt) {
 		filter(h.dumped.symptoms, func(s symptom) bool { return isUndecided(s) && s.cause != minISRMayBeCapped }),
 		filter(filter(h.latest.symptoms, isUndecided), conditionsOf(h.before.symptoms).lacks))
 	for _, in := range groupByCause(open) {
-		key := "cause." + in.cause.name
-		doubts = append(doubts, Doubt{in.cause.name, d.text(key), d.text(key + ".check"), toStrings(in.partitionIDs())})
+		check := d.text("cause." + in.cause.name + ".check")
+		doubts = append(doubts, Doubt{in.cause.name, d.title(in), check, toStrings(in.partitionIDs())})
 	}
 	return doubts
 }

@@ -16,15 +16,16 @@ import (
 
 // Limits on the names that a sentence lists.
 const (
-	MaxNames     = 3
+	maxNames     = 3
 	maxBrokers   = 8
-	maxListBytes = 200
+	maxListBytes = 70
 )
 
-// CountFitting returns how many of the names to list: at most limit, and fewer if they are long.
-func CountFitting(names []string, limit int) int {
+// CountFitting returns how many of the names to list: at most limit, and fewer if they would take
+// more than size bytes.
+func CountFitting(names []string, limit, size int) int {
 	count := min(len(names), limit)
-	for count > 1 && len(strings.Join(names[:count], "")) > maxListBytes {
+	for count > 1 && len(strings.Join(names[:count], "")) > size {
 		count--
 	}
 	return count
@@ -65,7 +66,7 @@ func (d *diagnoser) sentences(all ...string) string {
 
 // abbreviate lists the first few names.
 func (d *diagnoser) abbreviate(names []string) string {
-	return d.list(names, CountFitting(names, MaxNames))
+	return d.list(names, CountFitting(names, maxNames, maxListBytes))
 }
 
 func (d *diagnoser) summarize() Summary {
@@ -173,7 +174,7 @@ func (d *diagnoser) finding(in *incident) Finding {
 	finding := Finding{
 		Cause:       in.cause.name,
 		Severity:    in.symptoms[0].kind.severity(),
-		Title:       d.textAbout("cause."+in.cause.name, in.brokers()),
+		Title:       d.title(in),
 		Explanation: d.sentences(append(d.explain(in), d.explainInternalTopics(in)...)...),
 		Brokers:     in.brokers(),
 		Partitions:  toStrings(d.cluster.affected(in)),
@@ -196,6 +197,13 @@ func (d *diagnoser) finding(in *incident) Finding {
 	return finding
 }
 
+func (d *diagnoser) title(in *incident) string {
+	if brokers := in.brokers(); len(brokers) > 0 {
+		return d.textAbout("cause."+in.cause.name, brokers)
+	}
+	return d.text("cause."+in.cause.name, "count", len(in.topics()), "topics", d.abbreviate(in.topics()))
+}
+
 // explain returns the sentences that say why an incident happens.
 func (d *diagnoser) explain(in *incident) []string {
 	c, key := d.cluster, "cause."+in.cause.name+".why"
@@ -206,7 +214,7 @@ func (d *diagnoser) explain(in *incident) []string {
 	case badBrokerName, badBroker, badTopic, duplicateTopicID, badState:
 		// During an election loop, /controller exists most of the time.
 		return []string{why, d.text("maybeLooping")}
-	case followerLags, reassignment:
+	case followerLags, reassignment, awaitingAddedReplicas:
 		partitions := c.affected(in)
 		if len(c.throttledTopics(partitions)) > 0 {
 			return []string{why, d.text("throttled")}
@@ -217,11 +225,18 @@ func (d *diagnoser) explain(in *incident) []string {
 			len(c.mayHaveNewID(partitions)) == 0 {
 			return []string{why, d.text("sameLeader", "broker", partitions[0].Leader)}
 		}
+	case reportedByBrokers:
+		if brokers := in.brokers(); len(brokers) > 0 {
+			return []string{d.textAbout("missingReplicas", brokers), why}
+		}
 	case leaderImbalance:
 		return []string{why, d.text("maybeFlapping", "epoch", c.epoch)}
 	case describeFailed, kraftUnreachable:
 		return []string{d.text(failureKey(d.options.Description)), why}
 	case kraftUnobserved:
+		if c.zooKeeperCopy.controller == kafka.NoBroker {
+			return []string{why, d.text("copyHasNoController")}
+		}
 		lacksReplica := func(p *partition) bool { return p.Leader == kafka.NoLeader || len(p.ISR) < len(p.Origin()) }
 		if degraded := filter(c.zooKeeperCopy.partitions, lacksReplica); len(degraded) > 0 {
 			return []string{why, d.text("copyIsDegraded", "count", len(degraded))}
@@ -367,6 +382,8 @@ func (c *cluster) evidenceOf(s symptom) []string {
 		if c.plan[s.partition] != nil {
 			return []string{zkdata.ReassignPartitionsPath, topic, state}
 		}
+		return []string{topic, state}
+	case s.cause == awaitingAddedReplicas:
 		return []string{topic, state}
 	case s.kind == belowMinISR || s.kind == maybeBelowMinISR:
 		if _, config := c.configuredMinISR(c.partition(s.partition)); config != "" {

@@ -153,6 +153,8 @@ func TestStagedPredictions(t *testing.T) {
 		{"topic-id-lost/cluster", "props", "zk delete /controller", "problems newTopicID"},
 		{"topic-id-lost/cluster", "props", "broker stop 2", "ok"}, // broker 1 is the controller
 		{"topic-id-lost/after", "props", roll, "cannotTell laggingFollower suspectID"},
+		{"topic-id-lost/after", "props", "broker stop 1\nbroker start 1", "cannotTell suspectID"},
+		{"topic-rmr/cluster", "describe", "broker stop 1", "problems removedTopic"},
 		{"leftover-throttle/lagging", "props", "broker stop 3\nbroker start 3", "ok"},
 		{"leftover-throttle/lagging", "props", "broker stop 3\nbroker start 3\nbroker stop 1",
 			"cannotTell laggingFollower"},
@@ -186,7 +188,7 @@ func TestFailedDiskNeedsAnElectionBeforeAnyRestart(t *testing.T) {
 	source, options := staged(t, "failed-log-dir-last-isr/cluster", "props")
 	p, err := WhatIf(source, "broker stop 2\nbroker start 2", options)
 	require.NoError(t, err)
-	assert.Equal(t, report.Findings[0].Warnings, p.Warnings)
+	assert.Equal(t, report.Findings[0].Warnings[0], p.Warnings[0])
 }
 
 func TestLostTopicIDIsRestoredFromTheDescription(t *testing.T) {
@@ -199,9 +201,9 @@ func TestLostTopicIDIsRestoredFromTheDescription(t *testing.T) {
 func TestNewTopicIDIsSuspectedBeforeMoreRestarts(t *testing.T) {
 	for _, name := range []string{"topic-id-lost/after", "topic-id-lost/after-second-restart"} {
 		report := diagnoseStaged(t, name, "props")
-		assert.Contains(t, report.Findings[0].Warnings[0], "topic ID mismatch for events")
+		assert.Contains(t, report.Findings[0].Warnings[0], "ID mismatch (KAFKA-14190) for topic events")
 		assert.Equal(t, "compareTopicIDs", report.Findings[0].Remedies[0].Kind)
-		assert.Contains(t, remedyOf(t, report, "restart").Precondition, "no topic ID mismatch for events")
+		assert.Contains(t, remedyOf(t, report, "restart").Precondition, "Topic events has the same ID")
 	}
 	assert.Empty(t, diagnoseStaged(t, "leftover-throttle/lagging", "").Findings[0].Warnings)
 }

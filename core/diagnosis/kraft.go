@@ -16,7 +16,7 @@ import (
 // describedCluster returns the cluster as the description shows it. dumped is ZooKeeper's copy.
 func describedCluster(dumped *cluster, description *dump.Description) *cluster {
 	c := newCluster(nil)
-	c.migration, c.controller, c.capsMinISR = dumped.migration, dumped.controller, dumped.capsMinISR
+	c.migration, c.controller, c.minISRCap = dumped.migration, dumped.controller, dumped.minISRCap
 	c.zooKeeperCopy = dumped
 	switch {
 	case description == nil:
@@ -67,8 +67,9 @@ func omittedTopics(dumped *cluster, description *dump.Description) []string {
 func (c *cluster) checkDescribed(p *partition) {
 	missing := kafka.Without(p.Origin(), p.ISR)
 	switch {
+	case p.Leader == kafka.NoLeader && len(p.ISR) == 0:
+		c.blame(p, offline, reportedByBrokers, kafka.NoBroker)
 	case p.Leader == kafka.NoLeader:
-		c.blame(p, offline, reportedByBrokers, kafka.NoBroker) // the ISR can be empty
 		c.blame(p, offline, reportedByBrokers, p.ISR...)
 	case len(p.ISR) < c.minISR(p) && len(missing) > 0:
 		c.blame(p, belowMinISR, reportedByBrokers, missing...)

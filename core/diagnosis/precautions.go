@@ -25,16 +25,16 @@ func (c *cluster) electsController(p proposal) bool {
 		slices.Contains(starts, c.controller) || len(starts) > 0 && len(c.brokers) == 0
 }
 
-// disturbsRoles reports whether a proposal elects a controller or restarts any running broker, which
+// restartsOrFailsOver reports whether a proposal elects a controller or restarts any running broker, which
 // may have become the controller since the dump.
-func (c *cluster) disturbsRoles(p proposal) bool {
+func (c *cluster) restartsOrFailsOver(p proposal) bool {
 	return c.electsController(p) || len(c.live(p.starts())) > 0
 }
 
 // withhold replaces a proposal that must wait for the repair of another finding.
 func (c *cluster) withhold(in *incident, p proposal) proposal {
 	switch {
-	case len(c.lostIDs) > 0 && c.disturbsRoles(p):
+	case len(c.lostIDs) > 0 && c.restartsOrFailsOver(p):
 		return proposal{"restoreIDFirst", manual}
 	case c.controller != kafka.NoBroker && c.electsController(p) && c.isFailoverBlocked(in):
 		return proposal{"repairFirst", manual} // the controller might have no successor
@@ -55,7 +55,7 @@ func (d *diagnoser) addPrecautions(remedy *Remedy, p proposal) {
 		remedy.Risk = d.sentences(d.text("emptyDisk.risk"), remedy.Risk)
 		remedy.LosesData = true
 	}
-	if len(c.suspectIDs) > 0 && c.disturbsRoles(p) {
+	if len(c.suspectIDs) > 0 && c.restartsOrFailsOver(p) && p.kind != compareTopicIDs {
 		topics := d.abbreviate(sortedKeys(c.suspectIDs))
 		remedy.Precondition = d.sentences(d.text("newID.if", "topics", topics), remedy.Precondition)
 	}
@@ -89,10 +89,12 @@ func (c *cluster) keptInISR(broker kafka.BrokerID) []*partition {
 // warnings names the obvious reactions to an incident that would make it worse.
 func (d *diagnoser) warnings(in *incident) []string {
 	c, warnings := d.cluster, []string{}
-	if in.cause == missingTopicID {
+	switch in.cause {
+	case missingTopicID:
 		return append(warnings, d.text("warning.lostID"))
-	}
-	if in.cause == topicIDDiffers {
+	case topicRemoved:
+		return append(warnings, d.text("warning.removedTopic"))
+	case topicIDDiffers:
 		return append(warnings, d.text("warning.newID", "topics", d.abbreviate(in.topics())))
 	}
 	if !isProblem(in.symptoms[0]) && in.cause != reassignment {
@@ -101,6 +103,9 @@ func (d *diagnoser) warnings(in *incident) []string {
 	partitions := c.affected(in)
 	if warning := d.emptyDiskWarning(in.brokers()); warning != "" {
 		warnings = append(warnings, warning)
+	}
+	if partial := filter(c.affected(in, offline), c.wouldElectPartialCopy); len(partial) > 0 {
+		warnings = append(warnings, d.text("warning.partialCopy", "names", d.abbreviate(toStrings(partial))))
 	}
 	if only := filter(partitions, c.onlyAddedInSync); len(only) > 0 {
 		warnings = append(warnings, d.text("warning.cancel", "names", d.abbreviate(toStrings(only))))
@@ -134,6 +139,14 @@ func (d *diagnoser) emptyDiskWarning(brokers []kafka.BrokerID) string {
 
 // hasOtherCopy reports whether records may survive the loss of one replica's disk.
 func (p *partition) hasOtherCopy() bool { return p.hasState && len(p.Replicas) > 1 }
+
+// wouldElectPartialCopy reports whether an unclean election would prefer a replica that is still
+// being added to an original one. It takes the first live replica, and a reassignment lists its
+// target first (PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection).
+func (c *cluster) wouldElectPartialCopy(p *partition) bool {
+	candidates := kafka.Without(c.live(p.Replicas), p.ISR)
+	return len(candidates) > 0 && p.IsAdding(candidates[0]) && len(kafka.Without(p.Origin(), p.ISR)) > 0
+}
 
 // onlyAddedInSync reports whether canceling the partition's reassignment would delete every replica
 // in its ISR. Kafka does not check that (KafkaController.onPartitionReassignment).

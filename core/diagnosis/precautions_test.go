@@ -27,9 +27,9 @@ func TestRemediesThatCanLoseDataSaySo(t *testing.T) {
 		{"other copy is down too", base().add("t", ids{4, 5}, -1, 4), "startWithData! startThenElect!"},
 		{"only copy", base().add("t", ids{4}, -1, 4), "startWithData! replaceEmpty!"},
 		{"all down", brokers().add("t", ids{1, 2}, 2, 2), "startAll! startThenElect!"},
-		{"failed disk", base().add("t", ids{2, 3}, -1, 2), "checkDisks failover restartIntact! electUnclean!"},
+		{"failed disk", base().add("t", ids{2, 3}, -1, 2), "checkDisks failoverIfIntact restartIntact! electUnclean!"},
 		{"failed disk and dead follower", base().add("t", ids{2, 4}, -1, 2),
-			"checkDisks failover restartIntact! startThenElect! start"},
+			"checkDisks failoverIfIntact restartIntact! startThenElect! start"},
 		{"lagging follower", base().add("t", ids{1, 2}, 1, 1), "restart failover"},
 		{"lagging follower that leads alone elsewhere", base().add("t", ids{1, 2}, 1, 1).add("u", ids{2}, 2, 2),
 			"restart! failover"},
@@ -73,6 +73,8 @@ func TestLostTopicIDRulesOutFailoversAndRestarts(t *testing.T) {
 		{"epoch", withoutID(base().set("/controller_epoch", "x")), lost + "; badEpoch: restoreIDFirst"},
 		{"edited assignment", withoutID(base().add("t", ids{2}, 1, 1)),
 			"assignmentEdited stuckReassignment[t-0]: restoreIDFirst; " + lost},
+		{"topic removed by hand", withoutID(brokers(1).add("a", ids{1}, 1, 1)).config("topics/t", "retention.ms", "1").
+			describe(partitionT), lost + "; topicRemoved: restoreIDFirst; notDescribed:"},
 		{"dead broker", withoutID(base().add("t", ids{1, 4}, 1, 1)),
 			"brokerDown[4] underReplicated[t-0]: start=worked move=worked; " + lost},
 		{"only topic, protocol 2.7", withoutID(brokers(1)), ""},
@@ -98,6 +100,31 @@ func TestCancelWithOnlyAddedReplicasInSync(t *testing.T) {
 	} {
 		assert.Equal(t, want, outlinePrediction(moving().predict(t, script)), script)
 	}
+}
+
+// On real Kafka, this election truncated broker 2 from 20,000 records to the 1,024 that broker 3 had.
+func TestUncleanElectionDuringAReassignment(t *testing.T) {
+	moving := func() *fixture {
+		return brokers(2, 3).add("t", ids{2, 1}, -1, 1).move("t", 3, 2).prop(minISRKey, "1")
+	}
+	assert.Contains(t, moving().diagnose(t).Findings[0].Warnings[1],
+		"t-0 would pick a replica that is still being copied")
+	assert.Equal(t, "problems uncleanElection", outlinePrediction(moving().predict(t, "elect unclean t-0")))
+	assert.Equal(t, "ok", outlinePrediction(moving().predict(t, "broker start 1")))
+}
+
+// On real Kafka 3.9, writes failed from the start of the reassignment until a new replica caught up.
+func TestAddingReplicasUnderACappedMinISR(t *testing.T) {
+	single := func() *fixture {
+		return base().add("t", ids{1}, 1, 1).own(1, "/controller", `{"version":2,"brokerid":1}`)
+	}
+	const grow = "reassign t-0 [1,2,3]"
+	assert.Equal(t, "problems addedReplicas", outlinePrediction(single().prop(minISRKey, "2").predict(t, grow)))
+	assert.Equal(t, "cannotTell cappedMinISR", outlinePrediction(single().predict(t, grow)))
+	assert.Equal(t, "ok", outlinePrediction(single().prop(minISRKey, "1").predict(t, grow)))
+	assert.Equal(t, "awaitingAddedReplicas belowMinISR[t-0]: lowerMinISR=worked watch; "+
+		"reassignment reassigning[t-0]: watch cancel=worked",
+		outline(single().move("t", 1, 2, 3).prop(minISRKey, "2").diagnose(t)))
 }
 
 func TestDeletionMatchesOnlyItsOwnTopic(t *testing.T) {

@@ -66,10 +66,13 @@ func (d *diagnoser) remedy(in *incident, p proposal) Remedy {
 
 // propose lists the remedies of an incident, in the order in which to consider them.
 func (d *diagnoser) propose(in *incident) []proposal {
-	if isUndecided(in.symptoms[0]) || in.cause == notDescribed || in.cause == copyIsBehind {
-		return nil
-	}
 	c := d.cluster
+	switch {
+	case isUndecided(in.symptoms[0]), in.cause == notDescribed, in.cause == copyIsBehind:
+		return nil
+	case c.migration.KRaftInControl():
+		return []proposal{{"checkBrokers", manual}}
+	}
 	partitions, failover := c.affected(in), proposal{"failover", d.failover()}
 	switch in.cause {
 	case brokerDown:
@@ -80,23 +83,26 @@ func (d *diagnoser) propose(in *incident) []proposal {
 		return []proposal{failover}
 	case notElected:
 		return append([]proposal{
-			{"checkDisks", d.inspectDisks(in.brokers())}, failover,
+			{"checkDisks", d.inspectDisks(in.brokers())}, {"failoverIfIntact", d.failover()},
 			{"restartIntact", withoutScript(restart(in.brokers()))},
 		}, d.proposeForLostDisks(in)...)
 	case followerLags:
 		return []proposal{
-			{"compareTopicIDs", d.readTopicZnodes(c.mayHaveNewID(partitions))}, {"unthrottle", d.unthrottle(in)},
+			d.proposeForNewIDs(c.mayHaveNewID(partitions)), {"unthrottle", d.unthrottle(in)},
 			{"restart", append(d.inspectDisks(in.brokers()), restart(in.brokers())...)}, failover,
 			{"lowerMinISR", d.lowerMinISR(in, c.inSync)},
 		}
-	case reportedByBrokers:
-		return []proposal{{"checkBrokers", manual}}
 	case noEligibleLeader:
 		return []proposal{{"restoreReplicas", manualFailover}, {"electUnclean", d.elect("unclean", partitions)}}
 	case assignmentEdited:
 		return []proposal{{"restoreReplicas", manualFailover}}
 	case minISRTooHigh:
 		return []proposal{{"matchMinISR", d.lowerMinISR(in, (*partition).Origin)}}
+	case awaitingAddedReplicas:
+		return []proposal{
+			{"lowerMinISR", d.lowerMinISR(in, c.inSync)}, {"unthrottle", d.unthrottle(in)},
+			{"watch", d.inspect("kafka-reassign-partitions", "--list")},
+		}
 	case deletionDisabled:
 		return []proposal{
 			{"keepTopic", d.deleteZnodes(deletionMarkers(partitions)...)},
@@ -122,7 +128,7 @@ func (d *diagnoser) propose(in *incident) []proposal {
 	return d.proposeForZnodes(in)
 }
 
-// Actions that have neither a command nor a script.
+// Actions that have neither a command nor a script. A proposal needs a step to apply at all.
 var (
 	manual         = []step{{}}
 	manualFailover = []step{{failover: true}}
@@ -149,7 +155,7 @@ func (d *diagnoser) proposeForZnodes(in *incident) []proposal {
 	case missingTopicID:
 		return d.proposeForLostIDs()
 	case topicRemoved:
-		return []proposal{{"finishRemoval", manual}}
+		return []proposal{{"finishRemoval", manualFailover}} // it restarts every broker
 	case staleMigration:
 		return []proposal{{"finishRollback", withoutScript(d.deleteZnodes(znodes...))}}
 	case badConfig:

@@ -119,7 +119,8 @@ type Remedy struct {
 	// the remedy changes nothing.
 	Precondition string `json:"precondition"`
 	Risk         string `json:"risk"`
-	// LosesData is set if the remedy can lose records, even if only when its precondition is false.
+	// LosesData is set if the remedy can lose records in the cluster as it was dumped, even if only
+	// through something that a dump cannot show, such as an empty disk.
 	LosesData bool `json:"losesData"`
 	// Script plays the remedy on a run loaded from the dump. It is empty if that is not possible.
 	Script      string   `json:"script"`

@@ -70,14 +70,14 @@ func (c *cluster) findUnreplicatedInternalTopics(partitions []*partition) exposu
 	})}
 }
 
-// findUnstoppableBrokers finds the partitions that accept acks=all writes now, but have no in-sync
-// replica to spare.
+// findUnstoppableBrokers finds the partitions that would fall below min ISR or go offline if one
+// in-sync replica stopped.
 func (c *cluster) findUnstoppableBrokers(partitions []*partition) (found exposure) {
 	if c.hasOneBroker() {
 		return found
 	}
 	for _, p := range partitions {
-		if inSync := c.inSync(p); c.isLive(p.Leader) && len(inSync) == c.minISR(p) {
+		if inSync := c.inSync(p); c.isLive(p.Leader) && (len(inSync) == c.minISR(p) || len(inSync) == 1) {
 			found.partitions, found.brokers = append(found.partitions, p), append(found.brokers, inSync...)
 		}
 	}
@@ -109,7 +109,7 @@ func (c *cluster) findSingleRack(partitions []*partition) exposure {
 func (c *cluster) findCappedMinISR(partitions []*partition) exposure {
 	return exposure{partitions: filter(partitions, func(p *partition) bool {
 		configured, _ := c.configuredMinISR(p)
-		return c.capsMinISR == yes && configured > len(p.Replicas)
+		return c.minISRCap == capped && configured > len(p.Replicas)
 	})}
 }
 
@@ -134,7 +134,7 @@ func (c *cluster) findOrphanConfigs([]*partition) (found exposure) {
 	for _, node := range c.children(zkdata.ConfigEntityTypePath(zkdata.ConfigTypeTopics)) {
 		name := path.Base(node.Path)
 		isConfirmed := confirmed[condition{subject{znode: node.Path}, topicRemoved.kind}]
-		if topic := zkdata.TopicPath(name); c.nodes[topic] == nil && !c.hidden(topic) && !isConfirmed {
+		if c.isRemovedByHand(name) && !isConfirmed {
 			found.topics = append(found.topics, name)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk/zktree"
@@ -33,25 +34,24 @@ var relevantProps = []string{
 
 // settings is what is known about a cluster beyond its znodes. Simulated copies inherit it.
 type settings struct {
-	props map[string]string // has minISRKey only if its value is known
-	// capsMinISR says whether a leader lowers min ISR to the number of replicas.
-	capsMinISR answer
+	props     map[string]string // has minISRKey only if its value is known
+	minISRCap minISRCap
 }
 
-// answer is the answer to a question that the input may not decide.
-type answer int
+// minISRCap says whether a leader lowers min ISR to the number of replicas.
+type minISRCap int
 
 const (
-	cannotTell answer = iota
-	no
-	yes
+	capUnknown minISRCap = iota
+	uncapped
+	capped
 )
 
 // firstToCapMinISR is Kafka 3.7, which added Partition.effectiveMinIsr.
 const firstToCapMinISR kafka.Release = 307
 
 func (c *cluster) inferSettings(options Options) (s settings, err error) {
-	if s.capsMinISR, err = c.inferMinISRCap(options); err != nil {
+	if s.minISRCap, err = c.inferMinISRCap(options); err != nil {
 		return s, err
 	}
 	s.props = map[string]string{}
@@ -64,40 +64,46 @@ func (c *cluster) inferSettings(options Options) (s settings, err error) {
 			continue
 		}
 		s.props[key] = strings.TrimSpace(value)
-		if release, _ := kafka.ParseRelease(s.props[key]); key == protocolKey && release >= 300 {
+		if release, _ := kafka.ParseRelease(s.props[key]); key == protocolKey && release > kafka.SimulatedRelease {
 			continue // sim.Load replaces it
 		}
-		if server.CheckProps(map[string]string{key: s.props[key]}) != nil {
-			return s, fmt.Errorf("invalid value for the broker config %s", key) // the value may be a secret
+		if err := server.CheckProps(map[string]string{key: s.props[key]}); err != nil {
+			return s, fmt.Errorf("broker properties: %s", redact.Text(err.Error()))
 		}
 	}
-	if c.isFromBroker(options.Description) {
-		for key, fallback := range map[string]string{minISRKey: "1", dynconfig.UncleanLeaderElection: "false"} {
-			if value := c.describedDefault(options.Description, key, fallback); value != "" {
-				s.props[key] = value
-			}
-		}
+	if !c.isFromBroker(options.Description) {
+		return s, nil
+	}
+	// If the two disagree, the file may have been edited and await a restart. Assume the worse value.
+	if value, _ := strconv.Atoi(c.describedDefault(options.Description, minISRKey, "1")); value > minISROf(s.props) {
+		s.props[minISRKey] = strconv.Itoa(value)
+	}
+	if c.describedDefault(options.Description, dynconfig.UncleanLeaderElection, "false") == "true" {
+		s.props[dynconfig.UncleanLeaderElection] = "true"
 	}
 	return s, nil
 }
 
-func (c *cluster) inferMinISRCap(options Options) (answer, error) {
+func (c *cluster) inferMinISRCap(options Options) (minISRCap, error) {
 	if options.KafkaVersion != "" {
 		release, err := kafka.ParseRelease(options.KafkaVersion)
-		if release < firstToCapMinISR {
-			return no, err
+		switch {
+		case err != nil:
+			return capUnknown, err
+		case release < firstToCapMinISR:
+			return uncapped, nil
 		}
-		return yes, nil
+		return capped, nil
 	}
 	// A broker is at least as new as its protocol version, but may be much newer.
 	if release, _ := kafka.ParseRelease(strings.TrimSpace(options.Props[protocolKey])); release >= firstToCapMinISR {
-		return yes, nil
+		return capped, nil
 	}
 	// Since 3.4, a controller writes the new format whatever its protocol version.
 	if c.controller != kafka.NoBroker && !c.migration.KRaftInControl() && !c.hasFormatOf3x(zkdata.ControllerPath) {
-		return no, nil
+		return uncapped, nil
 	}
-	return cannotTell, nil
+	return capUnknown, nil
 }
 
 // hasFormatOf3x reports whether only Kafka 3.x could have written a znode.
@@ -107,8 +113,8 @@ func (c *cluster) hasFormatOf3x(znode string) bool {
 	return version == dump.After28
 }
 
-// isFromBroker reports whether a description provably came from a broker. With --zookeeper, a 2.x
-// tool prints the same format, but without the configs that topics inherit.
+// isFromBroker reports whether a description shows signs of coming from a broker. With --zookeeper,
+// a 2.x tool prints the same format, but without the configs that topics inherit.
 func (c *cluster) isFromBroker(description *dump.Description) bool {
 	if description == nil {
 		return false
@@ -172,7 +178,7 @@ func (c *cluster) configuredMinISR(p *partition) (value int, znode string) {
 // gives the benefit of the doubt: callers report an unknown config or version separately.
 func (c *cluster) minISR(p *partition) int {
 	value, _ := c.configuredMinISR(p)
-	if c.capsMinISR != no {
+	if c.minISRCap != uncapped {
 		value = min(value, len(p.Replicas))
 	}
 	return max(value, 1)

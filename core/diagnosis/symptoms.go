@@ -110,10 +110,12 @@ func (c *cluster) checkLeader(p *partition) {
 // checkMinISR looks for a min ISR that the partition's own replicas cannot satisfy.
 func (c *cluster) checkMinISR(p *partition) {
 	configured, _ := c.configuredMinISR(p)
-	switch {
-	case len(c.inSync(p)) < c.minISR(p) && len(p.Origin()) < c.minISR(p):
+	switch minISR := c.minISR(p); {
+	case len(p.Replicas) < minISR:
 		c.blame(p, belowMinISR, minISRTooHigh, kafka.NoBroker)
-	case len(p.Replicas) < configured && c.capsMinISR == cannotTell:
+	case len(c.inSync(p)) < minISR && len(p.Origin()) < minISR:
+		c.blame(p, belowMinISR, awaitingAddedReplicas, kafka.NoBroker)
+	case len(p.Replicas) < configured && c.minISRCap == capUnknown:
 		c.blame(p, maybeBelowMinISR, minISRMayBeCapped, kafka.NoBroker)
 	}
 }

@@ -51,20 +51,20 @@ func (c *cluster) findSuspectIDs() {
 	if len(lagging) == 0 {
 		return
 	}
-	type replicaSet struct {
+	type brokerTopic struct {
 		broker kafka.BrokerID
 		topic  string
 	}
-	partlyInSync, hasOtherCause := map[replicaSet]bool{}, map[kafka.BrokerID]bool{}
+	partlyInSync, hasOtherCause := map[brokerTopic]bool{}, map[kafka.BrokerID]bool{}
 	for _, p := range c.partitions {
 		for _, id := range p.ISR {
-			partlyInSync[replicaSet{id, p.id.Topic}] = true
+			partlyInSync[brokerTopic{id, p.id.Topic}] = true
 		}
 	}
 	for _, s := range lagging {
 		topic := s.partition.Topic
 		isOriginal := c.topics[topic].ID.IsZero() || c.nodes[zkdata.TopicPath(topic)].Version == 0
-		if isOriginal || partlyInSync[replicaSet{s.broker, topic}] {
+		if isOriginal || partlyInSync[brokerTopic{s.broker, topic}] {
 			hasOtherCause[s.broker] = true
 		}
 	}
@@ -75,10 +75,14 @@ func (c *cluster) findSuspectIDs() {
 	}
 }
 
-// readTopicZnodes prints the znodes of topics.
-func (d *diagnoser) readTopicZnodes(topics []string) (steps []step) {
+// proposeForNewIDs prints the znodes of the topics. The operator finds the old IDs on a disk.
+func (d *diagnoser) proposeForNewIDs(topics []string) proposal {
+	p := proposal{kind: compareTopicIDs}
 	for _, topic := range topics {
-		steps = append(steps, step{command: d.zooKeeperShell("get", zkdata.TopicPath(topic))})
+		p.steps = append(p.steps, step{command: d.zooKeeperShell("get", zkdata.TopicPath(topic)), failover: true})
 	}
-	return steps
+	return p
 }
+
+// compareTopicIDs is the one remedy whose failover is meant to follow a mismatch.
+const compareTopicIDs = "compareTopicIDs"

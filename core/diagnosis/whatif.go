@@ -56,8 +56,11 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 		return nil, errors.New(d.text("whatIf.empty"))
 	}
 	for _, line := range parsed.Commands() {
-		if line.Command == "broker bounce" { // its outage is over before the cluster is examined
+		switch line.Command {
+		case "broker bounce": // its outage is over before the cluster is examined
 			return nil, errors.New(d.text("whatIf.bounce"))
+		case "zk lose-quorum": // the znodes would stop changing, and so look healthy
+			return nil, errors.New(d.text("whatIf.quorum"))
 		}
 	}
 	if !d.cluster.canBeSimulated() {
@@ -108,10 +111,15 @@ type history struct {
 	dumped, before, latest *cluster // before is the copy as loaded
 
 	problems           []symptom
-	started            []kafka.BrokerID
+	started, stopped   []kafka.BrokerID
 	unclean, discarded []string // partitions that may have lost records
-	// Partitions for which the simulation relied on an assumption; see doubts.go.
-	shrunk, reliant, suspect []string
+	starved            []string // partitions that would be below min ISR while replicas are added
+
+	// Partitions that are fine only under an assumption; see doubts.go.
+	shrunkToOne  []string // the ISR shrank to one replica, and min ISR is unknown
+	grownFromOne []string // replicas were added to a single one, and min ISR is unknown
+	needsLagging []string // min ISR is met only with a follower that lags in the dump
+	hasSuspectID []string // a replica changed its role, and the topic may have a new ID
 }
 
 // add records the state of the copy after a command.
@@ -119,19 +127,41 @@ func (h *history) add(now *cluster) {
 	previous := h.latest
 	h.latest, h.problems = now, distinct(append(h.problems, newProblems(h.before, now)...))
 	h.started = append(h.started, previous.dead(sortedKeys(now.brokers))...)
+	h.stopped = append(h.stopped, now.dead(sortedKeys(previous.brokers))...)
 	for _, p := range now.partitions {
-		old := previous.partition(p.id)
-		if old == nil || now.isBeingDeleted(p) {
-			continue
+		if old := previous.partition(p.id); old != nil && !now.isBeingDeleted(p) {
+			h.checkRecords(previous, old, p)
+			h.checkAddedReplicas(previous, old, p)
+			h.checkAssumptions(previous, old, p)
 		}
-		switch {
-		case previous.onlyAddedInSync(old) && !overlap(old.ISR, p.Replicas):
-			h.discarded = append(h.discarded, p.String())
-		case old.hasState && p.Leader != kafka.NoLeader && !overlap(old.ISR, p.ISR) &&
-			len(kafka.Without(old.Replicas, p.Replicas)) == 0: // otherwise a reassignment replaced the ISR
-			h.unclean = append(h.unclean, p.String())
-		}
-		h.checkAssumptions(previous, old, p)
+	}
+}
+
+// checkRecords notes whether the change of a partition from old to p dropped every in-sync replica.
+func (h *history) checkRecords(previous *cluster, old, p *partition) {
+	// A finished reassignment also replaces the ISR, but only by copying from a live member of it.
+	wasCopied := len(kafka.Without(old.Replicas, p.Replicas)) > 0 && len(h.latest.live(old.ISR)) > 0
+	switch {
+	case previous.onlyAddedInSync(old) && !overlap(old.ISR, p.Replicas):
+		h.discarded = append(h.discarded, p.String())
+	case old.hasState && p.Leader != kafka.NoLeader && !overlap(old.ISR, p.ISR) && !wasCopied:
+		h.unclean = append(h.unclean, p.String())
+	}
+}
+
+// checkAddedReplicas looks for an outage that the copy skips, because it follows Kafka 2.8 and its
+// empty replicas catch up at once. Since 3.7, min ISR is capped at the number of replicas, which
+// rises as soon as a reassignment starts.
+func (h *history) checkAddedReplicas(previous *cluster, old, p *partition) {
+	inSync, assigned := len(previous.inSync(old)), len(old.Replicas)
+	if previous.minISRCap == uncapped || inSync < assigned || len(kafka.Without(p.Replicas, old.Replicas)) == 0 {
+		return
+	}
+	switch configured, _ := h.latest.configuredMinISR(p); {
+	case configured > assigned:
+		h.starved = append(h.starved, p.String())
+	case configured == 0 && assigned == 1:
+		h.grownFromOne = append(h.grownFromOne, p.String())
 	}
 }
 
@@ -150,20 +180,14 @@ func (d *diagnoser) predict(h *history) *Prediction {
 	lasting := newProblems(before, after)
 	temporary := filter(h.problems, conditionsOf(lasting).lacks)
 	damage := d.damage(h)
-	p.Problems = slices.Concat(damage, d.effects("effect", lasting), d.effects("whatIf.temporary", temporary))
+	p.Problems = slices.Concat(damage, d.effects("whatIf.lasting", lasting), d.effects("whatIf.temporary", temporary))
 	p.Doubts = append(p.Doubts, d.doubts(h)...)
 	p.Resolved = d.effects("whatIf.resolved", newProblems(after, before))
 	p.Moves, p.Controller = leaderMoves(before, after), after.controller
 	isDisruptive := func(s symptom) bool { return s.kind != underReplicated }
 	p.Status = statusOf(len(damage) > 0 || slices.ContainsFunc(h.problems, isDisruptive), len(p.Doubts) > 0)
 	p.Headline = d.text("whatIf." + string(p.Status))
-	if warning := d.emptyDiskWarning(h.started); warning != "" {
-		p.Warnings = append(p.Warnings, warning)
-	}
-	if len(d.cluster.lostIDs) > 0 {
-		p.Warnings = append(p.Warnings, d.sentences(
-			d.text("whatIf.lostID", "topics", d.abbreviate(sortedKeys(d.cluster.lostIDs))), d.text("warning.lostID")))
-	}
+	p.Warnings = append(p.Warnings, d.predictionWarnings(h)...)
 	if after.controller != before.controller && after.controller != kafka.NoBroker {
 		p.Changes = append(p.Changes, d.text("whatIf.controller"))
 	}
@@ -185,12 +209,32 @@ func (d *diagnoser) damage(h *history) (effects []Effect) {
 	}
 	add("uncleanElection", h.unclean)
 	add("discardedReplicas", h.discarded)
+	add("addedReplicas", h.starved)
+	add("removedTopic", toStrings(filter(d.removedPartitions(), func(p *partition) bool {
+		return overlap(p.ISR, h.stopped)
+	})))
 	if h.latest.epoch != h.before.epoch {
 		add("newTopicID", toStrings(filter(h.dumped.partitions, func(p *partition) bool {
 			return h.dumped.lostIDs[p.id.Topic]
 		})))
 	}
 	return effects
+}
+
+func (d *diagnoser) predictionWarnings(h *history) (warnings []string) {
+	c := d.cluster
+	if warning := d.emptyDiskWarning(h.started); warning != "" {
+		warnings = append(warnings, warning)
+	}
+	if len(c.lostIDs) > 0 {
+		lost := d.text("whatIf.lostID", "topics", d.abbreviate(sortedKeys(c.lostIDs)))
+		warnings = append(warnings, d.sentences(lost, d.text("warning.lostID")))
+	}
+	if orphans := c.findOrphanConfigs(nil).topics; len(orphans) > 0 && len(h.stopped) > 0 &&
+		d.options.Description == nil {
+		warnings = append(warnings, d.text("whatIf.orphanConfig", "topics", d.abbreviate(orphans)))
+	}
+	return warnings
 }
 
 func (d *diagnoser) predictionNotes(h *history) (notes []string) {
@@ -203,7 +247,7 @@ func (d *diagnoser) predictionNotes(h *history) (notes []string) {
 			notes = append(notes, d.text("whatIf.throttled", "topics", d.abbreviate(topics)))
 		}
 	}
-	if len(h.shrunk) == 0 && slices.ContainsFunc(h.problems, h.latest.mayBeCritical) {
+	if len(h.shrunkToOne) == 0 && slices.ContainsFunc(h.problems, h.latest.mayBeCritical) {
 		notes = append(notes, d.text("note.minISR"))
 	}
 	return append(notes, d.simulationNotes()...)

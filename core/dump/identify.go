@@ -29,6 +29,9 @@ const (
 	ServerProperties = "properties"
 )
 
+// SecondDump is the kind of a dump that was given along with another.
+const SecondDump = "second"
+
 const truncated = "truncated"
 
 // magicNumbers identify binary files by their first bytes.

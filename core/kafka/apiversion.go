@@ -74,6 +74,9 @@ func (v APIVersion) String() string { return apiVersions[v] }
 // APIVersion, it covers the releases after 2.8.
 type Release int
 
+// SimulatedRelease is the release that this module implements.
+const SimulatedRelease Release = 208
+
 var releasePattern = regexp.MustCompile(`^([0-3])\.(\d\d?)(\.\d+){0,2}(-IV\d)?$`)
 
 // ParseRelease parses the version of a broker or of its protocol, such as "3.9.1" or "3.7-IV4". It

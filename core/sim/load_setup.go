@@ -33,7 +33,7 @@ func (c *dumpedCluster) setup(given map[string]string) (Setup, error) {
 	}
 	maps.Copy(props, given)
 	for _, key := range []string{"inter.broker.protocol.version", "log.message.format.version"} {
-		if release, _ := kafka.ParseRelease(props[key]); release >= 300 {
+		if release, _ := kafka.ParseRelease(props[key]); release > kafka.SimulatedRelease {
 			props[key] = kafka.LatestAPIVersion().String() // the nearest that we simulate
 		}
 	}

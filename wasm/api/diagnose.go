@@ -18,7 +18,8 @@ func (a *API) diagnose(request diagnoseRequest) (any, error) {
 	return response, err
 }
 
-// diagnoseFiles recognizes each file by its content. Of several of one kind, the last one counts.
+// diagnoseFiles recognizes each file by its content. There can be only one dump. Of the
+// other kinds, the last file counts.
 func diagnoseFiles(request diagnoseRequest) (response diagnoseResponse, err error) {
 	var whole dump.Dump
 	options := diagnosis.Options{Language: request.Language, KafkaVersion: request.KafkaVersion}
@@ -35,6 +36,9 @@ func diagnoseFiles(request diagnoseRequest) (response diagnoseResponse, err erro
 		case dump.ServerProperties:
 			options.Props, err = tools.ParseProperties(f.Text), nil
 		default:
+			if _, repeated := response.Used[kind]; repeated {
+				return response, &dump.FileError{File: f.Name, Kind: dump.SecondDump}
+			}
 			whole = parsed
 		}
 		if err != nil {

@@ -15,11 +15,12 @@ import (
 
 // Limits that --all lifts, except for the width.
 const (
-	screenRows      = 40
-	screenColumns   = 100
-	maxFindings     = 10
-	maxEvidence     = 4
-	maxCommandBytes = 500 // per remedy
+	screenRows       = 40
+	screenColumns    = 100
+	maxFindings      = 10
+	maxEvidence      = 4
+	maxEvidenceBytes = 160
+	maxCommandBytes  = 500 // per remedy
 )
 
 // detail is how much of a finding is shown.
@@ -75,7 +76,8 @@ func (l reportLayout) report(report *diagnosis.Report) []string {
 	}
 	urgent := min(len(report.Findings)-report.Count(diagnosis.Info), len(details))
 	if urgent > 0 {
-		details[0] = remedyActions // all options for the worst finding, even if that takes more than a screen
+		details[0] = firstRemedy // even if that takes more than a screen
+		expand(details[:1], remedyActions)
 	}
 	expand(details[:urgent], remedyCommands)
 	advice = true
@@ -104,8 +106,10 @@ func (l reportLayout) reportWith(report *diagnosis.Report, details []detail, adv
 	}
 	lines = append(lines, l.risks(report.Risks, advice)...)
 	shortened := slices.ContainsFunc(details, func(level detail) bool { return level < remedyCommands }) ||
-		slices.ContainsFunc(report.Findings, func(f diagnosis.Finding) bool { return len(f.Evidence) > maxEvidence }) ||
-		slices.ContainsFunc(report.Risks, func(r diagnosis.Risk) bool { return !advice || isAbbreviated(r.Topics) })
+		slices.ContainsFunc(report.Findings, func(f diagnosis.Finding) bool {
+			return diagnosis.CountFitting(f.Evidence, maxEvidence, maxEvidenceBytes) < len(f.Evidence)
+		}) ||
+		slices.ContainsFunc(report.Risks, func(r diagnosis.Risk) bool { return !advice || omitsAny(r.Text, r.Topics) })
 	return append(lines, l.footer(report.Notes, shortened)...)
 }
 
@@ -192,14 +196,14 @@ func (l reportLayout) effects(effects []diagnosis.Effect) (lines []string) {
 // item is a list item whose text mentions the first few of the names.
 func (l reportLayout) item(text string, names []string) []string {
 	lines := paragraph("   - ", text)
-	if l.all && isAbbreviated(names) {
+	if l.all && omitsAny(text, names) {
 		lines = append(lines, paragraph("       ", strings.Join(names, " "))...)
 	}
 	return lines
 }
 
-func isAbbreviated(names []string) bool {
-	return diagnosis.CountFitting(names, diagnosis.MaxNames) < len(names)
+func omitsAny(text string, names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool { return !strings.Contains(text, name) })
 }
 
 func (l reportLayout) warnings(warnings []string) (lines []string) {
@@ -210,7 +214,7 @@ func (l reportLayout) warnings(warnings []string) (lines []string) {
 }
 
 func (l reportLayout) evidence(paths []string) string {
-	shown := diagnosis.CountFitting(paths, maxEvidence)
+	shown := diagnosis.CountFitting(paths, maxEvidence, maxEvidenceBytes)
 	if l.all || shown == len(paths) {
 		return l.labelIfSet("evidence", strings.Join(paths, ", "))
 	}
@@ -301,7 +305,7 @@ func (l reportLayout) prediction(p *diagnosis.Prediction) []string {
 		}
 	}
 	shortened := len(p.Moves) > 0 ||
-		slices.ContainsFunc(p.Problems, func(e diagnosis.Effect) bool { return isAbbreviated(e.Partitions) })
+		slices.ContainsFunc(p.Problems, func(e diagnosis.Effect) bool { return omitsAny(e.Text, e.Partitions) })
 	return slices.Concat(lines, l.warnings(p.Warnings), l.footer(p.Notes, shortened))
 }
 

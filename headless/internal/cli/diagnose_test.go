@@ -73,6 +73,7 @@ func TestDiagnoseExitCodes(t *testing.T) {
 		"kraft-migration/cluster.tree --describe kraft-migration/cluster.describe.txt": exitOK,
 		"kraft-rollback/cluster.tree --describe kraft-rollback/cluster.describe.txt":   exitEnvironment,
 		"healthy/cluster.tree --describe healthy/server.properties":                    exitUsage,
+		"healthy/cluster.tree --props healthy/cluster.describe.txt":                    exitUsage,
 		"healthy/cluster.tree --describe missing":                                      exitUsage,
 		"healthy/cluster.tree --describe=":                                             exitUsage,
 		"healthy/cluster.tree --kafka-version 7.6.0":                                   exitUsage,

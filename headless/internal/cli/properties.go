@@ -48,6 +48,9 @@ func mergeProps(entries []string) (map[string]string, error) {
 			if err != nil {
 				return nil, fmt.Errorf("--props: %w", err)
 			}
+			if len(fromFile) > 0 && !slices.ContainsFunc(slices.Collect(maps.Keys(fromFile)), isKnownProperty) {
+				return nil, fmt.Errorf("--props: %s has no broker property (want a server.properties file)", entry)
+			}
 			maps.Copy(props, fromFile)
 			continue
 		}
@@ -67,7 +70,7 @@ func mergeProps(entries []string) (map[string]string, error) {
 // secret.
 func (a *app) warnUnknownProps(props map[string]string) {
 	for _, key := range slices.Sorted(maps.Keys(props)) {
-		if slices.Contains(server.PropertyNames(key), key) {
+		if isKnownProperty(key) {
 			continue
 		}
 		if strings.Trim(props[key], "=") == "" && !strings.Contains(key, ".") {
@@ -79,6 +82,8 @@ func (a *app) warnUnknownProps(props map[string]string) {
 			key, nearestProperty(key))
 	}
 }
+
+func isKnownProperty(key string) bool { return slices.Contains(server.PropertyNames(key), key) }
 
 func nearestProperty(key string) string {
 	typed := strings.ToLower(key)

@@ -99,7 +99,10 @@ export interface Remedy {
    */
   precondition: string;
   risk: string;
-  /** `losesData` is set if the remedy can lose records, even if only when its precondition is false. */
+  /**
+   * `losesData` is set if the remedy can lose records in the cluster as it was dumped, even if only
+   * through something that a dump cannot show, such as an empty disk.
+   */
   losesData: boolean;
   /** `script` plays the remedy on a run loaded from the dump. It is empty if that is not possible. */
   script: string;

@@ -3,6 +3,7 @@
 
 import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
 import * as engine from '../../engine/client.ts';
 import { replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
@@ -11,10 +12,11 @@ import { errorMessage } from '../../state/notice.ts';
 import { closeDialog, openDialog } from '../../ui/dialog.ts';
 import { filePicker } from '../../ui/file-input.ts';
 import type { Content } from '../../ui/template.ts';
+import { openDefaultCluster } from '../sandbox/clusters.ts';
 import { enqueue } from '../sandbox/session.ts';
 import { engineStatus } from '../sandbox/slots.ts';
 import { plainReport } from './findings.ts';
-import { openDiagnosis } from './session.ts';
+import { diagnosis, openDiagnosis } from './session.ts';
 
 /** The URL fragment that opens the example dump. */
 export const exampleFragment = '#example-dump';
@@ -28,6 +30,8 @@ const maxFileBytes = 100 << 20;
 const files = signal<Partial<Record<engine.FileKind, engine.TextFile>>>({});
 let chroot = '';
 let kafkaVersion = '';
+/** The value of `kafkaVersion` in the latest diagnosis. It does not carry over to another dump. */
+let diagnosedVersion = '';
 
 /** The progress of the latest files, or the reason that they are not in the sandbox. */
 const status = signal<Content>(nothing);
@@ -50,20 +54,29 @@ function chrootChoice(chroots: string[]): TemplateResult {
 }
 
 async function read(file: File): Promise<engine.TextFile> {
-  if (file.size > maxFileBytes) throw new Error(t('diagnosis.tooLarge', { name: file.name }));
-  return { name: file.name, text: await file.text() };
+  const stream = file.stream();
+  const plain = file.name.endsWith('.gz')
+    ? stream.pipeThrough(new DecompressionStream('gzip'))
+    : stream;
+  const blob = file.size > maxFileBytes ? file : await new Response(plain).blob();
+  if (blob.size > maxFileBytes) throw new Error(t('diagnosis.tooLarge', { name: file.name }));
+  return { name: file.name, text: await blob.text() };
 }
 
 /** Adds files to the earlier ones, unless they include a new dump, which may be of another cluster. */
 async function diagnoseWith(added: engine.TextFile[]): Promise<engine.Diagnosed> {
+  // Only the engine can recognize a dump, so the added files are first tried on their own.
+  const newVersion = kafkaVersion === diagnosedVersion ? '' : kafkaVersion;
   let all = added;
-  let result = files.value.dump && (await engine.diagnose(all, '', kafkaVersion));
+  let result = files.value.dump && (await engine.diagnose(all, '', newVersion));
   if (result?.used.dump === undefined) {
     all = [...Object.values(files.value), ...added];
     result = await engine.diagnose(all, chroot, kafkaVersion);
   } else {
     chroot = '';
+    kafkaVersion = newVersion;
   }
+  if (result.playback) diagnosedVersion = kafkaVersion;
   files.value = Object.fromEntries(Object.entries(result.used).map(([kind, i]) => [kind, all[i]]));
   return result;
 }
@@ -74,15 +87,17 @@ async function diagnose(added: File[]): Promise<void> {
     status.value = chroots ? chrootChoice(chroots) : html`<p>${t('diagnosis.needsDump')}</p>`;
     return;
   }
-  if (playback.notSimulated) {
-    status.value = plainReport(playback.report, playback.notSimulated);
-    return;
-  }
+  // The findings of an earlier dump must not stay behind the dialog, to be taken for these.
+  const showPlain = (reason: string): void => {
+    if (diagnosis.value) openDefaultCluster();
+    replaceFragment('#');
+    status.value = plainReport(playback.report, reason);
+  };
+  if (playback.notSimulated) return showPlain(playback.notSimulated);
   try {
     await openDiagnosis(sources(), playback);
   } catch {
-    status.value = plainReport(playback.report, t('diagnosis.cannotDraw'));
-    return;
+    return showPlain(t('diagnosis.cannotDraw'));
   }
   replaceFragment(added[0] === example ? exampleFragment : '#');
   closeDialog();
@@ -118,7 +133,7 @@ function versionForm(): TemplateResult {
   return html`<form class="kafka-version" @submit=${onSubmit}>
     <label class="form-field">
       ${t('diagnosis.version')}
-      <input name="version" size="8" .value=${kafkaVersion} @input=${onInput} />
+      <input name="version" size="8" .value=${live(kafkaVersion)} @input=${onInput} />
     </label>
     ${files.value.dump ? html`<button class="box">${t('diagnosis.again')}</button>` : nothing}
   </form>`;
@@ -130,7 +145,7 @@ function content(): TemplateResult {
     <p>${t('diagnosis.instructions')}</p>
     <pre>controllerscope dump --zk HOST:2181 -o cluster.tree</pre>
     <p>${t('diagnosis.optional')}</p>
-    <pre>kafka-topics.sh --bootstrap-server HOST:9092 --describe > describe.txt</pre>
+    <pre>kafka-topics.sh --bootstrap-server HOST:9092 --describe > describe.txt 2>&1</pre>
     <p>${t('diagnosis.private')} ${t('sandbox.replacesHistory')}</p>
     <div class="drop-zone">
       ${filePicker(t('diagnosis.choose'), openFiles, true)}

@@ -136,15 +136,15 @@ export function diagnosisSlots(addFiles: () => void): Partial<PlayerSlots> {
   }
   return {
     below: html`<div class="findings">
-      ${shown.report.findings.map((finding, i) => findingSection(shown, finding, i))}
-      ${risksAndNotes(shown.report)}
-      <p>${t('diagnosis.invitation')}</p>
-      <p>
+      <p class="assumption">
         ${t('diagnosis.sources', { names: shown.sources.join(', ') })}
         <button class="text-button" data-action="add-files" @click=${addFiles}>
           ${t('diagnosis.addFiles')}
         </button>
       </p>
+      ${shown.report.findings.map((finding, i) => findingSection(shown, finding, i))}
+      ${risksAndNotes(shown.report)}
+      <p>${t('diagnosis.invitation')}</p>
     </div>`,
   };
 }

@@ -1,0 +1,28 @@
+package api
+
+// These tests cover how the diagnose method sorts out its files.
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestDiagnoseRecognizesFiles(t *testing.T) {
+	read := func(name string) file {
+		text, err := os.ReadFile("../../core/diagnosis/testdata/kafka-3.9/" + name)
+		require.NoError(t, err)
+		return file{name, string(text)}
+	}
+	tree, props := read("healthy/cluster.tree"), read("healthy/server.properties")
+	failed, described := read("kraft-rollback/cluster.describe.txt"), read("healthy/cluster.describe.txt")
+
+	response, err := diagnoseFiles(diagnoseRequest{Language: "en", Files: []file{failed, props, tree, described}})
+	require.NoError(t, err)
+	require.Equal(t, map[string]int{"properties": 1, "dump": 2, "describe": 3}, response.Used)
+	require.Equal(t, "No problems found.", response.Playback.Report.Headline)
+
+	_, err = diagnoseFiles(diagnoseRequest{Language: "en", Files: []file{tree, tree}})
+	require.ErrorContains(t, err, "second dump")
+}
