@@ -17,7 +17,7 @@ CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
 	controlleronly feed grading kafkawire live liveui zkconn zkreal zkserver)
 
 .NOTPARALLEL:
-.PHONY: help run lab quick-site build site release check fmt test test-short test-race test-all setup \
+.PHONY: help run lab quick-site build site release check fmt test test-ci test-all setup \
 	bench fuzz fidelity record screenshot ensemble zkcli
 
 help: ## list the targets
@@ -81,20 +81,25 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 	@gofmt -w $(GO_FILES)
 	npm run --prefix site format
 
-test: setup site/node_modules ## run the tests, sampling the browser matrices and random runs
-	npm test --prefix site
-	@echo "The browser tests take longest, so they start first. Results follow in a few minutes."
+test: setup site/node_modules ## the quick check: unit tests, real ZooKeeper, and a browser journey per feature
+	@echo "[1/4] TypeScript unit tests"
+	@npm test --silent --prefix site
+	@echo "[2/4] Go unit tests and a sample of the Kafka recordings"
+	@set -o pipefail; $(GO_TEST) -short ./... | grep --line-buffered -v 'no test files'
+	@echo "[3/4] The lessons on real ZooKeeper"
+	@$(GO_TEST) -run '^TestLessonsMatchEmulator$$' ./headless/e2e/scenarios
+	@echo "[4/4] Browser journeys (the first one builds the site)"
+	@$(GO_TEST) -v -run '^TestJourney' ./site/e2e
+
+test-ci: setup site/node_modules ## the slower tests: all recordings, servers and browser tests, and the race detector
+	@echo "The browser tests take longest, so they start first. Results follow in about ten minutes."
 	$(GO_TEST) ./site/e2e ./...
-
-test-short: ## run the tests that need only Go
-	$(GO_TEST) -short ./...
-
-test-race: ## run the concurrent packages under the race detector
 	$(GO_TEST) -race -short $(CONCURRENT)
 
-test-all: ## run everything: full matrices, soak tests, Firefox, WebKit and real Kafka
+test-all: site/node_modules ## everything: full matrices, soak tests, Firefox, WebKit and real Kafka
 	$(GO) run ./headless/tools/setup -all
-	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test GO_TEST="$(GO_TEST) -p 1"
+	npm test --prefix site
+	CONTROLLERSCOPE_TEST_ALL=1 $(MAKE) test-ci GO_TEST="$(GO_TEST) -p 1"
 
 setup: ## check the requirements of the tests and download ZooKeeper
 	@$(GO) run ./headless/tools/setup

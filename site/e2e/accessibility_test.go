@@ -81,7 +81,7 @@ func TestQuestionsAndMenusAreAccessible(t *testing.T) {
 	}
 }
 
-func TestCompleteLessonByKeyboardWithoutEngine(t *testing.T) {
+func TestJourneyLessonByKeyboardWithoutEngine(t *testing.T) {
 	p := newPage(t, pageOptions{intercept: withPolicy(t, "script-src 'self'")})
 	p.reduceMotion()
 	p.visit(sampleLessonPath)

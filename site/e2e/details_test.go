@@ -75,7 +75,7 @@ func (p *page) inspectEvent(words string) {
 	p.typeInto(".details input[type=search]", 0, "")
 }
 
-func TestDetailsShowsStaleCacheAndItsCause(t *testing.T) {
+func TestJourneyDetailsShowsStaleCacheAndItsCause(t *testing.T) {
 	p := newDetailsPage(t, ordersSetup, unnoticedBounce)
 	require.Equal(t, 1, p.count(".details-warning"))
 	require.Equal(t, []string{"Broker 0", "active controller", "1", "none Suspended"},

@@ -36,7 +36,7 @@ func (p *page) playRemedy(kind string) string {
 	return outcome
 }
 
-func TestDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
+func TestJourneyDroppedDumpIsDiagnosedAndStaysInTheTab(t *testing.T) {
 	p := newPage(t, pageOptions{intercept: func(_ http.ResponseWriter, r *http.Request) bool {
 		assert.Equal(t, http.MethodGet, r.Method)
 		assert.Empty(t, r.URL.RawQuery)

@@ -8,6 +8,9 @@
 // and use the fake timers in testdata/helpers/clock.js to show that something does not happen. The
 // scripts in testdata/helpers run before every page and define the global e2e object.
 //
+// Each main feature has one test named TestJourney…, and "make test" runs only those. Keep them few
+// and quick. "make test-ci" runs the rest too.
+//
 // By default the tests sample their matrices of lessons, viewports, languages and themes. With
 // CONTROLLERSCOPE_TEST_ALL set, they run in full and also play a lesson in Firefox and WebKit.
 package e2e

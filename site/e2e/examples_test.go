@@ -44,7 +44,7 @@ func TestStateMachinesSelectTransitions(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestBugGalleryPlaysBothRuns(t *testing.T) {
+func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	p := newPage(t, pageOptions{viewport: laptop})
 	p.load("bugs/#own-write")
 	p.waitForExample("own-write")

@@ -30,7 +30,7 @@ func TestSolveEveryExercise(t *testing.T) {
 	}
 }
 
-func TestExerciseWithMenusHintsAndUndo(t *testing.T) {
+func TestJourneyExerciseWithMenusHintsAndUndo(t *testing.T) {
 	p := openSample(t, "bounce", pageOptions{})
 	p.click("[data-action=hint]")
 	p.waitForCount(".exercise-hints .step-text", 1)

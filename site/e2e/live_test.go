@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestLiveControlAndPlayback(t *testing.T) {
+func TestJourneyLiveControlAndPlayback(t *testing.T) {
 	cluster := startCluster(t, embeddedZooKeeper...)
 	viewer := cluster.open("zh/live/", pageOptions{viewport: phone})
 	require.False(t, viewer.exists("[data-action=command-line], #stage [role=button]"))

@@ -20,7 +20,7 @@ func dropConnection(w http.ResponseWriter) bool {
 	return true
 }
 
-func TestSiteWorksOfflineAfterOneVisit(t *testing.T) {
+func TestJourneySiteWorksOfflineAfterOneVisit(t *testing.T) {
 	for _, prefix := range sample([]string{"/", "/a/b/"}, 2, 1) {
 		var offline atomic.Bool
 		p := newPage(t, pageOptions{

@@ -32,7 +32,7 @@ func TestPresenterShortcuts(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestPollCountsVotesBeforeRevealingTheAnswer(t *testing.T) {
+func TestJourneyPollCountsVotesBeforeRevealingTheAnswer(t *testing.T) {
 	p := openFixture(t, choiceStep, pageOptions{viewport: laptop})
 	p.click(".answer-option[value=a]") // The presenter's own answer must not show.
 	for _, key := range "p112++-3--6" {

@@ -54,7 +54,7 @@ func TestSandboxMenuWorksWithTheKeyboard(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestSandboxDelaysAMessageAndExplainsTheResult(t *testing.T) {
+func TestJourneySandboxDelaysAMessageAndExplainsTheResult(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.openSandbox("sandbox/")
 	p.chooseFromMenu("broker:0", "crash")

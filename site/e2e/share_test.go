@@ -132,7 +132,7 @@ func TestShareTryItYourselfAsSandboxLink(t *testing.T) {
 	p.requireNoErrors()
 }
 
-func TestShareFromSandbox(t *testing.T) {
+func TestJourneyShareFromSandbox(t *testing.T) {
 	p := newPage(t, pageOptions{script: "e2e.captureExports()"})
 	p.visit("sandbox/")
 	p.crashBrokerAndShare("Copy link")

@@ -13,7 +13,7 @@ import (
 
 const traceFileInput = ".file-picker input"
 
-func TestTraceViewerNarratesFiles(t *testing.T) {
+func TestJourneyTraceViewerNarratesFiles(t *testing.T) {
 	traceJSON := recordTrace(t, ordersSetup, crashScript)
 	head, events, _ := strings.Cut(traceJSON, `"steps":[`)
 	events = events[:strings.LastIndex(events, "]")]

@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/trace"
 )
 
-func TestTryItBranchesFromTheStepAndReturns(t *testing.T) {
+func TestJourneyTryItBranchesFromTheStepAndReturns(t *testing.T) {
 	step := builtLesson(t, sampleLesson, "en").Steps[2]
 	p := newPage(t, pageOptions{})
 	p.visitStep(sampleLesson, 3)

@@ -30,9 +30,12 @@ func replaySuite(t *testing.T, suite, dir string, stepCounts map[string]int) {
 	require.NoError(t, err)
 	require.Len(t, files, len(stepCounts))
 	var rows []fidelity.Row
-	for _, file := range files {
+	for i, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".json.gz")
 		t.Run(name, func(t *testing.T) {
+			if testing.Short() && dir == "extended" && i%10 != 0 {
+				t.Skip("-short replays a sample")
+			}
 			options := Options{exactGauges: true, exactOrder: unordered[name] == ""}
 			report, err := Play(readRecording(t, filepath.Join(dir, name)), options)
 			require.NoError(t, err)
