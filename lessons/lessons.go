@@ -1,5 +1,4 @@
-// Package lessons embeds and loads the course content: the lessons and the message templates that
-// describe trace events.
+// Package lessons embeds and loads the course content.
 //
 // A lesson is a folder NN-name containing lesson.yaml and one Markdown file per language. README.md
 // in this directory is the author's guide.
@@ -17,13 +16,11 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/goccy/go-yaml"
-
 	"controllerscope/core/course/lesson"
 	"controllerscope/lessons/prose"
 )
 
-//go:embed course.yaml */lesson.yaml */exercise.yaml */*.md messages/*.yaml
+//go:embed course.yaml */lesson.yaml */exercise.yaml */*.md
 var files embed.FS
 
 // Names returns the IDs of the embedded lessons in course order.
@@ -121,18 +118,4 @@ func checkEncoding(file string, data []byte) ([]byte, error) {
 		return nil, fmt.Errorf("%s is not valid UTF-8; save it with that encoding", file)
 	}
 	return bytes.TrimPrefix(data, []byte("\ufeff")), nil
-}
-
-// MessageTemplates returns a language's trace event templates by message ID. In a template, {name}
-// is a placeholder for the event's argument of that name.
-func MessageTemplates(lang string) (map[string]string, error) {
-	data, err := files.ReadFile("messages/" + lang + ".yaml")
-	if err != nil {
-		return nil, fmt.Errorf("no messages in language %q; want one of %v", lang, lesson.Languages())
-	}
-	out := map[string]string{}
-	if err := yaml.Unmarshal(data, &out); err != nil {
-		return nil, yamlError("messages/"+lang+".yaml", err)
-	}
-	return out, nil
 }

@@ -1,5 +1,4 @@
-// These tests check the templates in messages/ against the trace messages that the simulation
-// emits.
+// These tests check the sentences of trace events against the messages that the simulation emits.
 
 package lessons
 
@@ -8,7 +7,6 @@ import (
 	"os"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,10 +15,8 @@ import (
 	"controllerscope/core/course/lesson"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/locale"
 )
-
-// valueTemplates are the entries that format argument values rather than messages.
-var valueTemplates = []string{"value.no", "value.none", "value.yes"}
 
 var placeholder = regexp.MustCompile(`\{([^}]*)\}`)
 
@@ -33,50 +29,22 @@ func placeholderNames(template string) []string {
 	return out
 }
 
+// eventTemplates returns the English templates. Package locale checks that the Chinese ones match.
+func eventTemplates(t *testing.T) map[string]string {
+	catalog, err := locale.LoadEvents("en")
+	require.NoError(t, err)
+	return catalog.Templates()
+}
+
 func TestTemplatesMatchDeclaredMessages(t *testing.T) {
-	messages := scenario.Messages()
-	for _, lang := range lesson.Languages() {
-		templates, err := MessageTemplates(lang)
-		require.NoError(t, err)
-		for _, key := range append(slices.Sorted(maps.Keys(messages)), valueTemplates...) {
-			if _, ok := templates[key]; !ok {
-				assert.Fail(t, "lessons/messages/"+lang+".yaml has no template for "+key)
+	messages, templates := scenario.Messages(), eventTemplates(t)
+	assert.Equal(t, slices.Sorted(maps.Keys(messages)), slices.Sorted(maps.Keys(templates)))
+	for key, template := range templates {
+		for _, name := range placeholderNames(template) {
+			if name != "entity" {
+				assert.Contains(t, messages[key].Args, name, "%s uses {%s}", key, name)
 			}
 		}
-		for key := range templates {
-			if _, known := messages[key]; !known && !slices.Contains(valueTemplates, key) {
-				assert.Fail(t, "lessons/messages/"+lang+".yaml has a template for "+key+", which is not declared")
-			}
-		}
-	}
-	_, err := MessageTemplates("xx")
-	assert.EqualError(t, err, `no messages in language "xx"; want one of [en zh]`)
-}
-
-func TestTemplatesUseDeclaredArguments(t *testing.T) {
-	messages := scenario.Messages()
-	for _, lang := range lesson.Languages() {
-		templates, err := MessageTemplates(lang)
-		require.NoError(t, err)
-		for key := range templates {
-			template := templates[key]
-			assert.NotEmpty(t, strings.TrimSpace(template), "%s %s", lang, key)
-			for _, name := range placeholderNames(template) {
-				if name != "entity" {
-					assert.Contains(t, messages[key].Args, name, "%s %s uses {%s}", lang, key, name)
-				}
-			}
-		}
-	}
-}
-
-func TestBothLanguagesUseTheSameArguments(t *testing.T) {
-	en, err := MessageTemplates("en")
-	require.NoError(t, err)
-	zh, err := MessageTemplates("zh")
-	require.NoError(t, err)
-	for key := range en {
-		assert.ElementsMatch(t, placeholderNames(en[key]), placeholderNames(zh[key]), key)
 	}
 }
 
@@ -107,9 +75,7 @@ func TestRareEventArguments(t *testing.T) {
 // template uses.
 func checkArguments(t *testing.T, tr *trace.Trace) {
 	t.Helper()
-	messages := scenario.Messages()
-	en, err := MessageTemplates("en")
-	require.NoError(t, err)
+	messages, templates := scenario.Messages(), eventTemplates(t)
 	for _, event := range tr.Events {
 		declared, known := messages[event.Msg]
 		require.True(t, known, "event %s: undeclared message %q", event.ID, event.Msg)
@@ -118,7 +84,7 @@ func checkArguments(t *testing.T, tr *trace.Trace) {
 			assert.Contains(t, declared.Args, a.Name, "%s", event.Msg)
 			present = append(present, a.Name)
 		}
-		for _, name := range placeholderNames(en[event.Msg]) {
+		for _, name := range placeholderNames(templates[event.Msg]) {
 			if name == "entity" {
 				assert.NotEmpty(t, event.Entity, "%s uses {entity}", event.Msg)
 			} else {

@@ -3,7 +3,7 @@ package site
 
 import "embed"
 
-// Content holds the prose, the UI strings and the published conformance results.
+// Content holds the prose and the published conformance results.
 //
-//go:embed text locales fidelity/results
+//go:embed text fidelity/results
 var Content embed.FS

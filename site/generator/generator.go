@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course"
-	"controllerscope/lessons"
+	"controllerscope/core/trace/locale"
 )
 
 // Options adjusts how a site is generated.
@@ -30,19 +30,18 @@ type Options struct {
 
 // builder holds the inputs that all pages share, and the files generated so far.
 type builder struct {
-	options  Options
-	course   *course.Course
-	assets   *Assets
-	pages    []sitePage // those of sitePages that apply to the course
-	lessons  []*tracedLesson
-	catalogs map[string]catalog  // by language
-	shared   map[string]language // by language
-	files    Files
+	options Options
+	course  *course.Course
+	assets  *Assets
+	pages   []sitePage // those of sitePages that apply to the course
+	lessons []*tracedLesson
+	shared  map[string]language // by language
+	files   Files
 }
 
 // language holds what the pages of one language have in common.
 type language struct {
-	words    catalog
+	words    map[string]string
 	tooltips tooltips
 	terms    *termMatcher
 
@@ -78,18 +77,13 @@ func Generate(c *course.Course, assets *Assets, options Options) (Files, error) 
 }
 
 func newBuilder(c *course.Course, assets *Assets, options Options) (*builder, error) {
-	catalogs, err := readCatalogs()
-	if err != nil {
-		return nil, err
-	}
 	b := &builder{
-		options:  options,
-		course:   c,
-		assets:   assets,
-		pages:    pagesOf(c),
-		catalogs: catalogs,
-		shared:   map[string]language{},
-		files:    Files{},
+		options: options,
+		course:  c,
+		assets:  assets,
+		pages:   pagesOf(c),
+		shared:  map[string]language{},
+		files:   Files{},
 	}
 	for _, lang := range c.Languages {
 		if err := b.addLanguage(lang); err != nil {
@@ -100,7 +94,11 @@ func newBuilder(c *course.Course, assets *Assets, options Options) (*builder, er
 }
 
 func (b *builder) addLanguage(lang string) error {
-	messages, err := lessons.MessageTemplates(lang)
+	ui, err := locale.LoadUI(lang)
+	if err != nil {
+		return err
+	}
+	events, err := locale.LoadEvents(lang)
 	if err != nil {
 		return err
 	}
@@ -108,17 +106,30 @@ func (b *builder) addLanguage(lang string) error {
 	if err != nil {
 		return err
 	}
-	title := b.course.Title.In(lang)
-	b.catalogs[lang]["pages.appName"], b.catalogs[lang]["shell.appName"] = title, title
+	words, scriptStrings := splitUIStrings(ui, b.course.Title.In(lang))
 	b.shared[lang] = language{
-		words:        b.catalogs[lang].pageStrings(),
+		words:        words,
 		tooltips:     tips,
 		terms:        newTermMatcher(tips.Terms),
-		catalogFile:  b.files.AddHashed("strings-"+lang+".json", toJSON(b.catalogs[lang])),
+		catalogFile:  b.files.AddHashed("strings-"+lang+".json", toJSON(scriptStrings)),
 		tooltipsFile: b.files.AddHashed("tooltips-"+lang+".json", toJSON(tips)),
-		messagesFile: b.files.AddHashed("messages-"+lang+".json", toJSON(messages)),
+		messagesFile: b.files.AddHashed("messages-"+lang+".json", toJSON(events.Templates())),
 	}
 	return nil
+}
+
+// splitUIStrings returns the strings for the HTML templates and those that scripts download. Keys
+// that start with "pages." are only for the templates, which use them without that prefix.
+func splitUIStrings(ui *locale.Catalog, appName string) (words, scriptStrings map[string]string) {
+	words, scriptStrings = ui.Templates(), ui.Templates()
+	for key, text := range ui.Templates() {
+		if name, ok := strings.CutPrefix(key, "pages."); ok {
+			words[name] = text
+			delete(scriptStrings, key)
+		}
+	}
+	words["appName"], scriptStrings["shell.appName"] = appName, appName
+	return words, scriptStrings
 }
 
 func (b *builder) writeLessons() error {

@@ -136,7 +136,7 @@ func (b *builder) writeNotFoundPage(base string) error {
 	if p.OtherPage != "" {
 		p.OtherPage = base + p.OtherPage
 	}
-	words := map[string]catalog{}
+	words := map[string]map[string]string{}
 	for lang, shared := range b.shared {
 		words[lang] = shared.words
 	}

@@ -80,7 +80,7 @@ func (b *builder) stateMachines(lang string) ([]stateMachine, error) {
 		if err := cmp.Or(err, beforeErr, afterErr); err != nil {
 			errs = append(errs, fmt.Errorf("transitions.yaml: %s: %w", t.Title(), err))
 		}
-		words := b.catalogs[lang].pageStrings()
+		words := b.shared[lang].words
 		steps := []embeddedStep{
 			{words["transitionBefore"], beforeHTML, before},
 			{words["transitionAfter"], afterHTML, after},

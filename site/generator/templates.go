@@ -10,6 +10,8 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
+
+	"controllerscope/core/trace/locale"
 )
 
 //go:embed templates/*.html icons/*.svg
@@ -17,6 +19,7 @@ var templateFiles embed.FS
 
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"md":   markdown,
+	"fill": locale.Fill,
 	"json": func(v any) string { return string(toJSON(v)) },
 	"icon": inlineIcon,
 	"dict": dict,

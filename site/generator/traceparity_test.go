@@ -22,8 +22,8 @@ import (
 const decodeScript = `
 import { readFileSync } from 'node:fs';
 import { parseRecording } from './src/engine/recording.ts';
-import { setUIStrings } from './src/lib/i18n.ts';
-setUIStrings({ 'error.badTrace': '{why}', 'error.corruptEvent': 'step {n}' });
+import { addCatalog } from './src/lib/i18n.ts';
+addCatalog({ 'error.badTrace': '{why}', 'error.corruptEvent': 'step {n}' });
 for (const line of readFileSync(0, 'utf8').split('\n')) {
   try {
     console.log(JSON.stringify(parseRecording(line).trace));

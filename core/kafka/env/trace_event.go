@@ -26,7 +26,7 @@ type IDs struct {
 }
 
 // Message describes one message key. Each package lists its keys in a variable named Messages; the
-// English and Chinese text is in lessons/messages.
+// English and Chinese text is in the events catalogs of package locale.
 type Message struct {
 	Key string `json:"-"`
 	// Src is the Go function, such as "controller.(*Controller).processBrokerChange".

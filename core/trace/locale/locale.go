@@ -1,5 +1,9 @@
-// Package locale holds the translated text of the cluster diagram, the automatic narration, and the
-// feedback and reports on exercises.
+// Package locale holds the English and Chinese text of everything but the course and the prose of
+// the site's pages.
+//
+// The files in catalogs are named TOPIC.LANGUAGE.json. Each maps keys to templates, in which {name}
+// is a placeholder. KEY.one, if it exists, is the singular of KEY. The site's scripts use the same
+// files and conventions; see site/src/lib/i18n.ts.
 package locale
 
 import (
@@ -7,21 +11,43 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"maps"
 	"strings"
 )
 
-// files holds the catalogs, named TOPIC.LANGUAGE.json. Each maps keys to templates.
-//
-//go:embed catalogs/*.json
-var files embed.FS
+// Each loader has its own variable, so that the linker drops the files of those that a binary never
+// calls. The WASM binary calls only Load.
+var (
+	//go:embed catalogs/common.* catalogs/lesson.*
+	//go:embed catalogs/scene.* catalogs/panels.* catalogs/narration.*
+	//go:embed catalogs/realtime.* catalogs/clients.* catalogs/controlleronly.*
+	//go:embed catalogs/dump.* catalogs/diagnosis.* catalogs/exercise.* catalogs/grading.*
+	coreFiles embed.FS
+
+	//go:embed catalogs/events.*
+	eventFiles embed.FS
+
+	//go:embed catalogs/common.* catalogs/lesson.* catalogs/ui.*
+	uiFiles embed.FS
+)
 
 // Catalog holds the templates of one language.
 type Catalog struct {
 	templates map[string]string
 }
 
-// Load returns the catalog of a language, "en" or "zh".
-func Load(language string) (*Catalog, error) {
+// Load returns the text of the diagram, the narration, diagnoses and grading. The language is "en"
+// or "zh".
+func Load(language string) (*Catalog, error) { return load(coreFiles, language) }
+
+// LoadEvents returns a sentence for each trace event, by message key. The placeholders are the
+// event's arguments and {entity}, its subject.
+func LoadEvents(language string) (*Catalog, error) { return load(eventFiles, language) }
+
+// LoadUI returns the text of the site's user interface.
+func LoadUI(language string) (*Catalog, error) { return load(uiFiles, language) }
+
+func load(files fs.FS, language string) (*Catalog, error) {
 	if language != "en" && language != "zh" {
 		return nil, fmt.Errorf("unknown language %q (want en or zh)", language)
 	}
@@ -31,7 +57,7 @@ func Load(language string) (*Catalog, error) {
 	}
 	var c Catalog
 	for _, name := range names {
-		data, err := files.ReadFile(name)
+		data, err := fs.ReadFile(files, name)
 		if err != nil {
 			return nil, err
 		}
@@ -42,27 +68,37 @@ func Load(language string) (*Catalog, error) {
 	return &c, nil
 }
 
+// Templates returns a copy of the templates, by key.
+func (c *Catalog) Templates() map[string]string { return maps.Clone(c.templates) }
+
 // Has reports whether the catalog has a template for key.
 func (c *Catalog) Has(key string) bool {
 	_, ok := c.templates[key]
 	return ok
 }
 
-// Format fills in the {placeholders} of a template. As in log/slog, args alternates names and values.
-// If the argument "count" is 1, the template KEY.one is preferred. An unknown key is returned as is.
+// Format fills in the template of a key, as Fill does. If the argument "count" is 1, the template
+// KEY.one is preferred. An unknown key is returned as is.
 func (c *Catalog) Format(key string, args ...any) string {
-	var replacements []string
 	for i := 0; i+1 < len(args); i += 2 {
-		name, value := fmt.Sprint(args[i]), fmt.Sprint(args[i+1])
-		if name == "count" && value == "1" && c.Has(key+".one") {
+		if args[i] == "count" && fmt.Sprint(args[i+1]) == "1" && c.Has(key+".one") {
 			key += ".one"
 		}
-		replacements = append(replacements, "{"+name+"}", value)
 	}
 	if !c.Has(key) {
 		return key
 	}
-	return strings.NewReplacer(replacements...).Replace(c.templates[key])
+	return Fill(c.templates[key], args...)
+}
+
+// Fill replaces the placeholders of a template. As in log/slog, args alternates names and values. If
+// a name is repeated, its first value is used. A placeholder without a value is left as is.
+func Fill(template string, args ...any) string {
+	var replacements []string
+	for i := 0; i+1 < len(args); i += 2 {
+		replacements = append(replacements, "{"+fmt.Sprint(args[i])+"}", fmt.Sprint(args[i+1]))
+	}
+	return strings.NewReplacer(replacements...).Replace(template)
 }
 
 // Duration formats milliseconds for a reader, as in "40 ms", "18 s" or "15 min 10 s".

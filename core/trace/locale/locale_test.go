@@ -3,6 +3,8 @@ package locale
 // These tests cover formatting, and check that the languages have matching catalogs.
 
 import (
+	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,9 +14,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func load(t *testing.T, language string) *Catalog {
+// loadAll returns the templates of all topics, whether or not they are embedded.
+func loadAll(t *testing.T, language string) *Catalog {
 	t.Helper()
-	catalog, err := Load(language)
+	catalog, err := load(os.DirFS("."), language)
 	require.NoError(t, err)
 	return catalog
 }
@@ -27,7 +30,7 @@ func placeholders(template string) []string {
 }
 
 func TestLanguagesHaveTheSameKeysAndPlaceholders(t *testing.T) {
-	english, chinese := load(t, "en"), load(t, "zh")
+	english, chinese := loadAll(t, "en"), loadAll(t, "zh")
 	for key, template := range english.templates {
 		// A singular form may leave out placeholders, and Chinese does not need one.
 		if plural, ok := strings.CutSuffix(key, ".one"); ok {
@@ -38,6 +41,21 @@ func TestLanguagesHaveTheSameKeysAndPlaceholders(t *testing.T) {
 	}
 	for key := range chinese.templates {
 		assert.True(t, english.Has(key), "%s is missing in English", key)
+	}
+}
+
+func TestEveryTopicIsEmbedded(t *testing.T) {
+	for _, language := range []string{"en", "zh"} {
+		embedded := map[string]string{}
+		for _, loader := range []func(string) (*Catalog, error){Load, LoadEvents, LoadUI} {
+			catalog, err := loader(language)
+			require.NoError(t, err)
+			maps.Copy(embedded, catalog.templates)
+		}
+		for key := range loadAll(t, language).templates {
+			_, ok := embedded[key]
+			assert.True(t, ok, "%s: add its topic to a go:embed line", key)
+		}
 	}
 }
 
@@ -55,7 +73,7 @@ func TestFormat(t *testing.T) {
 }
 
 func TestDuration(t *testing.T) {
-	english := load(t, "en")
+	english := loadAll(t, "en")
 	for ms, want := range map[int64]string{
 		0: "0 ms", 999: "999 ms", 1000: "1 s", 18_499: "18 s", 59_500: "1 min", 910_000: "15 min 10 s",
 	} {

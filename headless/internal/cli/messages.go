@@ -5,45 +5,42 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/locale"
 )
 
 // This file turns trace events into readable sentences in the user's language.
 
-// messageTemplates maps the message IDs of trace events to sentences in one language, as defined in
-// lessons/messages. In a template, {name} is an argument and {entity} is the event's subject.
-type messageTemplates map[string]string
-
-// format returns the sentence for an event. Without a template, it lists the ID and the arguments.
-func (m messageTemplates) format(event *trace.Event) string {
-	template, ok := m[event.Msg]
-	if !ok {
+// describeEvent returns the sentence for an event. Without a template, it lists the message key and
+// the arguments.
+func describeEvent(event *trace.Event, sentences, words *locale.Catalog) string {
+	if !sentences.Has(event.Msg) {
 		parts := []string{event.Msg}
 		for _, arg := range event.Args {
 			parts = append(parts, arg.Name+"="+trace.ValueText(arg.Value))
 		}
 		return strings.Join(parts, " ")
 	}
-	var pairs []string
+	var args []any
 	for _, arg := range event.Args {
-		pairs = append(pairs, "{"+arg.Name+"}", m.formatValue(arg.Value))
+		args = append(args, arg.Name, formatValue(arg.Value, words))
 	}
-	pairs = append(pairs, "{entity}", event.Entity) // last, so that an argument named entity wins
-	return strings.NewReplacer(pairs...).Replace(template)
+	args = append(args, "entity", event.Entity) // last, so that an argument named entity wins
+	return sentences.Format(event.Msg, args...)
 }
 
 // formatValue formats an argument for use in a sentence, without quotes or type tags. It spells out
 // -1, which is Kafka's marker for "none".
-func (m messageTemplates) formatValue(value any) string {
+func formatValue(value any, words *locale.Catalog) string {
 	var parts []string
 	switch value := value.(type) {
 	case bool:
 		if value {
-			return m["value.yes"]
+			return words.Format("value.yes")
 		}
-		return m["value.no"]
+		return words.Format("value.no")
 	case int64:
 		if value == -1 {
-			return m["value.none"] + " (-1)"
+			return words.Format("value.none") + " (-1)"
 		}
 		return trace.ValueText(value)
 	case string:
@@ -52,15 +49,15 @@ func (m messageTemplates) formatValue(value any) string {
 		}
 	case []any:
 		for _, item := range value {
-			parts = append(parts, m.formatValue(item))
+			parts = append(parts, formatValue(item, words))
 		}
 	case env.Record:
 		for _, field := range value {
-			parts = append(parts, field.Name+"="+m.formatValue(field.Value))
+			parts = append(parts, field.Name+"="+formatValue(field.Value, words))
 		}
 	}
 	if len(parts) == 0 {
-		return m["value.none"]
+		return words.Format("value.none")
 	}
 	return strings.Join(parts, ", ")
 }

@@ -19,7 +19,6 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/headless/internal/zkreal"
-	"controllerscope/lessons"
 )
 
 // This file implements "controllerscope run": it validates the flags, runs a lesson or script or
@@ -42,8 +41,8 @@ type runner struct {
 	address   *zkreal.Address // nil without --zk
 	uptoExpr  *script.Expr    // nil without --upto
 	whyPath   []string
-	whyExpr   *script.Expr // nil to explain the final value
-	templates messageTemplates
+	whyExpr   *script.Expr    // nil to explain the final value
+	sentences *locale.Catalog // of trace events
 	catalog   *locale.Catalog
 
 	cluster dump.Dump // read from --load
@@ -178,7 +177,7 @@ func (r *runner) prepare() (err error) {
 			return fmt.Errorf("--why: %w", err)
 		}
 	}
-	if r.templates, err = lessons.MessageTemplates(r.language); err != nil {
+	if r.sentences, err = locale.LoadEvents(r.language); err != nil {
 		return err
 	}
 	r.catalog, err = locale.Load(r.language)

@@ -96,7 +96,8 @@ func (r *runner) printEvents(tr *trace.Trace) {
 func (r *runner) formatEvent(event *trace.Event) string {
 	position := fmt.Sprintf("%5d %8.3f s", event.Index, float64(event.TimeMS)/1000)
 	thread := fmt.Sprintf("%-18s", terminal.Escape(event.Thread))
-	line := r.style.Dim(position) + "  " + r.style.Cyan(thread) + " " + terminal.Escape(r.templates.format(event))
+	sentence := describeEvent(event, r.sentences, r.catalog)
+	line := r.style.Dim(position) + "  " + r.style.Cyan(thread) + " " + terminal.Escape(sentence)
 	for _, invariant := range event.Violations {
 		line += r.style.Red("  !! " + terminal.Escape(invariant))
 	}

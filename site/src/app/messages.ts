@@ -1,11 +1,11 @@
 // Downloads the translations for the page's language.
 
 import { fetchJSON } from '../lib/fetch.ts';
-import { setTraceMessages, setUIStrings } from '../lib/i18n.ts';
+import { addCatalog } from '../lib/i18n.ts';
 import { pageConfig } from '../lib/page-config.ts';
 
 export async function loadUIStrings(): Promise<void> {
-  setUIStrings(await fetchJSON(pageConfig.uiStrings));
+  addCatalog(await fetchJSON(pageConfig.uiStrings));
 }
 
 let traceMessagesLoaded = false;
@@ -13,6 +13,6 @@ let traceMessagesLoaded = false;
 /** Loads the sentences that describe single trace events. The cluster view does not need them. */
 export async function loadTraceMessages(): Promise<void> {
   if (traceMessagesLoaded) return;
-  setTraceMessages(await fetchJSON(pageConfig.traceMessages));
+  addCatalog(await fetchJSON(pageConfig.traceMessages));
   traceMessagesLoaded = true;
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { TraceEvent } from '../engine/event.ts';
 import { describeEvent, formatPath, formatTags } from './format.ts';
-import { setTraceMessages, setUIStrings } from './i18n.ts';
+import { addCatalog } from './i18n.ts';
 
 test('values and paths', () => {
   assert.equal(formatTags('zxid:0x7a at time:1500'), '0x7a at 00:00:01.500');
@@ -13,8 +13,8 @@ test('values and paths', () => {
 });
 
 test('a ZooKeeper client with a numeric name is called a broker', () => {
-  setUIStrings({ 'details.clientName': 'Client {id}', 'details.brokerName': 'Broker {id}' });
-  setTraceMessages({ read: 'Client {client} reads', open: 'A session for client {client}' });
+  addCatalog({ 'details.clientName': 'Client {id}', 'details.brokerName': 'Broker {id}' });
+  addCatalog({ read: 'Client {client} reads', open: 'A session for client {client}' });
   const describe = (key: string, client: string) =>
     describeEvent({ lane: 'zk', msg: { key, args: { client } } } as unknown as TraceEvent);
   assert.equal(describe('read', '0'), 'Broker 0 reads');

@@ -3,7 +3,7 @@
 
 import type { TraceEvent } from '../engine/event.ts';
 import type { Value } from '../gen/trace.ts';
-import { t, traceSentence, traceTerm } from './i18n.ts';
+import { hasTemplate, t, tDynamic } from './i18n.ts';
 
 /** Formats tagged values. Zxids and session IDs are hexadecimal, as in zkCli. */
 export function formatTags(text: string): string {
@@ -30,13 +30,15 @@ export function formatSeconds(ms: number, digits = 3): string {
   return (ms / 1000).toFixed(digits);
 }
 
-/** Returns the translated sentence for a trace event. */
+/** Returns the translated sentence for a trace event, or else its kind and entity. */
 export function describeEvent(event: TraceEvent): string {
   const params: Record<string, string> = { entity: formatReplica(event.entity ?? event.lane) };
   for (const [name, value] of Object.entries(event.msg?.args ?? {})) {
     params[name] = formatArgument(value);
   }
-  return nameBroker(formatTags(traceSentence(event.msg?.key, event.kind, params)), params.client);
+  const key = event.msg?.key ?? '';
+  const sentence = hasTemplate(key) ? tDynamic(key, params) : `${event.kind} ${params.entity}`;
+  return nameBroker(formatTags(sentence), params.client);
 }
 
 /** To ZooKeeper every process is a client, but the reader knows the numbered ones as brokers. */
@@ -50,8 +52,8 @@ function nameBroker(sentence: string, id = ''): string {
 }
 
 function formatArgument(value: Value): string {
-  if (typeof value === 'boolean') return traceTerm(value ? 'value.yes' : 'value.no');
-  const none = traceTerm('value.none');
+  if (typeof value === 'boolean') return t(value ? 'value.yes' : 'value.no');
+  const none = t('value.none');
   if (value === -1) return `${none} (−1)`;
   // The only zxids in messages are broker epochs.
   if (typeof value !== 'object') return formatReplica(formatBrokerEpoch(String(value))) || none;

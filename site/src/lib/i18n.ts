@@ -1,45 +1,41 @@
-// Translation lookup. UI strings come from site/locales, and the sentences that describe trace
-// events come from the lessons' message catalog.
+// Translation lookup. The catalogs and their conventions are those of the Go package locale.
 
-import type english from '../../locales/en.json';
+import type common from '../../../core/trace/locale/catalogs/common.en.json';
+import type lesson from '../../../core/trace/locale/catalogs/lesson.en.json';
+import type ui from '../../../core/trace/locale/catalogs/ui.en.json';
 
-export type MessageKey = keyof typeof english;
+/** The keys that locale.LoadUI returns, except those that only HTML templates can use. */
+export type MessageKey = Exclude<
+  keyof (typeof common & typeof lesson & typeof ui),
+  `pages.${string}`
+>;
 export type Catalog = Record<string, string>;
 type Params = Record<string, string | number>;
 
-let uiStrings: Catalog = {};
-let traceMessages: Catalog = {};
+const templates = new Map<string, string>();
 
-export function setUIStrings(catalog: Catalog): void {
-  uiStrings = catalog;
+/** Makes the templates of a downloaded catalog available. */
+export function addCatalog(catalog: Catalog): void {
+  for (const [key, template] of Object.entries(catalog)) templates.set(key, template);
 }
 
-export function setTraceMessages(catalog: Catalog): void {
-  traceMessages = catalog;
+export function hasTemplate(key: string): boolean {
+  return templates.has(key);
 }
 
-/** Returns a translated UI string. */
+/** Returns a translated string. If `params.count` is 1, the template KEY.one is preferred. */
 export function t(key: MessageKey, params: Params = {}): string {
   return tDynamic(key, params);
 }
 
 /** Like t, for keys built from the simulator's output, which the compiler cannot check. */
 export function tDynamic(key: string, params: Params = {}): string {
-  return interpolate(uiStrings[key] ?? key, params);
+  const singular = String(params.count) === '1' ? templates.get(`${key}.one`) : undefined;
+  const template = singular ?? templates.get(key);
+  return template === undefined ? key : interpolate(template, params);
 }
 
-/** Returns a word used inside trace sentences, such as "value.yes". */
-export function traceTerm(key: string): string {
-  return traceMessages[key] ?? key;
-}
-
-/** Returns the sentence for a trace message, falling back to its kind and entity. */
-export function traceSentence(key: string | undefined, kind: string, params: Params): string {
-  const specific = key === undefined ? undefined : traceMessages[key];
-  return interpolate(specific ?? `${kind} {entity}`, params);
-}
-
-/** Replaces each {name} in a template. Missing parameters become empty. */
+/** Replaces each {name} in a template. A placeholder without a value is left as is. */
 export function interpolate(template: string, params: Params): string {
-  return template.replace(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? ''));
+  return template.replace(/\{(\w+)\}/g, (text, name: string) => String(params[name] ?? text));
 }

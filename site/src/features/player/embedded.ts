@@ -6,7 +6,7 @@ import { html, render, type TemplateResult } from 'lit-html';
 import { Player, type PlayerStep } from '../../engine/player.ts';
 import type { Scene } from '../../gen/diagram.ts';
 import { fetchJSON } from '../../lib/fetch.ts';
-import { type Catalog, setUIStrings, t } from '../../lib/i18n.ts';
+import { addCatalog, type Catalog, t } from '../../lib/i18n.ts';
 import { Diagram } from '../../views/cluster/diagram.ts';
 import { authoredText, plainText } from './authored.ts';
 import { positionLabel, scrubber, stepButtons } from './controls.ts';
@@ -88,7 +88,7 @@ export async function embedPlayer(parent: HTMLElement, url: string): Promise<voi
     return;
   }
   const [steps, strings] = downloads;
-  setUIStrings(strings);
+  addCatalog(strings);
   render(embedding.element, parent);
   embedding.player.load(steps.map(toPlayerStep));
 }

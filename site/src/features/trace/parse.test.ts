@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setUIStrings } from '../../lib/i18n.ts';
+import { addCatalog } from '../../lib/i18n.ts';
 import { parseTraceFile } from './parse.ts';
 
 test('the line number of a syntax error counts blank lines', () => {
-  setUIStrings({ 'trace.badLine': 'line {n}' });
+  addCatalog({ 'trace.badLine': 'line {n}' });
   assert.throws(() => parseTraceFile('{}\n\n{}\n{oops'), { message: 'line 4' });
 });

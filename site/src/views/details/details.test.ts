@@ -3,14 +3,16 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { setUIStrings } from '../../lib/i18n.ts';
+import { addCatalog } from '../../lib/i18n.ts';
 import { makeRecording } from '../../testing/fixtures.ts';
 import { fieldChanges } from './changes.ts';
 import { pathName, valueText } from './labels.ts';
 import { endpoints } from './sequence.ts';
 import { relevantRows } from './table.ts';
 
-setUIStrings(JSON.parse(readFileSync('locales/en.json', 'utf8')));
+for (const topic of ['common', 'ui']) {
+  addCatalog(JSON.parse(readFileSync(`../core/trace/locale/catalogs/${topic}.en.json`, 'utf8')));
+}
 
 test('broker epochs are decimal and other zxids are hexadecimal', () => {
   assert.equal(valueText('zxid:0x19', ['ctx', '0', 'liveBrokerEpochs', '1']), '25');
