@@ -145,7 +145,7 @@ func (w wording) label(key *answerKey, id string) string {
 	case w.catalog.Has("exercise.option." + id):
 		return w.phrase("option." + id)
 	case key.move.kind != "" && key.control != sequenceControl:
-		return w.phrase("broker", "id", id)
+		return w.escape(w.catalog.Format("scene.title.broker", "name", id))
 	}
 	return w.escape(id)
 }

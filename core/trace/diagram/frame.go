@@ -87,7 +87,7 @@ func changeText(before, after string) string {
 func (b *Builder) limitParts(parts []valuePart, limit int) []valuePart {
 	switch {
 	case len(parts) == 0:
-		return literal(b.format("none"))
+		return literal(b.text.Format("value.none"))
 	case len(parts) > limit:
 		return append(parts[:limit-1], valuePart{value: b.format("more", "count", len(parts)-limit+1)})
 	}

@@ -114,7 +114,7 @@ func (s *scope) cachedPartitions(field Item, name string) []Item {
 		var parts []valuePart
 		switch {
 		case entry == nil:
-			item.Style, parts = "absent", literal(s.format("none"))
+			item.Style, parts = "absent", literal(s.text.Format("value.none"))
 		case name == "leaders":
 			leader := s.brokerOrNone(entryField(entry, "leader"))
 			parts = []valuePart{{"leader", leader}, {"isr", s.list(brokers("isr"))}}

@@ -47,12 +47,12 @@ func (s *scope) brokerField(broker, name string) []Item {
 		if value := read(path...); value != "" && value[0] != '-' {
 			return []valuePart{{key, value}}
 		}
-		return literal(s.format("none"))
+		return literal(s.text.Format("value.none"))
 	}
 	var parts []valuePart
 	switch name {
 	case "state":
-		parts = literal(s.format("none"))
+		parts = literal(s.text.Format("value.none"))
 		if key := "brokerState." + read("broker", broker, "state"); s.has(key) {
 			parts = literal(s.format(key))
 		}

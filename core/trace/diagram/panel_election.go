@@ -134,7 +134,7 @@ func (b *panelBuilder) electionPanel(facts electionFacts) Panel {
 		return Panel{Title: title, Election: e}
 	}
 	addInput := func(name string, brokers []string) {
-		value := cmp.Or(strings.Join(brokers, ", "), b.text.Format("panel.election.none"))
+		value := cmp.Or(strings.Join(brokers, ", "), b.text.Format("value.none"))
 		e.Inputs = append(e.Inputs, ElectionInput{Label: b.text.Format("panel.election." + name), Value: value})
 	}
 	addInput("assignment", facts.replicas)
@@ -147,7 +147,7 @@ func (b *panelBuilder) electionPanel(facts electionFacts) Panel {
 		addInput("removing", facts.removing)
 	}
 	for _, broker := range facts.replicas {
-		label := b.text.Format("panel.election.candidate", "broker", broker)
+		label := b.text.Format("scene.title.broker", "name", broker)
 		e.Candidates = append(e.Candidates, Candidate{Label: label})
 	}
 	return Panel{Title: panelPhrase(b.text, title, facts.partition), Election: e}

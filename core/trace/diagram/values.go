@@ -45,7 +45,7 @@ func plainAll[T any](values []T) []string {
 func (b *Builder) list(names []string) string {
 	const maxLength = 30
 	if len(names) == 0 {
-		return b.format("none")
+		return b.text.Format("value.none")
 	}
 	text := names[0]
 	for i := 1; i < len(names); i++ {
@@ -65,7 +65,7 @@ func (b *Builder) brokerOrNone(value any) string {
 	if id := plain(value); isBrokerID(id) {
 		return id
 	}
-	return b.format("none")
+	return b.text.Format("value.none")
 }
 
 // isBrokerID reports whether a process name is a broker's. Other names start with a letter.

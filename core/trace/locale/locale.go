@@ -3,7 +3,8 @@
 //
 // The files in catalogs are named TOPIC.LANGUAGE.json. Each maps keys to templates, in which {name}
 // is a placeholder. KEY.one, if it exists, is the singular of KEY. The site's scripts use the same
-// files and conventions; see site/src/lib/i18n.ts.
+// files and conventions; see site/src/lib/i18n.ts. Text that both they and Go code show is in the
+// topics common and lesson.
 package locale
 
 import (

@@ -3,8 +3,10 @@ package locale
 // These tests cover formatting, and check that the languages have matching catalogs.
 
 import (
+	"encoding/json"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -55,6 +57,22 @@ func TestEveryTopicIsEmbedded(t *testing.T) {
 		for key := range loadAll(t, language).templates {
 			_, ok := embedded[key]
 			assert.True(t, ok, "%s: add its topic to a go:embed line", key)
+		}
+	}
+}
+
+func TestEveryKeyIsInOneTopic(t *testing.T) {
+	files, err := filepath.Glob("catalogs/*.en.json")
+	require.NoError(t, err)
+	fileOf := map[string]string{}
+	for _, file := range files {
+		data, err := os.ReadFile(file)
+		require.NoError(t, err)
+		var templates map[string]string
+		require.NoError(t, json.Unmarshal(data, &templates))
+		for key := range templates {
+			assert.Empty(t, fileOf[key], "%s is also in %s", key, file)
+			fileOf[key] = file
 		}
 	}
 }

@@ -45,7 +45,7 @@ func (p phrases) list(names []string) string {
 	last := len(names) - 1
 	switch {
 	case len(names) == 0:
-		return p.format("list.none")
+		return p.catalog.Format("value.none")
 	case len(names) == 1:
 		return join(names)
 	case len(names) > maxNames:
@@ -132,7 +132,7 @@ var requestID = regexp.MustCompile(` r\d+\b`)
 func (p phrases) argument(name, value string) string {
 	switch {
 	case value == "":
-		return p.format("list.none")
+		return p.catalog.Format("value.none")
 	case name == "entity" && value == "*":
 		return p.format("list.allPartitions")
 	case name == "what":

@@ -13,7 +13,7 @@ test('values and paths', () => {
 });
 
 test('a ZooKeeper client with a numeric name is called a broker', () => {
-  addCatalog({ 'details.clientName': 'Client {id}', 'details.brokerName': 'Broker {id}' });
+  addCatalog({ 'scene.title.client': 'Client {name}', 'scene.title.broker': 'Broker {name}' });
   addCatalog({ read: 'Client {client} reads', open: 'A session for client {client}' });
   const describe = (key: string, client: string) =>
     describeEvent({ lane: 'zk', msg: { key, args: { client } } } as unknown as TraceEvent);

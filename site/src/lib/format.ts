@@ -44,7 +44,10 @@ export function describeEvent(event: TraceEvent): string {
 /** To ZooKeeper every process is a client, but the reader knows the numbered ones as brokers. */
 function nameBroker(sentence: string, id = ''): string {
   if (!/^\d+$/.test(id)) return sentence;
-  const [client, broker] = [t('details.clientName', { id }), t('details.brokerName', { id })];
+  const [client, broker] = [
+    t('scene.title.client', { name: id }),
+    t('scene.title.broker', { name: id }),
+  ];
   return sentence
     .replace(client, broker)
     .replace(client.toLowerCase(), broker.toLowerCase())

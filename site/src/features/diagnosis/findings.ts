@@ -84,7 +84,7 @@ function findingBody(finding: Finding, shown?: Diagnosis): TemplateResult {
 }
 
 function title(finding: Finding): TemplateResult {
-  return html`<span class="severity">${tDynamic(`diagnosis.severity.${finding.severity}`)}</span>
+  return html`<span class="severity">${tDynamic(`diagnosis.badge.${finding.severity}`)}</span>
     ${finding.title}`;
 }
 

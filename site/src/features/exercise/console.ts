@@ -54,7 +54,7 @@ export function operatorConsole({
     html`<h2>${title}</h2>
       <section tabindex="0" aria-label=${title}>${content}</section>`;
   const headers = brokers.map(
-    (broker) => html`<th scope="col">${t('sandbox.broker', { broker })}</th>`,
+    (broker) => html`<th scope="col">${t('scene.title.broker', { name: broker })}</th>`,
   );
   const table = html`<table>
     <thead>

@@ -78,7 +78,7 @@ function stepSelect({ answer, save }: Field, label: string): TemplateResult {
     from === to
       ? nothing
       : html`<option value=${to} .selected=${live(answer === String(to))}>
-          ${t('exercise.step', { n: i + 1 })}
+          ${t('exercise.step', { number: i + 1 })}
         </option>`,
   );
   const shown = player.step.value;

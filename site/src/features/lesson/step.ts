@@ -34,7 +34,7 @@ function note(title: string | TemplateResult, content: TemplateResult): Template
 }
 
 function sourceNote({ method, url, html: text }: Source): TemplateResult {
-  const parts = t('lesson.source', { method }).split(/(?=\.)/);
+  const parts = t('lesson.sourceLink', { method }).split(/(?=\.)/);
   return note(
     html`${parts.map((part) => html`<wbr />${part}`)}`,
     html`${authoredText(text)}

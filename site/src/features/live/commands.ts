@@ -43,7 +43,7 @@ function brokerMenu(operations: Operation[]): TemplateResult {
 
 function openBrokerMenu(broker: string, anchor: Element): void {
   const content = signal<Content>(html`<p>${t('shell.loading')}</p>`);
-  openPopover(anchor, t('sandbox.broker', { broker }), () => content.value);
+  openPopover(anchor, t('scene.title.broker', { name: broker }), () => content.value);
   post<Operation[]>('menu').then(
     (operations) => {
       content.value = brokerMenu(operations.filter((operation) => operation.broker === broker));

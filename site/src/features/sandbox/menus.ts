@@ -110,7 +110,7 @@ function itemMenu({ id, value, note, path }: Item): () => Content {
       ${path && valueSection(path, !broker)} ${why?.()}
       ${
         broker &&
-        html`<h3>${t('sandbox.broker', { broker })}</h3>
+        html`<h3>${t('scene.title.broker', { name: broker })}</h3>
           ${brokerItems(broker)}`
       }`;
 }

@@ -23,7 +23,7 @@ function brokerTable(state: State): Table {
     columns: [
       t('details.broker'),
       t('details.state'),
-      t('details.brokerEpoch'),
+      t('scene.field.epoch'),
       t('details.seenEpoch'),
       t('details.lastChange'),
     ],
@@ -55,7 +55,7 @@ function configTable(state: State): Table {
         const text = valueText(properties);
         if (!text && !stale) return [];
         const value: Link = {
-          text: text || t('details.none'),
+          text: text || t('value.none'),
           path: statePath('config', id, type, name),
           warning: stale && t('details.differs'),
         };
@@ -83,11 +83,11 @@ function replicaTable(state: State): Table {
         cells: [
           t('details.replicaName', { partition, id }),
           {
-            text: tDynamic(`details.replica.${replica.role || 'idle'}`),
+            text: tDynamic(`scene.role.${replica.role || 'none'}`),
             path: statePath('broker', id, 'replica', partition),
           },
           brokerText(state.broker?.[id]?.replica?.[partition]?.leader),
-          t(replica.isr ? 'details.yes' : 'details.no'),
+          t(replica.isr ? 'value.yes' : 'value.no'),
           link(state, statePath('ctx', controller, 'replicaStates', `${partition}·${id}`)),
         ],
       })),

@@ -28,8 +28,8 @@ function threadTable({ state, recording, at }: Position): Table {
     columns: [
       t('details.broker'),
       t('details.role'),
-      t('details.controllerEpoch'),
-      t('details.processing'),
+      t('scene.field.controller-epoch'),
+      t('panel.queue.processing'),
       t('details.queue'),
     ],
     rows: sortedEntries(state.ctl).map(([id, controller]) => {
@@ -44,7 +44,7 @@ function threadTable({ state, recording, at }: Position): Table {
             ? undefined
             : { text: valueText(state.ctx?.[id]?.epoch), path: statePath('ctx', id, 'epoch') },
           {
-            text: controller.event ? (lastTaken(id) ?? t('details.busy')) : t('details.none'),
+            text: controller.event ? (lastTaken(id) ?? t('details.busy')) : t('value.none'),
             path: statePath('ctl', id, 'event'),
             warning: held ? t('details.held') : undefined,
           },
@@ -62,8 +62,8 @@ function requestTable(state: State): Table {
       t('details.request'),
       t('details.channel'),
       t('details.state'),
-      t('details.controllerEpoch'),
-      t('details.brokerEpoch'),
+      t('scene.field.controller-epoch'),
+      t('scene.field.epoch'),
     ],
     rows: sortedEntries(state.lane).flatMap(([channel, requests]) =>
       sortedEntries(requests).map(([id, request]) => ({

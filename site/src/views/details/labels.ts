@@ -8,8 +8,8 @@ import type { Path } from './selection.ts';
 /** Names a broker, ZooKeeper, the operator or a standalone ZooKeeper client. */
 export function processName(id: string): string {
   if (id === 'zk') return 'ZooKeeper';
-  if (id === 'admin') return t('details.operator');
-  return t(/^\d+$/.test(id) ? 'details.brokerName' : 'details.clientName', { id });
+  if (id === 'admin') return t('scene.title.operator');
+  return t(/^\d+$/.test(id) ? 'scene.title.broker' : 'scene.title.client', { name: id });
 }
 
 /** Names a thread such as "0.controller" or a channel such as "0>1". */
@@ -68,7 +68,7 @@ export function pathName(path: Path): string {
 
 /** Formats a value. Its path tells a broker epoch from other zxids. */
 export function valueText(value: unknown, path: Path = []): string {
-  if (value === undefined || value === null) return t('details.none');
+  if (value === undefined || value === null) return t('value.none');
   if (Array.isArray(value)) {
     const separator = typeof value[0] === 'object' ? '; ' : ', ';
     return `[${value.map((item) => valueText(item, path)).join(separator)}]`;
@@ -85,12 +85,12 @@ export function valueText(value: unknown, path: Path = []): string {
 }
 
 export function listText(items: readonly (string | number)[] = []): string {
-  return items.join(', ') || t('details.none');
+  return items.join(', ') || t('value.none');
 }
 
 /** Formats a broker ID, which Kafka sets to -1 for "no broker". */
 export function brokerText(id: unknown): string {
-  return id === undefined || id === -1 ? t('details.none') : String(id);
+  return id === undefined || id === -1 ? t('value.none') : String(id);
 }
 
 /** Returns the leaf or subtree at a path. */

@@ -21,8 +21,8 @@ import { tablesView } from './table.ts';
 import { zookeeperTables } from './zookeeper-tables.ts';
 
 const tabs: [Tab, MessageKey][] = [
-  ['zookeeper', 'details.zookeeper'],
-  ['controller', 'details.controller'],
+  ['zookeeper', 'scene.title.zookeeper'],
+  ['controller', 'scene.controller'],
   ['brokers', 'details.brokers'],
   ['events', 'details.events'],
   ['sequence', 'details.sequence'],

@@ -54,16 +54,16 @@ function watchers(state: State, path: string): string {
 /** Summarizes a znode's data in the same words as its cached copy. The inspector has the rest. */
 function znodeText(state: State, path: string): string {
   const znode = state.zk?.[path];
-  if (!znode) return t('details.absent');
+  if (!znode) return t('scene.znode.missing');
   const data = parseJSONObject(znode.data);
-  if (!data) return formatTags(znode.data || t('details.noData'));
+  if (!data) return formatTags(znode.data || t('scene.znode.empty'));
   if (path === '/controller' && 'brokerid' in data) return processName(String(data.brokerid));
   if (path.startsWith('/brokers/ids/')) return brokerEpochText(znode.czxid);
   if (path.startsWith('/brokers/topics/')) {
     if (data.partitions) return assignmentText(Object.entries(data.partitions));
     if (data.isr) return leadershipText(data.leader, data.isr, data.leader_epoch, znode.version);
   }
-  return valueText(data.config ?? data.entity_path ?? data) || t('details.none');
+  return valueText(data.config ?? data.entity_path ?? data) || t('value.none');
 }
 
 function brokerEpochText(zxid: unknown): string {
@@ -118,7 +118,7 @@ function cacheText(
   assignments: Map<string, Assignments>,
 ): string {
   const value = valueAt(state, from);
-  if (value === undefined || value === -1) return t('details.none');
+  if (value === undefined || value === -1) return t('value.none');
   const [, , field, topic = ''] = from;
   switch (field) {
     case 'active':
