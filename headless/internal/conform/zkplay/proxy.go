@@ -3,6 +3,7 @@ package zkplay
 import (
 	"encoding/binary"
 	"errors"
+	"math"
 	"net"
 	"os"
 	"slices"
@@ -28,7 +29,7 @@ type proxy struct {
 	cut         bool // connections are broken and new ones refused
 	stalled     bool // nothing from a server reaches the client
 	conns       map[*proxyConn]struct{}
-	written     int                  // number of Write calls so far
+	sent        int                  // number of requests so far, not counting pings
 	watchesSent bool                 // SetWatches was sent on the current connection
 	handshake   jute.ConnectResponse // the most recent connect response
 }
@@ -58,9 +59,10 @@ func (p *proxy) open(network, address string, timeout time.Duration) (net.Conn, 
 		inner.Close()
 		return nil, errCut
 	}
-	c := &proxyConn{Conn: inner, reader: framing.NewReader(inner), proxy: p, firstFrame: []byte{}}
+	c := &proxyConn{Conn: inner, proxy: p}
 	p.conns[c] = struct{}{}
 	p.watchesSent = false
+	go c.receive()
 	return c, nil
 }
 
@@ -77,7 +79,7 @@ func (p *proxy) waitWatchesSent(limit time.Duration) bool {
 // waitUntil waits up to limit for met, which it calls with the lock held, to return true.
 func (p *proxy) waitUntil(limit time.Duration, met func() bool) bool {
 	end := time.Now().Add(limit)
-	wake := time.AfterFunc(limit, p.changed.Broadcast)
+	wake := time.AfterFunc(limit, p.wake)
 	defer wake.Stop()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -87,13 +89,23 @@ func (p *proxy) waitUntil(limit time.Duration, met func() bool) bool {
 	return met()
 }
 
-// setFaults sets the state of the network. Cutting it closes all open connections.
+// wake interrupts every wait. It takes the lock so that it cannot run between a waiter's check of
+// the time and its call to Wait.
+func (p *proxy) wake() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.changed.Broadcast()
+}
+
+// setFaults sets the state of the network. Cutting it closes all open connections and drops the
+// data that a stall has withheld.
 func (p *proxy) setFaults(cut, stalled bool) {
 	p.mu.Lock()
 	p.cut, p.stalled = cut, stalled
 	var broken []*proxyConn
 	if cut {
 		for c := range p.conns {
+			c.closed = true // before a stalled Read wakes up and finds that the stall is over
 			broken = append(broken, c)
 		}
 	}
@@ -117,71 +129,99 @@ func (p *proxy) credentials() (zk.SessionID, []byte) {
 	return p.handshake.SessionID, p.handshake.Password
 }
 
-// writes returns the number of writes that the client has made.
-func (p *proxy) writes() int {
+// requests returns the number of requests that the client has sent, and how many of those on open
+// connections the server has yet to respond to. A response counts even if a stall withholds it.
+func (p *proxy) requests() (sent, pending int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.written
+	for c := range p.conns {
+		pending += c.pending
+	}
+	return p.sent, pending
 }
 
 // proxyConn is a connection that is subject to its proxy's faults.
 type proxyConn struct {
 	net.Conn
-	reader      *framing.Reader
 	proxy       *proxy
-	deadline    time.Time // read deadline; guarded by proxy.mu
-	closed      bool      // guarded by proxy.mu
-	connectSent bool      // accessed only by Write
-	firstFrame  []byte    // the partial connect response; nil once it is complete
+	connectSent bool // accessed only by Write
+
+	// The remaining fields are guarded by proxy.mu.
+	unread   []byte    // whole frames from the server that the client has not read
+	err      error     // the error that follows unread
+	pending  int       // requests without a response from the server
+	deadline time.Time // read deadline
+	closed   bool
 }
 
-// Read withholds data from the server while the proxy is stalled.
+// receive queues the server's frames for Read until the connection fails. It keeps reading during a
+// stall, so that the proxy knows which requests the server has handled.
+func (c *proxyConn) receive() {
+	for first := true; ; first = false {
+		body, err := framing.Append(nil, c.Conn, math.MaxInt32)
+		c.proxy.mu.Lock()
+		if c.err = err; err == nil {
+			c.enqueue(body, first)
+		}
+		c.proxy.changed.Broadcast()
+		c.proxy.mu.Unlock()
+		if err != nil {
+			return
+		}
+	}
+}
+
+// enqueue adds a frame to unread. The first frame of a connection is the connect response. The
+// caller must hold proxy.mu.
+func (c *proxyConn) enqueue(body []byte, first bool) {
+	if first {
+		if r, err := jute.DecodeConnectResponse(body); err == nil {
+			c.proxy.handshake = r
+		}
+	} else if hasRequestXid(body) {
+		c.pending--
+	}
+	c.unread = append(binary.BigEndian.AppendUint32(c.unread, uint32(len(body))), body...)
+}
+
+// hasRequestXid reports whether the body of a frame is a request or its response. Pings and
+// notifications have negative xids.
+func hasRequestXid(body []byte) bool {
+	return len(body) >= 4 && int32(binary.BigEndian.Uint32(body)) >= 0
+}
+
+// Read withholds data from the server while the proxy is stalled. A closed connection delivers
+// nothing, even if the data arrived before it was closed.
 func (c *proxyConn) Read(p []byte) (int, error) {
-	n, err := c.reader.Read(p)
 	c.proxy.mu.Lock()
 	defer c.proxy.mu.Unlock()
-	c.captureHandshake(p[:n])
-	for c.proxy.stalled {
-		if c.closed {
+	for {
+		switch {
+		case c.closed:
 			return 0, net.ErrClosed
-		}
-		var wake *time.Timer
-		if !c.deadline.IsZero() {
-			left := time.Until(c.deadline)
-			if left <= 0 {
-				return 0, os.ErrDeadlineExceeded // dropping the data is safe: the client disconnects
-			}
-			wake = time.AfterFunc(left, c.proxy.changed.Broadcast)
-		}
-		c.proxy.changed.Wait()
-		if wake != nil {
+		case !c.proxy.stalled && len(c.unread) > 0:
+			n := copy(p, c.unread)
+			c.unread = c.unread[n:]
+			return n, nil
+		case !c.proxy.stalled && c.err != nil:
+			return 0, c.err
+		case c.deadline.IsZero():
+			c.proxy.changed.Wait()
+		case !time.Now().Before(c.deadline):
+			return 0, os.ErrDeadlineExceeded
+		default:
+			wake := time.AfterFunc(time.Until(c.deadline), c.proxy.wake)
+			c.proxy.changed.Wait()
 			wake.Stop()
 		}
 	}
-	return n, err
 }
 
-// captureHandshake accumulates and decodes the connect response. The caller must hold proxy.mu.
-func (c *proxyConn) captureHandshake(p []byte) {
-	if c.firstFrame == nil {
-		return
-	}
-	c.firstFrame = append(c.firstFrame, p...)
-	if len(c.firstFrame) < 4 {
-		return
-	}
-	if end := 4 + int(binary.BigEndian.Uint32(c.firstFrame)); len(c.firstFrame) >= end {
-		if r, err := jute.DecodeConnectResponse(c.firstFrame[4:end]); err == nil {
-			c.proxy.handshake = r
-		}
-		c.firstFrame = nil
-	}
-}
-
-// Write forwards a packet and detects SetWatches. The library writes one whole packet per call.
-// Every packet after the connect request starts with its length, xid and opcode.
+// Write forwards a packet, counts requests and detects SetWatches. The library writes one whole
+// packet per call. Every packet after the connect request starts with its length, xid and opcode.
 func (c *proxyConn) Write(p []byte) (int, error) {
-	isSetWatches := c.connectSent && len(p) >= 12 && jute.OpCode(binary.BigEndian.Uint32(p[8:])) == jute.OpSetWatches
+	hasHeader := c.connectSent && len(p) >= 12
+	isSetWatches := hasHeader && jute.OpCode(binary.BigEndian.Uint32(p[8:])) == jute.OpSetWatches
 	if isSetWatches {
 		p = sortSetWatches(p)
 	}
@@ -189,7 +229,10 @@ func (c *proxyConn) Write(p []byte) (int, error) {
 	c.connectSent = true
 	c.proxy.mu.Lock()
 	defer c.proxy.mu.Unlock()
-	c.proxy.written++
+	if hasHeader && hasRequestXid(p[4:]) {
+		c.proxy.sent++
+		c.pending++
+	}
 	if isSetWatches && err == nil {
 		c.proxy.watchesSent = true
 		c.proxy.changed.Broadcast()
@@ -211,12 +254,13 @@ func sortSetWatches(p []byte) []byte {
 	return jute.EndFrame(r.Append(jute.BeginFrame(nil)), 0)
 }
 
-// SetReadDeadline sets the read deadline, which also applies to a stalled Read.
+// SetReadDeadline sets the deadline of Read, whether or not it is stalled.
 func (c *proxyConn) SetReadDeadline(t time.Time) error {
 	c.proxy.mu.Lock()
+	defer c.proxy.mu.Unlock()
 	c.deadline = t
-	c.proxy.mu.Unlock()
-	return c.Conn.SetReadDeadline(t)
+	c.proxy.changed.Broadcast()
+	return nil
 }
 
 // Close closes the connection and unblocks a stalled Read.

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	gozk "github.com/go-zookeeper/zk"
+
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktest"
 )
@@ -110,22 +112,30 @@ const defaultTimeoutMS = 10_000
 // be observed while the client is disconnected.
 const queuePause = 50 * time.Millisecond
 
-// startAsync starts a call in the background. To keep steps in order, it waits until the request is
-// sent, the call returns or queuePause elapses.
+// startAsync starts a call in the background. To keep steps in order, it waits until the call
+// returns or the request is sent, or for queuePause if the client is disconnected.
+//
+// During a stall it also waits for the server's response to reach the proxy. The request has then
+// been applied, whatever the next step does: a server may discard the requests of a connection that
+// is cut.
 func (p *player) startAsync(s *session, step *zktest.Step) {
 	done, result := make(chan struct{}), make(chan zktest.Result, 1)
 	s.calls[step.Async] = result
-	before := s.proxy.writes()
+	before, _ := s.proxy.requests()
 	go func() {
 		result <- p.call(s, step.Op, step.Args)
 		close(done)
 	}()
-	end := time.After(queuePause)
-	for s.proxy.writes() == before {
+	for start := time.Now(); time.Since(start) < waitTimeout; {
+		sent, pending := s.proxy.requests()
+		if _, stalled := s.proxy.faults(); sent > before && (!stalled || pending == 0) {
+			return
+		}
+		if s.conn.State() != gozk.StateHasSession && time.Since(start) >= queuePause {
+			return
+		}
 		select {
 		case <-done:
-			return
-		case <-end:
 			return
 		case <-time.After(time.Millisecond):
 		}
