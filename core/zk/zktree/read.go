@@ -42,8 +42,8 @@ func (r *reader) errorf(format string, args ...any) error {
 	return &Error{r.file, r.line, fmt.Errorf(format, args...)}
 }
 
-// Read parses text and returns the sorted tree. Errors have type *Error and use file as the
-// location.
+// Read parses text and returns the sorted tree, which is nil if there are no znodes. Errors have
+// type *Error and use file as the location.
 //
 // The dump of a chroot may have an ordinary znode named /zookeeper. Read omits that subtree: a tree
 // is loaded at the root, where the name is reserved, and Kafka never reads it.
@@ -79,6 +79,9 @@ func Read(file, text string) (Tree, error) {
 		}
 	}
 	r.tree = slices.DeleteFunc(r.tree, func(n zk.SnapshotNode) bool { return isReserved(n.Path) })
+	if len(r.tree) == 0 {
+		return nil, nil // whether or not space was reserved
+	}
 	r.tree.Sort()
 	return r.tree, nil
 }

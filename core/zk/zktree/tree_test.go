@@ -137,6 +137,8 @@ func TestSortIsDepthFirst(t *testing.T) {
 // both the text format and the emulator.
 func FuzzRead(f *testing.F) {
 	f.Add(sampleTree)
+	f.Add("zktree/1\n# creates=0")
+	f.Add("zktree/1\n/zookeeper version=0 creates=0")
 	f.Add("zktree/1\n\"/\\\"\" version=0 creates=0 quoted=\" \"\n/b version=1 creates=9 owner=1 data= x \n")
 	f.Fuzz(func(t *testing.T, text string) {
 		tree, err := Read("fuzzed", text)
