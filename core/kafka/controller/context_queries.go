@@ -149,6 +149,25 @@ func (ctx *controllerContext) anyReplica(topic string, match func(kafka.Partitio
 	return false
 }
 
+// checkReplicaStates returns the error that ControllerContext.isAnyReplicaInState throws when it
+// looks for ReplicaDeletionStarted and first comes to a replica that has no state, or nil. A
+// reassignment leaves such replicas behind if it fails between storing the new assignment and
+// starting the new replicas.
+func (ctx *controllerContext) checkReplicaStates(topic string) error {
+	if !ctx.countDeletion(topic).stateless {
+		return nil
+	}
+	for _, r := range ctx.replicasForTopic(topic) {
+		switch ctx.replicaState(r) {
+		case 0:
+			return missingReplicaState(r)
+		case kafka.ReplicaDeletionStarted:
+			return nil
+		}
+	}
+	return nil
+}
+
 // checkTopicReplicas returns the error that ControllerContext.replicasForTopic throws if a replica
 // ID is not an integer, or nil.
 func (ctx *controllerContext) checkTopicReplicas(topic string) error {

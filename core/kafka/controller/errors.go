@@ -45,6 +45,12 @@ func missingLeadership(tp kafka.TopicPartition) error {
 	return illegalState("no cached leader and ISR for " + tp.String())
 }
 
+// missingReplicaState corresponds to the NoSuchElementException for a replica that is assigned but
+// was never passed to the replica state machine.
+func missingReplicaState(r kafka.PartitionReplica) error {
+	return fmt.Errorf("no cached state for the replica of %s on broker %d", r.TopicPartition, r.Replica)
+}
+
 // errorCode maps err to a protocol error code. It mirrors Errors.forException.
 func errorCode(err error) kafka.Error {
 	var code kafka.Error

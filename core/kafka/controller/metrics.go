@@ -52,7 +52,7 @@ func (c *Controller) updateMetrics() {
 		topicsToDelete:            len(ctx.topicsToBeDeleted),
 	}
 	for topic := range ctx.topicsToBeDeleted {
-		if ctx.countDeletion(topic).err != nil {
+		if n := ctx.countDeletion(topic); n.err != nil || n.stateless {
 			// Kafka throws at this point, so the remaining gauges keep their values.
 			g.replicasToDelete = c.gauges.replicasToDelete
 			g.topicsIneligible, g.replicasIneligible = c.gauges.topicsIneligible, c.gauges.replicasIneligible
@@ -92,6 +92,7 @@ func (c *Controller) publishGauges(g gauges) {
 type deletionCount struct {
 	remaining  int   // not yet deleted
 	ineligible int   // in ReplicaDeletionIneligible
+	stateless  bool  // some replica has no state; see checkReplicaStates
 	err        error // from checkTopicReplicas
 }
 
@@ -104,6 +105,8 @@ func (ctx *controllerContext) countDeletion(topic string) deletionCount {
 	}
 	ctx.anyReplica(topic, func(r kafka.PartitionReplica) bool {
 		switch ctx.replicaState(r) {
+		case 0:
+			n.stateless = true
 		case kafka.ReplicaDeletionSuccessful:
 			return false
 		case kafka.ReplicaDeletionIneligible:

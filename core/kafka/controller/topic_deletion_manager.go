@@ -96,6 +96,9 @@ func (m *topicDeletionManager) resumeDeletions() error {
 		if err := ctx.countDeletion(t).err; err != nil {
 			return err
 		}
+		if err := ctx.checkReplicaStates(t); err != nil {
+			return err
+		}
 		switch {
 		case ctx.areAllReplicasInState(t, kafka.ReplicaDeletionSuccessful):
 			if err := m.completeDeleteTopic(t); err != nil {

@@ -298,6 +298,8 @@ var extendedRecordings = map[string]int{
 	"lesson-14-reassignment":            10,
 	"lesson-14-reassignment-cancel":     10,
 
+	"never-led-blocks-deletion":         6,
+	"never-led-hides-broker-failure":    10,
 	"plan-coerced-fields":               9,
 	"plan-float-replicas":               6,
 	"plan-null-replicas":                4,
