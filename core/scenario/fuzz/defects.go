@@ -15,13 +15,35 @@ import (
 // invariant.
 type Defect struct {
 	Name   string
-	Breaks []string // the invariants and liveness properties that it can violate
+	Breaks []string // the invariants and liveness properties that it can violate; see CanCause
 	Reason string
 	Script string // a minimal reproducer
 	Fix    string // NAME in the "fix.NAME on" command that prevents it
 
 	afterLostReply bool                          // requires a lost response to a partition state write
 	symptom        func(event *trace.Event) bool // matches a trace event that is typical of it
+	// confirmWithFix requires the script to pass once Fix is on. It is for defects that abort a
+	// controller event, whose effects are too varied for Breaks to tell them from other failures.
+	confirmWithFix bool
+}
+
+// CanCause reports whether Breaks lists the violation, its invariant or, with a trailing slash, an
+// ancestor of its znode.
+func (d *Defect) CanCause(violation string) bool {
+	return slices.ContainsFunc(d.Breaks, func(name string) bool {
+		return name == violation || name == invariantName(violation) ||
+			strings.HasSuffix(name, "/") && strings.HasPrefix(violation, name)
+	})
+}
+
+// WithFix returns script with the defect's fix turned on at the start, after the cluster command if
+// there is one.
+func (d *Defect) WithFix(script string) string {
+	line := "fix." + d.Fix + " on\n"
+	if first, rest, _ := strings.Cut(script, "\n"); strings.HasPrefix(first, "cluster") {
+		return first + "\n" + line + rest
+	}
+	return line + script
 }
 
 // Defects lists the known defects that the fuzzer recognizes.
@@ -161,6 +183,62 @@ until idle
 	Fix:     env.FixNeverLed,
 	symptom: missingLeaderEpoch("elect.failed"),
 }, {
+	Name:   "deletion-of-a-partition-never-led",
+	Breaks: []string{"deletion-finishes"},
+	// See ControllerContext.isAnyReplicaInState, and kafkaplay's recording never-led-blocks-deletion.
+	Reason: "The failed reassignment of a partition that has never had a leader leaves its new " +
+		"replicas assigned but without a replica state. Once the topic is queued for " +
+		"deletion, TopicDeletionManager.resumeDeletions throws NoSuchElementException when " +
+		"it looks up their states, so this and other deletions make no progress.",
+	Script: `broker start 0
+broker start 2
+until idle
+topic create t0 2x1
+until idle
+reassign t0-1 [2,0,1]
+until idle
+topic delete t0
+until idle
+broker start 1
+until idle
+`,
+	Fix:            env.FixNeverLed,
+	symptom:        missingReplicaState,
+	confirmWithFix: true,
+}, {
+	Name: "broker-change-with-a-partition-never-led",
+	Breaks: []string{
+		"context-equals-zookeeper /brokers/ids/", "leader-hosts", "live-isr-has-leader",
+		"deletion-finishes",
+	},
+	// See KafkaController.onBrokerStartup, and kafkaplay's recording never-led-hides-broker-failure.
+	Reason: "A broker starts while a partition that has never had a leader is being reassigned " +
+		"to it. Resuming the reassignment, or the deletion of its topic, throws an exception " +
+		"that aborts processBrokerChange. Brokers that died or restarted at the same time go " +
+		"unnoticed until the next BrokerChange.",
+	Script: `broker start 0
+until idle
+broker start 2
+topic create t0 2x1
+until idle
+reassign t0-1 [0,1]
+until idle
+topic delete t0
+until idle
+hold 0.controller
+broker kill 2
+broker start 1
+until idle
+release 0.controller
+until idle
+`,
+	Fix: env.FixNeverLed,
+	symptom: func(event *trace.Event) bool {
+		return event.Arg("event") == "BrokerChange" &&
+			(missingLeaderEpoch("controller.failed")(event) || missingReplicaState(event))
+	},
+	confirmWithFix: true,
+}, {
 	Name: "batch-left-filled",
 	Breaks: []string{
 		"deletion-finishes", "reassignment-finishes", "live-isr-has-leader", "leader-hosts",
@@ -189,6 +267,12 @@ until idle
 		return strings.Contains(message, "batch is not empty while creating a new one")
 	},
 }}
+
+// missingReplicaState matches a controller event that failed because an assigned replica has no state.
+func missingReplicaState(event *trace.Event) bool {
+	message, _ := event.Arg("error").(string)
+	return event.Msg == "controller.failed" && strings.Contains(message, "no cached state for the replica")
+}
 
 // missingLeaderEpoch matches events with the given message ID that failed because the partition has
 // no state znode yet.

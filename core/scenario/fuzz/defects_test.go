@@ -21,3 +21,34 @@ func TestDefectSymptomsMatchReproducers(t *testing.T) {
 		})
 	}
 }
+
+func TestFailedEventsOfPartitionNeverLedAreKnown(t *testing.T) {
+	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
+	for seed, name := range map[uint64]string{
+		7310408: "deletion-of-a-partition-never-led",
+		7310998: "broker-change-with-a-partition-never-led",
+	} {
+		found, err := fuzzer.Try(seed)
+		require.NoError(t, err)
+		require.NotNil(t, found.Known, "seed %d violates %v", seed, found.Violations)
+		require.Equal(t, name, found.Known.Name)
+	}
+}
+
+// A defect's symptom must not excuse a violation that has another cause.
+func TestUnrelatedViolationIsNotAttributed(t *testing.T) {
+	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
+	named := func(name string) *Defect {
+		return &Defects[slices.IndexFunc(Defects, func(d Defect) bool { return d.Name == name })]
+	}
+	suspect := named("broker-change-with-a-partition-never-led")
+	require.False(t, suspect.CanCause("context-equals-zookeeper /brokers/topics/t0"))
+
+	script := named("batch-left-filled").Script
+	v := fuzzer.check(script, 1)
+	for _, violation := range v.violations {
+		require.True(t, suspect.CanCause(violation), violation)
+	}
+	v.suspects = []*Defect{suspect}
+	require.Nil(t, fuzzer.knownDefect(script, 1, v))
+}

@@ -67,7 +67,7 @@ func (f Fuzzer) Try(seed uint64) (*Finding, error) {
 		Shrunk:     shrunk,
 		Violations: last.violations,
 		FirstEvent: last.firstEvent,
-		Known:      last.knownDefect(),
+		Known:      f.knownDefect(shrunk, seed, last),
 	}, nil
 }
 
@@ -153,13 +153,17 @@ func (v *verdict) observe(tr *trace.Trace, event *trace.Event) {
 	}
 }
 
-// knownDefect returns the first suspected defect that explains every violation, or nil.
-func (v *verdict) knownDefect() *Defect {
+// knownDefect returns the first suspected defect that explains every violation in v, or nil. v is the
+// verdict for the script and seed.
+func (f Fuzzer) knownDefect(script string, seed uint64, v verdict) *Defect {
 	for _, d := range v.suspects {
-		unexplained := func(name string) bool {
-			return !slices.Contains(d.Breaks, invariantName(name)) && !slices.Contains(d.Breaks, name)
+		if slices.ContainsFunc(v.violations, func(name string) bool { return !d.CanCause(name) }) {
+			continue
 		}
-		if !slices.ContainsFunc(v.violations, unexplained) {
+		if !d.confirmWithFix {
+			return d
+		}
+		if fixed := f.check(d.WithFix(script), seed); fixed.err == nil && len(fixed.violations) == 0 {
 			return d
 		}
 	}

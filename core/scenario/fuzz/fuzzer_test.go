@@ -1,7 +1,6 @@
 package fuzz_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -47,22 +46,13 @@ func TestDefectReproducers(t *testing.T) {
 			require.NoError(t, err)
 			require.NotEmpty(t, violations)
 			for _, name := range violations {
-				kind, _, _ := strings.Cut(name, " ")
-				require.True(t, slices.Contains(d.Breaks, kind) || slices.Contains(d.Breaks, name), name)
+				require.True(t, d.CanCause(name), name)
 			}
-			violations, err = fuzz.Fuzzer{NewStore: emulator}.Violations(withSwitch(d.Script, "fix."+d.Fix+" on"), 1)
+			violations, err = fuzz.Fuzzer{NewStore: emulator}.Violations(d.WithFix(d.Script), 1)
 			require.NoError(t, err)
 			require.Empty(t, violations)
 		})
 	}
-}
-
-// withSwitch inserts line at the start of script, after the cluster command if there is one.
-func withSwitch(script, line string) string {
-	if first, rest, _ := strings.Cut(script, "\n"); strings.HasPrefix(first, "cluster") {
-		return first + "\n" + line + "\n" + rest
-	}
-	return line + "\n" + script
 }
 
 // Disabling one of Kafka's safeguards must produce a new finding. The table gives the first seed
