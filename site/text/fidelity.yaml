@@ -20,6 +20,11 @@ divergences:
       The controller keeps trying to reach a broker that was registered by hand, so the real cluster never
       becomes idle. The affected steps count as passed on the command's result alone. A separate test compares their state.
     zh: Controller 不断尝试连接一个手工注册的 Broker，真实集群始终不会空闲。相关步骤仅凭命令结果计为通过，其状态由另一个测试单独比较。
+  plan-with-strings:
+    en: >-
+      A reassignment copies quoted broker IDs into a topic's znode, so every new controller fails to load it and resigns.
+      The model enters the same loop. Kafka was still looping when the recording ended, so the last step's state cannot be compared.
+    zh: 重分配把带引号的 Broker ID 写入了 Topic 节点，导致每个新 Controller 都因无法加载该节点而卸任。模型会进入同样的循环。录制结束时 Kafka 仍在循环，因此无法比较最后一步的状态。
   k04-preferred-partial-isr: &order
     en: An election for all partitions sends the same ZooKeeper requests as Kafka, but in a different order.
     zh: 对全部分区发起选举时，发出的 ZooKeeper 请求与 Kafka 相同，但顺序不同。
@@ -27,8 +32,8 @@ divergences:
   l12-unclean-many: *order
 skips:
   busyStep:
-    en: Steps that ended before the real cluster was idle. They count as passed if the command's result matches.
-    zh: 真实集群尚未空闲就结束的步骤。只要命令结果一致即计为通过。
+    en: Steps that ended before the real cluster was idle. They count as passed if the command's result matches and neither side is stuck in a loop.
+    zh: 真实集群尚未空闲就结束的步骤。只要命令结果一致且双方都未陷入循环，即计为通过。
   dyingRequest:
     en: Requests to a dying or unreachable broker that appear on only one side
     zh: 发往正在下线或不可达的 Broker、且只在一方出现的请求

@@ -40,7 +40,8 @@ is a controllerscope-golden/1 file or a directory of .json and .json.gz files.
 A step passes if some schedule reproduces it. The search tries at most about 400
 schedules per step, within --budget. If it reaches its limit, the step is
 inconclusive: the closest mismatch is shown and the exit code is 1, as for a
-failure.`,
+failure. A step in which both Kafka and the simulation loop forever is also
+inconclusive.`,
 		Example:     "  controllerscope conform kafka -v --only znodes,requests \\\n    " + exampleRecording,
 		Annotations: map[string]string{allowEmpty: "sides"},
 		RunE: func(cmd *cobra.Command, paths []string) error {
@@ -92,6 +93,10 @@ func (c *kafkaConformance) replay(recordings []*kafkaplay.Recording, options kaf
 			fmt.Fprintf(c.stderr, "[%d/%d] %s\n", i+1, len(recordings), recording.Name)
 		}
 		terminal.ShowProgress(c.stderr, "Replaying %s", recording.Name)
+		options.Progress = func(step, attempt int) {
+			terminal.ShowProgress(c.stderr, "Replaying %s: step %d of %d, trying schedule %d",
+				recording.Name, step, len(recording.Steps), attempt)
+		}
 		report, err := kafkaplay.Play(recording, options)
 		terminal.ClearProgress(c.stderr)
 		if err != nil {
@@ -130,14 +135,16 @@ func (c *kafkaConformance) replay(recordings []*kafkaplay.Recording, options kaf
 func (c *kafkaConformance) printReport(report kafkaplay.Report) {
 	for i, step := range report.Steps {
 		if step.Inconclusive {
-			fmt.Fprintf(c.stdout,
-				"%s step %d (%s): inconclusive: the schedule search reached its limit; closest mismatch:\n",
-				report.Recording, i+1, step.Do)
+			reason := step.Reason
+			if len(step.Failures) > 0 {
+				reason += "; closest mismatch:"
+			}
+			fmt.Fprintf(c.stdout, "%s step %d (%s): inconclusive: %s\n", report.Recording, i+1, step.Do, reason)
 		}
 		for _, failure := range step.Failures {
 			fmt.Fprintln(c.stdout, failure)
 		}
-		if c.verbose && len(step.Failures) == 0 {
+		if c.verbose && len(step.Failures) == 0 && !step.Inconclusive {
 			fmt.Fprintf(c.stdout, "%s step %d (%s): passed\n", report.Recording, i+1, step.Do)
 		}
 	}

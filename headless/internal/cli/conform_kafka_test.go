@@ -86,3 +86,9 @@ func TestConformKafkaReportsProgressAndInconclusiveSteps(t *testing.T) {
 	require.Equal(t, exitUsage, code)
 	require.Contains(t, stderr, "invalid --budget 0")
 }
+
+func TestConformKafkaExplainsElectionLoop(t *testing.T) {
+	code, out, _ := conformKafka("-v", filepath.Join(recordingsDir, "divergent", "plan-with-strings.json.gz"))
+	require.Equal(t, exitFailed, code)
+	require.Regexp(t, `step 6 .*: inconclusive: .* election loop; .* not compared.*\n5 passed, 0 failed, 1 inc`, out)
+}

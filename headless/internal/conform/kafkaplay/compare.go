@@ -18,6 +18,8 @@ type comparison struct {
 	step     *Step
 	failures []Failure
 	skipped  map[Skip]int
+	// undecided explains why the step cannot pass even if there are no failures.
+	undecided string
 }
 
 // skip counts n skipped comparisons.
@@ -60,12 +62,12 @@ func (c *comparison) result(err error) {
 
 // all compares everything about a settled step except its result. now is the current znode tree.
 func (c *comparison) all(now map[string]znode) {
+	if c.step.busy() {
+		c.busyStep()
+		return
+	}
 	if c.scheduler.livelocked {
 		c.fail("quiet", "an idle cluster", "a livelock")
-	}
-	if c.step.Quiet != nil && !*c.step.Quiet {
-		c.skip(SkipBusyStep, 1)
-		return // The recorded state is a snapshot at an arbitrary moment.
 	}
 	id, epoch := c.controller()
 	c.expectEqual("controller", c.step.Controller, id)

@@ -49,4 +49,8 @@
 // a limit first (see [DefaultBudget]). Hill climbing is not exhaustive, so a failure is strong
 // evidence of a difference from Kafka, but not proof. Timing-dependent details that were left out
 // of the comparison are counted in the report (see [Skip]).
+//
+// If the real cluster never became idle, its state is a snapshot at an arbitrary moment and is not
+// compared. An election loop on only one side is then a mismatch. If both sides loop, the step is
+// inconclusive, as is any later step that differs, and no search can change that (loop.go).
 package kafkaplay

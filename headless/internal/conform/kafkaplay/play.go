@@ -60,6 +60,10 @@ type Options struct {
 	compareFrom int    // index of the first step to compare; earlier ones only rebuild the state
 	exactGauges bool   // compare PreferredReplicaImbalanceCount even where it drifts
 	exactOrder  bool   // compare the order within the controller's ZooKeeper batches
+
+	// Progress, if set, is called before each schedule that the search tries, with the number of the
+	// step and of the attempt for that step. Both count from 1.
+	Progress func(step, attempt int)
 }
 
 func (o Options) compares(p Part) bool { return len(o.Only) == 0 || slices.Contains(o.Only, p) }
@@ -244,6 +248,10 @@ func (p *player) playGroup(from, to int) ([]StepReport, error) {
 	end := &reports[len(reports)-1]
 	end.Skipped = c.skipped
 	end.Failures = append(end.Failures, c.failures...)
+	end.endless = c.undecided != ""
+	if end.endless && len(end.Failures) == 0 {
+		end.Inconclusive, end.Reason = true, c.undecided
+	}
 	if len(end.Failures) > 0 && p.options.Sides {
 		end.Sides = c.diffTraces(now)
 	}

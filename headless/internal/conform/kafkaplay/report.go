@@ -27,10 +27,12 @@ type StepReport struct {
 	Failures []Failure `json:"failures,omitempty"`
 	Sides    *Sides    `json:"-"` // set for a mismatching settled step if Options.Sides is true
 
-	// Inconclusive means that the search reached a limit at or before this step, so a matching
-	// schedule may still exist. Failures then describes the closest schedule found.
+	// Inconclusive means that the step neither passed nor failed, and Reason says why. Failures then
+	// describes the closest schedule found, and is empty if everything that could be compared matched.
 	Inconclusive bool         `json:"inconclusive,omitempty"`
+	Reason       string       `json:"reason,omitempty"`
 	Skipped      map[Skip]int `json:"skipped,omitempty"`
+	endless      bool         // neither Kafka nor the simulation became idle
 }
 
 // Report is the outcome of one recording.
@@ -53,7 +55,7 @@ func (r Report) Failed() (n int) {
 	return n
 }
 
-// Inconclusive counts the steps that still differed when the search reached a limit.
+// Inconclusive counts the steps that neither passed nor failed.
 func (r Report) Inconclusive() (n int) {
 	for _, s := range r.Steps {
 		if s.Inconclusive {

@@ -50,6 +50,10 @@ type scheduler struct {
 	hints        hints
 	progress     progress
 	livelocked   bool
+
+	elections         int  // won in the simulation during this group of steps
+	recordedElections int  // won in the recording
+	recordedLoop      bool // the recorded step ended in an election loop
 }
 
 // expect begins a group of steps, of which only the last is settled.
@@ -57,6 +61,11 @@ func (s *scheduler) expect(group []Step) {
 	step := &group[len(group)-1]
 	s.scripted = scriptedRequests(group)
 	s.want, s.lastActivity, s.livelocked = recordedTraffic(step.Zk), s.simulation.Now(), false
+	s.elections, s.recordedElections = 0, s.want.elections()
+	s.recordedLoop = step.busy() && s.recordedElections >= loopElections
+	if s.recordedLoop {
+		s.work += len(step.Zk) // Indexing a loop's traffic can take longer than the replay.
+	}
 	s.deadline = 0
 	s.window, s.progress = quietMS, progress{}
 	s.requests = map[string][]*sentRequest{}
@@ -74,10 +83,18 @@ func (s *scheduler) expect(group []Step) {
 	s.isrChanges, s.progress.maxISRAdvance = applyISRAdvances(changes, s.hints.isrAdvance)
 }
 
-// settle runs until the simulation is idle or the step times out.
+// settle runs until the simulation is idle or the step times out. It cuts an election loop short
+// once further rounds cannot change the verdict.
 func (s *scheduler) settle() {
 	s.deadline = s.simulation.Now() + stepTimeoutMS
-	s.run(func() bool { return s.simulation.Now() >= s.deadline })
+	maxElections := s.elections + loopElections
+	if !s.recordedLoop {
+		maxElections += s.recordedElections
+	}
+	s.run(func() bool {
+		s.livelocked = s.livelocked || s.elections >= maxElections
+		return s.simulation.Now() >= s.deadline
+	})
 }
 
 // run takes actions until none is eligible or stop returns true.
@@ -253,8 +270,11 @@ func (s *scheduler) isBrokerResponse(action *sim.Action) bool {
 	return brokerID(to) == kafka.NoBroker || !s.observer.normalizer.neverStarted(to)
 }
 
-// match marks the recorded counterpart of a simulated entry as matched.
+// match counts a simulated entry and marks its recorded counterpart as matched.
 func (s *scheduler) match(k threadKey, e *entry) {
+	if e.winsElection() {
+		s.elections++
+	}
 	if x := s.find(k, e.key, e.event); x != nil {
 		x.matched = true
 		s.progress.countMatch()

@@ -214,6 +214,7 @@ type search struct {
 	hints     map[int]hints // by index of the settled step
 	searched  map[int]bool  // steps that have already been handled
 	budget    int           // work left; see DefaultBudget
+	attempts  int           // schedules tried by the latest repair
 	cutShort  bool          // a limit stopped the latest repair while it still had schedules to try
 }
 
@@ -227,6 +228,11 @@ func (s *search) play() (Report, error) {
 			break
 		}
 		s.searched[step] = true
+		if slices.ContainsFunc(report.Steps[:step], func(r StepReport) bool { return r.endless }) {
+			markInconclusive(report.Steps[s.groupStart(step):],
+				"an earlier step never became idle, so this one starts from a state that depends on timing")
+			break
+		}
 		if !mayDependOnSchedule(report.Steps[step].Failures, progressByStep[step]) {
 			continue
 		}
@@ -243,14 +249,23 @@ func (s *search) play() (Report, error) {
 		report, progressByStep, err = playTo(s.recording, s.options, s.hints, last)
 		if best.failures > 0 {
 			// Later steps start from a state that may be wrong, so their mismatches prove nothing.
-			for i := s.groupStart(step); i < len(report.Steps); i++ {
-				report.Steps[i].Inconclusive = len(report.Steps[i].Failures) > 0
+			if err == nil {
+				markInconclusive(report.Steps[s.groupStart(step):], "the schedule search reached its limit")
 			}
 			break
 		}
 		s.budget = before
 	}
 	return report, err
+}
+
+// markInconclusive marks the steps that have mismatches as inconclusive.
+func markInconclusive(steps []StepReport, reason string) {
+	for i := range steps {
+		if len(steps[i].Failures) > 0 {
+			steps[i].Inconclusive, steps[i].Reason = true, reason
+		}
+	}
 }
 
 // groupStart returns the first of the unsettled steps directly before step, or step itself.
@@ -299,7 +314,7 @@ func mayDependOnSchedule(failures []Failure, t progress) bool {
 // repair looks for hints that make a step pass, and otherwise returns the closest outcome. Thread
 // interleaving adds many actions to choose from, so it is enabled only in a second climb.
 func (s *search) repair(step int, from outcome) (outcome, error) {
-	s.cutShort = false
+	s.attempts, s.cutShort = 0, false
 	best, err := s.climb(step, from)
 	if err != nil || best.failures == 0 || !from.diverged {
 		return best, err
@@ -350,6 +365,10 @@ func (s *search) climb(step int, from outcome) (outcome, error) {
 
 // try replays the recording through step with the hints h, and charges the work to the budget.
 func (s *search) try(step int, h hints) (outcome, error) {
+	s.attempts++
+	if s.options.Progress != nil {
+		s.options.Progress(step+1, s.attempts)
+	}
 	all := maps.Clone(s.hints)
 	all[step] = h
 	opts := s.options

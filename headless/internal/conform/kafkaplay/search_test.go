@@ -29,6 +29,16 @@ func TestSearchFindsTheRecordedOrder(t *testing.T) {
 	require.Empty(t, failedSteps(found))
 }
 
+func TestSearchReportsProgress(t *testing.T) {
+	attempts := 0
+	_, err := Play(readRecording(t, racyRecording), Options{Progress: func(step, attempt int) {
+		attempts++
+		require.Equal(t, []int{racyStep + 1, attempts}, []int{step, attempt})
+	}})
+	require.NoError(t, err)
+	require.Positive(t, attempts)
+}
+
 // TestSearchGivesUp checks that a mismatch that no schedule explains is still reported.
 func TestSearchGivesUp(t *testing.T) {
 	rec := readRecording(t, racyRecording)
