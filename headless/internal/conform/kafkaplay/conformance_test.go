@@ -298,6 +298,9 @@ var extendedRecordings = map[string]int{
 	"lesson-14-reassignment":            10,
 	"lesson-14-reassignment-cancel":     10,
 
+	"cancel-removes-only-isr-member":             5,
+	"deletion-waits-for-leaderless-reassignment": 9,
+
 	"never-led-blocks-deletion":         6,
 	"never-led-hides-broker-failure":    10,
 	"plan-coerced-fields":               9,
