@@ -22,8 +22,8 @@ type Defect struct {
 
 	afterLostReply bool                          // requires a lost response to a partition state write
 	symptom        func(event *trace.Event) bool // matches a trace event that is typical of it
-	// confirmWithFix requires the script to pass once Fix is on. It is for defects that abort a
-	// controller event, whose effects are too varied for Breaks to tell them from other failures.
+	// confirmWithFix requires the script to pass once Fix is on. It is for defects whose symptom
+	// and Breaks are not specific enough to tell them from other failures.
 	confirmWithFix bool
 }
 
@@ -137,6 +137,36 @@ until idle
 	Fix:     env.FixDeletionWaits,
 	symptom: func(event *trace.Event) bool { return event.Msg == "deletion.queue" },
 }, {
+	Name:   "deletion-waits-for-leaderless-reassignment",
+	Breaks: []string{"deletion-finishes"},
+	// See KafkaController.fetchTopicDeletionsInProgress, and kafkaplay's recording of the same name.
+	Reason: "A deletion starts during a reassignment, removes the partition's leader and pauses " +
+		"for an offline replica. After a failover, the new controller holds the deletion " +
+		"until the reassignment finishes. It elects no leader for a topic that is being " +
+		"deleted, so the new replicas never join the ISR.",
+	Script: `broker start 0
+until idle
+broker start 1
+topic create t0 [2,0]
+until idle
+reassign t0-0 [1,2,0]
+until idle
+topic delete t0
+until idle
+hold 0.controller
+broker start 2
+until idle
+zk delete /controller
+until idle
+release 0.controller
+until idle
+`,
+	Fix: env.FixDeletionWaits,
+	symptom: func(event *trace.Event) bool {
+		return event.Msg == "deletion.hold" && event.Arg("reason") == "topic reassignment in progress"
+	},
+	confirmWithFix: true,
+}, {
 	Name: "reassignment-of-a-partition-never-led",
 	Breaks: []string{
 		"reassignment-finishes", "context-equals-zookeeper /admin/reassign_partitions",
@@ -236,6 +266,31 @@ until idle
 	symptom: func(event *trace.Event) bool {
 		return event.Arg("event") == "BrokerChange" &&
 			(missingLeaderEpoch("controller.failed")(event) || missingReplicaState(event))
+	},
+	confirmWithFix: true,
+}, {
+	Name:   "cancellation-of-a-partition-never-led",
+	Breaks: []string{"isr-in-assignment", "live-isr-has-leader"},
+	// See KafkaController.updateCurrentReassignment, and kafkaplay's recording
+	// cancel-removes-only-isr-member.
+	Reason: "A partition gets its first leader from the replicas that a failed reassignment " +
+		"added. Canceling the reassignment removes that replica, although it is the only " +
+		"one in the ISR. The partition is left without a leader, and its ISR names a broker " +
+		"that is no longer assigned.",
+	Script: `broker start 1
+topic create t0 [0]
+until idle
+reassign t0-0 [0,1]
+until idle
+zk delete /controller
+until idle
+reassign cancel t0-0
+until idle
+`,
+	Fix: env.FixNeverLed,
+	symptom: func(event *trace.Event) bool {
+		message, _ := event.Arg("error").(string)
+		return event.Msg == "psm.failed" && strings.Contains(message, "ReassignPartitionLeaderElectionStrategy")
 	},
 	confirmWithFix: true,
 }, {

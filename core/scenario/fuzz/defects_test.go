@@ -22,11 +22,13 @@ func TestDefectSymptomsMatchReproducers(t *testing.T) {
 	}
 }
 
-func TestFailedEventsOfPartitionNeverLedAreKnown(t *testing.T) {
+func TestRareDefectsAreRecognized(t *testing.T) {
 	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
 	for seed, name := range map[uint64]string{
 		7310408: "deletion-of-a-partition-never-led",
 		7310998: "broker-change-with-a-partition-never-led",
+		9420244: "deletion-waits-for-leaderless-reassignment",
+		9420727: "cancellation-of-a-partition-never-led",
 	} {
 		found, err := fuzzer.Try(seed)
 		require.NoError(t, err)
