@@ -47,11 +47,7 @@ func sampleTrace(baseZxid int64) *Trace {
 		Messages: map[string]env.Message{
 			"op.cluster": {}, "op.kill": {}, "session.expired": {}, "event.broker-change": {},
 			"zk.created": {Src: "sim.create", Kafka: "-"},
-			"ctx.dead": {
-				Src:     "controller.removeLiveBrokers",
-				Kafka:   "ControllerContext.removeLiveBrokers",
-				Article: "S2",
-			},
+			"ctx.dead":   {Src: "controller.removeLiveBrokers", Kafka: "ControllerContext.removeLiveBrokers"},
 		},
 	})
 }

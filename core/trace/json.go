@@ -37,9 +37,8 @@ type (
 
 // messageJSON links a message ID to the Go function that emits it and the Kafka method it mirrors.
 type messageJSON struct {
-	Source  string `json:"src"`
-	Kafka   string `json:"kafka"`
-	Article string `json:"article,omitempty"`
+	Source string `json:"src"`
+	Kafka  string `json:"kafka"`
 }
 
 // eventJSON is one trace event.
@@ -127,7 +126,7 @@ func (t *Trace) header(initial any) outputTrace {
 		out.Setup = t.Setup
 	}
 	for id, message := range t.Messages {
-		out.Messages[id] = messageJSON{Source: message.Src, Kafka: message.Kafka, Article: message.Article}
+		out.Messages[id] = messageJSON{Source: message.Src, Kafka: message.Kafka}
 	}
 	return out
 }

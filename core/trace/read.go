@@ -44,7 +44,7 @@ func read(data []byte) (*Trace, error) {
 		Messages: map[string]env.Message{},
 	}
 	for id, message := range in.Messages {
-		t.Messages[id] = env.Message{Src: message.Source, Kafka: message.Kafka, Article: message.Article}
+		t.Messages[id] = env.Message{Src: message.Source, Kafka: message.Kafka}
 	}
 	if err := t.readInitial(in); err != nil {
 		return nil, fmt.Errorf("initial: %w", err)

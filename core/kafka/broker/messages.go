@@ -5,11 +5,10 @@ import "controllerscope/core/kafka/env"
 // Messages declares the trace messages that this package emits.
 var Messages = []env.Message{
 	{
-		Key:     "broker.fenced.brokerEpoch",
-		Src:     "broker.(*Broker).isBrokerEpochStale",
-		Kafka:   "KafkaApis.isBrokerEpochStale",
-		Article: "S0",
-		Args:    []string{"kind", "controller", "epoch", "own", "error"},
+		Key:   "broker.fenced.brokerEpoch",
+		Src:   "broker.(*Broker).isBrokerEpochStale",
+		Kafka: "KafkaApis.isBrokerEpochStale",
+		Args:  []string{"kind", "controller", "epoch", "own", "error"},
 	},
 	{
 		Key:   "broker.fenced.controllerEpoch",
@@ -55,16 +54,14 @@ var Messages = []env.Message{
 	},
 	{Key: "broker.offline", Src: "broker.(*Broker).markOffline", Kafka: "ReplicaManager.markPartitionOffline"},
 	{
-		Key:     "broker.log.marked",
-		Src:     "broker.(*Broker).TopicConfigUpdated",
-		Kafka:   "LogManager.topicConfigUpdated",
-		Article: "S4",
+		Key:   "broker.log.marked",
+		Src:   "broker.(*Broker).TopicConfigUpdated",
+		Kafka: "LogManager.topicConfigUpdated",
 	},
 	{
-		Key:     "broker.log.reread",
-		Src:     "broker.(*Broker).finishInitializing",
-		Kafka:   "LogManager.finishedInitializingLog",
-		Article: "S4",
+		Key:   "broker.log.reread",
+		Src:   "broker.(*Broker).finishInitializing",
+		Kafka: "LogManager.finishedInitializingLog",
 	},
 	{
 		Key:   "broker.stopped",
@@ -115,11 +112,10 @@ var Messages = []env.Message{
 		Args:  []string{"zkVersion"},
 	},
 	{
-		Key:     "broker.isr.announced",
-		Src:     "broker.(*Broker).PropagateISRChanges",
-		Kafka:   "ZkIsrManager.maybePropagateIsrChanges",
-		Article: "S3",
-		Args:    []string{"partitions"},
+		Key:   "broker.isr.announced",
+		Src:   "broker.(*Broker).PropagateISRChanges",
+		Kafka: "ZkIsrManager.maybePropagateIsrChanges",
+		Args:  []string{"partitions"},
 	},
 	{
 		Key:   "broker.logDir.failed",

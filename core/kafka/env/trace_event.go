@@ -33,8 +33,6 @@ type Message struct {
 	Src string `json:"src"`
 	// Kafka is the corresponding Kafka method, such as "KafkaController.processBrokerChange".
 	Kafka string `json:"kafka"`
-	// Article is the ID of an entry in the site's articles.yaml that covers the method, if any.
-	Article string `json:"article,omitempty"`
 	// Args lists the names of the arguments that events with this key carry.
 	Args []string `json:"-"`
 }

@@ -64,7 +64,6 @@ export interface Trace {
 export interface Message {
   src: string;
   kafka: string;
-  article?: string;
 }
 
 /** Step is one trace event. */
