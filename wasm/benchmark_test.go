@@ -28,7 +28,6 @@ func BenchmarkScenario(b *testing.B) {
 		options scenario.Options
 	}{
 		{"tracing=off", scenario.Options{}},
-		{"tracing=noview", scenario.Options{Record: true, SkipView: true}},
 		{"tracing=on", scenario.Options{Record: true}},
 	} {
 		b.Run(mode.name, func(b *testing.B) {

@@ -114,9 +114,6 @@ func (r *Run) createSimulation(setup sim.Setup) error {
 		Store:    r.options.Store,
 		Recorder: r.recorder,
 	})
-	if r.recorder != nil {
-		r.addInitialView()
-	}
 	return nil
 }
 

@@ -39,7 +39,7 @@ func TestToolsMatchRealKafka(t *testing.T) {
 	require.NoError(t, err)
 	// Comments, topic IDs, timestamps and the list of options are not compared.
 	ignored := regexp.MustCompile(`(?m)^#.*\n|(TopicId: )\S{22}|(Ms=|timed out at )\d+|^Options:\n(  --.*\n)+`)
-	r := start(t, scenario.Inputs{Setup: toolCluster}, scenario.Options{SkipView: true})
+	r := start(t, scenario.Inputs{Setup: toolCluster}, scenario.Options{})
 	for _, entry := range regexp.MustCompile(`(?m)^\$ `).Split(string(transcript), -1)[1:] {
 		command, want, _ := strings.Cut(entry, "\n")
 		from := r.EventCount()

@@ -15,7 +15,6 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/view"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/lessons"
 )
@@ -141,16 +140,12 @@ func (a *dumpChecker) Set(after any, path ...string) {
 }
 
 // requireMatchesDump checks that doc, which was built from diffs, equals a full dump of the
-// simulation plus a freshly computed view model.
+// simulation.
 func requireMatchesDump(t *testing.T, r *scenario.Run, e *trace.Event, doc *trace.Document) {
 	full := &dumpChecker{doc: doc}
 	r.Simulation().Dump(full)
-	for _, c := range view.Compute(doc) {
-		full.Set(c.After, c.Path...)
-	}
 	if full.mismatch == "" && full.leaves != doc.Leaves() {
-		full.mismatch = fmt.Sprintf("%d leaves are dumped and projected, the document has %d",
-			full.leaves, doc.Leaves())
+		full.mismatch = fmt.Sprintf("%d leaves are dumped, the document has %d", full.leaves, doc.Leaves())
 	}
 	if full.mismatch != "" {
 		require.Fail(t, "document and dump differ", "after event %d %s %s %s %v:\n%s", e.Index, e.ID,

@@ -92,7 +92,7 @@ func TestPurgeAgeBoundary(t *testing.T) {
 // lists them unordered.
 func TestBacklogIsProcessedInOnePass(t *testing.T) {
 	r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker + "hold client.0\n", Script: ""},
-		scenario.Options{SkipView: true})
+		scenario.Options{})
 	for range 1000 {
 		r.Simulation().SendToZooKeeper(zk.Op{
 			Kind: zk.Create,

@@ -13,6 +13,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
+	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 )
 
@@ -110,7 +111,7 @@ zk set /config/topics/t {"version":1,"config":{"retention.ms":"7"}}
 		require.True(t, r.Doc().Has("zk", "/config/changes/config_change_0000000000"))
 		require.Equal(t, int64(1), lastProcessed(r, "0"), "as before")
 		require.Nil(t, r.Doc().Get("config", "0", "topics", "t"))
-		require.Equal(t, "≠", r.Doc().Get("view", "behind", "/config/topics/t", "0"))
+		require.True(t, view.IsConfigStale(r.Doc(), "0", "topics", "t"))
 	})
 	t.Run("short name aborts the pass before purging", func(t *testing.T) {
 		r := runScript(t,
@@ -156,7 +157,7 @@ until idle
 func TestTwoChangesInAllOrders(t *testing.T) {
 	coalesced, separate := 0, 0
 	for k := 0; ; k++ {
-		r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker}, scenario.Options{SkipView: true})
+		r := start(t, scenario.Inputs{Name: t.Name(), Setup: oneBroker}, scenario.Options{})
 		change := func(n int) {
 			r.Simulation().SendToZooKeeper(zk.Op{
 				Kind:    zk.Set,
@@ -253,7 +254,7 @@ func TestConfigChangeRacesWithLogCreation(t *testing.T) {
 		r := start(t, scenario.Inputs{
 			Name:  t.Name(),
 			Setup: "cluster brokers=0 auto.leader.rebalance.enable=false\nbroker start 0\nuntil idle\n",
-		}, scenario.Options{SkipView: true})
+		}, scenario.Options{})
 		require.NoError(t, r.Append("topic create t 1x1"))
 		left := k
 		require.NoError(t, r.Simulation().RunToIdle(0, func() bool { left--; return left < 0 }))

@@ -18,7 +18,7 @@ func runOnSmallCluster(t *testing.T, script string) *scenario.Run {
 	t.Helper()
 	setup := "cluster brokers=0,1,2\nbroker start 0\nuntil idle\nbroker start 1\nbroker start 2\nuntil idle\n" +
 		"topic create orders [0,1,2] [1,2,0]\nuntil idle\n"
-	r := start(t, scenario.Inputs{Setup: setup, Script: script, Seed: 1}, scenario.Options{SkipView: true})
+	r := start(t, scenario.Inputs{Setup: setup, Script: script, Seed: 1}, scenario.Options{})
 	require.NoError(t, r.Finish(), script)
 	return r
 }

@@ -15,7 +15,6 @@ import (
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 )
 
@@ -41,8 +40,6 @@ type Options struct {
 	Store zk.Store
 	// Record enables tracing, which commands that evaluate an expression require.
 	Record bool
-	// SkipView omits the view model, which only the site needs, from the state document.
-	SkipView bool
 	// OnEvent, if set, is called with each trace event and the state document after it.
 	OnEvent func(*trace.Event, *trace.Document)
 	// MaxEvents limits the length of the trace. Zero means no limit.
@@ -67,7 +64,6 @@ type Run struct {
 	err        error // the error that ended the run
 	simulation *sim.Simulation
 	recorder   *trace.Recorder
-	projector  *view.Projector
 
 	files        Files
 	justAdvanced bool // whether the latest command that affects the cluster was "until" or "clock"
@@ -132,24 +128,12 @@ func Start(inputs Inputs, options Options) (*Run, error) {
 
 // startRecording starts a trace whose initial state document is the state left by the setup.
 func (r *Run) startRecording() {
-	r.recorder, r.projector = trace.NewRecorder(), view.New()
+	r.recorder = trace.NewRecorder()
 	if r.simulation != nil {
 		r.simulation.Record(r.recorder)
-		r.addInitialView()
-	}
-	if !r.options.SkipView {
-		r.recorder.Project = r.projector.Project
 	}
 	r.recorder.Check = sim.NewChecker().Check
 	r.recorder.Sink = r.onEvent
-}
-
-// addInitialView adds the view model to the trace's initial state document.
-func (r *Run) addInitialView() {
-	if r.options.SkipView {
-		return
-	}
-	r.recorder.Begin(r.projector.Begin(r.recorder.Doc())...)
 }
 
 // onEvent evaluates the active "until" and "never" expressions after each trace event.

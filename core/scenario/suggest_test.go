@@ -11,14 +11,6 @@ import (
 	"controllerscope/core/scenario"
 )
 
-// runWithoutView runs a script without computing the view model, which is faster.
-func runWithoutView(t *testing.T, in scenario.Inputs) *scenario.Run {
-	t.Helper()
-	r := start(t, in, scenario.Options{SkipView: true})
-	require.NoError(t, r.Finish())
-	return r
-}
-
 // isNoOp reports whether a suggestion is marked illegal only because it would have no effect.
 func isNoOp(reason string) bool {
 	return reason == "/controller does not exist" || strings.HasPrefix(reason, "guard ") ||
@@ -47,7 +39,7 @@ func checkSuggestions(t *testing.T, in scenario.Inputs) {
 		here := runToEnd(t, prefix)
 		options := here.Suggestions()
 		require.Len(t, options, 9*len(here.Simulation().Brokers())+5)
-		shared := runWithoutView(t, prefix) // reusable, since rejected commands change nothing
+		shared := runToEnd(t, prefix) // reusable, since rejected commands change nothing
 		for n, o := range options {
 			if !exhaustive && n%3 != i%3 {
 				continue
@@ -56,16 +48,16 @@ func checkSuggestions(t *testing.T, in scenario.Inputs) {
 				require.ErrorContains(t, shared.Append(o.Line), o.Reason, "%s at %d: %s", in.Name, i, o.Line)
 				continue
 			}
-			require.NoError(t, runWithoutView(t, prefix).Append(o.Line), "%s at %d: %s", in.Name, i, o.Line)
+			require.NoError(t, runToEnd(t, prefix).Append(o.Line), "%s at %d: %s", in.Name, i, o.Line)
 			if o.Legal {
 				require.Empty(t, o.Reason)
 			}
 		}
 		for _, c := range here.PendingActions() {
-			r := runWithoutView(t, prefix)
+			r := runToEnd(t, prefix)
 			require.NoError(t, r.Append(c.Line), "%s at %d", in.Name, i)
 			if c.Droppable {
-				r = runWithoutView(t, prefix)
+				r = runToEnd(t, prefix)
 				require.NoError(t, r.Append("drop"+c.Line[len("deliver"):]))
 			}
 		}

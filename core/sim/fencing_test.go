@@ -163,7 +163,8 @@ func TestBounceWithoutBrokerEpoch(t *testing.T) {
 		return e.Msg == "brokers.removeLive" || e.Msg == "brokers.addLive"
 	}))
 	require.Equal(t, "2", storedLeader(r, "orders", 1))
-	require.Equal(t, []string{"leader-hosts orders-1"}, sim.CheckSettled(r.Doc()))
+	require.Equal(t, []string{"leader-hosts orders-1", "context-equals-zookeeper /brokers/ids/2"},
+		sim.CheckSettled(r.Doc()))
 }
 
 // bounce stops and starts broker 2 while the controller thread of 0 is blocked.

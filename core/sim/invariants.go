@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -8,6 +9,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // This file defines the safety rules that a Kafka cluster must never break and checks them against
@@ -147,12 +149,13 @@ func CheckSettled(doc *trace.Document) []string {
 			violations = append(violations, "leader-hosts "+tp.String())
 		}
 	}
-	for _, b := range doc.Names("view", "controller") {
-		if doc.Get("view", "controller", b) != "active" {
+	for _, controller := range view.Controllers(doc) {
+		if view.IsZombie(doc, controller) {
 			continue
 		}
-		for _, path := range doc.Names("view", "belief", b) {
-			if cached, ok := doc.Get("view", "belief", b, path).(env.Record); ok && cached.Get("mark") == "≠" {
+		cache := view.CompareCache(doc, controller)
+		for _, path := range slices.Sorted(maps.Keys(cache)) {
+			if cache[path].Stale {
 				violations = append(violations, "context-equals-zookeeper "+path)
 			}
 		}

@@ -9,8 +9,8 @@ import (
 // This file defines the JSON format of a trace and writes it. The site's TypeScript types are
 // generated from these structs; see site/build/tsgen for the ts tags.
 
-// schemaVersion is the format version that this package writes and the newest that it reads.
-const schemaVersion = 1
+// schemaVersion is the only format version that this package reads and writes.
+const schemaVersion = 2
 
 // traceJSON is a recorded run.
 type traceJSON[T any] struct {

@@ -105,17 +105,19 @@ func packTree(n *node) any {
 	return n.value
 }
 
-// unpackInitial decodes a packed initial state into doc.
-func unpackInitial(data []byte, doc *Document) error {
+// UnpackDocument decodes a state document in the form that a packed trace uses for its initial
+// state: nested objects, with each list or record wrapped in an array.
+func UnpackDocument(data []byte) (*Document, error) {
 	var object map[string]any
 	if err := unmarshal(data, &object); err != nil || object == nil {
-		return errors.New("want an object")
+		return nil, errors.New("want an object")
 	}
 	tree, err := decodeValue(object)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	return unpackTree(tree, nil, doc)
+	doc := NewDocument()
+	return doc, unpackTree(tree, nil, doc)
 }
 
 func unpackTree(tree any, path env.Path, doc *Document) error {

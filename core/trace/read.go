@@ -101,6 +101,9 @@ func validateHeader(in *inputTrace) error {
 		return errors.New("not a trace: field schema is missing")
 	case *in.Schema < 1:
 		return fmt.Errorf("invalid schema version %d", *in.Schema)
+	case *in.Schema < schemaVersion:
+		return fmt.Errorf("schema version %d is from an older release (want %d); record the trace again",
+			*in.Schema, schemaVersion)
 	case *in.Schema > schemaVersion:
 		return fmt.Errorf(tooNew, "schema", *in.Schema, schemaVersion)
 	case in.Packed > packedVersion:
@@ -115,12 +118,13 @@ func validateHeader(in *inputTrace) error {
 	return nil
 }
 
-func (t *Trace) readInitial(in *inputTrace) error {
+func (t *Trace) readInitial(in *inputTrace) (err error) {
 	if in.Initial == nil {
 		return nil
 	}
 	if in.Packed > 0 {
-		return unpackInitial(in.Initial, t.Initial)
+		t.Initial, err = UnpackDocument(in.Initial)
+		return err
 	}
 	var leaves []diffJSON
 	if err := unmarshal(in.Initial, &leaves); err != nil {

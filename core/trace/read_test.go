@@ -64,8 +64,9 @@ func checkCorruptions(t *testing.T, valid []byte, corruptions []corruption) {
 
 func TestReadRejectsInvalidHeader(t *testing.T) {
 	checkCorruptions(t, sampleTrace(0x10).JSON(), []corruption{
-		{`"schema":1`, `"schema":2`, "unsupported schema version 2 (want at most 1); upgrade controllerscope"},
-		{`"schema":1`, `"schema":0`, "invalid schema version 0"},
+		{`"schema":2`, `"schema":3`, "unsupported schema version 3 (want at most 2); upgrade controllerscope"},
+		{`"schema":2`, `"schema":1`, "schema version 1 is from an older release (want 2); record the trace again"},
+		{`"schema":2`, `"schema":0`, "invalid schema version 0"},
 		{`"seed":7`, `"seed":"7"`, "line 1: field seed: got string, want integer"},
 		{`"seed":7`, `"seed":-7`, "negative seed -7"},
 		{`"seed":7`, `"seed":7.5`, "line 1: field seed: got number 7.5, want integer"},
@@ -120,7 +121,7 @@ func FuzzRead(f *testing.F) {
 	f.Add(jsonLines(tr))
 	f.Add(tr.Pack())
 	f.Add([]byte(
-		`{"schema":1,"steps":[{"i":0,"id":"a#1","lane":"a","kind":"resp","msg":{"args":null},"hash":"00000000"}]}`))
+		`{"schema":2,"steps":[{"i":0,"id":"a#1","lane":"a","kind":"resp","msg":{"args":null},"hash":"00000000"}]}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if got, err := Read("f", data); err == nil {
 			again, err := Read("f", got.JSON())

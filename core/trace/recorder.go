@@ -14,9 +14,9 @@ import (
 // as it goes. Its hooks are optional and run in the order in which they are declared. A Recorder is
 // not safe for concurrent use.
 type Recorder struct {
-	// Project returns derived changes to add to an event. It is called once the event's own
-	// changes have been applied.
-	Project func(event *Event, doc *Document) []env.Change
+	// Deduce returns further facts that an event reveals, such as that a broker runs in another
+	// process. It is called once the event's own changes have been applied.
+	Deduce func(event *Event) []env.Change
 	// Check returns the names of the invariants that are violated after an event.
 	Check func(event *Event, doc *Document) []string
 	// Sink receives each completed event.
@@ -92,8 +92,8 @@ func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.
 
 	r.doc.writer = event.Index
 	r.apply(event, report.Changes)
-	if r.Project != nil {
-		r.apply(event, r.Project(event, r.doc))
+	if r.Deduce != nil {
+		r.apply(event, r.Deduce(event))
 	}
 	event.Hash = r.doc.Hash()
 	if r.Check != nil {

@@ -64,12 +64,12 @@ func TestRecord(t *testing.T) {
 func TestHooksRunInOrder(t *testing.T) {
 	r := NewRecorder()
 	var received []*Event
-	r.Project = func(event *Event, d *Document) []env.Change {
-		return []env.Change{env.Set(env.Int(d.Count("zk")), "view", "znodes")}
+	r.Deduce = func(*Event) []env.Change {
+		return []env.Change{env.Set(env.Int(r.Doc().Count("zk")), "count")}
 	}
 	r.Check = func(event *Event, d *Document) []string {
 		assert.Equal(t, event.Hash, d.Hash())
-		if d.Get("view", "znodes") == int64(2) {
+		if d.Get("count") == int64(2) {
 			return []string{"at-most-one-znode"}
 		}
 		return nil
@@ -84,7 +84,7 @@ func TestHooksRunInOrder(t *testing.T) {
 	assert.Empty(t, received[1].Diff)
 	assert.Empty(t, received[1].Violations)
 	assert.Equal(t, []string{"at-most-one-znode"}, received[2].Violations)
-	assert.Equal(t, Diff{env.NewPath("view", "znodes"), int64(1), int64(2)}, received[2].Diff[1])
+	assert.Equal(t, Diff{env.NewPath("count"), int64(1), int64(2)}, received[2].Diff[1])
 }
 
 func BenchmarkRecord(b *testing.B) {

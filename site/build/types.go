@@ -97,10 +97,10 @@ func translateFiles(source, dir string, names ...string) (string, error) {
 	return source, nil
 }
 
-// stateTypes translates the schema of the state document.
+// stateTypes translates the schema of the state document and its summary.
 func stateTypes(traceDir string) (string, error) {
 	return translateFiles(generatedHeader+"import type { Value } from './trace.ts';\n",
-		traceDir, "view/state.go", "view/view.go")
+		traceDir, "view/state.go", "view/summary.go")
 }
 
 // traceTypes translates the trace file format, and adds the event kinds.

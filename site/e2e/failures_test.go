@@ -126,8 +126,8 @@ func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 
 func TestCorruptLessonTraceIsReported(t *testing.T) {
 	for name, c := range map[string]struct{ old, new, want string }{
-		"newer schema":  {`{"schema":1,`, `{"schema":2,`, "format version 2,"},
-		"newer packing": {`"packed":1,`, `"packed":2,`, "format version 1.2,"},
+		"newer schema":  {`{"schema":2,`, `{"schema":3,`, "format version 3,"},
+		"newer packing": {`"packed":1,`, `"packed":2,`, "format version 2.2,"},
 		"invalid JSON":  {`"steps":[`, `"steps"`, "Can't open the trace: "},
 		"no events":     {`"steps":[`, `"steps":[],"was":[`, "it contains no events"},
 		"no thread": {`"steps":[{"lane":"admin",`, `"steps":[{`,

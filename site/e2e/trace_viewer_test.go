@@ -75,8 +75,9 @@ func TestTraceViewerReportsInvalidFiles(t *testing.T) {
 	for _, file := range []struct{ name, content, reason string }{
 		{"empty.json", "", "line 1: "},
 		{"cut.json", traceJSON[:2000], "line 1: "},
-		{"lines.jsonl", "{\"schema\":1}\n{\"i\":0,\n", "line 2: "},
-		{"newer.json", strings.Replace(traceJSON, `"schema":1`, `"schema":7`, 1), "7"},
+		{"lines.jsonl", "{\"schema\":2}\n{\"i\":0,\n", "line 2: "},
+		{"newer.json", strings.Replace(traceJSON, `"schema":2`, `"schema":7`, 1), "7"},
+		{"older.json", strings.Replace(traceJSON, `"schema":2`, `"schema":1`, 1), "record it again"},
 		{"damaged.json", strings.Replace(traceJSON, oldLeader+"2", oldLeader+"1", 1), "event"},
 		{"other.json", `{"a":1}`, "not a Controllerscope trace"},
 	} {
@@ -97,6 +98,7 @@ func TestTraceViewerFallsBackToDetailsWithoutSimulator(t *testing.T) {
 	p.waitFor(".details")
 	require.Equal(t, "Narration is unavailable", p.text(".step-title"))
 	require.Equal(t, "Broker 2", p.firstRow("brokers", "not running")[0])
+	require.Contains(t, p.text(".details-note"), "need the simulator")
 }
 
 func TestTraceViewerLayouts(t *testing.T) {

@@ -132,9 +132,6 @@ func TestFrontEndFindsSameCauses(t *testing.T) {
 		queries, chains := [][2]any{}, [][]int{}
 		for i := 0; i < len(tr.Events); i += 7 {
 			for _, change := range tr.Events[i].Diff {
-				if change.Path[0] == "view" {
-					continue
-				}
 				chain := []int{}
 				for _, link := range trace.Why(tr, change.Path, i) {
 					chain = append(chain, link.Event.Index)

@@ -12,6 +12,7 @@
 //   - open reads a trace file.
 //   - narrate explains the current run or the open file as a list of steps.
 //   - scene builds the animated diagram of one step.
+//   - summarize derives the values that the Details view shows beside a state.
 //   - diagnose explains the dump of a real cluster.
 //   - exercise presents and checks a part of an exercise.
 //   - submit encodes a submission file.
@@ -76,6 +77,7 @@ var handlers = map[string]func(*API, string) (any, error){
 	"exercise":  jsonHandler((*API).exercise),
 	"submit":    jsonHandler((*API).submit),
 	"scene":     jsonHandler((*API).scene),
+	"summarize": jsonHandler((*API).summarize),
 }
 
 // Methods returns the sorted names of the methods that Call accepts.

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"encoding/json"
+
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace/diagram"
@@ -100,6 +102,12 @@ type valueResponse struct {
 // subtreeResponse is the response to eval when the expression names an inner node of the document.
 type subtreeResponse struct {
 	Children []string `json:"children"`
+}
+
+// summarizeRequest holds a state document in the format of trace.UnpackDocument. The site sends the
+// state itself because it also plays recordings that the simulator has not loaded.
+type summarizeRequest struct {
+	State json.RawMessage `json:"state"`
 }
 
 // openRequest holds the contents of a trace file.

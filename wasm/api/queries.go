@@ -7,10 +7,12 @@ import (
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // This file implements the read-only API methods: listing what the user can do at a trace event
-// ("actions") or to a message ("intercept"), and evaluating an expression ("eval").
+// ("actions") or to a message ("intercept"), evaluating an expression ("eval") and deriving values
+// from a state ("summarize").
 
 func (a *API) actions(request actionsRequest) (any, error) {
 	run, err := a.runAt(request.At)
@@ -86,4 +88,12 @@ func (a *API) eval(request evalRequest) (any, error) {
 		return subtreeResponse{Children: orEmpty(cursor.Doc().Names(subtree.Path()...))}, nil
 	}
 	return valueResponse{Value: value}, nil
+}
+
+func (*API) summarize(request summarizeRequest) (any, error) {
+	doc, err := trace.UnpackDocument(request.State)
+	if err != nil {
+		return nil, fmt.Errorf("invalid state: %w", err)
+	}
+	return view.Summarize(doc), nil
 }

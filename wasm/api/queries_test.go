@@ -88,3 +88,11 @@ func TestEval(t *testing.T) {
 	require.Equal(t, false, eval(-1, "broker[2].up = false").Value)
 	require.Nil(t, eval(last, "zk[/nothing]").Value)
 }
+
+func TestSummarize(t *testing.T) {
+	const state = `{"ctl":{"0":{"isActive":true}},"ctx":{"0":{"partitionAssignments":{"t-0":[{"replicas":[1]}]}}}}`
+	response := New().Call("summarize", `{"state":`+state+`}`)
+	require.Contains(t, response, `"zombie":true`)
+	require.Contains(t, response, `"inISR":{"1":{"t-0":false}}`)
+	require.JSONEq(t, `{"error":"invalid state: want an object"}`, New().Call("summarize", `{"state":1}`))
+}

@@ -3,7 +3,6 @@ package exercise
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -72,7 +71,6 @@ func (p *instance) play(entries []string) (*run, error) {
 	r.simulation, err = scenario.Start(inputs, scenario.Options{
 		Store:      zkmem.New(zkmem.Options{}),
 		Record:     true,
-		SkipView:   !p.needsView(entries),
 		MaxEvents:  maxEvents,
 		MaxActions: maxActions,
 	})
@@ -92,13 +90,6 @@ func (p *instance) play(entries []string) (*run, error) {
 }
 
 func (r *run) close() { _ = r.simulation.Close() } // an in-memory store cannot fail
-
-var viewPath = regexp.MustCompile(`(writes|view)[.\[]`)
-
-// needsView reports whether grading depends on the view model, which is slow to record.
-func (p *instance) needsView(entries []string) bool {
-	return p.asksForStep() || viewPath.MatchString(fmt.Sprint(p.Script, p.Then, p.Goals, p.Questions, entries))
-}
 
 func (p *instance) asksForStep() bool {
 	return slices.ContainsFunc(p.Questions, func(q Question) bool { return q.Step != "" })

@@ -110,7 +110,7 @@ func (f ConfigFuzzer) randomCommand(b *builder) {
 // check runs a script and returns the stale configs at its end, provided the cluster has settled.
 func (f ConfigFuzzer) check(script string) ([]string, error) {
 	r, err := scenario.Start(scenario.Inputs{Name: "configs", Script: script},
-		scenario.Options{Store: f.NewStore(), Record: true, SkipView: true, MaxActions: livelockLimit})
+		scenario.Options{Store: f.NewStore(), Record: true, MaxActions: livelockLimit})
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func emulator() zk.Store { return zkmem.New(zkmem.Options{}) }
 // start starts a recorded run. When the test ends, it closes the run and checks for leaked threads.
 func start(t *testing.T, inputs scenario.Inputs) *scenario.Run {
 	t.Helper()
-	r, err := scenario.Start(inputs, scenario.Options{Store: emulator(), Record: true, SkipView: true})
+	r, err := scenario.Start(inputs, scenario.Options{Store: emulator(), Record: true})
 	require.NoError(t, err)
 	t.Cleanup(func() {
 		require.NoError(t, r.Close())

@@ -36,7 +36,7 @@ func Roots() []string { return slices.Clone(roots) }
 
 var roots = []string{"batch", "broker", "channel", "client", "clock", "config", "ctl", "ctx", "fix",
 	"guard", "handler", "hold", "lane", "layers",
-	"metric", "notices", "queue", "session", "timer", "view", "watch", "zk", "zxid"}
+	"metric", "notices", "queue", "session", "timer", "watch", "zk", "zxid"}
 
 // stepFields lists the trace event fields available as step.FIELD. The value is true if the field
 // requires a further name, as in step.args.NAME.

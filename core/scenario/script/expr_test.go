@@ -303,7 +303,7 @@ func TestJSONCacheIsInvalidated(t *testing.T) {
 
 func TestExprErrors(t *testing.T) {
 	roots := "batch, broker, channel, client, clock, config, ctl, ctx, fix, guard, handler, hold, " +
-		"lane, layers, metric, notices, queue, session, timer, view, watch, zk, zxid"
+		"lane, layers, metric, notices, queue, session, timer, watch, zk, zxid"
 	either := strings.Replace(roots, ", zxid", " or zxid", 1)
 	badField := "expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, " +
 		"invariants, kind, lane, msg or vtime_ms"

@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
 )
 
 const (
@@ -23,6 +24,10 @@ const (
 // cluster keeps the parts of the state document that availability depends on up to date.
 type cluster struct {
 	doc *trace.Document
+	// recorded holds the leader in each partition's state znode.
+	recorded map[string]int64
+	// controller is the primary controller, or "".
+	controller string
 	// leaders holds the brokers that act as leader, by partition. There is more than one while a
 	// deposed leader has not heard the news.
 	leaders index
@@ -43,13 +48,40 @@ func (x index) add(key, name string) {
 }
 
 func newCluster(doc *trace.Document) *cluster {
-	c := &cluster{doc: doc, leaders: index{}, dependents: index{}, affected: doc.Names("view", "partition")}
+	c := &cluster{doc: doc, recorded: map[string]int64{}, leaders: index{}, dependents: index{}}
+	c.updateController()
+	for _, znode := range doc.Names("zk") {
+		c.indexZnode(znode)
+	}
 	for _, broker := range doc.Names("broker") {
 		for _, partition := range doc.Names("broker", broker, "replica") {
 			c.indexReplica(broker, partition, doc.Get("broker", broker, "replica", partition, "role"))
 		}
 	}
 	return c
+}
+
+func (c *cluster) updateController() {
+	if controller := view.PrimaryController(c.doc); controller != c.controller {
+		c.affected = append(c.affected, c.doc.Names("ctx", c.controller, "partitionLeadershipInfo")...)
+		c.affected = append(c.affected, c.doc.Names("ctx", controller, "partitionLeadershipInfo")...)
+		c.controller = controller
+	}
+}
+
+// indexZnode decodes a znode if it holds a partition's state.
+func (c *cluster) indexZnode(znode string) {
+	topic, number, ok := zkdata.SplitStatePath(znode)
+	if !ok {
+		return
+	}
+	partition := topic + "-" + number
+	delete(c.recorded, partition)
+	if state, ok := view.StoredState(c.doc, partition); ok {
+		c.recorded[partition] = int64(state.Leader)
+		c.dependents.add("broker/"+state.Leader.String(), partition)
+	}
+	c.affected = append(c.affected, partition)
 }
 
 func (c *cluster) indexReplica(broker, partition string, role any) {
@@ -64,8 +96,11 @@ func (c *cluster) indexReplica(broker, partition string, role any) {
 // set applies a change of the state document if it can affect availability.
 func (c *cluster) set(path env.Path, value any) {
 	switch {
-	case matches(path, "view", "partition", "*"):
-		c.affected = append(c.affected, path[2])
+	case matches(path, "ctl", "*", "isActive"), matches(path, "ctx", "*", "epoch"),
+		matches(path, "zk", zkdata.ControllerPath, "data"), matches(path, "zk", zkdata.ControllerEpochPath, "data"):
+		defer c.updateController() // reads the new value
+	case matches(path, "ctx", "*", "partitionLeadershipInfo", "*"):
+		c.affected = append(c.affected, path[3])
 	case matches(path, "broker", "*", "replica", "*", "role"):
 		c.indexReplica(path[1], path[3], value)
 		c.affected = append(c.affected, path[3])
@@ -77,6 +112,8 @@ func (c *cluster) set(path env.Path, value any) {
 	case matches(path, "zk", "*", "*") && strings.HasPrefix(path[1], registrationPrefix):
 		broker := strings.TrimPrefix(path[1], registrationPrefix)
 		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["broker/"+broker]))
+	case matches(path, "zk", "*", "data"):
+		defer c.indexZnode(path[1]) // reads the new value
 	case matches(path, "config", "*", "topics", "*"):
 		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["topic/"+path[3]]))
 	default:
@@ -95,12 +132,16 @@ func (c *cluster) takeAffected() []string {
 
 // status returns the current status of a partition, without DownMS.
 func (c *cluster) status(partition string) Status {
-	recorded, exists := field(c.doc.Get("view", "partition", partition), "zk").(int64)
-	if !exists {
-		return Status{Broker: -1}
+	recorded, ok := c.recorded[partition]
+	if !ok {
+		// A partition outlives its state znode for as long as the controller has it cached.
+		if !c.doc.Has("ctx", c.controller, "partitionLeadershipInfo", partition) {
+			return Status{Broker: -1}
+		}
+		recorded = int64(kafka.NoLeader)
 	}
 	if c.isRemote(recorded) {
-		return c.remoteStatus(recorded, partition)
+		return c.remoteStatus(recorded)
 	}
 	leader, acting := c.actingLeader(partition)
 	if !acting {
@@ -131,8 +172,7 @@ func (c *cluster) isRemote(broker int64) bool {
 }
 
 // remoteStatus goes by ZooKeeper, because the trace does not show what the leader is doing.
-func (c *cluster) remoteStatus(leader int64, partition string) Status {
-	c.dependents.add("broker/"+name(leader), partition)
+func (c *cluster) remoteStatus(leader int64) Status {
 	status := Status{Exists: true, Remote: true, Broker: int(leader)}
 	if status.Writable = remote.IsRegistered(c.doc, name(leader)); !status.Writable {
 		status.Reason = LeaderUnregistered
@@ -155,7 +195,6 @@ func (c *cluster) actingLeader(partition string) (leader int64, ok bool) {
 
 // whyNotLeading explains why the leader that ZooKeeper records does not accept writes.
 func (c *cluster) whyNotLeading(broker int64, partition string) string {
-	c.dependents.add("broker/"+name(broker), partition)
 	switch {
 	case broker < 0:
 		return NoLeader

@@ -9,6 +9,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace/view"
 )
 
 // nodeFieldNames lists the valid entries of Show.Brokers, apart from configs.
@@ -82,8 +83,7 @@ func (s *scope) brokerField(broker, name string) []Item {
 			parts[0].value = s.configValue(key, plain(value))
 		}
 		// Only a subject is marked, so that the diagram does not answer an exercise's question.
-		if slices.Contains(s.show.Subjects, item.ID) &&
-			s.doc.Has("view", "behind", "/config/"+entityType+"/"+entity, broker) {
+		if slices.Contains(s.show.Subjects, item.ID) && view.IsConfigStale(s.doc, broker, entityType, entity) {
 			item.Style, item.Note = "problem", s.format("field.outdated")
 		}
 	}

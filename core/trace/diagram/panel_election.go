@@ -88,11 +88,12 @@ func (b *panelBuilder) latestElection() (index int, found bool) {
 
 // nextToElect returns the first shown partition whose leader is gone, or else the first one.
 func (b *panelBuilder) nextToElect() string {
+	controller := b.controller()
 	for _, partition := range b.show.Partitions {
-		leadership := b.doc.Get("ctx", b.controller(), "partitionLeadershipInfo", partition)
+		leadership := b.doc.Get("ctx", controller, "partitionLeadershipInfo", partition)
 		leader := plain(entryField(leadership, "leader"))
-		if !b.doc.Has("ctx", b.controller(), "liveBrokerEpochs", leader) ||
-			b.doc.Has("ctx", b.controller(), "shuttingDownBrokerIds", leader) {
+		if !b.doc.Has("ctx", controller, "liveBrokerEpochs", leader) ||
+			b.doc.Has("ctx", controller, "shuttingDownBrokerIds", leader) {
 			return partition
 		}
 	}

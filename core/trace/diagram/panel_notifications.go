@@ -2,6 +2,7 @@ package diagram
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,7 +12,6 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/locale"
-	"controllerscope/core/trace/view"
 )
 
 // This file builds the panel that shows config change notifications aging and being purged.
@@ -20,6 +20,10 @@ const (
 	notificationParent     = "/config/changes"
 	notificationPathPrefix = notificationParent + "/config_change_"
 	maxNotificationRows    = 4
+
+	// changeExpirationMS is the age after which a notification may be purged. It mirrors
+	// ZkNodeChangeNotificationListener.changeExpirationMs.
+	changeExpirationMS = 15 * 60 * 1000
 )
 
 func notificationPanelChange(event *trace.Event, _ Show) string {
@@ -45,8 +49,8 @@ func isNotificationCtime(path env.Path) bool {
 func (b *panelBuilder) notifications() Panel {
 	n := &Notifications{
 		Rows:      b.notificationRows(),
-		LimitMS:   view.ChangeExpirationMS,
-		LimitText: b.text.Format("panel.notifications.limit", "age", b.text.Duration(view.ChangeExpirationMS)),
+		LimitMS:   changeExpirationMS,
+		LimitText: b.text.Format("panel.notifications.limit", "age", b.text.Duration(changeExpirationMS)),
 		Skews:     b.clockSkews(),
 	}
 	if hidden := len(n.Rows) - maxNotificationRows; hidden > 0 {
@@ -89,7 +93,7 @@ func (b *panelBuilder) notificationRow(get func(...string) any, path string, now
 	created, _ := parseTime(get("zk", path, "ctime"))
 	row := Notification{
 		Path:    path,
-		Label:   sequenceNumber(path) + " " + as[string](get("view", "row", path, "value")),
+		Label:   sequenceNumber(path) + " " + changedEntity(as[string](get("zk", path, "data"))),
 		AgeText: b.text.Format("panel.notifications.new"),
 	}
 	// Whole seconds keep the panel from changing with every message.
@@ -98,6 +102,21 @@ func (b *panelBuilder) notificationRow(get func(...string) any, path string, now
 		row.AgeText = b.text.Duration(row.AgeMS)
 	}
 	return row
+}
+
+// changedEntity returns the entity that a notification names, such as "topics/orders", or else its
+// raw data. Version 2 has an entity path; version 1 has a separate type and name.
+func changedEntity(data string) string {
+	var entity struct {
+		Path string `json:"entity_path"`
+		Type string `json:"entity_type"`
+		Name string `json:"entity_name"`
+	}
+	_ = json.Unmarshal([]byte(data), &entity) // malformed data leaves the fields empty
+	if entity.Path == "" && entity.Type != "" && entity.Name != "" {
+		return entity.Type + "/" + entity.Name
+	}
+	return cmp.Or(entity.Path, data)
 }
 
 func (b *panelBuilder) deletionNote(client string) string {
@@ -140,7 +159,7 @@ func (b *panelBuilder) clockSkews() []ClockSkew {
 		}
 		skews = append(skews, ClockSkew{
 			Text:    b.text.Format(key, "broker", broker, "skew", b.text.Duration(max(skew, -skew))),
-			LimitMS: max(0, view.ChangeExpirationMS-skew),
+			LimitMS: max(0, changeExpirationMS-skew),
 		})
 	}
 	return skews

@@ -6,6 +6,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/locale"
+	"controllerscope/core/trace/view"
 )
 
 // This file builds the panel that shows a controller's event queue.
@@ -56,7 +57,7 @@ func (b *panelBuilder) queueOwner() string {
 		}
 	}
 	for _, broker := range b.ids("queue") {
-		if b.doc.Get("view", "controller", broker) == "stale" {
+		if view.IsZombie(b.doc, broker) {
 			return broker
 		}
 	}

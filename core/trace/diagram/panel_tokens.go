@@ -75,9 +75,9 @@ func (b *panelBuilder) replicaStates() Panel {
 
 // shownReplicas returns the replicas of the shown partitions, including any that the scene deleted.
 func (b *panelBuilder) shownReplicas() []string {
-	replicas := map[string]bool{}
+	controller, replicas := b.controller(), map[string]bool{}
 	for _, partition := range b.show.Partitions {
-		assignment := b.doc.Get("ctx", b.controller(), "partitionAssignments", partition)
+		assignment := b.doc.Get("ctx", controller, "partitionAssignments", partition)
 		for _, broker := range brokerList(entryField(assignment, "replicas")) {
 			replicas[partition+replicaSeparator+broker] = true
 		}

@@ -6,6 +6,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/locale"
+	"controllerscope/core/trace/view"
 )
 
 // This file connects the panels to the scene builder and holds what they have in common.
@@ -98,7 +99,7 @@ func panelPhrase(text *locale.Catalog, label string, values ...string) string {
 }
 
 // controller returns the ID of the broker whose controller cache is shown, or "".
-func (b *panelBuilder) controller() string { return as[string](b.doc.Get("view", "lead")) }
+func (b *panelBuilder) controller() string { return view.PrimaryController(b.doc) }
 
 // ids returns the children of path in numeric order.
 func (b *panelBuilder) ids(path ...string) []string {

@@ -167,12 +167,23 @@ func TestPanelEdges(t *testing.T) {
 
 func TestPanelQueueCountsRuns(t *testing.T) {
 	doc := trace.NewDocument()
-	doc.Set("0", "view", "lead")
+	doc.Set(true, "ctl", "0", "isActive")
 	for id, name := range map[string]string{"e8": "A", "e9": "A", "e10": "B", "e11": "A", "e12": "C", "e13": "D"} {
 		doc.Set(env.NewRecord(env.Arg("name", name)), "queue", "0", id)
 	}
 	_, got := panelAt(t, &trace.Trace{Initial: doc}, "queue", -1, -1)
 	assert.Equal(t, "Processing: idle. Waiting, oldest first: A ×2, B, A, 2 more events.", got)
+}
+
+func TestChangedEntity(t *testing.T) {
+	for data, want := range map[string]string{
+		`{"version":2,"entity_path":"users/alice/clients/app"}`:       "users/alice/clients/app",
+		`{"version":1,"entity_type":"topics","entity_name":"orders"}`: "topics/orders",
+		`{"version":1,"entity_type":"topics"}`:                        `{"version":1,"entity_type":"topics"}`,
+		"not JSON":                                                    "not JSON",
+	} {
+		assert.Equal(t, want, changedEntity(data))
+	}
 }
 
 func TestPanelsTolerateMalformedEvents(t *testing.T) {

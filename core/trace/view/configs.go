@@ -1,123 +1,58 @@
 package view
 
 import (
-	"fmt"
-	"slices"
-	"strconv"
-	"strings"
+	"maps"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
 
-// This file derives the view of dynamic configuration: change notifications, and configs that
-// brokers have not applied yet.
+// This file compares the dynamic configs that a broker has applied with those in ZooKeeper.
 
-// ChangeExpirationMS is the age after which a notification may be purged. It mirrors
-// ZkNodeChangeNotificationListener.changeExpirationMs.
-const ChangeExpirationMS = 15 * 60 * 1000
+// IsConfigStale reports whether a running broker has yet to apply the config that ZooKeeper holds
+// for an entity. The configs of other brokers, and of topics for which it has no log, do not count.
+func IsConfigStale(doc *trace.Document, broker, entityType, entity string) bool {
+	return isConfigStale(doc, broker, entityType, entity, hostedTopics(doc, broker))
+}
 
-func (p *Projector) onListenerChange(diff trace.Diff) {
-	broker, root, field := diff.Path[1], diff.Path[2], diff.Path[3]
-	if root != configChangesPath {
-		return
+// staleConfigs returns the entities, such as "topics/orders", whose applied config is stale.
+func staleConfigs(doc *trace.Document, broker string) map[string]bool {
+	stale, hosted := map[string]bool{}, hostedTopics(doc, broker)
+	for _, entityType := range doc.Names("config", broker) {
+		for _, entity := range doc.Names("config", broker, entityType) {
+			if isConfigStale(doc, broker, entityType, entity, hosted) {
+				stale[entityType+"/"+entity] = true
+			}
+		}
 	}
+	return stale
+}
+
+func isConfigStale(doc *trace.Document, broker, entityType, entity string, hosted map[string]bool) bool {
 	switch {
-	case field == "last" && (diff.Before == nil || diff.After == nil):
-		// The listener started or stopped.
-		p.listeners.put(broker, diff.After != nil)
-		p.invalidate(configWatchSection)
-		p.invalidateNotifications(broker)
-		for znode := range p.configZnodes {
-			p.invalidate(staleConfigSection, znode, broker)
-		}
-	case field == "last" && asInt(diff.After, -1) >= 0:
-		// The listener processes notifications one at a time, so only that one is affected.
-		p.invalidate(notificationSection, fmt.Sprintf("%s%010d", configChangePrefix, diff.After), broker)
-	case field == "last", field == "now":
-		p.invalidateNotifications(broker)
+	case !doc.Has("notices", broker, zkdata.ConfigChangesPath, "last"), // the listener is not running
+		entityType == "brokers" && entity != broker && entity != "<default>",
+		entityType == "topics" && !hosted[entity]:
+		return false
 	}
+	applied := map[string]string{}
+	record, _ := doc.Get("config", broker, entityType, entity).(env.Record)
+	for _, field := range record {
+		applied[field.Name], _ = field.Value.(string)
+	}
+	znode := zkdata.ConfigEntityPath(entityType, entity)
+	stored, err := zkdata.DecodeConfig(znode, znodeData(doc, znode))
+	return err != nil || !maps.Equal(applied, stored)
 }
 
-func (p *Projector) invalidateNotifications(broker string) {
-	for name := range p.children[configChangesPath] {
-		p.invalidate(notificationSection, configChangesPath+"/"+name, broker)
+// hostedTopics returns the set of topics for which a broker has a log.
+func hostedTopics(doc *trace.Document, broker string) map[string]bool {
+	topics := map[string]bool{}
+	for _, partition := range doc.Names("broker", broker, "log") {
+		topic, _ := kafka.SplitPartition(partition)
+		topics[topic] = true
 	}
-}
-
-func (p *Projector) updateNotification(znode, broker string) {
-	created, exists := asTime(p.doc.Get("zk", znode, "ctime"))
-	if !exists || !p.listeners[broker] {
-		p.unset("notice", znode, broker)
-		return
-	}
-	skew := asInt(p.doc.Get("clock", broker), 0)
-	lastExecuted := asInt(p.doc.Get("notices", broker, configChangesPath, "last"), -1)
-	sequence, err := strconv.ParseInt(strings.TrimPrefix(znode, configChangePrefix), 10, 64)
-	status := NotificationStatus{
-		ExpiresAt: env.Time(created + ChangeExpirationMS - skew),
-		Processed: err == nil && sequence <= lastExecuted,
-	}
-	if now, ok := asTime(p.doc.Get("notices", broker, configChangesPath, "now")); ok {
-		age := now - created
-		status.AgeMS, status.Expired = &age, new(age > ChangeExpirationMS)
-	}
-	p.set(encodeNotification(status), "notice", znode, broker)
-}
-
-// isConfigZnode reports whether znode has the form /config/TYPE/NAME or, as for
-// /config/users/alice/clients/app, /config/TYPE/NAME/TYPE/NAME.
-func isConfigZnode(znode string) bool {
-	rest, ok := strings.CutPrefix(znode, configPrefix)
-	depth := strings.Count(rest, "/") + 1
-	return ok && !strings.HasPrefix(rest, "changes/") && (depth == 2 || depth == 4)
-}
-
-func (p *Projector) indexConfigZnode(znode string, exists bool) {
-	if isConfigZnode(znode) {
-		p.configZnodes.put(znode, exists)
-		p.invalidate(configWatchSection)
-	}
-}
-
-func (p *Projector) updateStaleConfig(znode, broker string) {
-	entityType, entity, _ := strings.Cut(strings.TrimPrefix(znode, configPrefix), "/")
-	applied := asRecord(p.doc.Get("config", broker, entityType, entity))
-	stale := isConfigZnode(znode) && p.listeners[broker] &&
-		!equalConfigs(applied, parseConfig(p.data(znode))) &&
-		p.configApplies(broker, entityType, entity)
-	p.setIf(stale, mismatchSymbol, "behind", znode, broker)
-}
-
-// configApplies reports whether a broker uses an entity's config. It ignores those of other brokers
-// and of topics for which it has no log.
-func (p *Projector) configApplies(broker, entityType, entity string) bool {
-	switch entityType {
-	case "brokers":
-		return entity == broker || entity == "<default>"
-	case "topics":
-		return slices.ContainsFunc(p.doc.Names("broker", broker, "log"), func(partition string) bool {
-			topic, _ := kafka.SplitPartition(partition)
-			return topic == entity
-		})
-	}
-	return true
-}
-
-func equalConfigs(applied env.Record, stored map[string]any) bool {
-	for _, field := range applied {
-		if value, ok := stored[field.Name]; !ok || asString(value) != asString(field.Value) {
-			return false
-		}
-	}
-	return len(applied) == len(stored)
-}
-
-func (p *Projector) updateConfigWatches() {
-	counts := ConfigWatchCounts{
-		Actual: int64(p.doc.Count("watch", configChangesPath, "child")),
-		Naive:  int64(len(p.listeners) * len(p.configZnodes)),
-	}
-	p.setIf(len(p.listeners) > 0, encodeConfigWatches(counts), "watching")
+	return topics
 }

@@ -65,9 +65,6 @@ type State struct {
 	Live bool `json:"live,omitempty"`
 	// Remote is the set of brokers that a real-time cluster has seen in other processes.
 	Remote map[string]bool `json:"remote,omitempty"`
-
-	// View is derived from the other fields for display.
-	View View `json:"view,omitempty"`
 }
 
 // Znode is the data and Stat of a ZooKeeper node.

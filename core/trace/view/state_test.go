@@ -43,8 +43,8 @@ func TestSchemaCheckRejectsDrift(t *testing.T) {
 	for want, change := range map[string]env.Change{
 		`no field "Up"`:          env.Set(true, "broker", "0", "Up"),
 		"got string, want bool":  env.Set("yes", "broker", "0", "up"),
-		`"zombie" is not one of`: env.Set("zombie", "view", "controller", "0"),
-		`missing field "naive"`:  env.Set(int64(1), "view", "watching", "armed"),
+		`"zombie" is not one of`: env.Set("zombie", "session", "session:0x1", "state"),
+		`missing field "layers"`: env.Set("1", "layers", "0", "log.cleaner.threads", "value"),
 	} {
 		require.ErrorContains(t, checkLeaf(change.Path, change.After), want)
 	}
@@ -88,8 +88,6 @@ func checkValue(value any, typ reflect.Type, enum string) error {
 	record, isRecord := value.(env.Record)
 	list, isList := value.([]any)
 	switch kind := typ.Kind(); {
-	case kind == reflect.Pointer:
-		return checkValue(value, typ.Elem(), enum)
 	case kind == reflect.Struct && isRecord:
 		return checkStruct(record, typ)
 	case kind == reflect.Map && isRecord, kind == reflect.Slice && isList:

@@ -76,7 +76,7 @@ func (o configOptions) valuesAfterScript(id kafka.BrokerID) (configValues, error
 		return configValues{}, err
 	}
 	run, err := scenario.Start(scenario.Inputs{Name: scriptName(o.scriptFile), Script: text, Seed: o.seed},
-		scenario.Options{Store: newEmulator(), Record: true, SkipView: true})
+		scenario.Options{Store: newEmulator(), Record: true})
 	if err != nil {
 		return configValues{}, err
 	}

@@ -51,7 +51,7 @@ func TestCorruptTrace(t *testing.T) {
 		{"damaged gzip", string(compressed(t, data)[:100])},
 		{"cut off", string(data[:len(data)/2])},
 		{"not JSON", "a trace"},
-		{"another schema", strings.Replace(string(data), `"schema":1`, `"schema":7`, 1)},
+		{"another schema", strings.Replace(string(data), `"schema":2`, `"schema":7`, 1)},
 		{"modified event", strings.Replace(string(data), `"after":"connected"`, `"after":"connectde"`, 1)},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -109,12 +109,10 @@ func (r *runner) printState(tr *trace.Trace) {
 	cursor := trace.NewCursor(tr)
 	cursor.Seek(len(tr.Events) - 1)
 	cursor.Doc().Walk(func(path env.Path, value any) bool {
-		switch {
-		case path[0] == "view": // only the website uses this subtree
-		case r.json:
+		if r.json {
 			segments, _ := json.Marshal(path) // cannot fail on strings
 			fmt.Fprintf(r.stdout, `{"path":%s,"value":%s}`+"\n", segments, trace.ValueText(value))
-		default:
+		} else {
 			fmt.Fprintln(r.stdout, terminal.Escape(trace.PathText(path)+" = "+trace.ValueText(value)))
 		}
 		return true

@@ -16,11 +16,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/view"
 	"controllerscope/headless/internal/kafkawire"
 	"controllerscope/headless/internal/zkreal"
 )
@@ -200,18 +198,6 @@ func TestClusterCreatesAndTracesTopic(t *testing.T) {
 	require.Equal(t, `{"partitions":{"0":[1,2,3],"1":[2,3,1]},"adding_replicas":{},"removing_replicas":{},"version":3}`,
 		withoutTopicID(at.Doc().Get("zk", "/brokers/topics/t", "data").(string)))
 	require.Equal(t, "connected", at.Doc().Get("session", sessionOf(at.Doc(), controller), "state"))
-	fromScratch := trace.NewDocument()
-	at.Doc().Walk(func(path env.Path, value any) bool {
-		if path[0] != "view" {
-			fromScratch.Set(value, path...)
-		}
-		return true
-	})
-	for _, change := range view.Compute(fromScratch) {
-		fromScratch.Change(change, nil)
-	}
-	diff, differs := at.Doc().FirstDifference(fromScratch)
-	require.False(t, differs, "recorded views differ from recomputed views: %v", diff)
 }
 
 func countEvents(tr *trace.Trace, msg string) (n int) {

@@ -10,7 +10,8 @@
 //
 // A burst is everything observed between two quiet moments; live.Recorder decides where it ends.
 // The methods named explainX record the unobserved event that X implies, just before X itself.
-// Paths such as ("zk", znode, "owner") address the state document, whose schema is [view.State].
+// Paths such as ("zk", znode, "owner") address the state document, whose schema is
+// [controllerscope/core/trace/view.State].
 package livetrace
 
 import (
@@ -21,7 +22,6 @@ import (
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
 )
 
@@ -75,13 +75,13 @@ type Assembler struct {
 
 // New returns an assembler for a cluster that has not started yet.
 func New() *Assembler {
-	recorder, projector := trace.NewRecorder(), view.New()
+	recorder := trace.NewRecorder()
 	recorder.Begin(env.Set(true, "live"))
 	a := &Assembler{recorder: recorder, doc: recorder.Doc(), tree: newTree(recorder.Doc())}
 	recorder.DiscardEvents = true
-	recorder.Project = func(event *trace.Event, doc *trace.Document) []env.Change {
+	recorder.Deduce = func(event *trace.Event) []env.Change {
 		a.tree.index(event)
-		return append(projector.Project(event, doc), a.locateBrokers(event)...)
+		return a.locateBrokers(event)
 	}
 	recorder.Sink = func(event *trace.Event) { a.events = append(a.events, event) }
 	return a

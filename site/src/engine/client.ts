@@ -5,8 +5,10 @@ import { effect, signal } from '@preact/signals-core';
 import type { Playback } from '../gen/diagnosis.ts';
 import type { Message, Scene, Show, Step } from '../gen/diagram.ts';
 import type { Screen } from '../gen/exercise.ts';
+import type { Summary } from '../gen/state.ts';
 import type { Trace } from '../gen/trace.ts';
 import { scriptURLPolicy } from '../lib/trusted-types.ts';
+import type { StateDocument } from './document.ts';
 
 /** Everything needed to reproduce a run. `tree` is a ZooKeeper dump to start from. */
 export interface Inputs {
@@ -213,6 +215,7 @@ type Method =
   | 'open'
   | 'narrate'
   | 'scene'
+  | 'summarize'
   | 'diagnose'
   | 'exercise'
   | 'submit';
@@ -351,6 +354,12 @@ export function evaluate(at: number, expr: string): Promise<unknown> {
   return exclusive(async () => {
     return (await call<{ value?: unknown }>('eval', { at, expr })).value;
   });
+}
+
+/** Derives values from any state, whether or not it belongs to the current run. */
+export function summarize(doc: StateDocument): Promise<Summary> {
+  const state = doc.pack(); // The document may change before the task runs.
+  return exclusive(() => call<Summary>('summarize', { state }));
 }
 
 /** Lists the ways to delay or drop a message of the cluster diagram. */

@@ -34,6 +34,11 @@ function copyNode(node: InnerNode): InnerNode {
   return copy;
 }
 
+function packNode(node: InnerNode | Value): Value {
+  if (!isInner(node)) return typeof node === 'object' ? [node] : node;
+  return Object.fromEntries(Object.entries(node).map(([key, child]) => [key, packNode(child)]));
+}
+
 /** Sets or deletes a leaf below `node`, prunes empty nodes, and returns the previous value. */
 function write(
   node: InnerNode,
@@ -73,6 +78,11 @@ export class StateDocument {
     const copy = new StateDocument();
     copy.root = copyNode(this.root);
     return copy;
+  }
+
+  /** Returns a copy in the format of Go's trace.UnpackDocument. */
+  pack(): Value {
+    return packNode(this.root);
   }
 
   /** Returns the leaf at a path that is only known at run time. Prefer `state` otherwise. */

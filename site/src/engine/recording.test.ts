@@ -28,5 +28,6 @@ test('copying the state of one branch leaves that of another alone', () => {
 test('invalid traces are rejected', () => {
   assert.throws(() => makeRecording(setVersion('/a', 5, 6)), /badTrace/);
   assert.throws(() => decodeTrace({ ...recording.trace, schema: 99 }), /badTrace/);
+  assert.throws(() => decodeTrace({ ...recording.trace, schema: 1 }), /badTrace/);
   assert.throws(() => parseRecording('{'), /badTrace/);
 });

@@ -7,7 +7,7 @@ import { StateDocument } from './document.ts';
 import type { TraceEvent } from './event.ts';
 import { latestPackedVersion, unpack } from './unpack.ts';
 
-const latestSchema = 1;
+const schemaVersion = 2;
 
 /** Parses a full or packed trace. Throws an error with a translated message if it is invalid. */
 export function parseRecording(text: string): Recording {
@@ -26,8 +26,9 @@ export function decodeTrace(raw: unknown): Trace {
   if (typeof trace !== 'object' || trace === null || typeof trace.schema !== 'number') {
     throw new Error(t('error.badTrace', { why: t('error.notTrace') }));
   }
-  if (trace.schema > latestSchema) {
-    throw new Error(t('error.badTrace', { why: t('error.newerTrace', { n: trace.schema }) }));
+  if (trace.schema !== schemaVersion) {
+    const reason = trace.schema < schemaVersion ? 'error.olderTrace' : 'error.newerTrace';
+    throw new Error(t('error.badTrace', { why: t(reason, { n: trace.schema }) }));
   }
   if (!Array.isArray(trace.steps) || trace.steps.length === 0) {
     throw new Error(t('error.badTrace', { why: t('error.noEvents') }));

@@ -66,8 +66,6 @@ export interface State {
   live?: boolean;
   /** `remote` is the set of brokers that a real-time cluster has seen in other processes. */
   remote?: Record<string, boolean>;
-  /** `view` is derived from the other fields for display. */
-  view?: View;
 }
 
 /** Znode is the data and Stat of a ZooKeeper node. */
@@ -277,169 +275,45 @@ export interface ConfigLayers {
   layers: string[];
 }
 
-/**
- * View is the schema of the "view" subtree of the state document: the values that a Projector
- * derives so that the site can draw a trace without reimplementing Kafka's logic.
- */
-export interface View {
+/** Summary holds the conclusions about one state that take Kafka's rules to reach. */
+export interface Summary {
+  /** `controllers` describes the brokers that consider themselves the controller, by broker ID. */
+  controllers?: Record<string, ControllerSummary>;
+  /** `primary` is the active controller, or else the zombie with the highest epoch. */
+  primary?: string;
+  /** `mbeans` holds the JMX names of the primary controller's gauges, by metric name. */
+  mbeans?: Record<string, string>;
+  /** `brokers` describes the brokers, by broker ID. */
+  brokers?: Record<string, BrokerSummary>;
   /**
-   * `row` is the znode table, by path. A znode has a row while it exists, has a watch or a watch
-   * handler, or is in a controller's cache.
+   * `inISR` reports whether ZooKeeper lists a replica in the ISR, by broker ID and partition. It
+   * covers every replica that ZooKeeper, the primary controller or the broker itself knows of.
    */
-  row?: Record<string, Row>;
-  /** `bell` summarizes the watches, by znode path and kind ("data" or "child"). */
-  bell?: Record<string, Record<string, WatchSummary>>;
-  /** `ring` holds the ID of each client's live session, or else its latest one. */
-  ring?: Record<string, string>;
-  /**
-   * `controller` holds the status of each broker that considers itself the controller. It is
-   * stale if /controller does not name it or /controller_epoch differs from its epoch.
-   */
-  controller?: Record<string, 'active' | 'stale'>;
-  /**
-   * `lead` is the ID of the broker whose cache is displayed first: the active
-   * controller, or else the stale one with the highest epoch.
-   */
-  lead?: string;
-  /** `belief` compares each controller's cache with ZooKeeper, by broker ID and znode path. */
-  belief?: Record<string, Record<string, CacheEntry>>;
-  /** `mismatch` counts the cache entries that differ from ZooKeeper, by broker ID. */
-  mismatch?: Record<string, number>;
-  /** `chart` summarizes each controller's state machines, by broker ID. */
-  chart?: Record<string, StateCounts>;
-  /** `metric` holds the controller's gauges, by JMX MBean name and broker ID. */
-  metric?: Record<string, Record<string, number>>;
-  /** `broker` holds labels such as "RUNNING (3)", by broker ID. */
-  broker?: Record<string, string>;
-  /** `chip` summarizes the replicas, by broker ID and partition. */
-  chip?: Record<string, Record<string, ReplicaSummary>>;
-  /** `partition` summarizes the leadership of each partition. */
-  partition?: Record<string, PartitionSummary>;
-  /**
-   * `lane` holds the outstanding requests between controllers and brokers, by channel
-   * ("FROM>TO") and request ID.
-   */
-  lane?: Record<string, Record<string, RequestSummary>>;
-  /** `tray` holds the code of each request being batched, by channel and "OWNER.KIND". */
-  tray?: Record<string, Record<string, string>>;
-  /** `notice` holds the config change notifications, by znode path and broker ID. */
-  notice?: Record<string, Record<string, NotificationStatus>>;
-  /** `behind` marks the configs that a broker has yet to apply, by znode path and broker ID. */
-  behind?: Record<string, Record<string, '≠'>>;
-  /** `watching` is present while any broker listens for config changes. */
-  watching?: ConfigWatchCounts;
+  inISR?: Record<string, Record<string, boolean>>;
 }
 
-/** Row is one znode in the znode table. */
-export interface Row {
-  at?: RowLayout;
-  /** `value` summarizes the data, as in "brokerid 0". It is absent if the znode does not exist. */
-  value?: string;
-  /** `brief` is a shorter form of Value, as in "0". It is absent if there is none. */
-  brief?: string;
-}
-
-/** RowLayout positions a row in the znode table. */
-export interface RowLayout {
-  label: string;
-  /** indentation level */
-  depth: number;
-  /** compared as text */
-  order: string;
-  /** shown only on request */
-  fold: boolean;
-}
-
-/** WatchSummary describes the watches of one kind on one znode. */
-export interface WatchSummary {
-  /** `armed` is the number of sessions that have the watch set. */
-  armed: number;
-  /**
-   * `blind` lists the clients that have a handler and a live session but no watch. They will not
-   * be notified of the next change.
-   */
-  blind: string[];
+/** ControllerSummary describes a broker that considers itself the controller. */
+export interface ControllerSummary {
+  zombie: boolean;
+  /** `cache` compares the controller's cache with ZooKeeper, by znode path. */
+  cache: Record<string, CacheEntry>;
 }
 
 /** CacheEntry is a controller's cached counterpart of a znode. */
 export interface CacheEntry {
-  /** `field` names the cached item: a field of Kafka's controller, a broker or a partition. */
-  field: string;
-  /** `value` summarizes the cached value. */
-  value: string;
-  /** `brief` is a shorter form of Value. It is absent if there is none. */
-  brief?: string;
-  /** `mark` shows whether the cache matches ZooKeeper. It is empty on a group heading. */
-  mark: '=' | '≠' | '';
-  /** `from` is the path of the cached value in the state document. */
-  from?: string[];
+  /** `source` is the path of the cached value in the state document. */
+  source: string[];
+  /** `stale` reports whether the value differs from ZooKeeper. */
+  stale: boolean;
 }
 
-/** StateCounts counts the partitions and replicas in each state, by state name. */
-export interface StateCounts {
-  partition?: Record<string, number>;
-  replica?: Record<string, number>;
-}
-
-/** ReplicaSummary describes a replica according to ZooKeeper, the primary controller and its broker. */
-export interface ReplicaSummary {
-  /** `state` is the controller's ReplicaState, or empty if it has none. */
-  state: string;
-  /** `role` is the broker's actual role, or empty if it does not host the replica. */
-  role: 'leader' | 'follower' | 'idle' | 'offline' | '';
-  /** `isr` reports whether the partition state znode lists the replica in the ISR. */
-  isr: boolean;
-  /** `zk` reports whether the assignment in the topic znode includes the replica. */
-  zk: boolean;
-  /** `ctl` reports whether the controller's cached assignment includes the replica. */
-  ctl: boolean;
-  /** `log` reports whether the broker has the log on disk. */
-  log: boolean;
-}
-
-/** PartitionSummary compares a partition's recorded leader with that broker's actual role. */
-export interface PartitionSummary {
-  /** `zk` is the leader in the partition state znode, or -1. */
-  zk: number;
-  /** `ctl` is the leader in the primary controller's cache, or -1. */
-  ctl: number;
-  /** `really` is the role that Leader really has. It is unknown in another process. */
-  really: 'leader' | 'follower' | 'nothing' | 'down' | 'unknown';
-  /** `produce` is the Kafka error that producing to Leader would return, "NONE", or "" if unknown. */
-  produce: string;
-}
-
-/** RequestSummary is the short form of a Request between a controller and a broker. */
-export interface RequestSummary {
+/** BrokerSummary describes a broker. */
+export interface BrokerSummary {
+  /** `state` is the name of its BrokerState, such as "RUNNING". */
+  state?: string;
   /**
-   * `code` abbreviates LeaderAndIsr, UpdateMetadata, StopReplica, StopReplica with deletion,
-   * ControlledShutdown or AlterIsr.
+   * `staleConfigs` is the set of entities, such as "topics/orders", whose config has changed in
+   * ZooKeeper since the broker applied it.
    */
-  code: 'LI' | 'UM' | 'SR' | 'SR✕' | 'CS' | 'AI';
-  state: 'queued' | 'flight' | 'waiting';
-  controllerEpoch?: number;
-  brokerEpoch?: string;
-}
-
-/** NotificationStatus describes a config change notification from one broker's point of view. */
-export interface NotificationStatus {
-  /**
-   * `over` is the true time at which the notification turns 15 minutes old by the broker's
-   * possibly skewed clock. The broker may purge it after that.
-   */
-  over: string;
-  /** `done` reports whether the broker's lastExecutedChange has reached the notification. */
-  done: boolean;
-  /** `age` is the age by the broker's clock. It is present only during a listener's pass. */
-  age?: number;
-  /** `old` reports whether AgeMS exceeds 15 minutes. It is present whenever AgeMS is. */
-  old?: boolean;
-}
-
-/** ConfigWatchCounts shows how many watches Kafka saves by using change notifications. */
-export interface ConfigWatchCounts {
-  /** `armed` is the number of watches on /config/changes. */
-  armed: number;
-  /** `naive` is the number needed if every broker watched every config znode. */
-  naive: number;
+  staleConfigs: Record<string, boolean>;
 }

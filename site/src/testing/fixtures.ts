@@ -11,7 +11,7 @@ export function makeTrace(events: Partial<TraceEvent>[], firstIndex = 0): Trace 
     return { i, id: `zk#${i}`, kind: 'zk.set', lane: 'zk', hash: '', vtime_ms: 0, ...event };
   });
   return {
-    schema: 1,
+    schema: 2,
     core: '',
     hash: '',
     seed: 1,

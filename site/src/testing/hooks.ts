@@ -6,13 +6,14 @@ import { glossarySettled } from '../features/glossary/terms.ts';
 import { diagram } from '../features/player/layout.ts';
 import { pendingDownloads } from '../state/lazy.ts';
 import { currentRecording, cursor, player } from '../state/player.ts';
+import { summarizing } from '../state/summary.ts';
 import { dumpDocument } from './dump.ts';
 
 export function installHooks(pageHooks: Record<string, unknown>): void {
   const controllerscopePage = {
     player,
     diagram,
-    loading: () => pendingDownloads > 0 || player.phase.value === 'loading',
+    loading: () => pendingDownloads > 0 || summarizing || player.phase.value === 'loading',
     glossaryLoaded: () => glossarySettled,
     engine: () => engine.status.value.phase,
     at: () => cursor.value,

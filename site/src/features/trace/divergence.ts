@@ -1,6 +1,5 @@
 // Finds the first difference between two traces.
 
-import { affects } from '../../engine/event.ts';
 import type { Recording } from '../../engine/recording.ts';
 
 /** The index of the differing event in each trace, or -1 if that trace lacks it. */
@@ -31,12 +30,7 @@ export function findDivergence(left: Recording, right: Recording): Divergence | 
 function normalizeEvents(recording: Recording): string[] {
   const seen = new Map<string, string>();
   return recording.trace.steps.map((event) =>
-    JSON.stringify([
-      event.kind,
-      event.entity,
-      event.msg,
-      event.diff?.filter((change) => !affects(change, 'view')),
-    ]).replace(
+    JSON.stringify([event.kind, event.entity, event.msg, event.diff]).replace(
       /(zxid|session|corr):(0x[0-9a-f]+|\d+)|time:\d+/g,
       (tag, kind: string | undefined) => {
         if (!seen.has(tag)) seen.set(tag, `${kind ?? 'time'}#${seen.size}`);

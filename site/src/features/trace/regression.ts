@@ -51,7 +51,6 @@ function candidateExpectations(change: Diff): string[] {
   const path = formatPath(change.path);
   const last = change.path.at(-1)!;
   if (
-    affects(change, 'view') ||
     affects(change, 'zxid') ||
     volatileFields.has(last) ||
     change.path.some((word) => taggedID.test(word))

@@ -2,22 +2,22 @@
 
 import { sortedEntries } from '../../engine/document.ts';
 import { statePath } from '../../engine/event.ts';
-import type { State } from '../../gen/state.ts';
+import type { State, Summary } from '../../gen/state.ts';
 import { formatSeconds } from '../../lib/format.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { brokerText, processName, valueAt, valueText } from './labels.ts';
 import type { Path } from './selection.ts';
 import type { Link, Table } from './table.ts';
 
-export function brokerTables(state: State): Table[] {
-  return [brokerTable(state), configTable(state), replicaTable(state)];
+export function brokerTables(state: State, summary: Summary): Table[] {
+  return [brokerTable(state, summary), configTable(state, summary), replicaTable(state, summary)];
 }
 
 function link(state: State, path: Path): Link {
   return { text: valueText(valueAt(state, path), path), path };
 }
 
-function brokerTable(state: State): Table {
+function brokerTable(state: State, summary: Summary): Table {
   return {
     title: 'details.brokers',
     columns: [
@@ -28,7 +28,7 @@ function brokerTable(state: State): Table {
       t('details.lastChange'),
     ],
     rows: sortedEntries(state.broker).map(([id, broker]) => {
-      const stateName = state.view?.broker?.[id]?.replace(/ \(\d+\)$/, '');
+      const stateName = summary.brokers?.[id]?.state ?? broker.state;
       const offset = state.clock?.[id];
       return {
         cells: [
@@ -47,17 +47,17 @@ function brokerTable(state: State): Table {
   };
 }
 
-function configTable(state: State): Table {
+function configTable(state: State, summary: Summary): Table {
   const rows = sortedEntries(state.config).flatMap(([id, types]) =>
     sortedEntries(types).flatMap(([type, entities]) =>
       sortedEntries(entities).flatMap(([name, properties]) => {
-        const stale = state.view?.behind?.[`/config/${type}/${name}`]?.[id];
+        const stale = summary.brokers?.[id]?.staleConfigs[`${type}/${name}`];
         const text = valueText(properties);
         if (!text && !stale) return [];
         const value: Link = {
           text: text || t('value.none'),
           path: statePath('config', id, type, name),
-          warning: stale && t('details.differs'),
+          warning: stale ? t('details.differs') : undefined,
         };
         return [{ cells: [processName(id), `${type}/${name}`, value] }];
       }),
@@ -67,8 +67,8 @@ function configTable(state: State): Table {
   return { title: 'details.configs', columns, rows };
 }
 
-function replicaTable(state: State): Table {
-  const controller = state.view?.lead ?? '';
+function replicaTable(state: State, summary: Summary): Table {
+  const controller = summary.primary ?? '';
   return {
     title: 'details.replicas',
     columns: [
@@ -78,16 +78,18 @@ function replicaTable(state: State): Table {
       t('details.inISR'),
       t('details.replicaState'),
     ],
-    rows: sortedEntries(state.view?.chip).flatMap(([id, replicas]) =>
-      sortedEntries(replicas).map(([partition, replica]) => ({
+    rows: sortedEntries(summary.inISR).flatMap(([id, replicas]) =>
+      sortedEntries(replicas).map(([partition, inISR]) => ({
         cells: [
           t('details.replicaName', { partition, id }),
           {
-            text: tDynamic(`scene.role.${replica.role || 'none'}`),
+            text: tDynamic(
+              `scene.role.${state.broker?.[id]?.replica?.[partition]?.role ?? 'none'}`,
+            ),
             path: statePath('broker', id, 'replica', partition),
           },
           brokerText(state.broker?.[id]?.replica?.[partition]?.leader),
-          t(replica.isr ? 'value.yes' : 'value.no'),
+          t(inISR ? 'value.yes' : 'value.no'),
           link(state, statePath('ctx', controller, 'replicaStates', `${partition}·${id}`)),
         ],
       })),

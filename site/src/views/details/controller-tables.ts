@@ -1,21 +1,26 @@
 // The Controller tab: each broker's controller thread and event queue, the outstanding requests,
 // and the active controller's partitions and metrics.
 
-import { sortedEntries } from '../../engine/document.ts';
+import { compareNatural, sortedEntries } from '../../engine/document.ts';
 import { statePath } from '../../engine/event.ts';
-import type { State } from '../../gen/state.ts';
+import type { Controller, ControllerSummary, State, Summary } from '../../gen/state.ts';
 import { formatBrokerEpoch } from '../../lib/format.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { brokerText, listText, processName, threadName, valueText } from './labels.ts';
 import type { Position } from './position.ts';
 import type { Table } from './table.ts';
 
-export function controllerTables(position: Position): Table[] {
+export function controllerTables(position: Position, summary: Summary): Table[] {
   const { state } = position;
-  return [threadTable(position), requestTable(state), partitionTable(state), metricTable(state)];
+  return [
+    threadTable(position, summary),
+    requestTable(state),
+    partitionTable(state, summary),
+    metricTable(state, summary),
+  ];
 }
 
-function threadTable({ state, recording, at }: Position): Table {
+function threadTable({ state, recording, at }: Position, summary: Summary): Table {
   // The state has only the ID of the event being processed. The trace has its name.
   const lastTaken = (id: string): string | undefined =>
     recording.findLast(
@@ -33,16 +38,18 @@ function threadTable({ state, recording, at }: Position): Table {
       t('details.queue'),
     ],
     rows: sortedEntries(state.ctl).map(([id, controller]) => {
-      const role = state.view?.controller?.[id] ?? 'standby';
       const queued = sortedEntries(state.queue?.[id]).map(([, event]) => String(event.name));
       const held = state.hold?.[id] || state.hold?.[`${id}.controller`];
       return {
         cells: [
           processName(id),
-          { text: tDynamic(`details.controller.${role}`), path: statePath('ctl', id, 'isActive') },
-          role === 'standby'
-            ? undefined
-            : { text: valueText(state.ctx?.[id]?.epoch), path: statePath('ctx', id, 'epoch') },
+          {
+            text: roleText(controller, summary.controllers?.[id]),
+            path: statePath('ctl', id, 'isActive'),
+          },
+          controller.isActive
+            ? { text: valueText(state.ctx?.[id]?.epoch), path: statePath('ctx', id, 'epoch') }
+            : undefined,
           {
             text: controller.event ? (lastTaken(id) ?? t('details.busy')) : t('value.none'),
             path: statePath('ctl', id, 'event'),
@@ -53,6 +60,12 @@ function threadTable({ state, recording, at }: Position): Table {
       };
     }),
   };
+}
+
+function roleText(controller: Controller, summary: ControllerSummary | undefined): string {
+  if (!controller.isActive) return t('details.controller.standby');
+  if (!summary) return t('scene.controller');
+  return t(summary.zombie ? 'details.controller.stale' : 'details.controller.active');
 }
 
 function requestTable(state: State): Table {
@@ -79,8 +92,7 @@ function requestTable(state: State): Table {
   };
 }
 
-function partitionTable(state: State): Table {
-  const id = state.view?.lead ?? '';
+function partitionTable(state: State, { primary: id = '' }: Summary): Table {
   const cache = state.ctx?.[id];
   return {
     title: 'details.partitions',
@@ -104,20 +116,17 @@ function partitionTable(state: State): Table {
   };
 }
 
-function metricTable(state: State): Table {
-  const id = state.view?.lead;
-  const beans = id === undefined ? [] : sortedEntries(state.view?.metric);
+function metricTable(state: State, { primary: id = '', mbeans }: Summary): Table {
   return {
     title: 'details.metrics',
     columns: ['JMX MBean', t('details.value')],
-    rows: beans.map(([bean, values]) => ({
-      cells: [
-        bean,
-        {
-          text: valueText(values[id!]),
-          path: statePath('metric', id!, bean.replace(/.*name=/, '')),
-        },
-      ],
-    })),
+    rows: Object.entries(mbeans ?? {})
+      .sort(([, a], [, b]) => compareNatural(a, b))
+      .map(([name, mbean]) => ({
+        cells: [
+          mbean,
+          { text: valueText(state.metric?.[id]?.[name]), path: statePath('metric', id, name) },
+        ],
+      })),
   };
 }

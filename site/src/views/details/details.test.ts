@@ -9,6 +9,7 @@ import { fieldChanges } from './changes.ts';
 import { pathName, valueText } from './labels.ts';
 import { endpoints } from './sequence.ts';
 import { relevantRows } from './table.ts';
+import { listZnodes } from './zookeeper-tables.ts';
 
 for (const topic of ['common', 'ui']) {
   addCatalog(JSON.parse(readFileSync(`../core/trace/locale/catalogs/${topic}.en.json`, 'utf8')));
@@ -61,4 +62,20 @@ test('arrows lead from the sender to the receiver', () => {
     trace.steps.map((event) => endpoints(event).join('>')),
     ['2>zk', 'zk>2', '0>1', '1>1', '1>0', '0>0'],
   );
+});
+
+test('missing znodes are listed while watched or cached, and minor ones come last', () => {
+  const state = {
+    zk: { '/admin': {}, '/brokers/ids/10': {} },
+    watch: { '/controller': {} },
+    handler: { 0: { 'data:/admin/reassign_partitions': true } },
+  };
+  const cache = { '/brokers/ids/2': { source: [], stale: true } };
+  assert.deepEqual(listZnodes(state, { controllers: { 0: { zombie: false, cache } } }), [
+    { path: '/controller', minor: false },
+    { path: '/brokers/ids/2', minor: false },
+    { path: '/brokers/ids/10', minor: false },
+    { path: '/admin/reassign_partitions', minor: false },
+    { path: '/admin', minor: true },
+  ]);
 });

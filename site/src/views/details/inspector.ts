@@ -5,7 +5,7 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import { explain, lastWriteTo } from '../../engine/causes.ts';
-import { affects, type TraceEvent } from '../../engine/event.ts';
+import type { TraceEvent } from '../../engine/event.ts';
 import type { Recording } from '../../engine/recording.ts';
 import type { Diff } from '../../gen/trace.ts';
 import { describeEvent } from '../../lib/format.ts';
@@ -120,9 +120,7 @@ function eventDetails(position: Position, event: TraceEvent): TemplateResult {
 }
 
 function changeList(event: TraceEvent): Content {
-  const changes = (event.diff ?? [])
-    .filter((change) => !affects(change, 'view'))
-    .flatMap(fieldChanges);
+  const changes = (event.diff ?? []).flatMap(fieldChanges);
   if (changes.length === 0) return nothing;
   const shown = expandedEvent.value === event ? changes : changes.slice(0, initialChanges);
   const item = ({ path, before, after }: Diff, i: number): TemplateResult => {

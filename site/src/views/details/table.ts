@@ -44,7 +44,6 @@ function changedPaths({ recording, from, at }: Position): Set<string> {
   const changed = new Set<string>();
   for (let i = from + 1; i <= at; i++) {
     for (const { path } of recording.event(i)?.diff ?? []) {
-      if (path[0] === 'view') continue;
       for (let n = 2; n <= path.length; n++) changed.add(pathKey(path.slice(0, n)));
     }
   }

@@ -5,9 +5,12 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { ref } from 'lit-html/directives/ref.js';
+import * as engine from '../../engine/client.ts';
+import type { Summary } from '../../gen/state.ts';
 import { describeEvent } from '../../lib/format.ts';
 import { type MessageKey, t } from '../../lib/i18n.ts';
 import { goToEvent, type Snapshot } from '../../state/player.ts';
+import { summaryOf } from '../../state/summary.ts';
 import { tabButtons } from '../../ui/controls.ts';
 import { type Content, inputValue } from '../../ui/template.ts';
 import { brokerTables } from './broker-tables.ts';
@@ -31,7 +34,9 @@ const tabs: [Tab, MessageKey][] = [
 export function detailsView(snapshot: Snapshot): TemplateResult {
   const position = positionOf(snapshot);
   const tab = activeTab.value;
+  const summary = listsEvents(tab) ? undefined : summaryOf(position);
   const scrollTriggers = [
+    summary,
     position.recording,
     position.at,
     searchText.value,
@@ -45,7 +50,8 @@ export function detailsView(snapshot: Snapshot): TemplateResult {
     aria-labelledby="details-${tab}"
     ${guard(scrollTriggers, () => ref((element) => queueMicrotask(() => revealCurrent(element))))}
   >
-    ${tabContent(tab, position)}
+    ${summary || listsEvents(tab) ? nothing : missingSummaryNote()}
+    ${tabContent(tab, position, summary ?? {})}
   </div>`;
   return html`<div class="details">
     <div
@@ -77,15 +83,25 @@ function revealCurrent(panel: Element | undefined): void {
   }
 }
 
-function tabContent(tab: Tab, position: Position): TemplateResult {
-  const { state } = position;
+function listsEvents(tab: Tab): boolean {
+  return tab === 'events' || tab === 'sequence';
+}
+
+/** Explains why the tables are incomplete. A simulator that is ready is about to answer. */
+function missingSummaryNote(): Content {
+  if (engine.status.value.phase === 'ready') return nothing;
+  return html`<p class="details-note" role="status">${t('details.needsSimulator')}</p>`;
+}
+
+function tabContent(tab: Tab, position: Position, summary: Summary): TemplateResult {
+  const { state, recording, at } = position;
   switch (tab) {
     case 'zookeeper':
-      return tablesView(position, zookeeperTables(state, position.recording.timeAt(position.at)));
+      return tablesView(position, zookeeperTables(state, summary, recording.timeAt(at)));
     case 'controller':
-      return tablesView(position, controllerTables(position));
+      return tablesView(position, controllerTables(position, summary));
     case 'brokers':
-      return tablesView(position, brokerTables(state));
+      return tablesView(position, brokerTables(state, summary));
     case 'events':
       return eventList(position);
     case 'sequence':
@@ -123,8 +139,7 @@ function toolbar(position: Position): TemplateResult {
 /** Says which event the tables reflect, if it is not the one that the narration describes. */
 function detourNote(position: Position): Content {
   const event = position.event;
-  const listsEvents = activeTab.value === 'events' || activeTab.value === 'sequence';
-  if (!event || position.at === position.to || listsEvents) return nothing;
+  if (!event || position.at === position.to || listsEvents(activeTab.value)) return nothing;
   return html`<p class="details-detour" role="status">
     ${t('details.stateAfter', { event: describeEvent(event) })}
     <button class="details-more" @click=${() => goToEvent(position.to)}>

@@ -3,7 +3,7 @@
 
 import { compareNatural, sortedEntries, sortedKeys } from '../../engine/document.ts';
 import { statePath } from '../../engine/event.ts';
-import type { CacheEntry, Leadership, State } from '../../gen/state.ts';
+import type { CacheEntry, Leadership, State, Summary } from '../../gen/state.ts';
 import { formatBrokerEpoch, formatSeconds, formatTags } from '../../lib/format.ts';
 import { t, tDynamic } from '../../lib/i18n.ts';
 import { parseJSONObject } from '../../lib/json.ts';
@@ -12,26 +12,53 @@ import type { Cell, Table } from './table.ts';
 
 const maxListedPartitions = 6;
 
-export function zookeeperTables(state: State, nowMs: number): Table[] {
-  return [znodeTable(state), sessionTable(state, nowMs), readTable(state)];
+/** The znodes that are listed first, in order. All others follow as minor rows. */
+const mainZnodes = [
+  /^\/controller$/,
+  /^\/controller_epoch$/,
+  /^\/brokers\/ids(\/[^/]+)?$/,
+  /^\/brokers\/topics(\/[^/]+(\/partitions\/[^/]+\/state)?)?$/,
+  /^\/admin\/delete_topics(\/[^/]+)?$/,
+  /^\/admin\/reassign_partitions$/,
+  /^\/admin\/preferred_replica_election$/,
+  /^\/config\/topics\/[^/]+$/,
+  /^\/config\/changes(\/[^/]+)?$/,
+  /^\/isr_change_notification(\/[^/]+)?$/,
+  /^\/log_dir_event_notification(\/[^/]+)?$/,
+];
+
+export function zookeeperTables(state: State, summary: Summary, nowMs: number): Table[] {
+  return [znodeTable(state, summary), sessionTable(state, nowMs), readTable(state)];
 }
 
-function znodeTable(state: State): Table {
-  const controllers = sortedKeys(state.view?.controller);
-  const caches = controllers.map((id) => cacheColumn(state, id));
-  const rows = Object.entries(state.view?.row ?? {}).sort(([, a], [, b]) =>
-    compareNatural(a.at?.order ?? '', b.at?.order ?? ''),
+/** Lists the znodes in display order. A missing one is included while it is watched or cached. */
+export function listZnodes(state: State, summary: Summary): { path: string; minor: boolean }[] {
+  const handlers = Object.values(state.handler ?? {}).flatMap(Object.keys);
+  const paths = new Set([
+    ...Object.keys({ ...state.zk, ...state.watch }),
+    ...handlers.map((handler) => handler.slice(handler.indexOf(':') + 1)),
+    ...Object.values(summary.controllers ?? {}).flatMap(({ cache }) => Object.keys(cache)),
+  ]);
+  const sorted = [...paths].sort(compareNatural);
+  const main = new Set(
+    mainZnodes.flatMap((pattern) => sorted.filter((path) => pattern.test(path))),
   );
+  return [...new Set([...main, ...sorted])].map((path) => ({ path, minor: !main.has(path) }));
+}
+
+function znodeTable(state: State, summary: Summary): Table {
+  const controllers = sortedEntries(summary.controllers);
+  const caches = controllers.map(([id, { cache }]) => cacheColumn(state, id, cache));
   return {
     title: 'details.znodes',
     columns: [
       t('details.znodePath'),
       t('details.stored'),
-      ...controllers.map((id) => t('details.cached', { id })),
+      ...controllers.map(([id]) => t('details.cached', { id })),
       t('details.watchers'),
     ],
-    rows: rows.map(([path, row]) => ({
-      minor: row.at?.fold && state.broker !== undefined,
+    rows: listZnodes(state, summary).map(({ path, minor }) => ({
+      minor: minor && state.broker !== undefined,
       cells: [
         path,
         { text: znodeText(state, path), path: statePath('zk', path) },
@@ -102,24 +129,28 @@ function cachedAssignments(state: State, controller: string): Map<string, Assign
 }
 
 /** Returns a function from a znode to the cell for a controller's copy of it. */
-function cacheColumn(state: State, controller: string): (znode: string) => Cell {
+function cacheColumn(
+  state: State,
+  controller: string,
+  cache: Record<string, CacheEntry>,
+): (znode: string) => Cell {
   const assignments = cachedAssignments(state, controller);
   return (znode) => {
-    const entry = state.view?.belief?.[controller]?.[znode];
-    if (!entry?.from) return undefined;
-    const warning = entry.mark === '≠' ? t('details.differs') : undefined;
-    return { text: cacheText(state, entry, assignments), path: entry.from, warning };
+    const entry = cache[znode];
+    if (!entry) return undefined;
+    const warning = entry.stale ? t('details.differs') : undefined;
+    return { text: cacheText(state, entry, assignments), path: entry.source, warning };
   };
 }
 
 function cacheText(
   state: State,
-  { from = [] }: CacheEntry,
+  { source }: CacheEntry,
   assignments: Map<string, Assignments>,
 ): string {
-  const value = valueAt(state, from);
+  const value = valueAt(state, source);
   if (value === undefined || value === -1) return t('value.none');
-  const [, , field, topic = ''] = from;
+  const [, , field, topic = ''] = source;
   switch (field) {
     case 'active':
       return processName(String(value));

@@ -1,0 +1,126 @@
+package view
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/trace"
+)
+
+// This file gathers the derived values that the site's Details view shows beside the state.
+
+// Summary holds the conclusions about one state that take Kafka's rules to reach.
+type Summary struct {
+	// Controllers describes the brokers that consider themselves the controller, by broker ID.
+	Controllers map[string]ControllerSummary `json:"controllers,omitempty"`
+	// Primary is the active controller, or else the zombie with the highest epoch.
+	Primary string `json:"primary,omitempty"`
+	// MBeans holds the JMX names of the primary controller's gauges, by metric name.
+	MBeans map[string]string `json:"mbeans,omitempty"`
+	// Brokers describes the brokers, by broker ID.
+	Brokers map[string]BrokerSummary `json:"brokers,omitempty"`
+	// InISR reports whether ZooKeeper lists a replica in the ISR, by broker ID and partition. It
+	// covers every replica that ZooKeeper, the primary controller or the broker itself knows of.
+	InISR map[string]map[string]bool `json:"inISR,omitempty"`
+}
+
+// ControllerSummary describes a broker that considers itself the controller.
+type ControllerSummary struct {
+	Zombie bool `json:"zombie"`
+	// Cache compares the controller's cache with ZooKeeper, by znode path.
+	Cache map[string]CacheEntry `json:"cache"`
+}
+
+// CacheEntry is a controller's cached counterpart of a znode.
+type CacheEntry struct {
+	// Source is the path of the cached value in the state document.
+	Source []string `json:"source"`
+	// Stale reports whether the value differs from ZooKeeper.
+	Stale bool `json:"stale"`
+}
+
+// BrokerSummary describes a broker.
+type BrokerSummary struct {
+	// State is the name of its BrokerState, such as "RUNNING".
+	State string `json:"state,omitempty"`
+	// StaleConfigs is the set of entities, such as "topics/orders", whose config has changed in
+	// ZooKeeper since the broker applied it.
+	StaleConfigs map[string]bool `json:"staleConfigs"`
+}
+
+// mbeanTypes holds the JMX type of the gauges that do not belong to KafkaController.
+var mbeanTypes = map[string]string{
+	"EventQueueSize": "ControllerEventManager",
+	"TotalQueueSize": "ControllerChannelManager",
+}
+
+// Summarize returns the summary of a state document.
+func Summarize(doc *trace.Document) Summary {
+	primary := PrimaryController(doc)
+	s := Summary{
+		Controllers: map[string]ControllerSummary{},
+		Primary:     primary,
+		MBeans:      map[string]string{},
+		Brokers:     map[string]BrokerSummary{},
+		InISR:       isrMembership(doc, primary),
+	}
+	for _, id := range Controllers(doc) {
+		s.Controllers[id] = ControllerSummary{Zombie: IsZombie(doc, id), Cache: CompareCache(doc, id)}
+	}
+	for _, name := range doc.Names("metric", primary) {
+		s.MBeans[name] = "kafka.controller:type=" + cmp.Or(mbeanTypes[name], "KafkaController") + ",name=" + name
+	}
+	for _, id := range doc.Names("broker") {
+		broker := BrokerSummary{StaleConfigs: staleConfigs(doc, id)}
+		if state, ok := doc.Get("broker", id, "state").(int64); ok {
+			broker.State = server.State(state).String()
+		}
+		s.Brokers[id] = broker
+	}
+	return s
+}
+
+// isrMembership computes Summary.InISR.
+func isrMembership(doc *trace.Document, primary string) map[string]map[string]bool {
+	membership := map[string]map[string]bool{}
+	for partition, brokers := range knownReplicas(doc, primary) {
+		var isr []string
+		if state, ok := StoredState(doc, partition); ok {
+			for _, member := range state.ISR {
+				isr = append(isr, member.String())
+			}
+		}
+		for _, broker := range brokers {
+			if membership[broker] == nil {
+				membership[broker] = map[string]bool{}
+			}
+			membership[broker][partition] = slices.Contains(isr, broker)
+		}
+	}
+	return membership
+}
+
+// knownReplicas returns the brokers that have a replica according to ZooKeeper, the controller or
+// themselves, by partition. A broker may be listed more than once.
+func knownReplicas(doc *trace.Document, controller string) map[string][]string {
+	replicas := map[string][]string{}
+	for _, source := range []assignments{storedAssignments(doc), cachedAssignments(doc, controller)} {
+		for partition, assignment := range source {
+			for _, broker := range assignment.Replicas {
+				replicas[partition] = append(replicas[partition], broker.String())
+			}
+		}
+	}
+	for _, replica := range doc.Names("ctx", controller, "replicaStates") {
+		partition, broker, _ := strings.Cut(replica, "·")
+		replicas[partition] = append(replicas[partition], broker)
+	}
+	for _, broker := range doc.Names("broker") {
+		for _, partition := range union(doc.Names("broker", broker, "replica"), doc.Names("broker", broker, "log")) {
+			replicas[partition] = append(replicas[partition], broker)
+		}
+	}
+	return replicas
+}
