@@ -1,15 +1,20 @@
 // Opens the sandbox on the run in a shared link, or on the one that it showed before a reload.
 
 import { effect } from '@preact/signals-core';
-import { currentFragment, rememberFragment } from '../../lib/fragment.ts';
+import { currentFragment, rememberFragment, replaceFragment } from '../../lib/fragment.ts';
 import { t } from '../../lib/i18n.ts';
 import { notice } from '../../state/notice.ts';
-import { decodeRunLink } from '../share/run-link.ts';
+import { decodeRunLink, isOutdatedLink } from '../share/run-link.ts';
 import { loadRun, openDefaultCluster } from './clusters.ts';
 import { currentEntry, enqueue, session, working } from './session.ts';
 import { finalHash, historyFragment } from './share.ts';
 
 async function replayLink(params: URLSearchParams): Promise<void> {
+  if (isOutdatedLink(params)) {
+    // The next run will overwrite the history entry, but not the address bar.
+    replaceFragment(currentFragment());
+    throw new Error(t('sandbox.outdatedLink'));
+  }
   const linked = await decodeRunLink(params);
   if (!linked) throw new Error(t('sandbox.badLink'));
   await loadRun(linked);

@@ -3,6 +3,9 @@
 
 import type * as engine from '../../engine/client.ts';
 
+/** Raise this when the payload or the hash of a state changes its meaning. */
+const linkVersion = 3;
+
 async function transform(
   bytes: Uint8Array,
   stream: CompressionStream | DecompressionStream,
@@ -39,13 +42,12 @@ export async function encodeRunLink(
 ): Promise<string> {
   const { setup, script, seed } = run;
   const payload: unknown[] = [setup, script];
-  // The third item is a dump. Only older links have one, because dumps may be confidential.
-  if (history) payload.push(null, history, current);
+  if (history) payload.push(history, current);
   const packed = await transform(
     new TextEncoder().encode(JSON.stringify(payload)),
     new CompressionStream('deflate-raw'),
   );
-  return `#v=${history ? 2 : 1}&seed=${seed}&k=${encodeBase64URL(packed)}&c=${hash}`;
+  return `#v=${linkVersion}&seed=${seed}&k=${encodeBase64URL(packed)}&c=${hash}`;
 }
 
 function isHistory(list: unknown): list is SerializedEntry[] {
@@ -64,8 +66,14 @@ function isHistory(list: unknown): list is SerializedEntry[] {
   );
 }
 
+/** Reports whether a fragment comes from an older release, whose links can't be decoded. */
+export function isOutdatedLink(params: URLSearchParams): boolean {
+  return params.has('v') && Number(params.get('v')) < linkVersion;
+}
+
 /** Decodes a fragment's parameters, or returns undefined if they are invalid. */
 export async function decodeRunLink(params: URLSearchParams): Promise<LinkedRun | undefined> {
+  if (Number(params.get('v')) !== linkVersion) return undefined;
   let payload: unknown;
   try {
     payload = JSON.parse(
@@ -80,31 +88,13 @@ export async function decodeRunLink(params: URLSearchParams): Promise<LinkedRun 
     return undefined;
   }
   if (!Array.isArray(payload)) return undefined;
-  const [setup, script, tree, history, current] = payload as unknown[];
-  const hasHistory = params.get('v') === '2';
-  if (
-    !(hasHistory
-      ? isHistory(history) && Number.isInteger(current)
-      : params.get('v') === '1' && history === undefined)
-  ) {
-    return undefined;
-  }
-  if (
-    typeof (setup ?? '') !== 'string' ||
-    typeof (script ?? '') !== 'string' ||
-    typeof (tree ?? '') !== 'string'
-  ) {
-    return undefined;
-  }
-  const run: engine.Inputs = {
-    setup: (setup ?? '') as string,
-    script: (script ?? '') as string,
-    seed: Number(params.get('seed')) || 1,
-    ...(tree == null ? {} : { tree: tree as string }),
-  };
-  return hasHistory
-    ? { run, history: history as SerializedEntry[], current: current as number }
-    : { run };
+  const [setup, script, history, current] = payload as unknown[];
+  if (typeof setup !== 'string' || typeof script !== 'string') return undefined;
+  const run = { setup, script, seed: Number(params.get('seed')) || 1 };
+  if (history === undefined) return { run };
+  return isHistory(history) && Number.isInteger(current)
+    ? { run, history, current: current as number }
+    : undefined;
 }
 
 /** A sandbox history entry. `parent` is an index into the list, or -1 for the root. */
