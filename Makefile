@@ -14,7 +14,7 @@ ACTIONLINT := $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 # any machine.
 GO_TEST := $(GO) test -timeout 6h
 CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
-	controlleronly feed grading kafkawire live liveui zkconn zkreal zkserver)
+	grading kafkawire live/... zookeeper/...)
 
 .NOTPARALLEL:
 .PHONY: help run lab quick-site build site release check fmt test test-ci test-all setup \
@@ -106,7 +106,7 @@ setup: ## check the requirements of the tests and download ZooKeeper
 
 bench: site ## run the benchmarks and time the pages; OLD=DIR compares with another built site
 	$(GO_TEST) -short -run '^$$' -bench . ./core/... ./lessons ./wasm \
-		$(addprefix ./headless/internal/,grading kafkawire zkserver)
+		$(addprefix ./headless/internal/,grading kafkawire zookeeper/zkserver)
 	$(GO) run ./headless/tools/pagetiming site/dist $(OLD)
 
 fuzz: ## check the invariants on random scripts; set SEED and RUNS for others

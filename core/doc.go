@@ -6,9 +6,11 @@
 //
 //	zk         ZooKeeper types and interfaces, the emulator, the tree format
 //	kafka      the controller and the broker, laid out like Kafka's own source
-//	trace      trace events, their state changes and causes, the diagram and narration
+//	locale     the English and Chinese text
+//	trace      trace events, their state changes and causes
 //	dump       dump files of real clusters
 //	sim        the scheduler, network, faults and invariants
+//	explain    availability, the diagram and narration, derived from a trace
 //	scenario   the script language, its runner and the fuzzer
 //	diagnosis  root causes in the dump of a real cluster, and tested remedies
 //	course     lessons, exercises and grading

@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/locale"
 )
 
 var placeholder = regexp.MustCompile(`\{([^}]*)\}`)

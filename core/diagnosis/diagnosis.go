@@ -19,7 +19,7 @@ package diagnosis
 
 import (
 	"controllerscope/core/dump"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 )
 
 // Options supply what a dump does not contain. Only Language is required.

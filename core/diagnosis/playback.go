@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/kafka/zkdata"
-	"controllerscope/core/trace/diagram"
 )
 
 // This file prepares a diagnosis for the sandbox, which draws each finding and animates its remedies.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/redact"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk/zktree"
 )
 

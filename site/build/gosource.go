@@ -88,7 +88,7 @@ func (s *sources) function(src string) (goFunction, error) {
 // readPackage returns the non-test functions of the package named pkg, keyed by nameOf.
 func readPackage(root, pkg string) (map[string]goFunction, error) {
 	var dir string
-	for _, parent := range []string{"core/", "core/kafka/", "headless/internal/"} {
+	for _, parent := range []string{"core/", "core/kafka/", "headless/internal/", "headless/internal/live/"} {
 		dir = parent + pkg
 		if _, err := os.Stat(filepath.Join(root, dir)); err == nil {
 			break

@@ -46,7 +46,7 @@ func generateTypes(site string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	diagramSource, err := diagramTypes(traceDir)
+	diagramSource, err := diagramTypes(filepath.Join(site, "..", "core", "explain"))
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func generateTypes(site string) (map[string]string, error) {
 		return nil, err
 	}
 	liveSource, err := translateFiles(generatedHeader+"import type { Scene } from './diagram.ts';\n",
-		filepath.Join(site, "..", "headless", "internal", "liveui"), "protocol.go")
+		filepath.Join(site, "..", "headless", "internal", "live", "liveui"), "protocol.go")
 	if err != nil {
 		return nil, err
 	}
@@ -80,9 +80,9 @@ func generateTypes(site string) (map[string]string, error) {
 }
 
 // diagramTypes translates the scenes of the cluster diagram and the narrated steps.
-func diagramTypes(traceDir string) (string, error) {
+func diagramTypes(explainDir string) (string, error) {
 	return translateFiles(strings.TrimSuffix(generatedHeader, "\n"),
-		traceDir, "diagram/scene.go", "diagram/panel.go", "diagram/show.go", "narration/step.go")
+		explainDir, "diagram/scene.go", "diagram/panel.go", "diagram/show.go", "narration/step.go")
 }
 
 // translateFiles appends the types of the named Go files in dir to source.

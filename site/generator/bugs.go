@@ -9,9 +9,9 @@ import (
 	"slices"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/kafka/env"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 	"controllerscope/lessons"
 	"controllerscope/site"
 )

@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 )
 
 // Options adjusts how a site is generated.

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"controllerscope/core/course/query"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
 )
 
 // homeFile is the schema of text/home.yaml.

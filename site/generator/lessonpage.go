@@ -3,8 +3,8 @@ package generator
 import (
 	"path"
 
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/site/generator/lessonjson"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/lesson"
-	"controllerscope/core/trace/diagram"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/lessons"
 	"controllerscope/site/generator/lessonjson"
 	"controllerscope/site/serve"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 )
 
 // formatScript prints the text for each input, after adding the input's templates.

@@ -1,10 +1,10 @@
 package generator
 
 import (
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/narration"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
-	"controllerscope/core/trace/narration"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/site"
 )

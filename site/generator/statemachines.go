@@ -10,10 +10,10 @@ import (
 	"html/template"
 	"slices"
 
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
 )
 
 // transitionsFile is the schema of text/transitions.yaml.

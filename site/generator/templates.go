@@ -11,7 +11,7 @@ import (
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
 
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 )
 
 //go:embed templates/*.html icons/*.svg

@@ -4,7 +4,7 @@ import (
 	"maps"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 )
 
 // This file implements the API methods that present an exercise ("exercise") and write the file

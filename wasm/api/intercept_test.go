@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/narration"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
-	"controllerscope/core/trace/narration"
 )
 
 // This test checks that the diagram and the simulator agree on which action a drawn message is.

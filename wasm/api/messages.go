@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 
 	"controllerscope/core/diagnosis"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace/diagram"
 )
 
 // This file defines the JSON requests and responses between the site and the WebAssembly simulator.

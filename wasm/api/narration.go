@@ -3,10 +3,10 @@ package api
 import (
 	"fmt"
 
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/narration"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
-	"controllerscope/core/trace/narration"
 )
 
 // This file implements the API methods that present a run or a trace file ("open") as narrated

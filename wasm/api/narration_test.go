@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/narration"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario/fuzz"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
-	"controllerscope/core/trace/narration"
 	"controllerscope/core/zk/zkmem"
 )
 

@@ -13,7 +13,7 @@ import (
 	"slices"
 
 	"controllerscope/core/course/source"
-	"controllerscope/core/trace/diagram"
+	"controllerscope/core/explain/diagram"
 )
 
 // Values of Part.Kind.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace/locale"
 )
 
 // This file puts a report into words.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 	"controllerscope/lessons"
 )
 

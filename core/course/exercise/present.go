@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 )
 
 // This file builds the Screen of a part.

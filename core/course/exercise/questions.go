@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode"
 
-	"controllerscope/core/trace/locale"
-	"controllerscope/core/trace/narration"
+	"controllerscope/core/explain/narration"
+	"controllerscope/core/locale"
 )
 
 // This file computes the correct answers to a part's questions and compares answers with them.

@@ -1,8 +1,8 @@
 package exercise
 
 import (
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace/diagram"
 )
 
 // This file defines what the site needs to present a part of an exercise.

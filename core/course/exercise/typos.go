@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"controllerscope/core/course/source"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
 )
 
 // This file finds misspelled names. The model solution does not reveal them, because a path that

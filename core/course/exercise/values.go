@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course/source"
-	"controllerscope/core/trace/diagram"
+	"controllerscope/core/explain/diagram"
 )
 
 // This file draws values for the {placeholders} in scripts, expressions and prose.

@@ -17,8 +17,8 @@ import (
 	"strings"
 
 	"controllerscope/core/course/source"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace/diagram"
 	"controllerscope/core/zk/zkmem"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/source"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/scenario"
-	"controllerscope/core/trace/diagram"
 )
 
 // This file defines the templates of practice questions, which repeat a lesson's question with

@@ -8,10 +8,10 @@ import (
 	"controllerscope/core/course/exercise"
 	"controllerscope/core/course/query"
 	"controllerscope/core/course/source"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
 )
 
 // This file generates practice questions from a template and simulates them to find their answers.

@@ -6,9 +6,9 @@ import (
 
 	"controllerscope/core/course/query"
 	"controllerscope/core/course/source"
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/diagram"
-	"controllerscope/core/trace/locale"
 )
 
 // This file locates a lesson's steps in the trace of a run and checks what they say about it.

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"controllerscope/core/course/source"
+	"controllerscope/core/explain/availability"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/availability"
 )
 
 const (

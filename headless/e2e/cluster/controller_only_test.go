@@ -24,7 +24,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/kafkawire"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 const nodeID kafka.BrokerID = 1000

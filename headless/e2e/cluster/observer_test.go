@@ -14,7 +14,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This file lets the cluster tests read the controller, brokers and partitions from ZooKeeper and

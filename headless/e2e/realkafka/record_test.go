@@ -15,7 +15,7 @@ import (
 
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/conform/kafkaplay"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 	"controllerscope/headless/tools/kafkatest"
 )
 

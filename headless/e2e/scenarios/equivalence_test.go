@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/tools/zkensemble"
 	"controllerscope/lessons"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This test checks that controllerscope never takes over or deletes another application's znodes on

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // These tests break connections and delete znodes at exact points of a run or a snapshot.

@@ -12,8 +12,8 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/headless/internal/zkreal"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 // These tests cover the real-time ZooKeeper sessions opened by zkreal.Connector.

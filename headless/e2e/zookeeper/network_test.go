@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/headless/internal/framing"
-	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/internal/zookeeper/jute"
 )
 
 // network is a dialer that can simulate an outage.

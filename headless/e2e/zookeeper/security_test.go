@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/zkconn"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkconn"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/tools/zkensemble"
 )
 

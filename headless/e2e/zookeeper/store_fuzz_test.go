@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This test sends random requests, disconnects and session expirations to a real ZooKeeper through

@@ -9,7 +9,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktest/storetest"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 	"controllerscope/headless/tools/zkensemble"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // cleanCommand returns the command that removes our chroot from a real ZooKeeper.

@@ -15,8 +15,8 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
-	"controllerscope/headless/internal/zkconn"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkconn"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This file implements the cluster command, which runs brokers in real time over TCP.

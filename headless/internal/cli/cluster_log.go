@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"controllerscope/core/kafka/redact"
-	"controllerscope/core/trace/locale"
-	"controllerscope/headless/internal/feed"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/live"
+	"controllerscope/headless/internal/live/feed"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/prose"
 )

@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/scenario/script"
 	"controllerscope/headless/internal/live"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // prompt runs commands on a cluster.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"controllerscope/headless/internal/liveui"
+	"controllerscope/headless/internal/live/liveui"
 )
 
 type uiFlags struct {

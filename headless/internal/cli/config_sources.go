@@ -16,7 +16,7 @@ import (
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zktree"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This file loads the values for "config explain" from a simulation, a ZooKeeper server or dump,

@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/diagnosis"
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka/redact"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/terminal"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"controllerscope/core/diagnosis"
-	"controllerscope/core/trace/locale"
+	"controllerscope/core/locale"
 	"controllerscope/headless/internal/terminal"
 )
 

@@ -19,7 +19,7 @@ import (
 
 	"controllerscope/core/diagnosis"
 	"controllerscope/headless/internal/framing"
-	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/internal/zookeeper/jute"
 	"controllerscope/headless/tools/zkensemble"
 )
 

@@ -15,7 +15,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zktree"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This file implements the dump command, which prints a ZooKeeper tree with secrets removed.

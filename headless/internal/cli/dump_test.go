@@ -13,7 +13,7 @@ import (
 
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktree"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 // secretTree holds one secret of each kind; secretDump is the

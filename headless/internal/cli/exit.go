@@ -3,7 +3,7 @@ package cli
 import (
 	"errors"
 
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This file defines the process exit codes and maps errors to them.

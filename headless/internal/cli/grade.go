@@ -15,7 +15,7 @@ import (
 
 	"controllerscope/core/course/exercise"
 	"controllerscope/headless/internal/grading"
-	"controllerscope/headless/internal/lms"
+	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons"
 )

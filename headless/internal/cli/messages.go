@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/locale"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/locale"
 )
 
 // This file turns trace events into readable sentences in the user's language.

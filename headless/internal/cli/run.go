@@ -11,14 +11,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/dump"
+	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/locale"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This file implements "controllerscope run": it validates the flags, runs a lesson or script or

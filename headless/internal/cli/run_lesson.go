@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/explain/diagram"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/diagram"
 	"controllerscope/lessons/prose"
 )
 

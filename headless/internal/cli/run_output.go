@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"controllerscope/core/explain/narration"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/trace"
-	"controllerscope/core/trace/narration"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/prose"
 )

@@ -8,7 +8,7 @@ import (
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // This file opens the emulated or real ZooKeeper for a command, and makes a run on a real one

@@ -11,8 +11,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"controllerscope/headless/internal/zkconn"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkconn"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // These environment variables stand in for the content of --zk-digest-file and --zk-sasl-file. No

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 // This file implements the zookeeper command, which serves the ZooKeeper emulator over TCP.

@@ -10,7 +10,7 @@ import (
 	"controllerscope/core/zk/zktest"
 	"controllerscope/headless/internal/conform/zkplay"
 	"controllerscope/headless/internal/terminal"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 // This file runs random operations on both the emulator and a real ZooKeeper, reports progress, and

@@ -9,8 +9,8 @@ import (
 
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/headless/internal/conform/zkplay"
-	"controllerscope/headless/internal/zkreal"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 // This file sets up the servers that ZooKeeper conformance cases run on.

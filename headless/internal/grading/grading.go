@@ -14,8 +14,8 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
-	"controllerscope/core/trace/locale"
-	"controllerscope/headless/internal/lms"
+	"controllerscope/core/locale"
+	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"controllerscope/core/course"
 	"controllerscope/core/course/exercise"
-	"controllerscope/headless/internal/lms"
+	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/lessons"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"controllerscope/core/course/exercise"
-	"controllerscope/headless/internal/lms"
+	"controllerscope/headless/internal/grading/lms"
 )
 
 // job is a submission that is ready to be scored.

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/headless/internal/lms"
+	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
 )
 

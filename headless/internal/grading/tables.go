@@ -8,7 +8,7 @@ import (
 	"io"
 	"strconv"
 
-	"controllerscope/headless/internal/lms"
+	"controllerscope/headless/internal/grading/lms"
 	"controllerscope/headless/internal/terminal"
 )
 

@@ -13,9 +13,9 @@ import (
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
-	"controllerscope/headless/internal/controlleronly"
 	"controllerscope/headless/internal/kafkawire"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/live/controlleronly"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // BrokerConfig configures a broker that runs in real time.

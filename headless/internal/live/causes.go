@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/headless/internal/livetrace"
+	"controllerscope/headless/internal/live/livetrace"
 )
 
 // causeList refers to earlier trace events.

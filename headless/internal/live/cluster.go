@@ -16,8 +16,8 @@ import (
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
-	"controllerscope/headless/internal/zkreal"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 )
 
 // The ports that ZooKeeper and Kafka use by default.

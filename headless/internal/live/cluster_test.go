@@ -20,7 +20,7 @@ import (
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/kafkawire"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // waitTimeout bounds every wait. Only a failing test reaches it.

@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
-	"controllerscope/headless/internal/controlleronly"
+	"controllerscope/headless/internal/live/controlleronly"
 )
 
 var (

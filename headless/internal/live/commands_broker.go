@@ -13,7 +13,7 @@ import (
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/zkdata"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // stopWait is how long "broker stop" waits. A shutdown that takes longer may need the next command,

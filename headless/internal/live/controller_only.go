@@ -10,7 +10,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/zkdata"
-	"controllerscope/headless/internal/controlleronly"
+	"controllerscope/headless/internal/live/controlleronly"
 )
 
 func (b *Broker) newNode() *controlleronly.Node {

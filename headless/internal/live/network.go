@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/trace/remote"
 	"controllerscope/headless/internal/kafkawire"
-	"controllerscope/headless/internal/livetrace"
+	"controllerscope/headless/internal/live/livetrace"
 )
 
 // network implements request.Transport with one TCP connection per request.Conn. It is guarded by

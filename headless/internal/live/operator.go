@@ -20,7 +20,7 @@ import (
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 const (

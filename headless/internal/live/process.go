@@ -9,7 +9,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
-	"controllerscope/headless/internal/livetrace"
+	"controllerscope/headless/internal/live/livetrace"
 )
 
 // This file gives a real-time broker its threads, timers and tracing. A Process is a group of

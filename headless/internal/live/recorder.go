@@ -17,7 +17,7 @@ import (
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/livetrace"
+	"controllerscope/headless/internal/live/livetrace"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/livetrace"
-	"controllerscope/headless/internal/zkreal"
+	"controllerscope/headless/internal/live/livetrace"
+	"controllerscope/headless/internal/zookeeper/zkreal"
 )
 
 // connector opens a broker's ZooKeeper sessions. It tracks their connections so that killing the

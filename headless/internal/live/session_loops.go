@@ -8,7 +8,7 @@ import (
 
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/internal/zookeeper/jute"
 )
 
 const failedElectionInterval = 3 * time.Second

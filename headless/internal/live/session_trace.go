@@ -6,7 +6,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/zk"
-	"controllerscope/headless/internal/livetrace"
+	"controllerscope/headless/internal/live/livetrace"
 )
 
 // This file traces a real-time broker's ZooKeeper operations.

@@ -8,7 +8,7 @@ package lessonjson
 import (
 	"html/template"
 
-	"controllerscope/core/trace/diagram"
+	"controllerscope/core/explain/diagram"
 )
 
 // Lesson is a recorded lesson in one language. It can be played without its traces.

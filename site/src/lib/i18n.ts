@@ -1,8 +1,8 @@
 // Translation lookup. The catalogs and their conventions are those of the Go package locale.
 
-import type common from '../../../core/trace/locale/catalogs/common.en.json';
-import type lesson from '../../../core/trace/locale/catalogs/lesson.en.json';
-import type ui from '../../../core/trace/locale/catalogs/ui.en.json';
+import type common from '../../../core/locale/catalogs/common.en.json';
+import type lesson from '../../../core/locale/catalogs/lesson.en.json';
+import type ui from '../../../core/locale/catalogs/ui.en.json';
 
 /** The keys that locale.LoadUI returns, except those that only HTML templates can use. */
 export type MessageKey = Exclude<

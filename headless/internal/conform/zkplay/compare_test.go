@@ -12,7 +12,7 @@ import (
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktest"
 	"controllerscope/core/zk/zktest/rapidgen"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 	"controllerscope/headless/tools/zkensemble"
 )
 

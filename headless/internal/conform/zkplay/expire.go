@@ -7,7 +7,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/framing"
-	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/internal/zookeeper/jute"
 )
 
 // This file forces a ZooKeeper session to expire, so that tests need not wait for its timeout.

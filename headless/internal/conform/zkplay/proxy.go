@@ -12,7 +12,7 @@ import (
 
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/framing"
-	"controllerscope/headless/internal/jute"
+	"controllerscope/headless/internal/zookeeper/jute"
 )
 
 // This file injects network faults between a ZooKeeper client and its servers.

@@ -11,7 +11,7 @@ import (
 
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktest"
-	"controllerscope/headless/internal/zkserver"
+	"controllerscope/headless/internal/zookeeper/zkserver"
 	"controllerscope/headless/tools/zkensemble"
 )
 

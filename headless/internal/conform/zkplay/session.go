@@ -10,7 +10,7 @@ import (
 	gozk "github.com/go-zookeeper/zk"
 
 	"controllerscope/core/zk/zktest"
-	"controllerscope/headless/internal/zkconn"
+	"controllerscope/headless/internal/zookeeper/zkconn"
 )
 
 // This file wraps a go-zookeeper connection so that a conformance test can disconnect it, reconnect

@@ -1,4 +1,4 @@
-// The animated cluster diagram. It draws the scenes that the Go package core/trace/diagram builds.
+// The animated cluster diagram. It draws the scenes that the Go package core/explain/diagram builds.
 
 import { html, render } from 'lit-html';
 import type { Scene } from '../../gen/diagram.ts';

@@ -12,7 +12,7 @@ import { relevantRows } from './table.ts';
 import { listZnodes } from './zookeeper-tables.ts';
 
 for (const topic of ['common', 'ui']) {
-  addCatalog(JSON.parse(readFileSync(`../core/trace/locale/catalogs/${topic}.en.json`, 'utf8')));
+  addCatalog(JSON.parse(readFileSync(`../core/locale/catalogs/${topic}.en.json`, 'utf8')));
 }
 
 test('broker epochs are decimal and other zxids are hexadecimal', () => {

@@ -1,0 +1,341 @@
+package diagram
+
+// These tests check the scenes of hand-written scripts.
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/locale"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk/zkmem"
+)
+
+var update = flag.Bool("update", false, "rewrite the golden files in testdata")
+
+const (
+	threeBrokers = "start 0; run; start 1; start 2; run"
+	withOrders   = threeBrokers + "; topic create orders [1,0,2] [2,0,1]; run"
+	stateZnodes  = "/brokers/topics/*/partitions/*/state"
+	largeCluster = "cluster brokers=0,1,2,3,4,5,6,7,8,9; start 0; run; start 1; start 2; start 3; start 4; " +
+		"start 5; start 6; start 7; start 8; start 9; run; topic create orders 200x3; run"
+)
+
+var words = strings.Fields
+
+// play runs commands that are separated by semicolons.
+func play(t testing.TB, setup, script string, seed uint64) *scenario.Run {
+	t.Helper()
+	lines := strings.NewReplacer("; ", "\n")
+	run, err := scenario.Start(
+		scenario.Inputs{Setup: lines.Replace(setup), Script: lines.Replace(script), Seed: seed},
+		scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	require.NoError(t, err)
+	t.Cleanup(func() { assert.NoError(t, run.Close()) })
+	require.NoError(t, run.Finish())
+	return run
+}
+
+func builderFor(t testing.TB, recorded *trace.Trace, language string) *Builder {
+	t.Helper()
+	text, err := locale.Load(language)
+	require.NoError(t, err)
+	return NewBuilder(recorded, text)
+}
+
+var goldenScenes = []struct {
+	name, setup, script string
+	stops               string // the message IDs of the events at which scenes end, before the last
+	show                Show
+}{
+	{
+		name: "election",
+		script: "hold 0; hold 1; hold 2; start 0; start 1; start 2; run; " +
+			"release 0; release 1; release 2; run",
+		stops: "admin.release",
+		show: Show{
+			Znodes: words("/controller /controller_epoch"), Controller: words("epoch"), Brokers: words("controller"),
+		},
+	},
+	{
+		name: "crash", setup: withOrders, script: "broker crash 2; clock 18s; run",
+		show: Show{
+			Znodes: words("/brokers/ids " + stateZnodes), Partitions: words("orders-1"), Writes: words("orders-1"),
+			Controller: words("leaders"),
+		},
+	},
+	{
+		name: "bounce", setup: withOrders,
+		script: "hold 0; broker kill 2; start 2; run; release 0; run",
+		stops:  "admin.release brokers.changed",
+		show: Show{
+			Znodes: words("/brokers/ids/*"), Partitions: words("orders-1"), Writes: words("orders-1"),
+			Controller: words("event broker-epochs"), Details: words("sessions"),
+		},
+	},
+	{
+		name: "zombie", setup: threeBrokers,
+		script: "hold 0; topic create orders [1]; run; zk delete /controller; run; release 0; run",
+		stops:  "admin.zk admin.release",
+		show:   Show{Znodes: words("/controller /controller_epoch"), Controller: words("epoch")},
+	},
+	{
+		name: "fenced", setup: threeBrokers,
+		script: "hold net.0>2; topic create orders [2]; run; broker kill 2; run; start 2; run; release net.0>2; run",
+		stops:  "admin.broker.kill admin.release",
+		show:   Show{Partitions: words("*"), Brokers: words("epoch"), Hide: words("zookeeper")},
+	},
+	{
+		name: "shutdown", setup: withOrders, script: "broker stop 2; run",
+		show: Show{Znodes: words(stateZnodes), Partitions: words("*"), Writes: words("orders-1")},
+	},
+	{
+		name: "topic", setup: threeBrokers, script: "topic create orders [1,2]; run; topic delete orders; run",
+		stops: "admin.ask admin.ask",
+		show:  Show{Znodes: words("/brokers/topics/* /admin/delete_topics " + stateZnodes), Partitions: words("*")},
+	},
+	{
+		name: "deleted-metadata", setup: withOrders, script: "topic delete orders; until step.msg = rsm.shrinkIsr",
+		show: Show{Partitions: words("orders-0"), Brokers: words("metadata")},
+	},
+	{
+		name: "broker-config", setup: threeBrokers,
+		script: "config set brokers/1 num.io.threads=16; run; config set brokers/<default> num.io.threads=12; run",
+		show:   Show{Brokers: words("config:num.io.threads")},
+	},
+	{
+		name: "config", setup: withOrders, script: "config set topics/orders retention.ms=1000; run",
+		show: Show{
+			Znodes:  words("/config/topics/orders /config/changes/*"),
+			Brokers: words("config:topics/orders:retention.ms"),
+		},
+	},
+	{
+		name: "clients", setup: "cluster brokers=none; client open A; client open B; run",
+		script: "client create-ephemeral A /lock mine; run; client register B node /lock; client get B /lock; run; " +
+			"client silent A; clock 18s; run",
+		show: Show{Znodes: words("/lock"), Details: words("watches owners"), Brokers: words("reads")},
+	},
+	{
+		name: "large", setup: largeCluster, script: "broker kill 3; run",
+		show: Show{Znodes: words(stateZnodes), Partitions: words("* orders-3"), Writes: words("*")},
+	},
+}
+
+func TestScenesMatchGoldenFiles(t *testing.T) {
+	for _, test := range goldenScenes {
+		t.Run(test.name, func(t *testing.T) {
+			recorded := play(t, test.setup, test.script, 0).Trace()
+			b := builderFor(t, recorded, "en")
+			var got strings.Builder
+			from, stops := -1, words(test.stops)
+			for to, event := range recorded.Events {
+				if len(stops) > 0 && event.Msg == stops[0] {
+					stops = stops[1:]
+				} else if to < len(recorded.Events)-1 {
+					continue
+				}
+				require.NoError(t, b.Check(from, to, test.show))
+				fmt.Fprintf(&got, "# until %s\n%s", event.Msg, b.Scene(from, to, test.show).Text())
+				from = to
+			}
+			require.Empty(t, stops)
+			file := "testdata/" + test.name + ".txt"
+			if *update {
+				require.NoError(t, os.WriteFile(file, []byte(got.String()), 0o644))
+			}
+			want, err := os.ReadFile(file)
+			require.NoError(t, err)
+			assert.Equal(t, string(want), got.String())
+		})
+	}
+}
+
+// wholeScene returns the scene of an entire script.
+func wholeScene(t *testing.T, setup, script string, show Show) Scene {
+	t.Helper()
+	recorded := play(t, setup, script, 0).Trace()
+	return builderFor(t, recorded, "en").Scene(-1, len(recorded.Events)-1, show)
+}
+
+// messageLines returns a line for each stage that has messages.
+func messageLines(scene Scene) []string {
+	var lines []string
+	for _, stage := range scene.Stages {
+		var texts []string
+		for _, message := range stage.Messages {
+			texts = append(texts, joinNonEmpty(" ", message.Text, message.Outcome))
+		}
+		if texts != nil {
+			lines = append(lines, strings.Join(texts, "; "))
+		}
+	}
+	return lines
+}
+
+func TestSelectedMessages(t *testing.T) {
+	for _, test := range []struct {
+		script, selector string
+		want             []string
+	}{
+		{"broker kill 0; run", "write /controller @2", []string{"create /controller", "NodeExists error"}},
+		{"broker kill 0; run", "write /controller response", []string{"NodeExists error; created ok"}},
+		{"broker kill 2; run", "read /brokers/ids", []string{"list /brokers/ids", "brokers: 0, 1"}},
+		{"broker kill 2; run", "LeaderAndIsr", []string{"LeaderAndIsr: leader is 0", "LeaderAndIsr: 2 partitions"}},
+		{"broker pause 0; broker kill 2; clock 1s", "watch /brokers/ids",
+			[]string{"watch: /brokers/ids changed (on its way) pending"}},
+		{"broker crash 2; topic create a [2]; clock 1s", "LeaderAndIsr",
+			[]string{"LeaderAndIsr: leader is 2 lost"}},
+		{"topic create a [1]; run", "CreateTopics response", []string{"CreateTopics done ok"}},
+		{"topic create orders [1]; run", "CreateTopics",
+			[]string{"CreateTopics: orders", "TOPIC_ALREADY_EXISTS error"}},
+		{"zk lose-reply 0 /brokers/topics/a; topic create a [1]; run", "write /brokers/topics/a response",
+			[]string{"response lost lost", "NodeExists error"}},
+	} {
+		scene := wholeScene(t, withOrders, test.script, Show{Messages: []string{test.selector}})
+		assert.Equal(t, test.want, messageLines(scene), "%s: %s", test.script, test.selector)
+	}
+}
+
+func TestRaceAcrossTwoScenes(t *testing.T) {
+	recorded := play(t, threeBrokers, "broker kill 0; run", 0).Trace()
+	b := builderFor(t, recorded, "en")
+	applied := slices.IndexFunc(recorded.Events, func(event *trace.Event) bool { return event.Msg == "zk.multi" })
+
+	requests := b.Scene(-1, applied-1, Show{Messages: []string{"write /controller"}})
+	assert.Equal(t,
+		[]string{"create /controller (on its way) pending; create /controller (on its way) pending"},
+		messageLines(requests))
+
+	show := Show{Znodes: words("/controller"), Messages: []string{"write /controller response"}}
+	stages := b.Scene(applied-1, len(recorded.Events)-1, show).Stages
+	require.Len(t, stages, 2)
+	assert.Equal(t, "broker 1", stages[0].Frame.ZooKeeper.Znodes[0].Value)
+	assert.Nil(t, stages[0].Frame.Nodes[1].Controller, "the response has not arrived")
+	assert.Len(t, stages[1].Messages, 2)
+	assert.NotNil(t, stages[1].Frame.Nodes[1].Controller)
+}
+
+func TestDescription(t *testing.T) {
+	show := Show{Znodes: words("/brokers/ids"), Messages: []string{"watch /brokers/ids"}}
+	assert.Equal(t, []string{
+		"Broker 2 is killed.",
+		"ZooKeeper sends “watch: /brokers/ids changed” to Broker 0.",
+		"Znode /brokers/ids: brokers: [0, 1, 2] → [0, 1].",
+		"Broker 0: running.",
+		"Controller on broker 0: active.",
+		"Broker 1: running.",
+		"Broker 2: crashed; session expired.",
+	}, wholeScene(t, threeBrokers, "broker kill 2; run", show).Description)
+}
+
+func TestRecordsTravelFromProducerToFollower(t *testing.T) {
+	scene := wholeScene(t, threeBrokers, "topic create a [1,2]; run; produce a-0 3; run",
+		Show{Messages: []string{"Produce request", "Fetch response"}})
+	assert.Contains(t, scene.Description, "Producer sends “Produce: 3 records” to Broker 1.")
+	assert.Contains(t, scene.Description, "Broker 1 sends “3 records” to Broker 2.")
+}
+
+func TestFetchResponseExplainsTruncation(t *testing.T) {
+	setup := threeBrokers + "; topic create a [1,2]; run; produce a-0 2; run; broker kill 2; run; produce a-0; run" +
+		"; broker kill 1; broker start 2; run; elect unclean a-0; run"
+	scene := wholeScene(t, setup, "broker start 1; run", Show{Messages: []string{"Fetch response"}})
+	assert.Contains(t, scene.Description, "Broker 2 sends “logs diverge at offset 2” to Broker 1.")
+}
+
+func TestOptionalPartsOfZnodes(t *testing.T) {
+	scene := wholeScene(t, withOrders, "run", Show{Znodes: words(stateZnodes), Hide: words("leader-epoch")})
+	assert.Equal(t, "leader 1 · ISR 1, 0, 2", scene.Still().ZooKeeper.Znodes[0].Value)
+
+	scene = wholeScene(t, threeBrokers, "run",
+		Show{Znodes: words("/brokers/ids /controller"), Details: words("watches")})
+	assert.Equal(t, "watched by broker 0", scene.Still().ZooKeeper.Znodes[0].Note)
+	assert.Equal(t, "watched by 0, 1, 2", scene.Still().ZooKeeper.Znodes[1].Note)
+
+	scene = wholeScene(t, "cluster brokers=none; client open A; run; client create A /a x; run",
+		"client set A /a y; run", Show{Znodes: words("/a"), Details: words("zxids")})
+	assert.Equal(t, "x → y · created at zxid 0x2 · modified at 0x2 → 0x3", scene.Still().ZooKeeper.Znodes[0].Value)
+}
+
+func TestSecretsAreHidden(t *testing.T) {
+	script := `zk create /config/users/a {"version":1,"config":{"SCRAM-SHA-256":"hunter2"}}; ` +
+		"zk create /config/users/b hunter2; zk get /config/users/a; run"
+	text := wholeScene(t, threeBrokers, script, Show{Znodes: words("/config/users/*")}).Text()
+	assert.Contains(t, text, "SCRAM-SHA-256=[hidden]")
+	assert.NotContains(t, text, "hunter2")
+}
+
+func TestCheckListsWhatIsAvailable(t *testing.T) {
+	recorded := play(t, withOrders, "broker kill 2; run", 0).Trace()
+	b, last := builderFor(t, recorded, "en"), len(recorded.Events)-1
+	for want, show := range map[string]Show{
+		"/brokers/ids/2":                  {Znodes: words("/broker/ids/*")},
+		"orders-0, orders-1":              {Partitions: words("order")},
+		"writes: nothing matches":         {Writes: words("orders-2")},
+		"metric:ActiveControllerCount":    {Controller: words("metric:Active")},
+		"config:TYPE/NAME:KEY":            {Brokers: words("config:topics")},
+		"watches, owners":                 {Details: words("watch")},
+		"zookeeper, controller":           {Hide: words("brokers")},
+		"partition-states":                {Panels: words("states")},
+		"LeaderAndIsr @1":                 {Messages: words("StopReplica")},
+		"watch /brokers/ids @0":           {Messages: []string{"watch /brokers/ids sideways"}},
+		"broker:2, caption, controller:0": {Subjects: words("controller:1")},
+	} {
+		assert.ErrorContains(t, b.Check(-1, last, show), want)
+	}
+	assert.ErrorContains(t, b.Check(3, 2, Show{}), "invalid range")
+	assert.NoError(t, b.Check(-1, last, Show{
+		Partitions: words("orders"), Controller: words("leaders"), Subjects: words("cache:0:leaders"),
+		Messages: []string{"LeaderAndIsr@1 response"},
+	}))
+}
+
+func TestMetadataOfJoiningBroker(t *testing.T) {
+	text := wholeScene(t, withOrders+"; broker kill 2; run", "broker start 2; until broker[1].meta.brokers[2]",
+		Show{Brokers: words("metadata"), Messages: []string{"UpdateMetadata @1"}}).Text()
+	assert.Contains(t, text, "field:1:metadata = brokers: [0, 1] → [0, 1, 2]")
+	assert.Contains(t, text, `"UpdateMetadata: brokers only"`)
+}
+
+func TestRegistrationShowsAddress(t *testing.T) {
+	scene := wholeScene(t, threeBrokers, "broker set-listener 2 new:9095; run",
+		Show{Znodes: words("/brokers/ids/2"), Details: words("addresses")})
+	assert.Equal(t, "broker2:9092 → new:9095", scene.Still().ZooKeeper.Znodes[0].Value)
+}
+
+func TestStalledConfigThread(t *testing.T) {
+	scene := wholeScene(t, threeBrokers, "hold 1.config", Show{})
+	assert.Equal(t, "config stalled", scene.Still().Nodes[1].Status)
+}
+
+func TestReplacedLeader(t *testing.T) {
+	scene := wholeScene(t, withOrders, "broker pause 1; clock 19s; run", Show{Partitions: words("orders-0")})
+	assert.Empty(t, scene.Still().Nodes[0].Replicas[0].Note)
+	assert.Equal(t, "replaced", scene.Still().Nodes[1].Replicas[0].Note)
+}
+
+func TestMarkNewRun(t *testing.T) {
+	recorded := play(t, threeBrokers, "broker kill 2", 0).Trace()
+	b := builderFor(t, recorded, "en")
+	scene := b.Scene(-1, len(recorded.Events)-1, Show{})
+	b.MarkNewRun(&scene, -1)
+	assert.Equal(t, "New run", scene.Start.Caption)
+	assert.Equal(t, "New run · Broker 2 is killed", scene.Still().Caption)
+}
+
+func BenchmarkLargeScene(b *testing.B) {
+	recorded := play(b, largeCluster, "broker kill 3; run", 0).Trace()
+	builder := builderFor(b, recorded, "en")
+	show := Show{Znodes: words(stateZnodes), Partitions: words("*"), Writes: words("*")}
+	for b.Loop() {
+		builder.Scene(-1, len(recorded.Events)-1, show)
+	}
+}

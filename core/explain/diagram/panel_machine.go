@@ -1,0 +1,117 @@
+package diagram
+
+import (
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/locale"
+)
+
+// This file builds the states and edges of the partition, replica and broker state machines.
+
+// NewPartitionMachine returns a panel with the partition state machine and no tokens.
+func NewPartitionMachine(text *locale.Catalog) Panel {
+	return newMachinePanel("partition", kafka.PartitionStates(), kafka.PartitionState.CanBecome, text)
+}
+
+// NewReplicaMachine returns a panel with the replica state machine and no tokens.
+func NewReplicaMachine(text *locale.Catalog) Panel {
+	return newMachinePanel("replica", kafka.ReplicaStates(), kafka.ReplicaState.CanBecome, text)
+}
+
+// NewBrokerMachine returns a panel with the broker life cycle and no tokens.
+func NewBrokerMachine(text *locale.Catalog) Panel {
+	states := []server.State{
+		server.NotRunning, server.Starting, server.Recovery,
+		server.Running, server.PendingControlledShutdown, server.ShuttingDown,
+	}
+	return newMachinePanel("broker", states, func(from, to server.State) bool {
+		return brokerEdgeCauses[[2]server.State{from, to}] != ""
+	}, text)
+}
+
+// brokerEdgeCauses holds the transitions that KafkaServer.startup and shutdown make, and the cause
+// of each. Kafka has no table of them because it does not validate BrokerState changes.
+var brokerEdgeCauses = map[[2]server.State]string{
+	{server.NotRunning, server.Starting}:                    "started",
+	{server.Starting, server.Recovery}:                      "loadingLogs",
+	{server.Starting, server.ShuttingDown}:                  "startupFailed",
+	{server.Recovery, server.Running}:                       "ready",
+	{server.Recovery, server.ShuttingDown}:                  "startupFailed",
+	{server.Running, server.PendingControlledShutdown}:      "stopRequested",
+	{server.Running, server.ShuttingDown}:                   "stopRequested",
+	{server.PendingControlledShutdown, server.ShuttingDown}: "handoverEnded",
+	{server.ShuttingDown, server.NotRunning}:                "exited",
+}
+
+var machineStateStyles = map[string]string{
+	kafka.OnlinePartition.String():           "ok",
+	kafka.OnlineReplica.String():             "ok",
+	server.Running.String():                  "ok",
+	kafka.OfflinePartition.String():          "problem",
+	kafka.OfflineReplica.String():            "problem",
+	kafka.ReplicaDeletionIneligible.String(): "problem",
+}
+
+// machineAffixes removes the part of a state's name that the panel's title already says.
+var machineAffixes = strings.NewReplacer("Partition", "", "Replica", "")
+
+func newMachinePanel[State interface{ String() string }](
+	kind string, states []State, legal func(from, to State) bool, text *locale.Catalog,
+) Panel {
+	m := &Machine{Kind: kind, CountText: text.Format("panel." + kind + ".count")}
+	for _, from := range states {
+		id := from.String()
+		state := MachineState{ID: id, Label: machineAffixes.Replace(id), Style: machineStateStyles[id]}
+		m.States = append(m.States, state)
+		for _, to := range states {
+			if legal(from, to) {
+				m.Edges = append(m.Edges, id+">"+to.String())
+			}
+		}
+	}
+	return Panel{ID: "panel:" + kind + "-states", Title: text.Format("panel." + kind + ".title"), Machine: m}
+}
+
+func (m *Machine) hasState(id string) bool {
+	return slices.ContainsFunc(m.States, func(state MachineState) bool { return state.ID == id })
+}
+
+// addTransition records a token's move. It ignores unknown states, which a trace file may contain.
+func (m *Machine) addTransition(token, from, to, cause string) {
+	if !m.hasState(from) || !m.hasState(to) {
+		return
+	}
+	for i, t := range m.Transitions {
+		if t.From == from && t.To == to && t.Cause == cause {
+			m.Transitions[i].Tokens = append(t.Tokens, token)
+			return
+		}
+	}
+	m.Transitions = append(m.Transitions, Transition{From: from, To: to, Cause: cause, Tokens: []string{token}})
+}
+
+func (m *Machine) describe(text *locale.Catalog) []string {
+	labels, members := map[string]string{}, map[string][]string{}
+	for _, token := range m.Tokens {
+		labels[token.ID] = token.Label
+		members[token.State] = append(members[token.State], token.Label)
+	}
+	var phrases []string
+	for _, t := range m.Transitions {
+		var moved []string
+		for _, id := range t.Tokens {
+			moved = append(moved, labels[id])
+		}
+		change := text.Format("panel.transition", "from", t.From, "to", t.To, "cause", t.Cause)
+		phrases = append(phrases, panelPhrase(text, change, moved...))
+	}
+	for _, state := range m.States {
+		if len(members[state.ID]) > 0 {
+			phrases = append(phrases, panelPhrase(text, state.ID, members[state.ID]...))
+		}
+	}
+	return phrases
+}

@@ -1,0 +1,200 @@
+package diagram
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+)
+
+// This file builds the panel that shows config change notifications aging and being purged.
+
+const (
+	notificationParent     = "/config/changes"
+	notificationPathPrefix = notificationParent + "/config_change_"
+	maxNotificationRows    = 4
+
+	// changeExpirationMS is the age after which a notification may be purged. It mirrors
+	// ZkNodeChangeNotificationListener.changeExpirationMs.
+	changeExpirationMS = 15 * 60 * 1000
+)
+
+func notificationPanelChange(event *trace.Event, _ Show) string {
+	for _, diff := range event.Diff {
+		path := diff.Path
+		switch {
+		case isNotificationCtime(path):
+			return string(event.Kind)
+		case len(path) == 4 && path[0] == "notices" && path[2] == notificationParent && path[3] == "last":
+			return "position"
+		case len(path) == 2 && path[0] == "clock":
+			return "skew"
+		}
+	}
+	return ""
+}
+
+func isNotificationCtime(path env.Path) bool {
+	return len(path) == 3 && path[0] == "zk" && path[2] == "ctime" &&
+		strings.HasPrefix(path[1], notificationPathPrefix)
+}
+
+func (b *panelBuilder) notifications() Panel {
+	n := &Notifications{
+		Rows:      b.notificationRows(),
+		LimitMS:   changeExpirationMS,
+		LimitText: b.text.Format("panel.notifications.limit", "age", b.text.Duration(changeExpirationMS)),
+		Skews:     b.clockSkews(),
+	}
+	if hidden := len(n.Rows) - maxNotificationRows; hidden > 0 {
+		// The oldest are the next to be purged, and the newest are the next to be processed.
+		n.Rows = slices.Delete(n.Rows, maxNotificationRows/2, maxNotificationRows/2+hidden)
+		n.Notes = append(n.Notes, b.text.Format("panel.notifications.more", "count", hidden))
+	}
+	if len(n.Rows) == 0 {
+		n.Notes = append(n.Notes, b.text.Format("panel.notifications.none"))
+	} else {
+		b.addPositions(n)
+	}
+	return Panel{Title: b.text.Format("panel.notifications.title"), Notifications: n}
+}
+
+// notificationRows returns the notifications that exist or that the scene deleted, oldest first.
+func (b *panelBuilder) notificationRows() []Notification {
+	start := b.wallClockStart()
+	var rows []Notification
+	for _, path := range b.doc.Names("zk") {
+		if strings.HasPrefix(path, notificationPathPrefix) {
+			rows = append(rows, b.notificationRow(b.doc.Get, path, start+b.nowMS))
+		}
+	}
+	for _, event := range b.events {
+		for _, diff := range event.Diff {
+			if isNotificationCtime(diff.Path) && diff.After == nil {
+				prior := trace.PriorState{Doc: b.doc, Event: event}
+				row := b.notificationRow(prior.Get, diff.Path[1], start+event.TimeMS)
+				row.Deleted, row.Note = true, b.deletionNote(as[string](event.Arg("client")))
+				rows = append(rows, row)
+			}
+		}
+	}
+	slices.SortStableFunc(rows, func(x, y Notification) int { return cmp.Compare(x.Path, y.Path) })
+	return rows
+}
+
+func (b *panelBuilder) notificationRow(get func(...string) any, path string, now int64) Notification {
+	created, _ := parseTime(get("zk", path, "ctime"))
+	row := Notification{
+		Path:    path,
+		Label:   sequenceNumber(path) + " " + changedEntity(as[string](get("zk", path, "data"))),
+		AgeText: b.text.Format("panel.notifications.new"),
+	}
+	// Whole seconds keep the panel from changing with every message.
+	if seconds := (now - created + 500) / 1000; seconds > 0 {
+		row.AgeMS = seconds * 1000
+		row.AgeText = b.text.Duration(row.AgeMS)
+	}
+	return row
+}
+
+// changedEntity returns the entity that a notification names, such as "topics/orders", or else its
+// raw data. Version 2 has an entity path; version 1 has a separate type and name.
+func changedEntity(data string) string {
+	var entity struct {
+		Path string `json:"entity_path"`
+		Type string `json:"entity_type"`
+		Name string `json:"entity_name"`
+	}
+	_ = json.Unmarshal([]byte(data), &entity) // malformed data leaves the fields empty
+	if entity.Path == "" && entity.Type != "" && entity.Name != "" {
+		return entity.Type + "/" + entity.Name
+	}
+	return cmp.Or(entity.Path, data)
+}
+
+func (b *panelBuilder) deletionNote(client string) string {
+	if isBrokerID(client) {
+		return b.text.Format("panel.notifications.purged", "broker", client)
+	}
+	return b.text.Format("panel.notifications.deleted")
+}
+
+// addPositions notes each broker's lastExecutedChange on its row or, without one, below the chart.
+func (b *panelBuilder) addPositions(n *Notifications) {
+	positions := map[int64][]string{}
+	for _, broker := range b.ids("notices") {
+		if last, ok := b.doc.Get("notices", broker, notificationParent, "last").(int64); ok {
+			positions[last] = append(positions[last], broker)
+		}
+	}
+	for _, last := range slices.Sorted(maps.Keys(positions)) {
+		args := []any{"brokers", strings.Join(positions[last], ", "), "count", len(positions[last]), "number", last}
+		path := fmt.Sprintf("%s%010d", notificationPathPrefix, last)
+		row := slices.IndexFunc(n.Rows, func(row Notification) bool { return row.Path == path && !row.Deleted })
+		switch {
+		case row >= 0:
+			n.Rows[row].Note = b.text.Format("panel.notifications.position", args...)
+		case last >= 0:
+			n.Notes = append(n.Notes, b.text.Format("panel.notifications.positionAt", args...))
+		default:
+			n.Notes = append(n.Notes, b.text.Format("panel.notifications.noPosition", args...))
+		}
+	}
+}
+
+func (b *panelBuilder) clockSkews() []ClockSkew {
+	var skews []ClockSkew
+	for _, broker := range b.ids("clock") {
+		skew, _ := b.doc.Get("clock", broker).(int64)
+		key := "panel.notifications.fast"
+		if skew < 0 {
+			key = "panel.notifications.slow"
+		}
+		skews = append(skews, ClockSkew{
+			Text:    b.text.Format(key, "broker", broker, "skew", b.text.Duration(max(skew, -skew))),
+			LimitMS: max(0, changeExpirationMS-skew),
+		})
+	}
+	return skews
+}
+
+// wallClockStart returns ZooKeeper's clock at virtual time 0, which any write to a znode reveals.
+// For a trace without writes, it uses the time at which the first broker started.
+func (b *panelBuilder) wallClockStart() int64 {
+	for _, event := range b.trace.Events {
+		for _, diff := range event.Diff {
+			if len(diff.Path) != 3 || diff.Path[0] != "zk" || diff.Path[2] != "mtime" {
+				continue
+			}
+			if written, ok := parseTime(diff.After); ok && written > 0 {
+				return written - event.TimeMS
+			}
+		}
+	}
+	created, _ := parseTime(b.doc.Get("zk", notificationParent, "ctime"))
+	return created
+}
+
+// parseTime is the inverse of env.Time.
+func parseTime(value any) (ms int64, ok bool) {
+	ms, err := strconv.ParseInt(strings.TrimPrefix(as[string](value), "time:"), 10, 64)
+	return ms, err == nil
+}
+
+func (n *Notifications) describe(text *locale.Catalog) []string {
+	var phrases []string
+	for _, row := range n.Rows {
+		phrases = append(phrases, panelPhrase(text, row.Label, row.AgeText, row.Note))
+	}
+	for _, skew := range n.Skews {
+		phrases = append(phrases, panelPhrase(text, skew.Text, text.Duration(skew.LimitMS)))
+	}
+	return append(phrases, n.Notes...)
+}

@@ -1,0 +1,133 @@
+package diagram
+
+import (
+	"slices"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
+)
+
+// This file connects the panels to the scene builder and holds what they have in common.
+
+// panelNames lists the valid entries of Show.Panels.
+var panelNames = []string{"partition-states", "replica-states", "broker-states", "queue", "election", "notifications"}
+
+// panelKinds holds the implementation of each panel, by name.
+var panelKinds = map[string]struct {
+	build  func(*panelBuilder) Panel
+	change func(*trace.Event, Show) string
+}{
+	"partition-states": {(*panelBuilder).partitionStates, partitionPanelChange},
+	"replica-states":   {(*panelBuilder).replicaStates, replicaPanelChange},
+	"broker-states":    {(*panelBuilder).brokerStates, brokerPanelChange},
+	"queue":            {(*panelBuilder).queue, queuePanelChange},
+	"election":         {(*panelBuilder).election, electionPanelChange},
+	"notifications":    {(*panelBuilder).notifications, notificationPanelChange},
+}
+
+// panelBuilder builds the panels of one frame.
+type panelBuilder struct {
+	trace  *trace.Trace
+	cursor *trace.Cursor
+	doc    *trace.Document
+	from   int
+	nowMS  int64          // virtual time, which may be later than the last event
+	events []*trace.Event // the scene's events up to this frame
+	show   Show
+	text   *locale.Catalog
+}
+
+// buildPanels returns the panels of a frame. The cursor is at the frame's event, and the scene
+// started after event from. show.Partitions holds plain partition names, sorted by compareNumbered.
+func buildPanels(
+	t *trace.Trace, cursor *trace.Cursor, from int, nowMS int64, show Show, text *locale.Catalog,
+) []Panel {
+	from = max(-1, min(from, cursor.Index()))
+	b := &panelBuilder{
+		trace: t, cursor: cursor, doc: cursor.Doc(), show: show, text: text,
+		from: from, nowMS: nowMS, events: t.Events[from+1 : cursor.Index()+1],
+	}
+	var panels []Panel
+	for _, name := range show.Panels {
+		if kind, ok := panelKinds[name]; ok {
+			panel := kind.build(b)
+			panel.ID = "panel:" + name
+			panels = append(panels, panel)
+		}
+	}
+	return panels
+}
+
+// panelChange names the kind of change that event makes to a shown panel, or returns "". Successive
+// changes of the same kind share a stage.
+func panelChange(event *trace.Event, show Show) string {
+	for _, name := range show.Panels {
+		if kind, ok := panelKinds[name]; ok {
+			if change := kind.change(event, show); change != "" {
+				return name + " " + change
+			}
+		}
+	}
+	return ""
+}
+
+// describe returns the panel's text alternative.
+func (p Panel) describe(text *locale.Catalog) []string {
+	var phrases []string
+	switch {
+	case p.Machine != nil:
+		phrases = p.Machine.describe(text)
+	case p.Queue != nil:
+		phrases = []string{p.Queue.Processing.describe(text), p.Queue.Waiting.describe(text)}
+	case p.Election != nil:
+		phrases = p.Election.describe(text)
+	case p.Notifications != nil:
+		phrases = p.Notifications.describe(text)
+	}
+	sentences := append([]string{p.Title}, phrases...)
+	for i, phrase := range sentences {
+		sentences[i] = text.Format("panel.sentence", "text", phrase)
+	}
+	return sentences
+}
+
+// panelPhrase formats a label and its values for a text alternative, skipping empty values.
+func panelPhrase(text *locale.Catalog, label string, values ...string) string {
+	return text.Format("panel.phrase", "label", label, "value", joinNonEmpty(", ", values...))
+}
+
+// controller returns the ID of the broker whose controller cache is shown, or "".
+func (b *panelBuilder) controller() string { return view.PrimaryController(b.doc) }
+
+// ids returns the children of path in numeric order.
+func (b *panelBuilder) ids(path ...string) []string {
+	return slices.SortedFunc(slices.Values(b.doc.Names(path...)), compareNumbered)
+}
+
+// controllerEventAt returns the trace event in which a broker dequeued the controller event that it
+// is processing at the given index, or nil if it is idle.
+func (b *panelBuilder) controllerEventAt(broker string, index int) *trace.Event {
+	if broker == "" {
+		return nil
+	}
+	for _, event := range slices.Backward(b.trace.Events[:index+1]) {
+		if event.Kind == env.EventTake && processOf(event) == broker {
+			return event
+		}
+		if event.Kind == env.EventDone && processOf(event) == broker {
+			break
+		}
+	}
+	return nil
+}
+
+// hasPartition reports whether the panels show a partition.
+func (s Show) hasPartition(partition string) bool {
+	_, found := slices.BinarySearchFunc(s.Partitions, partition, compareNumbered)
+	return found
+}
+
+// brokerList converts a list of broker IDs to strings.
+func brokerList(value any) []string { return plainAll(as[[]any](value)) }

@@ -1,0 +1,135 @@
+// Package narration explains any trace to a beginner, as a short sequence of steps.
+//
+// Script commands divide a trace into episodes. Within an episode, a table of rules picks out the
+// events worth mentioning (rules.go), and events that tell the same story, such as the leader
+// elections of many partitions, form a group (group.go). Each group becomes a step, which also
+// absorbs the routine events around it. Once the cluster has settled, an outcome says what changed
+// and what is still wrong (outcome.go, health.go). The wording is in package locale. Real-time
+// clusters need a few more rules (live.go).
+//
+// An episode is narrated without looking past its end, so later commands never change its steps.
+package narration
+
+import (
+	"slices"
+	"strings"
+
+	"controllerscope/core/explain/availability"
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+)
+
+// Narrate explains the events after index from, which is -1 for a whole trace. The first step
+// describes the state at that point. If any events follow, the other steps cover them without gaps
+// and end with an outcome.
+//
+// If the cluster is still busy at the end, or nothing came of the last command, that final outcome
+// is provisional: it is the only step that appending a command can remove.
+func Narrate(t *trace.Trace, from int, text *locale.Catalog) []Step {
+	return NewTranscript(text).Update(t, from)
+}
+
+// Narrator narrates a trace that may still be growing.
+type Narrator struct {
+	text       phrases
+	events     []*trace.Event
+	history    *availability.History
+	position   int      // index of the last event narrated
+	covered    int      // index of the last event in a step; an idle real-time cluster has no steps
+	cluster    state    // the state at position
+	partitions []string // those that exist at position
+	reported   report
+}
+
+// New returns a narrator that starts after the event with index from.
+func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
+	cursor := trace.NewCursor(t)
+	cursor.Seek(from)
+	n := &Narrator{
+		text:     phrases{text},
+		events:   t.Events,
+		history:  availability.Measure(t),
+		position: cursor.Index(),
+		covered:  cursor.Index(),
+		cluster:  state{Document: cursor.Doc()},
+	}
+	n.partitions = n.findPartitions()
+	n.startReport()
+	return n
+}
+
+// Advance returns the steps for the events of t that have not been narrated yet. No step spans two
+// calls, so a caller that follows a live cluster should wait for a quiet moment.
+func (n *Narrator) Advance(t *trace.Trace) []Step {
+	n.events = t.Events
+	n.history.Extend(t)
+	var steps []Step
+	for n.position < len(n.events)-1 {
+		end := n.position + 1
+		for end+1 < len(n.events) && !n.startsEpisode(end+1) {
+			end++
+		}
+		steps = append(steps, n.episode(end)...)
+		if !n.busy() && n.hasNews() {
+			steps = append(steps, n.outcome())
+			n.covered = n.position
+			n.startReport()
+		}
+	}
+	return steps
+}
+
+// startsEpisode reports whether an event is a command or, in real time, the end of a silence.
+func (n *Narrator) startsEpisode(i int) bool {
+	return isCommand(n.events[i]) || n.events[i].TimeMS-n.events[i-1].TimeMS >= pauseMS && n.cluster.isLive()
+}
+
+// episode narrates the events up to index end.
+func (n *Narrator) episode(end int) []Step {
+	groups := n.collect(end)
+	base := overview(n.cluster)
+	var steps []Step
+	for i, g := range groups {
+		step := Step{From: n.covered, To: end, MainEvent: g.facts[0].Index, Kind: "event"}
+		if i+1 < len(groups) {
+			step.To = g.end(n.events, groups[i+1])
+		}
+		step.Show = g.show(n.events[step.From+1:step.To+1], base)
+		if isCommand(g.facts[0]) || g.rule.isOutsideAction() {
+			step.Kind = "command"
+		}
+		var recap string
+		step.Title, step.Text, recap = n.text.describe(g)
+		if recap != "" {
+			n.reported.recaps = append(n.reported.recaps, recap)
+		}
+		steps, n.covered = append(steps, step), step.To
+	}
+	return steps
+}
+
+// collect advances to index end and returns the groups for the events on the way. A simulation has
+// at least one.
+func (n *Narrator) collect(end int) []*group {
+	groups := newGrouper(n.text)
+	for n.position < end {
+		n.position++
+		event := n.events[n.position]
+		n.cluster.apply(event)
+		for _, violation := range event.Violations {
+			name, _, _ := strings.Cut(violation, " ") // the rest says where
+			n.reported.violations[name] = true
+		}
+		candidates := rulesByMessage[event.Msg]
+		if i := slices.IndexFunc(candidates, func(r *rule) bool { return r.applies(event, n.cluster) }); i >= 0 {
+			groups.add(candidates[i], event)
+		} else {
+			groups.absorb(event)
+		}
+	}
+	n.partitions = n.findPartitions()
+	if groups.latest == nil && n.cluster.isLive() {
+		return nil
+	}
+	return groups.finish(n.events[end])
+}

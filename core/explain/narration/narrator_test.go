@@ -1,0 +1,182 @@
+package narration
+
+// This file compares the narration of typical runs with golden files.
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/locale"
+	"controllerscope/core/scenario"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk/zkmem"
+)
+
+var update = flag.Bool("update", false, "rewrite the golden files")
+
+// In the scripts of these tests, a semicolon separates commands.
+const (
+	threeBrokers = "cluster brokers=0,1,2 logdirs=2,2,1; start 0; run; start 1; start 2; run;"
+	withOrders   = threeBrokers + "topic create orders [1,2,0] [0,2,1]; run"
+	withLogs     = threeBrokers + "topic create logs [1,2]; run"
+)
+
+var examples = []struct{ name, setup, script string }{
+	{"startup", "", "start 0; start 1; run; topic create orders [0,1]; run; topic add-partitions orders [1,0]; run"},
+	{"controller crash", withOrders, "broker crash 0; run"},
+	{"failure and return", withOrders, "broker kill 1; run; start 1; run; clock 6m"},
+	{"bounce", withLogs, "broker bounce 1; run"},
+	{"controlled shutdown", withOrders, "broker stop 0; run"},
+	{"zombie controller", withLogs, "hold net.0>2; topic create a [2]; run; zk cut 0; clock 20s;" +
+		"release net.0>2; run; zk heal 0; run"},
+	{"lost records", withLogs, "lag 2 logs-0; produce logs-0 5; clock 50s; broker kill 1; run;" +
+		"elect unclean logs-0; run; start 1; run"},
+	{"stuck deletion", withLogs + "; broker kill 2; run", "topic delete logs; run; start 2; run"},
+	{"reassignment", withLogs, "reassign logs-0 [2,0]; run;" +
+		"kafka-reassign-partitions --bootstrap-server x --list; run"},
+	{"canceled reassignment", withLogs + "; hold net.0>1; reassign logs-0 [2,0]; run",
+		"reassign logs-0 [1,2]; run; release net.0>1; run"},
+	{"configs", withLogs, "config set topics/logs retention.ms=1; run; clock 16m; notice write {}; run"},
+	{"rejections", withLogs, "topic create logs 1x1; run; config set topics/logs a=1; run; zk delete /a; run"},
+	{"log directories", withLogs, "logdir fail 1; run; logdir fail 2; clock 1s"},
+	{"held controller", withLogs, "hold 0; broker kill 1; run; release 0; run"},
+	{"late for the election", threeBrokers, "hold 0; hold 2; zk delete /controller; run; release 0; release 2; run"},
+	{"lagging server", "cluster brokers=0 servers=3; start 0; run", "zk lag 1; zk move 0 1; run"},
+	{"no quorum", withLogs, "zk lose-quorum; run; zk regain-quorum; run"},
+	{"violated invariant", withLogs, `zk set /brokers/topics/logs/partitions/0/state ` +
+		`{"controller_epoch":1,"leader":0,"version":1,"leader_epoch":1,"isr":[1]}; run`},
+	{"standalone clients", "cluster brokers=none; client open B; run", "client open A; run;" +
+		"client create-ephemeral A /a x; run; client register B node /a; client get B /a; run; client silent A; run"},
+}
+
+func record(t *testing.T, inputs scenario.Inputs) *trace.Trace {
+	t.Helper()
+	run, err := scenario.Start(inputs, scenario.Options{Store: zkmem.New(zkmem.Options{}), Record: true})
+	require.NoError(t, err)
+	t.Cleanup(func() { assert.NoError(t, run.Close()) })
+	require.NoError(t, run.Finish())
+	return run.Trace()
+}
+
+func simulate(t *testing.T, setup, script string) *trace.Trace {
+	t.Helper()
+	lines := strings.NewReplacer(";", "\n")
+	return record(t, scenario.Inputs{Setup: lines.Replace(setup), Script: lines.Replace(script), Seed: 1})
+}
+
+func load(t *testing.T, language string) *locale.Catalog {
+	text, err := locale.Load(language)
+	require.NoError(t, err)
+	return text
+}
+
+func TestGolden(t *testing.T) {
+	for _, language := range []string{"en", "zh"} {
+		var got strings.Builder
+		for _, example := range examples {
+			fmt.Fprintf(&got, "=== %s\n", example.name)
+			for _, step := range Narrate(simulate(t, example.setup, example.script), -1, load(t, language)) {
+				fmt.Fprintf(&got, "[%s] %s\n    %s\n", step.Kind, step.Title, strings.Join(step.Text, "\n    "))
+			}
+		}
+		file := "testdata/" + language + ".golden"
+		if *update {
+			require.NoError(t, os.WriteFile(file, []byte(got.String()), 0o644))
+		}
+		want, err := os.ReadFile(file)
+		require.NoError(t, err)
+		assert.Equal(t, string(want), got.String(), "if the change is intended, run the test with -update")
+	}
+}
+
+func TestFailoverLengthIsIndependentOfPartitionCount(t *testing.T) {
+	for _, partitions := range []int{1, 6, 100} {
+		setup := fmt.Sprintf("%s topic create orders %dx3; run", threeBrokers, partitions)
+		run := simulate(t, setup, "broker crash 0; run")
+		steps := Narrate(run, -1, load(t, "en"))
+		assert.InDelta(t, 10, len(steps), 1, "%d partitions", partitions)
+		assert.Contains(t, steps[len(steps)-1].Text,
+			"orders-0 moved from broker 0 to broker 1 and was unavailable for 18 s.")
+	}
+}
+
+func TestOutageRightAfterCreationIsReported(t *testing.T) {
+	run := simulate(t, threeBrokers,
+		"topic create orders [1,2]; until broker[1].replica[orders-0].role = leader; broker crash 1; clock 20s")
+	steps := Narrate(run, -1, load(t, "en"))
+	assert.Contains(t, steps[len(steps)-1].Text,
+		"orders-0 moved from broker 1 to broker 2 and was unavailable for 18 s.")
+	assert.InDelta(t, 18_000, run.Events[steps[len(steps)-2].MainEvent].TimeMS, 500, "not at the end of the wait")
+}
+
+func TestSimulatorNotationIsHidden(t *testing.T) {
+	for script, want := range map[string]string{
+		"broker kill 1; run; elect preferred *; run":                                  "for all partitions",
+		"hold net.0>2; topic create a [2]; run; release net.0>2; drop net.0>2#4; run": "`LeaderAndIsr`",
+	} {
+		var text []string
+		for _, step := range Narrate(simulate(t, withLogs, script), -1, load(t, "en")) {
+			text = append(text, step.Text...)
+		}
+		assert.Contains(t, strings.Join(text, " "), want)
+		assert.NotRegexp(t, ` r\d`, strings.Join(text, " "))
+	}
+}
+
+func TestScenesShowWhatTheStepsSay(t *testing.T) {
+	run, text := simulate(t, withOrders, "broker crash 0; run"), load(t, "en")
+	builder, scenes := diagram.NewBuilder(run, text), map[string]string{}
+	for _, step := range Narrate(run, -1, text) {
+		assert.NoError(t, builder.Check(step.From, step.To, step.Show), step.Title)
+		scenes[step.Title] = builder.Scene(step.From, step.To, step.Show).Text()
+	}
+	assert.Contains(t, scenes["The controller's session expires"], "18 s later")
+	assert.Contains(t, scenes["Broker 1 becomes the controller"], "NodeExists")
+	assert.Contains(t, scenes["The controller elects a new leader"], "write orders-1 state")
+	assert.Contains(t, scenes["The replicas take up their roles"], "LeaderAndIsr: orders-1 leader is 2")
+}
+
+func TestEmptyTraceHasOnlyItsState(t *testing.T) {
+	for _, run := range []*trace.Trace{{}, simulate(t, withOrders, "")} {
+		steps := Narrate(run, -1, load(t, "en"))
+		require.Len(t, steps, 1)
+		assert.Equal(t, "state", steps[0].Kind)
+	}
+}
+
+func TestSchedulerNamesArePutIntoWords(t *testing.T) {
+	text := phrases{load(t, "en")}
+	for name, want := range map[string]string{
+		"0.controller":  "broker 0's controller thread",
+		"net.0>2":       "messages between broker 0 and broker 2",
+		"net.admin>1#3": "a message between the admin client and broker 1",
+		"client.1'2#40": "a message from ZooKeeper to broker 1",
+		"answer.1>1#9":  "a message between broker 1 and its own controller",
+		"zk.A":          "messages from client A to ZooKeeper",
+		"unknown":       "`unknown`",
+	} {
+		assert.Equal(t, want, text.target(name))
+	}
+}
+
+func TestLoadedClusterIsDescribedAsItIs(t *testing.T) {
+	tree, err := os.ReadFile("../../dump/testdata/deletion-stuck.tree")
+	require.NoError(t, err)
+	run := record(t, scenario.Inputs{Tree: string(tree)})
+	steps := Narrate(run, -1, load(t, "en"))
+	require.Len(t, steps, 1)
+	assert.Contains(t, steps[0].Text, "Broker 3 is down.")
+	scene := diagram.NewBuilder(run, load(t, "en")).Scene(-1, -1, steps[0].Show)
+	assert.Contains(t, scene.Text(), "healthy-0")
+
+	persistent := strings.Replace(string(tree), `owner=0x100002ccaa20000 data={"version"`, `data={"version"`, 1)
+	steps = Narrate(record(t, scenario.Inputs{Tree: persistent}), -1, load(t, "en"))
+	assert.Contains(t, steps[0].Text[1], "names broker 1, but it never won an election")
+}

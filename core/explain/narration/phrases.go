@@ -1,0 +1,151 @@
+package narration
+
+// This file fills in the catalog's templates with the names and numbers of a step.
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+)
+
+// These limits keep a step short in a cluster of any size.
+const (
+	maxNames       = 4   // in a list
+	maxExamples    = 2   // sentences about individual facts
+	maxOutputLines = 12  // of a tool
+	maxValueLength = 240 // in characters
+)
+
+// phrases is the narration's part of a catalog.
+type phrases struct{ catalog *locale.Catalog }
+
+// hanGap matches the space that a Chinese template leaves for a name, if the value is Chinese too.
+var hanGap = regexp.MustCompile(`(\p{Han}) (\p{Han})`)
+
+func (p phrases) has(key string) bool { return p.catalog.Has("narration." + key) }
+
+func (p phrases) format(key string, args ...any) string {
+	return hanGap.ReplaceAllString(p.catalog.Format("narration."+key, args...), "$1$2")
+}
+
+// about formats a template that refers to a list, as {names} ("a and b") or as {brokers} or
+// {Brokers} ("Brokers 1 and 2"). The length of the list selects the singular or the plural.
+func (p phrases) about(key string, names []string, args ...any) string {
+	list := []any{"count", len(names), "names", p.list(names)}
+	brokers := []any{"brokers", p.format("list.brokers", list...), "Brokers", p.format("list.Brokers", list...)}
+	return p.format(key, slices.Concat(list, brokers, args)...)
+}
+
+func (p phrases) list(names []string) string {
+	join := func(names []string) string { return clip(strings.Join(names, p.format("list.separator"))) }
+	last := len(names) - 1
+	switch {
+	case len(names) == 0:
+		return p.catalog.Format("value.none")
+	case len(names) == 1:
+		return join(names)
+	case len(names) > maxNames:
+		return p.format("list.more", "first", join(names[:maxNames-1]), "rest", len(names)-(maxNames-1))
+	}
+	return p.format("list.and", "first", join(names[:last]), "last", join(names[last:]))
+}
+
+// keyFor returns the prefix of the catalog keys that describe an event.
+func (p phrases) keyFor(r *rule, event *trace.Event) string {
+	variant, _, _ := strings.Cut(word(event.Arg(r.variant)), " ")
+	if key := r.key + "." + variant; p.has(key + ".title") {
+		return key
+	}
+	return r.key
+}
+
+// mentionedArguments returns the values that a step's title and text would take from event. Events
+// can share a step only if they agree on these.
+func (p phrases) mentionedArguments(key string, event *trace.Event) string {
+	template := p.catalog.Format("narration."+key+".title") + p.catalog.Format("narration."+key+".text")
+	var values strings.Builder
+	if strings.Contains(template, "{process}") {
+		values.WriteString("\x00" + process(event))
+	}
+	for _, arg := range event.Args {
+		if strings.Contains(template, "{"+arg.Name+"}") {
+			values.WriteString("\x00" + trace.ValueText(arg.Value))
+		}
+	}
+	return values.String()
+}
+
+// describe words a group with the templates KEY.title and KEY.text. If they exist, KEY.each adds a
+// sentence for each of the first few facts, and KEY.recap is a sentence for the next outcome.
+func (p phrases) describe(g *group) (title string, text []string, recap string) {
+	args := p.arguments(g.facts[0])
+	text = append([]string{p.about(g.key+".text", g.subjects, args...)}, p.examples(g)...)
+	if p.has(g.key + ".recap") {
+		recap = p.about(g.key+".recap", g.subjects, args...)
+	}
+	return p.about(g.key+".title", g.subjects, args...), text, recap
+}
+
+// examples describes individual facts. A kind of event that has its own template, KEY.each.MESSAGE,
+// is more interesting than the others and displaces them.
+func (p phrases) examples(g *group) []string {
+	key, facts := g.key+".each", g.facts
+	if i := slices.IndexFunc(facts, func(fact *trace.Event) bool { return p.has(key + "." + fact.Msg) }); i >= 0 {
+		message := facts[i].Msg
+		key += "." + message
+		facts = slices.DeleteFunc(slices.Clone(facts), func(fact *trace.Event) bool { return fact.Msg != message })
+	}
+	if !p.has(key) {
+		return nil
+	}
+	limit := min(cmp.Or(g.rule.examples, maxExamples), len(facts))
+	var sentences []string
+	for _, fact := range facts[:limit] {
+		sentences = append(sentences, p.format(key, p.arguments(fact)...))
+	}
+	if rest := len(facts) - limit; rest > 0 {
+		sentences[limit-1] = p.format("list.omitted", "sentence", sentences[limit-1], "rest", rest)
+	}
+	return slices.Compact(sentences)
+}
+
+// arguments returns the placeholders that an event provides: its own arguments and a few more.
+func (p phrases) arguments(event *trace.Event) []any {
+	var args []any
+	for _, arg := range event.Args {
+		args = append(args, arg.Name, p.argument(arg.Name, clip(strings.Join(words(arg.Value), ", "))))
+	}
+	ms := number(event.Arg("ms"))
+	return append(args, "entity", clip(event.Entity), "process", clip(process(event)),
+		"target", p.target(event.Entity), "actor", p.processName(process(event)),
+		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(max(ms, -ms)))
+}
+
+// requestID matches the simulator's label for a request, as in "LeaderAndIsr r21".
+var requestID = regexp.MustCompile(` r\d+\b`)
+
+// argument removes the simulator's notation from the value of an event's argument.
+func (p phrases) argument(name, value string) string {
+	switch {
+	case value == "":
+		return p.catalog.Format("value.none")
+	case name == "entity" && value == "*":
+		return p.format("list.allPartitions")
+	case name == "what":
+		return requestID.ReplaceAllString(value, "")
+	}
+	return value
+}
+
+// clip makes a value from the trace fit into a sentence, where a backtick would start code.
+func clip(value string) string {
+	runes := []rune(strings.ReplaceAll(strings.Join(strings.Fields(value), " "), "`", "'"))
+	if len(runes) > maxValueLength {
+		return string(runes[:maxValueLength]) + "…"
+	}
+	return string(runes)
+}

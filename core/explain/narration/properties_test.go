@@ -1,0 +1,153 @@
+package narration
+
+// This file checks what must hold for the narration of any run, and that the catalogs fit the rules.
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/scenario"
+	"controllerscope/core/scenario/fuzz"
+	"controllerscope/core/trace"
+	"controllerscope/core/zk/zkmem"
+)
+
+var placeholder = regexp.MustCompile(`\{[A-Za-z]+\}`)
+
+func forRandomRuns(t *testing.T, check func(*testing.T, *trace.Trace)) {
+	seeds := uint64(4)
+	if os.Getenv("CONTROLLERSCOPE_TEST_ALL") != "" {
+		seeds = 60
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			script, err := fuzz.Generator{}.Script(seed, zkmem.New(zkmem.Options{}))
+			require.NoError(t, err)
+			check(t, record(t, scenario.Inputs{Script: script, Seed: seed}))
+		})
+	}
+}
+
+func TestStepsAreCompleteAndFit(t *testing.T) {
+	forRandomRuns(t, func(t *testing.T, run *trace.Trace) {
+		for _, from := range []int{-1, len(run.Events) / 2} {
+			english, chinese := Narrate(run, from, load(t, "en")), Narrate(run, from, load(t, "zh"))
+			requireCoverage(t, run, from, english)
+			require.Len(t, chinese, len(english))
+			for i, step := range english {
+				assert.Equal(t, step.To, chinese[i].To)
+				assertPresentable(t, step)
+				assertPresentable(t, chinese[i])
+			}
+		}
+	})
+}
+
+func requireCoverage(t *testing.T, run *trace.Trace, from int, steps []Step) {
+	for _, step := range steps {
+		require.Equal(t, from, step.From, step.Title)
+		if step.Kind == "state" || step.Kind == "outcome" {
+			require.Equal(t, from, step.To, step.Title)
+		} else {
+			require.Greater(t, step.To, from, step.Title)
+			require.Equal(t, isCommand(run.Events[from+1]), step.Kind == "command", step.Title)
+		}
+		from = step.To
+	}
+	require.Equal(t, len(run.Events)-1, from)
+	require.Equal(t, "outcome", steps[len(steps)-1].Kind)
+}
+
+func assertPresentable(t *testing.T, step Step) {
+	assert.NotEmpty(t, step.Text, step.Title)
+	text := fmt.Sprint(step.Title, step.Text, step.Show)
+	assert.NotRegexp(t, placeholder, text)
+	for _, mistake := range []string{"narration.", "roker -1", "zxid:"} {
+		assert.NotContains(t, text, mistake)
+	}
+	assert.LessOrEqual(t, len(step.Show.Znodes), maxZnodes, text)
+	assert.LessOrEqual(t, len(step.Show.Controller), 2, text)
+	if len(step.Show.Panels) > 0 {
+		assert.LessOrEqual(t, max(len(step.Show.Panels), len(step.Show.Znodes), len(step.Show.Partitions)), 1, text)
+	}
+}
+
+// A narrator that gets one command at a time cannot look ahead, so this also shows that appending a
+// command leaves the earlier steps alone.
+func TestGrowingTraceHasTheSameSteps(t *testing.T) {
+	forRandomRuns(t, func(t *testing.T, run *trace.Trace) {
+		narrator := New(&trace.Trace{Initial: run.Initial}, -1, load(t, "en"))
+		var steps []Step
+		for i, event := range run.Events {
+			if isCommand(event) {
+				steps = append(steps, narrator.Advance(&trace.Trace{Events: run.Events[:i]})...)
+			}
+		}
+		steps = append(steps, narrator.Advance(run)...)
+		assert.Equal(t, New(run, -1, load(t, "en")).Advance(run), steps)
+	})
+}
+
+func TestToleratesValuesOfAnyType(t *testing.T) {
+	junk := []any{nil, "", "-", int64(-7), true, []any{}, []any{env.Record{}}, env.Record{}}
+	forRandomRuns(t, func(t *testing.T, run *trace.Trace) {
+		for i, event := range run.Events {
+			if len(event.Args) > 0 {
+				event.Args[i/len(junk)%len(event.Args)].Value = junk[i%len(junk)]
+			}
+			if i%5 == 0 && len(event.Diff) > 0 {
+				event.Entity, event.Diff[0].After = "", junk[i%len(junk)]
+			}
+		}
+		requireCoverage(t, run, -1, Narrate(run, -1, load(t, "en")))
+	})
+}
+
+func TestRulesMatchMessages(t *testing.T) {
+	text, declared := phrases{load(t, "en")}, scenario.Messages()
+	for id := range declared {
+		if strings.HasPrefix(id, "admin.") {
+			assert.NotEmpty(t, rulesByMessage[id], "%s has no rule", id)
+		}
+	}
+	for id, rules := range rulesByMessage {
+		assert.NotZero(t, declared[id], "unknown message %s", id)
+		event := &trace.Event{Msg: id}
+		for _, name := range declared[id].Args {
+			event.Args = append(event.Args, env.Arg(name, "x"))
+		}
+		for _, r := range rules {
+			title, sentences, recap := text.describe(&group{rule: r, key: r.key, facts: []*trace.Event{event}})
+			assertPresentable(t, Step{Title: title, Text: append(sentences, recap)})
+		}
+	}
+}
+
+// The arguments that a text mentions decide which events share a step, so the languages must agree.
+func TestLanguagesMentionTheSameArguments(t *testing.T) {
+	mentions := func(language string) map[string][]string {
+		data, err := os.ReadFile("../../locale/catalogs/narration." + language + ".json")
+		require.NoError(t, err)
+		var templates map[string]string
+		require.NoError(t, json.Unmarshal(data, &templates))
+		withoutLists := strings.NewReplacer("{count}", "", "{names}", "")
+		names := map[string][]string{}
+		for key, template := range templates {
+			key = strings.TrimSuffix(key, ".one")
+			key = strings.TrimSuffix(strings.TrimSuffix(key, ".title"), ".text")
+			found := placeholder.FindAllString(withoutLists.Replace(template), -1)
+			names[key] = sortNames(slices.Concat(names[key], found))
+		}
+		return names
+	}
+	assert.Equal(t, mentions("en"), mentions("zh"))
+}

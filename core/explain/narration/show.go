@@ -1,0 +1,189 @@
+package narration
+
+// This file chooses what the diagram of a step shows: what the step touched, within what fits.
+
+import (
+	"slices"
+	"strings"
+
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/kafka"
+	"controllerscope/core/trace"
+)
+
+const (
+	maxZnodes     = 3
+	maxLongZnodes = 2  // if any path is longer than shortPath
+	shortPath     = 20 // characters
+)
+
+// Placeholders in the znodes and messages of a rule's show.
+const (
+	eachSubject = "{subject}"
+	stateZnode  = "{state}"   // the state znode of each subject, which is a partition
+	eventZnode  = "{znode}"   // the znode that the event names
+	eventAPI    = "{kind}"    // the Kafka request that the event names
+	eventBroker = "{process}" // the broker on which the event happened
+)
+
+type list = []string
+
+// overview returns the picture that steps add to, which keeps the diagram steady between them.
+func overview(cluster state) diagram.Show {
+	if cluster.Has("broker") {
+		return diagram.Show{Znodes: list{"/controller"}, Partitions: list{"*"}, Writes: list{"*"}}
+	}
+	return diagram.Show{Znodes: fitZnodes(cluster.names(func(path string) bool { return path != "/" }, "zk"))}
+}
+
+func fitZnodes(paths []string) []string {
+	paths = firstOf(paths, maxZnodes)
+	if slices.ContainsFunc(paths, func(path string) bool { return len(path) > shortPath }) {
+		return firstOf(paths, maxLongZnodes)
+	}
+	return paths
+}
+
+// show fills in the template of g's rule for a step with the given events, and adds it to base.
+func (g *group) show(events []*trace.Event, base diagram.Show) diagram.Show {
+	show, subjects, event := g.rule.show, firstOf(g.subjects, maxZnodes), g.facts[0]
+	if len(show.Panels) > 0 { // a panel leaves room for only one partition
+		subjects, base = firstOf(subjects, 1), diagram.Show{}
+		if slices.Contains(show.Znodes, stateZnode) {
+			show.Partitions = subjects
+		}
+	}
+	// A sequential znode gets its name only when ZooKeeper creates it.
+	if i := slices.IndexFunc(events, scriptRequestServed); i >= 0 && events[i].Entity == znodeOf(event) {
+		event = events[i]
+	}
+	show.Znodes = fitZnodes(expand(show.Znodes, subjects, event))
+	if len(show.Znodes) == 0 {
+		show.Znodes = base.Znodes
+	}
+	show.Messages = expand(show.Messages, subjects, event)
+	return show.Inherit(base)
+}
+
+// expand replaces the placeholders in patterns. It preserves the difference between nil and empty.
+func expand(patterns, subjects []string, event *trace.Event) []string {
+	expanded := patterns[:0:0]
+	for _, pattern := range patterns {
+		for _, subject := range subjects {
+			topic, index := kafka.SplitPartition(subject)
+			entry := strings.NewReplacer(
+				eachSubject, subject,
+				stateZnode, "/brokers/topics/"+topic+"/partitions/"+index+"/state",
+				eventZnode, znodeOf(event),
+				eventBroker, process(event),
+				eventAPI, word(event.Arg("kind")),
+			).Replace(pattern)
+			if entry != "" {
+				expanded = append(expanded, entry)
+			}
+		}
+	}
+	return slices.Compact(expanded)
+}
+
+// znodeOf returns the path of the znode that an event is about, or "".
+func znodeOf(event *trace.Event) string {
+	for _, diff := range event.Diff {
+		// Only the change has the full name of a sequential znode, or the ephemeral znode of a session.
+		if len(diff.Path) == 3 && diff.Path[0] == "zk" && diff.Path[2] == "czxid" {
+			return diff.Path[1]
+		}
+	}
+	if event.Msg == "dynconfig.apply" {
+		return "/config/" + event.Entity
+	}
+	if _, path, ok := strings.Cut(word(event.Arg("op")), " /"); ok {
+		return "/" + path
+	}
+	if strings.HasPrefix(event.Entity, "/") {
+		return event.Entity
+	}
+	return ""
+}
+
+// The templates that rules refer to.
+var (
+	showQuiet  = diagram.Show{Messages: list{}}
+	showZnode  = diagram.Show{Znodes: list{eventZnode}}
+	showWrite  = diagram.Show{Znodes: list{eventZnode}, Messages: list{"write " + eventZnode + " request"}}
+	showClient = diagram.Show{
+		Znodes:  list{eventZnode},
+		Details: list{"watches", "owners"},
+		Brokers: list{"reads"},
+	}
+	showSession      = diagram.Show{Znodes: list{"/controller", "/brokers/ids/" + eachSubject}, Messages: list{}}
+	showRegistration = diagram.Show{
+		Znodes:   list{"/brokers/ids/" + eachSubject},
+		Messages: list{"write /brokers/ids/" + eachSubject + " request", "watch /brokers/ids"},
+	}
+	showVacancy            = diagram.Show{Messages: list{"watch /controller"}}
+	showControllerElection = diagram.Show{
+		Znodes:     list{"/controller", "/controller_epoch"},
+		Controller: list{"epoch"},
+		Messages:   list{"write /controller"},
+	}
+	showControllerEpoch = diagram.Show{Znodes: list{"/controller", "/controller_epoch"}, Controller: list{"epoch"}}
+	showFailover        = diagram.Show{
+		Znodes:     list{"/brokers/ids", "/brokers/topics"},
+		Controller: list{"brokers", "topics"},
+		Messages:   list{"read /brokers/ids response", "read /brokers/topics response"},
+	}
+	showBrokerChange = showWatch("/brokers/ids", "brokers")
+	showBounce       = diagram.Show{
+		Znodes:     list{"/brokers/ids/" + eachSubject},
+		Controller: list{"event", "broker-epochs"},
+		Messages:   list{"watch /brokers/ids", "read /brokers/ids/" + eachSubject + " response"},
+	}
+	showShutdown        = diagram.Show{Controller: list{"shutting-down"}, Messages: list{"ControlledShutdown"}}
+	showPartitionStates = diagram.Show{Znodes: list{stateZnode}, Panels: list{"partition-states"}, Messages: list{}}
+	showLeaderElection  = diagram.Show{
+		Znodes:   list{stateZnode},
+		Panels:   list{"election"},
+		Messages: list{"write " + stateZnode + " request"},
+	}
+	showStateWrite = showPartition("write /brokers/topics/*/partitions/*/state request")
+	showProposal   = showPartition("AlterIsr request")
+	showISRUpdate  = showPartition("AlterIsr", "write /brokers/topics/*/partitions/*/state request")
+	showRoles      = showPartition("LeaderAndIsr request")
+	showOffsets    = diagram.Show{Brokers: list{"offsets"}, Messages: list{"Produce request"}}
+	showDeletion   = diagram.Show{
+		Znodes:     list{"/admin/delete_topics", "/brokers/topics"},
+		Controller: list{"deletions"},
+		Messages:   list{"write /admin/delete_topics/* request", "write /brokers/topics/* request"},
+	}
+	showReassignment = diagram.Show{
+		Znodes:     list{stateZnode},
+		Controller: list{"reassignments"},
+		Messages:   list{"write /brokers/topics/* request"},
+	}
+	showNotifications = diagram.Show{
+		Znodes:   list{"/config/changes"},
+		Panels:   list{"notifications"},
+		Messages: list{"write /config/changes/* request"},
+	}
+	showConfig = diagram.Show{
+		Znodes:   list{eventZnode, "/config/changes"},
+		Messages: list{"watch /config/changes", "read " + eventZnode + " response"},
+	}
+)
+
+func showMessages(messages ...string) diagram.Show { return diagram.Show{Messages: messages} }
+
+func showPartition(messages ...string) diagram.Show {
+	return diagram.Show{Znodes: list{stateZnode}, Messages: messages}
+}
+
+// showWatch shows the controller being notified of a znode and reading it into a cached field.
+// A former controller's leftover watch fires too, but it has no effect and is not drawn.
+func showWatch(path, cached string) diagram.Show {
+	return diagram.Show{
+		Znodes:     list{path},
+		Controller: list{"event", cached},
+		Messages:   list{"watch " + path + " @" + eventBroker, "read " + path + " response"},
+	}
+}

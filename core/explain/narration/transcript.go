@@ -1,0 +1,55 @@
+package narration
+
+// This file keeps the narration of a growing run, so that a new command does not cost as much as
+// all the earlier ones together.
+
+import (
+	"slices"
+
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+)
+
+// Transcript holds the steps of a run to which commands may be appended.
+type Transcript struct {
+	text     *locale.Catalog
+	narrator *Narrator
+	steps    []Step // without the provisional outcome
+	// violations counts those of the last event, which can gain more when the cluster is found idle.
+	violations int
+}
+
+// NewTranscript returns an empty transcript.
+func NewTranscript(text *locale.Catalog) *Transcript { return &Transcript{text: text} }
+
+// Update returns the same steps as Narrate. The trace must begin with that of the previous call.
+func (s *Transcript) Update(t *trace.Trace, from int) []Step {
+	if !s.canResume(t, from) {
+		s.narrator = New(t, from, s.text)
+		s.steps = []Step{s.narrator.State()}
+	}
+	n := s.narrator
+	s.steps = append(s.steps, n.Advance(t)...)
+	s.violations = countViolations(t, n.position)
+	steps := slices.Clone(s.steps)
+	if n.reported.event < n.position {
+		steps = append(steps, n.outcome())
+	}
+	return steps
+}
+
+// canResume reports whether the steps so far still hold. They do not if their last episode goes on.
+func (s *Transcript) canResume(t *trace.Trace, from int) bool {
+	if s.narrator == nil || s.steps[0].From != from {
+		return false
+	}
+	last := s.narrator.position
+	return countViolations(t, last) == s.violations && (last+1 == len(t.Events) || isCommand(t.Events[last+1]))
+}
+
+func countViolations(t *trace.Trace, event int) int {
+	if event < 0 {
+		return 0
+	}
+	return len(t.Events[event].Violations)
+}

@@ -1,0 +1,89 @@
+package feed
+
+// This file turns trace events and notices into feed entries.
+
+import (
+	"slices"
+	"time"
+
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/explain/narration"
+	"controllerscope/core/locale"
+	"controllerscope/core/trace"
+	"controllerscope/headless/internal/live"
+)
+
+// Drawing a step takes longer than the cluster needs to make one, so in a storm, such as a tool that
+// creates topics in a loop, the feed would fall ever further behind. Of a burst with more than
+// maxDrawnSteps, it therefore tells only keptSteps at each end.
+const (
+	maxDrawnSteps = 100
+	keptSteps     = 10
+)
+
+// edition is the part of a feed that exists once for each language.
+type edition struct {
+	text     *locale.Catalog
+	history  *history
+	narrator *narration.Narrator
+	scenes   *diagram.Builder // nil if entries have no diagrams
+}
+
+func (e *edition) begin(t *trace.Trace, scenes bool) {
+	e.narrator = narration.New(t, -1, e.text)
+	if scenes {
+		e.scenes = diagram.NewBuilder(t, e.text)
+	}
+}
+
+func (e *edition) narrate(t *trace.Trace, started time.Time) {
+	if e.scenes != nil {
+		e.scenes.Extend(t)
+	}
+	steps := e.narrator.Advance(t)
+	if e.scenes != nil && len(steps) > maxDrawnSteps {
+		steps = e.abridge(steps)
+	}
+	for _, step := range steps {
+		at := started.Add(time.Duration(t.Events[step.MainEvent].TimeMS) * time.Millisecond)
+		entry := Entry{Time: at, Kind: step.Kind, Title: step.Title, Text: step.Text}
+		if e.scenes != nil {
+			entry.Scene = new(e.scenes.Scene(step.From, step.To, step.Show))
+		}
+		e.history.add(entry)
+	}
+}
+
+// abridge replaces the middle steps with a notice that shows the state after them.
+func (e *edition) abridge(steps []narration.Step) []narration.Step {
+	resume := len(steps) - keptSteps
+	gap := steps[resume-1]
+	gap.From, gap.Kind, gap.Text = gap.To, "notice", []string{}
+	gap.Title = e.text.Format("notice.skipped.title", "count", resume-keptSteps)
+	return slices.Concat(steps[:keptSteps], []narration.Step{gap}, steps[resume:])
+}
+
+// slide switches to a trace from which the narrated events have been dropped; see trace.Window.
+func (e *edition) slide(t *trace.Trace) {
+	e.narrator.Slide(t)
+	if e.scenes != nil {
+		e.scenes.Slide(t)
+	}
+}
+
+func (e *edition) notify(notice live.Notice) {
+	key := "notice." + notice.Key
+	entry := Entry{Time: time.Now(), Kind: "notice", Text: []string{}}
+	entry.Title = e.text.Format(key+".title", notice.Args...)
+	if notice.Warning {
+		entry.Kind = "warning"
+	}
+	if e.text.Has(key + ".text") {
+		entry.Text = append(entry.Text, e.text.Format(key+".text", notice.Args...))
+	}
+	if e.scenes != nil {
+		now := e.narrator.State()
+		entry.Scene = new(e.scenes.Scene(now.To, now.To, now.Show))
+	}
+	e.history.add(entry)
+}
