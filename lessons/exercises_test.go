@@ -36,10 +36,16 @@ func TestExercises(t *testing.T) {
 			require.NoError(t, e.Verify(variants))
 			gradeSamples(t, e)
 
-			scores, err := e.Copying(100)
-			require.NoError(t, err)
-			t.Logf("over 100 names, copying scores %.0f%% and guessing %.0f%%", 100*scores.Copied, 100*scores.Guessed)
-			assert.LessOrEqual(t, scores.Copied, scores.Guessed+0.15, "the answers vary too little")
+			t.Run("copying", func(t *testing.T) {
+				if testing.Short() {
+					t.Skip("slow: generates 100 variants")
+				}
+				scores, err := e.Copying(100)
+				require.NoError(t, err)
+				t.Logf("over 100 names, copying scores %.0f%% and guessing %.0f%%",
+					100*scores.Copied, 100*scores.Guessed)
+				assert.LessOrEqual(t, scores.Copied, scores.Guessed+0.15, "the answers vary too little")
+			})
 		})
 	}
 }

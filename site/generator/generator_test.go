@@ -111,6 +111,9 @@ func TestAuthorsCannotInjectMarkup(t *testing.T) {
 }
 
 func TestCachedBuildEqualsFreshBuild(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: builds a course many times")
+	}
 	c, options := newTestCourse(t, "en"), Options{Cache: Cache{}}
 	c.generate(options)
 	untouched := options.Cache["trace 00-intro"].result

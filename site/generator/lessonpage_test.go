@@ -81,6 +81,9 @@ func TestHandoutAndShortLinks(t *testing.T) {
 
 // The first step waits for the lesson's JSON, which holds the scenes of all steps.
 func TestEveryLessonRendersWithinBudget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: compresses every lesson")
+	}
 	const maxCompressedBytes = 24 << 10
 	b := testBuilder(t)
 	for i, l := range b.lessons {

@@ -52,6 +52,9 @@ var servers = map[string]struct{ freePortFlag, readyOutput string }{
 }
 
 func TestHelpExamples(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: runs every example")
+	}
 	for _, cmd := range allCommands() {
 		if cmd.Example != "" {
 			t.Run(cmd.CommandPath(), func(t *testing.T) { runExamples(t, parseExamples(cmd.Example)) })
@@ -60,6 +63,9 @@ func TestHelpExamples(t *testing.T) {
 }
 
 func TestReadmeExamples(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: runs every example")
+	}
 	documents := 0
 	err := fs.WalkDir(os.DirFS(repositoryRoot), ".", func(file string, entry fs.DirEntry, err error) error {
 		switch filepath.Base(file) {

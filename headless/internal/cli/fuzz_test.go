@@ -12,6 +12,9 @@ import (
 
 // The output of the fuzz command is itself a script that reproduces the finding.
 func TestFuzzPrintsReproducer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow: shrinks a script twice")
+	}
 	args := []string{"fuzz", "--seed", "27", "--runs", "1", "--switch", "guard.broker-epoch off"}
 	code, out, stderr := runCLI(args...)
 	require.Equal(t, exitFailed, code, stderr)
