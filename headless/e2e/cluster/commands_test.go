@@ -31,7 +31,8 @@ func TestBannerSuggestionsWork(t *testing.T) {
 	code, stderr := p.wait()
 	require.Zero(t, code)
 	require.Empty(t, stderr)
-	require.Contains(t, p.stdout(), "Controller: broker 7, epoch 2\n")
+	// Piped commands follow at once, so the restarted broker can win the election too.
+	require.Regexp(t, "Controller: broker [57], epoch 2\n", p.stdout())
 }
 
 func TestPipeSurvivesErrorsAndEndOfInput(t *testing.T) {
