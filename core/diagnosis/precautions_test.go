@@ -125,6 +125,8 @@ func TestAddingReplicasUnderACappedMinISR(t *testing.T) {
 	assert.Equal(t, "awaitingAddedReplicas belowMinISR[t-0]: lowerMinISR=worked watch; "+
 		"reassignment reassigning[t-0]: watch cancel=worked",
 		outline(single().move("t", 1, 2, 3).prop(minISRKey, "2").diagnose(t)))
+	offline := base().add("t", ids{4}, -1, 4).move("t", 4, 2).prop(minISRKey, "2")
+	assert.Equal(t, 1, offline.diagnose(t).Problems(), "the dead leader explains everything")
 }
 
 func TestDeletionMatchesOnlyItsOwnTopic(t *testing.T) {

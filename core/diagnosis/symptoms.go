@@ -113,7 +113,7 @@ func (c *cluster) checkMinISR(p *partition) {
 	switch minISR := c.minISR(p); {
 	case len(p.Replicas) < minISR:
 		c.blame(p, belowMinISR, minISRTooHigh, kafka.NoBroker)
-	case len(c.inSync(p)) < minISR && len(p.Origin()) < minISR:
+	case c.isLive(p.Leader) && len(c.inSync(p)) < minISR && len(p.Origin()) < minISR:
 		c.blame(p, belowMinISR, awaitingAddedReplicas, kafka.NoBroker)
 	case len(p.Replicas) < configured && c.minISRCap == capUnknown:
 		c.blame(p, maybeBelowMinISR, minISRMayBeCapped, kafka.NoBroker)

@@ -158,3 +158,15 @@ func TestKafkaVersionSettlesADiagnosis(t *testing.T) {
 	require.Zero(t, p.count(".finding"))
 	p.requireNoErrors()
 }
+
+func TestCompressedDumpIsDiagnosed(t *testing.T) {
+	p := newPage(t, pageOptions{})
+	p.openSandbox("sandbox/")
+	p.execute(`const text = new Blob([` + quote(readIncident(t, "deletion-stuck")) + `]);
+		new Response(text.stream().pipeThrough(new CompressionStream('gzip'))).blob().then((compressed) => {
+			const dataTransfer = new DataTransfer();
+			dataTransfer.items.add(new File([compressed], 'prod.tree.gz'));
+			document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+		});`)
+	p.waitForText(".finding", "Broker 3 is down")
+}
