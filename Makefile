@@ -81,6 +81,7 @@ fmt: site/node_modules ## format Go, TypeScript and CSS
 	@gofmt -w $(GO_FILES)
 	npm run --prefix site format
 
+# Go's test cache does not see the site's sources, so the browser tests run with -count=1.
 test: setup site/node_modules ## the quick check: unit tests, real ZooKeeper, and a browser journey per feature
 	@echo "[1/4] TypeScript unit tests"
 	@npm test --silent --prefix site
@@ -89,11 +90,11 @@ test: setup site/node_modules ## the quick check: unit tests, real ZooKeeper, an
 	@echo "[3/4] The lessons on real ZooKeeper"
 	@$(GO_TEST) -run '^TestLessonsMatchEmulator$$' ./headless/e2e/scenarios
 	@echo "[4/4] Browser journeys (the first one builds the site)"
-	@$(GO_TEST) -v -run '^TestJourney' ./site/e2e
+	@$(GO_TEST) -count=1 -v -run '^TestJourney' ./site/e2e
 
 test-ci: setup site/node_modules ## the slower tests: all recordings, servers and browser tests, and the race detector
 	@echo "The browser tests take longest, so they start first. Results follow in about ten minutes."
-	$(GO_TEST) ./site/e2e ./...
+	$(GO_TEST) -count=1 ./site/e2e ./...
 	$(GO_TEST) -race -short $(CONCURRENT)
 
 test-all: site/node_modules ## everything: full matrices, soak tests, Firefox, WebKit and real Kafka
