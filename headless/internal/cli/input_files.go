@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"bytes"
-	"compress/gzip"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -11,6 +9,7 @@ import (
 
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
+	"controllerscope/headless/internal/input"
 )
 
 // This file reads the traces and scripts that several commands accept.
@@ -23,7 +22,7 @@ func readTrace(file string) (*trace.Trace, error) {
 	if err != nil {
 		return nil, err
 	}
-	if data, err = decompress(data); err != nil {
+	if data, err = input.Decompress(data); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	t, err := trace.Read(file, data)
@@ -54,22 +53,4 @@ func scriptName(file string) string {
 		return "standard input"
 	}
 	return filepath.Base(file)
-}
-
-var gzipMagic = []byte{0x1f, 0x8b}
-
-// decompress returns the contents of gzip data, which it recognizes by the magic number. Any other
-// data is returned unchanged.
-func decompress(data []byte) ([]byte, error) {
-	if !bytes.HasPrefix(data, gzipMagic) {
-		return data, nil
-	}
-	reader, err := gzip.NewReader(bytes.NewReader(data))
-	if err == nil {
-		data, err = io.ReadAll(reader)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("corrupt gzip data: %w", err)
-	}
-	return data, nil
 }

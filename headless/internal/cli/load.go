@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/dump"
+	"controllerscope/headless/internal/input"
 )
 
 // This file reads the dump of a cluster for the commands that simulate it.
@@ -56,7 +57,7 @@ func readDump(file string) (dump.Dump, error) {
 // readText reads a file that may be compressed with gzip.
 func readText(file string) (string, error) {
 	data, err := os.ReadFile(file)
-	if plain, err := decompress(data); err == nil { // otherwise the parser says what the file is
+	if plain, err := input.Decompress(data); err == nil { // otherwise the parser says what the file is
 		data = plain
 	}
 	return string(data), err

@@ -2,16 +2,15 @@ package kafkaplay
 
 import (
 	"bytes"
-	"compress/gzip"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/trace"
+	"controllerscope/headless/internal/input"
 )
 
 // This file reads and validates recordings of real Kafka clusters.
@@ -116,17 +115,12 @@ func (s *Step) settled() bool { return s.Settle == nil || *s.Settle }
 
 // Read decodes and validates a recording, which may be gzip-compressed. name is used in errors.
 func Read(name string, data []byte) (*Recording, error) {
-	if bytes.HasPrefix(data, []byte("\x1f\x8b")) {
-		compressed, err := gzip.NewReader(bytes.NewReader(data))
-		if err == nil {
-			data, err = io.ReadAll(compressed)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%s: corrupt gzip data: %w", name, err)
-		}
+	data, err := input.Decompress(data)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	var r Recording
-	err := json.Unmarshal(data, &r)
+	err = json.Unmarshal(data, &r)
 	var syntax *json.SyntaxError
 	switch {
 	case errors.As(err, &syntax):
