@@ -34,7 +34,7 @@ func (c *cluster) compareWith(description *dump.Description) {
 	if description == nil {
 		return
 	}
-	if description.Failed || len(description.Topics) == 0 && len(c.partitions) > 0 {
+	if c.isUndescribed(description) {
 		c.flag(describeFailed, wholeCluster)
 	} else {
 		for _, topic := range c.undescribedTopics(description) {
@@ -51,6 +51,11 @@ func (c *cluster) compareWith(description *dump.Description) {
 	for _, name := range sortedKeys(description.Topics) {
 		c.compareTopic(name, description.Topics[name], comparesMinISR)
 	}
+}
+
+// isUndescribed reports whether the tool failed, or listed no topic although the cluster has some.
+func (c *cluster) isUndescribed(description *dump.Description) bool {
+	return description.Failed || len(description.Topics) == 0 && len(c.partitions) > 0
 }
 
 func (c *cluster) disagrees(dumped, described *partition) bool {

@@ -22,7 +22,7 @@ func describedCluster(dumped *cluster, description *dump.Description) *cluster {
 	case description == nil:
 		c.flag(kraftUnobserved, zkdata.ControllerPath)
 		return c
-	case description.Failed || len(description.Topics) == 0 && len(dumped.partitions) > 0:
+	case dumped.isUndescribed(description):
 		c.flag(kraftUnreachable, zkdata.ControllerPath)
 	default:
 		for _, topic := range omittedTopics(dumped, description) {

@@ -37,7 +37,7 @@ func (d *diagnoser) remedies(in *incident) []Remedy {
 func (d *diagnoser) remedy(in *incident, p proposal) Remedy {
 	key, brokers := "remedy."+p.kind, p.starts()
 	if len(brokers) == 0 {
-		brokers = d.cluster.suspectBrokers(in)
+		brokers = in.brokers()
 	}
 	remedy := Remedy{
 		Kind:      p.kind,
@@ -244,14 +244,6 @@ func family(kind string) string {
 // startOrder returns the brokers at fault, starting with those that offline partitions wait for.
 func (c *cluster) startOrder(in *incident) []kafka.BrokerID {
 	return distinct(append(c.lastInSync(in), in.brokers()...))
-}
-
-// suspectBrokers returns the brokers that a remedy is about, unless it starts any.
-func (c *cluster) suspectBrokers(in *incident) []kafka.BrokerID {
-	if last := c.lastInSync(in); in.cause == brokerDown && len(last) > 0 {
-		return last
-	}
-	return in.brokers()
 }
 
 // replacer returns a function that replaces a partition's dead replicas with live brokers, in

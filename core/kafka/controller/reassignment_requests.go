@@ -10,8 +10,8 @@ import (
 )
 
 // This file accepts reassignment requests from their two sources: the AlterPartitionReassignments
-// API (KIP-455) and the older znode /admin/reassign_partitions. See reassignment.go for how a
-// reassignment is carried out.
+// API (KIP-455) and the older znode /admin/reassign_partitions. See reassignment.go for the
+// steps of a reassignment.
 
 // AlterPartitionReassignments enqueues a request to start reassignments or, where Replicas is nil,
 // to cancel them. A successful reply means that they were accepted, not that they finished. It

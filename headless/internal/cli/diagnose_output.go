@@ -80,8 +80,9 @@ func (l reportLayout) report(report *diagnosis.Report) []string {
 		expand(details[:1], remedyActions)
 	}
 	expand(details[:urgent], remedyCommands)
-	advice = true
-	advice = fits()
+	if advice = true; !fits() {
+		advice = false
+	}
 	expand(details[urgent:], remedyCommands)
 	return l.reportWith(report, details, advice)
 }

@@ -87,7 +87,7 @@ function violations(): Content {
   return names ? html`<p class="error">${t('sandbox.violated', { names })}</p>` : nothing;
 }
 
-/** Stands in while a new command's trace is loading, so that the list does not flicker. */
+/** The previous list, shown while a new command's trace loads so that it does not flicker. */
 let lastFollowable: string[] = [];
 
 /** The partitions to choose from, or none if the diagram has room for all of them. */
