@@ -81,6 +81,10 @@ func TestKRaft(t *testing.T) {
 	degraded := func() *fixture { return withISR(ids{1}) }
 	checkCases(t, []diagnosisCase{
 		{"dump alone", migrated(), "kraftUnobserved:"},
+		{"another cluster", migrated().describe(
+			"Topic: t TopicId: XNU-HORwSamZnGMpJfB3hA PartitionCount: 1 ReplicationFactor: 2 Configs:", partitionT),
+			"kraftOtherTopic:"},
+		{"malformed /migration", base().set("/migration", `{"kraft_metadata_offset":"hunter2"}`), "badMigration:"},
 		{"initial load", migrated().remove("/migration"), "kraftUnobserved:"},
 		{"/controller deleted", migrated().remove("/controller"), "kraftUnobserved:"},
 		{"described", migrated().describe(topicT, partitionT), ""},

@@ -95,6 +95,7 @@ var (
 	hiddenZnode            = &cause{"hiddenZnode", "01-znodes", undecidedZnode}
 	missingConfig          = &cause{"missingConfig", "15-config", unusualZnode}
 	missingTopicID         = &cause{"missingTopicID", "07-topic", unusableZnode}
+	badMigration           = &cause{"badMigration", "", undecidedZnode}
 	staleMigration         = &cause{"staleMigration", "", unusableZnode}
 )
 
@@ -115,6 +116,7 @@ var (
 	kraftUnobserved      = &cause{"kraftUnobserved", "", undecidedZnode}
 	kraftUnreachable     = &cause{"kraftUnreachable", "", undecidedZnode}
 	kraftPartlyDescribed = &cause{"kraftPartlyDescribed", "", undecidedZnode}
+	kraftOtherTopic      = &cause{"kraftOtherTopic", "", undecidedZnode}
 	copyLooksWorse       = &cause{"copyLooksWorse", "", disputed}
 	copyIsBehind         = &cause{"copyIsBehind", "", copyDiffers}
 )

@@ -87,9 +87,6 @@ func readCopy(tree zktree.Tree, original settings) *cluster {
 func decodeCluster(tree zktree.Tree, unreadable []string) *cluster {
 	c := newCluster(tree)
 	c.migration = dump.Dump{Tree: tree}.MigrationPhase()
-	if c.migration == dump.RolledBack {
-		c.flag(staleMigration, dump.MigrationPath)
-	}
 	c.markHidden(unreadable)
 	c.readBrokers()
 	c.readTopics()
@@ -97,6 +94,7 @@ func decodeCluster(tree zktree.Tree, unreadable []string) *cluster {
 	c.readConfigs()
 	c.readPlan()
 	c.checkEpoch()
+	c.checkMigration()
 	c.checkRequests()
 	c.checkNotifications()
 	c.unknownISRs = c.firstOf(badTopic, badState, hiddenZnode) != nil

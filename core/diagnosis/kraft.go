@@ -29,7 +29,12 @@ func describedCluster(dumped *cluster, description *dump.Description) *cluster {
 			c.flag(kraftPartlyDescribed, zkdata.TopicPath(topic))
 		}
 	}
-	for name, topic := range description.Topics {
+	for _, name := range sortedKeys(description.Topics) {
+		topic := description.Topics[name]
+		// Topic IDs are the only sign that the two files are from the same cluster.
+		if id := dumped.topics[name].ID; !id.IsZero() && !topic.ID.IsZero() && id != topic.ID {
+			c.flag(kraftOtherTopic, zkdata.TopicPath(name))
+		}
 		c.topics[name] = zkdata.TopicAssignment{Topic: name, ID: topic.ID}
 		config := map[string]string{minISRKey: "1"}
 		maps.Copy(config, topic.Configs)

@@ -59,6 +59,8 @@ func WhatIf(source dump.Dump, script string, options Options) (*Prediction, erro
 		switch line.Command {
 		case "broker bounce": // its outage is over before the cluster is examined
 			return nil, errors.New(d.text("whatIf.bounce"))
+		case "zk expire": // the broker registers again just as quickly
+			return nil, errors.New(d.text("whatIf.expire"))
 		case "zk lose-quorum": // the znodes would stop changing, and so look healthy
 			return nil, errors.New(d.text("whatIf.quorum"))
 		}

@@ -46,6 +46,7 @@ func TestWhatIfErrors(t *testing.T) {
 		"broker stop 9":         "broker 9",
 		"broker stpo 3":         "what-if:1",
 		"broker bounce 3":       "to predict a restart",
+		"zk expire 3":           "to predict a session expiry",
 		"zk lose-quorum":        "cannot predict",
 		"# nothing":             "expected a script command",
 		"reassign single-0 [4]": "INVALID_REPLICA_ASSIGNMENT",

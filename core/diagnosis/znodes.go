@@ -112,6 +112,18 @@ func (c *cluster) checkEpoch() {
 	}
 }
 
+func (c *cluster) checkMigration() {
+	node := c.nodes[dump.MigrationPath]
+	if node == nil {
+		return
+	}
+	if _, err := dump.DecodeMigrationOffset(node.Data); err != nil {
+		c.flag(badMigration, node.Path)
+	} else if c.migration == dump.RolledBack {
+		c.flag(staleMigration, node.Path)
+	}
+}
+
 // checkRequests flags requests that a working controller removes at once, and the znodes that
 // every broker must decode when it starts.
 func (c *cluster) checkRequests() {

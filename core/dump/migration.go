@@ -2,6 +2,7 @@ package dump
 
 import (
 	"encoding/json"
+	"errors"
 
 	"controllerscope/core/kafka/zkdata"
 )
@@ -39,10 +40,8 @@ func (p MigrationPhase) KRaftInControl() bool { return p == Loading || p == Dual
 func (d Dump) MigrationPhase() MigrationPhase {
 	controller, _ := d.Tree.Find(zkdata.ControllerPath)
 	migration, begun := d.Tree.Find(MigrationPath)
-	state := struct {
-		Offset int64 `json:"kraft_metadata_offset"`
-	}{Offset: -1}
-	copied := json.Unmarshal(migration.Data, &state) == nil && state.Offset >= 0
+	offset, err := DecodeMigrationOffset(migration.Data)
+	copied := err == nil && offset >= 0
 	byKRaft := versionOf(controller) == KRaft
 	switch {
 	case copied && !byKRaft && controller.Owner != 0:
@@ -51,8 +50,20 @@ func (d Dump) MigrationPhase() MigrationPhase {
 		return DualWrite
 	case byKRaft:
 		return Loading
-	case begun:
+	case begun && err == nil:
 		return Waiting
 	}
 	return NotMigrating
+}
+
+// DecodeMigrationOffset returns the metadata offset in the data of MigrationPath. It is -1 until the
+// metadata has been copied to KRaft.
+func DecodeMigrationOffset(data []byte) (int64, error) {
+	var state struct {
+		Offset *int64 `json:"kraft_metadata_offset"`
+	}
+	if json.Unmarshal(data, &state) != nil || state.Offset == nil {
+		return 0, errors.New("no valid kraft_metadata_offset")
+	}
+	return *state.Offset, nil
 }
