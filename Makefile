@@ -17,7 +17,7 @@ CONCURRENT := ./site/serve $(addprefix ./headless/internal/, \
 	grading kafkawire live/... zookeeper/...)
 
 .NOTPARALLEL:
-.PHONY: help run lab quick-site build site release check fmt test test-ci test-all setup \
+.PHONY: help run lab quick-site build site release generate check fmt test test-ci test-all setup \
 	bench fuzz fidelity record screenshot ensemble zkcli
 
 help: ## list the targets
@@ -66,6 +66,10 @@ site/node_modules: site/package-lock.json
 	@echo "Installing the site's npm packages..."
 	@npm ci --prefix site --no-audit --no-fund
 	@touch $@
+
+generate: ## regenerate the typed paths, TypeScript types and reference from the Go declarations
+	$(GO) run ./headless/tools/generate
+	$(GO) run ./site/build -types
 
 check: site/node_modules ## check formatting and types, and run the linters
 	@! gofmt -l $(GO_FILES) | sed 's/$$/: not formatted (run "make fmt")/' | grep .

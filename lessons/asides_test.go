@@ -60,6 +60,6 @@ func TestSessionExpiryCountsAsBounce(t *testing.T) {
 		zk expire 1
 		clock 2s
 		release 0
-		until step.msg = brokers.changed and step.args.bounced = [1]
+		until event.name = BrokersChanged and event.args.bounced = [1]
 	`)
 }

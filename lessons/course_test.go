@@ -54,7 +54,8 @@ func TestNewCourseGuidesNeedNoCheckout(t *testing.T) {
 	contents, err := starterFiles("en")
 	require.NoError(t, err)
 	assert.Contains(t, contents["README.md"], "(SCRIPTS.md)")
-	for _, name := range []string{"README.md", "EXERCISES.md", "SCRIPTS.md"} {
+	assert.Contains(t, contents["README.md"], "(TRACE.md")
+	for _, name := range []string{"README.md", "EXERCISES.md", "SCRIPTS.md", "TRACE.md"} {
 		assert.NotRegexp(t, `\]\(\.\./|go (run|test) `, contents[name], name)
 	}
 }

@@ -48,7 +48,10 @@ func starterFiles(lang string) (map[string]string, error) {
 	} {
 		sources[name] = name
 	}
-	contents := map[string]string{"SCRIPTS.md": scenario.Reference}
+	contents := map[string]string{
+		"SCRIPTS.md": scenario.Reference,
+		"TRACE.md":   strings.ReplaceAll(scenario.TraceReference, "(README.md#", "(SCRIPTS.md#"),
+	}
 	for name, source := range sources {
 		data, err := scaffolding.ReadFile(source)
 		if err != nil {
@@ -71,6 +74,7 @@ var (
 func adaptGuide(guide string, contents map[string]string) string {
 	guide = contributorSections.ReplaceAllString(guide, "")
 	guide = strings.ReplaceAll(guide, "../core/scenario/README.md", "SCRIPTS.md")
+	guide = strings.ReplaceAll(guide, "../core/scenario/TRACE.md", "TRACE.md")
 	guide = strings.ReplaceAll(guide, "go run ./headless ", "controllerscope ")
 	return relativeLink.ReplaceAllStringFunc(guide, func(link string) string {
 		if match := relativeLink.FindStringSubmatch(link); contents[match[2]] == "" {

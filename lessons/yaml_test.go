@@ -46,9 +46,9 @@ func TestYAMLErrors(t *testing.T) {
 		{"      broker crash 2", "      broker stopp 2",
 			":21:14: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker\n" +
 				"          broker stopp 2\n                 ^^^^^"},
-		{"at: end", "at: step.kind = = hold",
-			":73: step recovered: at: 1:13: expected a path, a value, 'not' or '('\n" +
-				"    step.kind = = hold\n                ^"},
+		{"at: end", "at: event.name = = Hold",
+			":73: step recovered: at: 1:14: expected a path, a value, 'not' or '('\n" +
+				"    event.name = = Hold\n                 ^"},
 	} {
 		t.Run(c.replacement, func(t *testing.T) {
 			err := openEdited(t, c.old, c.replacement)

@@ -1,6 +1,10 @@
 package kafka
 
-import "strconv"
+import (
+	"maps"
+	"slices"
+	"strconv"
+)
 
 // This file lists the Kafka protocol error codes that the simulation uses, with their names.
 
@@ -98,3 +102,6 @@ func (e Error) Error() string {
 	}
 	return "ERROR_" + strconv.Itoa(int(e))
 }
+
+// Errors returns the error codes that have a name, in numeric order.
+func Errors() []Error { return slices.Sorted(maps.Keys(errorNames)) }

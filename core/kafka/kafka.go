@@ -76,8 +76,31 @@ type PartitionReplica struct {
 	Replica BrokerID
 }
 
+// String returns a name such as "orders-0@1", for the replica of orders-0 on broker 1.
 func (r PartitionReplica) String() string {
-	return r.TopicPartition.String() + "·" + r.Replica.String()
+	return ReplicaName(r.TopicPartition.String(), r.Replica.String())
+}
+
+// ReplicaName joins the names of a partition and a broker as PartitionReplica.String does.
+func ReplicaName(partition, broker string) string { return partition + "@" + broker }
+
+// SplitReplica is the inverse of ReplicaName. For a partition's name, broker is empty.
+func SplitReplica(name string) (partition, broker string) {
+	if at := strings.LastIndexByte(name, '@'); at >= 0 {
+		return name[:at], name[at+1:]
+	}
+	return name, ""
+}
+
+// ParseReplica parses a name such as "orders-0@1".
+func ParseReplica(s string) (PartitionReplica, error) {
+	partition, broker := SplitReplica(s)
+	id, err := strconv.ParseInt(broker, 10, 32)
+	if err != nil {
+		return PartitionReplica{}, fmt.Errorf("invalid replica %q (want PARTITION@BROKER, such as orders-0@1)", s)
+	}
+	tp, err := ParseTopicPartition(partition)
+	return PartitionReplica{tp, BrokerID(id)}, err
 }
 
 // LeaderAndIsr is a partition's leader and in-sync replica set. ZkVersion is the data version of

@@ -33,14 +33,10 @@ func (r *Run) expect(line *script.Line) error {
 	if r.recorder == nil {
 		return errNotRecorded
 	}
-	if line.Expr.True(r.Scope()) {
-		return nil
+	if scope := r.Scope(); !line.Expr.True(scope) {
+		return r.failure(line, scope.Event, "expression is false")
 	}
-	failure := &Failure{Line: line, Reason: "expression is false"}
-	if events := r.recorder.Events(); len(events) > 0 {
-		failure.Event = events[len(events)-1]
-	}
-	return failure
+	return nil
 }
 
 // never registers an assertion that onEvent checks after every later trace event.
@@ -49,7 +45,7 @@ func (r *Run) never(line *script.Line) error {
 		return errNotRecorded
 	}
 	if line.Expr.True(r.Scope()) {
-		return &Failure{Line: line, Reason: "expression is already true"}
+		return r.failure(line, nil, "expression is already true")
 	}
 	r.nevers = append(r.nevers, line)
 	return nil

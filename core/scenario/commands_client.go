@@ -77,15 +77,15 @@ var clientCommands = []command{
 		run:    clientOp(zk.Op{Kind: zk.Delete}),
 	},
 	{
-		name:   "client silent",
+		name:   "client pause",
 		params: []script.Param{nameParam},
 		help:   "Stops the client's heartbeats. Its session remains until it times out.",
 		run:    onWord(nameParam, (*sim.Simulation).PauseClient),
 	},
 	{
-		name:   "client back",
+		name:   "client resume",
 		params: []script.Param{nameParam},
-		help:   "Resumes a silent client.",
+		help:   "Resumes the heartbeats of a paused client.",
 		run:    onWord(nameParam, (*sim.Simulation).ResumeClient),
 	},
 	{

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
@@ -42,16 +44,16 @@ func TestWatchFiresOnce(t *testing.T) {
 until idle
 client create A /p/2
 until idle
-expect client[B].heard[/p] = 1 and count(client[B].sees[/p].children) = 0 and not watch[/p]
+expect client[B].notifications[/p] = 1 and count(client[B].lastRead[/p].children) = 0 and not watch[/p]
 client children B /p
 until idle
-expect client[B].heard[/p] = 1 and 1 in client[B].sees[/p].children
-expect 2 in client[B].sees[/p].children and watch[/p].child
+expect client[B].notifications[/p] = 1 and 1 in client[B].lastRead[/p].children
+expect 2 in client[B].lastRead[/p].children and watch[/p].child
 `)
-	lost := findEvents(r, "zk.watch.lost")
+	lost := findEvents[events.ChangeMissed](r)
 	require.Len(t, lost, 1)
-	assert.Equal(t, []any{"B", "/p"}, []any{lost[0].Arg("client"), lost[0].Entity})
-	assert.Equal(t, []any{"1", "2"}, r.Doc().Get("client", "B", "sees", "/p", "children"))
+	assert.Equal(t, []any{"B", "/p"}, []any{lost[0].Data.(events.ChangeMissed).Client, lost[0].Entity})
+	assert.Equal(t, []string{"1", "2"}, state.Client("B").LastRead("/p").Children().Get(r.Doc()))
 }
 
 func TestReadSetsWatchOnlyWithHandler(t *testing.T) {
@@ -59,22 +61,22 @@ func TestReadSetsWatchOnlyWithHandler(t *testing.T) {
 client get A /x
 client exists A /x
 until idle
-expect not watch and not client[A].sees[/x].exists and exists(client[A].sees[/x].exists)
+expect not watch and not client[A].lastRead[/x].exists and exists(client[A].lastRead[/x].exists)
 client register A node /x
 client exists A /x
 until idle
 expect watch[/x].data
 client create A /x one
 until idle
-expect client[A].heard[/x] = 1 and not client[A].sees[/x].exists
+expect client[A].notifications[/x] = 1 and not client[A].lastRead[/x].exists
 client get A /x
 until idle
-expect client[A].sees[/x].data = one
+expect client[A].lastRead[/x].data = one
 client delete A /x
 until idle
 client get A /x
 until idle
-expect client[A].heard[/x] = 2 and not exists(client[A].sees[/x].data)
+expect client[A].notifications[/x] = 2 and not exists(client[A].lastRead[/x].data)
 `)
 }
 
@@ -86,16 +88,16 @@ client create A /d
 client create-seq A /d/s-
 client set A /p new
 until idle
-client silent B
+client pause B
 clock +17999ms
 expect zk[/e]
 clock +2s
 expect not zk[/e] and not watch[/p]
 client create A /p/1
 until idle
-client back B
+client resume B
 until idle
-expect handler[B][child:/p] and not watch[/p] and not exists(client[B].heard[/p])
+expect handler[B][child:/p] and not watch[/p] and not exists(client[B].notifications[/p])
 client close A
 client close B
 until idle
@@ -106,11 +108,11 @@ expect zk[/p].data = new
 client open A
 client get A /p
 until idle
-expect client[A].sees[/p].data = new
+expect client[A].lastRead[/p].data = new
 `)
-	expired := findEvents(r, "zk.session.expire")
+	expired := findEvents[events.SessionExpired](r)
 	require.Len(t, expired, 1)
-	silent := findEvents(r, "zk.session.silent")
+	silent := findEvents[events.HeartbeatsStopped](r)
 	assert.Equal(t, silent[0].TimeMS+18_000, expired[0].TimeMS)
 }
 
@@ -121,7 +123,7 @@ func TestClientCommandErrors(t *testing.T) {
 		"client open admin":         `invalid client name "admin": ` + nameRule,
 		"client open A":             "client A is already open; close it first",
 		"client get B /x":           "client B is not open (open clients: [A]); run client open B",
-		"client back A":             "client A is not silent",
+		"client resume A":           "client A is not paused",
 		"client register A data /x": `invalid handler type "data" (want children or node)`,
 	} {
 		r, err := scenario.Start(scenario.Inputs{Name: "c", Script: "cluster brokers=none\nclient open A\n" + line},

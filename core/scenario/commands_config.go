@@ -30,7 +30,7 @@ var configCommands = []command{
 		request: alterConfigRequest,
 	},
 	{
-		name:   "notice write",
+		name:   "config notify",
 		params: []script.Param{one("JSON", script.Raw)},
 		help:   "Writes a config change notification to /config/changes without validating it.",
 		op:     notificationOp,

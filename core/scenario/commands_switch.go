@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario/script"
 )
 
@@ -12,7 +13,7 @@ import (
 var switchCommands = []command{
 	{
 		name:   "guard",
-		params: []script.Param{nameParam, switchParam},
+		params: []script.Param{nameAmong(env.Guards()), switchParam},
 		dotted: true,
 		help:   "Toggles a safeguard that Kafka 2.8.2 has. Guards are on by default.",
 		run: func(r *Run, line *script.Line) error {
@@ -28,13 +29,20 @@ var switchCommands = []command{
 	},
 	{
 		name:   "fix",
-		params: []script.Param{nameParam, switchParam},
+		params: []script.Param{nameAmong(env.Fixes()), switchParam},
 		dotted: true,
 		help:   "Toggles the fix for a known defect of Kafka 2.8.2. Fixes are off by default.",
 		run: func(r *Run, line *script.Line) error {
 			return r.simulation.SetFix(line.Text("NAME"), line.Int("on|off") == 1)
 		},
 	},
+}
+
+// nameAmong returns a NAME parameter that accepts only the given names.
+func nameAmong(names []string) script.Param {
+	param := nameParam
+	param.Choices = names
+	return param
 }
 
 // setOrder sets scope.order on every broker. It takes effect at each broker's next start.

@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 )
@@ -72,7 +74,7 @@ until idle
 config delete topics/t retention.ms
 until idle
 expect config[1].users[alice/clients/app-1].producer_byte_rate = 10 and not config[1].topics.t
-notice write {"version":2,"entity_path":"topics/t"}
+config notify {"version":2,"entity_path":"topics/t"}
 until idle
 produce t-0 3
 until idle
@@ -95,7 +97,7 @@ logdir fail 2 0
 until idle
 expect not broker[2].up
 `)
-	require.Equal(t, "all log directories have failed", r.Doc().Get("broker", "2", "exit"))
+	require.Equal(t, "all log directories have failed", state.Broker("2").ExitReason().Get(r.Doc()))
 }
 
 func TestCommandErrors(t *testing.T) {
@@ -130,8 +132,8 @@ until idle
 		"topics/t: INVALID_CONFIG"}, adminResults(r))
 	var reasons []any
 	for _, s := range r.Trace().Events {
-		if s.Msg == "admin.refused" {
-			reasons = append(reasons, s.Arg("why"))
+		if explained, ok := s.Data.(events.AdminErrorExplained); ok {
+			reasons = append(reasons, explained.Message)
 		}
 	}
 	require.Equal(t, []any{

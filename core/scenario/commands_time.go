@@ -91,7 +91,7 @@ func (r *Run) untilTrue(line *script.Line) error {
 	}
 	if !r.reached && r.violated == nil {
 		reason := "expression never became true; the simulation is idle at " + r.simulation.Summary()
-		return &Failure{Line: line, Reason: reason}
+		return r.failure(line, nil, reason)
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
 )
 
@@ -25,9 +26,9 @@ const toolBrokers = toolCluster + "start 0\nstart 1\nstart 2\n"
 func toolOutput(r *scenario.Run, from int) string {
 	var output strings.Builder
 	for _, event := range r.Trace().Events[from:] {
-		if event.Msg == "admin.tool.line" {
-			fmt.Fprintln(&output, event.Arg("line"))
-		} else if event.Msg == "admin.tool.end" && event.Arg("ok") == false {
+		if printed, ok := event.Data.(events.ToolPrinted); ok {
+			fmt.Fprintln(&output, printed.Line)
+		} else if exited, ok := event.Data.(events.ToolExited); ok && !exited.OK {
 			fmt.Fprintln(&output, "[failed]")
 		}
 	}
@@ -76,14 +77,14 @@ func TestPastedToolsRunInSequence(t *testing.T) {
 func TestForkInsideTool(t *testing.T) {
 	r := runToEnd(t, scenario.Inputs{Setup: toolBrokers + "until idle", Script: tutorial})
 	for i, event := range r.Trace().Events {
-		if i%40 != 0 && event.Msg != "admin.tool" && event.Msg != "admin.tool.end" {
+		if i%40 != 0 && !events.Is[events.RunTool](event.Data) && !events.Is[events.ToolExited](event.Data) {
 			continue
 		}
 		inputs, err := r.Fork(i, "broker kill 2")
 		require.NoError(t, err)
 		branch := runToEnd(t, inputs)
 		assert.Equal(t, eventJSON(event), eventJSON(branch.Trace().Events[i]))
-		assert.Equal(t, event.TimeMS, findEvents(branch, "admin.broker.kill")[0].TimeMS)
+		assert.Equal(t, event.TimeMS, findEvents[events.KillBroker](branch)[0].TimeMS)
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/tools"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario/script"
@@ -32,12 +32,12 @@ func (r *Run) vocabulary() Vocabulary {
 		v.Brokers, v.Words = r.simulation.Brokers(), r.words()
 	}
 	if r.recorder != nil {
-		v.Znodes = r.Doc().Names("zk")
+		v.Znodes = state.Znodes.Names(r.Doc())
 	}
 	return v
 }
 
-// words returns the simulation's threads, pending actions, clients, guards and fixes.
+// words returns the simulation's threads, pending actions and clients.
 func (r *Run) words() (out []string) {
 	for _, id := range r.simulation.Brokers() {
 		out = append(out, id.String(), id.String()+".controller", "zk."+id.String())
@@ -45,7 +45,7 @@ func (r *Run) words() (out []string) {
 	for _, c := range r.simulation.PendingActions() {
 		out = append(out, c.ID())
 	}
-	return slices.Concat(out, r.simulation.Clients(), env.Guards(), env.Fixes())
+	return slices.Concat(out, r.simulation.Clients())
 }
 
 // Complete returns the sorted completions for the last word of a partial line.
@@ -137,6 +137,9 @@ func (r *Run) CommandForms() []CommandForm {
 			}
 			for _, kind := range param.Kinds {
 				field.Values = append(field.Values, vocabulary.valuesOf(kind)...)
+			}
+			if param.Choices != nil {
+				field.Values = param.Choices
 			}
 			form.Params = append(form.Params, field)
 		}

@@ -6,7 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -37,13 +38,12 @@ clock +50s
 expect zk[/had].version = 0
 clock +10s
 `)
-			removed := findEvents(r, "zk.container.removed")
+			removed := findEvents[events.ContainerDeleted](r)
 			require.Len(t, removed, 1)
-			assert.Equal(t, []any{"/had", int64(120_000), env.ZkDelete},
-				[]any{removed[0].Entity, removed[0].TimeMS, removed[0].Kind})
-			assert.False(t, r.Doc().Has("zk", "/had"))
-			assert.True(t, r.Doc().Has("zk", "/never"))
-			assert.Equal(t, removed[0].IDs.Zxid, r.Doc().Get("zxid"))
+			assert.Equal(t, []any{"/had", int64(120_000)}, []any{removed[0].Entity, removed[0].TimeMS})
+			assert.False(t, state.Znodes.Has(r.Doc(), "/had"))
+			assert.True(t, state.Znodes.Has(r.Doc(), "/never"))
+			assert.Equal(t, removed[0].IDs.Zxid, state.LastZxid.Get(r.Doc()))
 			_, err := trace.Read("container", r.Trace().JSON())
 			require.NoError(t, err)
 		})

@@ -9,23 +9,23 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
 
-// runOnEnsemble runs a script and compares the ZooKeeper state with a full dump after each command.
+// runOnEnsemble runs a script and compares the state document with a full dump after each command.
 func runOnEnsemble(t *testing.T, script string) *scenario.Run {
 	r := start(t, scenario.Inputs{Name: "ensemble", Script: script, Seed: 1}, scenario.Options{})
 	for more := true; more; {
 		var err error
 		more, err = r.Advance()
 		require.NoError(t, err)
-		want := trace.NewDocument()
-		r.Simulation().Dump(want)
-		for _, root := range []string{"session", "hold", "zk", "watch", "zxid"} {
-			require.Equal(t, want.Get(root), r.Doc().Get(root), root)
+		if event := r.Scope().Event; event != nil {
+			requireMatchesDump(t, r, event, r.Doc())
 		}
 	}
 	return r
@@ -50,15 +50,15 @@ until idle
 zk get /brokers/ids/1
 until idle
 `)
-	var codes []any
-	for _, s := range findEvents(r, "zk.get") {
-		if s.Arg("client") == "admin" {
-			codes = append(codes, s.Arg("code"))
+	var codes []zk.Code
+	for _, s := range findEvents[events.ZkGetData](r) {
+		if read := s.Data.(events.ZkGetData); read.Client == "admin" {
+			codes = append(codes, read.Code)
 		}
 	}
-	assert.Equal(t, []any{"NONODE", "OK"}, codes)
-	assert.Equal(t, true, r.Doc().Get("hold", "zk.server.1"))
-	assert.Equal(t, true, r.Doc().Has("zk", "/brokers/ids/1"), "the state document shows the leader's tree")
+	assert.Equal(t, []zk.Code{zk.NoNode, zk.OK}, codes)
+	assert.True(t, state.LaggingServer("1").Get(r.Doc()))
+	assert.True(t, state.Znodes.Has(r.Doc(), "/brokers/ids/1"), "the state document shows the leader's tree")
 }
 
 // A controller connected to a lagging follower learns of a new broker only when the follower
@@ -74,12 +74,12 @@ broker start 1
 clock +5s
 `
 	r := runOnEnsemble(t, before)
-	assert.Equal(t, int64(2), r.Doc().Get("session", findEvents(r, "zk.session.open")[0].IDs.Session, "server"))
-	assert.Nil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
+	assert.Equal(t, 2, state.Session(findEvents[events.SessionOpened](r)[0].IDs.Session).Server().Get(r.Doc()))
+	assert.False(t, state.Context("0").LiveBrokerEpochs().Has(r.Doc(), "1"))
 	r = runOnEnsemble(t, before+"zk catch-up 2\nuntil idle\n")
-	assert.NotNil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
-	caught := findEvents(r, "admin.zk.catch-up")[0]
-	fired := slices.IndexFunc(findEvents(r, "zk.watch.fire"), func(s *trace.Event) bool {
+	assert.True(t, state.Context("0").LiveBrokerEpochs().Has(r.Doc(), "1"))
+	caught := findEvents[events.CatchUpZkServer](r)[0]
+	fired := slices.IndexFunc(findEvents[events.WatchFired](r), func(s *trace.Event) bool {
 		return s.Index > caught.Index && s.Entity == "/brokers/ids"
 	})
 	assert.GreaterOrEqual(t, fired, 0)
@@ -100,15 +100,16 @@ zk regain-quorum
 until idle
 clock +1m
 `)
-	assert.Empty(t, findEvents(r, "zk.session.expire"))
-	assert.Len(t, findEvents(r, "zk.session.open"), 3, "two brokers, and the operator once there is a quorum")
-	assert.Len(t, findEvents(r, "zk.session.heal"), 2)
-	create := findEvents(r, "zk.create")
+	assert.Empty(t, findEvents[events.SessionExpired](r))
+	assert.Len(t, findEvents[events.SessionOpened](r), 3, "two brokers, and the operator once there is a quorum")
+	assert.Len(t, findEvents[events.SessionReconnected](r), 2)
+	create := findEvents[events.ZkCreate](r)
 	assert.Equal(t, "/x", create[len(create)-1].Entity)
 	assert.GreaterOrEqual(t, create[len(create)-1].TimeMS, int64(20*60_000))
-	assert.True(t, r.Doc().Has("zk", "/brokers/ids/1"))
-	assert.False(t, r.Doc().Has("hold"))
-	first := findEvents(r, "zk.session.open")
+	assert.True(t, state.Znodes.Has(r.Doc(), "/brokers/ids/1"))
+	assert.False(t, state.Holds.Exists(r.Doc()))
+	assert.False(t, state.QuorumLost.Exists(r.Doc()))
+	first := findEvents[events.SessionOpened](r)
 	assert.Equal(t, "zxid:0x100000001", first[0].IDs.Zxid, "an ensemble's first leader has epoch 1")
 	assert.Equal(t, "zxid:0x200000001", first[2].IDs.Zxid, "the next leader begins the next epoch")
 
@@ -116,10 +117,10 @@ clock +1m
 	// restored.
 	r = runOnEnsemble(t, "cluster brokers=0,1 servers=3\nbroker start 0\nbroker start 1\nuntil idle\n"+
 		"broker crash 1\nzk lose-quorum\nclock +10m\nzk regain-quorum\nuntil idle\n")
-	back, expired := findEvents(r, "admin.quorum.back"), findEvents(r, "zk.session.expire")
+	back, expired := findEvents[events.RegainQuorum](r), findEvents[events.SessionExpired](r)
 	require.Len(t, expired, 1)
 	assert.Equal(t, back[0].TimeMS+18_000, expired[0].TimeMS)
-	assert.Len(t, findEvents(r, "zk.session.kept"), 1)
+	assert.Len(t, findEvents[events.SessionTimeoutSuspended](r), 1)
 }
 
 func TestEnsembleErrors(t *testing.T) {

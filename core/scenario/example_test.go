@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"log"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zkmem"
 )
@@ -33,7 +34,7 @@ func Example() {
 	}
 
 	fmt.Println("controller:", run.ActiveController())
-	fmt.Println(run.Doc().Get("zk", "/brokers/topics/orders/partitions/0/state", "data"))
+	fmt.Println(state.Znode("/brokers/topics/orders/partitions/0/state").Data().Get(run.Doc()))
 	// Output:
 	// controller: 0
 	// {"controller_epoch":1,"leader":1,"version":1,"leader_epoch":1,"isr":[1,0]}

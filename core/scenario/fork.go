@@ -61,17 +61,17 @@ func (e executedLine) truncate(i int) string {
 	if e.line.Shell != nil {
 		line, shell := *e.line, *e.line.Shell
 		line.Shell, shell.Background = &shell, true
-		return fmt.Sprintf("%s\nuntil step.i >= %d\n", &line, i)
+		return fmt.Sprintf("%s\nuntil event.index >= %d\n", &line, i)
 	}
 	switch e.line.Command {
 	case "clock", "wait":
-		return fmt.Sprintf("%s %s until step.i >= %d\n", e.line.Command, e.line.Text("TIME"), i)
+		return fmt.Sprintf("%s %s until event.index >= %d\n", e.line.Command, e.line.Text("TIME"), i)
 	case "broker bounce":
 		id := e.line.Int("N")
-		return fmt.Sprintf("broker pause %d\nbroker kill %d\nbroker start %d\nuntil step.i >= %d\n",
+		return fmt.Sprintf("broker pause %d\nbroker kill %d\nbroker start %d\nuntil event.index >= %d\n",
 			e.controller, id, id, i)
 	}
-	return fmt.Sprintf("until step.i >= %d\n", i)
+	return fmt.Sprintf("until event.index >= %d\n", i)
 }
 
 // interruptible reports whether the command can be stopped after event i, which is the case while

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
@@ -115,8 +116,7 @@ func TestRejectedCommandLeavesRunUnchanged(t *testing.T) {
 func TestForkWithBadInput(t *testing.T) {
 	r := runToEnd(t, scenario.Inputs{Name: "bad", Script: "broker start 0\nuntil idle\nexpect broker[0].state = 3\n"})
 	for line, want := range map[string]string{
-		"broker kil 2": "expected start, stop, kill, crash, bounce, pause, resume, config or " +
-			"set-listener after broker",
+		"broker kil 2":       "did you mean broker kill?",
 		"":                   "expected a command, such as broker kill 2",
 		"# only a comment":   "expected a command, such as broker kill 2",
 		"broker kill":        "expected a broker ID (such as 1); usage: broker kill N",
@@ -145,13 +145,13 @@ func TestFailedRunCanBeForkedButNotContinued(t *testing.T) {
 	require.Equal(t, "broker start 0\nuntil idle\nbroker kill 0\n", forked.Script)
 	runToEnd(t, forked)
 
-	never := "broker start 0\nnever ctl[0].isActive = true\nuntil idle\n"
+	never := "broker start 0\nnever controller[0].isActive = true\nuntil idle\n"
 	r = start(t, scenario.Inputs{Name: "never", Script: never}, scenario.Options{})
 	require.ErrorAs(t, r.Finish(), &failure)
 	require.Equal(t, r.EventCount()-1, failure.Event.Index)
 	before, err := r.At(failure.Event.Index - 1)
 	require.NoError(t, err)
-	require.Equal(t, "broker start 0\nnever ctl[0].isActive = true\nuntil step.i >= "+
+	require.Equal(t, "broker start 0\nnever controller[0].isActive = true\nuntil event.index >= "+
 		strconv.Itoa(failure.Event.Index-1)+"\n",
 		before.Script)
 }
@@ -163,21 +163,20 @@ func TestForkDuringClockAdvance(t *testing.T) {
 	before := r.EventCount()
 	from := r.Simulation().Now()
 	require.NoError(t, r.Append("clock +15m"))
-	events := r.Trace().Events
-	begun, passed := events[before], events[len(events)-1]
-	require.Equal(t, "admin.clock", begun.Msg)
+	all := r.Trace().Events
+	begun, passed := all[before], all[len(all)-1]
+	require.IsType(t, events.AdvanceClock{}, begun.Data)
 	require.Equal(t, from, begun.TimeMS)
-	require.Equal(t, "clock.passed", passed.Msg)
+	require.Equal(t, events.ClockAdvanced{MS: 900_000}, passed.Data)
 	require.Equal(t, from+900_000, passed.TimeMS)
 	require.Equal(t, []int{before}, passed.Causes)
 	require.Equal(t, "admin", passed.Thread)
-	require.Equal(t, int64(900_000), passed.Arg("ms"))
 
 	in, err := r.Fork(before, "skew 0 +1m")
 	require.NoError(t, err)
 	fork := runToEnd(t, in)
-	events = fork.Trace().Events
-	require.Len(t, events, before+2, "the branch starts before the clock advances")
-	require.Equal(t, "admin.skew", events[before+1].Msg)
+	all = fork.Trace().Events
+	require.Len(t, all, before+2, "the branch starts before the clock advances")
+	require.IsType(t, events.SkewClock{}, all[before+1].Data)
 	require.Equal(t, from, fork.Simulation().Now())
 }

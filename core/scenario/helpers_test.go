@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"os"
 	"reflect"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
@@ -86,7 +86,7 @@ func runScript(t *testing.T, script string) *scenario.Run {
 	var r *scenario.Run
 	r = start(t, scenario.Inputs{Name: t.Name(), Script: script},
 		scenario.Options{OnEvent: func(e *trace.Event, doc *trace.Document) {
-			if e.Index%10 == 0 || e.Msg == "admin.answer" {
+			if e.Index%10 == 0 || events.Is[events.AdminResponseReceived](e.Data) {
 				requireMatchesDump(t, r, e, doc)
 			}
 		}})
@@ -94,63 +94,46 @@ func runScript(t *testing.T, script string) *scenario.Run {
 	return r
 }
 
-// findEvents returns the trace events with the given message ID.
-func findEvents(r *scenario.Run, key string) (out []*trace.Event) {
+// findEvents returns the trace events of type T.
+func findEvents[T events.Event](r *scenario.Run) (out []*trace.Event) {
 	for _, e := range r.Trace().Events {
-		if e.Msg == key {
+		if events.Is[T](e.Data) {
 			out = append(out, e)
 		}
 	}
 	return out
 }
 
-// adminResults returns the results of the admin requests, in order, as "entity: ERROR".
+func countEvents[T events.Event](r *scenario.Run) int { return len(findEvents[T](r)) }
+
+// adminResults returns the results of the admin requests, in order, as "resource: ERROR".
 func adminResults(r *scenario.Run) (out []string) {
 	for _, e := range r.Trace().Events {
-		if e.Msg == "admin.answer" {
-			out = append(out, e.Arg("entity").(string)+": "+e.Arg("result").(string))
+		if response, ok := e.Data.(events.AdminResponseReceived); ok {
+			out = append(out, response.Resource+": "+response.Error)
 		}
 	}
 	return out
 }
 
-// dumpChecker compares each dumped value with a state document.
-type dumpChecker struct {
-	doc      *trace.Document
-	leaves   int
-	mismatch string // the first mismatch
-}
-
-func (a *dumpChecker) Set(after any, path ...string) {
-	if after == nil {
-		return
-	}
-	a.leaves++
-	got := a.doc.Get(path...)
-	same := false
-	switch after.(type) {
-	case []any, env.Record:
-		same = reflect.DeepEqual(after, got)
-	default:
-		same = after == got
-	}
-	if !same && a.mismatch == "" {
-		a.mismatch = trace.Diff{Path: slices.Clone(path), Before: got, After: after}.Text()
-	}
-}
-
 // requireMatchesDump checks that doc, which was built from diffs, equals a full dump of the
 // simulation.
 func requireMatchesDump(t *testing.T, r *scenario.Run, e *trace.Event, doc *trace.Document) {
-	full := &dumpChecker{doc: doc}
-	r.Simulation().Dump(full)
-	if full.mismatch == "" && full.leaves != doc.Leaves() {
-		full.mismatch = fmt.Sprintf("%d leaves are dumped, the document has %d", full.leaves, doc.Leaves())
+	var dump state.Changes
+	r.Simulation().Dump(&dump)
+	leaves := 0
+	for _, change := range dump {
+		if change.After == nil {
+			continue
+		}
+		leaves++
+		if got := doc.Get(change.Path...); !reflect.DeepEqual(change.After, got) {
+			require.Fail(t, "document and dump differ", "after %s:\n%s", eventJSON(e),
+				trace.Diff{Path: change.Path, Before: got, After: change.After}.Text())
+		}
 	}
-	if full.mismatch != "" {
-		require.Fail(t, "document and dump differ", "after event %d %s %s %s %v:\n%s", e.Index, e.ID,
-			e.Kind, e.Msg, e.Args, full.mismatch)
+	if leaves != doc.Leaves() {
+		require.Fail(t, "document and dump differ", "after %s:\n%d leaves are dumped, the document has %d",
+			eventJSON(e), leaves, doc.Leaves())
 	}
 }
-
-func countEvents(r *scenario.Run, messageID string) int { return len(findEvents(r, messageID)) }

@@ -4,12 +4,14 @@ package scenario_test
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk"
 )
@@ -23,16 +25,16 @@ func TestPurgeUsesBrokerClock(t *testing.T) {
 		"-20m": {true, true, true},
 	} {
 		r := runScript(t,
-			oneBroker+"skew 0 "+skew+"\nhold client.0\n"+`notice write '{"version":2,"entity_path":"topics/t"}'
+			oneBroker+"skew 0 "+skew+"\nhold client.0\n"+`config notify '{"version":2,"entity_path":"topics/t"}'
 clock +70s
-notice write '{"version":2,"entity_path":"topics/t"}'
+config notify '{"version":2,"entity_path":"topics/t"}'
 clock +890s
-notice write '{"version":2,"entity_path":"topics/t"}'
+config notify '{"version":2,"entity_path":"topics/t"}'
 release client.0
 until idle
 `)
 		for n, stays := range want {
-			require.Equal(t, stays, r.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)),
+			require.Equal(t, stays, state.Znodes.Has(r.Doc(), fmt.Sprintf("/config/changes/config_change_%010d", n)),
 				"skew %s, notification %d", skew, n)
 		}
 	}
@@ -44,35 +46,34 @@ func TestPurgeIgnoresModificationTime(t *testing.T) {
 		path = "/config/changes/config_change_0000000000"
 		data = `'{"version":2,"entity_path":"topics/t"}'`
 	)
-	edited := oneBroker + "notice write " + data + "\nclock +14m\nzk set " + path + " " + data + "\nclock +2m\n"
+	edited := oneBroker + "config notify " + data + "\nclock +14m\nzk set " + path + " " + data + "\nclock +2m\n"
 	require.True(t, runScript(t, edited).Doc().Has("zk", path))
-	require.False(t, runScript(t, edited+"notice write "+data+"\nuntil idle\n").Doc().Has("zk", path),
+	require.False(t, runScript(t, edited+"config notify "+data+"\nuntil idle\n").Doc().Has("zk", path),
 		"created 16 minutes ago and edited 2 minutes ago")
 }
 
 // A notification that is exactly 15 minutes old is kept. One millisecond later, it is purged.
 func TestPurgeAgeBoundary(t *testing.T) {
-	const createdPath = "zk /config/changes/config_change_0000000000 ctime"
+	notification := state.Znode("/config/changes/config_change_0000000000")
+	scanStart := state.NotificationListener("0", zkdata.ConfigChangesPath).ScanStartTime()
 	// runWithSkew writes one notification while the broker's clock is skew milliseconds ahead. It
 	// returns the age that the broker computed for it and whether it survived the purge.
 	runWithSkew := func(skew int64) (age int64, kept bool) {
 		r := runScript(t, fmt.Sprintf("%sskew 0 +%dms\n%s", oneBroker, skew, validNotification))
-		times := map[string]int64{}
+		var created, scanned int64
 		for _, e := range r.Trace().Events {
 			for _, d := range e.Diff {
-				path := strings.Join(d.Path, " ")
-				if times[path] > times[createdPath] && times[createdPath] != 0 {
-					continue // ignore the second check that the purge itself triggers
-				}
-				if text, ok := d.After.(string); ok && strings.HasPrefix(text, "time:") {
-					ms, err := strconv.ParseInt(strings.TrimPrefix(text, "time:"), 10, 64)
-					require.NoError(t, err)
-					times[path] = ms
+				ms, isTime := state.ParseTime(scanStart.Decode(d.After))
+				switch {
+				case isTime && notification.Ctime().Matches(d.Path):
+					created = ms
+				// Ignore the second scan, which the purge itself triggers.
+				case isTime && scanStart.Matches(d.Path) && (created == 0 || scanned <= created):
+					scanned = ms
 				}
 			}
 		}
-		return times["notices 0 /config/changes now"] - times[createdPath],
-			r.Doc().Has("zk", "/config/changes/config_change_0000000000")
+		return scanned - created, notification.Exists(r.Doc())
 	}
 
 	// The age that the broker sees is its clock skew plus the simulated time between the write and
@@ -107,17 +108,17 @@ func TestBacklogIsProcessedInOnePass(t *testing.T) {
 	want, fired := int64(0), 0
 	for _, e := range r.Trace().Events {
 		switch {
-		case e.Msg == "dynconfig.notice.done":
-			require.Equal(t, want, e.Arg("last"))
+		case events.Is[events.NotificationProcessed](e.Data):
+			require.Equal(t, want, e.Data.(events.NotificationProcessed).SequenceNumber)
 			want++
-		case e.Kind == "watch.fire" && e.Entity == "/config/changes":
+		case events.Is[events.WatchFired](e.Data) && e.Entity == "/config/changes":
 			fired++
 		}
 	}
 	require.Equal(t, int64(1000), want)
 	require.Equal(t, 1, fired)
-	require.Equal(t, 1, countEvents(r, "dynconfig.pass.done"))
-	require.Equal(t, int64(1000), r.Doc().Get("notices", "0", "/config/changes", "listed"))
+	require.Equal(t, 1, countEvents[events.ScanCompleted](r))
+	require.Equal(t, int64(1000), state.NotificationListener("0", zkdata.ConfigChangesPath).TotalListed().Get(r.Doc()))
 }
 
 // Each pass reads every notification to check its age. For n notifications, that takes 1+2+…+n
@@ -127,11 +128,11 @@ func TestPurgeReadsGrowQuadratically(t *testing.T) {
 	read := func(text string) (reads int, listed any) {
 		r := runScript(t, oneBroker+text)
 		for _, e := range r.Trace().Events {
-			if e.Msg == "zk.get" && strings.HasPrefix(e.Entity, "/config/changes/") {
+			if events.Is[events.ZkGetData](e.Data) && strings.HasPrefix(e.Entity, "/config/changes/") {
 				reads++
 			}
 		}
-		return reads, r.Doc().Get("notices", "0", "/config/changes", "listed")
+		return reads, state.NotificationListener("0", zkdata.ConfigChangesPath).TotalListed().Get(r.Doc())
 	}
 	reads, listed := read(strings.Repeat(validNotification, n))
 	require.Equal(t, int64(820), listed, "40·41/2")

@@ -11,7 +11,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace/view"
 	"controllerscope/core/zk"
@@ -24,13 +26,18 @@ topic create t 1x1
 until idle
 `
 
-const validNotification = `notice write '{"version":2,"entity_path":"topics/t"}'
+const validNotification = `config notify '{"version":2,"entity_path":"topics/t"}'
 until idle
 `
 
 // lastProcessed returns the sequence number of the last notification that the broker processed.
 func lastProcessed(r *scenario.Run, broker string) any {
-	return r.Doc().Get("notices", broker, "/config/changes", "last")
+	return lastProcessedUnder(r, broker, zkdata.ConfigChangesPath)
+}
+
+// lastProcessedUnder is like lastProcessed for any parent znode. It returns nil if there is no listener.
+func lastProcessedUnder(r *scenario.Run, broker, parent string) any {
+	return r.Doc().Get(state.NotificationListener(broker, parent).LastExecutedChange().Path...)
 }
 
 // A malformed notification is skipped and does not block later ones.
@@ -48,10 +55,10 @@ func TestMalformedNotifications(t *testing.T) {
 		`{"version":2,"entity_path":"brokers/x"}`: 1, `{"version":2,"entity_path":"ips/no.such.host"}`: 1,
 		`{"version":2,"entity_path":"topics/none"}`: 0,
 	} {
-		r := runScript(t, oneBroker+"notice write '"+payload+"'\nuntil idle\n"+validNotification)
-		require.Equal(t, failed, countEvents(r, "dynconfig.notice.failed"), payload)
+		r := runScript(t, oneBroker+"config notify '"+payload+"'\nuntil idle\n"+validNotification)
+		require.Equal(t, failed, countEvents[events.NotificationFailed](r), payload)
 		require.Equal(t, int64(1), lastProcessed(r, "0"), payload)
-		require.Equal(t, true, r.Doc().Get("broker", "0", "up"), payload)
+		require.True(t, state.Broker("0").Up().Get(r.Doc()), payload)
 	}
 }
 
@@ -59,44 +66,44 @@ func TestNotificationFailures(t *testing.T) {
 	t.Run("without data: skipped, and never purged", func(t *testing.T) {
 		r := runScript(t,
 			oneBroker+"zk create-seq /config/changes/config_change_\nuntil idle\nclock +16m\n"+validNotification)
-		require.Equal(t, 1, countEvents(r, "dynconfig.notice.absent"))
+		require.Equal(t, 1, countEvents[events.NotificationSkipped](r))
 		require.Equal(t, int64(1), lastProcessed(r, "0"))
-		require.True(t, r.Doc().Has("zk", "/config/changes/config_change_0000000000"))
+		require.True(t, state.Znodes.Has(r.Doc(), "/config/changes/config_change_0000000000"))
 	})
 	t.Run("deleted between listing and reading", func(t *testing.T) {
 		r := runScript(t, oneBroker+`hold client.0
-notice write '{"version":2,"entity_path":"topics/t"}'
+config notify '{"version":2,"entity_path":"topics/t"}'
 until idle
 release client.0
-until step.kind = zk.read and step.entity = /config/changes and exists(zk[/config/changes/config_change_0000000000])
+until event.name = ZkGetChildren and event.entity = /config/changes and zk[/config/changes/config_change_0000000000]
 zk delete /config/changes/config_change_0000000000
 until idle
 `)
-		require.Equal(t, 1, countEvents(r, "dynconfig.notice.absent"))
+		require.Equal(t, 1, countEvents[events.NotificationSkipped](r))
 		require.Equal(t, int64(0), lastProcessed(r, "0"))
-		require.Zero(t, countEvents(r, "dynconfig.notice.purge"))
+		require.Zero(t, countEvents[events.NotificationPurged](r))
 	})
 	t.Run("session expired while reading a notification", func(t *testing.T) {
-		r := runScript(t, oneBroker+`notice write '{"version":2,"entity_path":"topics/t"}'
-until step.msg = dynconfig.pass and step.args.listed = 1
+		r := runScript(t, oneBroker+`config notify '{"version":2,"entity_path":"topics/t"}'
+until event.name = NotificationsListed and event.args.listed = 1
 zk expire 0
 until idle
 `)
-		require.Equal(t, 1, countEvents(r, "dynconfig.pass.failed"))
+		require.Equal(t, 1, countEvents[events.ScanFailed](r))
 		require.Equal(t, int64(0), lastProcessed(r, "0"), "processing resumes in the new session")
 	})
 	t.Run("failed listing leaves no watch until the next session", func(t *testing.T) {
-		r := runScript(t, oneBroker+`notice write '{"version":2,"entity_path":"topics/t"}'
-until step.msg = dynconfig.take
+		r := runScript(t, oneBroker+`config notify '{"version":2,"entity_path":"topics/t"}'
+until event.name = ScanStarted
 zk expire 0
-until step.msg = dynconfig.pass.failed
+until event.name = ScanFailed
 expect not exists(watch[/config/changes])
-expect notices[0][/config/changes].last = -1
+expect notificationListener[0][/config/changes].lastExecutedChange = -1
 until idle
 `)
-		require.Equal(t, 1, countEvents(r, "dynconfig.pass.failed"))
+		require.Equal(t, 1, countEvents[events.ScanFailed](r))
 		require.Equal(t, int64(0), lastProcessed(r, "0"))
-		require.Equal(t, 1, r.Doc().Count("watch", "/config/changes", "child"))
+		require.Equal(t, 1, state.Watches.At("/config/changes").At(zk.ChildWatch.String()).Count(r.Doc()))
 	})
 	t.Run("restarted sequence numbers are ignored", func(t *testing.T) {
 		r := runScript(t,
@@ -108,9 +115,9 @@ zk expire 0
 until idle
 zk set /config/topics/t {"version":1,"config":{"retention.ms":"7"}}
 `+validNotification)
-		require.True(t, r.Doc().Has("zk", "/config/changes/config_change_0000000000"))
+		require.True(t, state.Znodes.Has(r.Doc(), "/config/changes/config_change_0000000000"))
 		require.Equal(t, int64(1), lastProcessed(r, "0"), "as before")
-		require.Nil(t, r.Doc().Get("config", "0", "topics", "t"))
+		require.False(t, state.Config("0", "topics", "t").Exists(r.Doc()))
 		require.True(t, view.IsConfigStale(r.Doc(), "0", "topics", "t"))
 	})
 	t.Run("short name aborts the pass before purging", func(t *testing.T) {
@@ -118,12 +125,12 @@ zk set /config/topics/t {"version":1,"config":{"retention.ms":"7"}}
 			oneBroker+validNotification+"zk create /config/changes/foo x\nuntil idle\nclock +16m\n"+
 				validNotification+"clock +16m\n"+validNotification)
 		require.Equal(t, int64(3), lastProcessed(r, "0"), "earlier names are still processed")
-		require.Equal(t, 3, countEvents(r, "dynconfig.pass.failed"))
-		require.Zero(t, countEvents(r, "dynconfig.notice.purge"))
+		require.Equal(t, 3, countEvents[events.ScanFailed](r))
+		require.Zero(t, countEvents[events.NotificationPurged](r))
 	})
 	t.Run("non-numeric sequence number", func(t *testing.T) {
 		r := runScript(t, oneBroker+"zk create /config/changes/config_change_abc x\nuntil idle\n")
-		require.Equal(t, 1, countEvents(r, "dynconfig.pass.failed"))
+		require.Equal(t, 1, countEvents[events.ScanFailed](r))
 		require.Equal(t, int64(-1), lastProcessed(r, "0"))
 	})
 	t.Run("deleting the parent loses the watch until the next session", func(t *testing.T) {
@@ -146,9 +153,9 @@ zk create /config/changes/config_change_-2147483647 {"version":2,"entity_path":"
 until idle
 `)
 		require.Equal(t, int64(2147483647), lastProcessed(r, "0"))
-		require.Equal(t, 1, countEvents(r, "dynconfig.notice.done"))
-		require.Equal(t, 2, countEvents(r, "dynconfig.notice.purge"))
-		require.True(t, r.Doc().Has("zk", "/config/changes/config_change_-2147483647"))
+		require.Equal(t, 1, countEvents[events.NotificationProcessed](r))
+		require.Equal(t, 2, countEvents[events.NotificationPurged](r))
+		require.True(t, state.Znodes.Has(r.Doc(), "/config/changes/config_change_-2147483647"))
 	})
 }
 
@@ -178,17 +185,17 @@ func TestTwoChangesInAllOrders(t *testing.T) {
 		idle := r.Simulation().Idle()
 		change(2)
 		require.NoError(t, r.Simulation().RunToIdle(0, nil))
-		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
+		require.Equal(t, "2", state.Config("0", "topics", "t").Get(r.Doc())["retention.ms"],
 			"after %d deliveries", k)
 		require.Equal(t, int64(1), lastProcessed(r, "0"))
 		created, listed, passes := -1, -1, 0
 		for _, e := range r.Trace().Events {
 			switch {
-			case e.Kind == "zk.create" && strings.HasPrefix(e.Entity, "/config/changes/config_change_"):
+			case events.Is[events.ZkCreate](e.Data) && strings.HasPrefix(e.Entity, "/config/changes/config_change_"):
 				created = e.Index // ends up as the second notification
-			case e.Msg == "zk.children" && e.Entity == "/config/changes" && listed < 0:
+			case events.Is[events.ZkGetChildren](e.Data) && e.Entity == "/config/changes" && listed < 0:
 				listed = e.Index
-			case e.Msg == "dynconfig.pass":
+			case events.Is[events.NotificationsListed](e.Data):
 				passes++
 			}
 		}
@@ -211,14 +218,15 @@ func TestTwoChangesInAllOrders(t *testing.T) {
 // another.
 func TestQueuedPassIsNotDuplicated(t *testing.T) {
 	r := runScript(t, oneBroker+"hold 0.config\n"+validNotification+"zk expire 0\nuntil idle\n")
-	require.Equal(t, 2, countEvents(r, "dynconfig.ask"), "once at startup and once by the watch")
-	require.Equal(t, 1, countEvents(r, "dynconfig.asked"))
-	require.Equal(t, true, r.Doc().Get("notices", "0", "/config/changes", "asked"))
+	require.Equal(t, 2, countEvents[events.ScanQueued](r), "once at startup and once by the watch")
+	require.Equal(t, 1, countEvents[events.ScanAlreadyQueued](r))
+	scanQueued := state.NotificationListener("0", zkdata.ConfigChangesPath).ScanQueued()
+	require.True(t, scanQueued.Get(r.Doc()))
 	require.NoError(t, r.Append("release 0.config"))
 	require.NoError(t, r.Append("until idle"))
 	require.Equal(t, int64(0), lastProcessed(r, "0"))
-	require.Equal(t, 1, countEvents(r, "dynconfig.notice.done"))
-	require.Nil(t, r.Doc().Get("notices", "0", "/config/changes", "asked"))
+	require.Equal(t, 1, countEvents[events.NotificationProcessed](r))
+	require.False(t, scanQueued.Exists(r.Doc()))
 }
 
 // ACL and delegation token notifications are processed and purged like config notifications.
@@ -236,14 +244,15 @@ zk create-seq /kafka-acl-changes/acl_changes_ Topic:u
 until idle
 `)
 	doc := r.Doc()
-	require.Equal(t, int64(1), doc.Get("notices", "0", "/kafka-acl-changes", "last"))
-	require.Equal(t, int64(0), doc.Get("notices", "0", "/delegation_token/token_changes", "last"))
-	require.Equal(t, int64(-1), doc.Get("notices", "0", "/kafka-acl-extended-changes", "last"))
-	require.False(t, doc.Has("zk", "/kafka-acl-changes/acl_changes_0000000000"), "purged")
-	require.True(t, doc.Has("zk", "/delegation_token/token_changes/token_change_0000000000"), "no pass, no purge")
+	require.Equal(t, int64(1), lastProcessedUnder(r, "0", "/kafka-acl-changes"))
+	require.Equal(t, int64(0), lastProcessedUnder(r, "0", "/delegation_token/token_changes"))
+	require.Equal(t, int64(-1), lastProcessedUnder(r, "0", "/kafka-acl-extended-changes"))
+	require.False(t, state.Znodes.Has(doc, "/kafka-acl-changes/acl_changes_0000000000"), "purged")
+	require.True(t, state.Znodes.Has(doc, "/delegation_token/token_changes/token_change_0000000000"),
+		"no pass, no purge")
 	require.NoError(t, r.Append("broker stop 0"))
 	require.NoError(t, r.Append("until idle"))
-	require.False(t, doc.Has("notices", "0"))
+	require.False(t, state.NotificationListeners.Has(doc, "0"))
 }
 
 // The broker must end up with the new topic config, at whatever point during log creation it
@@ -259,7 +268,7 @@ func TestConfigChangeRacesWithLogCreation(t *testing.T) {
 		left := k
 		require.NoError(t, r.Simulation().RunToIdle(0, func() bool { left--; return left < 0 }))
 		idle := r.Simulation().Idle()
-		if !r.Doc().Has("zk", "/config/topics/t") {
+		if !state.Znodes.Has(r.Doc(), "/config/topics/t") {
 			continue // nothing to change yet
 		}
 		r.Simulation().SendToZooKeeper(zk.Op{
@@ -275,23 +284,23 @@ func TestConfigChangeRacesWithLogCreation(t *testing.T) {
 			Data: []byte(`{"version":2,"entity_path":"topics/t"}`),
 		})
 		require.NoError(t, r.Simulation().RunToIdle(0, nil))
-		require.Equal(t, "2", r.Doc().Get("config", "0", "topics", "t").(env.Record).Get("retention.ms"),
+		require.Equal(t, "2", state.Config("0", "topics", "t").Get(r.Doc())["retention.ms"],
 			"after %d deliveries", k)
-		require.True(t, r.Doc().Has("broker", "0", "log", "t-0"))
+		require.True(t, state.Broker("0").Logs().Has(r.Doc(), "t-0"))
 		// The broker must read the config after the write, either because of the notification or
 		// when it rereads the config after creating the log.
 		written, read, logged, applied := -1, -1, -1, -1
 		for _, e := range r.Trace().Events {
 			switch {
-			case e.Kind == "zk.set" && e.Entity == "/config/topics/t":
+			case events.Is[events.ZkSetData](e.Data) && e.Entity == "/config/topics/t":
 				written = e.Index
-			case e.Msg == "zk.get" && e.Entity == "/config/topics/t":
+			case events.Is[events.ZkGetData](e.Data) && e.Entity == "/config/topics/t":
 				read = e.Index
-			case e.Msg == "dynconfig.apply" || e.Msg == "dynconfig.noLog":
+			case events.Is[events.ConfigApplied](e.Data) || events.Is[events.TopicConfigSkipped](e.Data):
 				applied = e.Index
 			}
 			for _, c := range e.Diff {
-				if len(c.Path) == 4 && c.Path[2] == "log" && c.Before == nil {
+				if state.Broker(state.Any).Log(state.Any).Matches(c.Path) && c.Before == nil {
 					logged = e.Index
 				}
 			}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 )
@@ -66,7 +66,7 @@ func TestSessionTimeoutPlaysOutAndRepairIsSuggested(t *testing.T) {
 func TestDelayingTheWinningRequestChangesTheElection(t *testing.T) {
 	r := runOnSmallCluster(t, "broker crash 0\nuntil idle\n")
 	require.Equal(t, "1", r.ActiveController())
-	create := slices.IndexFunc(r.Trace().Events, func(e *trace.Event) bool { return e.Kind == env.ZkMulti })
+	create := slices.IndexFunc(r.Trace().Events, func(e *trace.Event) bool { return events.Is[events.ZkMulti](e.Data) })
 	menu := r.MessageMenu(create, "request")
 	require.Len(t, menu.Operations, 1, "a ZooKeeper request cannot be dropped")
 	before, err := r.At(menu.Base)
@@ -76,16 +76,24 @@ func TestDelayingTheWinningRequestChangesTheElection(t *testing.T) {
 }
 
 func TestEveryMessageCanBeDelayed(t *testing.T) {
-	kinds := map[env.Kind][]string{
-		env.ZkRead: {"request", "response"}, env.ZkMulti: {"request", "response"},
-		env.RequestDeliver: {"request"}, env.Response: {"response"},
-		env.WatchFire: {"watch"},
+	kinds := func(event events.Event) []string {
+		switch event.(type) {
+		case events.ZkExists, events.ZkGetData, events.ZkGetChildren, events.ZkMulti:
+			return []string{"request", "response"}
+		case events.RequestDelivered, events.ControlRequestDelivered:
+			return []string{"request"}
+		case events.RequestCompleted:
+			return []string{"response"}
+		case events.WatchFired:
+			return []string{"watch"}
+		}
+		return nil
 	}
 	r := runOnSmallCluster(t, "broker crash 0\nuntil idle\n")
 	for _, event := range r.Trace().Events {
-		for _, kind := range kinds[event.Kind] {
+		for _, kind := range kinds(event.Data) {
 			menu := r.MessageMenu(event.Index, kind)
-			require.NotEmpty(t, menu.Operations, "%s at event %d (%s)", kind, event.Index, event.Msg)
+			require.NotEmpty(t, menu.Operations, "%s at event %d (%s)", kind, event.Index, event.Name())
 			before, err := r.At(menu.Base)
 			require.NoError(t, err)
 			for _, o := range menu.Operations {

@@ -5,7 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 )
 
@@ -18,14 +20,14 @@ func TestOrderOfRequests(t *testing.T) {
 				"\nbroker start 1\nuntil idle\ntopic create t [1] [1]\nuntil idle\n"})
 		var sent []string
 		for _, s := range r.Trace().Events {
-			if s.Msg != "batch.send" || s.Arg("request") != "LeaderAndIsr" {
+			if queued, _ := s.Data.(events.RequestQueued); queued.API != request.LeaderAndIsrAPI {
 				continue
 			}
 			for _, d := range s.Diff {
-				body, _ := d.After.(env.Record)
+				body, _ := d.After.(state.Record)
 				list, _ := body.Get("partitions").([]any)
 				for _, p := range list {
-					sent = append(sent, p.(env.Record).Get("partition").(string))
+					sent = append(sent, p.(state.Record).Get("partition").(string))
 				}
 			}
 		}

@@ -62,10 +62,10 @@ func TestPasswordsAreNotRecorded(t *testing.T) {
 		if at >= 0 {
 			t.Errorf("%s: …%s…", form, text[max(0, at-200):min(len(text), at+100)])
 		}
-		require.Equal(t, 3, strings.Count(text, `{"key":"admin.refused"`),
+		require.Equal(t, 3, strings.Count(text, `"name":"AdminErrorExplained"`),
 			"rejected: no listener prefix, cluster-wide password, and invalid number")
 		for _, part := range []string{`"keys":["listener.name.ext.scram-sha-256.sasl.jaas.config"]`,
-			`[hidden]`, `encryptedPassword:`, `"server.config.dropped"`} {
+			`[hidden]`, `encryptedPassword:`, `"InvalidConfigsIgnored"`} {
 			require.Contains(t, text, part, form)
 		}
 	}

@@ -17,7 +17,6 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario"
-	"controllerscope/core/scenario/script"
 )
 
 var update = flag.Bool("update", false, "regenerate the command table in README.md")
@@ -59,9 +58,9 @@ func TestReadmeExamples(t *testing.T) {
 	}
 }
 
-func TestReadmeListsRootsGuardsAndFixes(t *testing.T) {
+func TestReadmeListsGuardsAndFixes(t *testing.T) {
 	readme := readReadme(t)
-	for _, name := range slices.Concat(script.Roots(), env.Guards(), env.Fixes()) {
+	for _, name := range slices.Concat(env.Guards(), env.Fixes()) {
 		assert.True(t, strings.Contains(readme, "`"+name+"`"), "README.md does not mention %s", name)
 	}
 }

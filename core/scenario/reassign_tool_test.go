@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
@@ -24,18 +26,18 @@ func runTool(t *testing.T, script string) (lines, after []string, r *scenario.Ru
 		Store:  zkmem.New(zkmem.Options{}),
 		Record: true,
 		OnEvent: func(s *trace.Event, doc *trace.Document) {
-			switch s.Msg {
-			case "admin.tool.line":
-				if line := s.Arg("line").(string); line != "" {
-					lines = append(lines, line)
+			switch e := s.Data.(type) {
+			case events.ToolPrinted:
+				if e.Line != "" {
+					lines = append(lines, e.Line)
 				}
-			case "admin.tool.end":
+			case events.ToolExited:
 				for _, path := range throttlePaths {
-					if data, ok := doc.Get("zk", path, "data").(string); ok && len(after) < len(throttlePaths) {
+					if data, ok := state.Znode(path).Data().Lookup(doc); ok && len(after) < len(throttlePaths) {
 						after = append(after, data)
 					}
 				}
-				lines = append(lines, map[bool]string{true: "[ok]", false: "[failed]"}[s.Arg("ok").(bool)])
+				lines = append(lines, map[bool]string{true: "[ok]", false: "[failed]"}[e.OK])
 			}
 		},
 	})
@@ -74,9 +76,9 @@ const originalAssignment = `{"version":1,"partitions":[` +
 func TestReassignToolLifecycle(t *testing.T) {
 	lines, after, r := runTool(t, fourBrokers+
 		tool+"--bootstrap-server x --execute --throttle 1000"+moveOrders0("[2,3]")+
-		"until step.msg = admin.tool.end\n"+
-		tool+"--bootstrap-server x --execute"+moveOrders0("[1,0]")+"until step.msg = admin.tool.end\n"+
-		tool+"--bootstrap-server x --list\nuntil step.msg = admin.tool.end\n"+
+		"until event.name = ToolExited\n"+
+		tool+"--bootstrap-server x --execute"+moveOrders0("[1,0]")+"until event.name = ToolExited\n"+
+		tool+"--bootstrap-server x --list\nuntil event.name = ToolExited\n"+
 		tool+"--bootstrap-server x --verify"+moveOrders0("[2,3]")+"until idle\n"+
 		tool+"--bootstrap-server x --verify"+moveOrders0("[2,3]")+"until idle\n"+
 		tool+"--bootstrap-server x --verify --preserve-throttles"+moveOrders0("[0,3]")+"until idle\n")
@@ -106,16 +108,16 @@ func TestReassignToolLifecycle(t *testing.T) {
 	}, after)
 	for _, path := range []string{"/config/topics/orders", "/config/brokers/0", "/config/brokers/1",
 		"/config/brokers/2", "/config/brokers/3"} {
-		require.Equal(t, `{"version":1,"config":{}}`, r.Doc().Get("zk", path, "data"), path)
+		require.Equal(t, `{"version":1,"config":{}}`, state.Znode(path).Data().Get(r.Doc()), path)
 	}
 }
 
 // Canceling reverts an ongoing reassignment and otherwise does nothing.
 func TestReassignToolCancels(t *testing.T) {
 	lines, _, r := runTool(t, fourBrokers+"hold 2\n"+
-		tool+"--bootstrap-server x --execute"+moveOrders0("[2,3]")+"until step.msg = admin.tool.end\n"+
+		tool+"--bootstrap-server x --execute"+moveOrders0("[2,3]")+"until event.name = ToolExited\n"+
 		tool+"--bootstrap-server x --cancel --preserve-throttles"+moveOrders0("[2,3]")+
-		"until step.msg = admin.tool.end\nrelease 2\nuntil idle\n"+
+		"until event.name = ToolExited\nrelease 2\nuntil idle\n"+
 		tool+"--bootstrap-server x --cancel --preserve-throttles"+moveOrders0("[2,3]")+"until idle\n")
 	require.Equal(t, []string{
 		"Current partition replica assignment", originalAssignment,
@@ -130,7 +132,7 @@ func TestReassignToolCancels(t *testing.T) {
 }
 
 func partitionsIn(doc *trace.Document) string {
-	data := doc.Get("zk", "/brokers/topics/orders", "data").(string)
+	data := state.Znode("/brokers/topics/orders").Data().Get(doc)
 	_, rest, _ := strings.Cut(data, `"partitions":`)
 	text, _, _ := strings.Cut(rest, "}")
 	return text + "}"
@@ -139,9 +141,9 @@ func partitionsIn(doc *trace.Document) string {
 // With --zookeeper, the tool writes the configs and /admin/reassign_partitions directly.
 func TestReassignToolOverZooKeeper(t *testing.T) {
 	lines, after, r := runTool(t, fourBrokers+
-		tool+"--zookeeper x --execute --throttle 1000"+moveOrders0("[1,3]")+"until step.msg = admin.tool.end\n"+
+		tool+"--zookeeper x --execute --throttle 1000"+moveOrders0("[1,3]")+"until event.name = ToolExited\n"+
 		"expect zk[/admin/reassign_partitions].data.partitions != none\n"+
-		tool+"--zookeeper x --execute"+moveOrders0("[1,0]")+"until step.msg = admin.tool.end\nuntil idle\n"+
+		tool+"--zookeeper x --execute"+moveOrders0("[1,0]")+"until event.name = ToolExited\nuntil idle\n"+
 		tool+"--zookeeper x --verify"+moveOrders0("[1,3]")+"until idle\n")
 	deprecated := "Warning: --zookeeper is deprecated, and will be removed in a future version of Kafka."
 	require.Equal(t, []string{deprecated,
@@ -168,8 +170,8 @@ func TestReassignToolOverZooKeeper(t *testing.T) {
 		throttledBroker,
 		throttledBroker,
 	}, after)
-	require.False(t, r.Doc().Has("zk", "/admin/reassign_partitions"))
-	require.Equal(t, `{"version":1,"config":{}}`, r.Doc().Get("zk", "/config/topics/orders", "data"))
+	require.False(t, state.Znodes.Has(r.Doc(), "/admin/reassign_partitions"))
+	require.Equal(t, `{"version":1,"config":{}}`, state.Znode("/config/topics/orders").Data().Get(r.Doc()))
 }
 
 func TestReassignToolErrors(t *testing.T) {

@@ -1,6 +1,6 @@
 package scenario
 
-// This file embeds the script reference for course authors who have no checkout.
+// This file embeds the references for course authors who have no checkout.
 
 import _ "embed"
 
@@ -8,3 +8,8 @@ import _ "embed"
 //
 //go:embed README.md
 var Reference string
+
+// TraceReference is the Markdown list of the events and the state that expressions can name.
+//
+//go:embed TRACE.md
+var TraceReference string

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"controllerscope/core/explain/availability"
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -64,6 +64,7 @@ type Run struct {
 	err        error // the error that ended the run
 	simulation *sim.Simulation
 	recorder   *trace.Recorder
+	history    *availability.History // nil until an expression reads writes[...]
 
 	files        Files
 	justAdvanced bool // whether the latest command that affects the cluster was "until" or "clock"
@@ -88,6 +89,7 @@ type Failure struct {
 	Line   *script.Line
 	Event  *trace.Event // the event at which it failed, if any
 	Reason string
+	Values string // of the paths in the expression; see script.Expr.Explain
 }
 
 func (f *Failure) Error() string {
@@ -95,7 +97,12 @@ func (f *Failure) Error() string {
 	if f.Event != nil {
 		at = fmt.Sprintf(" (event %d, %s, %d ms)", f.Event.Index, f.Event.ID, f.Event.TimeMS)
 	}
-	return fmt.Sprintf("%s:%d: %s: %s%s", f.Line.File, f.Line.Number, f.Line, f.Reason, at)
+	return fmt.Sprintf("%s:%d: %s: %s%s%s", f.Line.File, f.Line.Number, f.Line, f.Reason, at, f.Values)
+}
+
+// failure returns a Failure with the current values of the paths in the line's expression.
+func (r *Run) failure(line *script.Line, event *trace.Event, reason string) *Failure {
+	return &Failure{Line: line, Event: event, Reason: reason, Values: line.Expr.Explain(r.Scope())}
 }
 
 // Start parses the inputs, executes the setup and returns a run positioned before the first command
@@ -138,20 +145,19 @@ func (r *Run) startRecording() {
 
 // onEvent evaluates the active "until" and "never" expressions after each trace event.
 func (r *Run) onEvent(event *trace.Event) {
-	doc := r.recorder.Doc()
 	if (r.until != nil && !r.reached) || len(r.nevers) > 0 {
-		scope := &script.Scope{Now: doc, Before: trace.PriorState{Doc: doc, Event: event}, Event: event}
+		scope := r.Scope()
 		if r.until != nil && !r.reached {
 			r.reached = r.until.True(scope)
 		}
 		for _, never := range r.nevers {
 			if r.violated == nil && never.Expr.True(scope) {
-				r.violated = &Failure{Line: never, Event: event, Reason: "expression became true"}
+				r.violated = r.failure(never, event, "expression became true")
 			}
 		}
 	}
 	if r.options.OnEvent != nil {
-		r.options.OnEvent(event, doc)
+		r.options.OnEvent(event, r.recorder.Doc())
 	}
 }
 
@@ -291,24 +297,17 @@ func (r *Run) Doc() *trace.Document {
 	return r.recorder.Doc()
 }
 
-// Trace returns the trace so far, including the definitions of the messages it uses, or nil if the
-// run is not recorded.
+// Trace returns the trace so far, or nil if the run is not recorded.
 func (r *Run) Trace() *trace.Trace {
 	if r.recorder == nil {
 		return nil
 	}
-	t := r.recorder.Trace(trace.Trace{
-		Version:  Version,
-		Setup:    jsonString(r.inputs.Setup),
-		Seed:     int64(r.inputs.Seed),
-		Script:   r.inputs.Script,
-		Messages: map[string]env.Message{},
+	return r.recorder.Trace(trace.Trace{
+		Version: Version,
+		Setup:   jsonString(r.inputs.Setup),
+		Seed:    int64(r.inputs.Seed),
+		Script:  r.inputs.Script,
 	})
-	all := Messages()
-	for _, event := range t.Events {
-		t.Messages[event.Msg] = all[event.Msg]
-	}
-	return t
 }
 
 // jsonString encodes s without HTML escaping, so that "<default>" stays readable in trace files.
@@ -341,12 +340,22 @@ func (r *Run) Close() error {
 // recorded.
 func (r *Run) Scope() *script.Scope {
 	doc := r.recorder.Doc()
-	scope := &script.Scope{Now: doc}
+	scope := &script.Scope{Now: doc, History: r.measure}
 	if events := r.recorder.Events(); len(events) > 0 {
 		last := events[len(events)-1]
 		scope.Before, scope.Event = trace.PriorState{Doc: doc, Event: last}, last
 	}
 	return scope
+}
+
+// measure brings the availability of the partitions up to date. It reads each event only once.
+func (r *Run) measure() *availability.History {
+	if t := r.recorder.Trace(trace.Trace{}); r.history == nil {
+		r.history = availability.Measure(t)
+	} else {
+		r.history.Extend(t)
+	}
+	return r.history
 }
 
 // ActiveController returns the broker ID of the active controller, or "" if there is none.

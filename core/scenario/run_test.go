@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
@@ -81,16 +83,15 @@ func requireCauses(t *testing.T, tr *trace.Trace) {
 	put := map[string]int{}
 	for _, e := range tr.Events {
 		event := strings.Split(e.Thread, ".")[0] + " " + e.IDs.Event
-		outside := e.Thread == "admin" && strings.HasPrefix(e.Msg, "admin.") && e.Msg != "admin.answer"
-		if outside {
+		if e.IsCommand() {
 			require.Empty(t, e.Causes, eventJSON(e))
 		} else if !hasInitialState(tr) {
 			require.NotEmpty(t, e.Causes, eventJSON(e))
 		}
-		switch e.Kind {
-		case "event.put":
+		switch e.Data.(type) {
+		case events.EventQueued:
 			put[event] = e.Index
-		case "event.take", "event.preempt":
+		case events.EventStarted, events.EventPreempted:
 			if at, known := put[event]; known {
 				require.Contains(t, e.Causes, at, eventJSON(e))
 			}
@@ -102,15 +103,22 @@ func requireCauses(t *testing.T, tr *trace.Trace) {
 // precede it.
 func hasInitialState(tr *trace.Trace) bool { return len(tr.Initial.Names()) > 0 }
 
+// dumpOf returns the state document of a run, which need not be recorded.
+func dumpOf(r *scenario.Run) *trace.Document {
+	var changes state.Changes
+	r.Simulation().Dump(&changes)
+	recorder := trace.NewRecorder()
+	recorder.Begin(changes...)
+	return recorder.Doc()
+}
+
 func TestRecordingDoesNotAffectState(t *testing.T) {
 	for seed := range randomSeeds() {
 		in := randomRun(t, seed)
 		bare, err := scenario.Start(in, scenario.Options{Store: zkmem.New(zkmem.Options{})})
 		require.NoError(t, err)
 		require.NoError(t, bare.Finish())
-		want, got := trace.NewDocument(), trace.NewDocument()
-		runToEnd(t, in).Simulation().Dump(want)
-		bare.Simulation().Dump(got)
+		want, got := dumpOf(runToEnd(t, in)), dumpOf(bare)
 		d, differs := want.FirstDifference(got)
 		require.False(t, differs, "%s: %s", in.Name, d.Text())
 		require.NoError(t, bare.Close())

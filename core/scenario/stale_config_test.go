@@ -8,13 +8,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace/view"
 )
 
 // staleBrokers returns the brokers that have yet to apply an entity's config.
 func staleBrokers(r *scenario.Run, entityType, entity string) []string {
-	return slices.DeleteFunc(r.Doc().Names("broker"), func(broker string) bool {
+	return slices.DeleteFunc(state.Brokers.Names(r.Doc()), func(broker string) bool {
 		return !view.IsConfigStale(r.Doc(), broker, entityType, entity)
 	})
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/sim"
 )
@@ -103,7 +105,7 @@ func (r *Run) canHold(thread string) error {
 
 // canDeleteController rejects deleting a missing /controller, which would only return NONODE.
 func (r *Run) canDeleteController() error {
-	if r.recorder != nil && !r.Doc().Has("zk", "/controller") {
+	if r.recorder != nil && !state.Znodes.Has(r.Doc(), zkdata.ControllerPath) {
 		return errors.New("/controller does not exist")
 	}
 	return nil

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -86,8 +87,8 @@ func TestLoadChangesNothingInHealthyCluster(t *testing.T) {
 	r.do("wait 10m")
 	r.assertUnchanged()
 	assert.Equal(t, "1", r.ActiveController())
-	assert.Equal(t, int64(1), r.Doc().Get("ctx", "1", "epoch"))
-	assert.Equal(t, "follower", r.Doc().Get("broker", "2", "replica", "t-0", "role"))
+	assert.Equal(t, int32(1), state.Context("1").Epoch().Get(r.Doc()))
+	assert.Equal(t, state.RoleFollower, state.Broker("2").Replica("t-0").Role().Get(r.Doc()))
 	assert.Equal(t, "1000", r.Simulation().Server(2).Config().Config("topics", "t")["retention.ms"])
 
 	r.do("broker stop 1", "broker start 1")
@@ -95,12 +96,12 @@ func TestLoadChangesNothingInHealthyCluster(t *testing.T) {
 	for _, event := range r.Trace().Events {
 		assert.Empty(t, event.Violations, "event %d", event.Index)
 	}
-	r.Simulation().Dump(dumpFunc(func(v any, path ...string) { assert.Equal(t, v, r.Doc().Get(path...), "%v", path) }))
+	var dump state.Changes
+	r.Simulation().Dump(&dump)
+	for _, change := range dump {
+		assert.Equal(t, change.After, r.Doc().Get(change.Path...), "%v", change.Path)
+	}
 }
-
-type dumpFunc func(any, ...string)
-
-func (f dumpFunc) Set(v any, path ...string) { f(v, path...) }
 
 func TestLoadedIncidentLastsUntilBrokerStarts(t *testing.T) {
 	for _, x := range []struct{ file, controller, request, remedy string }{
@@ -110,9 +111,9 @@ func TestLoadedIncidentLastsUntilBrokerStarts(t *testing.T) {
 		r := loadFile(t, x.file)
 		r.do("wait 10m")
 		assert.Equal(t, x.controller, r.ActiveController())
-		assert.True(t, r.Doc().Has("zk", x.request), x.file)
+		assert.True(t, state.Znodes.Has(r.Doc(), x.request), x.file)
 		r.do(x.remedy)
-		assert.False(t, r.Doc().Has("zk", x.request), x.file)
+		assert.False(t, state.Znodes.Has(r.Doc(), x.request), x.file)
 		assert.Empty(t, sim.CheckSettled(r.Doc()))
 	}
 }
@@ -151,7 +152,7 @@ func TestLoadedControllerRebalancesAfterFullInterval(t *testing.T) {
 func TestLoadLeavesElectionPending(t *testing.T) {
 	r := load(t, without(kafkaTree, "/controller"))
 	r.assertUnchanged()
-	assert.Equal(t, "leader", r.Doc().Get("broker", "1", "replica", "t-0", "role"))
+	assert.Equal(t, state.RoleLeader, state.Broker("1").Replica("t-0").Role().Get(r.Doc()))
 	r.do("until idle")
 	assert.Equal(t, "2", r.data("/controller_epoch"))
 }

@@ -5,7 +5,7 @@ import (
 	"container/heap"
 	"strconv"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file defines pending actions, the units of work that the simulation schedules (such as
@@ -16,13 +16,13 @@ type ActionKind string
 
 // The kinds of pending action.
 const (
-	RequestToStore   ActionKind = "request"  // a request reaches ZooKeeper
-	ResponseToClient ActionKind = "answer"   // a ZooKeeper response reaches a client
-	WatchToClient    ActionKind = "watch"    // a watch event reaches a client
-	StateToClient    ActionKind = "state"    // a client's connection state changes
-	ControlRequest   ActionKind = "control"  // a Kafka request reaches a broker
-	ControlResponse  ActionKind = "response" // a Kafka response or error reaches the sender
-	ThreadWake       ActionKind = "wake"     // a waiting thread resumes
+	RequestToStore   ActionKind = "request"    // a request reaches ZooKeeper
+	ResponseToClient ActionKind = "zkResponse" // a ZooKeeper response reaches a client
+	WatchToClient    ActionKind = "watch"      // a watch event reaches a client
+	StateToClient    ActionKind = "state"      // a client's connection state changes
+	ControlRequest   ActionKind = "control"    // a Kafka request reaches a broker
+	ControlResponse  ActionKind = "response"   // a Kafka response or error reaches the sender
+	ThreadWake       ActionKind = "wake"       // a waiting thread resumes
 	TimerFire        ActionKind = "timer"
 	SessionExpiry    ActionKind = "expiry" // ZooKeeper expires a session
 )
@@ -41,12 +41,12 @@ type Action struct {
 	proc       *process
 	thread     *thread
 	pipe       *pipe
-	exchange   *exchange  // set if it delivers a Kafka request
-	zkRequest  *zkRequest // set if it delivers a ZooKeeper request
-	reconnects *session   // set if it reconnects a session
-	background bool       // does not prevent the simulation from being idle
-	done       bool       // canceled or already run
-	duePath    env.Path   // path of Due in the state document, or nil
+	exchange   *exchange         // set if it delivers a Kafka request
+	zkRequest  *zkRequest        // set if it delivers a ZooKeeper request
+	reconnects *session          // set if it reconnects a session
+	background bool              // does not prevent the simulation from being idle
+	done       bool              // canceled or already run
+	duePath    state.Leaf[int64] // path of Due in the state document; its Path may be nil
 	run        func()
 	onDrop     func() // simulates losing the message; nil if it cannot be dropped
 

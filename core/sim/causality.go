@@ -62,11 +62,7 @@ func (sim *Simulation) emit(event env.TraceEvent) int {
 	if sim.config.Recorder == nil {
 		return -1
 	}
-	thread := event.Thread
-	if thread == "" {
-		thread = sim.context.thread
-	}
-	index := sim.config.Recorder.Record(sim.now, thread, sim.context.causes, event)
+	index := sim.config.Recorder.Record(sim.now, sim.context.thread, sim.context.causes, event)
 	sim.context.reset(index)
 	return index
 }

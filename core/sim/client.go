@@ -1,12 +1,15 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/zk"
 )
@@ -31,14 +34,14 @@ type client struct {
 // cachedNode is a client's possibly stale copy of a znode.
 type cachedNode struct {
 	exists   bool
-	data     any // a string, or nil if null or never read
-	children any // a sorted list, or nil if never read
+	data     []byte   // nil if null or never read
+	children []string // sorted; nil if never read
 }
 
 // clientCommand traces a script command for a client and runs f.
-func (sim *Simulation) clientCommand(name, op string, changes []env.Change, f func()) {
-	sim.command(env.TraceEvent{Kind: env.Admin, Entity: "client " + name, Msg: "admin.client",
-		Args: []env.Field{env.Arg("client", name), env.Arg("op", op)}, Changes: changes}, f)
+func (sim *Simulation) clientCommand(command events.UseClient, changes state.Changes, f func()) {
+	command.Description = cmp.Or(command.Description, string(command.Action))
+	sim.command(env.TraceEvent{Data: command, Entity: "client " + command.Client, Changes: changes}, f)
 }
 
 // OpenClient starts a standalone client and connects it. The name must start with a letter so that
@@ -54,7 +57,8 @@ func (sim *Simulation) OpenClient(name string) error {
 	c := &client{proc: sim.newProcess(name, 0), eventCounts: map[string]int64{}, cache: map[string]cachedNode{}}
 	c.zk = zkclient.New(c.proc, connector{c.proc}, zkclient.Options{Client: name, TimeoutMS: clientTimeoutMS})
 	sim.clients[name] = c
-	sim.clientCommand(name, "open", []env.Change{env.Set(true, "client", name, "up")}, func() {
+	open := events.UseClient{Client: name, Action: events.ClientOpen}
+	sim.clientCommand(open, state.Changes{state.Client(name).Up().Set(true)}, func() {
 		c.calls = append(c.calls, func() { _ = c.zk.Connect() }) // later calls report a failure
 		c.proc.Go("main", c.run)
 	})
@@ -92,7 +96,8 @@ func (sim *Simulation) RegisterClientHandler(name, path string, children bool) e
 	if children {
 		what = "register children "
 	}
-	sim.clientCommand(name, what+path, nil, func() {
+	register := events.UseClient{Client: name, Action: events.ClientRegister, Path: path, Description: what + path}
+	sim.clientCommand(register, nil, func() {
 		sim.withContext(sim.context.fork(name), func() {
 			if children {
 				c.zk.RegisterZNodeChildChangeHandler(path, c.watchHandler(zk.NodeChildrenChanged, path))
@@ -113,10 +118,13 @@ func (c *client) watchHandler(event zk.EventType, path string) func() {
 	return func() {
 		c.eventCounts[path]++
 		name := c.proc.name
-		c.proc.Trace(env.TraceEvent{Kind: env.ContextUpdate, Thread: name, Entity: path, Msg: "client.told",
-			Args:    []env.Field{env.Arg("client", name), env.Arg("event", event.String()), env.Arg("path", path)},
-			Changes: []env.Change{env.Set(c.eventCounts[path], "client", name, "heard", path)}})
+		c.trace(path, events.ClientNotified{Client: name, Type: event, Path: path},
+			state.Client(name).Notification(path).Set(c.eventCounts[path]))
 	}
+}
+
+func (c *client) trace(entity string, data events.Event, changes ...state.Change) {
+	c.proc.Trace(env.TraceEvent{Data: data, Thread: c.proc.name, Entity: entity, Changes: changes})
 }
 
 // CallClient makes a client send one request. Reads update the client's cache in the state
@@ -126,26 +134,26 @@ func (sim *Simulation) CallClient(name string, op zk.Op) error {
 	if err != nil {
 		return err
 	}
-	sim.clientCommand(name, opName(op), nil, func() { c.calls = append(c.calls, func() { c.call(op) }) })
+	sim.clientCommand(describeCall(name, op), nil, func() { c.calls = append(c.calls, func() { c.call(op) }) })
 	return nil
 }
 
-func opName(op zk.Op) string {
+func describeCall(client string, op zk.Op) events.UseClient {
+	action, verb := events.ClientRequest, op.Kind.String()
 	switch op.Mode {
 	case zk.Ephemeral:
-		return "create-ephemeral " + op.Path
+		action, verb = events.ClientCreateEphemeral, string(events.ClientCreateEphemeral)
 	case zk.PersistentSequential:
-		return "create-seq " + op.Path
+		action, verb = events.ClientCreateSequential, string(events.ClientCreateSequential)
 	}
-	return op.Kind.String() + " " + op.Path
+	return events.UseClient{Client: client, Action: action, Path: op.Path, Description: verb + " " + op.Path}
 }
 
 // call sends a request, retrying on connection loss as Kafka does, and caches the result of a read.
 func (c *client) call(op zk.Op) {
 	results, err := c.zk.RetryRequestsUntilConnected([]zk.Op{op})
 	if err != nil || results[0].Err == zk.Closed || results[0].Err == zk.SessionExpired {
-		c.proc.Trace(env.TraceEvent{Kind: env.ContextUpdate, Thread: c.proc.name, Entity: op.Path, Msg: "client.failed",
-			Args: []env.Field{c.proc.clientArg, env.Arg("path", op.Path)}})
+		c.trace(op.Path, events.ClientRequestFailed{Client: c.proc.name, Path: op.Path})
 		return
 	}
 	if r := results[0]; !op.Kind.IsWrite() && (r.Err == zk.OK || r.Err == zk.NoNode) {
@@ -156,54 +164,55 @@ func (c *client) call(op zk.Op) {
 // cacheResult stores and traces the result of a read.
 func (c *client) cacheResult(op zk.Op, r zk.Result) {
 	name, cached := c.proc.name, c.cache[op.Path]
-	event := env.TraceEvent{
-		Kind:   env.ContextUpdate,
-		Thread: name,
-		Entity: op.Path,
-		Msg:    "client.learns",
-		Reads:  []env.Path{env.NewPath("zk", op.Path)},
-		Args:   []env.Field{env.Arg("client", name), env.Arg("path", op.Path)},
-	}
 	cached.exists = true
+	var data events.Event
 	switch {
 	case r.Err == zk.NoNode:
-		event.Msg, cached = "client.absent", cachedNode{}
+		data, cached = events.ClientFoundNoZnode{Client: name, Path: op.Path}, cachedNode{}
 	case op.Kind == zk.Get:
-		if cached.data = nil; r.Data != nil {
-			cached.data = string(r.Data)
+		cached.data = slices.Clone(r.Data)
+		read := events.ClientRead{Client: name, Path: op.Path}
+		if r.Data != nil {
+			read.Value = string(r.Data)
 		}
-		event.Args = append(event.Args, env.Arg("value", cached.data))
+		data = read
 	case op.Kind == zk.Children:
-		cached.children = env.Strings(slices.Sorted(slices.Values(r.Children))) // ZooKeeper does not sort them
-		event.Args = append(event.Args, env.Arg("value", cached.children))
+		cached.children = append([]string{}, r.Children...)
+		slices.Sort(cached.children) // ZooKeeper does not sort them
+		data = events.ClientRead{Client: name, Path: op.Path, Value: state.Encode(cached.children)}
 	default:
-		event.Msg = "client.exists"
+		data = events.ClientFoundZnode{Client: name, Path: op.Path}
 	}
 	c.cache[op.Path] = cached
-	event.Changes = cached.changes(name, op.Path)
-	c.proc.Trace(event)
+	c.proc.Trace(env.TraceEvent{
+		Data: data, Thread: name, Entity: op.Path,
+		Changes: cached.changes(name, op.Path), Reads: []state.Path{state.Znode(op.Path).Path},
+	})
 }
 
 // changes returns the cached znode as state document changes.
-func (s cachedNode) changes(client, path string) []env.Change {
-	leaf := func(name string, v any) env.Change {
-		return env.Change{Path: env.NewPath("client", client, "sees", path, name), After: v}
+func (s cachedNode) changes(client, znode string) state.Changes {
+	path := state.Client(client).LastRead(znode)
+	return state.Changes{
+		path.Found().Set(s.exists),
+		path.Data().SetIf(s.data != nil, string(s.data)),
+		path.Children().SetIf(s.children != nil, s.children),
 	}
-	return []env.Change{leaf("exists", s.exists), leaf("data", s.data), leaf("children", s.children)}
 }
 
 // PauseClient freezes a client. It stops sending heartbeats, so its session eventually expires.
 func (sim *Simulation) PauseClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && c.proc.paused {
-		err = fmt.Errorf("client %s is already silent", name)
+		err = fmt.Errorf("client %s is already paused", name)
 	}
 	if err != nil {
 		return err
 	}
 	c.proc.paused = true
-	sim.clientCommand(name, "silent", []env.Change{env.Set(true, "hold", name)}, func() {
-		if s := c.proc.session(); s != nil && s.server == connected {
+	pause := events.UseClient{Client: name, Action: events.ClientPause}
+	sim.clientCommand(pause, state.Changes{state.Hold(name).Set(true)}, func() {
+		if s := c.proc.session(); s != nil && s.server == state.SessionConnected {
 			s.stopHeartbeats()
 		}
 	})
@@ -214,13 +223,14 @@ func (sim *Simulation) PauseClient(name string) error {
 func (sim *Simulation) ResumeClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && !c.proc.paused {
-		err = fmt.Errorf("client %s is not silent", name)
+		err = fmt.Errorf("client %s is not paused", name)
 	}
 	if err != nil {
 		return err
 	}
 	c.proc.paused = false
-	sim.clientCommand(name, "back", []env.Change{env.Unset("hold", name)}, func() {
+	resume := events.UseClient{Client: name, Action: events.ClientResume}
+	sim.clientCommand(resume, state.Changes{state.Hold(name).Unset()}, func() {
 		sim.unblock()
 		if s := c.proc.session(); s != nil {
 			s.resumeHeartbeats()
@@ -233,25 +243,18 @@ func (sim *Simulation) ResumeClient(name string) error {
 func (sim *Simulation) CloseClient(name string) error {
 	c, err := sim.findClient(name)
 	if err == nil && c.proc.paused {
-		err = fmt.Errorf("client %s is silent and cannot close its session; run client back %s first", name, name)
+		err = fmt.Errorf("client %s is paused and cannot close its session; run client resume %s first", name, name)
 	}
 	if err != nil {
 		return err
 	}
-	sim.clientCommand(name, "close", nil, func() {
+	sim.clientCommand(events.UseClient{Client: name, Action: events.ClientClose}, nil, func() {
 		c.calls = append(c.calls, func() {
 			c.zk.Close()
 			c.ended, c.proc.dead = true, true
 			delete(sim.clients, name)
 			delete(sim.processes, name)
-			c.proc.Trace(env.TraceEvent{
-				Kind:    env.ContextUpdate,
-				Thread:  name,
-				Entity:  "client " + name,
-				Msg:     "client.ended",
-				Args:    []env.Field{env.Arg("client", name)},
-				Changes: []env.Change{env.Unset("client", name)},
-			})
+			c.trace("client "+name, events.ClientExited{Client: name}, state.Client(name).Unset())
 		})
 	})
 	return nil
@@ -261,18 +264,14 @@ func (sim *Simulation) CloseClient(name string) error {
 func (sim *Simulation) Clients() []string { return slices.Sorted(maps.Keys(sim.clients)) }
 
 // dump writes the client's part of the state document.
-func (c *client) dump(d env.Dump) {
+func (c *client) dump(d *state.Changes) {
 	name := c.proc.name
-	d.Set(true, "client", name, "up")
+	d.Add(state.Client(name).Up().Set(true))
 	for _, path := range slices.Sorted(maps.Keys(c.eventCounts)) {
-		d.Set(c.eventCounts[path], "client", name, "heard", path)
+		d.Add(state.Client(name).Notification(path).Set(c.eventCounts[path]))
 	}
 	for _, path := range slices.Sorted(maps.Keys(c.cache)) {
-		for _, x := range c.cache[path].changes(name, path) {
-			if x.After != nil {
-				d.Set(x.After, x.Path...)
-			}
-		}
+		d.Add(c.cache[path].changes(name, path)...)
 	}
 	c.zk.Dump(d)
 }

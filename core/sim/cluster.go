@@ -3,11 +3,14 @@ package sim
 import (
 	"cmp"
 	"maps"
+	"slices"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 )
 
 // This file defines the configuration of a simulated cluster and the life cycle of its brokers.
@@ -101,48 +104,34 @@ func (sim *Simulation) halt(m *machine) {
 	sim.unblock() // actions that were blocked by a pause can now fail
 	if sim.tracing() {
 		sim.emit(env.TraceEvent{
-			Kind:    env.BrokerState,
+			Data:    events.ProcessExited{Broker: m.ID},
 			Thread:  p.name,
 			Entity:  "broker " + p.name,
-			Msg:     "world.process-ended",
-			Args:    []env.Field{env.Arg("broker", env.Int(m.ID))},
 			Changes: sim.exitChanges(m),
 		})
 	}
 	for _, s := range p.sessions {
-		s.disconnect("zk.session.cut")
+		s.disconnect()
 		s.out.clear()
 		s.in.clear()
 	}
 }
 
 // exitChanges returns the changes that remove a process's in-memory state from the state document.
-func (sim *Simulation) exitChanges(m *machine) []env.Change {
-	var out []env.Change
+func (sim *Simulation) exitChanges(m *machine) []state.Change {
 	name := m.proc.name
-	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
-		"config", "notices", "layers", "timer"} {
-		out = append(out, env.Unset(root, name))
-	}
-	for _, part := range []string{"replica", "meta", "minIsr"} {
-		out = append(out, env.Unset("broker", name, part))
-	}
-	out = append(out, sim.discardQueuedRequests(name)...)
-	return append(out, env.Unset("broker", name, "epoch"), env.Unset("broker", name, "controllerEpoch"),
-		env.Unset("hold", name),
-		env.Set(int64(0), "broker", name, "state"), env.Set(false, "broker", name, "up"))
+	return slices.Concat(state.ProcessExit(name), sim.discardQueuedRequests(name))
 }
 
 // discardQueuedRequests returns the changes that remove a process's unsent requests from the state
 // document. Requests in flight remain.
-func (sim *Simulation) discardQueuedRequests(name string) []env.Change {
-	var out []env.Change
+func (sim *Simulation) discardQueuedRequests(name string) (out state.Changes) {
 	doc := sim.config.Recorder.Doc()
 	for _, to := range sim.Brokers() {
-		channel := name + ">" + to.String()
-		for _, id := range doc.Names("lane", channel) {
-			if doc.Get("lane", channel, id, "state") == "queued" {
-				out = append(out, env.Unset("lane", channel, id))
+		requests := state.Requests.At(name + ">" + to.String())
+		for _, id := range requests.Names(doc) {
+			if requests.At(id).State().Get(doc) == state.RequestQueued {
+				out.Add(requests.At(id).Unset())
 			}
 		}
 	}

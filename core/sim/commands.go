@@ -8,6 +8,8 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // Script commands that control brokers, their ZooKeeper sessions and the clock.
@@ -42,14 +44,8 @@ func (sim *Simulation) runningBroker(id kafka.BrokerID) (*machine, error) {
 	return m, err
 }
 
-func brokerEvent(kind env.Kind, msg string, id kafka.BrokerID, changes ...env.Change) env.TraceEvent {
-	return env.TraceEvent{
-		Kind:    kind,
-		Entity:  "broker " + id.String(),
-		Msg:     msg,
-		Args:    []env.Field{env.Arg("broker", env.Int(id))},
-		Changes: changes,
-	}
+func brokerEvent(id kafka.BrokerID, data events.Command, changes ...state.Change) env.TraceEvent {
+	return env.TraceEvent{Data: data, Entity: "broker " + id.String(), Changes: changes}
 }
 
 // StartBroker starts a new process for broker id.
@@ -58,7 +54,7 @@ func (sim *Simulation) StartBroker(id kafka.BrokerID) error {
 		return err
 	}
 	m := sim.brokers[id]
-	sim.command(brokerEvent(env.Admin, "admin.broker.start", id), func() { sim.boot(m) })
+	sim.command(brokerEvent(id, events.StartBroker{Broker: id}), func() { sim.boot(m) })
 	return nil
 }
 
@@ -69,7 +65,7 @@ func (sim *Simulation) StopBroker(id kafka.BrokerID) error {
 		return err
 	}
 	p := m.proc
-	sim.command(brokerEvent(env.Admin, "admin.broker.stop", id), func() {
+	sim.command(brokerEvent(id, events.StopBroker{Broker: id}), func() {
 		context := sim.context.fork(p.name)
 		p.signal = func() {
 			context.addCause(sim.context.last())
@@ -92,20 +88,20 @@ func (p *process) handleSignal() {
 
 // KillBroker terminates a broker and expires its ZooKeeper session immediately.
 func (sim *Simulation) KillBroker(id kafka.BrokerID) error {
-	return sim.crash(id, "admin.broker.kill", func(s *session) { s.expire() })
+	return sim.crash(id, events.KillBroker{Broker: id}, func(s *session) { s.expire() })
 }
 
 // CrashBroker terminates a broker, like kill -9. Its session remains until it times out.
 func (sim *Simulation) CrashBroker(id kafka.BrokerID) error {
-	return sim.crash(id, "admin.broker.crash", func(*session) {})
+	return sim.crash(id, events.CrashBroker{Broker: id}, func(*session) {})
 }
 
-func (sim *Simulation) crash(id kafka.BrokerID, msg string, then func(*session)) error {
+func (sim *Simulation) crash(id kafka.BrokerID, command events.Command, then func(*session)) error {
 	m, err := sim.runningBroker(id)
 	if err != nil {
 		return err
 	}
-	sim.command(brokerEvent(env.Fault, msg, id), func() {
+	sim.command(brokerEvent(id, command), func() {
 		s := m.proc.session()
 		sim.halt(m)
 		if s != nil {
@@ -122,8 +118,8 @@ func (sim *Simulation) PauseBroker(id kafka.BrokerID) error {
 	}
 	m := sim.brokers[id]
 	m.proc.paused = true
-	sim.command(brokerEvent(env.Fault, "admin.broker.pause", id, env.Set(true, "hold", id.String())), func() {
-		if s := m.proc.session(); s != nil && s.server == connected {
+	sim.command(brokerEvent(id, events.PauseBroker{Broker: id}, state.Hold(id.String()).Set(true)), func() {
+		if s := m.proc.session(); s != nil && s.server == state.SessionConnected {
 			s.stopHeartbeats()
 		}
 	})
@@ -137,7 +133,7 @@ func (sim *Simulation) ResumeBroker(id kafka.BrokerID) error {
 	}
 	m := sim.brokers[id]
 	m.proc.paused = false
-	sim.command(brokerEvent(env.Release, "admin.broker.resume", id, env.Unset("hold", id.String())), func() {
+	sim.command(brokerEvent(id, events.ResumeBroker{Broker: id}, state.Hold(id.String()).Unset()), func() {
 		sim.unblock()
 		if s := m.proc.session(); s != nil {
 			s.resumeHeartbeats()
@@ -157,7 +153,7 @@ func (sim *Simulation) SetBrokerProps(id kafka.BrokerID, props map[string]string
 		m.Props = map[string]string{}
 	}
 	maps.Copy(m.Props, props)
-	sim.command(brokerEvent(env.Admin, "admin.broker.config", id), func() {})
+	sim.command(brokerEvent(id, events.ConfigureBroker{Broker: id}), func() {})
 	return nil
 }
 
@@ -171,14 +167,14 @@ func (sim *Simulation) ExpireSession(id kafka.BrokerID) error {
 			return err
 		}
 	}
-	sim.command(brokerEvent(env.Fault, "admin.session.expire", id), s.expire)
+	sim.command(brokerEvent(id, events.ExpireSession{Broker: id}), s.expire)
 	return nil
 }
 
 // orphanedSession returns an unexpired session of a dead process of broker id, or nil.
 func (sim *Simulation) orphanedSession(id kafka.BrokerID) *session {
 	for _, s := range sim.allSessions {
-		if s.proc.name == id.String() && s.proc.dead && (s.server == connected || s.server == disconnected) {
+		if s.proc.name == id.String() && s.proc.dead && s.isOpenAtServer() {
 			return s
 		}
 	}
@@ -191,7 +187,7 @@ func (sim *Simulation) CutSession(id kafka.BrokerID) error {
 	if err != nil {
 		return err
 	}
-	sim.command(brokerEvent(env.Fault, "admin.session.cut", id), func() { s.disconnect("zk.session.cut") })
+	sim.command(brokerEvent(id, events.CutSession{Broker: id}), s.disconnect)
 	return nil
 }
 
@@ -201,7 +197,7 @@ func (sim *Simulation) HealSession(id kafka.BrokerID) error {
 	if err != nil {
 		return err
 	}
-	sim.command(brokerEvent(env.Fault, "admin.session.heal", id), s.reconnect)
+	sim.command(brokerEvent(id, events.HealSession{Broker: id}), s.reconnect)
 	return nil
 }
 
@@ -223,8 +219,7 @@ func (sim *Simulation) LoseReply(id kafka.BrokerID, path string) error {
 	if err != nil {
 		return err
 	}
-	event := brokerEvent(env.Fault, "admin.lose-reply", id)
-	event.Args = append(event.Args, env.Arg("path", path))
+	event := brokerEvent(id, events.LoseZkResponse{Broker: id, Path: path})
 	sim.command(event, func() { sim.repliesToLose[m.proc.name] = append(sim.repliesToLose[m.proc.name], path) })
 	return nil
 }
@@ -234,17 +229,11 @@ func (sim *Simulation) SetGuard(name string, on bool) error {
 	if !slices.Contains(env.Guards(), name) {
 		return fmt.Errorf("unknown guard %s; available guards: %v", name, env.Guards())
 	}
-	change := env.Unset("guard", name)
-	if !on {
-		change = env.Set(false, "guard", name)
-	}
 	sim.guards[name] = on
 	sim.command(env.TraceEvent{
-		Kind:    env.Admin,
+		Data:    events.SetGuard{Name: name, On: on},
 		Entity:  "guard." + name,
-		Msg:     "admin.guard",
-		Changes: []env.Change{change},
-		Args:    []env.Field{env.Arg("name", name), env.Arg("on", on)},
+		Changes: state.Changes{state.Guard(name).SetIf(!on, false)},
 	}, func() {})
 	return nil
 }
@@ -254,13 +243,12 @@ func (sim *Simulation) SetFix(name string, on bool) error {
 	if !slices.Contains(env.Fixes(), name) {
 		return fmt.Errorf("unknown fix %s; available fixes: %v", name, env.Fixes())
 	}
-	change := env.Unset("fix", name)
-	if on {
-		change = env.Set(true, "fix", name)
-	}
 	sim.fixes[name] = on
-	sim.command(env.TraceEvent{Kind: env.Admin, Entity: "fix." + name, Msg: "admin.fix", Changes: []env.Change{change},
-		Args: []env.Field{env.Arg("name", name), env.Arg("on", on)}}, func() {})
+	sim.command(env.TraceEvent{
+		Data:    events.SetFix{Name: name, On: on},
+		Entity:  "fix." + name,
+		Changes: state.Changes{state.Fix(name).SetIf(on, true)},
+	}, func() {})
 	return nil
 }
 
@@ -270,19 +258,13 @@ func (sim *Simulation) AdvanceClock(ms int64, limit int, stop func() bool) error
 	if ms < 0 {
 		return errors.New("cannot move time backward; use skew to change one broker's clock")
 	}
-	event := env.TraceEvent{
-		Thread: "admin",
-		Kind:   env.ClockAdvance,
-		Entity: "clock",
-		Msg:    "admin.clock",
-		Args:   []env.Field{env.Arg("ms", ms)},
-	}
+	event := env.TraceEvent{Data: events.AdvanceClock{MS: ms}, Thread: "admin", Entity: "clock"}
 	startEvent := -1
 	sim.command(event, func() { startEvent = sim.context.last() })
 	if err := sim.advance(ms, limit, stop); err != nil || stop != nil && stop() {
 		return err
 	}
-	event.Msg = "clock.passed"
+	event.Data = events.ClockAdvanced{MS: ms}
 	sim.withContext(&causalContext{causes: []int{startEvent}}, func() { sim.emit(event) })
 	return nil
 }
@@ -293,12 +275,7 @@ func (sim *Simulation) Skew(id kafka.BrokerID, ms int64) error {
 	if err != nil {
 		return err
 	}
-	change := env.Unset("clock", id.String())
-	if ms != 0 {
-		change = env.Set(ms, "clock", id.String())
-	}
-	event := brokerEvent(env.ClockAdvance, "admin.skew", id, change)
-	event.Args = append(event.Args, env.Arg("ms", ms))
+	event := brokerEvent(id, events.SkewClock{Broker: id, MS: ms}, state.ClockSkew(id.String()).SetIf(ms != 0, ms))
 	m.BrokerSetup.Skew = ms
 	if m.proc != nil {
 		m.proc.skew = ms

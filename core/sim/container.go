@@ -2,6 +2,8 @@ package sim
 
 import (
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -39,11 +41,10 @@ func (sim *Simulation) checkContainers(store zk.ContainerChecker) {
 		for _, effects := range store.CheckContainers(StartTimeMS + sim.now) {
 			sim.recordZxid(effects)
 			if path := effects.Nodes[0].Path; sim.tracing() {
-				ids := env.IDs{Zxid: env.Zxid(effects.Zxid)}
+				ids := env.IDs{Zxid: state.TagZxid(effects.Zxid)}
 				sim.stageNodeChanges(effects)
-				sim.tracer.Set(ids.Zxid, "zxid")
-				sim.tracer.Emit(env.ZkDelete, path, "zk.container.removed", ids, nil,
-					[]env.Field{env.Arg("path", path)})
+				sim.tracer.Stage(state.LastZxid.Set(ids.Zxid))
+				sim.tracer.EmitWithIDs(path, events.ContainerDeleted{Path: path}, ids)
 			}
 			sim.dispatchWatches(effects)
 		}

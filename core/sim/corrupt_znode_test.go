@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -80,9 +82,9 @@ func TestCorruptZnodes(t *testing.T) {
 					require.NoError(t, s.StartBroker(id))
 					runBounded(t, s)
 				}
-				full := trace.NewDocument()
-				s.Dump(full)
-				d, differs := r.Doc().FirstDifference(full)
+				var full state.Changes
+				s.Dump(&full)
+				d, differs := r.Doc().FirstDifference(trace.NewDocument(full...))
 				require.False(t, differs, "%s: %s", data, d.Text())
 				require.NoError(t, s.Close())
 				require.Zero(t, s.Threads())
@@ -96,11 +98,12 @@ func TestCorruptRegistration(t *testing.T) {
 	s, r := checkedCluster(t, shortSession)
 	before := len(r.Events())
 	writeZnode(t, s, "/brokers/ids/1", "{")
-	failed := eventsSince(r, before, func(e *trace.Event) bool { return e.Kind == "event.fail" })
+	failed := dataSince[events.EventFailed](r, before)
 	require.Len(t, failed, 1)
-	require.Equal(t, "BrokerModifications", failed[0].Arg("event"))
+	require.Equal(t, "BrokerModifications", failed[0].Event)
+	require.Empty(t, dataSince[events.ControllerMoved](r, before))
 	require.Equal(t, kafka.BrokerID(0), s.ActiveController())
-	require.NotNil(t, r.Doc().Get("ctx", "0", "liveBrokerEpochs", "1"))
+	require.True(t, state.Context("0").LiveBrokerEpoch("1").Exists(r.Doc()))
 }
 
 // If /controller is not valid JSON, the controller resigns, and no broker can be elected until the
@@ -109,8 +112,8 @@ func TestCorruptControllerZnode(t *testing.T) {
 	s, r := checkedCluster(t, shortSession)
 	writeZnode(t, s, "/controller", "{")
 	require.Equal(t, kafka.NoBroker, s.ActiveController())
-	require.Equal(t, 1, countEvents(r, "resign.begin", "0.controller"))
+	require.Equal(t, 1, countEvents[events.ResignationStarted](r, "0.controller"))
 	s.SendToZooKeeper(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
 	requireHealthy(t, s, r, anyController)
-	require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"))
+	require.Equal(t, "2", state.Znode("/controller_epoch").Data().Get(r.Doc()))
 }

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
@@ -20,38 +20,32 @@ type walker interface {
 	Walk(visit func(path string, data []byte, stat zk.Stat))
 }
 
-// Dump writes the whole state document from the live state, except for the derived values under
-// view/. Tests compare it with the document built from trace events to detect untraced changes.
-func (sim *Simulation) Dump(d env.Dump) {
+// Dump adds the whole state document to d, from the simulation's own data. Tests compare it with the
+// document built from trace events to detect untraced changes.
+func (sim *Simulation) Dump(d *state.Changes) {
 	sim.dumpStore(d)
 	for _, key := range slices.Sorted(maps.Keys(sim.exchanges)) {
 		x := sim.exchanges[key]
-		for _, c := range request.DocumentChanges(x.request, x.state, x.channel, x.id) {
-			d.Set(c.After, c.Path...)
-		}
+		d.Add(request.DocumentChanges(x.request, x.state, x.channel, x.id)...)
 	}
 	sim.dumpEnsemble(d)
-	for _, what := range slices.Sorted(maps.Keys(sim.held)) {
-		d.Set(true, "hold", what)
+	for _, target := range slices.Sorted(maps.Keys(sim.held)) {
+		d.Add(state.Hold(target).Set(true))
 	}
 	for _, name := range slices.Sorted(maps.Keys(sim.guards)) {
-		if !sim.guards[name] {
-			d.Set(false, "guard", name)
-		}
+		d.Add(state.Guard(name).SetIf(!sim.guards[name], false))
 	}
 	for _, name := range slices.Sorted(maps.Keys(sim.fixes)) {
-		if sim.fixes[name] {
-			d.Set(true, "fix", name)
-		}
+		d.Add(state.Fix(name).SetIf(sim.fixes[name], true))
 	}
 	for _, name := range slices.Sorted(maps.Keys(sim.processes)) {
 		p := sim.processes[name]
 		if p.paused {
-			d.Set(true, "hold", name)
+			d.Add(state.Hold(name).Set(true))
 		}
-		for _, c := range p.timers {
-			if c.duePath != nil {
-				d.Set(c.Due, c.duePath...)
+		for _, timer := range p.timers {
+			if timer.duePath.Path != nil {
+				d.Add(timer.duePath.Set(timer.Due))
 			}
 		}
 	}
@@ -63,70 +57,44 @@ func (sim *Simulation) Dump(d env.Dump) {
 	}
 }
 
-func (m *machine) dump(d env.Dump) {
-	if m.BrokerSetup.Skew != 0 {
-		d.Set(m.BrokerSetup.Skew, "clock", m.ID.String())
-	}
-	if m.server != nil {
+func (m *machine) dump(d *state.Changes) {
+	d.Add(state.ClockSkew(m.ID.String()).SetIf(m.Skew != 0, m.Skew))
+	switch path := state.Broker(m.ID.String()); {
+	case m.server != nil:
 		m.server.Dump(d)
-		return
+	case m.proc != nil:
+		d.Add(path.State().Set(0), path.Up().Set(false), path.ExitReason().SetIf(m.exitReason != "", m.exitReason))
+		m.disk.Dump(m.ID, d)
 	}
-	if m.proc == nil {
-		return
-	}
-	d.Set(int64(0), "broker", m.ID.String(), "state")
-	d.Set(false, "broker", m.ID.String(), "up")
-	if m.exitReason != "" {
-		d.Set(m.exitReason, "broker", m.ID.String(), "exit")
-	}
-	m.disk.Dump(m.ID, d)
 }
 
-func (sim *Simulation) dumpStore(d env.Dump) {
+func (sim *Simulation) dumpStore(d *state.Changes) {
 	if tree, ok := sim.config.Store.(walker); ok {
 		tree.Walk(func(path string, data []byte, stat zk.Stat) {
-			if isSystemNode(path) {
-				return
-			}
-			var leaves env.Changes
-			addNodeFields(zk.Node{Path: path, Data: data, Stat: stat}, &leaves)
-			for _, c := range leaves.List {
-				if c.After != nil {
-					d.Set(c.After, c.Path...)
-				}
+			if !isSystemNode(path) {
+				d.Add(nodeFields(zk.Node{Path: path, Data: data, Stat: stat})...)
 			}
 		})
 	}
-	if sim.zxid != 0 {
-		d.Set(env.Zxid(sim.zxid), "zxid")
-	}
+	d.Add(state.LastZxid.SetIf(sim.zxid != 0, state.TagZxid(sim.zxid)))
 	for _, s := range sim.allSessions {
-		for _, c := range s.changes() {
-			if c.After != nil {
-				d.Set(c.After, c.Path...)
-			}
-		}
-		for _, a := range s.sortedServerWatches() {
-			d.Set(true, watchPath(a)...)
+		d.Add(s.changes()...)
+		for _, watch := range s.sortedServerWatches() {
+			d.Add(watchPath(watch).Set(true))
 		}
 	}
 }
 
 // Record starts tracing to r, with the current state as the initial state document.
 func (sim *Simulation) Record(r *trace.Recorder) {
-	var start []env.Change
-	sim.Dump(dumpFunc(func(after any, path ...string) { start = append(start, env.Change{Path: path, After: after}) }))
+	var start state.Changes
+	sim.Dump(&start)
 	r.Begin(start...)
 	sim.config.Recorder = r
 	for _, action := range slices.Concat(sim.queue, sim.blockedActions) {
 		action.cause = -1
 	}
 }
-
-// dumpFunc adapts a function to env.Dump.
-type dumpFunc func(after any, path ...string)
-
-func (f dumpFunc) Set(after any, path ...string) { f(after, path...) }
 
 // Summary returns a one-line description of the simulation for error messages.
 func (sim *Simulation) Summary() string {

@@ -6,14 +6,14 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -109,25 +109,30 @@ func requireOneWinner(
 	won := 0
 	notified := map[string]int{}
 	for _, e := range r.Events() {
-		switch {
-		case e.Msg == "elect.won":
+		switch data := e.Data.(type) {
+		case events.ControllerElected:
 			won++
-		case e.Msg == "zk.multi" && e.Entity == "/controller_epoch" && e.Kind == env.ZkError:
+		case events.ZkMulti:
+			if data.Path != "/controller_epoch" || data.Code == zk.OK {
+				continue
+			}
 			refused++
 			for _, d := range e.Diff { // even a failed transaction consumes a zxid
-				require.Equal(t, env.NewPath("zxid"), d.Path, "a refused multi changed something; order %s", about)
+				require.Equal(t, state.LastZxid.Path, d.Path, "a refused multi changed something; order %s", about)
 			}
-		case e.Kind == env.WatchFire && e.Entity == "/controller":
-			require.Equal(t, "NodeCreated", e.Arg("event"), about)
-			notified[e.Arg("client").(string)]++
+		case events.WatchFired:
+			if data.Path == "/controller" {
+				require.Equal(t, zk.NodeCreated, data.Type, about)
+				notified[data.Client]++
+			}
 		}
 	}
 	require.Equal(t, 1, won, about)
 	require.Equal(t, map[string]int{"0": 1, "1": 1, "2": 1}, notified, about)
 	doc := r.Doc()
-	require.Equal(t, "1", doc.Get("zk", "/controller_epoch", "data"), about)
-	require.Equal(t, int64(1), doc.Get("zk", "/controller_epoch", "version"), about)
-	require.Contains(t, doc.Get("zk", "/controller", "data"), `"brokerid":`+winner.String(), about)
+	require.Equal(t, "1", state.Znode("/controller_epoch").Data().Get(doc), about)
+	require.Equal(t, int32(1), state.Znode("/controller_epoch").Version().Get(doc), about)
+	require.Contains(t, state.Znode("/controller").Data().Get(doc), `"brokerid":`+winner.String(), about)
 	for id := range kafka.BrokerID(3) {
 		require.Equal(t, winner, s.Server(id).Controller().ActiveControllerID(), about)
 		require.Equal(t, id == winner, s.Server(id).Controller().IsActive(), about)
@@ -147,25 +152,31 @@ func TestElectionWithLostResponse(t *testing.T) {
 	require.NoError(t, s.RunToIdle(20_000, nil))
 	require.Equal(t, kafka.BrokerID(0), s.ActiveController())
 	require.Equal(t, int32(1), s.Server(0).Controller().Epoch())
-	require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
-	require.Equal(t, []string{"zk.multi OK", "world.reply-lost", "zk.session.cut", "zk.session.heal",
-		"zk.multi NODEEXISTS",
-		"zk.get OK", "zk.get OK", "elect.won"}, messagesWithCodes(r, "world.reply-lost", "zk.session.cut",
-		"zk.session.heal", "zk.multi", "elect.won", "elect.lost",
-		"zk.get /controller", "zk.get /controller_epoch")[3:11])
+	require.Equal(t, "1", state.Znode("/controller_epoch").Data().Get(r.Doc()))
+	name, multi, get := events.Name, events.Name(events.ZkMulti{}), events.Name(events.ZkGetData{})
+	require.Equal(t, []string{
+		multi + " OK", name(events.ZkResponseLost{}), name(events.SessionDisconnected{}),
+		name(events.SessionReconnected{}), multi + " NODEEXISTS", get + " OK", get + " OK",
+		name(events.ControllerElected{}),
+	}, electionHistory(r)[3:11])
 	require.Empty(t, sim.CheckSettled(r.Doc()))
 }
 
-// messagesWithCodes returns the message and result code of each trace event that matches msgs. An
-// entry such as "zk.get /controller" also matches on the path.
-func messagesWithCodes(r *trace.Recorder, msgs ...string) []string {
-	var out []string
+// electionHistory returns the names of the trace events that concern the controller election or the
+// connection to ZooKeeper. A ZooKeeper request is followed by its result code.
+func electionHistory(r *trace.Recorder) (out []string) {
 	for _, e := range r.Events() {
-		if !slices.Contains(msgs, e.Msg) && !slices.Contains(msgs, e.Msg+" "+e.Entity) {
-			continue
+		switch data := e.Data.(type) {
+		case events.ZkResponseLost, events.SessionDisconnected, events.SessionReconnected,
+			events.ControllerElected, events.ControllerElectionLost:
+			out = append(out, e.Name())
+		case events.ZkMulti:
+			out = append(out, e.Name()+" "+data.Code.Error())
+		case events.ZkGetData:
+			if data.Path == "/controller" || data.Path == "/controller_epoch" {
+				out = append(out, e.Name()+" "+data.Code.Error())
+			}
 		}
-		code, _ := e.Arg("code").(string)
-		out = append(out, strings.TrimSpace(e.Msg+" "+code))
 	}
 	return out
 }
@@ -190,8 +201,8 @@ func TestElectionInRandomOrders(t *testing.T) {
 			s.RunAction(actions[int(rng>>33)%min(len(actions), 9)])
 		}
 		require.NoError(t, s.RunToIdle(20_000, nil))
-		require.Len(t, messagesWithCodes(r, "elect.won"), 1)
-		require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
+		require.Len(t, dataSince[events.ControllerElected](r, 0), 1)
+		require.Equal(t, "1", state.Znode("/controller_epoch").Data().Get(r.Doc()))
 		for id := range kafka.BrokerID(3) {
 			require.Equal(t, s.ActiveController(), s.Server(id).Controller().ActiveControllerID())
 		}

@@ -9,17 +9,13 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
 // Faults of a ZooKeeper ensemble as its clients see them: stale reads from a lagging follower,
 // reconnection to another server, and quorum loss. The first two require a zk.Ensemble store.
-
-// Keys under hold/ in the state document.
-const (
-	quorumLostKey       = "zk.quorum"
-	laggingServerPrefix = "zk.server."
-)
 
 var errSingleServer = errors.New("ZooKeeper has only one server; add servers=3 to the cluster command")
 
@@ -43,8 +39,8 @@ func (sim *Simulation) LagServer(server int) error {
 	}
 	sim.lagging[server] = true
 	e.Lag(server, true)
-	sim.command(serverEvent("admin.zk.lag", server,
-		env.Set(true, "hold", laggingServerPrefix+strconv.Itoa(server))), func() {})
+	sim.command(serverEvent(server, events.LagZkServer{Server: server},
+		state.LaggingServer(strconv.Itoa(server)).Set(true)), func() {})
 	return nil
 }
 
@@ -55,17 +51,16 @@ func (sim *Simulation) CatchUpServer(server int) error {
 		return err
 	}
 	delete(sim.lagging, server)
-	sim.command(serverEvent("admin.zk.catch-up", server,
-		env.Unset("hold", laggingServerPrefix+strconv.Itoa(server))), func() {
+	sim.command(serverEvent(server, events.CatchUpZkServer{Server: server},
+		state.LaggingServer(strconv.Itoa(server)).Unset()), func() {
 		sim.context.thread = "zk"
 		sim.dispatchWatches(e.Lag(server, false))
 	})
 	return nil
 }
 
-func serverEvent(msg string, server int, changes ...env.Change) env.TraceEvent {
-	return env.TraceEvent{Kind: env.Fault, Entity: "ZooKeeper server " + strconv.Itoa(server), Msg: msg,
-		Args: []env.Field{env.Arg("server", env.Int(int32(server)))}, Changes: changes}
+func serverEvent(server int, data events.Command, changes ...state.Change) env.TraceEvent {
+	return env.TraceEvent{Data: data, Entity: "ZooKeeper server " + strconv.Itoa(server), Changes: changes}
 }
 
 // MoveClient reconnects the session of a process to another server. It fails if that server is
@@ -81,7 +76,7 @@ func (sim *Simulation) MoveClient(client string, server int) error {
 	switch {
 	case !ok:
 		return errSingleServer
-	case p == nil || p.session() == nil || p.session().server != connected:
+	case p == nil || p.session() == nil || p.session().server != state.SessionConnected:
 		return fmt.Errorf("%s is not connected to ZooKeeper; use a broker ID, a client name or admin", client)
 	}
 	s := p.session()
@@ -89,10 +84,9 @@ func (sim *Simulation) MoveClient(client string, server int) error {
 	if !e.Move(s.id, server, s.lastZxid) {
 		return fmt.Errorf("server %d is behind the last zxid seen by client %s; let it catch up first", server, client)
 	}
-	event := serverEvent("admin.zk.move", server, s.serverChange())
-	event.Args = append(event.Args, env.Arg("client", client), env.Arg("from", env.Int(int32(before))))
+	event := serverEvent(server, events.MoveZkClient{Server: server, Client: client, From: before}, s.serverChange())
 	sim.command(event, func() {
-		s.disconnect("zk.session.cut")
+		s.disconnect()
 		s.scheduleReconnect(s.reconnect)
 	})
 	return nil
@@ -100,12 +94,12 @@ func (sim *Simulation) MoveClient(client string, server int) error {
 
 // serverChange returns the state document entry for the session's server. The entry is absent for
 // the leader.
-func (s *session) serverChange() env.Change {
-	path := env.NewPath("session", s.key(), "server")
+func (s *session) serverChange() state.Change {
+	path := state.Session(s.key()).Server()
 	if e, ok := s.sim.config.Store.(zk.Ensemble); ok && e.Server(s.id) != 0 {
-		return env.Set(env.Int(int32(e.Server(s.id))), path...)
+		return path.Set(e.Server(s.id))
 	}
-	return env.Unset(path...)
+	return path.Unset()
 }
 
 // LoseQuorum takes down a majority of the ZooKeeper servers. Every connection breaks, but no
@@ -116,14 +110,13 @@ func (sim *Simulation) LoseQuorum() error {
 	}
 	sim.noQuorum = true
 	sim.command(env.TraceEvent{
-		Kind:    env.Fault,
+		Data:    events.LoseQuorum{},
 		Entity:  "ZooKeeper",
-		Msg:     "admin.quorum.lost",
-		Changes: []env.Change{env.Set(true, "hold", quorumLostKey)},
+		Changes: state.Changes{state.QuorumLost.Set(true)},
 	}, func() {
 		for _, s := range sim.allSessions {
-			if s.server == connected {
-				s.disconnect("zk.session.cut")
+			if s.server == state.SessionConnected {
+				s.disconnect()
 				s.deferUntilQuorum(s.reconnect)
 			}
 			s.suspendExpiry()
@@ -138,17 +131,7 @@ func (s *session) suspendExpiry() {
 		return
 	}
 	s.stopExpiry()
-	if s.sim.tracing() {
-		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionDisconnect,
-			Thread:  "zk",
-			Entity:  "session " + s.proc.name,
-			Msg:     "zk.session.kept",
-			Args:    []env.Field{s.proc.clientArg},
-			Changes: s.changes(),
-			IDs:     env.IDs{Session: s.key()},
-		})
-	}
+	s.trace("zk", events.SessionTimeoutSuspended{Client: s.proc.name})
 }
 
 // RegainQuorum restores the majority. The new leader starts a new zxid epoch and restarts every
@@ -159,16 +142,15 @@ func (sim *Simulation) RegainQuorum() error {
 	}
 	sim.noQuorum = false
 	sim.command(env.TraceEvent{
-		Kind:    env.Release,
+		Data:    events.RegainQuorum{},
 		Entity:  "ZooKeeper",
-		Msg:     "admin.quorum.back",
-		Changes: []env.Change{env.Unset("hold", quorumLostKey)},
+		Changes: state.Changes{state.QuorumLost.Unset()},
 	}, func() {
 		if e, isEnsemble := sim.config.Store.(zk.Ensemble); isEnsemble {
 			e.Elect()
 		}
 		for _, s := range sim.allSessions {
-			if s.server == disconnected {
+			if s.server == state.SessionDisconnected {
 				s.stopHeartbeats()
 			}
 		}
@@ -200,11 +182,9 @@ func (s *session) scheduleReconnect(retry func()) {
 }
 
 // dumpEnsemble writes the active ensemble faults to the state document.
-func (sim *Simulation) dumpEnsemble(d env.Dump) {
+func (sim *Simulation) dumpEnsemble(d *state.Changes) {
 	for _, server := range slices.Sorted(maps.Keys(sim.lagging)) {
-		d.Set(true, "hold", laggingServerPrefix+strconv.Itoa(server))
+		d.Add(state.LaggingServer(strconv.Itoa(server)).Set(true))
 	}
-	if sim.noQuorum {
-		d.Set(true, "hold", quorumLostKey)
-	}
+	d.Add(state.QuorumLost.SetIf(sim.noQuorum, true))
 }

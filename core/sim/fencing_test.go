@@ -8,6 +8,8 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -38,9 +40,12 @@ func newZombieController(t *testing.T, stallAt func(zk.Op) bool) (*sim.Simulatio
 	require.Equal(t, kafka.BrokerID(1), s.ActiveController())
 	require.True(t, s.Server(0).Controller().IsActive(), "the old controller does not know yet")
 	require.Equal(t, int32(2), s.Server(1).Controller().Epoch())
-	require.Equal(t, stateAfterFailover, r.Doc().Get("zk", "/brokers/topics/orders/partitions/1/state", "data"))
+	require.Equal(t, stateAfterFailover, contestedState.Get(r.Doc()))
 	return s, r
 }
+
+// contestedState is the znode that both controllers try to write.
+var contestedState = state.Znode("/brokers/topics/orders/partitions/1/state").Data()
 
 // stateAfterFailover is the partition state that the new controller writes. The leader epoch is
 // bumped twice: for the ISR shrink and for the election.
@@ -67,28 +72,27 @@ func TestZombieController(t *testing.T) {
 			require.NoError(t, s.Release("zk.0"))
 			require.NoError(t, s.Release("0"))
 			runToIdle(t, s)
-			fenced := eventsSince(r, before, func(e *trace.Event) bool {
-				return e.Kind == env.ZkError && e.Msg == "zk.multi" && e.Arg("client") == "0"
-			})
-			refused := eventsSince(r, before, func(e *trace.Event) bool {
-				return e.Kind == env.StateChangeFailed && e.Thread == "0.controller"
+			fenced := slices.DeleteFunc(dataSince[events.ZkMulti](r, before), func(e events.ZkMulti) bool {
+				return e.Code == zk.OK || e.Client != "0"
 			})
 			if name == "before it writes" {
 				require.Len(t, fenced, 1)
-				require.Equal(t, []any{"check /controller_epoch BADVERSION",
-					"set /brokers/topics/orders/partitions/1/state RUNTIMEINCONSISTENCY"}, fenced[0].Arg("ops"))
+				require.Equal(t, []zk.Outcome{
+					{Kind: zk.Check, Path: "/controller_epoch", Code: zk.BadVersion},
+					{Kind: zk.Set, Path: "/brokers/topics/orders/partitions/1/state", Code: zk.RuntimeInconsistency},
+				}, fenced[0].Ops)
 			} else {
 				require.Empty(t, fenced)
 				require.Equal(t, "orders-1 was written by a newer controller with epoch 2; ours is 1",
-					refused[0].Arg("error"))
+					dataSince[events.PartitionStateChangeFailed](r, before)[0].Error)
 			}
 			require.Len(t, eventsSince(r, before, func(e *trace.Event) bool {
-				return e.Msg == "resign.begin" && e.Thread == "0.controller"
+				return is[events.ResignationStarted](e) && e.Thread == "0.controller"
 			}), 1)
 			require.False(t, s.Server(0).Controller().IsActive())
 			require.Equal(t, kafka.BrokerID(1), s.Server(0).Controller().ActiveControllerID())
 			require.Empty(t, eventsSince(r, before, writesBy("0")), "the zombie wrote")
-			require.Equal(t, stateAfterFailover, r.Doc().Get("zk", "/brokers/topics/orders/partitions/1/state", "data"))
+			require.Equal(t, stateAfterFailover, contestedState.Get(r.Doc()))
 			require.Empty(t, sim.CheckSettled(r.Doc()))
 		})
 	}
@@ -99,54 +103,57 @@ func TestZombieController(t *testing.T) {
 // ControllerIntegrationTest.testControllerDetectsBouncedBrokers.
 func TestBounce(t *testing.T) {
 	s, r := checkedCluster(t, noControlledShutdown)
-	old := r.Doc().Get("zk", "/brokers/ids/2", "czxid")
+	old := state.Znode("/brokers/ids/2").Czxid().Get(r.Doc())
 	require.NoError(t, s.Hold("net.0>2"))
 	late := createOrders()
 	late.Topics[0].Name, late.Topics[0].Assignment = "late", [][]kafka.BrokerID{{2, 0}}
 	s.SendToController(late, "late")
 	runToIdle(t, s)
 	bounce(t, s)
-	current := r.Doc().Get("zk", "/brokers/ids/2", "czxid")
+	current := state.Znode("/brokers/ids/2").Czxid().Get(r.Doc())
 	require.NotEqual(t, old, current)
 	before := len(r.Events())
 	require.NoError(t, s.Release("0"))
 	runToIdle(t, s)
 
-	found := eventsSince(r, before, func(e *trace.Event) bool { return e.Msg == "brokers.changed" })
+	found := dataSince[events.BrokersChanged](r, before)
 	require.Len(t, found, 1)
-	require.Equal(t, []any{}, found[0].Arg("new"))
-	require.Equal(t, []any{}, found[0].Arg("dead"))
-	require.Equal(t, []any{int64(2)}, found[0].Arg("bounced"))
+	require.Empty(t, found[0].New)
+	require.Empty(t, found[0].Dead)
+	require.Equal(t, []kafka.BrokerID{2}, found[0].Bounced)
 	var order []string
 	for _, e := range r.Events()[before:] {
-		switch {
-		case e.Msg == "brokers.removeLive", e.Msg == "brokers.addLive":
-			order = append(order, e.Msg)
-		case e.Kind == env.StateChange && (e.Entity == "orders-1" || e.Entity == "orders-1·2"):
-			order = append(order, e.Entity+" "+e.Arg("to").(string))
+		switch data := e.Data.(type) {
+		case events.LiveBrokersRemoved:
+			order = append(order, "removed")
+		case events.LiveBrokersAdded:
+			order = append(order, "added")
+		case events.PartitionStateChanged:
+			if e.Entity == "orders-1" {
+				order = append(order, e.Entity+" "+data.To.String())
+			}
+		case events.ReplicaStateChanged:
+			if e.Entity == "orders-1@2" {
+				order = append(order, e.Entity+" "+data.To.String())
+			}
 		}
 	}
-	require.Equal(t, []string{"brokers.removeLive", "orders-1 OfflinePartition",
-		"orders-1 OnlinePartition", "orders-1·2 OfflineReplica",
-		"brokers.addLive", "orders-1·2 OnlineReplica"}, order, "broker failure should be handled before broker startup")
+	require.Equal(t, []string{"removed", "orders-1 OfflinePartition",
+		"orders-1 OnlinePartition", "orders-1@2 OfflineReplica",
+		"added", "orders-1@2 OnlineReplica"}, order, "broker failure should be handled before broker startup")
 	require.Equal(t, "0", storedLeader(r, "orders", 1), "leadership should have moved")
 	for _, e := range eventsSince(r, before, func(e *trace.Event) bool {
-		return e.Kind == env.RequestSend && e.Thread == "0>2"
+		return is[events.ControlRequestSent](e) && e.Thread == "0>2"
 	}) {
-		require.Equal(t, current, e.Arg("brokerEpoch"), e.Entity)
+		require.Equal(t, current, e.Data.(events.ControlRequestSent).BrokerEpoch, e.Entity)
 	}
 
 	before = len(r.Events())
 	require.NoError(t, s.Release("net.0>2"))
 	runToIdle(t, s)
-	stale := eventsSince(r, before, func(e *trace.Event) bool { return e.Kind == env.RequestFenced })
-	require.NotEmpty(t, stale)
-	for _, e := range stale {
-		require.Equal(t, "broker.fenced.brokerEpoch", e.Msg)
-	}
-	require.Equal(t, old, eventsSince(r, before, func(e *trace.Event) bool {
-		return e.Kind == env.RequestDeliver
-	})[0].Arg("brokerEpoch"))
+	require.NotEmpty(t, dataSince[events.StaleBrokerEpoch](r, before))
+	require.Empty(t, dataSince[events.StaleControllerEpoch](r, before))
+	require.Equal(t, old, dataSince[events.ControlRequestDelivered](r, before)[0].BrokerEpoch)
 	require.Empty(t, sim.CheckSettled(r.Doc()))
 }
 
@@ -160,10 +167,10 @@ func TestBounceWithoutBrokerEpoch(t *testing.T) {
 	require.NoError(t, s.Release("0"))
 	runToIdle(t, s)
 	require.Empty(t, eventsSince(r, before, func(e *trace.Event) bool {
-		return e.Msg == "brokers.removeLive" || e.Msg == "brokers.addLive"
+		return is[events.LiveBrokersRemoved](e) || is[events.LiveBrokersAdded](e)
 	}))
 	require.Equal(t, "2", storedLeader(r, "orders", 1))
-	require.Equal(t, []string{"leader-hosts orders-1", "context-equals-zookeeper /brokers/ids/2"},
+	require.Equal(t, []string{"leader-role-applied orders-1", "context-equals-zookeeper /brokers/ids/2"},
 		sim.CheckSettled(r.Doc()))
 }
 

@@ -7,10 +7,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
+	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 )
 
@@ -85,15 +88,26 @@ func eventsSince(r *trace.Recorder, i int, match func(*trace.Event) bool) []*tra
 // writesBy returns a predicate that matches a client's successful ZooKeeper writes.
 func writesBy(client string) func(*trace.Event) bool {
 	return func(e *trace.Event) bool {
-		return e.Arg("client") == client && (e.Kind == env.ZkMulti || e.Kind == env.ZkSet ||
-			e.Kind == env.ZkCreate || e.Kind == env.ZkDelete)
+		r, ok := e.Data.(events.ZkRequest)
+		return ok && r.Call().Client == client && r.Op().IsWrite() && r.Call().Code == zk.OK
 	}
 }
 
+// is reports whether e is a T.
+func is[T events.Event](e *trace.Event) bool { return events.Is[T](e.Data) }
+
+// dataSince returns the trace events of type T from index i onward.
+func dataSince[T events.Event](r *trace.Recorder, i int) (out []T) {
+	for _, e := range eventsSince(r, i, is[T]) {
+		out = append(out, e.Data.(T))
+	}
+	return out
+}
+
 // storedLeader returns a partition's leader in ZooKeeper. It assumes single-digit numbers.
-func storedLeader(r *trace.Recorder, topic string, partition int) string {
-	data, _ := r.Doc().Get("zk", "/brokers/topics/"+topic+"/partitions/"+string(rune('0'+partition))+"/state",
-		"data").(string)
+func storedLeader(r *trace.Recorder, topic string, partition int32) string {
+	path := zkdata.TopicPartitionStatePath(kafka.TopicPartition{Topic: topic, Partition: partition})
+	data := state.Znode(path).Data().Get(r.Doc())
 	i := len(`{"controller_epoch":1,"leader":`)
 	return data[i : i+1]
 }
@@ -105,7 +119,7 @@ var shortSession = map[string]string{"controlled.shutdown.enable": "false", "zoo
 
 // brokerEpoch returns the broker's epoch in ZooKeeper, or nil if it is not registered.
 func brokerEpoch(r *trace.Recorder, id kafka.BrokerID) any {
-	return r.Doc().Get("zk", "/brokers/ids/"+id.String(), "czxid")
+	return r.Doc().Get(state.Znode(zkdata.BrokerIDPath(id)).Czxid().Path...)
 }
 
 // anyController makes requireHealthy accept any broker as the controller.
@@ -124,15 +138,15 @@ func requireHealthy(t *testing.T, s *sim.Simulation, r *trace.Recorder, controll
 	for id := range kafka.BrokerID(3) {
 		require.True(t, s.Started(id), "broker %d", id)
 		require.NotNil(t, brokerEpoch(r, id), "broker %d", id)
-		require.Equal(t, brokerEpoch(r, id), r.Doc().Get("ctx", controller.String(), "liveBrokerEpochs", id.String()),
-			"broker %d", id)
+		require.Equal(t, brokerEpoch(r, id),
+			state.Context(controller.String()).LiveBrokerEpoch(id.String()).Get(r.Doc()), "broker %d", id)
 		require.Equal(t, controller, s.Server(id).Controller().ActiveControllerID(), "broker %d", id)
 	}
 	require.Empty(t, sim.CheckSettled(r.Doc()))
 }
 
-func countEvents(r *trace.Recorder, msg, thread string) int {
-	return len(eventsSince(r, 0, func(e *trace.Event) bool { return e.Msg == msg && e.Thread == thread }))
+func countEvents[T events.Event](r *trace.Recorder, thread string) int {
+	return len(eventsSince(r, 0, func(e *trace.Event) bool { return is[T](e) && e.Thread == thread }))
 }
 
 // exhaustive reports whether long tests run in full instead of being sampled.
@@ -159,9 +173,9 @@ func checkedSimulation(t *testing.T, setup sim.Setup) (*sim.Simulation, *trace.R
 	s := sim.New(sim.Config{Setup: setup, Seed: 1, Store: zkmem.New(zkmem.Options{}), Recorder: r})
 	r.Check = sim.NewChecker().Check
 	r.Sink = func(e *trace.Event) {
-		full := trace.NewDocument()
-		s.Dump(full)
-		if d, differs := r.Doc().FirstDifference(full); differs {
+		var full state.Changes
+		s.Dump(&full)
+		if d, differs := r.Doc().FirstDifference(trace.NewDocument(full...)); differs {
 			tr := r.Trace(trace.Trace{})
 			require.Fail(t, "document and dump differ", "after %s\n%s", tr.Text(e), d.Text())
 		}

@@ -28,7 +28,7 @@ func (sim *Simulation) resolveHoldTarget(target string) (string, error) {
 	}
 	kind, rest, dotted := strings.Cut(name, ".")
 	switch {
-	case kind == "net", kind == "answer" && isAction:
+	case kind == "net", kind == "response" && isAction:
 		return target, sim.checkConnectionName(target, rest)
 	case kind == "zk", kind == "client":
 		process, _, _ := strings.Cut(rest, "'") // the second session of a process is 0'1

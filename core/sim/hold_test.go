@@ -16,7 +16,7 @@ func TestHoldTargetValidation(t *testing.T) {
 	for _, what := range []string{"0", "2.startup", "1.api-3", "0.log-dir-failure-1", "admin.zk4",
 		"net.0>2", "net.0>2/2", "net.2>0.fetch",
 		"net.admin>1.api", "zk.0", "zk.1'2", "client.admin", "zk.0#5", "1.controller#7",
-		"timer.0.retry 2#1", "answer.0>2#44", "expiry.1#2"} {
+		"timer.0.retry 2#1", "response.0>2#44", "expiry.1#2"} {
 		require.NoError(t, s.Hold(what), what)
 	}
 	for what, want := range map[string]string{

@@ -8,6 +8,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
@@ -24,15 +25,15 @@ func connectionFor(kind string) string {
 
 // findPipelinedConnection returns an inter-broker connection with two outstanding requests, or "".
 func findPipelinedConnection(doc *trace.Document) string {
-	for _, channel := range doc.Names("lane") {
+	for _, channel := range state.Requests.Names(doc) {
 		if strings.HasPrefix(channel, "admin") { // requests of many clients
 			continue
 		}
 		seen := map[string]bool{}
-		for _, id := range doc.Names("lane", channel) {
-			kind, _ := doc.Get("lane", channel, id, "kind").(string)
-			state := doc.Get("lane", channel, id, "state")
-			if kind == "Fetch" || state != "flight" && state != "waiting" {
+		for _, id := range state.Requests.At(channel).Names(doc) {
+			path := state.Request(channel, id)
+			kind := path.API().Get(doc)
+			if kind == request.FetchAPI || path.State().Get(doc) == state.RequestQueued {
 				continue // a new fetch may overlap the long poll that it replaces
 			}
 			c := connectionFor(kind)

@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
@@ -28,14 +28,14 @@ func Invariants() []Invariant {
 		{Name: "leader-in-isr", Description: "If a partition has a leader, the leader is in the ISR."},
 		{Name: "isr-in-assignment", Description: "Every ISR member is an assigned replica."},
 		{Name: "isr-not-empty", Description: "The ISR is never empty."},
-		{Name: "leader-epoch-rises", Description: "A partition's leader epoch never decreases."},
+		{Name: "leader-epoch-monotonic", Description: "A partition's leader epoch never decreases."},
 		{
-			Name:        "controller-epoch-rises",
+			Name:        "controller-epoch-monotonic",
 			Description: "The controller epoch never decreases, in /controller_epoch or in any partition state.",
 		},
 		{Name: "one-controller", Description: "Each controller epoch has at most one controller."},
 		{
-			Name: "leader-hosts",
+			Name: "leader-role-applied",
 			Description: "If ZooKeeper and the controller agree that a live broker leads a partition, " +
 				"that broker is acting as its leader.",
 			Settled: true,
@@ -46,6 +46,15 @@ func Invariants() []Invariant {
 			Settled:     true,
 		},
 	}
+}
+
+// ViolationNames returns the names that a violation can start with: those of the invariants and of the
+// properties that CheckLiveness verifies.
+func ViolationNames() (names []string) {
+	for _, invariant := range Invariants() {
+		names = append(names, invariant.Name)
+	}
+	return append(names, "live-isr-has-leader", "deletion-finishes", "reassignment-finishes")
 }
 
 // Checker verifies the invariants that must hold after every trace event.
@@ -66,9 +75,9 @@ func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
 	var violations []string
 	for _, d := range event.Diff {
 		switch {
-		case len(d.Path) == 3 && d.Path[0] == "zk" && d.Path[2] == "data":
+		case anyZnodeData.Matches(d.Path):
 			violations = append(violations, c.checkNode(d, doc)...)
-		case len(d.Path) == 3 && d.Path[0] == "ctx" && d.Path[2] == "epoch" && d.After != nil:
+		case anyControllerEpoch.Matches(d.Path) && d.After != nil:
 			violations = append(violations, checkSingleController(d, doc)...)
 		}
 	}
@@ -76,14 +85,18 @@ func (c *Checker) Check(event *trace.Event, doc *trace.Document) []string {
 	return slices.Compact(violations)
 }
 
+var (
+	anyZnodeData       = state.Znode(state.Any).Data()
+	anyControllerEpoch = state.Context(state.Any).Epoch()
+)
+
 // checkNode checks a znode whose data has changed.
 func (c *Checker) checkNode(d trace.Diff, doc *trace.Document) []string {
-	path, after := d.Path[1], asString(d.After)
-	before := asString(d.Before)
+	path, before, after := anyZnodeData.Keys(d.Path)[0], anyZnodeData.Decode(d.Before), anyZnodeData.Decode(d.After)
 	if path == "/controller_epoch" && before != "" {
 		previous, _ := strconv.Atoi(before)
 		if current, _ := strconv.Atoi(after); current < previous {
-			return []string{"controller-epoch-rises"}
+			return []string{"controller-epoch-monotonic"}
 		}
 	}
 	tp, ok := parseStatePath(path)
@@ -110,10 +123,10 @@ func (c *Checker) checkNode(d trace.Diff, doc *trace.Document) []string {
 	}
 	if previous, ok := decodeState(tp, before); ok {
 		if current.LeaderEpoch < previous.LeaderEpoch {
-			violations = append(violations, "leader-epoch-rises")
+			violations = append(violations, "leader-epoch-monotonic")
 		}
 		if current.ControllerEpoch < previous.ControllerEpoch {
-			violations = append(violations, "controller-epoch-rises")
+			violations = append(violations, "controller-epoch-monotonic")
 		}
 	}
 	return violations
@@ -121,8 +134,9 @@ func (c *Checker) checkNode(d trace.Diff, doc *trace.Document) []string {
 
 // checkSingleController checks that no other broker holds the same controller epoch.
 func checkSingleController(d trace.Diff, doc *trace.Document) []string {
-	for _, other := range doc.Names("ctx") {
-		if other != d.Path[1] && doc.Get("ctx", other, "epoch") == d.After {
+	broker, epoch := anyControllerEpoch.Keys(d.Path)[0], anyControllerEpoch.Decode(d.After)
+	for _, other := range state.Contexts.Names(doc) {
+		if theirs, ok := state.Context(other).Epoch().Lookup(doc); ok && other != broker && theirs == epoch {
 			return []string{"one-controller"}
 		}
 	}
@@ -133,20 +147,19 @@ func checkSingleController(d trace.Diff, doc *trace.Document) []string {
 // by the affected partition or path.
 func CheckSettled(doc *trace.Document) []string {
 	var violations []string
-	for _, path := range doc.Names("zk") {
+	for _, path := range state.Znodes.Names(doc) {
 		tp, ok := parseStatePath(path)
 		if !ok {
 			continue
 		}
-		current, ok := decodeState(tp, asString(doc.Get("zk", path, "data")))
+		current, ok := decodeState(tp, state.Znode(path).Data().Get(doc))
 		if !ok || current.Leader < 0 {
 			continue
 		}
 		leader := current.Leader.String()
-		shouldLead := doc.Get("broker", leader, "up") == true && doc.Has("zk", "/brokers/ids/"+leader) &&
-			isCachedLeader(doc, tp, current.Leader)
-		if shouldLead && doc.Get("broker", leader, "replica", tp.String(), "role") != "leader" {
-			violations = append(violations, "leader-hosts "+tp.String())
+		shouldLead := isLive(doc, leader) && isCachedLeader(doc, tp, current.Leader)
+		if shouldLead && state.Broker(leader).Replica(tp.String()).Role().Get(doc) != state.RoleLeader {
+			violations = append(violations, "leader-role-applied "+tp.String())
 		}
 	}
 	for _, controller := range view.Controllers(doc) {
@@ -165,18 +178,15 @@ func CheckSettled(doc *trace.Document) []string {
 
 // isCachedLeader reports whether any controller cache lists leader as the leader of tp.
 func isCachedLeader(doc *trace.Document, tp kafka.TopicPartition, leader kafka.BrokerID) bool {
-	for _, b := range doc.Names("ctx") {
-		if record, ok := doc.Get("ctx", b, "partitionLeadershipInfo", tp.String()).(env.Record); ok &&
-			record.Get("leader") == int64(leader) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(state.Contexts.Names(doc), func(controller string) bool {
+		cached, ok := state.Context(controller).Leadership(tp.String()).Lookup(doc)
+		return ok && cached.Leader == leader
+	})
 }
 
-func asString(v any) string {
-	s, _ := v.(string)
-	return s
+// isLive reports whether a broker is running and registered.
+func isLive(doc *trace.Document, broker string) bool {
+	return state.Broker(broker).Up().Get(doc) && state.Znodes.Has(doc, zkdata.BrokerIDsPath+"/"+broker)
 }
 
 // parseStatePath extracts the partition from the path of a partition state znode.
@@ -200,7 +210,7 @@ func decodeState(tp kafka.TopicPartition, data string) (kafka.Leadership, bool) 
 // assignment is a memoized storedAssignment. Decoding the topic for each of its partitions would
 // take quadratic time.
 func (c *Checker) assignment(doc *trace.Document, topic string) map[int32]kafka.ReplicaAssignment {
-	data := asString(doc.Get("zk", zkdata.TopicPath(topic), "data"))
+	data := state.Znode(zkdata.TopicPath(topic)).Data().Get(doc)
 	if known, ok := c.topics[topic]; ok && known.data == data {
 		return known.partitions
 	}
@@ -211,7 +221,7 @@ func (c *Checker) assignment(doc *trace.Document, topic string) map[int32]kafka.
 
 // storedAssignment decodes a topic's znode. It returns nil if the znode is missing or malformed.
 func storedAssignment(doc *trace.Document, topic string) map[int32]kafka.ReplicaAssignment {
-	t, err := zkdata.DecodeTopic(topic, []byte(asString(doc.Get("zk", zkdata.TopicPath(topic), "data"))))
+	t, err := zkdata.DecodeTopic(topic, []byte(state.Znode(zkdata.TopicPath(topic)).Data().Get(doc)))
 	if err != nil {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
@@ -23,24 +24,24 @@ import (
 // Each violation is a property name followed by the topic or partition. Without a controller no
 // progress is expected, and the result is nil.
 func CheckLiveness(doc *trace.Document) []string {
-	if !doc.Has("zk", zkdata.ControllerPath) {
+	if !state.Znodes.Has(doc, zkdata.ControllerPath) {
 		return nil
 	}
 	live := map[kafka.BrokerID]bool{}
-	for _, b := range doc.Names("broker") {
+	for _, b := range state.Brokers.Names(doc) {
 		if id, err := strconv.ParseInt(b, 10, 32); err == nil {
-			live[kafka.BrokerID(id)] = doc.Get("broker", b, "up") == true && doc.Has("zk", "/brokers/ids/"+b)
+			live[kafka.BrokerID(id)] = isLive(doc, b)
 		}
 	}
 	dead := func(id kafka.BrokerID) bool { return !live[id] }
 	var violations []string
-	for _, path := range doc.Names("zk") {
+	for _, path := range state.Znodes.Names(doc) {
 		topic, ok := strings.CutPrefix(path, zkdata.TopicsPath+"/")
 		if !ok || strings.Contains(topic, "/") {
 			continue
 		}
 		partitions := storedAssignment(doc, topic)
-		deleting := doc.Has("zk", zkdata.DeleteTopicsPath+"/"+topic)
+		deleting := state.Znodes.Has(doc, zkdata.DeleteTopicsPath+"/"+topic)
 		if deleting {
 			if !slices.ContainsFunc(allReplicas(partitions), dead) {
 				violations = append(violations, "deletion-finishes "+topic)
@@ -49,7 +50,7 @@ func CheckLiveness(doc *trace.Document) []string {
 		}
 		for _, p := range slices.Sorted(maps.Keys(partitions)) {
 			tp := kafka.TopicPartition{Topic: topic, Partition: p}
-			current, ok := decodeState(tp, asString(doc.Get("zk", zkdata.TopicPartitionStatePath(tp), "data")))
+			current, ok := decodeState(tp, state.Znode(zkdata.TopicPartitionStatePath(tp)).Data().Get(doc))
 			if ok && dead(current.Leader) && slices.ContainsFunc(current.ISR,
 				func(b kafka.BrokerID) bool { return live[b] }) {
 				violations = append(violations, "live-isr-has-leader "+tp.String())

@@ -9,7 +9,6 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/controller"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -214,7 +213,7 @@ func (l loader) restore(nodes zktree.Tree) {
 // tree shows, that client is alive, so the session does not expire.
 func (l loader) openForeignSession() *session {
 	name := "other" + strconv.Itoa(len(l.sim.allSessions)+1)
-	p := &process{sim: l.sim, name: name, clientArg: env.Arg("client", name), dead: true}
+	p := &process{sim: l.sim, name: name, dead: true}
 	s := p.newSession(nil, zk.Options{})
 	s.openAtServer()
 	return s

@@ -7,7 +7,9 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // The simulated network that carries Kafka requests and responses between processes.
@@ -25,14 +27,13 @@ type connectionKey struct {
 type exchange struct {
 	sim        *Simulation
 	id         string
-	channel    string      // key in the state document, such as "0>2"
-	label      string      // such as "AlterIsr r7"
-	args       []env.Field // cached by traceArgs
+	channel    string // key in the state document, such as "0>2"
+	label      string // such as "AlterIsr r7"
 	from       *process
 	conn       request.Conn
 	request    request.Request
 	to         *process // set on delivery
-	state      string   // "flight" until delivered, then "waiting"
+	state      state.RequestState
 	responded  bool
 	done       func(request.Response, error)
 	connection *connection
@@ -84,7 +85,7 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 		from:    n.proc,
 		conn:    c,
 		request: r,
-		state:   "flight",
+		state:   state.RequestInFlight,
 		done:    done,
 	}
 	key := connectionKey{n.proc, c}
@@ -99,19 +100,18 @@ func (n network) Send(c request.Conn, id string, r request.Request, done func(re
 	sim.exchanges[x.channel+"/"+id] = x
 	sim.notifyListener(x, nil, false)
 	if sim.tracing() {
-		if sim.config.Recorder.Doc().Has("lane", x.channel, id) { // already traced when it was queued
-			sim.tracer.Set(x.state, "lane", x.channel, id, "state")
+		if path := state.Request(x.channel, id); path.Exists(sim.config.Recorder.Doc()) { // traced when it was queued
+			sim.tracer.Stage(path.State().Set(x.state))
 		} else {
-			sim.bodies.AddChanges(&sim.tracer.Changes, r, x.state, x.channel, id)
+			sim.tracer.Stage(sim.bodies.DocumentChanges(r, x.state, x.channel, id)...)
 		}
 		sender := sim.context.thread
 		sim.context.thread = x.channel
-		sim.tracer.Emit(env.RequestSend, x.label, messageKey(r, "net.send", "net.send.control"),
-			env.IDs{}, nil, x.traceArgs())
+		sim.tracer.Emit(x.label, events.NewRequestSent(r, c.To))
 		sim.context.thread = sender
 	}
 	action := p.push(&Action{Kind: ControlRequest, Description: x.label, exchange: x, run: x.deliver})
-	action.onDrop = func() { x.drop("net.drop") }
+	action.onDrop = func() { x.drop(events.RequestLost{Request: x.describe()}) }
 }
 
 // nextConnectionName returns the name that Hold uses for a new connection: "net.0>2" for the first
@@ -140,26 +140,8 @@ func (n network) Drop(c request.Conn) {
 	delete(n.proc.sim.connections, connectionKey{n.proc, c})
 }
 
-// traceArgs returns the request's kind and recipient and, for a control request, its two epochs.
-func (x *exchange) traceArgs() []env.Field {
-	if x.args != nil {
-		return x.args
-	}
-	x.args = []env.Field{env.Arg("kind", x.request.Kind()), env.Arg("to", env.Int(x.conn.To))}
-	if c, ok := x.request.(request.ControlRequest); ok {
-		h := c.Header()
-		x.args = append(x.args, env.Arg("controllerEpoch", env.Int(h.ControllerEpoch)),
-			env.Arg("brokerEpoch", env.Zxid(h.BrokerEpoch)))
-	}
-	return x.args
-}
-
-// messageKey returns control for a control request and key for any other.
-func messageKey(r request.Request, key, control string) string {
-	if _, ok := r.(request.ControlRequest); ok {
-		return control
-	}
-	return key
+func (x *exchange) describe() events.Request {
+	return events.Request{API: x.request.Kind(), To: x.conn.To}
 }
 
 // deliver passes the request to the process that is currently running at the destination.
@@ -168,15 +150,14 @@ func (x *exchange) deliver() {
 	sim.context.thread = x.channel
 	to := sim.processes[x.conn.To.String()]
 	if to == nil || to.handler == nil {
-		x.drop("net.refused")
+		x.drop(events.ConnectionRefused{Request: x.describe()})
 		return
 	}
-	x.to, x.state = to, "waiting"
+	x.to, x.state = to, state.RequestDelivered
 	to.pending = append(to.pending, x)
 	if sim.tracing() {
-		sim.tracer.Set(x.state, "lane", x.channel, x.id, "state")
-		sim.tracer.Emit(env.RequestDeliver, x.label, messageKey(x.request, "net.deliver", "net.deliver.control"),
-			env.IDs{}, nil, x.traceArgs())
+		sim.tracer.Stage(state.Request(x.channel, x.id).State().Set(x.state))
+		sim.tracer.Emit(x.label, events.NewRequestDelivered(x.request, x.conn.To))
 	}
 	sim.context.thread = to.name
 	to.handler.Receive(x.from.name, x.request, x.reply)
@@ -201,10 +182,9 @@ func (x *exchange) abort() {
 }
 
 // drop fails a request that was never delivered.
-func (x *exchange) drop(msg string) {
+func (x *exchange) drop(data events.Event) {
 	x.responded = true
-	x.sim.emit(env.TraceEvent{Kind: env.RequestDrop, Thread: x.channel, Entity: x.label, Msg: msg,
-		Args: []env.Field{env.Arg("kind", x.request.Kind()), env.Arg("to", env.Int(x.conn.To))}})
+	x.sim.emit(env.TraceEvent{Data: data, Thread: x.channel, Entity: x.label})
 	x.respond(nil, ErrConnection)
 }
 
@@ -216,7 +196,7 @@ func (x *exchange) respond(r request.Response, err error) {
 		Kind:        ControlResponse,
 		Description: x.label,
 		Due:         sim.arrival(kafkaResponseLatencyMS),
-		name:        "answer." + x.channel,
+		name:        "response." + x.channel,
 		number:      int(sim.sequence) + 1,
 		cause:       sim.context.last(),
 		proc:        x.from,
@@ -227,10 +207,8 @@ func (x *exchange) respond(r request.Response, err error) {
 		sim.notifyListener(x, r, err != nil)
 		sim.context.thread = x.channel
 		if sim.tracing() {
-			sim.tracer.Unset("lane", x.channel, x.id)
-			sim.tracer.Emit(env.Response, x.label, "net.response", env.IDs{}, nil,
-				[]env.Field{env.Arg("kind", x.request.Kind()), env.Arg("from", env.Int(x.conn.To)),
-					env.Arg("error", resultText(r, err))})
+			sim.tracer.Stage(state.Request(x.channel, x.id).Unset())
+			sim.tracer.Emit(x.label, events.NewRequestCompleted(x.request.Kind(), x.conn.To, r, err))
 		}
 		sim.context.thread = x.from.name
 		if x.done != nil && !x.from.dead {
@@ -245,12 +223,4 @@ func (x *exchange) respond(r request.Response, err error) {
 		return
 	}
 	x.connection.scheduleResponse(x, action)
-}
-
-// resultText returns the connection error or the response's top-level error code.
-func resultText(r request.Response, err error) string {
-	if err != nil {
-		return err.Error()
-	}
-	return r.TopLevelError().Error()
 }

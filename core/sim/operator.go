@@ -6,6 +6,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/zk"
 )
@@ -51,12 +52,7 @@ func (sim *Simulation) SendBatchToZooKeeper(ops ...zk.Op) *Outcome {
 	op := ops[0]
 	out := &Outcome{}
 	o := sim.ensureOperator()
-	sim.command(env.TraceEvent{
-		Kind:   env.Admin,
-		Entity: op.Path,
-		Msg:    "admin.zk",
-		Args:   []env.Field{env.Arg("op", op.Kind.String()), env.Arg("path", op.Path)},
-	}, func() {
+	sim.command(env.TraceEvent{Data: events.SendZkRequest{Op: op.Kind, Path: op.Path}, Entity: op.Path}, func() {
 		if o.session == nil {
 			o.session = connector{o.proc}.Open(o, zk.Options{TimeoutMS: 30000})
 		}
@@ -84,12 +80,9 @@ const (
 func (sim *Simulation) SendToController(r request.Request, entity string) *Outcome {
 	out := &Outcome{}
 	o := sim.ensureOperator()
-	sim.command(env.TraceEvent{
-		Kind:   env.Admin,
-		Entity: entity,
-		Msg:    "admin.ask",
-		Args:   []env.Field{env.Arg("kind", r.Kind()), env.Arg("entity", entity)},
-	}, func() { sim.sendWithRetries(o, r, entity, out, adminMaxRetries) })
+	sim.command(env.TraceEvent{Data: events.SendAdminRequest{API: r.Kind(), Resource: entity}, Entity: entity}, func() {
+		sim.sendWithRetries(o, r, entity, out, adminMaxRetries)
+	})
 	return out
 }
 
@@ -97,12 +90,7 @@ func (sim *Simulation) SendToController(r request.Request, entity string) *Outco
 func (sim *Simulation) SendToBroker(to kafka.BrokerID, r request.Request, entity string) *Outcome {
 	out := &Outcome{}
 	o := sim.ensureOperator()
-	sim.command(env.TraceEvent{
-		Kind:   env.Admin,
-		Entity: entity,
-		Msg:    "admin.ask",
-		Args:   []env.Field{env.Arg("kind", r.Kind()), env.Arg("entity", entity)},
-	}, func() {
+	sim.command(env.TraceEvent{Data: events.SendAdminRequest{API: r.Kind(), Resource: entity}, Entity: entity}, func() {
 		o.send(to, r, func(response request.Response, err error) {
 			if err != nil {
 				sim.completeOutcome(out, entity, nil, err.Error())
@@ -149,26 +137,18 @@ func (sim *Simulation) completeOutcome(out *Outcome, entity string, response req
 	out.Done, out.Response, out.Error = true, response, failure
 	result := failure
 	if result == "" {
-		result = "NONE"
+		result = kafka.NONE.Error()
 	} else {
 		sim.refusal = failure
 	}
 	sim.emit(env.TraceEvent{
-		Kind:   env.Admin,
-		Thread: "admin",
-		Entity: entity,
-		Msg:    "admin.answer",
-		Args:   []env.Field{env.Arg("entity", entity), env.Arg("result", result)},
+		Data: events.AdminResponseReceived{Resource: entity, Error: result}, Thread: "admin", Entity: entity,
 	})
 	entityResponse, _ := response.(request.EntityResponse)
 	for _, x := range entityResponse.Entities {
 		if x.Message != "" {
 			sim.emit(env.TraceEvent{
-				Kind:   env.Admin,
-				Thread: "admin",
-				Entity: entity,
-				Msg:    "admin.refused",
-				Args:   []env.Field{env.Arg("why", x.Message)},
+				Data: events.AdminErrorExplained{Message: x.Message}, Thread: "admin", Entity: entity,
 			})
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -59,7 +60,7 @@ func (sim *Simulation) HasSession(id kafka.BrokerID) (has, isCut bool) {
 	if err != nil {
 		return false, false
 	}
-	return true, s.server == disconnected
+	return true, s.server == state.SessionDisconnected
 }
 
 // Disconnected reports whether broker id has lost its ZooKeeper connection. That remains true after

@@ -7,7 +7,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file gives each simulated program, such as a broker, its clock, timers, threads and event
@@ -17,9 +19,8 @@ import (
 // env.Env, providing threads, timers, a clock and tracing.
 type process struct {
 	sim        *Simulation
-	name       string    // "0", "admin"
-	clientArg  env.Field // name as a trace argument
-	skew       int64     // clock offset from virtual time, in ms
+	name       string // "0", "admin"
+	skew       int64  // clock offset from virtual time, in ms
 	paused     bool
 	dead       bool
 	signal     func() // handles a SIGTERM that arrived while paused
@@ -35,7 +36,7 @@ var _ env.Env = (*process)(nil)
 
 // newProcess registers a process that has no threads yet.
 func (sim *Simulation) newProcess(name string, skew int64) *process {
-	p := &process{sim: sim, name: name, clientArg: env.Arg("client", name), skew: skew}
+	p := &process{sim: sim, name: name, skew: skew}
 	sim.processes[name] = p
 	return p
 }
@@ -77,14 +78,14 @@ func (p *process) After(t env.Timer, f func()) (cancel func()) {
 		background:  t.Periodic,
 	}
 	if !t.Quiet {
-		action.duePath = env.NewPath("timer", p.name, timerName(action))
+		action.duePath = state.Timer(p.name, timerName(action))
 	}
 	p.timers = append(p.timers, action)
-	p.traceTimer(env.TimerSet, action, action.Due)
+	p.traceTimer(action, events.TimerSet{Timer: p.describeTimer(action)})
 	action.cause = p.sim.context.last()
 	action.run = func() {
 		p.forgetTimer(action)
-		p.traceTimer(env.TimerFire, action, nil)
+		p.traceTimer(action, events.TimerFired{Timer: p.describeTimer(action)})
 		f()
 	}
 	p.sim.schedule(action)
@@ -94,33 +95,23 @@ func (p *process) After(t env.Timer, f func()) (cancel func()) {
 		}
 		action.done = true
 		p.forgetTimer(action)
-		p.traceTimer(env.TimerSet, action, nil)
+		p.traceTimer(action, events.TimerCanceled{Timer: p.describeTimer(action)})
 	}
 }
 
 // timerName returns a timer's unique key in the state document.
 func timerName(action *Action) string { return action.Description + "#" + strconv.Itoa(action.number) }
 
-// traceTimer traces a timer unless it is quiet. A nil due means that it fired or was canceled.
-func (p *process) traceTimer(kind env.Kind, action *Action, due any) {
-	if action.duePath == nil || !p.sim.tracing() {
-		return
+// traceTimer traces a change to a timer unless it is quiet.
+func (p *process) traceTimer(action *Action, data events.Event) {
+	if action.duePath.Path != nil && p.sim.tracing() {
+		change := action.duePath.SetIf(events.Is[events.TimerSet](data), action.Due)
+		p.sim.emit(env.TraceEvent{Data: data, Entity: action.Description, Changes: state.Changes{change}})
 	}
-	msg := "world.timer.set"
-	switch {
-	case kind == env.TimerFire:
-		msg = "world.timer.fire"
-	case due == nil:
-		msg = "world.timer.cancel"
-	}
-	p.sim.emit(env.TraceEvent{
-		Kind:    kind,
-		Entity:  action.Description,
-		Msg:     msg,
-		Changes: []env.Change{{Path: action.duePath, After: due}},
-		Args: []env.Field{env.Arg("process", p.name), env.Arg("name", action.Description),
-			env.Arg("at", action.Due)},
-	})
+}
+
+func (p *process) describeTimer(action *Action) events.Timer {
+	return events.Timer{Process: p.name, Name: action.Description, DueMS: action.Due}
 }
 
 func (p *process) forgetTimer(action *Action) {

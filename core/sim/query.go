@@ -8,6 +8,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 )
 
 // Read-only queries about the state of a simulation.
@@ -19,7 +20,7 @@ func (sim *Simulation) Settled() bool {
 		return false
 	}
 	for _, p := range sim.processes {
-		if s := p.session(); p.paused || s != nil && s.server == disconnected {
+		if s := p.session(); p.paused || s != nil && s.server == state.SessionDisconnected {
 			return false
 		}
 	}

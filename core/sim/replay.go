@@ -2,7 +2,7 @@ package sim
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/zk"
 )
@@ -83,7 +83,7 @@ func (sim *Simulation) ProposeISR(id kafka.BrokerID, items []request.AlterIsrPar
 	if err != nil {
 		return err
 	}
-	sim.commandInProcess(m, brokerEvent(env.Admin, "admin.alterisr", id), func() {
+	sim.commandInProcess(m, brokerEvent(id, events.ProposeIsr{Broker: id}), func() {
 		m.server.Broker().ProposeISR(items)
 	})
 	return nil
@@ -96,7 +96,7 @@ func (sim *Simulation) AnnounceISRs(id kafka.BrokerID) error {
 	if err != nil {
 		return err
 	}
-	sim.commandInProcess(m, brokerEvent(env.Admin, "admin.announce-isrs", id), m.server.Broker().AnnounceISRs)
+	sim.commandInProcess(m, brokerEvent(id, events.PropagateIsrChanges{Broker: id}), m.server.Broker().AnnounceISRs)
 	return nil
 }
 

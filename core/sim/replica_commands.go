@@ -4,8 +4,9 @@ import (
 	"fmt"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // Script commands that act on a broker's replicas and log directories.
@@ -16,15 +17,13 @@ func (sim *Simulation) Lag(id kafka.BrokerID, tp kafka.TopicPartition, on bool) 
 	if err != nil {
 		return err
 	}
-	if s, hosted := m.server.Broker().Hosted(tp); !hosted || s.Role != broker.RoleFollower {
+	if s, hosted := m.server.Broker().Hosted(tp); !hosted || s.Role != state.RoleFollower {
 		return fmt.Errorf("broker %d does not follow %s; only a follower can lag", id, tp)
 	}
-	key := "admin.catch-up"
+	event := brokerEvent(id, events.CatchUpReplica{Broker: id, Partition: tp})
 	if on {
-		key = "admin.lag"
+		event.Data = events.LagReplica{Broker: id, Partition: tp}
 	}
-	event := brokerEvent(env.Fault, key, id)
-	event.Args = append(event.Args, env.Arg("partition", tp.String()))
 	sim.commandInProcess(m, event, func() { m.server.Broker().Lag(tp, on) })
 	return nil
 }
@@ -36,7 +35,7 @@ func (sim *Simulation) CatchUp(id kafka.BrokerID) error {
 		return err
 	}
 	b := m.server.Broker()
-	sim.commandInProcess(m, brokerEvent(env.Fault, "admin.catch-up.all", id), func() {
+	sim.commandInProcess(m, brokerEvent(id, events.CatchUpBroker{Broker: id}), func() {
 		b.SetLagging(b.Lagging(), false)
 	})
 	return nil
@@ -49,12 +48,10 @@ func (sim *Simulation) BlockLog(id kafka.BrokerID, dir int, name string, on bool
 	if err != nil {
 		return err
 	}
-	key := "admin.logdir.unblock"
+	event := brokerEvent(id, events.UnblockLog{Broker: id, Dir: dir, Name: name})
 	if on {
-		key = "admin.logdir.block"
+		event.Data = events.BlockLog{Broker: id, Dir: dir, Name: name}
 	}
-	event := brokerEvent(env.Fault, key, id)
-	event.Args = append(event.Args, env.Arg("dir", env.Int(dir)), env.Arg("name", name))
 	sim.command(event, func() { m.disk.Block(dir, name, on) })
 	return nil
 }
@@ -71,8 +68,7 @@ func (sim *Simulation) FailLogDir(id kafka.BrokerID, dir int) error {
 	if m.disk.Dirs[dir].Offline {
 		return fmt.Errorf("log directory %d of broker %d has already failed", dir, id)
 	}
-	event := brokerEvent(env.Fault, "admin.logdir.fail", id)
-	event.Args = append(event.Args, env.Arg("dir", env.Int(dir)))
+	event := brokerEvent(id, events.FailLogDir{Broker: id, Dir: dir})
 	sim.commandInProcess(m, event, func() { m.server.Broker().FailLogDir(dir) })
 	return nil
 }
@@ -93,12 +89,7 @@ func (sim *Simulation) commandInProcess(m *machine, event env.TraceEvent, f func
 // Produce appends n records to the log of a partition's leader, like a producer with acks=1.
 func (sim *Simulation) Produce(tp kafka.TopicPartition, n int64) kafka.Error {
 	code := kafka.NOT_LEADER_OR_FOLLOWER
-	sim.command(env.TraceEvent{
-		Kind:   env.Admin,
-		Entity: tp.String(),
-		Msg:    "admin.produce",
-		Args:   []env.Field{env.Arg("partition", tp.String()), env.Arg("records", n)},
-	}, func() {
+	sim.command(env.TraceEvent{Data: events.AppendRecords{Partition: tp, Records: n}, Entity: tp.String()}, func() {
 		for _, id := range sim.Brokers() {
 			m := sim.brokers[id]
 			if m.server == nil || m.proc.paused || code == kafka.NONE {

@@ -5,7 +5,9 @@ import (
 	"fmt"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // Script commands that override the default schedule: hold, release, deliver, drop, delay and
@@ -20,11 +22,7 @@ func (sim *Simulation) Hold(target string) error {
 	}
 	sim.held[name] = true
 	sim.command(env.TraceEvent{
-		Kind:    env.Hold,
-		Entity:  name,
-		Msg:     "admin.hold",
-		Args:    []env.Field{env.Arg("what", name)},
-		Changes: []env.Change{env.Set(true, "hold", name)},
+		Data: events.Hold{Name: name}, Entity: name, Changes: state.Changes{state.Hold(name).Set(true)},
 	}, func() {})
 	return nil
 }
@@ -40,11 +38,7 @@ func (sim *Simulation) Release(target string) error {
 	}
 	delete(sim.held, name)
 	sim.command(env.TraceEvent{
-		Kind:    env.Release,
-		Entity:  name,
-		Msg:     "admin.release",
-		Args:    []env.Field{env.Arg("what", name)},
-		Changes: []env.Change{env.Unset("hold", name)},
+		Data: events.Release{Name: name}, Entity: name, Changes: state.Changes{state.Hold(name).Unset()},
 	}, sim.unblock)
 	return nil
 }
@@ -77,12 +71,7 @@ func (sim *Simulation) DropAction(id string) error {
 	if action.onDrop == nil {
 		return fmt.Errorf("cannot drop %s: only ZooKeeper responses and Kafka requests can be dropped", id)
 	}
-	sim.command(env.TraceEvent{
-		Kind:   env.Fault,
-		Entity: id,
-		Msg:    "admin.drop",
-		Args:   []env.Field{env.Arg("what", action.Description)},
-	}, func() {
+	sim.command(env.TraceEvent{Data: events.DropMessage{Description: action.Description}, Entity: id}, func() {
 		action.done = true
 		if action.pipe != nil {
 			action.pipe.pop()
@@ -102,18 +91,14 @@ func (sim *Simulation) DelayAction(id string, ms int64) error {
 		return fmt.Errorf("cannot delay %s by a negative duration; use deliver to run it now", id)
 	}
 	due := max(action.Due, sim.now) + ms
-	var changes []env.Change
-	if action.duePath != nil {
-		changes = append(changes, env.Set(due, action.duePath...))
+	var changes []state.Change
+	if action.duePath.Path != nil {
+		changes = append(changes, action.duePath.Set(due))
 	}
 	action.Due = due
 	heap.Init(&sim.queue)
 	sim.command(env.TraceEvent{
-		Kind:    env.Fault,
-		Entity:  id,
-		Msg:     "admin.delay",
-		Args:    []env.Field{env.Arg("what", action.Description), env.Arg("ms", ms)},
-		Changes: changes,
+		Data: events.DelayAction{Description: action.Description, MS: ms}, Entity: id, Changes: changes,
 	}, func() {})
 	return nil
 }
@@ -127,12 +112,7 @@ func (sim *Simulation) DuplicateAction(id string) error {
 	if action.exchange == nil {
 		return fmt.Errorf("cannot duplicate %s: only Kafka requests can be duplicated", id)
 	}
-	sim.command(env.TraceEvent{
-		Kind:   env.Fault,
-		Entity: id,
-		Msg:    "admin.duplicate",
-		Args:   []env.Field{env.Arg("what", action.Description)},
-	}, func() {
+	sim.command(env.TraceEvent{Data: events.DuplicateRequest{Description: action.Description}, Entity: id}, func() {
 		x, copyID := action.exchange, action.exchange.id+"'"
 		for sim.exchanges[x.channel+"/"+copyID] != nil {
 			copyID += "'"

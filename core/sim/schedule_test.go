@@ -8,7 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -89,12 +91,12 @@ func TestHoldAndRelease(t *testing.T) {
 	runToIdle(t, s)
 	require.Nil(t, findPending(s, "client.0", ""), "held actions must not be listed")
 	require.Empty(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Thread == "0.controller" }))
-	require.Equal(t, true, r.Doc().Get("hold", "client.0"))
+	require.True(t, state.Hold("client.0").Get(r.Doc()))
 	require.False(t, s.Settled())
 	require.NoError(t, s.Release("client.0"))
 	runToIdle(t, s)
 	require.NotEmpty(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Thread == "0.controller" }))
-	require.Nil(t, r.Doc().Get("hold", "client.0"))
+	require.False(t, state.Hold("client.0").Exists(r.Doc()))
 	require.ErrorContains(t, s.Release("client.0"), "client.0 is not held; currently held: []")
 	require.ErrorContains(t, s.Hold("nine"), `cannot hold "nine": expected a broker`)
 	require.ErrorContains(t, s.Hold("9"), "no broker 9; the cluster has [0 1 2]")
@@ -107,7 +109,7 @@ func TestDeferredWakeups(t *testing.T) {
 		s.SetDeferredWakeups(late)
 		s.SendToZooKeeper(zk.Op{Kind: zk.Create, Path: "/admin/delete_topics/nothing", Data: nil})
 		s.RunAction(runUntilPending(t, s, "client.0", "children /admin/delete_topics OK"))
-		require.Equal(t, late, findPending(s, "0.controller", "answer") != nil)
+		require.Equal(t, late, findPending(s, "0.controller", "response") != nil)
 		requireHealthy(t, s, r, 0)
 	}
 }
@@ -130,7 +132,8 @@ func TestDeliver(t *testing.T) {
 	require.NotEmpty(t, id, "the error should list held actions: %s", err)
 	require.NoError(t, s.Deliver(id))
 	require.Len(t, eventsSince(r, before, func(e *trace.Event) bool {
-		return e.Thread == "zk" && e.Arg("client") == "0" && e.Kind == env.ZkRead
+		read, ok := e.Data.(events.ZkRequest)
+		return ok && e.Thread == "zk" && read.Call().Client == "0" && !read.Op().IsWrite()
 	}), 1)
 	require.NoError(t, s.PauseBroker(1))
 	require.NoError(t, s.CutSession(1))
@@ -162,8 +165,8 @@ func TestDrop(t *testing.T) {
 	before := len(r.Events())
 	require.NoError(t, s.DropAction(response.ID()))
 	runToIdle(t, s)
-	require.Len(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Msg == "zk.session.cut" }), 1)
-	require.Len(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Msg == "zk.session.heal" }), 1)
+	require.Len(t, eventsSince(r, before, is[events.SessionDisconnected]), 1)
+	require.Len(t, eventsSince(r, before, is[events.SessionReconnected]), 1)
 	requireHealthy(t, s, r, 0)
 
 	late := createOrders()
@@ -173,9 +176,10 @@ func TestDrop(t *testing.T) {
 	before = len(r.Events())
 	require.NoError(t, s.DropAction(action.ID()))
 	runToIdle(t, s)
-	require.Len(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Msg == "net.drop" }), 1)
-	require.NotEmpty(t, eventsSince(r, before, func(e *trace.Event) bool { return e.Msg == "channel.retry" }))
-	require.Equal(t, "leader", r.Doc().Get("broker", "2", "replica", "late-1", "role"), "the sender tried again")
+	require.Len(t, eventsSince(r, before, is[events.RequestLost]), 1)
+	require.NotEmpty(t, eventsSince(r, before, is[events.RequestRetried]))
+	require.Equal(t, state.RoleLeader, state.Broker("2").Replica("late-1").Role().Get(r.Doc()),
+		"the sender tried again")
 	requireHealthy(t, s, r, 0)
 
 	s.SendToZooKeeper(zk.Op{Kind: zk.Get, Path: "/"})
@@ -195,7 +199,8 @@ func TestDelay(t *testing.T) {
 	require.NoError(t, s.DelayAction(action.ID(), 500))
 	require.ErrorContains(t, s.DelayAction(action.ID(), -1), "by a negative duration")
 	arrives := runUntilEvent(t, s, r, func(e *trace.Event) bool {
-		return e.Kind == env.RequestDeliver && e.Thread == "0>2" && e.Arg("kind") == "LeaderAndIsr"
+		delivered, _ := e.Data.(events.ControlRequestDelivered)
+		return e.Thread == "0>2" && delivered.API == request.LeaderAndIsrAPI
 	})
 	require.Equal(t, max(due, 0)+500, arrives.TimeMS)
 	runToIdle(t, s)
@@ -227,10 +232,11 @@ func TestDuplicate(t *testing.T) {
 	require.NoError(t, s.DuplicateAction(action.ID()))
 	runToIdle(t, s)
 	require.Len(t, eventsSince(r, before, func(e *trace.Event) bool {
-		return e.Kind == env.RequestDeliver && e.Thread == "0>2" && strings.HasPrefix(e.Entity, "LeaderAndIsr")
+		delivered, _ := e.Data.(events.ControlRequestDelivered)
+		return e.Thread == "0>2" && delivered.API == request.LeaderAndIsrAPI
 	}), 3)
 	requireHealthy(t, s, r, 0)
-	for _, id := range r.Doc().Names("lane", "0>2") {
+	for _, id := range state.Requests.At("0>2").Names(r.Doc()) {
 		require.Equal(t, "f", id[:1], "only the follower's fetch stays")
 	}
 	s.SendToZooKeeper(zk.Op{Kind: zk.Get, Path: "/"})

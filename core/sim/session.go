@@ -7,6 +7,8 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -28,8 +30,8 @@ type session struct {
 	state   zk.State // the client's view
 	out, in *pipe
 
-	server            serverState
-	expiry            *Action // set while the server receives no heartbeats
+	server            state.SessionState // the server's view; empty until it opens the session
+	expiry            *Action            // set while the server receives no heartbeats
 	serverWatches     map[zk.SessionWatch]bool
 	lastZxid          int64            // highest zxid the client has seen
 	clientWatches     map[zk.Watch]int // with the value of watchCount when each was set
@@ -41,17 +43,6 @@ type session struct {
 	closing           *thread // the thread blocked in Close
 	number            int     // 1-based position among all sessions
 }
-
-// serverState is the server's view of a session.
-type serverState string
-
-const (
-	unopened     serverState = ""
-	connected    serverState = "connected"
-	disconnected serverState = "cut" // disconnected but not yet expired
-	expired      serverState = "expired"
-	closed       serverState = "closed"
-)
 
 // batch is an outstanding call to Do.
 type batch struct {
@@ -117,16 +108,16 @@ func (s *session) openAtServer() {
 		s.sim.fail(err)
 		return
 	}
-	s.id, s.timeout, s.server = id, timeout, connected
+	s.id, s.timeout, s.server = id, timeout, state.SessionConnected
 	s.sim.sessions[id] = s
 	s.sim.allSessions = append(s.sim.allSessions, s)
 	s.number = len(s.sim.allSessions)
 	s.sim.recordZxid(effects)
 	if s.sim.tracing() {
-		s.sim.emit(env.TraceEvent{Kind: env.SessionOpen, Entity: "session " + s.proc.name, Msg: "zk.session.open",
-			Args:    []env.Field{s.proc.clientArg, env.Arg("timeout", env.Int(timeout))},
-			Changes: append(s.changes(), env.Set(env.Zxid(effects.Zxid), "zxid")),
-			IDs:     env.IDs{Zxid: env.Zxid(effects.Zxid), Session: s.key()}})
+		zxid := state.TagZxid(effects.Zxid)
+		s.sim.tracer.Stage(append(s.changes(), state.LastZxid.Set(zxid))...)
+		s.sim.tracer.EmitWithIDs(s.entity(), events.SessionOpened{Client: s.proc.name, TimeoutMS: timeout},
+			env.IDs{Zxid: zxid, Session: s.key()})
 	}
 }
 
@@ -140,7 +131,26 @@ func (s *session) setState(state zk.State) {
 }
 
 // key returns the session ID as it appears in the state document.
-func (s *session) key() string { return env.Session(int64(s.id)) }
+func (s *session) key() string { return state.TagSession(int64(s.id)) }
+
+// isOpenAtServer reports whether the server has opened the session and not yet ended it.
+func (s *session) isOpenAtServer() bool {
+	return s.server == state.SessionConnected || s.server == state.SessionDisconnected
+}
+
+// entity returns the subject of the session's trace events.
+func (s *session) entity() string { return "session " + s.proc.name }
+
+// trace emits an event about the session, with its current entries in the state document. An empty
+// thread means the current one.
+func (s *session) trace(thread string, data events.Event, more ...state.Change) {
+	if s.sim.tracing() {
+		s.sim.emit(env.TraceEvent{
+			Data: data, Thread: thread, Entity: s.entity(),
+			Changes: append(s.changes(), more...), IDs: env.IDs{Session: s.key()},
+		})
+	}
+}
 
 func (s *session) ID() zk.SessionID { return s.id }
 func (s *session) State() zk.State  { return s.state }
@@ -195,7 +205,7 @@ func (s *session) send() {
 
 // apply executes a request on the server and sends the response.
 func (s *session) apply(c call) {
-	if s.server != connected {
+	if s.server != state.SessionConnected {
 		return // the request was lost with the connection
 	}
 	s.sim.context.thread = "zk"
@@ -277,7 +287,7 @@ func (s *session) Close() {
 		return
 	}
 	t := s.sim.currentThread()
-	if s.server != connected {
+	if s.server != state.SessionConnected {
 		s.state = zk.ClosedState // the server will expire it
 		return
 	}
@@ -288,8 +298,8 @@ func (s *session) Close() {
 
 // closeAtServer handles the close request on the server.
 func (s *session) closeAtServer() {
-	if s.server == connected {
-		s.end(closed, "zk.session.close", env.SessionClose, s.sim.config.Store.Close)
+	if s.server == state.SessionConnected {
+		s.end(state.SessionClosed, events.SessionClosed{Client: s.proc.name}, s.sim.config.Store.Close)
 	}
 	s.in.push(&Action{Kind: ResponseToClient, Description: "closeSession", proc: s.proc, run: func() {
 		s.state = zk.ClosedState
@@ -299,7 +309,7 @@ func (s *session) closeAtServer() {
 
 // end closes or expires the session on the server, which deletes all its ephemeral znodes in one
 // transaction.
-func (s *session) end(to serverState, msg string, kind env.Kind, call func(int64, zk.SessionID) (zk.Effects, error)) {
+func (s *session) end(to state.SessionState, data events.Event, call func(int64, zk.SessionID) (zk.Effects, error)) {
 	s.sim.context.thread = "zk"
 	effects, err := call(StartTimeMS+s.sim.now, s.id)
 	if err != nil {
@@ -312,28 +322,28 @@ func (s *session) end(to serverState, msg string, kind env.Kind, call func(int64
 	delete(s.sim.sessions, s.id)
 	watchChanges := s.clearServerWatches()
 	if s.sim.tracing() {
-		ids := env.IDs{Zxid: env.Zxid(effects.Zxid), Session: s.key()}
-		s.sim.tracer.Add(s.changes())
+		ids := env.IDs{Zxid: state.TagZxid(effects.Zxid), Session: s.key()}
+		s.sim.tracer.Stage(s.changes()...)
 		s.sim.stageNodeChanges(effects)
-		s.sim.tracer.Add(watchChanges)
-		s.sim.tracer.Set(ids.Zxid, "zxid")
-		s.sim.tracer.Emit(kind, "session "+s.proc.name, msg, ids, nil, []env.Field{s.proc.clientArg})
+		s.sim.tracer.Stage(watchChanges...)
+		s.sim.tracer.Stage(state.LastZxid.Set(ids.Zxid))
+		s.sim.tracer.EmitWithIDs(s.entity(), data, ids)
 	}
 	s.sim.dispatchWatches(effects)
 }
 
 // changes returns the session's entries in the state document.
-func (s *session) changes() []env.Change {
-	id := s.key()
-	expires := env.Unset("session", id, "expires")
+func (s *session) changes() []state.Change {
+	path := state.Session(s.key())
+	expires := path.ExpiresAtMS().Unset()
 	if s.expiry != nil {
-		expires = env.Set(s.expiry.Due, "session", id, "expires")
+		expires = path.ExpiresAtMS().Set(s.expiry.Due)
 	}
-	changes := []env.Change{
-		env.Set(s.proc.name, "session", id, "client"),
-		env.Set(string(s.server), "session", id, "state"),
-		env.Set(env.Int(s.timeout), "session", id, "timeout"),
-		env.Set(env.Int(s.number), "session", id, "number"),
+	changes := state.Changes{
+		path.Client().Set(s.proc.name),
+		path.State().Set(s.server),
+		path.TimeoutMS().Set(s.timeout),
+		path.Number().Set(s.number),
 		expires,
 	}
 	if _, isEnsemble := s.sim.config.Store.(zk.Ensemble); isEnsemble {

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -44,10 +46,10 @@ func (s *session) finishClose() {
 
 // markDisconnected records that the server has lost the connection and starts the session timeout.
 func (s *session) markDisconnected() {
-	if s.server != connected {
+	if s.server != state.SessionConnected {
 		return
 	}
-	s.server = disconnected
+	s.server = state.SessionDisconnected
 	s.scheduleExpiry()
 }
 
@@ -65,7 +67,7 @@ func (s *session) scheduleExpiry() {
 		number:      s.number,
 		cause:       s.sim.context.last(),
 		run:         s.expire,
-		duePath:     env.NewPath("session", s.key(), "expires"),
+		duePath:     state.Session(s.key()).ExpiresAtMS(),
 	})
 }
 
@@ -73,36 +75,16 @@ func (s *session) scheduleExpiry() {
 // client is paused.
 func (s *session) stopHeartbeats() {
 	s.scheduleExpiry()
-	if s.sim.tracing() {
-		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionDisconnect,
-			Thread:  "zk",
-			Entity:  "session " + s.proc.name,
-			Msg:     "zk.session.silent",
-			Args:    []env.Field{s.proc.clientArg},
-			Changes: s.changes(),
-			IDs:     env.IDs{Session: s.key()},
-		})
-	}
+	s.trace("zk", events.HeartbeatsStopped{Client: s.proc.name})
 }
 
 // resumeHeartbeats cancels the session timeout if the session is still connected.
 func (s *session) resumeHeartbeats() {
-	if s.server != connected || s.expiry == nil {
+	if s.server != state.SessionConnected || s.expiry == nil {
 		return
 	}
 	s.stopExpiry()
-	if s.sim.tracing() {
-		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionReconnect,
-			Thread:  "zk",
-			Entity:  "session " + s.proc.name,
-			Msg:     "zk.session.heard",
-			Args:    []env.Field{s.proc.clientArg},
-			Changes: s.changes(),
-			IDs:     env.IDs{Session: s.key()},
-		})
-	}
+	s.trace("zk", events.HeartbeatsResumed{Client: s.proc.name})
 }
 
 func (s *session) stopExpiry() {
@@ -114,8 +96,8 @@ func (s *session) stopExpiry() {
 
 // disconnect breaks the connection. The server drops the session's watches, which belong to the
 // connection, but keeps the session until it times out.
-func (s *session) disconnect(msg string) {
-	if s.server != connected {
+func (s *session) disconnect() {
+	if s.server != state.SessionConnected {
 		return
 	}
 	if err := s.sim.config.Store.Cut(s.id); err != nil {
@@ -124,16 +106,7 @@ func (s *session) disconnect(msg string) {
 	}
 	s.markDisconnected()
 	watchChanges := s.clearServerWatches()
-	if s.sim.tracing() {
-		s.sim.emit(env.TraceEvent{
-			Kind:    env.SessionDisconnect,
-			Entity:  "session " + s.proc.name,
-			Msg:     msg,
-			Args:    []env.Field{s.proc.clientArg},
-			Changes: append(s.changes(), watchChanges...),
-			IDs:     env.IDs{Session: s.key()},
-		})
-	}
+	s.trace("", events.SessionDisconnected{Client: s.proc.name}, watchChanges...)
 	switch {
 	case s.proc.dead:
 	case s.proc.paused: // it notices after resuming; anything it sends before then is lost
@@ -152,7 +125,7 @@ func (s *session) disconnect(msg string) {
 // reconnect restores the connection and the client's watches. If the session has expired in the
 // meantime, the client is notified of that instead.
 func (s *session) reconnect() {
-	if s.proc.dead || s.state == zk.Expired || s.state == zk.ClosedState || s.server == connected {
+	if s.proc.dead || s.state == zk.Expired || s.state == zk.ClosedState || s.server == state.SessionConnected {
 		return
 	}
 	if s.proc.paused || s.disconnectPending { // the client must first notice the disconnection
@@ -162,7 +135,7 @@ func (s *session) reconnect() {
 	if s.deferUntilQuorum(s.reconnect) {
 		return
 	}
-	if s.server != disconnected {
+	if s.server != state.SessionDisconnected {
 		s.notifyExpired()
 		return
 	}
@@ -176,12 +149,9 @@ func (s *session) reconnect() {
 		s.notifyExpired()
 		return
 	}
-	s.server = connected
+	s.server = state.SessionConnected
 	s.stopExpiry()
-	if s.sim.tracing() {
-		s.sim.emit(env.TraceEvent{Kind: env.SessionReconnect, Entity: "session " + s.proc.name, Msg: "zk.session.heal",
-			Args: []env.Field{s.proc.clientArg}, Changes: s.changes(), IDs: env.IDs{Session: s.key()}})
-	}
+	s.trace("", events.SessionReconnected{Client: s.proc.name})
 	s.in.push(&Action{
 		Kind:        StateToClient,
 		Description: "Connected",
@@ -199,15 +169,7 @@ func (s *session) notifyExpired() {
 			return
 		}
 		s.dropConnection()
-		if s.sim.tracing() {
-			s.sim.emit(env.TraceEvent{
-				Kind:   env.SessionExpiryNotified,
-				Entity: "session " + s.proc.name,
-				Msg:    "zk.session.learn",
-				Args:   []env.Field{s.proc.clientArg},
-				IDs:    env.IDs{Session: s.key()},
-			})
-		}
+		s.trace("", events.SessionExpiryReceived{Client: s.proc.name})
 		s.setState(zk.Expired)
 	}})
 }
@@ -215,11 +177,11 @@ func (s *session) notifyExpired() {
 // expire ends the session on the server. A connected client is notified; a disconnected one finds
 // out only when it reconnects.
 func (s *session) expire() {
-	if s.server != connected && s.server != disconnected {
+	if !s.isOpenAtServer() {
 		return
 	}
-	wasConnected := s.server == connected
-	s.end(expired, "zk.session.expire", env.SessionExpire, s.sim.config.Store.Expire)
+	wasConnected := s.server == state.SessionConnected
+	s.end(state.SessionExpired, events.SessionExpired{Client: s.proc.name}, s.sim.config.Store.Expire)
 	s.out.clear()
 	if wasConnected && !s.proc.dead {
 		s.notifyExpired()
@@ -229,13 +191,8 @@ func (s *session) expire() {
 // loseConnection breaks the connection after a request was applied but before its response arrives.
 // The client reconnects automatically, without knowing whether the request succeeded.
 func (s *session) loseConnection(path string) {
-	s.sim.emit(env.TraceEvent{
-		Kind:   env.Fault,
-		Entity: path,
-		Msg:    "world.reply-lost",
-		Args:   []env.Field{s.proc.clientArg, env.Arg("path", path)},
-	})
-	s.disconnect("zk.session.cut")
+	s.sim.emit(env.TraceEvent{Data: events.ZkResponseLost{Client: s.proc.name, Path: path}, Entity: path})
+	s.disconnect()
 	s.out.push(&Action{
 		Kind:        StateToClient,
 		Description: "reconnect",

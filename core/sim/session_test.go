@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 )
@@ -18,10 +20,10 @@ func TestControllerSessionExpires(t *testing.T) {
 	old := brokerEpoch(r, 0)
 	require.NoError(t, s.ExpireSession(0))
 	requireHealthy(t, s, r, anyController)
-	require.Equal(t, 1, countEvents(r, "resign.begin", "0.controller"))
-	require.Equal(t, 1, countEvents(r, "zk.session.learn", "0"))
+	require.Equal(t, 1, countEvents[events.ResignationStarted](r, "0.controller"))
+	require.Equal(t, 1, countEvents[events.SessionExpiryReceived](r, "0"))
 	require.NotEqual(t, old, brokerEpoch(r, 0), "the broker should have registered again")
-	require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"))
+	require.Equal(t, "2", state.Znode("/controller_epoch").Data().Get(r.Doc()))
 }
 
 func TestBrokerSessionExpires(t *testing.T) {
@@ -30,8 +32,8 @@ func TestBrokerSessionExpires(t *testing.T) {
 	require.NoError(t, s.ExpireSession(2))
 	requireHealthy(t, s, r, 0)
 	require.NotEqual(t, old, brokerEpoch(r, 2))
-	require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
-	require.Equal(t, 1, countEvents(r, "resign.begin", "2.controller"),
+	require.Equal(t, "1", state.Znode("/controller_epoch").Data().Get(r.Doc()))
+	require.Equal(t, 1, countEvents[events.ResignationStarted](r, "2.controller"),
 		"the Expire event triggers resignation on any broker")
 }
 
@@ -44,7 +46,7 @@ func TestReconnectBeforeTimeout(t *testing.T) {
 		require.NoError(t, s.HealSession(id))
 		requireHealthy(t, s, r, 0)
 		require.Equal(t, old, brokerEpoch(r, id), "the same session, the same registration")
-		require.Equal(t, "1", r.Doc().Get("zk", "/controller_epoch", "data"))
+		require.Equal(t, "1", state.Znode("/controller_epoch").Data().Get(r.Doc()))
 	}
 }
 
@@ -57,7 +59,7 @@ func TestReconnectAfterTimeout(t *testing.T) {
 		require.Nil(t, brokerEpoch(r, id), "expired after exactly its timeout")
 		require.NoError(t, s.Advance(200))
 		if id == 0 {
-			require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"),
+			require.Equal(t, "2", state.Znode("/controller_epoch").Data().Get(r.Doc()),
 				"another broker should have been elected")
 			require.True(t, s.Server(0).Controller().IsActive(), "the old controller should not know yet")
 		}
@@ -120,7 +122,7 @@ func TestDisconnectWhilePaused(t *testing.T) {
 	require.NoError(t, s.HealSession(0))
 	runToIdle(t, s)
 	require.Equal(t, kafka.BrokerID(0), s.ActiveController())
-	require.Equal(t, 1, countEvents(r, "elect.won", "0.controller"))
+	require.Equal(t, 1, countEvents[events.ControllerElected](r, "0.controller"))
 }
 
 // Killing a paused broker fails the requests that were waiting for it.
@@ -133,7 +135,7 @@ func TestKilledWhilePaused(t *testing.T) {
 	runToIdle(t, s)
 	require.NoError(t, s.KillBroker(2))
 	runToIdle(t, s)
-	require.Empty(t, r.Doc().Names("lane", "0>2"), "no request should remain in flight")
+	require.Empty(t, state.Requests.At("0>2").Names(r.Doc()), "no request should remain in flight")
 	require.NoError(t, s.StartBroker(2))
 	requireHealthy(t, s, r, 0)
 }
@@ -188,8 +190,8 @@ func TestStopClosesTheSession(t *testing.T) {
 	runToIdle(t, s)
 	require.False(t, s.Running(0))
 	require.Nil(t, brokerEpoch(r, 0))
-	require.Len(t, eventsSince(r, 0, func(e *trace.Event) bool { return e.Msg == "zk.session.close" }), 1)
-	require.Equal(t, "2", r.Doc().Get("zk", "/controller_epoch", "data"))
+	require.Len(t, eventsSince(r, 0, is[events.SessionClosed]), 1)
+	require.Equal(t, "2", state.Znode("/controller_epoch").Data().Get(r.Doc()))
 	require.NoError(t, s.StartBroker(0))
 	requireHealthy(t, s, r, anyController)
 }
@@ -251,7 +253,7 @@ func TestEventBeforeALostReply(t *testing.T) {
 	require.NoError(t, s.LoseReply(0, "/controller"))
 	runToIdle(t, s)
 	require.Len(t, eventsSince(r, 0, func(e *trace.Event) bool {
-		return e.Msg == "zk.watch.fire" && e.Entity == "/controller"
+		return is[events.WatchFired](e) && e.Entity == "/controller"
 	}), 1)
 }
 
@@ -266,9 +268,9 @@ func TestLostPartitionStateResponse(t *testing.T) {
 	runToIdle(t, s)
 	require.Equal(t, "REQUEST_TIMED_OUT", out.Error)
 	require.Equal(t, "1", storedLeader(r, "orders", 0))
-	require.Nil(t, r.Doc().Get("broker", "1", "replica", "orders-0", "role"))
-	require.Equal(t, "leader", r.Doc().Get("broker", "2", "replica", "orders-1", "role"))
+	require.False(t, state.Broker("1").Replica("orders-0").Role().Exists(r.Doc()))
+	require.Equal(t, state.RoleLeader, state.Broker("2").Replica("orders-1").Role().Get(r.Doc()))
 	require.NoError(t, s.ExpireSession(0))
 	requireHealthy(t, s, r, anyController)
-	require.Equal(t, "leader", r.Doc().Get("broker", "1", "replica", "orders-0", "role"))
+	require.Equal(t, state.RoleLeader, state.Broker("1").Replica("orders-0").Role().Get(r.Doc()))
 }

@@ -1,13 +1,12 @@
 package sim_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/sim"
 )
 
@@ -23,12 +22,11 @@ func TestThreeBrokersAndATopic(t *testing.T) {
 	require.Equal(t, "", out.Error)
 	doc := r.Doc()
 	require.Equal(t, `{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2,0]}`,
-		doc.Get("zk", "/brokers/topics/orders/partitions/0/state", "data"))
-	require.Equal(t, "leader", doc.Get("broker", "2", "replica", "orders-1", "role"))
+		state.Znode("/brokers/topics/orders/partitions/0/state").Data().Get(doc))
+	require.Equal(t, state.RoleLeader, state.Broker("2").Replica("orders-1").Role().Get(doc))
 	require.Empty(t, sim.CheckSettled(doc))
 	for _, e := range r.Events() {
-		isCommand := e.Thread == "admin" && strings.HasPrefix(e.Msg, "admin.") && e.Msg != "admin.answer"
-		require.Equal(t, isCommand, len(e.Causes) == 0, "event %d %s %s has causes %v", e.Index, e.ID, e.Msg, e.Causes)
-		require.NotEqual(t, env.Kind(""), e.Kind)
+		require.Equal(t, e.IsCommand(), len(e.Causes) == 0, "event %s %s has causes %v", e.ID, e.Name(), e.Causes)
+		require.NotNil(t, e.Data)
 	}
 }

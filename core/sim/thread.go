@@ -163,7 +163,7 @@ func (t *thread) wakeUp() {
 // wakeups are deferred, it schedules a wakeup instead.
 func (t *thread) onCallComplete() {
 	if t.proc.sim.deferWakeups || t.proc.sim.held[t.String()] {
-		t.waitReason = "answer"
+		t.waitReason = "response"
 		t.scheduleWakeup()
 		return
 	}

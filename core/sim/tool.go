@@ -6,6 +6,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/tools"
 	"controllerscope/core/kafka/zkclient"
@@ -25,16 +26,15 @@ type ToolRun struct {
 // StartTool runs a tool in the operator's process after a startup time of delayMS.
 func (sim *Simulation) StartTool(command tools.Command, delayMS int64) *ToolRun {
 	run, o := &ToolRun{}, sim.ensureOperator()
-	event := func(msg string, arg env.Field) env.TraceEvent {
-		args := []env.Field{env.Arg("tool", command.Name), arg}
-		return env.TraceEvent{Kind: env.Admin, Thread: "admin", Entity: command.Name, Msg: msg, Args: args}
+	event := func(data events.Event) env.TraceEvent {
+		return env.TraceEvent{Data: data, Thread: "admin", Entity: command.Name}
 	}
 	host := tools.Host{Env: o.proc, Client: tools.Client{Transport: o}, ZooKeeper: o.zooKeeper}
 	host.Print = func(line string) {
 		run.Lines = append(run.Lines, line)
-		o.proc.Trace(event("admin.tool.line", env.Arg("line", line)))
+		o.proc.Trace(event(events.ToolPrinted{Tool: command.Name, Line: line}))
 	}
-	sim.command(event("admin.tool", env.Arg("arguments", command.RedactedArgs())), func() {
+	sim.command(event(events.RunTool{Tool: command.Name, Arguments: command.RedactedArgs()}), func() {
 		o.requests++
 		o.proc.Go("tool"+strconv.Itoa(o.requests), func() {
 			if delayMS > 0 {
@@ -47,7 +47,7 @@ func (sim *Simulation) StartTool(command tools.Command, delayMS int64) *ToolRun 
 			if !run.OK {
 				sim.refusal = command.Name + ": " + strings.Join(run.Lines[max(len(run.Lines)-2, 0):], " ")
 			}
-			o.proc.Trace(event("admin.tool.end", env.Arg("ok", run.OK)))
+			o.proc.Trace(event(events.ToolExited{Tool: command.Name, OK: run.OK}))
 		})
 	})
 	return run
@@ -69,7 +69,7 @@ func (o *operator) RoundTrip(to kafka.BrokerID, r request.Request) (response req
 		if id := o.proc.sim.resolveBroker(to); id != kafka.NoBroker {
 			responded := false
 			o.send(id, r, func(a request.Response, e error) { response, err, responded = a, e, true })
-			o.proc.Wait("answer", func() bool { return responded || timedOut })
+			o.proc.Wait("response", func() bool { return responded || timedOut })
 			if responded && err == nil && !request.IsNotController(response) {
 				return response, nil
 			}

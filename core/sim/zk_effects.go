@@ -7,26 +7,12 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
 // The effects of ZooKeeper requests: watch bookkeeping, watch events and their trace events.
-
-// opEvents maps each request type to its trace event kind and message.
-var opEvents = map[zk.Kind]struct {
-	kind env.Kind
-	msg  string
-}{
-	zk.Create:   {env.ZkCreate, "zk.create"},
-	zk.Delete:   {env.ZkDelete, "zk.delete"},
-	zk.Set:      {env.ZkSet, "zk.set"},
-	zk.Multi:    {env.ZkMulti, "zk.multi"},
-	zk.Exists:   {env.ZkRead, "zk.exists"},
-	zk.Get:      {env.ZkRead, "zk.get"},
-	zk.Children: {env.ZkRead, "zk.children"},
-	zk.Sync:     {env.ZkRead, "zk.sync"},
-	zk.Check:    {env.ZkCheck, "zk.check"},
-}
 
 // recordOp records an applied request and the watches it set. It returns the index of the request's
 // trace event.
@@ -36,34 +22,19 @@ func (sim *Simulation) recordOp(s *session, op zk.Op, r zk.Result, effects zk.Ef
 		sim.recordWatches(effects)
 		return sim.context.last()
 	}
-	template := opEvents[op.Kind]
-	missing := r.Err == zk.NoNode && (op.Kind == zk.Exists || op.Kind == zk.Get || op.Kind == zk.Children)
-	if r.Err != zk.OK && !missing {
-		template.kind = env.ZkError
+	if op.Kind != zk.Multi {
+		sim.tracer.Read(state.Znode(op.Path).Path)
 	}
-	path, ids := op.PrimaryPath(), env.IDs{Session: s.key()}
-	args := []env.Field{s.proc.clientArg, env.Arg("path", path), env.Arg("code", r.Err.Error())}
-	switch op.Kind {
-	case zk.Multi:
-		args = append(args, env.Arg("ops", op.Outcomes(r)))
-		for _, o := range op.Ops {
-			sim.tracer.Read("zk", o.Path)
-		}
-	case zk.Children:
-		args = append(args, env.Arg("children", env.Strings(r.Children)))
-		sim.tracer.Read("zk", op.Path)
-	default:
-		sim.tracer.Read("zk", op.Path)
+	for _, part := range op.Ops {
+		sim.tracer.Read(state.Znode(part.Path).Path)
 	}
-	if r.Path != "" {
-		args = append(args, env.Arg("created", r.Path))
-	}
+	ids := env.IDs{Session: s.key()}
 	if effects.Zxid != 0 {
-		ids.Zxid = env.Zxid(effects.Zxid)
+		ids.Zxid = state.TagZxid(effects.Zxid)
 		sim.stageNodeChanges(effects)
-		sim.tracer.Set(ids.Zxid, "zxid")
+		sim.tracer.Stage(state.LastZxid.Set(ids.Zxid))
 	}
-	sim.tracer.Emit(template.kind, path, template.msg, ids, nil, args)
+	sim.tracer.EmitWithIDs(op.PrimaryPath(), events.NewZkRequest(s.proc.name, op, r), ids)
 	event := sim.context.last()
 	sim.recordWatches(effects)
 	return event
@@ -85,16 +56,14 @@ func (sim *Simulation) recordWatches(effects zk.Effects) {
 		if !sim.tracing() {
 			continue
 		}
-		session := env.Session(int64(a.Session))
-		sim.tracer.Set(true, "watch", a.Path, a.Kind.String(), session)
-		sim.tracer.Emit(env.WatchSet, a.Path, "zk.watch.arm", env.IDs{Session: session}, nil,
-			[]env.Field{env.Arg("client", sim.clientOf(a.Session)), env.Arg("path", a.Path),
-				env.Arg("kind", a.Kind.String())})
+		sim.tracer.Stage(watchPath(a).Set(true))
+		sim.tracer.EmitWithIDs(a.Path, events.WatchSet{Client: sim.clientOf(a.Session), Path: a.Path, Kind: a.Kind},
+			env.IDs{Session: state.TagSession(int64(a.Session))})
 	}
 }
 
-func watchPath(a zk.SessionWatch) []string {
-	return []string{"watch", a.Path, a.Kind.String(), env.Session(int64(a.Session))}
+func watchPath(a zk.SessionWatch) state.Leaf[bool] {
+	return state.Watch(a.Path, a.Kind.String(), state.TagSession(int64(a.Session)))
 }
 
 func (sim *Simulation) clientOf(id zk.SessionID) string {
@@ -127,33 +96,25 @@ func (sim *Simulation) dispatchWatches(effects zk.Effects) {
 
 // fireWatch removes a triggered watch and sends its event to the client.
 func (sim *Simulation) fireWatch(s *session, f zk.Notification) {
-	for _, k := range f.Kinds {
-		delete(s.serverWatches, zk.SessionWatch{Session: f.Session, Path: f.Event.Path, Kind: k})
+	path := f.Event.Path
+	watch := func(kind zk.WatchKind) zk.SessionWatch {
+		return zk.SessionWatch{Session: f.Session, Path: path, Kind: kind}
+	}
+	for _, kind := range f.Kinds {
+		delete(s.serverWatches, watch(kind))
 	}
 	if sim.tracing() {
-		event := env.TraceEvent{
-			Kind:   env.WatchFire,
-			Entity: f.Event.Path,
-			Msg:    "zk.watch.fire",
-			IDs:    env.IDs{Session: s.key()},
-			Args: []env.Field{s.proc.clientArg, env.Arg("event", f.Event.Type.String()),
-				env.Arg("path", f.Event.Path)},
-			Reads: []env.Path{watchPath(zk.SessionWatch{Session: f.Session, Path: f.Event.Path, Kind: firstKind(f)})},
+		for _, kind := range f.Kinds {
+			sim.tracer.Stage(watchPath(watch(kind)).Unset())
 		}
-		for _, k := range f.Kinds {
-			event.Changes = append(event.Changes,
-				env.Unset(watchPath(zk.SessionWatch{Session: f.Session, Path: f.Event.Path, Kind: k})...))
-		}
-		sim.emit(event)
+		sim.tracer.Read(watchPath(watch(firstKind(f))).Path)
+		sim.tracer.EmitWithIDs(path, events.WatchFired{Client: s.proc.name, Type: f.Event.Type, Path: path},
+			env.IDs{Session: s.key()})
 	}
-	action := s.in.push(&Action{
-		Kind:        WatchToClient,
-		Description: f.Event.Type.String() + " " + f.Event.Path,
-		proc:        s.proc,
-	})
+	action := s.in.push(&Action{Kind: WatchToClient, Description: f.Event.Type.String() + " " + path, proc: s.proc})
 	action.run = func() {
-		for _, k := range f.Kinds {
-			s.forgetWatch(f.Event.Path, k)
+		for _, kind := range f.Kinds {
+			s.forgetWatch(path, kind)
 		}
 		s.owner.WatchEvent(f.Event)
 	}
@@ -185,13 +146,8 @@ func (sim *Simulation) traceMissedChanges(effects zk.Effects) {
 				kind = zk.ChildWatch
 			}
 			if s.owner.Interested(n.Path, kind) && !notified(id, n.Path) {
-				sim.emit(env.TraceEvent{
-					Kind:   env.WatchLost,
-					Entity: n.Path,
-					Msg:    "zk.watch.lost",
-					IDs:    env.IDs{Session: env.Session(int64(id))},
-					Args:   []env.Field{s.proc.clientArg, env.Arg("path", n.Path), env.Arg("kind", kind.String())},
-				})
+				sim.tracer.EmitWithIDs(n.Path, events.ChangeMissed{Client: s.proc.name, Path: n.Path, Kind: kind},
+					env.IDs{Session: s.key()})
 			}
 		}
 	}
@@ -203,20 +159,17 @@ func (sim *Simulation) stageNodeChanges(effects zk.Effects) {
 		if isSystemNode(n.Path) {
 			continue
 		}
-		if n.Deleted {
-			sim.tracer.Unset("zk", n.Path)
-			continue
-		}
-		switch s := n.Stat; effects.Zxid {
-		case s.Czxid:
-			addNodeFields(n, &sim.tracer.Changes)
-		case s.Mzxid:
-			addDataFields(n, &sim.tracer.Changes)
-			addChildFields(n, &sim.tracer.Changes)
-		case s.Pzxid:
-			addChildFields(n, &sim.tracer.Changes)
+		switch path, s := state.Znode(n.Path), n.Stat; {
+		case n.Deleted:
+			sim.tracer.Stage(path.Unset())
+		case effects.Zxid == s.Czxid:
+			sim.tracer.Stage(nodeFields(n)...)
+		case effects.Zxid == s.Mzxid:
+			sim.tracer.Stage(append(dataFields(n), childFields(n)...)...)
+		case effects.Zxid == s.Pzxid:
+			sim.tracer.Stage(childFields(n)...)
 		default: // an ACL change
-			sim.tracer.Set(env.Int(s.Aversion), "zk", n.Path, "aversion")
+			sim.tracer.Stage(path.Aversion().Set(s.Aversion))
 		}
 	}
 }
@@ -227,44 +180,39 @@ func isSystemNode(path string) bool {
 	return path == "/" || path == "/zookeeper" || strings.HasPrefix(path, "/zookeeper/")
 }
 
-// addDataFields adds the znode fields that setData changes.
-func addDataFields(n zk.Node, to *env.Changes) {
-	if n.Data == nil {
-		to.Unset("zk", n.Path, "data")
-	} else {
-		to.Set(string(n.Data), "zk", n.Path, "data")
+// dataFields returns the znode fields that setData changes.
+func dataFields(n zk.Node) state.Changes {
+	path := state.Znode(n.Path)
+	return state.Changes{
+		path.Data().SetIf(n.Data != nil, string(n.Data)),
+		path.Version().Set(n.Stat.Version),
+		path.Mzxid().Set(state.TagZxid(n.Stat.Mzxid)),
+		path.Mtime().Set(state.TagTime(n.Stat.Mtime)),
 	}
-	to.Set(env.Int(n.Stat.Version), "zk", n.Path, "version")
-	to.Set(env.Zxid(n.Stat.Mzxid), "zk", n.Path, "mzxid")
-	to.Set(env.Time(n.Stat.Mtime), "zk", n.Path, "mtime")
 }
 
-// addChildFields adds the znode fields that change when a child is created or deleted.
-func addChildFields(n zk.Node, to *env.Changes) {
-	to.Set(env.Int(n.Stat.Cversion), "zk", n.Path, "cversion")
-	to.Set(env.Zxid(n.Stat.Pzxid), "zk", n.Path, "pzxid")
+// childFields returns the znode fields that change when a child is created or deleted.
+func childFields(n zk.Node) state.Changes {
+	path := state.Znode(n.Path)
+	return state.Changes{path.Cversion().Set(n.Stat.Cversion), path.Pzxid().Set(state.TagZxid(n.Stat.Pzxid))}
 }
 
-// addNodeFields adds all fields of a znode.
-func addNodeFields(n zk.Node, to *env.Changes) {
-	addDataFields(n, to)
-	addChildFields(n, to)
-	s := n.Stat
-	to.Set(env.Int(s.Aversion), "zk", n.Path, "aversion")
-	to.Set(env.Zxid(s.Czxid), "zk", n.Path, "czxid")
-	to.Set(env.Time(s.Ctime), "zk", n.Path, "ctime")
-	if s.EphemeralOwner == 0 {
-		to.Unset("zk", n.Path, "owner")
-	} else {
-		to.Set(env.Session(int64(s.EphemeralOwner)), "zk", n.Path, "owner")
-	}
+// nodeFields returns all fields of a znode.
+func nodeFields(n zk.Node) state.Changes {
+	path, s := state.Znode(n.Path), n.Stat
+	return slices.Concat(dataFields(n), childFields(n), state.Changes{
+		path.Aversion().Set(s.Aversion),
+		path.Czxid().Set(state.TagZxid(s.Czxid)),
+		path.Ctime().Set(state.TagTime(s.Ctime)),
+		path.EphemeralOwner().SetIf(s.EphemeralOwner != 0, state.TagSession(int64(s.EphemeralOwner))),
+	})
 }
 
 // clearServerWatches forgets the session's server-side watches and returns the resulting changes.
-func (s *session) clearServerWatches() []env.Change {
-	var out []env.Change
+func (s *session) clearServerWatches() []state.Change {
+	var out []state.Change
 	for _, a := range s.sortedServerWatches() {
-		out = append(out, env.Unset(watchPath(a)...))
+		out = append(out, watchPath(a).Unset())
 	}
 	clear(s.serverWatches)
 	return out

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // This file finds the first difference between two traces, allowing for values that vary between
@@ -59,7 +61,7 @@ const (
 // Divergence describes the first difference between two traces.
 type Divergence struct {
 	EventID          string // ID of the event; empty if the initial states differ
-	Field            string // for example "kind", "diff ctx[0].epoch", "order" or "missing"
+	Field            string // for example "name", "diff context[0].epoch", "order" or "missing"
 	ValueA, ValueB   string // the field in each trace, formatted
 	A, B             *Event // nil if that trace lacks the event
 	CausesA, CausesB []*Event
@@ -81,7 +83,7 @@ func (d *Divergence) String() string {
 	fmt.Fprintf(&b, "\na: %s\nb: %s", cmp.Or(d.textA, "no such event"), cmp.Or(d.textB, "no such event"))
 	writeCauses := func(side string, causes []*Event) {
 		for _, e := range causes {
-			fmt.Fprintf(&b, "\ncause in %s: #%d %s %s %s: %s", side, e.Index, e.ID, e.Kind, e.Entity, e.Msg)
+			fmt.Fprintf(&b, "\ncause in %s: #%d %s %s", side, e.Index, e.ID, strings.TrimSpace(e.Name()+" "+e.Entity))
 		}
 	}
 	writeCauses("a", d.CausesA)
@@ -137,13 +139,12 @@ func (c *comparison) compareEvents(a, b *Event) *Divergence {
 		name string
 		a, b any
 	}{
-		{"kind", string(a.Kind), string(b.Kind)},
+		{"name", a.Name(), b.Name()},
 		{"entity", a.Entity, b.Entity},
-		{"msg", a.Msg, b.Msg},
-		{"args", argValues(a.Args), argValues(b.Args)},
-		{"vtime_ms", a.TimeMS, b.TimeMS},
+		{"args", events.Args(a.Data), events.Args(b.Data)},
+		{"timeMs", a.TimeMS, b.TimeMS},
 		{"causes", causeValues(c.a, a), causeValues(c.b, b)},
-		{"reads", pathValues(a.Reads), pathValues(b.Reads)},
+		{"reads", state.Encode(a.Reads), state.Encode(b.Reads)},
 	} {
 		if d := c.compareField(field.name, field.a, field.b); d != nil {
 			return d
@@ -156,7 +157,7 @@ func (c *comparison) compareEvents(a, b *Event) *Divergence {
 	if d := c.compareField("ids", idValues(a.IDs), idValues(b.IDs)); d != nil {
 		return d
 	}
-	return c.compareField("invariants", env.Strings(a.Violations), env.Strings(b.Violations))
+	return c.compareField("violations", state.Encode(a.Violations), state.Encode(b.Violations))
 }
 
 func (c *comparison) compareField(name string, a, b any) *Divergence {
@@ -192,9 +193,9 @@ func (c *comparison) equivalent(a, b any) bool {
 	case []any:
 		b, ok := b.([]any)
 		return ok && slices.EqualFunc(a, b, c.equivalent)
-	case env.Record:
-		b, ok := b.(env.Record)
-		return ok && slices.EqualFunc(a, b, func(x, y env.Field) bool {
+	case state.Record:
+		b, ok := b.(state.Record)
+		return ok && slices.EqualFunc(a, b, func(x, y state.Field) bool {
 			return c.equivalentText(x.Name, y.Name) && c.equivalent(x.Value, y.Value)
 		})
 	}
@@ -224,28 +225,12 @@ func (c *comparison) pairTags(a, b string) bool {
 	return c.aToB[a] == b
 }
 
-func argValues(args []env.Field) []any {
-	var values []any
-	for _, arg := range args {
-		values = append(values, arg.Name, arg.Value)
-	}
-	return values
-}
-
-func pathValues(paths []env.Path) []any {
-	var values []any
-	for _, path := range paths {
-		values = append(values, env.Strings(path))
-	}
-	return values
-}
-
 func idValues(ids env.IDs) []any { return []any{ids.Zxid, ids.Session, ids.Event, ids.Correlation} }
 
 // causeValues returns the IDs of an event's causes, sorted because their recorded order depends on
 // how threads were interleaved.
-func causeValues(t *Trace, event *Event) []any {
+func causeValues(t *Trace, event *Event) any {
 	ids := t.causeIDs(event)
 	slices.Sort(ids)
-	return env.Strings(ids)
+	return state.Encode(ids)
 }

@@ -6,7 +6,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests check which differences between two traces are reported and which are tolerated.
@@ -18,18 +21,19 @@ func TestCompareAcceptsEquivalentTraces(t *testing.T) {
 }
 
 func TestCompareChecksEveryField(t *testing.T) {
-	for field, change := range map[string]func(events []*Event){
-		"kind":             func(events []*Event) { events[4].Kind = env.EventDone },
-		"entity":           func(events []*Event) { events[4].Entity = "x" },
-		"msg":              func(events []*Event) { events[4].Msg = "x" },
-		"args":             func(events []*Event) { events[5].Args[0].Value = "was <zxid:0x12>" },
-		"vtime_ms":         func(events []*Event) { events[4].TimeMS++ },
-		"causes":           func(events []*Event) { events[5].Causes = []int{4, 1} },
-		"reads":            func(events []*Event) { events[5].Reads[0] = env.NewPath("ctx", "1", "info") },
-		"ids":              func(events []*Event) { events[5].IDs.Event = "e1" },
-		"invariants":       func(events []*Event) { events[5].Violations = []string{"one-leader"} },
-		"diff ctx[0].dead": func(events []*Event) { events[5].Diff[0].After = int64(2) },
-		"diff ctx[0].info": func(events []*Event) { events[5].Diff = events[5].Diff[:1] },
+	otherEpoch := events.BrokersChanged{Dead: []kafka.BrokerID{1}, CachedEpochs: map[string]string{"1": "zxid:0x12"}}
+	for field, change := range map[string]func(e []*Event){
+		"name":       func(e []*Event) { e[2].Data = events.CrashBroker{Broker: 1} },
+		"entity":     func(e []*Event) { e[4].Entity = "x" },
+		"args":       func(e []*Event) { e[5].Data = otherEpoch },
+		"timeMs":     func(e []*Event) { e[4].TimeMS++ },
+		"causes":     func(e []*Event) { e[5].Causes = []int{4, 1} },
+		"reads":      func(e []*Event) { e[5].Reads[0] = state.QueuedEvent("1", "e1").Path },
+		"ids":        func(e []*Event) { e[5].IDs.Event = "e1" },
+		"violations": func(e []*Event) { e[5].Violations = []string{"one-leader"} },
+
+		"diff context[0].offlinePartitionCount":          func(e []*Event) { e[5].Diff[1].After = int64(2) },
+		"diff context[0].preferredReplicaImbalanceCount": func(e []*Event) { e[5].Diff = e[5].Diff[:2] },
 	} {
 		b := sampleTrace(0x10)
 		change(b.Events)
@@ -39,19 +43,19 @@ func TestCompareChecksEveryField(t *testing.T) {
 		}
 	}
 	b := sampleTrace(0x10)
-	b.Initial.Set("zxid:0x1", "broker", "2", "epoch")
+	b.Initial.Change(state.Broker("2").Epoch().Set("zxid:0x1"), nil)
 	assert.Equal(t, "initial states differ: broker[2].epoch: unchanged | broker[2].epoch: none -> \"zxid:0x1\"",
 		Compare(sampleTrace(0x10), b, TotalOrder).String())
 }
 
 func TestDivergenceString(t *testing.T) {
 	b := sampleTrace(0x20)
-	b.Events[4].Msg = "event.topic-change"
-	assert.Equal(t, `traces diverge at 0.controller#1: msg: "event.broker-change" | "event.topic-change"
-a: #4 7 ms 0.controller#1 event.take: event.broker-change <- zk#2
-b: #4 7 ms 0.controller#1 event.take: event.topic-change <- zk#2
-cause in a: #3 zk#2 session.expire : session.expired
-cause in b: #3 zk#2 session.expire : session.expired`, Compare(sampleTrace(0x10), b, TotalOrder).String())
+	b.Events[4].Data = events.EventFinished{ControllerEvent: events.ControllerEvent{Event: "BrokerChange", ID: "e1"}}
+	assert.Equal(t, `traces diverge at 0.controller#1: name: "EventStarted" | "EventFinished"
+a: #4 7 ms 0.controller#1 EventStarted event="BrokerChange" id="e1" <- zk#2
+b: #4 7 ms 0.controller#1 EventFinished event="BrokerChange" id="e1" <- zk#2
+cause in a: #3 zk#2 SessionExpired
+cause in b: #3 zk#2 SessionExpired`, Compare(sampleTrace(0x10), b, TotalOrder).String())
 }
 
 // TestCompareOrder covers differently interleaved threads and missing events.
@@ -59,10 +63,10 @@ func TestCompareOrder(t *testing.T) {
 	run := func(first, second string) *Trace {
 		r := NewRecorder()
 		for i, thread := range []string{first, second} {
-			r.Record(1, thread, nil, env.TraceEvent{Kind: env.ContextUpdate, Changes: []env.Change{
-				env.Set(env.Zxid(int64(i)), "ctx", thread, "epoch")}})
+			r.Record(1, thread, nil, env.TraceEvent{Data: filler, Changes: []state.Change{
+				state.Broker(thread).Epoch().Set(state.TagZxid(int64(i)))}})
 		}
-		r.Record(2, "2", []int{0, 1}, env.TraceEvent{Kind: env.Response})
+		r.Record(2, "2", []int{0, 1}, env.TraceEvent{Data: filler})
 		return r.Trace(Trace{})
 	}
 	a, b := run("0", "1"), run("1", "0")
@@ -87,7 +91,7 @@ func TestCompareOrder(t *testing.T) {
 func TestCompareMatchesTagsOneToOne(t *testing.T) {
 	run := func(x, y string) *Trace {
 		r := NewRecorder()
-		r.Record(0, "l", nil, env.TraceEvent{Kind: env.Response, Args: []env.Field{env.Arg("a", x), env.Arg("b", y)}})
+		r.Record(0, "l", nil, env.TraceEvent{Data: events.StaleBrokerEpoch{Epoch: x, CurrentEpoch: y}})
 		return r.Trace(Trace{})
 	}
 	assert.Nil(t, Compare(run("zxid:0x1", "zxid:0x2"), run("zxid:0x5", "zxid:0x4"), TotalOrder))

@@ -83,3 +83,11 @@ func (p PriorState) Count(path ...string) int {
 	defer p.Doc.Apply(p.Event)
 	return p.Doc.Count(path...)
 }
+
+// Names is like Document.Names for the state before the event. It temporarily modifies the
+// document.
+func (p PriorState) Names(path ...string) []string {
+	p.Doc.Revert(p.Event)
+	defer p.Doc.Apply(p.Event)
+	return p.Doc.Names(path...)
+}

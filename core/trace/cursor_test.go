@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests check that moving forward and backward through a trace restores the cluster's state
@@ -20,17 +21,17 @@ func TestCursorSeek(t *testing.T) {
 	r := NewRecorder()
 	segments := []string{"a", "b", "c"}
 	for range 300 {
-		var changes []env.Change
+		var changes []state.Change
 		for range rng.Intn(4) {
 			var path []string
 			for range 1 + rng.Intn(4) {
 				path = append(path, segments[rng.Intn(3)])
 			}
 			values := []any{nil, nil, int64(rng.Intn(3)), fmt.Sprint(rng.Intn(3)), []any{int64(rng.Intn(2))},
-				env.Record{env.Arg("k", int64(rng.Intn(2)))}}
-			changes = append(changes, env.Set(values[rng.Intn(len(values))], path...))
+				state.Record{state.NewField("k", int64(rng.Intn(2)))}}
+			changes = append(changes, set(values[rng.Intn(len(values))], path...))
 		}
-		r.Record(0, "x", nil, env.TraceEvent{Kind: env.ContextUpdate, Changes: changes})
+		r.Record(0, "x", nil, env.TraceEvent{Data: filler, Changes: changes})
 	}
 	tr := r.Trace(Trace{})
 	assert.NoError(t, tr.Verify())
@@ -39,7 +40,7 @@ func TestCursorSeek(t *testing.T) {
 		at := rng.Intn(301) - 1
 		c.Seek(at)
 		fresh := NewDocument()
-		c.Doc().Walk(func(p env.Path, v any) bool {
+		c.Doc().Walk(func(p state.Path, v any) bool {
 			fresh.Set(v, p...)
 			return true
 		})
@@ -62,12 +63,13 @@ func TestPriorState(t *testing.T) {
 	c := NewCursor(r.Trace(Trace{}))
 	c.Seek(3)
 	p := PriorState{c.Doc(), c.Event()}
-	assert.Equal(t, `{"host":"b1","port":9092}`, p.Get("zk", "/brokers/ids/1", "data"))
-	assert.Nil(t, c.Doc().Get("zk", "/brokers/ids/1", "data"))
-	assert.Nil(t, p.Get("zxid"))
-	assert.Equal(t, "zxid:0x12", c.Doc().Get("zxid"))
-	assert.True(t, p.Has("zk", "/brokers/ids/1"))
-	assert.Equal(t, 2, p.Count("zk", "/brokers/ids/1"))
+	assert.Equal(t, `{"host":"b1","port":9092}`, registration.Data().Get(p))
+	assert.False(t, registration.Data().Exists(c.Doc()))
+	assert.Nil(t, p.Get(state.LastZxid.Path...))
+	assert.Equal(t, "zxid:0x12", state.LastZxid.Get(c.Doc()))
+	assert.True(t, registration.Exists(p))
+	assert.Equal(t, 2, p.Count(registration.Path...))
+	assert.Equal(t, []string{"/brokers/ids/1"}, state.Znodes.Names(p))
 	assert.Equal(t, r.Events()[3].Hash, c.Doc().Hash(), "the document is restored")
 }
 

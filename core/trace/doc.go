@@ -4,10 +4,10 @@
 // # The state document
 //
 // All observable state (znodes, sessions, controller caches, requests in flight) is mirrored in one
-// tree, the [Document]. A leaf is addressed by a path such as ["ctx", "0", "epoch"] and holds a
-// string, a bool, an int64, a list ([]any) or an [env.Record]. Lists and records are replaced as a
-// whole, and nil means absent. This package attaches almost no meaning to the paths; their schema
-// is [controllerscope/core/trace/view.State].
+// tree, the [Document]. A leaf is addressed by a path such as ["context", "0", "epoch"] and holds a
+// string, a bool, an int64, a list ([]any) or a [state.Record]. Lists and records are replaced as a
+// whole, and nil means absent. This package attaches almost no meaning to paths and events. They are
+// declared in [controllerscope/core/kafka/state] and [controllerscope/core/kafka/events].
 //
 // Components report what they change and what they read to a [Recorder], which produces an [Event]
 // for each report. An event holds the old and new value of every leaf it changed, so a [Cursor], or
@@ -27,8 +27,6 @@
 //   - a single JSON object ([Trace.JSON]);
 //   - JSON Lines, which a live cluster can append to ([Trace.HeaderLine]);
 //   - packed JSON, which the site downloads ([Trace.Pack]).
-//
-// In files and script expressions, an event is called a "step" and a thread a "lane".
 //
 // # Passwords
 //

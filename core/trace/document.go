@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file implements the state document, a tree that holds all observable state of a cluster
@@ -23,15 +23,18 @@ type Document struct {
 
 // Diff is a change to one leaf. Before is nil if the leaf was added and After if it was removed.
 type Diff struct {
-	Path   env.Path
+	Path   state.Path
 	Before any
 	After  any
 }
 
-// NewDocument returns an empty document.
-func NewDocument() *Document {
+// NewDocument returns an empty document with the given changes applied.
+func NewDocument(changes ...state.Change) *Document {
 	d := &Document{writer: noEvent}
 	d.root = node{owner: d, pathHash: fnvOffset, lastWriter: noEvent}
+	for _, change := range changes {
+		d.Set(change.After, change.Path...)
+	}
 	return d
 }
 
@@ -81,7 +84,7 @@ func (d *Document) Hash() Hash { return d.hash }
 
 // Walk calls visit for each leaf at or below prefix, in path order, until visit returns false.
 // The paths remain valid after the call.
-func (d *Document) Walk(visit func(path env.Path, value any) bool, prefix ...string) {
+func (d *Document) Walk(visit func(path state.Path, value any) bool, prefix ...string) {
 	if n := d.root.find(prefix); n != nil {
 		n.walk(visit)
 	}
@@ -96,12 +99,12 @@ func (d *Document) Set(value any, path ...string) {
 // Change applies change and appends one entry to diffs for each leaf that actually changed. Storing
 // a value first removes any subtree at its path and any leaf above it. Invalid UTF-8 is replaced
 // with U+FFFD, and a value of an unsupported type causes a panic. The path is not retained.
-func (d *Document) Change(change env.Change, diffs []Diff) []Diff {
+func (d *Document) Change(change state.Change, diffs []Diff) []Diff {
 	return d.update(&d.root, change.Path, change.After, diffs)
 }
 
 // update implements Change for a path relative to n.
-func (d *Document) update(n *node, path env.Path, value any, diffs []Diff) []Diff {
+func (d *Document) update(n *node, path state.Path, value any, diffs []Diff) []Diff {
 	if len(path) == 0 {
 		return d.replace(n, sanitize(value, n.path), diffs)
 	}
@@ -132,7 +135,7 @@ func (d *Document) update(n *node, path env.Path, value any, diffs []Diff) []Dif
 // replace removes the children of n and sets its value, which may be nil.
 func (d *Document) replace(n *node, value any, diffs []Diff) []Diff {
 	for _, name := range n.names() {
-		diffs = d.update(n, env.Path{name}, nil, diffs)
+		diffs = d.update(n, state.Path{name}, nil, diffs)
 	}
 	if equal(n.value, value) {
 		return diffs
@@ -178,7 +181,7 @@ func (d *Document) FirstDifference(other *Document) (Diff, bool) {
 	return firstDifference(nil, &d.root, &other.root)
 }
 
-func firstDifference(path env.Path, a, b *node) (Diff, bool) {
+func firstDifference(path state.Path, a, b *node) (Diff, bool) {
 	if a.equal(b) {
 		return Diff{}, false
 	}

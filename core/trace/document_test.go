@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests cover reading, changing and comparing a Document, the tree of values that holds a
@@ -25,13 +25,13 @@ func TestDocument(t *testing.T) {
 	assert.False(t, d.Has("zk", "/c"))
 
 	var seen []string
-	d.Walk(func(p env.Path, v any) bool {
+	d.Walk(func(p state.Path, v any) bool {
 		seen = append(seen, PathText(p)+"="+ValueText(v))
 		return true
 	})
 	assert.Equal(t, []string{`watch[/a].data[session:0x1]=true`, `zk[/a].version=1`, `zk[/b].data="x"`}, seen)
 	seen = nil
-	d.Walk(func(p env.Path, v any) bool {
+	d.Walk(func(p state.Path, v any) bool {
 		seen = append(seen, PathText(p))
 		return false
 	}, "zk")
@@ -51,12 +51,12 @@ func TestLeafAndSubtreeReplaceEachOther(t *testing.T) {
 	d.Set("old", "a", "b")
 	d.Set("other", "a", "c")
 	start := d.Hash()
-	collapse := &Event{Diff: d.Change(env.Set(int64(1), "a"), nil)}
+	collapse := &Event{Diff: d.Change(set(int64(1), "a"), nil)}
 	assert.Equal(t, []Diff{
-		{env.NewPath("a", "b"), "old", nil}, {env.NewPath("a", "c"), "other", nil}, {env.NewPath("a"), nil, int64(1)},
+		{state.Path{"a", "b"}, "old", nil}, {state.Path{"a", "c"}, "other", nil}, {state.Path{"a"}, nil, int64(1)},
 	}, collapse.Diff)
-	expand := &Event{Diff: d.Change(env.Set("deep", "a", "b", "c"), nil)}
-	assert.Equal(t, []Diff{{env.NewPath("a"), int64(1), nil}, {env.NewPath("a", "b", "c"), nil, "deep"}}, expand.Diff)
+	expand := &Event{Diff: d.Change(set("deep", "a", "b", "c"), nil)}
+	assert.Equal(t, []Diff{{state.Path{"a"}, int64(1), nil}, {state.Path{"a", "b", "c"}, nil, "deep"}}, expand.Diff)
 	d.Revert(expand)
 	assert.Equal(t, int64(1), d.Get("a"))
 	d.Revert(collapse)
@@ -67,7 +67,7 @@ func TestLeafAndSubtreeReplaceEachOther(t *testing.T) {
 func TestFirstDifference(t *testing.T) {
 	a, b := NewDocument(), NewDocument()
 	for _, d := range []*Document{a, b} {
-		d.Set(env.Record{env.Arg("isr", env.Ints([]int{1, 2}))}, "ctx", "0", "info")
+		d.Set(state.Record{state.NewField("isr", []int{1, 2})}, "context", "0", "info")
 		d.Set("same", "zk", "/a", "data")
 	}
 	assert.True(t, a.Equal(b))
@@ -75,18 +75,18 @@ func TestFirstDifference(t *testing.T) {
 	b.Set(int64(2), "zxid")
 	diff, ok := a.FirstDifference(b)
 	assert.True(t, ok)
-	assert.Equal(t, Diff{env.NewPath("zk", "/a", "extra"), nil, "new"}, diff)
-	a.Set(env.Record{env.Arg("isr", env.Ints([]int{2, 1}))}, "ctx", "0", "info")
+	assert.Equal(t, Diff{state.Path{"zk", "/a", "extra"}, nil, "new"}, diff)
+	a.Set(state.Record{state.NewField("isr", []int{2, 1})}, "context", "0", "info")
 	diff, _ = a.FirstDifference(b)
-	assert.Equal(t, env.NewPath("ctx", "0", "info"), diff.Path)
+	assert.Equal(t, state.Path{"context", "0", "info"}, diff.Path)
 	assert.Equal(t, `{"isr":[2,1]}`, ValueText(diff.Before))
 }
 
 func TestInvalidValues(t *testing.T) {
 	d := NewDocument()
 	assert.PanicsWithValue(t,
-		"trace: ctx[0].epoch: unsupported type int (want string, bool, int64, []any or env.Record)",
-		func() { d.Set(1, "ctx", "0", "epoch") })
+		"trace: context[0].epoch: unsupported type int (want string, bool, int64, []any or state.Record)",
+		func() { d.Set(1, "context", "0", "epoch") })
 	assert.Panics(t, func() { d.Set([]any{int32(1)}, "a") })
 	d.Set("a\xffb", "zk", "/\xfe", "data")
 	assert.Equal(t, "a\ufffdb", d.Get("zk", "/\ufffd", "data"), "invalid UTF-8 is replaced")

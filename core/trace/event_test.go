@@ -3,27 +3,20 @@ package trace
 import (
 	"testing"
 
+	"controllerscope/core/kafka/state"
+
 	"github.com/stretchr/testify/assert"
 )
 
-// TestEventField checks the event fields that script expressions can refer to.
-func TestEventField(t *testing.T) {
-	event := sampleTrace(0x10).Events[5]
-	for _, c := range []struct {
-		segments []string
-		want     any
-	}{
-		{[]string{"i"}, int64(5)}, {[]string{"id"}, "0.controller#2"}, {[]string{"vtime_ms"}, int64(8)},
-		{[]string{"lane"}, "0.controller"}, {[]string{"kind"}, "ctx.set"}, {[]string{"entity"}, "broker 1"},
-		{[]string{"msg"}, "ctx.dead"}, {[]string{"args", "text"}, "was <zxid:0x11>"}, {[]string{"args", "none"}, nil},
-		{[]string{"causes"}, []any{int64(4), int64(1), int64(3)}}, {[]string{"invariants"}, []any{}},
-		{[]string{"ids", "zxid"}, nil}, {[]string{"args"}, nil}, {nil, nil}, {[]string{"else"}, nil},
-	} {
-		got, rest := event.Field(c.segments...)
-		assert.Equal(t, c.want, got, c.segments)
-		assert.Empty(t, rest)
-	}
-	value, rest := sampleTrace(0x10).Events[1].Field("ids", "session", "x")
-	assert.Equal(t, "session:0x100", value)
-	assert.Equal(t, []string{"x"}, rest)
+// TestEvent checks what an event says about its type, its process and its changes.
+func TestEvent(t *testing.T) {
+	all := sampleTrace(0x10).Events
+	kill, expiry, reaction := all[2], all[3], all[5]
+	assert.Equal(t, "BrokersChanged", reaction.Name())
+	assert.True(t, kill.IsCommand())
+	assert.False(t, expiry.IsCommand())
+	assert.Equal(t, []string{"admin", "zk", "0"}, []string{kill.Process(), expiry.Process(), reaction.Process()})
+	assert.True(t, expiry.Changes(registration.Node))
+	assert.True(t, expiry.Changes(state.Znode(state.Any).Data().Node))
+	assert.False(t, reaction.Changes(registration.Node), "it only reads the znode")
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file computes the checksums that show whether two traces, or two snapshots of a cluster's
@@ -78,7 +78,7 @@ func hashValue(h uint64, value any) uint64 {
 			h = hashValue(h, element)
 		}
 		return hashByte(h, ']')
-	case env.Record:
+	case state.Record:
 		h = hashByte(h, '{')
 		sum := uint64(len(value))
 		for _, field := range value {

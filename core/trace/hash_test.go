@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests check that similar but different snapshots of a cluster's state have different
@@ -30,12 +30,12 @@ func TestHashDistinguishesSimilarDocuments(t *testing.T) {
 	add("list 1", []any{int64(1)}, "a")
 	add("list 1 1", []any{int64(1), int64(1)}, "a")
 	add("nested", []any{[]any{int64(1)}, int64(1)}, "a")
-	add("record", env.Record{env.Arg("x", int64(1)), env.Arg("y", int64(2))}, "a")
-	add("record swapped", env.Record{env.Arg("x", int64(2)), env.Arg("y", int64(1))}, "a")
+	add("record", state.Record{state.NewField("x", int64(1)), state.NewField("y", int64(2))}, "a")
+	add("record swapped", state.Record{state.NewField("x", int64(2)), state.NewField("y", int64(1))}, "a")
 	add("path ab", "1", "ab")
 	add("path a b", "1", "a", "b")
 	add("empty", "", "a")
 	same := NewDocument()
-	same.Set(env.NewRecord(env.Arg("y", int64(2)), env.Arg("x", int64(1))), "a")
+	same.Set(state.NewRecord(state.NewField("y", int64(2)), state.NewField("x", int64(1))), "a")
 	assert.Equal(t, "record", seen[same.Hash()])
 }

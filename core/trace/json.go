@@ -3,29 +3,29 @@ package trace
 import (
 	"encoding/json"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // This file defines the JSON format of a trace and writes it. The site's TypeScript types are
 // generated from these structs; see site/build/tsgen for the ts tags.
 
 // schemaVersion is the only format version that this package reads and writes.
-const schemaVersion = 2
+const schemaVersion = 3
 
 // traceJSON is a recorded run.
 type traceJSON[T any] struct {
 	Schema *int `json:"schema"`
 	Packed int  `json:"packed,omitempty" ts:"-"`
 	// Version is the version of the simulator that recorded the trace.
-	Version string          `json:"core"`
+	Version string          `json:"engine"`
 	Setup   json.RawMessage `json:"setup" ts:"unknown"`
 	Seed    int64           `json:"seed"`
 	Script  string          `json:"script"`
 	// Initial is the state before the first event.
-	Initial  T                      `json:"initial" ts:"Diff[]"`
-	Messages map[string]messageJSON `json:"msgs"`
-	Events   T                      `json:"steps,omitempty" ts:"Step[],required"`
-	Hash     *string                `json:"hash,omitempty" ts:",required"`
+	Initial T       `json:"initial" ts:"Diff[]"`
+	Events  T       `json:"events,omitempty" ts:"TraceEvent[],required"`
+	Hash    *string `json:"hash,omitempty" ts:",required"`
 }
 
 // The shapes of the initial state and the events depend on whether the trace is packed, so decoding
@@ -35,37 +35,26 @@ type (
 	inputTrace  = traceJSON[json.RawMessage]
 )
 
-// messageJSON links a message ID to the Go function that emits it and the Kafka method it mirrors.
-type messageJSON struct {
-	Source string `json:"src"`
-	Kafka  string `json:"kafka"`
-}
-
 // eventJSON is one trace event.
 type eventJSON struct {
-	Index  int    `json:"i"`
+	Index  int    `json:"index"`
 	ID     string `json:"id"`
-	TimeMS *int64 `json:"vtime_ms"`
+	TimeMS *int64 `json:"timeMs"`
 	// Thread names the thread or channel on which the event occurred.
-	Thread      string          `json:"lane"`
-	Kind        env.Kind        `json:"kind" ts:"Kind"`
-	Entity      string          `json:"entity,omitempty"`
-	Description descriptionJSON `json:"msg,omitzero"`
-	Diff        []diffJSON      `json:"diff,omitempty"`
+	Thread string `json:"thread"`
+	// Name is that of a type in package events.
+	Name   string     `json:"name" ts:"EventName"`
+	Entity string     `json:"entity,omitempty"`
+	Args   argsJSON   `json:"args,omitempty" ts:"Record<string, Value>"`
+	Diff   []diffJSON `json:"diff,omitempty"`
 	// Causes holds the indexes of earlier events.
-	Causes []int      `json:"causes,omitempty"`
-	Reads  []env.Path `json:"reads,omitempty" ts:"string[][]"`
-	IDs    idsJSON    `json:"ids,omitzero"`
+	Causes []int        `json:"causes,omitempty"`
+	Reads  []state.Path `json:"reads,omitempty" ts:"string[][]"`
+	IDs    idsJSON      `json:"ids,omitzero"`
 	// Violations names the invariants that are violated after the event.
-	Violations []string `json:"invariants,omitempty"`
+	Violations []string `json:"violations,omitempty"`
 	// Hash is the hash of the state document after the event.
 	Hash string `json:"hash"`
-}
-
-// descriptionJSON is the ID and the arguments of the message that describes an event.
-type descriptionJSON struct {
-	Key  string   `json:"key"`
-	Args argsJSON `json:"args,omitempty" ts:"Record<string, Value>"`
 }
 
 // idsJSON ties an event to a transaction, session, controller event or request.
@@ -115,37 +104,33 @@ func (t *Trace) encode(initial []Diff, events []*Event) outputTrace {
 
 func (t *Trace) header(initial any) outputTrace {
 	out := outputTrace{
-		Schema:   new(schemaVersion),
-		Version:  t.Version,
-		Seed:     t.Seed,
-		Script:   t.Script,
-		Initial:  initial,
-		Messages: map[string]messageJSON{},
+		Schema:  new(schemaVersion),
+		Version: t.Version,
+		Seed:    t.Seed,
+		Script:  t.Script,
+		Initial: initial,
 	}
 	if json.Valid(t.Setup) {
 		out.Setup = t.Setup
-	}
-	for id, message := range t.Messages {
-		out.Messages[id] = messageJSON{Source: message.Src, Kafka: message.Kafka}
 	}
 	return out
 }
 
 func (e *Event) encode() eventJSON {
 	return eventJSON{
-		Index:       e.Index,
-		ID:          e.ID,
-		TimeMS:      &e.TimeMS,
-		Thread:      e.Thread,
-		Kind:        e.Kind,
-		Entity:      e.Entity,
-		Description: descriptionJSON{Key: e.Msg, Args: e.Args},
-		Diff:        encodeDiffs(e.Diff),
-		Causes:      e.Causes,
-		Reads:       e.Reads,
-		IDs:         idsJSON(e.IDs),
-		Violations:  e.Violations,
-		Hash:        e.Hash.String(),
+		Index:      e.Index,
+		ID:         e.ID,
+		TimeMS:     &e.TimeMS,
+		Thread:     e.Thread,
+		Name:       e.Name(),
+		Entity:     e.Entity,
+		Args:       argsJSON(events.Args(e.Data)),
+		Diff:       encodeDiffs(e.Diff),
+		Causes:     e.Causes,
+		Reads:      e.Reads,
+		IDs:        idsJSON(e.IDs),
+		Violations: e.Violations,
+		Hash:       e.Hash.String(),
 	}
 }
 

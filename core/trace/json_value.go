@@ -9,7 +9,7 @@ import (
 	"reflect"
 	"slices"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file converts the values recorded in a trace to and from JSON.
@@ -25,7 +25,7 @@ func encodeValue(value any) any {
 			list[i] = encodeValue(element)
 		}
 		return list
-	case env.Record:
+	case state.Record:
 		object := make(map[string]any, len(value))
 		for _, field := range value {
 			object[field.Name] = encodeValue(field.Value)
@@ -53,21 +53,21 @@ func decodeValue(raw any) (any, error) {
 			raw[i] = value
 		}
 	case map[string]any:
-		record := make(env.Record, len(raw))
+		record := make(state.Record, len(raw))
 		for i, name := range slices.Sorted(maps.Keys(raw)) {
 			value, err := decodeValue(raw[name])
 			if err != nil {
 				return nil, err
 			}
-			record[i] = env.Arg(name, value)
+			record[i] = state.NewField(name, value)
 		}
 		return record, nil
 	}
 	return raw, nil
 }
 
-// argsJSON encodes message arguments as a JSON object. Unlike a map, it preserves their order.
-type argsJSON []env.Field
+// argsJSON encodes an event's arguments as a JSON object. Unlike a map, it preserves their order.
+type argsJSON []state.Field
 
 // MarshalJSON implements json.Marshaler.
 func (args argsJSON) MarshalJSON() ([]byte, error) {
@@ -93,7 +93,7 @@ func (args argsJSON) MarshalJSON() ([]byte, error) {
 func (args *argsJSON) UnmarshalJSON(data []byte) error {
 	decoder := newDecoder(data)
 	if token, err := decoder.Token(); err != nil || token != json.Delim('{') {
-		return errors.New("field msg.args: want an object")
+		return errors.New("field args: want an object")
 	}
 	for decoder.More() {
 		name, err := decoder.Token()
@@ -106,9 +106,9 @@ func (args *argsJSON) UnmarshalJSON(data []byte) error {
 		}
 		value, err := decodeValue(raw)
 		if err != nil {
-			return fmt.Errorf("field msg.args.%v: %w", name, err)
+			return fmt.Errorf("field args.%v: %w", name, err)
 		}
-		*args = append(*args, env.Arg(name.(string), value))
+		*args = append(*args, state.NewField(name.(string), value))
 	}
 	return nil
 }

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file implements the tree in which a Document stores a cluster's state and remembers which
@@ -15,8 +15,8 @@ import (
 // A removed node is kept as an empty tombstone because absence has causes too: when the controller
 // finds a znode missing, the event that deleted the znode is a cause of what it does next.
 type node struct {
-	owner      *Document // the only document that may modify this node; see Document.fork
-	path       env.Path  // shared by all diffs of this leaf
+	owner      *Document  // the only document that may modify this node; see Document.fork
+	path       state.Path // shared by all diffs of this leaf
 	value      any
 	children   map[string]*node // never contains an empty node
 	tombstones map[string]*node
@@ -30,7 +30,7 @@ const noEvent = -1
 func (n *node) isEmpty() bool { return n.value == nil && len(n.children) == 0 }
 
 // find returns the node or tombstone at a path relative to n, or nil.
-func (n *node) find(path env.Path) *node {
+func (n *node) find(path state.Path) *node {
 	for _, name := range path {
 		if n = n.lookup(name); n == nil {
 			return nil
@@ -55,7 +55,7 @@ func (n *node) addChild(name string) *node {
 	if child == nil {
 		child = &node{
 			owner:    n.owner,
-			path:     slices.Clip(slices.Concat(n.path, env.Path{name})),
+			path:     slices.Clip(slices.Concat(n.path, state.Path{name})),
 			pathHash: hashString(n.pathHash, name),
 		}
 	}
@@ -113,7 +113,7 @@ func (n *node) names() []string {
 	return names
 }
 
-func (n *node) walk(visit func(env.Path, any) bool) bool {
+func (n *node) walk(visit func(state.Path, any) bool) bool {
 	if n.value != nil {
 		return visit(n.path, n.value)
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // This file renumbers the IDs and timestamps in a trace so that runs on different ZooKeeper servers
@@ -44,11 +46,8 @@ func (t *Trace) initialSessions() []string {
 	if t.Initial == nil {
 		return nil
 	}
-	number := func(id string) int64 {
-		n, _ := t.Initial.Get("session", id, "number").(int64)
-		return n
-	}
-	ids := t.Initial.Names("session")
+	number := func(id string) int { return state.Session(id).Number().Get(t.Initial) }
+	ids := state.Sessions.Names(t.Initial)
 	slices.SortStableFunc(ids, func(a, b string) int { return cmp.Compare(number(a), number(b)) })
 	return ids
 }
@@ -63,10 +62,7 @@ type normalizer struct {
 func (n *normalizer) event(event *Event) *Event {
 	out := *event
 	out.Entity = n.text(event.Entity)
-	out.Args, out.Diff, out.Reads = nil, nil, nil
-	for _, arg := range event.Args {
-		out.Args = append(out.Args, env.Arg(arg.Name, mapStrings(arg.Value, n.text)))
-	}
+	out.Data, out.Diff, out.Reads = events.MapText(event.Data, n.text), nil, nil
 	for _, diff := range event.Diff {
 		out.Diff = append(out.Diff, n.diff(diff))
 	}
@@ -85,13 +81,13 @@ func (n *normalizer) event(event *Event) *Event {
 func (n *normalizer) diff(diff Diff) Diff {
 	return Diff{
 		Path:   n.path(diff.Path),
-		Before: mapStrings(diff.Before, n.text),
-		After:  mapStrings(diff.After, n.text),
+		Before: state.MapStrings(diff.Before, n.text),
+		After:  state.MapStrings(diff.After, n.text),
 	}
 }
 
-func (n *normalizer) path(path env.Path) env.Path {
-	out := make(env.Path, len(path))
+func (n *normalizer) path(path state.Path) state.Path {
+	out := make(state.Path, len(path))
 	for i, segment := range path {
 		out[i] = n.text(segment)
 	}

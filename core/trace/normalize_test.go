@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests cover the renumbering of values that vary between runs, such as ZooKeeper transaction
@@ -14,11 +16,10 @@ import (
 // TestNormalize checks that tagged strings are renumbered in every part of a trace.
 func TestNormalize(t *testing.T) {
 	n := Normalize(sampleTrace(0x10))
-	assert.Equal(t, "zxid:#1", n.Initial.Get("broker", "1", "epoch"))
-	assert.Equal(t, env.Record{env.Arg("epoch", "zxid:#2"), env.Arg("isr", []any{int64(1), int64(2)})},
-		n.Events[1].Diff[2].After)
+	assert.Equal(t, "zxid:#1", state.Broker("1").Epoch().Get(n.Initial))
+	assert.Equal(t, sampleQueueEntry("zxid:#2"), queuedEvent.Decode(n.Events[1].Diff[2].After))
 	assert.Equal(t, env.IDs{Zxid: "zxid:#2", Session: "session:#1"}, n.Events[1].IDs)
-	assert.Equal(t, "was <zxid:#2>", n.Events[5].Arg("text"))
+	assert.Equal(t, map[string]string{"1": "zxid:#2"}, n.Events[5].Data.(events.BrokersChanged).CachedEpochs)
 	assert.Equal(t, "zxid:#3", n.Events[3].Diff[2].After)
 	assert.NoError(t, n.Verify(), "hashes are recomputed")
 	assert.Equal(t, n.JSON(), Normalize(sampleTrace(0x77000)).JSON(), "zxids do not matter")

@@ -8,7 +8,8 @@ import (
 	"slices"
 	"strconv"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // This file writes and reads the compact ("packed") file format for traces.
@@ -40,35 +41,35 @@ func (t *Trace) Pack() []byte {
 const packedVersion = 1
 
 type packedEventJSON struct {
-	Thread       string          `json:"lane"`
-	ElapsedMS    int64           `json:"vtime_ms,omitempty"`
-	Kind         env.Kind        `json:"kind"`
-	Entity       string          `json:"entity,omitempty"`
-	Description  descriptionJSON `json:"msg,omitzero"`
-	Diff         [][]any         `json:"diff,omitempty"`
-	CauseOffsets []int           `json:"causes,omitempty"`
-	Reads        []env.Path      `json:"reads,omitempty"`
-	IDs          idsJSON         `json:"ids,omitzero"`
-	Violations   []string        `json:"invariants,omitempty"`
-	Hash         string          `json:"hash"`
+	Thread       string       `json:"thread"`
+	ElapsedMS    int64        `json:"timeMs,omitempty"`
+	Name         string       `json:"name"`
+	Entity       string       `json:"entity,omitempty"`
+	Args         argsJSON     `json:"args,omitempty"`
+	Diff         [][]any      `json:"diff,omitempty"`
+	CauseOffsets []int        `json:"causes,omitempty"`
+	Reads        []state.Path `json:"reads,omitempty"`
+	IDs          idsJSON      `json:"ids,omitzero"`
+	Violations   []string     `json:"violations,omitempty"`
+	Hash         string       `json:"hash"`
 }
 
 func packEvent(event *Event, previousMS int64) packedEventJSON {
 	packed := packedEventJSON{
-		Thread:      event.Thread,
-		ElapsedMS:   event.TimeMS - previousMS,
-		Kind:        event.Kind,
-		Entity:      event.Entity,
-		Description: descriptionJSON{Key: event.Msg, Args: event.Args},
-		Reads:       event.Reads,
-		IDs:         idsJSON(event.IDs),
-		Violations:  event.Violations,
-		Hash:        event.Hash.String(),
+		Thread:     event.Thread,
+		ElapsedMS:  event.TimeMS - previousMS,
+		Name:       event.Name(),
+		Entity:     event.Entity,
+		Args:       argsJSON(events.Args(event.Data)),
+		Reads:      event.Reads,
+		IDs:        idsJSON(event.IDs),
+		Violations: event.Violations,
+		Hash:       event.Hash.String(),
 	}
 	for _, cause := range event.Causes {
 		packed.CauseOffsets = append(packed.CauseOffsets, event.Index-cause)
 	}
-	var previous env.Path
+	var previous state.Path
 	for _, diff := range event.Diff {
 		packed.Diff = append(packed.Diff, packDiff(diff, previous))
 		previous = diff.Path
@@ -76,12 +77,12 @@ func packEvent(event *Event, previousMS int64) packedEventJSON {
 	return packed
 }
 
-func packDiff(diff Diff, previous env.Path) []any {
+func packDiff(diff Diff, previous state.Path) []any {
 	shared := 0
 	for shared < min(len(diff.Path), len(previous)) && diff.Path[shared] == previous[shared] {
 		shared++
 	}
-	path := env.Strings(diff.Path[shared:])
+	path := state.Encode([]string(diff.Path[shared:])).([]any)
 	if shared > 0 {
 		path = append([]any{shared}, path...)
 	}
@@ -99,7 +100,7 @@ func packTree(n *node) any {
 			object[name] = packTree(child)
 		}
 		return object
-	case []any, env.Record:
+	case []any, state.Record:
 		return []any{encodeValue(n.value)}
 	}
 	return n.value
@@ -120,11 +121,11 @@ func UnpackDocument(data []byte) (*Document, error) {
 	return doc, unpackTree(tree, nil, doc)
 }
 
-func unpackTree(tree any, path env.Path, doc *Document) error {
+func unpackTree(tree any, path state.Path, doc *Document) error {
 	switch tree := tree.(type) {
 	case nil:
 		return fmt.Errorf("%s has no value", PathText(path))
-	case env.Record:
+	case state.Record:
 		for _, child := range tree {
 			if err := unpackTree(child.Value, append(path, child.Name), doc); err != nil {
 				return err
@@ -161,17 +162,17 @@ func (u *unpacker) readEvent(data []byte) (*Event, error) {
 	}
 	u.timeMS += packed.ElapsedMS
 	plain := eventJSON{
-		Index:       u.index,
-		ID:          u.ids.next(packed.Thread),
-		TimeMS:      &u.timeMS,
-		Thread:      packed.Thread,
-		Kind:        packed.Kind,
-		Entity:      packed.Entity,
-		Description: packed.Description,
-		Reads:       packed.Reads,
-		IDs:         packed.IDs,
-		Violations:  packed.Violations,
-		Hash:        packed.Hash,
+		Index:      u.index,
+		ID:         u.ids.next(packed.Thread),
+		TimeMS:     &u.timeMS,
+		Thread:     packed.Thread,
+		Name:       packed.Name,
+		Entity:     packed.Entity,
+		Args:       packed.Args,
+		Reads:      packed.Reads,
+		IDs:        packed.IDs,
+		Violations: packed.Violations,
+		Hash:       packed.Hash,
 	}
 	u.index++
 	event, err := plain.decode()
@@ -181,7 +182,7 @@ func (u *unpacker) readEvent(data []byte) (*Event, error) {
 	for _, offset := range packed.CauseOffsets {
 		event.Causes = append(event.Causes, event.Index-offset)
 	}
-	var previous env.Path
+	var previous state.Path
 	for i, entry := range packed.Diff {
 		diff, err := unpackDiff(entry, previous)
 		if err != nil {
@@ -196,7 +197,7 @@ func (u *unpacker) readEvent(data []byte) (*Event, error) {
 }
 
 // unpackDiff is the inverse of packDiff. It does not set Before.
-func unpackDiff(entry []any, previous env.Path) (Diff, error) {
+func unpackDiff(entry []any, previous state.Path) (Diff, error) {
 	var segments []any
 	if len(entry) == 1 || len(entry) == 2 {
 		segments, _ = entry[0].([]any)

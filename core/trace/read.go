@@ -6,10 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // This file parses and verifies trace files in the JSON, JSON Lines and compact formats.
@@ -36,15 +37,11 @@ func read(data []byte) (*Trace, error) {
 		return nil, err
 	}
 	t := &Trace{
-		Version:  in.Version,
-		Setup:    in.Setup,
-		Seed:     in.Seed,
-		Script:   in.Script,
-		Initial:  NewDocument(),
-		Messages: map[string]env.Message{},
-	}
-	for id, message := range in.Messages {
-		t.Messages[id] = env.Message{Src: message.Source, Kafka: message.Kafka}
+		Version: in.Version,
+		Setup:   in.Setup,
+		Seed:    in.Seed,
+		Script:  in.Script,
+		Initial: NewDocument(),
 	}
 	if err := t.readInitial(in); err != nil {
 		return nil, fmt.Errorf("initial: %w", err)
@@ -109,7 +106,7 @@ func validateHeader(in *inputTrace) error {
 	case in.Packed > packedVersion:
 		return fmt.Errorf(tooNew, "packing", in.Packed, packedVersion)
 	case in.Packed > 0 && in.Events == nil:
-		return errors.New("field steps is missing")
+		return errors.New("field events is missing")
 	case in.Seed < 0:
 		return fmt.Errorf("negative seed %d", in.Seed)
 	case in.Setup != nil && in.Setup[0] != '"' && in.Setup[0] != '{' && string(in.Setup) != "null":
@@ -147,7 +144,7 @@ func (t *Trace) readInitial(in *inputTrace) (err error) {
 func (t *Trace) readEvents(in *inputTrace) error {
 	var events []json.RawMessage
 	if err := json.Unmarshal(in.Events, &events); err != nil || events == nil {
-		return errors.New("field steps: want an array")
+		return errors.New("field events: want an array")
 	}
 	readNext := readEvent
 	if in.Packed > 0 {
@@ -196,13 +193,17 @@ func (e *eventJSON) decode() (*Event, error) {
 	case e.ID == "":
 		return nil, errors.New("field id is missing")
 	case e.TimeMS == nil:
-		return nil, errors.New("field vtime_ms is missing")
+		return nil, errors.New("field timeMs is missing")
 	case e.Thread == "":
-		return nil, errors.New("field lane is missing")
+		return nil, errors.New("field thread is missing")
 	case e.Hash == "":
 		return nil, errors.New("field hash is missing")
-	case !slices.Contains(env.Kinds(), e.Kind):
-		return nil, fmt.Errorf("unknown kind %q", e.Kind)
+	case e.Name == "":
+		return nil, errors.New("field name is missing")
+	}
+	data, err := events.Decode(e.Name, state.Record(e.Args))
+	if err != nil {
+		return nil, err
 	}
 	hash, err := parseHash(e.Hash)
 	if err != nil {
@@ -213,10 +214,8 @@ func (e *eventJSON) decode() (*Event, error) {
 		ID:         e.ID,
 		TimeMS:     *e.TimeMS,
 		Thread:     e.Thread,
-		Kind:       e.Kind,
+		Data:       data,
 		Entity:     e.Entity,
-		Msg:        e.Description.Key,
-		Args:       e.Description.Args,
 		Causes:     e.Causes,
 		Reads:      e.Reads,
 		IDs:        env.IDs(e.IDs),
@@ -245,19 +244,10 @@ func (d diffJSON) decode() (Diff, error) {
 	return Diff{Path: d.Path, Before: before, After: after}, err
 }
 
-// verifyFile extends Verify with the rules for files: every event has a declared message, and the
-// overall hash, if there is one, matches.
+// verifyFile is like Verify, and also checks the overall hash if the file has one.
 func (t *Trace) verifyFile(recordedHash *string) error {
 	if err := t.Verify(); err != nil {
 		return err
-	}
-	for i, event := range t.Events {
-		if event.Msg == "" {
-			return fmt.Errorf("event %d (%s): field msg.key is missing", i, event.ID)
-		}
-		if _, ok := t.Messages[event.Msg]; !ok {
-			return fmt.Errorf("event %d (%s): message %q is not declared in msgs", i, event.ID, event.Msg)
-		}
 	}
 	if recordedHash != nil && !strings.EqualFold(*recordedHash, t.Hash().String()) {
 		return fmt.Errorf("hash mismatch: recorded %s, computed %s", *recordedHash, t.Hash())

@@ -2,6 +2,7 @@ package trace
 
 import (
 	"bytes"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -30,7 +31,7 @@ func TestReadToleratesTruncatedLineAndBOM(t *testing.T) {
 
 func TestReadRejectsMalformedFiles(t *testing.T) {
 	valid := string(sampleTrace(0x10).JSON())
-	header, _, _ := strings.Cut(valid, `"steps"`)
+	header, _, _ := strings.Cut(valid, `"events"`)
 	for _, test := range []struct{ input, want string }{
 		{"", "the file is empty; record the trace again"},
 		{"\ufeff \n", "the file is empty; record the trace again"},
@@ -39,8 +40,8 @@ func TestReadRejectsMalformedFiles(t *testing.T) {
 		{"\n\n[]", "line 3: not a trace: want a JSON object"},
 		{`{"schema":}`, "line 1: invalid character '}' looking for beginning of value"},
 		{`{"a":1}`, "not a trace: field schema is missing"},
-		{header + `"steps":null}`, "field steps: want an array"},
-		{header + `"steps":{}}`, "field steps: want an array"},
+		{header + `"events":null}`, "field events: want an array"},
+		{header + `"events":{}}`, "field events: want an array"},
 		{valid + "\n{}", "line 1: unexpected data after the trace"},
 	} {
 		_, err := Read("file", []byte(test.input))
@@ -64,9 +65,9 @@ func checkCorruptions(t *testing.T, valid []byte, corruptions []corruption) {
 
 func TestReadRejectsInvalidHeader(t *testing.T) {
 	checkCorruptions(t, sampleTrace(0x10).JSON(), []corruption{
-		{`"schema":2`, `"schema":3`, "unsupported schema version 3 (want at most 2); upgrade controllerscope"},
-		{`"schema":2`, `"schema":1`, "schema version 1 is from an older release (want 2); record the trace again"},
-		{`"schema":2`, `"schema":0`, "invalid schema version 0"},
+		{`"schema":3`, `"schema":4`, "unsupported schema version 4 (want at most 3); upgrade controllerscope"},
+		{`"schema":3`, `"schema":1`, "schema version 1 is from an older release (want 3); record the trace again"},
+		{`"schema":3`, `"schema":0`, "invalid schema version 0"},
 		{`"seed":7`, `"seed":"7"`, "line 1: field seed: got string, want integer"},
 		{`"seed":7`, `"seed":-7`, "negative seed -7"},
 		{`"seed":7`, `"seed":7.5`, "line 1: field seed: got number 7.5, want integer"},
@@ -81,36 +82,74 @@ func TestReadRejectsInvalidHeader(t *testing.T) {
 func TestReadRejectsInvalidEvents(t *testing.T) {
 	tr := sampleTrace(0x10)
 	checkCorruptions(t, tr.JSON(), []corruption{
-		{`"steps":[`, `"steps":[7,`, "event 0: got number, want object"},
-		{`"i":0`, `"i":{}`, "event 0: field i: got object, want integer"},
-		{`"i":4`, `"i":5`, "event 4: index is 5 (events are missing, duplicated or reordered)"},
-		{`"id":"op#2"`, `"id":"op#3"`, "event 2: ID is op#3, want op#2"},
-		{`"msg":{"key":"op.kill"},`, ``, "event 2 (op#2): field msg.key is missing"},
-		{`"key":"op.kill"`, `"key":"op.kil"`, `event 2 (op#2): message "op.kil" is not declared in msgs`},
-		{`{"key":"op.kill"}`, `"op.kill"`, "event 2: field msg: got string, want object"},
-		{`"vtime_ms":5`, `"vtime_ms":-5`, "event 2 (op#2): negative vtime_ms -5"},
-		{`"vtime_ms":5,`, ``, "event 2: field vtime_ms is missing"},
-		{`"session.expire"`, `"session.explode"`, `event 3: unknown kind "session.explode"`},
-		{`"after":1}`, `"after":1.5}`, "event 5: diff 0: 1.5 is not a 64-bit integer"},
+		{`"events":[`, `"events":[7,`, "event 0: got number, want object"},
+		{`"index":0`, `"index":{}`, "event 0: field index: got object, want integer"},
+		{`"index":4`, `"index":5`, "event 4: index is 5 (events are missing, duplicated or reordered)"},
+		{`"id":"admin#2"`, `"id":"admin#3"`, "event 2: ID is admin#3, want admin#2"},
+		{`"timeMs":5`, `"timeMs":-5`, "event 2 (admin#2): negative time -5"},
+		{`"timeMs":5,`, ``, "event 2: field timeMs is missing"},
+		{`"after":1}`, `"after":1.5}`, "event 5: diff 1: 1.5 is not a 64-bit integer"},
 		{`"after":1}`, `"after":2}`, "event 5 (0.controller#2): hash mismatch"},
 		{
 			`"before":"zxid:0x11"`, `"before":"zxid:0x12"`,
 			`event 3 (zk#2): zk[/brokers/ids/1].czxid is "zxid:0x11", but the diff expects "zxid:0x12"`,
 		},
 		{`"causes":[4,1,3]`, `"causes":[5]`, "event 5 (0.controller#2): cause 5 is not an earlier event"},
-		{`"path":["ctx","0","dead"],`, ``, "event 5: diff 0: path is missing"},
+		{`"path":["queue","0","e1"],"before"`, `"before"`, "event 5: diff 0: path is missing"},
 		{`,"after":"zxid:0x12"`, ``, "event 3 (zk#2): diff of zxid has neither an old nor a new value"},
 		{tr.Hash().String(), "00000000", "hash mismatch: recorded 00000000, computed " + tr.Hash().String()},
 		{tr.Events[0].Hash.String(), "12", `event 0: invalid hash "12" (want 8 hex digits)`},
 	})
 }
 
+func TestReadRejectsInvalidNamesAndArguments(t *testing.T) {
+	tr := sampleTrace(0x10)
+	for _, format := range []struct {
+		data  []byte
+		place func(event int) string
+	}{
+		{tr.JSON(), func(event int) string { return fmt.Sprintf("event %d: ", event) }},
+		{tr.Pack(), func(event int) string { return fmt.Sprintf("event %d: ", event) }},
+		{jsonLines(tr), func(event int) string { return fmt.Sprintf("line %d: ", event+2) }},
+	} {
+		at := format.place
+		checkCorruptions(t, format.data, []corruption{
+			{`"name":"KillBroker",`, ``, at(2) + "field name is missing"},
+			{`"KillBroker"`, `"KillBrokr"`, at(2) + `unknown event "KillBrokr"`},
+			{`"KillBroker"`, `7`, at(2) + "field name: got number, want string"},
+			{`{"broker":1}`, `[1]`, at(0) + "field args: want an object"},
+			{`{"broker":1}`, `{"borker":1}`, at(0) + `StartBroker has no argument "borker"`},
+			{`{"broker":1}`, `{"broker":"1"}`, at(0) + "StartBroker: argument broker: want an integer"},
+			{`{"broker":1}`, `{"broker":1.5}`, at(0) + "field args.broker: 1.5 is not a 64-bit integer"},
+			{`"code":"OK"`, `"code":"FINE"`, at(1) + `ZkCreate: argument code: invalid value "FINE"`},
+			{`"dead":[1]`, `"dead":1`, at(5) + "BrokersChanged: argument dead: want a list"},
+			{`"dead":[1]`, `"dead":[true]`, at(5) + "BrokersChanged: argument dead: element 0: want an integer"},
+		})
+	}
+}
+
+// TestReadRejectsOlderFormat checks that the version is reported, and not the fields that differ.
+func TestReadRejectsOlderFormat(t *testing.T) {
+	const (
+		header = `{"schema":2,"core":"1.0","msgs":{"admin.hold":{"src":"","kafka":""}}`
+		event  = `{"i":0,"id":"a#1","vtime_ms":0,"lane":"a","kind":"hold","msg":{"key":"admin.hold"},"hash":"00000000"}`
+	)
+	for _, file := range []string{
+		header + `,"initial":[],"steps":[` + event + `]}`,
+		header + `,"packed":1,"initial":{},"steps":[` + event + `]}`,
+		header + `,"initial":[]}` + "\n" + event + "\n",
+	} {
+		_, err := Read("file", []byte(file))
+		assert.EqualError(t, err, "file: schema version 2 is from an older release (want 3); record the trace again")
+	}
+}
+
 func TestReadReportsLineNumbers(t *testing.T) {
 	checkCorruptions(t, jsonLines(sampleTrace(0x10)), []corruption{
-		{`"vtime_ms":5`, `"vtime_ms":x`, "line 4: invalid character 'x' looking for beginning of value"},
-		{`"vtime_ms":5`, `"vtime_ms":"5"`, "line 4: field vtime_ms: got string, want integer"},
-		{`"lane":"op",`, ``, "line 2: field lane is missing"},
-		{`{"i":2`, `{} {"i":2`, "line 4: unexpected data after the JSON value"},
+		{`"timeMs":5`, `"timeMs":x`, "line 4: invalid character 'x' looking for beginning of value"},
+		{`"timeMs":5`, `"timeMs":"5"`, "line 4: field timeMs: got string, want integer"},
+		{`"thread":"admin",`, ``, "line 2: field thread is missing"},
+		{`{"index":2`, `{} {"index":2`, "line 4: unexpected data after the JSON value"},
 	})
 }
 
@@ -121,7 +160,8 @@ func FuzzRead(f *testing.F) {
 	f.Add(jsonLines(tr))
 	f.Add(tr.Pack())
 	f.Add([]byte(
-		`{"schema":2,"steps":[{"i":0,"id":"a#1","lane":"a","kind":"resp","msg":{"args":null},"hash":"00000000"}]}`))
+		`{"schema":3,"events":[{"index":0,"id":"a#1","timeMs":0,` +
+			`"thread":"a","name":"ClientRead","args":{"value":null},"hash":"00000000"}]}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if got, err := Read("f", data); err == nil {
 			again, err := Read("f", got.JSON())

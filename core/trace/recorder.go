@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file builds a trace from the events that a running cluster reports, and tracks the state
@@ -16,7 +17,7 @@ import (
 type Recorder struct {
 	// Deduce returns further facts that an event reveals, such as that a broker runs in another
 	// process. It is called once the event's own changes have been applied.
-	Deduce func(event *Event) []env.Change
+	Deduce func(event *Event) []state.Change
 	// Check returns the names of the invariants that are violated after an event.
 	Check func(event *Event, doc *Document) []string
 	// Sink receives each completed event.
@@ -37,7 +38,7 @@ func NewRecorder() *Recorder {
 }
 
 // Begin applies changes to the initial state. It panics if called after Record.
-func (r *Recorder) Begin(changes ...env.Change) {
+func (r *Recorder) Begin(changes ...state.Change) {
 	if r.count > 0 {
 		panic("trace: Begin called after Record")
 	}
@@ -71,7 +72,7 @@ func (r *Recorder) LastWriter(path ...string) (index int, ok bool) {
 // Record appends an event and returns its index. The event belongs to thread unless report names
 // another. Its causes are the given ones followed by the last writers of the paths it read.
 //
-// The caller may reuse the slices of report but must not modify the values in them.
+// The caller must not modify report afterward.
 func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.TraceEvent) int {
 	thread = cmp.Or(report.Thread, thread)
 	event := &Event{
@@ -79,15 +80,11 @@ func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.
 		ID:     r.ids.next(thread),
 		TimeMS: timeMS,
 		Thread: thread,
-		Kind:   report.Kind,
+		Data:   report.Data,
 		Entity: report.Entity,
-		Msg:    report.Msg,
-		Args:   append([]env.Field(nil), report.Args...),
 		Causes: r.allCauses(causes, report.Reads),
+		Reads:  report.Reads,
 		IDs:    report.IDs,
-	}
-	for _, path := range report.Reads {
-		event.Reads = append(event.Reads, slices.Clone(path))
 	}
 
 	r.doc.writer = event.Index
@@ -111,7 +108,7 @@ func (r *Recorder) Record(timeMS int64, thread string, causes []int, report env.
 }
 
 // allCauses returns the direct causes and then the last writers of reads, without duplicates.
-func (r *Recorder) allCauses(direct []int, reads []env.Path) []int {
+func (r *Recorder) allCauses(direct []int, reads []state.Path) []int {
 	var causes []int
 	seen := map[int]bool{}
 	add := func(cause int) {
@@ -131,7 +128,7 @@ func (r *Recorder) allCauses(direct []int, reads []env.Path) []int {
 	return causes
 }
 
-func (r *Recorder) apply(event *Event, changes []env.Change) {
+func (r *Recorder) apply(event *Event, changes []state.Change) {
 	for _, change := range changes {
 		event.Diff = r.doc.Change(change, event.Diff)
 	}

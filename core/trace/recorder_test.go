@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests cover the recording of a trace: event IDs, causes, state changes and the order of
@@ -15,57 +17,55 @@ import (
 // followed by the deletion of /controller.
 func TestRecord(t *testing.T) {
 	r := NewRecorder()
-	start := r.Record(0, "admin", nil, env.TraceEvent{Kind: env.Admin, Msg: "admin.start"})
+	znode, epoch := state.Znode("/controller"), state.Context("0").Epoch()
+	start := r.Record(0, "admin", nil, env.TraceEvent{Data: events.StartBroker{}})
 	create := r.Record(3, "zk", []int{start}, env.TraceEvent{
-		Kind: env.ZkCreate, Entity: "/controller", Msg: "zk.created",
-		Changes: []env.Change{
-			env.Set(`{"brokerid":0}`, "zk", "/controller", "data"),
-			env.Set(int64(0), "zk", "/controller", "version"),
-			env.Set("zxid:0x7", "zxid"),
+		Data: events.ZkCreate{}, Entity: "/controller",
+		Changes: state.Changes{
+			znode.Data().Set(`{"brokerid":0}`), znode.Version().Set(0), state.LastZxid.Set("zxid:0x7"),
 		},
 		IDs: env.IDs{Zxid: "zxid:0x7"},
 	})
 	elect := r.Record(4, "0.controller", []int{start, create, create}, env.TraceEvent{
-		Kind: env.ContextUpdate, Msg: "election.won", Args: []env.Field{env.Arg("brokerId", int64(0))},
-		Reads:   []env.Path{env.NewPath("zk", "/controller"), env.NewPath("zk", "/missing"), env.NewPath("zxid")},
-		Changes: []env.Change{env.Set(int64(1), "ctx", "0", "epoch"), env.Set(int64(1), "ctx", "0", "epoch")},
+		Data:    events.ControllerElected{Epoch: 1},
+		Reads:   []state.Path{znode.Path, state.Znode("/missing").Path, state.LastZxid.Path},
+		Changes: state.Changes{epoch.Set(1), epoch.Set(1)},
 	})
 	remove := r.Record(9, "0.controller", nil, env.TraceEvent{
-		Thread: "zk", Kind: env.ZkDelete, Entity: "/controller",
-		Changes: []env.Change{env.Unset("zk", "/controller"), env.Unset("zk", "/controller")},
+		Data: events.ZkDelete{}, Thread: "zk", Entity: "/controller",
+		Changes: state.Changes{znode.Unset(), znode.Unset()},
 	})
 	assert.Equal(t, []int{0, 1, 2, 3}, []int{start, create, elect, remove})
 
-	events := r.Events()
+	all := r.Events()
 	assert.Equal(t, []string{"admin#1", "zk#1", "0.controller#1", "zk#2"},
-		[]string{events[0].ID, events[1].ID, events[2].ID, events[3].ID})
-	assert.Equal(t, []int{0, 1}, events[2].Causes, "causes are deduplicated; /missing has no writer")
-	assert.Equal(t, []Diff{{Path: env.NewPath("ctx", "0", "epoch"), After: int64(1)}}, events[2].Diff,
+		[]string{all[0].ID, all[1].ID, all[2].ID, all[3].ID})
+	assert.Equal(t, []int{0, 1}, all[2].Causes, "causes are deduplicated; /missing has no writer")
+	assert.Equal(t, []Diff{{Path: epoch.Path, After: int64(1)}}, all[2].Diff,
 		"writing the same value adds no diff")
 	assert.Equal(t, []Diff{
-		{Path: env.NewPath("zk", "/controller", "data"), Before: `{"brokerid":0}`},
-		{Path: env.NewPath("zk", "/controller", "version"), Before: int64(0)},
-	}, events[3].Diff, "removing a subtree yields one diff per leaf, in path order")
-	assert.Equal(t, int64(0), events[2].Arg("brokerId"))
-	assert.Nil(t, events[2].Arg("epoch"))
+		{Path: znode.Data().Path, Before: `{"brokerid":0}`},
+		{Path: znode.Version().Path, Before: int64(0)},
+	}, all[3].Diff, "removing a subtree yields one diff per leaf, in path order")
+	assert.Equal(t, events.ControllerElected{Epoch: 1}, all[2].Data)
 
-	w, ok := r.LastWriter("zk", "/controller", "data")
+	w, ok := r.LastWriter(znode.Data().Path...)
 	assert.True(t, ok)
 	assert.Equal(t, remove, w, "a removal counts as a write")
-	w, _ = r.LastWriter("zxid")
+	w, _ = r.LastWriter(state.LastZxid.Path...)
 	assert.Equal(t, create, w)
-	_, ok = r.LastWriter("ctx", "1")
+	_, ok = r.LastWriter(state.Context("1").Path...)
 	assert.False(t, ok)
-	assert.False(t, r.Doc().Has("zk"), "empty inner nodes are removed")
-	assert.Equal(t, events[3].Hash, r.Doc().Hash())
-	assert.NotEqual(t, events[2].Hash, events[3].Hash)
+	assert.False(t, state.Znodes.Exists(r.Doc()), "empty inner nodes are removed")
+	assert.Equal(t, all[3].Hash, r.Doc().Hash())
+	assert.NotEqual(t, all[2].Hash, all[3].Hash)
 }
 
 func TestHooksRunInOrder(t *testing.T) {
 	r := NewRecorder()
 	var received []*Event
-	r.Deduce = func(*Event) []env.Change {
-		return []env.Change{env.Set(env.Int(r.Doc().Count("zk")), "count")}
+	r.Deduce = func(*Event) []state.Change {
+		return []state.Change{set(int64(state.Znodes.Count(r.Doc())), "count")}
 	}
 	r.Check = func(event *Event, d *Document) []string {
 		assert.Equal(t, event.Hash, d.Hash())
@@ -77,29 +77,26 @@ func TestHooksRunInOrder(t *testing.T) {
 	r.Sink = func(event *Event) { received = append(received, event) }
 	for _, name := range []string{"/a", "/a", "/b"} {
 		r.Record(0, "zk", nil,
-			env.TraceEvent{Kind: env.ZkCreate, Changes: []env.Change{env.Set("", "zk", name, "data")}})
+			env.TraceEvent{Data: events.ZkCreate{}, Changes: state.Changes{state.Znode(name).Data().Set("")}})
 	}
 	assert.Equal(t, r.Events(), received)
 	assert.Len(t, received[0].Diff, 2)
 	assert.Empty(t, received[1].Diff)
 	assert.Empty(t, received[1].Violations)
 	assert.Equal(t, []string{"at-most-one-znode"}, received[2].Violations)
-	assert.Equal(t, Diff{env.NewPath("count"), int64(1), int64(2)}, received[2].Diff[1])
+	assert.Equal(t, Diff{state.Path{"count"}, int64(1), int64(2)}, received[2].Diff[1])
 }
 
 func BenchmarkRecord(b *testing.B) {
 	r := NewRecorder()
+	const path = "/brokers/topics/orders/partitions/0/state"
 	for i := range b.N {
-		zxid := env.Zxid(int64(i))
+		znode, zxid := state.Znode(path), state.TagZxid(int64(i))
 		r.Record(int64(i), "zk", []int{i - 1}, env.TraceEvent{
-			Kind: env.ZkSet, Entity: "/brokers/topics/orders/partitions/0/state", Msg: "zk.set",
-			Args:  []env.Field{env.Arg("path", "/brokers/topics/orders/partitions/0/state")},
-			Reads: []env.Path{env.NewPath("ctx", "0", "partitionAssignments", "orders-0")},
-			Changes: []env.Change{
-				env.Set(env.Int(i), "zk", "/brokers/topics/orders/partitions/0/state", "version"),
-				env.Set(zxid, "zk", "/brokers/topics/orders/partitions/0/state", "mzxid"),
-				env.Set(zxid, "zxid"),
-			},
+			Data:    events.ZkSetData{ZkCall: events.ZkCall{Path: path}},
+			Entity:  path,
+			Reads:   []state.Path{state.Context("0").Assignment("orders-0").Path},
+			Changes: state.Changes{znode.Version().Set(int32(i)), znode.Mzxid().Set(zxid), state.LastZxid.Set(zxid)},
 		})
 	}
 }

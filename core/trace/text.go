@@ -4,24 +4,23 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"controllerscope/core/kafka/events"
 )
 
 // This file formats trace events and their state changes for a terminal.
 
 // Text formats one of the trace's events for a terminal, with an indented line per changed leaf:
 //
-//	#3 350 ms 0.controller#2 ctx.set orders-0: election.won brokerId=0 <- zk#4, 0.controller#1
-//	    ctx[0].epoch: none -> 1
+//	#3 350 ms 0.controller#2 ControllerElected /controller controller=0 epoch=1 <- zk#4
+//	    context[0].epoch: none -> 1
 func (t *Trace) Text(event *Event) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "#%d %d ms %s %s", event.Index, event.TimeMS, event.ID, event.Kind)
+	fmt.Fprintf(&b, "#%d %d ms %s %s", event.Index, event.TimeMS, event.ID, event.Name())
 	if event.Entity != "" {
 		b.WriteString(" " + event.Entity)
 	}
-	if event.Msg != "" {
-		b.WriteString(": " + event.Msg)
-	}
-	for _, arg := range event.Args {
+	for _, arg := range events.Args(event.Data) {
 		b.WriteString(" " + arg.Name + "=" + ValueText(arg.Value))
 	}
 	if len(event.Causes) > 0 {
@@ -36,7 +35,7 @@ func (t *Trace) Text(event *Event) string {
 	return b.String()
 }
 
-// Text formats the diff, as in "ctx[0].epoch: none -> 1".
+// Text formats the diff, as in "context[0].epoch: none -> 1".
 func (d Diff) Text() string {
 	return PathText(d.Path) + ": " + ValueText(d.Before) + " -> " + ValueText(d.After)
 }

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file defines a trace, the saved event log of a simulation run, and verifies its consistency.
@@ -15,8 +15,7 @@ type Trace struct {
 	Setup     json.RawMessage // the setup script as a JSON string, or a recorder-specific object
 	Seed      int64
 	Script    string
-	Initial   *Document              // read-only state before the first event; nil means empty
-	Messages  map[string]env.Message // source references, by message ID
+	Initial   *Document // read-only state before the first event; nil means empty
 	Events    []*Event
 	Truncated bool // whether Read dropped an incomplete last line
 }
@@ -51,7 +50,7 @@ func (t *Trace) Verify() error {
 // verifyEvent checks event while applying it to doc.
 func verifyEvent(event *Event, doc *Document) error {
 	if event.TimeMS < 0 {
-		return fmt.Errorf("negative vtime_ms %d", event.TimeMS)
+		return fmt.Errorf("negative time %d", event.TimeMS)
 	}
 	for _, cause := range event.Causes {
 		if cause < 0 || cause >= event.Index {
@@ -80,7 +79,7 @@ func (t *Trace) initialLeaves() []Diff {
 		return nil
 	}
 	leaves := make([]Diff, 0, t.Initial.Leaves())
-	t.Initial.Walk(func(path env.Path, value any) bool {
+	t.Initial.Walk(func(path state.Path, value any) bool {
 		leaves = append(leaves, Diff{Path: path, After: value})
 		return true
 	})

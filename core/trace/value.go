@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file compares and validates the values that a trace records as cluster state.
@@ -17,9 +17,9 @@ func equal(a, b any) bool {
 	case []any:
 		b, ok := b.([]any)
 		return ok && slices.EqualFunc(a, b, equal)
-	case env.Record:
-		b, ok := b.(env.Record)
-		return ok && slices.EqualFunc(a, b, func(x, y env.Field) bool {
+	case state.Record:
+		b, ok := b.(state.Record)
+		return ok && slices.EqualFunc(a, b, func(x, y state.Field) bool {
 			return x.Name == y.Name && equal(x.Value, y.Value)
 		})
 	}
@@ -30,14 +30,14 @@ func equal(a, b any) bool {
 // the saved trace would then no longer match its hashes.
 //
 // It panics on an unsupported type, which is a bug in the component that wrote to path.
-func sanitize(value any, path env.Path) any {
+func sanitize(value any, path state.Path) any {
 	if isValidUTF8(value, path) {
 		return value
 	}
-	return mapStrings(value, toValidUTF8)
+	return state.MapStrings(value, toValidUTF8)
 }
 
-func isValidUTF8(value any, path env.Path) bool {
+func isValidUTF8(value any, path state.Path) bool {
 	valid := true
 	switch value := value.(type) {
 	case nil, bool, int64:
@@ -47,36 +47,15 @@ func isValidUTF8(value any, path env.Path) bool {
 		for _, element := range value {
 			valid = isValidUTF8(element, path) && valid
 		}
-	case env.Record:
+	case state.Record:
 		for _, field := range value {
 			valid = isValidUTF8(field.Value, path) && utf8.ValidString(field.Name) && valid
 		}
 	default:
-		panic(fmt.Sprintf("trace: %s: unsupported type %T (want string, bool, int64, []any or env.Record)",
+		panic(fmt.Sprintf("trace: %s: unsupported type %T (want string, bool, int64, []any or state.Record)",
 			PathText(path), value))
 	}
 	return valid
 }
 
 func toValidUTF8(s string) string { return strings.ToValidUTF8(s, "\ufffd") }
-
-// mapStrings returns a copy of value with f applied to every string, including field names.
-func mapStrings(value any, f func(string) string) any {
-	switch value := value.(type) {
-	case string:
-		return f(value)
-	case []any:
-		list := make([]any, len(value))
-		for i, element := range value {
-			list[i] = mapStrings(element, f)
-		}
-		return list
-	case env.Record:
-		record := make(env.Record, len(value))
-		for i, field := range value {
-			record[i] = env.Arg(f(field.Name), mapStrings(field.Value, f))
-		}
-		return record.Sorted()
-	}
-	return value
-}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file explains how a piece of cluster state got its value by following the causes in a trace
@@ -16,7 +16,7 @@ import (
 // no event wrote path.
 //
 // The path may extend into a leaf, for example to a field of a znode's JSON data.
-func Why(t *Trace, path env.Path, index int) []Link {
+func Why(t *Trace, path state.Path, index int) []Link {
 	writer := lastWriter(t, path, index)
 	if writer == nil {
 		return nil
@@ -49,7 +49,7 @@ type Link struct {
 	Event *Event
 	// Path was written by this event and read by the previous link; in the first link it is the
 	// queried path. It is nil if the two are related only by program order or message delivery.
-	Path env.Path
+	Path state.Path
 	// Facts holds up to five of the values that the event read.
 	Facts []Fact
 	// OmittedFacts is the number of further values that the event read.
@@ -58,13 +58,13 @@ type Link struct {
 
 // Fact is a value in the state document as an event read it.
 type Fact struct {
-	Path     env.Path
+	Path     state.Path
 	Value    any      // nil unless Path was a leaf
 	Children []string // names of the children, if Path was a subtree
 	Writer   *Event   // the event that last changed Path, or nil
 }
 
-// Text formats the fact, as in "ctx[0].epoch = 1" or "ctx[0].liveBrokerEpochs: 0, 1, 2".
+// Text formats the fact, as in "context[0].epoch = 1" or "context[0].liveBrokerEpochs: 0, 1, 2".
 func (f Fact) Text() string {
 	if len(f.Children) > 0 {
 		return PathText(f.Path) + ": " + strings.Join(f.Children, ", ")
@@ -72,10 +72,7 @@ func (f Fact) Text() string {
 	return PathText(f.Path) + " = " + ValueText(f.Value)
 }
 
-const (
-	commandThread = "admin" // the thread on which script commands are recorded
-	maxFacts      = 5
-)
+const maxFacts = 5
 
 // causalChain returns a shortest path along causes from start to the most recent script command
 // among its ancestors or, if there is no such command, to the most recent ancestor without causes.
@@ -86,7 +83,7 @@ func causalChain(t *Trace, start *Event) []*Event {
 		event := t.Events[queue[0]]
 		if len(event.Causes) == 0 {
 			root = max(root, event.Index)
-			if event.Thread == commandThread {
+			if event.IsCommand() {
 				command = max(command, event.Index)
 			}
 		}
@@ -131,7 +128,7 @@ func relevantLinks(links []Link) []Link {
 
 // limitFacts cuts the facts down to maxFacts. It prefers those that mention the last segment of the
 // queried path, which is typically a broker or a partition.
-func (l *Link) limitFacts(queried env.Path) {
+func (l *Link) limitFacts(queried state.Path) {
 	all := l.Facts
 	if len(all) <= maxFacts {
 		return
@@ -164,7 +161,7 @@ func readFacts(t *Trace, event *Event, before *Document) []Fact {
 }
 
 // lastWriter returns the last event at or before index that changed path, or nil.
-func lastWriter(t *Trace, path env.Path, index int) *Event {
+func lastWriter(t *Trace, path state.Path, index int) *Event {
 	for i := min(index, len(t.Events)-1); i >= 0; i-- {
 		if t.Events[i].wrote(path) {
 			return t.Events[i]
@@ -173,18 +170,18 @@ func lastWriter(t *Trace, path env.Path, index int) *Event {
 	return nil
 }
 
-func (e *Event) wrote(path env.Path) bool {
+func (e *Event) wrote(path state.Path) bool {
 	return slices.ContainsFunc(e.Diff, func(diff Diff) bool { return overlaps(diff.Path, path) })
 }
 
 // concerns reports whether the event read or wrote path or has entity as its subject.
-func (e *Event) concerns(path env.Path, entity string) bool {
-	read := slices.ContainsFunc(e.Reads, func(read env.Path) bool { return overlaps(read, path) })
+func (e *Event) concerns(path state.Path, entity string) bool {
+	read := slices.ContainsFunc(e.Reads, func(read state.Path) bool { return overlaps(read, path) })
 	return read || e.wrote(path) || entity != "" && e.Entity == entity
 }
 
 // overlaps reports whether one path is a prefix of the other.
-func overlaps(a, b env.Path) bool {
+func overlaps(a, b state.Path) bool {
 	n := min(len(a), len(b))
 	return slices.Equal(a[:n], b[:n])
 }

@@ -1,8 +1,11 @@
 package trace
 
-// This file holds the recent part of a trace that never ends.
+import (
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+)
 
-import "controllerscope/core/kafka/env"
+// This file holds the recent part of a trace that never ends.
 
 // Window is a trace that can drop its past. Its events are renumbered to match their positions, and
 // lose the causes that have been dropped.
@@ -31,10 +34,10 @@ func (w *Window) Slide() {
 	last, cursor := len(w.Events)-1, NewCursor(w.Trace)
 	cursor.Seek(last)
 	initial := NewDocument() // a fork would keep all earlier documents alive
-	cursor.Doc().Walk(func(path env.Path, value any) bool {
+	cursor.Doc().Walk(func(path state.Path, value any) bool {
 		initial.Set(value, path...)
 		return true
 	})
-	w.Trace = &Trace{Initial: initial, Events: []*Event{{TimeMS: w.Events[last].TimeMS}}}
+	w.Trace = &Trace{Initial: initial, Events: []*Event{{Data: events.ClockAdvanced{}, TimeMS: w.Events[last].TimeMS}}}
 	w.dropped += last
 }

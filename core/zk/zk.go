@@ -6,7 +6,13 @@
 // ensemble, and package sim provides Sessions on top of any Store.
 package zk
 
-import "strconv"
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+)
 
 // SessionID identifies a ZooKeeper session. Zero means no session.
 type SessionID int64
@@ -34,6 +40,11 @@ var kindNames = [...]string{"", "create", "delete", "exists", "get", "set", "chi
 	"getACL", "setACL", "addAuth"}
 
 func (k Kind) String() string { return kindNames[k] }
+
+// Kinds returns all request types.
+func Kinds() []Kind {
+	return []Kind{Create, Delete, Exists, Get, Set, Children, Check, Multi, Sync, GetACL, SetACL, AddAuth}
+}
 
 // IsWrite reports whether requests of this kind are logged as transactions and consume a zxid.
 func (k Kind) IsWrite() bool {
@@ -80,16 +91,34 @@ func (op Op) PrimaryPath() string {
 	return op.Path
 }
 
-// Outcomes formats each operation of a multi with its code in r, such as "check /controller_epoch
-// OK".
-func (op Op) Outcomes(r Result) []any {
-	out := make([]any, len(op.Ops))
+// Outcome is the result of one operation of a multi.
+type Outcome struct {
+	Kind Kind
+	Path string
+	Code Code
+}
+
+// String returns a text such as "create /controller OK".
+func (o Outcome) String() string { return o.Kind.String() + " " + o.Path + " " + o.Code.Error() }
+
+// ParseOutcome is the inverse of Outcome.String.
+func ParseOutcome(text string) (Outcome, error) {
+	name, rest, _ := strings.Cut(text, " ")
+	kind, space := slices.Index(kindNames[:], name), strings.LastIndexByte(rest, ' ')
+	if code, ok := parseCode(rest[space+1:]); ok && kind > 0 && space >= 0 {
+		return Outcome{Kind(kind), rest[:space], code}, nil
+	}
+	return Outcome{}, fmt.Errorf("invalid outcome %q (want OPERATION PATH CODE)", text)
+}
+
+// Outcomes pairs each operation of a multi with its result.
+func (op Op) Outcomes(r Result) []Outcome {
+	out := make([]Outcome, len(op.Ops))
 	for i, o := range op.Ops {
-		code := OK
+		out[i] = Outcome{Kind: o.Kind, Path: o.Path}
 		if i < len(r.Results) {
-			code = r.Results[i].Err
+			out[i].Code = r.Results[i].Err
 		}
-		out[i] = o.Kind.String() + " " + o.Path + " " + code.Error()
 	}
 	return out
 }
@@ -182,6 +211,21 @@ func (c Code) Error() string {
 	}
 	return "ZK_" + strconv.Itoa(int(c))
 }
+
+// parseCode is the inverse of Code.Error.
+func parseCode(text string) (Code, bool) {
+	for code, name := range codeNames { // names are unique, so order is irrelevant
+		if name == text {
+			return code, true
+		}
+	}
+	digits, ok := strings.CutPrefix(text, "ZK_")
+	n, err := strconv.ParseInt(digits, 10, 32)
+	return Code(n), ok && err == nil
+}
+
+// Codes returns the codes that have a name, in numeric order.
+func Codes() []Code { return slices.Sorted(maps.Keys(codeNames)) }
 
 // EventType is the type of a watch event.
 type EventType uint8

@@ -26,8 +26,8 @@ runs:
       clock +62s
     steps:
       - id: brokers
-        from: step.args.kind = Produce
-        at: step.msg = admin.answer
+        from: event.args.api = Produce
+        at: event.name = AdminResponseReceived
         show:
           hide: [zookeeper, controller]
           messages: [Produce request]
@@ -48,7 +48,7 @@ runs:
           --replica-assignment 1:2:0,2:0:1
         defines: [topic, partition, replica, replication-factor, leader, follower]
       - id: replication
-        from: step.msg = admin.ask
+        from: event.name = SendAdminRequest
         at: broker[0].log[orders-0] = 3 and broker[2].log[orders-0] = 3
         show:
           partitions: [orders-0]
@@ -61,7 +61,7 @@ runs:
         defines: [isr]
       - id: crash
         section: without
-        from: step.msg = admin.broker.crash
+        from: event.name = CrashBroker
         at: not broker[1].up
         show:
           messages: []
@@ -119,12 +119,12 @@ runs:
           details: [watches]
           subjects: ['controller:0', 'znode:/brokers/topics/orders/partitions/0/state']
         claims:
-          - ctl[0].isActive and count(watch[/brokers/ids].child) = 1
+          - controller[0].isActive and count(watch[/brokers/ids].child) = 1
         source: KafkaController
         defines: [controller]
         articles: [controller-role]
       - id: detect
-        at: step.kind = event.take and step.entity = BrokerChange
+        at: event.name = EventStarted and event.entity = BrokerChange
         show:
           details: []
           messages: [watch /brokers/ids]

@@ -29,7 +29,7 @@ parts:
       brokers: [reads]
     questions:
       - id: count
-        count: step.kind = watch.fire
+        count: event.name = WatchFired
       - id: children
         multi:
           - id: w1
@@ -43,13 +43,13 @@ parts:
       - id: copy
         multi:
           - id: w1
-            end: w1 in client[A].sees[/workers].children
+            end: w1 in client[A].lastRead[/workers].children
           - id: w2
-            end: w2 in client[A].sees[/workers].children
+            end: w2 in client[A].lastRead[/workers].children
           - id: w3
-            end: w3 in client[A].sees[/workers].children
+            end: w3 in client[A].lastRead[/workers].children
           - id: w4
-            end: w4 in client[A].sees[/workers].children
+            end: w4 in client[A].lastRead[/workers].children
     cases:
       - id: burst
         then: |
@@ -65,13 +65,13 @@ parts:
           until idle
           client children A /workers
           until idle
-          client silent {new}
+          client pause {new}
           clock 30s
       - id: pause
         then: |
-          client silent {old}
+          client pause {old}
           clock 10s
-          client back {old}
+          client resume {old}
           until idle
           client children A /workers
           until idle
@@ -96,14 +96,14 @@ parts:
       - client create
       - client create-ephemeral
       - client close
-      - client silent
+      - client pause
     goals:
       - id: owner
-        end: zk[/workers/primary].owner and client[{new}].up and zk[/workers/primary].owner = zk[/workers/backup].owner
+        end: zk[/workers/primary].ephemeralOwner and client[{new}].up and zk[/workers/primary].ephemeralOwner = zk[/workers/backup].ephemeralOwner
       - id: watching
-        end: client[A].heard[/workers] >= 2 and exists(watch[/workers].child)
+        end: client[A].notifications[/workers] >= 2 and exists(watch[/workers].child)
       - id: informed
-        never: step.kind = watch.lost
+        never: event.name = ChangeMissed
     par: 5
     solution: |
       client children A /workers

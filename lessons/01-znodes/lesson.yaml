@@ -27,7 +27,7 @@ runs:
       until idle
       client children A /workers
       until idle
-      client silent C
+      client pause C
       until idle
     steps:
       - id: clients
@@ -42,22 +42,22 @@ runs:
           messages: [write /workers]
           subjects: ['znode:/workers']
         claims:
-          - zk[/workers] and not zk[/workers].owner
+          - zk[/workers] and not zk[/workers].ephemeralOwner
         source: KafkaZkClient.createTopLevelPaths
         defines: [znode, persistent-znode]
       - id: ephemeral
-        at: step.msg = admin.client and zk[/workers/b]
+        at: event.name = UseClient and zk[/workers/b]
         show:
           znodes: [/workers, /workers/*]
           messages: [write /workers/b]
           subjects: ['znode:/workers/b']
         claims:
-          - zk[/workers/b].owner
+          - zk[/workers/b].ephemeralOwner
         source: KafkaZkClient.registerBroker
         defines: [ephemeral-znode]
       - id: watch
         section: watches
-        at: b in client[A].sees[/workers].children
+        at: b in client[A].lastRead[/workers].children
         show:
           brokers: [reads]
           messages: [read /workers]
@@ -67,21 +67,21 @@ runs:
         source: ZooKeeperClient.shouldWatch
         defines: [watch]
       - id: notification
-        at: client[A].heard[/workers] = 1
+        at: client[A].notifications[/workers] = 1
         show:
           messages: [write /workers/c request, watch /workers]
           subjects: ['znode:/workers', 'field:A:reads:/workers']
         claims:
-          - not exists(watch[/workers]) and not c in client[A].sees[/workers].children
+          - not exists(watch[/workers]) and not c in client[A].lastRead[/workers].children
         question:
           correct: [nothing]
           options:
             - id: nothing
-              key: client[A].heard[/workers] = 1
+              key: client[A].notifications[/workers] = 1
             - id: notification
-              key: client[A].heard[/workers] = 2
+              key: client[A].notifications[/workers] = 2
             - id: list
-              key: c in client[A].sees[/workers].children
+              key: c in client[A].lastRead[/workers].children
           practice:
             vary:
               - names: [first, second]
@@ -108,33 +108,33 @@ runs:
             then: |
               client create-ephemeral C /workers/d host-d
               until idle
-            when: step.kind = watch.fire or step.kind = watch.lost
+            when: event.name = WatchFired or event.name = ChangeMissed
             show: {znodes: [/workers], details: []}
             options:
               - id: 'yes'
-                key: step.kind = watch.fire
+                key: event.name = WatchFired
               - id: 'no'
-                key: step.kind = watch.lost
+                key: event.name = ChangeMissed
       - id: missed
         at: not client[B].up
         show:
           messages: []
           subjects: ['znode:/workers', 'field:A:reads:/workers']
         claims:
-          - not zk[/workers/b] and b in client[A].sees[/workers].children
+          - not zk[/workers/b] and b in client[A].lastRead[/workers].children
         happens:
-          - step.kind = watch.lost
+          - event.name = ChangeMissed
       - id: reread
-        at: c in client[A].sees[/workers].children
+        at: c in client[A].lastRead[/workers].children
         show:
           messages: [read /workers]
           subjects: ['znode:/workers', 'field:A:reads:/workers']
         claims:
-          - not b in client[A].sees[/workers].children and exists(watch[/workers].child)
+          - not b in client[A].lastRead[/workers].children and exists(watch[/workers].child)
         source: KafkaController.processBrokerChange
       - id: silence
         section: failure
-        at: step.msg = zk.session.silent
+        at: event.name = HeartbeatsStopped
         show:
           messages: []
           subjects: ['znode:/workers/c']
@@ -145,13 +145,13 @@ runs:
           when: not zk[/workers/c]
           options:
             - id: expiry
-              key: step.kind = session.expire
+              key: event.name = SessionExpired
             - id: heartbeat
-              key: step.msg = zk.session.silent
+              key: event.name = HeartbeatsStopped
             - id: cleanup
-              key: step.kind = zk.delete
+              key: event.name = ZkDelete
       - id: expiry
-        at: client[A].heard[/workers] = 2
+        at: client[A].notifications[/workers] = 2
         show:
           messages: [watch /workers]
           subjects: ['znode:/workers/c']
@@ -190,7 +190,7 @@ runs:
           messages: [read /limit, write /limit request]
           subjects: ['znode:/limit']
         claims:
-          - client[A].sees[/limit].data = 10 and zk[/limit].data = 20
+          - client[A].lastRead[/limit].data = 10 and zk[/limit].data = 20
         source: KafkaZkClient.updateLeaderAndIsr
         defines: [znode-version]
       - id: zxid
@@ -211,14 +211,14 @@ runs:
             - id: neither
               key: zk[/limit].czxid <= before.zxid
       - id: recreated
-        at: step.kind = zk.create
+        at: event.name = ZkCreate
         show:
           messages: [write /limit request]
           subjects: ['znode:/limit']
         claims:
           - zk[/limit].version = 0 and zk[/limit].data = 10
       - id: sequential
-        from: step.msg = admin.client
+        from: event.name = UseClient
         at: end
         show:
           znodes: [/jobs/*]

@@ -39,13 +39,13 @@ parts:
       - id: alive
         multi:
           - id: broker-0
-            when: step.msg = clock.passed and not broker[{a}].up and 0 in ctx[{controller}].liveBrokerEpochs
+            when: event.name = ClockAdvanced and not broker[{a}].up and 0 in context[{controller}].liveBrokerEpochs
           - id: broker-1
-            when: step.msg = clock.passed and not broker[{a}].up and 1 in ctx[{controller}].liveBrokerEpochs
+            when: event.name = ClockAdvanced and not broker[{a}].up and 1 in context[{controller}].liveBrokerEpochs
           - id: broker-2
-            when: step.msg = clock.passed and not broker[{a}].up and 2 in ctx[{controller}].liveBrokerEpochs
+            when: event.name = ClockAdvanced and not broker[{a}].up and 2 in context[{controller}].liveBrokerEpochs
           - id: broker-3
-            when: step.msg = clock.passed and not broker[{a}].up and 3 in ctx[{controller}].liveBrokerEpochs
+            when: event.name = ClockAdvanced and not broker[{a}].up and 3 in context[{controller}].liveBrokerEpochs
       - id: registered
         points: 2
         order:
@@ -90,7 +90,7 @@ parts:
       - id: payments
         end: writes[payments-0].ok and writes[payments-0].downSeconds <= 25
       - id: clean
-        never: step.msg = world.process-ended
+        never: event.name = ProcessExited
     par: 2
     solution: |
       broker start {stopped}

@@ -20,7 +20,7 @@ runs:
       until idle
     script: |
       broker start 2
-      until step.kind = event.put and step.entity = Startup
+      until event.name = EventQueued and event.entity = Startup
       hold 2.startup                # separates what would otherwise overlap
       hold 2.controller
       until idle
@@ -45,7 +45,7 @@ runs:
         claims:
           - not broker[2].up and not writes[orders-0].ok
       - id: connect
-        at: step.msg = zk.get and step.entity = /cluster/id
+        at: event.name = ZkGetData and event.entity = /cluster/id
         show:
           partitions: []
           writes: []
@@ -65,15 +65,15 @@ runs:
         source: LogManager.loadLogs
         question:
           correct: [down]
-          when: step.msg = zk.get
+          when: event.name = ZkGetData
           options:
             - id: down
-              key: not 2 in ctx[0].liveBrokerEpochs
+              key: not 2 in context[0].liveBrokerEpochs
             - id: alive
-              key: 2 in ctx[0].liveBrokerEpochs
+              key: 2 in context[0].liveBrokerEpochs
             - id: recovering
       - id: register
-        at: step.msg = server.registered
+        at: event.name = BrokerRegistered
         show:
           znodes: [/brokers/ids, /brokers/ids/2]
           brokers: [epoch]
@@ -85,7 +85,7 @@ runs:
         source: KafkaZkClient.registerBroker
         defines: [broker-registration, broker-epoch]
       - id: noticed
-        at: 2 in ctx[0].liveBrokerEpochs
+        at: 2 in context[0].liveBrokerEpochs
         show:
           znodes: [/brokers/ids]
           brokers: []
@@ -95,27 +95,27 @@ runs:
         claims:
           - broker[2].state = 2
       - id: find-controller
-        at: step.msg = elect.taken
+        at: event.name = ControllerElectionSkipped
         show:
           znodes: [/brokers/ids, /controller]
           brokers: [state]
           messages: [read /controller @2 request, UpdateMetadata @2]
           subjects: ['znode:/controller', 'field:2:state']
         claims:
-          - ctl[2].active = 0
+          - controller[2].activeControllerId = 0
         source: KafkaController.startup
         question:
           correct: [wait]
           options:
             - id: wait
-              key: broker[2].state = 3 and count(broker[2].meta.brokers) = 3
+              key: broker[2].state = 3 and count(broker[2].metadata.brokers) = 3
             - id: lost
-              key: count(broker[2].meta.brokers) = 0
+              key: count(broker[2].metadata.brokers) = 0
             - id: dead
-              key: not 2 in ctx[0].liveBrokerEpochs
+              key: not 2 in context[0].liveBrokerEpochs
       - id: running
         from: broker[2].state = 3
-        at: step.kind = resp and step.args.kind = UpdateMetadata
+        at: event.name = RequestCompleted and event.args.api = UpdateMetadata
         show:
           controller: []
           brokers: []
@@ -126,7 +126,7 @@ runs:
           - not writes[orders-0].ok
         articles: [startup-sequence, registration-is-earlier, no-controller-state]
       - id: leader
-        from: step.msg = broker.leaderNotAlive
+        from: event.name = LeaderUnavailable
         at: writes[orders-0].ok
         show:
           panels: []
@@ -138,8 +138,8 @@ runs:
           - writes[orders-0].broker = 2
       - id: crash
         section: restarting
-        from: step.msg = admin.broker.crash
-        at: step.msg = clock.passed
+        from: event.name = CrashBroker
+        at: event.name = ClockAdvanced
         show:
           znodes: [/brokers/ids/2]
           messages: []
@@ -178,12 +178,12 @@ runs:
               - id: exits
                 key: not broker[2].up
       - id: too-soon
-        at: step.msg = world.process-ended
+        at: event.name = ProcessExited
         show:
           messages: [write /brokers/ids/2]
           subjects: ['broker:2']
         happens:
-          - step.entity = /brokers/ids/2 and step.args.code = NODEEXISTS
+          - event.entity = /brokers/ids/2 and event.args.code = NODEEXISTS
         command: kafka-server-start.sh config/server.properties
       - id: new-epoch
         at: writes[orders-0].ok
@@ -191,13 +191,13 @@ runs:
           messages: [write /brokers/ids/2 request, LeaderAndIsr @2]
           subjects: ['znode:/brokers/ids/2']
         happens:
-          - step.kind = session.expire
-          - step.msg = server.registered
+          - event.name = SessionExpired
+          - event.name = BrokerRegistered
         command: kafka-server-start.sh config/server.properties
       - id: hand-over
         section: stopping
-        from: step.msg = admin.broker.stop
-        at: step.kind = event.put and step.entity = ControlledShutdown
+        from: event.name = StopBroker
+        at: event.name = EventQueued and event.entity = ControlledShutdown
         show:
           partitions: []
           writes: []
@@ -208,7 +208,7 @@ runs:
           - broker[2].state = 6
         command: kafka-server-stop.sh
       - id: stopped
-        at: step.msg = world.process-ended
+        at: event.name = ProcessExited
         show:
           messages: [ControlledShutdown response]
           subjects: ['znode:/brokers/ids/2']

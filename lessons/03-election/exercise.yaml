@@ -76,7 +76,7 @@ parts:
     goals:
       - id: elected
         points: 2
-        end: ctl[{b}].isActive
+        end: controller[{b}].isActive
       - id: running
         still: broker[{controller}].up and broker[{a}].up and broker[{b}].up
       - id: once

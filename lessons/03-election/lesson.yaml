@@ -26,7 +26,7 @@ runs:
       release 0
       release 2
       release 1
-      until step.msg = zk.get and step.entity = /controller_epoch and step.args.client = '1'
+      until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
       hold zk.0
       hold zk.2
       hold zk.1
@@ -40,7 +40,7 @@ runs:
       broker crash 0
       clock +10s
       produce orders-0 3
-      until step.msg = zk.get and step.entity = /controller_epoch and step.args.client = '1'
+      until event.name = ZkGetData and event.entity = /controller_epoch and event.args.client = '1'
       hold zk.2
       hold zk.1
       until idle
@@ -61,8 +61,8 @@ runs:
           - not zk[/controller]
         defines: [controller-election]
       - id: check
-        from: step.msg = zk.get and step.entity = /controller
-        at: step.lane = 1.controller
+        from: event.name = ZkGetData and event.entity = /controller
+        at: event.thread = 1.controller
         show:
           messages: [read /controller]
           subjects: ['znode:/controller']
@@ -70,7 +70,7 @@ runs:
           - not zk[/controller]
         source: KafkaController.elect
       - id: epoch
-        at: step.kind = release and step.args.what = zk.0
+        at: event.name = Release and event.args.name = zk.0
         show:
           znodes: [/controller, /controller_epoch]
           messages: [read /controller_epoch]
@@ -79,7 +79,7 @@ runs:
           - zk[/controller_epoch].data = 0
         defines: [controller-epoch]
       - id: race
-        at: step.kind = release and step.args.what = zk.1
+        at: event.name = Release and event.args.name = zk.1
         show:
           brokers: []
           messages: [write /controller request]
@@ -96,21 +96,21 @@ runs:
               key: zk[/controller].data.brokerid = 1
             - id: lowest
       - id: winner
-        at: step.msg = zk.get and step.entity = /controller
+        at: event.name = ZkGetData and event.entity = /controller
         show:
           controller: [epoch]
           messages: [write /controller response]
           subjects: ['znode:/controller', 'controller:0']
         claims:
-          - ctl[0].isActive and zk[/controller_epoch].data = 1
+          - controller[0].isActive and zk[/controller_epoch].data = 1
         happens:
-          - step.msg = zk.multi and step.args.client = '1' and step.args.code = NODEEXISTS
-          - step.msg = zk.multi and step.args.client = '2' and step.args.code = NODEEXISTS
+          - event.name = ZkMulti and event.args.client = '1' and event.args.code = NODEEXISTS
+          - event.name = ZkMulti and event.args.client = '2' and event.args.code = NODEEXISTS
         source: KafkaController.elect
         articles: [controller-election, controller-znode, first-epoch-is-one, election-increments-epoch]
       - id: standby
-        from: step.msg = zk.get and step.entity = /controller and count(watch[/controller].data) = 2
-        at: ctl[1].active = 0 and ctl[2].active = 0
+        from: event.name = ZkGetData and event.entity = /controller and count(watch[/controller].data) = 2
+        at: controller[1].activeControllerId = 0 and controller[2].activeControllerId = 0
         show:
           details: [watches]
           brokers: [controller]
@@ -126,12 +126,12 @@ runs:
           messages: [UpdateMetadata]
           subjects: ['znode:/controller']
         claims:
-          - zk[/controller].owner = zk[/brokers/ids/0].owner
+          - zk[/controller].ephemeralOwner = zk[/brokers/ids/0].ephemeralOwner
         source: KafkaController.onControllerFailover
       - id: crash
         section: replacement
-        from: step.msg = admin.broker.crash
-        at: step.kind = session.cut
+        from: event.name = CrashBroker
+        at: event.name = SessionDisconnected
         show:
           details: [owners]
           partitions: [orders-0]
@@ -157,9 +157,9 @@ runs:
           messages: [Produce request, Fetch response]
           subjects: ['writes:orders-0']
         claims:
-          - writes[orders-0].ok and not ctl[1].isActive and not ctl[2].isActive
+          - writes[orders-0].ok and not controller[1].isActive and not controller[2].isActive
       - id: expiry
-        at: step.msg = zk.exists and step.entity = /controller
+        at: event.name = ZkExists and event.entity = /controller
         show:
           writes: []
           brokers: []
@@ -170,7 +170,7 @@ runs:
         source: KafkaController.processReelect
         articles: [election-triggers]
       - id: second-race
-        at: step.kind = release and step.args.what = zk.1
+        at: event.name = Release and event.args.name = zk.1
         show:
           details: []
           messages: [write /controller request]
@@ -211,37 +211,37 @@ runs:
             kind: value
             value: zk[/controller_epoch].data
       - id: successor
-        at: step.msg = zk.get and step.entity = /controller
+        at: event.name = ZkGetData and event.entity = /controller
         show:
           messages: [write /controller response]
           subjects: ['znode:/controller_epoch', 'controller:2']
         claims:
-          - ctl[2].isActive and ctx[2].epoch = 2
+          - controller[2].isActive and context[2].epoch = 2
         happens:
-          - step.msg = zk.multi and step.args.client = '1' and step.args.code = NODEEXISTS
+          - event.name = ZkMulti and event.args.client = '1' and event.args.code = NODEEXISTS
         question:
           correct: [stays]
           options:
             - id: stays
-              key: ctl[2].isActive and zk[/controller_epoch].data = 2
+              key: controller[2].isActive and zk[/controller_epoch].data = 2
             - id: reclaims
-              key: ctl[0].isActive
+              key: controller[0].isActive
             - id: election
               key: zk[/controller_epoch].data = 3
       - id: restart
-        from: step.msg = admin.broker.start
-        at: ctl[0].active = 2
+        from: event.name = StartBroker
+        at: controller[0].activeControllerId = 2
         show:
           brokers: [controller]
           messages: [read /controller @0]
           subjects: ['field:0:controller']
         claims:
-          - ctl[2].isActive and zk[/controller_epoch].data = 2
+          - controller[2].isActive and zk[/controller_epoch].data = 2
         source: KafkaController.processStartup
         articles: [brokers-read-first]
       - id: forced
         section: special-cases
-        at: not ctl[2].isActive and ctl[0].active = -1
+        at: not controller[2].isActive and controller[0].activeControllerId = -1
         show:
           brokers: []
           messages: [write /controller @operator request, watch /controller]
@@ -263,20 +263,20 @@ runs:
     steps:
       - id: lost-response
         from: zk[/controller]
-        at: step.msg = world.reply-lost
+        at: event.name = ZkResponseLost
         show:
           partitions: []
           messages: [write /controller]
           subjects: ['znode:/controller']
         claims:
-          - zk[/controller].data.brokerid = 0 and not ctl[0].isActive
+          - zk[/controller].data.brokerid = 0 and not controller[0].isActive
       - id: retry
-        at: ctl[0].isActive
+        at: controller[0].isActive
         show:
           messages: [write /controller, read /controller, read /controller_epoch]
           subjects: ['controller:0']
         claims:
           - zk[/controller_epoch].data = 1
         happens:
-          - step.msg = zk.multi and step.args.code = NODEEXISTS
+          - event.name = ZkMulti and event.args.code = NODEEXISTS
         source: KafkaController.elect

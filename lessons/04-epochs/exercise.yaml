@@ -52,13 +52,13 @@ parts:
         points: 2
         multi:
           - id: broker-0
-            when: step.args.error = STALE_CONTROLLER_EPOCH and step.args.from = 0
+            when: event.args.error = STALE_CONTROLLER_EPOCH and event.args.from = 0
           - id: broker-1
-            when: step.args.error = STALE_CONTROLLER_EPOCH and step.args.from = 1
+            when: event.args.error = STALE_CONTROLLER_EPOCH and event.args.from = 1
           - id: broker-2
-            when: step.args.error = STALE_CONTROLLER_EPOCH and step.args.from = 2
+            when: event.args.error = STALE_CONTROLLER_EPOCH and event.args.from = 2
           - id: broker-3
-            when: step.args.error = STALE_CONTROLLER_EPOCH and step.args.from = 3
+            when: event.args.error = STALE_CONTROLLER_EPOCH and event.args.from = 3
       - id: epoch
         value: broker[{c}].controllerEpoch
 
@@ -77,7 +77,7 @@ parts:
       until idle
     script: |
       elect preferred orders-0
-      until step.msg = zk.get and step.entity = /brokers/topics/orders/partitions/0/state
+      until event.name = ZkGetData and event.entity = /brokers/topics/orders/partitions/0/state
       hold {controller}
     show:
       znodes: [/controller, /controller_epoch, /brokers/topics/orders/partitions/0/state]
@@ -95,10 +95,10 @@ parts:
     goals:
       - id: zombie
         ever:
-          - ctl[{controller}].isActive and (ctl[{a}].isActive or ctl[{b}].isActive)
+          - controller[{controller}].isActive and (controller[{a}].isActive or controller[{b}].isActive)
       - id: fenced
         ever:
-          - step.msg = controller.moved
+          - event.name = ControllerMoved
       - id: moved
         end: >-
           broker[{b}].replica[orders-0].role = leader and broker[{a}].up

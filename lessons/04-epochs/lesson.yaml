@@ -42,7 +42,7 @@ runs:
           controller: [epoch]
           hide: [leader-epoch]
         claims:
-          - writes[orders-0].broker = 1 and ctx[0].epoch = 1
+          - writes[orders-0].broker = 1 and context[0].epoch = 1
       - id: record
         at: zk[/brokers/topics/orders/partitions/0/state].data.leader = 0
         show:
@@ -56,7 +56,7 @@ runs:
           kafka-leader-election.sh --bootstrap-server localhost:9092
           --election-type preferred --topic orders --partition 0
       - id: leader-and-isr
-        from: step.msg = net.send.control
+        from: event.name = ControlRequestSent
         at: broker[0].replica[orders-0].role = leader and broker[1].replica[orders-0].role = follower
         show:
           messages: [LeaderAndIsr]
@@ -64,29 +64,29 @@ runs:
         defines: [leader-and-isr]
         source: ReplicaManager.becomeLeaderOrFollower
       - id: update-metadata
-        at: broker[0].meta.partition[orders-0].leader = 0 and broker[1].meta.partition[orders-0].leader = 0
+        at: broker[0].metadata.partition[orders-0].leader = 0 and broker[1].metadata.partition[orders-0].leader = 0
         show:
           brokers: [metadata]
           messages: [UpdateMetadata]
           subjects: ['field:2:metadata']
         claims:
-          - broker[2].meta.partition[orders-0].leader = 1
+          - broker[2].metadata.partition[orders-0].leader = 1
         defines: [update-metadata]
       - id: zombie
         section: requests
-        from: step.msg = admin.broker.pause
-        at: step.msg = elect.won
+        from: event.name = PauseBroker
+        at: event.name = ControllerElected
         show:
           znodes: [/controller, /controller_epoch]
           brokers: []
           messages: [write /controller @1 request]
           subjects: ['controller:0', 'controller:1']
         claims:
-          - ctl[0].isActive and ctx[1].epoch = 2
+          - controller[0].isActive and context[1].epoch = 2
         command: kill -STOP "$BROKER_PID"
         defines: [zombie-controller]
       - id: successor
-        at: broker[1].meta.partition[orders-0].leader = 1
+        at: broker[1].metadata.partition[orders-0].leader = 1
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           brokers: [controller-epoch]
@@ -98,9 +98,9 @@ runs:
           correct: [compare]
           options:
             - id: compare
-              key: broker[2].meta.partition[orders-0].leader = 1
+              key: broker[2].metadata.partition[orders-0].leader = 1
             - id: latest
-              key: broker[2].meta.partition[orders-0].leader = 0
+              key: broker[2].metadata.partition[orders-0].leader = 0
             - id: ask
           practice:
             vary:
@@ -126,15 +126,15 @@ runs:
               release net.0>2
               until idle
             show: {znodes: [/controller_epoch], partitions: []}
-            when: step.kind = resp and step.lane = '0>2'
+            when: event.name = RequestCompleted and event.thread = '0>2'
             options:
               - id: rejects
-                key: step.args.error = STALE_CONTROLLER_EPOCH
+                key: event.args.error = STALE_CONTROLLER_EPOCH
               - id: accepts
-                key: step.args.error = NONE
+                key: event.args.error = NONE
       - id: rejected
-        from: step.msg = admin.broker.resume
-        at: step.kind = resp and step.args.error = STALE_CONTROLLER_EPOCH
+        from: event.name = ResumeBroker
+        at: event.name = RequestCompleted and event.args.error = STALE_CONTROLLER_EPOCH
         show:
           messages: [UpdateMetadata @0]
           subjects: ['field:2:controller-epoch']
@@ -146,7 +146,7 @@ runs:
     setup: *cluster
     script: |
       elect preferred orders-0
-      until step.msg = zk.get and step.entity = /brokers/topics/orders/partitions/0/state
+      until event.name = ZkGetData and event.entity = /brokers/topics/orders/partitions/0/state
       hold 0
       hold 2                        # lets broker 1 win
       zk delete /controller
@@ -158,7 +158,7 @@ runs:
     steps:
       - id: stalled
         section: writes
-        at: step.kind = hold
+        at: event.name = Hold
         show:
           znodes: [/controller_epoch, /brokers/topics/orders/partitions/0/state]
           partitions: []
@@ -167,12 +167,12 @@ runs:
           messages: [ElectLeaders request, read /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/controller_epoch']
         claims:
-          - ctx[0].epochZkVersion = 1
+          - context[0].epochZkVersion = 1
         command: >-
           kafka-leader-election.sh --bootstrap-server localhost:9092
           --election-type preferred --topic orders --partition 0
       - id: replaced
-        at: step.msg = elect.won
+        at: event.name = ControllerElected
         show:
           messages: [write /controller request]
           subjects: ['znode:/controller_epoch']
@@ -183,25 +183,25 @@ runs:
           correct: [epoch]
           options:
             - id: epoch
-              key: ctx[0].epochZkVersion != zk[/controller_epoch].version
+              key: context[0].epochZkVersion != zk[/controller_epoch].version
             - id: state
               key: zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch = 2
             - id: exists
               key: not zk[/controller]
       - id: fenced
-        from: step.msg = admin.release and step.args.what = '0.controller'
-        at: step.msg = controller.moved
+        from: event.name = Release and event.args.name = '0.controller'
+        at: event.name = ControllerMoved
         show:
           messages: [write /brokers/topics/orders/partitions/0/state]
           subjects: ['znode:/controller_epoch']
         happens:
-          - step.args.code = BADVERSION
+          - event.args.code = BADVERSION
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
         source: KafkaZkClient.wrapRequestWithControllerEpochCheck
       - id: resigned
-        from: step.msg = zk.get and step.entity = /controller
-        at: step.msg = resign.done
+        from: event.name = ZkGetData and event.entity = /controller
+        at: event.name = ResignationCompleted
         show:
           znodes: [/controller, /brokers/topics/orders/partitions/0/state]
           details: []
@@ -210,14 +210,14 @@ runs:
           messages: [read /controller @0]
           subjects: ['broker:0']
         claims:
-          - not ctl[0].isActive and writes[orders-0].ok
+          - not controller[0].isActive and writes[orders-0].ok
         source: KafkaController.maybeResign
   - id: unfenced
     setup: *cluster
     script: |
       guard.controller-epoch off
       elect preferred orders-0
-      until step.msg = zk.get and step.entity = /brokers/topics/orders/partitions/0/state
+      until event.name = ZkGetData and event.entity = /brokers/topics/orders/partitions/0/state
       hold 0
       hold 2                        # lets broker 1 win
       zk delete /controller
@@ -229,8 +229,8 @@ runs:
     steps:
       - id: diverged
         section: unfenced
-        from: step.msg = admin.release and step.args.what = '0.controller'
-        at: step.kind = resp and step.args.error = STALE_CONTROLLER_EPOCH and step.args.from = 1
+        from: event.name = Release and event.args.name = '0.controller'
+        at: event.name = RequestCompleted and event.args.error = STALE_CONTROLLER_EPOCH and event.args.from = 1
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           writes: []

@@ -20,16 +20,16 @@ runs:
       hold 2                        # lets broker 1 win
     script: |
       broker crash 0
-      clock +20s until step.msg = elect.won
+      clock +20s until event.name = ControllerElected
       release 2
       until idle
       zk delete /controller
-      until step.msg = resign.done
+      until event.name = ResignationCompleted
       hold 1                        # lets broker 2 win
       until idle
     steps:
       - id: crash
-        at: step.msg = zk.session.cut
+        at: event.name = SessionDisconnected
         show:
           znodes: [/controller]
           partitions: [orders]
@@ -42,41 +42,41 @@ runs:
         command: kill -9 "$BROKER_PID"
         defines: [failover]
       - id: empty
-        at: step.msg = elect.won
+        at: event.name = ControllerElected
         show:
           writes: []
           controller: [brokers, leaders]
           messages: [write /controller @1 request]
           subjects: ['controller:1']
         claims:
-          - ctx[1].epoch = 2 and count(ctx[1].liveBrokers) = 0
+          - context[1].epoch = 2 and count(context[1].liveBrokers) = 0
         defines: [controller-cache]
         question:
           correct: [zookeeper]
           options: [{id: zookeeper}, {id: own}, {id: peers}]
       - id: brokers
-        at: step.msg = failover.brokers
+        at: event.name = BrokersLoaded
         show:
           znodes: [/brokers/ids]
           details: [watches]
           messages: [read /brokers/ids @1]
           subjects: ['cache:1:brokers', 'znode:/brokers/ids']
         claims:
-          - step.args.brokers = [1,2]
+          - event.args.brokers = [1,2]
         source: KafkaController.onControllerFailover
         articles: [failover-listeners]
       - id: partitions
-        at: step.msg = context.leadership
+        at: event.name = LeadershipLoaded
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           details: []
           messages: [read /brokers/topics/orders/partitions/0/state]
           subjects: ['cache:1:leaders:orders-0']
         claims:
-          - ctx[1].partitionLeadershipInfo[orders-0].leader = 0
+          - context[1].partitionLeadershipInfo[orders-0].leader = 0
         source: KafkaController.initializeControllerContext
       - id: channels
-        at: step.msg = failover.context
+        at: event.name = ContextInitialized
         show:
           controller: [channels]
           messages: []
@@ -87,7 +87,7 @@ runs:
         defines: [channel]
       - id: announce
         section: repairing
-        at: count(broker[1].meta.brokers) = 2 and count(broker[2].meta.brokers) = 2
+        at: count(broker[1].metadata.brokers) = 2 and count(broker[2].metadata.brokers) = 2
         show:
           controller: []
           partitions: []
@@ -98,7 +98,7 @@ runs:
           - broker[2].controllerEpoch = 2
         articles: [metadata-is-sent-first]
       - id: resend
-        at: step.msg = net.send.control and step.args.kind = LeaderAndIsr and step.args.to = 2
+        at: event.name = ControlRequestSent and event.args.api = LeaderAndIsr and event.args.to = 2
         show:
           controller: [leaders]
           partitions: [orders]
@@ -106,9 +106,9 @@ runs:
           messages: [LeaderAndIsr]
           subjects: ['cache:1:leaders:orders-0']
         claims:
-          - ctx[1].partitionLeadershipInfo[orders-0].leader = 0
+          - context[1].partitionLeadershipInfo[orders-0].leader = 0
       - id: replicas
-        at: step.msg = rsm.stored
+        at: event.name = IsrRemovalsStored
         show:
           controller: [brokers, leaders]
           messages: [write /brokers/topics/orders/partitions/0/state request]
@@ -118,7 +118,7 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,1]
         source: ReplicaStateMachine.startup
       - id: elect
-        at: ctx[1].partitionLeadershipInfo[orders-0].leader = 2
+        at: context[1].partitionLeadershipInfo[orders-0].leader = 2
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
@@ -140,14 +140,14 @@ runs:
         articles: [failover, controller-components]
       - id: resign
         section: resigning
-        from: step.kind = zk.delete and step.entity = /controller
-        at: step.msg = resign.done
+        from: event.name = ZkDelete and event.entity = /controller
+        at: event.name = ResignationCompleted
         show:
           znodes: [/controller]
           messages: [write /controller @operator request, watch /controller]
           subjects: ['broker:1']
         claims:
-          - count(channel[1]) = 0 and count(ctx[1].liveBrokers) = 0
+          - count(channel[1]) = 0 and count(context[1].liveBrokers) = 0
         command: zookeeper-shell.sh localhost:2181 delete /controller
         source: KafkaController.onControllerResignation
         defines: [resignation]
@@ -186,7 +186,7 @@ runs:
           messages: [write /controller @2 request, LeaderAndIsr request]
           subjects: ['controller:2', 'writes:orders-0']
         claims:
-          - ctx[2].epoch = 3 and writes[orders-0].ok
+          - context[2].epoch = 3 and writes[orders-0].ok
           - writes[orders-0].downSeconds = 18   # no new outage
   - id: interrupted
     setup: |
@@ -217,14 +217,14 @@ runs:
           kafka-topics.sh --bootstrap-server localhost:9092
           --create --topic orders --replica-assignment 2:1
       - id: interrupted
-        at: step.msg = zk.session.cut
+        at: event.name = SessionDisconnected
         show:
           messages: []
           subjects: ['broker:2']
         claims:
           - not broker[2].replica[orders-0]
       - id: completed
-        from: step.msg = elect.won
+        from: event.name = ControllerElected
         at: writes[orders-0].ok and broker[1].replica[orders-0].role = follower
         show:
           messages: [read /brokers/topics/orders/partitions/0/state response, LeaderAndIsr]

@@ -43,11 +43,11 @@ parts:
         points: 2
         order:
           - id: topics
-            when: step.kind = event.put and step.entity = TopicChange
+            when: event.name = EventQueued and event.entity = TopicChange
           - id: brokers
-            when: step.kind = event.put and step.entity = BrokerChange
+            when: event.name = EventQueued and event.entity = BrokerChange
           - id: shutdown
-            when: step.kind = event.put and step.entity = ControlledShutdown
+            when: event.name = EventQueued and event.entity = ControlledShutdown
 
   - id: stale
     kind: goal

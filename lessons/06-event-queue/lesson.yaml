@@ -40,7 +40,7 @@ runs:
         source: ControllerEventManager.put
         defines: [event-queue, event-thread]
       - id: handler
-        at: step.kind = event.put and step.entity = TopicChange
+        at: event.name = EventQueued and event.entity = TopicChange
         show:
           messages: [write /brokers/topics/logs request, watch /brokers/topics]
           subjects: ['znode:/brokers/topics']
@@ -51,7 +51,7 @@ runs:
         defines: [handler]
         question:
           correct: [nothing]
-          when: step.msg = admin.broker.crash
+          when: event.name = CrashBroker
           options:
             - id: nothing
               key: count(queue[0]) = 1
@@ -79,13 +79,13 @@ runs:
           messages: [write /brokers/topics/clicks request]
           subjects: ['znode:/brokers/topics', 'cache:0:topics']
         claims:
-          - count(ctx[0].allTopics) = 1
+          - count(context[0].allTopics) = 1
         command: >-
           kafka-topics.sh --bootstrap-server localhost:9092
           --create --topic clicks --replica-assignment 1
       - id: crash
-        from: step.msg = admin.broker.crash
-        at: step.kind = event.put and step.entity = BrokerChange
+        from: event.name = CrashBroker
+        at: event.name = EventQueued and event.entity = BrokerChange
         show:
           znodes: [/brokers/ids]
           details: []
@@ -102,14 +102,14 @@ runs:
           correct: [both]
           options:
             - id: both
-              key: count(ctx[0].allTopics) = 3 and 2 in ctx[0].liveBrokerEpochs
+              key: count(context[0].allTopics) = 3 and 2 in context[0].liveBrokerEpochs
             - id: one
-              key: count(ctx[0].allTopics) = 2
+              key: count(context[0].allTopics) = 2
             - id: urgent
-              key: not 2 in ctx[0].liveBrokerEpochs
+              key: not 2 in context[0].liveBrokerEpochs
       - id: read
         section: processing
-        at: count(ctx[0].allTopics) = 3
+        at: count(context[0].allTopics) = 3
         show:
           znodes: [/brokers/topics]
           details: [watches]
@@ -119,7 +119,7 @@ runs:
           subjects: ['cache:0:topics']
         source: KafkaController.processTopicChange
       - id: finish
-        at: step.msg = net.send.control and step.args.kind = LeaderAndIsr
+        at: event.name = ControlRequestSent and event.args.api = LeaderAndIsr
         show:
           znodes: [/brokers/ids]
           details: []
@@ -127,10 +127,10 @@ runs:
           messages: [write /brokers/topics/*/partitions/0/state request, LeaderAndIsr]
           subjects: ['cache:0:brokers', 'znode:/brokers/ids']
         claims:
-          - 2 in ctx[0].liveBrokerEpochs
+          - 2 in context[0].liveBrokerEpochs
         articles: [no-controller-lock]
       - id: responses
-        at: step.kind = event.put and step.entity = LeaderAndIsrResponseReceived
+        at: event.name = EventQueued and event.entity = LeaderAndIsrResponseReceived
         show:
           messages: [LeaderAndIsr response, read /brokers/ids response]
           subjects: ['controller:0']
@@ -153,11 +153,11 @@ runs:
       broker stop 2
       clock +110s
       zk expire 0
-      until step.kind = event.put and step.entity = Expire
+      until event.name = EventQueued and event.entity = Expire
     steps:
       - id: request
         section: requests
-        at: step.kind = event.put and step.entity = ControlledShutdown
+        at: event.name = EventQueued and event.entity = ControlledShutdown
         show:
           znodes: [/controller]
           messages: [ControlledShutdown request]
@@ -180,7 +180,7 @@ runs:
         source: KafkaServer.controlledShutdown
         articles: [shutdown-waits-in-queue]
       - id: gives-up
-        at: step.kind = event.put and step.entity = BrokerChange
+        at: event.name = EventQueued and event.entity = BrokerChange
         show:
           messages: [watch /brokers/ids]
           subjects: ['writes:orders-0', 'znode:/controller']
@@ -188,14 +188,14 @@ runs:
           - not writes[orders-0].ok and zk[/controller].data.brokerid = 0
       - id: expire
         section: expiry
-        from: step.msg = admin.session.expire
+        from: event.name = ExpireSession
         at: end
         show:
           writes: []
           messages: []
           subjects: ['controller:0']
         happens:
-          - step.kind = event.preempt and step.entity = BrokerChange
+          - event.name = EventPreempted and event.entity = BrokerChange
         claims:
           - count(queue[0]) = 1
         source: ControllerEventManager.clearAndPut

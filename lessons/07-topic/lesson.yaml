@@ -33,7 +33,7 @@ runs:
       until idle
     steps:
       - id: request
-        at: step.msg = net.deliver
+        at: event.name = RequestDelivered
         show:
           znodes: [/brokers/topics/orders]
           messages: [CreateTopics request]
@@ -51,40 +51,40 @@ runs:
           messages: [write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
         claims:
-          - zk[/brokers/topics/orders].data.partitions[0] = [1,2,0] and not ctx[0].partitionAssignments[orders-0]
+          - zk[/brokers/topics/orders].data.partitions[0] = [1,2,0] and not context[0].partitionAssignments[orders-0]
         source: AdminZkClient.createTopicWithAssignment
         defines: [assignment]
       - id: discover
-        at: step.msg = topics.assigned
+        at: event.name = AssignmentsCached
         show:
           controller: [event, assignments]
           messages: [watch /brokers/topics, read /brokers/topics]
           subjects: ['cache:0:assignments']
         claims:
-          - ctx[0].partitionAssignments[orders-0].replicas = [1,2,0]
+          - context[0].partitionAssignments[orders-0].replicas = [1,2,0]
         source: KafkaController.processTopicChange
         articles: [topic-creation]
       - id: new-partition
         section: leader
-        at: step.msg = psm.move
+        at: event.name = PartitionStateChanged
         show:
           controller: [assignments]
           panels: [partition-states]
           messages: []
         claims:
-          - step.args.to = NewPartition and not zk[/brokers/topics/orders/partitions/0/state]
+          - event.args.to = NewPartition and not zk[/brokers/topics/orders/partitions/0/state]
         source: KafkaController.onNewPartitionCreation
         defines: [partition-state-machine]
         articles: [new-partition]
       - id: new-replicas
-        at: step.msg = psm.first
+        at: event.name = FirstLeaderChosen
         show:
           panels: [replica-states]
           messages: []
         claims:
           - not broker[1].replica[orders-0]
         happens:
-          - step.msg = rsm.move and step.args.to = NewReplica
+          - event.name = ReplicaStateChanged and event.args.to = NewReplica
         defines: [replica-state-machine]
         question:
           correct: [all]
@@ -108,15 +108,15 @@ runs:
         defines: [leader-epoch]
         articles: [first-leader]
       - id: online
-        at: step.msg = event.done
+        at: event.name = EventFinished
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           controller: []
           panels: [partition-states]
           messages: [LeaderAndIsr]
         happens:
-          - step.msg = psm.move and step.args.to = OnlinePartition
-          - step.msg = rsm.move and step.args.to = OnlineReplica
+          - event.name = PartitionStateChanged and event.args.to = OnlinePartition
+          - event.name = ReplicaStateChanged and event.args.to = OnlineReplica
         claims:
           - not writes[orders-0].ok and not broker[1].replica[orders-0]
         question:
@@ -136,7 +136,7 @@ runs:
           - broker[0].replica[orders-0].role = follower
         source: ReplicaManager.becomeLeaderOrFollower
       - id: metadata
-        at: step.msg = admin.answer
+        at: event.name = AdminResponseReceived
         show:
           brokers: [metadata]
           panels: []
@@ -153,8 +153,8 @@ runs:
           subjects: ['writes:orders-0']
       - id: broker-down
         section: broker-down
-        from: step.msg = admin.ask and not broker[2].up
-        at: step.msg = topics.assigned
+        from: event.name = SendAdminRequest and not broker[2].up
+        at: event.name = AssignmentsCached
         show:
           znodes: [/brokers/topics/payments, /brokers/topics/payments/partitions/0/state]
           partitions: [payments-0]
@@ -191,13 +191,13 @@ runs:
               until idle
             script: |
               topic create payments [{a},{b},{c}]
-              until step.msg = topics.assigned
+              until event.name = AssignmentsCached
             then: |
               until idle
             kind: value
             value: zk[/brokers/topics/payments/partitions/0/state].data.leader
       - id: live-replicas
-        at: step.msg = admin.answer
+        at: event.name = AdminResponseReceived
         show:
           messages: [write /brokers/topics/payments/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:1:payments-0']
@@ -205,8 +205,8 @@ runs:
           - zk[/brokers/topics/payments/partitions/0/state].data.isr = [1,0]
       - id: no-replica
         section: special-cases
-        from: step.msg = admin.ask
-        at: step.msg = psm.noLiveReplica
+        from: event.name = SendAdminRequest
+        at: event.name = NoLiveReplica
         show:
           znodes: [/brokers/topics/audit, /brokers/topics/audit/partitions/0/state]
           partitions: [audit-0]
@@ -219,17 +219,17 @@ runs:
           kafka-topics.sh --bootstrap-server localhost:9092 \
             --create --topic audit --replica-assignment 2
       - id: replica-returns
-        from: step.msg = admin.broker.start
+        from: event.name = StartBroker
         at: writes[audit-0].ok
         show:
           messages: [write /brokers/topics/audit/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:2:audit-0']
         happens:
-          - step.msg = rsm.move and step.args.from = OnlineReplica and step.args.to = OnlineReplica
+          - event.name = ReplicaStateChanged and event.args.from = OnlineReplica and event.args.to = OnlineReplica
         claims:
           - zk[/brokers/topics/audit/partitions/0/state].data.leader_epoch = 0
       - id: add-partition
-        from: step.msg = admin.ask
+        from: event.name = SendAdminRequest
         at: end
         show:
           znodes: [/brokers/topics/orders]

@@ -22,8 +22,8 @@ runs:
     script: |
       broker crash 2
       clock 10s
-      until step.kind = session.expire
-      until step.msg = psm.move and step.args.to = OnlinePartition
+      until event.name = SessionExpired
+      until event.name = PartitionStateChanged and event.args.to = OnlinePartition
       hold zk.0
       clock 6ms
       release zk.0
@@ -40,7 +40,7 @@ runs:
           - writes[orders-1].ok and writes[orders-1].broker = 2
           - broker[2].replica[orders-0].role = follower
       - id: crash
-        at: step.msg = zk.session.cut
+        at: event.name = SessionDisconnected
         show:
           controller: [brokers]
           details: [addresses, sessions]
@@ -51,7 +51,7 @@ runs:
           - zk[/brokers/ids/2] and writes[orders-1].reason = leader-down
         question:
           correct: [session]
-          when: step.msg = brokers.changed
+          when: event.name = BrokersChanged
           options:
             - id: session
               key: not zk[/brokers/ids/2] and writes[orders-1].downSeconds = 18
@@ -60,16 +60,16 @@ runs:
             - id: connection
               key: writes[orders-1].downSeconds = 0
       - id: waiting
-        at: step.msg = clock.passed
+        at: event.name = ClockAdvanced
         show:
           messages: [Fetch @1]
           subjects: ['cache:0:brokers']
         claims:
-          - 2 in ctx[0].liveBrokerEpochs and writes[orders-1].downSeconds = 10
+          - 2 in context[0].liveBrokerEpochs and writes[orders-1].downSeconds = 10
         happens:
-          - step.msg = net.refused and step.args.kind = Fetch
+          - event.name = ConnectionRefused and event.args.api = Fetch
       - id: expired
-        at: step.kind = event.take and step.entity = BrokerChange
+        at: event.name = EventStarted and event.entity = BrokerChange
         show:
           controller: [event, brokers]
           messages: [watch /brokers/ids]
@@ -78,7 +78,7 @@ runs:
         claims:
           - not zk[/brokers/ids/2] and writes[orders-1].downSeconds = 18
       - id: dead
-        at: step.msg = brokers.removeLive
+        at: event.name = LiveBrokersRemoved
         show:
           details: [addresses]
           messages: [read /brokers/ids]
@@ -86,11 +86,11 @@ runs:
         source: KafkaController.processBrokerChange
         articles: [dead-brokers, broker-leaves]
         happens:
-          - step.msg = brokers.changed and step.args.dead = [2]
-          - step.msg = channel.close and step.args.broker = 2
+          - event.name = BrokersChanged and event.args.dead = [2]
+          - event.name = ChannelClosed and event.args.broker = 2
       - id: offline
         section: leaders
-        at: step.msg = psm.move
+        at: event.name = PartitionStateChanged
         show:
           znodes: [/brokers/topics/orders/partitions/1/state]
           controller: []
@@ -101,10 +101,10 @@ runs:
         defines: [offline-partition]
         articles: [on-broker-failure, partition-states]
         claims:
-          - ctx[0].partitionStates[orders-1] = OfflinePartition
-          - ctx[0].partitionStates[orders-0] = OnlinePartition
+          - context[0].partitionStates[orders-1] = OfflinePartition
+          - context[0].partitionStates[orders-0] = OnlinePartition
       - id: candidates
-        at: step.msg = zk.get
+        at: event.name = ZkGetData
         show:
           partitions: [orders-1]
           panels: [election]
@@ -121,7 +121,7 @@ runs:
             - id: neither
               key: zk[/brokers/topics/orders/partitions/1/state].data.leader = -1
       - id: elected
-        at: step.kind = zk.multi
+        at: event.name = ZkMulti
         show:
           messages: [write /brokers/topics/orders/partitions/1/state request]
           subjects: ['znode:/brokers/topics/orders/partitions/1/state']
@@ -131,7 +131,7 @@ runs:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader_epoch = 1
           - not writes[orders-1].ok
       - id: online
-        at: step.msg = broker.follower
+        at: event.name = BecameFollower
         show:
           panels: [partition-states]
           messages: [LeaderAndIsr]
@@ -139,10 +139,10 @@ runs:
         source: ZkPartitionStateMachine.doElectLeaderForPartitions
         articles: [partition-back-online]
         claims:
-          - ctx[0].partitionStates[orders-1] = OnlinePartition
+          - context[0].partitionStates[orders-1] = OnlinePartition
           - writes[orders-1].ok and writes[orders-1].broker = 0
       - id: metadata
-        at: step.msg = broker.metadata and step.entity = 'broker 1'
+        at: event.name = MetadataUpdated and event.entity = 'broker 1'
         show:
           brokers: [metadata]
           panels: []
@@ -150,7 +150,7 @@ runs:
           subjects: ['field:0:metadata', 'field:1:metadata']
         source: ReplicaManager.maybeUpdateMetadataCache
         claims:
-          - step.args.brokers = [0,1]
+          - event.args.brokers = [0,1]
       - id: stalled
         section: followers
         show:
@@ -195,7 +195,7 @@ runs:
             kind: value
             value: zk[/brokers/topics/orders/partitions/0/state].data.leader
       - id: shrink
-        at: step.msg = rsm.move and step.entity = 'orders-1·2'
+        at: event.name = ReplicaStateChanged and event.entity = 'orders-1@2'
         show:
           partitions: [orders-0]
           writes: []
@@ -207,7 +207,7 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1
           - zk[/brokers/topics/orders/partitions/1/state].data.leader_epoch = 1
         happens:
-          - step.entity = 'orders-0·2' and step.args.to = OfflineReplica
+          - event.entity = 'orders-0@2' and event.args.to = OfflineReplica
       - id: recovered
         at: end
         show:
@@ -240,12 +240,12 @@ runs:
       until idle
     script: |
       broker crash 2
-      until step.kind = session.expire
+      until event.name = SessionExpired
       until idle
     steps:
       - id: election-fails
         section: no-candidate
-        at: step.msg = psm.failed
+        at: event.name = PartitionStateChangeFailed
         show:
           znodes: [/brokers/topics/orders/partitions/1/state]
           partitions: [orders-1]
@@ -265,4 +265,4 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = -1
           - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2]
-          - ctx[0].partitionStates[orders-1] = OfflinePartition
+          - context[0].partitionStates[orders-1] = OfflinePartition

@@ -26,7 +26,7 @@ parts:
       until idle
     then: |
       broker start {back}
-      until step.kind = event.done and step.entity = BrokerChange
+      until event.name = EventFinished and event.entity = BrokerChange
     show: &partitions
       znodes: [/brokers/topics/orders, /brokers/topics/orders/partitions/*/state]
       partitions: [orders]
@@ -67,7 +67,7 @@ parts:
     goals:
       - id: writable
         ever:
-          - broker[{last}].replica[orders-0].role = leader and count(ctx[{controller}].liveBrokers) = 2
+          - broker[{last}].replica[orders-0].role = leader and count(context[{controller}].liveBrokers) = 2
       - id: replicated
         end: count(zk[/brokers/topics/orders/partitions/0/state].data.isr) = 3
       - id: preferred

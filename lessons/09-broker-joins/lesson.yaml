@@ -29,7 +29,7 @@ runs:
       until idle
       clock 1s
       broker start 2
-      until step.msg = server.registered
+      until event.name = BrokerRegistered
       hold zk.0
       until broker[2].state = 3
       release zk.0
@@ -38,7 +38,7 @@ runs:
       until idle
     steps:
       - id: degraded
-        from: step.msg = clock.passed
+        from: event.name = ClockAdvanced
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders]
@@ -50,7 +50,7 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0]
           - writes[orders-0].ok and writes[orders-0].broker = 1
       - id: registered
-        at: step.msg = server.registered
+        at: event.name = BrokerRegistered
         show:
           znodes: [/brokers/ids/*]
           controller: [brokers]
@@ -62,7 +62,7 @@ runs:
         claims:
           - zk[/brokers/ids/2] and not exists(broker[2].replica)
       - id: new
-        at: step.msg = brokers.addLive
+        at: event.name = LiveBrokersAdded
         show:
           controller: [brokers, channels]
           messages: [read /brokers/ids]
@@ -70,11 +70,11 @@ runs:
         source: KafkaController.processBrokerChange
         articles: [new-brokers, broker-joins]
         happens:
-          - step.msg = brokers.changed and step.args.new = [2]
-          - step.msg = channel.open and step.args.broker = 2
+          - event.name = BrokersChanged and event.args.new = [2]
+          - event.name = ChannelOpened and event.args.broker = 2
         question:
           correct: [outside]
-          when: step.msg = broker.follower
+          when: event.name = BecameFollower
           options:
             - id: outside
               key: broker[2].replica[orders-0].role = follower and not 2 in broker[1].replica[orders-0].isr
@@ -83,7 +83,7 @@ runs:
             - id: leader
               key: broker[2].replica[orders-0].role = leader
       - id: replica-online
-        at: step.msg = rsm.move
+        at: event.name = ReplicaStateChanged
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           controller: []
@@ -94,10 +94,10 @@ runs:
         source: KafkaController.onBrokerStartup
         articles: [on-broker-startup]
         claims:
-          - step.args.to = OnlineReplica
+          - event.args.to = OnlineReplica
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,0]
       - id: metadata
-        at: step.msg = broker.metadata and step.entity = 'broker 2'
+        at: event.name = MetadataUpdated and event.entity = 'broker 2'
         show:
           brokers: [metadata]
           panels: []
@@ -106,10 +106,10 @@ runs:
         source: KafkaController.sendUpdateMetadataRequest
         articles: [two-metadata-updates]
         happens:
-          - step.msg = broker.metadata and step.entity = 'broker 1' and step.args.partitions = 0
-          - step.msg = broker.metadata and step.entity = 'broker 2' and step.args.partitions = 1
+          - event.name = MetadataUpdated and event.entity = 'broker 1' and event.args.partitions = 0
+          - event.name = MetadataUpdated and event.entity = 'broker 2' and event.args.partitions = 1
       - id: follower
-        at: step.msg = broker.follower
+        at: event.name = BecameFollower
         show:
           brokers: [offsets]
           messages: [LeaderAndIsr]
@@ -118,37 +118,37 @@ runs:
         defines: [high-watermark]
         articles: [leadership-does-not-return]
         claims:
-          - step.args.leader = 1
+          - event.args.leader = 1
       - id: fetch
         section: catching-up
-        at: step.msg = broker.fetched
+        at: event.name = FetchApplied
         show:
           messages: [Fetch @2]
           subjects: ['replica:2:orders-0']
         source: ReplicaFetcherThread.processPartitionData
         claims:
-          - step.args.leo = 8 and step.args.hw = 8
+          - event.args.logEndOffset = 8 and event.args.highWatermark = 8
         question:
           correct: [leader]
-          when: step.msg = alterIsr.decide
+          when: event.name = IsrProposalChecked
           options:
             - id: leader
-              key: step.args.broker = 1
+              key: event.args.broker = 1
             - id: controller
-              key: step.args.broker = 0
+              key: event.args.broker = 0
             - id: follower
-              key: step.args.broker = 2
+              key: event.args.broker = 2
       - id: proposed
-        at: step.kind = req.deliver and step.args.kind = AlterIsr
+        at: event.name = RequestDelivered and event.args.api = AlterIsr
         show:
           messages: [Fetch @2 request, AlterIsr]
           subjects: ['replica:1:orders-0']
         source: Partition.maybeExpandIsr
         defines: [alter-isr]
         happens:
-          - step.msg = broker.isr.expand and step.args.proposed = [1,0,2]
+          - event.name = IsrExpansionProposed and event.args.proposed = [1,0,2]
       - id: in-sync
-        at: step.msg = broker.isr.updated
+        at: event.name = IsrUpdated
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request, AlterIsr response]
           subjects: ['znode:/brokers/topics/orders/partitions/0/state']
@@ -195,7 +195,7 @@ runs:
       until idle
     steps:
       - id: leaderless
-        from: step.msg = clock.passed
+        from: event.name = ClockAdvanced
         show:
           panels: []
           controller: [assignments]
@@ -244,7 +244,7 @@ runs:
             kind: value
             value: zk[/brokers/topics/payments/partitions/0/state].data.leader
       - id: not-eligible
-        at: step.msg = psm.failed
+        at: event.name = PartitionStateChangeFailed
         show:
           controller: []
           panels: [election]
@@ -252,9 +252,9 @@ runs:
           subjects: ['replica:1:payments-0']
         source: PartitionStateMachine.triggerOnlinePartitionStateChange
         claims:
-          - 1 in ctx[0].liveBrokerEpochs and ctx[0].partitionStates[payments-0] = OfflinePartition
+          - 1 in context[0].liveBrokerEpochs and context[0].partitionStates[payments-0] = OfflinePartition
       - id: back-online
-        from: step.msg = admin.broker.start
+        from: event.name = StartBroker
         at: writes[payments-0].ok
         show:
           messages:
@@ -279,7 +279,7 @@ runs:
     steps:
       - id: modified
         section: address
-        at: step.kind = event.take and step.entity = BrokerModifications
+        at: event.name = EventStarted and event.entity = BrokerModifications
         show:
           znodes: [/brokers/ids/2]
           partitions: []
@@ -294,7 +294,7 @@ runs:
         source: BrokerModificationsHandler.handleDataChange
         articles: [broker-modification]
         claims:
-          - ctx[0].liveBrokerEpochs[2] = zk[/brokers/ids/2].czxid
+          - context[0].liveBrokerEpochs[2] = zk[/brokers/ids/2].czxid
       - id: announced
         at: end
         show:
@@ -304,4 +304,4 @@ runs:
         source: KafkaController.processBrokerModification
         articles: [features-are-compared]
         happens:
-          - step.msg = broker.metadata and step.entity = 'broker 1' and step.args.partitions = 0
+          - event.name = MetadataUpdated and event.entity = 'broker 1' and event.args.partitions = 0

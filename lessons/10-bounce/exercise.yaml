@@ -45,33 +45,33 @@ parts:
       - id: bounced
         multi:
           - id: broker-0
-            when: step.msg = brokers.changed and 0 in step.args.bounced
+            when: event.name = BrokersChanged and 0 in event.args.bounced
           - id: broker-1
-            when: step.msg = brokers.changed and 1 in step.args.bounced
+            when: event.name = BrokersChanged and 1 in event.args.bounced
           - id: broker-2
-            when: step.msg = brokers.changed and 2 in step.args.bounced
+            when: event.name = BrokersChanged and 2 in event.args.bounced
           - id: broker-3
-            when: step.msg = brokers.changed and 3 in step.args.bounced
+            when: event.name = BrokersChanged and 3 in event.args.bounced
       - id: failed
         multi:
           - id: broker-0
-            when: step.msg = brokers.removeLive and 0 in step.args.brokers
+            when: event.name = LiveBrokersRemoved and 0 in event.args.brokers
           - id: broker-1
-            when: step.msg = brokers.removeLive and 1 in step.args.brokers
+            when: event.name = LiveBrokersRemoved and 1 in event.args.brokers
           - id: broker-2
-            when: step.msg = brokers.removeLive and 2 in step.args.brokers
+            when: event.name = LiveBrokersRemoved and 2 in event.args.brokers
           - id: broker-3
-            when: step.msg = brokers.removeLive and 3 in step.args.brokers
+            when: event.name = LiveBrokersRemoved and 3 in event.args.brokers
       - id: started
         multi:
           - id: broker-0
-            when: step.msg = brokers.changed and (0 in step.args.new or 0 in step.args.bounced)
+            when: event.name = BrokersChanged and (0 in event.args.new or 0 in event.args.bounced)
           - id: broker-1
-            when: step.msg = brokers.changed and (1 in step.args.new or 1 in step.args.bounced)
+            when: event.name = BrokersChanged and (1 in event.args.new or 1 in event.args.bounced)
           - id: broker-2
-            when: step.msg = brokers.changed and (2 in step.args.new or 2 in step.args.bounced)
+            when: event.name = BrokersChanged and (2 in event.args.new or 2 in event.args.bounced)
           - id: broker-3
-            when: step.msg = brokers.changed and (3 in step.args.new or 3 in step.args.bounced)
+            when: event.name = BrokersChanged and (3 in event.args.new or 3 in event.args.bounced)
       - id: leader
         value: zk[/brokers/topics/orders/partitions/0/state].data.leader
 
@@ -104,7 +104,7 @@ parts:
         points: 2
         ever:
           - &missed >-
-            step.msg = brokers.changed and step.args.new = [] and step.args.dead = []
+            event.name = BrokersChanged and event.args.new = [] and event.args.dead = []
             and writes[orders-0].reason = not-leader
       - id: repaired
         ever:

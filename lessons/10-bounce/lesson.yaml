@@ -26,7 +26,7 @@ runs:
       broker start 2
       clock 3s
       release 0
-      until step.msg = psm.move and step.args.to = OnlinePartition
+      until event.name = PartitionStateChanged and event.args.to = OnlinePartition
       hold zk.0
       clock 6ms
       release zk.0
@@ -43,7 +43,7 @@ runs:
         claims:
           - writes[orders-1].ok and writes[orders-1].broker = 2
       - id: busy
-        at: step.kind = hold
+        at: event.name = Hold
         show:
           controller: [brokers]
           details: [watches]
@@ -61,9 +61,9 @@ runs:
         source: BrokerChangeHandler.handleChildChange
         claims:
           - not zk[/brokers/ids/2] and not writes[orders-1].ok
-          - 2 in ctx[0].liveBrokerEpochs
+          - 2 in context[0].liveBrokerEpochs
         happens:
-          - step.kind = event.put and step.entity = BrokerChange
+          - event.name = EventQueued and event.entity = BrokerChange
         question:
           correct: [nothing]
           when: zk[/brokers/ids/2]
@@ -81,9 +81,9 @@ runs:
         command: bin/kafka-server-start.sh -daemon config/server.properties
         source: KafkaZkClient.registerBroker
         happens:
-          - step.kind = watch.lost and step.entity = /brokers/ids
+          - event.name = ChangeMissed and event.entity = /brokers/ids
       - id: no-role
-        at: step.msg = clock.passed
+        at: event.name = ClockAdvanced
         show:
           znodes: [/brokers/topics/orders/partitions/1/state]
           details: []
@@ -95,18 +95,18 @@ runs:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = 2
       - id: same-list
         section: recovery
-        at: step.msg = zk.get and step.entity = /brokers/ids/0
+        at: event.name = ZkGetData and event.entity = /brokers/ids/0
         show:
           znodes: [/brokers/ids/*]
           controller: [broker-epochs]
           messages: [read /brokers/ids]
         claims:
-          - count(ctx[0].liveBrokerEpochs) = 3 and exists(watch[/brokers/ids])
+          - count(context[0].liveBrokerEpochs) = 3 and exists(watch[/brokers/ids])
         question:
           correct: [newer]
           options:
             - id: newer
-              key: ctx[0].liveBrokerEpochs[2] < zk[/brokers/ids/2].czxid
+              key: context[0].liveBrokerEpochs[2] < zk[/brokers/ids/2].czxid
             - id: event
             - id: report
           practice:
@@ -135,34 +135,34 @@ runs:
             then: |
               release 0
               until idle
-            when: step.msg = brokers.changed
+            when: event.name = BrokersChanged
             show: {partitions: [], writes: []}
             options:
               - id: bounced
-                key: '{b} in step.args.bounced'
+                key: '{b} in event.args.bounced'
               - id: dead
-                key: '{b} in step.args.dead'
+                key: '{b} in event.args.dead'
               - id: new
-                key: '{b} in step.args.new'
+                key: '{b} in event.args.new'
       - id: bounced
-        at: step.msg = brokers.changed
+        at: event.name = BrokersChanged
         show:
           messages: [read /brokers/ids/2 response]
           subjects: ['znode:/brokers/ids/2', 'cache:0:broker-epochs']
         source: KafkaController.processBrokerChange
         articles: [bounced-brokers]
         claims:
-          - step.args.bounced = [2] and step.args.new = [] and step.args.dead = []
-          - ctx[0].liveBrokerEpochs[2] < broker[2].epoch
+          - event.args.bounced = [2] and event.args.new = [] and event.args.dead = []
+          - context[0].liveBrokerEpochs[2] < broker[2].epoch
       - id: failure
-        at: step.msg = broker.follower
+        at: event.name = BecameFollower
         show:
           znodes: [/brokers/topics/orders/partitions/1/state]
           messages: [write /brokers/topics/orders/partitions/1/state request, LeaderAndIsr]
           subjects: ['replica:0:orders-1']
         source: KafkaController.onBrokerFailure
         claims:
-          - not 2 in ctx[0].liveBrokerEpochs
+          - not 2 in context[0].liveBrokerEpochs
           - zk[/brokers/topics/orders/partitions/1/state].data.isr = [0,1]
           - writes[orders-1].ok and writes[orders-1].broker = 0
       - id: startup
@@ -172,7 +172,7 @@ runs:
           subjects: ['replica:2:orders-0', 'replica:2:orders-1']
         source: KafkaController.onBrokerStartup
         claims:
-          - ctx[0].liveBrokerEpochs[2] = zk[/brokers/ids/2].czxid
+          - context[0].liveBrokerEpochs[2] = zk[/brokers/ids/2].czxid
           - broker[2].replica[orders-0].role = follower
       - id: in-sync
         at: end
@@ -199,8 +199,8 @@ runs:
     steps:
       - id: missed
         section: without-epochs
-        from: step.kind = release
-        at: step.kind = event.done and step.entity = BrokerChange
+        from: event.name = Release
+        at: event.name = EventFinished and event.entity = BrokerChange
         show:
           znodes: [/brokers/ids]
           partitions: [orders-1]
@@ -208,9 +208,9 @@ runs:
           messages: [read /brokers/ids]
           subjects: ['cache:0:brokers']
         happens:
-          - step.msg = brokers.changed and step.args.bounced = [] and step.args.dead = []
+          - event.name = BrokersChanged and event.args.bounced = [] and event.args.dead = []
         claims:
-          - step.invariants contains 'leader-hosts orders-1'
+          - event.violations contains 'leader-role-applied orders-1'
         question:
           correct: [never]
           options:
@@ -230,7 +230,7 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = 2
           - zk[/brokers/topics/orders/partitions/1/state].data.isr = [2,0,1]
-          - ctx[0].partitionStates[orders-1] = OnlinePartition
+          - context[0].partitionStates[orders-1] = OnlinePartition
           - not exists(broker[2].replica) and writes[orders-1].reason = not-leader
   - id: stale
     setup: |
@@ -255,7 +255,7 @@ runs:
     steps:
       - id: delayed
         section: stale-requests
-        at: step.msg = broker.follower
+        at: event.name = BecameFollower
         show:
           znodes: [/brokers/ids/*]
           partitions: [payments]
@@ -265,20 +265,20 @@ runs:
           subjects: ['znode:/brokers/ids/2']
         source: RequestSendThread.doWork
         happens:
-          - step.kind = req.send and step.args.to = 2 and step.args.brokerEpoch = broker[2].epoch
+          - event.name = ControlRequestSent and event.args.to = 2 and event.args.brokerEpoch = broker[2].epoch
       - id: replaced
-        from: step.msg = admin.broker.start
+        from: event.name = StartBroker
         at: broker[2].state = 3
         show:
           messages: [write /brokers/ids/2 request, LeaderAndIsr @2]
           subjects: ['znode:/brokers/ids/2']
         claims:
-          - ctx[0].liveBrokerEpochs[2] < broker[2].epoch
+          - context[0].liveBrokerEpochs[2] < broker[2].epoch
       - id: rejected
-        at: step.kind = resp and step.args.error = STALE_BROKER_EPOCH
+        at: event.name = RequestCompleted and event.args.error = STALE_BROKER_EPOCH
         show:
           messages: [LeaderAndIsr @2]
           subjects: ['znode:/brokers/ids/2']
         source: KafkaApis.isBrokerEpochStale
         claims:
-          - step.args.kind = LeaderAndIsr and not exists(broker[2].replica)
+          - event.args.api = LeaderAndIsr and not exists(broker[2].replica)

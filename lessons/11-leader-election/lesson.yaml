@@ -36,7 +36,7 @@ runs:
       until idle
       clock +5m
       broker stop 1
-      until step.msg = shutdown.begin
+      until event.name = ControlledShutdownStarted
       hold 1.shutdown
       clock +20ms
       release 1.shutdown
@@ -57,7 +57,7 @@ runs:
         defines: [leader-election]
         articles: [election-strategies]
       - id: crash
-        at: step.msg = psm.move
+        at: event.name = PartitionStateChanged
         show:
           messages: []
           subjects: ['writes:orders-0']
@@ -109,8 +109,8 @@ runs:
         articles: [offline-election]
       - id: request
         section: planned
-        from: step.msg = admin.ask
-        at: step.msg = preferred.elect
+        from: event.name = SendAdminRequest
+        at: event.name = ReplicaElectionStarted
         show:
           writes: []
           messages: [ElectLeaders request]
@@ -130,17 +130,17 @@ runs:
             - id: offline
               key: not writes[orders-0].ok
       - id: preferred
-        at: step.msg = admin.answer
+        at: event.name = AdminResponseReceived
         show:
           messages: [ElectLeaders response]
           subjects: ['replica:2:orders-0']
         happens:
-          - step.msg = psm.failed
+          - event.name = PartitionStateChangeFailed
         source: Election.leaderForPreferredReplica
         articles: [preferred-election, preferred-is-first-assigned]
       - id: caught-up
-        from: step.msg = broker.isr.expand
-        at: step.msg = broker.isr.updated
+        from: event.name = IsrExpansionProposed
+        at: event.name = IsrUpdated
         show:
           controller: ['metric:PreferredReplicaImbalanceCount']
           messages: [AlterIsr request, write /brokers/topics/orders/partitions/0/state request]
@@ -155,11 +155,11 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [3,2,1]
         happens:
-          - step.msg = rebalance.check and step.args.misplaced = 1 and step.args.of = 1
+          - event.name = LeaderImbalanceChecked and event.args.notLed = 1 and event.args.preferred = 1
         source: KafkaController.checkAndTriggerAutoLeaderRebalance
         articles: [leader-rebalancing, rebalancing-conditions]
       - id: shutdown
-        from: step.msg = admin.broker.stop
+        from: event.name = StopBroker
         at: broker[2].replica[orders-0].role = leader and broker[1].replica[orders-0].role = follower
         show:
           controller: []
@@ -174,7 +174,7 @@ runs:
         source: Election.leaderForControlledShutdown
         articles: [shutdown-election]
       - id: reassign
-        from: step.msg = reassign.target
+        from: event.name = TargetAssignmentCached
         at: broker[2].replica[orders-0].role != leader
         show:
           znodes: [/brokers/topics/orders]
@@ -227,8 +227,8 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and broker[2].log[orders-0] = 5
       - id: no-candidate
-        from: step.msg = admin.broker.crash
-        at: step.msg = broker.leaderNotAlive
+        from: event.name = CrashBroker
+        at: event.name = LeaderUnavailable
         show:
           panels: [election]
           messages: [LeaderAndIsr, write /brokers/topics/orders/partitions/0/state request]
@@ -237,8 +237,8 @@ runs:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
         articles: [isr-is-never-empty, elections-can-fail]
       - id: force
-        from: step.msg = admin.ask
-        at: step.msg = admin.answer
+        from: event.name = SendAdminRequest
+        at: event.name = AdminResponseReceived
         show:
           messages:
             - ElectLeaders request
@@ -262,8 +262,8 @@ runs:
             - id: leads
               key: zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
       - id: truncate
-        from: step.msg = broker.follower and broker[1].up
-        at: step.msg = broker.truncated
+        from: event.name = BecameFollower and broker[1].up
+        at: event.name = LogTruncated
         show:
           panels: []
           messages: [Fetch response]
@@ -295,7 +295,7 @@ runs:
     steps:
       - id: wait
         section: special-cases
-        from: step.msg = admin.broker.start
+        from: event.name = StartBroker
         at: broker[2].log[orders-0] = 8
         show:
           panels: [election]

@@ -53,7 +53,7 @@ runs:
     # The hold separates the phases.
     script: |
       broker stop 1
-      until step.msg = psm.move
+      until event.name = PartitionStateChanged
       hold zk.0
       clock +20ms
       release zk.0
@@ -61,7 +61,7 @@ runs:
     steps:
       - id: request
         section: handover
-        at: step.msg = shutdown.begin
+        at: event.name = ControlledShutdownStarted
         show:
           controller: [shutting-down]
           messages: [ControlledShutdown request]
@@ -73,7 +73,7 @@ runs:
         defines: [controlled-shutdown]
         articles: [shutdown-request, any-broker-shuts-down]
       - id: elect
-        at: step.msg = zk.multi
+        at: event.name = ZkMulti
         show:
           znodes: [/brokers/topics/orders/partitions/0/state, /brokers/topics/orders/partitions/1/state]
           messages: [write /brokers/topics/orders/partitions/0/state request]
@@ -100,7 +100,7 @@ runs:
             - id: replace
               key: not 1 in zk[/brokers/topics/orders].data.partitions[1]
       - id: follower
-        at: step.msg = zk.multi
+        at: event.name = ZkMulti
         show:
           messages: [write /brokers/topics/orders/partitions/1/state request, StopReplica request]
           subjects: ['znode:/brokers/topics/orders/partitions/1/state', 'replica:1:orders-1']
@@ -108,7 +108,7 @@ runs:
           - zk[/brokers/topics/orders/partitions/1/state].data.leader = 2
         defines: [stop-replica]
       - id: response
-        at: step.msg = server.state
+        at: event.name = BrokerStateChanged
         show:
           znodes: [/brokers/ids/1]
           brokers: [state]
@@ -117,7 +117,7 @@ runs:
         claims:
           - broker[1].up and zk[/brokers/ids/1]
       - id: exit
-        at: step.msg = brokers.shutDown
+        at: event.name = BrokersShutDown
         show:
           brokers: []
           messages: [watch /brokers/ids]
@@ -144,7 +144,7 @@ runs:
     steps:
       - id: stuck
         section: retries
-        at: step.msg = server.shutdown.controlled
+        at: event.name = ControlledShutdownAttempted
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           writes: []
@@ -155,7 +155,7 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [1] and writes[orders-0].ok
       - id: retry
-        at: step.msg = server.shutdown.controlled and step.args.attempt = 2
+        at: event.name = ControlledShutdownAttempted and event.args.attempt = 2
         show:
           writes: [orders-0]
           brokers: [offsets]
@@ -182,7 +182,7 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = -1
         happens:
-          - step.msg = server.shutdown.controlled and step.args.attempt = 3
+          - event.name = ControlledShutdownAttempted and event.args.attempt = 3
         command: |-
           kafka-topics.sh --bootstrap-server localhost:9092 \
             --describe --under-replicated-partitions
@@ -210,7 +210,7 @@ runs:
         claims:
           - not writes[orders-0].ok
         happens:
-          - step.msg = shutdown.reply and count(step.args.remaining) = 0
+          - event.name = ControlledShutdownAnswered and count(event.args.remaining) = 0
   - id: busy
     setup: |
       cluster brokers=0,1,2
@@ -238,4 +238,4 @@ runs:
         claims:
           - writes[orders-0].ok and writes[orders-0].broker = 1
         happens:
-          - step.msg = event.put and step.vtime_ms > 45000
+          - event.name = EventQueued and event.timeMs > 45000

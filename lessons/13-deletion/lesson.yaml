@@ -42,7 +42,7 @@ runs:
         command: kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic orders
         source: ZkAdminManager.deleteTopics
       - id: queued
-        at: step.msg = deletion.queue
+        at: event.name = DeletionQueued
         show:
           controller: [deletions]
           messages: [watch /admin/delete_topics, read /admin/delete_topics response]
@@ -50,18 +50,18 @@ runs:
         articles: [topic-deletion]
       - id: hidden
         section: delete
-        at: not broker[0].meta.partition and not broker[1].meta.partition and not broker[2].meta.partition
+        at: not broker[0].metadata.partition and not broker[1].metadata.partition and not broker[2].metadata.partition
         show:
           znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
           controller: []
           brokers: [offsets, metadata]
           messages: [UpdateMetadata]
         claims:
-          - ctx[0].partitionStates[orders-0] = NonExistentPartition
+          - context[0].partitionStates[orders-0] = NonExistentPartition
           - broker[1].log[orders-0] = 3
         source: TopicDeletionManager.onTopicDeletion
       - id: stopped
-        at: ctx[0].replicaStates[orders-0·0] = OfflineReplica and ctx[0].replicaStates[orders-0·1] = OfflineReplica and ctx[0].replicaStates[orders-0·2] = OfflineReplica
+        at: context[0].replicaStates[orders-0@0] = OfflineReplica and context[0].replicaStates[orders-0@1] = OfflineReplica and context[0].replicaStates[orders-0@2] = OfflineReplica
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           brokers: []
@@ -76,21 +76,21 @@ runs:
           znodes: [/admin/delete_topics/orders]
           messages: [StopReplica]
         claims:
-          - ctx[0].replicaStates[orders-0·0] = ReplicaDeletionStarted
-          - ctx[0].replicaStates[orders-0·2] = ReplicaDeletionStarted
+          - context[0].replicaStates[orders-0@0] = ReplicaDeletionStarted
+          - context[0].replicaStates[orders-0@2] = ReplicaDeletionStarted
         source: ReplicaManager.stopReplicas
       - id: confirmed
-        at: ctx[0].replicaStates[orders-0·0] = ReplicaDeletionSuccessful and ctx[0].replicaStates[orders-0·1] = ReplicaDeletionSuccessful and ctx[0].replicaStates[orders-0·2] = ReplicaDeletionSuccessful
+        at: context[0].replicaStates[orders-0@0] = ReplicaDeletionSuccessful and context[0].replicaStates[orders-0@1] = ReplicaDeletionSuccessful and context[0].replicaStates[orders-0@2] = ReplicaDeletionSuccessful
         show:
           messages: [StopReplica response]
         source: TopicDeletionManager.completeReplicaDeletion
       - id: forgotten
-        at: step.msg = rsm.move and step.entity = orders-0·2 and step.args.to = NonExistentReplica
+        at: event.name = ReplicaStateChanged and event.entity = orders-0@2 and event.args.to = NonExistentReplica
         show:
           znodes: [/brokers/topics/orders, /config/topics/orders, /admin/delete_topics/orders]
           messages: []
         claims:
-          - count(ctx[0].replicaStates) = 0
+          - count(context[0].replicaStates) = 0
         question:
           correct: [marker]
           options:
@@ -125,7 +125,7 @@ runs:
     steps:
       - id: broker-down
         section: blocked
-        from: step.msg = admin.ask
+        from: event.name = SendAdminRequest
         at: zk[/admin/delete_topics/orders]
         show:
           znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
@@ -137,7 +137,7 @@ runs:
           - not broker[2].up and broker[2].log[orders-0] = 3
         question:
           correct: [partial]
-          when: step.msg = admin.clock
+          when: event.name = AdvanceClock
           options:
             - id: partial
               key: not exists(broker[1].log[orders-0]) and zk[/brokers/topics/orders]
@@ -183,11 +183,11 @@ runs:
           messages: [StopReplica]
           subjects: ['replica:2:orders-0']
         claims:
-          - ctx[0].replicaStates[orders-0·2] = ReplicaDeletionIneligible
+          - context[0].replicaStates[orders-0@2] = ReplicaDeletionIneligible
         source: TopicDeletionManager.markTopicIneligibleForDeletion
       - id: stuck
-        from: step.msg = admin.clock
-        at: step.msg = admin.answer and step.args.result contains TOPIC_ALREADY_EXISTS
+        from: event.name = AdvanceClock
+        at: event.name = AdminResponseReceived and event.args.error contains TOPIC_ALREADY_EXISTS
         show:
           znodes: [/brokers/topics/orders, /admin/delete_topics/orders]
           controller: [deletions]
@@ -197,13 +197,13 @@ runs:
           subjects: ['znode:/brokers/topics/orders']
         claims:
           - zk[/brokers/topics/orders].data.partitions[0] = [1,2,0]
-          - ctx[0].replicaStates[orders-0·2] = OfflineReplica
+          - context[0].replicaStates[orders-0@2] = OfflineReplica
           - metric[0].TopicsIneligibleToDeleteCount = 1
         command: >-
           kafka-topics.sh --bootstrap-server localhost:9092 --create
           --topic orders --replica-assignment 0:1
       - id: resumed
-        at: step.msg = deletion.done
+        at: event.name = DeletionCompleted
         show:
           messages: [StopReplica @2, write /admin/delete_topics/orders request]
           subjects: ['broker:2']

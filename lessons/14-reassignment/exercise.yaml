@@ -31,7 +31,7 @@ parts:
       - id: throttled
         ever:
           - >-
-            step.msg = reassign.accept and {d} in step.args.adding and
+            event.name = ReassignmentAccepted and {d} in event.args.adding and
             zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate]
       - id: cleared
         still: not zk[/config/brokers/{d}].data.config[follower.replication.throttled.rate]

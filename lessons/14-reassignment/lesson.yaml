@@ -29,11 +29,11 @@ runs:
       produce orders-0 3
       clock +1s
       release net.3>1.fetch
-      until step.msg = psm.move
+      until event.name = PartitionStateChanged
       hold zk.0
       clock +20ms
       release zk.0
-      until step.msg = rsm.move and step.args.to = NonExistentReplica
+      until event.name = ReplicaStateChanged and event.args.to = NonExistentReplica
       hold zk.0
       clock +20ms
       release zk.0
@@ -50,7 +50,7 @@ runs:
           - broker[1].log[orders-0] = 5 and not broker[3].replica[orders-0]
         defines: [reassignment]
       - id: request
-        at: step.msg = event.take
+        at: event.name = EventStarted
         show:
           writes: []
           messages: [AlterPartitionReassignments request]
@@ -86,11 +86,11 @@ runs:
               reassign orders-0 [{a},{b}]
             then: |
               until idle
-            when: step.msg = reassign.begin
+            when: event.name = ReassignmentStarted
             kind: value
             value: count(zk[/brokers/topics/orders].data.partitions[0])
       - id: union
-        at: step.msg = reassign.begin
+        at: event.name = ReassignmentStarted
         show:
           messages: [write /brokers/topics/orders request]
           subjects: ['znode:/brokers/topics/orders']
@@ -106,9 +106,9 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader_epoch = 1 and zk[/brokers/topics/orders/partitions/0/state].data.isr = [1,2]
         happens:
-          - step.msg = admin.answer
+          - event.name = AdminResponseReceived
       - id: writes
-        from: step.msg = admin.ask
+        from: event.name = SendAdminRequest
         at: broker[2].log[orders-0] = 8
         show:
           writes: [orders-0]
@@ -124,8 +124,8 @@ runs:
             - id: poll
             - id: verify
       - id: in-sync
-        from: step.msg = net.deliver and step.lane = "3>1"
-        at: step.msg = zk.multi
+        from: event.name = RequestDelivered and event.thread = "3>1"
+        at: event.name = ZkMulti
         show:
           messages: [Fetch @3 response, AlterIsr request, write /brokers/topics/orders/partitions/0/state request]
           subjects: ['replica:3:orders-0', 'znode:/brokers/topics/orders/partitions/0/state']
@@ -134,8 +134,8 @@ runs:
         source: KafkaController.maybeCompleteReassignment
       - id: leader
         section: shrink
-        from: step.msg = reassign.target
-        at: step.kind = release
+        from: event.name = TargetAssignmentCached
+        at: event.name = Release
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request, LeaderAndIsr]
           subjects: ['replica:3:orders-0']
@@ -144,14 +144,14 @@ runs:
           - broker[1].replica[orders-0].role = leader
         source: KafkaController.moveReassignedPartitionLeaderIfRequired
       - id: remove
-        at: step.kind = release
+        at: event.name = Release
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request, StopReplica]
           subjects: ['broker:1', 'znode:/brokers/topics/orders/partitions/0/state']
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.isr = [2,3] and not broker[1].replica[orders-0]
         happens:
-          - step.msg = broker.deleted
+          - event.name = ReplicaDeleted
         source: KafkaController.stopRemovedReplicasOfReassignedPartition
       - id: finish
         at: end
@@ -187,7 +187,7 @@ runs:
     steps:
       - id: crash
         section: recovery
-        at: step.kind = session.cut
+        at: event.name = SessionDisconnected
         show:
           znodes: [/brokers/topics/orders]
           messages: []
@@ -203,7 +203,7 @@ runs:
               key: zk[/brokers/topics/orders].data.partitions[0] = [3,2,1]
           when: end
       - id: resume
-        at: step.msg = reassign.leaderEpoch
+        at: event.name = LeaderEpochIncremented
         show:
           controller: [reassignments]
           messages: [read /brokers/topics/orders request]
@@ -238,7 +238,7 @@ runs:
     steps:
       - id: stalled
         section: special-cases
-        at: step.msg = clock.passed
+        at: event.name = ClockAdvanced
         show:
           messages: []
           subjects: ['broker:3', 'cache:0:reassignments']
@@ -251,12 +251,12 @@ runs:
           messages: [LeaderAndIsr @3]
           subjects: ['replica:3:orders-0']
         happens:
-          - step.msg = reassign.leaderEpoch
+          - event.name = LeaderEpochIncremented
         source: KafkaController.onBrokerStartup
         articles: [resume-reassignment]
       - id: cancel
-        from: step.msg = admin.ask
-        at: step.msg = reassign.accept
+        from: event.name = SendAdminRequest
+        at: event.name = ReassignmentAccepted
         show:
           writes: []
           messages: [AlterPartitionReassignments request, write /brokers/topics/orders request]
@@ -274,5 +274,5 @@ runs:
         claims:
           - broker[3].replica[orders-0]
         happens:
-          - step.msg = broker.stopRefused
+          - event.name = StopReplicaRejected
         source: ReplicaManager.stopReplicas

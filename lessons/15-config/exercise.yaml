@@ -29,17 +29,17 @@ parts:
       broker start {c}
       until idle
       release {b}.config
-      until layers[{b}][num.io.threads].value != {shared}
+      until brokerConfig[{b}][num.io.threads].value != {shared}
     show: &evidence
       znodes: [/config/brokers/*]
       brokers: ['config:num.io.threads']
     questions:
       - id: running
-        value: layers[{a}][num.io.threads].value
+        value: brokerConfig[{a}][num.io.threads].value
       - id: started
-        value: layers[{c}][num.io.threads].value
+        value: brokerConfig[{c}][num.io.threads].value
       - id: slow
-        value: layers[{b}][num.io.threads].value
+        value: brokerConfig[{b}][num.io.threads].value
 
   - id: overrides
     kind: repair
@@ -61,10 +61,10 @@ parts:
       - id: file
         points: 2
         end: >-
-          broker[{a}].up and not layers[{a}][num.io.threads] and
-          broker[{b}].up and not layers[{b}][num.io.threads]
+          broker[{a}].up and not brokerConfig[{a}][num.io.threads] and
+          broker[{b}].up and not brokerConfig[{b}][num.io.threads]
       - id: kept
-        never: layers[{c}][num.io.threads].value != {shared}
+        never: brokerConfig[{c}][num.io.threads].value != {shared}
       - id: running
         never: not (broker[0].up and broker[1].up and broker[2].up)
     par: 3

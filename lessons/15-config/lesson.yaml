@@ -48,7 +48,7 @@ runs:
           brokers: ['config:topics/orders:max.message.bytes']
         defines: [dynamic-config]
       - id: stored
-        at: step.kind = zk.set and step.entity = /config/topics/orders
+        at: event.name = ZkSetData and event.entity = /config/topics/orders
         show:
           messages: [IncrementalAlterConfigs request, write /config/topics/orders request]
           subjects: ['znode:/config/topics/orders']
@@ -71,7 +71,7 @@ runs:
         source: ZkNodeChangeNotificationListener
         articles: [watch-cost, notification-listener]
       - id: notification
-        at: step.msg = dynconfig.ask and notices[2][/config/changes].asked
+        at: event.name = ScanQueued and notificationListener[2][/config/changes].scanQueued
         show:
           messages: [write /config/changes/* request, watch /config/changes]
           subjects: ['znode:/config/changes']
@@ -82,11 +82,11 @@ runs:
         articles: [notification-formats, version-one-types]
       - id: list
         section: apply
-        at: step.msg = dynconfig.pass and step.lane = '2.config'
+        at: event.name = NotificationsListed and event.thread = '2.config'
         show:
           messages: [read /config/changes @1]
         claims:
-          - step.args.listed = 1
+          - event.args.listed = 1
           - count(watch[/config/changes].child) = 3
         source: ZkNodeChangeNotificationListener.processNotifications
         articles: [notification-processing]
@@ -101,7 +101,7 @@ runs:
         articles: [config-handlers]
       - id: slow
         section: catch-up
-        at: notices[0][/config/changes].last = 2 and notices[2][/config/changes].last = 2
+        at: notificationListener[0][/config/changes].lastExecutedChange = 2 and notificationListener[2][/config/changes].lastExecutedChange = 2
         show:
           messages: [watch /config/changes]
           subjects: ['field:1:config:topics/orders:max.message.bytes']
@@ -117,14 +117,14 @@ runs:
             - id: skip
               key: config[1].topics.orders[max.message.bytes] = 2000000
       - id: latest
-        at: step.msg = dynconfig.apply and step.lane = '1.config'
+        at: event.name = ConfigApplied and event.thread = '1.config'
         show:
           messages: [read /config/changes/* @1, read /config/topics/orders @1]
           subjects: ['field:1:config:topics/orders:max.message.bytes']
         claims:
-          - notices[1][/config/changes].last < 2
+          - notificationListener[1][/config/changes].lastExecutedChange < 2
       - id: down
-        at: notices[0][/config/changes].last = 3 and notices[1][/config/changes].last = 3
+        at: notificationListener[0][/config/changes].lastExecutedChange = 3 and notificationListener[1][/config/changes].lastExecutedChange = 3
         show:
           messages: [watch /config/changes]
           subjects: ['broker:2']
@@ -141,26 +141,26 @@ runs:
             - id: watch
             - id: controller
       - id: startup
-        at: notices[2][/config/changes].last = 3
+        at: notificationListener[2][/config/changes].lastExecutedChange = 3
         show:
           messages: [read /config/topics/orders @2 response, read /config/changes @2 response]
           subjects: ['field:2:config:topics/orders:max.message.bytes']
         happens:
-          - step.msg = dynconfig.pass and step.lane = '2.config' and step.args.listed = 4 and step.args.seen = 0
+          - event.name = NotificationsListed and event.thread = '2.config' and event.args.listed = 4 and event.args.seen = 0
         command: kafka-server-start.sh config/server.properties
         source: DynamicConfigManager.startup
         articles: [listener-startup]
       - id: per-broker
         section: broker-configs
-        from: step.msg = admin.ask
-        at: notices[0][/config/changes].last = 4 and notices[1][/config/changes].last = 4 and notices[2][/config/changes].last = 4
+        from: event.name = SendAdminRequest
+        at: notificationListener[0][/config/changes].lastExecutedChange = 4 and notificationListener[1][/config/changes].lastExecutedChange = 4 and notificationListener[2][/config/changes].lastExecutedChange = 4
         show:
           znodes: [/config/brokers/1, /config/brokers/<default>]
           brokers: ['config:num.io.threads']
           messages: [IncrementalAlterConfigs request, write /config/changes/* request]
           subjects: ['znode:/config/brokers/1']
         claims:
-          - layers[1][num.io.threads].value = 16
+          - brokerConfig[1][num.io.threads].value = 16
         command: >-
           kafka-configs.sh --bootstrap-server localhost:9092 --alter
           --entity-type brokers --entity-name 1 --add-config num.io.threads=16
@@ -168,11 +168,11 @@ runs:
           correct: [specific]
           options:
             - id: specific
-              key: layers[1][num.io.threads].value = 16 and layers[2][num.io.threads].value = 12
+              key: brokerConfig[1][num.io.threads].value = 16 and brokerConfig[2][num.io.threads].value = 12
             - id: newest
-              key: layers[1][num.io.threads].value = 12
+              key: brokerConfig[1][num.io.threads].value = 12
             - id: restart
-              key: layers[2][num.io.threads].value != 12
+              key: brokerConfig[2][num.io.threads].value != 12
           practice:
             vary:
               - names: [own, shared]
@@ -196,7 +196,7 @@ runs:
             show:
               znodes: [/config/brokers/*]
             kind: value
-            value: layers[1][num.io.threads].value
+            value: brokerConfig[1][num.io.threads].value
       - id: precedence
         from: zk[/config/brokers/<default>]
         at: end
@@ -204,7 +204,7 @@ runs:
           messages: [read /config/brokers/<default> response]
           subjects: ['field:1:config:num.io.threads']
         claims:
-          - layers[0][num.io.threads].value = 12
+          - brokerConfig[0][num.io.threads].value = 12
         command: >-
           kafka-configs.sh --bootstrap-server localhost:9092 --alter
           --entity-type brokers --entity-default --add-config num.io.threads=12

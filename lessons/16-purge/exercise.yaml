@@ -77,8 +77,8 @@ parts:
             config[{b}].topics.orders[retention.ms] = 7200000 and
             config[{a}].topics.orders[retention.ms] != 7200000 and
             zk[/config/topics/orders].data.config[retention.ms] = 7200000 and
-            notices[{a}][/config/changes].last = notices[{b}][/config/changes].last and
-            step.lane = {a}.config
+            notificationListener[{a}][/config/changes].lastExecutedChange = notificationListener[{b}][/config/changes].lastExecutedChange and
+            event.thread = {a}.config
       - id: repaired
         ever:
           - *stale

@@ -43,7 +43,7 @@ runs:
     steps:
       - id: problem
         section: notifications
-        at: step.kind = zk.set and step.entity = /config/topics/orders
+        at: event.name = ZkSetData and event.entity = /config/topics/orders
         show:
           partitions: [orders]
           znodes: [/config/topics/orders]
@@ -66,7 +66,7 @@ runs:
           - zk[/config/changes/config_change_0000000002].data.entity_path = 'topics/orders'
         source: AdminZkClient.changeEntityConfig
       - id: applied
-        at: notices[0][/config/changes].last = 2 and notices[1][/config/changes].last = 2 and notices[2][/config/changes].last = 2
+        at: notificationListener[0][/config/changes].lastExecutedChange = 2 and notificationListener[1][/config/changes].lastExecutedChange = 2 and notificationListener[2][/config/changes].lastExecutedChange = 2
         show:
           messages: [watch /config/changes, read /config/topics/orders request]
         claims:
@@ -76,7 +76,7 @@ runs:
         source: ZkNodeChangeNotificationListener.processNotifications
       - id: expiry
         section: purge
-        from: step.msg = admin.clock
+        from: event.name = AdvanceClock
         show:
           partitions: []
           znodes: [/config/changes]
@@ -96,13 +96,13 @@ runs:
             - id: zookeeper
               key: not zk[/config/changes/config_change_0000000000]
       - id: no-timer
-        at: step.msg = admin.ask
+        at: event.name = SendAdminRequest
         show:
           messages: []
         claims:
           - zk[/config/changes/config_change_0000000000] and zk[/config/changes/config_change_0000000001]
       - id: trigger
-        at: notices[0][/config/changes].last = 3 and notices[1][/config/changes].last = 3 and notices[2][/config/changes].last = 3
+        at: notificationListener[0][/config/changes].lastExecutedChange = 3 and notificationListener[1][/config/changes].lastExecutedChange = 3 and notificationListener[2][/config/changes].lastExecutedChange = 3
         show:
           messages: [write /config/changes/* request, watch /config/changes]
         claims:
@@ -157,7 +157,7 @@ runs:
               - id: '3'
                 key: not zk[/config/changes/config_change_0000000002] and zk[/config/changes/config_change_0000000003]
       - id: purged
-        at: step.msg = dynconfig.pass.done and step.lane = '2.config'
+        at: event.name = ScanCompleted and event.thread = '2.config'
         show:
           messages: [write /config/changes/* request]
           subjects: ['znode:/config/changes']
@@ -168,7 +168,7 @@ runs:
         articles: [notification-purge, purge-is-by-age]
       - id: fast-clock
         section: skew
-        at: step.kind = clock.warp and step.args.broker = 2
+        at: event.name = SkewClock and event.args.broker = 2
         show:
           messages: []
           subjects: ['broker:2']
@@ -176,7 +176,7 @@ runs:
           - zk[/config/changes/config_change_0000000002] and zk[/config/changes/config_change_0000000003]
         defines: [clock-skew]
       - id: stalled
-        at: notices[0][/config/changes].last = 4 and notices[2][/config/changes].last = 4
+        at: notificationListener[0][/config/changes].lastExecutedChange = 4 and notificationListener[2][/config/changes].lastExecutedChange = 4
         show:
           znodes: [/config/topics/orders, /config/changes]
           brokers: ['config:topics/orders:retention.ms']
@@ -197,8 +197,8 @@ runs:
           panels: [notifications]
           messages: [write /config/changes/* @2 request]
         claims:
-          - step.args.client = '2'
-          - notices[1][/config/changes].last = 3
+          - event.args.client = '2'
+          - notificationListener[1][/config/changes].lastExecutedChange = 3
         question:
           correct: [old]
           options:
@@ -209,7 +209,7 @@ runs:
             - id: gap
               key: config[1].topics.orders[retention.ms] = 604800000
       - id: missed
-        at: step.msg = dynconfig.pass and step.lane = '1.config'
+        at: event.name = NotificationsListed and event.thread = '1.config'
         show:
           partitions: [orders]
           znodes: [/config/topics/orders, /config/changes]
@@ -218,11 +218,11 @@ runs:
           messages: [read /config/changes @1]
           subjects: ['field:1:config:topics/orders:retention.ms']
         claims:
-          - step.args.listed = 0
+          - event.args.listed = 0
           - broker[1].replica[orders-0].role = leader
           - zk[/config/topics/orders].data.config[retention.ms] = 604800000
       - id: repaired
-        from: step.msg = admin.ask
+        from: event.name = SendAdminRequest
         at: end
         show:
           messages: [write /config/changes/* request, watch /config/changes @1, read /config/topics/orders @1]

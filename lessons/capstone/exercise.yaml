@@ -45,7 +45,7 @@ parts:
       - id: records
         points: 2
         never: >-
-          step.msg = broker.truncated or
+          event.name = LogTruncated or
           (broker[{b}].replica[orders-0].role = leader and
           broker[{b}].log[orders-0] < broker[{a}].log[orders-0]) or
           not zk[/brokers/topics/orders] or not zk[/brokers/topics/clicks]
@@ -203,9 +203,9 @@ parts:
           - id: fixed
             points: 3
             end: >-
-              layers[{a}][message.max.bytes].value >= 2000000 and
-              layers[{b}][message.max.bytes].value >= 2000000 and
-              layers[{c}][message.max.bytes].value >= 2000000
+              brokerConfig[{a}][message.max.bytes].value >= 2000000 and
+              brokerConfig[{b}][message.max.bytes].value >= 2000000 and
+              brokerConfig[{c}][message.max.bytes].value >= 2000000
         par: 1
         solution: |
           kafka-configs --bootstrap-server localhost:9092 --alter --entity-type brokers \

@@ -6,12 +6,10 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
-	"encoding/json"
 	"maps"
 	"os"
 	"path/filepath"
 
-	"controllerscope/core/course/lesson"
 	"controllerscope/site/generator"
 	"controllerscope/site/serve"
 	"controllerscope/wasm/wasmbuild"
@@ -25,7 +23,7 @@ func buildAssets(o options) (*generator.Assets, error) {
 	if assets.Files["icon.svg"], err = os.ReadFile(filepath.Join(o.site, "icon.svg")); err != nil {
 		return nil, err
 	}
-	if err := addDetails(assets, o.site); err != nil {
+	if err := addDetails(assets, os.DirFS(filepath.Join(o.site, ".."))); err != nil {
 		return nil, err
 	}
 	if o.lessons != "" {
@@ -38,23 +36,6 @@ func buildAssets(o options) (*generator.Assets, error) {
 	assets.Wasm = assets.Files.AddHashed("core.wasm", engine)
 	assets.Files[noticesFile], err = thirdPartyNotices(o.site)
 	return assets, err
-}
-
-func addDetails(assets *generator.Assets, site string) error {
-	code := &sources{filepath.Join(site, ".."), map[string]map[string]goFunction{}}
-	assets.Details = map[string]string{}
-	for _, lang := range lesson.Languages() {
-		details, err := readDetailsData(lang, code)
-		if err != nil {
-			return err
-		}
-		data, err := json.Marshal(details)
-		if err != nil {
-			return err
-		}
-		assets.Details[lang] = assets.Files.AddHashed("details-"+lang+".json", data)
-	}
-	return nil
 }
 
 // readEngine returns the WASM engine in file. If file is empty, it compiles the engine.

@@ -3,43 +3,54 @@ package main
 // These tests check that the source code and invariants in the Details view match the engine.
 
 import (
+	"os"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/controller"
-	"controllerscope/core/kafka/dynconfig"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/sim"
 	"controllerscope/site/generator"
 )
 
-func TestEveryMessageHasSourceCode(t *testing.T) {
-	s := &sources{"../..", map[string]map[string]goFunction{}}
-	found := 0
-	for _, m := range append(append([]env.Message{}, controller.Messages...), dynconfig.Messages...) {
-		f, err := s.function(m.Src)
-		require.NoError(t, err, m.Key)
-		require.True(t, strings.HasPrefix(f.File, "core/"), f.File)
-		require.Contains(t, f.Text, "func (", m.Src)
-		require.Contains(t, f.Text, m.Src[strings.LastIndex(m.Src, ".")+1:]+"(")
-		if len(f.mentions(m.Key)) > 0 {
-			found++
-		}
-	}
-	require.Greater(t, found, 60, "messages with a known source line")
-	_, err := s.function("controller.(*Controller).absent")
-	require.EqualError(t, err, "package controller has no function (*Controller).absent")
-	_, err = s.function("controller")
-	require.EqualError(t, err, `invalid src "controller" (want PACKAGE.FUNCTION or PACKAGE.(*TYPE).METHOD)`)
-	f, err := s.function("controller.(*Controller).elect")
+func TestEveryEventIsEmitted(t *testing.T) {
+	details, err := readEventSources(os.DirFS("../.."))
 	require.NoError(t, err)
-	lines := strings.Split(f.Text, "\n")
-	for _, n := range f.mentions("elect.taken") {
-		require.Contains(t, lines[n], "c.trace.controllerExists(", "the call to the helper that emits the key")
+	for _, name := range events.Names() {
+		source := details.Events[name]
+		require.NotEmpty(t, source.Lines, name)
+		require.Contains(t, details.Functions[source.Function].Text, lastPart(source.Function)+"(", name)
 	}
-	require.Len(t, f.mentions("elect.taken"), 1)
+	for name, function := range usualEmitters {
+		require.Equal(t, function, lastPart(details.Events[name].Function), name)
+	}
+
+	_, err = readEventSources(fstest.MapFS{"core/kafka/a": {}, "core/sim/a": {}, "headless/a": {}})
+	require.ErrorContains(t, err, events.Name(events.WatchSet{}))
+}
+
+func TestSourceShowsTheLogicBehindHelpers(t *testing.T) {
+	details, err := readEventSources(os.DirFS("../.."))
+	require.NoError(t, err)
+	for _, c := range []struct {
+		event                  events.Event
+		function, line, method string
+	}{
+		{events.ControllerElectionSkipped{}, "controller.(*Controller).elect", "c.trace.controllerExists(",
+			"KafkaController.elect"},
+		{events.ZkClientExpired{}, "zkclient.(*Client).StateChanged", "c.traceStateChange(",
+			"ZooKeeperClient.ZooKeeperClientWatcher.process"},
+		{events.IsrShrinkProposed{}, "broker.(*Broker).maybeShrinkISR", "b.propose(", "Partition.maybeShrinkIsr"},
+		{events.ZkCheck{}, "sim.(*Simulation).recordOp", "events.NewZkRequest(", "ZooKeeperClient.send"},
+	} {
+		source := details.Events[events.Name(c.event)]
+		require.Equal(t, c.function, source.Function)
+		require.Equal(t, c.method, source.Method)
+		require.Len(t, source.Lines, 1)
+		require.Contains(t, strings.Split(details.Functions[c.function].Text, "\n")[source.Lines[0]], c.line)
+	}
 }
 
 func TestInvariantsAreTranslated(t *testing.T) {

@@ -1,136 +1,185 @@
 package main
 
 import (
-	"fmt"
+	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"os"
-	"path/filepath"
-	"regexp"
-	"slices"
-	"strconv"
+	"go/types"
+	"io/fs"
+	"path"
 	"strings"
+
+	"controllerscope/core/kafka/events"
 )
 
-// This file extracts the source code of the simulator's Go functions, so that a lesson can show and
-// highlight the code behind each event.
+// This file finds the Go function that emits each trace event, and the Kafka method that the event
+// mirrors, so that the site can show the code behind it.
 
-// goFunction is the source code of a Go function, including its doc comment. The site shows it next
-// to the trace events that the function emits.
+// emitterDirs lists the directory trees that emit events. If several emit the same event, the first
+// one counts.
+var emitterDirs = []string{kafkaDir, "core/sim", "headless"}
+
+const (
+	kafkaDir  = "core/kafka"
+	eventsDir = kafkaDir + "/events"
+	// tracerFiles hold the methods through which the controller emits its events.
+	tracerFiles = kafkaDir + "/controller/trace*.go"
+	// isrHelper is the one other helper whose name does not start with "trace".
+	isrHelper = "broker.propose"
+)
+
+// goFunction is the source code of a Go function, including its doc comment.
 type goFunction struct {
 	File string `json:"file"` // relative to the repository root
 	Line int    `json:"line"` // 1-based line of the start of Text
 	Text string `json:"text"`
 
-	// pkg holds all functions of the same package, keyed by nameOf.
-	pkg map[string]goFunction
+	name string // as in a stack trace, such as "controller.(*Controller).elect"
+	// calledAs is the key under which the function appears in its callers' uses.
+	calledAs string
+	// isHelper marks a function that only builds events for its callers.
+	isHelper bool
+	// uses holds the 0-based lines of Text that construct a value or call a function. A key is like
+	// "events.WatchSet", "trace.elected" for the controller's tracer, or else "PACKAGE.NAME".
+	uses map[string][]int
 }
 
-// mentions returns the 0-based lines of Text to highlight for a message key: those that contain the
-// quoted key or, if there are none, those that call a helper that contains it. Helpers are matched
-// by name within the package, one call deep.
-func (f goFunction) mentions(key string) []int {
-	quoted := strconv.Quote(key)
-	if lines := f.linesMatching(regexp.QuoteMeta(quoted)); len(lines) > 0 {
-		return lines
-	}
-	var lines []int
-	for name, helper := range f.pkg {
-		if strings.Contains(helper.Text, quoted) {
-			unqualified := name[strings.LastIndex(name, ".")+1:]
-			lines = append(lines, f.linesMatching(`\b`+unqualified+`\(`)...)
-		}
-	}
-	slices.Sort(lines)
-	return slices.Compact(lines)
-}
-
-// linesMatching returns the 0-based lines of Text that match a regular expression.
-func (f goFunction) linesMatching(pattern string) []int {
-	re := regexp.MustCompile(pattern)
-	var lines []int
-	for i, line := range strings.Split(f.Text, "\n") {
-		if re.MatchString(line) {
-			lines = append(lines, i)
-		}
-	}
-	return lines
-}
-
-// sources looks up functions in the packages that emit trace events. It parses each package once.
+// sources is the code that declares and emits trace events.
 type sources struct {
-	root     string // repository root
-	packages map[string]map[string]goFunction
+	functions    []*goFunction
+	kafkaMethods map[string]string // by event name
 }
 
-// function returns the function named by a message's Src, such as "controller.(*Controller).elect",
-// "sim.network.Send" or "env.NewPath".
-func (s *sources) function(src string) (goFunction, error) {
-	pkg, name, ok := strings.Cut(src, ".")
-	if !ok {
-		return goFunction{}, fmt.Errorf("invalid src %q (want PACKAGE.FUNCTION or PACKAGE.(*TYPE).METHOD)", src)
-	}
-	if s.packages[pkg] == nil {
-		read, err := readPackage(s.root, pkg)
+// readSources parses the non-test code in emitterDirs.
+func readSources(repository fs.FS) (*sources, error) {
+	s := &sources{kafkaMethods: map[string]string{}}
+	for _, dir := range emitterDirs {
+		err := fs.WalkDir(repository, dir, func(name string, _ fs.DirEntry, err error) error {
+			if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+				return err
+			}
+			return s.readFile(repository, name)
+		})
 		if err != nil {
-			return goFunction{}, err
+			return nil, err
 		}
-		s.packages[pkg] = read
 	}
-	f, ok := s.packages[pkg][name]
-	if !ok {
-		return goFunction{}, fmt.Errorf("package %s has no function %s", pkg, name)
-	}
-	return f, nil
+	return s, nil
 }
 
-// readPackage returns the non-test functions of the package named pkg, keyed by nameOf.
-func readPackage(root, pkg string) (map[string]goFunction, error) {
-	var dir string
-	for _, parent := range []string{"core/", "core/kafka/", "headless/internal/", "headless/internal/live/"} {
-		dir = parent + pkg
-		if _, err := os.Stat(filepath.Join(root, dir)); err == nil {
-			break
-		}
-	}
-	files, err := filepath.Glob(filepath.Join(root, dir, "*.go"))
+func (s *sources) readFile(repository fs.FS, name string) error {
+	text, err := fs.ReadFile(repository, name)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	out := map[string]goFunction{}
-	for _, file := range files {
-		if strings.HasSuffix(file, "_test.go") {
-			continue
-		}
-		text, err := os.ReadFile(file)
-		if err != nil {
-			return nil, err
-		}
-		set := token.NewFileSet()
-		parsed, err := parser.ParseFile(set, file, text, parser.ParseComments|parser.SkipObjectResolution)
-		if err != nil {
-			return nil, err
-		}
-		for _, d := range parsed.Decls {
-			f, ok := d.(*ast.FuncDecl)
-			if !ok {
-				continue
+	positions := token.NewFileSet()
+	file, err := parser.ParseFile(positions, name, text, parser.ParseComments|parser.SkipObjectResolution)
+	if err != nil {
+		return err
+	}
+	inEvents := path.Dir(name) == eventsDir
+	inTracer, _ := path.Match(tracerFiles, name)
+	owner := file.Name.Name
+	if inTracer {
+		owner = "trace"
+	}
+	for _, decl := range file.Decls {
+		switch decl := decl.(type) {
+		case *ast.GenDecl:
+			if _, method, ok := strings.Cut(decl.Doc.Text(), "\nKafka: "); ok && inEvents && decl.Tok == token.TYPE {
+				s.kafkaMethods[decl.Specs[0].(*ast.TypeSpec).Name.Name] = strings.TrimSpace(method)
 			}
-			from := f.Pos()
-			if f.Doc != nil {
-				from = f.Doc.Pos()
+		case *ast.FuncDecl:
+			begin, end := positions.Position(decl.Pos()), positions.Position(decl.End())
+			if decl.Doc != nil {
+				begin = positions.Position(decl.Doc.Pos())
 			}
-			begin, end := set.Position(from), set.Position(f.End())
-			out[nameOf(f)] = goFunction{
-				File: dir + "/" + filepath.Base(file),
-				Line: begin.Line,
-				Text: string(text[begin.Offset:end.Offset]),
-				pkg:  out,
+			f := &goFunction{
+				File: name, Line: begin.Line, Text: string(text[begin.Offset:end.Offset]),
+				name: file.Name.Name + "." + nameOf(decl), uses: map[string][]int{},
 			}
+			f.calledAs = owner + "." + decl.Name.Name
+			f.isHelper = inEvents || inTracer || f.calledAs == isrHelper ||
+				strings.HasPrefix(name, kafkaDir) && strings.HasPrefix(decl.Name.Name, "trace")
+			for node := range ast.Preorder(decl) {
+				if used := nameUsedBy(node, owner); used != "" {
+					f.uses[used] = append(f.uses[used], positions.Position(node.Pos()).Line-f.Line)
+				}
+			}
+			s.functions = append(s.functions, f)
 		}
 	}
-	return out, nil
+	return nil
+}
+
+// nameUsedBy returns the key in goFunction.uses for a composite literal or a call, or else "". There
+// is no type information, so any name that is not of package events or the tracer counts as owner's.
+func nameUsedBy(node ast.Node, owner string) string {
+	var name ast.Expr
+	switch node := node.(type) {
+	case *ast.CompositeLit:
+		name = node.Type
+	case *ast.CallExpr:
+		name = node.Fun
+	}
+	switch name := name.(type) {
+	case *ast.Ident:
+		return owner + "." + name.Name
+	case *ast.SelectorExpr:
+		if qualifier := lastPart(types.ExprString(name.X)); qualifier == "events" || qualifier == "trace" {
+			owner = qualifier
+		}
+		return owner + "." + name.Sel.Name
+	}
+	return ""
+}
+
+// emitter is a function that emits an event, and the 0-based lines of its text that do.
+type emitter struct {
+	*goFunction
+	lines []int
+}
+
+// usualEmitters picks the function to show where the first emitter is a special case.
+var usualEmitters = map[string]string{
+	events.Name(events.EventStarted{}):        "process",
+	events.Name(events.LeadersStored{}):       "storeElectedLeaders",
+	events.Name(events.ReplicaStateChanged{}): "transition",
+}
+
+// emitterOf returns the function to show for the named event. Among several emitters, that is the
+// usual one, or else the one that is named like the event's Kafka method, or else the first.
+func (s *sources) emitterOf(event string) (emitter, bool) {
+	found := s.usersOf("events." + event)
+	if len(found) == 0 {
+		return emitter{}, false
+	}
+	want := cmp.Or(usualEmitters[event], lastPart(s.kafkaMethods[event]))
+	for _, e := range found {
+		if path.Dir(e.File) == path.Dir(found[0].File) && strings.EqualFold(lastPart(e.name), want) {
+			return e, true
+		}
+	}
+	return found[0], true
+}
+
+func lastPart(name string) string { return name[strings.LastIndex(name, ".")+1:] }
+
+// usersOf returns the functions that use a name. It returns the callers of a helper in its place,
+// because those have the logic that a student wants to see.
+func (s *sources) usersOf(name string) []emitter {
+	var found []emitter
+	for _, f := range s.functions {
+		switch lines := f.uses[name]; {
+		case lines == nil || f.calledAs == name:
+		case f.isHelper:
+			found = append(found, s.usersOf(f.calledAs)...)
+		default:
+			found = append(found, emitter{f, lines})
+		}
+	}
+	return found
 }
 
 // nameOf returns a function's name as it appears in stack traces, without the package.
@@ -138,20 +187,9 @@ func nameOf(f *ast.FuncDecl) string {
 	if f.Recv == nil {
 		return f.Name.Name
 	}
-	t := f.Recv.List[0].Type
-	star, isPointer := t.(*ast.StarExpr)
-	if isPointer {
-		t = star.X
+	receiver := types.ExprString(f.Recv.List[0].Type)
+	if strings.HasPrefix(receiver, "*") {
+		receiver = "(" + receiver + ")"
 	}
-	if generic, ok := t.(*ast.IndexExpr); ok {
-		t = generic.X
-	}
-	name, ok := t.(*ast.Ident)
-	switch {
-	case !ok:
-		return f.Name.Name
-	case isPointer:
-		return "(*" + name.Name + ")." + f.Name.Name
-	}
-	return name.Name + "." + f.Name.Name
+	return receiver + "." + f.Name.Name
 }

@@ -8,7 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/site/build/tsgen"
 )
 
@@ -37,16 +38,16 @@ func writeTypes(site string) error {
 
 // generateTypes returns the contents of the files in typesDir, by name.
 func generateTypes(site string) (map[string]string, error) {
-	traceDir := filepath.Join(site, "..", "core", "trace")
-	stateSource, err := stateTypes(traceDir)
+	coreDir := filepath.Join(site, "..", "core")
+	stateSource, err := stateTypes(coreDir)
 	if err != nil {
 		return nil, err
 	}
-	traceSource, err := traceTypes(traceDir)
+	traceSource, err := traceTypes(coreDir)
 	if err != nil {
 		return nil, err
 	}
-	diagramSource, err := diagramTypes(filepath.Join(site, "..", "core", "explain"))
+	diagramSource, err := diagramTypes(filepath.Join(coreDir, "explain"))
 	if err != nil {
 		return nil, err
 	}
@@ -54,12 +55,12 @@ func generateTypes(site string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	exerciseSource, err := tsgen.Translate(filepath.Join(site, "..", "core", "course", "exercise", "screen.go"), nil)
+	exerciseSource, err := tsgen.Translate(filepath.Join(coreDir, "course", "exercise", "screen.go"), nil)
 	if err != nil {
 		return nil, err
 	}
 	diagnosisSource, err := translateFiles(generatedHeader+"import type { Show } from './diagram.ts';\n",
-		filepath.Join(site, "..", "core", "diagnosis"), "report.go", "playback.go")
+		filepath.Join(coreDir, "diagnosis"), "report.go", "playback.go")
 	if err != nil {
 		return nil, err
 	}
@@ -98,20 +99,28 @@ func translateFiles(source, dir string, names ...string) (string, error) {
 }
 
 // stateTypes translates the schema of the state document and its summary.
-func stateTypes(traceDir string) (string, error) {
-	return translateFiles(generatedHeader+"import type { Value } from './trace.ts';\n",
-		traceDir, "view/state.go", "view/summary.go")
+func stateTypes(coreDir string) (string, error) {
+	schema, err := tsgen.Translate(filepath.Join(coreDir, "kafka", "state", "schema.go"), map[string]string{
+		"document":             "State",
+		"kafka.BrokerID":       "number",
+		"kafka.TopicPartition": "string",
+		"kafka.PartitionState": "string",
+		"kafka.ReplicaState":   "string",
+	})
+	if err != nil {
+		return "", err
+	}
+	return translateFiles(generatedHeader+"import type { Value } from './trace.ts';\n"+schema,
+		coreDir, "trace/view/summary.go")
 }
 
-// traceTypes translates the trace file format, and adds the event kinds.
-func traceTypes(traceDir string) (string, error) {
-	declarations, err := tsgen.Translate(filepath.Join(traceDir, "json.go"), map[string]string{
-		"traceJSON":       "Trace",
-		"messageJSON":     "Message",
-		"eventJSON":       "Step",
-		"descriptionJSON": "Description",
-		"idsJSON":         "IDs",
-		"diffJSON":        "Diff",
+// traceTypes translates the trace file format, and adds the names and arguments of the events.
+func traceTypes(coreDir string) (string, error) {
+	declarations, err := tsgen.Translate(filepath.Join(coreDir, "trace", "json.go"), map[string]string{
+		"traceJSON": "Trace",
+		"eventJSON": "TraceEvent",
+		"idsJSON":   "IDs",
+		"diffJSON":  "Diff",
 	})
 	if err != nil {
 		return "", err
@@ -119,10 +128,39 @@ func traceTypes(traceDir string) (string, error) {
 	var b strings.Builder
 	b.WriteString(generatedHeader)
 	b.WriteString("export type Value = string | number | boolean | Value[] | { [field: string]: Value };\n")
-	b.WriteString("\nexport type Kind =")
-	for _, kind := range env.Kinds() {
-		fmt.Fprintf(&b, "\n  | '%s'", kind)
+	b.WriteString(declarations)
+	b.WriteString("\nexport type EventName = keyof EventArgs;\n")
+	b.WriteString("\n/** EventArgs holds the arguments of each event in core/kafka/events. */\n")
+	b.WriteString("export interface EventArgs {\n")
+	for _, name := range events.Names() {
+		fmt.Fprintf(&b, "  %s: %s;\n", name, argumentType(events.Type(name)))
 	}
-	b.WriteString(";\n" + declarations)
+	b.WriteString("}\n")
 	return b.String(), nil
+}
+
+// argumentType returns the TypeScript type of an event's arguments, or of one of them.
+func argumentType(t *state.Type) string {
+	switch t.Kind {
+	case state.BoolKind:
+		return "boolean"
+	case state.IntKind:
+		return "number"
+	case state.StringKind:
+		return "string"
+	case state.ListKind:
+		return argumentType(t.Elem) + "[]"
+	case state.MapKind:
+		return "Record<string, " + argumentType(t.Elem) + ">"
+	case state.StructKind:
+		var fields []string
+		for _, member := range t.Members {
+			if member.Optional {
+				member.Name += "?"
+			}
+			fields = append(fields, member.Name+": "+argumentType(member.Type))
+		}
+		return "{" + strings.Join(fields, "; ") + "}"
+	}
+	return "Value"
 }

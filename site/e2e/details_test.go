@@ -111,7 +111,7 @@ func TestDetailsShowsTwoControllersSideBySide(t *testing.T) {
 
 func TestDetailsShowsChangesAndSourceOfEvent(t *testing.T) {
 	p := newDetailsPage(t, ordersSetup, crashScript)
-	p.inspectEvent("zk.multi partitions/1/state")
+	p.inspectEvent("ZkMulti partitions/1/state")
 	require.Equal(t, "data › leader: 2 → 0", p.visibleText(".details-changes dd"))
 	at := p.eventIndex()
 	p.click("#next-event")
@@ -167,7 +167,7 @@ func TestDetailsCollapsesLargeCluster(t *testing.T) {
 	}
 	require.Equal(t, []string{"orders-199", "OnlinePartition"}, p.firstRow("controller", "orders-199")[:2])
 
-	p.inspectEvent("broker.state process")
+	p.inspectEvent("ProcessExited")
 	require.Equal(t, 10, p.count(".details-changes dd"))
 	p.click(".details-inspector .details-more")
 	require.Greater(t, p.count(".details-changes dd"), 200)
@@ -187,6 +187,6 @@ func TestDetailsLayouts(t *testing.T) {
 			require.GreaterOrEqual(t, eval[float64](p, smallestFont), 14.0, tab)
 			require.Empty(t, eval[[]string](p, "e2e.overflowing('.details table *, .details-events *')"), tab)
 		}
-		p.inspectEvent("zk.multi")
+		p.inspectEvent("ZkMulti")
 	})
 }

@@ -46,21 +46,21 @@ func TestStateMachinesSelectTransitions(t *testing.T) {
 
 func TestJourneyBugGalleryPlaysBothRuns(t *testing.T) {
 	p := newPage(t, pageOptions{viewport: laptop})
-	p.load("bugs/#own-write")
-	p.waitForExample("own-write")
+	p.load("bugs/#retried-write")
+	p.waitForExample("retried-write")
 	require.Equal(t, 1, p.count(".bug[open]"))
-	require.Equal(t, "Without the fix", p.text("#own-write [aria-pressed=true]"))
-	broken := p.text("#own-write .step-title")
+	require.Equal(t, "Without the fix", p.text("#retried-write [aria-pressed=true]"))
+	broken := p.text("#retried-write .step-title")
 
-	p.clickButton("#own-write button", "With the fix")
-	p.waitForExample("own-write")
-	require.NotEqual(t, broken, p.text("#own-write .step-title"))
-	p.click("#own-write [data-action=next]")
-	p.waitForText("#own-write .step-position", "Step 2 of 2")
+	p.clickButton("#retried-write button", "With the fix")
+	p.waitForExample("retried-write")
+	require.NotEqual(t, broken, p.text("#retried-write .step-title"))
+	p.click("#retried-write [data-action=next]")
+	p.waitForText("#retried-write .step-position", "Step 2 of 2")
 
-	p.click("#never-led summary")
-	p.waitForExample("never-led")
-	require.Equal(t, "#never-led", eval[string](p, "location.hash"))
+	p.click("#leaderless-reassignment summary")
+	p.waitForExample("leaderless-reassignment")
+	require.Equal(t, "#leaderless-reassignment", eval[string](p, "location.hash"))
 	p.requireNoErrors()
 }
 
@@ -68,9 +68,9 @@ func TestExampleRecoversFromFailedDownload(t *testing.T) {
 	p := newPage(t, pageOptions{})
 	p.load("bugs/")
 	p.execute("e2e.realFetch = fetch; window.fetch = () => Promise.reject(new TypeError('offline'))")
-	p.click("#own-write summary")
-	p.waitFor("#own-write [role=alert]")
+	p.click("#retried-write summary")
+	p.waitFor("#retried-write [role=alert]")
 	p.execute("window.fetch = e2e.realFetch")
-	p.clickButton("#own-write button", "Without the fix")
-	p.waitForExample("own-write")
+	p.clickButton("#retried-write button", "Without the fix")
+	p.waitForExample("retried-write")
 }

@@ -92,7 +92,7 @@ func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 	const response = `{"panic":{
 		"message":"partition orders-0 has no assignment",
 		"setup":"cluster brokers=0,1,2","script":"broker kill 2",
-		"seed":7,"step":41,"stack":""
+		"seed":7,"lastEvent":41,"stack":""
 	}}`
 	p := newPage(t, pageOptions{intercept: func(w http.ResponseWriter, r *http.Request) bool {
 		if !strings.Contains(r.URL.Path, "worker-") {
@@ -126,11 +126,12 @@ func TestEnginePanicShowsReportAndKeepsState(t *testing.T) {
 
 func TestCorruptLessonTraceIsReported(t *testing.T) {
 	for name, c := range map[string]struct{ old, new, want string }{
-		"newer schema":  {`{"schema":2,`, `{"schema":3,`, "format version 3,"},
-		"newer packing": {`"packed":1,`, `"packed":2,`, "format version 2.2,"},
-		"invalid JSON":  {`"steps":[`, `"steps"`, "Can't open the trace: "},
-		"no events":     {`"steps":[`, `"steps":[],"was":[`, "it contains no events"},
-		"no thread": {`"steps":[{"lane":"admin",`, `"steps":[{`,
+		"newer schema":  {`{"schema":3,`, `{"schema":4,`, "format version 4,"},
+		"older schema":  {`{"schema":3,`, `{"schema":2,`, "format version 2,"},
+		"newer packing": {`"packed":1,`, `"packed":2,`, "format version 3.2,"},
+		"invalid JSON":  {`"events":[`, `"events"`, "Can't open the trace: "},
+		"no events":     {`"events":[`, `"events":[],"was":[`, "it contains no events"},
+		"no thread": {`"events":[{"thread":"admin",`, `"events":[{`,
 			"event 0 is inconsistent"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/lessons"
 )
@@ -152,7 +152,7 @@ func dumpState(doc *trace.Document) string {
 	out := json.NewEncoder(&b)
 	out.SetEscapeHTML(false)
 	var lines []string
-	doc.Walk(func(path env.Path, value any) bool {
+	doc.Walk(func(path state.Path, value any) bool {
 		b.Reset()
 		out.Encode([]string(path))
 		lines = append(lines, strings.TrimSpace(b.String())+" "+trace.ValueText(value))

@@ -30,7 +30,7 @@ func (p *page) exportRegressionScript(markedEvents int) string {
 
 func TestRegressionScriptQuotesMalformedJSON(t *testing.T) {
 	p := newDetailsPage(t, ordersSetup, "zk set /brokers/topics {half\nuntil idle\n")
-	p.markEvent("zk.set /brokers/topics")
+	p.markEvent("ZkSetData /brokers/topics")
 	require.Contains(t, p.exportRegressionScript(1), "expect zk[/brokers/topics].data = '{half'\n")
 	p.requireNoErrors()
 }
@@ -39,12 +39,12 @@ func TestRegressionScriptQuotesMalformedJSON(t *testing.T) {
 // fails without the broker epoch check.
 func TestRegressionScriptDetectsChangedBehavior(t *testing.T) {
 	p := newDetailsPage(t, ordersSetup, bounceScript)
-	p.markEvent("zk.multi partitions/1/state")
-	p.markEvent("req.send LeaderAndIsr")
+	p.markEvent("ZkMulti partitions/1/state")
+	p.markEvent("ControlRequestSent LeaderAndIsr")
 	script := p.exportRegressionScript(2)
 	require.Contains(t, script,
 		"expect zk[/brokers/topics/orders/partitions/1/state].data.leader = 0\n")
-	require.Equal(t, 2, strings.Count(script, "until step.msg = "), script)
+	require.Equal(t, 2, strings.Count(script, "until event.name = "), script)
 
 	check := func(script string) error {
 		r, err := scenario.Start(scenario.Inputs{Name: "regression", Script: script, Seed: 1},

@@ -60,14 +60,14 @@ func TestLinkRestoresHistory(t *testing.T) {
 
 func TestSandboxLinkWithoutHistory(t *testing.T) {
 	const script = "topic create linked 1x1\nuntil idle\n"
-	link := "#v=3&seed=1&k=" + packLink(t, oneBroker, script)
+	link := "#v=4&seed=1&k=" + packLink(t, oneBroker, script)
 	p := newPage(t, pageOptions{})
 	for fragment, notice := range map[string]string{
 		link:                                   "^$",
 		link + "&c=00000000":                   "ends differently",
-		"#v=3&k=%25":                           "This link is damaged",
-		strings.Replace(link, "v=3", "v=9", 1): "This link is damaged",
-		strings.Replace(link, "v=3", "v=2", 1): "older version",
+		"#v=4&k=%25":                           "This link is damaged",
+		strings.Replace(link, "v=4", "v=9", 1): "This link is damaged",
+		strings.Replace(link, "v=4", "v=3", 1): "older version",
 	} {
 		p.openSandbox("sandbox/" + fragment)
 		require.Regexp(t, notice, p.text(".notice"))
@@ -102,7 +102,7 @@ func TestCorruptHistoryLinkIsReported(t *testing.T) {
 
 // historyLink encodes a history for a one-broker cluster as a URL fragment.
 func historyLink(t *testing.T, history []any) string {
-	return "#v=3&seed=1&k=" + packLink(t, oneBroker, "", history, 0)
+	return "#v=4&seed=1&k=" + packLink(t, oneBroker, "", history, 0)
 }
 
 const oneBroker = "cluster brokers=0\nbroker start 0\nuntil idle\n"

@@ -15,16 +15,16 @@ const traceFileInput = ".file-picker input"
 
 func TestJourneyTraceViewerNarratesFiles(t *testing.T) {
 	traceJSON := recordTrace(t, ordersSetup, crashScript)
-	head, events, _ := strings.Cut(traceJSON, `"steps":[`)
+	head, events, _ := strings.Cut(traceJSON, `"events":[`)
 	events = events[:strings.LastIndex(events, "]")]
-	lines := strings.TrimSuffix(head, ",") + "}\n" + strings.ReplaceAll(events, `},{"i":`, "}\n{\"i\":") + "\n"
+	lines := strings.TrimSuffix(head, ",") + "}\n" + strings.ReplaceAll(events, `},{"index":`, "}\n{\"index\":") + "\n"
 	p := newPage(t, pageOptions{})
 	p.load("trace/")
 	for name, text := range map[string]string{"whole.json": traceJSON, "lines.jsonl": lines} {
 		p.upload(traceFileInput, name, text)
 		p.waitFor(".step-title")
 		require.Equal(t, name, p.text(".trace-file h2"))
-		require.Equal(t, strings.Count(events, `{"i":`), eval[int](p, "controllerscopePage.length()"))
+		require.Equal(t, strings.Count(events, `{"index":`), eval[int](p, "controllerscopePage.length()"))
 		p.goTo(1)
 		require.Equal(t, "Broker 2 crashes", p.text(".step-title"), p.text(".narration"))
 		p.waitFor("#stage svg [data-id]")
@@ -43,7 +43,7 @@ func TestTraceViewerLinksToExamples(t *testing.T) {
 	p.waitForText(".notice", "Verified")
 
 	p.showDetails()
-	p.inspectEvent("sm.move")
+	p.inspectEvent("PartitionStateChanged")
 	at, hash := p.eventIndex(), eval[string](p, "location.hash")
 	require.Contains(t, hash, fmt.Sprintf("&i=%d&c=", at))
 	p.load("trace/" + hash)
@@ -75,9 +75,8 @@ func TestTraceViewerReportsInvalidFiles(t *testing.T) {
 	for _, file := range []struct{ name, content, reason string }{
 		{"empty.json", "", "line 1: "},
 		{"cut.json", traceJSON[:2000], "line 1: "},
-		{"lines.jsonl", "{\"schema\":2}\n{\"i\":0,\n", "line 2: "},
-		{"newer.json", strings.Replace(traceJSON, `"schema":2`, `"schema":7`, 1), "7"},
-		{"older.json", strings.Replace(traceJSON, `"schema":2`, `"schema":1`, 1), "record it again"},
+		{"lines.jsonl", "{\"schema\":3}\n{\"index\":0,\n", "line 2: "},
+		{"newer.json", strings.Replace(traceJSON, `"schema":3`, `"schema":7`, 1), "7"},
 		{"damaged.json", strings.Replace(traceJSON, oldLeader+"2", oldLeader+"1", 1), "event"},
 		{"other.json", `{"a":1}`, "not a Controllerscope trace"},
 	} {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
 )
 
@@ -23,7 +24,7 @@ func TestJourneyTryItBranchesFromTheStepAndReturns(t *testing.T) {
 	p.chooseFromMenu("broker:0", "crash")
 	branch := runNatively(t, p.requireMatchesNativeRun())
 	crash := slices.IndexFunc(branch.Events, func(e *trace.Event) bool {
-		return e.Msg == "admin.broker.crash" && e.Entity == "broker 0"
+		return e.Data == events.CrashBroker{Broker: 0}
 	})
 	require.Greater(t, crash, step.To)
 	require.Equal(t, original.Events[crash-1].Hash, branch.Events[crash-1].Hash)

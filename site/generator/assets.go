@@ -17,6 +17,9 @@ type Assets struct {
 	Scripts               map[string]Script // by page name
 	Details               map[string]string // data for the Details view, by language
 
+	// GoFunctions lists the functions that emit trace events, by the Kafka method that they mirror.
+	GoFunctions map[string][]string
+
 	// ServiceWorker holds code, not a path. It is written last, with the site's version.
 	ServiceWorker string
 

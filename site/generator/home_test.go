@@ -48,7 +48,7 @@ func TestHomeScenesMatchCaptions(t *testing.T) {
 func TestHomeSceneMustMatchAnEvent(t *testing.T) {
 	var file homeFile
 	require.NoError(t, readYAML("home.yaml", &file))
-	file.Scenes[1].Until = "ctl[2].isActive"
+	file.Scenes[1].Until = "controller[2].isActive"
 	_, err := file.record("en")
-	require.EqualError(t, err, `home.yaml: scene 2: no event matches "ctl[2].isActive"`)
+	require.EqualError(t, err, `home.yaml: scene 2: no event matches "controller[2].isActive"`)
 }

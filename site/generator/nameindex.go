@@ -7,8 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"controllerscope/core/scenario"
 )
 
 // indexEntry is a row of the name index, and the schema of an entry in text/renamed.yaml.
@@ -27,10 +25,8 @@ func (b *builder) nameIndex(lang string) ([]indexEntry, error) {
 		return nil, err
 	}
 	current := map[string]indexEntry{}
-	for _, message := range scenario.Messages() {
-		entry := current[message.Kafka]
-		entry.GoFunctions = append(entry.GoFunctions, message.Src)
-		current[message.Kafka] = entry
+	for method, functions := range b.assets.GoFunctions {
+		current[method] = indexEntry{GoFunctions: functions}
 	}
 	for _, l := range b.lessons {
 		for _, step := range l.steps {
@@ -39,11 +35,10 @@ func (b *builder) nameIndex(lang string) ([]indexEntry, error) {
 			current[step.Method] = entry
 		}
 	}
-	delete(current, "") // messages and steps without a counterpart in Kafka
+	delete(current, "") // events and steps without a counterpart in Kafka
 	for _, name := range slices.Sorted(maps.Keys(current)) {
 		entry := current[name]
-		slices.Sort(entry.GoFunctions)
-		entry.Name, entry.GoFunctions = name, slices.Compact(entry.GoFunctions)
+		entry.Name = name
 		index = append(index, entry)
 	}
 	slices.SortStableFunc(index, func(a, b indexEntry) int {

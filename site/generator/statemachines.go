@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
@@ -120,10 +121,11 @@ func (t transition) record(panel string, text *locale.Catalog) (before, after di
 func (t transition) locate(run *trace.Trace) (from, to int, err error) {
 	from, to = -1, -1
 	for i, event := range run.Events {
-		isMove := event.Msg == "psm.move" || event.Msg == "rsm.move"
-		if isMove && event.Arg("from") == t.From && event.Arg("to") == t.To {
+		isMove := events.Is[events.PartitionStateChanged](event.Data) ||
+			events.Is[events.ReplicaStateChanged](event.Data)
+		if before, after := events.Transition(event.Data); isMove && before == t.From && after == t.To {
 			to = i
-		} else if isMove || event.Kind == "event.take" {
+		} else if isMove || events.Is[events.EventStarted](event.Data) {
 			if to >= 0 {
 				break
 			}

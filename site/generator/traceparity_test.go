@@ -15,6 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
@@ -23,7 +25,7 @@ const decodeScript = `
 import { readFileSync } from 'node:fs';
 import { parseRecording } from './src/engine/recording.ts';
 import { addCatalog } from './src/lib/i18n.ts';
-addCatalog({ 'error.badTrace': '{why}', 'error.corruptEvent': 'step {n}' });
+addCatalog({ 'error.badTrace': '{why}', 'error.corruptEvent': 'event {n}' });
 for (const line of readFileSync(0, 'utf8').split('\n')) {
   try {
     console.log(JSON.stringify(parseRecording(line).trace));
@@ -40,7 +42,7 @@ import { explain, lastWriteTo } from './src/engine/causes.ts';
 for (const line of readFileSync(0, 'utf8').split('\n')) {
   const { trace, queries } = JSON.parse(line);
   const r = parseRecording(JSON.stringify(trace));
-  const causes = ([path, at]) => explain(r, lastWriteTo(r, path, at), path).map((event) => event.i);
+  const causes = ([path, at]) => explain(r, lastWriteTo(r, path, at), path).map((event) => event.index);
   console.log(JSON.stringify(queries.map(causes)));
 }`
 
@@ -87,15 +89,16 @@ func lessonTraces(t *testing.T) []*trace.Trace {
 // edgeCaseTrace returns a trace that sets and removes values of every type, under keys that
 // JavaScript objects treat specially.
 func edgeCaseTrace() *trace.Trace {
+	set := func(value any, path ...string) state.Change { return state.Change{Path: path, After: value} }
 	r := trace.NewRecorder()
 	for _, name := range []string{"list", "__proto__", "10", "9"} {
-		r.Begin(env.Set([]any{[]any{}, int64(1), "é\n"}, "start", name),
-			env.Set(env.Record{env.Arg("a", env.Record{})}, name, "record"))
+		r.Begin(set([]any{[]any{}, int64(1), "é\n"}, "start", name),
+			set(state.Record{{Name: "a", Value: state.Record{}}}, name, "record"))
 	}
-	for _, v := range []any{"", int64(-7), false, []any{}, env.Record{env.Arg("k", []any{})}} {
-		r.Record(3, "lane", nil, env.TraceEvent{Kind: env.ContextUpdate, Reads: []env.Path{env.NewPath("v", "w")},
-			Changes: []env.Change{env.Set(v, "v", "w"), env.Set("then", "v", "w"),
-				env.Unset("start", "10"), env.Set(v, "__proto__", "record")}})
+	for _, v := range []any{"", int64(-7), false, []any{}, state.Record{{Name: "k", Value: []any{}}}} {
+		r.Record(3, "main", nil, env.TraceEvent{Data: events.MetricsReset{}, Reads: []state.Path{{"v", "w"}},
+			Changes: state.Changes{set(v, "v", "w"), set("then", "v", "w"),
+				set(nil, "start", "10"), set(v, "__proto__", "record")}})
 	}
 	return r.Trace(trace.Trace{})
 }
@@ -115,12 +118,12 @@ func TestFrontEndReportsCorruptEvent(t *testing.T) {
 	text := string(edgeCaseTrace().Pack())
 	for _, c := range []struct{ old, new string }{
 		{`[["start","10"]]`, `[["start","11"]]`},
-		{`{"lane":"lane",`, `{"lane":7,`},
+		{`{"thread":"main",`, `{"thread":7,`},
 		{`"diff":[`, `"diff":[7,`},
 	} {
 		require.Contains(t, text, c.old)
 		damaged := strings.Replace(text, c.old, c.new, 1)
-		require.Equal(t, "step 0", runTypeScript(t, decodeScript, []byte(damaged))[0], "%s", c.new)
+		require.Equal(t, "event 0", runTypeScript(t, decodeScript, []byte(damaged))[0], "%s", c.new)
 	}
 }
 

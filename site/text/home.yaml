@@ -13,7 +13,7 @@ setup: |
   until idle
 script: |
   broker crash 0
-  until step.kind = session.expire
+  until event.name = SessionExpired
   until idle
 show:
   znodes: [/controller]
@@ -26,22 +26,22 @@ scenes:
   - caption:
       en: Broker 0 crashes, and writes to the partition start to fail.
       zh: Broker 0 宕机，分区无法写入。
-    until: step.kind = session.cut
+    until: event.name = SessionDisconnected
     messages: []
   - caption:
       en: ZooKeeper stops hearing from broker 0 and notifies the others.
       zh: ZooKeeper 收不到 Broker 0 的心跳，于是通知其他 Broker。
-    until: step.kind = event.put and step.lane = '2'
+    until: event.name = EventQueued and event.thread = '2'
     messages: [watch /controller]
   - caption:
       en: The two remaining brokers race to become the controller.
       zh: 剩下的两个 Broker 争当 Controller。
-    until: step.msg = zk.multi and step.args.client = '2'
+    until: event.name = ZkMulti and event.args.client = '2'
     messages: [write /controller request]
   - caption:
       en: Broker 1 got there first, so it is the new controller.
       zh: Broker 1 抢先一步，成为新的 Controller。
-    until: step.msg = broker.leaderNotAlive and step.lane = '2.api-0'
+    until: event.name = LeaderUnavailable and event.thread = '2.api-0'
     messages: [write /controller response]
   - caption:
       en: The new controller makes broker 2 the leader, and writes resume.

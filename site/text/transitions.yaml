@@ -412,7 +412,7 @@ transitions:
     script: |
       topic delete orders
       until idle
-    until: step.msg = broker.deleted
+    until: event.name = ReplicaDeleted
     messages: [StopReplica]
     before:
       en: An operator deletes `orders`. The controller first takes its only replica offline.

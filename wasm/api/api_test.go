@@ -136,7 +136,7 @@ func TestPanicIsReported(t *testing.T) {
 	require.NotNil(t, p)
 	require.Equal(t, "the store is broken", p.Message)
 	require.Equal(t, setup, p.Setup)
-	require.Equal(t, "topic create orders 2x3\nuntil step.i >= 9\nzk create /boom\nuntil idle\n", p.Script)
+	require.Equal(t, "topic create orders 2x3\nuntil event.index >= 9\nzk create /boom\nuntil idle\n", p.Script)
 	require.Equal(t, uint64(1), p.Seed)
 	require.GreaterOrEqual(t, p.LastEvent, last)
 	require.Contains(t, p.Stack, "panickingStore.Apply")

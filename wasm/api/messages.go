@@ -169,7 +169,7 @@ type panicReport struct {
 	Setup     string `json:"setup"`
 	Script    string `json:"script"`
 	Seed      uint64 `json:"seed"`
-	LastEvent int    `json:"step"`
+	LastEvent int    `json:"lastEvent"`
 	Stack     string `json:"stack"`
 }
 

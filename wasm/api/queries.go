@@ -3,6 +3,7 @@ package api
 import (
 	"fmt"
 
+	"controllerscope/core/course/query"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/scenario/script"
@@ -77,15 +78,9 @@ func (a *API) eval(request evalRequest) (any, error) {
 	if count := a.current.EventCount(); request.At < -1 || request.At >= count {
 		return nil, fmt.Errorf("no trace event %d; the run has %d", request.At, count)
 	}
-	cursor := trace.NewCursor(a.current.Trace())
-	cursor.Seek(request.At)
-	scope := &script.Scope{Now: cursor.Doc()}
-	if event := cursor.Event(); event != nil {
-		scope.Before, scope.Event = trace.PriorState{Doc: cursor.Doc(), Event: event}, event
-	}
-	value := expr.Eval(scope)
+	value := expr.Eval(query.New(a.current.Trace()).Scope(request.At))
 	if subtree, ok := value.(script.Subtree); ok {
-		return subtreeResponse{Children: orEmpty(cursor.Doc().Names(subtree.Path()...))}, nil
+		return subtreeResponse{Children: orEmpty(subtree.Names())}, nil
 	}
 	return valueResponse{Value: value}, nil
 }

@@ -83,14 +83,15 @@ func TestEval(t *testing.T) {
 		return call(t, a, "eval", evalRequest{At: at, Expression: expression})
 	}
 	require.Equal(t, "1", eval(last, "zk[/controller_epoch].data").Value)
-	require.Equal(t, []string{"0", "1"}, eval(last, "ctx[0].liveBrokerEpochs").Children)
+	require.Equal(t, []string{"0", "1"}, eval(last, "context[0].liveBrokerEpochs").Children)
 	require.Equal(t, true, eval(last, "broker[2].up = false").Value)
 	require.Equal(t, false, eval(-1, "broker[2].up = false").Value)
 	require.Nil(t, eval(last, "zk[/nothing]").Value)
 }
 
 func TestSummarize(t *testing.T) {
-	const state = `{"ctl":{"0":{"isActive":true}},"ctx":{"0":{"partitionAssignments":{"t-0":[{"replicas":[1]}]}}}}`
+	const state = `{"controller":{"0":{"isActive":true}},` +
+		`"context":{"0":{"partitionAssignments":{"t-0":[{"replicas":[1]}]}}}}`
 	response := New().Call("summarize", `{"state":`+state+`}`)
 	require.Contains(t, response, `"zombie":true`)
 	require.Contains(t, response, `"inISR":{"1":{"t-0":false}}`)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -24,7 +25,7 @@ func TestBranchesMatchFreshRuns(t *testing.T) {
 	require.Equal(t, traceOf(t, first.Inputs), string(a.current.Trace().JSON()))
 	branch := a.current.Trace()
 	require.Len(t, branch.Events, first.EventCount)
-	require.Equal(t, "admin.broker.kill", branch.Events[first.From].Msg)
+	require.Equal(t, events.KillBroker{Broker: 1}, branch.Events[first.From].Data)
 
 	// continues the open run
 	resumed := call(t, a, "act", actRequest{Base: len(branch.Events) - 1, Command: "until idle"})
@@ -43,13 +44,13 @@ func TestTraceOmitsKnownEvents(t *testing.T) {
 	tail := call(t, a, "act", actRequest{Base: base, Command: "broker kill 1"})
 	require.Empty(t, tail.Trace)
 	require.Contains(t, call(t, a, "trace", traceRequest{After: tail.EventCount}).Error, "no trace event")
-	head, events, found := strings.Cut(a.Call("trace", encode(traceRequest{After: base})), `"steps":[`)
+	head, rest, found := strings.Cut(a.Call("trace", encode(traceRequest{After: base})), `"events":[`)
 	require.True(t, found)
 	require.Contains(t, head, `"initial":[],`)
 	full := traceOf(t, tail.Inputs)
 	lastKnown := string(tr.Events[base].AppendJSON(nil)) // the last event that the client has
-	require.True(t, strings.HasSuffix(full, lastKnown+","+events), "the tail must match the end of the full trace")
-	require.Contains(t, events, `{"i":`+strconv.Itoa(tail.From)+`,`)
+	require.True(t, strings.HasSuffix(full, lastKnown+","+rest), "the tail must match the end of the full trace")
+	require.Contains(t, rest, `{"index":`+strconv.Itoa(tail.From)+`,`)
 
 	back := call(t, a, "load", map[string]any{"setup": setup, "script": sampleScript, "seed": 1, "omitTrace": true})
 	require.Empty(t, back.Trace)
@@ -62,7 +63,7 @@ func TestScriptFailureStillReturnsTrace(t *testing.T) {
 	r := call(t, a, "load", scriptRequest("broker kill 0\nexpect broker[0].up = true\n"))
 	require.Empty(t, r.Error)
 	require.Contains(t, r.Failure, "script:2: expect broker[0].up = true: expression is false")
-	require.Contains(t, string(r.Trace), "admin.broker.kill")
+	require.Contains(t, string(r.Trace), events.Name(events.KillBroker{}))
 	branch := call(t, a, "act", actRequest{Base: 0, Command: "broker start 0"})
 	require.Empty(t, branch.Error+branch.Failure)
 }
@@ -81,7 +82,8 @@ func TestLoadStartsFromZooKeeperDump(t *testing.T) {
 	require.Empty(t, r.Error)
 	tr, err := trace.Read("response", r.Trace)
 	require.NoError(t, err)
-	controller := call(t, a, "eval", evalRequest{At: len(tr.Events) - 1, Expression: "ctl[0].active"})
+	last := len(tr.Events) - 1
+	controller := call(t, a, "eval", evalRequest{At: last, Expression: "controller[0].activeControllerId"})
 	require.EqualValues(t, 0, controller.Value)
 	require.Contains(t, a.Call("load", `{"tree":"nonsense","seed":1}`), "tree is not a dump")
 }

@@ -1,10 +1,11 @@
 package exercise
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
@@ -17,15 +18,14 @@ var consoleMetrics = []string{
 
 // console describes the final state. It runs a tool, which does not become part of r.trace.
 func (r *run) console() *Console {
-	state := r.query.State(r.query.Last())
-	console := &Console{Brokers: state.Names("broker")}
+	doc := r.query.State(r.query.Last())
+	console := &Console{Brokers: state.Brokers.Names(doc)}
 	for _, name := range consoleMetrics {
-		values := transform(console.Brokers, func(broker string) string { return readMetric(state, broker, name) })
+		values := transform(console.Brokers, func(broker string) string { return readMetric(doc, broker, name) })
 		console.Metrics = append(console.Metrics, Metric{name, values})
 	}
-	for _, path := range state.Names("zk") {
-		data, _ := state.Get("zk", path, "data").(string)
-		console.Znodes = append(console.Znodes, Znode{path, data})
+	for _, path := range state.Znodes.Names(doc) {
+		console.Znodes = append(console.Znodes, Znode{path, state.Znode(path).Data().Get(doc)})
 	}
 	if err := r.simulation.Append("kafka-topics --bootstrap-server localhost:9092 --describe"); err != nil {
 		console.Topics = err.Error()
@@ -35,19 +35,18 @@ func (r *run) console() *Console {
 	return console
 }
 
-func readMetric(state *trace.Document, broker, name string) string {
-	if state.Get("broker", broker, "up") != true || state.Has("hold", broker) {
+func readMetric(doc *trace.Document, broker, name string) string {
+	if !state.Broker(broker).Up().Get(doc) || state.Holds.Has(doc, broker) {
 		return ""
 	}
-	value, _ := state.Get("metric", broker, name).(int64)
-	return strconv.FormatInt(value, 10)
+	return strconv.FormatInt(state.Metric(broker, name).Get(doc), 10)
 }
 
-func toolOutput(events []*trace.Event) string {
+func toolOutput(run []*trace.Event) string {
 	var lines []string
-	for _, event := range events {
-		if event.Msg == "admin.tool.line" {
-			lines = append(lines, fmt.Sprint(event.Arg("line")))
+	for _, event := range run {
+		if printed, ok := event.Data.(events.ToolPrinted); ok {
+			lines = append(lines, printed.Line)
 		}
 	}
 	return strings.Join(lines, "\n")

@@ -8,7 +8,10 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // This file reads the controller's moves from a trace. A move always offers every state or every
@@ -35,14 +38,14 @@ func parseMove(text string) move {
 }
 
 func (r *run) solveMove(key *answerKey) error {
-	brokers := r.query.State(r.to).Names("broker")
+	brokers := state.Brokers.Names(r.query.State(r.to))
 	switch m := key.move; m.kind {
 	case "partition":
 		key.options = transform(kafka.PartitionStates(), kafka.PartitionState.String)
-		r.solveTransitions("psm.move", m.subject, key)
+		r.solveTransitions(m.subject, key)
 	case "replica":
 		key.options = transform(kafka.ReplicaStates(), kafka.ReplicaState.String)
-		r.solveTransitions("rsm.move", m.subject+"·"+m.detail, key)
+		r.solveTransitions(kafka.ReplicaName(m.subject, m.detail), key)
 	case "request":
 		key.control, key.options = multiControl, brokers
 		r.solveRecipients(m.subject, m.detail, key)
@@ -61,11 +64,11 @@ func (r *run) solveMove(key *answerKey) error {
 
 // solveTransitions finds the states that a partition or replica enters. Kafka often re-enters the
 // current state, which a student could not be expected to predict, so that does not count.
-func (r *run) solveTransitions(message, entity string, key *answerKey) {
+func (r *run) solveTransitions(entity string, key *answerKey) {
 	var states []string
 	for _, event := range r.events() {
-		if event.Msg == message && event.Entity == entity && event.Arg("from") != event.Arg("to") {
-			states = append(states, fmt.Sprint(event.Arg("to")))
+		if from, to := events.Transition(event.Data); from != to && event.Entity == entity {
+			states = append(states, to)
 			key.event = min(key.event, event.Index)
 		}
 	}
@@ -74,15 +77,15 @@ func (r *run) solveTransitions(message, entity string, key *answerKey) {
 
 // solveRecipients finds the brokers that are sent a request, optionally about a given partition.
 func (r *run) solveRecipients(request, partition string, key *answerKey) {
+	batched := state.Batch(state.Any, state.Any).Request(state.Any, state.Any)
 	flushesPartition := func(diff trace.Diff) bool {
-		partitions, _ := diff.Before.([]any)
-		return diff.Path[0] == "batch" && slices.Contains(partitions, any(partition))
+		return batched.Matches(diff.Path) && slices.Contains(state.Names(batched.Decode(diff.Before)...), partition)
 	}
 	recipients := map[string]bool{}
 	for _, event := range r.events() {
-		if event.Msg == "batch.send" && event.Arg("request") == request &&
+		if queued, ok := event.Data.(events.RequestQueued); ok && queued.API == request &&
 			(partition == "" || slices.ContainsFunc(event.Diff, flushesPartition)) {
-			recipients[fmt.Sprint(event.Arg("broker"))] = true
+			recipients[queued.Broker.String()] = true
 			key.event = min(key.event, event.Index)
 		}
 	}
@@ -91,9 +94,8 @@ func (r *run) solveRecipients(request, partition string, key *answerKey) {
 
 // solvePartitionState finds the final value of a field in the partition's state znode.
 func (r *run) solvePartitionState(field string, key *answerKey) error {
-	topic, number := kafka.SplitPartition(key.move.subject)
-	znode := fmt.Sprintf("/brokers/topics/%s/partitions/%s/state", topic, number)
-	if r.solveValue("zk["+znode+"].data."+field, key); key.want == none {
+	znode := view.StateZnode(key.move.subject)
+	if r.solveValue(trace.PathText(append(state.Znode(znode).Data().Path, field)), key); key.want == none {
 		return fmt.Errorf("%s does not exist at the end", znode)
 	}
 	key.want = key.normalize(key.want)

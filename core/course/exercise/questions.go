@@ -126,7 +126,7 @@ func (r *run) solveValue(expression string, key *answerKey) {
 func (r *run) solveStep(condition string, key *answerKey) error {
 	event, found := r.query.Find(condition, r.from)
 	if !found {
-		return fmt.Errorf("%s is never true", condition)
+		return fmt.Errorf("never true: %s", r.query.ExplainNoMatch(condition, r.from))
 	}
 	catalog, err := locale.Load("en") // the steps are the same in every language
 	if err != nil {

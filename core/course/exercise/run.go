@@ -63,6 +63,10 @@ type run struct {
 
 // play runs the part. An error is a bug in the exercise, never the student's fault.
 func (p *instance) play(entries []string) (*run, error) {
+	// Validate has tried only some of the combinations of values.
+	if err := p.validateConditions(); err != nil {
+		return nil, err
+	}
 	r := &run{instance: p, from: -1}
 	// An empty trace would not tell the time, which the diagram needs.
 	r.executed = []string{cmp.Or(p.Script, "clock 0s")}

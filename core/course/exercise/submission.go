@@ -40,13 +40,13 @@ type PartWork struct {
 const MaxSubmissionBytes = 1 << 20
 
 const (
-	submissionFormat = 2
+	submissionFormat = 3
 	maxNameLength    = 80 // in runes
 )
 
-// ErrOldFormat is the error for a submission of a single exercise, as earlier releases wrote them.
-var ErrOldFormat = errors.New("this file is from an older release of Controllerscope, which had different " +
-	"exercises; grade it with that release, or ask the student to submit again from the assignment link")
+// ErrOldFormat is the error for a submission from an earlier release. Its commands and answers may
+// have meant something else there, so grading it could give a wrong score.
+var ErrOldFormat = errors.New("this file is from an older release of Controllerscope")
 
 // NewSubmission returns a submission without any work.
 func NewSubmission(student, class, assignment string) *Submission {
@@ -76,10 +76,11 @@ func ParseSubmission(data []byte) (*Submission, error) {
 	data = bytes.TrimSpace(bytes.TrimPrefix(data, []byte("\ufeff")))
 	var header struct {
 		Format int
-		Who    string // only in the old format
+		Who    string // only in the first format
 	}
 	switch err := json.Unmarshal(data, &header); {
-	case header.Who != "" || bytes.HasPrefix(data, []byte("KCL1.")):
+	case header.Format > 0 && header.Format < submissionFormat,
+		header.Who != "", bytes.HasPrefix(data, []byte("KCL1.")):
 		return nil, ErrOldFormat
 	case err != nil:
 		return nil, fmt.Errorf("not a submission file: %w", trace.JSONError(err))

@@ -3,7 +3,6 @@ package exercise
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,10 +12,11 @@ import (
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
+	"controllerscope/core/scenario/spelling"
 )
 
-// This file finds misspelled names. The model solution does not reveal them, because a path that
-// does not exist simply has the value none.
+// This file finds the misspelled names that the expression parser cannot know, such as topics. The
+// model solution does not reveal them, because a path that does not exist simply has the value none.
 
 // validatePrefix checks that an entry of Task.Commands is the start of some command.
 func validatePrefix(prefix string) error {
@@ -80,13 +80,20 @@ func (p *instance) verifyNames() error {
 	return nil
 }
 
-var writesPath = regexp.MustCompile(`\bwrites\[[\w.-]+\](\.\w+)?`)
-
-// verifyConstraint rejects a "never" goal that no student could miss because of a misspelled path.
+// verifyConstraint rejects a "never" goal that no student could miss because it misspells a partition.
 func (r *run) verifyConstraint(goal Goal) error {
-	for _, path := range writesPath.FindAllString(goal.Never, -1) {
-		if _, found := r.query.Find("exists("+path+")", -1); !found {
-			return source.FieldErrorf("never", "%s does not exist; check its spelling", path)
+	if goal.Never == "" {
+		return nil
+	}
+	condition, err := script.ParseExpr(goal.Never)
+	if err != nil {
+		return err
+	}
+	existing := r.query.Partitions()
+	for _, partition := range condition.Partitions() {
+		if !slices.Contains(existing, partition) {
+			return source.FieldErrorf("never", "partition %s does not exist in the solution; %s",
+				partition, spelling.Hint(partition, existing))
 		}
 	}
 	return nil

@@ -15,6 +15,9 @@ import (
 
 // This file checks an exercise without running it.
 
+// validatedDraws is the number of variants of each case whose expressions Validate checks.
+const validatedDraws = 30
+
 // Validate checks the definition and its prose. The other methods require a valid exercise.
 func (e *Exercise) Validate() error {
 	if err := e.validateOutline(); err != nil {
@@ -29,6 +32,16 @@ func (e *Exercise) Validate() error {
 				e.errorAt(p.field, p.validate()),
 			); err != nil {
 				return err
+			}
+			// A misspelling may be in a value that only some students get.
+			for seed := range uint64(validatedDraws) {
+				values := e.instantiate(i, j, seed+1).values
+				if err := cmp.Or(
+					e.errorAt(fmt.Sprintf("parts[%d]", i), part.fill(values).validateConditions()),
+					e.errorAt(p.field, c.fill(values).validateConditions()),
+				); err != nil {
+					return err
+				}
 			}
 		}
 	}
@@ -111,10 +124,14 @@ func (e *Exercise) validateSyntax(field string, t Task) error {
 	return cmp.Or(
 		parse("setup", t.Setup), parse("script", t.Script), parse("then", t.Then), parse("solution", t.Solution),
 		e.errorAt(field, each("commands", t.Commands, validatePrefix)),
-		e.errorAt(field, each("goals", t.Goals, Goal.validate)),
-		e.errorAt(field, each("questions", t.Questions, Question.validate)),
-		e.errorAt(field, each("moves", t.Moves, validateMove)),
+		e.errorAt(field, t.validateConditions()),
 	)
+}
+
+// validateConditions checks the goals, questions and moves, whose placeholders must be filled in.
+func (t Task) validateConditions() error {
+	return cmp.Or(each("goals", t.Goals, Goal.validate), each("questions", t.Questions, Question.validate),
+		each("moves", t.Moves, validateMove))
 }
 
 func checkFilled(text string) error {

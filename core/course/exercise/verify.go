@@ -63,11 +63,6 @@ func (e *Exercise) Verify(variants int) error {
 }
 
 func (p *instance) verify() error {
-	// Validate has seen only one of the values that each variable can have.
-	if err := cmp.Or(each("goals", p.Goals, Goal.validate), each("questions", p.Questions, Question.validate),
-		each("moves", p.Moves, validateMove)); err != nil {
-		return err
-	}
 	empty, err := p.grade(PartWork{})
 	if err != nil {
 		return err
@@ -87,7 +82,12 @@ func (p *instance) verify() error {
 }
 
 func (p *instance) verifySolution(model PartWork) error {
-	report, err := p.grade(model)
+	r, err := p.play(model.Commands)
+	if err != nil {
+		return err
+	}
+	defer r.close()
+	report, err := r.score(model.Answers)
 	switch problem := report.Problem; {
 	case err != nil:
 		return err
@@ -99,10 +99,28 @@ func (p *instance) verifySolution(model PartWork) error {
 	}
 	for _, result := range report.Results {
 		if !result.Met {
-			return source.FieldErrorf("solution", "misses goal %s at event %d", result.ID, result.Event)
+			return source.FieldErrorf("solution", "misses goal %s at event %d: %s",
+				result.ID, result.Event, r.explainMiss(result))
 		}
 	}
 	return nil
+}
+
+// explainMiss returns the condition of a missed goal, with the values that it was missed by.
+func (r *run) explainMiss(result Result) string {
+	i := slices.IndexFunc(r.Goals, func(g Goal) bool { return g.ID == result.ID })
+	if i < 0 {
+		return "its answer is not accepted"
+	}
+	goal, after := r.Goals[i], r.begin
+	for _, condition := range goal.Ever {
+		event, found := r.query.Find(condition, after)
+		if !found {
+			return r.query.ExplainNoMatch(condition, after)
+		}
+		after = event
+	}
+	return r.query.Explain(cmp.Or(goal.Never, goal.End, goal.Still, "none"), result.Event)
 }
 
 func (p *instance) verifyMistake(work PartWork) error {

@@ -13,13 +13,20 @@ import (
 // These tests check that an author's mistakes are found and located.
 
 func TestAuthorsMistakes(t *testing.T) {
+	const never = "never: writes[orders-0].reason = no-leader"
 	for _, c := range []struct{ old, replacement, want string }{
 		{"kind: goal", "kind: quiz", `yaml:7: kind: unknown kind "quiz"`},
 		{"[1, 2, 3]", "[1]", `yaml:3: .*1 values for 3 names`},
 		{"broker start 3", "broker strat 3", `yaml:14:`},
 		{"and {a} in", "and {z} in", `yaml:24: unknown variable {z}`},
 		{"[hold 0,", "[hodl 0,", `yaml:18: .*unknown command "hodl 0"`},
-		{".data.isr", ".data.irs", `yaml:\d+: question isr: the answer is always "none"`},
+		{".data.isr", ".data.irs", `yaml:67: set: .*unknown field "irs"; did you mean isr\?`},
+		{"0/state].data.isr", "9/state].data.isr", `yaml:\d+: question isr: the answer is always "none"`},
+		{never, "never: broker[{a}].upp = false", `yaml:43: never: .*unknown field "upp"; did you mean up\?`},
+		{never, "never: zk[/config/topics/pay].data.config.min.insync.replicas = 1",
+			`yaml:43: never: .*write zk\[/config/topics/pay\].data.config\[min.insync.replicas\]`},
+		{never, "never: broker[{a}].replica[order-0].role = idle", `yaml:43: .*order-0 .*did you mean orders-0\?`},
+		{never, "never: not broker[{a}].up", `yaml:\d+: .*misses goal .*\n    broker\[\d\].up is false`},
 		{"never: writes[orders-0]", "never: writes[order-0]", `yaml:43: .*does not exist`},
 		{"partitions: [orders]", "partitions: [order]", `yaml:\d+: .*nothing matches`},
 		{"par: 4", "par: 3", `yaml:19: .*needs 4 commands`},
@@ -41,6 +48,15 @@ func TestAuthorsMistakes(t *testing.T) {
 			err = e.Verify(1)
 		}
 		assert.Regexp(t, "^every-kind/exercise."+c.want, fmt.Sprint(err))
+	}
+}
+
+func TestEveryValueOfAVariableIsChecked(t *testing.T) {
+	for _, values := range [][]string{{"1", "2", "3", "x"}, {"x", "1", "2", "3"}, {"1", "x", "2", "3"}} {
+		e := sample(t, "page")
+		e.Variables = append(e.Variables, exercise.VariableGroup{Names: []string{"other-broker"}, Values: values})
+		e.Parts[0].Goals = append(e.Parts[0].Goals, exercise.Goal{ID: "typo", Never: "broker[{other-broker}].up"})
+		assert.ErrorContains(t, e.Validate(), `"x" is not a broker ID`)
 	}
 }
 

@@ -32,9 +32,12 @@ func TestInvalidStructure(t *testing.T) {
 		{"runs:", "  - id: x\nruns:", `HERE: section x must come before the optional`},
 		{"at: end", "section: x", `HERE: step recovered: section: "x" is not listed`},
 		{"- id: noticed", "  section: restart\n      - id: noticed\n        section: failure", `is out of order`},
-		{"from: step.kind", "from: kind", `HERE: step missed: from: 1:1: expected a path`},
-		{"- writes[", "- write[", `HERE: step healthy: claims\[0\]: 1:1: expected a path`},
-		{"- step.kind", "- = step.kind", `HERE: step noticed: happens\[0\]: 1:1: expected a path`},
+		{"from: event.name", "from: name", `HERE: step missed: from: 1:1: unknown name "name"`},
+		{"= EventStarted", "= event.take", `HERE: step missed: from: 1:20: unknown field "take"`},
+		{"= EventStarted", "= EventStart", `HERE: step missed: from: 1:14: unknown event .* EventStarted\?`},
+		{"value: writes[logs-0].broker", "value: broker[{a}].upp", `HERE: .* value: 1:11: unknown field "upp"`},
+		{"- writes[", "- write[", `HERE: step healthy: claims\[0\]: 1:1: unknown name "write"`},
+		{"- event.name", "- = event.name", `HERE: step noticed: happens\[0\]: 1:1: expected a path`},
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/kafka/events"
 )
 
 func TestPracticeComputesValue(t *testing.T) {
@@ -25,7 +26,7 @@ func TestPracticeComputesValue(t *testing.T) {
 			Options: []lesson.OptionText{{ID: a, Text: "Broker " + a, Feedback: "It comes before broker " + b + "."}},
 			Correct: []string{a},
 		}, v.Prompts["en"])
-		assert.Equal(t, "admin.broker.stop", v.Trace.Events[v.Asked+1].Msg)
+		assert.IsType(t, events.StopBroker{}, v.Trace.Events[v.Asked+1].Data)
 		assert.Len(t, v.Trace.Events, v.Answered+1)
 		assert.Equal(t, []string{"replica:" + b + ":logs-0"}, v.Show.Subjects)
 		assert.Equal(t, []string{"/brokers/ids/*"}, v.Show.Znodes)

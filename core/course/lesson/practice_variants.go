@@ -127,7 +127,11 @@ func (p *Practice) answer(e *query.Evaluator, asked int) (index int, correct []s
 		}
 	}
 	if len(correct) == 0 || len(correct) > 1 && p.Kind != Multi {
-		return 0, nil, source.FieldErrorf("options", "%d keys are true at event %d", len(correct), index)
+		var keys strings.Builder
+		for _, option := range p.Options {
+			keys.WriteString("\n  " + e.Explain(option.Key, index))
+		}
+		return 0, nil, source.FieldErrorf("options", "%d keys are true at event %d%s", len(correct), index, &keys)
 	}
 	return index, correct, nil
 }

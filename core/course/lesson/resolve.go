@@ -55,20 +55,20 @@ func (s Step) locate(e *query.Evaluator, previous int) (ResolvedStep, error) {
 	var found bool
 	if s.FromAnchor != "" {
 		if step.To, found = e.Find(s.FromAnchor, previous); !found {
-			return step, noMatch("from", s.FromAnchor, previous)
+			return step, noMatch(e, "from", s.FromAnchor, previous)
 		}
 		step.From = max(previous, step.To-1)
 	}
 	if s.Anchor == "" {
 		step.From = step.To
 	} else if step.To, found = e.Find(s.Anchor, step.From); !found {
-		return step, noMatch("at", s.Anchor, step.From)
+		return step, noMatch(e, "at", s.Anchor, step.From)
 	}
 	return step, nil
 }
 
-func noMatch(field, anchor string, after int) error {
-	return source.FieldErrorf(field, "no match from event %d on: %s", after+1, anchor)
+func noMatch(e *query.Evaluator, field, anchor string, after int) error {
+	return source.FieldErrorf(field, "no match from event %d on: %s", after+1, e.ExplainNoMatch(anchor, after))
 }
 
 // verify returns the ways in which the trace contradicts the step.
@@ -80,13 +80,13 @@ func (s ResolvedStep) verify(e *query.Evaluator, scenes *diagram.Builder) (errs 
 		if !e.Holds(claim, s.To) {
 			errs = append(errs,
 				source.FieldErrorf(fmt.Sprintf("claims[%d]", i), "false at event %d: %s",
-					s.To, e.Annotate(claim, s.To)))
+					s.To, e.Explain(claim, s.To)))
 		}
 	}
 	for i, condition := range s.Happens {
 		field := fmt.Sprintf("happens[%d]", i)
 		if index, found := e.Find(condition, s.From); !found {
-			errs = append(errs, noMatch(field, condition, s.From))
+			errs = append(errs, noMatch(e, field, condition, s.From))
 		} else if index > s.To {
 			errs = append(errs,
 				source.FieldErrorf(field, "first matches event %d, but the step ends at %d: %s",

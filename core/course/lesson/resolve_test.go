@@ -15,12 +15,12 @@ func TestEventRanges(t *testing.T) {
 	l := sample(t)
 	l.Runs = l.Runs[:1]
 	l.Runs[0].Steps = []lesson.Step{
-		{Claims: []string{"not before.zk[/controller] and not step.kind"}},
-		{Anchor: "step.i >= 2", Happens: []string{"step.i = 0", "step.i = 2"}},
-		{Anchor: "step.i >= 2"},
+		{Claims: []string{"not before.zk[/controller] and not event.name"}},
+		{Anchor: "event.index >= 2", Happens: []string{"event.index = 0", "event.index = 2"}},
+		{Anchor: "event.index >= 2"},
 		{},
-		{FromAnchor: "step.i = 6", Anchor: "step.i >= 2"},
-		{FromAnchor: "step.i = 9"},
+		{FromAnchor: "event.index = 6", Anchor: "event.index >= 2"},
+		{FromAnchor: "event.index = 9"},
 		{Anchor: "end", Happens: []string{"writes[orders-0].ok and not before.writes[orders-0].ok"}},
 		{FromAnchor: "end", Anchor: "end"},
 	}
@@ -36,17 +36,18 @@ func TestEventRanges(t *testing.T) {
 
 func TestTraceContradictsLesson(t *testing.T) {
 	checkMistakes(t, "lesson.yaml", []mistake{
-		{"at: end", "at: step.i = 0", `HERE: step recovered: at: no match from event \d+ on: step.i = 0$`},
-		{"event.take", "nothing", `HERE: step missed: from: no match from event 0 on`},
+		{"at: end", "at: event.index = 0",
+			`HERE: step recovered: at: no match from event \d+ on: event.index = 0\n    it last matches event 0$`},
+		{"EventStarted", "LoseQuorum", `HERE: step missed: from: no match from event 0 on`},
 		{"{znodes: []}", "{znodes: [/nowhere]}", `HERE: step missed: show: .*/nowhere`},
 		{"downSeconds = 18", "downSeconds = 6", `HERE: step recovered: claims\[0\]: false .*\n.*downSeconds is 18$`},
 		{"writes[orders-0].broker = 2", "writes[typo-0].ok = false", `HERE: .* false at event -1`},
-		{"step.kind = session.expire", "step.i = 0", `HERE: step noticed: happens\[0\]: no match`},
-		{"step.kind = session.expire", "writes[orders-0].ok", `HERE: .* but the step ends at`},
+		{"event.name = SessionExpired", "event.index = 0", `HERE: step noticed: happens\[0\]: no match`},
+		{"event.name = SessionExpired", "writes[orders-0].ok", `HERE: .* but the step ends at`},
 		{"broker = 1", "broker = 2", `HERE: step noticed: options\[0\].key: false at .*\n.*broker is 1$`},
 		{"broker = 0", "broker > 0", `HERE: step noticed: options\[1\].key: true at`},
-		{"correct: [next]", "when: step.i = 0\n          correct: [next]", `HERE: step noticed: when: no match`},
-		{"correct: [next]", "when: step.i > 0\n          correct: [next]", `options\[0\].key: false`},
+		{"correct: [next]", "when: event.index = 0\n          correct: [next]", `HERE: step noticed: when: no match`},
+		{"correct: [next]", "when: event.index > 0\n          correct: [next]", `options\[0\].key: false`},
 		{"[expire, notice,", "[notice, expire,", `HERE: .* expire \(event \d+\) does not follow notice`},
 		{"not zk[/brokers/ids/2]", "zk[/x]", `HERE: step crash: options\[1\].key: no match`},
 		{"count(broker[2]", "count(broker[1]", `HERE: step missed: value: is 1 at .* correct is \[0\]`},

@@ -27,7 +27,7 @@ func (q *Question) verify(e *query.Evaluator, asked, answered int) error {
 		}
 		if option.Key != "" && correct != e.Holds(option.Key, index) {
 			return source.FieldErrorf(keyField(i), "%t at event %d, but correct is %v: %s",
-				!correct, index, q.Correct, e.Annotate(option.Key, index))
+				!correct, index, q.Correct, e.Explain(option.Key, index))
 		}
 	}
 	return nil
@@ -38,12 +38,13 @@ func (k AnswerKey) evaluate(e *query.Evaluator, asked, answered int) (index int,
 	if k.When != "" {
 		var found bool
 		if answered, found = e.Find(k.When, asked); !found {
-			return 0, "", noMatch("when", k.When, asked)
+			return 0, "", noMatch(e, "when", k.When, asked)
 		}
 	}
 	if k.Kind == Value {
 		if value = e.Value(k.Value, answered); value == "" {
-			return 0, "", source.FieldErrorf("value", "missing at event %d: %s", answered, k.Value)
+			return 0, "", source.FieldErrorf("value", "missing at event %d: %s",
+				answered, e.Explain(k.Value, answered))
 		}
 	}
 	return answered, value, nil
@@ -60,7 +61,7 @@ func (q *Question) verifyOrder(e *query.Evaluator, asked int) error {
 		}
 		index, found := e.Find(key, asked)
 		if !found {
-			return noMatch(keyField(i), key, asked)
+			return noMatch(e, keyField(i), key, asked)
 		}
 		if index <= previous {
 			return source.FieldErrorf("correct", "%s (event %d) does not follow %s (event %d)",

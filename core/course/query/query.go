@@ -5,31 +5,26 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
-	"strings"
 
 	"controllerscope/core/course/source"
 	"controllerscope/core/explain/availability"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
 )
 
-const (
-	// End selects the last event of a trace.
-	End = "end"
-	// writesRoot is the root of the paths that describe a partition's availability to producers.
-	// They are derived from a whole trace, so courses have them but scripts do not.
-	writesRoot = "writes"
-)
+// End selects the last event of a trace.
+const End = "end"
 
-// Check checks the syntax of the expression in a YAML field.
+// Check parses the expression in a YAML field.
 func Check(field, text string) error {
-	if _, err := script.ParseExpr(text, writesRoot); err != nil {
+	if _, err := script.ParseExpr(text); err != nil {
 		return source.FieldErrorf(field, "%w", err)
 	}
 	return nil
 }
 
-// CheckAnchor checks the syntax of an optional anchor.
+// CheckAnchor parses an optional anchor.
 func CheckAnchor(field, text string) error {
 	if text == "" || text == End {
 		return nil
@@ -39,7 +34,7 @@ func CheckAnchor(field, text string) error {
 
 // mustParse parses an expression that has passed Check.
 func mustParse(text string) *script.Expr {
-	expression, err := script.ParseExpr(text, writesRoot)
+	expression, err := script.ParseExpr(text)
 	if err != nil {
 		panic(fmt.Sprintf("expression was not validated: %v", err))
 	}
@@ -66,13 +61,17 @@ func (e *Evaluator) history() *availability.History {
 	return e.measured
 }
 
-func (e *Evaluator) scope(index int) *script.Scope {
-	scope := &script.Scope{Now: state{e, index, false}}
+// Scope returns the input for evaluating an expression after an event.
+func (e *Evaluator) Scope(index int) *script.Scope {
+	scope := &script.Scope{Now: lazyState{e, index, false}, History: e.history}
 	if index >= 0 {
-		scope.Event, scope.Before = e.trace.Events[index], state{e, index, true}
+		scope.Event, scope.Before = e.trace.Events[index], lazyState{e, index, true}
 	}
 	return scope
 }
+
+// Partitions returns the sorted names of the partitions that have a leader at any point.
+func (e *Evaluator) Partitions() []string { return e.history().Partitions() }
 
 // Last returns the index of the last event.
 func (e *Evaluator) Last() int { return len(e.trace.Events) - 1 }
@@ -91,7 +90,7 @@ func (e *Evaluator) Matches(condition string, from, to int) []int {
 	var matches []int
 	expression := mustParse(condition)
 	for i := from + 1; i <= to; i++ {
-		if expression.True(e.scope(i)) {
+		if expression.True(e.Scope(i)) {
 			matches = append(matches, i)
 		}
 	}
@@ -102,9 +101,9 @@ func (e *Evaluator) Matches(condition string, from, to int) []int {
 // an expression. It returns to if there is none.
 func (e *Evaluator) LastChange(text string, from, to int) int {
 	expression := mustParse(text)
-	final := expression.Eval(e.scope(to))
+	final := expression.Eval(e.Scope(to))
 	for i := to; i > from; i-- {
-		if !reflect.DeepEqual(expression.Eval(e.scope(i-1)), final) {
+		if !reflect.DeepEqual(expression.Eval(e.Scope(i-1)), final) {
 			return i
 		}
 	}
@@ -113,7 +112,7 @@ func (e *Evaluator) LastChange(text string, from, to int) int {
 
 // Holds reports whether a condition is true after an event.
 func (e *Evaluator) Holds(condition string, index int) bool {
-	return mustParse(condition).True(e.scope(index))
+	return mustParse(condition).True(e.Scope(index))
 }
 
 // Find returns the index of the first event that follows index after and matches the anchor.
@@ -123,7 +122,7 @@ func (e *Evaluator) Find(anchor string, after int) (index int, found bool) {
 	}
 	condition := mustParse(anchor)
 	for i := after + 1; i <= e.Last(); i++ {
-		if condition.True(e.scope(i)) {
+		if condition.True(e.Scope(i)) {
 			return i, true
 		}
 	}
@@ -132,7 +131,7 @@ func (e *Evaluator) Find(anchor string, after int) (index int, found bool) {
 
 // Value formats the value of an expression. It returns "" for a missing value or a subtree.
 func (e *Evaluator) Value(expression string, index int) string {
-	switch value := mustParse(expression).Eval(e.scope(index)).(type) {
+	switch value := mustParse(expression).Eval(e.Scope(index)).(type) {
 	case nil, script.Subtree:
 		return ""
 	case string:
@@ -143,29 +142,37 @@ func (e *Evaluator) Value(expression string, index int) string {
 	}
 }
 
-// Annotate appends the values of the paths in a condition, to show an author why it failed.
-func (e *Evaluator) Annotate(condition string, index int) string {
-	lines := []string{condition}
-	for word := range strings.FieldsSeq(condition) {
-		if !strings.ContainsAny(word, ".[") || Check("", word) != nil {
-			continue
-		}
-		if value := e.Value(word, index); value != "" && value != word {
-			lines = append(lines, word+" is "+value)
-		}
-	}
-	return strings.Join(lines, "\n    ")
+// Explain returns an expression followed by the values of its paths after an event.
+func (e *Evaluator) Explain(expression string, index int) string {
+	return expression + mustParse(expression).Explain(e.Scope(index))
 }
 
-// state is the state document at one event, extended with the leaves writes[PARTITION]. It moves
-// the cursor only when it is read, because most expressions fail on the event alone.
-type state struct {
+// ExplainNoMatch returns a condition for which Find has failed, followed by its last earlier match or
+// else by the values at the event that comes closest.
+func (e *Evaluator) ExplainNoMatch(condition string, after int) string {
+	if earlier := e.Matches(condition, -1, after); len(earlier) > 0 {
+		return fmt.Sprintf("%s\n    it last matches event %d", condition, earlier[len(earlier)-1])
+	}
+	expression := mustParse(condition)
+	closest, best, label := e.Last(), 0, "last"
+	for i := after + 1; i <= e.Last(); i++ {
+		if progress := expression.Progress(e.Scope(i)); progress > best {
+			closest, best, label = i, progress, "closest"
+		}
+	}
+	values := expression.Explain(e.Scope(closest))
+	return fmt.Sprintf("%s\n    at the %s event, %d:%s", condition, label, closest, values)
+}
+
+// lazyState is the state document at one event. It moves the cursor only when it is read, because
+// most expressions fail on the event alone.
+type lazyState struct {
 	evaluator *Evaluator
 	index     int
 	before    bool // whether this is the state before the event
 }
 
-func (s state) document() script.Doc {
+func (s lazyState) document() state.Reader {
 	doc := s.evaluator.State(s.index)
 	if s.before {
 		return trace.PriorState{Doc: doc, Event: s.evaluator.trace.Events[s.index]}
@@ -173,25 +180,7 @@ func (s state) document() script.Doc {
 	return doc
 }
 
-func (s state) Has(path ...string) bool  { return s.document().Has(path...) }
-func (s state) Count(path ...string) int { return s.document().Count(path...) }
-
-func (s state) Get(path ...string) any {
-	if len(path) != 2 || path[0] != writesRoot {
-		return s.document().Get(path...)
-	}
-	if s.before {
-		s.index--
-	}
-	status := s.evaluator.history().At(path[1], s.index)
-	if !status.Exists {
-		return nil
-	}
-	return map[string]any{
-		"ok":          status.Writable,
-		"broker":      int64(status.Broker),
-		"reason":      string(status.Reason),
-		"downMs":      status.DownMS,
-		"downSeconds": (status.DownMS + 500) / 1000, // rounded as in the diagram
-	}
-}
+func (s lazyState) Get(path ...string) any        { return s.document().Get(path...) }
+func (s lazyState) Has(path ...string) bool       { return s.document().Has(path...) }
+func (s lazyState) Count(path ...string) int      { return s.document().Count(path...) }
+func (s lazyState) Names(path ...string) []string { return s.document().Names(path...) }

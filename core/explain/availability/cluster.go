@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
@@ -25,7 +25,7 @@ const (
 type cluster struct {
 	doc *trace.Document
 	// recorded holds the leader in each partition's state znode.
-	recorded map[string]int64
+	recorded map[string]kafka.BrokerID
 	// controller is the primary controller, or "".
 	controller string
 	// leaders holds the brokers that act as leader, by partition. There is more than one while a
@@ -48,14 +48,14 @@ func (x index) add(key, name string) {
 }
 
 func newCluster(doc *trace.Document) *cluster {
-	c := &cluster{doc: doc, recorded: map[string]int64{}, leaders: index{}, dependents: index{}}
+	c := &cluster{doc: doc, recorded: map[string]kafka.BrokerID{}, leaders: index{}, dependents: index{}}
 	c.updateController()
-	for _, znode := range doc.Names("zk") {
+	for _, znode := range state.Znodes.Names(doc) {
 		c.indexZnode(znode)
 	}
-	for _, broker := range doc.Names("broker") {
-		for _, partition := range doc.Names("broker", broker, "replica") {
-			c.indexReplica(broker, partition, doc.Get("broker", broker, "replica", partition, "role"))
+	for _, broker := range state.Brokers.Names(doc) {
+		for _, partition := range state.Broker(broker).Replicas().Names(doc) {
+			c.indexReplica(broker, partition)
 		}
 	}
 	return c
@@ -63,8 +63,8 @@ func newCluster(doc *trace.Document) *cluster {
 
 func (c *cluster) updateController() {
 	if controller := view.PrimaryController(c.doc); controller != c.controller {
-		c.affected = append(c.affected, c.doc.Names("ctx", c.controller, "partitionLeadershipInfo")...)
-		c.affected = append(c.affected, c.doc.Names("ctx", controller, "partitionLeadershipInfo")...)
+		c.affected = append(c.affected, state.Context(c.controller).Leaderships().Names(c.doc)...)
+		c.affected = append(c.affected, state.Context(controller).Leaderships().Names(c.doc)...)
 		c.controller = controller
 	}
 }
@@ -77,49 +77,76 @@ func (c *cluster) indexZnode(znode string) {
 	}
 	partition := topic + "-" + number
 	delete(c.recorded, partition)
-	if state, ok := view.StoredState(c.doc, partition); ok {
-		c.recorded[partition] = int64(state.Leader)
-		c.dependents.add("broker/"+state.Leader.String(), partition)
+	if stored, ok := view.StoredState(c.doc, partition); ok {
+		c.recorded[partition] = stored.Leader
+		c.dependents.add("broker/"+stored.Leader.String(), partition)
 	}
 	c.affected = append(c.affected, partition)
 }
 
-func (c *cluster) indexReplica(broker, partition string, role any) {
+func (c *cluster) indexReplica(broker, partition string) {
 	delete(c.leaders[partition], broker)
-	if role == "leader" {
+	if state.Broker(broker).Replica(partition).Role().Get(c.doc) == state.RoleLeader {
 		c.leaders.add(partition, broker)
 	}
 	c.dependents.add("broker/"+broker, partition)
 	c.dependents.add("topic/"+topicOf(partition), partition)
 }
 
+// The parts of the state document that availability depends on.
+var (
+	anyBroker     = state.Broker(state.Any)
+	anyReplica    = anyBroker.Replica(state.Any)
+	anyZnode      = state.Znode(state.Any)
+	anyLeadership = state.Context(state.Any).Leadership(state.Any)
+	anyConfig     = state.Config(state.Any, zkdata.ConfigTypeTopics, state.Any)
+
+	roleInput      = anyReplica.Role()
+	znodeInput     = anyZnode.Data()
+	replicaInputs  = []state.Node{anyReplica.Leader().Node, anyReplica.LeaderEpoch().Node, anyReplica.ISR().Node}
+	electionInputs = []state.Node{
+		state.Controller(state.Any).IsActive().Node, state.Context(state.Any).Epoch().Node,
+		state.Znode(zkdata.ControllerPath).Data().Node, state.Znode(zkdata.ControllerEpochPath).Data().Node,
+	}
+	brokerInputs = []state.Node{ // the only key of each is a broker
+		anyBroker.Up().Node, anyBroker.MinISR().Node, state.Hold(state.Any).Node, state.RemoteBroker(state.Any).Node,
+		state.BrokerConfig(state.Any, minISRKey).Node,
+	}
+)
+
 // set applies a change of the state document if it can affect availability.
-func (c *cluster) set(path env.Path, value any) {
+func (c *cluster) set(path state.Path, value any) {
+	find := func(nodes []state.Node) int {
+		return slices.IndexFunc(nodes, func(node state.Node) bool { return node.Matches(path) })
+	}
 	switch {
-	case matches(path, "ctl", "*", "isActive"), matches(path, "ctx", "*", "epoch"),
-		matches(path, "zk", zkdata.ControllerPath, "data"), matches(path, "zk", zkdata.ControllerEpochPath, "data"):
+	case find(electionInputs) >= 0:
 		defer c.updateController() // reads the new value
-	case matches(path, "ctx", "*", "partitionLeadershipInfo", "*"):
-		c.affected = append(c.affected, path[3])
-	case matches(path, "broker", "*", "replica", "*", "role"):
-		c.indexReplica(path[1], path[3], value)
-		c.affected = append(c.affected, path[3])
-	case matches(path, "broker", "*", "replica", "*", "*") && path[4] != "leo" && path[4] != "hw":
-		c.affected = append(c.affected, path[3])
-	case matches(path, "broker", "*", "up"), matches(path, "broker", "*", "minIsr"),
-		matches(path, "hold", "*"), matches(path, "remote", "*"), matches(path, "layers", "*", minISRKey):
-		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["broker/"+path[1]]))
-	case matches(path, "zk", "*", "*") && strings.HasPrefix(path[1], registrationPrefix):
-		broker := strings.TrimPrefix(path[1], registrationPrefix)
-		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["broker/"+broker]))
-	case matches(path, "zk", "*", "data"):
-		defer c.indexZnode(path[1]) // reads the new value
-	case matches(path, "config", "*", "topics", "*"):
-		c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents["topic/"+path[3]]))
+	case anyLeadership.Matches(path):
+		c.affected = append(c.affected, anyLeadership.Keys(path)[1])
+	case roleInput.Matches(path):
+		keys := roleInput.Keys(path)
+		defer c.indexReplica(keys[0], keys[1]) // reads the new value
+		c.affected = append(c.affected, keys[1])
+	case find(replicaInputs) >= 0:
+		c.affected = append(c.affected, anyReplica.Keys(path)[1])
+	case find(brokerInputs) >= 0:
+		c.affect("broker/" + brokerInputs[find(brokerInputs)].Keys(path)[0])
+	case anyZnode.Matches(path) && strings.HasPrefix(anyZnode.Keys(path)[0], registrationPrefix):
+		c.affect("broker/" + strings.TrimPrefix(anyZnode.Keys(path)[0], registrationPrefix))
+	case znodeInput.Matches(path):
+		defer c.indexZnode(znodeInput.Keys(path)[0]) // reads the new value
+	case anyConfig.Matches(path):
+		c.affect("topic/" + anyConfig.Keys(path)[1])
 	default:
 		return
 	}
 	c.doc.Set(value, path...)
+}
+
+// affect marks the partitions that depend on a broker or topic.
+func (c *cluster) affect(key string) {
+	c.affected = slices.AppendSeq(c.affected, maps.Keys(c.dependents[key]))
 }
 
 // takeAffected returns the partitions whose status may have changed since the last call.
@@ -135,10 +162,10 @@ func (c *cluster) status(partition string) Status {
 	recorded, ok := c.recorded[partition]
 	if !ok {
 		// A partition outlives its state znode for as long as the controller has it cached.
-		if !c.doc.Has("ctx", c.controller, "partitionLeadershipInfo", partition) {
+		if !state.Context(c.controller).Leaderships().Has(c.doc, partition) {
 			return Status{Broker: -1}
 		}
-		recorded = int64(kafka.NoLeader)
+		recorded = kafka.NoLeader
 	}
 	if c.isRemote(recorded) {
 		return c.remoteStatus(recorded)
@@ -147,17 +174,17 @@ func (c *cluster) status(partition string) Status {
 	if !acting {
 		return Status{Exists: true, Broker: int(max(recorded, -1)), Reason: c.whyNotLeading(recorded, partition)}
 	}
-	isr, _ := c.replica(leader, partition, "isr").([]any)
-	waiting := slices.ContainsFunc(isr, func(member any) bool {
-		follower, _ := member.(int64)
-		return !c.isRemote(follower) && (!c.running(follower) || c.replica(follower, partition, "leader") != leader)
+	isr := replica(leader, partition).ISR().Get(c.doc)
+	waiting := slices.ContainsFunc(isr, func(follower kafka.BrokerID) bool {
+		followed, ok := replica(follower, partition).Leader().Lookup(c.doc)
+		return !c.isRemote(follower) && (!c.running(follower) || !ok || followed != leader)
 	})
 	status := Status{Exists: true, Broker: int(leader)}
 	switch {
 	case waiting && leader != recorded:
 		// Only the recorded leader can shrink the ISR, so this one would wait forever.
 		status.Reason = StaleLeader
-	case len(isr) < c.minISR(name(leader), topicOf(partition)):
+	case len(isr) < c.minISR(leader.String(), topicOf(partition)):
 		status.Reason = MinISR
 	default:
 		status.Writable, status.Delayed = true, waiting
@@ -166,26 +193,27 @@ func (c *cluster) status(partition string) Status {
 }
 
 // isRemote reports whether a broker belongs to another process, even if it has never been seen.
-func (c *cluster) isRemote(broker int64) bool {
+func (c *cluster) isRemote(broker kafka.BrokerID) bool {
 	return remote.IsLive(c.doc) && broker >= 0 &&
-		(remote.IsBroker(c.doc, name(broker)) || !c.doc.Has("broker", name(broker)))
+		(remote.IsBroker(c.doc, broker.String()) || !state.Brokers.Has(c.doc, broker.String()))
 }
 
 // remoteStatus goes by ZooKeeper, because the trace does not show what the leader is doing.
-func (c *cluster) remoteStatus(leader int64) Status {
+func (c *cluster) remoteStatus(leader kafka.BrokerID) Status {
 	status := Status{Exists: true, Remote: true, Broker: int(leader)}
-	if status.Writable = remote.IsRegistered(c.doc, name(leader)); !status.Writable {
+	if status.Writable = remote.IsRegistered(c.doc, leader.String()); !status.Writable {
 		status.Reason = LeaderUnregistered
 	}
 	return status
 }
 
 // actingLeader returns the running broker that leads a partition with the highest leader epoch.
-func (c *cluster) actingLeader(partition string) (leader int64, ok bool) {
-	var highest int64
+func (c *cluster) actingLeader(partition string) (leader kafka.BrokerID, ok bool) {
+	var highest int32
 	for _, key := range slices.Sorted(maps.Keys(c.leaders[partition])) {
-		broker, err := strconv.ParseInt(key, 10, 32)
-		epoch, _ := c.replica(broker, partition, "leaderEpoch").(int64)
+		id, err := strconv.ParseInt(key, 10, 32)
+		broker := kafka.BrokerID(id)
+		epoch := replica(broker, partition).LeaderEpoch().Get(c.doc)
 		if err == nil && c.running(broker) && (!ok || epoch > highest) {
 			leader, highest, ok = broker, epoch, true
 		}
@@ -194,15 +222,15 @@ func (c *cluster) actingLeader(partition string) (leader int64, ok bool) {
 }
 
 // whyNotLeading explains why the leader that ZooKeeper records does not accept writes.
-func (c *cluster) whyNotLeading(broker int64, partition string) string {
+func (c *cluster) whyNotLeading(broker kafka.BrokerID, partition string) string {
 	switch {
 	case broker < 0:
 		return NoLeader
-	case c.doc.Get("broker", name(broker), "up") != true:
+	case !state.Broker(broker.String()).Up().Get(c.doc):
 		return LeaderDown
 	case !c.running(broker):
 		return LeaderPaused
-	case c.replica(broker, partition, "role") == "offline":
+	case replica(broker, partition).Role().Get(c.doc) == state.RoleOffline:
 		return LogDirOffline
 	}
 	return NotLeader
@@ -210,40 +238,26 @@ func (c *cluster) whyNotLeading(broker int64, partition string) string {
 
 // minISR returns the value of min.insync.replicas that a broker applies to a topic.
 func (c *cluster) minISR(broker, topic string) int {
-	for _, value := range []any{
-		field(c.doc.Get("config", broker, "topics", topic), minISRKey),
-		field(c.doc.Get("layers", broker, minISRKey), "value"),
-		c.doc.Get("broker", broker, "minIsr"),
+	for _, value := range []string{
+		state.Config(broker, zkdata.ConfigTypeTopics, topic).Get(c.doc)[minISRKey],
+		state.BrokerConfig(broker, minISRKey).Get(c.doc).Value,
+		state.Broker(broker).MinISR().Get(c.doc),
 	} {
-		if text, ok := value.(string); ok {
-			if size, err := strconv.Atoi(strings.TrimSpace(text)); err == nil {
-				return size
-			}
+		if size, err := strconv.Atoi(strings.TrimSpace(value)); err == nil {
+			return size
 		}
 	}
 	return 1
 }
 
 // running reports whether a broker's process exists and is not paused.
-func (c *cluster) running(broker int64) bool {
-	return c.doc.Get("broker", name(broker), "up") == true && !c.doc.Has("hold", name(broker))
+func (c *cluster) running(broker kafka.BrokerID) bool {
+	return state.Broker(broker.String()).Up().Get(c.doc) && !state.Holds.Has(c.doc, broker.String())
 }
 
-func (c *cluster) replica(broker int64, partition, key string) any {
-	return c.doc.Get("broker", name(broker), "replica", partition, key)
+func replica(broker kafka.BrokerID, partition string) state.ReplicaPath {
+	return state.Broker(broker.String()).Replica(partition)
 }
-
-// matches compares a path with a pattern in which "*" stands for any segment.
-func matches(path env.Path, pattern ...string) bool {
-	return slices.EqualFunc(path, pattern, func(got, want string) bool { return want == "*" || got == want })
-}
-
-func field(value any, key string) any {
-	record, _ := value.(env.Record)
-	return record.Get(key)
-}
-
-func name(broker int64) string { return strconv.FormatInt(broker, 10) }
 
 func topicOf(partition string) string {
 	topic, _ := kafka.SplitPartition(partition)

@@ -50,6 +50,7 @@ type History struct {
 	cluster *cluster
 	events  []*trace.Event
 	changes map[string][]change // by partition, in event order
+	counts  []int               // partitions that exist, initially and then after each event
 }
 
 // change is the status of a partition from one event on.
@@ -91,6 +92,7 @@ func (h *History) Slide(t *trace.Trace) {
 
 // record stores the new status of the partitions that an event affected.
 func (h *History) record(event int) {
+	count := h.Count(event - 1)
 	for _, partition := range h.cluster.takeAffected() {
 		previous, status := h.at(partition, event), h.cluster.status(partition)
 		if status.Exists && (status.Writable || previous.down()) {
@@ -103,7 +105,21 @@ func (h *History) record(event int) {
 		if status != previous.Status {
 			h.changes[partition] = append(h.changes[partition], change{status, event, previous.totalDownMS})
 		}
+		if status.Exists && !previous.Exists {
+			count++
+		} else if previous.Exists && !status.Exists {
+			count--
+		}
 	}
+	h.counts = append(h.counts, count)
+}
+
+// Count returns the number of partitions that exist just after an event.
+func (h *History) Count(event int) int {
+	if event < -1 {
+		return 0
+	}
+	return h.counts[event+1]
 }
 
 // At returns the status of a partition just after an event. The index -1 is the initial state.

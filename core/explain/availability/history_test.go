@@ -1,4 +1,4 @@
-package availability
+package availability_test
 
 // These tests cover when a partition counts as writable, and how long its outages last.
 
@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/explain/availability"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
@@ -44,25 +45,27 @@ func TestStatus(t *testing.T) {
 	}{
 		{"healthy", "", 1, "", false, 0},
 		{"no controller", "broker crash 0\nclock 5s", 1, "", false, 0},
-		{"leader crashed", "broker crash 1\nclock 5s", 1, LeaderDown, false, 5},
+		{"leader crashed", "broker crash 1\nclock 5s", 1, availability.LeaderDown, false, 5},
 		{"leader replaced", "broker crash 1\nclock 60s", 2, "", false, 18},
-		{"leader paused", "broker pause 1\nclock 5s", 1, LeaderPaused, false, 5},
-		{"second outage", "broker crash 1\nclock 60s\nbroker crash 2\nclock 25s", -1, NoLeader, false, 25},
-		{"leader restarted", "hold 0\nbroker kill 1\nstart 1\nclock 2s", 1, NotLeader, false, 2},
+		{"leader paused", "broker pause 1\nclock 5s", 1, availability.LeaderPaused, false, 5},
+		{"second outage", "broker crash 1\nclock 60s\nbroker crash 2\nclock 25s", -1, availability.NoLeader, false, 25},
+		{"leader restarted", "hold 0\nbroker kill 1\nstart 1\nclock 2s", 1, availability.NotLeader, false, 2},
 		{"follower crashed", "broker crash 2\nclock 5s", 1, "", true, 0},
 		{"two leaders", "zk cut 1\nclock 20s", 2, "", false, 0},
-		{"only a zombie", "zk cut 1\nclock 20s\nbroker crash 2\nclock 3s", 1, StaleLeader, false, 3},
-		{"failed disk", "hold 0\nlogdir fail 1\nclock 1s", 1, LogDirOffline, false, 1},
-		{"topic minimum", "config set topics/orders min.insync.replicas=2" + loseFollower, 1, MinISR, false, 0},
+		{"only a zombie", "zk cut 1\nclock 20s\nbroker crash 2\nclock 3s", 1, availability.StaleLeader, false, 3},
+		{"failed disk", "hold 0\nlogdir fail 1\nclock 1s", 1, availability.LogDirOffline, false, 1},
+		{"topic minimum", "config set topics/orders min.insync.replicas=2" + loseFollower,
+			1, availability.MinISR, false, 0},
 		{"static minimum", "broker config 1 min.insync.replicas=2\nbroker bounce 1" + loseFollower,
-			1, MinISR, false, 0},
-		{"broker minimum", "config set brokers/1 min.insync.replicas=2" + loseFollower, 1, MinISR, false, 0},
+			1, availability.MinISR, false, 0},
+		{"broker minimum", "config set brokers/1 min.insync.replicas=2" + loseFollower,
+			1, availability.MinISR, false, 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			run := record(t, test.script)
-			got := Measure(run).At("orders-0", len(run.Events)-1)
+			got := availability.Measure(run).At("orders-0", len(run.Events)-1)
 			assert.InDelta(t, test.downSeconds*1000, got.DownMS, 100)
-			assert.Equal(t, Status{Exists: true, Writable: test.reason == "", Delayed: test.delayed,
+			assert.Equal(t, availability.Status{Exists: true, Writable: test.reason == "", Delayed: test.delayed,
 				Broker: test.broker, Reason: test.reason, DownMS: got.DownMS}, got)
 		})
 	}
@@ -70,17 +73,23 @@ func TestStatus(t *testing.T) {
 
 func TestDeletedPartition(t *testing.T) {
 	run := record(t, "topic delete orders\nrun")
-	history := Measure(run)
+	history := availability.Measure(run)
 	assert.True(t, history.At("orders-0", -1).Writable)
-	assert.Equal(t, Status{Broker: -1}, history.At("orders-0", len(run.Events)-1))
+	assert.Equal(t, []int{1, 0}, []int{history.Count(-1), history.Count(len(run.Events) - 1)})
+	assert.Equal(t, availability.Status{Broker: -1}, history.At("orders-0", len(run.Events)-1))
 }
 
 func TestDowntimeOfGrowingTrace(t *testing.T) {
 	run := record(t, "broker pause 1\nclock 2s\nbroker resume 1\nclock 9s\nbroker pause 1\nclock 3s")
-	history := Measure(&trace.Trace{Initial: run.Initial})
+	history := availability.Measure(&trace.Trace{Initial: run.Initial})
 	for i := range run.Events {
 		history.Extend(&trace.Trace{Events: run.Events[:i+1]})
 	}
-	assert.Equal(t, Measure(run).changes, history.changes)
+	whole := availability.Measure(run)
+	assert.Equal(t, whole.Partitions(), history.Partitions())
+	for i := -1; i < len(run.Events); i++ {
+		assert.Equal(t, whole.At("orders-0", i), history.At("orders-0", i))
+		assert.Equal(t, whole.Downtime("orders-0", -1, i), history.Downtime("orders-0", -1, i))
+	}
 	assert.EqualValues(t, 5000, history.Downtime("orders-0", -1, len(run.Events)-1))
 }

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/zk"
 )
 
 // The number of labels that fit on a link. A scene that lists its messages may have twice as many.
@@ -86,7 +88,7 @@ func (s *scope) arrows() []*arrow {
 			key.queuedMS = s.timeAt(t.queued)
 		}
 		a := open[key]
-		repeats := members[member{a, t.to, t.znode}] && (t.verb != "UpdateMetadata" || t.kind != "request")
+		repeats := members[member{a, t.to, t.znode}] && (t.verb != request.UpdateMetadataAPI || t.kind != "request")
 		if a == nil || repeats || !s.inOneBurst(a.arrives, t.arrives) {
 			a = &arrow{transfer: t}
 			open[key], arrows = a, append(arrows, a)
@@ -175,21 +177,22 @@ func (a *arrow) link() (name string, room int) {
 // rank orders arrows from the most to the least important.
 func (a *arrow) rank() int {
 	rejected := slices.ContainsFunc(a.batch, func(t *transfer) bool { return t.failure != "" })
+	routine := a.failure == zk.NodeExists.Error() || a.failure == zk.NoNode.Error() // when creating paths
 	switch {
 	case a.repeated:
 		return 7
 	case a.verb == "write" && a.znode == zkdata.ControllerPath:
 		return 0
-	case rejected && a.failure != "NODEEXISTS" && a.failure != "NONODE": // routine when creating paths
+	case rejected && !routine:
 		return 1
 	case a.verb == "write" && strings.Contains(a.znode, "/partitions") && statePartition(a.znode) == "",
 		a.verb == "read" && znodeFamily(a.znode) == "configs":
 		return 4
-	case a.verb == "watch", a.verb == "StopReplica":
+	case a.verb == "watch", a.verb == request.StopReplicaAPI:
 		return 3
 	case a.operation == "children":
 		return 5
-	case a.verb == "read", a.verb == "UpdateMetadata", a.verb == "Fetch":
+	case a.verb == "read", a.verb == request.UpdateMetadataAPI, a.verb == request.FetchAPI:
 		return 6
 	}
 	return 2

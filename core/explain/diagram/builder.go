@@ -37,7 +37,7 @@ func (b *Builder) Extend(t *trace.Trace) {
 func (b *Builder) Slide(t *trace.Trace) {
 	x := newIndexer(t)
 	for node, history := range b.lifecycle { // order is irrelevant
-		x.lifecycle[node] = eventLog{{Index: -1, Msg: history[len(history)-1].Msg}}
+		x.lifecycle[node] = eventLog{{Index: -1, Data: history[len(history)-1].Data}}
 	}
 	b.index, b.indexer = x.index, x
 	b.availability.Slide(t)

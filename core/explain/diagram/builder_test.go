@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
@@ -53,14 +54,14 @@ func builderFor(t testing.TB, recorded *trace.Trace, language string) *Builder {
 
 var goldenScenes = []struct {
 	name, setup, script string
-	stops               string // the message IDs of the events at which scenes end, before the last
+	stops               string // the names of the events at which scenes end, before the last
 	show                Show
 }{
 	{
 		name: "election",
 		script: "hold 0; hold 1; hold 2; start 0; start 1; start 2; run; " +
 			"release 0; release 1; release 2; run",
-		stops: "admin.release",
+		stops: "Release",
 		show: Show{
 			Znodes: words("/controller /controller_epoch"), Controller: words("epoch"), Brokers: words("controller"),
 		},
@@ -75,7 +76,7 @@ var goldenScenes = []struct {
 	{
 		name: "bounce", setup: withOrders,
 		script: "hold 0; broker kill 2; start 2; run; release 0; run",
-		stops:  "admin.release brokers.changed",
+		stops:  "Release BrokersChanged",
 		show: Show{
 			Znodes: words("/brokers/ids/*"), Partitions: words("orders-1"), Writes: words("orders-1"),
 			Controller: words("event broker-epochs"), Details: words("sessions"),
@@ -84,13 +85,13 @@ var goldenScenes = []struct {
 	{
 		name: "zombie", setup: threeBrokers,
 		script: "hold 0; topic create orders [1]; run; zk delete /controller; run; release 0; run",
-		stops:  "admin.zk admin.release",
+		stops:  "SendZkRequest Release",
 		show:   Show{Znodes: words("/controller /controller_epoch"), Controller: words("epoch")},
 	},
 	{
 		name: "fenced", setup: threeBrokers,
 		script: "hold net.0>2; topic create orders [2]; run; broker kill 2; run; start 2; run; release net.0>2; run",
-		stops:  "admin.broker.kill admin.release",
+		stops:  "KillBroker Release",
 		show:   Show{Partitions: words("*"), Brokers: words("epoch"), Hide: words("zookeeper")},
 	},
 	{
@@ -99,11 +100,11 @@ var goldenScenes = []struct {
 	},
 	{
 		name: "topic", setup: threeBrokers, script: "topic create orders [1,2]; run; topic delete orders; run",
-		stops: "admin.ask admin.ask",
+		stops: "SendAdminRequest SendAdminRequest",
 		show:  Show{Znodes: words("/brokers/topics/* /admin/delete_topics " + stateZnodes), Partitions: words("*")},
 	},
 	{
-		name: "deleted-metadata", setup: withOrders, script: "topic delete orders; until step.msg = rsm.shrinkIsr",
+		name: "deleted-metadata", setup: withOrders, script: "topic delete orders; until event.name = IsrRemovalChosen",
 		show: Show{Partitions: words("orders-0"), Brokers: words("metadata")},
 	},
 	{
@@ -121,7 +122,7 @@ var goldenScenes = []struct {
 	{
 		name: "clients", setup: "cluster brokers=none; client open A; client open B; run",
 		script: "client create-ephemeral A /lock mine; run; client register B node /lock; client get B /lock; run; " +
-			"client silent A; clock 18s; run",
+			"client pause A; clock 18s; run",
 		show: Show{Znodes: words("/lock"), Details: words("watches owners"), Brokers: words("reads")},
 	},
 	{
@@ -138,13 +139,13 @@ func TestScenesMatchGoldenFiles(t *testing.T) {
 			var got strings.Builder
 			from, stops := -1, words(test.stops)
 			for to, event := range recorded.Events {
-				if len(stops) > 0 && event.Msg == stops[0] {
+				if len(stops) > 0 && event.Name() == stops[0] {
 					stops = stops[1:]
 				} else if to < len(recorded.Events)-1 {
 					continue
 				}
 				require.NoError(t, b.Check(from, to, test.show))
-				fmt.Fprintf(&got, "# until %s\n%s", event.Msg, b.Scene(from, to, test.show).Text())
+				fmt.Fprintf(&got, "# until %s\n%s", event.Name(), b.Scene(from, to, test.show).Text())
 				from = to
 			}
 			require.Empty(t, stops)
@@ -208,7 +209,7 @@ func TestSelectedMessages(t *testing.T) {
 func TestRaceAcrossTwoScenes(t *testing.T) {
 	recorded := play(t, threeBrokers, "broker kill 0; run", 0).Trace()
 	b := builderFor(t, recorded, "en")
-	applied := slices.IndexFunc(recorded.Events, func(event *trace.Event) bool { return event.Msg == "zk.multi" })
+	applied := slices.IndexFunc(recorded.Events, is[events.ZkMulti])
 
 	requests := b.Scene(-1, applied-1, Show{Messages: []string{"write /controller"}})
 	assert.Equal(t,
@@ -299,7 +300,7 @@ func TestCheckListsWhatIsAvailable(t *testing.T) {
 }
 
 func TestMetadataOfJoiningBroker(t *testing.T) {
-	text := wholeScene(t, withOrders+"; broker kill 2; run", "broker start 2; until broker[1].meta.brokers[2]",
+	text := wholeScene(t, withOrders+"; broker kill 2; run", "broker start 2; until broker[1].metadata.brokers[2]",
 		Show{Brokers: words("metadata"), Messages: []string{"UpdateMetadata @1"}}).Text()
 	assert.Contains(t, text, "field:1:metadata = brokers: [0, 1] → [0, 1, 2]")
 	assert.Contains(t, text, `"UpdateMetadata: brokers only"`)
@@ -339,3 +340,5 @@ func BenchmarkLargeScene(b *testing.B) {
 		builder.Scene(-1, len(recorded.Events)-1, show)
 	}
 }
+
+func is[T events.Event](event *trace.Event) bool { return events.Is[T](event.Data) }

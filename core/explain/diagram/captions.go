@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
@@ -17,8 +19,8 @@ const maxCaptions = 3
 func (b *Builder) MarkNewRun(scene *Scene, from int) {
 	b.cursor.Seek(from)
 	caption := b.format("caption.newRun")
-	for _, name := range b.doc.Names("guard") {
-		caption += separator + b.format("caption.guard.false", "name", name)
+	for _, name := range state.Guards.Names(b.doc) {
+		caption += separator + b.format("caption.SetGuard.false", "name", name)
 	}
 	scene.Start.Caption = caption
 	for i := range scene.Stages {
@@ -68,16 +70,23 @@ func (c *captioner) begin(key string, cumulative bool) {
 
 func (c *captioner) addCommand(key string, event *trace.Event) {
 	c.begin(key, c.has(key+".many"))
-	if c.brokers = append(c.brokers, plain(event.Arg("broker"))); len(c.brokers) > 1 {
+	subject, count := "", int64(0)
+	switch e := event.Data.(type) {
+	case events.StartBroker, events.KillBroker, events.CrashBroker:
+		subject = lifecycleNode(e)
+	case events.Hold, events.Release:
+		_, subject = holdTarget(event.Entity)
+	case events.AppendRecords:
+		count = e.Records
+	}
+	if c.brokers = append(c.brokers, subject); len(c.brokers) > 1 {
 		key += ".many"
 	}
-	ms := as[int64](event.Arg("ms"))
-	_, target := holdTarget(plain(event.Arg("what")))
 	args := []any{
-		"brokers", c.list(c.brokers), "time", c.text.Duration(max(ms, -ms)),
-		"target", target, "count", plain(event.Arg("records")),
+		"brokers", c.list(c.brokers), "time", c.text.Duration(events.Duration(event.Data)),
+		"target", subject, "count", count,
 	}
-	for _, arg := range event.Args {
+	for _, arg := range events.Args(event.Data) {
 		args = append(args, arg.Name, plain(arg.Value))
 	}
 	c.entries = slices.Compact(append(c.entries[max(0, len(c.entries)-maxCaptions):], c.format(key, args...)))
@@ -86,32 +95,33 @@ func (c *captioner) addCommand(key string, event *trace.Event) {
 // captionKey returns the catalog key of an event's caption. It is "" for most events, including
 // the commands that appear as messages.
 func (s *scope) captionKey(event *trace.Event) string {
-	name, ok := strings.CutPrefix(event.Msg, "admin.")
-	if !ok {
+	if !event.IsCommand() {
 		return ""
 	}
-	switch name {
-	case "client":
-		operation, _, _ := strings.Cut(plain(event.Arg("op")), " ")
-		name += "." + operation
-	case "guard", "fix":
-		name += "." + plain(event.Arg("on"))
-	case "skew":
-		if as[int64](event.Arg("ms")) < 0 {
-			name += ".behind"
+	key := "caption." + event.Name()
+	switch e := event.Data.(type) {
+	case events.UseClient:
+		key += "." + string(e.Action)
+	case events.SetGuard:
+		key += "." + plain(e.On)
+	case events.SetFix:
+		key += "." + plain(e.On)
+	case events.SkewClock:
+		if e.MS < 0 {
+			key += ".behind"
 		}
-	case "hold", "release":
-		kind, target := holdTarget(plain(event.Arg("what")))
+	case events.Hold, events.Release:
+		kind, target := holdTarget(event.Entity)
 		// Scripts also hold threads to line up a race, which is not part of the story.
 		if kind == "controller" && !s.activeHolds[event.Index] || target == "" {
 			return ""
 		}
-		name += "." + kind
+		key += "." + kind
 	}
-	if !s.has("caption." + name) {
+	if !s.has(key) {
 		return ""
 	}
-	return "caption." + name
+	return key
 }
 
 // holdTarget splits the argument of a hold command into the kind of thing held and the broker that

@@ -8,23 +8,24 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 )
 
 // cacheFields maps entries of Show.Controller to the fields of ControllerContext.
-var cacheFields = map[string]string{
-	"brokers":       "liveBrokers",
-	"broker-epochs": "liveBrokerEpochs",
-	"topics":        "allTopics",
-	"assignments":   "partitionAssignments",
-	"leaders":       "partitionLeadershipInfo",
-	"shutting-down": "shuttingDownBrokerIds",
-	"deletions":     "topicsToBeDeleted",
-	"reassignments": "partitionsBeingReassigned",
+var cacheFields = map[string]func(cache state.ControllerContextPath) state.Node{
+	"brokers":       func(c state.ControllerContextPath) state.Node { return c.LiveBrokers().Node },
+	"broker-epochs": func(c state.ControllerContextPath) state.Node { return c.LiveBrokerEpochs().Node },
+	"topics":        func(c state.ControllerContextPath) state.Node { return c.AllTopics().Node },
+	"assignments":   func(c state.ControllerContextPath) state.Node { return c.Assignments().Node },
+	"leaders":       func(c state.ControllerContextPath) state.Node { return c.Leaderships().Node },
+	"shutting-down": func(c state.ControllerContextPath) state.Node { return c.ShuttingDownBrokerIDs().Node },
+	"deletions":     func(c state.ControllerContextPath) state.Node { return c.TopicsToBeDeleted().Node },
+	"reassignments": func(c state.ControllerContextPath) state.Node { return c.PartitionsBeingReassigned().Node },
 }
 
 func (s *scope) showsController(broker string) bool {
-	return !s.hides("controller") && s.doc.Get("ctl", broker, "isActive") == true
+	return !s.hides("controller") && state.Controller(broker).IsActive().Get(s.doc)
 }
 
 func (s *scope) controller(broker string) *Controller {
@@ -39,11 +40,11 @@ func (s *scope) controller(broker string) *Controller {
 		controller.Status = s.format("status.replaced")
 	case controller.Stale:
 		controller.Status = s.format("status.stale")
-	case s.doc.Has("hold", broker+".controller"):
+	case state.Holds.Has(s.doc, broker+".controller"):
 		controller.Status = s.format("status.busy")
 	}
 	if slices.Contains(s.show.Controller, "epoch") {
-		controller.Epoch = s.format("value.epoch", "value", as[int64](s.doc.Get("ctx", broker, "epoch")))
+		controller.Epoch = s.format("value.epoch", "value", state.Context(broker).Epoch().Get(s.doc))
 	}
 	for _, name := range s.show.Controller {
 		controller.Fields = append(controller.Fields, s.cacheField(broker, name)...)
@@ -52,38 +53,39 @@ func (s *scope) controller(broker string) *Controller {
 }
 
 func (s *scope) cacheField(broker, name string) []Item {
-	item := Item{
-		ID: "cache:" + broker + ":" + name, Label: s.format("cache." + name),
-		Path: []string{"ctx", broker, cacheFields[name]},
+	item, cache := Item{ID: "cache:" + broker + ":" + name, Label: s.format("cache." + name)}, state.Context(broker)
+	if field := cacheFields[name]; field != nil {
+		item.Path = field(cache).Path
 	}
 	var parts []valuePart
 	switch metric, isMetric := strings.CutPrefix(name, "metric:"); {
 	case isMetric:
-		item.Label, item.Path = metric, []string{"metric", broker, metric}
-		parts = []valuePart{{"plain", plain(as[int64](s.doc.Get(item.Path...)))}}
+		gauge := state.Metric(broker, metric)
+		item.Label, item.Path, parts = metric, gauge.Path, []valuePart{{"plain", plain(gauge.Get(s.doc))}}
 	case name == "event":
 		// The name is unknown if the controller took the event before the trace began.
 		event := s.taken[broker+".controller"].latest(s.cursor.Index()).Entity
-		item.Path, parts = []string{"ctl", broker, "event"}, literal(cmp.Or(event, s.format("status.busy")))
+		item.Path = state.Controller(broker).CurrentEvent().Path
+		parts = literal(cmp.Or(event, s.format("status.busy")))
 		if !s.doc.Has(item.Path...) {
 			item.Style, parts = "absent", literal(s.format("cache.idle"))
 		}
 	case name == "channels":
-		item.Path = []string{"channel", broker}
-		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path...))}}
+		item.Path = state.Channels.At(broker).Path
+		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path))}}
 	case name == "broker-epochs":
 		parts = s.cachedEpochs(broker)
 	case name == "leaders", name == "assignments":
 		if len(s.drawn) > 0 {
-			return s.cachedPartitions(item, name)
+			return s.cachedPartitions(item, cache, name)
 		}
 		parts = literal(s.format("partitions", "count", s.doc.Count(item.Path...)))
-	case cacheFields[name] != "":
-		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path...))}}
+	case cacheFields[name] != nil:
+		parts = []valuePart{{"plain", s.list(s.sortedNames(item.Path))}}
 	default:
 		return nil
 	}
-	if blocked := s.sortedNames("ctx", broker, "topicsIneligibleForDeletion"); name == "deletions" && len(blocked) > 0 {
+	if blocked := s.sortedNames(cache.TopicsIneligibleForDeletion().Path); name == "deletions" && len(blocked) > 0 {
 		item.Note = s.format("cache.ineligible", "list", s.list(blocked))
 	}
 	return []Item{s.withValue(item, parts)}
@@ -92,8 +94,9 @@ func (s *scope) cacheField(broker, name string) []Item {
 // cachedEpochs returns parts such as "broker 2: 63 → 89".
 func (s *scope) cachedEpochs(controller string) []valuePart {
 	var parts []valuePart
-	for _, broker := range s.sortedNames("ctx", controller, "liveBrokerEpochs") {
-		epoch := plain(s.doc.Get("ctx", controller, "liveBrokerEpochs", broker))
+	epochs := state.Context(controller).LiveBrokerEpochs()
+	for _, broker := range s.sortedNames(epochs.Path) {
+		epoch := plain(epochs.At(broker).Get(s.doc))
 		entry := Item{ID: "cache:" + controller + ":broker-epochs:" + broker}
 		entry = s.withValue(entry, []valuePart{{"plain", epoch}})
 		parts = append(parts, valuePart{value: s.format("cache.brokerEpoch", "name", broker, "value", entry.Value)})
@@ -102,24 +105,23 @@ func (s *scope) cachedEpochs(controller string) []valuePart {
 }
 
 // cachedPartitions splits the field "leaders" or "assignments" into an item per drawn partition.
-func (s *scope) cachedPartitions(field Item, name string) []Item {
+func (s *scope) cachedPartitions(field Item, cache state.ControllerContextPath, name string) []Item {
 	var items []Item
 	for _, partition := range s.drawn {
 		item := Item{
 			ID: field.ID + ":" + partition, Label: s.format("cache.partition", "name", partition),
 			Path: append(slices.Clone(field.Path), partition),
 		}
-		entry := s.doc.Get(item.Path...)
-		brokers := func(name string) []string { return plainAll(as[[]any](entryField(entry, name))) }
 		var parts []valuePart
 		switch {
-		case entry == nil:
+		case !s.doc.Has(item.Path...):
 			item.Style, parts = "absent", literal(s.text.Format("value.none"))
 		case name == "leaders":
-			leader := s.brokerOrNone(entryField(entry, "leader"))
-			parts = []valuePart{{"leader", leader}, {"isr", s.list(brokers("isr"))}}
+			cached := cache.Leadership(partition).Get(s.doc)
+			parts = []valuePart{{"leader", s.brokerOrNone(cached.Leader)}, {"isr", s.brokerList(cached.ISR)}}
 		default:
-			parts = s.assignmentSummary(brokers("replicas"), brokers("adding"), brokers("removing"))
+			cached := cache.Assignment(partition).Get(s.doc)
+			parts = s.assignmentSummary(cached.Replicas, cached.Adding, cached.Removing)
 		}
 		items = append(items, s.withValue(item, parts))
 	}

@@ -3,11 +3,12 @@ package diagram
 // This file draws the local state of brokers and clients that Show.Brokers selects.
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/view"
 )
@@ -21,7 +22,7 @@ func (s *scope) nodeFields(node string) []Item {
 	}
 	var items []Item
 	if len(s.drawn) < len(s.partitions) {
-		items = append(items, s.roleCount(node, "leader"), s.roleCount(node, "follower"))
+		items = append(items, s.roleCount(node, state.RoleLeader), s.roleCount(node, state.RoleFollower))
 	}
 	for _, name := range s.show.Brokers {
 		items = append(items, s.brokerField(node, name)...)
@@ -29,58 +30,59 @@ func (s *scope) nodeFields(node string) []Item {
 	return items
 }
 
-func (s *scope) roleCount(broker, role string) Item {
+func (s *scope) roleCount(broker string, role state.Role) Item {
 	count := len(keep(s.partitions, func(partition string) bool {
 		return s.role(broker, partition) == role
 	}))
-	item := Item{ID: "field:" + broker + ":" + role + "s", Label: s.format("field." + role + "s")}
+	item := Item{ID: "field:" + broker + ":" + string(role) + "s", Label: s.format("field." + string(role) + "s")}
 	return s.withValue(item, []valuePart{{"plain", plain(count)}})
 }
 
 func (s *scope) brokerField(broker, name string) []Item {
 	item := Item{ID: "field:" + broker + ":" + name, Label: s.format("field." + name)}
-	read := func(path ...string) string {
-		item.Path = path
-		return plain(s.doc.Get(path...))
+	read := func(leaf state.Node) string {
+		item.Path = leaf.Path
+		return plain(s.doc.Get(leaf.Path...))
 	}
 	// number returns a value that is missing or negative until the broker learns it.
-	number := func(key string, path ...string) []valuePart {
-		if value := read(path...); value != "" && value[0] != '-' {
+	number := func(key string, leaf state.Node) []valuePart {
+		if value := read(leaf); value != "" && value[0] != '-' {
 			return []valuePart{{key, value}}
 		}
 		return literal(s.text.Format("value.none"))
 	}
 	var parts []valuePart
-	switch name {
+	switch local := state.Broker(broker); name {
 	case "state":
 		parts = literal(s.text.Format("value.none"))
-		if key := "brokerState." + read("broker", broker, "state"); s.has(key) {
+		if key := "brokerState." + read(local.State().Node); s.has(key) {
 			parts = literal(s.format(key))
 		}
 	case "epoch":
-		parts = number("plain", "broker", broker, "epoch")
+		parts = number("plain", local.Epoch().Node)
 	case "controller-epoch":
-		parts = number("plain", "broker", broker, "controllerEpoch")
+		parts = number("plain", local.ControllerEpoch().Node)
 	case "controller":
 		if s.showsController(broker) {
 			return nil
 		}
-		parts = number("broker", "ctl", broker, "active")
+		parts = number("broker", state.Controller(broker).ActiveControllerID().Node)
 	case "metadata":
-		item.Path, parts = []string{"broker", broker, "meta"}, s.metadataSummary(broker)
+		item.Path, parts = local.Metadata().Path, s.metadataSummary(broker)
 	default:
 		entityType, entity, key, ok := parseConfigField(name)
 		if !ok {
 			return nil
 		}
-		item.Label, item.Path = key, []string{"config", broker, entityType, entity}
-		field := key
-		if entity == "" {
-			item.Path, field = []string{"layers", broker, key}, "value"
+		config := state.Config(broker, entityType, entity)
+		value, isSet := config.Get(s.doc)[key]
+		item.Label, item.Path = key, config.Path
+		if effective := state.BrokerConfig(broker, key); entity == "" {
+			item.Path, value, isSet = effective.Path, effective.Get(s.doc).Value, effective.Get(s.doc).Source != ""
 		}
 		parts = []valuePart{{"plain", s.format("default")}}
-		if value := as[env.Record](s.doc.Get(item.Path...)).Get(field); value != nil {
-			parts[0].value = s.configValue(key, plain(value))
+		if isSet {
+			parts[0].value = s.configValue(key, value)
 		}
 		// Only a subject is marked, so that the diagram does not answer an exercise's question.
 		if slices.Contains(s.show.Subjects, item.ID) && view.IsConfigStale(s.doc, broker, entityType, entity) {
@@ -103,15 +105,12 @@ func parseConfigField(name string) (entityType, entity, key string, ok bool) {
 }
 
 func (s *scope) metadataSummary(broker string) []valuePart {
-	var live []string
-	for _, field := range as[env.Record](s.doc.Get("broker", broker, "meta", "brokers")) {
-		live = append(live, field.Name)
-	}
-	slices.SortFunc(live, compareNumbered)
+	metadata := state.Broker(broker).Metadata()
+	live := slices.SortedFunc(maps.Keys(metadata.Brokers().Get(s.doc)), compareNumbered)
 	parts := []valuePart{{"brokers", s.list(live)}}
 	for _, partition := range s.drawn {
-		if entry := s.doc.Get("broker", broker, "meta", "partition", partition); entry != nil {
-			leader := s.brokerOrNone(entryField(entry, "leader"))
+		if cached, ok := metadata.Partition(partition).Lookup(s.doc); ok {
+			leader := s.brokerOrNone(cached.Leader)
 			parts = append(parts, valuePart{value: s.format("field.leaderOf", "name", partition, "value", leader)})
 		} else if len(live) > 0 && s.isMarkedForDeletion(partition) {
 			parts = append(parts, valuePart{value: s.format("field.removed", "name", partition)})
@@ -122,7 +121,7 @@ func (s *scope) metadataSummary(broker string) []valuePart {
 
 func (s *scope) isMarkedForDeletion(partition string) bool {
 	topic, _ := kafka.SplitPartition(partition)
-	return s.doc.Has("zk", zkdata.DeleteTopicsPath+"/"+topic)
+	return state.Znodes.Has(s.doc, zkdata.DeleteTopicsPath+"/"+topic)
 }
 
 // clientReads returns the znodes as a standalone client last read them.
@@ -131,28 +130,28 @@ func (s *scope) clientReads(client string) []Item {
 		return nil
 	}
 	var items []Item
-	znodes := s.doc.Names("client", client, "sees")
+	znodes := state.Client(client).LastReads().Names(s.doc)
 	for _, znode := range znodes[:min(len(znodes), maxMatches)] {
-		field := func(name string) any { return s.doc.Get("client", client, "sees", znode, name) }
+		read := state.Client(client).LastRead(znode)
 		var parts []valuePart
 		switch {
-		case field("exists") == false:
+		case !read.Found().Get(s.doc):
 			parts = literal(s.format("znode.missing"))
-		case field("children") != nil:
-			parts = s.childrenSummary(znode, plainAll(as[[]any](field("children"))))
-		case field("data") != nil && znodeFamily(znode) != "brokers": // the client keeps no czxid
-			parts = s.dataSummary(znode, znodeValue{data: as[string](field("data"))})
+		case read.Children().Exists(s.doc):
+			parts = s.childrenSummary(znode, read.Children().Get(s.doc))
+		case read.Data().Exists(s.doc) && znodeFamily(znode) != "brokers": // the client keeps no czxid
+			parts = s.dataSummary(znode, znodeValue{data: read.Data().Get(s.doc)})
 		default:
 			parts = literal(s.format("response.exists"))
 		}
 		items = append(items, s.withValue(Item{
 			ID: "field:" + client + ":reads:" + znode, Label: s.format("field.reads", "znode", znode),
-			Path: []string{"client", client, "sees", znode},
+			Path: read.Path,
 		}, parts))
 	}
 	return items
 }
 
-func (s *scope) sortedNames(path ...string) []string {
+func (s *scope) sortedNames(path state.Path) []string {
 	return slices.SortedFunc(slices.Values(s.doc.Names(path...)), compareNumbered)
 }

@@ -6,7 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
 )
 
 func (s *scope) node(name string, nowMS int64) Node {
@@ -19,7 +23,7 @@ func (s *scope) node(name string, nowMS int64) Node {
 	switch {
 	case !s.isUp(name):
 		node.State, status = "down", s.downStatus(name)
-	case s.doc.Has("hold", name):
+	case state.Holds.Has(s.doc, name):
 		node.State, status = "paused", "paused"
 	default:
 		status = s.upStatus(name, session)
@@ -49,31 +53,30 @@ func (b *Builder) title(id string) string {
 }
 
 func (s *scope) downStatus(name string) string {
-	last := s.lifecycle[name].latest(s.cursor.Index()).Msg
+	last, broker := s.lifecycle[name].latest(s.cursor.Index()).Data, state.Broker(name)
 	switch {
-	case last == "admin.broker.kill", last == "admin.broker.crash":
+	case events.Is[events.KillBroker](last), events.Is[events.CrashBroker](last):
 		return "crashed"
-	case plain(s.doc.Get("broker", name, "exit")) != "":
+	case broker.ExitReason().Exists(s.doc):
 		return "failed"
-	case last != "" && last != "admin.broker.start", s.doc.Has("broker", name, "log"),
-		remote.IsLive(s.doc) && s.doc.Has("broker", name):
+	case last != nil && !events.Is[events.StartBroker](last), broker.Logs().Exists(s.doc),
+		remote.IsLive(s.doc) && broker.Exists(s.doc):
 		return "stopped"
 	}
 	return "notStarted"
 }
 
 func (s *scope) upStatus(name, session string) string {
-	state := plain(s.doc.Get("broker", name, "state")) // Kafka's BrokerState
-	switch {
-	case state == "6", state == "7":
+	switch current := server.State(state.Broker(name).State().Get(s.doc)); {
+	case current == server.PendingControlledShutdown, current == server.ShuttingDown:
 		return "shuttingDown"
 	case s.justRestarted(name):
 		return "restarted"
-	case state == "1", state == "2":
+	case current == server.Starting, current == server.Recovery:
 		return "starting"
-	case session != "" && s.doc.Get("session", session, "state") != "connected":
+	case session != "" && state.Session(session).State().Get(s.doc) != state.SessionConnected:
 		return "disconnected"
-	case s.doc.Has("hold", name+".config"):
+	case state.Holds.Has(s.doc, name+".config"):
 		return "configStalled"
 	}
 	return ""
@@ -86,16 +89,16 @@ func (s *scope) justRestarted(broker string) bool {
 	if len(history) < 2 {
 		return false
 	}
-	last := history[len(history)-1]
-	waiting := !s.doc.Has("broker", broker, "meta", "brokers") ||
-		s.doc.Has("broker", broker, "log") && !s.doc.Has("broker", broker, "replica")
-	return last.Msg == "admin.broker.start" && (last.Index > s.from || waiting)
+	last, local := history[len(history)-1], state.Broker(broker)
+	waiting := !local.Metadata().Brokers().Exists(s.doc) ||
+		local.Logs().Exists(s.doc) && !local.Replicas().Exists(s.doc)
+	return events.Is[events.StartBroker](last.Data) && (last.Index > s.from || waiting)
 }
 
 // currentSession returns the ID of a node's newest session, or "".
 func (s *scope) currentSession(name string) string {
 	for _, session := range slices.Backward(s.sessions[name]) {
-		if s.doc.Has("session", session) {
+		if state.Sessions.Has(s.doc, session) {
 			return session
 		}
 	}
@@ -103,20 +106,20 @@ func (s *scope) currentSession(name string) string {
 }
 
 func (s *scope) session(name, id string, nowMS int64) *Session {
-	state := plain(s.doc.Get("session", id, "state"))
-	expiresMS, expiring := s.doc.Get("session", id, "expires").(int64)
+	current := state.Session(id).State().Get(s.doc)
+	expiresMS, expiring := state.Session(id).ExpiresAtMS().Lookup(s.doc)
 	switch {
 	case id == "":
 		return nil
-	case state == "expired", state == "closed":
+	case current == state.SessionExpired, current == state.SessionClosed:
 		if end, ok := s.sessionEnds[id]; !ok || end <= s.from {
 			return nil
 		}
-		return &Session{State: "ended", Text: s.format("session." + state)}
+		return &Session{State: "ended", Text: s.format("session." + string(current))}
 	case expiring:
 		seconds := int(max(0, expiresMS-nowMS+999) / 1000)
 		return &Session{State: "silent", Text: s.format("session.expiring"), Seconds: seconds}
-	case state != "connected":
+	case current != state.SessionConnected:
 		return &Session{State: "silent", Text: s.format("status.disconnected")}
 	case !s.hasDetail("sessions"):
 		return &Session{State: "connected"}
@@ -128,45 +131,43 @@ func (s *scope) session(name, id string, nowMS int64) *Session {
 
 // replica returns the role that a broker actually plays, whatever ZooKeeper says it should.
 func (s *scope) replica(broker, partition string) (item Item, ok bool) {
-	item = Item{
-		ID: "replica:" + broker + ":" + partition, Label: partition, Style: "absent",
-		Path: []string{"broker", broker, "replica", partition},
-	}
-	role := plain(s.doc.Get("broker", broker, "replica", partition, "role"))
+	replica := state.Broker(broker).Replica(partition)
+	item = Item{ID: "replica:" + broker + ":" + partition, Label: partition, Style: "absent", Path: replica.Path}
+	role := replica.Role().Get(s.doc)
 	switch {
-	case role == "" && !s.doc.Has("broker", broker, "log", partition):
+	case role == "" && !state.Broker(broker).Logs().Has(s.doc, partition):
 		if _, existed := s.opening[item.ID]; !existed {
 			return Item{}, false
 		}
 		return s.withValue(item, literal(s.format("deleted"))), true
 	case !s.isUp(broker):
-		role = "offline"
-	case role == "offline":
+		role = state.RoleOffline
+	case role == state.RoleOffline:
 		item.Style = "problem"
-	case role == "leader", role == "follower":
-		item.Style = role
+	case role == state.RoleLeader, role == state.RoleFollower:
+		item.Style = string(role)
 	default:
 		role = "none"
 	}
 	item.Note = s.replicaNote(broker, partition, role)
-	return s.withValue(item, literal(s.format("role."+role))), true
+	return s.withValue(item, literal(s.format("role."+string(role)))), true
 }
 
-func (s *scope) replicaNote(broker, partition, role string) string {
+func (s *scope) replicaNote(broker, partition string, role state.Role) string {
 	var notes []string
 	if slices.Contains(s.show.Brokers, "offsets") {
 		notes = s.logNotes(broker, partition)
 	}
-	if role == "leader" && s.hasSuccessor(broker, partition) {
+	if role == state.RoleLeader && s.hasSuccessor(broker, partition) {
 		notes = append(notes, s.format("status.replaced"))
 	}
-	if role == "leader" && slices.Contains(s.show.Brokers, "isr") {
-		isr := s.doc.Get("broker", broker, "replica", partition, "isr")
-		notes = append(notes, s.format("value.isr", "value", s.listOf(isr)))
+	if role == state.RoleLeader && slices.Contains(s.show.Brokers, "isr") {
+		isr := state.Broker(broker).Replica(partition).ISR().Get(s.doc)
+		notes = append(notes, s.format("value.isr", "value", s.brokerList(isr)))
 	}
-	if role == "follower" && !s.hides("controller") {
-		state, ok := decodeState([]byte(s.readZnode(stateZnode(partition)).data))
-		if ok && !slices.Contains(plainAll(state.ISR), broker) {
+	if role == state.RoleFollower && !s.hides("controller") {
+		stored, ok := view.StoredState(s.doc, partition)
+		if ok && !slices.Contains(plainAll(stored.ISR), broker) {
 			notes = append(notes, s.format("replica.notInISR"))
 		}
 	}
@@ -175,7 +176,7 @@ func (s *scope) replicaNote(broker, partition, role string) string {
 
 // logNotes returns the length of a replica's log, and how much of it the scene has truncated.
 func (s *scope) logNotes(broker, partition string) []string {
-	id, records := broker+":"+partition, as[int64](s.doc.Get("broker", broker, "log", partition))
+	id, records := broker+":"+partition, state.Broker(broker).Log(partition).Get(s.doc)
 	if s.cursor.Index() == s.from {
 		s.openingRecords[id] = records
 	}
@@ -188,7 +189,7 @@ func (s *scope) logNotes(broker, partition string) []string {
 
 // hasSuccessor reports whether ZooKeeper names another leader that has already taken up the role.
 func (s *scope) hasSuccessor(broker, partition string) bool {
-	state, ok := decodeState([]byte(s.readZnode(stateZnode(partition)).data))
-	leader := plain(state.Leader)
-	return ok && leader != broker && s.doc.Get("broker", leader, "replica", partition, "role") == "leader"
+	stored, ok := view.StoredState(s.doc, partition)
+	leader := stored.Leader.String()
+	return ok && leader != broker && state.Broker(leader).Replica(partition).Role().Get(s.doc) == state.RoleLeader
 }

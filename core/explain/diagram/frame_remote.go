@@ -6,13 +6,15 @@ package diagram
 import (
 	"slices"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/trace/view"
 )
 
 // isRemote reports whether a node is in another process, or is about to be discovered there.
 func (s *scope) isRemote(node string) bool {
-	return remote.IsBroker(s.doc, node) || s.remoteSet[node] && !s.doc.Has("broker", node)
+	return remote.IsBroker(s.doc, node) || s.remoteSet[node] && !state.Brokers.Has(s.doc, node)
 }
 
 func (s *scope) remoteNode(name string) Node {
@@ -32,34 +34,35 @@ func (s *scope) remoteNode(name string) Node {
 	for _, partition := range s.drawn {
 		if role := s.role(name, partition); role != "" {
 			node.Replicas = append(node.Replicas, s.withValue(Item{
-				ID: "replica:" + name + ":" + partition, Label: partition, Style: role,
-				Path: []string{"zk", stateZnode(partition)},
-			}, literal(s.format("role."+role))))
+				ID: "replica:" + name + ":" + partition, Label: partition, Style: string(role),
+				Path: state.Znode(view.StateZnode(partition)).Path,
+			}, literal(s.format("role."+string(role)))))
 		}
 	}
 	if len(s.drawn) < len(s.partitions) {
-		node.Fields = []Item{s.roleCount(name, "leader"), s.roleCount(name, "follower")}
+		node.Fields = []Item{s.roleCount(name, state.RoleLeader), s.roleCount(name, state.RoleFollower)}
 	}
 	return node
 }
 
 // role returns the role of a replica. In another process, only the ISR's members have a known role.
-func (s *scope) role(broker, partition string) string {
+func (s *scope) role(broker, partition string) state.Role {
 	if !s.isRemote(broker) {
-		return plain(s.doc.Get("broker", broker, "replica", partition, "role"))
+		return state.Broker(broker).Replica(partition).Role().Get(s.doc)
 	}
-	switch state, ok := decodeState([]byte(s.readZnode(stateZnode(partition)).data)); {
-	case ok && plain(state.Leader) == broker:
-		return "leader"
-	case ok && state.Leader >= 0 && slices.Contains(plainAll(state.ISR), broker):
-		return "follower"
+	switch stored, ok := view.StoredState(s.doc, partition); {
+	case ok && stored.Leader.String() == broker:
+		return state.RoleLeader
+	case ok && stored.Leader >= 0 && slices.Contains(plainAll(stored.ISR), broker):
+		return state.RoleFollower
 	}
 	return ""
 }
 
 // isUnread reports whether a znode that a real-time trace lacks may exist nevertheless.
 func (s *scope) isUnread(znode string) bool {
-	if !remote.IsLive(s.doc) || s.doc.Has("watch", znode) || len(s.znodeWrites[znode].upTo(s.cursor.Index())) > 0 {
+	if !remote.IsLive(s.doc) || state.Watches.Has(s.doc, znode) ||
+		len(s.znodeWrites[znode].upTo(s.cursor.Index())) > 0 {
 		return false
 	}
 	return remote.Informant(s.doc) == "" || znode == zkdata.ControllerEpochPath || childNouns[znode] != ""

@@ -5,6 +5,7 @@ package diagram
 import (
 	"strconv"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/remote"
 )
 
@@ -43,7 +44,7 @@ func (s *scope) partitionWrites(partition string, event int, nowMS int64) Writes
 		writes.Text = s.writesText("missing")
 	case status.Writable && status.Delayed:
 		writes.Text, writes.Delayed = s.writesText("delayed"), true
-	case status.Writable && recovered && !s.doc.Has("remote"):
+	case status.Writable && recovered && !state.RemoteBrokers.Exists(s.doc):
 		writes.Text = s.writesText("recovered", "time", s.text.Duration(status.DownMS))
 	case status.Writable:
 		writes.Text = s.writesText("ok")

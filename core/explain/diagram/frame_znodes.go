@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"controllerscope/core/kafka/state"
 )
 
 // znodeValue is the content of a znode at one moment.
@@ -20,15 +22,15 @@ type znodeValue struct {
 // readZnode returns a znode at the cursor, without its children.
 func (x *index) readZnode(znode string) znodeValue {
 	return znodeValue{
-		exists: znode == "/" || x.doc.Has("zk", znode),
-		data:   as[string](x.doc.Get("zk", znode, "data")),
-		czxid:  plain(x.doc.Get("zk", znode, "czxid")),
+		exists: znode == "/" || state.Znodes.Has(x.doc, znode),
+		data:   state.Znode(znode).Data().Get(x.doc),
+		czxid:  plain(state.Znode(znode).Czxid().Get(x.doc)),
 	}
 }
 
 func (s *scope) zooKeeper() *ZooKeeper {
 	var zooKeeper ZooKeeper
-	if s.doc.Has("hold", "zk.quorum") {
+	if state.QuorumLost.Get(s.doc) {
 		zooKeeper.Status = s.format("status.noQuorum")
 	}
 	for _, slot := range s.znodes {
@@ -43,7 +45,7 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 	if slot.omitted > 0 {
 		return s.withValue(item, literal(s.format("more", "count", slot.omitted)))
 	}
-	item.Path, item.Note = []string{"zk", znode}, s.znodeNote(znode)
+	item.Path, item.Note = state.Znode(znode).Path, s.znodeNote(znode)
 	value := s.readZnode(znode)
 	switch {
 	case !value.exists:
@@ -57,7 +59,7 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 		return s.withValue(item, literal(s.format("znode.missing")))
 	case value.data == "" && (len(s.children[znode]) > 0 || childNouns[znode] != ""):
 		for _, child := range s.children[znode] {
-			if s.doc.Has("zk", child) {
+			if state.Znodes.Has(s.doc, child) {
 				value.children = append(value.children, path.Base(child))
 			}
 		}
@@ -68,31 +70,34 @@ func (s *scope) znodeItem(slot znodeSlot) Item {
 		parts = keep(parts, func(part valuePart) bool { return part.key != "leaderEpoch" })
 	}
 	if s.hasDetail("zxids") {
-		parts = append(parts, s.zxidPart(znode, "czxid"), s.zxidPart(znode, "mzxid"))
+		stat := state.Znode(znode)
+		parts = append(parts, s.zxidPart("czxid", stat.Czxid()), s.zxidPart("mzxid", stat.Mzxid()))
 	}
 	return s.withValue(item, parts)
 }
 
 // zxidPart returns one of a znode's zxids in hexadecimal, as ZooKeeper's shell prints it.
-func (s *scope) zxidPart(znode, field string) valuePart {
-	zxid, _ := strconv.ParseInt(plain(s.doc.Get("zk", znode, field)), 10, 64)
-	return valuePart{field, "0x" + strconv.FormatInt(zxid, 16)}
+func (s *scope) zxidPart(key string, leaf state.Leaf[string]) valuePart {
+	zxid, _ := strconv.ParseInt(plain(leaf.Get(s.doc)), 10, 64)
+	return valuePart{key, "0x" + strconv.FormatInt(zxid, 16)}
 }
 
 // znodeNote returns the details of a znode that the scene asks for.
 func (s *scope) znodeNote(znode string) string {
 	var notes []string
-	if owner := plain(s.doc.Get("zk", znode, "owner")); owner != "" && s.hasDetail("owners") {
-		client := plain(s.doc.Get("session", owner, "client"))
+	if owner := state.Znode(znode).EphemeralOwner().Get(s.doc); owner != "" && s.hasDetail("owners") {
+		client := state.Session(owner).Client().Get(s.doc)
 		notes = append(notes, s.format("znode.owner", "owner", s.title(processID(client))))
 	}
-	if version := s.doc.Get("zk", znode, "version"); version != nil && s.hasDetail("versions") {
+	if version, ok := state.Znode(znode).Version().Lookup(s.doc); ok && s.hasDetail("versions") {
 		notes = append(notes, s.format("znode.version", "value", plain(version)))
 	}
-	if s.hasDetail("watches") && s.doc.Has("watch", znode) {
+	if watches := state.Watches.At(znode); s.hasDetail("watches") && watches.Exists(s.doc) {
 		var clients []string
-		for _, session := range append(s.doc.Names("watch", znode, "data"), s.doc.Names("watch", znode, "child")...) {
-			clients = append(clients, plain(s.doc.Get("session", session, "client")))
+		for _, kind := range watches.Names(s.doc) {
+			for _, session := range watches.At(kind).Names(s.doc) {
+				clients = append(clients, state.Session(session).Client().Get(s.doc))
+			}
 		}
 		slices.SortFunc(clients, compareNumbered)
 		clients = slices.Compact(clients)

@@ -8,9 +8,9 @@ import (
 	"path"
 	"slices"
 	"sort"
-	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
@@ -132,7 +132,7 @@ func newIndexer(t *trace.Trace) *indexer {
 		requests:      map[requestKey]*transfer{},
 		handling:      map[string]*transfer{},
 	}
-	x.doc.Walk(func(leaf env.Path, value any) bool {
+	x.doc.Walk(func(leaf state.Path, value any) bool {
 		x.addDiff(&trace.Event{Index: -1}, trace.Diff{Path: leaf, After: value})
 		return true
 	})
@@ -180,60 +180,83 @@ func (x *indexer) addEvent(event *trace.Event) {
 	for _, diff := range event.Diff {
 		x.addDiff(event, diff)
 	}
-	if isCommand(event) {
+	if event.IsCommand() {
 		x.commands = append(x.commands, event)
 	}
-	switch event.Msg {
-	case "admin.broker.start", "admin.broker.stop", "admin.broker.kill", "admin.broker.crash", "client.ended":
-		node := plain(event.Arg("broker")) + plain(event.Arg("client"))
-		x.lifecycle[node] = append(x.lifecycle[node], event)
-	case "admin.hold", "admin.release":
-		_, broker := holdTarget(plain(event.Arg("what")))
-		x.activeHolds[event.Index] = x.doc.Get("ctl", broker, "isActive") == true
-	case "event.take":
+	switch e := event.Data.(type) {
+	case events.Hold, events.Release:
+		_, broker := holdTarget(event.Entity)
+		x.activeHolds[event.Index] = state.Controller(broker).IsActive().Get(x.doc)
+	case events.EventStarted:
 		x.taken[event.Thread] = append(x.taken[event.Thread], event)
-	case "zk.session.expire", "zk.session.close":
+	case events.SessionExpired, events.SessionClosed:
 		x.sessionEnds[event.IDs.Session] = event.Index
+	default:
+		if node := lifecycleNode(e); node != "" {
+			x.lifecycle[node] = append(x.lifecycle[node], event)
+		}
 	}
 }
+
+// lifecycleNode returns the broker or client that an event starts or ends, or "".
+func lifecycleNode(e events.Event) string {
+	switch e := e.(type) {
+	case events.StartBroker:
+		return e.Broker.String()
+	case events.StopBroker:
+		return e.Broker.String()
+	case events.KillBroker:
+		return e.Broker.String()
+	case events.CrashBroker:
+		return e.Broker.String()
+	case events.ClientExited:
+		return e.Client
+	}
+	return ""
+}
+
+// The leaves whose changes reveal that something exists.
+var (
+	anyRemoteBroker  = state.RemoteBroker(state.Any)
+	anyBrokerUp      = state.Broker(state.Any).Up()
+	anyClientUp      = state.Client(state.Any).Up()
+	anyLog           = state.Broker(state.Any).Log(state.Any)
+	anyAssignment    = state.Context(state.Any).Assignment(state.Any)
+	anyMzxid         = state.Znode(state.Any).Mzxid()
+	anyMetric        = state.Metric(state.Any, state.Any)
+	anySessionClient = state.Session(state.Any).Client()
+	anyRequestAPI    = state.Request(state.Any, state.Any).API()
+)
 
 func (x *indexer) addDiff(event *trace.Event, diff trace.Diff) {
-	if len(diff.Path) == 2 && diff.Path[0] == "remote" {
-		x.nodeSet[diff.Path[1]], x.remoteSet[diff.Path[1]] = true, true
-	}
-	if len(diff.Path) < 3 {
-		return
-	}
-	root, name, field, rest := diff.Path[0], diff.Path[1], diff.Path[2], diff.Path[3:]
-	switch {
-	case (root == "broker" || root == "client") && field == "up":
-		x.nodeSet[name] = true
-	case len(rest) > 0 && (root == "broker" && field == "log" || root == "ctx" && field == "partitionAssignments"):
-		x.partitionSet[rest[0]] = true
-	case root == "zk" && field == "mzxid":
-		x.znodeSet[name] = true
-		x.znodeWrites[name] = append(x.znodeWrites[name], event)
-		if partition := statePartition(name); partition != "" {
+	switch path := diff.Path; {
+	case anyRemoteBroker.Matches(path):
+		broker := anyRemoteBroker.Keys(path)[0]
+		x.nodeSet[broker], x.remoteSet[broker] = true, true
+	case anyBrokerUp.Matches(path):
+		x.nodeSet[anyBrokerUp.Keys(path)[0]] = true
+	case anyClientUp.Matches(path):
+		x.nodeSet[anyClientUp.Keys(path)[0]] = true
+	case anyLog.Matches(path):
+		x.partitionSet[anyLog.Keys(path)[1]] = true
+	case anyAssignment.Matches(path):
+		x.partitionSet[anyAssignment.Keys(path)[1]] = true
+	case anyMzxid.Matches(path):
+		znode := anyMzxid.Keys(path)[0]
+		x.znodeSet[znode] = true
+		x.znodeWrites[znode] = append(x.znodeWrites[znode], event)
+		if partition := statePartition(znode); partition != "" {
 			x.partitionSet[partition] = true
 		}
-	case root == "metric":
-		x.metrics[field] = true
-	case root == "session" && field == "client" && diff.After != nil:
-		client := plain(diff.After)
-		x.sessions[client] = append(x.sessions[client], name)
-	case root == "lane" && len(rest) > 0 && rest[0] == "kind":
-		x.trackRequest(event, requestKey{name, field}, diff.After != nil)
+	case anyMetric.Matches(path):
+		x.metrics[anyMetric.Keys(path)[1]] = true
+	case anySessionClient.Matches(path) && diff.After != nil:
+		client := anySessionClient.Decode(diff.After)
+		x.sessions[client] = append(x.sessions[client], anySessionClient.Keys(path)[0])
+	case anyRequestAPI.Matches(path):
+		keys := anyRequestAPI.Keys(path)
+		x.trackRequest(event, requestKey{keys[0], keys[1]}, diff.After != nil)
 	}
-}
-
-func isCommand(event *trace.Event) bool {
-	return len(event.Causes) == 0 && strings.HasPrefix(event.Msg, "admin.")
-}
-
-// processOf returns the process in whose thread an event happened.
-func processOf(event *trace.Event) string {
-	process, _, _ := strings.Cut(event.Thread, ".")
-	return process
 }
 
 // timeAt returns the time of an event. The index is clamped to the trace.
@@ -246,5 +269,5 @@ func (x *index) timeAt(event int) int64 {
 
 // isUp reports whether a node's process is running at the cursor.
 func (x *index) isUp(node string) bool {
-	return x.doc.Get("broker", node, "up") == true || x.doc.Get("client", node, "up") == true
+	return state.Broker(node).Up().Get(x.doc) || state.Client(node).Up().Get(x.doc)
 }

@@ -3,16 +3,22 @@ package diagram
 // This file recovers Kafka's requests and responses from a trace.
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
 )
 
 // kafkaCall describes a Kafka request.
 type kafkaCall struct {
-	body                         env.Record
+	body                         state.Record
+	decoded                      *request.Summary // set on first use
 	controllerEpoch, brokerEpoch string
 	// ignored holds the partitions of a LeaderAndIsr whose leader epoch the receiver already had.
 	// The controller routinely sends such duplicates after a broker failure.
@@ -27,143 +33,156 @@ type kafkaCall struct {
 	truncatedTo string
 }
 
-// entries returns the per-partition records of the request.
-func (c *kafkaCall) entries() []any { return as[[]any](c.body.Get("partitions")) }
+// summary returns what the request is about. Most requests are never drawn, so it is decoded late.
+func (c *kafkaCall) summary() *request.Summary {
+	if c.decoded == nil {
+		c.decoded = new(request.Summarize(c.body))
+	}
+	return c.decoded
+}
+
+// entries returns what the request says about each of its partitions.
+func (c *kafkaCall) entries() []entry { return c.summary().Partitions }
+
+type entry = request.PartitionSummary
 
 func (c *kafkaCall) isDuplicate() bool {
 	return len(c.ignored) > 0 && len(c.ignored) == len(c.entries())
 }
-
-// entryField returns a field of a per-partition record.
-func entryField(entry any, name string) any { return as[env.Record](entry).Get(name) }
 
 type requestKey struct{ channel, id string }
 
 // trackRequest handles a request that enters or leaves the state document.
 func (x *indexer) trackRequest(event *trace.Event, key requestKey, added bool) {
 	if !added {
-		if request := x.requests[key]; request != nil && request.arrives == never {
-			request.arrives, request.lost = event.Index, true
+		if call := x.requests[key]; call != nil && call.arrives == never {
+			call.arrives, call.lost = event.Index, true
 		}
 		delete(x.requests, key)
 		return
 	}
-	field := func(name string) any { return x.doc.Get("lane", key.channel, key.id, name) }
+	path := state.Request(key.channel, key.id)
 	from, to, _ := strings.Cut(key.channel, ">")
 	outside := from == remote.Client
 	if !isBrokerID(from) {
 		from = operatorProcess
 	}
-	request := &transfer{
+	call := &transfer{
 		kind: "request", from: from, to: to, queued: event.Index, sent: event.Index, arrives: never,
-		exchange: &exchange{verb: plain(field("kind")), outside: outside, kafkaCall: kafkaCall{
-			body:            as[env.Record](field("body")),
-			controllerEpoch: plain(field("controllerEpoch")),
-			brokerEpoch:     plain(field("brokerEpoch")),
+		exchange: &exchange{verb: path.API().Get(x.doc), outside: outside, kafkaCall: kafkaCall{
+			body:            path.Body().Get(x.doc),
+			controllerEpoch: plain(path.ControllerEpoch().Get(x.doc)),
+			brokerEpoch:     plain(path.BrokerEpoch().Get(x.doc)),
 		}},
 	}
-	x.requests[key] = request
-	x.transfers = append(x.transfers, request)
-	if field("state") == "waiting" { // the sender's side is not in the trace
-		x.deliverRequest(event, request)
+	x.requests[key] = call
+	x.transfers = append(x.transfers, call)
+	if path.State().Get(x.doc) == state.RequestDelivered { // the sender's side is not in the trace
+		x.deliverRequest(event, call)
 	}
 }
 
 func (x *indexer) addKafkaEvent(event *trace.Event) {
 	_, id, _ := strings.Cut(event.Entity, " ")
-	request := x.requests[requestKey{event.Thread, id}]
-	if request == nil {
+	call := x.requests[requestKey{event.Thread, id}]
+	if call == nil {
 		x.addVerdict(event)
 		return
 	}
-	switch event.Kind {
-	case env.RequestSend:
-		request.sent = event.Index
-	case env.RequestDeliver:
-		x.deliverRequest(event, request)
-	case env.RequestDrop:
-		request.arrives, request.lost = event.Index, true
-	case env.Response:
-		x.addResponse(event, request)
+	switch e := event.Data.(type) {
+	case events.RequestSent, events.ControlRequestSent:
+		call.sent = event.Index
+	case events.RequestDelivered, events.ControlRequestDelivered:
+		x.deliverRequest(event, call)
+	case events.RequestLost, events.ConnectionRefused:
+		call.arrives, call.lost = event.Index, true
+	case events.RequestCompleted:
+		x.addResponse(event, e, call)
 	}
 }
 
-func (x *indexer) deliverRequest(event *trace.Event, request *transfer) {
-	if request.arrives != never { // the script duplicated it
-		request = &transfer{
-			kind: "request", from: request.from, to: request.to, queued: request.arrives, sent: request.arrives,
-			exchange: new(*request.exchange),
+func (x *indexer) deliverRequest(event *trace.Event, call *transfer) {
+	if call.arrives != never { // the script duplicated it
+		call = &transfer{
+			kind: "request", from: call.from, to: call.to, queued: call.arrives, sent: call.arrives,
+			exchange: new(*call.exchange),
 		}
-		x.transfers = append(x.transfers, request)
+		x.transfers = append(x.transfers, call)
 	}
-	request.arrives = event.Index
-	x.handling[request.to] = request
-	if request.verb != "LeaderAndIsr" {
+	call.arrives = event.Index
+	x.handling[call.to] = call
+	if call.verb != request.LeaderAndIsrAPI {
 		return
 	}
-	request.ignored, request.sameLeader = map[string]bool{}, map[string]bool{}
-	for _, entry := range request.entries() {
-		partition := plain(entryField(entry, "partition"))
-		known := x.doc.Get("broker", request.to, "replica", partition, "leader")
-		request.sameLeader[partition] = plain(known) == plain(entryField(entry, "leader"))
+	call.ignored, call.sameLeader = map[string]bool{}, map[string]bool{}
+	for _, entry := range call.entries() {
+		known, ok := state.Broker(call.to).Replica(entry.Partition).Leader().Lookup(x.doc)
+		call.sameLeader[entry.Partition] = ok && known == entry.Leader
 	}
 }
 
 // addVerdict records the results that a response's top-level error code does not report.
 func (x *indexer) addVerdict(event *trace.Event) {
-	switch event.Msg {
-	case "admin.answer":
+	isFetch := func() bool {
+		return x.answered != nil && x.answered.verb == request.FetchAPI && x.answered.to == event.Process()
+	}
+	switch e := event.Data.(type) {
+	case events.AdminResponseReceived:
 		if x.answered != nil && x.answered.arrives == firstCause(event) {
-			x.answered.fail(event.Arg("result"))
+			x.answered.fail(e.Error)
 		}
-	case "broker.fetched":
-		if x.answered != nil && x.answered.verb == "Fetch" && x.answered.to == processOf(event) {
-			x.answered.fetched += as[int64](event.Arg("leo")) - as[int64](event.Arg("from"))
+	case events.FetchApplied:
+		if isFetch() {
+			x.answered.fetched += e.LogEndOffset - e.From
 		}
-	case "broker.truncated":
-		if x.answered != nil && x.answered.verb == "Fetch" && x.answered.to == processOf(event) {
-			x.answered.truncatedTo = plain(event.Arg("leo"))
+	case events.LogTruncated:
+		if isFetch() {
+			x.answered.truncatedTo = plain(e.LogEndOffset)
 		}
-	case "broker.refuse", "broker.stopRefused":
-		request := x.handling[processOf(event)]
-		if request == nil {
-			return
-		}
-		if request.ignored != nil && plain(event.Arg("leaderEpoch")) == plain(event.Arg("own")) {
-			request.ignored[event.Entity] = true
-		} else if request.ignored != nil || request.verb == "StopReplica" {
-			request.fail(event.Arg("error"))
-		}
+	case events.LeaderAndIsrRejected:
+		x.addRejection(event, e.LeaderEpoch == e.CurrentEpoch, e.Error)
+	case events.StopReplicaRejected:
+		x.addRejection(event, e.LeaderEpoch == e.CurrentEpoch, e.Error)
 	}
 }
 
-func (e *exchange) fail(code any) {
-	if code := plain(code); code != "NONE" && e.failure == "" {
+// addRejection records that a broker has ignored one partition of the request that it is handling.
+func (x *indexer) addRejection(event *trace.Event, sameEpoch bool, code kafka.Error) {
+	switch call := x.handling[event.Process()]; {
+	case call == nil:
+	case call.ignored != nil && sameEpoch:
+		call.ignored[event.Entity] = true
+	case call.ignored != nil, call.verb == request.StopReplicaAPI:
+		call.fail(code.Error())
+	}
+}
+
+func (e *exchange) fail(code string) {
+	if code != kafka.NONE.Error() && e.failure == "" {
 		e.failure = code
 	}
 }
 
-func (x *indexer) addResponse(event *trace.Event, request *transfer) {
-	code := plain(event.Arg("error"))
-	if request.lost || code != strings.ToUpper(code) { // a connection error is not a response
+func (x *indexer) addResponse(event *trace.Event, completed events.RequestCompleted, call *transfer) {
+	if call.lost || completed.ConnectionFailed {
 		return
 	}
-	if request.arrives == never { // the receiver's side is not in the trace
-		request.arrives = event.Index
+	if call.arrives == never { // the receiver's side is not in the trace
+		call.arrives = event.Index
 	}
-	request.fail(code)
-	sent := max(firstCause(event), request.arrives)
-	switch reply := eventLog(x.trace.Events).latest(sent); reply.Msg {
-	case "shutdown.reply":
-		request.remaining = len(as[[]any](reply.Arg("remaining")))
-	case "alterIsr.reply":
-		for _, verdict := range as[env.Record](reply.Arg("partitions")) {
-			request.fail(verdict.Value)
+	call.fail(completed.Error)
+	sent := max(firstCause(event), call.arrives)
+	switch reply := eventLog(x.trace.Events).latest(sent).Data.(type) {
+	case events.ControlledShutdownAnswered:
+		call.remaining = len(reply.Remaining)
+	case events.AlterIsrAnswered:
+		for _, partition := range slices.Sorted(maps.Keys(reply.Partitions)) {
+			call.fail(reply.Partitions[partition].Error())
 		}
 	}
 	response := &transfer{
-		kind: "response", from: request.to, to: request.from,
-		queued: sent, sent: sent, arrives: event.Index, exchange: request.exchange,
+		kind: "response", from: call.to, to: call.from,
+		queued: sent, sent: sent, arrives: event.Index, exchange: call.exchange,
 	}
 	response.lost = response.to != operatorProcess && !x.isUp(response.to) && !remote.IsBroker(x.doc, response.to)
 	x.answered = response

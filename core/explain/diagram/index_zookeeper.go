@@ -7,11 +7,14 @@ package diagram
 import (
 	"cmp"
 	"slices"
-	"strings"
+	"strconv"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/zk"
 )
 
 // epochCheckFailed is the failure of a multi whose check of /controller_epoch was rejected.
@@ -31,38 +34,45 @@ type zooKeeperCall struct {
 type clientZnode struct{ client, znode string }
 
 func (x *indexer) addZooKeeperEvent(event *trace.Event) {
-	client := plain(event.Arg("client"))
-	switch event.Msg {
-	case "zk.get", "zk.exists", "zk.children", "zk.sync", "zk.check":
-		x.addCall(event, client, "read")
-	case "zk.create", "zk.set", "zk.delete", "zk.multi":
-		x.addCall(event, client, "write")
-	case "outside.create", "outside.set", "outside.delete":
-		x.addOutsideWrite(event, operatorProcess, strings.TrimPrefix(event.Msg, "outside."))
-	case "outside.claim":
-		x.addOutsideWrite(event, plain(event.Arg("broker")), "create")
-	case "zk.watch.fire":
-		znode := plain(event.Arg("path"))
-		call := zooKeeperCall{operation: plain(event.Arg("event")), znode: znode, paths: []string{znode}}
-		x.addReply(event, "watch", client, &exchange{verb: "watch", zooKeeperCall: call})
-	case "zk.watch.arm":
+	switch e := event.Data.(type) {
+	case events.ZkRequest:
+		x.addCall(event, e)
+	case events.RemoteCreate:
+		x.addOutsideWrite(event, operatorProcess, zk.Create)
+	case events.RemoteSetData:
+		x.addOutsideWrite(event, operatorProcess, zk.Set)
+	case events.RemoteDelete:
+		x.addOutsideWrite(event, operatorProcess, zk.Delete)
+	case events.RemoteEphemeralCreated:
+		x.addOutsideWrite(event, e.Broker, zk.Create)
+	case events.WatchFired:
+		call := zooKeeperCall{operation: e.Type.String(), znode: e.Path, paths: []string{e.Path}}
+		x.addReply(event, "watch", e.Client, &exchange{verb: "watch", zooKeeperCall: call})
+	case events.WatchSet:
 		if response := x.fromZooKeeper[firstCause(event)]; response != nil {
 			response.setsWatch = true
 		}
-	case "world.reply-lost":
-		if response := x.lastResponses[clientZnode{client, plain(event.Arg("path"))}]; response != nil {
+	case events.ZkResponseLost:
+		if response := x.lastResponses[clientZnode{e.Client, e.Path}]; response != nil {
 			response.arrives, response.lost = event.Index, true
 		}
-	case "zk.session.cut", "zk.session.expire":
-		for _, reply := range x.undelivered[client] {
-			if reply.arrives == never || !remote.IsLive(x.doc) {
-				reply.arrives, reply.lost = event.Index, true
-			}
-		}
-		delete(x.undelivered, client)
+	case events.SessionDisconnected:
+		x.loseReplies(event, e.Client)
+	case events.SessionExpired:
+		x.loseReplies(event, e.Client)
 	default:
 		x.addReaction(event)
 	}
+}
+
+// loseReplies marks the replies that are on their way to a client as lost with its connection.
+func (x *indexer) loseReplies(event *trace.Event, client string) {
+	for _, reply := range x.undelivered[client] {
+		if reply.arrives == never || !remote.IsLive(x.doc) {
+			reply.arrives, reply.lost = event.Index, true
+		}
+	}
+	delete(x.undelivered, client)
 }
 
 // firstCause returns the index of an event's direct cause, or else of the previous event.
@@ -73,26 +83,32 @@ func firstCause(event *trace.Event) int {
 	return max(-1, min(event.Causes[0], event.Index-1))
 }
 
-func (x *indexer) addCall(event *trace.Event, client, verb string) {
-	call := &exchange{verb: verb}
-	call.operation = strings.TrimPrefix(event.Msg, "zk.")
-	call.znode = cmp.Or(plain(event.Arg("created")), plain(event.Arg("path")))
-	if requested := plain(event.Arg("path")); requested != call.znode {
-		call.prefix = requested
+func (x *indexer) addCall(event *trace.Event, e events.ZkRequest) {
+	op, made := e.Op(), e.Call()
+	client, call := made.Client, &exchange{verb: "read"}
+	if op.IsWrite() {
+		call.verb = "write"
+	}
+	call.operation, call.znode = op.String(), made.Path
+	if create, ok := event.Data.(events.ZkCreate); ok && cmp.Or(create.Created, made.Path) != made.Path {
+		call.znode, call.prefix = create.Created, made.Path
 	}
 	call.paths = []string{call.znode}
-	code := plain(event.Arg("code"))
-	if code != "OK" && (verb == "write" || code != "NONODE") {
-		call.failure = code
+	if made.Code != zk.OK && (op.IsWrite() || made.Code != zk.NoNode) {
+		call.failure = made.Code.Error()
 	}
-	call.nameMulti(plainAll(as[[]any](event.Arg("ops"))))
+	if multi, ok := event.Data.(events.ZkMulti); ok {
+		call.nameMulti(multi.Ops)
+	}
 
 	// The trace does not say what data a lagging server returned.
-	server := plain(x.doc.Get("session", event.IDs.Session, "server"))
+	server := state.Session(event.IDs.Session).Server().Get(x.doc)
 	call.result = x.readZnode(call.znode)
-	call.result.unknown = x.doc.Has("hold", "zk.server."+server)
-	call.result.exists = code == "OK"
-	call.result.children = plainAll(as[[]any](event.Arg("children")))
+	call.result.unknown = state.LaggingServers.Has(x.doc, strconv.Itoa(server))
+	call.result.exists = made.Code == zk.OK
+	if list, ok := event.Data.(events.ZkGetChildren); ok {
+		call.result.children = list.Children
+	}
 
 	sent := firstCause(event)
 	if previous := x.fromZooKeeper[sent]; previous != nil && previous.to == client {
@@ -125,9 +141,9 @@ func (x *indexer) retimeLiveCall(request, response *transfer) {
 }
 
 // addOutsideWrite adds a request that a real-time trace knows only by its effect.
-func (x *indexer) addOutsideWrite(event *trace.Event, client, operation string) {
-	znode := plain(event.Arg("path"))
-	call := zooKeeperCall{operation: operation, znode: znode, paths: []string{znode}, result: x.readZnode(znode)}
+func (x *indexer) addOutsideWrite(event *trace.Event, client string, op zk.Kind) {
+	znode := event.Entity
+	call := zooKeeperCall{operation: op.String(), znode: znode, paths: []string{znode}, result: x.readZnode(znode)}
 	x.transfers = append(x.transfers, &transfer{
 		kind: "request", from: client, to: zooKeeperProcess,
 		queued: event.Index, sent: event.Index, arrives: event.Index,
@@ -135,18 +151,16 @@ func (x *indexer) addOutsideWrite(event *trace.Event, client, operation string) 
 	})
 }
 
-// nameMulti names a multi after its first write, given outcomes such as "create /controller OK".
-func (e *exchange) nameMulti(outcomes []string) {
+// nameMulti names a multi after its first write.
+func (e *exchange) nameMulti(outcomes []zk.Outcome) {
 	for _, outcome := range slices.Backward(outcomes) {
-		words := strings.Fields(outcome)
 		switch {
-		case len(words) != 3:
-		case words[0] != "check":
-			e.operation, e.znode = words[0], words[1]
+		case outcome.Kind != zk.Check:
+			e.operation, e.znode = outcome.Kind.String(), outcome.Path
 			e.paths = append(e.paths, e.znode)
-		case words[1] == zkdata.ControllerEpochPath && words[2] == "BADVERSION":
+		case outcome.Path == zkdata.ControllerEpochPath && outcome.Code == zk.BadVersion:
 			e.failure = epochCheckFailed
-			e.paths = append(e.paths, words[1])
+			e.paths = append(e.paths, outcome.Path)
 		}
 	}
 }
@@ -165,7 +179,7 @@ func (x *indexer) addReply(event *trace.Event, kind, client string, call *exchan
 func (x *indexer) addReaction(event *trace.Event) {
 	for _, cause := range event.Causes {
 		reply := x.fromZooKeeper[cause]
-		if reply == nil || reply.handled || reply.to != processOf(event) {
+		if reply == nil || reply.handled || reply.to != event.Process() {
 			continue
 		}
 		// A write is also a cause of much later decisions that depend on the znode.
@@ -178,7 +192,7 @@ func (x *indexer) addReaction(event *trace.Event) {
 // deliverDue delivers the replies that were sent in an earlier millisecond than the next event.
 func (x *indexer) deliverDue(next *trace.Event) {
 	previous := next.Index - 1
-	if isCommand(next) || next.TimeMS > x.timeAt(previous)+1 {
+	if next.IsCommand() || next.TimeMS > x.timeAt(previous)+1 {
 		x.deliverAll(previous, next.TimeMS)
 	} else {
 		x.deliverAll(next.Index, next.TimeMS)
@@ -202,7 +216,7 @@ func (x *indexer) deliverAll(event int, beforeMS int64) {
 }
 
 func (x *indexer) repliesHeld(client string) bool {
-	return x.doc.Has("hold", client) || x.doc.Has("hold", "client."+client)
+	return state.Holds.Has(x.doc, client) || state.Holds.Has(x.doc, "client."+client)
 }
 
 // assumeArrivals lets the replies that are on their way arrive at the end of the trace.

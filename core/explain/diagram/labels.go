@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -88,11 +89,11 @@ func (s *scope) responseLabel(a *arrow) string {
 		return s.format("replica.records", "count", a.fetched)
 	case a.remaining > 0:
 		return s.format("response.remaining", "count", a.remaining)
-	case a.verb == "ControlledShutdown":
+	case a.verb == request.ControlledShutdownAPI:
 		return s.format("response.shutdown")
 	case a.prefix != "" && znodeFamily(a.znode) == "":
 		return path.Base(a.znode)
-	case a.verb == "StopReplica":
+	case a.verb == request.StopReplicaAPI:
 		return s.format("done." + a.stopMode())
 	case !a.usesZooKeeper():
 		return s.format("response.done", "name", a.verb)
@@ -138,27 +139,27 @@ func (s *scope) requestDetail(a *arrow) string {
 		return epoch
 	}
 	switch {
-	case a.verb == "ElectLeaders" && a.body.Get("unclean") == true:
+	case a.verb == request.ElectLeadersAPI && a.summary().Unclean:
 		return s.format("request.unclean")
-	case a.verb == "ElectLeaders":
+	case a.verb == request.ElectLeadersAPI:
 		return s.format("request.preferred")
-	case a.verb == "Produce":
-		return s.format("replica.records", "count", as[int64](a.body.Get("records")))
+	case a.verb == request.ProduceAPI:
+		return s.format("replica.records", "count", a.summary().Records)
 	}
 	entries, sameLeader := s.distinctEntries(a)
 	if s.describesMetadata(a.transfer) && len(entries) == 0 {
 		return s.format("request.brokersOnly")
 	}
-	if len(entries) == 0 || a.verb == "UpdateMetadata" {
+	if len(entries) == 0 || a.verb == request.UpdateMetadataAPI {
 		return s.topicDetail(a)
 	}
 	first := entries[0]
-	subject := plain(entryField(first, "partition"))
+	subject := first.Partition
 	if len(entries) > 1 {
 		subject = s.format("partitions", "count", len(entries))
 	}
 	switch {
-	case a.verb == "StopReplica":
+	case a.verb == request.StopReplicaAPI:
 		return s.format("request."+a.stopMode(), "value", subject)
 	case len(entries) > 1:
 		return subject
@@ -171,27 +172,27 @@ func (s *scope) requestDetail(a *arrow) string {
 }
 
 // entryDetail returns what a request says about its only partition, or "".
-func (s *scope) entryDetail(a *arrow, entry any, sameLeader bool) string {
+func (s *scope) entryDetail(a *arrow, entry entry, sameLeader bool) string {
 	switch {
-	case a.verb == "AlterPartitionReassignments" && entryField(entry, "cancel") == true:
+	case a.verb == request.AlterPartitionReassignmentsAPI && entry.Cancel:
 		return s.format("request.cancel")
-	case a.verb == "AlterPartitionReassignments":
-		return s.format("request.move", "list", s.listOf(entryField(entry, "replicas")))
-	case a.verb == "AlterIsr", a.verb == "LeaderAndIsr" && sameLeader && !a.isDuplicate():
-		return s.format("value.isr", "value", s.listOf(entryField(entry, "isr")))
-	case a.verb == "LeaderAndIsr" && as[int64](entryField(entry, "leader")) < 0:
+	case a.verb == request.AlterPartitionReassignmentsAPI:
+		return s.format("request.move", "list", s.brokerList(entry.Replicas))
+	case a.verb == request.AlterIsrAPI, a.verb == request.LeaderAndIsrAPI && sameLeader && !a.isDuplicate():
+		return s.format("value.isr", "value", s.brokerList(entry.ISR))
+	case a.verb == request.LeaderAndIsrAPI && entry.Leader < 0:
 		return s.format("request.noLeader")
-	case a.verb == "LeaderAndIsr":
-		return s.format("request.leader", "value", plain(entryField(entry, "leader")))
-	case a.verb == "Fetch":
-		return s.format("request.offset", "value", plain(entryField(entry, "offset")))
+	case a.verb == request.LeaderAndIsrAPI:
+		return s.format("request.leader", "value", entry.Leader)
+	case a.verb == request.FetchAPI:
+		return s.format("request.offset", "value", entry.Offset)
 	}
 	return ""
 }
 
 // describesMetadata reports whether t is an UpdateMetadata request whose effect the scene shows.
 func (s *scope) describesMetadata(t *transfer) bool {
-	return t.verb == "UpdateMetadata" && slices.Contains(s.show.Brokers, "metadata")
+	return t.verb == request.UpdateMetadataAPI && slices.Contains(s.show.Brokers, "metadata")
 }
 
 // epochDetail returns the epoch for which a control request is fenced, or which the scene invites
@@ -202,9 +203,9 @@ func (s *scope) epochDetail(a *arrow) string {
 	}
 	for _, t := range a.batch {
 		switch t.failure {
-		case "STALE_BROKER_EPOCH":
+		case kafka.STALE_BROKER_EPOCH.Error():
 			return s.format("value.brokerEpoch", "value", t.brokerEpoch)
-		case "STALE_CONTROLLER_EPOCH":
+		case kafka.STALE_CONTROLLER_EPOCH.Error():
 			return s.format("value.epoch", "value", t.controllerEpoch)
 		}
 	}
@@ -219,13 +220,13 @@ func (s *scope) epochDetail(a *arrow) string {
 
 // distinctEntries returns one record for each followed partition in an arrow or, failing that, for
 // each partition. It also reports whether all receivers already knew the leaders.
-func (s *scope) distinctEntries(a *arrow) (entries []any, sameLeader bool) {
+func (s *scope) distinctEntries(a *arrow) (entries []entry, sameLeader bool) {
 	seen := map[string]bool{}
 	sameLeader = true
-	for _, entriesOf := range []func(*transfer) []any{s.followedEntries, (*transfer).entries} {
+	for _, entriesOf := range []func(*transfer) []entry{s.followedEntries, (*transfer).entries} {
 		for _, t := range a.batch {
 			for _, entry := range entriesOf(t) {
-				partition := plain(entryField(entry, "partition"))
+				partition := entry.Partition
 				sameLeader = sameLeader && t.sameLeader[partition]
 				if !seen[partition] {
 					seen[partition], entries = true, append(entries, entry)
@@ -240,22 +241,19 @@ func (s *scope) distinctEntries(a *arrow) (entries []any, sameLeader bool) {
 }
 
 func (s *scope) topicDetail(a *arrow) string {
-	topics := as[[]any](a.body.Get("topics"))
+	topics := a.summary().Topics
 	switch {
 	case len(topics) == 0:
 		return ""
 	case len(topics) > 1:
 		return s.format("batch.topics", "count", len(topics))
 	}
-	if record, ok := topics[0].(env.Record); ok {
-		return plain(record.Get("name"))
-	}
-	return plain(topics[0])
+	return topics[0]
 }
 
 // stopMode returns "delete" if the request deletes a replica, and otherwise "stop".
 func (c *kafkaCall) stopMode() string {
-	if slices.ContainsFunc(c.entries(), func(entry any) bool { return entryField(entry, "delete") == true }) {
+	if slices.ContainsFunc(c.entries(), func(e entry) bool { return e.Delete }) {
 		return "delete"
 	}
 	return "stop"

@@ -5,6 +5,8 @@ package diagram
 import (
 	"slices"
 	"strconv"
+
+	"controllerscope/core/kafka/request"
 )
 
 // addMessages gives each stage the messages for its arrows.
@@ -43,7 +45,8 @@ func (s *scope) message(a *arrow, frames []Frame) Message {
 		message.Event = max(a.sent, 0)
 	}
 	fromController := a.isControl()
-	toController := a.client() != operatorProcess && (a.verb == "AlterIsr" || a.verb == "ControlledShutdown")
+	toController := a.client() != operatorProcess &&
+		(a.verb == request.AlterIsrAPI || a.verb == request.ControlledShutdownAPI)
 	if a.kind == "response" {
 		fromController, toController = toController, fromController
 	}
@@ -89,7 +92,7 @@ func (s *scope) addOperator(scene *Scene) {
 	for _, t := range s.selected() {
 		if t.outside {
 			title = "title.outside"
-		} else if t.client() == operatorProcess && t.verb != "Produce" {
+		} else if t.client() == operatorProcess && t.verb != request.ProduceAPI {
 			title = "title.operator"
 		}
 	}

@@ -6,39 +6,44 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 // This file builds the leader election panel. It never chooses a leader: the winner comes from the
 // trace, and the replicas that the controller passed over are annotated with facts from its cache.
 
 // electionRules maps Kafka's strategies to their names in the catalog.
-var electionRules = map[string]string{
-	"OfflinePartitionLeaderElectionStrategy":            "offline",
-	"ReassignPartitionLeaderElectionStrategy":           "reassign",
-	"PreferredReplicaPartitionLeaderElectionStrategy":   "preferred",
-	"ControlledShutdownPartitionLeaderElectionStrategy": "shutdown",
+var electionRules = map[events.Strategy]string{
+	events.OfflineStrategy:            "offline",
+	events.ReassignStrategy:           "reassign",
+	events.PreferredStrategy:          "preferred",
+	events.ControlledShutdownStrategy: "shutdown",
 }
 
-// electionRule returns the rule whose result event reports, or "" if it is not an election.
-func electionRule(event *trace.Event) string {
-	switch event.Msg {
-	case "psm.first", "psm.noLiveReplica":
-		return "first"
-	case "election.unclean":
-		return "unclean"
-	case "election.chosen":
-		return electionRules[as[string](event.Arg("strategy"))]
-	case "psm.failed":
-		_, strategy, _ := strings.Cut(as[string](event.Arg("error")), " under strategy ")
-		return electionRules[strategy]
+// electionResult returns the rule whose result an event reports, and the leader or kafka.NoLeader.
+// The rule is "" if the event is not an election.
+func electionResult(event *trace.Event) (rule string, leader kafka.BrokerID) {
+	switch e := event.Data.(type) {
+	case events.FirstLeaderChosen:
+		return "first", e.Leader
+	case events.NoLiveReplica:
+		return "first", kafka.NoLeader
+	case events.UncleanLeaderChosen:
+		return "unclean", e.Leader
+	case events.LeaderChosen:
+		return electionRules[e.Strategy], e.Leader
+	case events.PartitionStateChangeFailed:
+		return electionRules[e.Strategy], kafka.NoLeader
 	}
-	return ""
+	return "", kafka.NoLeader
 }
 
 func electionPanelChange(event *trace.Event, show Show) string {
-	if electionRule(event) == "" || !show.hasPartition(event.Entity) {
+	if rule, _ := electionResult(event); rule == "" || !show.hasPartition(event.Entity) {
 		return ""
 	}
 	return event.Entity
@@ -58,9 +63,12 @@ func (b *panelBuilder) election() Panel {
 	defer b.cursor.Seek(b.cursor.Index())
 	b.cursor.Seek(index)
 	event := b.cursor.Event()
-	facts := b.electionFacts(processOf(event), event.Entity)
-	if isr := event.Arg("isrBefore"); isr != nil {
-		facts.isr = brokerList(isr) // the znode may have changed since the controller read it
+	facts := b.electionFacts(event.Process(), event.Entity)
+	switch e := event.Data.(type) { // the znode may have changed since the controller read it
+	case events.LeaderChosen:
+		facts.isr = plainAll(e.ISRBefore)
+	case events.UncleanLeaderChosen:
+		facts.isr = plainAll(e.ISRBefore)
 	}
 	panel := b.electionPanel(facts)
 	b.addVerdicts(panel.Election, facts, event)
@@ -88,12 +96,11 @@ func (b *panelBuilder) latestElection() (index int, found bool) {
 
 // nextToElect returns the first shown partition whose leader is gone, or else the first one.
 func (b *panelBuilder) nextToElect() string {
-	controller := b.controller()
+	cache := state.Context(b.controller())
 	for _, partition := range b.show.Partitions {
-		leadership := b.doc.Get("ctx", controller, "partitionLeadershipInfo", partition)
-		leader := plain(entryField(leadership, "leader"))
-		if !b.doc.Has("ctx", controller, "liveBrokerEpochs", leader) ||
-			b.doc.Has("ctx", controller, "shuttingDownBrokerIds", leader) {
+		cached, ok := cache.Leadership(partition).Lookup(b.doc)
+		leader := cached.Leader.String()
+		if !ok || !cache.LiveBrokerEpochs().Has(b.doc, leader) || cache.ShuttingDownBrokerIDs().Has(b.doc, leader) {
 			return partition
 		}
 	}
@@ -101,30 +108,24 @@ func (b *panelBuilder) nextToElect() string {
 }
 
 func (b *panelBuilder) electionFacts(controller, partition string) electionFacts {
-	assignment := b.doc.Get("ctx", controller, "partitionAssignments", partition)
+	cache := state.Context(controller)
+	assignment := cache.Assignment(partition).Get(b.doc)
 	facts := electionFacts{
 		partition:    partition,
-		replicas:     brokerList(entryField(assignment, "replicas")),
-		removing:     brokerList(entryField(assignment, "removing")),
-		isr:          b.storedISR(partition),
-		live:         b.ids("ctx", controller, "liveBrokerEpochs"),
-		shuttingDown: b.ids("ctx", controller, "shuttingDownBrokerIds"),
+		replicas:     plainAll(assignment.Replicas),
+		removing:     plainAll(assignment.Removing),
+		live:         b.ids(cache.LiveBrokerEpochs().Node),
+		shuttingDown: b.ids(cache.ShuttingDownBrokerIDs().Node),
+	}
+	if stored, ok := view.StoredState(b.doc, partition); ok { // an election reads the ISR from ZooKeeper
+		facts.isr = plainAll(stored.ISR)
 	}
 	for _, broker := range facts.replicas {
-		if b.doc.Has("ctx", controller, "replicasOnOfflineDirs", broker, partition) {
+		if cache.ReplicasOnOfflineDirs().At(broker).Has(b.doc, partition) {
 			facts.failedDisk = append(facts.failedDisk, broker)
 		}
 	}
 	return facts
-}
-
-// storedISR returns the ISR in ZooKeeper, which is where an election reads it.
-func (b *panelBuilder) storedISR(partition string) []string {
-	state, ok := decodeState([]byte(as[string](b.doc.Get("zk", stateZnode(partition), "data"))))
-	if !ok {
-		return nil
-	}
-	return plainAll(state.ISR)
 }
 
 // electionPanel returns a panel with the inputs and the candidates, but no verdicts.
@@ -157,8 +158,8 @@ func (b *panelBuilder) electionPanel(facts electionFacts) Panel {
 // addVerdicts marks the leader that event reports, and rejects the candidates before it. An unclean
 // election has also been through the ones after it, in search of a clean leader.
 func (b *panelBuilder) addVerdicts(e *Election, facts electionFacts, event *trace.Event) {
-	rule := electionRule(event)
-	winner := slices.Index(facts.replicas, plain(event.Arg("leader")))
+	rule, leader := electionResult(event)
+	winner := slices.Index(facts.replicas, leader.String())
 	e.Explanation = b.text.Format("panel.election." + rule)
 	if winner < 0 {
 		e.Explanation = b.text.Format("panel.election." + rule + ".failed")

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 )
@@ -26,24 +26,32 @@ const (
 	changeExpirationMS = 15 * 60 * 1000
 )
 
+var (
+	anyCtime    = state.Znode(state.Any).Ctime()
+	anyMtime    = state.Znode(state.Any).Mtime()
+	anyPosition = state.NotificationListener(state.Any, notificationParent).LastExecutedChange()
+)
+
 func notificationPanelChange(event *trace.Event, _ Show) string {
 	for _, diff := range event.Diff {
-		path := diff.Path
 		switch {
-		case isNotificationCtime(path):
-			return string(event.Kind)
-		case len(path) == 4 && path[0] == "notices" && path[2] == notificationParent && path[3] == "last":
+		case createdOrDeletedNotification(diff) != "":
+			return event.Name()
+		case anyPosition.Matches(diff.Path):
 			return "position"
-		case len(path) == 2 && path[0] == "clock":
+		case state.ClockSkews.Matches(diff.Path):
 			return "skew"
 		}
 	}
 	return ""
 }
 
-func isNotificationCtime(path env.Path) bool {
-	return len(path) == 3 && path[0] == "zk" && path[2] == "ctime" &&
-		strings.HasPrefix(path[1], notificationPathPrefix)
+// createdOrDeletedNotification returns the path of the notification whose ctime changes, or "".
+func createdOrDeletedNotification(diff trace.Diff) string {
+	if anyCtime.Matches(diff.Path) && strings.HasPrefix(anyCtime.Keys(diff.Path)[0], notificationPathPrefix) {
+		return anyCtime.Keys(diff.Path)[0]
+	}
+	return ""
 }
 
 func (b *panelBuilder) notifications() Panel {
@@ -70,17 +78,18 @@ func (b *panelBuilder) notifications() Panel {
 func (b *panelBuilder) notificationRows() []Notification {
 	start := b.wallClockStart()
 	var rows []Notification
-	for _, path := range b.doc.Names("zk") {
+	for _, path := range state.Znodes.Names(b.doc) {
 		if strings.HasPrefix(path, notificationPathPrefix) {
-			rows = append(rows, b.notificationRow(b.doc.Get, path, start+b.nowMS))
+			rows = append(rows, b.notificationRow(b.doc, path, start+b.nowMS))
 		}
 	}
 	for _, event := range b.events {
 		for _, diff := range event.Diff {
-			if isNotificationCtime(diff.Path) && diff.After == nil {
+			if path := createdOrDeletedNotification(diff); path != "" && diff.After == nil {
 				prior := trace.PriorState{Doc: b.doc, Event: event}
-				row := b.notificationRow(prior.Get, diff.Path[1], start+event.TimeMS)
-				row.Deleted, row.Note = true, b.deletionNote(as[string](event.Arg("client")))
+				row := b.notificationRow(prior, path, start+event.TimeMS)
+				client, _ := events.Client(event.Data)
+				row.Deleted, row.Note = true, b.deletionNote(client)
 				rows = append(rows, row)
 			}
 		}
@@ -89,11 +98,11 @@ func (b *panelBuilder) notificationRows() []Notification {
 	return rows
 }
 
-func (b *panelBuilder) notificationRow(get func(...string) any, path string, now int64) Notification {
-	created, _ := parseTime(get("zk", path, "ctime"))
+func (b *panelBuilder) notificationRow(doc state.Reader, path string, now int64) Notification {
+	created, _ := state.ParseTime(state.Znode(path).Ctime().Get(doc))
 	row := Notification{
 		Path:    path,
-		Label:   sequenceNumber(path) + " " + changedEntity(as[string](get("zk", path, "data"))),
+		Label:   sequenceNumber(path) + " " + changedEntity(state.Znode(path).Data().Get(doc)),
 		AgeText: b.text.Format("panel.notifications.new"),
 	}
 	// Whole seconds keep the panel from changing with every message.
@@ -129,8 +138,8 @@ func (b *panelBuilder) deletionNote(client string) string {
 // addPositions notes each broker's lastExecutedChange on its row or, without one, below the chart.
 func (b *panelBuilder) addPositions(n *Notifications) {
 	positions := map[int64][]string{}
-	for _, broker := range b.ids("notices") {
-		if last, ok := b.doc.Get("notices", broker, notificationParent, "last").(int64); ok {
+	for _, broker := range b.ids(state.NotificationListeners.Node) {
+		if last, ok := state.NotificationListener(broker, notificationParent).LastExecutedChange().Lookup(b.doc); ok {
 			positions[last] = append(positions[last], broker)
 		}
 	}
@@ -151,8 +160,8 @@ func (b *panelBuilder) addPositions(n *Notifications) {
 
 func (b *panelBuilder) clockSkews() []ClockSkew {
 	var skews []ClockSkew
-	for _, broker := range b.ids("clock") {
-		skew, _ := b.doc.Get("clock", broker).(int64)
+	for _, broker := range b.ids(state.ClockSkews.Node) {
+		skew := state.ClockSkew(broker).Get(b.doc)
 		key := "panel.notifications.fast"
 		if skew < 0 {
 			key = "panel.notifications.slow"
@@ -170,22 +179,16 @@ func (b *panelBuilder) clockSkews() []ClockSkew {
 func (b *panelBuilder) wallClockStart() int64 {
 	for _, event := range b.trace.Events {
 		for _, diff := range event.Diff {
-			if len(diff.Path) != 3 || diff.Path[0] != "zk" || diff.Path[2] != "mtime" {
+			if !anyMtime.Matches(diff.Path) {
 				continue
 			}
-			if written, ok := parseTime(diff.After); ok && written > 0 {
+			if written, ok := state.ParseTime(anyMtime.Decode(diff.After)); ok && written > 0 {
 				return written - event.TimeMS
 			}
 		}
 	}
-	created, _ := parseTime(b.doc.Get("zk", notificationParent, "ctime"))
+	created, _ := state.ParseTime(state.Znode(notificationParent).Ctime().Get(b.doc))
 	return created
-}
-
-// parseTime is the inverse of env.Time.
-func parseTime(value any) (ms int64, ok bool) {
-	ms, err := strconv.ParseInt(strings.TrimPrefix(as[string](value), "time:"), 10, 64)
-	return ms, err == nil
 }
 
 func (n *Notifications) describe(text *locale.Catalog) []string {

@@ -3,7 +3,8 @@ package diagram
 import (
 	"slices"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
@@ -15,9 +16,9 @@ import (
 const maxQueueEntries = 4
 
 func queuePanelChange(event *trace.Event, _ Show) string {
-	switch event.Kind {
-	case env.EventPut, env.EventTake, env.EventDone, env.EventPreempt:
-		return string(event.Kind)
+	switch event.Data.(type) {
+	case events.EventQueued, events.EventStarted, events.EventFinished, events.EventPreempted:
+		return event.Name()
 	}
 	return ""
 }
@@ -34,10 +35,10 @@ func (b *panelBuilder) queue() Panel {
 	if broker == "" {
 		return Panel{Title: b.text.Format("panel.queue.title"), Queue: q}
 	}
-	if b.doc.Has("hold", broker+".controller") {
+	if state.Holds.Has(b.doc, broker+".controller") {
 		q.Processing.EmptyText = b.text.Format("scene.status.busy")
 	}
-	if b.doc.Has("ctl", broker, "event") {
+	if state.Controller(broker).CurrentEvent().Exists(b.doc) {
 		if taken := b.controllerEventAt(broker, b.cursor.Index()); taken != nil {
 			q.Processing.Entries = []QueueEntry{{ID: taken.IDs.Event, Text: taken.Entity}}
 		}
@@ -52,39 +53,38 @@ func (b *panelBuilder) queue() Panel {
 // that is losing its events comes before its successor.
 func (b *panelBuilder) queueOwner() string {
 	for _, event := range slices.Backward(b.events) {
-		if event.Kind == env.EventPreempt {
-			return processOf(event)
+		if events.Is[events.EventPreempted](event.Data) {
+			return event.Process()
 		}
 	}
-	for _, broker := range b.ids("queue") {
+	for _, broker := range b.ids(state.QueuedEvents.Node) {
 		if view.IsZombie(b.doc, broker) {
 			return broker
 		}
 	}
-	if running := b.ids("ctl"); b.controller() == "" && len(running) > 0 {
+	if running := b.ids(state.Controllers.Node); b.controller() == "" && len(running) > 0 {
 		return running[0]
 	}
 	return b.controller()
 }
 
 func (b *panelBuilder) waitingEvents(broker string) []QueueEntry {
-	var events []QueueEntry
-	for _, id := range b.ids("queue", broker) {
-		name := as[string](entryField(b.doc.Get("queue", broker, id), "name"))
-		events = append(events, QueueEntry{ID: id, Text: name})
+	var entries []QueueEntry
+	for _, id := range b.ids(state.QueuedEvents.At(broker).Node) {
+		entries = append(entries, QueueEntry{ID: id, Text: state.QueuedEvent(broker, id).Get(b.doc).Name})
 	}
-	return events
+	return entries
 }
 
 func (b *panelBuilder) droppedEvents(broker string) []QueueEntry {
-	var events []QueueEntry
+	var entries []QueueEntry
 	note := b.text.Format("panel.queue.dropped")
 	for _, event := range b.events {
-		if event.Kind == env.EventPreempt && processOf(event) == broker {
-			events = append(events, QueueEntry{ID: event.IDs.Event, Text: event.Entity, Dropped: note})
+		if events.Is[events.EventPreempted](event.Data) && event.Process() == broker {
+			entries = append(entries, QueueEntry{ID: event.IDs.Event, Text: event.Entity, Dropped: note})
 		}
 	}
-	return events
+	return entries
 }
 
 // countRuns merges successive events of the same name. If that leaves more than limit entries, the

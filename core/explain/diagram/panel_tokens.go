@@ -2,34 +2,33 @@ package diagram
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
 // This file fills the state machines with tokens, and with the scene's transitions and their causes.
 
-// replicaSeparator joins a partition and a broker ID in the trace's name for a replica.
-const replicaSeparator = "·"
-
 func partitionPanelChange(event *trace.Event, show Show) string {
-	if event.Msg != "psm.move" || !show.hasPartition(event.Entity) {
-		return ""
+	if e, ok := event.Data.(events.PartitionStateChanged); ok && show.hasPartition(event.Entity) {
+		return e.To.String()
 	}
-	return as[string](event.Arg("to"))
+	return ""
 }
 
 func replicaPanelChange(event *trace.Event, show Show) string {
-	partition, _, _ := strings.Cut(event.Entity, replicaSeparator)
-	if event.Msg != "rsm.move" || !show.hasPartition(partition) {
-		return ""
+	partition, _ := kafka.SplitReplica(event.Entity)
+	if e, ok := event.Data.(events.ReplicaStateChanged); ok && show.hasPartition(partition) {
+		return e.To.String()
 	}
-	return as[string](event.Arg("to"))
+	return ""
 }
 
 func brokerPanelChange(event *trace.Event, _ Show) string {
@@ -41,10 +40,10 @@ func brokerPanelChange(event *trace.Event, _ Show) string {
 
 func (b *panelBuilder) partitionStates() Panel {
 	panel := NewPartitionMachine(b.text)
-	m := panel.Machine
+	m, states := panel.Machine, state.Context(b.controller()).PartitionStates()
 	for _, partition := range b.show.Partitions {
-		state := b.cachedState("partitionStates", partition, kafka.NonExistentPartition.String())
-		m.Tokens = append(m.Tokens, Token{ID: partition, Label: partition, State: state})
+		current := cachedState(b, states, partition, kafka.NonExistentPartition)
+		m.Tokens = append(m.Tokens, Token{ID: partition, Label: partition, State: current})
 	}
 	b.addTransitions(m, partitionPanelChange, func(partition string) string { return partition })
 	return panel
@@ -56,17 +55,17 @@ func (b *panelBuilder) replicaStates() Panel {
 	labelKey, prefix := "panel.replica.token", ""
 	if len(b.show.Partitions) == 1 {
 		// The title names the partition, so a token only has to name its broker.
-		labelKey, prefix = "panel.broker.token", b.show.Partitions[0]+replicaSeparator
+		labelKey, prefix = "panel.broker.token", kafka.ReplicaName(b.show.Partitions[0], "")
 		panel.Title = panelPhrase(b.text, panel.Title, b.show.Partitions[0])
 		m.ListText = b.text.Format("panel.broker.list")
 	}
 	tokenID := func(replica string) string { return strings.TrimPrefix(replica, prefix) }
 	for _, replica := range b.shownReplicas() {
-		partition, broker, _ := strings.Cut(replica, replicaSeparator)
+		partition, broker := kafka.SplitReplica(replica)
 		m.Tokens = append(m.Tokens, Token{
 			ID:    tokenID(replica),
 			Label: b.text.Format(labelKey, "partition", partition, "broker", broker),
-			State: b.cachedState("replicaStates", replica, kafka.NonExistentReplica.String()),
+			State: cachedState(b, state.Context(b.controller()).ReplicaStates(), replica, kafka.NonExistentReplica),
 		})
 	}
 	b.addTransitions(m, replicaPanelChange, tokenID)
@@ -77,9 +76,8 @@ func (b *panelBuilder) replicaStates() Panel {
 func (b *panelBuilder) shownReplicas() []string {
 	controller, replicas := b.controller(), map[string]bool{}
 	for _, partition := range b.show.Partitions {
-		assignment := b.doc.Get("ctx", controller, "partitionAssignments", partition)
-		for _, broker := range brokerList(entryField(assignment, "replicas")) {
-			replicas[partition+replicaSeparator+broker] = true
+		for _, broker := range state.Context(controller).Assignment(partition).Get(b.doc).Replicas {
+			replicas[kafka.ReplicaName(partition, broker.String())] = true
 		}
 	}
 	for _, event := range b.events {
@@ -92,12 +90,14 @@ func (b *panelBuilder) shownReplicas() []string {
 
 // cachedState returns a state from the controller cache, where no entry means the initial state.
 // States live only in that cache, so there are none until a controller has rebuilt them.
-func (b *panelBuilder) cachedState(field, name, initial string) string {
-	controller := b.controller()
-	if b.doc.Count("ctx", controller, field) == 0 && b.failingOver(controller) {
+func cachedState[S fmt.Stringer](b *panelBuilder, states state.Map[state.Leaf[S]], name string, initial S) string {
+	if !states.Exists(b.doc) && b.failingOver(b.controller()) {
 		return ""
 	}
-	return cmp.Or(as[string](b.doc.Get("ctx", controller, field, name)), initial)
+	if current, ok := states.At(name).Lookup(b.doc); ok {
+		return current.String()
+	}
+	return initial.String()
 }
 
 func (b *panelBuilder) failingOver(controller string) bool {
@@ -112,20 +112,19 @@ func (b *panelBuilder) addTransitions(
 	defer b.cursor.Seek(b.cursor.Index())
 	processing := map[string]*trace.Event{} // by broker
 	for i, event := range b.events {
-		broker := processOf(event)
-		if event.Kind == env.EventTake {
+		broker := event.Process()
+		if events.Is[events.EventStarted](event.Data) {
 			processing[broker] = event
 		}
-		to := target(event, b.show)
-		if to == "" {
+		if target(event, b.show) == "" {
 			continue
 		}
 		if _, known := processing[broker]; !known {
 			processing[broker] = b.controllerEventAt(broker, b.from)
 		}
 		b.cursor.Seek(b.from + 1 + i)
-		cause := b.cause(event, processing[broker])
-		m.addTransition(tokenID(event.Entity), as[string](event.Arg("from")), to, cause)
+		from, to := events.Transition(event.Data)
+		m.addTransition(tokenID(event.Entity), from, to, b.cause(event, to, processing[broker]))
 	}
 }
 
@@ -147,12 +146,12 @@ var transitionTriggers = map[string]string{
 }
 
 // cause explains the transition at the cursor, given the controller event being processed, if known.
-func (b *panelBuilder) cause(move, taken *trace.Event) string {
-	key := "panel.cause." + as[string](move.Arg("to"))
-	partition, _, _ := strings.Cut(move.Entity, replicaSeparator)
+func (b *panelBuilder) cause(move *trace.Event, to string, taken *trace.Event) string {
+	key := "panel.cause." + to
+	partition, _ := kafka.SplitReplica(move.Entity)
 	topic, _ := kafka.SplitPartition(partition)
 	// Many kinds of event resume a deletion, so only the cache can tell that this is one.
-	deleting := b.doc.Has("ctx", processOf(move), "topicsToBeDeleted", topic)
+	deleting := state.Context(move.Process()).TopicsToBeDeleted().Has(b.doc, topic)
 	switch {
 	case deleting && b.text.Has(key+".deletion"):
 		key += ".deletion"
@@ -166,10 +165,10 @@ func (b *panelBuilder) brokerStates() Panel {
 	panel := NewBrokerMachine(b.text)
 	m := panel.Machine
 	m.ListText = b.text.Format("panel.broker.list")
-	for _, broker := range b.ids("broker") {
-		state, _ := b.doc.Get("broker", broker, "state").(int64)
+	for _, broker := range b.ids(state.Brokers.Node) {
+		current := server.State(state.Broker(broker).State().Get(b.doc))
 		label := b.text.Format("panel.broker.token", "broker", broker)
-		m.Tokens = append(m.Tokens, Token{ID: broker, Label: label, State: server.State(state).String()})
+		m.Tokens = append(m.Tokens, Token{ID: broker, Label: label, State: current.String()})
 	}
 	for _, event := range b.events {
 		if broker, from, to := brokerStateChange(event); broker != "" {
@@ -180,14 +179,17 @@ func (b *panelBuilder) brokerStates() Panel {
 	return panel
 }
 
+var anyBrokerState = state.Broker(state.Any).State()
+
 // brokerStateChange returns the change that event makes to a BrokerState. If there is none, broker
 // is empty.
 func brokerStateChange(event *trace.Event) (broker string, from, to server.State) {
 	for _, diff := range event.Diff {
-		before, _ := diff.Before.(int64)
-		after, _ := diff.After.(int64)
-		if len(diff.Path) == 3 && diff.Path[0] == "broker" && diff.Path[2] == "state" && before != after {
-			return diff.Path[1], server.State(before), server.State(after)
+		if !anyBrokerState.Matches(diff.Path) {
+			continue
+		}
+		if before, after := anyBrokerState.Decode(diff.Before), anyBrokerState.Decode(diff.After); before != after {
+			return anyBrokerState.Keys(diff.Path)[0], server.State(before), server.State(after)
 		}
 	}
 	return "", 0, 0

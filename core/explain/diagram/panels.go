@@ -3,7 +3,8 @@ package diagram
 import (
 	"slices"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/view"
@@ -101,9 +102,9 @@ func panelPhrase(text *locale.Catalog, label string, values ...string) string {
 // controller returns the ID of the broker whose controller cache is shown, or "".
 func (b *panelBuilder) controller() string { return view.PrimaryController(b.doc) }
 
-// ids returns the children of path in numeric order.
-func (b *panelBuilder) ids(path ...string) []string {
-	return slices.SortedFunc(slices.Values(b.doc.Names(path...)), compareNumbered)
+// ids returns the children of a node in numeric order.
+func (b *panelBuilder) ids(node state.Node) []string {
+	return slices.SortedFunc(slices.Values(b.doc.Names(node.Path...)), compareNumbered)
 }
 
 // controllerEventAt returns the trace event in which a broker dequeued the controller event that it
@@ -113,10 +114,10 @@ func (b *panelBuilder) controllerEventAt(broker string, index int) *trace.Event 
 		return nil
 	}
 	for _, event := range slices.Backward(b.trace.Events[:index+1]) {
-		if event.Kind == env.EventTake && processOf(event) == broker {
+		if events.Is[events.EventStarted](event.Data) && event.Process() == broker {
 			return event
 		}
-		if event.Kind == env.EventDone && processOf(event) == broker {
+		if events.Is[events.EventFinished](event.Data) && event.Process() == broker {
 			break
 		}
 	}
@@ -128,6 +129,3 @@ func (s Show) hasPartition(partition string) bool {
 	_, found := slices.BinarySearchFunc(s.Partitions, partition, compareNumbered)
 	return found
 }
-
-// brokerList converts a list of broker IDs to strings.
-func brokerList(value any) []string { return plainAll(as[[]any](value)) }

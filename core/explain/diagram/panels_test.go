@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
 	"controllerscope/core/trace"
@@ -130,7 +131,7 @@ func TestPanels(t *testing.T) {
 
 func TestPanelsAroundAnElection(t *testing.T) {
 	recorded := panelTrace(t, "", panelTopic+"broker kill 2")
-	chosen := slices.IndexFunc(recorded.Events, func(e *trace.Event) bool { return e.Msg == "election.chosen" })
+	chosen := slices.IndexFunc(recorded.Events, is[events.LeaderChosen])
 
 	_, before := panelAt(t, recorded, "election", -1, chosen-1)
 	assert.Equal(t, "Assignment: 2, 1, 0. ISR: 2, 1, 0. Live brokers: 0, 1.", before)
@@ -167,9 +168,9 @@ func TestPanelEdges(t *testing.T) {
 
 func TestPanelQueueCountsRuns(t *testing.T) {
 	doc := trace.NewDocument()
-	doc.Set(true, "ctl", "0", "isActive")
+	doc.Change(state.Controller("0").IsActive().Set(true), nil)
 	for id, name := range map[string]string{"e8": "A", "e9": "A", "e10": "B", "e11": "A", "e12": "C", "e13": "D"} {
-		doc.Set(env.NewRecord(env.Arg("name", name)), "queue", "0", id)
+		doc.Change(state.QueuedEvent("0", id).Set(state.ControllerEvent{Name: name}), nil)
 	}
 	_, got := panelAt(t, &trace.Trace{Initial: doc}, "queue", -1, -1)
 	assert.Equal(t, "Processing: idle. Waiting, oldest first: A ×2, B, A, 2 more events.", got)
@@ -188,10 +189,10 @@ func TestChangedEntity(t *testing.T) {
 
 func TestPanelsTolerateMalformedEvents(t *testing.T) {
 	recorded := &trace.Trace{}
-	for _, msg := range []string{"psm.move", "rsm.move", "election.unclean"} {
-		recorded.Events = append(recorded.Events, &trace.Event{
-			Msg: msg, Entity: "orders-0", Args: []env.Field{env.Arg("to", "nowhere"), env.Arg("isrBefore", true)},
-		})
+	for _, data := range []events.Event{
+		events.PartitionStateChanged{}, events.ReplicaStateChanged{}, events.UncleanLeaderChosen{},
+	} {
+		recorded.Events = append(recorded.Events, &trace.Event{Data: data, Entity: "no such partition"})
 	}
 	for _, name := range panelNames {
 		if panel, _ := panelAt(t, recorded, name, -5, 2); panel.Machine != nil {

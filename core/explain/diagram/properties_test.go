@@ -14,7 +14,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario/fuzz"
 	"controllerscope/core/trace"
 )
@@ -116,20 +117,18 @@ func rolesIn(frame Frame) []string {
 }
 
 func TestMalformedTracesDoNotPanic(t *testing.T) {
-	junk := []any{"", "x", int64(-7), true, []any{"x", []any{}}, env.Record{}}
+	junk := []any{"", "x", int64(-7), true, []any{"x", []any{}}, state.Record{}}
 	for seed := range uint64(3) {
 		recorded, random := randomTrace(t, seed), rand.New(rand.NewPCG(seed, 0))
 		for _, event := range recorded.Events {
 			other := recorded.Events[random.IntN(len(recorded.Events))]
 			switch random.IntN(12) {
 			case 0:
-				event.Msg, event.Kind = other.Msg, other.Kind
+				event.Data = other.Data
 			case 1:
 				event.Thread, event.TimeMS, event.Causes = other.Thread, other.TimeMS, nil
 			case 2:
-				for i := range event.Args {
-					event.Args[i].Value = junk[random.IntN(len(junk))]
-				}
+				event.Data, _ = events.Decode(event.Name(), nil) // all arguments are zero
 			case 3:
 				for i := range event.Diff {
 					event.Diff[i].After = junk[random.IntN(len(junk))]

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace/view"
 )
 
 // Beyond these limits, the diagram shows counts instead of individual items.
@@ -88,8 +90,9 @@ func (s *scope) presentPartitions() []string {
 }
 
 func (s *scope) partitionExists(partition string) bool {
-	return s.doc.Has("zk", stateZnode(partition)) || slices.ContainsFunc(s.nodes, func(node string) bool {
-		return s.doc.Has("broker", node, "log", partition) || s.doc.Has("ctx", node, "partitionAssignments", partition)
+	return state.Znodes.Has(s.doc, view.StateZnode(partition)) || slices.ContainsFunc(s.nodes, func(node string) bool {
+		return state.Broker(node).Logs().Has(s.doc, partition) ||
+			state.Context(node).Assignments().Has(s.doc, partition)
 	})
 }
 
@@ -122,7 +125,7 @@ func (s *scope) expand(pattern string) []znodeSlot {
 		case !matchPath(pattern, znode):
 		case s.znodeWrites[znode].latest(s.to).Index > s.from:
 			changed = append(changed, znode)
-		case s.doc.Has("zk", znode):
+		case state.Znodes.Has(s.doc, znode):
 			unchanged = append(unchanged, znode)
 		}
 	}

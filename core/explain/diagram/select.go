@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -48,7 +49,7 @@ func (s selector) matches(t *transfer) bool {
 
 // isControl reports whether the request is one that the controller sends to brokers.
 func (e *exchange) isControl() bool {
-	return e.verb == "LeaderAndIsr" || e.verb == "UpdateMetadata" || e.verb == "StopReplica"
+	return e.verb == request.LeaderAndIsrAPI || e.verb == request.UpdateMetadataAPI || e.verb == request.StopReplicaAPI
 }
 
 // isAcknowledgment reports whether t only tells the controller that its request succeeded.
@@ -84,7 +85,7 @@ func (s *scope) selected() []*transfer {
 	transfers = s.withoutRepeatedReads(s.withoutFollowUps(transfers))
 	// A duplicate is drawn only in a step that is about it.
 	if slices.ContainsFunc(transfers, func(t *transfer) bool {
-		return t.verb == "LeaderAndIsr" && t.kind == "request" && !t.isDuplicate()
+		return t.verb == request.LeaderAndIsrAPI && t.kind == "request" && !t.isDuplicate()
 	}) {
 		return slices.DeleteFunc(transfers, (*transfer).isDuplicate)
 	}
@@ -119,16 +120,16 @@ func (s *scope) isMain(t *transfer) bool {
 		return s.isMainZooKeeper(t)
 	}
 	switch {
-	case t.verb == "Fetch", t.isAcknowledgment(), t.isDuplicate(), t.isControl() && s.hides("controller"):
+	case t.verb == request.FetchAPI, t.isAcknowledgment(), t.isDuplicate(), t.isControl() && s.hides("controller"):
 		return false
 	case t.failure != "" && (t.kind == "response" || t.arrives <= s.to):
 		return true
-	case t.verb == "UpdateMetadata":
+	case t.verb == request.UpdateMetadataAPI:
 		return s.showsMetadata() || len(s.followedEntries(t)) > 0
-	case t.isControl(), t.verb == "AlterIsr":
+	case t.isControl(), t.verb == request.AlterIsrAPI:
 		return t.kind == "request" && len(s.followedEntries(t)) > 0
 	}
-	return t.kind == "request" || t.verb == "ControlledShutdown"
+	return t.kind == "request" || t.verb == request.ControlledShutdownAPI
 }
 
 func (s *scope) isMainZooKeeper(t *transfer) bool {
@@ -176,7 +177,7 @@ func (s *scope) withoutRoutine(transfers []*transfer) []*transfer {
 		if t.verb == "write" && t.arrives <= s.to {
 			writers[t.client()] = true
 		}
-		changesRoles = changesRoles || t.verb == "LeaderAndIsr" || t.verb == "StopReplica"
+		changesRoles = changesRoles || t.verb == request.LeaderAndIsrAPI || t.verb == request.StopReplicaAPI
 	}
 	return slices.DeleteFunc(transfers, func(t *transfer) bool {
 		switch client := t.client(); {
@@ -191,7 +192,7 @@ func (s *scope) withoutRoutine(transfers []*transfer) []*transfer {
 		case t.operation == "NodeCreated":
 			return calls[call{client, "create", t.znode}]
 		}
-		return t.verb == "UpdateMetadata" && changesRoles && !s.showsMetadata()
+		return t.verb == request.UpdateMetadataAPI && changesRoles && !s.showsMetadata()
 	})
 }
 
@@ -211,11 +212,8 @@ func (s *scope) withoutRepeatedReads(transfers []*transfer) []*transfer {
 }
 
 // followedEntries returns a request's records for the partitions that the scene is about.
-func (s *scope) followedEntries(t *transfer) []any {
-	return keep(t.entries(), func(entry any) bool {
-		partition := plain(entryField(entry, "partition"))
-		return s.followed[partition] && !t.ignored[partition]
-	})
+func (s *scope) followedEntries(t *transfer) []entry {
+	return keep(t.entries(), func(e entry) bool { return s.followed[e.Partition] && !t.ignored[e.Partition] })
 }
 
 // isHeldUp reports whether a transfer takes longer than the network alone would explain.

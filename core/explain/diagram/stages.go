@@ -9,7 +9,7 @@ import (
 	"slices"
 	"sort"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
 )
@@ -109,7 +109,7 @@ func (s *scope) localChange(event *trace.Event) string {
 	switch {
 	case s.captionKey(event) != "":
 		return s.captionKey(event)
-	case event.Kind == env.SessionExpire, event.Kind == env.SessionClose:
+	case events.Is[events.SessionExpired](event.Data), events.Is[events.SessionClosed](event.Data):
 		return sessionEnd
 	case len(s.show.Panels) > 0:
 		return panelChange(event, s.panelShow())

@@ -84,7 +84,7 @@ func (b *Builder) decode(znode string, data []byte) (parts []valuePart, ok bool)
 		state, ok := decodeState(data)
 		return []valuePart{
 			{"leader", b.brokerOrNone(state.Leader)},
-			{"isr", b.list(plainAll(state.ISR))},
+			{"isr", b.brokerList(state.ISR)},
 			{"leaderEpoch", plain(state.LeaderEpoch)},
 		}, ok
 	case parent == zkdata.TopicsPath:
@@ -134,7 +134,7 @@ func (b *Builder) topicSummary(topic string, data []byte) (parts []valuePart, ok
 	for _, number := range slices.Sorted(maps.Keys(decoded.Partitions)) {
 		a := decoded.Partitions[number]
 		if len(decoded.Partitions) == 1 {
-			return b.assignmentSummary(plainAll(a.Replicas), plainAll(a.Adding), plainAll(a.Removing)), err == nil
+			return b.assignmentSummary(a.Replicas, a.Adding, a.Removing), err == nil
 		}
 		parts = append(parts, b.placement(topic+"-"+plain(number), a.Replicas))
 	}
@@ -142,16 +142,16 @@ func (b *Builder) topicSummary(topic string, data []byte) (parts []valuePart, ok
 }
 
 func (b *Builder) placement(partition string, replicas []kafka.BrokerID) valuePart {
-	return valuePart{value: b.format("znode.placement", "name", partition, "list", b.list(plainAll(replicas)))}
+	return valuePart{value: b.format("znode.placement", "name", partition, "list", b.brokerList(replicas))}
 }
 
-func (b *Builder) assignmentSummary(replicas, adding, removing []string) []valuePart {
-	parts := []valuePart{{"replicas", b.list(replicas)}}
+func (b *Builder) assignmentSummary(replicas, adding, removing []kafka.BrokerID) []valuePart {
+	parts := []valuePart{{"replicas", b.brokerList(replicas)}}
 	if len(adding) > 0 {
-		parts = append(parts, valuePart{"adding", b.list(adding)})
+		parts = append(parts, valuePart{"adding", b.brokerList(adding)})
 	}
 	if len(removing) > 0 {
-		parts = append(parts, valuePart{"removing", b.list(removing)})
+		parts = append(parts, valuePart{"removing", b.brokerList(removing)})
 	}
 	return parts
 }

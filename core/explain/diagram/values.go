@@ -1,7 +1,6 @@
 package diagram
 
-// This file reads and formats the untyped values of a trace. A trace file can hold anything, so a
-// value of the wrong type counts as missing.
+// This file formats the values of a trace.
 
 import (
 	"cmp"
@@ -9,17 +8,12 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 )
 
 // separator joins the parts of a value or caption.
 const separator = " · "
-
-func as[T any](value any) T {
-	typed, _ := value.(T)
-	return typed
-}
 
 // plain formats a scalar. Zxids become decimal, as broker epochs are in Kafka's logs.
 func plain(value any) string {
@@ -30,7 +24,7 @@ func plain(value any) string {
 	if !ok {
 		return fmt.Sprint(value)
 	}
-	return env.DecimalZxid(text)
+	return state.DecimalZxid(text)
 }
 
 func plainAll[T any](values []T) []string {
@@ -57,13 +51,13 @@ func (b *Builder) list(names []string) string {
 	return text
 }
 
-// listOf is like list for a list in the state document.
-func (b *Builder) listOf(value any) string { return b.list(plainAll(as[[]any](value))) }
+// brokerList is like list for broker IDs.
+func (b *Builder) brokerList(ids []kafka.BrokerID) string { return b.list(plainAll(ids)) }
 
 // brokerOrNone formats a broker ID, which is negative if there is no such broker.
-func (b *Builder) brokerOrNone(value any) string {
-	if id := plain(value); isBrokerID(id) {
-		return id
+func (b *Builder) brokerOrNone(id kafka.BrokerID) string {
+	if id >= 0 {
+		return id.String()
 	}
 	return b.text.Format("value.none")
 }
@@ -79,13 +73,7 @@ func compareNumbered(a, b string) int {
 	return cmp.Or(cmp.Compare(stem(a), stem(b)), cmp.Compare(len(a), len(b)), cmp.Compare(a, b))
 }
 
-// stateZnode returns the path of a partition's state znode.
-func stateZnode(partition string) string {
-	topic, number := kafka.SplitPartition(partition)
-	return zkdata.TopicPartitionsPath(topic) + "/" + number + "/state"
-}
-
-// statePartition is the inverse of stateZnode. It returns "" for any other znode.
+// statePartition is the inverse of view.StateZnode. It returns "" for any other znode.
 func statePartition(znode string) string {
 	if topic, number, ok := zkdata.SplitStatePath(znode); ok {
 		return topic + "-" + number

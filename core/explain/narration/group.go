@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
 )
 
@@ -24,7 +25,7 @@ const maxRepeats = 3
 
 // group holds the facts of one step: the events that it is about, as opposed to those it absorbs.
 type group struct {
-	rule       *rule
+	rule       rule
 	key        string // prefix of the catalog keys
 	story      string // the key and the arguments that its text mentions
 	facts      []*trace.Event
@@ -49,8 +50,8 @@ func newGrouper(text phrases) *grouper {
 
 // add puts a fact in the open group with the same story. Brokers work concurrently, so other facts
 // may come in between, but then the story starts over if it happens to the same thing again.
-func (s *grouper) add(r *rule, fact *trace.Event) {
-	key := s.text.keyFor(r, fact)
+func (s *grouper) add(r rule, fact *trace.Event) {
+	key := s.text.keyFor(r)
 	story := key + s.text.mentionedArguments(key, fact)
 	source := [2]string{process(fact), fact.Entity}
 	g := s.open[story]
@@ -62,7 +63,7 @@ func (s *grouper) add(r *rule, fact *trace.Event) {
 	g.subjects = append(g.subjects, r.subjects(fact)...)
 	g.seen[source], g.last, g.groupCount = true, fact, len(s.all)
 	s.latest = g
-	if r.awaits != "" {
+	if r.awaits != nil {
 		s.waiting[fact.Thread] = g
 	}
 }
@@ -73,7 +74,7 @@ func (s *grouper) hasMovedOn(g *group, fact *trace.Event) bool {
 
 // absorb takes note of an event that no rule applies to.
 func (s *grouper) absorb(event *trace.Event) {
-	if g := s.waiting[event.Thread]; g != nil && g.rule.awaits == event.Msg {
+	if g := s.waiting[event.Thread]; g != nil && g.rule.awaits(event) {
 		g.last = event
 		delete(s.waiting, event.Thread)
 	}
@@ -82,9 +83,9 @@ func (s *grouper) absorb(event *trace.Event) {
 // finish returns at least one group for an episode that ends with the given event. The groups are
 // in the order in which they complete, so that everything a step says has happened when it ends.
 func (s *grouper) finish(end *trace.Event) []*group {
-	if s.latest == nil || !isCommand(s.latest.last) && end.Msg == "clock.passed" &&
+	if s.latest == nil || !s.latest.last.IsCommand() && is[events.ClockAdvanced](end) &&
 		end.TimeMS-s.latest.last.TimeMS >= quietMS {
-		s.add(&routine, end)
+		s.add(routine, end)
 	}
 	slices.SortFunc(s.all, func(a, b *group) int { return a.last.Index - b.last.Index })
 	var groups []*group

@@ -8,7 +8,11 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace/remote"
 )
 
@@ -17,24 +21,16 @@ func (n *Narrator) problems() []string {
 	if remote.IsOutdated(n.cluster.Document) {
 		return append(n.brokerProblems(), n.text.format("health.unknown"))
 	}
-	gone := n.cluster.names(func(id string) bool { return !n.cluster.isRegistered(id) }, "remote")
+	gone := n.cluster.where(state.RemoteBrokers.Node, func(id string) bool { return !n.cluster.isRegistered(id) })
 	return slices.Concat(n.zooKeeperProblems(), n.brokerProblems(), n.mention("health.unregistered", gone),
 		n.outages(), n.controllerBacklog())
 }
 
-// The state records a lost ZooKeeper quorum and lagging servers as holds with these names.
-const (
-	quorumHold       = "zk.quorum"
-	serverHoldPrefix = "zk.server."
-)
-
 // held describes the threads, connections and actions that are on hold, but not paused processes.
 func (n *Narrator) held() []string {
 	var targets []string
-	isTarget := func(name string) bool {
-		return strings.Contains(name, ".") && name != quorumHold && !strings.HasPrefix(name, serverHoldPrefix)
-	}
-	for _, name := range n.cluster.names(isTarget, "hold") {
+	isTarget := func(name string) bool { return strings.Contains(name, ".") }
+	for _, name := range n.cluster.where(state.Holds.Node, isTarget) {
 		targets = append(targets, n.text.target(name))
 	}
 	return targets
@@ -42,13 +38,11 @@ func (n *Narrator) held() []string {
 
 func (n *Narrator) zooKeeperProblems() []string {
 	var text []string
-	if n.cluster.Has("hold", quorumHold) {
+	if state.QuorumLost.Get(n.cluster) {
 		text = append(text, n.text.format("health.noQuorum"))
 	}
-	for _, name := range n.cluster.Names("hold") {
-		if id, ok := strings.CutPrefix(name, serverHoldPrefix); ok {
-			text = append(text, n.text.format("health.serverLags", "server", clip(id)))
-		}
+	for _, id := range state.LaggingServers.Names(n.cluster) {
+		text = append(text, n.text.format("health.serverLags", "server", clip(id)))
 	}
 	return text
 }
@@ -56,7 +50,7 @@ func (n *Narrator) zooKeeperProblems() []string {
 func (n *Narrator) brokerProblems() []string {
 	c, active := n.cluster, n.cluster.controller().broker
 	var text []string
-	if active == "" && c.Has("broker") && !remote.IsOutdated(c.Document) {
+	if active == "" && state.Brokers.Exists(c) && !remote.IsOutdated(c.Document) {
 		text = append(text, n.text.format("health.noController"))
 	}
 	for _, check := range []struct {
@@ -72,7 +66,7 @@ func (n *Narrator) brokerProblems() []string {
 			return c.isUp(id) && !c.isPaused(id) && !c.isRegistered(id)
 		}},
 	} {
-		text = append(text, n.mention(check.key, c.names(check.applies, "broker"))...)
+		text = append(text, n.mention(check.key, c.where(state.Brokers.Node, check.applies))...)
 	}
 	return text
 }
@@ -94,7 +88,7 @@ func (n *Narrator) outages() []string {
 
 func (n *Narrator) isBeingDeleted(partition string) bool {
 	topic, _ := kafka.SplitPartition(partition)
-	return n.cluster.Has("zk", "/admin/delete_topics/"+topic)
+	return state.Znodes.Has(n.cluster, zkdata.DeleteTopicsPath+"/"+topic)
 }
 
 func (n *Narrator) delayed() []string {
@@ -105,8 +99,8 @@ func (n *Narrator) delayed() []string {
 
 // neverLed returns the partitions that are assigned to brokers but have not had a leader yet.
 func (n *Narrator) neverLed() []string {
-	return n.cluster.names(func(name string) bool { return !n.history.At(name, n.position).Exists },
-		"ctx", n.cluster.controller().broker, "partitionAssignments")
+	assigned := state.Context(n.cluster.controller().broker).Assignments()
+	return n.cluster.where(assigned.Node, func(name string) bool { return !n.history.At(name, n.position).Exists })
 }
 
 // underReplicated returns the writable partitions whose ISR lacks an assigned replica.
@@ -115,35 +109,35 @@ func (n *Narrator) underReplicated() []string {
 	if c.isRemote(active) {
 		return n.announcedUnderReplicated()
 	}
-	return c.names(func(name string) bool {
-		isr := field(c.Get("ctx", active, "partitionLeadershipInfo", name), "isr")
-		assignment := c.Get("ctx", active, "partitionAssignments", name)
-		wanted := len(words(field(assignment, "replicas"))) - len(words(field(assignment, "adding")))
-		return len(words(isr)) < wanted && n.history.At(name, n.position).Writable
-	}, "ctx", active, "partitionLeadershipInfo")
+	cache := state.Context(active)
+	return c.where(cache.Leaderships().Node, func(name string) bool {
+		assignment := cache.Assignment(name).Get(c)
+		wanted := len(assignment.Replicas) - len(assignment.Adding)
+		return len(cache.Leadership(name).Get(c).ISR) < wanted && n.history.At(name, n.position).Writable
+	})
 }
 
 // controllerBacklog describes the conditions that the active controller is waiting out.
 func (n *Narrator) controllerBacklog() []string {
-	c, active := n.cluster, n.cluster.controller().broker
+	cache := state.Context(n.cluster.controller().broker)
 	return slices.Concat(
 		n.mention("health.underReplicated", n.underReplicated()),
-		n.mention("health.deleting", c.Names("ctx", active, "topicsToBeDeleted")),
-		n.mention("health.reassigning", c.Names("ctx", active, "partitionsBeingReassigned")))
+		n.mention("health.deleting", cache.TopicsToBeDeleted().Names(n.cluster)),
+		n.mention("health.reassigning", cache.PartitionsBeingReassigned().Names(n.cluster)))
 }
 
 // busy reports whether the consequences of the commands so far have yet to play out. A trace does
 // not record the scheduler's queue, so this goes by the work that is visible in it.
 func (n *Narrator) busy() bool {
-	switch last := n.events[n.position]; last.Msg {
-	case "zk.watch.fire":
+	switch last := n.events[n.position].Data.(type) {
+	case events.WatchFired:
 		if !n.cluster.isLive() { // a real-time trace records the arrival instead
 			return true
 		}
-	case "admin.zk", "admin.ask", "admin.logdir.fail", "admin.session.heal":
+	case events.SendZkRequest, events.SendAdminRequest, events.FailLogDir, events.HealSession:
 		return true
-	case "admin.client":
-		return !strings.HasPrefix(word(last.Arg("op")), "register")
+	case events.UseClient:
+		return last.Action != events.ClientRegister
 	}
 	waiting := len(n.expiringSessions()) > 0
 	if n.cluster.isLive() {
@@ -156,39 +150,40 @@ func (n *Narrator) busy() bool {
 // isWorking reports whether a broker is starting, stopping or has controller events to process.
 func (n *Narrator) isWorking(broker string) bool {
 	c := n.cluster
-	hasEvents := c.Has("queue", broker) || c.Has("ctl", broker, "event")
-	return !c.isPaused(broker) && (number(c.Get("broker", broker, "state")) != int64(server.Running) ||
-		hasEvents && !c.Has("hold", broker+".controller") || c.Has("notices", broker, "/config/changes", "now"))
+	hasEvents := state.QueuedEvents.Has(c, broker) || state.Controller(broker).CurrentEvent().Exists(c)
+	scanning := state.NotificationListener(broker, zkdata.ConfigChangesPath).ScanStartTime().Exists(c)
+	return !c.isPaused(broker) &&
+		(c.brokerState(broker) != server.Running || hasEvents && !c.isControllerHeld(broker) || scanning)
 }
 
 // hasRequestsInFlight ignores fetches, which never stop, and requests that cannot be delivered.
 func (n *Narrator) hasRequestsInFlight() bool {
 	c := n.cluster
-	return slices.ContainsFunc(c.Names("lane"), func(channel string) bool {
+	return slices.ContainsFunc(state.Requests.Names(c), func(channel string) bool {
 		from, to, _ := strings.Cut(channel, ">")
-		blocked := !c.isUp(to) || c.isPaused(from) || c.isPaused(to) || c.Has("hold", "net."+channel) ||
+		blocked := !c.isUp(to) || c.isPaused(from) || c.isPaused(to) || state.Holds.Has(c, "net."+channel) ||
 			c.isLive() && !c.isUp(from) // a real client may have given up
-		return !blocked && slices.ContainsFunc(c.Names("lane", channel), func(id string) bool {
-			return c.Get("lane", channel, id, "kind") != "Fetch"
+		return !blocked && slices.ContainsFunc(state.Requests.At(channel).Names(c), func(id string) bool {
+			return state.Request(channel, id).API().Get(c) != request.FetchAPI
 		})
 	})
 }
 
 func (n *Narrator) expiringSessions() []string {
-	return n.cluster.names(func(id string) bool { return n.remainingMS(id) > 0 }, "session")
+	return n.cluster.where(state.Sessions.Node, func(id string) bool { return n.remainingMS(id) > 0 })
 }
 
 // remainingMS returns the time until a session expires. It is not positive if no expiry is due.
 func (n *Narrator) remainingMS(session string) int64 {
-	return number(n.cluster.Get("session", session, "expires")) - n.events[n.position].TimeMS
+	return state.Session(session).ExpiresAtMS().Get(n.cluster) - n.events[n.position].TimeMS
 }
 
 // pendingWork says what a busy cluster is waiting for.
 func (n *Narrator) pendingWork() []string {
 	var text []string
 	for _, id := range firstOf(n.expiringSessions(), maxExamples) {
-		key, owner := "pending.client", word(n.cluster.Get("session", id, "client"))
-		if n.cluster.Has("broker", owner) {
+		key, owner := "pending.client", state.Session(id).Client().Get(n.cluster)
+		if n.cluster.isBroker(owner) {
 			key = "pending.broker"
 		}
 		text = append(text, n.text.format(key, "owner", owner, "duration", n.text.catalog.Duration(n.remainingMS(id))))

@@ -9,118 +9,145 @@ import (
 	"strings"
 
 	"controllerscope/core/explain/diagram"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
+	"controllerscope/core/zk"
 )
 
-var liveRules = []rule{
-	{on: "outside.delete", when: at("/controller"), key: "outside.controller", show: showWrite},
-	{on: "outside.delete", when: not(at("/config/changes/*", "/*_notification/*")), key: "outside.delete",
-		show: showWrite},
-	{on: "outside.create", when: at("/brokers/topics/*"), key: "outside.topic", show: showSubjectWrites},
-	{on: "outside.create", when: at("/admin/delete_topics/*"), key: "outside.deletion", show: showSubjectWrites},
-	{on: "outside.create", when: at("/admin/reassign_partitions"), key: "outside.reassignment", show: showWrite},
-	{on: "outside.create", when: at("/admin/preferred_replica_election"), key: "outside.election", show: showWrite},
-	{on: "outside.create", when: at("/config/changes/*"), key: "outside.config", show: showSubjectWrites},
-	{on: "outside.create", when: not(at("/*_notification/*", "/feature")), key: "outside.create", show: showWrite},
-	{on: "outside.set", key: "outside.set", show: showWrite},
-	{on: "net.deliver", when: changesClusterForClient, key: "outside.request",
-		show: showMessages(eventAPI + " request")},
+// liveRule covers what other processes do, and what can only happen with real connections.
+func (s snapshot) liveRule(event *trace.Event) rule {
+	switch e := event.Data.(type) {
+	case events.RemoteDelete:
+		if e.Path == zkdata.ControllerPath {
+			return rule{key: "outside.controller", show: showWrite}
+		}
+		return when(!matches(e.Path, "/config/changes/*", "/*_notification/*"),
+			rule{key: "outside.delete", show: showWrite})
+	case events.RemoteCreate:
+		return outsideCreation(e.Path)
+	case events.RemoteSetData:
+		return rule{key: "outside.set", show: showWrite}
+	case events.RequestDelivered:
+		return when(s.isLive() && strings.HasPrefix(event.Thread, remote.Client+">"),
+			rule{key: "outside.request", show: showMessages(e.API + " request")})
 
-	{on: "outside.claim", when: at("/controller"), key: "remote.elected", show: showMessages("write /controller")},
-	{on: "outside.claim", key: "remote.registered", about: "broker", show: showRegistration},
-	{on: "outside.listed", key: "remote.listed", about: "broker", through: delivery,
-		show: showMessages("UpdateMetadata request")},
-	{on: "outside.gone", when: at("/controller"), key: "remote.controllerGone", show: showQuiet},
-	{on: "outside.gone", when: has("broker"), key: "remote.gone", about: "broker", show: showSession},
-	{on: "outside.state", when: is("leader", "-1"), key: "remote.offline", through: delivery, show: showAnnouncement},
-	{on: "outside.state", key: "remote.state", through: delivery, show: showAnnouncement},
-	{on: "outside.dropped", key: "remote.dropped", through: delivery, show: showMessages("UpdateMetadata request")},
-	{on: "net.send", when: all(is("kind", "LeaderAndIsr"), namesRemote("to")), key: "remote.roles", about: "to",
-		through: answersLeaderAndISR, show: showMessages("LeaderAndIsr request")},
-	{on: "alterIsr.decide", when: namesRemote("broker"), key: "remote.isr", awaits: "alterIsr.reply",
-		show: showISRUpdate},
+	case events.RemoteEphemeralCreated:
+		if e.Path == zkdata.ControllerPath {
+			return rule{key: "remote.elected", show: showMessages("write /controller")}
+		}
+		return rule{key: "remote.registered", about: list{e.Broker}, show: showRegistration}
+	case events.RemoteBrokerListed:
+		return rule{key: "remote.listed", about: list{e.Broker}, through: requestArrives, show: showMetadata}
+	case events.RemoteEphemeralDeleted:
+		if e.Path == zkdata.ControllerPath {
+			return rule{key: "remote.controllerGone", show: showQuiet}
+		}
+		return when(e.Broker != "", rule{key: "remote.gone", about: list{e.Broker}, show: showSession})
+	case events.RemotePartitionChanged:
+		key := pick(e.Leader == kafka.NoLeader, "remote.offline", "remote.state")
+		return rule{key: key, through: requestArrives, show: showAnnouncement}
+	case events.RemoteTopicDeleted:
+		return rule{key: "remote.dropped", through: requestArrives, show: showMetadata}
+	case events.ControlRequestSent:
+		return when(e.API == request.LeaderAndIsrAPI && s.isRemote(e.To.String()), rule{
+			key: "remote.roles", about: names(e.To), through: answersLeaderAndISR,
+			show: showMessages("LeaderAndIsr request"),
+		})
+	case events.IsrProposalChecked:
+		return when(s.isRemote(e.Broker.String()),
+			rule{key: "remote.isr", awaits: is[events.AlterIsrAnswered], show: showISRUpdate})
 
-	{on: "zk.multi", when: all(isLive, performs("delete /controller"), performs("create /controller")),
-		key: "handOver.take", show: showControllerElection},
-	{on: "zk.multi", when: all(isLive, performs("delete /controller")), key: "handOver.yield",
-		show: showMessages("write /controller request")},
-	// The controller often reacts to a registration before its broker has seen the response.
-	{on: "zk.multi", when: all(isLive, writesChildOf("/brokers/ids")), key: "joined", about: "process",
-		show: showRegistration},
-	{on: "zk.session.cut", when: all(isLive, byBroker, isUnexpected), key: "connection.lost", about: "process",
-		show: showSession},
-	{on: "zk.session.heal", when: all(isLive, byBroker), key: "connection.back", about: "process", show: showSession},
+	case events.ZkMulti:
+		switch {
+		case !s.isLive() || e.Code != zk.OK:
+		case performs(e, zk.Delete) && performs(e, zk.Create):
+			return rule{key: "handOver.take", show: showControllerElection}
+		case performs(e, zk.Delete):
+			return rule{key: "handOver.yield", show: showMessages("write /controller request")}
+		case s.writesChildOf(e.ZkCall, zkdata.BrokerIDsPath):
+			// The controller often reacts to a registration before its broker has seen the response.
+			return rule{key: "joined", about: list{e.Client}, show: showRegistration}
+		}
+	case events.SessionDisconnected:
+		// A disconnection is expected if an earlier step has ended the session or started its countdown.
+		unexpected := len(event.Diff) > 0 && !state.Session(event.IDs.Session).ExpiresAtMS().Exists(s)
+		return when(s.isLive() && s.isBroker(e.Client) && unexpected,
+			rule{key: "connection.lost", about: list{e.Client}, show: showSession})
+	case events.SessionReconnected:
+		return when(s.isLive() && s.isBroker(e.Client),
+			rule{key: "connection.back", about: list{e.Client}, show: showSession})
+	}
+	return rule{}
+}
+
+func outsideCreation(znode string) rule {
+	switch {
+	case matches(znode, "/brokers/topics/*"):
+		return rule{key: "outside.topic", show: showSubjectWrites}
+	case matches(znode, "/admin/delete_topics/*"):
+		return rule{key: "outside.deletion", show: showSubjectWrites}
+	case znode == zkdata.ReassignPartitionsPath:
+		return rule{key: "outside.reassignment", show: showWrite}
+	case znode == zkdata.PreferredReplicaElectionPath:
+		return rule{key: "outside.election", show: showWrite}
+	case matches(znode, "/config/changes/*"):
+		return rule{key: "outside.config", show: showSubjectWrites}
+	}
+	return when(!matches(znode, "/*_notification/*", zkdata.FeaturePath), rule{key: "outside.create", show: showWrite})
 }
 
 var (
-	delivery = messages("net.deliver")
-
 	showSubjectWrites = diagram.Show{Znodes: list{eachSubject}, Messages: list{"write " + eachSubject + " request"}}
 	showAnnouncement  = showPartition("LeaderAndIsr request", "UpdateMetadata request")
+	showMetadata      = showMessages("UpdateMetadata request")
 )
 
 // isOutsideAction reports whether a step tells what someone did to the cluster, as a command does.
-func (r *rule) isOutsideAction() bool { return strings.HasPrefix(r.key, "outside.") }
+func (r rule) isOutsideAction() bool { return strings.HasPrefix(r.key, "outside.") }
 
-// at holds for an event about a znode that matches one of the patterns.
-func at(patterns ...string) condition {
-	return func(event *trace.Event, _ state) bool {
-		return slices.ContainsFunc(patterns, func(pattern string) bool {
-			matched, _ := path.Match(pattern, event.Entity)
-			return matched
-		})
-	}
-}
-
-func isLive(_ *trace.Event, cluster state) bool { return cluster.isLive() }
-
-// performs holds for a successful multi that includes an operation.
-func performs(operation string) condition {
-	return all(succeeded, func(event *trace.Event, _ state) bool {
-		return slices.Contains(words(event.Arg("ops")), operation+" OK")
+// matches reports whether a znode matches one of the patterns.
+func matches(znode string, patterns ...string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
+		matched, _ := path.Match(pattern, znode)
+		return matched
 	})
 }
 
-// byStandby holds for a controller-only node, which can win even though /controller exists.
-func byStandby(event *trace.Event, cluster state) bool {
-	return cluster.isLive() && !cluster.isRegistered(process(event))
-}
-
-// isUnexpected holds for a lost connection that no earlier step accounts for.
-func isUnexpected(event *trace.Event, cluster state) bool {
-	return len(event.Diff) > 0 && !cluster.Has("session", event.IDs.Session, "expires")
-}
-
-func changesClusterForClient(event *trace.Event, cluster state) bool {
-	return cluster.isLive() && strings.HasPrefix(event.Thread, remote.Client+">")
-}
-
-// namesRemote holds if an argument is a broker in another process.
-func namesRemote(name string) condition {
-	return func(event *trace.Event, cluster state) bool { return cluster.isRemote(word(event.Arg(name))) }
+// performs reports whether a multi has applied an operation to /controller.
+func performs(multi events.ZkMulti, kind zk.Kind) bool {
+	return slices.Contains(multi.Ops, zk.Outcome{Kind: kind, Path: zkdata.ControllerPath, Code: zk.OK})
 }
 
 func answersLeaderAndISR(event *trace.Event) bool {
-	return event.Msg == "net.response" && event.Arg("kind") == "LeaderAndIsr"
+	completed, ok := event.Data.(events.RequestCompleted)
+	return ok && completed.API == request.LeaderAndIsrAPI
 }
 
-func (s state) isLive() bool { return remote.IsLive(s.Document) }
+// isStandby reports whether a process is a controller-only node, which can win an election even
+// though /controller exists.
+func (s snapshot) isStandby(name string) bool { return s.isLive() && !s.isRegistered(name) }
 
-func (s state) isRemote(broker string) bool { return remote.IsBroker(s.Document, broker) }
+func (s snapshot) isLive() bool { return remote.IsLive(s.Document) }
 
-func (s state) isRegistered(broker string) bool { return remote.IsRegistered(s.Document, broker) }
+func (s snapshot) isRemote(broker string) bool { return remote.IsBroker(s.Document, broker) }
+
+func (s snapshot) isRegistered(broker string) bool { return remote.IsRegistered(s.Document, broker) }
 
 // registeredElsewhere returns the brokers in other processes that are known to be registered.
-func (s state) registeredElsewhere() []string {
+func (s snapshot) registeredElsewhere() []string {
 	if remote.IsOutdated(s.Document) {
 		return nil
 	}
-	return s.names(s.isRegistered, "remote")
+	return s.where(state.RemoteBrokers.Node, s.isRegistered)
 }
 
 // isDisconnected reports whether a broker of a real-time cluster is trying to reach ZooKeeper.
-func (s state) isDisconnected(broker string) bool {
+func (s snapshot) isDisconnected(broker string) bool {
 	return s.isLive() && s.isUp(broker) && !s.isPaused(broker) && !slices.Contains(remote.Witnesses(s.Document), broker)
 }
 
@@ -133,23 +160,25 @@ const expiryGraceMS = 30_000
 func (n *Narrator) awaitsOutsideWorld() bool {
 	c := n.cluster
 	witnesses, controller := remote.Witnesses(c.Document), remote.Controller(c.Document)
-	expiring := func(id string) bool { return c.Has("session", id, "expires") && n.remainingMS(id) > -expiryGraceMS }
+	expiring := func(id string) bool {
+		return state.Session(id).ExpiresAtMS().Exists(c) && n.remainingMS(id) > -expiryGraceMS
+	}
 	uninformed := func(broker string) bool {
-		return c.isRegistered(broker) && word(c.Get("broker", broker, "meta", "controller")) != controller
+		cached, ok := state.Broker(broker).Metadata().Controller().Lookup(c)
+		return c.isRegistered(broker) && (!ok || cached.String() != controller)
 	}
 	return c.isDisconnected(c.reconnecting) ||
-		len(witnesses) > 0 && slices.ContainsFunc(c.Names("session"), expiring) ||
+		len(witnesses) > 0 && slices.ContainsFunc(state.Sessions.Names(c), expiring) ||
 		controller != "" && slices.ContainsFunc(witnesses, uninformed)
 }
 
 // announcedUnderReplicated is like underReplicated for a controller in another process.
 func (n *Narrator) announcedUnderReplicated() []string {
-	informant := remote.Informant(n.cluster.Document)
-	return n.cluster.names(func(name string) bool {
-		entry := n.cluster.Get("broker", informant, "meta", "partition", name)
-		return len(words(field(entry, "isr"))) < len(words(field(entry, "replicas"))) &&
-			n.history.At(name, n.position).Writable
-	}, "broker", informant, "meta", "partition")
+	cached := state.Broker(remote.Informant(n.cluster.Document)).Metadata().Partitions()
+	return n.cluster.where(cached.Node, func(name string) bool {
+		partition := cached.At(name).Get(n.cluster)
+		return len(partition.ISR) < len(partition.Replicas) && n.history.At(name, n.position).Writable
+	})
 }
 
 // wording returns the key of a sentence that holds only in a simulation, or of its real-time variant.

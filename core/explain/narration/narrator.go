@@ -1,6 +1,6 @@
 // Package narration explains any trace to a beginner, as a short sequence of steps.
 //
-// Script commands divide a trace into episodes. Within an episode, a table of rules picks out the
+// Script commands divide a trace into episodes. Within an episode, rules pick out the
 // events worth mentioning (rules.go), and events that tell the same story, such as the leader
 // elections of many partitions, form a group (group.go). Each group becomes a step, which also
 // absorbs the routine events around it. Once the cluster has settled, an outcome says what changed
@@ -11,7 +11,6 @@
 package narration
 
 import (
-	"slices"
 	"strings"
 
 	"controllerscope/core/explain/availability"
@@ -36,7 +35,7 @@ type Narrator struct {
 	history    *availability.History
 	position   int      // index of the last event narrated
 	covered    int      // index of the last event in a step; an idle real-time cluster has no steps
-	cluster    state    // the state at position
+	cluster    snapshot // the state at position
 	partitions []string // those that exist at position
 	reported   report
 }
@@ -51,7 +50,7 @@ func New(t *trace.Trace, from int, text *locale.Catalog) *Narrator {
 		history:  availability.Measure(t),
 		position: cursor.Index(),
 		covered:  cursor.Index(),
-		cluster:  state{Document: cursor.Doc()},
+		cluster:  snapshot{Document: cursor.Doc()},
 	}
 	n.partitions = n.findPartitions()
 	n.startReport()
@@ -81,7 +80,7 @@ func (n *Narrator) Advance(t *trace.Trace) []Step {
 
 // startsEpisode reports whether an event is a command or, in real time, the end of a silence.
 func (n *Narrator) startsEpisode(i int) bool {
-	return isCommand(n.events[i]) || n.events[i].TimeMS-n.events[i-1].TimeMS >= pauseMS && n.cluster.isLive()
+	return n.events[i].IsCommand() || n.events[i].TimeMS-n.events[i-1].TimeMS >= pauseMS && n.cluster.isLive()
 }
 
 // episode narrates the events up to index end.
@@ -95,7 +94,7 @@ func (n *Narrator) episode(end int) []Step {
 			step.To = g.end(n.events, groups[i+1])
 		}
 		step.Show = g.show(n.events[step.From+1:step.To+1], base)
-		if isCommand(g.facts[0]) || g.rule.isOutsideAction() {
+		if g.facts[0].IsCommand() || g.rule.isOutsideAction() {
 			step.Kind = "command"
 		}
 		var recap string
@@ -120,9 +119,8 @@ func (n *Narrator) collect(end int) []*group {
 			name, _, _ := strings.Cut(violation, " ") // the rest says where
 			n.reported.violations[name] = true
 		}
-		candidates := rulesByMessage[event.Msg]
-		if i := slices.IndexFunc(candidates, func(r *rule) bool { return r.applies(event, n.cluster) }); i >= 0 {
-			groups.add(candidates[i], event)
+		if r := n.cluster.ruleFor(event); r.key != "" {
+			groups.add(r, event)
 		} else {
 			groups.absorb(event)
 		}

@@ -43,7 +43,7 @@ var examples = []struct{ name, setup, script string }{
 		"kafka-reassign-partitions --bootstrap-server x --list; run"},
 	{"canceled reassignment", withLogs + "; hold net.0>1; reassign logs-0 [2,0]; run",
 		"reassign logs-0 [1,2]; run; release net.0>1; run"},
-	{"configs", withLogs, "config set topics/logs retention.ms=1; run; clock 16m; notice write {}; run"},
+	{"configs", withLogs, "config set topics/logs retention.ms=1; run; clock 16m; config notify {}; run"},
 	{"rejections", withLogs, "topic create logs 1x1; run; config set topics/logs a=1; run; zk delete /a; run"},
 	{"log directories", withLogs, "logdir fail 1; run; logdir fail 2; clock 1s"},
 	{"held controller", withLogs, "hold 0; broker kill 1; run; release 0; run"},
@@ -53,7 +53,7 @@ var examples = []struct{ name, setup, script string }{
 	{"violated invariant", withLogs, `zk set /brokers/topics/logs/partitions/0/state ` +
 		`{"controller_epoch":1,"leader":0,"version":1,"leader_epoch":1,"isr":[1]}; run`},
 	{"standalone clients", "cluster brokers=none; client open B; run", "client open A; run;" +
-		"client create-ephemeral A /a x; run; client register B node /a; client get B /a; run; client silent A; run"},
+		"client create-ephemeral A /a x; run; client register B node /a; client get B /a; run; client pause A; run"},
 }
 
 func record(t *testing.T, inputs scenario.Inputs) *trace.Trace {
@@ -154,13 +154,13 @@ func TestEmptyTraceHasOnlyItsState(t *testing.T) {
 func TestSchedulerNamesArePutIntoWords(t *testing.T) {
 	text := phrases{load(t, "en")}
 	for name, want := range map[string]string{
-		"0.controller":  "broker 0's controller thread",
-		"net.0>2":       "messages between broker 0 and broker 2",
-		"net.admin>1#3": "a message between the admin client and broker 1",
-		"client.1'2#40": "a message from ZooKeeper to broker 1",
-		"answer.1>1#9":  "a message between broker 1 and its own controller",
-		"zk.A":          "messages from client A to ZooKeeper",
-		"unknown":       "`unknown`",
+		"0.controller":   "broker 0's controller thread",
+		"net.0>2":        "messages between broker 0 and broker 2",
+		"net.admin>1#3":  "a message between the admin client and broker 1",
+		"client.1'2#40":  "a message from ZooKeeper to broker 1",
+		"response.1>1#9": "a message between broker 1 and its own controller",
+		"zk.A":           "messages from client A to ZooKeeper",
+		"unknown":        "`unknown`",
 	} {
 		assert.Equal(t, want, text.target(name))
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/remote"
 )
 
@@ -34,14 +35,14 @@ func (n *Narrator) startReport() {
 		controller: n.cluster.controller(),
 		running:    n.running(),
 		elsewhere:  n.cluster.registeredElsewhere(),
-		uninformed: remote.IsOutdated(n.cluster.Document) || n.cluster.isLive() && !n.cluster.Has("broker"),
+		uninformed: remote.IsOutdated(n.cluster.Document) || n.cluster.isLive() && !state.Brokers.Exists(n.cluster),
 		problems:   n.problems(),
 		outOfSync:  len(n.underReplicated()) > 0,
 		violations: map[string]bool{},
 	}
 }
 
-func (n *Narrator) running() []string { return n.cluster.names(n.cluster.isUp, "broker") }
+func (n *Narrator) running() []string { return n.cluster.where(state.Brokers.Node, n.cluster.isUp) }
 
 // findPartitions returns the partitions that exist now, or none if their state is not known.
 func (n *Narrator) findPartitions() []string {
@@ -186,9 +187,9 @@ func recoveryKey(moved bool, downMS int64) string {
 
 // lacksRecords reports whether another broker's log of a partition is longer than the leader's.
 func (n *Narrator) lacksRecords(leader int, partition string) bool {
-	end := func(broker string) int64 { return number(n.cluster.Get("broker", broker, "log", partition)) }
+	end := func(broker string) int64 { return state.Broker(broker).Log(partition).Get(n.cluster) }
 	leaderEnd := end(strconv.Itoa(leader))
-	return slices.ContainsFunc(n.cluster.Names("broker"), func(broker string) bool { return end(broker) > leaderEnd })
+	return slices.ContainsFunc(state.Brokers.Names(n.cluster), func(id string) bool { return end(id) > leaderEnd })
 }
 
 // mention returns a sentence about names, or nothing if there are none.

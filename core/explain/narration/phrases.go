@@ -6,8 +6,11 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
 )
@@ -54,10 +57,9 @@ func (p phrases) list(names []string) string {
 	return p.format("list.and", "first", join(names[:last]), "last", join(names[last:]))
 }
 
-// keyFor returns the prefix of the catalog keys that describe an event.
-func (p phrases) keyFor(r *rule, event *trace.Event) string {
-	variant, _, _ := strings.Cut(word(event.Arg(r.variant)), " ")
-	if key := r.key + "." + variant; p.has(key + ".title") {
+// keyFor returns the prefix of the catalog keys that a rule selects.
+func (p phrases) keyFor(r rule) string {
+	if key := r.key + "." + r.variant; p.has(key + ".title") {
 		return key
 	}
 	return r.key
@@ -71,7 +73,7 @@ func (p phrases) mentionedArguments(key string, event *trace.Event) string {
 	if strings.Contains(template, "{process}") {
 		values.WriteString("\x00" + process(event))
 	}
-	for _, arg := range event.Args {
+	for _, arg := range events.Args(event.Data) {
 		if strings.Contains(template, "{"+arg.Name+"}") {
 			values.WriteString("\x00" + trace.ValueText(arg.Value))
 		}
@@ -90,14 +92,14 @@ func (p phrases) describe(g *group) (title string, text []string, recap string) 
 	return p.about(g.key+".title", g.subjects, args...), text, recap
 }
 
-// examples describes individual facts. A kind of event that has its own template, KEY.each.MESSAGE,
+// examples describes individual facts. A kind of event that has its own template, KEY.each.NAME,
 // is more interesting than the others and displaces them.
 func (p phrases) examples(g *group) []string {
 	key, facts := g.key+".each", g.facts
-	if i := slices.IndexFunc(facts, func(fact *trace.Event) bool { return p.has(key + "." + fact.Msg) }); i >= 0 {
-		message := facts[i].Msg
-		key += "." + message
-		facts = slices.DeleteFunc(slices.Clone(facts), func(fact *trace.Event) bool { return fact.Msg != message })
+	if i := slices.IndexFunc(facts, func(fact *trace.Event) bool { return p.has(key + "." + fact.Name()) }); i >= 0 {
+		name := facts[i].Name()
+		key += "." + name
+		facts = slices.DeleteFunc(slices.Clone(facts), func(fact *trace.Event) bool { return fact.Name() != name })
 	}
 	if !p.has(key) {
 		return nil
@@ -116,13 +118,13 @@ func (p phrases) examples(g *group) []string {
 // arguments returns the placeholders that an event provides: its own arguments and a few more.
 func (p phrases) arguments(event *trace.Event) []any {
 	var args []any
-	for _, arg := range event.Args {
+	for _, arg := range events.Args(event.Data) {
 		args = append(args, arg.Name, p.argument(arg.Name, clip(strings.Join(words(arg.Value), ", "))))
 	}
-	ms := number(event.Arg("ms"))
+	ms := events.Duration(event.Data)
 	return append(args, "entity", clip(event.Entity), "process", clip(process(event)),
 		"target", p.target(event.Entity), "actor", p.processName(process(event)),
-		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(max(ms, -ms)))
+		"znode", clip(znodeOf(event)), "duration", p.catalog.Duration(ms))
 }
 
 // requestID matches the simulator's label for a request, as in "LeaderAndIsr r21".
@@ -133,9 +135,9 @@ func (p phrases) argument(name, value string) string {
 	switch {
 	case value == "":
 		return p.catalog.Format("value.none")
-	case name == "entity" && value == "*":
+	case name == "resource" && value == "*":
 		return p.format("list.allPartitions")
-	case name == "what":
+	case name == "description":
 		return requestID.ReplaceAllString(value, "")
 	}
 	return value
@@ -148,4 +150,32 @@ func clip(value string) string {
 		return string(runes[:maxValueLength]) + "…"
 	}
 	return string(runes)
+}
+
+// word formats a scalar. The only zxids that are narrated are broker epochs, which are decimal.
+func word(value any) string {
+	switch value := value.(type) {
+	case string:
+		return state.DecimalZxid(value)
+	case int64:
+		return strconv.FormatInt(value, 10)
+	case bool:
+		return strconv.FormatBool(value)
+	}
+	return ""
+}
+
+// words formats the nonempty elements of a list, or a scalar as a list of one.
+func words(value any) []string {
+	list, ok := value.([]any)
+	if !ok {
+		list = []any{value}
+	}
+	var out []string
+	for _, element := range list {
+		if text := word(element); text != "" {
+			out = append(out, text)
+		}
+	}
+	return out
 }

@@ -1,214 +1,390 @@
 package narration
 
-// This file lists the events that deserve a step. Any other event is absorbed by a neighboring step.
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/explain/diagram"
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace"
+)
+
+// This file picks the events that deserve a step. Any other event is absorbed by a neighboring step.
 
 // routine covers a stretch of events that no rule applies to.
 var routine = rule{key: "routine"}
 
-var (
-	processStops  = messages("world.process-ended", "zk.session.cut", "zk.session.silent")
-	liveSetUpdate = messages("brokers.addLive", "brokers.removeLive")
-	goesOnline    = messages("psm.move")
+// commandRule covers the script commands. Each of these events starts an episode.
+func (s snapshot) commandRule(event *trace.Event) rule {
+	onBroker := func(key string, broker kafka.BrokerID, through filter) rule {
+		return rule{key: key, about: names(broker), through: through, show: showSession}
+	}
+	switch e := event.Data.(type) {
+	case events.StartBroker:
+		key := pick(s.failureUnnoticed(e.Broker.String()), "start.bounce", "start")
+		return onBroker(key, e.Broker, is[events.SessionOpened])
+	case events.StopBroker:
+		return onBroker("stop", e.Broker, is[events.BrokerStateChanged])
+	case events.KillBroker:
+		return onBroker("kill", e.Broker, processStops)
+	case events.CrashBroker:
+		return onBroker(pick(s.isActive(e.Broker.String()), "crash.controller", "crash"), e.Broker, processStops)
+	case events.PauseBroker:
+		return onBroker(pick(s.isActive(e.Broker.String()), "pause.controller", "pause"), e.Broker, processStops)
+	case events.ResumeBroker:
+		key := pick(s.controller().broker == e.Broker.String(), "resume.controller", "resume")
+		return onBroker(key, e.Broker, is[events.HeartbeatsResumed])
+	case events.ConfigureBroker:
+		return rule{key: "properties"}
+	case events.ProposeIsr:
+		return rule{key: "proposeIsr"}
+	case events.PropagateIsrChanges:
+		return rule{key: "propagateIsr"}
 
-	succeeded = is("code", "OK")
-	newLeader = changes("broker", "*", "replica", "*", "leader")
-	newRole   = changes("broker", "*", "replica", "*", "role")
-)
+	case events.ExpireSession:
+		return onBroker("expire", e.Broker, nil)
+	case events.CutSession:
+		return onBroker("disconnect", e.Broker, processStops)
+	case events.HealSession:
+		return onBroker("reconnect", e.Broker, is[events.SessionReconnected])
+	case events.SendZkRequest:
+		return rule{key: "zk", through: scriptRequestServed, show: showZnode}
+	case events.LagZkServer:
+		return rule{key: "server.lag"}
+	case events.CatchUpZkServer:
+		return rule{key: "server.catchUp"}
+	case events.MoveZkClient:
+		return rule{key: "server.move"}
+	case events.LoseQuorum:
+		return rule{key: "quorum.lost"}
+	case events.RegainQuorum:
+		return rule{key: "quorum.back"}
+	case events.LoseZkResponse:
+		return rule{key: "loseResponse"}
+	case events.UseClient:
+		return rule{key: "client", variant: string(e.Action), through: scriptRequestServed, show: showClient}
 
-// commandRules covers the script commands. Each of these events starts an episode.
-var commandRules = []rule{
-	{on: "admin.broker.start", when: failureUnnoticed, key: "start.bounce", about: "broker",
-		through: messages("zk.session.open"), show: showSession},
-	{on: "admin.broker.start", key: "start", about: "broker", through: messages("zk.session.open"), show: showSession},
-	{on: "admin.broker.stop", key: "stop", about: "broker", through: messages("server.state"), show: showSession},
-	{on: "admin.broker.kill", key: "kill", about: "broker", through: processStops, show: showSession},
-	{on: "admin.broker.crash", when: targetsController, key: "crash.controller", about: "broker",
-		through: processStops, show: showSession},
-	{on: "admin.broker.crash", key: "crash", about: "broker", through: processStops, show: showSession},
-	{on: "admin.broker.pause", when: targetsController, key: "pause.controller", about: "broker",
-		through: processStops, show: showSession},
-	{on: "admin.broker.pause", key: "pause", about: "broker", through: processStops, show: showSession},
-	{on: "admin.broker.resume", when: targetsCurrentController, key: "resume.controller", about: "broker",
-		through: messages("zk.session.heard"), show: showSession},
-	{on: "admin.broker.resume", key: "resume", about: "broker", through: messages("zk.session.heard"),
-		show: showSession},
-	{on: "admin.broker.config", key: "properties"},
-	{on: "admin.alterisr", key: "proposeIsr"},
-	{on: "admin.announce-isrs", key: "propagateIsr"},
+	case events.SendAdminRequest:
+		if e.API == request.ProduceAPI {
+			return rule{key: "produce", through: adminRequestArrives, show: showOffsets}
+		}
+		show := showMessages(e.API + " request")
+		return rule{key: "request", variant: e.API, through: adminRequestArrives, show: show}
+	case events.RunTool:
+		return rule{key: "tool"}
+	case events.AppendRecords:
+		return rule{key: "produce", show: showOffsets}
+	case events.LagReplica:
+		return rule{key: "lag", about: names(e.Partition), show: showOffsets}
+	case events.CatchUpReplica:
+		return rule{key: "catchUp", about: names(e.Partition), show: showOffsets}
+	case events.CatchUpBroker:
+		return rule{key: "catchUpAll", about: names(e.Broker)}
+	case events.BlockLog:
+		return rule{key: "logDir.block"}
+	case events.UnblockLog:
+		return rule{key: "logDir.unblock"}
+	case events.FailLogDir:
+		return rule{key: "logDir.fail"}
 
-	{on: "admin.session.expire", key: "expire", about: "broker", show: showSession},
-	{on: "admin.session.cut", key: "disconnect", about: "broker", through: processStops, show: showSession},
-	{on: "admin.session.heal", key: "reconnect", about: "broker", through: messages("zk.session.heal"),
-		show: showSession},
-	{on: "admin.zk", key: "zk", through: scriptRequestServed, show: showZnode},
-	{on: "admin.zk.lag", key: "server.lag"},
-	{on: "admin.zk.catch-up", key: "server.catchUp"},
-	{on: "admin.zk.move", key: "server.move"},
-	{on: "admin.quorum.lost", key: "quorum.lost"},
-	{on: "admin.quorum.back", key: "quorum.back"},
-	{on: "admin.lose-reply", key: "loseResponse"},
-	{on: "admin.client", key: "client", variant: "op", through: scriptRequestServed, show: showClient},
-
-	{on: "admin.ask", when: is("kind", "Produce"), key: "produce", through: adminRequestArrives, show: showOffsets},
-	{on: "admin.ask", key: "request", variant: "kind", through: adminRequestArrives,
-		show: showMessages(eventAPI + " request")},
-	{on: "admin.tool", key: "tool"},
-	{on: "admin.produce", key: "produce", show: showOffsets},
-	{on: "admin.lag", key: "lag", about: "partition", show: showOffsets},
-	{on: "admin.catch-up", key: "catchUp", about: "partition", show: showOffsets},
-	{on: "admin.catch-up.all", key: "catchUpAll", about: "broker"},
-	{on: "admin.logdir.block", key: "logDir.block"},
-	{on: "admin.logdir.unblock", key: "logDir.unblock"},
-	{on: "admin.logdir.fail", key: "logDir.fail"},
-
-	{on: "admin.hold", when: holdsController, key: "hold.controller"},
-	{on: "admin.hold", key: "hold"},
-	{on: "admin.release", key: "release"},
-	{on: "admin.drop", key: "drop", through: messages("net.drop")},
-	{on: "admin.delay", key: "delay"},
-	{on: "admin.duplicate", key: "duplicate"},
-	{on: "admin.clock", key: "clock", show: showQuiet},
-	{on: "admin.skew", key: "skew"},
-	{on: "admin.guard", key: "guard", variant: "on"},
-	{on: "admin.fix", key: "fix", variant: "on"},
+	case events.Hold:
+		broker, isController := strings.CutSuffix(e.Name, ".controller")
+		return rule{key: pick(isController && s.isActive(broker), "hold.controller", "hold")}
+	case events.Release:
+		return rule{key: "release"}
+	case events.DropMessage:
+		return rule{key: "drop", through: is[events.RequestLost]}
+	case events.DelayAction:
+		return rule{key: "delay"}
+	case events.DuplicateRequest:
+		return rule{key: "duplicate"}
+	case events.AdvanceClock:
+		return rule{key: "clock", show: showQuiet}
+	case events.SkewClock:
+		return rule{key: "skew"}
+	case events.SetGuard:
+		return rule{key: "guard", variant: strconv.FormatBool(e.On)}
+	case events.SetFix:
+		return rule{key: "fix", variant: strconv.FormatBool(e.On)}
+	}
+	return rule{}
 }
 
-// sessionRules covers the life cycle of brokers and standalone clients.
-var sessionRules = []rule{
-	{on: "server.registered", when: not(isLive), key: "registered", about: "process", show: showRegistration},
-	{on: "server.exit", when: has("why"), key: "exit", about: "process", through: processStops, show: showSession},
-	{on: "shutdown.begin", key: "shutdown.begin", show: showShutdown},
-	{on: "server.shutdown.controlled", key: "shutdown.result", variant: "outcome", show: showShutdown},
-	{on: "zk.session.close", when: all(byBroker, changes("zk")), key: "session.closed", about: "process",
-		show: showSession},
-	{on: "zk.session.expire", when: all(byBroker, changes("zk", "/controller")), key: "session.expired.controller",
-		about: "process", show: showSession},
-	{on: "zk.session.expire", when: byBroker, key: "session.expired", about: "process", show: showSession},
-	{on: "zk.session.expire", when: byClient, key: "client.expired", show: showClient},
-	{on: "zk.session.close", when: all(byClient, changes("zk")), key: "client.closed", show: showClient},
-	{on: "zk.session.learn", when: byBroker, key: "session.learned", about: "process", show: showSession},
-	{on: "zk.session.learn", when: byClient, key: "client.learned", show: showClient},
-	{on: "zk.container.removed", key: "container", show: showZnode},
-	{on: "world.reply-lost", key: "responseLost", show: showWrite},
+// sessionRule covers the life cycle of brokers and standalone clients.
+func (s snapshot) sessionRule(event *trace.Event) rule {
+	onSession := func(key string) rule { return rule{key: key, about: list{process(event)}, show: showSession} }
+	onClient := func(key string) rule { return rule{key: key, show: showClient} }
+	switch e := event.Data.(type) {
+	case events.BrokerRegistered:
+		return when(!s.isLive(), rule{key: "registered", about: list{event.Process()}, show: showRegistration})
+	case events.BrokerShutDown:
+		return when(e.Error != "",
+			rule{key: "exit", about: list{event.Process()}, through: processStops, show: showSession})
+	case events.ControlledShutdownStarted:
+		return rule{key: "shutdown.begin", show: showShutdown}
+	case events.ControlledShutdownAttempted:
+		return rule{key: "shutdown.result", variant: string(e.Result), show: showShutdown}
+	case events.SessionClosed:
+		switch {
+		case !event.Changes(state.Znodes.Node):
+		case s.isBroker(e.Client):
+			return onSession("session.closed")
+		case s.isClient(e.Client):
+			return onClient("client.closed")
+		}
+	case events.SessionExpired:
+		if s.isBroker(e.Client) {
+			heldController := event.Changes(state.Znode(zkdata.ControllerPath).Node)
+			return onSession(pick(heldController, "session.expired.controller", "session.expired"))
+		}
+		return when(s.isClient(e.Client), onClient("client.expired"))
+	case events.SessionExpiryReceived:
+		if s.isBroker(e.Client) {
+			return onSession("session.learned")
+		}
+		return when(s.isClient(e.Client), onClient("client.learned"))
+	case events.ContainerDeleted:
+		return rule{key: "container", show: showZnode}
+	case events.ZkResponseLost:
+		return rule{key: "responseLost", show: showWrite}
 
-	{on: "client.told", key: "client.notified", show: showClient},
-	{on: "client.learns", key: "client.result", show: showClient},
-	{on: "client.exists", key: "client.present", show: showClient},
-	{on: "client.absent", key: "client.absent", show: showClient},
-	{on: "client.failed", key: "client.failed", show: showClient},
-	{on: "zk.watch.lost", when: byClient, key: "client.missed", show: showClient},
-	{on: "zk.create", when: all(not(succeeded), byHand), key: "zk.rejected", show: showZnode},
-	{on: "zk.set", when: all(not(succeeded), byHand), key: "zk.rejected", show: showZnode},
-	{on: "zk.delete", when: all(not(succeeded), byHand), key: "zk.rejected", show: showZnode},
-	{on: "zk.get", when: all(not(succeeded), byHand, not(byClient)), key: "zk.rejected", show: showZnode},
+	case events.ClientNotified:
+		return onClient("client.notified")
+	case events.ClientRead:
+		return onClient("client.result")
+	case events.ClientFoundZnode:
+		return onClient("client.present")
+	case events.ClientFoundNoZnode:
+		return onClient("client.absent")
+	case events.ClientRequestFailed:
+		return onClient("client.failed")
+	case events.ChangeMissed:
+		return when(s.isClient(e.Client), onClient("client.missed"))
+	case events.ZkCreate, events.ZkSetData, events.ZkDelete:
+		return when(s.isRejectedByHand(e.(events.ZkRequest).Call()), rule{key: "zk.rejected", show: showZnode})
+	case events.ZkGetData:
+		return when(s.isRejectedByHand(e.ZkCall) && !s.isClient(e.Client), rule{key: "zk.rejected", show: showZnode})
+	}
+	return rule{}
 }
 
-// controllerRules covers controller election, fencing and cluster membership.
-var controllerRules = []rule{
-	{on: "event.take", when: all(is("event", "Reelect"), not(controllerExists)), key: "vacancy", about: "process",
-		show: showVacancy},
-	{on: "event.take", when: all(is("event", "Reelect"), not(byController), not(byStandby)), key: "vacancy.filled",
-		about: "process", show: showVacancy},
-	{on: "elect.won", key: "elected", through: messages("elect.lost"), show: showControllerElection},
-	{on: "elect.failed", key: "failover.failed", show: showControllerEpoch},
-	{on: "failover.context", key: "failover", about: "brokers", show: showFailover},
-	{on: "resign.begin", when: all(not(is("epoch", "0")), hasSuccessor), key: "resign.replaced",
-		through: messages("resign.done"), show: showQuiet},
-	{on: "resign.begin", when: not(is("epoch", "0")), key: "resign", through: messages("resign.done"), show: showQuiet},
-	{on: "controller.moved", key: "fenced.zookeeper", show: showControllerEpoch},
-	{on: "controller.failed", key: "event.failed"},
-	{on: "controller.illegalState", key: "illegalState"},
-	{on: "broker.fenced.controllerEpoch", key: "fenced.controller", about: "process", show: showMessages(eventAPI)},
-	{on: "broker.fenced.brokerEpoch", key: "fenced.broker", show: showMessages(eventAPI)},
+// controllerRule covers controller election, fencing and cluster membership.
+func (s snapshot) controllerRule(event *trace.Event) rule {
+	switch e := event.Data.(type) {
+	case events.EventStarted:
+		switch broker := event.Process(); {
+		case e.Event != events.Reelect:
+		case !state.Znodes.Has(s, zkdata.ControllerPath):
+			return rule{key: "vacancy", about: list{broker}, show: showVacancy}
+		case !s.isActive(broker) && !s.isStandby(broker):
+			return rule{key: "vacancy.filled", about: list{broker}, show: showVacancy}
+		}
+	case events.ControllerElected:
+		return rule{key: "elected", through: is[events.ControllerElectionLost], show: showControllerElection}
+	case events.FailoverFailed:
+		return rule{key: "failover.failed", show: showControllerEpoch}
+	case events.ContextInitialized:
+		return rule{key: "failover", about: names(e.Brokers...), show: showFailover}
+	case events.ResignationStarted:
+		key := pick(s.hasSuccessor(event.Process()), "resign.replaced", "resign")
+		return when(e.Epoch != 0, rule{key: key, through: is[events.ResignationCompleted], show: showQuiet})
+	case events.ControllerMoved:
+		return rule{key: "fenced.zookeeper", show: showControllerEpoch}
+	case events.EventFailed:
+		return rule{key: "event.failed"}
+	case events.BatchIllegalState:
+		return rule{key: "illegalState"}
+	case events.StaleControllerEpoch:
+		return rule{key: "fenced.controller", about: list{event.Process()}, show: showMessages(e.API)}
+	case events.StaleBrokerEpoch:
+		return rule{key: "fenced.broker", show: showMessages(e.API)}
 
-	{on: "brokers.changed", when: hasOnly("new"), key: "brokers.new", about: "new", through: liveSetUpdate,
-		show: showBrokerChange},
-	{on: "brokers.changed", when: hasOnly("dead"), key: "brokers.dead", about: "dead", through: liveSetUpdate,
-		show: showBrokerChange},
-	{on: "brokers.changed", when: hasOnly("bounced"), key: "brokers.bounced", about: "bounced", show: showBounce},
-	{on: "brokers.changed", when: has("new"), key: "brokers.mixed", show: showBrokerChange},
-	{on: "brokers.changed", when: has("dead"), key: "brokers.mixed", show: showBrokerChange},
-	{on: "brokers.modified", key: "brokers.modified", about: "broker", show: showRegistration},
-	{on: "broker.offline", key: "logDir.offline", show: showQuiet},
-	{on: "logDir.failed", when: has("brokers"), key: "logDir.noticed", about: "brokers",
-		show: showWatch("/log_dir_event_notification", "brokers")},
+	case events.BrokersChanged:
+		switch len(e.New) + len(e.Dead) + len(e.Bounced) {
+		case 0:
+		case len(e.New):
+			return rule{key: "brokers.new", about: names(e.New...), through: liveSetUpdate, show: showBrokerChange}
+		case len(e.Dead):
+			return rule{key: "brokers.dead", about: names(e.Dead...), through: liveSetUpdate, show: showBrokerChange}
+		case len(e.Bounced):
+			return rule{key: "brokers.bounced", about: names(e.Bounced...), show: showBounce}
+		default:
+			return rule{key: "brokers.mixed", show: showBrokerChange}
+		}
+	case events.BrokerRegistrationUpdated:
+		return rule{key: "brokers.modified", about: names(e.Broker), show: showRegistration}
+	case events.PartitionMarkedOffline:
+		return rule{key: "logDir.offline", show: showQuiet}
+	case events.LogDirFailureReceived:
+		show := showWatch(zkdata.LogDirEventNotificationPath, "brokers")
+		return when(len(e.Brokers) > 0, rule{key: "logDir.noticed", about: names(e.Brokers...), show: show})
+	}
+	return rule{}
 }
 
-// partitionRules covers leaders, ISRs and replication.
-var partitionRules = []rule{
-	{on: "psm.move", when: all(is("to", "OfflinePartition"), not(is("from", "OfflinePartition")), not(beingDeleted)),
-		key: "offline", show: showPartitionStates},
-	{on: "psm.first", key: "leader.first", awaits: "psm.stored", through: goesOnline,
-		show: showStateWrite},
-	{on: "election.chosen", key: "leader", variant: "strategy", awaits: "psm.stored", through: goesOnline,
-		show: showLeaderElection},
-	{on: "election.unclean", key: "leader.unclean", awaits: "psm.stored", through: goesOnline,
-		show: showLeaderElection},
-	{on: "psm.noLiveReplica", key: "leader.noReplica", show: showPartitionStates},
-	{on: "psm.failed", when: lacksCandidate, key: "leader.none", variant: "from", show: showLeaderElection},
-	{on: "psm.failed", key: "leader.failed", show: showStateWrite},
-	{on: "preferred.elect", when: all(is("trigger", "AutoTriggered"), has("partitions")), key: "rebalance",
-		about: "partitions", show: showQuiet},
-	{on: "rsm.shrinkIsr", when: all(not(beingDeleted), keepsISR), key: "isr.last", awaits: "rsm.stored",
-		show: showStateWrite},
-	{on: "rsm.shrinkIsr", when: beingReassigned, key: "isr.retire", awaits: "rsm.stored", show: showStateWrite},
-	{on: "rsm.shrinkIsr", when: not(beingDeleted), key: "isr.remove", awaits: "rsm.stored", show: showStateWrite},
+// partitionRule covers leaders, ISRs and replication.
+func (s snapshot) partitionRule(event *trace.Event) rule {
+	election := func(key string, strategy events.Strategy, show diagram.Show) rule {
+		return rule{
+			key: key, variant: string(strategy), show: show,
+			awaits: is[events.LeadersStored], through: is[events.PartitionStateChanged],
+		}
+	}
+	isrRemoval := func(key string) rule {
+		return rule{key: key, awaits: is[events.IsrRemovalsStored], show: showStateWrite}
+	}
+	switch e := event.Data.(type) {
+	case events.PartitionStateChanged:
+		return when(e.To == kafka.OfflinePartition && e.From != e.To && !s.beingDeleted(event),
+			rule{key: "offline", show: showPartitionStates})
+	case events.FirstLeaderChosen:
+		return election("leader.first", "", showStateWrite)
+	case events.LeaderChosen:
+		return election("leader", e.Strategy, showLeaderElection)
+	case events.UncleanLeaderChosen:
+		return election("leader.unclean", "", showLeaderElection)
+	case events.NoLiveReplica:
+		return rule{key: "leader.noReplica", show: showPartitionStates}
+	case events.PartitionStateChangeFailed:
+		if e.Cause == events.NoEligibleLeader {
+			return rule{key: "leader.none", variant: e.From.String(), show: showLeaderElection}
+		}
+		return rule{key: "leader.failed", show: showStateWrite}
+	case events.ReplicaElectionStarted:
+		return when(e.Trigger == events.AutoTriggered && len(e.Partitions) > 0,
+			rule{key: "rebalance", about: names(e.Partitions...), show: showQuiet})
+	case events.IsrRemovalChosen:
+		switch deleting := s.beingDeleted(event); {
+		case !deleting && slices.Equal(e.ISR, e.ISRBefore):
+			return isrRemoval("isr.last")
+		case s.beingReassigned(event):
+			return isrRemoval("isr.retire")
+		case !deleting:
+			return isrRemoval("isr.remove")
+		}
 
-	{on: "broker.leader", when: newRole, key: "roles", show: showRoles},
-	{on: "broker.follower", when: newRole, key: "roles", show: showRoles},
-	{on: "broker.follower", when: newLeader, key: "roles", show: showRoles},
-	{on: "broker.leader", when: changes("broker", "*", "replica", "*", "isr"), key: "isr.received", show: showRoles},
-	{on: "broker.deleted", key: "replica.deleted", show: showMessages("StopReplica request")},
-	{on: "broker.append", key: "appended", show: showOffsets},
-	{on: "broker.hw", key: "committed", show: showOffsets},
-	{on: "broker.truncated", when: losesRecords, key: "truncated", show: showOffsets},
+	case events.BecameLeader:
+		if event.Changes(anyReplica.Role().Node) {
+			return rule{key: "roles", show: showRoles}
+		}
+		return when(event.Changes(anyReplica.ISR().Node), rule{key: "isr.received", show: showRoles})
+	case events.BecameFollower:
+		return when(event.Changes(anyReplica.Role().Node) || event.Changes(anyReplica.Leader().Node),
+			rule{key: "roles", show: showRoles})
+	case events.ReplicaDeleted:
+		return rule{key: "replica.deleted", show: showMessages("StopReplica request")}
+	case events.RecordsAppended:
+		return rule{key: "appended", show: showOffsets}
+	case events.HighWatermarkAdvanced:
+		return rule{key: "committed", show: showOffsets}
+	case events.LogTruncated:
+		return rule{key: "truncated", show: showOffsets}
 
-	{on: "broker.isr.expand", when: proposesLeavingBroker, key: "isr.readmit",
-		through: proposalArrives, show: showProposal},
-	{on: "broker.isr.expand", key: "isr.expand", through: proposalArrives, show: showProposal},
-	{on: "broker.isr.shrink", key: "isr.shrink", through: proposalArrives, show: showProposal},
-	{on: "broker.isr.updated", when: endsWithStoppedBroker, key: "isr.stale", show: showISRUpdate},
-	{on: "broker.isr.updated", key: "isr.updated", show: showISRUpdate},
-	{on: "broker.isr.giveUp", key: "isr.rejected", show: showPartition("AlterIsr")},
-	{on: "isrChange.take", when: has("partitions"), key: "isr.noticed", about: "partitions",
-		show: showWatch("/isr_change_notification", "leaders")},
+	case events.IsrExpansionProposed:
+		key := pick(s.endsWithLeavingBroker(e.Proposed), "isr.readmit", "isr.expand")
+		return rule{key: key, through: proposalArrives, show: showProposal}
+	case events.IsrShrinkProposed:
+		return rule{key: "isr.shrink", through: proposalArrives, show: showProposal}
+	case events.IsrUpdated:
+		return rule{key: pick(s.endsWithStoppedBroker(e.ISR), "isr.stale", "isr.updated"), show: showISRUpdate}
+	case events.IsrProposalRejected:
+		return rule{key: "isr.rejected", show: showPartition("AlterIsr")}
+	case events.IsrChangesReceived:
+		show := showWatch(zkdata.IsrChangeNotificationPath, "leaders")
+		return when(len(e.Partitions) > 0, rule{key: "isr.noticed", about: names(e.Partitions...), show: show})
+	}
+	return rule{}
 }
 
-// adminRules covers topics, reassignments, configs and what the operator gets back.
-var adminRules = []rule{
-	{on: "zk.create", when: writesChildOf("/brokers/topics"), key: "topic.stored", show: showWrite},
-	{on: "zk.set", when: writesChildOf("/brokers/topics"), key: "topic.stored", show: showWrite},
-	{on: "topics.changed", when: has("new"), key: "topic.new", about: "new", through: messages("topics.assigned"),
-		show: showWatch("/brokers/topics", "topics")},
-	{on: "topics.modified", when: all(has("added"), is("queuedForDeletion", "false")), key: "topic.grown",
-		about: "added", through: messages("topics.assigned"), show: showWatch(eventZnode, "assignments")},
+// adminRule covers topics, reassignments, configs and what the operator gets back.
+func (s snapshot) adminRule(event *trace.Event) rule {
+	switch e := event.Data.(type) {
+	case events.ZkCreate:
+		switch {
+		case s.writesChildOf(e.ZkCall, zkdata.TopicsPath):
+			return rule{key: "topic.stored", show: showWrite}
+		case s.writesChildOf(e.ZkCall, zkdata.DeleteTopicsPath):
+			return rule{key: "deletion.marked", show: showWrite}
+		case s.writesChildOf(e.ZkCall, zkdata.ConfigChangesPath):
+			return rule{key: "config.stored", show: showNotifications}
+		}
+	case events.ZkSetData:
+		return when(s.writesChildOf(e.ZkCall, zkdata.TopicsPath), rule{key: "topic.stored", show: showWrite})
+	case events.TopicsChanged:
+		return when(len(e.New) > 0, rule{
+			key: "topic.new", about: e.New, through: is[events.AssignmentsCached],
+			show: showWatch(zkdata.TopicsPath, "topics"),
+		})
+	case events.TopicModified:
+		return when(len(e.Added) > 0 && !e.QueuedForDeletion, rule{
+			key: "topic.grown", about: names(e.Added...), through: is[events.AssignmentsCached],
+			show: showWatch(eventZnode, "assignments"),
+		})
 
-	{on: "zk.create", when: writesChildOf("/admin/delete_topics"), key: "deletion.marked", show: showWrite},
-	{on: "deletion.queue", when: has("topics"), key: "deletion.queued", about: "topics",
-		show: showWatch("/admin/delete_topics", "deletions")},
-	{on: "deletion.hold", when: all(has("topics"), changes("ctx")), key: "deletion.blocked", variant: "reason",
-		about: "topics", show: showDeletion},
-	{on: "deletion.resume", when: all(has("topics"), changes("ctx")), key: "deletion.resumed", about: "topics",
-		show: showDeletion},
-	{on: "deletion.done", key: "deletion.done", about: "topic", show: showDeletion},
+	case events.DeletionQueued:
+		return when(len(e.Topics) > 0,
+			rule{key: "deletion.queued", about: e.Topics, show: showWatch(zkdata.DeleteTopicsPath, "deletions")})
+	case events.DeletionPaused:
+		return when(len(e.Topics) > 0 && event.Changes(state.Contexts.Node),
+			rule{key: "deletion.blocked", variant: string(e.Reason), about: e.Topics, show: showDeletion})
+	case events.DeletionResumed:
+		return when(len(e.Topics) > 0 && event.Changes(state.Contexts.Node),
+			rule{key: "deletion.resumed", about: e.Topics, show: showDeletion})
+	case events.DeletionCompleted:
+		return rule{key: "deletion.done", about: list{e.Topic}, show: showDeletion}
 
-	{on: "reassign.accept", when: cancelsReassignment, key: "reassign.cancel", through: messages("reassign.begin"),
-		show: showReassignment},
-	{on: "reassign.accept", key: "reassign.begin", through: messages("reassign.begin"), show: showReassignment},
-	{on: "reassign.done", key: "reassign.done", show: showReassignment},
-	{on: "reassign.failed", key: "reassign.failed", show: showReassignment},
-	{on: "zkclient.reassignment.malformed", key: "malformed", show: showZnode},
+	case events.ReassignmentAccepted:
+		// Kafka implements cancellation as a reassignment back to the original replicas, which leaves a
+		// moving partition nothing to move.
+		canceled := s.beingReassigned(event) && len(e.Adding)+len(e.Removing) == 0
+		key := pick(canceled, "reassign.cancel", "reassign.begin")
+		return rule{key: key, through: is[events.ReassignmentStarted], show: showReassignment}
+	case events.ReassignmentCompleted:
+		return rule{key: "reassign.done", show: showReassignment}
+	case events.ReassignmentFailed:
+		return rule{key: "reassign.failed", show: showReassignment}
+	case events.ReassignmentMalformed:
+		return rule{key: "malformed", show: showZnode}
 
-	{on: "zk.create", when: writesChildOf("/config/changes"), key: "config.stored", show: showNotifications},
-	{on: "dynconfig.apply", when: onThread("config"), key: "config.applied", about: "process",
-		through: messages("server.config.layers", "dynconfig.notice.done"), show: showConfig},
-	{on: "server.config.dropped", key: "config.invalid", about: "process"},
-	{on: "dynconfig.notice.failed", key: "config.skipped", about: "process", show: showNotifications},
-	{on: "dynconfig.notice.purge", key: "config.purged", through: messages("dynconfig.pass.done"),
-		show: showNotifications},
+	case events.ConfigApplied:
+		return when(strings.HasSuffix(event.Thread, ".config"),
+			rule{key: "config.applied", about: list{event.Process()}, through: configSettles, show: showConfig})
+	case events.InvalidConfigsIgnored:
+		return rule{key: "config.invalid", about: list{event.Process()}}
+	case events.NotificationFailed:
+		return rule{key: "config.skipped", about: list{event.Process()}, show: showNotifications}
+	case events.NotificationPurged:
+		return rule{key: "config.purged", through: is[events.ScanCompleted], show: showNotifications}
 
-	{on: "admin.answer", when: not(is("result", "NONE")), key: "rejected", variant: "result"},
-	{on: "admin.refused", key: "rejected.reason"},
-	{on: "admin.tool.line", when: has("line"), key: "tool.output", examples: maxOutputLines},
-	{on: "admin.tool.end", when: is("ok", "false"), key: "tool.failed"},
+	case events.AdminResponseReceived:
+		return when(e.Error != kafka.NONE.Error(), rule{key: "rejected", variant: e.Error})
+	case events.AdminErrorExplained:
+		return rule{key: "rejected.reason"}
+	case events.ToolPrinted:
+		return when(e.Line != "", rule{key: "tool.output", examples: maxOutputLines})
+	case events.ToolExited:
+		return when(!e.OK, rule{key: "tool.failed"})
+	}
+	return rule{}
+}
+
+// when returns r if it applies, and otherwise no rule.
+func when(applies bool, r rule) rule {
+	if applies {
+		return r
+	}
+	return rule{}
+}
+
+// pick returns the key of a special case if it applies, and otherwise the general one.
+func pick(applies bool, special, general string) string {
+	if applies {
+		return special
+	}
+	return general
 }

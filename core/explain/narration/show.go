@@ -7,8 +7,11 @@ import (
 	"strings"
 
 	"controllerscope/core/explain/diagram"
-	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
+	"controllerscope/core/trace/view"
 )
 
 const (
@@ -22,18 +25,18 @@ const (
 	eachSubject = "{subject}"
 	stateZnode  = "{state}"   // the state znode of each subject, which is a partition
 	eventZnode  = "{znode}"   // the znode that the event names
-	eventAPI    = "{kind}"    // the Kafka request that the event names
 	eventBroker = "{process}" // the broker on which the event happened
 )
 
 type list = []string
 
 // overview returns the picture that steps add to, which keeps the diagram steady between them.
-func overview(cluster state) diagram.Show {
-	if cluster.Has("broker") {
+func overview(cluster snapshot) diagram.Show {
+	if state.Brokers.Exists(cluster) {
 		return diagram.Show{Znodes: list{"/controller"}, Partitions: list{"*"}, Writes: list{"*"}}
 	}
-	return diagram.Show{Znodes: fitZnodes(cluster.names(func(path string) bool { return path != "/" }, "zk"))}
+	znodes := cluster.where(state.Znodes.Node, func(path string) bool { return path != "/" })
+	return diagram.Show{Znodes: fitZnodes(znodes)}
 }
 
 func fitZnodes(paths []string) []string {
@@ -70,13 +73,11 @@ func expand(patterns, subjects []string, event *trace.Event) []string {
 	expanded := patterns[:0:0]
 	for _, pattern := range patterns {
 		for _, subject := range subjects {
-			topic, index := kafka.SplitPartition(subject)
 			entry := strings.NewReplacer(
 				eachSubject, subject,
-				stateZnode, "/brokers/topics/"+topic+"/partitions/"+index+"/state",
+				stateZnode, view.StateZnode(subject),
 				eventZnode, znodeOf(event),
 				eventBroker, process(event),
-				eventAPI, word(event.Arg("kind")),
 			).Replace(pattern)
 			if entry != "" {
 				expanded = append(expanded, entry)
@@ -86,19 +87,21 @@ func expand(patterns, subjects []string, event *trace.Event) []string {
 	return slices.Compact(expanded)
 }
 
+var anyCzxid = state.Znode(state.Any).Czxid()
+
 // znodeOf returns the path of the znode that an event is about, or "".
 func znodeOf(event *trace.Event) string {
 	for _, diff := range event.Diff {
 		// Only the change has the full name of a sequential znode, or the ephemeral znode of a session.
-		if len(diff.Path) == 3 && diff.Path[0] == "zk" && diff.Path[2] == "czxid" {
-			return diff.Path[1]
+		if anyCzxid.Matches(diff.Path) {
+			return anyCzxid.Keys(diff.Path)[0]
 		}
 	}
-	if event.Msg == "dynconfig.apply" {
-		return "/config/" + event.Entity
-	}
-	if _, path, ok := strings.Cut(word(event.Arg("op")), " /"); ok {
-		return "/" + path
+	switch e := event.Data.(type) {
+	case events.ConfigApplied:
+		return zkdata.ConfigPath + "/" + event.Entity
+	case events.UseClient:
+		return e.Path
 	}
 	if strings.HasPrefix(event.Entity, "/") {
 		return event.Entity

@@ -20,7 +20,7 @@ var targetPatterns = []struct {
 	{"expiry", regexp.MustCompile(`^expiry\.(\w+)`)},
 	{"toZooKeeper", regexp.MustCompile(`^zk\.(\w+)`)},
 	{"fromZooKeeper", regexp.MustCompile(`^client\.(\w+)`)},
-	{"network", regexp.MustCompile(`^(?:net|answer)\.(\w+)>(\w+)`)},
+	{"network", regexp.MustCompile(`^(?:net|response)\.(\w+)>(\w+)`)},
 }
 
 // target describes what a command such as hold or delay acts on. For example, "net.0>2#3" is a

@@ -44,7 +44,7 @@ func (s *Transcript) canResume(t *trace.Trace, from int) bool {
 		return false
 	}
 	last := s.narrator.position
-	return countViolations(t, last) == s.violations && (last+1 == len(t.Events) || isCommand(t.Events[last+1]))
+	return countViolations(t, last) == s.violations && (last+1 == len(t.Events) || t.Events[last+1].IsCommand())
 }
 
 func countViolations(t *trace.Trace, event int) int {

@@ -6,7 +6,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file sends a leader's changes to the in-sync replica set (ISR) to the controller in AlterIsr
@@ -40,7 +42,7 @@ type proposal struct{ request.AlterIsrPartition }
 func (b *Broker) ProposeISR(items []request.AlterIsrPartition) {
 	for _, x := range items {
 		item := &proposal{x}
-		if p := b.partitions[x.TopicPartition]; p != nil && p.role == RoleLeader {
+		if p := b.partitions[x.TopicPartition]; p != nil && p.role == state.RoleLeader {
 			p.proposal = item
 		}
 		b.proposals.unsent[x.TopicPartition] = item
@@ -48,9 +50,8 @@ func (b *Broker) ProposeISR(items []request.AlterIsrPartition) {
 	b.proposals.send(b)
 }
 
-// propose queues an ISR change unless the partition already has one queued. It traces the change
-// with the given message key.
-func (b *Broker) propose(p *partition, isr []kafka.BrokerID, key string) {
+// propose queues an ISR change unless the partition already has one queued.
+func (b *Broker) propose(p *partition, isr []kafka.BrokerID) {
 	if b.stopped || b.proposals.unsent[p.tp] != nil {
 		return
 	}
@@ -61,9 +62,13 @@ func (b *Broker) propose(p *partition, isr []kafka.BrokerID, key string) {
 		ZkVersion:      p.zkVersion,
 	}}
 	b.proposals.unsent[p.tp] = p.proposal
-	if b.tracing() {
-		b.emit(env.BrokerState, p.tp.String(), key, env.Arg("isr", env.Ints(p.isr)), env.Arg("proposed", env.Ints(isr)),
-			env.Arg("zkVersion", env.Int(p.zkVersion)))
+	proposed := events.IsrProposal{ISR: p.isr, Proposed: isr, ZkVersion: p.zkVersion}
+	switch {
+	case !b.trace.Enabled():
+	case len(isr) > len(p.isr):
+		b.trace.Emit(p.tp.String(), events.IsrExpansionProposed{IsrProposal: proposed})
+	default:
+		b.trace.Emit(p.tp.String(), events.IsrShrinkProposed{IsrProposal: proposed})
 	}
 }
 
@@ -220,20 +225,20 @@ func (a *alterISRManager) metadataChanged(b *Broker) {
 // stays pending, which blocks further proposals until the next LeaderAndIsr request.
 func (b *Broker) handleISRResult(item *proposal, x request.AlterIsrResult) {
 	p := b.partitions[item.TopicPartition]
-	if p == nil || p.proposal != item || p.role != RoleLeader {
+	if p == nil || p.proposal != item || p.role != state.RoleLeader {
 		return
 	}
 	switch {
 	case x.Error == kafka.UNKNOWN_TOPIC_OR_PARTITION || x.Error == kafka.FENCED_LEADER_EPOCH ||
 		x.Error == kafka.INVALID_UPDATE_VERSION:
-		if b.tracing() {
-			b.emit(env.BrokerState, p.tp.String(), "broker.isr.giveUp", env.Arg("error", x.Error.Error()))
+		if b.trace.Enabled() {
+			b.trace.Emit(p.tp.String(), events.IsrProposalRejected{Error: x.Error})
 		}
 	case x.Error != kafka.NONE:
 		b.proposals.unsent[p.tp] = item
 	case x.LeaderEpoch != p.leaderEpoch || x.ZkVersion < p.zkVersion:
-		if b.tracing() {
-			b.emit(env.BrokerState, p.tp.String(), "broker.isr.ignored", env.Arg("zkVersion", env.Int(x.ZkVersion)))
+		if b.trace.Enabled() {
+			b.trace.Emit(p.tp.String(), events.IsrResponseIgnored{ZkVersion: x.ZkVersion})
 		}
 	default:
 		p.isr, p.zkVersion, p.proposal = slices.Clone(x.ISR), x.ZkVersion, nil
@@ -241,9 +246,8 @@ func (b *Broker) handleISRResult(item *proposal, x request.AlterIsrResult) {
 			b.wakeFollowers(p)
 		}
 		b.stagePartition(p)
-		if b.tracing() {
-			b.emit(env.BrokerState, p.tp.String(), "broker.isr.updated", env.Arg("isr", env.Ints(p.isr)),
-				env.Arg("zkVersion", env.Int(p.zkVersion)))
+		if b.trace.Enabled() {
+			b.trace.Emit(p.tp.String(), events.IsrUpdated{ISR: p.isr, ZkVersion: p.zkVersion})
 		}
 		b.expandISRForWaitingFollowers(p)
 	}

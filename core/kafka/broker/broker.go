@@ -18,7 +18,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // Config holds a broker's settings and its callbacks into the server.
@@ -49,13 +51,16 @@ type Config struct {
 	TopicConfig func(topic string) (map[string]string, error)
 	// SetLogConfig receives the config of a topic's first local log, and nil when its last log is
 	// deleted. It returns the resulting trace changes. It may be nil.
-	SetLogConfig func(topic string, config map[string]string) []env.Change
+	SetLogConfig func(topic string, config map[string]string) []state.Change
 }
 
 // Broker is the in-memory replica state of one broker process. It combines Kafka's ReplicaManager,
 // MetadataCache and AlterIsrManager.
 type Broker struct {
-	traceWriter
+	env    env.Env
+	trace  env.Tracer
+	id     string           // the broker ID as text
+	path   state.BrokerPath // its part of the state document
 	config Config
 	net    request.Transport
 	disk   *Disk
@@ -86,7 +91,10 @@ func New(cfg Config, e env.Env, net request.Transport, disk *Disk) *Broker {
 	}
 	disk.Restart()
 	b := &Broker{
-		traceWriter:  newTraceWriter(e, cfg.ID.String()),
+		env:          e,
+		trace:        env.Tracer{Sink: e},
+		id:           cfg.ID.String(),
+		path:         state.Broker(cfg.ID.String()),
 		config:       cfg,
 		net:          net,
 		disk:         disk,
@@ -136,13 +144,11 @@ func (b *Broker) isBrokerEpochStale(r request.ControlRequest) bool {
 	if requested == kafka.UnknownBrokerEpoch || requested >= own || !b.env.Guard(env.GuardBrokerEpoch) {
 		return false
 	}
-	if b.tracing() {
-		b.emitDecision(env.RequestFenced, "broker "+b.id, "broker.fenced.brokerEpoch",
-			[]env.Path{env.NewPath("broker", b.id, "epoch")},
-			env.Arg("kind", r.Kind()), env.Arg("controller", env.Int(r.Header().ControllerID)),
-			env.Arg("epoch", env.Zxid(requested)), env.Arg("own", env.Zxid(own)),
-			env.Arg("error", kafka.STALE_BROKER_EPOCH.Error()))
-	}
+	b.trace.Read(b.path.Epoch().Path)
+	b.trace.Emit("broker "+b.id, events.StaleBrokerEpoch{
+		API: r.Kind(), Controller: r.Header().ControllerID,
+		Epoch: state.TagZxid(requested), CurrentEpoch: state.TagZxid(own),
+	})
 	return true
 }
 
@@ -150,23 +156,18 @@ func (b *Broker) isBrokerEpochStale(r request.ControlRequest) bool {
 // records its epoch. ReplicaManager makes this check in becomeLeaderOrFollower, stopReplicas and
 // maybeUpdateMetadataCache.
 func (b *Broker) fenceStaleController(r request.ControlRequest) bool {
-	epoch := r.Header().ControllerEpoch
+	epoch, controller := r.Header().ControllerEpoch, r.Header().ControllerID
 	if epoch < b.controllerEpoch {
-		if b.tracing() {
-			b.emitDecision(env.RequestFenced, "broker "+b.id, "broker.fenced.controllerEpoch",
-				[]env.Path{env.NewPath("broker", b.id, "controllerEpoch")}, env.Arg("kind", r.Kind()),
-				env.Arg("controller", env.Int(r.Header().ControllerID)), env.Arg("epoch", env.Int(epoch)),
-				env.Arg("own", env.Int(b.controllerEpoch)), env.Arg("error", kafka.STALE_CONTROLLER_EPOCH.Error()))
-		}
+		b.trace.Read(b.path.ControllerEpoch().Path)
+		b.trace.Emit("broker "+b.id, events.StaleControllerEpoch{
+			API: r.Kind(), Controller: controller, Epoch: epoch, CurrentEpoch: b.controllerEpoch,
+		})
 		return true
 	}
 	if epoch > b.controllerEpoch {
 		b.controllerEpoch = epoch
-		b.set(env.Int(epoch), "broker", b.id, "controllerEpoch")
-		if b.tracing() {
-			b.emit(env.BrokerState, "broker "+b.id, "broker.controllerEpoch", env.Arg("epoch", env.Int(epoch)),
-				env.Arg("controller", env.Int(r.Header().ControllerID)))
-		}
+		b.trace.Stage(b.path.ControllerEpoch().Set(epoch))
+		b.trace.Emit("broker "+b.id, events.ControllerEpochRaised{Epoch: epoch, Controller: controller})
 	}
 	return false
 }
@@ -208,13 +209,13 @@ func (b *Broker) endpoint(to kafka.Broker) kafka.Endpoint {
 }
 
 // Dump writes the broker's replicas, metadata cache and logs to the state document.
-func (b *Broker) Dump(d env.Dump) {
+func (b *Broker) Dump(d *state.Changes) {
 	if b.controllerEpoch != 0 {
-		d.Set(env.Int(b.controllerEpoch), "broker", b.id, "controllerEpoch")
+		d.Add(b.path.ControllerEpoch().Set(b.controllerEpoch))
 	}
 	for tp, p := range b.partitions {
-		p.visitFields(func(after any, field string) { d.Set(after, "broker", b.id, "replica", tp.String(), field) })
+		d.Add(p.changes(b.path.Replica(tp.String()))...)
 	}
-	b.metadata.dump(b.id, d)
+	b.metadata.dump(b.path.Metadata(), d)
 	b.disk.Dump(b.config.ID, d)
 }

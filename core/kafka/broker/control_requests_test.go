@@ -8,7 +8,10 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 )
 
 // Tests for the handling of LeaderAndIsr, StopReplica and UpdateMetadata requests.
@@ -51,7 +54,7 @@ func TestBrokerEpochGuardOff(t *testing.T) {
 	r.BrokerEpoch = 3
 	require.Equal(t, kafka.NONE, n.HandleLeaderAndIsr(r).Error)
 	s, _ := n.Hosted(t0)
-	require.Equal(t, RoleLeader, s.Role)
+	require.Equal(t, state.RoleLeader, s.Role)
 }
 
 func TestFencingEventIncludesBothEpochs(t *testing.T) {
@@ -60,10 +63,9 @@ func TestFencingEventIncludesBothEpochs(t *testing.T) {
 	r.BrokerEpoch = brokerEpoch - 1
 	n.HandleLeaderAndIsr(r)
 	require.Len(t, n.events, 1)
-	require.Equal(t, env.RequestFenced, n.events[0].Kind)
-	require.Equal(t, []env.Field{env.Arg("kind", "LeaderAndIsr"), env.Arg("controller", int64(1)),
-		env.Arg("epoch", "zxid:0x31"),
-		env.Arg("own", "zxid:0x32"), env.Arg("error", "STALE_BROKER_EPOCH")}, n.events[0].Args)
+	require.Equal(t, events.StaleBrokerEpoch{
+		API: request.LeaderAndIsrAPI, Controller: 1, Epoch: "zxid:0x31", CurrentEpoch: "zxid:0x32",
+	}, n.events[0].Data)
 }
 
 // A controller epoch seen in any control request fences older epochs in all three request types.
@@ -81,7 +83,7 @@ func TestControllerEpochCheck(t *testing.T) {
 	require.Equal(t, kafka.NONE, n.HandleLeaderAndIsr(leaderAndISR(5, entry(t0, 2, 0, 2))).Error)
 	require.Equal(t, kafka.NONE, n.HandleLeaderAndIsr(leaderAndISR(6, entry(t1, 2, 0, 2))).Error)
 	require.Equal(t, kafka.STALE_CONTROLLER_EPOCH, n.HandleUpdateMetadata(updateMetadata(5, 2)).Error)
-	require.Equal(t, int64(6), n.harness.doc["broker|2|controllerEpoch"])
+	require.Equal(t, int32(6), n.path.ControllerEpoch().Get(n.harness.doc))
 }
 
 // The per-partition checks run in Kafka's order: topic ID, leader epoch, assignment.
@@ -120,7 +122,7 @@ func TestLeaderAndIsrChecks(t *testing.T) {
 		require.Equal(t, kafka.NONE, a.Error, c.name)
 		require.Equal(t, []kafka.Error{c.want}, errorCodes(a), c.name)
 		s, _ := n.Hosted(t0)
-		require.Equal(t, RoleLeader, s.Role, c.name)
+		require.Equal(t, state.RoleLeader, s.Role, c.name)
 		if c.want != kafka.NONE {
 			require.Equal(t, int32(4), s.LeaderEpoch, c.name)
 		}
@@ -136,7 +138,7 @@ func TestWrongLeaderAndIsrMarksOffline(t *testing.T) {
 		errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t0, 2, 1, 2)))))
 	require.Equal(t, []kafka.Error{kafka.KAFKA_STORAGE_ERROR},
 		errorCodes(n.HandleStopReplica(stopReplicaRequest(1, true, kafka.EpochDuringDelete))))
-	require.Equal(t, "offline", n.harness.doc["broker|2|replica|t-0|role"])
+	require.Equal(t, state.RoleOffline, n.path.Replica("t-0").Role().Get(n.harness.doc))
 }
 
 func TestBecomeLeader(t *testing.T) {
@@ -144,13 +146,17 @@ func TestBecomeLeader(t *testing.T) {
 	e := entry(t0, 2, 3, 2, 3)
 	e.ZkVersion = 9
 	require.Equal(t, []kafka.Error{kafka.NONE}, errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, e))))
-	require.Equal(t, map[string]any{"broker|2|controllerEpoch": int64(1), "broker|2|log|t-0": int64(0),
-		"broker|2|replica|t-0|role": "leader", "broker|2|replica|t-0|leader": int64(2),
-		"broker|2|replica|t-0|leaderEpoch": int64(3),
-		"broker|2|replica|t-0|zkVersion":   int64(9), "broker|2|replica|t-0|isr": []any{int64(2), int64(3)},
-		"broker|2|replica|t-0|leo": int64(0), "broker|2|replica|t-0|hw": int64(0)}, n.harness.doc)
+	broker := state.Broker("2")
+	replica := broker.Replica("t-0")
+	diff, differs := n.harness.doc.FirstDifference(trace.NewDocument(
+		broker.ControllerEpoch().Set(1), broker.Log("t-0").Set(0),
+		replica.Role().Set(state.RoleLeader), replica.Leader().Set(2), replica.LeaderEpoch().Set(3),
+		replica.ZkVersion().Set(9), replica.ISR().Set([]kafka.BrokerID{2, 3}),
+		replica.LogEndOffset().Set(0), replica.HighWatermark().Set(0)))
+	require.False(t, differs, diff.Text())
 	require.Equal(t, []string{"t"}, n.topics, "a new log reads its topic's configuration")
-	require.Equal(t, []string{"broker.controllerEpoch", "broker.leader"}, n.messageKeys())
+	require.Equal(t, []string{events.Name(events.ControllerEpochRaised{}), events.Name(events.BecameLeader{})},
+		n.eventNames())
 	require.Equal(t, []kafka.Error{kafka.NONE},
 		errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t0, 2, 4, 2, 3)))))
 	require.Equal(t, []string{"t"}, n.topics, "an existing log does not")
@@ -164,20 +170,20 @@ func TestFollowerOfUnknownLeader(t *testing.T) {
 	require.Equal(t, []kafka.Error{kafka.NONE},
 		errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t0, 3, 2, 3, 2)))))
 	s, _ := n.Hosted(t0)
-	require.Equal(t, ReplicaState{Role: RoleIdle, Leader: -1, LeaderEpoch: -1}, s)
+	require.Equal(t, ReplicaState{Role: state.RoleIdle, Leader: -1, LeaderEpoch: -1}, s)
 	require.Contains(t, n.disk.Logs, t0)
 	n.HandleUpdateMetadata(updateMetadata(1, 1, 2, 3))
 	require.Equal(t, []kafka.Error{kafka.NONE},
 		errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t0, 3, 2, 3, 2)))),
 		"the same epoch should be accepted because it was not stored")
 	s, _ = n.Hosted(t0)
-	require.Equal(t, ReplicaState{Role: RoleFollower, Leader: 3, LeaderEpoch: 2}, s)
+	require.Equal(t, ReplicaState{Role: state.RoleFollower, Leader: 3, LeaderEpoch: 2}, s)
 	// A leader keeps its role when a request says that the partition has no leader.
 	require.Equal(t, []kafka.Error{kafka.NONE}, errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t1, 2, 0, 2)))))
 	require.Equal(t, []kafka.Error{kafka.NONE},
 		errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t1, kafka.NoLeader, 1, 2)))))
 	s, _ = n.Hosted(t1)
-	require.Equal(t, ReplicaState{Role: RoleLeader, Leader: 2, ISR: []kafka.BrokerID{2}}, s)
+	require.Equal(t, ReplicaState{Role: state.RoleLeader, Leader: 2, ISR: []kafka.BrokerID{2}}, s)
 }
 
 // While a log directory is offline, only new replicas get a log.
@@ -199,7 +205,7 @@ func TestUnreadableTopicConfig(t *testing.T) {
 	n.configErr = errors.New("session expired")
 	require.Equal(t, []kafka.Error{kafka.NONE}, errorCodes(n.HandleLeaderAndIsr(leaderAndISR(1, entry(t0, 2, 0, 2)))))
 	s, _ := n.Hosted(t0)
-	require.Equal(t, RoleOffline, s.Role)
+	require.Equal(t, state.RoleOffline, s.Role)
 }
 
 // StopReplica requires a strictly newer leader epoch or a sentinel value.
@@ -234,7 +240,7 @@ func TestStopReplicaOfUnknownPartitionDeletesItsLog(t *testing.T) {
 	n := newHarness(t).start(2, disk)
 	n.HandleLeaderAndIsr(leaderAndISR(1, entry(t0, 2, 0, 2)))
 	h := newHarness(t) // the next process with the same disk
-	h.doc["broker|2|log|t-0"] = int64(0)
+	h.doc.Change(state.Broker("2").Log("t-0").Set(0), nil)
 	n = h.start(2, disk)
 	require.Equal(t, []kafka.Error{kafka.NONE}, errorCodes(n.HandleStopReplica(stopReplicaRequest(1, false, 0))))
 	require.Contains(t, disk.Logs, t0)

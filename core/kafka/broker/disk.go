@@ -2,12 +2,16 @@ package broker
 
 import (
 	"slices"
+	"strconv"
+
+	"controllerscope/core/kafka/events"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
-// This file models a broker's log directories and the logs in them, which survive a restart.
+// This file models a broker's log directories and the logs in them, which survive a restart, and
+// handles the failure of a directory.
 
 // Disk is a broker's persistent state. The caller creates it once and passes it to each successive
 // process with that broker ID.
@@ -119,8 +123,42 @@ func (d *Disk) remove(tp kafka.TopicPartition) {
 }
 
 // Dump writes the log end offsets of broker b to the state document.
-func (d *Disk) Dump(b kafka.BrokerID, out env.Dump) {
+func (d *Disk) Dump(b kafka.BrokerID, out *state.Changes) {
 	for tp, l := range d.Logs {
-		out.Set(l.EndOffset, "broker", b.String(), "log", tp.String())
+		out.Add(state.Broker(b.String()).Log(tp.String()).Set(l.EndOffset))
 	}
+}
+
+// FailLogDir takes a log directory and its replicas offline and notifies the controller. If no
+// directory remains, the broker halts. The work runs on a separate thread, after any request that
+// holds the replica lock. It mirrors handleLogDirFailure in ReplicaManager and LogManager.
+func (b *Broker) FailLogDir(dir int) {
+	if b.failingDirs[dir] || b.disk.Dirs[dir].Offline {
+		return
+	}
+	b.failingDirs[dir] = true
+	b.env.Go("log-dir-failure-"+strconv.Itoa(dir), func() {
+		b.lock()
+		delete(b.failingDirs, dir)
+		b.disk.Dirs[dir].Offline = true
+		for _, tp := range b.HostedPartitions() {
+			p := b.partitions[tp]
+			if p.log != nil && p.log.Dir == dir {
+				b.markOffline(p)
+				b.wakeFollowers(p)
+			}
+		}
+		b.unlock()
+		b.flushSessions()
+		b.sendFetches()
+		if b.trace.Enabled() {
+			b.trace.Emit("broker "+b.id, events.LogDirFailed{Dir: dir})
+		}
+		if !b.disk.anyOnline() {
+			b.config.Halt("all log directories have failed")
+			return
+		}
+		// The notification is retried on connection loss. Nothing can be done about other errors.
+		_ = b.config.LogDirFailed()
+	})
 }

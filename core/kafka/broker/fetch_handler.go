@@ -5,8 +5,9 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file is the leader's side of replication. It handles Fetch requests: it tracks each
@@ -72,9 +73,9 @@ func (b *Broker) recordFetch(follower kafka.BrokerID, x request.FetchPartition) 
 	b.maybeExpandISR(p, follower)
 	if b.advanceHighWatermark(p) {
 		b.stagePartition(p)
-		if b.tracing() {
-			b.emit(env.BrokerState, p.tp.String(), "broker.hw", env.Arg("hw", p.log.HighWatermark),
-				env.Arg("follower", env.Int(follower)))
+		if b.trace.Enabled() {
+			b.trace.Emit(p.tp.String(),
+				events.HighWatermarkAdvanced{HighWatermark: p.log.HighWatermark, Follower: follower})
 		}
 		b.wakeFollowers(p)
 	}
@@ -87,13 +88,13 @@ func (b *Broker) partitionForFetch(x request.FetchPartition) (*partition, kafka.
 	switch {
 	case p == nil:
 		return nil, kafka.UNKNOWN_TOPIC_OR_PARTITION
-	case p.role == RoleOffline:
+	case p.role == state.RoleOffline:
 		return nil, kafka.KAFKA_STORAGE_ERROR
 	case x.LeaderEpoch < p.leaderEpoch:
 		return nil, kafka.FENCED_LEADER_EPOCH
 	case x.LeaderEpoch > p.leaderEpoch:
 		return nil, kafka.UNKNOWN_LEADER_EPOCH
-	case p.role != RoleLeader:
+	case p.role != state.RoleLeader:
 		return nil, kafka.NOT_LEADER_OR_FOLLOWER
 	}
 	return p, kafka.NONE

@@ -6,7 +6,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file is the follower's side of replication. It sends Fetch requests to leaders, appends to
@@ -155,14 +157,14 @@ func (b *Broker) applyFetchResult(p *partition, x request.FetchResult) {
 	if l.EndOffset == before.EndOffset && l.HighWatermark == before.HighWatermark {
 		return
 	}
-	key := "broker.fetched"
-	if l.EndOffset < before.EndOffset {
-		key = "broker.truncated"
-	}
 	b.stagePartition(p)
-	if b.tracing() {
-		b.emit(env.BrokerState, p.tp.String(), key, env.Arg("from", before.EndOffset),
-			env.Arg("leo", l.EndOffset), env.Arg("hw", l.HighWatermark))
+	change := events.LogChange{From: before.EndOffset, LogEndOffset: l.EndOffset, HighWatermark: l.HighWatermark}
+	switch {
+	case !b.trace.Enabled():
+	case l.EndOffset < before.EndOffset:
+		b.trace.Emit(p.tp.String(), events.LogTruncated{LogChange: change})
+	default:
+		b.trace.Emit(p.tp.String(), events.FetchApplied{LogChange: change})
 	}
 }
 
@@ -221,7 +223,7 @@ func (b *Broker) backOff(f *fetcher, prepare func()) {
 // this broker is a follower of the partition.
 func (b *Broker) Lag(tp kafka.TopicPartition, on bool) bool {
 	p := b.partitions[tp]
-	if p == nil || p.role != RoleFollower {
+	if p == nil || p.role != state.RoleFollower {
 		return false
 	}
 	b.SetLagging([]kafka.TopicPartition{tp}, on)
@@ -236,11 +238,11 @@ func (b *Broker) SetLagging(partitions []kafka.TopicPartition, on bool) {
 		} else {
 			delete(b.lagging, tp)
 		}
-		if p := b.partitions[tp]; p != nil && p.role == RoleFollower {
+		if p := b.partitions[tp]; p != nil && p.role == state.RoleFollower {
 			b.startFetching(p) // only stops if the partition is lagging
 		}
-		if b.tracing() {
-			b.emit(env.BrokerState, tp.String(), "broker.lagging", env.Arg("on", on))
+		if b.trace.Enabled() {
+			b.trace.Emit(tp.String(), events.FetchingSwitched{Paused: on})
 		}
 	}
 	b.sendFetches()

@@ -3,14 +3,16 @@ package broker
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 )
 
 // This file provides the test environment for brokers: a manual clock, an in-order network, a fake
@@ -31,7 +33,7 @@ type harness struct {
 	now              int64
 	timers           []*timer
 	brokers          map[kafka.BrokerID]*testBroker
-	doc              map[string]any
+	doc              *trace.Document
 	disabledGuards   map[string]bool
 	inFlight         []func()
 	down             map[kafka.BrokerID]bool
@@ -62,7 +64,7 @@ func newHarness(t *testing.T) *harness {
 	return &harness{
 		t:              t,
 		brokers:        map[kafka.BrokerID]*testBroker{},
-		doc:            map[string]any{},
+		doc:            trace.NewDocument(),
 		disabledGuards: map[string]bool{},
 		down:           map[kafka.BrokerID]bool{},
 	}
@@ -109,30 +111,18 @@ func (n *testBroker) After(t env.Timer, f func()) func() {
 func (n *testBroker) Trace(event env.TraceEvent) {
 	n.events = append(n.events, event)
 	for _, c := range event.Changes {
-		key := strings.Join(c.Path, "|")
-		for k := range n.harness.doc {
-			if c.After == nil && (k == key || strings.HasPrefix(k, key+"|")) {
-				delete(n.harness.doc, k)
-			}
-		}
-		if c.After != nil {
-			n.harness.doc[key] = c.After
-		}
+		n.harness.doc.Change(c, nil)
 	}
 	n.harness.requireStateMatches()
 }
 
-// dump implements env.Dump with flattened paths.
-type dump map[string]any
-
-func (d dump) Set(after any, path ...string) { d[strings.Join(path, "|")] = after }
-
 func (h *harness) requireStateMatches() {
-	d := dump{}
+	var dump state.Changes
 	for _, n := range h.brokers {
-		n.Dump(d)
+		n.Dump(&dump)
 	}
-	require.Equal(h.t, map[string]any(d), h.doc, "the traced state differs from the dump")
+	diff, differs := h.doc.FirstDifference(trace.NewDocument(dump...))
+	require.False(h.t, differs, "the traced state differs from the dump: %s", diff.Text())
 }
 
 func (n *testBroker) Send(c request.Conn, id string, r request.Request, done func(request.Response, error)) {
@@ -200,11 +190,11 @@ func (h *harness) advance(ms int64) {
 	h.now = end
 }
 
-func (n *testBroker) messageKeys() (keys []string) {
+func (n *testBroker) eventNames() (names []string) {
 	for _, event := range n.events {
-		keys = append(keys, event.Msg)
+		names = append(names, events.Name(event.Data))
 	}
-	return keys
+	return names
 }
 
 // Request fixtures.

@@ -6,6 +6,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // Leader-side maintenance of the in-sync replica set (ISR) and the high watermark.
@@ -19,7 +20,7 @@ func (b *Broker) maybeExpandISR(p *partition, follower kafka.BrokerID) {
 		f.endOffset < p.epochStartOffset {
 		return
 	}
-	b.propose(p, append(slices.Clone(p.isr), follower), "broker.isr.expand")
+	b.propose(p, append(slices.Clone(p.isr), follower))
 }
 
 // maybeShrinkISR proposes removing lagging followers. A follower that has the entire log is never
@@ -31,7 +32,7 @@ func (b *Broker) maybeShrinkISR() {
 	b.fullyReplicated = true
 	now, shrunk := b.env.Now(), map[kafka.TopicPartition][]kafka.BrokerID{}
 	for tp, p := range b.partitions {
-		if p.role != RoleLeader || !slices.ContainsFunc(p.isr, p.isBehind) {
+		if p.role != state.RoleLeader || !slices.ContainsFunc(p.isr, p.isBehind) {
 			continue
 		}
 		b.fullyReplicated = false
@@ -43,7 +44,7 @@ func (b *Broker) maybeShrinkISR() {
 		}
 	}
 	for _, tp := range slices.SortedFunc(maps.Keys(shrunk), kafka.ComparePartitions) {
-		b.propose(b.partitions[tp], shrunk[tp], "broker.isr.shrink")
+		b.propose(b.partitions[tp], shrunk[tp])
 	}
 }
 

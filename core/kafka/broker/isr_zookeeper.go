@@ -6,6 +6,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 )
 
@@ -122,8 +123,8 @@ func (b *Broker) PropagateISRChanges() {
 		}
 	} else {
 		z.lastSentMS = b.env.Now()
-		if b.tracing() {
-			b.emit(env.BrokerState, "broker "+b.id, "broker.isr.announced", env.Arg("partitions", partitionNames(tps)))
+		if b.trace.Enabled() {
+			b.trace.Emit("broker "+b.id, events.IsrChangesPropagated{Partitions: tps})
 		}
 	}
 	b.scheduleISRPropagation()
@@ -134,12 +135,4 @@ func (z *zkISRManager) stop() {
 		z.cancel()
 		z.cancel = nil
 	}
-}
-
-func partitionNames(tps []kafka.TopicPartition) []any {
-	names := make([]string, len(tps))
-	for i, tp := range tps {
-		names[i] = tp.String()
-	}
-	return env.Strings(names)
 }

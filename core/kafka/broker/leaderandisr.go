@@ -4,8 +4,9 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file handles the controller's LeaderAndIsr request: it validates each partition's entry and
@@ -70,24 +71,25 @@ func (b *Broker) validatePartitionState(x request.LeaderAndIsrPartition) kafka.E
 		b.partitions[x.TopicPartition] = p
 	}
 	switch {
-	case p.role == RoleOffline:
-		return b.reject(x, p, kafka.KAFKA_STORAGE_ERROR)
+	case p.role == state.RoleOffline:
+		return b.traceRejection(x, p, kafka.KAFKA_STORAGE_ERROR)
 	case !p.checkOrSetTopicID(x.TopicID):
-		return b.reject(x, p, kafka.INCONSISTENT_TOPIC_ID)
+		return b.traceRejection(x, p, kafka.INCONSISTENT_TOPIC_ID)
 	case x.LeaderEpoch <= p.leaderEpoch:
-		return b.reject(x, p, kafka.STALE_CONTROLLER_EPOCH)
+		return b.traceRejection(x, p, kafka.STALE_CONTROLLER_EPOCH)
 	case !slices.Contains(x.Assignment.Replicas, b.config.ID):
-		return b.reject(x, p, kafka.UNKNOWN_TOPIC_OR_PARTITION)
+		return b.traceRejection(x, p, kafka.UNKNOWN_TOPIC_OR_PARTITION)
 	}
 	return kafka.NONE
 }
 
-func (b *Broker) reject(x request.LeaderAndIsrPartition, p *partition, err kafka.Error) kafka.Error {
-	if b.tracing() {
-		b.emitDecision(env.BrokerState, x.TopicPartition.String(), "broker.refuse",
-			[]env.Path{env.NewPath("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
-			env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)), env.Arg("own", env.Int(p.leaderEpoch)),
-			env.Arg("error", err.Error()))
+// traceRejection records that x is rejected with err, and returns err.
+func (b *Broker) traceRejection(x request.LeaderAndIsrPartition, p *partition, err kafka.Error) kafka.Error {
+	if b.trace.Enabled() {
+		b.trace.Read(b.path.Replica(x.TopicPartition.String()).LeaderEpoch().Path)
+		b.trace.Emit(x.TopicPartition.String(), events.LeaderAndIsrRejected{
+			LeaderEpoch: x.LeaderEpoch, CurrentEpoch: p.leaderEpoch, Error: err,
+		})
 	}
 	return err
 }
@@ -105,12 +107,11 @@ func (b *Broker) makeLeader(x request.LeaderAndIsrPartition) kafka.Error {
 	b.proposals.clear(p.tp)
 	p.log.startEpoch(p.leaderEpoch)
 	b.resetFollowers(p)
-	p.role, p.leader = RoleLeader, b.config.ID
+	p.role, p.leader = state.RoleLeader, b.config.ID
 	b.advanceHighWatermark(p)
 	b.stagePartition(p)
-	if b.tracing() {
-		b.emit(env.BrokerState, p.tp.String(), "broker.leader", env.Arg("leaderEpoch", env.Int(p.leaderEpoch)),
-			env.Arg("isr", env.Ints(p.isr)), env.Arg("zkVersion", env.Int(p.zkVersion)))
+	if b.trace.Enabled() {
+		b.trace.Emit(p.tp.String(), events.BecameLeader{LeaderEpoch: p.leaderEpoch, ISR: p.isr, ZkVersion: p.zkVersion})
 	}
 	b.wakeFollowers(p)
 	return kafka.NONE
@@ -119,7 +120,7 @@ func (b *Broker) makeLeader(x request.LeaderAndIsrPartition) kafka.Error {
 // resetFollowers initializes follower state for a new leader epoch. ISR members count as caught up,
 // which gives them the full lag time to start fetching.
 func (b *Broker) resetFollowers(p *partition) {
-	wasLeader, old := p.role == RoleLeader, p.followers
+	wasLeader, old := p.role == state.RoleLeader, p.followers
 	p.followers = map[kafka.BrokerID]*followerState{}
 	for _, r := range kafka.Without(p.assignment.Replicas, []kafka.BrokerID{b.config.ID}) {
 		f := &followerState{endOffset: -1}
@@ -144,10 +145,9 @@ func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 			return reportedLogError(err)
 		}
 		b.stagePartition(p)
-		if b.tracing() {
-			b.emitDecision(env.BrokerState, p.tp.String(), "broker.leaderNotAlive",
-				[]env.Path{env.NewPath("broker", b.id, "meta", "brokers")},
-				env.Arg("leader", env.Int(x.Leader)), env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
+		if b.trace.Enabled() {
+			b.trace.Read(b.path.Metadata().Brokers().Path)
+			b.trace.Emit(p.tp.String(), events.LeaderUnavailable{Leader: x.Leader, LeaderEpoch: x.LeaderEpoch})
 		}
 		return kafka.NONE
 	}
@@ -157,11 +157,12 @@ func (b *Broker) makeFollower(x request.LeaderAndIsrPartition) kafka.Error {
 	}
 	p.leaderEpoch, p.zkVersion = x.LeaderEpoch, x.ZkVersion
 	b.proposals.clear(p.tp)
-	p.role, p.leader, p.followers = RoleFollower, x.Leader, nil
+	p.role, p.leader, p.followers = state.RoleFollower, x.Leader, nil
 	b.stagePartition(p)
-	if b.tracing() {
-		b.emit(env.BrokerState, p.tp.String(), "broker.follower", env.Arg("leader", env.Int(p.leader)),
-			env.Arg("leaderEpoch", env.Int(p.leaderEpoch)), env.Arg("zkVersion", env.Int(p.zkVersion)))
+	if b.trace.Enabled() {
+		b.trace.Emit(p.tp.String(), events.BecameFollower{
+			Leader: p.leader, LeaderEpoch: p.leaderEpoch, ZkVersion: p.zkVersion,
+		})
 	}
 	b.wakeFollowers(p)
 	if b.shuttingDown {
@@ -185,7 +186,7 @@ func reportedLogError(err kafka.Error) kafka.Error {
 // was rejected. It then completes waiting fetches and starts new ones.
 func (b *Broker) afterLeaderAndIsr(r request.LeaderAndIsr) {
 	for _, x := range r.Partitions {
-		if p := b.partitions[x.TopicPartition]; p != nil && p.log == nil && p.role != RoleOffline {
+		if p := b.partitions[x.TopicPartition]; p != nil && p.log == nil && p.role != state.RoleOffline {
 			b.markOffline(p)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 )
 
 // This file opens or creates a partition's log and loads its topic config, reading the config again
@@ -63,15 +63,8 @@ func (b *Broker) createLog(tp kafka.TopicPartition) (*Log, error) {
 // setLogConfig publishes the config of a topic's local logs. Kafka keeps one config per log; the
 // model keeps one per topic, so a later log does not hide that an earlier one missed an update.
 func (b *Broker) setLogConfig(topic string, config map[string]string) {
-	if b.config.SetLogConfig == nil {
-		return
-	}
-	for _, change := range b.config.SetLogConfig(topic, config) {
-		if change.After == nil {
-			b.unset(change.Path...)
-		} else {
-			b.set(change.After, change.Path...)
-		}
+	if b.config.SetLogConfig != nil {
+		b.trace.Stage(b.config.SetLogConfig(topic, config)...)
 	}
 }
 
@@ -81,8 +74,8 @@ func (b *Broker) TopicConfigUpdated(topic string) {
 	for _, tp := range slices.SortedFunc(maps.Keys(b.initializing), kafka.ComparePartitions) {
 		if tp.Topic == topic && !b.initializing[tp] {
 			b.initializing[tp] = true
-			if b.tracing() {
-				b.emit(env.BrokerState, tp.String(), "broker.log.marked")
+			if b.trace.Enabled() {
+				b.trace.Emit(tp.String(), events.LogConfigOutdated{})
 			}
 		}
 	}
@@ -94,8 +87,8 @@ func (b *Broker) finishInitializing(tp kafka.TopicPartition, created bool) error
 	changed := b.initializing[tp]
 	delete(b.initializing, tp)
 	if changed && created {
-		b.set(b.disk.Logs[tp].EndOffset, "broker", b.id, "log", tp.String())
-		b.emit(env.BrokerState, tp.String(), "broker.log.reread")
+		b.trace.Stage(b.path.Log(tp.String()).Set(b.disk.Logs[tp].EndOffset))
+		b.trace.Emit(tp.String(), events.LogConfigReloaded{})
 		config, err := b.config.TopicConfig(tp.Topic)
 		if err != nil {
 			return err

@@ -5,8 +5,9 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file implements the broker's metadata cache: handling the controller's UpdateMetadata
@@ -40,26 +41,27 @@ func (b *Broker) HandleUpdateMetadata(r request.UpdateMetadata) request.ControlR
 func (b *Broker) updateCache(r request.UpdateMetadata) {
 	m := &b.metadata
 	m.controller = r.ControllerID
-	b.set(env.Int(m.controller), "broker", b.id, "meta", "controller")
+	b.trace.Stage(b.path.Metadata().Controller().Set(m.controller))
 	before := m.brokers
 	m.brokers = slices.Clone(r.LiveBrokers)
 	slices.SortStableFunc(m.brokers, func(x, y kafka.Broker) int { return cmp.Compare(x.ID, y.ID) })
-	if b.tracing() && (before == nil || !slices.EqualFunc(before, m.brokers, sameEndpoints)) {
-		b.set(brokersValue(m.brokers), "broker", b.id, "meta", "brokers")
+	if b.trace.Enabled() && (before == nil || !slices.EqualFunc(before, m.brokers, sameEndpoints)) {
+		b.trace.Stage(b.path.Metadata().Brokers().Set(brokersValue(m.brokers)))
 	}
-	if b.tracing() {
+	if b.trace.Enabled() {
 		for i := range r.Partitions {
 			b.stageCachedPartition(&r.Partitions[i])
 		}
 	}
 	m.partitions = m.partitions.merge(r.Partitions)
-	if b.tracing() {
+	if b.trace.Enabled() {
 		ids := make([]kafka.BrokerID, len(m.brokers))
 		for i, x := range m.brokers {
 			ids[i] = x.ID
 		}
-		b.emit(env.BrokerState, "broker "+b.id, "broker.metadata", env.Arg("controller", env.Int(m.controller)),
-			env.Arg("brokers", env.Ints(ids)), env.Arg("partitions", env.Int(len(r.Partitions))))
+		b.trace.Emit("broker "+b.id, events.MetadataUpdated{
+			Controller: m.controller, Brokers: ids, Partitions: len(r.Partitions),
+		})
 	}
 	b.proposals.metadataChanged(b)
 }
@@ -69,9 +71,9 @@ func (b *Broker) stageCachedPartition(p *partitionState) {
 	previous, known := b.CachedPartition(p.TopicPartition)
 	switch {
 	case isDeleted(p) && known:
-		b.unset("broker", b.id, "meta", "partition", p.TopicPartition.String())
+		b.trace.Stage(b.path.Metadata().Partition(p.TopicPartition.String()).Unset())
 	case !isDeleted(p) && !(known && samePartitionValue(previous, *p)):
-		b.set(partitionValue(*p), "broker", b.id, "meta", "partition", p.TopicPartition.String())
+		b.trace.Stage(b.path.Metadata().Partition(p.TopicPartition.String()).Set(partitionValue(*p)))
 	}
 }
 
@@ -157,28 +159,23 @@ func (b *Broker) CachedPartition(tp kafka.TopicPartition) (request.UpdateMetadat
 	return partitionState{}, false
 }
 
-func (m *metadataCache) dump(id string, d env.Dump) {
+func (m *metadataCache) dump(path state.MetadataCachePath, d *state.Changes) {
 	if m.controller == kafka.NoBroker && m.brokers == nil {
 		return
 	}
-	d.Set(env.Int(m.controller), "broker", id, "meta", "controller")
-	d.Set(brokersValue(m.brokers), "broker", id, "meta", "brokers")
+	d.Add(path.Controller().Set(m.controller), path.Brokers().Set(brokersValue(m.brokers)))
 	for _, p := range m.partitions {
-		d.Set(partitionValue(*p), "broker", id, "meta", "partition", p.TopicPartition.String())
+		d.Add(path.Partition(p.TopicPartition.String()).Set(partitionValue(*p)))
 	}
 }
 
-// brokersValue returns the state document record that maps broker IDs to endpoints.
-func brokersValue(brokers []kafka.Broker) env.Record {
-	record := make(env.Record, 0, len(brokers))
+// brokersValue returns the endpoints of brokers as the state document holds them.
+func brokersValue(brokers []kafka.Broker) state.Endpoints {
+	endpoints := state.Endpoints{}
 	for _, b := range brokers {
-		addresses := make([]any, len(b.Endpoints))
-		for i, e := range b.Endpoints {
-			addresses[i] = e.String()
-		}
-		record = append(record, env.Arg(b.ID.String(), addresses))
+		endpoints[b.ID.String()] = state.Names(b.Endpoints...)
 	}
-	return record.Sorted()
+	return endpoints
 }
 
 // sameEndpoints reports whether a and b are equal in the fields that brokersValue uses.
@@ -194,9 +191,9 @@ func samePartitionValue(a, b request.UpdateMetadataPartition) bool {
 		slices.Equal(a.Offline, b.Offline)
 }
 
-func partitionValue(p request.UpdateMetadataPartition) env.Record {
-	return env.NewRecord(env.Arg("controllerEpoch", env.Int(p.ControllerEpoch)), env.Arg("isr", env.Ints(p.ISR)),
-		env.Arg("leader", env.Int(p.Leader)), env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
-		env.Arg("offline", env.Ints(p.Offline)), env.Arg("replicas", env.Ints(p.Replicas)),
-		env.Arg("zkVersion", env.Int(p.ZkVersion)))
+func partitionValue(p request.UpdateMetadataPartition) state.PartitionMetadata {
+	return state.PartitionMetadata{
+		Leader: p.Leader, LeaderEpoch: p.LeaderEpoch, ISR: p.ISR, ZkVersion: p.ZkVersion,
+		ControllerEpoch: p.ControllerEpoch, Replicas: p.Replicas, OfflineReplicas: p.Offline,
+	}
 }

@@ -5,25 +5,17 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // This file holds the broker's state for each partition that it hosts, reports that state for
 // display, and has basic operations on it, such as appending records and going offline.
 
-// Roles of a hosted partition. A partition is idle until a LeaderAndIsr request names a live
-// leader. It is offline if its log could not be created or its directory has failed.
-const (
-	RoleIdle     = "idle"
-	RoleLeader   = "leader"
-	RoleFollower = "follower"
-	RoleOffline  = "offline"
-)
-
 // partition is a local replica. It mirrors kafka.cluster.Partition and HostedPartition.
 type partition struct {
 	tp          kafka.TopicPartition
-	role        string
+	role        state.Role
 	log         *Log // nil until ensureLog succeeds
 	leader      kafka.BrokerID
 	leaderEpoch int32
@@ -50,12 +42,12 @@ type followerState struct {
 }
 
 func newPartition(tp kafka.TopicPartition) *partition {
-	return &partition{tp: tp, role: RoleIdle, leader: kafka.NoLeader, leaderEpoch: -1}
+	return &partition{tp: tp, role: state.RoleIdle, leader: kafka.NoLeader, leaderEpoch: -1}
 }
 
 // ReplicaState is a snapshot of a hosted partition.
 type ReplicaState struct {
-	Role        string
+	Role        state.Role
 	Leader      kafka.BrokerID
 	LeaderEpoch int32
 	ZkVersion   int32
@@ -102,42 +94,37 @@ func (p *partition) maximalISR() []kafka.BrokerID {
 	return all
 }
 
-// visitFields calls f for each of the partition's fields in the state document.
-func (p *partition) visitFields(f func(after any, field string)) {
-	if !p.published {
-		return
+// changes returns the partition's entries in the state document. It has none until it is staged.
+func (p *partition) changes(path state.ReplicaPath) state.Changes {
+	switch {
+	case !p.published:
+		return nil
+	case p.role == state.RoleOffline:
+		return state.Changes{path.Unset(), path.Role().Set(p.role)}
 	}
-	f(p.role, "role")
-	if p.role == RoleOffline {
-		return
-	}
-	f(env.Int(p.leader), "leader")
-	f(env.Int(p.leaderEpoch), "leaderEpoch")
-	f(env.Int(p.zkVersion), "zkVersion")
-	if p.role == RoleLeader {
-		f(env.Ints(p.isr), "isr")
+	changes := state.Changes{
+		path.Role().Set(p.role),
+		path.Leader().Set(p.leader),
+		path.LeaderEpoch().Set(p.leaderEpoch),
+		path.ZkVersion().Set(p.zkVersion),
+		path.ISR().SetIf(p.role == state.RoleLeader, p.isr),
 	}
 	if p.log != nil {
-		f(p.log.EndOffset, "leo")
-		f(p.log.HighWatermark, "hw")
+		changes.Add(path.LogEndOffset().Set(p.log.EndOffset), path.HighWatermark().Set(p.log.HighWatermark))
 	}
+	return changes
 }
 
 // stagePartition adds the partition's current state to the next trace event.
 func (b *Broker) stagePartition(p *partition) {
 	p.published = true
-	if !b.tracing() {
+	if !b.trace.Enabled() {
 		return
 	}
 	name := p.tp.String()
-	if p.role == RoleOffline {
-		b.unset("broker", b.id, "replica", name)
-	} else if p.role != RoleLeader {
-		b.unset("broker", b.id, "replica", name, "isr")
-	}
-	p.visitFields(func(after any, field string) { b.set(after, "broker", b.id, "replica", name, field) })
+	b.trace.Stage(p.changes(b.path.Replica(name))...)
 	if l := b.disk.Logs[p.tp]; l != nil {
-		b.set(l.EndOffset, "broker", b.id, "log", name)
+		b.trace.Stage(b.path.Log(name).Set(l.EndOffset))
 	}
 }
 
@@ -158,10 +145,10 @@ func (p *partition) checkOrSetTopicID(id kafka.UUID) bool {
 // ReplicaManager.markPartitionOffline.
 func (b *Broker) markOffline(p *partition) {
 	b.stopFetching(p)
-	p.role, p.log, p.isr, p.proposal, p.followers = RoleOffline, nil, nil, nil, nil
+	p.role, p.log, p.isr, p.proposal, p.followers = state.RoleOffline, nil, nil, nil, nil
 	b.stagePartition(p)
-	if b.tracing() {
-		b.emit(env.BrokerState, p.tp.String(), "broker.offline")
+	if b.trace.Enabled() {
+		b.trace.Emit(p.tp.String(), events.PartitionMarkedOffline{})
 	}
 }
 
@@ -172,16 +159,16 @@ func (b *Broker) Append(tp kafka.TopicPartition, n int64) kafka.Error {
 	switch {
 	case p == nil:
 		return kafka.UNKNOWN_TOPIC_OR_PARTITION
-	case p.role == RoleOffline:
+	case p.role == state.RoleOffline:
 		return kafka.KAFKA_STORAGE_ERROR
-	case p.role != RoleLeader:
+	case p.role != state.RoleLeader:
 		return kafka.NOT_LEADER_OR_FOLLOWER
 	}
 	p.log.EndOffset += n
 	b.advanceHighWatermark(p)
 	b.stagePartition(p)
-	if b.tracing() {
-		b.emit(env.BrokerState, tp.String(), "broker.append", env.Arg("records", n), env.Arg("leo", p.log.EndOffset))
+	if b.trace.Enabled() {
+		b.trace.Emit(tp.String(), events.RecordsAppended{Records: n, LogEndOffset: p.log.EndOffset})
 	}
 	b.wakeFollowers(p)
 	b.flushSessions()

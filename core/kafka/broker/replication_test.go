@@ -6,7 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests cover replication between two brokers: fetching, log truncation, changes to the
@@ -71,13 +73,13 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 		Partitions: []request.AlterIsrPartition{
 			{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}}}}, h.proposals())
 	s, _ := leader.Hosted(t0)
-	require.Equal(t, ReplicaState{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
+	require.Equal(t, ReplicaState{Role: state.RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
 
 	require.Equal(t, kafka.NONE, leader.Append(t0, 2))
 	h.deliverAll()
 	s, _ = leader.Hosted(t0)
 	require.Equal(t, ReplicaState{
-		Role:      RoleLeader,
+		Role:      state.RoleLeader,
 		Leader:    2,
 		ZkVersion: 1,
 		ISR:       []kafka.BrokerID{2, 3},
@@ -85,7 +87,7 @@ func TestFollowerThatCatchesUpJoins(t *testing.T) {
 		HW:        2,
 	}, s)
 	s, _ = follower.Hosted(t0)
-	require.Equal(t, ReplicaState{Role: RoleFollower, Leader: 2, EndOffset: 2, HW: 2}, s)
+	require.Equal(t, ReplicaState{Role: state.RoleFollower, Leader: 2, EndOffset: 2, HW: 2}, s)
 	require.Equal(t, kafka.NOT_LEADER_OR_FOLLOWER, follower.Append(t0, 1))
 
 	sent := len(h.sent)
@@ -114,7 +116,7 @@ func TestShrinkAndExpand(t *testing.T) {
 		h.proposals()[1].Partitions)
 	s, _ = leader.Hosted(t0)
 	require.Equal(t, ReplicaState{
-		Role:      RoleLeader,
+		Role:      state.RoleLeader,
 		Leader:    2,
 		ZkVersion: 2,
 		ISR:       []kafka.BrokerID{2},
@@ -159,7 +161,7 @@ func TestTruncationAfterUncleanElection(t *testing.T) {
 	h.deliverAll()
 	require.Equal(t, int64(4), old.disk.Logs[t0].EndOffset)
 	require.Equal(t, []EpochStart{{0, 0}, {1, 3}}, old.disk.Logs[t0].Epochs)
-	require.Contains(t, old.messageKeys(), "broker.truncated")
+	require.Contains(t, old.eventNames(), events.Name(events.LogTruncated{}))
 	require.Equal(t, int64(4), old.disk.Logs[t0].HighWatermark)
 }
 
@@ -288,7 +290,7 @@ func TestInjectedProposals(t *testing.T) {
 	leader.ProposeISR([]request.AlterIsrPartition{{TopicPartition: t0, ISR: []kafka.BrokerID{2, 3}}})
 	h.deliverAll()
 	s, _ := leader.Hosted(t0)
-	require.Equal(t, ReplicaState{Role: RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
+	require.Equal(t, ReplicaState{Role: state.RoleLeader, Leader: 2, ZkVersion: 1, ISR: []kafka.BrokerID{2, 3}}, s)
 }
 
 // A follower retries after replica.fetch.backoff.ms if the leader does not know the partition yet

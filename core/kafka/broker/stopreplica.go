@@ -2,8 +2,9 @@ package broker
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file handles the controller's StopReplica request, which stops or deletes local replicas.
@@ -36,11 +37,11 @@ func (b *Broker) HandleStopReplica(r request.StopReplica) request.ControlRespons
 func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	p := b.partitions[x.TopicPartition]
 	if err := validateStopReplica(x, p); err != kafka.NONE {
-		if b.tracing() {
-			b.emitDecision(env.BrokerState, x.TopicPartition.String(), "broker.stopRefused",
-				[]env.Path{env.NewPath("broker", b.id, "replica", x.TopicPartition.String(), "leaderEpoch")},
-				env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)), env.Arg("own", env.Int(p.leaderEpoch)),
-				env.Arg("error", err.Error()))
+		if b.trace.Enabled() {
+			b.trace.Read(b.path.Replica(x.TopicPartition.String()).LeaderEpoch().Path)
+			b.trace.Emit(x.TopicPartition.String(), events.StopReplicaRejected{
+				LeaderEpoch: x.LeaderEpoch, CurrentEpoch: p.leaderEpoch, Error: err,
+			})
 		}
 		return err
 	}
@@ -50,9 +51,8 @@ func (b *Broker) stopReplica(x request.StopReplicaPartition) kafka.Error {
 	if x.Delete {
 		return b.deleteReplica(x, p)
 	}
-	if b.tracing() {
-		b.emit(env.BrokerState, x.TopicPartition.String(), "broker.stopped",
-			env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
+	if b.trace.Enabled() {
+		b.trace.Emit(x.TopicPartition.String(), events.ReplicaStopped{LeaderEpoch: x.LeaderEpoch})
 	}
 	return kafka.NONE
 }
@@ -63,7 +63,7 @@ func validateStopReplica(x request.StopReplicaPartition, p *partition) kafka.Err
 	switch {
 	case p == nil:
 		return kafka.NONE
-	case p.role == RoleOffline:
+	case p.role == state.RoleOffline:
 		return kafka.KAFKA_STORAGE_ERROR
 	case x.LeaderEpoch == kafka.NoEpoch || x.LeaderEpoch == kafka.EpochDuringDelete || x.LeaderEpoch > p.leaderEpoch:
 		return kafka.NONE
@@ -80,7 +80,7 @@ func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kaf
 			return kafka.KAFKA_STORAGE_ERROR
 		}
 		b.disk.remove(x.TopicPartition)
-		b.unset("broker", b.id, "log", name)
+		b.trace.Stage(b.path.Log(name).Unset())
 		if !b.disk.HasTopic(x.Topic) {
 			b.setLogConfig(x.Topic, nil)
 		}
@@ -88,12 +88,12 @@ func (b *Broker) deleteReplica(x request.StopReplicaPartition, p *partition) kaf
 	if p != nil {
 		delete(b.partitions, x.TopicPartition)
 		b.proposals.clear(x.TopicPartition)
-		p.role = RoleIdle
+		p.role = state.RoleIdle
 		b.wakeFollowers(p)
-		b.unset("broker", b.id, "replica", name)
+		b.trace.Stage(b.path.Replica(name).Unset())
 	}
-	if b.tracing() {
-		b.emit(env.BrokerState, name, "broker.deleted", env.Arg("leaderEpoch", env.Int(x.LeaderEpoch)))
+	if b.trace.Enabled() {
+		b.trace.Emit(name, events.ReplicaDeleted{LeaderEpoch: x.LeaderEpoch})
 	}
 	return kafka.NONE
 }

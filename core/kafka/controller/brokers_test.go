@@ -7,7 +7,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -34,7 +36,9 @@ func TestFollowerFailure(t *testing.T) {
 		"UpdateMetadata>1 live=[1 2]",
 		"UpdateMetadata>2 live=[1 2]",
 	}, cluster.sent)
-	require.Equal(t, []string{"batch.notLive"}, cluster.traceKeys(env.RequestDrop), "the StopReplica to 3 is dropped")
+	require.Equal(t, names(events.RequestSkipped{}),
+		cluster.tracedNames(droppedRequests...),
+		"the StopReplica to 3 is dropped")
 }
 
 func TestLeaderFailureAndRestart(t *testing.T) {
@@ -55,10 +59,12 @@ func TestLeaderFailureAndRestart(t *testing.T) {
 		"LeaderAndIsr>1 a-0 1/[1 3]/1 new=false",
 		"UpdateMetadata>1 live=[1 3]; a-0 1/[1 3]/1 offline=[2]",
 	}, cluster.sentTo(1), "both state machines send the same state; no empty UpdateMetadata follows")
-	require.Equal(t, []string{"psm.move", "psm.move", "rsm.move"}, cluster.traceKeys(env.StateChange))
-	lost := cluster.findEvent("replicas.offline")
-	require.Equal(t, []any{"a-0·2"}, argValue(lost, "replicas"))
-	require.Equal(t, []any{"a-0"}, argValue(lost, "leaderless"))
+	require.Equal(t,
+		names(events.PartitionStateChanged{}, events.PartitionStateChanged{}, events.ReplicaStateChanged{}),
+		cluster.tracedNames(events.PartitionStateChanged{}, events.ReplicaStateChanged{}))
+	lost := firstTraced[events.ReplicasWentOffline](cluster)
+	require.Equal(t, []string{"a-0@2"}, state.Names(lost.Replicas...))
+	require.Equal(t, []string{"a-0"}, state.Names(lost.Leaderless...))
 
 	cluster.clearLogs()
 	cluster.start(2)
@@ -119,12 +125,12 @@ func TestBounceIsHandledAsFailureThenStartup(t *testing.T) {
 	read := one.controller.ctx.liveBrokerEpochs[2]
 	require.Greater(t, read, cached)
 
-	diff := cluster.findEvent("brokers.changed")
-	require.Equal(t, []any{}, argValue(diff, "new"))
-	require.Equal(t, []any{}, argValue(diff, "dead"))
-	require.Equal(t, []any{int64(2)}, argValue(diff, "bounced"))
-	require.Equal(t, env.Zxid(cached), argValue(diff, "cached").(env.Record).Get("2"))
-	require.Equal(t, env.Zxid(read), argValue(diff, "read").(env.Record).Get("2"))
+	diff := firstTraced[events.BrokersChanged](cluster)
+	require.Empty(t, diff.New)
+	require.Empty(t, diff.Dead)
+	require.Equal(t, ids(2), diff.Bounced)
+	require.Equal(t, state.TagZxid(cached), diff.CachedEpochs["2"])
+	require.Equal(t, state.TagZxid(read), diff.StoredEpochs["2"])
 
 	require.Equal(t, "3/[3]/1", cluster.state("a-0"))
 	require.Equal(t, "3/[3]/1", cluster.state("a-1"))
@@ -159,7 +165,7 @@ func TestBounceIsMissedWithoutBrokerEpochs(t *testing.T) {
 	one.disabledGuards[env.GuardBrokerEpoch] = true
 	cluster.clearLogs()
 	bounce(cluster, two)
-	require.Equal(t, []any{}, argValue(cluster.findEvent("brokers.changed"), "bounced"))
+	require.Empty(t, firstTraced[events.BrokersChanged](cluster).Bounced)
 	require.Equal(t, "2/[2 1]/0", cluster.state("a-0"), "the bounce is not detected")
 	require.Empty(t, cluster.sent)
 }
@@ -190,10 +196,10 @@ func TestNewBouncedDeadInOneEvent(t *testing.T) {
 		}
 	}
 	bounce(cluster, two)
-	diff := cluster.findEvent("brokers.changed")
-	require.Equal(t, []any{int64(4)}, argValue(diff, "new"))
-	require.Equal(t, []any{int64(3)}, argValue(diff, "dead"))
-	require.Equal(t, []any{int64(2)}, argValue(diff, "bounced"))
+	diff := firstTraced[events.BrokersChanged](cluster)
+	require.Equal(t, ids(4), diff.New)
+	require.Equal(t, ids(3), diff.Dead)
+	require.Equal(t, ids(2), diff.Bounced)
 	// The bounce of broker 2 is handled first and elects broker 3, which is dead but still cached
 	// as live. Handling the failure of broker 3 then requires a second election.
 	require.Equal(t, []string{

@@ -7,7 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests cover the delivery of requests to an unreachable broker.
@@ -24,7 +26,7 @@ func TestChannelRetriesTheSameRequest(t *testing.T) {
 	cluster.createTopic("b", ids(2))
 	require.Equal(t, []string{"LeaderAndIsr>2 b-0 2/[2]/0 new=true"}, cluster.sentTo(2),
 		"the UpdateMetadata waits behind it")
-	require.Len(t, cluster.doc.Names("lane", "1>2"), 2, "the failed request is queued again")
+	require.Len(t, state.Requests.At("1>2").Names(cluster.doc), 2, "the failed request is queued again")
 	one.fireTimer("retry 2")
 	require.Len(t, cluster.sentTo(2), 2)
 	fail = false
@@ -35,7 +37,7 @@ func TestChannelRetriesTheSameRequest(t *testing.T) {
 		"LeaderAndIsr>2 b-0 2/[2]/0 new=true",
 		"UpdateMetadata>2 live=[1 2 3]; b-0 2/[2]/0 offline=[]",
 	}, cluster.sentTo(2))
-	require.Empty(t, cluster.doc.Names("lane", "1>2"))
+	require.Empty(t, state.Requests.At("1>2").Names(cluster.doc))
 	require.Len(t, cluster.sentTo(3), 1, "other brokers are not blocked")
 }
 
@@ -50,7 +52,7 @@ func TestRemoveBrokerDiscardsQueuedRequests(t *testing.T) {
 	cluster.createTopic("b", ids(2, 1))
 	cluster.kill(two)
 	require.Empty(t, one.timers, "the retry timer is canceled")
-	require.Empty(t, cluster.doc.Names("lane", "1>2"))
-	require.False(t, cluster.doc.Has("channel", "1", "2"))
-	require.Equal(t, []any{"r13", "r15"}, argValue(cluster.findEvent("channel.close"), "dropped"))
+	require.Empty(t, state.Requests.At("1>2").Names(cluster.doc))
+	require.False(t, state.Channel("1", "2").Exists(cluster.doc))
+	require.Equal(t, []string{"r13", "r15"}, firstTraced[events.ChannelClosed](cluster).Dropped)
 }

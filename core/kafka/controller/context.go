@@ -275,19 +275,19 @@ func (ctx *controllerContext) isTopicQueuedUpForDeletion(topic string) bool {
 }
 
 func (ctx *controllerContext) markToBeDeleted(topic string, present bool) {
-	ctx.mark(ctx.topicsToBeDeleted, "topicsToBeDeleted", topic, present)
+	ctx.mark(ctx.topicsToBeDeleted, ctx.trace.cache.TopicsToBeDeleted(), topic, present)
 }
 
 func (ctx *controllerContext) markDeletionStarted(topic string, present bool) {
-	ctx.mark(ctx.topicsWithDeletionStarted, "topicsWithDeletionStarted", topic, present)
+	ctx.mark(ctx.topicsWithDeletionStarted, ctx.trace.cache.TopicsWithDeletionStarted(), topic, present)
 }
 
 func (ctx *controllerContext) markIneligible(topic string, present bool) {
-	ctx.mark(ctx.topicsIneligibleForDeletion, "topicsIneligibleForDeletion", topic, present)
+	ctx.mark(ctx.topicsIneligibleForDeletion, ctx.trace.cache.TopicsIneligibleForDeletion(), topic, present)
 }
 
-// mark adds topic to s or removes it. name is the set's name in the state document.
-func (ctx *controllerContext) mark(s set[string], name, topic string, present bool) {
+// mark adds topic to s or removes it. path is the set's place in the state document.
+func (ctx *controllerContext) mark(s set[string], path setPath, topic string, present bool) {
 	if s.has(topic) == present {
 		return
 	}
@@ -296,7 +296,7 @@ func (ctx *controllerContext) mark(s set[string], name, topic string, present bo
 	} else {
 		delete(s, topic)
 	}
-	ctx.trace.setMember(name, topic, present)
+	ctx.trace.setMember(path, topic, present)
 }
 
 func (ctx *controllerContext) markReassigning(tp kafka.TopicPartition, present bool) {
@@ -308,7 +308,7 @@ func (ctx *controllerContext) markReassigning(tp kafka.TopicPartition, present b
 	} else {
 		delete(ctx.partitionsBeingReassigned, tp)
 	}
-	ctx.trace.setMember("partitionsBeingReassigned", tp.String(), present)
+	ctx.trace.setMember(ctx.trace.cache.PartitionsBeingReassigned(), tp.String(), present)
 }
 
 func (ctx *controllerContext) topicsBeingReassigned() set[string] {

@@ -5,6 +5,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 )
 
@@ -78,7 +79,7 @@ func (c *Controller) doControlledShutdown(
 	led = ctx.order.PartitionSubset(len(hosted), led)
 	followed = ctx.order.PartitionSubset(len(hosted), followed)
 	c.trace.controlledShutdownStarted(id, led, followed)
-	s := &electionStrategy{kind: controlledShutdownElection}
+	s := &electionStrategy{kind: events.ControlledShutdownStrategy}
 	if _, err := c.partitionStateMachine.handleStateChanges(led, kafka.OnlinePartition, s); err != nil {
 		return nil, err
 	}

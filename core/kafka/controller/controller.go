@@ -4,6 +4,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 )
 
@@ -91,7 +92,7 @@ func New(config Config, e env.Env, zk *zkclient.Client, net request.Transport) *
 		brokerHandlers:     set[kafka.BrokerID]{},
 		topicHandlers:      set[string]{},
 	}
-	c.batch = newRequestBatch("controller", c)
+	c.batch = newRequestBatch(state.ControllerBatch, c)
 	c.partitionStateMachine = newPartitionStateMachine(c)
 	c.replicaStateMachine = newReplicaStateMachine(c)
 	c.deletionManager = newTopicDeletionManager(c)

@@ -8,6 +8,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -40,7 +41,7 @@ func TestLosingTheElectionRace(t *testing.T) {
 	require.True(t, raced)
 	require.False(t, two.controller.IsActive())
 	require.Equal(t, kafka.BrokerID(3), two.controller.ActiveControllerID())
-	require.Contains(t, cluster.traceKeys(env.ContextUpdate), "elect.lost")
+	require.NotEmpty(t, traced[events.ControllerElectionLost](cluster))
 	data, _, _ := cluster.store.Node("/controller_epoch")
 	require.Equal(t, "2", string(data), "the loser's multi had no effect")
 }
@@ -67,7 +68,7 @@ func TestControllerSessionExpiration(t *testing.T) {
 	require.Equal(t, kafka.BrokerID(2), one.controller.ActiveControllerID())
 	require.Equal(t, int32(0), one.controller.Epoch())
 	require.True(t, two.controller.ctx.isLive(1), "registered again")
-	require.Equal(t, []string{"event.preempt"}, cluster.traceKeys(env.EventPreempt))
+	require.Len(t, traced[events.EventPreempted](cluster), 1)
 }
 
 func TestZombieIsFencedDuringBrokerChange(t *testing.T) {
@@ -93,8 +94,9 @@ func TestZombieIsFencedDuringBrokerChange(t *testing.T) {
 	require.False(t, one.controller.IsActive())
 	require.Equal(t, int32(0), one.controller.Epoch())
 	require.Equal(t, "3/[3 2]/0", cluster.state("a-0"), "the write was fenced")
-	require.Equal(t, []string{"controller.moved"}, cluster.traceKeys(env.EventFail))
-	require.Contains(t, cluster.traceKeys(env.StateChangeFailed), "psm.moved")
+	require.Equal(t, names(events.ControllerMoved{}),
+		cluster.tracedNames(eventFailures...))
+	require.NotEmpty(t, traced[events.PartitionStateChangesFenced](cluster))
 }
 
 func TestZombieOverwritesStateWithoutFencing(t *testing.T) {
@@ -131,12 +133,12 @@ func TestFencedWriteLeavesBatchUnusable(t *testing.T) {
 	cluster.kill(three)
 	require.Equal(t, "1/[1 3]/0", cluster.state("a-0"))
 	require.True(t, one.controller.IsActive(), "/controller still names it")
-	require.Contains(t, cluster.traceKeys(env.StateChangeFailed), "rsm.moved")
+	require.NotEmpty(t, traced[events.ReplicaStateChangesFenced](cluster))
 	require.ErrorContains(t, one.controller.replicaStateMachine.batch.newBatch(), "StopReplica")
 	cluster.clearLogs()
 	cluster.do(zk.Op{Kind: zk.Delete, Path: "/controller", Version: zk.AnyVersion})
 	require.True(t, one.controller.IsActive(), "it is elected again")
-	require.Contains(t, cluster.traceKeys(env.StateChangeFailed), "rsm.error")
+	require.NotEmpty(t, traced[events.ReplicaStateChangesAborted](cluster))
 	require.Equal(t, "1/[1 3]/0", cluster.state("a-0"), "the dead broker stays in the ISR")
 }
 

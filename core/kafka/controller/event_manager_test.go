@@ -6,18 +6,19 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
 // These tests cover the event queue and the event thread. Several are ported from Kafka's
 // ControllerEventManagerTest, with trace timestamps in place of Kafka's timing metrics.
 
-// eventTimes returns the times of the trace events of one kind for the named controller event.
-func (cluster *testCluster) eventTimes(kind env.Kind, name string) (out []int64) {
+// eventTimes returns the times of the trace events of one type for the named controller event.
+func (cluster *testCluster) eventTimes(like events.Event, name string) (out []int64) {
 	for i, n := range cluster.events {
-		if n.Kind == kind && n.Entity == name {
+		if events.Name(n.Data) == events.Name(like) && n.Entity == name {
 			out = append(out, cluster.times[i])
 		}
 	}
@@ -58,15 +59,8 @@ func TestClearAndPutPreemptsOldestFirst(t *testing.T) {
 	require.False(t, expire.started)
 	require.Same(t, expire, q.take())
 	require.True(t, currentEventID.started)
-	require.Equal(t, []string{
-		"event.put",
-		"event.put",
-		"event.put",
-		"event.preempt",
-		"event.preempt",
-		"event.put",
-	},
-		p.cluster.traceKeys(env.EventPut, env.EventPreempt))
+	queued, dropped := events.EventQueued{}, events.EventPreempted{}
+	require.Equal(t, names(queued, queued, queued, dropped, dropped, queued), p.cluster.tracedNames(queued, dropped))
 }
 
 func TestPreemptedRequestsGetErrorResponses(t *testing.T) {
@@ -96,9 +90,9 @@ func TestEventIsProcessedOnce(t *testing.T) {
 		broker:     1,
 	})
 	cluster.run()
-	require.Equal(t, []string{"event.put", "event.take", "event.done"},
-		cluster.traceKeys(env.EventPut, env.EventTake, env.EventDone))
-	require.Len(t, cluster.eventTimes(env.EventDone, "UpdateMetadataResponseReceived"), 1)
+	require.Equal(t, names(events.EventQueued{}, events.EventStarted{}, events.EventFinished{}),
+		cluster.tracedNames(events.EventQueued{}, events.EventStarted{}, events.EventFinished{}))
+	require.Len(t, cluster.eventTimes(events.EventFinished{}, "UpdateMetadataResponseReceived"), 1)
 }
 
 func TestEventQueueTime(t *testing.T) {
@@ -114,8 +108,8 @@ func TestEventQueueTime(t *testing.T) {
 	p.controller.putEvent(topicChangeEvent)
 	p.controller.putEvent(topicChangeEvent)
 	cluster.run()
-	require.Equal(t, []int64{begin, begin}, cluster.eventTimes(env.EventPut, "TopicChange"))
-	require.Equal(t, []int64{begin, begin + 500}, cluster.eventTimes(env.EventTake, "TopicChange"),
+	require.Equal(t, []int64{begin, begin}, cluster.eventTimes(events.EventQueued{}, "TopicChange"))
+	require.Equal(t, []int64{begin, begin + 500}, cluster.eventTimes(events.EventStarted{}, "TopicChange"),
 		"in the queue for 0 and for 500 ms")
 }
 
@@ -125,7 +119,7 @@ func TestStateReflectsCurrentEvent(t *testing.T) {
 	cluster.createTopic("a", ids(1))
 	cluster.clearLogs()
 	var during State
-	cluster.dumps = append(cluster.dumps, func(env.Dump) { // runs on every trace event
+	cluster.dumps = append(cluster.dumps, func(*state.Changes) { // runs on every trace event
 		if p.controller.currentEventID != "" {
 			during = p.controller.state
 		}
@@ -136,9 +130,9 @@ func TestStateReflectsCurrentEvent(t *testing.T) {
 	require.Equal(t, StateAutoLeaderBalance, during)
 	require.EqualValues(t, 6, during)
 	require.Equal(t, StateIdle, p.controller.state)
-	require.Len(t, cluster.eventTimes(env.EventTake, "AutoPreferredReplicaLeaderElection"), 1,
+	require.Len(t, cluster.eventTimes(events.EventStarted{}, "AutoPreferredReplicaLeaderElection"), 1,
 		"one tick of AutoLeaderBalanceRateAndTimeMs")
-	require.Len(t, cluster.eventTimes(env.EventDone, "AutoPreferredReplicaLeaderElection"), 1)
+	require.Len(t, cluster.eventTimes(events.EventFinished{}, "AutoPreferredReplicaLeaderElection"), 1)
 }
 
 func TestShutdownPreemptsQueuedEventsAndWaits(t *testing.T) {
@@ -177,6 +171,7 @@ func TestShutdownPreemptsQueuedEventsAndWaits(t *testing.T) {
 	cluster.run()
 	require.True(t, down)
 	require.Equal(t, 2, preempted)
-	require.Equal(t, []string{"event.preempt", "event.preempt"}, cluster.traceKeys(env.EventPreempt))
-	require.Empty(t, cluster.eventTimes(env.EventTake, "ReplicaLeaderElection"), "a preempted event is never processed")
+	require.Len(t, traced[events.EventPreempted](cluster), 2)
+	require.Empty(t, cluster.eventTimes(events.EventStarted{}, "ReplicaLeaderElection"),
+		"a preempted event is never processed")
 }

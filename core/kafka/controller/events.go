@@ -2,8 +2,9 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file defines the events that the controller queues and processes one at a time.
@@ -15,7 +16,7 @@ type event interface {
 	// state returns the state that the controller reports while it processes the event.
 	state() State
 	// traceArgs describes the payload. The implementations are in trace_events.go.
-	traceArgs() []env.Field
+	traceArgs() []state.Field
 }
 
 // State identifies the kind of event being processed. It mirrors ControllerState.
@@ -108,7 +109,7 @@ func (topicUncleanLeaderElectionEnable) state() State {
 type replicaLeaderElection struct {
 	partitions []kafka.TopicPartition
 	election   electionType
-	trigger    electionTrigger
+	trigger    events.Trigger
 	reply      func(map[kafka.TopicPartition]ElectionResult) // nil unless a client is waiting
 }
 

@@ -186,7 +186,7 @@ func (c *Controller) onControllerResignation() {
 	c.channelManager.shutdown()
 
 	// Kafka 2.8.2 does not clear the batches here; see requestBatch.newBatch for the consequence.
-	if c.env.Fix(env.FixBatchAfterMove) {
+	if c.env.Fix(env.FixClearBatchOnResign) {
 		for _, b := range []*requestBatch{c.batch, c.replicaStateMachine.batch, c.partitionStateMachine.batch} {
 			b.clear()
 		}

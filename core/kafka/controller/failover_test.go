@@ -5,7 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -84,9 +85,7 @@ func TestFailedFailoverDeletesController(t *testing.T) {
 		}
 	}
 	one := cluster.start(1)
-	require.Equal(t, []string{"elect.failed"}, filter(cluster.traceKeys(env.ContextUpdate), func(k string) bool {
-		return k == "elect.failed"
-	}))
+	require.Len(t, traced[events.FailoverFailed](cluster), 1)
 	require.True(t, one.controller.IsActive())
 	require.Equal(t, int32(2), one.controller.Epoch())
 }
@@ -99,6 +98,6 @@ func TestShutdownResignsAndKeepsTheZNode(t *testing.T) {
 	require.Equal(t, int32(0), one.controller.Epoch())
 	_, _, found := cluster.store.Node("/controller")
 	require.True(t, found)
-	require.Empty(t, cluster.doc.Names("ctx", "1"))
-	require.Empty(t, cluster.doc.Names("channel", "1"))
+	require.False(t, state.Context("1").Exists(cluster.doc))
+	require.Empty(t, state.Channels.At("1").Names(cluster.doc))
 }

@@ -10,7 +10,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/trace"
 )
@@ -116,21 +118,20 @@ func (p *testBroker) Trace(n env.TraceEvent) {
 	}
 	cluster.events = append(cluster.events, n)
 	cluster.times = append(cluster.times, cluster.now)
-	cluster.checkMessage(n)
 	if cluster.skipDumpCheck {
 		return
 	}
-	full := trace.NewDocument()
+	var full state.Changes
 	for _, dump := range cluster.dumps {
-		dump(full)
+		dump(&full)
 	}
 	for _, q := range cluster.brokers {
-		q.controller.Dump(full)
-		q.zk.Dump(full)
+		q.controller.Dump(&full)
+		q.zk.Dump(&full)
 	}
-	if diff, ok := cluster.doc.FirstDifference(full); ok {
-		require.Fail(cluster.t, "the state document differs from the dump", "after %s %s: %v: document %v, dump %v",
-			n.Kind, n.Msg, diff.Path, diff.Before, diff.After)
+	if diff, ok := cluster.doc.FirstDifference(trace.NewDocument(full...)); ok {
+		require.Fail(cluster.t, "the state document differs from the dump", "after %s: %v: document %v, dump %v",
+			events.Name(n.Data), diff.Path, diff.Before, diff.After)
 	}
 }
 
@@ -147,9 +148,8 @@ func (p *testBroker) Send(
 		return
 	}
 	p.Trace(env.TraceEvent{
-		Kind:    env.RequestSend,
-		Msg:     "net.send",
-		Changes: []env.Change{env.Unset("lane", p.id.String()+">"+c.To.String(), id)},
+		Data:    events.NewRequestSent(r, c.To),
+		Changes: state.Changes{state.Request(p.id.String()+">"+c.To.String(), id).Unset()},
 	})
 	cluster.sent = append(cluster.sent, requestText(c.To, r))
 	if l, ok := r.(request.LeaderAndIsr); ok {

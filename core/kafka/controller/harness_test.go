@@ -9,7 +9,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
@@ -45,7 +47,7 @@ type testCluster struct {
 	beforeZk      func(p *testBroker, ops []zk.Op) // runs before requests reach ZooKeeper
 	stubZk        func(op zk.Op) (zk.Result, bool) // may replace ZooKeeper's result
 	respond       func(to kafka.BrokerID, r request.Request) (request.ControlResponse, error)
-	dumps         []func(env.Dump) // for components that are tested without a broker
+	dumps         []func(*state.Changes) // for components that are tested without a broker
 	skipDumpCheck bool
 	tracingOff    bool
 }
@@ -140,13 +142,15 @@ func (cluster *testCluster) kill(p *testBroker) {
 // removeBrokerState removes a dead broker from the cluster and the state document.
 func (cluster *testCluster) removeBrokerState(p *testBroker) {
 	cluster.brokers = slices.DeleteFunc(cluster.brokers, func(o *testBroker) bool { return o == p })
-	for _, component := range []string{"ctl", "queue", "ctx", "batch", "channel", "metric", "handler"} {
-		cluster.doc.Set(nil, component, p.id.String())
-	}
-	for _, channel := range cluster.doc.Names("lane") {
+	changes := state.ProcessExit(p.id.String())
+	changes.Add(state.Broker(p.id.String()).Unset()) // a stub broker has no state of its own
+	for _, channel := range state.Requests.Names(cluster.doc) {
 		if strings.HasPrefix(channel, p.id.String()+">") {
-			cluster.doc.Set(nil, "lane", channel)
+			changes.Add(state.Requests.At(channel).Unset())
 		}
+	}
+	for _, change := range changes {
+		cluster.doc.Change(change, nil)
 	}
 }
 
@@ -236,35 +240,54 @@ func (cluster *testCluster) clearLogs() {
 	cluster.sent, cluster.zkRequests, cluster.events, cluster.times = nil, nil, nil, nil
 }
 
-// traceKeys returns the message keys of the trace events of the given kinds.
-func (cluster *testCluster) traceKeys(kinds ...env.Kind) []string {
-	var out []string
+// names returns the names of the types of trace events.
+func names(types ...events.Event) (out []string) {
+	for _, e := range types {
+		out = append(out, events.Name(e))
+	}
+	return out
+}
+
+// Groups of trace events, for tracedNames.
+var (
+	droppedRequests = []events.Event{events.RequestSkipped{}, events.RequestHasNoChannel{}, events.RequestRetried{}}
+	eventFailures   = []events.Event{events.ControllerMoved{}, events.EventFailed{}, events.ReassignmentFailed{}}
+
+	transitionFailures = []events.Event{
+		events.PartitionStateChangeInvalid{}, events.PartitionStateChangeFailed{},
+		events.PartitionStateChangesFenced{}, events.PartitionStateChangesAborted{},
+		events.NoLiveReplica{}, events.LeaderElectionRetried{},
+		events.ReplicaStateChangeInvalid{}, events.ReplicaStateChangeFailed{},
+		events.ReplicaStateChangesFenced{}, events.ReplicaStateChangesAborted{},
+		events.NewReplicaIsLeader{}, events.ReplicaNotAssigned{},
+	}
+)
+
+// tracedNames returns the names of the logged trace events that have one of the given types.
+func (cluster *testCluster) tracedNames(types ...events.Event) (out []string) {
 	for _, n := range cluster.events {
-		if slices.Contains(kinds, n.Kind) {
-			out = append(out, n.Msg)
+		if name := events.Name(n.Data); slices.Contains(names(types...), name) {
+			out = append(out, name)
 		}
 	}
 	return out
 }
 
-// findEvent returns the first trace event with the given message key.
-func (cluster *testCluster) findEvent(key string) env.TraceEvent {
+// traced returns the logged trace events of type T.
+func traced[T events.Event](cluster *testCluster) (out []T) {
 	for _, n := range cluster.events {
-		if n.Msg == key {
-			return n
+		if e, ok := n.Data.(T); ok {
+			out = append(out, e)
 		}
 	}
-	require.Fail(cluster.t, "no trace event "+key)
-	return env.TraceEvent{}
+	return out
 }
 
-func argValue(n env.TraceEvent, name string) any {
-	for _, a := range n.Args {
-		if a.Name == name {
-			return a.Value
-		}
-	}
-	return nil
+// firstTraced returns the first logged trace event of type T.
+func firstTraced[T events.Event](cluster *testCluster) T {
+	all := traced[T](cluster)
+	require.NotEmpty(cluster.t, all, "no trace event %T", *new(T))
+	return all[0]
 }
 
 // sentTo returns the requests sent to one broker.
@@ -283,24 +306,4 @@ func (cluster *testCluster) stateWrites() []string {
 		}
 	}
 	return out
-}
-
-// messageArgs maps each message key to its declared argument names.
-var messageArgs = func() map[string][]string {
-	args := map[string][]string{"net.send": nil}
-	for _, m := range slices.Concat(Messages, zkclient.Messages) {
-		args[m.Key] = m.Args
-	}
-	return args
-}()
-
-// checkMessage asserts that a trace event's key and arguments match their declaration.
-func (cluster *testCluster) checkMessage(n env.TraceEvent) {
-	want, listed := messageArgs[n.Msg]
-	require.True(cluster.t, listed, "the key %q is not listed", n.Msg)
-	var got []string
-	for _, a := range n.Args {
-		got = append(got, a.Name)
-	}
-	require.ElementsMatch(cluster.t, want, got, n.Msg)
 }

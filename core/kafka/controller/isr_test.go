@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -76,7 +75,7 @@ func TestFencedAlterIsrDoesNotResign(t *testing.T) {
 	cluster.apply(zk.Op{Kind: zk.Set, Path: "/controller_epoch", Data: []byte("5"), Version: -1})
 	require.Equal(t, kafka.UNKNOWN_SERVER_ERROR, cluster.alterIsr(one, 1, "a-0", 0, ids(1), 0).Error)
 	require.True(t, one.controller.IsActive())
-	require.Empty(t, cluster.traceKeys(env.EventFail))
+	require.Empty(t, cluster.tracedNames(eventFailures...))
 }
 
 func TestIsrChangeAndLogDirNotifications(t *testing.T) {
@@ -120,5 +119,5 @@ func TestIsrChangeAndLogDirNotifications(t *testing.T) {
 		_, stat, _ := cluster.store.Node(path)
 		require.Zero(t, stat.NumChildren, path)
 	}
-	require.Empty(t, cluster.traceKeys(env.EventFail))
+	require.Empty(t, cluster.tracedNames(eventFailures...))
 }

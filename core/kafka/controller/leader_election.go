@@ -1,6 +1,9 @@
 package controller
 
-import "controllerscope/core/kafka"
+import (
+	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
+)
 
 // This file handles preferred and unclean leader elections that an operator requests through the
 // ElectLeaders API, the znode /admin/preferred_replica_election, or a config change. The partition
@@ -15,19 +18,6 @@ const (
 )
 
 func (t electionType) String() string { return [...]string{"PREFERRED", "UNCLEAN"}[t] }
-
-// electionTrigger is the origin of an election request. It mirrors ElectionTrigger.
-type electionTrigger uint8
-
-const (
-	autoTriggered electionTrigger = iota
-	zkTriggered
-	adminClientTriggered
-)
-
-func (t electionTrigger) String() string {
-	return [...]string{"AutoTriggered", "ZkTriggered", "AdminClientTriggered"}[t]
-}
 
 // ElectionResult is the outcome of [Controller.ElectLeaders] for one partition.
 type ElectionResult struct {
@@ -49,7 +39,7 @@ func (c *Controller) ElectLeaders(
 	c.putEvent(replicaLeaderElection{
 		partitions: partitions,
 		election:   t,
-		trigger:    adminClientTriggered,
+		trigger:    events.AdminClientTriggered,
 		reply:      reply,
 	})
 }
@@ -63,7 +53,7 @@ func (c *Controller) processReplicaLeaderElection(ev replicaLeaderElection) erro
 		return nil
 	}
 	partitions := c.ctx.order.PartitionSet(ev.partitions)
-	if ev.trigger != adminClientTriggered {
+	if ev.trigger != events.AdminClientTriggered {
 		exists, err := c.registerPreferredElectionHandler()
 		if err != nil || !exists {
 			return err
@@ -128,15 +118,15 @@ func (c *Controller) electionNeeded(tp kafka.TopicPartition, t electionType) (bo
 // onReplicaElection elects leaders for partitions. Only an admin client's request overrides
 // unclean.leader.election.enable. It mirrors KafkaController.onReplicaElection.
 func (c *Controller) onReplicaElection(
-	partitions []kafka.TopicPartition, kind electionType, trigger electionTrigger,
+	partitions []kafka.TopicPartition, kind electionType, trigger events.Trigger,
 ) (electionOutcomes, error) {
-	s := &electionStrategy{kind: preferredReplicaElection}
+	s := &electionStrategy{kind: events.PreferredStrategy}
 	if kind == uncleanElection {
-		s = offlineStrategy(trigger == adminClientTriggered)
+		s = offlineStrategy(trigger == events.AdminClientTriggered)
 	}
 	c.trace.electionRequested(partitions, kind, trigger)
 	results, err := c.partitionStateMachine.handleStateChanges(partitions, kafka.OnlinePartition, s)
-	if trigger == adminClientTriggered {
+	if trigger == events.AdminClientTriggered {
 		return results, err
 	}
 	if cleanErr := c.removePartitionsFromPreferredReplicaElection(partitions, trigger); cleanErr != nil {
@@ -168,7 +158,7 @@ func (c *Controller) resumePreferredReplicaElections() error {
 		}
 	}
 	c.trace.pendingElectionsLoaded(listed, pending)
-	_, err = c.onReplicaElection(pending, preferredElection, zkTriggered)
+	_, err = c.onReplicaElection(pending, preferredElection, events.ZkTriggered)
 	return err
 }
 
@@ -176,7 +166,7 @@ func (c *Controller) resumePreferredReplicaElections() error {
 // from the znode, it deletes the znode, even after failed elections, and enqueues an event that
 // sets the watch again. It mirrors KafkaController.removePartitionsFromPreferredReplicaElection.
 func (c *Controller) removePartitionsFromPreferredReplicaElection(
-	partitions []kafka.TopicPartition, trigger electionTrigger,
+	partitions []kafka.TopicPartition, trigger events.Trigger,
 ) error {
 	for _, tp := range partitions {
 		info, ok := c.ctx.leadership(tp)
@@ -185,13 +175,13 @@ func (c *Controller) removePartitionsFromPreferredReplicaElection(
 		}
 		c.trace.preferredElectionFinished(tp, info.Leader, c.ctx.assignment(tp).Replicas[0])
 	}
-	if trigger != zkTriggered {
+	if trigger != events.ZkTriggered {
 		return nil
 	}
 	if err := c.zk.DeletePreferredReplicaElection(c.ctx.epochZkVersion); err != nil {
 		return err
 	}
-	c.putEvent(replicaLeaderElection{election: preferredElection, trigger: zkTriggered})
+	c.putEvent(replicaLeaderElection{election: preferredElection, trigger: events.ZkTriggered})
 	return nil
 }
 

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -78,7 +78,7 @@ func TestUncleanElection(t *testing.T) {
 			cluster.clearLogs()
 			cluster.kill(two)
 			require.Equal(t, "3/[3]/1", cluster.state("a-0"))
-			require.Contains(t, cluster.traceKeys(env.ContextUpdate), "election.unclean")
+			require.NotEmpty(t, traced[events.UncleanLeaderChosen](cluster))
 		})
 	}
 }

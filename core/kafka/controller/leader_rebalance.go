@@ -5,6 +5,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 )
 
 // This file implements auto.leader.rebalance.enable. A restarted broker comes back as a follower,
@@ -90,7 +91,7 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 			return !c.isRebalanceBlocked(tp) && ctx.allTopics.has(tp.Topic) &&
 				ctx.isReplicaOnline(b, tp) && slices.Contains(info.ISR, b)
 		})
-		if _, err := c.onReplicaElection(candidates, preferredElection, autoTriggered); err != nil {
+		if _, err := c.onReplicaElection(candidates, preferredElection, events.AutoTriggered); err != nil {
 			return err
 		}
 	}
@@ -100,7 +101,7 @@ func (c *Controller) checkAndTriggerAutoLeaderRebalance() error {
 // isRebalanceBlocked reports whether a reassignment prevents rebalancing tp. In Kafka 2.8.2, any
 // reassignment blocks the whole cluster.
 func (c *Controller) isRebalanceBlocked(tp kafka.TopicPartition) bool {
-	if c.env.Fix(env.FixRebalanceForeign) {
+	if c.env.Fix(env.FixRebalanceDuringReassignment) {
 		return c.ctx.partitionsBeingReassigned.has(tp)
 	}
 	return len(c.ctx.partitionsBeingReassigned) > 0

@@ -36,6 +36,15 @@ func (g gauges) list() []gauge {
 	}
 }
 
+// MetricNames returns the names of the metrics that the controller publishes in the state document.
+func MetricNames() []string {
+	names := []string{"ActiveControllerCount", "EventQueueSize"}
+	for _, g := range (gauges{}).list() {
+		names = append(names, g.name)
+	}
+	return names
+}
+
 // updateMetrics recomputes the gauges on the active controller. It mirrors
 // KafkaController.updateMetrics.
 func (c *Controller) updateMetrics() {

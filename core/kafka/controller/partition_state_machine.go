@@ -2,6 +2,7 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -35,7 +36,7 @@ func newPartitionStateMachine(c *Controller) *partitionStateMachine {
 		ctx:    c.ctx,
 		zk:     c.zk,
 		trace:  c.trace,
-		batch:  newRequestBatch("psm", c),
+		batch:  newRequestBatch(state.PartitionStateMachineBatch, c),
 	}
 }
 

@@ -3,6 +3,7 @@ package controller
 import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/election"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -14,30 +15,12 @@ import (
 // electionStrategy selects the rule for choosing a leader. It mirrors
 // PartitionLeaderElectionStrategy.
 type electionStrategy struct {
-	kind         strategyKind
-	allowUnclean bool // for offlineElection: overrides unclean.leader.election.enable
-}
-
-type strategyKind uint8
-
-const (
-	offlineElection strategyKind = iota
-	reassignElection
-	preferredReplicaElection
-	controlledShutdownElection
-)
-
-func (k strategyKind) String() string {
-	return [...]string{
-		"OfflinePartitionLeaderElectionStrategy",
-		"ReassignPartitionLeaderElectionStrategy",
-		"PreferredReplicaPartitionLeaderElectionStrategy",
-		"ControlledShutdownPartitionLeaderElectionStrategy",
-	}[k]
+	kind         events.Strategy
+	allowUnclean bool // for events.OfflineStrategy: overrides unclean.leader.election.enable
 }
 
 func offlineStrategy(allowUnclean bool) *electionStrategy {
-	return &electionStrategy{offlineElection, allowUnclean}
+	return &electionStrategy{events.OfflineStrategy, allowUnclean}
 }
 
 // electionOutcome is a partition's new leader and ISR, or the reason why its election failed.
@@ -99,7 +82,7 @@ func (m *partitionStateMachine) doElectLeaderForPartitions(
 		return nil, nil
 	}
 	unclean := map[kafka.TopicPartition]uncleanPermission{}
-	if s.kind == offlineElection {
+	if s.kind == events.OfflineStrategy {
 		if unclean, err = m.collectUncleanLeaderElectionState(candidates, s.allowUnclean, results); err != nil {
 			return nil, err
 		}
@@ -115,8 +98,7 @@ func (m *partitionStateMachine) doElectLeaderForPartitions(
 		}
 		chosen, ok := m.chooseLeader(s, c, unclean[c.tp])
 		if !ok {
-			results[c.tp] = electionOutcome{err: stateChangeFailed(
-				"failed to elect a leader for %s under strategy %s", c.tp, s.kind)}
+			results[c.tp] = electionOutcome{err: noEligibleLeaderError{c.tp, s.kind}}
 			continue
 		}
 		recipients[c.tp] = chosen.Recipients
@@ -177,13 +159,13 @@ func (m *partitionStateMachine) chooseLeader(
 	a := ctx.assignment(c.tp)
 	var r election.Result
 	switch s.kind {
-	case offlineElection:
+	case events.OfflineStrategy:
 		r = election.Offline(c.state, a.Replicas, online, unclean.allowed)
-	case reassignElection:
+	case events.ReassignStrategy:
 		r = election.Reassign(c.state, a.Target(), online)
-	case preferredReplicaElection:
+	case events.PreferredStrategy:
 		r = election.Preferred(c.state, a.Replicas, online)
-	case controlledShutdownElection:
+	case events.ControlledShutdownStrategy:
 		reachable := func(b kafka.BrokerID) bool {
 			return ctx.isReplicaOnlineOrShuttingDown(b, c.tp)
 		}

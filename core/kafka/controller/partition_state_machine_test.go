@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -105,7 +105,7 @@ func TestPartitionOnlineToOnlineIncrementsLeaderEpoch(t *testing.T) {
 	}
 	cluster.clearLogs()
 	require.Equal(t, kafka.OnlinePartition,
-		movePartition(t, p, kafka.OnlinePartition, &electionStrategy{kind: preferredReplicaElection}))
+		movePartition(t, p, kafka.OnlinePartition, &electionStrategy{kind: events.PreferredStrategy}))
 	require.Equal(t, []string{
 		"5: get /brokers/topics/t/partitions/0/state",
 		"5: multi(check /controller_epoch, set /brokers/topics/t/partitions/0/state 5/[5]/1)",
@@ -166,7 +166,7 @@ func TestPartitionStaysOfflineIfStateReadFails(t *testing.T) {
 	require.Equal(t, kafka.OfflinePartition, movePartition(t, p, kafka.OnlinePartition, offlineStrategy(false)))
 	require.Empty(t, cluster.stateWrites())
 	require.Empty(t, cluster.sent, "the batch that is sent is empty")
-	require.Contains(t, cluster.traceKeys(env.StateChangeFailed), "psm.failed")
+	require.NotEmpty(t, traced[events.PartitionStateChangeFailed](cluster))
 	require.NoError(t, p.controller.partitionStateMachine.batch.newBatch(), "the batch is reusable")
 }
 
@@ -232,7 +232,8 @@ func TestAllPartitionTransitions(t *testing.T) {
 				require.Equal(t, want, p.controller.ctx.partitionState(tp),
 					"a new partition stays new if its state znode already exists")
 				if !from.CanBecome(to) {
-					require.Equal(t, []string{"psm.invalid"}, cluster.traceKeys(env.StateChangeFailed))
+					require.Equal(t, names(events.PartitionStateChangeInvalid{}),
+						cluster.tracedNames(transitionFailures...))
 				}
 			})
 		}
@@ -256,5 +257,6 @@ func TestElectionRetriesVersionConflicts(t *testing.T) {
 	}
 	cluster.kill(two)
 	require.Equal(t, "1/[1]/1", cluster.state("a-0"))
-	require.Equal(t, []string{"psm.again", "psm.again"}, cluster.traceKeys(env.StateChangeFailed))
+	require.Equal(t, names(events.LeaderElectionRetried{}, events.LeaderElectionRetried{}),
+		cluster.tracedNames(transitionFailures...))
 }

@@ -5,6 +5,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -32,10 +33,10 @@ import (
 // complete, a target broker starts, or the controller fails over. It derives the phase from the
 // assignment and the ISR each time, so a new controller needs no other record of progress.
 func (c *Controller) onPartitionReassignment(tp kafka.TopicPartition, a kafka.ReplicaAssignment) error {
-	if _, led := c.ctx.leadership(tp); !led && c.env.Fix(env.FixNeverLed) {
+	if _, led := c.ctx.leadership(tp); !led && c.env.Fix(env.FixLeaderlessReassignment) {
 		return missingLeadership(tp)
 	}
-	c.deletionManager.markTopicIneligibleForDeletion([]string{tp.Topic}, "topic reassignment in progress")
+	c.deletionManager.markTopicIneligibleForDeletion([]string{tp.Topic}, events.ReassignmentInProgress)
 	if err := c.updateCurrentReassignment(tp, a); err != nil {
 		return err
 	}
@@ -202,8 +203,7 @@ func (c *Controller) updateLeaderEpoch(tp kafka.TopicPartition) (kafka.Leadershi
 		case err != nil:
 			return info, err
 		case !found:
-			return info, illegalState("cannot update the leader epoch of " + tp.String() +
-				" as its leader and isr path is empty")
+			return info, missingLeaderEpoch(tp)
 		case info.ControllerEpoch > c.ctx.epoch:
 			return info,
 				stateChangeFailed("the state of %s was written by another controller: its epoch is %d, ours is %d",
@@ -241,7 +241,7 @@ func (c *Controller) moveReassignedPartitionLeaderIfRequired(
 	if slices.Contains(a.Replicas, info.Leader) && c.ctx.isReplicaOnline(info.Leader, tp) {
 		return c.updateLeaderEpochAndSendRequest(tp, a)
 	}
-	s := &electionStrategy{kind: reassignElection}
+	s := &electionStrategy{kind: events.ReassignStrategy}
 	_, err := c.partitionStateMachine.handleStateChanges([]kafka.TopicPartition{tp}, kafka.OnlinePartition, s)
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 )
 
@@ -35,7 +36,7 @@ func newReplicaStateMachine(c *Controller) *replicaStateMachine {
 		ctx:   c.ctx,
 		zk:    c.zk,
 		trace: c.trace,
-		batch: newRequestBatch("rsm", c),
+		batch: newRequestBatch(state.ReplicaStateMachineBatch, c),
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 )
 
 // These tests cover replica state transitions. Most are ported from Kafka's
@@ -170,7 +170,8 @@ func TestAllReplicaTransitions(t *testing.T) {
 				switch {
 				case !from.CanBecome(to):
 					require.Equal(t, from, got)
-					require.Equal(t, []string{"rsm.invalid"}, cluster.traceKeys(env.StateChangeFailed))
+					require.Equal(t, names(events.ReplicaStateChangeInvalid{}),
+						cluster.tracedNames(transitionFailures...))
 				case to == kafka.NonExistentReplica:
 					require.Zero(t, got)
 					require.Equal(t, ids(1), p.controller.ctx.assignment(r.TopicPartition).Replicas)

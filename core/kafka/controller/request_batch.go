@@ -3,6 +3,7 @@ package controller
 import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file collects, builds and sends the controller's LeaderAndIsr, UpdateMetadata and
@@ -15,7 +16,7 @@ import (
 // A partition's state is captured when it is added. The live brokers and their epochs are looked up
 // when the batch is sent.
 type requestBatch struct {
-	owner          string // name in the state document: "controller", "psm" or "rsm"
+	owner          state.BatchOwner
 	controllerID   kafka.BrokerID
 	protocol       kafka.APIVersion
 	ctx            *controllerContext
@@ -40,13 +41,7 @@ type (
 	updateMetadataMap = partitionMap[request.UpdateMetadataPartition]
 )
 
-const (
-	leaderAndIsrKind   = "LeaderAndIsr"
-	updateMetadataKind = "UpdateMetadata"
-	stopReplicaKind    = "StopReplica"
-)
-
-func newRequestBatch(owner string, c *Controller) *requestBatch {
+func newRequestBatch(owner state.BatchOwner, c *Controller) *requestBatch {
 	b := &requestBatch{
 		owner:          owner,
 		controllerID:   c.config.BrokerID,
@@ -78,16 +73,15 @@ func (b *requestBatch) newBatch() error {
 	var unsent string
 	switch {
 	case len(b.leaderAndIsr) > 0:
-		unsent = leaderAndIsrKind
+		unsent = request.LeaderAndIsrAPI
 	case len(b.stopReplica) > 0:
-		unsent = stopReplicaKind
+		unsent = request.StopReplicaAPI
 	case len(b.metadataBrokers) > 0:
-		unsent = updateMetadataKind
+		unsent = request.UpdateMetadataAPI
 	default:
 		return nil
 	}
-	return illegalState("controller to broker state change requests batch is not empty while " +
-		"creating a new one: " + unsent + " requests might be lost")
+	return batchNotEmpty(unsent)
 }
 
 // clear discards all pending requests.
@@ -116,7 +110,7 @@ func (b *requestBatch) addLeaderAndIsr(
 			pending = &leaderAndIsrMap{}
 			b.leaderAndIsr[to] = pending
 		}
-		b.trace.markChanged(b, leaderAndIsrKind, to)
+		b.trace.markChanged(b, request.LeaderAndIsrAPI, to)
 		if err := b.checkReplicas(a); err != nil {
 			return err // as in Kafka, the empty request remains and blocks the next batch
 		}
@@ -159,7 +153,7 @@ func (b *requestBatch) addStopReplica(
 			LeaderEpoch:    epoch,
 			Delete:         deletePartition || pending.entries[tp].Delete,
 		})
-		b.trace.markChanged(b, stopReplicaKind, to)
+		b.trace.markChanged(b, request.StopReplicaAPI, to)
 	}
 }
 
@@ -233,7 +227,7 @@ func (b *requestBatch) sendLeaderAndIsrRequests(epoch int32) error {
 			return illegalState(err.Error())
 		}
 		delete(b.leaderAndIsr, to)
-		b.sendRequest(to, leaderAndIsrKind, epoch, func(c request.Control) request.ControlRequest {
+		b.sendRequest(to, request.LeaderAndIsrAPI, epoch, func(c request.Control) request.ControlRequest {
 			return b.leaderAndIsrRequest(pending, c)
 		})
 	}
@@ -246,7 +240,7 @@ func (b *requestBatch) sendUpdateMetadataRequests(epoch int32) {
 		brokers := b.ctx.liveOrShuttingDownBrokers()
 		for _, to := range sortedKeys(b.metadataBrokers) {
 			delete(b.metadataBrokers, to)
-			b.sendRequest(to, updateMetadataKind, epoch, func(c request.Control) request.ControlRequest {
+			b.sendRequest(to, request.UpdateMetadataAPI, epoch, func(c request.Control) request.ControlRequest {
 				return request.UpdateMetadata{Control: c, LiveBrokers: brokers, Partitions: partitions}
 			})
 		}
@@ -259,7 +253,7 @@ func (b *requestBatch) sendStopReplicaRequests(epoch int32) {
 		pending := b.stopReplica[to]
 		delete(b.stopReplica, to)
 		for _, part := range b.splitStopReplica(pending) {
-			b.sendRequest(to, stopReplicaKind, epoch, func(c request.Control) request.ControlRequest {
+			b.sendRequest(to, request.StopReplicaAPI, epoch, func(c request.Control) request.ControlRequest {
 				return b.stopReplicaRequest(part, c)
 			})
 		}

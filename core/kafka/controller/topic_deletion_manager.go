@@ -2,6 +2,7 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkclient"
 )
 
@@ -185,7 +186,7 @@ func (m *topicDeletionManager) onPartitionDeletion(topics []string) error {
 			return err
 		}
 	}
-	m.markTopicIneligibleForDeletion(topicsOf(dead), "offline replicas")
+	m.markTopicIneligibleForDeletion(topicsOf(dead), events.OfflineReplicas)
 	return nil
 }
 
@@ -213,7 +214,7 @@ func (m *topicDeletionManager) failReplicaDeletion(replicas []kafka.PartitionRep
 	if err := m.replicaStateMachine.handleStateChanges(failed, kafka.ReplicaDeletionIneligible); err != nil {
 		return err
 	}
-	m.markTopicIneligibleForDeletion(topicsOf(failed), "replica deletion failure")
+	m.markTopicIneligibleForDeletion(topicsOf(failed), events.ReplicaDeletionFailure)
 	return m.resumeDeletions()
 }
 
@@ -245,7 +246,7 @@ func (m *topicDeletionManager) completeDeleteTopic(topic string) error {
 
 // markTopicIneligibleForDeletion pauses the deletion of topics. It ignores topics that are not
 // queued. It mirrors TopicDeletionManager.markTopicIneligibleForDeletion.
-func (m *topicDeletionManager) markTopicIneligibleForDeletion(topics []string, reason string) {
+func (m *topicDeletionManager) markTopicIneligibleForDeletion(topics []string, reason events.PauseReason) {
 	queued := filter(topics, m.isTopicQueuedUpForDeletion)
 	for _, t := range queued {
 		m.ctx.markIneligible(t, true)

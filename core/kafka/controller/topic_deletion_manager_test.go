@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -39,14 +40,14 @@ func deletionFixture(t *testing.T, topics ...string) (*testCluster, *testBroker)
 
 // transitionTargets returns the target states of the traced transitions, without consecutive
 // repeats.
-func (cluster *testCluster) transitionTargets(key string) []string {
-	var out []string
-	for _, n := range cluster.events {
-		if n.Msg == key {
-			out = append(out, argValue(n, "to").(string))
-		}
+func (cluster *testCluster) transitionTargets() (partitions []kafka.PartitionState, replicas []kafka.ReplicaState) {
+	for _, e := range traced[events.PartitionStateChanged](cluster) {
+		partitions = append(partitions, e.To)
 	}
-	return slices.Compact(out)
+	for _, e := range traced[events.ReplicaStateChanged](cluster) {
+		replicas = append(replicas, e.To)
+	}
+	return slices.Compact(partitions), slices.Compact(replicas)
 }
 
 func TestInitMarksOnlyQueuedTopicsIneligible(t *testing.T) {
@@ -101,8 +102,8 @@ func TestTopicsAreDeletedInOneBatch(t *testing.T) {
 		})
 		require.Equal(t, []string{stop(" epoch=-2 delete=false"), stop(" epoch=-2 delete=true")}, stops)
 	}
-	metadata := filter(cluster.events, func(n env.TraceEvent) bool {
-		return n.Msg == "batch.send" && argValue(n, "machine") == "controller"
+	metadata := filter(traced[events.RequestQueued](cluster), func(e events.RequestQueued) bool {
+		return e.Owner == state.ControllerBatch
 	})
 	require.Len(t, metadata, 3, "metadata is sent once, one request per broker")
 
@@ -118,14 +119,11 @@ func TestTopicsAreDeletedInOneBatch(t *testing.T) {
 		ctx.topicsIneligibleForDeletion} {
 		require.Empty(t, s)
 	}
-	require.Equal(t, []string{"OfflinePartition", "NonExistentPartition"}, cluster.transitionTargets("psm.move"))
-	require.Equal(t, []string{
-		"OfflineReplica",
-		"ReplicaDeletionStarted",
-		"ReplicaDeletionSuccessful",
-		"NonExistentReplica",
-	}, cluster.transitionTargets("rsm.move"),
-		"no replica becomes ReplicaDeletionIneligible")
+	partitionTargets, replicaTargets := cluster.transitionTargets()
+	require.Equal(t, []kafka.PartitionState{kafka.OfflinePartition, kafka.NonExistentPartition}, partitionTargets)
+	require.Equal(t, []kafka.ReplicaState{
+		kafka.OfflineReplica, kafka.ReplicaDeletionStarted, kafka.ReplicaDeletionSuccessful, kafka.NonExistentReplica,
+	}, replicaTargets, "no replica becomes ReplicaDeletionIneligible")
 }
 
 func TestDeletionSendsLeaderDuringDelete(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -192,7 +193,7 @@ func (c *Controller) processTopicDeletion() error {
 		c.ctx.queueTopicDeletion(known)
 	}
 	reassigning := filter(known, c.ctx.topicsBeingReassigned().has)
-	c.deletionManager.markTopicIneligibleForDeletion(reassigning, "reassignment")
+	c.deletionManager.markTopicIneligibleForDeletion(reassigning, events.EarlierReassignment)
 	c.ctx.queueTopicDeletion(known)
 	c.trace.deletionQueued(known)
 	return c.deletionManager.resumeDeletions()

@@ -1,27 +1,24 @@
 package controller
 
 import (
+	"fmt"
+
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file writes a full snapshot of the controller's in-memory state, in the form that traces
 // use.
 
-// Dump writes the controller's entire part of the state document to d. Comparing a dump with the
+// Dump adds the controller's entire part of the state document to d. Comparing a dump with the
 // document built from trace events reveals any change that was not traced.
-func (c *Controller) Dump(d env.Dump) {
+func (c *Controller) Dump(d *state.Changes) {
 	if !c.startedUp {
 		return
 	}
-	d.Set(env.Int(c.activeControllerID), "ctl", c.trace.id, "active")
-	d.Set(c.IsActive(), "ctl", c.trace.id, "isActive")
-	d.Set(c.activeCount(), "metric", c.trace.id, "ActiveControllerCount")
-	d.Set(env.Int(c.state), "ctl", c.trace.id, "state")
-	if c.currentEventID != "" {
-		d.Set(c.currentEventID, "ctl", c.trace.id, "event")
-	}
+	d.Add(c.activeControllerChanges()...)
+	d.Add(c.stateChanges()...)
 	c.eventManager.dump(d)
 	c.ctx.dump(d)
 	c.channelManager.dump(d)
@@ -30,110 +27,93 @@ func (c *Controller) Dump(d env.Dump) {
 	}
 	if c.gaugesPublished {
 		for _, g := range c.gauges.list() {
-			d.Set(env.Int(g.value), "metric", c.trace.id, g.name)
+			d.Add(state.Metric(c.trace.id, g.name).Set(int64(g.value)))
 		}
 	}
 }
 
-func (q *eventManager) dump(d env.Dump) {
+func (q *eventManager) dump(d *state.Changes) {
 	if q.lastID > 0 {
-		d.Set(env.Int(q.len()), "metric", q.trace.id, "EventQueueSize")
+		d.Add(q.trace.queueSize(q.len()))
 	}
 	for _, item := range q.events {
-		d.Set(eventRecord(item.event), "queue", q.trace.id, item.id)
+		d.Add(state.QueuedEvent(q.trace.id, item.id).Set(eventValue(item.event)))
 	}
 }
 
-func (ctx *controllerContext) dump(d env.Dump) {
-	b := ctx.trace.id
+func (ctx *controllerContext) dump(d *state.Changes) {
+	cache := ctx.trace.cache
 	if ctx.epochSet {
-		d.Set(env.Int(ctx.epoch), "ctx", b, "epoch")
-		d.Set(env.Int(ctx.epochZkVersion), "ctx", b, "epochZkVersion")
+		d.Add(cache.Epoch().Set(ctx.epoch), cache.EpochZkVersion().Set(ctx.epochZkVersion))
 	}
 	if ctx.countsSet {
-		d.Set(env.Int(ctx.offlinePartitionCount), "ctx", b, "offlinePartitionCount")
-		d.Set(env.Int(ctx.preferredReplicaImbalanceCount), "ctx", b, "preferredReplicaImbalanceCount")
+		d.Add(cache.OfflinePartitionCount().Set(ctx.offlinePartitionCount),
+			cache.PreferredReplicaImbalanceCount().Set(ctx.preferredReplicaImbalanceCount))
 	}
-	for id, br := range ctx.liveBrokers {
-		d.Set(brokerRecord(br), "ctx", b, "liveBrokers", id.String())
+	for id, broker := range ctx.liveBrokers {
+		d.Add(cache.LiveBroker(id.String()).Set(brokerValue(broker)))
 	}
-	for id, e := range ctx.liveBrokerEpochs {
-		d.Set(env.Zxid(e), "ctx", b, "liveBrokerEpochs", id.String())
+	for id, epoch := range ctx.liveBrokerEpochs {
+		d.Add(cache.LiveBrokerEpoch(id.String()).Set(state.TagZxid(epoch)))
 	}
-	for id := range ctx.shuttingDownBrokerIDs {
-		d.Set(true, "ctx", b, "shuttingDownBrokerIds", id.String())
+	for topic, id := range ctx.topicIDs {
+		d.Add(cache.TopicID(topic).Set(id.String()))
 	}
-	for t, id := range ctx.topicIDs {
-		d.Set(id.String(), "ctx", b, "topicIds", t)
+	dumpSet(d, cache.ShuttingDownBrokerIDs(), ctx.shuttingDownBrokerIDs)
+	dumpSet(d, cache.AllTopics(), ctx.allTopics)
+	dumpSet(d, cache.TopicsToBeDeleted(), ctx.topicsToBeDeleted)
+	dumpSet(d, cache.TopicsWithDeletionStarted(), ctx.topicsWithDeletionStarted)
+	dumpSet(d, cache.TopicsIneligibleForDeletion(), ctx.topicsIneligibleForDeletion)
+	dumpSet(d, cache.PartitionsBeingReassigned(), ctx.partitionsBeingReassigned)
+	for id, partitions := range ctx.replicasOnOfflineDirs {
+		dumpSet(d, cache.ReplicasOnOfflineDirs().At(id.String()), partitions)
 	}
-	for name, s := range map[string]set[string]{
-		"allTopics":                   ctx.allTopics,
-		"topicsToBeDeleted":           ctx.topicsToBeDeleted,
-		"topicsWithDeletionStarted":   ctx.topicsWithDeletionStarted,
-		"topicsIneligibleForDeletion": ctx.topicsIneligibleForDeletion,
-	} {
-		for t := range s {
-			d.Set(true, "ctx", b, name, t)
-		}
-	}
-	ctx.dumpPartitions(d)
-}
-
-func (ctx *controllerContext) dumpPartitions(d env.Dump) {
-	b := ctx.trace.id
 	for _, partitions := range ctx.partitions {
 		for _, p := range partitions {
-			ctx.dumpPartition(d, p)
-		}
-	}
-	for tp := range ctx.partitionsBeingReassigned {
-		d.Set(true, "ctx", b, "partitionsBeingReassigned", tp.String())
-	}
-	for id, s := range ctx.replicasOnOfflineDirs {
-		for tp := range s {
-			d.Set(true, "ctx", b, "replicasOnOfflineDirs", id.String(), tp.String())
+			p.dump(d, cache)
 		}
 	}
 }
 
-func (ctx *controllerContext) dumpPartition(d env.Dump, p *cachedPartition) {
-	b, name := ctx.trace.id, p.String()
+func dumpSet[T comparable](d *state.Changes, path setPath, members set[T]) {
+	for member := range members {
+		d.Add(path.At(fmt.Sprint(member)).Set(true))
+	}
+}
+
+func (p *cachedPartition) dump(d *state.Changes, cache state.ControllerContextPath) {
+	name := p.String()
 	if p.hasAssignment {
-		d.Set(assignmentRecord(p.assignment), "ctx", b, "partitionAssignments", name)
+		d.Add(cache.Assignment(name).Set(assignmentValue(p.assignment)))
 	}
 	if p.hasLeadership {
-		d.Set(leadershipRecord(p.leadership), "ctx", b, "partitionLeadershipInfo", name)
+		d.Add(cache.Leadership(name).Set(leadershipValue(p.leadership)))
 	}
 	if p.hasState {
-		d.Set(p.state.String(), "ctx", b, "partitionStates", name)
+		d.Add(cache.PartitionState(name).Set(p.state))
 	}
-	for broker, state := range p.replicaStates {
-		r := kafka.PartitionReplica{TopicPartition: p.TopicPartition, Replica: broker}
-		d.Set(state.String(), "ctx", b, "replicaStates", r.String())
+	for broker, replicaState := range p.replicaStates {
+		d.Add(cache.ReplicaState(kafka.ReplicaName(name, broker.String())).Set(replicaState))
 	}
 }
 
-func (m *channelManager) dump(d env.Dump) {
+func (m *channelManager) dump(d *state.Changes) {
 	for to, ch := range m.channels {
-		d.Set(true, "channel", m.trace.id, to.String())
+		d.Add(state.Channel(m.trace.id, to.String()).Set(true))
 		for _, q := range ch.waiting() {
-			for _, c := range request.DocumentChanges(q.request, queuedState, m.trace.channelName(to), q.id) {
-				d.Set(c.After, c.Path...)
-			}
+			d.Add(request.DocumentChanges(q.request, state.RequestQueued, m.trace.channelName(to), q.id)...)
 		}
 	}
 }
 
-func (b *requestBatch) dump(d env.Dump) {
-	id := b.trace.id
+func (b *requestBatch) dump(d *state.Changes) {
 	for to, entries := range b.leaderAndIsr {
-		d.Set(entries.names(), "batch", id, b.owner, leaderAndIsrKind, to.String())
+		d.Add(b.trace.pendingPath(b, request.LeaderAndIsrAPI, to).Set(sortedPartitions(entries.entries)))
 	}
 	for to, entries := range b.stopReplica {
-		d.Set(entries.names(), "batch", id, b.owner, stopReplicaKind, to.String())
+		d.Add(b.trace.pendingPath(b, request.StopReplicaAPI, to).Set(sortedPartitions(entries.entries)))
 	}
-	metadata := b.metadata.names()
 	for to := range b.metadataBrokers {
-		d.Set(metadata, "batch", id, b.owner, updateMetadataKind, to.String())
+		d.Add(b.trace.pendingPath(b, request.UpdateMetadataAPI, to).Set(sortedPartitions(b.metadata.entries)))
 	}
 }

@@ -3,130 +3,133 @@ package controller
 import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file traces the event queue and the event thread.
 
-func (t *tracer) eventTaken(item *queuedEvent) {
-	t.emitForEvent(env.EventTake, item, "event.take")
-}
-
-func (t *tracer) controllerMoved(item *queuedEvent, err error) {
-	t.emitForEvent(env.EventFail, item, "controller.moved", env.Arg("error", err.Error()))
-}
-
-func (t *tracer) eventFailed(item *queuedEvent, err error) {
-	t.emitForEvent(env.EventFail, item, "controller.failed", env.Arg("error", err.Error()))
-}
-
-func (t *tracer) eventDone(item *queuedEvent) {
-	t.emitForEvent(env.EventDone, item, "event.done")
-}
-
 func (t *tracer) eventPut(item *queuedEvent, size int) {
-	if !t.enabled() {
-		return
+	if t.Enabled() {
+		t.Stage(state.QueuedEvent(t.id, item.id).Set(eventValue(item.event)), t.queueSize(size))
+		t.emitFor(item, events.EventQueued{ControllerEvent: item.describe()})
 	}
-	t.set(eventRecord(item.event), "queue", t.id, item.id)
-	t.setQueueSize(size)
-	t.emitForEvent(env.EventPut, item, "event.put")
+}
+
+// eventTaken reads the queue entry, which makes the enqueuing the cause of the processing.
+func (t *tracer) eventTaken(item *queuedEvent) {
+	if t.Enabled() {
+		t.Read(state.QueuedEvent(t.id, item.id).Path)
+		t.emitFor(item, events.EventStarted{ControllerEvent: item.describe()})
+	}
+
 }
 
 func (t *tracer) eventPreempted(item *queuedEvent) {
-	if !t.enabled() {
-		return
+	t.Read(state.QueuedEvent(t.id, item.id).Path)
+	t.emitFor(item, events.EventPreempted{ControllerEvent: item.describe()})
+}
+
+func (t *tracer) controllerMoved(item *queuedEvent, err error) {
+	t.emitFor(item, events.ControllerMoved{ControllerEvent: item.describe(), Error: err.Error()})
+}
+
+func (t *tracer) eventFailed(item *queuedEvent, err error) {
+	t.emitFor(item, events.EventFailed{ControllerEvent: item.describe(), Failure: describe(err)})
+}
+
+func (t *tracer) eventDone(item *queuedEvent) {
+	if t.Enabled() {
+		t.emitFor(item, events.EventFinished{ControllerEvent: item.describe()})
 	}
 
-	t.emitForEvent(env.EventPreempt, item, "event.preempt")
+}
+
+// emitFor emits a trace event about a controller event.
+func (t *tracer) emitFor(item *queuedEvent, data events.Event) {
+	t.EmitWithIDs(item.event.name(), data, env.IDs{Event: item.id})
+}
+
+func (item *queuedEvent) describe() events.ControllerEvent {
+	return events.ControllerEvent{Event: item.event.name(), ID: item.id}
 }
 
 func (t *tracer) unsetQueuedEvent(item *queuedEvent, size int) {
-	if !t.enabled() {
-		return
+	if t.Enabled() {
+		t.Stage(state.QueuedEvent(t.id, item.id).Unset(), t.queueSize(size))
 	}
-	t.unset("queue", t.id, item.id)
-	t.setQueueSize(size)
+
 }
 
-// emitForEvent emits a trace event about a controller event. Dequeuing reads the queue entry, which
-// makes the enqueuing its cause.
-func (t *tracer) emitForEvent(kind env.Kind, item *queuedEvent, key string, args ...env.Field) {
-	if !t.enabled() {
-		return
-	}
-	if kind == env.EventTake || kind == env.EventPreempt {
-		t.out.Read("queue", t.id, item.id)
-	}
-	name := item.event.name()
-	args = append([]env.Field{env.Arg("event", name), env.Arg("id", item.id)}, args...)
-	t.out.Emit(kind, name, key, env.IDs{Event: item.id}, nil, args)
+func (t *tracer) queueSize(size int) state.Change {
+	return state.Metric(t.id, "EventQueueSize").Set(int64(size))
 }
-
-func (t *tracer) setQueueSize(size int) { t.set(env.Int(size), "metric", t.id, "EventQueueSize") }
 
 // setGauges records the gauges that changed, or all of them if they were never published.
 func (t *tracer) setGauges(old, updated gauges, published bool) {
 	previous := old.list()
 	for i, g := range updated.list() {
 		if !published || g != previous[i] {
-			t.set(env.Int(g.value), "metric", t.id, g.name)
+			t.Stage(state.Metric(t.id, g.name).Set(int64(g.value)))
 		}
 	}
 }
 
 func (t *tracer) setControllerState(c *Controller) {
-	if !t.enabled() {
-		return
-	}
-	t.set(env.Int(c.state), "ctl", t.id, "state")
-	if c.currentEventID == "" {
-		t.unset("ctl", t.id, "event")
-	} else {
-		t.set(c.currentEventID, "ctl", t.id, "event")
+	if t.Enabled() {
+		t.Stage(c.stateChanges()...)
 	}
 }
 
-// eventRecord returns ev as a state document value.
-func eventRecord(ev event) env.Record {
-	return append(env.NewRecord(env.Arg("name", ev.name())), ev.traceArgs()...).Sorted()
-}
-
-func (p simpleEvent) traceArgs() []env.Field { return nil }
-
-func (ev brokerModifications) traceArgs() []env.Field {
-	return []env.Field{env.Arg("broker", env.Int(ev.broker))}
-}
-
-func (ev partitionModifications) traceArgs() []env.Field {
-	return []env.Field{env.Arg("topic", ev.topic)}
-}
-
-func (ev partitionReassignmentIsrChange) traceArgs() []env.Field {
-	return []env.Field{env.Arg("partition", ev.tp.String())}
-}
-
-func (ev topicUncleanLeaderElectionEnable) traceArgs() []env.Field {
-	return []env.Field{env.Arg("topic", ev.topic)}
-}
-
-func (ev replicaLeaderElection) traceArgs() []env.Field {
-	return []env.Field{partitionArg("partitions", ev.partitions), env.Arg("election", ev.election.String()),
-		env.Arg("trigger", ev.trigger.String())}
-}
-
-func (ev controlledShutdown) traceArgs() []env.Field {
-	return []env.Field{
-		env.Arg("broker", env.Int(ev.request.BrokerID)),
-		env.Arg("brokerEpoch", env.Zxid(ev.request.BrokerEpoch)),
+func (c *Controller) stateChanges() state.Changes {
+	path := state.Controller(c.trace.id)
+	return state.Changes{
+		path.State().Set(int64(c.state)),
+		path.CurrentEvent().SetIf(c.currentEventID != "", c.currentEventID),
 	}
 }
 
-func (ev alterIsrReceived) traceArgs() []env.Field {
-	return []env.Field{
-		env.Arg("broker", env.Int(ev.request.BrokerID)),
-		env.Arg("brokerEpoch", env.Zxid(ev.request.BrokerEpoch)),
-		env.Arg("partitions", isrPartitions(ev.request)),
+// eventValue returns ev as a state document value.
+func eventValue(ev event) state.ControllerEvent {
+	return state.ControllerEvent{Name: ev.name(), Args: state.NewRecord(ev.traceArgs()...)}
+}
+
+func (p simpleEvent) traceArgs() []state.Field { return nil }
+
+func (ev brokerModifications) traceArgs() []state.Field {
+	return []state.Field{state.NewField("broker", ev.broker)}
+}
+
+func (ev partitionModifications) traceArgs() []state.Field {
+	return []state.Field{state.NewField("topic", ev.topic)}
+}
+
+func (ev partitionReassignmentIsrChange) traceArgs() []state.Field {
+	return []state.Field{state.NewField("partition", ev.tp.String())}
+}
+
+func (ev topicUncleanLeaderElectionEnable) traceArgs() []state.Field {
+	return []state.Field{state.NewField("topic", ev.topic)}
+}
+
+func (ev replicaLeaderElection) traceArgs() []state.Field {
+	return []state.Field{state.NewField("partitions", ev.partitions), state.NewField("election", ev.election.String()),
+		state.NewField("trigger", ev.trigger)}
+}
+
+func (ev controlledShutdown) traceArgs() []state.Field {
+	return []state.Field{
+		state.NewField("broker", ev.request.BrokerID),
+		state.NewField("brokerEpoch", state.TagZxid(ev.request.BrokerEpoch)),
+	}
+}
+
+func (ev alterIsrReceived) traceArgs() []state.Field {
+	return []state.Field{
+		state.NewField("broker", ev.request.BrokerID),
+		state.NewField("brokerEpoch", state.TagZxid(ev.request.BrokerEpoch)),
+		state.NewField("partitions", isrPartitions(ev.request)),
 	}
 }
 
@@ -138,40 +141,40 @@ func isrPartitions(req request.AlterIsr) []any {
 	return out
 }
 
-func (ev apiPartitionReassignment) traceArgs() []env.Field {
+func (ev apiPartitionReassignment) traceArgs() []state.Field {
 	list := make([]any, len(ev.reassignments))
 	for i, r := range ev.reassignments {
-		list[i] = env.NewRecord(
-			env.Arg("cancel", r.Replicas == nil),
-			env.Arg("partition", r.TopicPartition.String()),
-			env.Arg("replicas", env.Ints(r.Replicas)))
+		list[i] = state.NewRecord(
+			state.NewField("cancel", r.Replicas == nil),
+			state.NewField("partition", r.TopicPartition.String()),
+			state.NewField("replicas", r.Replicas))
 	}
-	return []env.Field{env.Arg("reassignments", list)}
+	return []state.Field{state.NewField("reassignments", list)}
 }
 
-func (ev listPartitionReassignments) traceArgs() []env.Field {
-	return []env.Field{partitionArg("partitions", ev.partitions)}
+func (ev listPartitionReassignments) traceArgs() []state.Field {
+	return []state.Field{state.NewField("partitions", ev.partitions)}
 }
 
-func (ev updateFeatures) traceArgs() []env.Field {
+func (ev updateFeatures) traceArgs() []state.Field {
 	names := make([]any, len(ev.updates))
 	for i, u := range ev.updates {
 		names[i] = u.Feature
 	}
-	return []env.Field{env.Arg("features", names)}
+	return []state.Field{state.NewField("features", names)}
 }
 
-func (ev controlResponse) traceArgs() []env.Field {
+func (ev controlResponse) traceArgs() []state.Field {
 	failed := []any{}
 	for _, p := range ev.response.Errors {
 		if p.Error != kafka.NONE {
 			failed = append(failed, p.TopicPartition.String()+" "+p.Error.Error())
 		}
 	}
-	return []env.Field{
-		env.Arg("broker", env.Int(ev.broker)),
-		env.Arg("request", ev.requestID),
-		env.Arg("error", ev.response.Error.Error()),
-		env.Arg("errors", failed),
+	return []state.Field{
+		state.NewField("broker", ev.broker),
+		state.NewField("request", ev.requestID),
+		state.NewField("error", ev.response.Error.Error()),
+		state.NewField("errors", failed),
 	}
 }

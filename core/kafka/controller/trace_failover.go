@@ -2,107 +2,86 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 )
 
 // This file traces the controller election, failover and resignation.
 
 func (t *tracer) controllerExists(id kafka.BrokerID) {
-	t.emit(env.ContextUpdate, zkdata.ControllerPath, "elect.taken",
-		env.Arg("controller", env.Int(id)))
-}
-
-func (t *tracer) failoverFailed(err error) {
-	t.emit(env.ContextUpdate, "", "elect.failed", env.Arg("error", err.Error()))
+	t.Emit(zkdata.ControllerPath, events.ControllerElectionSkipped{Controller: id})
 }
 
 func (t *tracer) electionWon(id kafka.BrokerID, epoch int32) {
-	t.emit(env.ContextUpdate, zkdata.ControllerPath, "elect.won",
-		env.Arg("controller", env.Int(id)),
-		env.Arg("epoch", env.Int(epoch)))
-}
-
-func (t *tracer) moveSkipped(id kafka.BrokerID) {
-	t.emit(env.ContextUpdate, "", "move.notController", env.Arg("controller", env.Int(id)))
-}
-
-func (t *tracer) moveFenced(err error) {
-	t.emit(env.ContextUpdate, zkdata.ControllerPath, "move.tooLate", env.Arg("error", err.Error()))
-}
-
-func (t *tracer) illegalState(err error) {
-	t.emit(env.ContextUpdate, "", "controller.illegalState", env.Arg("error", err.Error()))
-}
-
-func (t *tracer) controllerObserved(id kafka.BrokerID) {
-	t.emit(env.ContextUpdate, "", "controller.known", env.Arg("controller", env.Int(id)))
-}
-
-func (t *tracer) controllerReady(epoch int32) {
-	t.emit(env.ContextUpdate, "", "failover.ready", env.Arg("epoch", env.Int(epoch)))
-}
-
-func (t *tracer) brokersLoaded(ids []kafka.BrokerID) {
-	t.emit(env.ContextUpdate, zkdata.BrokerIDsPath, "failover.brokers", brokerArg("brokers", ids))
-}
-
-func (t *tracer) topicsLoaded(topics set[string]) {
-	t.emit(env.ContextUpdate, zkdata.TopicsPath, "failover.topics",
-		env.Arg("topics", env.Strings(sortedKeys(topics))))
-}
-
-func (t *tracer) contextInitialized(ctx *controllerContext) {
-	t.emit(env.ContextUpdate, "", "failover.context",
-		brokerArg("brokers", ctx.liveOrShuttingDownBrokerIDs()),
-		env.Arg("topics", env.Int(len(ctx.allTopics))))
-}
-
-func (t *tracer) assignmentsLoaded() {
-	t.emitIfChanged(zkdata.TopicsPath, "failover.assignments")
-}
-
-func (t *tracer) leadershipLoaded(partitions []kafka.TopicPartition) {
-	if !t.enabled() {
-		return
-	}
-	t.emitIfChanged("", "context.leadership", partitionArg("partitions", partitions))
-}
-
-func (t *tracer) resigning(epoch int32) {
-	t.emit(env.ContextUpdate, "", "resign.begin", env.Arg("epoch", env.Int(epoch)))
-}
-
-func (t *tracer) metricsReset() {
-	t.emitIfChanged("", "resign.metrics")
-}
-
-func (t *tracer) resigned() {
-	t.emit(env.ContextUpdate, "", "resign.done")
+	t.Emit(zkdata.ControllerPath, events.ControllerElected{Controller: id, Epoch: epoch})
 }
 
 func (t *tracer) electionLost(winner kafka.BrokerID, err error) {
-	key := "elect.lost"
 	if winner == kafka.NoBroker {
-		key = "elect.lostToNobody"
-	}
-	t.emit(env.ContextUpdate, zkdata.ControllerPath, key,
-		env.Arg("controller", env.Int(winner)),
-		env.Arg("error", err.Error()))
-}
-
-func (t *tracer) setActiveController(c *Controller) {
-	if t.enabled() {
-		t.set(env.Int(c.activeControllerID), "ctl", t.id, "active")
-		t.set(c.IsActive(), "ctl", t.id, "isActive")
-		t.set(c.activeCount(), "metric", t.id, "ActiveControllerCount")
+		t.Emit(zkdata.ControllerPath, events.ControllerElectionVoid{Error: err.Error()})
+	} else {
+		t.Emit(zkdata.ControllerPath, events.ControllerElectionLost{Controller: winner, Error: err.Error()})
 	}
 }
 
-// activeCount returns the ActiveControllerCount gauge.
-func (c *Controller) activeCount() int64 {
+func (t *tracer) failoverFailed(err error) { t.Emit("", events.FailoverFailed{Failure: describe(err)}) }
+
+func (t *tracer) moveSkipped(id kafka.BrokerID) {
+	t.Emit("", events.ControllerMoveSkipped{Controller: id})
+}
+
+func (t *tracer) moveFenced(err error) {
+	t.Emit(zkdata.ControllerPath, events.ControllerMoveFenced{Error: err.Error()})
+}
+
+func (t *tracer) illegalState(err error) {
+	t.Emit("", events.BatchIllegalState{Failure: describe(err)})
+}
+
+func (t *tracer) controllerObserved(id kafka.BrokerID) {
+	t.Emit("", events.ActiveControllerUpdated{Controller: id})
+}
+
+func (t *tracer) brokersLoaded(ids []kafka.BrokerID) {
+	t.Emit(zkdata.BrokerIDsPath, events.BrokersLoaded{Brokers: ids})
+}
+
+func (t *tracer) topicsLoaded(topics set[string]) {
+	if t.Enabled() {
+		t.Emit(zkdata.TopicsPath, events.TopicsLoaded{Topics: sortedKeys(topics)})
+	}
+}
+
+func (t *tracer) assignmentsLoaded() { t.emitIfChanged(zkdata.TopicsPath, events.AssignmentsLoaded{}) }
+
+func (t *tracer) leadershipLoaded(partitions []kafka.TopicPartition) {
+	t.emitIfChanged("", events.LeadershipLoaded{Partitions: partitions})
+}
+
+func (t *tracer) contextInitialized(ctx *controllerContext) {
+	t.Emit("", events.ContextInitialized{Brokers: ctx.liveOrShuttingDownBrokerIDs(), Topics: len(ctx.allTopics)})
+}
+
+func (t *tracer) controllerReady(epoch int32) { t.Emit("", events.FailoverCompleted{Epoch: epoch}) }
+
+func (t *tracer) resigning(epoch int32) { t.Emit("", events.ResignationStarted{Epoch: epoch}) }
+
+func (t *tracer) metricsReset() { t.emitIfChanged("", events.MetricsReset{}) }
+
+func (t *tracer) resigned() { t.Emit("", events.ResignationCompleted{}) }
+
+func (t *tracer) setActiveController(c *Controller) { t.Stage(c.activeControllerChanges()...) }
+
+func (c *Controller) activeControllerChanges() state.Changes {
+	var activeCount int64
 	if c.IsActive() {
-		return 1
+		activeCount = 1
 	}
-	return 0
+	path := state.Controller(c.trace.id)
+	return state.Changes{
+		path.ActiveControllerID().Set(c.activeControllerID),
+		path.IsActive().Set(c.IsActive()),
+		state.Metric(c.trace.id, "ActiveControllerCount").Set(activeCount),
+	}
 }

@@ -2,93 +2,73 @@ package controller
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 )
 
 // This file traces the replica state machine.
 
-func (t *tracer) replicaStatesInitialized() {
-	t.emitIfChanged("", "rsm.startup")
-}
+func (t *tracer) replicaStatesInitialized() { t.emitIfChanged("", events.ReplicaStatesInitialized{}) }
 
-func (t *tracer) replicaChangesFenced(target kafka.ReplicaState, err error) {
-	t.emit(env.StateChangeFailed, "", "rsm.moved",
-		env.Arg("target", target.String()),
-		env.Arg("error", err.Error()))
-}
-
-func (t *tracer) replicaChangesAborted(target kafka.ReplicaState, err error) {
-	t.emit(env.StateChangeFailed, "", "rsm.error",
-		env.Arg("target", target.String()),
-		env.Arg("error", err.Error()))
-}
-
-func (t *tracer) replicaStatesDefaulted() {
-	t.emitIfChanged("", "rsm.known")
-}
-
-func (t *tracer) alreadyOutOfIsr(b kafka.BrokerID) {
-	t.emitIfChanged(brokerEntity(b), "rsm.notInIsr", env.Arg("broker", env.Int(b)))
-}
-
-func (t *tracer) shrunkIsrsStored(b kafka.BrokerID) {
-	t.emitIfChanged(brokerEntity(b), "rsm.stored", env.Arg("broker", env.Int(b)))
-}
+func (t *tracer) replicaStatesDefaulted() { t.emitIfChanged("", events.ReplicaStatesDefaulted{}) }
 
 func (t *tracer) replicaTransition(r kafka.PartitionReplica, from, to kafka.ReplicaState) {
-	if t.enabled() {
-		t.emit(env.StateChange, r.String(), "rsm.move",
-			env.Arg("from", from.String()),
-			env.Arg("to", to.String()))
+	if t.Enabled() {
+		t.Emit(r.String(), events.ReplicaStateChanged{From: from, To: to})
 	}
 }
 
-func (t *tracer) isrShrunk(
-	tp kafka.TopicPartition, b kafka.BrokerID, before, after kafka.LeaderAndIsr,
-) {
-	if t.enabled() {
-		t.emitDecision(env.ContextUpdate, tp.String(), "rsm.shrinkIsr",
-			[]env.Path{env.NewPath("zk", zkdata.TopicPartitionStatePath(tp), "data")},
-			env.Arg("broker", env.Int(b)),
-			env.Arg("isrBefore", env.Ints(before.ISR)),
-			env.Arg("isr", env.Ints(after.ISR)),
-			env.Arg("leader", env.Int(after.Leader)),
-			env.Arg("leaderEpoch", env.Int(after.LeaderEpoch)))
+func (t *tracer) invalidReplicaTransition(ctx *controllerContext, r kafka.PartitionReplica, target kafka.ReplicaState) {
+	if t.Enabled() {
+		t.Emit(r.String(), events.ReplicaStateChangeInvalid{From: ctx.replicaState(r), To: target})
 	}
-}
-
-func (t *tracer) invalidReplicaTransition(
-	ctx *controllerContext, r kafka.PartitionReplica, target kafka.ReplicaState,
-) {
-	t.emitReplicaFailure(ctx, r, target, "rsm.invalid")
 }
 
 // leaderCannotBeNew reports OfflineReplica as the target state because Kafka's log message does.
 func (t *tracer) leaderCannotBeNew(ctx *controllerContext, r kafka.PartitionReplica) {
-	t.emitReplicaFailure(ctx, r, kafka.OfflineReplica, "rsm.leaderCannotBeNew")
+	if t.Enabled() {
+		t.Emit(r.String(), events.NewReplicaIsLeader{From: ctx.replicaState(r), To: kafka.OfflineReplica})
+	}
+
 }
 
 func (t *tracer) replicaNotAssigned(ctx *controllerContext, r kafka.PartitionReplica) {
-	t.emitReplicaFailure(ctx, r, kafka.OnlineReplica, "rsm.notAssigned")
+	if t.Enabled() {
+		t.Emit(r.String(), events.ReplicaNotAssigned{From: ctx.replicaState(r), To: kafka.OnlineReplica})
+	}
+
 }
 
 func (t *tracer) replicaTransitionFailed(ctx *controllerContext, r kafka.PartitionReplica, err error) {
-	t.emitReplicaFailure(ctx, r, kafka.OfflineReplica, "rsm.failed", env.Arg("error", err.Error()))
+	if t.Enabled() {
+		t.Emit(r.String(),
+			events.ReplicaStateChangeFailed{From: ctx.replicaState(r), To: kafka.OfflineReplica, Error: err.Error()})
+	}
+
 }
 
-func (t *tracer) emitReplicaFailure(
-	ctx *controllerContext,
-	r kafka.PartitionReplica,
-	target kafka.ReplicaState,
-	key string,
-	args ...env.Field,
-) {
-	if t.enabled() {
-		states := []env.Field{
-			env.Arg("from", ctx.replicaState(r).String()),
-			env.Arg("to", target.String()),
-		}
-		t.emit(env.StateChangeFailed, r.String(), key, append(states, args...)...)
+func (t *tracer) replicaChangesFenced(target kafka.ReplicaState, err error) {
+	t.Emit("", events.ReplicaStateChangesFenced{Target: target, Error: err.Error()})
+}
+
+func (t *tracer) replicaChangesAborted(target kafka.ReplicaState, err error) {
+	t.Emit("", events.ReplicaStateChangesAborted{Target: target, Failure: describe(err)})
+}
+
+func (t *tracer) isrShrunk(tp kafka.TopicPartition, b kafka.BrokerID, before, after kafka.LeaderAndIsr) {
+	if t.Enabled() {
+		t.Read(state.Znode(zkdata.TopicPartitionStatePath(tp)).Data().Path)
+		t.Emit(tp.String(), events.IsrRemovalChosen{
+			Broker: b, ISRBefore: before.ISR, ISR: after.ISR, Leader: after.Leader, LeaderEpoch: after.LeaderEpoch,
+		})
 	}
+}
+
+func (t *tracer) alreadyOutOfIsr(b kafka.BrokerID) {
+	t.emitIfChanged(brokerEntity(b), events.IsrRemovalUnneeded{Broker: b})
+}
+
+func (t *tracer) shrunkIsrsStored(b kafka.BrokerID) {
+	t.emitIfChanged(brokerEntity(b), events.IsrRemovalsStored{Broker: b})
 }

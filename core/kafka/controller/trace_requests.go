@@ -6,71 +6,52 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // This file traces the request batches and the channels to the brokers.
 
-func (t *tracer) unsetBatch(b *requestBatch) {
-	t.unset("batch", t.id, b.owner)
-}
+func (t *tracer) unsetBatch(b *requestBatch) { t.Stage(state.Batch(t.id, string(b.owner)).Unset()) }
 
 func (t *tracer) markMetadataChanged(b *requestBatch) {
-	if !t.enabled() {
+	if !t.Enabled() {
 		return
 	}
 	for to := range b.metadataBrokers {
-		t.markChanged(b, updateMetadataKind, to)
+		t.markChanged(b, request.UpdateMetadataAPI, to)
 	}
 }
 
 func (t *tracer) channelOpened(id kafka.BrokerID) {
-	if !t.enabled() {
-		return
-	}
-	t.set(true, "channel", t.id, id.String())
-	t.emit(env.ContextUpdate, brokerEntity(id), "channel.open", env.Arg("broker", env.Int(id)))
+	t.Stage(state.Channel(t.id, id.String()).Set(true))
+	t.Emit(brokerEntity(id), events.ChannelOpened{Broker: id})
 }
 
 func (t *tracer) channelClosed(id kafka.BrokerID, ch *channel) {
-	if !t.enabled() {
-		return
-	}
-	dropped := []any{}
+	closed := events.ChannelClosed{Broker: id}
+	t.Stage(state.Channel(t.id, id.String()).Unset())
 	for _, q := range ch.waiting() {
-		dropped = append(dropped, q.id)
+		closed.Dropped = append(closed.Dropped, q.id)
+		t.Stage(state.Request(t.channelName(id), q.id).Unset())
 	}
-	t.unset("channel", t.id, id.String())
-	for _, q := range ch.waiting() {
-		t.unset("lane", t.channelName(id), q.id)
-	}
-	t.emit(env.ContextUpdate, brokerEntity(id), "channel.close",
-		env.Arg("broker", env.Int(id)),
-		env.Arg("dropped", dropped))
+	t.Emit(brokerEntity(id), closed)
 }
 
 func (t *tracer) setQueuedRequest(to kafka.BrokerID, q queuedRequest) {
-	if !t.enabled() {
-		return
+	if t.Enabled() {
+		t.Stage(t.bodies.DocumentChanges(q.request, state.RequestQueued, t.channelName(to), q.id)...)
 	}
-	t.bodies.AddChanges(&t.out.Changes, q.request, queuedState, t.channelName(to), q.id)
 }
 
 func (t *tracer) requestRetried(to kafka.BrokerID, q queuedRequest) {
-	if !t.enabled() {
-		return
+	if t.Enabled() {
+		t.Stage(request.DocumentChanges(q.request, state.RequestQueued, t.channelName(to), q.id)...)
+		t.Emit(brokerEntity(to),
+			events.RequestRetried{Broker: to, ID: q.id, API: q.request.Kind(), BackoffMS: retryBackoffMS})
 	}
-	t.out.Add(request.DocumentChanges(q.request, queuedState, t.channelName(to), q.id))
-	t.emit(env.RequestDrop, brokerEntity(to), "channel.retry",
-		env.Arg("broker", env.Int(to)),
-		env.Arg("id", q.id),
-		env.Arg("request", q.request.Kind()),
-		env.Arg("backoffMs", env.Int(retryBackoffMS)))
 }
-
-// queuedState is the state document's label for a request that is waiting in a channel.
-const queuedState = "queued"
 
 // channelName returns the state document's name for the channel to a broker, such as "1>2".
 func (t *tracer) channelName(to kafka.BrokerID) string { return t.id + ">" + to.String() }
@@ -96,68 +77,65 @@ func comparePendingRequests(a, b pendingRequest) int {
 // markChanged includes a request in the next emitBatch. Recording its partition list after every
 // addition instead would take quadratic time.
 func (t *tracer) markChanged(b *requestBatch, kind string, to kafka.BrokerID) {
-	if t.enabled() {
+	if t.Enabled() {
 		b.untraced.add(pendingRequest{kind, to})
 	}
 }
 
-func (t *tracer) batchUpdated(b *requestBatch)     { t.emitBatch(b, "batch.add") }
-func (t *tracer) leadershipStored(b *requestBatch) { t.emitBatch(b, "psm.stored") }
+func (t *tracer) batchUpdated(b *requestBatch) { t.emitBatch(b, events.BatchUpdated{Owner: b.owner}) }
 
-// emitBatch emits one event for the changed requests of b and any other buffered changes.
-func (t *tracer) emitBatch(b *requestBatch, key string) {
-	if !t.enabled() {
-		return
-	}
-	var metadata []any // shared by all recipients
-	for _, r := range slices.SortedFunc(maps.Keys(b.untraced), comparePendingRequests) {
-		var names []any
-		switch r.kind {
-		case leaderAndIsrKind:
-			names = b.leaderAndIsr[r.to].names()
-		case stopReplicaKind:
-			names = b.stopReplica[r.to].names()
-		case updateMetadataKind:
-			if metadata == nil {
-				metadata = b.metadata.names()
-			}
-			names = metadata
-		}
-		t.set(names, t.pendingPath(b, r.kind, r.to)...)
-	}
-	clear(b.untraced)
-	t.emitIfChanged(b.owner, key, env.Arg("machine", b.owner))
+func (t *tracer) leadershipStored(b *requestBatch) {
+	t.emitBatch(b, events.LeadersStored{Owner: b.owner})
 }
 
-// names returns the sorted partition names as a state document value.
-func (m *partitionMap[E]) names() []any { return partitionNames(sortedPartitions(m.entries)) }
+// emitBatch emits one event for the changed requests of b and any other buffered changes.
+func (t *tracer) emitBatch(b *requestBatch, data events.Event) {
+	if !t.Enabled() {
+		return
+	}
+	var metadata any // encoded once for all recipients
+	for _, r := range slices.SortedFunc(maps.Keys(b.untraced), comparePendingRequests) {
+		switch path := t.pendingPath(b, r.kind, r.to); r.kind {
+		case request.LeaderAndIsrAPI:
+			t.Stage(path.Set(sortedPartitions(b.leaderAndIsr[r.to].entries)))
+		case request.StopReplicaAPI:
+			t.Stage(path.Set(sortedPartitions(b.stopReplica[r.to].entries)))
+		case request.UpdateMetadataAPI:
+			if metadata == nil {
+				metadata = state.Encode(sortedPartitions(b.metadata.entries))
+			}
+			t.Stage(state.Change{Path: path.Path, After: metadata})
+		}
+	}
+	clear(b.untraced)
+	t.emitIfChanged(string(b.owner), data)
+}
 
-func (t *tracer) pendingPath(b *requestBatch, kind string, to kafka.BrokerID) env.Path {
-	return env.NewPath("batch", t.id, b.owner, kind, to.String())
+func (t *tracer) pendingPath(b *requestBatch, kind string, to kafka.BrokerID) state.Leaf[[]kafka.TopicPartition] {
+	return state.Batch(t.id, string(b.owner)).Request(kind, to.String())
 }
 
 func (t *tracer) unsetPendingRequest(b *requestBatch, kind string, to kafka.BrokerID) {
-	t.unset(t.pendingPath(b, kind, to)...)
+	if t.Enabled() {
+		t.Stage(t.pendingPath(b, kind, to).Unset())
+	}
+
 }
 
 func (t *tracer) requestDropped(b *requestBatch, kind string, to kafka.BrokerID, live bool) {
-	key := "batch.notLive"
-	if live {
-		key = "batch.noChannel"
-	}
 	t.unsetPendingRequest(b, kind, to)
-	t.emitDecision(env.RequestDrop, brokerEntity(to), key,
-		[]env.Path{t.pendingPath(b, kind, to)},
-		env.Arg("broker", env.Int(to)),
-		env.Arg("request", kind),
-		env.Arg("machine", b.owner))
+	t.Read(t.pendingPath(b, kind, to).Path)
+	if live {
+		t.Emit(brokerEntity(to), events.RequestHasNoChannel{Broker: to, API: kind, Owner: b.owner})
+	} else {
+		t.Emit(brokerEntity(to), events.RequestSkipped{Broker: to, API: kind, Owner: b.owner})
+	}
 }
 
 func (t *tracer) requestQueued(b *requestBatch, kind string, to kafka.BrokerID, id string) {
-	t.emitDecision(env.RequestBatch, brokerEntity(to), "batch.send",
-		[]env.Path{t.pendingPath(b, kind, to), env.NewPath("ctx", t.id, "liveBrokerEpochs", to.String())},
-		env.Arg("broker", env.Int(to)),
-		env.Arg("request", kind),
-		env.Arg("id", id),
-		env.Arg("machine", b.owner))
+	if t.Enabled() {
+		t.Read(t.pendingPath(b, kind, to).Path, t.cache.LiveBrokerEpoch(to.String()).Path)
+		t.Emit(brokerEntity(to), events.RequestQueued{Broker: to, API: kind, ID: id, Owner: b.owner})
+	}
+
 }

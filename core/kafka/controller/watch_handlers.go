@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 )
@@ -43,7 +44,7 @@ func (c *Controller) registerFailoverHandlers() error {
 // and reports whether it already exists.
 func (c *Controller) registerPreferredElectionHandler() (bool, error) {
 	handler := zkclient.ZNodeChangeHandler{Created: func() {
-		c.putEvent(replicaLeaderElection{election: preferredElection, trigger: zkTriggered})
+		c.putEvent(replicaLeaderElection{election: preferredElection, trigger: events.ZkTriggered})
 	}}
 	return c.zk.RegisterZNodeChangeHandlerAndCheckExistence(zkdata.PreferredReplicaElectionPath, handler)
 }

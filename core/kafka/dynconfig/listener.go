@@ -7,6 +7,8 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 )
 
@@ -32,16 +34,16 @@ type listener struct {
 	thread     string
 	process    func(data []byte) error
 	last       int64 // last sequence number processed, or -1
-	queued     bool  // a pass is waiting for the thread
-	listed     int64 // total number of children listed by all passes
-	inPass     bool  // a pass is in progress
-	passStart  int64 // start time of that pass, in Unix milliseconds
+	queued     bool  // a scan is waiting for the thread
+	listed     int64 // total number of children listed by all scans
+	scanning   bool  // a scan is in progress
+	scanStart  int64 // start time of that scan, in Unix milliseconds
 	open       bool  // between init and close
 	closed     bool
 	terminated bool // the thread has exited
 }
 
-// init registers the handlers and starts the thread. The first pass sets the watch.
+// init registers the handlers and starts the thread. The first scan sets the watch.
 func (l *listener) init() {
 	l.last = -1
 	l.zk.RegisterStateChangeHandler(zkclient.StateChangeHandler{
@@ -50,36 +52,35 @@ func (l *listener) init() {
 	})
 	l.zk.RegisterZNodeChildChangeHandler(l.root, l.enqueue)
 	l.open = true
-	l.traceChange(env.ConfigApply, l.root, "dynconfig.listen", l.set("last", l.last))
+	l.trace(l.root, events.ListenerStarted{}, l.path().LastExecutedChange().Set(l.last))
 	l.enqueue()
 	l.env.Go(l.thread, l.run)
 }
 
-// enqueue schedules a pass over the notifications unless one is already queued. It mirrors
+// enqueue schedules a scan of the notifications unless one is already queued. It mirrors
 // addChangeNotification.
 func (l *listener) enqueue() {
 	switch {
 	case l.closed:
 	case l.queued:
-		l.trace(env.NotificationSkip, l.root, "dynconfig.asked")
+		l.trace(l.root, events.ScanAlreadyQueued{})
 	default:
 		l.queued = true
-		l.traceChange(env.EventPut, l.root, "dynconfig.ask", l.set("asked", true))
+		l.trace(l.root, events.ScanQueued{}, l.path().ScanQueued().Set(true))
 	}
 }
 
 func (l *listener) run() {
 	for !l.closed {
-		l.env.Wait("notices", func() bool { return l.queued || l.closed })
+		l.env.Wait("notifications", func() bool { return l.queued || l.closed })
 		if l.closed {
 			break
 		}
 		l.queued = false
-		l.traceChange(env.ConfigApply, l.root, "dynconfig.take", l.set("asked", nil))
+		l.trace(l.root, events.ScanStarted{}, l.path().ScanQueued().Unset())
 		if err := l.processNotifications(); err != nil && !l.closed {
-			l.inPass = false
-			l.traceChange(env.NotificationSkip, l.root, "dynconfig.pass.failed", l.set("now", nil),
-				env.Arg("error", err.Error()))
+			l.scanning = false
+			l.trace(l.root, events.ScanFailed{Error: err.Error()}, l.path().ScanStartTime().Unset())
 		}
 	}
 	l.terminated = true
@@ -88,25 +89,25 @@ func (l *listener) run() {
 // close stops the thread and waits for it to exit. Kafka interrupts a pending ZooKeeper request,
 // whereas this implementation lets it complete.
 func (l *listener) close() {
-	l.closed, l.queued, l.inPass = true, false, false
+	l.closed, l.queued, l.scanning = true, false, false
 	if l.open {
 		l.open = false
-		l.traceChange(env.ConfigApply, l.root, "dynconfig.closed", env.Unset("notices", l.broker, l.root))
+		l.trace(l.root, events.ListenerStopped{}, l.path().Unset())
 	}
 	l.zk.UnregisterStateChangeHandler("change-notification-" + l.root)
 	l.zk.UnregisterZNodeChildChangeHandler(l.root)
-	l.env.Wait("notices-closed", func() bool { return l.terminated })
+	l.env.Wait("listener-closed", func() bool { return l.terminated })
 }
 
-// processNotifications makes one pass: it lists the notifications, processes the new ones and
-// purges the expired ones. An error aborts the pass and leaves the rest to the next one.
+// processNotifications makes one scan: it lists the notifications, processes the new ones and
+// purges the expired ones. An error aborts the scan and leaves the rest to the next one.
 func (l *listener) processNotifications() error {
 	names, err := l.zk.GetChildren(l.root)
 	if err != nil {
 		return err
 	}
 	slices.Sort(names)
-	l.beginPass(names)
+	l.beginScan(names)
 	for _, name := range names {
 		if l.closed {
 			return nil
@@ -125,15 +126,14 @@ func (l *listener) processNotifications() error {
 	if err != nil || l.closed {
 		return err
 	}
-	l.inPass = false
-	l.traceChange(env.ConfigApply, l.root, "dynconfig.pass.done", l.set("now", nil),
-		env.Arg("purged", env.Int(purged)), env.Arg("kept", env.Int(len(names)-purged)))
+	l.scanning = false
+	l.trace(l.root, events.ScanCompleted{Purged: purged, Kept: len(names) - purged}, l.path().ScanStartTime().Unset())
 	return nil
 }
 
-// beginPass records the start time and traces how many notifications were already processed.
-func (l *listener) beginPass(names []string) {
-	l.passStart, l.inPass = l.env.Now(), true
+// beginScan records the start time and traces how many notifications were already processed.
+func (l *listener) beginScan(names []string) {
+	l.scanStart, l.scanning = l.env.Now(), true
 	l.listed += int64(len(names))
 	if !l.env.Tracing() {
 		return
@@ -144,17 +144,8 @@ func (l *listener) beginPass(names []string) {
 			seen++
 		}
 	}
-	changes := []env.Change{l.set("now", env.Time(l.passStart))}
-	if l.listed > 0 {
-		changes = append(changes, l.set("listed", l.listed))
-	}
-	l.env.Trace(env.TraceEvent{
-		Kind:    env.ConfigApply,
-		Entity:  l.root,
-		Msg:     "dynconfig.pass",
-		Changes: changes,
-		Args:    []env.Field{env.Arg("listed", env.Int(len(names))), env.Arg("seen", env.Int(seen))},
-	})
+	l.trace(l.root, events.NotificationsListed{Listed: len(names), Seen: seen},
+		l.path().ScanStartTime().Set(state.TagTime(l.scanStart)), l.path().TotalListed().SetIf(l.listed > 0, l.listed))
 }
 
 // sequenceNumber parses the number in a notification's name. Like Kafka, it skips the length of the
@@ -179,20 +170,20 @@ func (l *listener) processNotification(name string, number int64) error {
 	case err != nil:
 		return err
 	case !found || data == nil:
-		l.trace(env.NotificationSkip, path, "dynconfig.notice.absent")
+		l.trace(path, events.NotificationSkipped{})
 	default:
 		if err := l.process(data); err != nil {
-			l.trace(env.NotificationSkip, path, "dynconfig.notice.failed", env.Arg("error", err.Error()))
+			l.trace(path, events.NotificationFailed{Error: err.Error()})
 		}
 	}
 	l.last = number
 	if !l.closed {
-		l.traceChange(env.ConfigApply, path, "dynconfig.notice.done", l.set("last", number), env.Arg("last", number))
+		l.trace(path, events.NotificationProcessed{SequenceNumber: number}, l.path().LastExecutedChange().Set(number))
 	}
 	return nil
 }
 
-// purge deletes the notifications that had expired when the pass began. It compares the broker's
+// purge deletes the notifications that had expired when the scan began. It compares the broker's
 // clock with ZooKeeper's creation time, and never deletes a znode with null data. It mirrors
 // purgeObsoleteNotifications.
 func (l *listener) purge(names []string) (purged int, err error) {
@@ -205,10 +196,10 @@ func (l *listener) purge(names []string) (purged int, err error) {
 		if err != nil {
 			return purged, err
 		}
-		if !found || data == nil || l.passStart-stat.Ctime <= expirationMS {
+		if !found || data == nil || l.scanStart-stat.Ctime <= expirationMS {
 			continue
 		}
-		l.trace(env.NotificationPurge, path, "dynconfig.notice.purge", env.Arg("age", l.passStart-stat.Ctime))
+		l.trace(path, events.NotificationPurged{AgeMS: l.scanStart - stat.Ctime})
 		if _, err := l.zk.DeleteRecursive(path, kafka.MatchAnyVersion); err != nil {
 			return purged, err
 		}
@@ -217,42 +208,20 @@ func (l *listener) purge(names []string) (purged int, err error) {
 	return purged, nil
 }
 
-// dump writes the listener's state to the state document at notices/BROKER/ROOT.
-func (l *listener) dump(d env.Dump) {
-	if !l.open {
-		return
-	}
-	d.Set(l.last, "notices", l.broker, l.root, "last")
-	if l.listed > 0 {
-		d.Set(l.listed, "notices", l.broker, l.root, "listed")
-	}
-	if l.queued {
-		d.Set(true, "notices", l.broker, l.root, "asked")
-	}
-	if l.inPass {
-		d.Set(env.Time(l.passStart), "notices", l.broker, l.root, "now")
+// dump writes the listener's state to the state document.
+func (l *listener) dump(d *state.Changes) {
+	if path := l.path(); l.open {
+		d.Add(path.LastExecutedChange().Set(l.last),
+			path.TotalListed().SetIf(l.listed > 0, l.listed),
+			path.ScanQueued().SetIf(l.queued, true),
+			path.ScanStartTime().SetIf(l.scanning, state.TagTime(l.scanStart)))
 	}
 }
 
-func (l *listener) set(field string, after any) env.Change {
-	return env.Change{Path: env.NewPath("notices", l.broker, l.root, field), After: after}
-}
+func (l *listener) path() state.ListenerPath { return state.NotificationListener(l.broker, l.root) }
 
-func (l *listener) trace(kind env.Kind, entity, key string, args ...env.Field) {
+func (l *listener) trace(entity string, data events.Event, changes ...state.Change) {
 	if l.env.Tracing() {
-		l.env.Trace(env.TraceEvent{Kind: kind, Entity: entity, Msg: key, Args: args})
-	}
-}
-
-// traceChange emits a trace event that changes the state document.
-func (l *listener) traceChange(kind env.Kind, entity, key string, change env.Change, args ...env.Field) {
-	if l.env.Tracing() {
-		l.env.Trace(env.TraceEvent{
-			Kind:    kind,
-			Entity:  entity,
-			Msg:     key,
-			Args:    args,
-			Changes: []env.Change{change},
-		})
+		l.env.Trace(env.TraceEvent{Data: data, Entity: entity, Changes: changes})
 	}
 }

@@ -10,12 +10,13 @@ package dynconfig
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"strconv"
 	"strings"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 )
@@ -151,15 +152,14 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 	if err != nil || !applies {
 		return err
 	}
-	event := env.TraceEvent{Kind: env.ConfigApply, Entity: entityType + "/" + entity, Msg: "dynconfig.apply"}
+	event := env.TraceEvent{Entity: entityType + "/" + entity}
 	if entityType == zkdata.ConfigTypeTopics && !m.hasLog(entity) {
 		// A topic config lives in the topic's logs (TopicConfigHandler.updateLogConfig). The
 		// handler still runs, because the controller may have to start an unclean election.
-		event.Msg, event.Args = "dynconfig.noLog", []env.Field{env.Arg("topic", entity)}
+		event.Data = events.TopicConfigSkipped{Topic: entity}
 	} else {
-		event.Args = []env.Field{env.Arg("type", entityType), env.Arg("entity", entity),
-			env.Arg("keys", env.Int(len(config)))}
-		event.Changes = []env.Change{m.store(entityType, entity, config)}
+		event.Data = events.ConfigApplied{EntityType: entityType, EntityName: entity, Keys: len(config)}
+		event.Changes = []state.Change{m.store(entityType, entity, config)}
 	}
 	if m.env.Tracing() {
 		m.env.Trace(event)
@@ -171,27 +171,26 @@ func (m *Manager) Apply(entityType, entity string, config map[string]string) err
 }
 
 // store replaces the config of an entity and returns the change for the trace.
-func (m *Manager) store(entityType, entity string, config map[string]string) env.Change {
-	change := env.Unset("config", m.id.String(), entityType, entity)
+func (m *Manager) store(entityType, entity string, config map[string]string) state.Change {
+	path := state.Config(m.id.String(), entityType, entity)
 	if len(config) == 0 {
 		delete(m.applied[entityType], entity)
-		return change
+		return path.Unset()
 	}
 	if m.applied[entityType] == nil {
 		m.applied[entityType] = map[string]map[string]string{}
 	}
 	m.applied[entityType][entity] = config
-	change.After = record(config)
-	return change
+	return path.Set(config)
 }
 
 // SetLogConfig replaces a topic's config when its first log is created or its last is deleted,
 // which involves no notification. It returns the changes that the caller must add to the trace.
-func (m *Manager) SetLogConfig(topic string, config map[string]string) []env.Change {
+func (m *Manager) SetLogConfig(topic string, config map[string]string) []state.Change {
 	if maps.Equal(config, m.Config(zkdata.ConfigTypeTopics, topic)) {
 		return nil
 	}
-	return []env.Change{m.store(zkdata.ConfigTypeTopics, topic, config)}
+	return []state.Change{m.store(zkdata.ConfigTypeTopics, topic, config)}
 }
 
 // HasLog reports whether the broker has a log of the topic. Without one it keeps no config for it.
@@ -224,20 +223,12 @@ func (m *Manager) Config(entityType, entity string) map[string]string {
 	return m.applied[entityType][entity]
 }
 
-// Dump writes config/BROKER/TYPE/NAME and the listener's state to the state document.
-func (m *Manager) Dump(d env.Dump) {
+// Dump adds the applied configs and the listener's state to the state document.
+func (m *Manager) Dump(d *state.Changes) {
 	for entityType, entities := range m.applied {
 		for entity, config := range entities {
-			d.Set(record(config), "config", m.id.String(), entityType, entity)
+			d.Add(state.Config(m.id.String(), entityType, entity).Set(config))
 		}
 	}
 	m.listener.dump(d)
-}
-
-func record(config map[string]string) env.Record {
-	r := make(env.Record, len(config))
-	for i, k := range slices.Sorted(maps.Keys(config)) {
-		r[i] = env.Arg(k, config[k])
-	}
-	return r
 }

@@ -5,6 +5,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 )
@@ -63,5 +64,5 @@ func (c *SecurityListener) Shutdown() {
 	}
 }
 
-// Dump writes the listener's state to the state document at notices/BROKER/PATH.
-func (c *SecurityListener) Dump(d env.Dump) { c.listener.dump(d) }
+// Dump writes the listener's state to the state document.
+func (c *SecurityListener) Dump(d *state.Changes) { c.listener.dump(d) }

@@ -77,15 +77,15 @@ func Guards() []string { return []string{GuardBrokerEpoch, GuardControllerEpoch}
 // Fixes are corrections for known bugs in Kafka 2.8.2 that a script can enable.
 const (
 	// Reassigning a partition that has never had a leader fails before anything is written.
-	FixNeverLed = "never-led"
+	FixLeaderlessReassignment = "leaderless-reassignment"
 	// A retried write that had already been applied is recognized by its data (compare KAFKA-1382,
 	// KAFKA-2729).
-	FixOwnWrite = "own-write"
+	FixRetriedWrite = "retried-write"
 	// A reassignment blocks the leader rebalance only for its own partitions (KAFKA-10149,
 	// Kafka 3.4.0).
-	FixRebalanceForeign = "rebalance-foreign"
+	FixRebalanceDuringReassignment = "rebalance-during-reassignment"
 	// A controller discards its unsent request batches when it resigns.
-	FixBatchAfterMove = "batch-after-move"
+	FixClearBatchOnResign = "clear-batch-on-resign"
 	// Topic deletion waits for the topic's reassignments to finish.
 	FixDeletionWaits = "deletion-waits"
 	// A broker whose session expires while it creates a log reads the topic config in its next
@@ -98,8 +98,8 @@ const (
 
 // Fixes returns the names that a script can use in fix.NAME.
 func Fixes() []string {
-	return []string{FixBatchAfterMove, FixDeletionWaits, FixLogConfig, FixMetadataNewOffline,
-		FixNeverLed, FixOwnWrite, FixRebalanceForeign}
+	return []string{FixClearBatchOnResign, FixDeletionWaits, FixLeaderlessReassignment, FixLogConfig,
+		FixMetadataNewOffline, FixRebalanceDuringReassignment, FixRetriedWrite}
 }
 
 // WaitUpTo is like Env.Wait, but gives up after ms milliseconds. It reports whether ready is true.

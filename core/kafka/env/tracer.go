@@ -1,17 +1,31 @@
 package env
 
-import "slices"
+import (
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+)
 
-// This file has the helpers with which Kafka components report their actions and state changes to
-// the simulation's event log (the trace).
+// This file has the means by which components report their actions and state changes to the trace.
 
-// Tracer builds trace events for a component. The component calls Set or Unset whenever it changes
-// its state, and the next Emit attaches those changes to an event. A thread must not yield between
-// a change and its Emit, or other threads would see an outdated state document.
-type Tracer struct {
-	Sink TraceSink
-	Changes
-	reads []Path
+// TraceEvent records one action of a component and its effect on the state document. Its values are
+// shared with the receiver and must not be modified afterward.
+type TraceEvent struct {
+	Data    events.Event
+	Thread  string // defaults to the running thread
+	Entity  string // the subject, such as "orders-0", "/controller", "broker 2"
+	Changes state.Changes
+	Reads   []state.Path // inputs to a decision; the events that last wrote them become its causes
+	IDs     IDs
+}
+
+// IDs holds the identifiers associated with a trace event, formatted by state.TagZxid,
+// state.TagSession and state.TagCorrelation. Event is the ID of a controller event. Fields that do not
+// apply are empty.
+type IDs struct {
+	Zxid        string `json:"zxid,omitempty"`
+	Session     string `json:"session,omitempty"`
+	Event       string `json:"event,omitempty"`
+	Correlation string `json:"correlation,omitempty"`
 }
 
 // TraceSink receives trace events. Every [Env] is a TraceSink.
@@ -20,68 +34,43 @@ type TraceSink interface {
 	Trace(TraceEvent)
 }
 
-// Enabled reports whether tracing is on. If not, callers can skip building paths and values.
-func (t *Tracer) Enabled() bool { return t.Sink.Tracing() }
-
-// Set buffers a change that stores a value at path, if tracing is on.
-func (t *Tracer) Set(after any, path ...string) {
-	if t.Enabled() {
-		t.Changes.Set(after, path...)
-	}
+// Tracer builds trace events for a component. The component calls Stage whenever it changes its
+// state, and the next Emit attaches those changes to an event. A thread must not yield between a
+// change and its Emit, or other threads would see an outdated state document.
+type Tracer struct {
+	Sink    TraceSink
+	changes state.Changes
+	reads   []state.Path
 }
 
-// Unset buffers a change that removes the subtree at path, if tracing is on.
-func (t *Tracer) Unset(path ...string) {
+// Enabled reports whether tracing is on. If not, callers can skip building paths and events.
+func (t *Tracer) Enabled() bool { return t.Sink.Tracing() }
+
+// Stage buffers changes for the next event, if tracing is on.
+func (t *Tracer) Stage(changes ...state.Change) {
 	if t.Enabled() {
-		t.Changes.Unset(path...)
+		t.changes.Add(changes...)
 	}
 }
 
 // Pending reports whether any changes are buffered.
-func (t *Tracer) Pending() bool { return len(t.List) > 0 }
+func (t *Tracer) Pending() bool { return len(t.changes) > 0 }
 
-// Read records that the next event depends on the value at path.
-func (t *Tracer) Read(path ...string) {
+// Read records that the next event depends on the values at paths.
+func (t *Tracer) Read(paths ...state.Path) {
 	if t.Enabled() {
-		t.reads = append(t.reads, slices.Clone(path))
+		t.reads = append(t.reads, paths...)
 	}
 }
 
-// Emit sends an event with the buffered changes and reads, plus the given reads. The event has its
-// own slices, so the sink may retain it. Emit does nothing if tracing is off.
-func (t *Tracer) Emit(kind Kind, entity, key string, ids IDs, reads []Path, args []Field) {
-	if !t.Enabled() {
-		return
+// Emit sends an event with the buffered changes and reads, if tracing is on. It copies data, which
+// can therefore refer to the component's own slices.
+func (t *Tracer) Emit(entity string, data events.Event) { t.EmitWithIDs(entity, data, IDs{}) }
+
+// EmitWithIDs is like Emit for an event that has identifiers.
+func (t *Tracer) EmitWithIDs(entity string, data events.Event, ids IDs) {
+	if t.Enabled() {
+		t.Sink.Trace(TraceEvent{Data: events.Clone(data), Entity: entity, Changes: t.changes, Reads: t.reads, IDs: ids})
+		t.changes, t.reads = nil, nil
 	}
-	for _, r := range reads {
-		t.Read(r...)
-	}
-	t.Sink.Trace(TraceEvent{
-		Kind:    kind,
-		Entity:  entity,
-		Msg:     key,
-		Args:    slices.Clone(args),
-		Changes: t.List,
-		Reads:   t.reads,
-		IDs:     ids,
-	})
-	t.List, t.reads = nil, nil
 }
-
-// Changes accumulates changes to the state document. The zero value is ready to use.
-type Changes struct {
-	List []Change
-}
-
-// Set appends a change that stores a value at path.
-func (c *Changes) Set(after any, path ...string) {
-	c.List = append(c.List, Change{slices.Clone(path), after})
-}
-
-// Unset appends a change that removes the subtree at path.
-func (c *Changes) Unset(path ...string) {
-	c.List = append(c.List, Change{slices.Clone(path), nil})
-}
-
-// Add appends changes.
-func (c *Changes) Add(changes []Change) { c.List = append(c.List, changes...) }

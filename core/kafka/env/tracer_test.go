@@ -5,7 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // This file tests that a sink can retain the events that a Tracer emits.
@@ -19,16 +22,21 @@ func (s *recordingSink) Trace(e env.TraceEvent) { s.events = append(s.events, e)
 func TestEmittedEventsCanBeRetained(t *testing.T) {
 	sink := &recordingSink{}
 	tracer := env.Tracer{Sink: sink}
-	names := []string{"first", "second"}
-	for _, name := range names {
-		tracer.Set(true, name)
-		tracer.Read(name)
-		tracer.Emit(env.Admin, "", name, env.IDs{}, nil, []env.Field{env.Arg(name, true)})
+	brokers := []kafka.BrokerID{0} // reused, like a component's own slice
+	for id := range kafka.BrokerID(2) {
+		brokers[0] = id
+		up := state.Broker(id.String()).Up()
+		tracer.Stage(up.Set(true))
+		tracer.Read(up.Path)
+		tracer.Emit("", events.LiveBrokersAdded{Brokers: brokers})
 		require.False(t, tracer.Pending())
 	}
-	for i, name := range names {
-		require.Equal(t, []env.Change{env.Set(true, name)}, sink.events[i].Changes)
-		require.Equal(t, []env.Path{{name}}, sink.events[i].Reads)
-		require.Equal(t, []env.Field{env.Arg(name, true)}, sink.events[i].Args)
+	for id := range kafka.BrokerID(2) {
+		up := state.Broker(id.String()).Up()
+		require.Equal(t, env.TraceEvent{
+			Data:    events.LiveBrokersAdded{Brokers: []kafka.BrokerID{id}},
+			Changes: state.Changes{up.Set(true)},
+			Reads:   []state.Path{up.Path},
+		}, sink.events[id])
 	}
 }

@@ -14,6 +14,8 @@ import (
 
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // Placeholder replaces a secret.
@@ -69,9 +71,9 @@ func configValue(key, value string) string {
 }
 
 // TraceEvent redacts a trace event. It must run before the event is recorded, so that the hashes in
-// the trace cover the redacted values. core/trace/view/state.go documents the paths.
+// the trace cover the redacted values.
 func TraceEvent(event env.TraceEvent) env.TraceEvent {
-	event.Args = record(event.Args)
+	event.Data = events.MapText(event.Data, Text)
 	event.Changes = slices.Clone(event.Changes)
 	for i, change := range event.Changes {
 		event.Changes[i].After = changedValue(change)
@@ -79,18 +81,20 @@ func TraceEvent(event env.TraceEvent) env.TraceEvent {
 	return event
 }
 
-func changedValue(change env.Change) any {
+var znodeData = state.Znode(state.Any).Data()
+
+func changedValue(change state.Change) any {
 	switch after := change.After.(type) {
 	case string:
-		if path := change.Path; len(path) == 3 && path[0] == "zk" && path[2] == "data" {
-			return string(Znode(path[1], []byte(after)))
+		if znodeData.Matches(change.Path) {
+			return string(Znode(znodeData.Keys(change.Path)[0], []byte(after)))
 		}
-	case env.Record:
-		if change.Path[0] == "config" {
-			config := make(env.Record, len(after))
+	case state.Record:
+		if state.Configs.Matches(change.Path) {
+			config := make(state.Record, len(after))
 			for i, entry := range after {
 				text, _ := entry.Value.(string)
-				config[i] = env.Arg(entry.Name, configValue(entry.Name, text))
+				config[i] = state.NewField(entry.Name, configValue(entry.Name, text))
 			}
 			return config
 		}
@@ -103,7 +107,7 @@ func traceValue(value any) any {
 	switch value := value.(type) {
 	case string:
 		return Text(value)
-	case env.Record:
+	case state.Record:
 		return record(value)
 	case []any:
 		items := slices.Clone(value)
@@ -115,7 +119,7 @@ func traceValue(value any) any {
 	return value
 }
 
-func record(fields env.Record) env.Record {
+func record(fields state.Record) state.Record {
 	fields = slices.Clone(fields)
 	for i := range fields {
 		fields[i].Value = traceValue(fields[i].Value)

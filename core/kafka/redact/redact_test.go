@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests cover the removal of secrets from znode data and trace events.
@@ -64,12 +66,13 @@ func TestZnode(t *testing.T) {
 func TestTraceEventDoesNotModifyItsArgument(t *testing.T) {
 	event := func(secret string) env.TraceEvent {
 		return env.TraceEvent{
-			Args: []env.Field{env.Arg("errors", []any{"/brokers/topics/password: no data", "bad password=" + secret})},
-			Changes: []env.Change{
-				env.Set(secret, "zk", "/config/users/a", "data"),
-				env.Set(env.NewRecord(env.Arg("k", secret), env.Arg("producer_byte_rate", "9")),
-					"config", "1", "users", "a"),
-				env.Unset("config", "2"),
+			Data: events.ZkGetChildren{
+				Children: []string{"/brokers/topics/password: no data", "bad password=" + secret},
+			},
+			Changes: state.Changes{
+				state.Znode("/config/users/a").Data().Set(secret),
+				state.Config("1", "users", "a").Set(state.Properties{"k": secret, "producer_byte_rate": "9"}),
+				state.Configs.At("2").Unset(),
 			},
 		}
 	}

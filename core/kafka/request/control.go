@@ -89,9 +89,9 @@ type ControlResponse struct {
 
 // These methods implement Request and Response.
 
-func (LeaderAndIsr) Kind() string                    { return "LeaderAndIsr" }
-func (UpdateMetadata) Kind() string                  { return "UpdateMetadata" }
-func (StopReplica) Kind() string                     { return "StopReplica" }
+func (LeaderAndIsr) Kind() string                    { return LeaderAndIsrAPI }
+func (UpdateMetadata) Kind() string                  { return UpdateMetadataAPI }
+func (StopReplica) Kind() string                     { return StopReplicaAPI }
 func (r ControlResponse) Kind() string               { return r.RequestKind }
 func (r ControlResponse) TopLevelError() kafka.Error { return r.Error }
 
@@ -125,8 +125,8 @@ type AlterIsrResult struct {
 
 // These methods implement Request and Response.
 
-func (AlterIsr) Kind() string                         { return "AlterIsr" }
-func (AlterIsrResponse) Kind() string                 { return "AlterIsr" }
+func (AlterIsr) Kind() string                         { return AlterIsrAPI }
+func (AlterIsrResponse) Kind() string                 { return AlterIsrAPI }
 func (r AlterIsrResponse) TopLevelError() kafka.Error { return r.Error }
 
 // ControlledShutdown (v3) asks the controller to move leaderships away before the broker stops.
@@ -143,6 +143,6 @@ type ControlledShutdownResponse struct {
 
 // These methods implement Request and Response.
 
-func (ControlledShutdown) Kind() string                         { return "ControlledShutdown" }
-func (ControlledShutdownResponse) Kind() string                 { return "ControlledShutdown" }
+func (ControlledShutdown) Kind() string                         { return ControlledShutdownAPI }
+func (ControlledShutdownResponse) Kind() string                 { return ControlledShutdownAPI }
 func (r ControlledShutdownResponse) TopLevelError() kafka.Error { return r.Error }

@@ -2,7 +2,7 @@ package request
 
 import (
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 )
 
 // This file converts requests to entries of the state document, the tree of values that a trace
@@ -10,168 +10,200 @@ import (
 
 // Body returns the fields of r as a state document record, with partitions in wire order. It omits
 // the epochs of a control request, which DocumentChanges stores next to the body.
-func Body(r Request) env.Record {
+func Body(r Request) state.Record {
 	switch r := r.(type) {
 	case LeaderAndIsr:
 		return r.body(LeaderAndIsrPartition.record)
 	case UpdateMetadata:
-		return env.NewRecord(
-			env.Arg("controllerId", env.Int(r.ControllerID)),
-			env.Arg("liveBrokers", brokerIDs(r.LiveBrokers)),
-			env.Arg("partitions", list(r.Partitions, UpdateMetadataPartition.record)),
+		return state.NewRecord(
+			state.NewField("controllerId", r.ControllerID),
+			state.NewField("liveBrokers", brokerIDs(r.LiveBrokers)),
+			state.NewField("partitions", list(r.Partitions, UpdateMetadataPartition.record)),
 		)
 	case StopReplica:
-		return env.NewRecord(
-			env.Arg("controllerId", env.Int(r.ControllerID)),
-			env.Arg("partitions", list(r.Partitions, StopReplicaPartition.record)),
+		return state.NewRecord(
+			state.NewField("controllerId", r.ControllerID),
+			state.NewField("partitions", list(r.Partitions, StopReplicaPartition.record)),
 		)
 	case AlterIsr:
-		return env.NewRecord(
-			env.Arg("broker", env.Int(r.BrokerID)),
-			env.Arg("brokerEpoch", env.Zxid(r.BrokerEpoch)),
-			env.Arg("partitions", list(r.Partitions, AlterIsrPartition.record)),
+		return state.NewRecord(
+			state.NewField("broker", r.BrokerID),
+			state.NewField("brokerEpoch", state.TagZxid(r.BrokerEpoch)),
+			state.NewField("partitions", list(r.Partitions, AlterIsrPartition.record)),
 		)
 	case ControlledShutdown:
-		return env.NewRecord(
-			env.Arg("broker", env.Int(r.BrokerID)),
-			env.Arg("brokerEpoch", env.Zxid(r.BrokerEpoch)),
+		return state.NewRecord(
+			state.NewField("broker", r.BrokerID),
+			state.NewField("brokerEpoch", state.TagZxid(r.BrokerEpoch)),
 		)
 	case Fetch:
-		return env.NewRecord(
-			env.Arg("broker", env.Int(r.ReplicaID)),
-			env.Arg("full", r.Full),
-			env.Arg("partitions", list(r.Partitions, FetchPartition.record)),
+		return state.NewRecord(
+			state.NewField("broker", r.ReplicaID),
+			state.NewField("full", r.Full),
+			state.NewField("partitions", list(r.Partitions, FetchPartition.record)),
 		)
 	case CreateTopics:
-		return env.NewRecord(env.Arg("topics", list(r.Topics, func(t NewTopic) env.Record {
-			return env.NewRecord(env.Arg("name", t.Name))
-		})))
+		return state.NewRecord(state.NewField("topics", list(r.Topics, func(t NewTopic) string { return t.Name })))
 	case DeleteTopics:
-		return env.NewRecord(env.Arg("topics", env.Strings(r.Topics)))
+		return state.NewRecord(state.NewField("topics", r.Topics))
 	case CreatePartitions:
-		return env.NewRecord(env.Arg("topics", list(r.Topics, func(t NewPartitions) env.Record {
-			return env.NewRecord(env.Arg("count", env.Int(t.Count)), env.Arg("name", t.Name))
-		})))
+		return state.NewRecord(
+			state.NewField("counts", list(r.Topics, func(t NewPartitions) int64 { return int64(t.Count) })),
+			state.NewField("topics", list(r.Topics, func(t NewPartitions) string { return t.Name })),
+		)
 	case ElectLeaders:
-		return env.NewRecord(
-			env.Arg("all", r.Partitions == nil),
-			env.Arg("partitions", partitionNames(r.Partitions)),
-			env.Arg("unclean", r.Unclean),
+		return state.NewRecord(
+			state.NewField("all", r.Partitions == nil),
+			state.NewField("partitions", list(r.Partitions, partitionRecord)),
+			state.NewField("unclean", r.Unclean),
 		)
 	case AlterPartitionReassignments:
-		return env.NewRecord(env.Arg("partitions", list(r.Partitions, PartitionReassignment.record)))
+		return state.NewRecord(state.NewField("partitions", list(r.Partitions, PartitionReassignment.record)))
 	case ListPartitionReassignments:
-		return env.NewRecord(
-			env.Arg("all", r.Partitions == nil),
-			env.Arg("partitions", partitionNames(r.Partitions)),
+		return state.NewRecord(
+			state.NewField("all", r.Partitions == nil),
+			state.NewField("partitions", list(r.Partitions, partitionRecord)),
 		)
 	case Metadata:
-		return env.NewRecord(env.Arg("topics", env.Strings(r.Topics)))
+		return state.NewRecord(state.NewField("topics", r.Topics))
 	case DescribeConfigs:
-		return env.NewRecord(env.Arg("resources", list(r.Resources, func(x ConfigResource) env.Record {
-			return env.NewRecord(env.Arg("name", x.Name), env.Arg("type", x.Type))
+		return state.NewRecord(state.NewField("resources", list(r.Resources, func(x ConfigResource) state.Record {
+			return state.NewRecord(state.NewField("name", x.Name), state.NewField("type", x.Type))
 		})))
 	case Produce:
-		return env.NewRecord(env.Arg("partition", r.String()), env.Arg("records", r.Records))
+		return state.NewRecord(state.NewField("partition", r.String()), state.NewField("records", r.Records))
 	case IncrementalAlterConfigs:
-		return env.NewRecord(env.Arg("resources", list(r.Resources, AlterConfigs.record)))
+		return state.NewRecord(state.NewField("resources", list(r.Resources, AlterConfigs.record)))
 	case ReplaceConfigs:
 		return Body(IncrementalAlterConfigs(r))
 	case AlterClientQuotas:
-		return env.NewRecord(env.Arg("entries", list(r.Entries, AlterQuotas.record)))
+		return state.NewRecord(state.NewField("entries", list(r.Entries, AlterQuotas.record)))
 	}
-	return env.Record{}
+	return state.Record{}
 }
 
-// DocumentChanges returns the changes that add r to the state document at lane/CHANNEL/ID, where
-// channel has the form "FROM>TO". Later trace events only need to update the request's state.
-func DocumentChanges(r Request, state, channel, id string) []env.Change {
-	var out env.Changes
-	addChanges(&out, r, Body(r), state, channel, id)
-	return out.List
+// Summary is the part of a request's body that says what the request is about. Fields that its API
+// lacks are empty.
+type Summary struct {
+	Partitions []PartitionSummary
+	Topics     []string
+	Unclean    bool  // ElectLeaders
+	Records    int64 // Produce
+}
+
+// PartitionSummary is what a request says about one partition.
+type PartitionSummary struct {
+	Partition string
+	Leader    kafka.BrokerID
+	ISR       []kafka.BrokerID
+	Replicas  []kafka.BrokerID
+	Delete    bool  // StopReplica
+	Cancel    bool  // AlterPartitionReassignments
+	Offset    int64 // Fetch
+}
+
+var summaryType = state.TypeOf(Summary{})
+
+// Summarize decodes the result of Body. A malformed body gives an empty summary.
+func Summarize(body state.Record) Summary {
+	var summary Summary
+	if summaryType.Decode(body, &summary) != nil {
+		return Summary{}
+	}
+	return summary
+}
+
+// DocumentChanges returns the changes that add r to the state document. The channel has the form
+// "FROM>TO". Later trace events only need to update the request's state.
+func DocumentChanges(r Request, stage state.RequestState, channel, id string) state.Changes {
+	return changes(r, Body(r), stage, channel, id)
 }
 
 // body builds the request body, using record to convert each partition.
-func (r LeaderAndIsr) body(record func(LeaderAndIsrPartition) env.Record) env.Record {
-	return env.NewRecord(
-		env.Arg("controllerId", env.Int(r.ControllerID)),
-		env.Arg("liveLeaders", brokerIDs(r.LiveLeaders)),
-		env.Arg("partitions", list(r.Partitions, record)),
+func (r LeaderAndIsr) body(record func(LeaderAndIsrPartition) state.Record) state.Record {
+	return state.NewRecord(
+		state.NewField("controllerId", r.ControllerID),
+		state.NewField("liveLeaders", brokerIDs(r.LiveLeaders)),
+		state.NewField("partitions", list(r.Partitions, record)),
 	)
 }
 
-func (p LeaderAndIsrPartition) record() env.Record {
-	return env.NewRecord(
-		env.Arg("adding", env.Ints(p.Assignment.Adding)),
-		env.Arg("controllerEpoch", env.Int(p.ControllerEpoch)),
-		env.Arg("isNew", p.IsNew),
-		env.Arg("isr", env.Ints(p.ISR)),
-		env.Arg("leader", env.Int(p.Leader)),
-		env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
-		env.Arg("partition", p.TopicPartition.String()),
-		env.Arg("removing", env.Ints(p.Assignment.Removing)),
-		env.Arg("replicas", env.Ints(p.Assignment.Replicas)),
-		env.Arg("topicId", p.TopicID.String()),
-		env.Arg("zkVersion", env.Int(p.ZkVersion)),
+func partitionRecord(tp kafka.TopicPartition) state.Record {
+	return state.NewRecord(state.NewField("partition", tp.String()))
+}
+
+func (p LeaderAndIsrPartition) record() state.Record {
+	return state.NewRecord(
+		state.NewField("adding", p.Assignment.Adding),
+		state.NewField("controllerEpoch", p.ControllerEpoch),
+		state.NewField("isNew", p.IsNew),
+		state.NewField("isr", p.ISR),
+		state.NewField("leader", p.Leader),
+		state.NewField("leaderEpoch", p.LeaderEpoch),
+		state.NewField("partition", p.TopicPartition.String()),
+		state.NewField("removing", p.Assignment.Removing),
+		state.NewField("replicas", p.Assignment.Replicas),
+		state.NewField("topicId", p.TopicID.String()),
+		state.NewField("zkVersion", p.ZkVersion),
 	)
 }
 
-func (p UpdateMetadataPartition) record() env.Record {
-	return env.NewRecord(
-		env.Arg("controllerEpoch", env.Int(p.ControllerEpoch)),
-		env.Arg("isr", env.Ints(p.ISR)),
-		env.Arg("leader", env.Int(p.Leader)),
-		env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
-		env.Arg("offline", env.Ints(p.Offline)),
-		env.Arg("partition", p.TopicPartition.String()),
-		env.Arg("replicas", env.Ints(p.Replicas)),
-		env.Arg("topicId", p.TopicID.String()),
-		env.Arg("zkVersion", env.Int(p.ZkVersion)),
+func (p UpdateMetadataPartition) record() state.Record {
+	return state.NewRecord(
+		state.NewField("controllerEpoch", p.ControllerEpoch),
+		state.NewField("isr", p.ISR),
+		state.NewField("leader", p.Leader),
+		state.NewField("leaderEpoch", p.LeaderEpoch),
+		state.NewField("offline", p.Offline),
+		state.NewField("partition", p.TopicPartition.String()),
+		state.NewField("replicas", p.Replicas),
+		state.NewField("topicId", p.TopicID.String()),
+		state.NewField("zkVersion", p.ZkVersion),
 	)
 }
 
-func (p StopReplicaPartition) record() env.Record {
-	return env.NewRecord(
-		env.Arg("delete", p.Delete),
-		env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
-		env.Arg("partition", p.TopicPartition.String()),
+func (p StopReplicaPartition) record() state.Record {
+	return state.NewRecord(
+		state.NewField("delete", p.Delete),
+		state.NewField("leaderEpoch", p.LeaderEpoch),
+		state.NewField("partition", p.TopicPartition.String()),
 	)
 }
 
-func (p AlterIsrPartition) record() env.Record {
-	return env.NewRecord(
-		env.Arg("isr", env.Ints(p.ISR)),
-		env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
-		env.Arg("partition", p.TopicPartition.String()),
-		env.Arg("zkVersion", env.Int(p.ZkVersion)),
+func (p AlterIsrPartition) record() state.Record {
+	return state.NewRecord(
+		state.NewField("isr", p.ISR),
+		state.NewField("leaderEpoch", p.LeaderEpoch),
+		state.NewField("partition", p.TopicPartition.String()),
+		state.NewField("zkVersion", p.ZkVersion),
 	)
 }
 
-func (p FetchPartition) record() env.Record {
-	return env.NewRecord(
-		env.Arg("leaderEpoch", env.Int(p.LeaderEpoch)),
-		env.Arg("offset", p.Offset),
-		env.Arg("partition", p.TopicPartition.String()),
+func (p FetchPartition) record() state.Record {
+	return state.NewRecord(
+		state.NewField("leaderEpoch", p.LeaderEpoch),
+		state.NewField("offset", p.Offset),
+		state.NewField("partition", p.TopicPartition.String()),
 	)
 }
 
-func (p PartitionReassignment) record() env.Record {
-	return env.NewRecord(
-		env.Arg("cancel", p.Replicas == nil),
-		env.Arg("partition", p.String()),
-		env.Arg("replicas", env.Ints(p.Replicas)),
+func (p PartitionReassignment) record() state.Record {
+	return state.NewRecord(
+		state.NewField("cancel", p.Replicas == nil),
+		state.NewField("partition", p.String()),
+		state.NewField("replicas", p.Replicas),
 	)
 }
 
-func (a AlterConfigs) record() env.Record {
+func (a AlterConfigs) record() state.Record {
 	keys := list(a.Ops, func(op ConfigOp) string { return op.Key })
-	return env.NewRecord(env.Arg("keys", keys), env.Arg("name", a.Name), env.Arg("type", a.Type))
+	return state.NewRecord(state.NewField("keys", keys), state.NewField("name", a.Name), state.NewField("type", a.Type))
 }
 
-func (a AlterQuotas) record() env.Record {
+func (a AlterQuotas) record() state.Record {
 	entity := list(a.Entity, func(e QuotaEntity) string { return e.Type + "=" + e.Name })
 	keys := list(a.Ops, func(op QuotaOp) string { return op.Key })
-	return env.NewRecord(env.Arg("entity", entity), env.Arg("keys", keys))
+	return state.NewRecord(state.NewField("entity", entity), state.NewField("keys", keys))
 }
 
 // BodyCache shares records between the requests of one sender. The controller usually sends the
@@ -180,17 +212,17 @@ func (a AlterQuotas) record() env.Record {
 // ready to use.
 type BodyCache struct {
 	metadata     UpdateMetadata
-	metadataBody env.Record
+	metadataBody state.Record
 	partitions   map[kafka.TopicPartition]cachedPartition
 }
 
 // cachedPartition is a LeaderAndIsr entry and the record built from it.
 type cachedPartition struct {
 	state  LeaderAndIsrPartition
-	record env.Record
+	record state.Record
 }
 
-func (b *BodyCache) partitionRecord(p LeaderAndIsrPartition) env.Record {
+func (b *BodyCache) partitionRecord(p LeaderAndIsrPartition) state.Record {
 	cached, known := b.partitions[p.TopicPartition]
 	if !known || cached.state.TopicID != p.TopicID || cached.state.ControllerEpoch != p.ControllerEpoch ||
 		cached.state.IsNew != p.IsNew ||
@@ -204,11 +236,15 @@ func (b *BodyCache) partitionRecord(p LeaderAndIsrPartition) env.Record {
 	return cached.record
 }
 
-// AddChanges appends the result of DocumentChanges to out, reusing cached records.
-func (b *BodyCache) AddChanges(out *env.Changes, r Request, state, channel, id string) {
+// DocumentChanges is like the function of the same name, but reuses cached records.
+func (b *BodyCache) DocumentChanges(r Request, stage state.RequestState, channel, id string) state.Changes {
+	return changes(r, b.body(r), stage, channel, id)
+}
+
+func (b *BodyCache) body(r Request) state.Record {
 	switch r := r.(type) {
 	case LeaderAndIsr:
-		addChanges(out, r, r.body(b.partitionRecord), state, channel, id)
+		return r.body(b.partitionRecord)
 	case UpdateMetadata:
 		// UpdateMetadata follows the LeaderAndIsr requests of every batch. Keeping their records
 		// any longer would retain one for every partition that ever existed.
@@ -217,10 +253,9 @@ func (b *BodyCache) AddChanges(out *env.Changes, r Request, state, channel, id s
 			!sameSlice(r.Partitions, b.metadata.Partitions) || !sameSlice(r.LiveBrokers, b.metadata.LiveBrokers) {
 			b.metadata, b.metadataBody = r, Body(r)
 		}
-		addChanges(out, r, b.metadataBody, state, channel, id)
-	default:
-		addChanges(out, r, Body(r), state, channel, id)
+		return b.metadataBody
 	}
+	return Body(r)
 }
 
 // sameSlice reports whether a and b refer to the same elements in memory.
@@ -228,23 +263,18 @@ func sameSlice[T any](a, b []T) bool {
 	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0])
 }
 
-func addChanges(out *env.Changes, r Request, body env.Record, state, channel, id string) {
-	out.Set(r.Kind(), "lane", channel, id, "kind")
-	out.Set(state, "lane", channel, id, "state")
+func changes(r Request, body state.Record, stage state.RequestState, channel, id string) state.Changes {
+	path := state.Request(channel, id)
+	out := state.Changes{path.API().Set(r.Kind()), path.State().Set(stage)}
 	if c, ok := r.(ControlRequest); ok {
 		h := c.Header()
-		out.Set(env.Int(h.ControllerEpoch), "lane", channel, id, "controllerEpoch")
-		out.Set(env.Zxid(h.BrokerEpoch), "lane", channel, id, "brokerEpoch")
+		out.Add(path.ControllerEpoch().Set(h.ControllerEpoch), path.BrokerEpoch().Set(state.TagZxid(h.BrokerEpoch)))
 	}
-	out.Set(body, "lane", channel, id, "body")
+	return append(out, path.Body().Set(body))
 }
 
 func brokerIDs(brokers []kafka.Broker) []any {
-	return list(brokers, func(b kafka.Broker) any { return env.Int(b.ID) })
-}
-
-func partitionNames(partitions []kafka.TopicPartition) []any {
-	return list(partitions, kafka.TopicPartition.String)
+	return list(brokers, func(b kafka.Broker) any { return int64(b.ID) })
 }
 
 // list converts items to a state document list.

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // These tests check that identical partition entries share memory when requests are recorded in a
@@ -17,11 +17,10 @@ import (
 // builds a new one when a field differs.
 func TestBodiesAreShared(t *testing.T) {
 	var cache request.BodyCache
-	body := func(r request.Request) env.Record {
-		var out env.Changes
-		cache.AddChanges(&out, r, "queued", "0>1", "r1")
-		require.Equal(t, request.DocumentChanges(r, "queued", "0>1", "r1"), out.List)
-		return out.List[len(out.List)-1].After.(env.Record)
+	body := func(r request.Request) state.Record {
+		out := cache.DocumentChanges(r, state.RequestQueued, "0>1", "r1")
+		require.Equal(t, request.DocumentChanges(r, state.RequestQueued, "0>1", "r1"), out)
+		return out[len(out)-1].After.(state.Record)
 	}
 	tp := kafka.TopicPartition{Topic: "orders"}
 	original := request.LeaderAndIsrPartition{
@@ -29,11 +28,11 @@ func TestBodiesAreShared(t *testing.T) {
 		LeaderAndIsr:   kafka.LeaderAndIsr{Leader: 1, ISR: []kafka.BrokerID{1, 2}},
 		Assignment:     kafka.ReplicaAssignment{Replicas: []kafka.BrokerID{1, 2}},
 	}
-	firstField := func(change func(*request.LeaderAndIsrPartition)) *env.Field {
+	firstField := func(change func(*request.LeaderAndIsrPartition)) *state.Field {
 		p := original
 		change(&p)
 		list := body(request.LeaderAndIsr{Partitions: []request.LeaderAndIsrPartition{p}}).Get("partitions").([]any)
-		return &list[0].(env.Record)[0]
+		return &list[0].(state.Record)[0]
 	}
 	unchanged := func(*request.LeaderAndIsrPartition) {}
 	first := firstField(unchanged)

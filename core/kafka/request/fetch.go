@@ -53,6 +53,6 @@ type EpochStart struct {
 
 // These methods implement Request and Response.
 
-func (Fetch) Kind() string                         { return "Fetch" }
-func (FetchResponse) Kind() string                 { return "Fetch" }
+func (Fetch) Kind() string                         { return FetchAPI }
+func (FetchResponse) Kind() string                 { return FetchAPI }
 func (r FetchResponse) TopLevelError() kafka.Error { return r.Error }

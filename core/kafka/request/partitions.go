@@ -65,10 +65,10 @@ type Produce struct {
 
 // These methods implement Request and Response.
 
-func (ElectLeaders) Kind() string                { return "ElectLeaders" }
-func (AlterPartitionReassignments) Kind() string { return "AlterPartitionReassignments" }
+func (ElectLeaders) Kind() string                { return ElectLeadersAPI }
+func (AlterPartitionReassignments) Kind() string { return AlterPartitionReassignmentsAPI }
 func (ListPartitionReassignments) Kind() string  { return "ListPartitionReassignments" }
-func (Produce) Kind() string                     { return "Produce" }
+func (Produce) Kind() string                     { return ProduceAPI }
 
 // These methods implement Request and Response.
 

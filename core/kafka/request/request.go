@@ -18,3 +18,47 @@ type Response interface {
 	// TopLevelError returns the error code that applies to the whole request.
 	TopLevelError() kafka.Error
 }
+
+// The values of Request.Kind that other packages test for.
+const (
+	LeaderAndIsrAPI                = "LeaderAndIsr"
+	UpdateMetadataAPI              = "UpdateMetadata"
+	StopReplicaAPI                 = "StopReplica"
+	AlterIsrAPI                    = "AlterIsr"
+	ControlledShutdownAPI          = "ControlledShutdown"
+	FetchAPI                       = "Fetch"
+	ProduceAPI                     = "Produce"
+	ElectLeadersAPI                = "ElectLeaders"
+	AlterPartitionReassignmentsAPI = "AlterPartitionReassignments"
+)
+
+// Transport sends requests to brokers. The simulation implements it with pending actions, and a
+// live process implements it with Kafka's wire protocol.
+type Transport interface {
+	// Send sends r on c without blocking. Requests on one connection are delivered in order.
+	//
+	// Unless c is dropped, done is called exactly once, outside any thread, with the response or a
+	// connection error. After an error, the request may or may not have been processed.
+	//
+	// The id, such as "r17", must be unique within the process. Send emits a req.send trace event
+	// that sets the request's state to "flight" (see DocumentChanges).
+	Send(c Conn, id string, r Request, done func(Response, error))
+	// Drop closes c and discards its callbacks. Requests already in flight may still arrive.
+	Drop(c Conn)
+}
+
+// Conn identifies an outgoing connection. Each controller channel has its own, as do fetchers,
+// AlterIsr, controlled shutdown and admin clients. Ordinal distinguishes a new connection from the
+// one it replaces.
+type Conn struct {
+	To      kafka.BrokerID
+	Address kafka.Endpoint
+	Purpose string // "control", "alterisr", "fetch", "shutdown" or "api"
+	Ordinal int64
+}
+
+// Handler receives requests. Receive runs outside any thread and must not block. It calls reply
+// once, possibly after returning: a broker that is still starting queues its requests.
+type Handler interface {
+	Receive(from string, r Request, reply func(Response))
+}

@@ -6,7 +6,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -62,13 +62,8 @@ func (s *Server) topicConfigChanged(topic string, config map[string]string) erro
 // BrokerConfigHandler.processConfigChanges and DynamicBrokerConfig.updateCurrentConfig.
 func (s *Server) brokerConfigChanged(entity string, config map[string]string) error {
 	usable, dropped := dynconfig.DecodeBrokerConfig(config, entity != zkdata.DefaultEntity, s.passwords)
-	if len(dropped) > 0 && s.env.Tracing() {
-		s.env.Trace(env.TraceEvent{
-			Kind:   env.NotificationSkip,
-			Entity: "brokers/" + entity,
-			Msg:    "server.config.dropped",
-			Args:   []env.Field{env.Arg("entity", entity), env.Arg("keys", env.Strings(dropped))},
-		})
+	if len(dropped) > 0 {
+		s.trace("brokers/"+entity, events.InvalidConfigsIgnored{EntityName: entity, Keys: dropped})
 	}
 	old := s.layers()
 	if entity == zkdata.DefaultEntity {

@@ -6,9 +6,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk/zkmem"
@@ -86,14 +87,15 @@ func TestStateDocumentAcrossRestarts(t *testing.T) {
 	cluster := sim.New(sim.Config{Setup: sim.Setup{Brokers: []sim.BrokerSetup{{ID: 1}, {ID: 2}}}, Seed: 1,
 		Store: zkmem.New(zkmem.Options{}), Recorder: r})
 	r.Sink = func(s *trace.Event) {
-		if s.Msg == "world.process-ended" || s.Kind == env.SessionDisconnect || s.Kind == env.WatchLost ||
-			s.Kind == env.RequestDrop {
+		switch s.Data.(type) {
+		case events.ProcessExited, events.SessionDisconnected, events.ChangeMissed, events.ConnectionRefused,
+			events.RequestRetried, events.RequestSkipped:
 			return // the simulation is in the middle of removing a process
 		}
-		full := trace.NewDocument()
-		cluster.Dump(full)
-		if d, differs := r.Doc().FirstDifference(full); differs {
-			require.Fail(t, "document and dump differ", "after %d %s\n%s", s.Index, s.Msg, d.Text())
+		var full state.Changes
+		cluster.Dump(&full)
+		if d, differs := r.Doc().FirstDifference(trace.NewDocument(full...)); differs {
+			require.Fail(t, "document and dump differ", "after %d %s\n%s", s.Index, s.Name(), d.Text())
 		}
 	}
 	defer func() { require.NoError(t, cluster.Close()) }()
@@ -102,10 +104,11 @@ func TestStateDocumentAcrossRestarts(t *testing.T) {
 	require.NoError(t, cluster.CrashBroker(2))
 	require.NoError(t, cluster.StartBroker(2))
 	require.NoError(t, cluster.RunToIdle(100_000, nil))
-	require.Equal(t, "ZooKeeper returned NODEEXISTS for /brokers/ids/2", r.Doc().Get("broker", "2", "exit"))
-	require.Equal(t, int64(0), r.Doc().Get("broker", "2", "log", "t-0"))
+	doc, two := r.Doc(), state.Broker("2")
+	require.Equal(t, "ZooKeeper returned NODEEXISTS for /brokers/ids/2", two.ExitReason().Get(doc))
+	require.Equal(t, int64(0), doc.Get(two.Log("t-0").Path...))
 	start(t, cluster, 2)
-	require.Nil(t, r.Doc().Get("broker", "2", "exit"))
-	require.Equal(t, "follower", r.Doc().Get("broker", "2", "replica", "t-0", "role"))
-	require.Equal(t, []any{int64(1), int64(2)}, r.Doc().Get("broker", "1", "replica", "t-0", "isr"))
+	require.False(t, two.ExitReason().Exists(doc))
+	require.Equal(t, state.RoleFollower, two.Replica("t-0").Role().Get(doc))
+	require.Equal(t, []kafka.BrokerID{1, 2}, state.Broker("1").Replica("t-0").ISR().Get(doc))
 }

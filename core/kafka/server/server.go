@@ -18,7 +18,9 @@ import (
 	"controllerscope/core/kafka/controller"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkclient"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -186,11 +188,9 @@ func (s *Server) metadataCache() admin.MetadataCache {
 // Start begins startup on a new thread and returns immediately.
 func (s *Server) Start() {
 	s.up, s.starting = true, true
-	changes := []env.Change{env.Set(true, "broker", s.id, "up"), env.Unset("broker", s.id, "exit")}
-	if minISR, ok := s.config.Props["min.insync.replicas"]; ok {
-		changes = append(changes, env.Set(minISR, "broker", s.id, "minIsr"))
-	}
-	s.setState(Starting, changes...)
+	path := state.Broker(s.id)
+	minISR, hasMinISR := s.config.Props["min.insync.replicas"]
+	s.setState(Starting, path.Up().Set(true), path.ExitReason().Unset(), path.MinISR().SetIf(hasMinISR, minISR))
 	s.env.Go("startup", s.startup)
 }
 
@@ -246,12 +246,15 @@ func (s *Server) Broker() *broker.Broker { return s.broker }
 // Config returns the server's dynamic config manager.
 func (s *Server) Config() *dynconfig.Manager { return s.configManager }
 
-func (s *Server) setState(state State, changes ...env.Change) {
-	s.state = state
+func (s *Server) setState(next State, changes ...state.Change) {
+	s.state = next
+	s.trace("broker "+s.id, events.BrokerStateChanged{State: next.String(), Value: int64(next)},
+		append(state.Changes{state.Broker(s.id).State().Set(int64(next))}, changes...)...)
+}
+
+func (s *Server) trace(entity string, data events.Event, changes ...state.Change) {
 	if s.env.Tracing() {
-		s.env.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.state",
-			Args:    []env.Field{env.Arg("state", state.String()), env.Arg("value", env.Int(state))},
-			Changes: append([]env.Change{env.Set(env.Int(state), "broker", s.id, "state")}, changes...)})
+		s.env.Trace(env.TraceEvent{Data: data, Entity: entity, Changes: changes})
 	}
 }
 
@@ -269,11 +272,8 @@ func (s *Server) register() (int64, error) {
 	if s.config.Registered != nil {
 		s.config.Registered(epoch)
 	}
-	if s.env.Tracing() {
-		s.env.Trace(env.TraceEvent{Kind: env.BrokerState, Entity: "broker " + s.id, Msg: "server.registered",
-			Args:    []env.Field{env.Arg("epoch", env.Zxid(epoch))},
-			Changes: []env.Change{env.Set(env.Zxid(epoch), "broker", s.id, "epoch")}})
-	}
+	tagged := state.TagZxid(epoch)
+	s.trace("broker "+s.id, events.BrokerRegistered{Epoch: tagged}, state.Broker(s.id).Epoch().Set(tagged))
 	return epoch, nil
 }
 
@@ -297,35 +297,21 @@ func (s *Server) markExited(reason string) {
 		return
 	}
 	s.exited, s.exitReason, s.processing, s.up = true, reason, false, false
-	changes := []env.Change{env.Set(false, "broker", s.id, "up")}
-	if reason != "" {
-		changes = append(changes, env.Set(reason, "broker", s.id, "exit"))
-	}
 	s.state = NotRunning
-	if s.env.Tracing() {
-		s.env.Trace(env.TraceEvent{
-			Kind:    env.BrokerState,
-			Entity:  "broker " + s.id,
-			Msg:     "server.exit",
-			Args:    []env.Field{env.Arg("why", reason)},
-			Changes: append(changes, env.Set(env.Int(NotRunning), "broker", s.id, "state")),
-		})
-	}
+	path := state.Broker(s.id)
+	s.trace("broker "+s.id, events.BrokerShutDown{Error: reason},
+		path.Up().Set(false), path.ExitReason().SetIf(reason != "", reason), path.State().Set(int64(NotRunning)))
 }
 
 // Dump writes the state of the server and all its components to the state document.
-func (s *Server) Dump(d env.Dump) {
-	d.Set(env.Int(s.state), "broker", s.id, "state")
-	d.Set(s.up, "broker", s.id, "up")
-	if minISR, ok := s.config.Props["min.insync.replicas"]; ok {
-		d.Set(minISR, "broker", s.id, "minIsr")
-	}
-	if s.epoch != 0 {
-		d.Set(env.Zxid(s.epoch), "broker", s.id, "epoch")
-	}
-	if s.exitReason != "" {
-		d.Set(s.exitReason, "broker", s.id, "exit")
-	}
+func (s *Server) Dump(d *state.Changes) {
+	path := state.Broker(s.id)
+	minISR, hasMinISR := s.config.Props["min.insync.replicas"]
+	d.Add(path.State().Set(int64(s.state)),
+		path.Up().Set(s.up),
+		path.MinISR().SetIf(hasMinISR, minISR),
+		path.Epoch().SetIf(s.epoch != 0, state.TagZxid(s.epoch)),
+		path.ExitReason().SetIf(s.exitReason != "", s.exitReason))
 	s.broker.Dump(d)
 	s.zk.Dump(d)
 	s.controller.Dump(d)
@@ -334,4 +320,34 @@ func (s *Server) Dump(d env.Dump) {
 		c.Dump(d)
 	}
 	s.dumpLayers(d)
+}
+
+// isrStore implements broker.ISRStore on ZooKeeper, for inter-broker protocols before 2.7-IV2.
+type isrStore struct {
+	zk    *zkclient.Client
+	order kafka.Order
+}
+
+// UpdateISR conditionally writes a partition's state, without a controller epoch check. After
+// BADVERSION it compares the stored state with l, because an earlier attempt may have succeeded and
+// lost its response. It mirrors ReplicationUtils.updateLeaderAndIsr and checkLeaderAndIsrZkData.
+func (s isrStore) UpdateISR(tp kafka.TopicPartition, l kafka.Leadership) (version int32, updated bool, err error) {
+	path := zkdata.TopicPartitionStatePath(tp)
+	same := func() (bool, int32, error) {
+		found, ok, err := s.zk.GetTopicPartitionState(tp)
+		expected := l
+		expected.ZkVersion = found.ZkVersion
+		if err != nil || !ok || found.ControllerEpoch != l.ControllerEpoch ||
+			!found.LeaderAndIsr.Equal(expected.LeaderAndIsr) {
+			return false, zkclient.UnknownVersion, err
+		}
+		return true, found.ZkVersion, nil
+	}
+	updated, version, err = s.zk.ConditionalUpdatePath(path, zkdata.EncodeTopicPartitionState(l), l.ZkVersion, same)
+	return version, updated, err
+}
+
+// PropagateIsrChanges creates a znode under /isr_change_notification.
+func (s isrStore) PropagateIsrChanges(tps []kafka.TopicPartition) error {
+	return s.zk.PropagateIsrChanges(s.order.IsrChangeSet(tps))
 }

@@ -7,6 +7,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 )
 
@@ -51,17 +52,12 @@ func (s *Server) controlledShutdown() {
 	s.setState(PendingControlledShutdown)
 	c := &shutdownClient{server: s}
 	for left := s.settings.shutdownRetries; left > 0; left-- {
-		outcome := c.attempt()
-		if s.env.Tracing() {
-			s.env.Trace(env.TraceEvent{
-				Kind:   env.BrokerState,
-				Entity: "broker " + s.id,
-				Msg:    "server.shutdown.controlled",
-				Args: []env.Field{env.Arg("attempt", env.Int(s.settings.shutdownRetries-left+1)),
-					env.Arg("controller", env.Int(c.controllerID())), env.Arg("outcome", outcome)},
-			})
-		}
-		if outcome == kafka.NONE.Error() {
+		result, outcome := c.attempt()
+		s.trace("broker "+s.id, events.ControlledShutdownAttempted{
+			Attempt: int(s.settings.shutdownRetries - left + 1), Controller: c.controllerID(),
+			Result: result, Outcome: outcome,
+		})
+		if result == events.ShutdownSucceeded {
 			break
 		}
 		// Kafka 2.8.2 backs off even after the last attempt.
@@ -87,25 +83,25 @@ func (c *shutdownClient) controllerID() kafka.BrokerID {
 }
 
 // attempt sends one request and describes the outcome. "NONE" means that no partitions remain.
-func (c *shutdownClient) attempt() string {
+func (c *shutdownClient) attempt() (result events.ShutdownResult, outcome string) {
 	if err := c.findController(); err != nil {
-		return err.Error()
+		return events.ShutdownFailed, err.Error()
 	}
 	if c.controller == nil {
-		return "no controller"
+		return events.ShutdownFailed, "no controller"
 	}
 	response, err := c.send()
 	r, ok := response.(request.ControlledShutdownResponse)
 	switch {
 	case err != nil:
 		c.broken = true
-		return err.Error()
+		return events.ShutdownFailed, err.Error()
 	case response.TopLevelError() != kafka.NONE:
-		return response.TopLevelError().Error()
+		return events.ShutdownFailed, response.TopLevelError().Error()
 	case ok && len(r.Remaining) > 0:
-		return "partitions remain"
+		return events.ShutdownPartitionsRemain, "partitions remain"
 	}
-	return kafka.NONE.Error()
+	return events.ShutdownSucceeded, kafka.NONE.Error()
 }
 
 // findController looks up the controller in ZooKeeper, keeping the previous one if none is found.

@@ -5,6 +5,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -29,10 +30,8 @@ func (c *Client) GetPartitionReassignment() ([]zkdata.PartitionReplicas, error) 
 	}
 	if c.env.Tracing() {
 		c.env.Trace(env.TraceEvent{
-			Kind:   env.ZkError,
+			Data:   events.ReassignmentMalformed{Error: err.Error()},
 			Entity: zkdata.ReassignPartitionsPath,
-			Msg:    "zkclient.reassignment.malformed",
-			Args:   []env.Field{env.Arg("error", err.Error())},
 		})
 	}
 	return nil, nil

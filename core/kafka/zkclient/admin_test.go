@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -77,6 +78,6 @@ func TestMalformedReassignmentIsIgnored(t *testing.T) {
 	got, err := c.GetPartitionReassignment()
 	require.NoError(t, err)
 	require.Empty(t, got)
-	require.Equal(t, "zkclient.reassignment.malformed", h.traced[traced].Msg)
-	require.Equal(t, "/admin/reassign_partitions: invalid JSON", h.traced[traced].Args[0].Value)
+	require.Equal(t, events.ReassignmentMalformed{Error: "/admin/reassign_partitions: invalid JSON"},
+		h.traced[traced].Data)
 }

@@ -31,6 +31,8 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -123,9 +125,8 @@ func (c *Client) Close() {
 		clear(c.childHandlers)
 		if c.env.Tracing() {
 			c.env.Trace(env.TraceEvent{
-				Kind:    env.ContextUpdate,
-				Msg:     "zkclient.handler.clear",
-				Changes: []env.Change{env.Unset("handler", c.options.Client)},
+				Data:    events.HandlersCleared{},
+				Changes: state.Changes{state.Handlers.At(c.options.Client).Unset()},
 			})
 		}
 	}
@@ -175,24 +176,22 @@ func (c *Client) StateChanged(s zk.State) {
 }
 
 func (c *Client) traceStateChange(s zk.State) {
-	keys := map[zk.State]string{
-		zk.Connected:    "zkclient.session.connected",
-		zk.Disconnected: "zkclient.session.disconnected",
-		zk.Expired:      "zkclient.session.expired",
-	}
-	if key, known := keys[s]; known {
-		c.traceSession(key)
+	switch s {
+	case zk.Connected:
+		c.traceSession(events.ZkClientConnected{Client: c.options.Client})
+	case zk.Disconnected:
+		c.traceSession(events.ZkClientDisconnected{Client: c.options.Client})
+	case zk.Expired:
+		c.traceSession(events.ZkClientExpired{Client: c.options.Client})
 	}
 }
 
-func (c *Client) traceSession(key string) {
+func (c *Client) traceSession(data events.Event) {
 	if c.env.Tracing() {
 		c.env.Trace(env.TraceEvent{
-			Kind:   env.SessionExpiryNotified,
+			Data:   data,
 			Entity: "session " + c.options.Client,
-			Msg:    key,
-			Args:   []env.Field{env.Arg("client", c.options.Client)},
-			IDs:    env.IDs{Session: env.Session(int64(c.SessionID()))},
+			IDs:    env.IDs{Session: state.TagSession(int64(c.SessionID()))},
 		})
 	}
 }
@@ -213,7 +212,7 @@ func (c *Client) reinitialize() {
 		if c.state == zk.ClosedState {
 			break
 		}
-		c.traceSession("zkclient.session.reinitialize")
+		c.traceSession(events.ZkClientReinitialized{Client: c.options.Client})
 		c.open()
 		for _, h := range slices.Clone(c.stateHandlers) {
 			if h.AfterInitializingSession != nil {
@@ -228,7 +227,7 @@ func (c *Client) reinitialize() {
 // ErrClientExpired if the session has expired or been closed.
 func (c *Client) waitUntilConnected() error {
 	if c.state != zk.Connected {
-		c.traceSession("zkclient.session.waiting")
+		c.traceSession(events.ZkClientWaiting{Client: c.options.Client})
 	}
 	c.env.Wait("zk-connected", func() bool { return !c.connecting() })
 	if c.state != zk.Connected {
@@ -238,11 +237,11 @@ func (c *Client) waitUntilConnected() error {
 }
 
 // Dump writes the registered watch handlers to the state document.
-func (c *Client) Dump(d env.Dump) {
+func (c *Client) Dump(d *state.Changes) {
 	for _, path := range slices.Sorted(maps.Keys(c.changeHandlers)) {
-		d.Set(true, c.handlerPath(zk.DataWatch, path)...)
+		d.Add(c.handlerPath(zk.DataWatch, path).Set(true))
 	}
 	for _, path := range slices.Sorted(maps.Keys(c.childHandlers)) {
-		d.Set(true, c.handlerPath(zk.ChildWatch, path)...)
+		d.Add(c.handlerPath(zk.ChildWatch, path).Set(true))
 	}
 }

@@ -1,14 +1,14 @@
 package zkclient
 
 import (
-	"maps"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
 
@@ -230,58 +230,36 @@ func TestListingWithoutWatchKeepsTheWatch(t *testing.T) {
 	require.Equal(t, 1, fired)
 }
 
-// replay applies trace events to an empty state document and returns its values by path.
-func replay(traced []env.TraceEvent) map[string]any {
-	doc := map[string]any{}
-	for _, n := range traced {
-		for _, ch := range n.Changes {
-			maps.DeleteFunc(doc, func(key string, _ any) bool {
-				return strings.HasPrefix(key+"|", join(ch.Path)+"|")
-			})
-			if ch.After != nil {
-				doc[join(ch.Path)] = ch.After
-			}
-		}
-	}
-	return doc
-}
-
-func join(path []string) string { return strings.Join(path, "|") }
-
-type dump map[string]any
-
-func (d dump) Set(after any, path ...string) { d[join(path)] = after }
-
 func TestDumpMatchesTrace(t *testing.T) {
 	h, c := fixture(t)
-	check := func(want ...string) {
+	check := func(handlers ...string) {
 		t.Helper()
-		d := dump{}
-		c.Dump(d)
-		require.Equal(t, replay(h.traced), map[string]any(d))
-		require.Len(t, d, len(want))
-		for _, leaf := range want {
-			require.Equal(t, true, d[leaf])
+		var want, dumped, traced state.Changes
+		for _, handler := range handlers {
+			want.Add(state.Handler("0", handler).Set(true))
 		}
+		c.Dump(&dumped)
+		require.Equal(t, want, dumped)
+		for _, event := range h.traced {
+			traced.Add(event.Changes...)
+		}
+		diff, differs := trace.NewDocument(traced...).FirstDifference(trace.NewDocument(dumped...))
+		require.False(t, differs, diff.Text())
 	}
 	c.RegisterZNodeChangeHandler("/controller", ZNodeChangeHandler{})
 	c.RegisterZNodeChangeHandler("/controller", ZNodeChangeHandler{})
 	c.RegisterZNodeChildChangeHandler("/brokers/ids", func() {})
-	check("handler|0|data:/controller", "handler|0|child:/brokers/ids")
+	check("data:/controller", "child:/brokers/ids")
 	c.UnregisterZNodeChangeHandler("/controller")
 	c.UnregisterZNodeChangeHandler("/controller")
-	check("handler|0|child:/brokers/ids")
+	check("child:/brokers/ids")
 	traced := len(h.traced)
 	c.Close()
 	check()
 	require.Len(t, h.traced, traced+1)
 }
 
-func TestEveryTraceEventHasMessage(t *testing.T) {
-	known := map[string][]string{}
-	for _, m := range Messages {
-		known[m.Key] = m.Args
-	}
+func TestEveryTraceEventIsEmitted(t *testing.T) {
 	h, c := fixture(t)
 	h.put("/admin", "")
 	h.put("/admin/reassign_partitions", "not json")
@@ -294,14 +272,19 @@ func TestEveryTraceEventHasMessage(t *testing.T) {
 	_, _ = c.PathExists("/a")
 	h.runUntilIdle()
 	c.Close()
-	used := map[string]bool{}
-	for _, n := range h.traced {
-		used[n.Msg] = true
-		args := []string{}
-		for _, a := range n.Args {
-			args = append(args, a.Name)
-		}
-		require.ElementsMatch(t, known[n.Msg], args, n.Msg)
+	var emitted []events.Event
+	for _, event := range h.traced {
+		emitted = append(emitted, event.Data)
 	}
-	require.Len(t, used, len(Messages), "every message occurs: %v", used)
+	require.Subset(t, emitted, []events.Event{
+		events.ReassignmentMalformed{Error: "/admin/reassign_partitions: invalid JSON"},
+		events.HandlerRegistered{Path: "/a", Kind: zk.DataWatch},
+		events.HandlerUnregistered{Path: "/a", Kind: zk.DataWatch},
+		events.HandlersCleared{},
+		events.ZkClientConnected{Client: "0"},
+		events.ZkClientDisconnected{Client: "0"},
+		events.ZkClientExpired{Client: "0"},
+		events.ZkClientReinitialized{Client: "0"},
+		events.ZkClientWaiting{Client: "0"},
+	})
 }

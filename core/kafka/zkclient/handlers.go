@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 )
 
@@ -110,8 +112,8 @@ func (c *Client) shouldWatch(op *zk.Op) bool {
 	return op.Watch
 }
 
-func (c *Client) handlerPath(kind zk.WatchKind, path string) env.Path {
-	return env.NewPath("handler", c.options.Client, kind.String()+":"+path)
+func (c *Client) handlerPath(kind zk.WatchKind, path string) state.Leaf[bool] {
+	return state.Handler(c.options.Client, kind.String()+":"+path)
 }
 
 func (c *Client) traceHandler(kind zk.WatchKind, path string, registered bool) {
@@ -119,14 +121,12 @@ func (c *Client) traceHandler(kind zk.WatchKind, path string, registered bool) {
 		return
 	}
 	event := env.TraceEvent{
-		Kind:    env.ContextUpdate,
+		Data:    events.HandlerUnregistered{Path: path, Kind: kind},
 		Entity:  path,
-		Msg:     "zkclient.handler.unregister",
-		Args:    []env.Field{env.Arg("path", path), env.Arg("watch", kind.String())},
-		Changes: []env.Change{{Path: c.handlerPath(kind, path)}},
+		Changes: state.Changes{c.handlerPath(kind, path).SetIf(registered, true)},
 	}
 	if registered {
-		event.Msg, event.Changes[0].After = "zkclient.handler.register", true
+		event.Data = events.HandlerRegistered{Path: path, Kind: kind}
 	}
 	c.env.Trace(event)
 }

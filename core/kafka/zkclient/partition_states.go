@@ -118,13 +118,13 @@ func (c *Client) SetTopicPartitionStatesRaw(
 	return results, c.recoverOwnWrites(ops, results, zk.BadVersion, 1)
 }
 
-// recoverOwnWrites implements env.FixOwnWrite, an optional fix that Kafka 2.8.2 does not have.
+// recoverOwnWrites implements env.FixRetriedWrite, an optional fix that Kafka 2.8.2 does not have.
 //
 // If a write is applied but its response is lost, the retry fails with the conflict code. This
 // method reads such znodes back. If one holds the data that was sent, at the request's version plus
 // versionDelta, it changes the result to success.
 func (c *Client) recoverOwnWrites(ops []zk.Op, results []zk.Result, conflict zk.Code, versionDelta int32) error {
-	if !c.env.Fix(env.FixOwnWrite) {
+	if !c.env.Fix(env.FixRetriedWrite) {
 		return nil
 	}
 	var indexes []int

@@ -116,7 +116,7 @@ func TestSetTopicIDs(t *testing.T) {
 	require.ErrorIs(t, err, ErrControllerMoved)
 }
 
-func state(
+func storedState(
 	topic string, p int32, leader kafka.BrokerID, epoch, zkVersion int32, isr ...kafka.BrokerID,
 ) PartitionLeadership {
 	return PartitionLeadership{tp(topic, p), kafka.Leadership{
@@ -132,8 +132,8 @@ func TestPartitionStates(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, none)
 	h.takeLog()
-	results, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 1, 1, 0, 0, 1, 2),
-		state("u", 0, 2, 0, 0, 2), state("t", 0, 1, 0, 0, 1)}, 0)
+	results, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{storedState("t", 1, 1, 0, 0, 1, 2),
+		storedState("u", 0, 2, 0, 0, 2), storedState("t", 0, 1, 0, 0, 1)}, 0)
 	require.NoError(t, err)
 	require.Len(t, results, 3)
 	fenced := func(n, path string) string { return n + " multi[check /controller_epoch v0, create " + path + "] OK" }
@@ -145,17 +145,17 @@ func TestPartitionStates(t *testing.T) {
 		fenced("3", "/brokers/topics/u/partitions/0/state"), fenced("3", "/brokers/topics/t/partitions/0/state"),
 	}, h.takeLog())
 
-	results, err = c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 1, 9, 0, 0, 9)}, 0)
+	results, err = c.CreateTopicPartitionStatesRaw([]PartitionLeadership{storedState("t", 1, 9, 0, 0, 9)}, 0)
 	require.NoError(t, err)
 	require.Equal(t, zk.NodeExists, results[0].Err, "the state znode's result is returned")
-	_, err = c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 2, 9, 0, 0, 9)}, 3)
+	_, err = c.CreateTopicPartitionStatesRaw([]PartitionLeadership{storedState("t", 2, 9, 0, 0, 9)}, 3)
 	require.ErrorIs(t, err, ErrControllerMoved)
 
 	h.put("/brokers/topics/t/partitions/7", "")
 	h.put("/brokers/topics/t/partitions/7/state", "not json")
 	got, err := c.GetTopicPartitionStates([]kafka.TopicPartition{tp("t", 1), tp("t", 5), tp("t", 7), tp("u", 0)})
 	require.NoError(t, err)
-	require.Equal(t, []PartitionLeadership{state("t", 1, 1, 0, 0, 1, 2), state("u", 0, 2, 0, 0, 2)}, got)
+	require.Equal(t, []PartitionLeadership{storedState("t", 1, 1, 0, 0, 1, 2), storedState("u", 0, 2, 0, 0, 2)}, got)
 	_, found, err := c.GetTopicPartitionState(tp("t", 5))
 	require.NoError(t, err)
 	require.False(t, found)
@@ -172,8 +172,8 @@ func TestPartitionStates(t *testing.T) {
 func TestUpdateLeaderAndIsr(t *testing.T) {
 	h, c := clusterFixture(t)
 	require.NoError(t, c.CreateTopicAssignment("t", kafka.UUID{}, assignments()))
-	_, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 0, 1, 0, 0, 1, 2),
-		state("t", 1, 1, 0, 0, 1, 2)}, 0)
+	_, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{storedState("t", 0, 1, 0, 0, 1, 2),
+		storedState("t", 1, 1, 0, 0, 1, 2)}, 0)
 	require.NoError(t, err)
 	h.takeLog()
 	next := func(p, zkVersion int32) PartitionLeaderAndIsr {
@@ -216,7 +216,7 @@ func TestTopicDeletion(t *testing.T) {
 	h, c := clusterFixture(t)
 	require.NoError(t, c.DeleteTopicZNode("t", 0))
 	require.NoError(t, c.CreateTopicAssignment("t", kafka.UUID{}, assignments()))
-	_, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{state("t", 0, 1, 0, 0, 1)}, 0)
+	_, err := c.CreateTopicPartitionStatesRaw([]PartitionLeadership{storedState("t", 0, 1, 0, 0, 1)}, 0)
 	require.NoError(t, err)
 	require.NoError(t, c.CreateDeleteTopicPath("t"))
 	require.ErrorIs(t, c.CreateDeleteTopicPath("t"), zk.NodeExists)

@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // Restates BrokerEpochIntegrationTest.testReplicaManagerBrokerEpochMatchesWithZk.
@@ -28,7 +29,7 @@ func TestControlRequestsWithCurrentBrokerEpochAreAccepted(t *testing.T) {
 	require.NoError(t, err)
 	head := request.Control{ControllerID: 2, ControllerEpoch: 1, BrokerEpoch: b}
 	tp := kafka.TopicPartition{Topic: "new-topic"}
-	id, err := kafka.ParseUUID(c.Doc().Get("ctx", "0", "topicIds", "new-topic").(string))
+	id, err := kafka.ParseUUID(state.Context("0").TopicID("new-topic").Get(c.Doc()))
 	require.NoError(t, err)
 	both := []kafka.BrokerID{0, 1}
 	leads := kafka.LeaderAndIsr{Leader: 1, LeaderEpoch: 1, ISR: both}
@@ -56,7 +57,7 @@ func TestControlRequestsWithCurrentBrokerEpochAreAccepted(t *testing.T) {
 		Partitions: []request.UpdateMetadataPartition{{TopicPartition: tp, TopicID: id,
 			ControllerEpoch: 1, LeaderAndIsr: leads, Replicas: both}},
 	})
-	c.run("expect broker[1].meta.partition[new-topic-0].leader = 1")
+	c.run("expect broker[1].metadata.partition[new-topic-0].leader = 1")
 	send(request.StopReplica{
 		Control:    head,
 		Partitions: []request.StopReplicaPartition{{TopicPartition: tp, LeaderEpoch: 2, Delete: true}},

@@ -11,6 +11,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
@@ -35,7 +36,7 @@ func startScript(t *testing.T, script string) *testCluster {
 	c := &testCluster{T: t, Run: r}
 	t.Cleanup(func() {
 		for _, event := range r.Trace().Events {
-			require.Subset(t, c.allowedViolations, event.Violations, "event %d %s", event.Index, event.Msg)
+			require.Subset(t, c.allowedViolations, event.Violations, "event %d %s", event.Index, event.Name())
 		}
 		require.NoError(t, r.Close())
 	})
@@ -86,9 +87,7 @@ func startCluster(t *testing.T, brokers int, options ...string) *testCluster {
 
 // znode returns the data of a znode and whether it exists.
 func (c *testCluster) znode(path string) (data string, found bool) {
-	found = c.Doc().Has("zk", path)
-	data, _ = c.Doc().Get("zk", path, "data").(string)
-	return data, found
+	return state.Znode(path).Data().Get(c.Doc()), state.Znodes.Has(c.Doc(), path)
 }
 
 // requireState checks a partition's state znode against a description such as "leader=1
@@ -102,9 +101,8 @@ func (c *testCluster) requireState(tp, want string) {
 }
 
 func formatState(t require.TestingT, doc *trace.Document, path string) string {
-	data, _ := doc.Get("zk", path, "data").(string)
-	version, _ := doc.Get("zk", path, "version").(int64)
-	l, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(data), int32(version))
+	data, version := state.Znode(path).Data().Get(doc), state.Znode(path).Version().Get(doc)
+	l, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(data), version)
 	require.NoError(t, err)
 	if !ok {
 		return "none"
@@ -122,7 +120,7 @@ func formatBrokers(ids []kafka.BrokerID) string {
 	return "[" + strings.Join(strings.Fields(strings.Trim(fmt.Sprint(ids), "[]")), ", ") + "]"
 }
 
-// countEvents returns the number of trace events that match an expression over step fields.
+// countEvents returns the number of trace events that match an expression over event fields.
 func (c *testCluster) countEvents(text string) (n int) {
 	c.Helper()
 	line, err := scenario.ParseLine("count", 1, "expect "+text)

@@ -7,9 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/require"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 
-	"controllerscope/core/kafka/env"
+	"github.com/stretchr/testify/require"
 )
 
 // configRun is a cluster that tracks which topic configs its brokers apply.
@@ -24,13 +26,13 @@ func (c *configRun) newlyApplied() map[string][]string {
 	out := map[string][]string{}
 	for _, s := range c.Trace().Events[c.seen:] {
 		name, topic := strings.CutPrefix(s.Entity, "topics/")
-		if s.Kind != "config.apply" || !topic {
+		if !appliesConfig(s) || !topic {
 			continue
 		}
 		broker, thread, _ := strings.Cut(s.Thread, ".")
 		call := name + " empty configuration"
-		if config, ok := c.Doc().Get("config", broker, "topics", name).(env.Record); ok {
-			call = fmt.Sprintf("%s retention.ms=%v", name, config.Get("retention.ms"))
+		if config, ok := state.Config(broker, "topics", name).Lookup(c.Doc()); ok {
+			call = fmt.Sprintf("%s retention.ms=%v", name, config["retention.ms"])
 		}
 		if thread == "startup" {
 			call += " (initial load)"
@@ -41,10 +43,15 @@ func (c *configRun) newlyApplied() map[string][]string {
 	return out
 }
 
+// appliesConfig reports whether a broker handles a config, even if it has no log to apply it to.
+func appliesConfig(e *trace.Event) bool {
+	return events.Is[events.ConfigApplied](e.Data) || events.Is[events.TopicConfigSkipped](e.Data)
+}
+
 // notifications returns the sequence numbers of the znodes in /config/changes.
 func (c *configRun) notifications() (out []int) {
 	for n := range 10 {
-		if c.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)) {
+		if state.Znodes.Has(c.Doc(), fmt.Sprintf("/config/changes/config_change_%010d", n)) {
 			out = append(out, n)
 		}
 	}
@@ -72,9 +79,9 @@ func ageNotifications(t *testing.T, skew int64) (c *configRun, purgeAge int64) {
 	c.run(`
 		hold client.1
 		zk set /config/topics/t {"version":1,"config":{"retention.ms":"1000"}}
-		notice write '{"version":2,"entity_path":"topics/t"}'
+		config notify '{"version":2,"entity_path":"topics/t"}'
 		zk set /config/topics/t {"version":1,"config":{"retention.ms":"2000"}}
-		notice write '{"version":2,"entity_path":"topics/t"}'
+		config notify '{"version":2,"entity_path":"topics/t"}'
 		until idle
 		release client.1
 		until idle`)
@@ -84,12 +91,12 @@ func ageNotifications(t *testing.T, skew int64) (c *configRun, purgeAge int64) {
 	c.run(`
 		clock +15m
 		zk set /config/topics/u {"version":1,"config":{"retention.ms":"7"}}
-		notice write '{"version":2,"entity_path":"topics/u"}'
+		config notify '{"version":2,"entity_path":"topics/u"}'
 		until idle`)
 	require.Equal(t, map[string][]string{"1": {"u retention.ms=7"}}, c.newlyApplied())
 	for _, s := range c.Trace().Events {
-		if s.Kind == "notice.purge" && strings.HasSuffix(s.Entity, "0000000000") {
-			purgeAge = s.Arg("age").(int64)
+		if purged, ok := s.Data.(events.NotificationPurged); ok && strings.HasSuffix(s.Entity, "0000000000") {
+			purgeAge = purged.AgeMS
 		}
 	}
 	return c, purgeAge
@@ -118,7 +125,7 @@ func TestNotificationLifecycle(t *testing.T) {
 	c.run(`
 		clock +1m
 		zk delete /config/topics/u
-		notice write '{"version":2,"entity_path":"topics/u"}'
+		config notify '{"version":2,"entity_path":"topics/u"}'
 		until idle`)
 	require.Equal(t, map[string][]string{"1": {"u empty configuration"}, "2": {"u empty configuration"}},
 		c.newlyApplied())
@@ -129,7 +136,7 @@ func TestNotificationLifecycle(t *testing.T) {
 	require.Equal(t, []int{2, 3}, c.notifications(), "purging is not timer-driven")
 
 	c.run(`
-		notice write '{"version":2,"entity_path":"topics/t"}'
+		config notify '{"version":2,"entity_path":"topics/t"}'
 		until idle`)
 	require.Equal(t, map[string][]string{"1": {"t retention.ms=2000"}, "2": {"t retention.ms=2000"}}, c.newlyApplied())
 	require.Equal(t, []int{4}, c.notifications())
@@ -142,13 +149,13 @@ func TestNotificationsAreProcessedOnce(t *testing.T) {
 	s.run("topic create t [0]\nuntil idle")
 	notify := func(n int) {
 		for range n {
-			s.run(`notice write '{"version":2,"entity_path":"topics/t"}'`)
+			s.run(`config notify '{"version":2,"entity_path":"topics/t"}'`)
 		}
 		s.run("until idle")
 	}
 	handled := func() (sources []string) {
 		for _, event := range s.Trace().Events {
-			if event.Kind == "config.apply" && event.Entity == "topics/t" {
+			if appliesConfig(event) && event.Entity == "topics/t" {
 				sources = append(sources, event.ID)
 			}
 		}
@@ -163,7 +170,7 @@ func TestNotificationsAreProcessedOnce(t *testing.T) {
 	require.Len(t, handled(), before+10)
 	s.run("expect count(zk[/config/changes]) > 0")
 	for n := range 10 {
-		require.True(t, s.Doc().Has("zk", fmt.Sprintf("/config/changes/config_change_%010d", n)),
+		require.True(t, state.Znodes.Has(s.Doc(), fmt.Sprintf("/config/changes/config_change_%010d", n)),
 			"processed but not yet purged")
 	}
 	s.run("clock +901s")

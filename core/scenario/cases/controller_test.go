@@ -40,9 +40,9 @@ func TestReelectionIncrementsControllerEpoch(t *testing.T) {
 // uses no separate control plane listener.
 func TestEmptyClusterSendsOneUpdateMetadata(t *testing.T) {
 	c := startCluster(t, 1)
-	require.Equal(t, 1, c.countEvents("step.kind = req.send"))
-	require.Equal(t, 1, c.countEvents("step.kind = req.send and step.args.kind = UpdateMetadata"))
-	c.run("expect broker[0].meta.brokers contains '0'")
+	require.Equal(t, 1, c.countEvents("event.name = ControlRequestSent"))
+	require.Equal(t, 1, c.countEvents("event.name = ControlRequestSent and event.args.api = UpdateMetadata"))
+	c.run("expect broker[0].metadata.brokers contains '0'")
 }
 
 // Restates ControllerIntegrationTest.testTopicCreation.
@@ -74,7 +74,7 @@ func TestTopicZnodeUpdateAddsPartition(t *testing.T) {
 		zk set /brokers/topics/t ` +
 		`{"version":2,"partitions":{"0":[0],"1":[0]},"adding_replicas":{},"removing_replicas":{}}
 		until idle
-		expect broker[0].meta.partition[t-1].leader = 0`)
+		expect broker[0].metadata.partition[t-1].leader = 0`)
 	c.requireState("t-1", "leader=0 leader_epoch=0 isr=[0] controller_epoch=1 version=0")
 }
 
@@ -92,7 +92,7 @@ func TestReassignmentMovesOnlyReplica(t *testing.T) {
 		expect count(zk[/brokers/topics/t].data.removing_replicas) = 0
 		expect not exists(zk[/admin/reassign_partitions])`)
 	c.requireState("t-0", "leader=1 leader_epoch=3 isr=[1] controller_epoch=1 version=4")
-	require.Positive(t, c.countEvents("step.kind = event.done and step.args.event = ZkPartitionReassignment"),
+	require.Positive(t, c.countEvents("event.name = EventFinished and event.args.event = ZkPartitionReassignment"),
 		"the event behind PartitionReassignmentRateAndTimeMs")
 }
 
@@ -171,8 +171,8 @@ const fenceController = `
 		until idle
 		release 0
 		until idle
-		expect ctl[0].isActive = false
-		expect ctl[0].active = 1`
+		expect controller[0].isActive = false
+		expect controller[0].activeControllerId = 1`
 
 // Restates ControllerIntegrationTest.testControllerMoveOnTopicCreation.
 func TestFencedControllerResignsOnTopicCreation(t *testing.T) {
@@ -184,7 +184,7 @@ func TestFencedControllerResignsOnTopicCreation(t *testing.T) {
 		expect not exists(zk[/brokers/topics/t/partitions])
 		expect zk[/brokers/topics/t].version = 0
 		expect not exists(zk[/brokers/topics/t].data.topic_id)`)
-	require.Equal(t, 1, c.countEvents("step.msg = controller.moved and step.entity = TopicChange"))
+	require.Equal(t, 1, c.countEvents("event.name = ControllerMoved and event.entity = TopicChange"))
 }
 
 // Restates ControllerIntegrationTest.testControllerMoveOnPreferredReplicaElection.
@@ -197,7 +197,7 @@ func TestFencedControllerResignsOnPreferredElection(t *testing.T) {
 		zk create /admin/preferred_replica_election {"version":1,"partitions":[{"topic":"t","partition":0}]}
 		until idle` + fenceController + `
 		expect exists(zk[/admin/preferred_replica_election])`)
-	require.Equal(t, 1, c.countEvents("step.msg = controller.moved and step.entity = ReplicaLeaderElection"))
+	require.Equal(t, 1, c.countEvents("event.name = ControllerMoved and event.entity = ReplicaLeaderElection"))
 }
 
 // ReplicaManager.makeFollowers starts no fetcher during a shutdown. The partition "stuck" has no

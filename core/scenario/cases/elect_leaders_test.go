@@ -23,10 +23,10 @@ func clusterWithDemotedLeader(t *testing.T, config ...string) *testCluster {
 		until idle
 		broker start 1
 		until idle
-		expect broker[0].meta.partition[test-0].isr contains 1
-		expect broker[1].meta.partition[test-0].isr contains 1
-		expect broker[2].meta.partition[test-0].isr contains 1
-		expect broker[0].meta.partition[test-0].leader != 1`)
+		expect broker[0].metadata.partition[test-0].isr contains 1
+		expect broker[1].metadata.partition[test-0].isr contains 1
+		expect broker[2].metadata.partition[test-0].isr contains 1
+		expect broker[0].metadata.partition[test-0].leader != 1`)
 	return c
 }
 
@@ -127,7 +127,7 @@ func TestElectionRequiresAlterPermission(t *testing.T) {
 	after, _ := c.znode("/brokers/topics/test/partitions/0/state")
 	require.Equal(t, before, after)
 	c.run(`
-		expect broker[0].meta.partition[test-0].leader != 1
+		expect broker[0].metadata.partition[test-0].leader != 1
 		reassign test-0 [0,1]
 		until idle
 		expect zk[/brokers/topics/test].version = 0`)

@@ -61,7 +61,7 @@ func checkFeatureZnode(t *testing.T, protocol, before, after string) {
 	if before != "" {
 		c.run("zk create /feature " + before + "\nuntil idle")
 	}
-	c.run("broker start 0\nuntil idle\nexpect ctl[0].isActive\nexpect zk[/feature].version = 0")
+	c.run("broker start 0\nuntil idle\nexpect controller[0].isActive\nexpect zk[/feature].version = 0")
 	data, _ := c.znode("/feature")
 	require.JSONEq(t, after, data)
 }

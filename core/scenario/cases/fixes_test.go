@@ -28,8 +28,8 @@ func replayWithFix(t *testing.T, id, fix string, n int) *incidentRun {
 
 // The controller recognizes its own write after a lost response. It elects only once, and it
 // accepts the proposed ISR.
-func TestOwnWriteFix(t *testing.T) {
-	r := replayWithFix(t, "lost-write-response", "own-write", 1)
+func TestRetriedWriteFix(t *testing.T) {
+	r := replayWithFix(t, "lost-write-response", "retried-write", 1)
 	r.requireState("t-0", "leader=2 leader_epoch=1 isr=[2, 3] controller_epoch=1 version=1")
 	r.requireState("t-1", "leader=2 leader_epoch=1 isr=[2, 3] controller_epoch=1 version=1")
 	r.runStep("zk lose-reply 4 /brokers/topics/t/partitions/0/state\nalterisr 4 2 t-0 1 1 [2]")
@@ -39,8 +39,8 @@ func TestOwnWriteFix(t *testing.T) {
 
 // Reassigning b-0 no longer blocks the rebalancing of other partitions, which happens in step 5
 // instead of step 7.
-func TestRebalanceForeignFix(t *testing.T) {
-	r := replayWithFix(t, "auto-rebalance-blocked", "rebalance-foreign", 5)
+func TestRebalanceDuringReassignmentFix(t *testing.T) {
+	r := replayWithFix(t, "auto-rebalance-blocked", "rebalance-during-reassignment", 5)
 	r.requireState("a-0", "leader=1 leader_epoch=4 isr=[2, 1] controller_epoch=1 version=6")
 	r.requireState("a-9", "leader=1 leader_epoch=3 isr=[2, 1] controller_epoch=1 version=5")
 	r.run("expect metric[3].PreferredReplicaImbalanceCount = 0")
@@ -56,7 +56,7 @@ func TestMetadataNewOfflineFix(t *testing.T) {
 
 // The controller is fenced while removing broker 3 from an ISR, which leaves its request batch
 // nonempty. After reelection, it can shrink the ISR only if the fix is on.
-func TestBatchAfterMoveFix(t *testing.T) {
+func TestClearBatchOnResignFix(t *testing.T) {
 	const script = `cluster brokers=1,2,3 auto.leader.rebalance.enable=false
 %s
 broker start 1
@@ -72,11 +72,11 @@ broker kill 3
 until idle
 hold 2.controller
 zk delete /controller
-until ctl[1].isActive
+until controller[1].isActive
 release 2.controller
 until idle`
 	for fix, isr := range map[string]string{"off": "[1, 3]", "on": "[1]"} {
-		c := startScript(t, fmt.Sprintf(script, "fix.batch-after-move "+fix))
+		c := startScript(t, fmt.Sprintf(script, "fix.clear-batch-on-resign "+fix))
 		data, _ := c.znode("/brokers/topics/t/partitions/0/state")
 		l, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, []byte(data), 0)
 		require.NoError(t, err)

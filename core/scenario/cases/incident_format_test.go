@@ -13,13 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
-
-func asString(v any) string { s, _ := v.(string); return s }
 
 func asStrings(v any) (out []string) {
 	for _, x := range v.([]any) {
@@ -93,22 +92,21 @@ func expandRecipients(t require.TestingT, lines []string) (out []string) {
 	return out
 }
 
-// formatWrites returns the brokers' successful znode writes in events, which start at index from of
+// formatWrites returns the brokers' successful znode writes in step, which start at index from of
 // tr.
-func formatWrites(events []*trace.Event, tr *trace.Trace, from int) (out []string) {
-	cursor := trace.NewCursor(tr)
-	for i, e := range events {
-		client := fmt.Sprint(e.Arg("client"))
-		if !strings.HasPrefix(string(e.Kind), "zk.") || client == "admin" || e.Arg("client") == nil {
+func formatWrites(step []*trace.Event, tr *trace.Trace, from int) (out []string) {
+	cursor, version := trace.NewCursor(tr), state.Znode(state.Any).Version()
+	for i, e := range step {
+		if request, ok := e.Data.(events.ZkRequest); !ok || request.Call().Client == "admin" {
 			continue
 		}
 		cursor.Seek(from + i)
 		for _, d := range e.Diff {
-			if len(d.Path) != 3 || d.Path[0] != "zk" || d.Path[2] != "version" || !isCheckedPath(d.Path[1]) {
+			if !version.Matches(d.Path) || !isCheckedPath(version.Keys(d.Path)[0]) {
 				continue
 			}
-			path := d.Path[1]
-			content := formatZnode(path, asString(cursor.Doc().Get("zk", path, "data")))
+			path := version.Keys(d.Path)[0]
+			content := formatZnode(path, state.Znode(path).Data().Get(cursor.Doc()))
 			switch {
 			case d.After == nil:
 				out = append(out, "delete "+path)
@@ -171,39 +169,39 @@ func formatAssignment(a kafka.ReplicaAssignment) string {
 	return out
 }
 
-// formatRequests returns the control requests that controllers sent in events.
-func formatRequests(events []*trace.Event) (out []string) {
-	for _, e := range events {
-		if e.Msg != "batch.send" {
+// formatRequests returns the control requests that controllers sent in the events of a step.
+func formatRequests(step []*trace.Event) (out []string) {
+	anyRequest := state.Request(state.Any, state.Any)
+	for _, e := range step {
+		queued, ok := e.Data.(events.RequestQueued)
+		if !ok {
 			continue
 		}
-		from, _, _ := strings.Cut(e.Thread, ".")
 		var epoch any
-		var body env.Record
+		var body state.Record
 		for _, d := range e.Diff {
-			if len(d.Path) == 4 && d.Path[0] == "lane" && d.After != nil {
-				switch d.Path[3] {
-				case "controllerEpoch":
-					epoch = d.After
-				case "body":
-					body = d.After.(env.Record)
-				}
+			switch {
+			case d.After == nil:
+			case anyRequest.ControllerEpoch().Matches(d.Path):
+				epoch = d.After
+			case anyRequest.Body().Matches(d.Path):
+				body = d.After.(state.Record)
 			}
 		}
-		out = append(out, fmt.Sprintf("%v from %s (epoch %v) to %v%s", e.Arg("request"), from,
-			epoch, e.Arg("broker"), formatBody(body)))
+		out = append(out, fmt.Sprintf("%v from %s (epoch %v) to %v%s", queued.API, e.Process(),
+			epoch, queued.Broker, formatBody(body)))
 	}
 	return out
 }
 
-func formatBody(body env.Record) string {
+func formatBody(body state.Record) string {
 	live := ""
 	if brokers := body.Get("liveBrokers"); brokers != nil {
 		live = ", live brokers " + formatValue(brokers)
 	}
 	var parts []string
 	for _, x := range body.Get("partitions").([]any) {
-		parts = append(parts, formatPartition(x.(env.Record), live != ""))
+		parts = append(parts, formatPartition(x.(state.Record), live != ""))
 	}
 	slices.Sort(parts)
 	if len(parts) == 0 {
@@ -212,7 +210,7 @@ func formatBody(body env.Record) string {
 	return live + ": " + strings.Join(parts, "; ")
 }
 
-func formatPartition(p env.Record, metadata bool) string {
+func formatPartition(p state.Record, metadata bool) string {
 	out := fmt.Sprintf("%v", p.Get("partition"))
 	if del := p.Get("delete"); del != nil {
 		return fmt.Sprintf("%s leader_epoch=%v delete=%s", out, p.Get("leaderEpoch"),

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
@@ -125,7 +126,7 @@ func (r *incidentRun) checkStep(expect map[string]any) {
 			require.Equal(r, asStringMap(want), changes(r.states, now), r.label)
 		case "metrics":
 			for name, value := range asStringMap(want) {
-				require.Equal(r, value, fmt.Sprint(r.Doc().Get("metric", r.controller(), name)),
+				require.Equal(r, value, fmt.Sprint(r.Doc().Get(state.Metric(r.controller(), name).Path...)),
 					"%s: %s", r.label, name)
 			}
 		case "reply":
@@ -153,12 +154,13 @@ func (r *incidentRun) controller() string {
 // controller's cache.
 func (r *incidentRun) cachedStates() map[string]string {
 	states := map[string]string{}
-	id := r.controller()
-	for _, tp := range r.Doc().Names("ctx", id, "partitionStates") {
-		states[tp] = r.Doc().Get("ctx", id, "partitionStates", tp).(string)
+	cache := state.Context(r.controller())
+	for _, tp := range cache.PartitionStates().Names(r.Doc()) {
+		states[tp] = cache.PartitionState(tp).Get(r.Doc()).String()
 	}
-	for _, replica := range r.Doc().Names("ctx", id, "replicaStates") {
-		states[strings.Replace(replica, "·", " on ", 1)] = r.Doc().Get("ctx", id, "replicaStates", replica).(string)
+	for _, replica := range cache.ReplicaStates().Names(r.Doc()) {
+		tp, broker := kafka.SplitReplica(replica)
+		states[tp+" on "+broker] = cache.ReplicaState(replica).Get(r.Doc()).String()
 	}
 	return states
 }
@@ -198,10 +200,11 @@ func (r *incidentRun) checkFinal(want map[string]any) {
 			data, _ := r.znode(zkdata.ControllerEpochPath)
 			require.Equal(r, fmt.Sprint(value), data, r.label)
 		case value == "absent":
-			require.False(r, r.Doc().Has("zk", key), "%s: %s", r.label, key)
+			require.False(r, state.Znodes.Has(r.Doc(), key), "%s: %s", r.label, key)
 		case strings.HasPrefix(key, "/"):
 			require.Equal(r, value, fmt.Sprintf("%s (version %d)",
-				formatZnode(key, asString(r.Doc().Get("zk", key, "data"))), r.Doc().Get("zk", key, "version")), r.label)
+				formatZnode(key, state.Znode(key).Data().Get(r.Doc())),
+				r.Doc().Get(state.Znode(key).Version().Path...)), r.label)
 		default:
 			r.checkPartition(key, value)
 		}

@@ -4,12 +4,12 @@
 package cases
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 )
 
@@ -47,23 +47,28 @@ func TestControllerSessionExpiresWithQueuedRequests(t *testing.T) {
 	require.False(t, r.calls[3].outcome.Done, "a preempted AlterIsr gets no response")
 	var order []string
 	for _, e := range r.Trace().Events {
-		event := fmt.Sprint(e.Arg("event"))
-		switch {
-		case e.Kind == "event.preempt" && e.Thread[0] == '1':
-			order = append(order, "preempt "+event)
-		case e.Kind == "event.done" && event == "Expire":
-			order = append(order, "Expire done")
-		case e.Kind == "session.open" && len(order) > 0:
-			order = append(order, "new session")
-		case e.Kind == "event.done" && e.Thread[0] == '1' && event == "RegisterBrokerAndReelect":
-			order = append(order, "registered")
+		switch data := e.Data.(type) {
+		case events.EventPreempted:
+			if e.Process() == "1" {
+				order = append(order, "preempt "+data.Event)
+			}
+		case events.EventFinished:
+			if data.Event == "Expire" {
+				order = append(order, "Expire done")
+			} else if data.Event == "RegisterBrokerAndReelect" && e.Process() == "1" {
+				order = append(order, "registered")
+			}
+		case events.SessionOpened:
+			if len(order) > 0 {
+				order = append(order, "new session")
+			}
 		}
 	}
 	require.Equal(t, []string{"preempt ApiPartitionReassignment", "preempt ReplicaLeaderElection",
 		"preempt ControlledShutdown",
 		"preempt AlterIsrReceived", "preempt AutoPreferredReplicaLeaderElection", "Expire done",
 		"new session", "registered"}, order)
-	r.run("expect ctl[1].active = 2\nexpect ctl[1].isActive = false")
+	r.run("expect controller[1].activeControllerId = 2\nexpect controller[1].isActive = false")
 }
 
 func TestTopicDeletionWithDeadReplica(t *testing.T) {
@@ -73,7 +78,7 @@ func TestTopicDeletionWithDeadReplica(t *testing.T) {
 // The brokers still have the old topic's replicas, so they ignore the new topic's leader epoch,
 // which restarts at 0.
 func TestTopicZnodeDeletedAndRecreated(t *testing.T) {
-	replayIncident(t, "topic-znode-deleted", "leader-hosts t-0", "context-equals-zookeeper /brokers/topics/t",
+	replayIncident(t, "topic-znode-deleted", "leader-role-applied t-0", "context-equals-zookeeper /brokers/topics/t",
 		"context-equals-zookeeper /brokers/topics/t/partitions/0/state")
 }
 

@@ -42,12 +42,12 @@ func TestAddPartitions(t *testing.T) {
 	c.requireState("new-topic1-1", "leader=1 leader_epoch=0 isr=[1, 2] controller_epoch=1 version=0")
 	c.requireState("new-topic1-2", "leader=2 leader_epoch=0 isr=[2, 3] controller_epoch=1 version=0")
 	c.run(`
-		expect broker[0].meta.partition[new-topic1-0].replicas = [0,1]
-		expect broker[0].meta.partition[new-topic1-1].replicas = [1,2]
-		expect broker[0].meta.partition[new-topic1-1].leader = 1
-		expect broker[0].meta.partition[new-topic1-2].replicas = [2,3]
-		expect broker[0].meta.partition[new-topic1-2].leader = 2
-		expect not exists(broker[0].meta.partition[new-topic1-3])`)
+		expect broker[0].metadata.partition[new-topic1-0].replicas = [0,1]
+		expect broker[0].metadata.partition[new-topic1-1].replicas = [1,2]
+		expect broker[0].metadata.partition[new-topic1-1].leader = 1
+		expect broker[0].metadata.partition[new-topic1-2].replicas = [2,3]
+		expect broker[0].metadata.partition[new-topic1-2].leader = 2
+		expect not exists(broker[0].metadata.partition[new-topic1-3])`)
 }
 
 // Restates AddPartitionsTest.testManualAssignmentOfReplicas.
@@ -58,11 +58,11 @@ func TestAddPartitionsWithManualAssignment(t *testing.T) {
 	c.requireState("new-topic2-1", "leader=0 leader_epoch=0 isr=[0, 1] controller_epoch=1 version=0")
 	c.requireState("new-topic2-2", "leader=2 leader_epoch=0 isr=[2, 3] controller_epoch=1 version=0")
 	c.run(`
-		expect broker[0].meta.partition[new-topic2-0].replicas = [1,2]
-		expect broker[0].meta.partition[new-topic2-1].replicas = [0,1]
-		expect broker[0].meta.partition[new-topic2-1].leader = 0
-		expect broker[0].meta.partition[new-topic2-2].leader = 2
-		expect not exists(broker[0].meta.partition[new-topic2-3])`)
+		expect broker[0].metadata.partition[new-topic2-0].replicas = [1,2]
+		expect broker[0].metadata.partition[new-topic2-1].replicas = [0,1]
+		expect broker[0].metadata.partition[new-topic2-1].leader = 0
+		expect broker[0].metadata.partition[new-topic2-2].leader = 2
+		expect not exists(broker[0].metadata.partition[new-topic2-3])`)
 }
 
 // Restates AddPartitionsTest.testReplicaPlacementPartialServers.

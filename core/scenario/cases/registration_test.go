@@ -12,11 +12,11 @@ func TestFailoverFailsWhileRegistrationLacksListener(t *testing.T) {
 	c.run(`
 		zk create /brokers/ids/5 {"version":4,"jmx_port":-1,"endpoints":["SSL://h:9"]}
 		until idle
-		expect not ctx[0].liveBrokers[5]
+		expect not context[0].liveBrokers[5]
 		zk delete /controller
-		until step.msg = elect.failed
-		until step.msg = elect.won
-		until step.msg = elect.failed
+		until event.name = FailoverFailed
+		until event.name = ControllerElected
+		until event.name = FailoverFailed
 		zk delete /brokers/ids/5
 		until idle
 		topic create t [0]

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 func createTopicRequest(name string, assignment ...[]kafka.BrokerID) request.CreateTopics {
@@ -86,21 +86,21 @@ func TestTopicCreationIsRackAware(t *testing.T) {
 		request.CreateTopics{Topics: []request.NewTopic{{Name: "auto", NumPartitions: -1, ReplicationFactor: -1}}}))
 	leads, holds := map[int64]int{}, map[int64]int{}
 	for p := range 8 {
-		record := c.Doc().Get("ctx", "0", "partitionAssignments", fmt.Sprintf("auto-%d", p)).(env.Record)
-		replicas := record.Get("replicas").([]any)
+		replicas := state.Context("0").Assignment(fmt.Sprintf("auto-%d", p)).Get(c.Doc()).Replicas
 		require.Len(t, replicas, 2)
-		a, b := replicas[0].(int64), replicas[1].(int64)
+		a, b := int64(replicas[0]), int64(replicas[1])
 		require.NotEqual(t, a/2, b/2, "two racks")
 		leads[a]++
 		holds[a]++
 		holds[b]++
-		c.run(fmt.Sprintf("expect broker[0].meta.partition[auto-%d].leader = %d", p, a))
+		c.run(fmt.Sprintf("expect broker[0].metadata.partition[auto-%d].leader = %d", p, a))
 	}
-	require.Nil(t, c.Doc().Get("ctx", "0", "partitionAssignments", "auto-8"))
+	require.False(t, state.Context("0").Assignments().Has(c.Doc(), "auto-8"))
 	require.Equal(t, map[int64]int{0: 2, 1: 2, 2: 2, 3: 2}, leads)
 	require.Equal(t, map[int64]int{0: 4, 1: 4, 2: 4, 3: 4}, holds)
 	c.run(`
 		produce auto-0
 		until idle`)
-	require.Equal(t, 1, c.countEvents("step.msg = admin.answer and step.entity = auto-0 and step.args.result = NONE"))
+	require.Equal(t, 1,
+		c.countEvents("event.name = AdminResponseReceived and event.entity = auto-0 and event.args.error = NONE"))
 }

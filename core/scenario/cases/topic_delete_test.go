@@ -10,6 +10,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 )
 
 // requireDeleted checks that the topic's znode and deletion marker are gone, and that the brokers
@@ -18,8 +19,8 @@ func (c *testCluster) requireDeleted(topic string, brokers ...int) {
 	c.Helper()
 	c.run("expect not exists(zk[/admin/delete_topics/" + topic +
 		"])\nexpect not exists(zk[/brokers/topics/" + topic + "])")
-	require.Equal(c, 1, c.countEvents("step.kind = zk.multi and step.entity = /admin/delete_topics/"+topic)+
-		c.countEvents("step.kind = zk.delete and step.entity = /admin/delete_topics/"+topic),
+	require.Equal(c, 1, c.countEvents("event.name = ZkMulti and event.entity = /admin/delete_topics/"+topic)+
+		c.countEvents("event.name = ZkDelete and event.entity = /admin/delete_topics/"+topic),
 		"the marker is deleted once")
 	for _, id := range brokers {
 		c.run(fmt.Sprintf("expect not exists(broker[%d].replica[%s-0])\nexpect not exists(broker[%d].log[%s-0])",
@@ -69,14 +70,14 @@ func TestDeletionResumesWhenFollowerReturns(t *testing.T) {
 // Restates DeleteTopicTest.testRecreateTopicAfterDeletion.
 func TestRecreatedTopicGetsNewID(t *testing.T) {
 	c := deletionCluster(t)
-	id := c.Doc().Get("ctx", "0", "topicIds", "test")
+	id := state.Context("0").TopicID("test").Get(c.Doc())
 	c.run("topic delete test\nuntil idle")
 	c.requireDeleted("test", 0, 1, 2)
 	c.run("topic create test [0,1,2]\nuntil idle")
 	c.requireLogOnAllBrokers("test-0")
 	c.requireState("test-0", "leader=0 leader_epoch=0 isr=[0, 1, 2] controller_epoch=1 version=0")
-	again := c.Doc().Get("ctx", "0", "topicIds", "test")
-	require.NotNil(t, again)
+	again := state.Context("0").TopicID("test").Get(c.Doc())
+	require.NotEmpty(t, again)
 	require.NotEqual(t, id, again)
 }
 
@@ -99,7 +100,7 @@ func TestDeleteTopicTwice(t *testing.T) {
 	c.run("until idle")
 	require.True(t, first.Done && second.Done)
 	require.Empty(t, first.Error+second.Error)
-	require.Equal(t, 1, c.countEvents("step.entity = /admin/delete_topics/test and step.args.code = NODEEXISTS"))
+	require.Equal(t, 1, c.countEvents("event.entity = /admin/delete_topics/test and event.args.code = NODEEXISTS"))
 	c.requireDeleted("test", 0, 1, 2)
 }
 

@@ -5,6 +5,8 @@ package cases
 import (
 	"testing"
 
+	"controllerscope/core/kafka/state"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -15,18 +17,18 @@ const oldProtocol = "inter.broker.protocol.version=2.7-IV0"
 func TestNewTopicsGetUniqueIDs(t *testing.T) {
 	c := startCluster(t, 1)
 	c.run(`
-		expect not exists(ctx[0].topicIds.t1)
+		expect not exists(context[0].topicIds.t1)
 		topic create t1 [0]
 		until idle`)
-	first := c.Doc().Get("ctx", "0", "topicIds", "t1")
-	require.NotNil(t, first)
+	first := state.Context("0").TopicID("t1").Get(c.Doc())
+	require.NotEmpty(t, first)
 	c.run(`
 		topic create t2 [0]
 		until idle
-		expect ctx[0].topicIds.t1 = zk[/brokers/topics/t1].data.topic_id
-		expect ctx[0].topicIds.t2 = zk[/brokers/topics/t2].data.topic_id
-		expect ctx[0].topicIds.t1 != ctx[0].topicIds.t2`)
-	require.Equal(t, first, c.Doc().Get("ctx", "0", "topicIds", "t1"))
+		expect context[0].topicIds.t1 = zk[/brokers/topics/t1].data.topic_id
+		expect context[0].topicIds.t2 = zk[/brokers/topics/t2].data.topic_id
+		expect context[0].topicIds.t1 != context[0].topicIds.t2`)
+	require.Equal(t, first, state.Context("0").TopicID("t1").Get(c.Doc()))
 	c.requireState("t1-0", "leader=0 leader_epoch=0 isr=[0] controller_epoch=1 version=0")
 	c.requireState("t2-0", "leader=0 leader_epoch=0 isr=[0] controller_epoch=1 version=0")
 }
@@ -35,7 +37,7 @@ func TestNewTopicsGetUniqueIDs(t *testing.T) {
 func TestOldProtocolAssignsNoTopicIDs(t *testing.T) {
 	c := startCluster(t, 1, oldProtocol)
 	c.run(`
-		never count(ctx[0].topicIds) > 0
+		never count(context[0].topicIds) > 0
 		topic create t1 [0]
 		until idle
 		topic create t2 [0]
@@ -53,32 +55,32 @@ func TestControllerAddsMissingTopicID(t *testing.T) {
 	c := startCluster(t, 1)
 	c.run(createTopicWithoutID + `
 		expect exists(zk[/brokers/topics/t].data.topic_id)
-		expect ctx[0].topicIds.t = zk[/brokers/topics/t].data.topic_id`)
-	id := c.Doc().Get("ctx", "0", "topicIds", "t")
+		expect context[0].topicIds.t = zk[/brokers/topics/t].data.topic_id`)
+	id := state.Context("0").TopicID("t").Get(c.Doc())
 	c.run(`
 		topic add-partitions t [0]
 		until idle
-		expect broker[0].meta.partition[t-1].leader = 0
-		expect ctx[0].topicIds.t = zk[/brokers/topics/t].data.topic_id`)
-	require.Equal(t, id, c.Doc().Get("ctx", "0", "topicIds", "t"))
+		expect broker[0].metadata.partition[t-1].leader = 0
+		expect context[0].topicIds.t = zk[/brokers/topics/t].data.topic_id`)
+	require.Equal(t, id, state.Context("0").TopicID("t").Get(c.Doc()))
 	c.run(`
 		topic delete t
 		until idle
-		expect not exists(ctx[0].topicIds.t)
+		expect not exists(context[0].topicIds.t)
 		expect not exists(zk[/brokers/topics/t])`)
 }
 
 // Restates ControllerIntegrationTest.testTopicIdMigrationAndHandlingWithOlderVersion.
 func TestOldProtocolLeavesTopicIDMissing(t *testing.T) {
 	startCluster(t, 1, oldProtocol).run(`
-		never count(ctx[0].topicIds) > 0
+		never count(context[0].topicIds) > 0
 		never exists(zk[/brokers/topics/t].data.topic_id)` + createTopicWithoutID + `
 		topic add-partitions t [0]
 		until idle
-		expect broker[0].meta.partition[t-1].leader = 0
+		expect broker[0].metadata.partition[t-1].leader = 0
 		topic delete t
 		until idle
-		expect not exists(ctx[0].allTopics.t)`)
+		expect not exists(context[0].allTopics.t)`)
 }
 
 // Restates ControllerIntegrationTest.testTopicIdPersistsThroughControllerReelection.
@@ -87,13 +89,13 @@ func TestTopicIDSurvivesFailover(t *testing.T) {
 	c.run(`
 		topic create t [0]
 		until idle`)
-	id := c.Doc().Get("ctx", "0", "topicIds", "t")
-	require.NotNil(t, id)
+	id := state.Context("0").TopicID("t").Get(c.Doc())
+	require.NotEmpty(t, id)
 	c.run(`
 		broker stop 0
 		until idle
-		expect ctl[1].isActive`)
-	require.Equal(t, id, c.Doc().Get("ctx", "1", "topicIds", "t"))
+		expect controller[1].isActive`)
+	require.Equal(t, id, state.Context("1").TopicID("t").Get(c.Doc()))
 }
 
 // Restates ControllerIntegrationTest.testNoTopicIdPersistsThroughControllerReelection.
@@ -103,9 +105,9 @@ func TestOldProtocolAssignsNoTopicIDOnFailover(t *testing.T) {
 		until idle
 		broker stop 0
 		until idle
-		expect ctl[1].isActive
-		expect ctx[1].allTopics.t
-		expect not exists(ctx[1].topicIds.t)`)
+		expect controller[1].isActive
+		expect context[1].allTopics.t
+		expect not exists(context[1].topicIds.t)`)
 }
 
 // Restates ControllerIntegrationTest.testTopicIdPersistsThroughControllerRestart.
@@ -114,14 +116,14 @@ func TestTopicIDSurvivesRestart(t *testing.T) {
 	c.run(`
 		topic create t [0]
 		until idle`)
-	id := c.Doc().Get("ctx", "0", "topicIds", "t")
-	require.NotNil(t, id)
+	id := state.Context("0").TopicID("t").Get(c.Doc())
+	require.NotEmpty(t, id)
 	c.run(`
 		broker stop 0
 		until idle
 		broker start 0
 		until idle`)
-	require.Equal(t, id, c.Doc().Get("ctx", "0", "topicIds", "t"))
+	require.Equal(t, id, state.Context("0").TopicID("t").Get(c.Doc()))
 }
 
 // Restates ControllerIntegrationTest.testTopicIdCreatedOnUpgrade.
@@ -130,15 +132,15 @@ func TestProtocolUpgradeAssignsTopicID(t *testing.T) {
 		topic create t [0]
 		until idle
 		expect not exists(zk[/brokers/topics/t].data.topic_id)
-		expect not exists(ctx[0].topicIds.t)
+		expect not exists(context[0].topicIds.t)
 		broker stop 0
 		until idle
 		broker config 0 inter.broker.protocol.version=2.8-IV1
 		broker start 0
 		until idle
 		expect exists(zk[/brokers/topics/t].data.topic_id)
-		expect ctx[0].topicIds.t = zk[/brokers/topics/t].data.topic_id
+		expect context[0].topicIds.t = zk[/brokers/topics/t].data.topic_id
 		topic delete t
 		until idle
-		expect not exists(ctx[0].allTopics.t)`)
+		expect not exists(context[0].allTopics.t)`)
 }

@@ -44,7 +44,7 @@ func requireUncleanElection(c *testCluster) {
 		produce t-0
 		until idle
 		expect broker[1].replica[t-0].leo = 2`)
-	require.Equal(c, 1, c.countEvents("step.msg = election.unclean"), "UncleanLeaderElectionsPerSec")
+	require.Equal(c, 1, c.countEvents("event.name = UncleanLeaderChosen"), "UncleanLeaderElectionsPerSec")
 }
 
 // Restates UncleanLeaderElectionTest.testUncleanLeaderElectionEnabled.
@@ -74,7 +74,7 @@ func TestUncleanElectionDisabledWaitsForISR(t *testing.T) {
 		until idle
 		expect zk[/brokers/topics/t/partitions/0/state].data.leader = 1
 		expect broker[1].replica[t-0].leo = 3`)
-	require.Zero(t, c.countEvents("step.msg = election.unclean"))
+	require.Zero(t, c.countEvents("event.name = UncleanLeaderChosen"))
 }
 
 // Restates UncleanLeaderElectionTest.testUncleanLeaderElectionInvalidTopicOverride.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
@@ -130,7 +131,7 @@ func staleConfigs(simulation *sim.Simulation, doc *trace.Document) (out []string
 		if !simulation.Started(id) {
 			continue
 		}
-		for _, path := range doc.Names("zk") {
+		for _, path := range state.Znodes.Names(doc) {
 			entity, found := strings.CutPrefix(path, zkdata.ConfigPath+"/")
 			entityType, name, named := strings.Cut(entity, "/")
 			if !found || !named || path == zkdata.ConfigChangesPath ||
@@ -140,7 +141,7 @@ func staleConfigs(simulation *sim.Simulation, doc *trace.Document) (out []string
 			if entityType == zkdata.ConfigTypeTopics && !simulation.Server(id).Config().HasLog(name) {
 				continue
 			}
-			data, _ := doc.Get("zk", path, "data").(string)
+			data := state.Znode(path).Data().Get(doc)
 			stored, err := zkdata.DecodeConfig(path, []byte(data))
 			applied := simulation.Server(id).Config().Config(entityType, name)
 			if err == nil && configText(stored) != configText(applied) {

@@ -1,10 +1,13 @@
 package fuzz
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
 )
 
@@ -48,8 +51,8 @@ func (d *Defect) WithFix(script string) string {
 
 // Defects lists the known defects that the fuzzer recognizes.
 var Defects = []Defect{{
-	Name: "lost-reply-of-partition-state",
-	Breaks: []string{"context-equals-zookeeper", "leader-hosts",
+	Name: "lost-partition-state-response",
+	Breaks: []string{"context-equals-zookeeper", "leader-role-applied",
 		"live-isr-has-leader"},
 	// See KAFKA-1382, KAFKA-2729 (same class of problem).
 	Reason: "The controller creates a partition state znode, but the response is lost. " +
@@ -61,15 +64,14 @@ topic create t0 1x2
 zk lose-reply 1 /brokers/topics/t0/partitions/0/state
 until idle
 `,
-	Fix:            env.FixOwnWrite,
+	Fix:            env.FixRetriedWrite,
 	afterLostReply: true,
 	symptom: func(event *trace.Event) bool {
-		message, _ := event.Arg("error").(string)
-		return event.Msg == "psm.failed" && event.Arg("from") == "NewPartition" &&
-			strings.Contains(message, "NODEEXISTS")
+		failed, ok := event.Data.(events.PartitionStateChangeFailed)
+		return ok && failed.From == kafka.NewPartition && failed.Cause == events.ZnodeExists
 	},
 }, {
-	Name:   "lost-reply-of-alter-isr",
+	Name:   "lost-isr-update-response",
 	Breaks: []string{"context-equals-zookeeper"},
 	// See KAFKA-1382, KAFKA-2729 (same class of problem).
 	Reason: "The controller writes an ISR proposed by a leader, but the response is lost. The " +
@@ -85,18 +87,16 @@ zk lose-reply 1 /brokers/topics/t0/partitions/0/state
 broker resume 0
 until idle
 `,
-	Fix:            env.FixOwnWrite,
+	Fix:            env.FixRetriedWrite,
 	afterLostReply: true,
 	symptom: func(event *trace.Event) bool {
-		verdicts, _ := event.Arg("partitions").(env.Record)
-		return event.Msg == "alterIsr.reply" && slices.ContainsFunc(verdicts, func(v env.Field) bool {
-			return v.Value == "INVALID_UPDATE_VERSION"
-		})
+		answer, _ := event.Data.(events.AlterIsrAnswered)
+		return slices.Contains(slices.Collect(maps.Values(answer.Partitions)), kafka.INVALID_UPDATE_VERSION)
 	},
 }, {
-	Name: "log-not-created-when-the-session-ends",
+	Name: "session-expiry-during-log-creation",
 	Breaks: []string{
-		"live-isr-has-leader", "deletion-finishes", "reassignment-finishes", "leader-hosts",
+		"live-isr-has-leader", "deletion-finishes", "reassignment-finishes", "leader-role-applied",
 	},
 	// See Partition.createLog, LogManager.fetchLogConfig.
 	Reason: "A broker receives LeaderAndIsr for a new partition just as its ZooKeeper session " +
@@ -114,7 +114,7 @@ broker resume 1
 until idle
 `,
 	Fix:     env.FixLogConfig,
-	symptom: func(event *trace.Event) bool { return event.Msg == "broker.offline" },
+	symptom: func(event *trace.Event) bool { return events.Is[events.PartitionMarkedOffline](event.Data) },
 }, {
 	Name:   "deletion-during-reassignment",
 	Breaks: []string{"context-equals-zookeeper /admin/reassign_partitions"},
@@ -135,7 +135,7 @@ topic delete t0
 until idle
 `,
 	Fix:     env.FixDeletionWaits,
-	symptom: func(event *trace.Event) bool { return event.Msg == "deletion.queue" },
+	symptom: func(event *trace.Event) bool { return events.Is[events.DeletionQueued](event.Data) },
 }, {
 	Name:   "deletion-waits-for-leaderless-reassignment",
 	Breaks: []string{"deletion-finishes"},
@@ -163,11 +163,12 @@ until idle
 `,
 	Fix: env.FixDeletionWaits,
 	symptom: func(event *trace.Event) bool {
-		return event.Msg == "deletion.hold" && event.Arg("reason") == "topic reassignment in progress"
+		paused, _ := event.Data.(events.DeletionPaused)
+		return paused.Reason == events.ReassignmentInProgress
 	},
 	confirmWithFix: true,
 }, {
-	Name: "reassignment-of-a-partition-never-led",
+	Name: "leaderless-reassignment-stalls",
 	Breaks: []string{
 		"reassignment-finishes", "context-equals-zookeeper /admin/reassign_partitions",
 	},
@@ -190,10 +191,10 @@ reassign t1-0 [2]
 release 2.controller
 until idle
 `,
-	Fix:     env.FixNeverLed,
-	symptom: missingLeaderEpoch("reassign.failed"),
+	Fix:     env.FixLeaderlessReassignment,
+	symptom: failsWith[events.ReassignmentFailed](events.NoLeaderAndIsr),
 }, {
-	Name:   "election-storm-of-a-partition-never-led",
+	Name:   "leaderless-reassignment-election-loop",
 	Breaks: []string{Livelock},
 	// See KafkaController.initializePartitionReassignments, elect.
 	Reason: "A failover happens while a partition that has never had a leader is being " +
@@ -210,10 +211,10 @@ broker start 1
 reassign t0-1 [1,0]
 until idle
 `,
-	Fix:     env.FixNeverLed,
-	symptom: missingLeaderEpoch("elect.failed"),
+	Fix:     env.FixLeaderlessReassignment,
+	symptom: failsWith[events.FailoverFailed](events.NoLeaderAndIsr),
 }, {
-	Name:   "deletion-of-a-partition-never-led",
+	Name:   "leaderless-reassignment-blocks-deletion",
 	Breaks: []string{"deletion-finishes"},
 	// See ControllerContext.isAnyReplicaInState, and kafkaplay's recording never-led-blocks-deletion.
 	Reason: "The failed reassignment of a partition that has never had a leader leaves its new " +
@@ -232,13 +233,13 @@ until idle
 broker start 1
 until idle
 `,
-	Fix:            env.FixNeverLed,
-	symptom:        missingReplicaState,
+	Fix:            env.FixLeaderlessReassignment,
+	symptom:        failsWith[events.EventFailed](events.NoReplicaState),
 	confirmWithFix: true,
 }, {
-	Name: "broker-change-with-a-partition-never-led",
+	Name: "leaderless-reassignment-hides-broker-failure",
 	Breaks: []string{
-		"context-equals-zookeeper /brokers/ids/", "leader-hosts", "live-isr-has-leader",
+		"context-equals-zookeeper /brokers/ids/", "leader-role-applied", "live-isr-has-leader",
 		"deletion-finishes",
 	},
 	// See KafkaController.onBrokerStartup, and kafkaplay's recording never-led-hides-broker-failure.
@@ -262,14 +263,15 @@ until idle
 release 0.controller
 until idle
 `,
-	Fix: env.FixNeverLed,
+	Fix: env.FixLeaderlessReassignment,
 	symptom: func(event *trace.Event) bool {
-		return event.Arg("event") == "BrokerChange" &&
-			(missingLeaderEpoch("controller.failed")(event) || missingReplicaState(event))
+		failed, _ := event.Data.(events.EventFailed)
+		return failed.Event == "BrokerChange" &&
+			(failed.Cause == events.NoLeaderAndIsr || failed.Cause == events.NoReplicaState)
 	},
 	confirmWithFix: true,
 }, {
-	Name:   "cancellation-of-a-partition-never-led",
+	Name:   "leaderless-reassignment-cancel-removes-isr",
 	Breaks: []string{"isr-in-assignment", "live-isr-has-leader"},
 	// See KafkaController.updateCurrentReassignment, and kafkaplay's recording
 	// cancel-removes-only-isr-member.
@@ -287,16 +289,16 @@ until idle
 reassign cancel t0-0
 until idle
 `,
-	Fix: env.FixNeverLed,
+	Fix: env.FixLeaderlessReassignment,
 	symptom: func(event *trace.Event) bool {
-		message, _ := event.Arg("error").(string)
-		return event.Msg == "psm.failed" && strings.Contains(message, "ReassignPartitionLeaderElectionStrategy")
+		failed, _ := event.Data.(events.PartitionStateChangeFailed)
+		return failed.Strategy == events.ReassignStrategy
 	},
 	confirmWithFix: true,
 }, {
-	Name: "batch-left-filled",
+	Name: "request-batch-not-cleared",
 	Breaks: []string{
-		"deletion-finishes", "reassignment-finishes", "live-isr-has-leader", "leader-hosts",
+		"deletion-finishes", "reassignment-finishes", "live-isr-has-leader", "leader-role-applied",
 	},
 	// See AbstractControllerBrokerRequestBatch.newBatch.
 	Reason: "A controller is fenced while a state machine is building a request batch. The " +
@@ -316,25 +318,14 @@ until idle
 topic delete t0
 until idle
 `,
-	Fix: env.FixBatchAfterMove,
-	symptom: func(event *trace.Event) bool {
-		message, _ := event.Arg("error").(string)
-		return strings.Contains(message, "batch is not empty while creating a new one")
-	},
+	Fix:     env.FixClearBatchOnResign,
+	symptom: failsWith[events.Failed](events.BatchNotEmpty),
 }}
 
-// missingReplicaState matches a controller event that failed because an assigned replica has no state.
-func missingReplicaState(event *trace.Event) bool {
-	message, _ := event.Arg("error").(string)
-	return event.Msg == "controller.failed" && strings.Contains(message, "no cached state for the replica")
-}
-
-// missingLeaderEpoch matches events with the given message ID that failed because the partition has
-// no state znode yet.
-func missingLeaderEpoch(msg string) func(*trace.Event) bool {
+// failsWith matches the events of one type that report a failure with the given cause.
+func failsWith[T events.Failed](cause events.Cause) func(*trace.Event) bool {
 	return func(event *trace.Event) bool {
-		message, _ := event.Arg("error").(string)
-		return event.Msg == msg && (strings.Contains(message, "isr path is empty") ||
-			strings.Contains(message, "no cached leader and ISR"))
+		failed, ok := event.Data.(T)
+		return ok && failed.Failed().Cause == cause
 	}
 }

@@ -25,10 +25,10 @@ func TestDefectSymptomsMatchReproducers(t *testing.T) {
 func TestRareDefectsAreRecognized(t *testing.T) {
 	fuzzer := Fuzzer{NewStore: func() zk.Store { return zkmem.New(zkmem.Options{}) }}
 	for seed, name := range map[uint64]string{
-		7310408: "deletion-of-a-partition-never-led",
-		7310998: "broker-change-with-a-partition-never-led",
+		7310408: "leaderless-reassignment-blocks-deletion",
+		7310998: "leaderless-reassignment-hides-broker-failure",
 		9420244: "deletion-waits-for-leaderless-reassignment",
-		9420727: "cancellation-of-a-partition-never-led",
+		9420727: "leaderless-reassignment-cancel-removes-isr",
 	} {
 		found, err := fuzzer.Try(seed)
 		require.NoError(t, err)
@@ -43,10 +43,10 @@ func TestUnrelatedViolationIsNotAttributed(t *testing.T) {
 	named := func(name string) *Defect {
 		return &Defects[slices.IndexFunc(Defects, func(d Defect) bool { return d.Name == name })]
 	}
-	suspect := named("broker-change-with-a-partition-never-led")
+	suspect := named("leaderless-reassignment-hides-broker-failure")
 	require.False(t, suspect.CanCause("context-equals-zookeeper /brokers/topics/t0"))
 
-	script := named("batch-left-filled").Script
+	script := named("request-batch-not-cleared").Script
 	v := fuzzer.check(script, 1)
 	for _, violation := range v.violations {
 		require.True(t, suspect.CanCause(violation), violation)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
@@ -133,7 +134,7 @@ func (f Fuzzer) check(text string, seed uint64) (v verdict) {
 
 // observe records the violations and defect symptoms in a trace event.
 func (v *verdict) observe(tr *trace.Trace, event *trace.Event) {
-	if event.Msg == "world.reply-lost" && strings.HasSuffix(event.Entity, "/state") {
+	if events.Is[events.ZkResponseLost](event.Data) && strings.HasSuffix(event.Entity, "/state") {
 		v.lostReply = true
 	}
 	for i := range Defects {
@@ -170,7 +171,7 @@ func (f Fuzzer) knownDefect(script string, seed uint64, v verdict) *Defect {
 	return nil
 }
 
-// invariantName strips the partition or path from a violation such as "leader-hosts t-0".
+// invariantName strips the partition or path from a violation such as "leader-role-applied t-0".
 func invariantName(name string) string {
 	kind, _, _ := strings.Cut(name, " ")
 	return kind

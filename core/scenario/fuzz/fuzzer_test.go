@@ -35,7 +35,7 @@ func TestFuzzerShrinksFindings(t *testing.T) {
 	require.Greater(t, strings.Count(found.Script, "\n"), 20)
 	require.Equal(t, []string{"context-equals-zookeeper /brokers/topics/t0/partitions/0/state"}, found.Violations)
 	require.Contains(t, found.FirstEvent, "VIOLATED")
-	require.Equal(t, "lost-reply-of-partition-state", found.Known.Name)
+	require.Equal(t, "lost-partition-state-response", found.Known.Name)
 }
 
 // Each defect's script causes only the listed violations, and none once its fix is on.

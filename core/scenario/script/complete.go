@@ -33,6 +33,9 @@ func (g Grammar) candidates(head string, values func(Kind) []string) []string {
 	if !found {
 		return g.firstWords()
 	}
+	if strings.HasSuffix(head, " event.name = ") || strings.HasSuffix(head, " event.name != ") {
+		return eventNameType.Values
+	}
 	var out []string
 	if strings.TrimSpace(head) == first.text {
 		for _, command := range p.grammar {
@@ -84,7 +87,7 @@ func staticValues(k Kind) []string {
 	case Entity:
 		return []string{"brokers/", "clients/", "ips/", "topics/", "users/"}
 	case Expression:
-		return append(Roots(), "after.", "before.", "count(", "exists(", "not", "step.")
+		return slices.Concat(roots, []string{"after.", "before.", "count(", "exists(", "not", "event."})
 	}
 	return nil
 }

@@ -12,9 +12,10 @@
 //
 // An expression queries the state document and the current trace event:
 //
-//	ctx[0].epoch = 2 and not zk[/controller]
-//	step.kind in [zk.create, zk.set] and step.entity contains /brokers/ids
+//	context[0].epoch = 2 and not zk[/controller]
+//	event.name in [ZkCreate, ZkSetData] and event.entity contains /brokers/ids
 //
-// Lessons and exercises use the same expressions through [ParseExpr]. Evaluation never fails: a
-// missing path yields nil, and ordering values of different types yields false.
+// Lessons and exercises use the same expressions through [ParseExpr]. Parsing checks fields, events,
+// arguments and literals against their declarations in packages state and events. Evaluation never
+// fails: a missing path yields nil, and ordering values of different types yields false.
 package script

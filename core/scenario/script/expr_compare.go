@@ -11,7 +11,7 @@ import (
 )
 
 // equal implements the = operator. Lists and records are compared by element, two strings as text,
-// and a number with a numeric string by value.
+// and a string with a number or a Boolean by value, because Kafka stores all configs as strings.
 func equal(a, b any) bool {
 	switch x := a.(type) {
 	case []any:
@@ -26,8 +26,11 @@ func equal(a, b any) bool {
 		if y, ok := b.(string); ok {
 			return x == y
 		}
+		if _, ok := b.(bool); ok {
+			return equal(b, a)
+		}
 	case bool:
-		return b == a
+		return b == a || b == strconv.FormatBool(x)
 	case nil:
 		return b == nil
 	}

@@ -5,37 +5,55 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"controllerscope/core/explain/availability"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/trace"
 )
 
 // This file evaluates script expressions against the state of the simulated cluster and the current
 // trace event.
 
-// Doc is read access to a state document, such as a *trace.Document.
-type Doc interface {
-	Get(path ...string) any   // the leaf's value, or nil if path is not a leaf
-	Has(path ...string) bool  // whether path is a leaf or a subtree
-	Count(path ...string) int // the number of children
-}
-
-// record is a leaf value with named fields. It is implemented by env.Record.
-type record interface {
-	Len() int
-	Field(i int) (name string, value any)
-	Get(name string) any // nil if there is no such field
-}
-
-// Event is read access to a trace event. It is implemented by *trace.Event.
-type Event interface {
-	// Field returns the field named by the leading path segments, and the remaining segments.
-	Field(segments ...string) (value any, rest []string)
-}
-
 // Scope is the input to an expression: a trace event and the state documents after and before it.
-// Any field may be a nil interface, in which case its paths evaluate to nil.
+// Any field may be nil, in which case its paths evaluate to nil.
 type Scope struct {
-	Now    Doc
-	Before Doc
-	Event  Event
+	Now    state.Reader
+	Before state.Reader
+	Event  *trace.Event
+	// History returns the availability of partitions, at least up to Event. It is called only when an
+	// expression reads writes[...].
+	History func() *availability.History
+
+	snapshot bool
+}
+
+// Snapshot returns the scope of a state whose past is unknown. It has no event and no previous state,
+// and the lengths of outages are none. doc must not change while the scope is in use.
+func Snapshot(doc *trace.Document) *Scope {
+	var measured *availability.History
+	history := func() *availability.History {
+		if measured == nil {
+			measured = availability.Measure(&trace.Trace{Initial: doc})
+		}
+		return measured
+	}
+	return &Scope{Now: doc, History: history, snapshot: true}
+}
+
+// document returns the document that a path reads, or nil.
+func (s *Scope) document(n *pathNode) state.Reader {
+	doc, event := s.Now, -1
+	if s.Event != nil {
+		event = s.Event.Index
+	}
+	if n.from == fromBefore {
+		doc, event = s.Before, event-1
+	}
+	if doc != nil && s.History != nil && n.segments[0] == writesRoot {
+		return writes{s.History(), event, s.snapshot}
+	}
+	return doc
 }
 
 // True reports whether the expression evaluates to anything other than none, false, 0 or "".
@@ -47,7 +65,7 @@ func (e *Expr) Eval(scope *Scope) any { return e.root.eval(scope) }
 
 // Subtree is the value of a path that names an interior node of the state document.
 type Subtree struct {
-	doc  Doc
+	doc  state.Reader
 	path []string
 }
 
@@ -56,8 +74,8 @@ func (s Subtree) Has(name string) bool {
 	return s.doc.Has(append(slices.Clone(s.path), name)...)
 }
 
-// Path returns the subtree's path in the state document.
-func (s Subtree) Path() []string { return slices.Clone(s.path) }
+// Names returns the sorted names of the subtree's children.
+func (s Subtree) Names() []string { return s.doc.Names(s.path...) }
 
 func truthy(v any) bool {
 	switch x := v.(type) {
@@ -79,28 +97,57 @@ func truthy(v any) bool {
 type node interface{ eval(scope *Scope) any }
 
 type (
-	orNode      struct{ left, right node }
-	andNode     struct{ left, right node }
+	orNode      []node
+	andNode     []node
 	notNode     struct{ inner node }
 	compareNode struct {
-		op          string
-		left, right node
+		op                  string
+		left, right         node
+		leftSpan, rightSpan span
 	}
 	callNode struct {
 		name string
 		path *pathNode
 	}
 	literal struct {
-		value any
-		bare  bool // an unquoted string
+		span
+		value   any
+		items   []*literal // the elements of a list
+		bare    bool       // an unquoted string
+		example bool       // stands for any value of its kind; see exampleOf
 	}
 )
 
-func (n *orNode) eval(scope *Scope) any {
-	return truthy(n.left.eval(scope)) || truthy(n.right.eval(scope))
+// children returns the operands of a node.
+func children(n node) []node {
+	switch n := n.(type) {
+	case orNode:
+		return n
+	case andNode:
+		return n
+	case *notNode:
+		return []node{n.inner}
+	case *compareNode:
+		return []node{n.left, n.right}
+	case *callNode:
+		return []node{n.path}
+	}
+	return nil
 }
-func (n *andNode) eval(scope *Scope) any {
-	return truthy(n.left.eval(scope)) && truthy(n.right.eval(scope))
+
+// elements returns the items of a list, or else the literal itself.
+func (n *literal) elements() []*literal {
+	if n.items != nil {
+		return n.items
+	}
+	return []*literal{n}
+}
+
+func (n orNode) eval(scope *Scope) any {
+	return slices.ContainsFunc(n, func(term node) bool { return truthy(term.eval(scope)) })
+}
+func (n andNode) eval(scope *Scope) any {
+	return !slices.ContainsFunc(n, func(term node) bool { return !truthy(term.eval(scope)) })
 }
 func (n *notNode) eval(scope *Scope) any { return !truthy(n.inner.eval(scope)) }
 func (n *literal) eval(*Scope) any       { return n.value }
@@ -153,30 +200,32 @@ func (n *callNode) eval(scope *Scope) any {
 const (
 	fromNow = iota
 	fromBefore
-	fromStep
+	fromEvent
 )
 
 // pathNode looks up a path. Segments that remain after reaching a leaf select within its value.
 type pathNode struct {
 	from     int
-	segments []string
+	segments []string // without event, before or after
+	spans    []span   // of the segments
+	span     span
+	text     string
 
-	text   string // text and parsed are the cache of decodeJSON
+	json   string // json and parsed are the cache of decodeJSON
 	parsed any
 }
 
+func (n *pathNode) isEventName() bool { return n.from == fromEvent && n.segments[0] == "name" }
+
 func (n *pathNode) eval(scope *Scope) any {
-	if n.from == fromStep {
+	if n.from == fromEvent {
 		if scope.Event == nil {
 			return nil
 		}
-		v, rest := scope.Event.Field(n.segments...)
+		v, rest := eventField(scope.Event, n.segments)
 		return n.descend(v, rest)
 	}
-	doc := scope.Now
-	if n.from == fromBefore {
-		doc = scope.Before
-	}
+	doc := scope.document(n)
 	if doc == nil {
 		return nil
 	}
@@ -203,7 +252,7 @@ func (n *pathNode) descend(v any, segments []string) any {
 		switch x := v.(type) {
 		case map[string]any:
 			v = x[name]
-		case record:
+		case state.Record:
 			v = x.Get(name)
 		case []any:
 			i, err := strconv.Atoi(name)
@@ -221,11 +270,10 @@ func (n *pathNode) descend(v any, segments []string) any {
 // recordsToMaps recursively converts records to maps, so that they compare equal to JSON objects.
 func recordsToMaps(v any) any {
 	switch x := v.(type) {
-	case record:
-		fields := make(map[string]any, x.Len())
-		for i := range x.Len() {
-			name, value := x.Field(i)
-			fields[name] = recordsToMaps(value)
+	case state.Record:
+		fields := make(map[string]any, len(x))
+		for _, field := range x {
+			fields[field.Name] = recordsToMaps(field.Value)
 		}
 		return fields
 	case []any:
@@ -242,8 +290,8 @@ func recordsToMaps(v any) any {
 // is cached because expressions are evaluated after every trace event, while znode data rarely
 // changes.
 func (n *pathNode) decodeJSON(text string) any {
-	if text != n.text {
-		n.text, n.parsed = text, nil
+	if text != n.json {
+		n.json, n.parsed = text, nil
 		decoder := json.NewDecoder(strings.NewReader(text))
 		decoder.UseNumber()
 		var v any
@@ -274,4 +322,31 @@ func convertNumbers(v any) any {
 		}
 	}
 	return v
+}
+
+// eventField returns the field of an event that the first segment names, and the other segments.
+func eventField(event *trace.Event, segments []string) (value any, rest []string) {
+	switch segments[0] {
+	case "index":
+		value = event.Index
+	case "id":
+		value = event.ID
+	case "timeMs":
+		value = event.TimeMS
+	case "thread":
+		value = event.Thread
+	case "name":
+		value = event.Name()
+	case "entity":
+		value = event.Entity
+	case "causes":
+		value = event.Causes
+	case "violations":
+		value = event.Violations
+	case "args":
+		value = events.Args(event.Data)
+	case "ids":
+		value = event.IDs
+	}
+	return state.Encode(value), segments[1:]
 }

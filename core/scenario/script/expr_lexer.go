@@ -13,14 +13,21 @@ const (
 	tokenSymbol           // operator, parenthesis, bracket, comma
 )
 
+// span is a range of byte offsets in the source.
+type span struct {
+	from, to  int
+	bracketed bool // for a path segment, whether it is between brackets, which the range excludes
+}
+
 // exprToken is a lexical token of an expression.
 type exprToken struct {
 	kind     tokenKind
 	text     string   // as written
 	value    string   // tokenString: the unquoted contents
 	segments []string // tokenWord: the path segments, or nil if any is empty
+	spans    []span   // tokenWord: the position of each segment
 	brackets bool     // tokenWord: whether any segment is bracketed
-	from, to int
+	span
 }
 
 // lexer tokenizes an expression, which ends at a comment or at the end of the source.
@@ -34,7 +41,7 @@ func (l *lexer) next() (exprToken, *Error) {
 	for l.pos < len(s) && strings.IndexByte(" \t\r\n", s[l.pos]) >= 0 {
 		l.pos++
 	}
-	t := exprToken{from: l.pos, to: l.pos}
+	t := exprToken{span: span{from: l.pos, to: l.pos}}
 	if l.pos == len(s) || s[l.pos] == '#' {
 		return t, nil
 	}
@@ -68,56 +75,37 @@ func (l *lexer) quoted(t exprToken) (exprToken, *Error) {
 // word scans a bare word or a path such as zk[/controller].data.
 func (l *lexer) word(t exprToken) (exprToken, *Error) {
 	s := l.source
-	segment, malformed := "", false
-	for l.pos < len(s) {
-		switch c := s[l.pos]; {
-		case c == '.':
-			malformed = malformed || segment == "" && !afterBracket(s, l.pos)
-			if segment != "" {
-				t.segments = append(t.segments, segment)
-			}
-			segment = ""
+	malformed, wantName := false, true
+	for l.pos < len(s) && (isWordByte(s[l.pos]) || s[l.pos] == '[') {
+		start := l.pos
+		switch s[start] {
+		case '.':
+			malformed, wantName = malformed || wantName, true
 			l.pos++
-		case c == '[':
-			malformed = malformed || segment == "" && !afterBracket(s, l.pos)
-			if segment != "" {
-				t.segments = append(t.segments, segment)
-			}
-			raw, err := l.bracket()
+			continue
+		case '[':
+			name, err := l.bracket()
 			if err != nil {
 				return t, err
 			}
-			t.segments, t.brackets, segment = append(t.segments, raw), true, ""
-		case isWordByte(c):
-			if afterBracket(s, l.pos) && l.pos > t.from {
-				return t, errorAt(s, l.pos, l.pos+1, "expected . or [ after the bracket")
+			malformed, t.brackets = malformed || wantName, true
+			t.segments, t.spans = append(t.segments, name), append(t.spans, span{start + 1, l.pos - 1, true})
+		default:
+			if !wantName {
+				return t, errorAt(s, start, start+1, "expected . or [ after the bracket")
 			}
-			start := l.pos
 			for l.pos < len(s) && isWordByte(s[l.pos]) && s[l.pos] != '.' {
 				l.pos++
 			}
-			segment = s[start:l.pos]
-		default:
-			return l.endWord(t, segment, malformed), nil
+			t.segments, t.spans = append(t.segments, s[start:l.pos]), append(t.spans, span{from: start, to: l.pos})
 		}
+		wantName = false
 	}
-	return l.endWord(t, segment, malformed), nil
-}
-
-// afterBracket reports whether the byte before pos is a closing bracket.
-func afterBracket(s string, pos int) bool { return pos > 0 && s[pos-1] == ']' }
-
-func (l *lexer) endWord(t exprToken, segment string, malformed bool) exprToken {
-	t.kind, t.to, t.text = tokenWord, l.pos, l.source[t.from:l.pos]
-	if segment != "" {
-		t.segments = append(t.segments, segment)
-	} else if !afterBracket(l.source, l.pos) {
-		malformed = true // trailing dot
-	}
-	if malformed {
+	t.kind, t.to, t.text = tokenWord, l.pos, s[t.from:l.pos]
+	if malformed || wantName {
 		t.segments = nil
 	}
-	return t
+	return t, nil
 }
 
 // bracket scans a bracketed path segment, in which a backslash escapes the next byte.

@@ -6,28 +6,40 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"controllerscope/core/scenario/spelling"
 )
 
 // notAPath returns the error for a bare word where a path is required. Treating it as a string
 // would make a misspelled path silently true or false.
 func (p *exprParser) notAPath(t exprToken) *Error {
-	return errorAt(p.source, t.from, t.to,
-		"expected a path; %s does not start with %s, step, before or after (quote it if it is a string)",
-		t.text, strings.Join(p.roots, ", "))
+	first := firstWord(t)
+	hint := "a path starts with " + spelling.OrList(firstWords) + ", and a string needs quotes here"
+	if root, isClose := nearestRoot(first); isClose {
+		hint = "did you mean " + root + "?"
+	}
+	return errorAt(p.source, t.from, t.from+len(first), "unknown name %q; %s", first, hint)
+}
+
+// firstWord returns the text of a word up to its first dot or bracket.
+func firstWord(t exprToken) string {
+	if i := strings.IndexAny(t.text, ".["); i > 0 {
+		return t.text[:i]
+	}
+	return t.text
 }
 
 // operand parses a literal, path, function call or parenthesized expression. If preferText is set,
-// a word without brackets is a string even if it starts with a root, as in "step.kind = zk.create".
+// a word without brackets is a string even if it starts with a root, as in "event.thread = zk".
 func (p *exprParser) operand(preferText bool) (node, *Error) {
 	t := p.token
 	switch {
 	case t.kind == tokenString:
-		return &literal{value: t.value}, p.advance()
+		return &literal{value: t.value, span: t.span}, p.advance()
 	case p.is("("):
 		return p.parenthesis()
 	case p.is("["):
-		items, err := p.list()
-		return &literal{value: items}, err
+		return p.list()
 	case t.kind == tokenWord && !isKeyword(t.text):
 		if err := p.advance(); err != nil {
 			return nil, err
@@ -63,24 +75,24 @@ func (p *exprParser) parenthesis() (node, *Error) {
 }
 
 // list parses a list literal such as [1, orders-0, [2,3]]. Its elements are never paths.
-func (p *exprParser) list() ([]any, *Error) {
+func (p *exprParser) list() (*literal, *Error) {
 	if err := p.nest(); err != nil {
 		return nil, err
 	}
 	defer func() { p.depth-- }()
-	out := []any{}
+	list := &literal{span: p.token.span}
 	err := p.advance()
 	for err == nil && !p.is("]") {
 		switch t := p.token; {
 		case p.is("["):
-			var inner []any
+			var inner *literal
 			inner, err = p.list()
-			out = append(out, inner)
+			list.items = append(list.items, inner)
 		case t.kind == tokenString:
-			out = append(out, t.value)
+			list.items = append(list.items, &literal{value: t.value, span: t.span})
 			err = p.advance()
 		case t.kind == tokenWord && !t.brackets:
-			out = append(out, constant(t.text))
+			list.items = append(list.items, &literal{value: constant(t.text), span: t.span})
 			err = p.advance()
 		default:
 			return nil, p.expected("a value or ]")
@@ -97,7 +109,12 @@ func (p *exprParser) list() ([]any, *Error) {
 	if err != nil {
 		return nil, err
 	}
-	return out, p.advance()
+	values := make([]any, len(list.items))
+	for i, item := range list.items {
+		values[i] = item.value
+	}
+	list.value, list.to = values, p.token.to
+	return list, p.advance()
 }
 
 // functions is the set of built-in functions. Each takes one path.
@@ -134,10 +151,9 @@ func (p *exprParser) call(name exprToken) (node, *Error) {
 
 // word interprets a bare word as a literal or a path.
 func (p *exprParser) word(t exprToken, preferText bool) (node, *Error) {
-	first, _, _ := strings.Cut(t.text, ".")
-	first, _, _ = strings.Cut(first, "[")
-	special := first == "step" || first == "before" || first == "after"
-	isRoot := slices.Contains(p.roots, first)
+	first := firstWord(t)
+	special := first == "event" || first == "before" || first == "after"
+	isRoot := slices.Contains(roots, first)
 	if !special && (!isRoot || preferText && !t.brackets) {
 		if t.brackets {
 			return nil, p.notAPath(t)
@@ -145,39 +161,24 @@ func (p *exprParser) word(t exprToken, preferText bool) (node, *Error) {
 		value := constant(t.text)
 		_, text := value.(string)
 		_, isNumber := parseTagged(t.text)
-		return &literal{value: value, bare: text && !isNumber}, nil
+		return &literal{value: value, bare: text && !isNumber, span: t.span}, nil
 	}
 	if t.segments == nil {
 		return nil, errorAt(p.source, t.from, t.to, "expected a name on both sides of each dot")
 	}
-	n := &pathNode{segments: t.segments}
-	switch first {
-	case "step":
-		n.from, n.segments = fromStep, n.segments[1:]
-		return n, p.checkEventField(t, n.segments)
-	case "before", "after":
-		if first == "before" {
-			n.from = fromBefore
+	n := &pathNode{segments: t.segments, spans: t.spans, span: t.span, text: t.text}
+	if special {
+		n.from = map[string]int{"event": fromEvent, "before": fromBefore, "after": fromNow}[first]
+		n.segments, n.spans = n.segments[1:], n.spans[1:]
+	}
+	if len(n.segments) == 0 {
+		example := "zk[/controller]"
+		if n.from == fromEvent {
+			example = "name"
 		}
-		n.segments = n.segments[1:]
-		if len(n.segments) == 0 || !slices.Contains(p.roots, n.segments[0]) {
-			return nil, errorAt(p.source, t.from, t.to, "expected %s.PATH, where PATH starts with %s",
-				first, orList(p.roots))
-		}
+		return nil, errorAt(p.source, t.from, t.to, "expected more after %s, such as %[1]s.%s", first, example)
 	}
 	return n, nil
-}
-
-// checkEventField returns an error unless segments name a trace event field.
-func (p *exprParser) checkEventField(t exprToken, segments []string) *Error {
-	if len(segments) > 0 {
-		if more, known := stepFields[segments[0]]; known && (!more || len(segments) > 1) {
-			return nil
-		}
-	}
-	return errorAt(p.source, t.from, t.to,
-		"expected step.FIELD, where FIELD is args.NAME, causes, entity, i, id, ids.NAME, invariants, "+
-			"kind, lane, msg or vtime_ms")
 }
 
 // constant converts a bare word to nil (for "none"), a bool, a number or a string.

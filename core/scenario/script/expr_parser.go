@@ -1,4 +1,4 @@
-// This file parses expressions, such as "ctx[0].epoch = 2", into syntax trees.
+// This file parses expressions, such as "context[0].epoch = 2", into syntax trees.
 
 package script
 
@@ -10,14 +10,14 @@ import (
 // Expr is a parsed expression over the state document and a trace event. It caches decoded JSON, so
 // it is not safe for concurrent use.
 type Expr struct {
-	root node
-	text string
+	root       node
+	text       string
+	partitions []string
 }
 
-// ParseExpr parses an expression. Errors are of type *Error. A caller that extends the state
-// document lists its additional top-level keys in extraRoots.
-func ParseExpr(text string, extraRoots ...string) (*Expr, error) {
-	expr, end, err := parseExpr(text, 0, extraRoots...)
+// ParseExpr parses an expression and checks its names and types. Errors are of type *Error.
+func ParseExpr(text string) (*Expr, error) {
+	expr, end, err := parseExpr(text, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -30,29 +30,8 @@ func ParseExpr(text string, extraRoots ...string) (*Expr, error) {
 // String returns the expression with canonical spacing.
 func (e *Expr) String() string { return e.text }
 
-// Roots returns the top-level keys of the state document. A path starts with one of them, or with
-// step, before or after.
-func Roots() []string { return slices.Clone(roots) }
-
-var roots = []string{"batch", "broker", "channel", "client", "clock", "config", "ctl", "ctx", "fix",
-	"guard", "handler", "hold", "lane", "layers",
-	"metric", "notices", "queue", "session", "timer", "watch", "zk", "zxid"}
-
-// stepFields lists the trace event fields available as step.FIELD. The value is true if the field
-// requires a further name, as in step.args.NAME.
-var stepFields = map[string]bool{
-	"i":          false,
-	"id":         false,
-	"vtime_ms":   false,
-	"lane":       false,
-	"kind":       false,
-	"entity":     false,
-	"msg":        false,
-	"causes":     false,
-	"invariants": false,
-	"args":       true,
-	"ids":        true,
-}
+// Partitions returns the partitions that the expression uses as keys, as in writes[orders-0].
+func (e *Expr) Partitions() []string { return slices.Clone(e.partitions) }
 
 // operators lists the comparison operators.
 var operators = []string{"=", "!=", "<", "<=", ">", ">=", "in", "contains"}
@@ -64,12 +43,12 @@ type exprParser struct {
 	token    exprToken // lookahead
 	consumed []string  // text of the consumed tokens, for Expr.String
 	depth    int
-	roots    []string // the keys that a path may start with
+	end      int // offset of the end of the last consumed token
 }
 
 // parseExpr parses the expression that starts at source[from] and returns its end offset.
-func parseExpr(source string, from int, extraRoots ...string) (*Expr, int, *Error) {
-	p := &exprParser{lexer: lexer{source: source, pos: from}, roots: slices.Concat(roots, extraRoots)}
+func parseExpr(source string, from int) (*Expr, int, *Error) {
+	p := &exprParser{lexer: lexer{source: source, pos: from}}
 	if err := p.advance(); err != nil {
 		return nil, 0, err
 	}
@@ -81,13 +60,17 @@ func parseExpr(source string, from int, extraRoots ...string) (*Expr, int, *Erro
 		return nil, 0, p.expected("an operator (%s), 'and', 'or' or the end of the expression",
 			strings.Join(operators, " "))
 	}
-	return &Expr{root, joinTokens(p.consumed)}, p.token.from, nil
+	c := checker{source: source}
+	if _, err := c.check(root, nil); err != nil {
+		return nil, 0, err
+	}
+	return &Expr{root, joinTokens(p.consumed), c.partitions}, p.token.from, nil
 }
 
 // advance consumes the current token.
 func (p *exprParser) advance() *Error {
 	if p.token.kind != tokenEnd {
-		p.consumed = append(p.consumed, p.token.text)
+		p.consumed, p.end = append(p.consumed, p.token.text), p.token.to
 	}
 	t, err := p.lexer.next()
 	p.token = t
@@ -119,30 +102,28 @@ func (p *exprParser) is(text string) bool {
 	return (p.token.kind == tokenWord || p.token.kind == tokenSymbol) && p.token.text == text
 }
 
-func (p *exprParser) or() (node, *Error) {
-	left, err := p.and()
-	for err == nil && p.is("or") {
-		if err = p.advance(); err != nil {
-			return nil, err
-		}
-		var right node
-		right, err = p.and()
-		left = &orNode{left, right}
-	}
-	return left, err
-}
+func (p *exprParser) or() (node, *Error) { return chain[orNode](p, "or", p.and) }
 
-func (p *exprParser) and() (node, *Error) {
-	left, err := p.not()
-	for err == nil && p.is("and") {
-		if err = p.advance(); err != nil {
+func (p *exprParser) and() (node, *Error) { return chain[andNode](p, "and", p.not) }
+
+// chain parses terms that are separated by a keyword. It returns a single term as it is.
+func chain[N interface {
+	~[]node
+	node
+}](p *exprParser, keyword string, term func() (node, *Error)) (node, *Error) {
+	var terms N
+	for {
+		next, err := term()
+		if err != nil || terms == nil && !p.is(keyword) {
+			return next, err
+		}
+		if terms = append(terms, next); !p.is(keyword) {
+			return terms, nil
+		}
+		if err := p.advance(); err != nil {
 			return nil, err
 		}
-		var right node
-		right, err = p.not()
-		left = &andNode{left, right}
 	}
-	return left, err
 }
 
 func (p *exprParser) not() (node, *Error) {
@@ -182,7 +163,7 @@ func (p *exprParser) comparison() (node, *Error) {
 		}
 		return left, nil
 	}
-	op := p.token.text
+	op, leftSpan := p.token.text, span{from: start.from, to: p.end}
 	if bare && op != "in" {
 		return nil, p.notAPath(start)
 	}
@@ -190,14 +171,18 @@ func (p *exprParser) comparison() (node, *Error) {
 		return nil, err
 	}
 	path, isPath := left.(*pathNode)
-	right, err := p.operand(isPath && path.from == fromStep)
+	from := p.token.from
+	right, err := p.operand(isPath && path.from == fromEvent && op != "in")
 	if err != nil {
 		return nil, err
 	}
 	if p.token.kind != tokenString && slices.Contains(operators, p.token.text) {
 		return nil, p.expected("'and' or 'or'; comparisons cannot be chained")
 	}
-	return &compareNode{op, left, right}, nil
+	if _, isLiteral := right.(*literal); isLiteral && bare {
+		return nil, p.notAPath(start)
+	}
+	return &compareNode{op, left, right, leftSpan, span{from: from, to: p.end}}, nil
 }
 
 // ParsePath parses a state document path, such as zk[/controller].data, into its segments. Errors
@@ -207,8 +192,8 @@ func ParsePath(text string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p, ok := e.root.(*pathNode); ok && p.from == fromNow {
+	if p, ok := e.root.(*pathNode); ok && p.from == fromNow && p.segments[0] != writesRoot {
 		return p.segments, nil
 	}
-	return nil, errorAt(text, 0, len(text), "expected a state document path, such as ctx[0].epoch")
+	return nil, errorAt(text, 0, len(text), "expected a state document path, such as context[0].epoch")
 }

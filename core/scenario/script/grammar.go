@@ -26,9 +26,10 @@ type Command struct {
 // Param describes one parameter of a command. A parameter that has a Keyword, or is of kind
 // KeyValue, Raw or Expression, must come last.
 type Param struct {
-	Name     string // placeholder in the usage text, and the key for Line.Arg
-	Kinds    []Kind // accepted kinds; the first one that matches wins
-	Keyword  string // word that introduces the argument, such as "config"
+	Name     string   // placeholder in the usage text, and the key for Line.Arg
+	Kinds    []Kind   // accepted kinds; the first one that matches wins
+	Keyword  string   // word that introduces the argument, such as "config"
+	Choices  []string // if set, the only words that are accepted
 	Optional bool
 	Variadic bool // accepts one or more arguments
 }

@@ -57,7 +57,7 @@ var kinds = map[Kind]struct {
 	Key:        {"a name", func(text string, a *Arg) bool { return text != "" && !strings.Contains(text, "=") }},
 	KeyValue:   {"name=value", func(text string, a *Arg) bool { return strings.Index(text, "=") > 0 }},
 	Raw:        {"data", nil},
-	Expression: {"an expression (such as ctx[0].epoch = 2)", nil},
+	Expression: {"an expression (such as context[0].epoch = 2)", nil},
 }
 
 func parseID(text string, a *Arg) bool {

@@ -4,7 +4,10 @@ package script
 
 import (
 	"cmp"
+	"slices"
 	"strings"
+
+	"controllerscope/core/scenario/spelling"
 )
 
 // token is one word of a command line.
@@ -122,12 +125,21 @@ func (p *lineParser) command(first token) (*Command, *Error) {
 	case oneWord != nil:
 		return oneWord, nil
 	case len(subcommands) > 0:
-		return nil, errorAt(p.source, second.from, second.to, "expected %s after %s", orList(subcommands), first.text)
+		if nearest, isClose := spelling.Nearest(second.text, subcommands); isClose {
+			return nil, errorAt(p.source, second.from, second.to, "unknown command %q; did you mean %s %s?",
+				first.text+" "+second.text, first.text, nearest)
+		}
+		return nil, errorAt(p.source, second.from, second.to, "expected %s after %s",
+			spelling.OrList(subcommands), first.text)
 	}
-	unknown := errorAt(p.source, first.from, first.to, "unknown command %q; expected %s",
-		first.text, orList(p.grammar.firstWords()))
-	unknown.UnknownCommand = first.text
-	return nil, unknown
+	words := p.grammar.firstWords()
+	hint := "expected " + spelling.OrList(words)
+	if nearest, isClose := spelling.Nearest(first.text, words); isClose {
+		hint = "did you mean " + nearest + "?"
+	}
+	err = errorAt(p.source, first.from, first.to, "unknown command %q; %s", first.text, hint)
+	err.UnknownCommand = first.text
+	return nil, err
 }
 
 // params consumes the arguments for each of the command's parameters.
@@ -183,6 +195,9 @@ func (p *lineParser) param(param *Param) (taken int, err *Error) {
 		next, found, err := p.peek()
 		if err != nil || !found || !p.accept(param, next) {
 			return taken, err
+		}
+		if param.Choices != nil && !slices.Contains(param.Choices, next.text) {
+			return taken, errorAt(p.source, next.from, next.to, "%s", unknown(p.line.Command, next.text, param.Choices))
 		}
 		taken++
 		p.pos = next.to
@@ -256,14 +271,5 @@ func (p *lineParser) expected(t token, command *Command, more ...string) *Error 
 		}
 	}
 	return errorAt(p.source, t.from, t.to, "expected %s; usage: %s",
-		orList(append(expected, more...)), command.Usage())
-}
-
-// orList formats words as "a, b or c".
-func orList(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	n := len(words) - 1
-	return strings.Join(words[:n], ", ") + " or " + words[n]
+		spelling.OrList(append(expected, more...)), command.Usage())
 }

@@ -48,7 +48,7 @@ elect unclean t-0
 config set brokers/<default> background.threads=5
 config set users/alice/clients/app-1 producer_byte_rate=10
 config delete brokers/2 listener.security.protocol.map listeners
-notice write {"version":2,"entity_path":"topics/t"}
+config notify {"version":2,"entity_path":"topics/t"}
 produce t-0 5
 produce t-0
 lag 2 orders-0
@@ -89,8 +89,8 @@ client create-ephemeral A /controller {"version":1,"brokerid":0}
 client create-seq A /isr_change_notification/isr_change_
 client set A /brokers not JSON
 client delete A /brokers/ids/1
-client silent A
-client back A
+client pause A
+client resume A
 client close A
 hold 0.controller
 release 0
@@ -104,11 +104,11 @@ wait 1h30m
 until idle
 until broker[2].replica[orders-1].role = leader # a comment
 run
-expect count(ctx[0].liveBrokerEpochs) = 2 and not zk[/controller]
-never step.kind = zk.create and step.args.path in [/controller, "/a b"]
+expect count(context[0].liveBrokerEpochs) = 2 and not zk[/controller]
+never event.name = ZkCreate and event.args.path in [/controller, "/a b"]
 guard.broker-epoch off
 order scala
-fix.kafka-12345 on
+fix.retried-write on
 `
 
 func TestFormatRoundTrip(t *testing.T) {
@@ -130,8 +130,8 @@ func TestCanonicalSpacing(t *testing.T) {
 	for in, want := range map[string]string{
 		"  broker   start\t2  ":                        "broker start 2",
 		"topic create t [1, 2 ,0]   config  a=b  # c ": "topic create t [1,2,0] config a=b # c",
-		"until   a-1   in ctx[0].allTopics":            "until a-1 in ctx[0].allTopics",
-		"until ctx[0].epoch=2":                         "until ctx[0].epoch = 2",
+		"until   a-1   in context[0].allTopics":        "until a-1 in context[0].allTopics",
+		"until context[0].epoch=2":                     "until context[0].epoch = 2",
 		"expect ( not(  zk[/a] ) )or 1 = [ 1 , 2 ]":    "expect (not (zk[/a])) or 1 = [1,2]",
 		"expect count( zk )>=1":                        "expect count(zk) >= 1",
 		"zk set /a   'it''s' # note":                   "zk set /a 'it''s' # note",
@@ -195,7 +195,7 @@ func TestArguments(t *testing.T) {
 	assert.Equal(t, "guard", l.Command)
 	assert.Equal(t, "broker-epoch", l.Text("NAME"))
 	assert.Equal(t, int64(0), l.Int("on|off"))
-	assert.Equal(t, int64(1), mustParse(t, "fix.x on").Int("on|off"))
+	assert.Equal(t, int64(1), mustParse(t, "fix.log-config on").Int("on|off"))
 	l = mustParse(t, "broker set-listener 2 [::1]:9093")
 	assert.Equal(t, script.Arg{
 		Name:  "HOST:PORT",
@@ -238,10 +238,10 @@ func TestLineErrors(t *testing.T) {
 		{"broker start", `f:7:13: expected a broker ID (such as 1); usage: broker start N
     broker start
                 ^`},
-		{"broker strat 1",
+		{"broker leave 1",
 			"f:7:8: expected start, stop, kill, crash, bounce, pause, resume, config or " +
 				"set-listener after broker" + `
-    broker strat 1
+    broker leave 1
            ^^^^^`},
 		{"broker",
 			"f:7:7: expected start, stop, kill, crash, bounce, pause, resume, config or " +
@@ -293,12 +293,12 @@ func TestLineErrors(t *testing.T) {
 		{"config set topics/t a=\"b", `f:7:23: unterminated string; expected " before the end of the line
     config set topics/t a="b
                           ^^`},
-		{"notice write", `f:7:13: expected data; usage: notice write JSON
-    notice write
-                ^`},
-		{"guard.x maybe", `f:7:9: expected on or off; usage: guard.NAME on|off
-    guard.x maybe
-            ^^^^^`},
+		{"config notify", `f:7:14: expected data; usage: config notify JSON
+    config notify
+                 ^`},
+		{"guard.broker-epoch maybe", `f:7:20: expected on or off; usage: guard.NAME on|off
+    guard.broker-epoch maybe
+                       ^^^^^`},
 		{"guard. on", `f:7:1: expected a name after the dot; usage: guard.NAME on|off
     guard. on
     ^^^^^^`},
@@ -310,9 +310,9 @@ func TestLineErrors(t *testing.T) {
 		{"until", `f:7:6: expected a path, a value, 'not' or '('
     until
          ^`},
-		{"expect ctx[0].epoch = # x", `f:7:23: expected a path, a value, 'not' or '('
-    expect ctx[0].epoch = # x
-                          ^`},
+		{"expect context[0].epoch = # x", `f:7:27: expected a path, a value, 'not' or '('
+    expect context[0].epoch = # x
+                              ^`},
 	} {
 		_, err := scenario.ParseLine("f", 7, c.in)
 		if assert.Error(t, err, c.in) {
@@ -320,8 +320,10 @@ func TestLineErrors(t *testing.T) {
 		}
 	}
 	_, err := scenario.ParseLine("", 2, "guard on")
+	assert.ErrorContains(t, err, `2:1: unknown command "guard"; did you mean guard.NAME?`)
+	_, err = scenario.ParseLine("", 2, "xyzzy")
 	assert.Contains(t, err.Error(),
-		`2:1: unknown command "guard"; expected alterisr, broker, cat, catch-up, client, clock, cluster, config,`)
+		`2:1: unknown command "xyzzy"; expected alterisr, broker, cat, catch-up, client, clock, cluster, config,`)
 	assert.Contains(t, err.Error(), "fix.NAME, guard.NAME, hold,")
 }
 

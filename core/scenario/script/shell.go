@@ -7,6 +7,8 @@ import (
 	"encoding/json"
 	"regexp"
 	"strings"
+
+	"controllerscope/core/scenario/spelling"
 )
 
 // Shell holds the arguments and redirections of a shell command.
@@ -68,7 +70,7 @@ func (g Grammar) parseShell(source string, program token, line *Line) (int, *Err
 	err := p.parse()
 	if line.command == nil {
 		err = p.errorAt(program.from, "unsupported tool %q; expected %s",
-			program.text, orList(g.Complete("kafka-", nil)))
+			program.text, spelling.OrList(g.Complete("kafka-", nil)))
 	}
 	return p.pos, err
 }

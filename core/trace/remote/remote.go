@@ -6,7 +6,7 @@ package remote
 import (
 	"slices"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
@@ -17,34 +17,22 @@ const UnknownZxid = "unknown"
 // Client stands for every Kafka client in another process, in the name of a channel.
 const Client = "client"
 
-// Messages declares the trace events that are deduced rather than witnessed.
-var Messages = []env.Message{
-	{Key: "outside.create", Src: "livetrace.(*Assembler).recordOutside", Args: []string{"path"}},
-	{Key: "outside.set", Src: "livetrace.(*Assembler).recordOutside", Args: []string{"path"}},
-	{Key: "outside.delete", Src: "livetrace.(*Assembler).recordOutside", Args: []string{"path"}},
-	{Key: "outside.claim", Src: "livetrace.(*Assembler).recordOutside", Args: []string{"path", "broker"}},
-	{Key: "outside.gone", Src: "livetrace.(*Assembler).recordOutside", Args: []string{"path", "broker"}},
-	{Key: "outside.listed", Src: "livetrace.(*Assembler).learnBrokers", Args: []string{"path", "broker"}},
-	{Key: "outside.state", Src: "livetrace.(*Assembler).learnPartition", Args: []string{"leader", "isr"}},
-	{Key: "outside.dropped", Src: "livetrace.(*Assembler).learnPartition", Args: []string{"topic"}},
-}
-
 // IsLive reports whether doc describes a real-time cluster.
-func IsLive(doc *trace.Document) bool { return doc.Has("live") }
+func IsLive(doc *trace.Document) bool { return state.Live.Exists(doc) }
 
 // IsBroker reports whether a broker runs, or last ran, in another process.
-func IsBroker(doc *trace.Document, broker string) bool { return doc.Has("remote", broker) }
+func IsBroker(doc *trace.Document, broker string) bool { return state.RemoteBrokers.Has(doc, broker) }
 
 // IsRegistered reports whether a broker was last known to be registered in ZooKeeper.
 func IsRegistered(doc *trace.Document, broker string) bool {
-	return doc.Has("zk", zkdata.BrokerIDsPath+"/"+broker)
+	return state.Znodes.Has(doc, zkdata.BrokerIDsPath+"/"+broker)
 }
 
 // Controller returns the broker in another process that holds /controller, or "".
 func Controller(doc *trace.Document) string {
-	data, _ := doc.Get("zk", zkdata.ControllerPath, "data").(string)
-	id, ok, _ := zkdata.DecodeController([]byte(data))
-	if ok && IsBroker(doc, id.String()) && doc.Has("zk", zkdata.ControllerPath, "owner") {
+	znode := state.Znode(zkdata.ControllerPath)
+	id, ok, _ := zkdata.DecodeController([]byte(znode.Data().Get(doc)))
+	if ok && IsBroker(doc, id.String()) && znode.EphemeralOwner().Exists(doc) {
 		return id.String()
 	}
 	return ""
@@ -53,10 +41,11 @@ func Controller(doc *trace.Document) string {
 // Witnesses returns the brokers in this process that are running and in contact with ZooKeeper.
 func Witnesses(doc *trace.Document) []string {
 	var brokers []string
-	for _, session := range doc.Names("session") {
-		broker, _ := doc.Get("session", session, "client").(string)
-		if doc.Get("broker", broker, "up") == true && doc.Get("session", session, "state") == "connected" &&
-			!doc.Has("session", session, "expires") {
+	for _, id := range state.Sessions.Names(doc) {
+		session := state.Session(id)
+		broker := session.Client().Get(doc)
+		if state.Broker(broker).Up().Get(doc) && session.State().Get(doc) == state.SessionConnected &&
+			!session.ExpiresAtMS().Exists(doc) {
 			brokers = append(brokers, broker)
 		}
 	}
@@ -67,8 +56,8 @@ func Witnesses(doc *trace.Document) []string {
 // Informant returns a witness that the controller keeps up to date, or "".
 func Informant(doc *trace.Document) string {
 	for _, broker := range Witnesses(doc) {
-		if doc.Get("ctl", broker, "isActive") == true ||
-			IsRegistered(doc, broker) && doc.Has("broker", broker, "meta", "brokers") {
+		if state.Controller(broker).IsActive().Get(doc) ||
+			IsRegistered(doc, broker) && state.Broker(broker).Metadata().Brokers().Exists(doc) {
 			return broker
 		}
 	}
@@ -76,4 +65,6 @@ func Informant(doc *trace.Document) string {
 }
 
 // IsOutdated reports whether brokers and partitions may have changed without the trace showing it.
-func IsOutdated(doc *trace.Document) bool { return doc.Has("remote") && Informant(doc) == "" }
+func IsOutdated(doc *trace.Document) bool {
+	return state.RemoteBrokers.Exists(doc) && Informant(doc) == ""
+}

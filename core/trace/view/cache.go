@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
@@ -15,81 +15,76 @@ import (
 // CompareCache returns a controller's counterpart of each znode that it has cached or should have,
 // by znode path. It reads all znodes, so it is too slow to call after every trace event.
 func CompareCache(doc *trace.Document, controller string) map[string]CacheEntry {
-	c := comparison{doc: doc, controller: controller, entries: map[string]CacheEntry{}}
+	c := comparison{
+		doc: doc, controller: controller, cache: state.Context(controller), entries: map[string]CacheEntry{},
+	}
 	stored := storedAssignments(doc)
 	c.compareElection()
 	c.compareBrokers()
 	c.compareTopics(stored)
 	c.compareLeaders()
-	c.compareSet(zkdata.DeleteTopicsPath, "topicsToBeDeleted", children(doc, zkdata.DeleteTopicsPath))
-	c.compareSet(zkdata.ReassignPartitionsPath, "partitionsBeingReassigned", reassignments(doc, stored))
+	c.compareSet(zkdata.DeleteTopicsPath, c.cache.TopicsToBeDeleted(), children(doc, zkdata.DeleteTopicsPath))
+	c.compareSet(zkdata.ReassignPartitionsPath, c.cache.PartitionsBeingReassigned(), reassignments(doc, stored))
 	return c.entries
 }
 
 type comparison struct {
 	doc        *trace.Document
 	controller string
+	cache      state.ControllerContextPath
 	entries    map[string]CacheEntry
 }
 
-// source returns the path of a value in the controller's cache.
-func (c comparison) source(path ...string) []string {
-	return append([]string{"ctx", c.controller}, path...)
-}
-
-// cachedKeys returns the keys of a map or set in the controller's cache.
-func (c comparison) cachedKeys(field string) []string { return c.doc.Names(c.source(field)...) }
-
 func (c comparison) compareElection() {
-	source := []string{"ctl", c.controller, "active"}
-	matches := c.doc.Get(source...) == int64(electedController(c.doc))
-	c.entries[zkdata.ControllerPath] = CacheEntry{Source: source, Stale: !matches}
+	active := state.Controller(c.controller).ActiveControllerID()
+	id, known := active.Lookup(c.doc)
+	c.entries[zkdata.ControllerPath] = CacheEntry{Source: active.Path, Stale: !known || id != electedController(c.doc)}
 
-	source = c.source("epoch")
-	matches = !c.doc.Has("zk", zkdata.ControllerEpochPath)
-	if epoch, ok := c.doc.Get(source...).(int64); ok {
-		version := c.doc.Get("zk", zkdata.ControllerEpochPath, "version")
-		matches = isCurrentEpoch(c.doc, epoch) && c.doc.Get(c.source("epochZkVersion")...) == version
+	znode := state.Znode(zkdata.ControllerEpochPath)
+	matches := !znode.Exists(c.doc)
+	if epoch, ok := c.cache.Epoch().Lookup(c.doc); ok {
+		matches = isCurrentEpoch(c.doc, epoch) && c.cache.EpochZkVersion().Get(c.doc) == znode.Version().Get(c.doc)
 	}
-	c.entries[zkdata.ControllerEpochPath] = CacheEntry{Source: source, Stale: !matches}
+	c.entries[zkdata.ControllerEpochPath] = CacheEntry{Source: c.cache.Epoch().Path, Stale: !matches}
 }
 
 // compareBrokers compares broker epochs, which also reveals a broker that has restarted (KIP-380).
 func (c comparison) compareBrokers() {
-	for _, broker := range union(children(c.doc, zkdata.BrokerIDsPath), c.cachedKeys("liveBrokerEpochs")) {
-		znode, source := zkdata.BrokerIDsPath+"/"+broker, c.source("liveBrokerEpochs", broker)
-		c.entries[znode] = CacheEntry{Source: source, Stale: c.doc.Get(source...) != c.doc.Get("zk", znode, "czxid")}
+	for _, broker := range union(children(c.doc, zkdata.BrokerIDsPath), c.cache.LiveBrokerEpochs().Names(c.doc)) {
+		znode, epoch := zkdata.BrokerIDsPath+"/"+broker, c.cache.LiveBrokerEpoch(broker)
+		stale := epoch.Get(c.doc) != state.Znode(znode).Czxid().Get(c.doc)
+		c.entries[znode] = CacheEntry{Source: epoch.Path, Stale: stale}
 	}
 }
 
 func (c comparison) compareTopics(stored assignments) {
 	cached := cachedAssignments(c.doc, c.controller)
 	differs := map[string]bool{} // by topic
-	for _, partition := range union(slices.Collect(maps.Keys(stored)), c.cachedKeys("partitionAssignments")) {
+	for _, partition := range union(slices.Collect(maps.Keys(stored)), c.cache.Assignments().Names(c.doc)) {
 		want, isStored := stored[partition]
 		got, isCached := cached[partition]
 		topic, _ := kafka.SplitPartition(partition)
 		differs[topic] = differs[topic] || isStored != isCached || !got.Equal(want)
 	}
-	topics := union(children(c.doc, zkdata.TopicsPath), c.cachedKeys("allTopics"), slices.Collect(maps.Keys(differs)))
-	for _, topic := range topics {
-		znode, source := zkdata.TopicPath(topic), c.source("allTopics", topic)
-		stale := differs[topic] || c.doc.Has(source...) != c.doc.Has("zk", znode)
-		c.entries[znode] = CacheEntry{Source: source, Stale: stale}
+	topics := c.cache.AllTopics()
+	known := union(children(c.doc, zkdata.TopicsPath), topics.Names(c.doc), slices.Collect(maps.Keys(differs)))
+	for _, topic := range known {
+		znode := zkdata.TopicPath(topic)
+		stale := differs[topic] || topics.Has(c.doc, topic) != state.Znodes.Has(c.doc, znode)
+		c.entries[znode] = CacheEntry{Source: topics.At(topic).Path, Stale: stale}
 	}
 }
 
 func (c comparison) compareLeaders() {
 	var partitions []string
-	for _, znode := range c.doc.Names("zk") {
+	for _, znode := range state.Znodes.Names(c.doc) {
 		if topic, number, ok := zkdata.SplitStatePath(znode); ok {
 			partitions = append(partitions, topic+"-"+number)
 		}
 	}
-	for _, partition := range union(partitions, c.cachedKeys("partitionLeadershipInfo")) {
-		source := c.source("partitionLeadershipInfo", partition)
-		cached, _ := c.doc.Get(source...).(env.Record)
-		c.entries[statePath(partition)] = CacheEntry{Source: source, Stale: !c.leaderMatches(partition, cached)}
+	for _, partition := range union(partitions, c.cache.Leaderships().Names(c.doc)) {
+		source := c.cache.Leadership(partition).Path
+		c.entries[StateZnode(partition)] = CacheEntry{Source: source, Stale: !c.leaderMatches(partition)}
 	}
 }
 
@@ -97,20 +92,20 @@ func (c comparison) compareLeaders() {
 //
 // The controller epoch is ignored. ZkReplicaStateMachine.doRemoveReplicasFromIsr caches the current
 // epoch even for partitions that it read without writing, so a difference does not imply staleness.
-func (c comparison) leaderMatches(partition string, cached env.Record) bool {
-	stored, ok := StoredState(c.doc, partition)
-	if !ok {
-		return cached == nil
+func (c comparison) leaderMatches(partition string) bool {
+	cached, isCached := c.cache.Leadership(partition).Lookup(c.doc)
+	stored, isStored := StoredState(c.doc, partition)
+	if !isStored || !isCached {
+		return isStored == isCached
 	}
-	return cached.Get("leader") == int64(stored.Leader) &&
-		cached.Get("leaderEpoch") == int64(stored.LeaderEpoch) &&
-		slices.Equal(brokerIDs(cached.Get("isr")), stored.ISR) &&
-		cached.Get("zkVersion") == c.doc.Get("zk", statePath(partition), "version")
+	return cached.Leader == stored.Leader && cached.LeaderEpoch == stored.LeaderEpoch &&
+		slices.Equal(cached.ISR, stored.ISR) &&
+		cached.ZkVersion == state.Znode(StateZnode(partition)).Version().Get(c.doc)
 }
 
 // compareSet compares a set in the cache with its sorted members according to ZooKeeper.
-func (c comparison) compareSet(znode, field string, members []string) {
-	c.entries[znode] = CacheEntry{Source: c.source(field), Stale: !slices.Equal(c.cachedKeys(field), members)}
+func (c comparison) compareSet(znode string, set state.Map[state.Leaf[bool]], members []string) {
+	c.entries[znode] = CacheEntry{Source: set.Path, Stale: !slices.Equal(set.Names(c.doc), members)}
 }
 
 // reassignments returns the partitions that ZooKeeper shows as being reassigned. One submitted

@@ -4,7 +4,7 @@ import (
 	"maps"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
@@ -20,8 +20,8 @@ func IsConfigStale(doc *trace.Document, broker, entityType, entity string) bool 
 // staleConfigs returns the entities, such as "topics/orders", whose applied config is stale.
 func staleConfigs(doc *trace.Document, broker string) map[string]bool {
 	stale, hosted := map[string]bool{}, hostedTopics(doc, broker)
-	for _, entityType := range doc.Names("config", broker) {
-		for _, entity := range doc.Names("config", broker, entityType) {
+	for _, entityType := range state.Configs.At(broker).Names(doc) {
+		for _, entity := range state.Configs.At(broker).At(entityType).Names(doc) {
 			if isConfigStale(doc, broker, entityType, entity, hosted) {
 				stale[entityType+"/"+entity] = true
 			}
@@ -32,16 +32,12 @@ func staleConfigs(doc *trace.Document, broker string) map[string]bool {
 
 func isConfigStale(doc *trace.Document, broker, entityType, entity string, hosted map[string]bool) bool {
 	switch {
-	case !doc.Has("notices", broker, zkdata.ConfigChangesPath, "last"), // the listener is not running
+	case !state.NotificationListener(broker, zkdata.ConfigChangesPath).LastExecutedChange().Exists(doc), // not running
 		entityType == "brokers" && entity != broker && entity != "<default>",
 		entityType == "topics" && !hosted[entity]:
 		return false
 	}
-	applied := map[string]string{}
-	record, _ := doc.Get("config", broker, entityType, entity).(env.Record)
-	for _, field := range record {
-		applied[field.Name], _ = field.Value.(string)
-	}
+	applied := state.Config(broker, entityType, entity).Get(doc)
 	znode := zkdata.ConfigEntityPath(entityType, entity)
 	stored, err := zkdata.DecodeConfig(znode, znodeData(doc, znode))
 	return err != nil || !maps.Equal(applied, stored)
@@ -50,7 +46,7 @@ func isConfigStale(doc *trace.Document, broker, entityType, entity string, hoste
 // hostedTopics returns the set of topics for which a broker has a log.
 func hostedTopics(doc *trace.Document, broker string) map[string]bool {
 	topics := map[string]bool{}
-	for _, partition := range doc.Names("broker", broker, "log") {
+	for _, partition := range state.Broker(broker).Logs().Names(doc) {
 		topic, _ := kafka.SplitPartition(partition)
 		topics[topic] = true
 	}

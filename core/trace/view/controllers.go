@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
@@ -14,7 +15,8 @@ import (
 // Controllers returns the brokers that consider themselves the controller. There can be several,
 // for example until one of them learns that its session has expired.
 func Controllers(doc *trace.Document) []string {
-	return slices.DeleteFunc(doc.Names("ctl"), func(broker string) bool { return !claimsControl(doc, broker) })
+	brokers := state.Controllers.Names(doc)
+	return slices.DeleteFunc(brokers, func(broker string) bool { return !claimsControl(doc, broker) })
 }
 
 // IsZombie reports whether a broker considers itself the controller although /controller does not
@@ -23,19 +25,19 @@ func IsZombie(doc *trace.Document, broker string) bool {
 	if !claimsControl(doc, broker) {
 		return false
 	}
-	epoch, hasEpoch := doc.Get("ctx", broker, "epoch").(int64)
+	epoch, hasEpoch := state.Context(broker).Epoch().Lookup(doc)
 	return electedController(doc).String() != broker || hasEpoch && !isCurrentEpoch(doc, epoch)
 }
 
 // PrimaryController returns the broker whose cache represents the cluster: the active controller,
 // or else the zombie with the highest epoch, or else "".
 func PrimaryController(doc *trace.Document) string {
-	primary, highestEpoch := "", int64(-1)
+	primary, highestEpoch := "", int32(-1)
 	for _, broker := range Controllers(doc) {
 		if !IsZombie(doc, broker) {
 			return broker
 		}
-		if epoch, _ := doc.Get("ctx", broker, "epoch").(int64); epoch > highestEpoch {
+		if epoch := state.Context(broker).Epoch().Get(doc); epoch > highestEpoch {
 			primary, highestEpoch = broker, epoch
 		}
 	}
@@ -43,7 +45,7 @@ func PrimaryController(doc *trace.Document) string {
 }
 
 func claimsControl(doc *trace.Document, broker string) bool {
-	return doc.Get("ctl", broker, "isActive") == true
+	return state.Controller(broker).IsActive().Get(doc)
 }
 
 // electedController returns the broker in /controller, or kafka.NoBroker.
@@ -55,6 +57,6 @@ func electedController(doc *trace.Document) kafka.BrokerID {
 	return id
 }
 
-func isCurrentEpoch(doc *trace.Document, epoch int64) bool {
-	return strconv.FormatInt(epoch, 10) == string(znodeData(doc, zkdata.ControllerEpochPath))
+func isCurrentEpoch(doc *trace.Document, epoch int32) bool {
+	return strconv.Itoa(int(epoch)) == string(znodeData(doc, zkdata.ControllerEpochPath))
 }

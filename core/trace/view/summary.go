@@ -3,9 +3,10 @@ package view
 import (
 	"cmp"
 	"slices"
-	"strings"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 )
 
@@ -69,13 +70,13 @@ func Summarize(doc *trace.Document) Summary {
 	for _, id := range Controllers(doc) {
 		s.Controllers[id] = ControllerSummary{Zombie: IsZombie(doc, id), Cache: CompareCache(doc, id)}
 	}
-	for _, name := range doc.Names("metric", primary) {
+	for _, name := range state.Metrics.At(primary).Names(doc) {
 		s.MBeans[name] = "kafka.controller:type=" + cmp.Or(mbeanTypes[name], "KafkaController") + ",name=" + name
 	}
-	for _, id := range doc.Names("broker") {
+	for _, id := range state.Brokers.Names(doc) {
 		broker := BrokerSummary{StaleConfigs: staleConfigs(doc, id)}
-		if state, ok := doc.Get("broker", id, "state").(int64); ok {
-			broker.State = server.State(state).String()
+		if value, ok := state.Broker(id).State().Lookup(doc); ok {
+			broker.State = server.State(value).String()
 		}
 		s.Brokers[id] = broker
 	}
@@ -87,8 +88,8 @@ func isrMembership(doc *trace.Document, primary string) map[string]map[string]bo
 	membership := map[string]map[string]bool{}
 	for partition, brokers := range knownReplicas(doc, primary) {
 		var isr []string
-		if state, ok := StoredState(doc, partition); ok {
-			for _, member := range state.ISR {
+		if stored, ok := StoredState(doc, partition); ok {
+			for _, member := range stored.ISR {
 				isr = append(isr, member.String())
 			}
 		}
@@ -113,12 +114,13 @@ func knownReplicas(doc *trace.Document, controller string) map[string][]string {
 			}
 		}
 	}
-	for _, replica := range doc.Names("ctx", controller, "replicaStates") {
-		partition, broker, _ := strings.Cut(replica, "·")
+	for _, replica := range state.Context(controller).ReplicaStates().Names(doc) {
+		partition, broker := kafka.SplitReplica(replica)
 		replicas[partition] = append(replicas[partition], broker)
 	}
-	for _, broker := range doc.Names("broker") {
-		for _, partition := range union(doc.Names("broker", broker, "replica"), doc.Names("broker", broker, "log")) {
+	for _, broker := range state.Brokers.Names(doc) {
+		local := state.Broker(broker)
+		for _, partition := range union(local.Replicas().Names(doc), local.Logs().Names(doc)) {
 			replicas[partition] = append(replicas[partition], broker)
 		}
 	}

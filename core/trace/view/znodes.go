@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 )
@@ -15,9 +15,9 @@ import (
 // StoredState decodes the state znode of a partition such as "orders-0". It returns false if the
 // znode is missing or malformed.
 func StoredState(doc *trace.Document, partition string) (kafka.LeaderAndIsr, bool) {
-	data := znodeData(doc, statePath(partition))
-	state, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, data, 0)
-	return state.LeaderAndIsr, ok && err == nil
+	data := znodeData(doc, StateZnode(partition))
+	stored, ok, err := zkdata.DecodeTopicPartitionState(kafka.TopicPartition{}, data, 0)
+	return stored.LeaderAndIsr, ok && err == nil
 }
 
 // assignments holds replica assignments, by partition.
@@ -39,37 +39,22 @@ func storedAssignments(doc *trace.Document) assignments {
 }
 
 func cachedAssignments(doc *trace.Document, controller string) assignments {
-	cached := assignments{}
-	for _, partition := range doc.Names("ctx", controller, "partitionAssignments") {
-		record, _ := doc.Get("ctx", controller, "partitionAssignments", partition).(env.Record)
-		cached[partition] = kafka.ReplicaAssignment{
-			Replicas: brokerIDs(record.Get("replicas")),
-			Adding:   brokerIDs(record.Get("adding")),
-			Removing: brokerIDs(record.Get("removing")),
-		}
+	cached, cache := assignments{}, state.Context(controller).Assignments()
+	for _, partition := range cache.Names(doc) {
+		a := cache.At(partition).Get(doc)
+		cached[partition] = kafka.ReplicaAssignment{Replicas: a.Replicas, Adding: a.Adding, Removing: a.Removing}
 	}
 	return cached
 }
 
-func brokerIDs(value any) []kafka.BrokerID {
-	list, _ := value.([]any)
-	ids := make([]kafka.BrokerID, len(list))
-	for i, element := range list {
-		id, _ := element.(int64)
-		ids[i] = kafka.BrokerID(id)
-	}
-	return ids
-}
-
 func znodeData(doc *trace.Document, path string) []byte {
-	data, _ := doc.Get("zk", path, "data").(string)
-	return []byte(data)
+	return []byte(state.Znode(path).Data().Get(doc))
 }
 
 // children returns the names of a znode's children. It scans all znodes.
 func children(doc *trace.Document, parent string) []string {
 	var names []string
-	for _, path := range doc.Names("zk") {
+	for _, path := range state.Znodes.Names(doc) {
 		if name, ok := strings.CutPrefix(path, parent+"/"); ok && !strings.Contains(name, "/") {
 			names = append(names, name)
 		}
@@ -77,7 +62,8 @@ func children(doc *trace.Document, parent string) []string {
 	return names
 }
 
-func statePath(partition string) string {
+// StateZnode returns the path of the state znode of a partition such as "orders-0".
+func StateZnode(partition string) string {
 	topic, number := kafka.SplitPartition(partition)
 	return zkdata.TopicPartitionsPath(topic) + "/" + number + "/state"
 }

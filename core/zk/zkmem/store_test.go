@@ -3,6 +3,8 @@ package zkmem
 import (
 	"testing"
 
+	"controllerscope/core/zk/zktest/storetest"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -280,4 +282,20 @@ func TestVersionWraps(t *testing.T) {
 	f.nodes["/a"].version = 2147483647
 	r, _ := f.do(zk.Op{Kind: zk.Set, Path: "/a", Version: 2147483647})
 	assert.EqualValues(t, -2147483648, r.Stat.Version)
+}
+
+// TestSizes checks the mntr metrics. A new ZooKeeper 3.8.0 reports 5 znodes and 44 bytes.
+func TestSizes(t *testing.T) {
+	s := New(Options{})
+	assert.Equal(t, zk.Sizes{Nodes: 5, DataBytes: 44}, s.Sizes())
+	id, _, _, _ := s.Open(0, 4000)
+	_, _, _ = s.Apply(0, id, zk.Op{Kind: zk.Create, Path: "/e", Data: []byte("abc"), Mode: zk.Ephemeral})
+	_, _, _ = s.Apply(0, id, zk.Op{Kind: zk.Get, Path: "/e", Watch: true})
+	_, _, _ = s.Apply(0, id, zk.Op{Kind: zk.Children, Path: "/", Watch: true})
+	assert.Equal(t, zk.Sizes{Nodes: 6, Ephemerals: 1, Watches: 2, DataBytes: 49}, s.Sizes())
+}
+
+// TestRecordedCases checks the emulator against responses recorded from a real ZooKeeper.
+func TestRecordedCases(t *testing.T) {
+	storetest.Run(t, func() zk.Store { return New(Options{}) })
 }

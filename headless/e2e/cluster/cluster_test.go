@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -150,7 +151,7 @@ func checkTraces(t *testing.T, processes map[kafka.BrokerID]*process, first, sec
 		require.Equal(t, len(tr.Events), strings.Count(replay.stdout(), "\n"))
 		won := 0
 		for _, s := range tr.Events {
-			if s.Msg == "elect.won" {
+			if events.Is[events.ControllerElected](s.Data) {
 				won++
 			}
 		}

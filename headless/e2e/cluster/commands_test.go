@@ -67,11 +67,11 @@ broker start 4
 until idle
 topic create orders [5,4]
 until idle
-expect ctl[5].isActive
+expect controller[5].isActive
 broker crash 5
 until idle
 expect zk[/brokers/topics/orders/partitions/0/state].data.leader = 4
-expect ctl[5].isActive
+expect controller[5].isActive
 `
 	for _, p := range []*process{startWithInput(t, script, "run", "-f", "-"), onFreePorts(t, script, "-f", "-")} {
 		code, stderr := p.wait()

@@ -13,6 +13,7 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/zk/zktree"
@@ -97,7 +98,7 @@ func (o configOptions) valuesAfterScript(id kafka.BrokerID) (configValues, error
 		return configValues{}, fmt.Errorf("broker %s is not running at the end of the script", id)
 	}
 	values := storedValues(id, broker.Levels().Static, func(path string) []byte {
-		data, _ := run.Doc().Get("zk", path, "data").(string)
+		data := state.Znode(path).Data().Get(run.Doc())
 		return []byte(data)
 	})
 	values.appliedLevels = broker.Levels()

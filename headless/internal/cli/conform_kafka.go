@@ -167,7 +167,7 @@ func (c *kafkaConformance) writeSides(report kafkaplay.Report) error {
 			return err
 		}
 		if !c.json {
-			fmt.Fprintf(c.stdout, "controllerscope diff --per-lane %s %s\n", want, got)
+			fmt.Fprintf(c.stdout, "controllerscope diff --per-thread %s %s\n", want, got)
 		}
 	}
 	return nil

@@ -49,7 +49,7 @@ func TestConformKafkaWritesSides(t *testing.T) {
 	code, out, _ := conformKafka(file, "--only", "gauges", "--sides", sides)
 	require.Equal(t, exitFailed, code)
 	want, got := filepath.Join(sides, "one-step1-want.json"), filepath.Join(sides, "one-step1-got.json")
-	require.Contains(t, out, "controllerscope diff --per-lane "+want+" "+got+"\n")
+	require.Contains(t, out, "controllerscope diff --per-thread "+want+" "+got+"\n")
 	read := func(name string) *trace.Trace {
 		data, err := os.ReadFile(name)
 		require.NoError(t, err)

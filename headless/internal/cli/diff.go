@@ -32,7 +32,7 @@ can match one from the emulator. The exit code is 1 if the traces differ.`,
 			return a.diff(args[0], args[1], order, asJSON)
 		},
 	}
-	cmd.Flags().BoolVar(&perThread, "per-lane", false, "compare thread by thread, ignoring how threads interleave")
+	cmd.Flags().BoolVar(&perThread, "per-thread", false, "compare thread by thread, ignoring how threads interleave")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON object")
 	return cmd
 }

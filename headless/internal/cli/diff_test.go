@@ -14,7 +14,7 @@ func TestDiff(t *testing.T) {
 	events := len(lines(mustRun(t, "run", "--trace", first, "--json")))
 	want := fmt.Sprintf("the traces agree: %d events\n", events)
 	assert.Equal(t, want, mustRun(t, "diff", first, same))
-	assert.Equal(t, want, mustRun(t, "diff", first, same, "--per-lane"))
+	assert.Equal(t, want, mustRun(t, "diff", first, same, "--per-thread"))
 	assert.JSONEq(t, fmt.Sprintf(`{"equal":true,"events":%d}`, events), mustRun(t, "diff", first, same, "--json"))
 
 	other, _ := recordTrace(t, "cluster brokers=0,1\nbroker start 1\nuntil idle\n")

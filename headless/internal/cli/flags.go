@@ -74,7 +74,9 @@ func explainFlagError(cmd *cobra.Command, err error) error {
 	}
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
 		flag := invalid.GetFlag()
-		expected := map[string]string{"int": "an integer", "uint64": "a non-negative integer", "bool": "true or false"}
+		expected := map[string]string{
+			"int": "an integer", "count": "an integer", "uint64": "a non-negative integer", "bool": "true or false",
+		}
 		if want, ok := expected[flag.Value.Type()]; ok {
 			return fmt.Errorf("invalid --%s %q (want %s)", flag.Name, invalid.GetValue(), want)
 		}

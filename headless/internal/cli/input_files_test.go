@@ -43,15 +43,14 @@ func TestCorruptTrace(t *testing.T) {
 	require.NoError(t, err)
 	for _, c := range []struct{ name, text string }{
 		{"empty", ""},
-		{"no events", string(data[:bytes.Index(data, []byte(`"steps"`))]) + `"steps":null}`},
-		{"modified message", strings.Replace(string(data), `"msg":{"key":"admin.broker.start"`,
-			`"msg":{"key":"admin.broker.strat"`, 1)},
-		{"negative time", strings.Replace(string(data), `"vtime_ms":0`, `"vtime_ms":-5`, 1)},
+		{"no events", string(data[:bytes.Index(data, []byte(`"events"`))]) + `"events":null}`},
+		{"modified name", strings.Replace(string(data), `"name":"StartBroker"`, `"name":"StratBroker"`, 1)},
+		{"negative time", strings.Replace(string(data), `"timeMs":0`, `"timeMs":-5`, 1)},
 		{"negative seed", strings.Replace(string(data), `"seed":1`, `"seed":-1`, 1)},
 		{"damaged gzip", string(compressed(t, data)[:100])},
 		{"cut off", string(data[:len(data)/2])},
 		{"not JSON", "a trace"},
-		{"another schema", strings.Replace(string(data), `"schema":2`, `"schema":7`, 1)},
+		{"another schema", strings.Replace(string(data), `"schema":3`, `"schema":7`, 1)},
 		{"modified event", strings.Replace(string(data), `"after":"connected"`, `"after":"connectde"`, 1)},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -65,6 +64,22 @@ func TestCorruptTrace(t *testing.T) {
 		})
 	}
 	assert.True(t, bytes.Contains(data, []byte(`"after":"connected"`)))
+}
+
+func TestTraceFromOlderRelease(t *testing.T) {
+	good, _ := recordTrace(t, startScript)
+	for _, text := range []string{
+		`{"schema":1,"version":"1","steps":[{"i":0,"lane":"admin"}]}`,
+		`{"schema":2,"version":"1","packed":1,"msgs":{},"steps":[[0]]}`,
+		`{"schema":2,"version":"1","setup":{"cluster":{}}}` + "\n" + `{"i":0,"lane":"admin"}` + "\n",
+	} {
+		old := tempFile(t, "old.json", text)
+		for _, args := range [][]string{{"run", "--trace", old}, {"diff", good, old}, {"diff", old, good}} {
+			code, _, stderr := runCLI(args...)
+			assert.Equal(t, exitUsage, code)
+			assert.Regexp(t, `old.json: .* from an older release .*record the trace again\n$`, stderr)
+		}
+	}
 }
 
 func TestTraceWithInvalidScript(t *testing.T) {

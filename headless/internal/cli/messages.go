@@ -3,29 +3,22 @@ package cli
 import (
 	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/locale"
 	"controllerscope/core/trace"
+	"controllerscope/headless/internal/terminal"
 )
 
-// This file turns trace events into readable sentences in the user's language.
+// This file turns trace events into sentences in the user's language, and into script expressions.
 
-// describeEvent returns the sentence for an event. Without a template, it lists the message key and
-// the arguments.
+// describeEvent returns the sentence for an event.
 func describeEvent(event *trace.Event, sentences, words *locale.Catalog) string {
-	if !sentences.Has(event.Msg) {
-		parts := []string{event.Msg}
-		for _, arg := range event.Args {
-			parts = append(parts, arg.Name+"="+trace.ValueText(arg.Value))
-		}
-		return strings.Join(parts, " ")
-	}
-	var args []any
-	for _, arg := range event.Args {
+	args := []any{"entity", event.Entity}
+	for _, arg := range events.Args(event.Data) {
 		args = append(args, arg.Name, formatValue(arg.Value, words))
 	}
-	args = append(args, "entity", event.Entity) // last, so that an argument named entity wins
-	return sentences.Format(event.Msg, args...)
+	return sentences.Format(event.Name(), args...)
 }
 
 // formatValue formats an argument for use in a sentence, without quotes or type tags. It spells out
@@ -51,7 +44,7 @@ func formatValue(value any, words *locale.Catalog) string {
 		for _, item := range value {
 			parts = append(parts, formatValue(item, words))
 		}
-	case env.Record:
+	case state.Record:
 		for _, field := range value {
 			parts = append(parts, field.Name+"="+formatValue(field.Value, words))
 		}
@@ -60,4 +53,46 @@ func formatValue(value any, words *locale.Catalog) string {
 		return words.Format("value.none")
 	}
 	return strings.Join(parts, ", ")
+}
+
+// eventExpression returns a script expression that is true for an event, such as
+//
+//	event.name = BrokerRegistered and event.entity = "broker 1" and event.args.epoch = "zxid:0x19"
+//
+// It leaves out values with line breaks or control characters, for which expressions have no syntax.
+func eventExpression(event *trace.Event) string {
+	terms := []string{"event.name = " + event.Name()}
+	var add func(path []string, value any)
+	add = func(path []string, value any) {
+		if record, ok := value.(state.Record); ok {
+			for _, field := range record {
+				add(append(path, field.Name), field.Value)
+			}
+			return
+		}
+		term := trace.PathText(path) + " = " + literal(value)
+		if !strings.Contains(term, "\n") && terminal.Escape(term) == term {
+			terms = append(terms, term)
+		}
+	}
+	if event.Entity != "" {
+		add([]string{"event", "entity"}, event.Entity)
+	}
+	add([]string{"event", "args"}, events.Args(event.Data))
+	return strings.Join(terms, " and ")
+}
+
+// literal formats a value in the syntax of expressions, which escapes a quote by doubling it.
+func literal(value any) string {
+	switch value := value.(type) {
+	case string:
+		return `"` + strings.ReplaceAll(value, `"`, `""`) + `"`
+	case []any:
+		items := make([]string, len(value))
+		for i, item := range value {
+			items[i] = literal(item)
+		}
+		return "[" + strings.Join(items, ", ") + "]"
+	}
+	return trace.ValueText(value)
 }

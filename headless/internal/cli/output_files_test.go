@@ -74,7 +74,7 @@ func TestRecordWritesThroughSymlinksAndPipes(t *testing.T) {
 	assert.Equal(t, os.ModeSymlink, info.Mode().Type())
 	want, err := os.ReadFile(target)
 	require.NoError(t, err)
-	require.True(t, strings.HasPrefix(string(want), `{"schema":2`))
+	require.True(t, strings.HasPrefix(string(want), `{"schema":3`))
 
 	require.NoError(t, syscall.Mkfifo(pipe, 0o644))
 	got := make(chan []byte)

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/scenario/spelling"
 )
 
 func addPropsFlag(cmd *cobra.Command, entries *[]string) {
@@ -34,7 +35,8 @@ func (a *app) parseLoadProps(entries []string) (map[string]string, error) {
 	props, err := mergeProps(entries)
 	suspects := maps.Clone(props)
 	maps.DeleteFunc(suspects, func(key, value string) bool {
-		return !slices.Contains(entries, key+"="+value) && editDistance(key, nearestProperty(key)) > maxTypoDistance
+		return !slices.Contains(entries, key+"="+value) &&
+			spelling.Distance(key, nearestProperty(key)) > maxTypoDistance
 	})
 	a.warnUnknownProps(suspects)
 	return props, err
@@ -88,6 +90,6 @@ func isKnownProperty(key string) bool { return slices.Contains(server.PropertyNa
 func nearestProperty(key string) string {
 	typed := strings.ToLower(key)
 	return slices.MinFunc(server.PropertyNames(key), func(x, y string) int {
-		return cmp.Compare(editDistance(typed, x), editDistance(typed, y))
+		return cmp.Compare(spelling.Distance(typed, x), spelling.Distance(typed, y))
 	})
 }

@@ -152,7 +152,7 @@ func TestInterruptedRunCleansUp(t *testing.T) {
 
 func TestFailedRunCleansUp(t *testing.T) {
 	server := serveTree(t, "zktree/1\n")
-	for line, want := range map[string]int{"no such command": exitUsage, "expect ctl[1].isActive": exitFailed} {
+	for line, want := range map[string]int{"no such command": exitUsage, "expect controller[1].isActive": exitFailed} {
 		code, _, stderr := runCLI("run", "-f", tempFile(t, "script.txt", startScript+line), "--zk", server+"/lab")
 		assert.Equal(t, want, code, stderr)
 		assert.Equal(t, []string{zkreal.MarkerNode}, children(t, server, "/lab"))

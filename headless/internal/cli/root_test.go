@@ -108,7 +108,7 @@ func TestControlCharactersAreEscaped(t *testing.T) {
 		`\x1b[31mred`:            {"run", "-f", "\x1b[31mred"},
 		`unknown command "\x00"`: {"\x00"},
 		`unknown flag: --\x07`:   {"run", "--\x07"},
-		`broker[\x00]`:           {"run", "-f", script, "--why", "broker[\x00]"},
+		`zk[/\x00]`:              {"run", "-f", script, "--why", "zk[/\x00]"},
 	} {
 		code, out, stderr := runCLI(args...)
 		assert.Equal(t, exitUsage, code, args)

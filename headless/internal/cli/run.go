@@ -6,10 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"strings"
 
 	"github.com/spf13/cobra"
 
+	"controllerscope/core/course/query"
 	"controllerscope/core/dump"
 	"controllerscope/core/locale"
 	"controllerscope/core/scenario"
@@ -33,9 +33,9 @@ type runner struct {
 	zk                                          zkFlags
 	load                                        loadFlags
 	language, upto, why, only                   string
-	json, verbose, scenes                       bool
+	json, scenes                                bool
 	seed                                        uint64
-	limit                                       int
+	limit, verbose                              int
 
 	// Derived from the flags by prepare.
 	address   *zkreal.Address // nil without --zk
@@ -57,19 +57,27 @@ func (a *app) runCommand() *cobra.Command {
 		Long: `Run a lesson or script in the deterministic simulation, or print a recorded trace.
 
 LESSON is a name from "controllerscope lessons" or a lesson directory. A lesson
-prints its own steps; a script or trace is narrated automatically. -v adds every
-trace event. For the script language, see "controllerscope help script".
+prints its own steps; a script or trace is narrated automatically. For the script
+language, see "controllerscope help script".
+
+-v adds every trace event with its name, as used in "until event.name = NAME".
+-vv also prints each event as an expression with all of its arguments, which you
+can paste into a script, a lesson or --upto. core/scenario/TRACE.md in the
+repository lists all events and state paths.
 
 A lesson may have several runs. --record, --upto and --why use only the first,
 or the one selected with --only.`,
 		Example: `  controllerscope run 10-bounce
   controllerscope run 03-election -v --lang zh
 
+  # Show the expression that matches each event
+  controllerscope run 10-bounce -vv
+
   # Stop at an event and print the cluster state
-  controllerscope run 10-bounce --upto 'step.msg = brokers.changed'
+  controllerscope run 10-bounce --upto 'event.name = BrokersChanged'
 
   # Trace a value in the controller's cache back to its causes
-  controllerscope run 10-bounce --why 'ctx[0].liveBrokerEpochs[2]'
+  controllerscope run 10-bounce --why 'context[0].liveBrokerEpochs[2]'
 
   # Run your own script on a real ZooKeeper and save the trace
   controllerscope run -f script.txt --zk localhost:2181/lab --record trace.json`,
@@ -101,7 +109,7 @@ or the one selected with --only.`,
 	r.zk.register(flags, "use")
 	flags.StringVar(&r.recordFile, "record", "", "write the trace to `FILE` (mode 0600)")
 	flags.BoolVar(&r.json, "json", false, "print one JSON object per trace event")
-	flags.BoolVarP(&r.verbose, "verbose", "v", false, "also print every trace event")
+	flags.CountVarP(&r.verbose, "verbose", "v", "also print every trace event; twice, with its arguments")
 	flags.BoolVar(&r.scenes, "scenes", false, "print the diagram of each lesson step as text")
 	flags.StringVar(&r.upto, "upto", "", "stop at the first event where `EXPR` is true and print the state")
 	flags.StringVar(&r.why, "why", "", "explain the value at `PATH[@EXPR]`, at the end or once EXPR is true")
@@ -169,7 +177,7 @@ func (r *runner) prepare() (err error) {
 		}
 	}
 	if r.why != "" {
-		path, condition, hasCondition := strings.Cut(r.why, "@")
+		path, condition, hasCondition := cutCondition(r.why)
 		if r.whyPath, err = script.ParsePath(path); err == nil && hasCondition {
 			r.whyExpr, err = script.ParseExpr(condition)
 		}
@@ -182,6 +190,25 @@ func (r *runner) prepare() (err error) {
 	}
 	r.catalog, err = locale.Load(r.language)
 	return err
+}
+
+// cutCondition splits the value of --why at the first @ outside brackets. One inside them belongs to
+// the path, as in context[0].replicaStates[orders-0@1].
+func cutCondition(why string) (path, condition string, found bool) {
+	inBrackets := false
+	for i := 0; i < len(why); i++ {
+		switch why[i] {
+		case '\\':
+			i++
+		case '[', ']':
+			inBrackets = why[i] == '['
+		case '@':
+			if !inBrackets {
+				return why[:i], why[i+1:], true
+			}
+		}
+	}
+	return why, "", false
 }
 
 // maxSeed is the largest seed that a trace file can store.
@@ -310,11 +337,9 @@ func (r *runner) applyUpto(tr *trace.Trace) (*trace.Trace, error) {
 // truncateTrace returns the trace up to and including the first event at which condition is true,
 // or nil if there is no such event.
 func truncateTrace(tr *trace.Trace, condition *script.Expr) *trace.Trace {
-	cursor := trace.NewCursor(tr)
+	evaluator := query.New(tr)
 	for i := range tr.Events {
-		cursor.Seek(i)
-		doc, event := cursor.Doc(), cursor.Event()
-		if condition.True(&script.Scope{Now: doc, Before: trace.PriorState{Doc: doc, Event: event}, Event: event}) {
+		if condition.True(evaluator.Scope(i)) {
 			prefix := *tr
 			prefix.Events = tr.Events[:i+1]
 			return &prefix

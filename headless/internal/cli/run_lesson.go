@@ -103,7 +103,7 @@ func (p *lessonPlayer) printSteps(tr *trace.Trace, steps []lesson.ResolvedStep) 
 }
 
 func (p *lessonPlayer) printIfVerbose(events []*trace.Event) {
-	if !p.verbose || len(events) == 0 {
+	if p.verbose == 0 || len(events) == 0 {
 		return
 	}
 	for _, event := range events {

@@ -8,6 +8,7 @@ import (
 
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
@@ -81,13 +82,13 @@ func (r *runner) diagnoseHint() string {
 // gave another leader or ISR.
 func changedByLoading(tree zktree.Tree, loaded *trace.Document) (paths []string) {
 	for _, node := range tree {
-		if strings.HasPrefix(node.Path, zkdata.AdminPath+"/") && !loaded.Has("zk", node.Path) {
+		if strings.HasPrefix(node.Path, zkdata.AdminPath+"/") && !state.Znodes.Has(loaded, node.Path) {
 			paths = append(paths, node.Path)
 		}
 	}
-	for _, path := range loaded.Names("zk") {
+	for _, path := range state.Znodes.Names(loaded) {
 		node, _ := tree.Find(path)
-		data, _ := loaded.Get("zk", path, "data").(string)
+		data := state.Znode(path).Data().Get(loaded)
 		if _, _, isState := zkdata.SplitStatePath(path); !isState || data == string(node.Data) {
 			continue
 		}

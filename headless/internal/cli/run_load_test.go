@@ -3,6 +3,7 @@ package cli
 import (
 	"compress/gzip"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -16,9 +17,9 @@ import (
 
 	"controllerscope/core/dump"
 	"controllerscope/core/kafka"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/sim"
-	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 	"controllerscope/core/zk/zkmem"
 	"controllerscope/core/zk/zktree"
@@ -128,8 +129,9 @@ func TestLoadRecordedTrees(t *testing.T) {
 				assert.Equal(t, registered, r.Simulation().Started(id), "broker %d", id)
 			}
 			require.NoError(t, r.Finish())
-			if epoch, _ := cluster.Tree.Find("/controller_epoch"); r.Doc().Has("zk", "/controller") {
-				assert.Equal(t, string(epoch.Data), trace.ValueText(r.Doc().Get("ctx", r.ActiveController(), "epoch")))
+			if epoch, _ := cluster.Tree.Find("/controller_epoch"); state.Znodes.Has(r.Doc(), "/controller") {
+				cached := state.Context(r.ActiveController()).Epoch().Get(r.Doc())
+				assert.Equal(t, string(epoch.Data), fmt.Sprint(cached))
 			}
 			assert.Empty(t, sim.CheckSettled(r.Doc()))
 		})

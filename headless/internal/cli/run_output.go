@@ -3,9 +3,11 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"controllerscope/core/explain/narration"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/terminal"
 	"controllerscope/lessons/prose"
@@ -20,11 +22,11 @@ func (r *runner) printRun(tr *trace.Trace) {
 	if r.json {
 		r.printEvents(tr)
 	}
-	if !r.narrates() || len(tr.Events) == 0 && !trace.NewCursor(tr).Doc().Has("zk", "/brokers") {
+	if !r.narrates() || len(tr.Events) == 0 && !state.Znodes.Has(trace.NewCursor(tr).Doc(), "/brokers") {
 		return
 	}
 	for _, step := range narration.Narrate(tr, -1, r.catalog) {
-		if r.verbose && step.To > step.From {
+		if r.verbose > 0 && step.To > step.From {
 			for _, event := range tr.Events[step.From+1 : step.To+1] {
 				fmt.Fprintln(r.stdout, r.formatEvent(event))
 			}
@@ -41,15 +43,15 @@ func (r *runner) printRun(tr *trace.Trace) {
 // toolOutput returns the lines that Kafka's tools printed during a step.
 func toolOutput(tr *trace.Trace, step narration.Step) (lines []string) {
 	for _, event := range tr.Events[step.From+1 : step.To+1] {
-		if line, ok := event.Arg("line").(string); ok && event.Msg == "admin.tool.line" {
-			lines = append(lines, line)
+		if printed, ok := event.Data.(events.ToolPrinted); ok {
+			lines = append(lines, printed.Line)
 		}
 	}
 	return lines
 }
 
 // narrates reports whether to print steps. With --why, only the answer is wanted.
-func (r *runner) narrates() bool { return !r.json && (r.why == "" || r.verbose) }
+func (r *runner) narrates() bool { return !r.json && (r.why == "" || r.verbose > 0) }
 
 func (r *runner) printNarratedStep(step narration.Step, timeMS int64, output []string) {
 	if step.Title == r.catalog.Format("narration.tool.output.title") {
@@ -92,14 +94,19 @@ func (r *runner) printEvents(tr *trace.Trace) {
 	}
 }
 
-// formatEvent returns an event's index, virtual time, thread, message and violated invariants.
+// formatEvent returns an event's index, virtual time, thread, name, sentence and violated invariants.
+// With -vv, a second line has the expression that matches the event.
 func (r *runner) formatEvent(event *trace.Event) string {
 	position := fmt.Sprintf("%5d %8.3f s", event.Index, float64(event.TimeMS)/1000)
 	thread := fmt.Sprintf("%-18s", terminal.Escape(event.Thread))
-	sentence := describeEvent(event, r.sentences, r.catalog)
-	line := r.style.Dim(position) + "  " + r.style.Cyan(thread) + " " + terminal.Escape(sentence)
+	name := fmt.Sprintf("%-22s", event.Name())
+	sentence := terminal.Escape(describeEvent(event, r.sentences, r.catalog))
+	line := r.style.Dim(position) + "  " + r.style.Cyan(thread) + " " + r.style.Dim(name) + " " + sentence
 	for _, invariant := range event.Violations {
 		line += r.style.Red("  !! " + terminal.Escape(invariant))
+	}
+	if r.verbose > 1 {
+		line += "\n" + strings.Repeat(" ", len(position+"  ")) + r.style.Dim(eventExpression(event))
 	}
 	return line
 }
@@ -108,7 +115,7 @@ func (r *runner) formatEvent(event *trace.Event) string {
 func (r *runner) printState(tr *trace.Trace) {
 	cursor := trace.NewCursor(tr)
 	cursor.Seek(len(tr.Events) - 1)
-	cursor.Doc().Walk(func(path env.Path, value any) bool {
+	cursor.Doc().Walk(func(path state.Path, value any) bool {
 		if r.json {
 			segments, _ := json.Marshal(path) // cannot fail on strings
 			fmt.Fprintf(r.stdout, `{"path":%s,"value":%s}`+"\n", segments, trace.ValueText(value))

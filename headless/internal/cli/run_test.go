@@ -13,6 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/course/lesson"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/scenario/script"
+	"controllerscope/core/trace"
 	"controllerscope/lessons"
 )
 
@@ -43,7 +46,38 @@ func TestRunRejectsUnknownRun(t *testing.T) {
 func TestRunVerbosePrintsEvents(t *testing.T) {
 	out := mustRun(t, "run", "-v", "--only", "unguarded", sampleLesson)
 	assertGolden(t, "lesson-verbose", out)
-	assert.Regexp(t, `  !! leader-hosts orders-0.*\n\n 5\. `, out)
+	assert.Regexp(t, `  !! leader-role-applied orders-0.*\n\n 5\. `, out)
+}
+
+// What -v and -vv print must work in a script: a rerun can wait for any printed event.
+func TestPrintedEventsWorkInUntil(t *testing.T) {
+	const crash = "start 0\nstart 1\nrun\ntopic create orders [0,1]\nrun\nbroker kill 0\n"
+	_, out, found := strings.Cut(mustRun(t, "run", "-vv", "-f", tempFile(t, "s.txt", crash+"run\n")), " KillBroker ")
+	require.True(t, found)
+	printed := regexp.MustCompile(`(?m)^ *\d+ +[\d.]+ s  1\.controller +(\w+) .*\n +(event\.name = .*)$`)
+	matches := printed.FindAllStringSubmatch(out, -1)
+	require.Greater(t, len(matches), 20)
+	for _, match := range matches {
+		mustRun(t, "run", "--json", "-f", tempFile(t, "name.txt", crash+"until event.name = "+match[1]+"\n"))
+		mustRun(t, "run", "--json", "-f", tempFile(t, "arguments.txt", crash+"until "+match[2]+"\n"))
+	}
+	assert.Contains(t, out, `event.name = ControllerElected and event.entity = "/controller" and `+
+		"event.args.controller = 1 and event.args.epoch = 2")
+}
+
+func TestEventExpressionsMatchTheirEvents(t *testing.T) {
+	for _, name := range lessons.Names() {
+		file := filepath.Join(t.TempDir(), "trace.json")
+		mustRun(t, "run", name, "--record", file)
+		tr, err := readTrace(file)
+		require.NoError(t, err)
+		awkward := &trace.Event{Data: events.ToolPrinted{Tool: `it's "quoted" \ #`, Line: "two\nlines"}}
+		for _, event := range append(tr.Events, awkward) {
+			expr, err := script.ParseExpr(eventExpression(event))
+			require.NoError(t, err, name)
+			require.True(t, expr.True(&script.Scope{Event: event}), "%s: %s", name, expr)
+		}
+	}
 }
 
 func TestRunPrintsScenes(t *testing.T) {
@@ -102,7 +136,7 @@ func TestLimitEndsElectionLoop(t *testing.T) {
 	code, out, stderr := runCLI("run", "--json", "--limit", "5000", "-f", script)
 	assert.Equal(t, exitFailed, code)
 	assert.Regexp(t, `^controllerscope: loop.txt:8: until idle: .* 5000 .*\n$`, stderr)
-	assert.Greater(t, strings.Count(out, `"key":"elect.failed"`), 10)
+	assert.Greater(t, strings.Count(out, `"name":"FailoverFailed"`), 10)
 }
 
 func TestLessonErrorsNameTheLine(t *testing.T) {
@@ -113,10 +147,11 @@ func TestLessonErrorsNameTheLine(t *testing.T) {
 		pattern, replacement string
 		code                 int
 	}{
-		{`until broker\[2\].up = false`, "until broker[1].up = nobody", exitFailed},
+		{`until broker\[2\].up = false`, "until broker[1].state = 99", exitFailed},
 		{`until broker\[2\].up = false`, "broker start 9", exitUsage},
 		{`\bat: .*`, "at: (((", exitUsage},
-		{`\bat: .*`, "at: step.kind = nonsense", exitFailed},
+		{`\bat: .*`, "at: event.name = nonsense", exitUsage},
+		{`\bat: .*`, "at: event.name = LoseQuorum", exitFailed},
 	} {
 		parts := regexp.MustCompile(c.pattern).Split(text, 2)
 		writeFile(t, dir, "lesson.yaml", []byte(strings.Join(parts, c.replacement)))
@@ -128,12 +163,12 @@ func TestLessonErrorsNameTheLine(t *testing.T) {
 }
 
 func TestUpto(t *testing.T) {
-	code, out, stderr := runCLI("run", sampleLesson, "--upto", "step.msg = brokers.changed")
+	code, out, stderr := runCLI("run", sampleLesson, "--upto", "event.name = BrokersChanged")
 	require.Equal(t, exitOK, code, stderr)
 	assert.Contains(t, out, "\n 3. The controller notices\n")
 	assert.NotContains(t, out, "Broker 1 takes over") // a later step
 	// At this point broker 2 is gone from ZooKeeper, but still in the controller's cache.
-	assert.Contains(t, out, "\nctx[0].liveBrokerEpochs[2] = ")
+	assert.Contains(t, out, "\ncontext[0].liveBrokerEpochs[2] = ")
 	assert.NotContains(t, out, "\nzk[/brokers/ids/2]")
 	assert.NotContains(t, out, "\nview.")
 }
@@ -149,15 +184,20 @@ func TestScriptIsNarrated(t *testing.T) {
 
 func TestWhy(t *testing.T) {
 	const path = "zk[/brokers/topics/orders/partitions/0/state].data"
-	out := mustRun(t, "run", sampleLesson, "--why", path+"@step.msg = psm.stored")
+	out := mustRun(t, "run", sampleLesson, "--why", path+"@event.name = LeadersStored")
 	narration, causes, found := strings.Cut(out, "why "+path+"\n")
 	require.True(t, found)
 	assert.Empty(t, narration, "only the answer is printed")
 	assertGolden(t, "why", causes)
 
+	const replica = "context[0].replicaStates[orders-0@2]"
+	for _, why := range []string{replica, replica + "@" + replica + " = OfflineReplica"} {
+		assert.Regexp(t, `^why .*\n.* ReplicaStateChanged `, mustRun(t, "run", sampleLesson, "--why", why))
+	}
+
 	for why, want := range map[string]string{
-		"zk[/x]":               "no event wrote this path",
-		"zk[/x]@step.i = 9999": "the condition after @ is never true",
+		"zk[/x]":                    "no event wrote this path",
+		"zk[/x]@event.index = 9999": "the condition after @ is never true",
 	} {
 		code, _, stderr := runCLI("run", sampleLesson, "--why", why)
 		assert.Equal(t, exitUsage, code)
@@ -170,18 +210,16 @@ func TestRunJSON(t *testing.T) {
 	require.Equal(t, exitOK, code, stderr)
 	for i, line := range lines(out) {
 		var event struct {
-			I    int
-			ID   string
-			Kind string
-			Msg  struct{ Key string }
+			Index            int
+			ID, Thread, Name string
 		}
 		require.NoError(t, json.Unmarshal([]byte(line), &event), line)
-		assert.Equal(t, i, event.I)
+		assert.Equal(t, i, event.Index)
 		assert.NotEmpty(t, event.ID)
-		assert.NotEmpty(t, event.Kind)
-		assert.NotEmpty(t, event.Msg.Key)
+		assert.NotEmpty(t, event.Thread)
+		assert.NotEmpty(t, event.Name)
 	}
-	code, out, _ = runCLI("run", "-f", tempFile(t, "s.txt", startScript), "--json", "--upto", "step.i = 1")
+	code, out, _ = runCLI("run", "-f", tempFile(t, "s.txt", startScript), "--json", "--upto", "event.index = 1")
 	require.Equal(t, exitOK, code)
 	var leaf struct {
 		Path  []string

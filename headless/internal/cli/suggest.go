@@ -3,8 +3,9 @@ package cli
 // This file finds "did you mean" suggestions for mistyped flags and lesson names.
 
 import (
-	"slices"
 	"strings"
+
+	"controllerscope/core/scenario/spelling"
 )
 
 // maxTypos is the largest edit distance at which a mistyped name gets a suggestion.
@@ -16,7 +17,7 @@ func similar(word string, candidates []string) []string {
 	var matches []string
 	for _, candidate := range candidates {
 		// Any word of maxTypos letters or fewer is that close to every other short word.
-		isTypo := len(word) > maxTypos && editDistance(word, candidate) <= maxTypos
+		isTypo := len(word) > maxTypos && spelling.Distance(word, candidate) <= maxTypos
 		if isTypo || len(word) > 1 && strings.Contains(candidate, word) {
 			matches = append(matches, candidate)
 		}
@@ -30,24 +31,4 @@ func didYouMean(suggestions []string) string {
 		return ""
 	}
 	return "; did you mean " + strings.Join(suggestions, " or ") + "?"
-}
-
-// editDistance returns the Levenshtein distance between a and b, in bytes.
-func editDistance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		previous := slices.Clone(row)
-		row[0] = i + 1
-		for j := range len(b) {
-			substitution := previous[j]
-			if a[i] != b[j] {
-				substitution++
-			}
-			row[j+1] = min(substitution, previous[j+1]+1, row[j]+1)
-		}
-	}
-	return row[len(b)]
 }

@@ -93,7 +93,7 @@ func assertAllCommandsWork(t *testing.T, address string, flags ...string) {
 	succeeds("run", "-f", tempFile(t, "reconnect.txt", startScript+
 		"zk cut 0\nzk heal 0\nuntil idle\nzk expire 0\nuntil idle\n"))
 	succeeds("cluster", "--brokers", "1,2", "-f", tempFile(t, "kill.txt",
-		"until idle\nbroker kill 1\nclock +8s until ctl[2].isActive\nexpect ctl[2].isActive\nquit\n"))
+		"until idle\nbroker kill 1\nclock +8s until controller[2].isActive\nexpect controller[2].isActive\nquit\n"))
 	succeeds("clean")
 }
 

@@ -138,6 +138,9 @@ func (r *Results) parse(files []lms.File) []*upload {
 		if u.Err == nil {
 			u.submission, u.Err = exercise.ParseSubmission(u.Data)
 		}
+		if errors.Is(u.Err, exercise.ErrOldFormat) {
+			u.Err = errors.New(r.text("oldFormat"))
+		}
 		if u.submission != nil && lms.IsFormula(u.submission.Student) {
 			u.submission, u.Err = nil, errors.New(r.text("formula", "name", u.submission.Student))
 		}

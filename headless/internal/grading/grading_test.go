@@ -33,6 +33,7 @@ func TestProblemsCostOnlyOneSubmission(t *testing.T) {
 		"other version":    {func(s *exercise.Submission) { s.Work["failover"] = exercise.Work{} }, "- wrong-version"},
 		"other exercise":   {func(s *exercise.Submission) { s.Work["x"] = exercise.Work{} }, "- wrong-version"},
 		"newer format":     {func(s *exercise.Submission) { s.Format++ }, "- unreadable"},
+		"older format":     {func(s *exercise.Submission) { s.Format-- }, "- unreadable"},
 		"formula":          {func(s *exercise.Submission) { s.Student = "=1+1" }, "- unreadable"},
 		"endless wait":     {commands("until zk[/never]"), "2 stopped"},
 		"endless clock":    {commands(slices.Repeat([]string{"clock 24h"}, 1000)...), "2 stopped"},
@@ -43,6 +44,17 @@ func TestProblemsCostOnlyOneSubmission(t *testing.T) {
 			results := grade(t, testOptions(t, ""), submit(t, "Ada"), eve, submit(t, "Zoe"))
 			assert.Equal(t, map[string]string{"Ada": "3", "Eve": test.want, "Zoe": "3"}, outcomes(results))
 		})
+	}
+}
+
+func TestOldSubmissionIsExplained(t *testing.T) {
+	old := submit(t, "Eve", func(s *exercise.Submission) { s.Format-- })
+	for language, want := range map[string]string{"en": "older release", "zh": "旧版"} {
+		options := testOptions(t, "")
+		options.Language = language
+		problems := grade(t, options, submit(t, "Ada"), old).Problems
+		require.Len(t, problems, 1)
+		assert.Contains(t, fmt.Sprint(problems[0]), want)
 	}
 }
 

@@ -10,9 +10,11 @@ import (
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/headless/internal/kafkawire"
 	"controllerscope/headless/internal/live/controlleronly"
 	"controllerscope/headless/internal/zookeeper/zkreal"
@@ -126,11 +128,9 @@ func (b *Broker) terminate() {
 	if b.Tracing() {
 		b.withCursor(&cursor{thread: b.name, causes: b.last}, func() {
 			b.Trace(env.TraceEvent{
-				Kind:    env.BrokerState,
+				Data:    events.ProcessExited{Broker: b.ID},
 				Entity:  "broker " + b.name,
-				Msg:     "world.process-ended",
-				Args:    []env.Field{env.Arg("broker", b.name)},
-				Changes: b.exitChanges(),
+				Changes: state.ProcessExit(b.name),
 			})
 		})
 	}
@@ -145,19 +145,6 @@ func (b *Broker) terminate() {
 	}
 	b.zk.abort()
 	close(b.done)
-}
-
-// exitChanges returns the changes that clear the broker's in-memory state from the state document.
-func (b *Broker) exitChanges() []env.Change {
-	var out []env.Change
-	for _, root := range []string{"ctl", "queue", "ctx", "metric", "batch", "channel", "handler",
-		"config", "notices", "layers", "timer", "hold"} {
-		out = append(out, env.Unset(root, b.name))
-	}
-	for _, part := range []string{"replica", "meta", "epoch", "controllerEpoch"} {
-		out = append(out, env.Unset("broker", b.name, part))
-	}
-	return append(out, env.Set(int64(0), "broker", b.name, "state"), env.Set(false, "broker", b.name, "up"))
 }
 
 // fail terminates the broker after a fatal error.

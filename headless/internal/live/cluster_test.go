@@ -15,9 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/broker"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/headless/internal/kafkawire"
 	"controllerscope/headless/internal/zookeeper/zkreal"
@@ -113,10 +114,10 @@ func roundTrip(t *testing.T, b *Broker, r request.Request) request.Response {
 }
 
 // hosts reports whether b has a replica of tp with the given role and leader.
-func hosts(b *Broker, tp kafka.TopicPartition, role string, leader kafka.BrokerID) (ok bool) {
+func hosts(b *Broker, tp kafka.TopicPartition, role state.Role, leader kafka.BrokerID) (ok bool) {
 	b.Inspect(func(s *server.Server) {
-		state, hosted := s.Broker().Hosted(tp)
-		ok = hosted && state.Role == role && state.Leader == leader
+		replica, hosted := s.Broker().Hosted(tp)
+		ok = hosted && replica.Role == role && replica.Leader == leader
 	})
 	return ok
 }
@@ -137,9 +138,9 @@ func createTopic(t *testing.T, c *Cluster) {
 		for i, b := range c.Brokers() {
 			id := kafka.BrokerID(i + 1)
 			for tp, leader := range map[kafka.TopicPartition]kafka.BrokerID{partition0: 1, partition1: 2} {
-				role := broker.RoleFollower
+				role := state.RoleFollower
 				if id == leader {
-					role = broker.RoleLeader
+					role = state.RoleLeader
 				}
 				if !hosts(b, tp, role, leader) {
 					return false
@@ -181,7 +182,7 @@ func TestClusterCreatesAndTracesTopic(t *testing.T) {
 	require.Equal(t, kafka.NOT_CONTROLLER, refused.(request.TopicResponse).Topics[0].Error)
 
 	tr := stopAndReadTrace(t, c, f)
-	require.Equal(t, 1, countEvents(tr, "elect.won"), "one election")
+	require.Equal(t, 1, countElections(tr), "one election")
 	at := trace.NewCursor(tr)
 	online := -1
 	for i, s := range tr.Events {
@@ -196,13 +197,13 @@ func TestClusterCreatesAndTracesTopic(t *testing.T) {
 	require.Positive(t, online, "the context shows all six replicas online")
 	at.Seek(online)
 	require.Equal(t, `{"partitions":{"0":[1,2,3],"1":[2,3,1]},"adding_replicas":{},"removing_replicas":{},"version":3}`,
-		withoutTopicID(at.Doc().Get("zk", "/brokers/topics/t", "data").(string)))
-	require.Equal(t, "connected", at.Doc().Get("session", sessionOf(at.Doc(), controller), "state"))
+		withoutTopicID(state.Znode("/brokers/topics/t").Data().Get(at.Doc())))
+	require.Equal(t, state.SessionConnected, state.Session(sessionOf(at.Doc(), controller)).State().Get(at.Doc()))
 }
 
-func countEvents(tr *trace.Trace, msg string) (n int) {
+func countElections(tr *trace.Trace) (n int) {
 	for _, s := range tr.Events {
-		if s.Msg == msg {
+		if events.Is[events.ControllerElected](s.Data) {
 			n++
 		}
 	}
@@ -210,8 +211,8 @@ func countEvents(tr *trace.Trace, msg string) (n int) {
 }
 
 func allOnline(d *trace.Document, controller string) bool {
-	for _, replica := range []string{"t-0·1", "t-0·2", "t-0·3", "t-1·1", "t-1·2", "t-1·3"} {
-		if d.Get("ctx", controller, "replicaStates", replica) != "OnlineReplica" {
+	for _, replica := range []string{"t-0@1", "t-0@2", "t-0@3", "t-1@1", "t-1@2", "t-1@3"} {
+		if state.Context(controller).ReplicaState(replica).Get(d) != kafka.OnlineReplica {
 			return false
 		}
 	}
@@ -220,8 +221,8 @@ func allOnline(d *trace.Document, controller string) bool {
 
 // sessionOf returns a client's session ID from the state document.
 func sessionOf(d *trace.Document, client string) string {
-	for _, id := range d.Names("session") {
-		if d.Get("session", id, "client") == client {
+	for _, id := range state.Sessions.Names(d) {
+		if state.Session(id).Client().Get(d) == client {
 			return id
 		}
 	}
@@ -250,7 +251,7 @@ func TestControllerFailover(t *testing.T) {
 		for _, b := range c.Brokers() {
 			for _, tp := range []kafka.TopicPartition{partition0, partition1} {
 				if id, _ := strconv.Atoi(dead.name); b != dead &&
-					(hosts(b, tp, broker.RoleFollower, kafka.BrokerID(id))) {
+					(hosts(b, tp, state.RoleFollower, kafka.BrokerID(id))) {
 					return false
 				}
 			}
@@ -263,7 +264,7 @@ func TestControllerFailover(t *testing.T) {
 	defer f.mu.Unlock()
 	tr, err := trace.Read("recording", f.buffer.Bytes())
 	require.NoError(t, err)
-	require.Equal(t, 2, countEvents(tr, "elect.won"))
+	require.Equal(t, 2, countElections(tr))
 }
 
 func TestKillReleasesResources(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/redact"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario"
 	"controllerscope/core/scenario/script"
 	"controllerscope/core/trace"
@@ -226,6 +227,6 @@ func (c *Cluster) Complete(line string) []string {
 	vocabulary := scenario.Vocabulary{Files: maps.Clone(c.files)}
 	c.mu.Unlock()
 	vocabulary.Brokers = c.brokerIDs()
-	c.Recorder.inspect(func(doc *trace.Document) { vocabulary.Znodes = doc.Names("zk") })
+	c.Recorder.inspect(func(doc *trace.Document) { vocabulary.Znodes = state.Znodes.Names(doc) })
 	return vocabulary.Complete(supportedCommands(), strings.TrimPrefix(line, "help "))
 }

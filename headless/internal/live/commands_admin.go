@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/tools"
@@ -17,8 +18,8 @@ import (
 	"controllerscope/core/zk"
 )
 
-func adminEvent(msg, entity string, args ...env.Field) env.TraceEvent {
-	return env.TraceEvent{Kind: env.Admin, Thread: operatorName, Entity: entity, Msg: msg, Args: args}
+func adminEvent(entity string, data events.Event) env.TraceEvent {
+	return env.TraceEvent{Data: data, Thread: operatorName, Entity: entity}
 }
 
 func (in *invocation) sendRequest() error {
@@ -27,10 +28,10 @@ func (in *invocation) sendRequest() error {
 		if err != nil {
 			return err
 		}
-		entity := env.Arg("entity", call.Entity)
-		o.cursor.causes = in.record(adminEvent("admin.ask", call.Entity, env.Arg("kind", call.Request.Kind()), entity))
+		sent := events.SendAdminRequest{API: call.Request.Kind(), Resource: call.Entity}
+		o.cursor.causes = in.record(adminEvent(call.Entity, sent))
 		traceResult := func(result error) {
-			o.Trace(adminEvent("admin.answer", call.Entity, entity, env.Arg("result", result.Error())))
+			o.Trace(adminEvent(call.Entity, events.AdminResponseReceived{Resource: call.Entity, Error: result.Error()}))
 		}
 		response, err := o.RoundTrip(call.To, call.Request)
 		if err != nil {
@@ -59,8 +60,7 @@ func describeFailures(failures []request.Failure) string {
 func (in *invocation) sendOp() error {
 	op := scenario.BuildOp(in.line)
 	return in.operate(func(o *operator) error {
-		event := adminEvent("admin.zk", op.Path, env.Arg("op", op.Kind.String()), env.Arg("path", op.Path))
-		o.cursor.causes = in.record(event)
+		o.cursor.causes = in.record(adminEvent(op.Path, events.SendZkRequest{Op: op.Kind, Path: op.Path}))
 		client, err := o.tracedClient()
 		if err != nil {
 			return err
@@ -90,11 +90,9 @@ func (in *invocation) runTool() error {
 		return err
 	}
 	in.awaitIdle(settleTimeout)
-	event := func(msg string, arg env.Field) env.TraceEvent {
-		return adminEvent(msg, command.Name, env.Arg("tool", command.Name), arg)
-	}
 	return in.operate(func(o *operator) error {
-		o.cursor.causes = in.record(event("admin.tool", env.Arg("arguments", command.RedactedArgs())))
+		started := events.RunTool{Tool: command.Name, Arguments: command.RedactedArgs()}
+		o.cursor.causes = in.record(adminEvent(command.Name, started))
 		ok := command.Run(tools.Host{
 			Env:       o,
 			Client:    tools.Client{Transport: o},
@@ -102,7 +100,7 @@ func (in *invocation) runTool() error {
 			ReadFile:  in.ReadFile,
 			Print:     func(line string) { o.print(redact.Text(line)) },
 		})
-		o.Trace(event("admin.tool.end", env.Arg("ok", ok)))
+		o.Trace(adminEvent(command.Name, events.ToolExited{Tool: command.Name, OK: ok}))
 		if !ok {
 			return ErrRequestFailed
 		}

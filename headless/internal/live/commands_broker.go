@@ -9,9 +9,10 @@ import (
 	"time"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/broker"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/headless/internal/zookeeper/zkreal"
 )
@@ -39,9 +40,9 @@ func (in *invocation) notRunning() error {
 	return fmt.Errorf(`broker %d is not running in this process (see "status")`, in.brokerID())
 }
 
-func brokerEvent(kind env.Kind, msg string, id kafka.BrokerID, args ...env.Field) env.TraceEvent {
-	args = append([]env.Field{env.Arg("broker", env.Int(id))}, args...)
-	return env.TraceEvent{Kind: kind, Entity: "broker " + id.String(), Msg: msg, Args: args}
+// recordForBroker records a command whose subject is a broker.
+func (in *invocation) recordForBroker(id kafka.BrokerID, command events.Command, changes ...state.Change) causeList {
+	return in.record(env.TraceEvent{Data: command, Entity: "broker " + id.String(), Changes: changes})
 }
 
 // start accepts a running broker, because scripts for the simulator begin by starting all of them.
@@ -59,7 +60,7 @@ func (in *invocation) start() error {
 			return err
 		}
 	}
-	in.record(brokerEvent(env.Admin, "admin.broker.start", id))
+	in.recordForBroker(id, events.StartBroker{Broker: id})
 	return in.cluster.StartBrokers(in.ctx, id)
 }
 
@@ -101,7 +102,7 @@ func (in *invocation) awaitExpiration(b *Broker, preface string) error {
 }
 
 func (in *invocation) stop(b *Broker) error {
-	causes := in.record(brokerEvent(env.Admin, "admin.broker.stop", b.ID))
+	causes := in.recordForBroker(b.ID, events.StopBroker{Broker: b.ID})
 	b.stopping.Store(true)
 	go b.runCallback(cursor{thread: b.name, causes: causes}, b.server.Stop)
 	if b.status().Paused {
@@ -128,13 +129,13 @@ func (in *invocation) restart() error {
 
 // kill terminates a broker and ends its session, so that the controller notices at once.
 func (in *invocation) kill(b *Broker) error {
-	b.kill(in.record(brokerEvent(env.Fault, "admin.broker.kill", b.ID)))
+	b.kill(in.recordForBroker(b.ID, events.KillBroker{Broker: b.ID}))
 	return in.endSession(b)
 }
 
 // crash terminates a broker but leaves it registered until its session times out.
 func (in *invocation) crash(b *Broker) error {
-	b.kill(in.record(brokerEvent(env.Fault, "admin.broker.crash", b.ID)))
+	b.kill(in.recordForBroker(b.ID, events.CrashBroker{Broker: b.ID}))
 	return nil
 }
 
@@ -159,9 +160,7 @@ func (in *invocation) pause(b *Broker) error {
 		return fmt.Errorf("broker %d is already paused", b.ID)
 	}
 	b.setPaused(true)
-	event := brokerEvent(env.Fault, "admin.broker.pause", b.ID)
-	event.Changes = []env.Change{env.Set(true, "hold", b.name)}
-	in.record(event)
+	in.recordForBroker(b.ID, events.PauseBroker{Broker: b.ID}, state.Hold(b.name).Set(true))
 	return nil
 }
 
@@ -169,9 +168,7 @@ func (in *invocation) resume(b *Broker) error {
 	if !b.status().Paused {
 		return fmt.Errorf("broker %d is not paused", b.ID)
 	}
-	event := brokerEvent(env.Release, "admin.broker.resume", b.ID)
-	event.Changes = []env.Change{env.Unset("hold", b.name)}
-	in.record(event)
+	in.recordForBroker(b.ID, events.ResumeBroker{Broker: b.ID}, state.Hold(b.name).Unset())
 	b.setPaused(false)
 	return nil
 }
@@ -191,7 +188,7 @@ func (in *invocation) configure() error {
 		return err
 	}
 	m.unbind()
-	in.record(brokerEvent(env.Admin, "admin.broker.config", m.id))
+	in.recordForBroker(m.id, events.ConfigureBroker{Broker: m.id})
 	return nil
 }
 
@@ -201,7 +198,7 @@ func (in *invocation) expire() error {
 	if b == nil {
 		return in.notRunning()
 	}
-	in.record(brokerEvent(env.Fault, "admin.session.expire", b.ID))
+	in.recordForBroker(b.ID, events.ExpireSession{Broker: b.ID})
 	return in.endSession(b)
 }
 
@@ -218,13 +215,13 @@ func (in *invocation) endSession(b *Broker) error {
 
 // cut starts a network partition between a broker and ZooKeeper, which lasts until heal.
 func (in *invocation) cut(b *Broker) error {
-	in.record(brokerEvent(env.Fault, "admin.session.cut", b.ID))
+	in.recordForBroker(b.ID, events.CutSession{Broker: b.ID})
 	b.zk.setCut(true)
 	return nil
 }
 
 func (in *invocation) heal(b *Broker) error {
-	in.record(brokerEvent(env.Fault, "admin.session.heal", b.ID))
+	in.recordForBroker(b.ID, events.HealSession{Broker: b.ID})
 	b.zk.setCut(false)
 	return nil
 }
@@ -232,16 +229,19 @@ func (in *invocation) heal(b *Broker) error {
 // setLagging implements lag and catch-up. Without a partition, it applies to all of them.
 func (in *invocation) setLagging(b *Broker) error {
 	return b.inject(func(s *server.Server) error {
-		partitions := s.Broker().HostedPartitions()
+		partitions, lagging := s.Broker().HostedPartitions(), in.line.Command == "lag"
 		arg, named := in.line.Arg("T-P")
 		if named {
 			partitions = []kafka.TopicPartition{{Topic: arg.Topic, Partition: int32(arg.Int)}}
 		}
 		for _, tp := range partitions {
-			if replica, _ := s.Broker().Hosted(tp); replica.Role == broker.RoleFollower {
-				event := brokerEvent(env.Fault, "admin."+in.line.Command, b.ID, env.Arg("partition", tp.String()))
-				b.cursor.causes = in.record(event)
-				s.Broker().Lag(tp, in.line.Command == "lag")
+			if replica, _ := s.Broker().Hosted(tp); replica.Role == state.RoleFollower {
+				var command events.Command = events.CatchUpReplica{Broker: b.ID, Partition: tp}
+				if lagging {
+					command = events.LagReplica{Broker: b.ID, Partition: tp}
+				}
+				b.cursor.causes = in.recordForBroker(b.ID, command)
+				s.Broker().Lag(tp, lagging)
 			} else if named {
 				return fmt.Errorf("broker %d does not follow %s; only a follower can lag", b.ID, tp)
 			}
@@ -256,7 +256,7 @@ func (in *invocation) failLogDir(b *Broker) error {
 		if dir < 0 || dir >= len(b.disk.Dirs) || b.disk.Dirs[dir].Offline {
 			return fmt.Errorf("broker %d has no online log directory %d", b.ID, dir)
 		}
-		b.cursor.causes = in.record(brokerEvent(env.Fault, "admin.logdir.fail", b.ID, env.Arg("dir", env.Int(dir))))
+		b.cursor.causes = in.recordForBroker(b.ID, events.FailLogDir{Broker: b.ID, Dir: dir})
 		s.Broker().FailLogDir(dir)
 		return nil
 	})

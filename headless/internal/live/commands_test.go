@@ -45,7 +45,8 @@ func TestFaultsMoveLeadershipAndBrokersRecover(t *testing.T) {
 			t.Parallel()
 			c, _ := start(t, 1, 2)
 			runScript(t, c, "topic create t [1,2]", "until idle", fault,
-				"until STATE.leader = 2", "until ctl[2].isActive", recovery, "until count(STATE.isr) = 2", "until idle")
+				"until STATE.leader = 2", "until controller[2].isActive", recovery,
+				"until count(STATE.isr) = 2", "until idle")
 			assert.Contains(t, runScript(t, c, "status"), "Controller: broker 2, epoch 2\n")
 			assert.NoError(t, c.Stop())
 		})
@@ -118,7 +119,7 @@ func TestCommandErrors(t *testing.T) {
 	c, _ := start(t, 1)
 	for text, want := range map[string]string{
 		"broker kill 1\nhold 1": "hold: works only in the simulator",
-		"until step.kind = x":   "single trace event works only in the simulator",
+		"until event.index = 1": "single trace event works only in the simulator",
 		"cluster brokers=1":     "must be the first command of a script given with -f",
 		"broker kill 7":         "broker 7 is not running in this process",
 		"broker resume 1":       "broker 1 is not paused",

@@ -30,7 +30,7 @@ const (
 var ErrConditionFalse = errors.New("the condition is false")
 
 // eventOperand matches the operands that describe a trace event. Polling sees only the state.
-var eventOperand = regexp.MustCompile(`(^|[ (])(step|before)\.`)
+var eventOperand = regexp.MustCompile(`(^|[ (])(event|before)\.`)
 
 // pollFor reports whether done returns true before the timeout and before the command is canceled.
 func (in *invocation) pollFor(timeout time.Duration, done func() bool) bool {
@@ -42,7 +42,7 @@ func (in *invocation) pollFor(timeout time.Duration, done func() bool) bool {
 func (in *invocation) sleep() (err error) {
 	in.pollFor(time.Duration(in.line.Int("TIME"))*time.Millisecond, func() (holds bool) {
 		if in.line.Expr != nil {
-			holds, err = in.evaluate()
+			holds, _, err = in.evaluate()
 		}
 		return holds || err != nil
 	})
@@ -55,20 +55,25 @@ func (in *invocation) untilTrue() error { return in.awaitCondition(untilTimeout)
 func (in *invocation) expect() error { return in.awaitCondition(settleTimeout) }
 
 func (in *invocation) awaitCondition(timeout time.Duration) (err error) {
+	var values string
 	if in.pollFor(timeout, func() (holds bool) {
-		holds, err = in.evaluate()
+		holds, values, err = in.evaluate()
 		return holds || err != nil
 	}) {
 		return err
 	}
-	return cmp.Or(in.ctx.Err(), fmt.Errorf("%w after %v", ErrConditionFalse, timeout))
+	return cmp.Or(in.ctx.Err(), fmt.Errorf("%w after %v%s", ErrConditionFalse, timeout, values))
 }
 
-func (in *invocation) evaluate() (holds bool, err error) {
-	if !in.cluster.Recorder.inspect(func(doc *trace.Document) { holds = in.line.Expr.True(&script.Scope{Now: doc}) }) {
+// evaluate reports whether the line's expression is true, and the values of its paths.
+func (in *invocation) evaluate() (holds bool, values string, err error) {
+	if !in.cluster.Recorder.inspect(func(doc *trace.Document) {
+		scope := script.Snapshot(doc)
+		holds, values = in.line.Expr.True(scope), in.line.Expr.Explain(scope)
+	}) {
 		err = errors.New("expressions need the trace, which is off for this cluster")
 	}
-	return holds, err
+	return holds, values, err
 }
 
 // untilIdle also waits for pending session timeouts, as it does in a simulation.

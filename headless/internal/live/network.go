@@ -9,7 +9,9 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace/remote"
 	"controllerscope/headless/internal/kafkawire"
 	"controllerscope/headless/internal/live/livetrace"
@@ -65,12 +67,10 @@ func (n *network) Send(c request.Conn, id string, r request.Request, done func(r
 	if n.process.Tracing() {
 		n.process.withCursor(&x.cursor, func() {
 			n.process.Trace(env.TraceEvent{
-				Kind:    env.RequestSend,
+				Data:    events.NewRequestSent(r, c.To),
 				Entity:  r.Kind() + " " + id,
-				Msg:     "net.send",
 				IDs:     correlation(n.correlationID),
-				Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(c.To))}, epochArgs(r)...),
-				Changes: request.DocumentChanges(r, "flight", x.channel(), id),
+				Changes: request.DocumentChanges(r, state.RequestInFlight, x.channel(), id),
 			})
 		})
 		n.process.recorder.addRequest(x.key, x.channel(), id, x.cursor.causes)
@@ -100,17 +100,7 @@ func requestKey(clientID string, correlationID int32) string {
 	return clientID + "/" + strconv.Itoa(int(correlationID))
 }
 
-func correlation(n int32) env.IDs { return env.IDs{Correlation: env.Correlation(int64(n))} }
-
-// epochArgs returns the epochs that fence a control request, or nil for other requests.
-func epochArgs(r request.Request) []env.Field {
-	if c, ok := r.(request.ControlRequest); ok {
-		h := c.Header()
-		return []env.Field{env.Arg("controllerEpoch", env.Int(h.ControllerEpoch)),
-			env.Arg("brokerEpoch", env.Zxid(h.BrokerEpoch))}
-	}
-	return nil
-}
+func correlation(n int32) env.IDs { return env.IDs{Correlation: state.TagCorrelation(int64(n))} }
 
 // outgoing is a sent request that is waiting for its response.
 type outgoing struct {
@@ -139,19 +129,10 @@ func (x *outgoing) complete(response request.Response, err error) {
 		}
 		if p.Tracing() {
 			p.cursor.addCauses(p.recorder.finishRequest(x.key))
-			outcome := ""
-			if err != nil {
-				outcome = err.Error()
-			} else {
-				outcome = response.TopLevelError().Error()
-			}
 			p.Trace(env.TraceEvent{
-				Kind:   env.Response,
-				Entity: x.kind + " " + x.id,
-				Msg:    "net.response",
-				Args: []env.Field{env.Arg("kind", x.kind), env.Arg("from", env.Int(x.conn.To)),
-					env.Arg("error", outcome)},
-				Changes: []env.Change{env.Unset("lane", x.channel(), x.id)},
+				Data:    events.NewRequestCompleted(x.kind, x.conn.To, response, err),
+				Entity:  x.kind + " " + x.id,
+				Changes: state.Changes{state.Request(x.channel(), x.id).Unset()},
 			})
 		}
 		if alive {
@@ -225,13 +206,11 @@ func (x *incoming) traceDelivery() {
 		x.process.cursor.addCauses(causeList{x.entry.sendEvent})
 	}
 	delivery := &livetrace.Observation{TraceEvent: env.TraceEvent{
-		Kind:    env.RequestDeliver,
+		Data:    events.NewRequestDelivered(r, x.to),
 		Thread:  x.entry.channel,
 		Entity:  r.Kind() + " " + x.entry.id,
-		Msg:     "net.deliver",
 		IDs:     correlation(x.wire.CorrelationID),
-		Args:    append([]env.Field{env.Arg("kind", r.Kind()), env.Arg("to", env.Int(x.to))}, epochArgs(r)...),
-		Changes: request.DocumentChanges(r, "waiting", x.entry.channel, x.entry.id),
+		Changes: request.DocumentChanges(r, state.RequestDelivered, x.entry.channel, x.entry.id),
 	}}
 	if !x.local {
 		delivery.Request, _ = r.(request.ControlRequest)
@@ -246,14 +225,11 @@ func (x *incoming) reply(response request.Response) {
 		x.process.recorder.setResponseCauses(requestKey(x.wire.ClientID, x.wire.CorrelationID), x.process.cursor.causes)
 	case x.isTraced():
 		x.process.Trace(env.TraceEvent{
-			Kind:   env.Response,
-			Thread: x.entry.channel,
-			Entity: x.wire.Request.Kind() + " " + x.entry.id,
-			Msg:    "net.response",
-			IDs:    correlation(x.wire.CorrelationID),
-			Args: []env.Field{env.Arg("kind", x.wire.Request.Kind()), env.Arg("from", env.Int(x.to)),
-				env.Arg("error", response.TopLevelError().Error())},
-			Changes: []env.Change{env.Unset("lane", x.entry.channel, x.entry.id)},
+			Data:    events.NewRequestCompleted(x.wire.Request.Kind(), x.to, response, nil),
+			Thread:  x.entry.channel,
+			Entity:  x.wire.Request.Kind() + " " + x.entry.id,
+			IDs:     correlation(x.wire.CorrelationID),
+			Changes: state.Changes{state.Request(x.entry.channel, x.entry.id).Unset()},
 		})
 	}
 	if deniesAutoCreation(x.wire.Request, response) {

@@ -9,6 +9,8 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/headless/internal/live/livetrace"
 )
 
@@ -147,21 +149,20 @@ func (p *Process) Sleep(why string, ms int64) {
 // timer is a pending call scheduled by After.
 type timer struct {
 	pending  *time.Timer
-	name     string // key in the state document
-	due      int64
-	quiet    bool
 	periodic bool
 }
 
 // After calls f in t.MS milliseconds unless the timer is canceled or the process exits first.
 func (p *Process) After(t env.Timer, f func()) (cancel func()) {
 	p.timerSequence++
-	x := &timer{name: t.Name + "#" + strconv.Itoa(p.timerSequence), quiet: t.Quiet, periodic: t.Periodic}
-	if p.recorder != nil {
-		x.due = p.recorder.elapsedMS(time.Now()) + t.MS
-	}
+	x := &timer{periodic: t.Periodic}
 	p.timers[x] = struct{}{}
-	p.traceTimer(env.TimerSet, "world.timer.set", t.Name, x, env.Set(x.due, "timer", p.name, x.name))
+	task := events.Timer{Process: p.name, Name: t.Name}
+	entry := state.Timer(p.name, t.Name+"#"+strconv.Itoa(p.timerSequence))
+	if p.recorder != nil {
+		task.DueMS = p.recorder.elapsedMS(time.Now()) + t.MS
+	}
+	p.traceTimer(t, events.TimerSet{Timer: task}, entry.Set(task.DueMS))
 	at := p.cursor.fork(p.name)
 	x.pending = time.AfterFunc(time.Duration(t.MS)*time.Millisecond, func() {
 		p.runCallback(at, func() {
@@ -169,7 +170,7 @@ func (p *Process) After(t env.Timer, f func()) (cancel func()) {
 				return
 			}
 			delete(p.timers, x)
-			p.traceTimer(env.TimerFire, "world.timer.fire", t.Name, x, env.Unset("timer", p.name, x.name))
+			p.traceTimer(t, events.TimerFired{Timer: task}, entry.Unset())
 			f()
 		})
 	})
@@ -179,19 +180,13 @@ func (p *Process) After(t env.Timer, f func()) (cancel func()) {
 		}
 		delete(p.timers, x)
 		x.pending.Stop()
-		p.traceTimer(env.TimerSet, "world.timer.cancel", t.Name, x, env.Unset("timer", p.name, x.name))
+		p.traceTimer(t, events.TimerCanceled{Timer: task}, entry.Unset())
 	}
 }
 
-func (p *Process) traceTimer(kind env.Kind, msg, name string, x *timer, change env.Change) {
-	if p.Tracing() && !x.quiet {
-		p.Trace(env.TraceEvent{
-			Kind:    kind,
-			Entity:  name,
-			Msg:     msg,
-			Changes: []env.Change{change},
-			Args:    []env.Field{env.Arg("process", p.name), env.Arg("name", name), env.Arg("at", x.due)},
-		})
+func (p *Process) traceTimer(t env.Timer, data events.Event, change state.Change) {
+	if p.Tracing() && !t.Quiet {
+		p.Trace(env.TraceEvent{Data: data, Entity: t.Name, Changes: state.Changes{change}})
 	}
 }
 

@@ -88,7 +88,7 @@ func NewRecorder(out io.Writer, setup any) (*Recorder, error) {
 	if err != nil {
 		return nil, err
 	}
-	header := r.assembler.Header(trace.Trace{Version: scenario.Version, Setup: text, Messages: scenario.Messages()})
+	header := r.assembler.Header(trace.Trace{Version: scenario.Version, Setup: text})
 	r.out = bufio.NewWriter(out)
 	_, err = out.Write(header.HeaderLine())
 	return r, err
@@ -116,7 +116,7 @@ func (r *Recorder) observe(at *cursor, o *livetrace.Observation) {
 		at.causes = nil
 		return
 	}
-	o.Args, o.Changes, o.Reads = slices.Clone(o.Args), slices.Clone(o.Changes), slices.Clone(o.Reads)
+	o.Changes, o.Reads = slices.Clone(o.Changes), slices.Clone(o.Reads)
 	o.Thread, o.Causes, at.causes = cmp.Or(o.Thread, at.thread), slices.Clone(at.causes), causeList{o}
 
 	r.mu.Lock()

@@ -9,6 +9,7 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/server"
 )
@@ -47,7 +48,7 @@ func TestLoggedErrorsAreRedacted(t *testing.T) {
 	require.NoError(t, err)
 	p := newProcess("1", recorder)
 	p.runCallback(cursor{thread: "1"}, func() {
-		p.Trace(env.TraceEvent{Args: []env.Field{env.Arg("error", "cannot parse stored_key=CANARY")}})
+		p.Trace(env.TraceEvent{Data: events.BrokerShutDown{Error: "cannot parse stored_key=CANARY"}})
 	})
 	recorder.Flush()
 	logged := recording.buffer.String()

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/zk"
 	"controllerscope/headless/internal/live/livetrace"
 	"controllerscope/headless/internal/zookeeper/zkreal"
@@ -111,8 +113,8 @@ func (c *connector) Open(owner zk.Owner, o zk.Options) zk.Session {
 		fired:     map[watchKey]time.Time{},
 	}
 	c.sessions = slices.DeleteFunc(c.sessions, func(old *session) bool {
-		state := old.State()
-		return state == zk.Expired || state == zk.ClosedState
+		current := old.State()
+		return current == zk.Expired || current == zk.ClosedState
 	})
 	c.sessions = append(c.sessions, s)
 	s.inner = c.inner.Open(s, o)
@@ -213,7 +215,7 @@ func (s *session) Do(ops ...zk.Op) []zk.Result {
 func (s *session) Close() {
 	// Traced first, because other brokers see the effects before the response arrives.
 	if s.inner.State() == zk.Connected {
-		s.traceState(env.SessionClose, "zk.session.close", s.stateChanges("closed"))
+		s.traceState(events.SessionClosed{Client: s.process.name}, state.SessionClosed)
 	}
 	s.process.block(s.inner.Close)
 }
@@ -227,14 +229,11 @@ func (s *session) WatchEvent(e zk.Event) {
 		}
 		if s.process.Tracing() {
 			event := env.TraceEvent{
-				Kind:   env.WatchFire,
+				Data:   events.WatchFired{Client: s.process.name, Type: e.Type, Path: e.Path},
 				Thread: "zk",
 				Entity: e.Path,
-				Msg:    "zk.watch.fire",
 				IDs:    s.ids(),
-				Args: []env.Field{env.Arg("client", s.process.name), env.Arg("event", e.Type.String()),
-					env.Arg("path", e.Path)},
-				Reads: []env.Path{env.NewPath("zk", e.Path)},
+				Reads:  []state.Path{state.Znode(e.Path).Path},
 			}
 			notification := &livetrace.Notification{Event: e, Received: time.Now()}
 			for _, kind := range triggeredWatches(e.Type) {
@@ -243,8 +242,8 @@ func (s *session) WatchEvent(e zk.Event) {
 				if zxid, set := s.watches[key]; set {
 					notification.WatchZxid = zxid
 					delete(s.watches, key)
-					event.Reads = append(event.Reads, s.watchPath(key))
-					event.Changes = append(event.Changes, env.Unset(s.watchPath(key)...))
+					event.Reads = append(event.Reads, s.watchPath(key).Path)
+					event.Changes.Add(s.watchPath(key).Unset())
 				}
 			}
 			s.process.observe(&livetrace.Observation{TraceEvent: event, Notification: notification})
@@ -265,25 +264,24 @@ func triggeredWatches(t zk.EventType) []zk.WatchKind {
 }
 
 // StateChanged implements zk.Owner.
-func (s *session) StateChanged(state zk.State) {
+func (s *session) StateChanged(next zk.State) {
 	at := cursor{thread: s.process.name}
 	s.process.withCursor(&at, func() {
 		if s.process.exited {
 			return
 		}
-		switch {
-		case state == zk.Connected && !s.opened:
+		switch client := s.process.name; {
+		case next == zk.Connected && !s.opened:
 			s.opened = true
-			s.traceState(env.SessionOpen, "zk.session.open", s.stateChanges("connected"),
-				env.Arg("timeout", env.Int(s.timeoutMS)))
-		case state == zk.Connected:
-			s.traceState(env.SessionReconnect, "zk.session.heal", s.stateChanges("connected"))
-		case state == zk.Disconnected && s.opened:
-			s.traceState(env.SessionDisconnect, "zk.session.cut", s.stateChanges("cut"))
-		case state == zk.Expired:
-			s.traceState(env.SessionExpiryNotified, "zk.session.learn", s.stateChanges("expired"))
+			s.traceState(events.SessionOpened{Client: client, TimeoutMS: s.timeoutMS}, state.SessionConnected)
+		case next == zk.Connected:
+			s.traceState(events.SessionReconnected{Client: client}, state.SessionConnected)
+		case next == zk.Disconnected && s.opened:
+			s.traceState(events.SessionDisconnected{Client: client}, state.SessionDisconnected)
+		case next == zk.Expired:
+			s.traceState(events.SessionExpiryReceived{Client: client}, state.SessionExpired)
 		}
-		s.owner.StateChanged(state)
+		s.owner.StateChanged(next)
 	})
 }
 
@@ -292,32 +290,28 @@ func (s *session) Interested(path string, kind zk.WatchKind) bool {
 	return s.owner.Interested(path, kind)
 }
 
-func (s *session) traceState(kind env.Kind, msg string, changes []env.Change, args ...env.Field) {
-	if s.process.Tracing() {
+// traceState records a change of the session's state or, if tracing is off, announces it in a notice
+// whose key is the event's name. The timeout is the requested one, which may differ from the
+// negotiated one.
+func (s *session) traceState(data events.Event, next state.SessionState) {
+	if client := s.process.name; s.process.Tracing() {
+		entry := state.Session(s.ids().Session)
 		s.process.Trace(env.TraceEvent{
-			Kind:    kind,
-			Thread:  "zk",
-			Entity:  "session " + s.process.name,
-			Msg:     msg,
-			Changes: changes,
-			IDs:     s.ids(),
-			Args:    append([]env.Field{env.Arg("client", s.process.name)}, args...),
+			Data:   data,
+			Thread: "zk",
+			Entity: "session " + client,
+			IDs:    s.ids(),
+			Changes: state.Changes{
+				entry.Client().Set(client), entry.State().Set(next), entry.TimeoutMS().Set(s.timeoutMS),
+			},
 		})
-	} else if isBrokerName(s.process.name) {
-		s.process.recorder.announce(Notice{Key: msg, Args: []any{"broker", s.process.name}})
+	} else if isBrokerName(client) {
+		s.process.recorder.announce(Notice{Key: events.Name(data), Args: []any{"broker", client}})
 	}
 }
 
-func (s *session) ids() env.IDs { return env.IDs{Session: env.Session(int64(s.inner.ID()))} }
+func (s *session) ids() env.IDs { return env.IDs{Session: state.TagSession(int64(s.inner.ID()))} }
 
-// stateChanges updates the session in the state document. The timeout is the requested one, which
-// may differ from the negotiated one.
-func (s *session) stateChanges(state string) []env.Change {
-	id := env.Session(int64(s.inner.ID()))
-	return []env.Change{env.Set(s.process.name, "session", id, "client"), env.Set(state, "session", id, "state"),
-		env.Set(env.Int(s.timeoutMS), "session", id, "timeout")}
-}
-
-func (s *session) watchPath(k watchKey) env.Path {
-	return env.NewPath("watch", k.path, k.kind.String(), env.Session(int64(s.inner.ID())))
+func (s *session) watchPath(k watchKey) state.Leaf[bool] {
+	return state.Watch(k.path, k.kind.String(), s.ids().Session)
 }

@@ -32,7 +32,7 @@ runs:
       - id: crash
         at: not writes[orders-0].ok # the step ends at the first event where this is true
       - id: detected
-        at: step.msg = brokers.changed
+        at: event.name = BrokersChanged
         claims:
           - not zk[/brokers/ids/2]
         question:

@@ -38,15 +38,15 @@ runs:
           correct: [expire, notice, resume]
           options:
             - id: notice
-              key: step.msg = brokers.changed
+              key: event.name = BrokersChanged
             - id: expire
               key: not zk[/brokers/ids/2]
             - id: resume
               key: writes[orders-0].ok
       - id: noticed
-        at: step.msg = brokers.changed
+        at: event.name = BrokersChanged
         happens:
-          - step.kind = session.expire
+          - event.name = SessionExpired
         source: KafkaController.processBrokerChange
         question:
           correct: [next]
@@ -87,7 +87,7 @@ runs:
     steps:
       - id: missed
         section: restart
-        from: step.kind = event.take
+        from: event.name = EventStarted
         at: end
         show: {znodes: []}
         question:

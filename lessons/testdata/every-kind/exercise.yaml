@@ -21,7 +21,7 @@ parts:
     goals:
       - id: bounced
         ever:
-          - step.msg = brokers.changed and {a} in step.args.bounced
+          - event.name = BrokersChanged and {a} in event.args.bounced
     solution: |
       hold 0
       broker kill {a}
@@ -68,11 +68,11 @@ parts:
       - id: sequence
         order:
           - id: request
-            when: step.msg = batch.send
+            when: event.name = RequestQueued
           - id: znode
             when: not zk[/brokers/ids/{victim}]
           - id: election
-            when: step.msg = elect.won
+            when: event.name = ControllerElected
 
   - id: review
     kind: diagnose
@@ -82,7 +82,7 @@ parts:
       until idle
     questions:
       - id: noticed
-        step: step.msg = brokers.changed
+        step: event.name = BrokersChanged
       - id: survivors
         multi:
           - id: one

@@ -1,7 +1,8 @@
 // Package tsgen translates Go type declarations into TypeScript types for their JSON encoding. It
 // works on source code rather than by reflection so that doc comments carry over.
 //
-// Go's any becomes Value, which the caller must declare. These struct tags are recognized:
+// Go's any becomes Value, which the caller must declare. A string type becomes the union of its
+// constants, if the file declares any. These struct tags are recognized:
 //
 //	json:"name,omitempty"  names the field; omitempty or omitzero makes it optional
 //	enum:"a,b"             restricts a string to the listed values
@@ -18,17 +19,19 @@ import (
 	"go/token"
 	"go/types"
 	"reflect"
+	"strconv"
 	"strings"
 )
 
-// Translate returns the TypeScript form of the types declared in a Go file. If names is not nil,
-// only the types that it lists are translated, each under the name that it maps to.
+// Translate returns the TypeScript form of the types declared in a Go file, except aliases. A type
+// keeps its name, capitalized, unless names has another. Types from other packages, such as
+// "kafka.BrokerID", must be in names.
 func Translate(filename string, names map[string]string) (string, error) {
 	file, err := parser.ParseFile(token.NewFileSet(), filename, nil, parser.ParseComments)
 	if err != nil {
 		return "", err
 	}
-	g := generator{names: names}
+	g := generator{names: names, constants: stringConstants(file)}
 	for _, decl := range file.Decls {
 		if decl, ok := decl.(*ast.GenDecl); ok && decl.Tok == token.TYPE {
 			for _, spec := range decl.Specs {
@@ -42,23 +45,42 @@ func Translate(filename string, names map[string]string) (string, error) {
 	return g.out.String(), nil
 }
 
+// stringConstants returns the values of a file's typed string constants, by type.
+func stringConstants(file *ast.File) map[string][]string {
+	constants := map[string][]string{}
+	for _, decl := range file.Decls {
+		if decl, ok := decl.(*ast.GenDecl); ok && decl.Tok == token.CONST {
+			for _, spec := range decl.Specs {
+				spec := spec.(*ast.ValueSpec)
+				for _, value := range spec.Values {
+					if text, err := strconv.Unquote(types.ExprString(value)); err == nil && spec.Type != nil {
+						name := types.ExprString(spec.Type)
+						constants[name] = append(constants[name], text)
+					}
+				}
+			}
+		}
+	}
+	return constants
+}
+
 type generator struct {
-	names map[string]string
-	out   strings.Builder
-	err   error
+	names     map[string]string
+	constants map[string][]string
+	out       strings.Builder
+	err       error
 }
 
 func (g *generator) writeType(spec *ast.TypeSpec, doc *ast.CommentGroup) {
-	goName := spec.Name.Name
-	if g.names != nil && g.names[goName] == "" {
+	if spec.Assign.IsValid() {
 		return
 	}
-	name := cmp.Or(g.names[goName], goName)
+	goName, name := spec.Name.Name, g.typeOf(spec.Name, nil)
 	g.out.WriteString("\n")
 	g.writeComment("", doc, goName, name)
 	structType, ok := spec.Type.(*ast.StructType)
 	if !ok {
-		fmt.Fprintf(&g.out, "export type %s = %s;\n", name, g.typeOf(spec.Type, ""))
+		fmt.Fprintf(&g.out, "export type %s = %s;\n", name, g.typeOf(spec.Type, g.constants[goName]))
 		return
 	}
 	fmt.Fprintf(&g.out, "export interface %s {\n", name)
@@ -84,7 +106,7 @@ func (g *generator) writeField(field *ast.Field) {
 		name += "?"
 	}
 	if typ == "" {
-		typ = g.typeOf(field.Type, tag.Get("enum"))
+		typ = g.typeOf(field.Type, strings.Fields(strings.ReplaceAll(tag.Get("enum"), ",", " ")))
 	}
 	fmt.Fprintf(&g.out, "  %s: %s;\n", name, typ)
 }
@@ -107,22 +129,28 @@ func (g *generator) writeComment(indent string, doc *ast.CommentGroup, goName, n
 	}
 }
 
-var basicTypes = map[string]string{"bool": "boolean", "int": "number", "int64": "number", "any": "Value"}
+var basicTypes = map[string]string{
+	"string": "string", "bool": "boolean", "int": "number", "int32": "number", "int64": "number", "any": "Value",
+}
 
-func (g *generator) typeOf(expr ast.Expr, enum string) string {
+func (g *generator) typeOf(expr ast.Expr, enum []string) string {
 	switch expr := expr.(type) {
 	case *ast.Ident:
-		if enum != "" {
-			return "'" + strings.ReplaceAll(enum, ",", "' | '") + "'"
+		if len(enum) > 0 {
+			return "'" + strings.Join(enum, "' | '") + "'"
 		}
-		return cmp.Or(g.names[expr.Name], basicTypes[expr.Name], expr.Name)
+		return cmp.Or(g.names[expr.Name], basicTypes[expr.Name], strings.ToUpper(expr.Name[:1])+expr.Name[1:])
+	case *ast.SelectorExpr:
+		if name := g.names[types.ExprString(expr)]; name != "" {
+			return name
+		}
 	case *ast.StarExpr:
 		return g.typeOf(expr.X, enum)
 	case *ast.ArrayType:
-		if enum != "" {
+		if len(enum) > 0 {
 			return "(" + g.typeOf(expr.Elt, enum) + ")[]"
 		}
-		return g.typeOf(expr.Elt, "") + "[]"
+		return g.typeOf(expr.Elt, nil) + "[]"
 	case *ast.MapType:
 		return "Record<string, " + g.typeOf(expr.Value, enum) + ">"
 	}

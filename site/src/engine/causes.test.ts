@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { makeRecording } from '../testing/fixtures.ts';
 import { causesOf, pathFromRootCause } from './causes.ts';
 
-const recording = makeRecording({ lane: 'admin' }, {}, { causes: [0] }, { causes: [1, 2] });
+const recording = makeRecording({ thread: 'admin' }, {}, { causes: [0] }, { causes: [1, 2] });
 
 test('a script command is preferred as the root cause', () => {
   assert.deepEqual(pathFromRootCause(recording, 3), [0, 2, 3]);

@@ -1,7 +1,7 @@
 // Finds the chain of simulation events that caused an event or a value. It mirrors the Go package
 // core/trace, so that a page can explain a run without loading the simulator.
 
-import type { TraceEvent } from './event.ts';
+import type { TraceEvent } from '../gen/trace.ts';
 import type { Recording } from './recording.ts';
 
 /**
@@ -16,7 +16,7 @@ export function pathFromRootCause(recording: Recording, to: number): number[] {
   for (let k = 0; k < queue.length; k++) {
     const i = queue[k]!;
     const event = recording.event(i)!;
-    const isCommand = event.lane === 'admin';
+    const isCommand = event.thread === 'admin';
     if (!event.causes?.length && (isCommand === rootIsCommand ? i > root : isCommand)) {
       [root, rootIsCommand] = [i, isCommand];
     }
@@ -59,7 +59,7 @@ function mentions(event: TraceEvent, path: Path | undefined, entity: string | un
 /** Reports whether `reader` read a value that `writer` wrote. */
 function readsFrom(recording: Recording, reader: TraceEvent, writer: TraceEvent): boolean {
   return (reader.reads ?? []).some(
-    (path) => lastWriteTo(recording, path, reader.i - 1)?.i === writer.i,
+    (path) => lastWriteTo(recording, path, reader.index - 1)?.index === writer.index,
   );
 }
 
@@ -72,7 +72,7 @@ export function explain(
   first: TraceEvent,
   path: Path | undefined,
 ): TraceEvent[] {
-  const chain = pathFromRootCause(recording, first.i)
+  const chain = pathFromRootCause(recording, first.index)
     .reverse()
     .map((i) => recording.event(i)!);
   const kept = chain.slice(0, 1);
@@ -81,7 +81,7 @@ export function explain(
     const event = chain[i]!;
     const last = i === chain.length - 1;
     const crossesThreads =
-      event.lane !== chain[i - 1]!.lane || (!last && event.lane !== chain[i + 1]!.lane);
+      event.thread !== chain[i - 1]!.thread || (!last && event.thread !== chain[i + 1]!.thread);
     const suppliesInput: boolean = keptPrevious && readsFrom(recording, chain[i - 1]!, event);
     keptPrevious = last || crossesThreads || suppliesInput || mentions(event, path, first.entity);
     if (keptPrevious) kept.push(event);

@@ -108,7 +108,7 @@ export interface Panic {
   setup: string;
   seed: number;
   script: string;
-  step: number;
+  lastEvent: number;
 }
 
 export type Status =

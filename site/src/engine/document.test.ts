@@ -17,10 +17,10 @@ test('reverting a diff prunes the nodes that it created', () => {
 
 test('a copy is independent of the original', () => {
   const doc = new StateDocument();
-  doc.set(['clock', '0'], 1);
+  doc.set(['clockSkew', '0'], 1);
   const copy = doc.copy();
-  assert.equal(doc.set(['clock', '0'], 2), 1);
-  assert.equal(copy.state.clock?.['0'], 1);
+  assert.equal(doc.set(['clockSkew', '0'], 2), 1);
+  assert.equal(copy.state.clockSkew?.['0'], 1);
 });
 
 test('keys named like Object properties are ordinary keys', () => {

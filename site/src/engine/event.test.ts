@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ANY, affects } from './event.ts';
+import { makeEvent } from '../testing/fixtures.ts';
+import { ANY, affects, isEvent } from './event.ts';
 
 const change = { path: ['zk', '/a', 'version'], after: 3 };
 
@@ -15,4 +16,14 @@ test('affects matches prefixes and wildcards', () => {
 test('a path that is not in the Go schema does not compile', () => {
   // @ts-expect-error A znode has no such field.
   assert.ok(!affects(change, 'zk', ANY, 'revision'));
+});
+
+test('an event or argument that is not declared in Go does not compile', () => {
+  const event = makeEvent({ name: 'ToolPrinted', args: { tool: 'zkCli', line: 'ok' } });
+  // @ts-expect-error There is no such event.
+  assert.ok(!isEvent(event, 'ToolPrints'));
+  assert.ok(isEvent(event, 'ToolPrinted'));
+  assert.equal(event.args.line, 'ok');
+  // @ts-expect-error The event has no such argument.
+  assert.equal(event.args.text, undefined);
 });

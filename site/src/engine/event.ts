@@ -1,10 +1,33 @@
-// Trace events, and type-checked access to the state changes that they carry.
+// Type-checked access to the arguments of trace events and to the state changes that they carry.
 
 import type { State } from '../gen/state.ts';
-import type { Diff, Step, Value } from '../gen/trace.ts';
+import type { Diff, EventArgs, EventName, TraceEvent, Value } from '../gen/trace.ts';
 
-/** One event of a trace. The trace format calls it a step; on the site, steps belong to lessons. */
-export type TraceEvent = Step;
+type NamedEvent<Name extends EventName> = Omit<TraceEvent, 'name' | 'args'> & {
+  name: Name;
+  args: EventArgs[Name];
+};
+
+/** Reports whether an event has one of the given names, and narrows the type of its arguments. */
+export function isEvent<Name extends EventName>(
+  event: TraceEvent,
+  ...names: Name[]
+): event is NamedEvent<Name> {
+  return (names as EventName[]).includes(event.name);
+}
+
+/** The events that report a ZooKeeper request and its result. */
+export const zkRequests = [
+  'ZkCheck',
+  'ZkCreate',
+  'ZkDelete',
+  'ZkExists',
+  'ZkGetChildren',
+  'ZkGetData',
+  'ZkMulti',
+  'ZkSetData',
+  'ZkSync',
+] satisfies EventName[];
 
 /** Matches any key of a map in a path pattern. */
 export const ANY = '*';

@@ -29,5 +29,6 @@ test('invalid traces are rejected', () => {
   assert.throws(() => makeRecording(setVersion('/a', 5, 6)), /badTrace/);
   assert.throws(() => decodeTrace({ ...recording.trace, schema: 99 }), /badTrace/);
   assert.throws(() => decodeTrace({ ...recording.trace, schema: 1 }), /badTrace/);
+  assert.throws(() => decodeTrace({ ...recording.trace, schema: 2 }), /badTrace/);
   assert.throws(() => parseRecording('{'), /badTrace/);
 });

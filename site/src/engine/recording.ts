@@ -1,13 +1,12 @@
 // Parses and validates a trace, the event log of a simulation run. The resulting Recording gives
 // the cluster state after any event.
 
-import type { Trace, Value } from '../gen/trace.ts';
+import type { Trace, TraceEvent, Value } from '../gen/trace.ts';
 import { t } from '../lib/i18n.ts';
 import { StateDocument } from './document.ts';
-import type { TraceEvent } from './event.ts';
 import { latestPackedVersion, unpack } from './unpack.ts';
 
-const schemaVersion = 2;
+const schemaVersion = 3;
 
 /** Parses a full or packed trace. Throws an error with a translated message if it is invalid. */
 export function parseRecording(text: string): Recording {
@@ -30,7 +29,7 @@ export function decodeTrace(raw: unknown): Trace {
     const reason = trace.schema < schemaVersion ? 'error.olderTrace' : 'error.newerTrace';
     throw new Error(t('error.badTrace', { why: t(reason, { n: trace.schema }) }));
   }
-  if (!Array.isArray(trace.steps) || trace.steps.length === 0) {
+  if (!Array.isArray(trace.events) || trace.events.length === 0) {
     throw new Error(t('error.badTrace', { why: t('error.noEvents') }));
   }
   if (trace.packed === undefined) return trace;
@@ -80,22 +79,21 @@ export class Recording {
 
   /** Returns a recording of this one's events up to `base`, followed by the simulator's `tail`. */
   branch(base: number, tail: Trace): Recording {
-    const { initial, steps: events } = this.trace;
-    const steps = events.slice(0, base + 1).concat(tail.steps);
-    return new Recording({ ...tail, initial, steps }, true, this.playhead);
+    const events = this.trace.events.slice(0, base + 1).concat(tail.events);
+    return new Recording({ ...tail, initial: this.trace.initial, events }, true, this.playhead);
   }
 
   get length(): number {
-    return this.trace.steps.length;
+    return this.trace.events.length;
   }
 
   event(i: number): TraceEvent | undefined {
-    return this.trace.steps[i];
+    return this.trace.events[i];
   }
 
   /** Returns the state after event i (-1 for the initial state). A seek on any branch mutates it. */
   seek(i: number): StateDocument {
-    this.playhead.move(this.trace.steps, Math.max(-1, Math.min(i, this.length - 1)));
+    this.playhead.move(this.trace.events, Math.max(-1, Math.min(i, this.length - 1)));
     return this.playhead.doc;
   }
 
@@ -108,7 +106,7 @@ export class Recording {
   }
 
   timeAt(i: number): number {
-    return this.trace.steps[Math.max(0, i)]?.vtime_ms ?? 0;
+    return this.trace.events[Math.max(0, i)]?.timeMs ?? 0;
   }
 
   /** Searches backward from `to` to `from`, inclusive. */
@@ -118,7 +116,7 @@ export class Recording {
     predicate: (event: TraceEvent) => boolean,
   ): TraceEvent | undefined {
     for (let i = Math.min(to, this.length - 1); i >= Math.max(0, from); i--) {
-      const event = this.trace.steps[i]!;
+      const event = this.trace.events[i]!;
       if (predicate(event)) return event;
     }
     return undefined;
@@ -134,10 +132,10 @@ function initialDocument(trace: Trace): StateDocument {
 /** Throws if an event is misnumbered or its diff does not match the state. */
 function validate(trace: Trace): void {
   const doc = initialDocument(trace);
-  for (const [i, event] of trace.steps.entries()) {
+  for (const [i, event] of trace.events.entries()) {
     const valid =
-      event.i === i &&
-      typeof event.lane === 'string' &&
+      event.index === i &&
+      typeof event.thread === 'string' &&
       (event.diff ?? []).every(
         (change) =>
           Array.isArray(change.path) &&

@@ -1,36 +1,35 @@
 // Decodes the packed trace format, which omits everything that can be recomputed. The Go package
 // core/trace defines it.
 
-import type { Diff, Trace, Value } from '../gen/trace.ts';
+import type { Diff, Trace, TraceEvent, Value } from '../gen/trace.ts';
 import { StateDocument } from './document.ts';
-import type { TraceEvent } from './event.ts';
 
 export const latestPackedVersion = 1;
 type Tree = Value | { [key: string]: Tree };
 type PackedDiff = [path: [sharedOrWord: number | string, ...words: string[]], after?: Value];
 
-type PackedEvent = Omit<TraceEvent, 'i' | 'id' | 'vtime_ms' | 'diff'> & {
-  vtime_ms?: number;
+type PackedEvent = Omit<TraceEvent, 'index' | 'id' | 'timeMs' | 'diff'> & {
+  timeMs?: number;
   diff?: PackedDiff[];
 };
 
-type PackedTrace = Omit<Trace, 'initial' | 'steps'> & {
+type PackedTrace = Omit<Trace, 'initial' | 'events'> & {
   packed: number;
   initial: Tree;
-  steps: PackedEvent[];
+  events: PackedEvent[];
 };
 
 /** Returns the full trace, or the index of the first corrupt event. */
 export function unpack(raw: unknown): Trace | number {
-  const { packed, initial: tree, steps: packedEvents, ...header } = raw as PackedTrace;
+  const { packed, initial: tree, events: packedEvents, ...header } = raw as PackedTrace;
   const initial = leaves(tree, [], []);
   const doc = new StateDocument();
   doc.apply(initial);
   const countByThread = new Map<string, number>();
   const events: TraceEvent[] = [];
-  let vtime = 0;
+  let timeMs = 0;
   for (const [i, packedEvent] of packedEvents.entries()) {
-    if (typeof packedEvent?.lane !== 'string') return i;
+    if (typeof packedEvent?.thread !== 'string') return i;
     const diff: Diff[] = [];
     let path: string[] = [];
     for (const change of packedEvent.diff ?? []) {
@@ -45,21 +44,21 @@ export function unpack(raw: unknown): Trace | number {
       if (after !== undefined) entry.after = after;
       diff.push(entry);
     }
-    const sequence = (countByThread.get(packedEvent.lane) ?? 0) + 1;
-    countByThread.set(packedEvent.lane, sequence);
-    vtime += packedEvent.vtime_ms ?? 0;
+    const sequence = (countByThread.get(packedEvent.thread) ?? 0) + 1;
+    countByThread.set(packedEvent.thread, sequence);
+    timeMs += packedEvent.timeMs ?? 0;
     const event: TraceEvent = {
       ...packedEvent,
-      i,
-      id: `${packedEvent.lane}#${sequence}`,
-      vtime_ms: vtime,
+      index: i,
+      id: `${packedEvent.thread}#${sequence}`,
+      timeMs,
       diff,
     };
     if (diff.length === 0) delete event.diff;
     if (packedEvent.causes) event.causes = packedEvent.causes.map((back) => i - back);
     events.push(event);
   }
-  return { ...header, initial, steps: events };
+  return { ...header, initial, events };
 }
 
 /**

@@ -17,7 +17,7 @@ export interface Report {
 }
 
 /** Status is the overall answer of a Report or a Prediction. */
-export type Status = string;
+export type Status = 'ok' | 'problems' | 'cannotTell';
 
 /** Summary describes the cluster in a dump. */
 export interface Summary {
@@ -35,7 +35,7 @@ export interface Summary {
 }
 
 /** Severity says how urgent a finding is. */
-export type Severity = string;
+export type Severity = 'critical' | 'warning' | 'undecided' | 'info';
 
 /** Finding is one root cause with everything that follows from it. */
 export interface Finding {
@@ -114,7 +114,7 @@ export interface Remedy {
 }
 
 /** Verdict is the result of trying a remedy on a simulated copy of the cluster. */
-export type Verdict = string;
+export type Verdict = 'worked' | 'partial' | 'failed' | 'untested';
 
 /** Playback is a report with the simulation that illustrates it. */
 export interface Playback {

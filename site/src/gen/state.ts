@@ -3,74 +3,73 @@
 import type { Value } from './trace.ts';
 
 /**
- * State is the schema of the state document. The JSON names are the path segments that trace diffs
- * and script expressions use.
+ * State is the observable state of a cluster.
  *
  * Broker IDs in map keys are decimal strings, and partitions are named like "orders-0". Zxids,
  * session IDs and wall-clock times are tagged strings such as "zxid:0x2a", "session:0x100" and
- * "time:1700000000000". A map to bool is a set unless noted otherwise. A document has no empty
- * subtrees, so every inner node is optional.
+ * "time:1700000000000".
  */
 export interface State {
   /** `zk` is the ZooKeeper tree, by absolute path. */
   zk?: Record<string, Znode>;
   /** `zxid` is the zxid of the latest ZooKeeper transaction. */
   zxid?: string;
-  /** `session` holds the ZooKeeper sessions, by session ID. */
+  /** `session` holds the ZooKeeper sessions as the server sees them. */
   session?: Record<string, Session>;
-  /** `watch` holds the server's watches, by znode path, kind ("data" or "child") and session ID. */
+  /** `watch` holds the server's watches. Their kind is "data" or "child". */
   watch?: Record<string, Record<string, Record<string, boolean>>>;
   /**
-   * `handler` holds the registered watch handlers, by client and "KIND:PATH". Unlike a watch, a
+   * `handler` holds each process's watch handlers, named like "data:/controller". Unlike a watch, a
    * handler stays registered after it fires.
    */
   handler?: Record<string, Record<string, boolean>>;
-  /** `client` holds the standalone ZooKeeper clients that a script opened, by name. */
+  /** `client` holds the standalone ZooKeeper clients that a script opened. */
   client?: Record<string, Client>;
-  /** `broker` holds each broker's local state, by broker ID. */
+  /** `broker` holds each broker's local state. */
   broker?: Record<string, Broker>;
-  /** `ctl` holds each broker's KafkaController, active or not, by broker ID. */
-  ctl?: Record<string, Controller>;
-  /** `ctx` holds the controller caches, by broker ID. */
-  ctx?: Record<string, ControllerContext>;
-  /** `queue` holds the queued controller events, by broker ID and event ID ("e1", "e2", ...). */
-  queue?: Record<string, Record<string, QueuedEvent>>;
-  /** `metric` holds the controller's gauges, by broker ID and name. */
+  /** `controller` holds each broker's KafkaController, active or not. */
+  controller?: Record<string, Controller>;
+  /** `context` holds each controller's cache, its ControllerContext. */
+  context?: Record<string, ControllerContext>;
+  /** `queue` holds each controller's event queue. Event IDs are "e1", "e2" and so on. */
+  queue?: Record<string, Record<string, ControllerEvent>>;
+  /** `metric` holds each controller's gauges. */
   metric?: Record<string, Record<string, number>>;
-  /**
-   * `batch` holds the unsent request batches, by broker ID and owner: "psm" (the partition state
-   * machine), "rsm" (the replica state machine) or "controller".
-   */
-  batch?: Record<string, Record<string, RequestBatch>>;
-  /** `channel` holds the open channels, by the broker IDs of the controller and the destination. */
+  /** `batch` holds each controller's unsent request batches. */
+  batch?: Record<string, Record<string, Batch>>;
+  /** `channel` holds each controller's open channels, by the broker at the other end. */
   channel?: Record<string, Record<string, boolean>>;
-  /** `lane` holds the outstanding requests, by channel ("FROM>TO") and request ID. */
-  lane?: Record<string, Record<string, Request>>;
-  /** `config` holds the applied dynamic configs, by broker ID, entity type and entity name. */
+  /** `request` holds the Kafka requests that have not completed. A channel is named like "0>2". */
+  request?: Record<string, Record<string, Request>>;
+  /** `config` holds the dynamic configs that each broker has applied. */
   config?: Record<string, Record<string, Record<string, Properties>>>;
-  /** `notices` holds the notification listeners, by broker ID and the znode they watch. */
-  notices?: Record<string, Record<string, NotificationListener>>;
-  /** `layers` explains each dynamically set broker config, by broker ID and config key. */
-  layers?: Record<string, Record<string, ConfigLayers>>;
-  /** `timer` holds the virtual time in ms at which each timer fires, by process and timer name. */
+  /** `brokerConfig` holds the effective value of each broker config that is set dynamically. */
+  brokerConfig?: Record<string, Record<string, ConfigValue>>;
+  /** `notificationListener` holds each broker's ZkNodeChangeNotificationListeners, by watched znode. */
+  notificationListener?: Record<string, Record<string, Listener>>;
+  /** `timer` holds the virtual time in ms at which each timer fires. */
   timer?: Record<string, Record<string, number>>;
-  /** `clock` holds the nonzero clock offsets in ms, by broker ID. */
-  clock?: Record<string, number>;
+  /** `clockSkew` holds the nonzero clock offsets in ms. */
+  clockSkew?: Record<string, number>;
   /** `hold` is the set of processes, threads and connections that the script has suspended. */
   hold?: Record<string, boolean>;
+  /** `laggingServer` is the set of ZooKeeper followers that have fallen behind. */
+  laggingServer?: Record<string, boolean>;
+  /** `quorumLost` is set while ZooKeeper has no quorum. */
+  quorumLost?: boolean;
   /** `guard` maps each safety check that the script has disabled to false. */
   guard?: Record<string, boolean>;
   /** `fix` is the set of fixes for Kafka 2.8.2 bugs that the script has enabled. */
   fix?: Record<string, boolean>;
   /** `live` is set in the trace of a real-time cluster, which has only the znodes that it has seen. */
   live?: boolean;
-  /** `remote` is the set of brokers that a real-time cluster has seen in other processes. */
-  remote?: Record<string, boolean>;
+  /** `remoteBroker` is the set of brokers that a real-time cluster has seen in other processes. */
+  remoteBroker?: Record<string, boolean>;
 }
 
 /** Znode is the data and Stat of a ZooKeeper node. */
 export interface Znode {
-  /** absent for null data */
+  /** `data` is absent for null data. */
   data?: string;
   version?: number;
   cversion?: number;
@@ -80,20 +79,20 @@ export interface Znode {
   pzxid?: string;
   ctime?: string;
   mtime?: string;
-  /** session ID; absent unless ephemeral */
-  owner?: string;
+  /** `ephemeralOwner` is a session ID. It is absent for a persistent znode. */
+  ephemeralOwner?: string;
 }
 
 /** Session is a ZooKeeper session as the server sees it. */
 export interface Session {
   /** `client` is a broker ID, "admin" or the name of a standalone client. */
   client?: string;
-  state?: 'connected' | 'cut' | 'expired' | 'closed';
-  timeout?: number;
+  state?: SessionState;
+  timeoutMs?: number;
   /** `number` orders the sessions by when they were opened. */
   number?: number;
-  /** `expires` is the virtual time of expiry. It is absent while heartbeats arrive. */
-  expires?: number;
+  /** `expiresAtMs` is the virtual time of expiry. It is absent while heartbeats arrive. */
+  expiresAtMs?: number;
   /** `server` is the follower that the client is connected to. It is absent for the leader. */
   server?: number;
 }
@@ -101,17 +100,17 @@ export interface Session {
 /** Client is a standalone ZooKeeper client. */
 export interface Client {
   up?: boolean;
-  /** `heard` counts the watch events received, by znode path. */
-  heard?: Record<string, number>;
-  /** `sees` holds the latest read results, which may be stale, by znode path. */
-  sees?: Record<string, ReadResult>;
+  /** `notifications` counts the watch events received. */
+  notifications?: Record<string, number>;
+  /** `lastRead` holds the latest read results, which may be stale. */
+  lastRead?: Record<string, ReadResult>;
 }
 
 /** ReadResult is a znode as a client last read it. */
 export interface ReadResult {
   exists?: boolean;
   data?: string;
-  /** sorted */
+  /** `children` is sorted. */
   children?: string[];
 }
 
@@ -125,61 +124,53 @@ export interface Broker {
   epoch?: string;
   /** `controllerEpoch` is the highest controller epoch that the broker has seen. */
   controllerEpoch?: number;
-  /** `minIsr` is min.insync.replicas in server.properties. It is absent if not set there. */
+  /** `minIsr` is the value of min.insync.replicas in server.properties. It is absent if not set there. */
   minIsr?: string;
-  /** `exit` is set if the process terminated on its own. */
-  exit?: string;
-  /** `replica` holds the hosted replicas, by partition. */
-  replica?: Record<string, HostedReplica>;
-  /** `log` holds the end offset of each log on disk, by partition. Logs survive a restart. */
+  /** `exitReason` is set if the process terminated on its own. */
+  exitReason?: string;
+  /** `replica` holds the hosted replicas. An offline one has only a role. */
+  replica?: Record<string, Replica>;
+  /** `log` holds the end offset of each log on disk. Logs survive a restart. */
   log?: Record<string, number>;
-  meta?: MetadataCache;
+  /** `metadata` is the cluster metadata that the broker received in UpdateMetadata requests. */
+  metadata?: MetadataCache;
 }
 
-/** HostedReplica is a broker's state for one partition. An offline replica has only a role. */
-export interface HostedReplica {
-  role?: 'leader' | 'follower' | 'idle' | 'offline';
+/** Replica is a broker's state for one partition. */
+export interface Replica {
+  role?: Role;
   leader?: number;
   leaderEpoch?: number;
-  /** on the leader only */
+  /** `isr` is known only to the leader. */
   isr?: number[];
   zkVersion?: number;
+  /** `leo` is the offset of the next record to be appended. */
   leo?: number;
+  /** `hw` is the offset below which records are committed. */
   hw?: number;
 }
 
-/** MetadataCache is the cluster metadata that a broker received in UpdateMetadata requests. */
+/** MetadataCache mirrors Kafka's MetadataCache. */
 export interface MetadataCache {
   controller?: number;
-  /** `brokers` holds the endpoints of the live brokers, by broker ID. */
-  brokers?: Record<string, string[]>;
+  /** `brokers` holds the endpoints of the live brokers. */
+  brokers?: Endpoints;
   partition?: Record<string, PartitionMetadata>;
-}
-
-/** PartitionMetadata is one partition in a MetadataCache. */
-export interface PartitionMetadata {
-  leader: number;
-  leaderEpoch: number;
-  isr: number[];
-  zkVersion: number;
-  controllerEpoch: number;
-  replicas: number[];
-  offline: number[];
 }
 
 /** Controller is the status of a broker's KafkaController. */
 export interface Controller {
-  /** `active` is the active controller as far as this broker knows, or -1. */
-  active?: number;
+  /** `activeControllerId` is the active controller as far as this broker knows, or -1. */
+  activeControllerId?: number;
   /** `isActive` reports whether this broker considers itself the active controller. */
   isActive?: boolean;
   /** `state` is the numeric value of Kafka's ControllerState. */
   state?: number;
-  /** `event` is the ID of the event being processed. */
-  event?: string;
+  /** `currentEvent` is the ID of the event being processed. */
+  currentEvent?: string;
 }
 
-/** ControllerContext is the controller cache. The fields mirror Kafka's class of the same name. */
+/** ControllerContext is the controller cache. The fields mirror Kafka's ControllerContext. */
 export interface ControllerContext {
   epoch?: number;
   epochZkVersion?: number;
@@ -193,14 +184,59 @@ export interface ControllerContext {
   topicsIneligibleForDeletion?: Record<string, boolean>;
   partitionAssignments?: Record<string, Assignment>;
   partitionLeadershipInfo?: Record<string, Leadership>;
-  partitionStates?: Record<string, string>;
   partitionsBeingReassigned?: Record<string, boolean>;
-  /** `replicaStates` is keyed by partition and broker ID, as in "orders-0·1". */
+  partitionStates?: Record<string, string>;
+  /** `replicaStates` is keyed by partition and broker ID, as in "orders-0@1". */
   replicaStates?: Record<string, string>;
-  /** `replicasOnOfflineDirs` holds sets of partitions, by broker ID. */
+  /** `replicasOnOfflineDirs` holds each broker's set of partitions in failed log directories. */
   replicasOnOfflineDirs?: Record<string, Record<string, boolean>>;
   offlinePartitionCount?: number;
   preferredReplicaImbalanceCount?: number;
+}
+
+/** Batch mirrors Kafka's ControllerBrokerRequestBatch. */
+export interface Batch {
+  /** `request` lists the partitions that each request will have, by recipient. */
+  request?: Record<string, Record<string, string[]>>;
+}
+
+/** Request is a Kafka request that has not completed. */
+export interface Request {
+  /** `api` is a name such as "LeaderAndIsr". */
+  api?: string;
+  state?: RequestState;
+  /** `controllerEpoch` is present in the controller's requests. */
+  controllerEpoch?: number;
+  /** `brokerEpoch` is present in the controller's requests. */
+  brokerEpoch?: string;
+  /** `body` holds the remaining fields, which depend on the API. */
+  body?: Record<string, Value>;
+}
+
+/** Listener mirrors Kafka's ZkNodeChangeNotificationListener. */
+export interface Listener {
+  /** `lastExecutedChange` is the sequence number of the last notification processed, or -1. */
+  lastExecutedChange?: number;
+  /** `scanQueued` reports whether a scan of the notifications is waiting to run. */
+  scanQueued?: boolean;
+  /** `scanStartTime` is the broker's clock as the current scan read it. It is absent between scans. */
+  scanStartTime?: string;
+  /** `totalListed` is the number of notifications that all scans together have listed. */
+  totalListed?: number;
+}
+
+/** Endpoints holds the addresses of brokers, such as "PLAINTEXT://broker0:9092", by broker ID. */
+export type Endpoints = Record<string, string[]>;
+
+/** PartitionMetadata is one partition in a broker's metadata cache. */
+export interface PartitionMetadata {
+  leader: number;
+  leaderEpoch: number;
+  isr: number[];
+  zkVersion: number;
+  controllerEpoch: number;
+  replicas: number[];
+  offline: number[];
 }
 
 /** BrokerInfo is the controller's copy of a broker registration. */
@@ -225,55 +261,37 @@ export interface Leadership {
   controllerEpoch: number;
 }
 
-/**
- * QueuedEvent is a controller event. The key "name" holds its Kafka class, such as "BrokerChange";
- * the other keys are its arguments.
- */
-export type QueuedEvent = Record<string, Value>;
-
-/**
- * RequestBatch lists the partitions in a ControllerBrokerRequestBatch, by request kind and
- * destination broker ID.
- */
-export type RequestBatch = Record<string, Record<string, string[]>>;
-
-/** Request is a Kafka request that has not completed. */
-export interface Request {
-  /** `kind` is the API name, such as "LeaderAndIsr". */
-  kind?: string;
-  /** `state` locates the request: queued in a channel, in flight, or waiting at the recipient. */
-  state?: 'queued' | 'flight' | 'waiting';
-  /** control requests only */
-  controllerEpoch?: number;
-  /** control requests only */
-  brokerEpoch?: string;
-  /** `body` holds the remaining fields, which depend on Kind. */
-  body?: Record<string, Value>;
+/** ControllerEvent is an entry in a controller's event queue. */
+export interface ControllerEvent {
+  /** `name` is its Kafka class, such as "BrokerChange". */
+  name: string;
+  /** `args` depends on the class. */
+  args?: Record<string, Value>;
 }
 
-/** Properties maps config keys to values. */
+/** Properties maps config names to values. */
 export type Properties = Record<string, string>;
 
-/** NotificationListener mirrors Kafka's ZkNodeChangeNotificationListener. */
-export interface NotificationListener {
-  /** `last` is the sequence number of the last notification processed, or -1. */
-  last?: number;
-  /** `asked` reports whether a pass over the notifications is waiting to run. */
-  asked?: boolean;
-  /** `now` is the broker's clock as the current pass read it. It is absent between passes. */
-  now?: string;
-  /** `listed` is the total number of notifications that all passes have listed. */
-  listed?: number;
+/** ConfigValue is the effective value of a broker config, and where it comes from. */
+export interface ConfigValue {
+  value?: string;
+  /** `source` is the ConfigSource of the value, such as "DYNAMIC_BROKER_CONFIG". */
+  source?: string;
+  /** `synonyms` lists every definition as "SOURCE:KEY=VALUE", highest precedence first. */
+  synonyms: string[];
 }
 
-/** ConfigLayers explains where the effective value of a broker config comes from. */
-export interface ConfigLayers {
-  value?: string;
-  /** `source` is the ConfigSource of Value, such as "DYNAMIC_BROKER_CONFIG". */
-  source?: string;
-  /** `layers` lists every definition as "SOURCE:KEY=VALUE", highest precedence first. */
-  layers: string[];
-}
+/** SessionState is the server's view of a ZooKeeper session. */
+export type SessionState = 'connected' | 'disconnected' | 'expired' | 'closed';
+
+/** Role is the role of a replica. */
+export type Role = 'leader' | 'follower' | 'idle' | 'offline';
+
+/** RequestState says where a request is. */
+export type RequestState = 'queued' | 'inFlight' | 'delivered';
+
+/** BatchOwner is the part of a controller that a request batch belongs to. */
+export type BatchOwner = 'KafkaController' | 'PartitionStateMachine' | 'ReplicaStateMachine';
 
 /** Summary holds the conclusions about one state that take Kafka's rules to reach. */
 export interface Summary {

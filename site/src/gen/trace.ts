@@ -2,95 +2,40 @@
 
 export type Value = string | number | boolean | Value[] | { [field: string]: Value };
 
-export type Kind =
-  | 'zk.read'
-  | 'zk.create'
-  | 'zk.set'
-  | 'zk.delete'
-  | 'zk.multi'
-  | 'zk.check'
-  | 'zk.error'
-  | 'watch.arm'
-  | 'watch.fire'
-  | 'watch.lost'
-  | 'session.open'
-  | 'session.cut'
-  | 'session.heal'
-  | 'session.close'
-  | 'session.expire'
-  | 'session.learn'
-  | 'event.put'
-  | 'event.take'
-  | 'event.done'
-  | 'event.preempt'
-  | 'event.fail'
-  | 'ctx.set'
-  | 'sm.move'
-  | 'sm.refuse'
-  | 'req.batch'
-  | 'req.send'
-  | 'req.deliver'
-  | 'req.fenced'
-  | 'req.drop'
-  | 'resp'
-  | 'broker.state'
-  | 'config.apply'
-  | 'notice.skip'
-  | 'notice.purge'
-  | 'timer.set'
-  | 'timer.fire'
-  | 'hold'
-  | 'release'
-  | 'admin'
-  | 'clock.warp'
-  | 'fault';
-
 /** Trace is a recorded run. */
 export interface Trace {
   schema: number;
-  /** `core` is the version of the simulator that recorded the trace. */
-  core: string;
+  /** `engine` is the version of the simulator that recorded the trace. */
+  engine: string;
   setup: unknown;
   seed: number;
   script: string;
   /** `initial` is the state before the first event. */
   initial: Diff[];
-  msgs: Record<string, Message>;
-  steps: Step[];
+  events: TraceEvent[];
   hash: string;
 }
 
-/** Message links a message ID to the Go function that emits it and the Kafka method it mirrors. */
-export interface Message {
-  src: string;
-  kafka: string;
-}
-
-/** Step is one trace event. */
-export interface Step {
-  i: number;
+/** TraceEvent is one trace event. */
+export interface TraceEvent {
+  index: number;
   id: string;
-  vtime_ms: number;
-  /** `lane` names the thread or channel on which the event occurred. */
-  lane: string;
-  kind: Kind;
+  timeMs: number;
+  /** `thread` names the thread or channel on which the event occurred. */
+  thread: string;
+  /** `name` is that of a type in package events. */
+  name: EventName;
   entity?: string;
-  msg?: Description;
+  args?: Record<string, Value>;
   diff?: Diff[];
   /** `causes` holds the indexes of earlier events. */
   causes?: number[];
   reads?: string[][];
   ids?: IDs;
-  /** `invariants` names the invariants that are violated after the event. */
-  invariants?: string[];
+  /** `violations` names the invariants that are violated after the event. */
+  violations?: string[];
   /** `hash` is the hash of the state document after the event. */
   hash: string;
-}
-
-/** Description is the ID and the arguments of the message that describes an event. */
-export interface Description {
-  key: string;
-  args?: Record<string, Value>;
 }
 
 /** IDs ties an event to a transaction, session, controller event or request. */
@@ -106,4 +51,253 @@ export interface Diff {
   path: string[];
   before?: Value;
   after?: Value;
+}
+
+export type EventName = keyof EventArgs;
+
+/** EventArgs holds the arguments of each event in core/kafka/events. */
+export interface EventArgs {
+  ActiveControllerUpdated: {controller: number};
+  AdminErrorExplained: {message: string};
+  AdminResponseReceived: {resource: string; error: string};
+  AdvanceClock: {ms: number};
+  AlterIsrAnswered: {broker: number; error: string; partitions: Record<string, string>};
+  AlterIsrFailed: {broker: number; error: string};
+  AppendRecords: {partition: string; records: number};
+  AssignmentsCached: {partitions: string[]};
+  AssignmentsLoaded: {};
+  BatchIllegalState: {error: string; cause?: string};
+  BatchUpdated: {owner: string};
+  BecameFollower: {leader: number; leaderEpoch: number; zkVersion: number};
+  BecameLeader: {leaderEpoch: number; isr: number[]; zkVersion: number};
+  BlockLog: {broker: number; dir: number; name: string};
+  BrokerConfigUpdated: {keys: string[]};
+  BrokerRegistered: {epoch: string};
+  BrokerRegistrationUpdated: {broker: number};
+  BrokerShutDown: {error: string};
+  BrokerStateChanged: {state: string; value: number};
+  BrokersChanged: {new: number[]; dead: number[]; bounced: number[]; cachedEpochs: Record<string, string>; storedEpochs: Record<string, string>};
+  BrokersLoaded: {brokers: number[]};
+  BrokersShutDown: {brokers: number[]};
+  CatchUpBroker: {broker: number};
+  CatchUpReplica: {broker: number; partition: string};
+  CatchUpZkServer: {server: number};
+  ChangeMissed: {client: string; path: string; kind: string};
+  ChannelClosed: {broker: number; dropped: string[]};
+  ChannelOpened: {broker: number};
+  ClientExited: {client: string};
+  ClientFoundNoZnode: {client: string; path: string};
+  ClientFoundZnode: {client: string; path: string};
+  ClientNotified: {client: string; type: string; path: string};
+  ClientRead: {client: string; path: string; value: Value};
+  ClientRequestFailed: {client: string; path: string};
+  ClockAdvanced: {ms: number};
+  ConfigApplied: {entityType: string; entityName: string; keys: number};
+  ConfigureBroker: {broker: number};
+  ConformanceLine: {text: string};
+  ConnectionRefused: {api: string; to: number};
+  ContainerDeleted: {path: string};
+  ContextInitialized: {brokers: number[]; topics: number};
+  ControlRequestDelivered: {api: string; to: number; controllerEpoch: number; brokerEpoch: string};
+  ControlRequestSent: {api: string; to: number; controllerEpoch: number; brokerEpoch: string};
+  ControlledShutdownAnswered: {broker: number; error: string; reason: string; remaining: string[]};
+  ControlledShutdownAttempted: {attempt: number; controller: number; result: string; outcome: string};
+  ControlledShutdownStarted: {broker: number; led: string[]; followed: string[]};
+  ControllerElected: {controller: number; epoch: number};
+  ControllerElectionLost: {controller: number; error: string};
+  ControllerElectionSkipped: {controller: number};
+  ControllerElectionVoid: {error: string};
+  ControllerEpochRaised: {epoch: number; controller: number};
+  ControllerMoveFenced: {error: string};
+  ControllerMoveSkipped: {controller: number};
+  ControllerMoved: {event: string; id: string; error: string};
+  CrashBroker: {broker: number};
+  CutSession: {broker: number};
+  DelayAction: {description: string; ms: number};
+  DeletionCompleted: {topic: string};
+  DeletionPaused: {topics: string[]; reason: string};
+  DeletionQueued: {topics: string[]};
+  DeletionRequested: {topics: string[]; unknown: string[]};
+  DeletionResumed: {topics: string[]};
+  DeletionStarted: {topics: string[]};
+  DeletionsLoaded: {topics: string[]; ineligible: string[]};
+  DropMessage: {description: string};
+  DuplicateRequest: {description: string};
+  ErrorResponseReceived: {broker: number; id: string; error: string};
+  EventFailed: {event: string; id: string; error: string; cause?: string};
+  EventFinished: {event: string; id: string};
+  EventPreempted: {event: string; id: string};
+  EventQueued: {event: string; id: string};
+  EventStarted: {event: string; id: string};
+  ExpireSession: {broker: number};
+  FailLogDir: {broker: number; dir: number};
+  FailoverCompleted: {epoch: number};
+  FailoverFailed: {error: string; cause?: string};
+  FetchApplied: {from: number; logEndOffset: number; highWatermark: number};
+  FetchingSwitched: {paused: boolean};
+  FirstLeaderChosen: {leader: number; leaderEpoch: number; isr: number[]};
+  HandlerRegistered: {path: string; kind: string};
+  HandlerUnregistered: {path: string; kind: string};
+  HandlersCleared: {};
+  HealSession: {broker: number};
+  HeartbeatsResumed: {client: string};
+  HeartbeatsStopped: {client: string};
+  HighWatermarkAdvanced: {highWatermark: number; follower: number};
+  Hold: {name: string};
+  InvalidConfigsIgnored: {entityName: string; keys: string[]};
+  IsrChangesPropagated: {partitions: string[]};
+  IsrChangesReceived: {partitions: string[]};
+  IsrExpansionProposed: {isr: number[]; proposed: number[]; zkVersion: number};
+  IsrProposalChecked: {broker: number; isr: number[]; leaderEpoch: number; zkVersion: number; decision: string};
+  IsrProposalRejected: {error: string};
+  IsrRemovalChosen: {broker: number; isrBefore: number[]; isr: number[]; leader: number; leaderEpoch: number};
+  IsrRemovalUnneeded: {broker: number};
+  IsrRemovalsStored: {broker: number};
+  IsrResponseIgnored: {zkVersion: number};
+  IsrShrinkProposed: {isr: number[]; proposed: number[]; zkVersion: number};
+  IsrUpdated: {isr: number[]; zkVersion: number};
+  KillBroker: {broker: number};
+  LagReplica: {broker: number; partition: string};
+  LagZkServer: {server: number};
+  LeaderAndIsrRejected: {leaderEpoch: number; currentEpoch: number; error: string};
+  LeaderChosen: {strategy: string; replicas: number[]; isrBefore: number[]; leaderBefore: number; leader: number; leaderEpoch: number; isr: number[]; recipients: number[]; permittedBy: string};
+  LeaderElectionRetried: {from: string; to: string};
+  LeaderEpochIncremented: {leaderEpoch: number};
+  LeaderImbalanceChecked: {broker: number; notLed: number; preferred: number; thresholdPercent: number; exceeded: boolean};
+  LeaderUnavailable: {leader: number; leaderEpoch: number};
+  LeadersStored: {owner: string};
+  LeadershipLoaded: {partitions: string[]};
+  ListenerStarted: {};
+  ListenerStopped: {};
+  LiveBrokersAdded: {brokers: number[]};
+  LiveBrokersRemoved: {brokers: number[]};
+  LogConfigOutdated: {};
+  LogConfigReloaded: {};
+  LogDirFailed: {dir: number};
+  LogDirFailureReceived: {brokers: number[]};
+  LogTruncated: {from: number; logEndOffset: number; highWatermark: number};
+  LoseQuorum: {};
+  LoseZkResponse: {broker: number; path: string};
+  MetadataUpdated: {controller: number; brokers: number[]; partitions: number};
+  MetricsReset: {};
+  MoveZkClient: {server: number; client: string; from: number};
+  NewReplicaIsLeader: {from: string; to: string};
+  NoLiveReplica: {from: string; to: string; replicas: number[]};
+  NotificationFailed: {error: string};
+  NotificationProcessed: {sequenceNumber: number};
+  NotificationPurged: {ageMs: number};
+  NotificationSkipped: {};
+  NotificationsListed: {listed: number; seen: number};
+  OfflineDirsCleared: {brokers: number[]};
+  OfflineDirsUpdated: {broker: number};
+  PartitionMarkedOffline: {};
+  PartitionStateChangeFailed: {from: string; to: string; error: string; cause?: string; strategy?: string};
+  PartitionStateChangeInvalid: {from: string; to: string};
+  PartitionStateChanged: {from: string; to: string};
+  PartitionStateChangesAborted: {target: string; partitions: string[]; error: string; cause?: string};
+  PartitionStateChangesFenced: {target: string; error: string};
+  PartitionStatesDefaulted: {};
+  PartitionStatesInitialized: {};
+  PauseBroker: {broker: number};
+  PendingElectionsLoaded: {listed: string[]; pending: string[]};
+  PreferredElectionFailed: {leader: number};
+  PreferredElectionSucceeded: {leader: number};
+  ProcessExited: {broker: number};
+  PropagateIsrChanges: {broker: number};
+  ProposeIsr: {broker: number};
+  ReassignmentAccepted: {replicas: number[]; adding: number[]; removing: number[]};
+  ReassignmentChecked: {complete: boolean; replicas: number[]; adding: number[]; removing: number[]};
+  ReassignmentCompleted: {replicas: number[]};
+  ReassignmentFailed: {error: string; cause?: string};
+  ReassignmentMalformed: {error: string};
+  ReassignmentStarted: {};
+  RecordsAppended: {records: number; logEndOffset: number};
+  RegainQuorum: {};
+  Release: {name: string};
+  RemoteBrokerListed: {path: string; broker: string};
+  RemoteCreate: {path: string};
+  RemoteDelete: {path: string};
+  RemoteEphemeralCreated: {path: string; broker: string};
+  RemoteEphemeralDeleted: {path: string; broker: string};
+  RemotePartitionChanged: {leader: number; isr: number[]};
+  RemoteSetData: {path: string};
+  RemoteTopicDeleted: {topic: string};
+  ReplicaDeleted: {leaderEpoch: number};
+  ReplicaElectionStarted: {election: string; trigger: string; partitions: string[]};
+  ReplicaNotAssigned: {from: string; to: string};
+  ReplicaStateChangeFailed: {from: string; to: string; error: string};
+  ReplicaStateChangeInvalid: {from: string; to: string};
+  ReplicaStateChanged: {from: string; to: string};
+  ReplicaStateChangesAborted: {target: string; error: string; cause?: string};
+  ReplicaStateChangesFenced: {target: string; error: string};
+  ReplicaStatesDefaulted: {};
+  ReplicaStatesInitialized: {};
+  ReplicaStopped: {leaderEpoch: number};
+  ReplicasWentOffline: {replicas: string[]; leaderless: string[]};
+  RequestCompleted: {api: string; from: number; error: string; connectionFailed?: boolean};
+  RequestDelivered: {api: string; to: number};
+  RequestHasNoChannel: {broker: number; api: string; owner: string};
+  RequestLost: {api: string; to: number};
+  RequestQueued: {broker: number; api: string; id: string; owner: string};
+  RequestRetried: {broker: number; id: string; api: string; backoffMs: number};
+  RequestSent: {api: string; to: number};
+  RequestSkipped: {broker: number; api: string; owner: string};
+  ResignationCompleted: {};
+  ResignationStarted: {epoch: number};
+  ResumeBroker: {broker: number};
+  RunTool: {tool: string; arguments: string};
+  ScanAlreadyQueued: {};
+  ScanCompleted: {purged: number; kept: number};
+  ScanFailed: {error: string};
+  ScanQueued: {};
+  ScanStarted: {};
+  SendAdminRequest: {api: string; resource: string};
+  SendZkRequest: {op: string; path: string};
+  SessionClosed: {client: string};
+  SessionDisconnected: {client: string};
+  SessionExpired: {client: string};
+  SessionExpiryReceived: {client: string};
+  SessionOpened: {client: string; timeoutMs: number};
+  SessionReconnected: {client: string};
+  SessionTimeoutSuspended: {client: string};
+  SetFix: {name: string; on: boolean};
+  SetGuard: {name: string; on: boolean};
+  SkewClock: {broker: number; ms: number};
+  StaleBrokerEpoch: {api: string; controller: number; epoch: string; currentEpoch: string};
+  StaleControllerEpoch: {api: string; controller: number; epoch: number; currentEpoch: number};
+  StartBroker: {broker: number};
+  StopBroker: {broker: number};
+  StopReplicaRejected: {leaderEpoch: number; currentEpoch: number; error: string};
+  TargetAssignmentCached: {replicas: number[]; adding: number[]; removing: number[]};
+  TimerCanceled: {process: string; name: string; dueMs: number};
+  TimerFired: {process: string; name: string; dueMs: number};
+  TimerSet: {process: string; name: string; dueMs: number};
+  ToolExited: {tool: string; ok: boolean};
+  ToolPrinted: {tool: string; line: string};
+  TopicConfigSkipped: {topic: string};
+  TopicIdsCached: {};
+  TopicModified: {topic: string; added: number[]; queuedForDeletion: boolean};
+  TopicsChanged: {new: string[]; deleted: string[]};
+  TopicsLoaded: {topics: string[]};
+  TopicsRemoved: {topics: string[]};
+  UnblockLog: {broker: number; dir: number; name: string};
+  UncleanLeaderChosen: {strategy: string; replicas: number[]; isrBefore: number[]; leaderBefore: number; leader: number; leaderEpoch: number; isr: number[]; recipients: number[]; permittedBy: string};
+  UseClient: {client: string; action: string; path?: string; description: string};
+  WatchFired: {client: string; type: string; path: string};
+  WatchSet: {client: string; path: string; kind: string};
+  ZkCheck: {client: string; path: string; code: string};
+  ZkClientConnected: {client: string};
+  ZkClientDisconnected: {client: string};
+  ZkClientExpired: {client: string};
+  ZkClientReinitialized: {client: string};
+  ZkClientWaiting: {client: string};
+  ZkCreate: {client: string; path: string; code: string; created?: string};
+  ZkDelete: {client: string; path: string; code: string};
+  ZkExists: {client: string; path: string; code: string};
+  ZkGetChildren: {client: string; path: string; code: string; children: string[]};
+  ZkGetData: {client: string; path: string; code: string};
+  ZkMulti: {client: string; path: string; code: string; ops: string[]};
+  ZkResponseLost: {client: string; path: string};
+  ZkSetData: {client: string; path: string; code: string};
+  ZkSync: {client: string; path: string; code: string};
 }

@@ -1,8 +1,7 @@
 // Formats the simulator's output for display: values, paths, durations and sentences that describe
 // events.
 
-import type { TraceEvent } from '../engine/event.ts';
-import type { Value } from '../gen/trace.ts';
+import type { TraceEvent, Value } from '../gen/trace.ts';
 import { hasTemplate, t, tDynamic } from './i18n.ts';
 
 /** Formats tagged values. Zxids and session IDs are hexadecimal, as in zkCli. */
@@ -20,9 +19,9 @@ export function formatBrokerEpoch(text: string): string {
   return text.replace(/zxid:(0x[0-9a-f]+)/g, (_, hex: string) => BigInt(hex).toString());
 }
 
-/** Spells out a replica ID such as "orders-0·1". Other text is returned unchanged. */
+/** Spells out a replica ID such as "orders-0@1". Other text is returned unchanged. */
 export function formatReplica(text: string): string {
-  const [, partition, id] = /^([^·]+)·(\d+)$/.exec(text) ?? [];
+  const [, partition, id] = /^([\w.-]+-\d+)@(\d+)$/.exec(text) ?? [];
   return partition && id ? t('details.replicaName', { partition, id }) : text;
 }
 
@@ -30,14 +29,14 @@ export function formatSeconds(ms: number, digits = 3): string {
   return (ms / 1000).toFixed(digits);
 }
 
-/** Returns the translated sentence for a trace event, or else its kind and entity. */
+/** Returns the translated sentence for a trace event, or else its name and entity. */
 export function describeEvent(event: TraceEvent): string {
-  const params: Record<string, string> = { entity: formatReplica(event.entity ?? event.lane) };
-  for (const [name, value] of Object.entries(event.msg?.args ?? {})) {
+  const params: Record<string, string> = { entity: formatReplica(event.entity ?? event.thread) };
+  for (const [name, value] of Object.entries(event.args ?? {})) {
     params[name] = formatArgument(value);
   }
-  const key = event.msg?.key ?? '';
-  const sentence = hasTemplate(key) ? tDynamic(key, params) : `${event.kind} ${params.entity}`;
+  const { name } = event;
+  const sentence = hasTemplate(name) ? tDynamic(name, params) : `${name} ${params.entity}`;
   return nameBroker(formatTags(sentence), params.client);
 }
 
@@ -58,7 +57,7 @@ function formatArgument(value: Value): string {
   if (typeof value === 'boolean') return t(value ? 'value.yes' : 'value.no');
   const none = t('value.none');
   if (value === -1) return `${none} (−1)`;
-  // The only zxids in messages are broker epochs.
+  // The only zxids in arguments are broker epochs.
   if (typeof value !== 'object') return formatReplica(formatBrokerEpoch(String(value))) || none;
   const parts = Array.isArray(value)
     ? value.map(formatArgument)

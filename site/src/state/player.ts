@@ -1,10 +1,10 @@
 // The page's player, and the trace event and cluster state that follow from its position.
 
 import { computed } from '@preact/signals-core';
-import type { TraceEvent } from '../engine/event.ts';
 import { Player } from '../engine/player.ts';
 import type { Recording } from '../engine/recording.ts';
 import type { State } from '../gen/state.ts';
+import type { TraceEvent } from '../gen/trace.ts';
 import { showError } from './notice.ts';
 
 export const player = new Player();

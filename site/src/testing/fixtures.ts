@@ -1,26 +1,26 @@
 // Builders for the small traces that unit tests use.
 
-import { statePath, type TraceEvent } from '../engine/event.ts';
+import { statePath } from '../engine/event.ts';
 import { Recording } from '../engine/recording.ts';
-import type { Trace } from '../gen/trace.ts';
+import type { Trace, TraceEvent } from '../gen/trace.ts';
 
-/** Builds a trace, numbering the events and filling in their required fields. */
-export function makeTrace(events: Partial<TraceEvent>[], firstIndex = 0): Trace {
-  const steps = events.map((event, offset): TraceEvent => {
-    const i = firstIndex + offset;
-    return { i, id: `zk#${i}`, kind: 'zk.set', lane: 'zk', hash: '', vtime_ms: 0, ...event };
-  });
+/** Builds an event, filling in its required fields. */
+export function makeEvent(event: Partial<TraceEvent>, index = 0): TraceEvent {
   return {
-    schema: 2,
-    core: '',
+    index,
+    id: `zk#${index}`,
+    name: 'ZkSetData',
+    thread: 'zk',
     hash: '',
-    seed: 1,
-    setup: '',
-    script: '',
-    initial: [],
-    msgs: {},
-    steps,
+    timeMs: 0,
+    ...event,
   };
+}
+
+/** Builds a trace, numbering the events. */
+export function makeTrace(partial: Partial<TraceEvent>[], firstIndex = 0): Trace {
+  const events = partial.map((event, offset) => makeEvent(event, firstIndex + offset));
+  return { schema: 3, engine: '', hash: '', seed: 1, setup: '', script: '', initial: [], events };
 }
 
 export function makeRecording(...events: Partial<TraceEvent>[]): Recording {

@@ -34,7 +34,7 @@ export function panicCard(panic: engine.Panic): TemplateResult {
     <h3>${t('engine.panic')}</h3>
     <p>${panic.message}</p>
     <pre>${[panic.setup, panic.script].join('\n')}</pre>
-    <p>${t('engine.panicPosition', { seed: panic.seed, n: panic.step })}</p>
+    <p>${t('engine.panicPosition', { seed: panic.seed, n: panic.lastEvent })}</p>
     <p class="button-row">
       <button class="box" @click=${() => void navigator.clipboard?.writeText(report)}>
         ${t('engine.copyReport')}</button

@@ -41,7 +41,7 @@ steps:
       hold client.1
       hold 3
       zk expire 1
-      until ctl[2].isActive
+      until controller[2].isActive
       release 3
       until idle
     expect:
@@ -67,7 +67,7 @@ steps:
       release client.1
       until idle
       release 1
-      until step.kind = event.done and step.lane = '1.controller' and step.args.event = Expire
+      until event.name = EventFinished and event.thread = '1.controller' and event.args.event = Expire
     expect:
       znode_writes: []
       requests: []

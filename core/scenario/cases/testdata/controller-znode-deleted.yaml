@@ -81,7 +81,7 @@ steps:
     do: "broker 1 is resumed and handles BrokerChange with controller epoch 1"
     script: |
       release 1
-      until step.kind = event.done and step.lane = '1.controller' and step.args.event = BrokerChange
+      until event.name = EventFinished and event.thread = '1.controller' and event.args.event = BrokerChange
       hold 1
       until idle
     expect:
@@ -92,7 +92,7 @@ steps:
     do: "broker 1 handles TopicChange"
     script: |
       release 1
-      until step.kind = event.done and step.lane = '1.controller' and step.args.event = TopicChange
+      until event.name = EventFinished and event.thread = '1.controller' and event.args.event = TopicChange
       hold 1
       until idle
     expect:

@@ -27,7 +27,7 @@ steps:
       hold 3
       hold 4
       broker kill 1
-      until ctl[2].isActive
+      until controller[2].isActive
       release 3
       release 4
       until idle

@@ -66,7 +66,7 @@ steps:
       hold 3
       hold 4
       zk delete /controller
-      until ctl[1].isActive
+      until controller[1].isActive
       release 2
       release 3
       release 4

@@ -64,7 +64,7 @@ steps:
       hold 2
       hold 4
       zk delete /controller
-      until ctl[1].isActive
+      until controller[1].isActive
       release 2
       release 4
       until idle

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"controllerscope/core/kafka/state"
 )
 
 // This file compares what real Kafka and the simulation did after one command: the result, metrics,
@@ -118,7 +120,7 @@ func (c *comparison) gauges() {
 // gauge returns a simulated gauge of the broker that is the controller in the recording.
 func (c *comparison) gauge(name string) any {
 	if name != "ActiveControllerCount" {
-		return c.tracer.Doc().Get("metric", c.step.Controller.String(), name)
+		return c.tracer.Doc().Get(state.Metric(c.step.Controller.String(), name).Path...)
 	}
 	if s := c.simulation.Server(c.step.Controller); s != nil && s.Controller().IsActive() {
 		return 1

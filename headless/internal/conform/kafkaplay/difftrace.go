@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/trace"
 )
 
@@ -21,13 +22,8 @@ type Sides struct{ Want, Got *trace.Trace }
 // A traceBuilder builds one of the two traces.
 type traceBuilder struct{ recorder *trace.Recorder }
 
-func (b traceBuilder) add(thread string, kind env.Kind, entity, text string) {
-	b.recorder.Record(0, thread, nil, env.TraceEvent{
-		Kind:   kind,
-		Entity: entity,
-		Msg:    "conform",
-		Args:   []env.Field{env.Arg("text", text)},
-	})
+func (b traceBuilder) add(thread, entity, text string) {
+	b.recorder.Record(0, thread, nil, env.TraceEvent{Data: events.ConformanceLine{Text: text}, Entity: entity})
 }
 
 // diffTraces builds both traces. now is the current znode tree.
@@ -41,7 +37,7 @@ func (c *comparison) diffTraces(now map[string]znode) *Sides {
 		byEntity := transitionsByEntity(s.transitions)
 		for _, k := range slices.Sorted(maps.Keys(byEntity)) {
 			for _, m := range byEntity[k] {
-				s.add(k, env.StateChange, k, m)
+				s.add(k, k, m)
 			}
 		}
 	}
@@ -51,40 +47,37 @@ func (c *comparison) diffTraces(now map[string]znode) *Sides {
 		got.requests(channel, gotRequests[channel])
 	}
 	c.traceTraffic(want, got)
-	header := trace.Trace{Version: "conform kafka", Script: c.step.Do, Messages: map[string]env.Message{
-		"conform": {Key: "conform", Src: "kafkaplay.Sides", Args: []string{"text"}}}}
+	header := trace.Trace{Version: "conform kafka", Script: c.step.Do}
 	return &Sides{want.recorder.Trace(header), got.recorder.Trace(header)}
 }
 
 // traceState adds the active controller, the gauges and the znode changes.
 func (c *comparison) traceState(want, got traceBuilder, now map[string]znode) {
 	id, epoch := c.controller()
-	want.add("state", env.ContextUpdate, "controller", fmt.Sprintf("%d in epoch %d", c.step.Controller,
-		c.step.ControllerEpoch))
-	got.add("state", env.ContextUpdate, "controller", fmt.Sprintf("%d in epoch %d", id, epoch))
+	want.add("state", "controller", fmt.Sprintf("%d in epoch %d", c.step.Controller, c.step.ControllerEpoch))
+	got.add("state", "controller", fmt.Sprintf("%d in epoch %d", id, epoch))
 	for _, name := range slices.Sorted(maps.Keys(c.step.Metrics)) {
-		want.add("state", env.ContextUpdate, name, canonical(c.step.Metrics[name]))
-		got.add("state", env.ContextUpdate, name, canonical(c.gauge(name)))
+		want.add("state", name, canonical(c.step.Metrics[name]))
+		got.add("state", name, canonical(c.gauge(name)))
 	}
 	set, deleted := c.treeDiff(now)
 	for _, path := range slices.Sorted(maps.Keys(c.step.Znodes.Set)) {
-		want.add("znodes", env.ZkSet, path, canonical(c.step.Znodes.Set[path]))
+		want.add("znodes", path, canonical(c.step.Znodes.Set[path]))
 	}
 	for _, path := range slices.Sorted(maps.Keys(set)) {
-		got.add("znodes", env.ZkSet, path, canonical(set[path]))
+		got.add("znodes", path, canonical(set[path]))
 	}
 	for _, path := range c.step.Znodes.Deleted {
-		want.add("znodes", env.ZkDelete, path, "deleted")
+		want.add("znodes", path, "deleted")
 	}
 	for _, path := range deleted {
-		got.add("znodes", env.ZkDelete, path, "deleted")
+		got.add("znodes", path, "deleted")
 	}
 }
 
 func (b traceBuilder) requests(channel string, list []*sentRequest) {
 	for _, r := range list {
-		b.add("requests "+channel, env.RequestSend, fmt.Sprint(r.fields["kind"]),
-			r.text()+" response "+canonical(r.response))
+		b.add("requests "+channel, fmt.Sprint(r.fields["kind"]), r.text()+" response "+canonical(r.response))
 	}
 }
 
@@ -114,13 +107,6 @@ func (c *comparison) traceTraffic(want, got traceBuilder) {
 
 func (b traceBuilder) zkThread(k threadKey, list []*entry) {
 	for _, e := range list {
-		kind := env.ZkRead
-		switch {
-		case e.event:
-			kind = env.WatchFire
-		case e.connect:
-			kind = env.SessionOpen
-		}
-		b.add("zk "+k.client+" "+k.thread, kind, e.key, canonical(e.fields))
+		b.add("zk "+k.client+" "+k.thread, e.key, canonical(e.fields))
 	}
 }

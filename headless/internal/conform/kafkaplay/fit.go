@@ -131,7 +131,7 @@ func (s *scheduler) closeSessionFit(client string) fit {
 // responseMissing reports whether action delivers a running broker's response that did not arrive
 // before the recorded step ended.
 func (s *scheduler) responseMissing(action *sim.Action) bool {
-	channel, _, _ := strings.Cut(strings.TrimPrefix(action.ID(), "answer."), "#")
+	channel, _, _ := strings.Cut(strings.TrimPrefix(action.ID(), "response."), "#")
 	_, id, _ := strings.Cut(action.Description, " ")
 	sent := s.observer.inFlight[channel+"/"+id]
 	if sent == nil || !s.simulation.Running(brokerID(sent.to)) {

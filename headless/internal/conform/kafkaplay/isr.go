@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 )
 
@@ -242,9 +242,9 @@ func (s *scheduler) dueISRChange(urgent bool) int {
 // epochs.
 func (s *scheduler) leads(change isrChange) bool {
 	return !slices.ContainsFunc(change.partitions, func(p request.AlterIsrPartition) bool {
-		at := []string{"broker", change.from.String(), "replica", p.TopicPartition.String()}
-		return s.document.Get(append(at, "role")...) != "leader" ||
-			s.document.Get(append(at, "leaderEpoch")...) != int64(p.LeaderEpoch)
+		replica := state.Broker(change.from.String()).Replica(p.TopicPartition.String())
+		return replica.Role().Get(s.document) != state.RoleLeader ||
+			replica.LeaderEpoch().Get(s.document) != p.LeaderEpoch
 	})
 }
 
@@ -252,9 +252,8 @@ func (s *scheduler) leads(change isrChange) bool {
 func (s *scheduler) wouldBeFenced(change isrChange) bool {
 	controller := s.simulation.ActiveController().String()
 	return !slices.ContainsFunc(change.partitions, func(p request.AlterIsrPartition) bool {
-		info, _ := s.document.Get("ctx", controller, "partitionLeadershipInfo", p.TopicPartition.String()).(env.Record)
-		epoch, known := info.Get("leaderEpoch").(int64)
-		return !known || epoch <= int64(p.LeaderEpoch)
+		cached, known := state.Context(controller).Leadership(p.TopicPartition.String()).Lookup(s.document)
+		return !known || cached.LeaderEpoch <= p.LeaderEpoch
 	})
 }
 

@@ -1,11 +1,12 @@
 package kafkaplay
 
 import (
-	"strings"
+	"fmt"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/sim"
+	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
 
@@ -200,12 +201,14 @@ func (o *observer) addRequest(id string, m sim.Message) {
 	o.inFlight[id] = s
 }
 
-// addTransition stores a state change. entity is "t-0" for a partition and "t-0·1" for a replica.
-func (o *observer) addTransition(thread, entity, from, to string, failed bool) {
-	controller, _, _ := strings.Cut(thread, ".")
-	t := Transition{Kind: "partition", Controller: brokerID(controller), From: from, To: to, Failed: failed}
-	partition, replica, isReplica := strings.Cut(entity, "·")
-	if isReplica {
+// addTransition stores a state change. The event's entity is "t-0" for a partition and "t-0@1" for a
+// replica.
+func (o *observer) addTransition(event *trace.Event, from, to fmt.Stringer, failed bool) {
+	t := Transition{
+		Kind: "partition", Controller: brokerID(event.Process()), From: from.String(), To: to.String(), Failed: failed,
+	}
+	partition, replica := kafka.SplitReplica(event.Entity)
+	if replica != "" {
 		t.Kind, t.Broker = "replica", brokerID(replica)
 	}
 	tp, err := kafka.ParseTopicPartition(partition)

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -169,22 +169,27 @@ func newPlayer(rec *Recording, opts Options) (*player, error) {
 }
 
 // onTraceEvent observes state transitions and session expiry, which are not visible in the traffic.
-func (p *player) onTraceEvent(s *trace.Event) {
+// Of the failed transitions, it takes those that Kafka reports in state-change.log.
+func (p *player) onTraceEvent(event *trace.Event) {
 	p.scheduler.work++
-	text := func(name string) string { v, _ := s.Arg(name).(string); return v }
-	switch {
-	case s.Kind == env.StateChange:
-		p.observer.addTransition(s.Thread, s.Entity, text("from"), text("to"), false)
-	case s.Kind == env.StateChangeFailed && slices.Contains(loggedFailures, s.Msg):
-		p.observer.addTransition(s.Thread, s.Entity, text("from"), text("to"), true)
-	case s.Msg == "zk.session.learn":
-		p.observer.sessionExpired(text("client"))
+	switch e := event.Data.(type) {
+	case events.PartitionStateChanged:
+		p.observer.addTransition(event, e.From, e.To, false)
+	case events.PartitionStateChangeInvalid:
+		p.observer.addTransition(event, e.From, e.To, true)
+	case events.PartitionStateChangeFailed:
+		p.observer.addTransition(event, e.From, e.To, true)
+	case events.NoLiveReplica:
+		p.observer.addTransition(event, e.From, e.To, true)
+	case events.ReplicaStateChanged:
+		p.observer.addTransition(event, e.From, e.To, false)
+	case events.ReplicaStateChangeInvalid:
+		p.observer.addTransition(event, e.From, e.To, true)
+	case events.ReplicaStateChangeFailed:
+		p.observer.addTransition(event, e.From, e.To, true)
+	case events.SessionExpiryReceived:
+		p.observer.sessionExpired(e.Client)
 	}
-}
-
-// loggedFailures are the failed transitions that Kafka reports in state-change.log.
-var loggedFailures = []string{
-	"psm.invalid", "psm.failed", "psm.noLiveReplica", "rsm.invalid", "rsm.failed",
 }
 
 // endEpoch notes that the broker's process or session ends in the current step.

@@ -191,7 +191,7 @@ func (o outcome) responseGroups() (groups [][]string) {
 	for i := len(near) - 1; i >= 0; i-- {
 		channel, _, _ := strings.Cut(near[i], "#")
 		sender, _, ok := strings.Cut(channel, ">")
-		if !ok || !strings.HasPrefix(channel, "answer.") || o.deferred[near[i]] {
+		if !ok || !strings.HasPrefix(channel, "response.") || o.deferred[near[i]] {
 			continue
 		}
 		if slices.ContainsFunc(group, func(id string) bool {

@@ -89,15 +89,15 @@ func TestCommandDelayOrder(t *testing.T) {
 }
 
 // Consecutive responses from different brokers to one sender are postponed together. An action ID
-// that begins with "answer.2>1" delivers the response to a request from broker 2 to broker 1.
+// that begins with "response.2>1" delivers the response to a request from broker 2 to broker 1.
 func TestResponsesAreDeferredInGroups(t *testing.T) {
 	var replay progress
-	for _, id := range []string{"answer.2>1#3", "answer.2>2#4", "answer.2>3#5", "zk.2#7",
-		"answer.2>2#8", "net.2>3#2", "answer.2>3#9", "answer.1>3#6"} {
+	for _, id := range []string{"response.2>1#3", "response.2>2#4", "response.2>3#5", "zk.2#7",
+		"response.2>2#8", "net.2>3#2", "response.2>3#9", "response.1>3#6"} {
 		replay.addAction(id, false)
 	}
 	require.Equal(t, [][]string{
-		{"answer.2>3#9", "answer.2>2#8"},
-		{"answer.2>3#5", "answer.2>2#4", "answer.2>1#3"},
+		{"response.2>3#9", "response.2>2#8"},
+		{"response.2>3#5", "response.2>2#4", "response.2>1#3"},
 	}, outcome{progress: replay}.responseGroups())
 }

@@ -50,14 +50,14 @@ func New(config Config) *Node {
 	return &Node{config: config, inFlight: map[request.Conn]bool{}}
 }
 
-// Env returns the environment for the node's server. It turns on env.FixBatchAfterMove, without
+// Env returns the environment for the node's server. It turns on env.FixClearBatchOnResign, without
 // which a controller that is deposed in the middle of an event is useless when it is elected again.
 // That is rare in production, but hand-overs are what a node is for.
 func (n *Node) Env() env.Env { return withBatchFix{n.config.Env} }
 
 type withBatchFix struct{ env.Env }
 
-func (withBatchFix) Fix(name string) bool { return name == env.FixBatchAfterMove }
+func (withBatchFix) Fix(name string) bool { return name == env.FixClearBatchOnResign }
 
 // Brokers returns the other brokers as last seen. With refresh, it first tries to read them from
 // ZooKeeper, which blocks.

@@ -10,8 +10,6 @@
 //
 // A burst is everything observed between two quiet moments; live.Recorder decides where it ends.
 // The methods named explainX record the unobserved event that X implies, just before X itself.
-// Paths such as ("zk", znode, "owner") address the state document, whose schema is
-// [controllerscope/core/trace/view.State].
 package livetrace
 
 import (
@@ -19,8 +17,10 @@ import (
 	"time"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/redact"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
 )
@@ -56,7 +56,15 @@ type Notification struct {
 	WatchZxid int64 // ZooKeeper's last zxid when the watch was set, or 0 if unknown
 }
 
-func (o *Observation) arg(name string) any { return (&trace.Event{Args: o.Args}).Arg(name) }
+// recipient returns the broker to which o.Request was delivered.
+func (o *Observation) recipient() string {
+	delivery, _ := o.Data.(events.ControlRequestDelivered)
+	return delivery.To.String()
+}
+
+func (o *Observation) isDelivery() bool {
+	return events.Is[events.RequestDelivered](o.Data) || events.Is[events.ControlRequestDelivered](o.Data)
+}
 
 // Assembler turns observations into redacted trace events. It keeps only the current state, and is
 // not safe for concurrent use.
@@ -76,10 +84,10 @@ type Assembler struct {
 // New returns an assembler for a cluster that has not started yet.
 func New() *Assembler {
 	recorder := trace.NewRecorder()
-	recorder.Begin(env.Set(true, "live"))
+	recorder.Begin(state.Live.Set(true))
 	a := &Assembler{recorder: recorder, doc: recorder.Doc(), tree: newTree(recorder.Doc())}
 	recorder.DiscardEvents = true
-	recorder.Deduce = func(event *trace.Event) []env.Change {
+	recorder.Deduce = func(event *trace.Event) []state.Change {
 		a.tree.index(event)
 		return a.locateBrokers(event)
 	}
@@ -103,12 +111,12 @@ func (a *Assembler) Assemble(observations []*Observation, unanswered []zk.Op) []
 	for _, o := range observations {
 		*o = Observation{recorded: true, index: o.index} // or the chain of causes would never be freed
 	}
-	events := a.events
+	assembled := a.events
 	a.burst, a.current, a.events = nil, nil, nil
-	if len(events) > 0 {
-		a.compact(events[len(events)-1].Index, len(unanswered) == 0)
+	if len(assembled) > 0 {
+		a.compact(assembled[len(assembled)-1].Index, len(unanswered) == 0)
 	}
-	return events
+	return assembled
 }
 
 // add records an observation, after whatever must have happened before it.
@@ -126,7 +134,7 @@ func (a *Assembler) add(o *Observation) {
 		a.recordWrites(o.Request.Header().BrokerEpoch) // the zxid of the latest registration
 		a.learnFromController(o)
 		a.record(o)
-	case o.Kind == env.RequestDeliver && a.isAbandoned(o):
+	case o.isDelivery() && a.isAbandoned(o):
 		o.Changes = nil // no response would ever remove the request from the state document
 		a.record(o)
 	default:
@@ -196,10 +204,4 @@ func (a *Assembler) compact(index int, allAnswered bool) {
 	if allAnswered {
 		a.tree.forgetDeleted()
 	}
-}
-
-// text returns the string at a path of the state document, or "".
-func (a *Assembler) text(path ...string) string {
-	text, _ := a.doc.Get(path...).(string)
-	return text
 }

@@ -9,13 +9,15 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
 
 type observed = []*Observation
 
-var ownSession = env.IDs{Session: env.Session(1)}
+var ownSession = env.IDs{Session: state.TagSession(1)}
 
 func call(kind zk.Kind, path string, result zk.Result) *Observation {
 	op := zk.Op{Kind: kind, Path: path}
@@ -23,14 +25,14 @@ func call(kind zk.Kind, path string, result zk.Result) *Observation {
 		op.Mode, result.Path = zk.Ephemeral, path
 	}
 	return &Observation{
-		TraceEvent: env.TraceEvent{Msg: "zk." + kind.String(), IDs: ownSession},
+		TraceEvent: env.TraceEvent{Data: events.NewZkRequest("0", op, result), IDs: ownSession},
 		Call:       &Call{Op: op, Result: result},
 	}
 }
 
 func fire(kind zk.EventType, path string) *Observation {
 	return &Observation{
-		TraceEvent:   env.TraceEvent{Msg: "fire"},
+		TraceEvent:   env.TraceEvent{Data: events.WatchFired{Type: kind, Path: path}},
 		Notification: &Notification{Event: zk.Event{Type: kind, Path: path}, Received: time.Unix(1, 0), WatchZxid: 5},
 	}
 }
@@ -38,9 +40,9 @@ func fire(kind zk.EventType, path string) *Observation {
 // withController returns an assembler whose only session has created /controller at zxid 1.
 func withController() *Assembler {
 	a := New()
-	a.Assemble(observed{{TraceEvent: env.TraceEvent{Changes: []env.Change{
-		env.Set("0", "session", ownSession.Session, "client"),
-		env.Set("connected", "session", ownSession.Session, "state"),
+	a.Assemble(observed{{TraceEvent: env.TraceEvent{Data: events.SessionOpened{Client: "0"}, Changes: state.Changes{
+		state.Session(ownSession.Session).Client().Set("0"),
+		state.Session(ownSession.Session).State().Set(state.SessionConnected),
 	}}}, call(zk.Create, "/controller", zk.Result{Zxid: 1})}, nil)
 	return a
 }
@@ -50,37 +52,42 @@ func TestExplanations(t *testing.T) {
 	for name, c := range map[string]struct {
 		burst      observed
 		unanswered []zk.Op
-		want       []string
+		want       []events.Event
 	}{
 		"a late notification does not delete the successor": {
 			burst: observed{
 				deleted(), deleted(), sentLater(call(zk.Create, "/controller", zk.Result{Zxid: 7})), deleted(),
 			},
-			want: []string{"outside.delete", "fire", "fire", "zk.create", "fire"},
+			want: []events.Event{
+				events.RemoteDelete{}, events.WatchFired{}, events.WatchFired{},
+				events.ZkCreate{}, events.WatchFired{},
+			},
 		},
 		"a notification overtakes the response": {
 			burst: observed{deleted(), call(zk.Delete, "/controller", zk.Result{Zxid: 6})},
-			want:  []string{"zk.delete", "fire"},
+			want:  []events.Event{events.ZkDelete{}, events.WatchFired{}},
 		},
 		"the response is outstanding": {
 			burst: observed{deleted()}, unanswered: []zk.Op{{Kind: zk.Delete, Path: "/controller"}},
-			want: []string{"fire"},
+			want: []events.Event{events.WatchFired{}},
 		},
 		"the response is lost": {
 			burst: observed{deleted(), call(zk.Delete, "/controller", zk.Result{Err: zk.ConnectionLoss})},
-			want:  []string{"fire", "zk.delete"},
+			want:  []events.Event{events.WatchFired{}, events.ZkDelete{}},
 		},
 		"the owner is disconnected afterward": {
 			burst: observed{
-				deleted(), {TraceEvent: env.TraceEvent{Kind: env.SessionDisconnect, Msg: "cut", IDs: ownSession}},
+				deleted(), {TraceEvent: env.TraceEvent{Data: events.SessionDisconnected{}, IDs: ownSession}},
 			},
-			want: []string{"zk.session.expire", "fire", "cut"},
+			want: []events.Event{events.SessionExpired{}, events.WatchFired{}, events.SessionDisconnected{}},
 		},
 		"a broker in another process wins": {
 			burst: observed{deleted(), call(zk.Get, "/controller", zk.Result{
 				Zxid: 7, Data: zkdata.EncodeController(9, 0), Stat: zk.Stat{Czxid: 7, Mzxid: 7, EphemeralOwner: 2},
 			})},
-			want: []string{"outside.delete", "fire", "outside.claim", "zk.get"},
+			want: []events.Event{
+				events.RemoteDelete{}, events.WatchFired{}, events.RemoteEphemeralCreated{}, events.ZkGetData{},
+			},
 		},
 		"a new child is handled and deleted at once": {
 			burst: observed{
@@ -88,14 +95,19 @@ func TestExplanations(t *testing.T) {
 				call(zk.Children, "/a", zk.Result{Zxid: 6, Children: []string{"b"}}),
 				sentLater(call(zk.Delete, "/a/b", zk.Result{Zxid: 7})),
 			},
-			want: []string{"outside.create", "fire", "zk.children", "zk.delete"},
+			want: []events.Event{
+				events.RemoteCreate{}, events.WatchFired{}, events.ZkGetChildren{}, events.ZkDelete{},
+			},
 		},
 	} {
-		var got []string
-		for _, event := range withController().Assemble(c.burst, c.unanswered) {
-			got = append(got, event.Msg)
+		var want, got []string
+		for _, event := range c.want {
+			want = append(want, events.Name(event))
 		}
-		assert.Equal(t, c.want, got, name)
+		for _, event := range withController().Assemble(c.burst, c.unanswered) {
+			got = append(got, event.Name())
+		}
+		assert.Equal(t, want, got, name)
 	}
 }
 
@@ -108,17 +120,17 @@ func TestDeletedZnodeIsForgottenOnceNoReadCanReviveIt(t *testing.T) {
 	a := withController()
 	idle := func(unanswered ...zk.Op) {
 		for range 2 * compactInterval {
-			a.Assemble(observed{{}}, unanswered)
+			a.Assemble(observed{{TraceEvent: env.TraceEvent{Data: events.TimerFired{}}}}, unanswered)
 		}
 	}
 	a.Assemble(observed{call(zk.Delete, "/controller", zk.Result{Zxid: 2})}, nil)
 	idle(zk.Op{Kind: zk.Get, Path: "/controller"})
 	a.Assemble(observed{call(zk.Get, "/controller", zk.Result{Zxid: 1})}, nil)
-	assert.False(t, a.doc.Has("zk"))
+	assert.False(t, state.Znodes.Exists(a.doc))
 
 	idle()
 	assert.Empty(t, a.tree.seen)
 	assert.Empty(t, a.tree.children)
-	_, remembered := a.recorder.LastWriter("zk", "/controller")
+	_, remembered := a.recorder.LastWriter(state.Znode("/controller").Path...)
 	assert.False(t, remembered)
 }

@@ -4,14 +4,13 @@ package livetrace
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"path"
 	"slices"
 	"sort"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
@@ -51,11 +50,11 @@ func newBurst(observations []*Observation, unanswered []zk.Op) *burst {
 	b.addUncertain(unanswered...)
 	for i, o := range observations {
 		o.position = i
+		expired := events.Is[events.SessionExpiryReceived](o.Data)
 		if o.Call != nil {
 			b.addCall(o)
-		} else if o.Kind == env.SessionDisconnect || o.Kind == env.SessionExpiryNotified {
-			b.interrupted[o.IDs.Session] = true
-			b.expired[o.IDs.Session] = o.Kind == env.SessionExpiryNotified
+		} else if expired || events.Is[events.SessionDisconnected](o.Data) {
+			b.interrupted[o.IDs.Session], b.expired[o.IDs.Session] = true, expired
 		}
 	}
 	slices.SortStableFunc(b.writes, func(x, y *Observation) int {
@@ -168,7 +167,7 @@ func (b *burst) staysRegistered(broker string, o *Observation) bool {
 func (b *burst) nextUpdate(broker string, o *Observation) (request.UpdateMetadata, bool) {
 	for _, later := range b.observations[o.position+1:] {
 		update, ok := later.Request.(request.UpdateMetadata)
-		if ok && (broker == "" || broker == fmt.Sprint(later.arg("to"))) {
+		if ok && (broker == "" || broker == later.recipient()) {
 			return update, true
 		}
 	}

@@ -9,6 +9,8 @@ import (
 	"strconv"
 
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/zk"
 )
@@ -18,7 +20,7 @@ func (a *Assembler) explainNotification(o *Observation) {
 	switch n := o.Notification; n.Type {
 	case zk.NodeDeleted:
 		// A znode that is younger than the watch has replaced the deleted one.
-		if a.tree.has(n.Path) && a.zxid(n.Path, "czxid") <= n.WatchZxid {
+		if a.tree.has(n.Path) && a.zxid(state.Znode(n.Path).Czxid()) <= n.WatchZxid {
 			a.explainRemoval(n.Path, a.tree.seen[n.Path]+1)
 		}
 	case zk.NodeChildrenChanged:
@@ -33,8 +35,8 @@ func (a *Assembler) explainNotification(o *Observation) {
 }
 
 // zxid returns the czxid or mzxid of a znode, or 0 if it is unknown.
-func (a *Assembler) zxid(znode, field string) int64 {
-	zxid, _ := strconv.ParseInt(env.DecimalZxid(a.text("zk", znode, field)), 10, 64)
+func (a *Assembler) zxid(field state.Leaf[string]) int64 {
+	zxid, _ := strconv.ParseInt(state.DecimalZxid(field.Get(a.doc)), 10, 64)
 	return zxid
 }
 
@@ -53,24 +55,24 @@ func (a *Assembler) explainChildren(parent string, list zk.Result) {
 		if read := nextCall(a.burst.reads[dataOf(znode)], a.current); read != nil {
 			a.explainContent(znode, read.Result)
 		} else if !a.tree.isOwnRegistration(znode) && a.acceptOutsideChange(znode, list.Zxid) {
-			a.recordOutside(env.ZkCreate, "outside.create", znode, "", unreadChanges(znode))
+			a.recordOutside(znode, events.RemoteCreate{Path: znode}, unreadChanges(znode))
 		}
 	}
 }
 
 func (a *Assembler) explainContent(znode string, read zk.Result) {
-	if read.Stat.Mzxid <= a.zxid(znode, "mzxid") || hasEnded(a.doc, ownerOf(read.Stat)) ||
+	if read.Stat.Mzxid <= a.zxid(state.Znode(znode).Mzxid()) || hasEnded(a.doc, ownerOf(read.Stat)) ||
 		!a.acceptOutsideChange(znode, read.Zxid) {
 		return
 	}
 	changes := contentChanges(znode, read.Stat, read.Data)
 	switch broker := brokerNamedBy(znode, read.Data); {
 	case a.tree.has(znode) && read.Stat.Version > 0:
-		a.recordOutside(env.ZkSet, "outside.set", znode, "", changes)
-	case broker != "" && read.Stat.EphemeralOwner != 0 && a.doc.Get("broker", broker, "up") != true:
-		a.recordOutside(env.ZkCreate, "outside.claim", znode, broker, changes)
+		a.recordOutside(znode, events.RemoteSetData{Path: znode}, changes)
+	case broker != "" && read.Stat.EphemeralOwner != 0 && !a.isUp(broker):
+		a.recordOutside(znode, events.RemoteEphemeralCreated{Path: znode, Broker: broker}, changes)
 	default:
-		a.recordOutside(env.ZkCreate, "outside.create", znode, "", changes)
+		a.recordOutside(znode, events.RemoteCreate{Path: znode}, changes)
 	}
 }
 
@@ -83,14 +85,14 @@ func (a *Assembler) explainRemoval(znode string, zxid int64) {
 // recordRemoval records why a znode is gone. An ephemeral znode was deleted by a client only if its
 // session is still alive, which is known only for the sessions of this process.
 func (a *Assembler) recordRemoval(znode string) {
-	owner, broker := a.text("zk", znode, "owner"), brokerNamedBy(znode, []byte(a.text("zk", znode, "data")))
-	switch own := a.doc.Has("session", owner); {
+	owner, broker := a.owner(znode), a.brokerAt(znode)
+	switch own := state.Sessions.Has(a.doc, owner); {
 	case own && a.hasExpired(owner, znode):
 		a.recordExpiration(owner)
-	case !own && (owner != "" || broker != "" && a.zxid(znode, "czxid") == 0):
-		a.recordOutside(env.ZkDelete, "outside.gone", znode, broker, a.tree.removal(znode))
+	case !own && (owner != "" || broker != "" && a.zxid(state.Znode(znode).Czxid()) == 0):
+		a.recordOutside(znode, events.RemoteEphemeralDeleted{Path: znode, Broker: broker}, a.tree.removal(znode))
 	default:
-		a.recordOutside(env.ZkDelete, "outside.delete", znode, "", a.tree.removal(znode))
+		a.recordOutside(znode, events.RemoteDelete{Path: znode}, a.tree.removal(znode))
 	}
 }
 
@@ -108,16 +110,24 @@ func (a *Assembler) explainRead(call *Call) {
 		for _, znode := range missing {
 			a.explainRemoval(znode, result.Zxid)
 		}
-	case findsNothing(op, result) && a.doc.Has("zk", op.Path, "owner"):
+	case findsNothing(op, result) && a.owner(op.Path) != "":
 		a.explainRemoval(op.Path, result.Zxid)
 	}
 }
 
-func (a *Assembler) recordOutside(kind env.Kind, message, znode, broker string, changes []env.Change) {
-	a.deduce(env.TraceEvent{
-		Kind: kind, Entity: znode, Msg: message, Changes: changes,
-		Args: []env.Field{env.Arg("path", znode), env.Arg("broker", broker)},
-	})
+func (a *Assembler) recordOutside(entity string, data events.Event, changes state.Changes) {
+	a.deduce(env.TraceEvent{Data: data, Entity: entity, Changes: changes})
+}
+
+// isUp reports whether a broker is running in this process.
+func (a *Assembler) isUp(broker string) bool { return state.Broker(broker).Up().Get(a.doc) }
+
+// owner returns the session of an ephemeral znode, or "".
+func (a *Assembler) owner(znode string) string { return state.Znode(znode).EphemeralOwner().Get(a.doc) }
+
+// brokerAt is like brokerNamedBy for a znode in the state document.
+func (a *Assembler) brokerAt(znode string) string {
+	return brokerNamedBy(znode, []byte(state.Znode(znode).Data().Get(a.doc)))
 }
 
 // brokerNamedBy returns the broker that /controller or a registration stands for, or "".

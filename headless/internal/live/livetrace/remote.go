@@ -5,31 +5,37 @@ package livetrace
 // what it has read from ZooKeeper or written there.
 
 import (
-	"fmt"
 	"path"
 	"slices"
 
 	"controllerscope/core/kafka"
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
 )
 
+var (
+	anyBrokerUp = state.Broker(state.Any).Up()
+	anyCzxid    = state.Znode(state.Any).Czxid()
+)
+
 // locateBrokers marks the brokers that an event shows to be in another process, or in this one.
-func (a *Assembler) locateBrokers(event *trace.Event) []env.Change {
-	var changes []env.Change
+func (a *Assembler) locateBrokers(event *trace.Event) state.Changes {
+	var changes state.Changes
 	for _, diff := range event.Diff {
-		switch p := diff.Path; {
-		case len(p) != 3 || diff.After == nil:
-		case p[0] == "broker" && p[2] == "up" && diff.After == true:
-			changes = append(changes, env.Unset("remote", p[1]))
-		case p[0] == "zk" && p[2] == "czxid":
-			broker, owner := brokerNamedBy(p[1], []byte(a.text("zk", p[1], "data"))), a.text("zk", p[1], "owner")
-			foreign := !a.doc.Has("session", owner) && (owner != "" || diff.After == remote.UnknownZxid)
-			if broker != "" && foreign && a.doc.Get("broker", broker, "up") != true {
-				changes = append(changes, env.Set(true, "remote", broker))
+		switch {
+		case diff.After == nil:
+		case anyBrokerUp.Matches(diff.Path) && anyBrokerUp.Decode(diff.After):
+			changes.Add(state.RemoteBroker(anyBrokerUp.Keys(diff.Path)[0]).Unset())
+		case anyCzxid.Matches(diff.Path):
+			znode := anyCzxid.Keys(diff.Path)[0]
+			broker, owner := a.brokerAt(znode), a.owner(znode)
+			foreign := !state.Sessions.Has(a.doc, owner) && (owner != "" || diff.After == remote.UnknownZxid)
+			if broker != "" && foreign && !a.isUp(broker) {
+				changes.Add(state.RemoteBroker(broker).Set(true))
 			}
 		}
 	}
@@ -39,7 +45,7 @@ func (a *Assembler) locateBrokers(event *trace.Event) []env.Change {
 // learnFromController records the changes that a request reveals, unless its sender has been replaced.
 func (a *Assembler) learnFromController(o *Observation) {
 	header := o.Request.Header()
-	stored, _ := zkdata.DecodeControllerEpoch([]byte(a.text("zk", zkdata.ControllerEpochPath, "data")))
+	stored, _ := zkdata.DecodeControllerEpoch([]byte(state.Znode(zkdata.ControllerEpochPath).Data().Get(a.doc)))
 	if header.ControllerEpoch < max(stored, a.remoteEpoch) ||
 		a.tree.isOwnRegistration(zkdata.BrokerIDPath(header.ControllerID)) {
 		return
@@ -57,7 +63,7 @@ func (a *Assembler) learnFromController(o *Observation) {
 		}
 	case request.UpdateMetadata:
 		// Each broker gets the same updates at its own pace, so following several would go back and forth.
-		if informant != "" && informant != fmt.Sprint(o.arg("to")) {
+		if informant != "" && informant != o.recipient() {
 			return
 		}
 		if informant == "" {
@@ -72,12 +78,12 @@ func (a *Assembler) learnFromController(o *Observation) {
 
 // forgetOtherTopics removes the topics that were deleted while no broker here was listening. A broker
 // that registers is sent all the partitions that exist.
-func (a *Assembler) forgetOtherTopics(update request.UpdateMetadata) []env.Change {
+func (a *Assembler) forgetOtherTopics(update request.UpdateMetadata) state.Changes {
 	var topics []string
 	for _, p := range update.Partitions {
 		topics = append(topics, p.Topic)
 	}
-	var changes []env.Change
+	var changes state.Changes
 	_, missing := a.tree.compare(zkdata.TopicsPath, topics)
 	for _, znode := range missing {
 		changes = append(changes, a.tree.removal(znode)...)
@@ -88,35 +94,27 @@ func (a *Assembler) forgetOtherTopics(update request.UpdateMetadata) []env.Chang
 func (a *Assembler) learnBrokers(live []string) {
 	added, missing := a.tree.compare(zkdata.BrokerIDsPath, live)
 	for _, znode := range slices.DeleteFunc(added, a.tree.isOwnRegistration) {
-		a.recordOutside(env.ZkCreate, "outside.listed", znode, path.Base(znode), unreadChanges(znode))
+		a.recordOutside(znode, events.RemoteBrokerListed{Path: znode, Broker: path.Base(znode)}, unreadChanges(znode))
 	}
 	for _, znode := range missing {
 		// The controller may not have noticed a broker of this process yet.
-		if owner := a.text("zk", znode, "owner"); !a.doc.Has("session", owner) || a.hasExpired(owner, znode) {
+		if owner := a.owner(znode); !state.Sessions.Has(a.doc, owner) || a.hasExpired(owner, znode) {
 			a.recordRemoval(znode)
 		}
 	}
 }
 
-func (a *Assembler) learnPartition(partition kafka.TopicPartition, state kafka.LeaderAndIsr, controllerEpoch int32) {
-	znode := zkdata.TopicPartitionStatePath(partition)
-	version, known := a.doc.Get("zk", znode, "version").(int64)
-	switch deleted := state.Leader == kafka.LeaderDuringDelete; {
+func (a *Assembler) learnPartition(partition kafka.TopicPartition, sent kafka.LeaderAndIsr, controllerEpoch int32) {
+	topic, znode := partition.Topic, zkdata.TopicPartitionStatePath(partition)
+	stored := state.Znode(znode)
+	version, known := stored.Version().Lookup(a.doc)
+	switch deleted := sent.Leader == kafka.LeaderDuringDelete; {
 	case deleted && known:
-		a.deduce(env.TraceEvent{
-			Kind: env.ZkDelete, Entity: partition.Topic, Msg: "outside.dropped",
-			Args: []env.Field{env.Arg("topic", partition.Topic)},
-			Changes: slices.Concat(a.tree.removal(zkdata.TopicPath(partition.Topic)),
-				a.tree.removal(zkdata.ConfigPath+"/topics/"+partition.Topic)),
-		})
-	case !deleted && (!known || int64(state.ZkVersion) > version):
-		leadership := kafka.Leadership{LeaderAndIsr: state, ControllerEpoch: controllerEpoch}
-		data := zkdata.EncodeTopicPartitionState(leadership)
-		a.deduce(env.TraceEvent{
-			Kind: env.ZkSet, Entity: partition.String(), Msg: "outside.state",
-			Args: []env.Field{env.Arg("leader", env.Int(state.Leader)), env.Arg("isr", env.Ints(state.ISR))},
-			Changes: append(unreadChanges(znode),
-				env.Set(string(data), "zk", znode, "data"), env.Set(env.Int(state.ZkVersion), "zk", znode, "version")),
-		})
+		a.recordOutside(topic, events.RemoteTopicDeleted{Topic: topic},
+			append(a.tree.removal(zkdata.TopicPath(topic)), a.tree.removal(zkdata.ConfigPath+"/topics/"+topic)...))
+	case !deleted && (!known || sent.ZkVersion > version):
+		data := zkdata.EncodeTopicPartitionState(kafka.Leadership{LeaderAndIsr: sent, ControllerEpoch: controllerEpoch})
+		a.recordOutside(partition.String(), events.RemotePartitionChanged{Leader: sent.Leader, ISR: sent.ISR},
+			append(unreadChanges(znode), stored.Data().Set(string(data)), stored.Version().Set(sent.ZkVersion)))
 	}
 }

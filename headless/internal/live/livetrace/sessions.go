@@ -4,11 +4,13 @@ package livetrace
 // expires, so the expiration is recorded when one of its ephemeral znodes is found missing.
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
@@ -16,29 +18,31 @@ import (
 
 // followSessions adds to an observation its effects on the sessions.
 func (a *Assembler) followSessions(o *Observation) {
-	var changes []env.Change
-	switch o.Msg {
-	case "world.process-ended":
-		broker := fmt.Sprint(o.arg("broker"))
-		changes = append(a.startCountdown(broker), a.abandonRequests(broker)...)
-	case "admin.broker.pause", "admin.session.cut", "admin.session.expire":
-		changes = a.startCountdown(fmt.Sprint(o.arg("broker")))
-	case "admin.broker.resume":
-		session := a.text("zk", zkdata.BrokerIDsPath+"/"+fmt.Sprint(o.arg("broker")), "owner")
-		if a.isConnected(session) {
-			changes = append(changes, env.Unset("session", session, "expires"))
+	var changes state.Changes
+	switch e := o.Data.(type) {
+	case events.ProcessExited:
+		changes = append(a.startCountdown(e.Broker), a.abandonRequests(e.Broker.String())...)
+	case events.PauseBroker:
+		changes = a.startCountdown(e.Broker)
+	case events.CutSession:
+		changes = a.startCountdown(e.Broker)
+	case events.ExpireSession:
+		changes = a.startCountdown(e.Broker)
+	case events.ResumeBroker:
+		if session := a.owner(zkdata.BrokerIDPath(e.Broker)); a.isConnected(session) {
+			changes.Add(countdown(session).Unset())
 		}
-	case "zk.session.heal":
-		changes = append(changes, env.Unset("session", o.IDs.Session, "expires"))
-	case "zk.session.open":
-		changes = a.forgetSessions(fmt.Sprint(o.arg("client")))
-	case "zk.session.close":
+	case events.SessionReconnected:
+		changes.Add(countdown(o.IDs.Session).Unset())
+	case events.SessionOpened:
+		changes = a.forgetSessions(e.Client)
+	case events.SessionClosed:
 		changes = a.endSession(o.IDs.Session)
-	case "zk.session.cut":
+	case events.SessionDisconnected:
 		if hasEnded(a.doc, o.IDs.Session) {
 			o.Changes = nil // the session ended before its client noticed the disconnection
 		}
-	case "zk.session.learn":
+	case events.SessionExpiryReceived:
 		if !hasEnded(a.doc, o.IDs.Session) {
 			a.recordExpiration(o.IDs.Session)
 		}
@@ -46,35 +50,36 @@ func (a *Assembler) followSessions(o *Observation) {
 	o.Changes = append(o.Changes, changes...)
 }
 
+func countdown(session string) state.Leaf[int64] { return state.Session(session).ExpiresAtMS() }
+
 func hasEnded(doc *trace.Document, session string) bool {
-	state := doc.Get("session", session, "state")
-	return state == "expired" || state == "closed"
+	current := state.Session(session).State().Get(doc)
+	return current == state.SessionExpired || current == state.SessionClosed
 }
 
 func (a *Assembler) isConnected(session string) bool {
-	return a.text("session", session, "state") == "connected" && !a.burst.interrupted[session]
+	return state.Session(session).State().Get(a.doc) == state.SessionConnected && !a.burst.interrupted[session]
 }
 
 func (a *Assembler) sessionsOf(client string) []string {
-	return slices.DeleteFunc(a.doc.Names("session"), func(session string) bool {
-		return a.text("session", session, "client") != client
+	return slices.DeleteFunc(state.Sessions.Names(a.doc), func(session string) bool {
+		return state.Session(session).Client().Get(a.doc) != client
 	})
 }
 
 func (a *Assembler) ephemeralsOf(session string) []string {
 	return slices.DeleteFunc(append(a.tree.list(zkdata.BrokerIDsPath), zkdata.ControllerPath), func(znode string) bool {
-		return a.text("zk", znode, "owner") != session
+		return a.owner(znode) != session
 	})
 }
 
 // startCountdown estimates when the session of a broker that has stopped its heartbeats will expire.
 // It ignores a session without ephemeral znodes, whose end would never be noticed.
-func (a *Assembler) startCountdown(broker string) []env.Change {
-	var changes []env.Change
-	for _, session := range a.sessionsOf(broker) {
-		if len(a.ephemeralsOf(session)) > 0 && !a.doc.Has("session", session, "expires") {
-			timeoutMS, _ := a.doc.Get("session", session, "timeout").(int64)
-			changes = append(changes, env.Set(a.current.TimeMS+timeoutMS, "session", session, "expires"))
+func (a *Assembler) startCountdown(broker kafka.BrokerID) state.Changes {
+	var changes state.Changes
+	for _, session := range a.sessionsOf(broker.String()) {
+		if len(a.ephemeralsOf(session)) > 0 && !countdown(session).Exists(a.doc) {
+			changes.Add(countdown(session).Set(a.current.TimeMS + int64(state.Session(session).TimeoutMS().Get(a.doc))))
 		}
 	}
 	return changes
@@ -82,12 +87,12 @@ func (a *Assembler) startCountdown(broker string) []env.Change {
 
 // hasExpired reports whether the end of a session is why one of its ephemeral znodes is missing.
 func (a *Assembler) hasExpired(session, missing string) bool {
-	if a.isConnected(session) && !a.doc.Has("session", session, "expires") {
+	if a.isConnected(session) && !countdown(session).Exists(a.doc) {
 		return false // ZooKeeper would have closed the connection
 	}
 	// An operator may delete /controller to cut the wait short, which leaves the registration.
 	return missing != zkdata.ControllerPath || a.burst.expired[session] ||
-		!a.burst.staysRegistered(a.text("session", session, "client"), a.current)
+		!a.burst.staysRegistered(state.Session(session).Client().Get(a.doc), a.current)
 }
 
 // explainRegistration records that a broker's earlier session has expired, if a new session
@@ -97,55 +102,56 @@ func (a *Assembler) explainRegistration(o *Observation) {
 		if op.Kind != zk.Create || result.Err != zk.OK {
 			continue
 		}
-		if owner := a.text("zk", op.Path, "owner"); a.doc.Has("session", owner, "expires") {
+		if owner := a.owner(op.Path); countdown(owner).Exists(a.doc) {
 			a.recordExpiration(owner)
 		}
 	}
 }
 
 func (a *Assembler) recordExpiration(session string) {
-	client := a.text("session", session, "client")
+	client := state.Session(session).Client().Get(a.doc)
 	a.deduce(env.TraceEvent{
-		Kind: env.SessionExpire, Entity: "session " + client, Msg: "zk.session.expire",
+		Data:    events.SessionExpired{Client: client},
+		Entity:  "session " + client,
 		IDs:     env.IDs{Session: session},
-		Args:    []env.Field{env.Arg("client", client)},
-		Changes: append(a.endSession(session), env.Set("expired", "session", session, "state")),
+		Changes: append(a.endSession(session), state.Session(session).State().Set(state.SessionExpired)),
 	})
 }
 
 // endSession returns the changes that remove a session's countdown, ephemeral znodes and watches.
-func (a *Assembler) endSession(session string) []env.Change {
-	changes := []env.Change{env.Unset("session", session, "expires")}
+func (a *Assembler) endSession(session string) state.Changes {
+	changes := state.Changes{countdown(session).Unset()}
 	for _, znode := range a.ephemeralsOf(session) {
-		changes = append(changes, env.Unset("zk", znode))
+		changes.Add(state.Znode(znode).Unset())
 	}
-	a.doc.Walk(func(watch env.Path, _ any) bool {
-		if watch[len(watch)-1] == session {
-			changes = append(changes, env.Unset(watch...))
+	watches := state.Watch(state.Any, state.Any, session)
+	a.doc.Walk(func(watch state.Path, _ any) bool {
+		if watches.Matches(watch) {
+			changes.Add(state.Node{Path: watch}.Unset())
 		}
 		return true
-	}, "watch")
+	}, state.Watches.Path...)
 	return changes
 }
 
 // forgetSessions removes the earlier sessions of a client that no longer matter.
-func (a *Assembler) forgetSessions(client string) []env.Change {
-	var changes []env.Change
+func (a *Assembler) forgetSessions(client string) state.Changes {
+	var changes state.Changes
 	for _, session := range a.sessionsOf(client) {
 		if len(a.ephemeralsOf(session)) == 0 {
-			changes = append(append(changes, a.endSession(session)...), env.Unset("session", session))
+			changes = append(append(changes, a.endSession(session)...), state.Session(session).Unset())
 		}
 	}
 	return changes
 }
 
 // abandonRequests removes the Kafka requests that only a broker that has exited kept track of.
-func (a *Assembler) abandonRequests(broker string) []env.Change {
-	var changes []env.Change
-	for _, channel := range a.doc.Names("lane") {
+func (a *Assembler) abandonRequests(broker string) state.Changes {
+	var changes state.Changes
+	for _, channel := range state.Requests.Names(a.doc) {
 		from, to, _ := strings.Cut(channel, ">")
-		if from == broker || to == broker && a.doc.Get("broker", from, "up") != true {
-			changes = append(changes, env.Unset("lane", channel))
+		if from == broker || to == broker && !a.isUp(from) {
+			changes.Add(state.Requests.At(channel).Unset())
 		}
 	}
 	return changes
@@ -154,5 +160,5 @@ func (a *Assembler) abandonRequests(broker string) []env.Change {
 // isAbandoned reports whether the sender of a request exited just as the request was delivered.
 func (a *Assembler) isAbandoned(delivery *Observation) bool {
 	_, id, _ := strings.Cut(delivery.Entity, " ")
-	return len(delivery.Causes) > 0 && !a.doc.Has("lane", delivery.Thread, id)
+	return len(delivery.Causes) > 0 && !state.Request(delivery.Thread, id).Exists(a.doc)
 }

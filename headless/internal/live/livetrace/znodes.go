@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/trace"
 	"controllerscope/core/trace/remote"
@@ -30,15 +30,15 @@ func newTree(doc *trace.Document) *tree {
 	return &tree{doc: doc, children: map[string]map[string]bool{}, seen: map[string]int64{}}
 }
 
-func (t *tree) has(znode string) bool { return t.doc.Has("zk", znode) }
+func (t *tree) has(znode string) bool { return state.Znodes.Has(t.doc, znode) }
 
 // index takes note of the znodes that an event has created or deleted.
 func (t *tree) index(event *trace.Event) {
 	for _, diff := range event.Diff {
-		if diff.Path[0] != "zk" || diff.Path[2] != "czxid" {
+		if !anyCzxid.Matches(diff.Path) {
 			continue
 		}
-		for znode := diff.Path[1]; len(znode) > 1; znode = path.Dir(znode) {
+		for znode := anyCzxid.Keys(diff.Path)[0]; len(znode) > 1; znode = path.Dir(znode) {
 			t.link(path.Dir(znode), znode, t.has(znode) || t.children[znode] != nil)
 		}
 	}
@@ -86,19 +86,19 @@ func (t *tree) advance(znode string, zxid int64) bool {
 }
 
 // callChanges returns the changes that the result of a session's request reveals.
-func (t *tree) callChanges(call *Call, session string) []env.Change {
-	var changes []env.Change
+func (t *tree) callChanges(call *Call, session string) state.Changes {
+	var changes state.Changes
 	for op, result := range call.operations() {
 		changes = append(changes, t.operationChanges(op, result, session)...)
 	}
 	if call.Op.Kind.IsWrite() && call.Result.Err == zk.OK && call.Result.Zxid > t.lastWrite {
 		t.lastWrite = call.Result.Zxid
-		changes = append(changes, env.Set(env.Zxid(t.lastWrite), "zxid"))
+		changes.Add(state.LastZxid.Set(state.TagZxid(t.lastWrite)))
 	}
 	return changes
 }
 
-func (t *tree) operationChanges(op zk.Op, result zk.Result, session string) []env.Change {
+func (t *tree) operationChanges(op zk.Op, result zk.Result, session string) state.Changes {
 	switch {
 	case findsNothing(op, result), op.Kind == zk.Delete && result.Err == zk.OK:
 		if t.advance(op.Path, result.Zxid) {
@@ -121,8 +121,8 @@ func findsNothing(op zk.Op, result zk.Result) bool {
 	return result.Err == zk.NoNode && (op.Kind == zk.Get || op.Kind == zk.Exists || op.Kind == zk.Children)
 }
 
-func (t *tree) listChanges(parent string, result zk.Result) []env.Change {
-	var changes []env.Change
+func (t *tree) listChanges(parent string, result zk.Result) state.Changes {
+	var changes state.Changes
 	added, missing := t.compare(parent, result.Children)
 	for _, znode := range append(added, parent) {
 		if !t.has(znode) && !t.isOwnRegistration(znode) && t.advance(znode, result.Zxid) {
@@ -141,12 +141,13 @@ func (t *tree) listChanges(parent string, result zk.Result) []env.Change {
 // it proves nothing, because the list may predate the end of the broker's session.
 func (t *tree) isOwnRegistration(znode string) bool {
 	broker := path.Base(znode)
-	return path.Dir(znode) == zkdata.BrokerIDsPath && t.doc.Has("broker", broker) && !remote.IsBroker(t.doc, broker)
+	return path.Dir(znode) == zkdata.BrokerIDsPath && state.Brokers.Has(t.doc, broker) &&
+		!remote.IsBroker(t.doc, broker)
 }
 
 // removal returns the changes that delete a subtree.
-func (t *tree) removal(znode string) []env.Change {
-	changes := []env.Change{env.Unset("zk", znode)}
+func (t *tree) removal(znode string) state.Changes {
+	changes := state.Changes{state.Znode(znode).Unset()}
 	for _, child := range t.list(znode) {
 		changes = append(changes, t.removal(child)...)
 	}
@@ -154,43 +155,40 @@ func (t *tree) removal(znode string) []env.Change {
 }
 
 // unreadChanges describes a znode of which only the name is known.
-func unreadChanges(znode string) []env.Change {
-	return []env.Change{
-		env.Set(remote.UnknownZxid, "zk", znode, "czxid"),
-		env.Set(remote.UnknownZxid, "zk", znode, "mzxid"),
+func unreadChanges(znode string) state.Changes {
+	return state.Changes{
+		state.Znode(znode).Czxid().Set(remote.UnknownZxid),
+		state.Znode(znode).Mzxid().Set(remote.UnknownZxid),
 	}
 }
 
 // createChanges describes a new znode. A create response has no Stat, so the timestamps are unknown.
-func createChanges(op zk.Op, result zk.Result, session string) []env.Change {
+func createChanges(op zk.Op, result zk.Result, session string) state.Changes {
 	stat := zk.Stat{Czxid: result.Zxid, Mzxid: result.Zxid, Pzxid: result.Zxid}
-	changes := append([]env.Change{env.Unset("zk", result.Path)}, contentChanges(result.Path, stat, op.Data)...)
+	changes := append(state.Changes{state.Znode(result.Path).Unset()}, contentChanges(result.Path, stat, op.Data)...)
 	if op.Mode == zk.Ephemeral || op.Mode == zk.EphemeralSequential {
-		changes = append(changes, env.Set(session, "zk", result.Path, "owner"))
+		changes.Add(state.Znode(result.Path).EphemeralOwner().Set(session))
 	}
 	return changes
 }
 
 // contentChanges describes the Stat and data of a znode, omitting unknown timestamps.
-func contentChanges(znode string, stat zk.Stat, data []byte) []env.Change {
-	leaf := func(name string, value any) env.Change { return env.Set(value, "zk", znode, name) }
-	var owner, text any
-	if stat.EphemeralOwner != 0 {
-		owner = ownerOf(stat)
-	}
-	if data != nil {
-		text = string(data)
-	}
-	changes := []env.Change{
-		leaf("version", env.Int(stat.Version)), leaf("cversion", env.Int(stat.Cversion)),
-		leaf("aversion", env.Int(stat.Aversion)), leaf("czxid", env.Zxid(stat.Czxid)),
-		leaf("mzxid", env.Zxid(stat.Mzxid)), leaf("pzxid", env.Zxid(stat.Pzxid)),
-		leaf("owner", owner), leaf("data", text),
+func contentChanges(znode string, stat zk.Stat, data []byte) state.Changes {
+	node := state.Znode(znode)
+	changes := state.Changes{
+		node.Version().Set(stat.Version),
+		node.Cversion().Set(stat.Cversion),
+		node.Aversion().Set(stat.Aversion),
+		node.Czxid().Set(state.TagZxid(stat.Czxid)),
+		node.Mzxid().Set(state.TagZxid(stat.Mzxid)),
+		node.Pzxid().Set(state.TagZxid(stat.Pzxid)),
+		node.EphemeralOwner().SetIf(stat.EphemeralOwner != 0, ownerOf(stat)),
+		node.Data().SetIf(data != nil, string(data)),
 	}
 	if stat.Ctime != 0 {
-		changes = append(changes, leaf("ctime", env.Time(stat.Ctime)), leaf("mtime", env.Time(stat.Mtime)))
+		changes.Add(node.Ctime().Set(state.TagTime(stat.Ctime)), node.Mtime().Set(state.TagTime(stat.Mtime)))
 	}
 	return changes
 }
 
-func ownerOf(stat zk.Stat) string { return env.Session(int64(stat.EphemeralOwner)) }
+func ownerOf(stat zk.Stat) string { return state.TagSession(int64(stat.EphemeralOwner)) }

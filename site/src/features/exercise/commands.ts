@@ -28,7 +28,7 @@ const lastOutput = computed(() => {
   const [from = 0, to] = view.value?.screen.ends.slice(-2) ?? [];
   if (!recording || to === undefined) return '';
   const command = view.value!.work.commands.at(-1)!;
-  const events = recording.trace.steps.slice(from + 1, to + 1);
+  const events = recording.trace.events.slice(from + 1, to + 1);
   return events.flatMap((event) => printedLines(recording, event, command)).join('\n');
 });
 

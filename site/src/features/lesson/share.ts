@@ -20,7 +20,7 @@ function embedCode(title: string): string {
 
 async function sandboxURL({ trace }: Recording): Promise<string> {
   const run = { setup: String(trace.setup), seed: trace.seed, script: trace.script };
-  const fragment = await encodeRunLink({ run }, trace.steps.at(-1)?.hash ?? '');
+  const fragment = await encodeRunLink({ run }, trace.events.at(-1)?.hash ?? '');
   return new URL(`${pageConfig.home}sandbox/${fragment}`, pageURL).href;
 }
 

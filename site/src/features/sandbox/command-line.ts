@@ -2,8 +2,9 @@
 
 import { computed } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
-import type { TraceEvent } from '../../engine/event.ts';
+import { isEvent, statePath, zkRequests } from '../../engine/event.ts';
 import type { Recording } from '../../engine/recording.ts';
+import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent, formatTags } from '../../lib/format.ts';
 import type { Content } from '../../ui/template.ts';
 import { Prompt, promptOutput } from './prompt.ts';
@@ -37,14 +38,15 @@ export const commandLine = new Prompt({ run, complete });
 
 /** Returns what the operator's terminal would print for an event. */
 export function printedLines(recording: Recording, event: TraceEvent, script: string): string[] {
-  const { key, args } = event.msg ?? {};
-  if (key === 'admin.tool.line') return [formatTags(String(args?.line))];
-  if (key === 'admin.refused') return [formatTags(String(args?.why))];
-  if (key === 'admin.answer' && args?.result !== 'NONE') return [describeEvent(event)];
-  if (!script.startsWith('zk ') || args?.client !== 'admin' || !args.code) return [];
-  if (args.code !== 'OK') return [describeEvent(event)];
-  if (key !== 'zk.get') return [];
-  return [fullValue(recording.docAt(event.i).state, ['zk', event.entity!])];
+  if (isEvent(event, 'ToolPrinted')) return [formatTags(event.args.line)];
+  if (isEvent(event, 'AdminErrorExplained')) return [formatTags(event.args.message)];
+  if (isEvent(event, 'AdminResponseReceived') && event.args.error !== 'NONE')
+    return [describeEvent(event)];
+  if (!script.startsWith('zk ') || !isEvent(event, ...zkRequests)) return [];
+  if (event.args.client !== 'admin') return [];
+  if (event.args.code !== 'OK') return [describeEvent(event)];
+  if (event.name !== 'ZkGetData') return [];
+  return [fullValue(recording.docAt(event.index).state, statePath('zk', event.args.path))];
 }
 
 const output = computed(() => {
@@ -52,7 +54,7 @@ const output = computed(() => {
   if (!recording || latestEntries.value.at(-1) !== currentEntry.value) return '';
   return latestEntries.value
     .flatMap(({ from, eventCount, script }) =>
-      recording.trace.steps
+      recording.trace.events
         .slice(from, eventCount)
         .flatMap((event) => printedLines(recording, event, script)),
     )

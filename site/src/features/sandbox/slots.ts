@@ -83,7 +83,7 @@ function suggestions(): Content {
 }
 
 function violations(): Content {
-  const names = currentSnapshot.value?.event?.invariants?.join(', ');
+  const names = currentSnapshot.value?.event?.violations?.join(', ');
   return names ? html`<p class="error">${t('sandbox.violated', { names })}</p>` : nothing;
 }
 

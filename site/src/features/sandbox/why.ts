@@ -23,7 +23,7 @@ function allCauses(recording: Recording, event: number): number[] {
 export function reasons(recording: Recording, steps: Step[], path: string[], at: number): string[] {
   const writer = lastWriteTo(recording, path, at);
   if (!writer) return [];
-  const causes = allCauses(recording, writer.i);
+  const causes = allCauses(recording, writer.index);
   const titles: string[] = [];
   let next = 0;
   for (const { to, title } of steps) {

@@ -54,7 +54,7 @@ function traceDownloads(name: string, { trace }: Recording): Download[] {
   const saveMarkdown = async (): Promise<void> => {
     try {
       await loadTraceMessages();
-      downloadText(`${name}.md`, toMarkdown(document.title, trace.hash, trace.steps));
+      downloadText(`${name}.md`, toMarkdown(document.title, trace.hash, trace.events));
     } catch (error) {
       status.value = { message: errorMessage(error) };
     }

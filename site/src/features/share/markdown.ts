@@ -1,6 +1,6 @@
 // Exports trace events as a Markdown table.
 
-import type { TraceEvent } from '../../engine/event.ts';
+import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent, formatSeconds } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
 
@@ -14,12 +14,12 @@ function tableRow(...cells: string[]): string {
 
 export function toMarkdown(name: string, hash: string, events: readonly TraceEvent[]): string {
   const rows = events.map((event) => {
-    const time = formatSeconds(event.vtime_ms);
-    return tableRow(String(event.i), time, event.lane, event.kind, describeEvent(event));
+    const time = formatSeconds(event.timeMs);
+    return tableRow(String(event.index), time, event.thread, event.name, describeEvent(event));
   });
   return [
     `# ${name}\n\n${t('share.markdownHeader', { n: events.length, hash })}\n\n`,
-    tableRow('event', 'time (s)', 'thread', 'kind', t('share.markdownDescription')),
+    tableRow('event', 'time (s)', 'thread', 'name', t('share.markdownDescription')),
     tableRow('--:', '--:', '--', '--', '--'),
     ...rows,
   ].join('');

@@ -35,6 +35,6 @@ test('a run and its history survive a round trip', async () => {
 });
 
 test('corrupt data and cyclic histories are rejected', async () => {
-  assert.equal(await decodeRunLink(new URLSearchParams('v=3&k=!')), undefined);
+  assert.equal(await decodeRunLink(new URLSearchParams('v=4&k=!')), undefined);
   assert.equal(await roundTrip({ run, history: [[0, 0, '', '', '']], current: 0 }), undefined);
 });

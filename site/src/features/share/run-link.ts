@@ -3,8 +3,8 @@
 
 import type * as engine from '../../engine/client.ts';
 
-/** Raise this when the payload or the hash of a state changes its meaning. */
-const linkVersion = 3;
+/** Raise this when the payload, a command or the hash of a state changes its meaning. */
+const linkVersion = 4;
 
 async function transform(
   bytes: Uint8Array,

@@ -12,7 +12,7 @@ test('traces that differ only in zxid numbering are equal', () => {
 
 test('changed and extra events are located', () => {
   const left = makeRecording({}, {});
-  assert.deepEqual(findDivergence(left, makeRecording({}, { kind: 'zk.delete' })), {
+  assert.deepEqual(findDivergence(left, makeRecording({}, { name: 'ZkDelete' })), {
     left: 1,
     right: 1,
   });

@@ -10,16 +10,16 @@ export interface Divergence {
 
 export function findDivergence(left: Recording, right: Recording): Divergence | undefined {
   const [leftEvents, rightEvents] = [normalizeEvents(left), normalizeEvents(right)];
-  const indexByID = new Map(right.trace.steps.map((event, i) => [event.id, i]));
-  for (const event of left.trace.steps) {
+  const indexByID = new Map(right.trace.events.map((event, i) => [event.id, i]));
+  for (const event of left.trace.events) {
     const other = indexByID.get(event.id);
-    if (other === undefined || leftEvents[event.i] !== rightEvents[other]) {
-      return { left: event.i, right: other ?? -1 };
+    if (other === undefined || leftEvents[event.index] !== rightEvents[other]) {
+      return { left: event.index, right: other ?? -1 };
     }
   }
-  const leftIDs = new Set(left.trace.steps.map((event) => event.id));
+  const leftIDs = new Set(left.trace.events.map((event) => event.id));
   return right.length > left.length
-    ? { left: -1, right: right.trace.steps.findIndex((event) => !leftIDs.has(event.id)) }
+    ? { left: -1, right: right.trace.events.findIndex((event) => !leftIDs.has(event.id)) }
     : undefined;
 }
 
@@ -29,8 +29,8 @@ export function findDivergence(left: Recording, right: Recording): Divergence | 
  */
 function normalizeEvents(recording: Recording): string[] {
   const seen = new Map<string, string>();
-  return recording.trace.steps.map((event) =>
-    JSON.stringify([event.kind, event.entity, event.msg, event.diff]).replace(
+  return recording.trace.events.map((event) =>
+    JSON.stringify([event.name, event.entity, event.args, event.diff]).replace(
       /(zxid|session|corr):(0x[0-9a-f]+|\d+)|time:\d+/g,
       (tag, kind: string | undefined) => {
         if (!seen.has(tag)) seen.set(tag, `${kind ?? 'time'}#${seen.size}`);

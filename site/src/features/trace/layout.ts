@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { pageFrame } from '../../app/frame.ts';
 import * as engine from '../../engine/client.ts';
-import type { TraceEvent } from '../../engine/event.ts';
+import type { TraceEvent } from '../../gen/trace.ts';
 import { downloadText } from '../../lib/download.ts';
 import { describeEvent } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
@@ -44,7 +44,7 @@ function chooser(): TemplateResult {
 }
 
 function fileTools(trace: OpenTrace): TemplateResult {
-  const { steps: events, core, hash } = trace.recording.trace;
+  const { events, engine: version, hash } = trace.recording.trace;
   const marked = expectedEvents.value.length;
   const saveMarkdown = (): void => downloadText('trace.md', toMarkdown(trace.name, hash, events));
   const close = (): void => {
@@ -53,7 +53,7 @@ function fileTools(trace: OpenTrace): TemplateResult {
   };
   return html`<section class="trace-file" aria-label=${trace.name}>
     <h2>${trace.name}</h2>
-    <p>${t('trace.summary', { n: events.length, core, hash })}</p>
+    <p>${t('trace.summary', { n: events.length, version, hash })}</p>
     ${comparison(trace)}
     <div class="button-row">
       ${filePicker(t('trace.compare'), openFile)}
@@ -88,13 +88,13 @@ async function saveRegressionScript({ recording, name }: OpenTrace): Promise<voi
 }
 
 /** Renders the inspector's checkbox that adds an event to the regression script. */
-export function expectCheckbox({ i }: TraceEvent): Content {
+export function expectCheckbox({ index }: TraceEvent): Content {
   if (!canRerun()) return nothing;
   return html`<label>
     <input
       type="checkbox"
-      .checked=${expectedEvents.value.includes(i)}
-      @change=${() => toggleExpected(i)}
+      .checked=${expectedEvents.value.includes(index)}
+      @change=${() => toggleExpected(index)}
     />
     ${t('trace.expect')}
   </label>`;

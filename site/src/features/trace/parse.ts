@@ -24,6 +24,6 @@ export function parseTraceFile(text: string): Recording {
   if (!first?.startsWith('{') || !second?.startsWith('{')) {
     return new Recording(decodeTrace(parseJSON(text, 0)));
   }
-  const [head, ...steps] = lines.flatMap((line, i) => (line.trim() ? [parseJSON(line, i)] : []));
-  return new Recording(decodeTrace({ ...(head as object), steps }));
+  const [head, ...events] = lines.flatMap((line, i) => (line.trim() ? [parseJSON(line, i)] : []));
+  return new Recording(decodeTrace({ ...(head as object), events }));
 }

@@ -2,9 +2,9 @@
 
 import { signal } from '@preact/signals-core';
 import * as engine from '../../engine/client.ts';
-import { affects, type TraceEvent } from '../../engine/event.ts';
+import { ANY, affects } from '../../engine/event.ts';
 import type { Recording } from '../../engine/recording.ts';
-import type { Diff, Value } from '../../gen/trace.ts';
+import type { Diff, TraceEvent, Value } from '../../gen/trace.ts';
 import { formatPath } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
 import { parseJSONObject } from '../../lib/json.ts';
@@ -57,9 +57,10 @@ function candidateExpectations(change: Diff): string[] {
   ) {
     return [];
   }
-  const node = `${change.path[0]}[${change.path[1]}]`;
-  if (affects(change, 'zk') && change.after === undefined) return [`not exists(${node})`];
-  const data = affects(change, 'zk') && last === 'data' ? parseJSONObject(change.after) : undefined;
+  if (affects(change, 'zk') && change.after === undefined) {
+    return [`not exists(${formatPath(change.path.slice(0, 2))})`];
+  }
+  const data = affects(change, 'zk', ANY, 'data') ? parseJSONObject(change.after) : undefined;
   if (data) {
     return Object.entries(data).flatMap(([field, value]) => {
       const text = literal(value);
@@ -88,21 +89,20 @@ async function verifiedExpectations(event: TraceEvent, at: number): Promise<stri
  */
 function uniqueCondition(recording: Recording, i: number): string | undefined {
   const event = recording.event(i)!;
-  const required = new Set(['step.msg', 'step.entity']);
+  const required = new Set(['event.name', 'event.entity']);
   const attributes: [string, (event: TraceEvent) => Value | undefined][] = [
-    ['step.msg', (event) => event.msg?.key],
-    ['step.kind', (event) => event.kind],
-    ['step.entity', (event) => event.entity],
-    ['step.lane', (event) => event.lane],
-    ...Object.keys(event.msg?.args ?? {}).map(
+    ['event.name', (event) => event.name],
+    ['event.entity', (event) => event.entity],
+    ['event.thread', (event) => event.thread],
+    ...Object.keys(event.args ?? {}).map(
       (k): [string, (event: TraceEvent) => Value | undefined] => [
-        `step.args.${k}`,
-        (event) => event.msg?.args?.[k],
+        `event.args.${k}`,
+        (event) => event.args?.[k],
       ],
     ),
   ];
   let ambiguous: TraceEvent[] = [];
-  for (let k = i - 1; k >= 0 && recording.event(k)!.lane !== 'admin'; k--) {
+  for (let k = i - 1; k >= 0 && recording.event(k)!.thread !== 'admin'; k--) {
     ambiguous.push(recording.event(k)!);
   }
   const parts: string[] = [];
@@ -138,9 +138,9 @@ export async function regressionScript(recording: Recording, name: string): Prom
   const lines = linesOf(script);
   const insertions = new Map<number, string[]>();
   for (const i of expectedEvents.value) {
-    const probe = await engine.execute(inputs, i, 'expect step.i >= 0');
+    const probe = await engine.execute(inputs, i, 'expect event.index >= 0');
     const precedingLines = linesOf(probe.inputs.script).slice(0, -1);
-    const isMidCommand = /^until step\.i >= \d+$/.test(precedingLines.at(-1) ?? '');
+    const isMidCommand = /^until event\.index >= \d+$/.test(precedingLines.at(-1) ?? '');
     const lineIndex = isMidCommand ? precedingLines.length - 1 : precedingLines.length;
     const condition = uniqueCondition(recording, i);
     if (

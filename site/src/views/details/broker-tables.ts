@@ -2,9 +2,9 @@
 
 import { sortedEntries } from '../../engine/document.ts';
 import { statePath } from '../../engine/event.ts';
-import type { State, Summary } from '../../gen/state.ts';
+import type { Role, State, Summary } from '../../gen/state.ts';
 import { formatSeconds } from '../../lib/format.ts';
-import { t, tDynamic } from '../../lib/i18n.ts';
+import { t } from '../../lib/i18n.ts';
 import { brokerText, processName, valueAt, valueText } from './labels.ts';
 import type { Path } from './selection.ts';
 import type { Link, Table } from './table.ts';
@@ -29,7 +29,7 @@ function brokerTable(state: State, summary: Summary): Table {
     ],
     rows: sortedEntries(state.broker).map(([id, broker]) => {
       const stateName = summary.brokers?.[id]?.state ?? broker.state;
-      const offset = state.clock?.[id];
+      const offset = state.clockSkew?.[id];
       return {
         cells: [
           processName(id),
@@ -40,7 +40,10 @@ function brokerTable(state: State, summary: Summary): Table {
           },
           link(state, statePath('broker', id, 'epoch')),
           link(state, statePath('broker', id, 'controllerEpoch')),
-          link(state, statePath('notices', id, '/config/changes', 'last')),
+          link(
+            state,
+            statePath('notificationListener', id, '/config/changes', 'lastExecutedChange'),
+          ),
         ],
       };
     }),
@@ -67,6 +70,10 @@ function configTable(state: State, summary: Summary): Table {
   return { title: 'details.configs', columns, rows };
 }
 
+function roleText(role: Role = 'idle'): string {
+  return t(`scene.role.${role === 'idle' ? 'none' : role}`);
+}
+
 function replicaTable(state: State, summary: Summary): Table {
   const controller = summary.primary ?? '';
   return {
@@ -83,14 +90,12 @@ function replicaTable(state: State, summary: Summary): Table {
         cells: [
           t('details.replicaName', { partition, id }),
           {
-            text: tDynamic(
-              `scene.role.${state.broker?.[id]?.replica?.[partition]?.role ?? 'none'}`,
-            ),
+            text: roleText(state.broker?.[id]?.replica?.[partition]?.role),
             path: statePath('broker', id, 'replica', partition),
           },
           brokerText(state.broker?.[id]?.replica?.[partition]?.leader),
           t(inISR ? 'value.yes' : 'value.no'),
-          link(state, statePath('ctx', controller, 'replicaStates', `${partition}·${id}`)),
+          link(state, statePath('context', controller, 'replicaStates', `${partition}@${id}`)),
         ],
       })),
     ),

@@ -5,7 +5,7 @@ import { compareNatural, sortedEntries } from '../../engine/document.ts';
 import { statePath } from '../../engine/event.ts';
 import type { Controller, ControllerSummary, State, Summary } from '../../gen/state.ts';
 import { formatBrokerEpoch } from '../../lib/format.ts';
-import { t, tDynamic } from '../../lib/i18n.ts';
+import { t } from '../../lib/i18n.ts';
 import { brokerText, listText, processName, threadName, valueText } from './labels.ts';
 import type { Position } from './position.ts';
 import type { Table } from './table.ts';
@@ -22,11 +22,11 @@ export function controllerTables(position: Position, summary: Summary): Table[] 
 
 function threadTable({ state, recording, at }: Position, summary: Summary): Table {
   // The state has only the ID of the event being processed. The trace has its name.
-  const lastTaken = (id: string): string | undefined =>
+  const lastStarted = (id: string): string | undefined =>
     recording.findLast(
       at,
       0,
-      ({ kind, lane }) => kind === 'event.take' && lane === `${id}.controller`,
+      ({ name, thread }) => name === 'EventStarted' && thread === `${id}.controller`,
     )?.entity;
   return {
     title: 'details.controllers',
@@ -37,22 +37,27 @@ function threadTable({ state, recording, at }: Position, summary: Summary): Tabl
       t('panel.queue.processing'),
       t('details.queue'),
     ],
-    rows: sortedEntries(state.ctl).map(([id, controller]) => {
-      const queued = sortedEntries(state.queue?.[id]).map(([, event]) => String(event.name));
+    rows: sortedEntries(state.controller).map(([id, controller]) => {
+      const queued = sortedEntries(state.queue?.[id]).map(([, event]) => event.name);
       const held = state.hold?.[id] || state.hold?.[`${id}.controller`];
       return {
         cells: [
           processName(id),
           {
             text: roleText(controller, summary.controllers?.[id]),
-            path: statePath('ctl', id, 'isActive'),
+            path: statePath('controller', id, 'isActive'),
           },
           controller.isActive
-            ? { text: valueText(state.ctx?.[id]?.epoch), path: statePath('ctx', id, 'epoch') }
+            ? {
+                text: valueText(state.context?.[id]?.epoch),
+                path: statePath('context', id, 'epoch'),
+              }
             : undefined,
           {
-            text: controller.event ? (lastTaken(id) ?? t('details.busy')) : t('value.none'),
-            path: statePath('ctl', id, 'event'),
+            text: controller.currentEvent
+              ? (lastStarted(id) ?? t('details.busy'))
+              : t('value.none'),
+            path: statePath('controller', id, 'currentEvent'),
             warning: held ? t('details.held') : undefined,
           },
           { text: listText(queued), path: statePath('queue', id) },
@@ -78,12 +83,12 @@ function requestTable(state: State): Table {
       t('scene.field.controller-epoch'),
       t('scene.field.epoch'),
     ],
-    rows: sortedEntries(state.lane).flatMap(([channel, requests]) =>
+    rows: sortedEntries(state.request).flatMap(([channel, requests]) =>
       sortedEntries(requests).map(([id, request]) => ({
         cells: [
-          { text: valueText(request.kind), path: statePath('lane', channel, id) },
+          { text: valueText(request.api), path: statePath('request', channel, id) },
           threadName(channel),
-          tDynamic(`details.request.${request.state}`),
+          request.state && t(`details.request.${request.state}`),
           request.controllerEpoch,
           formatBrokerEpoch(request.brokerEpoch ?? ''),
         ],
@@ -93,21 +98,24 @@ function requestTable(state: State): Table {
 }
 
 function partitionTable(state: State, { primary: id = '' }: Summary): Table {
-  const cache = state.ctx?.[id];
+  const cache = state.context?.[id];
   return {
     title: 'details.partitions',
     columns: [t('details.partition'), t('details.state'), t('details.assigned'), 'Leader', 'ISR'],
     rows: sortedEntries(cache?.partitionAssignments).map(([name, { replicas }]) => {
       const leadership = cache?.partitionLeadershipInfo?.[name];
-      const path = statePath('ctx', id, 'partitionLeadershipInfo', name);
+      const path = statePath('context', id, 'partitionLeadershipInfo', name);
       return {
         cells: [
           name,
           {
             text: valueText(cache?.partitionStates?.[name]),
-            path: statePath('ctx', id, 'partitionStates', name),
+            path: statePath('context', id, 'partitionStates', name),
           },
-          { text: valueText(replicas), path: statePath('ctx', id, 'partitionAssignments', name) },
+          {
+            text: valueText(replicas),
+            path: statePath('context', id, 'partitionAssignments', name),
+          },
           { text: brokerText(leadership?.leader), path },
           { text: valueText(leadership?.isr), path },
         ],

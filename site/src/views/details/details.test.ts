@@ -16,15 +16,15 @@ for (const topic of ['common', 'ui']) {
 }
 
 test('broker epochs are decimal and other zxids are hexadecimal', () => {
-  assert.equal(valueText('zxid:0x19', ['ctx', '0', 'liveBrokerEpochs', '1']), '25');
+  assert.equal(valueText('zxid:0x19', ['context', '0', 'liveBrokerEpochs', '1']), '25');
   assert.equal(valueText({ brokerEpoch: 'zxid:0x19' }), 'brokerEpoch: 25');
   assert.equal(valueText('zxid:0x19', ['zk', '/controller_epoch', 'czxid']), '0x19');
 });
 
 test('paths are spelled out', () => {
-  assert.equal(pathName(['lane', '0>1', 'r4']), 'Broker 0 → Broker 1 › request › #4');
+  assert.equal(pathName(['request', '0>1', 'r4']), 'Broker 0 → Broker 1 › request › #4');
   assert.equal(
-    pathName(['ctx', '0', 'replicaStates', 'orders-0·1']),
+    pathName(['context', '0', 'replicaStates', 'orders-0@1']),
     'Broker 0 › controller cache › replicaStates › orders-0 on broker 1',
   );
 });
@@ -49,17 +49,17 @@ test('a collapsed table keeps warnings and changes', () => {
 });
 
 test('arrows lead from the sender to the receiver', () => {
-  const msg = { key: '', args: { client: '2' } };
+  const args = { client: '2' };
   const { trace } = makeRecording(
-    { kind: 'zk.read', msg },
-    { kind: 'watch.fire', msg },
-    { kind: 'req.send', lane: '0>1' },
-    { kind: 'req.deliver', lane: '0>1' },
-    { kind: 'resp', lane: '0>1' },
-    { kind: 'event.take', lane: '0.controller' },
+    { name: 'ZkGetData', args },
+    { name: 'WatchFired', args },
+    { name: 'RequestSent', thread: '0>1' },
+    { name: 'RequestDelivered', thread: '0>1' },
+    { name: 'RequestCompleted', thread: '0>1' },
+    { name: 'EventStarted', thread: '0.controller' },
   );
   assert.deepEqual(
-    trace.steps.map((event) => endpoints(event).join('>')),
+    trace.events.map((event) => endpoints(event).join('>')),
     ['2>zk', 'zk>2', '0>1', '1>1', '1>0', '0>0'],
   );
 });

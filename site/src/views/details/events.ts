@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
-import type { TraceEvent } from '../../engine/event.ts';
+import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent, formatSeconds } from '../../lib/format.ts';
 import { type MessageKey, t } from '../../lib/i18n.ts';
 import { goToEvent } from '../../state/player.ts';
@@ -16,7 +16,7 @@ const pageSize = 100;
 
 /** Returns the events of the whole run that match the search. */
 export function matchingEvents({ recording, at, last }: Position): TraceEvent[] {
-  const events = recording.trace.steps.slice(0, Math.max(at, last) + 1);
+  const events = recording.trace.events.slice(0, Math.max(at, last) + 1);
   return searchText.value ? events.filter((event) => matchesSearch(searchableText(event))) : events;
 }
 
@@ -24,12 +24,12 @@ export function matchingEvents({ recording, at, last }: Position): TraceEvent[] 
 function listedEvents(position: Position): TraceEvent[] {
   const { recording, from, to, at } = position;
   if (searchText.value || at <= from || at > to) return matchingEvents(position);
-  return recording.trace.steps.slice(from + 1, to + 1);
+  return recording.trace.events.slice(from + 1, to + 1);
 }
 
 function searchableText(event: TraceEvent): string {
-  const violation = event.invariants?.length ? t('details.violation') : '';
-  return [describeEvent(event), threadName(event.lane), event.kind, event.entity, violation].join(
+  const violation = event.violations?.length ? t('details.violation') : '';
+  return [describeEvent(event), threadName(event.thread), event.name, event.entity, violation].join(
     ' ',
   );
 }
@@ -43,36 +43,38 @@ export function pagedEvents(
   if (events.length === 0) return html`<p class="details-note">${t('details.empty')}</p>`;
   const current = Math.max(
     0,
-    events.findLastIndex((event) => event.i <= position.at),
+    events.findLastIndex((event) => event.index <= position.at),
   );
   // Pages are counted from the end, where a step opens, so that the first page shown is full.
   const end = events.length - Math.floor((events.length - 1 - current) / pageSize) * pageSize;
   const start = Math.max(0, end - pageSize);
   const pageLink = (label: MessageKey, target: TraceEvent | undefined): Content =>
     target
-      ? html`<button class="details-more" @click=${() => goToEvent(target.i)}>${t(label)}</button>`
+      ? html`<button class="details-more" @click=${() => goToEvent(target.index)}>
+          ${t(label)}
+        </button>`
       : nothing;
   return html`${pageLink('details.earlier', events[start - 1])}
   ${renderPage(events.slice(start, end))} ${pageLink('details.later', events[end])}`;
 }
 
 export function eventTitle(event: TraceEvent): string {
-  return t('details.eventTitle', { n: event.i, s: formatSeconds(event.vtime_ms) });
+  return t('details.eventTitle', { n: event.index, s: formatSeconds(event.timeMs) });
 }
 
 export function eventSummary(event: TraceEvent): TemplateResult {
   return html`<span class="details-sentence">${describeEvent(event)}</span>
-    <span class="details-origin">${threadName(event.lane)} · ${eventTitle(event)}</span>
-    ${event.invariants?.length ? html`<b class="details-warning">${t('details.violation')}</b>` : nothing}`;
+    <span class="details-origin">${threadName(event.thread)} · ${eventTitle(event)}</span>
+    ${event.violations?.length ? html`<b class="details-warning">${t('details.violation')}</b>` : nothing}`;
 }
 
 export function eventList(position: Position): TemplateResult {
   const item = (event: TraceEvent): TemplateResult =>
     html`<li>
       <button
-        data-event=${event.i}
-        aria-current=${event.i === position.at}
-        @click=${() => inspectEvent(event.i)}
+        data-event=${event.index}
+        aria-current=${event.index === position.at}
+        @click=${() => inspectEvent(event.index)}
       >
         ${eventSummary(event)}
       </button>
@@ -83,7 +85,7 @@ export function eventList(position: Position): TemplateResult {
       listedEvents(position),
       (page) =>
         html`<ol class="details-events">
-          ${repeat(page, (event) => event.i, item)}
+          ${repeat(page, (event) => event.index, item)}
         </ol>`,
     )}`;
 }

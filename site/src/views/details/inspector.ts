@@ -5,9 +5,8 @@ import { signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { ref } from 'lit-html/directives/ref.js';
 import { explain, lastWriteTo } from '../../engine/causes.ts';
-import type { TraceEvent } from '../../engine/event.ts';
 import type { Recording } from '../../engine/recording.ts';
-import type { Diff } from '../../gen/trace.ts';
+import type { Diff, TraceEvent } from '../../gen/trace.ts';
 import { describeEvent } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
 import type { Content } from '../../ui/template.ts';
@@ -101,7 +100,7 @@ function causeList(chain: TraceEvent[], onSelect?: (index: number) => void): Tem
   if (chain.length === 0) return html`<p>${t('details.noCause')}</p>`;
   const item = (event: TraceEvent): TemplateResult =>
     onSelect
-      ? html`<li><button @click=${() => onSelect(event.i)}>${eventSummary(event)}</button></li>`
+      ? html`<li><button @click=${() => onSelect(event.index)}>${eventSummary(event)}</button></li>`
       : html`<li>${eventSummary(event)}</li>`;
   const omitted = chain.length - maxCauses - 1;
   return html`<ol class="details-causes">

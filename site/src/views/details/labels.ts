@@ -1,8 +1,9 @@
 // Turns the identifiers and values of the state document into text for the Details view.
 
-import type { State } from '../../gen/state.ts';
+import { ANY, isUnder } from '../../engine/event.ts';
+import type { Broker, Replica, State } from '../../gen/state.ts';
 import { formatBrokerEpoch, formatReplica, formatTags } from '../../lib/format.ts';
-import { t, tDynamic } from '../../lib/i18n.ts';
+import { t } from '../../lib/i18n.ts';
 import type { Path } from './selection.ts';
 
 /** Names a broker, ZooKeeper, the operator or a standalone ZooKeeper client. */
@@ -21,30 +22,25 @@ export function threadName(id: string): string {
 }
 
 /** The top-level fields that are keyed by process or channel and have a translated name. */
-const ownedFields: readonly string[] = [
+const ownedFields = [
   'batch',
   'channel',
   'config',
-  'ctl',
-  'ctx',
+  'context',
+  'controller',
   'handler',
-  'lane',
   'metric',
-  'notices',
+  'notificationListener',
   'queue',
+  'request',
   'timer',
 ] satisfies (keyof State)[];
 
-const kafkaNames = new Map([
-  ['psm', 'PartitionStateMachine'],
-  ['rsm', 'ReplicaStateMachine'],
+const kafkaNames = new Map<string, string>([
   ['leo', 'logEndOffset'],
   ['hw', 'highWatermark'],
-  ['last', 'lastExecutedChange'],
-  ['meta', 'metadataCache'],
-  ['owner', 'ephemeralOwner'],
-  ['active', 'activeControllerId'],
-]);
+  ['metadata', 'metadataCache'],
+] satisfies [keyof (Broker & Replica), string][]);
 
 export function fieldName(key: string): string {
   return kafkaNames.get(key) ?? formatReplica(formatTags(key));
@@ -54,11 +50,13 @@ export function fieldName(key: string): string {
 export function pathNames(path: Path): [owner: string, field: string] {
   const [root = '', owner = '', ...rest] = path;
   // Queued events and requests have serial numbers such as "e19" and "r4".
-  if (rest[0] && (root === 'queue' || root === 'lane')) rest[0] = `#${rest[0].slice(1)}`;
+  if (rest[0] && (isUnder(path, 'queue') || isUnder(path, 'request')))
+    rest[0] = `#${rest[0].slice(1)}`;
   let head = path.slice(0, 2).map(formatTags);
-  if (root === 'zk') head = [owner];
-  if (root === 'broker') head = [processName(owner)];
-  if (ownedFields.includes(root)) head = [threadName(owner), tDynamic(`details.path.${root}`)];
+  if (isUnder(path, 'zk')) head = [owner];
+  if (isUnder(path, 'broker')) head = [processName(owner)];
+  const owned = ownedFields.find((field) => field === root);
+  if (owned) head = [threadName(owner), t(`details.path.${owned}`)];
   return [head.join(' › '), rest.map(fieldName).join(' › ')];
 }
 
@@ -79,8 +77,8 @@ export function valueText(value: unknown, path: Path = []): string {
       .join(', ');
   }
   const text = String(value);
-  if (path[0] === 'ctl' && path[2] === 'event') return `#${text.slice(1)}`;
-  const isEpoch = path[0] !== 'zk' && path.some((key) => /epoch/i.test(key));
+  if (isUnder(path, 'controller', ANY, 'currentEvent')) return `#${text.slice(1)}`;
+  const isEpoch = !isUnder(path, 'zk') && path.some((key) => /epoch/i.test(key));
   return formatTags(isEpoch ? formatBrokerEpoch(text) : text);
 }
 

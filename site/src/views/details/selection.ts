@@ -1,7 +1,8 @@
 // The reader's choices in the Details view: the open tab, the search text and the inspected item.
 
 import { signal } from '@preact/signals-core';
-import { isUnder, type TraceEvent } from '../../engine/event.ts';
+import { isUnder } from '../../engine/event.ts';
+import type { TraceEvent } from '../../gen/trace.ts';
 import { goToEvent } from '../../state/player.ts';
 import type { Content } from '../../ui/template.ts';
 

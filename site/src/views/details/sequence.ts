@@ -5,37 +5,27 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { causesOf } from '../../engine/causes.ts';
 import { compareNatural } from '../../engine/document.ts';
-import type { TraceEvent } from '../../engine/event.ts';
-import type { Kind } from '../../gen/trace.ts';
+import { isEvent, zkRequests } from '../../engine/event.ts';
+import type { TraceEvent } from '../../gen/trace.ts';
 import { describeEvent } from '../../lib/format.ts';
 import { t } from '../../lib/i18n.ts';
 import { screenReaderText } from '../../ui/controls.ts';
 import { classNames, cssVars } from '../../ui/template.ts';
+import { bookkeeping } from './bookkeeping.ts';
 import { matchingEvents, pagedEvents } from './events.ts';
 import { processName } from './labels.ts';
 import type { Position } from './position.ts';
 import { inspectEvent } from './selection.ts';
 
-/** Bookkeeping that would bury the messages. The Events tab still lists it. */
-const omittedKinds = new Set<Kind>([
-  'ctx.set',
-  'event.put',
-  'event.done',
-  'req.batch',
-  'sm.move',
-  'timer.set',
-  'watch.arm',
-]);
-
 /** Returns an event's sender and receiver, which are the same process unless it is a message. */
-export function endpoints({ lane, kind, msg }: TraceEvent): [string, string] {
-  const [sender = '', receiver = sender] = lane.split('>').map((id) => id.split('.')[0]);
-  const client = msg?.args?.client;
-  if (client !== undefined && kind === 'watch.fire') return ['zk', String(client)];
-  if (client !== undefined && kind.startsWith('zk.')) return [String(client), 'zk'];
-  if (kind === 'resp') return [receiver, sender];
-  if (kind === 'req.send') return [sender, receiver];
-  return kind === 'req.drop' ? [sender, sender] : [receiver, receiver];
+export function endpoints(event: TraceEvent): [string, string] {
+  const [sender = '', receiver = sender] = event.thread.split('>').map((id) => id.split('.')[0]);
+  if (isEvent(event, 'WatchFired')) return ['zk', event.args.client];
+  if (isEvent(event, ...zkRequests)) return [event.args.client, 'zk'];
+  if (isEvent(event, 'RequestCompleted')) return [receiver, sender];
+  if (isEvent(event, 'RequestSent', 'ControlRequestSent')) return [sender, receiver];
+  if (isEvent(event, 'RequestLost', 'ConnectionRefused')) return [sender, sender];
+  return [receiver, receiver];
 }
 
 function lifelines(events: TraceEvent[]): string[] {
@@ -46,12 +36,12 @@ function lifelines(events: TraceEvent[]): string[] {
 
 export function sequenceDiagram(position: Position): TemplateResult {
   const events = matchingEvents(position).filter(
-    (event) => event.i === position.at || !omittedKinds.has(event.kind),
+    (event) => event.index === position.at || !bookkeeping.has(event.name),
   );
   const processes = lifelines(events);
   const causes = causesOf(position.recording, position.at);
   const row = (event: TraceEvent): TemplateResult =>
-    sequenceRow(position, processes, event, causes.has(event.i));
+    sequenceRow(position, processes, event, causes.has(event.index));
   return pagedEvents(
     position,
     events,
@@ -62,7 +52,7 @@ export function sequenceDiagram(position: Position): TemplateResult {
           ${processes.map((id) => html`<span>${processName(id)}</span>`)}
         </div>
         <ol>
-          ${repeat(page, (event) => event.i, row)}
+          ${repeat(page, (event) => event.index, row)}
         </ol>
       </div>`,
   );
@@ -76,15 +66,15 @@ function sequenceRow(
 ): TemplateResult {
   const ends = endpoints(event);
   const [from = 0, to = 0] = ends.map((id) => processes.indexOf(id));
-  const isCurrent = event.i === position.at;
-  const inStep = position.from < event.i && event.i <= position.to;
+  const isCurrent = event.index === position.at;
+  const inStep = position.from < event.index && event.index <= position.to;
   return html`<li class=${classNames({ 'sequence-step': inStep })}>
     <button
       class=${classNames({ 'sequence-cause': isCause || isCurrent })}
-      data-event=${event.i}
+      data-event=${event.index}
       aria-current=${isCurrent}
       ${cssVars({ '--left': Math.min(from, to), '--span': Math.abs(to - from) })}
-      @click=${() => inspectEvent(event.i)}
+      @click=${() => inspectEvent(event.index)}
     >
       ${screenReaderText([...new Set(ends)].map(processName).join(' → '))}
       <span class="sequence-label">${describeEvent(event)}</span>

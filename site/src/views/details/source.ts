@@ -2,7 +2,7 @@
 // that the event violates. site/build/details.go generates the data, which is loaded on first use.
 
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { TraceEvent } from '../../engine/event.ts';
+import type { EventName, TraceEvent } from '../../gen/trace.ts';
 import { fetchJSON } from '../../lib/fetch.ts';
 import { t } from '../../lib/i18n.ts';
 import { pageConfig } from '../../lib/page-config.ts';
@@ -11,7 +11,9 @@ import type { Content } from '../../ui/template.ts';
 import { breakable } from './table.ts';
 
 interface Reference {
-  messages: Record<string, { function: string; lines?: number[]; method?: string; url?: string }>;
+  events: Partial<
+    Record<EventName, { function: string; lines: number[]; method?: string; url?: string }>
+  >;
   functions: Record<string, { file: string; line: number; text: string }>;
   invariants: Record<string, string>;
 }
@@ -19,7 +21,7 @@ interface Reference {
 const reference = lazy(() => fetchJSON<Reference>(pageConfig.details));
 
 export function violations(event: TraceEvent): TemplateResult[] {
-  return (event.invariants ?? []).map(
+  return (event.violations ?? []).map(
     (name) =>
       html`<p>
         <b class="details-warning">${t('details.violation')}</b>
@@ -30,22 +32,22 @@ export function violations(event: TraceEvent): TemplateResult[] {
 
 export function sourceCode(event: TraceEvent): Content {
   const data = reference();
-  const message = data?.messages[event.msg?.key ?? ''];
-  const source = message && data?.functions[message.function];
-  if (!message || !source) return nothing;
+  const emitter = data?.events[event.name];
+  const source = emitter && data?.functions[emitter.function];
+  if (!emitter || !source) return nothing;
   const lines = source.text
     .split('\n')
     .map((line, i) =>
-      message.lines?.includes(i) ? html`<mark>${`${line}\n`}</mark>` : `${line}\n`,
+      emitter.lines.includes(i) ? html`<mark>${`${line}\n`}</mark>` : `${line}\n`,
     );
   const kafkaLink = html`<p>
     ${t('details.kafkaSource')}
-    <a href=${message.url ?? nothing} target="_blank" rel="noreferrer"
-      >${breakable(message.method ?? '')}</a
+    <a href=${emitter.url ?? nothing} target="_blank" rel="noreferrer"
+      >${breakable(emitter.method ?? '')}</a
     >
   </p>`;
   return html`<h3>${t('details.source')}</h3>
-    ${message.url ? kafkaLink : nothing}
+    ${emitter.url ? kafkaLink : nothing}
     <details>
       <summary>${breakable(`${source.file}:${source.line}`)}</summary>
       <pre tabindex="0">${lines}</pre>

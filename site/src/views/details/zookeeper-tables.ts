@@ -3,9 +3,16 @@
 
 import { compareNatural, sortedEntries, sortedKeys } from '../../engine/document.ts';
 import { statePath } from '../../engine/event.ts';
-import type { CacheEntry, Leadership, State, Summary } from '../../gen/state.ts';
+import type {
+  CacheEntry,
+  Controller,
+  ControllerContext,
+  Leadership,
+  State,
+  Summary,
+} from '../../gen/state.ts';
 import { formatBrokerEpoch, formatSeconds, formatTags } from '../../lib/format.ts';
-import { t, tDynamic } from '../../lib/i18n.ts';
+import { t } from '../../lib/i18n.ts';
 import { parseJSONObject } from '../../lib/json.ts';
 import { brokerText, listText, processName, valueAt, valueText } from './labels.ts';
 import type { Cell, Table } from './table.ts';
@@ -119,7 +126,9 @@ function assignmentText(partitions: Assignments): string {
 
 function cachedAssignments(state: State, controller: string): Map<string, Assignments> {
   const byTopic = new Map<string, Assignments>();
-  for (const [name, { replicas }] of sortedEntries(state.ctx?.[controller]?.partitionAssignments)) {
+  for (const [name, { replicas }] of sortedEntries(
+    state.context?.[controller]?.partitionAssignments,
+  )) {
     const dash = name.lastIndexOf('-');
     const topic = name.slice(0, dash);
     if (!byTopic.has(topic)) byTopic.set(topic, []);
@@ -151,8 +160,8 @@ function cacheText(
   const value = valueAt(state, source);
   if (value === undefined || value === -1) return t('value.none');
   const [, , field, topic = ''] = source;
-  switch (field) {
-    case 'active':
+  switch (field as keyof (Controller & ControllerContext)) {
+    case 'activeControllerId':
       return processName(String(value));
     case 'liveBrokerEpochs':
       return brokerEpochText(value);
@@ -182,9 +191,12 @@ function sessionTable(state: State, nowMs: number): Table {
       cells: [
         processName(session.client ?? ''),
         formatTags(id),
-        { text: tDynamic(`details.session.${session.state}`), path: statePath('session', id) },
-        seconds(session.timeout ?? 0),
-        session.expires === undefined ? undefined : seconds(session.expires - nowMs),
+        {
+          text: t(`details.session.${session.state ?? 'connected'}`),
+          path: statePath('session', id),
+        },
+        seconds(session.timeoutMs ?? 0),
+        session.expiresAtMs === undefined ? undefined : seconds(session.expiresAtMs - nowMs),
       ],
     })),
   };
@@ -200,12 +212,12 @@ function readTable(state: State): Table {
       t('details.watchEvents'),
     ],
     rows: sortedEntries(state.client).flatMap(([name, client]) =>
-      sortedEntries(client.sees).map(([path, result]) => ({
+      sortedEntries(client.lastRead).map(([path, result]) => ({
         cells: [
           processName(name),
           path,
-          { text: valueText(result), path: statePath('client', name, 'sees', path) },
-          client.heard?.[path] ?? 0,
+          { text: valueText(result), path: statePath('client', name, 'lastRead', path) },
+          client.notifications?.[path] ?? 0,
         ],
       })),
     ),

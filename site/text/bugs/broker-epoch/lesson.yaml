@@ -31,9 +31,9 @@ runs:
           controller: [brokers]
           messages: []
         claims:
-          - 1 in ctx[0].liveBrokers
+          - 1 in context[0].liveBrokers
       - id: returns
-        at: step.args.state = RUNNING
+        at: event.args.state = RUNNING
         show:
           messages: [write /brokers/ids/1 request]
         claims:
@@ -60,7 +60,7 @@ runs:
     steps:
       - id: again
         section: fixed
-        from: step.args.state = RUNNING
+        from: event.args.state = RUNNING
       - id: outcome
         at: end
         show:

@@ -17,7 +17,7 @@ runs:
       topic create orders [1,2]
       until idle
       zk delete /controller
-      until ctx[1].partitionStates[orders-0] = NewPartition
+      until context[1].partitionStates[orders-0] = NewPartition
       hold 1.controller
       until idle
       release 0.controller
@@ -27,16 +27,16 @@ runs:
       until idle
     steps:
       - id: replaced
-        from: step.msg = admin.release
+        from: event.name = Release
         show:
           znodes: [/brokers/topics/orders/partitions/0/state]
           partitions: [orders]
           writes: [orders-0]
           controller: [epoch]
         claims:
-          - ctl[0].isActive and ctl[1].isActive
+          - controller[0].isActive and controller[1].isActive
       - id: writes
-        at: step.msg = psm.stored
+        at: event.name = LeadersStored
         show:
           messages: [write /brokers/topics/orders/partitions/0/state request]
         claims:
@@ -48,8 +48,8 @@ runs:
         claims:
           - writes[orders-0].ok = false
         happens:
-          - step.msg = psm.failed
-          - step.msg = broker.fenced.controllerEpoch
+          - event.name = PartitionStateChangeFailed
+          - event.name = StaleControllerEpoch
   - id: fixed
     setup: |
       cluster brokers=0,1,2
@@ -63,7 +63,7 @@ runs:
     steps:
       - id: again
         section: fixed
-        from: step.msg = admin.release
+        from: event.name = Release
       - id: outcome
         at: end
         show:
@@ -72,4 +72,4 @@ runs:
           - not (writes[orders-0].ok = false)
           - zk[/brokers/topics/orders/partitions/0/state].data.controller_epoch = 2
         happens:
-          - step.msg = controller.moved
+          - event.name = ControllerMoved

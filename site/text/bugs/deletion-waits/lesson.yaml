@@ -16,7 +16,7 @@ runs:
     script: &script |
       hold net.0>2
       reassign orders-0 [2]
-      until step.msg = admin.answer
+      until event.name = AdminResponseReceived
       clock +1s
       topic delete orders
       clock +1s
@@ -24,26 +24,26 @@ runs:
       until idle
     steps:
       - id: moving
-        at: step.msg = admin.answer
+        at: event.name = AdminResponseReceived
         show:
           znodes: [/admin/delete_topics/orders]
           partitions: [orders]
           controller: [reassignments, deletions]
           messages: []
         claims:
-          - orders-0 in ctx[0].partitionsBeingReassigned
+          - orders-0 in context[0].partitionsBeingReassigned
       - id: deleted
-        at: step.msg = broker.deleted
+        at: event.name = ReplicaDeleted
         show:
           messages: [StopReplica @1]
         claims:
-          - orders in ctx[0].topicsWithDeletionStarted
+          - orders in context[0].topicsWithDeletionStarted
       - id: leaked
         at: end
         show:
           messages: [StopReplica @2]
         claims:
-          - orders-0 in ctx[0].partitionsBeingReassigned
+          - orders-0 in context[0].partitionsBeingReassigned
           - not zk[/brokers/topics/orders]
   - id: fixed
     setup: |
@@ -60,16 +60,16 @@ runs:
     steps:
       - id: again
         section: fixed
-        from: step.msg = deletion.queue
+        from: event.name = DeletionQueued
         claims:
-          - orders in ctx[0].topicsIneligibleForDeletion
-          - not orders in ctx[0].topicsWithDeletionStarted
+          - orders in context[0].topicsIneligibleForDeletion
+          - not orders in context[0].topicsWithDeletionStarted
       - id: outcome
         at: end
         show:
           messages: [StopReplica @2]
         claims:
-          - not (orders-0 in ctx[0].partitionsBeingReassigned)
+          - not (orders-0 in context[0].partitionsBeingReassigned)
           - not zk[/brokers/topics/orders]
         happens:
-          - step.msg = reassign.done
+          - event.name = ReassignmentCompleted

@@ -19,7 +19,7 @@ runs:
       until idle
     steps:
       - id: paused
-        at: step.msg = admin.answer
+        at: event.name = AdminResponseReceived
         show:
           znodes: [/brokers/ids/1]
           partitions: [orders]
@@ -29,7 +29,7 @@ runs:
         claims:
           - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
       - id: expired
-        at: step.msg = rsm.stored
+        at: event.name = IsrRemovalsStored
         show:
           messages: [watch /brokers/ids]
         claims:
@@ -42,8 +42,8 @@ runs:
           - writes[orders-0].ok = false
           - zk[/brokers/ids/1]
         happens:
-          - step.msg = broker.offline
-          - step.msg = response.offlineDirs
+          - event.name = PartitionMarkedOffline
+          - event.name = OfflineDirsUpdated
   - id: fixed
     setup: |
       cluster brokers=0,1,2
@@ -57,7 +57,7 @@ runs:
     steps:
       - id: again
         section: fixed
-        from: step.msg = rsm.stored
+        from: event.name = IsrRemovalsStored
       - id: outcome
         at: end
         show:

@@ -26,14 +26,14 @@ runs:
           controller: [brokers]
           brokers: [metadata]
         claims:
-          - ctx[0].partitionStates[orders-0] = OfflinePartition
+          - context[0].partitionStates[orders-0] = OfflinePartition
       - id: stale
         at: end
         show:
           messages: [watch /brokers/ids]
         claims:
-          - 2 in broker[0].meta.brokers
-          - not 2 in ctx[0].liveBrokers
+          - 2 in broker[0].metadata.brokers
+          - not 2 in context[0].liveBrokers
   - id: fixed
     setup: |
       cluster brokers=0,1,2
@@ -56,4 +56,4 @@ runs:
         show:
           messages: [watch /brokers/ids, UpdateMetadata]
         claims:
-          - not (2 in broker[0].meta.brokers)
+          - not (2 in broker[0].metadata.brokers)

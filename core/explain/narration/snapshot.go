@@ -1,0 +1,113 @@
+package narration
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/server"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/trace"
+	"controllerscope/core/trace/remote"
+)
+
+// This file answers questions about the cluster at one event.
+
+// snapshot is the cluster at one event.
+type snapshot struct {
+	*trace.Document
+	toolRunning  bool   // whether a Kafka command-line tool has started and not exited
+	reconnecting string // the broker that the last command lets reconnect to ZooKeeper
+}
+
+func (s *snapshot) apply(event *trace.Event) {
+	s.Apply(event)
+	if event.IsCommand() && s.isLive() {
+		s.toolRunning, s.reconnecting = false, "" // a canceled command never reports its end
+	}
+	switch e := event.Data.(type) {
+	case events.RunTool:
+		s.toolRunning = true
+	case events.ToolExited:
+		s.toolRunning = false
+	case events.ResumeBroker:
+		s.reconnecting = e.Broker.String()
+	case events.HealSession:
+		s.reconnecting = e.Broker.String()
+	case events.ExpireSession:
+		s.reconnecting = e.Broker.String()
+	}
+}
+
+// where returns the children of a node that pass a test, in display order.
+func (s snapshot) where(node state.Node, keep func(name string) bool) []string {
+	var kept []string
+	for _, name := range s.Names(node.Path...) {
+		if keep(name) {
+			kept = append(kept, name)
+		}
+	}
+	return sortNames(kept)
+}
+
+// isBroker reports whether a process is a broker that runs, or has run, in this cluster's process.
+func (s snapshot) isBroker(name string) bool { return state.Brokers.Has(s, name) }
+
+func (s snapshot) isClient(name string) bool { return state.Clients.Has(s, name) }
+
+func (s snapshot) isUp(broker string) bool { return state.Broker(broker).Up().Get(s) }
+
+func (s snapshot) brokerState(broker string) server.State {
+	return server.State(state.Broker(broker).State().Get(s))
+}
+
+func (s snapshot) isPaused(broker string) bool { return state.Holds.Has(s, broker) }
+
+func (s snapshot) isControllerHeld(broker string) bool {
+	return state.Holds.Has(s, broker+".controller")
+}
+
+// isActive reports whether a broker considers itself the controller.
+func (s snapshot) isActive(broker string) bool { return state.Controller(broker).IsActive().Get(s) }
+
+// isUnelected reports whether a broker considers itself the controller only because someone else
+// wrote its ID to /controller.
+func (s snapshot) isUnelected(broker string) bool {
+	return s.isActive(broker) && state.Context(broker).Epoch().Get(s) == 0
+}
+
+// controller identifies a term of a controller. The zero value means that there is none.
+type controller struct {
+	broker string
+	epoch  int32
+	czxid  string // of /controller, instead of the epoch, for a broker in another process
+}
+
+// controller returns the broker that /controller names, provided that it acts as the controller
+// or is in another process.
+func (s snapshot) controller() controller {
+	znode := state.Znode(zkdata.ControllerPath)
+	if broker := remote.Controller(s.Document); broker != "" && len(remote.Witnesses(s.Document)) > 0 {
+		return controller{broker: broker, czxid: znode.Czxid().Get(s)}
+	}
+	var data struct{ BrokerID json.Number }
+	err := json.Unmarshal([]byte(znode.Data().Get(s)), &data)
+	if broker := data.BrokerID.String(); err == nil && s.isActive(broker) {
+		return controller{broker: broker, epoch: state.Context(broker).Epoch().Get(s)}
+	}
+	return controller{}
+}
+
+// sortNames sorts in place, with "orders-2" before "orders-10", and removes duplicates.
+func sortNames(names []string) []string {
+	stem := func(name string) string { return strings.TrimRight(name, "0123456789") }
+	slices.SortFunc(names, func(a, b string) int {
+		return cmp.Or(cmp.Compare(stem(a), stem(b)), len(a)-len(b), cmp.Compare(a, b))
+	})
+	return slices.Compact(names)
+}
+
+func firstOf(names []string, limit int) []string { return slices.Clip(names[:min(len(names), limit)]) }

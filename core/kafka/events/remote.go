@@ -1,0 +1,60 @@
+package events
+
+import "controllerscope/core/kafka"
+
+// This file declares the events that the trace of a real-time cluster deduces about other processes.
+
+// RemoteCreate reports that a client in another process has created a znode.
+type RemoteCreate struct {
+	fact
+	Path string
+}
+
+// RemoteSetData reports that a client in another process has written a znode.
+type RemoteSetData struct {
+	fact
+	Path string
+}
+
+// RemoteDelete reports that a client in another process has deleted a znode.
+type RemoteDelete struct {
+	fact
+	Path string
+}
+
+// RemoteEphemeralCreated reports that a broker in another process has created /controller or its
+// registration.
+type RemoteEphemeralCreated struct {
+	fact
+	Path   string
+	Broker string
+}
+
+// RemoteEphemeralDeleted reports that an ephemeral znode of another process is gone.
+type RemoteEphemeralDeleted struct {
+	fact
+	Path   string
+	Broker string // empty if the owner is unknown
+}
+
+// RemoteBrokerListed reports that the controller lists a broker in another process as alive.
+type RemoteBrokerListed struct {
+	fact
+	Path   string
+	Broker string
+}
+
+// RemotePartitionChanged reports that a controller in another process has announced a partition's new
+// state.
+type RemotePartitionChanged struct {
+	fact
+	Leader kafka.BrokerID
+	ISR    []kafka.BrokerID
+}
+
+// RemoteTopicDeleted reports that a controller in another process has announced that a topic is being
+// deleted.
+type RemoteTopicDeleted struct {
+	fact
+	Topic string
+}

@@ -1,0 +1,134 @@
+// Package state declares the state document, the tree of values that describes a cluster at one
+// point in a trace, and gives typed access to it.
+//
+// The tree is declared once, by the structs in schema.go. Generated from them ("make generate") are
+// the path types of this package, the site's TypeScript types and the reference in
+// core/scenario/TRACE.md. Script expressions are checked against the same structs through [Schema].
+//
+// A path is built with method calls, and can then be read or written:
+//
+//	role := state.Broker("1").Replica("orders-0").Role() // broker[1].replica[orders-0].role
+//	isLeader := role.Get(doc) == state.RoleLeader
+//	change := role.Set(state.RoleFollower)
+package state
+
+import "slices"
+
+// Path addresses a value or subtree of the state document.
+type Path []string
+
+// Change sets the value at Path to After, or removes the subtree at Path if After is nil.
+type Change struct {
+	Path  Path
+	After any
+}
+
+// Changes accumulates changes to the state document.
+type Changes []Change
+
+// Add appends changes.
+func (c *Changes) Add(changes ...Change) { *c = append(*c, changes...) }
+
+// Reader is read access to a state document, such as a *trace.Document.
+type Reader interface {
+	Get(path ...string) any        // the value, or nil if path is not a leaf
+	Has(path ...string) bool       // whether there is a leaf at or below path
+	Names(path ...string) []string // the sorted names of the children
+	Count(path ...string) int      // the number of children
+}
+
+// Node is a position in the state document. Every path type embeds it.
+type Node struct{ Path Path }
+
+func (n Node) child(name string) Node { return Node{append(slices.Clip(n.Path), name)} }
+
+// Exists reports whether doc has a value at or below the node.
+func (n Node) Exists(doc Reader) bool { return doc.Has(n.Path...) }
+
+// Unset returns a change that removes the node and everything below it.
+func (n Node) Unset() Change { return Change{Path: n.Path} }
+
+// Any is a map key that stands for every key in [Node.Matches].
+const Any = "*"
+
+// Matches reports whether path is at or below the node.
+func (n Node) Matches(path Path) bool {
+	if len(path) < len(n.Path) {
+		return false
+	}
+	for i, name := range n.Path {
+		if name != Any && name != path[i] {
+			return false
+		}
+	}
+	return true
+}
+
+// Keys returns the segments of a matching path for which the node has [Any].
+func (n Node) Keys(path Path) []string {
+	var keys []string
+	for i, name := range n.Path {
+		if name == Any {
+			keys = append(keys, path[i])
+		}
+	}
+	return keys
+}
+
+// Leaf is the path of a value of type T.
+type Leaf[T any] struct{ Node }
+
+// Get returns the value in doc, or the zero value if there is none.
+func (l Leaf[T]) Get(doc Reader) T { return l.Decode(doc.Get(l.Path...)) }
+
+// Lookup is like Get, but also reports whether there is a value.
+func (l Leaf[T]) Lookup(doc Reader) (value T, ok bool) { return Decode[T](doc.Get(l.Path...)) }
+
+// Decode converts a value that belongs at this leaf, such as the old value in a trace.Diff.
+func (Leaf[T]) Decode(value any) T {
+	decoded, _ := Decode[T](value)
+	return decoded
+}
+
+// Set returns a change that stores value.
+func (l Leaf[T]) Set(value T) Change { return Change{l.Path, Encode(value)} }
+
+// SetIf is like Set if present is true, and otherwise like Unset.
+func (l Leaf[T]) SetIf(present bool, value T) Change {
+	if present {
+		return l.Set(value)
+	}
+	return l.Unset()
+}
+
+// Map is the path of a subtree whose children have arbitrary names and paths of type P.
+type Map[P ~struct{ Node }] struct{ Node }
+
+// At returns the path of a child.
+func (m Map[P]) At(key string) P { return P{m.child(key)} }
+
+// Has reports whether doc has the given child.
+func (m Map[P]) Has(doc Reader, key string) bool { return m.child(key).Exists(doc) }
+
+// Names returns the keys of the children in doc, sorted as text.
+func (m Map[P]) Names(doc Reader) []string { return doc.Names(m.Path...) }
+
+// Count returns the number of children in doc.
+func (m Map[P]) Count(doc Reader) int { return doc.Count(m.Path...) }
+
+// ProcessExit returns the changes that remove the memory of a broker's process from the document.
+// Its logs, its exit reason and its requests remain.
+func ProcessExit(broker string) Changes {
+	var changes Changes
+	local := Broker(broker)
+	for _, node := range []Node{
+		Controller(broker).Node, QueuedEvents.At(broker).Node, Context(broker).Node, Metrics.At(broker).Node,
+		Batches.At(broker).Node, Channels.At(broker).Node, Handlers.At(broker).Node, Configs.At(broker).Node,
+		NotificationListeners.At(broker).Node, BrokerConfigs.At(broker).Node, Timers.At(broker).Node,
+		local.Replicas().Node, local.Metadata().Node, local.MinISR().Node, local.Epoch().Node,
+		local.ControllerEpoch().Node, Hold(broker).Node,
+	} {
+		changes.Add(node.Unset())
+	}
+	return append(changes, local.State().Set(0), local.Up().Set(false))
+}

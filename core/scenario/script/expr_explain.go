@@ -1,0 +1,97 @@
+// This file shows why an expression is true or false, by listing the values that it reads.
+
+package script
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/redact"
+	"controllerscope/core/kafka/state"
+)
+
+// Explain returns the value of each path in the expression, without secrets. Each is on a new,
+// indented line, so the result can be appended to an error message.
+func (e *Expr) Explain(scope *Scope) string {
+	safe := *scope
+	if scope.Now != nil {
+		safe.Now = redacted{scope.Now}
+	}
+	if scope.Before != nil {
+		safe.Before = redacted{scope.Before}
+	}
+	if scope.Event != nil {
+		event := *scope.Event
+		event.Data, safe.Event = events.MapText(event.Data, redact.Text), &event
+	}
+	var lines []string
+	var visit func(n node)
+	visit = func(n node) {
+		var line string
+		switch n := n.(type) {
+		case *pathNode:
+			value := n.eval(&safe)
+			if value == nil && n.eval(scope) != nil { // it is inside a secret
+				value = redact.Placeholder
+			}
+			line = n.text + " is " + formatValue(value)
+		case *callNode:
+			if n.name == "count" {
+				line = "count(" + n.path.text + ") is " + formatValue(n.eval(scope))
+			}
+		}
+		if line = "\n    " + strings.Map(printable, line); line != "\n    " && !slices.Contains(lines, line) {
+			lines = append(lines, line)
+		}
+		for _, child := range children(n) {
+			visit(child)
+		}
+	}
+	visit(e.root)
+	return strings.Join(lines, "")
+}
+
+// Progress returns how many of the conditions in "A and B and ..." are true before the first false
+// one. The event with the most progress is the one that comes closest to matching.
+func (e *Expr) Progress(scope *Scope) int {
+	terms, _ := e.root.(andNode)
+	return max(0, slices.IndexFunc(terms, func(term node) bool { return !truthy(term.eval(scope)) }))
+}
+
+// redacted is a state document without secrets.
+type redacted struct{ state.Reader }
+
+func (r redacted) Get(path ...string) any {
+	change := state.Change{Path: path, After: r.Reader.Get(path...)}
+	event := env.TraceEvent{Data: events.ClockAdvanced{}, Changes: state.Changes{change}} // any event will do
+	return redact.TraceEvent(event).Changes[0].After
+}
+
+// formatValue formats a value for an error message. A subtree is shown by the names of its children.
+func formatValue(value any) string {
+	var text string
+	switch value := value.(type) {
+	case nil:
+		text = "none"
+	case Subtree:
+		text = "{" + strings.Join(value.Names(), ", ") + "}"
+	case string:
+		if text = value; value == "" || value == "none" {
+			text = strconv.Quote(value)
+		}
+	default:
+		var b strings.Builder
+		encoder := json.NewEncoder(&b)
+		encoder.SetEscapeHTML(false)
+		_ = encoder.Encode(value) // cannot fail on an expression's value
+		text = strings.TrimSpace(b.String())
+	}
+	if runes := []rune(text); len(runes) > excerptWidth {
+		return string(runes[:excerptWidth]) + "…"
+	}
+	return text
+}

@@ -1,0 +1,133 @@
+// This file lists the names that an expression can use, beyond what the types of the state document
+// and of the events declare.
+
+package script
+
+import (
+	"path"
+	"regexp"
+	"slices"
+
+	"controllerscope/core/kafka/controller"
+	"controllerscope/core/kafka/dynconfig"
+	"controllerscope/core/kafka/env"
+	"controllerscope/core/kafka/events"
+	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/state"
+	"controllerscope/core/kafka/zkdata"
+	"controllerscope/core/scenario/spelling"
+	"controllerscope/core/sim"
+	"controllerscope/core/zk"
+)
+
+var (
+	anyType    = &state.Type{Kind: state.AnyKind}
+	boolType   = state.TypeOf(false)
+	intType    = state.TypeOf(0)
+	stringType = state.TypeOf("")
+
+	// documentType describes the state document together with the derived root "writes".
+	documentType = &state.Type{Kind: state.StructKind, Members: slices.Concat(state.Schema.Members, []state.Member{
+		{Name: writesRoot, Type: &state.Type{Kind: state.MapKind, Key: "partition", Elem: writeStatusType}},
+	})}
+
+	// eventType describes the root "event". See eventField for the values.
+	eventType = &state.Type{Kind: state.StructKind, Members: []state.Member{
+		{Name: "name", Type: eventNameType},
+		{Name: "args", Type: &state.Type{Kind: state.MapKind, Elem: anyType}}, // see checker.argument
+		{Name: "entity", Type: stringType},
+		{Name: "thread", Type: stringType},
+		{Name: "timeMs", Type: intType},
+		{Name: "index", Type: intType},
+		{Name: "id", Type: stringType},
+		{Name: "ids", Type: state.TypeOf(env.IDs{})},
+		{Name: "causes", Type: state.TypeOf([]int{})},
+		{Name: "violations", Type: &state.Type{Kind: state.ListKind, Elem: violationType}},
+	}}
+	eventNameType = &state.Type{Kind: state.StringKind, Values: events.Names()}
+	violationType = &state.Type{Kind: state.StringKind, Values: sim.ViolationNames()}
+
+	// storedConfigType describes the field "config" of a config znode.
+	storedConfigType = &state.Type{Kind: state.MapKind, Key: "config", Elem: anyType}
+)
+
+// roots holds the words that a path can start with, apart from event, before and after.
+var roots = memberNames(documentType)
+
+// firstWords holds all the words that a path can start with.
+var firstWords = slices.Concat(roots, []string{"event", "before", "after"})
+
+// nearestRoot is spelling.Nearest for the first word of a path.
+func nearestRoot(word string) (root string, isClose bool) {
+	if word == "step" { // lessons have steps, but an expression is evaluated at an event
+		return "event", true
+	}
+	return spelling.Nearest(word, firstWords)
+}
+
+// keySets holds the kinds of map keys (see state.Type.Key) that have a fixed set of values.
+var keySets = map[string]struct {
+	noun  string
+	names []string
+}{
+	"guard":      {"guard", env.Guards()},
+	"fix":        {"fix", env.Fixes()},
+	"metric":     {"metric", controller.MetricNames()},
+	"entityType": {"entity type", zkdata.ConfigTypes()},
+	"watchKind":  {"watch kind", state.Names(zk.DataWatch, zk.ChildWatch)},
+	"batchOwner": {"batch owner", state.ControllerBatch.Values()},
+	"api":        {"request", []string{request.LeaderAndIsrAPI, request.StopReplicaAPI, request.UpdateMetadataAPI}},
+}
+
+// keyFormats holds the kinds of map keys that have a fixed form.
+var keyFormats = map[string]struct {
+	want    string
+	pattern *regexp.Regexp
+}{
+	"broker":    {"a broker ID (such as 1)", regexp.MustCompile(`^-?\d+$`)},
+	"server":    {"a ZooKeeper server (such as 1)", regexp.MustCompile(`^\d+$`)},
+	"partition": {"a partition (such as orders-0)", regexp.MustCompile(`^.+-\d+$`)},
+	"replica":   {"a replica (such as orders-0@1)", regexp.MustCompile(`^.+-\d+@\d+$`)},
+	"znode":     {"a znode path (such as /controller)", regexp.MustCompile(`^(/|(/[^/]+)+)$`)},
+	"handler":   {"a handler (such as data:/controller)", regexp.MustCompile(`^(data|child):/`)},
+	"channel":   {"a channel (such as 0>2)", regexp.MustCompile(`.>.`)},
+}
+
+// configNames holds the topic and broker configs of Kafka 2.8.2.
+var configNames = func() (names []string) {
+	for _, entry := range dynconfig.DescribeTopic(nil, dynconfig.Levels{}) {
+		names = append(names, entry.Key)
+	}
+	return append(names, dynconfig.BrokerPropertyNames("")...)
+}()
+
+// kafkaZnodes holds the JSON fields of Kafka's znodes, up to Kafka 3.9. The first match wins.
+var kafkaZnodes = []struct {
+	pattern string
+	fields  []string // besides version
+}{
+	{zkdata.ControllerPath, []string{"brokerid", "timestamp", "kraftControllerEpoch"}},
+	{zkdata.BrokerIDsPath + "/*", []string{
+		"endpoints", "features", "host", "jmx_port", "listener_security_protocol_map", "port", "rack", "timestamp",
+	}},
+	{zkdata.TopicPath("*"), []string{"partitions", "topic_id", "adding_replicas", "removing_replicas"}},
+	{zkdata.TopicPartitionsPath("*") + "/*/state", []string{
+		"leader", "leader_epoch", "isr", "controller_epoch", "leader_recovery_state",
+	}},
+	{zkdata.ConfigChangesPath + "/*", []string{"entity_path", "entity_type", "entity_name"}},
+	{zkdata.ConfigEntityPath("*", "*"), []string{"config"}},
+	{zkdata.ConfigEntityPath(zkdata.ConfigTypeUsers, "*/clients/*"), []string{"config"}},
+	{zkdata.ReassignPartitionsPath, []string{"partitions"}},
+	{zkdata.PreferredReplicaElectionPath, []string{"partitions"}},
+	{zkdata.IsrChangeNotificationPath + "/*", []string{"partitions"}},
+}
+
+// znodeFields returns the fields that Kafka stores in a znode, or nil if the znode is not Kafka's.
+func znodeFields(znode string) []string {
+	for _, known := range kafkaZnodes {
+		if matches, _ := path.Match(known.pattern, znode); matches {
+			return append(slices.Clip(known.fields), "version")
+		}
+	}
+	return nil
+}

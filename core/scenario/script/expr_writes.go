@@ -1,0 +1,73 @@
+// This file provides the paths writes[PARTITION], which say whether a producer can write. They are
+// not in the state document, but are derived from the trace when an expression reads them.
+
+package script
+
+import (
+	"slices"
+
+	"controllerscope/core/explain/availability"
+	"controllerscope/core/kafka/state"
+)
+
+const writesRoot = "writes"
+
+// writeStatus is the value of writes[PARTITION]. See availability.Status for the fields.
+type writeStatus struct {
+	OK          bool
+	Broker      int
+	Reason      outageReason
+	DownMS      int64
+	DownSeconds int64
+}
+
+var writeStatusType = state.TypeOf(writeStatus{})
+
+type outageReason string
+
+// Values implements state.Enum.
+func (outageReason) Values() []string {
+	return []string{
+		availability.NoLeader, availability.LeaderDown, availability.LeaderPaused, availability.NotLeader,
+		availability.StaleLeader, availability.LogDirOffline, availability.MinISR, availability.LeaderUnregistered,
+	}
+}
+
+// writes is a state document with one leaf writes[PARTITION] for each partition that has had a
+// leader and has not been deleted.
+type writes struct {
+	history  *availability.History
+	event    int
+	snapshot bool // the history has no past, so the length of an outage is unknown
+}
+
+func (w writes) Get(path ...string) any {
+	if len(path) != 2 {
+		return nil
+	}
+	s := w.history.At(path[1], w.event)
+	if !s.Exists {
+		return nil
+	}
+	seconds := (s.DownMS + 500) / 1000 // rounded as in the diagram
+	fields := writeStatusType.Fields(writeStatus{s.Writable, s.Broker, outageReason(s.Reason), s.DownMS, seconds})
+	if w.snapshot {
+		fields = fields[:len(fields)-2] // the durations come last
+	}
+	return state.Record(fields).Sorted()
+}
+
+func (w writes) Has(path ...string) bool { return w.Count(path...) > 0 || w.Get(path...) != nil }
+
+func (w writes) Count(path ...string) int {
+	if len(path) != 1 {
+		return 0
+	}
+	return w.history.Count(w.event)
+}
+
+func (w writes) Names(path ...string) []string {
+	return slices.DeleteFunc(w.history.Partitions(), func(partition string) bool {
+		return len(path) != 1 || !w.history.At(partition, w.event).Exists
+	})
+}

@@ -1,0 +1,74 @@
+sections:
+  - id: broken
+  - id: fixed
+runs:
+  - id: broken
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      until idle
+      topic create orders [0,2]
+      until idle
+      fix.clear-batch-on-resign off
+    script: &script |
+      hold 0.controller
+      broker kill 2
+      until idle
+      zk delete /controller
+      until event.name = ControllerElected
+      hold 1.controller
+      release 0.controller
+      until idle
+      broker kill 1
+      until idle
+    steps:
+      - id: replaced
+        at: event.name = ControllerElected
+        show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
+          partitions: [orders]
+          controller: [epoch]
+          messages: []
+        claims:
+          - controller[0].isActive and not broker[2].up
+      - id: fenced
+        at: event.name = ResignationCompleted
+        show:
+          messages: [write /brokers/topics/orders/partitions/0/state]
+        happens:
+          - event.name = ControllerMoved
+      - id: stuck
+        at: end
+        show:
+          messages: [write /controller request]
+        claims:
+          - 2 in zk[/brokers/topics/orders/partitions/0/state].data.isr
+          - controller[0].isActive
+        happens:
+          - event.args.error contains 'batch is not empty'
+  - id: fixed
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      until idle
+      topic create orders [0,2]
+      until idle
+      fix.clear-batch-on-resign on
+    script: *script
+    steps:
+      - id: again
+        section: fixed
+        from: event.name = ResignationCompleted
+      - id: outcome
+        at: end
+        show:
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+        claims:
+          - not (2 in zk[/brokers/topics/orders/partitions/0/state].data.isr)
+          - controller[0].isActive

@@ -1,0 +1,78 @@
+sections:
+  - id: broken
+  - id: fixed
+runs:
+  - id: broken
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      until idle
+      topic create orders [1,2]
+      topic create logs [0]
+      until idle
+      broker kill 1
+      until idle
+      broker start 1
+      until idle
+      produce logs-0 3
+      until idle
+      fix.rebalance-during-reassignment off
+    script: &script |
+      reassign logs-0 [2]
+      until broker[2].replica[logs-0].role = follower
+      lag 2 logs-0
+      until idle
+      clock +5m
+    steps:
+      - id: waiting
+        at: event.name = FetchingSwitched
+        show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
+          partitions: [orders, logs]
+          controller: [reassignments]
+          messages: []
+        claims:
+          - 1 in zk[/brokers/topics/orders/partitions/0/state].data.isr
+      - id: skipped
+        at: end
+        show:
+          messages: []
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 2
+          - metric[0].PreferredReplicaImbalanceCount > 0
+        happens:
+          - event.name = LeaderImbalanceChecked
+  - id: fixed
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      until idle
+      topic create orders [1,2]
+      topic create logs [0]
+      until idle
+      broker kill 1
+      until idle
+      broker start 1
+      until idle
+      produce logs-0 3
+      until idle
+      fix.rebalance-during-reassignment on
+    script: *script
+    steps:
+      - id: again
+        section: fixed
+        from: event.name = FetchingSwitched
+      - id: outcome
+        at: end
+        show:
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+        claims:
+          - not (zk[/brokers/topics/orders/partitions/0/state].data.leader = 2)
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
+          - logs-0 in context[0].partitionsBeingReassigned

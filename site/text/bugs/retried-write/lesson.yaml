@@ -1,0 +1,56 @@
+sections:
+  - id: broken
+  - id: fixed
+runs:
+  - id: broken
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      until idle
+      fix.retried-write off
+    script: &script |
+      zk lose-reply 0 /brokers/topics/orders/partitions/0/state
+      topic create orders [1,2]
+      until idle
+    steps:
+      - id: lost
+        at: event.name = ZkResponseLost
+        show:
+          znodes: [/brokers/topics/orders/partitions/0/state]
+          partitions: [orders]
+          writes: [orders-0]
+          controller: [leaders]
+          messages: [write /brokers/topics/orders/partitions/0/state request]
+        claims:
+          - zk[/brokers/topics/orders/partitions/0/state].data.leader = 1
+      - id: retried
+        at: end
+        show:
+          messages: [write /brokers/topics/orders/partitions/0/state]
+        claims:
+          - writes[orders-0].ok = false
+        happens:
+          - event.args.error contains 'NODEEXISTS'
+  - id: fixed
+    setup: |
+      cluster brokers=0,1,2
+      broker start 0
+      until idle
+      broker start 1
+      broker start 2
+      until idle
+      fix.retried-write on
+    script: *script
+    steps:
+      - id: again
+        section: fixed
+        from: event.name = ZkResponseLost
+      - id: outcome
+        at: end
+        show:
+          messages: [read /brokers/topics/orders/partitions/0/state response, LeaderAndIsr]
+        claims:
+          - not (writes[orders-0].ok = false)
