@@ -16,6 +16,7 @@ import (
 	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 	"controllerscope/core/zk"
+	"controllerscope/core/zk/zktree"
 )
 
 // Version is the engine version that is written into traces.
@@ -367,4 +368,18 @@ func (r *Run) ActiveController() string {
 		return strconv.Itoa(int(id))
 	}
 	return ""
+}
+
+// loadTree creates the simulation from Inputs.Tree, if there is one.
+func (r *Run) loadTree() error {
+	if r.inputs.Tree == "" {
+		return nil
+	}
+	tree, err := zktree.Read(r.inputs.Name+" tree", r.inputs.Tree)
+	if err != nil {
+		return err
+	}
+	config := sim.Config{Setup: sim.Setup{Props: r.inputs.Props}, Seed: r.inputs.Seed, Store: r.options.Store}
+	r.simulation, err = sim.Load(config, tree)
+	return err
 }

@@ -1,7 +1,5 @@
 package live
 
-// This file reports the state of the brokers and implements the status command.
-
 import (
 	"cmp"
 	"errors"
@@ -13,7 +11,10 @@ import (
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/server"
+	"controllerscope/core/scenario"
 )
+
+// This file reports the state of the brokers and implements the status command.
 
 // BrokerStatus describes a broker of this process.
 type BrokerStatus struct {
@@ -131,4 +132,19 @@ func (in *invocation) printBrokers(registrations map[kafka.BrokerID]string, unre
 	}
 	table.Flush()
 	in.printf("%s", &text)
+}
+
+// Operations returns the everyday operations that apply now to the brokers of this process.
+func (c *Cluster) Operations() []scenario.Operation {
+	var operations []scenario.Operation
+	for _, b := range c.Status() {
+		operations = append(operations, scenario.BrokerOperations(b.ID, scenario.BrokerCondition{
+			Running:      b.Running,
+			Paused:       b.Paused,
+			Started:      b.Running,
+			HasSession:   b.Running,
+			Disconnected: b.Cut,
+		})...)
+	}
+	return slices.DeleteFunc(operations, func(o scenario.Operation) bool { return o.Advanced })
 }
