@@ -31,9 +31,8 @@ func (s *scope) nodeFields(node string) []Item {
 }
 
 func (s *scope) roleCount(broker string, role state.Role) Item {
-	count := len(keep(s.partitions, func(partition string) bool {
-		return s.role(broker, partition) == role
-	}))
+	roleOf := s.roles(broker)
+	count := len(keep(s.partitions, func(partition string) bool { return roleOf(partition) == role }))
 	item := Item{ID: "field:" + broker + ":" + string(role) + "s", Label: s.format("field." + string(role) + "s")}
 	return s.withValue(item, []valuePart{{"plain", plain(count)}})
 }

@@ -32,7 +32,7 @@ func (s *scope) remoteNode(name string) Node {
 	}
 	node.Session = &Session{State: "connected"}
 	for _, partition := range s.drawn {
-		if role := s.role(name, partition); role != "" {
+		if role := s.remoteRole(name, partition); role != "" {
 			node.Replicas = append(node.Replicas, s.withValue(Item{
 				ID: "replica:" + name + ":" + partition, Label: partition, Style: string(role),
 				Path: state.Znode(view.StateZnode(partition)).Path,
@@ -45,11 +45,18 @@ func (s *scope) remoteNode(name string) Node {
 	return node
 }
 
-// role returns the role of a replica. In another process, only the ISR's members have a known role.
-func (s *scope) role(broker, partition string) state.Role {
-	if !s.isRemote(broker) {
-		return state.Broker(broker).Replica(partition).Role().Get(s.doc)
+// roles returns a function that gives the role of a broker's replica of a partition.
+func (s *scope) roles(broker string) func(partition string) state.Role {
+	if s.isRemote(broker) {
+		return func(partition string) state.Role { return s.remoteRole(broker, partition) }
 	}
+	replicas := state.Broker(broker).Replicas()
+	return func(partition string) state.Role { return replicas.At(partition).Role().Get(s.doc) }
+}
+
+// remoteRole returns the role of a replica in another process. Only the ISR's members have a known
+// role.
+func (s *scope) remoteRole(broker, partition string) state.Role {
 	switch stored, ok := view.StoredState(s.doc, partition); {
 	case ok && stored.Leader.String() == broker:
 		return state.RoleLeader

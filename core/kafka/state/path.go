@@ -12,8 +12,6 @@
 //	change := role.Set(state.RoleFollower)
 package state
 
-import "slices"
-
 // Path addresses a value or subtree of the state document.
 type Path []string
 
@@ -40,7 +38,11 @@ type Reader interface {
 // Node is a position in the state document. Every path type embeds it.
 type Node struct{ Path Path }
 
-func (n Node) child(name string) Node { return Node{append(slices.Clip(n.Path), name)} }
+func (n Node) child(name string) Node {
+	path := make(Path, len(n.Path)+1)
+	path[copy(path, n.Path)] = name
+	return Node{path}
+}
 
 // Exists reports whether doc has a value at or below the node.
 func (n Node) Exists(doc Reader) bool { return doc.Has(n.Path...) }
