@@ -44,7 +44,7 @@ func TestYAMLErrors(t *testing.T) {
 		{"kind: order", "knid: order", `:37: unknown field "knid"`},
 		{"then: |", "than: |", `:66: unknown field "than"`},
 		{"      broker crash 2", "      broker stopp 2",
-			":21:14: expected start, stop, kill, crash, bounce, pause, resume, config or set-listener after broker\n" +
+			":21:14: unknown command \"broker stopp\"; did you mean broker stop?\n" +
 				"          broker stopp 2\n                 ^^^^^"},
 		{"at: end", "at: event.name = = Hold",
 			":73: step recovered: at: 1:14: expected a path, a value, 'not' or '('\n" +

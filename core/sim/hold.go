@@ -18,6 +18,9 @@ var brokerThreads = []string{
 	"isr-change-propagation", "log-dir-failure", "shutdown", "startup", "token", "zk-reinit",
 }
 
+// BrokerThreads returns the names of a broker's threads, without numeric suffixes.
+func BrokerThreads() []string { return slices.Clone(brokerThreads) }
+
 // resolveHoldTarget validates target and returns its full name. A bare broker ID means that
 // broker's controller thread. It checks only the name, because a thread, connection or action can
 // be held before it exists.

@@ -80,20 +80,23 @@ func (p *instance) verifyNames() error {
 	return nil
 }
 
-// verifyConstraint rejects a "never" goal that no student could miss because it misspells a partition.
+// verifyConstraint rejects a goal that misspells a partition. No student could miss such a goal if
+// the condition is negated.
 func (r *run) verifyConstraint(goal Goal) error {
-	if goal.Never == "" {
-		return nil
-	}
-	condition, err := script.ParseExpr(goal.Never)
-	if err != nil {
-		return err
-	}
 	existing := r.query.Partitions()
-	for _, partition := range condition.Partitions() {
-		if !slices.Contains(existing, partition) {
-			return source.FieldErrorf("never", "partition %s does not exist in the solution; %s",
-				partition, spelling.Hint(partition, existing))
+	for _, c := range []struct{ field, text string }{{"never", goal.Never}, {"still", goal.Still}, {"end", goal.End}} {
+		if c.text == "" {
+			continue
+		}
+		condition, err := script.ParseExpr(c.text)
+		if err != nil {
+			return err
+		}
+		for _, partition := range condition.Partitions() {
+			if !slices.Contains(existing, partition) {
+				return source.FieldErrorf(c.field, "partition %s does not exist in the solution; %s",
+					partition, spelling.Hint(partition, existing))
+			}
 		}
 	}
 	return nil

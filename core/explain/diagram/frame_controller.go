@@ -40,7 +40,7 @@ func (s *scope) controller(broker string) *Controller {
 		controller.Status = s.format("status.replaced")
 	case controller.Stale:
 		controller.Status = s.format("status.stale")
-	case state.Holds.Has(s.doc, broker+".controller"):
+	case state.Holds.Has(s.doc, state.ControllerThread(broker)):
 		controller.Status = s.format("status.busy")
 	}
 	if slices.Contains(s.show.Controller, "epoch") {
@@ -64,7 +64,7 @@ func (s *scope) cacheField(broker, name string) []Item {
 		item.Label, item.Path, parts = metric, gauge.Path, []valuePart{{"plain", plain(gauge.Get(s.doc))}}
 	case name == "event":
 		// The name is unknown if the controller took the event before the trace began.
-		event := s.taken[broker+".controller"].latest(s.cursor.Index()).Entity
+		event := s.taken[state.ControllerThread(broker)].latest(s.cursor.Index()).Entity
 		item.Path = state.Controller(broker).CurrentEvent().Path
 		parts = literal(cmp.Or(event, s.format("status.busy")))
 		if !s.doc.Has(item.Path...) {

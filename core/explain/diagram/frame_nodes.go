@@ -76,7 +76,7 @@ func (s *scope) upStatus(name, session string) string {
 		return "starting"
 	case session != "" && state.Session(session).State().Get(s.doc) != state.SessionConnected:
 		return "disconnected"
-	case state.Holds.Has(s.doc, name+".config"):
+	case state.Holds.Has(s.doc, state.ConfigThread(name)):
 		return "configStalled"
 	}
 	return ""

@@ -15,7 +15,7 @@ import (
 
 // This file defines a narration rule and the conditions that rules are written with.
 
-// rule says how to tell an event that deserves a step. The zero rule means that it deserves none.
+// rule says how to narrate an event that deserves a step. The zero rule means that it deserves none.
 type rule struct {
 	// key selects the step's text; see phrases.describe.
 	key string

@@ -93,7 +93,7 @@ func (s snapshot) commandRule(event *trace.Event) rule {
 		return rule{key: "logDir.fail"}
 
 	case events.Hold:
-		broker, isController := strings.CutSuffix(e.Name, ".controller")
+		broker, isController := strings.CutSuffix(e.Name, state.ControllerThread(""))
 		return rule{key: pick(isController && s.isActive(broker), "hold.controller", "hold")}
 	case events.Release:
 		return rule{key: "release"}
@@ -205,13 +205,13 @@ func (s snapshot) controllerRule(event *trace.Event) rule {
 		return rule{key: "fenced.broker", show: showMessages(e.API)}
 
 	case events.BrokersChanged:
-		switch len(e.New) + len(e.Dead) + len(e.Bounced) {
-		case 0:
-		case len(e.New):
+		switch changes := len(e.New) + len(e.Dead) + len(e.Bounced); {
+		case changes == 0:
+		case changes == len(e.New):
 			return rule{key: "brokers.new", about: names(e.New...), through: liveSetUpdate, show: showBrokerChange}
-		case len(e.Dead):
+		case changes == len(e.Dead):
 			return rule{key: "brokers.dead", about: names(e.Dead...), through: liveSetUpdate, show: showBrokerChange}
-		case len(e.Bounced):
+		case changes == len(e.Bounced):
 			return rule{key: "brokers.bounced", about: names(e.Bounced...), show: showBounce}
 		default:
 			return rule{key: "brokers.mixed", show: showBrokerChange}
@@ -352,7 +352,7 @@ func (s snapshot) adminRule(event *trace.Event) rule {
 		return rule{key: "malformed", show: showZnode}
 
 	case events.ConfigApplied:
-		return when(strings.HasSuffix(event.Thread, ".config"),
+		return when(event.Thread == state.ConfigThread(process(event)),
 			rule{key: "config.applied", about: list{event.Process()}, through: configSettles, show: showConfig})
 	case events.InvalidConfigsIgnored:
 		return rule{key: "config.invalid", about: list{event.Process()}}

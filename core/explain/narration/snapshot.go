@@ -67,7 +67,7 @@ func (s snapshot) brokerState(broker string) server.State {
 func (s snapshot) isPaused(broker string) bool { return state.Holds.Has(s, broker) }
 
 func (s snapshot) isControllerHeld(broker string) bool {
-	return state.Holds.Has(s, broker+".controller")
+	return state.Holds.Has(s, state.ControllerThread(broker))
 }
 
 // isActive reports whether a broker considers itself the controller.

@@ -73,6 +73,30 @@ var (
 	uncleanLeaderElectionEnableEvent = simpleEvent{"UncleanLeaderElectionEnable", StateUncleanLeaderElectionEnable}
 )
 
+// The names of the events that controlResponse covers.
+const (
+	leaderAndIsrResponse   = "LeaderAndIsrResponseReceived"
+	updateMetadataResponse = "UpdateMetadataResponseReceived"
+	stopReplicaResponse    = "TopicDeletionStopReplicaResponseReceived"
+)
+
+// EventNames returns the names of the subclasses of Kafka's ControllerEvent.
+func EventNames() []string {
+	names := []string{leaderAndIsrResponse, updateMetadataResponse, stopReplicaResponse}
+	for _, e := range []event{
+		startupEvent, controllerChangeEvent, reelectEvent, registerBrokerAndReelectEvent, expireEvent,
+		shutdownEventThreadEvent, brokerChangeEvent, topicChangeEvent, topicDeletionEvent,
+		zkPartitionReassignmentEvent, isrChangeNotificationEvent, logDirEventNotificationEvent,
+		autoLeaderRebalanceEvent, uncleanLeaderElectionEnableEvent, brokerModifications{},
+		partitionModifications{}, partitionReassignmentIsrChange{}, topicUncleanLeaderElectionEnable{},
+		replicaLeaderElection{}, controlledShutdown{}, alterIsrReceived{}, apiPartitionReassignment{},
+		listPartitionReassignments{}, updateFeatures{},
+	} {
+		names = append(names, e.name())
+	}
+	return names
+}
+
 // brokerModifications reports that the data of /brokers/ids/<broker> changed.
 type brokerModifications struct{ broker kafka.BrokerID }
 

@@ -401,9 +401,9 @@ func (b *requestBatch) onResponse(
 	}
 	switch r := r.(type) {
 	case request.LeaderAndIsr:
-		put("LeaderAndIsrResponseReceived", StateLeaderAndIsrResponseReceived)
+		put(leaderAndIsrResponse, StateLeaderAndIsrResponseReceived)
 	case request.UpdateMetadata:
-		put("UpdateMetadataResponseReceived", StateUpdateMetadataResponseReceived)
+		put(updateMetadataResponse, StateUpdateMetadataResponseReceived)
 	case request.StopReplica:
 		deleted := set[kafka.TopicPartition]{}
 		for _, p := range r.Partitions {
@@ -415,7 +415,7 @@ func (b *requestBatch) onResponse(
 			return deleted.has(p.TopicPartition)
 		})
 		if len(resp.Errors) > 0 {
-			put("TopicDeletionStopReplicaResponseReceived", StateTopicDeletion)
+			put(stopReplicaResponse, StateTopicDeletion)
 		}
 	}
 }

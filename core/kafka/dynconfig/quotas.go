@@ -37,6 +37,9 @@ var quotaBits = map[string]int{
 	ConnectionRate:             32,
 }
 
+// QuotaNames returns the names of all quotas.
+func QuotaNames() []string { return slices.Sorted(maps.Keys(quotaBits)) }
+
 // FormatQuota formats a quota for storage in ZooKeeper. known is false if the entity type has no
 // such quota. A fractional value for an integer quota is an error. It mirrors
 // ZkAdminManager.alterClientQuotas.

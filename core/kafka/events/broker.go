@@ -12,8 +12,8 @@ import (
 //
 // Kafka: BrokerState
 type BrokerStateChanged struct {
-	fact
-	State string // such as "RUNNING"
+	event
+	State string `key:"brokerState"` // such as "RUNNING"
 	Value int64
 }
 
@@ -21,7 +21,7 @@ type BrokerStateChanged struct {
 //
 // Kafka: KafkaZkClient.registerBroker
 type BrokerRegistered struct {
-	fact
+	event
 	Epoch string
 }
 
@@ -30,18 +30,18 @@ type BrokerRegistered struct {
 //
 // Kafka: KafkaServer.controlledShutdown
 type ControlledShutdownAttempted struct {
-	fact
+	event
 	Attempt    int
 	Controller kafka.BrokerID
 	Result     ShutdownResult
-	Outcome    string // the result in words
+	Outcome    string // "NONE" on success, or else the reason in words
 }
 
 // BrokerShutDown reports that a broker has completed its shutdown.
 //
-// Kafka: KafkaServer.startup
+// Kafka: KafkaServer.shutdown
 type BrokerShutDown struct {
-	fact
+	event
 	Error string // empty after a normal shutdown
 }
 
@@ -50,8 +50,8 @@ type BrokerShutDown struct {
 //
 // Kafka: KafkaApis.isBrokerEpochStale
 type StaleBrokerEpoch struct {
-	fact
-	API          string
+	event
+	API          string `key:"api"`
 	Controller   kafka.BrokerID
 	Epoch        string
 	CurrentEpoch string
@@ -61,8 +61,8 @@ type StaleBrokerEpoch struct {
 //
 // Kafka: ReplicaManager.becomeLeaderOrFollower
 type StaleControllerEpoch struct {
-	fact
-	API          string
+	event
+	API          string `key:"api"`
 	Controller   kafka.BrokerID
 	Epoch        int32
 	CurrentEpoch int32
@@ -72,7 +72,7 @@ type StaleControllerEpoch struct {
 //
 // Kafka: ReplicaManager.controllerEpoch
 type ControllerEpochRaised struct {
-	fact
+	event
 	Epoch      int32
 	Controller kafka.BrokerID
 }
@@ -81,7 +81,7 @@ type ControllerEpochRaised struct {
 //
 // Kafka: MetadataCache.updateMetadata
 type MetadataUpdated struct {
-	fact
+	event
 	Controller kafka.BrokerID
 	Brokers    []kafka.BrokerID
 	Partitions int
@@ -91,7 +91,7 @@ type MetadataUpdated struct {
 //
 // Kafka: Partition.makeLeader
 type BecameLeader struct {
-	fact
+	event
 	LeaderEpoch int32
 	ISR         []kafka.BrokerID
 	ZkVersion   int32
@@ -101,7 +101,7 @@ type BecameLeader struct {
 //
 // Kafka: Partition.makeFollower
 type BecameFollower struct {
-	fact
+	event
 	Leader      kafka.BrokerID
 	LeaderEpoch int32
 	ZkVersion   int32
@@ -112,7 +112,7 @@ type BecameFollower struct {
 //
 // Kafka: ReplicaManager.makeFollowers
 type LeaderUnavailable struct {
-	fact
+	event
 	Leader      kafka.BrokerID
 	LeaderEpoch int32
 }
@@ -121,7 +121,7 @@ type LeaderUnavailable struct {
 //
 // Kafka: ReplicaManager.becomeLeaderOrFollower
 type LeaderAndIsrRejected struct {
-	fact
+	event
 	LeaderEpoch  int32
 	CurrentEpoch int32
 	Error        kafka.Error
@@ -131,7 +131,7 @@ type LeaderAndIsrRejected struct {
 //
 // Kafka: ReplicaManager.stopReplicas
 type ReplicaStopped struct {
-	fact
+	event
 	LeaderEpoch int32
 }
 
@@ -139,7 +139,7 @@ type ReplicaStopped struct {
 //
 // Kafka: ReplicaManager.stopPartitions
 type ReplicaDeleted struct {
-	fact
+	event
 	LeaderEpoch int32
 }
 
@@ -147,7 +147,7 @@ type ReplicaDeleted struct {
 //
 // Kafka: ReplicaManager.stopReplicas
 type StopReplicaRejected struct {
-	fact
+	event
 	LeaderEpoch  int32
 	CurrentEpoch int32
 	Error        kafka.Error
@@ -156,31 +156,31 @@ type StopReplicaRejected struct {
 // PartitionMarkedOffline reports that a broker has taken a replica offline after a storage error.
 //
 // Kafka: ReplicaManager.markPartitionOffline
-type PartitionMarkedOffline struct{ fact }
+type PartitionMarkedOffline struct{ event }
 
 // LogDirFailed reports that one of a broker's log directories has gone offline.
 //
 // Kafka: ReplicaManager.handleLogDirFailure
 type LogDirFailed struct {
-	fact
+	event
 	Dir int
 }
 
 // LogConfigOutdated reports that a topic's config changed while one of its logs was being created.
 //
 // Kafka: LogManager.topicConfigUpdated
-type LogConfigOutdated struct{ fact }
+type LogConfigOutdated struct{ event }
 
 // LogConfigReloaded reports that a broker has created a log and reads its config again.
 //
 // Kafka: LogManager.finishedInitializingLog
-type LogConfigReloaded struct{ fact }
+type LogConfigReloaded struct{ event }
 
 // IsrExpansionProposed reports that a leader wants to add a follower that has caught up to the ISR.
 //
 // Kafka: Partition.maybeExpandIsr
 type IsrExpansionProposed struct {
-	fact
+	event
 	IsrProposal
 }
 
@@ -188,7 +188,7 @@ type IsrExpansionProposed struct {
 //
 // Kafka: Partition.maybeShrinkIsr
 type IsrShrinkProposed struct {
-	fact
+	event
 	IsrProposal
 }
 
@@ -196,7 +196,7 @@ type IsrShrinkProposed struct {
 //
 // Kafka: Partition.handleAlterIsrResponse
 type IsrUpdated struct {
-	fact
+	event
 	ISR       []kafka.BrokerID
 	ZkVersion int32
 }
@@ -205,7 +205,7 @@ type IsrUpdated struct {
 //
 // Kafka: Partition.handleAlterIsrResponse
 type IsrProposalRejected struct {
-	fact
+	event
 	Error kafka.Error
 }
 
@@ -213,7 +213,7 @@ type IsrProposalRejected struct {
 //
 // Kafka: Partition.handleAlterIsrResponse
 type IsrResponseIgnored struct {
-	fact
+	event
 	ZkVersion int32
 }
 
@@ -221,7 +221,7 @@ type IsrResponseIgnored struct {
 //
 // Kafka: ZkIsrManager.maybePropagateIsrChanges
 type IsrChangesPropagated struct {
-	fact
+	event
 	Partitions []kafka.TopicPartition
 }
 
@@ -229,7 +229,7 @@ type IsrChangesPropagated struct {
 //
 // Kafka: Partition.appendRecordsToLeader
 type RecordsAppended struct {
-	fact
+	event
 	Records      int64
 	LogEndOffset int64
 }
@@ -238,7 +238,7 @@ type RecordsAppended struct {
 //
 // Kafka: Partition.maybeIncrementLeaderHW
 type HighWatermarkAdvanced struct {
-	fact
+	event
 	HighWatermark int64
 	Follower      kafka.BrokerID
 }
@@ -247,7 +247,7 @@ type HighWatermarkAdvanced struct {
 //
 // Kafka: ReplicaFetcherThread.processPartitionData
 type FetchApplied struct {
-	fact
+	event
 	LogChange
 }
 
@@ -255,13 +255,13 @@ type FetchApplied struct {
 //
 // Kafka: ReplicaFetcherThread.truncate
 type LogTruncated struct {
-	fact
+	event
 	LogChange
 }
 
 // FetchingSwitched reports that a script has paused or resumed a follower's fetching.
 type FetchingSwitched struct {
-	fact
+	event
 	Paused bool
 }
 

@@ -127,7 +127,7 @@ type UseClient struct {
 // Kafka: KafkaAdminClient
 type SendAdminRequest struct {
 	command
-	API      string
+	API      string `key:"api"`
 	Resource string // a topic, partition or config entity, or "*"
 }
 

@@ -7,7 +7,7 @@ package events
 //
 // Kafka: ConfigHandler.processConfigChanges
 type ConfigApplied struct {
-	fact
+	event
 	EntityType string
 	EntityName string
 	Keys       int // how many configs it has
@@ -17,7 +17,7 @@ type ConfigApplied struct {
 //
 // Kafka: TopicConfigHandler.updateLogConfig
 type TopicConfigSkipped struct {
-	fact
+	event
 	Topic string
 }
 
@@ -25,7 +25,7 @@ type TopicConfigSkipped struct {
 //
 // Kafka: DynamicBrokerConfig.updateCurrentConfig
 type BrokerConfigUpdated struct {
-	fact
+	event
 	Keys []string // all that are set dynamically
 }
 
@@ -33,7 +33,7 @@ type BrokerConfigUpdated struct {
 //
 // Kafka: DynamicBrokerConfig.fromPersistentProps
 type InvalidConfigsIgnored struct {
-	fact
+	event
 	EntityName string
 	Keys       []string
 }
@@ -41,33 +41,33 @@ type InvalidConfigsIgnored struct {
 // ListenerStarted reports that a notification listener has started.
 //
 // Kafka: ZkNodeChangeNotificationListener.init
-type ListenerStarted struct{ fact }
+type ListenerStarted struct{ event }
 
 // ListenerStopped reports that a notification listener has stopped.
 //
 // Kafka: ZkNodeChangeNotificationListener.close
-type ListenerStopped struct{ fact }
+type ListenerStopped struct{ event }
 
 // ScanQueued reports that a listener has queued a scan of its notifications.
 //
 // Kafka: ZkNodeChangeNotificationListener.addChangeNotification
-type ScanQueued struct{ fact }
+type ScanQueued struct{ event }
 
 // ScanAlreadyQueued reports that a listener needs no second scan, because one is still queued.
 //
 // Kafka: ZkNodeChangeNotificationListener.addChangeNotification
-type ScanAlreadyQueued struct{ fact }
+type ScanAlreadyQueued struct{ event }
 
 // ScanStarted reports that a listener's thread has started a scan.
 //
 // Kafka: ZkNodeChangeNotificationListener.ChangeEventProcessThread
-type ScanStarted struct{ fact }
+type ScanStarted struct{ event }
 
 // NotificationsListed reports that a scan has listed the notifications.
 //
 // Kafka: ZkNodeChangeNotificationListener.processNotifications
 type NotificationsListed struct {
-	fact
+	event
 	Listed int
 	Seen   int // how many of them were processed before
 }
@@ -77,20 +77,20 @@ type NotificationsListed struct {
 //
 // Kafka: ZkNodeChangeNotificationListener.processNotification
 type NotificationProcessed struct {
-	fact
+	event
 	SequenceNumber int64
 }
 
 // NotificationSkipped reports that a notification was deleted or has no data.
 //
 // Kafka: ZkNodeChangeNotificationListener.processNotification
-type NotificationSkipped struct{ fact }
+type NotificationSkipped struct{ event }
 
 // NotificationFailed reports that a notification cannot be processed, and will not be retried.
 //
 // Kafka: ZkNodeChangeNotificationListener.processNotification
 type NotificationFailed struct {
-	fact
+	event
 	Error string
 }
 
@@ -98,7 +98,7 @@ type NotificationFailed struct {
 //
 // Kafka: ZkNodeChangeNotificationListener.purgeObsoleteNotifications
 type NotificationPurged struct {
-	fact
+	event
 	AgeMS int64
 }
 
@@ -106,7 +106,7 @@ type NotificationPurged struct {
 //
 // Kafka: ZkNodeChangeNotificationListener.processNotifications
 type ScanCompleted struct {
-	fact
+	event
 	Purged int
 	Kept   int
 }
@@ -116,6 +116,6 @@ type ScanCompleted struct {
 //
 // Kafka: ZkNodeChangeNotificationListener.processNotifications
 type ScanFailed struct {
-	fact
+	event
 	Error string
 }

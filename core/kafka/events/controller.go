@@ -12,7 +12,7 @@ import (
 //
 // Kafka: ControllerEventManager.put
 type EventQueued struct {
-	fact
+	event
 	ControllerEvent
 }
 
@@ -20,7 +20,7 @@ type EventQueued struct {
 //
 // Kafka: ControllerEventThread.doWork
 type EventStarted struct {
-	fact
+	event
 	ControllerEvent
 }
 
@@ -28,7 +28,7 @@ type EventStarted struct {
 //
 // Kafka: KafkaController.process
 type EventFinished struct {
-	fact
+	event
 	ControllerEvent
 }
 
@@ -36,7 +36,7 @@ type EventFinished struct {
 //
 // Kafka: ControllerEventManager.clearAndPut
 type EventPreempted struct {
-	fact
+	event
 	ControllerEvent
 }
 
@@ -44,7 +44,7 @@ type EventPreempted struct {
 //
 // Kafka: KafkaController.process
 type ControllerMoved struct {
-	fact
+	event
 	ControllerEvent
 	Error string
 }
@@ -53,7 +53,7 @@ type ControllerMoved struct {
 //
 // Kafka: KafkaController.process
 type EventFailed struct {
-	fact
+	event
 	ControllerEvent
 	Failure
 }
@@ -63,7 +63,7 @@ type EventFailed struct {
 //
 // Kafka: KafkaController.handleIllegalState
 type BatchIllegalState struct {
-	fact
+	event
 	Failure
 }
 
@@ -71,7 +71,7 @@ type BatchIllegalState struct {
 //
 // Kafka: KafkaController.activeControllerId
 type ActiveControllerUpdated struct {
-	fact
+	event
 	Controller kafka.BrokerID
 }
 
@@ -79,7 +79,7 @@ type ActiveControllerUpdated struct {
 //
 // Kafka: KafkaController.elect
 type ControllerElectionSkipped struct {
-	fact
+	event
 	Controller kafka.BrokerID
 }
 
@@ -87,7 +87,7 @@ type ControllerElectionSkipped struct {
 //
 // Kafka: KafkaController.elect
 type ControllerElected struct {
-	fact
+	event
 	Controller kafka.BrokerID
 	Epoch      int32
 }
@@ -96,7 +96,7 @@ type ControllerElected struct {
 //
 // Kafka: KafkaController.elect
 type ControllerElectionLost struct {
-	fact
+	event
 	Controller kafka.BrokerID // the winner
 	Error      string
 }
@@ -106,7 +106,7 @@ type ControllerElectionLost struct {
 //
 // Kafka: KafkaController.elect
 type ControllerElectionVoid struct {
-	fact
+	event
 	Error string
 }
 
@@ -114,7 +114,7 @@ type ControllerElectionVoid struct {
 //
 // Kafka: KafkaController.elect
 type FailoverFailed struct {
-	fact
+	event
 	Failure
 }
 
@@ -122,7 +122,7 @@ type FailoverFailed struct {
 //
 // Kafka: KafkaController.triggerControllerMove
 type ControllerMoveSkipped struct {
-	fact
+	event
 	Controller kafka.BrokerID
 }
 
@@ -131,7 +131,7 @@ type ControllerMoveSkipped struct {
 //
 // Kafka: KafkaController.triggerControllerMove
 type ControllerMoveFenced struct {
-	fact
+	event
 	Error string
 }
 
@@ -139,7 +139,7 @@ type ControllerMoveFenced struct {
 //
 // Kafka: KafkaController.initializeControllerContext
 type BrokersLoaded struct {
-	fact
+	event
 	Brokers []kafka.BrokerID
 }
 
@@ -147,20 +147,20 @@ type BrokersLoaded struct {
 //
 // Kafka: KafkaController.initializeControllerContext
 type TopicsLoaded struct {
-	fact
+	event
 	Topics []string
 }
 
 // AssignmentsLoaded reports that a new controller has cached the replica assignments.
 //
 // Kafka: KafkaController.initializeControllerContext
-type AssignmentsLoaded struct{ fact }
+type AssignmentsLoaded struct{ event }
 
 // LeadershipLoaded reports that the controller has read leaders and ISRs into its cache.
 //
 // Kafka: KafkaController.updateLeaderAndIsrCache
 type LeadershipLoaded struct {
-	fact
+	event
 	Partitions []kafka.TopicPartition
 }
 
@@ -168,7 +168,7 @@ type LeadershipLoaded struct {
 //
 // Kafka: KafkaController.initializeControllerContext
 type ContextInitialized struct {
-	fact
+	event
 	Brokers []kafka.BrokerID
 	Topics  int
 }
@@ -177,7 +177,7 @@ type ContextInitialized struct {
 //
 // Kafka: KafkaController.onControllerFailover
 type FailoverCompleted struct {
-	fact
+	event
 	Epoch int32
 }
 
@@ -185,26 +185,26 @@ type FailoverCompleted struct {
 //
 // Kafka: KafkaController.onControllerResignation
 type ResignationStarted struct {
-	fact
+	event
 	Epoch int32 // 0 if the broker was never the controller
 }
 
 // MetricsReset reports that a resigning controller has reset its gauges.
 //
 // Kafka: KafkaController.onControllerResignation
-type MetricsReset struct{ fact }
+type MetricsReset struct{ event }
 
 // ResignationCompleted reports that a broker has unregistered its controller's handlers and cleared
 // its cache.
 //
 // Kafka: KafkaController.onControllerResignation
-type ResignationCompleted struct{ fact }
+type ResignationCompleted struct{ event }
 
 // BrokersChanged reports that the controller has compared the registered brokers with its cache.
 //
 // Kafka: KafkaController.processBrokerChange
 type BrokersChanged struct {
-	fact
+	event
 	New          []kafka.BrokerID
 	Dead         []kafka.BrokerID
 	Bounced      []kafka.BrokerID
@@ -216,7 +216,7 @@ type BrokersChanged struct {
 //
 // Kafka: ControllerContext.addLiveBrokers
 type LiveBrokersAdded struct {
-	fact
+	event
 	Brokers []kafka.BrokerID
 }
 
@@ -224,7 +224,7 @@ type LiveBrokersAdded struct {
 //
 // Kafka: ControllerContext.removeLiveBrokers
 type LiveBrokersRemoved struct {
-	fact
+	event
 	Brokers []kafka.BrokerID
 }
 
@@ -232,7 +232,7 @@ type LiveBrokersRemoved struct {
 //
 // Kafka: KafkaController.onBrokerFailure
 type BrokersShutDown struct {
-	fact
+	event
 	Brokers []kafka.BrokerID
 }
 
@@ -240,7 +240,7 @@ type BrokersShutDown struct {
 //
 // Kafka: KafkaController.processBrokerModification
 type BrokerRegistrationUpdated struct {
-	fact
+	event
 	Broker kafka.BrokerID
 }
 
@@ -248,7 +248,7 @@ type BrokerRegistrationUpdated struct {
 //
 // Kafka: KafkaController.onReplicasBecomeOffline
 type ReplicasWentOffline struct {
-	fact
+	event
 	Replicas   []kafka.PartitionReplica
 	Leaderless []kafka.TopicPartition // the partitions that lose their leader
 }
@@ -258,7 +258,7 @@ type ReplicasWentOffline struct {
 //
 // Kafka: KafkaController.processLogDirEventNotification
 type LogDirFailureReceived struct {
-	fact
+	event
 	Brokers []kafka.BrokerID
 }
 
@@ -267,7 +267,7 @@ type LogDirFailureReceived struct {
 //
 // Kafka: KafkaController.processLeaderAndIsrResponseReceived
 type OfflineDirsUpdated struct {
-	fact
+	event
 	Broker kafka.BrokerID
 }
 
@@ -275,7 +275,7 @@ type OfflineDirsUpdated struct {
 //
 // Kafka: KafkaController.onBrokerStartup
 type OfflineDirsCleared struct {
-	fact
+	event
 	Brokers []kafka.BrokerID
 }
 
@@ -284,7 +284,7 @@ type OfflineDirsCleared struct {
 //
 // Kafka: KafkaController.doControlledShutdown
 type ControlledShutdownStarted struct {
-	fact
+	event
 	Broker   kafka.BrokerID
 	Led      []kafka.TopicPartition
 	Followed []kafka.TopicPartition
@@ -295,7 +295,7 @@ type ControlledShutdownStarted struct {
 //
 // Kafka: KafkaController.processControlledShutdown
 type ControlledShutdownAnswered struct {
-	fact
+	event
 	Broker    kafka.BrokerID
 	Error     kafka.Error
 	Reason    string
@@ -306,7 +306,7 @@ type ControlledShutdownAnswered struct {
 //
 // Kafka: AbstractControllerBrokerRequestBatch.addLeaderAndIsrRequestForBrokers
 type BatchUpdated struct {
-	fact
+	event
 	Owner state.BatchOwner
 }
 
@@ -314,9 +314,9 @@ type BatchUpdated struct {
 //
 // Kafka: AbstractControllerBrokerRequestBatch.sendRequestsToBrokers
 type RequestQueued struct {
-	fact
+	event
 	Broker kafka.BrokerID
-	API    string
+	API    string `key:"api"`
 	ID     string
 	Owner  state.BatchOwner
 }
@@ -325,9 +325,9 @@ type RequestQueued struct {
 //
 // Kafka: AbstractControllerBrokerRequestBatch.sendRequestsToBrokers
 type RequestSkipped struct {
-	fact
+	event
 	Broker kafka.BrokerID
-	API    string
+	API    string `key:"api"`
 	Owner  state.BatchOwner
 }
 
@@ -335,9 +335,9 @@ type RequestSkipped struct {
 //
 // Kafka: ControllerChannelManager.sendRequest
 type RequestHasNoChannel struct {
-	fact
+	event
 	Broker kafka.BrokerID
-	API    string
+	API    string `key:"api"`
 	Owner  state.BatchOwner
 }
 
@@ -345,7 +345,7 @@ type RequestHasNoChannel struct {
 //
 // Kafka: ControllerChannelManager.addBroker
 type ChannelOpened struct {
-	fact
+	event
 	Broker kafka.BrokerID
 }
 
@@ -353,7 +353,7 @@ type ChannelOpened struct {
 //
 // Kafka: ControllerChannelManager.removeBroker
 type ChannelClosed struct {
-	fact
+	event
 	Broker  kafka.BrokerID
 	Dropped []string // the IDs of the queued requests
 }
@@ -362,10 +362,10 @@ type ChannelClosed struct {
 //
 // Kafka: RequestSendThread.doWork
 type RequestRetried struct {
-	fact
+	event
 	Broker    kafka.BrokerID
 	ID        string
-	API       string
+	API       string `key:"api"`
 	BackoffMS int
 }
 
@@ -373,7 +373,7 @@ type RequestRetried struct {
 //
 // Kafka: KafkaController.processUpdateMetadataResponseReceived
 type ErrorResponseReceived struct {
-	fact
+	event
 	Broker kafka.BrokerID
 	ID     string
 	Error  kafka.Error
@@ -381,7 +381,7 @@ type ErrorResponseReceived struct {
 
 // ControllerEvent identifies an entry in a controller's event queue.
 type ControllerEvent struct {
-	Event string // its Kafka class, such as "BrokerChange"
+	Event string `key:"controllerEvent"` // its Kafka class, such as "BrokerChange"
 	ID    string
 }
 

@@ -37,11 +37,11 @@ type Command interface {
 
 // Every event embeds one of these markers.
 type (
-	fact    struct{}
-	command struct{ fact }
+	event   struct{}
+	command struct{ event }
 )
 
-func (fact) isEvent()      {}
+func (event) isEvent()     {}
 func (command) isCommand() {}
 
 // Is reports whether e is a T.
@@ -120,7 +120,7 @@ func MapText(e Event, f func(string) string) Event {
 	return copyValue(reflect.ValueOf(e), f).Interface().(Event)
 }
 
-// Clone returns a copy of e that shares no slice or map with it.
+// Clone returns a copy of e with its own slices and maps. Those within a slice's elements are shared.
 func Clone(e Event) Event { return MapText(e, nil) }
 
 // copyValue returns a deep copy of v. If f is not nil, it replaces the values of type string.

@@ -13,7 +13,7 @@ import (
 //
 // Kafka: NetworkClient.send
 type RequestSent struct {
-	fact
+	event
 	Request
 }
 
@@ -22,7 +22,7 @@ type RequestSent struct {
 //
 // Kafka: RequestSendThread.doWork
 type ControlRequestSent struct {
-	fact
+	event
 	ControlRequest
 }
 
@@ -30,7 +30,7 @@ type ControlRequestSent struct {
 //
 // Kafka: KafkaApis.handle
 type RequestDelivered struct {
-	fact
+	event
 	Request
 }
 
@@ -39,7 +39,7 @@ type RequestDelivered struct {
 //
 // Kafka: KafkaApis.handle
 type ControlRequestDelivered struct {
-	fact
+	event
 	ControlRequest
 }
 
@@ -47,13 +47,13 @@ type ControlRequestDelivered struct {
 //
 // Kafka: RequestSendThread.doWork
 type ConnectionRefused struct {
-	fact
+	event
 	Request
 }
 
 // RequestLost reports that a request was lost in transit and its connection closed.
 type RequestLost struct {
-	fact
+	event
 	Request
 }
 
@@ -61,10 +61,10 @@ type RequestLost struct {
 //
 // Kafka: RequestSendThread.doWork
 type RequestCompleted struct {
-	fact
-	API              string
+	event
+	API              string `key:"api"`
 	From             kafka.BrokerID
-	Error            string // the response's top-level error code, or why the connection failed
+	Error            string `key:"result"` // the response's top-level error code, or why the connection failed
 	ConnectionFailed bool   `json:",omitempty"`
 }
 
@@ -72,7 +72,7 @@ type RequestCompleted struct {
 //
 // Kafka: KafkaScheduler.schedule
 type TimerSet struct {
-	fact
+	event
 	Timer
 }
 
@@ -80,7 +80,7 @@ type TimerSet struct {
 //
 // Kafka: KafkaScheduler.schedule
 type TimerFired struct {
-	fact
+	event
 	Timer
 }
 
@@ -88,19 +88,19 @@ type TimerFired struct {
 //
 // Kafka: KafkaScheduler.shutdown
 type TimerCanceled struct {
-	fact
+	event
 	Timer
 }
 
 // ProcessExited reports that a broker's process has ended and its memory is gone.
 type ProcessExited struct {
-	fact
+	event
 	Broker kafka.BrokerID
 }
 
 // ClockAdvanced reports that the time that [AdvanceClock] asked for has passed.
 type ClockAdvanced struct {
-	fact
+	event
 	MS int64
 }
 
@@ -108,16 +108,16 @@ type ClockAdvanced struct {
 //
 // Kafka: KafkaAdminClient
 type AdminResponseReceived struct {
-	fact
+	event
 	Resource string
-	Error    string // "NONE", the first error code, or why there was no response
+	Error    string `key:"result"` // "NONE", the first error code, or why there was no response
 }
 
 // AdminErrorExplained reports that the response to an admin client has an error message.
 //
 // Kafka: ApiError.message
 type AdminErrorExplained struct {
-	fact
+	event
 	Message string
 }
 
@@ -125,7 +125,7 @@ type AdminErrorExplained struct {
 //
 // Kafka: ReassignPartitionsCommand
 type ToolPrinted struct {
-	fact
+	event
 	Tool string
 	Line string
 }
@@ -134,7 +134,7 @@ type ToolPrinted struct {
 //
 // Kafka: ReassignPartitionsCommand.main
 type ToolExited struct {
-	fact
+	event
 	Tool string
 	OK   bool
 }
@@ -142,13 +142,13 @@ type ToolExited struct {
 // ConformanceLine reports that one side of a mismatch with real Kafka has an entry. It occurs only in
 // the traces that "controllerscope conform" exports.
 type ConformanceLine struct {
-	fact
+	event
 	Text string
 }
 
 // Request identifies a Kafka request.
 type Request struct {
-	API string // such as "AlterIsr"
+	API string `key:"api"` // such as "LeaderAndIsr"
 	To  kafka.BrokerID
 }
 

@@ -6,40 +6,40 @@ import "controllerscope/core/kafka"
 
 // RemoteCreate reports that a client in another process has created a znode.
 type RemoteCreate struct {
-	fact
+	event
 	Path string
 }
 
 // RemoteSetData reports that a client in another process has written a znode.
 type RemoteSetData struct {
-	fact
+	event
 	Path string
 }
 
 // RemoteDelete reports that a client in another process has deleted a znode.
 type RemoteDelete struct {
-	fact
+	event
 	Path string
 }
 
 // RemoteEphemeralCreated reports that a broker in another process has created /controller or its
 // registration.
 type RemoteEphemeralCreated struct {
-	fact
+	event
 	Path   string
 	Broker string
 }
 
 // RemoteEphemeralDeleted reports that an ephemeral znode of another process is gone.
 type RemoteEphemeralDeleted struct {
-	fact
+	event
 	Path   string
 	Broker string // empty if the owner is unknown
 }
 
 // RemoteBrokerListed reports that the controller lists a broker in another process as alive.
 type RemoteBrokerListed struct {
-	fact
+	event
 	Path   string
 	Broker string
 }
@@ -47,7 +47,7 @@ type RemoteBrokerListed struct {
 // RemotePartitionChanged reports that a controller in another process has announced a partition's new
 // state.
 type RemotePartitionChanged struct {
-	fact
+	event
 	Leader kafka.BrokerID
 	ISR    []kafka.BrokerID
 }
@@ -55,6 +55,6 @@ type RemotePartitionChanged struct {
 // RemoteTopicDeleted reports that a controller in another process has announced that a topic is being
 // deleted.
 type RemoteTopicDeleted struct {
-	fact
+	event
 	Topic string
 }

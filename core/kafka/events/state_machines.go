@@ -7,22 +7,23 @@ import (
 
 // This file declares the events of the controller's partition and replica state machines and its
 // leader elections. The entity is the partition, as in "orders-0", or the replica, as in "orders-0@1".
+// An event about several partitions has their broker, the owner of their request batch, or none.
 
 // PartitionStatesInitialized reports that a new controller has derived the state of every partition.
 //
 // Kafka: PartitionStateMachine.startup
-type PartitionStatesInitialized struct{ fact }
+type PartitionStatesInitialized struct{ event }
 
 // PartitionStatesDefaulted reports that partitions without a state have become NonExistentPartition.
 //
 // Kafka: ZkPartitionStateMachine.doHandleStateChanges
-type PartitionStatesDefaulted struct{ fact }
+type PartitionStatesDefaulted struct{ event }
 
 // PartitionStateChanged reports that a partition has made a transition.
 //
 // Kafka: ControllerContext.putPartitionState
 type PartitionStateChanged struct {
-	fact
+	event
 	From kafka.PartitionState
 	To   kafka.PartitionState
 }
@@ -31,7 +32,7 @@ type PartitionStateChanged struct {
 //
 // Kafka: ZkPartitionStateMachine.logInvalidTransition
 type PartitionStateChangeInvalid struct {
-	fact
+	event
 	From kafka.PartitionState
 	To   kafka.PartitionState
 }
@@ -40,7 +41,7 @@ type PartitionStateChangeInvalid struct {
 //
 // Kafka: ZkPartitionStateMachine.logFailedStateChange
 type PartitionStateChangeFailed struct {
-	fact
+	event
 	From kafka.PartitionState
 	To   kafka.PartitionState
 	Failure
@@ -52,7 +53,7 @@ type PartitionStateChangeFailed struct {
 //
 // Kafka: ZkPartitionStateMachine.handleStateChanges
 type PartitionStateChangesFenced struct {
-	fact
+	event
 	Target kafka.PartitionState
 	Error  string
 }
@@ -61,7 +62,7 @@ type PartitionStateChangesFenced struct {
 //
 // Kafka: ZkPartitionStateMachine.handleStateChanges
 type PartitionStateChangesAborted struct {
-	fact
+	event
 	Target     kafka.PartitionState
 	Partitions []kafka.TopicPartition
 	Failure
@@ -71,7 +72,7 @@ type PartitionStateChangesAborted struct {
 //
 // Kafka: ZkPartitionStateMachine.initializeLeaderAndIsrForPartitions
 type FirstLeaderChosen struct {
-	fact
+	event
 	Leader      kafka.BrokerID
 	LeaderEpoch int32
 	ISR         []kafka.BrokerID
@@ -81,17 +82,18 @@ type FirstLeaderChosen struct {
 //
 // Kafka: ZkPartitionStateMachine.initializeLeaderAndIsrForPartitions
 type NoLiveReplica struct {
-	fact
+	event
 	From     kafka.PartitionState
 	To       kafka.PartitionState
 	Replicas []kafka.BrokerID
 }
 
-// LeaderChosen reports that the controller has chosen a partition's leader from its ISR.
+// LeaderChosen reports that the controller has chosen a partition's leader from its ISR. ZooKeeper and
+// the cache still have the old leader until [LeadersStored].
 //
 // Kafka: Election
 type LeaderChosen struct {
-	fact
+	event
 	Election
 }
 
@@ -99,7 +101,7 @@ type LeaderChosen struct {
 //
 // Kafka: PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection
 type UncleanLeaderChosen struct {
-	fact
+	event
 	Election
 }
 
@@ -108,7 +110,7 @@ type UncleanLeaderChosen struct {
 //
 // Kafka: ZkPartitionStateMachine.doElectLeaderForPartitions
 type LeaderElectionRetried struct {
-	fact
+	event
 	From kafka.PartitionState
 	To   kafka.PartitionState
 }
@@ -117,7 +119,7 @@ type LeaderElectionRetried struct {
 //
 // Kafka: ControllerContext.putPartitionLeadershipInfo
 type LeadersStored struct {
-	fact
+	event
 	Owner state.BatchOwner
 }
 
@@ -125,8 +127,8 @@ type LeadersStored struct {
 //
 // Kafka: KafkaController.onReplicaElection
 type ReplicaElectionStarted struct {
-	fact
-	Election   string // PREFERRED or UNCLEAN
+	event
+	Election   string `key:"election"` // PREFERRED or UNCLEAN
 	Trigger    Trigger
 	Partitions []kafka.TopicPartition
 }
@@ -136,7 +138,7 @@ type ReplicaElectionStarted struct {
 //
 // Kafka: KafkaController.fetchPendingPreferredReplicaElections
 type PendingElectionsLoaded struct {
-	fact
+	event
 	Listed  []kafka.TopicPartition
 	Pending []kafka.TopicPartition
 }
@@ -145,7 +147,7 @@ type PendingElectionsLoaded struct {
 //
 // Kafka: KafkaController.removePartitionsFromPreferredReplicaElection
 type PreferredElectionSucceeded struct {
-	fact
+	event
 	Leader kafka.BrokerID
 }
 
@@ -153,7 +155,7 @@ type PreferredElectionSucceeded struct {
 //
 // Kafka: KafkaController.removePartitionsFromPreferredReplicaElection
 type PreferredElectionFailed struct {
-	fact
+	event
 	Leader kafka.BrokerID
 }
 
@@ -162,7 +164,7 @@ type PreferredElectionFailed struct {
 //
 // Kafka: KafkaController.checkAndTriggerAutoLeaderRebalance
 type LeaderImbalanceChecked struct {
-	fact
+	event
 	Broker           kafka.BrokerID
 	NotLed           int
 	Preferred        int // the partitions that prefer the broker as their leader
@@ -174,19 +176,19 @@ type LeaderImbalanceChecked struct {
 //
 // Kafka: KafkaController.processAlterIsr
 type IsrProposalChecked struct {
-	fact
+	event
 	Broker      kafka.BrokerID
 	ISR         []kafka.BrokerID
 	LeaderEpoch int32
 	ZkVersion   int32
-	Decision    string // "write", "unchanged" or an error code
+	Decision    string `key:"isrDecision"` // "write", "unchanged" or an error code
 }
 
 // AlterIsrFailed reports that the controller could not process an AlterIsr request.
 //
 // Kafka: KafkaController.processAlterIsr
 type AlterIsrFailed struct {
-	fact
+	event
 	Broker kafka.BrokerID
 	Error  string
 }
@@ -195,7 +197,7 @@ type AlterIsrFailed struct {
 //
 // Kafka: KafkaController.processAlterIsr
 type AlterIsrAnswered struct {
-	fact
+	event
 	Broker     kafka.BrokerID
 	Error      kafka.Error
 	Partitions map[string]kafka.Error
@@ -205,25 +207,25 @@ type AlterIsrAnswered struct {
 //
 // Kafka: KafkaController.processIsrChangeNotification
 type IsrChangesReceived struct {
-	fact
+	event
 	Partitions []kafka.TopicPartition
 }
 
 // ReplicaStatesInitialized reports that a new controller has derived the state of every replica.
 //
 // Kafka: ReplicaStateMachine.startup
-type ReplicaStatesInitialized struct{ fact }
+type ReplicaStatesInitialized struct{ event }
 
 // ReplicaStatesDefaulted reports that replicas without a state have become NonExistentReplica.
 //
 // Kafka: ZkReplicaStateMachine.doHandleStateChanges
-type ReplicaStatesDefaulted struct{ fact }
+type ReplicaStatesDefaulted struct{ event }
 
 // ReplicaStateChanged reports that a replica has made a transition.
 //
 // Kafka: ControllerContext.putReplicaState
 type ReplicaStateChanged struct {
-	fact
+	event
 	From kafka.ReplicaState
 	To   kafka.ReplicaState
 }
@@ -232,7 +234,7 @@ type ReplicaStateChanged struct {
 //
 // Kafka: ZkReplicaStateMachine.logInvalidTransition
 type ReplicaStateChangeInvalid struct {
-	fact
+	event
 	From kafka.ReplicaState
 	To   kafka.ReplicaState
 }
@@ -241,7 +243,7 @@ type ReplicaStateChangeInvalid struct {
 //
 // Kafka: ZkReplicaStateMachine.doHandleStateChanges
 type NewReplicaIsLeader struct {
-	fact
+	event
 	From kafka.ReplicaState
 	To   kafka.ReplicaState
 }
@@ -251,7 +253,7 @@ type NewReplicaIsLeader struct {
 //
 // Kafka: ZkReplicaStateMachine.doHandleStateChanges
 type ReplicaNotAssigned struct {
-	fact
+	event
 	From kafka.ReplicaState
 	To   kafka.ReplicaState
 }
@@ -260,7 +262,7 @@ type ReplicaNotAssigned struct {
 //
 // Kafka: ZkReplicaStateMachine.logFailedStateChange
 type ReplicaStateChangeFailed struct {
-	fact
+	event
 	From  kafka.ReplicaState
 	To    kafka.ReplicaState
 	Error string
@@ -271,7 +273,7 @@ type ReplicaStateChangeFailed struct {
 //
 // Kafka: ZkReplicaStateMachine.handleStateChanges
 type ReplicaStateChangesFenced struct {
-	fact
+	event
 	Target kafka.ReplicaState
 	Error  string
 }
@@ -280,7 +282,7 @@ type ReplicaStateChangesFenced struct {
 //
 // Kafka: ZkReplicaStateMachine.handleStateChanges
 type ReplicaStateChangesAborted struct {
-	fact
+	event
 	Target kafka.ReplicaState
 	Failure
 }
@@ -290,7 +292,7 @@ type ReplicaStateChangesAborted struct {
 //
 // Kafka: ZkReplicaStateMachine.doRemoveReplicasFromIsr
 type IsrRemovalChosen struct {
-	fact
+	event
 	Broker      kafka.BrokerID
 	ISRBefore   []kafka.BrokerID
 	ISR         []kafka.BrokerID
@@ -302,7 +304,7 @@ type IsrRemovalChosen struct {
 //
 // Kafka: ZkReplicaStateMachine.doRemoveReplicasFromIsr
 type IsrRemovalUnneeded struct {
-	fact
+	event
 	Broker kafka.BrokerID
 }
 
@@ -310,7 +312,7 @@ type IsrRemovalUnneeded struct {
 //
 // Kafka: ZkReplicaStateMachine.doRemoveReplicasFromIsr
 type IsrRemovalsStored struct {
-	fact
+	event
 	Broker kafka.BrokerID
 }
 
@@ -336,7 +338,7 @@ type Election struct {
 	LeaderEpoch  int32
 	ISR          []kafka.BrokerID
 	Recipients   []kafka.BrokerID // the brokers that get a LeaderAndIsr request
-	PermittedBy  string           // what would allow an unclean election: "request", "topic" or "broker"
+	PermittedBy  string           `key:"permission"` // of an unclean election: "request", "topic" or "broker"
 }
 
 // Strategy names one of Kafka's PartitionLeaderElectionStrategy classes.

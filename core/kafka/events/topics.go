@@ -12,7 +12,7 @@ import (
 //
 // Kafka: KafkaController.processTopicChange
 type TopicsChanged struct {
-	fact
+	event
 	New     []string
 	Deleted []string
 }
@@ -21,7 +21,7 @@ type TopicsChanged struct {
 //
 // Kafka: ControllerContext.removeTopic
 type TopicsRemoved struct {
-	fact
+	event
 	Topics []string
 }
 
@@ -29,20 +29,20 @@ type TopicsRemoved struct {
 //
 // Kafka: KafkaController.processTopicChange
 type AssignmentsCached struct {
-	fact
+	event
 	Partitions []kafka.TopicPartition
 }
 
 // TopicIdsCached reports that the controller has cached topic IDs.
 //
 // Kafka: KafkaController.processTopicIds
-type TopicIdsCached struct{ fact }
+type TopicIdsCached struct{ event }
 
 // TopicModified reports that the controller has read a topic's changed znode.
 //
 // Kafka: KafkaController.processPartitionModifications
 type TopicModified struct {
-	fact
+	event
 	Topic             string
 	Added             []int32 // the numbers of the new partitions
 	QueuedForDeletion bool
@@ -52,7 +52,7 @@ type TopicModified struct {
 //
 // Kafka: TopicDeletionManager.init
 type DeletionsLoaded struct {
-	fact
+	event
 	Topics     []string
 	Ineligible []string
 }
@@ -61,7 +61,7 @@ type DeletionsLoaded struct {
 //
 // Kafka: KafkaController.processTopicDeletion
 type DeletionRequested struct {
-	fact
+	event
 	Topics  []string
 	Unknown []string // topics that do not exist
 }
@@ -70,7 +70,7 @@ type DeletionRequested struct {
 //
 // Kafka: ControllerContext.queueTopicDeletion
 type DeletionQueued struct {
-	fact
+	event
 	Topics []string
 }
 
@@ -78,7 +78,7 @@ type DeletionQueued struct {
 //
 // Kafka: TopicDeletionManager.markTopicIneligibleForDeletion
 type DeletionPaused struct {
-	fact
+	event
 	Topics []string
 	Reason PauseReason
 }
@@ -87,7 +87,7 @@ type DeletionPaused struct {
 //
 // Kafka: TopicDeletionManager.resumeDeletionForTopics
 type DeletionResumed struct {
-	fact
+	event
 	Topics []string
 }
 
@@ -95,7 +95,7 @@ type DeletionResumed struct {
 //
 // Kafka: TopicDeletionManager.onTopicDeletion
 type DeletionStarted struct {
-	fact
+	event
 	Topics []string
 }
 
@@ -103,7 +103,7 @@ type DeletionStarted struct {
 //
 // Kafka: TopicDeletionManager.completeDeleteTopic
 type DeletionCompleted struct {
-	fact
+	event
 	Topic string
 }
 
@@ -112,21 +112,21 @@ type DeletionCompleted struct {
 //
 // Kafka: KafkaController.updateCurrentReassignment
 type ReassignmentAccepted struct {
-	fact
+	event
 	state.Assignment
 }
 
 // ReassignmentStarted reports that the controller has marked a partition as being reassigned.
 //
 // Kafka: KafkaController.updateCurrentReassignment
-type ReassignmentStarted struct{ fact }
+type ReassignmentStarted struct{ event }
 
 // ReassignmentChecked reports that the controller has checked whether all target replicas are in the
 // ISR.
 //
 // Kafka: KafkaController.isReassignmentComplete
 type ReassignmentChecked struct {
-	fact
+	event
 	Complete bool
 	state.Assignment
 }
@@ -136,7 +136,7 @@ type ReassignmentChecked struct {
 //
 // Kafka: KafkaController.updateLeaderEpoch
 type LeaderEpochIncremented struct {
-	fact
+	event
 	LeaderEpoch int32
 }
 
@@ -144,7 +144,7 @@ type LeaderEpochIncremented struct {
 //
 // Kafka: KafkaController.onPartitionReassignment
 type TargetAssignmentCached struct {
-	fact
+	event
 	state.Assignment
 }
 
@@ -152,7 +152,7 @@ type TargetAssignmentCached struct {
 //
 // Kafka: KafkaController.removePartitionFromReassigningPartitions
 type ReassignmentCompleted struct {
-	fact
+	event
 	Replicas []kafka.BrokerID
 }
 
@@ -160,7 +160,7 @@ type ReassignmentCompleted struct {
 //
 // Kafka: KafkaController.maybeTriggerPartitionReassignment
 type ReassignmentFailed struct {
-	fact
+	event
 	Failure
 }
 
@@ -168,7 +168,7 @@ type ReassignmentFailed struct {
 //
 // Kafka: KafkaZkClient.getPartitionReassignment
 type ReassignmentMalformed struct {
-	fact
+	event
 	Error string
 }
 

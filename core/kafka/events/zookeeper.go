@@ -13,6 +13,7 @@ import (
 //
 // Kafka: ZooKeeperClient.send
 type ZkCreate struct {
+	event
 	ZkCall
 	Created string `json:",omitempty"` // the full name of the new znode
 }
@@ -20,17 +21,24 @@ type ZkCreate struct {
 // ZkDelete reports that ZooKeeper has handled a request to delete a znode.
 //
 // Kafka: ZooKeeperClient.send
-type ZkDelete struct{ ZkCall }
+type ZkDelete struct {
+	event
+	ZkCall
+}
 
 // ZkSetData reports that ZooKeeper has handled a request to write a znode.
 //
 // Kafka: ZooKeeperClient.send
-type ZkSetData struct{ ZkCall }
+type ZkSetData struct {
+	event
+	ZkCall
+}
 
 // ZkMulti reports that ZooKeeper has handled a transaction of several operations.
 //
 // Kafka: KafkaZkClient.retryRequestsUntilConnected
 type ZkMulti struct {
+	event
 	ZkCall
 	Ops []zk.Outcome // such as "create /controller OK"
 }
@@ -38,17 +46,24 @@ type ZkMulti struct {
 // ZkExists reports that ZooKeeper has handled a check of whether a znode exists.
 //
 // Kafka: ZooKeeperClient.send
-type ZkExists struct{ ZkCall }
+type ZkExists struct {
+	event
+	ZkCall
+}
 
 // ZkGetData reports that ZooKeeper has handled a request to read a znode.
 //
 // Kafka: ZooKeeperClient.send
-type ZkGetData struct{ ZkCall }
+type ZkGetData struct {
+	event
+	ZkCall
+}
 
 // ZkGetChildren reports that ZooKeeper has handled a request to list a znode's children.
 //
 // Kafka: ZooKeeperClient.send
 type ZkGetChildren struct {
+	event
 	ZkCall
 	Children []string
 }
@@ -56,22 +71,28 @@ type ZkGetChildren struct {
 // ZkCheck reports that ZooKeeper has handled a check of a znode's version.
 //
 // Kafka: ZooKeeperClient.send
-type ZkCheck struct{ ZkCall }
+type ZkCheck struct {
+	event
+	ZkCall
+}
 
 // ZkSync reports that a ZooKeeper server has caught up with the leader at a client's request.
-type ZkSync struct{ ZkCall }
+type ZkSync struct {
+	event
+	ZkCall
+}
 
 // ZkResponseLost reports that a client's connection broke after its write was applied and before the
 // response arrived.
 type ZkResponseLost struct {
-	fact
+	event
 	Client string
 	Path   string
 }
 
 // ContainerDeleted reports that ZooKeeper has deleted a container znode whose last child is gone.
 type ContainerDeleted struct {
-	fact
+	event
 	Path string
 }
 
@@ -79,7 +100,7 @@ type ContainerDeleted struct {
 //
 // Kafka: ZooKeeperClient.shouldWatch
 type WatchSet struct {
-	fact
+	event
 	Client string
 	Path   string
 	Kind   zk.WatchKind
@@ -89,7 +110,7 @@ type WatchSet struct {
 //
 // Kafka: ZooKeeperClientWatcher.process
 type WatchFired struct {
-	fact
+	event
 	Client string
 	Type   zk.EventType
 	Path   string
@@ -97,7 +118,7 @@ type WatchFired struct {
 
 // ChangeMissed reports that a znode changed while a client had a handler for it but no watch.
 type ChangeMissed struct {
-	fact
+	event
 	Client string
 	Path   string
 	Kind   zk.WatchKind
@@ -107,7 +128,7 @@ type ChangeMissed struct {
 //
 // Kafka: ZooKeeperClient
 type SessionOpened struct {
-	fact
+	event
 	Client    string
 	TimeoutMS int32
 }
@@ -116,13 +137,13 @@ type SessionOpened struct {
 //
 // Kafka: ZooKeeperClient.close
 type SessionClosed struct {
-	fact
+	event
 	Client string
 }
 
 // SessionExpired reports that ZooKeeper has expired a session and deleted its ephemeral znodes.
 type SessionExpired struct {
-	fact
+	event
 	Client string
 }
 
@@ -130,45 +151,44 @@ type SessionExpired struct {
 //
 // Kafka: ZooKeeperClient.reinitialize
 type SessionExpiryReceived struct {
-	fact
+	event
 	Client string
 }
 
 // SessionDisconnected reports that a client has lost its connection to ZooKeeper.
 type SessionDisconnected struct {
-	fact
+	event
 	Client string
 }
 
 // SessionReconnected reports that a client has reconnected with the same session.
 type SessionReconnected struct {
-	fact
+	event
 	Client string
 }
 
 // HeartbeatsStopped reports that a client has stopped sending heartbeats, so its session starts to
 // time out.
 type HeartbeatsStopped struct {
-	fact
+	event
 	Client string
 }
 
 // HeartbeatsResumed reports that a client has resumed its heartbeats before its session timed out.
 type HeartbeatsResumed struct {
-	fact
+	event
 	Client string
 }
 
 // SessionTimeoutSuspended reports that a session has stopped timing out because ZooKeeper has no
 // quorum.
 type SessionTimeoutSuspended struct {
-	fact
+	event
 	Client string
 }
 
 // ZkCall holds what the events for ZooKeeper requests have in common.
 type ZkCall struct {
-	fact
 	Client string // a broker ID, "admin" or the name of a standalone client
 	Path   string // for a multi, that of its main operation
 	Code   zk.Code
@@ -217,23 +237,23 @@ func NewZkRequest(client string, op zk.Op, result zk.Result) Event {
 	call := ZkCall{Client: client, Path: op.PrimaryPath(), Code: result.Err}
 	switch op.Kind {
 	case zk.Create:
-		return ZkCreate{call, result.Path}
+		return ZkCreate{ZkCall: call, Created: result.Path}
 	case zk.Delete:
-		return ZkDelete{call}
+		return ZkDelete{ZkCall: call}
 	case zk.Set:
-		return ZkSetData{call}
+		return ZkSetData{ZkCall: call}
 	case zk.Multi:
-		return ZkMulti{call, op.Outcomes(result)}
+		return ZkMulti{ZkCall: call, Ops: op.Outcomes(result)}
 	case zk.Exists:
-		return ZkExists{call}
+		return ZkExists{ZkCall: call}
 	case zk.Get:
-		return ZkGetData{call}
+		return ZkGetData{ZkCall: call}
 	case zk.Children:
-		return ZkGetChildren{call, slices.Clone(result.Children)}
+		return ZkGetChildren{ZkCall: call, Children: slices.Clone(result.Children)}
 	case zk.Check:
-		return ZkCheck{call}
+		return ZkCheck{ZkCall: call}
 	case zk.Sync:
-		return ZkSync{call}
+		return ZkSync{ZkCall: call}
 	}
 	return nil
 }

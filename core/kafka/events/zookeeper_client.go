@@ -9,7 +9,7 @@ import "controllerscope/core/zk"
 //
 // Kafka: ZooKeeperClient.registerZNodeChangeHandler
 type HandlerRegistered struct {
-	fact
+	event
 	Path string
 	Kind zk.WatchKind
 }
@@ -18,7 +18,7 @@ type HandlerRegistered struct {
 //
 // Kafka: ZooKeeperClient.unregisterZNodeChangeHandler
 type HandlerUnregistered struct {
-	fact
+	event
 	Path string
 	Kind zk.WatchKind
 }
@@ -26,13 +26,13 @@ type HandlerUnregistered struct {
 // HandlersCleared reports that a process has unregistered all of its handlers.
 //
 // Kafka: ZooKeeperClient.close
-type HandlersCleared struct{ fact }
+type HandlersCleared struct{ event }
 
 // ZkClientConnected reports that Kafka's ZooKeeper client has seen the connected state.
 //
 // Kafka: ZooKeeperClient.ZooKeeperClientWatcher.process
 type ZkClientConnected struct {
-	fact
+	event
 	Client string
 }
 
@@ -40,7 +40,7 @@ type ZkClientConnected struct {
 //
 // Kafka: ZooKeeperClient.ZooKeeperClientWatcher.process
 type ZkClientDisconnected struct {
-	fact
+	event
 	Client string
 }
 
@@ -49,7 +49,7 @@ type ZkClientDisconnected struct {
 //
 // Kafka: ZooKeeperClient.ZooKeeperClientWatcher.process
 type ZkClientExpired struct {
-	fact
+	event
 	Client string
 }
 
@@ -58,7 +58,7 @@ type ZkClientExpired struct {
 //
 // Kafka: ZooKeeperClient.reinitialize
 type ZkClientReinitialized struct {
-	fact
+	event
 	Client string
 }
 
@@ -66,7 +66,7 @@ type ZkClientReinitialized struct {
 //
 // Kafka: ZooKeeperClient.waitUntilConnected
 type ZkClientWaiting struct {
-	fact
+	event
 	Client string
 }
 
@@ -74,7 +74,7 @@ type ZkClientWaiting struct {
 //
 // Kafka: ZooKeeperClientWatcher.process
 type ClientNotified struct {
-	fact
+	event
 	Client string
 	Type   zk.EventType
 	Path   string
@@ -84,7 +84,7 @@ type ClientNotified struct {
 //
 // Kafka: KafkaZkClient.retryRequestsUntilConnected
 type ClientRead struct {
-	fact
+	event
 	Client string
 	Path   string
 	Value  any // the data, or the sorted names of the children
@@ -94,7 +94,7 @@ type ClientRead struct {
 //
 // Kafka: KafkaZkClient.pathExists
 type ClientFoundZnode struct {
-	fact
+	event
 	Client string
 	Path   string
 }
@@ -103,7 +103,7 @@ type ClientFoundZnode struct {
 //
 // Kafka: KafkaZkClient.pathExists
 type ClientFoundNoZnode struct {
-	fact
+	event
 	Client string
 	Path   string
 }
@@ -112,7 +112,7 @@ type ClientFoundNoZnode struct {
 //
 // Kafka: ZooKeeperClientExpiredException
 type ClientRequestFailed struct {
-	fact
+	event
 	Client string
 	Path   string
 }
@@ -121,6 +121,6 @@ type ClientRequestFailed struct {
 //
 // Kafka: ZooKeeperClient.close
 type ClientExited struct {
-	fact
+	event
 	Client string
 }

@@ -32,6 +32,17 @@ const (
 	AlterPartitionReassignmentsAPI = "AlterPartitionReassignments"
 )
 
+// APIs returns all the values of Request.Kind.
+func APIs() []string {
+	return []string{
+		LeaderAndIsrAPI, UpdateMetadataAPI, StopReplicaAPI, AlterIsrAPI, ControlledShutdownAPI, FetchAPI, ProduceAPI,
+		ElectLeadersAPI, AlterPartitionReassignmentsAPI, "AlterClientQuotas", "AlterConfigs",
+		"AlterUserScramCredentials", "CreatePartitions", "CreateTopics", "DeleteTopics", "DescribeClientQuotas",
+		"DescribeCluster", "DescribeConfigs", "DescribeLogDirs", "DescribeUserScramCredentials",
+		"IncrementalAlterConfigs", "ListOffsets", "ListPartitionReassignments", "Metadata", "UpdateFeatures",
+	}
+}
+
 // Transport sends requests to brokers. The simulation implements it with pending actions, and a
 // live process implements it with Kafka's wire protocol.
 type Transport interface {
@@ -40,7 +51,7 @@ type Transport interface {
 	// Unless c is dropped, done is called exactly once, outside any thread, with the response or a
 	// connection error. After an error, the request may or may not have been processed.
 	//
-	// The id, such as "r17", must be unique within the process. Send emits a req.send trace event
+	// The id, such as "r17", must be unique within the process. Send emits a RequestSent trace event
 	// that sets the request's state to "flight" (see DocumentChanges).
 	Send(c Conn, id string, r Request, done func(Response, error))
 	// Drop closes c and discards its callbacks. Requests already in flight may still arrive.

@@ -11,6 +11,8 @@ package server
 
 import (
 	"errors"
+	"maps"
+	"slices"
 
 	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/admin"
@@ -64,6 +66,9 @@ var stateNames = map[State]string{
 	PendingControlledShutdown: "PENDING_CONTROLLED_SHUTDOWN",
 	ShuttingDown:              "SHUTTING_DOWN",
 }
+
+// StateNames returns Kafka's names for all states.
+func StateNames() []string { return slices.Sorted(maps.Values(stateNames)) }
 
 // String returns Kafka's name for the state.
 func (s State) String() string { return stateNames[s] }

@@ -134,3 +134,9 @@ func ProcessExit(broker string) Changes {
 	}
 	return append(changes, local.State().Set(0), local.Up().Set(false))
 }
+
+// ControllerThread returns the name of a broker's controller thread, in events and in [Holds].
+func ControllerThread(broker string) string { return broker + ".controller" }
+
+// ConfigThread returns the name of the thread that processes a broker's config notifications.
+func ConfigThread(broker string) string { return broker + ".config" }

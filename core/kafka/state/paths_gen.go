@@ -136,7 +136,7 @@ func NotificationListener(broker, znode string) ListenerPath {
 	return NotificationListeners.At(broker).At(znode)
 }
 
-// Timers holds the virtual time in ms at which each timer fires.
+// Timers holds the virtual time in ms at which each timer fires. A timer's name ends in "#NUMBER".
 var Timers = Map[Map[Leaf[int64]]]{Node{Path{"timer"}}}
 
 // Timer is the path of one element of Timers.
@@ -624,8 +624,8 @@ func (p BatchPath) Requests() Map[Map[Leaf[[]kafka.TopicPartition]]] {
 }
 
 // Request is the path of one element of Requests.
-func (p BatchPath) Request(api, broker string) Leaf[[]kafka.TopicPartition] {
-	return p.Requests().At(api).At(broker)
+func (p BatchPath) Request(controlAPI, broker string) Leaf[[]kafka.TopicPartition] {
+	return p.Requests().At(controlAPI).At(broker)
 }
 
 // RequestPath is the path of a subtree of type request.

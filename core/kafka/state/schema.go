@@ -5,7 +5,7 @@ import "controllerscope/core/kafka"
 // This file declares the state document. The JSON names are the path segments that traces and script
 // expressions use. Run "make generate" after changing it.
 //
-// The unexported structs and the map literals are subtrees, whose leaves change one by one. A value
+// The unexported structs and the map types are subtrees, whose leaves change one by one. A value
 // of an exported type is a single leaf. The key tag of a map says what its keys are, level by level.
 // A map to bool is a set unless noted otherwise. A document has no empty subtrees, so anything in one
 // may be absent.
@@ -54,7 +54,7 @@ type document struct {
 	// NotificationListeners holds each broker's ZkNodeChangeNotificationListeners, by watched znode.
 	NotificationListeners map[string]map[string]listener `json:"notificationListener,omitempty" key:"broker,znode"`
 
-	// Timers holds the virtual time in ms at which each timer fires.
+	// Timers holds the virtual time in ms at which each timer fires. A timer's name ends in "#NUMBER".
 	Timers map[string]map[string]int64 `json:"timer,omitempty" key:"process,timer"`
 	// ClockSkews holds the nonzero clock offsets in ms.
 	ClockSkews map[string]int64 `json:"clockSkew,omitempty" key:"broker"`
@@ -210,13 +210,13 @@ type controllerContext struct {
 // batch mirrors Kafka's ControllerBrokerRequestBatch.
 type batch struct {
 	// Requests lists the partitions that each request will have, by recipient.
-	Requests map[string]map[string][]kafka.TopicPartition `json:"request,omitempty" key:"api,broker"`
+	Requests map[string]map[string][]kafka.TopicPartition `json:"request,omitempty" key:"controlAPI,broker"`
 }
 
 // request is a Kafka request that has not completed.
 type request struct {
 	// API is a name such as "LeaderAndIsr".
-	API   string       `json:"api,omitempty"`
+	API   string       `json:"api,omitempty" key:"api"`
 	State RequestState `json:"state,omitempty"`
 	// ControllerEpoch is present in the controller's requests.
 	ControllerEpoch int32 `json:"controllerEpoch,omitempty"`
@@ -277,7 +277,7 @@ type Leadership struct {
 // ControllerEvent is an entry in a controller's event queue.
 type ControllerEvent struct {
 	// Name is its Kafka class, such as "BrokerChange".
-	Name string `json:"name"`
+	Name string `json:"name" key:"controllerEvent"`
 	// Args depends on the class.
 	Args Record `json:"args,omitempty" ts:"Record<string, Value>"`
 }
@@ -289,7 +289,7 @@ type Properties map[string]string
 type ConfigValue struct {
 	Value string `json:"value,omitempty"`
 	// Source is the ConfigSource of the value, such as "DYNAMIC_BROKER_CONFIG".
-	Source string `json:"source,omitempty"`
+	Source string `json:"source,omitempty" key:"configSource"`
 	// Synonyms lists every definition as "SOURCE:KEY=VALUE", highest precedence first.
 	Synonyms []string `json:"synonyms"`
 }

@@ -37,8 +37,8 @@ type Type struct {
 	Kind Kind
 	// Values lists what a string can be. It is nil if it can be anything.
 	Values []string
-	// Key says what the keys of a map are, such as "broker" or "partition". It comes from the key tag
-	// of a struct field, which has one entry for each level of nested maps.
+	// Key says what the keys of a map are, such as "broker" or "partition", or what a string names. It
+	// comes from the key tag of a struct field, which has one entry for each level of nested maps.
 	Key string
 	// Elem is the type of the elements of a list or map.
 	Elem *Type
@@ -151,7 +151,7 @@ func describe(t reflect.Type, keys string) *Type {
 		if enum, ok := zero.Interface().(Enum); ok {
 			return &Type{Kind: StringKind, Values: enum.Values()}
 		}
-		return &Type{Kind: StringKind}
+		return &Type{Kind: StringKind, Key: keys}
 	case t.Kind() == reflect.Slice:
 		return &Type{Kind: ListKind, Elem: describe(t.Elem(), "")}
 	case t.Kind() == reflect.Map && t.Key().Kind() == reflect.String:

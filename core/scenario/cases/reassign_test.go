@@ -86,7 +86,7 @@ func TestReassignmentViaAPI(t *testing.T) {
 	require.Empty(t, c.listReassignments())
 	c.run(`
 		never exists(zk[/admin/reassign_partitions])
-		never count(zk[/config/brokers/0]) > 0
+		never zk[/config/brokers/0]
 		reassign foo-0 [0,1,3] bar-0 [3,2,0]
 		until idle`)
 	c.requireReplicas("foo", 0, 0, 1, 3)

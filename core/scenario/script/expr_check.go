@@ -4,6 +4,7 @@
 package script
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -39,7 +40,10 @@ func (c *checker) check(n node, eventNames []string) (types, *Error) {
 	case *compareNode:
 		return types{boolType}, c.comparison(n, eventNames)
 	case andNode:
-		eventNames = intersect(eventNames, requiredEvents(n))
+		eventNames = narrow(eventNames, requiredEvents(n))
+		if err := c.contradiction(n); err != nil {
+			return nil, err
+		}
 	}
 	for _, child := range children(n) {
 		if _, err := c.check(child, eventNames); err != nil {
@@ -54,7 +58,7 @@ func requiredEvents(n node) (names []string) {
 	switch n := n.(type) {
 	case andNode:
 		for _, term := range n {
-			names = intersect(names, requiredEvents(term))
+			names = narrow(names, requiredEvents(term))
 		}
 	case orNode:
 		for _, term := range n {
@@ -82,16 +86,35 @@ func requiredEvents(n node) (names []string) {
 	return slices.Compact(names)
 }
 
-// intersect returns the events that are in both sets, or the second set if they have none in common.
-func intersect(a, b []string) []string {
+// narrow returns the events that are in both sets, where nil means all events. If they have none in
+// common it returns b, and contradiction reports the mistake.
+func narrow(a, b []string) []string {
 	if b == nil {
 		return a
 	}
-	common := slices.DeleteFunc(slices.Clone(a), func(name string) bool { return !slices.Contains(b, name) })
-	if len(common) == 0 {
-		return b
+	if common := intersect(a, b); len(common) > 0 {
+		return common
 	}
-	return common
+	return b
+}
+
+func intersect(a, b []string) []string {
+	return slices.DeleteFunc(slices.Clone(a), func(name string) bool { return !slices.Contains(b, name) })
+}
+
+// contradiction reports an "and" that requires an event to have two different names.
+func (c *checker) contradiction(terms andNode) *Error {
+	var names []string
+	for _, term := range terms {
+		required := requiredEvents(term)
+		test, isTest := term.(*compareNode)
+		if isTest && names != nil && required != nil && len(intersect(names, required)) == 0 {
+			return c.errorAt(test.rightSpan, `an event cannot be both %s and %s; did you mean "or"?`,
+				spelling.OrList(names), spelling.OrList(required))
+		}
+		names = narrow(names, required)
+	}
+	return nil
 }
 
 func (c *checker) call(n *callNode, eventNames []string) (types, *Error) {
@@ -128,7 +151,7 @@ func (c *checker) comparison(n *compareNode, eventNames []string) *Error {
 		if _, isLiteral := a.node.(*literal); isLiteral {
 			a, b = b, a
 		}
-		return c.fits(a, b, mismatch)
+		return c.equality(a, b)
 	}
 	for _, o := range []operand{a, b} {
 		if !slices.ContainsFunc(o.types, isOrdered) {
@@ -138,6 +161,38 @@ func (c *checker) comparison(n *compareNode, eventNames []string) *Error {
 	return c.fits(a, b, func(t *state.Type, value *literal) (*literal, string) {
 		return mismatch(&state.Type{Kind: t.Kind}, value) // any string can be a bound
 	})
+}
+
+// equality checks the operands of = and !=. If one of them is a literal, it is b.
+func (c *checker) equality(a, b operand) *Error {
+	value, isLiteral := b.node.(*literal)
+	if !isLiteral {
+		return cmp.Or(c.fits(a, b, mismatch), c.fits(b, a, mismatch))
+	}
+	if text, _ := value.value.(string); value.bare && slices.Contains([]string{"null", "nil", "None"}, text) {
+		return c.errorAt(value.span, "%s is a string; write none for a missing value", text)
+	}
+	if path, isPath := a.node.(*pathNode); isPath {
+		if path.from == fromEvent && path.segments[0] == "entity" {
+			c.noteEntity(value.value)
+		}
+		if only, isFlag := flagValue(path); isFlag && value.value == !only {
+			return c.errorAt(value.span, "%s is never %t; it is %t or none", path.text, !only, only)
+		}
+	}
+	return c.fits(a, b, mismatch)
+}
+
+// flagValue returns the only value that a path can have, if it leads to a member of a set or to one
+// of the top-level flags. The state document stores these only while they differ from the default.
+func flagValue(n *pathNode) (value, isFlag bool) {
+	parent, t := documentType, documentType
+	for _, segment := range n.segments {
+		if parent, t = t, cmp.Or(t.Elem, t.Member(segment)); t == nil || n.from == fromEvent {
+			return false, false
+		}
+	}
+	return parent.Key != "guard", t.Kind == state.BoolKind && (parent.Kind == state.MapKind || parent == documentType)
 }
 
 func isOrdered(t *state.Type) bool {
@@ -155,6 +210,9 @@ func (c *checker) text(o operand) string { return c.source[o.from:o.to] }
 
 func (c *checker) membership(container, element operand) *Error {
 	if list, isLiteral := container.node.(*literal); isLiteral {
+		if _, isNumber := toNumber(list.value); isNumber {
+			return c.errorAt(list.span, "expected a list, such as [%s]", c.text(container))
+		}
 		for _, item := range list.items {
 			if err := c.fits(element, operand{item, item.span, nil}, mismatch); err != nil {
 				return err
@@ -242,7 +300,7 @@ func describeType(t *state.Type) string {
 }
 
 // unnamedCode matches an error code that a real server can return and that has no name here.
-var unnamedCode = regexp.MustCompile(`^[A-Z]+_-?\d+$`)
+var unnamedCode = regexp.MustCompile(`^(ERROR|ZK)_-?\d+$`)
 
 // mismatch is the matcher for a value that should be able to equal one of type t.
 func mismatch(t *state.Type, value *literal) (*literal, string) {
@@ -271,6 +329,9 @@ func mismatch(t *state.Type, value *literal) (*literal, string) {
 		}
 		if t.Values != nil && text != "" && !slices.Contains(t.Values, text) && !unnamedCode.MatchString(text) {
 			return value, unknown(valueNoun(t), text, t.Values)
+		}
+		if reason := checkKey(t.Key, text); reason != "" && text != "" && !unnamedCode.MatchString(text) {
+			return value, reason
 		}
 		fits = fits || isText || t.Values == nil && !isList
 	}

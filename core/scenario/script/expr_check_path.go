@@ -5,6 +5,7 @@ package script
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/scenario/spelling"
+	"controllerscope/core/sim"
 	"controllerscope/core/trace"
 )
 
@@ -21,6 +23,9 @@ func (c *checker) path(n *pathNode, eventNames []string) (types, *Error) {
 	current, i := types{documentType}, 0
 	if n.from == fromEvent {
 		current = types{eventType}
+		if n.segments[0] == "entity" && len(n.segments) == 1 && areControllerEvents(eventNames) {
+			return types{controllerEventType}, nil
+		}
 		if n.segments[0] == "args" && len(n.segments) > 1 {
 			var err *Error
 			if current, err = c.argument(n, eventNames); err != nil {
@@ -53,6 +58,14 @@ func (c *checker) path(n *pathNode, eventNames []string) (types, *Error) {
 		}
 	}
 	return current, nil
+}
+
+// areControllerEvents reports whether the entity of all the events is the class of a controller event.
+func areControllerEvents(names []string) bool {
+	return names != nil && !slices.ContainsFunc(names, func(name string) bool {
+		t := events.Type(name).Member("event")
+		return t == nil || t.Key != controllerEventType.Key
+	})
 }
 
 // argument returns the types of event.args.NAME in the given events, or in any if there are none.
@@ -120,6 +133,17 @@ func (c *checker) noteKey(kind, key string) {
 	}
 }
 
+// entityPattern matches an entity that is a partition or a replica.
+var entityPattern = regexp.MustCompile(`^[\w.-]+-\d+(@\d+)?$`)
+
+// noteEntity collects the partition in a value of event.entity.
+func (c *checker) noteEntity(value any) {
+	if entity, _ := value.(string); entityPattern.MatchString(entity) {
+		partition, _, _ := strings.Cut(entity, "@")
+		c.noteKey("partition", partition)
+	}
+}
+
 // dottedKeyEnd returns the index of the segment after the map key that the author meant to start at
 // segment i. The key goes on for as long as the segments cannot be fields of the map's elements.
 func dottedKeyEnd(t *state.Type, n *pathNode, i int) int {
@@ -183,13 +207,15 @@ func (c *checker) znodeData(n *pathNode, i int) (types, *Error) {
 	case hasConfig && slices.Contains(configNames, rest):
 		return nil, c.errorAt(span{from: n.spans[i].from, to: n.spans[len(n.spans)-1].to},
 			"configs are in the field config; write %s.%s", c.before(n, i), trace.PathText([]string{"config", rest}))
-	case isClose && nearest != name:
+	case isClose && nearest != name && isTypo(name, nearest):
 		return nil, c.errorAt(n.spans[i], "%s", unknown("field", name, fields))
+	case isClose && nearest != name: // part of a name, which may well be that of another field
+		return nil, c.errorAt(n.spans[i], "unknown field %q; expected %s", name, spelling.OrList(fields))
 	}
 	return types{anyType}, nil
 }
 
-// checkKey returns the reason why a map with the given kind of keys cannot have key, or "".
+// checkKey returns the reason why key cannot be a map key or string of the given kind, or "".
 func checkKey(kind, key string) string {
 	if set, ok := keySets[kind]; ok && !slices.Contains(set.names, key) {
 		return unknown(set.noun, key, set.names)
@@ -197,18 +223,37 @@ func checkKey(kind, key string) string {
 	if format, ok := keyFormats[kind]; ok && !format.pattern.MatchString(key) {
 		return fmt.Sprintf("%q is not %s", key, format.want)
 	}
-	if kind == "config" && !slices.Contains(configNames, key) {
-		// Plugins and later versions of Kafka have further configs, so only a near miss is an error.
-		if nearest, isClose := spelling.Nearest(key, configNames); isClose && isTypo(key, nearest) {
-			return unknown("config", key, configNames)
+	switch kind {
+	case "config": // plugins and later versions of Kafka have further configs
+		return checkNearMiss("config", key, configNames)
+	case "znode":
+		if levels := strings.SplitN(key, "/", 4); len(levels) > 2 {
+			return checkNearMiss("znode", strings.Join(levels[:3], "/"), kafkaFolders)
 		}
+	case "thread":
+		if process, thread, _ := strings.Cut(key, "."); keyFormats["broker"].pattern.MatchString(process) {
+			return checkNearMiss("thread", strings.TrimRight(thread, "-0123456789"), sim.BrokerThreads())
+		}
+	case "result": // an error code, or a reason in words
+		if codes := state.Names(kafka.Errors()...); key == strings.ToUpper(key) && !slices.Contains(codes, key) {
+			return unknown("error code", key, codes)
+		}
+	}
+	return ""
+}
+
+// checkNearMiss is checkKey for an open set of names, in which only a typo can be told from a new name.
+func checkNearMiss(noun, word string, names []string) string {
+	nearest, isClose := spelling.Nearest(word, names)
+	if isClose && isTypo(word, nearest) && !slices.Contains(names, word) {
+		return unknown(noun, word, names)
 	}
 	return ""
 }
 
 func isTypo(word, name string) bool {
 	const maxTypos = 2
-	return spelling.Distance(strings.ToLower(word), name) <= maxTypos
+	return spelling.Distance(strings.ToLower(word), strings.ToLower(name)) <= maxTypos
 }
 
 func memberNames(t *state.Type) []string {

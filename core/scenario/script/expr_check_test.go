@@ -68,6 +68,35 @@ func TestMistakesAreFound(t *testing.T) {
 		"context[0].partitionStates[t-0] = «Online»": `unknown value "Online"; did you mean OnlinePartition?`,
 		"event.args.code = «NO_NODE»":                `unknown value "NO_NODE"; did you mean NONODE?`,
 		"writes[t-0].reason = «noleader»":            `unknown value "noleader"; did you mean no-leader?`,
+		// names that are declared as strings
+		"event.args.event = «BrokerChanged»": `unknown controller event "BrokerChanged"; ` +
+			`did you mean BrokerChange?`,
+		"event.name = EventQueued and event.entity = «Reelct»": `unknown controller event "Reelct"; ` +
+			`did you mean Reelect?`,
+		"event.args.api = «LeaderAndISR»": `unknown request "LeaderAndISR"; ` +
+			`did you mean LeaderAndIsr?`,
+		"event.args.election = «prefered»": `unknown election type "prefered"; ` +
+			`did you mean PREFERRED?`,
+		"event.name = AdminResponseReceived and event.args.error = «NON»": `unknown error code "NON"; ` +
+			`did you mean NONE?`,
+		"event.thread = «0.controler»": `unknown thread "controler"; ` +
+			`did you mean controller?`,
+		"event.name = «ZkCreate_1»": `unknown event "ZkCreate_1"; ` +
+			`did you mean ZkCreate?`,
+		"zk[«/config/topic/orders»]": `unknown znode "/config/topic"; ` +
+			`did you mean /config/topics?`,
+		"zk[/config/users/u].data.config.«producer_bytes_rate»": `unknown config "producer_bytes_rate"; ` +
+			"did you mean producer_byte_rate?",
+		// conditions that cannot be true
+		"event.name = ZkSync and event.name = «ZkCreate»": `an event cannot be both ZkSync and ZkCreate; ` +
+			`did you mean "or"?`,
+		"quorumLost = «false»":              "quorumLost is never false; it is true or none",
+		"context[0].allTopics[t] = «false»": "context[0].allTopics[t] is never false; it is true or none",
+		"guard[broker-epoch] = «true»":      "guard[broker-epoch] is never true; it is false or none",
+		"zk[/a].data = «null»":              "null is a string; write none for a missing value",
+		"context[0].epoch in «5»":           "expected a list, such as [5]",
+		"«context[0].epoch» = broker[0].replica[t-0].role": "cannot compare broker[0].replica[t-0].role (a string) " +
+			"with context[0].epoch",
 		// types
 		"broker[1].up = «yes»":              "cannot compare broker[1].up (true or false) with yes",
 		"«1» = broker[1].up":                "cannot compare broker[1].up (true or false) with 1",
@@ -155,7 +184,7 @@ func TestUnusualExpressionsAreAccepted(t *testing.T) {
 		"event.name = ZkDelete or event.args.dead", "(event.name = ZkDelete or zk[/a]) and event.args.dead",
 		"event.args.partitions[t-0] = NONE", "event.args.partitions contains t-0", "count(event.args.partitions) > 1",
 		"event.violations contains 'leader-role-applied t-0'", "event.args.leader in context[0].liveBrokers",
-		"event.args.leader = context[0].partitionLeadershipInfo[t-0].leader", "broker[1].epoch > 5",
+		"event.args.leader = context[0].partitionLeadershipInfo[t-0].leader", "broker[1].epoch > 0xff",
 		"broker[1].replica[t-0].role != none", `writes[t-0].reason = ""`, "t-0 in writes", "queue != none",
 		"context[0].partitionAssignments[t-0] = before.context[0].partitionAssignments[t-0]",
 	} {
@@ -168,5 +197,5 @@ func TestPartitionsOfExpression(t *testing.T) {
 	e, err := ParseExpr("writes[a-0].ok or b-1 in broker[1].log or context[0].replicaStates[c-2@1] or " +
 		"broker[1].replica[a-0] or event.entity = d-3 or event.args.leader in writes")
 	require.NoError(t, err)
-	assert.Equal(t, []string{"a-0", "b-1", "c-2"}, e.Partitions())
+	assert.Equal(t, []string{"a-0", "b-1", "c-2", "d-3"}, e.Partitions())
 }

@@ -2,6 +2,7 @@ package script
 
 import (
 	"encoding/json"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -183,6 +184,9 @@ func (n *callNode) eval(scope *Scope) any {
 	}
 	switch x := v.(type) {
 	case Subtree:
+		if len(x.path) == len(anyZnode.Path) && anyZnode.Matches(x.path) {
+			return countChildren(x.doc, anyZnode.Keys(x.path)[0])
+		}
 		return int64(x.doc.Count(x.path...))
 	case string:
 		v = n.path.decodeJSON(x)
@@ -194,6 +198,18 @@ func (n *callNode) eval(scope *Scope) any {
 		return int64(len(x))
 	}
 	return int64(0)
+}
+
+var anyZnode = state.Znode(state.Any)
+
+// countChildren counts the children of a znode. In the state document, they are its siblings.
+func countChildren(doc state.Reader, parent string) (n int64) {
+	for _, znode := range state.Znodes.Names(doc) {
+		if znode != "/" && path.Dir(znode) == parent {
+			n++
+		}
+	}
+	return n
 }
 
 // The parts of a Scope that a path can refer to.

@@ -83,6 +83,9 @@ func formatValue(value any) string {
 		if text = value; value == "" || value == "none" {
 			text = strconv.Quote(value)
 		}
+		if n, ok := parseTagged(value); ok && strings.HasPrefix(value, "zxid:0x") {
+			text += " (" + strconv.FormatInt(n, 10) + ")" // Kafka's logs show a broker epoch in decimal
+		}
 	default:
 		var b strings.Builder
 		encoder := json.NewEncoder(&b)

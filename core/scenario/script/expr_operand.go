@@ -194,6 +194,11 @@ func constant(text string) any {
 	if n, err := strconv.ParseInt(text, 10, 64); err == nil {
 		return n
 	}
+	if hex, ok := strings.CutPrefix(text, "0x"); ok { // as zkCli prints a zxid
+		if n, err := strconv.ParseInt(hex, 16, 64); err == nil {
+			return n
+		}
+	}
 	if f, ok := decimal(text); ok {
 		return f
 	}

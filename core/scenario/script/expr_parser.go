@@ -192,7 +192,11 @@ func ParsePath(text string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p, ok := e.root.(*pathNode); ok && p.from == fromNow && p.segments[0] != writesRoot {
+	if p, ok := e.root.(*pathNode); ok && p.from == fromNow {
+		if p.segments[0] == writesRoot {
+			return nil, errorAt(text, 0, len(text), "no single event sets writes[...]; "+
+				"ask about what it depends on, such as broker[1].replica[orders-0].role")
+		}
 		return p.segments, nil
 	}
 	return nil, errorAt(text, 0, len(text), "expected a state document path, such as context[0].epoch")

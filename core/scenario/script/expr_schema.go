@@ -8,11 +8,13 @@ import (
 	"regexp"
 	"slices"
 
+	"controllerscope/core/kafka"
 	"controllerscope/core/kafka/controller"
 	"controllerscope/core/kafka/dynconfig"
 	"controllerscope/core/kafka/env"
 	"controllerscope/core/kafka/events"
 	"controllerscope/core/kafka/request"
+	"controllerscope/core/kafka/server"
 	"controllerscope/core/kafka/state"
 	"controllerscope/core/kafka/zkdata"
 	"controllerscope/core/scenario/spelling"
@@ -36,7 +38,7 @@ var (
 		{Name: "name", Type: eventNameType},
 		{Name: "args", Type: &state.Type{Kind: state.MapKind, Elem: anyType}}, // see checker.argument
 		{Name: "entity", Type: stringType},
-		{Name: "thread", Type: stringType},
+		{Name: "thread", Type: &state.Type{Kind: state.StringKind, Key: "thread"}},
 		{Name: "timeMs", Type: intType},
 		{Name: "index", Type: intType},
 		{Name: "id", Type: stringType},
@@ -46,6 +48,8 @@ var (
 	}}
 	eventNameType = &state.Type{Kind: state.StringKind, Values: events.Names()}
 	violationType = &state.Type{Kind: state.StringKind, Values: sim.ViolationNames()}
+
+	controllerEventType = &state.Type{Kind: state.StringKind, Key: "controllerEvent"}
 
 	// storedConfigType describes the field "config" of a config znode.
 	storedConfigType = &state.Type{Kind: state.MapKind, Key: "config", Elem: anyType}
@@ -65,7 +69,7 @@ func nearestRoot(word string) (root string, isClose bool) {
 	return spelling.Nearest(word, firstWords)
 }
 
-// keySets holds the kinds of map keys (see state.Type.Key) that have a fixed set of values.
+// keySets holds the kinds of map keys and strings (see state.Type.Key) that have a fixed set of values.
 var keySets = map[string]struct {
 	noun  string
 	names []string
@@ -76,7 +80,17 @@ var keySets = map[string]struct {
 	"entityType": {"entity type", zkdata.ConfigTypes()},
 	"watchKind":  {"watch kind", state.Names(zk.DataWatch, zk.ChildWatch)},
 	"batchOwner": {"batch owner", state.ControllerBatch.Values()},
-	"api":        {"request", []string{request.LeaderAndIsrAPI, request.StopReplicaAPI, request.UpdateMetadataAPI}},
+	"controlAPI": {"request", []string{request.LeaderAndIsrAPI, request.StopReplicaAPI, request.UpdateMetadataAPI}},
+
+	"api":             {"request", request.APIs()},
+	"controllerEvent": {"controller event", controller.EventNames()},
+	"brokerState":     {"broker state", server.StateNames()},
+	"election":        {"election type", []string{"PREFERRED", "UNCLEAN"}},
+	"isrDecision":     {"decision", append(state.Names(kafka.Errors()...), "write", "unchanged")},
+	"permission":      {"value", []string{"request", "topic", "broker"}},
+	"configSource": {"config source", []string{
+		"DYNAMIC_BROKER_CONFIG", "DYNAMIC_DEFAULT_BROKER_CONFIG", "STATIC_BROKER_CONFIG", "DEFAULT_CONFIG",
+	}},
 }
 
 // keyFormats holds the kinds of map keys that have a fixed form.
@@ -93,12 +107,24 @@ var keyFormats = map[string]struct {
 	"channel":   {"a channel (such as 0>2)", regexp.MustCompile(`.>.`)},
 }
 
-// configNames holds the topic and broker configs of Kafka 2.8.2.
+// configNames holds the topic configs, broker configs and quotas of Kafka 2.8.2.
 var configNames = func() (names []string) {
 	for _, entry := range dynconfig.DescribeTopic(nil, dynconfig.Levels{}) {
 		names = append(names, entry.Key)
 	}
-	return append(names, dynconfig.BrokerPropertyNames("")...)
+	return slices.Concat(names, dynconfig.BrokerPropertyNames(""), dynconfig.QuotaNames())
+}()
+
+// kafkaFolders holds the second level of Kafka's znodes.
+var kafkaFolders = func() []string {
+	folders := []string{
+		zkdata.BrokerIDsPath, path.Dir(zkdata.TopicPath("t")), zkdata.ConfigChangesPath, zkdata.DeleteTopicsPath,
+		zkdata.ReassignPartitionsPath, zkdata.PreferredReplicaElectionPath,
+	}
+	for _, entityType := range zkdata.ConfigTypes() {
+		folders = append(folders, path.Dir(zkdata.ConfigEntityPath(entityType, "entity")))
+	}
+	return folders
 }()
 
 // kafkaZnodes holds the JSON fields of Kafka's znodes, up to Kafka 3.9. The first match wins.

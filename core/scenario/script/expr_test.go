@@ -361,7 +361,7 @@ func TestParsePath(t *testing.T) {
 		"": "1:1: expected a path", "zk..b": "1:1: expected a name on both sides",
 		"zxid x":   "1:6: expected an operator",
 		"zxid = 1": "1:1: expected a state document path", "zk[b": "1:3: unterminated bracket",
-		"writes[t-0]": "1:1: expected a state document path",
+		"writes[t-0]": "1:1: no single event sets writes",
 		"before.zxid": "1:1: expected a state document path", "5": "1:1: expected a state document path",
 	} {
 		_, err := ParsePath(in)

@@ -75,6 +75,9 @@ func eventExpression(event *trace.Event) string {
 			terms = append(terms, term)
 		}
 	}
+	if event.Thread != "" {
+		add([]string{"event", "thread"}, event.Thread)
+	}
 	if event.Entity != "" {
 		add([]string{"event", "entity"}, event.Entity)
 	}

@@ -61,7 +61,8 @@ func TestPrintedEventsWorkInUntil(t *testing.T) {
 		mustRun(t, "run", "--json", "-f", tempFile(t, "name.txt", crash+"until event.name = "+match[1]+"\n"))
 		mustRun(t, "run", "--json", "-f", tempFile(t, "arguments.txt", crash+"until "+match[2]+"\n"))
 	}
-	assert.Contains(t, out, `event.name = ControllerElected and event.entity = "/controller" and `+
+	assert.Contains(t, out, `event.name = ControllerElected and event.thread = "1.controller" and `+
+		`event.entity = "/controller" and `+
 		"event.args.controller = 1 and event.args.epoch = 2")
 }
 

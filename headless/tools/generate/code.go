@@ -11,18 +11,17 @@ import (
 	"strings"
 )
 
-// events returns the structs that embed a marker, directly or not, and that no other event embeds.
+// events returns the exported structs that embed the marker of events, directly or not.
 func (p pkg) events() []*declaration {
-	var isEvent func(d *declaration) bool
-	embedded := map[*declaration]bool{}
-	isEvent = func(d *declaration) bool {
-		return d != nil && (d.name == "fact" || slices.ContainsFunc(d.fields(), func(f field) bool {
-			embedded[p.find(f.typ)] = true
-			return f.name == "" && isEvent(p.find(f.typ))
-		}))
-	}
-	events := slices.DeleteFunc(slices.Clone(p), func(d *declaration) bool { return !isEvent(d) })
-	return slices.DeleteFunc(events, func(d *declaration) bool { return embedded[d] })
+	return slices.DeleteFunc(slices.Clone(p), func(d *declaration) bool {
+		return !ast.IsExported(d.name) || !p.isEvent(d)
+	})
+}
+
+func (p pkg) isEvent(d *declaration) bool {
+	return d != nil && (d.name == "event" || slices.ContainsFunc(d.fields(), func(f field) bool {
+		return f.name == "" && p.isEvent(p.find(f.typ))
+	}))
 }
 
 func eventList(events pkg) string {
@@ -48,9 +47,28 @@ type pathWriter struct {
 	leaves map[string]bool // the types of the values at leaves
 }
 
+// checkTags reports a field of the state document that lacks a tag.
+func checkTags(state pkg) error {
+	for _, d := range slices.DeleteFunc(slices.Clone(state), func(d *declaration) bool { return !isSubtree(d) }) {
+		for _, f := range d.fields() {
+			levels := 0
+			for m, ok := f.typ.(*ast.MapType); ok; m, ok = m.Value.(*ast.MapType) {
+				levels++
+			}
+			where := fmt.Sprintf("%s/%s:%d: %s.%s", stateDir, d.file, d.line, d.name, f.name)
+			switch {
+			case f.jsonName() == "":
+				return fmt.Errorf(`%s needs a tag such as json:"%s,omitempty"`, where, argumentName(f.name))
+			case levels > 0 && (f.tag.Get("key") == "" || len(f.keys()) < levels):
+				return fmt.Errorf(`%s needs a tag for the keys of each map, such as key:"broker,partition"`, where)
+			}
+		}
+	}
+	return nil
+}
+
 func paths(state pkg) string {
 	w := &pathWriter{state: state, leaves: map[string]bool{}}
-	w.WriteString("package state\n\nimport \"controllerscope/core/kafka\"\n")
 	for _, d := range state {
 		if isSubtree(d) {
 			w.writeSubtree(d)
@@ -60,7 +78,11 @@ func paths(state pkg) string {
 	for _, typ := range slices.Sorted(maps.Keys(w.leaves)) {
 		fmt.Fprintf(w, "*new(%s),\n", typ)
 	}
-	return w.String() + "}\n"
+	imports := `import "controllerscope/core/kafka"`
+	if strings.Contains(w.String(), "Leaf[zk.") {
+		imports += "\n" + `import "controllerscope/core/zk"`
+	}
+	return "package state\n\n" + imports + "\n" + w.String() + "}\n"
 }
 
 func (w *pathWriter) writeSubtree(d *declaration) {
@@ -90,6 +112,9 @@ func (w *pathWriter) writeElement(f field, receiver, self string) {
 	singular, plural := strings.CutSuffix(f.name, "s")
 	if strings.HasSuffix(singular, "che") || strings.HasSuffix(singular, "xe") {
 		singular = strings.TrimSuffix(singular, "e")
+	}
+	if stem, ok := strings.CutSuffix(singular, "ie"); ok {
+		singular = stem + "y"
 	}
 	var params []string
 	typ := f.typ

@@ -50,6 +50,9 @@ func generate(root string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := checkTags(state); err != nil {
+		return nil, err
+	}
 	markdown, err := reference(events, state)
 	if err != nil {
 		return nil, err

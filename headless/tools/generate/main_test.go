@@ -63,3 +63,17 @@ func TestRunOutsideRepositoryFails(t *testing.T) {
 	_, err := generate(t.TempDir())
 	assert.ErrorContains(t, err, "run this from the repository's root")
 }
+
+func TestMissingTagsAreReported(t *testing.T) {
+	for field, want := range map[string]string{
+		"Retries int": `document.Retries needs a tag such as json:"retries,omitempty"`,
+		"Seen map[string]map[string]bool `json:\"seen\" key:\"broker\"`": "document.Seen needs a tag for",
+	} {
+		dir := t.TempDir()
+		source := "package state\n\ntype document struct {\n" + field + "\n}\n"
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "schema.go"), []byte(source), 0o644))
+		declared, err := parsePackage(dir)
+		require.NoError(t, err)
+		assert.ErrorContains(t, checkTags(declared), "schema.go:3: "+want)
+	}
+}

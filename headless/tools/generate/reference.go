@@ -3,6 +3,7 @@ package main
 // This file generates the reference of events and state for the authors of scripts and lessons.
 
 import (
+	"cmp"
 	"fmt"
 	"go/ast"
 	"go/types"
@@ -33,7 +34,7 @@ const eventsIntro = `
 ## Events
 
 Test an event with 'event.name = NAME', and its arguments with 'event.args.ARGUMENT'. Its subject is
-'event.entity'.
+'event.entity'; the sections below give the usual forms, and 'run -vv' shows the actual one.
 `
 
 // sections names the files of package events in the order in which the reference shows them.
@@ -43,12 +44,14 @@ var sections = []struct{ file, title, note string }{
 	{"zookeeper_client.go", "ZooKeeper clients", "The entity is the znode's path, if there is one."},
 	{"controller.go", "The controller", "The entity of a controller event is its class, such as `BrokerChange`."},
 	{"state_machines.go", "State machines and leader elections",
-		"The entity is the partition, such as `orders-0`, or the replica, such as `orders-0@1`."},
+		"The entity is the partition, such as `orders-0`, or the replica, such as `orders-0@1`. An event " +
+			"about several partitions has `\"broker ID\"`, the owner of their request batch, or none."},
 	{"topics.go", "Topics and reassignments", "The entity of a reassignment is its partition."},
 	{"broker.go", "Brokers", "The entity is the partition, if there is one, and otherwise `\"broker ID\"`."},
 	{"configs.go", "Configs and notifications",
 		"The entity is a config entity, such as `topics/orders`, or the path of a znode."},
-	{"process.go", "The network, timers and processes", "The thread of a request is its channel, such as `\"0>2\"`."},
+	{"process.go", "The network, timers and processes",
+		"The thread of a request is its channel, such as `\"0>2\"`, and the entity is its API and ID."},
 	{"remote.go", "Other processes", "These occur only in the traces of a live cluster."},
 }
 
@@ -106,7 +109,7 @@ func (w *referenceWriter) arguments(d *declaration) []string {
 			all = append(all, w.arguments(w.find(f.typ))...)
 			continue
 		}
-		text := fmt.Sprintf("`%s` (%s)", argumentName(f.name), w.typeName(f.typ))
+		text := fmt.Sprintf("`%s` (%s)", cmp.Or(f.jsonName(), argumentName(f.name)), w.typeName(f.typ))
 		if f.doc != "" {
 			text += ": " + oneLine(f.doc)
 		}

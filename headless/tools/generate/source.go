@@ -18,6 +18,7 @@ import (
 // declaration is a type declaration.
 type declaration struct {
 	name, file, doc string
+	line            int
 	typ             ast.Expr
 	values          []string // the string constants of this type
 }
@@ -38,28 +39,31 @@ func parsePackage(dir string) (pkg, error) {
 		return nil, fmt.Errorf("no Go files in %s; run this from the repository's root", dir)
 	}
 	var p pkg
+	files := token.NewFileSet()
 	for _, name := range names {
 		if strings.HasSuffix(name, "_test.go") || strings.HasSuffix(name, "_gen.go") {
 			continue
 		}
-		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
+		file, err := parser.ParseFile(files, name, nil, parser.ParseComments)
 		if err != nil {
 			return nil, err
 		}
 		for _, decl := range file.Decls {
 			if decl, ok := decl.(*ast.GenDecl); ok {
-				p.add(decl, filepath.Base(name))
+				p.add(decl, filepath.Base(name), files.Position(decl.Pos()).Line)
 			}
 		}
 	}
 	return p, nil
 }
 
-func (p *pkg) add(decl *ast.GenDecl, file string) {
+func (p *pkg) add(decl *ast.GenDecl, file string, line int) {
 	for _, spec := range decl.Specs {
 		switch spec := spec.(type) {
 		case *ast.TypeSpec:
-			*p = append(*p, &declaration{name: spec.Name.Name, file: file, doc: decl.Doc.Text(), typ: spec.Type})
+			*p = append(*p, &declaration{
+				name: spec.Name.Name, file: file, line: line, doc: decl.Doc.Text(), typ: spec.Type,
+			})
 		case *ast.ValueSpec:
 			if enum := p.find(spec.Type); enum != nil && len(spec.Values) == 1 {
 				enum.values = append(enum.values, strings.Trim(types.ExprString(spec.Values[0]), `"`))
@@ -86,13 +90,16 @@ func (d *declaration) fields() []field {
 	var fields []field
 	for _, source := range structType.Fields.List {
 		f := field{doc: cmp.Or(source.Doc, source.Comment).Text(), typ: source.Type}
-		if len(source.Names) > 0 {
-			f.name = source.Names[0].Name
-		}
 		if source.Tag != nil {
 			f.tag = reflect.StructTag(strings.Trim(source.Tag.Value, "`"))
 		}
-		fields = append(fields, f)
+		if len(source.Names) == 0 {
+			fields = append(fields, f)
+		}
+		for _, name := range source.Names {
+			f.name = name.Name
+			fields = append(fields, f)
+		}
 	}
 	return fields
 }

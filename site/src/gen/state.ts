@@ -47,7 +47,7 @@ export interface State {
   brokerConfig?: Record<string, Record<string, ConfigValue>>;
   /** `notificationListener` holds each broker's ZkNodeChangeNotificationListeners, by watched znode. */
   notificationListener?: Record<string, Record<string, Listener>>;
-  /** `timer` holds the virtual time in ms at which each timer fires. */
+  /** `timer` holds the virtual time in ms at which each timer fires. A timer's name ends in "#NUMBER". */
   timer?: Record<string, Record<string, number>>;
   /** `clockSkew` holds the nonzero clock offsets in ms. */
   clockSkew?: Record<string, number>;
